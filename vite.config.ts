@@ -1,10 +1,10 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { createChunking, PAGE_CHUNK } from './scripts/viteChunks.ts';
-import { licences } from './scripts/viteLicences.ts';
-import { lostLinks } from './scripts/viteLostLinks.ts';
-import { offline } from './scripts/viteOffline.ts';
-import { scenarios } from './scripts/viteScenarios.ts';
+import { licensesPlugins } from './scripts/viteLicences.ts';
+import { notFoundPlugin } from './scripts/viteLostLinks.ts';
+import { offlinePlugin } from './scripts/viteOffline.ts';
+import { scenariosPlugin } from './scripts/viteScenarios.ts';
 
 /** No request leaves the origin, no script but ours runs; relaxed only while developing, where Vite injects its client. */
 const POLICY = [
@@ -60,20 +60,20 @@ function preloadPage(): Plugin {
   };
 }
 
-const shipped = licences();
+const shipped = licensesPlugins();
 const chunking = createChunking();
 
 export default defineConfig({
   base: './',
   plugins: [
     react(),
-    scenarios(),
-    lostLinks(),
+    scenariosPlugin(),
+    notFoundPlugin(),
     shipped.page,
     contentSecurityPolicy(),
     preloadPage(),
     chunking.check,
-    offline(),
+    offlinePlugin(),
   ],
   worker: {
     format: 'es',

@@ -1,21 +1,23 @@
 /**
- * Writes src/components/apiserver/fields.json: the fields of every served kind with their types, as the generated
- * client of the Kubernetes API has them (`@kubernetes/client-node`; its minor version stands for a release).
+ * Generates the API server's fields.json: the fields and types of every served kind, taken from the
+ * generated Kubernetes client (`@kubernetes/client-node`, whose minor version identifies a
+ * release).
  *
- *     npx tsx scripts/apiFields.ts
+ * npx tsx scripts/apiFields.ts
  *
- * An object type is a map from fields to types, an enumeration the list of its values. `[]` and `map[string]` stand
- * before what they hold, `!` behind what is required: {"Container": {"name": "string!", "ports": "[]ContainerPort"}}.
+ * An object type maps fields to types; an enum is the list of its values. `[]` and `map[string]`
+ * prefix the element type, and `!` marks a required field: {"Container": {"name": "string!",
+ * "ports": "[]ContainerPort"}}.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import * as client from '@kubernetes/client-node';
 import { KINDS } from '../src/components/apiserver/kinds/index.ts';
 
-const TARGET = 'src/components/apiserver/fields.json';
+const OUTPUT_FILE = 'src/components/apiserver/fields.json';
 
-/** What is sent beside the objects themselves. */
-const OTHERS = [
+/** Request bodies and versions that are needed in addition to the served kinds. */
+const EXTRA_MODELS = [
   'V1HorizontalPodAutoscaler',
   'V1Binding',
   'V1DeleteOptions',
@@ -24,8 +26,8 @@ const OTHERS = [
   'AuthenticationV1TokenRequest',
 ];
 
-/** The client knows these only as strings. */
-const QUANTITIES = new Set([
+/** Quantity fields, which the client types as plain strings. */
+const QUANTITY_FIELDS = new Set([
   'ContainerStatus.allocatedResources',
   'EmptyDirVolumeSource.sizeLimit',
   'HPAScalingRules.tolerance',
@@ -79,7 +81,7 @@ const ENUMS: Readonly<Record<string, readonly string[]>> = {
   URIScheme: ['HTTP', 'HTTPS'],
   UnsatisfiableConstraintAction: ['DoNotSchedule', 'ScheduleAnyway'],
 };
-const ENUMERATED: Readonly<Record<string, keyof typeof ENUMS>> = {
+const ENUM_FIELDS: Readonly<Record<string, keyof typeof ENUMS>> = {
   'Container.imagePullPolicy': 'PullPolicy',
   'Container.terminationMessagePolicy': 'TerminationMessagePolicy',
   'ContainerPort.protocol': 'Protocol',
@@ -108,7 +110,7 @@ const ENUMERATED: Readonly<Record<string, keyof typeof ENUMS>> = {
   'TopologySpreadConstraint.whenUnsatisfiable': 'UnsatisfiableConstraintAction',
 };
 
-/** The client's types that are no objects, by type and format. */
+/** Maps the client's scalar types, keyed by `type/format`, to our type names. */
 const SCALARS: Readonly<Record<string, string>> = {
   'Date/date-time': 'Time',
   'IntOrString/int-or-string': 'IntOrString',
@@ -133,52 +135,57 @@ const declarations = new URL('gen/models/', import.meta.resolve('@kubernetes/cli
 
 const roots = [
   ...KINDS.map(
-    ({ kind }) => [`V2${kind}`, `V1${kind}`].find((one) => one in models) ?? `CoreV1${kind}`,
+    ({ kind }) =>
+      [`V2${kind}`, `V1${kind}`].find((candidate) => candidate in models) ?? `CoreV1${kind}`,
   ),
-  ...OTHERS,
+  ...EXTRA_MODELS,
 ];
 const types: Record<string, Record<string, string>> = {
-  // All else of a custom object is its definition's.
+  // The remaining fields of a custom object come from its CustomResourceDefinition.
   CustomResource: { apiVersion: 'string', kind: 'string', metadata: 'ObjectMeta' },
 };
-for (const root of roots) add(root);
+for (const root of roots) addModel(root);
 const sorted = Object.entries({ ...types, ...ENUMS }).sort(([a], [b]) => (a < b ? -1 : 1));
-// One type a line: a change of release can be read as one.
+// One type per line keeps the diff between releases readable.
 const lines = sorted.map(([name, type]) => `  ${JSON.stringify(name)}: ${JSON.stringify(type)}`);
-writeFileSync(TARGET, `{\n${lines.join(',\n')}\n}\n`);
-console.log(`${sorted.length} types in ${TARGET}`);
+writeFileSync(OUTPUT_FILE, `{\n${lines.join(',\n')}\n}\n`);
+console.log(`${sorted.length} types in ${OUTPUT_FILE}`);
 
-function add(model: string): void {
-  const name = nameOf(model);
+function addModel(model: string): void {
+  const name = toGoTypeName(model);
   if (name in types) return;
-  const found = models[model];
-  if (found === undefined) throw new Error(`@kubernetes/client-node has no ${model}`);
+  const modelClass = models[model];
+  if (modelClass === undefined) throw new Error(`@kubernetes/client-node has no ${model}`);
   const fields: Record<string, string> = {};
   types[name] = fields;
   const text = readFileSync(fileURLToPath(new URL(`${model}.d.ts`, declarations)), 'utf8');
-  for (const { baseName, type, format } of found.getAttributeTypeMap()) {
-    const place = `${name}.${baseName}`;
-    const own = ENUMERATED[place] ?? typeOf(type, format, QUANTITIES.has(place));
+  for (const { baseName, type, format } of modelClass.getAttributeTypeMap()) {
+    const fieldPath = `${name}.${baseName}`;
+    const fieldType =
+      ENUM_FIELDS[fieldPath] ?? toFieldType(type, format, QUANTITY_FIELDS.has(fieldPath));
     const isRequired = new RegExp(`^ {4}'${baseName.replace('$', '_')}':`, 'm').test(text);
-    fields[baseName] = isRequired ? `${own}!` : own;
+    fields[baseName] = isRequired ? `${fieldType}!` : fieldType;
   }
 }
 
-function typeOf(type: string, format: string, isQuantity: boolean): string {
+function toFieldType(type: string, format: string, isQuantity: boolean): string {
   const [, item] = /^Array<(.*)>$/.exec(type) ?? [];
-  if (item !== undefined) return `[]${typeOf(item, format, isQuantity)}`;
+  if (item !== undefined) return `[]${toFieldType(item, format, isQuantity)}`;
   const [, value] = /^\{ \[key: string\]: (.*); \}$/.exec(type) ?? [];
-  if (value !== undefined) return `map[string]${typeOf(value, format, isQuantity)}`;
+  if (value !== undefined) return `map[string]${toFieldType(value, format, isQuantity)}`;
   if (isQuantity) return 'Quantity';
   if (type === 'V1MicroTime') return 'MicroTime';
   const scalar = SCALARS[`${type}/${format}`];
   if (scalar !== undefined) return scalar;
-  add(type);
-  return nameOf(type);
+  addModel(type);
+  return toGoTypeName(type);
 }
 
-/** `V1Container` is `Container` in Go; a name that several groups have keeps its group: `RbacSubject`. */
-function nameOf(model: string): string {
+/**
+ * `V1Container` is `Container` in Go. A name used by several API groups keeps its group prefix:
+ * `RbacSubject`.
+ */
+function toGoTypeName(model: string): string {
   if (model.startsWith('V1HorizontalPodAutoscaler')) return model;
   return model.replace(/(Core|Authentication)?V[12]/, '');
 }

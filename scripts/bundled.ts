@@ -1,18 +1,21 @@
+/** Loads simulation code into build scripts and tests as a single Node bundle. */
+
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 import { build } from 'vite';
 
-/** From here the libraries are found. */
-const CACHE = resolve('node_modules/.cache/orrery');
+/** Inside node_modules, so that the bundle can resolve its dependencies. */
+const CACHE_DIR = resolve('node_modules/.cache/orrery');
 
 /**
- * A module that brings the simulation along, bundled for Node and loaded. Vite and Playwright would translate its
- * hundreds of files one by one, which takes ten times as long. Sheets of style are left out.
+ * Bundles a module that imports the simulation for Node, and loads it. Vite and Playwright would
+ * transform its hundreds of files one by one, which takes ten times as long. Style sheets are left
+ * out.
  */
-export async function bundled<Module>(entry: string): Promise<Module> {
-  mkdirSync(CACHE, { recursive: true });
-  const outDir = mkdtempSync(join(CACHE, 'bundled-'));
+export async function importBundled<Module>(entry: string): Promise<Module> {
+  mkdirSync(CACHE_DIR, { recursive: true });
+  const outDir = mkdtempSync(join(CACHE_DIR, 'bundled-'));
   process.once('exit', () => rmSync(outDir, { recursive: true, force: true }));
   await build({
     configFile: false,
@@ -25,6 +28,6 @@ export async function bundled<Module>(entry: string): Promise<Module> {
       rolldownOptions: { output: { entryFileNames: 'entry.mjs', chunkFileNames: '[hash].mjs' } },
     },
   });
-  // What Vite's configuration imports cannot use `import()` once that has been read.
+  // Code imported by the Vite config cannot use `import()` after the config has been loaded.
   return createRequire(import.meta.url)(join(outDir, 'entry.mjs'));
 }

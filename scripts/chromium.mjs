@@ -1,9 +1,12 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 
-/** Finds a Chromium or Chrome; installs the system's package when there is none and it may. */
-const PLACES = [
-  // The same engine without a browser's windows, each of which costs more to open than a test's page.
+/**
+ * Finds Chromium or Chrome, and installs the system package if none is present and that is allowed.
+ */
+const BROWSER_PATHS = [
+  // The headless shell comes first: opening a full browser window costs more than loading a test's
+  // page.
   '/usr/bin/chromium-headless-shell',
   '/usr/bin/chromium',
   '/usr/bin/chromium-browser',
@@ -15,10 +18,10 @@ const PLACES = [
   'C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe',
 ];
 
-function found() {
-  const named = process.env.CHROME_PATH;
-  if (named !== undefined && existsSync(named)) return named;
-  return PLACES.find((path) => existsSync(path)) ?? null;
+function findInstalledBrowser() {
+  const configuredPath = process.env.CHROME_PATH;
+  if (configuredPath !== undefined && existsSync(configuredPath)) return configuredPath;
+  return BROWSER_PATHS.find((path) => existsSync(path)) ?? null;
 }
 
 function run(command, args) {
@@ -37,21 +40,21 @@ function install() {
   if (!root && !sudo) return;
   const apt = (...args) => (root ? run('apt-get', args) : run('sudo', ['-n', 'apt-get', ...args]));
   if (!apt('update', '-qq')) return;
-  const add = (...names) =>
+  const installPackages = (...names) =>
     apt('install', '-y', '-qq', '--no-install-recommends', ...names, 'fonts-liberation');
-  if (!add('chromium-headless-shell')) add('chromium');
+  if (!installPackages('chromium-headless-shell')) installPackages('chromium');
 }
 
-/** Path of a browser, or null. */
-export function chromium({ mayInstall = false } = {}) {
-  const known = found();
-  if (known !== null || !mayInstall) return known;
+/** Returns the path of a browser, or null. */
+export function findChromium({ mayInstall = false } = {}) {
+  const installedPath = findInstalledBrowser();
+  if (installedPath !== null || !mayInstall) return installedPath;
   install();
-  return found();
+  return findInstalledBrowser();
 }
 
 if (process.argv[1]?.endsWith('chromium.mjs')) {
-  const path = chromium({ mayInstall: true });
+  const path = findChromium({ mayInstall: true });
   if (path === null) {
     process.stderr.write(
       'The browser tests need Chromium or Chrome: install the package "chromium" or set CHROME_PATH.\n',

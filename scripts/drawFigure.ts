@@ -3,182 +3,231 @@ import { Window } from 'happy-dom';
 import { type ComponentType, createElement } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { PATH } from '../src/app/gallery/lessonPath';
-import { entryOf, type Opening, openingOf, posterOf } from '../src/app/gallery/poster';
-import { sharesOf } from '../src/app/lesson/room';
-import { readCluster } from '../src/components/apiserver/page/clusterMarks';
+import { LESSON_PATH } from '../src/app/gallery/lessonPath';
+import {
+  findLessonOpening,
+  type LessonOpening,
+  layoutPoster,
+  toCatalogEntry,
+} from '../src/app/gallery/poster';
+import { layoutLessonAreas } from '../src/app/lesson/room';
+import { collectClusterViews } from '../src/components/apiserver/page/clusterMarks';
 import { drawCluster } from '../src/components/apiserver/page/drawCluster';
 import { layoutOverview } from '../src/components/apiserver/page/overviewLayout';
-import { partsOf } from '../src/components/list';
-import { observe } from '../src/components/observe';
+import { loadComponents } from '../src/components/list';
+import { observeWorld } from '../src/components/observe';
 import type { Lang } from '../src/i18n/text';
 import type { HeadStart } from '../src/player/headStart';
 import { History } from '../src/player/history';
 import { InProcessPlayer } from '../src/player/inProcess';
-import { Film, type Shot } from '../src/player/paced';
+import { type SceneFrame, ScenePlayback } from '../src/player/paced';
 import type { Figure } from '../src/scenario/figures';
-import { figureOf } from '../src/scenario/figures';
+import { findFigure } from '../src/scenario/figures';
 import type { Scenario } from '../src/scenario/types';
 import { parseScenario } from '../src/scenario/yaml';
 import {
-  OVERVIEW_ROOMS,
-  PICTURE_ROOMS,
-  type Picture,
-  type PictureRoom,
+  OVERVIEW_SIZES,
+  PICTURE_SIZES,
+  type PictureSizeName,
+  type PreviewPicture,
 } from '../src/store/services/library';
 import type { FigureProps } from '../src/ui/viewProps';
 import { FIGURE_LOADERS } from '../src/views/figureLoaders';
 
 /**
- * The first picture of a lesson, by the very code that draws it when the lesson plays. It needs a document, which
- * exists only while something is drawn: what else builds the page would take itself for a browser.
+ * Renders a lesson's first picture with the same code that draws it during playback. The DOM
+ * globals exist only while rendering, because other build code would otherwise assume that it runs
+ * in a browser.
  */
 
-type Drawn = Extract<Picture, { kind: 'figure' }>['drawn'];
+type FigureMarkup = Extract<PreviewPicture, { kind: 'figure' }>['drawn'];
 
-/** A file is imported in four ways, and read and run once. */
-function once<K, V>(make: (key: K) => V): (key: K) => V {
-  const made = new Map<K, V>();
+/** Each scenario file is imported in four ways but should be parsed and run only once. */
+function memoize<K, V>(compute: (key: K) => V): (key: K) => V {
+  const cache = new Map<K, V>();
   return (key) => {
-    const value = made.get(key) ?? make(key);
-    made.set(key, value);
+    const value = cache.get(key) ?? compute(key);
+    cache.set(key, value);
     return value;
   };
 }
 
-export const read = once((text: string) => parseScenario(text));
+export const parseScenarioCached = memoize((text: string) => parseScenario(text));
 
-export const beginningOf = once((scenario: Scenario) =>
-  new InProcessPlayer().headStart({ scenario, seed: scenario.seed, actions: [] }),
+export const getHeadStart = memoize((scenario: Scenario) =>
+  new InProcessPlayer().computeHeadStart({ scenario, seed: scenario.seed, actions: [] }),
 );
 
-/** Only the lesson that home begins with has one. */
-const homeOpeningOf = once(async (scenario: Scenario) =>
-  scenario.id === PATH[0]?.lessons[0]
-    ? openingOf(scenario, await partsOf(scenario.cluster, scenario))
+/** Only the first lesson on the home page has an opening. */
+const getHomeOpening = memoize(async (scenario: Scenario) =>
+  scenario.id === LESSON_PATH[0]?.lessons[0]
+    ? findLessonOpening(scenario, await loadComponents(scenario.cluster, scenario))
     : null,
 );
 
-export async function listed(scenario: Scenario) {
-  return { ...entryOf(scenario), command: (await homeOpeningOf(scenario))?.command };
+export async function getCatalogEntry(scenario: Scenario) {
+  return { ...toCatalogEntry(scenario), command: (await getHomeOpening(scenario))?.command };
 }
 
-export const pictureOf = once(async (scenario: Scenario): Promise<Picture> => {
-  const drawn = await firstPictureOf(scenario, await beginningOf(scenario));
-  const opening = await homeOpeningOf(scenario);
+export const renderPreviewPicture = memoize(async (scenario: Scenario): Promise<PreviewPicture> => {
+  const drawn = await renderFirstFigure(scenario, await getHeadStart(scenario));
+  const opening = await getHomeOpening(scenario);
   return drawn === null
-    ? { kind: 'mini', layout: posterOf(scenario, await partsOf(scenario.cluster, scenario)) }
-    : { kind: 'figure', drawn, ...(opening && { overview: await overviewOf(opening) }) };
+    ? {
+        kind: 'mini',
+        layout: layoutPoster(scenario, await loadComponents(scenario.cluster, scenario)),
+      }
+    : { kind: 'figure', drawn, ...(opening && { overview: await renderOverview(opening) }) };
 });
 
-/** Microseconds in which any cluster has come up. */
-const COME_UP = 10_000_000;
+/** Simulated time by which any cluster has started up. */
+const CLUSTER_READY_MICROS = 10_000_000;
 
-/** What its own page shows of a scenario. An example has no first step: its cluster is drawn once it has come up. */
-export async function coverOf(scenario: Scenario): Promise<Readonly<Record<Lang, string>>> {
-  const picture = scenario.figure === null ? null : await pictureOf(scenario);
+/**
+ * Renders the picture on a scenario's static page. An example has no first step, so its cluster is
+ * drawn after startup.
+ */
+export async function renderCover(scenario: Scenario): Promise<Readonly<Record<Lang, string>>> {
+  const picture = scenario.figure === null ? null : await renderPreviewPicture(scenario);
   if (picture?.kind === 'figure') return { en: picture.drawn.en.wide, ko: picture.drawn.ko.wide };
-  const parts = await partsOf(scenario.cluster, scenario);
+  const parts = await loadComponents(scenario.cluster, scenario);
   const history = new History({ scenario, seed: scenario.seed, actions: [] }, parts);
   const { poster } = scenario;
-  const at = Math.min(COME_UP, 'at' in poster ? poster.at : COME_UP);
+  const at = Math.min(CLUSTER_READY_MICROS, 'at' in poster ? poster.at : CLUSTER_READY_MICROS);
   while (!history.isComplete && history.computedUntil < at) history.extend(200);
   const world = history.worldAt(history.stepAt(at));
-  const seen = observe(world, at, (id) => history.event(id), history.watched);
-  // What is on its way would lie across the names.
-  const objects = new Map([...seen].filter(([, { kind }]) => kind !== 'flight'));
+  const observed = observeWorld(world, at, (id) => history.event(id), history.runContext);
+  // In-flight messages would overlap the labels.
+  const objects = new Map([...observed].filter(([, { kind }]) => kind !== 'flight'));
   const isKube = scenario.cluster.kube != null;
-  const figure = figureOf(isKube ? 'cluster' : 'ring');
+  const figure = findFigure(isKube ? 'cluster' : 'ring');
   if (figure === null) throw new Error('there are figures of a cluster and of a ring');
   const { default: Figure } = await FIGURE_LOADERS[figure.name]();
   const show = isKube
-    ? figure.layers.filter((one) => one !== 'place')
+    ? figure.layers.filter((layer) => layer !== 'place')
     : ['members', 'leader', 'terms'];
-  const props = { ...shown({ at, objects, landed: [] }, show), ...placeOf('wide', figure) };
+  const props = {
+    ...createStaticProps({ at, objects, arrivedMessages: [] }, show),
+    ...getFigureBounds('wide', figure),
+  };
   const draw = (lang: Lang) =>
-    markupOf(Figure, { ...props, ever: props.show, lang, titles: {}, variant: 'study' });
-  return inTurn(() => ({ en: draw('en'), ko: draw('ko') }));
+    renderMarkup(Figure, { ...props, allLayers: props.show, lang, titles: {}, variant: 'study' });
+  return withDom(() => ({ en: draw('en'), ko: draw('ko') }));
 }
 
-/** null = the lesson has no figure, or its first step does not come in its run. */
-async function firstPictureOf(
+/** Returns null if the lesson has no figure or its first step never occurs in its run. */
+async function renderFirstFigure(
   scenario: Scenario,
   { scenes: [scene = null] }: HeadStart,
-): Promise<Drawn | null> {
-  const figure = figureOf(scenario.figure ?? '');
+): Promise<FigureMarkup | null> {
+  const figure = findFigure(scenario.figure ?? '');
   const show = scenario.lesson[0]?.scene?.show;
   if (figure === null || show === undefined) return null;
   const { default: Figure } = await FIGURE_LOADERS[figure.name]();
   if (scene === null) return null;
-  const shot = new Film(scene, 0).shot(Number.POSITIVE_INFINITY);
+  const shot = new ScenePlayback(scene, 0).getFrame(Number.POSITIVE_INFINITY);
   const ever = new Set(scenario.lesson.flatMap((step) => step.scene?.show ?? []));
-  const draw = async (lang: Lang): Promise<Drawn[Lang]> => {
-    const props = { ...shown(shot, show), ever, lang, titles: scenario.titles };
-    return inTurn(() => ({
-      wide: markupOf(Figure, { ...props, ...placeOf('wide', figure), variant: 'study' }),
-      narrow: markupOf(Figure, { ...props, ...placeOf('narrow', figure), variant: 'article' }),
+  const draw = async (lang: Lang): Promise<FigureMarkup[Lang]> => {
+    const props = {
+      ...createStaticProps(shot, show),
+      allLayers: ever,
+      lang,
+      titles: scenario.titles,
+    };
+    return withDom(() => ({
+      wide: renderMarkup(Figure, {
+        ...props,
+        ...getFigureBounds('wide', figure),
+        variant: 'study',
+      }),
+      narrow: renderMarkup(Figure, {
+        ...props,
+        ...getFigureBounds('narrow', figure),
+        variant: 'article',
+      }),
     }));
   };
   return { en: await draw('en'), ko: await draw('ko') };
 }
 
-/** The cluster that home's command is typed into, as what stands inside an SVG. */
-function overviewOf({ objects, command }: Opening): Promise<Drawn> {
-  const draw = (lang: Lang, room: PictureRoom) => {
+/**
+ * Renders the cluster that the home page's command is typed into, as the inner markup of an SVG.
+ */
+function renderOverview({ objects, command }: LessonOpening): Promise<FigureMarkup> {
+  const draw = (lang: Lang, sizeName: PictureSizeName) => {
     const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
-    drawCluster(svg, layoutOverview(readCluster(objects), OVERVIEW_ROOMS[room], lang, command));
-    for (const one of svg.querySelectorAll('title, path[d=""]')) one.remove();
-    return forLooking(svg.innerHTML);
+    drawCluster(
+      svg,
+      layoutOverview(collectClusterViews(objects), OVERVIEW_SIZES[sizeName], lang, command),
+    );
+    for (const element of svg.querySelectorAll('title, path[d=""]')) element.remove();
+    return toStaticMarkup(svg.innerHTML);
   };
-  const both = (lang: Lang) => ({ wide: draw(lang, 'wide'), narrow: draw(lang, 'narrow') });
-  return inTurn(() => ({ en: both('en'), ko: both('ko') }));
+  const drawBothSizes = (lang: Lang) => ({
+    wide: draw(lang, 'wide'),
+    narrow: draw(lang, 'narrow'),
+  });
+  return withDom(() => ({ en: drawBothSizes('en'), ko: drawBothSizes('ko') }));
 }
 
-/** On a phone it stands as in the lesson. A desk's stage is larger than home's: there the things have all of the room. */
-function placeOf(name: PictureRoom, { asks }: Figure): Pick<FigureProps, 'size' | 'room'> {
-  const size = PICTURE_ROOMS[name];
-  return { size, room: name === 'wide' ? { x: 0, y: 0, ...size } : sharesOf(size, asks).room };
+/**
+ * The narrow figure has the same bounds as in the lesson. The wide one uses the full area, because
+ * the home page's picture is smaller than a desktop lesson's.
+ */
+function getFigureBounds(
+  name: PictureSizeName,
+  { choicesPlacement }: Figure,
+): Pick<FigureProps, 'size' | 'bounds'> {
+  const size = PICTURE_SIZES[name];
+  return {
+    size,
+    bounds:
+      name === 'wide' ? { x: 0, y: 0, ...size } : layoutLessonAreas(size, choicesPlacement).bounds,
+  };
 }
 
-function shown(
-  { at, objects, landed }: Pick<Shot, 'at' | 'objects' | 'landed'>,
+function createStaticProps(
+  { at, objects, arrivedMessages }: Pick<SceneFrame, 'at' | 'objects' | 'arrivedMessages'>,
   show: readonly string[],
 ) {
   return {
     instant: { at, objects },
     show: new Set(show),
-    landed,
-    asked: '',
-    still: false,
+    arrivedMessages,
+    questionAnchor: '',
+    reducedMotion: false,
     selection: null,
     onSelect: () => undefined,
   };
 }
 
-function markupOf(Figure: ComponentType<FigureProps>, props: FigureProps): string {
-  const place = document.createElement('div');
+function renderMarkup(Figure: ComponentType<FigureProps>, props: FigureProps): string {
+  const container = document.createElement('div');
   const failures: unknown[] = [];
-  const root = createRoot(place, { onUncaughtError: (error) => failures.push(error) });
+  const root = createRoot(container, { onUncaughtError: (error) => failures.push(error) });
   flushSync(() => root.render(createElement(Figure, props)));
   // A figure that cannot be drawn fails the build instead of leaving a hole in the page.
   if (failures.length > 0) throw failures[0];
-  // What is not there takes no room.
-  for (const one of place.querySelectorAll('[visibility="hidden"], path[d=""], text'))
-    if (one.textContent === '') one.remove();
-  const markup = place.innerHTML;
+  // Drop hidden and empty elements to keep the markup small.
+  for (const element of container.querySelectorAll('[visibility="hidden"], path[d=""], text'))
+    if (element.textContent === '') element.remove();
+  const markup = container.innerHTML;
   flushSync(() => root.unmount());
-  return forLooking(markup);
+  return toStaticMarkup(markup);
 }
 
-/** Nothing in it can be pressed, and the page's policy ignores styles that are written into a document. */
-function forLooking(markup: string): string {
+/**
+ * Strips interactive attributes, and moves inline styles to `data-style` because the page's CSP
+ * ignores them.
+ */
+function toStaticMarkup(markup: string): string {
   return markup
     .replaceAll(/ (?:role|tabindex|aria-[\w-]+|data-entity)="[^"]*"/g, '')
     .replaceAll(' style="', ' data-style="')
     .replaceAll(/(\d\.\d)\d+/g, '$1');
 }
 
-const NEEDED = [
+const DOM_GLOBALS = [
   'window',
   'document',
   'navigator',
@@ -188,25 +237,31 @@ const NEEDED = [
   'HTMLElement',
   'SVGElement',
 ];
-let before: Promise<unknown> = Promise.resolve();
+let renderQueue: Promise<unknown> = Promise.resolve();
 
-/** Draws with a document, one at a time; React tidies up a moment later and looks for its window then. */
-function inTurn<T>(draw: () => T): Promise<T> {
-  const turn = before.then(async () => {
+/**
+ * Runs `draw` with DOM globals installed, one call at a time. React cleans up a moment later and
+ * still needs `window` then.
+ */
+function withDom<T>(draw: () => T): Promise<T> {
+  const result = renderQueue.then(async () => {
     const window = new Window() as unknown as Record<string, unknown>;
-    const own = NEEDED.map((name) => Object.getOwnPropertyDescriptor(globalThis, name));
-    for (const name of NEEDED)
+    const originalDescriptors = DOM_GLOBALS.map((name) =>
+      Object.getOwnPropertyDescriptor(globalThis, name),
+    );
+    for (const name of DOM_GLOBALS)
       Object.defineProperty(globalThis, name, { value: window[name], configurable: true });
     try {
       return draw();
     } finally {
       await setTimeout(10);
-      NEEDED.forEach((name, i) => {
+      DOM_GLOBALS.forEach((name, i) => {
         Reflect.deleteProperty(globalThis, name);
-        if (own[i] !== undefined) Object.defineProperty(globalThis, name, own[i]);
+        if (originalDescriptors[i] !== undefined)
+          Object.defineProperty(globalThis, name, originalDescriptors[i]);
       });
     }
   });
-  before = turn.catch(() => undefined);
-  return turn;
+  renderQueue = result.catch(() => undefined);
+  return result;
 }

@@ -1,43 +1,49 @@
 import { createHash } from 'node:crypto';
-import { texts as lessonTexts } from '../src/app/lesson/lessonTexts';
+import { lessonTexts } from '../src/app/lesson/lessonTexts';
 import type { Lang } from '../src/i18n/text';
 import type { QuestionAnswer } from '../src/player/types';
-import type { Question, Scenario } from '../src/scenario/types';
-import { escaped } from '../src/ui/escaped';
-import { chooseFrom, type Facts, renderNarration } from '../src/ui/narration';
+import type { LessonQuestion, Scenario } from '../src/scenario/types';
+import { escapeHtml } from '../src/ui/escaped';
+import { type Facts, findMatchingVariant, renderNarration } from '../src/ui/narration';
 import type { LessonFacts } from './lessonFacts';
 
-/** The page `s/ID/` of a shipped scenario: what chats show of its link, and what is read without JavaScript. */
+/**
+ * Renders the static page `s/ID/` of a bundled scenario, which serves link previews and readers
+ * without JavaScript.
+ */
 
 export const CARD = { file: 'card.png', width: 1200, height: 630 } as const;
 
 export interface Article {
   readonly scenario: Scenario;
   readonly facts: LessonFacts;
-  /** Markup of its first picture. */
+  /** Markup of the scenario's first picture. */
   readonly picture: Readonly<Record<Lang, string>>;
-  /** Where the site is served, with its last slash; '' = not known. */
+  /** The site's URL with a trailing slash; empty if unknown. */
   readonly site: string;
-  /** From the site's root. */
+  /** Style sheet paths, relative to the site root. */
   readonly sheets: readonly string[];
 }
 
-/** The same on every page, with or without the last slash. Parameters of the window are moved back by `roleOf`. */
-export const FORWARD = `var at = /^(.*\\/)s\\/([^/]+)(\\/|\\/index\\.html)?$/.exec(location.pathname);
+/**
+ * Redirects to the app. The script is identical on every page and works with or without a trailing
+ * slash. `roleOf` moves window parameters back out of the hash.
+ */
+export const REDIRECT_SCRIPT = `var at = /^(.*\\/)s\\/([^/]+)(\\/|\\/index\\.html)?$/.exec(location.pathname);
 var query = location.search;
 if (location.hash === '#ko' && !/[?&]lang=/.test(query)) query += (query ? '&' : '?') + 'lang=ko';
 if (at) location.replace(location.origin + at[1] + '#/s/' + at[2] + query);`;
 
-const POLICY = [
+const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
-  `script-src 'sha256-${createHash('sha256').update(FORWARD).digest('base64')}'`,
+  `script-src 'sha256-${createHash('sha256').update(REDIRECT_SCRIPT).digest('base64')}'`,
   "style-src 'self'",
   "font-src 'self'",
   "img-src 'self'",
   "base-uri 'none'",
 ].join('; ');
 
-const WORDS = {
+const TEXTS = {
   en: {
     answer: 'Show the answer',
     takeaway: 'To remember',
@@ -54,112 +60,119 @@ const WORDS = {
   },
 } as const;
 
-/** Throws where a sentence names what its run does not have. */
-function said(template: string, facts: Facts, lang: Lang): string {
+/** Throws if the sentence refers to a fact that the run does not have. */
+function renderSentence(template: string, facts: Facts, lang: Lang): string {
   return renderNarration(template, facts, lang)
     .map((segment) => {
       if (segment.kind === 'missing') throw new Error(`no fact ${segment.name} for: ${template}`);
-      const text = escaped(segment.text);
+      const text = escapeHtml(segment.text);
       return segment.kind === 'code' ? `<code>${text}</code>` : text;
     })
     .join('');
 }
 
-function rightOf(ask: Question, answer: QuestionAnswer, lang: Lang): string {
+function formatCorrectAnswer(question: LessonQuestion, answer: QuestionAnswer, lang: Lang): string {
   if (answer.kind === 'entity') return answer.entity.slice(answer.entity.lastIndexOf('/') + 1);
   if (answer.kind === 'number') return `${answer.value} ${answer.unit}`;
   const picked = answer.kind === 'choice' ? [answer.option] : answer.order;
-  return picked.map((i) => ('options' in ask ? ask.options[i]?.text[lang] : '')).join(' → ');
+  return picked
+    .map((i) => ('options' in question ? question.options[i]?.text[lang] : ''))
+    .join(' → ');
 }
 
-/** What a step tells after a question gives the answer away, so it is folded with it. */
-function stepsOf({ scenario: { lesson }, facts }: Article, lang: Lang): string {
+/**
+ * The narration that follows a question gives the answer away, so it is collapsed together with the
+ * answer.
+ */
+function renderSteps({ scenario: { lesson }, facts }: Article, lang: Lang): string {
   const items: string[] = [];
-  const sentenceOf = (i: number) => {
-    const own = facts.steps[i] ?? {};
-    return `<p>${said(chooseFrom(lesson[i]?.say ?? [], own)?.text[lang] ?? '', own, lang)}</p>`;
+  const renderStepSentence = (i: number) => {
+    const stepFacts = facts.steps[i] ?? {};
+    return `<p>${renderSentence(findMatchingVariant(lesson[i]?.say ?? [], stepFacts)?.text[lang] ?? '', stepFacts, lang)}</p>`;
   };
   const isFolded = (i: number) => lesson[i]?.scene?.isAnswer === true && lesson[i - 1]?.ask != null;
-  lesson.forEach(({ ask, scene }, i) => {
-    const [own = {}, answer = null] = [facts.steps[i], facts.answers[i]];
-    let html = isFolded(i) ? '' : sentenceOf(i);
-    if (ask !== null && answer !== null) {
-      const all = { ...own, ...answer.facts };
-      const options = ('options' in ask ? ask.options : [])
-        .map(({ text }) => `<li>${said(text[lang], own, lang)}</li>`)
+  lesson.forEach(({ ask: question, scene }, i) => {
+    const [stepFacts = {}, answer = null] = [facts.steps[i], facts.answers[i]];
+    let html = isFolded(i) ? '' : renderStepSentence(i);
+    if (question !== null && answer !== null) {
+      const allFacts = { ...stepFacts, ...answer.facts };
+      const options = ('options' in question ? question.options : [])
+        .map(({ text }) => `<li>${renderSentence(text[lang], stepFacts, lang)}</li>`)
         .join('');
-      const why = chooseFrom(ask.explain, all)?.text[lang];
-      html += `<div class="question"><p><b>${said(ask.question[lang], own, lang)}</b></p>
+      const explanation = findMatchingVariant(question.explain, allFacts)?.text[lang];
+      html += `<div class="question"><p><b>${renderSentence(question.question[lang], stepFacts, lang)}</b></p>
 ${options && `<ul>${options}</ul>`}
-<details><summary>${WORDS[lang].answer}</summary><p class="right">${said(rightOf(ask, answer, lang), all, lang)}</p>
-${isFolded(i + 1) ? sentenceOf(i + 1) : ''}${why === undefined ? '' : `<p>${said(why, all, lang)}</p>`}</details></div>`;
+<details><summary>${TEXTS[lang].answer}</summary><p class="right">${renderSentence(formatCorrectAnswer(question, answer, lang), allFacts, lang)}</p>
+${isFolded(i + 1) ? renderStepSentence(i + 1) : ''}${explanation === undefined ? '' : `<p>${renderSentence(explanation, allFacts, lang)}</p>`}</details></div>`;
     }
     items.push(`${i > 0 && scene?.isAnswer === true ? items.pop() : ''}${html}`);
   });
-  return items.length === 0 ? '' : `<ol>${items.map((one) => `<li>${one}</li>`).join('\n')}</ol>`;
+  return items.length === 0 ? '' : `<ol>${items.map((item) => `<li>${item}</li>`).join('\n')}</ol>`;
 }
 
-function articleIn(article: Article, lang: Lang): string {
+function renderArticle(article: Article, lang: Lang): string {
   const { scenario, facts, picture } = article;
   const { title, summary, minutes, closing, lesson } = scenario;
-  const words = WORDS[lang];
-  const other = lang === 'en' ? 'ko' : 'en';
-  const last = (text: string) => said(text, facts.closing, lang);
-  const end =
+  const texts = TEXTS[lang];
+  const otherLang = lang === 'en' ? 'ko' : 'en';
+  const renderSummarySentence = (text: string) => renderSentence(text, facts.closing, lang);
+  const summaryHtml =
     closing &&
-    `<h2>${words.takeaway}</h2><p class="takeaway">${last(closing.takeaway[lang])}</p>${closing.card ? `<p>${last(closing.card[lang])}</p>` : ''}`;
+    `<h2>${texts.takeaway}</h2><p class="takeaway">${renderSummarySentence(closing.takeaway[lang])}</p>${closing.card ? `<p>${renderSummarySentence(closing.card[lang])}</p>` : ''}`;
   return `<article id="${lang}" lang="${lang}">
-<header><span>Orrery${lesson.length > 0 ? ` · ${words.minutes(minutes)}` : ''}</span><a href="#${other}" lang="${other}">${lessonTexts[lang].otherLang}</a></header>
-<h1>${escaped(title[lang])}</h1>
-<p class="lead">${said(summary[lang], {}, lang)}</p>
-<figure role="img" aria-label="${escaped(title[lang])}">${picture[lang]}</figure>
-${stepsOf(article, lang)}
-${end ?? ''}
-<footer>${words.run} ${lesson.length > 0 ? words.facts : ''}</footer>
+<header><span>Orrery${lesson.length > 0 ? ` · ${texts.minutes(minutes)}` : ''}</span><a href="#${otherLang}" lang="${otherLang}">${lessonTexts[lang].otherLang}</a></header>
+<h1>${escapeHtml(title[lang])}</h1>
+<p class="lead">${renderSentence(summary[lang], {}, lang)}</p>
+<figure role="img" aria-label="${escapeHtml(title[lang])}">${picture[lang]}</figure>
+${renderSteps(article, lang)}
+${summaryHtml ?? ''}
+<footer>${texts.run} ${lesson.length > 0 ? texts.facts : ''}</footer>
 </article>`;
 }
 
-export function pageOf(article: Article): string {
+export function renderLessonPage(article: Article): string {
   const { scenario, site, sheets } = article;
-  const title = escaped(scenario.title.en);
-  const description = escaped(scenario.summary.en.replaceAll('`', ''));
-  const here = site && escaped(`${site}s/${scenario.id}/`);
-  const graph = {
+  const title = escapeHtml(scenario.title.en);
+  const description = escapeHtml(scenario.summary.en.replaceAll('`', ''));
+  const pageUrl = site && escapeHtml(`${site}s/${scenario.id}/`);
+  const openGraph = {
     type: 'article',
     site_name: 'Orrery',
     title,
     description,
-    ...(here && { url: here }),
-    image: here + CARD.file,
+    ...(pageUrl && { url: pageUrl }),
+    image: pageUrl + CARD.file,
     'image:type': 'image/png',
     'image:width': CARD.width,
     'image:height': CARD.height,
     'image:alt': title,
   };
-  const twitter = { card: 'summary_large_image', title, description, image: graph.image };
+  const twitter = { card: 'summary_large_image', title, description, image: openGraph.image };
   return `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${POLICY}">
+<meta http-equiv="Content-Security-Policy" content="${CONTENT_SECURITY_POLICY}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${title} · Orrery</title>
 <meta name="description" content="${description}">
 ${[
-  ...Object.entries(graph).map(([key, value]) => `<meta property="og:${key}" content="${value}">`),
+  ...Object.entries(openGraph).map(
+    ([key, value]) => `<meta property="og:${key}" content="${value}">`,
+  ),
   ...Object.entries(twitter).map(
     ([key, value]) => `<meta name="twitter:${key}" content="${value}">`,
   ),
-  ...(here ? [`<link rel="canonical" href="${here}">`] : []),
+  ...(pageUrl ? [`<link rel="canonical" href="${pageUrl}">`] : []),
 ].join('\n')}
-<script>${FORWARD}</script>
+<script>${REDIRECT_SCRIPT}</script>
 <link rel="icon" href="../../icon.svg" type="image/svg+xml">
 ${sheets.map((sheet) => `<link rel="stylesheet" href="../../${sheet}">`).join('\n')}
 </head>
 <body>
 <main class="reading">
-${articleIn(article, 'en')}
-${articleIn(article, 'ko')}
+${renderArticle(article, 'en')}
+${renderArticle(article, 'ko')}
 </main>
 </body>
 </html>

@@ -1,62 +1,73 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { partsOf } from '../src/components/list';
+import { loadComponents } from '../src/components/list';
 import type { History } from '../src/player/history';
-import { answerOf, resolveFacts } from '../src/player/lesson';
-import type { BranchOf } from '../src/player/runs';
-import { Runs } from '../src/player/runs';
+import { resolveAnswer, resolveFacts } from '../src/player/lesson';
+import type { BranchLookup } from '../src/player/runs';
+import { BranchCache } from '../src/player/runs';
 import type { QuestionAnswer } from '../src/player/types';
 import type { Scenario } from '../src/scenario/types';
 import type { Facts } from '../src/ui/narration';
 
 /**
- * What a lesson's sentences take from its run. The build runs the first two steps only; all runs to their ends would
- * more than double its time. So the tests, which have them anyway, record these and hold the record to the runs.
+ * The values that a lesson's sentences take from its run. The build runs only the first two steps,
+ * because finishing every run would more than double its time. The tests finish the runs anyway, so
+ * they record these values and check the record.
  */
 export interface LessonFacts {
-  /** Of all that decides them. */
+  /** The scenario's id and a hash of everything that determines the facts. */
   readonly of: string;
   readonly steps: readonly Facts[];
   readonly answers: readonly (QuestionAnswer | null)[];
   readonly closing: Facts;
 }
 
-export const RECORD = 'scripts/lessonFacts.jsonl';
+export const LESSON_FACTS_FILE = 'scripts/lessonFacts.jsonl';
 
-/** Another wording is the same run. */
-function digestOf(scenario: Scenario): string {
+/** Ignores all text, because rewording does not change the run. */
+function hashScenario(scenario: Scenario): string {
   const json = JSON.stringify(scenario, (key, value) => (key === 'en' || key === 'ko' ? 0 : value));
   return createHash('sha256').update(json).digest('hex').slice(0, 16);
 }
 
-export function factsIn(scenario: Scenario, history: History, branchOf: BranchOf): LessonFacts {
+export function computeLessonFacts(
+  scenario: Scenario,
+  history: History,
+  getBranch: BranchLookup,
+): LessonFacts {
   const { lesson, closing } = scenario;
   return {
-    of: `${scenario.id} ${digestOf(scenario)}`,
-    steps: lesson.map(({ facts }) => resolveFacts(history, branchOf, facts)),
-    answers: lesson.map(({ ask }, i) => ask && answerOf(history, branchOf, lesson, i)),
-    closing: resolveFacts(history, branchOf, closing?.facts ?? {}),
+    of: `${scenario.id} ${hashScenario(scenario)}`,
+    steps: lesson.map(({ facts }) => resolveFacts(history, getBranch, facts)),
+    answers: lesson.map(({ ask }, i) => ask && resolveAnswer(history, getBranch, lesson, i)),
+    closing: resolveFacts(history, getBranch, closing?.facts ?? {}),
   };
 }
 
-export function recorded(): readonly LessonFacts[] {
-  const lines = existsSync(RECORD) ? readFileSync(RECORD, 'utf8').split('\n') : [];
+export function readRecordedFacts(): readonly LessonFacts[] {
+  const lines = existsSync(LESSON_FACTS_FILE)
+    ? readFileSync(LESSON_FACTS_FILE, 'utf8').split('\n')
+    : [];
   return lines.filter(Boolean).map((line) => JSON.parse(line));
 }
 
-/** A lesson that is new or has changed since the record is run now. */
-export async function factsOf(
+/** Uses the record if possible, and runs a lesson that is new or has changed. */
+export async function getLessonFacts(
   scenario: Scenario,
   record: readonly LessonFacts[],
 ): Promise<LessonFacts> {
-  const of = `${scenario.id} ${digestOf(scenario)}`;
+  const of = `${scenario.id} ${hashScenario(scenario)}`;
   if (scenario.lesson.length === 0) return { of, steps: [], answers: [], closing: {} };
-  const known = record.find((one) => one.of === of);
-  if (known !== undefined) return known;
-  const runs = new Runs(scenario, scenario.seed, await partsOf(scenario.cluster, scenario));
-  return factsIn(scenario, runs.open([]), (letter) =>
+  const recordedFacts = record.find((entry) => entry.of === of);
+  if (recordedFacts !== undefined) return recordedFacts;
+  const runs = new BranchCache(
+    scenario,
+    scenario.seed,
+    await loadComponents(scenario.cluster, scenario),
+  );
+  return computeLessonFacts(scenario, runs.getComplete([]), (letter) =>
     letter === undefined
       ? null
-      : runs.open(scenario.branches['BCD'.indexOf(letter)]?.actions ?? []),
+      : runs.getComplete(scenario.branches['BCD'.indexOf(letter)]?.actions ?? []),
   );
 }

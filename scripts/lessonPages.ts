@@ -1,64 +1,72 @@
+/** Builds the static pages and link preview images of the bundled scenarios. */
+
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Scenario } from '../src/scenario/types';
-import { PICTURE_ROOMS } from '../src/store/services/library';
-import { coverOf } from './drawFigure';
-import { CARD, pageOf } from './lessonArticle';
-import { createPainter, type Flat } from './lessonCard';
-import { factsOf, recorded } from './lessonFacts';
+import { PICTURE_SIZES } from '../src/store/services/library';
+import { renderCover } from './drawFigure';
+import { CARD, renderLessonPage } from './lessonArticle';
+import { createCardRenderer, type FlattenedSvg } from './lessonCard';
+import { getLessonFacts, readRecordedFacts } from './lessonFacts';
 
 export * from './drawFigure';
 
-const SHEETS = [
+const STYLE_SHEETS = [
   'src/ui/styles/tokens.css',
   'src/ui/styles/base.css',
   'src/components/figures.css',
   'scripts/lessonArticle.css',
 ];
 
-function sheetOf(file: string): string {
+function readStyleSheet(file: string): string {
   return readFileSync(file, 'utf8').replace(/@import '(.+)';/g, (_all, path) =>
-    sheetOf(join(dirname(file), path)),
+    readStyleSheet(join(dirname(file), path)),
   );
 }
 
-/** `ORRERY_SITE` with its last slash; '' = it is not set. Throws when it is no address. */
-export function siteOf(given = ''): string {
-  if (given === '') return '';
-  if (!/^https?:\/\/[^?#]+$/.test(given) || !URL.canParse(given))
-    throw new Error(`ORRERY_SITE=${given} is no address; write https://example.org/orrery/`);
-  return new URL(given).href.replace(/\/?$/, '/');
+/** Returns `ORRERY_SITE` with a trailing slash, or '' if it is unset. Throws if it is not a URL. */
+export function parseSiteUrl(value = ''): string {
+  if (value === '') return '';
+  if (!/^https?:\/\/[^?#]+$/.test(value) || !URL.canParse(value))
+    throw new Error(`ORRERY_SITE=${value} is no address; write https://example.org/orrery/`);
+  return new URL(value).href.replace(/\/?$/, '/');
 }
 
-/** Everything below `s/`, by its path in the site. `fonts` = the page's sheets that name typefaces. */
-export async function pagesOf(
+/**
+ * Returns every file under `s/`, keyed by its path in the site. `fonts` lists the style sheets that
+ * declare fonts.
+ */
+export async function buildLessonPages(
   scenarios: readonly Scenario[],
   site: string,
   fonts: readonly string[],
 ): Promise<ReadonlyMap<string, string | Buffer>> {
-  const css = SHEETS.map(sheetOf).join('\n');
-  const { flatten, card } = createPainter(css);
-  const record = recorded();
+  const css = STYLE_SHEETS.map(readStyleSheet).join('\n');
+  const { flatten, card } = createCardRenderer(css);
+  const record = readRecordedFacts();
   const sheets = ['s/article.css', ...fonts];
   const files: Promise<readonly [string, string | Buffer]>[] = [];
   const add = (path: string, content: string | Promise<Buffer>) =>
-    files.push(Promise.resolve(content).then((made) => [`s/${path}`, made]));
+    files.push(Promise.resolve(content).then((resolved) => [`s/${path}`, resolved]));
   add('article.css', css);
   for (const scenario of scenarios) {
-    const cover = await coverOf(scenario);
+    const cover = await renderCover(scenario);
     const flat = flatten(cover.en);
     add(`${scenario.id}/${CARD.file}`, card(scenario.title.en, flat));
-    const picture = { en: framed(cover.en, flat), ko: framed(cover.ko, flat) };
-    const facts = await factsOf(scenario, record);
-    add(`${scenario.id}/index.html`, pageOf({ scenario, facts, picture, site, sheets }));
+    const picture = { en: cropPicture(cover.en, flat), ko: cropPicture(cover.ko, flat) };
+    const facts = await getLessonFacts(scenario, record);
+    add(`${scenario.id}/index.html`, renderLessonPage({ scenario, facts, picture, site, sheets }));
   }
   return new Map(await Promise.all(files));
 }
 
-/** Cut to the height of what is drawn. Korean words have other widths, so they get some room to the sides. */
-function framed(markup: string, { box }: Flat): string {
-  const { width, height } = PICTURE_ROOMS.wide;
+/**
+ * Crops to the height of the drawing. Korean labels have different widths, so the sides get extra
+ * padding.
+ */
+function cropPicture(markup: string, { box }: FlattenedSvg): string {
+  const { width, height } = PICTURE_SIZES.wide;
   const left = Math.max(0, box.x - 40);
-  const wide = Math.min(width, box.x + box.width + 40) - left;
-  return `<svg width="${wide}" height="${box.height}" viewBox="${left} ${box.y} ${wide} ${box.height}"><foreignObject width="${width}" height="${Math.max(height, box.y + box.height)}">${markup}</foreignObject></svg>`;
+  const croppedWidth = Math.min(width, box.x + box.width + 40) - left;
+  return `<svg width="${croppedWidth}" height="${box.height}" viewBox="${left} ${box.y} ${croppedWidth} ${box.height}"><foreignObject width="${width}" height="${Math.max(height, box.y + box.height)}">${markup}</foreignObject></svg>`;
 }

@@ -3,11 +3,11 @@ import { chromium as browsers } from '@playwright/test';
 import { preview } from 'vite';
 import { chromium } from './chromium.mjs';
 
-/** Has the page in `dist` make the pictures of the README anew. */
+/** Regenerates the README's pictures from the build in `dist`. */
 
 const FOLDER = 'docs/pictures';
-/** Bytes: every reader of the README fetches it. */
-const LARGEST_GIF = 1_000_000;
+/** Every reader of the README downloads the GIF. */
+const MAX_GIF_BYTES = 1_000_000;
 
 const executablePath = chromium();
 if (executablePath === null)
@@ -18,8 +18,8 @@ const browser = await browsers.launch({
   args: ['--font-render-hinting=none', ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])],
 });
 
-/** As a first visit, once its film has come to an end. */
-async function open(link, width, height) {
+/** Opens a link as a first-time visitor and waits for its animation to end. */
+async function openScenario(link, width, height) {
   const page = await browser.newPage({ viewport: { width, height }, locale: 'en-US' });
   await page.goto(`${server.resolvedUrls.local[0]}#/s/${link}`);
   await page.waitForFunction(() => window.orrery && document.querySelector('#stage svg'));
@@ -31,7 +31,7 @@ async function open(link, width, height) {
   return page;
 }
 
-async function shoot(page, name) {
+async function saveScreenshot(page, name) {
   await page.waitForFunction(
     () =>
       document.fonts.status === 'loaded' &&
@@ -43,11 +43,14 @@ async function shoot(page, name) {
 }
 
 try {
-  await shoot(await open('apply-journey?step=5', 1440, 900), 'stage.png');
-  await shoot(await open('minority-leader?step=3&theme=projector', 1024, 768), 'projector.png');
+  await saveScreenshot(await openScenario('apply-journey?step=5', 1440, 900), 'stage.png');
+  await saveScreenshot(
+    await openScenario('minority-leader?step=3&theme=projector', 1024, 768),
+    'projector.png',
+  );
 
   // In the second branch the network heals before the majority misses its leader.
-  const branches = await open('minority-leader?free=1&p=raft&t=1.8s', 1440, 1080);
+  const branches = await openScenario('minority-leader?free=1&p=raft&t=1.8s', 1440, 1080);
   await branches.keyboard.press('Control+k');
   await branches.getByRole('dialog').getByRole('combobox').fill('heal');
   await branches.locator('[data-entry^="deed/heal"]').first().click();
@@ -55,9 +58,9 @@ try {
   await branches.evaluate(() => window.orrery.seek({ at: 2_900_000 }));
   await branches.keyboard.press('d');
   await branches.locator('[data-side="other"] svg').first().waitFor();
-  await shoot(branches, 'branches.png');
+  await saveScreenshot(branches, 'branches.png');
 
-  const lesson = await open('minority-leader?step=5', 1440, 900);
+  const lesson = await openScenario('minority-leader?step=5', 1440, 900);
   await lesson.getByText('More', { exact: true }).click();
   await lesson.getByRole('button', { name: 'Handout, video' }).click();
   const [gif] = await Promise.all([
@@ -65,7 +68,7 @@ try {
     lesson.getByRole('button', { name: 'Video: GIF' }).click(),
   ]);
   const { size } = statSync(await gif.path());
-  if (size > LARGEST_GIF)
+  if (size > MAX_GIF_BYTES)
     throw new Error(`lesson.gif would have ${size} bytes: choose a shorter step`);
   await gif.saveAs(`${FOLDER}/lesson.gif`);
 } finally {

@@ -73,7 +73,10 @@ const headStarts = assets.filter((file) => file.endsWith('.json'));
 const [largestHeadStart] = sortLargestFirst(headStarts, (file) => [file]);
 printSize(`${largestHeadStart}, the largest head start of a lesson (data)`, [largestHeadStart]);
 
-/** Every file that the service worker stores, as it stores them. A host that compresses sends the same bytes. */
+/**
+ * Budget for all files that the service worker caches, as stored. A host that compresses sends the
+ * same bytes.
+ */
 const { files } = JSON.parse(/^const BUILD=(.*);$/m.exec(readFileSync('dist/sw.js', 'utf8'))[1]);
 let [stored, unpacked] = [0, 0];
 for (const url of ['sw.js', ...files.map(({ url }) => (url === './' ? 'index.html' : url))]) {
@@ -81,8 +84,8 @@ for (const url of ['sw.js', ...files.map(({ url }) => (url === './' ? 'index.htm
   stored += (/\.(?:woff2|png)$/.test(url) ? bytes : gzipSync(bytes)).length;
   unpacked += bytes.length;
 }
-const megabytes = (bytes) => `${(bytes / 1e6).toFixed(2).padStart(7)} MB`;
+const formatMegabytes = (bytes) => `${(bytes / 1e6).toFixed(2).padStart(7)} MB`;
 process.stdout.write(
-  `${megabytes(stored)}  offline, ${files.length} files: stored, and transferred with gzip\n` +
-    `${megabytes(unpacked)}  offline: transferred by a host that does not compress\n`,
+  `${formatMegabytes(stored)}  offline, ${files.length} files: stored, and transferred with gzip\n` +
+    `${formatMegabytes(unpacked)}  offline: transferred by a host that does not compress\n`,
 );

@@ -5,42 +5,44 @@ import { chromium } from './chromium.mjs';
 import { THRIFT } from './thrift.mjs';
 
 /**
- * `npm test`: everything, on two cores. What does not wait for something else runs at the same time; what is
- * printed stands in the order of this file all the same. The last line counts all that ran.
+ * `npm test`: runs all checks on two cores. Independent checks run in parallel, but output appears
+ * in the order of this file. The last line gives the totals.
  */
-const OUT = 'node_modules/.cache/orrery';
+const CACHE_DIR = 'node_modules/.cache/orrery';
 const NO_BROWSER =
   'The browser tests need Chromium or Chrome: install the package "chromium" or set CHROME_PATH.\n';
-/** Of the examples that properties draw: another one finds other faults, and the same one finds them again. */
+/**
+ * Seed for property tests. A different seed finds different bugs; the same seed reproduces them.
+ */
 const SEED = process.env.ORRERY_SEED ?? '20260101';
 const PATH = [resolve('node_modules/.bin'), process.env.PATH].join(delimiter);
-const IN_NODE = ['knip', 'vite', 'vitest', 'playwright'];
-mkdirSync(OUT, { recursive: true });
+const NODE_TOOLS = ['knip', 'vite', 'vitest', 'playwright'];
+mkdirSync(CACHE_DIR, { recursive: true });
 
-/** Parts in the order in which they are printed. The first that is not over speaks at once, the others wait. */
-const parts = [];
+/** Sections in output order. The first unfinished one prints immediately, and later ones buffer. */
+const sections = [];
 const children = new Set();
 
-class Part {
-  waiting = [];
-  isOver = false;
+class Section {
+  pendingOutput = [];
+  isFinished = false;
   counts = { passed: 0, failed: 0 };
 
   constructor(title) {
     this.title = title;
-    parts.push(this);
-    this.say(`\n— ${title}\n`);
+    sections.push(this);
+    this.print(`\n— ${title}\n`);
   }
 
-  say(text) {
-    this.waiting.push(text);
-    speak();
+  print(text) {
+    this.pendingOutput.push(text);
+    flushOutput();
   }
 
-  /** Runs a program to its end; whether it ended well. */
+  /** Runs a program and resolves to whether it succeeded. */
   run(command, args, env = {}) {
     return new Promise((done) => {
-      const [program, ...first] = IN_NODE.includes(command)
+      const [program, ...first] = NODE_TOOLS.includes(command)
         ? [process.execPath, ...THRIFT, join('node_modules/.bin', command)]
         : [command];
       const child = spawn(program, [...first, ...args], {
@@ -49,53 +51,56 @@ class Part {
       });
       children.add(child);
       for (const stream of [child.stdout, child.stderr])
-        stream.setEncoding('utf8').on('data', (text) => this.say(text));
-      const end = (isFine) => {
+        stream.setEncoding('utf8').on('data', (text) => this.print(text));
+      const end = (succeeded) => {
         children.delete(child);
-        done(isFine);
+        done(succeeded);
       };
       child.on('error', (error) => {
-        this.say(`${command}: ${error.message}\n`);
+        this.print(`${command}: ${error.message}\n`);
         end(false);
       });
       child.on('close', (code, signal) => {
-        if (signal !== null) this.say(`${command} was ended by ${signal}\n`);
+        if (signal !== null) this.print(`${command} was ended by ${signal}\n`);
         end(code === 0);
       });
     });
   }
 
-  over(passed, failed) {
+  finish(passed, failed) {
     this.counts = { passed, failed };
-    this.isOver = true;
-    speak();
+    this.isFinished = true;
+    flushOutput();
   }
 }
 
-function speak() {
-  for (const part of parts) {
-    for (const text of part.waiting.splice(0)) process.stdout.write(text);
-    if (!part.isOver) return;
+function flushOutput() {
+  for (const section of sections) {
+    for (const text of section.waiting.splice(0)) process.stdout.write(text);
+    if (!section.isOver) return;
   }
 }
 
-/** A part that counts as one. */
-async function single(part, command, args) {
-  const isFine = await part.run(command, args);
-  part.over(isFine ? 1 : 0, isFine ? 0 : 1);
-  return isFine;
+/** Runs a command that counts as a single test. */
+async function runCheck(section, command, args) {
+  const succeeded = await section.run(command, args);
+  section.over(succeeded ? 1 : 0, succeeded ? 0 : 1);
+  return succeeded;
 }
 
-/** A runner that counts its tests in a file. One that fails without a failed test, or leaves no file, has failed. */
-async function runner(part, command, args, { file, env, read }) {
+/**
+ * Runs a test runner that writes its counts to a file. A nonzero exit or a missing report counts as
+ * a failure even if no test failed.
+ */
+async function runTestRunner(section, command, args, { file, env, read }) {
   rmSync(file, { force: true });
-  const isFine = await part.run(command, args, env);
+  const succeeded = await section.run(command, args, env);
   try {
     const { passed, failed } = read(JSON.parse(readFileSync(file, 'utf8')));
-    part.over(passed, isFine ? failed : Math.max(1, failed));
+    section.over(passed, succeeded ? failed : Math.max(1, failed));
   } catch {
-    part.say(`${command} has left no report\n`);
-    part.over(0, 1);
+    section.say(`${command} has left no report\n`);
+    section.over(0, 1);
   }
 }
 
@@ -105,22 +110,22 @@ for (const signal of ['SIGINT', 'SIGTERM'])
     process.exit(1);
   });
 
-const lint = new Part('lint and format');
-const types = new Part('types');
-const dead = new Part('dead code');
-const build = new Part('build');
-const size = new Part('size of the first load');
-const unit = new Part(`unit, property, conformance (ORRERY_SEED=${SEED})`);
-const browser = new Part('browser');
+const lint = new Section('lint and format');
+const types = new Section('types');
+const deadCode = new Section('dead code');
+const build = new Section('build');
+const size = new Section('size of the first load');
+const unit = new Section(`unit, property, conformance (ORRERY_SEED=${SEED})`);
+const browser = new Section('browser');
 
-async function checks() {
+async function runChecks() {
   await Promise.all([
-    single(lint, 'biome', ['ci', '.']),
-    single(types, 'tsc', ['-p', '.']),
-    single(dead, 'knip', []),
+    runCheck(lint, 'biome', ['ci', '.']),
+    runCheck(types, 'tsc', ['-p', '.']),
+    runCheck(deadCode, 'knip', []),
   ]);
-  const file = join(OUT, 'vitest.json');
-  await runner(
+  const file = join(CACHE_DIR, 'vitest.json');
+  await runTestRunner(
     unit,
     'vitest',
     ['run', '--reporter=default', '--reporter=json', `--outputFile.json=${file}`],
@@ -135,8 +140,8 @@ async function checks() {
   );
 }
 
-async function page() {
-  const isBuilt = await single(build, 'vite', [
+async function runBuildAndBrowserTests() {
+  const isBuilt = await runCheck(build, 'vite', [
     'build',
     '--configLoader',
     'runner',
@@ -144,34 +149,35 @@ async function page() {
     'warn',
   ]);
   if (!isBuilt) {
-    size.over(0, 0);
-    browser.say('not run: there is nothing to open\n');
-    browser.over(0, 0);
+    size.finish(0, 0);
+    browser.print('not run: there is nothing to open\n');
+    browser.finish(0, 0);
     return;
   }
-  await single(size, 'node', ['scripts/size.mjs']);
+  await runCheck(size, 'node', ['scripts/size.mjs']);
   if (chromium({ mayInstall: true }) === null) {
-    browser.say(NO_BROWSER);
-    browser.over(0, 1);
+    browser.print(NO_BROWSER);
+    browser.finish(0, 1);
     return;
   }
-  const file = join(OUT, 'playwright.json');
-  await runner(browser, 'playwright', ['test', '--reporter=list,json'], {
+  const file = join(CACHE_DIR, 'playwright.json');
+  await runTestRunner(browser, 'playwright', ['test', '--reporter=list,json'], {
     file,
     env: { PLAYWRIGHT_JSON_OUTPUT_NAME: file },
     read: ({ stats }) => {
-      if (stats.flaky > 0) browser.say(`${stats.flaky} passed only at the second try, see above\n`);
+      if (stats.flaky > 0)
+        browser.print(`${stats.flaky} passed only at the second try, see above\n`);
       return { passed: stats.expected + stats.flaky, failed: stats.unexpected };
     },
   });
 }
 
-await Promise.all([checks(), page()]);
+await Promise.all([runChecks(), runBuildAndBrowserTests()]);
 
-const failed = parts.filter(({ counts }) => counts.failed > 0);
+const failed = sections.filter(({ counts }) => counts.failed > 0);
 process.stdout.write('\n');
 for (const { title, counts } of failed)
   process.stdout.write(`${title}: ${counts.failed} failed, see above\n`);
-const sum = (what) => parts.reduce((all, { counts }) => all + counts[what], 0);
+const sum = (field) => sections.reduce((all, { counts }) => all + counts[field], 0);
 process.stdout.write(`${sum('passed')} passed, ${sum('failed')} failed\n`);
 process.exitCode = failed.length > 0 ? 1 : 0;

@@ -1,12 +1,14 @@
 // Writes src/kube/timeZones.json from a compiled time zone database: node scripts/timeZones.mjs FOLDER
 import { readFileSync, writeFileSync } from 'node:fs';
 
-const read = (name) => readFileSync(`${process.argv[2]}/${name}`, 'latin1').trimEnd().split('\n');
+const readLines = (name) =>
+  readFileSync(`${process.argv[2]}/${name}`, 'latin1').trimEnd().split('\n');
 const zones = {};
-for (const [kind, zone, alias] of read('tzdata.zi').map((line) => line.split(' '))) {
+for (const [kind, zone, alias] of readLines('tzdata.zi').map((line) => line.split(' '))) {
   if (kind !== 'Z' && kind !== 'L') continue;
-  // A zone's file ends with its lasting rule (RFC 8536, 3.3); what its times are called is of no use here.
-  const [offsets, ...changes] = read(zone).at(-1).split(',');
+  // A zone file ends with the rule for future times (RFC 8536, 3.3). The time zone abbreviations
+  // are not needed.
+  const [offsets, ...changes] = readLines(zone).at(-1).split(',');
   const rule = [offsets.replace(/<.*?>|[a-z]+/gi, ' ').trim(), ...changes].join();
   zones[rule] = [...(zones[rule] ?? []), kind === 'Z' ? zone : alias];
 }

@@ -1,10 +1,15 @@
+/** Vite plugins that collect the licenses of all bundled packages for the Licenses dialog. */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Plugin } from 'vite';
-import type { Work } from '../src/app/licences/Licences';
+import type { BundledWork } from '../src/app/licences/Licences';
 
-/** What may be shipped. Each asks for its text to go along and, EPL and MPL, for the way to the source; none for more. */
-const ALLOWED = [
+/**
+ * Licenses that may be bundled. Each only requires its text to be included; EPL and MPL also
+ * require a link to the source.
+ */
+const ALLOWED_LICENSES = [
   'MIT',
   'ISC',
   '0BSD',
@@ -16,21 +21,24 @@ const ALLOWED = [
   'MPL-2.0',
 ];
 
-/** Of the service worker, which is built when the list is written already. */
+/** Used by the service worker, which is built after the license list is written. */
 const WORKBOX = 'workbox-precaching';
-/** Their dependencies are shipped where this build does not see them: mqtt comes as one file. */
+/**
+ * Packages whose dependencies are bundled where this build cannot see them; mqtt ships as a single
+ * file.
+ */
 const PREBUNDLED = ['mqtt', WORKBOX];
 
-const MARK = /(["'`])@@licences@@\1/;
+const PLACEHOLDER = /(["'`])@@licences@@\1/;
 
 /**
- * Writes the licences of all that is bundled into the page's list of them. Vite's own `build.license` knows nothing of
- * workers, which are built apart and before the page is written: they get the plugin `worker`.
+ * Writes the licenses of all bundled packages into the page's list. Vite's `build.license` misses
+ * workers, which are built separately and before the page, so they get the `worker` plugin.
  */
-export function licences(): { readonly page: Plugin; readonly worker: Plugin } {
+export function licensesPlugins(): { readonly page: Plugin; readonly worker: Plugin } {
   const modules = new Set([resolve('node_modules', WORKBOX, 'index.js')]);
-  const filled = (code: string) =>
-    code.replace(MARK, () => JSON.stringify(JSON.stringify(worksOf(modules))));
+  const fillPlaceholder = (code: string) =>
+    code.replace(PLACEHOLDER, () => JSON.stringify(JSON.stringify(listBundledWorks(modules))));
   return {
     worker: {
       name: 'licences-of-workers',
@@ -40,116 +48,145 @@ export function licences(): { readonly page: Plugin; readonly worker: Plugin } {
     },
     page: {
       name: 'licences',
-      // While developing nothing is bundled: it lists what the project depends on.
+      // Nothing is bundled in development, so list the project's dependencies instead.
       transform: {
         filter: { id: /shell\/Licences\.tsx/ },
         handler(code) {
           if (this.environment.mode === 'build') return null;
-          for (const name of dependenciesOf('.')) modules.add(resolve('node_modules', name, 'x'));
-          return filled(code);
+          for (const name of readDependencies('.')) modules.add(resolve('node_modules', name, 'x'));
+          return fillPlaceholder(code);
         },
       },
       renderChunk(code, _chunk, _options, { chunks }) {
-        if (!MARK.test(code)) return null;
+        if (!PLACEHOLDER.test(code)) return null;
         for (const { moduleIds } of Object.values(chunks))
           for (const id of moduleIds) modules.add(id);
-        return filled(code);
+        return fillPlaceholder(code);
       },
     },
   };
 }
 
-/** The list for some bundled modules, by their paths. Throws when a package has no licence text, or one that is not allowed. */
-export function worksOf(modules: Iterable<string>): Work[] {
-  // The bundlers leave a few lines of their own in every build.
+/**
+ * Lists the works for the given module paths. Throws if a package has no license text or a license
+ * that is not allowed.
+ */
+export function listBundledWorks(modules: Iterable<string>): BundledWork[] {
+  // The bundlers add a few lines of their own code to every build.
   const folders = new Set(['vite', 'rolldown'].map((name) => resolve('node_modules', name)));
-  const inner = new Set<string>();
+  const prebundledFolders = new Set<string>();
   for (const id of modules) {
     const [, folder, name = ''] =
       /^\0?(.*\/node_modules\/((?:@[^/]+\/)?[^/]+))\//.exec(id.replaceAll('\\', '/')) ?? [];
-    if (folder !== undefined) (PREBUNDLED.includes(name) ? inner : folders).add(resolve(folder));
+    if (folder !== undefined)
+      (PREBUNDLED.includes(name) ? prebundledFolders : folders).add(resolve(folder));
   }
-  for (const folder of inner)
-    for (const name of dependenciesOf(folder)) inner.add(folderOf(name, folder));
-  const packages = [...new Set([...folders, ...inner])].map(workIn);
+  for (const folder of prebundledFolders)
+    for (const name of readDependencies(folder))
+      prebundledFolders.add(resolvePackageFolder(name, folder));
+  const packages = [...new Set([...folders, ...prebundledFolders])].map(readPackageWork);
   const text = readFileSync('node_modules/@kubernetes/client-node/LICENSE', 'utf8');
-  const apache = (group: Work['group'], name: string, repository: string, by: string): Work => ({
-    ...{ group, name, version: '', licence: 'Apache-2.0' },
-    ...{ source: `https://github.com/${repository}`, text: `Copyright ${by}\n\n${text}` },
+  const createApacheWork = (
+    group: BundledWork['group'],
+    name: string,
+    repository: string,
+    holder: string,
+  ): BundledWork => ({
+    ...{ group, name, version: '', license: 'Apache-2.0' },
+    ...{ source: `https://github.com/${repository}`, text: `Copyright ${holder}\n\n${text}` },
   });
-  // It stands in for Node's own modules in mqtt's file, and is no dependency of it.
-  if (inner.size > 0)
-    packages.push(apache('code', '@jspm/core', 'jspm/jspm-core', 'the jspm authors'));
+  // @jspm/core polyfills Node's modules inside mqtt's bundle but is not listed as its dependency.
+  if (prebundledFolders.size > 0)
+    packages.push(createApacheWork('code', '@jspm/core', 'jspm/jspm-core', 'the jspm authors'));
   return [
-    { ...workIn('.'), group: 'own', name: 'Orrery' },
-    apache('taken', 'Kubernetes', 'kubernetes/kubernetes', 'The Kubernetes Authors'),
-    apache('taken', 'etcd', 'etcd-io/etcd', 'The etcd Authors'),
-    apache('taken', 'etcd raft', 'etcd-io/raft', 'The etcd Authors'),
-    apache('taken', 'Kubernetes CSI sidecars', 'kubernetes-csi', 'The Kubernetes Authors'),
-    apache('taken', 'cel-go', 'google/cel-go', 'Google LLC'),
+    { ...readPackageWork('.'), group: 'own', name: 'Orrery' },
+    createApacheWork('taken', 'Kubernetes', 'kubernetes/kubernetes', 'The Kubernetes Authors'),
+    createApacheWork('taken', 'etcd', 'etcd-io/etcd', 'The etcd Authors'),
+    createApacheWork('taken', 'etcd raft', 'etcd-io/raft', 'The etcd Authors'),
+    createApacheWork(
+      'taken',
+      'Kubernetes CSI sidecars',
+      'kubernetes-csi',
+      'The Kubernetes Authors',
+    ),
+    createApacheWork('taken', 'cel-go', 'google/cel-go', 'Google LLC'),
     {
-      ...{ group: 'taken', name: 'robfig/cron', version: '', licence: 'MIT' },
+      ...{ group: 'taken', name: 'robfig/cron', version: '', license: 'MIT' },
       source: 'https://github.com/robfig/cron',
-      text: `Copyright (C) 2012 Rob Figueiredo\n\n${mitWords()}`,
+      text: `Copyright (C) 2012 Rob Figueiredo\n\n${readMitText()}`,
     },
     {
-      ...{ group: 'taken', name: 'IANA time zone database', version: '', licence: 'public domain' },
+      ...{ group: 'taken', name: 'IANA time zone database', version: '', license: 'public domain' },
       ...{ source: 'https://github.com/eggert/tz', text: 'Its data are in the public domain.' },
     },
     ...packages.sort((a, b) => (a.name + a.version < b.name + b.version ? -1 : 1)),
   ];
 }
 
-function manifestOf(folder: string) {
+function readManifest(folder: string) {
   return JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
 }
 
-function dependenciesOf(folder: string): string[] {
-  return Object.keys(manifestOf(folder).dependencies ?? {}).filter(
+function readDependencies(folder: string): string[] {
+  return Object.keys(readManifest(folder).dependencies ?? {}).filter(
     (name) => !name.startsWith('@types/'),
   );
 }
 
-/** As Node finds it. */
-function folderOf(name: string, from: string): string {
+/** Follows Node's module resolution. */
+function resolvePackageFolder(name: string, from: string): string {
   const folder = join(from, 'node_modules', name);
-  return existsSync(folder) || dirname(from) === from ? folder : folderOf(name, dirname(from));
+  return existsSync(folder) || dirname(from) === from
+    ? folder
+    : resolvePackageFolder(name, dirname(from));
 }
 
-function workIn(folder: string): Work {
-  const { name, version, license, repository } = manifestOf(folder);
+function readPackageWork(folder: string): BundledWork {
+  const { name, version, license, repository } = readManifest(folder);
   const licence = String(license)
     .replace(/[()]/g, '')
     .split(' OR ')
-    .find((one) => one.split(' AND ').every((part) => ALLOWED.includes(part)));
+    .find((alternative) =>
+      alternative.split(' AND ').every((part) => ALLOWED_LICENSES.includes(part)),
+    );
   if (licence === undefined)
     throw new Error(`${name} is bundled, but its licence ${license} is not allowed`);
   const files = [folder, join(folder, 'dist')]
-    .filter((place) => existsSync(place) && (place === folder || folder !== '.'))
-    .flatMap((place) => readdirSync(place).map((file) => [place, file] as const))
+    .filter((directory) => existsSync(directory) && (directory === folder || folder !== '.'))
+    .flatMap((directory) => readdirSync(directory).map((file) => [directory, file] as const))
     .filter(([, file]) => /^(?:licen[cs]e|copying|notice)/i.test(file));
   const texts = files.map((path) => readFileSync(join(...path), 'utf8').trim());
-  if (texts.length === 0 && licence === 'MIT') texts.push(...mitOf(folder));
+  if (texts.length === 0 && licence === 'MIT') texts.push(...buildMitNotice(folder));
   if (texts.length === 0) throw new Error(`${name} is bundled, but has no file with its licence`);
-  // Of Vite only its own helper is shipped.
+  // Only Vite's own helper is bundled, not its dependencies.
   const text = texts.join('\n\n').replace(/# Licenses of bundled dependencies[\s\S]*/, '');
   const path = String(repository?.url ?? repository ?? '')
     .replace(/^(?:git\+)?(?:\w+:\/\/)?(?:git@)?|\.git$/g, '')
     .replace(/^github(?:\.com)?:/, '');
   const source = path === '' ? '' : `https://${/^[^/]*\./.test(path) ? '' : 'github.com/'}${path}`;
-  return { group: licence === 'OFL-1.1' ? 'fonts' : 'code', name, version, licence, source, text };
+  return {
+    group: licence === 'OFL-1.1' ? 'fonts' : 'code',
+    name,
+    version,
+    license: licence,
+    source,
+    text,
+  };
 }
 
-/** Of a package that only names the MIT licence: the notice of its README or its author, and the licence's words from our own. */
-function mitOf(folder: string): string[] {
+/**
+ * For a package that only names the MIT license: the copyright line from its README or author, plus
+ * the MIT text from our own LICENSE.
+ */
+function buildMitNotice(folder: string): string[] {
   const readme = join(folder, 'README.md');
   const notice = existsSync(readme) && /^Copyright .*/m.exec(readFileSync(readme, 'utf8'))?.[0];
-  const { author } = manifestOf(folder);
+  const { author } = readManifest(folder);
   const holder = notice || (author && `Copyright ${author.name ?? author}`);
-  return holder ? [holder, mitWords()] : [];
+  return holder ? [holder, readMitText()] : [];
 }
 
-function mitWords(): string {
-  const own = readFileSync('LICENSE', 'utf8');
-  return own.slice(own.indexOf('Permission is'));
+function readMitText(): string {
+  const projectLicense = readFileSync('LICENSE', 'utf8');
+  return projectLicense.slice(projectLicense.indexOf('Permission is'));
 }

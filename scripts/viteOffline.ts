@@ -1,18 +1,30 @@
+/** Vite plugin that prepares a build for offline use. */
+
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { build, type Plugin, type Rolldown } from 'vite';
-import { type Contents, IMPORTED, isSource, NEEDED, relink } from '../src/app/offline/contents.ts';
-
-/** Beside the page and its assets. Sources of scenarios, schemas and pages for previews are not needed to run. */
-const BESIDE = /^(?:icon.*|manifest\.webmanifest)$/;
+import {
+  type BuildContents,
+  DEPENDENCY_PATTERN,
+  isScriptOrStyle,
+  relink,
+  STATIC_IMPORT_PATTERN,
+} from '../src/app/offline/contents.ts';
 
 /**
- * Once everything is written: gives the build a version, and writes the service worker, the table of contents from
- * which the page packs the classroom file, and for `npm run size` the list of what is precached. See docs/offline.md.
+ * Root files to precache besides the page and its assets. Scenario sources, schemas and preview
+ * pages are not needed at run time.
  */
-export function offline(): Plugin {
+const PRECACHED_ROOT_FILES = /^(?:icon.*|manifest\.webmanifest)$/;
+
+/**
+ * After the bundle is written, versions the build and writes the service worker, the table of
+ * contents used to pack the classroom file, and the precache list for `npm run size`. See
+ * docs/offline.md.
+ */
+export function offlinePlugin(): Plugin {
   return {
     name: 'offline',
     apply: 'build',
@@ -23,14 +35,14 @@ export function offline(): Plugin {
         const read = (path: string) => readFileSync(join(dir, path));
         const write = (path: string, text: string) => writeFileSync(join(dir, path), text);
         const assets = readdirSync(join(dir, 'assets')).filter((name) => !isHeadStart(name));
-        const beside = readdirSync(dir).filter((name) => BESIDE.test(name));
+        const rootFiles = readdirSync(dir).filter((name) => PRECACHED_ROOT_FILES.test(name));
         const scripts = assets.filter((name) => name.endsWith('.js'));
-        checkLinks(new Map(scripts.map((name) => [name, String(read(`assets/${name}`))])));
+        checkRelinkable(new Map(scripts.map((name) => [name, String(read(`assets/${name}`))])));
 
         const page = String(read('index.html'));
-        const loader = await script('src/app/offline/fileLoader.ts');
+        const loader = await buildClassicScript('src/app/offline/fileLoader.ts');
         const version = createHash('sha256')
-          .update([page, loader, ...assets, ...beside.map(read)].join())
+          .update([page, loader, ...assets, ...rootFiles.map(read)].join())
           .digest('hex')
           .slice(0, 12);
         const meta = `<meta name="version" content="${version}" />`;
@@ -41,12 +53,12 @@ export function offline(): Plugin {
           return {
             name,
             plain: bytes.length,
-            kept: (isSource(name) ? gzipSync(bytes) : bytes).length,
+            kept: (isScriptOrStyle(name) ? gzipSync(bytes) : bytes).length,
           };
         });
         const stored = sizes.reduce((sum, { kept }) => sum + kept, 0);
         const entries = page.matchAll(/(?:<script|rel="stylesheet")[^>]*"\.\/assets\/([^"]+)"/g);
-        const contents: Contents = {
+        const contents: BuildContents = {
           files: Object.fromEntries(sizes.map(({ name, plain }) => [name, plain])),
           entries: [...entries].map(([, name = '']) => name),
           loader,
@@ -58,10 +70,10 @@ export function offline(): Plugin {
 
         const hashed = [`offline-${version}.json`, ...assets.map((name) => `assets/${name}`)];
         const files = [
-          ...['./', ...beside].map((url) => ({ url, revision: version })),
+          ...['./', ...rootFiles].map((url) => ({ url, revision: version })),
           ...hashed.map((url) => ({ url, revision: null })),
         ];
-        const worker = await script('src/app/offline/serviceWorker.ts');
+        const worker = await buildClassicScript('src/app/offline/serviceWorker.ts');
         write('sw.js', `const BUILD=${JSON.stringify({ version, files })};\n${worker}`);
       },
     },
@@ -72,13 +84,13 @@ const scenarioIds = ['public/scenarios', 'public/examples']
   .flatMap((folder) => readdirSync(folder))
   .map((file) => file.replace('.yaml', ''));
 
-/** They only bridge the time in which a worker's code is on its way. */
+/** Head starts are not precached: they only cover the time while the worker's code downloads. */
 function isHeadStart(name: string): boolean {
   return scenarioIds.includes(name.replace(/-[\w-]{8}\.json$/, ''));
 }
 
-/** One classic script. */
-async function script(entry: string): Promise<string> {
+/** Builds an entry point as a single non-module script. */
+async function buildClassicScript(entry: string): Promise<string> {
   const built = await build({
     configFile: false,
     logLevel: 'error',
@@ -89,30 +101,35 @@ async function script(entry: string): Promise<string> {
   return (built as Rolldown.RolldownOutput[])[0]?.output[0].code ?? '';
 }
 
-/** Throws if the classroom file could not run these scripts, which no test would notice for one that is rarely used. */
-export function checkLinks(built: ReadonlyMap<string, string>): void {
+/**
+ * Throws if the classroom file could not run these scripts. No test would catch that for a rarely
+ * used script.
+ */
+export function checkRelinkable(built: ReadonlyMap<string, string>): void {
   const scripts = new Map([...built].map(([name, code]) => [name, relink(code)]));
-  const named = (name: string, how: RegExp) =>
-    [...(scripts.get(name) ?? '').matchAll(how)].map(([, other = '']) => other);
+  const findReferences = (name: string, pattern: RegExp) =>
+    [...(scripts.get(name) ?? '').matchAll(pattern)].map(([, other = '']) => other);
   for (const [name, code] of scripts) {
-    const [left] =
+    const [unlinked] =
       /["'`](?:\.\/)?[\w.-]+-[\w-]{8}\.(?:js|css|json|woff2|wasm|png|svg|txt)["'`]/.exec(
-        code.replace(/m\.f=\[[^\]]*\]/, '').replace(NEEDED, ''),
+        code.replace(/m\.f=\[[^\]]*\]/, '').replace(DEPENDENCY_PATTERN, ''),
       ) ?? [];
-    if (left !== undefined)
-      throw new Error(`${name} names ${left} in a way that relink does not know`);
+    if (unlinked !== undefined)
+      throw new Error(`${name} names ${unlinked} in a way that relink does not know`);
   }
-  const ofWorkers = new Set(
-    [...scripts.keys()].flatMap((name) => named(name, /\.address\("(.+?)"/g)),
+  const workerScripts = new Set(
+    [...scripts.keys()].flatMap((name) => findReferences(name, /\.address\("(.+?)"/g)),
   );
-  for (const name of ofWorkers) for (const other of named(name, NEEDED)) ofWorkers.add(other);
-  const cleared = new Set<string>();
-  function follow(name: string, way: readonly string[]): void {
-    if (way.includes(name))
-      throw new Error(`a worker imports in a circle: ${[...way, name].join(' → ')}`);
-    if (cleared.has(name)) return;
-    for (const other of named(name, IMPORTED)) follow(other, [...way, name]);
-    cleared.add(name);
+  for (const name of workerScripts)
+    for (const other of findReferences(name, DEPENDENCY_PATTERN)) workerScripts.add(other);
+  const acyclic = new Set<string>();
+  function checkForCycles(name: string, importChain: readonly string[]): void {
+    if (importChain.includes(name))
+      throw new Error(`a worker imports in a circle: ${[...importChain, name].join(' → ')}`);
+    if (acyclic.has(name)) return;
+    for (const other of findReferences(name, STATIC_IMPORT_PATTERN))
+      checkForCycles(other, [...importChain, name]);
+    acyclic.add(name);
   }
-  for (const name of ofWorkers) follow(name, []);
+  for (const name of workerScripts) checkForCycles(name, []);
 }

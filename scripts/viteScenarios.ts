@@ -2,20 +2,20 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Plugin } from 'vite';
 import type { Scenario } from '../src/scenario/types';
-import { bundled } from './bundled';
+import { importBundled } from './bundled';
 
-type Figures = typeof import('./lessonPages');
+type LessonPagesModule = typeof import('./lessonPages');
 
 /**
- * Compiles scenario files to complete scenarios while building: `import scenario from './x.yaml'`. The page
- * then needs neither the YAML library nor the schemas for what is shipped, and an invalid one fails the build.
- * `./x.yaml?entry` is only what lists show of it, `./x.yaml?picture` what is seen of it before it begins,
- * `./x.yaml?text` the file as it is written. In a build, `headStart` is the address of how its run begins,
- * and each of them gets a page of its own below `s/` (docs/links.md).
+ * Compiles scenario files at build time: `import scenario from './x.yaml'`. The page then needs
+ * neither the YAML library nor the schemas for bundled scenarios, and an invalid one fails the
+ * build. `./x.yaml?entry` gives the catalog entry, `./x.yaml?picture` the preview picture, and
+ * `./x.yaml?text` the source. In a build, `headStart` is the URL of the precomputed start of the
+ * run, and each scenario gets a static page under `s/` (docs/links.md).
  */
-export function scenarios(): Plugin {
-  let figures: Promise<Figures> | null = null;
-  const shipped = new Map<string, Scenario>();
+export function scenariosPlugin(): Plugin {
+  let lessonPages: Promise<LessonPagesModule> | null = null;
+  const bundledScenarios = new Map<string, Scenario>();
   return {
     name: 'scenarios',
     enforce: 'pre',
@@ -24,21 +24,23 @@ export function scenarios(): Plugin {
       if (!file.endsWith('.yaml')) return null;
       this.addWatchFile(file);
       const text = readFileSync(file, 'utf8');
-      figures ??= bundled<Figures>('scripts/lessonPages.ts');
-      const { read, listed, pictureOf, beginningOf } = await figures;
-      const parsed = read(text);
+      lessonPages ??= importBundled<LessonPagesModule>('scripts/lessonPages.ts');
+      const { parseScenarioCached, getCatalogEntry, renderPreviewPicture, getHeadStart } =
+        await lessonPages;
+      const parsed = parseScenarioCached(text);
       if ('scenario' in parsed) {
         const { scenario } = parsed;
-        if (/public\/(?:scenarios|examples)\//.test(file)) shipped.set(scenario.id, scenario);
-        const parts: Readonly<Record<string, () => unknown>> = {
+        if (/public\/(?:scenarios|examples)\//.test(file))
+          bundledScenarios.set(scenario.id, scenario);
+        const exportsByQuery: Readonly<Record<string, () => unknown>> = {
           text: () => text,
-          entry: () => listed(scenario),
-          picture: () => pictureOf(scenario),
+          entry: () => getCatalogEntry(scenario),
+          picture: () => renderPreviewPicture(scenario),
         };
-        const found = (await parts[query]?.()) ?? scenario;
-        const code = `export default ${JSON.stringify(found)};`;
+        const exported = (await exportsByQuery[query]?.()) ?? scenario;
+        const code = `export default ${JSON.stringify(exported)};`;
         if (query !== '' || this.environment.mode !== 'build') return code;
-        const source = JSON.stringify(await beginningOf(scenario), plain);
+        const source = JSON.stringify(await getHeadStart(scenario), assertJsonSafe);
         const asset = this.emitFile({ type: 'asset', name: `${scenario.id}.json`, source });
         return `${code} export const headStart = import.meta.ROLLUP_FILE_URL_${asset};`;
       }
@@ -48,12 +50,16 @@ export function scenarios(): Plugin {
       );
       return this.error(`${file}\n${problems.join('\n')}`);
     },
-    // Beside the bundle: the page itself never fetches them.
+    // The static pages are written outside the bundle, because the app never fetches them.
     async writeBundle({ dir = 'dist' }, bundle) {
-      if (figures === null) return;
-      const { pagesOf, siteOf } = await figures;
+      if (lessonPages === null) return;
+      const { buildLessonPages, parseSiteUrl } = await lessonPages;
       const fonts = Object.keys(bundle).filter((name) => /^assets\/fonts-.*\.css$/.test(name));
-      const pages = await pagesOf([...shipped.values()], siteOf(process.env.ORRERY_SITE), fonts);
+      const pages = await buildLessonPages(
+        [...bundledScenarios.values()],
+        parseSiteUrl(process.env.ORRERY_SITE),
+        fonts,
+      );
       for (const [path, content] of pages) {
         mkdirSync(dirname(join(dir, path)), { recursive: true });
         writeFileSync(join(dir, path), content);
@@ -62,8 +68,8 @@ export function scenarios(): Plugin {
   };
 }
 
-/** What a worker could send and JSON would lose fails the build. */
-function plain(key: string, value: unknown): unknown {
+/** JSON replacer that fails the build on values that a worker could send but JSON would lose. */
+function assertJsonSafe(key: string, value: unknown): unknown {
   const isLost =
     value instanceof Map ||
     value instanceof Set ||

@@ -7,72 +7,78 @@ import BoardPanel from '../../src/components/scheduler/page/board/BoardPanel';
 import { createOrreryStore } from '../../src/store/store';
 import { type Orrery, OrreryContext, useOrreryState } from '../../src/ui/orrery';
 
-/** The page of `npm run bench -- board`: the panel as it ships, before a worker that has more nodes than a run may. */
+/**
+ * The page of `npm run bench -- board`: the production panel, backed by a worker with more nodes
+ * than a run allows.
+ */
 
 const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
-/** Time for an answer to be laid out and painted. */
-const drawn = () => new Promise((resolve) => setTimeout(resolve, 60));
+/** Allows time for a response to be laid out and painted. */
+const waitForPaint = () => new Promise((resolve) => setTimeout(resolve, 60));
 
-function post(name: string, ask: unknown): Promise<unknown> {
-  worker.postMessage({ name, ask });
+function post(name: string, request: unknown): Promise<unknown> {
+  worker.postMessage({ name, ask: request });
   return new Promise((resolve) => {
     worker.onmessage = ({ data }) => resolve(data);
   });
 }
 
 let frames = 0;
-let turn: Promise<unknown> = Promise.resolve();
+let frameQueue: Promise<unknown> = Promise.resolve();
 
-/** Each piece of work begins with an animation frame, and no other is asked for: a trace sums up all that follows. */
-function inAFrame(work: () => unknown): Promise<unknown> {
+/**
+ * Runs each task in its own animation frame and requests no other frames, so a browser trace can
+ * attribute all work to it.
+ */
+function runInFrame(work: () => unknown): Promise<unknown> {
   frames += 1;
-  const done = turn.then(() => new Promise(askForFrame)).then(work);
-  turn = done.then(drawn);
+  const done = frameQueue.then(() => new Promise(nativeRequestFrame)).then(work);
+  frameQueue = done.then(waitForPaint);
   return done;
 }
 
-const askForFrame = requestAnimationFrame.bind(window);
-const wanted = new Set<number>();
-let tickets = 0;
-// The board's own frames take their turns as well, and are counted.
+const nativeRequestFrame = requestAnimationFrame.bind(window);
+const pendingFrames = new Set<number>();
+let lastFrameId = 0;
+// The board's own frame requests are queued and counted too.
 window.requestAnimationFrame = (work) => {
-  const ticket = ++tickets;
-  wanted.add(ticket);
-  void inAFrame(() => wanted.delete(ticket) && work(performance.now()));
-  return ticket;
+  const frameId = ++lastFrameId;
+  pendingFrames.add(frameId);
+  void runInFrame(() => pendingFrames.delete(frameId) && work(performance.now()));
+  return frameId;
 };
-window.cancelAnimationFrame = (ticket) => void wanted.delete(ticket);
+window.cancelAnimationFrame = (frameId) => void pendingFrames.delete(frameId);
 
-const query = (name: string, ask: unknown) => inAFrame(() => post(name, ask));
+const query = (name: string, request: unknown) => runInFrame(() => post(name, request));
 
-async function atRest(): Promise<void> {
-  for (let seen = -1; seen < frames; await turn) seen = frames;
+async function waitUntilIdle(): Promise<void> {
+  for (let seen = -1; seen < frames; await frameQueue) seen = frames;
 }
 
 const store = createOrreryStore({ lang: 'en' });
-// A run that stands still asks at once; one that plays, four times a second.
+// A paused run queries immediately; a playing run queries four times a second.
 store.setState({ playback: { state: 'paused' } });
 
-/** Says how many frames each change has had. */
-async function change(share: number, times: number): Promise<number[]> {
+/** Applies `times` changes and returns the number of frames that each one took. */
+async function change(fraction: number, times: number): Promise<number[]> {
   const counts = [];
-  await atRest();
+  await waitUntilIdle();
   for (let i = 0; i < times; i += 1) {
-    await post('change', share);
+    await post('change', fraction);
     frames = 0;
-    await inAFrame(() =>
+    await runInFrame(() =>
       store.setState(({ instant }) => ({
         instant: { ...instant, step: instant.step + 1, at: instant.at + 100_000 },
       })),
     );
-    await atRest();
+    await waitUntilIdle();
     counts.push(frames);
   }
   return counts;
 }
 Object.assign(window, { change });
 
-function Staged() {
+function BenchBoard() {
   const instant = useOrreryState((state) => state.instant);
   return (
     <BoardPanel
@@ -86,10 +92,10 @@ function Staged() {
   );
 }
 
-// Of a session the board needs no more as long as nobody travels in time.
+// The board needs no other session methods as long as there is no seeking.
 const orrery = { store, session: { query } } as unknown as Orrery;
 createRoot(document.querySelector('main') as Element).render(
   <OrreryContext value={orrery}>
-    <Staged />
+    <BenchBoard />
   </OrreryContext>,
 );

@@ -1,127 +1,154 @@
-import { boardOf } from '../../src/components/scheduler/board';
-import { matrixOf, ZONE } from '../../src/components/scheduler/matrixView';
-import { packingOf, profilesOf, topologyOf } from '../../src/components/scheduler/nodeViews';
-import { scheduler as part } from '../../src/components/scheduler/part';
-import { reviewOf } from '../../src/components/scheduler/review';
+import { buildBoard } from '../../src/components/scheduler/board';
+import { buildMatrixView, ZONE_LABEL } from '../../src/components/scheduler/matrixView';
 import {
-  NO_NODES,
+  buildPackingView,
+  buildProfilesView,
+  buildTopologyView,
+} from '../../src/components/scheduler/nodeViews';
+import { scheduler as part } from '../../src/components/scheduler/part';
+import { reviewScheduling } from '../../src/components/scheduler/review';
+import {
+  createSnapshot,
+  EMPTY_NODE_CACHE,
   placePod,
   putNode,
-  snapshotOf,
 } from '../../src/components/scheduler/sim/nodeCache';
-import { profileFor } from '../../src/components/scheduler/sim/profile';
+import { getProfileForPod } from '../../src/components/scheduler/sim/profile';
 import { addPod } from '../../src/components/scheduler/sim/schedulingQueue';
 import type { NodeCache, SchedulerState } from '../../src/components/scheduler/types';
-import { drawInteger } from '../../src/kernel/draw';
+import { randomInteger as drawInteger } from '../../src/kernel/draw';
 import type { Node, Pod } from '../../src/kube/types';
-import { handedOver } from '../../src/player/wire';
+import { getTransferables } from '../../src/player/wire';
 import { readDocument } from '../../src/scenario/read';
 
-/** 5,000 nodes with 30,000 pods; the board's questions are answered by the functions that answer them in a run. */
+/**
+ * Benchmark worker with 5,000 nodes and 30,000 pods. It answers the board's queries with the same
+ * functions as a real run.
+ */
 
-const NODES = 5_000;
-const PODS = 30_000;
+const NODE_COUNT = 5_000;
+const POD_COUNT = 30_000;
 
-const STAMPS = { uid: '', resourceVersion: '1', creationTimestamp: '2025-01-01T00:00:00Z' };
+const BASE_METADATA = { uid: '', resourceVersion: '1', creationTimestamp: '2025-01-01T00:00:00Z' };
 
-const read = readDocument({
+const parsed = readDocument({
   apiVersion: 'orrery/v1',
   kind: 'Scenario',
   metadata: { name: 'board', title: 'Board' },
   cluster: { nodes: 0 },
 });
-if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
-const founded = part.found(read.scenario.cluster, 1, [])[0]?.state as SchedulerState; // it founds no others
+if (!('scenario' in parsed)) throw new Error(JSON.stringify(parsed.findings));
+const initialScheduler = part.bootstrap(parsed.scenario.cluster, 1, [])[0]?.state as SchedulerState; // the scheduler is the only entity created
 
-let draws = 0;
-function draw(max: number): number {
-  draws += 1;
-  return drawInteger(1, 'board', draws, { min: 0, max });
+let randomCount = 0;
+function randomInteger(max: number): number {
+  randomCount += 1;
+  return drawInteger(1, 'board', randomCount, { min: 0, max });
 }
 
-function nodeOf(name: string, i: number): Node {
-  const labels = { [ZONE]: `zone-${i % 5}`, rack: `r${i % 100}`, 'kubernetes.io/hostname': name };
+function createNode(name: string, i: number): Node {
+  const labels = {
+    [ZONE_LABEL]: `zone-${i % 5}`,
+    rack: `r${i % 100}`,
+    'kubernetes.io/hostname': name,
+  };
   return {
     apiVersion: 'v1',
     kind: 'Node',
-    metadata: { ...STAMPS, name, labels },
+    metadata: { ...BASE_METADATA, name, labels },
     spec: { taints: i % 7 === 0 ? [{ key: 'gpu', effect: 'NoSchedule' }] : [] },
     status: { allocatable: { cpu: '8', memory: '32Gi', pods: '110' } },
   };
 }
 
-function podOf(name: string, cpu: number, spec: Partial<Pod['spec']>): Pod {
-  const resources = { requests: { cpu: `${cpu}m`, memory: `${1 + draw(4)}Gi` } };
+function createPod(name: string, cpu: number, spec: Partial<Pod['spec']>): Pod {
+  const resources = { requests: { cpu: `${cpu}m`, memory: `${1 + randomInteger(4)}Gi` } };
   return {
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: { ...STAMPS, name, namespace: 'default', labels: { app: `app-${draw(9)}` } },
+    metadata: {
+      ...BASE_METADATA,
+      name,
+      namespace: 'default',
+      labels: { app: `app-${randomInteger(9)}` },
+    },
     status: {},
     spec: { containers: [{ name: 'app', image: 'app', resources }], ...spec },
   };
 }
 
-/** Each pod asks for something else than before. */
-function replaced(cache: NodeCache, pool: string, from: number, count: number): NodeCache {
+/** Replaces pods with ones that request different resources. */
+function replacePods(cache: NodeCache, pool: string, from: number, count: number): NodeCache {
   let next = cache;
   for (let i = from; i < from + count; i += 1) {
-    const nodeName = `${pool}-${(i * 37) % NODES}`;
+    const nodeName = `${pool}-${(i * 37) % NODE_COUNT}`;
     next = placePod(
       next,
-      podOf(`${pool}-7b9f6c5d4-${i % PODS}`, 100 * (1 + draw(12)), { nodeName }),
+      createPod(`${pool}-7b9f6c5d4-${i % POD_COUNT}`, 100 * (1 + randomInteger(12)), { nodeName }),
       nodeName,
     );
   }
   return next;
 }
 
-function clusterOf(pool: string, cpu: number) {
-  const nodes = Array.from({ length: NODES }, (_, i) => nodeOf(`${pool}-${i}`, i));
+function createCluster(pool: string, cpu: number) {
+  const nodes = Array.from({ length: NODE_COUNT }, (_, i) => createNode(`${pool}-${i}`, i));
   const labelSelector = { matchLabels: { app: 'app-0' } };
-  const pod = podOf(`${pool}-waits`, cpu, {
+  const pod = createPod(`${pool}-waits`, cpu, {
     topologySpreadConstraints: [
-      { topologyKey: ZONE, maxSkew: 30, whenUnsatisfiable: 'DoNotSchedule', labelSelector },
+      { topologyKey: ZONE_LABEL, maxSkew: 30, whenUnsatisfiable: 'DoNotSchedule', labelSelector },
     ],
   });
-  const queue = addPod(founded.queue, pod, { ...founded, now: 0, event: 0 });
-  const cache = replaced(nodes.reduce(putNode, NO_NODES), pool, 0, PODS);
-  return { pool, pod, cache, scheduler: { ...founded, queue } };
+  const queue = addPod(initialScheduler.queue, pod, { ...initialScheduler, now: 0, event: 0 });
+  const cache = replacePods(nodes.reduce(putNode, EMPTY_NODE_CACHE), pool, 0, POD_COUNT);
+  return { pool, pod, cache, scheduler: { ...initialScheduler, queue } };
 }
 
-// They have no node and no pod in common. In the first the pod fits nowhere: its message counts every node twice.
-let [shown, other] = [clusterOf('blue', 7_900), clusterOf('green', 1_500)];
+// The two clusters share no nodes or pods. In the first, the pod fits nowhere, so its message
+// counts every node twice.
+let [shown, other] = [createCluster('blue', 7_900), createCluster('green', 1_500)];
 let event = 0;
 
-const present = () => ({ ...shown, snapshot: snapshotOf(shown.cache, 0), home: '' });
+const getCurrentCluster = () => ({
+  ...shown,
+  snapshot: createSnapshot(shown.cache, 0),
+  currentNode: '',
+});
 
-const ANSWERS: Readonly<Record<string, (ask: never) => unknown>> = {
-  change(share: number) {
+const QUERY_HANDLERS: Readonly<Record<string, (ask: never) => unknown>> = {
+  change(fraction: number) {
     event += 1;
-    if (share === 1) [shown, other] = [other, shown];
-    else shown.cache = replaced(shown.cache, shown.pool, event * share * PODS, share * PODS);
+    if (fraction === 1) [shown, other] = [other, shown];
+    else
+      shown.cache = replacePods(
+        shown.cache,
+        shown.pool,
+        event * fraction * POD_COUNT,
+        fraction * POD_COUNT,
+      );
   },
   schedulingBoard(ask) {
     const pods = [shown.pod, ...[...shown.cache.placed.values()].map(({ pod }) => pod)];
     // The worst case: the pod is tried again after each change.
     return {
-      ...boardOf(pods, [shown.scheduler], () => -1, ask),
+      ...buildBoard(pods, [shown.scheduler], () => -1, ask),
       attempts: [{ event, at: event * 100_000 }],
     };
   },
   schedulingMatrix() {
-    const { scheduler, pod, snapshot } = present();
+    const { scheduler, pod, snapshot } = getCurrentCluster();
     return {
-      ...matrixOf(reviewOf(profileFor(scheduler, pod), pod, snapshot)),
+      ...buildMatrixView(reviewScheduling(getProfileForPod(scheduler, pod), pod, snapshot)),
       was: null,
       isTried: true,
     };
   },
-  schedulingPacking: () => packingOf(present()),
-  schedulingTopology: (ask) => topologyOf(present(), ask),
-  schedulingProfiles: () => profilesOf(present(), [], []),
+  schedulingPacking: () => buildPackingView(getCurrentCluster()),
+  schedulingTopology: (ask) => buildTopologyView(getCurrentCluster(), ask),
+  schedulingProfiles: () => buildProfilesView(getCurrentCluster(), [], []),
 };
 
 addEventListener('message', ({ data }: MessageEvent<{ name: string; ask: never }>) => {
-  const answer = ANSWERS[data.name]?.(data.ask);
-  postMessage(answer, { transfer: handedOver(answer) });
+  const answer = QUERY_HANDLERS[data.name]?.(data.ask);
+  postMessage(answer, { transfer: getTransferables(answer) });
 });

@@ -1,57 +1,57 @@
 import * as v from 'valibot';
-import { type ClientBody, type ClientView, HAND } from '../components/client/types';
-import type { Around } from '../components/dispatch';
+import { type ClientBody, type ClientView, VIEWER_CLIENT } from '../components/client/types';
+import type { ActionContext } from '../components/dispatch';
 import type { Operation } from '../components/etcd/types';
 import { withParticle } from '../i18n/korean';
 import {
-  CLIENT_TIMEOUT,
-  type Entity,
-  forEntities,
-  key,
-  nameKo,
-  type Offer,
-  patience,
-  target,
-  the,
-  verb,
+  type AvailableAction,
+  buildEntityActions,
+  CLIENT_TIMEOUT_US,
+  clientTimeoutSchema,
+  defineAction,
+  type EntityView,
+  formatTargetEn,
+  formatTargetKo,
+  keySchema,
+  targetSchema,
 } from './definition';
 
-/** What clients do: one request, a command of etcdctl, or the end of all that they have running. */
+/** Client actions: send one request, run an etcdctl command, or end all running processes. */
 
-const put = verb('put', {
-  on: 'client',
-  about: 'A client writes a key at a member.',
+const put = defineAction('put', {
+  requires: 'client',
+  description: 'A client writes a key at a member.',
   example: { client: 'c1', member: 'leader', key: 'x', value: '1' },
   fields: {
-    client: target,
-    member: target,
-    key,
+    client: targetSchema,
+    member: targetSchema,
+    key: keySchema,
     value: v.pipe(
       v.union([v.string(), v.number()], 'write a value'),
       v.transform(String),
       v.maxLength(1_024),
     ),
-    timeout: patience,
+    timeout: clientTimeoutSchema,
   },
   members: ({ member }) => [member],
   clients: ({ client }) => [client],
-  direct: (action, around) =>
-    send(action, { op: 'put', key: action.key, value: action.value }, around),
+  dispatch: (action, context) =>
+    toSendEvents(action, { op: 'put', key: action.key, value: action.value }, context),
   label: (action) => `${action.client} put ${action.key}=${action.value} at ${action.member}`,
-  words: {
-    en: (action) => `write ${action.key}=${action.value} at ${the(action.member)}`,
-    ko: (action) => `${nameKo(action.member)}에 ${action.key}=${action.value} 쓰기`,
+  phrases: {
+    en: (action) => `write ${action.key}=${action.value} at ${formatTargetEn(action.member)}`,
+    ko: (action) => `${formatTargetKo(action.member)}에 ${action.key}=${action.value} 쓰기`,
   },
 });
 
-const get = verb('get', {
-  on: 'client',
-  about: 'A client reads a key at a member.',
+const get = defineAction('get', {
+  requires: 'client',
+  description: 'A client reads a key at a member.',
   example: { client: 'c1', member: 'e2', key: 'x', consistency: 'serializable' },
   fields: {
-    client: target,
-    member: target,
-    key,
+    client: targetSchema,
+    member: targetSchema,
+    key: keySchema,
     consistency: v.optional(
       v.picklist(
         ['linearizable', 'serializable', 'leader-local'],
@@ -59,80 +59,86 @@ const get = verb('get', {
       ),
       'linearizable',
     ),
-    timeout: patience,
+    timeout: clientTimeoutSchema,
   },
   members: ({ member }) => [member],
   clients: ({ client }) => [client],
-  direct: (action, around) =>
-    send(action, { op: 'get', key: action.key, consistency: action.consistency }, around),
+  dispatch: (action, context) =>
+    toSendEvents(action, { op: 'get', key: action.key, consistency: action.consistency }, context),
   label: ({ client, key: read, member, consistency }) =>
     `${client} get ${read} at ${member} (${consistency})`,
-  words: {
-    en: (action) => `read ${action.key} at ${the(action.member)}, ${action.consistency}`,
-    ko: (action) => `${nameKo(action.member)}에서 ${action.key} 읽기, ${action.consistency}`,
+  phrases: {
+    en: (action) => `read ${action.key} at ${formatTargetEn(action.member)}, ${action.consistency}`,
+    ko: (action) =>
+      `${formatTargetKo(action.member)}에서 ${action.key} 읽기, ${action.consistency}`,
   },
-  offers: ({ key: last, members }) =>
-    last === null
+  getAvailable: ({ key: lastKey, members }) =>
+    lastKey === null
       ? []
       : members
           .filter(({ status, membership }) => status === 'running' && membership !== 'none')
-          .flatMap(({ name }) => readsAt(last, name)),
+          .flatMap(({ name }) => createReadActions(lastKey, name)),
 });
 
-const etcdctl = verb('etcdctl', {
-  on: 'client',
-  about:
+const etcdctl = defineAction('etcdctl', {
+  requires: 'client',
+  description:
     'A client runs etcdctl against a member, or its --endpoints; `command` is what one types behind it.',
   example: { client: 'c1', member: 'e2', command: 'put y 1 --prev-kv' },
   fields: {
-    client: target,
-    member: target,
+    client: targetSchema,
+    member: targetSchema,
     command: v.pipe(
       v.string('write a command of etcdctl'),
       v.minLength(1, 'the command is empty'),
       v.maxLength(16_384),
     ),
-    timeout: patience,
+    timeout: clientTimeoutSchema,
   },
   members: ({ member }) => [member],
   clients: ({ client }) => [client],
-  direct: ({ client, command, member, timeout }, around) =>
-    tell(client, { type: 'ETCDCTL', command, member: around.nameOf(member), timeout }),
-  label: ({ command }) => `etcdctl ${firstLine(command)}`,
-  words: {
-    en: ({ command, member }) => `etcdctl ${firstLine(command)} at ${the(member)}`,
-    ko: ({ command, member }) => `${nameKo(member)}에서 etcdctl ${firstLine(command)}`,
+  dispatch: ({ client, command, member, timeout }, context) =>
+    toClientEvents(client, {
+      type: 'ETCDCTL',
+      command,
+      member: context.resolveName(member),
+      timeout,
+    }),
+  label: ({ command }) => `etcdctl ${getFirstLine(command)}`,
+  phrases: {
+    en: ({ command, member }) => `etcdctl ${getFirstLine(command)} at ${formatTargetEn(member)}`,
+    ko: ({ command, member }) => `${formatTargetKo(member)}에서 etcdctl ${getFirstLine(command)}`,
   },
 });
 
-const quit = verb('quit', {
-  on: 'client',
-  about:
+const quit = defineAction('quit', {
+  requires: 'client',
+  description:
     "A client's processes end: connections close, leases are renewed no more. With INT (Ctrl+C) a lock or an election is given up first.",
   example: { client: 'c1' },
   fields: {
-    client: target,
+    client: targetSchema,
     signal: v.optional(v.picklist(['KILL', 'INT'], 'write KILL or INT'), 'KILL'),
   },
   clients: ({ client }) => [client],
-  takesRoles: false,
-  direct: ({ client, signal }) => tell(client, { type: 'QUIT', signal }),
+  acceptsRoleAliases: false,
+  dispatch: ({ client, signal }) => toClientEvents(client, { type: 'QUIT', signal }),
   label: ({ client, signal }) => `${signal === 'INT' ? 'interrupt' : 'kill'} ${client}`,
-  words: {
+  phrases: {
     en: ({ client }) => `end the processes of ${client}`,
     ko: ({ client }) => `${client} 프로세스 종료`,
   },
-  offers: (scene) =>
-    forEntities(scene.entities.filter(isClient), scene, {
+  getAvailable: (scene) =>
+    buildEntityActions(scene.entities.filter(isClient), scene, {
       name: 'quit',
       label: { en: 'End', ko: '종료' },
-      line: (name) => ({ en: `End the processes of ${name}`, ko: `${name} 프로세스 종료` }),
-      does: (name) => ({
+      paletteLabel: (name) => ({ en: `End the processes of ${name}`, ko: `${name} 프로세스 종료` }),
+      tooltip: (name) => ({
         en: `Whatever ${name} has running dies at once: connections close, leases are renewed no more`,
         ko: `${name}에서 돌던 프로세스가 바로 죽어요. 연결이 닫히고 리스는 더 갱신되지 않아요`,
       }),
-      find: 'quit kill client 클라이언트',
-      can: ({ name, operations, running }) =>
+      keywords: 'quit kill client 클라이언트',
+      getAvailability: ({ name, operations, running }) =>
         operations.some(({ outcome }) => outcome === 'waiting') ||
         running.some(({ state }) => state !== 'ended') || {
           code: 'idle',
@@ -143,63 +149,75 @@ const quit = verb('quit', {
     }),
 });
 
-const isClient = (one: Entity): one is ClientView => one.kind === 'client';
+const isClient = (entity: EntityView): entity is ClientView => entity.kind === 'client';
 
-export const clientVerbs = [put, get, etcdctl, quit] as const;
+export const clientActions = [put, get, etcdctl, quit] as const;
 
-function send(
+function toSendEvents(
   request: { readonly client: string; readonly member: string; readonly timeout: number | null },
   operation: Operation,
-  around: Around,
+  context: ActionContext,
 ) {
   const { client, member, timeout } = request;
-  return tell(client, { type: 'SEND', operation, to: `etcd/${around.nameOf(member)}`, timeout });
+  return toClientEvents(client, {
+    type: 'SEND',
+    operation,
+    to: `etcd/${context.resolveName(member)}`,
+    timeout,
+  });
 }
 
-function tell(client: string, body: ClientBody) {
+function toClientEvents(client: string, body: ClientBody) {
   return [{ to: `client/${client}`, body }];
 }
 
-/** A transaction has more lines; its first says what it is. */
-function firstLine(command: string): string {
+/** A transaction spans several lines, and the first one identifies the command. */
+function getFirstLine(command: string): string {
   return command.split('\n')[0] ?? '';
 }
 
-const READS = [
+const READ_CONSISTENCIES = [
   { consistency: 'linearizable', ko: '선형화 가능' },
   { consistency: 'serializable', ko: '직렬화 가능(오래된 값일 수 있음)' },
   { consistency: 'leader-local', ko: '리더가 바로 답함' },
 ] as const;
 
-/** The three kinds of reading a key, in the viewer's name. */
-export function readsAt(read: string, member: string): Offer[] {
-  return READS.map(({ consistency, ko }) => ({
-    id: `get/${read}/${member}/${consistency}`,
-    line: {
-      en: `Read ${read} at ${the(member)}, ${consistency}`,
-      ko: `${nameKo(member)}에서 ${read} 읽기, ${ko}`,
+/** Returns the viewer's actions that read a key at a member, one per consistency level. */
+export function createReadActions(keyName: string, member: string): AvailableAction[] {
+  return READ_CONSISTENCIES.map(({ consistency, ko }) => ({
+    id: `get/${keyName}/${member}/${consistency}`,
+    paletteLabel: {
+      en: `Read ${keyName} at ${formatTargetEn(member)}, ${consistency}`,
+      ko: `${formatTargetKo(member)}에서 ${keyName} 읽기, ${ko}`,
     },
-    find: 'get read consistency 읽기',
-    action: { do: 'get', client: HAND, member, key: read, consistency, timeout: CLIENT_TIMEOUT },
+    keywords: 'get read consistency 읽기',
+    action: {
+      do: 'get',
+      client: VIEWER_CLIENT,
+      member,
+      key: keyName,
+      consistency,
+      timeout: CLIENT_TIMEOUT_US,
+    },
   }));
 }
 
-/** A write through whoever leads, in the viewer's name. */
-export function writeOf(written: string, value: string): Offer {
+/** Returns the viewer's action that writes a key through the leader. */
+export function createWriteAction(keyName: string, value: string): AvailableAction {
   return {
-    id: `put/${written}`,
-    line: {
-      en: `Write ${written}=${value} through the leader`,
-      ko: `리더를 거쳐 ${written}=${value} 쓰기`,
+    id: `put/${keyName}`,
+    paletteLabel: {
+      en: `Write ${keyName}=${value} through the leader`,
+      ko: `리더를 거쳐 ${keyName}=${value} 쓰기`,
     },
-    find: 'put write 쓰기',
+    keywords: 'put write 쓰기',
     action: {
       do: 'put',
-      client: HAND,
+      client: VIEWER_CLIENT,
       member: 'leader',
-      key: written,
+      key: keyName,
       value,
-      timeout: CLIENT_TIMEOUT,
+      timeout: CLIENT_TIMEOUT_US,
     },
   };
 }

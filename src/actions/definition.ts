@@ -1,52 +1,68 @@
 import * as v from 'valibot';
-import type { Addressed, Around, Deed, Refusal } from '../components/dispatch';
-import type { LampView, MemberView } from '../components/etcd/types';
+import type {
+  ActionContext,
+  ActionValidationError,
+  AddressedMessage,
+  AnyAction,
+} from '../components/dispatch';
+import type { InvariantLampView, MemberView } from '../components/etcd/types';
 import type { LabSpec } from '../components/laboratory/types';
 import type { NetworkView } from '../components/network/types';
 import type { KubeSpec } from '../components/spec';
-import { limit, name } from '../components/values';
-import type { Text } from '../i18n/text';
+import { durationOrNone, name } from '../components/values';
+import type { LocalizedText } from '../i18n/text';
 import type { EntityId } from '../kernel/types';
 
 /**
- * One verb is one record: whom it is for, its fields with their way into links and back, what it makes the
- * entities hear, its words, and when it is offered. Toolbar, palette, reference, schema, checks, timeline and
- * links read from it. A new one stands in the `verbs.ts` of its component and in that file's list.
+ * Defines one kind of action: its requirements, its field schemas, the messages that it sends, its
+ * labels, and when it is available. The toolbar, palette, reference, schema, checks, timeline and
+ * links all read it. To add one, define it in its component's actions file and add it to that
+ * file's list.
  */
-export interface VerbRecord<N extends string, F extends v.ObjectEntries> {
-  readonly verb: N;
-  /** What must be there; where it is not, the document is refused. */
-  readonly on: Subject;
-  /** One sentence for the reference of the format. */
-  readonly about: string;
-  /** Its fields as one writes them; the reference shows them, and tests send them through a link. */
+export interface ActionDefinition<N extends string, F extends v.ObjectEntries> {
+  readonly name: N;
+  /** What the run must have. A scenario that uses the action without it is rejected. */
+  readonly requires: ActionRequirement;
+  /** One sentence for the scenario format reference. */
+  readonly description: string;
+  /**
+   * Example fields as written in a scenario. The reference shows them, and tests round-trip them
+   * through a link.
+   */
   readonly example: Readonly<Record<string, unknown>>;
-  /** Fields beside `do`. A schema of `values.ts` knows its own way back into writing. */
+  /** Schemas of the fields besides `do`. The shared value schemas carry their own serializers. */
   readonly fields: F;
-  /** Processes, machines, members and clients that must exist when it happens; `leader` and `follower` always do. */
-  processes(action: Action<N, F>): readonly string[];
-  machines(action: Action<N, F>): readonly string[];
-  members(action: Action<N, F>): readonly string[];
-  clients(action: Action<N, F>): readonly string[];
-  /** Whether `leader` and `follower` may stand for whoever it is. */
-  readonly takesRoles: boolean;
-  /** Why the arguments make no sense together, or not in this run. */
-  refuses(action: Action<N, F>, lab: LabSpec | null, kube: KubeSpec | null): Refusal | null;
-  /** Who is told what. */
-  direct(action: Action<N, F>, around: Around): readonly Addressed[];
-  /** As the timeline names it, short and in the engine's own words. */
-  label(action: Action<N, F>): string;
-  /** As the viewer's own deed is told, in a few words. */
-  readonly words: { readonly [L in keyof Text]: (action: Action<N, F>) => string };
-  /** What can be done with it at this instant; toolbar and palette show it. */
-  offers(scene: Scene): readonly Offer[];
+  /**
+   * The processes, hosts, members and clients that must exist when the action runs. `leader` and
+   * `follower` always exist.
+   */
+  processes(action: TypedAction<N, F>): readonly string[];
+  hosts(action: TypedAction<N, F>): readonly string[];
+  members(action: TypedAction<N, F>): readonly string[];
+  clients(action: TypedAction<N, F>): readonly string[];
+  /** Whether `leader` and `follower` are accepted in place of a name. */
+  readonly acceptsRoleAliases: boolean;
+  /** Returns an error if the arguments conflict with each other or with this run. */
+  validate(
+    action: TypedAction<N, F>,
+    lab: LabSpec | null,
+    kube: KubeSpec | null,
+  ): ActionValidationError | null;
+  /** Returns the messages that carry out the action. */
+  dispatch(action: TypedAction<N, F>, context: ActionContext): readonly AddressedMessage[];
+  /** The short, technical label for the timeline. */
+  label(action: TypedAction<N, F>): string;
+  /** A short description of the viewer's own action, in each language. */
+  readonly phrases: { readonly [L in keyof LocalizedText]: (action: TypedAction<N, F>) => string };
+  /** The instances of this action that the toolbar and palette show at this instant. */
+  getAvailable(scene: ActionScene): readonly AvailableAction[];
 }
 
 /**
- * `network` and `process` are in every run; a laboratory has no members and no clients by name; `kubernetes` = there
- * are nodes.
+ * Every run has `network` and `process`. A consistency lab has no named members or clients.
+ * `kubernetes` requires nodes.
  */
-export type Subject =
+export type ActionRequirement =
   | 'network'
   | 'process'
   | 'member'
@@ -55,190 +71,210 @@ export type Subject =
   | 'kubernetes'
   | 'cloud';
 
-/** A verb with its arguments, complete: `{ do: 'crash', target: 'e1', signal: 'KILL' }`. */
-export type Action<N extends string, F extends v.ObjectEntries> = {
+/** An action with all its arguments: `{ do: 'crash', target: 'e1', signal: 'KILL' }`. */
+export type TypedAction<N extends string, F extends v.ObjectEntries> = {
   readonly do: N;
-} & Frozen<v.InferOutput<v.StrictObjectSchema<F, undefined>>>;
+} & DeepReadonly<v.InferOutput<v.StrictObjectSchema<F, undefined>>>;
 
-type Frozen<T> = T extends readonly (infer E)[]
-  ? readonly Frozen<E>[]
+type DeepReadonly<T> = T extends readonly (infer E)[]
+  ? readonly DeepReadonly<E>[]
   : T extends object
-    ? { readonly [K in keyof T]: Frozen<T[K]> }
+    ? { readonly [K in keyof T]: DeepReadonly<T[K]> }
     : T;
 
-/** Something in view that can be acted on, as every component shows it; all the rest only its own one knows. */
-export interface Entity {
+/**
+ * The fields common to every visible object that actions can target. Other fields are specific to
+ * its component.
+ */
+export interface EntityView {
   readonly kind: string;
   readonly id: EntityId;
-  /** Short, as verbs name it. */
+  /** The short name that actions use. */
   readonly name: string;
 }
 
-/** An entity that can be stopped and started: whatever shows its `status` is offered that. */
-export interface Process extends Entity {
+/**
+ * An entity that can be stopped and started. Every view with a `status` gets the process actions.
+ */
+export interface ProcessView extends EntityView {
   readonly status: 'running' | 'stopped' | 'paused';
 }
 
-/** An instant as offers look at it; `sceneOf` in `store/selectors.ts` makes it of a frame's objects. */
-export interface Scene {
-  /** Everybody in view, members first. */
-  readonly entities: readonly Entity[];
-  /** All that have ever run; whoever has left the cluster has the membership `none`. */
+/**
+ * The state from which available actions are computed. `sceneOf` builds it from a frame's objects.
+ */
+export interface ActionScene {
+  /** All visible entities, members first. */
+  readonly entities: readonly EntityView[];
+  /** All members that have ever run. A member that left the cluster has the membership `none`. */
   readonly members: readonly MemberView[];
-  /** Whoever leads the newest term; null = nobody. */
+  /** The leader of the newest term, or null. */
   readonly leader: MemberView | null;
   readonly network: NetworkView | null;
-  readonly lamp: LampView | null;
-  /** The key that was written last, as far as any log shows it. */
+  readonly lamp: InvariantLampView | null;
+  /** The most recently written key in any log. */
   readonly key: string | null;
-  /** A name for the next member that nobody has had. */
+  /** An unused name for the next member. */
   readonly nextName: string;
 }
 
-/** Something that can be done now, as a button of the toolbar and a line of the palette. */
-export interface Offer {
-  /** `crash/e3`; the same deed has the same id at every instant. */
+/** An action that can be performed now, as a toolbar button and a palette entry. */
+export interface AvailableAction {
+  /** For example `crash/e3`. The same action has the same id at every instant. */
   readonly id: string;
-  /** The line of the palette. */
-  readonly line: Text;
-  /** What else one may type to find it. */
-  readonly find: string;
-  readonly action: Deed;
-  /** Only for what concerns one entity: a button of its toolbar. */
-  readonly tool?: Tool;
+  readonly paletteLabel: LocalizedText;
+  /** Extra search keywords for the palette. */
+  readonly keywords: string;
+  readonly action: AnyAction;
+  /** The toolbar button, for actions on a single entity. */
+  readonly tool?: ToolbarButton;
 }
 
-export interface Tool {
+export interface ToolbarButton {
   readonly name: string;
   readonly entity: EntityId;
-  /** Whose toolbar has it as well. */
-  readonly also?: EntityId | undefined;
-  readonly label: Text;
-  /** What it does, for the button's title. */
-  readonly does: Text;
-  /** Why not now; null = it can be done. What makes no sense at all is not offered. */
-  readonly because: Because | null;
-  /** The button whose place it takes, so that the focus stays. */
-  readonly instead?: string;
+  /** Another entity whose toolbar also shows the button. */
+  readonly secondaryEntity?: EntityId | undefined;
+  readonly label: LocalizedText;
+  readonly tooltip: LocalizedText;
+  /**
+   * Why the button is disabled; null if it is enabled. Actions that do not apply at all are not
+   * listed.
+   */
+  readonly disabledReason: DisabledReason | null;
+  /** The button that this one replaces, so that focus is preserved. */
+  readonly replaces?: string;
 }
 
-export interface Because extends Text {
+export interface DisabledReason extends LocalizedText {
   readonly code: string;
 }
 
-type Given<N extends string, F extends v.ObjectEntries> = Pick<
-  VerbRecord<N, F>,
-  'on' | 'about' | 'example' | 'direct' | 'words'
+type ActionDefinitionInput<N extends string, F extends v.ObjectEntries> = Pick<
+  ActionDefinition<N, F>,
+  'requires' | 'description' | 'example' | 'dispatch' | 'phrases'
 > &
-  Partial<VerbRecord<N, F>> & { readonly fields: F };
+  Partial<ActionDefinition<N, F>> & { readonly fields: F };
 
-/** What a verb leaves out: it names nobody, refuses nothing, and is offered nowhere. */
-export function verb<const N extends string, F extends v.ObjectEntries>(
+/**
+ * Fills in the defaults: the action refers to no entities, accepts all arguments, and is never
+ * offered.
+ */
+export function defineAction<const N extends string, F extends v.ObjectEntries>(
   name: N,
-  given: Given<N, F>,
-): VerbRecord<N, F> {
+  definition: ActionDefinitionInput<N, F>,
+): ActionDefinition<N, F> {
   return {
-    verb: name,
+    name,
     processes: () => [],
-    machines: () => [],
+    hosts: () => [],
     members: () => [],
     clients: () => [],
-    takesRoles: true,
-    refuses: () => null,
-    offers: () => [],
-    label: given.words.en,
-    ...given,
+    acceptsRoleAliases: true,
+    validate: () => null,
+    getAvailable: () => [],
+    label: definition.phrases.en,
+    ...definition,
   };
 }
 
-/** A verb of which only the name is known. */
-export type AnyVerb = VerbRecord<string, v.ObjectEntries>;
+/** An action definition with its name and field types erased. */
+export type AnyActionDefinition = ActionDefinition<string, v.ObjectEntries>;
 
-/** What a verb offers for each entity of some kind. */
-interface EntityOffer<E extends Entity> {
+/** A template for building one available action per entity. */
+interface EntityActionTemplate<E extends EntityView> {
   readonly name: string;
-  /** Under which the palette knows it; absent = the same name. */
+  /** The prefix of the palette id. The default is `name`. */
   readonly id?: string;
-  readonly label: Text;
-  readonly line: (name: string) => Text;
-  readonly does: (name: string) => Text;
-  readonly find?: string;
-  readonly instead?: string;
-  /** false = makes no sense for this one now; a reason = it would, but not yet. */
-  readonly can: (one: E, scene: Scene) => boolean | Because;
-  readonly action: (name: string) => Deed;
+  readonly label: LocalizedText;
+  readonly paletteLabel: (name: string) => LocalizedText;
+  readonly tooltip: (name: string) => LocalizedText;
+  readonly keywords?: string;
+  readonly replaces?: string;
+  /**
+   * Returns false if the action does not apply to the entity, or a reason if it applies but is
+   * disabled.
+   */
+  readonly getAvailability: (view: E, scene: ActionScene) => boolean | DisabledReason;
+  readonly action: (name: string) => AnyAction;
 }
 
-export function forMembers(scene: Scene, offer: EntityOffer<MemberView>): Offer[] {
-  return forEntities(scene.members, scene, offer);
+export function buildMemberActions(
+  scene: ActionScene,
+  template: EntityActionTemplate<MemberView>,
+): AvailableAction[] {
+  return buildEntityActions(scene.members, scene, template);
 }
 
-export function forProcesses(scene: Scene, offer: EntityOffer<Process>): Offer[] {
-  const processes = scene.entities.filter((one): one is Process => 'status' in one);
-  return forEntities(processes, scene, offer);
+export function buildProcessActions(
+  scene: ActionScene,
+  template: EntityActionTemplate<ProcessView>,
+): AvailableAction[] {
+  const processes = scene.entities.filter((view): view is ProcessView => 'status' in view);
+  return buildEntityActions(processes, scene, template);
 }
 
-/** The same offer for each entity that it makes sense for. */
-export function forEntities<E extends Entity>(
+/** Builds an available action for each entity that the template applies to. */
+export function buildEntityActions<E extends EntityView>(
   entities: readonly E[],
-  scene: Scene,
-  offer: EntityOffer<E>,
-): Offer[] {
-  return entities.flatMap((one) => {
-    const can = offer.can(one, scene);
-    if (can === false) return [];
-    const { id: entity, name } = one;
+  scene: ActionScene,
+  template: EntityActionTemplate<E>,
+): AvailableAction[] {
+  return entities.flatMap((view) => {
+    const availability = template.getAvailability(view, scene);
+    if (availability === false) return [];
+    const { id: entity, name } = view;
     return {
-      id: `${offer.id ?? offer.name}/${name}`,
-      line: offer.line(name),
-      find: offer.find ?? offer.name,
-      action: offer.action(name),
+      id: `${template.id ?? template.name}/${name}`,
+      paletteLabel: template.paletteLabel(name),
+      keywords: template.keywords ?? template.name,
+      action: template.action(name),
       tool: {
-        name: offer.name,
+        name: template.name,
         entity,
-        label: offer.label,
-        does: offer.does(name),
-        because: can === true ? null : can,
-        ...(offer.instead !== undefined && { instead: offer.instead }),
+        label: template.label,
+        tooltip: template.tooltip(name),
+        disabledReason: availability === true ? null : availability,
+        ...(template.replaces !== undefined && { replaces: template.replaces }),
       },
     };
   });
 }
 
 /** A member's name, or `leader`, or `follower`. */
-export const target = name;
+export const targetSchema = name;
 
-/** A key of the store. */
-export const key = v.pipe(
+/** A key in the store. */
+export const keySchema = v.pipe(
   v.string('write a key'),
   v.minLength(1, 'the key is empty'),
   v.maxLength(256),
 );
 
-/** A client's patience; `none` lets one see the server's own text after 7 s. */
-export const patience = v.optional(limit, '5s');
+/** A client's timeout. With `none`, the server's own error appears after 7 s. */
+export const clientTimeoutSchema = v.optional(durationOrNone, '5s');
 
-/** As long as a viewer waits for an answer, in microseconds: etcdctl's --command-timeout. */
-export const CLIENT_TIMEOUT = 5_000_000;
+/** How long a viewer's request waits for a response: etcdctl's --command-timeout. */
+export const CLIENT_TIMEOUT_US = 5_000_000;
 
-/** A link leads from one machine to another one. */
-export function needsTwoEnds({ from, to }: { readonly from: string; readonly to: string }) {
+/** A link must connect two different hosts. */
+export function validateLinkEnds({ from, to }: { readonly from: string; readonly to: string }) {
   if (from !== to) return null;
   return { message: 'a link has two ends', remedy: `write another one than ${from} for one` };
 }
 
-/** `leader` and `follower` stand for whoever it is. */
-export function the(target: string): string {
+/** Adds "the" before the aliases `leader` and `follower`. */
+export function formatTargetEn(target: string): string {
   return target === 'leader' || target === 'follower' ? `the ${target}` : target;
 }
 
-export function nameKo(target: string): string {
+export function formatTargetKo(target: string): string {
   if (target === 'leader') return '리더';
   return target === 'follower' ? '팔로워' : target;
 }
 
 /** `e1 – e2`, `e1 → e2`, or `e1` alone for all of its links. */
-export function ends(link: {
+export function formatLinkEnds(link: {
   readonly from: string;
   readonly to: string | null;
   readonly oneWay: boolean;
@@ -246,48 +282,48 @@ export function ends(link: {
   return link.to === null ? link.from : `${link.from} ${link.oneWay ? '→' : '–'} ${link.to}`;
 }
 
-/** The fields of an action beside its verb as one writes them, without what is left out anyway. */
-export function writtenFields(
-  { fields }: AnyVerb,
+/** Serializes an action's fields as they are written in a scenario, omitting defaults. */
+export function serializeActionFields(
+  { fields }: AnyActionDefinition,
   action: { readonly do: string },
 ): Record<string, unknown> {
-  const written: [string, unknown][] = [];
+  const entries: [string, unknown][] = [];
   for (const [key, value] of Object.entries(action)) {
     const schema = fields[key];
     if (schema === undefined || value === undefined) continue;
-    const usual = (schema as { readonly default?: unknown }).default;
-    const text = write(schema, value);
-    if (text !== usual) written.push([key, text]);
+    const defaultValue = (schema as { readonly default?: unknown }).default;
+    const serialized = serializeValue(schema, value);
+    if (serialized !== defaultValue) entries.push([key, serialized]);
   }
-  return Object.fromEntries(written);
+  return Object.fromEntries(entries);
 }
 
-/** A schema that turns what one writes into something else carries the way back with it. */
-function write(schema: unknown, value: unknown): unknown {
-  const writer = writerOf(schema);
-  return writer === null ? value : writer(value);
+/** A schema that transforms its input carries the inverse in `metadata.write`. */
+function serializeValue(schema: unknown, value: unknown): unknown {
+  const serializer = findSerializer(schema);
+  return serializer === null ? value : serializer(value);
 }
 
-type Writer = (value: unknown) => unknown;
+type Serializer = (value: unknown) => unknown;
 
-function writerOf(part: unknown): Writer | null {
-  const { metadata, wrapped, pipe } = part as {
-    readonly metadata?: { readonly write?: Writer };
+function findSerializer(schema: unknown): Serializer | null {
+  const { metadata, wrapped, pipe } = schema as {
+    readonly metadata?: { readonly write?: Serializer };
     readonly wrapped?: unknown;
     readonly pipe?: readonly unknown[];
   };
   if (metadata?.write !== undefined) return metadata.write;
-  if (wrapped !== undefined) return writerOf(wrapped);
-  // The outermost step knows best; a pipe begins with the schema that it is built on.
+  if (wrapped !== undefined) return findSerializer(wrapped);
+  // The last step takes precedence, because a pipe starts with the schema that it extends.
   for (const step of (pipe ?? []).toReversed()) {
-    const found = writerOf(step);
-    if (found !== null) return found;
+    const stepSerializer = findSerializer(step);
+    if (stepSerializer !== null) return stepSerializer;
   }
   return null;
 }
 
-/** What is done to somebody, in words. */
-export interface Told {
-  readonly en: (whom: string) => string;
-  readonly ko: (whom: string) => string;
+/** Describes an action on a target, in each language. */
+export interface ActionPhrase {
+  readonly en: (target: string) => string;
+  readonly ko: (target: string) => string;
 }

@@ -1,157 +1,171 @@
 import * as v from 'valibot';
-import type { Around } from '../components/dispatch';
+import type { ActionContext } from '../components/dispatch';
 import type { MemberRequest } from '../components/etcd/kv/types';
-import { memberId } from '../components/etcd/members';
+import { toMemberId } from '../components/etcd/members';
 import type { FireableEvent, MemberBody, RuleName } from '../components/etcd/types';
-import { integer, parseDuration, span, writtenDuration } from '../components/values';
+import { integer, parseDuration, positiveDuration, serializeDuration } from '../components/values';
 import { withParticle } from '../i18n/korean';
-import type { Told } from './definition';
-import { type Because, forMembers, nameKo, type Scene, target, the, verb } from './definition';
-import { hasNoVote } from './process';
+import type { ActionPhrase } from './definition';
+import {
+  type ActionScene,
+  buildMemberActions,
+  type DisabledReason,
+  defineAction,
+  formatTargetEn,
+  formatTargetKo,
+  targetSchema,
+} from './definition';
+import { getNonVoterReason } from './process';
 
-/** What only members of an etcd cluster know. */
+/** Actions that apply only to members of an etcd cluster. */
 
-const transfer = verb('transfer', {
-  on: 'member',
-  about: 'Hands leadership over: etcdctl move-leader.',
+const transfer = defineAction('transfer', {
+  requires: 'member',
+  description: 'Hands leadership over: etcdctl move-leader.',
   example: { to: 'e3' },
-  fields: { to: target },
+  fields: { to: targetSchema },
   members: ({ to }) => [to],
-  direct: ({ to }, around) =>
-    tell(around.nameOf('leader'), { type: 'MOVE_LEADER', to: around.nameOf(to) }),
+  dispatch: ({ to }, context) =>
+    toMemberEvents(context.resolveName('leader'), {
+      type: 'MOVE_LEADER',
+      to: context.resolveName(to),
+    }),
   label: ({ to }) => `move leader to ${to}`,
-  words: { en: ({ to }) => `make ${the(to)} leader`, ko: ({ to }) => `${nameKo(to)} 리더 지정` },
-  offers: (scene) =>
-    forMembers(scene, {
+  phrases: {
+    en: ({ to }) => `make ${formatTargetEn(to)} leader`,
+    ko: ({ to }) => `${formatTargetKo(to)} 리더 지정`,
+  },
+  getAvailable: (scene) =>
+    buildMemberActions(scene, {
       name: 'transfer',
       label: { en: 'Make leader', ko: '리더 지정' },
-      line: (name) => ({ en: `Transfer leadership to ${name}`, ko: `${name} 리더 지정` }),
-      does: (name) => ({
+      paletteLabel: (name) => ({ en: `Transfer leadership to ${name}`, ko: `${name} 리더 지정` }),
+      tooltip: (name) => ({
         en: `The leader hands over to ${name}: etcdctl move-leader`,
         ko: `리더가 ${name}에 자리를 넘겨요: etcdctl move-leader`,
       }),
-      can: (member) =>
+      getAvailability: (member) =>
         member.status === 'running' &&
         member !== scene.leader &&
-        (hasNoVote(member) ?? objection(scene) ?? true),
+        (getNonVoterReason(member) ?? findTransferObstacle(scene) ?? true),
       action: (to) => ({ do: 'transfer', to }),
     }),
 });
 
-const addMember = verb('addMember', {
-  on: 'member',
-  about:
+const addMember = defineAction('addMember', {
+  requires: 'member',
+  description:
     'Asks the leader to add a member, as a voter or a learner, and starts it. A removed member comes back under its name once it is wiped.',
   example: { member: 'e4', learner: true },
-  fields: { member: target, learner: v.optional(v.boolean(), false) },
-  direct: ({ member, learner }, around) => [
-    ...reconfigure(around, { op: 'memberAdd', member, isLearner: learner }),
-    ...tell(member, { type: 'START', clusterState: 'added' }),
+  fields: { member: targetSchema, learner: v.optional(v.boolean(), false) },
+  dispatch: ({ member, learner }, context) => [
+    ...toReconfigureEvents(context, { op: 'memberAdd', member, isLearner: learner }),
+    ...toMemberEvents(member, { type: 'START', clusterState: 'added' }),
   ],
-  words: {
+  phrases: {
     en: ({ member, learner }) => `add ${learner ? 'learner ' : ''}${member}`,
     ko: ({ member, learner }) => `${learner ? '러너 ' : ''}${member} 추가`,
   },
-  offers: ({ leader, members, nextName }) => {
-    const vacant = members.filter(
+  getAvailable: ({ leader, members, nextName }) => {
+    const removedMembers = members.filter(
       ({ isEmpty, membership, status }) => isEmpty && membership === 'none' && status === 'stopped',
     );
-    return (leader === null ? [] : [nextName, ...vacant.map(({ name }) => name)]).flatMap(
+    return (leader === null ? [] : [nextName, ...removedMembers.map(({ name }) => name)]).flatMap(
       (member) =>
         [false, true].map((learner) => ({
           id: `add-${learner ? 'learner' : 'member'}${member === nextName ? '' : `/${member}`}`,
-          line: {
+          paletteLabel: {
             en: `Add ${learner ? 'learner' : 'member'} ${member}`,
             ko: `${learner ? '러너' : '멤버'} ${member} 추가`,
           },
-          find: 'add join',
+          keywords: 'add join',
           action: { do: 'addMember', member, learner },
         })),
     );
   },
 });
 
-const removeMember = verb('removeMember', {
-  on: 'member',
-  about: 'Asks the leader to remove a member, which ends as soon as it learns of that.',
+const removeMember = defineAction('removeMember', {
+  requires: 'member',
+  description: 'Asks the leader to remove a member, which ends as soon as it learns of that.',
   example: { member: 'e1' },
-  fields: { member: target },
+  fields: { member: targetSchema },
   members: ({ member }) => [member],
-  direct: ({ member }, around) =>
-    reconfigure(around, { op: 'memberRemove', member: around.nameOf(member) }),
+  dispatch: ({ member }, context) =>
+    toReconfigureEvents(context, { op: 'memberRemove', member: context.resolveName(member) }),
   label: ({ member }) => `remove ${member}`,
-  words: {
-    en: ({ member }) => `remove ${the(member)}`,
-    ko: ({ member }) => `${nameKo(member)} 제거`,
+  phrases: {
+    en: ({ member }) => `remove ${formatTargetEn(member)}`,
+    ko: ({ member }) => `${formatTargetKo(member)} 제거`,
   },
-  offers: ({ leader, members }) => {
+  getAvailable: ({ leader, members }) => {
     const voters = members.filter(({ membership }) => membership === 'voter');
     return members
       .filter(({ membership }) => leader !== null && membership !== 'none')
       .filter(({ membership }) => membership !== 'voter' || voters.length > 1)
       .map(({ name }) => ({
         id: `remove/${name}`,
-        line: { en: `Remove ${name} from the cluster`, ko: `${name} 제거` },
-        find: 'remove',
+        paletteLabel: { en: `Remove ${name} from the cluster`, ko: `${name} 제거` },
+        keywords: 'remove',
         action: { do: 'removeMember', member: name },
       }));
   },
 });
 
-const promote = verb('promote', {
-  on: 'member',
-  about: 'Makes a learner a voter, if it has caught up.',
+const promote = defineAction('promote', {
+  requires: 'member',
+  description: 'Makes a learner a voter, if it has caught up.',
   example: { member: 'e4' },
-  fields: { member: target },
+  fields: { member: targetSchema },
   members: ({ member }) => [member],
-  direct: ({ member }, around) =>
-    reconfigure(around, { op: 'memberPromote', member: around.nameOf(member) }),
+  dispatch: ({ member }, context) =>
+    toReconfigureEvents(context, { op: 'memberPromote', member: context.resolveName(member) }),
   label: ({ member }) => `promote ${member}`,
-  words: {
-    en: ({ member }) => `promote ${the(member)}`,
-    ko: ({ member }) => `${nameKo(member)} 승격`,
+  phrases: {
+    en: ({ member }) => `promote ${formatTargetEn(member)}`,
+    ko: ({ member }) => `${formatTargetKo(member)} 승격`,
   },
-  offers: ({ leader, members }) =>
+  getAvailable: ({ leader, members }) =>
     members
       .filter(({ membership }) => leader !== null && membership === 'learner')
       .map(({ name }) => ({
         id: `promote/${name}`,
-        line: { en: `Promote learner ${name} to a voter`, ko: `러너 ${name} 승격` },
-        find: 'promote',
+        paletteLabel: { en: `Promote learner ${name} to a voter`, ko: `러너 ${name} 승격` },
+        keywords: 'promote',
         action: { do: 'promote', member: name },
       })),
 });
 
-const compact = verb('compact', {
-  on: 'member',
-  about: 'Takes a snapshot and drops the log up to an index.',
+const compact = defineAction('compact', {
+  requires: 'member',
+  description: 'Takes a snapshot and drops the log up to an index.',
   example: { target: 'e2', index: 3 },
-  fields: { target, index: v.optional(v.nullable(integer(1, 1_000_000_000)), null) },
+  fields: { target: targetSchema, index: v.optional(v.nullable(integer(1, 1_000_000_000)), null) },
   members: (action) => [action.target],
-  direct: ({ target: whom, index }, around) =>
-    tell(around.nameOf(whom), { type: 'COMPACT', index }),
+  dispatch: ({ target: member, index }, context) =>
+    toMemberEvents(context.resolveName(member), { type: 'COMPACT', index }),
   label: (action) => `compact ${action.target}`,
-  words: {
-    en: ({ target: whom, index }) =>
-      `shorten the log of ${the(whom)}${index === null ? '' : ` to ${index}`}`,
-    ko: ({ target: whom, index }) =>
-      `${nameKo(whom)} 로그 줄이기${index === null ? '' : ` ${index}`}`,
+  phrases: {
+    en: ({ target: member, index }) =>
+      `shorten the log of ${formatTargetEn(member)}${index === null ? '' : ` to ${index}`}`,
+    ko: ({ target: member, index }) =>
+      `${formatTargetKo(member)} 로그 줄이기${index === null ? '' : ` ${index}`}`,
   },
-  offers: (scene) =>
-    forMembers(scene, {
+  getAvailable: (scene) =>
+    buildMemberActions(scene, {
       name: 'snapshot',
       id: 'compact',
       label: { en: 'Shorten log', ko: '로그 줄이기' },
-      line: (name) => ({
+      paletteLabel: (name) => ({
         en: `Snapshot and compact the log of ${name}`,
         ko: `${name} 스냅숏, 로그 컴팩션`,
       }),
-      does: (name) => ({
+      tooltip: (name) => ({
         en: `${name} writes what it has applied into a snapshot and shortens its log. That is no backup`,
         ko: `${withParticle(name, '이/가')} 적용한 것을 스냅숏으로 쓰고 로그를 줄여요. 백업은 아니에요`,
       }),
-      find: 'compact',
-      can: ({ name, status, applied, snapshot }) =>
+      keywords: 'compact',
+      getAvailability: ({ name, status, applied, snapshot }) =>
         status === 'running' &&
         (applied > snapshot.index || {
           code: 'nothingNew',
@@ -162,8 +176,12 @@ const compact = verb('compact', {
     }),
 });
 
-/** Rules that can be switched while a cluster runs, as the palette names them. */
-const RULES: readonly { readonly rule: RuleName; readonly en: string; readonly ko: string }[] = [
+/** Rules that can be switched at run time, with their labels in the command palette. */
+const SWITCHABLE_RULES: readonly {
+  readonly rule: RuleName;
+  readonly en: string;
+  readonly ko: string;
+}[] = [
   {
     rule: 'ownTermCommit',
     en: 'commit only entries of the own term',
@@ -179,9 +197,9 @@ const RULES: readonly { readonly rule: RuleName; readonly en: string; readonly k
   { rule: 'oneVotePerTerm', en: 'one vote per term', ko: '임기마다 한 표' },
 ];
 
-const set = verb('set', {
-  on: 'member',
-  about: 'Switches a rule on or off, at one member or all.',
+const set = defineAction('set', {
+  requires: 'member',
+  description: 'Switches a rule on or off, at one member or all.',
   example: { rule: 'preVote', to: false, target: 'e2' },
   fields: {
     rule: v.picklist(
@@ -189,131 +207,149 @@ const set = verb('set', {
       'write ownTermCommit, preVote, checkQuorum, persistBeforeAnswer or oneVotePerTerm',
     ),
     to: v.boolean('write true or false'),
-    target: v.optional(v.nullable(target), null),
+    target: v.optional(v.nullable(targetSchema), null),
   },
   members: (action) => (action.target === null ? [] : [action.target]),
-  direct: ({ rule, to, target: whom }, around) =>
-    around
-      .entities(/^etcd\//)
-      .filter((id) => whom === null || id === memberId(around.nameOf(whom)))
+  dispatch: ({ rule, to, target: member }, context) =>
+    context
+      .findEntities(/^etcd\//)
+      .filter((id) => member === null || id === toMemberId(context.resolveName(member)))
       .map((id) => ({ to: id, body: { type: 'SET', rule, to } satisfies MemberBody })),
   label: ({ rule, to }) => `${rule} ${to ? 'on' : 'off'}`,
-  words: {
-    en: ({ rule, to, target: whom }) =>
-      `${rule} ${to ? 'on' : 'off'}${whom === null ? '' : ` at ${the(whom)}`}`,
-    ko: ({ rule, to, target: whom }) =>
-      `${whom === null ? '' : `${nameKo(whom)} `}${rule} ${to ? '켜기' : '끄기'}`,
+  phrases: {
+    en: ({ rule, to, target: member }) =>
+      `${rule} ${to ? 'on' : 'off'}${member === null ? '' : ` at ${formatTargetEn(member)}`}`,
+    ko: ({ rule, to, target: member }) =>
+      `${member === null ? '' : `${formatTargetKo(member)} `}${rule} ${to ? '켜기' : '끄기'}`,
   },
-  offers: ({ lamp }) =>
-    (lamp === null ? [] : RULES).map(({ rule, en, ko }) => {
+  getAvailable: ({ lamp }) =>
+    (lamp === null ? [] : SWITCHABLE_RULES).map(({ rule, en, ko }) => {
       const to = lamp?.rules[rule] !== true;
       return {
         id: `rule/${rule}`,
-        line: { en: `Switch ${to ? 'on' : 'off'}: ${en}`, ko: `${ko} ${to ? '켜기' : '끄기'}` },
-        find: `${rule} rule set 규칙`,
+        paletteLabel: {
+          en: `Switch ${to ? 'on' : 'off'}: ${en}`,
+          ko: `${ko} ${to ? '켜기' : '끄기'}`,
+        },
+        keywords: `${rule} rule set 규칙`,
         action: { do: 'set', rule, to, target: null },
       };
     }),
 });
 
-/** Long enough for the followers' patience to end: a leader that writes for so long sends no heartbeats. */
-const SLOW = '3s';
+/**
+ * Longer than the followers' election timeout: a leader blocked on its disk sends no heartbeats.
+ */
+const SLOW_DISK_LATENCY = '3s';
 
-const slow = verb('slow', {
-  on: 'member',
-  about:
+const slow = defineAction('slow', {
+  requires: 'member',
+  description:
     'Each write to the disk of a member takes that long from now on; without `disk` as usual again.',
   example: { target: 'e1', disk: '300ms' },
-  fields: { target, disk: v.optional(v.nullable(span), null) },
+  fields: { target: targetSchema, disk: v.optional(v.nullable(positiveDuration), null) },
   members: (action) => [action.target],
-  direct: ({ target: whom, disk }, around) => tell(around.nameOf(whom), { type: 'SLOW', disk }),
-  label: ({ target: whom, disk }) =>
-    disk === null ? `usual disk ${whom}` : `slow disk ${whom} ${writtenDuration(disk)}`,
-  words: {
-    en: ({ target: whom, disk }) =>
+  dispatch: ({ target: member, disk }, context) =>
+    toMemberEvents(context.resolveName(member), { type: 'SLOW', disk }),
+  label: ({ target: member, disk }) =>
+    disk === null ? `usual disk ${member}` : `slow disk ${member} ${serializeDuration(disk)}`,
+  phrases: {
+    en: ({ target: member, disk }) =>
       disk === null
-        ? `let the disk of ${the(whom)} write as usual`
-        : `let each disk write of ${the(whom)} take ${writtenDuration(disk)}`,
-    ko: ({ target: whom, disk }) =>
+        ? `let the disk of ${formatTargetEn(member)} write as usual`
+        : `let each disk write of ${formatTargetEn(member)} take ${serializeDuration(disk)}`,
+    ko: ({ target: member, disk }) =>
       disk === null
-        ? `${nameKo(whom)} 디스크 원래대로`
-        : `${nameKo(whom)} 디스크 쓰기마다 ${writtenDuration(disk)}`,
+        ? `${formatTargetKo(member)} 디스크 원래대로`
+        : `${formatTargetKo(member)} 디스크 쓰기마다 ${serializeDuration(disk)}`,
   },
-  offers: (scene) => [
-    ...forMembers(scene, {
+  getAvailable: (scene) => [
+    ...buildMemberActions(scene, {
       name: 'slow',
       label: { en: 'Slow disk', ko: '느린 디스크' },
-      line: (name) => ({ en: `Slow the disk of ${name} down`, ko: `${name} 디스크 느리게` }),
-      does: (name) => ({
-        en: `Each write to the disk of ${name} takes ${SLOW}; meanwhile it sends no heartbeats`,
-        ko: `${name}의 디스크 쓰기가 매번 ${SLOW} 걸려요. 그동안 하트비트를 보내지 못해요`,
+      paletteLabel: (name) => ({
+        en: `Slow the disk of ${name} down`,
+        ko: `${name} 디스크 느리게`,
       }),
-      find: 'slow disk fsync 디스크',
-      can: ({ status, slowDisk }) => status === 'running' && slowDisk === null,
-      action: (name) => ({ do: 'slow', target: name, disk: parseDuration(SLOW) }),
+      tooltip: (name) => ({
+        en: `Each write to the disk of ${name} takes ${SLOW_DISK_LATENCY}; meanwhile it sends no heartbeats`,
+        ko: `${name}의 디스크 쓰기가 매번 ${SLOW_DISK_LATENCY} 걸려요. 그동안 하트비트를 보내지 못해요`,
+      }),
+      keywords: 'slow disk fsync 디스크',
+      getAvailability: ({ status, slowDisk }) => status === 'running' && slowDisk === null,
+      action: (name) => ({ do: 'slow', target: name, disk: parseDuration(SLOW_DISK_LATENCY) }),
     }),
-    ...forMembers(scene, {
+    ...buildMemberActions(scene, {
       name: 'usualDisk',
       label: { en: 'Usual disk', ko: '원래 디스크' },
-      line: (name) => ({
+      paletteLabel: (name) => ({
         en: `Let the disk of ${name} write as usual`,
         ko: `${name} 디스크 원래대로`,
       }),
-      does: (name) => ({
+      tooltip: (name) => ({
         en: `The disk of ${name} writes as fast as before`,
         ko: `${name}의 디스크가 전처럼 빨리 써요`,
       }),
-      find: 'usual disk fsync 디스크',
-      instead: 'slow',
-      can: ({ slowDisk }) => slowDisk !== null,
+      keywords: 'usual disk fsync 디스크',
+      replaces: 'slow',
+      getAvailability: ({ slowDisk }) => slowDisk !== null,
       action: (name) => ({ do: 'slow', target: name, disk: null }),
     }),
   ],
 });
 
-const wipe = verb('wipe', {
-  on: 'member',
-  about: 'The data directory of a member is lost, and its process with it.',
+const wipe = defineAction('wipe', {
+  requires: 'member',
+  description: 'The data directory of a member is lost, and its process with it.',
   example: { target: 'e3' },
-  fields: { target },
+  fields: { target: targetSchema },
   members: (action) => [action.target],
-  direct: (action, around) => tell(around.nameOf(action.target), { type: 'WIPE' }),
+  dispatch: (action, context) =>
+    toMemberEvents(context.resolveName(action.target), { type: 'WIPE' }),
   label: (action) => `wipe ${action.target}`,
-  words: {
-    en: (action) => `erase the data of ${the(action.target)}`,
-    ko: (action) => `${nameKo(action.target)} 데이터 삭제`,
+  phrases: {
+    en: (action) => `erase the data of ${formatTargetEn(action.target)}`,
+    ko: (action) => `${formatTargetKo(action.target)} 데이터 삭제`,
   },
-  offers: ({ members }) =>
+  getAvailable: ({ members }) =>
     members
       .filter(({ isEmpty }) => !isEmpty)
       .map(({ name }) => ({
         id: `wipe/${name}`,
-        line: { en: `Erase the data directory of ${name}`, ko: `${name} 데이터 디렉터리 삭제` },
-        find: 'wipe lose disk 디스크',
+        paletteLabel: {
+          en: `Erase the data directory of ${name}`,
+          ko: `${name} 데이터 디렉터리 삭제`,
+        },
+        keywords: 'wipe lose disk 디스크',
         action: { do: 'wipe', target: name },
       })),
 });
 
-const startMember = verb('startMember', {
-  on: 'member',
-  about:
+const startMember = defineAction('startMember', {
+  requires: 'member',
+  description:
     'Starts a stopped member with flags: `clusterState` (--initial-cluster-state: `existing` joins, `new` founds) counts for an empty data directory and stays; `forceNewCluster` makes it the only member; `dataDir` moves it to another directory, which is empty unless a snapshot was restored there.',
   example: { target: 'e1', clusterState: 'existing', forceNewCluster: true, dataDir: 'restored' },
   fields: {
-    target,
+    target: targetSchema,
     clusterState: v.optional(v.picklist(['new', 'existing'], 'write new or existing'), 'existing'),
     forceNewCluster: v.optional(v.boolean('write true or false'), false),
     dataDir: v.optional(v.pipe(v.string('write a path'), v.maxLength(200, 'write a shorter path'))),
   },
   members: (action) => [action.target],
-  direct: ({ target: whom, clusterState, forceNewCluster: force, dataDir }, around) =>
-    tell(around.nameOf(whom), { type: 'START', clusterState, force, ...(dataDir && { dataDir }) }),
-  label: (action) => `start ${action.target} ${flagOf(action)}`,
-  words: {
-    en: (action) => `start ${the(action.target)} with ${flagOf(action)}`,
-    ko: (action) => `${nameKo(action.target)} 시작, ${flagOf(action)}`,
+  dispatch: ({ target: member, clusterState, forceNewCluster: force, dataDir }, context) =>
+    toMemberEvents(context.resolveName(member), {
+      type: 'START',
+      clusterState,
+      force,
+      ...(dataDir && { dataDir }),
+    }),
+  label: (action) => `start ${action.target} ${formatStartFlag(action)}`,
+  phrases: {
+    en: (action) => `start ${formatTargetEn(action.target)} with ${formatStartFlag(action)}`,
+    ko: (action) => `${formatTargetKo(action.target)} 시작, ${formatStartFlag(action)}`,
   },
-  offers: ({ members }) =>
+  getAvailable: ({ members }) =>
     members
       .filter(({ status }) => status === 'stopped')
       .map(({ name, isEmpty, restoredTo: dataDir }) => {
@@ -324,14 +360,17 @@ const startMember = verb('startMember', {
         };
         return {
           id: `${flags.forceNewCluster ? 'force' : 'join'}/${name}`,
-          line: { en: `Start ${name} with ${flagOf(flags)}`, ko: `${name} 시작, ${flagOf(flags)}` },
-          find: 'start join recover 복구',
+          paletteLabel: {
+            en: `Start ${name} with ${formatStartFlag(flags)}`,
+            ko: `${name} 시작, ${formatStartFlag(flags)}`,
+          },
+          keywords: 'start join recover 복구',
           action: { do: 'startMember', target: name, ...flags },
         };
       }),
 });
 
-function flagOf(flags: {
+function formatStartFlag(flags: {
   readonly clusterState: string;
   readonly forceNewCluster: boolean;
   readonly dataDir?: string | undefined;
@@ -342,7 +381,7 @@ function flagOf(flags: {
     : `--initial-cluster-state=${flags.clusterState}`;
 }
 
-export const etcdVerbs = [
+export const etcdActions = [
   transfer,
   compact,
   slow,
@@ -354,16 +393,16 @@ export const etcdVerbs = [
   set,
 ] as const;
 
-function tell(member: string, body: MemberBody) {
+function toMemberEvents(member: string, body: MemberBody) {
   return [{ to: `etcd/${member}`, body }];
 }
 
-function reconfigure(around: Around, request: MemberRequest) {
-  return tell(around.nameOf('leader'), { type: 'RECONFIGURE', request });
+function toReconfigureEvents(context: ActionContext, request: MemberRequest) {
+  return toMemberEvents(context.resolveName('leader'), { type: 'RECONFIGURE', request });
 }
 
-/** Why nobody can hand over now. */
-function objection({ leader }: Scene): Because | null {
+/** Returns the reason why leadership cannot be transferred now, or null. */
+function findTransferObstacle({ leader }: ActionScene): DisabledReason | null {
   if (leader === null)
     return {
       code: 'noLeader',
@@ -378,21 +417,21 @@ function objection({ leader }: Scene): Because | null {
   };
 }
 
-export const FIRED: Readonly<Record<FireableEvent, Told>> = {
+export const FIRED_EVENT_LABELS: Readonly<Record<FireableEvent, ActionPhrase>> = {
   TIMER_FIRED: {
-    en: (whom) => `force the timeout of ${whom}`,
-    ko: (whom) => `${whom} 타임아웃 강제`,
+    en: (member) => `force the timeout of ${member}`,
+    ko: (member) => `${member} 타임아웃 강제`,
   },
   TIMEOUT_NOW: {
-    en: (whom) => `let ${whom} campaign at once`,
-    ko: (whom) => `${whom} 즉시 출마`,
+    en: (member) => `let ${member} campaign at once`,
+    ko: (member) => `${member} 즉시 출마`,
   },
   QUORUM_CHECKED: {
-    en: (whom) => `force the quorum check of ${whom}`,
-    ko: (whom) => `${whom} 쿼럼 확인 강제`,
+    en: (member) => `force the quorum check of ${member}`,
+    ko: (member) => `${member} 쿼럼 확인 강제`,
   },
   HIGHER_TERM: {
-    en: (whom) => `show ${whom} a higher term`,
-    ko: (whom) => `${whom}에 더 높은 임기`,
+    en: (member) => `show ${member} a higher term`,
+    ko: (member) => `${member}에 더 높은 임기`,
   },
 };

@@ -1,37 +1,46 @@
 import * as v from 'valibot';
-import type { ListedView, ObjectView, WorkloadView } from '../components/apiserver/objects';
-import type { Addressed } from '../components/dispatch';
-import { manifests, speaker } from '../components/kubectl/schema';
-import { lowered, spoken } from '../components/kubectl/speaker';
-import { flagsOf, lineOf, STDIN } from '../components/kubectl/typedLine';
-import type { KubectlBody, Manifest, Named, Order, Speaker } from '../components/kubectl/types';
+import type { ListedObjectView, ObjectView, WorkloadView } from '../components/apiserver/objects';
+import type { AddressedMessage } from '../components/dispatch';
+import { identitySchema, manifests } from '../components/kubectl/schema';
+import { lowercaseHeaders, withIdentity } from '../components/kubectl/speaker';
+import { formatApplyFlags, formatCommandLine, STDIN } from '../components/kubectl/typedLine';
+import type {
+  ClientIdentity,
+  KubectlBody,
+  KubectlOperation,
+  Manifest,
+  ObjectSelector,
+} from '../components/kubectl/types';
 import { integer } from '../components/values';
 import type { Pod } from '../kube/types';
 import {
-  type Entity,
-  nameKo,
-  type Offer,
-  type Scene,
-  type Tool,
-  target,
-  the,
-  verb,
+  type ActionScene,
+  type AvailableAction,
+  defineAction,
+  type EntityView,
+  formatTargetEn,
+  formatTargetKo,
+  type ToolbarButton,
+  targetSchema,
 } from './definition';
 
-/** What is done to a Kubernetes cluster from outside: through its API server, as everybody does it. */
+/** Actions on a Kubernetes cluster that go through its API server, like any client's. */
 
 const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'] as const;
 
-function tell(body: KubectlBody): readonly Addressed[] {
+function sendToKubectl(body: KubectlBody): readonly AddressedMessage[] {
   return [{ to: 'kubectl/kubectl', body }];
 }
 
-export function run(order: Order, by: Speaker): readonly Addressed[] {
-  return tell({ type: 'RUN', order: by === undefined ? order : { ...order, by } });
+export function runOperation(
+  operation: KubectlOperation,
+  by: ClientIdentity,
+): readonly AddressedMessage[] {
+  return sendToKubectl({ type: 'RUN', order: by === undefined ? operation : { ...operation, by } });
 }
 
-/** Which objects a command is about. */
-export const named = {
+/** Fields that select the objects of a command. */
+export const objectSelectorFields = {
   object: v.pipe(
     v.string('write an object such as pod/web-1'),
     v.regex(
@@ -40,7 +49,7 @@ export const named = {
     ),
     v.maxLength(300),
   ),
-  /** Where no name is given. */
+  /** Used when no name is given. */
   selector: v.optional(v.pipe(v.string('write labels such as app=web'), v.maxLength(500)), ''),
   first: v.optional(v.nullable(integer(1, 500)), null),
   namespace: v.optional(
@@ -49,30 +58,39 @@ export const named = {
   ),
 };
 
-type NamedFields = { readonly [F in keyof typeof named]: v.InferOutput<(typeof named)[F]> };
+type ObjectSelectorFields = {
+  readonly [F in keyof typeof objectSelectorFields]: v.InferOutput<
+    (typeof objectSelectorFields)[F]
+  >;
+};
 
-function namedBy({ object, selector, first, namespace }: NamedFields): Named {
+function toObjectSelector({
+  object,
+  selector,
+  first,
+  namespace,
+}: ObjectSelectorFields): ObjectSelector {
   const [type = '', name = ''] = object.split('/');
   return { type, name, selector, first, namespace };
 }
 
-/** A name says all; a selector chooses among several. */
-function refusesBoth({ object, selector, first }: NamedFields) {
+/** Rejects a name combined with `selector` or `first`. */
+function validateSelector({ object, selector, first }: ObjectSelectorFields) {
   if (!object.includes('/') || (selector === '' && first === null)) return null;
   const message = `${object} is one object, so there is nothing to choose`;
   return { field: 'object', message, remedy: `write object: ${object.split('/')[0]}` };
 }
 
 /** `pod/web-1`; `2 × pod app=web`. */
-function told({ object, selector, first }: NamedFields): string {
+function formatSelector({ object, selector, first }: ObjectSelectorFields): string {
   return [first === null ? '' : `${first} ×`, object, selector]
     .filter((part) => part !== '')
     .join(' ');
 }
 
-const apply = verb('apply', {
-  on: 'kubernetes',
-  about:
+const apply = defineAction('apply', {
+  requires: 'kubernetes',
+  description:
     'kubectl apply: creates objects, or changes them to what their manifests say. With `serverSide` the API server merges, and refuses to change a field that another `manager` owns, unless by `force`.',
   example: {
     objects: [
@@ -86,9 +104,9 @@ const apply = verb('apply', {
       v.pipe(v.string('write a name'), v.regex(/^[!-~]{1,128}$/, 'write a name such as ann')),
     ),
     force: v.optional(v.boolean('write true or false')),
-    by: speaker,
+    by: identitySchema,
   },
-  refuses: ({ force, serverSide }) =>
+  validate: ({ force, serverSide }) =>
     force && !serverSide
       ? {
           field: 'force',
@@ -96,8 +114,8 @@ const apply = verb('apply', {
           remedy: 'write serverSide: true',
         }
       : null,
-  direct: ({ objects, serverSide, manager, force, by }) =>
-    run(
+  dispatch: ({ objects, serverSide, manager, force, by }) =>
+    runOperation(
       {
         verb: 'apply',
         objects,
@@ -108,15 +126,16 @@ const apply = verb('apply', {
       },
       by,
     ),
-  label: (action) => `kubectl apply ${flagsOf(action)}${namesOf(action.objects)}`,
-  words: {
-    en: ({ objects }) => `apply ${namesOf(objects)}`,
-    ko: ({ objects }) => `${namesOf(objects)} 적용`,
+  label: (action) =>
+    `kubectl apply ${formatApplyFlags(action)}${formatManifestNames(action.objects)}`,
+  phrases: {
+    en: ({ objects }) => `apply ${formatManifestNames(objects)}`,
+    ko: ({ objects }) => `${formatManifestNames(objects)} 적용`,
   },
 });
 
-/** `deployment/web, service/web`; of many the first ones. */
-function namesOf(objects: readonly Manifest[]): string {
+/** Formats the first two manifests and counts the rest: `deployment/web, service/web +1`. */
+function formatManifestNames(objects: readonly Manifest[]): string {
   const names = objects.slice(0, 2).map(({ kind, metadata }) => {
     const { name = '?' } = (metadata ?? {}) as { readonly name?: string };
     return `${String(kind ?? '?').toLowerCase()}/${name}`;
@@ -125,274 +144,295 @@ function namesOf(objects: readonly Manifest[]): string {
   return `${names.join(', ')}${more > 0 ? ` +${more}` : ''}`;
 }
 
-const remove = verb('delete', {
-  on: 'kubernetes',
-  about:
+const remove = defineAction('delete', {
+  requires: 'kubernetes',
+  description:
     'kubectl delete: one object, or all of a type that a selector chooses; with `first` only so many. `cascade: orphan` leaves what it owns, `cascade: foreground` has that go first.',
   example: { object: 'pod', selector: 'app=web', first: 1, cascade: 'background' },
   fields: {
-    ...named,
+    ...objectSelectorFields,
     gracePeriod: v.optional(v.nullable(integer(0, 86_400)), null),
     cascade: v.optional(
       v.picklist(['background', 'foreground', 'orphan'], 'write background, foreground or orphan'),
     ),
-    by: speaker,
+    by: identitySchema,
   },
-  refuses: refusesBoth,
-  direct: ({ gracePeriod, cascade, ...fields }) =>
-    run(
-      { verb: 'delete', object: namedBy(fields), gracePeriod, ...(cascade && { cascade }) },
+  validate: validateSelector,
+  dispatch: ({ gracePeriod, cascade, ...fields }) =>
+    runOperation(
+      {
+        verb: 'delete',
+        object: toObjectSelector(fields),
+        gracePeriod,
+        ...(cascade && { cascade }),
+      },
       fields.by,
     ),
   label: ({ gracePeriod, cascade, ...fields }) =>
-    lineOf({ verb: 'delete', object: namedBy(fields), gracePeriod, cascade }),
-  words: {
-    en: (action) => `delete ${told(action)}`,
-    ko: (action) => `${told(action)} 삭제`,
+    formatCommandLine({ verb: 'delete', object: toObjectSelector(fields), gracePeriod, cascade }),
+  phrases: {
+    en: (action) => `delete ${formatSelector(action)}`,
+    ko: (action) => `${formatSelector(action)} 삭제`,
   },
-  offers: (scene) =>
-    [...objectsIn(scene), ...scene.entities.filter(isStorage).map(nameable)]
-      .filter(({ view }) => view.kind !== 'pod' || !view.isEnding)
-      .map((one) =>
-        offer(one, {
+  getAvailable: (scene) =>
+    [...listObjectTargets(scene), ...scene.entities.filter(isStorage).map(toObjectTarget)]
+      .filter(({ view }) => view.kind !== 'pod' || !view.isTerminating)
+      .map((item) =>
+        createObjectAction(item, {
           name: 'delete',
           label: { en: 'Delete', ko: '삭제' },
-          line: { en: `Delete ${one.words}`, ko: `${one.words} 삭제` },
-          does: {
-            en: `kubectl delete ${one.words}: whoever wants it to be there makes another one`,
-            ko: `kubectl delete ${one.words}: 있기를 바라는 쪽이 다시 만들어요`,
+          paletteLabel: { en: `Delete ${item.commandArgs}`, ko: `${item.commandArgs} 삭제` },
+          tooltip: {
+            en: `kubectl delete ${item.commandArgs}: whoever wants it to be there makes another one`,
+            ko: `kubectl delete ${item.commandArgs}: 있기를 바라는 쪽이 다시 만들어요`,
           },
           action: {
             do: 'delete',
-            object: one.object,
-            ...one.place,
-            ...NOTHING_CHOSEN,
+            object: item.object,
+            ...item.scope,
+            ...NO_SELECTOR,
             gracePeriod: null,
           },
         }),
       ),
 });
 
-const NOTHING_CHOSEN = { selector: '', first: null };
+const NO_SELECTOR = { selector: '', first: null };
 
-/** Whoever owns a ReplicaSet sets its size again. */
-function isScalable(one: Entity): one is WorkloadView | (ListedView & { wanted: number }) {
-  return one.kind === 'workload'
-    ? (one as WorkloadView).owner === ''
-    : one.kind === 'listed' && 'wanted' in one;
+/** An owned ReplicaSet is not scalable, because its owner would reset its size. */
+function isScalable(
+  item: EntityView,
+): item is WorkloadView | (ListedObjectView & { wanted: number }) {
+  return item.kind === 'workload'
+    ? (item as WorkloadView).owner === ''
+    : item.kind === 'listed' && 'wanted' in item;
 }
 
-const scale = verb('scale', {
-  on: 'kubernetes',
-  about:
+const scale = defineAction('scale', {
+  requires: 'kubernetes',
+  description:
     'kubectl scale: how many pods a Deployment, ReplicaSet, StatefulSet or ReplicationController shall have.',
   example: { object: 'deployment/web', replicas: 5 },
-  fields: { ...named, replicas: integer(0, 10_000), by: speaker },
-  refuses: refusesBoth,
-  direct: ({ replicas, ...fields }) =>
-    run({ verb: 'scale', object: namedBy(fields), replicas }, fields.by),
-  label: ({ replicas, ...fields }) => lineOf({ verb: 'scale', object: namedBy(fields), replicas }),
-  words: {
-    en: (action) => `scale ${told(action)} to ${action.replicas}`,
-    ko: (action) => `${told(action)} 레플리카 ${action.replicas}개로`,
+  fields: { ...objectSelectorFields, replicas: integer(0, 10_000), by: identitySchema },
+  validate: validateSelector,
+  dispatch: ({ replicas, ...fields }) =>
+    runOperation({ verb: 'scale', object: toObjectSelector(fields), replicas }, fields.by),
+  label: ({ replicas, ...fields }) =>
+    formatCommandLine({ verb: 'scale', object: toObjectSelector(fields), replicas }),
+  phrases: {
+    en: (action) => `scale ${formatSelector(action)} to ${action.replicas}`,
+    ko: (action) => `${formatSelector(action)} 레플리카 ${action.replicas}개로`,
   },
-  offers: (scene) =>
+  getAvailable: (scene) =>
     scene.entities.filter(isScalable).flatMap((view) => {
-      const one = nameable(view);
+      const item = toObjectTarget(view);
       return [view.wanted + 1, view.wanted - 1]
         .filter((replicas) => replicas >= 0)
         .map((replicas) =>
-          offer(one, {
+          createObjectAction(item, {
             name: replicas > view.wanted ? 'grow' : 'shrink',
             label:
               replicas > view.wanted
                 ? { en: 'One more', ko: '하나 더' }
                 : { en: 'One less', ko: '하나 덜' },
-            line: {
-              en: `Scale ${one.words} to ${replicas}`,
-              ko: `${one.words} 레플리카 ${replicas}개로`,
+            paletteLabel: {
+              en: `Scale ${item.commandArgs} to ${replicas}`,
+              ko: `${item.commandArgs} 레플리카 ${replicas}개로`,
             },
-            does: {
-              en: `kubectl scale ${one.words} --replicas=${replicas}`,
-              ko: `kubectl scale ${one.words} --replicas=${replicas}`,
+            tooltip: {
+              en: `kubectl scale ${item.commandArgs} --replicas=${replicas}`,
+              ko: `kubectl scale ${item.commandArgs} --replicas=${replicas}`,
             },
-            action: { do: 'scale', object: one.object, ...one.place, ...NOTHING_CHOSEN, replicas },
+            action: { do: 'scale', object: item.object, ...item.scope, ...NO_SELECTOR, replicas },
           }),
         );
     }),
 });
 
-const FILE = 'write the name of a file such as ann.yaml';
-const file = v.pipe(v.string(FILE), v.regex(/^\w[\w.-]{0,62}$/, FILE));
+const FILE_NAME_HELP = 'write the name of a file such as ann.yaml';
+const fileNameSchema = v.pipe(
+  v.string(FILE_NAME_HELP),
+  v.regex(/^\w[\w.-]{0,62}$/, FILE_NAME_HELP),
+);
 
-const save = verb('save', {
-  on: 'kubernetes',
-  about: 'kubectl get -o yaml: reads one object into a file, with its resourceVersion.',
+const save = defineAction('save', {
+  requires: 'kubernetes',
+  description: 'kubectl get -o yaml: reads one object into a file, with its resourceVersion.',
   example: { object: 'deployment/web', file: 'ann.yaml' },
   fields: {
-    object: v.pipe(named.object, v.regex(/\//, 'write TYPE/NAME, such as deployment/web')),
-    namespace: named.namespace,
-    file,
-    by: speaker,
+    object: v.pipe(
+      objectSelectorFields.object,
+      v.regex(/\//, 'write TYPE/NAME, such as deployment/web'),
+    ),
+    namespace: objectSelectorFields.namespace,
+    file: fileNameSchema,
+    by: identitySchema,
   },
-  direct: (action) =>
-    run(
-      { verb: 'save', object: namedBy({ ...action, ...NOTHING_CHOSEN }), file: action.file },
+  dispatch: (action) =>
+    runOperation(
+      { verb: 'save', object: toObjectSelector({ ...action, ...NO_SELECTOR }), file: action.file },
       action.by,
     ),
-  words: {
+  phrases: {
     en: (action) => `read ${action.object} into ${action.file}`,
     ko: (action) => `${action.file}에 ${action.object} 받기`,
   },
 });
 
-const edit = verb('edit', {
-  on: 'kubernetes',
-  about:
+const edit = defineAction('edit', {
+  requires: 'kubernetes',
+  description:
     'Changes a saved file by a strategic merge patch; `null` removes a field. The cluster hears nothing of it.',
   example: { file: 'ann.yaml', patch: { spec: { replicas: 5 } } },
   fields: {
-    file,
+    file: fileNameSchema,
     patch: v.record(v.string(), v.unknown(), 'write fields, such as { spec: { replicas: 5 } }'),
   },
-  direct: (action) => run({ verb: 'edit', file: action.file, patch: action.patch }, undefined),
-  words: { en: (action) => `edit ${action.file}`, ko: (action) => `${action.file} 고치기` },
+  dispatch: (action) =>
+    runOperation({ verb: 'edit', file: action.file, patch: action.patch }, undefined),
+  phrases: { en: (action) => `edit ${action.file}`, ko: (action) => `${action.file} 고치기` },
 });
 
-const replace = verb('replace', {
-  on: 'kubernetes',
-  about:
+const replace = defineAction('replace', {
+  requires: 'kubernetes',
+  description:
     'kubectl replace: sends a saved file whole. It is refused if it names an old resourceVersion.',
   example: { file: 'ann.yaml' },
-  fields: { file, by: speaker },
-  direct: (action) => run({ verb: 'replace', file: action.file }, action.by),
-  label: (action) => lineOf({ verb: 'replace', file: action.file }),
-  words: { en: (action) => `send ${action.file}`, ko: (action) => `${action.file} 보내기` },
+  fields: { file: fileNameSchema, by: identitySchema },
+  dispatch: (action) => runOperation({ verb: 'replace', file: action.file }, action.by),
+  label: (action) => formatCommandLine({ verb: 'replace', file: action.file }),
+  phrases: { en: (action) => `send ${action.file}`, ko: (action) => `${action.file} 보내기` },
 });
 
-const TARGETS = 'write a component or a node by its name, or a pod: pod/web-1';
+const KILL_TARGET_HELP = 'write a component or a node by its name, or a pod: pod/web-1';
 
-const kill = verb('kill', {
-  on: 'kubernetes',
-  about:
+const kill = defineAction('kill', {
+  requires: 'kubernetes',
+  description:
     'Ends at once what runs: a component, a node with everything on it (as `crash`), or the containers of a pod.',
   example: { target: 'pod/web-1', container: 'web' },
   fields: {
     target: v.union(
-      [target, v.pipe(v.string(), v.regex(/^pod\/[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/, TARGETS))],
-      TARGETS,
+      [
+        targetSchema,
+        v.pipe(v.string(), v.regex(/^pod\/[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/, KILL_TARGET_HELP)),
+      ],
+      KILL_TARGET_HELP,
     ),
-    namespace: named.namespace,
+    namespace: objectSelectorFields.namespace,
     container: v.optional(v.nullable(v.pipe(v.string(), v.maxLength(63))), null),
   },
-  processes: (action) => (podOf(action) === null ? [action.target] : []),
-  refuses: (action) =>
-    action.container === null || podOf(action) !== null
+  processes: (action) => (getTargetPodKey(action) === null ? [action.target] : []),
+  validate: (action) =>
+    action.container === null || getTargetPodKey(action) !== null
       ? null
       : {
           field: 'container',
           message: `${action.target} has no containers of its own`,
           remedy: 'name a pod, such as pod/web-1, or leave the container out',
         },
-  direct: (action, around) => {
-    const pod = podOf(action);
+  dispatch: (action, context) => {
+    const pod = getTargetPodKey(action);
     if (pod === null)
-      return around
-        .processes(action.target)
+      return context
+        .findProcesses(action.target)
         .map((to) => ({ to, body: { type: 'STOP', signal: 'KILL' } }));
     const { container } = action;
-    const node = nodeOf(around.stored(`/registry/pods/${pod}`));
+    const node = getStoredPodNode(context.getStoredValue(`/registry/pods/${pod}`));
     const body = { type: 'KILL_CONTAINER', pod, ...(container !== null && { container }) };
-    return around.has(`kubelet/${node}`) ? [{ to: `kubelet/${node}`, body }] : [];
+    return context.has(`kubelet/${node}`) ? [{ to: `kubelet/${node}`, body }] : [];
   },
   label: (action) =>
     `kill ${action.target}${action.container === null ? '' : ` ${action.container}`}`,
-  words: {
-    en: (action) => `stop ${the(action.target)}`,
-    ko: (action) => `${nameKo(action.target)} 정지`,
+  phrases: {
+    en: (action) => `stop ${formatTargetEn(action.target)}`,
+    ko: (action) => `${formatTargetKo(action.target)} 정지`,
   },
-  // Processes are offered `crash`, which is the same.
-  offers: (scene) =>
-    objectsIn(scene)
+  // Offered only for pods; processes have `crash`, which does the same.
+  getAvailable: (scene) =>
+    listObjectTargets(scene)
       .filter(({ view }) => view.kind === 'pod' && view.node !== '')
-      .map((one) =>
-        offer(one, {
+      .map((item) =>
+        createObjectAction(item, {
           name: 'stop',
           label: { en: 'Stop', ko: '정지' },
-          line: {
-            en: `Stop the containers of ${one.words} at once (kill)`,
-            ko: `${one.words} 컨테이너 정지(kill)`,
+          paletteLabel: {
+            en: `Stop the containers of ${item.commandArgs} at once (kill)`,
+            ko: `${item.commandArgs} 컨테이너 정지(kill)`,
           },
-          does: {
+          tooltip: {
             en: 'Its containers die at once; the kubelet of its node starts them again',
             ko: '컨테이너가 바로 죽어요. 노드의 kubelet이 다시 시작해요',
           },
-          action: { do: 'kill', target: one.object, ...one.place, container: null },
+          action: { do: 'kill', target: item.object, ...item.scope, container: null },
         }),
       ),
 });
 
-/** `default/web-1`; null = it is no pod. */
-function podOf({
-  target: whom,
+/** Returns a pod key such as `default/web-1`, or null if the target is not a pod. */
+function getTargetPodKey({
+  target: targetName,
   namespace,
 }: {
   readonly target: string;
   readonly namespace: string;
 }) {
-  return whom.startsWith('pod/') ? `${namespace}/${whom.slice('pod/'.length)}` : null;
+  return targetName.startsWith('pod/') ? `${namespace}/${targetName.slice('pod/'.length)}` : null;
 }
 
-/** Where a pod runs, by what lies in etcd; '' = nowhere. */
-function nodeOf(stored: string | null): string {
-  // API servers alone write there.
+/** Returns the node of a pod as stored in etcd; '' if it has none. */
+function getStoredPodNode(stored: string | null): string {
+  // The cast is safe: only API servers write this key.
   const { spec } = JSON.parse(stored ?? '{}') as Partial<Pod>;
   return spec?.nodeName ?? '';
 }
 
-/** An object in view as commands name it. */
-interface Nameable<V extends ObjectView = ObjectView> {
+/** A visible object, with the names that commands use for it. */
+interface ObjectTarget<V extends ObjectView = ObjectView> {
   readonly view: V;
   /** `pod/web-1`. */
   readonly object: string;
-  /** The same with its namespace, where that is not `default`. */
-  readonly words: string;
-  readonly place: { readonly namespace: string };
+  /** `object`, plus `-n` and the namespace unless that is `default`. */
+  readonly commandArgs: string;
+  readonly scope: { readonly namespace: string };
 }
 
-/** Nodes, pods, and whatever makes pods. */
-const isObject = (one: Entity): one is ObjectView => one.kind === 'node' || 'owner' in one;
+/** Matches nodes, pods and the workloads that create pods. */
+const isNodeOrWorkload = (item: EntityView): item is ObjectView =>
+  item.kind === 'node' || 'owner' in item;
 
-const isStorage = (one: Entity): one is ListedView => one.id.startsWith('persistentvolume');
+const isStorage = (item: EntityView): item is ListedObjectView =>
+  item.id.startsWith('persistentvolume');
 
-function objectsIn({ entities }: Scene): Nameable[] {
-  return entities.filter(isObject).map(nameable);
+function listObjectTargets({ entities }: ActionScene): ObjectTarget[] {
+  return entities.filter(isNodeOrWorkload).map(toObjectTarget);
 }
 
-export function nameable<V extends ObjectView>(view: V): Nameable<V> {
+export function toObjectTarget<V extends ObjectView>(view: V): ObjectTarget<V> {
   const object = `${view.id.slice(0, view.id.indexOf('/'))}/${view.name}`;
   const namespace = ('namespace' in view && view.namespace) || 'default';
-  const words = namespace === 'default' ? object : `${object} -n ${namespace}`;
-  return { view, object, words, place: { namespace } };
+  const commandArgs = namespace === 'default' ? object : `${object} -n ${namespace}`;
+  return { view, object, commandArgs, scope: { namespace } };
 }
 
-export function offer(
-  { view: { id } }: Nameable<ObjectView>,
-  given: Pick<Tool, 'name' | 'label' | 'does' | 'instead'> & Pick<Offer, 'line' | 'action'>,
-): Offer {
-  const { line, action, ...tool } = given;
+export function createObjectAction(
+  { view: { id } }: ObjectTarget<ObjectView>,
+  options: Pick<ToolbarButton, 'name' | 'label' | 'tooltip' | 'replaces'> &
+    Pick<AvailableAction, 'paletteLabel' | 'action'>,
+): AvailableAction {
+  const { paletteLabel, action, ...tool } = options;
   return {
     id: `${tool.name}/${id}`,
-    line,
-    find: `kubectl ${action.do} ${tool.label.en} ${tool.label.ko}`,
+    paletteLabel,
+    keywords: `kubectl ${action.do} ${tool.label.en} ${tool.label.ko}`,
     action,
-    tool: { ...tool, entity: id, because: null },
+    tool: { ...tool, entity: id, disabledReason: null },
   };
 }
 
-const request = verb('request', {
-  on: 'kubernetes',
-  about: 'Sends one HTTP request to the API server, as any client could.',
+const request = defineAction('request', {
+  requires: 'kubernetes',
+  description: 'Sends one HTTP request to the API server, as any client could.',
   example: { method: 'GET', path: '/api/v1/nodes' },
   fields: {
     method: v.optional(v.picklist(METHODS, `write one of ${METHODS.join(', ')}`), 'GET'),
@@ -403,26 +443,26 @@ const request = verb('request', {
     ),
     body: v.optional(v.unknown()),
     headers: v.optional(v.record(v.string(), v.string()), {}),
-    by: speaker,
+    by: identitySchema,
   },
-  direct: ({ method, path, body, headers, by }) =>
-    tell({
+  dispatch: ({ method, path, body, headers, by }) =>
+    sendToKubectl({
       type: 'ASK',
-      ask: spoken(
-        { method, path, headers: lowered(headers), ...(body !== undefined && { body }) },
+      ask: withIdentity(
+        { method, path, headers: lowercaseHeaders(headers), ...(body !== undefined && { body }) },
         by,
       ),
     }),
   label: ({ method, path }) => `${method} ${path}`,
-  words: {
+  phrases: {
     en: ({ method, path }) => `send ${method} ${path}`,
     ko: ({ method, path }) => `${method} ${path} 보내기`,
   },
 });
 
-const hangup = verb('hangup', {
-  on: 'kubernetes',
-  about: 'Closes a request before its end, as a client does that has seen enough of a watch.',
+const hangup = defineAction('hangup', {
+  requires: 'kubernetes',
+  description: 'Closes a request before its end, as a client does that has seen enough of a watch.',
   example: { request: 'kubectl/kubectl#7' },
   fields: {
     request: v.pipe(
@@ -430,59 +470,65 @@ const hangup = verb('hangup', {
       v.regex(/^kubectl\/[\w-]+#\d+$/, 'write the id of a request, such as kubectl/kubectl#7'),
     ),
   },
-  direct: ({ request }) => tell({ type: 'HANG_UP', request }),
-  words: {
+  dispatch: ({ request }) => sendToKubectl({ type: 'HANG_UP', request }),
+  phrases: {
     en: ({ request }) => `close request ${request}`,
     ko: ({ request }) => `요청 ${request} 끊기`,
   },
 });
 
-const flood = verb('flood', {
-  on: 'kubernetes',
-  about:
+const flood = defineAction('flood', {
+  requires: 'kubernetes',
+  description:
     'So many `callers` read `path` at once, each `rounds` times in a row; after a 429 they wait as long as they are told. Without `by` they are a controller manager gone wild: the administrator is exempt from all limits.',
   example: { callers: 20, rounds: 2 },
   fields: {
     callers: integer(1, 1_000),
     rounds: v.optional(integer(1, 20), 1),
     path: v.optional(request.fields.path, '/api/v1/pods'),
-    by: speaker,
+    by: identitySchema,
   },
-  direct: ({ callers, rounds, path, by = { user: 'system:kube-controller-manager' } }) =>
-    tell({ type: 'FLOOD', callers, rounds, ask: spoken({ method: 'GET', path }, by) }),
-  words: {
+  dispatch: ({ callers, rounds, path, by = { user: 'system:kube-controller-manager' } }) =>
+    sendToKubectl({
+      type: 'FLOOD',
+      callers,
+      rounds,
+      ask: withIdentity({ method: 'GET', path }, by),
+    }),
+  phrases: {
     en: ({ callers, path }) => `send ${callers} × GET ${path}`,
     ko: ({ callers, path }) => `GET ${path} ${callers}개 보내기`,
   },
 });
 
-const text = v.pipe(v.string('write a text'), v.maxLength(4_000_000));
+const fileTextSchema = v.pipe(v.string('write a text'), v.maxLength(4_000_000));
 
-const line = verb('kubectl', {
-  on: 'kubernetes',
-  about:
+const consoleLine = defineAction('kubectl', {
+  requires: 'kubernetes',
+  description:
     'A line of the console, as one types it. `files` (texts by their paths) are there from now on; `stdin` is what `-f -` reads.',
   example: { command: 'kubectl get pods -o wide' },
   fields: {
     command: v.pipe(v.string('write a line such as kubectl get pods'), v.maxLength(16_384)),
-    files: v.optional(v.record(v.pipe(v.string(), v.maxLength(300)), text)),
-    stdin: v.optional(text),
+    files: v.optional(v.record(v.pipe(v.string(), v.maxLength(300)), fileTextSchema)),
+    stdin: v.optional(fileTextSchema),
   },
-  direct: ({ command, files, stdin }) => tell({ type: 'TYPE', line: command, files, stdin }),
-  words: { en: ({ command }) => command, ko: ({ command }) => `${command} 입력` },
+  dispatch: ({ command, files, stdin }) =>
+    sendToKubectl({ type: 'TYPE', line: command, files, stdin }),
+  phrases: { en: ({ command }) => command, ko: ({ command }) => `${command} 입력` },
 });
 
-const interrupt = verb('interrupt', {
-  on: 'kubernetes',
-  about: 'Ctrl+C: ends the lines of the console that still run.',
+const interrupt = defineAction('interrupt', {
+  requires: 'kubernetes',
+  description: 'Ctrl+C: ends the lines of the console that still run.',
   example: {},
   fields: {},
-  direct: () => tell({ type: 'INTERRUPT' }),
-  words: { en: () => 'interrupt', ko: () => '중단' },
+  dispatch: () => sendToKubectl({ type: 'INTERRUPT' }),
+  phrases: { en: () => 'interrupt', ko: () => '중단' },
 });
 
-export const kubectlVerbs = [
-  line,
+export const kubectlActions = [
+  consoleLine,
   interrupt,
   apply,
   remove,

@@ -1,48 +1,48 @@
+/** Actions on hosts and on the programs that run on them. */
+
 import * as v from 'valibot';
-import type { ListedView, PodView, WorkloadView } from '../components/apiserver/objects';
+import type { ListedObjectView, PodView, WorkloadView } from '../components/apiserver/objects';
 import { label, quantity } from '../components/kubelet/schema';
-import { FAULTS, type KubeletView, type Load, ZONE } from '../components/kubelet/types';
+import { type KubeletView, type Load, POD_FAULTS, ZONE_LABEL } from '../components/kubelet/types';
 import { name } from '../components/values';
-import { milliValueOf } from '../kube/quantity';
+import { toMilliValue } from '../kube/quantity';
 import type { Node } from '../kube/types';
-import { type Offer, type Scene, verb } from './definition';
+import { type ActionScene, type AvailableAction, defineAction } from './definition';
 
-/** What happens to machines, and to the programs on them. */
-
-interface Switched {
+interface ZonePowerFields {
   readonly zone: string;
   readonly to: 'off' | 'on';
 }
 
-const words = {
-  en: ({ zone, to }: Switched) => `turn zone ${zone} ${to}`,
-  ko: ({ zone, to }: Switched) => `존 ${zone} ${to === 'on' ? '켜기' : '끄기'}`,
+const powerLabels = {
+  en: ({ zone, to }: ZonePowerFields) => `turn zone ${zone} ${to}`,
+  ko: ({ zone, to }: ZonePowerFields) => `존 ${zone} ${to === 'on' ? '켜기' : '끄기'}`,
 };
 
-const power = verb('power', {
-  on: 'kubernetes',
-  about: 'All nodes with the label of a zone lose their power, or get it back.',
+const powerAction = defineAction('power', {
+  requires: 'kubernetes',
+  description: 'All nodes with the label of a zone lose their power, or get it back.',
   example: { zone: 'a', to: 'off' },
   fields: { zone: name, to: v.picklist(['off', 'on'], 'write off or on') },
-  direct: ({ zone, to }, around) => {
+  dispatch: ({ zone, to }, cluster) => {
     const body = to === 'on' ? { type: 'START' } : { type: 'STOP', signal: 'KILL' };
-    return around.entities(/^kubelet\//).flatMap((id) => {
-      const stored = around.stored(id.replace('kubelet', '/registry/minions'));
+    return cluster.findEntities(/^kubelet\//).flatMap((id) => {
+      const stored = cluster.getStoredValue(id.replace('kubelet', '/registry/minions'));
       const { metadata }: Partial<Node> = JSON.parse(stored ?? '{}');
-      return metadata?.labels?.[ZONE] === zone ? { to: id, body } : [];
+      return metadata?.labels?.[ZONE_LABEL] === zone ? { to: id, body } : [];
     });
   },
-  words,
-  offers: ({ entities }) => {
-    const offers = new Map<string, Offer>();
-    const kubelets = entities.filter((one): one is KubeletView => one.kind === 'kubelet');
-    for (const { zone, isOff } of kubelets.filter((one) => v.is(name, one.zone))) {
+  phrases: powerLabels,
+  getAvailable: ({ entities }) => {
+    const available = new Map<string, AvailableAction>();
+    const kubelets = entities.filter((item): item is KubeletView => item.kind === 'kubelet');
+    for (const { zone, isOff } of kubelets.filter((item) => v.is(name, item.zone))) {
       const action = { do: 'power', zone, to: isOff ? 'on' : 'off' } as const;
       const id = `power/${zone}/${action.to}`;
-      const line = { en: `Turn zone ${zone} ${action.to}`, ko: words.ko(action) };
-      offers.set(id, { id, line, find: 'power outage', action });
+      const line = { en: `Turn zone ${zone} ${action.to}`, ko: powerLabels.ko(action) };
+      available.set(id, { id, paletteLabel: line, keywords: 'power outage', action });
     }
-    return [...offers.values()];
+    return [...available.values()];
   },
 });
 
@@ -67,25 +67,27 @@ export const faultTexts = {
 
 const POD_HELP = 'write the name of a pod, or a label such as app=web';
 
-const afflict = verb('afflict', {
-  on: 'kubernetes',
-  about:
+const afflictAction = defineAction('afflict', {
+  requires: 'kubernetes',
+  description:
     'Makes the programs of a pod, or of all that have a label now, `startSlowly`, `crash`, `hang`, `leak`, `fillDisk` or `recover`.',
   example: { pod: 'app=web', to: 'crash' },
   fields: {
     pod: v.pipe(v.string(POD_HELP), v.regex(/^([a-z0-9.-]+|[\w./-]+=[\w.-]+)$/, POD_HELP)),
     namespace: v.optional(v.string('write the name of a namespace'), 'default'),
-    to: v.picklist(FAULTS, `write one of ${FAULTS.join(', ')}`),
+    to: v.picklist(POD_FAULTS, `write one of ${POD_FAULTS.join(', ')}`),
   },
-  direct: ({ pod, namespace, to }, around) => {
+  dispatch: ({ pod, namespace, to }, cluster) => {
     const body = { type: 'AFFLICT', pod, namespace, to };
-    const { spec } = JSON.parse(around.stored(`/registry/pods/${namespace}/${pod}`) ?? '{}');
-    return around
-      .entities(/^kubelet\//)
+    const { spec } = JSON.parse(
+      cluster.getStoredValue(`/registry/pods/${namespace}/${pod}`) ?? '{}',
+    );
+    return cluster
+      .findEntities(/^kubelet\//)
       .filter((id) => pod.includes('=') || id === `kubelet/${spec?.nodeName}`)
       .map((id) => ({ to: id, body }));
   },
-  words: {
+  phrases: {
     en: ({ pod, to }) => `make ${pod} ${faultTexts.en[to]}`,
     ko: ({ pod, to }) => `${pod} ${faultTexts.ko[to]}`,
   },
@@ -104,9 +106,9 @@ export const fillTexts = {
 
 const LEAVES_HELP = 'write a quantity such as 50Mi, or all';
 
-const fill = verb('fill', {
-  on: 'kubernetes',
-  about:
+const fillAction = defineAction('fill', {
+  requires: 'kubernetes',
+  description:
     'Something outside of all pods takes the `disk` or `memory` of a node and `leaves` so much; `leaves: all` gives it back.',
   example: { target: 'node-a', what: 'disk' },
   fields: {
@@ -117,15 +119,15 @@ const fill = verb('fill', {
       '50Mi',
     ),
   },
-  refuses: ({ target }, _lab, kube) =>
-    kube === null || kube.kubelets.some((one) => one.name === target)
+  validate: ({ target }, _lab, kube) =>
+    kube === null || kube.kubelets.some((item) => item.name === target)
       ? null
       : { field: 'target', message: `${target} is no node`, remedy: 'name one of cluster.nodes' },
-  direct: ({ target, what, leaves }, around) => {
+  dispatch: ({ target, what, leaves }, cluster) => {
     const body = { type: 'FILL', what, leaves };
-    return around.processes(target).map((to) => ({ to, body }));
+    return cluster.findProcesses(target).map((to) => ({ to, body }));
   },
-  words: {
+  phrases: {
     en: ({ target, what, leaves }) =>
       `${fillTexts.en[leaves === 'all' ? 'free' : 'fill'][what]} of ${target}`,
     ko: ({ target, what, leaves }) =>
@@ -133,55 +135,66 @@ const fill = verb('fill', {
   },
 });
 
-const load = verb('load', {
-  on: 'kubernetes',
-  about:
+const loadAction = defineAction('load', {
+  requires: 'kubernetes',
+  description:
     'So much work for processors comes to the pods with a label from now on; those that are ready share it.',
   example: { label: 'app=web', cpu: '900m' },
   fields: { label, cpu: quantity, namespace: v.optional(name, 'default') },
-  direct: ({ label, namespace, cpu }, around) => {
-    const body: Load = { type: 'LOAD', label, namespace, milliCpu: milliValueOf(cpu) };
-    return around.entities(/^kubelet\//).map((to) => ({ to, body }));
+  dispatch: ({ label, namespace, cpu }, cluster) => {
+    const body: Load = { type: 'LOAD', label, namespace, milliCpu: toMilliValue(cpu) };
+    return cluster.findEntities(/^kubelet\//).map((to) => ({ to, body }));
   },
-  words: {
+  phrases: {
     en: ({ label, cpu }) => `set the load on ${label} to ${cpu} CPU`,
     ko: ({ label, cpu }) => `${label} 부하 CPU ${cpu}`,
   },
-  offers: (scene) =>
-    scene.entities.flatMap((one) => ('scales' in one ? loadOffers(one as ListedView, scene) : [])),
+  getAvailable: (scene) =>
+    scene.entities.flatMap((item) =>
+      'scales' in item ? getLoadActions(item as ListedObjectView, scene) : [],
+    ),
 });
 
 const LOAD_STEPS = [
-  { name: 'load', by: 500, label: { en: 'More load', ko: '부하 늘리기' } },
-  { name: 'unload', by: -500, label: { en: 'Less load', ko: '부하 줄이기' } },
+  { name: 'load', delta: 500, label: { en: 'More load', ko: '부하 늘리기' } },
+  { name: 'unload', delta: -500, label: { en: 'Less load', ko: '부하 줄이기' } },
 ];
 
-/** An autoscaler's buttons change the load on its target. */
-function loadOffers({ id, namespace, scales }: ListedView, { entities }: Scene): Offer[] {
-  const target = entities.find((one): one is WorkloadView | ListedView => one.id === scales);
-  const pods = entities.filter((one): one is PodView => one.id.startsWith(`pod/${namespace}/`));
-  const reach = ([key, value]: [string, string]) =>
+/** Returns an autoscaler's buttons, which change the load on its target. */
+function getLoadActions(
+  { id, namespace, scales }: ListedObjectView,
+  { entities }: ActionScene,
+): AvailableAction[] {
+  const target = entities.find(
+    (item): item is WorkloadView | ListedObjectView => item.id === scales,
+  );
+  const pods = entities.filter((item): item is PodView => item.id.startsWith(`pod/${namespace}/`));
+  const countMatchingPods = ([key, value]: [string, string]) =>
     pods.filter(({ labels }) => labels[key] === value).length;
-  // A load names one label: the one that has a load already, or else the one that the fewest strangers have too.
-  const own: string[] = Object.entries(target?.selector ?? {})
-    .sort((a, b) => reach(a) - reach(b))
-    .map((one) => one.join('='));
-  const before = entities
-    .find((one): one is KubeletView => one.kind === 'kubelet' && 'loads' in one)
-    ?.loads?.find((one) => one.namespace === namespace && own.includes(one.label));
-  const { label: on = own[0], milliCpu = 0 } = before ?? {};
-  if (!v.is(label, on)) return [];
-  return LOAD_STEPS.filter(({ by }) => by > 0 || milliCpu > 0).map(({ by, ...tool }) => {
-    const cpu = `${Math.max(0, milliCpu + by)}m`;
-    const line = { en: `Set the load on ${on} to ${cpu} CPU`, ko: `${on} 부하 CPU ${cpu}` };
+  // A load names one label: the one that already has a load, or else the one shared by the fewest
+  // other pods.
+  const selectorLabels: string[] = Object.entries(target?.selector ?? {})
+    .sort((a, b) => countMatchingPods(a) - countMatchingPods(b))
+    .map((item) => item.join('='));
+  const currentLoad = entities
+    .find((item): item is KubeletView => item.kind === 'kubelet' && 'loads' in item)
+    ?.loads?.find((item) => item.namespace === namespace && selectorLabels.includes(item.label));
+  const { label: targetLabel = selectorLabels[0], milliCpu = 0 } = currentLoad ?? {};
+  if (!v.is(label, targetLabel)) return [];
+  return LOAD_STEPS.filter(({ delta }) => delta > 0 || milliCpu > 0).map(({ delta, ...tool }) => {
+    const cpu = `${Math.max(0, milliCpu + delta)}m`;
+    const line = {
+      en: `Set the load on ${targetLabel} to ${cpu} CPU`,
+      ko: `${targetLabel} 부하 CPU ${cpu}`,
+    };
     return {
       id: `${tool.name}/${id}`,
-      line,
-      find: `hpa autoscaler ${tool.label.en} ${tool.label.ko}`,
-      action: { do: 'load', label: on, namespace, cpu },
-      tool: { ...tool, entity: id, also: scales, does: line, because: null },
+      paletteLabel: line,
+      keywords: `hpa autoscaler ${tool.label.en} ${tool.label.ko}`,
+      action: { do: 'load', label: targetLabel, namespace, cpu },
+      tool: { ...tool, entity: id, secondaryEntity: scales, tooltip: line, disabledReason: null },
     };
   });
 }
 
-export const kubeletVerbs = [load, power, afflict, fill] as const;
+export const kubeletActions = [loadAction, powerAction, afflictAction, fillAction] as const;

@@ -1,50 +1,55 @@
 import * as v from 'valibot';
-import { READ_MODES, readModesOf } from '../components/laboratory/types';
-import { suggestion } from '../components/suggest';
-import { name, span } from '../components/values';
-import type { Told } from './definition';
-import { verb } from './definition';
+import { getReadModes, READ_MODES } from '../components/laboratory/types';
+import { formatSuggestion } from '../components/suggest';
+import { name, positiveDuration } from '../components/values';
+import type { ActionPhrase } from './definition';
+import { defineAction } from './definition';
 
-/** What concerns only the laboratory's own clients. */
+/** Actions that apply only to the consistency lab's clients. */
 
-const clients = verb('clients', {
-  on: 'laboratory',
-  about: 'How often each client of the laboratory sends an operation.',
+const clients = defineAction('clients', {
+  requires: 'laboratory',
+  description: 'How often each client of the laboratory sends an operation.',
   example: { every: '50ms' },
   fields: {
     every: v.pipe(
-      span,
+      positiveDuration,
       v.minValue(10_000, 'a client sends at most once in 10ms'),
       v.maxValue(10_000_000, 'a client sends at least once in 10s'),
     ),
   },
-  direct: ({ every }, around) =>
-    around.entities(/^lab\/[^/]+\/[cr]\d+$/).map((to) => ({ to, body: { type: 'PACE', every } })),
+  dispatch: ({ every }, context) =>
+    context
+      .findEntities(/^lab\/[^/]+\/[cr]\d+$/)
+      .map((to) => ({ to, body: { type: 'PACE', every } })),
   label: ({ every }) => `clients: one op per ${every / 1_000} ms`,
-  words: {
+  phrases: {
     en: ({ every }) => `let each client send once in ${every / 1_000} ms`,
     ko: ({ every }) => `클라이언트 요청 간격 ${every / 1_000} ms`,
   },
 });
 
-const MODES = [...new Set(Object.values(READ_MODES).flat())];
+const ALL_READ_MODES = [...new Set(Object.values(READ_MODES).flat())];
 
-const reads = verb('reads', {
-  on: 'laboratory',
-  about: 'What kind of read the clients of one lane of the laboratory ask for.',
+const reads = defineAction('reads', {
+  requires: 'laboratory',
+  description: 'What kind of read the clients of one lane of the laboratory ask for.',
   example: { lane: 'etcd', mode: 'serializable' },
-  fields: { lane: name, mode: v.picklist(MODES, `write one of ${MODES.join(', ')}`) },
-  refuses({ lane, mode }, lab) {
+  fields: {
+    lane: name,
+    mode: v.picklist(ALL_READ_MODES, `write one of ${ALL_READ_MODES.join(', ')}`),
+  },
+  validate({ lane, mode }, lab) {
     if (lab === null) return null;
-    const found = lab.lanes.find((one) => one.name === lane);
-    const names = lab.lanes.map((one) => one.name);
-    if (found === undefined)
+    const laneSpec = lab.lanes.find((candidate) => candidate.name === lane);
+    const names = lab.lanes.map((candidate) => candidate.name);
+    if (laneSpec === undefined)
       return {
         field: 'lane',
         message: `there is no lane ${lane}`,
-        remedy: suggestion(lane, names) || `write one of ${names.join(', ')}`,
+        remedy: formatSuggestion(lane, names) || `write one of ${names.join(', ')}`,
       };
-    const modes = readModesOf(found.protocol.kind);
+    const modes = getReadModes(laneSpec.protocol.kind);
     if (modes.includes(mode)) return null;
     return modes.length === 0
       ? {
@@ -58,21 +63,21 @@ const reads = verb('reads', {
           remedy: `write one of ${modes.join(', ')}`,
         };
   },
-  direct: ({ lane, mode }, around) =>
-    around
-      .entities(new RegExp(`^lab/${lane}/n\\d+$`))
+  dispatch: ({ lane, mode }, context) =>
+    context
+      .findEntities(new RegExp(`^lab/${lane}/n\\d+$`))
       .map((to) => ({ to, body: { type: 'READS', mode } })),
   label: ({ lane, mode }) => `${lane}: ${mode} reads`,
-  words: {
+  phrases: {
     en: ({ lane, mode }) => `ask ${lane} for ${mode} reads`,
     ko: ({ lane, mode }) => `${lane} 읽기를 ${mode}로`,
   },
 });
 
-export const laboratoryVerbs = [clients, reads] as const;
+export const labActions = [clients, reads] as const;
 
 /** Statechart events of a lab's processes that `fire` can trigger, with their descriptions. */
-export const LAB_FIRE_EVENTS: Readonly<Record<string, Told>> = {
+export const LAB_FIRE_EVENTS: Readonly<Record<string, ActionPhrase>> = {
   GIVE_UP: { en: (whom) => `let ${whom} give up`, ko: (whom) => `${whom} 기다림 중단` },
   OUT_OF_TIME: { en: (whom) => `let ${whom} run out of time`, ko: (whom) => `${whom} 시간 초과` },
   REPLAY_SENT: {

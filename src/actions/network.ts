@@ -1,262 +1,279 @@
 import * as v from 'valibot';
-import type { Around } from '../components/dispatch';
-import { FLAPPER, type FlapperBody } from '../components/network/flapper';
+import type { ActionContext } from '../components/dispatch';
+import { FLAPPER_ID, type FlapperBody } from '../components/network/flapper';
 import type { NetworkAction } from '../components/network/types';
-import { linkFields, linkQuality, span } from '../components/values';
+import { linkFields, linkQualityFields, positiveDuration } from '../components/values';
 import { withParticle } from '../i18n/korean';
 import {
-  ends,
-  forProcesses,
-  nameKo,
-  needsTwoEnds,
-  type Process,
-  type Scene,
-  target,
-  the,
-  verb,
+  type ActionScene,
+  buildProcessActions,
+  defineAction,
+  formatLinkEnds,
+  formatTargetEn,
+  formatTargetKo,
+  type ProcessView,
+  targetSchema,
+  validateLinkEnds,
 } from './definition';
 
-/** What can be done to the wires between machines. */
+/** Actions on the links between hosts. */
 
-const partition = verb('partition', {
-  on: 'network',
-  about: 'Cuts every pair of machines that share no group; one in two groups is a bridge.',
+const partition = defineAction('partition', {
+  requires: 'network',
+  description: 'Cuts every pair of machines that share no group; one in two groups is a bridge.',
   example: { groups: [['e1'], ['e2', 'e3']] },
   fields: {
     groups: v.pipe(
-      v.array(v.pipe(v.array(target), v.minLength(1, 'somebody is in a group'))),
+      v.array(v.pipe(v.array(targetSchema), v.minLength(1, 'somebody is in a group'))),
       v.minLength(2, 'a partition has at least two groups'),
     ),
   },
-  machines: ({ groups }) => groups.flat(),
-  takesRoles: false,
-  direct: (action, around) => [toNetwork(action, around)],
-  label: ({ groups }) => `cut ${sides(groups)}`,
-  words: {
-    en: ({ groups }) => `cut ${sides(groups)}`,
-    ko: ({ groups }) => `네트워크 끊기 ${sides(groups)}`,
+  hosts: ({ groups }) => groups.flat(),
+  acceptsRoleAliases: false,
+  dispatch: (action, context) => [toNetworkMessage(action, context)],
+  label: ({ groups }) => `cut ${formatSides(groups)}`,
+  phrases: {
+    en: ({ groups }) => `cut ${formatSides(groups)}`,
+    ko: ({ groups }) => `네트워크 끊기 ${formatSides(groups)}`,
   },
 });
 
-const zoneWords = {
+const zonePhrases = {
   en: ({ zones }: { readonly zones: readonly string[] }) => `cut zone ${zones.join(', ')} off`,
   ko: ({ zones }: { readonly zones: readonly string[] }) => `존 ${zones.join(', ')} 끊기`,
 };
 
-const cutZones = verb('cutZones', {
-  on: 'kubernetes',
-  about: 'A partition in which each of these `zones` is a group, and all other machines are one.',
+const cutZones = defineAction('cutZones', {
+  requires: 'kubernetes',
+  description:
+    'A partition in which each of these `zones` is a group, and all other machines are one.',
   example: { zones: ['a'] },
-  fields: { zones: v.pipe(v.array(target), v.minLength(1, 'name a zone')) },
-  refuses: ({ zones }, _lab, kube) => {
+  fields: { zones: v.pipe(v.array(targetSchema), v.minLength(1, 'name a zone')) },
+  validate: ({ zones }, _lab, kube) => {
     const unknown = zones.find((zone) => !Object.hasOwn(kube?.zones ?? {}, zone));
     return unknown === undefined
       ? null
       : { field: 'zones', message: `there is no zone ${unknown}`, remedy: 'give a node this zone' };
   },
-  direct: ({ zones }, around) => {
-    const groups = zones.map(around.machinesIn);
-    const rest = around.machines().filter((one) => !groups.some((group) => group.includes(one)));
-    return [toNetwork({ do: 'partition', groups: [...groups, rest] }, around)];
+  dispatch: ({ zones }, context) => {
+    const groups = zones.map(context.getHostsInZone);
+    const rest = context.getHosts().filter((item) => !groups.some((group) => group.includes(item)));
+    return [toNetworkMessage({ do: 'partition', groups: [...groups, rest] }, context)];
   },
-  words: zoneWords,
-  offers: ({ network }) =>
+  phrases: zonePhrases,
+  getAvailable: ({ network }) =>
     Object.keys(network?.zones ?? {})
-      .filter((zone, _, all) => all.length > 1 && v.is(target, zone))
+      .filter((zone, _, all) => all.length > 1 && v.is(targetSchema, zone))
       .map((zone) => {
         const action = { do: 'cutZones', zones: [zone] };
-        const line = { en: `Cut zone ${zone} off`, ko: zoneWords.ko(action) };
-        return { id: `cutZones/${zone}`, line, find: 'partition 분할', action };
+        const line = { en: `Cut zone ${zone} off`, ko: zonePhrases.ko(action) };
+        return { id: `cutZones/${zone}`, paletteLabel: line, keywords: 'partition 분할', action };
       }),
 });
 
-const heal = verb('heal', {
-  on: 'network',
-  about: 'Removes every cut.',
+const heal = defineAction('heal', {
+  requires: 'network',
+  description: 'Removes every cut.',
   example: {},
   fields: {},
-  // A healed network stays healed: nobody flaps any more.
-  direct: (action, around) => [
-    ...(around.has(FLAPPER) ? [{ to: FLAPPER, body: { type: 'REST' } }] : []),
-    toNetwork(action, around),
+  // Healing also stops all flapping, so that the network stays healed.
+  dispatch: (action, context) => [
+    ...(context.has(FLAPPER_ID) ? [{ to: FLAPPER_ID, body: { type: 'REST' } }] : []),
+    toNetworkMessage(action, context),
   ],
   label: () => 'heal',
-  words: { en: () => 'heal the network', ko: () => '네트워크 복구' },
-  offers: ({ network }) =>
+  phrases: { en: () => 'heal the network', ko: () => '네트워크 복구' },
+  getAvailable: ({ network }) =>
     network !== null && (network.cuts.length > 0 || network.flapping.length > 0)
       ? [
           {
             id: 'heal',
-            line: { en: 'Heal', ko: '네트워크 복구' },
-            find: 'heal mend 잇기 복구',
+            paletteLabel: { en: 'Heal', ko: '네트워크 복구' },
+            keywords: 'heal mend 잇기 복구',
             action: { do: 'heal' },
           },
         ]
       : [],
 });
 
-const cut = verb('cut', {
-  on: 'network',
-  about: 'Cuts one link, in both directions or one.',
+const cut = defineAction('cut', {
+  requires: 'network',
+  description: 'Cuts one link, in both directions or one.',
   example: { from: 'e1', to: 'e2', oneWay: true },
-  fields: { from: target, to: target, oneWay: v.optional(v.boolean(), false) },
-  machines: ({ from, to }) => [from, to],
-  refuses: needsTwoEnds,
-  direct: (action, around) => {
-    const [from, to] = [around.nameOf(action.from), around.nameOf(action.to)];
-    return [toNetwork({ ...action, from, to }, around)];
+  fields: { from: targetSchema, to: targetSchema, oneWay: v.optional(v.boolean(), false) },
+  hosts: ({ from, to }) => [from, to],
+  validate: validateLinkEnds,
+  dispatch: (action, context) => {
+    const [from, to] = [context.resolveName(action.from), context.resolveName(action.to)];
+    return [toNetworkMessage({ ...action, from, to }, context)];
   },
-  label: (action) => `cut ${ends(action)}`,
-  words: { en: (action) => `cut ${ends(action)}`, ko: (action) => `${ends(action)} 끊기` },
+  label: (action) => `cut ${formatLinkEnds(action)}`,
+  phrases: {
+    en: (action) => `cut ${formatLinkEnds(action)}`,
+    ko: (action) => `${formatLinkEnds(action)} 끊기`,
+  },
 });
 
-const isolate = verb('isolate', {
-  on: 'network',
-  about: 'Cuts a machine off from all others.',
+const isolate = defineAction('isolate', {
+  requires: 'network',
+  description: 'Cuts a machine off from all others.',
   example: { target: 'leader' },
-  fields: { target },
-  machines: (action) => [action.target],
-  direct: (action, around) => [
-    toNetwork({ ...action, target: around.nameOf(action.target) }, around),
+  fields: { target: targetSchema },
+  hosts: (action) => [action.target],
+  dispatch: (action, context) => [
+    toNetworkMessage({ ...action, target: context.resolveName(action.target) }, context),
   ],
   label: (action) => `isolate ${action.target}`,
-  words: {
-    en: (action) => `isolate ${the(action.target)}`,
-    ko: (action) => `${nameKo(action.target)} 고립`,
+  phrases: {
+    en: (action) => `isolate ${formatTargetEn(action.target)}`,
+    ko: (action) => `${formatTargetKo(action.target)} 고립`,
   },
-  offers: (scene) =>
-    forProcesses(scene, {
+  getAvailable: (scene) =>
+    buildProcessActions(scene, {
       name: 'isolate',
       label: { en: 'Isolate', ko: '고립' },
-      line: (name) => ({ en: `Isolate ${name} from the network`, ko: `${name} 고립` }),
-      does: (name) => ({
+      paletteLabel: (name) => ({ en: `Isolate ${name} from the network`, ko: `${name} 고립` }),
+      tooltip: (name) => ({
         en: `All links between ${name} and the others are cut`,
         ko: `${withParticle(name, '와/과')} 나머지 사이의 링크를 모두 끊어요`,
       }),
-      can: (one) => isLinked(one, scene) && reachOf(one.name, scene) !== 'alone',
+      getAvailability: (item) =>
+        hasLinks(item, scene) && getConnectivity(item.name, scene) !== 'alone',
       action: (name) => ({ do: 'isolate', target: name }),
     }),
 });
 
-const mend = verb('mend', {
-  on: 'network',
-  about: 'Takes the cut of one link back, or all cuts of one machine.',
+const reconnect = defineAction('mend', {
+  requires: 'network',
+  description: 'Takes the cut of one link back, or all cuts of one machine.',
   example: { from: 'e1', to: 'e3' },
   fields: {
-    from: target,
-    to: v.optional(v.nullable(target), null),
+    from: targetSchema,
+    to: v.optional(v.nullable(targetSchema), null),
     oneWay: v.optional(v.boolean('write true or false'), false),
   },
-  machines: ({ from, to }) => (to === null ? [from] : [from, to]),
-  direct: (action, around) => {
-    const to = action.to === null ? null : around.nameOf(action.to);
-    return [toNetwork({ ...action, from: around.nameOf(action.from), to }, around)];
+  hosts: ({ from, to }) => (to === null ? [from] : [from, to]),
+  dispatch: (action, context) => {
+    const to = action.to === null ? null : context.resolveName(action.to);
+    return [toNetworkMessage({ ...action, from: context.resolveName(action.from), to }, context)];
   },
-  label: (action) => `reconnect ${ends(action)}`,
-  words: {
-    en: (action) => `reconnect ${ends(action)}`,
-    ko: (action) => `${ends(action)} 다시 연결`,
+  label: (action) => `reconnect ${formatLinkEnds(action)}`,
+  phrases: {
+    en: (action) => `reconnect ${formatLinkEnds(action)}`,
+    ko: (action) => `${formatLinkEnds(action)} 다시 연결`,
   },
-  offers: (scene) =>
-    forProcesses(scene, {
+  getAvailable: (scene) =>
+    buildProcessActions(scene, {
       name: 'reconnect',
       label: { en: 'Reconnect', ko: '다시 연결' },
-      line: (name) => ({ en: `Reconnect ${name}`, ko: `${name} 다시 연결` }),
-      does: (name) => ({
+      paletteLabel: (name) => ({ en: `Reconnect ${name}`, ko: `${name} 다시 연결` }),
+      tooltip: (name) => ({
         en: `The cut links of ${name} carry messages again`,
         ko: `${name}의 끊긴 링크가 다시 메시지를 날라요`,
       }),
-      instead: 'isolate',
-      can: (one) => isLinked(one, scene) && reachOf(one.name, scene) !== 'whole',
+      replaces: 'isolate',
+      getAvailability: (item) =>
+        hasLinks(item, scene) && getConnectivity(item.name, scene) !== 'whole',
       action: (name) => ({ do: 'mend', from: name, to: null, oneWay: false }),
     }),
 });
 
-const link = verb('link', {
-  on: 'network',
-  about: 'Changes what one link is like.',
+const link = defineAction('link', {
+  requires: 'network',
+  description: 'Changes what one link is like.',
   example: { from: 'e1', to: 'e2', oneWay: true, latency: '50ms', loss: 0.2 },
   fields: linkFields,
-  machines: ({ from, to }) => [from, to],
-  takesRoles: false,
-  refuses: needsTwoEnds,
-  direct: (action, around) => [toNetwork(action, around)],
-  label: (action) => `link ${ends(action)}`,
-  words: {
-    en: (action) => `change the link ${ends(action)}`,
-    ko: (action) => `${ends(action)} 링크 변경`,
+  hosts: ({ from, to }) => [from, to],
+  acceptsRoleAliases: false,
+  validate: validateLinkEnds,
+  dispatch: (action, context) => [toNetworkMessage(action, context)],
+  label: (action) => `link ${formatLinkEnds(action)}`,
+  phrases: {
+    en: (action) => `change the link ${formatLinkEnds(action)}`,
+    ko: (action) => `${formatLinkEnds(action)} 링크 변경`,
   },
 });
 
-const network = verb('network', {
-  on: 'network',
-  about: 'Changes what all links are like; single links lose what they had of their own.',
+const network = defineAction('network', {
+  requires: 'network',
+  description: 'Changes what all links are like; single links lose what they had of their own.',
   example: { latency: '20ms', jitter: '5ms', loss: 0.1, duplicate: 0, reorder: false },
-  fields: linkQuality,
-  direct: (action, around) => [toNetwork(action, around)],
+  fields: linkQualityFields,
+  dispatch: (action, context) => [toNetworkMessage(action, context)],
   label: () => 'all links changed',
-  words: { en: () => 'change all links', ko: () => '모든 링크 변경' },
+  phrases: { en: () => 'change all links', ko: () => '모든 링크 변경' },
 });
 
-const flap = verb('flap', {
-  on: 'network',
-  about: 'Cuts a machine off for half of every round, until the network is healed.',
+const flap = defineAction('flap', {
+  requires: 'network',
+  description: 'Cuts a machine off for half of every round, until the network is healed.',
   example: { target: 'e2', every: '3s' },
   fields: {
-    target,
-    every: v.optional(v.pipe(span, v.minValue(20_000, 'a round lasts at least 20ms')), '2s'),
+    target: targetSchema,
+    every: v.optional(
+      v.pipe(positiveDuration, v.minValue(20_000, 'a round lasts at least 20ms')),
+      '2s',
+    ),
   },
-  machines: (action) => [action.target],
-  direct: ({ target: whom, every }, around) => {
-    const members = around.machines();
-    const body: FlapperBody = { type: 'FLAP', target: around.nameOf(whom), every, members };
-    return [{ to: FLAPPER, body }];
+  hosts: (action) => [action.target],
+  dispatch: ({ target: targetName, every }, context) => {
+    const members = context.getHosts();
+    const body: FlapperBody = {
+      type: 'FLAP',
+      target: context.resolveName(targetName),
+      every,
+      members,
+    };
+    return [{ to: FLAPPER_ID, body }];
   },
   label: (action) => `flap ${action.target}`,
-  words: {
-    en: (action) => `let ${the(action.target)} flap`,
-    ko: (action) => `${nameKo(action.target)} 플래핑`,
+  phrases: {
+    en: (action) => `let ${formatTargetEn(action.target)} flap`,
+    ko: (action) => `${formatTargetKo(action.target)} 플래핑`,
   },
 });
 
-export const networkVerbs = [
+export const networkActions = [
   partition,
   cutZones,
   heal,
   cut,
   isolate,
-  mend,
+  reconnect,
   link,
   network,
   flap,
 ] as const;
 
-type Bare = NetworkAction extends infer A
+type NetworkActionFields = NetworkAction extends infer A
   ? A extends NetworkAction
     ? Omit<A, 'type' | 'members'>
     : never
   : never;
 
-/** The network hears the verb itself, with the names of all machines of that moment. */
-function toNetwork(action: Bare, around: Around) {
-  return { to: 'network', body: { ...action, type: 'network', members: around.machines() } };
+/** The network receives the action itself, with the names of all current hosts. */
+function toNetworkMessage(action: NetworkActionFields, context: ActionContext) {
+  return { to: 'network', body: { ...action, type: 'network', members: context.getHosts() } };
 }
 
-/** Whether a process runs on a machine that is called like it, and has links. */
-function isLinked({ name, status }: Process, { network }: Scene): boolean {
+/** Whether the process is running on a host of the same name that has links. */
+function hasLinks({ name, status }: ProcessView, { network }: ActionScene): boolean {
   return status === 'running' && network?.links.some(({ from }) => from === name) === true;
 }
 
-/** How many of a machine's links are cut. */
-export type Reach = 'whole' | 'partly' | 'alone';
+/** Whether none, some or all of a host's links are cut. */
+export type Connectivity = 'whole' | 'partly' | 'alone';
 
-export function reachOf(name: string, { network }: Pick<Scene, 'network'>): Reach {
-  const own = network?.links.filter(({ from, to }) => from === name || to === name) ?? [];
-  const severed = own.filter((one) => one.cut).length;
-  if (severed === 0) return 'whole';
-  return severed < own.length ? 'partly' : 'alone';
+export function getConnectivity(
+  name: string,
+  { network }: Pick<ActionScene, 'network'>,
+): Connectivity {
+  const hostLinks = network?.links.filter(({ from, to }) => from === name || to === name) ?? [];
+  const cutCount = hostLinks.filter((item) => item.cut).length;
+  if (cutCount === 0) return 'whole';
+  return cutCount < hostLinks.length ? 'partly' : 'alone';
 }
 
-function sides(groups: readonly (readonly string[])[]): string {
+function formatSides(groups: readonly (readonly string[])[]): string {
   return groups.map((group) => group.join(' ')).join(' | ');
 }

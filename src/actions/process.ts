@@ -1,29 +1,32 @@
 import * as v from 'valibot';
 import type { MemberView } from '../components/etcd/types';
-import { parseActor } from '../components/laboratory/sim/actor';
+import { parseActorAddress } from '../components/laboratory/sim/actor';
 import type { LabSpec } from '../components/laboratory/types';
-import { kindOf } from '../components/machines';
-import { suggestion } from '../components/suggest';
+import { getEntityKind } from '../components/machines';
+import { formatSuggestion } from '../components/suggest';
 import { withParticle } from '../i18n/korean';
 import {
-  type Because,
-  forMembers,
-  forProcesses,
-  nameKo,
-  type Process,
-  type Told,
-  target,
-  the,
-  verb,
+  type ActionPhrase,
+  buildMemberActions,
+  buildProcessActions,
+  type DisabledReason,
+  defineAction,
+  formatTargetEn,
+  formatTargetKo,
+  type ProcessView,
+  targetSchema,
 } from './definition';
 
-/** What can be done to the processes of any component, as its `names.ts` names them. */
+/**
+ * Actions on the processes that components list in their metadata: restart, resume, crash, pause
+ * and fire.
+ */
 
-const runs = ({ status }: Process) => status === 'running';
-const leads = ({ role }: MemberView) => role === 'leader';
+const isRunning = ({ status }: ProcessView) => status === 'running';
+const isLeader = ({ role }: MemberView) => role === 'leader';
 
-/** Who has no vote never campaigns and cannot be made leader. */
-export function hasNoVote({ membership, name }: MemberView): Because | null {
+/** Explains why a member cannot campaign or become leader; null for a voter. */
+export function getNonVoterReason({ membership, name }: MemberView): DisabledReason | null {
   if (membership === 'voter') return null;
   return membership === 'learner'
     ? {
@@ -38,129 +41,131 @@ export function hasNoVote({ membership, name }: MemberView): Because | null {
       };
 }
 
-const restart = verb('restart', {
-  on: 'process',
-  about: 'Starts a stopped process again from what its disk holds.',
+const restart = defineAction('restart', {
+  requires: 'process',
+  description: 'Starts a stopped process again from what its disk holds.',
   example: { target: 'e1' },
-  fields: { target },
+  fields: { target: targetSchema },
   processes: (action) => [action.target],
-  direct: (action, around) => tell(around.processes(action.target), { type: 'START' }),
-  words: {
-    en: (action) => `restart ${the(action.target)}`,
-    ko: (action) => `${nameKo(action.target)} 재시작`,
+  dispatch: (action, context) => sendToAll(context.findProcesses(action.target), { type: 'START' }),
+  phrases: {
+    en: (action) => `restart ${formatTargetEn(action.target)}`,
+    ko: (action) => `${formatTargetKo(action.target)} 재시작`,
   },
   label: (action) => `restart ${action.target}`,
-  offers: (scene) =>
-    forProcesses(scene, {
+  getAvailable: (scene) =>
+    buildProcessActions(scene, {
       name: 'restart',
       label: { en: 'Restart', ko: '재시작' },
-      line: (name) => ({ en: `Restart ${name}`, ko: `${name} 재시작` }),
-      does: (name) => ({
+      paletteLabel: (name) => ({ en: `Restart ${name}`, ko: `${name} 재시작` }),
+      tooltip: (name) => ({
         en: `${name} starts again from what its disk holds`,
         ko: `${withParticle(name, '이/가')} 디스크에 있는 것에서 다시 시작해요`,
       }),
-      instead: 'stop',
-      can: ({ status }) => status === 'stopped',
+      replaces: 'stop',
+      getAvailability: ({ status }) => status === 'stopped',
       action: (name) => ({ do: 'restart', target: name }),
     }),
 });
 
-const resume = verb('resume', {
-  on: 'process',
-  about: 'Lets a paused process go on.',
+const resume = defineAction('resume', {
+  requires: 'process',
+  description: 'Lets a paused process go on.',
   example: { target: 'e2' },
-  fields: { target },
+  fields: { target: targetSchema },
   processes: (action) => [action.target],
-  direct: (action, around) => tell(around.processes(action.target), { type: 'RESUME' }),
-  words: {
-    en: (action) => `resume ${the(action.target)}`,
-    ko: (action) => `${nameKo(action.target)} 재개`,
+  dispatch: (action, context) =>
+    sendToAll(context.findProcesses(action.target), { type: 'RESUME' }),
+  phrases: {
+    en: (action) => `resume ${formatTargetEn(action.target)}`,
+    ko: (action) => `${formatTargetKo(action.target)} 재개`,
   },
   label: (action) => `resume ${action.target}`,
-  offers: (scene) =>
-    forProcesses(scene, {
+  getAvailable: (scene) =>
+    buildProcessActions(scene, {
       name: 'resume',
       label: { en: 'Resume', ko: '재개' },
-      line: (name) => ({ en: `Resume ${name}`, ko: `${name} 재개` }),
-      does: (name) => ({
+      paletteLabel: (name) => ({ en: `Resume ${name}`, ko: `${name} 재개` }),
+      tooltip: (name) => ({
         en: `${name} goes on and handles what has piled up`,
         ko: `${withParticle(name, '이/가')} 다시 움직이며 쌓인 것을 처리해요`,
       }),
-      instead: 'pause',
-      can: ({ status }) => status === 'paused',
+      replaces: 'pause',
+      getAvailability: ({ status }) => status === 'paused',
       action: (name) => ({ do: 'resume', target: name }),
     }),
 });
 
-const crash = verb('crash', {
-  on: 'process',
-  about: 'Stops a process: KILL at once, TERM after it has handed its leadership over.',
+const crash = defineAction('crash', {
+  requires: 'process',
+  description: 'Stops a process: KILL at once, TERM after it has handed its leadership over.',
   example: { target: 'leader', signal: 'TERM' },
   fields: {
-    target,
+    target: targetSchema,
     signal: v.optional(v.picklist(['KILL', 'TERM'], 'write KILL or TERM'), 'KILL'),
   },
   processes: (action) => [action.target],
-  direct: (action, around) =>
-    tell(around.processes(action.target), { type: 'STOP', signal: action.signal }),
-  words: {
+  dispatch: (action, context) =>
+    sendToAll(context.findProcesses(action.target), { type: 'STOP', signal: action.signal }),
+  phrases: {
     en: ({ target, signal }) =>
-      signal === 'KILL' ? `stop ${the(target)}` : `shut ${the(target)} down`,
-    ko: ({ target, signal }) => `${nameKo(target)} ${signal === 'KILL' ? '정지' : '정상 종료'}`,
+      signal === 'KILL' ? `stop ${formatTargetEn(target)}` : `shut ${formatTargetEn(target)} down`,
+    ko: ({ target, signal }) =>
+      `${formatTargetKo(target)} ${signal === 'KILL' ? '정지' : '정상 종료'}`,
   },
   label: ({ target, signal }) => `${signal === 'TERM' ? 'stop' : 'kill'} ${target}`,
-  offers: (scene) => [
-    ...forProcesses(scene, {
+  getAvailable: (scene) => [
+    ...buildProcessActions(scene, {
       name: 'stop',
       id: 'crash',
       label: { en: 'Stop', ko: '정지' },
-      line: (name) => ({ en: `Stop ${name} at once (crash)`, ko: `${name} 정지(crash)` }),
-      does: (name) => ({
+      paletteLabel: (name) => ({ en: `Stop ${name} at once (crash)`, ko: `${name} 정지(crash)` }),
+      tooltip: (name) => ({
         en: `${name} dies at once: what is not on its disk is gone`,
         ko: `${withParticle(name, '이/가')} 바로 죽어요. 디스크에 없는 것은 사라져요`,
       }),
-      find: 'crash kill',
-      can: ({ status }) => status !== 'stopped',
+      keywords: 'crash kill',
+      getAvailability: ({ status }) => status !== 'stopped',
       action: (name) => ({ do: 'crash', target: name, signal: 'KILL' }),
     }),
-    ...forMembers(scene, {
+    ...buildMemberActions(scene, {
       name: 'shutDown',
       id: 'shut-down',
       label: { en: 'Shut down', ko: '정상 종료' },
-      line: (name) => ({ en: `Shut ${name} down in order`, ko: `${name} 정상 종료` }),
-      does: (name) => ({
+      paletteLabel: (name) => ({ en: `Shut ${name} down in order`, ko: `${name} 정상 종료` }),
+      tooltip: (name) => ({
         en: `${name} hands its leadership over, then it stops`,
         ko: `${withParticle(name, '이/가')} 리더 자리를 넘기고 멈춰요`,
       }),
-      find: 'term shut down',
-      can: (member) => runs(member) && leads(member),
+      keywords: 'term shut down',
+      getAvailability: (member) => isRunning(member) && isLeader(member),
       action: (name) => ({ do: 'crash', target: name, signal: 'TERM' }),
     }),
   ],
 });
 
-const pause = verb('pause', {
-  on: 'process',
-  about: 'Freezes a process; what arrives waits.',
+const pause = defineAction('pause', {
+  requires: 'process',
+  description: 'Freezes a process; what arrives waits.',
   example: { target: 'follower' },
-  fields: { target },
+  fields: { target: targetSchema },
   processes: (action) => [action.target],
-  direct: (action, around) => tell(around.processes(action.target), { type: 'PAUSE' }),
-  words: {
-    en: (action) => `pause ${the(action.target)}`,
-    ko: (action) => `${nameKo(action.target)} 일시 정지`,
+  dispatch: (action, context) => sendToAll(context.findProcesses(action.target), { type: 'PAUSE' }),
+  phrases: {
+    en: (action) => `pause ${formatTargetEn(action.target)}`,
+    ko: (action) => `${formatTargetKo(action.target)} 일시 정지`,
   },
   label: (action) => `pause ${action.target}`,
-  offers: (scene) =>
-    forProcesses(scene, {
+  getAvailable: (scene) =>
+    buildProcessActions(scene, {
       name: 'pause',
       label: { en: 'Pause', ko: '일시 정지' },
-      line: (name) => ({ en: `Pause ${name}`, ko: `${name} 일시 정지` }),
-      does: (name) => ({
+      paletteLabel: (name) => ({ en: `Pause ${name}`, ko: `${name} 일시 정지` }),
+      tooltip: (name) => ({
         en: `${name} freezes: what arrives waits`,
         ko: `${withParticle(name, '이/가')} 얼어붙어요. 도착하는 것은 기다려요`,
       }),
-      can: runs,
+      getAvailability: isRunning,
       action: (name) => ({ do: 'pause', target: name }),
     }),
 });
@@ -168,96 +173,113 @@ const pause = verb('pause', {
 const FIRE_HELP =
   'write a member, or what runs in a laboratory: lab/etcd/n1, lab/always/n1/operation/c1#4';
 
-/** For every process that runs a statechart, as the components name its events. */
-export function fireOf(eventsByKind: Readonly<Record<string, Readonly<Record<string, Told>>>>) {
-  const fired: Readonly<Record<string, Told>> = Object.assign({}, ...Object.values(eventsByKind));
-  const events = Object.keys(fired);
-  const eventsOf = (kinds: readonly string[]) =>
+/**
+ * Defines the `fire` action for every process that runs a statechart, from the events in the
+ * components' metadata.
+ */
+export function defineFireAction(
+  eventsByKind: Readonly<Record<string, Readonly<Record<string, ActionPhrase>>>>,
+) {
+  const manualEvents: Readonly<Record<string, ActionPhrase>> = Object.assign(
+    {},
+    ...Object.values(eventsByKind),
+  );
+  const events = Object.keys(manualEvents);
+  const getEventsForKinds = (kinds: readonly string[]) =>
     kinds.flatMap((kind) => Object.keys(eventsByKind[kind] ?? {}));
   const kinds = Object.keys(eventsByKind);
-  // In a laboratory each process has an address.
-  const byName = eventsOf(kinds.filter((kind) => kind !== 'lab'));
-  return verb('fire', {
-    on: 'process',
-    about:
+  // Consistency lab processes are targeted by address, not by name.
+  const namedProcessEvents = getEventsForKinds(kinds.filter((kind) => kind !== 'lab'));
+  return defineAction('fire', {
+    requires: 'process',
+    description:
       'Sets a transition of a statechart off by hand; where its guard refuses, nothing happens.',
     example: { target: 'e3', event: 'TIMER_FIRED' },
     fields: {
       target: v.union(
         [
-          target,
+          targetSchema,
           v.pipe(v.string(), v.regex(/^lab\/[\w-]+\/[crsnw]\d+(\/\w+\/[crs]\d+#\d+)?$/, FIRE_HELP)),
         ],
         FIRE_HELP,
       ),
       event: v.picklist(events, `write one of ${events.join(', ')}`),
     },
-    processes: (action) => [machineOf(action.target)],
-    refuses({ target: whom, event }, lab) {
-      if (parseActor(whom) === null && !byName.includes(event))
+    processes: (action) => [getLabHost(action.target)],
+    validate({ target: targetName, event }, lab) {
+      if (parseActorAddress(targetName) === null && !namedProcessEvents.includes(event))
         return {
-          message: `${whom} does not know ${event}`,
-          remedy: `write one of ${byName.join(', ')}`,
+          message: `${targetName} does not know ${event}`,
+          remedy: `write one of ${namedProcessEvents.join(', ')}`,
         };
-      return misplaced(whom, lab);
+      return validateLabTarget(targetName, lab);
     },
-    direct: ({ target: whom, event }, around) => {
-      const address = parseActor(whom);
+    dispatch: ({ target: targetName, event }, context) => {
+      const address = parseActorAddress(targetName);
       if (address === null)
-        // A process knows the events of its own chart and nothing else.
-        return tell(
-          around.processes(whom).filter((id) => eventsOf([kindOf(id)]).includes(event)),
+        // A process accepts only the events of its own statechart.
+        return sendToAll(
+          context
+            .findProcesses(targetName)
+            .filter((id) => getEventsForKinds([getEntityKind(id)]).includes(event)),
           { type: 'FIRE', event },
         );
       const { entity, machine, request } = address;
-      // A target that is not there any more hears nothing.
-      return around.has(entity) ? tell([entity], { type: 'FIRE', machine, request, event }) : [];
+      // Nothing is sent to a target that does not exist.
+      return context.has(entity)
+        ? sendToAll([entity], { type: 'FIRE', machine, request, event })
+        : [];
     },
-    label: ({ target: whom, event }) => `${whom} ${event}`,
-    words: {
-      en: ({ target: whom, event }) => fired[event]?.en(the(whom)) ?? event,
-      ko: ({ target: whom, event }) => fired[event]?.ko(nameKo(whom)) ?? event,
+    label: ({ target: targetName, event }) => `${targetName} ${event}`,
+    phrases: {
+      en: ({ target: targetName, event }) =>
+        manualEvents[event]?.en(formatTargetEn(targetName)) ?? event,
+      ko: ({ target: targetName, event }) =>
+        manualEvents[event]?.ko(formatTargetKo(targetName)) ?? event,
     },
-    offers: (scene) =>
-      forMembers(scene, {
+    getAvailable: (scene) =>
+      buildMemberActions(scene, {
         name: 'timeout',
         label: { en: 'Timeout', ko: '타임아웃' },
-        line: (name) => ({
+        paletteLabel: (name) => ({
           en: `Force the election timeout of ${name}`,
           ko: `${name} 선거 타임아웃 강제`,
         }),
-        does: (name) => ({
+        tooltip: (name) => ({
           en: `The election timer of ${name} fires now`,
           ko: `${name}의 선거 타이머가 지금 울려요`,
         }),
-        can: (member) => runs(member) && !leads(member) && (hasNoVote(member) ?? true),
+        getAvailability: (member) =>
+          isRunning(member) && !isLeader(member) && (getNonVoterReason(member) ?? true),
         action: (name) => ({ do: 'fire', target: name, event: 'TIMER_FIRED' }),
       }),
   });
 }
 
-export const processVerbs = [restart, resume, crash, pause] as const;
+export const processActions = [restart, resume, crash, pause] as const;
 
-function tell<B extends { readonly type: string }>(ids: readonly string[], body: B) {
+function sendToAll<B extends { readonly type: string }>(ids: readonly string[], body: B) {
   return ids.map((to) => ({ to, body }));
 }
 
-/** The machine that something of a laboratory stands on: clients and watchers have its number. */
-function machineOf(whom: string): string {
-  const entity = parseActor(whom)?.entity;
-  return entity === undefined ? whom : `n${entity.slice(entity.lastIndexOf('/') + 2)}`;
+/** Returns the host of a consistency lab target. Clients and watchers share their host's number. */
+function getLabHost(targetName: string): string {
+  const entity = parseActorAddress(targetName)?.entity;
+  return entity === undefined ? targetName : `n${entity.slice(entity.lastIndexOf('/') + 2)}`;
 }
 
-/** In a laboratory a machine runs a process of each store, so a target names the store, too. */
-function misplaced(whom: string, lab: LabSpec | null) {
-  const lane = parseActor(whom)?.entity.split('/')[1];
-  const refused = (message: string, remedy: string) => ({ field: 'target', message, remedy });
+/**
+ * In a consistency lab, each host runs one process per store, so a target must also name the store.
+ */
+function validateLabTarget(targetName: string, lab: LabSpec | null) {
+  const lane = parseActorAddress(targetName)?.entity.split('/')[1];
+  const createRefusal = (message: string, remedy: string) => ({ field: 'target', message, remedy });
   if (lab === null)
-    return lane === undefined ? null : refused('this run has no laboratory', 'name a member');
+    return lane === undefined ? null : createRefusal('this run has no laboratory', 'name a member');
   const lanes = lab.lanes.map(({ name }) => name);
   if (lane === undefined)
-    return refused('this names no store', `write lab/${lanes[0] ?? ''}/${whom}`);
+    return createRefusal('this names no store', `write lab/${lanes[0] ?? ''}/${targetName}`);
   return lanes.includes(lane)
     ? null
-    : refused(`there is no store ${lane}`, suggestion(lane, lanes));
+    : createRefusal(`there is no store ${lane}`, formatSuggestion(lane, lanes));
 }

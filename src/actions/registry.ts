@@ -1,68 +1,78 @@
 import type { Dispatch } from '../components/dispatch';
 import { assert } from '../kernel/assert';
-import { apiserverVerbs } from './apiserver';
-import { clientVerbs } from './client';
-import { cloudVerbs } from './cloud';
-import type { Action as ActionOf, AnyVerb, Offer, Scene, VerbRecord } from './definition';
-import { etcdVerbs, FIRED } from './etcd';
-import { kubectlVerbs } from './kubectl';
-import { nodeVerbs } from './kubectlNodes';
-import { rolloutVerbs } from './kubectlRollout';
-import { kubeletVerbs } from './kubelet';
-import { LAB_FIRE_EVENTS, laboratoryVerbs } from './laboratory';
-import { networkVerbs } from './network';
-import { fireOf, processVerbs } from './process';
-import { schedulerVerbs } from './scheduler';
+import { apiserverActions } from './apiserver';
+import { clientActions } from './client';
+import { cloudActions } from './cloud';
+import type {
+  ActionDefinition,
+  TypedAction as ActionOf,
+  ActionScene,
+  AnyActionDefinition,
+  AvailableAction,
+} from './definition';
+import { etcdActions, FIRED_EVENT_LABELS } from './etcd';
+import { kubectlActions } from './kubectl';
+import { nodeActions } from './kubectlNodes';
+import { rolloutActions } from './kubectlRollout';
+import { kubeletActions } from './kubelet';
+import { LAB_FIRE_EVENTS, labActions } from './laboratory';
+import { networkActions } from './network';
+import { defineFireAction, processActions } from './process';
+import { schedulerActions } from './scheduler';
 
-/** Everything that can be done, in the order in which toolbar and palette offer it. */
-export const VERBS = [
-  ...processVerbs,
-  ...networkVerbs,
-  fireOf({ etcd: FIRED, lab: LAB_FIRE_EVENTS }),
-  ...etcdVerbs,
-  ...clientVerbs,
-  ...laboratoryVerbs,
-  ...kubeletVerbs,
-  ...kubectlVerbs,
-  ...nodeVerbs,
-  ...rolloutVerbs,
-  ...schedulerVerbs,
-  ...apiserverVerbs,
-  ...cloudVerbs,
+/** All action definitions, in toolbar and palette order. */
+export const ACTIONS = [
+  ...processActions,
+  ...networkActions,
+  defineFireAction({ etcd: FIRED_EVENT_LABELS, lab: LAB_FIRE_EVENTS }),
+  ...etcdActions,
+  ...clientActions,
+  ...labActions,
+  ...kubeletActions,
+  ...kubectlActions,
+  ...nodeActions,
+  ...rolloutActions,
+  ...schedulerActions,
+  ...apiserverActions,
+  ...cloudActions,
 ] as const;
 
-/** A verb with its arguments, e.g. { do: 'partition', groups: [['e1','e2'],['e3']] }. */
-export type Action = (typeof VERBS)[number] extends infer V
-  ? V extends VerbRecord<infer N, infer F>
+/** An action with its arguments, e.g. { do: 'partition', groups: [['e1','e2'],['e3']] }. */
+export type Action = (typeof ACTIONS)[number] extends infer V
+  ? V extends ActionDefinition<infer N, infer F>
     ? ActionOf<N, F>
     : never
   : never;
-export type Verb = Action['do'];
+export type ActionName = Action['do'];
 
-/** The record of an action's verb. */
-export function verbOf(action: { readonly do: string }): AnyVerb {
-  const found = (VERBS as readonly AnyVerb[]).find(({ verb }) => verb === action.do);
-  assert(found !== undefined, `${action.do} is a known verb`);
-  return found;
+export function getActionDefinition(action: { readonly do: string }): AnyActionDefinition {
+  const definition = (ACTIONS as readonly AnyActionDefinition[]).find(
+    ({ name }) => name === action.do,
+  );
+  assert(definition !== undefined, `${action.do} is a known verb`);
+  return definition;
 }
 
 /** Turns an action into the messages that its definition sends to entities. */
-export const dispatchAction: Dispatch = (action, around) => verbOf(action).direct(action, around);
+export const dispatchAction: Dispatch = (action, around) =>
+  getActionDefinition(action).dispatch(action, around);
 
-/** Everything that can be done at an instant. */
-export function offersOf(scene: Scene): Offer[] {
-  return (VERBS as readonly AnyVerb[]).flatMap((verb) => verb.offers(scene));
+/** All actions available at an instant. */
+export function getAvailableActions(scene: ActionScene): AvailableAction[] {
+  return (ACTIONS as readonly AnyActionDefinition[]).flatMap((definition) =>
+    definition.getAvailable(scene),
+  );
 }
 
-/** What a viewer did, in a few words of the page's language. */
-export function tellAction(action: Action, lang: 'en' | 'ko'): string {
-  return verbOf(action).words[lang](action);
+/** Describes an action briefly in the page's language. */
+export function describeAction(action: Action, lang: 'en' | 'ko'): string {
+  return getActionDefinition(action).phrases[lang](action);
 }
 
-/** Several deeds: the first two in words, the rest as a number. */
-export function tellActions(actions: readonly Action[], lang: 'en' | 'ko'): string {
-  const told = actions.slice(0, 2).map((action) => tellAction(action, lang));
-  const more = actions.length - told.length;
-  if (more > 0) told.push(lang === 'ko' ? `외 ${more}건` : `${more} more`);
-  return told.join(', ');
+/** Describes the first two actions and counts the rest. */
+export function describeActions(actions: readonly Action[], lang: 'en' | 'ko'): string {
+  const descriptions = actions.slice(0, 2).map((action) => describeAction(action, lang));
+  const more = actions.length - descriptions.length;
+  if (more > 0) descriptions.push(lang === 'ko' ? `외 ${more}건` : `${more} more`);
+  return descriptions.join(', ');
 }

@@ -1,55 +1,68 @@
-import * as v from 'valibot';
-import { extending, faultsOfProfile, tuned } from '../components/scheduler/profileConfig';
-import { STRATEGIES, schedulerNameOf, type Tuning } from '../components/scheduler/schedulerConfig';
-import { expression, HEAVIEST } from '../components/scheduler/scoringLimits';
-import { suggestion } from '../components/suggest';
-import { integer, name } from '../components/values';
-import { verb } from './definition';
+/** The `reconfigure` action of the scheduler. */
 
-const reconfigure = verb('reconfigure', {
-  on: 'kubernetes',
-  about:
+import * as v from 'valibot';
+import {
+  applyProfileChanges,
+  getPluginNamesForPoint,
+  validateProfile,
+} from '../components/scheduler/profileConfig';
+import {
+  getSchedulerName,
+  type ProfileChanges,
+  SCORING_STRATEGIES,
+} from '../components/scheduler/schedulerConfig';
+import { expression, MAX_PLUGIN_WEIGHT } from '../components/scheduler/scoringLimits';
+import { formatSuggestion } from '../components/suggest';
+import { integer, name } from '../components/values';
+import { defineAction } from './definition';
+
+const reconfigureAction = defineAction('reconfigure', {
+  requires: 'kubernetes',
+  description:
     'Changes how a profile scores (the first one, unless `profile` names another): `weights` of plugins, the `strategy` of NodeResourcesFit, a CEL `expression`. The scheduler releases its lease, ends, and starts with that a second later.',
   example: { weights: { NodeAffinity: 5 }, strategy: 'MostAllocated' },
   fields: {
     target: v.optional(name, 'scheduler'),
     profile: v.optional(v.string()),
-    weights: v.optional(v.record(v.picklist(extending('score')), integer(1, HEAVIEST))),
-    strategy: v.optional(v.picklist(STRATEGIES)),
+    weights: v.optional(
+      v.record(v.picklist(getPluginNamesForPoint('score')), integer(1, MAX_PLUGIN_WEIGHT)),
+    ),
+    strategy: v.optional(v.picklist(SCORING_STRATEGIES)),
     expression: v.optional(expression),
   },
-  takesRoles: false,
-  refuses(action, _lab, kube) {
+  acceptsRoleAliases: false,
+  validate(action, _lab, kube) {
     if (kube === null) return null;
     const { names, configurations } = kube.scheduler;
-    const unknown = (field: string, written: string, known: readonly string[]) => ({
+    const createUnknownError = (field: string, value: string, validNames: readonly string[]) => ({
       field,
-      message: `there is no ${field === 'target' ? 'scheduler' : field} "${written}"`,
-      remedy: suggestion(written, known),
+      message: `there is no ${field === 'target' ? 'scheduler' : field} "${value}"`,
+      remedy: formatSuggestion(value, validNames),
     });
-    if (!names.includes(action.target)) return unknown('target', action.target, names);
+    if (!names.includes(action.target)) return createUnknownError('target', action.target, names);
     const profiles = configurations[action.target]?.profiles ?? [];
-    const known = profiles.map(schedulerNameOf);
-    const profile = profiles[action.profile === undefined ? 0 : known.indexOf(action.profile)];
-    if (profile === undefined) return unknown('profile', action.profile ?? '', known);
-    if (changesOf(action) === '')
+    const validNames = profiles.map(getSchedulerName);
+    const profile = profiles[action.profile === undefined ? 0 : validNames.indexOf(action.profile)];
+    if (profile === undefined)
+      return createUnknownError('profile', action.profile ?? '', validNames);
+    if (formatChanges(action) === '')
       return { message: 'this changes nothing', remedy: 'add weights, strategy or expression' };
-    return faultsOfProfile(tuned(profile, action))[0] ?? null;
+    return validateProfile(applyProfileChanges(profile, action))[0] ?? null;
   },
-  direct: ({ do: _, target, ...tuning }, around) => {
+  dispatch: ({ do: _, target, ...changes }, cluster) => {
     const to = `scheduler/${target}`;
-    return around.has(to) ? [{ to, body: { type: 'RECONFIGURE', ...tuning } }] : [];
+    return cluster.has(to) ? [{ to, body: { type: 'RECONFIGURE', ...changes } }] : [];
   },
-  words: {
-    en: (action) => `reconfigure ${action.profile ?? action.target}: ${changesOf(action)}`,
-    ko: (action) => `${action.profile ?? action.target} 설정 변경: ${changesOf(action)}`,
+  phrases: {
+    en: (action) => `reconfigure ${action.profile ?? action.target}: ${formatChanges(action)}`,
+    ko: (action) => `${action.profile ?? action.target} 설정 변경: ${formatChanges(action)}`,
   },
 });
 
-/** `NodeAffinity ×5, MostAllocated`. */
-function changesOf({ weights = {}, strategy, expression }: Tuning): string {
-  const weighed = Object.entries(weights).map(([plugin, weight]) => `${plugin} ×${weight}`);
-  return [weighed, strategy ?? [], expression === undefined ? [] : 'CEL'].flat().join(', ');
+/** Returns a text such as `NodeAffinity ×5, MostAllocated`. */
+function formatChanges({ weights = {}, strategy, expression }: ProfileChanges): string {
+  const weightLabels = Object.entries(weights).map(([plugin, weight]) => `${plugin} ×${weight}`);
+  return [weightLabels, strategy ?? [], expression === undefined ? [] : 'CEL'].flat().join(', ');
 }
 
-export const schedulerVerbs = [reconfigure] as const;
+export const schedulerActions = [reconfigureAction] as const;

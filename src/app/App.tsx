@@ -1,66 +1,80 @@
+/** The root component: picks the page for the current route and renders the dialogs above it. */
+
 import '../ui/dialog.css';
 import { type MouseEvent, type ReactNode, useCallback } from 'react';
 import { changeView } from '../store/store';
-import { nothingOpen } from '../store/view';
-import { useSay } from '../ui/i18n';
+import { DIALOGS_CLOSED } from '../store/view';
+import { useTranslate } from '../ui/i18n';
 import {
-  anywhereCommandFor,
   type Command,
-  commandFor,
-  type Finder,
-  lessonCommandFor,
+  type CommandFinder,
+  findCommand,
+  findGlobalCommand,
+  findLessonCommand,
   useKeyboard,
 } from '../ui/keymap';
-import { part, Reload } from '../ui/later';
+import { lazyComponent, ReloadContext } from '../ui/later';
 import { Modal } from '../ui/Modal';
 import { type Orrery, OrreryContext, useOrrery, useOrreryState } from '../ui/orrery';
 import { hasInspectorColumn, useLayout } from '../ui/pageLayout';
 import { runCommand } from './playback/runCommand';
-import { reloadHere } from './sharing/comeBack';
+import { reloadAtCurrentMoment } from './sharing/comeBack';
 import { CrashBoundary } from './shell/Crash';
 
-// Whoever opens a scenario's link does not wait for home, nor the other way round.
-const Home = part(async () => ({ default: (await import('./gallery/Home')).Home }), {
+// Pages load lazily, so a scenario link does not wait for the home page's code, or vice versa.
+const Home = lazyComponent(async () => ({ default: (await import('./gallery/Home')).Home }), {
   isPage: true,
 });
-const Stage = part(async () => ({ default: (await import('./stage/Stage')).Stage }), {
-  isPage: true,
-});
+const ExplorePage = lazyComponent(
+  async () => ({ default: (await import('./stage/Stage')).ExplorePage }),
+  {
+    isPage: true,
+  },
+);
 
-const Lesson = part(async () => ({ default: (await import('./lesson/LessonPage')).LessonPage }), {
-  isPage: true,
-});
+const Lesson = lazyComponent(
+  async () => ({ default: (await import('./lesson/LessonPage')).LessonPage }),
+  {
+    isPage: true,
+  },
+);
 
-const Pending = part(() => import('./pending/PendingPage'), { isPage: true });
-const Builder = part(() => import('./building/BuilderPage'), { isPage: true });
+const Pending = lazyComponent(() => import('./pending/PendingPage'), { isPage: true });
+const Builder = lazyComponent(() => import('./building/BuilderPage'), { isPage: true });
 
-const Embed = part(() => import('./embed/Embed'), { isPage: true });
-const Classroom = part(() => import('./classroom/Classroom'));
+const Embed = lazyComponent(() => import('./embed/Embed'), { isPage: true });
+const Classroom = lazyComponent(() => import('./classroom/Classroom'));
 
-// There is nothing to say before something has changed.
-const Announcer = part(() => import('./shell/Announcer'));
+// Loaded lazily, because there is nothing to announce until something changes.
+const Announcer = lazyComponent(() => import('./shell/Announcer'));
 
 // Each dialog is fetched when it is opened for the first time.
-const Keys = part(() => import('./shell/Keys'), { Frame });
-const Palette = part(() => import('./palette/Palette'), { Frame });
-const Open = part(() => import('./sharing/OpenDialog'), { Frame });
-const Manifests = part(() => import('./manifests/ManifestsDialog'), { Frame });
-const Share = part(() => import('./sharing/ShareDialog'), { Frame });
-const MomentCode = part(() => import('./sharing/MomentCode'), { Frame });
-const Offline = part(() => import('./offline/OfflineDialog'), { Frame });
-const Find = part(() => import('./finding/FindDialog'), { Frame });
-const Presenting = part(() => import('./shell/Presenting'));
+const Keys = lazyComponent(() => import('./shell/Keys'), { Frame: DialogErrorFrame });
+const Palette = lazyComponent(() => import('./palette/Palette'), { Frame: DialogErrorFrame });
+const OpenDialog = lazyComponent(() => import('./sharing/OpenDialog'), { Frame: DialogErrorFrame });
+const ManifestsDialog = lazyComponent(() => import('./manifests/ManifestsDialog'), {
+  Frame: DialogErrorFrame,
+});
+const ShareDialog = lazyComponent(() => import('./sharing/ShareDialog'), {
+  Frame: DialogErrorFrame,
+});
+const MomentCode = lazyComponent(() => import('./sharing/MomentCode'), { Frame: DialogErrorFrame });
+const OfflineDialog = lazyComponent(() => import('./offline/OfflineDialog'), {
+  Frame: DialogErrorFrame,
+});
+const FindDialog = lazyComponent(() => import('./finding/FindDialog'), { Frame: DialogErrorFrame });
+const Presenting = lazyComponent(() => import('./shell/Presenting'));
 
 export function App({ orrery }: { orrery: Orrery }) {
   const { store, address } = orrery;
-  const reload = useCallback(() => void reloadHere(store, address), [store, address]);
+  const reload = useCallback(() => void reloadAtCurrentMoment(store, address), [store, address]);
   return (
     <OrreryContext value={orrery}>
-      <Reload value={reload}>
+      <ReloadContext value={reload}>
         <CrashBoundary orrery={orrery}>
           {store.getState().view.role === 'embed' ? <Embed /> : <Page />}
         </CrashBoundary>
-      </Reload>
+      </ReloadContext>
     </OrreryContext>
   );
 }
@@ -70,8 +84,8 @@ function Page() {
   const page = useOrreryState(({ place }) => place.page);
   const theme = useOrreryState(({ view }) => view.theme);
   const layout = useLayout(theme);
-  const onStage = page === 'stage';
-  const hasCompany = useOrreryState(({ view }) => view.classroom !== null);
+  const isExplore = page === 'stage';
+  const isInClassroom = useOrreryState(({ view }) => view.classroom !== null);
   const isSpeaker = useOrreryState(({ view }) => view.role === 'speaker');
   const run = useCallback(
     (command: Command) =>
@@ -84,7 +98,7 @@ function Page() {
     [store, session, layout],
   );
   useKeyboard(
-    onStage ? commandFor : anywhereCommandFor,
+    isExplore ? findCommand : findGlobalCommand,
     run,
     useOrreryState(({ view }) => view.letterKeys),
   );
@@ -97,41 +111,44 @@ function Page() {
     );
   return (
     <>
-      <SkipLinks onStage={onStage} />
+      <SkipLinks isExplore={isExplore} />
       {page === 'gallery' && <Home />}
       {page === 'pending' && <Pending />}
       {page === 'build' && <Builder />}
       {page === 'lesson' && <Lesson />}
-      {onStage && <Stage layout={layout} />}
-      {hasCompany && <Classroom />}
+      {isExplore && <ExplorePage layout={layout} />}
+      {isInClassroom && <Classroom />}
       <Dialogs onCommand={run} />
-      {/* A lesson's sentence speaks for itself. */}
+      {/* A lesson announces its own narration. */}
       {page !== 'lesson' && <Announcer />}
     </>
   );
 }
 
-/** The panel's own Tab stop where it has one, else the region around it. */
+/** Focuses the panel's Tab stop if it has one, otherwise the surrounding region. */
 function focusPanel(number: number): void {
   const stage = document.getElementById('stage');
   const panel = stage?.querySelectorAll('[data-panel]')[number - 1];
-  const stop = panel?.querySelector<HTMLElement | SVGElement>('[tabindex="0"]');
-  (stop ?? stage)?.focus();
+  const tabStop = panel?.querySelector<HTMLElement | SVGElement>('[tabindex="0"]');
+  (tabStop ?? stage)?.focus();
 }
 
-/** The first Tab stops of the page. They move the focus and leave the address alone: it is our router. */
-function SkipLinks({ onStage }: { onStage: boolean }) {
-  const say = useSay();
+/**
+ * The page's first Tab stops. They move focus without changing the URL hash, which is used for
+ * routing.
+ */
+function SkipLinks({ isExplore }: { isExplore: boolean }) {
+  const translate = useTranslate();
   return (
     <>
-      {onStage && <Skip to="narration" text={say('skip.narration')} />}
-      <Skip to="stage" text={say('skip.stage')} />
-      {onStage && <Skip to="timeline" text={say('skip.timeline')} />}
+      {isExplore && <SkipLink to="narration" text={translate('skip.narration')} />}
+      <SkipLink to="stage" text={translate('skip.stage')} />
+      {isExplore && <SkipLink to="timeline" text={translate('skip.timeline')} />}
     </>
   );
 }
 
-function Skip({ to, text }: { to: string; text: string }) {
+function SkipLink({ to, text }: { to: string; text: string }) {
   return (
     <a
       className="skip"
@@ -146,10 +163,10 @@ function Skip({ to, text }: { to: string; text: string }) {
   );
 }
 
-/** Where a dialog stands that could not be fetched. */
-function Frame({ children }: { readonly children: ReactNode }) {
+/** Holds the error message for a dialog whose code failed to load. */
+function DialogErrorFrame({ children }: { readonly children: ReactNode }) {
   const { store } = useOrrery();
-  const close = () => changeView(store, nothingOpen);
+  const close = () => changeView(store, DIALOGS_CLOSED);
   return (
     <Modal className="part-dialog" label="Orrery" onClose={close}>
       {() => children}
@@ -157,7 +174,7 @@ function Frame({ children }: { readonly children: ReactNode }) {
   );
 }
 
-/** What opens over the page; at most one at a time is asked for. */
+/** The dialogs and overlays. At most one is requested at a time. */
 function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
   const hasRun = useOrreryState(({ run }) => run !== null);
   const { keysOpen, paletteOpen, shareOpen, incoming, manifests, isBlack, qrOpen, presenting } =
@@ -168,25 +185,33 @@ function Dialogs({ onCommand }: { onCommand: (command: Command) => void }) {
     <>
       {keysOpen && <Keys />}
       {paletteOpen && <Palette onCommand={onCommand} />}
-      {incoming !== null && <Open incoming={incoming} />}
-      {manifests !== null && hasRun && <Manifests wish={manifests} />}
-      {shareOpen && hasRun && <Share />}
+      {incoming !== null && <OpenDialog incoming={incoming} />}
+      {manifests !== null && hasRun && <ManifestsDialog request={manifests} />}
+      {shareOpen && hasRun && <ShareDialog />}
       {qrOpen && hasRun && <MomentCode />}
-      {offlineOpen && <Offline />}
-      {findOpen && <Find />}
+      {offlineOpen && <OfflineDialog />}
+      {findOpen && <FindDialog />}
       {presenting !== null && <Presenting />}
-      {isBlack && <Black />}
+      {isBlack && <Blackout />}
     </>
   );
 }
 
-const anyCommandFor: Finder<string> = (typed) => lessonCommandFor(typed) ?? commandFor(typed);
+const findAnyCommand: CommandFinder<string> = (keystroke) =>
+  findLessonCommand(keystroke) ?? findCommand(keystroke);
 
-/** Whatever is pressed brings the light back, and nothing else happens in the dark. */
-function Black() {
-  const say = useSay();
+/** Blacks out the screen. Any key or click ends the blackout and has no other effect. */
+function Blackout() {
+  const translate = useTranslate();
   const { store } = useOrrery();
-  const light = () => changeView(store, { isBlack: false });
-  useKeyboard(anyCommandFor, light, true, 'first');
-  return <button type="button" className="black" aria-label={say('page.black')} onClick={light} />;
+  const endBlackout = () => changeView(store, { isBlack: false });
+  useKeyboard(findAnyCommand, endBlackout, true, 'first');
+  return (
+    <button
+      type="button"
+      className="black"
+      aria-label={translate('page.black')}
+      onClick={endBlackout}
+    />
+  );
 }

@@ -1,53 +1,55 @@
 import '../ui/styles/tokens.css';
 import '../ui/styles/base.css';
 import '../ui/styles/controls.css';
-import { beginEarly } from '../player/workerPlayer';
-import { figureOf } from '../scenario/figures';
+import { prestartWorker } from '../player/workerPlayer';
+import { findFigure } from '../scenario/figures';
 import { FIGURE_LOADERS } from '../views/figureLoaders';
 import { prefetchPanels } from '../views/panelCode';
 import { FIRST_LESSON } from './gallery/lessonPath';
-import { fetchHeadStart, shipped } from './gallery/shipped';
+import { bundledScenarios, fetchHeadStart } from './gallery/shipped';
 
 /**
- * The entry, and small for that reason: what the address asks for is on its way before the page's own code has come,
- * and the worker gets ready meanwhile. The sheets stand here so that every part's own sheet wins over them.
+ * The entry point, kept small so that it can prefetch what the URL needs and start the worker
+ * before the main bundle arrives. The global style sheets are imported here so that each lazy
+ * chunk's styles override them.
  */
 const [, id] = /^#\/s\/([\w-]+)/.exec(window.location.hash) ?? [];
-const foresee = beginEarly();
-// What fails here is asked for again by whoever needs it, and then says so in its place.
+const startRunEarly = prestartWorker();
+// Prefetch failures are ignored: the code that needs a resource requests it again and shows the
+// error.
 if (id === undefined) {
   void import('./main');
   if (window.location.hash === '') {
-    ask(import('./gallery/Home'));
-    ask(shipped.entries());
-    ask(shipped.picture(FIRST_LESSON));
+    prefetch(import('./gallery/Home'));
+    prefetch(bundledScenarios.entries());
+    prefetch(bundledScenarios.picture(FIRST_LESSON));
   }
 } else {
-  // Reading the page's code keeps this thread busy: the worker must have something to do by then.
-  void prepare(id)
+  // Evaluating the main bundle blocks this thread, so give the worker its run first.
+  void prefetchScenario(id)
     .catch(() => undefined)
     .then(() => import('./main'));
 }
 
-/** The run is being computed and its page is on its way, with what is drawn on it. */
-async function prepare(id: string): Promise<void> {
-  const scenario = await shipped.read(id);
+/** Starts computing the run, and prefetches its page and its figure or panels. */
+async function prefetchScenario(id: string): Promise<void> {
+  const scenario = await bundledScenarios.read(id);
   if (scenario === null) return;
-  foresee({ scenario, seed: scenario.seed, actions: [] });
-  ask(fetchHeadStart(scenario));
-  // A guess at what the link will be read as; who guesses wrong fetches the other page a little later.
+  startRunEarly({ scenario, seed: scenario.seed, actions: [] });
+  prefetch(fetchHeadStart(scenario));
+  // Guess which page the link opens. A wrong guess only delays the other page slightly.
   const figure = /[?&](?!step|seed|lang|theme|f=)/.test(window.location.hash)
     ? null
-    : figureOf(scenario.figure ?? '');
+    : findFigure(scenario.figure ?? '');
   if (figure !== null) {
-    ask(import('./lesson/LessonPage'));
-    ask(FIGURE_LOADERS[figure.name]());
+    prefetch(import('./lesson/LessonPage'));
+    prefetch(FIGURE_LOADERS[figure.name]());
     return;
   }
-  ask(import('./stage/Stage'));
+  prefetch(import('./stage/Stage'));
   prefetchPanels(scenario.panels);
 }
 
-function ask(coming: Promise<unknown> | null): void {
-  coming?.catch(() => undefined);
+function prefetch(promise: Promise<unknown> | null): void {
+  promise?.catch(() => undefined);
 }

@@ -2,61 +2,65 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { withHeadStart } from '../player/headStart';
 import { createPlayer } from '../player/workerPlayer';
-import { readDone, writeDone } from '../store/done';
-import { BUILDER, PENDING, type Place } from '../store/place';
+import { readProgress, writeProgress } from '../store/done';
+import { type AppLocation, BUILDER_PAGE, PENDING_PAGE } from '../store/place';
 import { isPlaying } from '../store/playback';
-import { preferenceChanges, readPreferences, writePreferences } from '../store/preferences';
-import { nameOfSelection } from '../store/selection';
+import { getPreferenceChanges, readPreferences, writePreferences } from '../store/preferences';
+import { formatSelection } from '../store/selection';
 import type { Session } from '../store/services/session';
 import { changeView, createOrreryStore, type State, type Store } from '../store/store';
 import type { View } from '../store/view';
-import { fetchTheRest, later } from '../ui/later';
-import { browserZoom, onResize, zoomOf } from '../ui/pageLayout';
+import { lazyImport, prefetchLazyModules } from '../ui/later';
+import { computePageZoom, detectBrowserZoom, subscribeToResize } from '../ui/pageLayout';
 import { prefetchPanels } from '../views/panelCode';
 import { App } from './App';
-import { roleOf } from './classroom/role';
+import { readWindowRole } from './classroom/role';
 import { createLibrary } from './gallery/library';
-import { fetchHeadStart, shipped } from './gallery/shipped';
+import { bundledScenarios, fetchHeadStart } from './gallery/shipped';
 import { browserClock } from './playback/drawingLoop';
-import { rememberLesson, rememberStop } from './playback/remembering';
+import { recordLessonStop, trackLessonProgress } from './playback/remembering';
 import { createSession } from './playback/session';
-import { createAddress } from './sharing/address';
-import { hearArrivals } from './sharing/arrivals';
-import { comeBack } from './sharing/comeBack';
+import { createAddressBar } from './sharing/address';
+import { listenForDropAndPaste } from './sharing/arrivals';
+import { restoreAfterReload } from './sharing/comeBack';
 import { createTestHooks } from './shell/testHooks';
 
-/** Builds the parts, wires them once, and shows the page. */
+/** Creates the store, session and router, wires them together, and renders the app. */
 
-/** Milliseconds for whoever acts at once. */
-const BREATH = 1_500;
-const keeping = later(() => import('./offline/keeping'));
-const shelf = () => window.localStorage;
-const store = createOrreryStore({ ...firstView(), ...roleOf(window) }, readDone(shelf));
+/** Delay before background work starts, so that the user's first actions are not slowed. */
+const STARTUP_GRACE_MS = 1_500;
+const loadOfflineCache = lazyImport(() => import('./offline/keeping'));
+const getStorage = () => window.localStorage;
+const store = createOrreryStore(
+  { ...getInitialView(), ...readWindowRole(window) },
+  readProgress(getStorage),
+);
 const session = createSession({
   store,
   createPlayer: () => withHeadStart(createPlayer(), fetchHeadStart),
   clock: browserClock,
   onLessonStop() {
-    address.keepMoment();
-    void rememberStop(store, session);
+    address.pushMoment();
+    void recordLessonStop(store, session);
   },
 });
-const library = createLibrary(shipped);
-const address = createAddress({ bar: window, store, session, library });
+const library = createLibrary(bundledScenarios);
+const address = createAddressBar({ bar: window, store, session, library });
 
 writePageAttributes(document.documentElement, store);
-/** A frame in somebody's page leaves nothing behind, and takes nothing in. */
+/** An embedded page stores nothing and accepts no dropped or pasted input. */
 const isEmbed = store.getState().view.role === 'embed';
 store.subscribe((after, before) => {
   if (isEmbed) return;
-  // What a link asked for is for this visit; what the viewer chose is remembered.
-  const changes = after.place === before.place ? preferenceChanges(before.view, after.view) : null;
-  if (changes !== null) writePreferences(shelf, changes);
-  if (after.done !== before.done) writeDone(shelf, after.done);
+  // Settings from a link last for this visit only; settings that the user chose are saved.
+  const changes =
+    after.place === before.place ? getPreferenceChanges(before.view, after.view) : null;
+  if (changes !== null) writePreferences(getStorage, changes);
+  if (after.done !== before.done) writeProgress(getStorage, after.done);
   if (after.place !== before.place) void fetchPanels(after.place);
 });
 document.addEventListener('visibilitychange', () => {
-  // Another window may be looking on.
+  // Keep playing in a classroom, where another window may be following.
   if (document.hidden && store.getState().view.classroom === null) session.pause();
 });
 prefersReducedMotion().addEventListener('change', ({ matches }) => {
@@ -66,15 +70,15 @@ prefersReducedMotion().addEventListener('change', ({ matches }) => {
 const element = document.getElementById('root');
 if (element === null) throw new Error('index.html has an element with id "root"');
 const root = createRoot(element);
-showPage(0);
+renderApp(0);
 followCursor(store, session);
-rememberLesson(store);
+trackLessonProgress(store);
 if (!isEmbed) {
-  hearArrivals(window, (incoming) => changeView(store, { incoming }));
-  comeBack(store);
+  listenForDropAndPaste(window, (incoming) => changeView(store, { incoming }));
+  restoreAfterReload(store);
 }
 let stopFollowing = address.start();
-let visitors = 0;
+let resetCount = 0;
 window.orrery = createTestHooks({
   store,
   session,
@@ -82,9 +86,9 @@ window.orrery = createTestHooks({
   startOver() {
     stopFollowing();
     window.history.replaceState(null, '', window.location.pathname);
-    store.setState(createOrreryStore(firstView(), readDone(shelf)).getState());
-    visitors += 1;
-    showPage(visitors);
+    store.setState(createOrreryStore(getInitialView(), readProgress(getStorage)).getState());
+    resetCount += 1;
+    renderApp(resetCount);
     const start = () => {
       stopFollowing = address.start();
     };
@@ -93,77 +97,88 @@ window.orrery = createTestHooks({
   },
 });
 void window.orrery.ready.then(async () => {
-  // The picture stands before its typeface arrives: a hundred faces make the first layout take four times as long.
-  await lessonPicture();
-  await idle();
+  // Load fonts after the first picture: a hundred font faces make the first layout four times
+  // slower.
+  await waitForLessonFigure();
+  await waitForIdle();
   void import('../ui/styles/fonts');
   if (!isEmbed)
     void import('./sharing/leaving').then(
-      ({ keepWhenLeft }) => keepWhenLeft(store, address),
+      ({ savePositionOnLeave }) => savePositionOnLeave(store, address),
       () => undefined,
     );
-  return prepareForSilence();
+  return prefetchForOffline();
 });
 
-/** A hall's network may drop out at any time: once the first picture stands, everything else is fetched. */
-async function prepareForSilence(): Promise<void> {
+/**
+ * A lecture hall's network can fail at any time, so fetch everything else once the first picture is
+ * shown.
+ */
+async function prefetchForOffline(): Promise<void> {
   const { connection } = navigator as { connection?: { readonly saveData?: boolean } };
   const savesData = connection?.saveData === true;
   if (isEmbed) return;
-  await new Promise((resolve) => setTimeout(resolve, BREATH));
-  // The service worker first: what it has stored, the page then reads without the network.
-  await keeping().then(
-    ({ keepUnasked }) => keepUnasked(store, savesData),
+  await new Promise((resolve) => setTimeout(resolve, STARTUP_GRACE_MS));
+  // Install the service worker first, so that the page can read from its cache.
+  await loadOfflineCache().then(
+    ({ cacheAutomatically }) => cacheAutomatically(store, savesData),
     () => undefined,
   );
   if (savesData) return;
-  const isAll = await fetchTheRest(idle);
-  if (!isAll) window.addEventListener('online', () => void prepareForSilence(), { once: true });
+  const isAllFetched = await prefetchLazyModules(waitForIdle);
+  if (!isAllFetched)
+    window.addEventListener('online', () => void prefetchForOffline(), { once: true });
 }
 
-/** A lesson is idle before its picture, too, while it waits for its scene; one that never comes is given up. */
-async function lessonPicture(): Promise<void> {
-  const end = performance.now() + BREATH;
-  const isComing = () =>
+/**
+ * Waits for the lesson's figure, with a timeout. Idle time is not enough, because a lesson is also
+ * idle while it waits for its scene.
+ */
+async function waitForLessonFigure(): Promise<void> {
+  const deadline = performance.now() + STARTUP_GRACE_MS;
+  const isPending = () =>
     store.getState().place.page === 'lesson' && document.querySelector('#stage svg') === null;
-  while (isComing() && performance.now() < end)
+  while (isPending() && performance.now() < deadline)
     await new Promise((resolve) => setTimeout(resolve, 100));
 }
 
-function idle(): Promise<void> {
+function waitForIdle(): Promise<void> {
   return new Promise((resolve) => {
-    // Safari has no idle time to give away.
+    // Safari has no requestIdleCallback.
     if ('requestIdleCallback' in window) requestIdleCallback(() => resolve(), { timeout: 2_000 });
     else setTimeout(resolve, 100);
   });
 }
 
-/** A visitor's own page: nothing that its components remember is left for the next one. */
-function showPage(visitor: number): void {
+/** A new key remounts the app, discarding all component state. */
+function renderApp(pageKey: number): void {
   root.render(
     <StrictMode>
-      <App key={visitor} orrery={{ store, session, library, address }} />
+      <App key={pageKey} orrery={{ store, session, library, address }} />
     </StrictMode>,
   );
 }
 
-/** The code of a scenario's panels comes while the worker computes its run. What fails says so in its place. */
-async function fetchPanels(place: Place): Promise<void> {
+/**
+ * Prefetches a scenario's panels while the worker computes its run. A panel that fails to load
+ * shows its own error.
+ */
+async function fetchPanels(place: AppLocation): Promise<void> {
   if (place.page !== 'stage' || place.route.kind !== 'scenario') return;
   const scenario = await library.find(place.route.id).catch(() => null);
   const names = place.panels ?? scenario?.panels ?? [];
   prefetchPanels(names);
 }
 
-function firstView(): Partial<View> {
-  const { lang, theme, reducedMotion, hintSeen, ...rest } = readPreferences(shelf);
+function getInitialView(): Partial<View> {
+  const { lang, theme, reducedMotion, hintSeen, ...rest } = readPreferences(getStorage);
   const prefersDark = window.matchMedia('(prefers-color-scheme: dark)').matches;
   return {
     lang: lang ?? (navigator.language.startsWith('ko') ? 'ko' : 'en'),
     theme: theme ?? (prefersDark ? 'dark' : 'light'),
     reducedMotion: reducedMotion ?? prefersReducedMotion().matches,
     hint: !hintSeen,
-    // The classroom file says where it came from.
+    // The classroom file records the URL of the site that it came from.
     pageForAll: document.documentElement.dataset.site ?? '',
     ...rest,
   };
@@ -174,42 +189,50 @@ function prefersReducedMotion(): MediaQueryList {
 }
 
 /**
- * What the root element says about the state: theme and motion for the sheets of style, the moment for
- * tests. Written by a subscription, because no component owns the root element.
+ * Mirrors state onto the root element: theme and motion for CSS, the current time for tests. It
+ * uses a subscription because no component owns the root element.
  */
 function writePageAttributes(root: HTMLElement, store: Store): () => void {
-  /** A value that is set anew restyles the whole page, even when it is the same: `lang` most of all. */
-  function put(name: string, value: string): void {
+  /**
+   * Setting an attribute restyles the whole page even if the value is unchanged, especially `lang`.
+   */
+  function setAttribute(name: string, value: string): void {
     if (root.getAttribute(name) !== value) root.setAttribute(name, value);
   }
   function write({ view, instant, playback, place, run }: State): void {
     const scenario = hasRun(place.page) ? run?.input.scenario.title[view.lang] : undefined;
-    const tool = place.page === 'pending' ? PENDING : place.page === 'build' ? BUILDER : null;
-    const own = tool?.title[view.lang] ?? scenario;
-    const title = own === undefined ? 'Orrery' : `${own} · Orrery`;
+    const tool =
+      place.page === 'pending' ? PENDING_PAGE : place.page === 'build' ? BUILDER_PAGE : null;
+    const pageTitle = tool?.title[view.lang] ?? scenario;
+    const title = pageTitle === undefined ? 'Orrery' : `${pageTitle} · Orrery`;
     if (root.ownerDocument.title !== title) root.ownerDocument.title = title;
-    put('lang', view.lang);
-    put('data-theme', view.theme);
-    put('data-motion', view.reducedMotion ? 'reduced' : 'full');
-    put('data-page', place.page);
-    // Browsers that do not tell the zoom measure in other ways under it.
+    setAttribute('lang', view.lang);
+    setAttribute('data-theme', view.theme);
+    setAttribute('data-motion', view.reducedMotion ? 'reduced' : 'full');
+    setAttribute('data-page', place.page);
+    // Browsers without currentCSSZoom measure zoomed elements differently, so they get no zoom.
     const zoom =
-      'currentCSSZoom' in root ? zoomOf(width, height, view.theme, place.page, zoomed) : 1;
+      'currentCSSZoom' in root
+        ? computePageZoom(width, height, view.theme, place.page, browserZoomFactor)
+        : 1;
     if (root.style.getPropertyValue('--zoom') !== String(zoom))
       root.style.setProperty('--zoom', String(zoom));
-    put('data-time', String(instant.at));
-    put('data-event', String(instant.event?.id ?? ''));
-    put('data-busy', String(playback.state === 'seeking' || isOpening(place.page, playback.state)));
+    setAttribute('data-time', String(instant.at));
+    setAttribute('data-event', String(instant.event?.id ?? ''));
+    setAttribute(
+      'data-busy',
+      String(playback.state === 'seeking' || isOpening(place.page, playback.state)),
+    );
   }
-  // Asking the window for its size may lay the page out, so it is not asked with every frame.
+  // Cached, because reading the window size can force a layout.
   let width: number;
   let height: number;
-  let zoomed: number;
+  let browserZoomFactor: number;
   function measure(): void {
-    [width, height, zoomed] = [innerWidth, innerHeight, browserZoom()];
+    [width, height, browserZoomFactor] = [innerWidth, innerHeight, detectBrowserZoom()];
     write(store.getState());
   }
-  onResize(measure);
+  subscribeToResize(measure);
   measure();
   return store.subscribe(write);
 }
@@ -222,36 +245,44 @@ function hasRun(page: State['place']['page']): boolean {
   return page === 'stage' || page === 'lesson';
 }
 
-/** What follows the cursor by itself: the causal chain of the selection, and the branch beside. Returns how to stop. */
+/**
+ * Keeps the selection's causal chain and the compared branch in sync with the cursor. Returns an
+ * unsubscribe function.
+ */
 function followCursor(store: Store, session: Session): () => void {
-  let asked = '';
-  const look = (state: State) => {
-    if (state.beside !== null && state.beside.at !== state.instant.at) void session.followBeside();
-    const wanted = chainName(state);
-    if (wanted === asked) return;
-    asked = wanted;
-    void ask(wanted, state);
+  let requestedKey = '';
+  const onStateChange = (state: State) => {
+    if (state.beside !== null && state.beside.at !== state.instant.at)
+      void session.syncComparedBranch();
+    const chainKey = getChainKey(state);
+    if (chainKey === requestedKey) return;
+    requestedKey = chainKey;
+    void fetchChain(chainKey, state);
   };
-  async function ask(wanted: string, { selection }: State): Promise<void> {
-    const name = nameOfSelection(selection);
-    if (wanted === '' || name === null) {
+  async function fetchChain(chainKey: string, { selection }: State): Promise<void> {
+    const name = formatSelection(selection);
+    if (chainKey === '' || name === null) {
       if (store.getState().chain !== null) store.setState({ chain: null });
       return;
     }
     const chain = await session.query('chain', { selection: name }).catch(() => null);
-    if (asked === wanted) store.setState({ chain });
+    if (requestedKey === chainKey) store.setState({ chain });
   }
-  look(store.getState());
-  return store.subscribe(look);
+  onStateChange(store.getState());
+  return store.subscribe(onStateChange);
 }
 
-/** Changes of this make another chain; '' = what is selected has none. */
-function chainName({ selection, run, instant, playback, branches }: State): string {
+/**
+ * A key that changes whenever the causal chain must be fetched again; '' if the selection has no
+ * chain.
+ */
+function getChainKey({ selection, run, instant, playback, branches }: State): string {
   if (run === null || selection === null || selection.kind === 'entity') return '';
-  // What came of an event is known when the run is.
+  // An event's effects are fully known only when the run is complete.
   const branch = `${run.input.seed} ${branches.current} ${run.input.actions.length} ${run.isComplete}`;
   if (selection.kind === 'event') return `${branch} event/${selection.id}`;
-  // What a log entry stands for may change with every event; while the run plays nobody can read it.
+  // A log entry can change with every event, but refetching during playback would be too fast to
+  // read.
   const step = isPlaying(playback) ? 'playing' : instant.step;
-  return `${branch} ${nameOfSelection(selection)} ${step}`;
+  return `${branch} ${formatSelection(selection)} ${step}`;
 }

@@ -1,30 +1,34 @@
+/** The `npm run bench` command. */
+
 import { parseArgs } from 'node:util';
 import { benchCap } from './bench/cap';
 import { benchChecker } from './bench/checker';
 import { benchEtcd } from './bench/etcd';
 import { benchCluster, benchRollout } from './bench/kubernetes';
 import { benchLink } from './bench/link';
-import type { Figures } from './bench/measure';
-import { benchRaft, machineSpeed } from './bench/raft';
+import type { BenchResults } from './bench/measure';
+import { benchRaft, measureMachineSpeed } from './bench/raft';
 import { benchSeek } from './bench/seek';
 import type { Io } from './io';
 
-interface Asked {
-  /** What to measure of it; nothing = everything. */
+interface BenchOptions {
+  /** Arguments of the benchmark; empty means all defaults. */
   readonly names: readonly string[];
   readonly runs: number;
   readonly dist?: string;
 }
 
 /**
- * `npm run bench -- NAME [--json]`: measures; asserts nothing. `open [SCENARIO…] [--runs N] [--dist FOLDER]` measures
- * some scenarios only, more or less often, and without building the page first.
+ * `npm run bench -- NAME [--json]` measures but asserts nothing. `open [SCENARIO…] [--runs N]
+ * [--dist FOLDER]` selects the scenarios and the number of runs, and uses an existing build.
  */
-const BENCHES: Readonly<Record<string, (asked: Asked) => Figures | Promise<Figures>>> = {
+const BENCHMARKS: Readonly<
+  Record<string, (options: BenchOptions) => BenchResults | Promise<BenchResults>>
+> = {
   raft: benchRaft,
-  // In the process, then on the page; only the latter needs Vite and a browser.
+  // Measures in Node, then in the page; only the latter needs Vite and a browser.
   seek: async () => ({
-    ...(await machineSpeed()),
+    ...(await measureMachineSpeed()),
     ...(await benchSeek()),
     ...(await (await import('./bench/branches')).benchBranches()),
   }),
@@ -37,16 +41,16 @@ const BENCHES: Readonly<Record<string, (asked: Asked) => Figures | Promise<Figur
   link: benchLink,
   find: async ({ names: [budget = '30000'] }) => (await import('./bench/find')).benchFind(budget),
   checker: benchChecker,
-  memory: async (asked) => (await import('./bench/memory')).benchMemory(asked),
-  // Loaded for itself: the others need neither Vite nor a browser.
+  memory: async (options) => (await import('./bench/memory')).benchMemory(options),
+  // Imported lazily, because the other benchmarks need neither Vite nor a browser.
   frames: async () => (await import('./bench/frames')).benchFrames(),
-  board: async (asked) => (await import('./bench/board')).benchBoard(asked),
-  dump: async (asked) => (await import('./bench/dump')).benchDump(asked),
-  class: async (asked) => (await import('./bench/class')).benchClass(asked),
-  open: async (asked) => (await import('./bench/open')).benchOpen(asked),
+  board: async (options) => (await import('./bench/board')).benchBoard(options),
+  dump: async (options) => (await import('./bench/dump')).benchDump(options),
+  class: async (options) => (await import('./bench/class')).benchClass(options),
+  open: async (options) => (await import('./bench/open')).benchOpen(options),
 };
 
-export async function bench(args: readonly string[], io: Io): Promise<number> {
+export async function runBenchCommand(args: readonly string[], io: Io): Promise<number> {
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,
@@ -58,19 +62,19 @@ export async function bench(args: readonly string[], io: Io): Promise<number> {
   });
   const [name = '', ...names] = positionals;
   const runs = Number(values.runs);
-  const measure = Object.hasOwn(BENCHES, name) ? BENCHES[name] : undefined;
+  const measure = Object.hasOwn(BENCHMARKS, name) ? BENCHMARKS[name] : undefined;
   if (measure === undefined || !(runs >= 1)) {
-    io.err(`usage: npm run bench -- ${Object.keys(BENCHES).join('|')} [--json]\n`);
+    io.err(`usage: npm run bench -- ${Object.keys(BENCHMARKS).join('|')} [--json]\n`);
     return 2;
   }
-  const figures = await measure({
+  const results = await measure({
     names,
     runs,
     ...(values.dist !== undefined && { dist: values.dist }),
   });
-  const lines = Object.entries(figures).map(([what, value]) => `${what.padEnd(34)} ${value}`);
+  const lines = Object.entries(results).map(([metric, value]) => `${metric.padEnd(34)} ${value}`);
   io.out(
-    values.json ? `${JSON.stringify({ bench: name, ...figures })}\n` : `${lines.join('\n')}\n`,
+    values.json ? `${JSON.stringify({ bench: name, ...results })}\n` : `${lines.join('\n')}\n`,
   );
   return 0;
 }

@@ -1,13 +1,15 @@
+/** The `check` command, which tests recorded histories for linearizability. */
+
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { judgeHistory, type Verdict } from '../components/laboratory/checker/judge';
-import { readHistories } from '../components/laboratory/checker/parseHistory';
-import { DEFAULT_BUDGET } from '../components/laboratory/checker/search';
+import { checkHistory, type HistoryVerdict } from '../components/laboratory/checker/judge';
+import { parseHistoryFile } from '../components/laboratory/checker/parseHistory';
+import { DEFAULT_SEARCH_BUDGET } from '../components/laboratory/checker/search';
 import type {
-  Answer,
   Certificate,
   KeyVerdict,
-  Placed,
+  Linearizability,
+  LinearizationPoint,
 } from '../components/laboratory/checker/types';
 import type { Io } from './io';
 
@@ -16,39 +18,44 @@ const USAGE = `usage: npm run sim -- check HISTORY|- [--json] [--budget N]
   HISTORY     a JSON file: one history (initial, ops), a file of the vectors (histories), or a list of operations
   -           the same from standard input
   --json      one JSON object on standard output
-  --budget N  how many configurations the search may look at for each key (default ${DEFAULT_BUDGET})
+  --budget N  how many configurations the search may look at for each key (default ${DEFAULT_SEARCH_BUDGET})
 
 Exit codes: 0 linearizable, 1 not linearizable, 2 invalid input, 3 unknown (budget used up).
 `;
 
-interface Judged {
+interface CheckedHistory {
   readonly id: string;
-  readonly verdict: Verdict;
+  readonly verdict: HistoryVerdict;
 }
 
-/** Judges recorded histories; several of one file count together. Returns the exit code. */
-export function check(args: readonly string[], io: Io): number {
+/** Checks every history in the file and returns one exit code for all of them. */
+export function runCheckCommand(args: readonly string[], io: Io): number {
   let options: ReturnType<typeof readOptions>;
   let text: string;
   try {
     options = readOptions(args);
     text = options.source === '-' ? io.input() : readFileSync(options.source, 'utf8');
   } catch (error) {
-    return invalid(io, `${error instanceof Error ? error.message : String(error)}\n\n${USAGE}`);
+    return reportInvalidInput(
+      io,
+      `${error instanceof Error ? error.message : String(error)}\n\n${USAGE}`,
+    );
   }
-  const parsed = readHistories(text);
+  const parsed = parseHistoryFile(text);
   if ('problems' in parsed) {
     const lines = parsed.problems.map(
       ({ path, message, remedy }) => `${path === '' ? '' : `${path}: `}${message}; ${remedy}`,
     );
-    return invalid(io, `${lines.join('\n')}\n`);
+    return reportInvalidInput(io, `${lines.join('\n')}\n`);
   }
-  const judged = parsed.histories.map((history, i) => ({
+  const results = parsed.histories.map((history, i) => ({
     id: history.id ?? `history ${i + 1}`,
-    verdict: judgeHistory(history, { budget: options.budget }),
+    verdict: checkHistory(history, { budget: options.budget }),
   }));
-  io.out(options.json ? `${JSON.stringify(asJson(judged))}\n` : judged.map(say).join(''));
-  const answers = judged.map(({ verdict }) => verdict.linearizable);
+  io.out(
+    options.json ? `${JSON.stringify(toJson(results))}\n` : results.map(formatResult).join(''),
+  );
+  const answers = results.map(({ verdict }) => verdict.linearizable);
   return answers.includes(false) ? 1 : answers.includes('unknown') ? 3 : 0;
 }
 
@@ -58,7 +65,7 @@ function readOptions(args: readonly string[]) {
     allowPositionals: true,
     options: {
       json: { type: 'boolean', default: false },
-      budget: { type: 'string', default: String(DEFAULT_BUDGET) },
+      budget: { type: 'string', default: String(DEFAULT_SEARCH_BUDGET) },
     },
   });
   const [source] = positionals;
@@ -69,18 +76,18 @@ function readOptions(args: readonly string[]) {
   return { source, budget, json: values.json };
 }
 
-function invalid(io: Io, text: string): number {
+function reportInvalidInput(io: Io, text: string): number {
   io.err(text);
   return 2;
 }
 
-function asJson(judged: readonly Judged[]) {
-  return { histories: judged.map(({ id, verdict }) => ({ id, ...verdict })) };
+function toJson(results: readonly CheckedHistory[]) {
+  return { histories: results.map(({ id, verdict }) => ({ id, ...verdict })) };
 }
 
-function say({ id, verdict }: Judged): string {
+function formatResult({ id, verdict }: CheckedHistory): string {
   const { anomalies, staleness, violatingKeys } = verdict;
-  const lines = [`${id}: ${sayAnswer(verdict.linearizable)}`];
+  const lines = [`${id}: ${formatAnswer(verdict.linearizable)}`];
   if (violatingKeys.length > 0) lines.push(`  violating keys: ${violatingKeys.join(', ')}`);
   if (anomalies === null)
     lines.push('  reads are not labelled: a cas, or a value that is written twice');
@@ -89,26 +96,32 @@ function say({ id, verdict }: Judged): string {
     lines.push(`  ${counts.join(', ')}`);
   }
   if (staleness !== null && staleness.length > 0) {
-    const behind = Math.max(...staleness.map(({ versionsBehind }) => versionsBehind));
-    const since = Math.max(...staleness.map(({ staleForMs }) => staleForMs));
-    lines.push(`  at most ${behind} versions behind, stale for at most ${since}`);
+    const maxVersionsBehind = Math.max(...staleness.map(({ versionsBehind }) => versionsBehind));
+    const maxStaleMs = Math.max(...staleness.map(({ staleForMs }) => staleForMs));
+    lines.push(`  at most ${maxVersionsBehind} versions behind, stale for at most ${maxStaleMs}`);
   }
-  return [...lines, ...verdict.keys.map(sayKey), ''].join('\n');
+  return [...lines, ...verdict.keys.map(formatKeyVerdict), ''].join('\n');
 }
 
-function sayKey({ key, engine, linearizable, configurations, certificate }: KeyVerdict): string {
-  const how = engine === 'zones' ? 'zones' : `search, ${configurations} configurations`;
-  return `  key ${key}: ${sayAnswer(linearizable)} (${how})\n    ${sayCertificate(certificate)}`;
+function formatKeyVerdict({
+  key,
+  engine,
+  linearizable,
+  configurations,
+  certificate,
+}: KeyVerdict): string {
+  const method = engine === 'zones' ? 'zones' : `search, ${configurations} configurations`;
+  return `  key ${key}: ${formatAnswer(linearizable)} (${method})\n    ${formatCertificate(certificate)}`;
 }
 
-function sayAnswer(answer: Answer): string {
+function formatAnswer(answer: Linearizability): string {
   return answer === 'unknown' ? 'unknown' : answer ? 'linearizable' : 'not linearizable';
 }
 
-function sayCertificate(certificate: Certificate): string {
+function formatCertificate(certificate: Certificate): string {
   switch (certificate.kind) {
     case 'witness':
-      return `one legal order: ${sayOrder(certificate.order)}`;
+      return `one legal order: ${formatOrder(certificate.order)}`;
     case 'unwritten':
       return `operation ${certificate.op} saw a value that nobody can have written`;
     case 'early':
@@ -127,13 +140,13 @@ function sayCertificate(certificate: Certificate): string {
     case 'stuck':
     case 'exhausted':
       return [
-        `longest order: ${sayOrder(certificate.order)};`,
+        `longest order: ${formatOrder(certificate.order)};`,
         `the register then holds ${JSON.stringify(certificate.holds)},`,
         `and operation ${certificate.blocked} ${certificate.kind === 'stuck' ? 'cannot be placed' : 'was not placed yet'}`,
       ].join(' ');
   }
 }
 
-function sayOrder(order: readonly Placed[]): string {
+function formatOrder(order: readonly LinearizationPoint[]): string {
   return order.length === 0 ? 'none' : order.map(({ op }) => op).join(' ');
 }

@@ -1,48 +1,56 @@
+/** The `explain` command, which says why a pod is Pending. */
+
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import {
+  buildSearch,
   type Diagnosis,
   diagnose,
   findPod,
+  getDumpRelease,
   listPods,
-  releaseIn,
-  searchFor,
 } from '../explain/pending/diagnosis';
-import { type Dump, type DumpFile, finished, readDump, releaseOf } from '../explain/pending/dump';
-import { textOfBytes } from '../explain/pending/dumpText';
-import { readLine } from '../explain/pending/failedLine';
-import { meaningOf } from '../explain/pending/knownReasons';
-import type { Change } from '../explain/pending/menders';
 import {
-  answerTexts,
+  type Dump,
+  type DumpFile,
+  parseRelease,
+  readDump,
+  runToCompletion,
+} from '../explain/pending/dump';
+import { decodeDumpBytes } from '../explain/pending/dumpText';
+import { parseFailedMessage } from '../explain/pending/failedLine';
+import { explainReason } from '../explain/pending/knownReasons';
+import type { SuggestedFix } from '../explain/pending/menders';
+import {
   canEvictionHelp,
-  countsReplicas,
-  FULL_DUMP,
-  printBetween,
-  SHORT_DUMP,
-  sayChange,
-  sayDiagnosis,
-  sayEviction,
-  sayFirstStep,
-  sayLine,
-  sayLineNotes,
-  sayNotes,
-  sayRemedy,
-  sayReplicas,
-  sayTail,
-  sayUnadvised,
-  wantsFullDump,
+  describeEvictionOptions,
+  describeFix,
+  describeRemedy,
+  describeReplicaFit,
+  explainMissingRemedies,
+  explainPreemptionFragment,
+  FULL_DUMP_COMMAND,
+  formatCountRange,
+  formatDiagnosisHeadline,
+  formatMessageHeadline,
+  getDiagnosisNotes,
+  getFirstStep,
+  getMessageNotes,
+  needsFullDump,
+  pendingTexts,
+  SHORT_DUMP_COMMAND,
+  shouldCountReplicas,
 } from '../explain/pending/pendingWords';
-import { type Replicas, replicasOf } from '../explain/pending/remedies';
-import { keyOf } from '../kube/api';
-import { type Release, versionOf } from '../kube/release';
+import { computeReplicaFit, type ReplicaFit } from '../explain/pending/remedies';
+import { getObjectKey } from '../kube/api';
+import { formatReleaseVersion, type Release } from '../kube/release';
 import type { Io } from './io';
 
 const USAGE = `usage: npm run sim -- explain POD --cluster DUMP|- [--cluster MORE] [--release 1.33.5] [--json]
        npm run sim -- explain '0/25 nodes are available: …'|- [--json]
 
   POD             web, shop/web, or deployment/web for a pod of its template
-  --cluster DUMP  what "${SHORT_DUMP}" prints, or JSON, or manifests; - is standard input
+  --cluster DUMP  what "${SHORT_DUMP_COMMAND}" prints, or JSON, or manifests; - is standard input
   --release 1.N   another release than that of the newest kubelet
   --json          one JSON object on standard output
 
@@ -50,39 +58,39 @@ Exit codes for a pod: 0 it has a node or fits, 1 it waits, 2 invalid input, 3 un
 For a message: 0 all of it is explained, 2 it is none, 3 a part is unknown or cut off.
 `;
 
-const words = answerTexts.en;
+const TEXTS = pendingTexts.en;
 
-/** Says why a pod is Pending. Returns the exit code. */
-export function explain(args: readonly string[], io: Io): number {
-  let call: ReturnType<typeof readCall>;
+/** Returns the exit code. */
+export function runExplainCommand(args: readonly string[], io: Io): number {
+  let options: ReturnType<typeof readOptions>;
   try {
-    call = readCall(args, io);
+    options = readOptions(args, io);
   } catch (error) {
     io.err(`${error instanceof Error ? error.message : String(error)}\n\n${USAGE}`);
     return 2;
   }
-  const { subject, files, json } = call;
-  if (files.length === 0) return explainLine(subject, json, io);
-  const dump = finished(readDump(files));
+  const { subject, files, json } = options;
+  if (files.length === 0) return explainMessage(subject, json, io);
+  const dump = runToCompletion(readDump(files));
   for (const { file, line, message, text } of dump.problems)
     io.err(`${file}:${line}: ${message}: ${text}\n`);
   const pod = subject === '' ? [] : findPod(dump, subject);
   if (Array.isArray(pod)) {
     io.err(
-      `${subject === '' ? 'name a pod' : `"${subject}" names no single pod`}; ${choices(dump, pod)}\n`,
+      `${subject === '' ? 'name a pod' : `"${subject}" names no single pod`}; ${suggestPods(dump, pod)}\n`,
     );
     return 2;
   }
-  const release = call.release ?? releaseIn(dump);
-  const found = diagnose(dump, pod, release);
-  const replicas = finished(replicasOf(searchFor(dump, pod, release), found));
+  const release = options.release ?? getDumpRelease(dump);
+  const diagnosis = diagnose(dump, pod, release);
+  const replicas = runToCompletion(computeReplicaFit(buildSearch(dump, pod, release), diagnosis));
   io.out(
-    `${json ? JSON.stringify(asJson(found, replicas, dump, release)) : asText(found, replicas, release)}\n`,
+    `${json ? JSON.stringify(toJson(diagnosis, replicas, dump, release)) : formatText(diagnosis, replicas, release)}\n`,
   );
-  return exitCodeOf(found, replicas);
+  return getExitCode(diagnosis, replicas);
 }
 
-function readCall(args: readonly string[], io: Io) {
+function readOptions(args: readonly string[], io: Io) {
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,
@@ -92,32 +100,33 @@ function readCall(args: readonly string[], io: Io) {
       json: { type: 'boolean', default: false },
     },
   });
-  const release = releaseOf(values.release ?? '');
+  const release = parseRelease(values.release ?? '');
   if (values.release !== undefined && release === null)
     throw new Error(`--release ${values.release}: write a release such as 1.33.5`);
-  const read = (name: string): DumpFile => {
+  const readDumpFile = (name: string): DumpFile => {
     const bytes = name === '-' ? io.bytes?.() : readFileSync(name);
-    return { name, text: bytes === undefined ? io.input() : textOfBytes(bytes) };
+    return { name, text: bytes === undefined ? io.input() : decodeDumpBytes(bytes) };
   };
-  const files = values.cluster.map(read);
-  const written = positionals.join(' ');
-  const subject = written === '-' && files.length === 0 ? read('-').text : written;
+  const files = values.cluster.map(readDumpFile);
+  const positionalText = positionals.join(' ');
+  const subject =
+    positionalText === '-' && files.length === 0 ? readDumpFile('-').text : positionalText;
   return { subject, files, release, json: values.json };
 }
 
-function choices(dump: Dump, near: readonly string[]): string {
-  if (near.length > 0) return `did you mean ${some(near)}?`;
+function suggestPods(dump: Dump, near: readonly string[]): string {
+  if (near.length > 0) return `did you mean ${formatNames(near)}?`;
   const pods = listPods(dump);
   const waiting = pods.filter(({ isWaiting }) => isWaiting).map(({ key }) => key);
-  if (pods.length === 0) return `the dump has no pods: ${SHORT_DUMP}`;
+  if (pods.length === 0) return `the dump has no pods: ${SHORT_DUMP_COMMAND}`;
   return waiting.length === 0
     ? `none of ${pods.length} pods waits`
-    : `these wait: ${some(waiting)}`;
+    : `these wait: ${formatNames(waiting)}`;
 }
 
-function exitCodeOf(
+function getExitCode(
   { state, isCertain, isUnseen, wanted }: Diagnosis,
-  { count, next }: Replicas,
+  { count, next }: ReplicaFit,
 ): number {
   if (state === 'noNodes' || state === 'otherScheduler') return 3;
   if (state !== 'fits') return ['placed', 'starting', 'ended', 'deleted'].includes(state) ? 0 : 1;
@@ -125,146 +134,170 @@ function exitCodeOf(
   return isCertain && !isUnseen ? 0 : 3;
 }
 
-/** Names and rows of the text; the JSON has all. */
-const SHOWN = 24;
+/** The text output lists at most this many names and rows; the JSON has all. */
+const MAX_LISTED = 24;
 
-function some(names: readonly string[]): string {
-  const rest = names.length - SHOWN;
-  return `${names.slice(0, SHOWN).join(', ')}${rest > 0 ? ` and ${rest} more` : ''}`;
+function formatNames(names: readonly string[]): string {
+  const rest = names.length - MAX_LISTED;
+  return `${names.slice(0, MAX_LISTED).join(', ')}${rest > 0 ? ` and ${rest} more` : ''}`;
 }
 
-function paragraphs(...all: readonly (readonly string[] | false | null)[]): string {
-  return all.flatMap((lines) => (lines && lines.length > 0 ? lines.join('\n') : [])).join('\n\n');
+function joinParagraphs(...blocks: readonly (readonly string[] | false | null)[]): string {
+  return blocks
+    .flatMap((lines) => (lines && lines.length > 0 ? lines.join('\n') : []))
+    .join('\n\n');
 }
 
-function asText(found: Diagnosis, replicas: Replicas, release: Release): string {
-  const { review, message, recorded, remedies, feasible } = found;
-  const fragments = review.wording.flatMap((one) =>
-    typeof one !== 'string' && one.of === 'filter' ? one : [],
+function formatText(diagnosis: Diagnosis, replicas: ReplicaFit, release: Release): string {
+  const { review, message, recorded, remedies, feasible } = diagnosis;
+  const fragments = review.wording.flatMap((item) =>
+    typeof item !== 'string' && item.of === 'filter' ? item : [],
   );
-  const step = sayFirstStep(found, 'en');
+  const step = getFirstStep(diagnosis, 'en');
   const printed = new Set<string>();
-  // The ways of a row differ in their nodes alone: each has its own command.
-  const told = (ways: readonly (readonly Change[])[]) =>
-    (ways[0] ?? [])
+  // The changes in a row differ only in their nodes, so print the description once and each node's
+  // command.
+  const formatChanges = (changeLists: readonly (readonly SuggestedFix[])[]) =>
+    (changeLists[0] ?? [])
       .flatMap((change, i) => {
-        const all = ways.slice(0, SHOWN).flatMap((way) => way[i] ?? []);
+        const all = changeLists.slice(0, MAX_LISTED).flatMap((changeList) => changeList[i] ?? []);
         const lines = [
-          ...new Set(all.map((one) => sayChange(one, 'en')[1])),
+          ...new Set(all.map((item) => describeFix(item, 'en')[1])),
           ...change.diff,
           ...new Set(all.flatMap(({ commands }) => commands)),
         ];
-        if (printed.has(lines.join())) return `(${sayChange(change, 'en')[0]}: as above)`;
+        if (printed.has(lines.join())) return `(${describeFix(change, 'en')[0]}: as above)`;
         printed.add(lines.join());
         return lines;
       })
       .map((line) => `      ${line}`);
-  const rows = remedies.slice(0, SHOWN).flatMap((row) => {
+  const rows = remedies.slice(0, MAX_LISTED).flatMap((row) => {
     const [first] = row;
     if (first === undefined) return [];
-    const head = `  ${some(row.map(({ node }) => node))}: ${sayRemedy(first, 'en')}`;
+    const head = `  ${formatNames(row.map(({ node }) => node))}: ${describeRemedy(first, 'en')}`;
     if (feasible.length > 0) return head;
-    const lines = [head, ...told(row.map(({ changes }) => changes))];
+    const lines = [head, ...formatChanges(row.map(({ changes }) => changes))];
     if (first.instead.length === 0) return lines;
-    const titleOf = (changes: readonly Change[]) => sayRemedy({ ...first, changes }, 'en');
-    const or = titleOf(first.instead);
+    const getTitle = (changes: readonly SuggestedFix[]) =>
+      describeRemedy({ ...first, changes }, 'en');
+    const alternativeTitle = getTitle(first.instead);
     return [
       ...lines,
-      `    or ${or}`,
-      ...told(row.map(({ instead }) => instead).filter((way) => titleOf(way) === or)),
+      `    or ${alternativeTitle}`,
+      ...formatChanges(
+        row
+          .map(({ instead }) => instead)
+          .filter((changeList) => getTitle(changeList) === alternativeTitle),
+      ),
     ];
   });
-  const rest = remedies.slice(SHOWN).flat().length;
+  const rest = remedies.slice(MAX_LISTED).flat().length;
   const next = replicas.count > 0 ? replicas.next : null;
-  return paragraphs(
-    [sayDiagnosis(found, replicas, 'en').join(' ')],
+  return joinParagraphs(
+    [formatDiagnosisHeadline(diagnosis, replicas, 'en').join(' ')],
     step && [`First, ${step.title}. ${step.about}`, ...step.lines.map((line) => `      ${line}`)],
     message !== '' && [
-      `In the words of ${versionOf(release)}:`,
+      `In the words of ${formatReleaseVersion(release)}:`,
       message,
-      ...fragments.map(({ text, nodes }) => `  ${text}: ${some(nodes)}`),
+      ...fragments.map(({ text, nodes }) => `  ${text}: ${formatNames(nodes)}`),
     ],
     feasible.length > 0 && [
-      `Feasible${found.state === 'refused' ? ' in what was checked' : ''}: ${some(feasible)}`,
+      `Feasible${diagnosis.state === 'refused' ? ' in what was checked' : ''}: ${formatNames(feasible)}`,
     ],
     recorded && [
-      words.differs[recorded.differs],
+      TEXTS.differs[recorded.differs],
       ...(recorded.differs === 'no' ? [] : [recorded.message]),
     ],
     rows.length > 0 && [
-      step && found.cause ? 'Or get around it, node by node:' : 'Smallest change for each node:',
+      step && diagnosis.cause
+        ? 'Or get around it, node by node:'
+        : 'Smallest change for each node:',
       ...rows,
       ...(rest > 0 ? [`  ${rest} more need larger changes`] : []),
     ],
-    [sayUnadvised(found, 'en')].filter(Boolean),
-    countsReplicas(found) && [
-      sayReplicas(replicas, 'en'),
-      ...(next ? [`${words.next} ${next.message}`] : []),
-      ...(next?.remedy ? [words.one(next.remedy.node, sayRemedy(next.remedy, 'en'))] : []),
+    [explainMissingRemedies(diagnosis, 'en')].filter(Boolean),
+    shouldCountReplicas(diagnosis) && [
+      describeReplicaFit(replicas, 'en'),
+      ...(next ? [`${TEXTS.next} ${next.message}`] : []),
+      ...(next?.remedy
+        ? [TEXTS.singleChange(next.remedy.node, describeRemedy(next.remedy, 'en'))]
+        : []),
     ],
-    [...sayNotes(found, 'en'), ...(wantsFullDump(found) ? [`${words.fuller} ${FULL_DUMP}`] : [])],
+    [
+      ...getDiagnosisNotes(diagnosis, 'en'),
+      ...(needsFullDump(diagnosis) ? [`${TEXTS.fullDumpHint} ${FULL_DUMP_COMMAND}`] : []),
+    ],
   );
 }
 
-function asJson(found: Diagnosis, replicas: Replicas, { problems }: Dump, release: Release) {
-  const { key, review, remedies, gaps, ...plain } = found;
+function toJson(diagnosis: Diagnosis, replicas: ReplicaFit, { problems }: Dump, release: Release) {
+  const { key, review, remedies, gaps, ...otherFields } = diagnosis;
   const { preemption, tied, wording, requests } = review;
-  // A change may edit hundreds of pods and be the same for hundreds of nodes: it is written once.
-  const places = new Map<Change, number>();
-  const placeOf = (change: Change) =>
-    places.get(change) ?? places.set(change, places.size).size - 1;
-  const ranked = remedies.flat().map((one) => ({
-    ...one,
-    summary: sayRemedy(one, 'en'),
-    changes: one.changes.map(placeOf),
-    instead: one.instead.map(placeOf),
+  // A change may edit hundreds of pods and apply to hundreds of nodes, so each is written once and
+  // referenced by index.
+  const changeIndices = new Map<SuggestedFix, number>();
+  const getChangeIndex = (change: SuggestedFix) =>
+    changeIndices.get(change) ?? changeIndices.set(change, changeIndices.size).size - 1;
+  const ranked = remedies.flat().map((item) => ({
+    ...item,
+    summary: describeRemedy(item, 'en'),
+    changes: item.changes.map(getChangeIndex),
+    instead: item.instead.map(getChangeIndex),
   }));
   return {
     pod: key,
-    summary: sayDiagnosis(found, replicas, 'en').join(' '),
-    release: versionOf(release),
-    ...plain,
-    firstStep: sayFirstStep(found, 'en'),
+    summary: formatDiagnosisHeadline(diagnosis, replicas, 'en').join(' '),
+    release: formatReleaseVersion(release),
+    ...otherFields,
+    firstStep: getFirstStep(diagnosis, 'en'),
     requests,
     tied,
-    preemption: preemption && { node: preemption.node, victims: preemption.victims.map(keyOf) },
-    fragments: wording.filter((one) => typeof one !== 'string'),
+    preemption: preemption && {
+      node: preemption.node,
+      victims: preemption.victims.map(getObjectKey),
+    },
+    fragments: wording.filter((item) => typeof item !== 'string'),
     nodes: review.nodes.map(({ labels: _, ...node }) => node),
     remedies: ranked,
-    changes: [...places.keys()].map((one) => ({ ...one, text: sayChange(one, 'en').join(': ') })),
+    changes: [...changeIndices.keys()].map((item) => ({
+      ...item,
+      text: describeFix(item, 'en').join(': '),
+    })),
     replicas,
-    gaps: gaps.map((gap) => ({ gap, text: words.gaps[gap] })),
+    gaps: gaps.map((gap) => ({ gap, text: TEXTS.gaps[gap] })),
     problems,
   };
 }
 
-function explainLine(text: string, json: boolean, io: Io): number {
-  const line = readLine(text);
+function explainMessage(text: string, json: boolean, io: Io): number {
+  const line = parseFailedMessage(text);
   if (line === null) {
     io.err(`this is no message of the scheduler; for a pod add --cluster DUMP\n\n${USAGE}`);
     return 2;
   }
-  const fragments = line.fragments.map((one) => ({
-    ...one,
-    ...meaningOf(one, 'en'),
-    evictionCanHelp: canEvictionHelp(line, one.id),
+  const fragments = line.fragments.map((item) => ({
+    ...item,
+    ...explainReason(item, 'en'),
+    evictionCanHelp: canEvictionHelp(line, item.id),
   }));
-  const tail = line.tail.map((one) => ({ ...one, ...sayTail(one, 'en') }));
-  const summary = sayLine(line, 'en').join(' ');
-  const notes = [...sayLineNotes(line, 'en'), ...sayEviction(line, 'en')];
-  const told = (list: typeof tail) =>
+  const tail = line.tail.map((item) => ({ ...item, ...explainPreemptionFragment(item, 'en') }));
+  const summary = formatMessageHeadline(line, 'en').join(' ');
+  const notes = [...getMessageNotes(line, 'en'), ...describeEvictionOptions(line, 'en')];
+  const formatFragments = (list: typeof tail) =>
     list.flatMap(({ count, reason, title, advice }) => [
       `  ${count === null ? '' : `${count} `}${reason}`,
       `      ${title}. ${advice}`,
     ]);
-  const funnel = line.funnel.map((one) => `  ${printBetween(one)} ${words.hurdles[one.hurdle]}`);
-  const said = paragraphs(
+  const funnel = line.funnel.map(
+    (item) => `  ${formatCountRange(item)} ${TEXTS.stages[item.hurdle]}`,
+  );
+  const output = joinParagraphs(
     [summary],
-    told(fragments),
-    tail.length > 0 && ['Preemption:', ...told(tail)],
+    formatFragments(fragments),
+    tail.length > 0 && ['Preemption:', ...formatFragments(tail)],
     funnel.length > 0 && [`How far the ${line.nodes} came:`, ...funnel],
     notes,
   );
-  io.out(`${json ? JSON.stringify({ summary, ...line, fragments, tail, notes }) : said}\n`);
+  io.out(`${json ? JSON.stringify({ summary, ...line, fragments, tail, notes }) : output}\n`);
   return line.isCut || [...fragments, ...tail].some(({ id }) => id === 'unknown') ? 3 : 0;
 }

@@ -1,122 +1,139 @@
 import { writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { parse, stringify } from 'yaml';
-import { withActions } from '../scenario/savedFile';
-import type { Report } from '../search/expedition';
-import { byWorth, doubtsOfAll } from '../search/finds';
-import { AskError } from '../search/grammar';
-import { type Ask, type Search, searchOf } from '../search/question';
-import { type Explorer, inThread, isFind, reportsOf, usableCores } from './find/crew';
-import { type Options, readOptions, USAGE } from './find/options';
-import { asLines, counted, inWords, type Tally } from './find/telling';
+import { serializeWithActions } from '../scenario/savedFile';
+import type { BatchReport } from '../search/expedition';
+import { compareResults, mergeWarnings } from '../search/finds';
+import { SearchRequestError } from '../search/grammar';
+import { type ResolvedSearch, resolveSearch, type SearchRequest } from '../search/question';
+import {
+  countUsableCores,
+  createThreadWorker,
+  isMatch,
+  runBatches,
+  type SearchWorker,
+} from './find/crew';
+import { FIND_USAGE, type FindOptions, readFindOptions } from './find/options';
+import {
+  createJsonReporter,
+  createTextReporter,
+  pluralize,
+  type ShardTotals,
+} from './find/telling';
 import { loadInput } from './input';
 import type { Io } from './io';
 
 /**
- * `npm run find -- CONDITION …`: searches for a run in which something holds. Exit 0 whether or not there is one, for a
- * Job must not try again; 2 = invalid; 1 = the model has failed; 143 = ended by SIGTERM, so that an evicted pod does
- * not pass for a finished shard.
+ * `npm run find -- CONDITION …` searches for a run in which a condition holds. It exits with 0
+ * whether or not one is found, so that a Job does not retry; 2 for invalid input; 1 if the model
+ * failed; and 143 on SIGTERM, so that an evicted pod does not count as a finished shard.
  */
-export async function find(
+export async function runFindCommand(
   args: readonly string[],
   io: Io,
-  hire: (ask: Ask) => Explorer = inThread,
+  createWorker: (ask: SearchRequest) => SearchWorker = createThreadWorker,
 ): Promise<number> {
   const refuse = (text: string) => {
     io.err(`${text}\n`);
     return 2;
   };
-  let options: Options;
+  let options: FindOptions;
   try {
-    options = readOptions(args);
+    options = readFindOptions(args);
   } catch (error) {
     return refuse(error instanceof Error ? error.message : String(error));
   }
   if (options.help) {
-    io.out(USAGE);
+    io.out(FIND_USAGE);
     return 0;
   }
-  if (options.ask.goal === '') return refuse(USAGE.trimEnd());
+  if (options.ask.goal === '') return refuse(FIND_USAGE.trimEnd());
   let { ask } = options;
   if (options.scenario !== null) {
     const loaded = await loadInput(options.scenario, { seed: null, until: null }, io);
     if ('errors' in loaded) return refuse(loaded.errors.join('\n'));
     const { seed, actions } = loaded.input;
-    // What was done on the page becomes part of the timeline, which every run of the search keeps.
+    // The link's actions become part of the timeline, which every run of the search keeps.
     const document =
       actions.length === 0
         ? { ...loaded.document, seed }
-        : parse(withActions(loaded.document, { seed, actions, comment: '' }));
+        : parse(serializeWithActions(loaded.document, { seed, actions, comment: '' }));
     ask = { ...ask, document };
   }
   try {
-    return await searched(searchOf(ask), () => hire(ask), options, io);
+    return await runSearch(resolveSearch(ask), () => createWorker(ask), options, io);
   } catch (error) {
-    if (!(error instanceof AskError)) throw error;
+    if (!(error instanceof SearchRequestError)) throw error;
     return refuse(`asking for "${ask.goal}": ${error.message}`);
   }
 }
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 
-async function searched(
-  search: Search,
-  hire: () => Explorer,
-  options: Options,
+async function runSearch(
+  search: ResolvedSearch,
+  createWorker: () => SearchWorker,
+  options: FindOptions,
   io: Io,
 ): Promise<number> {
   const { shard, shards, first, out } = options;
-  const numbers = [...search.expeditions.keys()].filter((number) => number % shards === shard);
-  const workers = Math.min(options.workers ?? usableCores(), numbers.length);
-  const teller = (options.json ? asLines : inWords)(search, options);
-  const progress = progressOn(
+  const batchNumbers = [...search.batchSizes.keys()].filter((number) => number % shards === shard);
+  const workers = Math.min(options.workers ?? countUsableCores(), batchNumbers.length);
+  const reporter = (options.json ? createJsonReporter : createTextReporter)(search, options);
+  const progress = createProgressLine(
     io,
-    numbers.reduce((sum, number) => sum + (search.expeditions[number] ?? 0), 0),
+    batchNumbers.reduce((sum, number) => sum + (search.batchSizes[number] ?? 0), 0),
   );
-  let tally: Tally = {
+  let tally: ShardTotals = {
     expeditions: 0,
     runs: 0,
     shrinking: 0,
     finds: 0,
     best: null,
-    ...doubtsOfAll([]),
+    ...mergeWarnings([]),
   };
-  const heard: string[] = [];
+  const receivedSignals: string[] = [];
   let stop = (_signal: string) => {};
   const stopped = new Promise<void>((resolve) => {
     stop = (signal) => {
-      heard.push(signal);
+      receivedSignals.push(signal);
       resolve();
     };
   });
-  // Ctrl+C comes twice, from the terminal and from npm: the second must not end the telling.
+  // Ctrl+C arrives twice, from the terminal and from npm; the second must not interrupt the report.
   for (const signal of SIGNALS) process.on(signal, stop);
   try {
-    const explorers = Array.from({ length: workers }, hire);
+    const searchWorkers = Array.from({ length: workers }, createWorker);
     const { onRun } = progress;
-    for await (const report of reportsOf({ numbers, explorers, first, stopped, onRun })) {
-      tally = added(tally, report);
-      if (!isFind(report)) continue;
-      const text = await teller.find(report);
+    for await (const report of runBatches({
+      batches: batchNumbers,
+      workers: searchWorkers,
+      stopsAtFirstMatch: first,
+      stopped,
+      onRun,
+    })) {
+      tally = addReport(tally, report);
+      if (!isMatch(report)) continue;
+      const text = await reporter.formatMatch(report);
       progress.clear();
       io.out(text);
     }
     progress.clear();
-    io.out(await teller.end(tally, heard.length > 0));
+    io.out(await reporter.formatSummary(tally, receivedSignals.length > 0));
     if (out !== null && tally.best !== null) {
       writeFileSync(out, stringify(tally.best.best.document, { aliasDuplicateObjects: false }));
       const which = tally.finds > 0 ? 'simplest find' : 'nearest run, which is no find,';
       io.err(`The ${which} is saved as ${out}; "npm run sim -- ${out}" plays it again.\n`);
     }
-    if (heard.includes('SIGTERM')) return 128 + constants.signals.SIGTERM;
-    // Without one of its rules Raft trips its own assertions, as it should.
+    if (receivedSignals.includes('SIGTERM')) return 128 + constants.signals.SIGTERM;
+    // With one of its rules off, Raft is expected to trip its own assertions.
     if (
       !tally.failed?.isOfModel ||
       Object.values(search.scenario.cluster.etcd.rules).includes(false)
     )
       return 0;
     io.err(
-      `The model has failed in ${counted(tally.failed.runs, 'run')}: ${tally.failed.message}\n`,
+      `The model has failed in ${pluralize(tally.failed.runs, 'run')}: ${tally.failed.message}\n`,
     );
     return 1;
   } finally {
@@ -125,22 +142,24 @@ async function searched(
   }
 }
 
-function added({ best, ...tally }: Tally, report: Report): Tally {
+function addReport({ best, ...tally }: ShardTotals, report: BatchReport): ShardTotals {
   return {
     expeditions: tally.expeditions + 1,
-    runs: tally.runs + report.runs,
+    runs: tally.runs + report.countRuns,
     shrinking: tally.shrinking + report.shrinking,
-    finds: tally.finds + (isFind(report) ? 1 : 0),
-    best: best === null || byWorth(report.best, best.best) < 0 ? report : best,
-    ...doubtsOfAll(best === null ? [report] : [tally, report]),
+    finds: tally.finds + (isMatch(report) ? 1 : 0),
+    best: best === null || compareResults(report.best, best.best) < 0 ? report : best,
+    ...mergeWarnings(best === null ? [report] : [tally, report]),
   };
 }
 
-/** Milliseconds between two lines of progress. */
-const REFRESH = 100;
+const PROGRESS_INTERVAL_MS = 100;
 
-/** One line that is written over and over; in a file or a pod's log it would only be litter. */
-function progressOn(io: Io, budget: number) {
+/**
+ * A progress line that overwrites itself. It is shown only on a terminal, because it would clutter
+ * a file or a pod's log.
+ */
+function createProgressLine(io: Io, budget: number) {
   let [runs, shrinking, shownAt] = [0, 0, Number.NEGATIVE_INFINITY];
   const show = (text: string) => io.isTerminal && io.err(`\r\x1b[K${text}`);
   return {
@@ -148,10 +167,10 @@ function progressOn(io: Io, budget: number) {
     onRun({ isShrinking }: { readonly isShrinking: boolean }) {
       if (isShrinking) shrinking += 1;
       else runs += 1;
-      if (performance.now() - shownAt < REFRESH) return;
+      if (performance.now() - shownAt < PROGRESS_INTERVAL_MS) return;
       shownAt = performance.now();
       const more = shrinking > 0 ? `, ${shrinking.toLocaleString('en-US')} to shrink` : '';
-      show(`${counted(runs, 'run')} of ${budget.toLocaleString('en-US')}${more} · Ctrl+C ends`);
+      show(`${pluralize(runs, 'run')} of ${budget.toLocaleString('en-US')}${more} · Ctrl+C ends`);
     },
   };
 }

@@ -1,12 +1,15 @@
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { stringify } from 'yaml';
-import { compareJudges } from './fuzz/checker';
+import { compareCheckers } from './fuzz/checker';
 import { playWorld } from './fuzz/raft';
-import { randomDocument, type SwitchedOff, type Wires, WORLD_SECONDS } from './fuzz/world';
+import { type DisabledRule, type NetworkMode, randomDocument, WORLD_SECONDS } from './fuzz/world';
 import type { Io } from './io';
 
-/** `npm run fuzz -- AREA …`: random worlds with invariants checked after every event, or random histories for the judges. Exit 1 when something is broken that must hold. */
+/**
+ * `npm run fuzz -- AREA …` runs random worlds and checks invariants after every event, or compares
+ * the linearizability checkers on random histories. It exits with 1 on a violation.
+ */
 const USAGE = `usage: npm run fuzz -- raft [--runs N] [--seed S] [--network raw|connections] [--off ownTermCommit|oneVotePerTerm|persistBeforeAnswer]
        npm run fuzz -- checker [--runs N] [--seed S]
 
@@ -19,10 +22,10 @@ const USAGE = `usage: npm run fuzz -- raft [--runs N] [--seed S] [--network raw|
   --off R    switch a safety rule off; the search then must find a broken invariant
 `;
 const AREAS = ['raft', 'checker'];
-const WIRES: readonly Wires[] = ['raw', 'connections'];
+const NETWORK_MODES: readonly NetworkMode[] = ['raw', 'connections'];
 const RULES = ['none', 'ownTermCommit', 'oneVotePerTerm', 'persistBeforeAnswer'];
 
-export async function fuzz(args: readonly string[], io: Io): Promise<number> {
+export async function runFuzzCommand(args: readonly string[], io: Io): Promise<number> {
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,
@@ -34,36 +37,36 @@ export async function fuzz(args: readonly string[], io: Io): Promise<number> {
     },
   });
   const runs = Number(values.runs);
-  const first = Number(values.seed);
-  const wires = WIRES.filter((one) => one === (values.network ?? one));
+  const firstSeed = Number(values.seed);
+  const networkModes = NETWORK_MODES.filter((item) => item === (values.network ?? item));
   if (
-    wires.length === 0 ||
+    networkModes.length === 0 ||
     !AREAS.includes(positionals[0] ?? '') ||
     !(runs > 0) ||
-    !Number.isInteger(first) ||
+    !Number.isInteger(firstSeed) ||
     !RULES.includes(values.off)
   ) {
     io.err(USAGE);
     return 2;
   }
-  if (positionals[0] === 'checker') return judgesAgree(runs, first, io);
-  // Checked just above.
-  const off = values.off as SwitchedOff;
+  if (positionals[0] === 'checker') return fuzzCheckers(runs, firstSeed, io);
+  // Validated above.
+  const off = values.off as DisabledRule;
   return off === 'none'
-    ? keepsInvariants(runs, first, wires, io)
-    : breaksInvariants(runs, first, off, io);
+    ? fuzzInvariants(runs, firstSeed, networkModes, io)
+    : fuzzWithRuleOff(runs, firstSeed, off, io);
 }
 
-async function keepsInvariants(
+async function fuzzInvariants(
   runs: number,
-  first: number,
-  wires: readonly Wires[],
+  firstSeed: number,
+  networkModes: readonly NetworkMode[],
   io: Io,
 ): Promise<number> {
   let broken = 0;
   let events = 0;
-  const worlds = wires.flatMap((one) =>
-    Array.from({ length: runs }, (_, i) => [first + i, one] as const),
+  const worlds = networkModes.flatMap((item) =>
+    Array.from({ length: runs }, (_, i) => [firstSeed + i, item] as const),
   );
   for (const [seed, network] of worlds) {
     const result = await playWorld(seed, 'none', network);
@@ -72,7 +75,7 @@ async function keepsInvariants(
     broken += 1;
     const file = `fuzz-${seed}-${network}.yaml`;
     writeFileSync(file, stringify(randomDocument(seed, 'none', network)));
-    const what =
+    const details =
       result.failure ??
       result.violations
         .map(
@@ -80,25 +83,25 @@ async function keepsInvariants(
             `${invariant}: ${message} (events ${ids.join(', ')})`,
         )
         .join('\n  ');
-    io.out(`world ${seed} is broken:\n  ${what}\n  replay it with: npm run sim -- ${file}\n`);
+    io.out(`world ${seed} is broken:\n  ${details}\n  replay it with: npm run sim -- ${file}\n`);
   }
   io.out(
-    `${runs} worlds of ${WORLD_SECONDS} s (${wires.join(' and again with ')}), ${events} events\n${worlds.length - broken} passed, ${broken} failed\n`,
+    `${runs} worlds of ${WORLD_SECONDS} s (${networkModes.join(' and again with ')}), ${events} events\n${worlds.length - broken} passed, ${broken} failed\n`,
   );
   return broken > 0 ? 1 : 0;
 }
 
-function judgesAgree(runs: number, first: number, io: Io): number {
+function fuzzCheckers(runs: number, firstSeed: number, io: Io): number {
   let failed = 0;
   let violated = 0;
-  for (let seed = first; seed < first + runs; seed += 1) {
-    const compared = compareJudges(seed);
+  for (let seed = firstSeed; seed < firstSeed + runs; seed += 1) {
+    const compared = compareCheckers(seed);
     if (compared.violated) violated += 1;
     if (compared.disagreement === null) continue;
     failed += 1;
-    const { between, said, history } = compared.disagreement;
+    const { between, verdicts, history } = compared.disagreement;
     io.out(
-      `seed ${seed}: ${between} disagree: ${said.join(', ')}\n  ${JSON.stringify(history)}\n  replay it with: npm run fuzz -- checker --runs 1 --seed ${seed}\n`,
+      `seed ${seed}: ${between} disagree: ${verdicts.join(', ')}\n  ${JSON.stringify(history)}\n  replay it with: npm run fuzz -- checker --runs 1 --seed ${seed}\n`,
     );
   }
   io.out(
@@ -107,25 +110,25 @@ function judgesAgree(runs: number, first: number, io: Io): number {
   return failed > 0 ? 1 : 0;
 }
 
-async function breaksInvariants(
+async function fuzzWithRuleOff(
   runs: number,
-  first: number,
-  off: SwitchedOff,
+  firstSeed: number,
+  off: DisabledRule,
   io: Io,
 ): Promise<number> {
-  const found = [];
-  for (let seed = first; seed < first + runs; seed += 1) {
+  const brokenSeeds = [];
+  for (let seed = firstSeed; seed < firstSeed + runs; seed += 1) {
     const { violations, brokenAt } = await playWorld(seed, off);
-    const [one] = violations;
-    if (one === undefined) continue;
-    found.push(seed);
-    if (found.length <= 3)
+    const [item] = violations;
+    if (item === undefined) continue;
+    brokenSeeds.push(seed);
+    if (brokenSeeds.length <= 3)
       io.out(
-        `world ${seed} at ${((brokenAt ?? 0) / 1_000_000).toFixed(3)} s: ${one.invariant}: ${one.message} (events ${one.events.join(', ')})\n`,
+        `world ${seed} at ${((brokenAt ?? 0) / 1_000_000).toFixed(3)} s: ${item.invariant}: ${item.message} (events ${item.events.join(', ')})\n`,
       );
   }
   io.out(
-    `without ${off}: ${found.length} of ${runs} worlds break an invariant${found.length > 0 ? `, the first is world ${found[0]}` : ''}\n`,
+    `without ${off}: ${brokenSeeds.length} of ${runs} worlds break an invariant${brokenSeeds.length > 0 ? `, the first is world ${brokenSeeds[0]}` : ''}\n`,
   );
-  return found.length > 0 ? 0 : 1;
+  return brokenSeeds.length > 0 ? 0 : 1;
 }

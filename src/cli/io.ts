@@ -1,19 +1,19 @@
 import { readFileSync } from 'node:fs';
 
-/** What a command reads and where it speaks, so that a test can call it without a process. */
+/** A command's input and output streams, so that tests can call it without a process. */
 export interface Io {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
-  /** All of standard input. */
+  /** Reads all of standard input. */
   readonly input: () => string;
-  /** The same, for what may be no UTF-8. */
+  /** Reads standard input as bytes, for input that may not be UTF-8. */
   readonly bytes?: () => Uint8Array;
-  /** Somebody watches `err` as it is written. */
+  /** Whether standard error is a terminal. */
   readonly isTerminal?: boolean;
 }
 
-/** Takes the words after its name, returns the exit code. */
-export type Command = (args: readonly string[], io: Io) => number | Promise<number>;
+/** Takes the arguments after the command's name and returns the exit code. */
+export type CliCommand = (args: readonly string[], io: Io) => number | Promise<number>;
 
 export const processIo: Io = {
   out: (text) => process.stdout.write(text),

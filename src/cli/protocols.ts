@@ -1,25 +1,27 @@
+/** Reports the results of a consistency lab run for `npm run sim`. */
+
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { recordedText } from '../components/laboratory/inquiries';
+import { formatRecordedHistory } from '../components/laboratory/inquiries';
 import { type LaneReport, reportLanes } from '../components/laboratory/measure/report';
 import { ENGINE } from '../link/link';
 import type { History } from '../player/history';
 
 interface ProtocolReport extends LaneReport {
-  /** Where its history was written; null = nobody asked for it. */
+  /** The file that the history was written to; null if none was requested. */
   readonly historyFile: string | null;
 }
 
 /**
- * The laboratory's lanes at the end of a run, by name; null = the run has no laboratory. `directory` = where their
- * histories go, one file each.
+ * Returns a report for each lane at the end of the run, or null if the run has no consistency lab.
+ * With `directory`, writes each lane's history to a file there.
  */
-export function protocolsOf(
+export function reportProtocols(
   history: History,
   directory: string | null,
 ): Readonly<Record<string, ProtocolReport>> | null {
-  const { watched, last, endAt, input } = history;
-  const { cluster, cuts } = watched;
+  const { runContext, last, endAt, input } = history;
+  const { cluster, cuts } = runContext;
   const { lab } = cluster;
   if (lab === null) return null;
   const reports = reportLanes(last, lab, endAt, cuts);
@@ -32,7 +34,7 @@ export function protocolsOf(
       if (historyFile !== null)
         writeFileSync(
           historyFile,
-          recordedText(
+          formatRecordedHistory(
             {
               scenario: input.scenario,
               seed: input.seed,

@@ -1,16 +1,16 @@
-import { type Command, processIo } from './io';
+import { type CliCommand, processIo } from './io';
 
-/** `tsx src/cli/run.ts COMMAND …`: the one file here that is a process; see README.md for the commands. */
-const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
-  start: async () => (await import('./start')).start,
-  sim: async () => (await import('./sim')).sim,
-  find: async () => (await import('./find')).find,
-  serve: async () => (await import('./serve')).serve,
-  fuzz: async () => (await import('./fuzz')).fuzz,
-  bench: async () => (await import('./bench')).bench,
+/** The CLI's entry point: `tsx src/cli/run.ts COMMAND …`. See README.md for the commands. */
+const COMMANDS: Readonly<Record<string, () => Promise<CliCommand>>> = {
+  start: async () => (await import('./start')).runStartCommand,
+  sim: async () => (await import('./sim')).runSimCommand,
+  find: async () => (await import('./find')).runFindCommand,
+  serve: async () => (await import('./serve')).runServeCommand,
+  fuzz: async () => (await import('./fuzz')).runFuzzCommand,
+  bench: async () => (await import('./bench')).runBenchCommand,
 };
 
-// Whoever reads through `head` leaves early, and that is no error.
+// A reader such as `head` closes the pipe early, which is not an error.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
   process.exit();

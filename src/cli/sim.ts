@@ -1,17 +1,20 @@
 import { parseArgs } from 'node:util';
-import { unmodelledIn } from '../components/unmodelled';
+import { findUnmodeledSettings } from '../components/unmodelled';
 import { parseDuration } from '../components/values';
 import { formatLink, type Route } from '../link/link';
-import { doubtsOf } from '../scenario/doubts';
+import { findScenarioWarnings } from '../scenario/doubts';
 import { packActions } from '../scenario/packing';
-import { LONGEST } from '../scenario/schema';
+import { MAX_RUN_US } from '../scenario/schema';
 import type { RunInput } from '../scenario/types';
-import { check } from './check';
+import { runCheckCommand } from './check';
 import { loadInput } from './input';
 import type { Io } from './io';
 import { simulate } from './simulate';
 
-/** `npm run sim -- FILE|ID|-|LINK …`: runs a scenario without a browser. Exit 0 = all expectations hold, 1 = one fails, 2 = invalid. */
+/**
+ * `npm run sim -- FILE|ID|-|LINK …` runs a scenario without a browser. It exits with 0 if all
+ * expectations hold, 1 if one fails, and 2 for invalid input.
+ */
 const USAGE = `usage: npm run sim -- FILE|ID|-|LINK [--seed N] [--until 60s] [--events N] [--json] [--trace out.jsonl] [--hash] [--histories DIR] [--link]
        npm run sim -- check HISTORY|- …   judges a recorded history
        npm run sim -- explain POD|MESSAGE …   says why a pod is Pending
@@ -31,10 +34,10 @@ const USAGE = `usage: npm run sim -- FILE|ID|-|LINK [--seed N] [--until 60s] [--
   --histories DIR   with a laboratory: what each store's clients sent and heard, as DIR/<lane>.json
 `;
 
-export async function sim(args: readonly string[], io: Io): Promise<number> {
-  const [word, ...rest] = args;
-  if (word === 'check') return check(rest, io);
-  if (word === 'explain') return (await import('./explain')).explain(rest, io);
+export async function runSimCommand(args: readonly string[], io: Io): Promise<number> {
+  const [subcommand, ...rest] = args;
+  if (subcommand === 'check') return runCheckCommand(rest, io);
+  if (subcommand === 'explain') return (await import('./explain')).runExplainCommand(rest, io);
   let options: ReturnType<typeof readOptions>;
   try {
     options = readOptions(args);
@@ -51,18 +54,22 @@ export async function sim(args: readonly string[], io: Io): Promise<number> {
     io.err(`${loaded.errors.join('\n')}\n`);
     return 2;
   }
-  const { input, route, say, proof = null } = loaded;
-  for (const doubt of doubtsOf(input.scenario)) io.err(`${say(doubt)}\n`);
-  for (const gap of unmodelledIn(input.scenario)) io.err(`${say({ ...gap, atKey: false })}\n`);
+  const { input, route, formatFinding, proof = null } = loaded;
+  for (const warning of findScenarioWarnings(input.scenario)) io.err(`${formatFinding(warning)}\n`);
+  for (const gap of findUnmodeledSettings(input.scenario))
+    io.err(`${formatFinding({ ...gap, atKey: false })}\n`);
   if (options.link) {
-    io.out(`${await linkOf(input, route)}\n`);
+    io.out(`${await buildLocalUrl(input, route)}\n`);
     return 0;
   }
-  return simulate(input, say, { ...options, proof }, io);
+  return simulate(input, formatFinding, { ...options, proof }, io);
 }
 
-/** The address at which `npm start` shows this very run; whoever hosts Orrery elsewhere puts theirs before the `#`. */
-function linkOf({ scenario, seed, actions }: RunInput, route: Route): Promise<string> {
+/**
+ * Returns the URL at which `npm start` shows this run. For another host, replace the part before
+ * the `#`.
+ */
+function buildLocalUrl({ scenario, seed, actions }: RunInput, route: Route): Promise<string> {
   const view = {
     ...(seed !== scenario.seed && { seed }),
     ...(actions.length > 0 && { actions: packActions(actions) }),
@@ -91,7 +98,7 @@ function readOptions(args: readonly string[]) {
     throw new Error(`--seed ${values.seed}: write a whole number up to 4294967295`);
   }
   const until = values.until === undefined ? null : parseDuration(values.until);
-  if (until !== null && !(until > 0 && until <= LONGEST))
+  if (until !== null && !(until > 0 && until <= MAX_RUN_US))
     throw new Error(`--until ${values.until}: write a duration up to 8784h, such as 60s`);
   const events = values.events === undefined ? null : Number(values.events);
   if (events !== null && !(Number.isInteger(events) && events > 0))

@@ -1,96 +1,101 @@
+/** Runs a scenario to its end and prints the report for `npm run sim`. */
+
 import { closeSync, openSync, writeSync } from 'node:fs';
-import { storedObjects } from '../components/apiserver/objects';
+import { listStoredObjects } from '../components/apiserver/objects';
 import type { ApiServerState } from '../components/apiserver/types';
-import { memberName, membersIn, newestStore } from '../components/etcd/members';
-import { partsOf } from '../components/list';
+import { getNewestStore, listMembers, parseMemberName } from '../components/etcd/members';
+import { loadComponents } from '../components/list';
 import { canonicalJson } from '../kernel/json';
-import { lineHasher } from '../kernel/sha256';
+import { createLineHasher } from '../kernel/sha256';
 import type { Pod } from '../kube/types';
 import { ENGINE } from '../link/link';
-import { BOUNDS, boundsUpTo } from '../player/bounds';
+import { createLimitsUpTo, DEFAULT_RUN_LIMITS } from '../player/bounds';
 import { checkProof } from '../player/fingerprint';
-import { gapsOf } from '../player/gaps';
+import { findLessonGaps } from '../player/gaps';
 import type { History } from '../player/history';
-import { allAnswers, resolveMoment, resolveStep } from '../player/lesson';
-import { lessonDoubts } from '../player/lessonDoubts';
-import type { BranchOf } from '../player/runs';
-import { Runs } from '../player/runs';
+import { resolveAllAnswers, resolveMoment, resolveStep } from '../player/lesson';
+import { findLessonWarnings } from '../player/lessonDoubts';
+import type { BranchLookup } from '../player/runs';
+import { BranchCache } from '../player/runs';
 import type { QuestionAnswer } from '../player/types';
 import type { Finding } from '../scenario/findings';
-import type { Judged, Outcome } from '../scenario/outcome';
-import { judge, outcomeOf } from '../scenario/outcome';
-import type { Question, RunInput } from '../scenario/types';
-import type { Proof } from './input';
+import type { ExpectationResult, Outcome } from '../scenario/outcome';
+import { checkExpectation, getOutcome } from '../scenario/outcome';
+import type { LessonQuestion, RunInput } from '../scenario/types';
+import type { LinkFingerprint } from './input';
 import type { Io } from './io';
-import { protocolsOf } from './protocols';
+import { reportProtocols } from './protocols';
 
-interface Options {
+interface SimulateOptions {
   readonly json: boolean;
   readonly trace: string | null;
   readonly hash: boolean;
-  /** Where the laboratory's histories go; null = nowhere. */
+  /** The directory for the consistency lab's histories, or null. */
   readonly histories: string | null;
-  /** Events after which a run is too large; null = as many as on the page. */
+  /** The event limit; null uses the page's limit. */
   readonly events: number | null;
-  /** What the link says of its moment; null = nothing. */
-  readonly proof: Proof | null;
+  /** The fingerprint that the link expects, or null. */
+  readonly proof: LinkFingerprint | null;
 }
 
-/** A finding with its place in the document. */
-type Say = (finding: Finding) => string;
+/** Formats a finding with its position in the document. */
+type FindingFormatter = (finding: Finding) => string;
 
-/** Runs to the end, judges the expectations, reports. Returns the exit code. */
+/** Checks the scenario's expectations and returns the exit code. */
 export async function simulate(
   input: RunInput,
-  say: Say,
-  options: Options,
+  formatFinding: FindingFormatter,
+  options: SimulateOptions,
   io: Io,
 ): Promise<number> {
   const { scenario } = input;
   const { events } = options;
-  const parts = await partsOf(scenario.cluster, input);
-  const bounds = events === null ? BOUNDS : boundsUpTo(events);
-  const runs = new Runs(scenario, input.seed, parts, bounds);
-  const history = runs.open(input.actions);
-  const branchOf: BranchOf = (letter) =>
+  const components = await loadComponents(scenario.cluster, input);
+  const bounds = events === null ? DEFAULT_RUN_LIMITS : createLimitsUpTo(events);
+  const runs = new BranchCache(scenario, input.seed, components, bounds);
+  const history = runs.getComplete(input.actions);
+  const getBranch: BranchLookup = (letter) =>
     letter === undefined
       ? null
-      : runs.open(
+      : runs.getComplete(
           letter === 'A' ? [] : (scenario.branches[letter.charCodeAt(0) - 66]?.actions ?? []),
         );
-  const outcome = outcomeOf(history.last, history.watched, history.endAt);
+  const outcome = getOutcome(history.last, history.runContext, history.endAt);
   const expectations = scenario.expect.map((expectation) => {
-    const run = branchOf(expectation.branch) ?? history;
+    const run = getBranch(expectation.branch) ?? history;
     const moment =
       expectation.at === 'end' ? { step: run.length } : resolveMoment(run, expectation.at);
-    return judge(
+    return checkExpectation(
       expectation,
       moment === null
         ? null
-        : outcomeOf(
+        : getOutcome(
             run.worldAt(moment.step),
-            run.watched,
-            'at' in moment ? moment.at : run.timeOf(moment.step),
+            run.runContext,
+            'at' in moment ? moment.at : run.getTimeAtStep(moment.step),
           ),
     );
   });
-  // A question that the run cannot answer, or a fact that it does not have, is a fault of the scenario.
-  const lesson = scenario.lesson.map((step) => resolveStep(history, branchOf, step));
-  const questions = allAnswers(history, branchOf, scenario);
+  // An unanswerable question or a missing fact is an error in the scenario.
+  const lesson = scenario.lesson.map((step) => resolveStep(history, getBranch, step));
+  const questions = resolveAllAnswers(history, getBranch, scenario);
   const gaps = [
-    ...gapsOf(scenario, lesson).map(say),
+    ...findLessonGaps(scenario, lesson).map(formatFinding),
     ...questions.flatMap(({ step, answer }) =>
       answer === null ? [`the question of step ${step + 1} has no answer`] : [],
     ),
   ];
-  // Whoever wants every object to be there expects it: a lesson may well be about one that is refused.
-  for (const refused of history.refused) io.err(`${say({ ...refused, atKey: false })}\n`);
-  for (const doubt of lessonDoubts(history, branchOf))
-    if (!doubt.isMeant) io.err(`${say(doubt)}\n`);
+  // A rejected object is only a warning, because a lesson may be about one. Use an expectation to
+  // require it.
+  for (const refused of history.refused) io.err(`${formatFinding({ ...refused, atKey: false })}\n`);
+  for (const warning of findLessonWarnings(history, getBranch))
+    if (!warning.mayBeIntentional) io.err(`${formatFinding(warning)}\n`);
   const traceHash =
-    options.hash || options.json || options.trace !== null ? traceOf(history, options.trace) : null;
-  const protocols = protocolsOf(history, options.histories);
-  const proof = options.proof && (await replayed(options.proof, history));
+    options.hash || options.json || options.trace !== null
+      ? hashTrace(history, options.trace)
+      : null;
+  const protocols = reportProtocols(history, options.histories);
+  const proof = options.proof && (await verifyFingerprint(options.proof, history));
   const failed =
     history.failure !== null ||
     expectations.some(({ ok }) => !ok) ||
@@ -99,126 +104,135 @@ export async function simulate(
   if (options.json) {
     const { message = null } = history.failure ?? {};
     io.out(
-      `${JSON.stringify({ scenario: input.scenario.id, seed: input.seed, end: history.endAt, failure: message, down: downIn(history), outcome, ...(protocols === null ? {} : { protocols }), expectations, questions, gaps, ...(proof && { proof }), traceHash })}\n`,
+      `${JSON.stringify({ scenario: input.scenario.id, seed: input.seed, end: history.endAt, failure: message, down: listDownProcesses(history), outcome, ...(protocols === null ? {} : { protocols }), expectations, questions, gaps, ...(proof && { proof }), traceHash })}\n`,
     );
   } else {
-    io.out(summary(history, outcome, expectations, options.hash ? traceHash : null));
+    io.out(formatSummary(history, outcome, expectations, options.hash ? traceHash : null));
     for (const { step, answer } of questions)
-      io.out(`  ? step ${step + 1}: ${sayAnswer(answer, scenario.lesson[step]?.ask)}\n`);
+      io.out(`  ? step ${step + 1}: ${formatAnswer(answer, scenario.lesson[step]?.ask)}\n`);
     for (const gap of gaps) io.out(`  ✕ ${gap}\n`);
-    if (proof !== null) io.out(`  ${sayProof(proof)}\n`);
+    if (proof !== null) io.out(`  ${formatFingerprintResult(proof)}\n`);
   }
   return failed ? 1 : 0;
 }
 
-/** `found` = the fingerprint here; null = this run ends before. */
-async function replayed(proof: Proof, history: History) {
+/** `found` is the local fingerprint, or null if the run ends earlier. */
+async function verifyFingerprint(proof: LinkFingerprint, history: History) {
   const { step, fingerprint, engine } = proof;
   const result =
     step > history.length ? { found: null, ok: false } : await checkProof(history, step, proof);
   return { step, fingerprint, engine, ...result };
 }
 
-function sayProof({
+function formatFingerprintResult({
   ok,
   step,
   fingerprint,
   found,
   engine,
-}: Awaited<ReturnType<typeof replayed>>): string {
+}: Awaited<ReturnType<typeof verifyFingerprint>>): string {
   if (ok && found !== fingerprint)
     return `✓ the run has the link's ${step} events; its older kind of fingerprint is not compared`;
   if (ok) return `✓ fingerprint ${found} after ${step} events, as the link says`;
-  const here = found === null ? 'the run ends before' : `here it is ${found}`;
-  const why =
+  const localResult = found === null ? 'the run ends before' : `here it is ${found}`;
+  const engineNote =
     engine === null || engine === ENGINE
       ? ''
       : `; it was made by engine ${engine}, this is ${ENGINE}`;
-  return `✕ the link says fingerprint ${fingerprint} after ${step} events, but ${here}${why}`;
+  return `✕ the link says fingerprint ${fingerprint} after ${step} events, but ${localResult}${engineNote}`;
 }
 
-/** What the run answers, as the class reads it: options by their text. */
-function sayAnswer(answer: QuestionAnswer | null, ask: Question | null | undefined): string {
-  if (answer === null || ask == null) return 'no answer';
-  const textOf = (option: number) => {
-    const { en, ko } = ('options' in ask && ask.options[option]?.text) || { en: '', ko: '' };
+/** Formats an answer with the options' text, as students see it. */
+function formatAnswer(
+  answer: QuestionAnswer | null,
+  question: LessonQuestion | null | undefined,
+): string {
+  if (answer === null || question == null) return 'no answer';
+  const getOptionText = (option: number) => {
+    const { en, ko } = ('options' in question && question.options[option]?.text) || {
+      en: '',
+      ko: '',
+    };
     return en === ko ? en : `${en} · ${ko}`;
   };
   switch (answer.kind) {
     case 'choice':
-      return `${textOf(answer.option)} (option ${answer.option + 1})`;
+      return `${getOptionText(answer.option)} (option ${answer.option + 1})`;
     case 'order':
-      return answer.order.map((option) => textOf(option)).join(' → ');
+      return answer.order.map((option) => getOptionText(option)).join(' → ');
     case 'entity':
-      return memberName(answer.entity) ?? answer.entity;
+      return parseMemberName(answer.entity) ?? answer.entity;
     case 'number':
       return `${answer.value} ${answer.unit}`.trim();
   }
 }
 
-/** Hashes the trace and writes it to a file when one is named. */
-function traceOf(history: History, file: string | null): string {
-  const hasher = lineHasher();
-  const out = file === null ? null : openSync(file, 'w');
+/** Also writes the trace to `file`, if one is given. */
+function hashTrace(history: History, file: string | null): string {
+  const hasher = createLineHasher();
+  const fileDescriptor = file === null ? null : openSync(file, 'w');
   for (const event of history.all()) {
     const line = canonicalJson(event);
     hasher.add(line);
-    if (out !== null) writeSync(out, `${line}\n`);
+    if (fileDescriptor !== null) writeSync(fileDescriptor, `${line}\n`);
   }
-  if (out !== null) closeSync(out);
+  if (fileDescriptor !== null) closeSync(fileDescriptor);
   return hasher.digest();
 }
 
-/** Processes of Kubernetes that do not run at the end. */
-function downIn({ last }: History) {
+/** Lists the Kubernetes processes that are not running at the end. */
+function listDownProcesses({ last }: History) {
   return [...last.entities].flatMap(([id, { state }]) => {
     if (!/^(apiserver|scheduler|controllers|kubelet)\//.test(id)) return [];
-    // All have a status; only an API server can fail to start.
+    // All of these have a status; only an API server can fail to start.
     const { status, failure } = state as Partial<ApiServerState>;
     const process = id.replace('kubelet/', 'the kubelet of ').replace(/.*\//, '');
     return status === 'running' ? [] : { process, status, error: failure?.why ?? null };
   });
 }
 
-/** What kubectl has printed, and how the pods are. */
-function kubernetesLines({ kubectl, pods }: Outcome): string[] {
+/** Formats kubectl's output and the pod counts. */
+function formatKubernetesLines({ kubectl, pods }: Outcome): string[] {
   if (kubectl === undefined || pods === undefined) return [];
   const { total, ready, pending, running, succeeded, failed, ending } = pods;
   const counts = Object.entries({ ready, pending, running, succeeded, failed, ending });
-  const told = counts.flatMap(([what, count]) => (count > 0 ? `${count} ${what}` : []));
+  const nonzeroCounts = counts.flatMap(([state, count]) => (count > 0 ? `${count} ${state}` : []));
   return [
     ...kubectl.commands.flatMap(({ line, output }) => [
       `  $ ${line}`,
       ...output.split('\n').map((text) => `    ${text}`),
     ]),
-    `  ${total} pods${told.length > 0 ? `: ${told.join(', ')}` : ''}`,
+    `  ${total} pods${nonzeroCounts.length > 0 ? `: ${nonzeroCounts.join(', ')}` : ''}`,
   ];
 }
 
-/** Why pods end without a node, in the words of their condition; those with the same words share a line. */
-function pendingLines({ last }: History): string[] {
+/**
+ * Says why pods are still unscheduled, from their PodScheduled condition. Pods with the same reason
+ * share a line.
+ */
+function formatPendingPods({ last }: History): string[] {
   const names = new Map<string, string[]>();
-  const pods = storedObjects(newestStore(membersIn(last))).filter(
-    (one): one is Pod => one.kind === 'Pod',
+  const pods = listStoredObjects(getNewestStore(listMembers(last))).filter(
+    (object): object is Pod => object.kind === 'Pod',
   );
   for (const { metadata, spec, status } of pods) {
     if (spec.nodeName) continue;
-    const said = status.conditions?.find(({ type }) => type === 'PodScheduled');
-    const why = said
-      ? `${said.reason}: ${said.message}`
+    const condition = status.conditions?.find(({ type }) => type === 'PodScheduled');
+    const reason = condition
+      ? `${condition.reason}: ${condition.message}`
       : `no word from a scheduler called ${spec.schedulerName}`;
-    names.set(why, [...(names.get(why) ?? []), metadata.name]);
+    names.set(reason, [...(names.get(reason) ?? []), metadata.name]);
   }
   return [...names].map(
-    ([why, [first, ...more]]) =>
-      `    ${first} ${more.length > 0 ? `and ${more.length} more are` : 'is'} Pending, ${why}`,
+    ([reason, [first, ...more]]) =>
+      `    ${first} ${more.length > 0 ? `and ${more.length} more are` : 'is'} Pending, ${reason}`,
   );
 }
 
-function summary(
+function formatSummary(
   history: History,
   outcome: Outcome,
-  expectations: readonly Judged[],
+  expectations: readonly ExpectationResult[],
   hash: string | null,
 ): string {
   const { scenario, seed } = history.input;
@@ -227,7 +241,7 @@ function summary(
   ];
   for (const [name, member] of Object.entries(outcome.etcd.members)) {
     const keys = Object.entries(member.keys)
-      // Objects of a cluster have lines of their own.
+      // Kubernetes objects are reported separately.
       .filter(([key]) => !key.startsWith('/registry/'))
       .map(([key, value]) => `${key}=${value}`)
       .join(' ');
@@ -246,12 +260,12 @@ function summary(
     );
   }
   lines.push(
-    ...downIn(history).map(
+    ...listDownProcesses(history).map(
       ({ process, status, error }) =>
         `  ! ${process} ${error ? `does not start: ${error}` : `is ${status}`}`,
     ),
-    ...kubernetesLines(outcome),
-    ...pendingLines(history),
+    ...formatKubernetesLines(outcome),
+    ...formatPendingPods(history),
   );
   for (const { ok, path, expected, actual } of expectations) {
     lines.push(

@@ -1,19 +1,23 @@
+/** The `npm start` command, and the MQTT broker for classes. */
+
 import type { IncomingMessage, Server } from 'node:http';
 import { networkInterfaces } from 'node:os';
 import { parseArgs } from 'node:util';
 import { Aedes } from 'aedes';
 import { renderUnicodeCompact } from 'uqr';
 import { createWebSocketStream, WebSocketServer } from 'ws';
-import { newSecret, roomOf } from '../following/classProtocol';
+import { generateSecret, getRoomId } from '../following/classProtocol';
 import type { Io } from './io';
 
 const USAGE =
   'usage: npm start -- [--class] [--host [ADDRESS]] [--port N] [--strictPort] [--open]\n';
 export const BROKER_PATH = '/mqtt';
 
-/** `npm start`: serves what was built. With `--class` to the whole network, and with a broker on the same port. */
-export async function start(args: readonly string[], io: Io): Promise<number> {
-  const values = optionsOf(args);
+/**
+ * Serves the build. With `--class` it serves the whole network and runs a broker on the same port.
+ */
+export async function runStartCommand(args: readonly string[], io: Io): Promise<number> {
+  const values = parseOptions(args);
   if (values === null) {
     io.err(USAGE);
     return 2;
@@ -25,8 +29,8 @@ export async function start(args: readonly string[], io: Io): Promise<number> {
     strictPort,
     open,
   } = values;
-  const offer = { broker: BROKER_PATH, page: '', secret: newSecret() };
-  // Whoever wants the broker alone does not wait for it.
+  const classConfig = { broker: BROKER_PATH, page: '', secret: generateSecret() };
+  // Imported lazily, so that code that needs only the broker does not load Vite.
   const { preview } = await import('vite');
   const server = await preview({
     configLoader: 'runner',
@@ -42,9 +46,9 @@ export async function start(args: readonly string[], io: Io): Promise<number> {
         configurePreviewServer({ middlewares }) {
           middlewares.use('/class.json', (request, response) => {
             response.setHeader('Content-Type', 'application/json');
-            // The secret leads the room whose code stands in the terminal.
-            const { secret: _secret, ...forAll } = offer;
-            response.end(JSON.stringify(isOwn(request) ? offer : forAll));
+            // The secret controls the room shown in the terminal, so only local requests get it.
+            const { secret: _secret, ...publicConfig } = classConfig;
+            response.end(JSON.stringify(isLocalRequest(request) ? classConfig : publicConfig));
           });
         },
       },
@@ -53,11 +57,11 @@ export async function start(args: readonly string[], io: Io): Promise<number> {
   server.printUrls();
   if (!isClass) return 0;
   await addBroker(server.httpServer as Server);
-  const { local: [own] = [], network = [] } = server.resolvedUrls ?? {};
-  offer.page = network.find(isOfHall) ?? network[0] ?? own ?? '';
-  const join = `${offer.page}?follow=${BROKER_PATH}&room=${roomOf(offer.secret)}`;
+  const { local: [localUrl] = [], network = [] } = server.resolvedUrls ?? {};
+  classConfig.page = network.find(isLanUrl) ?? network[0] ?? localUrl ?? '';
+  const joinUrl = `${classConfig.page}?follow=${BROKER_PATH}&room=${getRoomId(classConfig.secret)}`;
   io.out(
-    `\n${renderUnicodeCompact(join, { border: 2 })}\n\n  Present:  ${own ?? offer.page}?class\n  Join:     ${join}\n`,
+    `\n${renderUnicodeCompact(joinUrl, { border: 2 })}\n\n  Present:  ${localUrl ?? classConfig.page}?class\n  Join:     ${joinUrl}\n`,
   );
   if (network.length === 0)
     io.out('\n  No network is served: phones cannot reach this computer.\n');
@@ -66,7 +70,7 @@ export async function start(args: readonly string[], io: Io): Promise<number> {
   return 0;
 }
 
-function optionsOf(args: readonly string[]) {
+function parseOptions(args: readonly string[]) {
   const flag = { type: 'boolean' } as const;
   const text = { type: 'string' } as const;
   try {
@@ -82,34 +86,38 @@ function optionsOf(args: readonly string[]) {
   }
 }
 
-/** Not the bridge of a container or the end of a tunnel. */
-function isOfHall(url: string): boolean {
+/** Excludes container bridges and tunnels. */
+function isLanUrl(url: string): boolean {
   return Object.entries(networkInterfaces()).some(
-    ([name, all]) =>
+    ([name, addresses]) =>
       !/^(?:docker|br-|veth|virbr|vmnet|utun|tun|tailscale|vEthernet)/.test(name) &&
-      all?.some(({ address }) => address === new URL(url).hostname),
+      addresses?.some(({ address }) => address === new URL(url).hostname),
   );
 }
 
-/** From this computer, and asked by its own name: a stranger's page may have had its name point here. */
-function isOwn({ socket, headers }: IncomingMessage): boolean {
+/**
+ * Whether the request comes from this computer and uses its own host name. The name check prevents
+ * DNS rebinding.
+ */
+function isLocalRequest({ socket, headers }: IncomingMessage): boolean {
   const local = socket.localAddress?.replace('::ffff:', '');
   const name = headers.host?.replace(/:\d+$/, '').replace(/[[\]]/g, '');
   return socket.remoteAddress === socket.localAddress && (name === 'localhost' || name === local);
 }
 
-/** Bytes; a link holds no more. */
-const LONGEST_MESSAGE = 2 ** 20;
+/** No link is longer than this. */
+const MAX_MESSAGE_BYTES = 2 ** 20;
 
 /**
- * An MQTT broker at `/mqtt` of a server, in memory and for classes only. Returns how to end it.
+ * Adds an in-memory MQTT broker at `/mqtt` that accepts only class topics. Returns a function that
+ * stops it.
  */
 export async function addBroker(server: Server): Promise<() => Promise<void>> {
   const broker = await Aedes.createBroker({
     authorizePublish: (_client, { topic }, done) =>
       done(/^orrery\/1\/[\da-f]{20}\/\w+$/.test(topic) ? null : new Error('not of a class')),
   });
-  const sockets = new WebSocketServer({ server, path: BROKER_PATH, maxPayload: LONGEST_MESSAGE });
+  const sockets = new WebSocketServer({ server, path: BROKER_PATH, maxPayload: MAX_MESSAGE_BYTES });
   sockets.on('connection', (socket, request) =>
     broker.handle(createWebSocketStream(socket), request),
   );

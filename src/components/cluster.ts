@@ -1,65 +1,84 @@
+/** Assembles the component modules into the simulation kernel's system and its initial world. */
+
 import { assert } from '../kernel/assert';
-import { Cells } from '../kernel/cells';
+import { LinkedMap } from '../kernel/cells';
 import { Heap } from '../kernel/heap';
-import { Roster } from '../kernel/roster';
-import { startScript } from '../kernel/script';
-import type { Component, Pending, Slot } from '../kernel/types';
-import type { ActionBody, ClusterScript, ClusterSystem, ClusterWorld, Parts } from './contract';
-import type { Deed, Dispatch } from './dispatch';
+import { FixedKeyMap } from '../kernel/roster';
+import { createScriptState } from '../kernel/script';
+import type { Component, EntitySlot, PendingEvent } from '../kernel/types';
+import type {
+  ActionBody,
+  ClusterScript,
+  ClusterSystem,
+  ClusterWorld,
+  ComponentModules,
+} from './contract';
+import type { AnyAction, Dispatch } from './dispatch';
 import { isMemberId } from './etcd/members';
-import type { RaftWitness } from './etcd/raft/invariants';
-import { startWitness, witnessIn } from './etcd/raft/invariants';
+import type { RaftInvariantState } from './etcd/raft/invariants';
+import { checkLineageInvariants, createInvariantState } from './etcd/raft/invariants';
 import type { MemberState } from './etcd/types';
-import { aroundOf, kindOf, machineOf, resolveAddress } from './machines';
-import { processKinds } from './names';
-import { awaits, route, severed } from './network/sim/connections';
-import { act } from './network/sim/faults';
-import { isCut, startNetwork } from './network/sim/state';
+import { createActionContext, getEntityHost, getEntityKind, resolveAddress } from './machines';
+import { getProcessKinds } from './names';
+import { isTimerCurrent, onMessagesSevered, routeMessage } from './network/sim/connections';
+import { handleNetworkEvent } from './network/sim/faults';
+import { createNetworkState, isCut } from './network/sim/state';
 import type { ClusterSpec } from './spec';
 
-/** Generous enough for every lesson; a run that passes them is at fault, not slow. */
-export const BOUNDS = { eventsPerInstant: 10_000, eventsPerRun: 2_000_000 };
+/** Event limits for a run. Every lesson stays well below them, so exceeding one indicates a bug. */
+export const RUN_LIMITS = { eventsPerInstant: 10_000, eventsPerRun: 2_000_000 };
 
-/** The rules of one run. `parts` = the components that it has (`partsOf`). */
-export function clusterSystem(
+/** Creates the rules of one run from its component modules (see `loadComponents`). */
+export function createClusterSystem(
   script: ClusterScript,
   cluster: ClusterSpec,
-  parts: Parts,
+  modules: ComponentModules,
   dispatch: Dispatch,
-  bounds = BOUNDS,
+  bounds = RUN_LIMITS,
 ): ClusterSystem {
-  const reacting: Record<string, (id: string) => Component> = {};
-  for (const [kind, part] of Object.entries(parts)) reacting[kind] = part.reacting(cluster, parts);
-  // Asked for every event; a part of its id would be a new text each time.
-  const known = new Map<string, Component>();
+  const resolversByKind: Record<string, (id: string) => Component> = {};
+  for (const [kind, componentModule] of Object.entries(modules))
+    resolversByKind[kind] = componentModule.createResolver(cluster, modules);
+  // Cached by entity id: this is called for every event, and slicing the id would allocate a string
+  // each time.
+  const componentCache = new Map<string, Component>();
   return {
     components: (id) => {
-      let component = known.get(id);
+      let component = componentCache.get(id);
       if (component === undefined) {
-        const find = reacting[kindOf(id)];
-        assert(find !== undefined, `${id} is an entity of a known kind`);
-        component = find(id);
-        known.set(id, component);
+        const resolveComponent = resolversByKind[getEntityKind(id)];
+        assert(resolveComponent !== undefined, `${id} is an entity of a known kind`);
+        component = resolveComponent(id);
+        componentCache.set(id, component);
       }
       return component;
     },
-    network: { route, act, severs: isCut, severed, awaits },
-    direct: (world, body) => {
-      if (body.type !== 'action') return [];
-      // `body.type` is ours: only the script compiler posts it.
-      const { action } = body as ActionBody;
-      return dispatch(action, aroundOf(world, processKinds(), parts, cluster.kube?.zones));
+    network: {
+      route: routeMessage,
+      act: handleNetworkEvent,
+      isUndeliverable: isCut,
+      onMessagesDropped: onMessagesSevered,
+      hasPendingWake: isTimerCurrent,
     },
-    resolve: resolveAddress,
+    routeAction: (world, body) => {
+      if (body.type !== 'action') return [];
+      // The cast is safe: only the script compiler posts bodies of type `action`.
+      const { action } = body as ActionBody;
+      return dispatch(
+        action,
+        createActionContext(world, getProcessKinds(), modules, cluster.kube?.zones),
+      );
+    },
+    resolveAddress,
     script,
-    watch: (seen, change) => {
-      if (!isMemberId(change.id)) return seen;
+    checkInvariants: (checkerState, change) => {
+      if (!isMemberId(change.id)) return checkerState;
       const before = change.before as MemberState;
       const after = change.after as MemberState;
-      if (before.raft === after.raft) return seen;
+      if (before.raft === after.raft) return checkerState;
       const { identity } = after.disk;
-      if (identity === null) return seen;
-      return witnessIn(seen as RaftWitness, identity.lineage, {
+      if (identity === null) return checkerState;
+      return checkLineageInvariants(checkerState as RaftInvariantState, identity.lineage, {
         id: after.config.name,
         before: before.disk.identity === identity ? before.raft : null,
         after: after.raft,
@@ -71,42 +90,62 @@ export function clusterSystem(
   };
 }
 
-/** The world at time 0: everybody is there, nobody has started. `done` = what will happen in the run. */
-export function startCluster(
+/**
+ * Creates the world at time 0: all entities exist and none has started. `actions` are all actions
+ * of the run.
+ */
+export function createInitialWorld(
   system: ClusterSystem,
   cluster: ClusterSpec,
-  parts: Parts,
+  modules: ComponentModules,
   seed: number,
-  done: readonly Deed[],
+  actions: readonly AnyAction[],
 ): ClusterWorld {
-  const founded = [...new Set(Object.values(parts))].flatMap((part) =>
-    part.found(cluster, seed, part.joining?.(cluster, done) ?? [], parts),
+  const initialEntities = [...new Set(Object.values(modules))].flatMap((componentModule) =>
+    componentModule.bootstrap(
+      cluster,
+      seed,
+      componentModule.getLateJoiners?.(cluster, actions) ?? [],
+      modules,
+    ),
   );
-  const starters = founded.filter(({ starts }) => starts);
+  const starters = initialEntities.filter(({ autoStart }) => autoStart);
   return {
     at: 0,
     step: 0,
-    entities: Roster.of(
-      founded.map(({ id, state }): [string, Slot] => [id, { state, timers: Cells.none() }]),
-      new Set(founded.filter(({ isOfFleet }) => isOfFleet).map(({ id }) => id)),
+    entities: FixedKeyMap.of(
+      initialEntities.map(({ id, state }): [string, EntitySlot] => [
+        id,
+        { state, timers: LinkedMap.empty() },
+      ]),
+      new Set(initialEntities.filter(({ isFleetMember }) => isFleetMember).map(({ id }) => id)),
     ),
-    queue: Heap.of(starters.map(({ id }, seq) => startOf(id, seq))),
+    queue: Heap.of(starters.map(({ id }, seq) => createStartEvent(id, seq))),
     posted: starters.length,
-    network: startNetwork(cluster.network, seed, (id) => machineOf(parts, id)),
-    script: startScript(system.script),
-    witness: startWitness(),
+    network: createNetworkState(cluster.network, seed, (id) => getEntityHost(modules, id)),
+    script: createScriptState(system.script),
+    witness: createInvariantState(),
     crowd: 0,
   };
 }
 
-/** Names whoever comes into play only through what is done: runs that differ in them differ from the start. */
-export function castOf(cluster: ClusterSpec, parts: Parts, done: readonly Deed[]): string {
+/**
+ * Returns a key that lists the entities that only actions bring in. Runs with different keys have
+ * different initial worlds.
+ */
+export function getLateJoinersKey(
+  cluster: ClusterSpec,
+  modules: ComponentModules,
+  actions: readonly AnyAction[],
+): string {
   return JSON.stringify(
-    [...new Set(Object.values(parts))].map((part) => part.joining?.(cluster, done) ?? []),
+    [...new Set(Object.values(modules))].map(
+      (componentModule) => componentModule.getLateJoiners?.(cluster, actions) ?? [],
+    ),
   );
 }
 
-function startOf(to: string, seq: number): Pending {
+function createStartEvent(to: string, seq: number): PendingEvent {
   const body = { type: 'START' };
   return { at: 0, seq, kind: 'action', sentAt: 0, from: 'you', to, body, causes: [], key: '' };
 }

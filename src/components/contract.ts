@@ -1,5 +1,10 @@
+/**
+ * Contracts between the components and the rest of the app: timeline and statechart views,
+ * conditions, and the records that each component exports.
+ */
+
 import type { Chart } from '../kernel/machine';
-import type { Limit } from '../kernel/run';
+import type { StopCondition } from '../kernel/run';
 import type { ChartShape } from '../kernel/shape';
 import type {
   Body,
@@ -13,31 +18,31 @@ import type {
   World,
 } from '../kernel/types';
 import type { Addon } from '../kube/api';
-import type { Deed } from './dispatch';
+import type { AnyAction } from './dispatch';
 import type { Explanation } from './explanation';
 import type { NetworkState } from './network/sim/state';
 import type { FlightView, NetworkView } from './network/types';
 import type { ClusterSpec, KubeSpec } from './spec';
 
 /**
- * The bystander's view: what panels draw. Plain data, one object per key of a frame; every object is
- * replaced, never changed, so identity tells what moved. Times are absolute virtual microseconds.
- * Keys: `etcd/e1` MemberView · `client/c1` ClientView · `flight/<n>` FlightView · `network` NetworkView
- * · `lamp` LampView; of a laboratory `lab/<lane>` LaneView and `network`.
+ * Views are what panels draw: immutable plain data, one object per frame key, so a changed identity
+ * means a changed value. Times are absolute virtual microseconds.
+ * Keys: `etcd/e1` MemberView · `client/c1` ClientView · `flight/<n>` FlightView · `network`
+ * NetworkView · `lamp` LampView; in a consistency lab, `lab/<lane>` LaneView and `network`.
  */
 
 /** One event of the trace as the timeline and the inspector show it. */
 export interface EventView {
   readonly id: number;
   readonly at: number;
-  /** `you`, `client`, `raft`, `log`, `net`, or the name of a laboratory's lane. */
+  /** `you`, `client`, `raft`, `log`, `net`, or the name of a consistency lab's lane. */
   readonly lane: string;
   readonly shape: EventShape;
   /** Entities concerned, most important first (`etcd/e1`, `client/c1`). */
   readonly entities: readonly string[];
   /** Verbatim and short, e.g. `e3 leader, term 4`, `MsgApp e1→e2`, `PUT x=1 ok`. */
   readonly label: string;
-  /** False for what repeats by itself (heartbeats and their answers, timers): a step skips it. */
+  /** False for routine events (heartbeats, their responses, timers), which stepping skips. */
   readonly visible: boolean;
   /** Ids of the events that caused it. */
   readonly causes: readonly number[];
@@ -55,27 +60,30 @@ export type EventShape =
   | 'user'
   | 'role';
 
-/** A stretch of the role band: who led which term from when to when. */
-export interface BandView {
+/** One segment of the timeline's leader band: which member led which term, and when. */
+export interface LeaderBandView {
   readonly member: string;
   readonly term: number;
   readonly from: number;
   /** null = still leads at the end of the run. */
   readonly to: number | null;
-  /** Letter of the side it was on when a cut was on, else ''. */
+  /** Letter of the member's side during a network partition; otherwise ''. */
   readonly side: string;
 }
 
 /** The whole run at a glance, for the timeline. Events are ascending by id. */
 export interface TimelineView {
   readonly start: number;
-  readonly end: number;
+  readonly endTerm: number;
   readonly events: readonly EventView[];
-  /** Of a long and eventful run, the time around the cursor; elsewhere only some landmarks are told. Absent = all of it. */
+  /**
+   * In a long, busy run, the time range around the cursor that has all events; outside it only
+   * landmarks are listed. Absent if the whole run is detailed.
+   */
   readonly detailed?: { readonly from: Micros; readonly to: Micros };
   /** Ascending by `from`; bands of the same lane never overlap; two leaders at once need two lanes. */
-  readonly bands: readonly BandView[];
-  /** Cuts and heals, for the ground of the bands. */
+  readonly bands: readonly LeaderBandView[];
+  /** Network partitions, drawn behind the bands. */
   readonly cuts: readonly {
     readonly from: number;
     readonly to: number | null;
@@ -96,14 +104,14 @@ export interface ChartView {
     /** Event of the trace in which it was taken, and when. */
     readonly event: number;
     readonly at: number;
-    /** The rule's reason, verbatim. */
+    /** The reason that the rule gave, verbatim. */
     readonly because: string;
   } | null;
 }
 export interface ChartStateView {
   /** Dotted path from the root, e.g. `follower` or `running.disk`. */
   readonly path: string;
-  /** Path of the state around it; '' for a state of the top level. */
+  /** Path of the parent state; '' for a top-level state. */
   readonly parent: string;
   readonly active: boolean;
   readonly initial: boolean;
@@ -111,39 +119,43 @@ export interface ChartStateView {
 export interface ChartTransitionView {
   /** Stable: source, event and position among its alternatives, e.g. `follower:TIMER_FIRED:0`. */
   readonly id: string;
-  /** Path of the source; '' = the root: it holds in every state. */
+  /** Path of the source state; '' is the root, so the transition applies in every state. */
   readonly source: string;
   readonly target: string;
   /** Name of the machine's event. */
   readonly event: string;
-  /** The guard and what it says now; null = unguarded. */
+  /** The guard and its current result; null if the transition is unguarded. */
   readonly guard: { readonly name: string; readonly holds: boolean } | null;
   /** The source is active, and the guard holds, and no earlier alternative is taken. */
   readonly enabled: boolean;
-  /** Whether the viewer may set it off by hand; if not, what brings it: a message where nothing is said. */
+  /**
+   * Whether the viewer may fire the transition manually. If not, `needs` names its trigger; the
+   * default is a message.
+   */
   readonly fireable: boolean;
   readonly needs?: 'clock' | 'start' | 'work';
 }
 
-/** What led to an event and what came of it: transitive, ascending ids, the event itself in neither. */
-export interface ChainView {
+/**
+ * The transitive causes and effects of an event, as ascending ids. The event itself is in neither
+ * list.
+ */
+export interface CausalChainView {
   readonly event: number;
   readonly upstream: readonly number[];
   readonly downstream: readonly number[];
-  /** The critical path in words, from the first visible cause to the event: each step follows the cause that came last. */
+  /**
+   * The critical path from the first visible cause to the event. Each step follows the latest
+   * cause.
+   */
   readonly path: readonly EventView[];
   /** Visible direct effects, ascending. */
   readonly effects: readonly EventView[];
 }
 
-/**
- * What a simulated cluster is built from, what can be done to it, and what can be waited for.
- * Complete data: parsing and defaulting happen in `scenario/`.
- */
-
-/** What must have happened. Exactly one of the first six is present. */
+/** A condition that a scenario can wait for. Exactly one of the first six fields is present. */
 export interface Condition {
-  /** Some member leads (role leader); a name, 'any', or one of `members`. */
+  /** A member has the leader role: any member, or one of `members`. */
   readonly leader?: {
     readonly members: readonly string[] | 'any';
     readonly known?: 'majority' | 'self';
@@ -164,7 +176,7 @@ export interface Condition {
     readonly atLeast?: number;
     readonly atMost?: number;
   };
-  /** A value of the outcome, such as `pods.ready`, is as the comparisons beside it say. */
+  /** An outcome value, such as `pods.ready`, satisfies the comparisons below. */
   readonly path?: string;
   /** A named timeline action has been carried out. */
   readonly action?: string;
@@ -172,13 +184,13 @@ export interface Condition {
   readonly atLeast?: number;
   readonly atMost?: number;
   readonly contains?: string;
-  /** From this time on, in microseconds, the condition holds whatever has happened. */
+  /** Deadline in microseconds: from this time on, the condition is true regardless of events. */
   readonly orAt?: number;
-  /** Only what comes after this named action or moment counts; '' = from the start. */
+  /** Only events after this named action or moment count; '' means from the start. */
   readonly after: string;
 }
 
-/** Matches trace events by the fields of what happened. */
+/** Matches trace events by their fields. */
 export interface EventPattern {
   /** Message type (`App`, `VoteResp`…), or a note kind (`role`, `commit`, `truncate`, `vote`, `quorumCheck`, `append`, `answer`, `dropped`). */
   readonly type: string;
@@ -189,49 +201,57 @@ export interface EventPattern {
   readonly where: Readonly<Record<string, unknown>>;
 }
 
-export type Described = Pick<EventView, 'lane' | 'shape' | 'label' | 'visible'>;
+export type EventDescription = Pick<EventView, 'lane' | 'shape' | 'label' | 'visible'>;
 
-/** A message on its way, as it is drawn. */
-export type FlightWords = Pick<FlightView, 'type' | 'term' | 'label' | 'node' | 'reject'>;
+/** How an in-flight message is drawn. */
+export type MessageDescription = Pick<FlightView, 'type' | 'term' | 'label' | 'node' | 'reject'>;
 
-/** How a component tells what happens at its entities. Always there, for the page and for the command line. */
-export interface Seen {
+/** Describes the events at a component's entities. Always loaded, in both the page and the CLI. */
+export interface ComponentObserver {
   readonly kinds: readonly string[];
-  /** An event at one of its entities, in the words of the timeline. */
-  describe(event: SimEvent): Described;
-  /** A message that one of its entities has sent; null = it sends no such thing. Absent = none are drawn. */
-  flight?(body: Body): FlightWords | null;
-  /** They send far too much to draw it all: only a lesson's scene shows those messages that it follows. */
-  readonly isCrowded?: true;
+  /** Describes an event at one of the component's entities for the timeline. */
+  describe(event: SimEvent): EventDescription;
+  /**
+   * Describes a message sent by one of the component's entities, or returns null for an unknown
+   * type. If absent, no messages are drawn.
+   */
+  describeMessage?(body: Body): MessageDescription | null;
+  /**
+   * The component sends too many messages to draw; only a lesson scene shows the ones that it
+   * follows.
+   */
+  readonly isHighVolume?: true;
 }
 
 /**
- * What documents, links, the palette and the timeline name of a component: one object in its `names.ts`. Always
- * there, on the page as well, so it is small and imports no rules.
+ * The names of a component that scenarios, links, the palette and the timeline use. Always loaded,
+ * also in the page, so it stays small and imports no simulation logic.
  */
-export interface Names {
+export interface ComponentMetadata {
   /**
-   * Entities by their kinds, in short names: those that are there from the beginning, and those that come with what
-   * is done. Of kinds that stand nowhere here, only the run knows who is there.
+   * Short entity names by kind, both initial entities and those added by actions. Entities of
+   * unlisted kinds are known only at run time.
    */
   readonly entities?: Readonly<
-    Record<string, (cluster: ClusterSpec, done: readonly Deed[]) => readonly string[]>
+    Record<string, (cluster: ClusterSpec, actions: readonly AnyAction[]) => readonly string[]>
   >;
   /**
-   * Processes by the kinds of their entities, in short names: `crash`, `pause` and the like can be done to them. One of
-   * that name is every entity of the kind whose id ends with it.
+   * Short process names by entity kind: the targets of `crash`, `pause` and so on. A name matches
+   * every entity of the kind whose id ends with it.
    */
-  readonly processes?: Names['entities'];
-  /** The machines that its processes stand on, in short names: the verbs of the network are done to them. */
-  readonly machines?: (cluster: ClusterSpec, done: readonly Deed[]) => readonly string[];
-  /** Who else sends and hears, as conditions call it: `etcd/c5`. */
+  readonly processes?: ComponentMetadata['entities'];
+  /**
+   * Short names of the hosts that the component's processes run on: the targets of network actions.
+   */
+  readonly hosts?: (cluster: ClusterSpec, actions: readonly AnyAction[]) => readonly string[];
+  /** Other senders and receivers that conditions may name, such as `etcd/c5`. */
   readonly parties?: (cluster: ClusterSpec) => readonly string[];
-  /** What a condition may wait for: types of messages, and kinds of notes. */
-  readonly happenings?: readonly string[];
-  /** Lanes of the timeline that its events are told in, from above. */
+  /** Message types and note kinds that a condition may wait for. */
+  readonly eventTypes?: readonly string[];
+  /** Timeline lanes for the component's events, from top to bottom. */
   readonly laneIds?: readonly string[];
-  /** The lanes of such a document, where they are not all that there are. */
-  readonly ownLanes?: (cluster: ClusterSpec) => readonly string[];
+  /** The lanes that this cluster uses, if it uses only some of them. */
+  readonly getActiveLanes?: (cluster: ClusterSpec) => readonly string[];
 }
 
 /** The world of a simulated cluster. */
@@ -239,130 +259,160 @@ export type ClusterWorld = World<NetworkState>;
 export type ClusterSystem = System<NetworkState>;
 export type ClusterScript = Script<NetworkState>;
 
-/** What a scripted entry carries. */
+/** Event body of a scripted action. */
 export interface ActionBody {
   readonly type: 'action';
   readonly action: { readonly do: string };
 }
 
-/** Gives an event of the trace by its id. */
-export type Recall = (id: EventId) => SimEvent | undefined;
+/** Looks up a trace event by id. */
+export type EventLookup = (id: EventId) => SimEvent | undefined;
 
 /**
- * What a component says of itself to the simulation: one object, `part` in its `part.ts`, and one line in
- * `list.ts`. Its code is fetched for the runs that have it, and travels with them as a value.
+ * A component's interface to the simulation. Each component exports one and registers it in
+ * `COMPONENTS`. The module is loaded only for runs that use it, and is passed around with the run
+ * as a value.
  */
-export interface SimPart {
-  /** Kinds of its entities: what stands before the first slash of their ids. */
+export interface ComponentModule {
+  /** The component's entity kinds: the part of an entity id before the first slash. */
   readonly kinds: readonly string[];
-  /** Fetches what it needs only for some settings or deeds; `written` = plain data that holds them, at any depth. */
-  prepare?(written: object): Promise<void>;
-  /** Who reacts for an entity. */
-  reacting(cluster: ClusterSpec, parts: Parts): (id: EntityId) => Component;
-  /** Its entities before time 0, in their order; `later` = what `joining` says. */
-  found(
+  /**
+   * Loads code that only some settings or actions need. `settings` is plain data that contains them
+   * at any depth.
+   */
+  prepare?(settings: object): Promise<void>;
+  /** Returns a function that resolves an entity id to the component that handles its events. */
+  createResolver(cluster: ClusterSpec, modules: ComponentModules): (id: EntityId) => Component;
+  /**
+   * Creates the component's entities before time 0, in order. `lateJoiners` is the result of
+   * `getLateJoiners`.
+   */
+  bootstrap(
     cluster: ClusterSpec,
     seed: number,
-    later: readonly string[],
-    parts?: Parts,
-  ): readonly Founded[];
-  /** What comes with its installation; it is there before the API server answers anybody. */
+    lateJoiners: readonly string[],
+    modules?: ComponentModules,
+  ): readonly InitialEntity[];
+  /** Objects installed with the component. They exist before the API server serves any request. */
   addons?(kube: KubeSpec): readonly Addon[];
   /** RBAC rules of its kube-system service accounts that the bootstrap policy lacks, by account name. */
   readonly accountRules?: Readonly<Record<string, readonly string[]>>;
-  /** Short names of whoever comes into play only through what is done; they exist from the beginning and wait. */
-  joining?(cluster: ClusterSpec, done: readonly Deed[]): readonly string[];
-  /** What a bystander sees of it: objects by their keys in a frame. */
-  view(look: Look): Iterable<readonly [string, object]>;
   /**
-   * The machine that one of its entities stands on, by the short name that `Names` gives it: its links and cuts are
-   * theirs. null = each time the one that it talks to. Absent = they stand outside, as clients do.
+   * Short names of entities that only actions bring in. They exist from the start and stay idle
+   * until then.
    */
-  machineOf?(id: EntityId): string | null;
-  /** Which of those machines are in view, and who of them counts for a majority; absent = all of them, and nobody. */
-  machines?(world: ClusterWorld, cluster: ClusterSpec): Machines;
-  /** What expectations, facts and conditions can read, under the names of the outcome; getters are read when asked. */
-  outcome?(look: Look): object;
-  /** Kind of the entities whose events alone change that; absent = any event may. */
-  readonly outcomeFrom?: string;
-  /** What of the document it was asked for and has refused; `timeline` = what the document does, in its order. */
-  refused?(
+  getLateJoiners?(cluster: ClusterSpec, actions: readonly AnyAction[]): readonly string[];
+  /** The component's view objects, by frame key. */
+  view(context: ViewContext): Iterable<readonly [string, object]>;
+  /**
+   * Short name of the host that an entity runs on; the entity shares that host's links and
+   * partitions. Null means it is colocated with whichever host it talks to. If absent, the entities
+   * are outside the network, like clients.
+   */
+  getHost?(id: EntityId): string | null;
+  /**
+   * The visible hosts and those that count toward a quorum. If absent, all hosts are visible and
+   * none votes.
+   */
+  getHosts?(world: ClusterWorld, cluster: ClusterSpec): HostSet;
+  /**
+   * Named outcome values that expectations, facts and conditions can read. Getters are evaluated
+   * lazily.
+   */
+  outcome?(context: ViewContext): object;
+  /** The only entity kind whose events change the outcome. If absent, any event may change it. */
+  readonly outcomeSourceKind?: string;
+  /**
+   * The parts of the scenario that the component refused. `timeline` lists the scenario's actions
+   * in order.
+   */
+  getRefusedInputs?(
     world: ClusterWorld,
-    timeline: readonly Deed[],
+    timeline: readonly AnyAction[],
     cluster: ClusterSpec,
-  ): readonly Refused[];
-  /** The statecharts that run inside one of its entities, its own first; null = there is no such entity. */
-  actors?(
-    look: Pick<Look, 'world' | 'at' | 'watched'>,
-    entity: EntityId,
-  ): readonly InnerChart[] | null;
-  /** Hears the transitions that those charts take in the course of a run, where no note tells them. */
-  transitions?(): Transitions;
+  ): readonly RefusedInput[];
   /**
-   * Set where it has so many entities and messages that nobody looks at each event: the timeline then tells only what
-   * is visible, and fewer worlds of a run are kept, one at each look. Looks are this far apart.
+   * The statecharts that run inside an entity, the entity's own first; null if the entity does not
+   * exist.
    */
-  readonly looksEvery?: Micros;
+  actors?(
+    context: Pick<ViewContext, 'world' | 'at' | 'runContext'>,
+    entity: EntityId,
+  ): readonly EntityStatechart[] | null;
+  /** Creates a recorder for statechart transitions that no note reports. */
+  transitions?(): TransitionRecorder;
+  /**
+   * Sampling interval for components with too many entities and messages to inspect each event. If
+   * set, the timeline lists only visible events, and the run keeps one world snapshot per sample.
+   */
+  readonly sampleInterval?: Micros;
 }
 
-/** The components of a run by the kinds of their entities. */
-export type Parts = Readonly<Record<string, SimPart>>;
+/** A run's component modules, by entity kind. */
+export type ComponentModules = Readonly<Record<string, ComponentModule>>;
 
-/** Something that a document says and the run has not taken, with its place there. */
-export interface Refused {
+/** A part of the scenario that the run did not accept, with its path in the document. */
+export interface RefusedInput {
   readonly path: readonly (string | number)[];
   readonly message: string;
   readonly remedy: string;
-  /** All happens as written, given something that the model cannot know. */
+  /** The run follows the scenario as written, under an assumption that the model cannot verify. */
   readonly isAssumed?: true;
 }
 
-export interface Founded {
+export interface InitialEntity {
   readonly id: EntityId;
   readonly state: unknown;
-  /** It starts at time 0; others wait until they are told to. */
-  readonly starts: boolean;
-  /** One of very many that one component plays: the world keeps them as one, and each keeps its address. */
-  readonly isOfFleet?: boolean;
+  /** Whether the entity starts at time 0; otherwise it waits for a start event. */
+  readonly autoStart: boolean;
+  /**
+   * The entity is one of very many run by one component. The world stores them as one unit, and
+   * each keeps its own address.
+   */
+  readonly isFleetMember?: boolean;
 }
 
-export interface Machines {
-  /** Short names. */
+export interface HostSet {
+  /** Short host names. */
   readonly names: readonly string[];
   readonly voters: readonly string[];
 }
 
-/** An instant of a run, for whoever looks at it. */
-export interface Look {
+/** An instant of a run, as passed to view functions. */
+export interface ViewContext {
   readonly world: ClusterWorld;
   readonly at: Micros;
-  readonly recall: Recall;
-  readonly watched: Watched;
+  readonly getEvent: EventLookup;
+  readonly runContext: RunContext;
 }
 
 /** A statechart that runs inside an entity, as the inspector reads it. */
-export interface InnerChart {
+export interface EntityStatechart {
   readonly machine: Chart<unknown, { readonly type: string }>['machine'];
-  /** Id of the request that it deals with, such as `lab/etcd/c1#4`; null = the entity itself. */
+  /**
+   * Id of the request that the statechart handles, such as `lab/etcd/c1#4`; null for the entity's
+   * own statechart.
+   */
   readonly request: string | null;
-  /** The active state; null = the process does not run. */
+  /** The active state; null if the process is not running. */
   readonly value: string | null;
-  /** What its state holds. */
+  /** The statechart's context. */
   readonly context: unknown;
-  /** What a named guard says now. */
-  readonly holds: (guard: string) => boolean;
-  /** The part of the state that one can read at a glance, under its own names. */
+  /** Evaluates a named guard in the current state. */
+  readonly evaluateGuard: (guard: string) => boolean;
+  /** Selected context fields for the inspector, under their own names. */
   readonly fields: readonly ChartField[];
-  /** Which events can be set off by hand, and what brings the others; a message where nothing is said. */
-  readonly hand: Readonly<Record<string, Hand>>;
+  /** The trigger of each event. Unlisted events are triggered by a message. */
+  readonly triggers: Readonly<Record<string, EventTrigger>>;
 }
 
 /**
- * `fire` = the viewer may set it off: nothing but a timer of the process itself stands before it. `clock` = its
- * rule compares clocks, so the timer alone changes nothing. `start` = it belongs to the start of the process.
- * `work` = it is what comes of a step of the process.
+ * `fire`: the viewer may fire the event, because it only waits for one of the process's own timers.
+ * `clock`: its rule compares clocks, so firing the timer alone changes nothing.
+ * `start`: it is part of process startup.
+ * `work`: it results from a processing step.
  */
-type Hand = 'fire' | 'clock' | 'start' | 'work' | 'message';
+type EventTrigger = 'fire' | 'clock' | 'start' | 'work' | 'message';
 
 export interface ChartField {
   readonly name: string;
@@ -372,117 +422,144 @@ export interface ChartField {
 }
 
 /**
- * How statecharts came to where they are, heard while the run is run. It stands beside the run, not in it: no world
- * and no event depends on it.
+ * Records statechart transitions while a run executes. It only observes: no world or event depends
+ * on it.
  */
-export interface Transitions {
+export interface TransitionRecorder {
   listen(): void;
   stopListening(): void;
-  /** Keeps what was heard during an event. */
-  note(event: SimEvent): void;
-  /** The newest of an entity's transitions before `step` that its chart knows; null = none since it started. */
-  last(entity: EntityId, step: number, isKnown: (transition: string) => boolean): Taken | null;
-  /** The same up to a step. */
-  until(step: number): Transitions;
+  /** Stores the transitions observed during an event. */
+  record(event: SimEvent): void;
+  /**
+   * Returns the entity's latest transition before `step` that its chart knows; null if there is
+   * none since it started.
+   */
+  last(
+    entity: EntityId,
+    step: number,
+    isKnown: (transition: string) => boolean,
+  ): TakenTransition | null;
+  /** Returns the recording up to a step. */
+  until(step: number): TransitionRecorder;
 }
 
-/** A transition of a chart, by its id in the chart; '' = the process has died. */
-export interface Taken {
+/** A transition that was taken, by its id in the chart; '' means the process died. */
+export interface TakenTransition {
   readonly event: EventId;
   readonly transition: string;
-  /** The rule's own reason; '' = it gave none. */
+  /** The reason that the rule gave; '' if none. */
   readonly because: string;
 }
 
-/** What a run is made of, and when it was cut. */
-export interface Watched {
+/** A run's cluster spec, component modules and network partitions. */
+export interface RunContext {
   readonly cluster: ClusterSpec;
-  readonly parts: Parts;
-  readonly cuts: readonly Cut[];
+  readonly modules: ComponentModules;
+  readonly cuts: readonly PartitionInterval[];
 }
 
-/** A stretch of the run in which the machines stood on several sides. */
-export interface Cut {
+/** A time range during which the network was partitioned. */
+export interface PartitionInterval {
   readonly from: Micros;
   /** null = not healed yet. */
   readonly to: Micros | null;
   readonly sides: NetworkView['sides'];
 }
 
-/** A run as its components look back on it, as far as it has been computed. */
-export interface Past {
+/** Read access to the computed part of a run, for components. */
+export interface RunHistory {
   readonly input: { readonly scenario: { readonly id: string }; readonly seed: number };
-  readonly watched: Watched;
+  readonly runContext: RunContext;
   readonly isComplete: boolean;
-  /** It is too long to be held, and computes again what it is asked for. */
+  /** The run is too long to keep in memory, so events are recomputed on demand. */
   readonly isLong: boolean;
-  /** How the statecharts of its processes came to where they are; null = no component listens to them. */
-  readonly transitions: Transitions | null;
+  /** Recorded statechart transitions; null if no component records them. */
+  readonly transitions: TransitionRecorder | null;
   event(id: EventId): SimEvent | undefined;
   /**
-   * The same for `runIndex`, which reads a run from its start. Where a long run has forgotten events, it ends behind
-   * what was looked at unless `isWhole`, and throws now and then, to be asked again when others have had a turn.
+   * Like `event`, for `createRunIndex`, which reads a run from its start. If a long run has
+   * discarded events, reading stops after the part already viewed unless `isWhole` is set. It also
+   * throws periodically to yield to other work, and the caller retries.
    */
-  inTurn(id: EventId, isWhole?: true): SimEvent | undefined;
+  readSequentially(id: EventId, isWhole?: true): SimEvent | undefined;
   /** The world after `step` events. */
   worldAt(step: number): ClusterWorld;
-  /** Runs the event behind `step` again, for whoever listens to how it happens. */
+  /** Re-executes the event after `step` events, so that listeners can observe it. */
   rerun(step: number): void;
-  /** Plays on from a world that never was, or with a deed that was never done; the run stays as it is. */
-  suppose(
+  /**
+   * Simulates onward from a hypothetical world, or with a hypothetical action. The run itself is
+   * unchanged.
+   */
+  simulateWhatIf(
     world: ClusterWorld,
-    limit: Limit,
-    deed?: { readonly at: Micros; readonly action: Deed },
+    limit: StopCondition,
+    extraAction?: { readonly at: Micros; readonly action: AnyAction },
   ): ClusterWorld;
-  /** An event in the words of the timeline. */
+  /** Describes an event for the timeline. */
   view(event: SimEvent): EventView;
 }
 
-/** Where a run stands when it is asked; what comes later changes no answer. */
-export interface Moment {
-  readonly history: Past;
+/** The point of a run that a query is about. Later events do not change the result. */
+export interface QueryContext {
+  readonly history: RunHistory;
   readonly world: ClusterWorld;
-  /** At or after its last event. */
+  /** Virtual time, at or after the last delivered event. */
   readonly at: Micros;
-  /** Events delivered before it. */
+  /** Number of events delivered so far. */
   readonly step: number;
 }
 
 /**
- * What a component answers when somebody looks closer: one object, `answers` in its `inquiries.ts`, named in its
- * line of `list.ts` and fetched with the first such question. All but the questions of its own can be left out.
+ * A component's query handlers, registered in `COMPONENTS` and loaded on the first query. Only
+ * `kinds` and `queries` are required.
  */
-export interface Answers {
-  /** Kinds of the entities that it answers for. */
+export interface QueryHandlers {
+  /** The entity kinds that these handlers cover. */
   readonly kinds: readonly string[];
-  /** Questions of its own by their names, which are unique. The page asks them with `query`. */
-  readonly questions: Readonly<Record<string, (moment: Moment, ask: never) => unknown>>;
-  /** Why what is selected is as it is, or why not; null = the selection is nothing of its own. */
-  explain?(moment: Moment, selection: string): Explanation | null;
-  /** Why an event at one of its entities happened; null = there is no more to say than what arrived. */
-  explainEvent?(history: Past, event: SimEvent): Explanation | null;
-  /** The name of a message to one of its entities; absent = its type. */
-  nameOf?(body: Body): string;
-  /** The newest event that a selection stands for; null = none, or the selection is nothing of its own. */
-  eventOf?(moment: Moment, selection: string): EventId | null;
-  /** What lessons draw besides the objects of a frame, by keys of its own: computed for the few instants of a scene. */
-  scenery?(moment: Moment, lesson: Staging): Iterable<readonly [string, object]>;
-  /** The statechart that runs at an address; null = there is none. */
-  actor?(moment: Moment, address: string): Actor | null;
+  /** The component's own queries, by globally unique name. The page calls them with `query`. */
+  readonly queries: Readonly<Record<string, (moment: QueryContext, request: never) => unknown>>;
+  /** Explains the state of the selection; null if the selection belongs to another component. */
+  explain?(moment: QueryContext, selection: string): Explanation | null;
+  /**
+   * Explains an event at one of the component's entities; null if there is nothing to add to the
+   * received message.
+   */
+  explainEvent?(history: RunHistory, event: SimEvent): Explanation | null;
+  /**
+   * Returns the display name of a message to one of the component's entities. The default is its
+   * type.
+   */
+  getMessageName?(body: Body): string;
+  /**
+   * Returns the latest event for a selection; null if there is none or the selection belongs to
+   * another component.
+   */
+  findEvent?(moment: QueryContext, selection: string): EventId | null;
+  /**
+   * Builds extra view objects for lesson figures, under the component's own keys. Computed only for
+   * the few instants of a scene.
+   */
+  buildFigureViews?(
+    moment: QueryContext,
+    lesson: LessonContext,
+  ): Iterable<readonly [string, object]>;
+  /** Returns the statechart that runs at an address, or null. */
+  actor?(moment: QueryContext, address: string): StatechartActor | null;
 }
 
-/** The lesson that scenery is for. */
-interface Staging {
+/** The lesson that figure views are built for. */
+interface LessonContext {
   readonly figure: string;
-  /** Events delivered before its first scene. */
+  /** Number of events delivered before the lesson's first scene. */
   readonly since: number;
 }
 
-/** An actor that is a machine: where it is, and what the viewer may set off by hand. */
-export interface Actor extends Pick<InnerChart, 'holds' | 'value' | 'context' | 'hand'> {
+/** A running statechart: its current state and the events that the viewer may fire manually. */
+export interface StatechartActor
+  extends Pick<EntityStatechart, 'evaluateGuard' | 'value' | 'context' | 'triggers'> {
   readonly shape: ChartShape;
-  /** No state is active while it does not run. */
+  /** No state is active while the actor is not running. */
   readonly isRunning: boolean;
-  /** The newest transition that it took. */
+  /** Returns the latest transition taken. */
   last(): ChartView['last'];
 }

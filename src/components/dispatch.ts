@@ -2,39 +2,44 @@ import type { Body, EntityId } from '../kernel/types';
 
 /** What the simulation knows of actions. Their definitions are in `src/actions`. */
 
-/** Turns an action into messages to entities. The caller of `clusterSystem` supplies it. */
-export type Dispatch = (action: Deed, around: Around) => readonly Addressed[];
+/** Turns an action into messages to entities. The caller of `createClusterSystem` supplies it. */
+export type Dispatch = (action: AnyAction, around: ActionContext) => readonly AddressedMessage[];
 
-export interface Refusal {
+export interface ActionValidationError {
   readonly message: string;
   readonly remedy: string;
-  /** The field that is at fault; absent = all of them together. */
+  /** The invalid field; absent if the combination of fields is invalid. */
   readonly field?: string;
 }
 
-/** Something that an entity is told. */
-export interface Addressed {
+/** A message body and the entity that receives it. */
+export interface AddressedMessage {
   readonly to: EntityId;
   readonly body: Body;
 }
 
-/** The world as verbs look at it when they happen. */
-export interface Around {
-  /** A name for `leader` and `follower`; every other one stands for itself. */
-  nameOf(name: string): string;
-  /** Short names of all machines. */
-  machines(): readonly string[];
-  /** Those that stand in a zone. */
-  machinesIn(zone: string): readonly string[];
-  /** Everything that runs under a name: a member, or the node of each store of a laboratory. */
-  processes(name: string): readonly EntityId[];
+/** The view of the world that an action gets when it is dispatched. */
+export interface ActionContext {
+  /** Resolves `leader` and `follower`; any other name is returned unchanged. */
+  resolveName(name: string): string;
+  /** Short names of all hosts. */
+  getHosts(): readonly string[];
+  getHostsInZone(zone: string): readonly string[];
+  /** All processes with this name: a member, or the node of each store in a consistency lab. */
+  findProcesses(name: string): readonly EntityId[];
   /** Whether there is such an entity. */
   has(id: EntityId): boolean;
-  /** All entities whose ids are of this form. */
-  entities(form: RegExp): readonly EntityId[];
-  /** The value of a key of etcd, at the member that has applied most; null = there is none. */
-  stored(key: string): string | null;
+  /** All entities whose ids match the pattern. */
+  findEntities(pattern: RegExp): readonly EntityId[];
+  /**
+   * The value of an etcd key at the member that has applied the most entries; null if the key does
+   * not exist.
+   */
+  getStoredValue(key: string): string | null;
 }
 
-/** An action whose verb is only known by its name; the session reads it as the list's own type. */
-export type Deed = { readonly do: string } & Readonly<Record<string, unknown>>;
+/**
+ * An action of any kind, with untyped arguments. The session narrows it to the union of registered
+ * actions.
+ */
+export type AnyAction = { readonly do: string } & Readonly<Record<string, unknown>>;

@@ -1,17 +1,17 @@
 /**
- * Explanations as data: what was decided, and every reason with its own event. Who explains names its sentences and
- * reasons by codes of its own; `ui/whyTexts.ts` has the words for each.
+ * Explanations as data: a decision and its reasons, each with the event that shows it. Components
+ * identify sentences and reasons by code, and the UI supplies the text for each code.
  */
 
-export type Values = Readonly<Record<string, string | number>>;
+export type ExplanationValues = Readonly<Record<string, string | number>>;
 
-/** One line under the sentence. */
-export interface Reason<R extends string = string> {
+/** One supporting line under the explanation's sentence. */
+export interface ExplanationReason<R extends string = string> {
   readonly code: R;
-  readonly values: Values;
-  /** Speaks for (true) or against (false) what is asked about. */
+  readonly values: ExplanationValues;
+  /** Whether the reason speaks for (true) or against (false) the thing being explained. */
   readonly holds: boolean;
-  /** Event that shows it; null = the state itself does. */
+  /** The event that shows the reason; null if the current state shows it. */
   readonly event: number | null;
   readonly at: number | null;
   /** Set when the reason is that a scheduler plugin rejected a node. */
@@ -22,27 +22,27 @@ export interface Reason<R extends string = string> {
 export interface FilterRefusal {
   readonly plugin: string;
   readonly reasons: readonly string[];
-  readonly operands: readonly Values[];
+  readonly operands: readonly ExplanationValues[];
 }
 
 export interface Explanation<S extends string = string, R extends string = string> {
   readonly code: S;
-  readonly values: Values;
-  /** The rule's own reason, verbatim; '' = none. */
+  readonly values: ExplanationValues;
+  /** The reason that the rule gave, verbatim; '' if none. */
   readonly because: string;
-  readonly reasons: readonly Reason<R>[];
+  readonly reasons: readonly ExplanationReason<R>[];
 }
 
-export function explanation<S extends string, R extends string = never>(
+export function createExplanation<S extends string, R extends string = never>(
   code: S,
-  values: Values,
+  values: ExplanationValues,
   because = '',
-  reasons: readonly Reason<R>[] = [],
+  reasons: readonly ExplanationReason<R>[] = [],
 ): Explanation<S, R> {
   return { code, values, because, reasons };
 }
 
-/** `e1` of `etcd/e1`. */
-export function short(entity: string): string {
+/** Strips the kind from an entity id: `etcd/e1` gives `e1`. */
+export function getShortName(entity: string): string {
   return entity.slice(entity.indexOf('/') + 1);
 }

@@ -3,84 +3,102 @@ import type { Body, SimEvent } from '../kernel/types';
 import type { ApiRefused, ApiRequest, ApiResponse, ApiWatch } from '../kube/api';
 import type { PodCall } from '../kube/endpoints';
 import type { Pod } from '../kube/types';
-import type { Described, FlightWords } from './contract';
-import { short } from './explanation';
+import type { EventDescription, MessageDescription } from './contract';
+import { getShortName } from './explanation';
 
-/** What API servers and their clients say to each other, in the words of the timeline: both ends tell it alike. */
+/**
+ * Timeline labels for messages between API servers and their clients, shared so that both ends
+ * describe them the same way.
+ */
 
-/** An event at a process that talks to the API server; `lane` = where the process's own doings are told. */
-export function describeApi(event: SimEvent, lane: string): Described {
+/**
+ * Describes an event at a process that talks to the API server. `lane` is the lane for the
+ * process's internal events.
+ */
+export function describeApiEvent(event: SimEvent, lane: string): EventDescription {
   const { kind, body, from, to } = event;
-  const said = kind === 'dropped' ? (body as DroppedBody).message : body;
-  const words = flightOfApi(said);
-  if (words === null)
+  const message = kind === 'dropped' ? (body as DroppedBody).message : body;
+  const description = describeApiMessage(message);
+  if (description === null)
     return {
       lane: kind === 'action' ? 'you' : lane,
       shape: 'timer',
-      label: `${short(to)} ${body.type}`,
+      label: `${getShortName(to)} ${body.type}`,
       visible: false,
     };
-  const label = `${short(from)}→${short(to)} ${words.label}`;
+  const label = `${getShortName(from)}→${getShortName(to)} ${description.label}`;
   if (kind === 'dropped')
     return { lane: 'net', shape: 'error', label: `${label} was lost`, visible: true };
-  const shape = words.reject ? 'error' : said.type === 'ApiRequest' ? 'request' : 'response';
-  return { lane: 'api', shape, label, visible: !isRoutine(said) };
+  const shape = description.reject
+    ? 'error'
+    : message.type === 'ApiRequest'
+      ? 'request'
+      : 'response';
+  return { lane: 'api', shape, label, visible: !isRoutine(message) };
 }
 
-export function flightOfApi(body: Body): FlightWords | null {
+export function describeApiMessage(body: Body): MessageDescription | null {
   switch (body.type) {
     case 'ApiRequest':
-      return words(body, labelOfRequest(body as ApiRequest));
+      return createMessageDescription(body, formatRequestLabel(body as ApiRequest));
     case 'ApiResponse': {
       const { code } = body as ApiResponse;
-      return { ...words(body, String(code)), reject: code >= 400 };
+      return { ...createMessageDescription(body, String(code)), reject: code >= 400 };
     }
     case 'ApiWatch': {
       const [first, ...more] = (body as ApiWatch).events;
-      if (first === undefined) return words(body, 'end of watch');
+      if (first === undefined) return createMessageDescription(body, 'end of watch');
       const { kind, metadata } = first.object;
       const rest = more.length > 0 ? ` and ${more.length} more` : '';
-      const told = words(body, `${first.type} ${kind} ${metadata?.name ?? ''}${rest}`.trimEnd());
+      const description = createMessageDescription(
+        body,
+        `${first.type} ${kind} ${metadata?.name ?? ''}${rest}`.trimEnd(),
+      );
       // A bookmark has a kind, and no spec.
       const { spec } = first.object as Partial<Pod>;
-      return kind === 'Pod' && spec !== undefined ? { ...told, node: spec.nodeName ?? '' } : told;
+      return kind === 'Pod' && spec !== undefined
+        ? { ...description, node: spec.nodeName ?? '' }
+        : description;
     }
     case 'PodCall':
-      return words(body, `calls ${(body as PodCall).name}`);
+      return createMessageDescription(body, `calls ${(body as PodCall).name}`);
     case 'PodReply': {
       const { name, isRefused: reject = false } = body as PodCall;
-      return { ...words(body, `${name}: ${reject ? 'connection refused' : 'reached'}`), reject };
+      return {
+        ...createMessageDescription(body, `${name}: ${reject ? 'connection refused' : 'reached'}`),
+        reject,
+      };
     }
     case 'StaticPod':
-      return words(body, 'state of a static pod');
+      return createMessageDescription(body, 'state of a static pod');
     case 'Scrape':
-      return words(body, 'GET /metrics/resource');
+      return createMessageDescription(body, 'GET /metrics/resource');
     case 'Scraped':
-      return words(body, 'what pods use');
+      return createMessageDescription(body, 'what pods use');
     case 'ApiHangUp':
-      return words(body, 'hangs up');
+      return createMessageDescription(body, 'hangs up');
     case 'ApiRefused':
-      return words(body, (body as ApiRefused).why ?? 'connection refused');
+      return createMessageDescription(body, (body as ApiRefused).why ?? 'connection refused');
     case 'ApiDial':
-      return words(body, 'connects');
+      return createMessageDescription(body, 'connects');
     case 'ApiAccepted':
-      return words(body, 'accepts');
+      return createMessageDescription(body, 'accepts');
     default:
       return null;
   }
 }
 
-function words({ type }: Body, label: string): FlightWords {
+function createMessageDescription({ type }: Body, label: string): MessageDescription {
   return { type, term: 0, label, reject: false };
 }
 
-/** `POST /api/v1/namespaces/default/pods`. */
-export function labelOfRequest({ method, path }: Pick<ApiRequest, 'method' | 'path'>): string {
+/** Formats a request without its query string: `POST /api/v1/namespaces/default/pods`. */
+export function formatRequestLabel({ method, path }: Pick<ApiRequest, 'method' | 'path'>): string {
   const end = path.indexOf('?');
   return `${method} ${end < 0 ? path : path.slice(0, end)}`;
 }
 
-/** Leases are renewed and streams kept open all the time: a step passes over it. */
+/** Lease renewals, bookmarks and metric scrapes happen constantly, so stepping skips them. */
 function isRoutine(body: Body): boolean {
   if (body.type === 'ApiRequest') return (body as ApiRequest).path.includes('/leases');
   if (body.type === 'ApiResponse') return false;

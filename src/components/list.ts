@@ -1,120 +1,134 @@
-import { apiserverSeen } from './apiserver/observe';
-import { clientSeen } from './client/observe';
-import { cloudSeen } from './cloud/observe';
-import type { Answers, Moment, Parts, Seen, SimPart } from './contract';
-import { controllersSeen, storageSeen } from './controllers/observe';
-import { etcdSeen } from './etcd/observe';
-import { kubectlSeen } from './kubectl/observe';
-import { kubeletSeen } from './kubelet/observe';
-import { laboratorySeen } from './laboratory/observe';
-import { networkSeen } from './network/observe';
-import { schedulerSeen } from './scheduler/observe';
+import { apiserverObserver } from './apiserver/observe';
+import { clientObserver } from './client/observe';
+import { cloudObserver } from './cloud/observe';
+import type {
+  ComponentModule,
+  ComponentModules,
+  ComponentObserver,
+  QueryContext,
+  QueryHandlers,
+} from './contract';
+import { controllersObserver, storageObserver } from './controllers/observe';
+import { etcdObserver } from './etcd/observe';
+import { kubectlObserver } from './kubectl/observe';
+import { kubeletObserver } from './kubelet/observe';
+import { labObserver } from './laboratory/observe';
+import { networkObserver } from './network/observe';
+import { schedulerObserver } from './scheduler/observe';
 import type { ClusterSpec } from './spec';
 
-/** What a cluster can be made of. One line for each component; its code is fetched for the runs that have it. */
-const LINES = [
+/**
+ * Registry of the components that a cluster can be made of. A component's code is loaded only for
+ * runs that use it.
+ */
+const REGISTRY = [
   {
-    isIn: isCluster,
-    seen: etcdSeen,
-    part: async () => (await import('./etcd/part')).etcd,
-    answers: async () => (await import('./etcd/inquiries')).answers,
+    isEnabled: isEtcdCluster,
+    observer: etcdObserver,
+    loadModule: async () => (await import('./etcd/part')).etcd,
+    loadQueryHandlers: async () => (await import('./etcd/inquiries')).queryHandlers,
   },
   {
-    isIn: isCluster,
-    seen: clientSeen,
-    part: async () => (await import('./client/part')).client,
-    answers: null,
+    isEnabled: isEtcdCluster,
+    observer: clientObserver,
+    loadModule: async () => (await import('./client/part')).client,
+    loadQueryHandlers: null,
   },
   {
-    isIn: isKubernetes,
-    seen: apiserverSeen,
-    part: async () => (await import('./apiserver/part')).apiserver,
-    answers: async () => (await import('./apiserver/inquiries')).answers,
+    isEnabled: isKubernetes,
+    observer: apiserverObserver,
+    loadModule: async () => (await import('./apiserver/part')).apiserver,
+    loadQueryHandlers: async () => (await import('./apiserver/inquiries')).queryHandlers,
   },
   {
-    isIn: isKubernetes,
-    seen: schedulerSeen,
-    part: async () => (await import('./scheduler/part')).scheduler,
-    answers: async () => (await import('./scheduler/inquiries')).answers,
+    isEnabled: isKubernetes,
+    observer: schedulerObserver,
+    loadModule: async () => (await import('./scheduler/part')).scheduler,
+    loadQueryHandlers: async () => (await import('./scheduler/inquiries')).answers,
   },
   {
-    isIn: isKubernetes,
-    seen: controllersSeen,
-    part: async () => (await import('./controllers/part')).controllers,
-    answers: async () => (await import('./controllers/inquiries')).answers,
+    isEnabled: isKubernetes,
+    observer: controllersObserver,
+    loadModule: async () => (await import('./controllers/part')).controllers,
+    loadQueryHandlers: async () => (await import('./controllers/inquiries')).answers,
   },
   {
-    isIn: isKubernetes,
-    seen: kubeletSeen,
-    part: async () => (await import('./kubelet/part')).kubelet,
-    answers: async () => (await import('./kubelet/inquiries')).answers,
+    isEnabled: isKubernetes,
+    observer: kubeletObserver,
+    loadModule: async () => (await import('./kubelet/part')).kubelet,
+    loadQueryHandlers: async () => (await import('./kubelet/inquiries')).answers,
   },
   {
-    isIn: isKubernetes,
-    seen: kubectlSeen,
-    part: async () => (await import('./kubectl/part')).kubectl,
-    answers: async () => (await import('./kubectl/inquiries')).answers,
+    isEnabled: isKubernetes,
+    observer: kubectlObserver,
+    loadModule: async () => (await import('./kubectl/part')).kubectl,
+    loadQueryHandlers: async () => (await import('./kubectl/inquiries')).queryHandlers,
   },
   {
-    isIn: ({ kube }) => kube?.cloud !== undefined,
-    seen: cloudSeen,
-    part: async () => (await import('./cloud/part')).cloud,
-    answers: async () => (await import('./cloud/inquiries')).answers,
+    isEnabled: ({ kube }) => kube?.cloud !== undefined,
+    observer: cloudObserver,
+    loadModule: async () => (await import('./cloud/part')).cloud,
+    loadQueryHandlers: async () => (await import('./cloud/inquiries')).queryHandlers,
   },
   {
-    isIn: ({ kube }) => kube?.storage !== undefined,
-    seen: storageSeen,
-    part: async () => (await import('./storage/part')).storage,
-    answers: null,
+    isEnabled: ({ kube }) => kube?.storage !== undefined,
+    observer: storageObserver,
+    loadModule: async () => (await import('./storage/part')).storage,
+    loadQueryHandlers: null,
   },
   {
-    isIn: ({ lab }) => lab !== null,
-    seen: laboratorySeen,
-    part: async () => (await import('./laboratory/part')).laboratory,
-    answers: async () => (await import('./laboratory/inquiries')).answers,
+    isEnabled: ({ lab }) => lab !== null,
+    observer: labObserver,
+    loadModule: async () => (await import('./laboratory/part')).consistencyLab,
+    loadQueryHandlers: async () => (await import('./laboratory/inquiries')).queryHandlers,
   },
   {
-    isIn: () => true,
-    seen: networkSeen,
-    part: async () => (await import('./network/part')).network,
-    answers: null,
+    isEnabled: () => true,
+    observer: networkObserver,
+    loadModule: async () => (await import('./network/part')).network,
+    loadQueryHandlers: null,
   },
-] as const satisfies readonly ComponentLine[];
-export const COMPONENTS: readonly ComponentLine[] = LINES;
+] as const satisfies readonly ComponentRegistration[];
+export const COMPONENTS: readonly ComponentRegistration[] = REGISTRY;
 
-interface ComponentLine {
-  /** Whether a run has it. */
-  readonly isIn: (cluster: ClusterSpec) => boolean;
-  readonly seen: Seen;
-  readonly part: () => Promise<SimPart>;
-  /** What it answers when somebody looks closer; null = nothing, or another component does it. */
-  readonly answers: (() => Promise<Answers>) | null;
+interface ComponentRegistration {
+  /** Whether a run with this cluster uses the component. */
+  readonly isEnabled: (cluster: ClusterSpec) => boolean;
+  readonly observer: ComponentObserver;
+  readonly loadModule: () => Promise<ComponentModule>;
+  /**
+   * Loads the component's query handlers; null if it has none or another component handles its
+   * queries.
+   */
+  readonly loadQueryHandlers: (() => Promise<QueryHandlers>) | null;
 }
 
-/** The questions of all components by their names, each with what is asked and what is answered. */
-export type Questions = {
-  readonly [Q in Question['name']]: Extract<Question, { readonly name: Q }>;
+/** All components' queries by name, each with its request and response type. */
+export type QueryMap = {
+  readonly [Q in AnyQuery['name']]: Extract<AnyQuery, { readonly name: Q }>;
 };
-type Question = QuestionsIn<Answering['questions']>;
-type Answering = Awaited<ReturnType<NonNullable<(typeof LINES)[number]['answers']>>>;
-type QuestionsIn<T> = T extends unknown
+type AnyQuery = ExtractQueries<AnyQueryHandlers['queries']>;
+type AnyQueryHandlers = Awaited<
+  ReturnType<NonNullable<(typeof REGISTRY)[number]['loadQueryHandlers']>>
+>;
+type ExtractQueries<T> = T extends unknown
   ? {
-      [Q in keyof T]: T[Q] extends (moment: Moment, ask: infer A) => infer R
+      [Q in keyof T]: T[Q] extends (moment: QueryContext, ask: infer A) => infer R
         ? { readonly name: Q; readonly ask: A; readonly answer: Awaited<R> }
         : never;
     }[keyof T]
   : never;
 
-/** What components say when they are asked why. */
-export type Explained = NonNullable<Said<Answering>>;
-type Said<T> = T extends { explain: unknown } | { explainEvent: unknown }
-  ? T[keyof T & ('explain' | 'explainEvent')] extends (...asked: never[]) => infer E
+/** Any explanation that a component can return. */
+export type AnyExplanation = NonNullable<ExtractExplanation<AnyQueryHandlers>>;
+type ExtractExplanation<T> = T extends { explain: unknown } | { explainEvent: unknown }
+  ? T[keyof T & ('explain' | 'explainEvent')] extends (...args: never[]) => infer E
     ? E
     : never
   : never;
 
-/** A laboratory's machines run its stores and nothing else. */
-function isCluster({ lab }: ClusterSpec): boolean {
+/** False for a consistency lab, whose hosts run only its stores. */
+function isEtcdCluster({ lab }: ClusterSpec): boolean {
   return lab === null;
 }
 
@@ -122,25 +136,46 @@ function isKubernetes({ kube }: ClusterSpec): boolean {
   return kube !== null;
 }
 
-const fetched = new Map<() => Promise<unknown>, unknown>();
+const moduleCache = new Map<() => Promise<unknown>, unknown>();
 
-/** Each question asks for these modules, and `import()` takes its time even for one that is there. */
-async function once<T>(load: () => Promise<T>): Promise<T> {
-  if (!fetched.has(load)) fetched.set(load, await load());
-  return fetched.get(load) as T; // it was put there under its loader
+/**
+ * Caches loaded modules. Every query needs them, and `import()` is slow even for a module that is
+ * already loaded.
+ */
+async function loadOnce<T>(load: () => Promise<T>): Promise<T> {
+  if (!moduleCache.has(load)) moduleCache.set(load, await load());
+  return moduleCache.get(load) as T; // The cache is keyed by the loader that produced the value.
 }
 
-/** Fetches the components of a run; `written` = all that may be done in it, its settings included. */
-export async function partsOf(cluster: ClusterSpec, written: object = cluster): Promise<Parts> {
-  const parts = await Promise.all(
-    COMPONENTS.filter(({ isIn }) => isIn(cluster)).map(({ part }) => once(part)),
+/**
+ * Loads the component modules of a run. `settings` holds the run's settings and every action that
+ * may occur in it.
+ */
+export async function loadComponents(
+  cluster: ClusterSpec,
+  settings: object = cluster,
+): Promise<ComponentModules> {
+  const modules = await Promise.all(
+    COMPONENTS.filter(({ isEnabled }) => isEnabled(cluster)).map(({ loadModule }) =>
+      loadOnce(loadModule),
+    ),
   );
-  await Promise.all(parts.map((part) => part.prepare?.(written)));
-  return Object.fromEntries(parts.flatMap((part) => part.kinds.map((kind) => [kind, part])));
+  await Promise.all(modules.map((part) => part.prepare?.(settings)));
+  return Object.fromEntries(modules.flatMap((part) => part.kinds.map((kind) => [kind, part])));
 }
 
-/** Fetches what components answer when somebody looks closer: those of a cluster, or all. */
-export async function fetchAnswers(cluster?: ClusterSpec): Promise<readonly Answers[]> {
-  const lines = COMPONENTS.filter(({ isIn }) => cluster === undefined || isIn(cluster));
-  return Promise.all(lines.flatMap(({ answers }) => (answers === null ? [] : once(answers))));
+/**
+ * Loads the query handlers of a cluster's components, or of all components if no cluster is given.
+ */
+export async function loadQueryHandlersForCluster(
+  cluster?: ClusterSpec,
+): Promise<readonly QueryHandlers[]> {
+  const registrations = COMPONENTS.filter(
+    ({ isEnabled }) => cluster === undefined || isEnabled(cluster),
+  );
+  return Promise.all(
+    registrations.flatMap(({ loadQueryHandlers }) =>
+      loadQueryHandlers === null ? [] : loadOnce(loadQueryHandlers),
+    ),
+  );
 }

@@ -1,94 +1,105 @@
 import type { EntityId } from '../kernel/types';
-import type { ClusterWorld, Machines, Parts, Watched } from './contract';
-import type { Around } from './dispatch';
-import { memberId, memberName, membersIn, newestStore } from './etcd/members';
-import { newest } from './etcd/mvcc/keys';
+import type { ClusterWorld, ComponentModules, HostSet, RunContext } from './contract';
+import type { ActionContext } from './dispatch';
+import { getNewestStore, listMembers, parseMemberName, toMemberId } from './etcd/members';
+import { getLatestVersion } from './etcd/mvcc/keys';
 import type { Zones } from './network/types';
 
-/** Who runs where, and who is meant by a name. */
+/** Maps entities to hosts and resolves aliases such as `leader`. */
 
-/** The kind of an entity: what stands before the first slash of its id. */
-export function kindOf(id: string): string {
+/** Returns the part of an entity id before the first slash. */
+export function getEntityKind(id: string): string {
   const end = id.indexOf('/');
   return end < 0 ? id : id.slice(0, end);
 }
 
-/** The machine that an entity stands on: null = beside whoever it talks to, undefined = on none. */
-export function machineOf(parts: Parts, id: EntityId): string | null | undefined {
-  return parts[kindOf(id)]?.machineOf?.(id);
+/**
+ * Returns the host that an entity runs on: null if it is colocated with whichever host it talks to,
+ * undefined if it has none.
+ */
+export function getEntityHost(modules: ComponentModules, id: EntityId): string | null | undefined {
+  return modules[getEntityKind(id)]?.getHost?.(id);
 }
 
-/** The machines of a run that are in view, and who of them counts for a majority. */
-export function machinesOf(
+/** Returns the visible hosts of a run and those that count toward a quorum. */
+export function getVisibleHosts(
   world: ClusterWorld,
-  { parts, cluster }: Pick<Watched, 'parts' | 'cluster'>,
-): Machines {
+  { modules, cluster }: Pick<RunContext, 'modules' | 'cluster'>,
+): HostSet {
   const ids = [...world.entities.keys()];
-  const all = [...new Set(Object.values(parts))].map(
-    (part) =>
-      part.machines?.(world, cluster) ?? {
-        names: machineNames(
-          ids.filter((id) => part.kinds.includes(kindOf(id))),
-          parts,
+  const hostSets = [...new Set(Object.values(modules))].map(
+    (componentModule) =>
+      componentModule.getHosts?.(world, cluster) ?? {
+        names: getHostNames(
+          ids.filter((id) => componentModule.kinds.includes(getEntityKind(id))),
+          modules,
         ),
         voters: [],
       },
   );
   return {
-    names: [...new Set(all.flatMap(({ names }) => names))],
-    voters: all.flatMap(({ voters }) => voters),
+    names: [...new Set(hostSets.flatMap(({ names }) => names))],
+    voters: hostSets.flatMap(({ voters }) => voters),
   };
 }
 
-/** The world as verbs look at it; processes are entities of some kinds. */
-export function aroundOf(
+/**
+ * Creates the view of the world that action definitions use. `getProcessKinds` are the entity kinds
+ * that count as processes.
+ */
+export function createActionContext(
   world: ClusterWorld,
   processKinds: readonly string[],
-  parts: Parts,
+  modules: ComponentModules,
   zones: Zones = {},
-): Around {
+): ActionContext {
   const ids = [...world.entities.keys()];
-  const nameOf = (name: string) => resolved(world, name);
+  const nameOf = (name: string) => resolveMemberAlias(world, name);
   return {
-    nameOf,
-    machines: () => machineNames(ids, parts),
-    machinesIn: (zone) => zones[zone] ?? [],
-    processes: (name) => {
-      const end = `/${nameOf(name)}`;
-      return ids.filter((id) => id.endsWith(end) && processKinds.includes(kindOf(id)));
+    resolveName: nameOf,
+    getHosts: () => getHostNames(ids, modules),
+    getHostsInZone: (zone) => zones[zone] ?? [],
+    findProcesses: (name) => {
+      const suffix = `/${nameOf(name)}`;
+      return ids.filter((id) => id.endsWith(suffix) && processKinds.includes(getEntityKind(id)));
     },
     has: (id) => world.entities.get(id) !== undefined,
-    entities: (form) => ids.filter((id) => form.test(id)),
-    stored: (key) => {
-      const store = newestStore(membersIn(world));
-      return store === null ? null : (newest(store, key)?.value ?? null);
+    findEntities: (pattern) => ids.filter((id) => pattern.test(id)),
+    getStoredValue: (key) => {
+      const store = getNewestStore(listMembers(world));
+      return store === null ? null : (getLatestVersion(store, key)?.value ?? null);
     },
   };
 }
 
-/** `etcd/leader` is whoever leads in the newest term; without a leader, the first running member. */
+/**
+ * Resolves `etcd/leader` to the leader of the newest term or, without a leader, to the first
+ * running member.
+ */
 export function resolveAddress(world: ClusterWorld, to: EntityId): EntityId {
-  return to === LEADER || to === FOLLOWER ? memberId(resolved(world, memberName(to) ?? '')) : to;
+  return to === LEADER_ALIAS || to === FOLLOWER_ALIAS
+    ? toMemberId(resolveMemberAlias(world, parseMemberName(to) ?? ''))
+    : to;
 }
 
-const LEADER = memberId('leader');
-const FOLLOWER = memberId('follower');
+const LEADER_ALIAS = toMemberId('leader');
+const FOLLOWER_ALIAS = toMemberId('follower');
 
-/** Resolves `leader` and `follower`; every other name stands for itself. */
-function resolved(world: ClusterWorld, name: string): string {
+/** Resolves `leader` and `follower`; any other name is returned unchanged. */
+function resolveMemberAlias(world: ClusterWorld, name: string): string {
   if (name !== 'leader' && name !== 'follower') return name;
-  const members = membersIn(world);
-  const running = members.filter((one) => one.status === 'running');
+  const members = listMembers(world);
+  const running = members.filter((member) => member.status === 'running');
   const leaders = running
-    .filter((one) => one.raft.role === 'leader')
+    .filter((member) => member.raft.role === 'leader')
     .sort((a, b) => b.raft.term - a.raft.term);
   const leader = leaders[0] ?? running[0] ?? members[0];
   if (name === 'leader') return leader?.config.name ?? name;
-  const other = running.find((one) => one.raft.role !== 'leader' && one !== leader);
+  const other = running.find((member) => member.raft.role !== 'leader' && member !== leader);
   return other?.config.name ?? leader?.config.name ?? name;
 }
 
-/** Short names of the machines that entities stand on. */
-function machineNames(ids: readonly EntityId[], parts: Parts): string[] {
-  return [...new Set(ids.flatMap((id) => machineOf(parts, id) ?? []))];
+/** Short names of the hosts that the entities run on. */
+function getHostNames(ids: readonly EntityId[], modules: ComponentModules): string[] {
+  return [...new Set(ids.flatMap((id) => getEntityHost(modules, id) ?? []))];
 }

@@ -2,23 +2,29 @@ import { type ASTNode, Environment, type ParseResult } from '@marcbachmann/cel-j
 
 export { type ASTNode, Optional, type ParseResult } from '@marcbachmann/cel-js';
 
-/** The only file that imports the CEL library, for the scheduler and the API server: no expression runs for long. */
+/**
+ * Wraps the CEL library with a cost limit for the scheduler and the API server. No other file
+ * imports the library.
+ */
 
 /** Steps that the API server allows one expression (apiserver apis/cel, PerCallLimit). */
-export const PER_CALL = 1_000_000;
-/** cel-go's words. */
-export const EXCEEDED = new Error('operation cancelled: actual cost limit exceeded');
-/** `exists` and `||` pass over errors, and making one takes as long as so many steps. */
+export const PER_CALL_COST_LIMIT = 1_000_000;
+/** The message is cel-go's. */
+export const COST_LIMIT_ERROR = new Error('operation cancelled: actual cost limit exceeded');
+/**
+ * Steps charged for creating an error. `exists` and `||` swallow errors, so they must count toward
+ * the limit.
+ */
 const ERROR_COST = 50;
 let stepsLeft = 0;
-/** Whose operand is being worked out. */
-let above: ASTNode;
+/** The node whose operand is being evaluated. */
+let parentNode: ASTNode;
 
-/** `isMixed` = a list may be written with values of several types. */
-export function meteredEnvironment(isMixed = false): Environment {
+/** With `allowMixedLists`, a list literal may hold values of different types. */
+export function createMeteredEnvironment(allowMixedLists = false): Environment {
   const environment = new Environment({
     enableOptionalTypes: true,
-    homogeneousAggregateLiterals: !isMixed,
+    homogeneousAggregateLiterals: !allowMixedLists,
     limits: { maxDepth: 64 },
   }).registerFunction('meter(ast): int', () => ({
     typeCheck: (checker: Checker) => checker.getType('int'),
@@ -28,10 +34,13 @@ export function meteredEnvironment(isMixed = false): Environment {
   return environment;
 }
 
-/** Its value or what it has thrown. One expression may ask for another on its way. */
-export function evaluated(run: ParseResult, variables: object, granted: number) {
-  const outer = [stepsLeft, above] as const;
-  [stepsLeft, above] = [granted, run.ast];
+/**
+ * Returns the expression's value or error, and the steps spent. Reentrant: one expression may
+ * evaluate another.
+ */
+export function evaluateWithBudget(run: ParseResult, variables: object, budget: number) {
+  const outer = [stepsLeft, parentNode] as const;
+  [stepsLeft, parentNode] = [budget, run.ast];
   let value: unknown;
   let error: unknown;
   try {
@@ -39,53 +48,56 @@ export function evaluated(run: ParseResult, variables: object, granted: number) 
   } catch (thrown) {
     error = thrown;
   }
-  const spent = granted - stepsLeft;
-  [stepsLeft, above] = outer;
-  return { value, error: spent > granted ? EXCEEDED : error, spent };
+  const spent = budget - stepsLeft;
+  [stepsLeft, parentNode] = outer;
+  return { value, error: spent > budget ? COST_LIMIT_ERROR : error, spent };
 }
 
-/** In the form of the library's own errors. */
-export function wrong(summary: string, { start, end }: Pick<ASTNode, 'start' | 'end'>): Error {
+/** Creates an error shaped like the library's own. */
+export function createCelError(
+  summary: string,
+  { start, end }: Pick<ASTNode, 'start' | 'end'>,
+): Error {
   return Object.assign(new Error(summary), { summary, range: { start, end } });
 }
 
-/** They only hand their operands on. */
+/** Macros only pass their operands on, so they are not charged for reading them. */
 export const MACROS = 'has all exists exists_one map filter bind orValue hasValue'.split(' ');
-const READING = new Set(['==', '!=', '<', '<=', '>', '>=', '+', 'in']);
+const DEEP_READ_OPERATORS = new Set(['==', '!=', '<', '<=', '>', '>=', '+', 'in']);
 
-export function calledBy(node: ASTNode): string {
+export function getCalledFunctionName(node: ASTNode): string {
   return node.op === 'call' || node.op === 'rcall' ? node.args[0] : '';
 }
 
-/** Each one before its operands. */
-export function* nodesOf(node: ASTNode): Generator<ASTNode> {
+/** Yields each node before its operands (preorder). */
+export function* walkNodes(node: ASTNode): Generator<ASTNode> {
   yield node;
   if (node.op === 'value') return;
-  for (const below of [node.args].flat(3)) if (typeof below !== 'string') yield* nodesOf(below);
+  for (const child of [node.args].flat(3)) if (typeof child !== 'string') yield* walkNodes(child);
 }
 
-export function spend(steps: number): void {
+export function chargeCost(steps: number): void {
   stepsLeft -= steps;
-  if (stepsLeft < 0) throw EXCEEDED;
+  if (stepsLeft < 0) throw COST_LIMIT_ERROR;
 }
 
-/** For reading a value to its ends; with `isDeep` false, for no more than counting what it holds. */
-function spendOn(value: unknown, isDeep: boolean): void {
-  if (typeof value === 'string') spend(value.length >> 3);
+/** Charges for reading a value recursively or, if `isDeep` is false, only for a string's length. */
+function chargeForValue(value: unknown, isDeep: boolean): void {
+  if (typeof value === 'string') chargeCost(value.length >> 3);
   if (typeof value !== 'object' || value === null || !isDeep) return;
-  for (const part of value instanceof Map ? value.values() : Object.values(value)) {
-    spend(1);
-    spendOn(part, true);
+  for (const element of value instanceof Map ? value.values() : Object.values(value)) {
+    chargeCost(1);
+    chargeForValue(element, true);
   }
 }
 
-/** The library makes a text of a key, whatever it is. */
-function isKeyIn(user: ASTNode, node: ASTNode): boolean {
-  if (user.op === 'map') return user.args.some(([key]) => key === node);
-  return (user.op === '[]' || user.op === '[?]') && user.args[1] === node;
+/** The library converts any map key to a string, which reads the whole value. */
+function isUsedAsKey(parent: ASTNode, node: ASTNode): boolean {
+  if (parent.op === 'map') return parent.args.some(([key]) => key === node);
+  return (parent.op === '[]' || parent.op === '[?]') && parent.args[1] === node;
 }
 
-/** What the library hands to a macro; it declares no types for them. */
+/** The object that the library passes to a macro. The library declares no type for it. */
 interface Evaluator {
   run(node: ASTNode, scope: Scope): unknown;
 }
@@ -102,52 +114,61 @@ export interface CelType {
   matches(other: CelType): boolean;
 }
 
-export interface Meaning {
-  /** `usual` = as the library would. */
-  check?(checker: Checker, scope: Scope, usual: () => CelType): CelType;
+export interface NodeOverride {
+  /** `original` runs the library's own implementation. */
+  check?(checker: Checker, scope: Scope, original: () => CelType): CelType;
   evaluate?(
     evaluator: Evaluator,
     scope: Scope,
-    usual: (...operands: unknown[]) => unknown,
+    original: (...operands: unknown[]) => unknown,
   ): unknown;
 }
 
-/** Gives a node another meaning before it is checked: what the library has built in cannot be registered anew. */
-export function redefine(node: ASTNode, { check, evaluate }: Meaning): void {
+/**
+ * Overrides a node's behavior before type checking, because the library's built-ins cannot be
+ * re-registered.
+ */
+export function overrideNode(node: ASTNode, { check, evaluate }: NodeOverride): void {
   const inner = node as unknown as {
-    readonly meta: Record<string, unknown> & { check(...given: unknown[]): CelType };
+    readonly meta: Record<string, unknown> & { check(...args: unknown[]): CelType };
     handle(...operands: unknown[]): unknown;
   };
   const { meta } = inner;
-  const usual = meta.check;
+  const original = meta.check;
   meta.macro = undefined;
   if (check !== undefined)
     meta.check = (checker: Checker, _, scope: Scope) =>
-      check(checker, scope, () => usual(checker, node, scope));
+      check(checker, scope, () => original(checker, node, scope));
   if (evaluate !== undefined)
     meta.evaluate = (evaluator: Evaluator, _: unknown, scope: Scope) =>
       evaluate(evaluator, scope, (...operands) => inner.handle(...operands, node, evaluator));
 }
 
-/** The library has no cost limit. But it hands a macro its evaluator, whose `run` each step passes. */
+/**
+ * The library has no cost limit, but it passes macros its evaluator, and every step goes through
+ * that evaluator's `run`.
+ */
 function meter(evaluator: Evaluator): void {
   const run = evaluator.run.bind(evaluator);
   evaluator.run = (node, scope) => {
-    spend(1);
-    const user = above;
-    above = node;
+    chargeCost(1);
+    const parent = parentNode;
+    parentNode = node;
     try {
       const value = run(node, scope);
-      const called = calledBy(user);
-      if (READING.has(user.op) || (typeof value === 'object' && isKeyIn(user, node)))
-        spendOn(value, true);
-      else if (called !== '' && !MACROS.includes(called)) spendOn(value, false);
+      const functionName = getCalledFunctionName(parent);
+      if (
+        DEEP_READ_OPERATORS.has(parent.op) ||
+        (typeof value === 'object' && isUsedAsKey(parent, node))
+      )
+        chargeForValue(value, true);
+      else if (functionName !== '' && !MACROS.includes(functionName)) chargeForValue(value, false);
       return value;
     } catch (error) {
       stepsLeft -= ERROR_COST;
       throw error;
     } finally {
-      above = user;
+      parentNode = parent;
     }
   };
 }

@@ -1,92 +1,98 @@
 import { apiserverNames } from './apiserver/names';
 import { clientNames } from './client/names';
 import { cloudNames } from './cloud/names';
-import type { Names } from './contract';
+import type { ComponentMetadata } from './contract';
 import { controllersNames } from './controllers/names';
-import type { Deed } from './dispatch';
+import type { AnyAction } from './dispatch';
 import { etcdNames } from './etcd/names';
-import { kubectlNames } from './kubectl/names';
+import { kubectlMetadata } from './kubectl/names';
 import { kubeletNames } from './kubelet/names';
-import { laboratoryNames } from './laboratory/names';
-import { networkNames } from './network/names';
+import { labNames } from './laboratory/names';
+import { networkMetadata } from './network/names';
 import { schedulerNames } from './scheduler/names';
 import type { ClusterSpec } from './spec';
 import { storageNames } from './storage/names';
 
 /**
- * What can be named, in the order in which the palette offers it. Not among the lines above: with them the page
- * would fetch how events are told, which only the run needs.
+ * Component metadata, in palette order. Kept apart from the registry above so that the page does
+ * not bundle the observers, which only the run needs.
  */
-const NAMES: readonly Names[] = [
+const COMPONENT_METADATA: readonly ComponentMetadata[] = [
   etcdNames,
   clientNames,
   apiserverNames,
   schedulerNames,
   controllersNames,
   kubeletNames,
-  kubectlNames,
+  kubectlMetadata,
   storageNames,
   cloudNames,
-  laboratoryNames,
-  networkNames,
+  labNames,
+  networkMetadata,
 ];
 
-/** Kinds of entities that are known before anything runs. */
-export function namedKinds(): string[] {
-  return NAMES.flatMap(({ entities = {} }) => Object.keys(entities));
+/** Entity kinds whose entities are known before the run starts. */
+export function getStaticEntityKinds(): string[] {
+  return COMPONENT_METADATA.flatMap(({ entities = {} }) => Object.keys(entities));
 }
 
-/** Ids of all entities of these kinds; `done` = what happens in the run. */
-export function namedEntities(cluster: ClusterSpec, done: readonly Deed[]): string[] {
-  return NAMES.flatMap(({ entities = {} }) =>
-    Object.entries(entities).flatMap(([kind, namesIn]) =>
-      namesIn(cluster, done).map((name) => `${kind}/${name}`),
+/** Ids of all entities that are known before the run starts. `actions` are the run's actions. */
+export function listEntityIds(cluster: ClusterSpec, actions: readonly AnyAction[]): string[] {
+  return COMPONENT_METADATA.flatMap(({ entities = {} }) =>
+    Object.entries(entities).flatMap(([kind, getNames]) =>
+      getNames(cluster, actions).map((name) => `${kind}/${name}`),
     ),
   );
 }
 
 /** Short names of everything that can be stopped and started. */
-export function namedProcesses(cluster: ClusterSpec, done: readonly Deed[]): string[] {
-  const named = NAMES.flatMap(({ processes = {} }) => Object.values(processes));
-  return [...new Set(named.flatMap((namesIn) => namesIn(cluster, done)))];
+export function listProcessNames(cluster: ClusterSpec, actions: readonly AnyAction[]): string[] {
+  const nameGetters = COMPONENT_METADATA.flatMap(({ processes = {} }) => Object.values(processes));
+  return [...new Set(nameGetters.flatMap((getNames) => getNames(cluster, actions)))];
 }
 
-/** Short names of the machines that all of that stands on. */
-export function namedMachines(cluster: ClusterSpec, done: readonly Deed[]): string[] {
-  return [...new Set(NAMES.flatMap(({ machines }) => machines?.(cluster, done) ?? []))];
+/** Short names of the hosts that processes run on. */
+export function listHostNames(cluster: ClusterSpec, actions: readonly AnyAction[]): string[] {
+  return [...new Set(COMPONENT_METADATA.flatMap(({ hosts }) => hosts?.(cluster, actions) ?? []))];
 }
 
-/** Kinds of the entities that are such processes. */
-export function processKinds(): string[] {
-  return NAMES.flatMap(({ processes = {} }) => Object.keys(processes));
+/** Entity kinds that are processes. */
+export function getProcessKinds(): string[] {
+  return COMPONENT_METADATA.flatMap(({ processes = {} }) => Object.keys(processes));
 }
 
-/** Short names of everybody that a condition may name: entities, and others who talk to each other. */
-export function namedParties(cluster: ClusterSpec, done: readonly Deed[]): string[] {
+/** Short names that a condition may refer to: entities and other message senders or receivers. */
+export function listParticipantNames(
+  cluster: ClusterSpec,
+  actions: readonly AnyAction[],
+): string[] {
   return [
-    ...namedEntities(cluster, done).map((id) => id.slice(id.indexOf('/') + 1)),
-    ...NAMES.flatMap(({ parties }) => parties?.(cluster) ?? []),
+    ...listEntityIds(cluster, actions).map((id) => id.slice(id.indexOf('/') + 1)),
+    ...COMPONENT_METADATA.flatMap(({ parties }) => parties?.(cluster) ?? []),
   ];
 }
 
 /** Types of messages and kinds of notes that a condition may wait for. */
-export function happenings(): string[] {
-  return NAMES.flatMap(({ happenings = [] }) => happenings);
+export function listEventTypes(): string[] {
+  return COMPONENT_METADATA.flatMap(({ eventTypes = [] }) => eventTypes);
 }
 
-/** Whether that happens only where there is more than etcd, or a laboratory. */
-export function needsKubernetes(happening: string): boolean {
-  const owners = NAMES.filter(({ happenings = [] }) => happenings.includes(happening));
-  const others = [etcdNames, clientNames, networkNames, laboratoryNames];
+/**
+ * Whether the event type occurs only in a Kubernetes cluster, not in plain etcd or a consistency
+ * lab.
+ */
+export function needsKubernetes(eventType: string): boolean {
+  const owners = COMPONENT_METADATA.filter(({ eventTypes = [] }) => eventTypes.includes(eventType));
+  const others = [etcdNames, clientNames, networkMetadata, labNames];
   return owners.length > 0 && !owners.some((owner) => others.includes(owner));
 }
 
 /** Ids of the timeline's lanes, from top to bottom. */
 export function getLaneIds(): string[] {
-  return NAMES.flatMap(({ laneIds = [] }) => laneIds);
+  return COMPONENT_METADATA.flatMap(({ laneIds = [] }) => laneIds);
 }
 
-/** The lanes of such a document, where they are not all that there are. */
-export function ownLanes(cluster: ClusterSpec): string[] {
-  return NAMES.flatMap(({ ownLanes }) => ownLanes?.(cluster) ?? []);
+/** The lanes that this cluster uses, if it uses only some of them. */
+export function getClusterLanes(cluster: ClusterSpec): string[] {
+  return COMPONENT_METADATA.flatMap(({ getActiveLanes }) => getActiveLanes?.(cluster) ?? []);
 }

@@ -1,58 +1,64 @@
 import type { Note, SimEvent } from '../kernel/types';
-import type { ChartView, Moment, Past } from './contract';
+import type { ChartView, QueryContext, RunHistory } from './contract';
 
-/** Finds the newest event that tells something about somebody, without walking through the whole run. */
+/** Incremental indexes over a run's events, to find events without scanning the whole run. */
 
 /**
- * An index of a run's events, each added once. It catches up whenever it is asked for: a run grows, and one that is
- * followed does so even after it was complete. It has at least the events before any moment that is asked about,
- * and all that are computed for whoever says `isWhole`.
+ * Creates an index over a run's events that adds each event once. It catches up on every call,
+ * because a run grows (a followed run even after it was complete). It covers at least the events
+ * before any queried moment, and all computed events if `isWhole` is set.
  */
-export function runIndex<I>(
+export function createRunIndex<I>(
   empty: () => I,
   add: (index: I, event: SimEvent) => void,
-): (history: Read, isWhole?: true) => I {
-  const known = new WeakMap<object, { readonly index: I; length: number }>();
-  const keptOf = (history: Read) => {
-    const kept = known.get(history) ?? { index: empty(), length: 0 };
-    known.set(history, kept);
-    return kept;
+): (history: EventReader, isWhole?: true) => I {
+  const indexesByRun = new WeakMap<object, { readonly index: I; length: number }>();
+  const getEntry = (history: EventReader) => {
+    const entry = indexesByRun.get(history) ?? { index: empty(), length: 0 };
+    indexesByRun.set(history, entry);
+    return entry;
   };
-  const follow: Follower = (history, event) => {
-    const kept = keptOf(history);
-    if (kept.length !== event.id) return;
-    add(kept.index, event);
-    kept.length += 1;
+  const indexEvent: EventIndexer = (history, event) => {
+    const entry = getEntry(history);
+    if (entry.length !== event.id) return;
+    add(entry.index, event);
+    entry.length += 1;
   };
   return (history, isWhole) => {
-    const kept = keptOf(history);
-    const next = () => history.inTurn(kept.length, isWhole);
-    inUse.add(follow);
+    const entry = getEntry(history);
+    const next = () => history.readSequentially(entry.length, isWhole);
+    activeIndexers.add(indexEvent);
     for (let event = next(); event !== undefined; event = next())
-      if (history.isLong) for (const one of inUse) one(history, event);
-      else follow(history, event);
-    return kept.index;
+      if (history.isLong) for (const indexer of activeIndexers) indexer(history, event);
+      else indexEvent(history, event);
+    return entry.index;
   };
 }
 
-type Read = Pick<Past, 'inTurn' | 'isLong'>;
-type Follower = (history: Read, event: SimEvent) => void;
+type EventReader = Pick<RunHistory, 'readSequentially' | 'isLong'>;
+type EventIndexer = (history: EventReader, event: SimEvent) => void;
 
-/** Indexes that were ever asked for. To read a long run is to compute it again, so they do that together. */
-const inUse = new Set<Follower>();
+/**
+ * Indexes that have been used. Reading a long run recomputes it, so all of them are updated in the
+ * same pass.
+ */
+const activeIndexers = new Set<EventIndexer>();
 
-/** The events of a rare kind before a moment, ascending. */
-export function eventsThat(isOne: (event: SimEvent) => boolean) {
-  const allIn = runIndex(
+/**
+ * Creates a function that lists the matching events before a moment, in ascending order. Meant for
+ * rare events.
+ */
+export function createEventFilter(matches: (event: SimEvent) => boolean) {
+  const getMatchingEvents = createRunIndex(
     (): SimEvent[] => [],
-    (all, event) => isOne(event) && all.push(event),
+    (events, event) => matches(event) && events.push(event),
   );
-  return ({ history, step }: Pick<Moment, 'history' | 'step'>) =>
-    allIn(history).filter(({ id }) => id < step);
+  return ({ history, step }: Pick<QueryContext, 'history' | 'step'>) =>
+    getMatchingEvents(history).filter(({ id }) => id < step);
 }
 
-/** Ids of events by what their notes say and about whom, ascending. */
-const indexOf = runIndex(
+/** Ascending event ids, keyed by note reason and subject. */
+const getNoteIndex = createRunIndex(
   () => new Map<string, number[]>(),
   (index, { id, notes }) => {
     for (const { reason, about } of notes) {
@@ -64,26 +70,34 @@ const indexOf = runIndex(
   },
 );
 
-/** Id of the last of the first `step` events with a note of that reason about somebody; null = there is none. */
-export function lastNoted(
-  history: Past,
+/**
+ * Returns the id of the last event before `step` that has a note with this reason and subject, or
+ * null.
+ */
+export function findLastNotedEvent(
+  history: RunHistory,
   step: number,
   reason: string,
   about: string,
-  /** Which of these notes is meant; absent = any. */
-  isMeant: (note: Note) => boolean = () => true,
+  /** Narrows which notes match; by default all do. */
+  predicate: (note: Note) => boolean = () => true,
 ): number | null {
-  const isNote = (note: Note) => note.reason === reason && note.about === about && isMeant(note);
+  const matchesNote = (note: Note) =>
+    note.reason === reason && note.about === about && predicate(note);
   return (
-    indexOf(history)
+    getNoteIndex(history)
       .get(`${reason} ${about}`)
-      ?.findLast((id) => id < step && history.event(id)?.notes.some(isNote) === true) ?? null
+      ?.findLast((id) => id < step && history.event(id)?.notes.some(matchesNote) === true) ?? null
   );
 }
 
-/** The newest transition of somebody's statechart, as its notes tell it. */
-export function lastTransition(history: Past, step: number, about: string): ChartView['last'] {
-  const id = lastNoted(history, step, 'transition', about);
+/** Returns the latest statechart transition of an entity, read from its notes. */
+export function findLastTransition(
+  history: RunHistory,
+  step: number,
+  about: string,
+): ChartView['last'] {
+  const id = findLastNotedEvent(history, step, 'transition', about);
   const event = id === null ? undefined : history.event(id);
   const note = event?.notes.findLast(({ reason }) => reason === 'transition');
   if (event === undefined || note === undefined) return null;

@@ -1,121 +1,135 @@
 import { assert } from '../kernel/assert';
 import type { DroppedBody } from '../kernel/effects';
 import type { Body, SimEvent } from '../kernel/types';
-import type { ClusterWorld, Recall, Seen, Watched } from './contract';
+import type { ClusterWorld, ComponentObserver, EventLookup, RunContext } from './contract';
 import { COMPONENTS } from './list';
-import { kindOf } from './machines';
+import { getEntityKind } from './machines';
 import type { FlightView } from './network/types';
 import type { ViewObject } from './viewObject';
 
 /**
- * The bystander's view of a world: what panels draw. `recall` gives an event of the trace by its id, for
- * reasons and for messages that have just ended on their way.
+ * Builds the view objects that panels draw from a world. `getEvent` looks up trace events, for
+ * reasons and for messages that were just dropped.
  */
-export function observe(
+export function observeWorld(
   world: ClusterWorld,
   at: number,
-  recall: Recall,
-  watched: Watched,
+  getEvent: EventLookup,
+  runContext: RunContext,
 ): Map<string, ViewObject> {
   const view = new Map<string, ViewObject>();
-  const look = { world, at, recall, watched };
-  for (const part of new Set(Object.values(watched.parts))) {
-    // The list has a kind of object for everything that a part shows.
-    for (const [key, object] of part.view(look)) view.set(key, object as ViewObject);
+  const context = { world, at, getEvent, runContext };
+  for (const componentModule of new Set(Object.values(runContext.modules))) {
+    // The cast is safe: `ViewObject` covers every kind of object that a component shows.
+    for (const [key, object] of componentModule.view(context)) view.set(key, object as ViewObject);
   }
-  if (drawsMessages(watched))
-    for (const flight of [...flights(world), ...droppedFlights(world, at, recall)])
-      view.set(flight.id, flight);
+  if (drawsMessages(runContext))
+    for (const message of [
+      ...listInFlightMessages(world),
+      ...listDroppedMessages(world, at, getEvent),
+    ])
+      view.set(message.id, message);
   return view;
 }
 
-/** Made when it is first asked for: whoever only imports this file, such as the page, can then do without them all. */
-let seen: ReadonlyMap<string, Seen> | null = null;
+/**
+ * Built lazily, so that importers that never use it, such as the page, can tree-shake the
+ * observers.
+ */
+let observersByKind: ReadonlyMap<string, ComponentObserver> | null = null;
 
-export function seenOf(kind: string): Seen {
-  seen ??= new Map(
-    COMPONENTS.flatMap(({ seen }) => seen.kinds.map((kind) => [kind, seen] as const)),
+export function getObserver(kind: string): ComponentObserver {
+  observersByKind ??= new Map(
+    COMPONENTS.flatMap(({ observer }) => observer.kinds.map((kind) => [kind, observer] as const)),
   );
-  const found = seen.get(kind);
-  assert(found !== undefined, `${kind} is a kind of entity that a component describes`);
-  return found;
+  const componentObserver = observersByKind.get(kind);
+  assert(componentObserver !== undefined, `${kind} is a kind of entity that a component describes`);
+  return componentObserver;
 }
 
-/** Whether messages are seen on their way; there may be too many of them for that. */
-export function drawsMessages({ parts }: Pick<Watched, 'parts'>): boolean {
-  return Object.keys(parts).some((kind) => {
-    const { flight, isCrowded } = seenOf(kind);
-    return flight !== undefined && isCrowded !== true;
+/** Whether in-flight messages are drawn. Some components send too many. */
+export function drawsMessages({ modules }: Pick<RunContext, 'modules'>): boolean {
+  return Object.keys(modules).some((kind) => {
+    const { describeMessage, isHighVolume } = getObserver(kind);
+    return describeMessage !== undefined && isHighVolume !== true;
   });
 }
 
-/** How long a message that ended on its way stays in view, in model time. */
-const LINGER = 120_000;
+/** How long a dropped message stays visible, in virtual time. */
+const DROPPED_MESSAGE_LINGER_US = 120_000;
 
-/** Messages on their way. */
-function* flights(world: ClusterWorld): Generator<FlightView> {
+function* listInFlightMessages(world: ClusterWorld): Generator<FlightView> {
   for (const pending of world.queue.items()) {
     if (pending.kind !== 'message' && pending.kind !== 'dropped') continue;
     const { kind, body, from, to, causes } = pending;
-    // One that will end on its way is drawn as one that does not know it yet.
-    const doomed = kind === 'dropped' ? (body as DroppedBody) : null;
-    yield flight(`flight/${pending.seq}`, doomed?.message ?? body, {
+    // A message that will be dropped is drawn like any other until then.
+    const droppedBody = kind === 'dropped' ? (body as DroppedBody) : null;
+    yield createMessageView(`flight/${pending.seq}`, droppedBody?.message ?? body, {
       from,
       to,
       sentAt: pending.sentAt,
-      dueAt: Math.max(doomed?.dueAt ?? 0, pending.at),
+      dueAt: Math.max(droppedBody?.dueAt ?? 0, pending.at),
       cause: causes.at(-1) ?? -1,
       dropped: null,
     });
   }
 }
 
-/** Messages that ended at a cut, were lost, or found nobody, a moment ago. */
-function* droppedFlights(world: ClusterWorld, at: number, recall: Recall): Generator<FlightView> {
+/** Messages that were recently blocked by a partition, lost, or sent to a stopped process. */
+function* listDroppedMessages(
+  world: ClusterWorld,
+  at: number,
+  getEvent: EventLookup,
+): Generator<FlightView> {
   for (let id = world.step - 1; id >= 0; id -= 1) {
-    const event = recall(id);
-    if (event === undefined || event.at < at - LINGER) return;
-    const past = event.kind === 'dropped' || isUnheard(event) ? pastFlight(event) : null;
-    if (past !== null) yield past;
+    const event = getEvent(id);
+    if (event === undefined || event.at < at - DROPPED_MESSAGE_LINGER_US) return;
+    const messageView =
+      event.kind === 'dropped' || isUndelivered(event) ? toPastMessageView(event) : null;
+    if (messageView !== null) yield messageView;
   }
 }
 
-/** A message that found nobody at home. */
-function isUnheard({ kind, notes }: SimEvent): boolean {
+/** Whether the message arrived at a process that was not running. */
+function isUndelivered({ kind, notes }: SimEvent): boolean {
   return kind === 'message' && notes.some(({ reason }) => reason === 'dropped');
 }
 
-/** The way of a message that an event has ended; null = the event is something else, or nobody draws such a message. */
-export function pastFlight(event: SimEvent): FlightView | null {
+/**
+ * Returns the view of the message that an event delivered or dropped; null for other events and for
+ * messages that are not drawn.
+ */
+export function toPastMessageView(event: SimEvent): FlightView | null {
   const { id, at, from, to, causes } = event;
   const ended = { from, to, cause: causes[0] ?? -1 };
   if (event.kind === 'dropped') {
     const { message, sentAt, dueAt, reason } = event.body as DroppedBody;
-    return flight(`flight/d${id}`, message, {
+    return createMessageView(`flight/d${id}`, message, {
       ...ended,
       sentAt,
       dueAt,
       dropped: {
         at,
-        // Every way to be dropped that the network has is one of these two.
+        // The network drops messages only for these two reasons.
         reason: reason as 'cut' | 'loss',
         fraction: Math.min(1, (at - sentAt) / Math.max(1, dueAt - sentAt)),
       },
     });
   }
-  if (event.kind !== 'message' || seenOf(kindOf(from)).flight === undefined) return null;
-  return flight(`flight/d${id}`, event.body, {
+  if (event.kind !== 'message' || getObserver(getEntityKind(from)).describeMessage === undefined)
+    return null;
+  return createMessageView(`flight/d${id}`, event.body, {
     ...ended,
     sentAt: event.sentAt,
     dueAt: at,
-    dropped: isUnheard(event) ? { at, reason: 'stopped', fraction: 1 } : null,
+    dropped: isUndelivered(event) ? { at, reason: 'stopped', fraction: 1 } : null,
   });
 }
 
-type Way = Pick<FlightView, 'from' | 'to' | 'sentAt' | 'dueAt' | 'cause' | 'dropped'>;
+type MessagePath = Pick<FlightView, 'from' | 'to' | 'sentAt' | 'dueAt' | 'cause' | 'dropped'>;
 
-function flight(id: string, body: Body, way: Way): FlightView {
-  const words = seenOf(kindOf(way.from)).flight?.(body) ?? null;
-  assert(words !== null, `${body.type} is a message that ${way.from} sends`);
-  return { kind: 'flight', id, ...way, ...words };
+function createMessageView(id: string, body: Body, path: MessagePath): FlightView {
+  const description = getObserver(getEntityKind(path.from)).describeMessage?.(body) ?? null;
+  assert(description !== null, `${body.type} is a message that ${path.from} sends`);
+  return { kind: 'flight', id, ...path, ...description };
 }

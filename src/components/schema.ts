@@ -1,25 +1,34 @@
+/** Schema of a scenario's cluster settings, and its conversion to a `ClusterSpec`. */
+
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
 import { FEATURE_GATES } from '../kube/release';
 import { parseTime } from '../kube/time';
-import { apiserver, apiserverOf } from './apiserver/schema';
+import { apiserverSchema, compileApiServerSpec } from './apiserver/schema';
 import { client } from './client/schema';
-import { cloud, cloudOf } from './cloud/schema';
-import { controllers, controllersOf } from './controllers/schema';
-import { etcd, etcdOf } from './etcd/schema';
+import { cloudSchema, compileCloudSpec } from './cloud/schema';
+import { compileControllersSpec, controllers } from './controllers/schema';
+import { etcd, toEtcdSpec } from './etcd/schema';
 import { manifests } from './kubectl/schema';
-import { images, kubeletsOf, nodes, zoneLinks, zones, zonesOf } from './kubelet/schema';
-import { lab, labOf, type RawLab } from './laboratory/schema';
-import { labNetwork } from './laboratory/sim/network';
-import { network } from './network/schema';
-import { scheduler, schedulerOf } from './scheduler/schema';
+import {
+  buildZoneLinks,
+  compileKubeletSpecs,
+  compileZones,
+  images,
+  nodes,
+  zones,
+} from './kubelet/schema';
+import { lab, type RawLab, toLabSpec } from './laboratory/schema';
+import { createLabNetwork } from './laboratory/sim/network';
+import { networkSchema } from './network/schema';
+import { compileSchedulerSpec, scheduler } from './scheduler/schema';
 import type { ClusterSpec } from './spec';
-import { storage } from './storage/schema';
+import { storageSchema } from './storage/schema';
 
-/** Minor releases whose rules and words some component here tells apart. */
-const KNOWN = { from: 18, to: 35 };
+/** The Kubernetes minor releases whose behavior and messages the components distinguish. */
+const SUPPORTED_MINOR_VERSIONS = { from: 18, to: 35 };
 
-const release = v.pipe(
+const releaseSchema = v.pipe(
   v.string(({ input }) => `write a release in quotation marks: ${JSON.stringify(`${input}.9`)}`),
   v.regex(/^v?1\.\d{2}\.\d{1,2}$/, ({ input }) =>
     /^v?1\.\d\d$/.test(input)
@@ -27,18 +36,20 @@ const release = v.pipe(
       : 'write a release such as 1.34.9',
   ),
   v.check(
-    (text) => minorOf(text) >= KNOWN.from && minorOf(text) <= KNOWN.to,
-    `releases from 1.${KNOWN.from} to 1.${KNOWN.to} are known here`,
+    (text) =>
+      parseMinorVersion(text) >= SUPPORTED_MINOR_VERSIONS.from &&
+      parseMinorVersion(text) <= SUPPORTED_MINOR_VERSIONS.to,
+    `releases from 1.${SUPPORTED_MINOR_VERSIONS.from} to 1.${SUPPORTED_MINOR_VERSIONS.to} are known here`,
   ),
-  v.transform((text) => ({ minor: minorOf(text), patch: Number(text.split('.')[2]) })),
+  v.transform((text) => ({ minor: parseMinorVersion(text), patch: Number(text.split('.')[2]) })),
 );
 
-function minorOf(text: string): number {
+function parseMinorVersion(text: string): number {
   return Number(text.split('.')[1]);
 }
 
 const INSTANT_HELP = 'write a date and time such as 2026-01-05T09:00:00Z';
-const instant = v.pipe(
+const timestampSchema = v.pipe(
   v.string(INSTANT_HELP),
   v.check(
     (text) => parseTime(text) >= 0,
@@ -48,54 +59,56 @@ const instant = v.pipe(
   v.transform(parseTime),
 );
 
-const gates = v.record(
+const featureGatesSchema = v.record(
   v.picklist(FEATURE_GATES, `write one that some rule here asks: ${FEATURE_GATES.join(', ')}`),
   v.boolean('write true or false'),
 );
 
-/** Settings that mean nothing without nodes. */
-export const kubeSettings = {
+/** Settings that apply only to clusters with nodes. */
+export const kubeSettingsFields = {
   images: v.optional(images, {}),
-  cloud: v.optional(cloud),
-  storage: v.optional(storage),
+  cloud: v.optional(cloudSchema),
+  storage: v.optional(storageSchema),
   zones: v.optional(zones),
   metrics: v.optional(v.boolean('write true or false')),
-  apiserver: v.optional(apiserver, {}),
+  apiserver: v.optional(apiserverSchema, {}),
   scheduler: v.optional(scheduler, {}),
   controllers: v.optional(controllers, {}),
 };
 
-export const cluster = v.strictObject({
+export const clusterSchema = v.strictObject({
   etcd: v.optional(etcd, {}),
-  network: v.optional(network, {}),
+  network: v.optional(networkSchema, {}),
   clients: v.optional(v.pipe(v.array(client), v.maxLength(32)), []),
   lab: v.optional(v.nullable(lab), null),
-  /** With nodes, Kubernetes runs over this etcd. */
+  /** If nodes are given, Kubernetes runs on top of this etcd. */
   nodes: v.optional(v.nullable(nodes), null),
-  ...kubeSettings,
+  ...kubeSettingsFields,
 });
 
-type RawCluster = InferOutput<typeof cluster>;
+type RawCluster = InferOutput<typeof clusterSchema>;
 
-/** What a document says of its Kubernetes beside the machines. */
-export const kubernetes = {
-  /** Manifests as `kubectl apply` takes them; they are applied as soon as the API server answers. */
+/** A scenario's top-level Kubernetes fields, outside `cluster`. */
+export const kubernetesFields = {
+  /** Manifests in `kubectl apply` format, applied as soon as the API server is serving. */
   objects: v.optional(manifests, []),
-  kubeVersion: v.optional(release, '1.34.9'),
-  featureGates: v.optional(gates, {}),
+  kubeVersion: v.optional(releaseSchema, '1.34.9'),
+  featureGates: v.optional(featureGatesSchema, {}),
   /** The date and time of t = 0. */
-  start: v.optional(instant, '2026-01-05T09:00:00Z'),
+  start: v.optional(timestampSchema, '2026-01-05T09:00:00Z'),
 };
-type RawKubernetes = { [F in keyof typeof kubernetes]: InferOutput<(typeof kubernetes)[F]> };
+type RawKubernetes = {
+  [F in keyof typeof kubernetesFields]: InferOutput<(typeof kubernetesFields)[F]>;
+};
 
-export function clusterOf(raw: RawCluster, around: RawKubernetes): ClusterSpec {
-  if (raw.lab !== null) return laboratoryOf(raw, raw.lab);
-  const kubelets = kubeletsOf(raw.nodes ?? [], raw.images);
-  const placed = zonesOf(kubelets, raw.zones);
-  // What is said of a single link holds, so it comes last.
-  const links = [...zoneLinks(placed, raw.zones), ...raw.network.links];
+export function toClusterSpec(raw: RawCluster, kubeFields: RawKubernetes): ClusterSpec {
+  if (raw.lab !== null) return toLabClusterSpec(raw, raw.lab);
+  const kubelets = compileKubeletSpecs(raw.nodes ?? [], raw.images);
+  const zoneHosts = compileZones(kubelets, raw.zones);
+  // Explicit link settings come last so that they override the zone defaults.
+  const links = [...buildZoneLinks(zoneHosts, raw.zones), ...raw.network.links];
   return {
-    etcd: etcdOf(raw.etcd),
+    etcd: toEtcdSpec(raw.etcd),
     network: { ...raw.network, links: links as ClusterSpec['network']['links'] },
     clients: raw.clients.map(({ title: _, ...client }) => client),
     lab: null,
@@ -103,34 +116,36 @@ export function clusterOf(raw: RawCluster, around: RawKubernetes): ClusterSpec {
       raw.nodes === null
         ? null
         : {
-            release: { ...around.kubeVersion, featureGates: around.featureGates },
-            epoch: around.start,
-            objects: around.objects,
-            apiserver: apiserverOf(raw.apiserver),
-            scheduler: schedulerOf(raw.scheduler),
-            controllers: controllersOf(raw.controllers, Boolean(raw.cloud)),
-            ...(raw.cloud && { cloud: cloudOf(raw.cloud, raw.controllers.flags['cluster-cidr']) }),
+            release: { ...kubeFields.kubeVersion, featureGates: kubeFields.featureGates },
+            epoch: kubeFields.start,
+            objects: kubeFields.objects,
+            apiserver: compileApiServerSpec(raw.apiserver),
+            scheduler: compileSchedulerSpec(raw.scheduler),
+            controllers: compileControllersSpec(raw.controllers, Boolean(raw.cloud)),
+            ...(raw.cloud && {
+              cloud: compileCloudSpec(raw.cloud, raw.controllers.flags['cluster-cidr']),
+            }),
             kubelets,
-            ...(placed && { zones: placed }),
+            ...(zoneHosts && { zones: zoneHosts }),
             ...(raw.storage && { storage: raw.storage }),
             ...(raw.metrics && { hasMetrics: true }),
           },
   };
 }
 
-/** The laboratory's machines take the members' place: what is done to members is done to them. */
-function laboratoryOf(raw: RawCluster, written: RawLab): ClusterSpec {
-  const lab = labOf(written);
+/** The consistency lab's hosts replace the etcd members, so actions on members apply to them. */
+function toLabClusterSpec(raw: RawCluster, rawLab: RawLab): ClusterSpec {
+  const lab = toLabSpec(rawLab);
   const { loss, duplicate, reorder } = raw.network;
   return {
-    etcd: etcdOf({ ...raw.etcd, members: [...lab.nodes] }),
+    etcd: toEtcdSpec({ ...raw.etcd, members: [...lab.nodes] }),
     network: {
-      ...labNetwork(lab, written),
+      ...createLabNetwork(lab, rawLab),
       loss,
       duplicate,
-      reorder: reorder || !written.fifo,
-      // On a connection nothing overtakes anything.
-      raw: raw.network.raw || !written.fifo,
+      reorder: reorder || !rawLab.fifo,
+      // Messages on a connection are never reordered, so a non-FIFO lab uses the raw network.
+      raw: raw.network.raw || !rawLab.fifo,
     },
     clients: [],
     lab,

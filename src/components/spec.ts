@@ -1,6 +1,6 @@
 import type { EntityId } from '../kernel/types';
 import type { Credentials } from '../kube/api';
-import type { Surroundings } from '../kube/release';
+import type { ClusterEnvironment } from '../kube/release';
 import type { ApiServerSpec } from './apiserver/types';
 import type { ClientSpec } from './client/types';
 import type { CloudSpec } from './cloud/types';
@@ -13,59 +13,65 @@ import type { NetworkSpec, Zones } from './network/types';
 import type { SchedulerSpec } from './scheduler/types';
 import type { StorageSpec } from './storage/types';
 
-/** What a simulated cluster is built from. Complete data: parsing and defaulting happen in `scenario/`. */
+/** The specification of a simulated cluster, already parsed and with all defaults applied. */
 export interface ClusterSpec {
   readonly etcd: EtcdSpec;
   readonly network: NetworkSpec;
   readonly clients: readonly ClientSpec[];
-  /** Several protocols side by side instead of one etcd cluster; null = none. */
+  /**
+   * A consistency lab that runs several protocols side by side instead of one etcd cluster, or
+   * null.
+   */
   readonly lab: LabSpec | null;
-  /** A Kubernetes cluster over this etcd; null = etcd alone. */
+  /** A Kubernetes cluster on top of this etcd; null for etcd alone. */
   readonly kube: KubeSpec | null;
 }
 
-/** What a Kubernetes cluster is made of, over the etcd that every run has. */
-export interface KubeSpec extends Surroundings {
+/** The Kubernetes components that run on top of the cluster's etcd. */
+export interface KubeSpec extends ClusterEnvironment {
   readonly apiserver: ApiServerSpec;
   readonly scheduler: SchedulerSpec;
   readonly controllers: ControllersSpec;
-  /** Absent = its machines stand in nobody's cloud. */
+  /** Absent if the cluster has no cloud provider. */
   readonly cloud?: CloudSpec;
-  /** Absent = nobody makes or attaches volumes. */
+  /** Absent if no driver provisions or attaches volumes. */
   readonly storage?: StorageSpec;
-  /** One for each node. */
+  /** One kubelet per node. */
   readonly kubelets: readonly KubeletSpec[];
-  /** Nodes by their label, and what else a zone holds; absent = there are none. */
+  /** The nodes (by zone label) and other hosts in each zone. Absent if there are no zones. */
   readonly zones?: Zones;
-  /** What pods use is served, as by metrics-server. */
+  /** Pod resource usage is served, as by metrics-server. */
   readonly hasMetrics?: true;
-  /** Manifests that are applied as soon as the API server answers. */
+  /** Manifests that are applied as soon as the API server is serving. */
   readonly objects: readonly Manifest[];
 }
 
-/** Every process talks to the API servers through a balancer in front of them. */
-export function apiServersOf({ apiserver }: KubeSpec): readonly EntityId[] {
+/** Entity ids of the API servers. Every process reaches them through a load balancer. */
+export function getApiServerIds({ apiserver }: KubeSpec): readonly EntityId[] {
   return apiserver.names.map((name) => `apiserver/${name}`);
 }
 
-/** Position of the API server that a machine turns to first: the one in its own zone, if there is one. */
-export function nearestServer(
+/** Index of the API server that a host tries first: the one in its own zone, if there is one. */
+export function getNearestApiServerIndex(
   { apiserver, zones = {} }: KubeSpec,
-  machine: string,
-  otherwise = 0,
+  host: string,
+  fallback = 0,
 ): number {
-  const beside = Object.values(zones).find((machines) => machines.includes(machine));
-  const at = apiserver.names.findIndex((name) => beside?.includes(name));
-  return at < 0 ? otherwise : at;
+  const zoneHosts = Object.values(zones).find((hosts) => hosts.includes(host));
+  const index = apiserver.names.findIndex((name) => zoneHosts?.includes(name));
+  return index < 0 ? fallback : index;
 }
 
 /** A client certificate as kubeadm writes it. */
-export function certificate(commonName: string, ...organizations: string[]): Credentials {
+export function createClientCertificate(
+  commonName: string,
+  ...organizations: string[]
+): Credentials {
   return { certificate: { commonName, organizations } };
 }
 
-/** `scheduler`; of several copies `scheduler-1`, `scheduler-2`. */
-export function copiesOf(name: string, count: number): readonly string[] {
+/** Names a component's replicas: `scheduler` for one, `scheduler-1`, `scheduler-2` for several. */
+export function getReplicaNames(name: string, count: number): readonly string[] {
   if (count === 1) return [name];
   return Array.from({ length: count }, (_, i) => `${name}-${i + 1}`);
 }

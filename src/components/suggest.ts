@@ -1,9 +1,12 @@
-/** Near misses: what somebody probably meant to write. */
+/** "Did you mean" suggestions for misspelled names. */
 
-/** Edit distance with swaps of neighbours (optimal string alignment), cut off above `most`. */
-function distance(a: string, b: string, most: number): number {
-  if (Math.abs(a.length - b.length) > most) return most + 1;
-  let before: number[] = [];
+/**
+ * Edit distance with adjacent transpositions (optimal string alignment), cut off above
+ * `maxDistance`.
+ */
+function getEditDistance(a: string, b: string, maxDistance: number): number {
+  if (Math.abs(a.length - b.length) > maxDistance) return maxDistance + 1;
+  let previousRow: number[] = [];
   let row = Array.from({ length: b.length + 1 }, (_, i) => i);
   for (let i = 1; i <= a.length; i += 1) {
     const next = [i];
@@ -15,32 +18,33 @@ function distance(a: string, b: string, most: number): number {
         (row[j - 1] ?? 0) + (same ? 0 : 1),
       );
       if (i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1])
-        best = Math.min(best, (before[j - 2] ?? 0) + 1);
+        best = Math.min(best, (previousRow[j - 2] ?? 0) + 1);
       next.push(best);
     }
-    before = row;
+    previousRow = row;
     row = next;
   }
-  return row[b.length] ?? most + 1;
+  return row[b.length] ?? maxDistance + 1;
 }
 
-/** The candidate that is nearest to `written`, when it is near enough. */
-export function nearest(
-  written: string,
+/** Returns the candidate closest to `input`, or null if none is close enough. */
+export function findClosestMatch(
+  input: string,
   candidates: Iterable<string>,
-  most = Math.max(1, Math.floor(written.length / 3)),
+  maxDistance = Math.max(1, Math.floor(input.length / 3)),
 ): string | null {
-  let best: { readonly name: string; readonly away: number } | null = null;
+  let best: { readonly name: string; readonly editDistance: number } | null = null;
   for (const name of candidates) {
-    const away = distance(written.toLowerCase(), name.toLowerCase(), most);
-    if (away <= most && (best === null || away < best.away)) best = { name, away };
+    const editDistance = getEditDistance(input.toLowerCase(), name.toLowerCase(), maxDistance);
+    if (editDistance <= maxDistance && (best === null || editDistance < best.editDistance))
+      best = { name, editDistance };
   }
   return best?.name ?? null;
 }
 
-/** `did you mean "partition"?`, or what there is to choose from. */
-export function suggestion(written: string, candidates: readonly string[]): string {
-  const near = nearest(written, candidates);
-  if (near !== null) return `did you mean "${near}"?`;
+/** Returns `did you mean "partition"?`, or else lists the candidates. */
+export function formatSuggestion(input: string, candidates: readonly string[]): string {
+  const closest = findClosestMatch(input, candidates);
+  if (closest !== null) return `did you mean "${closest}"?`;
   return candidates.length === 0 ? '' : `known here: ${candidates.join(', ')}`;
 }

@@ -1,37 +1,43 @@
-import { nanosOf } from '../kube/quantity';
+import { parseQuantityNanos } from '../kube/quantity';
 import { FEATURE_GATES } from '../kube/release';
 import type { KubeObject } from '../kube/types';
-import { FLAG_NAMES, removedIn } from './apiserver/commandLine';
-import type { IdleKind } from './apiserver/objects';
+import { FLAG_NAMES, isFlagRemoved } from './apiserver/commandLine';
+import type { InertKind } from './apiserver/objects';
 import { CLOUD_FLAGS } from './cloud/schema';
-import type { Refused } from './contract';
-import { isForManager, MANAGER_FLAGS } from './controllers/flagNames';
-import type { Deed } from './dispatch';
-import { nameErrorOf, pullErrorOf, repositoryOf } from './kubelet/sim/registry';
-import { type Guess, guessesIn } from './kubelet/sim/software';
+import type { RefusedInput } from './contract';
+import { MANAGER_FLAGS, targetsManager } from './controllers/flagNames';
+import type { AnyAction } from './dispatch';
+import { getImageBaseName, getImageNameError, getPullError } from './kubelet/sim/registry';
+import { type CommandAssumption, findCommandAssumptions } from './kubelet/sim/software';
 import type { KubeSpec } from './spec';
 import { PROVISIONERS } from './storage/types';
 
 /**
- * What an object may say that a real cluster acts on and this one does not: one table, for kubectl's warnings, a
- * document's doubts and the object's card. No simulation reads it. Whoever models one of them removes its line.
+ * Rules for object fields that a real cluster acts on but the simulation does not. One table serves
+ * kubectl's warnings, scenario warnings and the object card; the simulation never reads it. Remove
+ * a rule when its field becomes modeled.
  */
-interface Gap {
+interface UnmodeledRule {
   readonly code: GapCode;
-  /** Kind and field, as `Pod.spec.containers.0.image`; a template counts as a Pod. */
-  readonly at: RegExp;
-  /** Values with which nobody is misled. `holder` = the container that has the field, or else the `spec`. */
-  readonly unless?: (value: string, kube: KubeSpec | null, holder: unknown) => boolean;
+  /**
+   * Matches kind and field, as in `Pod.spec.containers.0.image`. A pod template counts as a Pod.
+   */
+  readonly fieldPattern: RegExp;
+  /**
+   * Suppresses the warning for values that would not mislead. `parent` is the container that has
+   * the field, or else the `spec`.
+   */
+  readonly unless?: (value: string, kube: KubeSpec | null, parent: unknown) => boolean;
   /** What the message names; absent = the field's value. */
-  readonly getSubject?: (holder: unknown) => string;
-  /** What happens here, and what one has to know or can do. */
+  readonly getSubject?: (parent: unknown) => string;
+  /** Returns the message (what happens in the simulation) and the remedy. */
   readonly describe: GapText;
   readonly isAssumed?: true;
 }
 
 type GapCode =
   | 'idleKind'
-  | Guess
+  | CommandAssumption
   | 'webhookService'
   | 'webhookUrl'
   | 'webhookCaBundle'
@@ -63,53 +69,60 @@ export type GapText = (subject: string) => readonly [message: string, remedy: st
 /** Replacements for the English messages, which are the ones that kubectl prints. */
 export type GapTranslations = Readonly<Record<GapCode, GapText>>;
 
-const IMAGE = /^Pod\.spec\.(initC|c)ontainers\.\d+\.image$/;
-/** Up to some 16Mi; also `128m` and `128`, where the unit is a slip. */
-const TINY = /^(([1-9]|1[0-6])Mi?|[1-9]\d{0,3}(Ki|k)|[1-9]\d{0,6}m?)$/;
+const IMAGE_FIELD = /^Pod\.spec\.(initC|c)ontainers\.\d+\.image$/;
+/** Matches up to about 16Mi, including `128m` and `128`, where the unit is a mistake. */
+const TINY_MEMORY_LIMIT = /^(([1-9]|1[0-6])Mi?|[1-9]\d{0,3}(Ki|k)|[1-9]\d{0,6}m?)$/;
 
 /** What one would expect of the idle kinds. */
-const IDLE = {
+const INERT_KIND_HINTS = {
   Ingress: 'a real ingress controller routes requests by it',
   IngressClass: 'the controller that it names does not run here',
   NetworkPolicy: 'a real network plugin filters traffic by it',
   CustomResourceDefinition: 'no operator acts on its objects',
-} as const satisfies Record<IdleKind, unknown>;
+} as const satisfies Record<InertKind, unknown>;
 
-/** It has an effect, though its objects have none. */
-export const DEFINITION = 'CustomResourceDefinition';
+/** A CRD does have an effect, although its custom objects have none. */
+export const CRD_KIND = 'CustomResourceDefinition';
 
-function idle(): Gap[] {
-  return Object.entries(IDLE).map(([kind, real]) => ({
+function createInertKindRules(): UnmodeledRule[] {
+  return Object.entries(INERT_KIND_HINTS).map(([kind, hint]) => ({
     code: 'idleKind',
-    at: new RegExp(`^${kind}\\.kind$`),
+    fieldPattern: new RegExp(`^${kind}\\.kind$`),
     describe: () => [
-      kind === DEFINITION
+      kind === CRD_KIND
         ? 'The new kind is served and checked by its schema'
         : `This ${kind} is stored, without effect`,
-      real,
+      hint,
     ],
   }));
 }
 
-function guess(which: Guess, en: readonly [string, string]): Gap {
-  const statementOf = (container: unknown) => {
-    const [image = ''] = textsAt(container, 'image');
-    return guessesIn(image, textsAt(container, 'command'), textsAt(container, 'args'))[which];
+function createCommandGuessRule(
+  guessKind: CommandAssumption,
+  en: readonly [string, string],
+): UnmodeledRule {
+  const findGuessedStatement = (container: unknown) => {
+    const [image = ''] = getStringsAt(container, 'image');
+    return findCommandAssumptions(
+      image,
+      getStringsAt(container, 'command'),
+      getStringsAt(container, 'args'),
+    )[guessKind];
   };
   return {
-    code: which,
-    at: /^Pod\.spec\.(initC|c)ontainers\.\d+\.(command|args)\.0$/,
-    unless: (_, __, container) => statementOf(container) === undefined,
-    getSubject: (container) => String(statementOf(container)),
+    code: guessKind,
+    fieldPattern: /^Pod\.spec\.(initC|c)ontainers\.\d+\.(command|args)\.0$/,
+    unless: (_, __, container) => findGuessedStatement(container) === undefined,
+    getSubject: (container) => String(findGuessedStatement(container)),
     describe: (statement) => [`No program really runs, so "${statement}" is taken ${en[0]}`, en[1]],
   };
 }
 
-const GAPS: readonly Gap[] = [
-  ...idle(),
+const UNMODELED_RULES: readonly UnmodeledRule[] = [
+  ...createInertKindRules(),
   {
     code: 'webhookService',
-    at: /WebhookConfiguration\.webhooks\.\d+\.clientConfig\.service\.name$/,
+    fieldPattern: /WebhookConfiguration\.webhooks\.\d+\.clientConfig\.service\.name$/,
     unless: (_, kube) =>
       /"orrery\/(label|deny|warn|delay|silent|untrusted)"/.test(JSON.stringify(kube?.objects)),
     describe: (name) => [
@@ -119,7 +132,7 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'webhookUrl',
-    at: /WebhookConfiguration\.webhooks\.\d+\.clientConfig\.url$/,
+    fieldPattern: /WebhookConfiguration\.webhooks\.\d+\.clientConfig\.url$/,
     describe: (url) => [
       `There is nothing outside the cluster, so each call of ${url} fails`,
       'name a Service instead',
@@ -127,7 +140,7 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'webhookCaBundle',
-    at: /WebhookConfiguration\.webhooks\.\d+\.clientConfig\.caBundle$/,
+    fieldPattern: /WebhookConfiguration\.webhooks\.\d+\.clientConfig\.caBundle$/,
     describe: () => [
       'Certificates are not verified, so any PEM will do as caBundle',
       'for the x509 error, annotate the Service with orrery/untrusted=true',
@@ -135,7 +148,7 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'autoscalerWithoutMetrics',
-    at: /^HorizontalPodAutoscaler\.kind$/,
+    fieldPattern: /^HorizontalPodAutoscaler\.kind$/,
     unless: (_, kube) => kube?.hasMetrics === true,
     describe: () => [
       'This cluster has no metrics, so the autoscaler only keeps its minimum and maximum',
@@ -144,7 +157,7 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'customMetric',
-    at: /^HorizontalPodAutoscaler\.spec\.metrics\..*\.metric\.name$/,
+    fieldPattern: /^HorizontalPodAutoscaler\.spec\.metrics\..*\.metric\.name$/,
     describe: (name) => [
       `Only cpu and memory are measured, so "${name}" stays unknown`,
       'a real cluster needs an adapter for it',
@@ -152,13 +165,13 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'misplacedLoad',
-    at: /^(?!Pod\.metadata\.).*\.annotations\.orrery\/load$/,
+    fieldPattern: /^(?!Pod\.metadata\.).*\.annotations\.orrery\/load$/,
     describe: () => ['orrery/load has no effect here', 'annotate pods, or their template'],
   },
   {
     code: 'invalidLoad',
-    at: /^Pod\.metadata\.annotations\.orrery\/load$/,
-    unless: (cpu) => (nanosOf(cpu) ?? -1n) >= 0n,
+    fieldPattern: /^Pod\.metadata\.annotations\.orrery\/load$/,
+    unless: (cpu) => (parseQuantityNanos(cpu) ?? -1n) >= 0n,
     describe: (cpu) => [
       `"${cpu}" is no amount of CPU, so there is no load`,
       'write one such as 600m',
@@ -166,7 +179,7 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'tokenSecret',
-    at: /^Secret\.type$/,
+    fieldPattern: /^Secret\.type$/,
     unless: (type) => type !== 'kubernetes.io/service-account-token',
     describe: () => [
       'The token controller is not modelled yet, so this Secret gets no token',
@@ -175,7 +188,8 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'topologyHints',
-    at: /^Service\.metadata\.annotations\.service\.kubernetes\.io\/topology-(mode|aware-hints)$/,
+    fieldPattern:
+      /^Service\.metadata\.annotations\.service\.kubernetes\.io\/topology-(mode|aware-hints)$/,
     unless: (mode) => !/^auto$/i.test(mode),
     describe: () => [
       'Hints by the share of each zone are not modelled, so these endpoints get none',
@@ -184,8 +198,8 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'aggregatedApi',
-    at: /^APIService\.spec\.service\.name$/,
-    unless: isLeftBehind,
+    fieldPattern: /^APIService\.spec\.service\.name$/,
+    unless: isOrphanedService,
     describe: (name) => [
       `No program really runs, so "${name}" serves no resources`,
       'only whether it is available is modelled',
@@ -193,7 +207,8 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'volumeDataSource',
-    at: /^(PersistentVolumeClaim|StatefulSet\.spec\.volumeClaimTemplates\.\d+)\.spec\.dataSource(Ref)?\.name$/,
+    fieldPattern:
+      /^(PersistentVolumeClaim|StatefulSet\.spec\.volumeClaimTemplates\.\d+)\.spec\.dataSource(Ref)?\.name$/,
     describe: (name) => [
       `Snapshots and clones are not modelled, so nothing is copied from "${name}" and the volume is empty`,
       'a real claim stays Pending while that source is missing',
@@ -201,7 +216,7 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'unknownProvisioner',
-    at: /^StorageClass\.provisioner$/,
+    fieldPattern: /^StorageClass\.provisioner$/,
     unless: (name, kube) =>
       name === 'kubernetes.io/no-provisioner' ||
       name === (kube?.storage && PROVISIONERS[kube.storage.driver]),
@@ -212,7 +227,7 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'csiAttachment',
-    at: /^PersistentVolume\.spec\.csi\.driver$/,
+    fieldPattern: /^PersistentVolume\.spec\.csi\.driver$/,
     unless: (_, kube) => (kube?.storage?.driver ?? 'local') !== 'local',
     describe: (name) => [
       `Without cluster.storage: csi nothing is attached, so a volume of "${name}" is mounted at once, even on two nodes`,
@@ -221,7 +236,7 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'recyclePolicy',
-    at: /^PersistentVolume\.spec\.persistentVolumeReclaimPolicy$/,
+    fieldPattern: /^PersistentVolume\.spec\.persistentVolumeReclaimPolicy$/,
     unless: (policy) => policy !== 'Recycle',
     describe: () => [
       'Recycle is not modelled, so the volume stays Released',
@@ -230,7 +245,7 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'volumeExpansion',
-    at: /^StorageClass\.allowVolumeExpansion$/,
+    fieldPattern: /^StorageClass\.allowVolumeExpansion$/,
     unless: (value) => value !== 'true',
     describe: () => [
       'Resizing is not modelled yet, so a claim that asks for more keeps its capacity',
@@ -239,7 +254,8 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'definitionRules',
-    at: /^CustomResourceDefinition\..*\.(x-kubernetes-validations|allOf|anyOf|oneOf|not|multipleOf|conversion\.webhook)\b/,
+    fieldPattern:
+      /^CustomResourceDefinition\..*\.(x-kubernetes-validations|allOf|anyOf|oneOf|not|multipleOf|conversion\.webhook)\b/,
     describe: () => [
       'CEL rules, combined schemas and conversion webhooks of a definition are not modelled, so they refuse and change nothing',
       'types, required, enum, bounds, patterns and defaults do hold',
@@ -247,12 +263,12 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'databasePassword',
-    at: IMAGE,
+    fieldPattern: IMAGE_FIELD,
     unless: (image, kube, container) =>
-      !/^(postgres|mysql)$/.test(repositoryOf(image)) ||
-      isTold(image, kube) ||
-      textsAt(container, 'command', 'envFrom').length > 0 ||
-      textsAt(container, 'env').some((text) =>
+      !/^(postgres|mysql)$/.test(getImageBaseName(image)) ||
+      isImageModeled(image, kube) ||
+      getStringsAt(container, 'command', 'envFrom').length > 0 ||
+      getStringsAt(container, 'env').some((text) =>
         /^(POSTGRES_(PASSWORD|HOST_AUTH_METHOD)|MYSQL_(ROOT|RANDOM_ROOT|ALLOW_EMPTY)_PASSWORD)/.test(
           text,
         ),
@@ -264,37 +280,37 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'interpreterInput',
-    at: IMAGE,
+    fieldPattern: IMAGE_FIELD,
     unless: (image, kube, container) =>
-      !/^(python|node|perl)$/.test(repositoryOf(image)) ||
-      isTold(image, kube) ||
-      textsAt(container, 'command', 'args').length > 0 ||
-      textsAt(container, 'stdin').includes('true'),
+      !/^(python|node|perl)$/.test(getImageBaseName(image)) ||
+      isImageModeled(image, kube) ||
+      getStringsAt(container, 'command', 'args').length > 0 ||
+      getStringsAt(container, 'stdin').includes('true'),
     describe: (image) => [
       `No program really runs, so "${image}" runs on without a command`,
       'a real interpreter ends at once where nobody types',
     ],
   },
-  guess('runs', ['to run for ever', 'a real one may end, fail or not be found']),
-  guess('idles', [
+  createCommandGuessRule('runs', ['to run for ever', 'a real one may end, fail or not be found']),
+  createCommandGuessRule('idles', [
     'to run for ever and of itself uses no CPU, memory or disk',
     'give its image "uses" under cluster.images in the scenario',
   ]),
-  guess('succeeds', [
+  createCommandGuessRule('succeeds', [
     'to succeed at once',
     "a real one may fail; for a failure write sh -c 'exit 1'",
   ]),
-  guess('exists', [
+  createCommandGuessRule('exists', [
     'to exist',
     'busybox and alpine come with sh alone, so a real container may not start',
   ]),
   {
     code: 'nginxPermissions',
-    at: /^Pod\.spec\.(.*\.)?securityContext\.(runAsUser|readOnlyRootFilesystem)$/,
-    unless: (value, _, holder) =>
+    fieldPattern: /^Pod\.spec\.(.*\.)?securityContext\.(runAsUser|readOnlyRootFilesystem)$/,
+    unless: (value, _, parent) =>
       ['0', 'false'].includes(value) ||
-      !textsAt(holder, 'image', 'containers.0.image').some(
-        (image) => repositoryOf(image) === 'nginx',
+      !getStringsAt(parent, 'image', 'containers.0.image').some(
+        (image) => getImageBaseName(image) === 'nginx',
       ),
     describe: () => [
       'No program really runs, so nginx starts without root or a writable file system',
@@ -303,7 +319,7 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'hostPathType',
-    at: /^Pod\.spec\.volumes\.\d+\.hostPath\.type$/,
+    fieldPattern: /^Pod\.spec\.volumes\.\d+\.hostPath\.type$/,
     unless: (type) => type === '' || type.endsWith('OrCreate'),
     describe: (type) => [
       `Nodes have no files, so the hostPath is taken to be a ${type}`,
@@ -312,9 +328,10 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'runAsNonRoot',
-    at: /^Pod\.spec\.(.*\.)?securityContext\.runAsNonRoot$/,
-    unless: (value, _, holder) =>
-      value !== 'true' || textsAt(holder, 'securityContext.runAsUser').some((user) => user !== '0'),
+    fieldPattern: /^Pod\.spec\.(.*\.)?securityContext\.runAsNonRoot$/,
+    unless: (value, _, parent) =>
+      value !== 'true' ||
+      getStringsAt(parent, 'securityContext.runAsUser').some((user) => user !== '0'),
     describe: () => [
       'runAsNonRoot is not modelled yet, so the container starts',
       'a real kubelet refuses one that would run as root',
@@ -322,8 +339,8 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'tinyMemoryLimit',
-    at: /^Pod\.spec\.(initC|c)ontainers\.\d+\.resources\.limits\.memory$/,
-    unless: (limit) => !TINY.test(limit),
+    fieldPattern: /^Pod\.spec\.(initC|c)ontainers\.\d+\.resources\.limits\.memory$/,
+    unless: (limit) => !TINY_MEMORY_LIMIT.test(limit),
     describe: (limit) => [
       `A container uses no memory unless its image says so (uses), so a limit of ${limit} is taken to be enough`,
       'a real container that needs more is OOMKilled or does not start',
@@ -331,7 +348,7 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'postStartHook',
-    at: /^Pod\.spec\.(initC|c)ontainers\.\d+\.lifecycle\.postStart\./,
+    fieldPattern: /^Pod\.spec\.(initC|c)ontainers\.\d+\.lifecycle\.postStart\./,
     describe: () => [
       'postStart is not modelled yet, so the hook is skipped',
       'a real kubelet waits for it, and kills the container if it fails',
@@ -339,8 +356,8 @@ const GAPS: readonly Gap[] = [
   },
   {
     code: 'unknownImage',
-    at: IMAGE,
-    unless: isAccountedFor,
+    fieldPattern: IMAGE_FIELD,
+    unless: isKnownImage,
     isAssumed: true,
     describe: (image) => [
       `No registry is asked, so the image "${image}" is taken to exist`,
@@ -349,61 +366,73 @@ const GAPS: readonly Gap[] = [
   },
 ];
 
-/** The images of everybody's examples, with a tag that looks like one of theirs: a warning would be noise. */
-const ORDINARY =
+/** Images common in examples, with a plausible tag. A warning about them would be noise. */
+const WELL_KNOWN_IMAGE =
   /^(docker\.io\/(library\/)?|registry\.k8s\.io\/)?(nginx|httpd|redis|memcached|postgres|mysql|mongo|busybox|alpine|debian|ubuntu|fedora|bash|python|node|perl|pause|hello-world)(:(latest|stable|alpine|\d\d?(\.\d\d?(\.[0-2]?\d)?)?)(-(alpine|slim))?)?$/;
 
-function isAccountedFor(image: string, kube: KubeSpec | null): boolean {
-  return ORDINARY.test(image) || isTold(image, kube);
+function isKnownImage(image: string, kube: KubeSpec | null): boolean {
+  return WELL_KNOWN_IMAGE.test(image) || isImageModeled(image, kube);
 }
 
-/** It fails here too, or the scenario's author has said what there is to say of its tags. */
-function isTold(image: string, kube: KubeSpec | null): boolean {
-  const described = Object.keys(kube?.kubelets[0]?.images ?? {}).map(repositoryOf);
+/** Whether the image also fails in the simulation, or the scenario describes its repository. */
+function isImageModeled(image: string, kube: KubeSpec | null): boolean {
+  const described = Object.keys(kube?.kubelets[0]?.images ?? {}).map(getImageBaseName);
   return (
-    (nameErrorOf(image) ?? pullErrorOf(image, null)) !== null ||
-    described.includes(repositoryOf(image))
+    (getImageNameError(image) ?? getPullError(image, null)) !== null ||
+    described.includes(getImageBaseName(image))
   );
 }
 
-/** Each text and number with the way to it: a manifest that nobody has judged yet may have any shape. */
-function* leavesOf(value: unknown, path: Refused['path']): Generator<[Refused['path'], string]> {
+/** Yields each scalar with its path. An unvalidated manifest may have any shape. */
+function* walkLeaves(
+  value: unknown,
+  path: RefusedInput['path'],
+): Generator<[RefusedInput['path'], string]> {
   if (value == null || value === '') return;
   if (typeof value !== 'object') yield [path, String(value)];
   else
-    for (const [key, one] of Array.isArray(value) ? value.entries() : Object.entries(value))
-      yield* leavesOf(one, [...path, key]);
+    for (const [key, child] of Array.isArray(value) ? value.entries() : Object.entries(value))
+      yield* walkLeaves(child, [...path, key]);
 }
 
-function valueAt(value: unknown, path: Refused['path']): unknown {
-  return path.reduce<unknown>((one, key) => Object(one)[key], value);
+function getValueAtPath(value: unknown, path: RefusedInput['path']): unknown {
+  return path.reduce<unknown>((current, key) => Object(current)[key], value);
 }
 
-function textsAt(holder: unknown, ...fields: readonly string[]): string[] {
+function getStringsAt(parent: unknown, ...fields: readonly string[]): string[] {
   return fields.flatMap((field) =>
-    [...leavesOf(valueAt(holder, field.split('.')), [])].map(([, text]) => text),
+    [...walkLeaves(getValueAtPath(parent, field.split('.')), [])].map(([, text]) => text),
   );
 }
 
-/** The document has this Service and no pod beside it: a real API of that kind serves nothing either. */
-function isLeftBehind(name: string, kube: KubeSpec | null): boolean {
-  const objects = (kube?.objects ?? []) as readonly Partial<KubeObject>[]; // the schema wants a name of each
-  const service = objects.find((one) => one.kind === 'Service' && one.metadata?.name === name);
-  const beside = objects.filter((one) => one.metadata?.namespace === service?.metadata?.namespace);
-  return service !== undefined && beside.every(({ kind }) => kind === 'Service');
+/**
+ * Whether the scenario has this Service and no workload in its namespace. A real APIService would
+ * then serve nothing either.
+ */
+function isOrphanedService(name: string, kube: KubeSpec | null): boolean {
+  const objects = (kube?.objects ?? []) as readonly Partial<KubeObject>[]; // The schema requires a name on every object.
+  const service = objects.find(
+    (object) => object.kind === 'Service' && object.metadata?.name === name,
+  );
+  const sameNamespace = objects.filter(
+    (object) => object.metadata?.namespace === service?.metadata?.namespace,
+  );
+  return service !== undefined && sameNamespace.every(({ kind }) => kind === 'Service');
 }
 
-function once(found: readonly Refused[]): Refused[] {
-  return found.filter(({ message }, i) => found.findIndex((one) => one.message === message) === i);
+function dedupeByMessage(warnings: readonly RefusedInput[]): RefusedInput[] {
+  return warnings.filter(
+    ({ message }, i) => warnings.findIndex((other) => other.message === message) === i,
+  );
 }
 
-export function unmodelledOf(
+export function findUnmodeledFields(
   object: { readonly kind?: unknown },
   kube: KubeSpec | null,
   translations?: GapTranslations,
-): Refused[] {
-  return once(
-    [...leavesOf(object, [])].flatMap(([path, value]) => {
+): RefusedInput[] {
+  return dedupeByMessage(
+    [...walkLeaves(object, [])].flatMap(([path, value]) => {
       const field = [object.kind, ...path]
         .join('.')
         .replace(/^CronJob\.spec\.jobTemplate\b/, 'Job')
@@ -411,95 +440,102 @@ export function unmodelledOf(
           /^(Job|Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet)\.spec\.template\b/,
           'Pod',
         );
-      const list = path.findIndex((key) => key === 'containers' || key === 'initContainers');
-      const holder = valueAt(
+      const containersIndex = path.findIndex(
+        (key) => key === 'containers' || key === 'initContainers',
+      );
+      const parent = getValueAtPath(
         object,
-        path.slice(0, list < 0 ? path.lastIndexOf('spec') + 1 : list + 2),
+        path.slice(0, containersIndex < 0 ? path.lastIndexOf('spec') + 1 : containersIndex + 2),
       );
-      const gaps = GAPS.filter(
-        ({ at, unless }) => at.test(field) && !unless?.(value, kube, holder),
+      const rules = UNMODELED_RULES.filter(
+        ({ fieldPattern, unless }) => fieldPattern.test(field) && !unless?.(value, kube, parent),
       );
-      return gaps.map((gap) => {
-        const getText = translations?.[gap.code] ?? gap.describe;
-        const [message, remedy] = getText(gap.getSubject?.(holder) ?? value);
-        return { path, message, remedy, ...(gap.isAssumed && { isAssumed: gap.isAssumed }) };
+      return rules.map((rule) => {
+        const getText = translations?.[rule.code] ?? rule.describe;
+        const [message, remedy] = getText(rule.getSubject?.(parent) ?? value);
+        return { path, message, remedy, ...(rule.isAssumed && { isAssumed: rule.isAssumed }) };
       });
     }),
   );
 }
 
-interface Written {
+interface ScenarioInput {
   readonly cluster: { readonly kube: KubeSpec | null };
-  readonly timeline: readonly { readonly action: Deed }[];
+  readonly timeline: readonly { readonly action: AnyAction }[];
 }
 
-function programOf(action: Deed) {
-  if (!isForManager(action as object)) return 'apiserver';
+function getFlagsTarget(action: AnyAction) {
+  if (!targetsManager(action as object)) return 'apiserver';
   return String(action.target).startsWith('cloud') ? 'cloud' : 'manager';
 }
 
-function idleFlags(
+function findUnmodeledFlags(
   kube: KubeSpec | null,
   program: 'apiserver' | 'manager' | 'cloud',
   flags: object,
-  ...path: Refused['path']
-): Refused[] {
-  const known: readonly string[] = {
+  ...path: RefusedInput['path']
+): RefusedInput[] {
+  const knownFlags: readonly string[] = {
     apiserver: FLAG_NAMES,
     manager: MANAGER_FLAGS,
     cloud: CLOUD_FLAGS,
   }[program];
-  const found: Refused[] = [];
-  const tell = (message: string, remedy: string) => found.push({ path, message, remedy });
-  const others: string[] = [];
+  const warnings: RefusedInput[] = [];
+  const addWarning = (message: string, remedy: string) => warnings.push({ path, message, remedy });
+  const ignoredFlags: string[] = [];
   for (const [name, value] of Object.entries(flags)) {
-    if (value === null || known.includes(name)) continue;
-    if (kube && program !== 'cloud' && removedIn(kube.release, program, name))
-      tell(
+    if (value === null || knownFlags.includes(name)) continue;
+    if (kube && program !== 'cloud' && isFlagRemoved(kube.release, program, name))
+      addWarning(
         `This release has no --${name} any more, so the program stops with "unknown flag"`,
         'leave it out',
       );
     else if (name === 'feature-gates')
-      tell(
+      addWarning(
         '--feature-gates is not read from a command line here',
         `write featureGates: at the top of the scenario, which knows ${FEATURE_GATES.join(', ')}`,
       );
-    else others.push(name);
+    else ignoredFlags.push(name);
   }
-  if (others.length > 0)
-    tell(
-      `Not modelled, so of no effect here: --${others.join(', --')}`,
+  if (ignoredFlags.length > 0)
+    addWarning(
+      `Not modelled, so of no effect here: --${ignoredFlags.join(', --')}`,
       'whether a real server takes them is not checked',
     );
-  return found;
+  return warnings;
 }
 
-/** Of all flags and manifests of a scenario, each where the document says it first. */
-export function unmodelledIn(
-  { cluster: { kube }, timeline }: Written,
+/**
+ * Finds unmodeled flags and manifest fields in a scenario. Each is reported at its first
+ * occurrence.
+ */
+export function findUnmodeledSettings(
+  { cluster: { kube }, timeline }: ScenarioInput,
   translations?: GapTranslations,
-): Refused[] {
-  const among = (objects: KubeSpec['objects'], ...place: Refused['path']) =>
+): RefusedInput[] {
+  const checkObjects = (objects: KubeSpec['objects'], ...basePath: RefusedInput['path']) =>
     objects.flatMap((object, i) =>
-      unmodelledOf(object, kube, translations).map((one) => ({
-        ...one,
-        path: [...place, 'objects', i, ...one.path],
+      findUnmodeledFields(object, kube, translations).map((warning) => ({
+        ...warning,
+        path: [...basePath, 'objects', i, ...warning.path],
       })),
     );
-  return once([
+  return dedupeByMessage([
     ...(kube?.apiserver.machines ?? []).flatMap(({ flags }) =>
-      idleFlags(kube, 'apiserver', flags, 'cluster', 'apiserver'),
+      findUnmodeledFlags(kube, 'apiserver', flags, 'cluster', 'apiserver'),
     ),
-    ...idleFlags(kube, 'manager', kube?.controllers.line ?? {}, 'cluster', 'controllers'),
-    ...idleFlags(kube, 'cloud', kube?.cloud?.line ?? {}, 'cluster', 'cloud'),
+    ...findUnmodeledFlags(kube, 'manager', kube?.controllers.line ?? {}, 'cluster', 'controllers'),
+    ...findUnmodeledFlags(kube, 'cloud', kube?.cloud?.line ?? {}, 'cluster', 'cloud'),
     ...timeline.flatMap(({ action }, i) =>
       action.do === 'flags'
-        ? idleFlags(kube, programOf(action), action.set as object, 'timeline', i)
+        ? findUnmodeledFlags(kube, getFlagsTarget(action), action.set as object, 'timeline', i)
         : [],
     ),
-    ...among(kube?.objects ?? []),
+    ...checkObjects(kube?.objects ?? []),
     ...timeline.flatMap(({ action }, i) =>
-      action.do === 'apply' ? among(action.objects as KubeSpec['objects'], 'timeline', i) : [],
+      action.do === 'apply'
+        ? checkObjects(action.objects as KubeSpec['objects'], 'timeline', i)
+        : [],
     ),
   ]);
 }

@@ -1,40 +1,43 @@
 import * as v from 'valibot';
 import type { LatencyModel } from './network/types';
 
-/** Small values that people write: durations, latencies, names, texts in two languages. */
+/** Schemas for small values in scenarios: durations, latencies, names and bilingual texts. */
 
-const UNITS: Readonly<Record<string, number>> = {
+const MICROS_PER_UNIT: Readonly<Record<string, number>> = {
   us: 1,
   ms: 1_000,
   s: 1_000_000,
   m: 60_000_000,
   h: 3_600_000_000,
 };
-const DURATION = /^(\d+(?:\.\d+)?)(us|ms|s|m|h)$/;
+const DURATION_PATTERN = /^(\d+(?:\.\d+)?)(us|ms|s|m|h)$/;
 
-/** `150ms` in microseconds; NaN for anything else. */
+/** Parses a duration such as `150ms` into microseconds; NaN if it is invalid. */
 export function parseDuration(text: string): number {
-  const match = DURATION.exec(text);
+  const match = DURATION_PATTERN.exec(text);
   if (match === null) return Number.NaN;
-  return Math.round(Number(match[1]) * (UNITS[match[2] ?? ''] ?? Number.NaN));
+  return Math.round(Number(match[1]) * (MICROS_PER_UNIT[match[2] ?? ''] ?? Number.NaN));
 }
 
 const DURATION_HELP = 'write a duration with its unit: 500us, 150ms, 1.5s, 2m';
 
-/** Microseconds in the largest unit that needs no fraction: `1.5s` is `1500ms`. */
-export function writtenDuration(micros: number): string {
+/** Formats microseconds in the largest unit that needs no fraction: `1.5s` becomes `1500ms`. */
+export function serializeDuration(micros: number): string {
   if (micros % 1_000_000 === 0) return `${micros / 1_000_000}s`;
   return micros % 1_000 === 0 ? `${micros / 1_000}ms` : `${micros}us`;
 }
-/** What people write instead: no unit, a space before it, or its name. */
-function durationHelp({ input }: { readonly input: unknown }): string {
+/**
+ * Suggests a fix for common mistakes: a missing unit, a space before the unit, or a spelled-out
+ * unit.
+ */
+function formatDurationHelp({ input }: { readonly input: unknown }): string {
   const [, number, name = ''] =
     /^(\d+(?:\.\d+)?)\s*([a-zµ]*)\.?$/i.exec(String(input).trim()) ?? [];
-  const unit = name === '' ? 's' : NAMES.find(([pattern]) => pattern.test(name))?.[1];
+  const unit = name === '' ? 's' : UNIT_SPELLINGS.find(([pattern]) => pattern.test(name))?.[1];
   if (number === undefined || unit === undefined) return DURATION_HELP;
   return `did you mean ${number}${unit}? Durations have a unit: 500us, 150ms, 1.5s, 2m`;
 }
-const NAMES: readonly (readonly [RegExp, string])[] = [
+const UNIT_SPELLINGS: readonly (readonly [RegExp, string])[] = [
   [/^(us|µs|micro(second)?s?)$/i, 'us'],
   [/^(ms|msecs?|milli(second)?s?)$/i, 'ms'],
   [/^(s|secs?|seconds?)$/i, 's'],
@@ -43,18 +46,18 @@ const NAMES: readonly (readonly [RegExp, string])[] = [
 ];
 
 export const duration = v.pipe(
-  v.string(durationHelp),
-  v.regex(DURATION, durationHelp),
+  v.string(formatDurationHelp),
+  v.regex(DURATION_PATTERN, formatDurationHelp),
   v.transform(parseDuration),
   v.description('A duration with its unit, such as 150ms or 1.5s.'),
-  v.metadata({ write: writtenDuration }),
+  v.metadata({ write: serializeDuration }),
 );
 
-/** A duration that cannot be nothing: an interval, a run. */
-export const span = v.pipe(duration, v.minValue(1, 'write a duration above 0'));
+/** A duration above zero, such as an interval or the length of a run. */
+export const positiveDuration = v.pipe(duration, v.minValue(1, 'write a duration above 0'));
 
-/** A duration that may be negative: an offset. */
-export const offset = v.pipe(
+/** A duration that may be negative, such as an offset. */
+export const signedDuration = v.pipe(
   v.string(DURATION_HELP),
   v.regex(/^-?\d+(?:\.\d+)?(us|ms|s|m|h)$/, DURATION_HELP),
   v.transform((text) =>
@@ -63,11 +66,11 @@ export const offset = v.pipe(
 );
 
 /** A duration, or `none`. */
-export const limit = v.pipe(
+export const durationOrNone = v.pipe(
   v.union([v.literal('none'), duration], `${DURATION_HELP}, or none`),
   v.transform((value) => (value === 'none' ? null : value)),
   v.metadata({
-    write: (micros: number | null) => (micros === null ? 'none' : writtenDuration(micros)),
+    write: (micros: number | null) => (micros === null ? 'none' : serializeDuration(micros)),
   }),
 );
 
@@ -78,8 +81,13 @@ export const probability = v.pipe(
 );
 
 export function integer(min: number, max: number) {
-  const say = `write a whole number from ${min} to ${max}`;
-  return v.pipe(v.number(say), v.integer(say), v.minValue(min, say), v.maxValue(max, say));
+  const message = `write a whole number from ${min} to ${max}`;
+  return v.pipe(
+    v.number(message),
+    v.integer(message),
+    v.minValue(min, message),
+    v.maxValue(max, message),
+  );
 }
 
 export const name = v.pipe(
@@ -90,45 +98,44 @@ export const name = v.pipe(
   ),
 );
 
-/** A name that may be left out. */
 export const optionalName = v.optional(
   v.union([v.literal(''), name], 'write a name such as cut'),
   '',
 );
 
-const between = v.pipe(
+const durationRange = v.pipe(
   v.strictObject({ min: duration, max: duration }),
   v.check(({ min, max }) => min <= max, 'write a min that is not above max'),
 );
 
-function writtenLatency(model: LatencyModel): unknown {
+function serializeLatency(model: LatencyModel): unknown {
   switch (model.kind) {
     case 'constant':
-      return writtenDuration(model.value);
+      return serializeDuration(model.value);
     case 'uniform':
-      return { min: writtenDuration(model.min), max: writtenDuration(model.max) };
+      return { min: serializeDuration(model.min), max: serializeDuration(model.max) };
     case 'exponential':
       return {
-        exponential: { min: writtenDuration(model.min), mean: writtenDuration(model.mean) },
+        exponential: { min: serializeDuration(model.min), mean: serializeDuration(model.mean) },
       };
     case 'pareto': {
       const { min, max, weight, scale, shape } = model;
       return {
         pareto: {
-          min: writtenDuration(min),
-          max: writtenDuration(max),
+          min: serializeDuration(min),
+          max: serializeDuration(max),
           weight,
-          scale: writtenDuration(scale),
+          scale: serializeDuration(scale),
           shape,
         },
       };
     }
     case 'trace':
-      return { trace: model.values.map(writtenDuration) };
+      return { trace: model.values.map(serializeDuration) };
   }
 }
 
-/** How long messages take: `10ms`, `{min, max}`, or one of the named distributions. */
+/** Message latency: `10ms`, `{min, max}`, or one of the named distributions. */
 export const latency = v.pipe(
   v.union(
     [
@@ -137,7 +144,7 @@ export const latency = v.pipe(
         v.transform((value): LatencyModel => ({ kind: 'constant', value })),
       ),
       v.pipe(
-        between,
+        durationRange,
         v.transform((range): LatencyModel => ({ kind: 'uniform', ...range })),
       ),
       v.pipe(
@@ -166,7 +173,7 @@ export const latency = v.pipe(
   v.description(
     'One-way delay: a duration, {min, max}, or an exponential, pareto or trace distribution.',
   ),
-  v.metadata({ write: writtenLatency }),
+  v.metadata({ write: serializeLatency }),
 );
 
 const text = v.pipe(
@@ -175,7 +182,10 @@ const text = v.pipe(
   v.maxLength(2_000, 'the text has more than 2,000 characters'),
 );
 
-/** A text in both languages, or one text for both: whoever writes for one class has one language. */
+/**
+ * A text in both languages, or one text used for both, since an author who writes for one class
+ * needs only one.
+ */
 export const bilingual = v.pipe(
   v.union([text, v.strictObject({ en: v.optional(text), ko: v.optional(text) })], ({ input }) =>
     typeof input === 'number' || typeof input === 'boolean'
@@ -193,8 +203,8 @@ export const bilingual = v.pipe(
   }),
 );
 
-/** What a link is like. */
-export const linkQuality = {
+/** Quality settings of a network link. */
+export const linkQualityFields = {
   latency: v.optional(latency),
   jitter: v.optional(duration),
   loss: v.optional(probability),
@@ -202,10 +212,10 @@ export const linkQuality = {
   reorder: v.optional(v.boolean('write true or false')),
 };
 
-/** What one link may have of its own; everything else follows the network. */
+/** Per-link overrides. Omitted settings come from the network. */
 export const linkFields = {
   from: name,
   to: name,
   oneWay: v.optional(v.boolean('write true or false'), false),
-  ...linkQuality,
+  ...linkQualityFields,
 };

@@ -3,51 +3,63 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, hexToBytes, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import mqtt from 'mqtt';
 import * as v from 'valibot';
-import { count, type Showing, short, showingSchema } from './showingSchema';
+import {
+  nonNegativeNumber,
+  type PresenterState,
+  presenterStateSchema,
+  shortString,
+} from './showingSchema';
 
 /**
- * A class that follows, over MQTT 3.1.1 on WebSocket with any broker; docs/following.md is its reference. What travels
- * is a link: each phone computes the run itself. A room is named after the key that signs what is shown in it, so
- * whoever has the address can listen and answer, but not lead.
+ * The classroom follow-along protocol, over MQTT 3.1.1 on WebSocket with any broker;
+ * docs/following.md is its reference. Only links are sent, and each phone computes the run itself.
+ * A room is named after the key that signs its state, so anyone with the address can listen and
+ * vote but cannot present.
  */
 
-export type { Showing };
+export type { PresenterState };
 
-const numberSchema = v.object({ number: count });
-/** `showing` null = the class is over. */
-const stateSchema = v.object({ ...numberSchema.entries, showing: v.nullable(showingSchema) });
-const voteSchema = v.object({ voter: short, poll: short, choice: short });
+const sequenceSchema = v.object({ number: nonNegativeNumber });
+/** A null `showing` means the class is over. */
+const stateSchema = v.object({
+  ...sequenceSchema.entries,
+  showing: v.nullable(presenterStateSchema),
+});
+const voteSchema = v.object({ voter: shortString, poll: shortString, choice: shortString });
 
-/** How many follow, and for each poll how many have chosen what. */
+/** The number of followers, and the votes per choice for each poll. */
 export interface Tally {
   readonly present: number;
   readonly polls: Readonly<Record<string, Readonly<Record<string, number>>>>;
 }
 
-/** `refused` = the broker has answered, and wants another name or password. */
-export type LineState = 'connecting' | 'connected' | 'lost' | 'refused';
+/** `refused` means the broker responded but rejected the username or password. */
+export type ConnectionState = 'connecting' | 'connected' | 'lost' | 'refused';
 
-/** Milliseconds. A state is said again so often, which mends whatever a broker has lost. */
-const REPEAT = 2_000;
-/** Without a state for so long the presenter is gone. */
-const SILENCE = 4 * REPEAT;
-/** A follower says so often that it is there. */
-const PRESENCE = 30_000;
-const TALLY = 200;
-const MOST_VOTERS = 20_000;
-const MOST_POLLS = 50;
+/** The state is republished at this interval, which recovers from messages that the broker lost. */
+const STATE_REPEAT_MS = 2_000;
+/** The presenter counts as gone after this long without a state. */
+const PRESENTER_TIMEOUT_MS = 4 * STATE_REPEAT_MS;
+/** How often a follower announces its presence. */
+const PRESENCE_INTERVAL_MS = 30_000;
+const TALLY_INTERVAL_MS = 200;
+const MAX_VOTERS = 20_000;
+const MAX_POLLS = 50;
 
-/** What is longer travels for itself, once: a state stays under 4 KB whatever the document and the deeds. */
-const LONG = 1_000;
-const PARTS = ['document', 'deeds'] as const;
+/**
+ * Longer link parts are published once on their own topic, so a state stays under 4 KB regardless
+ * of the document and actions.
+ */
+const MAX_INLINE_CHARS = 1_000;
+const PAYLOAD_TOPICS = ['document', 'deeds'] as const;
 
-/** 64 hex digits, known to the presenter alone. */
-export function newSecret(): string {
+/** Returns 64 hex digits that only the presenter knows. */
+export function generateSecret(): string {
   return bytesToHex(randomBytes(32));
 }
 
-/** 20 hex digits. */
-export function roomOf(secret: string): string {
+/** Returns 20 hex digits derived from the secret's public key. */
+export function getRoomId(secret: string): string {
   return digest(ed25519.getPublicKey(hexToBytes(secret)));
 }
 
@@ -55,19 +67,24 @@ function digest(bytes: Uint8Array): string {
   return bytesToHex(sha256(bytes)).slice(0, 20);
 }
 
-interface Ends {
-  readonly onLine: (state: LineState) => void;
+interface ConnectionHandlers {
+  readonly onConnectionChange: (state: ConnectionState) => void;
   readonly onMessage: (topic: string, text: string) => void;
 }
 
-/** Comes back by itself for as long as it is not closed. What is said while the line is down is not said later. */
-function dial(broker: string, room: string, topics: readonly string[], ends: Ends) {
+/** Reconnects automatically until closed. Messages published while disconnected are dropped. */
+function connectToBroker(
+  broker: string,
+  room: string,
+  topics: readonly string[],
+  handlers: ConnectionHandlers,
+) {
   const root = `orrery/1/${room}/`;
   const client = mqtt.connect(broker, {
     clientId: `orrery${bytesToHex(randomBytes(8))}`,
     keepalive: 15,
     connectTimeout: 5_000,
-    // A hall comes back all at once.
+    // Random jitter, because a whole class reconnects at once.
     reconnectPeriod: 500 + 4 * (randomBytes(1)[0] ?? 0),
     queueQoSZero: false,
     resubscribe: false,
@@ -77,16 +94,18 @@ function dial(broker: string, room: string, topics: readonly string[], ends: End
   client.on('connect', () =>
     client.subscribe(
       topics.map((topic) => root + topic),
-      (error) => ends.onLine(error ? 'refused' : 'connected'),
+      (error) => handlers.onConnectionChange(error ? 'refused' : 'connected'),
     ),
   );
   client.on('error', (error) => {
     isRefused = 'code' in error && typeof error.code === 'number';
   });
-  client.on('close', () => ends.onLine(isRefused ? 'refused' : 'lost'));
-  client.on('message', (topic, bytes) => ends.onMessage(topic.slice(root.length), String(bytes)));
+  client.on('close', () => handlers.onConnectionChange(isRefused ? 'refused' : 'lost'));
+  client.on('message', (topic, bytes) =>
+    handlers.onMessage(topic.slice(root.length), String(bytes)),
+  );
   return {
-    say(topic: string, text: string, retain = false): void {
+    publish(topic: string, text: string, retain = false): void {
       if (client.connected) client.publish(root + topic, text, { retain });
     },
     async close(): Promise<void> {
@@ -96,7 +115,7 @@ function dial(broker: string, room: string, topics: readonly string[], ends: End
   };
 }
 
-function read<T>(schema: v.GenericSchema<unknown, T>, text: string): T | null {
+function parseMessage<T>(schema: v.GenericSchema<unknown, T>, text: string): T | null {
   try {
     return v.parse(schema, JSON.parse(text));
   } catch {
@@ -104,184 +123,205 @@ function read<T>(schema: v.GenericSchema<unknown, T>, text: string): T | null {
   }
 }
 
-export interface Leading {
-  show(showing: Showing): void;
-  /** Tells the class that it is over, and leaves nothing on the broker. */
+export interface PresenterSession {
+  show(showing: PresenterState): void;
+  /** Tells followers that the class is over, and clears the retained messages on the broker. */
   end(): Promise<void>;
 }
 
-/** `broker` = `ws://…` or `wss://…`, perhaps with name and password. Votes are only ever counted, in memory. */
-export function lead(
+/**
+ * `broker` is a `ws://` or `wss://` URL, optionally with username and password. Votes are only
+ * counted, in memory.
+ */
+export function startPresenting(
   broker: string,
   secret: string,
-  hear: { readonly line: Ends['onLine']; readonly tally: (tally: Tally) => void },
-): Leading {
+  listeners: {
+    readonly line: ConnectionHandlers['onConnectionChange'];
+    readonly tally: (tally: Tally) => void;
+  },
+): PresenterSession {
   const key = hexToBytes(secret);
   const publicKey = bytesToHex(ed25519.getPublicKey(key));
-  const seen = new Map<string, number>();
+  const lastSeenByVoter = new Map<string, number>();
   const polls = new Map<string, Map<string, string>>();
-  let current: Showing | null = null;
+  let current: PresenterState | null = null;
   let sent: string[] = [];
   let number = 0;
-  let repeat: ReturnType<typeof setTimeout> | undefined;
-  let told = '';
+  let repeatTimer: ReturnType<typeof setTimeout> | undefined;
+  let lastTallyJson = '';
 
-  const line = dial(broker, roomOf(secret), ['votes'], {
-    onLine(state) {
-      hear.line(state);
-      // The broker may have started anew.
+  const connection = connectToBroker(broker, getRoomId(secret), ['votes'], {
+    onConnectionChange(state) {
+      listeners.line(state);
+      // The broker may have restarted and lost its retained messages.
       sent = [];
       if (state === 'connected' && current !== null) show(current);
     },
     onMessage(_topic, text) {
-      const vote = read(voteSchema, text);
-      if (vote === null || (seen.size >= MOST_VOTERS && !seen.has(vote.voter))) return;
-      seen.set(vote.voter, Date.now());
+      const vote = parseMessage(voteSchema, text);
+      if (vote === null || (lastSeenByVoter.size >= MAX_VOTERS && !lastSeenByVoter.has(vote.voter)))
+        return;
+      lastSeenByVoter.set(vote.voter, Date.now());
       if (vote.choice !== '') polls.get(vote.poll)?.set(vote.voter, vote.choice);
     },
   });
 
-  function signed(showing: Showing | null): string {
-    // From the clock, so that it rises across a reload too.
+  function signState(showing: PresenterState | null): string {
+    // Based on the clock, so that it also increases across a reload.
     number = Math.max(number + 1, Date.now());
     const body = JSON.stringify({ number, showing });
     return `${publicKey}${bytesToHex(ed25519.sign(utf8ToBytes(body), key))}${body}`;
   }
 
-  function show(showing: Showing): void {
+  function show(showing: PresenterState): void {
     current = showing;
     if (showing.poll !== '' && !polls.has(showing.poll)) polls.set(showing.poll, new Map());
-    for (const old of [...polls.keys()].slice(0, -MOST_POLLS)) polls.delete(old);
+    for (const old of [...polls.keys()].slice(0, -MAX_POLLS)) polls.delete(old);
     const pieces = showing.link.split(/\?(.*)/s, 2).map((piece, i) => {
-      if (piece.length <= LONG) return piece;
-      if (sent[i] !== piece) line.say(PARTS[i] ?? '', piece, true);
+      if (piece.length <= MAX_INLINE_CHARS) return piece;
+      if (sent[i] !== piece) connection.publish(PAYLOAD_TOPICS[i] ?? '', piece, true);
       sent[i] = piece;
       return `@${digest(utf8ToBytes(piece))}`;
     });
-    line.say('state', signed({ ...showing, link: pieces.join('?') }), true);
-    clearTimeout(repeat);
-    repeat = setTimeout(() => show(showing), REPEAT);
+    connection.publish('state', signState({ ...showing, link: pieces.join('?') }), true);
+    clearTimeout(repeatTimer);
+    repeatTimer = setTimeout(() => show(showing), STATE_REPEAT_MS);
   }
 
-  const counting = setInterval(() => {
-    for (const [voter, at] of seen) if (Date.now() - at > 2.5 * PRESENCE) seen.delete(voter);
+  const tallyTimer = setInterval(() => {
+    for (const [voter, at] of lastSeenByVoter)
+      if (Date.now() - at > 2.5 * PRESENCE_INTERVAL_MS) lastSeenByVoter.delete(voter);
     const sums = [...polls].map(([poll, votes]) => {
       const sum = new Map<string, number>();
       for (const choice of votes.values()) sum.set(choice, (sum.get(choice) ?? 0) + 1);
       return [poll, Object.fromEntries(sum)] as const;
     });
-    const tally = { present: seen.size, polls: Object.fromEntries(sums) };
-    if (JSON.stringify(tally) !== told) hear.tally(tally);
-    told = JSON.stringify(tally);
-  }, TALLY);
+    const tally = { present: lastSeenByVoter.size, polls: Object.fromEntries(sums) };
+    if (JSON.stringify(tally) !== lastTallyJson) listeners.tally(tally);
+    lastTallyJson = JSON.stringify(tally);
+  }, TALLY_INTERVAL_MS);
 
   return {
     show,
     end() {
-      clearTimeout(repeat);
-      clearInterval(counting);
-      line.say('state', signed(null));
-      for (const topic of ['state', ...PARTS]) line.say(topic, '', true);
-      return line.close();
+      clearTimeout(repeatTimer);
+      clearInterval(tallyTimer);
+      connection.publish('state', signState(null));
+      for (const topic of ['state', ...PAYLOAD_TOPICS]) connection.publish(topic, '', true);
+      return connection.close();
     },
   };
 }
 
-export interface Following {
+export interface FollowerSession {
   /** Only the last choice for a poll counts. */
   vote(poll: string, choice: string): void;
   close(): Promise<void>;
 }
 
-/** `silent` = the broker is there, but the presenter is not. `unreadable` = the presenter speaks, but as another version does. */
-export type FollowState = LineState | 'silent' | 'unreadable' | 'over';
+/**
+ * `silent`: the broker is connected but the presenter is not. `unreadable`: the presenter uses an
+ * incompatible version.
+ */
+export type FollowState = ConnectionState | 'silent' | 'unreadable' | 'over';
 
-/** What all followers in one process have in common: a bench has a thousand, a phone one. */
-let lastOpened: { readonly text: string; readonly room: string } | null = null;
+/**
+ * Caches the last verified message for all followers in the process: a thousand in a benchmark, one
+ * on a phone.
+ */
+let lastVerified: { readonly text: string; readonly room: string } | null = null;
 
-/** The room whose key has signed a message; '' = none has. */
-function signerOf(text: string): string {
-  if (lastOpened?.text === text) return lastOpened.room;
+/** Returns the room whose key signed a message, or '' if the signature is invalid. */
+function getSigningRoom(text: string): string {
+  if (lastVerified?.text === text) return lastVerified.room;
   try {
     const [key, signature] = [hexToBytes(text.slice(0, 64)), hexToBytes(text.slice(64, 192))];
     if (!ed25519.verify(signature, utf8ToBytes(text.slice(192)), key)) return '';
-    lastOpened = { text, room: digest(key) };
-    return lastOpened.room;
+    lastVerified = { text, room: digest(key) };
+    return lastVerified.room;
   } catch {
     return '';
   }
 }
 
-/** `voter` is drawn by chance and says nothing of anybody; it keeps one phone from being counted twice. */
-export function follow(
+/**
+ * `voter` is a random id that identifies no person; it keeps one phone from being counted twice.
+ */
+export function startFollowing(
   broker: string,
   { room, voter }: { readonly room: string; readonly voter: string },
-  hear: { readonly line: (state: FollowState) => void; readonly show: (showing: Showing) => void },
-): Following {
-  const parts = new Map<string, string>();
-  let own = { poll: '', choice: '' };
+  listeners: {
+    readonly line: (state: FollowState) => void;
+    readonly show: (showing: PresenterState) => void;
+  },
+): FollowerSession {
+  const payloads = new Map<string, string>();
+  let ownVote = { poll: '', choice: '' };
   let newest = 0;
-  let waiting: Showing | null = null;
+  let waiting: PresenterState | null = null;
   let state: FollowState = 'connecting';
-  let silence: ReturnType<typeof setTimeout> | undefined;
+  let timeoutTimer: ReturnType<typeof setTimeout> | undefined;
 
-  function become(next: FollowState): void {
-    if (next !== state) hear.line(next);
+  function setState(next: FollowState): void {
+    if (next !== state) listeners.line(next);
     state = next;
-    clearTimeout(silence);
+    clearTimeout(timeoutTimer);
     if (next === 'connected' || next === 'unreadable')
-      silence = setTimeout(() => become('silent'), SILENCE);
+      timeoutTimer = setTimeout(() => setState('silent'), PRESENTER_TIMEOUT_MS);
   }
 
-  const sayVote = () => line.say('votes', JSON.stringify({ voter, ...own }));
+  const publishVote = () => connection.publish('votes', JSON.stringify({ voter, ...ownVote }));
 
-  /** As soon as all that it names is here. */
-  function pass(): void {
+  /** Delivers the pending state once all payloads that it refers to have arrived. */
+  function deliverWhenComplete(): void {
     if (waiting === null) return;
     const pieces = waiting.link
       .split(/\?(.*)/s, 2)
-      .map((piece) => (piece.startsWith('@') ? parts.get(piece.slice(1)) : piece));
+      .map((piece) => (piece.startsWith('@') ? payloads.get(piece.slice(1)) : piece));
     if (pieces.includes(undefined)) return;
-    hear.show({ ...waiting, link: pieces.join('?') });
+    listeners.show({ ...waiting, link: pieces.join('?') });
     waiting = null;
   }
 
-  const line = dial(broker, room, ['state', ...PARTS], {
-    onLine(next) {
-      become(next);
-      if (next === 'connected') sayVote();
+  const connection = connectToBroker(broker, room, ['state', ...PAYLOAD_TOPICS], {
+    onConnectionChange(next) {
+      setState(next);
+      if (next === 'connected') publishVote();
     },
     onMessage(topic, text) {
       if (topic !== 'state') {
-        parts.set(digest(utf8ToBytes(text)), text);
-        for (const old of [...parts.keys()].slice(0, -16)) parts.delete(old);
-        return pass();
+        payloads.set(digest(utf8ToBytes(text)), text);
+        for (const old of [...payloads.keys()].slice(0, -16)) payloads.delete(old);
+        return deliverWhenComplete();
       }
-      // What strangers say is worth no word: they could else disturb a whole hall.
-      if (signerOf(text) !== room) return;
+      // Messages from other signers are ignored silently; otherwise a stranger could disrupt a
+      // whole class.
+      if (getSigningRoom(text) !== room) return;
       const body = text.slice(192);
-      if ((read(numberSchema, body)?.number ?? Number.POSITIVE_INFINITY) <= newest) return;
-      const said = read(stateSchema, body);
-      if (said === null) return become('unreadable');
-      // Whoever was away, or has only just begun, has not heard what was voted.
-      if (newest === 0 || said.number - newest > 1.5 * REPEAT) sayVote();
-      newest = said.number;
-      become(said.showing === null ? 'over' : 'connected');
-      waiting = said.showing;
-      pass();
+      if ((parseMessage(sequenceSchema, body)?.number ?? Number.POSITIVE_INFINITY) <= newest)
+        return;
+      const message = parseMessage(stateSchema, body);
+      if (message === null) return setState('unreadable');
+      // A presenter that was away or has just started has not received the vote.
+      if (newest === 0 || message.number - newest > 1.5 * STATE_REPEAT_MS) publishVote();
+      newest = message.number;
+      setState(message.showing === null ? 'over' : 'connected');
+      waiting = message.showing;
+      deliverWhenComplete();
     },
   });
-  const presence = setInterval(sayVote, PRESENCE);
+  const presence = setInterval(publishVote, PRESENCE_INTERVAL_MS);
 
   return {
     vote(poll, choice) {
-      own = { poll, choice };
-      sayVote();
+      ownVote = { poll, choice };
+      publishVote();
     },
     close() {
       clearInterval(presence);
-      clearTimeout(silence);
-      return line.close();
+      clearTimeout(timeoutTimer);
+      return connection.close();
     },
   };
 }

@@ -1,14 +1,14 @@
 import { josa } from 'es-hangul';
 
 /**
- * Korean particles after names and numbers that are written in Latin script: what counts is how they
- * are read aloud. e1 is read 이일, so it takes 이, 을, 은, 으로 → 로.
+ * Picks Korean particles after names and numbers in Latin script, based on how they are pronounced.
+ * e1 is read 이일, so it takes 이, 을, 은, 으로 → 로.
  */
 
-const digits = ['영', '일', '이', '삼', '사', '오', '육', '칠', '팔', '구'];
+const DIGIT_READINGS = ['영', '일', '이', '삼', '사', '오', '육', '칠', '팔', '구'];
 
-/** Names of the letters; only their ends matter here. */
-const letters: Readonly<Record<string, string>> = {
+/** Korean names of the Latin letters. Only the last syllable matters here. */
+const LETTER_READINGS: Readonly<Record<string, string>> = {
   a: '에이',
   b: '비',
   c: '시',
@@ -37,8 +37,8 @@ const letters: Readonly<Record<string, string>> = {
   z: '제트',
 };
 
-/** Pairs as narrations write them, with the spelling that es-hangul knows. */
-const pairs = {
+/** Maps particle pairs as narrations write them to the spelling that es-hangul expects. */
+const PARTICLE_PAIRS = {
   '이/가': '이/가',
   '을/를': '을/를',
   '은/는': '은/는',
@@ -50,25 +50,28 @@ const pairs = {
   '이에요/예요': '이에요/예요',
   '이라/라': '이라/라',
 } as const;
-export type Particle = keyof typeof pairs;
+export type Particle = keyof typeof PARTICLE_PAIRS;
 
 export function isParticle(text: string): text is Particle {
-  return Object.hasOwn(pairs, text);
+  return Object.hasOwn(PARTICLE_PAIRS, text);
 }
 
-/** The particle alone, for a word as it is read. */
-export function particleAfter(reading: string, particle: Particle): string {
-  return josa.pick(reading, pairs[particle]);
+/** Returns only the particle that follows a given pronunciation. */
+export function pickParticle(reading: string, particle: Particle): string {
+  return josa.pick(reading, PARTICLE_PAIRS[particle]);
 }
 
-/** How a word ends when read aloud. Hangul reads as written; a digit and a letter by their names. */
-export function readingOf(word: string): string {
+/**
+ * Returns how the end of a word is pronounced. Hangul is read as written, digits and letters by
+ * their names.
+ */
+export function getKoreanReading(word: string): string {
   const last = word.trimEnd().at(-1)?.toLowerCase() ?? '';
-  if (last >= '0' && last <= '9') return digits[Number(last)] ?? '';
-  return letters[last] ?? word;
+  if (last >= '0' && last <= '9') return DIGIT_READINGS[Number(last)] ?? '';
+  return LETTER_READINGS[last] ?? word;
 }
 
 /** A word with its particle: `e1` and `이/가` give `e1이`. */
 export function withParticle(word: string, particle: Particle): string {
-  return `${word}${particleAfter(readingOf(word), particle)}`;
+  return `${word}${pickParticle(getKoreanReading(word), particle)}`;
 }

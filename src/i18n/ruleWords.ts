@@ -1,5 +1,5 @@
-/** Raft's rules that can be switched off, each in a sentence. */
-export const RULE_WORDS = {
+/** One-sentence descriptions of the Raft rules that can be switched off. */
+export const RULE_TEXTS = {
   en: {
     ownTermCommit: 'A leader counts copies only of entries of its own term.',
     oneVotePerTerm: 'A member votes once in a term.',

@@ -1,7 +1,7 @@
 /** The languages of the interface. */
 export type Lang = 'en' | 'ko';
 
-export interface Text {
+export interface LocalizedText {
   readonly en: string;
   readonly ko: string;
 }

@@ -1,8 +1,8 @@
 /**
- * An immutable list made for appending. Versions share one backing array: appending to the newest
- * version writes behind everybody else's end, so it costs O(1) and older versions stay as they were;
- * appending to an older version copies first. Copying a log array for every append was the largest
- * part of a checkpoint in the prototype.
+ * An immutable list optimized for appending. Versions share one backing array. Appending to the
+ * newest version writes past the end of all others, so it costs O(1) and leaves older versions
+ * unchanged. Appending to an older version copies first. Copying the log on every append would be
+ * the largest cost of a checkpoint.
  */
 export class AppendList<T> implements Iterable<T> {
   private constructor(
@@ -15,14 +15,14 @@ export class AppendList<T> implements Iterable<T> {
     return new AppendList(copy, copy.length);
   }
 
-  /** The item at `position`, or undefined outside of the list. */
+  /** Returns undefined if `position` is out of range. */
   at(position: number): T | undefined {
     return position >= 0 && position < this.length ? this.shared[position] : undefined;
   }
 
   /**
-   * The same object for all versions that share their items: what is derived from the items one by one can be kept
-   * for all of them. An item never changes once it stands in a list.
+   * The backing array, which is the same object for all versions that share items, so it can key a
+   * cache of per-item results. An item never changes once it is in a list.
    */
   get storage(): object {
     return this.shared;
@@ -39,12 +39,12 @@ export class AppendList<T> implements Iterable<T> {
     return new AppendList(target, target.length);
   }
 
-  /** The list without what stands at `length` and later. */
+  /** Returns the first `length` items. */
   truncate(length: number): AppendList<T> {
     return length >= this.length ? this : new AppendList(this.shared, Math.max(0, length));
   }
 
-  /** A list that starts at `start`; copies. */
+  /** Returns a copy without the first `start` items. */
   drop(start: number): AppendList<T> {
     return start <= 0 ? this : AppendList.of(this.slice(start));
   }
@@ -54,7 +54,7 @@ export class AppendList<T> implements Iterable<T> {
   }
 
   *[Symbol.iterator](): Iterator<T> {
-    for (let i = 0; i < this.length; i += 1) yield this.shared[i] as T; // within the length
+    for (let i = 0; i < this.length; i += 1) yield this.shared[i] as T; // the index is in range
   }
 
   toJSON(): T[] {

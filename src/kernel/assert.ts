@@ -1,15 +1,17 @@
-/** A broken invariant. It stops the run; the kernel adds the event that broke it. */
+/** Assertions for the simulation's invariants. */
+
+/** A violated invariant. It stops the run, and the kernel adds the event that violated it. */
 export class AssertionError extends Error {
   override readonly name = 'AssertionError';
 }
 
-/** States an invariant in the positive; it stays on in production. */
+/** The message states the invariant positively. Assertions stay enabled in production. */
 export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new AssertionError(message);
 }
 
-/** The same for what every event asks: the text is put together only when it is needed. */
-export function broken(message: string): never {
+/** Like `assert`, for hot paths: the caller builds the message only on failure. */
+export function failInvariant(message: string): never {
   throw new AssertionError(message);
 }
 

@@ -1,29 +1,29 @@
 /**
- * Stateless random draws. A draw depends only on the run's seed, the name of a stream and a counter
- * that the stream's owner keeps, so a new entity never shifts anybody else's luck.
+ * Stateless random numbers. A number depends only on the run's seed, a stream name and a counter
+ * that the stream's owner keeps, so adding an entity never changes another entity's numbers.
  */
 
-/** Returns a uniform unsigned 32-bit integer for draw number `n` of `stream` under `seed`. */
-export function draw(seed: number, stream: string, n: number): number {
+/** Returns the `n`th uniform unsigned 32-bit integer of `stream` under `seed`. */
+export function randomUint32(seed: number, stream: string, n: number): number {
   return mix(mix(hashText(stream) ^ mix(seed | 0)) + Math.imul(n | 0, 0x9e3779b1)) >>> 0;
 }
 
 /** Returns a uniform number in [0, 1) with 32 bits of resolution. */
-export function drawFraction(seed: number, stream: string, n: number): number {
-  return draw(seed, stream, n) / 4294967296;
+export function randomFraction(seed: number, stream: string, n: number): number {
+  return randomUint32(seed, stream, n) / 4294967296;
 }
 
 /** Returns a uniform integer in [min, max], both included. */
-export function drawInteger(
+export function randomInteger(
   seed: number,
   stream: string,
   n: number,
   range: { readonly min: number; readonly max: number },
 ): number {
-  return range.min + Math.floor(drawFraction(seed, stream, n) * (range.max - range.min + 1));
+  return range.min + Math.floor(randomFraction(seed, stream, n) * (range.max - range.min + 1));
 }
 
-// The finaliser of MurmurHash3 (public domain): every input bit reaches every output bit.
+// The MurmurHash3 finalizer (public domain): every input bit affects every output bit.
 function mix(value: number): number {
   let h = value | 0;
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b);
@@ -31,15 +31,15 @@ function mix(value: number): number {
   return h ^ (h >>> 16);
 }
 
-// Hashing a stream's name is the dearest part of a draw and names recur, so results are kept.
-const hashes = new Map<string, number>();
+// Hashing the stream name is the most expensive step and names recur, so the hashes are cached.
+const streamHashCache = new Map<string, number>();
 
 function hashText(text: string): number {
-  const known = hashes.get(text);
-  if (known !== undefined) return known;
+  const cached = streamHashCache.get(text);
+  if (cached !== undefined) return cached;
   let h = 0x811c9dc5;
   for (let i = 0; i < text.length; i += 1) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193);
   const hash = mix(h);
-  hashes.set(text, hash);
+  streamHashCache.set(text, hash);
   return hash;
 }

@@ -1,65 +1,71 @@
+/** Applies a component's effects to the world. */
+
 import { unreachable } from './assert';
-import { Cells } from './cells';
+import { LinkedMap } from './cells';
 import type {
-  Call,
+  CallEffect,
+  CurrentEvent,
   Delivery,
   Effect,
   EntityId,
   EventId,
   Note,
-  Occurrence,
-  Pending,
-  Routed,
+  OutgoingMessage,
+  PendingEvent,
   System,
   WakeBody,
   World,
 } from './types';
 
-/** A world while one event is applied to it. Nobody else has seen it yet. */
+/**
+ * A mutable world, used only while one event is being applied and before any other code sees it.
+ */
 export type WorldDraft<N> = { -readonly [K in keyof World<N>]: World<N>[K] };
 
-/** What applying effects gives, besides what it does to the draft's queue and network. */
-export interface Applied {
-  readonly timers: Cells<number>;
+/** The result of applying effects, apart from the changes to the draft's queue and network. */
+export interface AppliedEffects {
+  readonly timers: LinkedMap<number>;
   readonly notes: readonly Note[];
-  /** Events that were needed besides the one that was delivered. */
+  /** Causes in addition to the delivered event. */
   readonly causes: readonly EventId[];
-  /** Still to be made. */
-  readonly calls: readonly Call[] | null;
+  /** Calls that the caller still has to make. */
+  readonly calls: readonly CallEffect[] | null;
 }
 
-const NOTHING: readonly Note[] = [];
-const NOBODY: readonly EventId[] = [];
+const NO_NOTES: readonly Note[] = [];
+const NO_CAUSES: readonly EventId[] = [];
 
-/** Carries out what `entity` wants after it has reacted to `event`. */
+/** Applies the effects that `entity` returned for `event`. */
 export function applyEffects<N>(
   system: System<N>,
   draft: WorldDraft<N>,
   entity: EntityId,
-  before: Cells<number>,
+  before: LinkedMap<number>,
   effects: readonly Effect[],
-  event: Occurrence,
-): Applied {
-  if (effects.length === 0) return { timers: before, notes: NOTHING, causes: NOBODY, calls: null };
+  event: CurrentEvent,
+): AppliedEffects {
+  if (effects.length === 0)
+    return { timers: before, notes: NO_NOTES, causes: NO_CAUSES, calls: null };
   let { queue, posted, network } = draft;
   let timers = before;
   let notes: Note[] | null = null;
   let causes: EventId[] | null = null;
-  let calls: Call[] | null = null;
-  const because: readonly EventId[] = [event.id];
+  let calls: CallEffect[] | null = null;
+  const baseCauses: readonly EventId[] = [event.id];
   for (const effect of effects) {
     switch (effect.kind) {
       case 'send': {
-        const message: Routed = {
+        const message: OutgoingMessage = {
           now: event.at,
           from: entity,
-          to: system.resolve(draft, effect.to),
+          to: system.resolveAddress(draft, effect.to),
           body: effect.body,
-          causes: effect.causes === undefined ? because : mergeCauses(because, effect.causes),
+          causes: effect.causes === undefined ? baseCauses : mergeCauses(baseCauses, effect.causes),
         };
         const [next, deliveries] = system.network.route(network, message);
         network = next;
-        for (const delivery of deliveries) queue = queue.push(sent(message, delivery, posted++));
+        for (const delivery of deliveries)
+          queue = queue.push(toPendingEvent(message, delivery, posted++));
         break;
       }
       case 'timer': {
@@ -72,7 +78,7 @@ export function applyEffects<N>(
           from: entity,
           to: entity,
           body: effect.body,
-          causes: effect.causes === undefined ? because : mergeCauses(because, effect.causes),
+          causes: effect.causes === undefined ? baseCauses : mergeCauses(baseCauses, effect.causes),
           key: effect.key,
         });
         break;
@@ -83,7 +89,7 @@ export function applyEffects<N>(
         break;
       }
       case 'cancelAll': {
-        timers = Cells.none();
+        timers = LinkedMap.empty();
         break;
       }
       case 'cancel': {
@@ -108,25 +114,28 @@ export function applyEffects<N>(
   draft.network = network;
   return {
     timers,
-    notes: notes ?? NOTHING,
-    causes: causes ?? NOBODY,
+    notes: notes ?? NO_NOTES,
+    causes: causes ?? NO_CAUSES,
     calls,
   };
 }
 
-/** An input was handled later than it came: what it has made a component do since `from` is due to it as well. */
+/**
+ * Adds a cause to the sends and timers from index `from` on, for an input that was handled later
+ * than it arrived.
+ */
 export function addCause(effects: Effect[], from: number, cause: EventId): void {
   for (const [i, effect] of effects.entries())
     if (i >= from && (effect.kind === 'send' || effect.kind === 'timer'))
       effects[i] = { ...effect, causes: [...(effect.causes ?? []), cause] };
 }
 
-/** What waits in the queue for a message that was sent, by what it meets on its way. */
-export function sent(
-  { now, from, to, body, causes }: Routed,
+/** Builds the queue entry for a routed message. */
+export function toPendingEvent(
+  { now, from, to, body, causes }: OutgoingMessage,
   delivery: Delivery,
   seq: number,
-): Pending {
+): PendingEvent {
   switch (delivery.fate) {
     case 'arrives': {
       const at = now + delivery.after;
@@ -134,9 +143,19 @@ export function sent(
     }
     case 'dropped': {
       const { after, reason } = delivery;
-      const ended = droppedBody(body, reason, now, after * 2);
+      const droppedEventBody = createDroppedBody(body, reason, now, after * 2);
       const at = now + after;
-      return { at, seq, kind: 'dropped', sentAt: now, from, to, body: ended, causes, key: '' };
+      return {
+        at,
+        seq,
+        kind: 'dropped',
+        sentAt: now,
+        from,
+        to,
+        body: droppedEventBody,
+        causes,
+        key: '',
+      };
     }
     case 'told':
       return { at: now, seq, kind: 'timer', sentAt: now, from, to, body, causes, key: '' };
@@ -149,31 +168,34 @@ export function sent(
   }
 }
 
-/** What an event of kind `dropped` carries: the message that did not arrive, and why. */
+/** The body of a `dropped` event: the lost message and the reason. */
 export interface DroppedBody {
   readonly type: 'dropped';
   readonly reason: string;
-  readonly message: Occurrence['body'];
-  /** When it left, and when it would have arrived. */
+  readonly message: CurrentEvent['body'];
+  /** When the message was sent, and when it would have arrived. */
   readonly sentAt: number;
   readonly dueAt: number;
 }
 
-export function droppedBody(
-  message: Occurrence['body'],
+export function createDroppedBody(
+  message: CurrentEvent['body'],
   reason: string,
   sentAt: number,
-  flight: number,
+  transitMicros: number,
 ): DroppedBody {
-  return { type: 'dropped', reason, message, sentAt, dueAt: sentAt + flight };
+  return { type: 'dropped', reason, message, sentAt, dueAt: sentAt + transitMicros };
 }
 
-/** Union of two lists of event ids, ascending, each once; ids below zero mean "not from this run". */
+/**
+ * Returns the sorted union of two lists of event IDs. Negative IDs mean "not from this run" and are
+ * dropped.
+ */
 export function mergeCauses(
   first: readonly EventId[],
   second: readonly EventId[],
 ): readonly EventId[] {
   if (second.length === 0) return first;
-  const all = new Set([...first, ...second].filter((id) => id >= 0));
-  return [...all].sort((a, b) => a - b);
+  const unique = new Set([...first, ...second].filter((id) => id >= 0));
+  return [...unique].sort((a, b) => a - b);
 }

@@ -1,8 +1,8 @@
 import { assert } from './assert';
 
 /**
- * A persistent priority queue: a leftist heap (Crane, 1972). Pushing and popping cost O(log n) and
- * leave every older version as it was, so a checkpoint of the queue is a reference.
+ * A persistent priority queue, implemented as a leftist heap (Crane, 1972). Push and pop cost O(log
+ * n) and leave older versions unchanged, so a checkpoint of the queue is just a reference.
  */
 export interface Ordered {
   readonly at: number;
@@ -33,7 +33,7 @@ export class Heap<T extends Ordered> {
     return new Heap(merge({ item, rank: 1, left: null, right: null }, this.root), this.size + 1);
   }
 
-  /** The heap without its first item. */
+  /** Returns the heap without its first item. */
   pop(): Heap<T> {
     assert(this.root !== null, 'the queue holds an item');
     return new Heap(merge(this.root.left, this.root.right), this.size - 1);
@@ -41,11 +41,11 @@ export class Heap<T extends Ordered> {
 
   /** All items, in no particular order. */
   *items(): Generator<T> {
-    const open: Tree<T>[] = this.root === null ? [] : [this.root];
-    for (let tree = open.pop(); tree !== undefined; tree = open.pop()) {
+    const stack: Tree<T>[] = this.root === null ? [] : [this.root];
+    for (let tree = stack.pop(); tree !== undefined; tree = stack.pop()) {
       yield tree.item;
-      if (tree.left !== null) open.push(tree.left);
-      if (tree.right !== null) open.push(tree.right);
+      if (tree.left !== null) stack.push(tree.left);
+      if (tree.right !== null) stack.push(tree.right);
     }
   }
 
@@ -67,10 +67,10 @@ function merge<T extends Ordered>(a: Tree<T> | null, b: Tree<T> | null): Tree<T>
   if (a === null) return b;
   if (b === null) return a;
   const first = a.item.at < b.item.at || (a.item.at === b.item.at && a.item.seq < b.item.seq);
-  return first ? joined(a, merge(a.right, b)) : joined(b, merge(b.right, a));
+  return first ? joinTrees(a, merge(a.right, b)) : joinTrees(b, merge(b.right, a));
 }
 
-function joined<T>(top: Tree<T>, right: Tree<T> | null): Tree<T> {
+function joinTrees<T>(top: Tree<T>, right: Tree<T> | null): Tree<T> {
   const left = top.left;
   const shortLeft = left === null || (right !== null && left.rank < right.rank);
   return shortLeft

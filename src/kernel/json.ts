@@ -1,7 +1,12 @@
-/** JSON with sorted keys, without undefined fields and functions: equal values give equal text everywhere. */
+/** Canonical JSON serialization and structural equality. */
+
+/**
+ * Serializes with sorted keys, omitting undefined fields and functions, so that equal values give
+ * equal text everywhere.
+ */
 export function canonicalJson(value: unknown): string {
-  if (value === null || typeof value !== 'object') return scalar(value);
-  // Whole worlds and traces pass here: pairs and lists in between would be most of the work.
+  if (value === null || typeof value !== 'object') return stringifyScalar(value);
+  // Whole worlds and traces pass through here, so intermediate arrays would dominate the cost.
   if (Array.isArray(value)) {
     let items = '[';
     for (let i = 0; i < value.length; i += 1)
@@ -11,53 +16,56 @@ export function canonicalJson(value: unknown): string {
   if ('toJSON' in value && typeof value.toJSON === 'function') return canonicalJson(value.toJSON());
   let fields = '';
   const values = Object.values(value);
-  for (const { at, first, later } of orderOf(Object.keys(value))) {
-    const field = values[at];
+  for (const { index, firstPrefix, laterPrefix } of getSortedFields(Object.keys(value))) {
+    const field = values[index];
     if (field === undefined || typeof field === 'function') continue;
-    fields += (fields === '' ? first : later) + canonicalJson(field);
+    fields += (fields === '' ? firstPrefix : laterPrefix) + canonicalJson(field);
   }
   return fields === '' ? '{}' : `${fields}}`;
 }
 
-/** Where a field stands among an object's own, and what is written before its value as the first or a later one. */
-interface Field {
-  readonly at: number;
-  readonly first: string;
-  readonly later: string;
+/**
+ * A field's index among the object's values, and the text that precedes its value as the first
+ * field or a later one.
+ */
+interface FieldOrder {
+  readonly index: number;
+  readonly firstPrefix: string;
+  readonly laterPrefix: string;
 }
 
-/** Most objects have the keys of many others, so the last few orders are kept for each first key. */
-const orders = new Map<string | undefined, { keys: string[]; fields: Field[] }[]>();
-const KEPT = { firstKeys: 1_000, each: 32, keys: 64 };
+/** Many objects have the same keys, so the most recent sort orders are cached per first key. */
+const keyOrderCache = new Map<string | undefined, { keys: string[]; fields: FieldOrder[] }[]>();
+const CACHE_LIMITS = { firstKeys: 1_000, ordersPerKey: 32, keys: 64 };
 
-function orderOf(keys: string[]): readonly Field[] {
-  const known = orders.get(keys[0]) ?? [];
-  for (const one of known)
-    if (one.keys.length === keys.length && one.keys.every((key, i) => key === keys[i]))
-      return one.fields;
+function getSortedFields(keys: string[]): readonly FieldOrder[] {
+  const cached = keyOrderCache.get(keys[0]) ?? [];
+  for (const entry of cached)
+    if (entry.keys.length === keys.length && entry.keys.every((key, i) => key === keys[i]))
+      return entry.fields;
   const fields = keys
     .map((key, at) => ({ key, at, name: `${JSON.stringify(key)}:` }))
     .sort((a, b) => (a.key < b.key ? -1 : 1))
-    .map(({ at, name }) => ({ at, first: `{${name}`, later: `,${name}` }));
-  if (orders.size >= KEPT.firstKeys) orders.clear();
-  if (keys.length <= KEPT.keys)
-    orders.set(keys[0], [...known.slice(1 - KEPT.each), { keys, fields }]);
+    .map(({ at, name }) => ({ index: at, firstPrefix: `{${name}`, laterPrefix: `,${name}` }));
+  if (keyOrderCache.size >= CACHE_LIMITS.firstKeys) keyOrderCache.clear();
+  if (keys.length <= CACHE_LIMITS.keys)
+    keyOrderCache.set(keys[0], [...cached.slice(1 - CACHE_LIMITS.ordersPerKey), { keys, fields }]);
   return fields;
 }
 
-/** What JSON would escape, or may: halves of a pair of surrogates. */
-const SPECIAL = /[^ !#-[\]-\ud7ff]/;
+/** Characters that JSON escapes or might escape, including surrogate halves. */
+const NEEDS_ESCAPE_PATTERN = /[^ !#-[\]-\ud7ff]/;
 
-function scalar(value: unknown): string {
-  if (typeof value === 'string' && !SPECIAL.test(value)) return `"${value}"`;
+function stringifyScalar(value: unknown): string {
+  if (typeof value === 'string' && !NEEDS_ESCAPE_PATTERN.test(value)) return `"${value}"`;
   if (value === null || typeof value === 'boolean') return String(value);
   if (value === undefined) return 'null';
-  // JSON has no infinity; a text keeps it apart from null.
+  // JSON has no infinity. A string keeps it distinct from null.
   if (typeof value === 'number') return Number.isFinite(value) ? String(value) : `"${value}"`;
   return JSON.stringify(value);
 }
 
-/** Whether two JSON values say the same, whatever the order of their fields; an undefined field is none. */
+/** Compares JSON values structurally, ignoring field order and undefined fields. */
 export function isSameJson(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;

@@ -1,7 +1,7 @@
 /**
- * The only file that knows how XState runs inside the simulation. Machines are transitioned as pure
- * functions through one inert scope; XState's public `transition()` builds an actor for each call, which
- * costs twice as much (a test checks that both agree).
+ * Runs XState machines inside the simulation; no other file knows how. Machines are transitioned as
+ * pure functions through one inert scope. XState's public `transition()` builds an actor for each
+ * call, which costs twice as much (a test checks that both agree).
  */
 import {
   type AnyActorScope,
@@ -13,23 +13,23 @@ import {
   type setup as XStateSetup,
 } from 'xstate';
 import { AssertionError, assert } from './assert';
-import type { Component, Effect, Occurrence } from './types';
+import type { Component, CurrentEvent, Effect } from './types';
 
 export { assign };
 
 /**
- * XState's `setup` for machines that do nothing but change state: its own also hands out every kind of action,
- * and with them the code of actors, which no machine here may use.
+ * A minimal version of XState's `setup`, for machines that only change state. The real one also
+ * provides every kind of action, and so bundles the actor code that no machine here may use.
  */
-export const setup = (({ schemas: _schemas, types: _types, ...implementations }: Given) => ({
+export const setup = (({ schemas: _schemas, types: _types, ...implementations }: SetupOptions) => ({
   createMachine: (config: object) => createMachine(config as never, implementations as never),
 })) as unknown as typeof XStateSetup;
-interface Given {
+interface SetupOptions {
   readonly schemas?: unknown;
   readonly types?: unknown;
 }
 
-/** What of a statechart is kept: its active states and its data. */
+/** The stored part of a statechart: its active states and its context. */
 export interface ChartState<C> {
   readonly value: StateValue;
   readonly context: C;
@@ -45,65 +45,74 @@ export interface Chart<C, E extends ChartEvent> {
   transition(state: ChartState<C>, event: E): readonly [ChartState<C>, readonly Effect[]];
   /** Whether the chart would take a transition for this event now. */
   can(state: ChartState<C>, event: E): boolean;
-  /** Id of the transition that the chart would take, as `shape.ts` names them; '' = none. */
-  taken(state: ChartState<C>, event: E): string;
-  /** What a named guard says now. The simulation's guards look at the data only. */
-  holds(guard: string, state: ChartState<C>): boolean;
+  /**
+   * Returns the ID of the transition that the chart would take (see `formatTransitionId`); '' =
+   * none.
+   */
+  getTransitionId(state: ChartState<C>, event: E): string;
+  /** Evaluates a named guard. The simulation's guards read only the context. */
+  evaluateGuard(guard: string, state: ChartState<C>): boolean;
 }
 
-/** Compiles a machine once; throws at once when it uses what the simulation does not allow. */
-export function chart<C, E extends ChartEvent>(machine: AnyStateMachine): Chart<C, E> {
+/**
+ * Compiles a machine. Throws immediately if it uses features that the simulation does not allow.
+ */
+export function createChart<C, E extends ChartEvent>(machine: AnyStateMachine): Chart<C, E> {
   assert(
     Object.keys(machine.implementations.actors).length === 0,
     'a simulation machine invokes no actors',
   );
   const collected: CollectedAction[] = [];
-  const scope = inertScope(machine, collected);
+  const scope = createInertScope(machine, collected);
   const run = (work: () => Snapshot): readonly [ChartState<C>, readonly Effect[]] => {
     collected.length = 0;
     const { value, context } = work();
-    // The machine's own context type; XState's general signature has lost it.
+    // XState's general signature loses the machine's context type.
     return [{ value, context: context as C }, collected.flatMap(toEffect)];
   };
   return {
     machine,
     start: (input) => run(() => machine.getInitialSnapshot(scope, input)),
     transition: (state, event) =>
-      run(() => machine.transition(resolve(machine, state), event, scope)),
-    can: (state, event) => resolve(machine, state).can(event),
-    taken: (state, event) => {
-      const [first] = machine.getTransitionData(resolve(machine, state), event) ?? [];
+      run(() => machine.transition(resolveSnapshot(machine, state), event, scope)),
+    can: (state, event) => resolveSnapshot(machine, state).can(event),
+    getTransitionId: (state, event) => {
+      const [first] = machine.getTransitionData(resolveSnapshot(machine, state), event) ?? [];
       if (first === undefined) return '';
       const { source } = first;
       const alternatives = source.transitions.get(first.eventType) ?? [];
-      return transitionId(source.path, first.eventType, alternatives.indexOf(first));
+      return formatTransitionId(source.path, first.eventType, alternatives.indexOf(first));
     },
-    holds: (guard, { context }) => {
+    evaluateGuard: (guard, { context }) => {
       const check = machine.implementations.guards[guard];
       assert(typeof check === 'function', `the machine has a guard ${guard}`);
-      // Guards of simulation machines read nothing but the context.
-      return (check as (given: { context: unknown }) => boolean)({ context });
+      // Guards of simulation machines read only the context.
+      return (check as (args: { context: unknown }) => boolean)({ context });
     },
   };
 }
 
-/** `follower:TIMER_FIRED:0`: source, event, position among the alternatives. */
-export function transitionId(source: readonly string[], event: string, position: number): string {
+/** Formats source, event and index among the alternatives, as in `follower:TIMER_FIRED:0`. */
+export function formatTransitionId(
+  source: readonly string[],
+  event: string,
+  position: number,
+): string {
   return `${source.join('.')}:${event}:${position}`;
 }
 
-/** The ways of a chart that has no data: each one is asked for once, and remembered. */
-export function waysOf<S extends string, T extends string>({
+/** Returns a cached next-state function for a chart without context. */
+export function memoizeTransitions<S extends string, T extends string>({
   transition,
 }: Chart<unknown, { readonly type: T }>): (state: S, type: T) => S {
-  const known = new Map<string, S>();
+  const cache = new Map<string, S>();
   return (state, type) => {
-    const way = `${state} ${type}`;
-    let next = known.get(way);
+    const key = `${state} ${type}`;
+    let next = cache.get(key);
     if (next === undefined) {
       const [after] = transition({ value: state, context: {} }, { type });
-      next = after.value as S; // the chart's states
-      known.set(way, next);
+      next = after.value as S; // `S` is the chart's state type
+      cache.set(key, next);
     }
     return next;
   };
@@ -111,7 +120,7 @@ export function waysOf<S extends string, T extends string>({
 
 type Snapshot = ReturnType<AnyStateMachine['transition']>;
 
-function resolve(machine: AnyStateMachine, state: ChartState<unknown>): Snapshot {
+function resolveSnapshot(machine: AnyStateMachine, state: ChartState<unknown>): Snapshot {
   return machine.resolveState({ value: state.value, context: state.context });
 }
 
@@ -120,8 +129,8 @@ interface CollectedAction {
   readonly params: unknown;
 }
 
-/** One scope that never runs anything: its executor only collects. */
-function inertScope(machine: AnyStateMachine, collected: CollectedAction[]): AnyActorScope {
+/** Creates a scope that never runs anything. Its executor only collects actions. */
+function createInertScope(machine: AnyStateMachine, collected: CollectedAction[]): AnyActorScope {
   const actor = createActor(machine);
   return {
     self: actor,
@@ -138,13 +147,14 @@ function inertScope(machine: AnyStateMachine, collected: CollectedAction[]): Any
   };
 }
 
-/** Translates what a machine wants done; delays of simulation machines are in microseconds. */
+/** Converts a machine action to effects. Delays in simulation machines are in microseconds. */
 function toEffect({ type, params }: CollectedAction): Effect[] {
-  // The shapes are XState's own (actions/raise.ts, actions/cancel.ts) or our house actions'.
-  const given = (params ?? {}) as Record<string, unknown>;
+  // The parameter shapes are XState's own (actions/raise.ts, actions/cancel.ts) or those of our
+  // `send` and `note` actions.
+  const args = (params ?? {}) as Record<string, unknown>;
   switch (type) {
     case 'xstate.raise': {
-      const { id, delay, event } = given as {
+      const { id, delay, event } = args as {
         id?: string;
         delay?: number;
         event: { type: string };
@@ -153,16 +163,16 @@ function toEffect({ type, params }: CollectedAction): Effect[] {
       return [{ kind: 'timer', key: id ?? event.type, after: delay, body: event }];
     }
     case 'xstate.cancel':
-      return [{ kind: 'cancel', key: String(given.sendId) }];
+      return [{ kind: 'cancel', key: String(args.sendId) }];
     case 'send':
-      return [{ kind: 'send', to: String(given.to), body: given.body as { type: string } }];
+      return [{ kind: 'send', to: String(args.to), body: args.body as { type: string } }];
     case 'note':
       return [
         {
           kind: 'note',
-          reason: String(given.reason),
-          about: String(given.about),
-          data: (given.data ?? {}) as Record<string, unknown>,
+          reason: String(args.reason),
+          about: String(args.about),
+          data: (args.data ?? {}) as Record<string, unknown>,
         },
       ];
     default:
@@ -171,7 +181,7 @@ function toEffect({ type, params }: CollectedAction): Effect[] {
 }
 
 /** Adapts a whole machine to a component: every event goes to the chart. */
-export function fromMachine<C>(machine: AnyStateMachine): Component<ChartState<C>> {
-  const compiled = chart<C, ChartEvent>(machine);
-  return { react: (state, event: Occurrence) => compiled.transition(state, event.body) };
+export function machineToComponent<C>(machine: AnyStateMachine): Component<ChartState<C>> {
+  const compiled = createChart<C, ChartEvent>(machine);
+  return { react: (state, event: CurrentEvent) => compiled.transition(state, event.body) };
 }

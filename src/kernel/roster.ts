@@ -1,29 +1,36 @@
-import { broken } from './assert';
+import { failInvariant } from './assert';
 import { Vector } from './vector';
 
 /**
- * A persistent map whose keys are known from the start, such as the entities of a run: versions share the keys, and
- * a version costs two short arrays. In byte order of the keys (names are ASCII).
+ * A persistent map whose keys are fixed from the start, such as the entities of a run. Versions
+ * share the keys, and each version costs two short arrays. Iteration is in byte order of the keys
+ * (names are ASCII).
  */
-export class Roster<V> implements Iterable<readonly [string, V]> {
+export class FixedKeyMap<V> implements Iterable<readonly [string, V]> {
   private constructor(
     private readonly positions: ReadonlyMap<string, number>,
     private readonly items: Vector<V>,
-    /** Many of a kind, kept as one: a change of anybody else does not copy them. Their positions are negative. */
+    /**
+     * Numerous values of one kind, stored separately so that changing another value does not copy
+     * them. Their positions are negative.
+     */
     private readonly fleet: Vector<V>,
-    /** Keys by what they begin with, as far as somebody has asked; all versions share it. */
+    /** Cache of the keys for each prefix that has been queried, shared by all versions. */
     private readonly groups = new Map<string, readonly string[]>(),
   ) {}
 
-  /** Of several values of one key the last one counts. */
-  static of<V>(entries: Iterable<readonly [string, V]>, fleet?: ReadonlySet<string>): Roster<V> {
+  /** If a key is repeated, the last value wins. */
+  static of<V>(
+    entries: Iterable<readonly [string, V]>,
+    bulkKeys?: ReadonlySet<string>,
+  ): FixedKeyMap<V> {
     const sorted = [...new Map(entries)].sort(([a], [b]) => (a < b ? -1 : 1));
     const single: V[] = [];
     const many: V[] = [];
     const positions = new Map<string, number>();
     for (const [key, value] of sorted)
-      positions.set(key, fleet?.has(key) ? -many.push(value) : single.push(value) - 1);
-    return new Roster(positions, Vector.of(single), Vector.of(many));
+      positions.set(key, bulkKeys?.has(key) ? -many.push(value) : single.push(value) - 1);
+    return new FixedKeyMap(positions, Vector.of(single), Vector.of(many));
   }
 
   private at(position: number): V | undefined {
@@ -35,32 +42,32 @@ export class Roster<V> implements Iterable<readonly [string, V]> {
     return position === undefined ? undefined : this.at(position);
   }
 
-  /** With another value of a known key. */
-  with(key: string, value: V): Roster<V> {
+  /** Replaces the value of an existing key. */
+  with(key: string, value: V): FixedKeyMap<V> {
     const position = this.positions.get(key);
-    if (position === undefined) broken(`${key} was there from the start`);
+    if (position === undefined) failInvariant(`${key} was there from the start`);
     const { positions, items, fleet, groups } = this;
     return position < 0
-      ? new Roster(positions, items, fleet.with(~position, value), groups)
-      : new Roster(positions, items.with(position, value), fleet, groups);
+      ? new FixedKeyMap(positions, items, fleet.with(~position, value), groups)
+      : new FixedKeyMap(positions, items.with(position, value), fleet, groups);
   }
 
   keys(): IterableIterator<string> {
     return this.positions.keys();
   }
 
-  /** Values of the keys that begin so, in the order of the keys. */
-  under(prefix: string): V[] {
+  /** Returns the values in key order. */
+  valuesWithPrefix(prefix: string): V[] {
     let keys = this.groups.get(prefix);
     if (keys === undefined) {
       keys = [...this.positions.keys()].filter((key) => key.startsWith(prefix));
       this.groups.set(prefix, keys);
     }
-    return keys.map((key) => this.get(key) as V); // they are keys of this very map
+    return keys.map((key) => this.get(key) as V); // the keys come from this map
   }
 
   *[Symbol.iterator](): Iterator<readonly [string, V]> {
-    for (const [key, position] of this.positions) yield [key, this.at(position) as V]; // within the list
+    for (const [key, position] of this.positions) yield [key, this.at(position) as V]; // the position is in range
   }
 
   toJSON(): Record<string, V> {

@@ -1,38 +1,46 @@
+/** Fires a run's scripted inputs, at their times or when their conditions hold. */
+
 import type {
   Body,
-  Fired,
-  Pending,
+  PendingEvent,
   Script,
   ScriptEntry,
+  ScriptFiring,
   ScriptState,
   SimEvent,
   System,
   World,
 } from './types';
 
-/** The script before anything has fired. */
-export function startScript<N>({ conditional }: Script<N>): ScriptState {
+/** Returns the state before any entry has fired. */
+export function createScriptState<N>({ conditional }: Script<N>): ScriptState {
   return { next: 0, waiting: conditional.map((_, position) => position), fired: {} };
 }
 
-/** The scripted entry that is due no later than `before`, as something to deliver. */
-export function dueEntry<N>(
+/** Returns the next timed entry as a pending event, if it is due no later than `before`. */
+export function findDueEntry<N>(
   system: System<N>,
   world: World<N>,
   before: number,
-): { readonly at: number; readonly pending: Pending; readonly script: ScriptState } | null {
+): { readonly at: number; readonly pending: PendingEvent; readonly script: ScriptState } | null {
   const entry = system.script.timed[world.script.next];
   if (entry === undefined || entry.at === null || entry.at > before) return null;
   const at = Math.max(entry.at, world.at);
   return {
     at,
-    pending: scripted(entry, at, world.posted, []),
+    pending: createScriptEvent(entry, at, world.posted, []),
     script: { ...world.script, next: world.script.next + 1 },
   };
 }
 
-/** Asks the waiting conditions after `event` and posts what they release. */
-export function noteConditions<N>(system: System<N>, world: World<N>, event: SimEvent): World<N> {
+/**
+ * Evaluates the waiting conditions after `event`, and enqueues the entries whose condition holds.
+ */
+export function fireConditionalEntries<N>(
+  system: System<N>,
+  world: World<N>,
+  event: SimEvent,
+): World<N> {
   if (world.script.waiting.length === 0) return world;
   let current = world;
   for (const index of world.script.waiting) {
@@ -44,7 +52,7 @@ export function noteConditions<N>(system: System<N>, world: World<N>, event: Sim
       waiting: current.script.waiting.filter((waiting) => waiting !== index),
       fired:
         entry.body === null
-          ? record(current.script, entry.name, { event: event.id, at })
+          ? recordFiring(current.script, entry.name, { event: event.id, at })
           : current.script.fired,
     };
     current =
@@ -53,26 +61,26 @@ export function noteConditions<N>(system: System<N>, world: World<N>, event: Sim
         : {
             ...current,
             script,
-            queue: current.queue.push(scripted(entry, at, current.posted, [event.id])),
+            queue: current.queue.push(createScriptEvent(entry, at, current.posted, [event.id])),
             posted: current.posted + 1,
           };
   }
   return current;
 }
 
-/** What a scripted event carries: the action, and the name under which its firing is remembered. */
+/** The body of a scripted event: the action, and the name under which its firing is recorded. */
 export interface ScriptBody {
   readonly type: 'script';
   readonly name: string;
   readonly action: Body;
 }
 
-function scripted<N>(
+function createScriptEvent<N>(
   entry: ScriptEntry<N>,
   at: number,
   seq: number,
   causes: readonly number[],
-): Pending {
+): PendingEvent {
   const body: ScriptBody = {
     type: 'script',
     name: entry.name,
@@ -81,7 +89,11 @@ function scripted<N>(
   return { at, seq, kind: 'action', sentAt: at, from: 'you', to: '', body, causes, key: '' };
 }
 
-/** Remembers that a named entry has fired. */
-export function record(script: ScriptState, name: string, fired: Fired): ScriptState['fired'] {
+/** Records that a named entry has fired. */
+export function recordFiring(
+  script: ScriptState,
+  name: string,
+  fired: ScriptFiring,
+): ScriptState['fired'] {
   return name === '' ? script.fired : { ...script.fired, [name]: fired };
 }

@@ -1,6 +1,11 @@
-import { type Chart, transitionId } from './machine';
+/** Extracts the states and transitions of a statechart for drawing. */
 
-/** A statechart as a drawing needs it: taken from the machine that runs, so that the two cannot disagree. */
+import { type Chart, formatTransitionId } from './machine';
+
+/**
+ * A statechart's structure, read from the running machine so that the drawing cannot disagree with
+ * it.
+ */
 export interface ChartShape {
   readonly id: string;
   readonly states: readonly StateShape[];
@@ -15,7 +20,7 @@ export interface StateShape {
 }
 export interface TransitionShape {
   readonly id: string;
-  /** '' = the root: it holds in every state. */
+  /** '' = the root, whose transitions apply in every state. */
   readonly source: string;
   readonly target: string;
   readonly event: string;
@@ -23,38 +28,42 @@ export interface TransitionShape {
 }
 
 type Machine = Chart<unknown, { type: string }>['machine'];
-type Node = Machine['root'];
+type ChartNode = Machine['root'];
 
-export function shapeOf(machine: Machine): ChartShape {
+export function getChartShape(machine: Machine): ChartShape {
   const states: StateShape[] = [];
   const transitions: TransitionShape[] = [];
-  walk(machine.root, states, transitions);
+  collectShapes(machine.root, states, transitions);
   return { id: machine.id, states, transitions };
 }
 
-function walk(node: Node, states: StateShape[], transitions: TransitionShape[]): void {
+function collectShapes(
+  node: ChartNode,
+  states: StateShape[],
+  transitions: TransitionShape[],
+): void {
   const path = node.path.join('.');
   for (const [event, alternatives] of node.transitions) {
     alternatives.forEach((transition, i) => {
       const [target] = transition.target ?? [];
       transitions.push({
-        id: transitionId(node.path, event, i),
+        id: formatTransitionId(node.path, event, i),
         source: path,
         target: (target ?? node).path.join('.'),
         event,
-        guard: guardName(transition.guard),
+        guard: getGuardName(transition.guard),
       });
     });
   }
   const [first] = node.initial?.target ?? [];
-  for (const child of Object.values(node.states) as Node[]) {
+  for (const child of Object.values(node.states) as ChartNode[]) {
     states.push({ path: child.path.join('.'), parent: path, initial: child === first });
-    walk(child, states, transitions);
+    collectShapes(child, states, transitions);
   }
 }
 
-/** Guards are named in `setup`; an inline one has no name that could be shown. */
-function guardName(guard: unknown): string | null {
+/** Guards are named in `setup`. An inline guard has no name to show. */
+function getGuardName(guard: unknown): string | null {
   if (typeof guard === 'string') return guard;
   const type = (guard as { type?: unknown } | undefined)?.type;
   return typeof type === 'string' ? type : null;

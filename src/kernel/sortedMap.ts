@@ -1,72 +1,74 @@
 /**
- * A persistent map from strings to values in byte order (strings stand for bytes, so `<` is byte order). Entries
- * lie in short sorted runs, and the runs in one list: a new version copies one run and the list of runs, a range
- * is a walk. With 64 entries to a run, 100,000 keys make a list of some two thousand.
+ * A persistent map with string keys in byte order (strings represent bytes, so `<` is byte order).
+ * Entries are stored in short sorted chunks. A new version copies one chunk and the list of chunks,
+ * and a range query is a scan. With up to 64 entries per chunk, 100,000 keys make about two
+ * thousand chunks.
  */
 export class SortedMap<V> implements Iterable<readonly [string, V]> {
   private constructor(
-    private readonly runs: readonly Run<V>[],
+    private readonly runs: readonly Chunk<V>[],
     readonly size: number,
   ) {}
 
   private static readonly EMPTY = new SortedMap<never>([], 0);
 
   static of<V>(entries: Iterable<readonly [string, V]> = []): SortedMap<V> {
-    // Of entries with one key the last one counts.
-    const all = [...new Map(entries)].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
-    if (all.length === 0) return SortedMap.EMPTY;
-    const runs: Run<V>[] = [];
-    for (let i = 0; i < all.length; i += FILLED) {
-      const some = all.slice(i, i + FILLED);
-      runs.push({ keys: some.map(([key]) => key), values: some.map(([, value]) => value) });
+    // If a key is repeated, the last value wins.
+    const sorted = [...new Map(entries)].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
+    if (sorted.length === 0) return SortedMap.EMPTY;
+    const chunks: Chunk<V>[] = [];
+    for (let i = 0; i < sorted.length; i += INITIAL_CHUNK_SIZE) {
+      const slice = sorted.slice(i, i + INITIAL_CHUNK_SIZE);
+      chunks.push({ keys: slice.map(([key]) => key), values: slice.map(([, value]) => value) });
     }
-    return new SortedMap(runs, all.length);
+    return new SortedMap(chunks, sorted.length);
   }
 
   get(key: string): V | undefined {
-    const run = this.runs[runOf(this.runs, key)];
-    if (run === undefined) return undefined;
-    const at = placeOf(run.keys, key);
-    return run.keys[at] === key ? run.values[at] : undefined;
+    const chunk = this.runs[findChunkIndex(this.runs, key)];
+    if (chunk === undefined) return undefined;
+    const at = lowerBound(chunk.keys, key);
+    return chunk.keys[at] === key ? chunk.values[at] : undefined;
   }
 
   has(key: string): boolean {
-    const run = this.runs[runOf(this.runs, key)];
-    return run !== undefined && run.keys[placeOf(run.keys, key)] === key;
+    const chunk = this.runs[findChunkIndex(this.runs, key)];
+    return chunk !== undefined && chunk.keys[lowerBound(chunk.keys, key)] === key;
   }
 
   with(key: string, value: V): SortedMap<V> {
-    const index = runOf(this.runs, key);
-    const run = this.runs[index];
-    if (run === undefined) return new SortedMap([{ keys: [key], values: [value] }], 1);
-    const at = placeOf(run.keys, key);
-    if (run.keys[at] === key) {
-      const changed = { keys: run.keys, values: run.values.with(at, value) };
+    const index = findChunkIndex(this.runs, key);
+    const chunk = this.runs[index];
+    if (chunk === undefined) return new SortedMap([{ keys: [key], values: [value] }], 1);
+    const at = lowerBound(chunk.keys, key);
+    if (chunk.keys[at] === key) {
+      const changed = { keys: chunk.keys, values: chunk.values.with(at, value) };
       return new SortedMap(this.runs.with(index, changed), this.size);
     }
     const grown = {
-      keys: run.keys.toSpliced(at, 0, key),
-      values: run.values.toSpliced(at, 0, value),
+      keys: chunk.keys.toSpliced(at, 0, key),
+      values: chunk.values.toSpliced(at, 0, value),
     };
-    const runs =
-      grown.keys.length <= LONGEST
+    const chunks =
+      grown.keys.length <= MAX_CHUNK_SIZE
         ? this.runs.with(index, grown)
-        : this.runs.toSpliced(index, 1, ...halves(grown));
-    return new SortedMap(runs, this.size + 1);
+        : this.runs.toSpliced(index, 1, ...splitChunk(grown));
+    return new SortedMap(chunks, this.size + 1);
   }
 
   without(key: string): SortedMap<V> {
-    const index = runOf(this.runs, key);
-    const run = this.runs[index];
-    if (run === undefined) return this;
-    const at = placeOf(run.keys, key);
-    if (run.keys[at] !== key) return this;
-    const rest = { keys: run.keys.toSpliced(at, 1), values: run.values.toSpliced(at, 1) };
-    const runs = rest.keys.length > 0 ? this.runs.with(index, rest) : this.runs.toSpliced(index, 1);
-    return new SortedMap(runs, this.size - 1);
+    const index = findChunkIndex(this.runs, key);
+    const chunk = this.runs[index];
+    if (chunk === undefined) return this;
+    const at = lowerBound(chunk.keys, key);
+    if (chunk.keys[at] !== key) return this;
+    const rest = { keys: chunk.keys.toSpliced(at, 1), values: chunk.values.toSpliced(at, 1) };
+    const chunks =
+      rest.keys.length > 0 ? this.runs.with(index, rest) : this.runs.toSpliced(index, 1);
+    return new SortedMap(chunks, this.size - 1);
   }
 
-  /** Several changes, one after the other; null removes. */
+  /** Applies several changes in order; null removes a key. */
   withAll(changes: Iterable<readonly [string, V | null]>): SortedMap<V> {
     let next: SortedMap<V> = this;
     for (const [key, value] of changes)
@@ -74,28 +76,34 @@ export class SortedMap<V> implements Iterable<readonly [string, V]> {
     return next;
   }
 
-  /** What `before` has and this one has not, and the other way round; runs that both share are not looked into. */
-  changesSince(before: SortedMap<V>): { readonly gone: V[]; readonly come: V[] } {
-    const [gone, come]: [V[], V[]] = [[], []];
+  /**
+   * Returns the values that were removed and added since `before`. Chunks that both maps share are
+   * skipped.
+   */
+  changesSince(before: SortedMap<V>): { readonly removed: V[]; readonly added: V[] } {
+    const [removed, added]: [V[], V[]] = [[], []];
     for (let i = 0, k = 0; i < before.runs.length || k < this.runs.length; ) {
       const old = before.runs[i];
-      const now = this.runs[k];
-      if (old !== undefined && old.keys === now?.keys) {
-        if (old !== now) {
-          gone.push(...old.values.filter((value, at) => value !== now.values[at]));
-          come.push(...now.values.filter((value, at) => value !== old.values[at]));
+      const current = this.runs[k];
+      if (old !== undefined && old.keys === current?.keys) {
+        if (old !== current) {
+          removed.push(...old.values.filter((value, at) => value !== current.values[at]));
+          added.push(...current.values.filter((value, at) => value !== old.values[at]));
         }
         i += 1;
         k += 1;
-      } else if (now === undefined || (old !== undefined && firstOf(old) <= firstOf(now))) {
-        gone.push(...missingIn(this, old));
+      } else if (
+        current === undefined ||
+        (old !== undefined && getFirstKey(old) <= getFirstKey(current))
+      ) {
+        removed.push(...getValuesMissingFrom(this, old));
         i += 1;
       } else {
-        come.push(...missingIn(before, now));
+        added.push(...getValuesMissingFrom(before, current));
         k += 1;
       }
     }
-    return { gone, come };
+    return { removed, added };
   }
 
   *keys(): IterableIterator<string> {
@@ -108,22 +116,26 @@ export class SortedMap<V> implements Iterable<readonly [string, V]> {
 
   /** Entries with from ≤ key < to, in order. */
   range(from: string, to: string): (readonly [string, V])[] {
-    const found: (readonly [string, V])[] = [];
-    for (let index = Math.max(0, runOf(this.runs, from)); index < this.runs.length; index += 1) {
-      const { keys, values } = this.runs[index] as Run<V>; // within the list
+    const entries: (readonly [string, V])[] = [];
+    for (
+      let index = Math.max(0, findChunkIndex(this.runs, from));
+      index < this.runs.length;
+      index += 1
+    ) {
+      const { keys, values } = this.runs[index] as Chunk<V>; // the index is in range
       if ((keys[0] ?? '') >= to) break;
-      for (let at = placeOf(keys, from); at < keys.length; at += 1) {
-        const key = keys[at] as string; // within the run
+      for (let at = lowerBound(keys, from); at < keys.length; at += 1) {
+        const key = keys[at] as string; // the index is in range
         if (key >= to) break;
-        found.push([key, values[at] as V]);
+        entries.push([key, values[at] as V]);
       }
     }
-    return found;
+    return entries;
   }
 
   *[Symbol.iterator](): Iterator<readonly [string, V]> {
     for (const { keys, values } of this.runs)
-      for (let at = 0; at < keys.length; at += 1) yield [keys[at] as string, values[at] as V]; // as long as each other
+      for (let at = 0; at < keys.length; at += 1) yield [keys[at] as string, values[at] as V]; // both arrays have the same length
   }
 
   toJSON(): Record<string, V> {
@@ -131,26 +143,26 @@ export class SortedMap<V> implements Iterable<readonly [string, V]> {
   }
 }
 
-/** Keys ascending, and their values at the same places; never empty. */
-interface Run<V> {
+/** Keys in ascending order, with their values at the same indexes. A chunk is never empty. */
+interface Chunk<V> {
   readonly keys: readonly string[];
   readonly values: readonly V[];
 }
 
-/** A longer run is parted in two. */
-const LONGEST = 64;
-/** How far runs are filled when a map is made at once: room for some more each. */
-const FILLED = 48;
+/** A larger chunk is split in two. */
+const MAX_CHUNK_SIZE = 64;
+/** The chunk size when a map is built at once, which leaves space for inserts. */
+const INITIAL_CHUNK_SIZE = 48;
 
-function firstOf<V>({ keys }: Run<V>): string {
+function getFirstKey<V>({ keys }: Chunk<V>): string {
   return keys[0] ?? '';
 }
 
-function missingIn<V>(map: SortedMap<V>, run: Run<V> | undefined): V[] {
-  return run?.values.filter((value, at) => map.get(run.keys[at] ?? '') !== value) ?? [];
+function getValuesMissingFrom<V>(map: SortedMap<V>, chunk: Chunk<V> | undefined): V[] {
+  return chunk?.values.filter((value, at) => map.get(chunk.keys[at] ?? '') !== value) ?? [];
 }
 
-function halves<V>({ keys, values }: Run<V>): Run<V>[] {
+function splitChunk<V>({ keys, values }: Chunk<V>): Chunk<V>[] {
   const middle = keys.length >> 1;
   return [
     { keys: keys.slice(0, middle), values: values.slice(0, middle) },
@@ -158,19 +170,19 @@ function halves<V>({ keys, values }: Run<V>): Run<V>[] {
   ];
 }
 
-/** The run that a key belongs to: the last one that does not begin behind it, else the first. */
-function runOf<V>(runs: readonly Run<V>[], key: string): number {
-  let [low, high] = [0, runs.length];
+/** Returns the last chunk that starts at or before the key, or else the first. */
+function findChunkIndex<V>(chunks: readonly Chunk<V>[], key: string): number {
+  let [low, high] = [0, chunks.length];
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((runs[middle]?.keys[0] ?? '') <= key) low = middle + 1;
+    if ((chunks[middle]?.keys[0] ?? '') <= key) low = middle + 1;
     else high = middle;
   }
   return Math.max(0, low - 1);
 }
 
-/** Where a key stands in a run, or would stand. */
-function placeOf(keys: readonly string[], key: string): number {
+/** Returns the index at which a key is, or would be inserted. */
+function lowerBound(keys: readonly string[], key: string): number {
   let [low, high] = [0, keys.length];
   while (low < high) {
     const middle = (low + high) >> 1;

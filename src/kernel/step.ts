@@ -1,34 +1,36 @@
-import { AssertionError, assert, broken } from './assert';
+/** Advances the simulation by one event. */
+
+import { AssertionError, assert, failInvariant } from './assert';
 import {
-  type Applied,
+  type AppliedEffects,
   addCause,
   applyEffects,
-  droppedBody,
+  createDroppedBody,
   mergeCauses,
-  sent,
+  toPendingEvent,
   type WorldDraft,
 } from './effects';
 import { Heap } from './heap';
-import { dueEntry, noteConditions, record, type ScriptBody } from './script';
+import { findDueEntry, fireConditionalEntries, recordFiring, type ScriptBody } from './script';
 import type {
   Body,
+  CurrentEvent,
   EntityId,
   EventId,
   EventKind,
   Note,
-  Occurrence,
-  Pending,
+  PendingEvent,
   SimEvent,
   System,
   World,
 } from './types';
 
-/** A broken invariant or bound together with the event that broke it. */
+/** A violated invariant or limit, with the event that violated it. */
 export class ModelError extends Error {
   override readonly name = 'ModelError';
   constructor(
     message: string,
-    readonly event: Occurrence,
+    readonly event: CurrentEvent,
     cause: unknown,
   ) {
     super(message, { cause });
@@ -36,48 +38,57 @@ export class ModelError extends Error {
 }
 
 /**
- * Delivers the next event. Returns null when nothing is left to happen, or nothing up to and including `until`.
- * Pure: `world` stays as it was. Throws ModelError when an assertion fails or a bound is passed.
+ * Delivers the next event. Returns null if there is none, or none at or before `until`. Pure:
+ * `world` is not modified. Throws ModelError when an assertion fails or a limit is exceeded.
  */
 export function step<N>(
   system: System<N>,
   world: World<N>,
   until = Number.POSITIVE_INFINITY,
 ): readonly [World<N>, SimEvent] | null {
-  const queue = liveQueue(system, world);
+  const queue = dropStaleTimers(system, world);
   const pending = queue.first;
-  const entry = dueEntry(system, world, pending?.at ?? Number.POSITIVE_INFINITY);
+  const entry = findDueEntry(system, world, pending?.at ?? Number.POSITIVE_INFINITY);
   if (entry !== null)
     return entry.at > until
       ? null
-      : deliver(system, world, reached(world, entry.at, world.queue, entry.script), entry.pending);
+      : deliver(
+          system,
+          world,
+          createDraft(world, entry.at, world.queue, entry.script),
+          entry.pending,
+        );
   if (pending === null || pending.at > until) return null;
-  return deliver(system, world, reached(world, pending.at, queue.pop(), world.script), pending);
+  return deliver(system, world, createDraft(world, pending.at, queue.pop(), world.script), pending);
 }
 
-/** When the next event is due; Infinity when there is none. */
-export function nextDue<N>(system: System<N>, world: World<N>): number {
-  const due = liveQueue(system, world).first?.at ?? Number.POSITIVE_INFINITY;
-  return dueEntry(system, world, due)?.at ?? due;
+/** Returns Infinity if no event is pending. */
+export function getNextEventTime<N>(system: System<N>, world: World<N>): number {
+  const due = dropStaleTimers(system, world).first?.at ?? Number.POSITIVE_INFINITY;
+  return findDueEntry(system, world, due)?.at ?? due;
 }
 
-/** Without the timers at its head that were replaced or cancelled since they were posted. */
-function liveQueue<N>(system: System<N>, world: World<N>): Heap<Pending> {
+/** Returns the queue without the replaced or canceled timers at its head. */
+function dropStaleTimers<N>(system: System<N>, world: World<N>): Heap<PendingEvent> {
   let queue = world.queue;
   for (let first = queue.first; first !== null; first = queue.first) {
-    if (first.key === '' || isLive(system, world, first)) break;
+    if (first.key === '' || isTimerLive(system, world, first)) break;
     queue = queue.pop();
   }
   return queue;
 }
 
-function isLive<N>(system: System<N>, world: World<N>, timer: Pending): boolean {
-  if (timer.to === 'network') return system.network.awaits(world.network, timer.key, timer.at);
+function isTimerLive<N>(system: System<N>, world: World<N>, timer: PendingEvent): boolean {
+  if (timer.to === 'network')
+    return system.network.hasPendingWake(world.network, timer.key, timer.at);
   return world.entities.get(timer.to)?.timers.get(timer.key) === timer.seq;
 }
 
-/** The world at the next event, which is not in it any more. Field by field: a spread costs several times as much. */
-function reached<N>(
+/**
+ * Returns the world at the next event, which is already dequeued. Fields are copied one by one,
+ * because a spread costs several times as much.
+ */
+function createDraft<N>(
   before: World<N>,
   at: number,
   queue: World<N>['queue'],
@@ -100,10 +111,10 @@ function deliver<N>(
   system: System<N>,
   before: World<N>,
   draft: WorldDraft<N>,
-  pending: Pending,
+  pending: PendingEvent,
 ): readonly [World<N>, SimEvent] {
   const { at, crowd, step: count } = draft;
-  const occurrence: Occurrence = {
+  const currentEvent: CurrentEvent = {
     id: count - 1,
     kind: pending.kind,
     at,
@@ -117,41 +128,44 @@ function deliver<N>(
     assert(at >= before.at, 'virtual time never goes back');
     const { eventsPerInstant, eventsPerRun } = system.bounds;
     if (crowd > eventsPerInstant)
-      broken(`at most ${eventsPerInstant} events happen at one instant`);
-    if (count > eventsPerRun) broken(`a run has at most ${eventsPerRun} events`);
-    const [after, event] = react(system, draft, occurrence, pending);
-    return [noteConditions(system, after, event), event];
+      failInvariant(`at most ${eventsPerInstant} events happen at one instant`);
+    if (count > eventsPerRun) failInvariant(`a run has at most ${eventsPerRun} events`);
+    const [after, event] = dispatchEvent(system, draft, currentEvent, pending);
+    return [fireConditionalEntries(system, after, event), event];
   } catch (error) {
-    if (error instanceof AssertionError) throw new ModelError(error.message, occurrence, error);
+    if (error instanceof AssertionError) throw new ModelError(error.message, currentEvent, error);
     throw error;
   }
 }
 
 const NO_NOTES: readonly Note[] = [];
 
-function react<N>(
+function dispatchEvent<N>(
   system: System<N>,
   draft: WorldDraft<N>,
-  event: Occurrence,
-  pending: Pending,
+  event: CurrentEvent,
+  pending: PendingEvent,
 ): readonly [World<N>, SimEvent] {
-  if (event.kind === 'dropped') return [draft, traced(event, event.causes, NO_NOTES)];
-  if (event.kind === 'action' && event.to === '') return direct(system, draft, event);
+  if (event.kind === 'dropped') return [draft, toSimEvent(event, event.causes, NO_NOTES)];
+  if (event.kind === 'action' && event.to === '') return dispatchAction(system, draft, event);
   if (event.to === 'network') return actOnNetwork(system, draft, event);
-  const { causes, notes } = play(system, draft, event, pending.key);
-  return [draft, traced(event, causesOf(event, causes), notes)];
+  const { causes, notes } = runEntity(system, draft, event, pending.key);
+  return [draft, toSimEvent(event, collectCauses(event, causes), notes)];
 }
 
-/** An entity reacts, and then those that it calls. `key` = its timer that has rung; '' = none. */
-function play<N>(
+/**
+ * Runs an entity's reaction, then those of the entities that it calls. `key` is the timer that
+ * fired; '' = none.
+ */
+function runEntity<N>(
   system: System<N>,
   draft: WorldDraft<N>,
-  event: Occurrence,
+  event: CurrentEvent,
   key: string,
   cause?: EventId,
-): Pick<Applied, 'causes' | 'notes'> {
+): Pick<AppliedEffects, 'causes' | 'notes'> {
   const slot = draft.entities.get(event.to);
-  if (slot === undefined) broken(`there is an entity ${event.to}`);
+  if (slot === undefined) failInvariant(`there is an entity ${event.to}`);
   let [state, effects] = system.components(event.to).react(slot.state, event);
   if (cause !== undefined) {
     const caused = [...effects];
@@ -164,30 +178,40 @@ function play<N>(
   if (changed || applied.timers !== slot.timers)
     draft.entities = draft.entities.with(event.to, { state, timers: applied.timers });
   if (changed)
-    draft.witness = system.watch(draft.witness, {
+    draft.witness = system.checkInvariants(draft.witness, {
       id: event.to,
       before: slot.state,
       after: state,
       event,
     });
   if (applied.calls === null) return applied;
-  const called = applied.calls.map(({ to, body, cause }) =>
-    play(system, draft, { ...event, from: event.to, to, body }, '', cause),
+  const callResults = applied.calls.map(({ to, body, cause }) =>
+    runEntity(system, draft, { ...event, from: event.to, to, body }, '', cause),
   );
-  const all = [applied, ...called];
-  return { causes: all.flatMap(({ causes }) => causes), notes: all.flatMap(({ notes }) => notes) };
+  const results = [applied, ...callResults];
+  return {
+    causes: results.flatMap(({ causes }) => causes),
+    notes: results.flatMap(({ notes }) => notes),
+  };
 }
 
-/** An event may complete the majority that its own note names; it is no cause of itself all the same. */
-function causesOf({ id, causes }: Occurrence, needed: readonly EventId[]): readonly EventId[] {
-  if (needed.length === 0) return causes;
+/** An event can complete the majority that its own note names, but it is never its own cause. */
+function collectCauses(
+  { id, causes }: CurrentEvent,
+  extraCauses: readonly EventId[],
+): readonly EventId[] {
+  if (extraCauses.length === 0) return causes;
   return mergeCauses(
     causes,
-    needed.filter((one) => one !== id),
+    extraCauses.filter((causeId) => causeId !== id),
   );
 }
 
-function traced(event: Occurrence, causes: SimEvent['causes'], notes: readonly Note[]): SimEvent {
+function toSimEvent(
+  event: CurrentEvent,
+  causes: SimEvent['causes'],
+  notes: readonly Note[],
+): SimEvent {
   return {
     id: event.id,
     kind: event.kind,
@@ -201,19 +225,19 @@ function traced(event: Occurrence, causes: SimEvent['causes'], notes: readonly N
   };
 }
 
-/** A scripted action becomes one event at each of the entities that it concerns. */
-function direct<N>(
+/** Turns a scripted action into one event for each entity that it targets. */
+function dispatchAction<N>(
   system: System<N>,
   world: World<N>,
-  event: Occurrence,
+  event: CurrentEvent,
 ): readonly [World<N>, SimEvent] {
-  // Only `script.ts` posts actions that are addressed to nobody.
+  // Only the script enqueues actions without a recipient.
   const { name, action } = event.body as ScriptBody;
   let { queue, posted } = world;
-  for (const { to, body } of system.direct(world, action)) {
-    queue = queue.push(posting('action', event, posted++, to, body));
+  for (const { to, body } of system.routeAction(world, action)) {
+    queue = queue.push(createActionEvent('action', event, posted++, to, body));
   }
-  const fired = record(world.script, name, { event: event.id, at: event.at });
+  const fired = recordFiring(world.script, name, { event: event.id, at: event.at });
   const script = { ...world.script, fired };
   return [
     { ...world, queue, posted, script },
@@ -221,13 +245,13 @@ function direct<N>(
   ];
 }
 
-function posting(
+function createActionEvent(
   kind: EventKind,
-  cause: Occurrence,
+  cause: CurrentEvent,
   seq: number,
   to: EntityId,
   body: Body,
-): Pending {
+): PendingEvent {
   return {
     at: cause.at,
     seq,
@@ -241,44 +265,53 @@ function posting(
   };
 }
 
-/** The network acts or changes; messages that cannot arrive any more end now, each as an event of its own. */
+/**
+ * Lets the network handle an event. Messages that have become undeliverable are dropped now, each
+ * as its own event.
+ */
 function actOnNetwork<N>(
   system: System<N>,
   world: World<N>,
-  event: Occurrence,
+  event: CurrentEvent,
 ): readonly [World<N>, SimEvent] {
-  const [acted, notes, postings] = system.network.act(world.network, event);
+  const [nextNetwork, notes, deliveries] = system.network.act(world.network, event);
   let { queue, posted } = world;
-  for (const posting of postings) queue = queue.push(sent(posting, posting.delivery, posted++));
-  const next = { ...world, network: acted, queue, posted };
-  // Only what is done to it changes who reaches whom.
-  return [event.kind === 'timer' ? next : sever(system, next, event), { ...event, notes }];
+  for (const delivery of deliveries)
+    queue = queue.push(toPendingEvent(delivery, delivery.delivery, posted++));
+  const next = { ...world, network: nextNetwork, queue, posted };
+  // Only actions on the network change reachability. Its own timers do not.
+  return [
+    event.kind === 'timer' ? next : dropUndeliverable(system, next, event),
+    { ...event, notes },
+  ];
 }
 
-function sever<N>(system: System<N>, world: World<N>, event: Occurrence): World<N> {
+function dropUndeliverable<N>(system: System<N>, world: World<N>, event: CurrentEvent): World<N> {
   const { network } = world;
-  const severed: Pending[] = [];
-  const kept: Pending[] = [];
+  const dropped: PendingEvent[] = [];
+  const remaining: PendingEvent[] = [];
   for (const pending of world.queue.items()) {
-    const ends =
-      pending.kind === 'message' && system.network.severs(network, pending.from, pending.to);
-    (ends ? severed : kept).push(pending);
+    const isDropped =
+      pending.kind === 'message' &&
+      system.network.isUndeliverable(network, pending.from, pending.to);
+    (isDropped ? dropped : remaining).push(pending);
   }
-  if (severed.length === 0) return world;
-  severed.sort((a, b) => a.seq - b.seq);
+  if (dropped.length === 0) return world;
+  dropped.sort((a, b) => a.seq - b.seq);
   let { posted } = world;
-  let queue = Heap.of(kept);
-  for (const message of severed) {
+  let queue = Heap.of(remaining);
+  for (const message of dropped) {
     queue = queue.push({
       ...message,
       at: event.at,
       seq: posted++,
       kind: 'dropped',
-      body: droppedBody(message.body, 'cut', message.sentAt, message.at - message.sentAt),
+      body: createDroppedBody(message.body, 'cut', message.sentAt, message.at - message.sentAt),
       causes: mergeCauses(message.causes, [event.id]),
     });
   }
-  const [next, postings] = system.network.severed(network, event, severed);
-  for (const posting of postings) queue = queue.push(sent(posting, posting.delivery, posted++));
+  const [next, deliveries] = system.network.onMessagesDropped(network, event, dropped);
+  for (const delivery of deliveries)
+    queue = queue.push(toPendingEvent(delivery, delivery.delivery, posted++));
   return { ...world, network: next, queue, posted };
 }

@@ -1,11 +1,14 @@
-/** The kernel's vocabulary: events, effects, components, the world. Knows nothing of what is simulated. */
-import type { Cells } from './cells';
+/**
+ * Core types of the simulation kernel: events, effects, components and the world. The kernel does
+ * not depend on what is simulated.
+ */
+import type { LinkedMap } from './cells';
 import type { Heap } from './heap';
-import type { Roster } from './roster';
+import type { FixedKeyMap } from './roster';
 
 /** Virtual time: an integer count of microseconds since the run began. */
 export type Micros = number;
-/** For instance `etcd/e1`. */
+/** For example `etcd/e1`. */
 export type EntityId = string;
 /** Position of an event in the trace. */
 export type EventId = number;
@@ -14,7 +17,7 @@ export interface Body {
   readonly type: string;
 }
 
-/** An explanation for viewers; it has no effect on the run. */
+/** An annotation for viewers. It has no effect on the run. */
 export interface Note {
   readonly reason: string;
   readonly about: string;
@@ -27,86 +30,105 @@ export interface SimEvent {
   readonly id: EventId;
   readonly kind: EventKind;
   readonly at: Micros;
-  /** When a message left its sender; equals `at` for everything else. */
+  /** When a message left its sender; equal to `at` for other events. */
   readonly sentAt: Micros;
   readonly from: EntityId;
   readonly to: EntityId;
   readonly body: Body;
-  /** Every event that was needed for this one, ascending. */
+  /** IDs of all events that this one depended on, in ascending order. */
   readonly causes: readonly EventId[];
   readonly notes: readonly Note[];
 }
 
-/** Another entity reacts within this event, once the caller is done. No network lies between them. */
-export interface Call {
+/**
+ * Makes another entity react within the same event, after the caller has finished, without going
+ * through the network.
+ */
+export interface CallEffect {
   readonly kind: 'call';
   readonly to: EntityId;
   readonly body: Body;
-  /** An earlier event to which what it does then is due as well. */
+  /** An earlier event that is an additional cause of the callee's effects. */
   readonly cause?: EventId;
 }
 
-/** What a component wants done after it has reacted. */
+/** An action that a component asks the kernel to perform after it has reacted. */
 export type Effect =
-  | Call
+  | CallEffect
   | {
       readonly kind: 'send';
       readonly to: EntityId;
       readonly body: Body;
-      /** Further events without which this would not have been sent. */
+      /** Additional events that caused this message. */
       readonly causes?: readonly EventId[];
     }
-  /** Replaces a timer with the same key. `after` in microseconds. */
+  /** Sets a timer, replacing any timer with the same key. `after` is in microseconds. */
   | {
       readonly kind: 'timer';
       readonly key: string;
       readonly after: Micros;
       readonly body: Body;
-      /** As for `send`. */
+      /** Additional events that caused this timer. */
       readonly causes?: readonly EventId[];
     }
   | { readonly kind: 'cancel'; readonly key: string }
-  /** The process dies: none of its timers means anything any more. */
+  /** Cancels all of the entity's timers, as when its process dies. */
   | { readonly kind: 'cancelAll' }
   | {
       readonly kind: 'note';
       readonly reason: string;
       readonly about: string;
       readonly data: Readonly<Record<string, unknown>>;
-      /** Events that were all needed for what the note tells; they become causes of this event. */
+      /** Events that the noted fact depended on. They become causes of the current event. */
       readonly causes?: readonly EventId[];
     };
 
-/** A pure part of the simulation. */
+/** The behavior of an entity, as a pure reducer. */
 export interface Component<S = unknown> {
-  /** `now` is the event's time; the event carries its own id. Never changes `state` in place. */
-  react(state: S, event: Occurrence): readonly [S, readonly Effect[]];
+  /** Returns the next state and the effects. Never mutates `state`. */
+  react(state: S, event: CurrentEvent): readonly [S, readonly Effect[]];
 }
-/** An event while it is being handled: its notes are not known yet. */
-export type Occurrence = Omit<SimEvent, 'notes'>;
+/** An event while it is being handled, before its notes are known. */
+export type CurrentEvent = Omit<SimEvent, 'notes'>;
 
-/** What a message meets on its way. `after` counts from now, in microseconds. */
+/**
+ * The outcome of routing a message, in the `fate` field. `after` is the delay from now, in
+ * microseconds.
+ */
 export type Delivery =
   | { readonly fate: 'arrives'; readonly after: Micros }
   | { readonly fate: 'dropped'; readonly after: Micros; readonly reason: string }
-  /** The network wants to look at something of its own again, named by `key`. */
+  /** The network sets a timer of its own, identified by `key`. */
   | { readonly fate: 'wakes'; readonly after: Micros; readonly key: string }
-  /** The receiver learns it from its own machine, at once. */
+  /** The receiver learns of it immediately from its own host. */
   | { readonly fate: 'told' };
 
 export interface Network<N = unknown> {
-  /** Zero or more deliveries (duplication gives two) and the network's next state. */
-  route(net: N, message: Routed): readonly [N, readonly Delivery[]];
-  /** Carries out an action on the network itself, or what it had wanted to wake for. */
-  act(net: N, event: Occurrence): readonly [N, readonly Note[], readonly Posting[]];
-  /** Whether a message in flight cannot arrive any more. */
-  severs(net: N, from: EntityId, to: EntityId): boolean;
-  /** Hears which messages an action has ended on their way, in the order in which they were sent. */
-  severed(net: N, event: Occurrence, ended: readonly Pending[]): readonly [N, readonly Posting[]];
-  /** Whether it still wants to wake for `key` at this time; otherwise nothing happens then. */
-  awaits(net: N, key: string, at: Micros): boolean;
+  /**
+   * Returns the network's next state and zero or more deliveries (two if the message is
+   * duplicated).
+   */
+  route(net: N, message: OutgoingMessage): readonly [N, readonly Delivery[]];
+  /** Handles an action on the network itself, or one of its own timers. */
+  act(net: N, event: CurrentEvent): readonly [N, readonly Note[], readonly NetworkDelivery[]];
+  /** True if a message in flight can never arrive. */
+  isUndeliverable(net: N, from: EntityId, to: EntityId): boolean;
+  /**
+   * Receives the in-flight messages that an action has dropped, in the order in which they were
+   * sent.
+   */
+  onMessagesDropped(
+    net: N,
+    event: CurrentEvent,
+    dropped: readonly PendingEvent[],
+  ): readonly [N, readonly NetworkDelivery[]];
+  /**
+   * True if the network's timer for `key` at this time is still live. Otherwise the timer is
+   * skipped.
+   */
+  hasPendingWake(net: N, key: string, at: Micros): boolean;
 }
-export interface Routed {
+export interface OutgoingMessage {
   readonly now: Micros;
   readonly from: EntityId;
   readonly to: EntityId;
@@ -114,21 +136,21 @@ export interface Routed {
   readonly causes: readonly EventId[];
 }
 
-/** What the network sends by itself, such as a message that was lost before. */
-export interface Posting extends Routed {
+/** A message that the network sends by itself, such as a retransmission. */
+export interface NetworkDelivery extends OutgoingMessage {
   readonly delivery: Delivery;
 }
 
-/** What reaches the network when it wakes. */
+/** The body of the network's own timer events. */
 export interface WakeBody {
   readonly type: 'WAKE';
   readonly key: string;
 }
 
-/** Something that waits in the queue. */
-export interface Pending {
+/** An event waiting in the queue. */
+export interface PendingEvent {
   readonly at: Micros;
-  /** Order of posting: ties in time are broken by it. */
+  /** Enqueue order, which breaks ties in time. */
   readonly seq: number;
   readonly kind: EventKind;
   readonly sentAt: Micros;
@@ -136,83 +158,88 @@ export interface Pending {
   readonly to: EntityId;
   readonly body: Body;
   readonly causes: readonly EventId[];
-  /** Timer key; '' for everything else. */
+  /** Timer key; '' for other events. */
   readonly key: string;
 }
 
-export interface Slot {
+export interface EntitySlot {
   readonly state: unknown;
-  /** Posting number of the live timer of each key; others in the queue are void. */
-  readonly timers: Cells<number>;
+  /** The `seq` of the live timer for each key. Other queued timers with that key are stale. */
+  readonly timers: LinkedMap<number>;
 }
 
-/** Scripted input: at a time, or when a condition first holds. */
+/** A scripted input that fires at a given time, or when a condition first holds. */
 export interface ScriptEntry<N = unknown> {
-  /** For `fired`; '' = not recorded. */
+  /** The key in `fired`; '' = not recorded. */
   readonly name: string;
   readonly at: Micros | null;
-  /** Asked after every event until it says yes. */
+  /** Evaluated after every event until it returns true. */
   readonly when: ((event: SimEvent, world: World<N>) => boolean) | null;
-  /** With `when`: how long after it. */
+  /** The delay after `when` first holds. */
   readonly plus: Micros;
-  /** null = a moment: only its firing is recorded. */
+  /** null = a named moment, whose firing is only recorded. */
   readonly body: Body | null;
 }
 export interface Script<N = unknown> {
-  /** Entries with a time, ascending. */
+  /** Entries with a time, in ascending order. */
   readonly timed: readonly ScriptEntry<N>[];
   readonly conditional: readonly ScriptEntry<N>[];
 }
-export interface Fired {
+export interface ScriptFiring {
   readonly event: EventId;
   readonly at: Micros;
 }
 export interface ScriptState {
-  /** Position of the next timed entry. */
+  /** Index of the next timed entry. */
   readonly next: number;
-  /** Positions of the conditional entries that still wait. */
+  /** Indexes of the conditional entries that have not fired. */
   readonly waiting: readonly number[];
-  readonly fired: Readonly<Record<string, Fired>>;
+  readonly fired: Readonly<Record<string, ScriptFiring>>;
 }
 
-/** One immutable value: everything that determines what happens next. */
+/**
+ * An immutable value that holds everything that determines what happens next. Its `witness` field
+ * is the invariant checker's state.
+ */
 export interface World<N = unknown> {
   readonly at: Micros;
-  /** Number of events delivered so far = id of the next one. */
+  /** Number of events delivered so far, which is also the ID of the next one. */
   readonly step: EventId;
-  readonly entities: Roster<Slot>;
-  readonly queue: Heap<Pending>;
+  readonly entities: FixedKeyMap<EntitySlot>;
+  readonly queue: Heap<PendingEvent>;
   readonly posted: number;
   readonly network: N;
   readonly script: ScriptState;
   readonly witness: unknown;
-  /** Events delivered at this very instant, for the bound. */
+  /** Number of events delivered at the current instant, checked against `eventsPerInstant`. */
   readonly crowd: number;
 }
 
-/** The rules of a run; constant while it lasts. */
+/** The rules of a run, which stay constant while it lasts. */
 export interface System<N = unknown> {
   readonly components: (id: EntityId) => Component;
   readonly network: Network<N>;
-  /** Where scripted input goes; an empty list makes it an event of its own. */
-  readonly direct: (
+  /**
+   * Returns the recipients of a scripted action. With none, the action is just an event of its own.
+   */
+  readonly routeAction: (
     world: World<N>,
     body: Body,
   ) => readonly { readonly to: EntityId; readonly body: Body }[];
-  /** Addresses that only the moment can resolve, such as "whoever leads". */
-  readonly resolve: (world: World<N>, to: EntityId) => EntityId;
+  /** Resolves addresses that depend on the current state, such as "the leader". */
+  readonly resolveAddress: (world: World<N>, to: EntityId) => EntityId;
   readonly script: Script<N>;
-  /** Watches from outside, after every change of an entity. */
-  readonly watch: (witness: unknown, change: EntityChange) => unknown;
-  readonly bounds: Bounds;
+  /** Updates the invariant checker's state after every change to an entity. */
+  readonly checkInvariants: (witness: unknown, change: EntityChange) => unknown;
+  readonly bounds: RunLimits;
 }
 export interface EntityChange {
   readonly id: EntityId;
   readonly before: unknown;
   readonly after: unknown;
-  readonly event: Occurrence;
+  readonly event: CurrentEvent;
 }
-export interface Bounds {
+export interface RunLimits {
   readonly eventsPerInstant: number;
   readonly eventsPerRun: number;
 }

@@ -1,10 +1,12 @@
-/** Items of one chunk: replacing one copies its chunk and the list of chunks. */
-const BITS = 3;
-const WIDTH = 1 << BITS;
+/** An immutable list with cheap updates of single items. */
+
+/** Log2 of the chunk size. Replacing an item copies its chunk and the list of chunks. */
+const CHUNK_BITS = 3;
+const CHUNK_SIZE = 1 << CHUNK_BITS;
 
 /**
- * An immutable list made for replacing single items: a version costs two short arrays instead of one as long as
- * the list. For up to some hundreds of items.
+ * An immutable list optimized for replacing single items: a version costs two short arrays instead
+ * of a full copy. Intended for up to a few hundred items.
  */
 export class Vector<T> implements Iterable<T> {
   private constructor(
@@ -15,21 +17,21 @@ export class Vector<T> implements Iterable<T> {
   static of<T>(items: Iterable<T> = []): Vector<T> {
     const all = [...items];
     const chunks: T[][] = [];
-    for (let i = 0; i < all.length; i += WIDTH) chunks.push(all.slice(i, i + WIDTH));
+    for (let i = 0; i < all.length; i += CHUNK_SIZE) chunks.push(all.slice(i, i + CHUNK_SIZE));
     return new Vector(chunks, all.length);
   }
 
-  /** The item at `position`, or undefined outside of the list. */
+  /** Returns undefined if `position` is out of range. */
   at(position: number): T | undefined {
-    return this.chunks[position >> BITS]?.[position & (WIDTH - 1)];
+    return this.chunks[position >> CHUNK_BITS]?.[position & (CHUNK_SIZE - 1)];
   }
 
-  /** With another item at a position within the list. */
+  /** Replaces the item at an existing position. */
   with(position: number, item: T): Vector<T> {
     const chunks = this.chunks.slice();
-    const chunk = chunks[position >> BITS]?.slice() ?? [];
-    chunk[position & (WIDTH - 1)] = item;
-    chunks[position >> BITS] = chunk;
+    const chunk = chunks[position >> CHUNK_BITS]?.slice() ?? [];
+    chunk[position & (CHUNK_SIZE - 1)] = item;
+    chunks[position >> CHUNK_BITS] = chunk;
     return new Vector(chunks, this.length);
   }
 

@@ -1,11 +1,11 @@
 import type { EntityId } from '../kernel/types';
 import type { KubeObject } from './types';
 
-/** What travels between an API server and whoever talks to it: HTTP, as far as somebody here can see it. */
+/** Messages between an API server and its clients: the parts of HTTP that the simulation needs. */
 
 export type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE' | 'OPTIONS';
 
-/** Who asks, as the connection shows it: a client certificate or a bearer token; null = neither. */
+/** The client's credentials: a certificate or a bearer token; null = neither. */
 export type Credentials =
   | {
       readonly certificate: {
@@ -14,39 +14,42 @@ export type Credentials =
       };
     }
   | { readonly token: string }
-  /** A controller's token, as a fact: it is that of this service account of kube-system. */
+  /** Shorthand for a controller's valid token for this service account in kube-system. */
   | { readonly account: string }
   | null;
 
 export interface ApiRequest {
   readonly type: 'ApiRequest';
-  /** Unique in the run: `scheduler/s1#4`. */
+  /** Unique in the run, such as `scheduler/s1#4`. */
   readonly id: string;
   readonly client: EntityId;
   readonly credentials: Credentials;
-  /** The program that asks, as its User-Agent begins: `kubelet`. A header of that name says otherwise. */
+  /**
+   * The start of the client's User-Agent, such as `kubelet`. A `user-agent` header overrides it.
+   */
   readonly agent?: string;
   readonly method: Method;
-  /** With its query: `/api/v1/pods?watch=true&resourceVersion=7`. */
+  /** Includes the query: `/api/v1/pods?watch=true&resourceVersion=7`. */
   readonly path: string;
-  /** Lower-case names; absent = JSON both ways. */
+  /** Names are lowercase; absent = JSON in both directions. */
   readonly headers?: Readonly<Record<string, string>>;
-  /** JSON, never changed by whoever gets it. */
+  /** JSON, which the receiver never mutates. */
   readonly body?: unknown;
   /**
-   * Not of Kubernetes, and not to be had by HTTP: this list or watch of namespaces stands in for the garbage collector's
-   * idle ones of all kinds but these. It is told when one of them is needed, so a run that needs none pays for none.
+   * An Orrery-only extension that is not available over HTTP. This list or watch of namespaces
+   * stands in for the garbage collector's idle watches of all kinds except those listed. The client
+   * is notified when one of them is needed, so a run that needs none pays for none.
    */
   readonly standsIn?: readonly (Resource & { readonly namespace?: string })[];
 }
 
-/** What a list or a watch that `standsIn` hears beside its own. */
-export interface Needed {
-  /** Kinds with an object that has owners, or is kept by a finalizer. */
+/** Extra data for a list or watch with `standsIn`. */
+export interface UnwatchedResources {
+  /** Resources with an object that has owners or is held by a finalizer. */
   readonly needed?: readonly Resource[];
 }
 
-/** The whole answer; of a watch, that it has begun. */
+/** A complete response, or the start of a watch. */
 export interface ApiResponse {
   readonly type: 'ApiResponse';
   readonly id: string;
@@ -55,23 +58,23 @@ export interface ApiResponse {
   /** An object, a list, a Table, a Status, or text. */
   readonly body: unknown;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Texts of `Warning` headers. */
+  /** The texts of the `Warning` headers. */
   readonly warnings?: readonly string[];
 }
 
 export interface WatchedChange {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK' | 'ERROR';
-  /** The object afterwards, before it went if DELETED, a Status if ERROR. */
+  /** The object after the change, its last state for DELETED, or a Status for ERROR. */
   readonly object: KubeObject;
 }
 
-/** Lines of a watch's stream. */
-export interface ApiWatch extends Needed {
+/** Events on a watch stream. */
+export interface ApiWatch extends UnwatchedResources {
   readonly type: 'ApiWatch';
-  /** Of the request that has opened it. */
+  /** ID of the request that opened the watch. */
   readonly id: string;
   readonly events: readonly WatchedChange[];
-  /** The server closes the stream behind them. */
+  /** Set if the server closes the stream after these events. */
   readonly ends?: true;
 }
 
@@ -82,18 +85,18 @@ export interface ApiHangUp {
 }
 
 /**
- * The server's machine says that nobody listens there: to a request at once, to all others when the process ends.
- * Which connections it had, the machine knows by whom.
+ * A refused or reset connection. The server's host sends it immediately for a request that nothing
+ * listens to, and to all connected clients when the process exits.
  */
 export interface ApiRefused {
   readonly type: 'ApiRefused';
-  /** The request that was refused; '' = everything that was open. */
+  /** The refused request; '' = all open requests. */
   readonly id: string;
-  /** Somebody does listen, but the handshake has failed, in these words of the client. */
+  /** The client's error message if the server is listening but the handshake failed. */
   readonly why?: string;
 }
 
-/** A client whose connection has broken opens another; until the server has accepted it, its requests wait. */
+/** A client reconnects after a broken connection. Its requests wait until the server accepts. */
 export interface ApiDial {
   readonly type: 'ApiDial';
 }
@@ -101,19 +104,22 @@ export interface ApiAccepted {
   readonly type: 'ApiAccepted';
 }
 
-export type ApiServerHears = ApiRequest | ApiHangUp | ApiDial;
-export type ApiClientHears = ApiResponse | ApiWatch | ApiRefused | ApiAccepted;
+export type ApiServerMessage = ApiRequest | ApiHangUp | ApiDial;
+export type ApiClientMessage = ApiResponse | ApiWatch | ApiRefused | ApiAccepted;
 
-/** Names and places of what a kind of object is served under. */
+/** Identifies a resource in the API. */
 export interface Resource {
-  /** `v1`, `apps/v1`. */
+  /** For example `v1` or `apps/v1`. */
   readonly apiVersion: string;
-  /** `pods`. */
+  /** For example `pods`. */
   readonly resource: string;
 }
 
-/** `/apis/apps/v1/namespaces/default/deployments/web/scale`. Without a namespace: of all, or of the cluster. */
-export function pathOf(
+/**
+ * Builds a path such as `/apis/apps/v1/namespaces/default/deployments/web/scale`. Without a
+ * namespace, it covers all namespaces or a cluster-scoped resource.
+ */
+export function buildApiPath(
   { apiVersion, resource }: Resource,
   to: {
     readonly namespace?: string | undefined;
@@ -122,18 +128,21 @@ export function pathOf(
   } = {},
 ): string {
   const root = apiVersion.includes('/') ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
-  const within = to.namespace === undefined ? '' : `/namespaces/${to.namespace}`;
-  const one = to.name === undefined ? '' : `/${to.name}`;
-  return `${root}${within}/${resource}${one}${to.sub === undefined ? '' : `/${to.sub}`}`;
+  const namespacePath = to.namespace === undefined ? '' : `/namespaces/${to.namespace}`;
+  const namePath = to.name === undefined ? '' : `/${to.name}`;
+  return `${root}${namespacePath}/${resource}${namePath}${to.sub === undefined ? '' : `/${to.sub}`}`;
 }
 
-/** `default/web`, or `node-a` without a namespace: the key under which caches and queues know an object. */
-export function keyOf({ metadata }: Pick<KubeObject, 'metadata'>): string {
+/**
+ * Returns the key that caches and queues use: `default/web`, or `node-a` for a cluster-scoped
+ * object.
+ */
+export function getObjectKey({ metadata }: Pick<KubeObject, 'metadata'>): string {
   const { namespace, name } = metadata;
   return namespace === undefined ? name : `${namespace}/${name}`;
 }
 
-/** An object that a cluster is installed with. */
+/** An object that is installed with a cluster. */
 export interface Addon {
   readonly resource: string;
   readonly object: {

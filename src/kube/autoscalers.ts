@@ -1,15 +1,15 @@
 import type { Condition, KubeObject, ResourceList } from './types';
 
-/** `autoscaling/v2`, and the metrics that it goes by. */
+/** Types of `autoscaling/v2` and of the metrics that it uses. */
 
 export interface Autoscaler extends KubeObject {
   readonly kind: 'HorizontalPodAutoscaler';
   readonly spec: {
-    readonly scaleTargetRef: Reference;
+    readonly scaleTargetRef: ScaleTargetReference;
     readonly minReplicas: number;
     readonly maxReplicas: number;
     readonly metrics: readonly Metric[];
-    readonly behavior?: { readonly scaleUp: Rules; readonly scaleDown: Rules };
+    readonly behavior?: { readonly scaleUp: ScalingRules; readonly scaleDown: ScalingRules };
   };
   readonly status: {
     readonly lastScaleTime?: string;
@@ -19,29 +19,37 @@ export interface Autoscaler extends KubeObject {
     readonly conditions?: readonly Condition[];
   };
 }
-export interface Reference {
+export interface ScaleTargetReference {
   readonly apiVersion?: string;
   readonly kind: string;
   readonly name: string;
 }
-export const SOURCES = ['object', 'external', 'pods', 'resource', 'containerResource'] as const;
-export type SourceName = (typeof SOURCES)[number];
-export type Metric = { readonly type: string } & Readonly<Partial<Record<SourceName, Source>>>;
-export interface Source {
+export const METRIC_SOURCE_FIELDS = [
+  'object',
+  'external',
+  'pods',
+  'resource',
+  'containerResource',
+] as const;
+export type MetricSourceName = (typeof METRIC_SOURCE_FIELDS)[number];
+export type Metric = { readonly type: string } & Readonly<
+  Partial<Record<MetricSourceName, MetricSource>>
+>;
+export interface MetricSource {
   readonly name?: string;
   readonly container?: string;
   readonly metric?: { readonly name: string };
-  readonly describedObject?: Reference;
-  readonly target: Amount;
-  readonly current?: Amount;
+  readonly describedObject?: ScaleTargetReference;
+  readonly target: MetricTarget;
+  readonly current?: MetricTarget;
 }
-interface Amount {
+interface MetricTarget {
   readonly type?: string;
   readonly value?: string;
   readonly averageValue?: string;
   readonly averageUtilization?: number;
 }
-export interface Rules {
+export interface ScalingRules {
   readonly stabilizationWindowSeconds?: number;
   readonly selectPolicy: string;
   readonly policies: readonly {
@@ -51,25 +59,27 @@ export interface Rules {
   }[];
 }
 
-export function sourceOf({ type }: Metric): SourceName | undefined {
-  return SOURCES.find((name) => name.replace(/^./, (first) => first.toUpperCase()) === type);
+export function getMetricSourceName({ type }: Metric): MetricSourceName | undefined {
+  return METRIC_SOURCE_FIELDS.find(
+    (name) => name.replace(/^./, (first) => first.toUpperCase()) === type,
+  );
 }
 
-export const METRICS = 'metrics.k8s.io/v1beta1';
+export const METRICS_API_VERSION = 'metrics.k8s.io/v1beta1';
 
 export interface PodMetrics {
   readonly metadata: { readonly name: string; readonly namespace: string };
   readonly timestamp: string;
-  /** `15s`: the time before `timestamp` of which it speaks. */
+  /** The interval before `timestamp` that the sample covers, such as `15s`. */
   readonly window: string;
   readonly containers: readonly { readonly name: string; readonly usage: ResourceList }[];
 }
 
-/** Seconds between two scrapes (--metric-resolution in the manifest of metrics-server). */
-export const RESOLUTION = 15;
+/** The scrape interval (--metric-resolution in the manifest of metrics-server). */
+export const METRIC_RESOLUTION_SECONDS = 15;
 
-/** A kubelet's answer to a `Scrape`, which stands for GET /metrics/resource. */
-export interface Scraped {
+/** A kubelet's response to a `Scrape`, which models GET /metrics/resource. */
+export interface ScrapeResponse {
   readonly type: 'Scraped';
   readonly node: Pick<PodMetrics, 'timestamp' | 'window'> & { readonly usage: ResourceList };
   readonly pods: readonly PodMetrics[];

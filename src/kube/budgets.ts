@@ -1,7 +1,9 @@
+/** PodDisruptionBudget status helpers, shared by the disruption controller and the API server. */
+
 import type { Condition, PodDisruptionBudget } from './types';
 
-/** Until its controller has counted, a budget allows nothing. */
-export const UNCOUNTED: NonNullable<PodDisruptionBudget['status']> = {
+/** A budget allows no disruptions until its controller has counted the pods. */
+export const INITIAL_BUDGET_STATUS: NonNullable<PodDisruptionBudget['status']> = {
   disruptionsAllowed: 0,
   currentHealthy: 0,
   desiredHealthy: 0,
@@ -9,19 +11,20 @@ export const UNCOUNTED: NonNullable<PodDisruptionBudget['status']> = {
 };
 
 /**
- * A budget that allows so many disruptions, with the condition that says so: its controller writes it, and the API
- * server at each eviction (component-helpers apps/poddisruptionbudget). `error` = why its pods cannot be counted.
+ * Sets the allowed disruptions and the matching condition. The controller does this on sync, and
+ * the API server on each eviction (component-helpers apps/poddisruptionbudget). `error` explains
+ * why the pods could not be counted.
  */
-export function withAllowance(
+export function withDisruptionsAllowed(
   budget: PodDisruptionBudget,
   disruptionsAllowed: number,
   time: string,
   error = '',
 ): PodDisruptionBudget {
-  const { status: before = UNCOUNTED } = budget;
+  const { status: before = INITIAL_BUDGET_STATUS } = budget;
   const { conditions = [], observedGeneration } = before;
   const type = 'DisruptionAllowed';
-  const old = conditions.find((one) => one.type === type);
+  const old = conditions.find((candidate) => candidate.type === type);
   const [status, reason] =
     disruptionsAllowed > 0
       ? (['True', 'SufficientPods'] as const)
@@ -34,7 +37,7 @@ export function withAllowance(
     reason: error === '' ? reason : 'SyncFailed',
     message: error,
   };
-  const others = conditions.filter((one) => one !== old);
+  const others = conditions.filter((candidate) => candidate !== old);
   return {
     ...budget,
     status: { ...before, disruptionsAllowed, conditions: [...others, condition] },

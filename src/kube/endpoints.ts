@@ -1,8 +1,13 @@
+/**
+ * Types for the pods behind a Service. Controllers list them, and the API server uses them to call
+ * webhooks and APIServices.
+ */
+
 import type { KubeObject, ObjectReference } from './types';
 
-/** The pods behind a Service: controllers list them, and the API server looks there for whom it has to call. */
+/** The label that links an EndpointSlice to its Service. */
 
-export const SERVICE_NAME = 'kubernetes.io/service-name';
+export const SERVICE_NAME_LABEL = 'kubernetes.io/service-name';
 
 export interface EndpointPort {
   readonly name?: string;
@@ -18,14 +23,14 @@ export interface EndpointSlice extends KubeObject {
 }
 export interface Endpoint {
   readonly addresses: readonly string[];
-  /** One that is not said counts as ready. */
+  /** A missing `ready` condition counts as ready. */
   readonly conditions?: Partial<Record<'ready' | 'serving' | 'terminating', boolean>>;
   readonly nodeName?: string;
   readonly zone?: string;
   readonly targetRef?: ObjectReference;
 }
 
-/** The older form: one object for all. */
+/** The older format, with one object per Service. */
 export interface Endpoints extends KubeObject {
   readonly subsets?: readonly {
     readonly addresses?: readonly { readonly ip: string }[];
@@ -34,13 +39,13 @@ export interface Endpoints extends KubeObject {
   }[];
 }
 
-/** The API server calls a pod, at the machine that it runs on; the answer brings all of it back. */
+/** A call from the API server to a pod, sent to the pod's node. The reply echoes the whole call. */
 export interface PodCall {
   readonly type: 'PodCall' | 'PodReply';
-  /** The webhook or APIService. */
+  /** The name of the webhook or APIService. */
   readonly name: string;
   readonly ip: string;
   readonly port: number;
-  /** Nobody listens there. */
+  /** True if nothing listens on that port. */
   readonly isRefused?: boolean;
 }

@@ -1,27 +1,37 @@
-/** maxSurge and maxUnavailable in pods (deployment_util.go, ResolveFenceposts): controllers and drawings count alike. */
+/**
+ * Resolves maxSurge and maxUnavailable to pod counts, so that controllers and figures count alike
+ * (deployment_util.go, ResolveFenceposts).
+ */
 
-type Part = number | string;
+type IntOrPercent = number | string;
 
-/** What may be too many and too few while a Deployment rolls; null = a part is neither a number nor a percentage. */
-export function fenceposts(
-  { maxSurge = 0, maxUnavailable = 0 }: { maxSurge?: Part; maxUnavailable?: Part },
+/**
+ * Returns how many extra and unavailable pods a rollout allows; null = a value is neither a number
+ * nor a percentage.
+ */
+export function resolveFenceposts(
+  { maxSurge = 0, maxUnavailable = 0 }: { maxSurge?: IntOrPercent; maxUnavailable?: IntOrPercent },
   desired: number,
 ): { readonly surge: number; readonly unavailable: number } | null {
-  const surge = partOf(maxSurge, desired, Math.ceil);
-  const unavailable = partOf(maxUnavailable, desired, Math.floor);
+  const surge = resolveIntOrPercent(maxSurge, desired, Math.ceil);
+  const unavailable = resolveIntOrPercent(maxUnavailable, desired, Math.floor);
   if (surge === null || unavailable === null) return null;
-  // Rounding may leave nothing on both sides, and it could never move.
+  // Rounding can make both zero, which would block the rollout.
   return { surge, unavailable: surge === 0 && unavailable === 0 ? 1 : unavailable };
 }
 
-export function partOf(part: Part, whole: number, round: (value: number) => number): number | null {
-  if (typeof part === 'number') return part;
-  const match = /^(\d+)%$/.exec(part);
-  return match === null ? null : round((Number(match[1]) * whole) / 100);
+export function resolveIntOrPercent(
+  value: IntOrPercent,
+  total: number,
+  round: (value: number) => number,
+): number | null {
+  if (typeof value === 'number') return value;
+  const match = /^(\d+)%$/.exec(value);
+  return match === null ? null : round((Number(match[1]) * total) / 100);
 }
 
-/** How many pods a Deployment has at most while it rolls, and how many it keeps available. */
-export function limitsOf(update: Parameters<typeof fenceposts>[0], desired: number) {
-  const { surge = 0, unavailable = 0 } = fenceposts(update, desired) ?? {};
+/** Returns the maximum number of pods during a rollout, and the minimum that stay available. */
+export function getRolloutLimits(update: Parameters<typeof resolveFenceposts>[0], desired: number) {
+  const { surge = 0, unavailable = 0 } = resolveFenceposts(update, desired) ?? {};
   return { most: desired + surge, least: Math.max(0, desired - unavailable) };
 }

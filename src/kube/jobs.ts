@@ -1,6 +1,8 @@
+/** Types and condition helpers for Jobs and CronJobs. */
+
 import type { Condition, KubeObject, LabelSelector, ObjectReference, PodTemplate } from './types';
 
-/** A Job of batch/v1. */
+/** A batch/v1 Job. */
 export interface BatchJob extends KubeObject {
   readonly spec: JobSpec;
   readonly status: JobStatus;
@@ -43,12 +45,12 @@ export interface JobStatus {
   readonly terminating?: number;
   readonly succeeded?: number;
   readonly failed?: number;
-  /** Uids of pods that have ended and are in neither number yet. */
+  /** UIDs of finished pods that are not yet counted in `succeeded` or `failed`. */
   readonly uncountedTerminatedPods?: {
     readonly succeeded?: readonly string[];
     readonly failed?: readonly string[];
   };
-  /** `0,2-5`. */
+  /** For example `0,2-5`. */
   readonly completedIndexes?: string;
   readonly failedIndexes?: string;
   readonly startTime?: string;
@@ -56,16 +58,21 @@ export interface JobStatus {
   readonly conditions?: readonly (Condition & { readonly lastProbeTime?: string })[];
 }
 
-/** The first of its conditions that is of one of these types, and true. */
-export function holding({ status }: BatchJob, ...types: readonly string[]): Condition | null {
+/** Returns the first true condition of one of the given types. */
+export function findJobCondition(
+  { status }: BatchJob,
+  ...types: readonly string[]
+): Condition | null {
   return (
-    status.conditions?.find((one) => one.status === 'True' && types.includes(one.type)) ?? null
+    status.conditions?.find(
+      (condition) => condition.status === 'True' && types.includes(condition.type),
+    ) ?? null
   );
 }
 
-/** How it has ended; null = not yet. */
-export function endOf(job: BatchJob): Condition | null {
-  return holding(job, 'Complete', 'Failed');
+/** Returns null if the Job has not finished. */
+export function getJobFinishedCondition(job: BatchJob): Condition | null {
+  return findJobCondition(job, 'Complete', 'Failed');
 }
 
 export interface CronJob extends KubeObject {

@@ -1,14 +1,25 @@
 import type { LabelSelector, Labels, PodAffinityTerm, Requirement } from './types';
 
-/** Which objects a selector chooses (apimachinery pkg/labels/selector.go, pkg/fields). */
+/**
+ * Label and field selectors: matching and parsing (apimachinery pkg/labels/selector.go,
+ * pkg/fields).
+ */
 
-/** Whether labels meet every requirement; none is met by all. */
-export function matches(requirements: readonly Requirement[], labels: Labels = {}): boolean {
-  return requirements.every((one) => isMet(one, labels[one.key]));
+/** True if the labels meet every requirement. An empty list matches everything. */
+export function matchesRequirements(
+  requirements: readonly Requirement[],
+  labels: Labels = {},
+): boolean {
+  return requirements.every((requirement) =>
+    isRequirementMet(requirement, labels[requirement.key]),
+  );
 }
 
-/** `value` undefined = there is no such label. */
-export function isMet({ operator, values = [] }: Requirement, value: string | undefined): boolean {
+/** `value` is undefined if the label is not set. */
+export function isRequirementMet(
+  { operator, values = [] }: Requirement,
+  value: string | undefined,
+): boolean {
   switch (operator) {
     case 'In':
       return value !== undefined && values.includes(value);
@@ -20,23 +31,26 @@ export function isMet({ operator, values = [] }: Requirement, value: string | un
       return value === undefined;
     case 'Gt':
     case 'Lt': {
-      const [own, limit] = [integer(value), integer(values[0])];
-      if (own === null || limit === null) return false;
-      return operator === 'Gt' ? own > limit : own < limit;
+      const [actual, limit] = [parseBigInt(value), parseBigInt(values[0])];
+      if (actual === null || limit === null) return false;
+      return operator === 'Gt' ? actual > limit : actual < limit;
     }
   }
 }
 
-function integer(text: string | undefined): bigint | null {
+function parseBigInt(text: string | undefined): bigint | null {
   return text !== undefined && /^[+-]?\d+$/.test(text) ? BigInt(text) : null;
 }
 
-/** An absent selector chooses nothing, an empty one everything (meta/v1 LabelSelectorAsSelector). */
-export function selects(selector: LabelSelector | undefined, labels: Labels = {}): boolean {
-  return selector !== undefined && matches(requirementsOf(selector), labels);
+/**
+ * An absent selector matches nothing, and an empty one everything (meta/v1
+ * LabelSelectorAsSelector).
+ */
+export function selectorMatches(selector: LabelSelector | undefined, labels: Labels = {}): boolean {
+  return selector !== undefined && matchesRequirements(toRequirements(selector), labels);
 }
 
-export function requirementsOf({
+export function toRequirements({
   matchLabels = {},
   matchExpressions = [],
 }: LabelSelector): Requirement[] {
@@ -47,53 +61,54 @@ export function requirementsOf({
 }
 
 /**
- * A term whose selector also asks for its pod's own values of `matchLabelKeys`, and for others than those of
- * `mismatchLabelKeys` (registry/core/pod/strategy.go). Keys that the pod lacks ask for nothing.
+ * Extends a term's selector to require the pod's own values for `matchLabelKeys`, and different
+ * values for `mismatchLabelKeys` (registry/core/pod/strategy.go). Keys that the pod lacks are
+ * ignored.
  */
-export function withLabelKeys<T extends PodAffinityTerm>(term: T, labels: Labels = {}): T {
+export function resolveMatchLabelKeys<T extends PodAffinityTerm>(term: T, labels: Labels = {}): T {
   const { labelSelector, matchLabelKeys = [], mismatchLabelKeys = [] } = term;
-  const asking = (operator: 'In' | 'NotIn') => (key: string) => {
+  const toRequirement = (operator: 'In' | 'NotIn') => (key: string) => {
     const value = labels[key];
     return value === undefined ? [] : [{ key, operator, values: [value] }];
   };
-  const more = [
-    ...matchLabelKeys.flatMap(asking('In')),
-    ...mismatchLabelKeys.flatMap(asking('NotIn')),
+  const additions = [
+    ...matchLabelKeys.flatMap(toRequirement('In')),
+    ...mismatchLabelKeys.flatMap(toRequirement('NotIn')),
   ];
-  if (labelSelector === undefined || more.length === 0) return term;
-  const matchExpressions = [...(labelSelector.matchExpressions ?? []), ...more];
+  if (labelSelector === undefined || additions.length === 0) return term;
+  const matchExpressions = [...(labelSelector.matchExpressions ?? []), ...additions];
   return { ...term, labelSelector: { ...labelSelector, matchExpressions } };
 }
 
-/** `app=web,tier in (a,b),!old` as requirements; null = it cannot be read. */
-export function parseSelector(text: string): Requirement[] | null {
-  const read = readSelector(text);
-  return typeof read === 'string' ? null : read;
+/** Parses a selector such as `app=web,tier in (a,b),!old`; null = invalid. */
+export function tryParseSelector(text: string): Requirement[] | null {
+  const result = parseSelectorOrError(text);
+  return typeof result === 'string' ? null : result;
 }
 
-/** The same, or what the server says to what it cannot read (Parser.parse). */
-export function readSelector(text: string): Requirement[] | string {
-  const tokens = [...text.matchAll(TOKEN)].map(([token]) => token);
-  const found: Requirement[] = [];
+/** Parses a selector, or returns the API server's error message (Parser.parse). */
+export function parseSelectorOrError(text: string): Requirement[] | string {
+  const tokens = [...text.matchAll(TOKEN_PATTERN)].map(([token]) => token);
+  const requirements: Requirement[] = [];
   let [first = ''] = tokens;
   while (first !== '') {
-    if (SPECIAL.has(first) && first !== '!')
-      return found.length > 0
+    if (SPECIAL_TOKENS.has(first) && first !== '!')
+      return requirements.length > 0
         ? `found '${first}', expected: identifier after ','`
         : `found '${first}', expected: !, identifier, or 'end of string'`;
-    const requirement = readRequirement(tokens);
+    const requirement = parseRequirement(tokens);
     if (typeof requirement === 'string') return `unable to parse requirement: ${requirement}`;
-    found.push(requirement);
+    requirements.push(requirement);
     const next = tokens.shift() ?? '';
     if (next !== '' && next !== ',') return `found '${next}', expected: ',' or 'end of string'`;
     first = tokens[0] ?? '';
     if (next === ',' && first === '') return "found '', expected: identifier after ','";
   }
-  return found;
+  return requirements;
 }
 
-const TOKEN = /[=!]=|[=!(),<>]|[^\s=!(),<>]+/g;
-const SPECIAL = new Set(['=', '==', '!', '!=', '(', ')', ',', '<', '>']);
+const TOKEN_PATTERN = /[=!]=|[=!(),<>]|[^\s=!(),<>]+/g;
+const SPECIAL_TOKENS = new Set(['=', '==', '!', '!=', '(', ')', ',', '<', '>']);
 const OPERATORS: Readonly<Record<string, Requirement['operator']>> = {
   in: 'In',
   notin: 'NotIn',
@@ -104,24 +119,24 @@ const OPERATORS: Readonly<Record<string, Requirement['operator']>> = {
   '<': 'Lt',
 };
 
-/** Takes one requirement off the tokens. */
-function readRequirement(tokens: string[]): Requirement | string {
+/** Consumes one requirement from the tokens. */
+function parseRequirement(tokens: string[]): Requirement | string {
   const isAbsent = tokens[0] === '!';
   if (isAbsent) tokens.shift();
   const key = tokens.shift() ?? '';
-  if (key === '' || SPECIAL.has(key)) return `found '${key}', expected: identifier`;
+  if (key === '' || SPECIAL_TOKENS.has(key)) return `found '${key}', expected: identifier`;
   const next = tokens[0] ?? ',';
   if (isAbsent || next === ',') return { key, operator: isAbsent ? 'DoesNotExist' : 'Exists' };
   tokens.shift();
   const operator = Object.hasOwn(OPERATORS, next) ? OPERATORS[next] : undefined;
   if (operator === undefined) return `found '${next}', expected: in, notin, =, ==, !=, gt, lt`;
-  if (next === 'in' || next === 'notin') return readValues(tokens, key, operator);
-  const value = SPECIAL.has(tokens[0] ?? ',') ? '' : (tokens.shift() ?? '');
+  if (next === 'in' || next === 'notin') return parseValues(tokens, key, operator);
+  const value = SPECIAL_TOKENS.has(tokens[0] ?? ',') ? '' : (tokens.shift() ?? '');
   return { key, operator, values: [value] };
 }
 
-/** `(a,b)`; between two commas stands an empty value. */
-function readValues(
+/** Parses `(a,b)`. Two adjacent commas enclose an empty value. */
+function parseValues(
   tokens: string[],
   key: string,
   operator: Requirement['operator'],
@@ -133,17 +148,20 @@ function readValues(
     const token = tokens.shift() ?? '';
     if (token === ')') return { key, operator, values };
     if (token === ',') values.push('');
-    else if (token === '' || SPECIAL.has(token))
+    else if (token === '' || SPECIAL_TOKENS.has(token))
       return `found '${token}', expected: ',', ')' or identifier`;
     else values[values.length - 1] = token;
   }
 }
 
-const RESERVED = /^([^/]*\.)?(kubernetes|k8s)\.io\//;
-const OF_KUBELETS =
+const RESERVED_LABEL_PATTERN = /^([^/]*\.)?(kubernetes|k8s)\.io\//;
+const KUBELET_LABEL_PATTERN =
   /^([^/]*\.)?(kubelet|node)\.kubernetes\.io\/|^(kubernetes\.io\/(hostname|os|arch)|beta\.kubernetes\.io\/(os|arch|instance-type)|(topology|failure-domain\.beta)\.kubernetes\.io\/(zone|region))$/;
 
-/** Whether a kubelet may give its own node this label; a role it may not (k8s.io/kubelet, IsKubeletLabel). */
-export function isOpenToKubelets(key: string): boolean {
-  return !RESERVED.test(key) || OF_KUBELETS.test(key);
+/**
+ * True if a kubelet may set this label on its own node, which excludes roles (k8s.io/kubelet,
+ * IsKubeletLabel).
+ */
+export function canKubeletSetLabel(key: string): boolean {
+  return !RESERVED_LABEL_PATTERN.test(key) || KUBELET_LABEL_PATTERN.test(key);
 }

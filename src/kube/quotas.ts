@@ -1,7 +1,7 @@
-import { isMet } from './labelSelectors';
-import { compareQuantities, sumOf } from './quantity';
-import { classOf, type PersistentVolumeClaim } from './storage';
-import { sinceStart } from './time';
+import { isRequirementMet } from './labelSelectors';
+import { addQuantities, compareQuantities } from './quantity';
+import { getStorageClassName, type PersistentVolumeClaim } from './storage';
+import { toRunMicros } from './time';
 import type {
   KubeObject,
   Pod,
@@ -12,147 +12,187 @@ import type {
   Service,
 } from './types';
 
-/** What objects use of a quota: admission charges it, the controller counts it (pkg/quota/v1/evaluator/core). */
+/**
+ * The quota usage of objects, which admission charges and the controller counts
+ * (pkg/quota/v1/evaluator/core).
+ */
 
 export interface ResourceQuota extends KubeObject {
   readonly spec: {
     readonly hard?: ResourceList;
     readonly scopes?: readonly string[];
-    readonly scopeSelector?: { readonly matchExpressions?: readonly Scope[] };
+    readonly scopeSelector?: { readonly matchExpressions?: readonly ScopeRequirement[] };
   };
   readonly status?: { readonly hard?: ResourceList; readonly used?: ResourceList };
 }
-interface Scope extends Omit<Requirement, 'key'> {
+interface ScopeRequirement extends Omit<Requirement, 'key'> {
   readonly scopeName: string;
 }
 
-const OF_CLASS = '.storageclass.storage.k8s.io/';
+const STORAGE_CLASS_INFIX = '.storageclass.storage.k8s.io/';
 
-/** Whose objects a name in a quota is about: `requests.cpu` → `pods`, `count/jobs.batch` → `jobs.batch`; '' = nobody's. */
-export function resourceBehind(name: string): string {
+/**
+ * Returns the resource that a quota name applies to: `requests.cpu` → `pods`, `count/jobs.batch` →
+ * `jobs.batch`; '' = none.
+ */
+export function getQuotaResource(name: string): string {
   if (name.startsWith('count/'))
     return /^count\/events(\.events\.k8s\.io)?$/.test(name) ? '' : name.slice(6);
   if (/^(pods|configmaps|secrets|replicationcontrollers|resourcequotas)$/.test(name)) return name;
   if (/^services(\.nodeports|\.loadbalancers)?$/.test(name)) return 'services';
-  if (/^(persistentvolumeclaims|requests\.storage)$/.test(name.split(OF_CLASS).at(-1) ?? ''))
+  if (
+    /^(persistentvolumeclaims|requests\.storage)$/.test(
+      name.split(STORAGE_CLASS_INFIX).at(-1) ?? '',
+    )
+  )
     return 'persistentvolumeclaims';
   if (/^(requests\.|limits\.)?(cpu|memory|ephemeral-storage)$|^(requests\.)?hugepages-/.test(name))
     return 'pods';
-  return name.startsWith('requests.') && isExtended(name.slice(9)) ? 'pods' : '';
+  return name.startsWith('requests.') && isExtendedResource(name.slice(9)) ? 'pods' : '';
 }
 
-/** Such as `nvidia.com/gpu` (IsExtendedResourceName). */
-export function isExtended(name: string): boolean {
+/** For example `nvidia.com/gpu` (IsExtendedResourceName). */
+export function isExtendedResource(name: string): boolean {
   return name.includes('/') && !name.includes('kubernetes.io/') && !name.startsWith('requests.');
 }
 
-/** The names among `hard` that are about a resource, sorted. */
-export function namesAbout(resource: string, hard: ResourceList = {}): string[] {
+/** Returns the sorted names in `hard` that apply to a resource. */
+export function getQuotaNamesForResource(resource: string, hard: ResourceList = {}): string[] {
   return Object.keys(hard)
-    .filter((name) => resourceBehind(name) === resource)
+    .filter((name) => getQuotaResource(name) === resource)
     .sort();
 }
 
-/** Under every name that a quota could have for it. `time` = now, as a timestamp. */
-export function usageOf(resource: string, object: KubeObject, time: string): ResourceList {
+/**
+ * Returns an object's usage under every name that a quota could use. `time` is the current
+ * timestamp.
+ */
+export function getQuotaUsage(resource: string, object: KubeObject, time: string): ResourceList {
   const stored = { [`count/${resource}`]: '1' };
-  if (resource === 'pods' && !isCharged(object as Pod, time)) return stored;
-  const one = { ...stored, [resource]: '1' };
-  if (resource === 'pods') return { ...one, ...podUsage((object as Pod).spec) };
-  if (resource === 'services') return { ...one, ...serviceUsage(object as Service) };
-  if (resource !== 'persistentvolumeclaims') return one;
+  if (resource === 'pods' && !isPodChargedToQuota(object as Pod, time)) return stored;
+  const counted = { ...stored, [resource]: '1' };
+  if (resource === 'pods') return { ...counted, ...getPodUsage((object as Pod).spec) };
+  if (resource === 'services') return { ...counted, ...getServiceUsage(object as Service) };
+  if (resource !== 'persistentvolumeclaims') return counted;
   const claim = object as PersistentVolumeClaim;
   const size = claim.spec.resources?.requests?.storage ?? '0';
-  const own = classOf(claim) + OF_CLASS;
+  const classPrefix = getStorageClassName(claim) + STORAGE_CLASS_INFIX;
   return {
-    ...one,
+    ...counted,
     'requests.storage': size,
-    [own + resource]: '1',
-    [`${own}requests.storage`]: size,
+    [classPrefix + resource]: '1',
+    [`${classPrefix}requests.storage`]: size,
   };
 }
 
-/** Not one that has ended, nor one that a lost node keeps from going (QuotaV1Pod). */
-export function isCharged({ metadata, status }: Pod, time: string): boolean {
+/**
+ * Finished pods are not charged, nor are deleted pods that are stuck on a lost node (QuotaV1Pod).
+ */
+export function isPodChargedToQuota({ metadata, status }: Pod, time: string): boolean {
   if (status.phase === 'Succeeded' || status.phase === 'Failed') return false;
   const { deletionTimestamp: due, deletionGracePeriodSeconds: grace = 0 } = metadata;
-  return due === undefined || sinceStart(0, time) < sinceStart(0, due) + grace * 1_000_000;
+  return due === undefined || toRunMicros(0, time) < toRunMicros(0, due) + grace * 1_000_000;
 }
 
-function podUsage(spec: PodSpec): ResourceList {
+function getPodUsage(spec: PodSpec): ResourceList {
   const usage: Record<string, string> = {};
   const { overhead = {} } = spec;
-  for (const [name, amount] of Object.entries(added(totalOf(spec, 'requests'), overhead))) {
+  for (const [name, amount] of Object.entries(
+    addResources(getPodResourceTotal(spec, 'requests'), overhead),
+  )) {
     usage[name] = amount;
     usage[`requests.${name}`] = amount;
   }
-  for (const [name, amount] of Object.entries(totalOf(spec, 'limits')))
-    usage[`limits.${name}`] = amount === '0' ? amount : sumOf(amount, overhead[name] ?? '0');
+  for (const [name, amount] of Object.entries(getPodResourceTotal(spec, 'limits')))
+    usage[`limits.${name}`] =
+      amount === '0' ? amount : addQuantities(amount, overhead[name] ?? '0');
   return usage;
 }
 
-/** The most that a pod's containers have at one time: sidecars stay, other init containers run alone. */
-export function totalOf(spec: PodSpec, what: keyof Resources): ResourceList {
+/**
+ * Returns the peak total of a pod's containers. Sidecars keep running, while other init containers
+ * run one at a time.
+ */
+export function getPodResourceTotal(spec: PodSpec, amountType: keyof Resources): ResourceList {
   let sidecars: ResourceList = {};
-  let starting: ResourceList = {};
+  let initPeak: ResourceList = {};
   for (const { resources, restartPolicy } of spec.initContainers ?? []) {
-    const now = added(resources?.[what] ?? {}, sidecars);
-    if (restartPolicy === 'Always') sidecars = now;
-    starting = joined(starting, now, larger);
+    const current = addResources(resources?.[amountType] ?? {}, sidecars);
+    if (restartPolicy === 'Always') sidecars = current;
+    initPeak = combineResources(initPeak, current, maxQuantity);
   }
-  const running = spec.containers.reduce((sum, one) => added(sum, one.resources?.[what] ?? {}), {});
-  return { ...joined(added(running, sidecars), starting, larger), ...spec.resources?.[what] };
+  const running = spec.containers.reduce(
+    (sum, container) => addResources(sum, container.resources?.[amountType] ?? {}),
+    {},
+  );
+  return {
+    ...combineResources(addResources(running, sidecars), initPeak, maxQuantity),
+    ...spec.resources?.[amountType],
+  };
 }
 
-const larger = (a: string, b: string) => (compareQuantities(b, a) > 0 ? b : a);
-const added = (a: ResourceList, b: ResourceList) => joined(a, b, sumOf);
+const maxQuantity = (a: string, b: string) => (compareQuantities(b, a) > 0 ? b : a);
+const addResources = (a: ResourceList, b: ResourceList) => combineResources(a, b, addQuantities);
 
-function joined(a: ResourceList, b: ResourceList, join: typeof larger): ResourceList {
-  const all = new Map(Object.entries(a));
-  for (const [name, amount] of Object.entries(b)) all.set(name, join(all.get(name) ?? '0', amount));
-  return Object.fromEntries(all);
+function combineResources(
+  a: ResourceList,
+  b: ResourceList,
+  join: typeof maxQuantity,
+): ResourceList {
+  const combined = new Map(Object.entries(a));
+  for (const [name, amount] of Object.entries(b))
+    combined.set(name, join(combined.get(name) ?? '0', amount));
+  return Object.fromEntries(combined);
 }
 
-function serviceUsage({ spec }: Service): ResourceList {
+function getServiceUsage({ spec }: Service): ResourceList {
   const { type, ports = [] } = spec;
   if (type !== 'NodePort' && type !== 'LoadBalancer') return {};
-  const { allocateLoadBalancerNodePorts: gets = true } = spec as {
+  const { allocateLoadBalancerNodePorts: allocatesNodePorts = true } = spec as {
     readonly allocateLoadBalancerNodePorts?: boolean;
   };
   return {
-    'services.nodeports': String(ports.filter(({ nodePort }) => gets || nodePort).length),
+    'services.nodeports': String(
+      ports.filter(({ nodePort }) => allocatesNodePorts || nodePort).length,
+    ),
     'services.loadbalancers': type === 'LoadBalancer' ? '1' : '0',
   };
 }
 
-/** A quota with scopes counts only what lies in all of them. */
+/** A quota with scopes counts only the objects that match all of them. */
 export function isInScope({ spec }: ResourceQuota, object: KubeObject): boolean {
   const { scopes = [], scopeSelector } = spec;
   return (
-    scopes.every((scopeName) => liesIn({ scopeName, operator: 'Exists' }, object)) &&
-    (scopeSelector?.matchExpressions ?? []).every((scope) => liesIn(scope, object))
+    scopes.every((scopeName) => matchesScope({ scopeName, operator: 'Exists' }, object)) &&
+    (scopeSelector?.matchExpressions ?? []).every((scope) => matchesScope(scope, object))
   );
 }
 
-function liesIn({ scopeName: key, ...wanted }: Scope, object: KubeObject): boolean {
-  const fits = (name: string | undefined) => isMet({ key, ...wanted }, name || undefined);
+function matchesScope(
+  { scopeName: key, ...requirement }: ScopeRequirement,
+  object: KubeObject,
+): boolean {
+  const matchesName = (name: string | undefined) =>
+    isRequirementMet({ key, ...requirement }, name || undefined);
   if (object.kind === 'PersistentVolumeClaim')
     return (
       key === 'VolumeAttributesClass' &&
-      fits((object as PersistentVolumeClaim).spec.volumeAttributesClassName)
+      matchesName((object as PersistentVolumeClaim).spec.volumeAttributesClassName)
     );
   if (object.kind !== 'Pod') return false;
   const { spec, status } = object as Pod;
-  const isWanted = !key.startsWith('Not');
-  if (key.endsWith('Terminating')) return (spec.activeDeadlineSeconds !== undefined) === isWanted;
-  if (key.endsWith('BestEffort')) return (status.qosClass === 'BestEffort') === isWanted;
-  if (key === 'PriorityClass') return fits(spec.priorityClassName);
-  const terms = [spec.affinity?.podAffinity, spec.affinity?.podAntiAffinity].flatMap((one = {}) => [
-    ...(one.requiredDuringSchedulingIgnoredDuringExecution ?? []),
-    ...(one.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(
-      (term) => term.podAffinityTerm,
-    ),
-  ]);
+  const expected = !key.startsWith('Not');
+  if (key.endsWith('Terminating')) return (spec.activeDeadlineSeconds !== undefined) === expected;
+  if (key.endsWith('BestEffort')) return (status.qosClass === 'BestEffort') === expected;
+  if (key === 'PriorityClass') return matchesName(spec.priorityClassName);
+  const terms = [spec.affinity?.podAffinity, spec.affinity?.podAntiAffinity].flatMap(
+    (affinity = {}) => [
+      ...(affinity.requiredDuringSchedulingIgnoredDuringExecution ?? []),
+      ...(affinity.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(
+        (term) => term.podAffinityTerm,
+      ),
+    ],
+  );
   return (
     key === 'CrossNamespacePodAffinity' &&
     terms.some((term) => term.namespaces?.length || term.namespaceSelector)

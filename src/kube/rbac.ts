@@ -1,8 +1,8 @@
 import type { KubeObject, LabelSelector } from './types';
 
-/** Who may do what (k8s.io/api/rbac/v1). */
+/** RBAC types (k8s.io/api/rbac/v1). */
 
-export const RBAC = 'rbac.authorization.k8s.io';
+export const RBAC_GROUP = 'rbac.authorization.k8s.io';
 
 export interface PolicyRule {
   readonly verbs?: readonly string[];

@@ -1,6 +1,6 @@
-import { keyOf } from './api';
-import { matches, selects } from './labelSelectors';
-import { unitsOf } from './quantity';
+import { getObjectKey } from './api';
+import { matchesRequirements, selectorMatches } from './labelSelectors';
+import { toWholeUnits } from './quantity';
 import type {
   KubeObject,
   LabelSelector,
@@ -13,18 +13,18 @@ import type {
   Resources,
 } from './types';
 
-/** Volumes and the claims on them: the objects, and what server, scheduler and controllers must agree on. */
+/** Volume and claim types, and the rules that the API server, scheduler and controllers share. */
 
-interface Offer {
+interface CommonVolumeSpec {
   readonly accessModes?: readonly string[];
-  /** Of a claim: absent = the default class, '' = none. */
+  /** For a claim: absent = the default class, '' = no class. */
   readonly storageClassName?: string;
   readonly volumeAttributesClassName?: string;
   readonly volumeMode?: string;
 }
 export interface PersistentVolume extends KubeObject {
   readonly kind: 'PersistentVolume';
-  readonly spec: Offer & {
+  readonly spec: CommonVolumeSpec & {
     readonly capacity?: ResourceList;
     readonly claimRef?: ObjectReference;
     readonly persistentVolumeReclaimPolicy?: string;
@@ -46,7 +46,7 @@ export interface PersistentVolume extends KubeObject {
 }
 export interface PersistentVolumeClaim extends KubeObject {
   readonly kind: 'PersistentVolumeClaim';
-  readonly spec: Offer & {
+  readonly spec: CommonVolumeSpec & {
     readonly selector?: LabelSelector;
     readonly resources?: Resources;
     readonly volumeName?: string;
@@ -71,7 +71,7 @@ export interface StorageClass extends KubeObject {
     }[];
   }[];
 }
-/** Named as its node: the drivers there, and how many volumes each can attach. */
+/** Named after its node. Lists the node's drivers and how many volumes each can attach. */
 export interface CSINode extends KubeObject {
   readonly kind: 'CSINode';
   readonly spec: {
@@ -85,7 +85,7 @@ export interface CSINode extends KubeObject {
       | null;
   };
 }
-/** What a driver asks of Kubernetes; without one its volumes are attached. */
+/** A driver's requirements. Without this object, the driver's volumes need attaching. */
 export interface CSIDriver extends KubeObject {
   readonly kind: 'CSIDriver';
   readonly spec: {
@@ -101,7 +101,10 @@ export interface CSIDriver extends KubeObject {
     }[];
   };
 }
-/** The controller-manager's wish that a volume be on a node, and in its status the driver's answer. */
+/**
+ * The controller manager's request to attach a volume to a node, with the driver's response in its
+ * status.
+ */
 export interface VolumeAttachment extends KubeObject {
   readonly kind: 'VolumeAttachment';
   readonly spec: {
@@ -116,16 +119,16 @@ export interface VolumeAttachment extends KubeObject {
   };
 }
 
-/** The annotation of old manifests still wins over the field; undefined = neither is there. */
-export function namedClassOf({
+/** The legacy annotation takes precedence over the field; undefined = neither is set. */
+export function getExplicitStorageClass({
   metadata,
   spec,
 }: PersistentVolume | PersistentVolumeClaim): string | undefined {
   return metadata.annotations?.['volume.beta.kubernetes.io/storage-class'] ?? spec.storageClassName;
 }
 
-export function classOf(object: PersistentVolume | PersistentVolumeClaim): string {
-  return namedClassOf(object) ?? '';
+export function getStorageClassName(object: PersistentVolume | PersistentVolumeClaim): string {
+  return getExplicitStorageClass(object) ?? '';
 }
 
 export function isDefaultClass({ metadata: { annotations = {} } }: KubeObject): boolean {
@@ -134,8 +137,11 @@ export function isDefaultClass({ metadata: { annotations = {} } }: KubeObject): 
   );
 }
 
-/** Of several the newest, then the first by name, in which order they come (pkg/volume/util, GetDefaultClass). */
-export function defaultClassIn(classes: readonly KubeObject[]): string | undefined {
+/**
+ * Picks the newest default class, and among equals the first, since classes come in name order
+ * (pkg/volume/util, GetDefaultClass).
+ */
+export function findDefaultClassName(classes: readonly KubeObject[]): string | undefined {
   let newest: KubeObject['metadata'] | undefined;
   for (const { metadata } of classes.filter(isDefaultClass))
     if (newest === undefined || metadata.creationTimestamp > newest.creationTimestamp)
@@ -143,16 +149,19 @@ export function defaultClassIn(classes: readonly KubeObject[]): string | undefin
   return newest?.name;
 }
 
-export function sizeAskedBy({ spec }: PersistentVolumeClaim): number {
-  return unitsOf(spec.resources?.requests?.storage);
+export function getRequestedBytes({ spec }: PersistentVolumeClaim): number {
+  return toWholeUnits(spec.resources?.requests?.storage);
 }
 
-export function sizeOf({ spec }: PersistentVolume): number {
-  return unitsOf(spec.capacity?.storage);
+export function getCapacityBytes({ spec }: PersistentVolume): number {
+  return toWholeUnits(spec.capacity?.storage);
 }
 
-/** Disks that Kubernetes once drove itself: their field in a volume, its id, their old name, who drives them now (csi-translation-lib). */
-export const MIGRATED = [
+/**
+ * Former in-tree plugins: the volume field, its ID field, the old plugin name and the CSI driver
+ * that replaces it (csi-translation-lib).
+ */
+export const MIGRATED_PLUGINS = [
   ['awsElasticBlockStore', 'volumeID', 'aws-ebs', 'ebs.csi.aws.com'],
   ['gcePersistentDisk', 'pdName', 'gce-pd', 'pd.csi.storage.gke.io'],
   ['azureDisk', 'diskURI', 'azure-disk', 'disk.csi.azure.com'],
@@ -162,87 +171,105 @@ export const MIGRATED = [
   ['vsphereVolume', 'volumePath', 'vsphere-volume', 'csi.vsphere.vmware.com'],
 ] as const;
 
-export function driverOf({ provisioner }: StorageClass): string {
-  return MIGRATED.find(([, , name]) => provisioner === `kubernetes.io/${name}`)?.[3] ?? provisioner;
+export function getCsiDriverName({ provisioner }: StorageClass): string {
+  return (
+    MIGRATED_PLUGINS.find(([, , name]) => provisioner === `kubernetes.io/${name}`)?.[3] ??
+    provisioner
+  );
 }
 
-/** As a node's status names a volume (GetUniqueVolumeName); '' = it is no disk. */
-export function diskNameOf({ spec: { csi, gcePersistentDisk: disk } }: PersistentVolume): string {
+/** Returns the name that a node's status uses for a volume; '' = the volume is not a disk. */
+export function getUniqueVolumeName({
+  spec: { csi, gcePersistentDisk: disk },
+}: PersistentVolume): string {
   if (csi) return `kubernetes.io/csi/${csi.driver}^${csi.volumeHandle}`;
   return disk ? `kubernetes.io/gce-pd/${disk.pdName}` : '';
 }
 
-/** By these annotations scheduler, binder and provisioner talk to each other (component-helpers storage/volume). */
-export const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed';
-export const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller';
-export const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by';
-export const ORDERED_FROM = 'volume.kubernetes.io/storage-provisioner';
-export const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
+/**
+ * The scheduler, binder and provisioner communicate through these annotations (component-helpers
+ * storage/volume).
+ */
+export const BIND_COMPLETED_ANNOTATION = 'pv.kubernetes.io/bind-completed';
+export const BOUND_BY_CONTROLLER_ANNOTATION = 'pv.kubernetes.io/bound-by-controller';
+export const PROVISIONED_BY_ANNOTATION = 'pv.kubernetes.io/provisioned-by';
+export const STORAGE_PROVISIONER_ANNOTATION = 'volume.kubernetes.io/storage-provisioner';
+export const SELECTED_NODE_ANNOTATION = 'volume.kubernetes.io/selected-node';
 
-export function annotated<O extends KubeObject>(object: O, more: Labels): O {
+export function withAnnotations<O extends KubeObject>(object: O, additions: Labels): O {
   const { metadata } = object;
   return {
     ...object,
-    metadata: { ...metadata, annotations: { ...metadata.annotations, ...more } },
+    metadata: { ...metadata, annotations: { ...metadata.annotations, ...additions } },
   };
 }
 
-export const PROTECTIONS = {
+export const PROTECTION_FINALIZERS = {
   PersistentVolume: 'kubernetes.io/pv-protection',
   PersistentVolumeClaim: 'kubernetes.io/pvc-protection',
 };
 
-export function withProtection(
+export function withProtectionFinalizer(
   object: PersistentVolume | PersistentVolumeClaim,
   isProtected: boolean,
 ): KubeObject {
   const { kind, metadata } = object;
-  const others = (metadata.finalizers ?? []).filter((one) => one !== PROTECTIONS[kind]);
-  const finalizers = isProtected ? [...others, PROTECTIONS[kind]] : others;
+  const others = (metadata.finalizers ?? []).filter(
+    (finalizer) => finalizer !== PROTECTION_FINALIZERS[kind],
+  );
+  const finalizers = isProtected ? [...others, PROTECTION_FINALIZERS[kind]] : others;
   return { ...object, metadata: { ...metadata, finalizers } };
 }
 
-/** A volume of a pod that stands for a claim. */
-export interface ClaimUse {
-  /** Its name in the pod. */
+/** A pod volume that refers to a claim. */
+export interface PodClaimReference {
+  /** The volume's name in the pod. */
   readonly volume: string;
   readonly name: string;
-  /** `NAMESPACE/NAME`. */
+  /** The claim's `NAMESPACE/NAME`. */
   readonly key: string;
-  /** Of an ephemeral volume: what its claim is made of. */
+  /** For an ephemeral volume, the template of its claim. */
   readonly template?: { readonly metadata?: object; readonly spec?: PersistentVolumeClaim['spec'] };
 }
 export interface PodVolume {
   readonly name?: string;
   readonly persistentVolumeClaim?: { readonly claimName: string };
-  readonly ephemeral?: { readonly volumeClaimTemplate?: ClaimUse['template'] };
+  readonly ephemeral?: { readonly volumeClaimTemplate?: PodClaimReference['template'] };
 }
 
-export function claimsOf({ metadata, spec }: Pod): ClaimUse[] {
-  const uses: ClaimUse[] = [];
-  for (const one of spec.volumes ?? []) {
-    const { name: volume = '', persistentVolumeClaim, ephemeral } = one as PodVolume;
+export function getPodClaims({ metadata, spec }: Pod): PodClaimReference[] {
+  const references: PodClaimReference[] = [];
+  for (const podVolume of spec.volumes ?? []) {
+    const { name: volume = '', persistentVolumeClaim, ephemeral } = podVolume as PodVolume;
     if (!persistentVolumeClaim && !ephemeral) continue;
     const name = persistentVolumeClaim?.claimName ?? `${metadata.name}-${volume}`;
-    const own = ephemeral && { template: ephemeral.volumeClaimTemplate ?? {} };
-    uses.push({ volume, name, key: `${metadata.namespace ?? 'default'}/${name}`, ...own });
+    const ephemeralFields = ephemeral && { template: ephemeral.volumeClaimTemplate ?? {} };
+    references.push({
+      volume,
+      name,
+      key: `${metadata.namespace ?? 'default'}/${name}`,
+      ...ephemeralFields,
+    });
   }
-  return uses;
+  return references;
 }
 
-/** The name of an ephemeral claim may be taken by somebody else's (component-helpers storage/ephemeral). */
-export function isMadeFor({ metadata }: PersistentVolumeClaim, pod: Pod): boolean {
+/**
+ * An unrelated claim may have the name of a pod's ephemeral claim (component-helpers
+ * storage/ephemeral).
+ */
+export function isClaimOwnedByPod({ metadata }: PersistentVolumeClaim, pod: Pod): boolean {
   return (metadata.ownerReferences ?? []).some(
     ({ controller, uid }) => controller && uid === pod.metadata.uid,
   );
 }
 
-export function notMadeFor(claim: PersistentVolumeClaim, pod: Pod): string {
-  return `PVC ${keyOf(claim)} was not created for pod ${keyOf(pod)} (pod is not owner)`;
+export function formatNotOwnerError(claim: PersistentVolumeClaim, pod: Pod): string {
+  return `PVC ${getObjectKey(claim)} was not created for pod ${getObjectKey(pod)} (pod is not owner)`;
 }
 
-/** It is bound to the claim, or reserved for one of that name (IsVolumeBoundToClaim). */
-export function isMeantFor(
+/** True if the volume is bound to the claim, or reserved for a claim of that name. */
+export function isVolumeBoundToClaim(
   { spec }: PersistentVolume,
   { metadata }: PersistentVolumeClaim,
 ): boolean {
@@ -252,72 +279,96 @@ export function isMeantFor(
   );
 }
 
-/** The volume as it names its claim; the same object where it does already (GetBindVolumeToClaim). */
-export function withClaim(
+/**
+ * Returns the volume with a reference to the claim, or the same object if it has one already
+ * (GetBindVolumeToClaim).
+ */
+export function bindVolumeToClaim(
   volume: PersistentVolume,
   claim: PersistentVolumeClaim,
 ): PersistentVolume {
   const { namespace = '', name, uid, resourceVersion } = claim.metadata;
-  const wasMeant = isMeantFor(volume, claim);
-  if (wasMeant && volume.spec.claimRef?.uid === uid) return volume;
+  const wasBound = isVolumeBoundToClaim(volume, claim);
+  if (wasBound && volume.spec.claimRef?.uid === uid) return volume;
   const claimRef = { kind: claim.kind, namespace, name, uid, apiVersion: 'v1', resourceVersion };
-  const named = { ...volume, spec: { ...volume.spec, claimRef } };
-  return wasMeant ? named : annotated(named, { [BOUND_BY_CONTROLLER]: 'yes' });
+  const bound = { ...volume, spec: { ...volume.spec, claimRef } };
+  return wasBound ? bound : withAnnotations(bound, { [BOUND_BY_CONTROLLER_ANNOTATION]: 'yes' });
 }
 
-/** Only labels are compared: a term that names the node in `matchFields` holds everywhere (CheckNodeAffinity). */
-export function reaches({ metadata }: Node, { spec }: PersistentVolume): boolean {
-  const holds = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm) =>
-    matchExpressions.length + matchFields.length > 0 && matches(matchExpressions, metadata.labels);
-  return spec.nodeAffinity?.required?.nodeSelectorTerms.some(holds) ?? true;
+/**
+ * Only labels are compared, so a term that names the node in `matchFields` matches every node
+ * (CheckNodeAffinity).
+ */
+export function canNodeAccessVolume({ metadata }: Node, { spec }: PersistentVolume): boolean {
+  const matchesTerm = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm) =>
+    matchExpressions.length + matchFields.length > 0 &&
+    matchesRequirements(matchExpressions, metadata.labels);
+  return spec.nodeAffinity?.required?.nodeSelectorTerms.some(matchesTerm) ?? true;
 }
 
-export function hasModes(volume: PersistentVolume, { spec }: PersistentVolumeClaim): boolean {
+export function hasAccessModes(volume: PersistentVolume, { spec }: PersistentVolumeClaim): boolean {
   return (spec.accessModes ?? []).every((mode) => volume.spec.accessModes?.includes(mode));
 }
 
-export type Mismatch = 'deleting' | 'size' | 'class' | 'attributes' | 'volumeMode' | 'accessModes';
+export type VolumeMismatch =
+  | 'deleting'
+  | 'size'
+  | 'class'
+  | 'attributes'
+  | 'volumeMode'
+  | 'accessModes';
 
-/** The first thing in which a volume is not what a claim asks for. One that is meant for it is forgiven class and modes. */
-export function mismatchOf(
+/**
+ * Returns the first way in which a volume does not satisfy a claim. Class and access modes are not
+ * checked for a pre-bound volume.
+ */
+export function findVolumeMismatch(
   volume: PersistentVolume,
   claim: PersistentVolumeClaim,
-): Mismatch | null {
-  const [has, wants] = [volume.spec, claim.spec];
-  const isMeant = isMeantFor(volume, claim);
+): VolumeMismatch | null {
+  const [volumeSpec, claimSpec] = [volume.spec, claim.spec];
+  const isPreBound = isVolumeBoundToClaim(volume, claim);
   if (volume.metadata.deletionTimestamp !== undefined) return 'deleting';
-  if (sizeOf(volume) < sizeAskedBy(claim)) return 'size';
-  if (!isMeant && classOf(volume) !== classOf(claim)) return 'class';
-  if ((has.volumeAttributesClassName ?? '') !== (wants.volumeAttributesClassName ?? ''))
+  if (getCapacityBytes(volume) < getRequestedBytes(claim)) return 'size';
+  if (!isPreBound && getStorageClassName(volume) !== getStorageClassName(claim)) return 'class';
+  if ((volumeSpec.volumeAttributesClassName ?? '') !== (claimSpec.volumeAttributesClassName ?? ''))
     return 'attributes';
-  if ((has.volumeMode ?? 'Filesystem') !== (wants.volumeMode ?? 'Filesystem')) return 'volumeMode';
-  return isMeant || hasModes(volume, claim) ? null : 'accessModes';
+  if ((volumeSpec.volumeMode ?? 'Filesystem') !== (claimSpec.volumeMode ?? 'Filesystem'))
+    return 'volumeMode';
+  return isPreBound || hasAccessModes(volume, claim) ? null : 'accessModes';
 }
 
-export type Unfit = Mismatch | 'taken' | 'phase' | 'selector';
+export type VolumeRejection = VolumeMismatch | 'taken' | 'phase' | 'selector';
 
-/** Why a search for a claim passes a volume by. */
-export function unfitOf(volume: PersistentVolume, claim: PersistentVolumeClaim): Unfit | null {
-  if (!isMeantFor(volume, claim)) {
+/** Returns why a search for a claim's volume skips this one, or null. */
+export function getVolumeRejection(
+  volume: PersistentVolume,
+  claim: PersistentVolumeClaim,
+): VolumeRejection | null {
+  if (!isVolumeBoundToClaim(volume, claim)) {
     if (volume.spec.claimRef !== undefined) return 'taken';
     if (volume.status?.phase !== 'Available') return 'phase';
-    if (!selects(claim.spec.selector ?? {}, volume.metadata.labels)) return 'selector';
+    if (!selectorMatches(claim.spec.selector ?? {}, volume.metadata.labels)) return 'selector';
   }
-  return mismatchOf(volume, claim);
+  return findVolumeMismatch(volume, claim);
 }
 
-/** The volume that is meant for a claim, and then no other; else the smallest that will do (FindMatchingVolume). */
-export function matchFor(
+/**
+ * Returns the pre-bound volume if there is one, and never another in its place. Otherwise returns
+ * the smallest that fits.
+ */
+export function findMatchingVolume(
   claim: PersistentVolumeClaim,
   volumes: readonly PersistentVolume[],
-  isInReach: (volume: PersistentVolume) => boolean = () => true,
+  isAccessible: (volume: PersistentVolume) => boolean = () => true,
 ): PersistentVolume | null {
   let smallest: PersistentVolume | null = null;
   for (const volume of volumes) {
-    if (isMeantFor(volume, claim) && unfitOf(volume, claim) === null)
-      return isInReach(volume) ? volume : null;
-    if (!isInReach(volume) || unfitOf(volume, claim) !== null) continue;
-    if (smallest === null || sizeOf(volume) < sizeOf(smallest)) smallest = volume;
+    if (isVolumeBoundToClaim(volume, claim) && getVolumeRejection(volume, claim) === null)
+      return isAccessible(volume) ? volume : null;
+    if (!isAccessible(volume) || getVolumeRejection(volume, claim) !== null) continue;
+    if (smallest === null || getCapacityBytes(volume) < getCapacityBytes(smallest))
+      smallest = volume;
   }
   return smallest;
 }

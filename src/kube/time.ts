@@ -2,55 +2,56 @@ import { assert } from '../kernel/assert';
 import type { Micros } from '../kernel/types';
 
 /**
- * Times as objects carry them. A run begins at an instant of the calendar (`epoch`, in microseconds since 1970 UTC);
- * everything inside counts from there. Written by hand since the simulation knows no `Date`.
+ * Timestamps of Kubernetes objects. A run starts at a calendar time (`epoch`, in microseconds since
+ * 1970 UTC), and simulation time counts from there. The conversions are written out because the
+ * simulation must not use `Date`.
  */
 
 const SECOND = 1_000_000;
-const DAY = 86_400;
+const SECONDS_PER_DAY = 86_400;
 
-/** `2026-01-01T00:00:07Z`: whole seconds, cut off (apimachinery meta/v1 Time). */
-export function timestamp(epoch: Micros, now: Micros): string {
-  return `${written(epoch + now)}Z`;
+/** For example `2026-01-01T00:00:07Z`, truncated to whole seconds (apimachinery meta/v1 Time). */
+export function formatTimestamp(epoch: Micros, now: Micros): string {
+  return `${formatDateTime(epoch + now)}Z`;
 }
 
-/** `2026-01-01T00:00:07.250000Z` (meta/v1 MicroTime), as leases and events have it. */
-export function microTime(epoch: Micros, now: Micros): string {
+/** For example `2026-01-01T00:00:07.250000Z` (meta/v1 MicroTime), as Leases and Events use. */
+export function formatMicroTime(epoch: Micros, now: Micros): string {
   const micros = (epoch + now) % SECOND;
-  return `${written(epoch + now)}.${String(micros).padStart(6, '0')}Z`;
+  return `${formatDateTime(epoch + now)}.${String(micros).padStart(6, '0')}Z`;
 }
 
-/** Microseconds since the run began; negative for what was before it. */
-export function sinceStart(epoch: Micros, time: string): Micros {
+/** Converts a timestamp to microseconds since the run began; negative for earlier times. */
+export function toRunMicros(epoch: Micros, time: string): Micros {
   return parseTime(time) - epoch;
 }
 
-/** How long ago something was, as tables say it: `12s`, `5m3s`, `47h`, `3y20d` (apimachinery pkg/util/duration). */
-export function ageOf(since: Micros): string {
-  const seconds = Math.trunc(since / SECOND);
+/** Formats an age as tables do: `12s`, `5m3s`, `47h`, `3y20d` (apimachinery pkg/util/duration). */
+export function formatHumanDuration(duration: Micros): string {
+  const seconds = Math.trunc(duration / SECOND);
   if (seconds < -1) return '<invalid>';
   if (seconds < 120) return `${Math.max(0, seconds)}s`;
   const minutes = Math.floor(seconds / 60);
-  if (minutes < 10) return inTwo(minutes, 'm', seconds % 60, 's');
+  if (minutes < 10) return formatTwoUnits(minutes, 'm', seconds % 60, 's');
   if (minutes < 180) return `${minutes}m`;
   const hours = Math.floor(minutes / 60);
-  if (hours < 8) return inTwo(hours, 'h', minutes % 60, 'm');
+  if (hours < 8) return formatTwoUnits(hours, 'h', minutes % 60, 'm');
   if (hours < 48) return `${hours}h`;
   const days = Math.floor(hours / 24);
-  if (days < 8) return inTwo(days, 'd', hours % 24, 'h');
+  if (days < 8) return formatTwoUnits(days, 'd', hours % 24, 'h');
   if (days < 730) return `${days}d`;
   const years = Math.floor(days / 365);
-  return years < 8 ? inTwo(years, 'y', days % 365, 'd') : `${years}y`;
+  return years < 8 ? formatTwoUnits(years, 'y', days % 365, 'd') : `${years}y`;
 }
 
-function inTwo(large: number, unit: string, small: number, smaller: string): string {
+function formatTwoUnits(large: number, unit: string, small: number, smaller: string): string {
   return small === 0 ? `${large}${unit}` : `${large}${unit}${small}${smaller}`;
 }
 
 const RFC3339 =
   /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))?(?:[Zz]|([+-])(\d\d):(\d\d))$/;
 
-/** Microseconds since 1970 UTC; NaN for anything that is no RFC 3339 time. */
+/** Returns microseconds since 1970 UTC, or NaN if the text is not an RFC 3339 time. */
 export function parseTime(text: string): number {
   const match = RFC3339.exec(text);
   if (match === null) return Number.NaN;
@@ -64,25 +65,31 @@ export function parseTime(text: string): number {
   ];
   const offset =
     (Number(match[9] ?? 0) * 60 + Number(match[10] ?? 0)) * (match[8] === '-' ? -1 : 1);
-  const seconds = daysOf(year, month, day) * DAY + (hour * 60 + minute - offset) * 60 + second;
+  const seconds =
+    daysFromCivil(year, month, day) * SECONDS_PER_DAY + (hour * 60 + minute - offset) * 60 + second;
   return seconds * SECOND + Number((match[7] ?? '').slice(0, 6).padEnd(6, '0'));
 }
 
-function written(micros: Micros): string {
+function formatDateTime(micros: Micros): string {
   assert(Number.isSafeInteger(micros), 'an instant is a whole number of microseconds');
   const seconds = Math.floor(micros / SECOND);
-  const days = Math.floor(seconds / DAY);
-  const rest = seconds - days * DAY;
-  const clock = [Math.floor(rest / 3600), Math.floor(rest / 60) % 60, rest % 60].map(two).join(':');
-  return `${dateOf(days)}T${clock}`;
+  const days = Math.floor(seconds / SECONDS_PER_DAY);
+  const rest = seconds - days * SECONDS_PER_DAY;
+  const clock = [Math.floor(rest / 3600), Math.floor(rest / 60) % 60, rest % 60]
+    .map(padTwoDigits)
+    .join(':');
+  return `${formatCivilDate(days)}T${clock}`;
 }
 
-function two(number: number): string {
+function padTwoDigits(number: number): string {
   return String(number).padStart(2, '0');
 }
 
-/** Days from 1970-01-01 in the Gregorian calendar; its years are counted from March, so that a leap day comes last. */
-export function daysOf(year: number, month: number, day: number): number {
+/**
+ * Returns the days since 1970-01-01 in the Gregorian calendar. Years are counted from March, so
+ * that the leap day comes last.
+ */
+export function daysFromCivil(year: number, month: number, day: number): number {
   const y = month <= 2 ? year - 1 : year;
   const era = Math.floor(y / 400);
   const dayOfYear = Math.floor((153 * (month + (month > 2 ? -3 : 9)) + 2) / 5) + day - 1;
@@ -91,7 +98,7 @@ export function daysOf(year: number, month: number, day: number): number {
   return era * 146_097 + yearOfEra * 365 + leapDays + dayOfYear - 719_468;
 }
 
-export function dateOf(days: number): string {
+export function formatCivilDate(days: number): string {
   const z = days + 719_468;
   const era = Math.floor(z / 146_097);
   const dayOfEra = z - era * 146_097;
@@ -104,5 +111,5 @@ export function dateOf(days: number): string {
   const day = dayOfYear - Math.floor((153 * shifted + 2) / 5) + 1;
   const month = shifted + (shifted < 10 ? 3 : -9);
   const year = yearOfEra + era * 400 + (month <= 2 ? 1 : 0);
-  return `${String(year).padStart(4, '0')}-${two(month)}-${two(day)}`;
+  return `${String(year).padStart(4, '0')}-${padTwoDigits(month)}-${padTwoDigits(day)}`;
 }

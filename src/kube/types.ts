@@ -1,6 +1,6 @@
 /**
- * Kubernetes objects as JSON, with those fields that some rule here reads; whatever else a manifest says is kept as
- * it is. Names and meanings: API reference of release 1.34.
+ * Kubernetes objects as JSON. Only the fields that the simulation reads are typed; a manifest's
+ * other fields are kept as they are. Names and meanings follow the API reference of release 1.34.
  */
 
 export interface ObjectMeta {
@@ -8,11 +8,11 @@ export interface ObjectMeta {
   readonly generateName?: string;
   readonly namespace?: string;
   readonly uid: string;
-  /** Revision of the store that wrote it: opaque to everybody but the API server. */
+  /** The etcd revision of the last write. It is opaque to every component but the API server. */
   readonly resourceVersion: string;
-  /** Counts changes of what is wanted; a status leaves it as it is. */
+  /** Counts changes to the desired state. Status updates do not change it. */
   readonly generation?: number;
-  /** RFC 3339, whole seconds, as all times here. */
+  /** RFC 3339 in whole seconds, like all timestamps here. */
   readonly creationTimestamp: string;
   readonly deletionTimestamp?: string;
   readonly deletionGracePeriodSeconds?: number;
@@ -23,7 +23,7 @@ export interface ObjectMeta {
   readonly managedFields?: readonly ManagedFieldsEntry[];
 }
 
-/** Who has written which fields of an object. */
+/** Records which manager owns which fields of an object. */
 export interface ManagedFieldsEntry {
   readonly manager: string;
   readonly operation: 'Apply' | 'Update';
@@ -54,7 +54,7 @@ export interface KubeObject {
   readonly metadata: ObjectMeta;
 }
 
-/** What the API server sends when it lists; items have neither `apiVersion` nor `kind` on the wire, here they have. */
+/** A list response. Its items have `apiVersion` and `kind` here, unlike on the wire. */
 export interface KubeList<O extends KubeObject = KubeObject> {
   readonly apiVersion: string;
   readonly kind: string;
@@ -66,11 +66,11 @@ export interface KubeList<O extends KubeObject = KubeObject> {
   readonly items: readonly O[];
 }
 
-/** The answer to what was refused, and to some of what was done (apimachinery meta/v1 Status). */
+/** The response for errors and for some successful operations (apimachinery meta/v1 Status). */
 export interface Status {
   readonly kind: 'Status';
   readonly apiVersion: 'v1';
-  /** Where a list may go on that cannot go on as it began. */
+  /** A token to continue a list whose original revision has expired. */
   readonly metadata: { readonly continue?: string };
   readonly status: 'Success' | 'Failure';
   readonly message?: string;
@@ -91,7 +91,7 @@ export interface StatusCause {
   readonly field?: string;
 }
 
-/** `{matchLabels: {app: web}, matchExpressions: […]}`; all of it must hold. */
+/** For example `{matchLabels: {app: web}, matchExpressions: […]}`. All terms must match. */
 export interface LabelSelector {
   readonly matchLabels?: Labels;
   readonly matchExpressions?: readonly Requirement[];
@@ -102,7 +102,7 @@ export interface Requirement {
   readonly values?: readonly string[];
 }
 
-/** Quantities by the names of resources: `{cpu: '500m', memory: '64Mi'}`. */
+/** Quantities by resource name: `{cpu: '500m', memory: '64Mi'}`. */
 export type ResourceList = Readonly<Record<string, string>>;
 
 export interface Condition {
@@ -136,7 +136,7 @@ export interface Node extends KubeObject {
     readonly addresses?: readonly { readonly type: string; readonly address: string }[];
     readonly nodeInfo?: Readonly<Record<string, string>>;
     readonly images?: readonly { readonly names: readonly string[]; readonly sizeBytes: number }[];
-    /** The controller-manager's word, and the kubelet's. */
+    /** The controller manager writes `volumesAttached`, and the kubelet writes `volumesInUse`. */
     readonly volumesAttached?: readonly { readonly name: string; readonly devicePath: string }[];
     readonly volumesInUse?: readonly string[];
   };
@@ -176,7 +176,7 @@ export interface PodSpec {
   readonly containers: readonly Container[];
   readonly initContainers?: readonly Container[];
   readonly overhead?: ResourceList;
-  /** For the whole pod (1.34); it takes the place of the containers' sum. */
+  /** Pod-level resources (1.34), which replace the sum over the containers. */
   readonly resources?: Resources;
   readonly restartPolicy?: 'Always' | 'OnFailure' | 'Never';
   readonly terminationGracePeriodSeconds?: number;
@@ -276,7 +276,10 @@ export interface Container {
     readonly secretRef?: ConfigMapReference;
   }[];
 }
-/** All of a ConfigMap or Secret, one `key` of it for a variable, or some `items` for a volume. */
+/**
+ * Refers to a whole ConfigMap or Secret, to one `key` for a variable, or to some `items` for a
+ * volume.
+ */
 export interface ConfigMapReference {
   readonly name?: string;
   readonly optional?: boolean;
@@ -288,7 +291,7 @@ export interface ExecAction {
 }
 export interface Probe {
   readonly exec?: ExecAction;
-  /** The port's number or name. */
+  /** `port` is a number or a name. */
   readonly httpGet?: {
     readonly scheme?: string;
     readonly path?: string;
@@ -501,7 +504,7 @@ export interface ObjectReference {
   readonly resourceVersion?: string;
   readonly fieldPath?: string;
 }
-/** `v1` Event: what a component has to say about an object. */
+/** A `v1` Event, which a component records about an object. */
 export interface KubeEvent extends KubeObject {
   readonly kind: 'Event';
   readonly involvedObject: ObjectReference;
@@ -514,12 +517,12 @@ export interface KubeEvent extends KubeObject {
   readonly count?: number;
   readonly eventTime: string | null;
   readonly series?: { readonly count: number; readonly lastObservedTime: string };
-  /** What its component was about to do. */
+  /** The action that the component was taking. */
   readonly action?: string;
   readonly reportingComponent: string;
   readonly reportingInstance: string;
 }
-/** `coordination.k8s.io/v1` Lease. Its times have microseconds. */
+/** A `coordination.k8s.io/v1` Lease. Its times have microsecond precision. */
 export interface Lease extends KubeObject {
   readonly kind: 'Lease';
   readonly spec: {
@@ -535,14 +538,16 @@ export interface PodDisruptionBudget extends KubeObject {
   readonly kind: 'PodDisruptionBudget';
   readonly spec: {
     readonly selector?: LabelSelector;
-    /** Numbers or percentages such as `50%`; one of the two. */
+    /** A number or a percentage such as `50%`. Only one of the two fields may be set. */
     readonly minAvailable?: number | string;
     readonly maxUnavailable?: number | string;
     readonly unhealthyPodEvictionPolicy?: 'AlwaysAllow' | 'IfHealthyBudget';
   };
   readonly status?: {
     readonly observedGeneration?: number;
-    /** Whose eviction was granted, and when, until the controller has seen them go. */
+    /**
+     * Pods whose eviction was granted, with the time, until the controller has seen them terminate.
+     */
     readonly disruptedPods?: Readonly<Record<string, string>>;
     readonly disruptionsAllowed: number;
     readonly currentHealthy: number;

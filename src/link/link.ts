@@ -1,78 +1,86 @@
-/** Links: what they say, and how they are written. State never travels, only what it was made from. */
+/**
+ * Formats and parses shareable links. A link never carries simulation state, only the inputs that
+ * reproduce it.
+ */
 export interface Link {
   readonly route: Route;
-  readonly view: LinkView;
-  /** Parameters that this version does not know, as they stand; absent when there are none. */
+  readonly view: LinkViewState;
+  /** Parameters that this version does not know, kept verbatim. Absent if there are none. */
   readonly others?: Readonly<Record<string, string>>;
 }
 export type Route =
   | { readonly kind: 'gallery' }
-  /** The tool that says why a pod is Pending; what it reads is no part of a link. */
+  /** The tool that explains why a pod is Pending. Its input is never part of a link. */
   | { readonly kind: 'pending' }
-  /** The builder; `text` = a draft that travels in the link, comments and all. */
+  /** The scenario builder. `text` is a draft carried in the link, including its comments. */
   | { readonly kind: 'build'; readonly text?: string; readonly isNewLesson?: true }
   | { readonly kind: 'scenario'; readonly id: string }
-  /** A scenario document that travels in the link itself. */
+  /** A scenario document carried in the link. */
   | { readonly kind: 'custom'; readonly document: unknown }
-  /** The run of the server that the page came from; it tells of it to whoever has the token. */
+  /** The run of the server that served the page, available to anyone with the token. */
   | { readonly kind: 'live'; readonly token: string }
   | { readonly kind: 'unknown'; readonly path: string };
 
-export interface LinkView {
+export interface LinkViewState {
   /** Model time in microseconds. */
   readonly t?: number;
-  /** Number of events delivered; wins over `t`. */
+  /** Number of events delivered; takes precedence over `t`. */
   readonly k?: number;
   readonly seed?: number;
-  /** Screen of the lesson, from 1: an answer counts as one of its own. */
+  /** One-based lesson screen. An answer counts as a separate screen. */
   readonly step?: number;
-  /** The step as the page numbers it, `4`; `4a` is the answer to its question. Wins over `step`. */
+  /** The step as the page numbers it: `4`, or `4a` for its answer. Takes precedence over `step`. */
   readonly number?: string;
   /** Panels from left to right. */
   readonly panels?: readonly string[];
-  /** The view in front, of a panel that has several. */
+  /** The active tab of a panel that has several. */
   readonly tab?: string;
-  /** Id of the request in the pipeline, and the `--flag=value` that it is compared under. */
+  /**
+   * Id of the request shown in the pipeline panel; `option` is the `--flag=value` that it is
+   * compared under.
+   */
   readonly request?: string;
   readonly option?: string;
-  /** Id of the workload that is drawn, where the focus does not lead to it. */
+  /** Id of the workload to draw, if the focus does not determine it. */
   readonly workload?: string;
   readonly focus?: string;
   readonly lang?: 'en' | 'ko';
   readonly theme?: 'light' | 'dark' | 'projector';
-  /** Simulated seconds in one second; `events` = event by event. */
+  /** Simulated seconds per real second, or `events` to play event by event. */
   readonly rate?: number | 'events';
-  /** Without the lesson. */
+  /** Opens the run without its lesson. */
   readonly free?: true;
-  /** User actions as plain data; validated by whoever knows the verbs. */
+  /** User actions as plain data; the caller validates them. */
   readonly actions?: unknown;
-  /** Fingerprint at the moment, and the engine that made it. */
+  /** The world's fingerprint at the linked moment; `engine` is the version that computed it. */
   readonly fingerprint?: string;
   readonly engine?: string;
-  /** The way to the moment in short, by which a replay elsewhere tells where it leaves it. */
+  /**
+   * Checksums along the run up to the linked moment, which let a replay locate where it diverges.
+   */
   readonly way?: string;
-  /** Letter of the branch on the stage, and of the one beside it. */
+  /** Letter of the active branch; `beside` is the comparison branch. */
   readonly branch?: string;
   readonly beside?: string;
   /** Times of bookmarks, microseconds. */
   readonly bookmarks?: readonly number[];
-  /** What they are called, in the same order; '' = nothing. */
+  /** Bookmark names in the same order; '' if unnamed. */
   readonly bookmarkNames?: readonly string[];
 }
 
 export interface ParsedLink {
   readonly link: Link;
-  /** What could not be read; the rest of the link holds. */
+  /** The parts that could not be parsed. The rest of the link is still valid. */
   readonly problems: readonly LinkProblem[];
 }
 
-/** `#/s/minority-leader?t=4.106s&seed=42`. */
+/** Formats a fragment such as `#/s/minority-leader?t=4.106s&seed=42`. */
 export async function formatLink({ route, view, others = {} }: Link): Promise<string> {
   const query: string[] = [];
   const add = (key: string, value: string | undefined) => {
     if (value !== undefined)
       query.push(
-        `${key}=${encodeURIComponent(value).replaceAll('%2F', '/').replaceAll('%2C', ',').replace(SENTENCE, escaped)}`,
+        `${key}=${encodeURIComponent(value).replaceAll('%2F', '/').replaceAll('%2C', ',').replace(TRAILING_PUNCTUATION, percentEncode)}`,
       );
   };
   add('t', view.t === undefined ? undefined : `${view.t / 1_000_000}s`);
@@ -99,21 +107,24 @@ export async function formatLink({ route, view, others = {} }: Link): Promise<st
   add('w', view.way);
   add('a', isEmpty(view.actions) ? undefined : await encodePayload(view.actions));
   for (const [key, value] of Object.entries(others)) add(encodeURIComponent(key), value);
-  return `#${await pathOf(route)}${query.length === 0 ? '' : `?${query.join('&')}`}`;
+  return `#${await formatRoute(route)}${query.length === 0 ? '' : `?${query.join('&')}`}`;
 }
 
-/** What `encodeURIComponent` leaves and a reader takes for the end of a sentence or bracket around the link. */
-const SENTENCE = /[!'()*]|[.~]$/g;
+/**
+ * Characters that `encodeURIComponent` leaves, but that link detection takes for surrounding
+ * punctuation.
+ */
+const TRAILING_PUNCTUATION = /[!'()*]|[.~]$/g;
 
-function escaped(mark: string): string {
-  return `%${mark.charCodeAt(0).toString(16).toUpperCase()}`;
+function percentEncode(char: string): string {
+  return `%${char.charCodeAt(0).toString(16).toUpperCase()}`;
 }
 
 function isEmpty(actions: unknown): boolean {
   return actions === undefined || (Array.isArray(actions) && actions.length === 0);
 }
 
-async function pathOf(route: Route): Promise<string> {
+async function formatRoute(route: Route): Promise<string> {
   switch (route.kind) {
     case 'gallery':
       return '/';
@@ -133,33 +144,36 @@ async function pathOf(route: Route): Promise<string> {
   }
 }
 
-/** A fragment to which nothing can have happened: whoever opens one does not wait for the code that repairs. */
-const WHOLE =
+/**
+ * Matches fragments that cannot have been damaged, so opening them does not wait for the repair
+ * code to load.
+ */
+const INTACT_FRAGMENT =
   /^(?:#\/?|#(?:\/[\w.-]*[\w-])+(?:\?(?:(?!\w*clid|igsh)[a-z]+=[\w.,/-]*[\w-](?:&(?!$)|$))+)?)?$/;
 
-/** Where that code cannot be fetched, the link is read as it is. */
-function repaired(text: string): Promise<string> {
+/** If the repair code cannot be loaded, the link is parsed as is. */
+function loadAndRepair(text: string): Promise<string> {
   return import('./repair').then(
     ({ repairLink }) => repairLink(text),
     () => text.slice(text.indexOf('#') + 1),
   );
 }
 
-/** Reads a link's fragment, or a whole address; keeps whatever can be read. */
+/** Parses a fragment or a full URL, keeping every part that is valid. */
 export async function parseLink(text: string): Promise<ParsedLink> {
-  const hash = WHOLE.test(text) ? text.slice(1) : await repaired(text);
-  const cut = hash.indexOf('?');
-  const path = cut < 0 ? hash : hash.slice(0, cut);
+  const hash = INTACT_FRAGMENT.test(text) ? text.slice(1) : await loadAndRepair(text);
+  const queryIndex = hash.indexOf('?');
+  const path = queryIndex < 0 ? hash : hash.slice(0, queryIndex);
   const problems: LinkProblem[] = [];
-  const route = await routeOf(path, problems);
-  const given = parametersOf(cut < 0 ? '' : hash.slice(cut + 1));
-  const view = await viewOf(given, problems);
-  const others = Object.fromEntries([...given].filter(([key]) => !KNOWN.has(key)));
-  const isPlain = Object.keys(others).length === 0;
-  return { link: { route, view, ...(!isPlain && { others }) }, problems };
+  const route = await parseRoute(path, problems);
+  const params = parseQuery(queryIndex < 0 ? '' : hash.slice(queryIndex + 1));
+  const view = await parseViewState(params, problems);
+  const others = Object.fromEntries([...params].filter(([key]) => !KNOWN_PARAMS.has(key)));
+  const hasNoUnknownParams = Object.keys(others).length === 0;
+  return { link: { route, view, ...(!hasNoUnknownParams && { others }) }, problems };
 }
 
-function parametersOf(query: string): Map<string, string> {
+function parseQuery(query: string): Map<string, string> {
   return new Map(
     query
       .split('&')
@@ -171,7 +185,7 @@ function parametersOf(query: string): Map<string, string> {
   );
 }
 
-async function routeOf(path: string, problems: LinkProblem[]): Promise<Route> {
+async function parseRoute(path: string, problems: LinkProblem[]): Promise<Route> {
   if (path === '' || path === '/') return { kind: 'gallery' };
   if (/^\/why-pending\/?$/i.test(path)) return { kind: 'pending' };
   if (/^\/build\/?$/i.test(path)) return { kind: 'build' };
@@ -189,13 +203,13 @@ async function routeOf(path: string, problems: LinkProblem[]): Promise<Route> {
   return { kind: 'unknown', path };
 }
 
-async function viewOf(
-  given: ReadonlyMap<string, string>,
+async function parseViewState(
+  params: ReadonlyMap<string, string>,
   problems: LinkProblem[],
-): Promise<LinkView> {
+): Promise<LinkViewState> {
   const view: Record<string, unknown> = {};
-  for (const [key, field] of Object.entries(FIELDS)) {
-    const text = given.get(key);
+  for (const [key, field] of Object.entries(LINK_PARAMS)) {
+    const text = params.get(key);
     if (text === undefined) continue;
     const value = field.read(text);
     if (value === null)
@@ -206,7 +220,7 @@ async function viewOf(
       });
     else view[field.name] = value;
   }
-  const actions = given.get('a');
+  const actions = params.get('a');
   if (actions !== undefined) {
     const decoded = await decodePayload(actions, 'a');
     if ('value' in decoded) view.actions = decoded.value;
@@ -215,27 +229,31 @@ async function viewOf(
   return view;
 }
 
-interface Field {
-  readonly name: keyof LinkView;
+interface LinkParam {
+  readonly name: keyof LinkViewState;
   readonly read: (text: string) => unknown;
   readonly help: string;
 }
 
-const whole = (most: number) => (text: string) =>
-  /^\d{1,12}$/.test(text) && Number(text) <= most ? Number(text) : null;
+const integerUpTo = (max: number) => (text: string) =>
+  /^\d{1,12}$/.test(text) && Number(text) <= max ? Number(text) : null;
 const oneOf = (choices: readonly string[]) => (text: string) =>
   choices.includes(text) ? text : null;
 
-const FIELDS: Readonly<Record<string, Field>> = {
+const LINK_PARAMS: Readonly<Record<string, LinkParam>> = {
   t: { name: 't', read: readSeconds, help: 'write a time such as 4.106s' },
-  k: { name: 'k', read: whole(10_000_000), help: 'write the number of an event' },
-  seed: { name: 'seed', read: whole(4_294_967_295), help: 'write a whole number up to 4294967295' },
+  k: { name: 'k', read: integerUpTo(10_000_000), help: 'write the number of an event' },
+  seed: {
+    name: 'seed',
+    read: integerUpTo(4_294_967_295),
+    help: 'write a whole number up to 4294967295',
+  },
   n: {
     name: 'number',
     read: (text) => (/^\d{1,2}[a-z]?$/.test(text) ? text : null),
     help: 'write the number of a step, such as 4, or 4a for its answer',
   },
-  step: { name: 'step', read: whole(99), help: 'write the number of a step' },
+  step: { name: 'step', read: integerUpTo(99), help: 'write the number of a step' },
   p: {
     name: 'panels',
     read: (text) => (/^[a-z-]+(,[a-z-]+)*$/.test(text) ? text.split(',') : null),
@@ -291,7 +309,7 @@ const FIELDS: Readonly<Record<string, Field>> = {
   },
 };
 
-export const KNOWN: ReadonlySet<string> = new Set([...Object.keys(FIELDS), 'a']);
+export const KNOWN_PARAMS: ReadonlySet<string> = new Set([...Object.keys(LINK_PARAMS), 'a']);
 
 function readSeconds(text: string): number | null {
   const match = /^(\d{1,6}(?:\.\d{1,6})?)s?$/.exec(text);
@@ -303,7 +321,7 @@ function readTimes(text: string): number[] | null {
   return times.every((time) => time !== null) ? times : null;
 }
 
-/** Each name is encoded for itself: a comma in it parts nothing. */
+/** Each name is encoded separately, so it may contain a comma. */
 function readNames(text: string): string[] {
   return text
     .split(',')
@@ -311,7 +329,7 @@ function readNames(text: string): string[] {
     .map((name) => decodeText(name).slice(0, 60));
 }
 
-function readRate(text: string): LinkView['rate'] | null {
+function readRate(text: string): LinkViewState['rate'] | null {
   if (text === 'events') return text;
   const rate = /^\d{1,3}(\.\d+)?$/.test(text) ? Number(text) : Number.NaN;
   return rate >= 0.1 && rate <= 100 ? rate : null;
@@ -325,14 +343,13 @@ function decodeText(text: string): string {
   }
 }
 
-/** Number of the payload format. */
-const VERSION = 1;
-/** Decompression stops here; a link that is larger was not made by us. */
-const MOST_BYTES = 5 * 1024 * 1024;
+const PAYLOAD_VERSION = 1;
+/** Decompression stops at this size. Orrery never creates a larger link. */
+const MAX_PAYLOAD_BYTES = 5 * 1024 * 1024;
 
-export type Decoded = { readonly value: unknown } | { readonly problem: LinkProblem };
+export type DecodeResult = { readonly value: unknown } | { readonly problem: LinkProblem };
 
-/** Why a part of a link could not be read. */
+/** Why a part of a link could not be parsed. */
 export interface LinkProblem {
   readonly kind: 'truncated' | 'tampered' | 'oversized' | 'newer' | 'invalid';
   /** The part of the link: `payload`, `a`, `t`, … */
@@ -341,50 +358,55 @@ export interface LinkProblem {
 }
 
 /**
- * A payload is JSON, deflated, in base64url, behind the number of its format. Browsers and Node both have
- * the compression streams. Keys keep their order: a manifest's is stored in etcd, so sorted ones would be another run.
+ * Encodes a payload as its format version plus deflated JSON in base64url. Browsers and Node both
+ * have the compression streams. Keys keep their order: a manifest's key order is stored in etcd, so
+ * sorting would change the run.
  */
 export async function encodePayload(value: unknown): Promise<string> {
   const bytes = new TextEncoder().encode(JSON.stringify(value));
-  const packed = await collect(
+  const packed = await readStream(
     new Blob([bytes]).stream().pipeThrough(new CompressionStream('deflate-raw')),
     Number.POSITIVE_INFINITY,
   );
-  return `${VERSION}.${toBase64Url(packed ?? new Uint8Array())}`;
+  return `${PAYLOAD_VERSION}.${toBase64Url(packed ?? new Uint8Array())}`;
 }
 
-/** Never throws; `part` names the place in the problem. */
-export async function decodePayload(text: string, part: string): Promise<Decoded> {
-  // Whatever broke the link into lines has left spaces; no payload has one.
+/** Never throws. `part` names the link part in the returned problem. */
+export async function decodePayload(text: string, part: string): Promise<DecodeResult> {
+  // Line wrapping may have inserted whitespace, which no payload contains.
   const match = /^(\d{1,6})\.(.*)$/s.exec(text.replace(/\s+/g, ''));
   if (match === null)
-    return problem('truncated', part, 'the link is cut off or was never complete');
-  if (Number(match[1]) !== VERSION)
-    return problem('newer', part, `the link was made with a newer version (format ${match[1]})`);
+    return createProblem('truncated', part, 'the link is cut off or was never complete');
+  if (Number(match[1]) !== PAYLOAD_VERSION)
+    return createProblem(
+      'newer',
+      part,
+      `the link was made with a newer version (format ${match[1]})`,
+    );
   const packed = fromBase64Url(match[2] ?? '');
   if (packed === null)
-    return problem('tampered', part, 'the link holds characters that no link has');
+    return createProblem('tampered', part, 'the link holds characters that no link has');
   let bytes: Uint8Array | null;
   try {
-    bytes = await collect(
+    bytes = await readStream(
       new Blob([packed]).stream().pipeThrough(new DecompressionStream('deflate-raw')),
-      MOST_BYTES,
+      MAX_PAYLOAD_BYTES,
     );
   } catch {
-    return problem('truncated', part, 'the link is cut off or was changed on its way');
+    return createProblem('truncated', part, 'the link is cut off or was changed on its way');
   }
-  if (bytes === null) return problem('oversized', part, 'the link holds more than 5 MB');
+  if (bytes === null) return createProblem('oversized', part, 'the link holds more than 5 MB');
   try {
     const json = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
     return isSafe(json)
       ? { value: JSON.parse(json) }
-      : problem('tampered', part, 'the link holds a key that no link has');
+      : createProblem('tampered', part, 'the link holds a key that no link has');
   } catch {
-    return problem('tampered', part, 'the link was changed on its way');
+    return createProblem('tampered', part, 'the link was changed on its way');
   }
 }
 
-/** A key that could reach an object's prototype is none of ours. */
+/** Rejects `__proto__` keys, which could reach an object's prototype. */
 function isSafe(json: string): boolean {
   let safe = true;
   JSON.parse(json, (key, inner: unknown) => {
@@ -394,33 +416,33 @@ function isSafe(json: string): boolean {
   return safe;
 }
 
-function problem(kind: LinkProblem['kind'], part: string, message: string): Decoded {
+function createProblem(kind: LinkProblem['kind'], part: string, message: string): DecodeResult {
   return { problem: { kind, part, message } };
 }
 
-/** Reads a stream to its end; null when it is longer than `most` bytes. */
-async function collect(
+/** Reads a stream to its end; null if it is longer than `max` bytes. */
+async function readStream(
   stream: ReadableStream<Uint8Array>,
-  most: number,
+  max: number,
 ): Promise<Uint8Array<ArrayBuffer> | null> {
   const reader = stream.getReader();
   const chunks: Uint8Array[] = [];
   let length = 0;
   for (let next = await reader.read(); !next.done; next = await reader.read()) {
     length += next.value.length;
-    if (length > most) {
+    if (length > max) {
       await reader.cancel();
       return null;
     }
     chunks.push(next.value);
   }
-  const all = new Uint8Array(length);
+  const bytes = new Uint8Array(length);
   let position = 0;
   for (const chunk of chunks) {
-    all.set(chunk, position);
+    bytes.set(chunk, position);
     position += chunk.length;
   }
-  return all;
+  return bytes;
 }
 
 function toBase64Url(bytes: Uint8Array): string {
@@ -440,7 +462,7 @@ function fromBase64Url(text: string): Uint8Array<ArrayBuffer> | null {
 }
 
 /**
- * Number of the engine: raised whenever the same scenario, seed and actions give another trace than before.
- * Links carry it, so that a reader can tell a changed engine from a changed link.
+ * Incremented whenever the same scenario, seed and actions produce a different trace. Links carry
+ * it, so that a changed engine can be told from a changed link.
  */
 export const ENGINE = '8';

@@ -1,108 +1,122 @@
 /**
- * What chats, mails, course pages and phones do to a link on its way, taken back. Everything that is removed
- * here stands nowhere in a link of ours: its values are percent-encoded, its payloads are letters and digits.
+ * Undoes the damage that chat apps, email, course pages and phones do to a link. Nothing removed
+ * here can occur in a valid link, whose values are percent-encoded and whose payloads are letters
+ * and digits.
  */
 
-/** A link's fragment without `#`, from a fragment, an address, or a text that somebody copied around it. */
+/** Returns the fragment without `#`, given a fragment, a URL, or copied text that contains one. */
 export function repairLink(text: string): string {
-  const plain = withoutTail(withoutMarkup(unwrapped(withoutEntities(unescaped(text)))));
-  const fragment = fragmentOf(plain);
-  // A second question mark comes from whoever appends something of their own.
-  const cut = fragment.indexOf('?') + 1;
-  const query = cut === 0 ? '' : fragment.slice(cut).replaceAll('?', '&');
-  const pairs = query.split('&').filter((pair) => pair !== '' && !TRACKING.test(pair));
-  const path = cut === 0 ? fragment : fragment.slice(0, cut - 1);
+  const cleaned = stripTrailingJunk(
+    stripMarkup(unwrapLines(stripHtmlEntities(unescapeText(text)))),
+  );
+  const fragment = extractFragment(cleaned);
+  // A second question mark comes from a service that appended its own parameters.
+  const queryStart = fragment.indexOf('?') + 1;
+  const query = queryStart === 0 ? '' : fragment.slice(queryStart).replaceAll('?', '&');
+  const pairs = query.split('&').filter((pair) => pair !== '' && !TRACKING_PARAM.test(pair));
+  const path = queryStart === 0 ? fragment : fragment.slice(0, queryStart - 1);
   return pairs.length === 0 ? path : `${path}?${pairs.join('&')}`;
 }
 
-/** Whether a text that was pasted holds a link of ours. */
-export function holdsLink(text: string): boolean {
+/** Whether pasted text contains an Orrery link. */
+export function containsLink(text: string): boolean {
   return /^\/(?:[sx]|build)\/./i.test(repairLink(text));
 }
 
-/** Soft hyphens, joiners, marks of direction and of byte order, as characters and percent-encoded. */
-const INVISIBLE =
+/**
+ * Soft hyphens, joiners, direction marks and byte order marks, both literal and percent-encoded.
+ */
+const INVISIBLE_CHARS =
   /[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufeff]|%(?:c2%ad|e2%80%(?:8[b-f]|a[a-e])|e2%81%a[0-4]|ef%bb%bf)/gi;
-/** What a sentence or a bracket around a link leaves behind it; `…` stands where a program cut it off. */
-const TAIL =
+/**
+ * Trailing punctuation and brackets from the surrounding text. `…` marks where a program truncated
+ * the link.
+ */
+const TRAILING_JUNK =
   /(?:[\s.,;:!'"”’»>\]}、。…*~`）」』]|(?<=\w)\/|%(?:3cbr\/?%3e|20|22|3e|60|e2%80%(?:9[9d]|a6)|c2%bb|ef%bc%89|e3%80%8[12df]))+$/i;
-const PARTICLE = /(?:[가-힣]|%e[a-d]%[89ab][\da-f]%[89ab][\da-f])+$/i;
-const TRACKING = /^(?:fbclid|gclid|dclid|msclkid|igshid|igsh|mc_[ce]id|twclid|yclid|utm_\w+)=/i;
-/** Where a link of ours begins in its fragment, or in the path of an address that lost its `#`. */
-const START = /\/[sx]\/|(?<=#|%23)\/(?:build|why-pending|write-a-lesson)\b/i;
-/** Outlook, Google and their like put the whole address into a parameter of their own. */
-const FORWARDED = /https?:\/\/[^\s#]*?[?&](?:amp;)?\w+=(https?%3a[^\s&#]+)\S*/i;
+const KOREAN_PARTICLE = /(?:[가-힣]|%e[a-d]%[89ab][\da-f]%[89ab][\da-f])+$/i;
+const TRACKING_PARAM =
+  /^(?:fbclid|gclid|dclid|msclkid|igshid|igsh|mc_[ce]id|twclid|yclid|utm_\w+)=/i;
+/** Matches the start of a route, in a fragment or in the path of a URL that lost its `#`. */
+const LINK_START = /\/[sx]\/|(?<=#|%23)\/(?:build|why-pending|write-a-lesson)\b/i;
+/** Outlook, Google and similar services wrap the whole URL in a redirect parameter. */
+const REDIRECT_URL = /https?:\/\/[^\s#]*?[?&](?:amp;)?\w+=(https?%3a[^\s&#]+)\S*/i;
 
-/** Out of a forwarder's address and a string of JSON, and without what nobody sees. */
-function unescaped(text: string): string {
-  const inner = decoded(FORWARDED.exec(text)?.[1] ?? '');
-  const own = START.test(inner) && !/#\/./.test(text) ? inner : text;
-  return own.replace(INVISIBLE, '').replaceAll('\\u0026', '&').replaceAll('\\/', '/');
+/** Unwraps a redirect URL, undoes JSON string escapes, and removes invisible characters. */
+function unescapeText(text: string): string {
+  const inner = safeDecode(REDIRECT_URL.exec(text)?.[1] ?? '');
+  const link = LINK_START.test(inner) && !/#\/./.test(text) ? inner : text;
+  return link.replace(INVISIBLE_CHARS, '').replaceAll('\\u0026', '&').replaceAll('\\/', '/');
 }
 
-/** Up to where HTML, a forum's `[/url]` or the label of Slack's `<address|label>` begins. */
-function withoutMarkup(text: string): string {
-  const start = text.search(START);
+/**
+ * Cuts the text where HTML, a forum's `[/url]`, or the label of Slack's `<address|label>` begins.
+ */
+function stripMarkup(text: string): string {
+  const start = text.search(LINK_START);
   const end = start < 0 ? -1 : text.slice(start).search(/[|<\]]|">|\[\/url/i);
   return end < 0 ? text : text.slice(0, start + end);
 }
 
-/** `&amp;` of an editor for HTML, also when it went through two of them. */
-function withoutEntities(text: string): string {
+/** Undoes an HTML editor's `&amp;`, even if it was applied twice. */
+function stripHtmlEntities(text: string): string {
   return text
     .replace(/&(?:amp;|#38;|#x26;)+/gi, '&')
     .replace(/&(?:lt|gt|quot|apos|nbsp|#\d+|#x[\da-f]+);/gi, ' ')
     .replace(/&amp$/i, '');
 }
 
-/** Out of a mail's short lines and quotation marks, and out of the sentence around it. */
-function unwrapped(text: string): string {
+/**
+ * Rejoins lines wrapped and quoted by email, and extracts the link from the surrounding sentence.
+ */
+function unwrapLines(text: string): string {
   const lines = text.trim().split(/[ \t]*\r?\n[ \t>]*/);
   let joined = lines[0] ?? '';
   lines.slice(1).forEach((line, i) => {
-    // Only a line that was full goes on in the next one, and a link goes on without a space.
-    const goesOn = (lines[i]?.length ?? 0) >= 60 && !/\s/.test(line.trim());
-    joined += goesOn ? line : ` ${line}`;
+    // A link continues only after a full line, and only if the next line has no spaces.
+    const isContinuation = (lines[i]?.length ?? 0) >= 60 && !/\s/.test(line.trim());
+    joined += isContinuation ? line : ` ${line}`;
   });
   const words = joined.split(/\s+/);
-  return words.find((word) => START.test(decoded(word))) ?? joined.trim();
+  return words.find((word) => LINK_START.test(safeDecode(word))) ?? joined.trim();
 }
 
-function withoutTail(text: string): string {
-  const bare = text.replace(TAIL, '');
-  // A bracket belongs to the link only when it was opened in it.
-  const own = bare.slice(Math.max(0, bare.search(/#|%23|\/[sx]\//i)));
-  const isClosedTwice = own.split('(').length < own.split(')').length;
-  if (isClosedTwice && bare.endsWith(')')) return withoutTail(bare.slice(0, -1));
-  // Korean puts its particles right behind a link. A word that is all Hangul was typed, not left behind.
-  const particle = PARTICLE.exec(bare);
+function stripTrailingJunk(text: string): string {
+  const bare = text.replace(TRAILING_JUNK, '');
+  // A closing parenthesis is part of the link only if it was opened inside the link.
+  const linkPart = bare.slice(Math.max(0, bare.search(/#|%23|\/[sx]\//i)));
+  const hasUnmatchedParen = linkPart.split('(').length < linkPart.split(')').length;
+  if (hasUnmatchedParen && bare.endsWith(')')) return stripTrailingJunk(bare.slice(0, -1));
+  // Korean attaches particles directly to a link. A word that is entirely Hangul was typed on
+  // purpose and is kept.
+  const particle = KOREAN_PARTICLE.exec(bare);
   return particle !== null && /[\w-]/.test(bare[particle.index - 1] ?? '')
     ? bare.slice(0, particle.index)
     : bare;
 }
 
-function fragmentOf(text: string): string {
+function extractFragment(text: string): string {
   const [before = '', ...parts] = text.replace(/:~:.*$/s, '').split('#');
-  const own = parts.find((part) => /^!?\/?[sx]\/./i.test(part));
-  if (own !== undefined) return decodedOnce(own.replace(/^!?\/?/, '/'));
+  const routePart = parts.find((part) => /^!?\/?[sx]\/./i.test(part));
+  if (routePart !== undefined) return decodeIfEncoded(routePart.replace(/^!?\/?/, '/'));
   // A path without any `#`.
-  if (parts.length === 0 && START.test(before))
-    return decodedOnce(before.slice(before.search(START)));
+  if (parts.length === 0 && LINK_START.test(before))
+    return decodeIfEncoded(before.slice(before.search(LINK_START)));
   const fragment = parts[0] ?? before;
-  // `%23` for `#`, or a whole fragment that was encoded, perhaps twice.
-  for (let text = decoded(fragment), last = fragment; text !== last; text = decoded(text)) {
-    if (START.test(text)) return text.slice(text.search(START));
+  // Handles `%23` for `#`, or a whole fragment that was encoded once or twice.
+  for (let text = safeDecode(fragment), last = fragment; text !== last; text = safeDecode(text)) {
+    if (LINK_START.test(text)) return text.slice(text.search(LINK_START));
     last = text;
   }
   return fragment;
 }
 
-/** Its question mark, too, was encoded: then everything behind it was. */
-function decodedOnce(fragment: string): string {
-  return !fragment.includes('?') && /%3f/i.test(fragment) ? decoded(fragment) : fragment;
+/** If the question mark is encoded, everything after it is too. */
+function decodeIfEncoded(fragment: string): string {
+  return !fragment.includes('?') && /%3f/i.test(fragment) ? safeDecode(fragment) : fragment;
 }
 
-function decoded(text: string): string {
+function safeDecode(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {

@@ -1,4 +1,4 @@
-import { infoOf } from '../components/apiserver/sim/requestInfo';
+import { parseRequestInfo } from '../components/apiserver/sim/requestInfo';
 import type { ClusterWorld } from '../components/contract';
 import type { RequestBody } from '../components/etcd/types';
 import type { SimEvent } from '../kernel/types';
@@ -6,179 +6,204 @@ import type { ApiRequest } from '../kube/api';
 import type { Scenario } from '../scenario/types';
 
 /**
- * How large a run may become, and what made it so large. A document of a few lines can ask for billions of events;
- * whoever wrote it wants to know which of the lines does.
+ * Limits on the size of a run, and a report of what exceeded them. A scenario of a few lines can
+ * ask for billions of events, and its author needs to know which line is responsible.
  */
 
-export interface Bounds {
+export interface RunLimits {
   readonly eventsPerInstant: number;
   readonly eventsPerRun: number;
-  /** Memory of a run by `bytesOf`, which says the same everywhere: a run ends at the same event on every machine. */
+  /**
+   * Memory limit, as measured by `estimateEventBytes`. The estimate is deterministic, so a run ends
+   * at the same event on every machine.
+   */
   readonly bytesPerRun: number;
-  /** A run of more than an hour that would take more than this is long: it forgets what is far from the cursor … */
-  readonly bytesWhole: number;
-  /** … but for so much. */
-  readonly bytesHeld: number;
-  /** The same for a run that would never come to its end, because so much happens in so little time. */
-  readonly eventsOfDenseRun: number;
-  /** Timers of one entity: whoever waits for so many things at once is only ever falling behind. */
+  /**
+   * A run of more than an hour that would need more memory than this is "long": it discards events
+   * far from the cursor.
+   */
+  readonly longRunBytes: number;
+  /** The memory that a long run keeps. */
+  readonly retainedBytes: number;
+  /** Event limit for a run so dense that it would never reach its end. */
+  readonly denseRunEvents: number;
+  /** An entity with more timers than this is only falling further behind. */
   readonly timersPerEntity: number;
 }
 
-export const BOUNDS: Bounds = {
+export const DEFAULT_RUN_LIMITS: RunLimits = {
   eventsPerInstant: 10_000,
   eventsPerRun: 2_000_000,
   bytesPerRun: 500_000_000,
-  bytesWhole: 250_000_000,
-  bytesHeld: 50_000_000,
-  eventsOfDenseRun: 50_000,
+  longRunBytes: 250_000_000,
+  retainedBytes: 50_000_000,
+  denseRunEvents: 50_000,
   timersPerEntity: 6_000,
 };
 
-/** For whoever has the time and the memory: everything up to so many events. */
-export function boundsUpTo(events: number): Bounds {
+/** Limits for callers with enough time and memory: only the event count is bounded. */
+export function createLimitsUpTo(events: number): RunLimits {
   return {
-    ...BOUNDS,
+    ...DEFAULT_RUN_LIMITS,
     eventsPerInstant: events,
     eventsPerRun: events,
     bytesPerRun: Number.POSITIVE_INFINITY,
-    eventsOfDenseRun: events,
+    denseRunEvents: events,
     timersPerEntity: events,
   };
 }
 
-/** So many events in a tenth of a second of virtual time are dense. */
-const DENSE = { events: 40_000, within: 100_000 };
+/** A run is dense if it has this many events within a tenth of a virtual second. */
+const DENSE_RUN = { events: 40_000, within: 100_000 };
 
 /**
- * What an event and all that is kept with it take in memory, about: fitted to runs of etcd, of clusters of 10 to 100
- * nodes and of laboratories, which it meets within a quarter. Objects are written to etcd as texts, and kept by many.
+ * Estimates the memory of an event and its associated data. Fitted to runs of etcd, of clusters
+ * with 10 to 100 nodes, and of consistency labs, to within 25%. Objects written to etcd cost more
+ * because many components keep copies.
  */
-export function bytesOf({ body, notes }: SimEvent): number {
-  const written = (body as Partial<RequestBody>).operation;
-  const kv = written?.op === 'kv' ? written.kv : null;
+export function estimateEventBytes({ body, notes }: SimEvent): number {
+  const operation = (body as Partial<RequestBody>).operation;
+  const kv = operation?.op === 'kv' ? operation.kv : null;
   const put = kv?.op === 'txn' ? kv.success[0] : kv;
-  const text = put?.op === 'put' ? put.value.length : 0;
-  return 350 + 800 * notes.length + 10 * text;
+  const valueLength = put?.op === 'put' ? put.value.length : 0;
+  return 350 + 800 * notes.length + 10 * valueLength;
 }
 
 /** What made a run too large. */
-export interface Excess {
+export interface LimitReport {
   readonly events: number;
-  /** Virtual microseconds in which they happened. */
+  /** Virtual microseconds in which the events happened. */
   readonly within: number;
-  /** The kind of event that there were most of, and where: `MsgHeartbeat` at `etcd/e1`. */
+  /** The most frequent event type and its entity, such as `MsgHeartbeat` at `etcd/e1`. */
   readonly most: { readonly type: string; readonly entity: string };
-  /** What the API server was asked for most often, and by whom: `PATCH pods/status` by a `kubelet`; null = there is none. */
+  /**
+   * The most frequent API request and its sender, such as `PATCH pods/status` by a `kubelet`; null
+   * if there is none.
+   */
   readonly asked: { readonly request: string; readonly by: string } | null;
-  /** The setting that asks for the shortest time between two things; null = what happens is not periodic. */
-  readonly setting: Setting | null;
+  /** The setting with the shortest interval; null if the load is not periodic. */
+  readonly setting: PeriodicSetting | null;
 }
 
-export interface Setting {
+export interface PeriodicSetting {
   readonly kind: 'heartbeat' | 'election' | 'client' | 'laboratory';
-  /** Where it stands in the document. */
+  /** The setting's path in the scenario. */
   readonly path: string;
   /** Virtual microseconds. */
   readonly every: number;
 }
 
-/** How far a run has grown: its events, and their memory if none were forgotten. */
-interface Grown {
+/** A run's event count, and their memory if none were discarded. */
+interface RunSize {
   readonly length: number;
   readonly bytes: number;
   event(id: number): SimEvent | undefined;
-  holds(id: number): boolean;
+  isInMemory(id: number): boolean;
 }
 
-const HOUR = 3_600_000_000;
-/** Of a long run less than this part stays: what etcd has in its log, and what questions have gathered. */
-const STAYS = 1 / 4;
+const HOUR_US = 3_600_000_000;
+/** A long run retains less than this fraction: etcd's log and what queries have indexed. */
+const RETAINED_FRACTION = 1 / 4;
 
-/** Whether a run has to forget. One that can be held whole is: its questions are answered sooner. */
-export function isLong({ at }: ClusterWorld, { bytes }: Grown, until: number, bounds: Bounds) {
-  return at >= HOUR && bytes * Math.max(1, until / at) >= bounds.bytesWhole;
-}
-
-/** Whether a run has passed a bound; asked after every event, so it mostly looks away. */
-export function isExcessive(
-  world: ClusterWorld,
-  grown: Grown,
+/**
+ * Whether a run must discard events. A run that fits in memory is kept whole, because its queries
+ * are faster.
+ */
+export function isLongRun(
+  { at }: ClusterWorld,
+  { bytes }: RunSize,
   until: number,
-  bounds: Bounds,
+  limits: RunLimits,
+) {
+  return at >= HOUR_US && bytes * Math.max(1, until / at) >= limits.longRunBytes;
+}
+
+/**
+ * Whether a run has exceeded a limit. Called after every event, so the costly checks run only
+ * periodically.
+ */
+export function exceedsLimits(
+  world: ClusterWorld,
+  size: RunSize,
+  until: number,
+  limits: RunLimits,
 ): boolean {
   const { step, at, crowd } = world;
-  if (crowd >= bounds.eventsPerInstant || step >= bounds.eventsPerRun) return true;
-  if (grown.bytes * (at < HOUR ? 1 : STAYS) >= bounds.bytesPerRun) return true;
+  if (crowd >= limits.eventsPerInstant || step >= limits.eventsPerRun) return true;
+  if (size.bytes * (at < HOUR_US ? 1 : RETAINED_FRACTION) >= limits.bytesPerRun) return true;
   if (step % 100 !== 0) return false;
-  if (timersOf(world, grown.event(step - 1)?.to ?? '') > bounds.timersPerEntity) return true;
-  if (step % 10_000 !== 0 || step < bounds.eventsOfDenseRun) return false;
-  // What has been forgotten is long ago.
-  if (!grown.holds(step - DENSE.events)) return false;
-  const took = at - (grown.event(step - DENSE.events)?.at ?? 0);
-  const expected = step + ((until - at) / Math.max(1, took)) * DENSE.events;
-  return took < DENSE.within && expected > bounds.eventsPerRun;
+  if (countTimers(world, size.event(step - 1)?.to ?? '') > limits.timersPerEntity) return true;
+  if (step % 10_000 !== 0 || step < limits.denseRunEvents) return false;
+  // If that event was discarded, it is too long ago for the run to be dense.
+  if (!size.isInMemory(step - DENSE_RUN.events)) return false;
+  const elapsed = at - (size.event(step - DENSE_RUN.events)?.at ?? 0);
+  const expected = step + ((until - at) / Math.max(1, elapsed)) * DENSE_RUN.events;
+  return elapsed < DENSE_RUN.within && expected > limits.eventsPerRun;
 }
 
-function timersOf(world: ClusterWorld, entity: string): number {
+function countTimers(world: ClusterWorld, entity: string): number {
   return world.entities.get(entity)?.timers.size ?? 0;
 }
 
-/** In one line, for the command line and for reports; the page has words of its own. */
-export function printExcess({ events, within, most, asked, setting }: Excess): string {
-  const why = asked === null ? '' : `; what is asked for most is ${asked.request} by a ${asked.by}`;
-  const made = `${events} events in ${within / 1_000_000} s, most of them ${most.type} at ${most.entity}${why}`;
-  return setting === null ? made : `${setting.path} is ${setting.every} µs: ${made}`;
+/** Formats the report in one line for the CLI and for reports. The page has its own texts. */
+export function formatLimitReport({ events, within, most, asked, setting }: LimitReport): string {
+  const requestNote =
+    asked === null ? '' : `; what is asked for most is ${asked.request} by a ${asked.by}`;
+  const summary = `${events} events in ${within / 1_000_000} s, most of them ${most.type} at ${most.entity}${requestNote}`;
+  return setting === null ? summary : `${setting.path} is ${setting.every} µs: ${summary}`;
 }
 
-/** How many of the newest events tell what there are most of. */
-const LOOKED_AT = 10_000;
+/** How many of the latest events are sampled to find the most frequent ones. */
+const SAMPLE_EVENTS = 10_000;
 
-export function excessOf(events: Grown, scenario: Scenario): Excess {
-  const ids = Array.from({ length: LOOKED_AT }, (_, i) => events.length - LOOKED_AT + i);
+export function createLimitReport(events: RunSize, scenario: Scenario): LimitReport {
+  const ids = Array.from({ length: SAMPLE_EVENTS }, (_, i) => events.length - SAMPLE_EVENTS + i);
   const newest = ids.flatMap((id) => events.event(id) ?? []);
-  const most = commonest(
+  const most = findMostCommon(
     newest.map(({ kind, to, body }) => ({
       type: kind === 'message' && to.startsWith('etcd/') ? `Msg${body.type}` : body.type,
       entity: to,
     })),
   ) ?? { type: '', entity: '' };
-  const asked = commonest(
-    newest.flatMap(({ body }) => (body.type === 'ApiRequest' ? requestOf(body as ApiRequest) : [])),
+  const asked = findMostCommon(
+    newest.flatMap(({ body }) =>
+      body.type === 'ApiRequest' ? summarizeRequest(body as ApiRequest) : [],
+    ),
   );
   return {
     events: events.length,
     within: newest.at(-1)?.at ?? 0,
     most,
     asked,
-    // A cluster's objects are written because of what is in it, not because a clock asks for it.
-    setting: asked === null || most.type.includes('Heartbeat') ? quickest(scenario) : null,
+    // API traffic is driven by the cluster's objects, not by a periodic setting.
+    setting:
+      asked === null || most.type.includes('Heartbeat') ? findFastestSetting(scenario) : null,
   };
 }
 
-function requestOf(request: ApiRequest): NonNullable<Excess['asked']> {
-  const { resource, subresource } = infoOf(request);
-  const what = [resource, subresource].filter((part) => part !== '').join('/');
+function summarizeRequest(request: ApiRequest): NonNullable<LimitReport['asked']> {
+  const { resource, subresource } = parseRequestInfo(request);
+  const resourcePath = [resource, subresource].filter((part) => part !== '').join('/');
   const by = request.client.slice(0, request.client.indexOf('/'));
-  return { request: `${request.method} ${what}`, by };
+  return { request: `${request.method} ${resourcePath}`, by };
 }
 
-/** What stands in a list most often; null = the list is empty. */
-function commonest<T extends object>(all: readonly T[]): T | null {
+/** Returns null for an empty list. */
+function findMostCommon<T extends object>(items: readonly T[]): T | null {
   const counts = new Map<string, number>();
-  let best: { readonly one: T; readonly count: number } | null = null;
-  for (const one of all) {
-    const key = Object.values(one).join(' ');
+  let best: { readonly item: T; readonly count: number } | null = null;
+  for (const item of items) {
+    const key = Object.values(item).join(' ');
     const count = (counts.get(key) ?? 0) + 1;
     counts.set(key, count);
-    if (count > (best?.count ?? 0)) best = { one, count };
+    if (count > (best?.count ?? 0)) best = { item, count };
   }
-  return best?.one ?? null;
+  return best?.item ?? null;
 }
 
-/** Of all that repeats by itself, what does so most often. */
-function quickest({ cluster: { etcd, clients, lab } }: Scenario): Setting | null {
-  const settings: Setting[] = [];
+/** Returns the periodic setting with the shortest interval. */
+function findFastestSetting({ cluster: { etcd, clients, lab } }: Scenario): PeriodicSetting | null {
+  const settings: PeriodicSetting[] = [];
   if (lab === null) {
     const heartbeat = etcd.tick * etcd.heartbeatTicks;
     settings.push({ kind: 'heartbeat', path: 'cluster.etcd.heartbeat', every: heartbeat });

@@ -1,51 +1,51 @@
-import type { ChainView, EventView } from '../components/contract';
+import type { CausalChainView, EventView } from '../components/contract';
 import type { SimEvent } from '../kernel/types';
 import type { History } from './history';
-import { viewEvent } from './viewEvent';
+import { toEventView } from './viewEvent';
 
-/** What led to what. Every event names its direct causes; everything here is a walk along them. */
+/** Builds causal chains by walking the direct causes that every event records. */
 
 /**
- * The chain of an event; null when the run has no such event. In a long run it ends where events are forgotten: every
- * heartbeat is due to the one before, back to the start.
+ * Returns null if the run has no such event. In a long run the chain stops at discarded events;
+ * otherwise every heartbeat would lead back to the start.
  */
-export function chainOf(history: History, id: number): ChainView | null {
+export function buildCausalChain(history: History, id: number): CausalChainView | null {
   const event = history.event(id);
   if (event === undefined) return null;
   const upstream = new Set(event.causes);
   for (const cause of upstream)
-    if (history.holds(cause))
-      for (const one of history.event(cause)?.causes ?? []) upstream.add(one);
+    if (history.isInMemory(cause))
+      for (const ancestor of history.event(cause)?.causes ?? []) upstream.add(ancestor);
   const reached = new Set([id]);
   const effects: EventView[] = [];
-  for (let next = id + 1; next < history.length && history.holds(next); next += 1) {
+  for (let next = id + 1; next < history.length && history.isInMemory(next); next += 1) {
     const effect = history.event(next);
     if (!effect?.causes.some((cause) => reached.has(cause))) continue;
     reached.add(next);
-    if (effect.causes.includes(id)) effects.push(viewEvent(effect));
+    if (effect.causes.includes(id)) effects.push(toEventView(effect));
   }
   return {
     event: id,
     upstream: [...upstream].sort((a, b) => a - b),
     downstream: [...reached].slice(1),
-    path: criticalPath(history, event),
+    path: findCriticalPath(history, event),
     effects: effects.filter(({ visible }) => visible),
   };
 }
 
 /**
- * From the first visible cause to the event, each step along the cause that came last: that is the one
- * the event had to wait for. Deeds of the viewer or of the scenario end the walk.
+ * Returns the path from the first visible cause to the event, following each event's latest cause,
+ * which is the one it had to wait for. The walk stops at a viewer's or scenario's action.
  */
-function criticalPath(history: History, event: SimEvent): EventView[] {
+function findCriticalPath(history: History, event: SimEvent): EventView[] {
   const path: EventView[] = [];
   let current: SimEvent | undefined = event;
   while (current !== undefined) {
-    const view = viewEvent(current);
+    const view = toEventView(current);
     if (view.visible || current === event) path.unshift(view);
     if (view.shape === 'user') break;
     const last: number | undefined = current.causes.at(-1);
-    current = last === undefined || !history.holds(last) ? undefined : history.event(last);
+    current = last === undefined || !history.isInMemory(last) ? undefined : history.event(last);
   }
   return path;
 }

@@ -1,28 +1,36 @@
-import type { CheckAsk, CheckNews } from '../components/laboratory/checker/live';
-import { spareThread } from './spareThread';
+/** Runs the history checker in a worker. */
 
-const spare = spareThread(
+import type { CheckProgress, CheckRequest } from '../components/laboratory/checker/live';
+import { createSpareWorker } from './spareThread';
+
+const spareWorker = createSpareWorker(
   () =>
     new Worker(new URL('./checking.ts', import.meta.url), { type: 'module', name: 'orrery-check' }),
 );
 
-/** Judges a file in a thread of its own, so that neither the page nor the run waits. Returns what ends it at once. */
-export function startCheck(ask: CheckAsk, hear: (news: CheckNews) => void): () => void {
-  const worker = spare.take();
-  let isOver = false;
-  const end = () => {
-    if (!isOver) worker.terminate();
+/**
+ * Checks a file in its own worker, so that neither the page nor the run is blocked. Returns a
+ * function that cancels the check.
+ */
+export function startCheck(
+  request: CheckRequest,
+  onMessage: (message: CheckProgress) => void,
+): () => void {
+  const worker = spareWorker.take();
+  let isFinished = false;
+  const cancel = () => {
+    if (!isFinished) worker.terminate();
   };
-  worker.onmessage = ({ data }: MessageEvent<CheckNews>) => {
-    isOver = data.kind === 'done' || data.kind === 'problems';
-    if (isOver) spare.keep(worker);
-    hear(data);
+  worker.onmessage = ({ data }: MessageEvent<CheckProgress>) => {
+    isFinished = data.kind === 'done' || data.kind === 'problems';
+    if (isFinished) spareWorker.keep(worker);
+    onMessage(data);
   };
   worker.onerror = (event) => {
     event.preventDefault();
-    end();
-    hear({ kind: 'failed', message: event.message || 'the checker has stopped' });
+    cancel();
+    onMessage({ kind: 'failed', message: event.message || 'the checker has stopped' });
   };
-  worker.postMessage(ask);
-  return end;
+  worker.postMessage(request);
+  return cancel;
 }

@@ -1,21 +1,21 @@
-import { judgeAndTell } from '../components/laboratory/checker/judge';
-import type { CheckAsk, CheckNews } from '../components/laboratory/checker/live';
-import { readHistories } from '../components/laboratory/checker/parseHistory';
+import { checkHistoryForReport } from '../components/laboratory/checker/judge';
+import type { CheckProgress, CheckRequest } from '../components/laboratory/checker/live';
+import { parseHistoryFile } from '../components/laboratory/checker/parseHistory';
 
-/** A worker that judges one file, history by history; whoever does not want to wait ends it. */
-addEventListener('message', ({ data }: MessageEvent<CheckAsk>) => {
-  const read = readHistories(data.text);
-  if ('problems' in read) {
-    tell({ kind: 'problems', problems: read.problems });
+/** A worker that checks the histories of one file in turn. To cancel, terminate it. */
+addEventListener('message', ({ data }: MessageEvent<CheckRequest>) => {
+  const result = parseHistoryFile(data.text);
+  if ('problems' in result) {
+    send({ kind: 'problems', problems: result.problems });
     return;
   }
-  tell({ kind: 'started', count: read.histories.length });
-  read.histories.forEach((history, i) => {
-    tell({ kind: 'judged', history: judgeAndTell(history, data.budget, i) });
+  send({ kind: 'started', count: result.histories.length });
+  result.histories.forEach((history, i) => {
+    send({ kind: 'judged', history: checkHistoryForReport(history, data.budget, i) });
   });
-  tell({ kind: 'done' });
+  send({ kind: 'done' });
 });
 
-function tell(news: CheckNews): void {
-  postMessage(news);
+function send(message: CheckProgress): void {
+  postMessage(message);
 }

@@ -1,123 +1,131 @@
 import { KINDS } from '../components/apiserver/kinds';
-import { storedObjects } from '../components/apiserver/objects';
+import { listStoredObjects } from '../components/apiserver/objects';
 import type { ClusterWorld } from '../components/contract';
-import { CTL_VERBS } from '../components/etcd/ctl/commands';
-import { membersIn, newestStore } from '../components/etcd/members';
-import { keysAt, prefixInterval } from '../components/etcd/mvcc/keys';
+import { CTL_COMMANDS } from '../components/etcd/ctl/commands';
+import { getNewestStore, listMembers } from '../components/etcd/members';
+import { getKeysAt, toPrefixInterval } from '../components/etcd/mvcc/keys';
 import { KUBECTL_COMMANDS } from '../components/kubectl/cli/kubectlCommands';
-import { commandIn, GLOBAL_FLAGS } from '../components/kubectl/cli/kubectlLine';
-import { CONTEXT_NAMESPACE } from '../components/kubectl/cli/program';
-import { isCalled } from '../components/kubectl/sim/errands';
+import { findCommand, GLOBAL_FLAGS } from '../components/kubectl/cli/kubectlLine';
+import { CONTEXT_NAMESPACE_FILE } from '../components/kubectl/cli/program';
+import { matchKindName } from '../components/kubectl/sim/errands';
 import type { KubectlState } from '../components/kubectl/types';
 import type { Queries } from './types';
 
-/** What Tab offers in the console. It looks into the newest store and asks no server, so it is no part of the run. */
+/**
+ * Tab completion for the console. It reads the newest store directly and sends no requests, so it
+ * does not affect the run.
+ */
 
-/** Whole words that may stand for the last one of `before`, sorted. */
-export function completionsOf(
+/** Returns sorted completions for the last word of `before`. */
+export function getCompletions(
   world: ClusterWorld,
   { tool, before }: Queries['completions']['ask'],
 ): string[] {
   const words = (before.split(/[|;&\n]/).at(-1) ?? '').trimStart().split(/\s+/);
   const word = words.pop() ?? '';
-  const [program, ...given] = words;
-  const all = () => {
-    if (program === 'etcdctl') return ofEtcdctl(world, given, word);
-    if (program === 'kubectl' || program === 'k') return ofKubectl(world, given, word);
+  const [program, ...args] = words;
+  const getCandidates = () => {
+    if (program === 'etcdctl') return completeEtcdctl(world, args, word);
+    if (program === 'kubectl' || program === 'k') return completeKubectl(world, args, word);
     if (tool === 'etcdctl')
-      return [...ofEtcdctl(world, words, word), ...(program || !word ? [] : ['etcdctl'])];
-    return program === undefined ? PROGRAMS : filesIn(world);
+      return [...completeEtcdctl(world, words, word), ...(program || !word ? [] : ['etcdctl'])];
+    return program === undefined ? PROGRAMS : listFileNames(world);
   };
-  return [...new Set(all())].filter((one) => one.startsWith(word)).sort();
+  return [...new Set(getCandidates())].filter((item) => item.startsWith(word)).sort();
 }
 
 const PROGRAMS = 'kubectl etcdctl sleep clear cat ls echo grep head tail sort wc base64'.split(' ');
 
-/** The next word of the names that begin with these. */
-function following(names: readonly string[], words: readonly string[]): string[] {
+/** Returns the next word of each name that starts with `words`. */
+function getNextWords(names: readonly string[], words: readonly string[]): string[] {
   return names
     .map((name) => name.split(' '))
     .filter((name) => words.every((word, i) => name[i] === word))
     .flatMap((name) => name[words.length] ?? []);
 }
 
-function ofEtcdctl(world: ClusterWorld, words: readonly string[], word: string): string[] {
-  const plain = words.filter((one) => !one.startsWith('-'));
-  const verb = CTL_VERBS.find(({ name }) => `${plain.join(' ')} `.startsWith(`${name} `));
+function completeEtcdctl(world: ClusterWorld, words: readonly string[], word: string): string[] {
+  const positional = words.filter((item) => !item.startsWith('-'));
+  const command = CTL_COMMANDS.find(({ name }) =>
+    `${positional.join(' ')} `.startsWith(`${name} `),
+  );
   if (words.at(-1) === '-w') return ['simple', 'json', 'fields', 'table'];
   if (word.startsWith('-'))
-    return [...(verb?.flags ?? []), 'endpoints=', 'user=', 'write-out=', 'command-timeout='].map(
+    return [...(command?.flags ?? []), 'endpoints=', 'user=', 'write-out=', 'command-timeout='].map(
       (flag) => `--${flag}`,
     );
-  if (verb === undefined)
-    return following(
-      CTL_VERBS.map(({ name }) => name),
-      plain,
+  if (command === undefined)
+    return getNextWords(
+      CTL_COMMANDS.map(({ name }) => name),
+      positional,
     );
-  const store = newestStore(membersIn(world));
-  if (store === null || !/^(get|put|del|watch)$/.test(plain.join(' '))) return [];
-  // Folder by folder, as a shell does with paths.
-  return keysAt(store, prefixInterval(word), store.revision).map(({ key }) =>
+  const store = getNewestStore(listMembers(world));
+  if (store === null || !/^(get|put|del|watch)$/.test(positional.join(' '))) return [];
+  // Completes one path segment at a time, as a shell does.
+  return getKeysAt(store, toPrefixInterval(word), store.revision).map(({ key }) =>
     key.slice(0, key.indexOf('/', word.length) + 1 || undefined),
   );
 }
 
-function textsIn(world: ClusterWorld) {
+function getConsoleFiles(world: ClusterWorld) {
   return (world.entities.get('kubectl/kubectl')?.state as KubectlState | undefined)?.texts;
 }
 
-function filesIn(world: ClusterWorld): string[] {
-  return [...(textsIn(world)?.keys() ?? [])].filter((name) => !name.startsWith('.'));
+function listFileNames(world: ClusterWorld): string[] {
+  return [...(getConsoleFiles(world)?.keys() ?? [])].filter((name) => !name.startsWith('.'));
 }
 
 const FORMATS = ['wide', 'yaml', 'json', 'name', 'jsonpath=', 'custom-columns='];
-/** Those whose words are no objects that exist. */
-const NAMELESS = /^(create|run|apply|replace|diff|config|api-|version|cluster-info|events|auth)/;
+/** Commands whose arguments are not existing objects. */
+const COMMANDS_WITHOUT_OBJECTS =
+  /^(create|run|apply|replace|diff|config|api-|version|cluster-info|events|auth)/;
 
-function ofKubectl(world: ClusterWorld, words: readonly string[], word: string): string[] {
-  const found = commandIn(words);
-  const flags = Object.entries({ ...GLOBAL_FLAGS, ...found?.command.flags });
-  const takesValue = (written = '') =>
+function completeKubectl(world: ClusterWorld, words: readonly string[], word: string): string[] {
+  const match = findCommand(words);
+  const flags = Object.entries({ ...GLOBAL_FLAGS, ...match?.command.flags });
+  const takesValue = (arg = '') =>
     flags.some(
       ([names, kind]) =>
         /text|list/.test(kind) &&
-        names.split(',').some((name) => written === `${name.length > 1 ? '--' : '-'}${name}`),
+        names.split(',').some((name) => arg === `${name.length > 1 ? '--' : '-'}${name}`),
     );
-  const argsOf = (all: readonly string[]) =>
-    all.filter((one, i) => !one.startsWith('-') && !takesValue(all[i - 1]));
+  const getPositionalArgs = (tokens: readonly string[]) =>
+    tokens.filter((item, i) => !item.startsWith('-') && !takesValue(tokens[i - 1]));
   const namespace =
     /(?:^| )(?:-n|--namespace)[ =](\S+)/.exec(words.join(' '))?.[1] ??
-    (textsIn(world)?.get(CONTEXT_NAMESPACE)?.trim() || 'default');
-  const namesOf = (type: string) => {
-    const kind = KINDS.find(isCalled(type));
-    return storedObjects(newestStore(membersIn(world)))
-      .filter((one) => one.kind === kind?.kind)
+    (getConsoleFiles(world)?.get(CONTEXT_NAMESPACE_FILE)?.trim() || 'default');
+  const listObjectNames = (type: string) => {
+    const kind = KINDS.find(matchKindName(type));
+    return listStoredObjects(getNewestStore(listMembers(world)))
+      .filter((item) => item.kind === kind?.kind)
       .filter(({ metadata }) => !kind?.isNamespaced || metadata.namespace === namespace)
       .map(({ metadata }) => metadata.name);
   };
-  const valuesOf = (flag: string) => {
-    if (/^(-n|--namespace)$/.test(flag)) return namesOf('namespace');
-    if (/^(-f|--filename|<|>>?)$/.test(flag)) return filesIn(world);
+  const getFlagValues = (flag: string) => {
+    if (/^(-n|--namespace)$/.test(flag)) return listObjectNames('namespace');
+    if (/^(-f|--filename|<|>>?)$/.test(flag)) return listFileNames(world);
     if (flag === '--dry-run') return ['client', 'server', 'none'];
     return /^(-o|--output)$/.test(flag) ? FORMATS : [];
   };
 
   const [, flag] = /^(-[^=]+)=/.exec(word) ?? [];
-  if (flag !== undefined) return valuesOf(flag).map((value) => `${flag}=${value}`);
+  if (flag !== undefined) return getFlagValues(flag).map((value) => `${flag}=${value}`);
   if (word.startsWith('-'))
     return flags.map(([names, kind]) => `--${names.split(',')[0]}${kind === 'switch' ? '' : '='}`);
   const last = words.at(-1) ?? '';
-  if (takesValue(last) || /^[<>]/.test(last)) return valuesOf(last);
-  const next = following(
+  if (takesValue(last) || /^[<>]/.test(last)) return getFlagValues(last);
+  const next = getNextWords(
     KUBECTL_COMMANDS.map(({ name }) => name),
-    argsOf(words),
+    getPositionalArgs(words),
   );
-  if (found === null || next.length > 0 || NAMELESS.test(found.command.name)) return next;
+  if (match === null || next.length > 0 || COMMANDS_WITHOUT_OBJECTS.test(match.command.name))
+    return next;
 
   const [type, name] = word.split('/');
-  if (type !== undefined && name !== undefined) return namesOf(type).map((one) => `${type}/${one}`);
-  const written = found.command.impliedKind ?? argsOf(found.words)[0];
-  if (written !== undefined) return namesOf(written);
-  const listed = word.slice(0, word.lastIndexOf(',') + 1);
-  return KINDS.filter(({ isQuestion }) => !isQuestion).map(({ resource }) => listed + resource);
+  if (type !== undefined && name !== undefined)
+    return listObjectNames(type).map((item) => `${type}/${item}`);
+  const arg = match.command.impliedKind ?? getPositionalArgs(match.words)[0];
+  if (arg !== undefined) return listObjectNames(arg);
+  const typePrefix = word.slice(0, word.lastIndexOf(',') + 1);
+  return KINDS.filter(({ isQuestion }) => !isQuestion).map(({ resource }) => typePrefix + resource);
 }

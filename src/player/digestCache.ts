@@ -1,38 +1,40 @@
 import { addToDigest, EMPTY_DIGEST } from '../kernel/traceDigest';
-import { PAGE, type Pages } from './pages';
+import { EVENTS_PER_PAGE, type EventPages } from './pages';
 
 /** Keeps the trace digest at the start of each page, so that a fingerprint reads at most one page again. */
 export class DigestCache {
   constructor(
-    private readonly pages: Pages,
+    private readonly pages: EventPages,
     private readonly pageStarts: number[] = [EMPTY_DIGEST],
   ) {}
 
   /** The number of events that the cache covers; a multiple of the page size. */
   get length(): number {
-    return (this.pageStarts.length - 1) * PAGE;
+    return (this.pageStarts.length - 1) * EVENTS_PER_PAGE;
   }
 
   /** Returns the digest of the first `step` events. */
   at(step: number): number {
     this.extendTo(step);
-    return this.hashPage(Math.floor(step / PAGE), step);
+    return this.hashPage(Math.floor(step / EVENTS_PER_PAGE), step);
   }
 
   /** Hashes the complete pages among the first `step` events. */
   extendTo(step: number): void {
-    while (this.length + PAGE <= Math.min(step, this.pages.length))
-      this.pageStarts.push(this.hashPage(this.pageStarts.length - 1, this.length + PAGE));
+    while (this.length + EVENTS_PER_PAGE <= Math.min(step, this.pages.length))
+      this.pageStarts.push(
+        this.hashPage(this.pageStarts.length - 1, this.length + EVENTS_PER_PAGE),
+      );
   }
 
   /** Returns the cache for a branch that shares the first `step` events. */
-  fork(pages: Pages, step: number): DigestCache {
-    return new DigestCache(pages, this.pageStarts.slice(0, Math.floor(step / PAGE) + 1));
+  fork(pages: EventPages, step: number): DigestCache {
+    return new DigestCache(pages, this.pageStarts.slice(0, Math.floor(step / EVENTS_PER_PAGE) + 1));
   }
 
   private hashPage(page: number, end: number): number {
     let digest = this.pageStarts[page] ?? EMPTY_DIGEST;
-    for (let id = page * PAGE; id < end; id += 1) {
+    for (let id = page * EVENTS_PER_PAGE; id < end; id += 1) {
       const event = this.pages.event(id);
       if (event === undefined) throw new RangeError(`the run has no event ${id}`);
       digest = addToDigest(digest, event);

@@ -1,126 +1,135 @@
 import type { EventView } from '../components/contract';
 import type { FlightView } from '../components/network/types';
-import { drawsMessages, pastFlight } from '../components/observe';
+import { drawsMessages, toPastMessageView } from '../components/observe';
 import type { ViewObject } from '../components/viewObject';
 import type { History } from './history';
 import type { Cursor } from './openRun';
-import { type Course, type Paced, paced, standing } from './paced';
-import { byPoints, placed } from './scene';
+import { computeSceneTiming, getScenePosition, type SceneOutline, type SceneTiming } from './paced';
+import { indexByPoints, placeFlight } from './scene';
 
 /**
- * A run watched event by event: whatever the timeline shows gets the time on screen that it has in a lesson, and what
- * lies between passes quickly. Paced a stretch at a time, so that a long run is watched as soon as a short one.
+ * Plays a run event by event: each visible event gets the same screen time as in a lesson, and the
+ * time between passes quickly. Pacing is computed one segment at a time, so a long run starts as
+ * fast as a short one.
  */
-export class EventPace {
-  private course: Course | null;
-  private paced: Paced = { times: [], flights: [], total: 0, isStill: true };
-  /** Milliseconds on screen since the stretch began. */
+export class EventPacer {
+  private segment: SceneOutline | null;
+  private timing: SceneTiming = { times: [], flights: [], total: 0, isStill: true };
+  /** Screen milliseconds since the segment began. */
   private millis = 0;
 
   constructor(
     private readonly history: History,
     private from: Cursor,
   ) {
-    this.course = this.begin(from);
+    this.segment = this.loadSegment(from);
   }
 
-  /** Goes on by milliseconds on screen; where the run has not been computed, it waits. */
-  pass(millis: number): void {
+  /** Advances by screen milliseconds, waiting where the run has not been computed yet. */
+  advance(millis: number): void {
     this.millis += millis;
-    while (this.course === null || this.millis >= this.paced.total) {
-      const left = this.course === null ? 0 : this.millis - this.paced.total;
-      this.from = this.course?.points.at(-1) ?? this.from;
-      this.course = this.begin(this.from);
-      this.millis = left;
-      if (this.course === null) return;
+    while (this.segment === null || this.millis >= this.timing.total) {
+      const overshoot = this.segment === null ? 0 : this.millis - this.timing.total;
+      this.from = this.segment?.points.at(-1) ?? this.from;
+      this.segment = this.loadSegment(this.from);
+      this.millis = overshoot;
+      if (this.segment === null) return;
     }
   }
 
-  /** Where the run stands: a true instant, also between two events. */
+  /** The current position: an exact virtual instant, which may be between two events. */
   get cursor(): Cursor {
-    const { course, history } = this;
-    if (course === null) return this.from;
-    const { at, behind } = standing(course, this.paced, this.millis);
-    const here = course.points[behind] ?? this.from;
-    const next = course.points[behind + 1] ?? here;
-    // What nobody sees on the timeline, such as heartbeats, happens at its own time.
+    const { segment, history } = this;
+    if (segment === null) return this.from;
+    const { at, pointIndex } = getScenePosition(segment, this.timing, this.millis);
+    const here = segment.points[pointIndex] ?? this.from;
+    const next = segment.points[pointIndex + 1] ?? here;
+    // Invisible events, such as heartbeats, happen at their own virtual time.
     return { at, step: Math.max(here.step, Math.min(history.stepAt(at), next.step - 1)) };
   }
 
-  /** Puts messages where they are on screen: all that matter take long enough to be followed. */
-  move(objects: Map<string, ViewObject>): void {
-    const { course } = this;
-    if (course === null) return;
-    const followed = new Set(course.flights.map(({ view }) => nameOf(view)));
+  /**
+   * Moves messages to their paced positions, so that each significant one is slow enough to follow.
+   */
+  positionMessages(objects: Map<string, ViewObject>): void {
+    const { segment } = this;
+    if (segment === null) return;
+    const followed = new Set(segment.flights.map(({ view }) => getMessageKey(view)));
     for (const [key, object] of objects)
-      if (object.kind === 'flight' && followed.has(nameOf(object))) objects.delete(key);
-    const { flying } = standing(course, this.paced, this.millis);
-    const endOf = new Map(
-      course.flights.map(({ view }, i) => [view.id, this.paced.flights[i]?.to]),
+      if (object.kind === 'flight' && followed.has(getMessageKey(object))) objects.delete(key);
+    const { inFlight } = getScenePosition(segment, this.timing, this.millis);
+    const endTimes = new Map(
+      segment.flights.map(({ view }, i) => [view.id, this.timing.flights[i]?.to]),
     );
-    for (const flight of flying)
-      if (flight.dropped === null || this.millis < (endOf.get(flight.id) ?? 0) + CROSS)
+    for (const flight of inFlight)
+      if (flight.dropped === null || this.millis < (endTimes.get(flight.id) ?? 0) + DROP_MARKER_MS)
         objects.set(flight.id, flight);
   }
 
-  private begin(from: Cursor): Course | null {
-    const course = stretchFrom(this.history, from);
-    if (course !== null) this.paced = paced(course, null);
-    return course;
+  private loadSegment(from: Cursor): SceneOutline | null {
+    const segment = buildSegment(this.history, from);
+    if (segment !== null) this.timing = computeSceneTiming(segment, null);
+    return segment;
   }
 }
 
-/** How long one sees on screen where a message has ended, in milliseconds. */
-const CROSS = 800;
+/** How long the marker of a dropped message stays on screen. */
+const DROP_MARKER_MS = 800;
 
-/** On its way a message has another id than behind it. */
-function nameOf({ from, to, type, label, sentAt }: FlightView): string {
+/** Identifies a message by content, because its id differs before and after delivery. */
+function getMessageKey({ from, to, type, label, sentAt }: FlightView): string {
   return `${from} ${to} ${type} ${label} ${sentAt}`;
 }
 
-/** Events that are paced at once. */
-const STRETCH = 40;
+const EVENTS_PER_SEGMENT = 40;
 
-interface Told {
+interface PacedEvent {
   readonly event: EventView;
-  /** The message that has brought it, if one sees messages; null = none has. */
+  /** The message that caused the event; null if there is none or messages are not drawn. */
   readonly flight: FlightView | null;
 }
 
-/** What the timeline shows from an instant on; null = nothing more has been computed. */
-function stretchFrom(history: History, from: Cursor): Course | null {
+/**
+ * Builds the next segment of visible events from a cursor; null if nothing more has been computed.
+ */
+function buildSegment(history: History, from: Cursor): SceneOutline | null {
   const { computedUntil, isComplete, endAt, length } = history;
   const isDrawn = drawsMessages(history);
-  const told = history.timeline.events
+  const pacedEvents = history.timeline.events
     .filter(({ id, at, visible }) => visible && id >= from.step && at <= computedUntil)
-    // Those behind the end tell what is under way there.
-    .slice(0, 2 * STRETCH)
-    .map((event): Told => {
-      const past = isDrawn ? history.event(event.id) : undefined;
-      return { event, flight: past === undefined ? null : pastFlight(past) };
+    // Events after the segment's end show which messages are in flight there.
+    .slice(0, 2 * EVENTS_PER_SEGMENT)
+    .map((event): PacedEvent => {
+      const traceEvent = isDrawn ? history.event(event.id) : undefined;
+      return { event, flight: traceEvent === undefined ? null : toPastMessageView(traceEvent) };
     });
   const to =
-    endOf(told) ??
+    findSegmentEnd(pacedEvents) ??
     (isComplete
       ? { at: endAt, step: length }
       : { at: computedUntil, step: history.stepAt(computedUntil) });
   if (to.at < from.at || (to.at === from.at && to.step <= from.step)) return null;
-  const flights = told.flatMap(({ flight }) =>
-    flight === null || flight.sentAt >= to.at ? [] : [placed(history, flight, from, to, true)],
+  const flights = pacedEvents.flatMap(({ flight }) =>
+    flight === null || flight.sentAt >= to.at ? [] : [placeFlight(history, flight, from, to, true)],
   );
-  const moments = told
+  const moments = pacedEvents
     .filter(
       ({ event, flight }) => event.id < to.step && (flight === null || event.shape === 'role'),
     )
     .map(({ event: { at, id } }) => ({ at, step: id + 1 }));
-  return { ...byPoints(from, to, flights, [from, ...moments]), wait: null, lasts: null };
+  return { ...indexByPoints(from, to, flights, [from, ...moments]), wait: null, minDuration: null };
 }
 
-/** Behind an event, and if possible while no message is on its way; null = nothing happens any more. */
-function endOf(told: readonly Told[]): Cursor | null {
-  const events = told.slice(0, STRETCH).map(({ event }) => event);
+/**
+ * Ends a segment after an event, preferably when no message is in flight; null if there are no more
+ * events.
+ */
+function findSegmentEnd(pacedEvents: readonly PacedEvent[]): Cursor | null {
+  const events = pacedEvents.slice(0, EVENTS_PER_SEGMENT).map(({ event }) => event);
   const isQuiet = ({ id, at }: EventView) =>
-    told.every(({ event, flight }) => event.id <= id || flight === null || flight.sentAt >= at);
+    pacedEvents.every(
+      ({ event, flight }) => event.id <= id || flight === null || flight.sentAt >= at,
+    );
   const last = events.findLast(isQuiet) ?? events.at(-1);
   return last === undefined ? null : { at: last.at, step: last.id + 1 };
 }

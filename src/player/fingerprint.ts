@@ -47,5 +47,7 @@ function fitsReplay(history: History, step: number, claim: ProofClaim): boolean 
   // The way covers the number of events and the time of each.
   if (claim.way !== '') return claim.way === encodeWay(history, step);
   // A link has both `k` and `t` only when `t` is the time of that event.
-  return claim.step === undefined || claim.at === undefined || claim.at === history.timeOf(step);
+  return (
+    claim.step === undefined || claim.at === undefined || claim.at === history.getTimeAtStep(step)
+  );
 }

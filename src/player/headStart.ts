@@ -1,71 +1,81 @@
 import type { RunInput } from '../scenario/types';
-import type { Frame, Player, Queries, RunView, Scene } from './types';
+import type { Frame, LessonScene, Player, Queries, RunView } from './types';
 
 /**
- * How a lesson begins, computed by the reference player while the page is built. A run is the same everywhere, so
- * this is what the worker will say once it has fetched its components and started a cluster; nobody waits for that.
+ * The start of a lesson, precomputed by the in-process player at build time. Runs are
+ * deterministic, so it equals what the worker will return, and the page need not wait for the
+ * worker to load and start a cluster.
  */
 export interface HeadStart {
-  /** At the first step. */
+  /** The frame at the first step. */
   readonly frame: Frame;
-  /** All but the first two are pending; the second is there so that Next works at once. */
+  /**
+   * All but the first two steps are pending. The second is included so that Next works immediately.
+   */
   readonly steps: RunView['lesson']['steps'];
-  /** Of those two; none where the lesson has no figure. */
-  readonly scenes: readonly (Scene | null)[];
+  /** The scenes of those two steps; empty if the lesson has no figure. */
+  readonly scenes: readonly (LessonScene | null)[];
 }
 
 /**
- * The same player, except that it opens a lesson by its head start if that comes first. `find`: null = the scenario
- * has none. What else is asked meanwhile waits for the player.
+ * Wraps a player to open a lesson from its head start if that arrives first. `findHeadStart`
+ * returns null if the scenario has none. All other calls wait for the player.
  */
 export function withHeadStart(
   player: Player,
-  find: (scenario: RunInput['scenario']) => Promise<HeadStart> | null,
+  findHeadStart: (scenario: RunInput['scenario']) => Promise<HeadStart> | null,
 ): Player {
   let scenes: HeadStart['scenes'] = [];
-  let opened = 0;
+  let openCount = 0;
   return {
-    async open(input, opening, listener) {
-      const ticket = ++opened;
+    async open(input, options, listener) {
+      const ticket = ++openCount;
       scenes = [];
       const { scenario, seed, actions, now } = input;
-      const { at } = opening;
-      const isAsWritten = seed === scenario.seed && actions.length === 0 && now === undefined;
+      const { at } = options;
+      const isUnmodified = seed === scenario.seed && actions.length === 0 && now === undefined;
       const isFirstStep = typeof at === 'object' && 'lessonStep' in at && at.lessonStep === 0;
-      const coming = isAsWritten && isFirstStep ? find(scenario) : null;
-      if (coming === null) return player.open(input, opening, listener);
+      const headStart = isUnmodified && isFirstStep ? findHeadStart(scenario) : null;
+      if (headStart === null) return player.open(input, options, listener);
       let steps: HeadStart['steps'] = [];
-      // Numbers that a sentence has shown do not become unknown again.
-      const onGrown = (run: RunView) => {
-        const known = run.lesson.steps.map((step, i) => (steps[i]?.at == null ? step : steps[i]));
-        listener.onGrown(
-          run.isComplete ? run : { ...run, lesson: { ...run.lesson, steps: known } },
+      // Keep precomputed step values when the worker sends a partial result.
+      const onProgress = (run: RunView) => {
+        const mergedSteps = run.lesson.steps.map((step, i) =>
+          steps[i]?.at == null ? step : steps[i],
+        );
+        listener.onProgress(
+          run.isComplete ? run : { ...run, lesson: { ...run.lesson, steps: mergedSteps } },
         );
       };
-      const real = player.open(input, { ...opening, isPatient: true }, { ...listener, onGrown });
-      const first = await Promise.race([real, coming.catch(() => real)]);
-      if ('run' in first || ticket !== opened) return real;
+      const opened = player.open(
+        input,
+        { ...options, waitForTarget: true },
+        { ...listener, onProgress },
+      );
+      const first = await Promise.race([opened, headStart.catch(() => opened)]);
+      if ('run' in first || ticket !== openCount) return opened;
       ({ steps, scenes } = first);
-      real.then(
-        ({ run }) => onGrown(run),
+      opened.then(
+        ({ run }) => onProgress(run),
         (error: unknown) => listener.onFailed?.(error),
       );
       const { frame } = first;
       const { at: computedUntil, end } = frame;
-      const rest = { isComplete: false, failure: null, timelines: {}, hits: [] };
+      const rest = { isComplete: false, failure: null, timelines: {}, breakpoints: [] };
       return {
         frame,
         run: { ...rest, computedUntil, end, lesson: { steps, poster: null } },
         isEarly: false,
       };
     },
-    query(name, ask) {
-      // Name, question and answer belong together.
-      const scene = name === 'scene' ? scenes[(ask as Queries['scene']['ask']).step] : undefined;
-      return scene === undefined ? player.query(name, ask) : Promise.resolve(scene as never);
+    query(name, request) {
+      // The casts are safe: the query name determines the request and response types.
+      const scene =
+        name === 'scene' ? scenes[(request as Queries['scene']['ask']).step] : undefined;
+      return scene === undefined ? player.query(name, request) : Promise.resolve(scene as never);
     },
     seek: (to, within) => player.seek(to, within),
-    follow: (done, now) => player.follow(done, now),
+    follow: (newActions, now) => player.follow(newActions, now),
     close: () => player.close(),
   };
 }

@@ -1,143 +1,164 @@
+/** `History`: the events and checkpoints of one run. */
+
 import type {
   ClusterSystem,
   ClusterWorld,
-  Cut,
+  ComponentModule,
+  ComponentModules,
   EventView,
-  Parts,
-  Refused,
-  SimPart,
+  PartitionInterval,
+  RefusedInput,
+  RunContext,
   TimelineView,
-  Transitions,
-  Watched,
+  TransitionRecorder,
 } from '../components/contract';
-import { partsOf } from '../components/list';
-import { machinesOf } from '../components/machines';
-import { viewNetwork } from '../components/network/observe';
+import { loadComponents } from '../components/list';
+import { getVisibleHosts } from '../components/machines';
+import { toNetworkView } from '../components/network/observe';
 import type { NetworkView } from '../components/network/types';
-import { type Limit, runUntil } from '../kernel/run';
-import { ModelError, nextDue } from '../kernel/step';
-import type { Micros, Occurrence, SimEvent } from '../kernel/types';
-import { alsoDoing, compile } from '../scenario/compile';
-import { endOf } from '../scenario/runEnd';
+import { runUntil, type StopCondition } from '../kernel/run';
+import { getNextEventTime, ModelError } from '../kernel/step';
+import type { CurrentEvent, Micros, SimEvent } from '../kernel/types';
+import { compileRun, withExtraAction } from '../scenario/compile';
+import { getRunEnd } from '../scenario/runEnd';
 import type { RunInput, UserAction } from '../scenario/types';
-import type { Bounds, Excess } from './bounds';
-import { BOUNDS, excessOf, isExcessive, isLong, printExcess } from './bounds';
+import type { LimitReport, RunLimits } from './bounds';
+import {
+  createLimitReport,
+  DEFAULT_RUN_LIMITS,
+  exceedsLimits,
+  formatLimitReport,
+  isLongRun,
+} from './bounds';
 import { DigestCache } from './digestCache';
-import { PAGE, Pages } from './pages';
-import { asKnownBefore, GrowingTimeline } from './timeline';
-import { viewEvent } from './viewEvent';
+import { EVENTS_PER_PAGE, EventPages } from './pages';
+import { TimelineBuilder, truncateIntervals } from './timeline';
+import { toEventView } from './viewEvent';
 
-/** Model time that a run which goes on seems to have left. */
-const AHEAD = 5_000_000;
+/** How far a live run appears to extend beyond its current time. */
+const LIVE_LOOKAHEAD_US = 5_000_000;
 
-/** Ends a run that has become too large. */
-class Excessive extends Error {}
+/** Ends a run that has exceeded its limits. */
+class LimitExceededError extends Error {}
 
-/** A reader of a long run has had its turn: it is to be asked again, and goes on where it was. */
-export class Interrupted extends Error {}
+/**
+ * Thrown so that a reader of a long run yields to other work. The caller retries, and reading
+ * resumes where it stopped.
+ */
+export class ReadInterruptedError extends Error {}
 
-/** Worlds that are kept because they were looked at lately: stepping to and fro is then a step each. */
-const LATELY = 12;
+/**
+ * Number of recently viewed worlds to cache, so that stepping back and forth replays only one
+ * event.
+ */
+const RECENT_WORLDS = 12;
 
-interface Inherited {
+interface InheritedHistory {
   readonly world: ClusterWorld;
-  readonly pages: Pages;
+  readonly pages: EventPages;
   readonly digests: DigestCache;
-  readonly cuts: readonly Cut[];
-  readonly transitions: Transitions | null;
-  readonly timeline: GrowingTimeline;
+  readonly cuts: readonly PartitionInterval[];
+  readonly transitions: TransitionRecorder | null;
+  readonly timeline: TimelineBuilder;
 }
 
 /**
- * One run: its events and enough worlds to reach every instant again. It grows by `extend`, in slices, so
- * that a long run can report its progress; what has been run once is only re-run from a checkpoint. A run of hours
- * forgets what is far from the cursor, and computes it again for whoever asks.
+ * One run: its events and enough checkpoints to reach every instant again. It grows in slices
+ * through `extend`, so that a long run can report progress, and computed parts are only replayed
+ * from a checkpoint. A run of hours discards events far from the cursor and recomputes them on
+ * demand.
  */
 export class History {
-  /** Called whenever some of what was forgotten has been computed again: much of it may be, for a single answer. */
+  /**
+   * Called whenever discarded events have been recomputed, which may happen many times for one
+   * query.
+   */
   static onReplayed: () => void = () => {};
-  private readonly pages: Pages;
+  private readonly pages: EventPages;
   readonly digests: DigestCache;
-  /** The latest step at which somebody has looked at the world. */
-  private seenUntil = 0;
+  /** The latest step whose world has been requested. */
+  private viewedUntil = 0;
   private system: ClusterSystem;
-  private newest: ClusterWorld;
-  private lately: readonly ClusterWorld[] = [];
-  private known: readonly Cut[] = [];
-  /** Events that were looked at for cuts. */
-  private lookedAt = 0;
-  /** How the statecharts of its processes came to where they are; null = no component listens to them. */
-  readonly transitions: Transitions | null;
-  private readonly growing: GrowingTimeline;
-  /** Set when an assertion or a bound has ended the run; `excess` = it was too large. */
-  failure: { readonly message: string; readonly event: Occurrence } | null = null;
-  excess: Excess | null = null;
+  private latestWorld: ClusterWorld;
+  private recentWorlds: readonly ClusterWorld[] = [];
+  private partitions: readonly PartitionInterval[] = [];
+  /** Number of events already scanned for partitions. */
+  private scannedEvents = 0;
+  /** Recorded statechart transitions; null if no component records them. */
+  readonly transitions: TransitionRecorder | null;
+  private readonly timelineBuilder: TimelineBuilder;
+  /** Set if an assertion or a limit ended the run. `limitReport` is also set for a limit. */
+  failure: { readonly message: string; readonly event: CurrentEvent } | null = null;
+  limitReport: LimitReport | null = null;
   isComplete = false;
-  /** Where a run stood that is followed, before it was told that it has gone on. */
-  private reached: Micros = -1;
+  /** How far a live run had been computed before it was last extended. */
+  private previousLiveTime: Micros = -1;
   private readonly until: Micros;
 
   constructor(
     public input: RunInput,
-    /** The components of its cluster. */
-    readonly parts: Parts,
-    /** What is known of the past of this very input, so that it need not be run again. */
-    past: Inherited | null = null,
-    private readonly bounds: Bounds = BOUNDS,
+    /** The cluster's component modules. */
+    readonly modules: ComponentModules,
+    /** An already computed prefix of this run, so that it need not run again. */
+    inherited: InheritedHistory | null = null,
+    private readonly bounds: RunLimits = DEFAULT_RUN_LIMITS,
   ) {
-    const { system, world } = compile(input, parts);
+    const { system, world } = compileRun(input, modules);
     this.system = { ...system, bounds };
-    this.until = endOf(input.scenario, input.actions);
-    this.growing = past?.timeline ?? new GrowingTimeline();
-    this.newest = past?.world ?? world;
-    this.transitions = past?.transitions ?? oneOf(parts, (part) => part.transitions?.());
-    this.pages = new Pages(world, this.looksEvery, (from, step, see) => {
-      runUntil(this.system, from, { step }, see);
+    this.until = getRunEnd(input.scenario, input.actions);
+    this.timelineBuilder = inherited?.timeline ?? new TimelineBuilder();
+    this.latestWorld = inherited?.world ?? world;
+    this.transitions =
+      inherited?.transitions ??
+      findInModules(modules, (componentModule) => componentModule.transitions?.());
+    this.pages = new EventPages(world, this.sampleInterval, (from, step, onEvent) => {
+      runUntil(this.system, from, { step }, onEvent);
       History.onReplayed();
     });
-    this.digests = past?.digests.fork(this.pages, past.world.step) ?? new DigestCache(this.pages);
-    if (past === null) return;
-    this.pages.inherit(past.pages, past.world);
-    this.known = past.cuts;
-    this.lookedAt = past.world.step;
+    this.digests =
+      inherited?.digests.fork(this.pages, inherited.world.step) ?? new DigestCache(this.pages);
+    if (inherited === null) return;
+    this.pages.inherit(inherited.pages, inherited.world);
+    this.partitions = inherited.cuts;
+    this.scannedEvents = inherited.world.step;
   }
 
   /**
-   * The same run with other actions from `at` on. Up to there the two are one, so the past is taken over:
-   * events, checkpoints and the world before `at`.
+   * Creates a run whose actions differ from `at` on. It inherits the shared prefix: events,
+   * checkpoints and the world before `at`.
    */
   fork(input: RunInput, at: number): History {
     const step = this.stepAt(at - 1);
-    const past = {
+    const inherited = {
       world: this.worldAt(step),
       pages: this.pages,
       digests: this.digests,
-      cuts: asKnownBefore(this.cuts, at),
+      cuts: truncateIntervals(this.cuts, at),
       transitions: this.transitions?.until(step) ?? null,
-      timeline: this.growing.until(step, at),
+      timeline: this.timelineBuilder.copyPrefix(step, at),
     };
-    return new History(input, this.parts, past, this.bounds);
+    return new History(input, this.modules, inherited, this.bounds);
   }
 
-  /** It goes on elsewhere: what has been done to it since, and how far it has come. */
-  follow(done: readonly UserAction[], now: Micros): void {
-    if (this.isComplete) this.reached = this.computedUntil;
-    for (const deed of done) this.system = alsoDoing(this.system, deed);
-    this.input = { ...this.input, actions: [...this.input.actions, ...done], now };
+  /** Extends a live run with its new actions and its current time. */
+  follow(newActions: readonly UserAction[], now: Micros): void {
+    if (this.isComplete) this.previousLiveTime = this.computedUntil;
+    for (const extraAction of newActions) this.system = withExtraAction(this.system, extraAction);
+    this.input = { ...this.input, actions: [...this.input.actions, ...newActions], now };
     this.isComplete = this.failure !== null;
   }
 
-  /** Time between two looks at it, if it is too crowded for every event to be looked at; null = it is not. */
-  get looksEvery(): Micros | null {
-    return oneOf(this.parts, (part) => part.looksEvery);
+  /** The sampling interval if the run has too many events to inspect each; otherwise null. */
+  get sampleInterval(): Micros | null {
+    return findInModules(this.modules, (componentModule) => componentModule.sampleInterval);
   }
 
   /** Model time at which the run ends. */
   get endAt(): number {
-    if (this.failure !== null) return this.newest.at;
+    if (this.failure !== null) return this.latestWorld.at;
     const { now } = this.input;
-    // There is always something ahead of a run that goes on.
-    return now === undefined ? this.until : now + AHEAD;
+    // A live run always extends somewhat past its current time.
+    return now === undefined ? this.until : now + LIVE_LOOKAHEAD_US;
   }
 
   /** Nothing later than this can be known. */
@@ -145,19 +166,19 @@ export class History {
     return this.input.now ?? this.until;
   }
 
-  /** Up to here everything is known: of the newest instant there may be more to come. */
+  /** The time up to which all events are known. The latest instant may still get more events. */
   get computedUntil(): number {
-    if (this.isComplete) return this.failure === null ? this.knownUntil : this.newest.at;
-    return Math.max(this.reached, this.newest.at - 1);
+    if (this.isComplete) return this.failure === null ? this.knownUntil : this.latestWorld.at;
+    return Math.max(this.previousLiveTime, this.latestWorld.at - 1);
   }
 
   get length(): number {
     return this.pages.length;
   }
 
-  /** The run at a glance, as far as it has been computed. */
+  /** The timeline of the computed part of the run. */
   get timeline(): TimelineView {
-    return this.growing.of(this);
+    return this.timelineBuilder.build(this);
   }
 
   event(id: number): SimEvent | undefined {
@@ -165,54 +186,60 @@ export class History {
   }
 
   get isLong(): boolean {
-    return this.pages.room < Number.POSITIVE_INFINITY;
+    return this.pages.maxBytes < Number.POSITIVE_INFINITY;
   }
 
-  /** Whether an event can be had without computing it again. */
-  holds(id: number): boolean {
-    return this.pages.holds(id);
+  /** Whether an event is available without recomputing it. */
+  isInMemory(id: number): boolean {
+    return this.pages.isInMemory(id);
   }
 
-  inTurn(id: number, isWhole?: true): SimEvent | undefined {
-    if (this.holds(id)) return this.event(id);
-    if (id >= this.seenUntil && !isWhole) return undefined;
-    this.pages.fetch(id);
-    throw new Interrupted();
+  readSequentially(id: number, isWhole?: true): SimEvent | undefined {
+    if (this.isInMemory(id)) return this.event(id);
+    if (id >= this.viewedUntil && !isWhole) return undefined;
+    this.pages.loadPageWith(id);
+    throw new ReadInterruptedError();
   }
 
-  /** The cursor stands behind `step` events. Returns whether the timeline is another one for it. */
-  lookAt(step: number): boolean {
+  /** Moves the cursor to after `step` events. Returns whether that changes the timeline. */
+  setCursor(step: number): boolean {
     this.pages.cursor = step;
-    return this.growing.lookAt(step);
+    return this.timelineBuilder.setCursor(step);
   }
 
-  /** An event in the words of the timeline. */
+  /** Describes an event for the timeline. */
   view(event: SimEvent): EventView {
-    return viewEvent(event);
+    return toEventView(event);
   }
 
   /** Runs up to `slice` further events; sets `isComplete` at the end. */
   extend(slice: number): void {
     if (this.isComplete) return;
     const until = this.knownUntil;
-    const target = this.newest.step + slice;
+    const target = this.latestWorld.step + slice;
     this.transitions?.listen();
     try {
-      runUntil(this.system, this.newest, { at: until, step: target }, (event, world) => {
-        this.pages.keep(event, this.newest, world);
-        this.newest = world;
-        this.transitions?.note(event);
-        if (isExcessive(world, this.pages, until, this.bounds)) throw new Excessive();
-        if (world.step % PAGE === 0 && isLong(world, this.pages, until, this.bounds)) this.forget();
+      runUntil(this.system, this.latestWorld, { at: until, step: target }, (event, world) => {
+        this.pages.append(event, this.latestWorld, world);
+        this.latestWorld = world;
+        this.transitions?.record(event);
+        if (exceedsLimits(world, this.pages, until, this.bounds)) throw new LimitExceededError();
+        if (world.step % EVENTS_PER_PAGE === 0 && isLongRun(world, this.pages, until, this.bounds))
+          this.enableEviction();
       });
-      this.isComplete = this.newest.step < target || nextDue(this.system, this.newest) > until;
+      this.isComplete =
+        this.latestWorld.step < target || getNextEventTime(this.system, this.latestWorld) > until;
     } catch (error) {
       const event = error instanceof ModelError ? error.event : this.event(this.length - 1);
-      // Without a single event there is nothing to be kept.
+      // Without any event there is no partial run to keep.
       if (event === undefined) throw error;
-      if (error instanceof Excessive) this.excess = excessOf(this.pages, this.input.scenario);
+      if (error instanceof LimitExceededError)
+        this.limitReport = createLimitReport(this.pages, this.input.scenario);
       const message = error instanceof Error ? error.message : String(error);
-      this.failure = { message: this.excess === null ? message : printExcess(this.excess), event };
+      this.failure = {
+        message: this.limitReport === null ? message : formatLimitReport(this.limitReport),
+        event,
+      };
       this.isComplete = true;
     } finally {
       this.transitions?.stopListening();
@@ -223,76 +250,100 @@ export class History {
     while (!this.isComplete) this.extend(Number.POSITIVE_INFINITY);
   }
 
-  private forget(): void {
-    // Timeline and cuts read what is new while it is there.
-    this.growing.shorten(this);
-    this.readCuts();
+  private enableEviction(): void {
+    // The timeline and the partition scan must read new events before they are discarded.
+    this.timelineBuilder.compact(this);
+    this.scanPartitions();
     this.digests.extendTo(this.length);
-    this.pages.room = this.bounds.bytesHeld;
-    this.pages.forget();
+    this.pages.maxBytes = this.bounds.retainedBytes;
+    this.pages.evict();
   }
 
-  /** The world after `step` events; re-runs from the checkpoint before, or from a world that was looked at lately. */
+  /**
+   * Returns the world after `step` events, replaying from the previous checkpoint or a recently
+   * viewed world.
+   */
   worldAt(step: number): ClusterWorld {
-    this.seenUntil = Math.max(this.seenUntil, step);
-    const start = step >= this.newest.step ? this.newest : this.pages.before(step);
+    this.viewedUntil = Math.max(this.viewedUntil, step);
+    const start =
+      step >= this.latestWorld.step ? this.latestWorld : this.pages.getCheckpointBefore(step);
     if (start.step >= step) return start;
-    const near = this.lately
+    const nearest = this.recentWorlds
       .filter((world) => world.step <= step && world.step > start.step)
       .reduce<ClusterWorld>((best, world) => (world.step > best.step ? world : best), start);
-    if (near.step === step) return near;
-    // Whoever looks at an event asks next what was before it.
-    const before = near.step < step - 1 ? runUntil(this.system, near, { step: step - 1 }) : near;
+    if (nearest.step === step) return nearest;
+    // Also cache the previous world, which is usually requested next.
+    const before =
+      nearest.step < step - 1 ? runUntil(this.system, nearest, { step: step - 1 }) : nearest;
     const world = runUntil(this.system, before, { step });
-    this.lately = [...this.lately.filter((one) => one !== before), before, world].slice(-LATELY);
+    this.recentWorlds = [
+      ...this.recentWorlds.filter((recent) => recent !== before),
+      before,
+      world,
+    ].slice(-RECENT_WORLDS);
     return world;
   }
 
-  /** Runs the event behind `step` again, for whoever listens to how it happens. */
+  /** Re-executes the event after `step` events, so that listeners can observe it. */
   rerun(step: number): void {
     runUntil(this.system, this.worldAt(step), { step: step + 1 });
   }
 
-  /** Plays on from a world that never was; the run stays as it is. */
-  suppose(world: ClusterWorld, limit: Limit, deed?: UserAction): ClusterWorld {
-    return runUntil(deed ? alsoDoing(this.system, deed) : this.system, world, limit);
-  }
-
-  /** What its components have not taken of the document, so far. */
-  get refused(): readonly Refused[] {
-    const parts = new Set(Object.values(this.parts));
-    const timeline = this.input.scenario.timeline.map(({ action }) => action);
-    return [...parts].flatMap(
-      (part) => part.refused?.(this.newest, timeline, this.input.scenario.cluster) ?? [],
+  /** Simulates onward from a hypothetical world. The run itself is unchanged. */
+  simulateWhatIf(
+    world: ClusterWorld,
+    limit: StopCondition,
+    extraAction?: UserAction,
+  ): ClusterWorld {
+    return runUntil(
+      extraAction ? withExtraAction(this.system, extraAction) : this.system,
+      world,
+      limit,
     );
   }
 
-  /** Runs the events between two steps again, for whoever wants to see the world after each. */
-  replay(from: number, to: number, see: (event: SimEvent, world: ClusterWorld) => void): void {
-    runUntil(this.system, this.worldAt(from), { step: to }, see);
+  /** The parts of the scenario that components have refused so far. */
+  get refused(): readonly RefusedInput[] {
+    const parts = new Set(Object.values(this.modules));
+    const timeline = this.input.scenario.timeline.map(({ action }) => action);
+    return [...parts].flatMap(
+      (componentModule) =>
+        componentModule.getRefusedInputs?.(
+          this.latestWorld,
+          timeline,
+          this.input.scenario.cluster,
+        ) ?? [],
+    );
   }
 
-  /** What the run is made of, with its cuts so far. */
-  get watched(): Watched {
-    return { cluster: this.input.scenario.cluster, parts: this.parts, cuts: this.cuts };
+  /**
+   * Replays the events between two steps, passing each event and the resulting world to `onEvent`.
+   */
+  replay(from: number, to: number, onEvent: (event: SimEvent, world: ClusterWorld) => void): void {
+    runUntil(this.system, this.worldAt(from), { step: to }, onEvent);
   }
 
-  /** Cuts and heals, ascending; cuts that are healed have an end. */
-  get cuts(): readonly Cut[] {
-    this.readCuts();
-    return this.known;
+  /** The run's cluster spec, component modules and partitions so far. */
+  get runContext(): RunContext {
+    return { cluster: this.input.scenario.cluster, modules: this.modules, cuts: this.cuts };
   }
 
-  private readCuts(): void {
-    for (; this.lookedAt < this.length; this.lookedAt += 1) {
-      const event = this.event(this.lookedAt);
-      // Its own timers change no cut.
+  /** Network partitions in ascending order. Healed ones have an end time. */
+  get cuts(): readonly PartitionInterval[] {
+    this.scanPartitions();
+    return this.partitions;
+  }
+
+  private scanPartitions(): void {
+    for (; this.scannedEvents < this.length; this.scannedEvents += 1) {
+      const event = this.event(this.scannedEvents);
+      // The network's own timers never change a partition.
       if (event?.to !== 'network' || event.kind === 'timer') continue;
       const world = this.worldAt(event.id + 1);
       const { cluster } = this.input.scenario;
-      const { names, voters } = machinesOf(world, { cluster, parts: this.parts });
-      const { sides } = viewNetwork(world.network, names, voters, [], cluster.kube?.zones);
-      this.known = cutsAfter(this.known, sides, event.at);
+      const { names, voters } = getVisibleHosts(world, { cluster, modules: this.modules });
+      const { sides } = toNetworkView(world.network, names, voters, [], cluster.kube?.zones);
+      this.partitions = updatePartitions(this.partitions, sides, event.at);
     }
   }
 
@@ -301,18 +352,18 @@ export class History {
     return this.pages.stepAt(at);
   }
 
-  /** When the cursor stands behind `step` events: the time of the last of them. */
-  timeOf(step: number): number {
+  /** Returns the time of the last of the first `step` events. */
+  getTimeAtStep(step: number): number {
     return this.event(step - 1)?.at ?? 0;
   }
 
   /** Names and times of the script's entries and moments that have fired. */
   get fired(): ClusterWorld['script']['fired'] {
-    return this.newest.script.fired;
+    return this.latestWorld.script.fired;
   }
 
   get last(): ClusterWorld {
-    return this.newest;
+    return this.latestWorld;
   }
 
   *all(from = 0): Generator<SimEvent> {
@@ -321,29 +372,35 @@ export class History {
   }
 }
 
-/** What the first component that says it says of a run; null = none does. */
-function oneOf<T>(parts: Parts, say: (part: SimPart) => T | undefined): T | null {
-  for (const part of Object.values(parts)) {
-    const said = say(part);
-    if (said !== undefined) return said;
+/** Returns the first defined value that `select` gives for a module, or null. */
+function findInModules<T>(
+  modules: ComponentModules,
+  select: (componentModule: ComponentModule) => T | undefined,
+): T | null {
+  for (const componentModule of Object.values(modules)) {
+    const value = select(componentModule);
+    if (value !== undefined) return value;
   }
   return null;
 }
 
-/** A run with the components that it has. */
-export async function historyOf(input: RunInput, bounds: Bounds = BOUNDS): Promise<History> {
-  return new History(input, await partsOf(input.scenario.cluster, input), null, bounds);
+/** Loads a run's component modules and creates its history. */
+export async function createHistory(
+  input: RunInput,
+  limits: RunLimits = DEFAULT_RUN_LIMITS,
+): Promise<History> {
+  return new History(input, await loadComponents(input.scenario.cluster, input), null, limits);
 }
 
 /**
- * The cuts of a run after something was done to its network, which now has these sides. Any change begins a new one: a
- * laboratory measures each by itself.
+ * Updates the partition list after a network action. Every change starts a new interval, because a
+ * consistency lab measures each one separately.
  */
-function cutsAfter(
-  before: readonly Cut[],
+function updatePartitions(
+  before: readonly PartitionInterval[],
   sides: NetworkView['sides'],
   at: number,
-): readonly Cut[] {
+): readonly PartitionInterval[] {
   const last = before.at(-1);
   const closed =
     last !== undefined && last.to === null ? [...before.slice(0, -1), { ...last, to: at }] : before;

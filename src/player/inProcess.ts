@@ -1,39 +1,43 @@
+/** The player that runs the simulation in the caller's thread. */
+
 import type { ClusterWorld } from '../components/contract';
-import { partsOf } from '../components/list';
-import { observe } from '../components/observe';
+import { loadComponents } from '../components/list';
+import { observeWorld } from '../components/observe';
 import type { ViewObject } from '../components/viewObject';
 import type { RunInput, UserAction } from '../scenario/types';
-import type { Bounds } from './bounds';
-import type { EventPace } from './eventPace';
+import type { RunLimits } from './bounds';
+import type { EventPacer } from './eventPace';
 import type { HeadStart } from './headStart';
-import { Interrupted } from './history';
-import type { Inquiry } from './inquiry';
-import { PENDING } from './lesson';
+import { ReadInterruptedError } from './history';
+import type { LazyQueryName } from './inquiry';
+import { PENDING_STEP } from './lesson';
 import { nextTask } from './nextTask';
-import { type Cursor, Hits, OpenRun } from './openRun';
-import { changes } from './patch';
-import { type Place, Runs } from './runs';
+import { BreakpointScanner, type Cursor, OpenRun } from './openRun';
+import { diffViews } from './patch';
+import { BranchCache, type PlayerQueryContext } from './runs';
 import type {
+  CursorMove,
   Frame,
-  Listener,
-  Move,
-  Opened,
-  Opening,
+  OpenOptions,
+  OpenResult,
+  PacedAdvance,
   Player,
+  PlayerListener,
   Queries,
   QueryName,
-  Watched,
 } from './types';
-import { viewEvent } from './viewEvent';
+import { toEventView } from './viewEvent';
 
-/** What is asked all the time; everything else is an inquiry. */
-type Everyday = Exclude<QueryName, Inquiry>;
-type Answers = {
-  [Q in Everyday]: (ask: Queries[Q]['ask']) => Queries[Q]['answer'] | Promise<Queries[Q]['answer']>;
+/** Frequent queries that are handled here. All others are loaded lazily. */
+type CoreQueryName = Exclude<QueryName, LazyQueryName>;
+type CoreQueryHandlers = {
+  [Q in CoreQueryName]: (
+    request: Queries[Q]['ask'],
+  ) => Queries[Q]['answer'] | Promise<Queries[Q]['answer']>;
 };
 
-/** What only the whole run can answer. */
-const WHOLE: ReadonlySet<QueryName> = new Set<QueryName>([
+/** Queries that need the complete run. */
+const WHOLE_RUN_QUERIES: ReadonlySet<QueryName> = new Set<QueryName>([
   'answer',
   'departs',
   'lesson',
@@ -45,244 +49,292 @@ const WHOLE: ReadonlySet<QueryName> = new Set<QueryName>([
   'tried',
 ]);
 
-/** Milliseconds. Short runs come at once and whole: nobody sees a timeline that grows for three frames. */
-const WHOLE_WITHIN = 40;
-/** When the moment wanted takes longer than this, the picture begins with the start. */
-const WAIT_MILLIS_MAX = 250;
-/** After a deed the picture stays longer: an empty cluster at time 0 would look like what the deed has done. */
-const BRANCH_WAIT_MILLIS_MAX = 5_000;
-const REPORT_MILLIS = 100;
+/**
+ * A run that completes within this time is opened whole, so that its timeline does not visibly grow
+ * for a few frames.
+ */
+const COMPLETE_RUN_BUDGET_MS = 40;
+/** If reaching the target takes longer than this, the run opens at its start. */
+const MAX_OPEN_WAIT_MS = 250;
+/**
+ * After an action, the old frame stays longer: an empty cluster at time 0 would look like the
+ * action's result.
+ */
+const MAX_BRANCH_WAIT_MS = 5_000;
+const PROGRESS_INTERVAL_MS = 100;
 
-let inquiry: typeof import('./inquiry') | undefined;
+let lazyQueries: typeof import('./inquiry') | undefined;
 
-/** The reference player: everything happens in the caller's own thread. */
+/** The reference player: everything runs in the caller's thread. */
 export class InProcessPlayer implements Player {
-  private runs: Runs | null = null;
+  private runs: BranchCache | null = null;
   private run: OpenRun | null = null;
   private cursor: Cursor = { at: 0, step: 0 };
-  private shown: ReadonlyMap<string, ViewObject> = new Map();
+  private visibleObjects: ReadonlyMap<string, ViewObject> = new Map();
   private world: ClusterWorld | null = null;
-  private listener: Listener | null = null;
-  /** The run as it is being watched; null = one has gone elsewhere since. */
-  private pace: EventPace | null = null;
-  /** Counts what was opened: work for a run ends with the next one. */
-  private opened = 0;
+  private listener: PlayerListener | null = null;
+  /** The active event-by-event playback; null after a seek. */
+  private pacer: EventPacer | null = null;
+  /** Counts opened runs, so that work for a run stops when the next one opens. */
+  private openCount = 0;
 
-  constructor(private readonly bounds?: Bounds) {}
+  constructor(private readonly bounds?: RunLimits) {}
 
-  /** Runs an input to its end and stands at its start: for whoever looks at no picture meanwhile. */
+  /**
+   * Runs an input to its end and puts the cursor at the start. For callers that show nothing in the
+   * meantime.
+   */
   async load(input: RunInput): Promise<Frame> {
-    const run = await this.begin(input, { at: 'start', branch: 'A', others: {}, breaks: [] });
-    while (!run.isComplete) run.grow();
-    return this.frameAt(run.find('start', this.cursor), true);
+    const run = await this.startRun(input, {
+      at: 'start',
+      branch: 'A',
+      otherBranches: {},
+      breaks: [],
+    });
+    while (!run.isComplete) run.computeSlice();
+    return this.buildFrame(run.resolveTarget('start', this.cursor), true);
   }
 
   /** Computes as much of a run as the first two steps of its lesson need. */
-  async headStart(input: RunInput): Promise<HeadStart> {
-    const run = await this.begin(input, { at: 'start', branch: 'A', others: {}, breaks: [] });
+  async computeHeadStart(input: RunInput): Promise<HeadStart> {
+    const run = await this.startRun(input, {
+      at: 'start',
+      branch: 'A',
+      otherBranches: {},
+      breaks: [],
+    });
     const hasScenes = input.scenario.figure !== null;
-    // Beside the panels, Next plays the run itself.
+    // Without a figure, Next plays the run itself, so only the first step is needed.
     const first = hasScenes ? [0, 1] : [0];
-    while (!first.every((step) => run.hasStep(step))) run.grow();
-    const frame = this.frameAt(run.find({ lessonStep: 0 }, this.cursor), true);
-    // How much more has been computed depends on the machine, and is left out.
+    while (!first.every((step) => run.hasStep(step))) run.computeSlice();
+    const frame = this.buildFrame(run.resolveTarget({ lessonStep: 0 }, this.cursor), true);
+    // How much further the run was computed depends on the machine, so it is omitted.
     return {
       frame: { ...frame, end: { ...frame.end, step: frame.step } },
-      steps: run.view.lesson.steps.map((step, i) => (first.includes(i) ? step : PENDING)),
+      steps: run.view.lesson.steps.map((step, i) => (first.includes(i) ? step : PENDING_STEP)),
       scenes: hasScenes
         ? await Promise.all(first.map((step) => this.query('scene', { step })))
         : [],
     };
   }
 
-  /** Computes a run until another one is opened; if it is the same one, what there is by then is taken over. */
-  async foresee(input: RunInput): Promise<void> {
-    const run = await this.begin(input, { at: 'start', branch: 'A', others: {}, breaks: [] });
+  /**
+   * Computes a run until another one is opened. If that is the same run, the computed part is
+   * reused.
+   */
+  async precompute(input: RunInput): Promise<void> {
+    const run = await this.startRun(input, {
+      at: 'start',
+      branch: 'A',
+      otherBranches: {},
+      breaks: [],
+    });
     while (run === this.run && !run.isComplete) {
-      run.grow();
+      run.computeSlice();
       await nextTask();
     }
   }
 
-  async open(input: RunInput, opening: Opening, listener: Listener): Promise<Opened> {
-    const isBranch = this.listener !== null && this.runs?.holds(input) === true;
-    const run = await this.begin(input, opening);
+  async open(input: RunInput, options: OpenOptions, listener: PlayerListener): Promise<OpenResult> {
+    const isBranch = this.listener !== null && this.runs?.matchesScenario(input) === true;
+    const run = await this.startRun(input, options);
     this.listener = listener;
     const since = performance.now();
-    const wait = isBranch ? BRANCH_WAIT_MILLIS_MAX : WAIT_MILLIS_MAX;
-    const patience = opening.isPatient ? Number.POSITIVE_INFINITY : wait;
-    let place = run.find(opening.at, this.cursor);
+    const wait = isBranch ? MAX_BRANCH_WAIT_MS : MAX_OPEN_WAIT_MS;
+    const timeout = options.waitForTarget ? Number.POSITIVE_INFINITY : wait;
+    let target = run.resolveTarget(options.at, this.cursor);
     while (!run.isComplete) {
-      if (performance.now() - since > (place === null ? patience : WHOLE_WITHIN)) break;
-      run.grow();
-      place ??= run.find(opening.at, this.cursor);
+      if (performance.now() - since > (target === null ? timeout : COMPLETE_RUN_BUDGET_MS)) break;
+      run.computeSlice();
+      target ??= run.resolveTarget(options.at, this.cursor);
       await nextTask();
-      this.expect(run);
+      this.assertCurrent(run);
     }
-    const frame = this.frameAt(place ?? run.find('start', this.cursor), true);
-    if (!run.isComplete) void this.goOn(run, listener);
-    return { frame, run: run.view, isEarly: place === null };
+    const frame = this.buildFrame(target ?? run.resolveTarget('start', this.cursor), true);
+    if (!run.isComplete) void this.computeInBackground(run, listener);
+    return { frame, run: run.view, isEarly: target === null };
   }
 
-  async seek(to: Move, within = Number.POSITIVE_INFINITY): Promise<Frame> {
-    const run = this.now();
-    if (typeof to === 'object' && 'watch' in to) return this.watch(run, to);
-    this.pace = null;
-    const found = run.find(to, this.cursor) ?? run.frontier;
-    return this.frameAt(found.at <= within ? found : run.find({ at: within }, found), false);
+  async seek(to: CursorMove, within = Number.POSITIVE_INFINITY): Promise<Frame> {
+    const run = this.requireRun();
+    if (typeof to === 'object' && 'watch' in to) return this.advancePaced(run, to);
+    this.pacer = null;
+    const target = run.resolveTarget(to, this.cursor) ?? run.frontier;
+    return this.buildFrame(
+      target.at <= within ? target : run.resolveTarget({ at: within }, target),
+      false,
+    );
   }
 
-  async query<Q extends QueryName>(name: Q, ask: Queries[Q]['ask']): Promise<Queries[Q]['answer']> {
-    const run = this.now();
-    if (name === 'diverge') await this.parted(run, ask as Queries['diverge']['ask']);
-    if (WHOLE.has(name)) {
-      await run.whole;
-      this.expect(run);
+  async query<Q extends QueryName>(
+    name: Q,
+    request: Queries[Q]['ask'],
+  ): Promise<Queries[Q]['answer']> {
+    const run = this.requireRun();
+    if (name === 'diverge') await this.waitForDivergence(run, request as Queries['diverge']['ask']);
+    if (WHOLE_RUN_QUERIES.has(name)) {
+      await run.completed;
+      this.assertCurrent(run);
     }
     if (name === 'scene') {
-      const { step } = ask as Queries['scene']['ask'];
+      const { step } = request as Queries['scene']['ask'];
       while (!run.hasScene(step)) {
         await nextTask();
-        this.expect(run);
+        this.assertCurrent(run);
       }
     }
-    const everyday = this.answers[name as Everyday] as
-      | ((ask: Queries[Q]['ask']) => Queries[Q]['answer'])
+    const coreHandler = this.coreHandlers[name as CoreQueryName] as
+      | ((request: Queries[Q]['ask']) => Queries[Q]['answer'])
       | undefined;
-    if (everyday !== undefined) return everyday(ask);
-    const place = this.place();
-    inquiry ??= await import('./inquiry');
+    if (coreHandler !== undefined) return coreHandler(request);
+    const context = this.getQueryContext();
+    lazyQueries ??= await import('./inquiry');
     for (;;) {
       try {
-        // Whatever is not asked every day is an inquiry.
-        return (await inquiry.inquire(place, name as Inquiry, ask)) as Queries[Q]['answer'];
+        // Every query without a core handler is a lazy one.
+        return (await lazyQueries.runLazyQuery(
+          context,
+          name as LazyQueryName,
+          request,
+        )) as Queries[Q]['answer'];
       } catch (error) {
-        if (!(error instanceof Interrupted)) throw error;
+        if (!(error instanceof ReadInterruptedError)) throw error;
       }
       await nextTask();
-      this.expect(run);
+      this.assertCurrent(run);
     }
   }
 
-  async follow(done: readonly UserAction[], now: number): Promise<void> {
-    const history = this.runs?.follow(done, now) ?? null;
+  async follow(newActions: readonly UserAction[], now: number): Promise<void> {
+    const history = this.runs?.follow(newActions, now) ?? null;
     const { run, listener } = this;
     if (history === null || run === null || listener === null) return;
     const isIdle = run.isComplete;
-    run.goOn(history);
-    if (isIdle) void this.goOn(run, listener);
+    run.resume(history);
+    if (isIdle) void this.computeInBackground(run, listener);
   }
 
   close(): void {
-    this.run?.leave();
+    this.run?.abandon();
     this.run = null;
     this.runs = null;
-    this.opened += 1;
-    this.shown = new Map();
+    this.openCount += 1;
+    this.visibleObjects = new Map();
   }
 
-  /** Until two branches are seen to differ, which nothing later changes: the rest of a long run is not waited for. */
-  private async parted(run: OpenRun, ask: Queries['diverge']['ask']): Promise<void> {
-    inquiry ??= await import('./inquiry');
+  /**
+   * Waits until two branches visibly differ, which later events cannot change, rather than for the
+   * end of a long run.
+   */
+  private async waitForDivergence(run: OpenRun, request: Queries['diverge']['ask']): Promise<void> {
+    lazyQueries ??= await import('./inquiry');
     for (let due = 0; !run.isComplete; await nextTask()) {
-      this.expect(run);
+      this.assertCurrent(run);
       if (run.history.length < due) continue;
-      // Each look reads the run from its start.
+      // Each check reads the run from its start, so the interval doubles.
       due = 2 * run.history.length;
-      const found = (await inquiry.inquire(
-        this.place(),
+      const divergence = (await lazyQueries.runLazyQuery(
+        this.getQueryContext(),
         'diverge',
-        ask,
+        request,
       )) as Queries['diverge']['answer'];
-      if (found?.here?.visible && found.there?.visible) break;
+      if (divergence?.here?.visible && divergence.there?.visible) break;
     }
-    this.expect(run);
+    this.assertCurrent(run);
   }
 
-  /** A run that is played event by event. Where it stops, everything stands where it truly is. */
-  private async watch(run: OpenRun, { watch, until }: Watched): Promise<Frame> {
-    const { EventPace } = await import('./eventPace');
-    this.expect(run);
-    this.pace ??= new EventPace(run.history, this.cursor);
-    const { pace } = this;
-    pace.pass(watch);
-    const { cursor } = pace;
-    if (cursor.at < until) return this.frameAt(cursor, false, (objects) => pace.move(objects));
-    this.pace = null;
-    return this.frameAt(run.find({ at: until }, this.cursor), false);
+  /** Plays event by event. At `until`, messages return to their true positions. */
+  private async advancePaced(run: OpenRun, { watch, until }: PacedAdvance): Promise<Frame> {
+    const { EventPacer } = await import('./eventPace');
+    this.assertCurrent(run);
+    this.pacer ??= new EventPacer(run.history, this.cursor);
+    const { pacer } = this;
+    pacer.advance(watch);
+    const { cursor } = pacer;
+    if (cursor.at < until)
+      return this.buildFrame(cursor, false, (objects) => pacer.positionMessages(objects));
+    this.pacer = null;
+    return this.buildFrame(run.resolveTarget({ at: until }, this.cursor), false);
   }
 
-  private async begin(input: RunInput, opening: Opening): Promise<OpenRun> {
-    this.opened += 1;
-    const ticket = this.opened;
-    const parts = await partsOf(input.scenario.cluster, [input, opening.others]);
-    if (ticket !== this.opened) throw new Superseded();
-    // Branches of one scenario share their past, so they are kept together.
-    if (this.runs?.holds(input) !== true)
-      this.runs = new Runs(input.scenario, input.seed, parts, this.bounds, liveOf(input, opening));
-    this.run?.leave();
-    this.run = new OpenRun(this.runs, input, opening);
+  private async startRun(input: RunInput, options: OpenOptions): Promise<OpenRun> {
+    this.openCount += 1;
+    const ticket = this.openCount;
+    const modules = await loadComponents(input.scenario.cluster, [input, options.otherBranches]);
+    if (ticket !== this.openCount) throw new SupersededError();
+    // Branches of one scenario share their prefix, so they are kept together.
+    if (this.runs?.matchesScenario(input) !== true)
+      this.runs = new BranchCache(
+        input.scenario,
+        input.seed,
+        modules,
+        this.bounds,
+        getLiveState(input, options),
+      );
+    this.run?.abandon();
+    this.run = new OpenRun(this.runs, input, options);
     this.cursor = { at: 0, step: 0 };
     this.world = null;
-    this.pace = null;
+    this.pacer = null;
     return this.run;
   }
 
-  /** Computes the rest, a slice at a time, so that questions are answered in between. */
-  private async goOn(run: OpenRun, { onGrown }: Listener): Promise<void> {
+  /** Computes the rest of the run in slices, so that queries are handled in between. */
+  private async computeInBackground(run: OpenRun, { onProgress }: PlayerListener): Promise<void> {
     const since = performance.now();
-    let due = since + REPORT_MILLIS;
+    let due = since + PROGRESS_INTERVAL_MS;
     while (!run.isComplete) {
       await nextTask();
       if (run !== this.run) return;
-      run.grow();
+      run.computeSlice();
       const from = performance.now();
       if (from < due && !run.isComplete) continue;
-      onGrown(run.view);
-      // The more there is, the longer it takes to tell and to draw: that must not become most of the work.
-      due = from + Math.max(REPORT_MILLIS, (from - since) / 4);
+      onProgress(run.view);
+      // Reporting and drawing get slower as the run grows, so report less often to keep them from
+      // dominating.
+      due = from + Math.max(PROGRESS_INTERVAL_MS, (from - since) / 4);
     }
   }
 
-  private now(): OpenRun {
+  private requireRun(): OpenRun {
     if (this.run === null) throw new Error('open a run first');
     return this.run;
   }
 
-  private expect(run: OpenRun): void {
-    if (run !== this.run) throw new Superseded();
+  private assertCurrent(run: OpenRun): void {
+    if (run !== this.run) throw new SupersededError();
   }
 
-  private frameAt(
+  private buildFrame(
     cursor: Cursor | null,
     isComplete: boolean,
     move: (objects: Map<string, ViewObject>) => void = () => {},
   ): Frame {
-    const run = this.now();
+    const run = this.requireRun();
     const { history, failure } = run;
     this.cursor = cursor ?? this.cursor;
     const { at, step } = this.cursor;
-    // Whoever opens a run gets it with the answer.
-    if (history.lookAt(step) && !isComplete) this.listener?.onGrown(run.view);
+    // When a run is opened, the caller gets this view in the result instead.
+    if (history.setCursor(step) && !isComplete) this.listener?.onProgress(run.view);
     this.world = history.worldAt(step);
-    const before = isComplete ? new Map<string, ViewObject>() : this.shown;
-    const objects = observe(this.world, at, (id) => history.event(id), history.watched);
+    const before = isComplete ? new Map<string, ViewObject>() : this.visibleObjects;
+    const objects = observeWorld(this.world, at, (id) => history.event(id), history.runContext);
     move(objects);
-    this.shown = objects;
+    this.visibleObjects = objects;
     const event = history.event(step - 1);
     return {
       at,
       step,
       end: { at: history.endAt, step: history.length },
-      changed: changes(before, this.shown),
+      changed: diffViews(before, this.visibleObjects),
       complete: isComplete,
-      event: event === undefined ? null : viewEvent(event),
+      event: event === undefined ? null : toEventView(event),
       failure,
     };
   }
 
-  private place(): Place {
-    const run = this.now();
+  private getQueryContext(): PlayerQueryContext {
+    const run = this.requireRun();
     const { history } = run;
     return {
       history,
@@ -294,56 +346,63 @@ export class InProcessPlayer implements Player {
     };
   }
 
-  private readonly answers: Answers = {
-    timeline: ({ actions }) => this.now().branch(actions).timeline,
+  private readonly coreHandlers: CoreQueryHandlers = {
+    timeline: ({ actions }) => this.requireRun().branch(actions).timeline,
     view: ({ actions, at }) => {
-      const history = this.now().branch(actions);
+      const history = this.requireRun().branch(actions);
       const step = history.stepAt(at);
-      const objects = observe(
+      const objects = observeWorld(
         history.worldAt(step),
         at,
         (id) => history.event(id),
-        history.watched,
+        history.runContext,
       );
       const event = history.event(step - 1);
-      return { at, step, event: event ? viewEvent(event) : null, objects: [...objects] };
+      return { at, step, event: event ? toEventView(event) : null, objects: [...objects] };
     },
     before: ({ entity }) => {
-      const { history } = this.now();
+      const { history } = this.requireRun();
       const step = Math.max(0, this.cursor.step - 1);
       const world = history.worldAt(step);
-      const seen = observe(world, history.timeOf(step), (id) => history.event(id), history.watched);
-      return seen.get(entity) ?? null;
+      const previousObjects = observeWorld(
+        world,
+        history.getTimeAtStep(step),
+        (id) => history.event(id),
+        history.runContext,
+      );
+      return previousObjects.get(entity) ?? null;
     },
-    lesson: () => this.now().view.lesson,
+    lesson: () => this.requireRun().view.lesson,
     breaks: async ({ specs, isSet }) => {
-      const run = this.now();
-      const hits = new Hits(specs);
-      if (isSet) run.hits = hits;
-      while (!hits.read(run.history)) {
+      const run = this.requireRun();
+      const hits = new BreakpointScanner(specs);
+      if (isSet) run.breakpoints = hits;
+      while (!hits.scan(run.history)) {
         await nextTask();
-        this.expect(run);
+        this.assertCurrent(run);
       }
-      return [...hits.found];
+      return [...hits.hits];
     },
     event: ({ id }) => {
-      const { history } = this.now();
+      const { history } = this.requireRun();
       const event = history.event(id);
       if (event === undefined) return null;
-      const causes = event.causes.flatMap((cause) => history.event(cause) ?? []).map(viewEvent);
-      return { event: viewEvent(event), causes, body: event.body, notes: event.notes };
+      const causes = event.causes.flatMap((cause) => history.event(cause) ?? []).map(toEventView);
+      return { event: toEventView(event), causes, body: event.body, notes: event.notes };
     },
   };
 }
 
-/** The run itself, where it goes on elsewhere: what was done in it, and how far it has come. */
-function liveOf({ now, actions }: RunInput, { branch, others }: Opening) {
+/**
+ * Returns the actions and current time of a live run's main branch, or null if the run is not live.
+ */
+function getLiveState({ now, actions }: RunInput, { branch, otherBranches }: OpenOptions) {
   if (now === undefined) return null;
-  return { now, actions: branch === 'A' ? actions : (others.A ?? []) };
+  return { now, actions: branch === 'A' ? actions : (otherBranches.A ?? []) };
 }
 
-/** Another run was opened before this one could answer. */
-class Superseded extends Error {
+/** Another run was opened before this one could respond. */
+class SupersededError extends Error {
   constructor() {
     super('another run was opened');
   }

@@ -1,39 +1,43 @@
 import type {
-  Actor,
-  Answers,
   ChartTransitionView,
   ChartView,
   EventView,
-  Moment,
+  QueryContext,
+  QueryHandlers,
+  StatechartActor,
 } from '../components/contract';
-import { explanation, short } from '../components/explanation';
-import { type Explained, fetchAnswers, type Questions } from '../components/list';
-import { kindOf } from '../components/machines';
-import { runIndex } from '../components/noted';
+import { createExplanation, getShortName } from '../components/explanation';
+import {
+  type AnyExplanation,
+  loadQueryHandlersForCluster,
+  type QueryMap,
+} from '../components/list';
+import { getEntityKind } from '../components/machines';
+import { createRunIndex } from '../components/noted';
 import { assert } from '../kernel/assert';
 import type { DroppedBody } from '../kernel/effects';
 import { canonicalJson } from '../kernel/json';
 import type { ScriptBody } from '../kernel/script';
-import { lineHasher } from '../kernel/sha256';
+import { createLineHasher } from '../kernel/sha256';
 import type { Body, SimEvent } from '../kernel/types';
-import { chainOf } from './causality';
+import { buildCausalChain } from './causality';
 import { checkProof, computeFingerprint } from './fingerprint';
 import type { History } from './history';
-import { answerOf } from './lesson';
+import { resolveAnswer } from './lesson';
 import { nextTask } from './nextTask';
-import { partingTime } from './parting';
-import type { Place } from './runs';
-import { sceneOf, sceneryOf } from './scene';
-import type { Arrived, Elsewhere, Queries } from './types';
-import { viewEvent } from './viewEvent';
+import { getBranchPointTime } from './parting';
+import type { PlayerQueryContext } from './runs';
+import { buildScene, createFigureViewBuilder } from './scene';
+import type { ComparisonTarget, DeliveryExplanation, Queries } from './types';
+import { toEventView } from './viewEvent';
 import { encodeWay, findDeparture } from './way';
 
 /**
- * What a run is asked only when somebody looks closer: causes, reasons, charts, answers, proofs. Fetched with
- * the first such question, so that a first visit does not wait for it.
+ * Queries that are needed only on closer inspection: causes, explanations, statecharts, answers and
+ * hashes. Loaded with the first such query, so that a first visit does not wait for them.
  */
 
-type Own =
+type PlayerQueryName =
   | 'answer'
   | 'chain'
   | 'chart'
@@ -56,99 +60,125 @@ type Own =
   | 'way'
   | 'whatIf'
   | 'tried';
-export type Inquiry = Own | keyof Questions;
+export type LazyQueryName = PlayerQueryName | keyof QueryMap;
 
-export async function inquire(
-  place: Place,
-  name: Inquiry,
-  ask: Queries[Inquiry]['ask'],
+export async function runLazyQuery(
+  context: PlayerQueryContext,
+  name: LazyQueryName,
+  request: Queries[LazyQueryName]['ask'],
 ): Promise<unknown> {
-  const components = await componentsFor(place, name);
-  const own = inquiries[name as Own] as
-    | ((place: Place, ask: unknown, components: Components) => unknown)
+  const components = await loadHandlersForQuery(context, name);
+  const playerHandler = playerQueryHandlers[name as PlayerQueryName] as
+    | ((context: PlayerQueryContext, request: unknown, components: ComponentHandlers) => unknown)
     | undefined;
-  if (own !== undefined) return own(place, ask, components);
-  const answer = components
-    .map(({ questions }) => questions[name])
-    .find((one) => one !== undefined);
-  assert(answer !== undefined, `${name} is a question that the player or a component answers`);
-  // `Queries` has checked that question and name belong together.
-  return answer(momentOf(place, ask as Elsewhere), ask as never);
+  if (playerHandler !== undefined) return playerHandler(context, request, components);
+  const componentHandler = components
+    .map(({ queries }) => queries[name])
+    .find((handlers) => handlers !== undefined);
+  assert(
+    componentHandler !== undefined,
+    `${name} is a question that the player or a component answers`,
+  );
+  // The casts are safe: `Queries` ties the request type to the name.
+  return componentHandler(
+    resolveQueryContext(context, request as ComparisonTarget),
+    request as never,
+  );
 }
 
-type Components = readonly Answers[];
+type ComponentHandlers = readonly QueryHandlers[];
 
-/** What a click may find in a run has its words anywhere: a laboratory has members of etcd. */
-const OF_ANYBODY: readonly Inquiry[] = ['chain', 'chart', 'explain', 'snapshot'];
+/**
+ * These may need any component's handlers: a consistency lab, for example, contains etcd members.
+ */
+const CROSS_COMPONENT_QUERIES: readonly LazyQueryName[] = ['chain', 'chart', 'explain', 'snapshot'];
 
-/** Nobody waits for a component that the run does not have, unless only that one may know. */
-async function componentsFor({ history }: Place, name: Inquiry): Promise<Components> {
-  // Every pause asks for it.
+/** Loads only the run's own components, unless another one may be needed. */
+async function loadHandlersForQuery(
+  { history }: PlayerQueryContext,
+  name: LazyQueryName,
+): Promise<ComponentHandlers> {
+  // Requested on every pause, and needs no component.
   if (name === 'fingerprint' || name === 'proof') return [];
-  if (OF_ANYBODY.includes(name)) return fetchAnswers();
-  const its = await fetchAnswers(history.input.scenario.cluster);
-  return name in inquiries || its.some(({ questions }) => name in questions) ? its : fetchAnswers();
+  if (CROSS_COMPONENT_QUERIES.includes(name)) return loadQueryHandlersForCluster();
+  const clusterHandlers = await loadQueryHandlersForCluster(history.input.scenario.cluster);
+  return name in playerQueryHandlers || clusterHandlers.some(({ queries }) => name in queries)
+    ? clusterHandlers
+    : loadQueryHandlersForCluster();
 }
 
-/** Where a question is about. */
-function momentOf(place: Place, { beside }: Elsewhere): Moment {
-  if (beside === undefined) return place;
+/** Resolves the branch and time that a query is about. */
+function resolveQueryContext(
+  context: PlayerQueryContext,
+  { beside }: ComparisonTarget,
+): QueryContext {
+  if (beside === undefined) return context;
   const { actions, at } = beside;
-  const history = place.branch(actions);
+  const history = context.branch(actions);
   const step = history.stepAt(at);
   return { history, world: history.worldAt(step), at, step };
 }
 
-/** Characters. */
-const TRACE_PORTION = 1_000_000;
+const TRACE_CHUNK_CHARS = 1_000_000;
 
-const inquiries: {
-  readonly [Q in Own]: (
-    place: Place,
-    ask: Queries[Q]['ask'],
-    components: Components,
+const playerQueryHandlers: {
+  readonly [Q in PlayerQueryName]: (
+    context: PlayerQueryContext,
+    request: Queries[Q]['ask'],
+    components: ComponentHandlers,
   ) => Queries[Q]['answer'] | Promise<Queries[Q]['answer']>;
 } = {
   answer: ({ history, branchOf }, { step }) =>
-    answerOf(history, branchOf, history.input.scenario.lesson, step),
-  chain(place, { selection }, components) {
-    const event = eventOf(selection) ?? first(components, (one) => one.eventOf?.(place, selection));
-    return event === null ? null : chainOf(place.history, event);
+    resolveAnswer(history, branchOf, history.input.scenario.lesson, step),
+  chain(context, { selection }, components) {
+    const event =
+      parseEventSelection(selection) ??
+      findFirstResult(components, (handlers) => handlers.findEvent?.(context, selection));
+    return event === null ? null : buildCausalChain(context.history, event);
   },
-  chart(place, { entity }, components) {
-    const actor = first(components, (one) => one.actor?.(place, entity));
-    return actor === null ? null : chartOf(actor);
+  chart(context, { entity }, components) {
+    const actor = findFirstResult(components, (handlers) => handlers.actor?.(context, entity));
+    return actor === null ? null : toChartView(actor);
   },
-  completions: async ({ world }, ask) => (await import('./completion')).completionsOf(world, ask),
+  completions: async ({ world }, request) =>
+    (await import('./completion')).getCompletions(world, request),
   doubts: async ({ history, branchOf }) =>
-    (await import('./lessonDoubts')).lessonDoubts(history, branchOf),
-  ending: async (place, ask) => (await import('./transcript')).endingOf(place, ask),
-  transcript: async (place, ask) => (await import('./transcript')).transcriptOf(place, ask),
+    (await import('./lessonDoubts')).findLessonWarnings(history, branchOf),
+  ending: async (context, request) =>
+    (await import('./transcript')).findCommandEnd(context, request),
+  transcript: async (context, request) =>
+    (await import('./transcript')).buildTranscript(context, request),
   departs: ({ history }, { way }) => findDeparture(history, way),
-  diverge: ({ history, branch }, { actions }) => divergence(history, branch(actions)),
-  explain(place, { selection }, components) {
-    const id = eventOf(selection);
-    // What components say has its type from their list.
+  diverge: ({ history, branch }, { actions }) => findDivergence(history, branch(actions)),
+  explain(context, { selection }, components) {
+    const id = parseEventSelection(selection);
+    // The explanation type is derived from the component registry.
     if (id === null)
-      return first(components, (one) => one.explain?.(place, selection)) as Explained | null;
-    const event = place.history.event(id);
-    return event === undefined ? null : explainEvent(place.history, event, components);
+      return findFirstResult(components, (handlers) =>
+        handlers.explain?.(context, selection),
+      ) as AnyExplanation | null;
+    const event = context.history.event(id);
+    return event === undefined ? null : explainEvent(context.history, event, components);
   },
   missed({ history, branch }) {
-    const waitingIn = (run: History) => run.worldAt(run.length).script.waiting;
-    const [here, there] = [waitingIn(history), waitingIn(branch([]))];
+    const getWaitingEntries = (run: History) => run.worldAt(run.length).script.waiting;
+    const [here, there] = [getWaitingEntries(history), getWaitingEntries(branch([]))];
     return history.input.scenario.timeline
       .filter(({ when }) => when !== null)
       .flatMap(({ action }, i) => (here.includes(i) && !there.includes(i) ? [action] : []));
   },
   notes: ({ history, branch }, { reason, actions }) => [
-    ...notesOf(reason)(actions === undefined ? history : branch(actions), true),
+    ...getNoteIndex(reason)(actions === undefined ? history : branch(actions), true),
   ],
-  scene: (place, { step }, components) => sceneOf(place, step, components),
-  scenery: (place, ask, components) =>
-    sceneryOf(place.history, ask.figure, components)(momentOf(place, ask)),
-  snapshot(place, { entity }, components) {
-    const actor = first(components, (one) => one.actor?.(place, entity));
+  scene: (context, { step }, components) => buildScene(context, step, components),
+  scenery: (context, request, components) =>
+    createFigureViewBuilder(
+      context.history,
+      request.figure,
+      components,
+    )(resolveQueryContext(context, request)),
+  snapshot(context, { entity }, components) {
+    const actor = findFirstResult(components, (handlers) => handlers.actor?.(context, entity));
     return actor === null
       ? null
       : { value: actor.value, context: JSON.parse(canonicalJson(actor.context)) };
@@ -159,22 +189,22 @@ const inquiries: {
   proof: ({ history, step }, claim) => checkProof(history, step, claim),
   trace({ history }, { from }) {
     let [lines, next] = ['', from];
-    for (; next < history.length && lines.length < TRACE_PORTION; next += 1)
+    for (; next < history.length && lines.length < TRACE_CHUNK_CHARS; next += 1)
       lines += `${canonicalJson(history.event(next))}\n`;
     return { lines, next, events: history.length };
   },
   async traceHash({ history }) {
-    const hasher = lineHasher();
+    const hasher = createLineHasher();
     for (const event of history.all()) {
       hasher.add(canonicalJson(event));
-      if (!history.holds(event.id + 1)) await nextTask();
+      if (!history.isInMemory(event.id + 1)) await nextTask();
     }
     return { hash: hasher.digest(), events: history.length };
   },
-  // Every pause asks for it: a long run would be computed again each time.
+  // Requested on every pause, so it is skipped for a long run, which would be recomputed each time.
   way: ({ history, step }) => ({ way: history.isLong ? '' : encodeWay(history, step) }),
-  whatIf: async (...asked) => (await import('./supposing')).whatIf(...asked),
-  tried: async (...asked) => (await import('./supposing')).tried(...asked),
+  whatIf: async (...args) => (await import('./supposing')).computeWhatIf(...args),
+  tried: async (...args) => (await import('./supposing')).computeSummaryWhatIf(...args),
 };
 
 const notesByReason = new Map<
@@ -182,140 +212,161 @@ const notesByReason = new Map<
   (history: History, isWhole: true) => Queries['notes']['answer']
 >();
 
-function notesOf(reason: string) {
+function getNoteIndex(reason: string) {
   const index =
     notesByReason.get(reason) ??
-    runIndex(
+    createRunIndex(
       (): Queries['notes']['answer'][number][] => [],
-      (all, { id, at, notes }) => {
+      (entries, { id, at, notes }) => {
         for (const { about, data, ...note } of notes)
-          if (note.reason === reason) all.push({ event: id, at, about, data });
+          if (note.reason === reason) entries.push({ event: id, at, about, data });
       },
     );
   notesByReason.set(reason, index);
   return index;
 }
 
-/** What the first component says that has something to say. */
-function first<T>(components: Components, ask: (one: Answers) => T | null | undefined): T | null {
-  for (const one of components) {
-    const said = ask(one) ?? null;
-    if (said !== null) return said;
+/** Returns the first non-null result among the components. */
+function findFirstResult<T>(
+  components: ComponentHandlers,
+  select: (handlers: QueryHandlers) => T | null | undefined,
+): T | null {
+  for (const handlers of components) {
+    const result = select(handlers) ?? null;
+    if (result !== null) return result;
   }
   return null;
 }
 
-/** `event/12` is an event itself. */
-function eventOf(selection: string): number | null {
+/** Parses a selection such as `event/12`. */
+function parseEventSelection(selection: string): number | null {
   const event = /^event\/(\d+)$/.exec(selection);
   return event === null ? null : Number(event[1]);
 }
 
-/** Why an event happened: what its component knows of it, else what arrived, and how. */
+/** Explains an event with its component's handler, or else generically by what was delivered. */
 function explainEvent(
   history: History,
   event: SimEvent,
-  components: Components,
-): Explained | Arrived {
-  const component = components.find(({ kinds }) => kinds.includes(kindOf(event.to)));
-  const known = component?.explainEvent?.(history, event) ?? null;
-  return known === null ? arrived(history, event, component) : (known as Explained);
+  components: ComponentHandlers,
+): AnyExplanation | DeliveryExplanation {
+  const component = components.find(({ kinds }) => kinds.includes(getEntityKind(event.to)));
+  const componentExplanation = component?.explainEvent?.(history, event) ?? null;
+  return componentExplanation === null
+    ? explainDelivery(history, event, component)
+    : (componentExplanation as AnyExplanation);
 }
 
-function arrived(history: History, event: SimEvent, component: Answers | undefined): Arrived {
+function explainDelivery(
+  history: History,
+  event: SimEvent,
+  component: QueryHandlers | undefined,
+): DeliveryExplanation {
   const { kind, body, from, to } = event;
-  const typeOf = (message: Body) => component?.nameOf?.(message) ?? message.type;
-  const ends = { from: short(from), to: short(to) };
+  const getMessageType = (message: Body) => component?.getMessageName?.(message) ?? message.type;
+  const ends = { from: getShortName(from), to: getShortName(to) };
   if (event.notes.some(({ reason }) => reason === 'dropped'))
-    return explanation('droppedStopped', { ...ends, type: typeOf(body) });
+    return createExplanation('droppedStopped', { ...ends, type: getMessageType(body) });
   if (kind === 'dropped') {
     const { message, reason } = body as DroppedBody;
-    const values = { ...ends, type: typeOf(message) };
-    return explanation(reason === 'cut' ? 'droppedCut' : 'droppedLoss', values);
+    const values = { ...ends, type: getMessageType(message) };
+    return createExplanation(reason === 'cut' ? 'droppedCut' : 'droppedLoss', values);
   }
-  if (kind === 'action') return explanation('action', { label: viewEvent(event).label });
-  if (kind === 'timer') return explanation('timer', { who: short(to), name: body.type });
+  if (kind === 'action') return createExplanation('action', { label: toEventView(event).label });
+  if (kind === 'timer')
+    return createExplanation('timer', { who: getShortName(to), name: body.type });
   const cause = history.event(event.causes.at(-1) ?? -1);
-  const because = cause === undefined ? '' : viewEvent(cause).label;
-  return explanation('message', { ...ends, type: typeOf(body) }, because);
+  const because = cause === undefined ? '' : toEventView(cause).label;
+  return createExplanation('message', { ...ends, type: getMessageType(body) }, because);
 }
 
-/** The statechart of an actor: the machine's own shape, with what its guards say now. */
-function chartOf(actor: Actor): ChartView {
+/** Builds an actor's statechart view: the machine's structure with its current guard results. */
+function toChartView(actor: StatechartActor): ChartView {
   const { shape, value, isRunning } = actor;
   const active = isRunning ? value : null;
   return {
     id: shape.id,
     states: shape.states.map((state) => ({ ...state, active: state.path === active })),
-    transitions: transitionsOf(actor, active),
+    transitions: buildTransitionViews(actor, active),
     last: actor.last(),
   };
 }
 
-function transitionsOf({ shape, holds: says, hand }: Actor, active: string | null) {
+function buildTransitionViews(
+  { shape, evaluateGuard, triggers }: StatechartActor,
+  active: string | null,
+) {
   const taken = new Set<string>();
   return shape.transitions.map(({ guard, ...transition }): ChartTransitionView => {
     const { source, event } = transition;
-    const holds = guard === null || says(guard);
-    const isHere = active !== null && (source === '' || source === active);
+    const holds = guard === null || evaluateGuard(guard);
+    const isSourceActive = active !== null && (source === '' || source === active);
     const alternative = `${source}:${event}`;
-    const enabled = isHere && holds && !taken.has(alternative);
+    const enabled = isSourceActive && holds && !taken.has(alternative);
     if (enabled) taken.add(alternative);
-    const brings = hand[event] ?? 'message';
+    const trigger = triggers[event] ?? 'message';
     return {
       ...transition,
       guard: guard === null ? null : { name: guard, holds },
       enabled,
-      fireable: brings === 'fire',
-      ...((brings === 'clock' || brings === 'start' || brings === 'work') && { needs: brings }),
+      fireable: trigger === 'fire',
+      ...((trigger === 'clock' || trigger === 'start' || trigger === 'work') && { needs: trigger }),
     };
   });
 }
 
 /**
- * Where two branches first differ in what happened, apart from what was done in them: the first pair of
- * events, in order, that are not the same. What can be seen comes first; ticks and heartbeats are only named
- * when nothing else differs. Null when everything is the same to the end.
+ * Returns the first pair of differing events of two branches, ignoring their actions. Visible
+ * events take priority; ticks and heartbeats are reported only if nothing else differs. Null if the
+ * branches are identical.
  */
-async function divergence(here: History, there: History): Promise<Parting | null> {
-  const isVisible = (event: SimEvent) => viewEvent(event).visible;
+async function findDivergence(here: History, there: History): Promise<Divergence | null> {
+  const isVisible = (event: SimEvent) => toEventView(event).visible;
   return (
-    (await firstDifference(here, there, isVisible)) ?? firstDifference(here, there, () => true)
+    (await findFirstDifference(here, there, isVisible)) ??
+    findFirstDifference(here, there, () => true)
   );
 }
 
-interface Parting {
+interface Divergence {
   readonly here: EventView | null;
   readonly there: EventView | null;
 }
 
-async function firstDifference(
+async function findFirstDifference(
   here: History,
   there: History,
-  counts: (event: SimEvent) => boolean,
-): Promise<Parting | null> {
-  // What a long run has in common with its branch is not computed again to be compared.
-  const since = here.isLong ? (partingTime(here.input, there.input) ?? here.endAt) - 1 : -1;
-  const mine = told(here, since, counts);
-  const others = told(there, since, counts);
+  isRelevant: (event: SimEvent) => boolean,
+): Promise<Divergence | null> {
+  // A long run's shared prefix is not recomputed for the comparison.
+  const since = here.isLong ? (getBranchPointTime(here.input, there.input) ?? here.endAt) - 1 : -1;
+  const hereEvents = iterateEffects(here, since, isRelevant);
+  const thereEvents = iterateEffects(there, since, isRelevant);
   for (;;) {
-    const a = (await mine.next()).value ?? null;
-    const b = (await others.next()).value ?? null;
+    const a = (await hereEvents.next()).value ?? null;
+    const b = (await thereEvents.next()).value ?? null;
     if (a === null && b === null) return null;
-    if (a === null || b === null || nameOf(a) !== nameOf(b))
-      return { here: a && viewEvent(a), there: b && viewEvent(b) };
+    if (a === null || b === null || getEventKey(a) !== getEventKey(b))
+      return { here: a && toEventView(a), there: b && toEventView(b) };
   }
 }
 
-/** Events that the simulation brought about. A deed and its delivery are the branch itself, not its effect. */
-async function* told(history: History, since: number, counts: (event: SimEvent) => boolean) {
+/**
+ * Yields the events that the simulation produced. An action and its delivery define the branch, so
+ * they are skipped.
+ */
+async function* iterateEffects(
+  history: History,
+  since: number,
+  isRelevant: (event: SimEvent) => boolean,
+) {
   for (const event of history.all(history.stepAt(since))) {
-    if (!isDeed(event) && counts(event)) yield event;
-    if (!history.holds(event.id + 1)) await nextTask();
+    if (!isActionEvent(event) && isRelevant(event)) yield event;
+    if (!history.isInMemory(event.id + 1)) await nextTask();
   }
 }
 
-function isDeed({ kind, body, from }: SimEvent): boolean {
+function isActionEvent({ kind, body, from }: SimEvent): boolean {
   return (
     kind === 'action' &&
     from === 'you' &&
@@ -323,7 +374,7 @@ function isDeed({ kind, body, from }: SimEvent): boolean {
   );
 }
 
-/** What happened, without the number that it has in its trace. */
-function nameOf({ at, kind, from, to, body }: SimEvent): string {
+/** Identifies an event by content, without its position in the trace. */
+function getEventKey({ at, kind, from, to, body }: SimEvent): string {
   return canonicalJson({ at, kind, from, to, body });
 }

@@ -1,6 +1,6 @@
 import type { ClusterWorld } from '../components/contract';
 import { canonicalJson } from '../kernel/json';
-import { lineHasher } from '../kernel/sha256';
+import { createLineHasher } from '../kernel/sha256';
 import { RENAMED_STATE_FIELDS } from '../link/aliases';
 import { nextTask } from './nextTask';
 
@@ -19,7 +19,7 @@ export function isStateFingerprint(fingerprint: string): boolean {
 
 /** Returns the first eight hex digits of SHA-256 over the world's canonical JSON, with the original field names. */
 export async function computeStateFingerprint(world: ClusterWorld): Promise<string> {
-  const hasher = lineHasher('');
+  const hasher = createLineHasher('');
   let slices = 0;
   for (const slice of sliceCanonicalJson(restoreFieldNames(world))) {
     // A large cluster takes seconds, and the page treats a worker that is silent for so long as dead.
@@ -62,7 +62,7 @@ const SLICE_CHARS = 200_000;
 
 /** Yields the text of `canonicalJson` a slice at a time. */
 function* sliceCanonicalJson(root: object): Generator<string> {
-  /** Finished text, and objects that have to be opened; the next one last. */
+  /** Finished text and objects still to expand, with the next one last. */
   const left: (string | object)[] = [root];
   let slice = '';
   for (let next = left.pop(); next !== undefined; next = left.pop()) {

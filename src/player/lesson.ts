@@ -1,43 +1,50 @@
-import { memberId } from '../components/etcd/members';
-import { compileCondition, saidIn } from '../scenario/conditions';
-import { compare, lookUp, outcomeOf, readerOf } from '../scenario/outcome';
+/**
+ * Resolves a lesson against its run: where each step stops, the values of its facts, and the
+ * answers to its questions.
+ */
+
+import { toMemberId } from '../components/etcd/members';
+import { compileCondition, getMessageField } from '../scenario/conditions';
+import { createPathReader, getByPath, getOutcome, matchesComparison } from '../scenario/outcome';
 import type {
   FactSpec,
+  LessonQuestion,
   LessonStep,
   MomentRef,
-  Question,
   RunTest,
   Scenario,
 } from '../scenario/types';
 import type { History } from './history';
-import type { BranchOf } from './runs';
+import type { BranchLookup } from './runs';
 import type { FactValue, QuestionAnswer, ResolvedStep } from './types';
 
-/** A message that takes longer than this is not looked for behind the end of a scene. Microseconds. */
-export const LONGEST_FLIGHT = 2_000_000;
+/** How far past the end of a scene to look for the delivery of a message. */
+export const MAX_FLIGHT_US = 2_000_000;
 
-/** Where a reference to a moment lies in this run; null when it never came, or has not been computed. */
-export function resolveMoment(history: History, ref: MomentRef): Found | null {
-  const found = placeOf(history, ref);
-  return found !== null && !history.isComplete && found.at > history.computedUntil ? null : found;
+/** Returns a moment's position in this run; null if it never occurred or has not been computed. */
+export function resolveMoment(history: History, ref: MomentRef): MomentPosition | null {
+  const position = locateMoment(history, ref);
+  return position !== null && !history.isComplete && position.at > history.computedUntil
+    ? null
+    : position;
 }
 
-interface Found {
+interface MomentPosition {
   readonly at: number;
   readonly step: number;
 }
 
-function placeOf(history: History, ref: MomentRef): Found | null {
+function locateMoment(history: History, ref: MomentRef): MomentPosition | null {
   if ('at' in ref) return { at: ref.at, step: history.stepAt(ref.at) };
   const fired = history.fired[ref.moment];
   if (fired === undefined) return null;
-  const own = history.event(fired.event)?.at ?? fired.at;
-  if (ref.plus === 0 && own === fired.at) return { at: fired.at, step: fired.event + 1 };
+  const eventTime = history.event(fired.event)?.at ?? fired.at;
+  if (ref.plus === 0 && eventTime === fired.at) return { at: fired.at, step: fired.event + 1 };
   const at = Math.min(Math.max(0, fired.at + ref.plus), history.endAt);
   return { at, step: history.stepAt(at) };
 }
 
-export const PENDING: ResolvedStep = {
+export const PENDING_STEP: ResolvedStep = {
   at: null,
   step: null,
   facts: {},
@@ -46,44 +53,53 @@ export const PENDING: ResolvedStep = {
 };
 
 /**
- * The steps of a lesson in a run that grows. What has been found once is not looked for again: the numbers of a
- * laboratory are counted anew for each moment that is asked about.
+ * Resolves a lesson's steps while its run grows. Fully resolved steps are cached, because a
+ * consistency lab recounts its numbers for every moment.
  */
-export class GrowingLesson {
-  private readonly known: ResolvedStep[] = [];
+export class LessonResolver {
+  private readonly resolvedSteps: ResolvedStep[] = [];
 
   constructor(
     private readonly history: History,
-    private readonly branchOf: BranchOf,
+    private readonly branchOf: BranchLookup,
   ) {}
 
-  /** `isComplete` = the other branches, too, have been computed: some numbers are theirs. */
-  steps(isComplete: boolean): readonly ResolvedStep[] {
-    const { history, known } = this;
+  /** `isComplete` means that the other branches are also computed; some facts come from them. */
+  resolveSteps(isComplete: boolean): readonly ResolvedStep[] {
+    const { history, resolvedSteps } = this;
     const { lesson } = history.input.scenario;
-    const steps = [...known];
-    for (const whole of lesson.slice(known.length)) {
-      const step = isComplete ? whole : { ...whole, facts: ownFacts(whole.facts) };
-      const found = steps.at(-1)?.isPending ? PENDING : resolveStep(history, this.branchOf, step);
-      const isPending = found.at === null && !history.isComplete;
-      steps.push(isPending ? PENDING : found);
-      if (known.length === steps.length - 1 && isWhole(whole, found)) known.push(found);
+    const steps = [...resolvedSteps];
+    for (const fullStep of lesson.slice(resolvedSteps.length)) {
+      const step = isComplete ? fullStep : { ...fullStep, facts: omitBranchFacts(fullStep.facts) };
+      const resolved = steps.at(-1)?.isPending
+        ? PENDING_STEP
+        : resolveStep(history, this.branchOf, step);
+      const isPending = resolved.at === null && !history.isComplete;
+      steps.push(isPending ? PENDING_STEP : resolved);
+      if (resolvedSteps.length === steps.length - 1 && isFullyResolved(fullStep, resolved))
+        resolvedSteps.push(resolved);
     }
     return steps;
   }
 }
 
-function ownFacts(facts: LessonStep['facts']): LessonStep['facts'] {
+function omitBranchFacts(facts: LessonStep['facts']): LessonStep['facts'] {
   return Object.fromEntries(Object.entries(facts).filter(([, { branch }]) => branch === undefined));
 }
 
-export function isWhole({ facts, ask }: LessonStep, found: ResolvedStep): boolean {
-  const hasReveal = ask?.reveal == null || found.reveal !== null;
-  return found.at !== null && hasReveal && Object.keys(facts).every((name) => name in found.facts);
+export function isFullyResolved({ facts, ask }: LessonStep, resolved: ResolvedStep): boolean {
+  const hasReveal = ask?.reveal == null || resolved.reveal !== null;
+  return (
+    resolved.at !== null && hasReveal && Object.keys(facts).every((name) => name in resolved.facts)
+  );
 }
 
-/** A lesson's step in this run: where it stops, and what its numbers are. */
-export function resolveStep(history: History, branchOf: BranchOf, step: LessonStep): ResolvedStep {
+/** Resolves a lesson step's stop, facts and reveal time in this run. */
+export function resolveStep(
+  history: History,
+  branchOf: BranchLookup,
+  step: LessonStep,
+): ResolvedStep {
   const stop = resolveMoment(history, step.stop);
   const facts = resolveFacts(history, branchOf, step.facts);
   const reveal = step.ask?.reveal == null ? null : resolveMoment(history, step.ask.reveal);
@@ -92,7 +108,7 @@ export function resolveStep(history: History, branchOf: BranchOf, step: LessonSt
 
 export function resolveFacts(
   history: History,
-  branchOf: BranchOf,
+  branchOf: BranchLookup,
   specs: Readonly<Record<string, FactSpec>>,
 ): Record<string, FactValue> {
   const facts: Record<string, FactValue> = {};
@@ -103,129 +119,151 @@ export function resolveFacts(
   return facts;
 }
 
-function resolveFact(stage: History, branchOf: BranchOf, spec: FactSpec): FactValue | null {
-  const history = branchOf(spec.branch) ?? stage;
-  if ('count' in spec) return { kind: 'number', value: countOf(history, spec) };
-  if ('most' in spec || 'least' in spec) return extremeOf(history, spec);
+function resolveFact(
+  activeHistory: History,
+  branchOf: BranchLookup,
+  spec: FactSpec,
+): FactValue | null {
+  const history = branchOf(spec.branch) ?? activeHistory;
+  if ('count' in spec) return { kind: 'number', value: countEvents(history, spec) };
+  if ('most' in spec || 'least' in spec) return resolveExtreme(history, spec);
   if ('between' in spec) {
     const [from, to] = spec.between.map((moment) => resolveMoment(history, { moment, plus: 0 }));
     return from == null || to == null ? null : { kind: 'duration', micros: to.at - from.at };
   }
-  if ('memberOf' in spec) return nameAt(history, spec.memberOf, 'to');
-  if ('senderOf' in spec) return nameAt(history, spec.senderOf, 'from');
-  if ('of' in spec) return asFact(saidAt(history, spec.of, spec.field));
-  const value = valueAt(history, spec.path, spec.at);
+  if ('memberOf' in spec) return getEndpointName(history, spec.memberOf, 'to');
+  if ('senderOf' in spec) return getEndpointName(history, spec.senderOf, 'from');
+  if ('of' in spec) return toFactValue(getEventField(history, spec.of, spec.field));
+  const value = getOutcomeValue(history, spec.path, spec.at);
   if (spec.since !== undefined) {
-    const before = valueAt(history, spec.path, spec.since);
+    const before = getOutcomeValue(history, spec.path, spec.since);
     return typeof value === 'number' && typeof before === 'number'
       ? { kind: 'number', value: value - before }
       : null;
   }
-  return asFact(value);
+  return toFactValue(value);
 }
 
-function asFact(value: unknown): FactValue | null {
+function toFactValue(value: unknown): FactValue | null {
   if (typeof value === 'number') return { kind: 'number', value };
   return value === undefined ? null : { kind: 'text', value: String(value) };
 }
 
-function countOf(history: History, spec: Extract<FactSpec, { count: unknown }>): number {
+function countEvents(history: History, spec: Extract<FactSpec, { count: unknown }>): number {
   const [first, last] = spec.between.map((moment) => history.fired[moment]?.event);
   if (first === undefined || last === undefined) return 0;
-  const isMeant = compileCondition({ event: spec.count, after: '' }, history.watched);
+  const matches = compileCondition({ event: spec.count, after: '' }, history.runContext);
   const world = history.worldAt(last);
   let count = 0;
   for (let id = first + 1; id <= last; id += 1) {
     const event = history.event(id);
-    if (event !== undefined && isMeant(event, world)) count += 1;
+    if (event !== undefined && matches(event, world)) count += 1;
   }
   return count;
 }
 
-type Extreme = Extract<FactSpec, { most: string } | { least: string }>;
-/** Found once: every event between the moments is run again for it. */
-const extremes = new WeakMap<History, Map<string, FactValue | null>>();
+type ExtremeFactSpec = Extract<FactSpec, { most: string } | { least: string }>;
+/** Cached, because computing one replays every event between its moments. */
+const extremeCache = new WeakMap<History, Map<string, FactValue | null>>();
 
-function extremeOf(history: History, spec: Extreme): FactValue | null {
+function resolveExtreme(history: History, spec: ExtremeFactSpec): FactValue | null {
   const [from, to] = spec.between.map((name) => history.fired[name]?.event);
   if (from === undefined || to === undefined) return null;
-  const known = extremes.get(history) ?? new Map<string, FactValue | null>();
-  extremes.set(history, known);
+  const cache = extremeCache.get(history) ?? new Map<string, FactValue | null>();
+  extremeCache.set(history, cache);
   const key = JSON.stringify(spec);
-  let found = known.get(key);
-  if (found === undefined) {
-    found = asFact(searched(history, spec, from + 1, to + 1));
-    known.set(key, found);
+  let value = cache.get(key);
+  if (value === undefined) {
+    value = toFactValue(scanForExtreme(history, spec, from + 1, to + 1));
+    cache.set(key, value);
   }
-  return found;
+  return value;
 }
 
-function searched(history: History, spec: Extreme, from: number, to: number): number | undefined {
-  const isMost = 'most' in spec;
-  const reader = readerOf(isMost ? spec.most : spec.least, history.watched);
-  let best = reader.read(history.worldAt(from), history.timeOf(from));
+function scanForExtreme(
+  history: History,
+  spec: ExtremeFactSpec,
+  from: number,
+  to: number,
+): number | undefined {
+  const isMax = 'most' in spec;
+  const reader = createPathReader(isMax ? spec.most : spec.least, history.runContext);
+  let best = reader.read(history.worldAt(from), history.getTimeAtStep(from));
   history.replay(from, to, (event, world) => {
     if (!reader.isChangedBy(event)) return;
     const value = reader.read(world, event.at);
     if (typeof value !== 'number') return;
-    if (typeof best !== 'number' || (isMost ? value > best : value < best)) best = value;
+    if (typeof best !== 'number' || (isMax ? value > best : value < best)) best = value;
   });
   return typeof best === 'number' ? best : undefined;
 }
 
-/** A field of the message that a moment is, or of what was noted then. */
-function saidAt(history: History, moment: string, field: string): unknown {
+/** Returns a field of the message at a moment, or of the notes recorded then. */
+function getEventField(history: History, moment: string, field: string): unknown {
   const event = history.event(history.fired[moment]?.event ?? -1);
   if (event === undefined) return undefined;
   return [event.body, ...event.notes.map(({ data }) => data)]
-    .map((said) => saidIn(said, field))
+    .map((payload) => getMessageField(payload, field))
     .find((value) => value !== undefined);
 }
 
-/** Undefined when the moment never came or the path leads nowhere. */
-function valueAt(history: History, path: string, at: MomentRef): unknown {
+/** Undefined if the moment never occurred or the path does not exist. */
+function getOutcomeValue(history: History, path: string, at: MomentRef): unknown {
   const moment = resolveMoment(history, at);
   return moment === null
     ? undefined
-    : lookUp(outcomeOf(history.worldAt(moment.step), history.watched, moment.at), path);
+    : getByPath(getOutcome(history.worldAt(moment.step), history.runContext, moment.at), path);
 }
 
-/** Who stands at one end of the event that a moment is. */
-function endOf(history: History, moment: string, end: 'from' | 'to'): string | undefined {
+/** Returns the sender or receiver of the event at a moment. */
+function getEventEndpoint(
+  history: History,
+  moment: string,
+  end: 'from' | 'to',
+): string | undefined {
   return history.event(history.fired[moment]?.event ?? -1)?.[end];
 }
 
-function nameAt(history: History, moment: string, end: 'from' | 'to'): FactValue | null {
-  const entity = endOf(history, moment, end);
+function getEndpointName(history: History, moment: string, end: 'from' | 'to'): FactValue | null {
+  const entity = getEventEndpoint(history, moment, end);
   return entity === undefined
     ? null
     : { kind: 'member', name: entity.slice(entity.indexOf('/') + 1) };
 }
 
-/** What the run answers to the question of a lesson's step; null when it cannot be told, which is the scenario's fault. */
-export function answerOf(
+/**
+ * Returns the run's answer to a step's question; null if the run does not determine one, which is
+ * an error in the scenario.
+ */
+export function resolveAnswer(
   history: History,
-  branchOf: BranchOf,
+  branchOf: BranchLookup,
   lesson: readonly LessonStep[],
   index: number,
 ): QuestionAnswer | null {
   const step = lesson[index];
   if (step === undefined || step.ask === null) return null;
   const facts = resolveFacts(history, branchOf, { ...step.facts, ...step.ask.facts });
-  const told = { facts, reveal: revealOf(history, lesson.slice(index)) };
-  const right = rightOf(history, branchOf, step.ask, told);
-  return right === null ? null : { ...right, facts };
+  const context = { facts, reveal: resolveReveal(history, lesson.slice(index)) };
+  const correct = findCorrectAnswer(history, branchOf, step.ask, context);
+  return correct === null ? null : { ...correct, facts };
 }
 
-/** What tests of options may refer to. */
-interface Told {
+/** The values that an option's test may refer to. */
+interface AnswerContext {
   readonly facts: Readonly<Record<string, FactValue>>;
-  readonly reveal: Revealed;
+  readonly reveal: RevealPosition;
 }
-type Revealed = NonNullable<ReturnType<typeof resolveMoment>>;
+type RevealPosition = NonNullable<ReturnType<typeof resolveMoment>>;
 
-/** Where the class is shown the answer: at the question's own reveal, else where the next step stops, else at the end. */
-export function revealOf(history: History, [step, ...later]: readonly LessonStep[]): Revealed {
+/**
+ * Returns where the answer is shown: at the question's own reveal, else at the next step's stop,
+ * else at the end.
+ */
+export function resolveReveal(
+  history: History,
+  [step, ...later]: readonly LessonStep[],
+): RevealPosition {
   for (const ref of [step?.ask?.reveal ?? null, ...later.map(({ stop }) => stop)]) {
     const moment = ref === null ? null : resolveMoment(history, ref);
     if (moment !== null) return moment;
@@ -233,66 +271,71 @@ export function revealOf(history: History, [step, ...later]: readonly LessonStep
   return { at: history.endAt, step: history.length };
 }
 
-function rightOf(history: History, branchOf: BranchOf, ask: Question, told: Told) {
-  switch (ask.kind) {
+function findCorrectAnswer(
+  history: History,
+  branchOf: BranchLookup,
+  question: LessonQuestion,
+  context: AnswerContext,
+) {
+  switch (question.kind) {
     case 'choice': {
-      const option = ask.options.findIndex(
-        ({ if: test }) => test === null || holds(history, branchOf, test, told),
+      const option = question.options.findIndex(
+        ({ if: test }) => test === null || evaluateRunTest(history, branchOf, test, context),
       );
       return option < 0 ? null : { kind: 'choice' as const, option };
     }
     case 'entity': {
-      const entity = entityOf(history, branchOf, ask);
+      const entity = resolveEntityAnswer(history, branchOf, question);
       return entity === '' ? null : { kind: 'entity' as const, entity };
     }
     case 'order': {
-      const times = ask.options.map(({ moment }, option) => ({
+      const times = question.options.map(({ moment }, option) => ({
         option,
         step: resolveMoment(history, { moment, plus: 0 })?.step ?? null,
       }));
-      const came = times.filter(({ step }) => step !== null);
-      came.sort((a, b) => Number(a.step) - Number(b.step));
-      return came.length < times.length
+      const occurred = times.filter(({ step }) => step !== null);
+      occurred.sort((a, b) => Number(a.step) - Number(b.step));
+      return occurred.length < times.length
         ? null
-        : { kind: 'order' as const, order: came.map(({ option }) => option) };
+        : { kind: 'order' as const, order: occurred.map(({ option }) => option) };
     }
     case 'number': {
-      const value = numberOf(resolveFact(history, branchOf, ask.answer), ask.unit);
+      const value = factToNumber(resolveFact(history, branchOf, question.answer), question.unit);
       return value === null
         ? null
         : {
             kind: 'number' as const,
-            value: asPrinted(value, ask.unit),
-            unit: ask.unit,
-            tolerance: ask.tolerance,
+            value: roundForDisplay(value, question.unit),
+            unit: question.unit,
+            tolerance: question.tolerance,
           };
     }
   }
 }
 
-/** An entity's id; '' = the run does not tell. */
-function entityOf(
-  stage: History,
-  branchOf: BranchOf,
-  { answer: spec, among }: Extract<Question, { kind: 'entity' }>,
+/** Returns an entity id, or '' if the run does not determine one. */
+function resolveEntityAnswer(
+  activeHistory: History,
+  branchOf: BranchLookup,
+  { answer: spec, among }: Extract<LessonQuestion, { kind: 'entity' }>,
 ): string {
-  const history = branchOf(spec.branch) ?? stage;
-  if ('memberOf' in spec) return endOf(history, spec.memberOf, 'to') ?? '';
-  if ('senderOf' in spec) return endOf(history, spec.senderOf, 'from') ?? '';
-  const value = resolveFact(stage, branchOf, spec);
+  const history = branchOf(spec.branch) ?? activeHistory;
+  if ('memberOf' in spec) return getEventEndpoint(history, spec.memberOf, 'to') ?? '';
+  if ('senderOf' in spec) return getEventEndpoint(history, spec.senderOf, 'from') ?? '';
+  const value = resolveFact(activeHistory, branchOf, spec);
   const name = value?.kind === 'text' ? value.value : '';
   if (name !== '' && among !== 'member') return `${among}/${name}`;
-  return name === '' || name.includes('/') ? name : memberId(name);
+  return name === '' || name.includes('/') ? name : toMemberId(name);
 }
 
-/** Milliseconds as narrations print them: nobody guesses microseconds. */
-function asPrinted(value: number, unit: 'ms' | 's' | ''): number {
+/** Rounds milliseconds as narrations print them, because learners do not guess microseconds. */
+function roundForDisplay(value: number, unit: 'ms' | 's' | ''): number {
   if (unit !== 'ms') return value;
   return Math.abs(value) < 10 ? Math.round(value * 10) / 10 : Math.round(value);
 }
 
-/** A fact as a number in the question's unit. */
-export function numberOf(value: FactValue | null, unit: 'ms' | 's' | ''): number | null {
+/** Converts a fact to a number in the question's unit. */
+export function factToNumber(value: FactValue | null, unit: 'ms' | 's' | ''): number | null {
   if (value === null) return null;
   if (value.kind === 'number') return value.value;
   if (value.kind !== 'duration' && value.kind !== 'time') return null;
@@ -300,8 +343,14 @@ export function numberOf(value: FactValue | null, unit: 'ms' | 's' | ''): number
   return Math.round((value.micros / divisor) * 1_000) / 1_000;
 }
 
-export function holds(history: History, branchOf: BranchOf, test: RunTest, told: Told): boolean {
-  if ('all' in test) return test.all.every((one) => holds(history, branchOf, one, told));
+export function evaluateRunTest(
+  history: History,
+  branchOf: BranchLookup,
+  test: RunTest,
+  context: AnswerContext,
+): boolean {
+  if ('all' in test)
+    return test.all.every((subtest) => evaluateRunTest(history, branchOf, subtest, context));
   if ('moment' in test) return resolveMoment(history, { moment: test.moment, plus: 0 }) !== null;
   if ('before' in test) {
     const [first, second] = test.before.map((moment) =>
@@ -309,45 +358,48 @@ export function holds(history: History, branchOf: BranchOf, test: RunTest, told:
     );
     return first != null && (second == null || first.step < second.step);
   }
-  if ('fact' in test) return agrees(told.facts[test.fact], test);
-  return compare(testedValue(history, branchOf, test, told.reveal), test);
+  if ('fact' in test) return matchesFactTest(context.facts[test.fact], test);
+  return matchesComparison(getTestedValue(history, branchOf, test, context.reveal), test);
 }
 
 export type PathTest = Extract<RunTest, { readonly path: string }>;
 
-/** Undefined when its moment never came or its path leads nowhere. */
-function testedValue(
+/** Undefined if the test's moment never occurred or its path does not exist. */
+function getTestedValue(
   history: History,
-  branchOf: BranchOf,
+  branchOf: BranchLookup,
   test: PathTest,
-  reveal: Revealed,
+  reveal: RevealPosition,
 ): unknown {
   const run = branchOf(test.branch) ?? history;
-  const moment = momentOf(run, test.at, run === history ? reveal : null, reveal.at);
+  const moment = resolveTestMoment(run, test.at, run === history ? reveal : null, reveal.at);
   if (moment === null) return undefined;
-  return lookUp(outcomeOf(run.worldAt(moment.step), run.watched, moment.at), test.path);
+  return getByPath(getOutcome(run.worldAt(moment.step), run.runContext, moment.at), test.path);
 }
 
-/** Another branch is looked at when the answer is shown here, whatever has happened there by then. */
-export function momentOf(
+/**
+ * In another branch, `reveal` means the time of the reveal in the active branch, whatever has
+ * happened there by then.
+ */
+export function resolveTestMoment(
   run: History,
   at: MomentRef | 'end' | 'reveal',
-  reveal: Revealed | null,
+  reveal: RevealPosition | null,
   time: number,
-): Revealed | null {
-  if (at === 'end') return { at: run.timeOf(run.length), step: run.length };
+): RevealPosition | null {
+  if (at === 'end') return { at: run.getTimeAtStep(run.length), step: run.length };
   if (at === 'reveal') return reveal ?? resolveMoment(run, { at: time });
   return resolveMoment(run, at);
 }
 
 /** Durations are compared in milliseconds, as they are printed. */
-function agrees(
+function matchesFactTest(
   fact: FactValue | undefined,
   { above, below, equals }: Extract<RunTest, { fact: string }>,
 ): boolean {
   if (fact === undefined) return false;
   const value =
-    numberOf(fact, 'ms') ??
+    factToNumber(fact, 'ms') ??
     (fact.kind === 'member' ? fact.name : 'value' in fact ? fact.value : '');
   return (
     (above === undefined || Number(value) > above) &&
@@ -356,13 +408,15 @@ function agrees(
   );
 }
 
-/** All questions of a scenario with what the run says; for tests and the command line. */
-export function allAnswers(
+/** Returns the answers to all of a scenario's questions, for tests and the CLI. */
+export function resolveAllAnswers(
   history: History,
-  branchOf: BranchOf,
+  branchOf: BranchLookup,
   scenario: Scenario,
 ): { readonly step: number; readonly answer: QuestionAnswer | null }[] {
   return scenario.lesson.flatMap((step, i) =>
-    step.ask === null ? [] : [{ step: i, answer: answerOf(history, branchOf, scenario.lesson, i) }],
+    step.ask === null
+      ? []
+      : [{ step: i, answer: resolveAnswer(history, branchOf, scenario.lesson, i) }],
   );
 }

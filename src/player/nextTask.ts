@@ -1,4 +1,7 @@
-/** Lets everybody else have a turn: messages, timers, drawing. Timers would wait four milliseconds each, and crawl in a hidden tab. */
+/**
+ * Yields to the event loop, so that messages, timers and rendering can run. A timer would wait four
+ * milliseconds each time, and is throttled in a hidden tab.
+ */
 export function nextTask(): Promise<void> {
   return new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();

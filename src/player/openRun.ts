@@ -1,142 +1,165 @@
-import { memberId } from '../components/etcd/members';
+/**
+ * `OpenRun`: computes the viewed run and its branches in slices, and resolves seek targets and
+ * breakpoints.
+ */
+
+import { toMemberId } from '../components/etcd/members';
 import type { SimEvent } from '../kernel/types';
 import type { MomentRef, RunInput, UserAction } from '../scenario/types';
 import type { History } from './history';
-import { GrowingLesson, isWhole, LONGEST_FLIGHT, resolveFacts, resolveMoment } from './lesson';
-import type { Runs } from './runs';
-import type { BreakHit, BreakSpec, Failure, Opening, RunView, SeekTarget } from './types';
-import { viewEvent } from './viewEvent';
+import {
+  isFullyResolved,
+  LessonResolver,
+  MAX_FLIGHT_US,
+  resolveFacts,
+  resolveMoment,
+} from './lesson';
+import type { BranchCache } from './runs';
+import type { BreakHit, BreakSpec, OpenOptions, RunFailure, RunView, SeekTarget } from './types';
+import { toEventView } from './viewEvent';
 
 export interface Cursor {
   readonly at: number;
   readonly step: number;
 }
 
-/** Milliseconds of computing after which somebody else has a turn. */
-const SLICE_MILLIS = 8;
+/** How long to compute before yielding to other work. */
+const SLICE_MS = 8;
 
 /**
- * The run that is looked at, with the branches beside it, while they are being computed: the run itself first, then
- * the others, which can then take over its past.
+ * The viewed run and its other branches while they are computed. The viewed run comes first, so
+ * that the others can inherit its prefix.
  */
 export class OpenRun {
   readonly history: History;
-  /** Of the breakpoints that are set. */
-  hits: Hits;
-  /** By the names of their branches, as far as they have been begun. */
-  private readonly begun: Map<string, History>;
-  private readonly ahead: { readonly name: string; readonly actions: readonly UserAction[] }[];
-  /** What is being computed; null = everything has been. */
-  private underway: History | null;
-  private readonly lesson: GrowingLesson;
-  /** Events in a slice. The clock decides how many are computed at once, never what happens in them. */
-  private slice = 200;
-  private settle: () => void = () => {};
-  /** Resolves when everything has been computed. */
-  readonly whole = new Promise<void>((resolve) => {
-    this.settle = resolve;
+  breakpoints: BreakpointScanner;
+  /** The branches whose computation has started, by name. */
+  private readonly startedBranches: Map<string, History>;
+  private readonly pendingBranches: {
+    readonly name: string;
+    readonly actions: readonly UserAction[];
+  }[];
+  /** The history being computed; null when all are complete. */
+  private computing: History | null;
+  private readonly lesson: LessonResolver;
+  /** Events per slice. The wall clock only sets the slice size and never affects the events. */
+  private sliceSize = 200;
+  private resolveCompleted: () => void = () => {};
+  /** Resolves when all branches are computed. */
+  readonly completed = new Promise<void>((resolve) => {
+    this.resolveCompleted = resolve;
   });
 
   constructor(
-    private readonly runs: Runs,
+    private readonly runs: BranchCache,
     private readonly input: RunInput,
-    { branch, others, breaks }: Opening,
+    { branch, otherBranches, breaks }: OpenOptions,
   ) {
-    this.history = runs.begin(input.actions);
-    this.hits = new Hits(breaks);
-    this.begun = new Map([[branch, this.history]]);
-    for (const [name, actions] of Object.entries(others)) {
-      const known = runs.known(actions);
-      if (known !== null) this.begun.set(name, known);
+    this.history = runs.getOrCreate(input.actions);
+    this.breakpoints = new BreakpointScanner(breaks);
+    this.startedBranches = new Map([[branch, this.history]]);
+    for (const [name, actions] of Object.entries(otherBranches)) {
+      const cached = runs.findCached(actions);
+      if (cached !== null) this.startedBranches.set(name, cached);
     }
-    this.ahead = [
-      ...Object.entries(others).map(([name, actions]) => ({ name, actions })),
-      ...mentioned(input).map((letter) => ({ name: '', actions: ownActions(input, letter) })),
+    this.pendingBranches = [
+      ...Object.entries(otherBranches).map(([name, actions]) => ({ name, actions })),
+      ...getMentionedBranches(input).map((letter) => ({
+        name: '',
+        actions: getPresetBranchActions(input, letter),
+      })),
     ];
-    this.lesson = new GrowingLesson(this.history, this.branchOf);
-    this.underway = this.history;
-    this.pass();
+    this.lesson = new LessonResolver(this.history, this.branchOf);
+    this.computing = this.history;
+    this.advanceToNextBranch();
   }
 
   get isComplete(): boolean {
-    return this.underway === null;
+    return this.computing === null;
   }
 
-  /** Computes some more. */
-  grow(): void {
-    if (this.underway === null) return;
-    // Breakpoints are looked for in what there is, before any of it is forgotten.
-    if (this.hits.read(this.history) && !this.underway.isComplete) {
+  computeSlice(): void {
+    if (this.computing === null) return;
+    // Scan for breakpoints first, before any events are discarded.
+    if (this.breakpoints.scan(this.history) && !this.computing.isComplete) {
       const from = performance.now();
-      this.underway.extend(this.slice);
-      const pace = SLICE_MILLIS / Math.max(0.1, performance.now() - from);
-      this.slice = Math.ceil(this.slice * Math.min(2, Math.max(0.1, pace)));
+      this.computing.extend(this.sliceSize);
+      const speedFactor = SLICE_MS / Math.max(0.1, performance.now() - from);
+      this.sliceSize = Math.ceil(this.sliceSize * Math.min(2, Math.max(0.1, speedFactor)));
     }
-    this.pass();
+    this.advanceToNextBranch();
   }
 
-  /** A run that goes on elsewhere has gone on: there is more to compute. */
-  goOn(history: History): void {
-    if (!history.isComplete) this.underway ??= history;
+  /** Resumes computing after a live run was extended. */
+  resume(history: History): void {
+    if (!history.isComplete) this.computing ??= history;
   }
 
-  /** Whether everything has been computed that a step of the lesson shows: messages also arrive after it. */
+  /**
+   * Whether everything that a lesson step shows has been computed, including messages that arrive
+   * after its stop.
+   */
   hasScene(step: number): boolean {
     if (this.history.isComplete) return true;
-    const stop = this.lesson.steps(false)[step]?.at ?? null;
+    const stop = this.lesson.resolveSteps(false)[step]?.at ?? null;
     const hasFlights = this.input.scenario.lesson[step]?.scene?.fly.length !== 0;
-    return stop !== null && this.history.computedUntil >= stop + (hasFlights ? LONGEST_FLIGHT : 0);
+    return stop !== null && this.history.computedUntil >= stop + (hasFlights ? MAX_FLIGHT_US : 0);
   }
 
-  /** Whether its numbers are known as well, and when its question is answered. */
+  /** Whether the step's scene, facts and reveal time are all known. */
   hasStep(step: number): boolean {
-    const [written, found] = [this.input.scenario.lesson[step], this.lesson.steps(false)[step]];
-    if (this.isComplete || written === undefined || found === undefined) return true;
-    return isWhole(written, found) && this.hasScene(step);
+    const [lessonStep, resolved] = [
+      this.input.scenario.lesson[step],
+      this.lesson.resolveSteps(false)[step],
+    ];
+    if (this.isComplete || lessonStep === undefined || resolved === undefined) return true;
+    return isFullyResolved(lessonStep, resolved) && this.hasScene(step);
   }
 
-  /** Goes on to the next branch when one has been computed. */
-  private pass(): void {
-    while (this.underway?.isComplete === true && this.hits.read(this.history)) {
-      const next = this.ahead.shift();
-      this.underway = next === undefined ? null : this.runs.begin(next.actions);
-      if (next !== undefined && next.name !== '' && this.underway !== null)
-        this.begun.set(next.name, this.underway);
+  /** Moves on to the next branch when the current one is complete. */
+  private advanceToNextBranch(): void {
+    while (this.computing?.isComplete === true && this.breakpoints.scan(this.history)) {
+      const next = this.pendingBranches.shift();
+      this.computing = next === undefined ? null : this.runs.getOrCreate(next.actions);
+      if (next !== undefined && next.name !== '' && this.computing !== null)
+        this.startedBranches.set(next.name, this.computing);
     }
-    if (this.underway === null) this.settle();
+    if (this.computing === null) this.resolveCompleted();
   }
 
-  /** The run of some actions, computed to its end if need be; without any the one that is looked at. */
+  /** Returns the complete run for some actions, or the viewed run if `actions` is undefined. */
   branch(actions: readonly UserAction[] | undefined): History {
-    return actions === undefined ? this.history : this.runs.open(actions);
+    return actions === undefined ? this.history : this.runs.getComplete(actions);
   }
 
-  /** A ready-made branch of the scenario by its letter; A is the run without anything done to it. */
+  /**
+   * Returns one of the scenario's preset branches by letter. A is the run without any user actions.
+   */
   readonly branchOf = (letter: string | undefined): History | null =>
-    letter === undefined ? null : this.runs.open(ownActions(this.input, letter));
+    letter === undefined ? null : this.runs.getComplete(getPresetBranchActions(this.input, letter));
 
-  /** Somebody else is looked at now: nobody has to wait for the rest. */
-  leave(): void {
-    this.settle();
+  /** Called when another run is opened, so that callers stop waiting for this one. */
+  abandon(): void {
+    this.resolveCompleted();
   }
 
-  get failure(): Failure | null {
-    return failureOf(this.history);
+  get failure(): RunFailure | null {
+    return getRunFailure(this.history);
   }
 
-  /** As far as one can go now. */
+  /** The furthest position that has been computed. */
   get frontier(): Cursor {
     const at = Math.max(0, this.history.computedUntil);
     return { at, step: this.history.stepAt(at) };
   }
 
-  /** What is known by now. */
+  /** What is known of the run so far. */
   get view(): RunView {
     const { history } = this;
     const isComplete = this.isComplete && this.input.now === undefined;
-    const timelines = [...this.begun].map(([name, run]) => [name, run.timeline] as const);
+    const timelines = [...this.startedBranches].map(([name, run]) => [name, run.timeline] as const);
     const { closing } = this.input.scenario;
-    this.hits.read(this.history);
+    this.breakpoints.scan(this.history);
     return {
       computedUntil: Math.max(0, history.computedUntil),
       isComplete,
@@ -144,154 +167,166 @@ export class OpenRun {
       failure: this.failure,
       timelines: Object.fromEntries(timelines),
       lesson: {
-        steps: this.lesson.steps(isComplete),
-        poster: this.find('poster', { at: 0, step: 0 }),
+        steps: this.lesson.resolveSteps(isComplete),
+        poster: this.resolveTarget('poster', { at: 0, step: 0 }),
         ...(isComplete &&
           closing !== null && { closing: resolveFacts(history, this.branchOf, closing.facts) }),
       },
-      hits: [...this.hits.found],
+      breakpoints: [...this.breakpoints.hits],
       ...(history.refused.length > 0 && { refused: history.refused }),
     };
   }
 
-  /** Where a target lies as seen from a cursor; null = the run has not been computed so far. */
-  find(to: SeekTarget, cursor: Cursor): Cursor | null {
+  /**
+   * Resolves a seek target relative to a cursor; null if the run has not been computed that far.
+   */
+  resolveTarget(to: SeekTarget, cursor: Cursor): Cursor | null {
     const { history } = this;
     const { step } = cursor;
     const { isComplete, length } = history;
     if (typeof to === 'object') {
-      if ('lessonStep' in to) return this.momentOf(this.input.scenario.lesson[to.lessonStep]?.stop);
-      if ('at' in to) return this.between(to.at, to.step);
-      return to.step <= length || isComplete ? this.behind(to.step) : null;
+      if ('lessonStep' in to)
+        return this.cursorAtMoment(this.input.scenario.lesson[to.lessonStep]?.stop);
+      if ('at' in to) return this.cursorAtTime(to.at, to.step);
+      return to.step <= length || isComplete ? this.cursorAtStep(to.step) : null;
     }
     switch (to) {
       case 'poster':
-        return this.momentOf(this.input.scenario.poster);
+        return this.cursorAtMoment(this.input.scenario.poster);
       case 'here':
         return cursor;
       case 'start':
-        return this.between(0);
+        return this.cursorAtTime(0);
       case 'end':
         return isComplete ? { at: history.computedUntil, step: length } : null;
       case 'nextRaw':
-        return step < length || isComplete ? this.behind(step + 1) : null;
+        return step < length || isComplete ? this.cursorAtStep(step + 1) : null;
       case 'previousRaw':
-        return this.behind(step - 1);
+        return this.cursorAtStep(step - 1);
       case 'next':
-        return this.visibleFrom(step, 1) ?? (isComplete ? this.behind(length) : null);
+        return this.findVisibleEvent(step, 1) ?? (isComplete ? this.cursorAtStep(length) : null);
       case 'previous':
-        return this.visibleFrom(step - 2, -1) ?? this.behind(0);
+        return this.findVisibleEvent(step - 2, -1) ?? this.cursorAtStep(0);
     }
   }
 
-  private between(time: number, behind = Number.POSITIVE_INFINITY): Cursor | null {
+  private cursorAtTime(time: number, maxStep = Number.POSITIVE_INFINITY): Cursor | null {
     const { history } = this;
     const last = history.isComplete ? history.computedUntil : history.endAt;
     const at = Math.min(Math.max(0, Math.round(time)), last);
     const isKnown = history.isComplete || at <= history.computedUntil;
-    return isKnown ? { at, step: Math.min(behind, history.stepAt(at)) } : null;
+    return isKnown ? { at, step: Math.min(maxStep, history.stepAt(at)) } : null;
   }
 
-  /** A moment that never comes is looked for in the frame that the scenario opens with. */
-  private momentOf(ref: MomentRef | undefined): Cursor | null {
+  /** A moment that never occurs resolves to the scenario's poster frame. */
+  private cursorAtMoment(ref: MomentRef | undefined): Cursor | null {
     const { history } = this;
-    const found = ref === undefined ? null : resolveMoment(history, ref);
-    if (found !== null) return this.between(found.at);
+    const position = ref === undefined ? null : resolveMoment(history, ref);
+    if (position !== null) return this.cursorAtTime(position.at);
     if (!history.isComplete) return null;
-    return this.between(resolveMoment(history, this.input.scenario.poster)?.at ?? 0);
+    return this.cursorAtTime(resolveMoment(history, this.input.scenario.poster)?.at ?? 0);
   }
 
-  private behind(step: number): Cursor {
-    const inside = Math.min(Math.max(0, step), this.history.length);
-    return { at: this.history.timeOf(inside), step: inside };
+  private cursorAtStep(step: number): Cursor {
+    const clampedStep = Math.min(Math.max(0, step), this.history.length);
+    return { at: this.history.getTimeAtStep(clampedStep), step: clampedStep };
   }
 
-  /** Cursor behind the nearest visible event from position `id` on, in a direction. */
-  private visibleFrom(id: number, direction: 1 | -1): Cursor | null {
+  /** Returns the cursor after the nearest visible event, searching from `id` in a direction. */
+  private findVisibleEvent(id: number, direction: 1 | -1): Cursor | null {
     const { history } = this;
     const { events, detailed } = history.isLong
       ? history.timeline
       : { events: null, detailed: null };
-    // Hours of heartbeats are not computed again to see that nothing happens in them.
+    // Use the timeline, so that hours of heartbeats are not recomputed just to find nothing in
+    // them.
     if (events !== null && detailed === undefined) {
       const next =
-        direction > 0 ? events.find((one) => one.id >= id) : events.findLast((one) => one.id <= id);
-      return next === undefined ? null : this.behind(next.id + 1);
+        direction > 0
+          ? events.find((eventView) => eventView.id >= id)
+          : events.findLast((eventView) => eventView.id <= id);
+      return next === undefined ? null : this.cursorAtStep(next.id + 1);
     }
     for (let i = id; i >= 0 && i < history.length; i += direction) {
       const event = history.event(i);
-      if (event !== undefined && viewEvent(event).visible) return this.behind(i + 1);
+      if (event !== undefined && toEventView(event).visible) return this.cursorAtStep(i + 1);
     }
     return null;
   }
 }
 
-/** Letters of the ready-made branches that the lesson speaks of. */
-function mentioned({ scenario }: RunInput): readonly string[] {
+/** Returns the letters of the preset branches that the lesson refers to. */
+function getMentionedBranches({ scenario }: RunInput): readonly string[] {
   const letters = JSON.stringify(scenario.lesson).matchAll(/"branch":"([A-D])"/g);
   return [...new Set([...letters].map(([, letter]) => letter ?? 'A'))];
 }
 
-/** What is done in a ready-made branch. */
-function ownActions({ scenario }: RunInput, letter: string): readonly UserAction[] {
+function getPresetBranchActions({ scenario }: RunInput, letter: string): readonly UserAction[] {
   return letter === 'A' ? [] : (scenario.branches[letter.charCodeAt(0) - 66]?.actions ?? []);
 }
 
-function failureOf({ failure, excess }: History): Failure | null {
+function getRunFailure({ failure, limitReport }: History): RunFailure | null {
   if (failure === null) return null;
   const { message, event } = failure;
-  return { message, event: viewEvent({ ...event, notes: [] }), at: event.at, excess };
+  return {
+    message,
+    event: toEventView({ ...event, notes: [] }),
+    at: event.at,
+    excess: limitReport,
+  };
 }
 
-/** Every event of a run at which one of the conditions is met, as far as the run has been read. */
-export class Hits {
-  readonly found: BreakHit[] = [];
-  private lookedAt = 0;
+/** Collects the events that meet a breakpoint condition, in the scanned part of a run. */
+export class BreakpointScanner {
+  readonly hits: BreakHit[] = [];
+  private scannedEvents = 0;
   private committed = 0;
 
   constructor(private readonly specs: readonly BreakSpec[]) {}
 
-  /** Reads on, but no more than one page that was forgotten. Returns whether it has read all there is. */
-  read(history: History): boolean {
+  /**
+   * Continues the scan, recomputing at most one discarded page. Returns whether it reached the end.
+   */
+  scan(history: History): boolean {
     if (this.specs.length === 0) return true;
     const { violations } = history.last.witness as {
       readonly violations: readonly { readonly events: readonly number[] }[];
     };
-    const broken = new Set(violations.map(({ events }) => events.at(-1)));
-    for (const event of history.all(this.lookedAt)) {
-      const reached = commitOf(event);
-      const advances = reached > this.committed;
-      this.committed = Math.max(this.committed, reached);
+    const violatingEvents = new Set(violations.map(({ events }) => events.at(-1)));
+    for (const event of history.all(this.scannedEvents)) {
+      const commitIndex = getCommitIndex(event);
+      const advances = commitIndex > this.committed;
+      this.committed = Math.max(this.committed, commitIndex);
       this.specs.forEach((spec, i) => {
-        const meets =
+        const isHit =
           spec.kind === 'commit'
             ? advances
             : spec.kind === 'invariant'
-              ? broken.has(event.id)
-              : noted(event, spec);
-        if (meets)
-          this.found.push({
+              ? violatingEvents.has(event.id)
+              : matchesBreakpoint(event, spec);
+        if (isHit)
+          this.hits.push({
             spec: i,
             event: event.id,
             at: event.at,
-            label: viewEvent(event).label,
+            label: toEventView(event).label,
           });
       });
-      this.lookedAt += 1;
-      if (!history.holds(this.lookedAt)) return false;
+      this.scannedEvents += 1;
+      if (!history.isInMemory(this.scannedEvents)) return false;
     }
     return true;
   }
 }
 
-function commitOf(event: SimEvent): number {
+function getCommitIndex(event: SimEvent): number {
   return event.notes.reduce(
-    (most, { reason, data }) => (reason === 'commit' ? Math.max(most, Number(data.to)) : most),
+    (max, { reason, data }) => (reason === 'commit' ? Math.max(max, Number(data.to)) : max),
     0,
   );
 }
 
-function noted(event: SimEvent, spec: BreakSpec): boolean {
+function matchesBreakpoint(event: SimEvent, spec: BreakSpec): boolean {
   return event.notes.some(({ reason, about, data }) => {
     switch (spec.kind) {
       case 'leader':
@@ -299,7 +334,7 @@ function noted(event: SimEvent, spec: BreakSpec): boolean {
       case 'failed':
         return reason === 'answer' && data.outcome !== 'ok';
       case 'state':
-        return reason === 'role' && memberId(about) === spec.entity && data.to === spec.state;
+        return reason === 'role' && toMemberId(about) === spec.entity && data.to === spec.state;
       default:
         return false;
     }

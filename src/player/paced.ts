@@ -1,200 +1,218 @@
+/** Maps a lesson scene from virtual time to screen time, and plays it. */
+
 import type { FlightView } from '../components/network/types';
 import type { ViewObject } from '../components/viewObject';
-import { patched } from './patch';
-import type { Scene, SceneFlight, ScenePoint } from './types';
+import { applyPatch } from './patch';
+import type { LessonScene, SceneFlight, ScenePoint } from './types';
 
 /**
- * A scene in screen time. The run decides the order, and the eye how long each thing takes: an election of 25 ms is
- * watched for three seconds, a silence of minutes for half a second. Every stop is a true instant; in between only the
- * order is. Screen times are milliseconds from the moment at which the step appears.
+ * A scene in screen time. The run decides the order, and legibility decides the durations: a 25 ms
+ * election takes three seconds, and minutes of idle time take half a second. Every point is an
+ * exact instant; between points only the order is exact. Screen times are milliseconds since the
+ * step appeared.
  */
-export interface Paced {
+export interface SceneTiming {
   /** When each point of the scene is reached. */
   readonly times: readonly number[];
-  /** When each flight leaves and arrives; never faster than the eye. */
+  /** When each message leaves and arrives; never too fast to follow. */
   readonly flights: readonly { readonly from: number; readonly to: number }[];
   readonly total: number;
-  /** Nothing moves and no word waits: the picture is there at once. */
+  /** Nothing moves and no clause is delayed, so the final picture appears at once. */
   readonly isStill: boolean;
 }
 
-/** Milliseconds that a thing needs to be seen. Tried on films of real runs. */
-const FLIGHT = 700;
-const LABELLED = 900;
-const SHORTEST_FLIGHT = 250;
-const BETWEEN_LANDINGS = 250;
-const BETWEEN_MOMENTS = 500;
-const GLIDE = 900;
-const FOLDED = 600;
-const LAST_PICTURE = 800;
-const SHORTEST_SCENE = 2_000;
-/** What is held back at its end leaves later, so that it does not crawl. */
-const SLOWEST = 1.35;
+/** Screen durations, tuned on recordings of real runs. */
+const FLIGHT_MS = 700;
+const LABELED_FLIGHT_MS = 900;
+const MIN_FLIGHT_MS = 250;
+const MIN_ARRIVAL_GAP_MS = 250;
+const MIN_MOMENT_GAP_MS = 500;
+const TRANSITION_MS = 900;
+const MAX_IDLE_MS = 600;
+const FINAL_HOLD_MS = 800;
+const MIN_SCENE_MS = 2_000;
+/** A message whose arrival is delayed also leaves later, so that it does not crawl. */
+const MAX_FLIGHT_SLOWDOWN = 1.35;
 
-/** A new sentence is read first; after an answer one looks already. */
-export const LEAD = { sentence: 1_200, answer: 600 } as const;
+/**
+ * Delay before the animation: longer for a new sentence, which is read first, than after an answer.
+ */
+export const LEAD_IN_MS = { sentence: 1_200, answer: 600 } as const;
 
-/** What of a scene takes time. */
-export interface Course extends Pick<Scene, 'flights' | 'clauses' | 'wait' | 'lasts' | 'glides'> {
+/** The parts of a scene that determine its timing. */
+export interface SceneOutline
+  extends Pick<LessonScene, 'flights' | 'clauses' | 'wait' | 'minDuration' | 'glides'> {
   readonly points: readonly Pick<ScenePoint, 'at' | 'step'>[];
 }
 
 /**
- * `reading` = how long the picture stands before anything moves; null = this is a part of a longer way: nothing stands
- * before it or behind it, and however short it is, it is not stretched.
+ * `leadInMs` is how long the picture holds before anything moves. If null, the scene is a segment
+ * of a longer playback: it has no lead-in or final hold, and is never stretched.
  */
-export function paced(scene: Course, reading: number | null): Paced {
+export function computeSceneTiming(scene: SceneOutline, leadInMs: number | null): SceneTiming {
   const { points, flights, clauses } = scene;
   const last = points.length - 1;
-  const [lead, rest, least] =
-    reading === null ? [0, 0, 0] : [reading, LAST_PICTURE, SHORTEST_SCENE];
+  const [lead, finalHold, minTotal] =
+    leadInMs === null ? [0, 0, 0] : [leadInMs, FINAL_HOLD_MS, MIN_SCENE_MS];
   const isStill =
-    reading !== null &&
+    leadInMs !== null &&
     flights.length === 0 &&
     clauses.every((point) => point === 0) &&
     scene.wait === null;
   if (isStill) return { times: points.map(() => 0), flights: [], total: 0, isStill };
-  const bounds = boundsOf(scene);
-  const silences = silencesOf(scene);
+  const constraints = getTimingConstraints(scene);
+  const idleTimes = getIdleTimes(scene);
   const times: number[] = [];
   for (let point = 0; point <= last; point += 1) {
-    const earliest = point === 0 ? lead : (times[point - 1] ?? 0) + (silences[point] ?? 0);
+    const earliest = point === 0 ? lead : (times[point - 1] ?? 0) + (idleTimes[point] ?? 0);
     times.push(
-      bounds
+      constraints
         .filter(({ to }) => to === point)
         .reduce((time, { from, millis }) => Math.max(time, (times[from] ?? 0) + millis), earliest),
     );
   }
   const end = times[last] ?? 0;
-  // What is over too soon is stretched evenly behind the time to read.
+  // A scene that is too short is stretched evenly after the lead-in.
   const stretch = Math.max(
     1,
-    (least - lead) / Math.max(1, end - lead + rest),
-    (scene.lasts ?? 0) / 1_000 / Math.max(1, end - lead),
+    (minTotal - lead) / Math.max(1, end - lead + finalHold),
+    (scene.minDuration ?? 0) / 1_000 / Math.max(1, end - lead),
   );
-  const at = (time: number) => lead + (time - lead) * stretch;
+  const stretchTime = (time: number) => lead + (time - lead) * stretch;
   return {
-    times: times.map(at),
+    times: times.map(stretchTime),
     flights: flights.map((flight) => {
-      const [from, to] = ownTimes(flight, times);
-      return { from: at(from), to: at(to) };
+      const [from, to] = getFlightTimes(flight, times);
+      return { from: stretchTime(from), to: stretchTime(to) };
     }),
-    total: Math.max(least, at(end) + rest),
+    total: Math.max(minTotal, stretchTime(end) + finalHold),
     isStill,
   };
 }
 
-function lengthOf({ view, left, reached }: SceneFlight): number {
-  const whole = view.label === '' ? FLIGHT : LABELLED;
-  return Math.max(SHORTEST_FLIGHT, whole * (reached - left));
+function getFlightDuration({ view, startFraction, endFraction }: SceneFlight): number {
+  const fullDuration = view.label === '' ? FLIGHT_MS : LABELED_FLIGHT_MS;
+  return Math.max(MIN_FLIGHT_MS, fullDuration * (endFraction - startFraction));
 }
 
-function ownTimes(flight: SceneFlight, times: readonly number[]): readonly [number, number] {
+function getFlightTimes(flight: SceneFlight, times: readonly number[]): readonly [number, number] {
   const [from = 0, next = from] = times.slice(flight.start);
   const to = times[flight.end] ?? from;
-  return [Math.max(from, Math.min(to - SLOWEST * lengthOf(flight), next)), to];
+  return [Math.max(from, Math.min(to - MAX_FLIGHT_SLOWDOWN * getFlightDuration(flight), next)), to];
 }
 
-interface Bound {
+interface TimingConstraint {
   readonly from: number;
   readonly to: number;
   readonly millis: number;
 }
 
-function boundsOf({ flights, clauses, glides = [] }: Course): Bound[] {
-  const landings = flights.filter(({ reached }) => reached === 1).sort((a, b) => a.end - b.end);
+function getTimingConstraints({ flights, clauses, glides = [] }: SceneOutline): TimingConstraint[] {
+  const arrivals = flights
+    .filter(({ endFraction }) => endFraction === 1)
+    .sort((a, b) => a.end - b.end);
   const moments = [...new Set(clauses)].sort((a, b) => a - b);
   return [
-    ...flights.map((flight) => ({ from: flight.start, to: flight.end, millis: lengthOf(flight) })),
-    ...landings.flatMap((landing, i): Bound[] => {
-      const before = landings.slice(0, i).findLast(({ view }) => view.to === landing.view.to);
-      return before === undefined || before.end === landing.end
+    ...flights.map((flight) => ({
+      from: flight.start,
+      to: flight.end,
+      millis: getFlightDuration(flight),
+    })),
+    ...arrivals.flatMap((arrival, i): TimingConstraint[] => {
+      const before = arrivals.slice(0, i).findLast(({ view }) => view.to === arrival.view.to);
+      return before === undefined || before.end === arrival.end
         ? []
-        : [{ from: before.end, to: landing.end, millis: BETWEEN_LANDINGS }];
+        : [{ from: before.end, to: arrival.end, millis: MIN_ARRIVAL_GAP_MS }];
     }),
-    ...glides.map((to) => ({ from: to - 1, to, millis: GLIDE })),
-    ...moments.slice(1).map((to, i) => ({ from: moments[i] ?? 0, to, millis: BETWEEN_MOMENTS })),
+    ...glides.map((to) => ({ from: to - 1, to, millis: TRANSITION_MS })),
+    ...moments.slice(1).map((to, i) => ({ from: moments[i] ?? 0, to, millis: MIN_MOMENT_GAP_MS })),
   ];
 }
 
-/** For each point how long nothing at all is under way before it, on screen. */
-function silencesOf({ points, flights, wait }: Course): number[] {
+/** For each point, the screen time before it during which no message is in flight. */
+function getIdleTimes({ points, flights, wait }: SceneOutline): number[] {
   const gaps = points.map(({ at }, point) => {
     const before = points[point - 1];
-    const isSilent = !flights.some(({ start, end }) => start < point && end >= point);
-    return before === undefined || !isSilent ? 0 : (at - before.at) / 1_000;
+    const isIdle = !flights.some(({ start, end }) => start < point && end >= point);
+    return before === undefined || !isIdle ? 0 : (at - before.at) / 1_000;
   });
   const longest = wait === null ? -1 : gaps.indexOf(Math.max(...gaps));
-  return gaps.map((gap, i) => (i === longest ? (wait ?? 0) / 1_000 : Math.min(FOLDED, gap)));
+  return gaps.map((gap, i) => (i === longest ? (wait ?? 0) / 1_000 : Math.min(MAX_IDLE_MS, gap)));
 }
 
-/** How far a scene has come on screen. */
-interface Standing {
-  /** The last point that was passed. */
-  readonly behind: number;
+/** The state of a scene at a screen time. */
+interface ScenePosition {
+  /** Index of the last point that was passed. */
+  readonly pointIndex: number;
   /** Virtual microseconds. */
   readonly at: number;
-  /** Messages where they are on screen, those that have died too. */
-  readonly flying: readonly FlightView[];
-  /** Messages that have arrived. */
-  readonly landed: readonly FlightView[];
+  /** Messages at their on-screen positions, including dropped ones. */
+  readonly inFlight: readonly FlightView[];
+  readonly arrivedMessages: readonly FlightView[];
 }
 
-/** Drawings place a message by its times: these put it where it is on screen. Microseconds. */
-const WAY = 1_000_000;
+/**
+ * Figures position a message by its times, so it gets synthetic times over this span that match its
+ * on-screen position.
+ */
+const SYNTHETIC_FLIGHT_US = 1_000_000;
 
-/** `millis` after the scene began; its end for everything behind it. */
-export function standing(
-  scene: Course,
-  { times, flights, total }: Paced,
+/** Returns the state `millis` after the scene began, clamped to its end. */
+export function getScenePosition(
+  scene: SceneOutline,
+  { times, flights, total }: SceneTiming,
   millis: number,
-): Standing {
+): ScenePosition {
   const { points } = scene;
   const isOver = millis >= total;
   const passed = isOver ? points.length - 1 : times.findLastIndex((time) => time <= millis);
-  const behind = Math.max(0, passed);
-  const here = points[behind];
+  const pointIndex = Math.max(0, passed);
+  const here = points[pointIndex];
   if (here === undefined) throw new Error('a scene has at least one point');
-  const next = points[behind + 1] ?? here;
-  const [from = 0, to = from] = times.slice(behind);
-  const share = to > from ? Math.min(1, Math.max(0, (millis - from) / (to - from))) : 0;
-  const at = Math.round(here.at + (next.at - here.at) * share);
-  const flying: FlightView[] = [];
-  const landed: FlightView[] = [];
-  scene.flights.forEach(({ view, left, reached, end }, i) => {
-    const own = flights[i] ?? { from: 0, to: 0 };
-    if (!isOver && millis < own.from && !(left > 0)) return;
-    const flown = isOver || own.to <= own.from ? 1 : (millis - own.from) / (own.to - own.from);
-    const way = left + (reached - left) * Math.min(1, Math.max(0, flown));
-    const isThere = flown >= 1 && end <= behind;
+  const next = points[pointIndex + 1] ?? here;
+  const [from = 0, to = from] = times.slice(pointIndex);
+  const fraction = to > from ? Math.min(1, Math.max(0, (millis - from) / (to - from))) : 0;
+  const at = Math.round(here.at + (next.at - here.at) * fraction);
+  const inFlight: FlightView[] = [];
+  const arrivedMessages: FlightView[] = [];
+  scene.flights.forEach(({ view, startFraction, endFraction, end }, i) => {
+    const flightTimes = flights[i] ?? { from: 0, to: 0 };
+    if (!isOver && millis < flightTimes.from && !(startFraction > 0)) return;
+    const flightProgress =
+      isOver || flightTimes.to <= flightTimes.from
+        ? 1
+        : (millis - flightTimes.from) / (flightTimes.to - flightTimes.from);
+    const pathFraction =
+      startFraction + (endFraction - startFraction) * Math.min(1, Math.max(0, flightProgress));
+    const hasEnded = flightProgress >= 1 && end <= pointIndex;
     const { dropped } = view;
-    if (isThere && dropped === null && reached === 1) landed.push(view);
+    if (hasEnded && dropped === null && endFraction === 1) arrivedMessages.push(view);
     else
-      flying.push({
+      inFlight.push({
         ...view,
-        sentAt: at - way * WAY,
-        dueAt: at + (1 - way) * WAY,
-        dropped: isThere && reached === dropped?.fraction ? dropped : null,
+        sentAt: at - pathFraction * SYNTHETIC_FLIGHT_US,
+        dueAt: at + (1 - pathFraction) * SYNTHETIC_FLIGHT_US,
+        dropped: hasEnded && endFraction === dropped?.fraction ? dropped : null,
       });
   });
-  return { behind, at, flying, landed };
+  return { pointIndex, at, inFlight, arrivedMessages };
 }
 
-/** What stands on screen at a time of the scene. */
-export interface Shot {
-  /** Virtual microseconds; clocks run between two points. */
+/** What is on screen at one time of a scene. */
+export interface SceneFrame {
+  /** Virtual microseconds, interpolated between points. */
   readonly at: number;
-  /** Events delivered by then. */
+  /** Number of events delivered so far. */
   readonly step: number;
   readonly objects: ReadonlyMap<string, ViewObject>;
-  /** How many clauses are true by now. */
-  readonly told: number;
-  /** Messages that have arrived in this step. */
-  readonly landed: readonly FlightView[];
+  /** Number of clauses that are true so far. */
+  readonly shownClauses: number;
+  /** Messages that arrived during this step. */
+  readonly arrivedMessages: readonly FlightView[];
   readonly isOver: boolean;
-  /** The next point's objects and how much of the way to them is done; null = nothing glides. */
-  readonly glide: {
-    readonly objects: Shot['objects'];
+  /** The next point's objects and the progress toward them; null if nothing is animating. */
+  readonly transition: {
+    readonly objects: SceneFrame['objects'];
     readonly share: number;
     /** The virtual times of the two points. */
     readonly between: readonly number[];
@@ -202,72 +220,79 @@ export interface Shot {
   } | null;
 }
 
-/** Plays a scene: all objects at its points are there before the first picture. */
-export class Film {
-  readonly paced: Paced;
-  private readonly worlds: readonly ReadonlyMap<string, ViewObject>[];
+/** Plays a scene. The objects at all its points are computed before the first frame. */
+export class ScenePlayback {
+  readonly timing: SceneTiming;
+  private readonly objectsByPoint: readonly ReadonlyMap<string, ViewObject>[];
 
   constructor(
-    readonly scene: Scene,
+    readonly scene: LessonScene,
     lead: number,
   ) {
-    this.paced = paced(scene, lead);
+    this.timing = computeSceneTiming(scene, lead);
     let world: ReadonlyMap<string, ViewObject> = new Map();
-    this.worlds = scene.points.map(({ changed }) => {
+    this.objectsByPoint = scene.points.map(({ changed }) => {
       const next = new Map(world);
       for (const { key, value, patch } of changed) {
         const before = next.get(key);
         if (value === null) next.delete(key);
         else if (value !== undefined) next.set(key, value);
         else if (patch !== undefined && before !== undefined)
-          next.set(key, patched(before, patch) as ViewObject);
+          next.set(key, applyPatch(before, patch) as ViewObject);
       }
       world = next;
       return next;
     });
   }
 
-  /** `millis` after the step appeared; the end of the scene for everything behind it. */
-  shot(millis: number): Shot {
-    const { scene, paced, worlds } = this;
-    const { behind, at, flying, landed } = standing(scene, paced, millis);
-    const isOver = millis >= paced.total;
-    const objects = new Map(worlds[behind]);
-    for (const flight of flying) objects.set(flight.id, flight);
+  /** Returns the frame `millis` after the step appeared, clamped to the end of the scene. */
+  getFrame(millis: number): SceneFrame {
+    const { scene, timing, objectsByPoint } = this;
+    const { pointIndex, at, inFlight, arrivedMessages } = getScenePosition(scene, timing, millis);
+    const isOver = millis >= timing.total;
+    const objects = new Map(objectsByPoint[pointIndex]);
+    for (const flight of inFlight) objects.set(flight.id, flight);
     return {
       at,
-      step: scene.points[behind]?.step ?? 0,
+      step: scene.points[pointIndex]?.step ?? 0,
       objects,
-      landed,
-      told: paced.isStill || isOver ? scene.clauses.length : this.toldBy(behind, millis),
+      arrivedMessages,
+      shownClauses:
+        timing.isStill || isOver
+          ? scene.clauses.length
+          : this.countShownClauses(pointIndex, millis),
       isOver,
-      glide: this.glideFrom(behind, millis, flying),
+      transition: this.getTransition(pointIndex, millis, inFlight),
     };
   }
 
-  private glideFrom(behind: number, millis: number, flying: readonly FlightView[]): Shot['glide'] {
-    const { scene, paced, worlds } = this;
-    if (!scene.glides?.includes(behind + 1)) return null;
-    const [from = 0, to = from] = paced.times.slice(behind);
-    // What ends a wait does not creep all through it.
-    const length = scene.wait === null ? to - from : GLIDE;
-    const objects = new Map(worlds[behind + 1]);
-    for (const flight of flying) objects.set(flight.id, flight);
-    const between = scene.points.slice(behind, behind + 2).map(({ at }) => at);
+  private getTransition(
+    pointIndex: number,
+    millis: number,
+    inFlight: readonly FlightView[],
+  ): SceneFrame['transition'] {
+    const { scene, timing, objectsByPoint } = this;
+    if (!scene.glides?.includes(pointIndex + 1)) return null;
+    const [from = 0, to = from] = timing.times.slice(pointIndex);
+    // After a wait, the transition happens at the end instead of creeping through the whole wait.
+    const length = scene.wait === null ? to - from : TRANSITION_MS;
+    const objects = new Map(objectsByPoint[pointIndex + 1]);
+    for (const flight of inFlight) objects.set(flight.id, flight);
+    const timeRange = scene.points.slice(pointIndex, pointIndex + 2).map(({ at }) => at);
     return {
       objects,
-      between,
+      between: timeRange,
       share: Math.max(0, 1 - (to - millis) / length),
-      isFirst: behind === 0,
+      isFirst: pointIndex === 0,
     };
   }
 
-  /** Words are read in their order: what is true already waits for what stands before it. */
-  private toldBy(behind: number, millis: number): number {
-    const { scene, paced } = this;
+  /** Clauses appear in reading order, so one that is already true waits for those before it. */
+  private countShownClauses(pointIndex: number, millis: number): number {
+    const { scene, timing } = this;
     const waiting = scene.clauses.findIndex(
       (point, i) =>
-        scene.moments[i] !== null && (point > behind || millis < (paced.times[point] ?? 0)),
+        scene.moments[i] !== null && (point > pointIndex || millis < (timing.times[point] ?? 0)),
     );
     return waiting < 0 ? scene.clauses.length : waiting;
   }

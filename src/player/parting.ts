@@ -1,15 +1,23 @@
+/** Finds the time at which two branches diverge. */
+
 import type { UserAction } from '../scenario/types';
 
-/** A branch, as what was done in it; ascending by time. */
-interface Doing {
+/** A branch, given by its actions in time order. */
+interface BranchActions {
   readonly actions: readonly UserAction[];
 }
 
-/** When two branches part, in virtual microseconds: before that they are one and the same run; null = they are one. */
-export function partingTime({ actions: one }: Doing, { actions: other }: Doing): number | null {
-  const longest = Math.max(one.length, other.length);
+/**
+ * Returns the virtual time in microseconds before which two branches are identical; null if they
+ * never differ.
+ */
+export function getBranchPointTime(
+  { actions: first }: BranchActions,
+  { actions: second }: BranchActions,
+): number | null {
+  const longest = Math.max(first.length, second.length);
   for (let i = 0; i < longest; i += 1) {
-    const [here, there] = [one[i], other[i]];
+    const [here, there] = [first[i], second[i]];
     if (JSON.stringify(here) === JSON.stringify(there)) continue;
     return Math.min(here?.at ?? Number.POSITIVE_INFINITY, there?.at ?? Number.POSITIVE_INFINITY);
   }

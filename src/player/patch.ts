@@ -1,18 +1,15 @@
-/**
- * What has changed within a plain value, so that a large one need not travel again for a small change.
- * Values are plain JSON: objects, arrays, strings, numbers, booleans, null.
- */
+/** A diff of a plain JSON value, so that a large value need not be resent for a small change. */
 
 import type { ViewObject } from '../components/viewObject';
 
 export type Patch =
-  /** Another value altogether. */
+  /** A replacement value. */
   | { readonly v: unknown }
-  /** An object's fields, each with its own patch, and the names of those that are gone. */
+  /** Patches for an object's fields (`f`), and the names of removed fields (`x`). */
   | { readonly f: Readonly<Record<string, Patch>>; readonly x?: readonly string[] }
   /**
-   * A list like the sliding window over a log: how many went at its beginning and how many stayed, what
-   * changed among these by their new place, and what was appended.
+   * A list treated as a sliding window over a log: how many items were dropped from the front (`d`)
+   * and kept (`k`), patches for kept items by new index (`e`), and appended items (`p`).
    */
   | {
       readonly d: number;
@@ -21,52 +18,58 @@ export type Patch =
       readonly p: readonly unknown[];
     };
 
-/** What became of an object: on its way from the worker the `patch` alone, everywhere else the `value`. */
+/**
+ * A change to one view object. Messages from the worker carry only `patch`; everywhere else `value`
+ * is set.
+ */
 export interface Change {
   readonly key: string;
-  /** null = the object is gone. */
+  /** Null if the object was removed. */
   readonly value?: ViewObject | null;
-  /** What makes the value of the one that was shown before. */
+  /** The patch from the previously shown value. */
   readonly patch?: Patch;
 }
 
-/** How far a window may have slid to be known again. */
-const SLIDE = 8;
-/** With more changes than this a list is another one from the first of them on, as the timeline of a new branch is. */
-const CHANGES = 64;
+/** The largest window shift that is detected. */
+const MAX_WINDOW_SHIFT = 8;
+/**
+ * With more changes than this, the list is replaced from the first change on, as for a new branch's
+ * timeline.
+ */
+const MAX_LIST_CHANGES = 64;
 
-/** What makes `after` of `before`; null = they are the same. */
-export function patchOf(before: unknown, after: unknown): Patch | null {
+/** Returns the patch from `before` to `after`; null if they are equal. */
+export function createPatch(before: unknown, after: unknown): Patch | null {
   if (before === after) return null;
   if (!isObject(before) || !isObject(after)) return { v: after };
   if (Array.isArray(before) !== Array.isArray(after)) return { v: after };
-  if (Array.isArray(before)) return listPatch(before, after as unknown as unknown[]);
-  return fieldsPatch(before, after);
+  if (Array.isArray(before)) return diffList(before, after as unknown as unknown[]);
+  return diffFields(before, after);
 }
 
-function fieldsPatch(before: Fields, after: Fields): Patch | null {
+function diffFields(before: Fields, after: Fields): Patch | null {
   const changed: Record<string, Patch> = {};
   let count = 0;
   for (const name in after) {
-    const patch = name in before ? patchOf(before[name], after[name]) : { v: after[name] };
+    const patch = name in before ? createPatch(before[name], after[name]) : { v: after[name] };
     if (patch === null) continue;
     changed[name] = patch;
     count += 1;
   }
-  const gone = Object.keys(before).filter((name) => !(name in after));
-  if (gone.length > 0) return { f: changed, x: gone };
+  const removed = Object.keys(before).filter((name) => !(name in after));
+  if (removed.length > 0) return { f: changed, x: removed };
   return count === 0 ? null : { f: changed };
 }
 
-function listPatch(before: readonly unknown[], after: readonly unknown[]): Patch | null {
-  const dropped = slideOf(before, after);
+function diffList(before: readonly unknown[], after: readonly unknown[]): Patch | null {
+  const dropped = findWindowShift(before, after);
   let kept = Math.min(before.length - dropped, after.length);
   let changed: [number, Patch][] = [];
   for (let i = 0; i < kept; i += 1) {
-    const patch = patchOf(before[dropped + i], after[i]);
+    const patch = createPatch(before[dropped + i], after[i]);
     if (patch === null) continue;
     changed.push([i, patch]);
-    if (changed.length > CHANGES) {
+    if (changed.length > MAX_LIST_CHANGES) {
       kept = changed[0]?.[0] ?? 0;
       changed = [];
     }
@@ -76,26 +79,26 @@ function listPatch(before: readonly unknown[], after: readonly unknown[]): Patch
   return { d: dropped, k: kept, e: changed, p: after.slice(kept) };
 }
 
-/** How many of the first are missing: what comes first now was so far behind before. 0 when it cannot be told. */
-function slideOf(before: readonly unknown[], after: readonly unknown[]): number {
+/** Returns how many leading items were dropped, or 0 if that cannot be determined. */
+function findWindowShift(before: readonly unknown[], after: readonly unknown[]): number {
   if (after.length === 0) return 0;
-  for (let i = 0; i < Math.min(SLIDE, before.length); i += 1) {
-    if (patchOf(before[i], after[0]) === null) return i;
+  for (let i = 0; i < Math.min(MAX_WINDOW_SHIFT, before.length); i += 1) {
+    if (createPatch(before[i], after[0]) === null) return i;
   }
   return 0;
 }
 
-/** `before` with what has changed; what has not keeps its identity. */
-export function patched(before: unknown, patch: Patch): unknown {
+/** Unchanged parts keep their identity. */
+export function applyPatch(before: unknown, patch: Patch): unknown {
   if ('v' in patch) return patch.v;
   if ('f' in patch) {
     const next: Record<string, unknown> = { ...(before as Fields) };
-    for (const name in patch.f) next[name] = patched(next[name], patch.f[name] as Patch);
+    for (const name in patch.f) next[name] = applyPatch(next[name], patch.f[name] as Patch);
     for (const name of patch.x ?? []) delete next[name];
     return next;
   }
   const next = (before as readonly unknown[]).slice(patch.d, patch.d + patch.k);
-  for (const [i, change] of patch.e) next[i] = patched(next[i], change);
+  for (const [i, change] of patch.e) next[i] = applyPatch(next[i], change);
   return [...next, ...patch.p];
 }
 
@@ -105,17 +108,17 @@ function isObject(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null;
 }
 
-/** What became of an object: on its way from the worker the `patch` alone, everywhere else the `value`. */
 export interface Change {
   readonly key: string;
-  /** null = the object is gone. */
   readonly value?: ViewObject | null;
-  /** What makes the value of the one that was shown before. */
   readonly patch?: Patch;
 }
 
-/** What differs between two views; an object that is the same keeps its identity from frame to frame. */
-export function changes(
+/**
+ * Returns the changes between two views. An unchanged object keeps its identity from frame to
+ * frame.
+ */
+export function diffViews(
   before: ReadonlyMap<string, ViewObject>,
   after: ReadonlyMap<string, ViewObject>,
 ): Change[] {
@@ -126,7 +129,7 @@ export function changes(
       changed.push({ key, value });
       continue;
     }
-    const patch = patchOf(old, value);
+    const patch = createPatch(old, value);
     if (patch !== null) changed.push({ key, value, patch });
   }
   for (const key of before.keys()) if (!after.has(key)) changed.push({ key, value: null });

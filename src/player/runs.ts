@@ -1,123 +1,132 @@
-import { castOf } from '../components/cluster';
-import type { Moment, Parts } from '../components/contract';
+/** Caches the histories of a scenario's branches. */
+
+import { getLateJoinersKey } from '../components/cluster';
+import type { ComponentModules, QueryContext } from '../components/contract';
 import type { Micros } from '../kernel/types';
-import { endOf } from '../scenario/runEnd';
+import { getRunEnd } from '../scenario/runEnd';
 import type { RunInput, Scenario, UserAction } from '../scenario/types';
-import { BOUNDS, type Bounds } from './bounds';
+import { DEFAULT_RUN_LIMITS, type RunLimits } from './bounds';
 import { History } from './history';
-import { partingTime } from './parting';
+import { getBranchPointTime } from './parting';
 
-/** Runs that are kept at once: four branches, and as many that undo may ask back … */
-const KEPT = 8;
-/** … unless they are long: then the four branches alone. */
-const EVENTS_KEPT = 1_000_000;
+/** Four branches, plus four that undo may bring back. */
+const MAX_CACHED_RUNS = 8;
+/** Above this many events in total, only the four latest runs are kept. */
+const MAX_CACHED_EVENTS = 1_000_000;
 
-/** Virtual time for which one sees what would become of a branch of a run that goes on. */
-const A_WHILE = 60_000_000;
+/** How far a branch of a live run is simulated past the live time. */
+const LIVE_BRANCH_DURATION_US = 60_000_000;
 
 /**
- * All branches of one scenario and seed. A branch is its list of actions; what two of them share is
- * computed once.
+ * All branches of one scenario and seed. A branch is identified by its actions, and shared prefixes
+ * are computed once.
  */
-export class Runs {
+export class BranchCache {
   /** Least recently used first. */
-  private kept: { readonly key: string; readonly history: History }[] = [];
-  /** The one that goes on elsewhere; null = there is none. */
-  private readonly followed: History | null;
-  private readonly name: string;
+  private entries: { readonly key: string; readonly history: History }[] = [];
+  /** The live run that is being followed, or null. */
+  private readonly liveRun: History | null;
+  private readonly scenarioKey: string;
 
   constructor(
     private readonly scenario: Scenario,
     private readonly seed: number,
-    private readonly parts: Parts,
-    private readonly bounds: Bounds = BOUNDS,
-    /** What was done in the run that goes on elsewhere, and how far it has come. */
+    private readonly modules: ComponentModules,
+    private readonly bounds: RunLimits = DEFAULT_RUN_LIMITS,
+    /** The live run's actions and current time. */
     live: Required<Pick<RunInput, 'actions' | 'now'>> | null = null,
   ) {
-    this.name = nameOf(scenario, seed);
-    this.followed =
-      live === null ? null : new History({ scenario, seed, ...live }, parts, null, bounds);
+    this.scenarioKey = getScenarioKey(scenario, seed);
+    this.liveRun =
+      live === null ? null : new History({ scenario, seed, ...live }, modules, null, bounds);
   }
 
-  /** Whether an input is a branch of this very scenario and seed. */
-  holds({ scenario, seed }: RunInput): boolean {
-    return nameOf(scenario, seed) === this.name;
+  /** Whether an input is a branch of this scenario and seed. */
+  matchesScenario({ scenario, seed }: RunInput): boolean {
+    return getScenarioKey(scenario, seed) === this.scenarioKey;
   }
 
-  /** The run that goes on elsewhere has gone on. */
-  follow(done: readonly UserAction[], now: Micros): History | null {
-    this.followed?.follow(done, now);
-    return this.followed;
+  /** Extends the live run. */
+  follow(newActions: readonly UserAction[], now: Micros): History | null {
+    this.liveRun?.follow(newActions, now);
+    return this.liveRun;
   }
 
   /** The complete run of a branch. */
-  open(actions: readonly UserAction[]): History {
-    const history = this.begin(actions);
+  getComplete(actions: readonly UserAction[]): History {
+    const history = this.getOrCreate(actions);
     history.complete();
     return history;
   }
 
-  /** The run of a branch that was looked at lately; null = it was not. */
-  known(actions: readonly UserAction[]): History | null {
+  /** Returns the run of a recently viewed branch, or null. */
+  findCached(actions: readonly UserAction[]): History | null {
     const key = JSON.stringify(actions);
-    if (key === JSON.stringify(this.followed?.input.actions)) return this.followed;
-    return this.kept.find((one) => one.key === key)?.history ?? null;
+    if (key === JSON.stringify(this.liveRun?.input.actions)) return this.liveRun;
+    return this.entries.find((entry) => entry.key === key)?.history ?? null;
   }
 
-  /** The run of a branch as far as it has been computed. */
-  begin(actions: readonly UserAction[]): History {
+  /** Returns a branch's run, which may be only partly computed. */
+  getOrCreate(actions: readonly UserAction[]): History {
     const key = JSON.stringify(actions);
-    if (this.followed !== null && this.known(actions) === this.followed) return this.followed;
-    const known = this.kept.find((one) => one.key === key);
-    const history = known?.history ?? this.fork(actions);
-    this.kept = [...this.kept.filter((one) => one !== known), { key, history }].slice(-KEPT);
-    const events = this.kept.reduce((sum, one) => sum + one.history.length, 0);
-    if (events > EVENTS_KEPT) this.kept = this.kept.slice(-KEPT / 2);
+    if (this.liveRun !== null && this.findCached(actions) === this.liveRun) return this.liveRun;
+    const cached = this.entries.find((entry) => entry.key === key);
+    const history = cached?.history ?? this.fork(actions);
+    this.entries = [...this.entries.filter((entry) => entry !== cached), { key, history }].slice(
+      -MAX_CACHED_RUNS,
+    );
+    const events = this.entries.reduce((sum, entry) => sum + entry.history.length, 0);
+    if (events > MAX_CACHED_EVENTS) this.entries = this.entries.slice(-MAX_CACHED_RUNS / 2);
     return history;
   }
 
-  /** A branch of a run that goes on does so for a while by itself. */
-  private get branchable(): Scenario {
-    const { scenario, followed } = this;
-    return followed === null ? scenario : { ...scenario, until: followed.computedUntil + A_WHILE };
+  /** A branch of a live run continues on its own for a limited time. */
+  private get branchScenario(): Scenario {
+    const { scenario, liveRun } = this;
+    return liveRun === null
+      ? scenario
+      : { ...scenario, until: liveRun.computedUntil + LIVE_BRANCH_DURATION_US };
   }
 
   private fork(actions: readonly UserAction[]): History {
-    const input: RunInput = { scenario: this.branchable, seed: this.seed, actions };
-    const cast = this.castOf(actions);
+    const input: RunInput = { scenario: this.branchScenario, seed: this.seed, actions };
+    const initialWorldKey = this.getInitialWorldKey(actions);
     let best: { readonly history: History; readonly at: number } | null = null;
-    for (const history of [...this.kept.map((one) => one.history), this.followed ?? []].flat()) {
-      if (this.castOf(history.input.actions) !== cast) continue;
-      const parting = partingTime(history.input, input) ?? Number.POSITIVE_INFINITY;
-      // The instant at which a run has failed is not whole.
-      const known = history.computedUntil + (history.failure === null ? 1 : 0);
-      const at = Math.min(parting, known, endOf(input.scenario, actions) + 1);
+    for (const history of [
+      ...this.entries.map((entry) => entry.history),
+      this.liveRun ?? [],
+    ].flat()) {
+      if (this.getInitialWorldKey(history.input.actions) !== initialWorldKey) continue;
+      const branchPoint = getBranchPointTime(history.input, input) ?? Number.POSITIVE_INFINITY;
+      // The instant at which a run failed is incomplete.
+      const knownUntil = history.computedUntil + (history.failure === null ? 1 : 0);
+      const at = Math.min(branchPoint, knownUntil, getRunEnd(input.scenario, actions) + 1);
       if (at > (best?.at ?? 1)) best = { history, at };
     }
     return best === null
-      ? new History(input, this.parts, null, this.bounds)
+      ? new History(input, this.modules, null, this.bounds)
       : best.history.fork(input, best.at);
   }
 
-  /** Who is there from the start decides the first world. */
-  private castOf(actions: readonly UserAction[]): string {
+  /** Branches can share a prefix only if they start with the same entities. */
+  private getInitialWorldKey(actions: readonly UserAction[]): string {
     const { timeline, cluster } = this.scenario;
-    const done = [...timeline, ...actions].map(({ action }) => action);
-    return castOf(cluster, this.parts, done);
+    const allActions = [...timeline, ...actions].map(({ action }) => action);
+    return getLateJoinersKey(cluster, this.modules, allActions);
   }
 }
 
-function nameOf(scenario: Scenario, seed: number): string {
+function getScenarioKey(scenario: Scenario, seed: number): string {
   return `${seed} ${JSON.stringify(scenario)}`;
 }
 
-/** Where the run stood when it was asked, and the branches beside it. */
-export interface Place extends Moment {
+/** The cursor position at the time of a query, with access to the other branches. */
+export interface PlayerQueryContext extends QueryContext {
   readonly history: History;
-  readonly branchOf: BranchOf;
-  /** The run of some actions. */
+  readonly branchOf: BranchLookup;
+  /** Returns the run for a list of actions. */
   readonly branch: (actions: readonly UserAction[]) => History;
 }
 
-/** The run of a ready-made branch by its letter; null = the branch on the stage. */
-export type BranchOf = (letter: string | undefined) => History | null;
+/** Returns the run of a preset branch by letter; null means the active branch. */
+export type BranchLookup = (letter: string | undefined) => History | null;

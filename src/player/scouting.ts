@@ -1,61 +1,65 @@
-import { partsOf } from '../components/list';
+import { loadComponents } from '../components/list';
 import { runUntil } from '../kernel/run';
-import { compile } from '../scenario/compile';
-import { outcomeOf } from '../scenario/outcome';
-import { explore, type Report } from '../search/expedition';
-import { AskError, type Refusal } from '../search/grammar';
-import { type Ask, searchOf } from '../search/question';
+import { compileRun } from '../scenario/compile';
+import { getOutcome } from '../scenario/outcome';
+import { type BatchReport, runBatch } from '../search/expedition';
+import { type SearchProblem, SearchRequestError } from '../search/grammar';
+import { resolveSearch, type SearchRequest } from '../search/question';
 
-/** What a worker does that searches. Fetched with its first such call. */
+/** The search functions of a worker. Loaded on the first search call. */
 
-/** How far an expedition is: runs of the budget, and whether it is shrinking a find. */
-export interface Scouted {
-  readonly runs: number;
+/** Progress of a batch: the runs used from its budget, and whether it is shrinking a match. */
+export interface SearchProgress {
+  readonly countRuns: number;
   readonly isShrinking: boolean;
 }
 
-/** Milliseconds between two words about progress. */
-const QUIET = 100;
+const PROGRESS_INTERVAL_MS = 100;
 
-export async function scout(
-  ask: Ask,
-  expedition: number,
-  tell: (progress: Scouted) => void,
-): Promise<Report | Refusal> {
-  let [runs, told] = [0, 0];
+export async function runSearchBatch(
+  request: SearchRequest,
+  batch: number,
+  onProgress: (progress: SearchProgress) => void,
+): Promise<BatchReport | SearchProblem> {
+  let [runs, lastReportAt] = [0, 0];
   try {
-    return await explore(searchOf(ask), expedition, ({ isShrinking }) => {
+    return await runBatch(resolveSearch(request), batch, ({ isShrinking }) => {
       if (!isShrinking) runs += 1;
-      if (performance.now() - told < QUIET) return;
-      told = performance.now();
-      tell({ runs, isShrinking });
+      if (performance.now() - lastReportAt < PROGRESS_INTERVAL_MS) return;
+      lastReportAt = performance.now();
+      onProgress({ countRuns: runs, isShrinking });
     });
   } catch (error) {
-    if (error instanceof AskError) return error.refusal;
+    if (error instanceof SearchRequestError) return error.refusal;
     throw error;
   }
 }
 
-/** Nobody waits for more to be offered a path. */
-const MOST = { events: 20_000, paths: 20_000 };
+/** Keeps path suggestions fast. */
+const PATH_LISTING_LIMITS = { events: 20_000, paths: 20_000 };
 
-/** Paths that can be compared, the short ones first, each with the value that it has when the run is left alone. */
-export async function pathsOf(ask: Ask): Promise<readonly (readonly [string, string])[]> {
-  const { scenario } = searchOf(ask);
-  const parts = await partsOf(scenario.cluster, scenario);
-  const { system, world } = compile({ scenario, seed: scenario.seed, actions: [] }, parts);
-  const end = runUntil(system, world, { at: scenario.until, step: MOST.events });
-  const found: [string, string][] = [];
-  const left: [string, unknown][] = Object.entries(
-    outcomeOf(end, { cluster: scenario.cluster, parts, cuts: [] }),
+/**
+ * Lists the outcome paths that can be compared, shortest first, each with its value in the
+ * unmodified run.
+ */
+export async function listOutcomePaths(
+  request: SearchRequest,
+): Promise<readonly (readonly [string, string])[]> {
+  const { scenario } = resolveSearch(request);
+  const modules = await loadComponents(scenario.cluster, scenario);
+  const { system, world } = compileRun({ scenario, seed: scenario.seed, actions: [] }, modules);
+  const end = runUntil(system, world, { at: scenario.until, step: PATH_LISTING_LIMITS.events });
+  const paths: [string, string][] = [];
+  const queue: [string, unknown][] = Object.entries(
+    getOutcome(end, { cluster: scenario.cluster, modules, cuts: [] }),
   );
-  for (const [path, value] of left) {
-    if (found.length === MOST.paths) break;
-    if (typeof value !== 'object') found.push([path, String(value).slice(0, 40)]);
-    // A sentence is parted at its spaces.
+  for (const [path, value] of queue) {
+    if (paths.length === PATH_LISTING_LIMITS.paths) break;
+    if (typeof value !== 'object') paths.push([path, String(value).slice(0, 40)]);
+    // A goal sentence is split at spaces, so keys with whitespace cannot be used.
     else
       for (const [key, inner] of Object.entries(value ?? {}))
-        if (inner !== undefined && /^\S+$/.test(key)) left.push([`${path}.${key}`, inner]);
+        if (inner !== undefined && /^\S+$/.test(key)) queue.push([`${path}.${key}`, inner]);
   }
-  return found;
+  return paths;
 }

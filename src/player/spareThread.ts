@@ -1,21 +1,24 @@
-/** One thread waits for the next file: by then there may be no network to fetch its code. */
-export function spareThread(start: () => Worker) {
-  let waiting: Worker | null = null;
+/**
+ * Keeps one worker ready for the next file, because by then the network may be unavailable to load
+ * its code.
+ */
+export function createSpareWorker(start: () => Worker) {
+  let spare: Worker | null = null;
   function keep(worker: Worker): void {
-    waiting?.terminate();
-    waiting = worker;
+    spare?.terminate();
+    spare = worker;
     worker.onerror = () => {
-      waiting = null;
+      spare = null;
     };
   }
   keep(start());
   return {
     take(): Worker {
-      const worker = waiting ?? start();
-      waiting = null;
+      const worker = spare ?? start();
+      spare = null;
       return worker;
     },
-    /** For one that is through with its work. */
+    /** Keeps a worker that has finished its job. */
     keep,
   };
 }

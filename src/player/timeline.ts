@@ -1,126 +1,150 @@
-import type { BandView, Cut, EventShape, EventView, TimelineView } from '../components/contract';
-import { memberName } from '../components/etcd/members';
+/** Builds a run's timeline view incrementally. */
+
+import type {
+  EventShape,
+  EventView,
+  LeaderBandView,
+  PartitionInterval,
+  TimelineView,
+} from '../components/contract';
+import { parseMemberName } from '../components/etcd/members';
 import type { Micros, SimEvent } from '../kernel/types';
-import { PAGE } from './pages';
-import { viewEvent } from './viewEvent';
+import { EVENTS_PER_PAGE } from './pages';
+import { toEventView } from './viewEvent';
 
-/** Of a longer run only what a viewer steps to is told: nobody picks one heartbeat of so many. */
-const ALL_TOLD = 60_000;
+/**
+ * With more events than this, only visible ones are listed; no viewer picks one heartbeat among so
+ * many.
+ */
+const MAX_UNFILTERED_EVENTS = 60_000;
 
-/** What of a run is told. */
-interface Told {
+/** The parts of a run that the timeline reads. */
+interface TimelineSource {
   readonly length: number;
   readonly endAt: number;
-  readonly looksEvery: number | null;
+  readonly sampleInterval: number | null;
   readonly cuts: TimelineView['cuts'];
   event(id: number): SimEvent | undefined;
   all(from: number): Iterable<SimEvent>;
-  timeOf(step: number): Micros;
+  getTimeAtStep(step: number): Micros;
 }
 
-type Reign = Omit<BandView, 'side'>;
+type LeaderTerm = Omit<LeaderBandView, 'side'>;
 
-/** What is told of a run that is too eventful, wherever the cursor is. */
-const LANDMARKS: readonly EventShape[] = ['user', 'role', 'error'];
-/** Events of a long run that are told from its start to its end. */
-const TOLD_OF_LONG = 5_000;
-/** Beyond these, pages before and behind the cursor's of which everything is told. */
-const DETAILED = { before: 3, behind: 6 };
+/** The events that a very busy run lists regardless of the cursor. */
+const LANDMARK_SHAPES: readonly EventShape[] = ['user', 'role', 'error'];
+/** The most events that a long run lists from start to end. */
+const MAX_LONG_RUN_EVENTS = 5_000;
+/**
+ * Beyond that limit, the number of pages before and after the cursor's page that are listed in
+ * full.
+ */
+const DETAILED_PAGES = { before: 3, behind: 6 };
 
 /**
- * The whole run at a glance, for as long as the run grows: every event is looked at once, and runs with the same
- * past share what was said of it.
+ * Builds the timeline while a run grows. Each event is read once, and branches share the results
+ * for their common prefix.
  */
-export class GrowingTimeline {
+export class TimelineBuilder {
   private events: readonly EventView[] = [];
-  private readonly ended: Reign[] = [];
-  private readonly reigning = new Map<string, Reign>();
-  private lookedAt = 0;
-  private isBrief = false;
-  /** `events` has only landmarks; the rest is told around the cursor. */
-  private isSketch = false;
+  private readonly endedTerms: LeaderTerm[] = [];
+  private readonly openTerms = new Map<string, LeaderTerm>();
+  private scannedEvents = 0;
+  private isVisibleOnly = false;
+  /** `events` holds only landmarks; other events are listed only around the cursor. */
+  private isLandmarksOnly = false;
   private page = 0;
-  private near: readonly EventView[] = [];
-  private nearIds: readonly [from: number, to: number] = [0, 0];
+  private nearbyEvents: readonly EventView[] = [];
+  private nearbyRange: readonly [from: number, to: number] = [0, 0];
 
-  /** What was said of the first `step` events of a run, which are those before `at`. */
-  until(step: number, at: Micros): GrowingTimeline {
-    const same = new GrowingTimeline();
-    same.lookedAt = Math.min(step, this.lookedAt);
-    same.isBrief = this.isBrief;
-    same.isSketch = this.isSketch;
-    same.page = Math.floor(step / PAGE);
-    same.events = this.events.filter(({ id }) => id < same.lookedAt);
-    for (const reign of asKnownBefore([...this.ended, ...this.reigning.values()], at))
-      if (reign.to === null) same.reigning.set(reign.member, reign);
-      else same.ended.push(reign);
-    return same;
+  /** Returns a copy with the first `step` events, which are those before `at`. */
+  copyPrefix(step: number, at: Micros): TimelineBuilder {
+    const copy = new TimelineBuilder();
+    copy.scannedEvents = Math.min(step, this.scannedEvents);
+    copy.isVisibleOnly = this.isVisibleOnly;
+    copy.isLandmarksOnly = this.isLandmarksOnly;
+    copy.page = Math.floor(step / EVENTS_PER_PAGE);
+    copy.events = this.events.filter(({ id }) => id < copy.scannedEvents);
+    for (const leaderTerm of truncateIntervals(
+      [...this.endedTerms, ...this.openTerms.values()],
+      at,
+    ))
+      if (leaderTerm.to === null) copy.openTerms.set(leaderTerm.member, leaderTerm);
+      else copy.endedTerms.push(leaderTerm);
+    return copy;
   }
 
-  of(history: Told): TimelineView {
-    this.read(history);
+  build(history: TimelineSource): TimelineView {
+    this.scan(history);
     const { cuts, endAt } = history;
-    const bands = [...this.ended, ...this.reigning.values()].map((reign) => ({
-      ...reign,
-      side: sideOf(cuts, reign.member, reign.to ?? endAt),
+    const bands = [...this.endedTerms, ...this.openTerms.values()].map((leaderTerm) => ({
+      ...leaderTerm,
+      side: getLeaderSide(cuts, leaderTerm.member, leaderTerm.to ?? endAt),
     }));
     bands.sort((a, b) => a.from - b.from || (a.member < b.member ? -1 : 1));
-    const whole = { start: 0, end: endAt, events: this.events, bands, cuts };
-    return this.isSketch ? { ...whole, ...this.around(history) } : whole;
+    const timeline = { start: 0, endTerm: endAt, events: this.events, bands, cuts };
+    return this.isLandmarksOnly
+      ? { ...timeline, ...this.addDetailAroundCursor(history) }
+      : timeline;
   }
 
-  /** The cursor stands behind `step` events. Returns whether something else is told now. */
-  lookAt(step: number): boolean {
+  /** Moves the cursor to after `step` events. Returns whether that changes the timeline. */
+  setCursor(step: number): boolean {
     const before = this.page;
-    this.page = Math.floor(step / PAGE);
-    return this.isSketch && this.page !== before;
+    this.page = Math.floor(step / EVENTS_PER_PAGE);
+    return this.isLandmarksOnly && this.page !== before;
   }
 
-  /** The run is long: it reads what is new, and from now on does not grow with the run. */
-  shorten(history: Told): void {
-    this.read(history);
-    this.isBrief = true;
+  /**
+   * For a long run: reads new events and drops detail, so that the timeline stops growing with the
+   * run.
+   */
+  compact(history: TimelineSource): void {
+    this.scan(history);
+    this.isVisibleOnly = true;
     this.events = this.events.filter(({ visible }) => visible);
-    if (this.events.length <= TOLD_OF_LONG) return;
-    this.isSketch = true;
-    const landmarks = this.events.filter(({ shape }) => LANDMARKS.includes(shape));
-    const every = Math.ceil((2 * landmarks.length) / TOLD_OF_LONG);
-    this.events = landmarks.filter(({ shape }, i) => shape === 'user' || i % every === 0);
+    if (this.events.length <= MAX_LONG_RUN_EVENTS) return;
+    this.isLandmarksOnly = true;
+    const landmarks = this.events.filter(({ shape }) => LANDMARK_SHAPES.includes(shape));
+    const stride = Math.ceil((2 * landmarks.length) / MAX_LONG_RUN_EVENTS);
+    this.events = landmarks.filter(({ shape }, i) => shape === 'user' || i % stride === 0);
   }
 
-  private read(history: Told): void {
-    // Nobody picks one of the many thousands of messages of a crowded run.
-    this.isBrief ||= history.looksEvery !== null;
-    const told: EventView[] = [];
-    for (const event of history.all(this.lookedAt)) {
-      const seen = viewEvent(event);
-      const isTold = seen.visible
-        ? !this.isSketch || LANDMARKS.includes(seen.shape)
-        : !this.isBrief;
-      if (isTold) told.push(seen);
-      this.note(event);
+  private scan(history: TimelineSource): void {
+    // No viewer picks one of the thousands of messages in a high-volume run.
+    this.isVisibleOnly ||= history.sampleInterval !== null;
+    const added: EventView[] = [];
+    for (const event of history.all(this.scannedEvents)) {
+      const view = toEventView(event);
+      const isIncluded = view.visible
+        ? !this.isLandmarksOnly || LANDMARK_SHAPES.includes(view.shape)
+        : !this.isVisibleOnly;
+      if (isIncluded) added.push(view);
+      this.trackLeaders(event);
     }
-    this.lookedAt = history.length;
-    if (told.length > 0) this.events = [...this.events, ...told];
-    if (!this.isBrief && this.events.length > ALL_TOLD) {
-      this.isBrief = true;
+    this.scannedEvents = history.length;
+    if (added.length > 0) this.events = [...this.events, ...added];
+    if (!this.isVisibleOnly && this.events.length > MAX_UNFILTERED_EVENTS) {
+      this.isVisibleOnly = true;
       this.events = this.events.filter(({ visible }) => visible);
     }
   }
 
-  private around(history: Told): Pick<TimelineView, 'events' | 'detailed'> {
-    const from = Math.max(0, this.page - DETAILED.before) * PAGE;
-    const to = Math.min((this.page + 1 + DETAILED.behind) * PAGE, history.length);
-    // Playing, it slides: only what comes into it is read.
-    const [keptFrom, keptTo] = this.nearIds;
+  private addDetailAroundCursor(
+    history: TimelineSource,
+  ): Pick<TimelineView, 'events' | 'detailed'> {
+    const from = Math.max(0, this.page - DETAILED_PAGES.before) * EVENTS_PER_PAGE;
+    const to = Math.min((this.page + 1 + DETAILED_PAGES.behind) * EVENTS_PER_PAGE, history.length);
+    // During playback the window slides, so only newly included events are read.
+    const [keptFrom, keptTo] = this.nearbyRange;
     const isKept = keptFrom <= from && from <= keptTo;
-    const near = isKept ? this.near.filter(({ id }) => id >= from && id < to) : [];
+    const near = isKept ? this.nearbyEvents.filter(({ id }) => id >= from && id < to) : [];
     for (let id = isKept ? keptTo : from; id < to; id += 1) {
       const event = history.event(id);
-      const seen = event && viewEvent(event);
-      if (seen?.visible) near.push(seen);
+      const view = event && toEventView(event);
+      if (view?.visible) near.push(view);
     }
-    [this.near, this.nearIds] = [near, [from, to]];
+    [this.nearbyEvents, this.nearbyRange] = [near, [from, to]];
     const { events } = this;
     return {
       events: [
@@ -129,54 +153,62 @@ export class GrowingTimeline {
         ...events.filter(({ id }) => id >= to),
       ],
       detailed: {
-        from: from === 0 ? 0 : history.timeOf(from),
-        to: to === history.length ? history.endAt : history.timeOf(to),
+        from: from === 0 ? 0 : history.getTimeAtStep(from),
+        to: to === history.length ? history.endAt : history.getTimeAtStep(to),
       },
     };
   }
 
-  /** Who begins to lead with an event, and who leads no more. */
-  private note(event: SimEvent): void {
+  /** Opens and closes leader terms for an event. */
+  private trackLeaders(event: SimEvent): void {
     const { at: from, notes } = event;
     for (const { reason, about, data } of notes) {
       if (reason !== 'role') continue;
-      this.end(about, from);
+      this.endTerm(about, from);
       if (data.to === 'leader')
-        this.reigning.set(about, { member: about, term: Number(data.term), from, to: null });
+        this.openTerms.set(about, { member: about, term: Number(data.term), from, to: null });
     }
-    const stopped = stoppedMember(event);
-    if (stopped !== null) this.end(stopped, from);
+    const stopped = getStoppedMember(event);
+    if (stopped !== null) this.endTerm(stopped, from);
   }
 
-  private end(member: string, to: number): void {
-    const reign = this.reigning.get(member);
-    if (reign === undefined) return;
-    this.reigning.delete(member);
-    this.ended.push({ ...reign, to });
+  private endTerm(member: string, to: number): void {
+    const leaderTerm = this.openTerms.get(member);
+    if (leaderTerm === undefined) return;
+    this.openTerms.delete(member);
+    this.endedTerms.push({ ...leaderTerm, to });
   }
 }
 
-function stoppedMember(event: SimEvent): string | null {
+function getStoppedMember(event: SimEvent): string | null {
   const { signal } = event.body as { signal?: string };
   const isKilled = event.body.type === 'STOP' && signal !== 'TERM';
   const hasEnded = event.notes.some(({ reason }) => reason === 'exited' || reason === 'wiped');
-  return isKilled || hasEnded ? memberName(event.to) : null;
+  return isKilled || hasEnded ? parseMemberName(event.to) : null;
 }
 
-/** The side a leader was on when its reign ended, if a cut was on at some time of it. */
-function sideOf(cuts: TimelineView['cuts'], member: string, at: number): string {
+/**
+ * Returns the partition side that a leader was on when its term ended, if a partition was in effect
+ * then or just before.
+ */
+function getLeaderSide(cuts: TimelineView['cuts'], member: string, at: number): string {
   const cut = cuts.findLast(
     ({ from, to }) => from < at && (to === null || to >= at || at - to < 1_000_000),
   );
   return cut?.sides.find(({ members }) => members.includes(member))?.letter ?? '';
 }
 
-/** Stretches of time as they were known before an instant: without the later ones, and not yet ended. */
-export function asKnownBefore<T extends Pick<Cut, 'from' | 'to'>>(
-  all: readonly T[],
+/**
+ * Returns intervals as they were known before a time: later ones are dropped, and later ends are
+ * unset.
+ */
+export function truncateIntervals<T extends Pick<PartitionInterval, 'from' | 'to'>>(
+  intervals: readonly T[],
   at: Micros,
 ): T[] {
-  return all
+  return intervals
     .filter(({ from }) => from < at)
-    .map((one) => (one.to !== null && one.to >= at ? { ...one, to: null } : one));
+    .map((interval) =>
+      interval.to !== null && interval.to >= at ? { ...interval, to: null } : interval,
+    );
 }

@@ -1,64 +1,74 @@
-import { type ClientBody, type ClientState, HAND } from '../components/client/types';
-import { labelOfCall } from '../components/etcd/ctl/dialogues';
+import { type ClientBody, type ClientState, VIEWER_CLIENT } from '../components/client/types';
+import { formatCtlCall } from '../components/etcd/ctl/dialogues';
 import { parseCtl } from '../components/etcd/ctl/parseCtl';
-import { isProblem } from '../components/etcd/ctl/types';
+import { isCtlProblem } from '../components/etcd/ctl/types';
 import type { WatchResponseBody } from '../components/etcd/kv/types';
-import type { KubectlBody, KubectlState, Said } from '../components/kubectl/types';
-import { runIndex } from '../components/noted';
+import type { KubectlBody, KubectlState, OutputChunk } from '../components/kubectl/types';
+import { createRunIndex } from '../components/noted';
 import type { SimEvent } from '../kernel/types';
 import type { History } from './history';
 import { nextTask } from './nextTask';
-import type { Place } from './runs';
-import type { Queries, Tool, Typed } from './types';
+import type { PlayerQueryContext } from './runs';
+import type { ConsoleTool, Queries, TranscriptEntry } from './types';
 
-/** What the console shows of a run. Nothing of it is kept in the world for the console's sake: it is read from the trace. */
+/**
+ * Builds the console's transcript from the trace. The world stores nothing just for the console.
+ */
 
-/** Commands that one can scroll back to. */
-const MOST = 200;
+/** Number of commands in the scrollback. */
+const MAX_ENTRIES = 200;
 
-type Ask<Q extends 'transcript' | 'ending'> = Queries[Q]['ask'];
+type QueryRequest<Q extends 'transcript' | 'ending'> = Queries[Q]['ask'];
 
-export function transcriptOf({ history, step }: Place, { tool }: Ask<'transcript'>): Typed[] {
-  return typedUntil(history, step, tool).slice(-MOST);
+export function buildTranscript(
+  { history, step }: PlayerQueryContext,
+  { tool }: QueryRequest<'transcript'>,
+): TranscriptEntry[] {
+  return getEntriesUntil(history, step, tool).slice(-MAX_ENTRIES);
 }
 
-function typedUntil(history: History, step: number, tool: Tool): Typed[] {
-  return tool === 'kubectl' ? ofKubectl(history, step) : ofEtcdctl(history, step);
+function getEntriesUntil(history: History, step: number, tool: ConsoleTool): TranscriptEntry[] {
+  return tool === 'kubectl' ? getKubectlEntries(history, step) : getEtcdctlEntries(history, step);
 }
 
-/** When the newest command at the cursor ends; null = not within so much time, or not in this run. */
-export async function endingOf(
-  { history, step }: Place,
-  { tool, within }: Ask<'ending'>,
+/**
+ * Returns when the latest console command at the cursor ends; null if not within the limit or not
+ * in this run.
+ */
+export async function findCommandEnd(
+  { history, step }: PlayerQueryContext,
+  { tool, within }: QueryRequest<'ending'>,
 ): Promise<number | null> {
-  const own = typedUntil(history, step, tool).findLast(({ who }) => who === '');
-  if (own === undefined) return null;
-  if (!own.isRunning) return own.since;
-  const limit = own.since + within;
-  for (let seen = 0; ; await nextTask()) {
-    const talk = talkOf(history).events[tool];
-    for (const { id, at } of talk.slice(seen).filter((event) => event.id >= step)) {
+  const command = getEntriesUntil(history, step, tool).findLast(({ source }) => source === '');
+  if (command === undefined) return null;
+  if (!command.isRunning) return command.since;
+  const limit = command.since + within;
+  for (let scanned = 0; ; await nextTask()) {
+    const toolEvents = getConsoleEventIndex(history).events[tool];
+    for (const { id, at } of toolEvents.slice(scanned).filter((event) => event.id >= step)) {
       if (at > limit) return null;
-      const then = typedUntil(history, id + 1, tool).find(({ event }) => event === own.event);
-      if (then?.isRunning === false) return at;
+      const laterEntry = getEntriesUntil(history, id + 1, tool).find(
+        ({ event }) => event === command.event,
+      );
+      if (laterEntry?.isRunning === false) return at;
     }
-    seen = talk.length;
+    scanned = toolEvents.length;
     if (history.isComplete || history.computedUntil > limit) return null;
     history.extend(50);
   }
 }
 
-/** Events at which a command begins, prints or ends, as far as a run has been computed. */
-interface Talk {
-  readonly events: Readonly<Record<Tool, SimEvent[]>>;
-  /** Of the processes of etcdctl, by the events at which they begin. */
+/** The events at which a command starts, prints or ends, in the computed part of a run. */
+interface ConsoleEventIndex {
+  readonly events: Readonly<Record<ConsoleTool, SimEvent[]>>;
+  /** etcdctl process numbers, by the id of their start event. */
   readonly numbers: Map<number, number>;
 }
 
-const talkOf = runIndex(
-  (): Talk => ({ events: { kubectl: [], etcdctl: [] }, numbers: new Map() }),
+const getConsoleEventIndex = createRunIndex(
+  (): ConsoleEventIndex => ({ events: { kubectl: [], etcdctl: [] }, numbers: new Map() }),
   ({ events }, event) => {
-    const has = (...reasons: string[]) => event.notes.some((one) => reasons.includes(one.reason));
+    const has = (...reasons: string[]) => event.notes.some((item) => reasons.includes(item.reason));
     if (event.to === 'kubectl/kubectl' && has('typed', 'ended')) events.kubectl.push(event);
     if (!event.to.startsWith('client/')) return;
     if (event.body.type === 'ETCDCTL' || event.body.type === 'QUIT' || has('answer', 'watched'))
@@ -66,26 +76,27 @@ const talkOf = runIndex(
   },
 );
 
-function ofKubectl(history: History, step: number): Typed[] {
+function getKubectlEntries(history: History, step: number): TranscriptEntry[] {
   const state = history.worldAt(step).entities.get('kubectl/kubectl')?.state;
-  const begun = new Map<unknown, SimEvent>();
-  for (const event of talkOf(history).events.kubectl)
+  const startEvents = new Map<unknown, SimEvent>();
+  for (const event of getConsoleEventIndex(history).events.kubectl)
     for (const { reason, data } of event.notes)
-      if (reason === 'typed') begun.set(data.number, event);
-  return ((state as KubectlState | undefined)?.commands ?? []).map((command): Typed => {
+      if (reason === 'typed') startEvents.set(data.number, event);
+  return ((state as KubectlState | undefined)?.commands ?? []).map((command): TranscriptEntry => {
     const { number, line, since, endedAt, output, failed, said, exit, hasChanged } = command;
-    const event = begun.get(number);
+    const event = startEvents.get(number);
     const body = event?.body as KubectlBody | undefined;
-    // The scenario's verbs do not tell their errors from the rest, and all write but the two that handle a file.
+    // Scenario actions do not separate errors from other output. All of them write to the cluster,
+    // except `save` and `edit`.
     const isWrite = !/^(save|edit)$/.test(command.order.verb) && endedAt !== null && !failed;
     return {
       event: event?.id ?? 0,
       since,
-      who: said === undefined ? 'scenario' : '',
+      source: said === undefined ? 'scenario' : '',
       member: '',
       line,
       stdin: body?.type === 'TYPE' ? (body.stdin ?? '') : '',
-      said: said ?? output.map((text) => ({ text: `${text}\n`, isError: failed })),
+      chunks: said ?? output.map((text) => ({ text: `${text}\n`, isError: failed })),
       isRunning: endedAt === null,
       isInterrupted: exit === 130,
       hasChanged: said === undefined ? isWrite : hasChanged === true,
@@ -93,83 +104,90 @@ function ofKubectl(history: History, step: number): Typed[] {
   });
 }
 
-/** Commands that ask for a change; a transaction does where the branch that it took has one. */
-const WRITES =
+/**
+ * Commands that request a change. A transaction counts only if the branch that it took has a write.
+ */
+const WRITE_COMMANDS =
   /^(put|del|compact|defrag|lock|elect (?!--listen)|move-leader|lease (grant|revoke|keep-alive)|member (add|remove|promote)|alarm disarm|snapshot restore|auth (en|dis)able|(user|role) (add|delete|grant|revoke))/;
 
 function hasWritten(label: string, text: string): boolean {
   if (label.startsWith('txn')) return /^(OK|[1-9]\d*)$/m.test(text);
-  return WRITES.test(label) && !(label.startsWith('del') && text === '0');
+  return WRITE_COMMANDS.test(label) && !(label.startsWith('del') && text === '0');
 }
 
-interface Process {
+interface EtcdctlProcess {
   readonly client: string;
-  /** By which its client knows it, and what its answers are called. */
+  /** The client's number for the process. `label` identifies its responses. */
   readonly number: number;
   readonly label: string;
-  readonly typed: { -readonly [K in keyof Typed]: Typed[K] } & { said: Said[] };
+  readonly entry: { -readonly [K in keyof TranscriptEntry]: TranscriptEntry[K] } & {
+    chunks: OutputChunk[];
+  };
 }
 
-function ofEtcdctl(history: History, step: number): Typed[] {
-  const { events, numbers } = talkOf(history);
-  const stateOf = (client: string, at: number) =>
+function getEtcdctlEntries(history: History, step: number): TranscriptEntry[] {
+  const { events, numbers } = getConsoleEventIndex(history);
+  const getClientState = (client: string, at: number) =>
     history.worldAt(at).entities.get(client)?.state as ClientState;
-  const all: Process[] = [];
+  const processes: EtcdctlProcess[] = [];
   for (const event of events.etcdctl) {
     if (event.id >= step) break;
     const [client, body] = [event.to, event.body as ClientBody];
     if (body.type === 'ETCDCTL') {
-      const number = numbers.get(event.id) ?? stateOf(client, event.id).sent + 1;
+      const number = numbers.get(event.id) ?? getClientState(client, event.id).sent + 1;
       numbers.set(event.id, number);
-      all.push(processOf(event, body, number));
+      processes.push(createProcess(event, body, number));
     }
     if (body.type === 'QUIT' && body.signal === 'INT') {
-      const before = stateOf(client, event.id);
-      for (const one of all)
-        if (one.client === client && isRunning(one, before)) one.typed.isInterrupted = true;
+      const before = getClientState(client, event.id);
+      for (const item of processes)
+        if (item.client === client && isRunning(item, before)) item.entry.isInterrupted = true;
     }
     for (const { reason, data } of event.notes) {
-      const last = (fits: (one: Process) => boolean) =>
-        all.findLast((one) => one.client === client && fits(one));
+      const findLastProcess = (matches: (item: EtcdctlProcess) => boolean) =>
+        processes.findLast((item) => item.client === client && matches(item));
       if (reason === 'watched') {
-        const text = data.error ? `${data.error}\n` : heardIn(body as WatchResponseBody);
-        const watch = last(({ number }) => number === data.watch);
-        watch?.typed.said.push({ text, isError: data.error !== '' });
+        const text = data.error ? `${data.error}\n` : formatWatchEvents(body as WatchResponseBody);
+        const watch = findLastProcess(({ number }) => number === data.watch);
+        watch?.entry.chunks.push({ text, isError: data.error !== '' });
       }
       if (reason !== 'answer') continue;
-      const isNamed = ({ label }: Process) => label === data.label;
-      // One that goes on has more to say later.
-      const asker =
-        last((one) => isNamed(one) && one.typed.since === data.sentAt) ??
-        (data.sentAt === event.at ? last(isNamed) : undefined);
-      if (asker === undefined) continue;
+      const isNamed = ({ label }: EtcdctlProcess) => label === data.label;
+      // A long-running command produces more output later.
+      const requester =
+        findLastProcess((item) => isNamed(item) && item.entry.since === data.sentAt) ??
+        (data.sentAt === event.at ? findLastProcess(isNamed) : undefined);
+      if (requester === undefined) continue;
       const [text, isError] = [String(data.text), data.outcome !== 'ok'];
-      if (text !== '') asker.typed.said.push({ text: text.replace(/\n?$/, '\n'), isError });
-      asker.typed.hasChanged ||= !isError && hasWritten(asker.label, text);
+      if (text !== '') requester.entry.chunks.push({ text: text.replace(/\n?$/, '\n'), isError });
+      requester.entry.hasChanged ||= !isError && hasWritten(requester.label, text);
     }
   }
-  return all.map((one) => ({ ...one.typed, isRunning: isRunning(one, stateOf(one.client, step)) }));
+  return processes.map((item) => ({
+    ...item.entry,
+    isRunning: isRunning(item, getClientState(item.client, step)),
+  }));
 }
 
-function processOf(
+function createProcess(
   { id, at, to }: SimEvent,
   { command, member }: Extract<ClientBody, { type: 'ETCDCTL' }>,
   number: number,
-): Process {
+): EtcdctlProcess {
   const call = parseCtl(command);
   const name = to.slice('client/'.length);
   return {
     client: to,
     number,
-    label: isProblem(call) ? '' : labelOfCall(call),
-    typed: {
+    label: isCtlProblem(call) ? '' : formatCtlCall(call),
+    entry: {
       event: id,
       since: at,
-      who: name === HAND ? '' : name,
+      source: name === VIEWER_CLIENT ? '' : name,
       member,
       line: /^etcd[cu]tl /.test(command) ? command : `etcdctl ${command}`,
       stdin: '',
-      said: [],
+      chunks: [],
       isRunning: true,
       isInterrupted: false,
       hasChanged: false,
@@ -178,22 +196,22 @@ function processOf(
 }
 
 function isRunning(
-  { number, label, typed }: Process,
+  { number, label, entry }: EtcdctlProcess,
   { commands, watches, keepAlives }: ClientState,
 ): boolean {
   if (label.startsWith('lease keep-alive'))
     return (
-      !typed.isInterrupted &&
+      !entry.isInterrupted &&
       keepAlives.some(({ lease }) => lease === Number.parseInt(label.slice(17), 16))
     );
   return (
-    commands.some((one) => one.number === number) ||
-    watches.some((one) => one.number === number && one.state !== 'canceled')
+    commands.some((item) => item.number === number) ||
+    watches.some((item) => item.number === number && item.state !== 'canceled')
   );
 }
 
-/** As etcdctl prints a watch (printer_simple.go, Watch). */
-function heardIn({ events }: WatchResponseBody): string {
+/** Formats events as etcdctl prints a watch (printer_simple.go, Watch). */
+function formatWatchEvents({ events }: WatchResponseBody): string {
   return events
     .flatMap(({ type, kv, prevKv }) => [
       type,

@@ -1,25 +1,25 @@
 import type {
-  ChainView,
+  CausalChainView,
   ChartView,
   EventView,
-  Refused,
+  RefusedInput,
   TimelineView,
 } from '../components/contract';
 import type { Explanation } from '../components/explanation';
-import type { Explained, Questions } from '../components/list';
+import type { AnyExplanation, QueryMap } from '../components/list';
 import type { FlightView } from '../components/network/types';
 import type { ViewObject } from '../components/viewObject';
 import type { Note } from '../kernel/types';
 import type { Finding } from '../scenario/findings';
 import type { RunInput, UserAction } from '../scenario/types';
-import type { Excess, Setting } from './bounds';
+import type { LimitReport, PeriodicSetting } from './bounds';
 import type { Change } from './patch';
 
-/** The player's contract: the same in-process and in a worker. */
+/** The `Player` interface and its data types, shared by the in-process and worker players. */
 
-export type { Change, Excess, Setting };
+export type { Change, LimitReport, PeriodicSetting };
 
-/** What changed since the frame before; the first frame of a run changes everything. */
+/** The changes since the previous frame. A run's first frame contains everything. */
 export interface Frame {
   /** Cursor: virtual time in microseconds and number of events delivered so far. */
   readonly at: number;
@@ -31,26 +31,26 @@ export interface Frame {
   readonly complete: boolean;
   /** The newest event at or before the cursor; null before the first. */
   readonly event: EventView | null;
-  /** Set when an assertion or a bound stopped the run; the run ends at the last good event. */
-  readonly failure: Failure | null;
+  /** Set if an assertion or a limit stopped the run. The run ends at the last good event. */
+  readonly failure: RunFailure | null;
 }
 
-export interface Failure {
+export interface RunFailure {
   readonly message: string;
   readonly event: EventView | null;
   readonly at: number;
-  /** Set when the run was too large, with what made it so; null = an assertion was broken. */
-  readonly excess: Excess | null;
+  /** Why the run was too large; null if an assertion failed. */
+  readonly excess: LimitReport | null;
 }
 
 export type SeekTarget =
-  /** Of events that happen at once, `step` tells behind which one. */
+  /** Among simultaneous events, `step` selects the exact position. */
   | { readonly at: number; readonly step?: number }
   | { readonly step: number }
-  /** The stop of a lesson's step, counted from 0, and the frame that the scenario opens with. */
+  /** The stop of a zero-based lesson step, or the frame that the scenario opens with. */
   | { readonly lessonStep: number }
   | 'poster'
-  /** Next or previous visible event, resp. raw event. */
+  /** The next or previous visible event, or raw event. */
   | 'next'
   | 'previous'
   | 'nextRaw'
@@ -60,14 +60,14 @@ export type SeekTarget =
   | 'end';
 
 /**
- * Further by so many milliseconds on screen at the pace of events, but not past a time. Messages are then where the eye
- * has come with them; `here` shows the same instant as it is.
+ * Advances by `watch` screen milliseconds at event pace, but not past virtual time `until`.
+ * Messages are drawn at their paced positions; seeking to `here` shows their true positions.
  */
-export interface Watched {
+export interface PacedAdvance {
   readonly watch: number;
   readonly until: number;
 }
-export type Move = SeekTarget | Watched;
+export type CursorMove = SeekTarget | PacedAdvance;
 
 /** Values of the lesson's named facts, e.g. `{ wait: { kind: 'duration', micros: 1088000 } }`. */
 export type FactValue =
@@ -83,102 +83,113 @@ export interface ResolvedStep {
   readonly at: number | null;
   readonly step: number | null;
   readonly facts: Readonly<Record<string, FactValue>>;
-  /** Where the run shows the answer to the step's question, in microseconds; null = no place of its own. */
+  /**
+   * When the run reveals the answer to the step's question, in microseconds; null if there is no
+   * separate moment.
+   */
   readonly reveal: number | null;
-  /** The run has not been computed far enough to tell. */
+  /** The run has not been computed far enough yet. */
   readonly isPending?: true;
 }
 
-/** A run as far as it has been computed. What has been computed once does not change any more. */
+/** The computed part of a run. Computed results never change. */
 export interface RunView {
   /** Everything up to this virtual time is known. */
   readonly computedUntil: number;
   /** The run and its branches have been computed to their ends. */
   readonly isComplete: boolean;
   readonly end: Frame['end'];
-  readonly failure: Failure | null;
-  /** Of every branch, by name. */
+  readonly failure: RunFailure | null;
+  /** The timeline of each branch, by name. */
   readonly timelines: Readonly<Record<string, TimelineView>>;
   readonly lesson: Queries['lesson']['answer'];
-  /** Where the run meets the conditions to pause at. */
-  readonly hits: readonly BreakHit[];
-  /** What the run has not taken of its document; absent = it has taken everything. */
-  readonly refused?: readonly Refused[];
+  /** The points where the run meets a breakpoint condition. */
+  readonly breakpoints: readonly BreakHit[];
+  /** The parts of the scenario that the run refused. Absent if there are none. */
+  readonly refused?: readonly RefusedInput[];
 }
 
-/** How a run is opened. */
-export interface Opening {
-  /** Where to stand. */
+export interface OpenOptions {
+  /** The initial cursor position. */
   readonly at: SeekTarget;
-  /** Name of the branch that the input is. */
+  /** The name of the branch that the input describes. */
   readonly branch: string;
-  /** What was done in the other branches, by name. */
-  readonly others: Readonly<Record<string, readonly UserAction[]>>;
+  /** The actions of the other branches, by name. */
+  readonly otherBranches: Readonly<Record<string, readonly UserAction[]>>;
   readonly breaks: readonly BreakSpec[];
-  /** Answers when the moment wanted stands, however long that takes. */
-  readonly isPatient?: true;
+  /** Resolve only once the target is reached, however long that takes. */
+  readonly waitForTarget?: true;
 }
 
-/** The first frame of a run, and what is known of it then. */
-export interface Opened {
+/** A run's first frame, and what is known of the run at that point. */
+export interface OpenResult {
   readonly frame: Frame;
   readonly run: RunView;
-  /** The run has to be computed further to stand where it was wanted; the frame is that of its start. */
+  /** The target has not been computed yet, so the frame shows the start of the run. */
   readonly isEarly: boolean;
 }
 
-/** Hears what happens to a run after it was opened, until another one is. */
-export interface Listener {
-  /** More of it has been computed. */
-  onGrown(run: RunView): void;
-  /** The worker was replaced; this is what it shows now, at the same place. */
+/** Receives updates about an open run until another run is opened. */
+export interface PlayerListener {
+  /** More of the run has been computed. */
+  onProgress(run: RunView): void;
+  /** The worker was replaced. `frame` is the new worker's frame at the same position. */
   onRestarted(frame: Frame): void;
-  /** The run was shown by its head start, and then no player could open it. */
+  /** The run was shown from its precomputed head start, but then no player could open it. */
   onFailed?(error: unknown): void;
 }
 
-/** What a step of a lesson shows, all at once: it is played without asking the run again. */
-export interface Scene {
-  /** The instants that matter, ascending, from where the step begins to where it ends. */
+/** Everything that a lesson step shows, so that it can be played without querying the run again. */
+export interface LessonScene {
+  /** The significant instants from the start to the end of the step, in ascending order. */
   readonly points: readonly ScenePoint[];
   readonly flights: readonly SceneFlight[];
-  /** For each clause of the sentence the point at which it becomes true. */
+  /** For each clause of the step's sentence, the point at which it becomes true. */
   readonly clauses: readonly number[];
-  /** When the run reached the clauses' moments, in microseconds; null = it did not, or there is none to wait for. */
+  /**
+   * When the run reached each clause's moment, in microseconds; null if it did not or the clause
+   * has none.
+   */
   readonly moments: readonly (number | null)[];
-  /** Microseconds on screen for the longest silence; null = it is folded. */
+  /** Screen microseconds for the longest idle period; null if it is collapsed. */
   readonly wait: number | null;
-  /** Microseconds on screen that everything takes together at least; null = as long as each thing needs. */
-  readonly lasts: number | null;
-  /** Points that the picture glides to, each from the one before it; absent = its figure does not glide. */
+  /** Minimum total screen time in microseconds; null for no minimum. */
+  readonly minDuration: number | null;
+  /**
+   * The points that the figure animates to from the previous point. Absent if the figure is not
+   * animated.
+   */
   readonly glides?: readonly number[];
 }
 export interface ScenePoint {
   readonly at: number;
-  /** Events delivered by then. */
+  /** Number of events delivered so far. */
   readonly step: number;
-  /** The first point has everything but messages, each other one what is different. */
+  /** The first point has all objects except messages; later points have only the changes. */
   readonly changed: readonly Change[];
 }
-/** A message, and the part of its way that this step shows. */
+/** A message, and the part of its path that this step shows. */
 export interface SceneFlight {
   readonly view: FlightView;
-  /** Points between which it flies. */
+  /** Indexes of the points between which it travels. */
   readonly start: number;
   readonly end: number;
-  /** Shares of its way, 0 to 1: where it is at `start`, and how far it comes. */
-  readonly left: number;
-  readonly reached: number;
+  /** Fractions of the message's path, from 0 to 1, at `start` and at `end`. */
+  readonly startFraction: number;
+  readonly endFraction: number;
 }
 
-/** One way in which a lesson's run goes on from an instant, and how things stand at its end. */
-export interface Future {
-  readonly scene: Scene;
-  /** What the scenario's timeline does meanwhile. */
-  readonly deeds: readonly UserAction['action'][];
-  /** Microseconds until the timeline heals the network; null = it does not. */
-  readonly healed: number | null;
-  /** Who takes itself for the leader; `after` = microseconds until it was elected, null = it led before. */
+/** One way that a lesson's run continues from an instant, and the state at its end. */
+export interface WhatIfOutcome {
+  readonly scene: LessonScene;
+  /** The scenario's timeline actions during this period. */
+  readonly actions: readonly UserAction['action'][];
+  /** Microseconds until the timeline heals the network; null if it does not. */
+  readonly healedAfter: number | null;
+  /**
+   * The members that believe they lead. `after` is the microseconds until the election; null if it
+   * already led.
+   */
   readonly leaders: readonly {
     readonly name: string;
     readonly after: number | null;
@@ -186,16 +197,19 @@ export interface Future {
   }[];
   /** Whether a majority of the voters runs on one side of the network. */
   readonly hasMajority: boolean;
-  /** The newest requests of the clients that the lesson draws, oldest first, and how many of all got “ok”. */
+  /**
+   * The latest requests of the clients that the lesson draws, oldest first. `requestCounts` counts
+   * all requests and the successful ones.
+   */
   readonly requests: readonly {
     readonly label: string;
     readonly outcome: 'waiting' | 'ok' | 'failed' | 'unknown';
   }[];
-  readonly answered: { readonly ok: number; readonly all: number };
+  readonly requestCounts: { readonly ok: number; readonly all: number };
   readonly pods: { readonly ready: number; readonly all: number };
 }
 
-/** What the run answers to a lesson's question, with the numbers that explain it. */
+/** The run's answer to a lesson question, with the facts that explain it. */
 export type QuestionAnswer = { readonly facts: Readonly<Record<string, FactValue>> } & (
   | { readonly kind: 'choice'; readonly option: number }
   | { readonly kind: 'entity'; readonly entity: string }
@@ -208,17 +222,19 @@ export type QuestionAnswer = { readonly facts: Readonly<Record<string, FactValue
     }
 );
 
-/** `isMeant` = the format allows it, and it may be on purpose: only its author is told. */
-export type LessonDoubt = Finding & { readonly isMeant?: true };
+/**
+ * `mayBeIntentional` marks something that the format allows; only the lesson's author is warned.
+ */
+export type LessonWarning = Finding & { readonly mayBeIntentional?: true };
 
-/** "Pause when …": what playing may stop at. */
+/** A "Pause when …" breakpoint condition. */
 export type BreakSpec =
   | { readonly kind: 'leader' }
   | { readonly kind: 'commit' }
-  /** A client's request did not end well. */
+  /** A client's request did not succeed. */
   | { readonly kind: 'failed' }
   | { readonly kind: 'invariant' }
-  /** A member takes a state of its chart. */
+  /** A member enters a statechart state. */
   | { readonly kind: 'state'; readonly entity: string; readonly state: string };
 
 export interface BreakHit {
@@ -228,60 +244,66 @@ export interface BreakHit {
   readonly label: string;
 }
 
-/** Another branch of the same scenario and seed, by what was done in it; absent = the one on the stage. */
-interface OfBranch {
+/**
+ * Selects another branch of the same scenario and seed by its actions. The default is the active
+ * branch.
+ */
+interface BranchSelector {
   readonly actions?: readonly UserAction[];
 }
 
-/** Why something happened of which no component has more to say. */
-export type Arrived = Explanation<
+/** The generic explanation of an event that no component explains. */
+export type DeliveryExplanation = Explanation<
   'action' | 'droppedCut' | 'droppedLoss' | 'droppedStopped' | 'message' | 'timer',
   never
 >;
 
-/** Another branch of the same run, and when; absent = the one on the stage, at the cursor. */
-export interface Elsewhere {
+/** Selects another branch and a time. The default is the active branch at the cursor. */
+export interface ComparisonTarget {
   readonly beside?: { readonly actions: readonly UserAction[]; readonly at: number };
 }
 
-/** What components answer, each in the `inquiries.ts` of its folder. */
-type OfComponents = {
-  readonly [Q in keyof Questions]: {
-    ask: Questions[Q]['ask'] & Elsewhere;
-    answer: Questions[Q]['answer'];
+/** The queries that components handle. */
+type ComponentQueries = {
+  readonly [Q in keyof QueryMap]: {
+    ask: QueryMap[Q]['ask'] & ComparisonTarget;
+    answer: QueryMap[Q]['answer'];
   };
 };
 
-export type Tool = 'kubectl' | 'etcdctl';
+export type ConsoleTool = 'kubectl' | 'etcdctl';
 
 /** A command in the console's transcript. */
-export interface Typed {
-  /** At which it began. */
+export interface TranscriptEntry {
+  /** The event at which the command started. */
   readonly event: number;
   readonly since: number;
-  /** A client's name, or `scenario` for a verb of kubectl; '' = it is a line of the console. */
-  readonly who: string;
-  /** That etcdctl talks to; '' = it is kubectl. */
+  /** A client's name, `scenario` for a scenario's kubectl action, or '' for a console line. */
+  readonly source: string;
+  /** The member that etcdctl talks to; '' for kubectl. */
   readonly member: string;
   readonly line: string;
   readonly stdin: string;
-  readonly said: readonly { readonly text: string; readonly isError: boolean }[];
+  readonly chunks: readonly { readonly text: string; readonly isError: boolean }[];
   readonly isRunning: boolean;
   readonly isInterrupted: boolean;
   readonly hasChanged: boolean;
 }
 
-export interface Queries extends OfComponents {
+export interface Queries extends ComponentQueries {
   /** The commands of a tool up to the cursor. */
-  transcript: { ask: { readonly tool: Tool }; answer: readonly Typed[] };
-  /** When the console's newest command at the cursor ends; null = not within so long after it began. */
-  ending: { ask: { readonly tool: Tool; readonly within: number }; answer: number | null };
-  /** What may stand for the last word of a line that is being typed. */
-  completions: { ask: { readonly tool: Tool; readonly before: string }; answer: readonly string[] };
-  timeline: { ask: OfBranch; answer: TimelineView };
-  /** Every object of a branch at a time; for looking at two branches side by side. */
+  transcript: { ask: { readonly tool: ConsoleTool }; answer: readonly TranscriptEntry[] };
+  /** When the console's latest command ends; null if it runs longer than `within`. */
+  ending: { ask: { readonly tool: ConsoleTool; readonly within: number }; answer: number | null };
+  /** Completions for the last word of a console line. */
+  completions: {
+    ask: { readonly tool: ConsoleTool; readonly before: string };
+    answer: readonly string[];
+  };
+  timeline: { ask: BranchSelector; answer: TimelineView };
+  /** All objects of a branch at a time, for comparing two branches side by side. */
   view: {
-    ask: OfBranch & { readonly at: number };
+    ask: BranchSelector & { readonly at: number };
     answer: {
       readonly at: number;
       readonly step: number;
@@ -289,43 +311,50 @@ export interface Queries extends OfComponents {
       readonly objects: readonly (readonly [string, ViewObject])[];
     };
   };
-  /** Where the run on the stage and another branch first differ, apart from what was done in them. */
+  /** The first difference between the active branch and another, ignoring their actions. */
   diverge: {
     ask: { readonly actions: readonly UserAction[] };
     answer: { readonly here: EventView | null; readonly there: EventView | null } | null;
   };
-  /** What the scenario does in the run itself and never in the branch on the stage, where its condition is not met. */
+  /** Conditional scenario actions that fire in the original run but never in the active branch. */
   missed: { ask: Record<string, never>; answer: readonly UserAction['action'][] };
   /** Causes and effects of an event, or of the event that a log entry stands for at the cursor. */
-  chain: { ask: { readonly selection: string }; answer: ChainView | null };
-  /** Why what is selected is as it is, or why not; `leader` asks about the leadership. */
-  explain: { ask: { readonly selection: string }; answer: Explained | Arrived | null };
+  chain: { ask: { readonly selection: string }; answer: CausalChainView | null };
+  /** Explains the state of the selection; `leader` selects the leadership. */
+  explain: {
+    ask: { readonly selection: string };
+    answer: AnyExplanation | DeliveryExplanation | null;
+  };
   /** The statechart of an entity at the cursor. */
   chart: { ask: { readonly entity: string }; answer: ChartView | null };
-  /** Everything that was noted for a reason, as far as the run has been computed: the past of a component in its own words. */
+  /** All notes with a given reason in the computed part of the run. */
   notes: {
-    ask: OfBranch & { readonly reason: string };
+    ask: BranchSelector & { readonly reason: string };
     answer: readonly (Pick<Note, 'about' | 'data'> & {
       readonly event: number;
       readonly at: number;
     })[];
   };
-  /** The object as it was before the newest event; null when it was not there. */
+  /** An object as it was before the latest event; null if it did not exist. */
   before: { ask: { readonly entity: string }; answer: ViewObject | null };
-  /** Where the run meets "pause when" conditions; `isSet` = it is to tell of these from now on, as it grows. */
+  /**
+   * Finds where the run meets breakpoint conditions. With `isSet`, they are also reported from now
+   * on as the run grows.
+   */
   breaks: {
     ask: { readonly specs: readonly BreakSpec[]; readonly isSet?: true };
     answer: readonly BreakHit[];
   };
-  /** What the run answers to the question of a lesson's step (counted from 0). */
+  /** The run's answer to the question of a zero-based lesson step. */
   answer: { ask: { readonly step: number }; answer: QuestionAnswer | null };
-  /** What is amiss with the lesson's questions and clauses; to be asked of a complete run. */
-  doubts: { ask: Record<never, never>; answer: readonly LessonDoubt[] };
-  /** What a step of the lesson (counted from 0) shows; null = it is told without a scene, or its moments never came. */
-  scene: { ask: { readonly step: number }; answer: Scene | null };
+  /** Warnings about the lesson's questions and clauses. Requires a complete run. */
+  doubts: { ask: Record<never, never>; answer: readonly LessonWarning[] };
+  /** The scene of a zero-based lesson step; null if it has none or its moments never occurred. */
+  scene: { ask: { readonly step: number }; answer: LessonScene | null };
   /**
-   * What follows if a member of etcd is killed at an instant, and what follows in the lesson. Neither is shown beyond the
-   * `question` of that step (counted from 0; null = none is to be spared); `isHeld` = the branch ends early for it.
+   * Compares killing an etcd member at an instant with how the lesson continues. Neither is shown
+   * past the zero-based step `question` (null for no limit), so as not to reveal its answer.
+   * `isHeld` means the branch was cut short for that reason.
    */
   whatIf: {
     ask: {
@@ -334,42 +363,54 @@ export interface Queries extends OfComponents {
       readonly member: string;
       readonly question: number | null;
     };
-    answer: { readonly stopped: Future; readonly lesson: Future; readonly isHeld: boolean };
+    answer: {
+      readonly stopped: WhatIfOutcome;
+      readonly lesson: WhatIfOutcome;
+      readonly isHeld: boolean;
+    };
   };
-  /** The same for the deed with this index of the lesson's closing, from its `at` until `after`. */
-  tried: { ask: { readonly deed: number }; answer: Queries['whatIf']['answer'] };
-  /** What a figure draws at the cursor besides the objects of the frame, by keys. */
+  /**
+   * Like `whatIf`, for the action at this index of the lesson's summary, from its `at` until
+   * `after`.
+   */
+  tried: { ask: { readonly actionIndex: number }; answer: Queries['whatIf']['answer'] };
+  /** The extra view objects that a figure draws at the cursor, by key. */
   scenery: {
-    ask: { readonly figure: string } & Elsewhere;
+    ask: { readonly figure: string } & ComparisonTarget;
     answer: readonly (readonly [string, ViewObject])[];
   };
-  /** The way here in short: two characters for each 24th of the events up to the cursor; '' in a long run. */
+  /**
+   * Trace checksums: two characters for each 24th of the events up to the cursor; '' in a long run.
+   */
   way: { ask: Record<never, never>; answer: { readonly way: string } };
-  /** Where this replay leaves a way recorded elsewhere; null = it does not. */
+  /**
+   * The time range in which this replay diverges from checksums recorded elsewhere; null if it does
+   * not.
+   */
   departs: {
     ask: { readonly way: string };
     answer: { readonly from: number; readonly to: number } | null;
   };
-  /** Stops and facts of the lesson, and the poster's cursor, computed by the run. */
+  /** The lesson's resolved stops and facts, and the poster's cursor. */
   lesson: {
     ask: Record<never, never>;
     answer: {
       steps: readonly ResolvedStep[];
-      /** null = it has not been computed so far. */
+      /** Null until the run has been computed that far. */
       poster: { at: number; step: number } | null;
-      /** What the lesson's end names; absent until the run is there. */
+      /** Facts for the lesson's summary; absent until the run gets there. */
       closing?: ResolvedStep['facts'];
     };
   };
   fingerprint: { ask: Record<never, never>; answer: { fingerprint: string } };
   /** Checks a link's claim against the run at the cursor. */
   proof: { ask: ProofClaim; answer: ProofResult };
-  /** Verbatim body of one event and its reasons. */
+  /** The verbatim body and notes of one event. */
   event: {
     ask: { id: number };
     answer: {
       event: EventView;
-      /** Its direct causes, ascending; a timeline may leave some of them out. */
+      /** The event's direct causes, in ascending order. The timeline may omit some of them. */
       causes: readonly EventView[];
       body: unknown;
       notes: readonly unknown[];
@@ -380,7 +421,10 @@ export interface Queries extends OfComponents {
     ask: { entity: string };
     answer: { value: unknown; context: unknown } | null;
   };
-  /** A portion of the trace, as `npm run sim -- --trace` writes it; `next` = where the next one begins. */
+  /**
+   * A chunk of the trace, as `npm run sim -- --trace` writes it. `next` is where the next chunk
+   * starts.
+   */
   trace: {
     ask: { from: number };
     answer: { lines: string; next: number; events: number };
@@ -394,19 +438,19 @@ export type QueryName = keyof Queries;
 
 export interface Player {
   /**
-   * Opens a run: answers as soon as the moment wanted stands, or what there is when that takes long, and computes the
-   * rest while it is looked at.
+   * Opens a run. Resolves once the target is reached, or earlier with a partial result if that
+   * takes long, and computes the rest in the background.
    */
-  open(input: RunInput, opening: Opening, listener: Listener): Promise<Opened>;
+  open(input: RunInput, options: OpenOptions, listener: PlayerListener): Promise<OpenResult>;
   /**
-   * `within` = virtual time that is not passed, because a question stands there. Nothing is shown that has not been
-   * computed.
+   * `within` is a virtual time not to pass, because a lesson question is there. The cursor never
+   * passes the computed part.
    */
-  seek(to: Move, within?: number): Promise<Frame>;
-  /** A question about the whole run is answered when the whole run is there. */
-  query<Q extends QueryName>(name: Q, ask: Queries[Q]['ask']): Promise<Queries[Q]['answer']>;
-  /** A run that was opened with `now` has gone on: what has been done to it since, and how far it has come. */
-  follow(done: readonly UserAction[], now: number): Promise<void>;
+  seek(to: CursorMove, within?: number): Promise<Frame>;
+  /** A query about the whole run resolves once the run is complete. */
+  query<Q extends QueryName>(name: Q, request: Queries[Q]['ask']): Promise<Queries[Q]['answer']>;
+  /** Extends a live run (one opened with `now`) with its new actions and its current time. */
+  follow(actions: readonly UserAction[], now: number): Promise<void>;
   /** Ends all work and frees the worker. */
   close(): void;
 }

@@ -1,31 +1,36 @@
-import { verbOf } from '../actions/registry';
-import type { ActionBody, Described, EventView } from '../components/contract';
-import { kindOf } from '../components/machines';
-import { seenOf } from '../components/observe';
+import { getActionDefinition } from '../actions/registry';
+import type { ActionBody, EventDescription, EventView } from '../components/contract';
+import { getEntityKind } from '../components/machines';
+import { getObserver } from '../components/observe';
 import type { ScriptBody } from '../kernel/script';
 import type { SimEvent } from '../kernel/types';
 
-/** An event of the trace in the words of the timeline. */
-export function viewEvent(event: SimEvent): EventView {
+/** Describes a trace event for the timeline. */
+export function toEventView(event: SimEvent): EventView {
   return {
     id: event.id,
     at: event.at,
-    entities: [...new Set([event.to, event.from].filter(isShown))],
+    entities: [...new Set([event.to, event.from].filter(isClusterEntity))],
     causes: event.causes,
     ...(event.body.type === 'script'
       ? describeScript(event)
-      : seenOf(kindOf(event.to)).describe(event)),
+      : getObserver(getEntityKind(event.to)).describe(event)),
   };
 }
 
-/** The hand that acts on the run is no part of the cluster. */
-const isShown = (id: string) => id.includes('/') && !id.startsWith('you/');
+/** The pseudo-entity `you`, which performs actions, is not part of the cluster. */
+const isClusterEntity = (id: string) => id.includes('/') && !id.startsWith('you/');
 
-/** A verb of the timeline, or a moment that has come. */
-function describeScript({ body }: SimEvent): Described {
+/** Describes a scripted action, or a named moment that was reached. */
+function describeScript({ body }: SimEvent): EventDescription {
   const { action } = body as ScriptBody;
   if (action.type !== 'action')
     return { lane: 'you', shape: 'user', label: 'moment', visible: true };
-  const done = (action as ActionBody).action;
-  return { lane: 'you', shape: 'user', label: verbOf(done).label(done), visible: true };
+  const scriptedAction = (action as ActionBody).action;
+  return {
+    lane: 'you',
+    shape: 'user',
+    label: getActionDefinition(scriptedAction).label(scriptedAction),
+    visible: true,
+  };
 }

@@ -6,7 +6,7 @@ import type { History } from './history';
  * at the right 24th with a probability of 4095 in 4096.
  */
 
-const SAMPLES = 24;
+const CHECKSUM_SAMPLES = 24;
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 
 /** Returns the number of events in base 36, `~`, and 48 characters of samples. */
@@ -24,12 +24,12 @@ export function findDeparture(
   const step = Number.parseInt(match[1] ?? '0', 36);
   const samples = match[2] ?? '';
   const own = computeSamples(history, step);
-  for (let i = 0; i < SAMPLES; i += 1) {
+  for (let i = 0; i < CHECKSUM_SAMPLES; i += 1) {
     const isSame = own[i] === samples.slice(2 * i, 2 * i + 2);
     if (isSame && getSampleStep(step, i) <= history.length) continue;
     return {
-      from: history.timeOf(Math.min(getSampleStep(step, i - 1), history.length)),
-      to: history.timeOf(Math.min(getSampleStep(step, i), history.length)),
+      from: history.getTimeAtStep(Math.min(getSampleStep(step, i - 1), history.length)),
+      to: history.getTimeAtStep(Math.min(getSampleStep(step, i), history.length)),
     };
   }
   return null;
@@ -37,18 +37,18 @@ export function findDeparture(
 
 /** Number of events before sample `i`. */
 function getSampleStep(step: number, i: number): number {
-  return Math.round((step * (i + 1)) / SAMPLES);
+  return Math.round((step * (i + 1)) / CHECKSUM_SAMPLES);
 }
 
 function computeSamples(history: History, step: number): string[] {
   const samples: string[] = [];
   let hash = 0x811c9dc5;
   let next = 0;
-  for (let i = 0; i < SAMPLES; i += 1) {
+  for (let i = 0; i < CHECKSUM_SAMPLES; i += 1) {
     for (; next < getSampleStep(step, i); next += 1) {
       const event = history.event(next);
       if (event === undefined) break;
-      hash = mix(hash, `${event.at} ${event.kind} ${event.from} ${event.to} ${event.body.type}`);
+      hash = fnv1a(hash, `${event.at} ${event.kind} ${event.from} ${event.to} ${event.body.type}`);
     }
     const bits = (hash ^ (hash >>> 12) ^ (hash >>> 24)) & 0xfff;
     samples.push(`${ALPHABET[bits >>> 6]}${ALPHABET[bits & 63]}`);
@@ -56,8 +56,8 @@ function computeSamples(history: History, step: number): string[] {
   return samples;
 }
 
-/** FNV-1a, 32 bits: short, and the same everywhere. */
-function mix(start: number, text: string): number {
+/** 32-bit FNV-1a: short, and the same on every platform. */
+function fnv1a(start: number, text: string): number {
   let hash = start;
   for (let i = 0; i < text.length; i += 1) {
     hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);

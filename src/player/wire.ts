@@ -1,35 +1,40 @@
 /**
- * What travels between the page and the worker. Of what the other end has, only the changes are sent: a run that
- * plays sends sixty frames a second, and a branch shares its past with the run that it left.
+ * The message protocol between the page and the worker. Only changes are sent, because playback
+ * sends sixty frames a second and a branch shares its prefix with its parent.
  */
 
+/** A call from the page to the worker. */
+
 import type { RunInput, UserAction } from '../scenario/types';
-import type { Ask } from '../search/question';
-import { type Patch, patched, patchOf } from './patch';
-import type { Frame, Move, Opened, Opening, QueryName, RunView } from './types';
+import type { SearchRequest } from '../search/question';
+import { applyPatch, createPatch, type Patch } from './patch';
+import type { CursorMove, Frame, OpenOptions, OpenResult, QueryName, RunView } from './types';
 
-export type Call =
-  | { readonly call: 'open'; readonly input: RunInput; readonly opening: Opening }
-  | { readonly call: 'seek'; readonly to: Move; readonly within?: number }
-  | { readonly call: 'query'; readonly name: QueryName; readonly ask: unknown }
+export type WorkerCall =
+  | { readonly call: 'open'; readonly input: RunInput; readonly opening: OpenOptions }
+  | { readonly call: 'seek'; readonly to: CursorMove; readonly within?: number }
+  | { readonly call: 'query'; readonly name: QueryName; readonly request: unknown }
   | { readonly call: 'follow'; readonly done: readonly UserAction[]; readonly now: number }
-  /** Asks whether anybody is there. */
+  /** Checks that the worker is alive. */
   | { readonly call: 'ping' }
-  /** Computes what will probably be opened next. */
+  /** Precomputes the run that will probably be opened next. */
   | { readonly call: 'foresee'; readonly input: RunInput }
-  /** Of a worker that searches and plays nothing: one expedition, and what a question can name. */
-  | { readonly call: 'explore'; readonly ask: Ask; readonly expedition: number }
-  | { readonly call: 'paths'; readonly ask: Ask };
+  /**
+   * For a search worker, which plays nothing: run one batch, or list the paths that a goal can
+   * name.
+   */
+  | { readonly call: 'explore'; readonly request: SearchRequest; readonly batch: number }
+  | { readonly call: 'paths'; readonly request: SearchRequest };
 
-export type Request = Call & { readonly id: number };
+export type WorkerRequest = WorkerCall & { readonly id: number };
 
-export type Reply =
+export type WorkerReply =
   | { readonly id: number; readonly answer: unknown }
   | { readonly id: number; readonly error: string }
-  /** The run that was opened with this call has grown. */
+  /** More of the run opened by this call has been computed. */
   | { readonly id: number; readonly grown: WireRun };
 
-export type WireOpened = Omit<Opened, 'run'> & { readonly run: WireRun };
+export type WireOpenResult = Omit<OpenResult, 'run'> & { readonly run: WireRun };
 
 interface WireRun {
   /** Names of the branches, in order. */
@@ -37,40 +42,43 @@ interface WireRun {
   readonly patch: Patch | null;
 }
 
-/** A frame without what the store makes of the frame before. */
-export function lean(frame: Frame): Frame {
+/** Drops the values that the store can rebuild from the previous frame and a patch. */
+export function toWireFrame(frame: Frame): Frame {
   const changed = frame.changed.map((change) =>
     change.patch === undefined ? change : { key: change.key, patch: change.patch },
   );
   return { ...frame, changed };
 }
 
-/** The sending end. */
-export class Sender {
+/** Encodes each run view as a patch against the previous one. */
+export class RunViewEncoder {
   private sent: RunView | null = null;
 
   pack(run: RunView): WireRun {
     const names = Object.keys(run.timelines);
-    const patch = patchOf(baseOf(this.sent, names), run);
+    const patch = createPatch(getPatchBase(this.sent, names), run);
     this.sent = run;
     return { names, patch };
   }
 }
 
-/** The receiving end; it has to hear everything, in order. */
-export class Receiver {
-  private heard: RunView | null = null;
+/** Decodes run views. It must receive every one, in order. */
+export class RunViewDecoder {
+  private received: RunView | null = null;
 
   unpack({ names, patch }: WireRun): RunView {
-    const base = baseOf(this.heard, names);
-    // The sender has made the patch from the same base, and of a whole run where there is none.
-    this.heard = (patch === null ? base : patched(base, patch)) as RunView;
-    return this.heard;
+    const base = getPatchBase(this.received, names);
+    // The encoder used the same base, or sent the whole run if there was none.
+    this.received = (patch === null ? base : applyPatch(base, patch)) as RunView;
+    return this.received;
   }
 }
 
-/** What both ends know: a branch that is new to them begins like the one that was looked at. */
-function baseOf(run: RunView | null, names: readonly string[]): RunView | null {
+/**
+ * Returns the base that both ends agree on. A new branch's timeline starts from that of the viewed
+ * branch.
+ */
+function getPatchBase(run: RunView | null, names: readonly string[]): RunView | null {
   if (run === null) return null;
   const [shown] = Object.values(run.timelines);
   const timelines = names.flatMap((name) => {
@@ -80,8 +88,11 @@ function baseOf(run: RunView | null, names: readonly string[]): RunView | null {
   return { ...run, timelines: Object.fromEntries(timelines) };
 }
 
-/** Fields of an answer that have `bytes` were packed for this one journey: they are handed over, not copied. */
-export function handedOver(answer: unknown): ArrayBuffer[] {
+/**
+ * Result fields with a `bytes` buffer were packed for this message only, so they are transferred
+ * instead of copied.
+ */
+export function getTransferables(answer: unknown): ArrayBuffer[] {
   if (typeof answer !== 'object' || answer === null || Array.isArray(answer)) return [];
   return Object.values(answer).flatMap((field) =>
     field?.bytes instanceof ArrayBuffer ? [field.bytes] : [],

@@ -1,61 +1,72 @@
-import { COMPONENTS, fetchAnswers } from '../components/list';
+import { COMPONENTS, loadQueryHandlersForCluster } from '../components/list';
 import type { ClusterSpec } from '../components/spec';
 import { History } from './history';
 import { InProcessPlayer } from './inProcess';
 import type { Queries, QueryName } from './types';
-import { handedOver, lean, type Reply, type Request, Sender, type WireOpened } from './wire';
+import {
+  getTransferables,
+  RunViewEncoder,
+  toWireFrame,
+  type WireOpenResult,
+  type WorkerReply,
+  type WorkerRequest,
+} from './wire';
 
-/** The worker's side: the reference player behind messages. */
+/** The worker entry point: exposes the in-process player through messages. */
 const player = new InProcessPlayer();
-const sender = new Sender();
+const encoder = new RunViewEncoder();
 
-// A worker that is silent for seconds counts as gone.
+// Sends a keepalive, because a worker that is silent for seconds is considered dead.
 History.onReplayed = () => reply({ id: -1, answer: null });
 
-// Whoever opens another scenario later may have no network by then.
-const ahead = setTimeout(() => void fetchAhead(), 3_000);
+// Prefetch early: the network may be gone by the time another scenario is opened.
+const prefetchTimer = setTimeout(() => void prefetchModules(), 3_000);
 
-addEventListener('message', (event: MessageEvent<Request>) => {
+addEventListener('message', (event: MessageEvent<WorkerRequest>) => {
   const id = event.data?.id;
-  answer(event.data).then(
+  handleRequest(event.data).then(
     (value) => reply({ id, answer: value }),
     (error: unknown) =>
       reply({ id, error: error instanceof Error ? error.message : String(error) }),
   );
 });
 
-async function answer(request: Request): Promise<unknown> {
+async function handleRequest(request: WorkerRequest): Promise<unknown> {
   switch (request.call) {
     case 'open': {
       const { id, input, opening } = request;
       const opened = await player.open(input, opening, {
-        onGrown: (run) => reply({ id, grown: sender.pack(run) }),
+        onProgress: (run) => reply({ id, grown: encoder.pack(run) }),
         onRestarted: () => {},
       });
       const { frame, run, isEarly } = opened;
-      return { frame: lean(frame), run: sender.pack(run), isEarly } satisfies WireOpened;
+      return {
+        frame: toWireFrame(frame),
+        run: encoder.pack(run),
+        isEarly,
+      } satisfies WireOpenResult;
     }
     case 'seek':
-      return lean(await player.seek(request.to, request.within));
+      return toWireFrame(await player.seek(request.to, request.within));
     case 'query':
-      // The page's side has checked that question and name belong together.
-      return player.query(request.name, request.ask as Queries[QueryName]['ask']);
+      // The page has already checked that the request matches the query name.
+      return player.query(request.name, request.request as Queries[QueryName]['ask']);
     case 'follow':
       return player.follow(request.done, request.now);
     case 'foresee':
-      // The first picture of a lesson that is watched is an inquiry.
+      // A lesson's first scene needs the lazily loaded queries.
       if (request.input.scenario.figure !== null)
-        void fetchInquiries(request.input.scenario.cluster);
-      return player.foresee(request.input);
+        void prefetchQueries(request.input.scenario.cluster);
+      return player.precompute(request.input);
     case 'explore':
-      // It opens no other scenario.
-      clearTimeout(ahead);
-      return (await import('./scouting')).scout(request.ask, request.expedition, (answer) =>
+      // A search worker never opens another scenario.
+      clearTimeout(prefetchTimer);
+      return (await import('./scouting')).runSearchBatch(request.request, request.batch, (answer) =>
         reply({ id: -1, answer }),
       );
     case 'paths':
-      clearTimeout(ahead);
-      return (await import('./scouting')).pathsOf(request.ask);
+      clearTimeout(prefetchTimer);
+      return (await import('./scouting')).listOutcomePaths(request.request);
     case 'ping':
       return null;
     default:
@@ -63,18 +74,19 @@ async function answer(request: Request): Promise<unknown> {
   }
 }
 
-function reply(message: Reply): void {
-  postMessage(message, { transfer: 'answer' in message ? handedOver(message.answer) : [] });
+function reply(message: WorkerReply): void {
+  postMessage(message, { transfer: 'answer' in message ? getTransferables(message.answer) : [] });
 }
 
-/** Fetches what other runs than this one need, so that they can be played without a network. */
-async function fetchAhead(): Promise<void> {
+/** Loads the modules that other runs need, so that they can be played offline. */
+async function prefetchModules(): Promise<void> {
   await Promise.allSettled([
-    // Each as for a run with a console and a request's body in YAML, whose readers come on demand.
-    ...COMPONENTS.map(async ({ part }) =>
-      (await part()).prepare?.(['application/yaml', 'etcdctl', { do: 'kubectl' }]),
+    // Prepare each module as for a run with a console and YAML request bodies, whose parsers load
+    // on demand.
+    ...COMPONENTS.map(async ({ loadModule }) =>
+      (await loadModule()).prepare?.(['application/yaml', 'etcdctl', { do: 'kubectl' }]),
     ),
-    fetchInquiries(),
+    prefetchQueries(),
     import('./transcript'),
     import('./completion'),
     import('./lessonDoubts'),
@@ -87,6 +99,10 @@ async function fetchAhead(): Promise<void> {
   ]);
 }
 
-async function fetchInquiries(cluster?: ClusterSpec): Promise<void> {
-  await Promise.allSettled([fetchAnswers(cluster), import('./inquiry'), import('./eventPace')]);
+async function prefetchQueries(cluster?: ClusterSpec): Promise<void> {
+  await Promise.allSettled([
+    loadQueryHandlersForCluster(cluster),
+    import('./inquiry'),
+    import('./eventPace'),
+  ]);
 }

@@ -1,96 +1,105 @@
+/** The player that forwards every call to a worker, and restarts the worker if it dies. */
+
 import type { RunInput, UserAction } from '../scenario/types';
 import type {
+  CursorMove,
   Frame,
-  Listener,
-  Move,
-  Opened,
-  Opening,
+  OpenOptions,
+  OpenResult,
   Player,
+  PlayerListener,
   Queries,
   QueryName,
   SeekTarget,
 } from './types';
-import { type Call, Receiver, type Reply, type Request, type WireOpened } from './wire';
+import {
+  RunViewDecoder,
+  type WireOpenResult,
+  type WorkerCall,
+  type WorkerReply,
+  type WorkerRequest,
+} from './wire';
 
-interface Waiting {
-  readonly call: Call;
+interface PendingCall {
+  readonly call: WorkerCall;
   readonly resolve: (answer: unknown) => void;
   readonly reject: (error: Error) => void;
 }
 
-/** The run that is looked at, and where: what a new worker has to be told. */
-interface Shown {
-  /** Of the call that opened it. */
+/** The open run, with what a replacement worker needs to reopen it. */
+interface OpenSession {
+  /** Id of the call that opened the run. */
   readonly id: number;
   readonly input: RunInput;
-  readonly opening: Opening;
-  readonly listener: Listener;
+  readonly opening: OpenOptions;
+  readonly listener: PlayerListener;
 }
 
-/** Milliseconds between two looks whether the worker has said something. */
-const LOOK = 500;
-/** Looks without a word after which it counts as gone: about three seconds. */
-const SILENT_MAX = 6;
-/** A worker that goes again and again at the same place is no accident. */
-const ATTEMPTS_MAX = 3;
+const WATCHDOG_INTERVAL_MS = 500;
+/**
+ * After this many checks without a message (about three seconds), the worker is considered dead.
+ */
+const MAX_SILENT_CHECKS = 6;
+/** A worker that dies repeatedly at the same point will not recover. */
+const MAX_RESTARTS = 3;
 
 /**
- * The page's side: the same interface, every call a message. A worker that ends or hangs is replaced by another one,
- * which is led to where the first one stood and then asked what that one has left unanswered.
+ * The page's side of the worker player: every call is a message. A worker that dies or hangs is
+ * replaced by a new one, which is restored to the same position and sent the unanswered calls.
  */
 class WorkerPlayer implements Player {
-  /** By number, in the order in which they were asked. */
-  private readonly waiting = new Map<number, Waiting>();
-  private calls = 0;
+  /** By call id, in the order they were made. */
+  private readonly pendingCalls = new Map<number, PendingCall>();
+  private nextCallId = 0;
   private worker: Worker;
-  private receiver = new Receiver();
-  private shown: Shown | null = null;
+  private decoder = new RunViewDecoder();
+  private session: OpenSession | null = null;
   private cursor: SeekTarget | null = null;
-  private isGrowing = false;
-  /** Call that opens a run: until it is answered, nothing else can be. */
-  private opens: number | null = null;
-  private silent = 0;
-  private attempts = 0;
-  private watch: ReturnType<typeof setInterval> | undefined;
+  private isComputing = false;
+  /** Id of the pending `open` call. No other call is sent until it is answered. */
+  private openCallId: number | null = null;
+  private silentChecks = 0;
+  private restarts = 0;
+  private watchdog: ReturnType<typeof setInterval> | undefined;
 
   constructor(private readonly create: () => Worker) {
-    this.worker = this.begin();
+    this.worker = this.startWorker();
   }
 
-  async open(input: RunInput, opening: Opening, listener: Listener): Promise<Opened> {
+  async open(input: RunInput, opening: OpenOptions, listener: PlayerListener): Promise<OpenResult> {
     this.cursor = null;
-    return this.begun({ input, opening, listener }, opening);
+    return this.openInWorker({ input, opening, listener }, opening);
   }
 
-  async seek(to: Move, within?: number): Promise<Frame> {
+  async seek(to: CursorMove, within?: number): Promise<Frame> {
     const call = { call: 'seek', to } as const;
-    const frame = await this.ask<Frame>(within === undefined ? call : { ...call, within });
+    const frame = await this.sendCall<Frame>(within === undefined ? call : { ...call, within });
     this.cursor = { at: frame.at, step: frame.step };
     return frame;
   }
 
   query<Q extends QueryName>(name: Q, ask: Queries[Q]['ask']): Promise<Queries[Q]['answer']> {
-    return this.ask({ call: 'query', name, ask });
+    return this.sendCall({ call: 'query', name, request: ask });
   }
 
   follow(done: readonly UserAction[], now: number): Promise<void> {
-    // A worker that takes this one's place has to know it, too.
-    if (this.shown !== null) this.shown = followed(this.shown, done, now);
-    return this.ask({ call: 'follow', done, now });
+    // A replacement worker needs these updates too.
+    if (this.session !== null) this.session = withLiveUpdate(this.session, done, now);
+    return this.sendCall({ call: 'follow', done, now });
   }
 
   close(): void {
-    clearInterval(this.watch);
+    clearInterval(this.watchdog);
     this.worker.terminate();
-    this.shown = null;
+    this.session = null;
     this.failAll('the player was closed');
   }
 
-  private begin(): Worker {
+  private startWorker(): Worker {
     const worker = this.create();
-    worker.onmessage = (event: MessageEvent<Reply>) => {
+    worker.onmessage = (event: MessageEvent<WorkerReply>) => {
       try {
-        this.hear(event.data);
+        this.onReply(event.data);
       } catch {
         this.restart('the simulation worker is garbled');
       }
@@ -102,151 +111,167 @@ class WorkerPlayer implements Player {
     return worker;
   }
 
-  /** Has the worker open a run; nothing else is asked of it before that is done. */
-  private async begun(shown: Omit<Shown, 'id'>, opening: Opening): Promise<Opened> {
-    const { input, listener } = shown;
-    const id = this.calls;
-    this.opens = id;
-    this.shown = { ...shown, id };
-    const { frame, run, isEarly } = await this.ask<WireOpened>({ call: 'open', input, opening });
-    const opened = { frame, run: this.receiver.unpack(run), isEarly };
-    if (listener === this.shown?.listener) {
-      this.isGrowing = !opened.run.isComplete;
+  /** Opens a run in the worker, holding back other calls until that is done. */
+  private async openInWorker(
+    session: Omit<OpenSession, 'id'>,
+    opening: OpenOptions,
+  ): Promise<OpenResult> {
+    const { input, listener } = session;
+    const id = this.nextCallId;
+    this.openCallId = id;
+    this.session = { ...session, id };
+    const { frame, run, isEarly } = await this.sendCall<WireOpenResult>({
+      call: 'open',
+      input,
+      opening,
+    });
+    const opened = { frame, run: this.decoder.unpack(run), isEarly };
+    if (listener === this.session?.listener) {
+      this.isComputing = !opened.run.isComplete;
       if (!isEarly) this.cursor = { at: frame.at, step: frame.step };
     }
     return opened;
   }
 
-  /** Whether the worker is still there; asked only while something is expected of it. */
-  private look(): void {
-    if (this.waiting.size === 0 && !this.isGrowing) {
-      clearInterval(this.watch);
-      this.watch = undefined;
-      this.attempts = 0;
+  /** Checks that the worker is alive. Runs only while something is expected from it. */
+  private checkLiveness(): void {
+    if (this.pendingCalls.size === 0 && !this.isComputing) {
+      clearInterval(this.watchdog);
+      this.watchdog = undefined;
+      this.restarts = 0;
       return;
     }
-    this.silent += 1;
-    if (this.silent === 2) this.post(-1, { call: 'ping' });
-    // Whoever is slow at the same place again may need longer.
-    if (this.silent > SILENT_MAX * 2 ** this.attempts)
+    this.silentChecks += 1;
+    if (this.silentChecks === 2) this.post(-1, { call: 'ping' });
+    // The timeout doubles after each restart, in case the worker was only slow.
+    if (this.silentChecks > MAX_SILENT_CHECKS * 2 ** this.restarts)
       this.restart('the simulation does not answer');
   }
 
-  private restart(why: string): void {
+  private restart(reason: string): void {
     this.worker.terminate();
-    this.silent = 0;
-    if (this.attempts === ATTEMPTS_MAX) {
-      this.isGrowing = false;
-      this.failAll(why);
+    this.silentChecks = 0;
+    if (this.restarts === MAX_RESTARTS) {
+      this.isComputing = false;
+      this.failAll(reason);
       return;
     }
-    this.attempts += 1;
-    this.worker = this.begin();
-    this.receiver = new Receiver();
-    const { shown } = this;
-    if (shown !== null && !this.waiting.has(shown.id)) void this.leadBack(shown);
+    this.restarts += 1;
+    this.worker = this.startWorker();
+    this.decoder = new RunViewDecoder();
+    const { session } = this;
+    if (session !== null && !this.pendingCalls.has(session.id)) void this.restoreSession(session);
     else
-      for (const [id, { call }] of this.waiting)
-        if (this.opens === null || this.opens === id) this.post(id, call);
+      for (const [id, { call }] of this.pendingCalls)
+        if (this.openCallId === null || this.openCallId === id) this.post(id, call);
   }
 
-  /** To where the worker stood that is gone. */
-  private async leadBack(shown: Shown): Promise<void> {
-    const at = this.cursor ?? shown.opening.at;
+  /** Restores a new worker to the dead worker's position. */
+  private async restoreSession(session: OpenSession): Promise<void> {
+    const at = this.cursor ?? session.opening.at;
     try {
-      const { frame, run } = await this.begun(shown, { ...shown.opening, at, isPatient: true });
-      if (this.shown?.listener !== shown.listener) return;
-      shown.listener.onRestarted(frame);
-      shown.listener.onGrown(run);
+      const { frame, run } = await this.openInWorker(session, {
+        ...session.opening,
+        at,
+        waitForTarget: true,
+      });
+      if (this.session?.listener !== session.listener) return;
+      session.listener.onRestarted(frame);
+      session.listener.onProgress(run);
     } catch {
-      // Another run was opened, or no worker can do it: whoever waits for an answer hears that.
+      // Another run was opened, or no worker can open this one. Pending callers get the error.
     }
   }
 
-  private hear(reply: Reply): void {
-    if (!(reply.id >= -1 && reply.id < this.calls)) throw new RangeError();
-    this.silent = 0;
+  private onReply(reply: WorkerReply): void {
+    if (!(reply.id >= -1 && reply.id < this.nextCallId)) throw new RangeError();
+    this.silentChecks = 0;
     if ('grown' in reply) {
-      const run = this.receiver.unpack(reply.grown);
-      if (reply.id !== this.shown?.id) return;
-      this.isGrowing = !run.isComplete;
-      this.shown?.listener.onGrown(run);
+      const run = this.decoder.unpack(reply.grown);
+      if (reply.id !== this.session?.id) return;
+      this.isComputing = !run.isComplete;
+      this.session?.listener.onProgress(run);
       return;
     }
-    const waiting = this.waiting.get(reply.id);
-    if ('error' in reply) waiting?.reject(new Error(reply.error));
-    else waiting?.resolve(reply.answer);
-    this.waiting.delete(reply.id);
-    if (reply.id !== this.opens) return;
-    this.opens = null;
-    for (const [id, { call }] of this.waiting) this.post(id, call);
+    const pending = this.pendingCalls.get(reply.id);
+    if ('error' in reply) pending?.reject(new Error(reply.error));
+    else pending?.resolve(reply.answer);
+    this.pendingCalls.delete(reply.id);
+    if (reply.id !== this.openCallId) return;
+    this.openCallId = null;
+    for (const [id, { call }] of this.pendingCalls) this.post(id, call);
   }
 
-  private ask<T>(call: Call): Promise<T> {
-    const id = this.calls;
-    this.calls += 1;
-    this.watch ??= setInterval(() => this.look(), LOOK);
+  private sendCall<T>(call: WorkerCall): Promise<T> {
+    const id = this.nextCallId;
+    this.nextCallId += 1;
+    this.watchdog ??= setInterval(() => this.checkLiveness(), WATCHDOG_INTERVAL_MS);
     return new Promise<T>((resolve, reject) => {
-      // The worker answers each call with what the interface promises for it.
-      this.waiting.set(id, { call, resolve: resolve as Waiting['resolve'], reject });
-      if (this.opens === null || this.opens === id) this.post(id, call);
+      // The worker responds to each call with the type that `Player` declares.
+      this.pendingCalls.set(id, { call, resolve: resolve as PendingCall['resolve'], reject });
+      if (this.openCallId === null || this.openCallId === id) this.post(id, call);
     });
   }
 
-  private post(id: number, call: Call): void {
-    this.worker.postMessage({ ...call, id } satisfies Request);
+  private post(id: number, call: WorkerCall): void {
+    this.worker.postMessage({ ...call, id } satisfies WorkerRequest);
   }
 
   private failAll(message: string): void {
-    const unanswered = [...this.waiting.values()];
-    this.waiting.clear();
-    this.opens = null;
+    const unanswered = [...this.pendingCalls.values()];
+    this.pendingCalls.clear();
+    this.openCallId = null;
     for (const { reject } of unanswered) reject(new Error(message));
   }
 }
 
-function followed(shown: Shown, done: readonly UserAction[], now: number): Shown {
-  const { input, opening } = shown;
+function withLiveUpdate(
+  session: OpenSession,
+  done: readonly UserAction[],
+  now: number,
+): OpenSession {
+  const { input, opening } = session;
   if (opening.branch === 'A')
-    return { ...shown, input: { ...input, actions: [...input.actions, ...done], now } };
-  const others = { ...opening.others, A: [...(opening.others.A ?? []), ...done] };
-  return { ...shown, input: { ...input, now }, opening: { ...opening, others } };
+    return { ...session, input: { ...input, actions: [...input.actions, ...done], now } };
+  const others = { ...opening.otherBranches, A: [...(opening.otherBranches.A ?? []), ...done] };
+  return { ...session, input: { ...input, now }, opening: { ...opening, otherBranches: others } };
 }
 
 /**
- * A player in a worker of its own. The reference player is not offered here: with it the whole simulation
- * would come to the page as well.
+ * Creates a worker player. The in-process player is not exported here, because it would pull the
+ * whole simulation into the page's bundle.
  */
-/** `create` = begins a worker; the page's own, unless one is given. */
-export function createPlayer(create: () => Worker = begin): Player {
+/** `create` starts a worker; the default is the page's own. */
+export function createPlayer(create: () => Worker = takeWorker): Player {
   return new WorkerPlayer(create);
 }
 
-/** A worker that nobody has a player for yet. */
-let spare: Worker | null = null;
+/** A prestarted worker that has no player yet. */
+let spareWorker: Worker | null = null;
 
 /**
- * Has the first worker fetch and read its code while the page still does the same. What is given to the answer will
- * probably be opened: its run is computed meanwhile.
+ * Starts the first worker, so that it loads its code in parallel with the page. Call the returned
+ * function with the input that will probably be opened, to precompute its run.
  */
-export function beginEarly(): (input: RunInput) => void {
-  const worker = begin();
+export function prestartWorker(): (input: RunInput) => void {
+  const worker = takeWorker();
   worker.onerror = () => {
-    if (spare === worker) spare = null;
+    if (spareWorker === worker) spareWorker = null;
   };
-  spare = worker;
+  spareWorker = worker;
   return (input) => {
-    if (spare === worker) worker.postMessage({ call: 'foresee', input, id: -1 } satisfies Request);
+    if (spareWorker === worker)
+      worker.postMessage({ call: 'foresee', input, id: -1 } satisfies WorkerRequest);
   };
 }
 
-function begin(): Worker {
-  const ready = spare;
-  spare = null;
-  return ready ?? newWorker();
+function takeWorker(): Worker {
+  const ready = spareWorker;
+  spareWorker = null;
+  return ready ?? createWorker();
 }
 
-/** Also for searches: a second entry would have all components a second time. */
-export function newWorker(): Worker {
+/** Also used for searches: a second entry point would bundle all components twice. */
+export function createWorker(): Worker {
   return new Worker(new URL('./worker.ts', import.meta.url), { type: 'module', name: 'orrery' });
 }

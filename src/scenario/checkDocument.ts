@@ -1,29 +1,32 @@
 import type { Condition } from '../components/contract';
-import { addedMembers } from '../components/etcd/names';
+import { getAddedMembers } from '../components/etcd/names';
 import {
-  happenings,
-  namedEntities,
-  namedMachines,
-  namedParties,
-  ownLanes,
+  getClusterLanes,
+  listEntityIds,
+  listEventTypes,
+  listHostNames,
+  listParticipantNames,
 } from '../components/names';
-import { suggestion } from '../components/suggest';
+import { formatSuggestion } from '../components/suggest';
 import { checkLesson } from './checkLesson';
 import {
   checkAction,
+  checkNamesExist,
   checkTimeline,
-  knownIn,
-  strangersAmong,
-  unknownMember,
+  createUnknownMemberFinding,
+  getKnownNames,
 } from './checkTimeline';
-import type { Finding, Path } from './findings';
-import { finding } from './findings';
-import { panelOf } from './panels';
+import type { DocumentPath, Finding } from './findings';
+import { createFinding } from './findings';
+import { findPanel } from './panels';
 import { LANES } from './schema';
-import type { FactSpec, MomentRef, Question, RunTest, Scenario } from './types';
+import type { FactSpec, LessonQuestion, MomentRef, RunTest, Scenario } from './types';
 
-/** What a schema cannot see: names that nobody has, times that never come, facts that are not there. */
-export function check(scenario: Scenario): Finding[] {
+/**
+ * Semantic checks that the schema cannot express: unknown names, unreachable times and missing
+ * facts.
+ */
+export function checkScenario(scenario: Scenario): Finding[] {
   return [
     ...checkCluster(scenario),
     ...checkTimeline(scenario),
@@ -31,65 +34,73 @@ export function check(scenario: Scenario): Finding[] {
     ...checkLesson(scenario),
     ...checkBranches(scenario),
     ...checkChallenge(scenario),
-    ...checkStage(scenario),
+    ...checkLanesAndPanels(scenario),
   ];
 }
 
 function checkChallenge({ closing, cluster, timeline }: Scenario): Finding[] {
-  const done = timeline.map(({ action }) => action);
+  const timelineActions = timeline.map(({ action }) => action);
   return (closing?.deeds ?? []).flatMap(({ actions }, i) =>
     actions.flatMap((action, j) =>
-      checkAction(action, knownIn(cluster, done), ['closing', 'deeds', i, 'actions', j]),
+      checkAction(action, getKnownNames(cluster, timelineActions), [
+        'closing',
+        'deeds',
+        i,
+        'actions',
+        j,
+      ]),
     ),
   );
 }
 
-/** Lanes and panels that this run has. */
-function checkStage({ lanes, cluster, panels }: Scenario): Finding[] {
-  const known = [...LANES, ...ownLanes(cluster)];
-  const strange = lanes.filter((lane) => !known.includes(lane));
-  const found = strange.map((lane) =>
-    finding(['lanes'], `there is no lane ${lane}`, suggestion(lane, known)),
+/** Checks that the scenario's lanes and panels exist in this run. */
+function checkLanesAndPanels({ lanes, cluster, panels }: Scenario): Finding[] {
+  const known = [...LANES, ...getClusterLanes(cluster)];
+  const unknownLanes = lanes.filter((lane) => !known.includes(lane));
+  const findings = unknownLanes.map((lane) =>
+    createFinding(['lanes'], `there is no lane ${lane}`, formatSuggestion(lane, known)),
   );
   const isLab = cluster.lab !== null;
-  if (panels.some((name) => panelOf(name)?.offered(cluster) === false))
-    found.push(
-      finding(
+  if (panels.some((name) => findPanel(name)?.isAvailable(cluster) === false))
+    findings.push(
+      createFinding(
         ['panels'],
         isLab ? 'a laboratory has its own panel' : 'the cap panel shows a laboratory',
         isLab ? 'write cap' : 'add cluster.lab, or write raft',
       ),
     );
-  return found;
+  return findings;
 }
 
-/** What targets may say instead of a name. */
-const RESERVED: readonly string[] = ['leader', 'follower', 'any'];
-const MOST_MEMBERS = 9;
+/** Aliases that targets may use instead of a name. */
+const RESERVED_NAMES: readonly string[] = ['leader', 'follower', 'any'];
+const MAX_MEMBERS = 9;
 
 function checkCluster({ cluster }: Scenario): Finding[] {
   const { etcd, network, clients } = cluster;
-  const found: Finding[] = [];
+  const findings: Finding[] = [];
   const path = ['cluster', 'etcd'];
-  const everybody = [...etcd.members, ...etcd.learners];
-  for (const one of everybody.filter((name) => RESERVED.includes(name)))
-    found.push(finding(path, `${one} stands for whoever it is`, 'give the member another name'));
-  if (new Set(etcd.learners).size < etcd.learners.length)
-    found.push(
-      finding([...path, 'learners'], 'two learners have the same name', 'rename one of them'),
+  const allMembers = [...etcd.members, ...etcd.learners];
+  for (const item of allMembers.filter((name) => RESERVED_NAMES.includes(name)))
+    findings.push(
+      createFinding(path, `${item} stands for whoever it is`, 'give the member another name'),
     );
-  if (everybody.length > MOST_MEMBERS)
-    found.push(
-      finding(
+  if (new Set(etcd.learners).size < etcd.learners.length)
+    findings.push(
+      createFinding([...path, 'learners'], 'two learners have the same name', 'rename one of them'),
+    );
+  if (allMembers.length > MAX_MEMBERS)
+    findings.push(
+      createFinding(
         path,
-        `there are ${everybody.length} members`,
-        `at most ${MOST_MEMBERS} are possible`,
+        `there are ${allMembers.length} members`,
+        `at most ${MAX_MEMBERS} are possible`,
       ),
     );
   for (const learner of etcd.learners) {
     if (etcd.members.includes(learner))
-      found.push(
-        finding(
+      findings.push(
+        createFinding(
           [...path, 'learners'],
           `${learner} is a voter already`,
           'give the learner a name of its own',
@@ -98,8 +109,8 @@ function checkCluster({ cluster }: Scenario): Finding[] {
   }
   if (etcd.electionTicks < 5 * etcd.heartbeatTicks && etcd.preset !== 'paper') {
     // etcd refuses a smaller ratio (server/embed/config.go).
-    found.push(
-      finding(
+    findings.push(
+      createFinding(
         [...path, 'election'],
         'the election timeout is less than five heartbeats',
         'etcd refuses that; make it longer',
@@ -108,16 +119,16 @@ function checkCluster({ cluster }: Scenario): Finding[] {
   }
   const entries = etcd.history.reduce((sum, part) => sum + part.entries, 0);
   if (entries > 100_000)
-    found.push(
-      finding(
+    findings.push(
+      createFinding(
         [...path, 'history'],
         `the history has ${entries} entries`,
         'at most 100,000 are possible',
       ),
     );
   if (etcd.compacted > entries)
-    found.push(
-      finding(
+    findings.push(
+      createFinding(
         [...path, 'compacted'],
         `only ${entries} entries are there to be compacted`,
         `write at most ${entries}`,
@@ -125,136 +136,172 @@ function checkCluster({ cluster }: Scenario): Finding[] {
     );
   etcd.history.forEach(({ term }, i) => {
     if (term < (etcd.history[i - 1]?.term ?? 0))
-      found.push(
-        finding([...path, 'history', i, 'term'], 'terms never go down', 'sort the history by term'),
+      findings.push(
+        createFinding(
+          [...path, 'history', i, 'term'],
+          'terms never go down',
+          'sort the history by term',
+        ),
       );
   });
-  const there = namedMachines(cluster, []);
+  const hostNames = listHostNames(cluster, []);
   network.links.forEach(({ from, to }, i) => {
     const path = ['cluster', 'network', 'links', i];
     if (from === to)
-      found.push(
-        finding(path, 'a link has two ends', `write another one than ${from} for one of them`),
+      findings.push(
+        createFinding(
+          path,
+          'a link has two ends',
+          `write another one than ${from} for one of them`,
+        ),
       );
-    found.push(...strangersAmong('machine', [from, to], { there, members: everybody, path }));
+    findings.push(
+      ...checkNamesExist('machine', [from, to], { existing: hostNames, members: allMembers, path }),
+    );
   });
-  const seen = new Set<string>();
+  const visited = new Set<string>();
   clients.forEach(({ name, member }, i) => {
-    if (seen.has(name))
-      found.push(
-        finding(
+    if (visited.has(name))
+      findings.push(
+        createFinding(
           ['cluster', 'clients', i, 'name'],
           `two clients are called ${name}`,
           'give each its own name',
         ),
       );
-    seen.add(name);
-    if (everybody.includes(name))
-      found.push(
-        finding(
+    visited.add(name);
+    if (allMembers.includes(name))
+      findings.push(
+        createFinding(
           ['cluster', 'clients', i, 'name'],
           `${name} is a member already`,
           'give the client a name of its own, such as c1',
         ),
       );
-    if (!everybody.includes(member) && member !== 'leader' && member !== 'any') {
-      found.push(
-        unknownMember(['cluster', 'clients', i, 'member'], member, [...everybody, 'leader', 'any']),
+    if (!allMembers.includes(member) && member !== 'leader' && member !== 'any') {
+      findings.push(
+        createUnknownMemberFinding(['cluster', 'clients', i, 'member'], member, [
+          ...allMembers,
+          'leader',
+          'any',
+        ]),
       );
     }
   });
-  return found;
+  return findings;
 }
 
 /** All members that ever exist in a scenario. */
-function membersOf(scenario: Scenario): string[] {
+function getAllMembers(scenario: Scenario): string[] {
   const { members, learners } = scenario.cluster.etcd;
-  return [...members, ...learners, ...addedMembers(scenario.timeline.map(({ action }) => action))];
+  return [
+    ...members,
+    ...learners,
+    ...getAddedMembers(scenario.timeline.map(({ action }) => action)),
+  ];
 }
 
-/** Every name that is referred to must be there, and conditions must not wait for each other in a circle. */
+/**
+ * Checks that every referenced name exists, and that conditions do not wait for each other in a
+ * cycle.
+ */
 function checkReferences(scenario: Scenario): Finding[] {
   const known = [
     ...scenario.timeline.flatMap(({ name }) => (name === '' ? [] : [name])),
     ...Object.keys(scenario.moments),
   ];
-  const members = membersOf(scenario);
-  const done = scenario.timeline.map(({ action }) => action);
-  const entities = namedEntities(scenario.cluster, done);
-  const anybody = namedParties(scenario.cluster, done);
-  const events = happenings();
-  const unknown = momentReferences(scenario)
+  const members = getAllMembers(scenario);
+  const timelineActions = scenario.timeline.map(({ action }) => action);
+  const entities = listEntityIds(scenario.cluster, timelineActions);
+  const participants = listParticipantNames(scenario.cluster, timelineActions);
+  const eventTypes = listEventTypes();
+  const unknown = listMomentReferences(scenario)
     .filter(({ name }) => !known.includes(name))
     .map(({ name, path }) =>
-      finding(
+      createFinding(
         path,
         `there is no moment or action called ${name}`,
-        namesake(scenario, name) ?? (suggestion(name, known) || `add ${name} under moments`),
+        suggestNamingEntry(scenario, name) ??
+          (formatSuggestion(name, known) || `add ${name} under moments`),
       ),
     );
-  const strangers = conditionsOf(scenario).flatMap(({ condition, path }) => {
-    const named =
+  const conditionFindings = listConditions(scenario).flatMap(({ condition, path }) => {
+    const leaderNames =
       condition.leader !== undefined && condition.leader.members !== 'any'
         ? condition.leader.members
         : [];
-    const wrong = named
+    const problems = leaderNames
       .filter((name) => !members.includes(name))
-      .map((name) => unknownMember(path, name, members));
+      .map((name) => createUnknownMemberFinding(path, name, members));
     const { commit, event } = condition;
-    for (const one of [event?.member, event?.from, event?.to])
-      if (one != null && one !== 'network' && !anybody.includes(one))
-        wrong.push(finding(path, `there is no member or client ${one}`, suggestion(one, anybody)));
-    if (event !== undefined && !events.includes(event.type))
-      wrong.push(
-        finding(path, `no event is of the type ${event.type}`, suggestion(event.type, events)),
+    for (const item of [event?.member, event?.from, event?.to])
+      if (item != null && item !== 'network' && !participants.includes(item))
+        problems.push(
+          createFinding(
+            path,
+            `there is no member or client ${item}`,
+            formatSuggestion(item, participants),
+          ),
+        );
+    if (event !== undefined && !eventTypes.includes(event.type))
+      problems.push(
+        createFinding(
+          path,
+          `no event is of the type ${event.type}`,
+          formatSuggestion(event.type, eventTypes),
+        ),
       );
     if (commit?.member != null && !members.includes(commit.member))
-      wrong.push(unknownMember(path, commit.member, members));
+      problems.push(createUnknownMemberFinding(path, commit.member, members));
     const { entity } = condition.object ?? {};
     if (entity !== undefined && !entities.includes(entity))
-      wrong.push(finding(path, `there is no entity ${entity}`, suggestion(entity, entities)));
-    return wrong;
+      problems.push(
+        createFinding(path, `there is no entity ${entity}`, formatSuggestion(entity, entities)),
+      );
+    return problems;
   });
-  return [...unknown, ...strangers, ...circles(scenario)];
+  return [...unknown, ...conditionFindings, ...checkCycles(scenario)];
 }
 
-/** An entry that does what the name says, and only lacks the name. */
-function namesake({ timeline }: Scenario, name: string): string | null {
+/** Suggests naming an unnamed timeline entry whose action has this name. */
+function suggestNamingEntry({ timeline }: Scenario, name: string): string | null {
   const i = timeline.findIndex((entry) => entry.action.do === name && entry.name === '');
   return i < 0 ? null : `add "name: ${name}" to timeline[${i}]`;
 }
 
-function conditionsOf(
+function listConditions(
   scenario: Scenario,
-): { readonly name: string; readonly condition: Condition; readonly path: Path }[] {
+): { readonly name: string; readonly condition: Condition; readonly path: DocumentPath }[] {
   return [
     ...scenario.timeline.flatMap(({ name, when }, i) =>
-      when === null ? [] : [{ name, condition: when, path: ['timeline', i, 'when'] as Path }],
+      when === null
+        ? []
+        : [{ name, condition: when, path: ['timeline', i, 'when'] as DocumentPath }],
     ),
     ...Object.entries(scenario.moments).map(([name, { when }]) => ({
       name,
       condition: when,
-      path: ['moments', name, 'when'] as Path,
+      path: ['moments', name, 'when'] as DocumentPath,
     })),
   ];
 }
 
-function circles(scenario: Scenario): Finding[] {
-  const waits = new Map<string, readonly string[]>();
-  for (const { name, condition } of conditionsOf(scenario)) {
-    waits.set(
+function checkCycles(scenario: Scenario): Finding[] {
+  const dependencies = new Map<string, readonly string[]>();
+  for (const { name, condition } of listConditions(scenario)) {
+    dependencies.set(
       name,
       [condition.after, condition.action ?? ''].filter((other) => other !== ''),
     );
   }
-  const reaches = (from: string, to: string, seen: Set<string>): boolean =>
-    (waits.get(from) ?? []).some(
-      (next) => next === to || (!seen.has(next) && reaches(next, to, seen.add(next))),
+  const reaches = (from: string, to: string, visited: Set<string>): boolean =>
+    (dependencies.get(from) ?? []).some(
+      (next) => next === to || (!visited.has(next) && reaches(next, to, visited.add(next))),
     );
-  return conditionsOf(scenario)
+  return listConditions(scenario)
     .filter(({ name }) => name !== '' && reaches(name, name, new Set()))
     .map(({ name, path }) =>
-      finding(
+      createFinding(
         path,
         `${name} waits for itself`,
         'remove "after" from one of the conditions in the circle',
@@ -262,40 +309,42 @@ function circles(scenario: Scenario): Finding[] {
     );
 }
 
-/** Ready-made branches do what can be done, within the run; whatever names a branch names one that is there. */
+/**
+ * Checks that preset branches have valid actions within the run, and that every referenced branch
+ * exists.
+ */
 function checkBranches(scenario: Scenario): Finding[] {
   const letters = ['A', 'B', 'C', 'D'].slice(0, scenario.branches.length + 1);
-  const unknown = branchesNamed(scenario)
+  const unknown = listBranchReferences(scenario)
     .filter(({ branch }) => !letters.includes(branch))
     .map(({ branch, path }) =>
-      finding(path, `there is no branch ${branch}`, `write one of ${letters.join(', ')}`),
+      createFinding(path, `there is no branch ${branch}`, `write one of ${letters.join(', ')}`),
     );
-  return [...checkDeeds(scenario), ...unknown];
+  return [...checkBranchActions(scenario), ...unknown];
 }
 
-function checkDeeds({ branches, cluster, until }: Scenario): Finding[] {
+function checkBranchActions({ branches, cluster, until }: Scenario): Finding[] {
   return branches.flatMap(({ actions }, i) =>
     actions.flatMap(({ at, action }, j) => {
-      // The order is the one in which the actions happen, which may not be the one of the file.
+      // Indexes follow the order in which the actions happen, which may differ from the file.
       const path = ['branches', i, 'actions', j];
       const earlier = actions.slice(0, j).map((before) => before.action);
       return [
-        ...checkAction(action, knownIn(cluster, earlier), path),
+        ...checkAction(action, getKnownNames(cluster, earlier), path),
         ...(at > until
-          ? [finding(path, 'this is after the end of the run', 'choose an earlier time')]
+          ? [createFinding(path, 'this is after the end of the run', 'choose an earlier time')]
           : []),
       ];
     }),
   );
 }
 
-/** Where a document names a branch. */
-function branchesNamed({ lesson, expect }: Scenario) {
-  const named: { readonly branch: string; readonly path: Path }[] = [];
-  const add = ({ branch }: { readonly branch?: string }, path: Path) => {
-    if (branch !== undefined) named.push({ branch, path });
+function listBranchReferences({ lesson, expect }: Scenario) {
+  const references: { readonly branch: string; readonly path: DocumentPath }[] = [];
+  const add = ({ branch }: { readonly branch?: string }, path: DocumentPath) => {
+    if (branch !== undefined) references.push({ branch, path });
   };
-  const addFacts = (facts: Readonly<Record<string, FactSpec>>, path: Path) => {
+  const addFacts = (facts: Readonly<Record<string, FactSpec>>, path: DocumentPath) => {
     for (const [name, spec] of Object.entries(facts)) add(spec, [...path, name]);
   };
   expect.forEach((expectation, i) => {
@@ -309,23 +358,23 @@ function branchesNamed({ lesson, expect }: Scenario) {
     if (ask.kind === 'entity' || ask.kind === 'number') add(ask.answer, [...path, 'answer']);
     if (ask.kind === 'choice')
       ask.options.forEach(({ if: test }, j) => {
-        for (const one of test === null ? [] : 'all' in test ? test.all : [test])
-          if ('path' in one) add(one, [...path, 'options', j, 'if']);
+        for (const item of test === null ? [] : 'all' in test ? test.all : [test])
+          if ('path' in item) add(item, [...path, 'options', j, 'if']);
       });
   });
-  return named;
+  return references;
 }
 
-/** Where a scenario refers to moments and facts by name. */
+/** A reference to a moment by name, with its path in the scenario. */
 interface Reference {
   readonly name: string;
   readonly path: readonly (string | number)[];
 }
 
-function momentReferences(scenario: Scenario): Reference[] {
-  const found: Reference[] = [];
+function listMomentReferences(scenario: Scenario): Reference[] {
+  const references: Reference[] = [];
   const add = (name: string | undefined, path: Reference['path']) => {
-    if (name !== undefined && name !== '') found.push({ name, path });
+    if (name !== undefined && name !== '') references.push({ name, path });
   };
   const addRef = (ref: MomentRef | 'end' | 'reveal', path: Reference['path']) => {
     if (typeof ref === 'object' && 'moment' in ref) add(ref.moment, path);
@@ -353,7 +402,7 @@ function momentReferences(scenario: Scenario): Reference[] {
       addFact(spec, ['lesson', i, 'facts', fact]);
     if (step.ask !== null) addQuestion(step.ask, ['lesson', i, 'ask']);
   });
-  return found;
+  return references;
 
   function addFact(spec: FactSpec, path: Reference['path']): void {
     if ('between' in spec) for (const name of spec.between) add(name, path);
@@ -366,7 +415,7 @@ function momentReferences(scenario: Scenario): Reference[] {
     }
   }
 
-  function addQuestion(ask: Question, path: Reference['path']): void {
+  function addQuestion(ask: LessonQuestion, path: Reference['path']): void {
     if (ask.reveal !== null) addRef(ask.reveal, [...path, 'reveal']);
     for (const [fact, spec] of Object.entries(ask.facts)) addFact(spec, [...path, 'facts', fact]);
     if (ask.kind === 'order')
@@ -383,8 +432,8 @@ function momentReferences(scenario: Scenario): Reference[] {
   function addTest(test: RunTest | null, path: Reference['path']): void {
     if (test === null || 'fact' in test) return;
     if ('all' in test)
-      test.all.forEach((one) => {
-        addTest(one, path);
+      test.all.forEach((item) => {
+        addTest(item, path);
       });
     else if ('moment' in test) add(test.moment, path);
     else if ('before' in test) for (const name of test.before) add(name, path);

@@ -1,14 +1,14 @@
-import { namedEntities, namedMachines } from '../components/names';
-import { faultsOfScheduler } from '../components/scheduler/schema';
-import { clusterOf, kubernetes, kubeSettings } from '../components/schema';
+import { listEntityIds, listHostNames } from '../components/names';
+import { validateSchedulers } from '../components/scheduler/schema';
+import { kubernetesFields, kubeSettingsFields, toClusterSpec } from '../components/schema';
 import type { ClusterSpec } from '../components/spec';
-import { type Finding, finding, type Path } from './findings';
+import { createFinding, type DocumentPath, type Finding } from './findings';
 import type { RawDocument } from './schema';
 
-/** What a document says of its Kubernetes, and a schema cannot see. */
+/** Checks of a scenario's Kubernetes settings that the schema cannot express. */
 
-/** Parts of a cluster by the names that people know them by; '' = nobody plays them here. */
-const COMPONENTS: Readonly<Record<string, string>> = {
+/** Maps common component names to their scenario field; '' means the component is not modeled. */
+const COMPONENT_ALIASES: Readonly<Record<string, string>> = {
   'kube-apiserver': 'apiserver',
   'api-server': 'apiserver',
   'kube-scheduler': 'scheduler',
@@ -28,43 +28,57 @@ const COMPONENTS: Readonly<Record<string, string>> = {
   cni: '',
 };
 
-/** An unknown field of `cluster` may well be a component that people know by another name, or miss here. */
-export function namedComponent(found: Finding): Finding {
-  const [root, field, ...rest] = found.path;
-  if (root !== 'cluster' || typeof field !== 'string' || rest.length > 0 || !found.atKey)
-    return found;
+/**
+ * An unknown field of `cluster` may be a component under another name, or one that is not modeled.
+ */
+export function explainUnknownComponent(unknownField: Finding): Finding {
+  const [root, field, ...rest] = unknownField.path;
+  if (root !== 'cluster' || typeof field !== 'string' || rest.length > 0 || !unknownField.atKey)
+    return unknownField;
   const name = field.replace(/(?<=[a-z])(?=[A-Z])/g, '-').toLowerCase();
-  const here = Object.hasOwn(COMPONENTS, name) ? COMPONENTS[name] : undefined;
-  if (here === undefined) return found;
-  return here === ''
-    ? { ...found, message: notModelled(name), remedy: 'leave it out; the cluster runs without it' }
-    : { ...found, message: `${name} is called ${here} here`, remedy: `write ${here}` };
+  const canonicalName = Object.hasOwn(COMPONENT_ALIASES, name)
+    ? COMPONENT_ALIASES[name]
+    : undefined;
+  if (canonicalName === undefined) return unknownField;
+  return canonicalName === ''
+    ? {
+        ...unknownField,
+        message: formatNotModeled(name),
+        remedy: 'leave it out; the cluster runs without it',
+      }
+    : {
+        ...unknownField,
+        message: `${name} is called ${canonicalName} here`,
+        remedy: `write ${canonicalName}`,
+      };
 }
 
-/** Why there is no process of that name; null = nobody knows such a component. */
-export function missingProcess(name: string): string | null {
-  return Object.hasOwn(COMPONENTS, name) && COMPONENTS[name] === '' ? notModelled(name) : null;
+/** Explains that a known component is not modeled; null for any other name. */
+export function explainMissingProcess(name: string): string | null {
+  return Object.hasOwn(COMPONENT_ALIASES, name) && COMPONENT_ALIASES[name] === ''
+    ? formatNotModeled(name)
+    : null;
 }
 
-function notModelled(name: string): string {
+function formatNotModeled(name: string): string {
   return `${name} is not modelled yet`;
 }
 
-/** Fields that nobody reads where there are no nodes. */
-const FIELDS = Object.keys(kubernetes);
-const SETTINGS = Object.keys(kubeSettings);
+/** Fields that have no effect without nodes. */
+const KUBERNETES_FIELDS = Object.keys(kubernetesFields);
+const KUBERNETES_SETTINGS = Object.keys(kubeSettingsFields);
 
-/** `written` = the document before its defaults. */
-export function checkKube(written: object, document: RawDocument): Finding[] {
+/** `rawDocument` is the document before defaults are applied. */
+export function checkKube(rawDocument: object, document: RawDocument): Finding[] {
   const { cluster } = document;
   if (cluster.nodes === null || cluster.lab !== null)
-    return misplaced(written, cluster.lab !== null);
+    return checkUnusedKubeFields(rawDocument, cluster.lab !== null);
   const { members, learners } = cluster.etcd;
   const taken = new Set([...(Array.isArray(members) ? members : []), ...learners]);
-  const ofNodes = cluster.nodes.flatMap(({ name }, i) =>
+  const nodeFindings = cluster.nodes.flatMap(({ name }, i) =>
     taken.has(name)
       ? [
-          finding(
+          createFinding(
             ['cluster', 'nodes', i, 'name'],
             `${name} is a member of etcd already`,
             'give the node a name of its own, such as node-a',
@@ -72,39 +86,40 @@ export function checkKube(written: object, document: RawDocument): Finding[] {
         ]
       : [],
   );
-  const spec = clusterOf(cluster, document);
-  const entities = namedEntities(spec, []);
+  const spec = toClusterSpec(cluster, document);
+  const entities = listEntityIds(spec, []);
   const names = entities.map((id) => id.slice(id.indexOf('/') + 1));
-  const ofScheduler = faultsOfScheduler(cluster.scheduler, names).map(({ path, message, remedy }) =>
-    finding(['cluster', 'scheduler', ...path], message, remedy),
+  const schedulerFindings = validateSchedulers(cluster.scheduler, names).map(
+    ({ path, message, remedy }) =>
+      createFinding(['cluster', 'scheduler', ...path], message, remedy),
   );
   const { mirrorOn, replicas } = cluster.controllers;
-  const ofMirrors = mirrorOn.flatMap((node, i) =>
+  const mirrorFindings = mirrorOn.flatMap((node, i) =>
     i < replicas && mirrorOn.indexOf(node) === i && entities.includes(`kubelet/${node}`)
       ? []
-      : finding(
+      : createFinding(
           ['cluster', 'controllers', 'mirrorOn', i],
           `no mirror pod can stand on ${node}`,
           'name nodes of the cluster, a different one for each copy',
         ),
   );
   return [
-    ...ofNodes,
-    ...ofScheduler,
-    ...ofMirrors,
-    ...ofZones(document, spec),
-    ...ofStorage(document),
+    ...nodeFindings,
+    ...schedulerFindings,
+    ...mirrorFindings,
+    ...checkZones(document, spec),
+    ...checkStorage(document),
   ];
 }
 
-function ofZones({ cluster }: RawDocument, spec: ClusterSpec): Finding[] {
+function checkZones({ cluster }: RawDocument, spec: ClusterSpec): Finding[] {
   const nodes = new Set(cluster.nodes?.map(({ name }) => name));
-  const free = new Set(namedMachines(spec, []).filter((name) => !nodes.has(name)));
+  const unassigned = new Set(listHostNames(spec, []).filter((name) => !nodes.has(name)));
   return Object.entries(cluster.zones?.holds ?? {}).flatMap(([zone, names]) =>
     names.flatMap((name, i) =>
-      free.delete(name)
+      unassigned.delete(name)
         ? []
-        : finding(
+        : createFinding(
             ['cluster', 'zones', 'holds', zone, i],
             `zone ${zone} cannot hold ${name}`,
             'name members of etcd and processes of the control plane, each once; a node says its zone itself',
@@ -113,31 +128,40 @@ function ofZones({ cluster }: RawDocument, spec: ClusterSpec): Finding[] {
   );
 }
 
-function ofStorage({ cluster: { storage, cloud }, kubeVersion }: RawDocument): Finding[] {
-  const wrong = (message: string, remedy: string) => [
-    finding(['cluster', 'storage'], message, remedy),
+function checkStorage({ cluster: { storage, cloud }, kubeVersion }: RawDocument): Finding[] {
+  const createFindings = (message: string, remedy: string) => [
+    createFinding(['cluster', 'storage'], message, remedy),
   ];
   if (storage === undefined || storage.driver === 'local') return [];
-  if (!cloud) return wrong('these disks lie in a cloud', 'add cloud: {}, or write storage: local');
+  if (!cloud)
+    return createFindings('these disks lie in a cloud', 'add cloud: {}, or write storage: local');
   return storage.driver === 'in-tree' && kubeVersion.minor > 22
-    ? wrong(
+    ? createFindings(
         'from 1.23 on this plugin hands its work to CSI',
         'write kubeVersion: 1.22.17, or storage: csi',
       )
     : [];
 }
 
-function misplaced(written: object, hasLab: boolean): Finding[] {
-  const { cluster = {} } = written as { readonly cluster?: object };
-  const paths: Path[] = [
-    ...FIELDS.filter((field) => field in written).map((field) => [field]),
-    ...[...SETTINGS, ...(hasLab ? ['nodes'] : [])]
+function checkUnusedKubeFields(rawDocument: object, hasLab: boolean): Finding[] {
+  const { cluster = {} } = rawDocument as { readonly cluster?: object };
+  const paths: DocumentPath[] = [
+    ...KUBERNETES_FIELDS.filter((field) => field in rawDocument).map((field) => [field]),
+    ...[...KUBERNETES_SETTINGS, ...(hasLab ? ['nodes'] : [])]
       .filter((field) => field in cluster)
       .map((field) => ['cluster', field]),
   ];
   return paths.map((path) =>
     hasLab
-      ? finding(path, 'a laboratory has no Kubernetes', 'leave this out, or remove cluster.lab')
-      : finding(path, 'this run has no Kubernetes', 'add cluster: { nodes: 3 }, or leave this out'),
+      ? createFinding(
+          path,
+          'a laboratory has no Kubernetes',
+          'leave this out, or remove cluster.lab',
+        )
+      : createFinding(
+          path,
+          'this run has no Kubernetes',
+          'add cluster: { nodes: 3 }, or leave this out',
+        ),
   );
 }

@@ -1,31 +1,35 @@
-import type { Subject } from '../actions/definition';
+import type { ActionRequirement } from '../actions/definition';
 import type { Action } from '../actions/registry';
-import { verbOf } from '../actions/registry';
-import { HAND } from '../components/client/types';
-import { refusalOfCtl } from '../components/etcd/ctl/parseCtl';
-import { addedMembers } from '../components/etcd/names';
+import { getActionDefinition } from '../actions/registry';
+import { VIEWER_CLIENT } from '../components/client/types';
+import { validateCtlCommand } from '../components/etcd/ctl/parseCtl';
+import { getAddedMembers } from '../components/etcd/names';
 import type { LabSpec } from '../components/laboratory/types';
-import { namedMachines, namedProcesses } from '../components/names';
+import { listHostNames, listProcessNames } from '../components/names';
 import type { ClusterSpec } from '../components/spec';
-import { suggestion } from '../components/suggest';
-import { missingProcess } from './checkKube';
-import { type Finding, finding, type Path } from './findings';
+import { formatSuggestion } from '../components/suggest';
+import { explainMissingProcess } from './checkKube';
+import { createFinding, type DocumentPath, type Finding } from './findings';
 import type { Scenario, TimelineEntry } from './types';
 
-/** The timeline: its times lie in the run, and it names only members and clients that are there. */
+/** Checks that timeline entries are within the run and name only members and clients that exist. */
 
 export function checkTimeline(scenario: Scenario): Finding[] {
   const { timeline, until, cluster } = scenario;
-  const founding = [...cluster.etcd.members, ...cluster.etcd.learners];
+  const initialMembers = [...cluster.etcd.members, ...cluster.etcd.learners];
   const names = new Set<string>();
   return timeline.flatMap((entry, i) => {
     const path = ['timeline', i];
-    const found = checkAction(entry.action, knownIn(cluster, perhapsBefore(timeline, i)), path);
+    const findings = checkAction(
+      entry.action,
+      getKnownNames(cluster, getPossiblyEarlierActions(timeline, i)),
+      path,
+    );
     if (entry.at !== null && entry.plus > 0)
-      found.push(finding([...path, 'plus'], 'plus goes with when', 'write the sum as at'));
+      findings.push(createFinding([...path, 'plus'], 'plus goes with when', 'write the sum as at'));
     if (entry.at !== null && entry.at > until)
-      found.push(
-        finding(
+      findings.push(
+        createFinding(
           [...path, 'at'],
           'this is after the end of the run',
           `write a time up to ${until / 1_000_000}s, or make "until" later`,
@@ -33,8 +37,8 @@ export function checkTimeline(scenario: Scenario): Finding[] {
       );
     if (entry.name !== '') {
       if (names.has(entry.name) || Object.hasOwn(scenario.moments, entry.name))
-        found.push(
-          finding(
+        findings.push(
+          createFinding(
             [...path, 'name'],
             `the name ${entry.name} is taken`,
             'give every entry and moment its own name',
@@ -42,16 +46,18 @@ export function checkTimeline(scenario: Scenario): Finding[] {
         );
       names.add(entry.name);
     }
-    // A name is free again for a machine whose data is gone.
+    // A name can be reused once that host's data is wiped.
     const isWiped = (name: string) =>
-      perhapsBefore(timeline, i).some((one) => one.do === 'wipe' && one.target === name);
+      getPossiblyEarlierActions(timeline, i).some(
+        (item) => item.do === 'wipe' && item.target === name,
+      );
     if (
       entry.action.do === 'addMember' &&
-      founding.includes(entry.action.member) &&
+      initialMembers.includes(entry.action.member) &&
       !isWiped(entry.action.member)
     ) {
-      found.push(
-        finding(
+      findings.push(
+        createFinding(
           [...path, 'member'],
           `${entry.action.member} is a member already`,
           'give the new member another name',
@@ -60,30 +66,30 @@ export function checkTimeline(scenario: Scenario): Finding[] {
     }
     if (entry.action.do === 'partition') {
       const { groups } = entry.action;
-      const removed = perhapsBefore(timeline, i).flatMap((action) =>
+      const removed = getPossiblyEarlierActions(timeline, i).flatMap((action) =>
         action.do === 'removeMember' ? [action.member] : [],
       );
-      const missing = namedMachines(cluster, []).filter(
+      const missing = listHostNames(cluster, []).filter(
         (name) => !groups.flat().includes(name) && !removed.includes(name),
       );
       if (missing.length > 0)
-        found.push(
-          finding(
+        findings.push(
+          createFinding(
             [...path, 'groups'],
             `${missing.join(', ')} ${missing.length === 1 ? 'is' : 'are'} in no group`,
             'put every one into a group',
           ),
         );
     }
-    return found;
+    return findings;
   });
 }
 
 /**
- * What may have happened before entry `i`: of timed entries those that are not later, of conditional ones
- * all, because only the run knows when their condition holds.
+ * Returns the actions that may precede entry `i`: timed entries that are not later, and all
+ * conditional ones, because only the run determines when those fire.
  */
-function perhapsBefore(timeline: readonly TimelineEntry[], i: number): Action[] {
+function getPossiblyEarlierActions(timeline: readonly TimelineEntry[], i: number): Action[] {
   const at = timeline[i]?.at ?? null;
   return timeline
     .filter((other, j) => {
@@ -94,118 +100,125 @@ function perhapsBefore(timeline: readonly TimelineEntry[], i: number): Action[] 
     .map(({ action }) => action);
 }
 
-export function unknownMember(path: Path, name: string, known: readonly string[]): Finding {
-  return finding(path, `there is no member ${name}`, memberAdvice(name, known));
+export function createUnknownMemberFinding(
+  path: DocumentPath,
+  name: string,
+  known: readonly string[],
+): Finding {
+  return createFinding(path, `there is no member ${name}`, suggestMember(name, known));
 }
 
-/** Whoever names the next member has hardly mistyped the first. */
-function memberAdvice(name: string, known: readonly string[]): string {
-  const isNext = name === `e${known.filter((one) => /^e\d$/.test(one)).length + 1}`;
+/** A name like the next member's is probably not a typo, so suggest adding a member. */
+function suggestMember(name: string, known: readonly string[]): string {
+  const isNext = name === `e${known.filter((item) => /^e\d$/.test(item)).length + 1}`;
   return isNext && known.includes('e1')
     ? `write members: ${name.slice(1)} under cluster.etcd, or name one of ${known.join(', ')}`
-    : suggestion(name, known);
+    : formatSuggestion(name, known);
 }
 
-/** Whom an action can name, in short names. */
-interface Known {
+/** The short names that an action can refer to. */
+interface KnownNames {
   readonly processes: readonly string[];
-  readonly machines: readonly string[];
+  readonly hosts: readonly string[];
   readonly members: readonly string[];
   readonly clients: readonly string[];
   readonly lab: LabSpec | null;
   readonly kube: Scenario['cluster']['kube'];
 }
 
-/** Who is there once something has been `done`: members can be added. */
-export function knownIn(cluster: ClusterSpec, done: readonly Action[]): Known {
+/** Returns the names that exist after some actions, which may add members. */
+export function getKnownNames(cluster: ClusterSpec, actions: readonly Action[]): KnownNames {
   const { etcd, clients, lab } = cluster;
   return {
-    processes: namedProcesses(cluster, done),
-    machines: namedMachines(cluster, done),
-    members: [...etcd.members, ...etcd.learners, ...addedMembers(done)],
-    clients: [...clients.map(({ name }) => name), HAND],
+    processes: listProcessNames(cluster, actions),
+    hosts: listHostNames(cluster, actions),
+    members: [...etcd.members, ...etcd.learners, ...getAddedMembers(actions)],
+    clients: [...clients.map(({ name }) => name), VIEWER_CLIENT],
     lab,
     kube: cluster.kube,
   };
 }
 
-/** Whoever is named by an action must exist. */
-export function checkAction(action: Action, known: Known, path: Path): Finding[] {
-  const verb = verbOf(action);
-  const missing = missingFor(verb.on, known);
-  if (missing !== null) return [finding(path, ...missing)];
-  // Only members lead and follow.
-  const roles = verb.takesRoles && known.lab === null ? ['leader', 'follower'] : [];
+/** Checks an action's requirement, its arguments and the names that it refers to. */
+export function checkAction(action: Action, known: KnownNames, path: DocumentPath): Finding[] {
+  const definition = getActionDefinition(action);
+  const missing = checkRequirement(definition.requires, known);
+  if (missing !== null) return [createFinding(path, ...missing)];
+  // Only etcd members have the `leader` and `follower` aliases.
+  const roles = definition.acceptsRoleAliases && known.lab === null ? ['leader', 'follower'] : [];
   const members = [...known.members, ...roles];
   const refusal =
     action.do === 'etcdctl'
-      ? // Not in the verb's record: every run would then fetch all of etcdctl.
-        refusalOfCtl(action.command, known.members)
-      : verb.refuses(action, known.lab, known.kube);
+      ? // Checked here instead of in the action definition, or every run would load all of etcdctl.
+        validateCtlCommand(action.command, known.members)
+      : definition.validate(action, known.lab, known.kube);
   return [
     ...(refusal === null
       ? []
       : [
-          finding(
+          createFinding(
             refusal.field === undefined ? path : [...path, refusal.field],
             refusal.message,
             refusal.remedy,
           ),
         ]),
-    ...strangersAmong('process', verb.processes(action), {
-      there: [...known.processes, ...roles],
+    ...checkNamesExist('process', definition.processes(action), {
+      existing: [...known.processes, ...roles],
       members,
       path,
     }),
-    ...strangersAmong('machine', verb.machines(action), {
-      there: [...known.machines, ...roles],
+    ...checkNamesExist('machine', definition.hosts(action), {
+      existing: [...known.hosts, ...roles],
       members,
       path,
     }),
-    ...verb
+    ...definition
       .members(action)
       .filter((name) => !members.includes(name))
-      .map((name) => unknownMember(path, name, members)),
-    ...verb
+      .map((name) => createUnknownMemberFinding(path, name, members)),
+    ...definition
       .clients(action)
       .filter((name) => !known.clients.includes(name))
       .map((name) =>
-        finding(
+        createFinding(
           path,
           `there is no client ${name}`,
-          suggestion(name, known.clients) || 'add it under cluster.clients',
+          formatSuggestion(name, known.clients) || 'add it under cluster.clients',
         ),
       ),
   ];
 }
 
-/** Names that nobody has among processes or machines. Where there are only members, each is called what it is. */
-export function strangersAmong(
-  what: 'process' | 'machine',
-  named: readonly string[],
-  { there, members, path }: Strangers,
+/**
+ * Reports process or host names that do not exist. If only members exist, the message says
+ * "member".
+ */
+export function checkNamesExist(
+  nameKind: 'process' | 'machine',
+  names: readonly string[],
+  { existing, members, path }: NameCheckOptions,
 ): Finding[] {
-  const word = there.every((name) => members.includes(name)) ? 'member' : what;
-  return named
-    .filter((name) => !there.includes(name))
+  const noun = existing.every((name) => members.includes(name)) ? 'member' : nameKind;
+  return names
+    .filter((name) => !existing.includes(name))
     .map((name) =>
-      finding(
+      createFinding(
         path,
-        missingProcess(name) ?? `there is no ${word} ${name}`,
-        memberAdvice(name.replace(/^kube-/, ''), there),
+        explainMissingProcess(name) ?? `there is no ${noun} ${name}`,
+        suggestMember(name.replace(/^kube-/, ''), existing),
       ),
     );
 }
 
-interface Strangers {
-  readonly there: readonly string[];
+interface NameCheckOptions {
+  readonly existing: readonly string[];
   readonly members: readonly string[];
-  readonly path: Path;
+  readonly path: DocumentPath;
 }
 
-/** Where a verb can be used, by what it is done to; a new kind of thing needs its line here. */
-const RUNS_WITH: Readonly<
-  Record<Subject, 'every run' | 'cluster' | 'laboratory' | 'kubernetes' | 'cloud'>
+/** The kind of run that each action requirement needs. A new requirement needs an entry here. */
+const REQUIRED_RUN_KIND: Readonly<
+  Record<ActionRequirement, 'every run' | 'cluster' | 'laboratory' | 'kubernetes' | 'cloud'>
 > = {
   network: 'every run',
   process: 'every run',
@@ -216,25 +229,25 @@ const RUNS_WITH: Readonly<
   cloud: 'cloud',
 };
 
-/** What a verb needs that this run does not have, and what to do about it; null = nothing. */
-function missingFor(
-  on: Subject,
-  { lab, kube }: Pick<Known, 'lab' | 'kube'>,
+/** Returns a message and remedy if the run lacks what an action requires; otherwise null. */
+function checkRequirement(
+  requirement: ActionRequirement,
+  { lab, kube }: Pick<KnownNames, 'lab' | 'kube'>,
 ): readonly [string, string] | null {
-  const wanted = RUNS_WITH[on];
-  if (wanted === 'cloud' && kube !== null)
+  const runKind = REQUIRED_RUN_KIND[requirement];
+  if (runKind === 'cloud' && kube !== null)
     return kube.cloud
       ? null
       : ['this run has no cloud', 'add cluster.cloud, or leave the action out'];
-  if (wanted === 'kubernetes' || wanted === 'cloud')
+  if (runKind === 'kubernetes' || runKind === 'cloud')
     return kube !== null
       ? null
       : ['this run has no Kubernetes', 'add cluster.nodes, or leave the action out'];
-  if (wanted === 'every run' || (wanted === 'laboratory') === (lab !== null)) return null;
+  if (runKind === 'every run' || (runKind === 'laboratory') === (lab !== null)) return null;
   if (lab === null)
     return ['this run has no laboratory', 'add cluster.lab, or leave the action out'];
   return [
-    `a laboratory has no ${on === 'client' ? 'clients that one can command' : 'members of etcd'}`,
+    `a laboratory has no ${requirement === 'client' ? 'clients that one can command' : 'members of etcd'}`,
     'leave the action out, or remove cluster.lab',
   ];
 }

@@ -1,42 +1,49 @@
+/** Compiles a scenario into a simulation system and its initial world. */
+
 import type { Action } from '../actions/registry';
 import { dispatchAction } from '../actions/registry';
-import { clusterSystem, startCluster } from '../components/cluster';
-import type { ClusterScript, ClusterSystem, ClusterWorld, Parts } from '../components/contract';
+import { createClusterSystem, createInitialWorld } from '../components/cluster';
+import type {
+  ClusterScript,
+  ClusterSystem,
+  ClusterWorld,
+  ComponentModules,
+} from '../components/contract';
 import { compileCondition } from './conditions';
 import type { RunInput, UserAction } from './types';
 
-/** The rules and the first world of a run. */
-export interface Compiled {
+/** The rules and the initial world of a run. */
+export interface CompiledRun {
   readonly system: ClusterSystem;
   readonly world: ClusterWorld;
 }
 
 /**
- * Turns a scenario, a seed and what the viewer did into a system and its world at time 0. `parts` = the
- * components of its cluster (`partsOf`).
+ * Turns a scenario, a seed and the viewer's actions into a system and its world at time 0.
+ * `modules` comes from `partsOf`.
  */
-export function compile(input: RunInput, parts: Parts): Compiled {
+export function compileRun(input: RunInput, modules: ComponentModules): CompiledRun {
   const { scenario, seed, actions } = input;
-  const script = scriptOf(input, parts);
-  const system = clusterSystem(script, scenario.cluster, parts, dispatchAction);
-  const done = [...scenario.timeline, ...actions].map(({ action }) => action);
-  return { system, world: startCluster(system, scenario.cluster, parts, seed, done) };
+  const script = buildScript(input, modules);
+  const system = createClusterSystem(script, scenario.cluster, modules, dispatchAction);
+  const allActions = [...scenario.timeline, ...actions].map(({ action }) => action);
+  return { system, world: createInitialWorld(system, scenario.cluster, modules, seed, allActions) };
 }
 
 /**
- * The same rules with one deed more, at an instant that the run has not reached: it goes on as if that had been in its
- * input from the start.
+ * Adds an action at a time that the run has not reached. The run continues as if the action had
+ * been in its input from the start.
  */
-export function alsoDoing(system: ClusterSystem, { at, action }: UserAction): ClusterSystem {
+export function withExtraAction(system: ClusterSystem, { at, action }: UserAction): ClusterSystem {
   const { timed } = system.script;
-  const place = timed.findLastIndex((entry) => (entry.at ?? 0) <= at) + 1;
-  const entry = { name: '', at, when: null, plus: 0, body: bodyOf(action) };
-  return { ...system, script: { ...system.script, timed: timed.toSpliced(place, 0, entry) } };
+  const index = timed.findLastIndex((entry) => (entry.at ?? 0) <= at) + 1;
+  const entry = { name: '', at, when: null, plus: 0, body: toActionBody(action) };
+  return { ...system, script: { ...system.script, timed: timed.toSpliced(index, 0, entry) } };
 }
 
-/** Entries with a time in their order; those with a condition, and moments after them. */
-function scriptOf({ scenario, actions }: RunInput, parts: Parts): ClusterScript {
-  const watched = { cluster: scenario.cluster, parts, cuts: [] };
+/** Builds the script: timed entries in order, then conditional entries and moments. */
+function buildScript({ scenario, actions }: RunInput, modules: ComponentModules): ClusterScript {
+  const runContext = { cluster: scenario.cluster, modules, cuts: [] };
   const timed = [
     ...scenario.timeline.flatMap(({ at, name, action }) =>
       at === null ? [] : [{ at, name, action }],
@@ -50,18 +57,26 @@ function scriptOf({ scenario, actions }: RunInput, parts: Parts): ClusterScript 
       at,
       when: null,
       plus: 0,
-      body: bodyOf(action),
+      body: toActionBody(action),
     })),
     conditional: [
       ...scenario.timeline.flatMap(({ when, name, plus, action }) =>
         when === null
           ? []
-          : [{ name, at: null, when: compileCondition(when, watched), plus, body: bodyOf(action) }],
+          : [
+              {
+                name,
+                at: null,
+                when: compileCondition(when, runContext),
+                plus,
+                body: toActionBody(action),
+              },
+            ],
       ),
       ...Object.entries(scenario.moments).map(([name, { when, plus }]) => ({
         name,
         at: null,
-        when: compileCondition(when, watched),
+        when: compileCondition(when, runContext),
         plus,
         body: null,
       })),
@@ -69,6 +84,6 @@ function scriptOf({ scenario, actions }: RunInput, parts: Parts): ClusterScript 
   };
 }
 
-function bodyOf(action: Action): { readonly type: 'action'; readonly action: Action } {
+function toActionBody(action: Action): { readonly type: 'action'; readonly action: Action } {
   return { type: 'action', action };
 }

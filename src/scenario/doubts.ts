@@ -1,26 +1,26 @@
 import type { Action } from '../actions/registry';
-import { ZONE } from '../components/kubelet/types';
-import { type Finding, finding, type Path } from './findings';
+import { ZONE_LABEL } from '../components/kubelet/types';
+import { createFinding, type DocumentPath, type Finding } from './findings';
 import type { Scenario } from './types';
 
 /**
- * What a document says and no run will do. It is accepted, as it always was, and told to whoever wrote it.
- * Only what is sure: a condition or a role (`leader`) may mean anybody, and from then on nothing is.
+ * Warns about parts of a valid scenario that have no effect. Only certain cases are reported: a
+ * condition or an alias (`leader`) may affect any member, after which nothing is known.
  */
-export function doubtsOf(scenario: Scenario): Finding[] {
+export function findScenarioWarnings(scenario: Scenario): Finding[] {
   return [
-    ...pastSteps(scenario),
-    ...idleQuestions(scenario),
-    ...idleActions(scenario),
-    ...emptyZones(scenario),
+    ...checkStepOrder(scenario),
+    ...checkUnaskedQuestions(scenario),
+    ...checkNoOpActions(scenario),
+    ...checkEmptyZones(scenario),
   ];
 }
 
-function emptyZones({ timeline, cluster }: Scenario): Finding[] {
-  const zones = cluster.kube?.kubelets.map(({ labels }) => labels[ZONE]) ?? [];
+function checkEmptyZones({ timeline, cluster }: Scenario): Finding[] {
+  const zones = cluster.kube?.kubelets.map(({ labels }) => labels[ZONE_LABEL]) ?? [];
   return timeline.flatMap(({ action }, i) =>
     action.do === 'power' && !zones.includes(action.zone)
-      ? finding(
+      ? createFinding(
           ['timeline', i, 'zone'],
           `no node begins in zone ${action.zone}`,
           `give one of cluster.nodes zone: ${action.zone}`,
@@ -29,16 +29,16 @@ function emptyZones({ timeline, cluster }: Scenario): Finding[] {
   );
 }
 
-/** Steps are told in the order of the document. */
-function pastSteps({ lesson }: Scenario): Finding[] {
+/** Steps are narrated in document order. */
+function checkStepOrder({ lesson }: Scenario): Finding[] {
   return lesson.flatMap(({ stop, scene }, i) => {
     const before = lesson[i - 1]?.stop;
     if (before === undefined || !('at' in before) || !('at' in stop) || stop.at > before.at)
       return [];
-    // A scene is reached by its number, so two may show the same instant.
+    // A scene is reached by its number, so two scenes may show the same instant.
     if (scene !== null && stop.at === before.at) return [];
     return [
-      finding(
+      createFinding(
         ['lesson', i, 'stop'],
         `step ${i + 1} stops no later than step ${i}, so nobody gets to it`,
         'sort the steps by their times',
@@ -47,19 +47,19 @@ function pastSteps({ lesson }: Scenario): Finding[] {
   });
 }
 
-/** On a figure a question is asked by options or a click, and answered by the step behind it. */
-function idleQuestions({ lesson, figure }: Scenario): Finding[] {
+/** On a figure, a question must be a choice or a click, and the next step must show its answer. */
+function checkUnaskedQuestions({ lesson, figure }: Scenario): Finding[] {
   return lesson.flatMap(({ ask }, i) => {
     if (ask === null || figure === null) return [];
     if (ask.kind === 'number' || ask.kind === 'order')
-      return finding(
+      return createFinding(
         ['lesson', i, 'ask', 'kind'],
         `a question of the kind ${ask.kind} is not asked on a figure`,
         'write options to choose from, or remove figure',
       );
     return i < lesson.length - 1
       ? []
-      : finding(
+      : createFinding(
           ['lesson', i, 'ask'],
           'no step shows the answer to this question',
           'add a step behind this one, with a later stop',
@@ -67,48 +67,58 @@ function idleQuestions({ lesson, figure }: Scenario): Finding[] {
   });
 }
 
-type Condition = 'running' | 'stopped' | 'paused';
-interface Known {
-  readonly conditions: Map<string, Condition>;
+type ProcessStatus = 'running' | 'stopped' | 'paused';
+interface KnownState {
+  readonly statuses: Map<string, ProcessStatus>;
   readonly learners: Set<string>;
 }
 
-function idleActions({ timeline, cluster }: Scenario): Finding[] {
+function checkNoOpActions({ timeline, cluster }: Scenario): Finding[] {
   const { members, learners } = cluster.etcd;
-  const known: Known = {
-    conditions: new Map([...members, ...learners].map((name) => [name, 'running'])),
+  const known: KnownState = {
+    statuses: new Map([...members, ...learners].map((name) => [name, 'running'])),
     learners: new Set(learners),
   };
   const timed = timeline.flatMap(({ at, action }, i) => (at === null ? [] : [{ at, action, i }]));
-  // What waits for a condition may come at any time.
-  for (const { when, action } of timeline) if (when !== null) forget(known, action);
+  // A conditional action may happen at any time.
+  for (const { when, action } of timeline) if (when !== null) invalidateTarget(known, action);
   return timed
     .toSorted((a, b) => a.at - b.at || a.i - b.i)
     .flatMap(({ action, i }) => {
-      const doubt = doubtOf(known, action, ['timeline', i]);
-      learn(known, action);
-      return doubt === null ? [] : [doubt];
+      const warning = checkNoOp(known, action, ['timeline', i]);
+      trackAction(known, action);
+      return warning === null ? [] : [warning];
     });
 }
 
-function doubtOf({ conditions, learners }: Known, action: Action, path: Path): Finding | null {
-  if (action.do === 'promote' && conditions.has(action.member) && !learners.has(action.member))
-    return finding([...path, 'member'], `${action.member} is a voter already`, 'remove this entry');
-  const target = targetOf(action);
-  const is = conditions.get(target);
-  const remedy = is === undefined ? undefined : IDLE[action.do]?.[is];
+function checkNoOp(
+  { statuses, learners }: KnownState,
+  action: Action,
+  path: DocumentPath,
+): Finding | null {
+  if (action.do === 'promote' && statuses.has(action.member) && !learners.has(action.member))
+    return createFinding(
+      [...path, 'member'],
+      `${action.member} is a voter already`,
+      'remove this entry',
+    );
+  const target = getProcessTarget(action);
+  const status = statuses.get(target);
+  const remedy = status === undefined ? undefined : NO_OP_REMEDIES[action.do]?.[status];
   return remedy === undefined
     ? null
-    : finding([...path, 'target'], `${target} is ${is} by then`, remedy);
+    : createFinding([...path, 'target'], `${target} is ${status} by then`, remedy);
 }
 
-/** Whose process the action starts, ends or freezes; '' = nobody's. */
-function targetOf(action: Action): string {
-  return AFTER[action.do] !== undefined && 'target' in action ? (action.target ?? '') : '';
+/** Returns the process that the action starts, stops or pauses, or ''. */
+function getProcessTarget(action: Action): string {
+  return STATUS_AFTER[action.do] !== undefined && 'target' in action ? (action.target ?? '') : '';
 }
 
-/** Verbs that do nothing to a member in such a condition, and what was probably meant. */
-const IDLE: Readonly<Partial<Record<Action['do'], Partial<Record<Condition, string>>>>> = {
+/** Remedies for actions that do nothing to a member with a given status. */
+const NO_OP_REMEDIES: Readonly<
+  Partial<Record<Action['do'], Partial<Record<ProcessStatus, string>>>>
+> = {
   crash: { stopped: 'restart it before, or remove this entry' },
   kill: { stopped: 'restart it before, or remove this entry' },
   pause: {
@@ -122,7 +132,7 @@ const IDLE: Readonly<Partial<Record<Action['do'], Partial<Record<Condition, stri
   restart: { running: 'crash it before, or remove this entry' },
 };
 
-const AFTER: Readonly<Partial<Record<Action['do'], Condition>>> = {
+const STATUS_AFTER: Readonly<Partial<Record<Action['do'], ProcessStatus>>> = {
   crash: 'stopped',
   kill: 'stopped',
   restart: 'running',
@@ -130,28 +140,31 @@ const AFTER: Readonly<Partial<Record<Action['do'], Condition>>> = {
   resume: 'running',
 };
 
-function learn(known: Known, action: Action): void {
-  const { conditions, learners } = known;
-  const target = targetOf(action);
-  const after = AFTER[action.do];
-  const is = conditions.get(target);
-  if (after === undefined) learnMembership(known, action);
-  else if (is === undefined) forget(known, action);
-  else if (IDLE[action.do]?.[is] === undefined) conditions.set(target, after);
+function trackAction(known: KnownState, action: Action): void {
+  const { statuses, learners } = known;
+  const target = getProcessTarget(action);
+  const after = STATUS_AFTER[action.do];
+  const status = statuses.get(target);
+  if (after === undefined) trackMembership(known, action);
+  else if (status === undefined) invalidateTarget(known, action);
+  else if (NO_OP_REMEDIES[action.do]?.[status] === undefined) statuses.set(target, after);
   if (action.do === 'promote') learners.delete(action.member);
 }
 
-/** Members may refuse to change who they are, and a command line says it in its own way. */
-function learnMembership({ conditions }: Known, action: Action): void {
-  if (action.do === 'removeMember') conditions.delete(action.member);
-  // A process on an empty or a foreign directory may end by itself, and make others end.
-  if (action.do === 'wipe' || action.do === 'startMember') conditions.clear();
-  if (action.do === 'etcdctl' && /\bmember\b/.test(action.command)) conditions.clear();
+/**
+ * A membership change may be refused, and an etcdctl command is not parsed here, so the affected
+ * statuses become unknown.
+ */
+function trackMembership({ statuses }: KnownState, action: Action): void {
+  if (action.do === 'removeMember') statuses.delete(action.member);
+  // A process with an empty or foreign data directory may exit, and may cause others to exit.
+  if (action.do === 'wipe' || action.do === 'startMember') statuses.clear();
+  if (action.do === 'etcdctl' && /\bmember\b/.test(action.command)) statuses.clear();
 }
 
-/** Whom a role means, only the run knows: it may be anybody. */
-function forget(known: Known, action: Action): void {
-  const target = targetOf(action);
-  if (target === '') learnMembership(known, action);
-  else if (!known.conditions.delete(target)) known.conditions.clear();
+/** Only the run knows which member an alias means, so it may be any of them. */
+function invalidateTarget(known: KnownState, action: Action): void {
+  const target = getProcessTarget(action);
+  if (target === '') trackMembership(known, action);
+  else if (!known.statuses.delete(target)) known.statuses.clear();
 }

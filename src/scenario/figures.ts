@@ -1,26 +1,29 @@
 import { FLAG_NAMES } from '../components/apiserver/optionNames';
 
 /**
- * A drawing that lessons are told on. It is the panel's own drawing with fewer layers: Explore shows them all, a
- * step of a lesson those that its words need.
+ * A drawing used by lessons. It is the panel's drawing with fewer layers: Explore shows them all, a
+ * lesson step only those that its text needs.
  */
 export interface Figure<Name extends string = string, Layer extends string = string> {
-  /** As scenarios write it. */
+  /** The name used in scenarios. */
   readonly name: Name;
-  /** What steps can show of it. */
+  /** The layers that steps can show. */
   readonly layers: readonly Layer[];
-  /** What is drawn before a step says `show`; absent = the first layer. */
-  readonly usual?: readonly NoInfer<Layer>[];
-  /** Where the options of a question stand: right of the drawing, or in a row under it. A phone has them under it. */
-  readonly asks: 'beside' | 'below';
-  /** Its things move from each moment of a scene to the next, and are given the time for that. */
-  readonly glides?: boolean;
+  /** The layers drawn until a step sets `show`. The default is the first layer. */
+  readonly defaultLayers?: readonly NoInfer<Layer>[];
+  /**
+   * Where a question's choices go: right of the drawing or in a row under it. On a phone they are
+   * always under it.
+   */
+  readonly choicesPlacement: 'beside' | 'below';
+  /** The figure animates between the moments of a scene, and playback allows time for that. */
+  readonly isAnimated?: boolean;
 }
 
-/** Every drawing that a lesson can be told on; its code is fetched with the lesson. */
+/** All lesson figures. A figure's code is loaded with its lesson. */
 export const FIGURES = [
-  /** The same ring as a lesson's picture. */
-  figure({
+  /** The ring as a lesson figure. */
+  defineFigure({
     name: 'ring',
     layers: [
       'members',
@@ -51,17 +54,17 @@ export const FIGURES = [
       'ownTermCommit',
       'persistBeforeAnswer',
     ],
-    usual: ['members', 'leader', 'clients', 'values'],
-    asks: 'beside',
+    defaultLayers: ['members', 'leader', 'clients', 'values'],
+    choicesPlacement: 'beside',
   }),
-  /** The store's axis of revisions as a lesson's picture, with the members that have it and the clients that watch. */
-  figure({
+  /** The store's revision axis as a lesson figure, with the members and the watching clients. */
+  defineFigure({
     name: 'revisions',
     layers: ['revisions', 'members', 'watches', 'apiserver'],
-    asks: 'below',
+    choicesPlacement: 'below',
   }),
-  /** The same stores as a lesson's picture: a row of machines each, with who reads or writes at its ends. */
-  figure({
+  /** The stores as a lesson figure: one row of hosts each, with readers and writers at its ends. */
+  defineFigure({
     name: 'stores',
     layers: [
       'names',
@@ -86,47 +89,55 @@ export const FIGURES = [
       'stale',
       'plane',
     ],
-    usual: ['names', 'readers', 'answers'],
-    asks: 'below',
+    defaultLayers: ['names', 'readers', 'answers'],
+    choicesPlacement: 'below',
   }),
-  /** The same map as a lesson's picture. */
-  figure({
+  /** The control plane map as a lesson figure. */
+  defineFigure({
     name: 'cluster',
     layers: ['kubectl', 'apiserver', 'etcd', 'place', 'controllers', 'scheduler', 'nodes'],
-    usual: ['kubectl', 'apiserver', 'etcd', 'controllers', 'scheduler', 'nodes'],
-    asks: 'below',
+    defaultLayers: ['kubectl', 'apiserver', 'etcd', 'controllers', 'scheduler', 'nodes'],
+    choicesPlacement: 'below',
   }),
-  /** How many pods are wanted, how many there are, and on which nodes. */
-  figure({
+  /** Figure of desired pods, actual pods and their nodes. */
+  defineFigure({
     name: 'replicas',
     layers: ['wanted', 'nodes', 'pods', 'controller', 'labels', 'surplus'],
-    usual: ['wanted', 'nodes', 'pods'],
-    asks: 'below',
+    defaultLayers: ['wanted', 'nodes', 'pods'],
+    choicesPlacement: 'below',
   }),
-  /** An update of a Deployment: old and new pods between what it may have at most and at least. */
-  figure({
+  /**
+   * Figure of a Deployment's rolling update: old and new pods between the maximum and minimum
+   * counts.
+   */
+  defineFigure({
     name: 'rollout',
     layers: ['pods', 'most', 'least', 'sets', 'spare', 'deadline', 'nodes'],
-    usual: ['pods', 'most', 'least', 'sets', 'spare', 'deadline'],
-    asks: 'beside',
+    defaultLayers: ['pods', 'most', 'least', 'sets', 'spare', 'deadline'],
+    choicesPlacement: 'beside',
   }),
-  /** One of these lanes, from near by. Without `keys` the queue does not tell what is in it. */
-  figure({
+  /**
+   * Figure of one controller's work queue. Its contents are hidden unless the `keys` layer is on.
+   */
+  defineFigure({
     name: 'queue',
     layers: ['changes', 'queue', 'keys', 'worker', 'counts', 'server', 'ladder'],
-    usual: ['changes', 'queue', 'keys', 'worker'],
-    asks: 'below',
-    glides: true,
+    defaultLayers: ['changes', 'queue', 'keys', 'worker'],
+    choicesPlacement: 'below',
+    isAnimated: true,
   }),
-  /** The process around the lanes, a second copy of it, and their lease. */
-  figure({
+  /** Figure of two controller manager replicas and their lease. */
+  defineFigure({
     name: 'managers',
     layers: ['process', 'second', 'lease', 'countdown', 'pods', 'turns', 'options'],
-    asks: 'below',
-    glides: true,
+    choicesPlacement: 'below',
+    isAnimated: true,
   }),
-  /** Signs of life on a time axis, and what follows when they stop. `stateful` and `namesakes` are a StatefulSet's `pods` and `heirs`. */
-  figure({
+  /**
+   * Figure of heartbeats on a time axis, and of what follows when they stop. The layers `stateful`
+   * and `namesakes` are `pods` and `heirs` (replacement pods) for a StatefulSet.
+   */
+  defineFigure({
     name: 'heartbeats',
     layers: [
       'beats',
@@ -140,28 +151,32 @@ export const FIGURES = [
       'namesakes',
       'zones',
     ],
-    asks: 'below',
-    glides: true,
+    choicesPlacement: 'below',
+    isAnimated: true,
   }),
   /**
-   * The cluster's objects, who keeps them in step, and the provider behind its border: a band for each ware. `calls` are
-   * the newest of every band, `call` is that of the lowest while it is news.
+   * Shows the cluster's objects, their controllers and the provider, with one band per resource
+   * type. The `calls` layer shows the newest call of every band, and `call` that of the lowest band
+   * while it is recent.
    */
-  figure({
+  defineFigure({
     name: 'cloud',
     layers: ['machines', 'routes', 'loadBalancers', 'volumes', 'call', 'calls', 'event'],
-    asks: 'below',
-    glides: true,
+    choicesPlacement: 'below',
+    isAnimated: true,
   }),
-  /** A namespace with such a Service in it, and the APIs that are asked before it may go. */
-  figure({
+  /**
+   * Figure of a namespace that contains a Service, and the APIs that must respond before it can be
+   * deleted.
+   */
+  defineFigure({
     name: 'namespace',
     layers: ['account', 'service', 'endpoints', 'held', 'apis', 'backend', 'conditions', 'retry'],
-    asks: 'below',
-    glides: true,
+    choicesPlacement: 'below',
+    isAnimated: true,
   }),
-  /** Pods that look for a node, nodes that say why not, and the points of those that could. */
-  figure({
+  /** Figure of unscheduled pods, the nodes' rejections, and the scores of feasible nodes. */
+  defineFigure({
     name: 'placement',
     layers: [
       'nodes',
@@ -201,12 +216,16 @@ export const FIGURES = [
       'schedulers',
       'events',
     ],
-    usual: ['nodes', 'waiting', 'pods'],
-    asks: 'below',
-    glides: true,
+    defaultLayers: ['nodes', 'waiting', 'pods'],
+    choicesPlacement: 'below',
+    isAnimated: true,
   }),
-  /** Pods, their claims, the volumes of these and where they are attached. `heir` has the ages only where a pod is younger than its disk; `doubt` hides what a deleted claim comes to. */
-  figure({
+  /**
+   * Shows pods, their claims, their volumes and where those are attached. The `heir` layer shows
+   * ages only where a pod is younger than its disk, and `doubt` hides the outcome of deleting a
+   * claim.
+   */
+  defineFigure({
     name: 'disks',
     layers: [
       'pods',
@@ -220,33 +239,38 @@ export const FIGURES = [
       'guards',
       'troubles',
     ],
-    asks: 'below',
-    glides: true,
+    choicesPlacement: 'below',
+    isAnimated: true,
   }),
-  /** From an owner down to its pods and their nodes, with what each has reported. */
-  figure({
+  /**
+   * Figure of the chain from an owner to its pods and their nodes, with each object's latest event.
+   */
+  defineFigure({
     name: 'owners',
     layers: ['owner', 'age', 'news', 'chain', 'pods', 'warning', 'retry', 'quota', 'needs'],
-    asks: 'below',
-    glides: true,
+    choicesPlacement: 'below',
+    isAnimated: true,
   }),
-  /** A Job's tries on a time line, or the minutes of a CronJob. */
-  figure({
+  /** Figure of a Job's attempts on a time axis, or of a CronJob's schedule by minute. */
+  defineFigure({
     name: 'jobs',
     layers: ['deployment', 'tries', 'limit', 'schedule', 'minutes', 'warning'],
-    asks: 'below',
-    glides: true,
+    choicesPlacement: 'below',
+    isAnimated: true,
   }),
-  /** A stored object between the copies that two people have of it. */
-  figure({
+  /** Shows a stored object between two users' copies of it. */
+  defineFigure({
     name: 'copies',
     layers: ['stored', 'copies', 'answers'],
-    usual: ['stored', 'copies', 'answers'],
-    asks: 'below',
-    glides: true,
+    defaultLayers: ['stored', 'copies', 'answers'],
+    choicesPlacement: 'below',
+    isAnimated: true,
   }),
-  /** The same in five stations. A layer that is called as a switch points at it. */
-  figure({
+  /**
+   * The request pipeline, simplified to five stages. A layer named after a flag highlights that
+   * flag.
+   */
+  defineFigure({
     name: 'gate',
     layers: [
       'stations',
@@ -259,15 +283,16 @@ export const FIGURES = [
       'filled',
       ...FLAG_NAMES,
     ],
-    asks: 'below',
-    glides: true,
+    choicesPlacement: 'below',
+    isAnimated: true,
   }),
   /**
-   * Zones with their parts of the control plane and their nodes. `beliefs` = what the API server says of each pod, `count`
-   * = how many it counts, `truth` = how many really run, `doubt` hides whether those behind a cut do,
-   * `stateful` counts a StatefulSet's pods instead.
+   * Shows zones with their control plane components (`parts`) and nodes. Layers: `beliefs` is each
+   * pod's status in the API server, `count` the API server's pod count, and `truth` the number
+   * really running. `doubt` hides whether pods behind a partition run, and `stateful` counts a
+   * StatefulSet's pods instead.
    */
-  figure({
+  defineFigure({
     name: 'zones',
     layers: [
       'parts',
@@ -281,21 +306,21 @@ export const FIGURES = [
       'stateful',
       'schedulers',
     ],
-    usual: ['parts', 'pods'],
-    asks: 'below',
-    glides: true,
+    defaultLayers: ['parts', 'pods'],
+    choicesPlacement: 'below',
+    isAnimated: true,
   }),
 ] as const;
 
 export type FigureName = (typeof FIGURES)[number]['name'];
 
-export function figureOf(name: string): Figure<FigureName> | null {
+export function findFigure(name: string): Figure<FigureName> | null {
   return FIGURES.find((figure) => figure.name === name) ?? null;
 }
 
-/** Keeps names and layers as they are written. */
-function figure<const Name extends string, const Layer extends string>(
-  record: Figure<Name, Layer>,
+/** Preserves the literal types of the name and layers. */
+function defineFigure<const Name extends string, const Layer extends string>(
+  definition: Figure<Name, Layer>,
 ): Figure<Name, Layer> {
-  return record;
+  return definition;
 }

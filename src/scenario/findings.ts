@@ -1,86 +1,93 @@
+/** Converts valibot issues into findings with plain messages and remedies. */
+
 import * as v from 'valibot';
-import { nearest, suggestion } from '../components/suggest';
+import { findClosestMatch, formatSuggestion } from '../components/suggest';
 
-export type Path = readonly (string | number)[];
+export type DocumentPath = readonly (string | number)[];
 
-/** A problem at a value. */
-export function finding(path: Path, message: string, remedy: string): Finding {
+/** Creates a finding about a value. */
+export function createFinding(path: DocumentPath, message: string, remedy: string): Finding {
   return { path, message, remedy, atKey: false };
 }
 
-/** Looks into valibot's schemas: which fields and which ways of writing there are at a place. */
-interface Shape {
+/** The internals of a valibot schema, used to list the fields and alternatives at a path. */
+interface SchemaNode {
   readonly type: string;
-  readonly pipe?: readonly Shape[];
-  readonly entries?: Readonly<Record<string, Shape>>;
-  readonly wrapped?: Shape;
+  readonly pipe?: readonly SchemaNode[];
+  readonly entries?: Readonly<Record<string, SchemaNode>>;
+  readonly wrapped?: SchemaNode;
   readonly options?: readonly unknown[];
-  readonly item?: Shape;
-  readonly value?: Shape;
+  readonly item?: SchemaNode;
+  readonly value?: SchemaNode;
   readonly literal?: unknown;
 }
-/** All shapes that a value at `path` may have; `root` tells which verb an action on the way has. */
-function shapesAt(schema: v.GenericSchema, path: Path, root: unknown): Shape[] {
-  // Every valibot schema has a type; the other fields are there or not.
-  let shapes = ways(schema as unknown as Shape);
+/**
+ * Returns all schemas that a value at `path` may match. `root` resolves variants along the path,
+ * such as an action's `do`.
+ */
+function getSchemasAt(schema: v.GenericSchema, path: DocumentPath, root: unknown): SchemaNode[] {
+  // Every valibot schema has a `type`; the other fields are optional.
+  let shapes = unwrapAlternatives(schema as unknown as SchemaNode);
   let value = root;
   for (const key of path) {
-    shapes = fitting(shapes, value).flatMap((shape) => {
-      const next = below(shape, key);
-      return next === undefined ? [] : ways(next);
+    shapes = selectVariant(shapes, value).flatMap((shape) => {
+      const next = getChildSchema(shape, key);
+      return next === undefined ? [] : unwrapAlternatives(next);
     });
-    value = fieldOf(value, key);
+    value = getOwnField(value, key);
   }
-  return fitting(shapes, value);
+  return selectVariant(shapes, value);
 }
 
-function below(shape: Shape, key: string | number): Shape | undefined {
+function getChildSchema(shape: SchemaNode, key: string | number): SchemaNode | undefined {
   if (shape.type === 'record') return shape.value;
   if (shape.entries !== undefined && Object.hasOwn(shape.entries, key)) return shape.entries[key];
   return shape.item;
 }
 
-function fieldOf(value: unknown, key: string | number): unknown {
+function getOwnField(value: unknown, key: string | number): unknown {
   return typeof value === 'object' && value !== null && Object.hasOwn(value, key)
     ? (value as Readonly<Record<string, unknown>>)[key]
     : undefined;
 }
 
-/** Of several verbs, plugins or kinds of question, only the one that is written, or that holds when none is. */
-function fitting(shapes: readonly Shape[], value: unknown): Shape[] {
-  const tells = (key: string) =>
+/**
+ * Among variants (actions, plugins or question kinds), keeps the one that the value names, or the
+ * default one.
+ */
+function selectVariant(shapes: readonly SchemaNode[], value: unknown): SchemaNode[] {
+  const isDiscriminator = (key: string) =>
     shapes.some(({ entries }) => entries?.[key]?.literal !== undefined);
-  const key = ['name', 'do', 'kind'].find(tells) ?? 'do';
-  const written = fieldOf(value, key);
-  const own = shapes.filter(({ entries }) =>
-    [entries?.[key]?.literal, entries?.[key]?.wrapped?.literal ?? {}].includes(written),
+  const key = ['name', 'do', 'kind'].find(isDiscriminator) ?? 'do';
+  const discriminant = getOwnField(value, key);
+  const matching = shapes.filter(({ entries }) =>
+    [entries?.[key]?.literal, entries?.[key]?.wrapped?.literal ?? {}].includes(discriminant),
   );
-  return own.length > 0 ? own : [...shapes];
+  return matching.length > 0 ? matching : [...shapes];
 }
 
-/** The schemas behind optional, nullable, union and variant. */
-function ways(shape: Shape): Shape[] {
-  if (shape.wrapped !== undefined) return ways(shape.wrapped);
-  // A short form is written out first, and then has the fields.
-  const long = shape.type === 'unknown' && shape.pipe?.find(({ entries }) => entries);
-  if (long) return [long];
+/** Returns the schemas inside optional, nullable, union and variant. */
+function unwrapAlternatives(shape: SchemaNode): SchemaNode[] {
+  if (shape.wrapped !== undefined) return unwrapAlternatives(shape.wrapped);
+  // A shorthand is expanded first, so use the fields of its long form.
+  const longForm = shape.type === 'unknown' && shape.pipe?.find(({ entries }) => entries);
+  if (longForm) return [longForm];
   if ((shape.type === 'union' || shape.type === 'variant') && shape.options !== undefined) {
-    return shape.options.flatMap((option) => ways(option as Shape));
+    return shape.options.flatMap((option) => unwrapAlternatives(option as SchemaNode));
   }
   return [shape];
 }
 
-/** Names of the fields of shapes. */
-function fieldsOf(shapes: readonly Shape[]): string[] {
+function getFieldNames(shapes: readonly SchemaNode[]): string[] {
   return [...new Set(shapes.flatMap((shape) => Object.keys(shape.entries ?? {})))];
 }
 
-/** A problem without its place in the text. */
+/** A problem with its path, but without a line and column. */
 export interface Finding {
   readonly path: readonly (string | number)[];
   readonly message: string;
   readonly remedy: string;
-  /** True when the key itself is at fault, not its value. */
+  /** True if the key itself is invalid rather than its value. */
   readonly atKey: boolean;
 }
 
@@ -88,47 +95,54 @@ type Issue = v.BaseIssue<unknown>;
 type Schema = v.GenericSchema;
 
 /** Turns a schema's issues into findings with remedies. */
-export function findingsOf(schema: Schema, issues: readonly Issue[]): Finding[] {
-  const all = issues.flatMap((issue) => findingsOfIssue(schema, issue));
-  const named = new Map(all.map((one) => [`${one.message} at ${JSON.stringify(one.path)}`, one]));
-  return [...named.values()];
+export function toFindings(schema: Schema, issues: readonly Issue[]): Finding[] {
+  const findings = issues.flatMap((issue) => convertIssue(schema, issue));
+  const unique = new Map(
+    findings.map((item) => [`${item.message} at ${JSON.stringify(item.path)}`, item]),
+  );
+  return [...unique.values()];
 }
 
-function findingsOfIssue(schema: Schema, issue: Issue): Finding[] {
+function convertIssue(schema: Schema, issue: Issue): Finding[] {
   const path = (issue.path ?? []).map((item) => item.key as string | number);
   const parent = path.slice(0, -1);
-  // An entry of a list is no field of its own: what is wrong is the entry.
+  // A list element is not a field, so the element itself is reported.
   const isField = issue.type === 'strict_object' && issue.path?.at(-1)?.type === 'object';
-  // A list where fields are expected: one finding, not one for every field and every item.
-  if (isField && Array.isArray(issue.path?.at(-1)?.input)) return [noList(schema, issue, parent)];
-  if (isField && issue.expected === 'never') return unknownFields(schema, issue, parent);
+  // A list where an object is expected gives one finding, not one per field and item.
+  if (isField && Array.isArray(issue.path?.at(-1)?.input))
+    return [reportUnexpectedList(schema, issue, parent)];
+  if (isField && issue.expected === 'never') return reportUnknownFields(schema, issue, parent);
   const isAbsent = issue.received === 'undefined';
-  if (isAbsent && (isField || issue.type === 'variant')) return [missing(path)];
-  if (issue.type === 'variant' || issue.type === 'picklist') return [noSuchChoice(issue, path)];
-  if (issue.type === 'union') return noWayFits(schema, issue, path);
-  const { message, remedy } = say(issue, fieldsOf(shapesAt(schema, path, rootOf(issue))));
+  if (isAbsent && (isField || issue.type === 'variant')) return [reportMissingField(path)];
+  if (issue.type === 'variant' || issue.type === 'picklist')
+    return [reportInvalidChoice(issue, path)];
+  if (issue.type === 'union') return reportUnionMismatch(schema, issue, path);
+  const { message, remedy } = describeIssue(
+    issue,
+    getFieldNames(getSchemasAt(schema, path, getRootInput(issue))),
+  );
   return [{ path, message, remedy, atKey: issue.path?.at(-1)?.origin === 'key' }];
 }
 
-function rootOf(issue: Issue): unknown {
+function getRootInput(issue: Issue): unknown {
   return issue.path?.[0]?.input ?? issue.input;
 }
 
-function missing(path: Path): Finding {
+function reportMissingField(path: DocumentPath): Finding {
   const field = String(path.at(-1));
   const [message, remedy] = [`"${field}" is missing`, `add the field ${field}`];
   return { path: path.slice(0, -1), message, remedy, atKey: false };
 }
 
-function noList(schema: Schema, issue: Issue, path: Path): Finding {
-  const fields = fieldsOf(shapesAt(schema, path, rootOf(issue)));
+function reportUnexpectedList(schema: Schema, issue: Issue, path: DocumentPath): Finding {
+  const fields = getFieldNames(getSchemasAt(schema, path, getRootInput(issue)));
   const remedy = `write fields: ${fields.join(', ')}`;
   return { path, message: 'a list is not possible here', remedy, atKey: false };
 }
 
-/** valibot stops at the first unknown field of an object; the others are named with it. */
-function unknownFields(schema: Schema, issue: Issue, parent: Path): Finding[] {
-  const known = fieldsOf(shapesAt(schema, parent, rootOf(issue)));
+/** valibot stops at an object's first unknown field, so the others are collected here. */
+function reportUnknownFields(schema: Schema, issue: Issue, parent: DocumentPath): Finding[] {
+  const known = getFieldNames(getSchemasAt(schema, parent, getRootInput(issue)));
   const fields: object = issue.path?.at(-1)?.input ?? {};
   const empty = Object.entries(fields).filter(
     ([key, value]) => value === null && known.includes(key),
@@ -137,103 +151,111 @@ function unknownFields(schema: Schema, issue: Issue, parent: Path): Finding[] {
     .filter((key) => !known.includes(key))
     .map((key) => {
       const [, name = '', value] = /^(\w+):(.+)$/.exec(key) ?? [];
-      const owner = empty.find(([above]) =>
-        fieldsOf(shapesAt(schema, [...parent, above], rootOf(issue))).includes(key),
+      const owner = empty.find(([siblingKey]) =>
+        getFieldNames(getSchemasAt(schema, [...parent, siblingKey], getRootInput(issue))).includes(
+          key,
+        ),
       );
       const remedy = known.includes(name)
         ? `write a space behind the colon: ${name}: ${value}`
         : owner !== undefined
           ? `indent it: it belongs to ${owner[0]}`
-          : nearest(key, known) === null && known.includes('where')
+          : findClosestMatch(key, known) === null && known.includes('where')
             ? `write it as where: { ${key}: … }`
-            : suggestion(key, known);
+            : formatSuggestion(key, known);
       return { path: [...parent, key], message: `unknown field "${key}"`, remedy, atKey: true };
     });
 }
 
-function noSuchChoice(issue: Issue, path: Path): Finding {
+function reportInvalidChoice(issue: Issue, path: DocumentPath): Finding {
   const choices = [...(issue.expected ?? '').matchAll(/"([^"]*)"/g)].map((match) => match[1] ?? '');
-  const near = typeof issue.input === 'string' ? nearest(issue.input, choices) : null;
-  const { message, remedy } = say(issue, []);
-  const listed = isOwnText(issue) ? remedy : `write one of ${choices.join(', ')}`;
+  const closest = typeof issue.input === 'string' ? findClosestMatch(issue.input, choices) : null;
+  const { message, remedy } = describeIssue(issue, []);
+  const fallbackRemedy = hasCustomMessage(issue) ? remedy : `write one of ${choices.join(', ')}`;
   return {
     path,
     message,
-    remedy: near === null ? listed : `did you mean "${near}"?`,
+    remedy: closest === null ? fallbackRemedy : `did you mean "${closest}"?`,
     atKey: false,
   };
 }
 
-/** Of several ways to write a value, the one that was most likely meant says best what is wrong. */
-function noWayFits(schema: Schema, issue: Issue, path: Path): Finding[] {
+/** Reports the issues of the union alternative that was most likely intended. */
+function reportUnionMismatch(schema: Schema, issue: Issue, path: DocumentPath): Finding[] {
   const { input } = issue;
-  const shapes = shapesAt(schema, path, rootOf(issue));
-  const meant = Array.isArray(input)
+  const shapes = getSchemasAt(schema, path, getRootInput(issue));
+  const likelyShape = Array.isArray(input)
     ? shapes.find(({ type }) => type === 'array' || type === 'tuple')
-    : nearestShape(shapes, input);
-  if (meant !== undefined) {
-    // Shapes are the schemas themselves, seen from another side.
-    const way = meant as unknown as Schema;
-    const inner = v.safeParse(way, input);
+    : findClosestSchema(shapes, input);
+  if (likelyShape !== undefined) {
+    // The cast is safe: a `SchemaNode` is the schema itself.
+    const alternative = likelyShape as unknown as Schema;
+    const inner = v.safeParse(alternative, input);
     if (!inner.success)
-      return findingsOf(way, inner.issues).map((one) => ({ ...one, path: [...path, ...one.path] }));
+      return toFindings(alternative, inner.issues).map((item) => ({
+        ...item,
+        path: [...path, ...item.path],
+      }));
   }
-  const { message, remedy } = say(issue, fieldsOf(shapes));
+  const { message, remedy } = describeIssue(issue, getFieldNames(shapes));
   return [{ path, message, remedy, atKey: false }];
 }
 
-/** The shape that shares most fields with what is written, near misses included. */
-function nearestShape(shapes: readonly Shape[], input: unknown): Shape | undefined {
+/** Returns the schema that shares the most fields with the input, counting near misses. */
+function findClosestSchema(shapes: readonly SchemaNode[], input: unknown): SchemaNode | undefined {
   if (typeof input !== 'object' || input === null) return undefined;
   const rated = shapes.map((shape) => {
     const fields = Object.keys(shape.entries ?? {});
-    return { shape, shared: Object.keys(input).filter((key) => nearest(key, fields)).length };
+    return {
+      shape,
+      shared: Object.keys(input).filter((key) => findClosestMatch(key, fields)).length,
+    };
   });
   const best = Math.max(0, ...rated.map(({ shared }) => shared));
   return best > 0 ? rated.find(({ shared }) => shared === best)?.shape : undefined;
 }
 
-/** Words for a schema's complaint: what is there, and what to write instead. */
+/** Returns the message and remedy for an issue. */
 
-function say(
+function describeIssue(
   issue: Issue,
   fields: readonly string[],
 ): { readonly message: string; readonly remedy: string } {
-  const remedy = isOwnText(issue) ? issue.message : advice(issue, fields);
-  return { message: complaint(issue), remedy };
+  const remedy = hasCustomMessage(issue) ? issue.message : getDefaultRemedy(issue, fields);
+  return { message: formatIssueMessage(issue), remedy };
 }
 
-/** valibot's own texts begin so; ours never do. */
-function isOwnText({ message }: Issue): boolean {
+/** valibot's default messages start with "Invalid "; custom ones never do. */
+function hasCustomMessage({ message }: Issue): boolean {
   return !message.startsWith('Invalid ');
 }
 
-function complaint({ type, input }: Issue): string {
+function formatIssueMessage({ type, input }: Issue): string {
   const isLength = type === 'max_length' || type === 'min_length';
   if (isLength && Array.isArray(input))
     return input.length === 0 ? 'this list is empty' : `this list has ${input.length} entries`;
   if (isLength) return `this text has ${String(input).length} characters`;
   if (input === null) return 'there is nothing here';
-  return `${show(input)} is not possible here`;
+  return `${formatValue(input)} is not possible here`;
 }
 
-function show(value: unknown): string {
-  // Checks see values after their durations have become numbers: nobody wrote those.
+function formatValue(value: unknown): string {
+  // Checks see values after durations became numbers, so printing them would not match the input.
   if (Array.isArray(value)) return 'this list';
   if (typeof value === 'object' && value !== null) return 'this';
   if (typeof value === 'string') return `"${value.length > 60 ? `${value.slice(0, 57)}…` : value}"`;
   return value === undefined ? 'nothing' : String(value);
 }
 
-const KINDS: Readonly<Record<string, string>> = {
+const REMEDIES_BY_TYPE: Readonly<Record<string, string>> = {
   array: 'write a list: [ … ]',
   string: 'write a text',
   number: 'write a number',
   boolean: 'write true or false',
 };
 
-function advice(issue: Issue, fields: readonly string[]): string {
-  // Validations carry what they require; schemas do not.
+function getDefaultRemedy(issue: Issue, fields: readonly string[]): string {
+  // Validation issues have a `requirement`; schema issues do not.
   const requirement = String((issue as { readonly requirement?: unknown }).requirement);
   switch (issue.type) {
     case 'min_length':
@@ -250,6 +272,6 @@ function advice(issue: Issue, fields: readonly string[]): string {
     case 'record':
       return fields.length === 0 ? 'write fields: { … }' : `write fields: ${fields.join(', ')}`;
     default:
-      return KINDS[issue.type] ?? 'see the reference of the format';
+      return REMEDIES_BY_TYPE[issue.type] ?? 'see the reference of the format';
   }
 }

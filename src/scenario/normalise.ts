@@ -1,13 +1,15 @@
-import { getLaneIds, ownLanes } from '../components/names';
-import { clusterOf } from '../components/schema';
-import { figureOf } from './figures';
-import type { RawDocument } from './schema';
-import type { BranchSpec, LessonStep, Scenario, UserAction, Variant } from './types';
+/** Converts a schema-validated document into a complete `Scenario`. */
 
-export function normalise(raw: RawDocument): Scenario {
+import { getClusterLanes, getLaneIds } from '../components/names';
+import { toClusterSpec } from '../components/schema';
+import { findFigure } from './figures';
+import type { RawDocument } from './schema';
+import type { BranchSpec, LessonStep, Scenario, TextVariant, UserAction } from './types';
+
+export function normalizeScenario(raw: RawDocument): Scenario {
   const { metadata } = raw;
-  const cluster = clusterOf(raw.cluster, raw);
-  const own = ownLanes(cluster);
+  const cluster = toClusterSpec(raw.cluster, raw);
+  const clusterLanes = getClusterLanes(cluster);
   return {
     id: metadata.name,
     title: metadata.title,
@@ -23,7 +25,8 @@ export function normalise(raw: RawDocument): Scenario {
     timeline: raw.timeline.map(({ name, at, when, plus, ...action }) => ({
       name,
       at,
-      // The schema and the types agree field by field; only `undefined` differs from "absent".
+      // The schema and the types match field by field; they differ only in `undefined` versus
+      // absent.
       when: when as Scenario['timeline'][number]['when'],
       plus,
       action: action as unknown as Scenario['timeline'][number]['action'],
@@ -31,9 +34,9 @@ export function normalise(raw: RawDocument): Scenario {
     moments: raw.moments as Scenario['moments'],
     poster: raw.poster,
     expect: raw.expect as Scenario['expect'],
-    lesson: raw.lesson.map((step, i) => stepOf(step, i, raw)),
+    lesson: raw.lesson.map((step, i) => normalizeStep(step, i, raw)),
     figure: raw.figure,
-    ...(figureOf(raw.figure ?? '')?.glides && { glides: true }),
+    ...(findFigure(raw.figure ?? '')?.isAnimated && { glides: true }),
     titles: Object.fromEntries(
       raw.cluster.clients.flatMap(({ name, title }) =>
         title === undefined ? [] : [[`client/${name}`, title]],
@@ -47,8 +50,8 @@ export function normalise(raw: RawDocument): Scenario {
         : raw.cluster.nodes === null
           ? ['raft']
           : [raw.metadata.topic === 'scheduler' ? 'scheduler' : 'cluster']),
-    branches: raw.branches.map(branchOf),
-    lanes: raw.lanes ?? (own.length > 0 ? own : getLaneIds()),
+    branches: raw.branches.map(normalizeBranch),
+    lanes: raw.lanes ?? (clusterLanes.length > 0 ? clusterLanes : getLaneIds()),
     focus: raw.focus,
   };
 }
@@ -56,42 +59,60 @@ export function normalise(raw: RawDocument): Scenario {
 type RawStep = RawDocument['lesson'][number];
 
 /**
- * What is drawn stays until a step says otherwise. Beside the panels the clauses are one sentence, and on a figure a
- * sentence is one clause.
+ * Layers carry over until a step sets `show`. Beside the panels, clauses are joined into one
+ * sentence; on a figure, a plain sentence becomes one clause.
  */
-function stepOf(raw: RawStep, index: number, { lesson, figure }: RawDocument): LessonStep {
-  const { clauses: own, show, fly, from, through, wait, lasts, answers, say, ask, ...rest } = raw;
-  const drawn = figureOf(figure ?? '');
-  const clauses = drawn !== null && say !== null ? [{ say, when: null }] : own;
-  const kept = lesson.slice(0, index).findLast((step) => step.show !== null)?.show;
-  const shown = show ?? kept ?? drawn?.usual ?? drawn?.layers.slice(0, 1) ?? [];
-  const scene = { clauses, show: shown, fly, from, through, wait, lasts, isAnswer: answers };
+function normalizeStep(raw: RawStep, index: number, { lesson, figure }: RawDocument): LessonStep {
+  const {
+    clauses: writtenClauses,
+    show,
+    fly,
+    from,
+    through,
+    wait,
+    lasts,
+    answers,
+    say,
+    ask,
+    ...rest
+  } = raw;
+  const figureDefinition = findFigure(figure ?? '');
+  const clauses =
+    figureDefinition !== null && say !== null ? [{ say, when: null }] : writtenClauses;
+  const inheritedLayers = lesson.slice(0, index).findLast((step) => step.show !== null)?.show;
+  const layers =
+    show ??
+    inheritedLayers ??
+    figureDefinition?.defaultLayers ??
+    figureDefinition?.layers.slice(0, 1) ??
+    [];
+  const scene = { clauses, show: layers, fly, from, through, wait, lasts, isAnswer: answers };
   return {
     ...rest,
     ask: ask === null ? null : { ...ask, explain: ask.explain ?? [] },
-    say: say ?? sentenceOf(clauses),
+    say: say ?? joinClauses(clauses),
     scene: clauses.length === 0 ? null : scene,
   } as LessonStep;
 }
 
-/** Every variant of a clause makes one of the sentence; no sentence has two that vary. */
-function sentenceOf(clauses: RawStep['clauses']): Variant[] {
+/** Each variant of a clause gives one variant of the sentence. At most one clause has variants. */
+function joinClauses(clauses: RawStep['clauses']): TextVariant[] {
   const varying = clauses.find(({ say }) => say.length > 1) ?? clauses[0];
-  return (varying?.say ?? []).map(({ if: given }, i) => {
+  return (varying?.say ?? []).map(({ if: condition }, i) => {
     const texts = clauses.map(({ say }) => (say[i] ?? say.at(-1))?.text);
     const join = (lang: 'en' | 'ko') =>
       texts
         .map((text) => text?.[lang] ?? '')
         .join(' ')
         .trim();
-    return { if: given, text: { en: join('en'), ko: join('ko') } };
+    return { if: condition, text: { en: join('en'), ko: join('ko') } };
   });
 }
 
-/** Actions in the order of their times: a branch is written as people think of it. */
-function branchOf({ label, actions }: RawDocument['branches'][number]): BranchSpec {
-  const done = actions.map(
+/** Sorts the actions by time, because authors may write them in any order. */
+function normalizeBranch({ label, actions }: RawDocument['branches'][number]): BranchSpec {
+  const userActions = actions.map(
     ({ at, ...action }): UserAction => ({ at, action: action as unknown as UserAction['action'] }),
   );
-  return { label, actions: done.sort((a, b) => a.at - b.at) };
+  return { label, actions: userActions.sort((a, b) => a.at - b.at) };
 }

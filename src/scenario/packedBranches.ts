@@ -1,12 +1,16 @@
+/** Decodes and validates the branches and actions in a link. */
+
 import * as v from 'valibot';
 import type { Action } from '../actions/registry';
-import { checkAction, knownIn } from './checkTimeline';
-import { type Finding, findingsOf } from './findings';
-import { endOf } from './runEnd';
-import { action as actionSchema } from './schema';
+import { checkAction, getKnownNames } from './checkTimeline';
+import { type Finding, toFindings } from './findings';
+import { getRunEnd } from './runEnd';
+import { actionSchema } from './schema';
 import type { Scenario, UserAction } from './types';
 
-/** Branches as links carry them; the run itself, A, and the scenario's own branches need no mention. */
+/**
+ * A branch from a link. The original run (A) and the scenario's preset branches are not included.
+ */
 export interface UnpackedBranch {
   readonly name: string;
   readonly label: string;
@@ -15,22 +19,22 @@ export interface UnpackedBranch {
   readonly from: number;
 }
 
-const NAMES = ['B', 'C', 'D'];
+const BRANCH_NAMES = ['B', 'C', 'D'];
 
 /**
- * Reads the `a` of a link: a list of actions is one branch, `{b: [[name, parent, from, label, actions], …]}`
- * several. Whatever is wrong is named, the good ones are kept.
+ * Reads a link's `a` parameter: a list of actions for one branch, or `{b: [[name, parent, from,
+ * label, actions], …]}` for several. Invalid parts are reported and valid ones kept.
  */
 export function unpackBranches(
   value: unknown,
   scenario: Scenario,
 ): { readonly branches: readonly UnpackedBranch[]; readonly findings: readonly Finding[] } {
   if (value === undefined) return { branches: [], findings: [] };
-  const several = (value as { b?: unknown } | null)?.b;
-  if (!Array.isArray(several)) {
+  const packedBranches = (value as { b?: unknown } | null)?.b;
+  if (!Array.isArray(packedBranches)) {
     const { actions, findings } = unpackActions(value, scenario);
     if (actions.length === 0) return { branches: [], findings };
-    const name = NAMES[scenario.branches.length] ?? 'D';
+    const name = BRANCH_NAMES[scenario.branches.length] ?? 'D';
     return {
       branches: [{ name, label: '', actions, parent: 'A', from: actions[0]?.at ?? 0 }],
       findings,
@@ -38,9 +42,9 @@ export function unpackBranches(
   }
   const branches: UnpackedBranch[] = [];
   const findings: Finding[] = [];
-  for (const packed of several.slice(0, NAMES.length) as unknown[]) {
-    const read = readBranch(packed, scenario);
-    if (read === null)
+  for (const packed of packedBranches.slice(0, BRANCH_NAMES.length) as unknown[]) {
+    const result = readBranch(packed, scenario);
+    if (result === null)
       findings.push({
         path: ['a'],
         message: 'one of its branches cannot be read',
@@ -48,8 +52,8 @@ export function unpackBranches(
         atKey: false,
       });
     else {
-      branches.push(read.branch);
-      findings.push(...read.findings);
+      branches.push(result.branch);
+      findings.push(...result.findings);
     }
   }
   return { branches, findings };
@@ -57,10 +61,10 @@ export function unpackBranches(
 
 function readBranch(packed: unknown, scenario: Scenario) {
   if (!Array.isArray(packed) || packed.length !== 5) return null;
-  const [name, parent, from, label, given] = packed as unknown[];
-  if (typeof name !== 'string' || !NAMES.includes(name)) return null;
+  const [name, parent, from, label, packedActions] = packed as unknown[];
+  if (typeof name !== 'string' || !BRANCH_NAMES.includes(name)) return null;
   if (typeof from !== 'number' || typeof label !== 'string') return null;
-  const { actions, findings } = unpackActions(given, scenario);
+  const { actions, findings } = unpackActions(packedActions, scenario);
   const branch: UnpackedBranch = {
     name,
     label: label.slice(0, 60),
@@ -71,15 +75,15 @@ function readBranch(packed: unknown, scenario: Scenario) {
   return { branch, findings };
 }
 
-const MOST_ACTIONS = 2_000;
+const MAX_ACTIONS = 2_000;
 
-/** Reads what a link carries; whatever is wrong is named, the good ones are kept. */
+/** Reads a link's actions. Invalid ones are reported and valid ones kept. */
 export function unpackActions(
   value: unknown,
   scenario: Scenario,
 ): { readonly actions: readonly UserAction[]; readonly findings: readonly Finding[] } {
   if (value === undefined) return { actions: [], findings: [] };
-  if (!Array.isArray(value) || value.length > MOST_ACTIONS) {
+  if (!Array.isArray(value) || value.length > MAX_ACTIONS) {
     return {
       actions: [],
       findings: [
@@ -96,24 +100,24 @@ export function unpackActions(
   const findings: Finding[] = [];
   let at = 0;
   value.forEach((packed: unknown, i) => {
-    const read = readOne(packed, at, scenario, actions, i);
-    if ('findings' in read) findings.push(...read.findings);
+    const result = readAction(packed, at, scenario, actions, i);
+    if ('findings' in result) findings.push(...result.findings);
     else {
-      at = read.at;
-      actions.push(read);
+      at = result.at;
+      actions.push(result);
     }
   });
   return { actions, findings };
 }
 
-function readOne(
+function readAction(
   packed: unknown,
-  before: number,
+  previousAt: number,
   scenario: Scenario,
-  sofar: readonly UserAction[],
+  earlier: readonly UserAction[],
   i: number,
 ): UserAction | { findings: readonly Finding[] } {
-  const wrong = (message: string, remedy: string) => ({
+  const fail = (message: string, remedy: string) => ({
     findings: [{ path: ['a', i], message, remedy, atKey: false }],
   });
   if (
@@ -122,11 +126,11 @@ function readOne(
     typeof packed[0] !== 'number' ||
     !Number.isInteger(packed[0])
   ) {
-    return wrong('this is no action', 'copy the link again');
+    return fail('this is no action', 'copy the link again');
   }
-  const at = before + packed[0];
-  if (packed[0] < 0 || (at > scenario.until && at > endOf(scenario, sofar)))
-    return wrong(
+  const at = previousAt + packed[0];
+  if (packed[0] < 0 || (at > scenario.until && at > getRunEnd(scenario, earlier)))
+    return fail(
       'the action lies outside of the run',
       'actions follow each other, up to the end of the run',
     );
@@ -134,14 +138,14 @@ function readOne(
   const parsed = v.safeParse(actionSchema, { do: packed[1], ...fields });
   if (!parsed.success)
     return {
-      findings: findingsOf(actionSchema, parsed.issues).map((finding) => ({
+      findings: toFindings(actionSchema, parsed.issues).map((finding) => ({
         ...finding,
         path: ['a', i, ...finding.path],
       })),
     };
-  // The schema is built from the very verbs that the type lists.
+  // The cast is safe: the schema and the type are built from the same action definitions.
   const action = parsed.output as unknown as Action;
-  const done = [...scenario.timeline, ...sofar].map((entry) => entry.action);
-  const findings = checkAction(action, knownIn(scenario.cluster, done), ['a', i]);
+  const priorActions = [...scenario.timeline, ...earlier].map((entry) => entry.action);
+  const findings = checkAction(action, getKnownNames(scenario.cluster, priorActions), ['a', i]);
   return findings.length > 0 ? { findings } : { at, action };
 }

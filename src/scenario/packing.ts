@@ -1,16 +1,21 @@
-import { writtenFields } from '../actions/definition';
-import { verbOf } from '../actions/registry';
+import { serializeActionFields } from '../actions/definition';
+import { getActionDefinition } from '../actions/registry';
 import type { UserAction } from './types';
 
 /**
- * User actions as links carry them: a list of [microseconds since the action before, verb, fields]. Short,
- * because fifty of them must fit into a link that every chat lets through.
+ * Encodes user actions for a link as a list of [microseconds since the previous action, action
+ * name, fields]. The form is compact because fifty actions must fit in a link that every chat app
+ * accepts.
  */
 export function packActions(actions: readonly UserAction[]): unknown[] {
-  let before = 0;
+  let previousAt = 0;
   return actions.map(({ at, action }) => {
-    const packed = [at - before, action.do, writtenFields(verbOf(action), action)];
-    before = at;
+    const packed = [
+      at - previousAt,
+      action.do,
+      serializeActionFields(getActionDefinition(action), action),
+    ];
+    previousAt = at;
     return packed;
   });
 }
@@ -24,19 +29,20 @@ interface Branch {
 }
 
 /**
- * All branches besides the run itself, as `unpackBranches` reads them; undefined = there are none. `own` = how
- * many branches the scenario has of its own.
+ * Encodes all branches except the original run, for `unpackBranches`; undefined if there are none.
+ * `presetCount` is the number of the scenario's own branches.
  */
-export function packBranches(branches: readonly Branch[], own = 0): unknown {
-  const grown = branches.filter(({ parent }) => parent !== null);
-  const [only] = grown;
+export function packBranches(branches: readonly Branch[], presetCount = 0): unknown {
+  const userBranches = branches.filter(({ parent }) => parent !== null);
+  const [only] = userBranches;
   if (only === undefined) return undefined;
-  // The commonest case is the shortest: one branch, which left the run at its first action.
-  const isNext = only.name === String.fromCharCode(66 + own);
-  if (grown.length === 1 && isNext && only.label === '' && only.parent === 'A')
+  // The most common case is the shortest: one branch that diverges from the run at its first
+  // action.
+  const isNext = only.name === String.fromCharCode(66 + presetCount);
+  if (userBranches.length === 1 && isNext && only.label === '' && only.parent === 'A')
     return packActions(only.actions);
   return {
-    b: grown.map(({ name, parent, from, label, actions }) => [
+    b: userBranches.map(({ name, parent, from, label, actions }) => [
       name,
       parent,
       from,

@@ -2,54 +2,67 @@ import type { ClusterSpec } from '../components/spec';
 import type { ViewObject } from '../components/viewObject';
 
 /**
- * What a panel says of itself: where it may stand, and how much room it needs. The stage lays out any set of
- * them, so a panel knows no other one. It is one record in its component's `page` folder and one line in
- * `panels.ts`.
+ * A panel's placement and size requirements. Explore lays out any set of panels, so no panel knows
+ * about another. Each is defined in its component's folder and listed in `PANELS`.
  */
-export interface Panel<Name extends string = string> extends Part {
-  /** As scenarios write it. */
+export interface Panel<Name extends string = string> extends PanelSection {
+  /** The name used in scenarios. */
   readonly name: Name;
-  /** As links write it, where that is shorter. */
-  readonly short?: string;
-  /** `main` = has a column of its own, `side` = beside the first of these, `below` = under them. */
-  readonly area: Area;
-  /** The least room beside another branch, or beside another panel on a wall. What it leaves out there it sees from `isHalf`. */
-  readonly half: Size;
-  /** It is as long as what it has to show, and is scrolled; the others fit into the room they get. */
-  readonly isLong?: boolean;
-  /** It grows narrower beside the inspector's sheet, instead of lying under it. */
-  readonly givesWay?: boolean;
-  /** More height than this is of no use to it, on a desk. */
-  readonly most?: number;
-  /** What of it stands under everything, over the full width. */
-  readonly foot?: Part;
-  /** The panel that it takes turns with: a word beside the deeds leads from each to the other. */
-  readonly insteadOf?: string;
-  /** It is this figure, live: the task of a lesson that is told on it opens here. Other runs have no word for it, unless it is `asked`. */
+  /** A shorter name used in links. */
+  readonly linkName?: string;
+  /**
+   * `main` has its own column, `side` goes beside the first main panel, and `below` goes under
+   * them.
+   */
+  readonly area: PanelArea;
+  /**
+   * Minimum size beside another branch, or beside another panel in projector mode. The panel reads
+   * `isHalf` to decide what to omit.
+   */
+  readonly minHalfSize: Size;
+  /** The panel is as tall as its content and scrolls. Other panels fit the space that they get. */
+  readonly isScrollable?: boolean;
+  /** The panel narrows beside the inspector sheet instead of being covered by it. */
+  readonly shrinksForInspector?: boolean;
+  /** Maximum useful height on desktop. */
+  readonly maxHeight?: number;
+  /** A section shown at full width under all panels. */
+  readonly footer?: PanelSection;
+  /**
+   * The panel that this one alternates with. A link beside the actions switches between the two.
+   */
+  readonly alternatesWith?: string;
+  /**
+   * The figure that this panel is the live version of; the task of a lesson on that figure opens
+   * here. Other runs do not offer the panel unless it has a `paletteEntry`.
+   */
   readonly figure?: string;
-  /** The map does not draw what that figure is about, so Explore keeps the picture at every step. */
+  /** The map does not draw this figure's subject, so Explore keeps the figure at every step. */
   readonly isOnlyView?: boolean;
-  /** Whether this cluster has something for it to show. */
-  readonly offered: (cluster: ClusterSpec) => boolean;
-  /** How the palette offers it where the scenario does not name it; absent = it does not. */
-  readonly asked?: {
+  /** Whether the panel has anything to show for this cluster. */
+  readonly isAvailable: (cluster: ClusterSpec) => boolean;
+  /**
+   * Palette commands for the panel in scenarios that do not list it. If absent, the palette does
+   * not offer it.
+   */
+  readonly paletteEntry?: {
     readonly open: Bilingual;
     readonly close: Bilingual;
-    /** Further words that find it. */
-    readonly words: string;
+    /** Extra search keywords. */
+    readonly keywords: string;
   };
 }
 
-export type Area = 'main' | 'side' | 'below';
+export type PanelArea = 'main' | 'side' | 'below';
 
-/** Something with a frame of its own. */
-export interface Part {
+/** A panel or footer with its own frame. */
+export interface PanelSection {
   readonly title: Bilingual;
-  /** The least room it needs to be read, in CSS pixels; what stands below gets exactly this height. */
-  readonly least: Size | ((objects: ObjectSource, variant: Variant) => Size);
+  /** Minimum readable size in CSS pixels. Sections in the `below` area get exactly this height. */
+  readonly minSize: Size | ((objects: ObjectSource, variant: LayoutVariant) => Size);
 }
-/** On a desk, on a phone, on a classroom's wall. */
-export type Variant = 'study' | 'article' | 'projector';
+/** `study` is desktop, `article` is phone, and `projector` is a classroom screen. */
+export type LayoutVariant = 'study' | 'article' | 'projector';
 
 export interface Size {
   readonly width: number;
@@ -63,7 +76,7 @@ interface Bilingual {
   readonly ko: string;
 }
 
-/** Keeps the name as it is written, from which `PanelName` is made. */
-export function panel<const Name extends string>(record: Panel<Name>): Panel<Name> {
-  return record;
+/** Preserves the literal type of the name, from which `PanelName` is derived. */
+export function definePanel<const Name extends string>(definition: Panel<Name>): Panel<Name> {
+  return definition;
 }

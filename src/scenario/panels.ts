@@ -1,360 +1,368 @@
-import { type ObjectSource, type Panel, panel, type Variant } from './panel';
+import { definePanel, type LayoutVariant, type ObjectSource, type Panel } from './panel';
 
-/** The control plane: everybody around the gate, and the nodes with their pods. */
-const cluster = panel({
+/** The control plane map: the components around the API server, and the nodes with their pods. */
+const cluster = definePanel({
   name: 'cluster',
   title: { en: 'Cluster', ko: '클러스터' },
   area: 'main',
-  least: { width: 560, height: 340 },
-  half: { width: 480, height: 340 },
-  offered: ({ kube }) => kube !== null,
-  asked: {
+  minSize: { width: 560, height: 340 },
+  minHalfSize: { width: 480, height: 340 },
+  isAvailable: ({ kube }) => kube !== null,
+  paletteEntry: {
     open: { en: 'Show the whole cluster', ko: '클러스터 전체 보기' },
     close: { en: 'Close the cluster map', ko: '클러스터 지도 닫기' },
-    words: 'control plane map apiserver scheduler nodes pods 컨트롤 플레인 지도 노드 파드',
+    keywords: 'control plane map apiserver scheduler nodes pods 컨트롤 플레인 지도 노드 파드',
   },
 });
 
-/** Every stage that a request has passed, and why. */
-const pipeline = panel({
+/** Shows each stage that a request passed through, and why. */
+const pipeline = definePanel({
   name: 'pipeline',
   title: { en: 'Requests', ko: '요청' },
   area: 'main',
-  least: { width: 680, height: 420 },
-  half: { width: 340, height: 340 },
-  isLong: true,
-  givesWay: true,
-  insteadOf: 'cluster',
-  offered: ({ kube }) => kube !== null,
-  asked: {
+  minSize: { width: 680, height: 420 },
+  minHalfSize: { width: 340, height: 340 },
+  isScrollable: true,
+  shrinksForInspector: true,
+  alternatesWith: 'cluster',
+  isAvailable: ({ kube }) => kube !== null,
+  paletteEntry: {
     open: { en: 'Show the way of requests', ko: '요청 파이프라인 보기' },
     close: { en: 'Close the way of requests', ko: '요청 파이프라인 닫기' },
-    words: 'pipeline apiserver refused forbidden rbac admission 거절 인증 인가 승인',
+    keywords: 'pipeline apiserver refused forbidden rbac admission 거절 인증 인가 승인',
   },
 });
 
-/** That figure, on the viewer's branch. */
-const stations = panel({
+/** The pipeline figure as a panel, on the viewer's branch. */
+const stations = definePanel({
   name: 'gate',
   title: { en: 'Picture', ko: '그림' },
   area: 'main',
-  least: { width: 680, height: 360 },
-  half: { width: 340, height: 260 },
-  insteadOf: 'cluster',
-  givesWay: true,
+  minSize: { width: 680, height: 360 },
+  minHalfSize: { width: 340, height: 260 },
+  alternatesWith: 'cluster',
+  shrinksForInspector: true,
   figure: 'gate',
-  offered: ({ kube }) => kube !== null,
+  isAvailable: ({ kube }) => kube !== null,
 });
 
-/** How long clients waited for their answers, along the run. */
-const latency = panel({
+/** Definition of the panel that plots client latency over the run. */
+const latencyPanel = definePanel({
   name: 'latency',
   title: { en: 'Latency', ko: '지연 시간' },
   area: 'side',
-  least: { width: 300, height: 216 },
-  half: { width: 300, height: 216 },
-  offered: ({ lab }) => lab === null,
-  asked: {
+  minSize: { width: 300, height: 216 },
+  minHalfSize: { width: 300, height: 216 },
+  isAvailable: ({ lab }) => lab === null,
+  paletteEntry: {
     open: { en: 'Open latency over time', ko: '시간에 따른 지연 시간 열기' },
     close: { en: 'Close latency over time', ko: '시간에 따른 지연 시간 닫기' },
-    words:
+    keywords:
       'latency client request duration slow median panel 지연 클라이언트 요청 응답 중앙값 패널',
   },
 });
 
-const cloudPanel = panel({
+const cloudPanel = definePanel({
   name: 'cloud',
   title: { en: 'Cloud', ko: '클라우드' },
   area: 'main',
-  least: { width: 580, height: 320 },
-  half: { width: 340, height: 280 },
-  insteadOf: 'cluster',
-  givesWay: true,
+  minSize: { width: 580, height: 320 },
+  minHalfSize: { width: 340, height: 280 },
+  alternatesWith: 'cluster',
+  shrinksForInspector: true,
   figure: 'cloud',
   isOnlyView: true,
-  offered: ({ kube }) => kube?.cloud !== undefined,
-  asked: {
+  isAvailable: ({ kube }) => kube?.cloud !== undefined,
+  paletteEntry: {
     open: { en: 'Show the cloud provider', ko: '클라우드 업체 보기' },
     close: { en: 'Close the cloud', ko: '클라우드 닫기' },
-    words: 'machine route LoadBalancer CSI outage quota 머신 라우트 로드밸런서 장애',
+    keywords: 'machine route LoadBalancer CSI outage quota 머신 라우트 로드밸런서 장애',
   },
 });
 
-/** The figure above, on the viewer's branch. */
-const ownersPicture = panel({
+/** The `copies` figure as a live panel on the viewer's branch. */
+const ownersPanel = definePanel({
   name: 'owners',
   title: { en: 'Picture', ko: '그림' },
   area: 'main',
-  least: { width: 680, height: 360 },
-  half: { width: 340, height: 200 },
-  insteadOf: 'cluster',
-  givesWay: true,
+  minSize: { width: 680, height: 360 },
+  minHalfSize: { width: 340, height: 200 },
+  alternatesWith: 'cluster',
+  shrinksForInspector: true,
   figure: 'owners',
-  offered: ({ kube }) => kube !== null,
+  isAvailable: ({ kube }) => kube !== null,
 });
 
-/** Any workload's pods over time, between its bounds, with the sum that decides what comes next. */
-const workload = panel({
+/**
+ * Panel that charts any workload's pods over time between its bounds, with the calculation behind
+ * the next step.
+ */
+const workloadPanel = definePanel({
   name: 'workload',
   title: { en: 'Workload', ko: '워크로드' },
   area: 'main',
-  // It leaves the inspector its column: the why stands beside it.
-  least: { width: 580, height: 360 },
-  half: { width: 340, height: 200 },
-  insteadOf: 'cluster',
-  givesWay: true,
-  offered: ({ kube }) => kube !== null,
-  asked: {
+  // Narrow enough to leave space for the inspector, which shows the explanation beside it.
+  minSize: { width: 580, height: 360 },
+  minHalfSize: { width: 340, height: 200 },
+  alternatesWith: 'cluster',
+  shrinksForInspector: true,
+  isAvailable: ({ kube }) => kube !== null,
+  paletteEntry: {
     open: { en: 'Show a workload over time', ko: '워크로드의 경과 보기' },
     close: { en: 'Close the workload view', ko: '워크로드 보기 닫기' },
-    words:
+    keywords:
       'rollout maxSurge maxUnavailable partition backoffLimit hpa autoscaler 롤아웃 오토스케일러',
   },
 });
 
-const jobsPicture = panel({
-  ...ownersPicture,
+const jobsPanel = definePanel({
+  ...ownersPanel,
   name: 'jobs',
   figure: 'jobs',
   isOnlyView: true,
 });
 
-/** From any Service's selector to its endpoints and its load balancer. */
-const services = panel({
-  ...workload,
+/** Panel that traces any Service from its selector to its endpoints and load balancer. */
+const servicesPanel = definePanel({
+  ...workloadPanel,
   name: 'services',
   title: { en: 'Services', ko: '서비스' },
-  asked: {
+  paletteEntry: {
     open: { en: 'Show Services and their endpoints', ko: '서비스와 엔드포인트 보기' },
     close: { en: 'Close the Services', ko: '서비스 닫기' },
-    words: 'kubectl expose selector EndpointSlice LoadBalancer 셀렉터 로드 밸런서',
+    keywords: 'kubectl expose selector EndpointSlice LoadBalancer 셀렉터 로드 밸런서',
   },
 });
 
-const namespacePicture = panel({
-  ...jobsPicture,
+const namespacePanel = definePanel({
+  ...jobsPanel,
   name: 'namespace',
   figure: 'namespace',
 });
 
-/** Controllers as lanes of one process. */
-const lanes = panel({
+/** Panel that shows the controllers as lanes of one process. */
+const lanesPanel = definePanel({
   name: 'controllers',
   title: { en: 'Controllers', ko: '컨트롤러' },
   area: 'main',
-  least: { width: 680, height: 360 },
-  half: { width: 340, height: 340 },
-  isLong: true,
-  givesWay: true,
-  insteadOf: 'cluster',
-  offered: ({ kube }) => kube !== null,
-  asked: {
+  minSize: { width: 680, height: 360 },
+  minHalfSize: { width: 340, height: 340 },
+  isScrollable: true,
+  shrinksForInspector: true,
+  alternatesWith: 'cluster',
+  isAvailable: ({ kube }) => kube !== null,
+  paletteEntry: {
     open: { en: 'Show the controllers and their queues', ko: '컨트롤러와 큐 보기' },
     close: { en: 'Close the controllers', ko: '컨트롤러 닫기' },
-    words: 'lanes work queue worker backoff cache lease 작업 큐 워커 캐시 리스',
+    keywords: 'lanes work queue worker backoff cache lease 작업 큐 워커 캐시 리스',
   },
 });
 
-const queuePicture = panel({
-  ...ownersPicture,
+const queuePanel = definePanel({
+  ...ownersPanel,
   name: 'queue',
   figure: 'queue',
 });
 
-const managersPicture = panel({
-  ...ownersPicture,
+const managersPanel = definePanel({
+  ...ownersPanel,
   name: 'managers',
   figure: 'managers',
 });
 
-/** The members' ring, with their logs under it. */
-const raft = panel({
+/** The ring of members, with their logs below it. */
+const raftPanel = definePanel({
   name: 'raft',
   title: { en: 'Raft', ko: 'Raft' },
   area: 'main',
-  least: { width: 336, height: 324 },
-  half: { width: 404, height: 324 },
-  most: 392,
-  offered: ({ lab }) => lab === null,
-  foot: {
+  minSize: { width: 336, height: 324 },
+  minHalfSize: { width: 404, height: 324 },
+  maxHeight: 392,
+  isAvailable: ({ lab }) => lab === null,
+  footer: {
     title: { en: 'Logs', ko: '로그' },
-    least: (objects, variant) => ({ width: 300, height: heightOfLogs(objects, variant) }),
+    minSize: (objects, variant) => ({ width: 300, height: getLogPanelHeight(objects, variant) }),
   },
 });
 
 /** Keys, revisions, watches and leases of one member. */
-const store = panel({
+const storePanel = definePanel({
   name: 'etcd',
   title: { en: 'Store', ko: '저장소' },
   area: 'main',
-  least: { width: 504, height: 240 },
-  half: { width: 404, height: 240 },
-  isLong: true,
-  offered: ({ lab }) => lab === null,
-  asked: {
+  minSize: { width: 504, height: 240 },
+  minHalfSize: { width: 404, height: 240 },
+  isScrollable: true,
+  isAvailable: ({ lab }) => lab === null,
+  paletteEntry: {
     open: {
       en: 'Look into the etcd store: keys and revisions',
       ko: 'etcd 저장소 보기: 키와 리비전',
     },
     close: { en: 'Close the etcd browser', ko: 'etcd 브라우저 닫기' },
-    words: 'etcd browser key value store panel 브라우저 키 값 패널',
+    keywords: 'etcd browser key value store panel 브라우저 키 값 패널',
   },
 });
 
-/** The figure above, on the viewer's branch. */
-const copiesPicture = panel({
+/** The `copies` figure as a live panel on the viewer's branch. */
+const copiesPanel = definePanel({
   name: 'copies',
   title: { en: 'Picture', ko: '그림' },
   area: 'main',
-  least: { width: 680, height: 360 },
-  half: { width: 340, height: 200 },
-  insteadOf: 'cluster',
+  minSize: { width: 680, height: 360 },
+  minHalfSize: { width: 340, height: 200 },
+  alternatesWith: 'cluster',
   figure: 'copies',
-  offered: ({ kube }) => kube !== null,
+  isAvailable: ({ kube }) => kube !== null,
 });
 
-const heartbeatsPanel = panel({
+const heartbeatsPanel = definePanel({
   name: 'heartbeats',
   title: { en: 'Heartbeats', ko: '생존 신호' },
   area: 'main',
-  least: { width: 580, height: 360 },
-  half: { width: 340, height: 340 },
-  insteadOf: 'cluster',
-  givesWay: true,
+  minSize: { width: 580, height: 360 },
+  minHalfSize: { width: 340, height: 340 },
+  alternatesWith: 'cluster',
+  shrinksForInspector: true,
   figure: 'heartbeats',
   isOnlyView: true,
-  offered: ({ kube }) => kube !== null,
-  asked: {
+  isAvailable: ({ kube }) => kube !== null,
+  paletteEntry: {
     open: { en: 'Show the nodes’ signs of life', ko: '노드의 생존 신호 보기' },
     close: { en: 'Close the signs of life', ko: '생존 신호 닫기' },
-    words: 'heartbeat NotReady unreachable tolerationSeconds eviction 하트비트 축출',
+    keywords: 'heartbeat NotReady unreachable tolerationSeconds eviction 하트비트 축출',
   },
 });
 
-/** Several stores side by side: what their clients got, and what that makes of them. */
-const laboratory = panel({
+/** Several stores side by side: their clients' results and the resulting classification. */
+const labPanel = definePanel({
   name: 'cap',
   title: { en: 'Laboratory', ko: '실험실' },
   area: 'main',
-  // Two stores beside one another.
-  least: { width: 630, height: 480 },
-  half: { width: 404, height: 480 },
-  isLong: true,
-  offered: ({ lab }) => lab !== null,
+  // Wide enough for two stores side by side.
+  minSize: { width: 630, height: 480 },
+  minHalfSize: { width: 404, height: 480 },
+  isScrollable: true,
+  isAvailable: ({ lab }) => lab !== null,
 });
 
-/** Links, what they carry, and where they are cut. Any cluster has a network. */
-const network = panel({
+/** Shows links, their traffic and partitions. Available for every cluster. */
+const networkPanel = definePanel({
   name: 'network',
-  short: 'net',
+  linkName: 'net',
   title: { en: 'Network', ko: '네트워크' },
   area: 'side',
-  least: { width: 280, height: 368 },
-  half: { width: 280, height: 368 },
-  offered: () => true,
+  minSize: { width: 280, height: 368 },
+  minHalfSize: { width: 280, height: 368 },
+  isAvailable: () => true,
 });
 
-const zonesPanel = panel({
+const zonesPanel = definePanel({
   name: 'zones',
   title: { en: 'Zones', ko: '존' },
   area: 'main',
-  least: { width: 680, height: 360 },
-  half: { width: 340, height: 200 },
-  insteadOf: 'cluster',
-  givesWay: true,
+  minSize: { width: 680, height: 360 },
+  minHalfSize: { width: 340, height: 200 },
+  alternatesWith: 'cluster',
+  shrinksForInspector: true,
   figure: 'zones',
   isOnlyView: true,
-  // Of more nodes no pod could be read.
-  offered: ({ kube }) => kube?.zones !== undefined && kube.kubelets.length <= 9,
-  asked: {
+  // With more nodes, the pods would be too small to read.
+  isAvailable: ({ kube }) => kube?.zones !== undefined && kube.kubelets.length <= 9,
+  paletteEntry: {
     open: { en: 'Show the zones and what really runs', ko: '존과 실제로 도는 것 보기' },
     close: { en: 'Close the zones', ko: '존 보기 닫기' },
-    words: 'zones partition failover 존 분할',
-  },
-});
-
-/** Every verdict and every score for one pod, and the queue. It takes the inspector's column. */
-const board = panel({
-  name: 'scheduler',
-  title: { en: 'Scheduler', ko: '스케줄러' },
-  area: 'main',
-  least: { width: 680, height: 420 },
-  half: { width: 340, height: 340 },
-  isLong: true,
-  insteadOf: 'cluster',
-  offered: ({ kube }) => kube !== null,
-  asked: {
-    open: { en: 'Show the scheduler’s board', ko: '스케줄러 보드 보기' },
-    close: { en: 'Close the scheduler’s board', ko: '스케줄러 보드 닫기' },
-    words: 'pending filter score queue packing topology 필터 점수 큐 토폴로지',
-  },
-});
-
-/** The figure below, on the viewer's branch. */
-const picture = panel({
-  name: 'placement',
-  title: { en: 'Picture', ko: '그림' },
-  area: 'main',
-  least: { width: 680, height: 360 },
-  half: { width: 340, height: 200 },
-  insteadOf: 'cluster',
-  figure: 'placement',
-  offered: ({ kube }) => kube !== null,
-});
-
-const disksPanel = panel({
-  ...workload,
-  name: 'disks',
-  title: { en: 'Disks', ko: '디스크' },
-  figure: 'disks',
-  isOnlyView: true,
-  asked: {
-    open: { en: 'Show claims and their volumes', ko: '클레임과 볼륨 보기' },
-    close: { en: 'Close the disks', ko: '디스크 보기 닫기' },
-    words: 'disks storage pvc pv attachment finalizer 디스크 스토리지 파이널라이저',
+    keywords: 'zones partition failover 존 분할',
   },
 });
 
 /**
- * Every panel there is. Scenarios, links, the palette and the stage read names, titles and order from here;
- * the code of a panel is fetched when it is shown.
+ * Panel with every filter result and score for one pod, and the queue. It takes over the
+ * inspector's column.
+ */
+const schedulerBoardPanel = definePanel({
+  name: 'scheduler',
+  title: { en: 'Scheduler', ko: '스케줄러' },
+  area: 'main',
+  minSize: { width: 680, height: 420 },
+  minHalfSize: { width: 340, height: 340 },
+  isScrollable: true,
+  alternatesWith: 'cluster',
+  isAvailable: ({ kube }) => kube !== null,
+  paletteEntry: {
+    open: { en: 'Show the scheduler’s board', ko: '스케줄러 보드 보기' },
+    close: { en: 'Close the scheduler’s board', ko: '스케줄러 보드 닫기' },
+    keywords: 'pending filter score queue packing topology 필터 점수 큐 토폴로지',
+  },
+});
+
+/** The placement figure as a panel on the viewer's branch. */
+const placementPanel = definePanel({
+  name: 'placement',
+  title: { en: 'Picture', ko: '그림' },
+  area: 'main',
+  minSize: { width: 680, height: 360 },
+  minHalfSize: { width: 340, height: 200 },
+  alternatesWith: 'cluster',
+  figure: 'placement',
+  isAvailable: ({ kube }) => kube !== null,
+});
+
+const disksPanel = definePanel({
+  ...workloadPanel,
+  name: 'disks',
+  title: { en: 'Disks', ko: '디스크' },
+  figure: 'disks',
+  isOnlyView: true,
+  paletteEntry: {
+    open: { en: 'Show claims and their volumes', ko: '클레임과 볼륨 보기' },
+    close: { en: 'Close the disks', ko: '디스크 보기 닫기' },
+    keywords: 'disks storage pvc pv attachment finalizer 디스크 스토리지 파이널라이저',
+  },
+});
+
+/**
+ * Registry of all panels. Scenarios, links, the palette and Explore read names, titles and order
+ * from here. A panel's code is loaded when it is shown.
  */
 export const PANELS = [
   cluster,
-  raft,
-  network,
-  laboratory,
-  store,
-  latency,
-  workload,
-  services,
-  namespacePicture,
-  board,
-  picture,
+  raftPanel,
+  networkPanel,
+  labPanel,
+  storePanel,
+  latencyPanel,
+  workloadPanel,
+  servicesPanel,
+  namespacePanel,
+  schedulerBoardPanel,
+  placementPanel,
   pipeline,
   disksPanel,
-  lanes,
+  lanesPanel,
   heartbeatsPanel,
   cloudPanel,
   zonesPanel,
-  queuePicture,
-  managersPicture,
+  queuePanel,
+  managersPanel,
   stations,
-  ownersPicture,
-  jobsPicture,
-  copiesPicture,
+  ownersPanel,
+  jobsPanel,
+  copiesPanel,
 ] as const;
 
 export type PanelName = (typeof PANELS)[number]['name'];
 
-/** The record of a name, in the list that ships or in another one. */
-export function panelOf(name: string, panels: readonly Panel[] = PANELS): Panel | null {
+/** Finds a panel by name, by default among the built-in panels. */
+export function findPanel(name: string, panels: readonly Panel[] = PANELS): Panel | null {
   return panels.find((panel) => panel.name === name) ?? null;
 }
 
-/** A head, the line of indices, a row for each member, and on a desk a legend. */
-function heightOfLogs(objects: ObjectSource, variant: Variant): number {
-  const members = [...objects.values()].filter(({ kind }) => kind === 'member').length;
-  const drawing = 52 + 32 * members;
-  return variant === 'projector' ? 32 + 1.5 * drawing : 24 + drawing + 42;
+/**
+ * Adds up the header, the index line, one row per member and, except on a projector, the legend.
+ */
+function getLogPanelHeight(objects: ObjectSource, variant: LayoutVariant): number {
+  const memberCount = [...objects.values()].filter(({ kind }) => kind === 'member').length;
+  const drawingHeight = 52 + 32 * memberCount;
+  return variant === 'projector' ? 32 + 1.5 * drawingHeight : 24 + drawingHeight + 42;
 }

@@ -1,17 +1,20 @@
+/** Computes when a run ends. */
+
 import type { Scenario, UserAction } from './types';
 
-/** A line of the console, or its Ctrl+C. */
-function isTyped({ action }: UserAction): boolean {
+/** A console line, or its Ctrl+C. */
+function isConsoleAction({ action }: UserAction): boolean {
   return /^(kubectl|interrupt|etcdctl|quit)$/.test(action.do);
 }
 
 /**
- * When a run ends. Whoever works at the console must not meet the end: behind each line, and what it sleeps, the run lasts as
- * long again as its document, two minutes at the most. So it stays a function of document and deeds.
+ * A console user must not hit the end of the run, so after each line and its sleeps the run extends
+ * by the scenario's length, at most two minutes. The end thus remains a function of the scenario
+ * and its actions.
  */
-export function endOf({ until }: Scenario, actions: readonly UserAction[]): number {
+export function getRunEnd({ until }: Scenario, actions: readonly UserAction[]): number {
   let end = until;
-  for (const { at, action } of actions.filter(isTyped)) {
+  for (const { at, action } of actions.filter(isConsoleAction)) {
     let slept = 0;
     for (const [, seconds] of ('command' in action ? action.command : '').matchAll(/sleep +(\d+)/g))
       slept += Number(seconds);

@@ -1,54 +1,57 @@
-import { Document, isMap, isSeq } from 'yaml';
-import { writtenFields } from '../actions/definition';
-import { verbOf } from '../actions/registry';
-import { writtenDuration } from '../components/values';
-import type { UserAction } from './types';
-import { fileOf } from './yaml';
+/** Writes a scenario file that includes the viewer's actions. */
 
-interface Saved {
+import { Document, isMap, isSeq } from 'yaml';
+import { serializeActionFields } from '../actions/definition';
+import { getActionDefinition } from '../actions/registry';
+import { serializeDuration } from '../components/values';
+import type { UserAction } from './types';
+import { parseScenarioFile } from './yaml';
+
+interface SaveOptions {
   readonly seed: number;
   readonly actions: readonly UserAction[];
-  /** Lines at the head of the file. */
+  /** Comment lines for the top of the file. */
   readonly comment: string;
-  /** Fields that the run had otherwise than the document says: `{ until: '90s' }`. */
+  /** Fields in which the run differed from the document: `{ until: '90s' }`. */
   readonly fields?: Readonly<Record<string, string>>;
 }
 
 /**
- * A scenario's file with what a viewer did in it, so that the file alone gives the same run.
- * `source` = the text of a file, whose comments stay, or a document that travelled in a link. Actions become
- * entries of the timeline, behind those that are there: of what happens at one time, the timeline comes first.
+ * Returns the scenario's file with the viewer's actions, so that the file alone reproduces the run.
+ * `source` is a file's text, whose comments are kept, or a document from a link. Actions are
+ * appended to the timeline, because at equal times timeline entries come first.
  */
-export function withActions(
+export function serializeWithActions(
   source: string | object,
-  { seed, actions, comment, fields = {} }: Saved,
+  { seed, actions, comment, fields = {} }: SaveOptions,
 ): string {
   const { scenario: document, manifests } =
     typeof source === 'string'
-      ? fileOf(source)
-      : { scenario: new Document(inOrder(source)), manifests: [] };
+      ? parseScenarioFile(source)
+      : { scenario: new Document(sortKeys(source)), manifests: [] };
   if (document.get('seed') !== seed) document.set('seed', seed);
   for (const [name, value] of Object.entries(fields)) document.set(name, value);
   if (actions.length > 0) {
-    // What is expected of the run that nobody touched need not hold for this one.
+    // Expectations for the unmodified run may not hold for this one.
     document.delete('expect');
     if (!isSeq(document.get('timeline'))) document.set('timeline', document.createNode([]));
-    for (const action of actions) document.addIn(['timeline'], entryOf(document, action));
+    for (const action of actions)
+      document.addIn(['timeline'], createTimelineNode(document, action));
   }
   document.commentBefore = [comment, document.commentBefore]
     .filter((text) => text !== null && text !== undefined && text !== '')
     .join('\n');
-  const behind = manifests.map((manifest) => `---\n${textOf(manifest)}`);
-  return [document.toString({ lineWidth: 100 }), ...behind].join('');
+  const manifestTexts = manifests.map((manifest) => `---\n${serializeManifest(manifest)}`);
+  return [document.toString({ lineWidth: 100 }), ...manifestTexts].join('');
 }
 
-/** Its own mark at the beginning is written by whoever joins it. */
-function textOf(manifest: Document): string {
+/** Strips the leading document marker, which the caller writes. */
+function serializeManifest(manifest: Document): string {
   return manifest.toString({ lineWidth: 0 }).replace(/^(%YAML.*\n)?---\n/, '');
 }
 
-/** Keys of a document in an older link are sorted by letter; people expect what it is before what happens in it. */
-const HEAD = [
+/** Older links sort their keys alphabetically, but readers expect the setup before the timeline. */
+const KEY_ORDER = [
   'apiVersion',
   'kind',
   'metadata',
@@ -60,20 +63,21 @@ const HEAD = [
   'timeline',
 ];
 
-function inOrder(source: object): Record<string, unknown> {
-  const given = Object.entries(source);
-  const place = (key: string) => (HEAD.includes(key) ? HEAD.indexOf(key) : HEAD.length);
-  return Object.fromEntries(given.sort(([a], [b]) => place(a) - place(b)));
+function sortKeys(source: object): Record<string, unknown> {
+  const entries = Object.entries(source);
+  const getRank = (key: string) =>
+    KEY_ORDER.includes(key) ? KEY_ORDER.indexOf(key) : KEY_ORDER.length;
+  return Object.fromEntries(entries.sort(([a], [b]) => getRank(a) - getRank(b)));
 }
 
-function entryOf(document: Document, { at, action }: UserAction) {
+function createTimelineNode(document: Document, { at, action }: UserAction) {
   const entry = {
-    at: writtenDuration(at),
+    at: serializeDuration(at),
     do: action.do,
-    ...writtenFields(verbOf(action), action),
+    ...serializeActionFields(getActionDefinition(action), action),
   };
   const node = document.createNode(entry, { keepUndefined: false, aliasDuplicateObjects: false });
-  // Whole files are readable only as blocks.
+  // Entries with file contents are readable only in block style.
   if (isMap(node)) node.flow = !('files' in entry || 'stdin' in entry);
   return node;
 }

@@ -1,16 +1,18 @@
+/** The valibot schema of the scenario format. */
+
 import * as v from 'valibot';
-import { VERBS } from '../actions/registry';
-import { getLaneIds, namedKinds } from '../components/names';
-import { cluster, kubernetes } from '../components/schema';
+import { ACTIONS } from '../actions/registry';
+import { getLaneIds, getStaticEntityKinds } from '../components/names';
+import { clusterSchema, kubernetesFields } from '../components/schema';
 import {
   bilingual,
   duration,
   integer,
   name,
-  offset,
   optionalName,
-  span,
-  writtenDuration,
+  positiveDuration,
+  serializeDuration,
+  signedDuration,
 } from '../components/values';
 import { FIGURES } from './figures';
 import { PANELS } from './panels';
@@ -47,7 +49,7 @@ const commit = v.strictObject({
   label: v.optional(v.nullable(v.string()), null),
 });
 
-/** In a laboratory with the lane: `etcd/c5`. */
+/** In a consistency lab, a name includes its lane: `etcd/c5`. */
 const party = v.union(
   [name, v.pipe(v.string(), v.regex(/^[a-z][a-z0-9-]*\/[a-z][a-z0-9-]*$/))],
   'write a name such as e1, or in a laboratory etcd/c5',
@@ -65,7 +67,7 @@ const object = v.strictObject({
   entity: v.pipe(
     v.string(),
     v.regex(
-      new RegExp(`^(${namedKinds().join('|')})/[a-z][a-z0-9-]*$`),
+      new RegExp(`^(${getStaticEntityKinds().join('|')})/[a-z][a-z0-9-]*$`),
       'write an entity such as etcd/e1 or client/c1',
     ),
   ),
@@ -82,13 +84,13 @@ const comparisons = {
   contains: v.optional(v.string()),
 };
 
-function compares(given: { readonly [C in keyof typeof comparisons]?: unknown }): boolean {
-  return [given.equals, given.atLeast, given.atMost, given.contains].some(
-    (one) => one !== undefined,
+function hasComparison(input: { readonly [C in keyof typeof comparisons]?: unknown }): boolean {
+  return [input.equals, input.atLeast, input.atMost, input.contains].some(
+    (value) => value !== undefined,
   );
 }
 
-const CONDITIONS = ['leader', 'commit', 'event', 'object', 'path', 'action'] as const;
+const CONDITION_KINDS = ['leader', 'commit', 'event', 'object', 'path', 'action'] as const;
 
 const condition = v.pipe(
   v.strictObject({
@@ -103,17 +105,17 @@ const condition = v.pipe(
     after: optionalName,
   }),
   v.check(
-    (given) => CONDITIONS.filter((kind) => given[kind] !== undefined).length === 1,
-    `write exactly one of ${CONDITIONS.join(', ')}`,
+    (input) => CONDITION_KINDS.filter((kind) => input[kind] !== undefined).length === 1,
+    `write exactly one of ${CONDITION_KINDS.join(', ')}`,
   ),
   v.check(
-    (given) => (given.path !== undefined) === compares(given),
+    (input) => (input.path !== undefined) === hasComparison(input),
     'write a path with what is expected of it: equals, atLeast, atMost or contains',
   ),
 );
 
-/** A moment: a condition, and how long after it. */
-const moment = v.strictObject({ when: condition, plus: v.optional(offset, '0s') });
+/** A moment: a condition and an offset from it. */
+const moment = v.strictObject({ when: condition, plus: v.optional(signedDuration, '0s') });
 
 /** A time such as `2s`, a moment's name, or `{moment: cut, plus: 200ms}`. */
 const momentRef = v.pipe(
@@ -124,7 +126,7 @@ const momentRef = v.pipe(
         name,
         v.transform((moment) => ({ moment, plus: 0 })),
       ),
-      v.strictObject({ moment: name, plus: v.optional(offset, '0s') }),
+      v.strictObject({ moment: name, plus: v.optional(signedDuration, '0s') }),
     ],
     'write a time such as 2s, or {moment: NAME, plus: 200ms}',
   ),
@@ -191,12 +193,12 @@ const test = v.union(
   'write one test, or {all: [test, test]}',
 );
 
-const asked = {
+const questionFields = {
   question: bilingual,
   at: v.optional(v.string(), ''),
   because: v.optional(v.nullable(bilingual), null),
   reveal: v.optional(v.nullable(momentRef), null),
-  /** Where the lesson has scenes, the next one explains. */
+  /** In a lesson with scenes, the next step gives the explanation. */
   explain: v.optional(v.nullable(say), null),
   facts: v.optional(v.record(name, fact), {}),
 };
@@ -206,7 +208,7 @@ const choiceOption = v.strictObject({
   because: v.optional(v.nullable(bilingual), null),
 });
 
-const options = <const S extends v.GenericSchema>(option: S) =>
+const optionList = <const S extends v.GenericSchema>(option: S) =>
   v.pipe(v.array(option), v.minLength(2, 'a question has at least two options'), v.maxLength(6));
 
 const question = v.variant(
@@ -214,8 +216,8 @@ const question = v.variant(
   [
     v.strictObject({
       kind: v.optional(v.literal('choice'), 'choice'),
-      ...asked,
-      options: options(
+      ...questionFields,
+      options: optionList(
         v.union(
           [
             choiceOption,
@@ -230,7 +232,7 @@ const question = v.variant(
     }),
     v.strictObject({
       kind: v.literal('entity'),
-      ...asked,
+      ...questionFields,
       answer: fact,
       among: v.optional(
         v.picklist(['member', 'node', 'pod', 'zone'], 'write member, node, pod or zone'),
@@ -240,12 +242,12 @@ const question = v.variant(
     }),
     v.strictObject({
       kind: v.literal('order'),
-      ...asked,
-      options: options(v.strictObject({ text: bilingual, moment: name })),
+      ...questionFields,
+      options: optionList(v.strictObject({ text: bilingual, moment: name })),
     }),
     v.strictObject({
       kind: v.literal('number'),
-      ...asked,
+      ...questionFields,
       answer: fact,
       unit: v.optional(v.picklist(['ms', 's', ''], 'write ms or s'), ''),
       tolerance: v.optional(v.pipe(v.number(), v.minValue(0)), 0),
@@ -324,11 +326,11 @@ const lessonStep = v.pipe(
   ),
 );
 
-/** A bare action, as a link's user actions carry it. */
-export const action = v.variant(
+/** An action without timing, as stored in links. */
+export const actionSchema = v.variant(
   'do',
-  VERBS.map(({ verb, fields }) => v.strictObject({ do: v.literal(verb), ...fields })),
-  `write one of ${VERBS.map(({ verb }) => verb).join(', ')}`,
+  ACTIONS.map(({ name, fields }) => v.strictObject({ do: v.literal(name), ...fields })),
+  `write one of ${ACTIONS.map(({ name }) => name).join(', ')}`,
 );
 
 const expectation = v.pipe(
@@ -339,22 +341,22 @@ const expectation = v.pipe(
     ...comparisons,
   }),
   v.check(
-    (given) => compares(given),
+    (input) => hasComparison(input),
     'write what is expected: equals, atLeast, atMost or contains',
   ),
 );
 
 export const API_VERSION = 'orrery/v1';
-/** A leap year, in microseconds. */
-export const LONGEST = 8_784 * 3_600_000_000;
-/** Above the components' own lanes stands what the viewer does. */
+/** A leap year. */
+export const MAX_RUN_US = 8_784 * 3_600_000_000;
+/** The viewer's lane comes above the components' lanes. */
 export const LANES = ['you', ...getLaneIds()];
 const TOPICS = ['etcd', 'apiserver', 'scheduler', 'controllers', 'cloud', 'capstone'] as const;
 
-/** An entry of the timeline: when, which verb, and the verb's own fields. */
-const entries = VERBS.map(({ verb, fields }) =>
+/** Timeline entry schemas, one per action: its timing and its own fields. */
+const timelineEntryVariants = ACTIONS.map(({ name, fields }) =>
   v.strictObject({
-    do: v.literal(verb),
+    do: v.literal(name),
     name: optionalName,
     at: v.optional(v.nullable(duration), null),
     when: v.optional(v.nullable(condition), null),
@@ -363,28 +365,35 @@ const entries = VERBS.map(({ verb, fields }) =>
   }),
 );
 
-/** What a search may do to a run: stop processes, cut links, upset timers and disks, use kubectl, strike the control plane. */
-export const KINDS = ['crashes', 'cuts', 'timing', 'kubectl', 'control-plane'] as const;
+/**
+ * The faults that a search may inject: stopping processes, cutting links, disturbing timers and
+ * disks, kubectl commands, and control plane failures.
+ */
+export const FAULT_KINDS = ['crashes', 'cuts', 'timing', 'kubectl', 'control-plane'] as const;
 /** Raft's rules that a search may switch off. */
-export const RULES = ['ownTermCommit', 'oneVotePerTerm', 'persistBeforeAnswer'] as const;
-export const MOST = { budget: 10_000_000, deeds: 20 } as const;
+export const OPTIONAL_RAFT_RULES = [
+  'ownTermCommit',
+  'oneVotePerTerm',
+  'persistBeforeAnswer',
+] as const;
+export const SEARCH_LIMITS = { budget: 10_000_000, deeds: 20 } as const;
 
-/** What is absent, the search fills in; it also reads the sentence. */
-const find = v.strictObject({
+/** The search fills in omitted fields and parses the goal. */
+const searchButton = v.strictObject({
   label: bilingual,
   goal: v.pipe(v.string('write what is looked for, such as two-leaders'), v.minLength(1)),
   here: v.optional(v.boolean(), false),
-  budget: v.exactOptional(integer(1, MOST.budget)),
-  until: v.exactOptional(v.pipe(span, v.transform(writtenDuration))),
+  budget: v.exactOptional(integer(1, SEARCH_LIMITS.budget)),
+  until: v.exactOptional(v.pipe(positiveDuration, v.transform(serializeDuration))),
   seed: v.exactOptional(integer(0, 0xffff_ffff)),
-  deeds: v.exactOptional(integer(0, MOST.deeds)),
-  kinds: v.exactOptional(v.array(v.picklist(KINDS))),
+  deeds: v.exactOptional(integer(0, SEARCH_LIMITS.deeds)),
+  kinds: v.exactOptional(v.array(v.picklist(FAULT_KINDS))),
   settings: v.exactOptional(v.record(path, v.array(v.unknown()))),
   keepsSeed: v.exactOptional(v.boolean()),
-  off: v.exactOptional(v.array(v.picklist(RULES))),
+  off: v.exactOptional(v.array(v.picklist(OPTIONAL_RAFT_RULES))),
 });
 
-const closing = v.strictObject({
+const lessonSummary = v.strictObject({
   takeaway: bilingual,
   note: v.optional(noteCode, ''),
   card: v.optional(bilingual),
@@ -401,7 +410,7 @@ const closing = v.strictObject({
           inPicture: v.optional(v.boolean()),
           because: v.optional(bilingual),
           actions: v.pipe(
-            v.array(action),
+            v.array(actionSchema),
             v.minLength(1, 'a deed does something'),
             v.maxLength(20),
           ),
@@ -411,21 +420,21 @@ const closing = v.strictObject({
     ),
     [],
   ),
-  find: v.optional(find),
+  find: v.optional(searchButton),
   facts: v.optional(v.record(name, fact), {}),
 });
 
-/** What a ready-made branch does on top of the timeline. */
+/** A preset branch: actions in addition to the timeline. */
 const branchSpec = v.strictObject({
   label: bilingual,
   actions: v.pipe(
     v.array(
       v.variant(
         'do',
-        VERBS.map(({ verb, fields }) =>
-          v.strictObject({ do: v.literal(verb), at: duration, ...fields }),
+        ACTIONS.map(({ name, fields }) =>
+          v.strictObject({ do: v.literal(name), at: duration, ...fields }),
         ),
-        `write one of ${VERBS.map(({ verb }) => verb).join(', ')}`,
+        `write one of ${ACTIONS.map(({ name }) => name).join(', ')}`,
       ),
     ),
     v.minLength(1, 'a branch does something'),
@@ -434,12 +443,16 @@ const branchSpec = v.strictObject({
 });
 
 const timelineEntry = v.pipe(
-  v.variant('do', entries, `write one of ${VERBS.map(({ verb }) => verb).join(', ')}`),
+  v.variant(
+    'do',
+    timelineEntryVariants,
+    `write one of ${ACTIONS.map(({ name }) => name).join(', ')}`,
+  ),
   v.check(({ at, when }) => (at === null) !== (when === null), 'write either at or when'),
 );
 
-/** The whole document as people write it. */
-export const document = v.strictObject({
+/** The whole document as authors write it. */
+export const documentSchema = v.strictObject({
   apiVersion: v.literal(API_VERSION),
   kind: v.literal('Scenario', 'write kind: Scenario'),
   metadata: v.strictObject({
@@ -449,19 +462,23 @@ export const document = v.strictObject({
     ),
     title: bilingual,
     summary: v.optional(bilingual),
-    /** What one asks oneself before one opens it. */
+    /** The teaser question shown before the lesson is opened. */
     question: v.optional(v.nullable(bilingual), null),
     topic: v.optional(v.picklist(TOPICS, `write one of ${TOPICS.join(', ')}`), 'etcd'),
-    // Older documents say their place among the lessons here; `lessonPath.ts` does.
+    // Accepted for older documents, which give their lesson order here. The lesson path defines the
+    // order.
     number: v.optional(integer(0, 999), 0),
     level: v.optional(v.picklist([1, 2, 3], 'write 1, 2 or 3'), 1),
     minutes: v.optional(integer(1, 60), 5),
   }),
   seed: v.optional(integer(0, 4_294_967_295), 1),
-  until: v.optional(v.pipe(span, v.maxValue(LONGEST, 'a run lasts at most a year: 8784h')), '20s'),
+  until: v.optional(
+    v.pipe(positiveDuration, v.maxValue(MAX_RUN_US, 'a run lasts at most a year: 8784h')),
+    '20s',
+  ),
   rate: v.optional(v.pipe(v.number(), v.minValue(0.1), v.maxValue(100)), 1),
-  cluster: v.optional(cluster, {}),
-  ...kubernetes,
+  cluster: v.optional(clusterSchema, {}),
+  ...kubernetesFields,
   timeline: v.optional(
     v.pipe(v.array(timelineEntry), v.maxLength(2_000, 'a timeline has at most 2,000 entries')),
     [],
@@ -477,13 +494,13 @@ export const document = v.strictObject({
     v.nullable(v.picklist(figureNames, `write ${figureNames.join(' or ')}`)),
     null,
   ),
-  closing: v.optional(v.nullable(closing), null),
+  closing: v.optional(v.nullable(lessonSummary), null),
   panels: v.optional(panels),
   branches: v.optional(
     v.pipe(v.array(branchSpec), v.maxLength(3, 'a scenario has at most three branches of its own')),
     [],
   ),
-  /** Absent = client, raft, log and net, or a laboratory's own lanes. */
+  /** The default is client, raft, log and net, or a consistency lab's own lanes. */
   lanes: v.optional(
     v.array(
       v.union(
@@ -495,4 +512,4 @@ export const document = v.strictObject({
   focus: v.optional(v.nullable(v.string()), null),
 });
 
-export type RawDocument = v.InferOutput<typeof document>;
+export type RawDocument = v.InferOutput<typeof documentSchema>;

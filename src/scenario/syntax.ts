@@ -1,37 +1,47 @@
 import type { ErrorCode } from 'yaml';
 
-/** What is wrong with a line that is no YAML, in the words of somebody who did not mean to write YAML. */
-export interface Fault {
+/** Explains a YAML syntax error in terms that an author who does not know YAML can follow. */
+export interface SyntaxDiagnosis {
   readonly message: string;
   readonly remedy: string;
-  /** Where it is, when the parser noticed it only later: a line of the text, from 0. */
+  /** The zero-based line of the mistake, if the parser noticed it only later. */
   readonly line?: number;
-  /** What the place begins with in that line. */
+  /** The text at which the mistake starts in that line. */
   readonly at?: string;
 }
 
-interface Place {
+interface ErrorLocation {
   readonly lines: readonly string[];
-  /** From 0. */
+  /** Zero-based. */
   readonly line: number;
   readonly column: number;
 }
-type Detective = (place: Place, code: ErrorCode, message: string) => Fault | null;
+type Diagnoser = (
+  location: ErrorLocation,
+  code: ErrorCode,
+  message: string,
+) => SyntaxDiagnosis | null;
 
-/** The first explanation that fits; the parser's own words when none does. */
-export function faultOf(place: Place, code: ErrorCode, message: string): Fault {
-  for (const look of DETECTIVES) {
-    const fault = look(place, code, message);
-    if (fault !== null) return fault;
+/** Returns the first diagnosis that applies, or else the parser's own message. */
+export function diagnoseYamlError(
+  location: ErrorLocation,
+  code: ErrorCode,
+  message: string,
+): SyntaxDiagnosis {
+  for (const diagnose of DIAGNOSERS) {
+    const diagnosis = diagnose(location, code, message);
+    if (diagnosis !== null) return diagnosis;
   }
   return { message, remedy: 'check indentation, quotes and brackets around this place' };
 }
 
-const CURLY = /(?:^|[\s:,{[])([“”„‘’][^“”„‘’]*[“”„‘’]?)/;
+const CURLY_QUOTED = /(?:^|[\s:,{[])([“”„‘’][^“”„‘’]*[“”„‘’]?)/;
 
-/** Writing programs turn straight quotation marks into curly ones, which are letters like others. */
-export function curlyQuotes(line: string): Fault | null {
-  const [, quoted] = CURLY.exec(line) ?? [];
+/**
+ * Word processors turn straight quotes into curly ones, which YAML treats as ordinary characters.
+ */
+export function diagnoseCurlyQuotes(line: string): SyntaxDiagnosis | null {
+  const [, quoted] = CURLY_QUOTED.exec(line) ?? [];
   if (quoted === undefined) return null;
   const straight = `"${quoted.replace(/[“”„‘’]/g, '')}"`;
   return {
@@ -41,13 +51,13 @@ export function curlyQuotes(line: string): Fault | null {
   };
 }
 
-const DETECTIVES: readonly Detective[] = [
-  (_place, code) =>
+const DIAGNOSERS: readonly Diagnoser[] = [
+  (_location, code) =>
     code === 'TAB_AS_INDENT'
       ? { message: 'this line is indented with a tab', remedy: 'indent with spaces' }
       : null,
-  // The parser's own words for a file that is nested deeper than its stack.
-  (_place, _code, message) =>
+  // The parser overflows its stack on a very deeply nested file.
+  (_location, _code, message) =>
     message.startsWith('Maximum call stack')
       ? { message: 'the document is nested too deeply', remedy: 'at most 64 levels are possible' }
       : null,
@@ -55,14 +65,14 @@ const DETECTIVES: readonly Detective[] = [
     lines[line]?.trimStart().startsWith('```') === true
       ? { message: 'this line is no part of the document', remedy: 'remove the lines with ```' }
       : null,
-  ({ lines, line }) => curlyQuotes(lines[line] ?? ''),
-  openQuote,
-  openBracket,
-  noSpace,
-  colonInText,
-  furtherIn,
-  otherColumn,
-  oddStart,
+  ({ lines, line }) => diagnoseCurlyQuotes(lines[line] ?? ''),
+  diagnoseUnclosedQuote,
+  diagnoseUnclosedBracket,
+  diagnoseMissingSpace,
+  diagnoseColonInText,
+  diagnoseOverIndent,
+  diagnoseMisalignment,
+  diagnoseReservedStart,
   ({ lines, line, column }, code) =>
     code === 'UNEXPECTED_TOKEN' && /['"]/.test((lines[line] ?? '').slice(0, column))
       ? {
@@ -72,8 +82,15 @@ const DETECTIVES: readonly Detective[] = [
       : null,
 ];
 
-/** The parser notices it at the end of the file; it stands where a line has an odd number of them. */
-function openQuote({ lines }: Place, _code: ErrorCode, message: string): Fault | null {
+/**
+ * The parser notices an unclosed quote only at the end of the file, so look for a line with an odd
+ * number of quotes.
+ */
+function diagnoseUnclosedQuote(
+  { lines }: ErrorLocation,
+  _code: ErrorCode,
+  message: string,
+): SyntaxDiagnosis | null {
   const [, quote] = /^Missing closing (["'])/.exec(message) ?? [];
   if (quote === undefined) return null;
   const line = lines.findIndex((text) => text.replaceAll('\\"', '').split(quote).length % 2 === 0);
@@ -84,12 +101,16 @@ function openQuote({ lines }: Place, _code: ErrorCode, message: string): Fault |
   };
 }
 
-function openBracket({ lines, line }: Place, _code: ErrorCode, message: string): Fault | null {
+function diagnoseUnclosedBracket(
+  { lines, line }: ErrorLocation,
+  _code: ErrorCode,
+  message: string,
+): SyntaxDiagnosis | null {
   const [, close] = /end with a ([\]}])/.exec(message) ?? [];
   if (close === undefined) return null;
   const open = close === ']' ? '[' : '{';
-  const excess = (text: string) => text.split(open).length - text.split(close).length;
-  const before = lines.slice(0, line + 1).findLastIndex((text) => excess(text) > 0);
+  const countUnclosed = (text: string) => text.split(open).length - text.split(close).length;
+  const before = lines.slice(0, line + 1).findLastIndex((text) => countUnclosed(text) > 0);
   return {
     message: `a "${open}" is not closed`,
     remedy: `write the missing ${close}`,
@@ -97,7 +118,7 @@ function openBracket({ lines, line }: Place, _code: ErrorCode, message: string):
   };
 }
 
-function noSpace({ lines, line }: Place): Fault | null {
+function diagnoseMissingSpace({ lines, line }: ErrorLocation): SyntaxDiagnosis | null {
   const text = lines[line] ?? '';
   const [, key, value] = /^\s*(?:- +)?([A-Za-z]\w*):([^\s/].*)$/.exec(text) ?? [];
   if (key !== undefined)
@@ -112,8 +133,11 @@ function noSpace({ lines, line }: Place): Fault | null {
     : { message: 'there is no space behind the dash', remedy: `write - ${item}`, at: '-' };
 }
 
-/** `title: Raft: the basics`, in a line of its own or between braces. */
-function colonInText({ lines, line, column }: Place, code: ErrorCode): Fault | null {
+/** Detects `title: Raft: the basics`, on its own line or inside braces. */
+function diagnoseColonInText(
+  { lines, line, column }: ErrorLocation,
+  code: ErrorCode,
+): SyntaxDiagnosis | null {
   if (code !== 'BLOCK_AS_IMPLICIT_KEY' && code !== 'BLOCK_IN_FLOW') return null;
   const text = lines[line] ?? '';
   const rest = text.slice(column);
@@ -126,10 +150,13 @@ function colonInText({ lines, line, column }: Place, code: ErrorCode): Fault | n
   };
 }
 
-function furtherIn({ lines, line }: Place, code: ErrorCode): Fault | null {
+function diagnoseOverIndent(
+  { lines, line }: ErrorLocation,
+  code: ErrorCode,
+): SyntaxDiagnosis | null {
   if (code !== 'BLOCK_AS_IMPLICIT_KEY') return null;
   const next = lines[line + 1] ?? '';
-  if (indentOf(next) <= indentOf(lines[line] ?? '')) return null;
+  if (getIndent(next) <= getIndent(lines[line] ?? '')) return null;
   return {
     message: 'this line is indented further than the one above',
     remedy: `begin both in the same column, or write nothing behind the colon above`,
@@ -138,7 +165,11 @@ function furtherIn({ lines, line }: Place, code: ErrorCode): Fault | null {
   };
 }
 
-function otherColumn({ lines, line }: Place, code: ErrorCode, message: string): Fault | null {
+function diagnoseMisalignment(
+  { lines, line }: ErrorLocation,
+  code: ErrorCode,
+  message: string,
+): SyntaxDiagnosis | null {
   if (code !== 'BAD_INDENT' && !/same column|without - indicator/.test(message)) return null;
   return {
     message: 'this line begins in another column than those it belongs to',
@@ -147,12 +178,15 @@ function otherColumn({ lines, line }: Place, code: ErrorCode, message: string): 
   };
 }
 
-/** Signs that mean something else to YAML at the beginning of a value. */
-function oddStart({ lines, line, column }: Place, code: ErrorCode): Fault | null {
+/** Detects characters that have a special meaning at the start of a YAML value. */
+function diagnoseReservedStart(
+  { lines, line, column }: ErrorLocation,
+  code: ErrorCode,
+): SyntaxDiagnosis | null {
   const text = lines[line] ?? '';
   const [, value = ''] = /:\s+([@`%*&!|>].*)$/.exec(text) ?? [];
-  const isOdd = code === 'BAD_SCALAR_START' || /^[*&!]/.test(value);
-  if (!isOdd) return null;
+  const isReserved = code === 'BAD_SCALAR_START' || /^[*&!]/.test(value);
+  if (!isReserved) return null;
   const first = value === '' ? (text[column] ?? '') : (value[0] ?? '');
   return {
     message: `a text cannot begin with ${first}`,
@@ -161,6 +195,6 @@ function oddStart({ lines, line, column }: Place, code: ErrorCode): Fault | null
   };
 }
 
-function indentOf(line: string): number {
+function getIndent(line: string): number {
   return line.length - line.trimStart().length;
 }

@@ -4,9 +4,9 @@ import type { ClusterSpec } from '../components/spec';
 import type { Micros } from '../kernel/types';
 import type { FigureName } from './figures';
 import type { PanelName } from './panels';
-import type { KINDS, RULES } from './schema';
+import type { FAULT_KINDS, OPTIONAL_RAFT_RULES } from './schema';
 
-/** The scenario document `orrery/v1` after parsing and defaulting: complete, nothing optional by accident. */
+/** Types of the `orrery/v1` scenario document after parsing, with all defaults applied. */
 
 export interface Bilingual {
   readonly en: string;
@@ -18,7 +18,7 @@ export interface Scenario {
   readonly id: string;
   readonly title: Bilingual;
   readonly summary: Bilingual;
-  /** What home asks of whoever has not opened it; null = the first short question of its lesson. */
+  /** The teaser question on the home page; null uses the lesson's first short question. */
   readonly question: Bilingual | null;
   readonly topic: Topic;
   readonly level: 1 | 2 | 3;
@@ -35,17 +35,22 @@ export interface Scenario {
   readonly poster: MomentRef;
   readonly expect: readonly Expectation[];
   readonly lesson: readonly LessonStep[];
-  /** What the lesson is drawn on, by its name in `components/panels.ts`; null = it is told beside the panels. */
+  /**
+   * The name of the figure that the lesson is drawn on; null if it is narrated beside the panels.
+   */
   readonly figure: FigureName | null;
-  /** As its figure's record says: the worker, which cuts the scenes, knows no figures. */
+  /**
+   * Whether the figure is animated. Copied from its definition, because the worker that builds
+   * scenes does not load figures.
+   */
   readonly glides?: true;
-  /** What the figure calls clients, by their entities; one that is absent goes by its name. */
+  /** The figure's titles for clients, by entity id. Other clients show their name. */
   readonly titles: Readonly<Record<string, Bilingual>>;
-  /** What stands behind the last step; null where the lesson has no scenes. */
-  readonly closing: Closing | null;
-  /** Panels from left to right, and the timeline's lanes. */
+  /** The summary after the last step; null if the lesson has no scenes. */
+  readonly closing: LessonSummary | null;
+  /** Panels from left to right. */
   readonly panels: readonly PanelName[];
-  /** Ready-made branches beside the run itself: what is done differently in each. */
+  /** Preset branches besides the original run, each with its own actions. */
   readonly branches: readonly BranchSpec[];
   readonly lanes: readonly string[];
   readonly focus: string | null;
@@ -58,11 +63,11 @@ export type Topic = 'etcd' | 'apiserver' | 'scheduler' | 'controllers' | 'cloud'
 
 /** A target may be a member's short name or one of `leader`, `follower` (the first that is not leader). */
 export interface TimelineEntry {
-  /** For references (`after: cut`); '' = none. */
+  /** The name used in references (`after: cut`), or ''. */
   readonly name: string;
   readonly at: Micros | null;
   readonly when: Condition | null;
-  /** With `when`: how long after it. */
+  /** With `when`, the delay after the condition is met. */
   readonly plus: Micros;
   readonly action: Action;
 }
@@ -78,7 +83,7 @@ export type MomentRef =
 
 export interface Expectation {
   readonly at: MomentRef | 'end';
-  /** Letter of a ready-made branch; absent = the run itself, A. */
+  /** Letter of a preset branch. The default is A, the original run. */
   readonly branch?: string;
   /** Path into the outcome, e.g. `etcd.leaderCount`, `etcd.e1.role`, `clients.c1.ok`, `invariants`. */
   readonly path: string;
@@ -90,192 +95,223 @@ export interface Expectation {
 
 export interface LessonStep {
   readonly stop: MomentRef;
-  readonly say: readonly Variant[];
+  readonly say: readonly TextVariant[];
   readonly facts: Readonly<Record<string, FactSpec>>;
   readonly focus: readonly string[];
-  /** Code of the study note, e.g. E5; '' = none. */
+  /** Code of the study note, such as E5, or ''. */
   readonly noteRef: string;
-  /** For whoever presents it; only the speaker view shows them. */
+  /** Presenter notes, shown only in the speaker view. */
   readonly notes?: Bilingual;
-  /** Panels of this step; null = those of the scenario. */
+  /** The panels of this step; null uses the scenario's. */
   readonly panels: readonly PanelName[] | null;
-  readonly ask: Question | null;
-  /** How the step is watched as a lesson; null = it is only told beside the panels. */
+  readonly ask: LessonQuestion | null;
+  /** The step's animated scene; null if it is only narrated beside the panels. */
   readonly scene: SceneSpec | null;
 }
 
-/** What moves while a sentence is read, and when its words become true. */
+/** The animation of a step, and when each clause of its sentence becomes true. */
 export interface SceneSpec {
-  /** The sentence: each clause is grey until its moment, and the moments come in this order. */
+  /** The sentence. Each clause is gray until its moment, and the moments occur in this order. */
   readonly clauses: readonly Clause[];
-  /** Layers of the figure that the words need. What they do not name is not drawn. */
+  /** The figure layers to draw. Unlisted layers are hidden. */
   readonly show: readonly string[];
-  /** Messages that are seen on their way. */
+  /** The messages to show in flight. */
   readonly fly: readonly FlightPattern[];
-  /** Where it begins; null = where the step before has ended, and a first step is a still. */
+  /**
+   * Where the scene starts. Null means where the previous step ended; a first step is then a still
+   * picture.
+   */
   readonly from: MomentRef | null;
-  /** Moments that the picture shows on its way, though no clause waits for them. */
+  /** Intermediate moments that the figure shows, although no clause waits for them. */
   readonly through: readonly MomentRef[];
-  /** So long the longest silence takes on screen, because it is the point; null = silence is folded. */
+  /**
+   * Screen time for the longest idle period, when the wait is the point of the step; null collapses
+   * idle time.
+   */
   readonly wait: Micros | null;
-  /** So long everything that moves takes at least on screen; null = as long as each thing needs. */
+  /** Minimum screen time for the animation; null for no minimum. */
   readonly lasts: Micros | null;
-  /** It tells what the run answers to the question before it, and shares that step's number. */
+  /** The step shows the answer to the previous step's question, and shares its number. */
   readonly isAnswer: boolean;
 }
 export interface Clause {
-  readonly say: readonly Variant[];
-  /** null = it is true when the step begins. */
+  readonly say: readonly TextVariant[];
+  /** Null if the clause is true when the step begins. */
   readonly when: MomentRef | null;
 }
-/** Matches messages by what is given. Names may be a fact of the step: `{id}`. */
+/** Matches messages by the given fields. A name may be a fact of the step: `{id}`. */
 export interface FlightPattern {
-  /** As the network calls it: `VoteResp`, `Request`. */
+  /** The message type: `VoteResp`, `Request`. */
   readonly type: string;
   readonly from: string | null;
   readonly to: string | null;
-  /** What it carries, as the drawing says it: `x=1`. */
+  /** The label as the figure shows it: `x=1`. */
   readonly label: string | null;
-  /** Only so many, in the order of sending; those that were under way when the step began come last. */
+  /**
+   * Limits the matches to the first n by send time. Messages already in flight at the start of the
+   * step rank last.
+   */
   readonly first: number | null;
 }
 
-/** The end of a lesson: what can be repeated in an exam, what the study note says, and what to try. */
-export interface Closing {
+/** The summary at the end of a lesson: the takeaway, the study note, and things to try. */
+export interface LessonSummary {
   readonly takeaway: Bilingual;
   /** Code of the study note. */
   readonly note: string;
   /** What the lesson adds to the note. */
   readonly card?: Bilingual;
-  /** A challenge that opens Explore; may name facts. */
+  /** A challenge that opens Explore. It may refer to facts. */
   readonly challenge?: Bilingual;
-  /** The rule behind the challenge, said once one of its `deeds` is done; what came of it the run shows. */
+  /**
+   * The rule behind the challenge, shown after one of its action buttons is used. The run itself
+   * shows the result.
+   */
   readonly because: Bilingual | null;
-  /** Buttons beside it, for what would take a manifest to do. `at`: the run goes there first; null = it is done now. */
+  /**
+   * Action buttons (`deeds` in the scenario format), for things that would otherwise need a
+   * manifest. The run first seeks to `at`; if that is null, the actions happen now.
+   */
   readonly deeds: readonly {
     readonly label: Bilingual;
     readonly at: Micros | null;
-    /** So long its result takes to show, and the rule is kept back. */
+    /** How long the result takes to appear. The rule is withheld until then. */
     readonly after?: Micros | undefined;
-    /** The run pauses then: the result would pass before it is read. */
+    /** Pause the run at that point, because the result would pass before it could be read. */
     readonly rests?: boolean | undefined;
-    /** Its button stands at the lesson's end as well, and plays it there in the figure, from `at` until `after`. */
+    /**
+     * Also show the button on the summary screen, where it plays in the figure from `at` until
+     * `after`.
+     */
     readonly inPicture?: boolean | undefined;
-    /** In place of the closing's, where that would give away the other buttons. */
+    /** Replaces the summary's `because`, if that would give away the other buttons. */
     readonly because?: Bilingual | undefined;
     readonly actions: readonly Action[];
   }[];
-  /** A button that has the model search; `here` = in this scenario, else in a plain cluster. */
-  readonly find?: Sought & { readonly label: Bilingual; readonly here: boolean };
+  /**
+   * A button that starts a search: in this scenario if `here` is set, otherwise in a plain cluster.
+   */
+  readonly find?: SearchSpec & { readonly label: Bilingual; readonly here: boolean };
   readonly facts: Readonly<Record<string, FactSpec>>;
 }
 
-/** A question for the search, as plain data. What is absent is as its ready question, or its kind of cluster, has it. */
-export interface Sought {
-  /** A sentence, as `parseGoal` reads it. */
+/**
+ * A search request as plain data. Omitted fields come from the preset question or the kind of
+ * cluster.
+ */
+export interface SearchSpec {
+  /** The goal sentence, as `parseGoal` reads it. */
   readonly goal: string;
-  /** Runs in all, without those that shrink what was found. */
+  /** Total number of runs, excluding those that shrink a match. */
   readonly budget?: number;
-  /** How long each run is, in place of the document's `until`, as that is written. */
+  /** The length of each run, written like the scenario's `until`, which it overrides. */
   readonly until?: string;
-  /** Of the search itself: another one looks elsewhere. */
+  /** The search's own seed. A different seed tries different runs. */
   readonly seed?: number;
-  /** Deeds that a run may have beside its timeline, at the most. */
+  /** Maximum number of actions that a run may have besides its timeline. */
   readonly deeds?: number;
-  readonly kinds?: readonly (typeof KINDS)[number][];
-  /** Values that fields of the document may be given, by their paths, in which elements of lists go by their names; `{}` = none. */
+  readonly kinds?: readonly (typeof FAULT_KINDS)[number][];
+  /**
+   * Candidate values for scenario fields, by path; list elements are addressed by name. `{}` varies
+   * none.
+   */
   readonly settings?: Readonly<Record<string, readonly unknown[]>>;
-  /** The document's seed stays. */
+  /** Keep the scenario's seed instead of varying it. */
   readonly keepsSeed?: boolean;
-  /** Rules that are switched off. What is found has those on again that it does not need off. */
-  readonly off?: readonly (typeof RULES)[number][];
+  /** Rules to switch off. A match re-enables those that it does not need off. */
+  readonly off?: readonly (typeof OPTIONAL_RAFT_RULES)[number][];
 }
 
-/** A prediction. What is right is computed by the run; the document holds only how to find out. */
-export type Question = QuestionFrame &
+/**
+ * A prediction question. The run determines the right answer; the scenario only says how to compute
+ * it.
+ */
+export type LessonQuestion = QuestionBase &
   (
     | { readonly kind: 'choice'; readonly options: readonly ChoiceOption[] }
-    /** A thing, picked on the stage. */
+    /** The learner picks an entity in the figure. */
     | {
         readonly kind: 'entity';
         readonly answer: FactSpec;
         readonly among: 'member' | 'node' | 'pod' | 'zone';
-        /** Why not this one, by its name; for the rest there is `because`. */
+        /** Feedback for specific wrong picks, by name. Other picks get `because`. */
         readonly others: Readonly<Record<string, Bilingual>>;
       }
-    /** Right is the order in which the moments came. */
+    /** The right answer is the order in which the moments occurred. */
     | { readonly kind: 'order'; readonly options: readonly OrderOption[] }
     | {
         readonly kind: 'number';
         readonly answer: FactSpec;
         readonly unit: 'ms' | 's' | '';
-        /** How far off still counts as right, in the unit. */
+        /** The largest error that still counts as right, in `unit`. */
         readonly tolerance: number;
       }
   );
-interface QuestionFrame {
+interface QuestionBase {
   readonly question: Bilingual;
-  /** What it hangs on: an entity (`client/writer`) or a layer of the figure; '' = the whole picture. */
+  /**
+   * The question's anchor: an entity (`client/writer`), a figure layer, or '' for the whole figure.
+   */
   readonly at: string;
-  /** Said to whoever guessed something else, where the options do not say it themselves. */
+  /** Feedback for a wrong guess, if the option has none of its own. */
   readonly because: Bilingual | null;
-  /** Where the run shows the answer; null = at the next step's stop. */
+  /** Where the run shows the answer; null means the next step's stop. */
   readonly reveal: MomentRef | null;
-  /** Said after the reveal. */
-  readonly explain: readonly Variant[];
+  /** The explanation shown after the reveal. */
+  readonly explain: readonly TextVariant[];
   readonly facts: Readonly<Record<string, FactSpec>>;
 }
 export interface ChoiceOption {
   readonly text: Bilingual;
   /** The first option whose test holds is right; the last needs none. */
   readonly if: RunTest | null;
-  /** Why this is not it, for whoever chose it; null = nothing to add. */
+  /** Feedback for a learner who wrongly chose this option, or null. */
   readonly because: Bilingual | null;
 }
 export interface OrderOption {
   readonly text: Bilingual;
   readonly moment: string;
 }
-/** Something that a run either fulfils or not; `all` = everything in the list. */
+/** A predicate over a run. `all` requires every test in the list. */
 export type RunTest = PlainTest | { readonly all: readonly PlainTest[] };
 type PlainTest =
-  /** The moment came. */
+  /** The moment occurred. */
   | { readonly moment: string }
-  /** The first came, and the second later or never. */
+  /** The first moment occurred, and the second occurred later or never. */
   | { readonly before: readonly [string, string] }
-  /** A fact of the question lies above or below something, or equals it. */
+  /** A fact of the question is above, below or equal to a value. */
   | {
       readonly fact: string;
       readonly above?: number;
       readonly below?: number;
       readonly equals?: string | number;
     }
-  /** `reveal` = when the class is shown the answer. */
+  /** `reveal` is the moment at which the answer is shown. */
   | (Omit<Expectation, 'at'> & { readonly at: MomentRef | 'end' | 'reveal' });
 /** The first variant whose `if` holds is shown. */
-export interface Variant {
+export interface TextVariant {
   readonly if: { readonly fact: string; readonly above: number } | null;
   readonly text: Bilingual;
 }
 export type FactSpec = {
-  /** Letter of the branch that it is taken from; absent = the branch on the stage. */
+  /** Letter of the branch that the fact is read from. The default is the active branch. */
   readonly branch?: string;
 } & FactSource;
 type FactSource =
   /** Time from one moment to another, negative when the second came first. */
   | { readonly between: readonly [string, string] }
-  /** How many such events came after the first moment, up to the second. */
+  /** Number of matching events after the first moment, up to the second. */
   | { readonly count: EventPattern; readonly between: readonly [string, string] }
-  /** Which member the moment's event happened at. */
+  /** The member at which the moment's event happened. */
   | { readonly memberOf: string }
-  /** Who sent the message that the moment's event is. */
+  /** The sender of the moment's message. */
   | { readonly senderOf: string }
-  /** What the moment's event says: a field of its message or of one of its notes. */
+  /** A field of the moment's message or of one of its notes. */
   | { readonly field: string; readonly of: string }
   /** The largest or smallest value of an outcome path after the first moment, up to the second. */
   | { readonly most: string; readonly between: readonly [string, string] }
   | { readonly least: string; readonly between: readonly [string, string] }
-  /** A value of the world at a moment, by outcome path; with `since`, by how much it grew after that. */
+  /** An outcome value at a moment. With `since`, its increase since then. */
   | { readonly path: string; readonly at: MomentRef; readonly since?: MomentRef };
 
 /** Everything that determines a run. */
@@ -283,11 +319,14 @@ export interface RunInput {
   readonly scenario: Scenario;
   readonly seed: number;
   readonly actions: readonly UserAction[];
-  /** It goes on elsewhere, and has come so far; absent = it ends where its scenario says. */
+  /** For a live run, its current time. If absent, the run ends where its scenario says. */
   readonly now?: Micros;
 }
-/** What a run that goes on elsewhere tells of itself; times in microseconds, `now` = everything up to here has happened. */
-export type LiveNews =
+/**
+ * Updates from a live run. Times are in microseconds, and everything up to `now` has happened.
+ * `deed` and `deeds` are the wire names for actions.
+ */
+export type LiveUpdate =
   | {
       readonly type: 'run';
       readonly document: object;
@@ -298,18 +337,18 @@ export type LiveNews =
   | { readonly type: 'deed'; readonly deed: UserAction; readonly now: Micros }
   | { readonly type: 'now'; readonly now: Micros };
 
-/** What the viewer did, with its virtual time. */
+/** A viewer's action, with its virtual time. */
 export interface UserAction {
   readonly at: Micros;
   readonly action: Action;
 }
 
-/** A problem in a document, a link or an input, with its place and its remedy. */
+/** A problem in a document, link or input, with its location and remedy. */
 export interface Problem {
   /** 1-based; 0 when there is no text (a link). */
   readonly line: number;
   readonly column: number;
-  /** `timeline[2].groups[0]`. */
+  /** For example `timeline[2].groups[0]`. */
   readonly path: string;
   readonly message: string;
   readonly remedy: string;

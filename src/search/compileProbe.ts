@@ -1,7 +1,7 @@
 import { assert } from '../kernel/assert';
 import type { Micros } from '../kernel/types';
 import { compileCondition } from '../scenario/conditions';
-import { lookUp, type PathReader, readerOf } from '../scenario/outcome';
+import { createPathReader, getByPath, type PathReader } from '../scenario/outcome';
 import type { Criterion } from './grammar';
 import type { Probe } from './probes';
 import * as probes from './probes';
@@ -21,7 +21,7 @@ export function compileProbe(criterion: Criterion): Probe<never> {
     case 'event':
       return createEventProbe(criterion);
     case 'path':
-      return comparing(criterion.path, criterion.sign, criterion.wanted);
+      return createComparisonProbe(criterion.path, criterion.sign, criterion.wanted);
   }
 }
 
@@ -43,70 +43,79 @@ function createEventProbe({
     const count = before.memory?.count ?? 0;
     if (is(where))
       return { near: Math.min(1, (count + 1) / times), memory: { count: count + 1, hasLed: true } };
-    // A field that is misspelt is never there.
+    // Track whether the fields exist at all, to detect misspelled ones.
     const fields = [
       event.body,
       ...event.notes.flatMap(({ reason, data }) => (reason === type ? data : [])),
     ];
     const hasLed = fields.some((one) =>
-      Object.keys(where).every((key) => lookUp(one, key) !== undefined),
+      Object.keys(where).every((key) => getByPath(one, key) !== undefined),
     );
     return hasLed ? { ...before, memory: { count, hasLed } } : before;
   };
-  return loosely(probe);
+  return eraseProbeType(probe);
 }
 
-/** Microseconds between two readings in a laboratory, whose outcome takes long to make. */
-const SAMPLED = 500_000;
+/** Interval between readings in a consistency lab, whose outcome is slow to compute. */
+const LAB_SAMPLE_INTERVAL_US = 500_000;
 
-/** When a path was read last, and whether it has ever led somewhere. */
-export interface Read {
+/** When a path was last read, and whether it has ever had a value (`hasLed`). */
+export interface PathProbeMemory {
   readonly at: Micros;
   readonly hasLed: boolean;
 }
 
-function comparing(path: string, sign: string, wanted: string | number | boolean): Probe<never> {
+function createComparisonProbe(
+  path: string,
+  sign: string,
+  expected: string | number | boolean,
+): Probe<never> {
   const readers = new WeakMap<object, PathReader>();
-  return loosely<Read>((before, event, world, watched) => {
-    const reader = readers.get(watched) ?? readerOf(path, watched);
-    readers.set(watched, reader);
+  return eraseProbeType<PathProbeMemory>((before, event, world, runContext) => {
+    const reader = readers.get(runContext) ?? createPathReader(path, runContext);
+    readers.set(runContext, reader);
     if (!reader.isChangedBy(event)) return before;
     const isFresh =
-      Math.floor(event.at / SAMPLED) === Math.floor((before.memory?.at ?? -1) / SAMPLED);
-    if (watched.cluster.lab !== null && isFresh) return before;
+      Math.floor(event.at / LAB_SAMPLE_INTERVAL_US) ===
+      Math.floor((before.memory?.at ?? -1) / LAB_SAMPLE_INTERVAL_US);
+    if (runContext.cluster.lab !== null && isFresh) return before;
     const value = reader.read(world, event.at);
-    const leads = value !== undefined && typeof value !== 'object';
-    const memory = { at: event.at, hasLed: leads || before.memory?.hasLed === true };
-    if (!leads) return { near: 0, memory };
-    const off = Number(value === '' ? Number.NaN : value) - Number(wanted);
-    const isSame = String(value) === String(wanted);
+    const hasValue = value !== undefined && typeof value !== 'object';
+    const memory = { at: event.at, hasLed: hasValue || before.memory?.hasLed === true };
+    if (!hasValue) return { near: 0, memory };
+    const difference = Number(value === '' ? Number.NaN : value) - Number(expected);
+    const isSame = String(value) === String(expected);
     const holds = {
-      '>=': off >= 0,
-      '<=': off <= 0,
-      '>': off > 0,
-      '<': off < 0,
+      '>=': difference >= 0,
+      '<=': difference <= 0,
+      '>': difference > 0,
+      '<': difference < 0,
       '=': isSame,
       '!=': !isSame,
-      '~': String(value).includes(String(wanted)),
+      '~': String(value).includes(String(expected)),
     }[sign];
-    const is = String(value).slice(0, 200);
-    const near = holds ? 1 : Number.isNaN(off) ? 0 : 1 / (2 + Math.abs(off));
-    return { near, says: { en: `${path} is ${is}`, ko: `${path} = ${is}` }, memory };
+    const valueText = String(value).slice(0, 200);
+    const score = holds ? 1 : Number.isNaN(difference) ? 0 : 1 / (2 + Math.abs(difference));
+    return {
+      near: score,
+      says: { en: `${path} is ${valueText}`, ko: `${path} = ${valueText}` },
+      memory,
+    };
   });
 }
 
-/** Probes differ in what they remember; each is only ever given its own. */
-const loosely = <M>(probe: Probe<M>) => probe as unknown as Probe<never>;
+/** Probes have different memory types; each only receives its own. */
+const eraseProbeType = <M>(probe: Probe<M>) => probe as unknown as Probe<never>;
 
 /** The probe of each ready question, by the question's name. */
 const READY_PROBES: Readonly<Record<string, Probe<never>>> = {
-  'two-leaders': loosely(probes.twoLeaders),
-  'broken-promise': loosely(probes.brokenPromise),
-  'lost-write': loosely(probes.lostWrite),
-  'stale-read': loosely(probes.readBackInTime),
-  'no-write': loosely(probes.noWrite),
-  'pending-with-room': loosely(probes.pendingWithRoom),
-  'too-many-pods': loosely(probes.tooManyPods),
-  'stuck-rollout': loosely(probes.rollingOut),
-  'stuck-namespace': loosely(probes.terminating),
+  'two-leaders': eraseProbeType(probes.twoLeaders),
+  'broken-promise': eraseProbeType(probes.safetyViolation),
+  'lost-write': eraseProbeType(probes.lostWrite),
+  'stale-read': eraseProbeType(probes.staleRead),
+  'no-write': eraseProbeType(probes.noWrite),
+  'pending-with-room': eraseProbeType(probes.pendingWithRoom),
+  'too-many-pods': eraseProbeType(probes.tooManyPods),
+  'stuck-rollout': eraseProbeType(probes.rollingOut),
+  'stuck-namespace': eraseProbeType(probes.terminating),
 };

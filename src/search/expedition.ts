@@ -1,97 +1,129 @@
-import type { Parts } from '../components/contract';
-import { partsOf } from '../components/list';
-import { drawInteger } from '../kernel/draw';
-import { compile } from '../scenario/compile';
-import { outcomeOf } from '../scenario/outcome';
-import { readDocument } from '../scenario/read';
-import type { Scenario } from '../scenario/types';
-import { type Doubts, doubtsOfAll, type Failed, FEW, type Shown } from './finds';
-import { MISCHIEF, type Mischief, mischiefIn } from './mischief';
-import { asDone, groundName, nameOf, simplerThan, withSetting } from './plans';
-import { checkPath, documentOf, offOf, type Search } from './question';
-import { shownOf } from './replay';
-import { type Plan, type Planned, play, type Trial } from './trials';
-
 /**
- * A search is a row of expeditions, each of which depends on the question and on its own number alone. So they can be
- * dealt to any number of workers or machines, which need not know of each other and find the same.
+ * Runs one batch of a search: hill-climbs over fault plans until one meets the goal, then shrinks
+ * it.
  */
 
-export interface Report extends Doubts {
+import type { ComponentModules } from '../components/contract';
+import { loadComponents } from '../components/list';
+import { randomInteger } from '../kernel/draw';
+import { compileRun } from '../scenario/compile';
+import { getOutcome } from '../scenario/outcome';
+import { readDocument } from '../scenario/read';
+import type { Scenario } from '../scenario/types';
+import {
+  type FailedRuns,
+  MAX_READABLE_ACTIONS,
+  mergeWarnings,
+  type SearchResult,
+  type SearchWarnings,
+} from './finds';
+import { FAULTS, type FaultDefinition, getAvailableFaults } from './mischief';
+import {
+  generateSimplerPlans,
+  getExecutedPlan,
+  getPlanKey,
+  getSetupKey,
+  withSetting,
+} from './plans';
+import {
+  buildPlanDocument,
+  checkPath,
+  type ResolvedSearch,
+  toDisabledRuleSettings,
+} from './question';
+import { buildSearchResult } from './replay';
+import { type PlannedFault, runTrial, type SearchPlan, type Trial } from './trials';
+
+/**
+ * The result of one batch. A search is a sequence of batches, each of which depends only on the
+ * search and its own index. Batches can therefore run on any number of independent workers or
+ * machines with the same results. `expedition` is the batch index.
+ */
+
+export interface BatchReport extends SearchWarnings {
   readonly expedition: number;
-  /** Runs of the budget that it has used: it ends with the first that shows what was asked for. */
-  readonly runs: number;
-  /** Further runs in which that one was shrunk, and how many deeds it had before. */
+  /** Runs used from the budget. A batch stops at the first run that meets the goal. */
+  readonly countRuns: number;
+  /**
+   * Extra runs spent shrinking the match. `deedsBefore` is its number of actions before shrinking.
+   */
   readonly shrinking: number;
   readonly deedsBefore: number;
-  /** What was found, else what came nearest. */
-  readonly best: Shown;
+  /** The match, or else the closest run. */
+  readonly best: SearchResult;
 }
 
-/** Called after each run: whether it was one of the budget, and how near the nearest has come. */
+/** Called after each run, with whether it was a shrinking run and the best score so far. */
 export type OnRun = (progress: { readonly isShrinking: boolean; readonly near: number }) => void;
 
-/** Makes one of a search's expeditions, counted from 0. Throws AskError. */
-export async function explore(
-  search: Search,
-  number: number,
+/** Runs the batch at a zero-based index. Throws `SearchRequestError`. */
+export async function runBatch(
+  search: ResolvedSearch,
+  batchIndex: number,
   onRun: OnRun = () => {},
-): Promise<Report> {
+): Promise<BatchReport> {
   const { scenario, goal } = search;
-  const parts = await partsOf(scenario.cluster, scenario);
-  const { world } = compile({ scenario, seed: 1, actions: [] }, parts);
-  const outcome = outcomeOf(world, { cluster: scenario.cluster, parts, cuts: [] });
+  const modules = await loadComponents(scenario.cluster, scenario);
+  const { world } = compileRun({ scenario, seed: 1, actions: [] }, modules);
+  const outcome = getOutcome(world, { cluster: scenario.cluster, modules, cuts: [] });
   for (const { path } of goal.parts) if (path !== undefined) checkPath(path, outcome);
-  return new Expedition(search, number, parts, onRun).report();
+  return new SearchBatch(search, batchIndex, modules, onRun).run();
 }
 
-/** Runs that are kept to be varied. */
-const KEPT = 12;
-/** Variations that lead no nearer, after which it begins anew. */
-const PATIENCE = 120;
-/** For a find with more than a few deeds, so many expeditions' runs are spent on a shorter one. */
-const AGAIN = 4;
-/** Microseconds between a turn and the deed that follows it, and between a deed and what takes it back. */
-const SOON = [0, 0, 0, 0, 2_000, 20_000, 200_000];
-const LATER = [10_000, 100_000, 1_000_000, 3_000_000];
+/** Number of runs kept for mutation. */
+const POPULATION_SIZE = 12;
+/** After this many mutations without progress, the search restarts. */
+const MAX_STALLED_MUTATIONS = 120;
+/** For a match with many actions, this many batch budgets are spent on finding a shorter one. */
+const RETRY_BUDGET_FACTOR = 4;
+/**
+ * Delays between a trigger and its action. `UNDO_DELAYS_US` are those between an action and its
+ * undo.
+ */
+const ACTION_DELAYS_US = [0, 0, 0, 0, 2_000, 20_000, 200_000];
+const UNDO_DELAYS_US = [10_000, 100_000, 1_000_000, 3_000_000];
 
-class Expedition {
-  private draws = 0;
-  private readonly mischief: readonly Mischief[];
+class SearchBatch {
+  private randomCount = 0;
+  private readonly faults: readonly FaultDefinition[];
   private readonly scenarios = new Map<string, Scenario | null>();
-  /** Positions of the goal's parts that have had something to read. */
-  private readonly read = new Set<number>();
+  /** Indexes of the goal parts that have had a value to read. */
+  private readonly observedGoalParts = new Set<number>();
   private runs = 0;
   private shrinking = 0;
   private nearest = 0;
   private isConstant = false;
-  private failed: Failed | null = null;
-  /** What is still to be drawn before any mischief comes a second time. */
-  private deck: readonly Mischief[] = [];
+  private failed: FailedRuns | null = null;
+  /** The faults to pick from before any is repeated. */
+  private untriedFaults: readonly FaultDefinition[] = [];
 
   constructor(
-    private readonly search: Search,
-    private readonly number: number,
-    private readonly parts: Parts,
+    private readonly search: ResolvedSearch,
+    private readonly batchIndex: number,
+    private readonly modules: ComponentModules,
     private readonly onRun: OnRun,
   ) {
-    this.mischief = mischiefIn(search.scenario.cluster, search.kinds);
+    this.faults = getAvailableFaults(search.scenario.cluster, search.kinds);
   }
 
-  report(): Report {
-    const { search, number } = this;
-    const best = this.nearestOf(() => null);
-    const shown = shownOf(best.peak.near < 1 ? best : this.shortest(best), search, this.parts);
+  run(): BatchReport {
+    const { search, batchIndex } = this;
+    const best = this.searchBest(() => null);
+    const result = buildSearchResult(
+      best.peak.near < 1 ? best : this.minimize(best),
+      search,
+      this.modules,
+    );
     const blind = search.goal.parts.flatMap(({ path, event, text }, i) =>
-      this.read.has(i) ? [] : (path ?? (event === undefined ? [] : text)),
+      this.observedGoalParts.has(i) ? [] : (path ?? (event === undefined ? [] : text)),
     );
     const { runs, shrinking, failed, isConstant } = this;
     return {
-      expedition: number,
-      runs,
+      expedition: batchIndex,
+      countRuns: runs,
       shrinking,
       deedsBefore: best.done.length,
-      best: shown,
+      best: result,
       blind,
       failed,
       isConstant,
@@ -99,56 +131,71 @@ class Expedition {
   }
 
   private get budget(): number {
-    return this.search.expeditions[this.number] ?? 0;
+    return this.search.batchSizes[this.batchIndex] ?? 0;
   }
 
-  /** Climbs until something is found or the budget is spent, each time from the plan that `start` gives. */
-  private nearestOf(start: () => Plan | null): Trial {
+  /**
+   * Climbs repeatedly, each time from the plan that `start` returns, until the goal is met or the
+   * budget is spent.
+   */
+  private searchBest(start: () => SearchPlan | null): Trial {
     let best = this.climb(start());
     while (best.peak.near < 1 && this.runs < this.budget) {
       const next = this.climb(start());
-      if (byPromise(next, best) < 0) best = next;
+      if (compareTrials(next, best) < 0) best = next;
     }
     return best;
   }
 
-  /** Varies a plan, or else a run without deeds, for as long as that leads nearer. Returns the nearest. */
-  private climb(from: Plan | null): Trial {
+  /**
+   * Mutates a plan, or a run without actions, for as long as that makes progress. Returns the best
+   * trial.
+   */
+  private climb(from: SearchPlan | null): Trial {
     const { search } = this;
-    const own = { seed: search.scenario.seed, settings: offOf(search.off), deeds: [] };
-    // The very first run is the document as it is.
-    const isFirst = this.number === 0 && this.runs === 0;
-    const first = this.play(from ?? (isFirst ? own : this.anew(own)), null) ?? this.play(own, null);
+    const basePlan = {
+      seed: search.scenario.seed,
+      settings: toDisabledRuleSettings(search.off),
+      actions: [],
+    };
+    // The very first run is the unmodified scenario.
+    const isFirst = this.batchIndex === 0 && this.runs === 0;
+    const first =
+      this.runPlan(from ?? (isFirst ? basePlan : this.randomizePlan(basePlan)), null) ??
+      this.runPlan(basePlan, null);
     if (first === null) throw new Error('the document of a search can be played');
-    this.count(first);
-    let [best, kept, due] = [first, [first], this.nextSteps(first)];
-    const tried = new Set([nameOf(first.plan)]);
+    this.recordTrial(first);
+    let [best, population, followUps] = [first, [first], this.getFollowUpPlans(first)];
+    const tried = new Set([getPlanKey(first.plan)]);
     for (
-      let idle = 0;
-      best.peak.near < 1 && idle < PATIENCE && this.runs < this.budget;
-      idle += 1
+      let stalled = 0;
+      best.peak.near < 1 && stalled < MAX_STALLED_MUTATIONS && this.runs < this.budget;
+      stalled += 1
     ) {
-      // The nearest is varied most; the others keep it from being a dead end.
-      const next = due.shift();
-      const parent = (next === undefined && this.upTo(3) === 0 ? this.among(kept) : null) ?? best;
-      const plan = next ?? this.varied(parent);
-      const trial = tried.has(nameOf(plan)) ? null : this.play(plan, parent);
-      tried.add(nameOf(plan));
+      // The best trial is mutated most often; the others avoid dead ends.
+      const next = followUps.shift();
+      const parent =
+        (next === undefined && this.randomInt(3) === 0 ? this.pickRandom(population) : null) ??
+        best;
+      const plan = next ?? this.mutatePlan(parent);
+      const trial = tried.has(getPlanKey(plan)) ? null : this.runPlan(plan, parent);
+      tried.add(getPlanKey(plan));
       if (trial === null) continue;
-      this.count(trial);
-      if (trial.peak.near > best.peak.near) [idle, due] = [0, this.nextSteps(trial)];
-      // A deed that has led no nearer is not kept, or plans would fill up with them.
-      if (byPromise(trial, parent) < 0 || trial.done.length <= parent.done.length)
-        kept = [trial, ...kept].sort(byPromise).slice(0, KEPT);
-      best = kept[0] ?? best;
+      this.recordTrial(trial);
+      if (trial.peak.near > best.peak.near)
+        [stalled, followUps] = [0, this.getFollowUpPlans(trial)];
+      // An added action that made no progress is not kept, or plans would fill up with them.
+      if (compareTrials(trial, parent) < 0 || trial.done.length <= parent.done.length)
+        population = [trial, ...population].sort(compareTrials).slice(0, POPULATION_SIZE);
+      best = population[0] ?? best;
     }
     return best;
   }
 
-  private count({ peak, failure, isConstant }: Trial): void {
+  private recordTrial({ peak, failure, isConstant }: Trial): void {
     this.isConstant ||= isConstant;
     if (failure !== null)
-      this.failed = doubtsOfAll(
+      this.failed = mergeWarnings(
         [this.failed, { ...failure, runs: 1 }].map((failed) => ({ failed, blind: [], isConstant })),
       ).failed;
     this.runs += 1;
@@ -156,141 +203,165 @@ class Expedition {
     this.onRun({ isShrinking: false, near: this.nearest });
   }
 
-  private upTo(count: number): number {
-    this.draws += 1;
-    return drawInteger(this.search.seed, `search/${this.number}`, this.draws, {
+  private randomInt(count: number): number {
+    this.randomCount += 1;
+    return randomInteger(this.search.seed, `search/${this.batchIndex}`, this.randomCount, {
       min: 0,
       max: count - 1,
     });
   }
 
-  private among<T>(all: readonly T[]): T | undefined {
-    return all.length === 0 ? undefined : all[this.upTo(all.length)];
+  private pickRandom<T>(all: readonly T[]): T | undefined {
+    return all.length === 0 ? undefined : all[this.randomInt(all.length)];
   }
 
-  /** null = its settings do not go together. */
-  private play(plan: Plan, parent: Trial | null): Trial | null {
-    const key = groundName(plan);
+  /** Returns null if the plan's settings are invalid together. */
+  private runPlan(plan: SearchPlan, parent: Trial | null): Trial | null {
+    const key = getSetupKey(plan);
     if (!this.scenarios.has(key)) {
-      const read = readDocument(documentOf(this.search, plan));
+      const read = readDocument(buildPlanDocument(this.search, plan));
       this.scenarios.set(key, 'scenario' in read ? read.scenario : null);
     }
     const scenario = this.scenarios.get(key) ?? null;
     if (scenario === null) return null;
-    const shared = parent !== null && groundName(parent.plan) === key ? parent : null;
-    const trial = play(plan, scenario, { goal: this.search.goal, parts: this.parts }, shared);
-    for (const part of trial.read) this.read.add(part);
+    const shared = parent !== null && getSetupKey(parent.plan) === key ? parent : null;
+    const trial = runTrial(
+      plan,
+      scenario,
+      { goal: this.search.goal, modules: this.modules },
+      shared,
+    );
+    for (const part of trial.read) this.observedGoalParts.add(part);
     return trial;
   }
 
-  /** Another seed, and each setting as it is or as it may be. */
-  private anew(plan: Plan): Plan {
-    const paths = Object.keys(this.search.settings).filter(() => this.upTo(2) === 0);
-    return paths.reduce((all, path) => this.withOther(all, path), this.reseeded(plan));
+  /** Picks a new seed, and randomly keeps or changes each setting. */
+  private randomizePlan(plan: SearchPlan): SearchPlan {
+    const paths = Object.keys(this.search.settings).filter(() => this.randomInt(2) === 0);
+    return paths.reduce((all, path) => this.mutateSetting(all, path), this.reseedPlan(plan));
   }
 
-  private reseeded(plan: Plan): Plan {
-    return this.search.keepsSeed ? plan : { ...plan, seed: 1 + this.upTo(9_999) };
+  private reseedPlan(plan: SearchPlan): SearchPlan {
+    return this.search.keepsSeed ? plan : { ...plan, seed: 1 + this.randomInt(9_999) };
   }
 
-  private withOther(plan: Plan, path: string): Plan {
+  private mutateSetting(plan: SearchPlan, path: string): SearchPlan {
     const values = [undefined, ...(this.search.settings[path] ?? [])];
-    return withSetting(plan, path, this.among(values.filter((one) => one !== plan.settings[path])));
+    return withSetting(
+      plan,
+      path,
+      this.pickRandom(values.filter((item) => item !== plan.settings[path])),
+    );
   }
 
   /**
-   * What is tried first of a run that has come nearer: each deed at once at that turn, and the same deeds under other
-   * settings. Runs of Kubernetes take too long for that.
+   * The plans to try first after progress: each fault immediately at that trigger, and the same
+   * actions with other settings. Kubernetes runs are too slow for this.
    */
-  private nextSteps(trial: Trial): Plan[] {
-    const { scenario, deeds: most } = this.search;
+  private getFollowUpPlans(trial: Trial): SearchPlan[] {
+    const { scenario, deeds: maxActions } = this.search;
     if (scenario.cluster.kube !== null) return [];
-    const plan = asDone(trial);
-    const at = trial.turns.find(({ state }) => state.world.step >= trial.peak.step);
-    const turn = trial.peak.near > 0 ? at : trial.turns.find(({ what }) => what === 'leader');
-    const struck = [0, 1, 2].flatMap((further) =>
-      turn === undefined || plan.deeds.length >= most
+    const plan = getExecutedPlan(trial);
+    const at = trial.triggers.find(({ state }) => state.world.step >= trial.peak.step);
+    const trigger = trial.peak.near > 0 ? at : trial.triggers.find(({ what }) => what === 'leader');
+    const withFault = [0, 1, 2].flatMap((further) =>
+      trigger === undefined || plan.actions.length >= maxActions
         ? []
-        : this.useful(plan)
-            .map((mischief) => ({ mischief, what: turn.what, nth: turn.nth, plus: 0, further }))
-            .map((deed) => ({ ...plan, deeds: [...plan.deeds, deed] }))
-            .map((one) => ({ one, place: 1_000 * further + this.upTo(2_000) })),
+        : this.getApplicableFaults(plan)
+            .map((fault) => ({ fault, what: trigger.what, nth: trigger.nth, plus: 0, further }))
+            .map((planned) => ({ ...plan, actions: [...plan.actions, planned] }))
+            .map((item) => ({ candidate: item, rank: 1_000 * further + this.randomInt(2_000) })),
     );
-    const elsewhere = Array.from({ length: plan.deeds.length > 0 ? 12 : 0 }, () => ({
-      one: this.anew(plan),
-      place: this.upTo(2_000),
+    const otherSettings = Array.from({ length: plan.actions.length > 0 ? 12 : 0 }, () => ({
+      candidate: this.randomizePlan(plan),
+      rank: this.randomInt(2_000),
     }));
-    return [...struck, ...elsewhere].sort((a, b) => a.place - b.place).map(({ one }) => one);
+    return [...withFault, ...otherSettings]
+      .sort((a, b) => a.rank - b.rank)
+      .map(({ candidate }) => candidate);
   }
 
-  /** Nothing is taken back that has not been done. */
-  private useful({ deeds }: Plan): Mischief[] {
-    const takesBack = (name: string) => (one: Mischief) => one.undone === name;
-    const done = deeds.map(({ mischief }) => mischief);
-    return this.mischief.filter(
-      ({ name }) => done.some(takesBack(name)) || !MISCHIEF.some(takesBack(name)),
+  /** An undo applies only if the plan has the fault that it undoes. */
+  private getApplicableFaults({ actions }: SearchPlan): FaultDefinition[] {
+    const undoes = (name: string) => (item: FaultDefinition) => item.undone === name;
+    const plannedFaults = actions.map(({ fault }) => fault);
+    return this.faults.filter(
+      ({ name }) => plannedFaults.some(undoes(name)) || !FAULTS.some(undoes(name)),
     );
   }
 
-  private varied(parent: Trial): Plan {
-    const plan = asDone(parent);
-    const { deeds } = plan;
-    const roll = this.upTo(100);
-    const path = this.among(Object.keys(this.search.settings));
-    if (roll < 4) return this.reseeded(plan);
-    if (roll < 12 && this.search.scenario.cluster.kube === null) return this.anew(plan);
-    if (roll < 20 && path !== undefined) return this.withOther(plan, path);
-    const dropped = roll < 35 || deeds.length >= this.search.deeds ? this.among(deeds) : undefined;
-    const rest = deeds.filter((deed) => deed !== dropped);
-    const more = roll >= 28 ? this.struck(parent) : [];
-    return { ...plan, deeds: [...rest, ...more].slice(0, this.search.deeds) };
+  private mutatePlan(parent: Trial): SearchPlan {
+    const plan = getExecutedPlan(parent);
+    const { actions } = plan;
+    const roll = this.randomInt(100);
+    const path = this.pickRandom(Object.keys(this.search.settings));
+    if (roll < 4) return this.reseedPlan(plan);
+    if (roll < 12 && this.search.scenario.cluster.kube === null) return this.randomizePlan(plan);
+    if (roll < 20 && path !== undefined) return this.mutateSetting(plan, path);
+    const dropped =
+      roll < 35 || actions.length >= this.search.deeds ? this.pickRandom(actions) : undefined;
+    const rest = actions.filter((planned) => planned !== dropped);
+    const added = roll >= 28 ? this.planFault(parent) : [];
+    return { ...plan, actions: [...rest, ...added].slice(0, this.search.deeds) };
   }
 
-  /** A deed, and sometimes its twin or the one that takes it back. */
-  private struck({ turns, peak, plan }: Trial): Planned[] {
-    // Mostly where the run has just come nearer. Otherwise each kind of turn is as likely, however often it comes.
-    const next = turns.findIndex(({ state }) => state.world.step >= peak.step);
-    // What holds controllers up has to be there before they act.
+  /** Plans one fault, sometimes with a second one of the same kind or with its undo. */
+  private planFault({ triggers, peak, plan }: Trial): PlannedFault[] {
+    // Prefer triggers near the latest progress. Otherwise each kind of trigger is equally likely,
+    // however often it occurs.
+    const next = triggers.findIndex(({ state }) => state.world.step >= peak.step);
+    // A fault that blocks controllers must be in place before they act.
     const first = Math.max(0, next - (this.search.scenario.cluster.kube === null ? 0 : 3));
-    const near = peak.near > 0 && next >= 0 ? turns.slice(first, next + 1 + this.upTo(3)) : [];
-    const what = this.among([...new Set(turns.map((turn) => turn.what))]);
-    const turn = this.among(
-      near.length > 0 && this.upTo(4) > 0 ? near : turns.filter((one) => one.what === what),
+    const near =
+      peak.near > 0 && next >= 0 ? triggers.slice(first, next + 1 + this.randomInt(3)) : [];
+    const what = this.pickRandom([...new Set(triggers.map((trigger) => trigger.what))]);
+    const trigger = this.pickRandom(
+      near.length > 0 && this.randomInt(4) > 0
+        ? near
+        : triggers.filter((item) => item.what === what),
     );
-    const deck = this.deck.length > 0 ? this.deck : this.useful(plan);
-    const mischief = this.among(deck);
-    this.deck = deck.filter((one) => one !== mischief);
-    if (turn === undefined || mischief === undefined) return [];
+    const candidates =
+      this.untriedFaults.length > 0 ? this.untriedFaults : this.getApplicableFaults(plan);
+    const fault = this.pickRandom(candidates);
+    this.untriedFaults = candidates.filter((item) => item !== fault);
+    if (trigger === undefined || fault === undefined) return [];
     const { until } = this.search.scenario;
     const plus =
-      turn.what === 'clock' ? 1_000 * this.upTo(Math.ceil(until / 8_000)) : (this.among(SOON) ?? 0);
-    const further = this.upTo(2) === 0 ? 0 : this.upTo(5);
-    const deed = { mischief, what: turn.what, nth: turn.nth, plus, further };
-    // What is to last may need a majority gone, and the first of two such faults leads no nearer.
-    if (this.search.goal.lasts > 0 && this.upTo(4) === 0)
-      return [deed, { ...deed, further: further + 1 }];
-    const undoing = MISCHIEF.find(({ name }) => name === mischief.undone);
-    if (undoing === undefined || this.upTo(3) > 0) return [deed];
-    return [deed, { ...deed, mischief: undoing, plus: plus + (this.among(LATER) ?? 0) }];
+      trigger.what === 'clock'
+        ? 1_000 * this.randomInt(Math.ceil(until / 8_000))
+        : (this.pickRandom(ACTION_DELAYS_US) ?? 0);
+    const further = this.randomInt(2) === 0 ? 0 : this.randomInt(5);
+    const planned = { fault, what: trigger.what, nth: trigger.nth, plus, further };
+    // A lasting goal may need a majority down, and the first of two such faults makes no progress
+    // alone.
+    if (this.search.goal.lasts > 0 && this.randomInt(4) === 0)
+      return [planned, { ...planned, further: further + 1 }];
+    const undoFault = FAULTS.find(({ name }) => name === fault.undone);
+    if (undoFault === undefined || this.randomInt(3) > 0) return [planned];
+    return [
+      planned,
+      { ...planned, fault: undoFault, plus: plus + (this.pickRandom(UNDO_DELAYS_US) ?? 0) },
+    ];
   }
 
   /**
-   * A deed that is left out moves the turns that the others follow, so a long find may be a dead end. Then the search
-   * is made once more with one deed less, from the beginnings of that find, whose seed and settings are known to do.
+   * Removing an action shifts the triggers of later ones, so shrinking a long match can get stuck.
+   * The search is then repeated with one action fewer, from prefixes of that match, whose seed and
+   * settings are known to work.
    */
-  private shortest(found: Trial): Trial {
-    const best = this.shrunk(found);
-    if (best.done.length <= FEW) return best;
-    const { search, number } = this;
-    const expeditions = search.expeditions.with(number, AGAIN * this.budget);
-    const narrower = { ...search, expeditions, deeds: best.done.length - 1 };
-    const again = new Expedition(narrower, number, this.parts, () => this.countShrinking());
-    const deeds = best.done.map(({ planned }) => planned);
-    const next = again.nearestOf(() => ({
+  private minimize(match: Trial): Trial {
+    const best = this.shrink(match);
+    if (best.done.length <= MAX_READABLE_ACTIONS) return best;
+    const { search, batchIndex } = this;
+    const budgets = search.batchSizes.with(batchIndex, RETRY_BUDGET_FACTOR * this.budget);
+    const narrower = { ...search, batchSizes: budgets, deeds: best.done.length - 1 };
+    const retry = new SearchBatch(narrower, batchIndex, this.modules, () => this.countShrinking());
+    const plannedActions = best.done.map(({ planned }) => planned);
+    const next = retry.searchBest(() => ({
       ...best.plan,
-      deeds: deeds.slice(0, this.upTo(deeds.length)),
+      actions: plannedActions.slice(0, this.randomInt(plannedActions.length)),
     }));
-    return next.peak.near === 1 ? this.shortest(next) : best;
+    return next.peak.near === 1 ? this.minimize(next) : best;
   }
 
   private countShrinking(): void {
@@ -298,15 +369,15 @@ class Expedition {
     this.onRun({ isShrinking: true, near: 1 });
   }
 
-  /** Takes each simpler plan that still shows it, until there is none. */
-  private shrunk(found: Trial): Trial {
+  /** Repeatedly takes the first simpler plan that still meets the goal. */
+  private shrink(match: Trial): Trial {
     const tried = new Set<string>();
-    for (let best = found; ; ) {
+    for (let best = match; ; ) {
       let simpler: Trial | null = null;
-      for (const { plan, isEarlier } of simplerThan(best, this.search)) {
-        if (tried.has(nameOf(plan))) continue;
-        tried.add(nameOf(plan));
-        const trial = this.play(plan, best);
+      for (const { plan, isEarlier } of generateSimplerPlans(best, this.search)) {
+        if (tried.has(getPlanKey(plan))) continue;
+        tried.add(getPlanKey(plan));
+        const trial = this.runPlan(plan, best);
         this.countShrinking();
         if (trial?.peak.near !== 1 || (isEarlier && trial.peak.at >= best.peak.at)) continue;
         simpler = trial;
@@ -318,9 +389,13 @@ class Expedition {
   }
 }
 
-/** Nearer first; of two that are as near, the one that has stayed there, then the one with fewer deeds. */
-function byPromise(a: Trial, b: Trial): number {
-  const stayed = ({ peak }: Trial) =>
+/** Orders by score, then by how long the run stayed at that score, then by fewer actions. */
+function compareTrials(a: Trial, b: Trial): number {
+  const getDurationScore = ({ peak }: Trial) =>
     peak.near === 0 ? 0 : Math.round(Math.log10(1 + peak.until - peak.at) / 2);
-  return b.peak.near - a.peak.near || stayed(b) - stayed(a) || a.done.length - b.done.length;
+  return (
+    b.peak.near - a.peak.near ||
+    getDurationScore(b) - getDurationScore(a) ||
+    a.done.length - b.done.length
+  );
 }

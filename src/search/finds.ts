@@ -1,157 +1,184 @@
-import { tellAction } from '../actions/registry';
-import { writtenDuration } from '../components/values';
-import { RULE_WORDS } from '../i18n/ruleWords';
+import { describeAction } from '../actions/registry';
+import { serializeDuration } from '../components/values';
+import { RULE_TEXTS } from '../i18n/ruleWords';
 import type { Lang } from '../i18n/text';
 import type { Micros } from '../kernel/types';
 import { ENGINE, type Link } from '../link/link';
-import { RULES } from '../scenario/schema';
+import { OPTIONAL_RAFT_RULES } from '../scenario/schema';
 import type { Bilingual, UserAction } from '../scenario/types';
-import { NOT_IN_ETCD, type Written } from './goals';
-import type { Search } from './question';
+import { NOT_IN_ETCD, type PlainDocument } from './goals';
+import type { ResolvedSearch } from './question';
 
-/** What a search hands back: a run as a document that tells itself, and the words that page and command line share. */
+/**
+ * Search results: a run as a self-narrating scenario document, and the texts that the page and the
+ * CLI share.
+ */
 
-/** A run that a search hands back. */
-export interface Shown {
-  /** Complete: settings, seed and deeds are written in it, and steps that tell them. */
-  readonly document: Written;
+/** A run returned by a search. */
+export interface SearchResult {
+  /**
+   * A complete document with the settings, seed and actions, and lesson steps that narrate them.
+   */
+  readonly document: PlainDocument;
   /** The telling instant: its time, the events before it, what is to be selected there, and the trace's fingerprint. */
   readonly at: Micros;
   readonly step: number;
   readonly about: string;
   readonly fingerprint: string;
-  /** What is so there. */
-  readonly says: Bilingual;
-  /** What has to be known of a document that nobody has chosen. */
+  /** Describes the state at that instant. */
+  readonly summary: Bilingual;
+  /** Describes the starting cluster, if the user did not choose the scenario. */
   readonly setup: Bilingual | null;
-  /** What the search has added to the timeline, and what it has set otherwise, rules included. */
-  readonly deeds: readonly UserAction[];
-  readonly settings: Written;
-  /** What its timeline had done by then anyway; null = that is long, or waits for conditions. */
-  readonly given: readonly UserAction[] | null;
-  /** 1 = it shows what was asked for; else only its order among others of the same search means anything. */
+  /** The actions that the search added. `settings` holds the fields and rules that it changed. */
+  readonly addedActions: readonly UserAction[];
+  readonly settings: PlainDocument;
+  /**
+   * The scenario's own actions up to that instant; null if there are many or some are conditional.
+   */
+  readonly scenarioActions: readonly UserAction[] | null;
+  /** The score: 1 if the run meets the goal. Lower values only rank runs within one search. */
   readonly near: number;
 }
 
-/** Deeds that a reader still follows. */
-export const FEW = 5;
+/** The most actions that a reader can still follow. */
+export const MAX_READABLE_ACTIONS = 5;
 
-/** The link that opens a run at its telling instant, with the proof that it is the same run. */
-export function linkOfShown({ document, step, about, fingerprint }: Shown): Link {
+/**
+ * Creates the link that opens a run at its key instant, with a fingerprint to verify the replay.
+ */
+export function createResultLink({ document, step, about, fingerprint }: SearchResult): Link {
   const view = { k: step, ...(about && { focus: about }), fingerprint, engine: ENGINE };
   return { route: { kind: 'custom', document }, view };
 }
 
-/** The order in which runs are worth showing: the nearest, of these the simplest. */
-export function byWorth(a: Shown, b: Shown): number {
-  const changes = ({ settings }: Shown) => Object.keys(settings).length;
+/** Orders results by score, then by simplicity. */
+export function compareResults(a: SearchResult, b: SearchResult): number {
+  const countSettings = ({ settings }: SearchResult) => Object.keys(settings).length;
   return (
-    b.near - a.near || a.deeds.length - b.deeds.length || changes(a) - changes(b) || a.at - b.at
+    b.near - a.near ||
+    a.addedActions.length - b.addedActions.length ||
+    countSettings(a) - countSettings(b) ||
+    a.at - b.at
   );
 }
 
-/** The same for two finds that differ only in when and whom their deeds strike. */
-export function wayOf({ deeds, settings }: Shown): string {
-  return [...deeds.map(({ action }) => action.do), ...Object.keys(settings).sort()].join();
+/** Equal for two matches that differ only in the times and targets of their actions. */
+export function getResultSignature({ addedActions, settings }: SearchResult): string {
+  return [...addedActions.map(({ action }) => action.do), ...Object.keys(settings).sort()].join();
 }
 
-/** As the page's clock shows it. */
-export const secondsOf = (at: Micros) => `${(Math.floor(at / 1_000) / 1_000).toFixed(3)} s`;
+/** Formats a time as the page's clock does. */
+export const formatClockTime = (at: Micros) => `${(Math.floor(at / 1_000) / 1_000).toFixed(3)} s`;
 
-/** All that is done in a run, in order, and last what has come of it: a stuck rollout makes no sense without the update. */
-export function storyOf({ given, deeds, at, says }: Shown, lang: Lang) {
-  const { anyway } = texts[lang];
-  const lines = (all: readonly UserAction[], kind: 'given' | 'deed') =>
+/**
+ * Lists all actions in order, then the result. The scenario's own are included: a stuck rollout
+ * makes no sense without the update.
+ */
+export function describeRun(
+  { scenarioActions, addedActions, at, summary }: SearchResult,
+  lang: Lang,
+) {
+  const { partOfScenario } = texts[lang];
+  const toLines = (all: readonly UserAction[], kind: 'given' | 'deed') =>
     all.map(({ at, action }) => ({
       at,
       kind,
-      words: tellAction(action, lang) + (kind === 'given' ? ` (${anyway})` : ''),
+      words: describeAction(action, lang) + (kind === 'given' ? ` (${partOfScenario})` : ''),
     }));
-  const done = [...lines(given ?? [], 'given'), ...lines(deeds, 'deed')].sort(
+  const done = [...toLines(scenarioActions ?? [], 'given'), ...toLines(addedActions, 'deed')].sort(
     (a, b) => a.at - b.at,
   );
-  return [...done, { at, kind: 'end' as const, words: says[lang] }];
+  return [...done, { at, kind: 'end' as const, words: summary[lang] }];
 }
 
-/** What a run has otherwise than the document that it was made of, as lines. */
-export function circumstancesOf({ document, given, settings, setup }: Shown, lang: Lang): string[] {
-  const words = texts[lang];
-  const off = RULES.filter((rule) => settings[`cluster.etcd.rules.${rule}`] === false);
-  const valueWords = (value: unknown): string => {
-    if (typeof value === 'boolean') return value ? words.isOn : words.isOff;
+/** Lists how a run differs from the scenario that it is based on. */
+export function describeSetup(
+  { document, scenarioActions, settings, setup }: SearchResult,
+  lang: Lang,
+): string[] {
+  const labels = texts[lang];
+  const off = OPTIONAL_RAFT_RULES.filter(
+    (rule) => settings[`cluster.etcd.rules.${rule}`] === false,
+  );
+  const formatValue = (value: unknown): string => {
+    if (typeof value === 'boolean') return value ? labels.isOn : labels.isOff;
     const { min, max } = Object(value);
-    if (min !== undefined && max !== undefined) return words.range(min, max);
+    if (min !== undefined && max !== undefined) return labels.range(min, max);
     return typeof value === 'object' ? JSON.stringify(value) : String(value);
   };
   const others = Object.entries(settings)
     .filter(([path]) => !off.some((rule) => path.endsWith(`.rules.${rule}`)))
     .map(
       ([path, value]) =>
-        `${settingName(path, lang)}: ${valueWords(value)}${NOT_IN_ETCD.includes(path) ? ` (${words.notInEtcd})` : ''}`,
+        `${getSettingLabel(path, lang)}: ${formatValue(value)}${NOT_IN_ETCD.includes(path) ? ` (${labels.notInEtcd})` : ''}`,
     );
   return [
     ...(setup === null ? [] : [setup[lang]]),
-    ...off.map((rule) => ruleOffWords(rule, lang)),
-    [...others, words.seed(String(document.seed)), ...(given === null ? [words.besides] : [])].join(
-      ' · ',
-    ),
+    ...off.map((rule) => formatDisabledRule(rule, lang)),
+    [
+      ...others,
+      labels.seed(String(document.seed)),
+      ...(scenarioActions === null ? [labels.plusScenarioSteps] : []),
+    ].join(' · '),
   ];
 }
 
-export function ruleOffWords(rule: (typeof RULES)[number], lang: Lang): string {
-  return `${texts[lang].without} ${RULE_WORDS[lang][rule]}`;
+export function formatDisabledRule(rule: (typeof OPTIONAL_RAFT_RULES)[number], lang: Lang): string {
+  return `${texts[lang].without} ${RULE_TEXTS[lang][rule]}`;
 }
 
-/** Plain words for the usual settings; any other goes by its path. */
-export function settingName(path: string, lang: Lang): string {
+/** Returns a label for a common setting, or else its path. */
+export function getSettingLabel(path: string, lang: Lang): string {
   const names: Readonly<Record<string, string>> = texts[lang].setting;
   return names[path] ?? path;
 }
 
-/** Runs that an assertion or a bound has ended before their time, and what the first of them said. */
-export interface Failed {
+/** The runs that an assertion or a limit ended early, with a representative message. */
+export interface FailedRuns {
   readonly runs: number;
   readonly message: string;
-  /** It was the model in one of them at least, and not only the search's own bound. */
+  /** At least one was ended by the model, not just by the search's own limit. */
   readonly isOfModel: boolean;
 }
 
-/** What makes an empty search worth less than it sounds. */
-export interface Doubts {
-  /** Parts of the sentence that had nothing to read in any run: paths, and `event …`. */
+/** Reasons why a search without a match proves less than it seems to. */
+export interface SearchWarnings {
+  /** The goal's paths and `event …` parts that had no value in any run. */
   readonly blind: readonly string[];
-  readonly failed: Failed | null;
-  /** In some run it was so all along, which is no find. */
+  readonly failed: FailedRuns | null;
+  /** In some run the goal held from the start, which does not count as a match. */
   readonly isConstant: boolean;
 }
 
-/** Of all these runs together; of none there is no doubt. */
-export function doubtsOfAll(all: readonly Doubts[]): Doubts {
-  const failed = all.flatMap((one) => one.failed ?? []);
-  const telling = failed.find(({ isOfModel }) => isOfModel) ?? failed[0];
-  const runs = failed.reduce((sum, one) => sum + one.runs, 0);
+/** Merges the warnings of several batches. An empty list gives no warnings. */
+export function mergeWarnings(all: readonly SearchWarnings[]): SearchWarnings {
+  const failed = all.flatMap((item) => item.failed ?? []);
+  const representative = failed.find(({ isOfModel }) => isOfModel) ?? failed[0];
+  const runs = failed.reduce((sum, item) => sum + item.runs, 0);
   return {
     blind: all[0]?.blind.filter((part) => all.every(({ blind }) => blind.includes(part))) ?? [],
-    failed: telling === undefined ? null : { ...telling, runs },
+    failed: representative === undefined ? null : { ...representative, runs },
     isConstant: all.some(({ isConstant }) => isConstant),
   };
 }
 
-/** Sentences for the end of a search that has found nothing: those doubts, and where it has looked. */
-export function caveatsOf(
-  { scenario, goal }: Search,
-  { blind, failed, isConstant }: Doubts,
+/** Returns the closing sentences for a search without a match: its warnings and its scope. */
+export function formatCaveats(
+  { scenario, goal }: ResolvedSearch,
+  { blind, failed, isConstant }: SearchWarnings,
   lang: Lang,
 ): string[] {
-  const words = texts[lang];
+  const labels = texts[lang];
   const { kube, lab } = scenario.cluster;
-  const where = lab !== null ? words.lab : kube === null ? words.etcd : words.kubernetes;
+  const clusterKind = lab !== null ? labels.lab : kube === null ? labels.etcd : labels.kubernetes;
   return [
-    ...blind.map((part) => (part.startsWith('event ') ? words.noEvent(part) : words.noPath(part))),
-    ...(failed === null ? [] : [words.failed(failed)]),
-    ...(isConstant ? [words.constant] : []),
-    words.looked(where, writtenDuration(scenario.until)),
-    ...(goal.lasts > 0 ? [words.followed] : []),
+    ...blind.map((part) =>
+      part.startsWith('event ') ? labels.noEvent(part) : labels.noPath(part),
+    ),
+    ...(failed === null ? [] : [labels.failed(failed)]),
+    ...(isConstant ? [labels.constant] : []),
+    labels.searchScope(clusterKind, serializeDuration(scenario.until)),
+    ...(goal.lasts > 0 ? [labels.followed] : []),
   ];
 }
 
@@ -173,13 +200,13 @@ const en = {
   range: (min: string, max: string) => `${min} to ${max}`,
   notInEtcd: 'a setting of Raft that etcd does not offer',
   seed: (seed: string) => `seed ${seed}`,
-  besides: 'the scenario’s own steps happen too',
-  anyway: 'part of the scenario',
+  plusScenarioSteps: 'the scenario’s own steps happen too',
+  partOfScenario: 'part of the scenario',
   nearest: 'here it comes nearest',
   notFound: 'Not found, only the nearest: ',
   noPath: (path: string) => `The path ${path} led nowhere in any run: is it spelt right?`,
   noEvent: (part: string) => `No run had anything like “${part}”, with whatever values.`,
-  failed: ({ runs, message }: Failed) =>
+  failed: ({ runs, message }: FailedRuns) =>
     `An error or a bound ended ${runs} of the runs early, so these show nothing: ${message}.`,
   constant: 'In some runs it was so from the start to the end; a find is what becomes so.',
   followed: 'What had begun was followed for as long as it held.',
@@ -187,8 +214,8 @@ const en = {
   lab: 'a laboratory',
   etcd: 'etcd alone',
   kubernetes: 'Kubernetes',
-  looked: (where: string, until: string) =>
-    `Each run was ${until} of ${where}; what begins much later is not seen.`,
+  searchScope: (clusterKind: string, until: string) =>
+    `Each run was ${until} of ${clusterKind}; what begins much later is not seen.`,
 };
 
 const ko: typeof en = {
@@ -209,8 +236,8 @@ const ko: typeof en = {
   range: (min, max) => `${min}~${max}`,
   notInEtcd: 'Raft에는 있지만 etcd에서는 못 바꾸는 설정',
   seed: (seed) => `시드 ${seed}`,
-  besides: '시나리오가 원래 하는 일에 더해서',
-  anyway: '원래 시나리오에 있는 일',
+  plusScenarioSteps: '시나리오가 원래 하는 일에 더해서',
+  partOfScenario: '원래 시나리오에 있는 일',
   nearest: '가장 가까운 순간',
   notFound: '찾지 못함, 가장 가까운 것: ',
   noPath: (path) => `${path} 경로에는 어느 실행에서도 값이 없었어요. 철자가 맞나요?`,
@@ -223,8 +250,8 @@ const ko: typeof en = {
   lab: '실험실',
   etcd: 'etcd만',
   kubernetes: '쿠버네티스',
-  looked: (where, until) =>
-    `한 실행은 ${until} 길이였어요(${where}). 그보다 한참 뒤에 시작하는 일은 보이지 않아요.`,
+  searchScope: (clusterKind, until) =>
+    `한 실행은 ${until} 길이였어요(${clusterKind}). 그보다 한참 뒤에 시작하는 일은 보이지 않아요.`,
 };
 
 export const texts = { en, ko };

@@ -1,31 +1,34 @@
 import type { ClusterSpec } from '../components/spec';
-import type { Bilingual, Sought } from '../scenario/types';
+import type { Bilingual, SearchSpec } from '../scenario/types';
 
-/** What can be asked for: the ready questions, and the clusters in which they are asked. */
+/** The preset search goals, and the default clusters in which they are searched. */
 
-/** A scenario document, or a part of one, as it is written. */
-export type Written = Readonly<Record<string, unknown>>;
+/** A scenario document, or a part of one, before parsing. */
+export type PlainDocument = Readonly<Record<string, unknown>>;
 
-export type Settings = NonNullable<Sought['settings']>;
-export type Kind = NonNullable<Sought['kinds']>[number];
+export type SearchSettings = NonNullable<SearchSpec['settings']>;
+export type FaultKind = NonNullable<SearchSpec['kinds']>[number];
 
-/** What a question is about decides where it is asked when no scenario is given, and what may vary there. */
-export interface Ground {
+/** The kind of cluster that a goal is about: its default scenario, and what the search may vary. */
+export interface SearchDomain {
   readonly name: 'etcd' | 'kubernetes';
-  readonly document: Written;
-  readonly settings: Settings;
-  readonly kinds: readonly Kind[];
-  /** Runs of one expedition, and of a search unless it says otherwise. */
-  readonly expedition: number;
+  readonly document: PlainDocument;
+  readonly settings: SearchSettings;
+  readonly kinds: readonly FaultKind[];
+  /** Runs per batch. `budget` is the default for a whole search. */
+  readonly batchSize: number;
   readonly budget: number;
 }
 
-/** Raft has them and etcd does not. They vary by themselves only where Raft is asked about, and a find says so. */
+/**
+ * Raft settings that etcd does not expose. They vary by default only for goals about Raft, and a
+ * match mentions that.
+ */
 export const NOT_IN_ETCD = ['checkQuorum', 'maxSizePerMessage', 'readOnly'].map(
   (name) => `cluster.etcd.${name}`,
 );
 
-export const ETCD: Ground = {
+export const ETCD_DOMAIN: SearchDomain = {
   name: 'etcd',
   document: { until: '10s', cluster: { etcd: { members: 3 } } },
   settings: {
@@ -37,11 +40,11 @@ export const ETCD: Ground = {
     'cluster.network.latency': [{ min: '1ms', max: '30ms' }],
   },
   kinds: ['crashes', 'cuts', 'timing'],
-  expedition: 500,
+  batchSize: 500,
   budget: 2_000,
 };
 
-function web(replicas: number, cpu: number, namespace = 'default'): Written {
+function createWebDeployment(replicas: number, cpu: number, namespace = 'default'): PlainDocument {
   const labels = { app: 'web' };
   const containers = [{ name: 'web', image: 'web:1', resources: { requests: { cpu } } }];
   return {
@@ -56,7 +59,7 @@ function web(replicas: number, cpu: number, namespace = 'default'): Written {
   };
 }
 
-export const KUBERNETES: Ground = {
+export const KUBERNETES_DOMAIN: SearchDomain = {
   name: 'kubernetes',
   document: {
     until: '60s',
@@ -65,168 +68,187 @@ export const KUBERNETES: Ground = {
       etcd: { members: 1 },
       images: { 'web:1': { missing: false }, 'web:2': { missing: false } },
     },
-    objects: [web(3, 2)],
+    objects: [createWebDeployment(3, 2)],
   },
   settings: { 'cluster.nodes': [2, 3] },
-  // With the control plane gone for good everything stands still, which surprises nobody.
+  // Control plane faults are excluded: without a control plane everything stalls, which is no
+  // surprise.
   kinds: ['crashes', 'cuts', 'kubectl'],
-  expedition: 20,
+  batchSize: 20,
   budget: 120,
 };
 
-const HALVES = {
+const TWO_PER_NODE_SETUP = {
   en: 'web begins with three pods, and a node has room for two',
   ko: 'web 파드는 셋으로 시작하고, 노드마다 둘이 들어가요',
 };
 
-function scaledTo(replicas: number): Written {
+function createScaleScenario(replicas: number): PlainDocument {
   const timeline = [{ at: '30s', do: 'scale', object: 'deployment/web', replicas }];
-  return { ...KUBERNETES.document, timeline };
+  return { ...KUBERNETES_DOMAIN.document, timeline };
 }
 
-/** Its runs have a hundred times as many events. */
-const LABORATORY: Ground = { ...ETCD, settings: {}, expedition: 10, budget: 40 };
+/** Lab runs have a hundred times as many events. */
+const LAB_DOMAIN: SearchDomain = { ...ETCD_DOMAIN, settings: {}, batchSize: 10, budget: 40 };
 
-export function groundOf({ kube, lab }: Pick<ClusterSpec, 'kube' | 'lab'>): Ground {
-  if (lab !== null) return LABORATORY;
-  return kube === null ? ETCD : KUBERNETES;
+export function getSearchDomain({ kube, lab }: Pick<ClusterSpec, 'kube' | 'lab'>): SearchDomain {
+  if (lab !== null) return LAB_DOMAIN;
+  return kube === null ? ETCD_DOMAIN : KUBERNETES_DOMAIN;
 }
 
-export interface Ready {
-  /** As the command line and lessons name it. */
+export interface PresetGoal {
+  /** The name used by the CLI and by lessons. */
   readonly name: string;
-  /** It completes "Find me a run where …". */
-  readonly words: Bilingual;
-  /** What exactly counts. */
-  readonly means: Bilingual;
-  readonly ground: Ground;
-  /** So long it has to hold, unless the sentence says otherwise. */
+  /** Completes "Find me a run where …". */
+  readonly phrase: Bilingual;
+  /** The exact definition of a match. */
+  readonly definition: Bilingual;
+  readonly domain: SearchDomain;
+  /** How long the goal must hold, unless the sentence says otherwise. */
   readonly lasts?: string;
-  /** Who has to be in the run for it. */
-  readonly clients?: readonly Written[];
-  /** It is about the algorithm, with all that can be set there. */
-  readonly isOfRaft?: true;
-  /** In place of the ground's, and beside them. */
-  readonly document?: Written;
-  /** What a reader has to know of that document, and the lesson's figure in which its finds are told. */
+  /** Clients that the goal adds to the run. */
+  readonly clients?: readonly PlainDocument[];
+  /** The goal is about the Raft algorithm, so all its settings may vary. */
+  readonly isAboutRaft?: true;
+  /** Replaces the domain's default document. */
+  readonly document?: PlainDocument;
+  /**
+   * Describes that document to the reader. `figure` is the lesson figure used to narrate matches.
+   */
   readonly setup?: Bilingual;
   readonly figure?: {
     readonly name: string;
     readonly show: readonly string[];
-    readonly fly?: readonly Written[];
+    readonly fly?: readonly PlainDocument[];
   };
-  readonly settings?: Settings;
-  readonly kinds?: readonly Kind[];
+  readonly settings?: SearchSettings;
+  readonly kinds?: readonly FaultKind[];
 }
 
-/** The clients that questions about writes and reads add to a cluster, and their key. */
-export const STEADY = { writer: 'steady-writer', reader: 'steady-reader', key: 'count' } as const;
+/** The clients that read and write goals add to a cluster, and the key that they use. */
+export const STEADY_CLIENTS = {
+  writer: 'steady-writer',
+  reader: 'steady-reader',
+  key: 'count',
+} as const;
 
-const steady = { loop: 'open', key: STEADY.key, timeout: '2s' };
-const WRITER = { ...steady, name: STEADY.writer, member: 'leader', every: '1s', start: '500ms' };
-const READER = { ...steady, name: STEADY.reader, member: 'any', every: '400ms', op: 'get' };
+const STEADY_CLIENT_DEFAULTS = { loop: 'open', key: STEADY_CLIENTS.key, timeout: '2s' };
+const WRITER = {
+  ...STEADY_CLIENT_DEFAULTS,
+  name: STEADY_CLIENTS.writer,
+  member: 'leader',
+  every: '1s',
+  start: '500ms',
+};
+const READER = {
+  ...STEADY_CLIENT_DEFAULTS,
+  name: STEADY_CLIENTS.reader,
+  member: 'any',
+  every: '400ms',
+  op: 'get',
+};
 
-export const READY: readonly Ready[] = [
+export const PRESET_GOALS: readonly PresetGoal[] = [
   {
     name: 'two-leaders',
-    words: { en: 'two members lead at once', ko: '리더가 한꺼번에 둘인 실행' },
-    means: {
+    phrase: { en: 'two members lead at once', ko: '리더가 한꺼번에 둘인 실행' },
+    definition: {
       en: 'Both run, and take themselves for the leader, in whichever terms.',
       ko: '임기가 달라도 둘 다 자기가 리더라고 여기면 돼요.',
     },
-    ground: ETCD,
+    domain: ETCD_DOMAIN,
   },
   {
     name: 'broken-promise',
-    words: { en: 'Raft breaks a promise', ko: 'Raft가 약속을 어기는 실행' },
-    means: {
+    phrase: { en: 'Raft breaks a promise', ko: 'Raft가 약속을 어기는 실행' },
+    definition: {
       en: 'Two lead the same term, or something committed is missing or replaced.',
       ko: '같은 임기에 리더가 둘이거나, 커밋된 것이 빠지거나 바뀌어요.',
     },
-    ground: ETCD,
+    domain: ETCD_DOMAIN,
     figure: { name: 'ring', show: ['members', 'ownTerms'], fly: [{ type: 'VoteResp', first: 4 }] },
-    isOfRaft: true,
+    isAboutRaft: true,
     clients: [WRITER],
   },
   {
     name: 'lost-write',
-    words: {
+    phrase: {
       en: 'a client heard “ok” and the value is gone',
       ko: '“ok”를 받은 값이 사라지는 실행',
     },
-    means: {
+    definition: {
       en: 'A member has committed something else in the place of that write.',
       ko: '어느 멤버가 그 쓰기 자리에 다른 것을 커밋했어요.',
     },
-    ground: ETCD,
-    isOfRaft: true,
+    domain: ETCD_DOMAIN,
+    isAboutRaft: true,
     clients: [WRITER],
   },
   {
     name: 'stale-read',
-    words: { en: 'a read goes back in time', ko: '읽기가 과거로 돌아가는 실행' },
-    means: {
+    phrase: { en: 'a read goes back in time', ko: '읽기가 과거로 돌아가는 실행' },
+    definition: {
       en: 'It returns an older value than somebody had heard of before it was sent.',
       ko: '보내기 전에 이미 누군가 들은 값보다 오래된 값을 돌려줘요.',
     },
-    ground: ETCD,
+    domain: ETCD_DOMAIN,
     clients: [WRITER, READER],
     settings: {
       'cluster.etcd.readOnly': ['lease'],
-      [`cluster.clients.${STEADY.reader}.consistency`]: ['serializable'],
+      [`cluster.clients.${STEADY_CLIENTS.reader}.consistency`]: ['serializable'],
     },
   },
   {
     name: 'no-write',
-    words: { en: 'no write gets through', ko: '쓰기가 하나도 되지 않는 실행' },
-    means: {
+    phrase: { en: 'no write gets through', ko: '쓰기가 하나도 되지 않는 실행' },
+    definition: {
       en: 'A client writes each second, and from one write on it hears no “ok” for so long.',
       ko: '1초마다 쓰는 클라이언트가 어느 쓰기부터 그동안 “ok”를 듣지 못해요.',
     },
-    ground: ETCD,
+    domain: ETCD_DOMAIN,
     lasts: '5s',
     clients: [WRITER],
   },
   {
     name: 'pending-with-room',
-    words: {
+    phrase: {
       en: 'a pod stays Pending although a node has room',
       ko: '노드에 자리가 있는데도 파드가 Pending으로 남는 실행',
     },
-    means: {
+    definition: {
       en: 'It has no node for so long, while its requests would fit on one.',
       ko: '리퀘스트가 들어갈 노드가 있는데도 그동안 노드를 받지 못해요.',
     },
-    ground: KUBERNETES,
+    domain: KUBERNETES_DOMAIN,
     lasts: '60s',
-    document: scaledTo(6),
-    setup: HALVES,
+    document: createScaleScenario(6),
+    setup: TWO_PER_NODE_SETUP,
   },
   {
     name: 'too-many-pods',
-    words: { en: 'more pods run than were asked for', ko: '요청한 것보다 파드가 많이 도는 실행' },
-    means: {
+    phrase: { en: 'more pods run than were asked for', ko: '요청한 것보다 파드가 많이 도는 실행' },
+    definition: {
       en: 'For so long, more of a workload’s pods really run than it has replicas.',
       ko: '그동안 실제로 도는 파드가 레플리카 수보다 많아요.',
     },
-    ground: KUBERNETES,
+    domain: KUBERNETES_DOMAIN,
     lasts: '60s',
-    document: scaledTo(1),
-    setup: HALVES,
+    document: createScaleScenario(1),
+    setup: TWO_PER_NODE_SETUP,
   },
   {
     name: 'stuck-rollout',
-    words: { en: 'a rollout never ends', ko: '롤아웃이 끝나지 않는 실행' },
-    means: {
+    phrase: { en: 'a rollout never ends', ko: '롤아웃이 끝나지 않는 실행' },
+    definition: {
       en: 'A Deployment with a new template is not complete after so long. After ten minutes Kubernetes reports that, and keeps trying.',
       ko: '템플릿이 바뀐 디플로이먼트가 그동안 완료되지 않아요. 쿠버네티스는 10분 뒤에 그렇다고 알릴 뿐, 계속 시도해요.',
     },
-    ground: KUBERNETES,
+    domain: KUBERNETES_DOMAIN,
     lasts: '11m',
     document: {
-      ...KUBERNETES.document,
+      ...KUBERNETES_DOMAIN.document,
       // One node is spare.
-      objects: [web(2, 3)],
+      objects: [createWebDeployment(2, 3)],
       timeline: [{ at: '30s', do: 'setImage', object: 'deployment/web', image: 'web:2' }],
     },
     setup: {
@@ -234,24 +256,25 @@ export const READY: readonly Ready[] = [
       ko: 'web 파드는 둘로 시작하고, 노드마다 하나만 들어가요',
     },
     figure: { name: 'rollout', show: ['pods', 'nodes', 'least'] },
-    // With a controller that is dead for good nothing ever ends, which surprises nobody.
+    // Only kubectl faults: with a permanently dead controller no rollout ends, which is no
+    // surprise.
     kinds: ['kubectl'],
   },
   {
     name: 'stuck-namespace',
-    words: { en: 'a namespace never goes', ko: '네임스페이스가 사라지지 않는 실행' },
-    means: {
+    phrase: { en: 'a namespace never goes', ko: '네임스페이스가 사라지지 않는 실행' },
+    definition: {
       en: 'It has been Terminating for so long.',
       ko: '그동안 계속 Terminating 상태예요.',
     },
-    ground: KUBERNETES,
-    setup: HALVES,
+    domain: KUBERNETES_DOMAIN,
+    setup: TWO_PER_NODE_SETUP,
     lasts: '10m',
     document: {
-      ...KUBERNETES.document,
+      ...KUBERNETES_DOMAIN.document,
       objects: [
         { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } },
-        web(3, 2, 'shop'),
+        createWebDeployment(3, 2, 'shop'),
       ],
       timeline: [{ at: '30s', do: 'delete', object: 'namespace/shop' }],
     },

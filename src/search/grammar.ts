@@ -1,27 +1,35 @@
 import { needsKubernetes } from '../components/names';
-import { nearest, suggestion } from '../components/suggest';
+import { findClosestMatch, formatSuggestion } from '../components/suggest';
 import { parseDuration } from '../components/values';
 import type { Micros } from '../kernel/types';
 import type { Bilingual } from '../scenario/types';
-import { ETCD, type Ground, KUBERNETES, READY, type Ready } from './goals';
+import {
+  ETCD_DOMAIN,
+  KUBERNETES_DOMAIN,
+  PRESET_GOALS,
+  type PresetGoal,
+  type SearchDomain,
+} from './goals';
 
-/** Sentences made of ready questions, paths, events and moments, and what is said of one that cannot be asked. */
+/**
+ * Parses goal sentences made of preset goals, paths, events and moments, and reports invalid ones.
+ */
 
-/** A sentence, understood. */
+/** A parsed goal sentence. */
 export interface Goal {
-  /** All of them have to hold at once … */
-  readonly parts: readonly Part[];
-  /** … for so many microseconds. */
+  /** All parts must hold at the same time. */
+  readonly parts: readonly GoalPart[];
+  /** How long they must hold. */
   readonly lasts: Micros;
-  /** The ready questions among its parts. */
-  readonly ready: readonly Ready[];
-  readonly ground: Ground;
+  /** The preset goals among the parts. */
+  readonly presets: readonly PresetGoal[];
+  readonly domain: SearchDomain;
 }
 
-export interface Part {
+export interface GoalPart {
   readonly text: string;
   readonly criterion: Criterion;
-  /** What it names that the run must have; absent = nothing. */
+  /** The path, event or moment that the part refers to, which the run must have. */
   readonly path?: string;
   readonly event?: string;
   readonly moment?: string;
@@ -46,120 +54,145 @@ export type Criterion =
       readonly wanted: Literal;
     };
 
-/** What is wrong with a sentence, or with what it is asked of. Unlike an error it keeps its fields between threads. */
-export interface Refusal {
+/**
+ * A problem with a goal or its scenario. Unlike an Error, it keeps its fields when sent between
+ * workers.
+ */
+export interface SearchProblem {
   readonly problem: Bilingual;
   readonly remedy: Bilingual;
 }
 
-export class AskError extends Error {
-  constructor(readonly refusal: Refusal) {
+export class SearchRequestError extends Error {
+  constructor(readonly refusal: SearchProblem) {
     super(`${refusal.problem.en}; ${refusal.remedy.en}`);
   }
 }
 
 /** English, then Korean. */
-type Both = readonly [string, string];
+type TextPair = readonly [string, string];
 
-export function refused([en, ko]: Both, remedy: Both): AskError {
-  return new AskError({ problem: { en, ko }, remedy: { en: remedy[0], ko: remedy[1] } });
+export function createSearchError([en, ko]: TextPair, remedy: TextPair): SearchRequestError {
+  return new SearchRequestError({ problem: { en, ko }, remedy: { en: remedy[0], ko: remedy[1] } });
 }
 
-/** The remedy for a name that is none of these. */
-export function meant(written: string, names: readonly string[]): Both {
-  const near = nearest(written, names);
+/** Returns the remedy for a name that is not in the list. */
+export function suggestName(input: string, names: readonly string[]): TextPair {
+  const closest = findClosestMatch(input, names);
   if (names.length === 0) return ['it has none at all', '하나도 없어요'];
-  return [suggestion(written, names), near ? `혹시 "${near}"?` : `있는 것: ${names.join(', ')}`];
+  return [
+    formatSuggestion(input, names),
+    closest ? `혹시 "${closest}"?` : `있는 것: ${names.join(', ')}`,
+  ];
 }
 
 export const COMPARISONS = ['>=', '<=', '!=', '>', '<', '=', '~'] as const;
 
-/** One part of a sentence, as it is written. */
-export interface Piece {
-  /** `path`, `event`, `moment`, or the name of a ready question. */
+/** One clause of a goal sentence, as written. */
+export interface GoalClause {
+  /** `path`, `event`, `moment`, or the name of a preset goal. */
   readonly kind: string;
-  /** Of the path, the event or the moment. */
+  /** The path, event type or moment name. */
   readonly name: string;
   readonly sign: string;
-  /** What a path is compared with, or what else is said of an event. */
+  /** The value that a path is compared with, or the rest of an event clause. */
   readonly value: string;
 }
 
-export const pieceOf = (kind: string): Piece => ({ kind, name: '', sign: '>=', value: '' });
+export const createClause = (kind: string): GoalClause => ({
+  kind,
+  name: '',
+  sign: '>=',
+  value: '',
+});
 
-export const readyOf = ({ kind }: Piece) => READY.find(({ name }) => name === kind);
+export const findPresetGoal = ({ kind }: GoalClause) =>
+  PRESET_GOALS.find(({ name }) => name === kind);
 
-export function textOf({ kind, name, sign, value }: Piece): string {
+export function formatClause({ kind, name, sign, value }: GoalClause): string {
   const words = kind !== 'path' ? [kind, name, value] : value ? [name, sign, value] : [name];
   return words.join(' ').trim();
 }
 
 /**
- * `PART [and PART …] [for DURATION]`. A part is the name of a ready question, `PATH >= VALUE` with a path as
- * expectations have it, `event TYPE [FIELD=VALUE …] [N times]`, or `moment NAME`. Takes any text, since it also reads
- * what is being typed: what is no part yet stands as a path without a value. `lasts`: null = it says nothing of that.
+ * Splits `PART [and PART …] [for DURATION]`. A part is a preset goal's name, `PATH >= VALUE` with a
+ * path as in expectations, `event TYPE [FIELD=VALUE …] [N times]`, or `moment NAME`. Accepts any
+ * text, because it also parses input while it is typed: an incomplete part becomes a path without a
+ * value. `lasts` is null if no duration is given.
  */
-export function piecesOf(sentence: string): { pieces: readonly Piece[]; lasts: string | null } {
+export function splitGoalSentence(sentence: string): {
+  pieces: readonly GoalClause[];
+  lasts: string | null;
+} {
   const words = sentence.trim().split(/\s+/);
   const lasts = words.at(-2) === 'for' ? (words.splice(-2)[1] ?? null) : null;
-  return { lasts, pieces: words.join(' ').split(' and ').map(pieceIn) };
+  return { lasts, pieces: words.join(' ').split(' and ').map(parseClause) };
 }
 
-const SIGN = COMPARISONS.join('|');
+const OPERATOR_PATTERN = COMPARISONS.join('|');
 
-function pieceIn(text: string): Piece {
-  if (READY.some(({ name }) => name === text)) return pieceOf(text);
+function parseClause(text: string): GoalClause {
+  if (PRESET_GOALS.some(({ name }) => name === text)) return createClause(text);
   const [kind = '', name = '', ...rest] = text.split(' ');
   if (kind === 'event' || kind === 'moment')
-    return { ...pieceOf(kind), name, value: rest.join(' ') };
-  // Labels have an equals sign within a path: a comparison between spaces comes first, else it is the last.
+    return { ...createClause(kind), name, value: rest.join(' ') };
+  // A path may contain a label with `=`, so prefer an operator between spaces, and otherwise take
+  // the last one.
   const [, path = text, sign = '>=', value = ''] =
-    new RegExp(`^(\\S+) (${SIGN}) (.+)$`).exec(text) ??
-    new RegExp(`^(\\S*[^\\s<>!=])(${SIGN})([^\\s=]+)$`).exec(text) ??
+    new RegExp(`^(\\S+) (${OPERATOR_PATTERN}) (.+)$`).exec(text) ??
+    new RegExp(`^(\\S*[^\\s<>!=])(${OPERATOR_PATTERN})([^\\s=]+)$`).exec(text) ??
     [];
   return { kind: 'path', name: path, sign, value };
 }
 
-/** Longer than this nothing is waited for. */
-const LONGEST = 3_600_000_000;
-const OF_KUBERNETES =
+const MAX_DURATION_US = 3_600_000_000;
+const KUBERNETES_PATH =
   /^(pods|objects|machines|reallyRunning|scores|queues|kubectl|events\.reasons)\b/;
 
-/** The longest that its ready questions ask for: a second part must not make the first one easier. */
-export function usualLasts(pieces: readonly Piece[]): string | undefined {
-  const all = pieces.flatMap((piece) => readyOf(piece)?.lasts ?? []);
-  return all.sort((a, b) => parseDuration(b) - parseDuration(a))[0];
+/**
+ * Returns the longest default duration among the preset goals, so that adding a part never makes
+ * another easier.
+ */
+export function getDefaultDuration(pieces: readonly GoalClause[]): string | undefined {
+  const durations = pieces.flatMap((clause) => findPresetGoal(clause)?.lasts ?? []);
+  return durations.sort((a, b) => parseDuration(b) - parseDuration(a))[0];
 }
 
-/** Understands a sentence as `piecesOf` reads it. Throws AskError. */
+/** Compiles a sentence in the syntax of `splitGoalSentence`. Throws `SearchRequestError`. */
 export function parseGoal(sentence: string): Goal {
-  const { pieces, lasts: written } = piecesOf(sentence);
-  const ready = READY.filter(({ name }) => pieces.some(({ kind }) => kind === name));
-  const lasting = written ?? usualLasts(pieces) ?? '0s';
-  const lasts = parseDuration(lasting);
-  if (!(lasts <= LONGEST))
-    throw refused(
-      [`"${lasting}" is no duration up to an hour`, `한 시간 이하의 시간이 아니에요: "${lasting}"`],
+  const { pieces, lasts: statedDuration } = splitGoalSentence(sentence);
+  const presets = PRESET_GOALS.filter(({ name }) => pieces.some(({ kind }) => kind === name));
+  const durationText = statedDuration ?? getDefaultDuration(pieces) ?? '0s';
+  const lasts = parseDuration(durationText);
+  if (!(lasts <= MAX_DURATION_US))
+    throw createSearchError(
+      [
+        `"${durationText}" is no duration up to an hour`,
+        `한 시간 이하의 시간이 아니에요: "${durationText}"`,
+      ],
       ['write one like 500ms, 5s or 2m', '500ms, 5s, 2m처럼 쓰세요'],
     );
-  const parts = pieces.map(partOf);
+  const parts = pieces.map(compileClause);
   const hasKube =
-    ready.some(({ ground }) => ground === KUBERNETES) ||
-    parts.some(({ path, event }) => OF_KUBERNETES.test(path ?? '') || needsKubernetes(event ?? ''));
-  return { parts, lasts, ready, ground: hasKube ? KUBERNETES : ETCD };
+    presets.some(({ domain }) => domain === KUBERNETES_DOMAIN) ||
+    parts.some(
+      ({ path, event }) => KUBERNETES_PATH.test(path ?? '') || needsKubernetes(event ?? ''),
+    );
+  return { parts, lasts, presets, domain: hasKube ? KUBERNETES_DOMAIN : ETCD_DOMAIN };
 }
 
-function partOf(piece: Piece): Part {
-  const { kind, name, sign, value } = piece;
-  const [text, ready] = [textOf(piece), readyOf(piece)];
-  if (ready !== undefined) return { text, criterion: { kind: 'ready', name: ready.name } };
+function compileClause(clause: GoalClause): GoalPart {
+  const { kind, name, sign, value } = clause;
+  const [text, preset] = [formatClause(clause), findPresetGoal(clause)];
+  if (preset !== undefined) return { text, criterion: { kind: 'ready', name: preset.name } };
   if (kind === 'moment' && name !== '' && value === '')
     return { text, criterion: { kind, name }, moment: name };
-  if (kind === 'event' && name !== '') return eventPart(text, name, value.match(/\S+/g) ?? []);
-  if (kind === 'path' && value !== '') return parsePathPart(text, name, sign, literalOf(value));
-  const names = READY.map((one) => one.name);
-  const [en, ko] = meant(text, names);
-  throw refused(
+  if (kind === 'event' && name !== '')
+    return compileEventClause(text, name, value.match(/\S+/g) ?? []);
+  if (kind === 'path' && value !== '') return parsePathPart(text, name, sign, parseLiteral(value));
+  const names = PRESET_GOALS.map((item) => item.name);
+  const [en, ko] = suggestName(text, names);
+  throw createSearchError(
     text === ''
       ? ['nothing is asked for', '찾을 것이 비어 있어요']
       : [`"${text}" is no question`, `질문으로 읽을 수 없어요: "${text}"`],
@@ -167,37 +200,37 @@ function partOf(piece: Piece): Part {
   );
 }
 
-function literalOf(text: string): string | number | boolean {
+function parseLiteral(text: string): string | number | boolean {
   if (text === 'true' || text === 'false') return text === 'true';
   return /^-?\d+(\.\d+)?$/.test(text) ? Number(text) : text.replace(/^"(.*)"$/, '$1');
 }
 
-function eventPart(text: string, type: string, words: readonly string[]): Part {
+function compileEventClause(text: string, type: string, words: readonly string[]): GoalPart {
   const isCounted = words.at(-1) === 'times';
   const times = isCounted ? Number(words.at(-2)) : 1;
   const pairs = words
     .slice(0, isCounted ? -2 : undefined)
     .map((word) => /^([\w.]+)=(.+)$/.exec(word));
   if (!(times >= 1) || pairs.includes(null))
-    throw refused(
+    throw createSearchError(
       [`"${text}" is no event`, `이벤트로 읽을 수 없어요: "${text}"`],
       [
         'write one like: event role to=leader 3 times',
         '이렇게 쓰세요: event role to=leader 3 times',
       ],
     );
-  const where = Object.fromEntries(pairs.map((pair) => [pair?.[1], literalOf(pair?.[2] ?? '')]));
+  const where = Object.fromEntries(pairs.map((pair) => [pair?.[1], parseLiteral(pair?.[2] ?? '')]));
   return { text, criterion: { kind: 'event', type, where, times }, event: type };
 }
 
-function parsePathPart(text: string, path: string, sign: string, wanted: Literal): Part {
-  if (/[<>]/.test(sign) && typeof wanted !== 'number')
-    throw refused(
+function parsePathPart(text: string, path: string, sign: string, expected: Literal): GoalPart {
+  if (/[<>]/.test(sign) && typeof expected !== 'number')
+    throw createSearchError(
       [
-        `${path} cannot be ${sign} "${wanted}"`,
-        `크기를 비교할 수 없어요: ${path} ${sign} "${wanted}"`,
+        `${path} cannot be ${sign} "${expected}"`,
+        `크기를 비교할 수 없어요: ${path} ${sign} "${expected}"`,
       ],
       ['write a number, or use = or ~', '숫자를 쓰거나 = 또는 ~ 기호를 쓰세요'],
     );
-  return { text, criterion: { kind: 'path', path, sign, wanted }, path };
+  return { text, criterion: { kind: 'path', path, sign, wanted: expected }, path };
 }

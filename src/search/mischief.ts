@@ -1,93 +1,106 @@
 import type { ObjectOutcome } from '../components/apiserver/objectOutcome';
-import type { ClusterWorld, Watched } from '../components/contract';
-import { short } from '../components/explanation';
-import { machinesOf } from '../components/machines';
+import type { ClusterWorld, RunContext } from '../components/contract';
+import { getShortName } from '../components/explanation';
+import { getVisibleHosts } from '../components/machines';
 import type { SimEvent } from '../kernel/types';
 import type { Deployment, KubeObject, Pod } from '../kube/types';
-import { outcomeOf } from '../scenario/outcome';
-import type { Kind, Written } from './goals';
+import { getOutcome } from '../scenario/outcome';
+import type { FaultKind, PlainDocument } from './goals';
 
-/** What a search may do to a run, and the instants at which that is most likely to matter. */
+/**
+ * The faults that a search may inject, and the trigger events after which they are most likely to
+ * matter.
+ */
 
-/** Whom there is to do something to. */
-interface Cast {
-  /** Members of etcd, or nodes of a laboratory. */
+/** The possible targets of a fault. */
+interface FaultTargets {
+  /** etcd members, or the nodes of a consistency lab. */
   readonly voters: readonly string[];
-  readonly machines: readonly string[];
+  readonly hosts: readonly string[];
   readonly hasKube: boolean;
-  /** Copies of the API server, the scheduler and the controller managers. */
+  /** Replicas of the API server, the scheduler and the controller managers. */
   readonly components: readonly string[];
   readonly objects: <O extends KubeObject>(resource: string) => readonly O[];
 }
 
-export interface Mischief {
+export interface FaultDefinition {
   readonly name: string;
-  readonly kind: Kind;
-  /** Absent = in every cluster. */
+  readonly kind: FaultKind;
+  /** If absent, the fault applies to every cluster. */
   readonly on?: 'etcd' | 'voters' | 'kubernetes';
-  /** What takes it back; it is often done a little later. */
+  /** The name of the fault that undoes this one, which is often injected a little later. */
   readonly undone?: string;
-  /** Each way to do it now, as an entry of a timeline, and the machine that it concerns. */
-  ways(cast: Cast): readonly (readonly [whom: string, entry: Written])[];
+  /** Lists each way to inject the fault now, as the affected host and a timeline entry. */
+  getCandidates(targets: FaultTargets): readonly (readonly [whom: string, entry: PlainDocument])[];
 }
 
-const each = (names: readonly string[], entry: (name: string) => Written) =>
+const forEachTarget = (names: readonly string[], entry: (name: string) => PlainDocument) =>
   names.map((name) => [name, entry(name)] as const);
 
-const nodesOf = ({ objects }: Cast) => objects('nodes').map(({ metadata }) => metadata.name);
+const getNodeNames = ({ objects }: FaultTargets) =>
+  objects('nodes').map(({ metadata }) => metadata.name);
 
-/** Nodes, where there are any: what strikes the control plane is a kind of its own. */
-const victims = (cast: Cast) => (cast.hasKube ? nodesOf(cast) : cast.voters);
+/** Targets nodes if there are any; control plane faults are a separate kind. */
+const getDefaultTargets = (targets: FaultTargets) =>
+  targets.hasKube ? getNodeNames(targets) : targets.voters;
 
-function toDeployments(entry: (one: Deployment) => Written): Mischief['ways'] {
+function forEachDeployment(
+  entry: (deployment: Deployment) => PlainDocument,
+): FaultDefinition['getCandidates'] {
   return ({ objects }) =>
-    objects<Deployment>('deployments').map((one) => {
-      const { name, namespace } = one.metadata;
-      return ['', { object: `deployment/${name}`, namespace, ...entry(one) }];
+    objects<Deployment>('deployments').map((deployment) => {
+      const { name, namespace } = deployment.metadata;
+      return ['', { object: `deployment/${name}`, namespace, ...entry(deployment) }];
     });
 }
 
-const scaledBy = (more: number): Mischief => ({
-  name: `scale${more}`,
+const createScaleFault = (delta: number): FaultDefinition => ({
+  name: `scale${delta}`,
   kind: 'kubectl',
   on: 'kubernetes',
-  ways: toDeployments(({ spec }) => ({ do: 'scale', replicas: Math.max(1, spec.replicas + more) })),
+  getCandidates: forEachDeployment(({ spec }) => ({
+    do: 'scale',
+    replicas: Math.max(1, spec.replicas + delta),
+  })),
 });
 
-/** Faults in a part of the control plane, and what takes them back. */
-function ofControlPlane(whom: 'voters' | 'components'): Mischief[] {
-  const undoing = { crash: `restart ${whom}`, pause: `resume ${whom}`, isolate: 'heal' };
-  const verbs = [...Object.entries(undoing), ['restart'], ['resume']];
-  return verbs.map(([verb, undone]) => ({
-    name: `${verb} ${whom}`,
+/** Creates the faults for a part of the control plane, and their undo actions. */
+function createControlPlaneFaults(group: 'voters' | 'components'): FaultDefinition[] {
+  const undoByAction = { crash: `restart ${group}`, pause: `resume ${group}`, isolate: 'heal' };
+  const actionPairs = [...Object.entries(undoByAction), ['restart'], ['resume']];
+  return actionPairs.map(([actionName, undone]) => ({
+    name: `${actionName} ${group}`,
     kind: 'control-plane',
     on: 'kubernetes',
     ...(undone !== undefined && { undone }),
-    ways: (cast) => each(cast[whom], (target) => ({ do: verb, target })),
+    getCandidates: (targets) =>
+      forEachTarget(targets[group], (target) => ({ do: actionName, target })),
   }));
 }
 
-export const MISCHIEF: readonly Mischief[] = [
+export const FAULTS: readonly FaultDefinition[] = [
   {
     name: 'crash',
     kind: 'crashes',
     undone: 'restart',
-    ways: (cast) => each(victims(cast), (target) => ({ do: 'crash', target })),
+    getCandidates: (targets) =>
+      forEachTarget(getDefaultTargets(targets), (target) => ({ do: 'crash', target })),
   },
   {
     name: 'restart',
     kind: 'crashes',
-    ways: (cast) => each(victims(cast), (target) => ({ do: 'restart', target })),
+    getCandidates: (targets) =>
+      forEachTarget(getDefaultTargets(targets), (target) => ({ do: 'restart', target })),
   },
   {
     name: 'alone',
     kind: 'cuts',
     undone: 'heal',
-    // Unlike `isolate` it takes the place of the cuts before.
-    ways: (cast) =>
-      each(victims(cast), (name) => ({
+    // Unlike `isolate`, a partition replaces earlier cuts.
+    getCandidates: (targets) =>
+      forEachTarget(getDefaultTargets(targets), (name) => ({
         do: 'partition',
-        groups: [[name], cast.machines.filter((other) => other !== name)],
+        groups: [[name], targets.hosts.filter((other) => other !== name)],
       })),
     on: 'voters',
   },
@@ -95,60 +108,68 @@ export const MISCHIEF: readonly Mischief[] = [
     name: 'isolate',
     kind: 'cuts',
     undone: 'heal',
-    ways: (cast) => each(victims(cast), (target) => ({ do: 'isolate', target })),
+    getCandidates: (targets) =>
+      forEachTarget(getDefaultTargets(targets), (target) => ({ do: 'isolate', target })),
   },
   {
     name: 'cut',
     kind: 'cuts',
     on: 'voters',
-    ways: ({ voters }) =>
+    getCandidates: ({ voters }) =>
       voters.map((from, i) => [from, { do: 'cut', from, to: voters[(i + 1) % voters.length] }]),
   },
-  { name: 'heal', kind: 'cuts', ways: () => [['', { do: 'heal' }]] },
+  { name: 'heal', kind: 'cuts', getCandidates: () => [['', { do: 'heal' }]] },
   {
     name: 'pause',
     kind: 'timing',
     undone: 'resume',
     on: 'voters',
-    ways: ({ voters }) => each(voters, (target) => ({ do: 'pause', target })),
+    getCandidates: ({ voters }) => forEachTarget(voters, (target) => ({ do: 'pause', target })),
   },
   {
     name: 'resume',
     kind: 'timing',
     on: 'voters',
-    ways: ({ voters }) => each(voters, (target) => ({ do: 'resume', target })),
+    getCandidates: ({ voters }) => forEachTarget(voters, (target) => ({ do: 'resume', target })),
   },
   {
     name: 'timeout',
     kind: 'timing',
     on: 'etcd',
-    ways: ({ voters }) => each(voters, (target) => ({ do: 'fire', target, event: 'TIMER_FIRED' })),
+    getCandidates: ({ voters }) =>
+      forEachTarget(voters, (target) => ({ do: 'fire', target, event: 'TIMER_FIRED' })),
   },
   {
     name: 'slow',
     kind: 'timing',
     on: 'etcd',
-    ways: ({ voters }) => each(voters, (target) => ({ do: 'slow', target, disk: '300ms' })),
+    getCandidates: ({ voters }) =>
+      forEachTarget(voters, (target) => ({ do: 'slow', target, disk: '300ms' })),
   },
   {
     name: 'cordon',
     kind: 'kubectl',
     on: 'kubernetes',
-    ways: (cast) => each(nodesOf(cast), (node) => ({ do: 'cordon', node })),
+    getCandidates: (targets) =>
+      forEachTarget(getNodeNames(targets), (node) => ({ do: 'cordon', node })),
   },
   {
     name: 'taint',
     kind: 'kubectl',
     on: 'kubernetes',
-    ways: (cast) =>
-      each(nodesOf(cast), (node) => ({ do: 'taint', node, changes: ['repair:NoSchedule'] })),
+    getCandidates: (targets) =>
+      forEachTarget(getNodeNames(targets), (node) => ({
+        do: 'taint',
+        node,
+        changes: ['repair:NoSchedule'],
+      })),
   },
-  ...[-1, 1, 3].map(scaledBy),
+  ...[-1, 1, 3].map(createScaleFault),
   {
     name: 'update',
     kind: 'kubectl',
     on: 'kubernetes',
-    ways: toDeployments(({ spec }) => {
+    getCandidates: forEachDeployment(({ spec }) => {
       const [{ image = '', name: container } = {}] = spec.template.spec.containers;
       const next = image.replace(/\d+(?=\D*$)/, (version) => String(Number(version) + 1));
       return {
@@ -162,7 +183,7 @@ export const MISCHIEF: readonly Mischief[] = [
     name: 'force',
     kind: 'kubectl',
     on: 'kubernetes',
-    ways: ({ objects }) =>
+    getCandidates: ({ objects }) =>
       objects<Pod>('pods').map(({ metadata: { name, namespace }, spec }) => [
         spec.nodeName ?? '',
         { do: 'delete', object: `pod/${name}`, namespace, gracePeriod: 0 },
@@ -172,65 +193,75 @@ export const MISCHIEF: readonly Mischief[] = [
     name: 'empty',
     kind: 'kubectl',
     on: 'kubernetes',
-    ways: ({ objects }) =>
+    getCandidates: ({ objects }) =>
       objects('namespaces')
         .filter(({ metadata }) => !/^(default$|kube-)/.test(metadata.name))
         .map(({ metadata }) => ['', { do: 'delete', object: `namespace/${metadata.name}` }]),
   },
-  ...ofControlPlane('voters'),
-  ...ofControlPlane('components'),
+  ...createControlPlaneFaults('voters'),
+  ...createControlPlaneFaults('components'),
 ];
 
-/** What of these kinds can be done in a cluster. */
-export function mischiefIn({ kube, lab }: Watched['cluster'], kinds: readonly Kind[]): Mischief[] {
-  const can = {
+/** Returns the faults of these kinds that apply to a cluster. */
+export function getAvailableFaults(
+  { kube, lab }: RunContext['cluster'],
+  kinds: readonly FaultKind[],
+): FaultDefinition[] {
+  const isSupported = {
     kubernetes: kube !== null,
     voters: kube === null,
     etcd: kube === null && lab === null,
   };
-  return MISCHIEF.filter(({ kind, on }) => kinds.includes(kind) && (on === undefined || can[on]));
+  return FAULTS.filter(
+    ({ kind, on }) => kinds.includes(kind) && (on === undefined || isSupported[on]),
+  );
 }
 
-const COMPONENTS = ['apiserver', 'scheduler', 'controllers', 'cloud'];
+const CONTROL_PLANE_KINDS = ['apiserver', 'scheduler', 'controllers', 'cloud'];
 
-/** One way to do it, counted on from the machine at which something has just happened; null = there is none now. */
-export function entryOf(
-  mischief: Mischief,
+/**
+ * Picks a timeline entry for a fault, `further` candidates after the host of the trigger; null if
+ * there is none now.
+ */
+export function createFaultEntry(
+  fault: FaultDefinition,
   { actor, further }: { readonly actor: string; readonly further: number },
   world: ClusterWorld,
-  watched: Watched,
-): Written | null {
-  const { names: machines, voters } = machinesOf(world, watched);
+  runContext: RunContext,
+): PlainDocument | null {
+  const { names: machines, voters } = getVisibleHosts(world, runContext);
   const objects = <O>(resource: string) => {
-    const outcome: Partial<Pick<ObjectOutcome, 'objects'>> = outcomeOf(world, watched);
+    const outcome: Partial<Pick<ObjectOutcome, 'objects'>> = getOutcome(world, runContext);
     return Object.values(outcome.objects?.[resource] ?? {}) as O[];
   };
   const components = machines.filter((name) =>
-    COMPONENTS.some((kind) => world.entities.get(`${kind}/${name}`) !== undefined),
+    CONTROL_PLANE_KINDS.some((kind) => world.entities.get(`${kind}/${name}`) !== undefined),
   );
-  const hasKube = watched.cluster.kube !== null;
-  const ways = mischief.ways({ voters, machines, components, objects, hasKube });
+  const hasKube = runContext.cluster.kube !== null;
+  const candidates = fault.getCandidates({ voters, hosts: machines, components, objects, hasKube });
   const first = Math.max(
     0,
-    ways.findIndex(([whom]) => whom === actor),
+    candidates.findIndex(([host]) => host === actor),
   );
-  return ways[(first + further) % ways.length]?.[1] ?? null;
+  return candidates[(first + further) % candidates.length]?.[1] ?? null;
 }
 
 /**
- * What has turned with an event, and at which machine; null = nothing. A fault at any instant mostly changes little:
- * the ones that break things come right behind a promise, and hit who has made it.
+ * Returns the trigger that an event represents and its host, or null. A fault at a random instant
+ * rarely matters; the damaging ones come right after a promise, such as a vote or commit, and hit
+ * the host that made it.
  */
-export function turnOf({ to, notes }: SimEvent, { kube }: Watched['cluster']) {
+export function detectTrigger({ to, notes }: SimEvent, { kube }: RunContext['cluster']) {
   for (const { reason, data } of notes) {
     if (kube !== null) {
       if (reason === 'scheduled' || reason === 'bound')
         return { what: reason, actor: String(data.node) };
     } else if (reason === 'role' && data.to !== 'follower')
-      return { what: String(data.to), actor: short(to) };
+      return { what: String(data.to), actor: getShortName(to) };
     else if (reason === 'vote' && data.granted === true && data.pre !== true)
-      return { what: reason, actor: short(to) };
-    else if (reason === 'commit' || reason === 'append') return { what: reason, actor: short(to) };
+      return { what: reason, actor: getShortName(to) };
+    else if (reason === 'commit' || reason === 'append')
+      return { what: reason, actor: getShortName(to) };
   }
   return null;
 }

@@ -1,27 +1,31 @@
 import { canonicalJson } from '../kernel/json';
-import { lookUp } from '../scenario/outcome';
-import { mischiefIn } from './mischief';
-import type { Search } from './question';
-import type { Plan, Planned, Trial } from './trials';
+import { getByPath } from '../scenario/outcome';
+import { getAvailableFaults } from './mischief';
+import type { ResolvedSearch } from './question';
+import type { PlannedFault, SearchPlan, Trial } from './trials';
 
-/** Plans told apart, changed, and made simpler. */
+/** Identifies, modifies and simplifies search plans. */
 
-export const groundName = ({ seed, settings }: Plan) => canonicalJson([seed, settings]);
+export const getSetupKey = ({ seed, settings }: SearchPlan) => canonicalJson([seed, settings]);
 
-export function nameOf(plan: Plan): string {
-  const deeds = plan.deeds.map((deed) => Object.values({ ...deed, mischief: deed.mischief.name }));
-  return `${groundName(plan)} ${deeds.join(' ')}`;
+export function getPlanKey(plan: SearchPlan): string {
+  const actionKeys = plan.actions.map((planned) =>
+    Object.values({ ...planned, fault: planned.fault.name }),
+  );
+  return `${getSetupKey(plan)} ${actionKeys.join(' ')}`;
 }
 
-/** Without the deeds whose turn never came. */
-export function asDone({ plan, done }: Trial): Plan {
+/** Drops the actions whose trigger never occurred. */
+export function getExecutedPlan({ plan, done }: Trial): SearchPlan {
   return {
     ...plan,
-    deeds: plan.deeds.filter((deed) => done.some(({ planned }) => planned === deed)),
+    actions: plan.actions.filter((plannedFault) =>
+      done.some(({ planned }) => planned === plannedFault),
+    ),
   };
 }
 
-export function withSetting(plan: Plan, path: string, value: unknown): Plan {
+export function withSetting(plan: SearchPlan, path: string, value: unknown): SearchPlan {
   const others = Object.entries(plan.settings).filter(([other]) => other !== path);
   return {
     ...plan,
@@ -29,65 +33,83 @@ export function withSetting(plan: Plan, path: string, value: unknown): Plan {
   };
 }
 
-/** Made as small as it may be. Every other setting is best left as the document has it: with a node less, pods lack room. */
-const SIZES = ['cluster.etcd.members'];
+/**
+ * Settings to minimize. All others are best left at the document's value: with one node fewer, pods
+ * would not fit.
+ */
+const SIZE_SETTINGS = ['cluster.etcd.members'];
 
-/** Fewer deeds, fewer machines, fewer settings, earlier; `isEarlier` = it is simpler only if its instant comes sooner. */
-export function* simplerThan(
+/**
+ * Yields plans with fewer actions, hosts or settings, or earlier actions. With `isEarlier`, a plan
+ * counts as simpler only if it meets the goal sooner.
+ */
+export function* generateSimplerPlans(
   trial: Trial,
-  search: Search,
-): Generator<{ plan: Plan; isEarlier?: true }> {
-  const plan = asDone(trial);
-  const { deeds, settings } = plan;
-  const without = (...gone: Planned[]) => deeds.filter((deed) => !gone.includes(deed));
-  /** A change may have let a turn come earlier or not at all, so that the later ones have other numbers. */
-  function* shifted(one: Plan): Generator<{ plan: Plan }> {
-    yield { plan: one };
-    for (const deed of one.deeds.filter(({ what }) => what !== 'clock'))
-      for (const nth of [deed.nth - 1, deed.nth + 1].filter(Boolean))
+  search: ResolvedSearch,
+): Generator<{ plan: SearchPlan; isEarlier?: true }> {
+  const plan = getExecutedPlan(trial);
+  const { actions, settings } = plan;
+  const without = (...removed: PlannedFault[]) =>
+    actions.filter((planned) => !removed.includes(planned));
+  /** A change may add or remove a trigger, which renumbers the later ones. */
+  function* withShiftedTriggers(candidate: SearchPlan): Generator<{ plan: SearchPlan }> {
+    yield { plan: candidate };
+    for (const planned of candidate.actions.filter(({ what }) => what !== 'clock'))
+      for (const nth of [planned.nth - 1, planned.nth + 1].filter(Boolean))
         yield {
           plan: {
-            ...one,
-            deeds: one.deeds.map((other) => (other === deed ? { ...deed, nth } : other)),
+            ...candidate,
+            actions: candidate.actions.map((other) =>
+              other === planned ? { ...planned, nth } : other,
+            ),
           },
         };
   }
-  for (const deed of deeds) yield { plan: { ...plan, deeds: without(deed) } };
-  for (const [i, deed] of deeds.entries())
-    for (const other of deeds.slice(i + 1))
-      yield { plan: { ...plan, deeds: without(deed, other) } };
-  for (const path of new Set([...Object.keys(settings), ...SIZES])) {
-    const own = lookUp(search.document, path);
-    const now = settings[path] ?? own;
-    const smaller = SIZES.includes(path) ? (search.settings[path] ?? []) : [];
-    for (const value of smaller.filter((one) => Number(one) < Number(now)))
-      yield* shifted(withSetting(plan, path, value === own ? undefined : value));
-    if (path in settings && !(SIZES.includes(path) && Number(now) < Number(own)))
-      yield* shifted(withSetting(plan, path, undefined));
+  for (const planned of actions) yield { plan: { ...plan, actions: without(planned) } };
+  for (const [i, planned] of actions.entries())
+    for (const other of actions.slice(i + 1))
+      yield { plan: { ...plan, actions: without(planned, other) } };
+  for (const path of new Set([...Object.keys(settings), ...SIZE_SETTINGS])) {
+    const documentValue = getByPath(search.document, path);
+    const currentValue = settings[path] ?? documentValue;
+    const smaller = SIZE_SETTINGS.includes(path) ? (search.settings[path] ?? []) : [];
+    for (const value of smaller.filter((candidate) => Number(candidate) < Number(currentValue)))
+      yield* withShiftedTriggers(
+        withSetting(plan, path, value === documentValue ? undefined : value),
+      );
+    if (
+      path in settings &&
+      !(SIZE_SETTINGS.includes(path) && Number(currentValue) < Number(documentValue))
+    )
+      yield* withShiftedTriggers(withSetting(plan, path, undefined));
   }
   if (plan.seed !== search.scenario.seed) yield { plan: { ...plan, seed: search.scenario.seed } };
-  for (const deed of deeds) yield* shifted({ ...plan, deeds: without(deed) });
-  // One deed may do the work of two.
-  for (const gone of deeds.length > 2 ? deeds : [])
-    for (const deed of without(gone))
-      for (const mischief of mischiefIn(search.scenario.cluster, search.kinds))
-        for (const further of new Set([deed.further, 0]))
+  for (const planned of actions) yield* withShiftedTriggers({ ...plan, actions: without(planned) });
+  // One action may do the work of two.
+  for (const removed of actions.length > 2 ? actions : [])
+    for (const planned of without(removed))
+      for (const fault of getAvailableFaults(search.scenario.cluster, search.kinds))
+        for (const further of new Set([planned.further, 0]))
           yield {
-            plan: { ...plan, deeds: [...without(gone, deed), { ...deed, mischief, further }] },
+            plan: {
+              ...plan,
+              actions: [...without(removed, planned), { ...planned, fault, further }],
+            },
           };
-  for (const deed of deeds) {
+  for (const planned of actions) {
     const sooner = [
       { nth: 1 },
-      { nth: Math.ceil(deed.nth / 2) },
+      { nth: Math.ceil(planned.nth / 2) },
       { plus: 0 },
-      { plus: 1_000 * Math.floor(deed.plus / 2_000) },
+      { plus: 1_000 * Math.floor(planned.plus / 2_000) },
     ];
     for (const change of sooner) {
-      // What follows the same turn, such as a restart, goes along.
-      const isMoved = (other: Planned) =>
-        other === deed || ('nth' in change && other.what === deed.what && other.nth === deed.nth);
-      const moved = deeds.map((other) => (isMoved(other) ? { ...other, ...change } : other));
-      yield { plan: { ...plan, deeds: moved }, isEarlier: true };
+      // Actions on the same trigger, such as a restart, move together.
+      const isMoved = (other: PlannedFault) =>
+        other === planned ||
+        ('nth' in change && other.what === planned.what && other.nth === planned.nth);
+      const moved = actions.map((other) => (isMoved(other) ? { ...other, ...change } : other));
+      yield { plan: { ...plan, actions: moved }, isEarlier: true };
     }
   }
 }

@@ -1,38 +1,47 @@
-import { happenings, needsKubernetes } from '../components/names';
+/** Resolves a search request: its scenario, what may vary, and whether it is valid. */
+
+import { listEventTypes, needsKubernetes } from '../components/names';
 import type { ClusterSpec } from '../components/spec';
-import { nearest } from '../components/suggest';
-import { writtenDuration } from '../components/values';
-import { lookUp } from '../scenario/outcome';
-import { pathText, readDocument } from '../scenario/read';
-import { KINDS, MOST } from '../scenario/schema';
-import type { Scenario, Sought } from '../scenario/types';
-import { groundOf, type Kind, NOT_IN_ETCD, type Ready, type Settings, type Written } from './goals';
-import { type Goal, meant, parseGoal, refused } from './grammar';
-import { mischiefIn } from './mischief';
-import type { Plan } from './trials';
+import { findClosestMatch } from '../components/suggest';
+import { serializeDuration } from '../components/values';
+import { getByPath } from '../scenario/outcome';
+import { formatPath, readDocument } from '../scenario/read';
+import { FAULT_KINDS, SEARCH_LIMITS } from '../scenario/schema';
+import type { Scenario, SearchSpec } from '../scenario/types';
+import {
+  type FaultKind,
+  getSearchDomain,
+  NOT_IN_ETCD,
+  type PlainDocument,
+  type PresetGoal,
+  type SearchSettings,
+} from './goals';
+import { createSearchError, type Goal, parseGoal, suggestName } from './grammar';
+import { getAvailableFaults } from './mischief';
+import type { SearchPlan } from './trials';
 
-/** A question made whole: the document in which it is asked, what may vary there, and whether it can be asked at all. */
+/** A search request, optionally with its own scenario. */
 
-export interface Ask extends Sought {
-  /** The scenario document in which it is asked; its timeline stays, its lesson does not. */
-  readonly document?: Written;
+export interface SearchRequest extends SearchSpec {
+  /** The scenario document to search in. Its timeline is kept and its lesson dropped. */
+  readonly document?: PlainDocument;
 }
 
-/** The same with nothing left open. */
-export interface Search extends Required<Omit<Ask, 'goal'>> {
+/** A search request with all defaults applied. */
+export interface ResolvedSearch extends Required<Omit<SearchRequest, 'goal'>> {
   readonly sentence: string;
   readonly goal: Goal;
-  /** The ready question whose document it is asked in. */
-  readonly staged: Ready | null;
+  /** The preset goal that supplies the document, if any. */
+  readonly sourcePreset: PresetGoal | null;
   readonly scenario: Scenario;
-  /** Settings that are worth trying here; more than vary by themselves. */
-  readonly offered: Settings;
-  /** Runs of each expedition; together the budget. */
-  readonly expeditions: readonly number[];
+  /** Settings worth trying here; a superset of those that vary by default. */
+  readonly availableSettings: SearchSettings;
+  /** Runs per batch; they add up to the budget. */
+  readonly batchSizes: readonly number[];
 }
 
-/** Of a document, what tells or judges its own run and not the ones that are made of it. */
-const TELLING = [
+/** Document keys that narrate or check the original run, and do not apply to derived runs. */
+const NARRATION_KEYS = [
   'lesson',
   'closing',
   'figure',
@@ -43,115 +52,130 @@ const TELLING = [
   'metadata',
 ];
 
-/** Fills in what a question leaves open. Throws AskError. */
-export function searchOf(ask: Ask): Search {
-  const goal = parseGoal(ask.goal);
-  const [ready] = goal.ready;
-  const [staged, other] =
-    ask.document === undefined ? goal.ready.filter((one) => one.document) : [];
-  if (staged !== undefined && other !== undefined)
-    throw refused(
+/** Fills in a request's defaults and validates it. Throws `SearchRequestError`. */
+export function resolveSearch(request: SearchRequest): ResolvedSearch {
+  const goal = parseGoal(request.goal);
+  const [firstPreset] = goal.presets;
+  const [presetWithDocument, other] =
+    request.document === undefined ? goal.presets.filter((item) => item.document) : [];
+  if (presetWithDocument !== undefined && other !== undefined)
+    throw createSearchError(
       [
-        `${staged.name} and ${other.name} each bring a scenario of their own`,
-        `${staged.name}, ${other.name} 질문은 저마다 시나리오가 달라요`,
+        `${presetWithDocument.name} and ${other.name} each bring a scenario of their own`,
+        `${presetWithDocument.name}, ${other.name} 질문은 저마다 시나리오가 달라요`,
       ],
       [
         'ask them one by one, or in a scenario that has what both need',
         '하나씩 묻거나, 둘 다에 필요한 것이 있는 시나리오에서 물어보세요',
       ],
     );
-  const given = ask.document ?? staged?.document ?? goal.ground.document;
-  const kept = Object.entries(given).filter(([key]) => !TELLING.includes(key));
-  let document: Written = {
+  const baseDocument = request.document ?? presetWithDocument?.document ?? goal.domain.document;
+  const keptEntries = Object.entries(baseDocument).filter(([key]) => !NARRATION_KEYS.includes(key));
+  let document: PlainDocument = {
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
     metadata: {
       name: 'found',
-      title: goal.parts.length === 1 && ready ? titleOf(ready.words) : ask.goal,
+      title:
+        goal.parts.length === 1 && firstPreset ? formatTitle(firstPreset.phrase) : request.goal,
     },
-    ...Object.fromEntries(kept),
-    ...(ask.until !== undefined && { until: ask.until }),
+    ...Object.fromEntries(keptEntries),
+    ...(request.until !== undefined && { until: request.until }),
   };
-  const { cluster, moments, timeline } = scenarioOf(document);
-  for (const { name, ground } of goal.ready)
-    if (cluster.lab !== null || (ground.name === 'kubernetes' && cluster.kube === null))
-      throw refused(
+  const { cluster, moments, timeline } = parseScenarioOrThrow(document);
+  for (const { name, domain } of goal.presets)
+    if (cluster.lab !== null || (domain.name === 'kubernetes' && cluster.kube === null))
+      throw createSearchError(
         [
-          `${name} is asked of a cluster with ${ground.name}`,
-          `${name}: ${ground.name} 클러스터에서 묻는 질문이에요`,
+          `${name} is asked of a cluster with ${domain.name}`,
+          `${name}: ${domain.name} 클러스터에서 묻는 질문이에요`,
         ],
         ['ask it without this scenario', '이 시나리오 밖에서 물어보세요'],
       );
-  for (const client of new Set(goal.ready.flatMap(({ clients = [] }) => clients)))
+  for (const client of new Set(goal.presets.flatMap(({ clients = [] }) => clients)))
     document = withValue(document, ['cluster', 'clients', String(client.name)], client, true);
-  const named = [...Object.keys(moments), ...timeline.map(({ name }) => name).filter(Boolean)];
+  const momentNames = [
+    ...Object.keys(moments),
+    ...timeline.map(({ name }) => name).filter(Boolean),
+  ];
   for (const { event, moment } of goal.parts) {
-    if (event !== undefined && !happenings().includes(event))
-      throw refused(
+    if (event !== undefined && !listEventTypes().includes(event))
+      throw createSearchError(
         [`there is no event "${event}"`, `없는 이벤트예요: "${event}"`],
-        meant(event, happenings()),
+        suggestName(event, listEventTypes()),
       );
-    if (moment !== undefined && !named.includes(moment))
-      throw refused(
+    if (moment !== undefined && !momentNames.includes(moment))
+      throw createSearchError(
         [`the scenario has no moment "${moment}"`, `시나리오에 없는 순간이에요: "${moment}"`],
-        meant(moment, named),
+        suggestName(moment, momentNames),
       );
   }
-  const ground = groundOf(cluster);
-  const { budget = ground.budget, deeds = 5, seed = 1, keepsSeed = false, off = [] } = ask;
-  for (const [name, value, least] of [
+  const domain = getSearchDomain(cluster);
+  const { budget = domain.budget, deeds = 5, seed = 1, keepsSeed = false, off = [] } = request;
+  for (const [name, value, min] of [
     ['budget', budget, 1],
     ['deeds', deeds, 0],
   ] as const)
-    if (!Number.isInteger(value) || value < least || value > MOST[name])
-      throw refused(
+    if (!Number.isInteger(value) || value < min || value > SEARCH_LIMITS[name])
+      throw createSearchError(
         [`${name} cannot be ${value}`, `쓸 수 없는 값이에요: ${name} ${value}`],
         [
-          `write a whole number from ${least} to ${MOST[name]}`,
-          `${least}~${MOST[name]} 사이의 정수를 쓰세요`,
+          `write a whole number from ${min} to ${SEARCH_LIMITS[name]}`,
+          `${min}~${SEARCH_LIMITS[name]} 사이의 정수를 쓰세요`,
         ],
       );
   const isValid = (path: string, value: unknown) =>
     'scenario' in readDocument(withSettings(document, { [path]: value }));
-  const isOfRaft = goal.ready.some((one) => one.isOfRaft);
-  const own: Settings = Object.assign({}, ...goal.ready.map(({ settings }) => settings));
-  const offered = Object.entries(cluster.lab === null ? { ...ground.settings, ...own } : {})
-    // Machines that have names of their own are not counted anew.
-    .filter(([path]) => !Array.isArray(lookUp(document, path)))
+  const isAboutRaft = goal.presets.some((item) => item.isAboutRaft);
+  const presetSettings: SearchSettings = Object.assign(
+    {},
+    ...goal.presets.map(({ settings }) => settings),
+  );
+  const validSettings = Object.entries(
+    cluster.lab === null ? { ...domain.settings, ...presetSettings } : {},
+  )
+    // A list of named hosts is not replaced by a count.
+    .filter(([path]) => !Array.isArray(getByPath(document, path)))
     .map(([path, values]) => [path, values.filter((value) => isValid(path, value))] as const)
     .filter(([, values]) => values.length > 0);
-  for (const name of ['seed', 'until'].filter((one) => one in (ask.settings ?? {})))
-    throw refused(
+  for (const name of ['seed', 'until'].filter((item) => item in (request.settings ?? {})))
+    throw createSearchError(
       [`${name} is no setting`, `설정이 아니에요: ${name}`],
       ['the search has an option of its own for it', '탐색에 따로 옵션이 있어요'],
     );
-  for (const [path, values] of Object.entries(ask.settings ?? {}))
-    for (const value of values) scenarioOf(withSettings(document, { [path]: value }));
-  const size = ground.expedition;
-  const usual = offered.filter(([path]) => isOfRaft || path in own || !NOT_IN_ETCD.includes(path));
-  const kinds = ask.kinds ?? usualKinds(goal, cluster);
-  if (deeds > 0 && kinds.length > 0 && mischiefIn(cluster, kinds).length === 0) {
-    const can = KINDS.filter((kind) => mischiefIn(cluster, [kind]).length > 0).join(', ');
-    throw refused(
+  for (const [path, values] of Object.entries(request.settings ?? {}))
+    for (const value of values) parseScenarioOrThrow(withSettings(document, { [path]: value }));
+  const size = domain.batchSize;
+  const defaultSettings = validSettings.filter(
+    ([path]) => isAboutRaft || path in presetSettings || !NOT_IN_ETCD.includes(path),
+  );
+  const kinds = request.kinds ?? getDefaultFaultKinds(goal, cluster);
+  if (deeds > 0 && kinds.length > 0 && getAvailableFaults(cluster, kinds).length === 0) {
+    const supportedKinds = FAULT_KINDS.filter(
+      (kind) => getAvailableFaults(cluster, [kind]).length > 0,
+    ).join(', ');
+    throw createSearchError(
       [
         `this cluster knows no deed of the kind ${kinds.join(', ')}`,
         `이 클러스터에서는 할 수 없는 종류예요: ${kinds.join(', ')}`,
       ],
-      [`choose among ${can}`, `이 가운데서 고르세요: ${can}`],
+      [`choose among ${supportedKinds}`, `이 가운데서 고르세요: ${supportedKinds}`],
     );
   }
-  const scenario = scenarioOf(withSettings(document, offOf(off)));
-  const settings = ask.settings ?? Object.fromEntries(usual);
+  const scenario = parseScenarioOrThrow(withSettings(document, toDisabledRuleSettings(off)));
+  const settings = request.settings ?? Object.fromEntries(defaultSettings);
   const canVary = !keepsSeed || (deeds > 0 && kinds.length > 0) || Object.keys(settings).length > 0;
   const runs = canVary ? budget : 1;
   return {
-    sentence: ask.goal,
+    sentence: request.goal,
     goal,
-    staged: staged ?? ((ask.document === undefined && goal.parts.length === 1 && ready) || null),
+    sourcePreset:
+      presetWithDocument ??
+      ((request.document === undefined && goal.parts.length === 1 && firstPreset) || null),
     document,
     scenario,
-    until: writtenDuration(scenario.until),
-    offered: Object.fromEntries(offered),
+    until: serializeDuration(scenario.until),
+    availableSettings: Object.fromEntries(validSettings),
     budget: runs,
     seed,
     deeds,
@@ -159,109 +183,122 @@ export function searchOf(ask: Ask): Search {
     settings,
     keepsSeed,
     off,
-    expeditions: Array.from({ length: Math.ceil(runs / size) }, (_, i) =>
+    batchSizes: Array.from({ length: Math.ceil(runs / size) }, (_, i) =>
       Math.min(size, runs - i * size),
     ),
   };
 }
 
-/** What each part of a sentence needs done. */
-function usualKinds({ parts, ready }: Goal, cluster: ClusterSpec): Kind[] {
-  const needed = parts.flatMap(({ text, path = '', event }): readonly Kind[] => {
-    const one = ready.find(({ name }) => name === text);
-    const isOfEtcd =
-      one?.ground.name === 'etcd' ||
+/** Returns the fault kinds that the goal's parts need. */
+function getDefaultFaultKinds({ parts, presets }: Goal, cluster: ClusterSpec): FaultKind[] {
+  const needed = parts.flatMap(({ text, path = '', event }): readonly FaultKind[] => {
+    const preset = presets.find(({ name }) => name === text);
+    const isAboutEtcd =
+      preset?.domain.name === 'etcd' ||
       /^(etcd|raft)\./.test(path) ||
       (event !== undefined && !needsKubernetes(event));
-    // Nothing that happens to a node moves etcd.
-    return cluster.kube !== null && isOfEtcd
+    // Node faults do not affect etcd.
+    return cluster.kube !== null && isAboutEtcd
       ? ['control-plane']
-      : (one?.kinds ?? groundOf(cluster).kinds);
+      : (preset?.kinds ?? getSearchDomain(cluster).kinds);
   });
-  return KINDS.filter((kind) => needed.includes(kind));
+  return FAULT_KINDS.filter((kind) => needed.includes(kind));
 }
 
-/** The document of one of its runs, without the deeds. */
-export function documentOf({ document }: Search, { seed, settings }: Plan): Written {
+/** Returns the document for a plan, without its actions. */
+export function buildPlanDocument(
+  { document }: ResolvedSearch,
+  { seed, settings }: SearchPlan,
+): PlainDocument {
   return { ...withSettings(document, settings), seed };
 }
 
-function titleOf({ en, ko }: { readonly en: string; readonly ko: string }) {
+function formatTitle({ en, ko }: { readonly en: string; readonly ko: string }) {
   return { en: `A run where ${en}`, ko };
 }
 
-export function offOf(rules: readonly string[]): Written {
+export function toDisabledRuleSettings(rules: readonly string[]): PlainDocument {
   return Object.fromEntries(rules.map((rule) => [`cluster.etcd.rules.${rule}`, false]));
 }
 
-export function scenarioOf(document: Written): Scenario {
-  const read = readDocument(document);
-  if ('scenario' in read) return read.scenario;
-  const [{ path = [], message = '', remedy = '' } = {}] = read.findings;
-  // The reader of documents speaks English only.
-  const problem = `${pathText(path)}: ${message}`;
-  throw refused([problem, problem], [remedy, remedy]);
+export function parseScenarioOrThrow(document: PlainDocument): Scenario {
+  const result = readDocument(document);
+  if ('scenario' in result) return result.scenario;
+  const [{ path = [], message = '', remedy = '' } = {}] = result.findings;
+  // Scenario validation messages exist only in English.
+  const problem = `${formatPath(path)}: ${message}`;
+  throw createSearchError([problem, problem], [remedy, remedy]);
 }
 
-function withSettings(document: Written, settings: Written): Written {
+function withSettings(document: PlainDocument, settings: PlainDocument): PlainDocument {
   return Object.entries(settings).reduce(
     (all, [path, value]) => withValue(all, path.split('.'), value),
     document,
   );
 }
 
-/** A copy with another value at a path. Elements of lists go by their position or name; `isListed` = the last step is into one. */
+/**
+ * Returns a copy with a new value at a path. List elements are addressed by index or name.
+ * `isListElement` means the last key is in a list.
+ */
 function withValue(
-  within: unknown,
+  container: unknown,
   path: readonly string[],
   value: unknown,
-  isListed = false,
-): Written {
+  isListElement = false,
+): PlainDocument {
   const [key = '', ...rest] = path;
-  const inner = (old: unknown) =>
-    rest.length === 0 ? value : withValue(old, rest, value, isListed);
-  if (!Array.isArray(within) && !(isListed && rest.length === 0)) {
-    const fields = typeof within === 'object' ? (within as Written) : {};
-    return { ...fields, [key]: inner(fields?.[key]) };
+  const update = (old: unknown) =>
+    rest.length === 0 ? value : withValue(old, rest, value, isListElement);
+  if (!Array.isArray(container) && !(isListElement && rest.length === 0)) {
+    const fields = typeof container === 'object' ? (container as PlainDocument) : {};
+    return { ...fields, [key]: update(fields?.[key]) };
   }
-  const list: Written[] = Array.isArray(within) ? within : [];
-  const place = list.findIndex((one, i) =>
-    [String(i), one?.name, lookUp(one, 'metadata.name')].includes(key),
+  const list: PlainDocument[] = Array.isArray(container) ? container : [];
+  const index = list.findIndex((item, i) =>
+    [String(i), item?.name, getByPath(item, 'metadata.name')].includes(key),
   );
   const changed =
-    place < 0 ? [...list, inner(undefined)] : list.with(place, inner(list[place]) as Written);
-  return changed as unknown as Written; // only the document itself is always a map
+    index < 0
+      ? [...list, update(undefined)]
+      : list.with(index, update(list[index]) as PlainDocument);
+  return changed as unknown as PlainDocument; // Only the root document is always a map.
 }
 
-/** Much of an outcome comes to be during a run: beyond its first word, only what looks misspelt is refused. */
+/**
+ * Much of an outcome appears only during a run, so past the first key, only likely misspellings are
+ * rejected.
+ */
 export function checkPath(path: string, outcome: object): void {
   const keys = path.split('.');
   const [root = ''] = keys;
   if (!Object.hasOwn(outcome, root))
-    throw refused(
+    throw createSearchError(
       [
         `no path of this cluster begins with "${root}"`,
         `이 클러스터에는 이렇게 시작하는 경로가 없어요: "${root}"`,
       ],
-      meant(root, Object.keys(outcome)),
+      suggestName(root, Object.keys(outcome)),
     );
-  const value = lookUp(outcome, path);
+  const value = getByPath(outcome, path);
   if (typeof value === 'object' && value !== null) {
     const next = Object.keys(value).slice(0, 12).join(', ');
-    throw refused(
+    throw createSearchError(
       [`${path} is no single value`, `값 하나가 아니에요: ${path}`],
       [`go on with one of: ${next}`, `이 가운데 하나를 이어 쓰세요: ${next}`],
     );
   }
-  const wrong = keys.findIndex(
-    (_, i) => lookUp(outcome, keys.slice(0, i + 1).join('.')) === undefined,
+  const missingIndex = keys.findIndex(
+    (_, i) => getByPath(outcome, keys.slice(0, i + 1).join('.')) === undefined,
   );
-  const within = keys.slice(0, wrong).join('.');
-  const key = keys[wrong] ?? '';
-  const near = /^[a-z]+$/i.test(key) && nearest(key, Object.keys(lookUp(outcome, within) ?? {}), 1);
-  if (near)
-    throw refused(
-      [`${within} has no "${key}"`, `${within} 안에 없어요: "${key}"`],
-      meant(near, [near]),
+  const parentPath = keys.slice(0, missingIndex).join('.');
+  const key = keys[missingIndex] ?? '';
+  const closest =
+    /^[a-z]+$/i.test(key) &&
+    findClosestMatch(key, Object.keys(getByPath(outcome, parentPath) ?? {}), 1);
+  if (closest)
+    throw createSearchError(
+      [`${parentPath} has no "${key}"`, `${parentPath} 안에 없어요: "${key}"`],
+      suggestName(closest, [closest]),
     );
 }

@@ -1,98 +1,125 @@
-import type { Parts } from '../components/contract';
-import { writtenDuration } from '../components/values';
+import type { ComponentModules } from '../components/contract';
+import { serializeDuration } from '../components/values';
 import type { Lang } from '../i18n/text';
 import { runUntil } from '../kernel/run';
 import { addToDigest, EMPTY_DIGEST, formatFingerprint } from '../kernel/traceDigest';
 import type { Micros } from '../kernel/types';
-import { compile } from '../scenario/compile';
-import { lookUp } from '../scenario/outcome';
+import { compileRun } from '../scenario/compile';
+import { getByPath } from '../scenario/outcome';
 import type { Bilingual } from '../scenario/types';
-import { circumstancesOf, FEW, type Shown, secondsOf, storyOf, texts } from './finds';
-import type { Ready, Written } from './goals';
-import { documentOf, type Search, scenarioOf } from './question';
+import {
+  describeRun,
+  describeSetup,
+  formatClockTime,
+  MAX_READABLE_ACTIONS,
+  type SearchResult,
+  texts,
+} from './finds';
+import type { PlainDocument, PresetGoal } from './goals';
+import { buildPlanDocument, parseScenarioOrThrow, type ResolvedSearch } from './question';
 import type { Trial } from './trials';
 
 /** Turns a trial into the document, link position and lesson that show it. */
 
-/** Writes a trial down, and plays it once more from that document as anybody will who opens it. */
-export function shownOf({ plan, done, peak }: Trial, search: Search, parts: Parts): Shown {
+/** Writes a trial as a document, and replays it from that document to verify that it reproduces. */
+export function buildSearchResult(
+  { plan, done, peak }: Trial,
+  search: ResolvedSearch,
+  parts: ComponentModules,
+): SearchResult {
   const { at, step, about, near } = peak;
-  const plain = documentOf(search, plan);
-  const own = Array.isArray(plain.timeline) ? plain.timeline : [];
-  const added = done.filter((one) => one.at <= at).map(({ entry }) => entry);
-  // Long enough to see what comes of it.
-  const until = writtenDuration(Math.max(Math.ceil(at / 1e6) * 1e6 + 3e6, search.scenario.until));
-  const document = { ...plain, until, timeline: [...own, ...added] };
-  const scenario = scenarioOf(document);
-  const { system, world } = compile({ scenario, seed: plan.seed, actions: [] }, parts);
+  const baseDocument = buildPlanDocument(search, plan);
+  const baseTimeline = Array.isArray(baseDocument.timeline) ? baseDocument.timeline : [];
+  const added = done.filter((item) => item.at <= at).map(({ entry }) => entry);
+  // Long enough to show the consequences.
+  const until = serializeDuration(Math.max(Math.ceil(at / 1e6) * 1e6 + 3e6, search.scenario.until));
+  const document = { ...baseDocument, until, timeline: [...baseTimeline, ...added] };
+  const scenario = parseScenarioOrThrow(document);
+  const { system, world } = compileRun({ scenario, seed: plan.seed, actions: [] }, parts);
   let digest = EMPTY_DIGEST;
-  const there = runUntil(system, world, { step }, (event) => {
+  const finalWorld = runUntil(system, world, { step }, (event) => {
     digest = addToDigest(digest, event);
   });
-  if (there.at !== at) throw new Error('a run that was found plays otherwise from its document');
+  if (finalWorld.at !== at)
+    throw new Error('a run that was found plays otherwise from its document');
   const timed = scenario.timeline.map(({ at, action }) => ({ at: at ?? 0, action }));
-  const before = timed.slice(0, own.length).filter((one) => one.at <= at);
-  const isTold = before.length <= FEW && scenario.timeline.every((one) => one.at !== null);
+  const before = timed.slice(0, baseTimeline.length).filter((item) => item.at <= at);
+  const isListable =
+    before.length <= MAX_READABLE_ACTIONS && scenario.timeline.every((item) => item.at !== null);
   const changed = Object.entries(plan.settings).filter(
-    ([path, value]) => value !== lookUp(search.document, path),
+    ([path, value]) => value !== getByPath(search.document, path),
   );
-  const said = both((lang) => {
+  const description = inBothLanguages((lang) => {
     const { nearest, tooShort } = texts[lang];
-    const parts = peak.says.map((one) => one[lang]);
+    const parts = peak.says.map((item) => item[lang]);
     if (near === 1) return parts.join('; ') || search.sentence;
-    // Of what has to last, half the way is that it holds at all.
+    // For a goal with a duration, a score of 0.5 means that it held at least briefly.
     if (search.goal.lasts > 0 && near >= 0.5) parts.push(tooShort);
     return parts.length === 0 ? nearest : `${nearest}: ${parts.join('; ')}`;
   });
-  const shown: Shown = {
+  const result: SearchResult = {
     ...{ document, at, step, about, near },
-    says: said,
-    setup: search.staged?.setup ?? null,
+    summary: description,
+    setup: search.sourcePreset?.setup ?? null,
     fingerprint: formatFingerprint(digest),
-    deeds: timed.slice(own.length),
-    given: isTold ? before : null,
+    addedActions: timed.slice(baseTimeline.length),
+    scenarioActions: isListable ? before : null,
     settings: Object.fromEntries(changed),
   };
   return {
-    ...shown,
-    document: { ...document, ...tellingOf(shown, scenario.title, search.staged?.figure) },
+    ...result,
+    document: { ...document, ...buildLesson(result, scenario.title, search.sourcePreset?.figure) },
   };
 }
 
-const both = (say: (lang: Lang) => string): Bilingual => ({ en: say('en'), ko: say('ko') });
+const inBothLanguages = (getText: (lang: Lang) => string): Bilingual => ({
+  en: getText('en'),
+  ko: getText('ko'),
+});
 
-/** Microseconds after a deed at which its step stops: at its own instant there is nothing to see yet. */
-const SEEN = 100_000;
-/** As many steps as a lesson may have, and as many letters as a text. */
-const MOST = { steps: 20, letters: 2_000 };
+/**
+ * A step stops this long after its action, because nothing is visible at the action's own instant.
+ */
+const STEP_DELAY_US = 100_000;
+/** The schema's limits on lesson steps and text length. */
+const LESSON_LIMITS = { steps: 20, chars: 2_000 };
 
-/** Whoever opens its link reads the whole story at once, and can go through it with a clicker, a step for each instant. */
-function tellingOf(shown: Shown, title: Bilingual, figure: Ready['figure']): Written {
-  const linesOf = (lang: Lang) => [
-    ...circumstancesOf(shown, lang).map((words) => ({ at: 0, words })),
-    ...storyOf(shown, lang).map(({ at, words }) => ({ at, words: `${secondsOf(at)}: ${words}` })),
+/** Builds a summary with the whole story, and a lesson with one step per instant. */
+function buildLesson(
+  result: SearchResult,
+  title: Bilingual,
+  figure: PresetGoal['figure'],
+): PlainDocument {
+  const getLines = (lang: Lang) => [
+    ...describeSetup(result, lang).map((words) => ({ at: 0, words })),
+    ...describeRun(result, lang).map(({ at, words }) => ({
+      at,
+      words: `${formatClockTime(at)}: ${words}`,
+    })),
   ];
-  const told = (between: string, at?: Micros) =>
-    both((lang) =>
-      linesOf(lang)
+  const joinLines = (separator: string, at?: Micros) =>
+    inBothLanguages((lang) =>
+      getLines(lang)
         .flatMap((line) => (at === undefined || line.at === at ? line.words : []))
-        .join(between)
-        // In a step, braces would name a fact.
+        .join(separator)
+        // In a step, braces would be read as a fact placeholder.
         .replace(/[{}]/g, (brace) => (brace === '{' ? '(' : ')'))
-        .slice(0, MOST.letters),
+        .slice(0, LESSON_LIMITS.chars),
     );
-  const stops = [...new Set(linesOf('en').map(({ at }) => at))].slice(-MOST.steps);
-  const named = both((lang) => (shown.near < 1 ? texts[lang].notFound : '') + title[lang]);
+  const stops = [...new Set(getLines('en').map(({ at }) => at))].slice(-LESSON_LIMITS.steps);
+  const resultTitle = inBothLanguages(
+    (lang) => (result.near < 1 ? texts[lang].notFound : '') + title[lang],
+  );
   return {
-    metadata: { name: 'found', title: named, summary: told('\n') },
+    metadata: { name: 'found', title: resultTitle, summary: joinLines('\n') },
     ...(figure && { figure: figure.name }),
     lesson: stops.map((at, i) => {
       const halfway = Math.floor(((stops[i + 1] ?? at) - at) / 2);
-      // The first step shows the cluster as it is before anything is done.
-      const stop = writtenDuration(at + (at === 0 ? halfway : Math.min(SEEN, halfway)));
+      // The first step shows the cluster before any action.
+      const stop = serializeDuration(at + (at === 0 ? halfway : Math.min(STEP_DELAY_US, halfway)));
       return {
         stop,
-        say: told(' · ', at),
+        say: joinLines(' · ', at),
         ...(figure && (i === 0 ? { from: stop, show: figure.show } : { fly: figure.fly ?? [] })),
       };
     }),

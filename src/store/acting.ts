@@ -1,28 +1,33 @@
-/** Whether something can be done to the run at the instant on screen. */
+/** Selectors for whether the user can act on the run at the current instant. */
 import type { State } from './store';
 
 /**
- * Why not: there is nothing after the `end` in which a deed could show; a `broken` run goes nowhere. An open
- * question is no obstacle: whoever acts goes a way of his own and leaves it behind.
+ * Why an action is not possible: at the `end` it would have no time to take effect, and a `broken`
+ * run cannot continue. An open question is not an obstacle, because acting skips it.
  */
-export type Obstacle = 'none' | 'end' | 'broken';
+export type ActionObstacle = 'none' | 'end' | 'broken';
 
-/** A laboratory has neither kubectl nor etcdctl. */
+/** A consistency lab has neither kubectl nor etcdctl. */
 export function hasConsole({ run }: State): boolean {
   return run?.input.scenario.cluster.lab === null;
 }
 
-/** By itself where lines were typed, and in a Kubernetes cluster with nothing in it and nothing to come. */
+/**
+ * By default the console is open if commands were entered, or in a Kubernetes cluster with no
+ * objects and no timeline.
+ */
 export function isConsoleOpen(state: State): boolean {
   if (state.run === null || !hasConsole(state)) return false;
   const { scenario, actions } = state.run.input;
-  const isBare = scenario.cluster.kube?.objects.length === 0 && scenario.timeline.length === 0;
+  const isEmptyCluster =
+    scenario.cluster.kube?.objects.length === 0 && scenario.timeline.length === 0;
   return (
-    state.view.consoleOpen ?? (isBare || actions.some(({ action }) => action.do.endsWith('ctl')))
+    state.view.consoleOpen ??
+    (isEmptyCluster || actions.some(({ action }) => action.do.endsWith('ctl')))
   );
 }
 
-export function obstacleToActing(state: State): Obstacle {
+export function getActionObstacle(state: State): ActionObstacle {
   const { run, instant, playback } = state;
   if (run === null || playback.state === 'loading') return 'none';
   if (playback.state === 'broken') return 'broken';

@@ -1,41 +1,50 @@
 import type { ViewObject } from '../components/viewObject';
 import type { Queries } from '../player/types';
-import { Objects } from './shownObjects';
+import { ViewObjects } from './shownObjects';
 
-/** A second branch beside the one on the stage: its objects at the same time, and where the two part. */
+/**
+ * The branch shown next to the current one: its objects at the same time, and where the two
+ * diverge.
+ */
 
-export interface Beside {
+export interface ComparedBranch {
   readonly name: string;
   readonly at: number;
-  readonly objects: Objects;
-  /** First pair of events that differ; null = the same so far as the run goes. */
+  readonly objects: ViewObjects;
+  /** The first pair of events that differ; null if the runs are identical. */
   readonly divergence: Queries['diverge']['answer'];
 }
 
-export function besideOf(
+export function createComparedBranch(
   name: string,
   view: Queries['view']['answer'],
-  divergence: Beside['divergence'],
-): Beside {
-  return { name, at: view.at, objects: Objects.of(view.objects), divergence };
+  divergence: ComparedBranch['divergence'],
+): ComparedBranch {
+  return { name, at: view.at, objects: ViewObjects.of(view.objects), divergence };
 }
 
-/** Ids of members, clients and the network that are not the same on both sides. */
-export function differing(
-  one: { entries?: never; get(key: string): ViewObject | undefined; keys(): Iterable<string> },
-  other: { get(key: string): ViewObject | undefined; keys(): Iterable<string> },
+/**
+ * Returns the ids of the objects that differ between the two sides, ignoring in-flight messages.
+ */
+export function findDifferingIds(
+  left: { entries?: never; get(key: string): ViewObject | undefined; keys(): Iterable<string> },
+  right: { get(key: string): ViewObject | undefined; keys(): Iterable<string> },
 ): ReadonlySet<string> {
   const ids = new Set<string>();
-  for (const id of new Set([...one.keys(), ...other.keys()])) {
+  for (const id of new Set([...left.keys(), ...right.keys()])) {
     if (id.startsWith('flight/')) continue;
-    const [a, b] = [one.get(id), other.get(id)];
-    if (a !== b && JSON.stringify(told(a)) !== JSON.stringify(told(b))) ids.add(id);
+    const [a, b] = [left.get(id), right.get(id)];
+    if (
+      a !== b &&
+      JSON.stringify(getComparableFields(a)) !== JSON.stringify(getComparableFields(b))
+    )
+      ids.add(id);
   }
   return ids;
 }
 
-/** What of an object is worth a mark: what it knows and is, not when its next timer rings. */
-function told(object: ViewObject | undefined): unknown {
+/** For a member, compares its Raft state but not its timers. */
+function getComparableFields(object: ViewObject | undefined): unknown {
   if (object?.kind !== 'member') return object;
   const { status, role, term, vote, lead, commit, last, lastTerm, log } = object;
   return { status, role, term, vote, lead, commit, last, lastTerm, log };

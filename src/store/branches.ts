@@ -1,6 +1,6 @@
 /**
- * Branches of a run: what was done in each. Acting in the past makes a new one, the old future stays. Pure;
- * undo and redo are states of before, because a branch is nothing but its list of actions.
+ * A run's branches, as pure functions. Acting in the past forks a new branch and keeps the old
+ * future. A branch is just its list of actions, so undo and redo store earlier states.
  */
 
 import type { Lang } from '../i18n/text';
@@ -9,66 +9,75 @@ import type { BranchSpec, Scenario, UserAction } from '../scenario/types';
 export interface Branch {
   /** A, B, C or D. */
   readonly name: string;
-  /** What the viewer calls it; '' = nothing yet. */
+  /** The user's name for the branch; '' if it has none. */
   readonly label: string;
   readonly actions: readonly UserAction[];
-  /** The branch that it left, and when in virtual microseconds; null for the run itself. */
+  /**
+   * The branch that it forked from, and when, in simulated microseconds. The original run has no
+   * parent.
+   */
   readonly parent: string | null;
   readonly from: number;
 }
 
-/** Everything that undo brings back. */
-export interface Forest {
+/** The state that undo restores. */
+export interface BranchSet {
   /** Oldest first. */
   readonly list: readonly Branch[];
   readonly current: string;
 }
 
-export interface Branches extends Forest {
-  readonly past: readonly Undoable[];
-  readonly future: readonly Undoable[];
+export interface Branches extends BranchSet {
+  readonly past: readonly UndoEntry[];
+  readonly future: readonly UndoEntry[];
 }
-/** What undo takes back, told in words on the page. */
-export type Deed =
-  /** `gaveWay` = the branch that had to leave for the new one. */
+/** A change that can be undone, with enough detail to describe it. */
+export type BranchEdit =
+  /** `evicted` is the branch that was removed to make room for the new one. */
   | {
       readonly kind: 'act';
       readonly actions: readonly UserAction[];
-      readonly gaveWay: Branch | null;
+      readonly evicted: Branch | null;
     }
   | { readonly kind: 'drop'; readonly branch: Branch }
   | { readonly kind: 'rename'; readonly name: string; readonly label: string };
-export interface Undoable {
-  readonly forest: Forest;
+export interface UndoEntry {
+  readonly forest: BranchSet;
   readonly cursor: Cursor;
-  readonly deed: Deed;
+  readonly edit: BranchEdit;
 }
-/** Where the cursor stood: behind an event, of which several may happen at once, or between two of them. */
+/**
+ * A position in a run: after a given number of events (several may share a time), or at a time
+ * between events.
+ */
 export type Cursor = { readonly step: number } | { readonly at: number };
 
-/** Four at most. */
-const NAMES = ['A', 'B', 'C', 'D'];
-export const LABEL_MAX = 60;
-/** States that can be undone. */
-const PAST_MAX = 100;
+const BRANCH_NAMES = ['A', 'B', 'C', 'D'];
+export const MAX_BRANCH_LABEL_CHARS = 60;
+const MAX_UNDO_ENTRIES = 100;
 
-export const original: Branch = { name: 'A', label: '', actions: [], parent: null, from: 0 };
-export const noBranches: Branches = { list: [original], current: 'A', past: [], future: [] };
+export const ORIGINAL_BRANCH: Branch = { name: 'A', label: '', actions: [], parent: null, from: 0 };
+export const INITIAL_BRANCHES: Branches = {
+  list: [ORIGINAL_BRANCH],
+  current: 'A',
+  past: [],
+  future: [],
+};
 
-export function currentBranch({ list, current }: Forest): Branch {
-  return list.find(({ name }) => name === current) ?? original;
+export function getCurrentBranch({ list, current }: BranchSet): Branch {
+  return list.find(({ name }) => name === current) ?? ORIGINAL_BRANCH;
 }
 
-export function branchesOf(list: readonly Branch[], current: string): Branches {
-  const known = list.some(({ name }) => name === current);
-  return { list, current: known ? current : (list[0]?.name ?? 'A'), past: [], future: [] };
+export function createBranches(list: readonly Branch[], current: string): Branches {
+  const exists = list.some(({ name }) => name === current);
+  return { list, current: exists ? current : (list[0]?.name ?? 'A'), past: [], future: [] };
 }
 
-/** A scenario's own branches leave the run at their first action. */
-export function ownBranches({ branches }: Scenario, lang: Lang): Branch[] {
+/** A scenario's predefined branches fork from the run at their first action. */
+export function getScenarioBranches({ branches }: Scenario, lang: Lang): Branch[] {
   return branches.map(
     ({ label, actions }: BranchSpec, i): Branch => ({
-      name: NAMES[i + 1] ?? 'D',
+      name: BRANCH_NAMES[i + 1] ?? 'D',
       label: label[lang],
       actions,
       parent: 'A',
@@ -77,178 +86,208 @@ export function ownBranches({ branches }: Scenario, lang: Lang): Branch[] {
   );
 }
 
-/** The branches that a run opens with: the run itself, the scenario's own, and those of a link. */
-export function openingForest(
+/** The branches that a run opens with: the original, the scenario's, and those from a link. */
+export function getInitialBranchSet(
   scenario: Scenario,
   lang: Lang,
   linked: readonly Branch[],
-  wanted: string | undefined,
-): Forest {
-  const own = ownBranches(scenario, lang);
-  // A link names the scenario's branches anew when something was done to them.
-  const list = [original, ...own, ...linked].filter(
-    (one, i, all) => all.findLastIndex(({ name }) => name === one.name) === i,
+  requestedName: string | undefined,
+): BranchSet {
+  const scenarioBranches = getScenarioBranches(scenario, lang);
+  // A link's branch replaces the scenario's branch of the same name.
+  const list = [ORIGINAL_BRANCH, ...scenarioBranches, ...linked].filter(
+    (item, i, all) => all.findLastIndex(({ name }) => name === item.name) === i,
   );
-  const grown = linked.at(-1)?.name;
-  return { list, current: wanted ?? (own.length === 0 ? grown : undefined) ?? 'A' };
+  const newestLinked = linked.at(-1)?.name;
+  return {
+    list,
+    current: requestedName ?? (scenarioBranches.length === 0 ? newestLinked : undefined) ?? 'A',
+  };
 }
 
 /**
- * Does something at a time. `seen` = how far the viewer has looked along the current branch: whoever acts at
- * the edge of what has been seen continues a branch of his own; whoever acts before it leaves that future
- * standing and makes a new branch. The run itself is never changed.
+ * Adds actions. `seenUntil` is how far the user has viewed the current branch. Acting at or after
+ * that time extends the user's branch; acting earlier forks a new one and keeps the old future. The
+ * original run is never changed.
  */
-export function act(
+export function addActions(
   branches: Branches,
-  done: readonly UserAction[],
-  { cursor, seen }: { readonly cursor: Cursor; readonly seen: number },
+  newActions: readonly UserAction[],
+  { cursor, seenUntil }: { readonly cursor: Cursor; readonly seenUntil: number },
 ): Branches {
-  const current = currentBranch(branches);
-  const first = Math.min(...done.map((one) => one.at));
-  const isPresent = first >= seen && current.actions.every((one) => one.at <= first);
+  const current = getCurrentBranch(branches);
+  const firstAt = Math.min(...newActions.map((item) => item.at));
+  const isPresent = firstAt >= seenUntil && current.actions.every((item) => item.at <= firstAt);
   if (current.parent !== null && isPresent) {
-    const longer = { ...current, actions: [...current.actions, ...done] };
-    const list = branches.list.map((one) => (one === current ? longer : one));
+    const extended = { ...current, actions: [...current.actions, ...newActions] };
+    const list = branches.list.map((item) => (item === current ? extended : item));
     const forest = { list, current: current.name };
-    return moved(branches, cursor, forest, { kind: 'act', actions: done, gaveWay: null });
+    return recordEdit(branches, cursor, forest, {
+      kind: 'act',
+      actions: newActions,
+      evicted: null,
+    });
   }
-  const { list, name, gaveWay } = roomFor(branches);
-  const kept = current.actions.filter((one) => one.at <= first);
+  const { list, name, evicted } = allocateBranchName(branches);
+  const keptActions = current.actions.filter((item) => item.at <= firstAt);
   const branch: Branch = {
     name,
     label: '',
-    actions: [...kept, ...done],
+    actions: [...keptActions, ...newActions],
     parent: current.name,
-    from: first,
+    from: firstAt,
   };
   const forest = { list: [...list, branch], current: name };
-  return moved(branches, cursor, forest, { kind: 'act', actions: done, gaveWay });
+  return recordEdit(branches, cursor, forest, { kind: 'act', actions: newActions, evicted });
 }
 
 /**
- * Does something at the very beginning, such as moving the machines apart; a deed of the same kind at the beginning
- * gives way. A branch of one's own is changed, the run itself becomes a new branch; all later deeds stay.
+ * Adds actions at time zero, replacing any there of the same kind and keeping all later ones. It
+ * changes a user's branch in place, and forks the original run.
  */
-export function actAtStart(
+export function addActionsAtStart(
   branches: Branches,
   actions: readonly UserAction['action'][],
   cursor: Cursor,
 ): Branches {
-  const done = actions.map((action): UserAction => ({ at: 0, action }));
-  const current = currentBranch(branches);
-  const kinds = new Set(actions.map(kindOf));
-  const kept = current.actions.filter(({ at, action }) => at > 0 || !kinds.has(kindOf(action)));
-  const changed = [...done, ...kept];
+  const newActions = actions.map((action): UserAction => ({ at: 0, action }));
+  const current = getCurrentBranch(branches);
+  const kinds = new Set(actions.map(getActionKind));
+  const keptActions = current.actions.filter(
+    ({ at, action }) => at > 0 || !kinds.has(getActionKind(action)),
+  );
+  const changed = [...newActions, ...keptActions];
   if (current.parent !== null) {
-    const list = branches.list.map((one) =>
-      one === current ? { ...one, actions: changed, from: 0 } : one,
+    const list = branches.list.map((item) =>
+      item === current ? { ...item, actions: changed, from: 0 } : item,
     );
     const forest = { list, current: current.name };
-    return moved(branches, cursor, forest, { kind: 'act', actions: done, gaveWay: null });
+    return recordEdit(branches, cursor, forest, {
+      kind: 'act',
+      actions: newActions,
+      evicted: null,
+    });
   }
-  const { list, name, gaveWay } = roomFor(branches);
+  const { list, name, evicted } = allocateBranchName(branches);
   const branch: Branch = { name, label: '', actions: changed, parent: current.name, from: 0 };
   const forest = { list: [...list, branch], current: name };
-  return moved(branches, cursor, forest, { kind: 'act', actions: done, gaveWay });
+  return recordEdit(branches, cursor, forest, { kind: 'act', actions: newActions, evicted });
 }
 
-/** Each store has reads of its own; of everything else there is one in the whole run. */
-function kindOf(action: UserAction['action']): string {
+/** `reads` is set per lane; every other kind applies to the whole run. */
+function getActionKind(action: UserAction['action']): string {
   return action.do === 'reads' ? `reads ${action.lane}` : action.do;
 }
 
-/** A free name; when there is none, the oldest branch that is neither the run itself nor in view gives way. */
-function roomFor({ list, current }: Forest): {
+/**
+ * Returns a free name. If there is none, evicts the oldest branch that is neither the original nor
+ * current.
+ */
+function allocateBranchName({ list, current }: BranchSet): {
   readonly list: readonly Branch[];
   readonly name: string;
-  readonly gaveWay: Branch | null;
+  readonly evicted: Branch | null;
 } {
-  const free = NAMES.find((name) => list.every((one) => one.name !== name));
-  if (free !== undefined) return { list, name: free, gaveWay: null };
-  const gaveWay = list.find(({ name, parent }) => parent !== null && name !== current) ?? null;
-  if (gaveWay === null) return { list, name: 'D', gaveWay };
-  return { list: without(list, gaveWay), name: gaveWay.name, gaveWay };
+  const freeName = BRANCH_NAMES.find((name) => list.every((item) => item.name !== name));
+  if (freeName !== undefined) return { list, name: freeName, evicted: null };
+  const evicted = list.find(({ name, parent }) => parent !== null && name !== current) ?? null;
+  if (evicted === null) return { list, name: 'D', evicted };
+  return { list: removeBranch(list, evicted), name: evicted.name, evicted };
 }
 
-/** What had left the branch that goes is now said to have left the branch that it came from. */
-function without(list: readonly Branch[], gone: Branch): Branch[] {
+/** The removed branch's children are reparented to its parent. */
+function removeBranch(list: readonly Branch[], removed: Branch): Branch[] {
   return list
-    .filter((one) => one !== gone)
-    .map((one) =>
-      one.parent === gone.name
-        ? { ...one, parent: gone.parent, from: Math.min(gone.from, one.from) }
-        : one,
+    .filter((item) => item !== removed)
+    .map((item) =>
+      item.parent === removed.name
+        ? { ...item, parent: removed.parent, from: Math.min(removed.from, item.from) }
+        : item,
     );
 }
 
-function moved(before: Branches, cursor: Cursor, forest: Forest, deed: Deed): Branches {
+function recordEdit(
+  before: Branches,
+  cursor: Cursor,
+  forest: BranchSet,
+  edit: BranchEdit,
+): Branches {
   const { list, current, past } = before;
   return {
     ...forest,
-    past: [...past, { forest: { list, current }, cursor, deed }].slice(-PAST_MAX),
+    past: [...past, { forest: { list, current }, cursor, edit }].slice(-MAX_UNDO_ENTRIES),
     future: [],
   };
 }
 
-export function switchTo(branches: Branches, name: string): Branches {
-  return branches.list.some((one) => one.name === name) ? { ...branches, current: name } : branches;
+export function switchToBranch(branches: Branches, name: string): Branches {
+  return branches.list.some((item) => item.name === name)
+    ? { ...branches, current: name }
+    : branches;
 }
 
-export function rename(branches: Branches, name: string, given: string, cursor: Cursor): Branches {
-  const label = given.trim().slice(0, LABEL_MAX);
-  const before = branches.list.find((one) => one.name === name);
+export function renameBranch(
+  branches: Branches,
+  name: string,
+  rawLabel: string,
+  cursor: Cursor,
+): Branches {
+  const label = rawLabel.trim().slice(0, MAX_BRANCH_LABEL_CHARS);
+  const before = branches.list.find((item) => item.name === name);
   if (before === undefined || before.label === label) return branches;
-  const list = branches.list.map((one) => (one === before ? { ...one, label } : one));
+  const list = branches.list.map((item) => (item === before ? { ...item, label } : item));
   const forest = { list, current: branches.current };
-  return moved(branches, cursor, forest, { kind: 'rename', name, label });
+  return recordEdit(branches, cursor, forest, { kind: 'rename', name, label });
 }
 
-/** Lets a branch go; it can be undone like everything else. */
-export function drop(branches: Branches, name: string, cursor: Cursor): Branches {
-  const gone = branches.list.find((one) => one.name === name);
-  if (gone === undefined || gone.parent === null) return branches;
-  const list = without(branches.list, gone);
-  const current = branches.current === name ? gone.parent : branches.current;
-  return moved(branches, cursor, { list, current }, { kind: 'drop', branch: gone });
+export function dropBranch(branches: Branches, name: string, cursor: Cursor): Branches {
+  const removed = branches.list.find((item) => item.name === name);
+  if (removed === undefined || removed.parent === null) return branches;
+  const list = removeBranch(branches.list, removed);
+  const current = branches.current === name ? removed.parent : branches.current;
+  return recordEdit(branches, cursor, { list, current }, { kind: 'drop', branch: removed });
 }
 
-interface Move {
+interface UndoResult {
   readonly branches: Branches;
   readonly cursor: Cursor;
 }
 
-/** The state before, and where the cursor stood then; null = nothing to undo. */
-export function undo(branches: Branches, cursor: Cursor): Move | null {
+/** Returns the previous state and its cursor, or null if there is nothing to undo. */
+export function undoBranchEdit(branches: Branches, cursor: Cursor): UndoResult | null {
   const last = branches.past.at(-1);
   if (last === undefined) return null;
   const { list, current } = branches;
-  const again = { forest: { list, current }, cursor, deed: last.deed };
+  const redoEntry = { forest: { list, current }, cursor, edit: last.edit };
   return {
     cursor: last.cursor,
     branches: {
       ...last.forest,
       past: branches.past.slice(0, -1),
-      future: [...branches.future, again],
+      future: [...branches.future, redoEntry],
     },
   };
 }
 
-export function redo(branches: Branches, cursor: Cursor): Move | null {
+export function redoBranchEdit(branches: Branches, cursor: Cursor): UndoResult | null {
   const next = branches.future.at(-1);
   if (next === undefined) return null;
   const { list, current } = branches;
-  const back = { forest: { list, current }, cursor, deed: next.deed };
+  const undoEntry = { forest: { list, current }, cursor, edit: next.edit };
   return {
     cursor: next.cursor,
     branches: {
       ...next.forest,
-      past: [...branches.past, back],
+      past: [...branches.past, undoEntry],
       future: branches.future.slice(0, -1),
     },
   };
 }
 
-/** The run itself, and beside that the newest branch; undefined = there is no other one. */
-export function branchToCompare({ list, current }: Forest): Branch | undefined {
-  return current === original.name ? list.findLast(({ name }) => name !== current) : list[0];
+/**
+ * Returns the original run or, if that is current, the newest other branch. Undefined if there is
+ * none.
+ */
+export function getBranchToCompare({ list, current }: BranchSet): Branch | undefined {
+  return current === ORIGINAL_BRANCH.name ? list.findLast(({ name }) => name !== current) : list[0];
 }

@@ -1,83 +1,91 @@
-import type { Shelf } from './preferences';
+import type { KeyValueStorage } from './preferences';
 
-/** Which lessons somebody has finished, and where the others were left. Kept between visits, if the browser allows. */
+/**
+ * Which lessons the user has finished, and where the others were left. Saved in localStorage if
+ * available.
+ */
 
-export interface Visit {
+export interface LessonVisit {
   readonly lesson: string;
-  /** Index of the step that was reached last. */
+  /** The index of the last step reached. */
   readonly step: number;
-  /** Once finished it stays so, also while it is gone through again. */
+  /** Stays true when the lesson is repeated. */
   readonly isFinished: boolean;
 }
 
-/** One for each lesson that was begun; the latest is the last. */
-export type Done = readonly Visit[];
+/** One entry per lesson that was started, most recent last. */
+export type LessonProgress = readonly LessonVisit[];
 
-export const nothingDone: Done = [];
+export const NO_PROGRESS: LessonProgress = [];
 
-/** The part of the store that is used here, since the store itself is made of slices like this one. */
-interface Holder {
-  setState(change: (state: { readonly done: Done }) => { readonly done: Done }): void;
+/** The subset of the store that is used, which avoids a circular import. */
+interface ProgressStore {
+  setState(
+    change: (state: { readonly done: LessonProgress }) => { readonly done: LessonProgress },
+  ): void;
 }
 
-/** The lesson's last step has been seen. */
-export function markDone(store: Holder, lesson: string): void {
-  visit(store, lesson, ({ step }) => ({ step, isFinished: true }));
+/** Call when the lesson's last step has been seen. */
+export function markLessonFinished(store: ProgressStore, lesson: string): void {
+  updateVisit(store, lesson, ({ step }) => ({ step, isFinished: true }));
 }
 
-/** Somebody has come to this step and may go on from here the next time. */
-export function markStep(store: Holder, lesson: string, step: number): void {
-  visit(store, lesson, ({ isFinished }) => ({ step, isFinished }));
+/** Records the step to resume from. */
+export function markLessonStep(store: ProgressStore, lesson: string, step: number): void {
+  updateVisit(store, lesson, ({ isFinished }) => ({ step, isFinished }));
 }
 
-function visit(
-  store: Holder,
+function updateVisit(
+  store: ProgressStore,
   lesson: string,
-  change: (before: Omit<Visit, 'lesson'>) => Omit<Visit, 'lesson'>,
+  change: (before: Omit<LessonVisit, 'lesson'>) => Omit<LessonVisit, 'lesson'>,
 ): void {
   store.setState(({ done }) => {
-    const before = visitOf(done, lesson) ?? { step: 0, isFinished: false };
+    const before = findVisit(done, lesson) ?? { step: 0, isFinished: false };
     return {
-      done: [...done.filter((each) => each.lesson !== lesson), { lesson, ...change(before) }],
+      done: [...done.filter((entry) => entry.lesson !== lesson), { lesson, ...change(before) }],
     };
   });
 }
 
-export function visitOf(done: Done, lesson: string): Visit | null {
-  return done.find((each) => each.lesson === lesson) ?? null;
+export function findVisit(done: LessonProgress, lesson: string): LessonVisit | null {
+  return done.find((entry) => entry.lesson === lesson) ?? null;
 }
 
-export function isFinished(done: Done, lesson: string): boolean {
-  return visitOf(done, lesson)?.isFinished ?? false;
+export function isLessonFinished(done: LessonProgress, lesson: string): boolean {
+  return findVisit(done, lesson)?.isFinished ?? false;
 }
 
-const key = 'orrery.lessons';
+const STORAGE_KEY = 'orrery.lessons';
 
-export function readDone(shelf: () => Shelf): Done {
+export function readProgress(getStorage: () => KeyValueStorage): LessonProgress {
   try {
-    const raw: unknown = JSON.parse(shelf().getItem(key) ?? '[]');
-    return Array.isArray(raw) ? raw.filter(isVisit) : nothingDone;
+    const raw: unknown = JSON.parse(getStorage().getItem(STORAGE_KEY) ?? '[]');
+    return Array.isArray(raw) ? raw.filter(isVisit) : NO_PROGRESS;
   } catch {
-    return nothingDone;
+    return NO_PROGRESS;
   }
 }
 
-/** Only the latest visit is news: of the other lessons another tab may know more. */
-export function writeDone(shelf: () => Shelf, done: Done): void {
-  const all = new Map<string, Visit>();
-  for (const one of [...done, ...readDone(shelf), ...done.slice(-1)]) {
-    const isFinished = one.isFinished || all.get(one.lesson)?.isFinished === true;
-    all.delete(one.lesson);
-    all.set(one.lesson, { ...one, isFinished });
+/**
+ * Only the latest visit overrides what is stored; another tab may have newer progress for other
+ * lessons.
+ */
+export function writeProgress(getStorage: () => KeyValueStorage, done: LessonProgress): void {
+  const merged = new Map<string, LessonVisit>();
+  for (const entry of [...done, ...readProgress(getStorage), ...done.slice(-1)]) {
+    const isFinished = entry.isFinished || merged.get(entry.lesson)?.isFinished === true;
+    merged.delete(entry.lesson);
+    merged.set(entry.lesson, { ...entry, isFinished });
   }
   try {
-    shelf().setItem(key, JSON.stringify([...all.values()]));
+    getStorage().setItem(STORAGE_KEY, JSON.stringify([...merged.values()]));
   } catch {
-    // Storage is full or forbidden: the marks hold until the page is closed.
+    // If storage is full or denied, progress lasts until the page is closed.
   }
 }
 
-function isVisit(raw: unknown): raw is Visit {
+function isVisit(raw: unknown): raw is LessonVisit {
   if (typeof raw !== 'object' || raw === null) return false;
   const { lesson, step, isFinished } = raw as Record<string, unknown>;
   return typeof lesson === 'string' && Number.isInteger(step) && typeof isFinished === 'boolean';

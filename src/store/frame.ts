@@ -1,40 +1,42 @@
 import type { EventView } from '../components/contract';
 import type { ViewObject } from '../components/viewObject';
-import { type Change, patched } from '../player/patch';
-import type { Failure, Frame, RunView } from '../player/types';
-import { Objects } from './shownObjects';
+import { applyPatch, type Change } from '../player/patch';
+import type { Frame, RunFailure, RunView } from '../player/types';
+import { ViewObjects } from './shownObjects';
 
-/** The instant on screen: the cursor and every object of it, as the newest frame left them. */
+/** The current instant: the cursor and all objects, as of the latest frame. */
 
 export interface Instant {
-  /** How many frames have been shown since playing began; null = a frame that was sought. */
+  /** The number of frames since playback started; null after a seek. */
   readonly played: number | null;
-  /** Virtual microseconds, and the number of events delivered. */
+  /** Simulated time in microseconds, and the number of events delivered. */
   readonly at: number;
   readonly step: number;
   readonly end: { readonly at: number; readonly step: number };
-  readonly objects: Objects;
+  readonly objects: ViewObjects;
   readonly event: EventView | null;
-  readonly failure: Failure | null;
+  readonly failure: RunFailure | null;
 }
 
-export const emptyInstant: Instant = {
+export const EMPTY_INSTANT: Instant = {
   played: null,
   at: 0,
   step: 0,
   end: { at: 0, step: 0 },
-  objects: Objects.of(),
+  objects: ViewObjects.of(),
   event: null,
   failure: null,
 };
 
-/** Objects that did not change keep their identity, so a selector by key sees no change. */
+/** Unchanged objects keep their identity, so selectors by key do not rerender. */
 export function applyFrame(instant: Instant, frame: Frame, isPlayed = false): Instant {
-  const base = frame.complete ? Objects.of() : instant.objects;
+  const base = frame.complete ? ViewObjects.of() : instant.objects;
   const objects =
     frame.changed.length === 0
       ? base
-      : base.withAll(frame.changed.map((change) => [change.key, becomeOf(base, change)] as const));
+      : base.withAll(
+          frame.changed.map((change) => [change.key, applyChange(base, change)] as const),
+        );
   return {
     played: isPlayed ? (instant.played ?? 0) + 1 : null,
     at: frame.at,
@@ -46,13 +48,13 @@ export function applyFrame(instant: Instant, frame: Frame, isPlayed = false): In
   };
 }
 
-function becomeOf(base: Objects, { key, value, patch }: Change): ViewObject | null {
+function applyChange(base: ViewObjects, { key, value, patch }: Change): ViewObject | null {
   if (value !== undefined) return value;
-  // A patch makes an object of the same kind.
-  return patched(base.get(key), patch ?? { v: null }) as ViewObject;
+  // A patch preserves the object's kind.
+  return applyPatch(base.get(key), patch ?? { v: null }) as ViewObject;
 }
 
-/** What became of the run while the same instant is on screen. */
+/** Updates the run's end and failure as more of it is computed. */
 export function applyGrowth(instant: Instant, { end, failure }: RunView): Instant {
   return { ...instant, end, failure };
 }

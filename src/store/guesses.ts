@@ -1,4 +1,4 @@
-/** Predictions: what the viewer thinks before the run shows it. */
+/** The user's guesses for a lesson's questions. */
 import type { QuestionAnswer, ResolvedStep } from '../player/types';
 import type { LessonStep } from '../scenario/types';
 
@@ -8,7 +8,7 @@ export type Guess =
   | { readonly kind: 'order'; readonly order: readonly number[] }
   | { readonly kind: 'number'; readonly value: number };
 
-/** By index of the lesson's step. `answer` is asked of the run only after the guess; null until it is there. */
+/** Keyed by lesson step index. `answer` is queried only after the guess, and is null until then. */
 export type Guesses = Readonly<
   Record<
     number,
@@ -17,15 +17,15 @@ export type Guesses = Readonly<
   >
 >;
 
-/** The same guesses on another branch: what is right there is asked anew. */
-export function unanswered(guesses: Guesses): Guesses {
+/** Keeps the guesses but clears their answers, which may differ on another branch. */
+export function clearAnswers(guesses: Guesses): Guesses {
   return Object.fromEntries(
     Object.entries(guesses).map(([index, guess]) => [index, { ...guess, answer: null }]),
   );
 }
 
-/** Guesses from a storage or from another window, without what is none. */
-export function readGuesses(raw: unknown): Guesses {
+/** Parses guesses from storage or another window, dropping invalid ones. */
+export function parseGuesses(raw: unknown): Guesses {
   const isGuess = (guess?: Record<string, unknown>) =>
     ({
       choice: Number.isInteger(guess?.option),
@@ -33,17 +33,18 @@ export function readGuesses(raw: unknown): Guesses {
       order: Array.isArray(guess?.order) && guess.order.every(Number.isInteger),
       number: Number.isFinite(guess?.value),
     })[typeof guess?.kind === 'string' ? guess.kind : ''] === true;
-  const sound = Object.entries(raw ?? {}).filter(
-    ([, one]) => one?.state === 'skipped' || (one?.state === 'guessed' && isGuess(one.guess)),
+  const valid = Object.entries(raw ?? {}).filter(
+    ([, entry]) =>
+      entry?.state === 'skipped' || (entry?.state === 'guessed' && isGuess(entry.guess)),
   );
-  return unanswered(Object.fromEntries(sound));
+  return clearAnswers(Object.fromEntries(valid));
 }
 
 /**
- * The index of the question that stands in the way: the first one at or after the cursor that has neither
- * been answered nor skipped; null = the way is free.
+ * Returns the index of the first question at or after the cursor that is neither answered nor
+ * skipped, or null.
  */
-export function openQuestion(
+export function findOpenQuestion(
   lesson: readonly LessonStep[],
   steps: readonly ResolvedStep[],
   guesses: Guesses,
@@ -62,15 +63,17 @@ export function openQuestion(
   return nearest;
 }
 
-/** Where the answer to a question shows: its own reveal, else the next step's stop, else the end. */
-export function revealAt(steps: readonly ResolvedStep[], index: number, end: number): number {
-  const own = steps[index]?.reveal ?? null;
-  if (own !== null) return own;
+/**
+ * Returns when a question's answer is revealed: its own reveal time, else the next step's stop,
+ * else the end.
+ */
+export function getRevealTime(steps: readonly ResolvedStep[], index: number, end: number): number {
+  const explicitReveal = steps[index]?.reveal ?? null;
+  if (explicitReveal !== null) return explicitReveal;
   return steps.slice(index + 1).find((step) => step.at !== null)?.at ?? end;
 }
 
-/** Whether a guess is what the run has answered. */
-export function isRight(guess: Guess, answer: QuestionAnswer): boolean {
+export function isCorrectGuess(guess: Guess, answer: QuestionAnswer): boolean {
   if (guess.kind === 'choice') return answer.kind === 'choice' && guess.option === answer.option;
   if (guess.kind === 'entity') return answer.kind === 'entity' && guess.entity === answer.entity;
   if (guess.kind === 'order')

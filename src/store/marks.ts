@@ -1,4 +1,4 @@
-/** What the viewer has put on the timeline: bookmarks, and conditions to pause at. */
+/** The user's bookmarks, breakpoints and event search. */
 import type { BreakHit, BreakSpec } from '../player/types';
 
 export interface Bookmark {
@@ -6,21 +6,21 @@ export interface Bookmark {
   readonly label: string;
 }
 
-export interface Marks {
-  /** Ascending by time. */
+export interface TimelineMarks {
+  /** Sorted by time. */
   readonly bookmarks: readonly Bookmark[];
   readonly breaks: readonly BreakSpec[];
-  /** Where this run meets them, ascending. */
+  /** Where this run hits the breakpoints, sorted by time. */
   readonly hits: readonly BreakHit[];
-  /** What is searched for among the events; '' = nothing. */
+  /** The event search text. */
   readonly search: string;
 }
 
-export const noMarks: Marks = { bookmarks: [], breaks: [], hits: [], search: '' };
+export const NO_MARKS: TimelineMarks = { bookmarks: [], breaks: [], hits: [], search: '' };
 
-/** Puts a bookmark, or takes the one away that is there. */
-export function toggleBookmark(marks: Marks, at: number, label: string): Marks {
-  const others = marks.bookmarks.filter((one) => one.at !== at);
+/** Adds a bookmark, or removes the one at that time. */
+export function toggleBookmark(marks: TimelineMarks, at: number, label: string): TimelineMarks {
+  const others = marks.bookmarks.filter((bookmark) => bookmark.at !== at);
   const bookmarks =
     others.length < marks.bookmarks.length
       ? others
@@ -28,25 +28,26 @@ export function toggleBookmark(marks: Marks, at: number, label: string): Marks {
   return { ...marks, bookmarks };
 }
 
-export function renameBookmark(marks: Marks, at: number, label: string): Marks {
-  const bookmarks = marks.bookmarks.map((one) => (one.at === at ? { at, label } : one));
+export function renameBookmark(marks: TimelineMarks, at: number, label: string): TimelineMarks {
+  const bookmarks = marks.bookmarks.map((bookmark) =>
+    bookmark.at === at ? { at, label } : bookmark,
+  );
   return { ...marks, bookmarks };
 }
 
-export function dropBookmark(marks: Marks, at: number): Marks {
-  return { ...marks, bookmarks: marks.bookmarks.filter((one) => one.at !== at) };
+export function dropBookmark(marks: TimelineMarks, at: number): TimelineMarks {
+  return { ...marks, bookmarks: marks.bookmarks.filter((bookmark) => bookmark.at !== at) };
 }
 
-export function isSameBreak(one: BreakSpec, other: BreakSpec): boolean {
-  return JSON.stringify(one) === JSON.stringify(other);
+export function isSameBreak(a: BreakSpec, b: BreakSpec): boolean {
+  return JSON.stringify(a) === JSON.stringify(b);
 }
 
-/** The first time after `at` at which playing is to pause; null = never. */
-export function nextBreak({ hits }: Marks, at: number): number | null {
+/** Returns the time of the first hit after `at`, or null. */
+export function getNextBreakTime({ hits }: TimelineMarks, at: number): number | null {
   return hits.find((hit) => hit.at > at)?.at ?? null;
 }
 
-/** The condition that is met where the cursor stands; null = none. */
-export function metAt({ hits }: Marks, at: number): BreakHit | null {
+export function findBreakHitAt({ hits }: TimelineMarks, at: number): BreakHit | null {
   return hits.find((hit) => hit.at === at) ?? null;
 }

@@ -1,109 +1,112 @@
-/** Where in the product the viewer is, as the link said. */
+/** The current page and its route, as resolved from the URL. */
 import type { PanelName } from '../scenario/panels';
 
-/** What is on the stage: a shipped scenario, a document that came in the link, or a run that goes on elsewhere. */
-export type StageRoute =
+/** The source of a run: a bundled scenario, a document in the link, or a live run on a server. */
+export type RunRoute =
   | { readonly kind: 'scenario'; readonly id: string }
   | { readonly kind: 'custom'; readonly document: unknown }
   | { readonly kind: 'live'; readonly token: string; readonly document: unknown };
 
-export const PENDING = {
+export const PENDING_PAGE = {
   link: '#/why-pending',
   title: { en: 'Why is my pod Pending?', ko: '내 파드는 왜 Pending일까요?' },
 } as const;
 
-export const BUILDER = {
+export const BUILDER_PAGE = {
   link: '#/build',
   title: { en: 'Build a cluster', ko: '클러스터 만들기' },
 } as const;
 
-/** The builder with a lesson that already plays. */
-export const NEW_LESSON = {
+/** The builder, opened with the lesson template. */
+export const NEW_LESSON_PAGE = {
   link: '#/write-a-lesson',
   title: { en: 'Write a lesson', ko: '레슨 만들기' },
 } as const;
 
 /** A dialog, so it has no link. */
-export const FIND = { title: { en: 'Find a run', ko: '실행 찾기' } } as const;
+export const FIND_DIALOG = { title: { en: 'Find a run', ko: '실행 찾기' } } as const;
 
-export type Place =
-  /** The link has not been read yet. */
+export type AppLocation =
+  /** The URL has not been read yet. */
   | { readonly page: 'opening' }
-  | { readonly page: 'gallery'; readonly notice: Notice | null }
-  | { readonly page: 'pending' | 'build'; readonly notice: Notice | null }
+  | { readonly page: 'gallery'; readonly notice: LinkNoticeData | null }
+  | { readonly page: 'pending' | 'build'; readonly notice: LinkNoticeData | null }
   | {
       readonly page: 'stage';
-      readonly route: StageRoute;
-      /** What the link said about the view, so that links made from here say it too. */
-      readonly explicit: Explicit;
-      /** Panels that the link names; absent = those of the scenario. */
+      readonly route: RunRoute;
+      /** Which view settings the link specified, so that links made from here include them too. */
+      readonly explicit: ExplicitViewParams;
+      /** The panels that the link names. If absent, the scenario's are used. */
       readonly panels?: readonly PanelName[];
-      readonly notice: Notice | null;
-      /** The lesson's step from which one came to look closer, counted from 0; absent = one came another way. */
+      readonly notice: LinkNoticeData | null;
+      /** The 0-based lesson step from which Explore was opened, if any. */
       readonly cameFrom?: number;
     }
   | {
-      /** The same run as a lesson: one sentence, one picture, one thing that moves. */
+      /** The run on the lesson page. */
       readonly page: 'lesson';
-      readonly route: StageRoute;
-      readonly explicit: Explicit;
-      /** Counted from 0; the one behind the last is the lesson's end. */
+      readonly route: RunRoute;
+      readonly explicit: ExplicitViewParams;
+      /** 0-based. One past the last step is the summary. */
       readonly step: number;
-      /** One comes back to it: it is shown as it ended. */
+      /** The user is returning to this step, so its end is shown. */
       readonly isReturn?: true;
-      readonly notice: Notice | null;
+      readonly notice: LinkNoticeData | null;
     };
 
-export interface Explicit {
+export interface ExplicitViewParams {
   readonly lang: boolean;
   readonly theme: boolean;
   readonly rate: boolean;
 }
 
-/** What was wrong with the link that led here. */
-export type Notice =
-  | Mismatch
-  /** What the link names could not be fetched. */
+/** A problem with the link that opened this page. */
+export type LinkNoticeData =
+  | FingerprintMismatch
+  /** The link's scenario could not be fetched. */
   | { readonly kind: 'unfetched' }
-  /** The link asks for what this run does not have; the nearest stands on the stage. */
-  | { readonly kind: 'adjusted'; readonly clamps: readonly Clamp[] }
+  /** The link asks for something that the run does not have; the nearest match is shown. */
+  | { readonly kind: 'adjusted'; readonly clamps: readonly LinkAdjustment[] }
   | { readonly kind: 'missing'; readonly id: string; readonly near: readonly string[] }
   | {
       readonly kind: 'broken';
-      readonly problems: readonly NoticedProblem[];
+      readonly problems: readonly LinkNoticeProblem[];
       readonly raw: string;
-      readonly clamps?: readonly Clamp[];
+      readonly clamps?: readonly LinkAdjustment[];
     };
 
-export interface Clamp {
-  /** The part of the link: a time, a step, a focus, a branch, a branch beside. */
+export interface LinkAdjustment {
+  /** The link parameter: time, step, focus, branch, or compared branch. */
   readonly part: 't' | 'step' | 'f' | 'b' | 'd';
-  readonly asked: string;
-  /** '' = nothing in its place. */
-  readonly instead: string;
+  readonly requested: string;
+  /** Empty if nothing replaced it. */
+  readonly used: string;
 }
 
-/** A link's proof does not fit: the replay here is not the run that the link was made from. */
-export interface Mismatch {
+/** The local replay does not match the link's fingerprint. */
+export interface FingerprintMismatch {
   readonly kind: 'mismatch';
-  /** Engine that made the link; '' = it does not say. */
+  /** The engine version that made the link; '' if unknown. */
   readonly engine: string;
-  readonly own: string;
-  /** Moment of the link, virtual microseconds. */
+  readonly localEngine: string;
+  /** The link's moment, in simulated microseconds. */
   readonly at: number;
-  /** Fingerprint in the link, and the one of the replay. */
-  readonly said: string;
-  readonly found: string;
-  /** The link holds the way to its moment. */
-  readonly hasWay: boolean;
-  /** Virtual times between which the replay leaves the recorded way; null = it follows it to its end. */
-  readonly departs: { readonly from: number; readonly to: number } | null;
+  /** The link's fingerprint, and the replay's. */
+  readonly expected: string;
+  readonly actual: string;
+  /** Whether the link has checkpoints on the way to its moment. */
+  readonly hasCheckpoints: boolean;
+  /**
+   * The simulated times between which the replay diverges from the checkpoints; null if it matches
+   * all of them.
+   */
+  readonly divergence: { readonly from: number; readonly to: number } | null;
 }
 
-export interface NoticedProblem {
+export interface LinkNoticeProblem {
   readonly kind: 'truncated' | 'tampered' | 'oversized' | 'newer' | 'invalid';
-  /** The part of the link. */
+  /** The link parameter. */
   readonly part: string;
-  /** The reader's own words, in English. */
+  /** The parser's message, in English. */
   readonly detail: string;
 }

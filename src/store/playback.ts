@@ -1,19 +1,19 @@
-/** How the run is being looked at: a small state machine, kept as a pure reducer. */
+/** The playback state machine, as a pure reducer. */
 
 export type Playback =
   | { readonly state: 'loading' }
   | { readonly state: 'paused' }
-  /** `until` = virtual time at which playing stops by itself: the stop of a lesson step, else null. */
+  /** `until` is the simulated time at which playback stops (a lesson step's stop), or null. */
   | { readonly state: 'playing'; readonly until: number | null; readonly factor: number }
   /**
-   * A seek is under way; `resume` = what to return to. `ahead` = virtual time up to which the run has to be computed
-   * before there is something to show.
+   * A seek is in progress. `resume` is the state to return to; `ahead` is the time up to which the
+   * run must first be computed.
    */
-  | { readonly state: 'seeking'; readonly resume: Resume; readonly ahead?: number }
+  | { readonly state: 'seeking'; readonly resume: ResumeState; readonly ahead?: number }
   | { readonly state: 'atEnd' }
   | { readonly state: 'broken'; readonly message: string; readonly cause: string };
 
-type Resume =
+type ResumeState =
   | { readonly state: 'paused' }
   | { readonly state: 'playing'; readonly until: number | null; readonly factor: number };
 
@@ -23,66 +23,67 @@ export type PlaybackEvent =
   | { readonly type: 'PLAY'; readonly until: number | null }
   | { readonly type: 'PAUSE' }
   | { readonly type: 'SEEK'; readonly ahead?: number | null }
-  /** Whoever sought does not want to wait any longer. */
+  /** The user canceled a seek that was waiting. */
   | { readonly type: 'CANCEL' }
-  /** The frame of a seek has arrived. */
+  /** The seek's frame has arrived. */
   | { readonly type: 'ARRIVED'; readonly atEnd: boolean }
   | { readonly type: 'REACHED_END' }
-  /** The machine manages this share of the rate that was asked for, 1 = all of it. */
+  /** The fraction of the requested speed that was achieved. */
   | { readonly type: 'MEASURED'; readonly factor: number }
   | { readonly type: 'BROKE'; readonly message: string; readonly cause: string };
 
-export const loading: Playback = { state: 'loading' };
-const paused: Playback & Resume = { state: 'paused' };
+export const LOADING_PLAYBACK: Playback = { state: 'loading' };
+const PAUSED: Playback & ResumeState = { state: 'paused' };
 
-export function nextPlayback(now: Playback, event: PlaybackEvent): Playback {
+export function reducePlayback(current: Playback, event: PlaybackEvent): Playback {
   if (event.type === 'BROKE') {
     return { state: 'broken', message: event.message, cause: event.cause };
   }
-  if (event.type === 'LOAD') return loading;
-  // A broken run stays broken and a loading one is not disturbed: only a load leads out.
-  if (now.state === 'broken') return now;
-  if (now.state === 'loading') return event.type === 'LOADED' ? paused : now;
+  if (event.type === 'LOAD') return LOADING_PLAYBACK;
+  // Only LOAD leaves the broken state, and only LOADED leaves the loading state.
+  if (current.state === 'broken') return current;
+  if (current.state === 'loading') return event.type === 'LOADED' ? PAUSED : current;
   switch (event.type) {
     case 'LOADED':
-      return now;
+      return current;
     case 'PLAY': {
       const playing = { state: 'playing', until: event.until, factor: 1 } as const;
-      // Nothing moves before the moment sought is computed, and the page goes on saying so.
-      const waits = now.state === 'seeking' && now.ahead !== undefined && event.until === null;
-      return waits ? { ...now, resume: playing } : playing;
+      // Keep waiting for the seek target to be computed, and play afterward.
+      const isWaiting =
+        current.state === 'seeking' && current.ahead !== undefined && event.until === null;
+      return isWaiting ? { ...current, resume: playing } : playing;
     }
     case 'PAUSE':
-      return now.state === 'atEnd' ? now : paused;
+      return current.state === 'atEnd' ? current : PAUSED;
     case 'SEEK':
       return {
         state: 'seeking',
-        resume: resumeOf(now),
+        resume: getResumeState(current),
         ...(event.ahead != null && { ahead: event.ahead }),
       };
     case 'CANCEL':
-      return now.state === 'seeking' ? now.resume : now;
+      return current.state === 'seeking' ? current.resume : current;
     case 'ARRIVED':
-      return arrived(now, event.atEnd);
+      return finishSeek(current, event.atEnd);
     case 'REACHED_END':
       return { state: 'atEnd' };
     case 'MEASURED':
-      return now.state === 'playing' && now.factor !== event.factor
-        ? { ...now, factor: event.factor }
-        : now;
+      return current.state === 'playing' && current.factor !== event.factor
+        ? { ...current, factor: event.factor }
+        : current;
   }
 }
 
-function arrived(now: Playback, atEnd: boolean): Playback {
-  if (now.state !== 'seeking') return now;
-  return atEnd ? { state: 'atEnd' } : now.resume;
+function finishSeek(current: Playback, atEnd: boolean): Playback {
+  if (current.state !== 'seeking') return current;
+  return atEnd ? { state: 'atEnd' } : current.resume;
 }
 
-/** Seeking out of playing returns to playing; a lesson stop that lay ahead no longer holds. */
-function resumeOf(now: Playback): Resume {
-  if (now.state === 'playing') return { ...now, until: null };
-  if (now.state === 'seeking') return now.resume;
-  return paused;
+/** A seek during playback resumes playing, but without the pending lesson stop. */
+function getResumeState(current: Playback): ResumeState {
+  if (current.state === 'playing') return { ...current, until: null };
+  if (current.state === 'seeking') return current.resume;
+  return PAUSED;
 }
 
 export function isPlaying(playback: Playback): boolean {

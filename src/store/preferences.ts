@@ -1,4 +1,4 @@
-/** The few things remembered between visits. A browser that forbids storage loses only these. */
+/** Settings that persist between visits. The app works without them if storage is denied. */
 
 import type { Lang } from '../i18n/text';
 import type { Theme, View } from './view';
@@ -9,18 +9,18 @@ export interface Preferences {
   readonly theme: Theme | null;
   readonly reducedMotion: boolean | null;
   readonly hintSeen: boolean;
-  /** Keys that print something do something. */
+  /** Whether single-key shortcuts are enabled. */
   readonly letterKeys: boolean;
 }
 
-/** The part of `Storage` that is used, so that tests need no browser. */
-export interface Shelf {
+/** The subset of `Storage` that is used, so that tests need no browser. */
+export interface KeyValueStorage {
   getItem(key: string): string | null;
   setItem(key: string, value: string): void;
 }
 
-const key = 'orrery.preferences';
-const none: Preferences = {
+const STORAGE_KEY = 'orrery.preferences';
+const DEFAULT_PREFERENCES: Preferences = {
   lang: null,
   bothLanguages: false,
   theme: null,
@@ -29,30 +29,36 @@ const none: Preferences = {
   letterKeys: true,
 };
 
-export function readPreferences(shelf: () => Shelf): Preferences {
+export function readPreferences(getStorage: () => KeyValueStorage): Preferences {
   try {
-    return parse(JSON.parse(shelf().getItem(key) ?? '{}'));
+    return parsePreferences(JSON.parse(getStorage().getItem(STORAGE_KEY) ?? '{}'));
   } catch {
-    return none;
+    return DEFAULT_PREFERENCES;
   }
 }
 
-export function writePreferences(shelf: () => Shelf, changes: Partial<Preferences>): void {
+export function writePreferences(
+  getStorage: () => KeyValueStorage,
+  changes: Partial<Preferences>,
+): void {
   try {
-    shelf().setItem(key, JSON.stringify({ ...readPreferences(shelf), ...changes }));
+    getStorage().setItem(
+      STORAGE_KEY,
+      JSON.stringify({ ...readPreferences(getStorage), ...changes }),
+    );
   } catch {
-    // Storage is full or forbidden: the choice holds until the page is closed.
+    // If storage is full or denied, the setting lasts until the page is closed.
   }
 }
 
-/** What changed between two views and is worth remembering; null = nothing. */
-export function preferenceChanges(before: View, after: View): Partial<Preferences> | null {
-  // The look of a presentation is not the viewer's choice.
-  const isChosen = before.presenting === null && after.presenting === null;
+/** Returns the changes between two views that should be saved, or null. */
+export function getPreferenceChanges(before: View, after: View): Partial<Preferences> | null {
+  // Presentation mode sets the theme temporarily; that is not a preference.
+  const isUserTheme = before.presenting === null && after.presenting === null;
   const changes: Partial<Preferences> = {
     ...(before.lang !== after.lang && { lang: after.lang }),
     ...(before.bothLanguages !== after.bothLanguages && { bothLanguages: after.bothLanguages }),
-    ...(isChosen && before.theme !== after.theme && { theme: after.theme }),
+    ...(isUserTheme && before.theme !== after.theme && { theme: after.theme }),
     ...(before.reducedMotion !== after.reducedMotion && { reducedMotion: after.reducedMotion }),
     ...(before.letterKeys !== after.letterKeys && { letterKeys: after.letterKeys }),
     ...(before.hint && !after.hint && { hintSeen: true }),
@@ -60,8 +66,8 @@ export function preferenceChanges(before: View, after: View): Partial<Preference
   return Object.keys(changes).length === 0 ? null : changes;
 }
 
-function parse(raw: unknown): Preferences {
-  if (typeof raw !== 'object' || raw === null) return none;
+function parsePreferences(raw: unknown): Preferences {
+  if (typeof raw !== 'object' || raw === null) return DEFAULT_PREFERENCES;
   const { lang, bothLanguages, theme, reducedMotion, hintSeen, letterKeys } = raw as Record<
     string,
     unknown

@@ -1,20 +1,20 @@
-/** What the viewer has picked. One pick at a time; every panel shows the same one. */
+/** The user's selection. There is one at a time, shared by all panels. */
 export type Selection =
   | { readonly kind: 'entity'; readonly id: string }
-  /** One cell of a member's log. */
+  /** One entry in a member's log. */
   | { readonly kind: 'entry'; readonly entity: string; readonly index: number }
   | { readonly kind: 'event'; readonly id: number }
   | null;
 
-export function isSameSelection(one: Selection, other: Selection): boolean {
-  if (one === null || other === null) return one === other;
-  if (one.kind === 'entity') return other.kind === 'entity' && one.id === other.id;
-  if (one.kind === 'event') return other.kind === 'event' && one.id === other.id;
-  return other.kind === 'entry' && one.entity === other.entity && one.index === other.index;
+export function isSameSelection(a: Selection, b: Selection): boolean {
+  if (a === null || b === null) return a === b;
+  if (a.kind === 'entity') return b.kind === 'entity' && a.id === b.id;
+  if (a.kind === 'event') return b.kind === 'event' && a.id === b.id;
+  return b.kind === 'entry' && a.entity === b.entity && a.index === b.index;
 }
 
-/** A selection as one word, for panels and links: `etcd/e1`, `etcd/e1/105`, `event/118`. */
-export function nameOfSelection(selection: Selection): string | null {
+/** Formats a selection for panels and links: `etcd/e1`, `etcd/e1/105`, `event/118`. */
+export function formatSelection(selection: Selection): string | null {
   switch (selection?.kind) {
     case 'entity':
       return selection.id;
@@ -27,7 +27,7 @@ export function nameOfSelection(selection: Selection): string | null {
   }
 }
 
-export function selectionOfName(name: string | null): Selection {
+export function parseSelection(name: string | null): Selection {
   if (name === null || name === '') return null;
   const event = /^event\/(\d+)$/.exec(name);
   if (event !== null) return { kind: 'event', id: Number(event[1]) };

@@ -1,15 +1,15 @@
 import type { ViewObject } from '../components/viewObject';
 
 /**
- * The objects on screen by their keys, in the order of the keys. A copy for each frame: there are tens of
- * them, rarely hundreds, and the page then needs no tree to keep them in.
+ * An immutable map of the visible objects, sorted by key. It is copied for each frame: there are
+ * tens of objects, rarely hundreds, so the page needs no persistent tree.
  */
 
-export class Objects implements Iterable<readonly [string, ViewObject]> {
+export class ViewObjects implements Iterable<readonly [string, ViewObject]> {
   private constructor(private readonly map: ReadonlyMap<string, ViewObject>) {}
 
-  static of(entries: Iterable<readonly [string, ViewObject]> = []): Objects {
-    return new Objects(sorted([...entries]));
+  static of(entries: Iterable<readonly [string, ViewObject]> = []): ViewObjects {
+    return new ViewObjects(toSortedMap([...entries]));
   }
 
   get size(): number {
@@ -20,8 +20,8 @@ export class Objects implements Iterable<readonly [string, ViewObject]> {
     return this.map.get(key);
   }
 
-  /** Several changes at once; null removes. */
-  withAll(changes: Iterable<readonly [string, ViewObject | null]>): Objects {
+  /** Applies several changes at once; null removes a key. */
+  withAll(changes: Iterable<readonly [string, ViewObject | null]>): ViewObjects {
     const next = new Map(this.map);
     let hasNew = false;
     for (const [key, value] of changes) {
@@ -31,7 +31,7 @@ export class Objects implements Iterable<readonly [string, ViewObject]> {
         next.set(key, value);
       }
     }
-    return new Objects(hasNew ? sorted([...next]) : next);
+    return new ViewObjects(hasNew ? toSortedMap([...next]) : next);
   }
 
   keys(): IterableIterator<string> {
@@ -51,6 +51,6 @@ export class Objects implements Iterable<readonly [string, ViewObject]> {
   }
 }
 
-function sorted(entries: (readonly [string, ViewObject])[]): Map<string, ViewObject> {
+function toSortedMap(entries: (readonly [string, ViewObject])[]): Map<string, ViewObject> {
   return new Map(entries.sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)));
 }

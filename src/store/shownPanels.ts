@@ -1,44 +1,59 @@
 import type { Panel } from '../scenario/panel';
-import { PANELS, type PanelName, panelOf } from '../scenario/panels';
+import { findPanel, PANELS, type PanelName } from '../scenario/panels';
 import type { State } from './store';
 
-/** Which panels are shown: what the viewer opened or closed, else the link, else the scenario. */
+/**
+ * Selectors for which panels are shown: the user's choice, else the link's, else the scenario's.
+ */
 
-const NONE: readonly PanelName[] = [];
+const NO_PANELS: readonly PanelName[] = [];
 
-/** What the link or else the scenario names. */
-export function namedPanels({ place, run }: Pick<State, 'place' | 'run'>): readonly PanelName[] {
+/** The panels that the link lists, or else the scenario. */
+export function getListedPanels({
+  place,
+  run,
+}: Pick<State, 'place' | 'run'>): readonly PanelName[] {
   const linked = place.page === 'stage' ? place.panels : undefined;
-  return linked ?? run?.input.scenario.panels ?? NONE;
+  return linked ?? run?.input.scenario.panels ?? NO_PANELS;
 }
 
-/** The named ones, with the network as the viewer has it. */
-export function shownPanels(state: Pick<State, 'place' | 'run' | 'view'>): readonly PanelName[] {
-  const named = namedPanels(state);
+/** The listed panels, with the network panel opened or closed as the user chose. */
+export function getOpenPanelNames(
+  state: Pick<State, 'place' | 'run' | 'view'>,
+): readonly PanelName[] {
+  const listed = getListedPanels(state);
   const { networkOpen } = state.view;
-  if (networkOpen === null || networkOpen === named.includes('network')) return named;
-  return networkOpen ? [...named, 'network'] : named.filter((name) => name !== 'network');
+  if (networkOpen === null || networkOpen === listed.includes('network')) return listed;
+  return networkOpen ? [...listed, 'network'] : listed.filter((name) => name !== 'network');
 }
 
-/** Whether two panels have the same place, in which they take turns. */
-export function sharePlace(one: string, other: string): boolean {
-  return (panelOf(one)?.insteadOf ?? one) === (panelOf(other)?.insteadOf ?? other);
+/** Whether two panels are alternatives for the same slot. */
+export function shareSlot(a: string, b: string): boolean {
+  return (findPanel(a)?.alternatesWith ?? a) === (findPanel(b)?.alternatesWith ?? b);
 }
 
-export type Staged = Pick<State, 'place' | 'run' | 'view'>;
+export type PanelState = Pick<State, 'place' | 'run' | 'view'>;
 
-/** The shown ones that this cluster has something for; whoever cuts sees the network. */
-export function stagedPanels(state: Staged, panels: readonly Panel[] = PANELS): readonly Panel[] {
+/**
+ * The open panels that this cluster supports, plus the network panel while a partition is being
+ * drawn.
+ */
+export function getVisiblePanels(
+  state: PanelState,
+  panels: readonly Panel[] = PANELS,
+): readonly Panel[] {
   const { run, view } = state;
   if (run === null) return [];
   const { cluster } = run.input.scenario;
-  const shown = shownPanels(state)
-    .flatMap((name) => panelOf(name, panels) ?? [])
-    .filter((panel) => panel.offered(cluster));
-  // A link may name what only another kind of cluster has.
-  const found =
-    shown.length > 0 ? shown : panels.filter((panel) => panel.offered(cluster)).slice(0, 1);
-  const isAsked = ({ name }: Panel) => name === 'network' && view.cutting !== null;
-  const kept = view.maximized ? found.slice(0, 1) : found;
-  return [...kept, ...panels.filter((panel) => isAsked(panel) && !kept.includes(panel))];
+  const supported = getOpenPanelNames(state)
+    .flatMap((name) => findPanel(name, panels) ?? [])
+    .filter((panel) => panel.isAvailable(cluster));
+  // A link may list only panels for another kind of cluster.
+  const available =
+    supported.length > 0
+      ? supported
+      : panels.filter((panel) => panel.isAvailable(cluster)).slice(0, 1);
+  const isForced = ({ name }: Panel) => name === 'network' && view.cutting !== null;
+  const visible = view.maximized ? available.slice(0, 1) : available;
+  return [...visible, ...panels.filter((panel) => isForced(panel) && !visible.includes(panel))];
 }

@@ -2,32 +2,41 @@ import type { TimelineView } from '../components/contract';
 import type { Queries, RunView } from '../player/types';
 import type { RunInput } from '../scenario/types';
 
-/** The run on the stage: what determines it, and what was asked about it once after loading. */
+/** The loaded run: its input, and the results that are queried once after loading. */
 
-export type LessonAnswer = Queries['lesson']['answer'];
+export type ResolvedLesson = Queries['lesson']['answer'];
 
-/** It is replaced whenever more of it has been computed; `input` stays the same for as long as it is the same run. */
-export interface Run {
+/**
+ * Replaced whenever more has been computed. `input` keeps its identity as long as it is the same
+ * run.
+ */
+export interface LoadedRun {
   readonly input: RunInput;
   readonly timeline: TimelineView;
-  readonly lesson: LessonAnswer;
-  /** Everything up to this virtual time has been computed; the end, when all has. */
+  readonly lesson: ResolvedLesson;
+  /** The simulated time up to which the run has been computed. */
   readonly computedUntil: number;
-  /** The run and its other branches have been computed to their ends. */
+  /** Whether the run and its other branches are fully computed. */
   readonly isComplete: boolean;
-  /** What it has not taken of its document; absent = it has taken everything. */
+  /** The parts of the document that the cluster rejected, if any. */
   readonly refused?: RunView['refused'];
 }
 
-export const noTimeline: TimelineView = { start: 0, end: 0, events: [], bands: [], cuts: [] };
+export const EMPTY_TIMELINE: TimelineView = {
+  start: 0,
+  endTerm: 0,
+  events: [],
+  bands: [],
+  cuts: [],
+};
 
-const visibleTimesOf = new WeakMap<TimelineView, readonly number[]>();
+const visibleTimesCache = new WeakMap<TimelineView, readonly number[]>();
 
-/** Ascending times of the events a viewer can see; what lies between two of them is idle time. */
-export function visibleTimes(timeline: TimelineView): readonly number[] {
-  const known = visibleTimesOf.get(timeline);
-  if (known !== undefined) return known;
+/** Returns the times of visible events, ascending. The gaps between them are idle time. */
+export function getVisibleTimes(timeline: TimelineView): readonly number[] {
+  const cached = visibleTimesCache.get(timeline);
+  if (cached !== undefined) return cached;
   const times = timeline.events.filter((event) => event.visible).map((event) => event.at);
-  visibleTimesOf.set(timeline, times);
+  visibleTimesCache.set(timeline, times);
   return times;
 }

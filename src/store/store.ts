@@ -1,83 +1,92 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { ChainView, TimelineView } from '../components/contract';
+import type { CausalChainView, TimelineView } from '../components/contract';
 import type { Frame } from '../player/types';
 import type { UserAction } from '../scenario/types';
-import type { Beside } from './beside';
-import { type Branches, currentBranch, noBranches } from './branches';
-import { type Done, nothingDone } from './done';
-import { applyFrame, emptyInstant, type Instant } from './frame';
-import { type Guesses, openQuestion } from './guesses';
-import { type Marks, noMarks } from './marks';
-import type { Place } from './place';
-import { loading, nextPlayback, type Playback, type PlaybackEvent } from './playback';
+import type { ComparedBranch } from './beside';
+import { type Branches, getCurrentBranch, INITIAL_BRANCHES } from './branches';
+import { type LessonProgress, NO_PROGRESS } from './done';
+import { applyFrame, EMPTY_INSTANT, type Instant } from './frame';
+import { findOpenQuestion, type Guesses } from './guesses';
+import { NO_MARKS, type TimelineMarks } from './marks';
+import type { AppLocation } from './place';
+import { LOADING_PLAYBACK, type Playback, type PlaybackEvent, reducePlayback } from './playback';
 import type { Selection } from './selection';
-import type { Run } from './shownRun';
-import { defaultView, type View } from './view';
+import type { LoadedRun } from './shownRun';
+import { DEFAULT_VIEW, type View } from './view';
 
-/** The one store of the page. It holds what cannot be computed; see README.md for who writes what. */
+/** The page's single store. It holds only what cannot be derived. */
 
 export interface State {
-  readonly place: Place;
-  /** null = nothing on the stage. */
-  readonly run: Run | null;
+  readonly place: AppLocation;
+  /** Null if no run is open. */
+  readonly run: LoadedRun | null;
   readonly instant: Instant;
   readonly playback: Playback;
   readonly selection: Selection;
-  /** Id of the workload that is drawn, on both sides. It outlasts the selection that led to it; '' = none yet. */
+  /**
+   * The id of the workload that is drawn, on both sides of a comparison. It outlasts the selection
+   * that set it; '' if none.
+   */
   readonly workload: string;
   readonly branches: Branches;
-  /** Timelines of the other branches, by name. */
+  /** The other branches' timelines, by name. */
   readonly ghosts: Readonly<Record<string, TimelineView>>;
-  /** The branch beside the one on the stage; null = only one is shown. */
-  readonly beside: Beside | null;
+  /** The branch being compared with the current one, or null. */
+  readonly beside: ComparedBranch | null;
   readonly guesses: Guesses;
-  /** Causes and effects of what is selected; null when it has none. */
-  readonly chain: ChainView | null;
-  readonly marks: Marks;
-  /** Virtual time at which the player was replaced because it did not answer; null = all is well, or read. */
+  /** The selection's causes and effects, or null. */
+  readonly chain: CausalChainView | null;
+  readonly marks: TimelineMarks;
+  /**
+   * The simulated time at which an unresponsive player was replaced. Null if that has not happened
+   * or the notice was dismissed.
+   */
   readonly restartedAt: number | null;
-  /** Lessons that were begun or finished, in this visit and before. */
-  readonly done: Done;
+  /** Lesson progress, including earlier visits. */
+  readonly done: LessonProgress;
   readonly view: View;
 }
 export type Store = StoreApi<State>;
 
-/** Nothing on the stage. */
-export const emptyStage: Omit<State, 'place' | 'view' | 'done'> = {
+/** The state when no run is open. */
+export const EMPTY_RUN_STATE: Omit<State, 'place' | 'view' | 'done'> = {
   run: null,
-  instant: emptyInstant,
-  playback: loading,
+  instant: EMPTY_INSTANT,
+  playback: LOADING_PLAYBACK,
   selection: null,
   workload: '',
-  branches: noBranches,
+  branches: INITIAL_BRANCHES,
   ghosts: {},
   beside: null,
   guesses: {},
   chain: null,
-  marks: noMarks,
+  marks: NO_MARKS,
   restartedAt: null,
 };
 
-export function createOrreryStore(view: Partial<View> = {}, done: Done = nothingDone): Store {
+export function createOrreryStore(
+  view: Partial<View> = {},
+  done: LessonProgress = NO_PROGRESS,
+): Store {
   return createStore<State>()(() => ({
-    ...emptyStage,
+    ...EMPTY_RUN_STATE,
     place: { page: 'opening' },
     done,
-    view: { ...defaultView, ...view },
+    view: { ...DEFAULT_VIEW, ...view },
   }));
 }
 
-/** One frame, one `setState`: the instant and what it means for playing arrive together. */
+/** Updates the instant and the playback state in a single `setState`. */
 export function showFrame(store: Store, frame: Frame, event: PlaybackEvent | null): void {
   store.setState((state) => ({
     instant: applyFrame(state.instant, frame, state.playback.state === 'playing'),
-    ...(event !== null && { playback: nextPlayback(state.playback, event) }),
+    ...(event !== null && { playback: reducePlayback(state.playback, event) }),
   }));
 }
 
-export function tellPlayback(store: Store, event: PlaybackEvent): void {
+export function dispatchPlayback(store: Store, event: PlaybackEvent): void {
   const { playback } = store.getState();
-  const next = nextPlayback(playback, event);
+  const next = reducePlayback(playback, event);
   if (next !== playback) store.setState({ playback: next });
 }
 
@@ -89,31 +98,40 @@ export function select(store: Store, selection: Selection): void {
   store.setState({ selection });
 }
 
-/** What the viewer has done in the branch on the stage: a scenario's own branches are part of its lesson. */
-export function ownDeeds({
+/**
+ * Returns the user's own actions in the current branch. A scenario's predefined branches do not
+ * count.
+ */
+export function getUserActions({
   run,
   branches,
 }: Pick<State, 'run' | 'branches'>): readonly UserAction[] {
-  const { parent, actions } = currentBranch(branches);
+  const { parent, actions } = getCurrentBranch(branches);
   if (run === null || parent === null) return [];
-  const given = run.input.scenario.branches.flatMap((branch) => branch.actions);
-  // Those that came in a link are copies.
+  const scenarioActions = run.input.scenario.branches.flatMap((branch) => branch.actions);
+  // Compare by value, because actions from a link are copies.
   return actions.filter(
     ({ at, action }) =>
-      !given.some((one) => one.at === at && JSON.stringify(one.action) === JSON.stringify(action)),
+      !scenarioActions.some(
+        (scripted) =>
+          scripted.at === at && JSON.stringify(scripted.action) === JSON.stringify(action),
+      ),
   );
 }
 
-/** Sentences and questions were written for the scenario's runs: of any other they may be false. */
-export function isTold(state: State): boolean {
-  return !state.view.free && ownDeeds(state).length === 0;
+/**
+ * Whether narration and questions apply. They were written for the scenario's own runs and may be
+ * false for others.
+ */
+export function isGuided(state: State): boolean {
+  return !state.view.free && getUserActions(state).length === 0;
 }
 
-/** How far the run may be looked at: up to the open question; null = to its end. */
-export function horizonOf(state: State): number | null {
+/** Returns the time of the open question, beyond which the run is hidden, or null. */
+export function getQuestionHorizon(state: State): number | null {
   const { run, guesses, instant } = state;
-  if (run === null || !isTold(state)) return null;
+  if (run === null || !isGuided(state)) return null;
   const { lesson } = run.input.scenario;
-  const index = openQuestion(lesson, run.lesson.steps, guesses, instant.at);
+  const index = findOpenQuestion(lesson, run.lesson.steps, guesses, instant.at);
   return index === null ? null : (run.lesson.steps[index]?.at ?? null);
 }

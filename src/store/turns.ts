@@ -1,26 +1,30 @@
 /**
- * While a run plays with very many messages on their way, it is drawn in every second frame of the screen: one
- * computes and draws, the next one lays out and paints. Logs, inspector and what else stands around take turns
- * then. The ring's messages, which move, are drawn each time, its members whenever the logs are not. As soon as
- * the run stands, everything is up to date.
+ * Throttles rendering while a run plays with very many messages in flight. The run is then drawn
+ * every second display frame: one frame computes and draws, the next lays out and paints. The logs,
+ * the inspector and the rest of the page take turns. The ring's moving messages are drawn every
+ * time, and its members whenever the logs are not. When playback stops, everything is up to date.
  */
 import { isPlaying } from './playback';
 import type { State } from './store';
 
-export type Turn = 'log' | 'page' | 'inspector';
+export type RenderSlot = 'log' | 'page' | 'inspector';
 
-const ORDER: readonly Turn[] = ['log', 'page', 'inspector'];
-/** More objects than this, messages most of them: nobody can follow a single one of so many. */
-const MANY = 140;
+const SLOT_ORDER: readonly RenderSlot[] = ['log', 'page', 'inspector'];
+/** With more objects than this, mostly messages, single ones cannot be followed anyway. */
+const CROWDED_OBJECT_COUNT = 140;
 
-type Shown = Pick<State, 'instant' | 'playback'>;
+type ThrottleState = Pick<State, 'instant' | 'playback'>;
 
-/** Whether so much is on its way that it is drawn in every second frame. */
-export function isCrowded({ instant, playback }: Shown): boolean {
-  return instant.played !== null && instant.objects.size > MANY && isPlaying(playback);
+/** Whether the run is drawn only every second frame. */
+export function isCrowded({ instant, playback }: ThrottleState): boolean {
+  return (
+    instant.played !== null && instant.objects.size > CROWDED_OBJECT_COUNT && isPlaying(playback)
+  );
 }
 
-/** Whose turn this frame is; null = everybody's. */
-export function turnOf(shown: Shown): Turn | null {
-  return isCrowded(shown) ? (ORDER[(shown.instant.played ?? 0) % ORDER.length] ?? null) : null;
+/** Returns which part may render in this frame; null means all. */
+export function getRenderSlot(state: ThrottleState): RenderSlot | null {
+  return isCrowded(state)
+    ? (SLOT_ORDER[(state.instant.played ?? 0) % SLOT_ORDER.length] ?? null)
+    : null;
 }

@@ -1,95 +1,112 @@
-/** How the viewer wants to see it. Outlives a scenario; only rate, table view and choices within panels start anew. */
+/**
+ * The user's view settings and UI state. They outlive a scenario, except for the speed, the table
+ * view and choices within panels.
+ */
 
 import type { Lang } from '../i18n/text';
-import type { Rate } from '../player/pace';
+import type { PlaybackRate } from '../player/pace';
 
 export type Theme = 'light' | 'dark' | 'projector';
 
 export interface View {
   readonly lang: Lang;
-  /** What a scenario says stands there in the other language as well. */
+  /** Also show a scenario's texts in the other language. */
   readonly bothLanguages: boolean;
   readonly theme: Theme;
-  readonly rate: Rate;
-  /** Long stretches without events pass quickly. */
+  readonly rate: PlaybackRate;
+  /** Skip quickly through long periods without events. */
   readonly compress: boolean;
   readonly reducedMotion: boolean;
   readonly tableView: boolean;
-  /** The view in front, of a panel that has several; one that it does not have stands for its first. */
+  /** The active tab of a panel that has several. An unknown value selects the first. */
   readonly tab: string;
-  /** The request in the pipeline ('' = the newest), and the option under which it is shown a second time. */
+  /**
+   * The request shown in the pipeline ('' for the newest), and the API server option under which it
+   * is replayed.
+   */
   readonly request: string;
   readonly option: string;
-  /** What was asked for on an API server's card: a flag's name, or `tokens`; '' = nothing. */
+  /** The field to reveal on an API server's card: a flag's name or `tokens`; '' for none. */
   readonly setting: string;
-  /** null = what the width of the window suggests: a column when it fits, else closed. */
+  /** Null means automatic: open as a column if it fits, otherwise closed. */
   readonly inspectorOpen: boolean | null;
   readonly keysOpen: boolean;
   readonly paletteOpen: boolean;
-  /** A kind of file = it opens where that can be taken along. */
+  /** A file type opens the dialog at the export of that type. */
   readonly shareOpen: boolean | 'svg' | 'csv' | 'jsonl' | 'print' | 'film';
-  /** The dialog with the classroom file is open. */
+  /** Whether the offline and classroom file dialog is open. */
   readonly offlineOpen: boolean;
-  /** The dialog that searches for a run is open; `lesson` = with the question of the lesson's closing. */
+  /** Whether the Find dialog is open. `lesson` opens it with the goal from the lesson's summary. */
   readonly findOpen: boolean | 'lesson';
-  /** Id of the scenario from which a search was begun last. */
+  /** The id of the scenario in which the last search was started. */
   readonly searchedIn: string;
-  /** One is stored in this browser, and the viewer has not put it off. */
+  /** A new version is cached in this browser, and the user has not postponed it. */
   readonly hasNewVersion: boolean;
-  /** The dialog that opens files is open, with what arrived; null = it is closed. */
-  readonly incoming: Incoming | null;
-  /** The dialog for manifests is open, and what for. */
-  readonly manifests: ManifestsWish | null;
-  /** A dump or a scheduler's message on its way to the tool that explains it, or a scenario to the builder (no text = a new lesson). */
-  readonly handed: Incoming | null;
-  /** The file or text that the run on the stage was read from; '' = it came in another way. */
+  /** The input for the Open dialog; null if it is closed. */
+  readonly incoming: IncomingInput | null;
+  /** What the manifests dialog is open for; null if it is closed. */
+  readonly manifests: ManifestsRequest | null;
+  /**
+   * Input being handed to another page: a dump or scheduler message to the Pending tool, or a
+   * scenario to the builder (empty text means a new lesson).
+   */
+  readonly handed: IncomingInput | null;
+  /** The source text of the current run; '' if it did not come from text. */
   readonly source: string;
-  /** The draft that the builder has run last. */
+  /** The text of the draft that the builder last ran. */
   readonly built: string | null;
-  /** The why sentence stands under the chain. */
+  /** Whether the explanation is shown below the causal chain. */
   readonly whyOpen: boolean;
-  /** The list of bookmarks and conditions to pause at is open. */
+  /** Whether the bookmarks and breakpoints panel is open. */
   readonly marksOpen: boolean;
-  /** The field for a write to etcd is open. */
+  /** Whether the form for a write to etcd is open. */
   readonly proposing: boolean;
-  /** null = where the run asks for it (`isConsoleOpen`). */
+  /** Null means automatic; see `isConsoleOpen`. */
   readonly consoleOpen: boolean | null;
-  /** On its way into the console's field, which takes the focus; '' = only that, null = nothing. */
+  /**
+   * A line to put into the console's input, which takes the focus. '' only focuses it; null does
+   * nothing.
+   */
   readonly consoleLine: string | null;
-  /** The row of branches is asked for, even if there is only one. */
+  /** Show the branch bar even if there is only one branch. */
   readonly branchesOpen: boolean;
-  /** The first panel has the stage to itself. */
+  /** Show only the first panel. */
   readonly maximized: boolean;
-  /** Keys that print something do something. */
+  /** Whether single-key shortcuts are enabled. */
   readonly letterKeys: boolean;
-  /** The network panel is on the stage; null = where the scenario names it. */
+  /** Whether the network panel is shown; null follows the scenario. */
   readonly networkOpen: boolean | null;
-  /** What a drag, a tap or an arrow does in the network editor. */
-  readonly cutting: Cutting | null;
-  /** Without the lesson: nothing is told, asked or sealed. */
+  /** The partition being drawn in the network editor, or null. */
+  readonly cutting: PartitionDraft | null;
+  /** Free mode: no narration, questions or hidden future. */
   readonly free: boolean;
-  /** The first-visit line is still of use. */
+  /** Whether the first-visit hint is shown. */
   readonly hint: boolean;
-  /** The screen is black, so that the class looks at whoever speaks. */
+  /** The screen is blacked out, so that the class looks at the presenter. */
   readonly isBlack: boolean;
-  /** What this window is in a class: the presenter's `speaker` view, the `mirror` of the wall in it, or a `follower`'s phone. `embed` = a frame in somebody's page. */
+  /**
+   * The window's role: `own` is a normal window, `speaker` the speaker view, `mirror` the copy of
+   * the projector inside it, `follower` a student's phone, and `embed` an iframe in another page.
+   */
   readonly role: 'own' | 'speaker' | 'mirror' | 'follower' | 'embed';
-  /** Others look at what it shows, or are asked for just now: the `speaker` view, or a `class`. null = nobody. */
+  /**
+   * `joined` if other windows follow this one; `speaker` or `class` while the speaker view or the
+   * class dialog is requested; otherwise null.
+   */
   readonly classroom: 'joined' | 'speaker' | 'class' | null;
-  /** Where the class finds this page, if not where this window does; '' = there. */
+  /** The page's URL for the class, if it differs from this window's; otherwise ''. */
   readonly pageForAll: string;
-  /** A presenter turns the pages. */
+  /** A presenter controls navigation in this window. */
   readonly isLed: boolean;
-  /** While one presents: the theme to which one returns afterwards; else null. */
+  /** In presentation mode, the theme to restore afterward; otherwise null. */
   readonly presenting: Theme | null;
-  /** The code of this moment's link fills the screen. */
+  /** Whether the full-screen QR code is shown. */
   readonly qrOpen: boolean;
-  /** By lesson: the address of the end from which Next has led into it. */
+  /** By scenario id, the URL hash of the page that led to it, for Back. */
   readonly ledFrom: Readonly<Record<string, string>>;
 }
 
-/** No dialog. */
-export const nothingOpen = {
+export const DIALOGS_CLOSED = {
   keysOpen: false,
   paletteOpen: false,
   shareOpen: false,
@@ -100,22 +117,22 @@ export const nothingOpen = {
   manifests: null,
 } as const;
 
-/** Somebody's document or link. */
-export interface Incoming {
-  /** The file's; '' = it was pasted or is yet to come. */
+/** A document or link that the user dropped, pasted or chose. */
+export interface IncomingInput {
+  /** The file's name; '' for pasted text or no input yet. */
   readonly name: string;
   readonly text: string;
-  /** All files and folders that came together; name and text are those of the first. */
+  /** All files and folders of one drop. `name` and `text` are those of the first. */
   readonly files?: readonly (File | FileSystemEntry)[];
 }
 
-export type ManifestsWish =
-  | { readonly kind: 'apply'; readonly arrived?: Incoming }
+export type ManifestsRequest =
+  | { readonly kind: 'apply'; readonly arrived?: IncomingInput }
   | { readonly kind: 'edit'; readonly line: string }
-  /** Without an object's `id` it is the cluster. */
+  /** Without an object `id`, the whole cluster is exported. */
   | { readonly kind: 'export'; readonly id?: string };
 
-export const defaultView: View = {
+export const DEFAULT_VIEW: View = {
   lang: 'en',
   bothLanguages: false,
   theme: 'light',
@@ -162,37 +179,39 @@ export const defaultView: View = {
   searchedIn: '',
 };
 
-/** How a cut is being made: by a line, by a lasso, or member by member. */
-export interface Cutting {
+/** A network partition being drawn by line, by lasso, or member by member. */
+export interface PartitionDraft {
   readonly tool: 'line' | 'lasso' | 'tap';
-  /** Short names of the members that shall be parted from the others. */
+  /** The short names of the members to separate from the rest. */
   readonly group: readonly string[];
-  /** The last stroke parted nobody. */
+  /** The last stroke separated no members. */
   readonly missed?: boolean;
-  /** Only what the group sends is to be cut. */
+  /** Cut only the messages that the group sends. */
   readonly oneWay?: boolean;
 }
 
-const themes: readonly Theme[] = ['light', 'dark', 'projector'];
-export function nextTheme(theme: Theme): Theme {
-  return themes[(themes.indexOf(theme) + 1) % themes.length] ?? 'light';
+const THEMES: readonly Theme[] = ['light', 'dark', 'projector'];
+export function getNextTheme(theme: Theme): Theme {
+  return THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length] ?? 'light';
 }
 
-/** Begins to present, in the projector's look, or ends it. */
+/** Starts presentation mode with the projector theme, or ends it. */
 export function togglePresenting({ presenting, theme }: View): Partial<View> {
   return presenting === null
     ? { presenting: theme, theme: 'projector' }
     : { presenting: null, theme: presenting };
 }
 
-export function otherLang(lang: Lang): Lang {
+export function getOtherLang(lang: Lang): Lang {
   return lang === 'en' ? 'ko' : 'en';
 }
 
-/** The language in which a text stands a second time; null = nobody asked for that, or it would be the same words. */
-export function secondLang(
+/**
+ * Returns the second language to show a text in, or null if that is off or both texts are the same.
+ */
+export function getSecondLang(
   { lang, bothLanguages }: Pick<View, 'lang' | 'bothLanguages'>,
   text: Readonly<Record<Lang, string>> | null | undefined,
 ): Lang | null {
-  return bothLanguages && text?.en !== text?.ko ? otherLang(lang) : null;
+  return bothLanguages && text?.en !== text?.ko ? getOtherLang(lang) : null;
 }

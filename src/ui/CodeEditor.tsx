@@ -24,10 +24,12 @@ import {
 import { tags } from '@lezer/highlight';
 import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef } from 'react';
 
-/** The one file that knows CodeMirror. It is large: import it only from what is fetched later. */
+/**
+ * The only module that imports CodeMirror. It is large, so import it only from lazily loaded code.
+ */
 
 export interface CodeProblem {
-  /** Both count from 1. Without a column the whole line is marked. */
+  /** Both are 1-based. Without a column the whole line is marked. */
   readonly line: number;
   readonly column?: number;
   readonly message: string;
@@ -35,54 +37,60 @@ export interface CodeProblem {
 }
 
 export interface Completions {
-  /** Where the word begins that a choice replaces. */
+  /** The start of the word that a completion replaces. */
   readonly from: number;
   readonly options: readonly { label: string; detail?: string; apply?: string; boost?: number }[];
 }
 
-export interface Hovered {
+export interface HoverInfo {
   readonly from: number;
   readonly to: number;
   readonly title: string;
   readonly text: string;
 }
 
-export interface CodeHandle {
+export interface CodeEditorHandle {
   goTo(line: number, column?: number): void;
   undo(): void;
   redo(): void;
 }
 
 interface Props {
-  /** A value that is not what was typed replaces the text, as one step that can be undone. */
+  /** A value that differs from the editor's text replaces it, as one undoable step. */
   readonly value: string;
   readonly onChange: (text: string) => void;
   readonly label: string;
-  /** Marked again whenever it is another list; in between the marks move with the text. */
+  /** Reapplied when the array changes; in between, the marks move with the text. */
   readonly problems?: readonly CodeProblem[];
   /** `at` is an offset in `text`. */
   readonly complete?: (text: string, at: number) => Promise<Completions | null>;
-  readonly hover?: (text: string, at: number) => Hovered | null;
-  /** Shows the difference to this text between the lines. */
+  readonly hover?: (text: string, at: number) => HoverInfo | null;
+  /** Shows an inline diff against this text. */
   readonly original?: string | undefined;
-  /** Somebody has moved the cursor or typed; `at` is an offset in `text`. */
+  /** Called when the user moves the cursor or types. `at` is an offset in `text`. */
   readonly onCursor?: (text: string, at: number) => void;
-  /** Ctrl+Enter, with the text as it is: React is in no hurry about a shadow root, and `value` may be a key behind. */
+  /**
+   * Called on Ctrl+Enter with the current text. React defers updates from a shadow root, so `value`
+   * may be a keystroke behind.
+   */
   readonly onSubmit?: (text: string) => void;
-  /** Whoever comes back with the same object and the same text finds cursor and undo as they were. */
-  readonly memory?: object;
-  readonly takesFocus?: boolean;
-  readonly ref?: Ref<CodeHandle>;
+  /** Remounting with the same object and text restores the cursor and undo history. */
+  readonly stateKey?: object;
+  readonly autoFocus?: boolean;
+  readonly ref?: Ref<CodeEditorHandle>;
 }
 
-const remembered = new WeakMap<object, { readonly doc: string }>();
-const KEPT = { history: historyField };
-const fromOutside = Annotation.define<true>();
-const changing = new Compartment();
+const savedStates = new WeakMap<object, { readonly doc: string }>();
+const SERIALIZED_FIELDS = { history: historyField };
+const externalChange = Annotation.define<true>();
+const dynamicConfig = new Compartment();
 
-/** YAML with undo. It is as high as its place (`.code-editor`). Tab leaves it; Ctrl+] and Ctrl+[ indent. */
+/**
+ * A YAML editor with undo that fills the height of `.code-editor`. Tab leaves it; Ctrl+] and Ctrl+[
+ * indent.
+ */
 export default function CodeEditor(props: Props) {
-  const { value, label, problems, original, memory, ref } = props;
+  const { value, label, problems, original, stateKey, ref } = props;
   const host = useRef<HTMLDivElement>(null);
   const editor = useRef<EditorView>(null);
   const latest = useRef(props);
@@ -90,67 +98,67 @@ export default function CodeEditor(props: Props) {
 
   useLayoutEffect(() => {
     if (host.current === null) return;
-    // Only in a shadow root does CodeMirror make its styles without a <style>, which the page's policy forbids.
+    // Only in a shadow root does CodeMirror avoid a <style> element, which the page's CSP forbids.
     const root =
       host.current.shadowRoot ?? host.current.attachShadow({ mode: 'open', delegatesFocus: true });
-    const [doc, extensions] = [latest.current.value, extensionsOf(latest)];
-    const before = memory && remembered.get(memory);
+    const [doc, extensions] = [latest.current.value, createExtensions(latest)];
+    const savedState = stateKey && savedStates.get(stateKey);
     const state =
-      before?.doc === doc
-        ? EditorState.fromJSON(before, { extensions }, KEPT)
+      savedState?.doc === doc
+        ? EditorState.fromJSON(savedState, { extensions }, SERIALIZED_FIELDS)
         : EditorState.create({ doc, extensions });
     const view = new EditorView({ state, root, parent: root });
     editor.current = view;
     return () => {
-      if (memory) remembered.set(memory, view.state.toJSON(KEPT));
+      if (stateKey) savedStates.set(stateKey, view.state.toJSON(SERIALIZED_FIELDS));
       view.destroy();
     };
-  }, [memory]);
+  }, [stateKey]);
 
-  // A dialog around it opens after this effect, and gives the focus away.
-  useEffect(() => queueMicrotask(() => latest.current.takesFocus && editor.current?.focus()), []);
+  // A surrounding dialog opens after this effect and moves the focus, so focus in a microtask.
+  useEffect(() => queueMicrotask(() => latest.current.autoFocus && editor.current?.focus()), []);
 
   useLayoutEffect(() => {
     const view = editor.current;
     if (view === null || view.state.doc.toString() === value) return;
     view.dispatch({
-      changes: changeBetween(view.state.doc.toString(), value.replace(/\r\n?/g, '\n')),
-      annotations: [fromOutside.of(true), isolateHistory.of('full')],
+      changes: computeMinimalChange(view.state.doc.toString(), value.replace(/\r\n?/g, '\n')),
+      annotations: [externalChange.of(true), isolateHistory.of('full')],
     });
   }, [value]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: another memory is another editor
   useEffect(() => {
-    // The merge view keeps its first original for as long as it is there.
-    editor.current?.dispatch({ effects: changing.reconfigure([]) });
+    // The merge view keeps its first original until it is removed, so remove it first.
+    editor.current?.dispatch({ effects: dynamicConfig.reconfigure([]) });
     editor.current?.dispatch({
-      effects: changing.reconfigure([
+      effects: dynamicConfig.reconfigure([
         EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
         original === undefined ? [] : unifiedMergeView({ original, mergeControls: false }),
       ]),
     });
-  }, [label, original, memory]);
+  }, [label, original, stateKey]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: another memory is another editor
   useEffect(() => {
     const view = editor.current;
     const marks = (problems ?? []).map(({ line, column, message, isWarning }) => ({
-      ...(view === null ? { from: 0, to: 0 } : rangeOf(view.state.doc, line, column)),
+      ...(view === null ? { from: 0, to: 0 } : getLineRange(view.state.doc, line, column)),
       message,
       severity: isWarning ? ('warning' as const) : ('error' as const),
     }));
     view?.dispatch(setDiagnostics(view.state, marks));
-  }, [problems, memory]);
+  }, [problems, stateKey]);
 
   useImperativeHandle(ref, () => {
-    const withView = (use: (view: EditorView) => unknown) => {
-      if (editor.current !== null) use(editor.current);
+    const withView = (action: (view: EditorView) => unknown) => {
+      if (editor.current !== null) action(editor.current);
       editor.current?.focus();
     };
     return {
       goTo: (line, column) =>
         withView((view) => {
-          const anchor = rangeOf(view.state.doc, line, column).from;
+          const anchor = getLineRange(view.state.doc, line, column).from;
           view.dispatch({
             selection: { anchor },
             effects: EditorView.scrollIntoView(anchor, { y: 'center' }),
@@ -161,26 +169,27 @@ export default function CodeEditor(props: Props) {
     };
   }, []);
 
-  // From outside, keys and pastes seem to happen to this element: `data-code` tells the page that it is a field.
+  // Events from the shadow root are retargeted to this element; `data-code` marks it as a text
+  // field.
   return <div ref={host} className="code-editor" data-code="" />;
 }
 
-function rangeOf(doc: Text, line: number, column?: number) {
+function getLineRange(doc: Text, line: number, column?: number) {
   const { from, to, text } = doc.line(Math.max(1, Math.min(doc.lines, line)));
   const start = column === undefined ? text.length - text.trimStart().length : column - 1;
   return { from: Math.min(to, from + Math.max(0, start)), to };
 }
 
-/** Only what differs is replaced, so that the cursor and the scroll stay. */
-function changeBetween(old: string, next: string) {
-  const most = Math.min(old.length, next.length);
+/** Replaces only the part that differs, so that the cursor and scroll position stay. */
+function computeMinimalChange(old: string, next: string) {
+  const commonLength = Math.min(old.length, next.length);
   let [from, tail] = [0, 0];
-  while (from < most && old[from] === next[from]) from += 1;
-  while (from + tail < most && old.at(-1 - tail) === next.at(-1 - tail)) tail += 1;
+  while (from < commonLength && old[from] === next[from]) from += 1;
+  while (from + tail < commonLength && old.at(-1 - tail) === next.at(-1 - tail)) tail += 1;
   return { from, to: old.length - tail, insert: next.slice(from, next.length - tail) };
 }
 
-function extensionsOf(latest: { readonly current: Props }): Extension {
+function createExtensions(latest: { readonly current: Props }): Extension {
   function submit({ state }: EditorView): boolean {
     latest.current.onSubmit?.(state.doc.toString());
     return latest.current.onSubmit !== undefined;
@@ -192,13 +201,13 @@ function extensionsOf(latest: { readonly current: Props }): Extension {
     history(),
     yaml(),
     EditorView.lineWrapping,
-    syntaxHighlighting(INKS),
-    LOOK,
-    changing.of([]),
+    syntaxHighlighting(HIGHLIGHT_STYLE),
+    EDITOR_THEME,
+    dynamicConfig.of([]),
     keymap.of([
       { key: 'Mod-Enter', run: submit },
       { key: 'Tab', run: acceptCompletion },
-      // Escape belongs to whatever the editor stands in.
+      // Leave Escape to the surrounding dialog.
       ...defaultKeymap.filter(({ key }) => key !== 'Escape'),
       ...historyKeymap,
       ...lintKeymap.filter(({ key }) => key === 'F8'),
@@ -207,25 +216,26 @@ function extensionsOf(latest: { readonly current: Props }): Extension {
       icons: false,
       override: [
         async ({ state, pos, explicit }) => {
-          const found = (await latest.current.complete?.(state.doc.toString(), pos)) ?? null;
-          // Unasked and with nothing typed, a list would take Enter away.
-          return found !== null && (explicit || found.from < pos) ? found : null;
+          const result = (await latest.current.complete?.(state.doc.toString(), pos)) ?? null;
+          // Do not open the list automatically for an empty word, where it would capture Enter.
+          return result !== null && (explicit || result.from < pos) ? result : null;
         },
       ],
     }),
     hoverTooltip(({ state }, at) => {
-      const found = latest.current.hover?.(state.doc.toString(), at) ?? null;
+      const result = latest.current.hover?.(state.doc.toString(), at) ?? null;
       return (
-        found && {
-          pos: found.from,
-          end: found.to,
+        result && {
+          pos: result.from,
+          end: result.to,
           above: true,
-          create: () => ({ dom: cardOf(found) }),
+          create: () => ({ dom: createHoverCard(result) }),
         }
       );
     }),
     EditorView.domEventHandlers({
-      // Typing over coloured words, the browser would keep their colour in a style, which the page's policy forbids.
+      // When typing over highlighted text, the browser would keep its color in an inline style,
+      // which the page's CSP forbids.
       beforeinput({ inputType, data }, view) {
         if (inputType !== 'insertText' || data === null || view.state.selection.main.empty)
           return false;
@@ -237,7 +247,7 @@ function extensionsOf(latest: { readonly current: Props }): Extension {
       },
     }),
     EditorView.updateListener.of(({ docChanged, selectionSet, transactions, state }) => {
-      if (transactions.some((one) => one.annotation(fromOutside))) return;
+      if (transactions.some((transaction) => transaction.annotation(externalChange))) return;
       if (docChanged) latest.current.onChange(state.doc.toString());
       if (docChanged || selectionSet)
         latest.current.onCursor?.(state.doc.toString(), state.selection.main.head);
@@ -245,28 +255,28 @@ function extensionsOf(latest: { readonly current: Props }): Extension {
   ];
 }
 
-function cardOf({ title, text }: Hovered): HTMLElement {
+function createHoverCard({ title, text }: HoverInfo): HTMLElement {
   const card = Object.assign(document.createElement('div'), { className: 'cm-card' });
   card.append(Object.assign(document.createElement('b'), { textContent: title }), `\n${text}`);
   return card;
 }
 
-const INKS = HighlightStyle.define([
+const HIGHLIGHT_STYLE = HighlightStyle.define([
   { tag: tags.propertyName, color: 'var(--accent)' },
   { tag: [tags.comment, tags.meta, tags.punctuation], color: 'var(--ink3)' },
 ]);
 
 const tint = (token: string, percent: number) =>
   `color-mix(in srgb, var(--${token}) ${percent}%, transparent)`;
-const marked = (token: string) => ({
+const wavyUnderline = (token: string) => ({
   backgroundImage: 'none',
   textDecoration: `underline wavy var(--${token})`,
   textUnderlineOffset: '3px',
 });
 const dot = (token: string) => ({ content: 'normal', background: `var(--${token})` });
 
-/** Tokens reach into a shadow root, so every theme of the site is one here. */
-const LOOK = EditorView.theme({
+/** CSS custom properties are inherited by the shadow root, so this follows every site theme. */
+const EDITOR_THEME = EditorView.theme({
   '&': { height: '100%', color: 'var(--ink)', background: 'var(--bg)' },
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.55', fontVariantLigatures: 'none' },
@@ -277,8 +287,8 @@ const LOOK = EditorView.theme({
   '.cm-lint-marker': { width: '0.55em', height: '0.55em', margin: '0.3em 0.15em' },
   '.cm-lint-marker-error': { ...dot('fail'), borderRadius: '50%' },
   '.cm-lint-marker-warning': dot('wait'),
-  '.cm-lintRange-error': marked('fail'),
-  '.cm-lintRange-warning': marked('wait'),
+  '.cm-lintRange-error': wavyUnderline('fail'),
+  '.cm-lintRange-warning': wavyUnderline('wait'),
   '.cm-diagnostic-error': { borderLeft: '3px solid var(--fail)' },
   '.cm-diagnostic-warning': { borderLeft: '3px solid var(--wait)' },
   '.cm-tooltip': {

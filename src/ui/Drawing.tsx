@@ -1,3 +1,5 @@
+/** The SVG frame for figures and panels, with keyboard navigation between marks. */
+
 import './drawing.css';
 import {
   type KeyboardEvent,
@@ -8,21 +10,21 @@ import {
   useLayoutEffect,
   useRef,
 } from 'react';
-import { makeTabStop, neighbour, stepOf } from './arrows';
+import { findNearestMark, getArrowDirection, makeTabStop } from './arrows';
 
 interface DrawingProps<M> {
   readonly className: string;
   readonly caption: string;
-  /** Marks in reference units, with the size of their paper. */
+  /** The marks in unscaled units, with the size of their canvas. */
   readonly marks: M;
   readonly draw: (svg: SVGSVGElement, marks: M) => void;
-  /** Enlarges everything alike, for projectors. */
+  /** Scales everything uniformly, for projectors. */
   readonly scale: number;
   readonly onSelect: (id: string | null) => void;
   readonly children?: ReactNode;
 }
 
-/** A figure's drawing: React owns the frame, D3 the marks. */
+/** React owns the SVG element; D3 draws the marks. */
 export function Drawing<M extends { readonly width: number; readonly height: number }>(
   props: DrawingProps<M>,
 ) {
@@ -31,7 +33,7 @@ export function Drawing<M extends { readonly width: number; readonly height: num
   useLayoutEffect(() => {
     if (svg.current !== null) draw(svg.current, marks);
   }, [draw, marks]);
-  const roving = useRoving(svg, onSelect);
+  const roving = useRovingFocus(svg, onSelect);
   return (
     // biome-ignore lint/a11y/useSemanticElements: an SVG cannot be a fieldset; the marks inside are the buttons
     <svg
@@ -49,7 +51,7 @@ export function Drawing<M extends { readonly width: number; readonly height: num
   );
 }
 
-/** The hatch that drawings fill with, by `url(#id)`; stands in an SVG. */
+/** Defines a hatch pattern for use as `url(#id)`. Must be inside an SVG. */
 export function HatchPattern({ id }: { readonly id: string }) {
   return (
     <defs>
@@ -67,39 +69,43 @@ export function HatchPattern({ id }: { readonly id: string }) {
 }
 
 /**
- * One Tab stop per drawing: arrows move to the nearest mark in that direction, Enter or Space selects,
- * Escape leaves. Marks are the buttons that carry `data-entity`; messages on their way are for the pointer
- * only, since the keyboard has their events on the timeline.
+ * One Tab stop per drawing: arrows move to the nearest mark in that direction, Enter or Space
+ * selects, and Escape leaves. Marks are the buttons with `data-entity`. In-flight messages are
+ * pointer-only; keyboard users reach their events on the timeline.
  */
-function useRoving(svg: RefObject<SVGSVGElement | null>, onSelect: (id: string | null) => void) {
+function useRovingFocus(
+  svg: RefObject<SVGSVGElement | null>,
+  onSelect: (id: string | null) => void,
+) {
   const current = useRef<string | null>(null);
 
-  // After every drawing exactly one mark can be reached with Tab. Marks come without a stop of their own, so
-  // there is nothing to do while the stop is still in the drawing.
-  const stop = useRef<SVGGElement | null>(null);
+  // After each draw, exactly one mark is reachable with Tab. New marks have no Tab stop, so nothing
+  // needs to change while the current one still exists.
+  const tabStop = useRef<SVGGElement | null>(null);
   useEffect(() => {
-    const { current: before } = stop;
-    const wanted = current.current ?? before?.dataset.entity;
-    if (before?.isConnected === true && before.dataset.entity === wanted) return;
-    const marks = marksOf(svg.current);
-    stop.current = marks.find((mark) => mark.dataset.entity === wanted) ?? marks[0] ?? null;
-    makeTabStop(marks, stop.current ?? undefined);
+    const { current: before } = tabStop;
+    const focusedEntity = current.current ?? before?.dataset.entity;
+    if (before?.isConnected === true && before.dataset.entity === focusedEntity) return;
+    const marks = queryMarks(svg.current);
+    tabStop.current =
+      marks.find((mark) => mark.dataset.entity === focusedEntity) ?? marks[0] ?? null;
+    makeTabStop(marks, tabStop.current ?? undefined);
   });
 
   const onKeyDown = useCallback(
     (event: KeyboardEvent<SVGSVGElement>) => {
-      const mark = markAt(event.target);
+      const mark = findMark(event.target);
       if (mark === null) return;
-      const step = stepOf(event.key);
+      const step = getArrowDirection(event.key);
       if (step !== undefined && !event.altKey && !event.shiftKey) {
-        const next = neighbour(marksOf(svg.current), mark, step, REACH);
+        const next = findNearestMark(queryMarks(svg.current), mark, step, NAVIGATION_METRIC);
         event.preventDefault();
         event.stopPropagation();
         if (next !== null) {
           current.current = next.dataset.entity ?? null;
           mark.setAttribute('tabindex', '-1');
           next.setAttribute('tabindex', '0');
-          stop.current = next;
+          tabStop.current = next;
           next.focus();
         }
       } else if (event.key === 'Enter' || event.key === ' ') {
@@ -115,7 +121,7 @@ function useRoving(svg: RefObject<SVGSVGElement | null>, onSelect: (id: string |
 
   const onClick = useCallback(
     (event: { target: EventTarget }) => {
-      const mark = markAt(event.target);
+      const mark = findMark(event.target);
       if (mark === null) return;
       current.current = mark.dataset.entity ?? null;
       onSelect(current.current);
@@ -126,12 +132,12 @@ function useRoving(svg: RefObject<SVGSVGElement | null>, onSelect: (id: string |
   return { onKeyDown, onClick };
 }
 
-const REACH = { body: '.body, .plate, rect', aside: 2 };
+const NAVIGATION_METRIC = { bodySelector: '.body, .plate, rect', offAxisWeight: 2 };
 
-function marksOf(svg: SVGSVGElement | null): SVGGElement[] {
+function queryMarks(svg: SVGSVGElement | null): SVGGElement[] {
   return svg === null ? [] : [...svg.querySelectorAll<SVGGElement>('[data-entity][role="button"]')];
 }
 
-function markAt(target: EventTarget): SVGGElement | null {
+function findMark(target: EventTarget): SVGGElement | null {
   return target instanceof Element ? target.closest<SVGGElement>('g[data-entity]') : null;
 }

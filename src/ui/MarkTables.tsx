@@ -1,3 +1,5 @@
+/** Shows drawings as tables, built from their marks' accessible labels. */
+
 import './markTables.css';
 import { type CSSProperties, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
@@ -5,22 +7,22 @@ import { changeView } from '../store/store';
 import { useOrrery, useOrreryState } from './orrery';
 import { TableHead } from './TableHead';
 
-/** Milliseconds between two readings while the stage changes: nobody reads a table faster. */
-const PAUSE = 350;
-const MARKS = 'svg [role="button"][aria-label]';
+/** Time between refreshes while the drawing changes; a table cannot be read any faster. */
+const REFRESH_INTERVAL_MS = 350;
+const MARK_SELECTOR = 'svg [role="button"][aria-label]';
 
-/** What the drawings in one place tell a screen reader. */
-interface Twin {
-  readonly place: HTMLElement;
+/** The accessible labels of the drawings in one container. */
+interface MarkTable {
+  readonly container: HTMLElement;
   readonly caption: string;
   readonly names: readonly string[];
-  /** It keeps clear of a question's options and of the words of the end. */
-  readonly room: CSSProperties;
+  /** Keeps the table clear of a question's options and the summary text. */
+  readonly bounds: CSSProperties;
 }
 
 /**
- * `T` for every drawing that has no table of its own, in Explore and in a lesson. The rows are read off the marks,
- * so they cannot differ from the drawing, and a new panel or figure needs nothing for it.
+ * Implements `T` for every drawing without its own table, in Explore and in lessons. Rows are read
+ * from the marks, so they always match the drawing, and new panels and figures need no extra code.
  */
 export function MarkTables() {
   return useOrreryState(({ view }) => view.tableView) ? <Tables /> : null;
@@ -28,19 +30,19 @@ export function MarkTables() {
 
 function Tables() {
   const { store, box } = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const [twins, setTwins] = useState<readonly Twin[]>([]);
+  const labels = markTableTexts[useOrreryState(({ view }) => view.lang)];
+  const [tables, setTables] = useState<readonly MarkTable[]>([]);
   useEffect(() => {
     const page = box?.current ?? document.body;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    function read(): void {
+    function refresh(): void {
       timer = undefined;
-      const now = twinsIn(page);
-      setTwins((before) => (areSame(before, now) ? before : now));
+      const current = readMarkTables(page);
+      setTables((before) => (areSameTables(before, current) ? before : current));
     }
-    read();
+    refresh();
     const observer = new MutationObserver(() => {
-      timer ??= setTimeout(read, PAUSE);
+      timer ??= setTimeout(refresh, REFRESH_INTERVAL_MS);
     });
     observer.observe(page, {
       childList: true,
@@ -53,34 +55,34 @@ function Tables() {
     };
   }, [box]);
   useEffect(() => {
-    for (const { place } of twins) place.dataset.twinned = '';
+    for (const { container } of tables) container.dataset.twinned = '';
     return () => {
-      for (const { place } of twins) delete place.dataset.twinned;
+      for (const { container } of tables) delete container.dataset.twinned;
     };
-  }, [twins]);
-  return twins.map(({ place, caption, names, room }) =>
+  }, [tables]);
+  return tables.map(({ container, caption, names, bounds }) =>
     createPortal(
-      <div className="marks-twin" style={room}>
+      <div className="marks-twin" style={bounds}>
         <button
           type="button"
           className="quiet"
           data-turns-table
           onClick={() => changeView(store, { tableView: false })}
         >
-          {words.drawing}
+          {labels.drawing}
         </button>
         <table>
           <caption>{caption}</caption>
-          <TableHead columns={words.columns} />
+          <TableHead columns={labels.columns} />
           <tbody>
             {names.map((name, i) => {
-              const [, thing = name, rest] = /^(.+?)[,:.] (.+)/s.exec(name) ?? [];
+              const [, subject = name, rest] = /^(.+?)[,:.] (.+)/s.exec(name) ?? [];
               return (
                 // biome-ignore lint/suspicious/noArrayIndexKey: a row keeps the focus while its words change
                 <tr key={i}>
                   <th scope="row">
-                    <button type="button" onClick={() => press(place, i)}>
-                      {thing}
+                    <button type="button" onClick={() => clickMark(container, i)}>
+                      {subject}
                     </button>
                   </th>
                   <td>{rest}</td>
@@ -90,51 +92,58 @@ function Tables() {
           </tbody>
         </table>
       </div>,
-      place,
-      `${place.dataset.panel} ${place.dataset.side}`,
+      container,
+      `${container.dataset.panel} ${container.dataset.side}`,
     ),
   );
 }
 
-const nameOf = (one: Element) => one.getAttribute('aria-label') ?? '';
+const getLabel = (element: Element) => element.getAttribute('aria-label') ?? '';
 
-/** One thing may be drawn as several marks. */
-function marksIn(place: Element): ReadonlyMap<string, Element> {
-  return new Map([...place.querySelectorAll(MARKS)].map((mark) => [nameOf(mark), mark]));
+/** One entity may be drawn as several marks. */
+function getMarksByLabel(container: Element): ReadonlyMap<string, Element> {
+  return new Map(
+    [...container.querySelectorAll(MARK_SELECTOR)].map((mark) => [getLabel(mark), mark]),
+  );
 }
 
-function press(place: Element, row: number): void {
-  [...marksIn(place).values()][row]?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+function clickMark(container: Element, row: number): void {
+  [...getMarksByLabel(container).values()][row]?.dispatchEvent(
+    new MouseEvent('click', { bubbles: true }),
+  );
 }
 
-function twinsIn(page: Element): readonly Twin[] {
-  // What is answered by pointing at the picture needs the picture.
+function readMarkTables(page: Element): readonly MarkTable[] {
+  // Show no table while a click-the-figure question is open.
   if (page.querySelector('.candidates button') !== null) return [];
-  const places = page.querySelectorAll<HTMLElement>('.panel-space[data-panel], .picture');
-  return [...places].flatMap((place) => {
-    const { panel } = place.dataset;
-    const own = `:is([data-panel="${panel}"], [data-foot="${panel}"]) :is(table, [role="grid"], [role="table"]):not(.marks-twin *)`;
-    const names = [...marksIn(place).keys()];
-    if (names.length === 0 || page.querySelector(own) !== null) return [];
-    const caption = [...place.querySelectorAll('svg[aria-label]')].map(nameOf).join(' · ');
-    return { place, caption, names, room: roomIn(place) };
+  const containers = page.querySelectorAll<HTMLElement>('.panel-space[data-panel], .picture');
+  return [...containers].flatMap((container) => {
+    const { panel } = container.dataset;
+    const ownTableSelector = `:is([data-panel="${panel}"], [data-foot="${panel}"]) :is(table, [role="grid"], [role="table"]):not(.marks-twin *)`;
+    const names = [...getMarksByLabel(container).keys()];
+    if (names.length === 0 || page.querySelector(ownTableSelector) !== null) return [];
+    const caption = [...container.querySelectorAll('svg[aria-label]')].map(getLabel).join(' · ');
+    return { container, caption, names, bounds: getTableBounds(container) };
   });
 }
 
-function roomIn(place: HTMLElement): CSSProperties {
-  const other = place.parentElement?.querySelector<HTMLElement>('.options, .end');
-  if (other == null || place.matches('.small')) return {};
+function getTableBounds(container: HTMLElement): CSSProperties {
+  const other = container.parentElement?.querySelector<HTMLElement>('.options, .end');
+  if (other == null || container.matches('.small')) return {};
   const { offsetLeft, offsetTop } = other;
-  return offsetLeft > place.clientWidth / 3 ? { width: offsetLeft } : { height: offsetTop - 8 };
+  return offsetLeft > container.clientWidth / 3 ? { width: offsetLeft } : { height: offsetTop - 8 };
 }
 
-function areSame(before: readonly Twin[], now: readonly Twin[]): boolean {
-  const told = (twins: readonly Twin[]) =>
-    JSON.stringify(twins.map(({ caption, names, room }) => [caption, names, room]));
-  return told(before) === told(now) && now.every(({ place }, i) => place === before[i]?.place);
+function areSameTables(before: readonly MarkTable[], current: readonly MarkTable[]): boolean {
+  const serialize = (tables: readonly MarkTable[]) =>
+    JSON.stringify(tables.map(({ caption, names, bounds }) => [caption, names, bounds]));
+  return (
+    serialize(before) === serialize(current) &&
+    current.every(({ container }, i) => container === before[i]?.container)
+  );
 }
 
-export const texts = {
+export const markTableTexts = {
   en: { drawing: 'show the drawing', columns: ['Thing', 'How it stands'] },
   ko: { drawing: '그림으로 보기', columns: ['대상', '상태'] },
 } as const;

@@ -1,3 +1,5 @@
+/** A dropdown menu. */
+
 import { type FocusEvent, type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
 
 interface MenuProps {
@@ -9,8 +11,8 @@ interface MenuProps {
 }
 
 /**
- * A word that unfolds a sheet: native <details>, closed by Escape and by leaving it. Opened, the focus goes
- * to the first thing in it; closed by Escape, it returns to the word.
+ * Built on <details>. It closes on Escape or when the focus leaves it. Opening focuses its first
+ * control; Escape returns the focus to its button.
  */
 export function Menu({ label, title, isOpen, onOpen, children }: MenuProps) {
   const ref = useRef<HTMLDetailsElement>(null);
@@ -29,7 +31,11 @@ export function Menu({ label, title, isOpen, onOpen, children }: MenuProps) {
       ref.current?.querySelector('summary')?.focus();
       onOpen(false);
     } else if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
-      const next = neighbour(ref.current, event.target, event.key === 'ArrowDown' ? 1 : -1);
+      const next = findAdjacentControl(
+        ref.current,
+        event.target,
+        event.key === 'ArrowDown' ? 1 : -1,
+      );
       if (next === null) return;
       event.preventDefault();
       event.stopPropagation();
@@ -38,7 +44,7 @@ export function Menu({ label, title, isOpen, onOpen, children }: MenuProps) {
   }
 
   function onBlur(event: FocusEvent<HTMLDetailsElement>): void {
-    // Another window in front is nobody leaving.
+    // Switching to another window does not close the menu.
     if (!document.hasFocus() || event.currentTarget.contains(event.relatedTarget)) return;
     onOpen(false);
   }
@@ -66,14 +72,18 @@ export function Menu({ label, title, isOpen, onOpen, children }: MenuProps) {
   );
 }
 
-/** Fields keep their own arrows. */
-function neighbour(menu: HTMLElement | null, from: EventTarget, step: 1 | -1): HTMLElement | null {
+/** Returns null in fields, which handle the arrow keys themselves. */
+function findAdjacentControl(
+  menu: HTMLElement | null,
+  from: EventTarget,
+  step: 1 | -1,
+): HTMLElement | null {
   if (menu === null || !(from instanceof HTMLElement)) return null;
   if (from.matches('select, textarea, input:not([type="checkbox"])')) return null;
-  const stops = [
+  const controls = [
     ...menu.querySelectorAll<HTMLElement>(
       'summary, .menu-sheet :is(input, select, textarea, button)',
     ),
   ];
-  return stops[stops.indexOf(from) + step] ?? null;
+  return controls[controls.indexOf(from) + step] ?? null;
 }

@@ -1,20 +1,26 @@
+/** The modal dialog used throughout the app. */
+
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
 
 interface Props {
   readonly className: string;
-  /** Id of the heading, or a name where none is shown. */
+  /** The id of the heading. Use `label` if no heading is shown. */
   readonly labelledBy?: string;
   readonly label?: string;
   readonly onClose: () => void;
   readonly onKeyDown?: (event: KeyboardEvent<HTMLDialogElement>) => void;
-  /** `close` gives the focus back to where it was. */
+  /** `close` restores the previous focus. */
   readonly children: (close: () => void) => ReactNode;
 }
 
-/** A native dialog: focus trap, Escape and backdrop are the browser's; a click beside it closes it. */
+/**
+ * A native dialog, so the browser provides the focus trap, Escape and the backdrop. Clicking
+ * outside closes it.
+ */
 export function Modal({ className, labelledBy, label, onClose, onKeyDown, children }: Props) {
   const ref = useRef<HTMLDialogElement>(null);
-  // There is no attribute for it; without a wish the browser picks the first thing that takes the focus.
+  // No attribute opens a dialog as modal. Without `data-first-focus`, the browser focuses the first
+  // focusable element.
   useEffect(() => {
     ref.current?.showModal();
     ref.current?.querySelector<HTMLElement>('[data-first-focus]')?.focus();
@@ -22,7 +28,7 @@ export function Modal({ className, labelledBy, label, onClose, onKeyDown, childr
   const close = () => ref.current?.close();
 
   function closeFromOutside(event: MouseEvent<HTMLDialogElement>): void {
-    // What lies inside covers the dialog completely: only the backdrop is the dialog itself.
+    // The content covers the whole dialog, so only a backdrop click targets the dialog itself.
     if (event.target === event.currentTarget) close();
   }
 
@@ -32,7 +38,7 @@ export function Modal({ className, labelledBy, label, onClose, onKeyDown, childr
       className={`framed ${className}`}
       aria-labelledby={labelledBy}
       aria-label={label}
-      // React lets it rise from a dialog that was opened in this one.
+      // React bubbles the close event from a nested dialog.
       onClose={({ target }) => target === ref.current && onClose()}
       onClick={closeFromOutside}
       onKeyDown={onKeyDown}

@@ -1,87 +1,101 @@
 import './sheets.css';
 import { useEffect, useState } from 'react';
 import type { Size } from '../scenario/panel';
-import { workloadOf } from '../store/selectors';
-import { lessonStepAt } from '../store/steps';
+import { findRootWorkload } from '../store/selectors';
+import { findLessonStepAt } from '../store/steps';
 import { type State, select } from '../store/store';
-import { useAsked } from './asking';
+import { usePanelQuery } from './asking';
 import { Drawing } from './Drawing';
-import { blend, drawMarks, highlighted, type Mark, word } from './marks';
+import { drawMarks, highlightMarks, interpolateMarks, type Mark, markText } from './marks';
 import { useOrrery, useOrreryState } from './orrery';
 import type { FigureProps, PanelProps } from './viewProps';
 
-/** A figure of a few objects as sheets with words on them. It is set twice, wide and narrow, and enlarged to its room. */
-export interface Sheets {
-  /** Of its figure, and of its scenery. */
+/**
+ * A figure that draws a few objects as labeled sheets. It has a wide and a narrow layout, scaled to
+ * the available space.
+ */
+export interface SheetSpec {
+  /** The name of the figure and of its view model. */
   readonly name: string;
   readonly caption: Readonly<Record<FigureProps['lang'], string>>;
-  /** What stands in its panel while there is nothing to draw, and why. */
+  /** The panel's text while there is nothing to draw, and the reason. */
   readonly empty: Readonly<Record<FigureProps['lang'], readonly [string, why: string]>>;
-  /** It has no scenery: it is drawn from the objects of a frame. */
-  readonly isOfFrame?: true;
-  /** The layers of its panel. */
-  readonly live: readonly string[];
-  /** What takes the narrow paper's place in a room that is too small for the wide one, if it can use any shape. */
-  readonly paperFor?: (room: Size) => typeof NARROW;
-  /** Of all layers: `marksOf` leaves out those that are not shown. */
+  /** The figure has no view model and is drawn from a frame's objects. */
+  readonly drawsFromFrame?: true;
+  /** The layers shown in the panel. */
+  readonly panelLayers: readonly string[];
+  /** For a figure that can use any shape: the canvas to use when the wide one does not fit. */
+  readonly getNarrowPaper?: (room: Size) => typeof NARROW_PAPER;
+  /** Returns the marks of all layers; `getVisibleMarks` filters them. */
   readonly layout: (input: SheetInput) => Mark[];
 }
 
 export interface SheetInput extends Pick<FigureProps, 'instant' | 'show' | 'lang'> {
   readonly isNarrow: boolean;
-  /** Absent = `NARROW` or `WIDE`. */
-  readonly paper?: typeof NARROW;
+  /** Defaults to `NARROW_PAPER` or `WIDE_PAPER`. */
+  readonly canvas?: typeof NARROW_PAPER;
 }
 
-/** `type` = the size of ordinary words on it. */
-export const WIDE = { width: 1_100, height: 420, type: 20 };
-export const NARROW = { width: 358, height: 336, type: 14 };
-/** The lesson's sentence stays larger. */
-const LARGEST_TYPE = 22;
+/** Canvas sizes. `type` is the font size of ordinary text. */
+export const WIDE_PAPER = { width: 1_100, height: 420, type: 20 };
+export const NARROW_PAPER = { width: 358, height: 336, type: 14 };
+/** Keeps figure text smaller than the lesson's narration. */
+const MAX_FONT_SIZE = 22;
 
-export function marksOf({ layout }: Sheets, input: SheetInput): Mark[] {
+export function getVisibleMarks({ layout }: SheetSpec, input: SheetInput): Mark[] {
   return layout(input).filter(({ layer }) => layer === '' || input.show.has(layer));
 }
 
-type Staged = Pick<
+type SheetLayoutProps = Pick<
   FigureProps,
-  'instant' | 'size' | 'room' | 'show' | 'glide' | 'lang' | 'selection'
+  'instant' | 'size' | 'bounds' | 'show' | 'transition' | 'lang' | 'selection'
 >;
 
-/** On the paper whose words come out larger, in the middle of the room. */
-function staged(sheets: Sheets, { instant, size, room, show, glide, lang, selection }: Staged) {
-  const typeOn = ({ width, height, type }: typeof WIDE) =>
-    Math.min(LARGEST_TYPE, type * Math.min(room.width / width, room.height / height));
-  const isNarrow = typeOn(WIDE) < Math.min(16, typeOn(NARROW));
-  const paper = isNarrow ? (sheets.paperFor?.(room) ?? NARROW) : WIDE;
-  const scale = Math.max(0.25, typeOn(paper) / paper.type);
-  const from = marksOf(sheets, { instant, show: glide?.shown ?? show, lang, isNarrow, paper });
-  const to = glide
-    ? marksOf(sheets, {
-        instant: { ...instant, objects: glide.objects },
+/** Picks the layout that gives larger text, and centers it in the available space. */
+function layoutSheets(
+  sheets: SheetSpec,
+  { instant, size, bounds, show, transition, lang, selection }: SheetLayoutProps,
+) {
+  const getFontSize = ({ width, height, type }: typeof WIDE_PAPER) =>
+    Math.min(MAX_FONT_SIZE, type * Math.min(bounds.width / width, bounds.height / height));
+  const isNarrow = getFontSize(WIDE_PAPER) < Math.min(16, getFontSize(NARROW_PAPER));
+  const paper = isNarrow ? (sheets.getNarrowPaper?.(bounds) ?? NARROW_PAPER) : WIDE_PAPER;
+  const scale = Math.max(0.25, getFontSize(paper) / paper.type);
+  const from = getVisibleMarks(sheets, {
+    instant,
+    show: transition?.shown ?? show,
+    lang,
+    isNarrow,
+    canvas: paper,
+  });
+  const to = transition
+    ? getVisibleMarks(sheets, {
+        instant: { ...instant, objects: transition.objects },
         show,
         lang,
         isNarrow,
-        paper,
+        canvas: paper,
       })
     : from;
-  const left = (room.x + room.width / 2) / scale - paper.width / 2;
-  const top = (room.y + room.height / 2) / scale - paper.height / 2;
-  const marks = highlighted(blend(from, to, glide?.share ?? 0), selection).map((mark) => ({
-    ...mark,
-    x: mark.x + left,
-    y: mark.y + top,
-  }));
+  const left = (bounds.x + bounds.width / 2) / scale - paper.width / 2;
+  const top = (bounds.y + bounds.height / 2) / scale - paper.height / 2;
+  const marks = highlightMarks(interpolateMarks(from, to, transition?.share ?? 0), selection).map(
+    (mark) => ({
+      ...mark,
+      x: mark.x + left,
+      y: mark.y + top,
+    }),
+  );
   return { scale, marks: { width: size.width / scale, height: size.height / scale, marks } };
 }
 
-export function SheetFigure({ sheets, ...props }: FigureProps & { readonly sheets: Sheets }) {
+export function SheetFigure({ sheets, ...props }: FigureProps & { readonly sheets: SheetSpec }) {
   return (
     <div className="sheets">
       <Drawing
         className="sheets-drawing"
         caption={sheets.caption[props.lang]}
-        {...staged(sheets, props)}
+        {...layoutSheets(sheets, props)}
         draw={drawMarks}
         onSelect={props.onSelect}
       />
@@ -89,55 +103,60 @@ export function SheetFigure({ sheets, ...props }: FigureProps & { readonly sheet
   );
 }
 
-function vacancy({ empty }: Sheets, { lang, isNarrow }: SheetInput): Mark[] {
-  const { width, height, type } = isNarrow ? NARROW : WIDE;
+function layoutEmptyState({ empty }: SheetSpec, { lang, isNarrow }: SheetInput): Mark[] {
+  const { width, height, type } = isNarrow ? NARROW_PAPER : WIDE_PAPER;
   const [text, label] = empty[lang];
-  const words = [word(text, width / 2, height / 2, type, 'middle quiet')];
+  const words = [markText(text, width / 2, height / 2, type, 'middle quiet')];
   return [
     {
       key: 'empty',
-      look: 'plain',
+      className: 'plain',
       layer: '',
       x: 0,
       y: 0,
       width,
       height,
-      words,
-      is: { entity: 'empty', label },
+      texts: words,
+      target: { entity: 'empty', label },
     },
   ];
 }
 
-/** For what a mark says when it is clicked. */
-const LINE = 24;
+/** Space for the label of the clicked mark. */
+const CAPTION_HEIGHT = 24;
 
-/** The figure at the cursor of whichever branch. */
-export function SheetPanel(props: PanelProps & { readonly sheets: Sheets }) {
+/** The figure as an Explore panel, for either side of a comparison. */
+export function SheetPanel(props: PanelProps & { readonly sheets: SheetSpec }) {
   const { sheets, instant: frame, side, variant } = props;
-  const show = new Set(useOrreryState((state) => toldLayers(state, sheets.name)) ?? sheets.live);
+  const show = new Set(
+    useOrreryState((state) => getLessonLayers(state, sheets.name)) ?? sheets.panelLayers,
+  );
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const [selection, setSelection] = useState<string | null>(null);
-  const scenery = useAsked('scenery', { figure: sheets.name }, side);
+  const viewModel = usePanelQuery('scenery', { figure: sheets.name }, side);
   const size: Size = {
     ...props.size,
-    height: variant === 'article' ? NARROW.height : props.size.height - LINE,
+    height: variant === 'article' ? NARROW_PAPER.height : props.size.height - CAPTION_HEIGHT,
   };
-  const instant = sheets.isOfFrame ? frame : { at: frame.at, objects: new Map(scenery) };
+  const instant = sheets.drawsFromFrame ? frame : { at: frame.at, objects: new Map(viewModel) };
   const room = { ...size, x: 2, y: 0, width: size.width - 4 };
   const layout =
-    sheets.isOfFrame || instant.objects.get(sheets.name)
+    sheets.drawsFromFrame || instant.objects.get(sheets.name)
       ? sheets.layout
-      : (input: SheetInput) => vacancy(sheets, input);
-  const drawn = staged({ ...sheets, layout }, { instant, size, room, show, lang, selection });
-  // The toolbar and the workload view take up what is drawn.
-  const workload = drawn.marks.marks
-    .flatMap(({ is }) => workloadOf(frame.objects, is?.entity ?? '') ?? [])
+      : (input: SheetInput) => layoutEmptyState(sheets, input);
+  const drawing = layoutSheets(
+    { ...sheets, layout },
+    { instant, size, bounds: room, show, lang, selection },
+  );
+  // The toolbar and the workload view follow the workload that is drawn.
+  const workload = drawing.marks.marks
+    .flatMap(({ target }) => findRootWorkload(frame.objects, target?.entity ?? '') ?? [])
     .at(-1);
   useEffect(() => {
     if (workload && side === 'own') store.setState({ workload });
   }, [store, workload, side]);
-  if (scenery === undefined) return <div data-busy />;
+  if (viewModel === undefined) return <div data-busy />;
   function onSelect(id: string | null): void {
     setSelection(id);
     if (id !== null && frame.objects.get(id) !== undefined) select(store, { kind: 'entity', id });
@@ -147,21 +166,24 @@ export function SheetPanel(props: PanelProps & { readonly sheets: Sheets }) {
       <Drawing
         className="sheets-drawing"
         caption={sheets.caption[lang]}
-        {...drawn}
+        {...drawing}
         draw={drawMarks}
         onSelect={onSelect}
       />
       <p aria-live="polite">
-        {drawn.marks.marks.find(({ is }) => is?.entity === selection)?.is?.label}
+        {drawing.marks.marks.find(({ target }) => target?.entity === selection)?.target?.label}
       </p>
     </div>
   );
 }
 
-/** While the lesson's sentence stands beside its picture, the picture has what that names. */
-export function toldLayers({ run, place, instant, branches }: State, name: string) {
+/**
+ * Returns the current step's layers while the lesson's narration is shown beside its figure in
+ * Explore.
+ */
+export function getLessonLayers({ run, place, instant, branches }: State, name: string) {
   if (run === null || place.page !== 'stage' || branches.current !== 'A') return undefined;
   const { lesson, figure } = run.input.scenario;
   if (figure !== name || (place.cameFrom ?? lesson.length) === lesson.length) return undefined;
-  return lesson[lessonStepAt(run.lesson.steps, instant.at)]?.scene?.show;
+  return lesson[findLessonStepAt(run.lesson.steps, instant.at)]?.scene?.show;
 }

@@ -1,5 +1,5 @@
-/** Somebody else's sentence with its false words struck through, lest they be learned. */
-export function Struck({ text, wrong }: { text: string; wrong: string | undefined }) {
+/** Quotes a claim with its false part struck through, so that readers do not learn it. */
+export function StruckText({ text, wrong }: { text: string; wrong: string | undefined }) {
   if (wrong === undefined) return text;
   const [before, after] = text.split(wrong);
   return (

@@ -1,4 +1,4 @@
-/** The head row of a table that stands for a drawing. */
+/** The header row of a table that replaces a drawing. */
 export function TableHead({ columns }: { readonly columns: readonly string[] }) {
   return (
     <thead>

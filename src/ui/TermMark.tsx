@@ -1,46 +1,49 @@
+/** A glossary term in a sentence, with a popover that defines it. */
+
 import './term.css';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import type { Bilingual } from '../scenario/types';
-import { TERMS } from './glossary';
+import { GLOSSARY } from './glossary';
 import { useOrrery, useOrreryState } from './orrery';
-import { rectOf, zoomAt } from './size';
+import { getCssZoom, getLayoutRect } from './size';
 
-interface TermMarkProps {
-  /** English name in the glossary. */
+interface GlossaryTermProps {
+  /** The term's English name in the glossary. */
   readonly name: string;
-  /** As the sentence writes it. */
+  /** The term as it appears in the sentence. */
   readonly text: string;
   readonly lang: 'en' | 'ko';
 }
 
-/** Room between a card and the window's edge. */
-const MARGIN = 16;
+/** The minimum space between the popover and the window's edge. */
+const WINDOW_MARGIN = 16;
 
-/** A word of the glossary: a tap, a click or Enter says what it does. The browser closes the card again. */
-export function TermMark({ name, text, lang }: TermMarkProps) {
+/** A tap, click or Enter opens the definition. The browser handles closing it. */
+export function GlossaryTerm({ name, text, lang }: GlossaryTermProps) {
   const id = useId();
   const [isOpen, setOpen] = useState(false);
-  const word = useRef<HTMLButtonElement>(null);
+  const button = useRef<HTMLButtonElement>(null);
   const card = useRef<HTMLSpanElement>(null);
   useLayoutEffect(() => {
-    if (!isOpen || word.current === null || card.current === null) return;
-    const { left, bottom } = rectOf(word.current);
-    const most = window.innerWidth / zoomAt(word.current) - card.current.offsetWidth - MARGIN;
-    card.current.style.left = `${Math.max(MARGIN, Math.min(left, most))}px`;
+    if (!isOpen || button.current === null || card.current === null) return;
+    const { left, bottom } = getLayoutRect(button.current);
+    const maxLeft =
+      window.innerWidth / getCssZoom(button.current) - card.current.offsetWidth - WINDOW_MARGIN;
+    card.current.style.left = `${Math.max(WINDOW_MARGIN, Math.min(left, maxLeft))}px`;
     card.current.style.top = `${bottom + 8}px`;
   }, [isOpen]);
   useEffect(() => {
     if (!isOpen) return;
-    // The page's own Escape would keep the browser from closing the card.
+    // The page's Escape handler would prevent the browser from closing the popover.
     const onKey = (event: KeyboardEvent) => event.key === 'Escape' && event.stopPropagation();
     document.addEventListener('keydown', onKey);
     return () => document.removeEventListener('keydown', onKey);
   }, [isOpen]);
-  const term = TERMS.find((one) => one.name.en === name);
+  const term = GLOSSARY.find((entry) => entry.name.en === name);
   if (term === undefined) return text;
   return (
     <>
-      <button ref={word} type="button" className="term" popoverTarget={id}>
+      <button ref={button} type="button" className="term" popoverTarget={id}>
         {text}
       </button>
       <span
@@ -52,8 +55,8 @@ export function TermMark({ name, text, lang }: TermMarkProps) {
       >
         {isOpen && (
           <>
-            <b>{term.name[lang]}</b> {term.does[lang]}
-            <ShownBy id={term.lesson} lang={lang} />
+            <b>{term.name[lang]}</b> {term.definition[lang]}
+            <LessonLink id={term.lesson} lang={lang} />
           </>
         )}
       </span>
@@ -61,21 +64,21 @@ export function TermMark({ name, text, lang }: TermMarkProps) {
   );
 }
 
-/** The lesson that shows it; nothing in that lesson itself, and where there is none yet. */
-function ShownBy({ id, lang }: { readonly id: string; readonly lang: 'en' | 'ko' }) {
+/** Links to the lesson that shows the term, unless that is the current lesson or does not exist. */
+function LessonLink({ id, lang }: { readonly id: string; readonly lang: 'en' | 'ko' }) {
   const { library } = useOrrery();
-  const here = useOrreryState(({ run }) => run?.input.scenario.id);
+  const currentId = useOrreryState(({ run }) => run?.input.scenario.id);
   const [title, setTitle] = useState<Bilingual | null>(null);
   useEffect(() => {
-    let isWanted = true;
+    let isCurrent = true;
     library.list().then(
-      (all) => isWanted && setTitle(all.find((one) => one.id === id)?.title ?? null),
-      // Without a list the word is explained all the same.
+      (entries) => isCurrent && setTitle(entries.find((entry) => entry.id === id)?.title ?? null),
+      // The definition is shown even without the catalog.
       () => undefined,
     );
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
   }, [library, id]);
-  return title === null || id === here ? null : <a href={`#/s/${id}`}>{title[lang]}</a>;
+  return title === null || id === currentId ? null : <a href={`#/s/${id}`}>{title[lang]}</a>;
 }

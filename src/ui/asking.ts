@@ -1,50 +1,49 @@
+/** React hooks that query the player. */
+
 import { useEffect, useRef, useState } from 'react';
 import type { ChartView } from '../components/contract';
 import type { Queries, QueryName } from '../player/types';
 import { useOrrery, useOrreryState } from './orrery';
-import type { Side } from './viewProps';
+import type { BranchSide } from './viewProps';
+
+/** Queries wait this long, so that stepping through moments with a held key sends none. */
+const QUERY_DEBOUNCE_MS = 50;
 
 /**
- * Milliseconds that a place stays on screen before more than its frame is asked for: whoever runs through moments
- * with a key held down asks nothing on the way.
+ * Returns the player's response to a query; `undefined` while it is pending or `request` is null.
+ * `key` identifies the query.
  */
-const PASSING = 50;
-
-/**
- * The player's answer to a question that some place on the page asks; `undefined` while it is on its
- * way or `ask` is null. A question is identified by `key`: the same key is the same question.
- */
-export function useAnswer<Q extends QueryName>(
+export function usePlayerQuery<Q extends QueryName>(
   name: Q,
-  ask: Queries[Q]['ask'] | null,
+  request: Queries[Q]['ask'] | null,
   key: string,
 ): Queries[Q]['answer'] | undefined {
   const { session } = useOrrery();
-  const [heard, setHeard] = useState<{ key: string; answer: Queries[Q]['answer'] } | null>(null);
+  const [result, setResult] = useState<{ key: string; answer: Queries[Q]['answer'] } | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for `ask`, which is new on every render.
   useEffect(() => {
-    if (ask === null) return;
+    if (request === null) return;
     let isCurrent = true;
-    const inquire = () =>
-      session.query(name, ask).then(
-        (answer) => isCurrent && setHeard({ key, answer }),
-        // A question that fails stays unanswered; a broken run says so itself.
+    const sendQuery = () =>
+      session.query(name, request).then(
+        (answer) => isCurrent && setResult({ key, answer }),
+        // A failed query stays unanswered; a crashed run shows its own error.
         () => undefined,
       );
-    const waiting = setTimeout(inquire, heard === null ? 0 : PASSING);
+    const timer = setTimeout(sendQuery, result === null ? 0 : QUERY_DEBOUNCE_MS);
     return () => {
       isCurrent = false;
-      clearTimeout(waiting);
+      clearTimeout(timer);
     };
-  }, [session, name, key, ask === null]);
-  return heard?.key === key ? heard.answer : undefined;
+  }, [session, name, key, request === null]);
+  return result?.key === key ? result.answer : undefined;
 }
 
 /**
- * Whether the run stands still: only then the inspector asks the run for more than a frame carries. A jump from
- * one moment to another changes nothing in that: what was asked of the old moment stands until the new one is there.
+ * Whether the run is paused, which is when the inspector queries for details. A seek from a paused
+ * state counts as paused, so old results stay until the new moment arrives.
  */
-export function useIsStill(): boolean {
+export function useIsPaused(): boolean {
   return useOrreryState(
     ({ playback }) =>
       playback.state === 'paused' ||
@@ -53,15 +52,15 @@ export function useIsStill(): boolean {
   );
 }
 
-/** Names the instant on screen: two moments with the same name have the same answers. */
-export function useMoment(): string {
-  const branch = useBranch();
+/** A key for the current instant. Moments with the same key have the same query results. */
+export function useMomentKey(): string {
+  const branch = useBranchKey();
   const step = useOrreryState(({ instant }) => instant.step);
   return `${branch} ${step}`;
 }
 
-/** Names the run on the stage with everything that was done in it. */
-export function useBranch(): string {
+/** A key for the current run, including its actions. */
+export function useBranchKey(): string {
   return useOrreryState(
     ({ branches, run }) =>
       `${run?.input.scenario.id} ${run?.input.seed} ${branches.current} ${run?.input.actions.length}`,
@@ -69,104 +68,116 @@ export function useBranch(): string {
 }
 
 /**
- * The statechart of a member, or of what runs in a laboratory. While the run plays it is asked for only when
- * `state`, the frame's word for where it is, changes, not with every frame; until the answer comes the one before stands, so that nothing blinks.
+ * Returns the statechart of a member or a consistency lab process. During playback it is queried
+ * only when `state` changes, and the previous chart stays until the response arrives, to avoid
+ * flicker.
  */
 export function useChart(id: string, state: string): ChartView | null {
-  const isStill = useIsStill();
-  const moment = useMoment();
-  const branch = useBranch();
-  const key = isStill ? `${moment} ${id}` : `${branch} ${id} ${state}`;
-  const answer = useAnswer('chart', { entity: id }, key);
-  const kept = useRef<{ readonly id: string; readonly chart: ChartView | null } | null>(null);
-  if (answer !== undefined) kept.current = { id, chart: answer };
-  return kept.current?.id === id ? kept.current.chart : null;
+  const isPaused = useIsPaused();
+  const moment = useMomentKey();
+  const branch = useBranchKey();
+  const key = isPaused ? `${moment} ${id}` : `${branch} ${id} ${state}`;
+  const answer = usePlayerQuery('chart', { entity: id }, key);
+  const lastChart = useRef<{ readonly id: string; readonly chart: ChartView | null } | null>(null);
+  if (answer !== undefined) lastChart.current = { id, chart: answer };
+  return lastChart.current?.id === id ? lastChart.current.chart : null;
 }
 
-/** Milliseconds between two looks at an object while the run plays. */
-const LOOK = 400;
+/** Time between queries for an object during playback. */
+const OBJECT_POLL_MS = 400;
 
-/** A Kubernetes object as it stands now, with what was said about it; `undefined` before the first answer. */
-export function useObject(id: string): Queries['kubeObject']['answer'] | undefined {
-  const isStill = useIsStill();
-  const moment = useMoment();
-  const answer = useLatest('kubeObject', { id }, `${moment} ${id}`, isStill ? 0 : LOOK);
+/**
+ * Returns a Kubernetes object's current state and events; `undefined` before the first response.
+ */
+export function useKubeObject(id: string): Queries['kubeObject']['answer'] | undefined {
+  const isPaused = useIsPaused();
+  const moment = useMomentKey();
+  const answer = useLatestQuery(
+    'kubeObject',
+    { id },
+    `${moment} ${id}`,
+    isPaused ? 0 : OBJECT_POLL_MS,
+  );
   return answer === null || answer?.id === id ? answer : undefined;
 }
 
 /**
- * The player's newest answer to a question that changes while the run plays; `undefined` before the first. One
- * question is on its way at a time, and `pause` milliseconds lie between two: what was asked meanwhile is asked
- * when its turn comes, if it is still wanted.
+ * Returns the latest response to a query that changes during playback; `undefined` before the
+ * first. At most one query is in flight, with `minIntervalMs` between two, and only the latest
+ * request is sent.
  */
-export function useLatest<Q extends QueryName>(
+export function useLatestQuery<Q extends QueryName>(
   name: Q,
-  ask: Queries[Q]['ask'],
+  request: Queries[Q]['ask'],
   key: string,
-  pause: number,
+  minIntervalMs: number,
 ): Queries[Q]['answer'] | undefined {
   const { session } = useOrrery();
   const [answer, setAnswer] = useState<Queries[Q]['answer']>();
-  const wanted = useRef({ ask, key, pause });
-  wanted.current = { ask, key, pause };
-  const asker = useRef<{ isBusy: boolean; heard: string | null; askedAt: number }>({
+  const latest = useRef({ ask: request, key, minIntervalMs });
+  latest.current = { ask: request, key, minIntervalMs };
+  const status = useRef<{ isBusy: boolean; answeredKey: string | null; sentAt: number }>({
     isBusy: false,
-    heard: null,
-    askedAt: Number.NEGATIVE_INFINITY,
+    answeredKey: null,
+    sentAt: Number.NEGATIVE_INFINITY,
   });
-  const isGone = useRef(false);
+  const isUnmounted = useRef(false);
   useEffect(() => {
-    isGone.current = false;
+    isUnmounted.current = false;
     return () => {
-      isGone.current = true;
+      isUnmounted.current = true;
     };
   }, []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another key is another question.
   useEffect(() => {
-    function inquire(): void {
-      const { current } = asker;
-      if (current.isBusy || isGone.current || current.heard === wanted.current.key) return;
-      const wait = current.askedAt + wanted.current.pause - performance.now();
+    function scheduleQuery(): void {
+      const { current } = status;
+      if (current.isBusy || isUnmounted.current || current.answeredKey === latest.current.key)
+        return;
+      const wait = current.sentAt + latest.current.minIntervalMs - performance.now();
       current.isBusy = true;
       if (wait > 0) setTimeout(send, wait);
       else send();
     }
     function send(): void {
-      const { key: asked, ask: question } = wanted.current;
-      asker.current.askedAt = performance.now();
+      const { key: sentKey, ask: sentRequest } = latest.current;
+      status.current.sentAt = performance.now();
       session
-        .query(name, question)
+        .query(name, sentRequest)
         .then(
-          (heard) => {
-            if (!isGone.current) setAnswer(() => heard);
+          (response) => {
+            if (!isUnmounted.current) setAnswer(() => response);
           },
-          // A broken run says so itself.
+          // A crashed run shows its own error.
           () => undefined,
         )
         .finally(() => {
-          Object.assign(asker.current, { isBusy: false, heard: asked });
-          inquire();
+          Object.assign(status.current, { isBusy: false, answeredKey: sentKey });
+          scheduleQuery();
         });
     }
-    inquire();
+    scheduleQuery();
   }, [session, name, key]);
   return answer;
 }
 
-/** Milliseconds between two questions while the run plays. */
-const PLAYING = 250;
+/** Time between a panel's queries during playback. */
+const PANEL_POLL_MS = 250;
 
-export function useOtherBranch(side: Side) {
+export function useOtherBranch(side: BranchSide) {
   return useOrreryState(({ branches, beside }) =>
     side === 'own' ? undefined : branches.list.find(({ name }) => name === beside?.name),
   );
 }
 
-/** What a panel asks of its own branch. `isPast`: it has the same answer at every later moment. */
-export function useAsked<Q extends QueryName>(
+/**
+ * Queries the branch that a panel shows. `isPast` means that the result is the same at every later
+ * moment.
+ */
+export function usePanelQuery<Q extends QueryName>(
   name: Q,
-  ask: Queries[Q]['ask'] & object,
-  side: Side,
+  request: Queries[Q]['ask'] & object,
+  side: BranchSide,
   isPast = false,
 ) {
   const other = useOtherBranch(side);
@@ -174,7 +185,12 @@ export function useAsked<Q extends QueryName>(
   const moment = useOrreryState(({ instant }) =>
     isPast ? 0 : other === undefined ? instant.step : at,
   );
-  const key = JSON.stringify([useBranch(), other?.name, other?.actions.length, moment, ask]);
-  const where = other && { beside: { actions: other.actions, at } };
-  return useLatest(name, { ...ask, ...where }, key, useIsStill() ? 0 : PLAYING);
+  const key = JSON.stringify([useBranchKey(), other?.name, other?.actions.length, moment, request]);
+  const otherBranchParams = other && { beside: { actions: other.actions, at } };
+  return useLatestQuery(
+    name,
+    { ...request, ...otherBranchParams },
+    key,
+    useIsPaused() ? 0 : PANEL_POLL_MS,
+  );
 }

@@ -1,50 +1,51 @@
 import { type ReactNode, useCallback, useState } from 'react';
-import type { Process } from '../actions/definition';
+import type { ProcessView as Process } from '../actions/definition';
 import type { ChartTransitionView, ChartView, EventView } from '../components/contract';
-import type { Appearance } from '../components/etcd/types';
+import type { MemberAppearance } from '../components/etcd/types';
 import type { ViewObject } from '../components/viewObject';
-import { recentEvents } from '../store/selectors';
+import { getRecentEvents } from '../store/selectors';
 import { select } from '../store/store';
-import { useAnswer, useIsStill, useMoment } from './asking';
-import { texts } from './cardTexts';
-import { useCardSay } from './cardWords';
-import { part } from './later';
-import { printTime } from './narration';
+import { useIsPaused, useMomentKey, usePlayerQuery } from './asking';
+import { cardTexts } from './cardTexts';
+import { useCardTranslate } from './cardWords';
+import { lazyComponent } from './later';
+import { formatRunTime } from './narration';
 import { useOrrery, useOrreryState } from './orrery';
 import { useCopy } from './useCopy';
 
-/** The few forms that all cards are made of. */
+/** Building blocks of the inspector's cards. */
 
 type ProcessView = Extract<ViewObject, Process>;
 
-/**
- * The card of a process as every frame shows it: whether it runs, what its component has to tell, and what happened
- * there last.
- */
+/** A process's card: its status, component-specific content, and its recent events. */
 export function ProcessCard<K extends ProcessView['kind']>(props: {
   readonly id: string;
   readonly kind: K;
-  /** What it does besides running; '' = nothing. */
+  /** Describes what the running process is doing; '' if nothing. */
   readonly sentence: (view: Extract<ProcessView, { readonly kind: K }>) => string;
   readonly children: (view: Extract<ProcessView, { readonly kind: K }>) => ReactNode;
 }) {
   const { id, kind, sentence, children } = props;
-  const say = useCardSay();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const found = useOrreryState(({ instant }) => instant.objects.get(id));
-  if (found?.kind !== kind) return <p className="hint">{say('inspector.gone')}</p>;
-  const view = found as Extract<ProcessView, { readonly kind: K }>; // by its kind
-  const does = view.status === 'running' ? sentence(view) : '';
+  const translate = useCardTranslate();
+  const labels = cardTexts[useOrreryState(({ view }) => view.lang)];
+  const object = useOrreryState(({ instant }) => instant.objects.get(id));
+  if (object?.kind !== kind) return <p className="hint">{translate('inspector.gone')}</p>;
+  const view = object as Extract<ProcessView, { readonly kind: K }>; // narrowed by its kind
+  const description = view.status === 'running' ? sentence(view) : '';
   return (
     <article data-entity={id}>
-      <CardHead glyph={null} name={id} sentence={does || words.status[view.status]} />
+      <CardHead glyph={null} name={id} sentence={description || labels.status[view.status]} />
       {children(view)}
-      <Recent entity={id} />
+      <RecentEvents entity={id} />
     </article>
   );
 }
 
-export function CardHead(props: { glyph: Appearance | null; name: string; sentence: string }) {
+export function CardHead(props: {
+  glyph: MemberAppearance | null;
+  name: string;
+  sentence: string;
+}) {
   return (
     <header className={props.glyph === null ? 'card-head plain' : 'card-head'}>
       {props.glyph !== null && <RoleGlyph appearance={props.glyph} />}
@@ -57,22 +58,25 @@ export function CardHead(props: { glyph: Appearance | null; name: string; senten
 interface FieldRow {
   readonly name: string;
   readonly value: string;
-  /** Who is meant by it: a click selects them. */
+  /** The id of the entity that the value refers to. A click selects it. */
   readonly to?: string;
-  /** What it was before; absent or null = nothing changed. */
+  /** The previous value; absent or null if unchanged. */
   readonly old?: string | null;
 }
 
-/** Name and value in two columns of pairs, values verbatim; `isWide` = one pair in a row, for long names; what has changed has a dot and its old value. */
+/**
+ * Shows name and value pairs in two columns, or one with `isWide`. A changed field has a dot and
+ * its old value.
+ */
 export function Fields({ rows, isWide = false }: { rows: readonly FieldRow[]; isWide?: boolean }) {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = cardTexts[useOrreryState(({ view }) => view.lang)];
   return (
     <dl className={isWide ? 'fields wide' : 'fields'}>
       {rows.map(({ name, value, to = '', old = null }) => (
         <div key={name} className={old === null ? '' : 'changed'} data-field={name}>
           <dt>
             {name}
-            {old !== null && <span className="unseen"> ({words.changed})</span>}
+            {old !== null && <span className="unseen"> ({labels.changed})</span>}
           </dt>
           <dd>
             {old !== null && <span className="old">{old} → </span>}
@@ -84,7 +88,7 @@ export function Fields({ rows, isWide = false }: { rows: readonly FieldRow[]; is
   );
 }
 
-/** A name that selects whom it means. */
+/** A button that selects an entity. */
 export function EntityLink({ id, children }: { id: string; children: ReactNode }) {
   const { store } = useOrrery();
   return (
@@ -98,7 +102,7 @@ export function EntityLink({ id, children }: { id: string; children: ReactNode }
   );
 }
 
-/** Links in a row. */
+/** A row of entity links. */
 export function EntityLinks({ ids }: { ids: readonly string[] }) {
   return (
     <ul className="plain chips">
@@ -111,8 +115,11 @@ export function EntityLinks({ ids }: { ids: readonly string[] }) {
   );
 }
 
-/** The shapes of experience.md §7: role by form, colour only repeats it. Decorative: words stand beside it. */
-function RoleGlyph({ appearance, size = 24 }: { appearance: Appearance; size?: number }) {
+/**
+ * The shape shows the role, and color only repeats it. It is decorative, because the role is also
+ * written beside it.
+ */
+function RoleGlyph({ appearance, size = 24 }: { appearance: MemberAppearance; size?: number }) {
   return (
     <svg
       className={`glyph glyph-${appearance}`}
@@ -130,25 +137,25 @@ function RoleGlyph({ appearance, size = 24 }: { appearance: Appearance; size?: n
   );
 }
 
-/** The active state in a word, where the chart is not there yet. */
+/** Names the active state while the chart is not available yet. */
 export function StateLine({ role }: { role: string }) {
-  const say = useCardSay();
+  const translate = useCardTranslate();
   return (
     <p className="states">
-      <span className="unseen">{say('inspector.state')}: </span>
+      <span className="unseen">{translate('inspector.state')}: </span>
       <span className="state mono">{role}</span>
     </p>
   );
 }
 
-/** Events by time, each a way to its own card. */
+/** A list of events by time, each linking to its card. */
 export function EventLinks({ events }: { events: readonly EventView[] }) {
   const { store } = useOrrery();
   return (
     <ul className="times">
       {events.map(({ id, at, label }) => (
         <li key={id}>
-          <time>{printTime(at)}</time>
+          <time>{formatRunTime(at)}</time>
           <button
             type="button"
             className="row mono"
@@ -163,65 +170,65 @@ export function EventLinks({ events }: { events: readonly EventView[] }) {
   );
 }
 
-const count = 6;
+const RECENT_EVENT_COUNT = 6;
 
-/** The newest events of one entity; each leads to its verbatim body. */
-export function Recent({ entity }: { entity: string }) {
-  const say = useCardSay();
+/** The latest events of one entity. */
+export function RecentEvents({ entity }: { entity: string }) {
+  const translate = useCardTranslate();
   const timeline = useOrreryState(({ run }) => run?.timeline ?? null);
   const event = useOrreryState(({ instant }) => instant.event);
   if (timeline === null) return null;
-  const events = recentEvents(timeline, entity, { event }, count);
+  const events = getRecentEvents(timeline, entity, { event }, RECENT_EVENT_COUNT);
   if (events.length === 0) return null;
   return (
     <section>
-      <h3>{say('inspector.recent')}</h3>
+      <h3>{translate('inspector.recent')}</h3>
       <EventLinks events={events} />
     </section>
   );
 }
 
-// Its sentences are fetched with the first thing that is selected.
-const WhyCard = part(() => import('./WhyCard'));
+// Loaded with its texts on the first selection.
+const WhyCard = lazyComponent(() => import('./WhyCard'));
 
-/** The why of a selection, where it is known. */
-export function Why({ selection, title }: { selection: string; title?: string }) {
+/** Explains a selection, if an explanation exists. */
+export function LazyWhyCard({ selection, title }: { selection: string; title?: string }) {
   return <WhyCard selection={selection} {...(title !== undefined && { title })} />;
 }
 
-export interface DueRow {
+export interface TimerRow {
   readonly key: string;
   readonly at: number;
   readonly text: string;
   readonly tone: 'plain' | 'warn';
 }
 
-interface NextProps {
-  /** Timers in the order in which they ring. */
-  readonly dues: readonly DueRow[];
-  /** null while it is not known. */
+interface WhatNextProps {
+  /** Timers in the order in which they fire. */
+  readonly timers: readonly TimerRow[];
+  /** Null until it has loaded. */
   readonly chart: ChartView | null;
   onFire(event: string): void;
 }
 
-/** What comes by itself, and what could come: timers in their order, transitions that nothing forbids. */
-export function WhatNext({ dues, chart, onFire }: NextProps) {
-  const say = useCardSay();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const isStill = useIsStill();
-  const possible = isStill ? (chart?.transitions.filter(({ enabled }) => enabled) ?? []) : [];
+/** Lists the pending timers and the transitions that are currently enabled. */
+export function WhatNext({ timers, chart, onFire }: WhatNextProps) {
+  const translate = useCardTranslate();
+  const labels = cardTexts[useOrreryState(({ view }) => view.lang)];
+  const isPaused = useIsPaused();
+  const possible = isPaused ? (chart?.transitions.filter(({ enabled }) => enabled) ?? []) : [];
   return (
     <>
       <section>
-        <h3>{say('inspector.next')}</h3>
-        {dues.length === 0 ? (
-          <p>{say('inspector.nothingDue')}</p>
+        <h3>{translate('inspector.next')}</h3>
+        {timers.length === 0 ? (
+          <p>{translate('inspector.nothingDue')}</p>
         ) : (
           <ul className="times">
-            {dues.map((due) => (
-              <li key={due.key} className={due.tone}>
-                <time>{printTime(due.at)}</time>
-                <span>{due.text}</span>
+            {timers.map((timer) => (
+              <li key={timer.key} className={timer.tone}>
+                <time>{formatRunTime(timer.at)}</time>
+                <span>{timer.text}</span>
               </li>
             ))}
           </ul>
@@ -229,25 +236,25 @@ export function WhatNext({ dues, chart, onFire }: NextProps) {
       </section>
       {possible.length > 0 && (
         <section>
-          <h3>{words.possible}</h3>
+          <h3>{labels.possible}</h3>
           <ul className="possible">
             {possible.map((transition) => (
-              <Possible key={transition.id} transition={transition} onFire={onFire} />
+              <PossibleTransition key={transition.id} transition={transition} onFire={onFire} />
             ))}
           </ul>
-          {possible.some(({ fireable }) => fireable) && <p>{words.forks}</p>}
+          {possible.some(({ fireable }) => fireable) && <p>{labels.forks}</p>}
         </section>
       )}
     </>
   );
 }
 
-function Possible(props: {
+function PossibleTransition(props: {
   readonly transition: ChartTransitionView;
-  readonly onFire: NextProps['onFire'];
+  readonly onFire: WhatNextProps['onFire'];
 }) {
   const { event, target, fireable, needs = 'message' } = props.transition;
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = cardTexts[useOrreryState(({ view }) => view.lang)];
   return (
     <li data-possible={event}>
       <span className="mono">
@@ -257,20 +264,23 @@ function Possible(props: {
         <button
           type="button"
           className="btn"
-          aria-label={words.fireEvent(event, target)}
+          aria-label={labels.fireEvent(event, target)}
           onClick={() => props.onFire(event)}
         >
-          {words.fire}
+          {labels.fire}
         </button>
       ) : (
-        <span>{words.comesWith[needs]}</span>
+        <span>{labels.comesWith[needs]}</span>
       )}
     </li>
   );
 }
 
-/** Sets an event of a chart off at the instant on screen, on a branch of its own. `target` = member or `lab/…`. */
-export function useFire(target: string): (event: string) => void {
+/**
+ * Fires a statechart event at the current instant, on a user's branch. `target` is a member or
+ * `lab/…`.
+ */
+export function useFireEvent(target: string): (event: string) => void {
   const { session } = useOrrery();
   return useCallback(
     (event) => void session.act([{ do: 'fire', target, event }]),
@@ -278,30 +288,30 @@ export function useFire(target: string): (event: string) => void {
   );
 }
 
-/** Everything the running machine holds, as it is; asked for only when somebody opens it. */
+/** Shows the statechart's full snapshot as JSON. It is queried only when expanded. */
 export function RawState({ entity }: { entity: string }) {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = cardTexts[useOrreryState(({ view }) => view.lang)];
   const [isOpen, setOpen] = useState(false);
   const [copied, copy] = useCopy();
-  const isStill = useIsStill();
-  const moment = useMoment();
-  const answer = useAnswer(
+  const isPaused = useIsPaused();
+  const moment = useMomentKey();
+  const answer = usePlayerQuery(
     'snapshot',
-    isOpen && isStill ? { entity } : null,
+    isOpen && isPaused ? { entity } : null,
     `${moment} ${entity}`,
   );
   const json = answer == null ? null : JSON.stringify(answer, null, 2);
   return (
     <details className="raw" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary>{words.raw}</summary>
+      <summary>{labels.raw}</summary>
       {json === null ? (
-        <p aria-busy="true">{words.loading}</p>
+        <p aria-busy="true">{labels.loading}</p>
       ) : (
         <>
           <button type="button" className="btn" onClick={() => copy(json)}>
-            {copied === 'copied' ? words.copied : words.copy}
+            {copied === 'copied' ? labels.copied : labels.copy}
           </button>
-          {copied === 'failed' && <p role="alert">{words.notCopied}</p>}
+          {copied === 'failed' && <p role="alert">{labels.notCopied}</p>}
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
           <pre lang="en" tabIndex={0} data-raw={entity}>
             {json}

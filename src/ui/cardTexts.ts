@@ -1,9 +1,12 @@
-import type { Process } from '../actions/definition';
+import type { ProcessView } from '../actions/definition';
 import type { Lang } from '../i18n/text';
 
-/** Words of the inspector's newer parts. Names of events, guards and entities are the run's own. */
-interface InspectorTexts {
-  readonly status: Readonly<Record<Process['status'], string>>;
+/**
+ * English and Korean texts for the inspector's cards. Names of events, guards and entities are not
+ * translated.
+ */
+interface CardTexts {
+  readonly status: Readonly<Record<ProcessView['status'], string>>;
   readonly changed: string;
   readonly raw: string;
   readonly copy: string;
@@ -13,7 +16,7 @@ interface InspectorTexts {
   readonly possible: string;
   readonly fire: string;
   readonly fireEvent: (event: string, target: string) => string;
-  /** What brings a transition that cannot be fired. */
+  /** What triggers a transition that the user cannot fire. */
   readonly comesWith: Readonly<Record<'message' | 'clock' | 'start' | 'work', string>>;
   readonly forks: string;
   readonly causes: string;
@@ -23,7 +26,7 @@ interface InspectorTexts {
   readonly allEffects: (count: number) => string;
 }
 
-const en: InspectorTexts = {
+const en: CardTexts = {
   status: { running: 'Runs.', stopped: 'Is stopped.', paused: 'Is paused: what arrives waits.' },
   changed: 'changed by this event',
   raw: 'Raw state',
@@ -49,7 +52,7 @@ const en: InspectorTexts = {
     count === 1 ? '1 event follows from it in all.' : `${count} events follow from it in all.`,
 };
 
-const ko: InspectorTexts = {
+const ko: CardTexts = {
   status: {
     running: '돌고 있어요.',
     stopped: '멈춰 있어요.',
@@ -78,4 +81,4 @@ const ko: InspectorTexts = {
   allEffects: (count) => `모두 ${count}개의 이벤트가 여기서 이어져요.`,
 };
 
-export const texts: Readonly<Record<Lang, InspectorTexts>> = { en, ko };
+export const cardTexts: Readonly<Record<Lang, CardTexts>> = { en, ko };

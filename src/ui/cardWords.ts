@@ -1,8 +1,8 @@
-import { type Say, sayer } from './i18n';
+import { createTranslator, type Translate } from './i18n';
 import { useOrreryState } from './orrery';
 
-/** Headings and fields of the inspector's cards, by key. They come with the first card, not with the page. */
-export const texts = {
+/** Headings and field names of the inspector's cards, by key. They load with the first card. */
+export const cardLabels = {
   en: {
     'inspector.label': 'Inspector',
     'inspector.close': 'Close inspector',
@@ -164,11 +164,10 @@ export const texts = {
   },
 } as const;
 
-export type CardText = keyof typeof texts.en;
+export type CardLabelKey = keyof typeof cardLabels.en;
 
-const says = { en: sayer(texts.en), ko: sayer(texts.ko) };
+const translators = { en: createTranslator(cardLabels.en), ko: createTranslator(cardLabels.ko) };
 
-/** In the viewer's language. */
-export function useCardSay(): Say<CardText> {
-  return says[useOrreryState(({ view }) => view.lang)];
+export function useCardTranslate(): Translate<CardLabelKey> {
+  return translators[useOrreryState(({ view }) => view.lang)];
 }

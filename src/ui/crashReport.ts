@@ -1,14 +1,14 @@
 import type { State } from '../store/store';
 
-/** What somebody needs to see the same failure: the link says everything about the run. */
-export function report(
-  what: { message: string; cause: string; stack?: string },
+/** Returns what is needed to reproduce the failure; the URL describes the whole run. */
+export function buildCrashReport(
+  details: { message: string; cause: string; stack?: string },
   state: State | null,
 ): string {
   return JSON.stringify(
     {
       product: 'Orrery',
-      ...what,
+      ...details,
       address: globalThis.location?.href ?? '',
       at: state?.instant.at ?? null,
       step: state?.instant.step ?? null,

@@ -1,5 +1,8 @@
-/** A text as it may stand in HTML and SVG: between tags, or in double quotes. XML has no way to write most control characters. */
-export function escaped(text: string): string {
+/**
+ * Escapes text for HTML or SVG content and double-quoted attributes. Control characters are
+ * removed, because XML cannot represent most of them.
+ */
+export function escapeHtml(text: string): string {
   return text
     .replace(/[^\P{Cc}\n\t]/gu, '')
     .replaceAll('&', '&amp;')

@@ -4,34 +4,39 @@ import { en, type TextKey } from './texts/en';
 import { ko } from './texts/ko';
 
 /**
- * Words by key. Both languages are in the bundle, because they are shown side by side; what is left of a
- * texts library is to put values in (docs/decisions/011).
+ * Looks up texts by key. Both languages are bundled because they can be shown side by side, so all
+ * that is needed from an i18n library is interpolation (docs/decisions/011).
  */
 
-export type Say<Key extends string = TextKey> = (
+export type Translate<Key extends string = TextKey> = (
   key: Key,
   values?: Readonly<Record<string, string | number>>,
 ) => string;
 
-const says: Readonly<Record<Lang, Say>> = { en: sayer(en), ko: sayer(ko) };
+const translators: Readonly<Record<Lang, Translate>> = {
+  en: createTranslator(en),
+  ko: createTranslator(ko),
+};
 
-/** Texts in a named language; the same function every time. */
-export function sayIn(lang: Lang): Say {
-  return says[lang];
+/** Returns the same function for a language every time. */
+export function getTranslator(lang: Lang): Translate {
+  return translators[lang];
 }
 
-/** Texts in the viewer's language. */
-export function useSay(): Say {
-  return sayIn(useOrreryState(({ view }) => view.lang));
+/** Translates into the user's language. */
+export function useTranslate(): Translate {
+  return getTranslator(useOrreryState(({ view }) => view.lang));
 }
 
-/** Texts in a named language, for lines that stand beside the viewer's. */
-export function useSayIn(lang: Lang): Say {
-  return sayIn(lang);
+/** Translates into a given language, for lines shown next to the user's. */
+export function useTranslateIn(lang: Lang): Translate {
+  return getTranslator(lang);
 }
 
-/** Puts values into texts. */
-export function sayer<Key extends string>(texts: Readonly<Record<Key, string>>): Say<Key> {
+/** Creates a function that fills `{{name}}` placeholders. */
+export function createTranslator<Key extends string>(
+  texts: Readonly<Record<Key, string>>,
+): Translate<Key> {
   return (key, values = {}) =>
-    texts[key].replace(/\{\{(\w+)\}\}/g, (_whole, name: string) => String(values[name] ?? ''));
+    texts[key].replace(/\{\{(\w+)\}\}/g, (_match, name: string) => String(values[name] ?? ''));
 }

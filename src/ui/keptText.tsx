@@ -1,86 +1,101 @@
 import { useSyncExternalStore } from 'react';
 import { create } from 'zustand';
 import { useOrreryState } from './orrery';
-import { save } from './save';
+import { saveFile } from './save';
 
-/** Short texts that somebody has typed, each under its key. What the browser will not store lives in this page. */
+/**
+ * Stores short user-typed texts by key. Texts that the browser refuses to store are kept in memory.
+ */
 
-const useRefused = create<{
+const useMemoryFallback = create<{
   readonly texts: ReadonlyMap<string, string>;
-  /** Keys of those that are in no file either. */
+  /** The keys of texts that have not been downloaded either. */
   readonly unsaved: readonly string[];
 }>(() => ({ texts: new Map(), unsaved: [] }));
 
-function follow(onChange: () => void): () => void {
-  const leave = useRefused.subscribe(onChange);
-  // A page in the back/forward cache hears nothing of other tabs.
-  const news = ['storage', 'pageshow'];
-  for (const type of news) window.addEventListener(type, onChange);
+function subscribe(onChange: () => void): () => void {
+  const unsubscribe = useMemoryFallback.subscribe(onChange);
+  // A page in the back/forward cache misses storage events from other tabs.
+  const eventTypes = ['storage', 'pageshow'];
+  for (const type of eventTypes) window.addEventListener(type, onChange);
   return () => {
-    leave();
-    for (const type of news) window.removeEventListener(type, onChange);
+    unsubscribe();
+    for (const type of eventTypes) window.removeEventListener(type, onChange);
   };
 }
 
-/** The text and how to change it; it follows other tabs. `unwritten` = what it is before anybody has typed. */
-export function useKeptText(
+/**
+ * Returns the text and its setter, in sync with other tabs. `defaultText` applies until the user
+ * types.
+ */
+export function useStoredText(
   area: 'localStorage' | 'sessionStorage',
   key: string,
-  unwritten: string,
+  defaultText: string,
 ): readonly [string, (text: string) => void] {
-  function stored(): string {
+  function readStored(): string {
     try {
-      return window[area].getItem(key) ?? unwritten;
+      return window[area].getItem(key) ?? defaultText;
     } catch {
-      return unwritten;
+      return defaultText;
     }
   }
   function write(text: string): void {
     try {
-      if (text === unwritten) window[area].removeItem(key);
+      if (text === defaultText) window[area].removeItem(key);
       else window[area].setItem(key, text);
     } catch {
-      // It is read back below.
+      // A failure is detected by reading the value back below.
     }
-    const isKept = stored() === text;
-    useRefused.setState(({ texts, unsaved }) => ({
-      texts: isKept
-        ? new Map([...texts].filter(([one]) => one !== key))
+    const isStored = readStored() === text;
+    useMemoryFallback.setState(({ texts, unsaved }) => ({
+      texts: isStored
+        ? new Map([...texts].filter(([otherKey]) => otherKey !== key))
         : new Map(texts).set(key, text),
-      unsaved: [...unsaved.filter((one) => one !== key), ...(isKept ? [] : [key])],
+      unsaved: [...unsaved.filter((otherKey) => otherKey !== key), ...(isStored ? [] : [key])],
     }));
   }
-  const read = () => useRefused.getState().texts.get(key) ?? stored();
-  return [useSyncExternalStore(follow, read, () => unwritten), write];
+  const read = () => useMemoryFallback.getState().texts.get(key) ?? readStored();
+  return [useSyncExternalStore(subscribe, read, () => defaultText), write];
 }
 
-/** Says that texts whose keys begin with `prefix` are not stored, and hands all of them over as one file. */
-export function NotKept({ prefix, file }: { readonly prefix: string; readonly file: string }) {
-  const words = keptTexts[useOrreryState(({ view }) => view.lang)];
-  const own = [...useRefused(({ texts }) => texts)].filter(([key]) => key.startsWith(prefix));
-  if (own.length === 0) return null;
+/**
+ * Warns that texts with keys starting with `prefix` are not stored, and offers them as one file.
+ */
+export function NotStoredWarning({
+  prefix,
+  file,
+}: {
+  readonly prefix: string;
+  readonly file: string;
+}) {
+  const labels = storedTextLabels[useOrreryState(({ view }) => view.lang)];
+  const unstored = [...useMemoryFallback(({ texts }) => texts)].filter(([key]) =>
+    key.startsWith(prefix),
+  );
+  if (unstored.length === 0) return null;
   function download(): void {
-    const parts = own.map(([key, text]) => `# ${key.slice(prefix.length).trim()}\n${text}\n`);
-    save(file, parts.join('\n'), 'text/plain');
-    useRefused.setState(({ unsaved }) => ({
+    const parts = unstored.map(([key, text]) => `# ${key.slice(prefix.length).trim()}\n${text}\n`);
+    saveFile(file, parts.join('\n'), 'text/plain');
+    useMemoryFallback.setState(({ unsaved }) => ({
       unsaved: unsaved.filter((key) => !key.startsWith(prefix)),
     }));
   }
   return (
     <p className="not-kept" role="alert">
-      {words.refused}{' '}
+      {labels.refused}{' '}
       <button type="button" className="link" onClick={download}>
-        {words.download}
+        {labels.download}
       </button>
     </p>
   );
 }
 
 globalThis.window?.addEventListener('beforeunload', (event) => {
-  if (useRefused.getState().unsaved.length > 0) event.preventDefault();
+  if (useMemoryFallback.getState().unsaved.length > 0) event.preventDefault();
 });
 
-export const keptTexts = {
+export const storedTextLabels = {
   en: {
     refused:
       'This browser’s storage is full or denied: what you wrote lasts until this page is closed.',

@@ -1,9 +1,12 @@
-import { type Command, type KeyRow, keyRows } from './keymap';
+import { type Command, KEY_ROWS, type KeyRow } from './keymap';
 
-/** The keys as the list behind `?` and the palette show them; a first visit needs none of it. */
+/**
+ * Formats shortcuts for the `?` dialog and the palette. Kept separate, because a first visit does
+ * not need it.
+ */
 
-/** Presses as they are printed on the keys: `shift+arrowleft` is Shift ←. */
-const names: Readonly<Record<string, string>> = {
+/** Key names as printed on the keys: `shift+arrowleft` becomes Shift ←. */
+const KEY_LABELS: Readonly<Record<string, string>> = {
   ' ': 'Space',
   arrowleft: '←',
   arrowright: '→',
@@ -16,31 +19,34 @@ const names: Readonly<Record<string, string>> = {
   escape: 'Esc',
 };
 
-export function capOf(press: string): string {
+export function formatKeyCap(press: string): string {
   const parts = press.split(/\+(?=.)/);
   const key = parts.pop() ?? '';
   const modifiers = parts.map((part) => part.charAt(0).toUpperCase() + part.slice(1));
-  return [...modifiers, names[key] ?? key.toUpperCase()].join(' ');
+  return [...modifiers, KEY_LABELS[key] ?? key.toUpperCase()].join(' ');
 }
 
-/** A key that prints something, which the switch for single-key shortcuts turns off. */
-export function isPrinting(cap: string): boolean {
+/** Whether the single-key shortcuts switch turns this key off. */
+export function isCharacterKey(cap: string): boolean {
   return /^(Shift )?.$/.test(cap) && !/[←→↑↓]$/.test(cap);
 }
 
-/** Every key of a command. */
-export function capsOf(command: Command): readonly string[] {
-  return keyRows.flatMap(({ presses }) =>
+/** Returns all shortcuts of a command. */
+export function getCommandKeyCaps(command: Command): readonly string[] {
+  return KEY_ROWS.flatMap(({ presses }) =>
     Object.entries(presses)
-      .filter(([, does]) => does === command)
-      .map(([press]) => capOf(press)),
+      .filter(([, boundCommand]) => boundCommand === command)
+      .map(([press]) => formatKeyCap(press)),
   );
 }
 
-/** How the list of keys is divided. A command that is not here does not compile. */
+/**
+ * The sections of the shortcut list. Every command must be assigned to one, which the compiler
+ * checks.
+ */
 export type KeyGroup = 'time' | 'causes' | 'acting' | 'view' | 'page';
 
-const groupOf: Readonly<Record<Command, KeyGroup>> = {
+const COMMAND_GROUPS: Readonly<Record<Command, KeyGroup>> = {
   playPause: 'time',
   stepBack: 'time',
   stepForward: 'time',
@@ -82,15 +88,15 @@ const groupOf: Readonly<Record<Command, KeyGroup>> = {
   help: 'page',
 };
 
-const order: readonly KeyGroup[] = ['time', 'causes', 'acting', 'view', 'page'];
+const GROUP_ORDER: readonly KeyGroup[] = ['time', 'causes', 'acting', 'view', 'page'];
 
-/** The rows of the list by group; a row belongs where its first command does. */
-export function groupedRows(): readonly (readonly [KeyGroup, readonly KeyRow[]])[] {
-  return order.map((group) => [
+/** A row belongs to the group of its first command. */
+export function groupKeyRows(): readonly (readonly [KeyGroup, readonly KeyRow[]])[] {
+  return GROUP_ORDER.map((group) => [
     group,
-    keyRows.filter(({ presses }) => {
+    KEY_ROWS.filter(({ presses }) => {
       const [command] = Object.values(presses);
-      return command !== undefined && groupOf[command] === group;
+      return command !== undefined && COMMAND_GROUPS[command] === group;
     }),
   ]);
 }

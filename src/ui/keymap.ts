@@ -1,7 +1,9 @@
 import { useContext, useEffect } from 'react';
 import { OrreryContext } from './orrery';
 
-/** Keys and what they do. The list that `?` shows is this list, so the two cannot disagree. */
+/**
+ * Keyboard shortcuts. The `?` dialog is generated from these tables, so the two cannot disagree.
+ */
 
 export type Command =
   | 'playPause'
@@ -44,7 +46,7 @@ export type Command =
   | 'escape'
   | 'help';
 
-/** What keys do while a lesson is watched; `answer3` = the third option of what is asked. */
+/** Commands on the lesson page. `answer3` picks the third option. */
 export type LessonCommand =
   | 'next'
   | 'back'
@@ -57,10 +59,10 @@ export type LessonCommand =
   | 'explore'
   | 'black';
 
-/** The part of a keyboard event that decides. */
+/** The fields of a keyboard event that are used. */
 export interface KeyPress {
   readonly key: string;
-  /** Where the key lies; tells the letter while the keyboard writes Hangul. */
+  /** The physical key, which identifies the letter while the keyboard produces Hangul. */
   readonly code?: string;
   readonly altKey: boolean;
   readonly shiftKey: boolean;
@@ -68,8 +70,8 @@ export interface KeyPress {
   readonly metaKey: boolean;
 }
 
-/** Names of what keys do, as the list of keys has them. */
-export type KeyText =
+/** Keys into the table of shortcut descriptions. */
+export type KeyDescriptionId =
   | 'playPause'
   | 'step'
   | 'raw'
@@ -110,14 +112,14 @@ export type KeyText =
   | 'black';
 
 export interface KeyRow<C extends string = Command> {
-  readonly text: KeyText;
+  readonly text: KeyDescriptionId;
   /** As printed on the keys. */
   readonly caps: readonly string[];
-  /** Written as in `pressName`. */
+  /** Keys are in the format of `formatKeyPress`. */
   readonly presses: Readonly<Record<string, C>>;
 }
 
-export const keyRows: readonly KeyRow[] = [
+export const KEY_ROWS: readonly KeyRow[] = [
   { text: 'playPause', caps: ['Space', 'K'], presses: { ' ': 'playPause', k: 'playPause' } },
   {
     text: 'step',
@@ -188,8 +190,8 @@ export const keyRows: readonly KeyRow[] = [
   { text: 'help', caps: ['?'], presses: { '?': 'help' } },
 ];
 
-/** While a lesson is watched. What a clicker sends is among them: the Page keys, `.` and B. */
-export const lessonRows: readonly KeyRow<LessonCommand>[] = [
+/** The lesson page's shortcuts, including those that a clicker sends: the Page keys, `.` and B. */
+export const LESSON_KEY_ROWS: readonly KeyRow<LessonCommand>[] = [
   { text: 'next', caps: ['→', 'PageDown'], presses: { arrowright: 'next', pagedown: 'next' } },
   { text: 'back', caps: ['←', 'PageUp'], presses: { arrowleft: 'back', pageup: 'back' } },
   { text: 'again', caps: ['R'], presses: { r: 'again' } },
@@ -201,7 +203,7 @@ export const lessonRows: readonly KeyRow<LessonCommand>[] = [
       [1, 2, 3, 4, 5, 6, 7, 8, 9].map((digit) => [digit, `answer${digit}`] as const),
     ),
   },
-  // The browser's own.
+  // Handled by the browser.
   { text: 'card', caps: ['Tab', 'Enter'], presses: {} },
   { text: 'unfold', caps: ['V'], presses: { v: 'unfold' } },
   { text: 'table', caps: ['T'], presses: { t: 'table' } },
@@ -210,8 +212,8 @@ export const lessonRows: readonly KeyRow<LessonCommand>[] = [
   { text: 'black', caps: ['.', 'B'], presses: { '.': 'black', b: 'black' } },
 ];
 
-/** What can be done on every page. */
-const ANYWHERE: ReadonlySet<Command> = new Set([
+/** Commands that work on every page. */
+const GLOBAL_COMMANDS: ReadonlySet<Command> = new Set([
   'help',
   'palette',
   'motion',
@@ -222,115 +224,122 @@ const ANYWHERE: ReadonlySet<Command> = new Set([
   'escape',
 ]);
 
-/** The rows of the list that hold on every page. */
-export const everywhereRows: readonly KeyRow[] = keyRows.filter(({ presses }) =>
-  Object.values(presses).some((command) => ANYWHERE.has(command)),
+export const GLOBAL_KEY_ROWS: readonly KeyRow[] = KEY_ROWS.filter(({ presses }) =>
+  Object.values(presses).some((command) => GLOBAL_COMMANDS.has(command)),
 );
 
-const commands = mapOf(keyRows);
-const lessonCommands = mapOf(lessonRows);
+const COMMANDS_BY_KEY = indexByKey(KEY_ROWS);
+const LESSON_COMMANDS_BY_KEY = indexByKey(LESSON_KEY_ROWS);
 
-function mapOf<C extends string>(rows: readonly KeyRow<C>[]): ReadonlyMap<string, C> {
+function indexByKey<C extends string>(rows: readonly KeyRow<C>[]): ReadonlyMap<string, C> {
   return new Map(rows.flatMap(({ presses }) => Object.entries(presses)));
 }
 
-/** Finds the command of a key press; null = none. */
-export type Finder<C> = (typed: KeyPress, characters?: boolean) => C | null;
+/** Returns the command for a key press, or null. */
+export type CommandFinder<C> = (keystroke: KeyPress, allowsCharacters?: boolean) => C | null;
 
-export const commandFor: Finder<Command> = (typed, characters) =>
-  findIn(commands, typed, characters);
+export const findCommand: CommandFinder<Command> = (keystroke, allowsCharacters) =>
+  lookUpCommand(COMMANDS_BY_KEY, keystroke, allowsCharacters);
 
-export const lessonCommandFor: Finder<LessonCommand> = (typed, characters) =>
-  findIn(lessonCommands, typed, characters);
+export const findLessonCommand: CommandFinder<LessonCommand> = (keystroke, allowsCharacters) =>
+  lookUpCommand(LESSON_COMMANDS_BY_KEY, keystroke, allowsCharacters);
 
-/** Where no run is explored. */
-export const anywhereCommandFor: Finder<Command> = (typed, characters) => {
-  const command = commandFor(typed, characters);
-  return command !== null && ANYWHERE.has(command) ? command : null;
+/** For pages other than Explore. */
+export const findGlobalCommand: CommandFinder<Command> = (keystroke, allowsCharacters) => {
+  const command = findCommand(keystroke, allowsCharacters);
+  return command !== null && GLOBAL_COMMANDS.has(command) ? command : null;
 };
 
 /**
- * Without `characters` keys that print something mean nothing (WCAG 2.1.4), Space and combinations with Ctrl
- * excepted.
+ * Without `allowsCharacters`, printable keys are ignored (WCAG 2.1.4), except Space and Ctrl
+ * combinations.
  */
-function findIn<C>(known: ReadonlyMap<string, C>, typed: KeyPress, characters = true): C | null {
-  // An event keeps its parts on its prototype: it cannot be spread.
-  const { altKey, shiftKey, ctrlKey, metaKey } = typed;
-  const press = { key: latin(typed), altKey, shiftKey, ctrlKey, metaKey };
+function lookUpCommand<C>(
+  bindings: ReadonlyMap<string, C>,
+  keystroke: KeyPress,
+  allowsCharacters = true,
+): C | null {
+  // An event's fields are on its prototype, so it cannot be spread.
+  const { altKey, shiftKey, ctrlKey, metaKey } = keystroke;
+  const press = { key: toLatinKey(keystroke), altKey, shiftKey, ctrlKey, metaKey };
   const isCharacter = press.key.length === 1 && press.key !== ' ';
-  if (isCharacter && !characters && !press.ctrlKey && !press.metaKey) return null;
-  const name = pressName(press);
-  // A capital letter is the letter, unless Shift makes another command of it.
-  const found = known.get(name) ?? known.get(name.replace(/^shift\+(?=.$)/, ''));
-  return found ?? null;
+  if (isCharacter && !allowsCharacters && !press.ctrlKey && !press.metaKey) return null;
+  const name = formatKeyPress(press);
+  // A capital letter acts as the lowercase one, unless Shift has its own binding.
+  const command = bindings.get(name) ?? bindings.get(name.replace(/^shift\+(?=.$)/, ''));
+  return command ?? null;
 }
 
-/** With Korean input on, the K key prints ㅏ; it is the K key all the same. */
-function latin({ key, code = '' }: KeyPress): string {
+/** With Korean input on, the K key produces ㅏ but still counts as K. */
+function toLatinKey({ key, code = '' }: KeyPress): string {
   const isHangul = /^[ㄱ-ㅣ]$/.test(key) || key === 'Process';
   return isHangul && code.startsWith('Key') ? code.slice(3).toLowerCase() : key;
 }
 
-/**
- * Ctrl and Cmd are one. Shift is part of the name only where it is not already in what the key prints:
- * `?` is shifted as it is.
- */
-function pressName({ key, altKey, shiftKey, ctrlKey, metaKey }: KeyPress): string {
-  const isSign = key.length === 1 && key.toLowerCase() === key.toUpperCase();
+/** Cmd counts as Ctrl. Shift is omitted for symbols such as `?`, which already include it. */
+function formatKeyPress({ key, altKey, shiftKey, ctrlKey, metaKey }: KeyPress): string {
+  const isSymbol = key.length === 1 && key.toLowerCase() === key.toUpperCase();
   const ctrl = ctrlKey || metaKey ? 'ctrl+' : '';
-  return `${ctrl}${altKey ? 'alt+' : ''}${shiftKey && !isSign ? 'shift+' : ''}${key.toLowerCase()}`;
+  return `${ctrl}${altKey ? 'alt+' : ''}${shiftKey && !isSymbol ? 'shift+' : ''}${key.toLowerCase()}`;
 }
 
 /**
- * What the focused element keeps for itself: a field every key, a button the keys that press it,
- * anything that moves inside by arrows (a roving group, a slider) those.
+ * Whether the focused element handles the key itself: a field takes all keys, a button those that
+ * press it, and a slider or radio group the arrows.
  */
-export function isKeptBy(target: FocusedElement | null, press: KeyPress): boolean {
+export function isHandledByElement(target: FocusedElement | null, press: KeyPress): boolean {
   if (target === null) return false;
-  // The browser closes a dialog with Escape; nothing else may take it. One that has just closed keeps the focus until
-  // the next frame, but no key.
+  // An open dialog keeps all keys, including Escape. One that has just closed holds the focus until
+  // the next frame, but takes no keys.
   if (target.closest('dialog') !== null) return target.closest('dialog:not([open])') === null;
   if (target.closest('input, textarea, select, [contenteditable="true"], [data-code]') !== null) {
-    // A box or a slider prints nothing, so letters are free there; its own keys are not.
+    // Checkboxes, sliders and radio buttons take only Space and the arrows.
     if (target.closest('[type="checkbox"], [type="range"], [type="radio"]') !== null)
       return press.key === ' ' || press.key.startsWith('Arrow');
-    // A list keeps the focus after a choice. `:is` forgives a browser that does not know `:open`.
+    // A select keeps the focus after a choice. `:is` tolerates browsers that do not support
+    // `:open`.
     if (target.closest('select') !== null && target.closest(':is(select:open)') === null)
-      return !PRESENTING.includes(latin(press).toLowerCase());
+      return !SELECT_PASSTHROUGH_KEYS.includes(toLatinKey(press).toLowerCase());
     return press.key !== 'Escape';
   }
   const pressesButton = press.key === ' ' || press.key === 'Enter';
   return pressesButton && target.closest('button, a, summary, [role="button"]') !== null;
 }
 
-/** A clicker's keys and those that change the view; other letters still find an option by its name. */
-const PRESENTING = ['pageup', 'pagedown', 'e', 'z', 'escape'];
+/**
+ * Keys that a closed select passes on: a clicker's, and those that change the view. Other letters
+ * still select options.
+ */
+const SELECT_PASSTHROUGH_KEYS = ['pageup', 'pagedown', 'e', 'z', 'escape'];
 
-/** `closest` is all that is asked of an element, so that tests need no document. */
+/** Only `closest` is needed, so tests work without a DOM. */
 interface FocusedElement {
   closest(selectors: string): unknown;
 }
 
-/** One listener for the page; whatever handled a key before it reached the window is respected, unless it comes `first`. */
+/**
+ * Listens for shortcuts on the window. Keys that were already handled are ignored, unless
+ * `priority` is 'first'.
+ */
 export function useKeyboard<C>(
-  find: Finder<C>,
+  find: CommandFinder<C>,
   run: (command: C) => void,
-  characters: boolean,
-  turn: 'first' | 'last' = 'last',
+  allowsCharacters: boolean,
+  priority: 'first' | 'last' = 'last',
 ): void {
   const box = useContext(OrreryContext)?.box;
   useEffect(() => {
     function onKey(event: KeyboardEvent): void {
       if (event.defaultPrevented || event.isComposing) return;
       const target = event.target instanceof Element ? event.target : null;
-      if (isKeptBy(target, event) || (box && !box.current?.contains(target))) return;
-      // Letters that are meant for a console which is still on its way are no shortcuts.
-      const command = find(event, characters && !document.getElementById('console-comes'));
+      if (isHandledByElement(target, event) || (box && !box.current?.contains(target))) return;
+      // While the console is loading, typed letters are meant for it and are not shortcuts.
+      const command = find(event, allowsCharacters && !document.getElementById('console-comes'));
       if (command === null) return;
       event.preventDefault();
       run(command);
     }
-    window.addEventListener('keydown', onKey, turn === 'first');
-    return () => window.removeEventListener('keydown', onKey, turn === 'first');
-  }, [find, run, characters, turn, box]);
+    window.addEventListener('keydown', onKey, priority === 'first');
+    return () => window.removeEventListener('keydown', onKey, priority === 'first');
+  }, [find, run, allowsCharacters, priority, box]);
 }

@@ -1,3 +1,7 @@
+/**
+ * Lazy loading of modules and components, with error boundaries, retries and idle-time prefetching.
+ */
+
 import {
   Component,
   type ComponentType,
@@ -11,79 +15,85 @@ import {
   useState,
 } from 'react';
 
-interface Place {
-  /** What a failure stands in, for parts that open a place of their own, such as a dialog. */
+interface LazyComponentOptions {
+  /** Wraps the failure message, for components that open their own container, such as a dialog. */
   readonly Frame?: ComponentType<{ readonly children: ReactNode }>;
-  /** The whole page: when its own code fails, there is more to say than one line. */
+  /**
+   * The component is a whole page. Its render errors are rethrown, because they need more than a
+   * one-line message.
+   */
   readonly isPage?: boolean;
 }
 
-interface Waiting {
-  /** What stands in its place while it is on its way. */
-  readonly meanwhile?: ReactNode;
+interface FallbackProps {
+  /** Rendered while the component is loading. */
+  readonly fallback?: ReactNode;
 }
 
 /**
- * A component that is fetched later. Whatever goes wrong with it stays in its place, as one line with
- * "try again".
+ * Creates a lazily loaded component. A load or render error is shown in its place, as one line with
+ * a retry button.
  */
-export function part<P extends object>(
+export function lazyComponent<P extends object>(
   load: () => Promise<{ readonly default: ComponentType<P> }>,
-  { Frame = Fragment, isPage = false }: Place = {},
-): ComponentType<P & Waiting> {
-  let code: ComponentType<P> | null = null;
-  const fetchIt = later(async () => {
-    code = (await load()).default;
+  { Frame = Fragment, isPage = false }: LazyComponentOptions = {},
+): ComponentType<P & FallbackProps> {
+  let LoadedComponent: ComponentType<P> | null = null;
+  const loadComponent = lazyImport(async () => {
+    LoadedComponent = (await load()).default;
   });
   // biome-ignore lint/correctness/noComponentHookFactories: made once for each part, outside of any drawing
-  return function Part({ meanwhile = null, ...props }: P & Waiting) {
+  return function LazyComponent({ fallback = null, ...props }: P & FallbackProps) {
     const [attempt, setAttempt] = useState(0);
-    const failure = useArrival(code !== null, fetchIt);
+    const failure = useLazyLoad(LoadedComponent !== null, loadComponent);
     async function retry(): Promise<void> {
-      await fetchIt();
-      setAttempt((number) => number + 1);
+      await loadComponent();
+      setAttempt((count) => count + 1);
     }
     return (
-      <Boundary key={attempt} failure={failure} retry={retry} Frame={Frame} isPage={isPage}>
-        {/* What remains of the properties is the component's own. */}
-        {code === null ? meanwhile : createElement(code, props as unknown as P)}
-      </Boundary>
+      <LazyBoundary key={attempt} failure={failure} retry={retry} Frame={Frame} isPage={isPage}>
+        {/* The remaining props belong to the wrapped component. */}
+        {LoadedComponent === null
+          ? fallback
+          : createElement(LoadedComponent, props as unknown as P)}
+      </LazyBoundary>
     );
   };
 }
 
 /**
- * Draws a component again when what it needs has been fetched, and says why that failed. React's own way of waiting
- * holds back for 300 ms what comes soon after a placeholder, once for each part inside another one.
+ * Rerenders the calling component once `load` resolves, and returns the error if it rejects.
+ * Suspense is not used because it delays content that arrives soon after a fallback by 300 ms, once
+ * per nesting level.
  */
-export function useArrival(isHere: boolean, fetchIt: () => Promise<unknown>): unknown {
-  const [, setArrived] = useState(isHere);
+export function useLazyLoad(isLoaded: boolean, load: () => Promise<unknown>): unknown {
+  const [, setLoaded] = useState(isLoaded);
   const [failure, setFailure] = useState<unknown>(null);
   useLayoutEffect(() => {
-    if (isHere) return;
-    let isShown = true;
-    fetchIt().then(
-      () => isShown && setArrived(true),
-      (error: unknown) => isShown && setFailure(error),
+    if (isLoaded) return;
+    let isMounted = true;
+    load().then(
+      () => isMounted && setLoaded(true),
+      (error: unknown) => isMounted && setFailure(error),
     );
     return () => {
-      isShown = false;
+      isMounted = false;
     };
-  }, [isHere, fetchIt]);
-  return isHere ? null : failure;
+  }, [isLoaded, load]);
+  return isLoaded ? null : failure;
 }
 
-/** Loads the page anew. The page provides one that comes back to the same instant. */
-export const Reload = createContext<() => void>(() => window.location.reload());
+/** Reloads the page. The app provides an implementation that returns to the same simulated time. */
+export const ReloadContext = createContext<() => void>(() => window.location.reload());
 
-interface BoundaryProps extends Required<Place> {
-  /** Why its code is not there. */
+interface LazyBoundaryProps extends Required<LazyComponentOptions> {
+  /** The error from loading the component's code, or null. */
   readonly failure: unknown;
   readonly retry: () => Promise<void>;
   readonly children: ReactNode;
 }
 
-class Boundary extends Component<BoundaryProps, { readonly error: unknown }> {
+class LazyBoundary extends Component<LazyBoundaryProps, { readonly error: unknown }> {
   override state = { error: null };
 
   static getDerivedStateFromError(error: unknown): { error: unknown } {
@@ -94,131 +104,144 @@ class Boundary extends Component<BoundaryProps, { readonly error: unknown }> {
     const { failure, retry, Frame, isPage, children } = this.props;
     const error = this.state.error ?? failure;
     if (error === null) return children;
-    if (isPage && !isNotFetched(error)) throw error;
+    if (isPage && !isModuleLoadError(error)) throw error;
     return (
       <Frame>
-        <Failed error={error} retry={retry} />
+        <FailureMessage error={error} retry={retry} />
       </Frame>
     );
   }
 }
 
-function isNotFetched(error: unknown): boolean {
-  return error instanceof NotFetched;
+function isModuleLoadError(error: unknown): boolean {
+  return error instanceof ModuleLoadError;
 }
 
-export const texts = {
+export const lazyTexts = {
   en: {
-    notFetched: 'This part could not be fetched.',
+    loadFailed: 'This part could not be fetched.',
     offline: 'There is still no connection.',
-    broken: 'This part has stopped:',
-    again: 'Try again',
+    crashed: 'This part has stopped:',
+    retry: 'Try again',
   },
   ko: {
-    notFetched: '이 부분을 가져오지 못했어요.',
+    loadFailed: '이 부분을 가져오지 못했어요.',
     offline: '아직 연결되지 않아요.',
-    broken: '이 부분이 멈췄어요:',
-    again: '다시 시도',
+    crashed: '이 부분이 멈췄어요:',
+    retry: '다시 시도',
   },
 } as const;
 
-function Failed({ error, retry }: { error: unknown; retry: () => Promise<void> }) {
-  const reload = useContext(Reload);
+function FailureMessage({ error, retry }: { error: unknown; retry: () => Promise<void> }) {
+  const reload = useContext(ReloadContext);
   const [isOffline, setOffline] = useState(false);
-  const words = texts[document.documentElement.lang === 'ko' ? 'ko' : 'en'];
-  const canFetch = isNotFetched(error);
+  const labels = lazyTexts[document.documentElement.lang === 'ko' ? 'ko' : 'en'];
+  const isLoadError = isModuleLoadError(error);
 
   /**
-   * Where browsers remember that a module failed, and where a new version has taken its file away, only a new
-   * page helps; but never before the server answers.
+   * If the browser caches the failed import, or a new deployment has removed the file, only a page
+   * reload helps. The page reloads only if the server is reachable.
    */
   async function tryAgain(): Promise<void> {
     try {
       await retry();
     } catch {
-      if (await isServerThere()) reload();
+      if (await isServerReachable()) reload();
       else setOffline(true);
     }
   }
 
   useEffect(() => {
-    if (!canFetch) return;
-    // What can be had without a new page comes by itself.
+    if (!isLoadError) return;
+    // Retry automatically when the network returns, but never reload the page.
     const onOnline = () => void retry().catch(() => undefined);
     window.addEventListener('online', onOnline);
     return () => window.removeEventListener('online', onOnline);
-  }, [canFetch, retry]);
+  }, [isLoadError, retry]);
 
   return (
     <p className="look" role="alert" data-part="failed">
-      {canFetch ? (isOffline ? words.offline : words.notFetched) : words.broken}{' '}
-      {!canFetch && <code>{error instanceof Error ? error.message : String(error)}</code>}{' '}
+      {isLoadError ? (isOffline ? labels.offline : labels.loadFailed) : labels.crashed}{' '}
+      {!isLoadError && <code>{error instanceof Error ? error.message : String(error)}</code>}{' '}
       <button type="button" className="btn" onClick={() => void tryAgain()}>
-        {words.again}
+        {labels.retry}
       </button>
     </p>
   );
 }
 
-/** Code that the first picture does not need. It comes when it is asked for, or else as soon as nothing else is going on. */
+/**
+ * Code that the first paint does not need is loaded on demand, or else as soon as the browser is
+ * idle.
+ */
 
-/** Fetches a module once. One that could not be fetched is asked for again the next time. */
-export function later<T>(load: () => Promise<T>): () => Promise<T> {
-  let fetched: Promise<T> | null = null;
-  const fetchIt = () => {
-    fetched ??= Promise.all([load(), ...[...lostStyles].map(restyle)]).then(
-      ([code]) => code,
+/**
+ * Returns a memoized loader and registers it for prefetching. A failed load is retried on the next
+ * call.
+ */
+export function lazyImport<T>(load: () => Promise<T>): () => Promise<T> {
+  let promise: Promise<T> | null = null;
+  const loadOnce = () => {
+    promise ??= Promise.all([load(), ...[...failedStylesheets].map(reloadStylesheet)]).then(
+      ([loaded]) => loaded,
       (error: unknown) => {
-        fetched = null;
-        throw new NotFetched(error);
+        promise = null;
+        throw new ModuleLoadError(error);
       },
     );
-    return fetched;
+    return promise;
   };
-  waiting.add(fetchIt);
-  return fetchIt;
+  lazyLoaders.add(loadOnce);
+  return loadOnce;
 }
 
-/** The bundler asks for a style sheet once: at the second try a part would come without it. */
-const lostStyles = new Set<HTMLLinkElement>();
+/**
+ * The bundler requests each stylesheet only once, so without this a retried component would load
+ * unstyled.
+ */
+const failedStylesheets = new Set<HTMLLinkElement>();
 globalThis.document?.addEventListener(
   'error',
   ({ target }) => {
-    if (target instanceof HTMLLinkElement && target.rel === 'stylesheet') lostStyles.add(target);
+    if (target instanceof HTMLLinkElement && target.rel === 'stylesheet')
+      failedStylesheets.add(target);
   },
   { capture: true },
 );
 
-globalThis.window?.addEventListener('online', () => [...lostStyles].map(restyle));
+globalThis.window?.addEventListener('online', () => [...failedStylesheets].map(reloadStylesheet));
 
-/** Whose it is cannot be known, so one that fails again holds nobody up. */
-function restyle(lost: HTMLLinkElement): Promise<unknown> {
-  const again = lost.cloneNode();
-  lostStyles.delete(lost);
-  lost.replaceWith(again);
+/**
+ * Resolves even if the stylesheet fails again: its owner is unknown, so it must not block any
+ * module.
+ */
+function reloadStylesheet(failedLink: HTMLLinkElement): Promise<unknown> {
+  const newLink = failedLink.cloneNode();
+  failedStylesheets.delete(failedLink);
+  failedLink.replaceWith(newLink);
   return new Promise((resolve) => {
-    for (const end of ['load', 'error']) again.addEventListener(end, resolve);
+    for (const eventType of ['load', 'error']) newLink.addEventListener(eventType, resolve);
   });
 }
 
-/** Not the code's fault: the network is gone, or the server has a newer version. */
-class NotFetched extends Error {
+/** A load failure rather than a bug: the network is down, or the server has a newer version. */
+class ModuleLoadError extends Error {
   constructor(cause: unknown) {
     super(cause instanceof Error ? cause.message : String(cause), { cause });
   }
 }
 
-const waiting = new Set<() => Promise<unknown>>();
+const lazyLoaders = new Set<() => Promise<unknown>>();
 
 /**
- * Fetches everything that was put off, piece by piece, so that a hall whose network drops out has all of it.
- * What arrives may put off more, which then takes its turn as well. False = the network is gone already.
+ * Loads all lazy modules one at a time, so that a classroom keeps working if its network drops.
+ * Modules registered along the way are loaded too. Returns false if a load fails.
  */
-export async function fetchTheRest(idle: () => Promise<void>): Promise<boolean> {
-  for (const fetchIt of waiting) {
-    await idle();
+export async function prefetchLazyModules(waitForIdle: () => Promise<void>): Promise<boolean> {
+  for (const load of lazyLoaders) {
+    await waitForIdle();
     try {
-      await fetchIt();
+      await load();
     } catch {
       return false;
     }
@@ -226,7 +249,7 @@ export async function fetchTheRest(idle: () => Promise<void>): Promise<boolean> 
   return true;
 }
 
-export async function isServerThere(): Promise<boolean> {
+export async function isServerReachable(): Promise<boolean> {
   try {
     const { ok } = await fetch(window.location.pathname, { cache: 'no-store' });
     return ok;

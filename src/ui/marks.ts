@@ -1,22 +1,37 @@
+/**
+ * The mark model for animated figures: constructors, text fitting, interpolation between layouts,
+ * and SVG rendering.
+ */
+
 import { select } from 'd3-selection';
-import { attrs, layer, say } from './svg';
+import { getOrCreateLayer, setAttrs, setTexts } from './svg';
 
 /**
- * A figure that glides is a flat list of marks, the lowest first. A layout knows one instant and no motion: marks that
- * have the same key at two instants glide from one to the other, the rest come and go. CSS pixels.
+ * An animated figure is a flat list of marks, bottom first, in CSS pixels. A layout describes one
+ * instant and no motion: marks with the same key in two layouts are interpolated, and the others
+ * fade in or out.
  */
 export interface Mark extends Area {
   readonly key: string;
-  /** Classes of the style sheet. A `line` runs from its corner by its width and height. */
-  readonly look: string;
+  /** CSS classes. A `line` runs from (x, y) to (x + width, y + height). */
+  readonly className: string;
   readonly layer: string;
-  /** What a click selects, and what the card then says; absent = the click goes to what lies under it. */
-  readonly is?: { readonly entity: string; readonly label: string };
-  readonly words?: readonly Word[];
-  /** The part of a glide, within 0 to 1, in which it comes or changes; absent = all of it. */
-  readonly span?: readonly [number, number];
-  /** It is seen only while it comes, on its way through these places. */
-  readonly via?: readonly Area[];
+  /**
+   * The entity that a click selects, and the label that its card shows. If absent, clicks pass
+   * through to the mark below.
+   */
+  readonly target?: { readonly entity: string; readonly label: string };
+  readonly texts?: readonly MarkText[];
+  /**
+   * The part of a transition, within 0 to 1, during which the mark appears or changes. Defaults to
+   * the whole transition.
+   */
+  readonly timeSpan?: readonly [number, number];
+  /**
+   * If set, the mark is visible only during the transition in which it enters, and moves through
+   * these areas.
+   */
+  readonly waypoints?: readonly Area[];
   readonly opacity?: number;
 }
 export interface Area {
@@ -25,40 +40,53 @@ export interface Area {
   readonly width: number;
   readonly height: number;
 }
-/** Placed from the corner of its mark, by the middle of its line. */
-export interface Word {
+/**
+ * Text positioned relative to its mark's top-left corner. `y` is the vertical center of the line.
+ */
+export interface MarkText {
   readonly text: string;
   readonly x: number;
   readonly y: number;
   readonly size: number;
   /** Any of `mono`, `strong`, `quiet`, `middle`, `right`, `yes`, `no`. */
-  readonly look: string;
+  readonly className: string;
 }
 
-/** Rather too wide than too narrow; exact for machine text. */
-export function widthOf(text: string, size: number, look = ''): number {
-  const wide = text.match(/[가-힣]/g)?.length ?? 0;
-  return size * (wide * 0.9 + (text.length - wide) * (look.includes('mono') ? 0.6 : 0.51));
+/** Errs on the wide side. Exact for monospace text. */
+export function estimateMarkTextWidth(text: string, size: number, className = ''): number {
+  const hangulCount = text.match(/[가-힣]/g)?.length ?? 0;
+  return (
+    size *
+    (hangulCount * 0.9 + (text.length - hangulCount) * (className.includes('mono') ? 0.6 : 0.51))
+  );
 }
 
-/** The first wording that has room, as large as it can be; none if there is no such one. */
-export function fitted(
-  texts: readonly string[],
+/**
+ * Returns the first candidate that fits, at the first size that fits, or an empty array if none
+ * does.
+ */
+export function fitMarkText(
+  candidates: readonly string[],
   sizes: readonly number[],
   width: number,
-  place: Omit<Word, 'text' | 'size'>,
-): Word[] {
-  return texts
-    .flatMap((text) => sizes.map((size) => ({ ...place, text, size })))
-    .filter(({ text, size, look }) => text !== '' && widthOf(text, size, look) <= width)
+  placement: Omit<MarkText, 'text' | 'size'>,
+): MarkText[] {
+  return candidates
+    .flatMap((text) => sizes.map((size) => ({ ...placement, text, size })))
+    .filter(
+      ({ text, size, className }) =>
+        text !== '' && estimateMarkTextWidth(text, size, className) <= width,
+    )
     .slice(0, 1);
 }
 
-/** Broken at spaces. */
-export function wrapped(text: string, size: number, width: number, look = ''): string[] {
+/** Wraps at spaces. */
+export function wrapMarkText(text: string, size: number, width: number, className = ''): string[] {
   const lines: string[] = [];
   for (const word of text.split(' ')) {
-    const fits = lines.length > 0 && widthOf(`${lines.at(-1)} ${word}`, size, look) <= width;
+    const fits =
+      lines.length > 0 &&
+      estimateMarkTextWidth(`${lines.at(-1)} ${word}`, size, className) <= width;
     lines.push(fits ? `${lines.pop()} ${word}` : word);
   }
   return lines;
@@ -68,40 +96,46 @@ export function area(x: number, y: number, width: number, height: number): Area 
   return { x, y, width, height };
 }
 
-export function word(text: string, x: number, y: number, size: number, look = ''): Word {
-  return { text, x, y, size, look };
+export function markText(
+  text: string,
+  x: number,
+  y: number,
+  size: number,
+  className = '',
+): MarkText {
+  return { text, x, y, size, className };
 }
 
-/** One that can be clicked, and then says `label`. */
+/** Creates a clickable mark whose card shows `label`. */
 export function mark(
   key: string,
-  look: string,
-  at: Area,
+  className: string,
+  bounds: Area,
   label: string,
-  words: Word[] = [],
+  texts: MarkText[] = [],
   entity = key,
 ): Mark {
-  return { ...at, key, look, layer: '', words, is: { entity, label } };
+  return { ...bounds, key, className, layer: '', texts, target: { entity, label } };
 }
 
-export function line(key: string, at: Area, look = ''): Mark {
-  return { ...at, key, look: `line ${look}`, layer: '' };
+export function line(key: string, bounds: Area, className = ''): Mark {
+  return { ...bounds, key, className: `line ${className}`, layer: '' };
 }
 
-/** Those that have no layer yet get this one. */
-export function within(layer: string, marks: readonly Mark[]): Mark[] {
-  return marks.map((one) => ({ ...one, layer: one.layer || layer }));
+/** Sets the layer of the marks that do not have one yet. */
+export function assignLayer(layer: string, marks: readonly Mark[]): Mark[] {
+  return marks.map((item) => ({ ...item, layer: item.layer || layer }));
 }
 
-/** Those of the entity that was clicked stand out. */
-export function highlighted(marks: readonly Mark[], entity: string | null): Mark[] {
-  return marks.map((one) =>
-    one.is?.entity === entity ? { ...one, look: `${one.look} lit` } : one,
+/** Highlights the marks of the selected entity. */
+export function highlightMarks(marks: readonly Mark[], entity: string | null): Mark[] {
+  return marks.map((item) =>
+    item.target?.entity === entity ? { ...item, className: `${item.className} lit` } : item,
   );
 }
 
-/** A line of a sheet; `aside` stands at its right end. */
-export type Line = readonly [
+/** One line of a text box. `aside` is right-aligned. */
+export type TextBoxLine = readonly [
   text: string,
   size: number,
   look: string,
@@ -109,56 +143,74 @@ export type Line = readonly [
   look?: string,
 ];
 
-const LEADING = 1.36;
+const LINE_HEIGHT_RATIO = 1.36;
 
-export function heightOf(lines: readonly Line[]): number {
-  return lines.reduce((sum, [, size]) => sum + size * LEADING, 0);
+export function measureLinesHeight(lines: readonly TextBoxLine[]): number {
+  return lines.reduce((sum, [, size]) => sum + size * LINE_HEIGHT_RATIO, 0);
 }
 
-/** Names of pods differ at their ends, so the middle gives way. */
-export function cut(text: string, size: number, width: number, look: string): string {
-  let short = text;
-  for (let kept = text.length - 7; kept >= 0 && widthOf(short, size, look) > width; kept -= 1)
-    short = `${text.slice(0, kept)}…${text.slice(-5)}`;
-  return short;
+/** Removes characters from the middle, because pod names differ at the end. */
+export function truncateMarkText(
+  text: string,
+  size: number,
+  width: number,
+  className: string,
+): string {
+  let truncated = text;
+  for (
+    let prefixLength = text.length - 7;
+    prefixLength >= 0 && estimateMarkTextWidth(truncated, size, className) > width;
+    prefixLength -= 1
+  )
+    truncated = `${text.slice(0, prefixLength)}…${text.slice(-5)}`;
+  return truncated;
 }
 
-/** A mark with its lines one under the other, each cut to its width. */
-export function sheet(
+/** Creates a mark with stacked lines of text, each truncated to the mark's width. */
+export function createTextBox(
   key: string,
-  look: string,
-  at: Area,
+  className: string,
+  bounds: Area,
   label: string,
-  lines: readonly Line[],
+  lines: readonly TextBoxLine[],
 ): Mark {
-  const pad = look === 'plain' ? 0 : (lines[0]?.[1] ?? 0) > 16 ? 16 : 8;
-  const words = lines.flatMap(([text, size, style, aside = '', other = ''], i) => {
-    const y = (at.height - heightOf(lines) + size * LEADING) / 2 + heightOf(lines.slice(0, i));
-    const room = at.width - 2 * pad - (aside ? widthOf(aside, size, other) + 6 : 0);
+  const padding = className === 'plain' ? 0 : (lines[0]?.[1] ?? 0) > 16 ? 16 : 8;
+  const texts = lines.flatMap(([text, size, style, aside = '', asideStyle = ''], i) => {
+    const y =
+      (bounds.height - measureLinesHeight(lines) + size * LINE_HEIGHT_RATIO) / 2 +
+      measureLinesHeight(lines.slice(0, i));
+    const maxWidth =
+      bounds.width - 2 * padding - (aside ? estimateMarkTextWidth(aside, size, asideStyle) + 6 : 0);
     return [
-      word(
-        cut(text, size, room, style),
-        style.includes('middle') ? at.width / 2 : pad,
+      markText(
+        truncateMarkText(text, size, maxWidth, style),
+        style.includes('middle') ? bounds.width / 2 : padding,
         y,
         size,
         style,
       ),
-      ...(aside ? [word(aside, at.width - pad, y, size, `right ${other}`)] : []),
+      ...(aside ? [markText(aside, bounds.width - padding, y, size, `right ${asideStyle}`)] : []),
     ];
   });
-  return mark(key, look, at, label, words);
+  return mark(key, className, bounds, label, texts);
 }
 
-/** A machine's message: as many of its lines as the room holds, `step` apart. */
-export function printed(text: string, room: Area, size: number, step: number, look = 'mono') {
-  const words = wrapped(text, size, room.width, look)
-    .slice(0, room.height / step)
-    .map((line, i) => word(line, room.x, room.y + (i + 0.5) * step, size, look));
-  return { words, height: words.length * step };
+/** Lays out a component's message: as many wrapped lines as fit within `bounds`. */
+export function layoutMessageText(
+  text: string,
+  bounds: Area,
+  size: number,
+  lineHeight: number,
+  className = 'mono',
+) {
+  const words = wrapMarkText(text, size, bounds.width, className)
+    .slice(0, bounds.height / lineHeight)
+    .map((line, i) => markText(line, bounds.x, bounds.y + (i + 0.5) * lineHeight, size, className));
+  return { texts: words, height: words.length * lineHeight };
 }
 
-/** It points down or to the right. */
-export function arrow(
+/** The arrow must point down or to the right. */
+export function createArrowMarks(
   shaft: Area,
   key: string,
   layer: string,
@@ -173,140 +225,175 @@ export function arrow(
   return [shaft, ...barbs].map((line, i) => ({
     ...line,
     key: `${key} ${i}`,
-    look: 'line',
+    className: 'line',
     layer,
-    span,
+    timeSpan: span,
   }));
 }
 
-/** For the last row: small words grow as far as they touch nothing new, those of one kind alike. */
-export function enlarged(marks: readonly Mark[], room: Area): Mark[] {
-  const own = marks.map((mark) => ({
+/**
+ * Enlarges small text for the back row of a classroom, as long as it overlaps nothing new. Texts
+ * with the same layer and font grow together.
+ */
+export function enlargeSmallText(marks: readonly Mark[], bounds: Area): Mark[] {
+  const copies = marks.map((mark) => ({
     ...mark,
-    words: (mark.words ?? []).map((word) => ({ ...word })),
+    texts: (mark.texts ?? []).map((word) => ({ ...word })),
   }));
-  const all = own.flatMap((mark) =>
-    mark.words.map((word) => ({ mark, word, kind: `${mark.layer} ${word.look.includes('mono')}` })),
+  const entries = copies.flatMap((mark) =>
+    mark.texts.map((word) => ({
+      mark,
+      word,
+      kind: `${mark.layer} ${word.className.includes('mono')}`,
+    })),
   );
-  const bodies = [room, ...marks.filter(({ look, via }) => look !== 'plain' && !via)];
+  const boxes = [
+    bounds,
+    ...marks.filter(({ className, waypoints }) => className !== 'plain' && !waypoints),
+  ];
   for (const size of [16, 18, 20])
-    for (const kind of new Set(all.map((one) => one.kind))) {
-      const growing = all.filter((one) => one.kind === kind && one.word.size === size - 2);
-      const fits = growing.every((one) => {
-        const [before, after] = [areaOf(one), areaOf(one, size)];
+    for (const kind of new Set(entries.map((item) => item.kind))) {
+      const growing = entries.filter((item) => item.kind === kind && item.word.size === size - 2);
+      const fits = growing.every((item) => {
+        const [before, after] = [getTextBounds(item), getTextBounds(item, size)];
         return (
-          bodies.every((body) =>
-            holds(body, before) ? holds(body, after) : meet(body, before) || !meet(body, after),
+          boxes.every((box) =>
+            containsArea(box, before)
+              ? containsArea(box, after)
+              : areasOverlap(box, before) || !areasOverlap(box, after),
           ) &&
-          all.every(
+          entries.every(
             (other) =>
-              other === one ||
-              !meet(after, growing.includes(other) ? areaOf(other, size) : areaOf(other)),
+              other === item ||
+              !areasOverlap(
+                after,
+                growing.includes(other) ? getTextBounds(other, size) : getTextBounds(other),
+              ),
           )
         );
       });
       if (fits) for (const { word } of growing) word.size = size;
     }
-  return own;
+  return copies;
 }
 
-/** With a little air at its ends. */
-function areaOf({ mark, word }: { mark: Area; word: Word }, size = word.size): Area {
-  const width = widthOf(word.text, size, word.look) + (size > word.size ? 3 : 0);
-  const before = word.look.includes('middle') ? width / 2 : word.look.includes('right') ? width : 0;
-  return { x: mark.x + word.x - before, y: mark.y + word.y - size / 2, width, height: size };
+/** Includes 3 px of padding when measuring an enlarged size. */
+function getTextBounds({ mark, word }: { mark: Area; word: MarkText }, size = word.size): Area {
+  const width = estimateMarkTextWidth(word.text, size, word.className) + (size > word.size ? 3 : 0);
+  const offsetX = word.className.includes('middle')
+    ? width / 2
+    : word.className.includes('right')
+      ? width
+      : 0;
+  return { x: mark.x + word.x - offsetX, y: mark.y + word.y - size / 2, width, height: size };
 }
 
-function meet(a: Area, b: Area): boolean {
+function areasOverlap(a: Area, b: Area): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
-function holds(a: Area, b: Area): boolean {
+function containsArea(a: Area, b: Area): boolean {
   return (
     a.x <= b.x && b.x + b.width <= a.x + a.width && a.y <= b.y && b.y + b.height <= a.y + a.height
   );
 }
 
-/** What goes is gone before what takes its place can be read. */
-const HANDOVER = 0.3;
+/**
+ * Exiting marks fade out before this point of a transition and entering marks fade in after it, so
+ * that their texts never overlap.
+ */
+const FADE_SPLIT_FRACTION = 0.3;
 
-/** The picture at `share` of the way from one instant to the next. */
-export function blend(from: readonly Mark[], to: readonly Mark[], share: number): Mark[] {
-  if (share <= 0) return from.filter(({ via }) => via === undefined);
-  const before = new Map(from.map((mark) => [mark.key, mark]));
-  const within = ([start, end]: readonly [number, number]) =>
-    Math.min(1, Math.max(0, (share - start) / (end - start)));
+/** Returns the marks at `progress` (0 to 1) of the transition between two layouts. */
+export function interpolateMarks(
+  from: readonly Mark[],
+  to: readonly Mark[],
+  progress: number,
+): Mark[] {
+  if (progress <= 0) return from.filter(({ waypoints }) => waypoints === undefined);
+  const previousByKey = new Map(from.map((mark) => [mark.key, mark]));
+  const getSpanProgress = ([start, end]: readonly [number, number]) =>
+    Math.min(1, Math.max(0, (progress - start) / (end - start)));
   const marks = to.flatMap((mark): Mark | [] => {
-    const old = before.get(mark.key);
-    if (mark.via !== undefined)
-      return old === undefined && share < 1
-        ? { ...mark, ...along([mark, ...mark.via], share) }
+    const previous = previousByKey.get(mark.key);
+    if (mark.waypoints !== undefined)
+      return previous === undefined && progress < 1
+        ? { ...mark, ...interpolateAreas([mark, ...mark.waypoints], progress) }
         : [];
-    if (old === undefined) return { ...mark, opacity: within(mark.span ?? [HANDOVER, 1]) };
-    const isThere = share >= (mark.span?.[0] ?? 1);
-    const now = isThere ? mark : old;
-    const words = (now.words ?? []).map((word, i) => {
-      const [a = word, b = word] = [old.words?.[i], mark.words?.[i]];
-      return { ...word, x: eased(a.x, b.x, share), y: eased(a.y, b.y, share) };
+    if (previous === undefined)
+      return { ...mark, opacity: getSpanProgress(mark.timeSpan ?? [FADE_SPLIT_FRACTION, 1]) };
+    const hasSwitched = progress >= (mark.timeSpan?.[0] ?? 1);
+    const current = hasSwitched ? mark : previous;
+    const texts = (current.texts ?? []).map((word, i) => {
+      const [a = word, b = word] = [previous.texts?.[i], mark.texts?.[i]];
+      return { ...word, x: smoothstep(a.x, b.x, progress), y: smoothstep(a.y, b.y, progress) };
     });
-    return { ...now, ...along([old, mark], share), words };
+    return { ...current, ...interpolateAreas([previous, mark], progress), texts };
   });
-  const staying = new Set(to.map(({ key }) => key));
-  const going = from.filter(({ key, via }) => !staying.has(key) && via === undefined);
-  const fading = going.map((mark) => ({
+  const remainingKeys = new Set(to.map(({ key }) => key));
+  const exiting = from.filter(
+    ({ key, waypoints }) => !remainingKeys.has(key) && waypoints === undefined,
+  );
+  const fading = exiting.map((mark) => ({
     ...mark,
-    opacity: 1 - within((mark.layer === 'asked' && mark.span) || [0, HANDOVER]),
+    opacity:
+      1 - getSpanProgress((mark.layer === 'asked' && mark.timeSpan) || [0, FADE_SPLIT_FRACTION]),
   }));
   return [...marks, ...fading].filter(({ opacity }) => opacity !== 0);
 }
 
-function eased(from: number, to: number, part: number): number {
-  return from + (to - from) * part * part * (3 - 2 * part);
+function smoothstep(from: number, to: number, progress: number): number {
+  return from + (to - from) * progress * progress * (3 - 2 * progress);
 }
 
-/** It slows down at each place. */
-function along(places: readonly [Area, ...Area[]], share: number): Area {
-  const way = share * (places.length - 1);
-  const [from = places[0], to = from] = places.slice(Math.floor(way));
-  const at = (side: keyof Area) => eased(from[side], to[side], way % 1);
-  return { x: at('x'), y: at('y'), width: at('width'), height: at('height') };
+/** Eases in and out at each area along the path. */
+function interpolateAreas(areas: readonly [Area, ...Area[]], progress: number): Area {
+  const position = progress * (areas.length - 1);
+  const [from = areas[0], to = from] = areas.slice(Math.floor(position));
+  const interpolateSide = (side: keyof Area) => smoothstep(from[side], to[side], position % 1);
+  return {
+    x: interpolateSide('x'),
+    y: interpolateSide('y'),
+    width: interpolateSide('width'),
+    height: interpolateSide('height'),
+  };
 }
 
 export function drawMarks(
   svg: SVGSVGElement,
   { marks }: { readonly marks: readonly Mark[] },
 ): void {
-  const groups = layer(select(svg), 'marks')
+  const groups = getOrCreateLayer(select(svg), 'marks')
     .selectAll<SVGGElement, Mark>('g')
     .data(marks, ({ key }) => key)
     .join((enter) =>
-      enter.append('g').each(function furnish({ look, is }) {
-        const group = select(this).attr('tabindex', is === undefined ? null : -1);
-        group.append(look.startsWith('line') ? 'line' : 'rect').attr('class', 'body');
+      enter.append('g').each(function appendBody({ className, target }) {
+        const group = select(this).attr('tabindex', target === undefined ? null : -1);
+        group.append(className.startsWith('line') ? 'line' : 'rect').attr('class', 'body');
       }),
     )
-    .call(attrs, {
-      class: ({ look }) => look,
+    .call(setAttrs, {
+      class: ({ className }) => className,
       transform: ({ x, y }) => `translate(${x} ${y})`,
       opacity: ({ opacity }) => opacity,
-      role: ({ is }) => is && 'button',
-      'data-entity': ({ is }) => is?.entity,
+      role: ({ target }) => target && 'button',
+      'data-entity': ({ target }) => target?.entity,
       'data-layer': ({ layer: name }) => name,
-      'aria-label': ({ is }) => is?.label,
+      'aria-label': ({ target }) => target?.label,
     });
   groups
     .select('rect')
-    .call(attrs, { width: ({ width }) => width, height: ({ height }) => height, rx: 4 });
-  groups.select('line').call(attrs, { x2: ({ width }) => width, y2: ({ height }) => height });
+    .call(setAttrs, { width: ({ width }) => width, height: ({ height }) => height, rx: 4 });
+  groups.select('line').call(setAttrs, { x2: ({ width }) => width, y2: ({ height }) => height });
   groups
-    .selectAll<SVGTextElement, Word>('text')
-    .data(({ words = [] }) => words)
+    .selectAll<SVGTextElement, MarkText>('text')
+    .data(({ texts = [] }) => texts)
     .join('text')
-    .call(attrs, {
-      class: ({ look }) => look.replaceAll(/\w+/g, 'is-$&'),
+    .call(setAttrs, {
+      class: ({ className }) => className.replaceAll(/\w+/g, 'is-$&'),
       x: ({ x }) => x,
       y: ({ y, size }) => y + size * 0.35,
       'font-size': ({ size }) => size,
     })
-    .call(say, ({ text }) => text);
+    .call(setTexts, ({ text }) => text);
 }

@@ -1,19 +1,23 @@
+/** The React contexts and hooks that give components access to the store and the session. */
+
 import { createContext, type RefObject, useContext, useRef } from 'react';
 import { useStore } from 'zustand';
-import type { Address } from '../store/services/address';
+import type { AddressBar } from '../store/services/address';
 import type { Library } from '../store/services/library';
 import type { Session } from '../store/services/session';
 import type { State, Store } from '../store/store';
-import { type Turn, turnOf } from '../store/turns';
+import { getRenderSlot, type RenderSlot } from '../store/turns';
 
-/** What every component of the page can reach: the store, the session and the shipped scenarios. */
+/** The services available to every component: the store, the session and the bundled scenarios. */
 
 export interface Orrery {
   readonly store: Store;
   readonly session: Session;
   readonly library: Library;
-  readonly address: Address;
-  /** It is shown inside another page, in this element: only keys that are pressed there are its own. */
+  readonly address: AddressBar;
+  /**
+   * The container element, when embedded in another page. Only key presses inside it are handled.
+   */
   readonly box?: RefObject<HTMLElement | null>;
 }
 
@@ -25,18 +29,25 @@ export function useOrrery(): Orrery {
   return orrery;
 }
 
-/** Whose turn the components inside wait for while drawings take turns; null = they do not wait. */
-export const InTurn = createContext<Turn | null>(null);
+/**
+ * The render slot in which descendants update while drawings are updated in rotation. Null means
+ * that they always update.
+ */
+export const RenderSlotContext = createContext<RenderSlot | null>(null);
 
-/** Re-renders only when the selected value changes; in the turns of others it keeps what it had. */
+/**
+ * Rerenders only when the selected value changes. During other render slots it returns the previous
+ * value.
+ */
 export function useOrreryState<T>(selector: (state: State) => T): T {
-  const own = useContext(InTurn);
-  const kept = useRef<{ readonly value: T } | null>(null);
+  const ownSlot = useContext(RenderSlotContext);
+  const lastSelected = useRef<{ readonly value: T } | null>(null);
   return useStore(useOrrery().store, (state) => {
-    const turn = own === null ? null : turnOf(state);
-    if (turn !== null && turn !== own && kept.current !== null) return kept.current.value;
+    const activeSlot = ownSlot === null ? null : getRenderSlot(state);
+    if (activeSlot !== null && activeSlot !== ownSlot && lastSelected.current !== null)
+      return lastSelected.current.value;
     const value = selector(state);
-    if (own !== null) kept.current = { value };
+    if (ownSlot !== null) lastSelected.current = { value };
     return value;
   });
 }

@@ -1,73 +1,84 @@
+/** Outlines the marks that changed between frames when motion is reduced. */
+
 import './outlines.css';
 import { useEffect } from 'react';
 import { useOrrery } from './orrery';
 
-const MARKS = ':is(.picture, .panel-space) svg [role="button"][aria-label]';
-/** Where more things than these are drawn and all have changed, outlines would single nothing out. */
-const FEW = 4;
-/** The same where more than these have changed and are most of the picture, as after a long leap. */
-const MANY = 8;
+const MARK_SELECTOR = ':is(.picture, .panel-space) svg [role="button"][aria-label]';
+/** If more marks than this are drawn and all changed, outlines would highlight nothing. */
+const MAX_MARKS_IF_ALL_CHANGED = 4;
+/**
+ * Likewise if more than this many changed and they are most of the picture, as after a long jump.
+ */
+const MAX_CHANGED_MARKS = 8;
 
 /**
- * With less motion nothing draws the eye to what has changed since the still before, so it is outlined, in a lesson
- * and in Explore. `watch` tells of each still before it is drawn, and returns how to stop that.
+ * Without motion nothing draws the eye to changes, so they are outlined, in lessons and in Explore.
+ * `subscribe` reports each frame before it is drawn, and returns an unsubscribe function.
  */
-export function useOutlines(watch: (onStill: () => void) => () => void): void {
+export function useChangeOutlines(subscribe: (onStill: () => void) => () => void): void {
   const { store, box } = useOrrery();
   useEffect(() => {
-    const within = () => box?.current ?? document.body;
-    const marks = () => [...within().querySelectorAll(MARKS)];
-    let names = new Set<string | null>();
-    let looks = new Set<string>();
-    /** A panel that was opened since has no still before. */
-    let places = new Set<Element | null>();
+    const getRoot = () => box?.current ?? document.body;
+    const queryMarks = () => [...getRoot().querySelectorAll(MARK_SELECTOR)];
+    let previousLabels = new Set<string | null>();
+    let previousAppearances = new Set<string>();
+    /** A newly opened panel has no previous frame to compare with. */
+    let previousContainers = new Set<Element | null>();
     let frame = 0;
     function outline(): void {
       frame = 0;
-      for (const old of within().querySelectorAll('[data-changed]'))
+      for (const old of getRoot().querySelectorAll('[data-changed]'))
         old.removeAttribute('data-changed');
-      const all = marks().filter((mark) => places.has(placeOf(mark)));
-      // A name may tell more than is drawn, and a look may change for the sake of another thing.
-      const changed = all.filter((mark) => !names.has(nameOf(mark)) && !looks.has(lookOf(mark)));
-      const isFlood = changed.length > Math.max(MANY, all.length / 2);
-      if (!isFlood && (changed.length < all.length || all.length <= FEW))
-        for (const mark of changed) bodyOf(mark).setAttribute('data-changed', '');
+      const comparable = queryMarks().filter((mark) => previousContainers.has(getContainer(mark)));
+      // Both must change: a label can say more than is drawn, and an appearance can change because
+      // of another mark.
+      const changed = comparable.filter(
+        (mark) =>
+          !previousLabels.has(getLabel(mark)) && !previousAppearances.has(getAppearanceKey(mark)),
+      );
+      const isTooMany = changed.length > Math.max(MAX_CHANGED_MARKS, comparable.length / 2);
+      if (
+        !isTooMany &&
+        (changed.length < comparable.length || comparable.length <= MAX_MARKS_IF_ALL_CHANGED)
+      )
+        for (const mark of changed) findBodyShape(mark).setAttribute('data-changed', '');
     }
-    function soon(): void {
+    function scheduleOutline(): void {
       frame ||= requestAnimationFrame(outline);
     }
-    // Panels are drawn in turns.
-    const observer = new MutationObserver(soon);
-    const stop = watch(() => {
+    // Panels may be redrawn in different frames.
+    const observer = new MutationObserver(scheduleOutline);
+    const unsubscribe = subscribe(() => {
       if (!store.getState().view.reducedMotion) return observer.disconnect();
-      const before = marks();
-      names = new Set(before.map(nameOf));
-      looks = new Set(before.map(lookOf));
-      places = new Set(before.map(placeOf));
-      observer.observe(within(), { subtree: true, attributeFilter: ['aria-label'] });
-      soon();
+      const before = queryMarks();
+      previousLabels = new Set(before.map(getLabel));
+      previousAppearances = new Set(before.map(getAppearanceKey));
+      previousContainers = new Set(before.map(getContainer));
+      observer.observe(getRoot(), { subtree: true, attributeFilter: ['aria-label'] });
+      scheduleOutline();
     });
-    // Other words for the same things are no change.
-    const stopAtLanguage = store.subscribe(({ view }, old) => {
+    // A language switch changes the labels but is not a change.
+    const unsubscribeFromLanguage = store.subscribe(({ view }, old) => {
       if (view.lang !== old.view.lang) observer.disconnect();
     });
     return () => {
-      stop();
-      stopAtLanguage();
+      unsubscribe();
+      unsubscribeFromLanguage();
       observer.disconnect();
       cancelAnimationFrame(frame);
     };
-  }, [watch, store, box]);
+  }, [subscribe, store, box]);
 }
 
-/** Its largest box or disc that is seen: its lines and words may reach across the picture. */
-function bodyOf(mark: Element): Element {
-  const areaOf = (shape: SVGGraphicsElement) => shape.getBBox().width * shape.getBBox().height;
+/** Returns the mark's largest visible box or circle; its lines and text may span the picture. */
+function findBodyShape(mark: Element): Element {
+  const getArea = (shape: SVGGraphicsElement) => shape.getBBox().width * shape.getBBox().height;
   const shapes = [...mark.querySelectorAll<SVGGraphicsElement>('rect, circle, ellipse')];
-  const seen = shapes.filter(
-    (shape) => areaOf(shape) > 0 && (shape.matches('rect') || isPainted(shape)),
+  const visible = shapes.filter(
+    (shape) => getArea(shape) > 0 && (shape.matches('rect') || isPainted(shape)),
   );
-  return seen.sort((a, b) => areaOf(b) - areaOf(a))[0] ?? mark;
+  return visible.sort((a, b) => getArea(b) - getArea(a))[0] ?? mark;
 }
 
 function isPainted(shape: Element): boolean {
@@ -76,16 +87,16 @@ function isPainted(shape: Element): boolean {
   return hasPaint && opacity !== '0' && visibility === 'visible';
 }
 
-function placeOf(mark: Element): Element | null {
+function getContainer(mark: Element): Element | null {
   return mark.closest('.picture, .panel-space');
 }
 
-function nameOf(mark: Element): string | null {
+function getLabel(mark: Element): string | null {
   return mark.getAttribute('aria-label');
 }
 
-/** What it is, how it is styled and what is written on it; not where it stands. */
-function lookOf(mark: Element): string {
+/** Covers the mark's identity, classes and text, but not its position. */
+function getAppearanceKey(mark: Element): string {
   const parts = [mark, ...mark.querySelectorAll(':not(title)')].map((part) => [
     ...['data-entity', 'data-state', 'class'].map((name) => part.getAttribute(name)),
     part.matches('text') ? part.textContent : '',

@@ -1,74 +1,99 @@
 import { useSyncExternalStore } from 'react';
-import type { Variant } from '../scenario/panel';
-import { type Staged, stagedPanels } from '../store/shownPanels';
+import type { LayoutVariant } from '../scenario/panel';
+import { getVisiblePanels, type PanelState } from '../store/shownPanels';
 import type { Theme } from '../store/view';
 
-/** Which of the five pages the window gets (experience.md §2). */
+/** Chooses one of five page layouts, and a zoom factor, from the window size and the theme. */
 
-/** Three columns; two, with the inspector as a sheet; one and a strip; an article; a classroom wall. */
-export type Layout = 'wide' | 'medium' | 'narrow' | 'article' | 'projector';
+/**
+ * wide: three columns. medium: two columns, with the inspector as a sheet. narrow: one column and a
+ * strip. article: a scrolling page. projector: for classrooms.
+ */
+export type PageLayout = 'wide' | 'medium' | 'narrow' | 'article' | 'projector';
 
-/** Less height than this is read downwards; `stage.css` then puts the stage first. */
-const LOW = 520;
+/** Below this height the page scrolls vertically, and the stylesheet puts the panels first. */
+const MIN_COLUMN_LAYOUT_HEIGHT = 520;
 
-export function layoutOf(width: number, theme: Theme, height = LOW): Layout {
+export function choosePageLayout(
+  width: number,
+  theme: Theme,
+  height = MIN_COLUMN_LAYOUT_HEIGHT,
+): PageLayout {
   if (width < 640) return 'article';
-  // A frame in a course page: in rows, nothing of the stage would be left between text and timeline.
-  if (height < LOW && width < 1280 && theme !== 'projector') return 'article';
+  // For example an iframe in a course page, where text and timeline would leave no height for the
+  // panels.
+  if (height < MIN_COLUMN_LAYOUT_HEIGHT && width < 1280 && theme !== 'projector') return 'article';
   if (theme === 'projector') return 'projector';
   if (width >= 1280) return 'wide';
   return width >= 960 ? 'medium' : 'narrow';
 }
 
-/** The largest windows in which a page is laid out as it is. No media query of that page lies above them. */
-const LARGEST = { wall: [1366, 768], lesson: [1440, 900], desk: [1920, 1080] } as const;
+/**
+ * The largest window sizes at which each kind of page is shown unzoomed. None of that page's media
+ * queries is above these sizes.
+ */
+const MAX_UNZOOMED_SIZES = { wall: [1366, 768], lesson: [1440, 900], desk: [1920, 1080] } as const;
 
 /**
- * The browser's own zoom, where it can be told: Chromium and Safari measure the window's outside without it. Borders
- * and a docked panel take away from one side only, or little. Otherwise, and in a frame, 1.
+ * Detects the browser's zoom where possible: Chromium and Safari report the outer window size
+ * unzoomed. Borders and docked developer tools affect only one axis, or only slightly. Returns 1
+ * elsewhere and in an iframe.
  */
-export function browserZoom(): number {
+export function detectBrowserZoom(): number {
   const zoom = Math.min(outerWidth / innerWidth, outerHeight / innerHeight);
   return top === window && zoom > 1.2 ? zoom : 1;
 }
 
 /**
- * By how much everything is enlarged in a window of this size, in CSS pixels; never less than 1. What the browser's
- * zoom (`own`) has enlarged, up to twice, is not taken back.
+ * Returns the zoom factor, at least 1, for a window of this size in CSS pixels. The browser's zoom
+ * (`userZoom`) is preserved up to 2×.
  */
-export function zoomOf(width: number, height: number, theme: Theme, page: string, own = 1): number {
-  const isWall = theme === 'projector' && (page === 'lesson' || page === 'stage');
-  const [wide, high] = LARGEST[isWall ? 'wall' : page === 'lesson' ? 'lesson' : 'desk'];
-  return Math.max(1, Math.min(own, 2) * Math.min(width / wide, height / high));
+export function computePageZoom(
+  width: number,
+  height: number,
+  theme: Theme,
+  page: string,
+  userZoom = 1,
+): number {
+  const isProjector = theme === 'projector' && (page === 'lesson' || page === 'stage');
+  const [maxWidth, maxHeight] =
+    MAX_UNZOOMED_SIZES[isProjector ? 'wall' : page === 'lesson' ? 'lesson' : 'desk'];
+  return Math.max(1, Math.min(userZoom, 2) * Math.min(width / maxWidth, height / maxHeight));
 }
 
-export function variantOf(layout: Layout): Variant {
+export function getLayoutVariant(layout: PageLayout): LayoutVariant {
   return layout === 'article' || layout === 'projector' ? layout : 'study';
 }
 
-/** What the narrowest window with three columns leaves to the panels between the narration and the inspector. */
-const BETWEEN = 1280 - 2 * 320 - 48;
+/**
+ * The width left for the panels between narration and inspector in the narrowest three-column
+ * window.
+ */
+const MIN_CENTER_COLUMN_WIDTH = 1280 - 2 * 320 - 48;
 
-/** The inspector has a column of its own where the panels do not need its width; there it lies over the stage. */
-export function hasInspectorColumn(layout: Layout, state: Staged): boolean {
+/**
+ * The inspector gets its own column if the panels do not need that width. Otherwise it overlays
+ * them.
+ */
+export function hasInspectorColumn(layout: PageLayout, state: PanelState): boolean {
   if (layout !== 'wide') return false;
-  const columns = stagedPanels(state).filter(({ area }) => area === 'main');
-  const needed = columns.reduce((sum, { half, least }) => {
-    const { width } = typeof least === 'function' ? half : least;
-    return sum + width + ACROSS;
-  }, -ACROSS);
-  return needed <= BETWEEN;
+  const columns = getVisiblePanels(state).filter(({ area }) => area === 'main');
+  const requiredWidth = columns.reduce((sum, { minHalfSize, minSize }) => {
+    const { width } = typeof minSize === 'function' ? minHalfSize : minSize;
+    return sum + width + PANEL_COLUMN_GAP;
+  }, -PANEL_COLUMN_GAP);
+  return requiredWidth <= MIN_CENTER_COLUMN_WIDTH;
 }
 
-export function useLayout(theme: Theme): Layout {
-  return useSyncExternalStore(onResize, () =>
-    layoutOf(window.innerWidth, theme, window.innerHeight),
+export function useLayout(theme: Theme): PageLayout {
+  return useSyncExternalStore(subscribeToResize, () =>
+    choosePageLayout(window.innerWidth, theme, window.innerHeight),
   );
 }
 
-export function onResize(notify: () => void): () => void {
+export function subscribeToResize(notify: () => void): () => void {
   window.addEventListener('resize', notify);
   return () => window.removeEventListener('resize', notify);
 }
 
-export const ACROSS = 28;
+export const PANEL_COLUMN_GAP = 28;

@@ -1,6 +1,9 @@
-/** Hands a text or a picture over as a file. The address is a blob's, which the page's policy allows to download. */
-export function save(name: string, text: string | Blob, type: string): void {
-  const url = URL.createObjectURL(new Blob([text], { type }));
+/**
+ * Downloads text or an image as a file. Uses a blob URL, which the page's content security policy
+ * allows.
+ */
+export function saveFile(name: string, content: string | Blob, type: string): void {
+  const url = URL.createObjectURL(new Blob([content], { type }));
   const anchor = document.createElement('a');
   anchor.href = url;
   anchor.download = name;

@@ -1,12 +1,17 @@
+/** Measures elements and pointer positions, accounting for CSS zoom. */
+
 import { type RefObject, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
-import { browserZoom, onResize } from './pageLayout';
+import { detectBrowserZoom, subscribeToResize } from './pageLayout';
 
 interface Size {
   readonly width: number;
   readonly height: number;
 }
 
-/** The content box of an element, in whole pixels; null until it is on the page. */
+/**
+ * Returns a ref and its element's content box in whole pixels. The size is null until the element
+ * is mounted.
+ */
 export function useSize<E extends HTMLElement>(): readonly [RefObject<E | null>, Size | null] {
   const ref = useRef<E>(null);
   const [size, setSize] = useState<Size | null>(null);
@@ -17,7 +22,9 @@ export function useSize<E extends HTMLElement>(): readonly [RefObject<E | null>,
       if (entry === undefined) return;
       const width = Math.floor(entry.contentRect.width);
       const height = Math.floor(entry.contentRect.height);
-      setSize((old) => (old?.width === width && old.height === height ? old : { width, height }));
+      setSize((previous) =>
+        previous?.width === width && previous.height === height ? previous : { width, height },
+      );
     });
     observer.observe(element);
     return () => observer.disconnect();
@@ -25,43 +32,55 @@ export function useSize<E extends HTMLElement>(): readonly [RefObject<E | null>,
   return [ref, size];
 }
 
-/** The least height in which a sentence, a picture and the buttons have room. */
-export const SLIDE = 640;
-/** At a desk no slide is drawn smaller than 0.85. */
-const LEAST = 544;
-/** The least height in which a narrow page has room for its options under its picture. */
-const UPRIGHT = 844;
+/** The minimum height that fits a lesson's sentence, figure and buttons. */
+export const SLIDE_HEIGHT = 640;
+/** On a desktop, slides are never scaled below 0.85. */
+const MIN_DESKTOP_SLIDE_HEIGHT = 544;
+/** The minimum height at which a narrow page fits its options below its figure. */
+const MIN_PORTRAIT_HEIGHT = 844;
 
 /**
- * By how much a lesson is drawn smaller as a whole in a low window, like a slide; 1 = it fits. 0 = it scrolls instead:
- * somebody has zoomed for larger letters, or its options would lie on its picture. A frame never scrolls.
+ * Returns the factor by which a lesson is scaled down in a short window, like a slide; 1 means that
+ * it fits. 0 means that it scrolls instead, because the user has zoomed in or the options would
+ * cover the figure. An iframe never scrolls.
  */
-export function useSlide(): number {
-  return useSyncExternalStore(onResize, () => {
-    const least = innerWidth < 640 ? UPRIGHT : matchMedia('(pointer: coarse)').matches ? 0 : LEAST;
-    const scrolls = top === window && (innerHeight < least || browserZoom() > 1);
-    return scrolls ? 0 : Math.min(1, innerHeight / SLIDE);
+export function useSlideScale(): number {
+  return useSyncExternalStore(subscribeToResize, () => {
+    const minHeight =
+      innerWidth < 640
+        ? MIN_PORTRAIT_HEIGHT
+        : matchMedia('(pointer: coarse)').matches
+          ? 0
+          : MIN_DESKTOP_SLIDE_HEIGHT;
+    const shouldScroll = top === window && (innerHeight < minHeight || detectBrowserZoom() > 1);
+    return shouldScroll ? 0 : Math.min(1, innerHeight / SLIDE_HEIGHT);
   });
 }
 
-/** Where an element is, in the pixels that it is laid out in: on a slide or a wall these are not the window's. */
-export function rectOf(element: Element): DOMRect {
+/**
+ * Returns an element's rectangle in layout pixels, which differ from window pixels on a scaled
+ * slide or a projector.
+ */
+export function getLayoutRect(element: Element): DOMRect {
   const { x, y, width, height } = element.getBoundingClientRect();
-  const zoom = zoomAt(element);
+  const zoom = getCssZoom(element);
   return new DOMRect(x / zoom, y / zoom, width / zoom, height / zoom);
 }
 
-/** Where the pointer is, from the corner of an element, in the same pixels. */
-export function pointIn(
+/** Returns the pointer position relative to an element's top-left corner, in layout pixels. */
+export function getPointerPosition(
   element: Element,
   { clientX, clientY }: { readonly clientX: number; readonly clientY: number },
 ): { readonly x: number; readonly y: number } {
   const { x, y } = element.getBoundingClientRect();
-  const zoom = zoomAt(element);
+  const zoom = getCssZoom(element);
   return { x: (clientX - x) / zoom, y: (clientY - y) / zoom };
 }
 
-/** Pixels of the window for one that an element is laid out in. Browsers that do not tell have taken it out already. */
-export function zoomAt(element: Element): number {
+/**
+ * Window pixels per layout pixel. Browsers without `currentCSSZoom` already report unzoomed
+ * coordinates.
+ */
+export function getCssZoom(element: Element): number {
   return element.currentCSSZoom ?? 1;
 }

@@ -2,47 +2,49 @@ import { pathRound } from 'd3-path';
 import type { BaseType, Selection } from 'd3-selection';
 
 /**
- * Writes only what has changed: `selection.call(attrs, { x: … }).call(say, …)`. d3's own `attr` and `text` set
- * everything anew, and a browser restyles an element even when it is given the value it has; with a thousand marks
- * and sixty frames a second that is most of a frame. Elements that have just been made are as well served by d3's own.
+ * D3 helpers that write only what has changed: `selection.call(setAttrs, { x: … }).call(setTexts,
+ * …)`. D3's `attr` and `text` always write, and a browser restyles an element even if the value is
+ * unchanged; with a thousand marks at 60 fps that takes most of a frame. For newly created elements
+ * D3's own methods are just as good.
  */
 
-type Value = string | number | boolean | null | undefined;
-type Reader<D> = (datum: D, index: number, all: ArrayLike<unknown>) => Value;
+type AttrValue = string | number | boolean | null | undefined;
+type AttrAccessor<D> = (datum: D, index: number, nodes: ArrayLike<unknown>) => AttrValue;
 
-/** Sets attributes; null takes one away. */
-export function attrs<E extends BaseType, D>(
-  all: Selection<E, D, BaseType, unknown>,
-  values: Readonly<Record<string, Value | Reader<D>>>,
+/** Sets attributes. A null value removes the attribute. */
+export function setAttrs<E extends BaseType, D>(
+  selection: Selection<E, D, BaseType, unknown>,
+  values: Readonly<Record<string, AttrValue | AttrAccessor<D>>>,
 ): void {
   const names = Object.keys(values);
-  all.each(function write(datum, index, nodes) {
+  selection.each(function write(datum, index, nodes) {
     if (!(this instanceof Element)) return;
-    for (const name of names) setAttr(this, name, resultOf(values[name], datum, index, nodes));
+    for (const name of names) setAttr(this, name, resolveValue(values[name], datum, index, nodes));
   });
 }
 
-/** Sets the text of elements that hold nothing else. */
-export function say<E extends BaseType, D>(
-  all: Selection<E, D, BaseType, unknown>,
-  value: Value | Reader<D>,
+/** Sets the text of elements that have no other children. */
+export function setTexts<E extends BaseType, D>(
+  selection: Selection<E, D, BaseType, unknown>,
+  value: AttrValue | AttrAccessor<D>,
 ): void {
-  all.each(function write(datum, index, nodes) {
-    if (this instanceof Element) setText(this, String(resultOf(value, datum, index, nodes) ?? ''));
+  selection.each(function write(datum, index, nodes) {
+    if (this instanceof Element)
+      setText(this, String(resolveValue(value, datum, index, nodes) ?? ''));
   });
 }
 
-function resultOf<D>(
-  value: Value | Reader<D>,
+function resolveValue<D>(
+  value: AttrValue | AttrAccessor<D>,
   datum: D,
   index: number,
-  all: ArrayLike<unknown>,
-): Value {
-  return typeof value === 'function' ? value(datum, index, all) : value;
+  nodes: ArrayLike<unknown>,
+): AttrValue {
+  return typeof value === 'function' ? value(datum, index, nodes) : value;
 }
 
-/** One attribute of one element, for what is drawn so often that a selection would cost too much. */
-export function setAttr(element: Element | undefined, name: string, value: Value): void {
+/** Sets one attribute on one element, for hot paths where a selection is too expensive. */
+export function setAttr(element: Element | undefined, name: string, value: AttrValue): void {
   if (element === undefined) return;
   if (value === null || value === undefined) {
     if (element.hasAttribute(name)) element.removeAttribute(name);
@@ -50,38 +52,44 @@ export function setAttr(element: Element | undefined, name: string, value: Value
     element.setAttribute(name, String(value));
 }
 
-/** Into the text node that is there: another one would be laid out as something new. */
-export function setText(element: Element | undefined, now: string): void {
+/** Reuses the existing text node, because replacing it would trigger a new layout. */
+export function setText(element: Element | undefined, text: string): void {
   if (element === undefined) return;
-  const [only, more] = element.childNodes;
-  if (!(only instanceof Text) || more !== undefined) element.textContent = now;
-  else if (only.data !== now) only.data = now;
+  const [firstChild, secondChild] = element.childNodes;
+  if (!(firstChild instanceof Text) || secondChild !== undefined) element.textContent = text;
+  else if (firstChild.data !== text) firstChild.data = text;
 }
 
-/** What each element was last drawn for. */
-const drawnFor = new WeakMap<Element, { readonly datum: object; readonly size: string }>();
+/** The datum and size with which each element was last rendered. */
+const lastRendered = new WeakMap<Element, { readonly datum: object; readonly size: string }>();
 
-/** Those of a selection whose datum, or the size of everything, is not what they were last drawn for. */
-export function changed<E extends Element, D extends object>(
-  all: Selection<E, D, BaseType, unknown>,
+/**
+ * Filters a selection to the elements whose datum, or the overall size, has changed since they were
+ * last rendered.
+ */
+export function filterChanged<E extends Element, D extends object>(
+  selection: Selection<E, D, BaseType, unknown>,
   size = '',
-  /** What of the datum counts. */
-  part: (datum: D) => object = (datum) => datum,
+  /** Selects the fields of the datum to compare. */
+  pickFields: (datum: D) => object = (datum) => datum,
 ): Selection<E, D, BaseType, unknown> {
-  return all.filter(function hasChanged(datum) {
-    const now = part(datum);
-    const before = drawnFor.get(this);
-    if (before?.size === size && isAlike(before.datum, now)) return false;
-    drawnFor.set(this, { datum: now, size });
+  return selection.filter(function hasChanged(datum) {
+    const current = pickFields(datum);
+    const previous = lastRendered.get(this);
+    if (previous?.size === size && hasSameFields(previous.datum, current)) return false;
+    lastRendered.set(this, { datum: current, size });
     return true;
   });
 }
 
-/** Same plain values of the same fields; what is nested is compared as text, for it is small. No garbage: it is asked of every mark in every frame. */
-function isAlike(one: object, other: object): boolean {
-  for (const key in other) {
-    const before = (one as Record<string, unknown>)[key];
-    const value = (other as Record<string, unknown>)[key];
+/**
+ * Compares primitive fields by identity and nested ones as JSON, since they are small. Avoids
+ * allocation, because it runs for every mark in every frame.
+ */
+function hasSameFields(previous: object, current: object): boolean {
+  for (const key in current) {
+    const before = (previous as Record<string, unknown>)[key];
+    const value = (current as Record<string, unknown>)[key];
     if (before === value) continue;
     if (typeof value !== 'object' || typeof before !== 'object') return false;
     if (JSON.stringify(before) !== JSON.stringify(value)) return false;
@@ -91,35 +99,38 @@ function isAlike(one: object, other: object): boolean {
 
 export type Layer = Selection<SVGGElement, unknown, BaseType, unknown>;
 
-/** Layers that were made, by their drawing: to look for them would cost every frame a search. */
-const layers = new WeakMap<SVGSVGElement, Map<string, Layer>>();
+/** Caches the layers of each SVG, to avoid a DOM query in every frame. */
+const layersBySvg = new WeakMap<SVGSVGElement, Map<string, Layer>>();
 
-export function layer(
+export function getOrCreateLayer(
   root: Selection<SVGSVGElement, unknown, null, undefined>,
   name: string,
 ): Layer {
-  // Whoever draws has selected the drawing.
+  // The caller always passes a non-empty selection.
   const svg = root.node() as SVGSVGElement;
-  const known = layers.get(svg) ?? new Map<string, Layer>();
-  layers.set(svg, known);
-  let found = known.get(name);
-  if (found === undefined) {
-    found = root.append('g').call(attrs, { class: name }) as unknown as Layer; // It carries no data of its own.
-    known.set(name, found);
+  const layersByName = layersBySvg.get(svg) ?? new Map<string, Layer>();
+  layersBySvg.set(svg, layersByName);
+  let group = layersByName.get(name);
+  if (group === undefined) {
+    group = root.append('g').call(setAttrs, { class: name }) as unknown as Layer; // The group has no bound data.
+    layersByName.set(name, group);
   }
-  return found;
+  return group;
 }
 
-/** SVG path of an arc around a point, clockwise, in degrees from the top; without angles the whole circle. */
-export function arcPath(
+/**
+ * Builds the SVG path of a clockwise arc around a point. Angles are in degrees from the top; the
+ * default is a full circle.
+ */
+export function buildArcPath(
   { x, y }: { readonly x: number; readonly y: number },
   radius: number,
   from = 0,
   to = 360,
 ): string {
   if (to <= from) return '';
-  const radians = (degrees: number) => ((degrees - 90) * Math.PI) / 180;
+  const toRadians = (degrees: number) => ((degrees - 90) * Math.PI) / 180;
   const path = pathRound(2);
-  path.arc(x, y, radius, radians(from), radians(to));
+  path.arc(x, y, radius, toRadians(from), toRadians(to));
   return path.toString();
 }

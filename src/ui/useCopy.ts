@@ -2,7 +2,10 @@ import { useEffect, useState } from 'react';
 
 type CopyState = 'idle' | 'copied' | 'failed';
 
-/** Copies text and says so for a moment. Without a clipboard (plain http, old browser) it says that. */
+/**
+ * Copies text to the clipboard and briefly reports the result. Reports a failure where there is no
+ * clipboard API (plain HTTP, old browsers).
+ */
 export function useCopy(): readonly [CopyState, (text: string) => void] {
   const [state, setState] = useState<CopyState>('idle');
   useEffect(() => {

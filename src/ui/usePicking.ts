@@ -1,36 +1,39 @@
+/** Connects a panel to the selection in the store. */
+
 import { useCallback } from 'react';
-import { nameOfSelection, selectionOfName } from '../store/selection';
+import { formatSelection, parseSelection } from '../store/selection';
 import { changeView, select } from '../store/store';
 import { useOrrery, useOrreryState } from './orrery';
-import { hasInspectorColumn, layoutOf } from './pageLayout';
-import type { Side } from './viewProps';
+import { choosePageLayout, hasInspectorColumn } from './pageLayout';
+import type { BranchSide } from './viewProps';
 
-interface Picking {
-  /** `etcd/e1`, `event/118`; null = nothing. */
+interface PanelSelection {
+  /** For example `etcd/e1` or `event/118`. Null if nothing is selected. */
   readonly selection: string | null;
   readonly onSelect: (name: string | null) => void;
 }
 
 /**
- * What is selected, and what a panel does when something in it is picked: selects it by its name, and opens the
- * inspector where that has no column of its own. `hasLinks` = the panel shows a link's numbers itself.
+ * Returns the current selection and a handler that selects by name and opens the inspector if it
+ * has no column of its own. `showsLinkDetails` means that the panel shows a link's numbers itself.
  */
-export function usePicking(side: Side, hasLinks = false): Picking {
+export function usePanelSelection(side: BranchSide, showsLinkDetails = false): PanelSelection {
   const { store } = useOrrery();
-  const selection = useOrreryState((state) => nameOfSelection(state.selection));
+  const selection = useOrreryState((state) => formatSelection(state.selection));
   const onSelect = useCallback(
     (name: string | null) => {
-      const picked = selectionOfName(name);
-      // An event's number means another event in the other branch; all else has the same name in both.
-      if (side === 'other' && picked?.kind === 'event') return;
-      select(store, picked);
+      const nextSelection = parseSelection(name);
+      // Event numbers refer to different events in the other branch. Everything else has the same
+      // name in both.
+      if (side === 'other' && nextSelection?.kind === 'event') return;
+      select(store, nextSelection);
       const state = store.getState();
-      const layout = layoutOf(window.innerWidth, state.view.theme);
-      const isShown = name === null || (hasLinks && name.startsWith('link/'));
-      const opens = !isShown && !hasInspectorColumn(layout, state);
-      changeView(store, { hint: false, ...(opens && { inspectorOpen: true }) });
+      const layout = choosePageLayout(window.innerWidth, state.view.theme);
+      const isShownInPanel = name === null || (showsLinkDetails && name.startsWith('link/'));
+      const shouldOpenInspector = !isShownInPanel && !hasInspectorColumn(layout, state);
+      changeView(store, { hint: false, ...(shouldOpenInspector && { inspectorOpen: true }) });
     },
-    [store, side, hasLinks],
+    [store, side, showsLinkDetails],
   );
   return { selection, onSelect };
 }

@@ -1,41 +1,41 @@
 import { type KeyboardEvent, type RefObject, useCallback, useLayoutEffect, useRef } from 'react';
 
-const TOOL = '[data-tool]';
+const TOOL_SELECTOR = '[data-tool]';
 
 /**
- * One Tab stop for a row of tools: ← and → go along, Home and End to its ends. A tool that vanishes because
- * of what it did leaves the focus in the row.
+ * Roving focus for a toolbar: it is one Tab stop, ← and → move between tools, and Home and End jump
+ * to the ends. If activating a tool removes it, focus stays in the toolbar.
  */
 export function useToolbar(): {
   readonly ref: RefObject<HTMLDivElement | null>;
-  /** For the row itself. */
+  /** Event handlers for the toolbar element. */
   readonly handlers: {
     readonly onKeyDown: (event: KeyboardEvent) => void;
     readonly onFocus: (event: { readonly target: EventTarget }) => void;
     readonly onBlur: () => void;
     readonly onClick: (event: { readonly target: EventTarget; readonly detail: number }) => void;
   };
-  /** Whoever is done here by hand goes on with the page's keys. */
-  readonly leave: () => void;
+  /** Blurs the focused tool, so that the page's shortcuts apply again. */
+  readonly releaseFocus: () => void;
 } {
   const ref = useRef<HTMLDivElement>(null);
-  const current = useRef(0);
+  const activeIndex = useRef(0);
   const hasFocus = useRef(false);
 
-  // After every rendering exactly one tool can be reached with Tab.
+  // After every render, exactly one tool is reachable with Tab.
   useLayoutEffect(() => {
-    const tools = toolsOf(ref.current);
+    const tools = queryTools(ref.current);
     if (tools.length === 0) return;
-    current.current = Math.min(current.current, tools.length - 1);
+    activeIndex.current = Math.min(activeIndex.current, tools.length - 1);
     tools.forEach((tool, i) => {
-      tool.tabIndex = i === current.current ? 0 : -1;
+      tool.tabIndex = i === activeIndex.current ? 0 : -1;
     });
     if (hasFocus.current && document.activeElement === document.body)
-      tools[current.current]?.focus();
+      tools[activeIndex.current]?.focus();
   });
 
   const onKeyDown = useCallback((event: KeyboardEvent) => {
-    const tools = toolsOf(ref.current);
+    const tools = queryTools(ref.current);
     const from = tools.indexOf(event.target as HTMLElement);
     if (from < 0 || event.altKey || event.shiftKey || event.ctrlKey || event.metaKey) return;
     const last = tools.length - 1;
@@ -53,27 +53,35 @@ export function useToolbar(): {
 
   const onFocus = useCallback(({ target }: { readonly target: EventTarget }) => {
     hasFocus.current = true;
-    const tools = toolsOf(ref.current);
+    const tools = queryTools(ref.current);
     const index = tools.indexOf(target as HTMLElement);
     if (index < 0) return;
-    current.current = index;
+    activeIndex.current = index;
     tools.forEach((tool, i) => {
       tool.tabIndex = i === index ? 0 : -1;
     });
   }, []);
 
-  /** Somebody leaves, or what had the focus was removed: then the very rendering that removed it takes over. */
+  /**
+   * Deferred, so that if the focused tool was removed, the render that removed it can restore focus
+   * first.
+   */
   const onBlur = useCallback(() => {
     setTimeout(() => {
       hasFocus.current = ref.current?.contains(document.activeElement) ?? false;
     });
   }, []);
 
-  /** Whoever clicks goes on with the page's keys: Space plays, it does not press the same button again. */
+  /**
+   * A pointer click releases focus, so that Space toggles playback instead of pressing the same
+   * button again.
+   */
   const onClick = useCallback(
     ({ target, detail }: { readonly target: EventTarget; readonly detail: number }) => {
       const tool =
-        target instanceof HTMLElement ? target.closest<HTMLElement>(`button${TOOL}`) : null;
+        target instanceof HTMLElement
+          ? target.closest<HTMLElement>(`button${TOOL_SELECTOR}`)
+          : null;
       if (detail === 0 || tool === null) return;
       hasFocus.current = false;
       tool.blur();
@@ -86,9 +94,9 @@ export function useToolbar(): {
     if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
   }, []);
 
-  return { ref, handlers: { onKeyDown, onFocus, onBlur, onClick }, leave };
+  return { ref, handlers: { onKeyDown, onFocus, onBlur, onClick }, releaseFocus: leave };
 }
 
-function toolsOf(row: HTMLElement | null): HTMLElement[] {
-  return row === null ? [] : [...row.querySelectorAll<HTMLElement>(TOOL)];
+function queryTools(toolbar: HTMLElement | null): HTMLElement[] {
+  return toolbar === null ? [] : [...toolbar.querySelectorAll<HTMLElement>(TOOL_SELECTOR)];
 }

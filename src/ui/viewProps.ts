@@ -1,66 +1,83 @@
 import type { FlightView } from '../components/network/types';
 import type { ViewObject } from '../components/viewObject';
-import type { ObjectSource, Size, Variant } from '../scenario/panel';
+import type { LayoutVariant, ObjectSource, Size } from '../scenario/panel';
 import type { Bilingual } from '../scenario/types';
 
-/** What the stage tells every panel. The rest a panel takes from the store itself. */
+/** Props that Explore passes to every panel. Panels read everything else from the store. */
 export interface PanelProps {
-  /** The objects of its branch, and the moment in virtual microseconds. */
-  readonly instant: { readonly objects: Objects; readonly at: number };
-  /** The room it has. A phone's page is as tall as it needs to be. */
+  /** The view objects of the panel's branch, and the time in virtual microseconds. */
+  readonly instant: { readonly objects: ViewObjects; readonly at: number };
+  /** The available size. On a phone, the page grows as tall as needed. */
   readonly size: Size;
-  readonly variant: Variant;
-  /** The branch on the stage, or the one beside it, which is there to be looked at. */
-  readonly side: Side;
-  /** Two branches share the stage. */
+  readonly variant: LayoutVariant;
+  /** Whether the panel shows the active branch or the read-only comparison branch. */
+  readonly side: BranchSide;
+  /** Two branches share the panel area. */
   readonly isHalf: boolean;
-  /** Entities that are not the same in the branch beside; marked with ≠. */
+  /** Entities that differ in the other branch; marked with ≠. */
   readonly differing: ReadonlySet<string>;
 }
 
-export type NumbersOf = (picture: Pick<FigureProps, 'instant' | 'show' | 'lang'>) => NumbersTable;
+export type NumbersTableBuilder = (
+  picture: Pick<FigureProps, 'instant' | 'show' | 'lang'>,
+) => NumbersTable;
 
-/** A small table. The first cell of a row says whose numbers they are. */
+/** A small table. The first cell of each row is its header. */
 export interface NumbersTable {
   readonly caption: string;
   readonly columns: readonly string[];
   readonly rows: readonly (readonly string[])[];
 }
 
-/** What a lesson tells its figure. Everything that can be clicked or asked about carries `data-entity`, a layer `data-layer`. */
+/**
+ * Props that a lesson passes to its figure. Every element that can be clicked or asked about has
+ * `data-entity`, and every layer has `data-layer`.
+ */
 export interface FigureProps {
-  /** The objects as they stand now; messages are where they are on screen. */
+  /** The current view objects, with messages at their on-screen positions. */
   readonly instant: PanelProps['instant'];
-  /** The whole stage, in CSS pixels; its ground reaches to the edges. */
+  /** The full figure area in CSS pixels. The background extends to its edges. */
   readonly size: Size;
-  /** The part of it in which things stand all through the lesson. The rest is for questions and cards. */
-  readonly room: Size & { readonly x: number; readonly y: number };
-  readonly variant: Variant;
+  /**
+   * The area for the drawing, constant throughout the lesson. The rest is reserved for questions
+   * and cards.
+   */
+  readonly bounds: Size & { readonly x: number; readonly y: number };
+  readonly variant: LayoutVariant;
   readonly show: ReadonlySet<string>;
-  /** The layers of all steps together; absent = there are no others. */
-  readonly ever?: ReadonlySet<string>;
-  /** It is on its way from `instant`, with the layers that were `shown` there, to these objects; `share` is 0 to 1. */
-  readonly glide?: {
+  /** The union of the layers of all steps. If absent, it is the same as `show`. */
+  readonly allLayers?: ReadonlySet<string>;
+  /**
+   * An animation from `instant`, with the layers `shown` there, to these objects. `progress` runs
+   * from 0 to 1.
+   */
+  readonly transition?: {
     readonly shown: ReadonlySet<string>;
-    readonly objects: Objects;
+    readonly objects: ViewObjects;
     readonly share: number;
-    /** The virtual times of the two pictures; `instant.at` runs from one to the other. */
+    /**
+     * The virtual times at the start and end of the animation; `instant.at` runs from one to the
+     * other.
+     */
     readonly between?: readonly number[];
   } | null;
-  /** Messages that have arrived in this step: each leaves a mark until the step ends. */
-  readonly landed: readonly FlightView[];
+  /** Messages that arrived during this step. Each leaves a mark until the step ends. */
+  readonly arrivedMessages: readonly FlightView[];
   readonly lang: 'en' | 'ko';
-  /** What the lesson calls entities that have no names of their own, by their ids. */
+  /** The lesson's titles for entities that have no name of their own, by entity id. */
   readonly titles: Readonly<Record<string, Bilingual>>;
-  /** What a question hangs on now, as an entity or a layer: a phone has room for a mark there. '' = nothing. */
-  readonly asked: string;
-  /** No motion: messages are whole arrows, and what has changed is outlined. */
-  readonly still: boolean;
+  /**
+   * The entity or layer that the open question is anchored to, or ''. On a phone, space for a
+   * marker is left there.
+   */
+  readonly questionAnchor: string;
+  /** Disables motion: messages are drawn as full arrows, and changes are outlined. */
+  readonly reducedMotion: boolean;
   readonly selection: string | null;
   readonly onSelect: (id: string | null) => void;
 }
 
-export type Side = 'own' | 'other';
-interface Objects extends ObjectSource {
+export type BranchSide = 'own' | 'other';
+interface ViewObjects extends ObjectSource {
   get(key: string): ViewObject | undefined;
 }

@@ -1,12 +1,17 @@
-import type { FilterRefusal, Values } from '../components/explanation';
-import { sayRefusal } from '../explain/refusalWords';
+/** English and Korean texts for the explanations of why something happened. */
+
+import type { ExplanationValues, FilterRefusal } from '../components/explanation';
+import { describeRefusal as sayRefusal } from '../explain/refusalWords';
 import { type Particle, withParticle } from '../i18n/korean';
 import type { Lang } from '../i18n/text';
 import type { Queries } from '../player/types';
 
 type Explanation = NonNullable<Queries['explain']['answer']>;
 
-/** Sentences for what the run explains. Machine words stay as they are; `because` is printed beside them. */
+/**
+ * Texts for the run's explanations. Technical identifiers are not translated; `because` is shown
+ * next to them.
+ */
 interface WhyTexts {
   readonly chain: string;
   readonly cause: string;
@@ -20,19 +25,23 @@ interface WhyTexts {
   readonly whoLeads: string;
   readonly noLeaderTitle: string;
   readonly nothing: string;
-  readonly sentence: Readonly<Record<Explanation['code'], (v: Values) => string>>;
+  readonly sentence: Readonly<Record<Explanation['code'], (v: ExplanationValues) => string>>;
   readonly reason: Readonly<
-    Record<Explanation['reasons'][number]['code'], (v: Values, refusal?: FilterRefusal) => string>
+    Record<
+      Explanation['reasons'][number]['code'],
+      (v: ExplanationValues, refusal?: FilterRefusal) => string
+    >
   >;
 }
 
-const roleEn: Readonly<Record<string, string>> = {
+const ROLE_NAMES_EN: Readonly<Record<string, string>> = {
   follower: 'a follower',
   precandidate: 'a pre-candidate',
   candidate: 'a candidate',
   leader: 'leader',
 };
-const range = ({ from, to }: Values) => (from === to ? `${from}` : `${from}–${to}`);
+const formatRange = ({ from, to }: ExplanationValues) =>
+  from === to ? `${from}` : `${from}–${to}`;
 
 function describeRefusal(refusal: FilterRefusal | undefined, lang: Lang): string {
   return refusal === undefined ? '' : sayRefusal(refusal, lang);
@@ -71,14 +80,14 @@ const en: WhyTexts = {
     watchCanceled: (v) => `The watch of ${v.who} is canceled.`,
     rewatched: (v) =>
       `${v.who} watches at ${v.member} now, from revision ${v.from} on: it has heard what came before.`,
-    role: (v) => `${v.who} becomes ${roleEn[String(v.to)] ?? v.to} in term ${v.term}.`,
+    role: (v) => `${v.who} becomes ${ROLE_NAMES_EN[String(v.to)] ?? v.to} in term ${v.term}.`,
     voted: (v) => `${v.who} votes for ${v.to} in term ${v.term}.`,
     refusedVote: (v) => `${v.who} refuses its vote to ${v.to} for term ${v.term}.`,
-    appendOwn: (v) => `Leader ${v.who} appends ${range(v)} in its term ${v.term}.`,
-    appendCopy: (v) => `${v.who} copies ${range(v)} (T${v.term}) from leader ${v.lead}.`,
+    appendOwn: (v) => `Leader ${v.who} appends ${formatRange(v)} in its term ${v.term}.`,
+    appendCopy: (v) => `${v.who} copies ${formatRange(v)} (T${v.term}) from leader ${v.lead}.`,
     commitLeader: (v) => `${v.who} commits up to ${v.index}: a majority has stored it.`,
     commitFollower: (v) => `${v.who} commits up to ${v.index}: leader ${v.lead} says so.`,
-    truncate: (v) => `${v.who} erases ${range(v)}: the leader has other entries there.`,
+    truncate: (v) => `${v.who} erases ${formatRange(v)}: the leader has other entries there.`,
     answerOk: (v) => `${v.who} hears that ${v.label} has succeeded.`,
     answerFailed: (v) => `${v.who} hears that ${v.label} has failed.`,
     answerUnknown: (v) => `${v.who} does not learn what became of ${v.label}.`,
@@ -214,13 +223,13 @@ const en: WhyTexts = {
   },
 };
 
-const roleKo: Readonly<Record<string, string>> = {
+const ROLE_NAMES_KO: Readonly<Record<string, string>> = {
   follower: '팔로워',
   precandidate: '예비 후보',
   candidate: '후보',
   leader: '리더',
 };
-const p = (value: string | number | undefined, forms: Particle) =>
+const addParticle = (value: string | number | undefined, forms: Particle) =>
   withParticle(String(value ?? ''), forms);
 
 const ko: WhyTexts = {
@@ -238,49 +247,58 @@ const ko: WhyTexts = {
   nothing: '이 순간에는 알려진 것이 없어요.',
   sentence: {
     txnThen: (v) =>
-      `${p(v.who, '이/가')} 트랜잭션을 적용해요. 비교가 모두 성립해 “then” 갈래로 가요.`,
+      `${addParticle(v.who, '이/가')} 트랜잭션을 적용해요. 비교가 모두 성립해 “then” 갈래로 가요.`,
     txnElse: (v) =>
-      `${p(v.who, '이/가')} 트랜잭션을 적용해요. 성립하지 않는 비교가 있어 “else” 갈래로 가요.`,
+      `${addParticle(v.who, '이/가')} 트랜잭션을 적용해요. 성립하지 않는 비교가 있어 “else” 갈래로 가요.`,
     compacted: (v) =>
-      `${p(v.who, '이/가')} 리비전 ${v.revision} 이전을 잊어요. 이제 읽거나 워치할 수 없어요.`,
+      `${addParticle(v.who, '이/가')} 리비전 ${v.revision} 이전을 잊어요. 이제 읽거나 워치할 수 없어요.`,
     leaseGranted: (v) =>
-      `${p(v.who, '이/가')} ${v.ttl}초짜리 리스 ${p(v.lease, '을/를')} 알게 돼요. 시간은 리더가 세요.`,
-    leaseEnded: (v) => `${v.who}에서 리스 ${p(v.lease, '이/가')} 끝나고 키 ${v.keys}개가 사라져요.`,
+      `${addParticle(v.who, '이/가')} ${v.ttl}초짜리 리스 ${addParticle(v.lease, '을/를')} 알게 돼요. 시간은 리더가 세요.`,
+    leaseEnded: (v) =>
+      `${v.who}에서 리스 ${addParticle(v.lease, '이/가')} 끝나고 키 ${v.keys}개가 사라져요.`,
     leaseExpired: (v) =>
-      `리더 ${p(v.who, '이/가')} 시간이 다 된 리스 ${p(v.lease, '을/를')} 끝내자고 제안해요.`,
-    renewed: (v) => `리더 ${p(v.who, '이/가')} 리스 ${v.lease}에 ${v.ttl}초를 처음부터 다시 줘요.`,
-    alarmOn: (v) => `${p(v.who, '이/가')} NOSPACE를 울려요. 데이터베이스가 커지는 요청은 거절해요.`,
-    alarmOff: (v) => `${p(v.who, '이/가')} NOSPACE를 풀어요. 다시 쓸 수 있어요.`,
+      `리더 ${addParticle(v.who, '이/가')} 시간이 다 된 리스 ${addParticle(v.lease, '을/를')} 끝내자고 제안해요.`,
+    renewed: (v) =>
+      `리더 ${addParticle(v.who, '이/가')} 리스 ${v.lease}에 ${v.ttl}초를 처음부터 다시 줘요.`,
+    alarmOn: (v) =>
+      `${addParticle(v.who, '이/가')} NOSPACE를 울려요. 데이터베이스가 커지는 요청은 거절해요.`,
+    alarmOff: (v) => `${addParticle(v.who, '이/가')} NOSPACE를 풀어요. 다시 쓸 수 있어요.`,
     defrag: (v) =>
-      `${p(v.who, '이/가')} 데이터베이스 파일을 다시 써요. 끝날 때까지 아무에게도 답하지 않아요.`,
+      `${addParticle(v.who, '이/가')} 데이터베이스 파일을 다시 써요. 끝날 때까지 아무에게도 답하지 않아요.`,
     watched: (v) =>
-      `${p(v.who, '이/가')} 워치에서 리비전 ${v.revision}까지 변경 ${v.count}개를 들어요.`,
+      `${addParticle(v.who, '이/가')} 워치에서 리비전 ${v.revision}까지 변경 ${v.count}개를 들어요.`,
     watchCanceled: (v) => `${v.who}의 워치가 취소돼요.`,
     rewatched: (v) =>
-      `${p(v.who, '이/가')} ${v.member}에서 리비전 ${v.from}부터 다시 워치해요. 그 앞은 이미 들었어요.`,
+      `${addParticle(v.who, '이/가')} ${v.member}에서 리비전 ${v.from}부터 다시 워치해요. 그 앞은 이미 들었어요.`,
     role: (v) =>
-      `${p(v.who, '이/가')} 임기 ${v.term}에서 ${roleKo[String(v.to)] ?? v.to} 역할이 돼요.`,
-    voted: (v) => `${p(v.who, '이/가')} 임기 ${v.term}에서 ${v.to}에게 투표해요.`,
-    refusedVote: (v) => `${p(v.who, '이/가')} 임기 ${v.term}의 표를 ${v.to}에게 주지 않아요.`,
-    appendOwn: (v) => `리더 ${p(v.who, '이/가')} 자기 임기 ${v.term}의 ${range(v)}번을 기록해요.`,
+      `${addParticle(v.who, '이/가')} 임기 ${v.term}에서 ${ROLE_NAMES_KO[String(v.to)] ?? v.to} 역할이 돼요.`,
+    voted: (v) => `${addParticle(v.who, '이/가')} 임기 ${v.term}에서 ${v.to}에게 투표해요.`,
+    refusedVote: (v) =>
+      `${addParticle(v.who, '이/가')} 임기 ${v.term}의 표를 ${v.to}에게 주지 않아요.`,
+    appendOwn: (v) =>
+      `리더 ${addParticle(v.who, '이/가')} 자기 임기 ${v.term}의 ${formatRange(v)}번을 기록해요.`,
     appendCopy: (v) =>
-      `${p(v.who, '이/가')} 리더 ${v.lead}의 ${range(v)}번(T${v.term})을 복사해요.`,
-    commitLeader: (v) => `${p(v.who, '이/가')} ${v.index}번까지 커밋해요. 과반수가 저장했어요.`,
+      `${addParticle(v.who, '이/가')} 리더 ${v.lead}의 ${formatRange(v)}번(T${v.term})을 복사해요.`,
+    commitLeader: (v) =>
+      `${addParticle(v.who, '이/가')} ${v.index}번까지 커밋해요. 과반수가 저장했어요.`,
     commitFollower: (v) =>
-      `${p(v.who, '이/가')} ${v.index}번까지 커밋해요. 리더 ${v.lead}의 말이에요.`,
+      `${addParticle(v.who, '이/가')} ${v.index}번까지 커밋해요. 리더 ${v.lead}의 말이에요.`,
     truncate: (v) =>
-      `${p(v.who, '이/가')} ${range(v)}번을 지워요. 리더의 그 자리에는 다른 항목이 있어요.`,
+      `${addParticle(v.who, '이/가')} ${formatRange(v)}번을 지워요. 리더의 그 자리에는 다른 항목이 있어요.`,
     answerOk: (v) => `${v.who}: ${v.label} 성공을 들어요.`,
     answerFailed: (v) => `${v.who}: ${v.label} 실패를 들어요.`,
     answerUnknown: (v) => `${v.who}: ${v.label} 결과를 알지 못해요.`,
-    droppedCut: (v) => `${v.from}에서 ${v.to}로 가던 ${p(v.type, '이/가')} 끊긴 곳에서 사라져요.`,
-    droppedLoss: (v) => `${v.from}에서 ${v.to}로 가던 ${p(v.type, '이/가')} 도중에 사라져요.`,
+    droppedCut: (v) =>
+      `${v.from}에서 ${v.to}로 가던 ${addParticle(v.type, '이/가')} 끊긴 곳에서 사라져요.`,
+    droppedLoss: (v) =>
+      `${v.from}에서 ${v.to}로 가던 ${addParticle(v.type, '이/가')} 도중에 사라져요.`,
     droppedStopped: (v) =>
-      `${v.from}의 ${p(v.type, '이/가')} 도착했지만 ${p(v.to, '은/는')} 멈춰 있어요.`,
+      `${v.from}의 ${addParticle(v.type, '이/가')} 도착했지만 ${addParticle(v.to, '은/는')} 멈춰 있어요.`,
     quorumFailed: (v) =>
-      `${p(v.who, '이/가')} 지난 확인 뒤로 들은 멤버가 너무 적어요: ${v.active}.`,
-    ballot: (v) => `${p(v.who, '이/가')} ${v.from}의 ${v.granted === 1 ? '찬성' : '반대'}을 세요.`,
-    message: (v) => `${v.from}의 ${p(v.type, '이/가')} ${v.to}에 도착해요.`,
+      `${addParticle(v.who, '이/가')} 지난 확인 뒤로 들은 멤버가 너무 적어요: ${v.active}.`,
+    ballot: (v) =>
+      `${addParticle(v.who, '이/가')} ${v.from}의 ${v.granted === 1 ? '찬성' : '반대'}을 세요.`,
+    message: (v) => `${v.from}의 ${addParticle(v.type, '이/가')} ${v.to}에 도착해요.`,
     timer: (v) => `${v.who}의 타이머가 울려요: ${v.name}.`,
     action: () => '직접 했거나 시나리오가 한 일이에요.',
     notCommitted: (v) =>
@@ -289,88 +307,93 @@ const ko: WhyTexts = {
         : `${v.count}개 멤버가 가지고 있어요. ${v.needed}개가 필요해요.`,
     ownTermRule: (v) =>
       `${v.count}개가 가졌지만 이전 임기의 항목이라 임기 ${v.term}의 항목을 기다려요.`,
-    follows: (v) => `${p(v.who, '은/는')} 임기 ${v.term}의 리더 ${p(v.lead, '을/를')} 따라요.`,
+    follows: (v) =>
+      `${addParticle(v.who, '은/는')} 임기 ${v.term}의 리더 ${addParticle(v.lead, '을/를')} 따라요.`,
     awaits: (v) =>
-      `${p(v.who, '은/는')} 가지고 있지만, 커밋되었다는 소식을 리더 ${v.lead}에게서 아직 듣지 못했어요.`,
-    stopped: (v) => `${p(v.who, '은/는')} 멈춰 있어요.`,
+      `${addParticle(v.who, '은/는')} 가지고 있지만, 커밋되었다는 소식을 리더 ${v.lead}에게서 아직 듣지 못했어요.`,
+    stopped: (v) => `${addParticle(v.who, '은/는')} 멈춰 있어요.`,
     empty: (v) =>
       `${v.who}의 데이터 디렉터리가 비어 있어요. 새로 추가된 멤버로만 합류할 수 있어요.`,
     exitRemoved: (v) =>
       `${v.who}의 ID가 클러스터에서 제거되어 종료했어요. 돌아오려면 디렉터리를 비우고 member add를 한 뒤 --initial-cluster-state=existing으로 시작해야 해요.`,
     exitForgetful: (v) =>
-      `${p(v.who, '이/가')} 잃어버린 기록을 다른 멤버들은 믿고 있어서 종료했어요. 제거하고 다시 추가한 뒤, 빈 디렉터리에서 --initial-cluster-state=existing으로 시작하세요.`,
+      `${addParticle(v.who, '이/가')} 잃어버린 기록을 다른 멤버들은 믿고 있어서 종료했어요. 제거하고 다시 추가한 뒤, 빈 디렉터리에서 --initial-cluster-state=existing으로 시작하세요.`,
     exitStranger: (v) =>
       `클러스터에 ${v.who}의 자리가 없어서 종료했어요. member add가 먼저 받아들여져야 해요.`,
     stalled: (v) =>
-      `${p(v.who, '이/가')} 디스크를 기다려요. 다 쓸 때까지 아무것도 보내지 못하고 타이머도 멈춰요.`,
-    exitOther: (v) => `${p(v.who, '이/가')} 스스로 종료했어요.`,
+      `${addParticle(v.who, '이/가')} 디스크를 기다려요. 다 쓸 때까지 아무것도 보내지 못하고 타이머도 멈춰요.`,
+    exitOther: (v) => `${addParticle(v.who, '이/가')} 스스로 종료했어요.`,
     joining: (v) =>
-      `${p(v.who, '은/는')} 아직 클라이언트를 받지 않아요. 자기가 왔다는 항목을 과반수가 커밋하고, 그것을 적용해야 해요.`,
+      `${addParticle(v.who, '은/는')} 아직 클라이언트를 받지 않아요. 자기가 왔다는 항목을 과반수가 커밋하고, 그것을 적용해야 해요.`,
     joined: (v) =>
-      `${p(v.who, '이/가')} 자기가 왔다는 항목까지 적용해 따라잡았어요. 이제 클라이언트를 받아요.`,
+      `${addParticle(v.who, '이/가')} 자기가 왔다는 항목까지 적용해 따라잡았어요. 이제 클라이언트를 받아요.`,
     restored: (v) =>
       `리비전 ${v.revision}의 스냅숏으로 ${v.who}의 데이터 디렉터리를 만들어요. 그 뒤의 쓰기는 들어 있지 않아요.`,
     forced: (v) =>
-      `${p(v.who, '이/가')} 묻지 않고 다른 멤버를 모두 제거해요. 커밋되지 않은 항목 ${v.count}개는 버려요.`,
+      `${addParticle(v.who, '이/가')} 묻지 않고 다른 멤버를 모두 제거해요. 커밋되지 않은 항목 ${v.count}개는 버려요.`,
     refusedUnhealthy: (v) =>
-      `${p(v.who, '이/가')} 거절해요. 5초 이상 연결된 멤버가 모자라서 과반수를 잃을 수 있어요. 죽은 멤버부터 제거하세요.`,
-    refusedOther: (v) => `${p(v.who, '은/는')} 그대로 진행하지 못해요.`,
+      `${addParticle(v.who, '이/가')} 거절해요. 5초 이상 연결된 멤버가 모자라서 과반수를 잃을 수 있어요. 죽은 멤버부터 제거하세요.`,
+    refusedOther: (v) => `${addParticle(v.who, '은/는')} 그대로 진행하지 못해요.`,
     autoCompaction: (v) =>
-      `리더 ${p(v.who, '이/가')} 리비전 ${v.revision}에서 컴팩션하자고 스스로 제안해요.`,
-    paused: (v) => `${p(v.who, '은/는')} 일시 정지 중이고, 도착한 것은 기다려요.`,
-    leads: (v) => `${p(v.who, '이/가')} 임기 ${v.term}의 리더예요.`,
+      `리더 ${addParticle(v.who, '이/가')} 리비전 ${v.revision}에서 컴팩션하자고 스스로 제안해요.`,
+    paused: (v) => `${addParticle(v.who, '은/는')} 일시 정지 중이고, 도착한 것은 기다려요.`,
+    leads: (v) => `${addParticle(v.who, '이/가')} 임기 ${v.term}의 리더예요.`,
     noLeader: (v) => `리더가 없어요. ${v.needed}표가 필요해요.`,
     podPlaced: (v) =>
-      `${p(v.pod, '은/는')} ${p(v.node, '으로/로')} 가요. 총점 ${v.total}점으로 가장 높아요.`,
+      `${addParticle(v.pod, '은/는')} ${addParticle(v.node, '으로/로')} 가요. 총점 ${v.total}점으로 가장 높아요.`,
     podDrawn: (v) =>
-      `${p(v.pod, '은/는')} ${p(v.node, '으로/로')} 가요. 노드 ${v.count}개가 총점 ${v.total}점으로 같아서 무작위로 골랐어요.`,
+      `${addParticle(v.pod, '은/는')} ${addParticle(v.node, '으로/로')} 가요. 노드 ${v.count}개가 총점 ${v.total}점으로 같아서 무작위로 골랐어요.`,
     podOnlyNode: (v) =>
       v.nodes === 1
-        ? `${p(v.pod, '은/는')} ${p(v.node, '으로/로')} 가요. 다른 노드가 없어요.`
-        : `${p(v.pod, '은/는')} ${p(v.node, '으로/로')} 가요. 노드 ${v.nodes}개 중 받을 수 있는 곳은 여기뿐이에요.`,
+        ? `${addParticle(v.pod, '은/는')} ${addParticle(v.node, '으로/로')} 가요. 다른 노드가 없어요.`
+        : `${addParticle(v.pod, '은/는')} ${addParticle(v.node, '으로/로')} 가요. 노드 ${v.nodes}개 중 받을 수 있는 곳은 여기뿐이에요.`,
     podNowhere: (v) =>
-      `${p(v.pod, '을/를')} 받을 수 있는 노드가 없어요.${v.tried ? ` 마지막 시도는 ${v.tried}초에 있었어요.` : ''}`,
+      `${addParticle(v.pod, '을/를')} 받을 수 있는 노드가 없어요.${v.tried ? ` 마지막 시도는 ${v.tried}초에 있었어요.` : ''}`,
     podPreempts: (v) =>
-      `${p(v.pod, '이/가')} 더 중요해서, 파드 ${v.count}개가 ${v.node}에서 자리를 비워야 해요.`,
+      `${addParticle(v.pod, '이/가')} 더 중요해서, 파드 ${v.count}개가 ${v.node}에서 자리를 비워야 해요.`,
     podUnscored: (v) =>
-      `${p(v.pod, '이/가')} 들어갈 노드는 있지만 점수 플러그인이 실패했어요. 다시 시도해요.`,
+      `${addParticle(v.pod, '이/가')} 들어갈 노드는 있지만 점수 플러그인이 실패했어요. 다시 시도해요.`,
     podRejected: (v) => `${v.pod}에 노드를 적지 못했어요. 스케줄러가 다시 시도해요.`,
-    podBound: (v) => `${v.pod}의 노드가 정해졌어요. API 서버가 ${p(v.node, '을/를')} 적었어요.`,
-    podBinding: (v) => `${p(v.pod, '은/는')} ${p(v.node, '으로/로')} 가요. API 서버가 적고 있어요.`,
+    podBound: (v) =>
+      `${v.pod}의 노드가 정해졌어요. API 서버가 ${addParticle(v.node, '을/를')} 적었어요.`,
+    podBinding: (v) =>
+      `${addParticle(v.pod, '은/는')} ${addParticle(v.node, '으로/로')} 가요. API 서버가 적고 있어요.`,
     podPreBinding: (v) =>
-      `${p(v.pod, '은/는')} 클레임이 볼륨을 얻는 대로 ${p(v.node, '으로/로')} 가요.`,
+      `${addParticle(v.pod, '은/는')} 클레임이 볼륨을 얻는 대로 ${addParticle(v.node, '으로/로')} 가요.`,
     podSought: (v) => `스케줄러(${v.scheduler})가 ${v.pod}의 노드를 찾고 있어요.`,
-    podQueued: (v) => `${p(v.pod, '은/는')} 스케줄러(${v.scheduler})의 차례를 기다려요.`,
-    podGated: (v) => `게이트가 모두 사라질 때까지 ${p(v.pod, '은/는')} 스케줄링하지 않아요.`,
+    podQueued: (v) => `${addParticle(v.pod, '은/는')} 스케줄러(${v.scheduler})의 차례를 기다려요.`,
+    podGated: (v) =>
+      `게이트가 모두 사라질 때까지 ${addParticle(v.pod, '은/는')} 스케줄링하지 않아요.`,
     podOfNobody: (v) =>
-      `${p(v.pod, '은/는')} 스케줄러 ${p(v.scheduler, '을/를')} 찾아요. 그런 이름의 스케줄러가 없어서 아무 말 없이 기다려요.`,
+      `${addParticle(v.pod, '은/는')} 스케줄러 ${addParticle(v.scheduler, '을/를')} 찾아요. 그런 이름의 스케줄러가 없어서 아무 말 없이 기다려요.`,
     noScheduler: (v) =>
       `${v.pod}에 노드가 없는데, 노드를 찾아 줄 스케줄러(${v.scheduler})가 돌고 있지 않아요.`,
-    podUntended: (v) => `${v.node}의 kubelet이 돌지 않아서 ${p(v.pod, '을/를')} 돌볼 쪽이 없어요.`,
+    podUntended: (v) =>
+      `${v.node}의 kubelet이 돌지 않아서 ${addParticle(v.pod, '을/를')} 돌볼 쪽이 없어요.`,
     podOnNoNode: (v) =>
       `${v.node} 노드는 없어요. ${v.pod}의 nodeName에 적혀 있어서 스케줄러도 다른 노드를 찾지 않아요.`,
     podOnBareNode: (v) =>
-      `${v.node} 노드는 머신 없이 오브젝트만 있어서 ${p(v.pod, '을/를')} 돌볼 쪽이 없어요.`,
-    podUnheard: (v) => `${v.node}의 kubelet이 아직 ${p(v.pod, '을/를')} 몰라요.`,
-    podSandbox: (v) => `${p(v.node, '이/가')} 파드의 네트워크와 주소를 준비해요.`,
-    podPulls: (v) => `${p(v.node, '이/가')} 이미지를 받고 있어요.`,
-    podStarts: (v) => `${p(v.node, '이/가')} 컨테이너를 시작해요.`,
+      `${v.node} 노드는 머신 없이 오브젝트만 있어서 ${addParticle(v.pod, '을/를')} 돌볼 쪽이 없어요.`,
+    podUnheard: (v) => `${v.node}의 kubelet이 아직 ${addParticle(v.pod, '을/를')} 몰라요.`,
+    podSandbox: (v) => `${addParticle(v.node, '이/가')} 파드의 네트워크와 주소를 준비해요.`,
+    podPulls: (v) => `${addParticle(v.node, '이/가')} 이미지를 받고 있어요.`,
+    podStarts: (v) => `${addParticle(v.node, '이/가')} 컨테이너를 시작해요.`,
     podNotReady: () => '아직 준비되지 않은 컨테이너가 있어요.',
     podBehindGate: () => '컨테이너는 준비됐어요. 준비 게이트를 단 쪽이 아직 열어 주지 않았어요.',
     podDoubted: (v) =>
       `파드는 잘 돌아요. 하지만 노드 컨트롤러가 ${v.node} 노드를 준비되지 않았다고 보고, 그 파드들도 그렇게 적었어요.`,
     podUntold: () => '준비됐어요. API 서버가 아직 그 소식을 듣지 못했어요.',
-    objectMade: (v) => `${p(v.who, '이/가')} ${p(v.what, '을/를')} 만들었어요.`,
+    objectMade: (v) => `${addParticle(v.who, '이/가')} ${addParticle(v.what, '을/를')} 만들었어요.`,
     objectEnds: (v) =>
-      `${p(v.who, '이/가')} ${p(v.what, '을/를')} 지웠어요. 끝낼 시간은 남아 있어요.`,
+      `${addParticle(v.who, '이/가')} ${addParticle(v.what, '을/를')} 지웠어요. 끝낼 시간은 남아 있어요.`,
     objectEmptied: (v) =>
-      `${p(v.who, '이/가')} ${p(v.what, '을/를')} 지웠어요. 딸린 것이 모두 사라질 때까지 남아요.`,
+      `${addParticle(v.who, '이/가')} ${addParticle(v.what, '을/를')} 지웠어요. 딸린 것이 모두 사라질 때까지 남아요.`,
     objectHeld: (v) =>
-      `${p(v.who, '이/가')} ${p(v.what, '을/를')} 지웠어요. 파이널라이저가 떨어질 때까지 남아요: ${v.finalizers}.`,
+      `${addParticle(v.who, '이/가')} ${addParticle(v.what, '을/를')} 지웠어요. 파이널라이저가 떨어질 때까지 남아요: ${v.finalizers}.`,
     objectUnconfirmed: (v) =>
-      `${p(v.who, '이/가')} ${p(v.what, '을/를')} 지웠어요. 끝낼 시간은 지났지만 끝났다고 확인해 주는 kubelet이 없어요. ${v.node} 노드가 다시 답할 때까지 남아요. 노드를 지우거나 out-of-service 테인트를 붙여도 풀리지만, 머신이 꺼진 뒤에만 안전해요. 디스크가 존에 묶여 있다면 새 파드에는 그 존의 노드가 필요해요.`,
+      `${addParticle(v.who, '이/가')} ${addParticle(v.what, '을/를')} 지웠어요. 끝낼 시간은 지났지만 끝났다고 확인해 주는 kubelet이 없어요. ${v.node} 노드가 다시 답할 때까지 남아요. 노드를 지우거나 out-of-service 테인트를 붙여도 풀리지만, 머신이 꺼진 뒤에만 안전해요. 디스크가 존에 묶여 있다면 새 파드에는 그 존의 노드가 필요해요.`,
     objectGone: (v) =>
-      `${p(v.who, '이/가')} ${p(v.what, '을/를')} 지웠어요. 이제 남은 것이 없어요.`,
+      `${addParticle(v.who, '이/가')} ${addParticle(v.what, '을/를')} 지웠어요. 이제 남은 것이 없어요.`,
   },
   reason: {
     ownDisk: () => '자기 디스크',
@@ -410,4 +433,4 @@ const ko: WhyTexts = {
   },
 };
 
-export const texts: Readonly<Record<Lang, WhyTexts>> = { en, ko };
+export const whyTexts: Readonly<Record<Lang, WhyTexts>> = { en, ko };

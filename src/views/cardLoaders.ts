@@ -1,9 +1,9 @@
 import type { ComponentType } from 'react';
 
-const object = () => import('../components/apiserver/page/ObjectCard');
+const loadObjectCard = () => import('../components/apiserver/page/ObjectCard');
 
-/** What the inspector shows of a selected entity, by the kind of its id (`etcd/e1`). */
-export const CARDS: Readonly<
+/** The inspector card for a selected entity, by the kind in its id (`etcd` in `etcd/e1`). */
+export const INSPECTOR_CARDS: Readonly<
   Record<string, () => Promise<{ readonly default: ComponentType<{ readonly id: string }> }>>
 > = {
   etcd: () => import('../components/etcd/page/MemberCard'),
@@ -18,29 +18,29 @@ export const CARDS: Readonly<
   storage: () => import('../components/storage/page/DriverCard'),
   kubelet: () => import('../components/kubelet/page/KubeletCard'),
   kubectl: () => import('../components/kubectl/page/KubectlCard'),
-  pod: object,
-  deployment: object,
-  replicaset: object,
-  daemonset: object,
-  node: object,
-  persistentvolumeclaim: object,
-  persistentvolume: object,
-  storageclass: object,
-  csinode: object,
-  csidriver: object,
-  volumeattachment: object,
-  poddisruptionbudget: object,
-  priorityclass: object,
-  statefulset: object,
-  replicationcontroller: object,
-  job: object,
-  cronjob: object,
-  horizontalpodautoscaler: object,
-  service: object,
-  namespace: object,
-  ingress: object,
-  ingressclass: object,
-  networkpolicy: object,
-  customresourcedefinition: object,
-  custom: object,
+  pod: loadObjectCard,
+  deployment: loadObjectCard,
+  replicaset: loadObjectCard,
+  daemonset: loadObjectCard,
+  node: loadObjectCard,
+  persistentvolumeclaim: loadObjectCard,
+  persistentvolume: loadObjectCard,
+  storageclass: loadObjectCard,
+  csinode: loadObjectCard,
+  csidriver: loadObjectCard,
+  volumeattachment: loadObjectCard,
+  poddisruptionbudget: loadObjectCard,
+  priorityclass: loadObjectCard,
+  statefulset: loadObjectCard,
+  replicationcontroller: loadObjectCard,
+  job: loadObjectCard,
+  cronjob: loadObjectCard,
+  horizontalpodautoscaler: loadObjectCard,
+  service: loadObjectCard,
+  namespace: loadObjectCard,
+  ingress: loadObjectCard,
+  ingressclass: loadObjectCard,
+  networkpolicy: loadObjectCard,
+  customresourcedefinition: loadObjectCard,
+  custom: loadObjectCard,
 };

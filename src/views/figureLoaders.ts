@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
 import type { FigureName } from '../scenario/figures';
-import type { FigureProps, NumbersOf } from '../ui/viewProps';
+import type { FigureProps, NumbersTableBuilder } from '../ui/viewProps';
 
 type FigureLoader = () => Promise<{ readonly default: ComponentType<FigureProps> }>;
 
@@ -26,11 +26,16 @@ export const FIGURE_LOADERS: Readonly<Record<FigureName, FigureLoader>> = {
   zones: () => import('../components/network/page/ZonesFigure'),
 };
 
-/** What a lesson unfolds over the picture for whoever wants the numbers behind it; absent = the picture says them. */
-export const NUMBERS_LOADERS: Readonly<Partial<Record<FigureName, () => Promise<NumbersOf>>>> = {
-  ring: async () => (await import('../components/etcd/page/RingFigure')).numbersOf,
-  stores: async () => (await import('../components/laboratory/page/StoresFigure')).numbersOf,
-  cloud: async () => (await import('../components/cloud/page/CloudFigure')).numbers,
+/**
+ * Loads the table of underlying numbers that the reader can open over the figure. Absent if the
+ * figure shows the numbers itself.
+ */
+export const NUMBERS_LOADERS: Readonly<
+  Partial<Record<FigureName, () => Promise<NumbersTableBuilder>>>
+> = {
+  ring: async () => (await import('../components/etcd/page/RingFigure')).getRingNumbers,
+  stores: async () => (await import('../components/laboratory/page/StoresFigure')).getStoreNumbers,
+  cloud: async () => (await import('../components/cloud/page/CloudFigure')).getCloudTable,
   placement: async () =>
-    (await import('../components/scheduler/page/placement/placementWords')).numbersOf,
+    (await import('../components/scheduler/page/placement/placementWords')).buildPlacementTable,
 };

@@ -1,33 +1,35 @@
+/** Loads and caches the lazily imported panel components. */
+
 import { type ComponentType, memo } from 'react';
-import { later } from '../ui/later';
+import { lazyImport } from '../ui/later';
 import type { PanelProps } from '../ui/viewProps';
 import { PANEL_LOADERS, type PanelLoader } from './panelLoaders';
 
-type Shown = ComponentType<PanelProps>;
+type PanelComponent = ComponentType<PanelProps>;
 
-const here = new Map<PanelLoader, Shown>();
+const loadedPanels = new Map<PanelLoader, PanelComponent>();
 
-/** The component of a panel once its code is there. What is told the same is not drawn again. */
-export function panelCode(load: PanelLoader): Shown | null {
-  return here.get(load) ?? null;
+/** Returns a panel's memoized component, or null if it has not been loaded yet. */
+export function getLoadedPanel(load: PanelLoader): PanelComponent | null {
+  return loadedPanels.get(load) ?? null;
 }
 
-/** Fetches it; whoever does so early spares the first picture a wait. */
-export async function fetchPanelCode(load: PanelLoader): Promise<Shown> {
+/** Calling this early saves the first render a wait. */
+export async function loadPanelComponent(load: PanelLoader): Promise<PanelComponent> {
   const { default: component } = await load();
-  const shown = panelCode(load) ?? memo(component);
-  here.set(load, shown);
-  return shown;
+  const memoized = getLoadedPanel(load) ?? memo(component);
+  loadedPanels.set(load, memoized);
+  return memoized;
 }
 
 /** Starts to fetch the named panels and their feet. A failure is ignored here: the panel reports it when it is shown. */
 export function prefetchPanels(names: readonly string[]): void {
   for (const id of names.flatMap((name) => [name, `${name}/foot`])) {
     const load = PANEL_LOADERS[id];
-    if (load !== undefined) fetchPanelCode(load).catch(() => undefined);
+    if (load !== undefined) loadPanelComponent(load).catch(() => undefined);
   }
 }
 
-// Whoever opens another panel later may have no network by then.
+// Register every panel for prefetching, because the network may be gone when the user opens it.
 for (const load of Object.values(PANEL_LOADERS))
-  if (load !== undefined) later(() => fetchPanelCode(load));
+  if (load !== undefined) lazyImport(() => loadPanelComponent(load));

@@ -41,7 +41,7 @@ export const PANEL_LOADERS: PanelLoaders = {
     default: (await import('../components/controllers/page/lanes/ManagersFigure')).ManagersPanel,
   }),
   gate: async () => ({
-    default: (await import('../components/apiserver/page/gate/GateFigure')).GatePicture,
+    default: (await import('../components/apiserver/page/gate/GateFigure')).GatePanel,
   }),
   owners: async () => ({
     default: (await import('../components/controllers/page/OwnersFigure')).OwnersPanel,

@@ -3,23 +3,23 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import type { Action } from '../../src/actions/registry';
 import { createSession } from '../../src/app/playback/session';
-import { linkOf } from '../../src/app/sharing/address';
+import { buildLink } from '../../src/app/sharing/address';
 import { formatLink, parseLink } from '../../src/link/link';
 import { InProcessPlayer } from '../../src/player/inProcess';
 import { unpackBranches } from '../../src/scenario/packedBranches';
 import { readDocument } from '../../src/scenario/read';
-import { obstacleToActing } from '../../src/store/acting';
-import { differing } from '../../src/store/beside';
-import { openingForest } from '../../src/store/branches';
-import { memberOf } from '../../src/store/selectors';
+import { getActionObstacle } from '../../src/store/acting';
+import { findDifferingIds } from '../../src/store/beside';
+import { getInitialBranchSet } from '../../src/store/branches';
+import { findMember } from '../../src/store/selectors';
 import { createOrreryStore } from '../../src/store/store';
 
 const second = 1_000_000;
-const stop = (target: string): Action => ({ do: 'crash', target, signal: 'KILL' });
+const crash = (target: string): Action => ({ do: 'crash', target, signal: 'KILL' });
 
 const minority = parse(readFileSync('public/scenarios/minority-leader.yaml', 'utf8'));
-const both = (text: string) => ({ en: text, ko: text });
-const asking = {
+const bilingual = (text: string) => ({ en: text, ko: text });
+const questionScenario = {
   apiVersion: 'orrery/v1',
   kind: 'Scenario',
   metadata: { name: 'asking', title: 'Asking' },
@@ -27,22 +27,22 @@ const asking = {
   lesson: [
     {
       stop: '4s',
-      say: both('Four seconds.'),
+      say: bilingual('Four seconds.'),
       ask: {
         kind: 'choice',
-        question: both('Who leads?'),
-        explain: both('Somebody does.'),
+        question: bilingual('Who leads?'),
+        explain: bilingual('Somebody does.'),
         options: [
-          { text: both('one'), if: { path: 'etcd.leaderCount', equals: 1 } },
-          { text: both('none') },
+          { text: bilingual('one'), if: { path: 'etcd.leaderCount', equals: 1 } },
+          { text: bilingual('none') },
         ],
       },
     },
   ],
 };
 
-/** A real run, driven by hand. */
-async function opened(at: number, document: unknown = minority) {
+/** Opens a real run in a session that the test steps manually. */
+async function openRun(at: number, document: unknown = minority) {
   const read = readDocument(document);
   if (!('scenario' in read)) throw new Error('the scenario is valid');
   const { scenario } = read;
@@ -64,7 +64,7 @@ async function opened(at: number, document: unknown = minority) {
   });
   await session.open({
     input: { scenario, seed: scenario.seed, actions: [] },
-    forest: openingForest(scenario, 'en', [], undefined),
+    forest: getInitialBranchSet(scenario, 'en', [], undefined),
     bookmarks: [],
     beside: null,
     proof: null,
@@ -77,151 +77,151 @@ async function opened(at: number, document: unknown = minority) {
     session.step(to);
     await session.settled();
   };
-  const print = async () => (await session.query('fingerprint', {})).fingerprint;
-  /** Everything that undo is to bring back. */
-  const look = async () => {
+  const getFingerprint = async () => (await session.query('fingerprint', {})).fingerprint;
+  /** Captures everything that undo must restore. */
+  const snapshot = async () => {
     const { instant, branches } = store.getState();
-    return [instant.at, instant.step, await print(), branches.list, branches.current];
+    return [instant.at, instant.step, await getFingerprint(), branches.list, branches.current];
   };
   const names = () => store.getState().branches.list.map(({ name }) => name);
-  const status = (id: string) => memberOf(store.getState().instant.objects, id)?.status;
-  return { store, session, scenario, go, print, look, names, status };
+  const status = (id: string) => findMember(store.getState().instant.objects, id)?.status;
+  return { store, session, scenario, go, print: getFingerprint, look: snapshot, names, status };
 }
 
 describe('acting on a run', () => {
-  it('changes it at the instant on screen and leaves the old future standing', async () => {
-    const { session, store, status, names } = await opened(3 * second);
+  it('applies the action at the displayed instant and keeps the old branch', async () => {
+    const { session, store, status, names } = await openRun(3 * second);
     const before = store.getState().run?.timeline;
-    await session.act([stop('e4')]);
+    await session.act([crash('e4')]);
     expect(status('etcd/e4')).toBe('stopped');
     expect(names()).toEqual(['A', 'B']);
     expect(Object.keys(store.getState().ghosts)).toEqual(['A']);
     expect(store.getState().ghosts.A).toEqual(before);
   });
 
-  it('is undone event for event, also out of the midst of an instant, and done again', async () => {
-    const { session, go, look } = await opened(2 * second);
+  it('can be undone and redone to the exact event, even in the middle of an instant', async () => {
+    const { session, go, look: snapshot } = await openRun(2 * second);
     for (let i = 0; i < 3; i += 1) await go('nextRaw');
-    const seen = [await look()];
-    await session.act([stop('e4')]);
+    const snapshots = [await snapshot()];
+    await session.act([crash('e4')]);
     await go({ at: 4 * second });
-    seen.push(await look());
+    snapshots.push(await snapshot());
     await session.act([{ do: 'restart', target: 'e4' }]);
     await go('next');
-    seen.push(await look());
+    snapshots.push(await snapshot());
     session.renameBranch('B', 'without e4');
-    seen.push(await look());
+    snapshots.push(await snapshot());
     await go({ at: 3 * second });
-    seen.push(await look());
-    await session.act([stop('e5')]);
+    snapshots.push(await snapshot());
+    await session.act([crash('e5')]);
     await go('next');
-    seen.push(await look());
+    snapshots.push(await snapshot());
     await session.dropBranch('B');
-    const last = await look();
-    for (const place of [seen[5], seen[4]]) {
+    const last = await snapshot();
+    for (const place of [snapshots[5], snapshots[4]]) {
       await session.undo();
-      expect(await look()).toEqual(place);
+      expect(await snapshot()).toEqual(place);
     }
-    // A name is no event: taking it back leaves the time alone.
+    // A rename is not an event, so undoing it does not move the cursor.
     await session.undo();
-    expect((await look()).slice(0, 3)).toEqual(seen[4]?.slice(0, 3));
-    expect((await look()).slice(3)).toEqual(seen[2]?.slice(3));
-    for (const place of [seen[1], seen[0]]) {
+    expect((await snapshot()).slice(0, 3)).toEqual(snapshots[4]?.slice(0, 3));
+    expect((await snapshot()).slice(3)).toEqual(snapshots[2]?.slice(3));
+    for (const place of [snapshots[1], snapshots[0]]) {
       await session.undo();
-      expect(await look()).toEqual(place);
+      expect(await snapshot()).toEqual(place);
     }
     for (let i = 0; i < 5; i += 1) await session.redo();
-    expect(await look()).toEqual(last);
+    expect(await snapshot()).toEqual(last);
   });
 
-  it('pauses where it leaves a future, and plays on where it leaves none', async () => {
-    const { session, store, names } = await opened(3 * second);
+  it('pauses when the action creates a branch and keeps playing when it does not', async () => {
+    const { session, store, names } = await openRun(3 * second);
     session.play();
-    await session.act([stop('e4')]);
+    await session.act([crash('e4')]);
     expect(store.getState().playback.state).toBe('paused');
     session.play();
-    await session.act([stop('e5')]);
+    await session.act([crash('e5')]);
     expect(names()).toEqual(['A', 'B']);
     expect(store.getState().playback.state).toBe('playing');
     session.pause();
   });
 
   it('is not possible at the very end', async () => {
-    const { session, store, names } = await opened(12 * second);
-    expect(obstacleToActing(store.getState())).toBe('end');
-    await session.act([stop('e1')]);
+    const { session, store, names } = await openRun(12 * second);
+    expect(getActionObstacle(store.getState())).toBe('end');
+    await session.act([crash('e1')]);
     expect(names()).toEqual(['A']);
   });
 });
 
-describe('while a question waits', () => {
-  it('one may act before it, and it stays with the original run; whoever acts at it leaves it behind', async () => {
-    const { session, store, go, names } = await opened(3 * second, asking);
-    await session.act([stop('e1')]);
+describe('acting while a question is open', () => {
+  it('before the question leaves it on the original run; at the question skips it', async () => {
+    const { session, store, go, names } = await openRun(3 * second, questionScenario);
+    await session.act([crash('e1')]);
     expect(names()).toEqual(['A', 'B']);
     await go('end');
     expect(store.getState().instant.at).toBe(6 * second);
-    await session.leaveOwnRun();
+    await session.returnToOriginalRun();
     await go('end');
     expect(store.getState().instant.at).toBe(4 * second);
     expect(store.getState().guesses[0]).toBeUndefined();
-    await session.act([stop('e2')]);
+    await session.act([crash('e2')]);
     expect(names()).toEqual(['A', 'B', 'C']);
     expect(store.getState().guesses[0]?.state).toBe('skipped');
     await go('end');
     expect(store.getState().instant.at).toBe(6 * second);
   });
 
-  it('what was right is asked anew on another branch', async () => {
-    const { session, store } = await opened(3 * second, asking);
+  it('clears the correct answer so that the new branch computes its own', async () => {
+    const { session, store } = await openRun(3 * second, questionScenario);
     const answer = { kind: 'choice', option: 0, facts: {} } as const;
     store.setState({ guesses: { 0: { state: 'skipped', answer } } });
-    await session.act([stop('e1')]);
+    await session.act([crash('e1')]);
     expect(store.getState().guesses[0]?.answer).toBeNull();
   });
 });
 
 describe('two branches side by side', () => {
-  it('are the same instant of both, and tell where they part', async () => {
-    const { session, store, go } = await opened(3 * second);
-    await session.act([stop('e4')]);
+  it('show the same instant of both and report where they diverge', async () => {
+    const { session, store, go } = await openRun(3 * second);
+    await session.act([crash('e4')]);
     await session.compareWith('A');
     const { beside, instant } = store.getState();
     expect(beside?.at).toBe(instant.at);
     expect(beside?.divergence?.here?.at).toBeGreaterThanOrEqual(3 * second);
     expect(beside?.divergence?.here?.visible).toBe(true);
-    expect([...differing(instant.objects, beside?.objects ?? instant.objects)]).toContain(
+    expect([...findDifferingIds(instant.objects, beside?.objects ?? instant.objects)]).toContain(
       'etcd/e4',
     );
     await go({ at: 5 * second });
-    await session.followBeside();
+    await session.syncComparedBranch();
     expect(store.getState().beside?.at).toBe(5 * second);
   });
 
-  it('stay two while one acts and undoes, and change places', async () => {
-    const { session, store } = await opened(3 * second);
+  it('stay side by side through actions and undo, and swap sides on a switch', async () => {
+    const { session, store } = await openRun(3 * second);
     const pair = () => [store.getState().branches.current, store.getState().beside?.name];
-    await session.act([stop('e4')]);
+    await session.act([crash('e4')]);
     await session.compareWith('A');
-    const parted = store.getState().beside?.divergence;
-    await session.act([stop('e5')]);
+    const divergenceBefore = store.getState().beside?.divergence;
+    await session.act([crash('e5')]);
     expect(pair()).toEqual(['B', 'A']);
-    expect(store.getState().beside?.divergence).not.toEqual(parted);
+    expect(store.getState().beside?.divergence).not.toEqual(divergenceBefore);
     await session.switchBranch('A');
     expect(pair()).toEqual(['A', 'B']);
     await session.undo();
     expect(store.getState().beside?.divergence).not.toBeNull();
     await session.undo();
-    // The branch beside is no more.
+    // Undo removed the compared branch.
     expect(pair()).toEqual(['A', undefined]);
   });
 
-  it('do not come back when they were closed while the other side was on its way', async () => {
-    const { session, store, go } = await opened(3 * second);
-    await session.act([stop('e4')]);
+  it('stay closed when closed while the other side is still loading', async () => {
+    const { session, store, go } = await openRun(3 * second);
+    await session.act([crash('e4')]);
     await session.compareWith('A');
     await go({ at: 4 * second });
-    const following = session.followBeside();
+    const following = session.syncComparedBranch();
     store.setState({ beside: null });
     await following;
     expect(store.getState().beside).toBeNull();
@@ -229,32 +229,32 @@ describe('two branches side by side', () => {
 });
 
 describe('branches in links', () => {
-  it('come back with their letters, names and the one that was on the stage', async () => {
-    const { session, store, scenario, go } = await opened(3 * second);
-    await session.act([stop('e4')]);
+  it('are restored with their letters, names and the current branch', async () => {
+    const { session, store, scenario, go } = await openRun(3 * second);
+    await session.act([crash('e4')]);
     await go({ at: 2 * second });
-    await session.act([stop('e5')]);
+    await session.act([crash('e5')]);
     session.renameBranch('C', '둘째');
     await session.dropBranch('B');
     const { branches } = store.getState();
-    const { link } = await parseLink(await formatLink(await linkOf(store.getState())));
+    const { link } = await parseLink(await formatLink(await buildLink(store.getState())));
     const { branches: read, findings } = unpackBranches(link.view.actions, scenario);
     expect(findings).toEqual([]);
-    const forest = openingForest(scenario, 'en', read, link.view.branch);
+    const forest = getInitialBranchSet(scenario, 'en', read, link.view.branch);
     expect(forest.list).toEqual(branches.list);
     expect(forest.current).toBe('C');
   });
 
-  it('keep the letter of a single branch whose elders are gone', async () => {
-    const { session, store, scenario, go } = await opened(3 * second);
-    await session.act([stop('e4')]);
+  it('keep the letter of a single branch whose earlier siblings were dropped', async () => {
+    const { session, store, scenario, go } = await openRun(3 * second);
+    await session.act([crash('e4')]);
     await go({ at: 2 * second });
-    await session.act([stop('e5')]);
+    await session.act([crash('e5')]);
     await session.dropBranch('B');
     await session.compareWith('A');
-    const { link } = await parseLink(await formatLink(await linkOf(store.getState())));
+    const { link } = await parseLink(await formatLink(await buildLink(store.getState())));
     const { branches: read } = unpackBranches(link.view.actions, scenario);
-    const forest = openingForest(scenario, 'en', read, link.view.branch);
+    const forest = getInitialBranchSet(scenario, 'en', read, link.view.branch);
     expect([forest.current, link.view.beside]).toEqual(['C', 'A']);
   });
 });

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { completed, linesIn } from '../../src/app/console/pastedLines';
+import { applyCompletion, splitCommands } from '../../src/app/console/pastedLines';
 import { unpackActions } from '../../src/scenario/packedBranches';
-import { endOf } from '../../src/scenario/runEnd';
+import { getRunEnd } from '../../src/scenario/runEnd';
 import type { UserAction } from '../../src/scenario/types';
 import { parseScenario } from '../../src/scenario/yaml';
 
-test('a pasted text is taken apart as a shell would', () => {
+test('pasted text is split into commands as a shell would split it', () => {
   const text = [
     '# from a manual',
     '$ kubectl get \\',
@@ -15,7 +15,7 @@ test('a pasted text is taken apart as a shell would', () => {
     'EOF',
     'etcdctl get a',
   ].join('\n');
-  expect(linesIn(text, 'kubectl')).toMatchObject([
+  expect(splitCommands(text, 'kubectl')).toMatchObject([
     { tool: 'kubectl', command: 'kubectl get   pods' },
     { command: 'cat | kubectl apply -f -', stdin: "note: it's # no comment\n" },
     { tool: 'etcdctl', command: 'etcdctl get a' },
@@ -23,18 +23,18 @@ test('a pasted text is taken apart as a shell would', () => {
 });
 
 test.each(["echo 'a", 'ls |', 'ls \\', 'cat <<EOF\na', 'etcdctl txn\n'])(
-  '%j waits for more',
-  (text) => expect(linesIn(text, 'kubectl')).toBeNull(),
+  '%j is incomplete and waits for more input',
+  (text) => expect(splitCommands(text, 'kubectl')).toBeNull(),
 );
 
-test('Tab writes what all completions share', () => {
-  expect(completed('w', ['web-a', 'web-b'])).toBe('web-');
-  expect(completed('w', ['web'])).toBe('web ');
-  expect(completed('--i', ['--image='])).toBe('--image=');
-  expect(completed('x', [])).toBe('x');
+test('Tab inserts the common prefix of all completions', () => {
+  expect(applyCompletion('w', ['web-a', 'web-b'])).toBe('web-');
+  expect(applyCompletion('w', ['web'])).toBe('web ');
+  expect(applyCompletion('--i', ['--image='])).toBe('--image=');
+  expect(applyCompletion('x', [])).toBe('x');
 });
 
-test('a line makes its run longer, and a link may act up to that end only', () => {
+test("a command extends its run, and a link's actions are accepted only up to that end", () => {
   const read = parseScenario(
     '{apiVersion: orrery/v1, kind: Scenario, metadata: {name: a, title: {en: a, ko: a}}, until: 60s, cluster: {nodes: 1}}',
   );
@@ -44,8 +44,8 @@ test('a line makes its run longer, and a link may act up to that end only', () =
     at,
     action: { do: 'kubectl', command },
   });
-  expect(endOf(scenario, [])).toBe(60e6);
-  expect(endOf(scenario, [line(50e6, 'sleep 300; ls'), line(55e6, 'ls')])).toBe(410e6);
+  expect(getRunEnd(scenario, [])).toBe(60e6);
+  expect(getRunEnd(scenario, [line(50e6, 'sleep 300; ls'), line(55e6, 'ls')])).toBe(410e6);
   const second = (after: number) =>
     unpackActions(
       [50e6, after].map((at) => [at, 'kubectl', { command: 'ls' }]),

@@ -1,22 +1,22 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { roleOf } from '../../src/app/classroom/role';
+import { readWindowRole } from '../../src/app/classroom/role';
 import { fitFigure } from '../../src/app/embed/fitting';
-import { COMMANDS, readCommand, readFraming } from '../../src/app/embed/hostProtocol';
-import { withPreview } from '../../src/app/sharing/sharedLink';
+import { COMMANDS, parseEmbedOptions, parseHostCommand } from '../../src/app/embed/hostProtocol';
+import { toPreviewUrl } from '../../src/app/sharing/sharedLink';
 
 const REFERENCE = readFileSync('docs/embedding.md', 'utf8');
 const numRuns = process.env.ORRERY_FULL === '1' ? 10_000 : 400;
 
-describe('a command of the host', () => {
-  test('is in the reference, whose examples can be read', () => {
+describe('a command from the host page', () => {
+  test('is documented in the reference, and each example parses', () => {
     const examples = [...REFERENCE.matchAll(/^\| `(\{.+?\})`/gm)].map(([, json = '']) =>
       JSON.parse(json),
     );
     expect(new Set(examples.map(({ type }) => type))).toEqual(new Set(Object.keys(COMMANDS)));
     for (const { orrery, ...command } of examples)
-      expect(readCommand({ orrery, ...command })).toEqual({ command });
+      expect(parseHostCommand({ orrery, ...command })).toEqual({ command });
   });
 
   test.each([
@@ -29,33 +29,34 @@ describe('a command of the host', () => {
     [{ orrery: 1, type: 'seek', t: 1, step: 2 }, 'step', 'leave one out'],
     [{ orrery: 1, type: 'play', rate: 2 }, 'rate', 'leave it out'],
     ['{"orrery":1,"type":"play"}', '', 'the object itself'],
-  ])('%j is refused with place and remedy', (data, path, remedy) => {
-    expect(readCommand(data)).toMatchObject({
+  ])('%j is rejected with a path and a remedy', (data, path, remedy) => {
+    expect(parseHostCommand(data)).toMatchObject({
       refusal: { path, remedy: expect.stringContaining(remedy) },
     });
   });
 
-  test('is told from what other scripts post', () => {
-    for (const data of [null, 'hello', { type: 'play' }, [1]]) expect(readCommand(data)).toBeNull();
+  test('is distinguished from messages that other scripts post', () => {
+    for (const data of [null, 'hello', { type: 'play' }, [1]])
+      expect(parseHostCommand(data)).toBeNull();
   });
 
-  test('of any shape is refused with a remedy, or is one that can be carried out', () => {
+  test('of any shape is either rejected with a remedy or valid', () => {
     const junk = fc.anything({ withBigInt: true, withMap: true, withNullPrototype: true });
     const value = fc.oneof(junk, fc.double(), fc.constantFrom(1, -1, 3, 'ko', 'dark'));
     const name = fc.constantFrom('id', 't', 'step', 'by', 'lang', 'theme', '__proto__', 'type');
-    const near = fc
+    const almostValid = fc
       .tuple(fc.constantFrom(...Object.keys(COMMANDS)), fc.dictionary(name, value, { maxKeys: 2 }))
       .map(([type, fields]) => ({ orrery: 1, type, ...fields }));
-    const sound =
+    const validCommand =
       /^(?:play|pause|getState|seek (?:t \d[\d.e-]*|step [1-9]\d?)|step by -?1|setLang lang (?:en|ko)|setTheme theme dark)$/;
     fc.assert(
-      fc.property(fc.oneof(junk, near, near), (data) => {
-        const read = readCommand(data);
+      fc.property(fc.oneof(junk, almostValid, almostValid), (data) => {
+        const read = parseHostCommand(data);
         if (read === null) expect(Object(data).orrery).toBeUndefined();
         else if ('refusal' in read) expect(read.refusal.remedy).not.toBe('');
         else {
           const { id: _id, type, ...fields } = read.command;
-          expect([type, ...Object.entries(fields).flat()].join(' ')).toMatch(sound);
+          expect([type, ...Object.entries(fields).flat()].join(' ')).toMatch(validCommand);
         }
       }),
       { numRuns },
@@ -63,34 +64,34 @@ describe('a command of the host', () => {
   });
 });
 
-describe("a window's address", () => {
-  function opened(address: string) {
+describe("a window's URL", () => {
+  function openWindow(address: string) {
     let location = new URL(address, 'https://example.org/');
     const history = {
       replaceState(_state: null, _title: string, to: string) {
         location = new URL(to, location);
       },
     };
-    const { role, classroom } = roleOf({ location, history } as unknown as Window);
+    const { role, classroom } = readWindowRole({ location, history } as unknown as Window);
     return { role: role ?? classroom, search: location.search, hash: location.hash };
   }
 
-  test('in the reference names its host', () => {
-    const { role, search } = opened(/<iframe src="(.+?)"/.exec(REFERENCE)?.[1] ?? '');
+  test('in the reference names its host origin', () => {
+    const { role, search } = openWindow(/<iframe src="(.+?)"/.exec(REFERENCE)?.[1] ?? '');
     expect(role).toBe('embed');
-    expect(readFraming(search)).toEqual({
+    expect(parseEmbedOptions(search)).toEqual({
       ui: 'full',
       origin: 'https://course.example',
-      unread: [],
+      invalidParams: [],
     });
   });
 
-  test('has each parameter of the reference of links moved before the #', () => {
+  test('has each documented window parameter moved before the #', () => {
     const examples = [...readFileSync('docs/links.md', 'utf8').matchAll(/^\| `\?(.+=.+?)`/gm)];
     expect(examples).toHaveLength(7);
     for (const [, query] of examples)
-      expect(opened(`#/s/a?${query}&step=2`)).toEqual({
-        // A plan makes no window another one.
+      expect(openWindow(`#/s/a?${query}&step=2`)).toEqual({
+        // A plan does not give the window a role.
         role: query?.startsWith('plan=')
           ? undefined
           : expect.stringMatching(/embed|speaker|mirror|follower/),
@@ -100,14 +101,17 @@ describe("a window's address", () => {
   });
 
   test.each(['*', 'null', '', 'https://*.example', 'course.example', 'data:,a'])(
-    'with origin=%s names nobody',
+    'with origin=%s allows no origin',
     (origin) => {
-      expect(readFraming(`?origin=${origin}`)).toMatchObject({ origin: null, unread: ['origin'] });
+      expect(parseEmbedOptions(`?origin=${origin}`)).toMatchObject({
+        origin: null,
+        invalidParams: ['origin'],
+      });
     },
   );
 });
 
-test("a figure's stage never reaches beyond its frame, and has the room that a phone gives it", () => {
+test('an embedded figure fits its frame and gets at least as much space as on a phone', () => {
   const side = fc.integer({ min: 100, max: 3_000 });
   fc.assert(
     fc.property(side, side, (width, height) => {
@@ -127,6 +131,6 @@ test.each([
   ['https://a.org/#/x/1.abc', null],
   ['https://a.org/classroom.html#/s/b', null],
   ['file:///o/index.html#/s/b', null],
-])('Share gives %s as %s (null = as it is)', (url, page) => {
-  expect(withPreview(url)).toBe(page ?? url);
+])('Share turns %s into %s (null = unchanged)', (url, page) => {
+  expect(toPreviewUrl(url)).toBe(page ?? url);
 });

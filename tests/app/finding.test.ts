@@ -1,64 +1,75 @@
 import { describe, expect, test } from 'vitest';
-import { type Scout, SearchParty, type Standing } from '../../src/app/finding/searchParty';
-import { sentenceOfPieces, sentenceOfText, understand, wishOf } from '../../src/app/finding/wish';
-import { searchOf } from '../../src/search/question';
+import {
+  SearchRunner,
+  type SearchStatus,
+  type SearchWorker,
+} from '../../src/app/finding/searchParty';
+import {
+  buildSentence,
+  createFormValues,
+  parseSearchForm,
+  parseSentence,
+} from '../../src/app/finding/wish';
+import { resolveSearch } from '../../src/search/question';
 
-describe('a search party', () => {
-  const [size = 0] = searchOf({ goal: 'two-leaders' }).expeditions;
+describe('the search runner', () => {
+  const [size = 0] = resolveSearch({ goal: 'two-leaders' }).batchSizes;
 
-  /** Its workers answer when the test says so. */
-  function party(budget: number) {
-    const asked = new Map<number, Scout>();
-    const told: Standing[] = [];
-    const alive = new Set<Scout>();
-    function hire(): Scout {
-      const scout: Scout = {
+  /** Creates a runner whose workers reply only when the test calls `report`. */
+  function createRunner(budget: number) {
+    const pendingBatches = new Map<number, SearchWorker>();
+    const statuses: SearchStatus[] = [];
+    const alive = new Set<SearchWorker>();
+    function createWorker(): SearchWorker {
+      const worker: SearchWorker = {
         onmessage: null,
         onerror: null,
-        postMessage: ({ expedition }) => void asked.set(expedition, scout),
-        terminate: () => void alive.delete(scout),
+        postMessage: ({ expedition: batch }) => void pendingBatches.set(batch, worker),
+        terminate: () => void alive.delete(worker),
       };
-      alive.add(scout);
-      return scout;
+      alive.add(worker);
+      return worker;
     }
-    const own = new SearchParty({ goal: 'two-leaders', budget }, { size: 3, hire }, (standing) =>
-      told.push(standing),
+    const runner = new SearchRunner(
+      { goal: 'two-leaders', budget },
+      { size: 3, createWorker },
+      (status) => statuses.push(status),
     );
-    function report(expedition: number, runs: number, near: number, verb = ''): void {
-      const deeds = [{ at: expedition, action: { do: verb, target: `e${expedition}` } }];
-      const best = { near, fingerprint: String(expedition), deeds, settings: {}, at: 0 };
-      const data = { id: 0, answer: { expedition, runs, best, blind: [], failed: null } };
-      const scout = asked.get(expedition);
-      asked.delete(expedition);
-      scout?.onmessage?.call(scout as Worker, { data } as MessageEvent);
+    function report(batch: number, runs: number, near: number, actionName = ''): void {
+      const actions = [{ at: batch, action: { do: actionName, target: `e${batch}` } }];
+      const best = { near, fingerprint: String(batch), deeds: actions, settings: {}, at: 0 };
+      const data = { id: 0, answer: { expedition: batch, runs, best, blind: [], failed: null } };
+      const worker = pendingBatches.get(batch);
+      pendingBatches.delete(batch);
+      worker?.onmessage?.call(worker as Worker, { data } as MessageEvent);
     }
-    own.goOn();
-    return { own, asked, alive, report, now: () => told.at(-1) };
+    runner.findNext();
+    return { own: runner, asked: pendingBatches, alive, report, now: () => statuses.at(-1) };
   }
 
-  test('tells the lowest find whichever comes first, then the next that goes another way', () => {
-    const { own, asked, alive, report, now } = party(4 * size);
+  test('reports the match of the lowest batch in any arrival order, then the next different match', () => {
+    const { own: runner, asked: pendingBatches, alive, report, now } = createRunner(4 * size);
     report(2, 5, 1, 'a');
     report(1, 7, 1, 'a');
-    expect([now()?.is, ...asked.keys()]).toEqual(['searching', 0]);
+    expect([now()?.kind, ...pendingBatches.keys()]).toEqual(['searching', 0]);
     report(0, size, 0.5);
-    expect(now()).toMatchObject({ is: 'found', runs: size + 7, report: { expedition: 1 } });
+    expect(now()).toMatchObject({ kind: 'found', countRuns: size + 7, report: { expedition: 1 } });
     expect(alive.size).toBe(0);
-    own.goOn();
+    runner.findNext();
     report(3, 9, 1, 'b');
-    expect(now()).toMatchObject({ is: 'found', runs: size + 21, report: { expedition: 3 } });
+    expect(now()).toMatchObject({ kind: 'found', countRuns: size + 21, report: { expedition: 3 } });
   });
 
-  test('with a larger budget makes again only the expedition that was cut short', () => {
-    const { own, asked, report, now } = party(size + 1);
+  test('with a larger budget repeats only the batch that was cut short', () => {
+    const { own: runner, asked: pendingBatches, report, now } = createRunner(size + 1);
     report(1, 1, 0);
     report(0, size, 0);
-    expect(now()).toMatchObject({ is: 'none', runs: size + 1, nearest: null });
-    own.widen(3 * size);
-    expect([...asked.keys()]).toEqual([1, 2]);
+    expect(now()).toMatchObject({ kind: 'none', countRuns: size + 1, nearest: null });
+    runner.extendBudget(3 * size);
+    expect([...pendingBatches.keys()]).toEqual([1, 2]);
     report(2, size, 0.5);
     report(1, size, 0.2);
-    expect(now()).toMatchObject({ is: 'none', runs: 3 * size, nearest: { expedition: 2 } });
+    expect(now()).toMatchObject({ kind: 'none', countRuns: 3 * size, nearest: { expedition: 2 } });
   });
 });
 
@@ -72,12 +83,12 @@ test.each([
     'reallyRunning.labels.app=web > 3 and moment cut',
     'reallyRunning.labels.app=web > 3 and moment cut',
   ],
-])('the parts of "%s" write the same sentence', (text, written) => {
-  const { pieces, lasts } = sentenceOfText(text);
-  expect(sentenceOfPieces(pieces, lasts).text).toBe(written);
+])('the parts of "%s" format back to the same goal', (text, written) => {
+  const { pieces, lasts } = parseSentence(text);
+  expect(buildSentence(pieces, lasts).text).toBe(written);
 });
 
-test("a closing's question reaches the search as it is written", () => {
+test("a lesson summary's search request reaches the search unchanged", () => {
   const ask = {
     goal: 'broken-promise',
     budget: 500,
@@ -88,6 +99,6 @@ test("a closing's question reaches the search as it is written", () => {
     keepsSeed: true,
     off: ['oneVotePerTerm'],
   } as const;
-  const wish = wishOf({ ...ask, label: { en: 'Look', ko: '찾기' }, here: false });
-  expect(understand(wish, null).ask).toEqual(ask);
+  const formValues = createFormValues({ ...ask, label: { en: 'Look', ko: '찾기' }, here: false });
+  expect(parseSearchForm(formValues, null).request).toEqual(ask);
 });

@@ -1,19 +1,19 @@
 import type { EventView, TimelineView } from '../../src/components/contract';
 import type { ViewObject } from '../../src/components/viewObject';
 import type {
+  CursorMove,
   Frame,
-  Move,
-  Opened,
-  Opening,
+  OpenOptions,
+  OpenResult,
   Player,
   Queries,
   QueryName,
   RunView,
 } from '../../src/player/types';
 import type { RunInput } from '../../src/scenario/types';
-import { member } from '../support/member';
+import { createMemberView } from '../support/member';
 
-/** A player over a fixed world: the instant of the mock, for tests of what surrounds it. */
+/** A fake player over one fixed instant, for tests of the code around the player. */
 
 export const second = 1_000_000;
 
@@ -34,7 +34,7 @@ const stale = {
 
 /** t = 4.106 s: e1 leads term 3 with two members, e3 leads term 4 with three. */
 export const mockInstant: readonly ViewObject[] = [
-  member('e1', {
+  createMemberView('e1', {
     ...stale,
     role: 'leader',
     leaderSince: 0,
@@ -47,10 +47,10 @@ export const mockInstant: readonly ViewObject[] = [
       passing: false,
     },
   }),
-  member('e2', stale),
-  member('e3', { role: 'leader', commit: 106, applied: 106, leaderSince: 3.5 * second }),
-  member('e4'),
-  member('e5'),
+  createMemberView('e2', stale),
+  createMemberView('e3', { role: 'leader', commit: 106, applied: 106, leaderSince: 3.5 * second }),
+  createMemberView('e4'),
+  createMemberView('e5'),
   {
     kind: 'network',
     sides: [
@@ -67,7 +67,7 @@ export const mockInstant: readonly ViewObject[] = [
   },
 ];
 
-export function eventAt(id: number, changes: Partial<EventView> = {}): EventView {
+export function createEvent(id: number, changes: Partial<EventView> = {}): EventView {
   return {
     id,
     at: (id + 1) * second,
@@ -81,11 +81,11 @@ export function eventAt(id: number, changes: Partial<EventView> = {}): EventView
   };
 }
 
-/** Ten events, one a second. */
+/** Ten events, one per second. */
 export const tenEvents: TimelineView = {
   start: 0,
-  end: 10 * second,
-  events: Array.from({ length: 10 }, (_, id) => eventAt(id)),
+  endTerm: 10 * second,
+  events: Array.from({ length: 10 }, (_, id) => createEvent(id)),
   bands: [],
   cuts: [],
 };
@@ -95,7 +95,7 @@ export const lessonAnswer: Queries['lesson']['answer'] = {
   poster: { at: 5 * second, step: 5 },
 };
 
-export function wholeRun(branch: string): RunView {
+export function createCompleteRun(branch: string): RunView {
   return {
     computedUntil: 10 * second,
     isComplete: true,
@@ -103,24 +103,24 @@ export function wholeRun(branch: string): RunView {
     failure: null,
     timelines: { [branch]: tenEvents },
     lesson: lessonAnswer,
-    hits: [],
+    breakpoints: [],
   };
 }
 
-/** Remembers what it was asked; answers when told to, or at once. */
+/** Records the requested moves and answers at once. Set `failNext` to make the next seek throw. */
 export class FixturePlayer implements Player {
-  readonly asked: Move[] = [];
+  readonly requestedMoves: CursorMove[] = [];
   isClosed = false;
   failNext: Error | null = null;
   private at = 0;
 
-  async open(_input: RunInput, { at, branch }: Opening): Promise<Opened> {
+  async open(_input: RunInput, { at, branch }: OpenOptions): Promise<OpenResult> {
     this.at = this.resolve(at);
-    return { frame: this.frame(true), run: wholeRun(branch), isEarly: false };
+    return { frame: this.frame(true), run: createCompleteRun(branch), isEarly: false };
   }
 
-  async seek(to: Move): Promise<Frame> {
-    this.asked.push(to);
+  async seek(to: CursorMove): Promise<Frame> {
+    this.requestedMoves.push(to);
     const failure = this.failNext;
     this.failNext = null;
     if (failure !== null) throw failure;
@@ -133,7 +133,7 @@ export class FixturePlayer implements Player {
   query<Q extends QueryName>(name: Q): Promise<Queries[Q]['answer']> {
     const answers: { [Name in QueryName]: Queries[Name]['answer'] } = {
       actor: null,
-      rehearsal: { state: 'unanswered', why: '' },
+      rehearsal: { state: 'unanswered', reason: '' },
       exported: { text: '', count: 0, leftOut: 0, kinds: [], namespaces: [] },
       fieldTable: { types: {}, kinds: [] },
       missed: [],
@@ -148,7 +148,7 @@ export class FixturePlayer implements Player {
       fingerprint: { fingerprint: 't0123abcd' },
       proof: { found: 't0123abcd', ok: true },
       operation: null,
-      lanes: { at: 0, names: [], copies: [], lease: null },
+      lanes: { at: 0, names: [], replicas: [], lease: null },
       recorded: null,
       quorum: { consistent: [], reads: [], writes: [] },
       event: null,
@@ -168,11 +168,11 @@ export class FixturePlayer implements Player {
         requests: [],
         among: 'all',
         search: '',
-        passage: null,
+        trace: null,
         variant: null,
         option: '',
         options: [],
-        cast: { tokens: [], namespaces: [], users: [] },
+        requestChoices: { tokens: [], namespaces: [], users: [] },
       },
       auditLog: [],
       services: { choices: [], exposable: [], service: null },
@@ -183,10 +183,10 @@ export class FixturePlayer implements Player {
         kind: 'heartbeats',
         since: 0,
         manager: '',
-        off: [],
+        disabled: [],
         period: 0,
         zones: [],
-        more: [0, 0],
+        hidden: [0, 0],
       },
       workloadTurns: [],
       consequences: [],
@@ -224,9 +224,9 @@ export class FixturePlayer implements Player {
     this.isClosed = true;
   }
 
-  private resolve(to: Move): number {
+  private resolve(to: CursorMove): number {
     if (typeof to === 'object') {
-      // A second of this run is as long on screen.
+      // In this run a simulated second takes one second on screen.
       if ('watch' in to) return Math.min(to.until, this.at + to.watch * 1_000);
       if ('at' in to) return to.at;
       return 'step' in to ? to.step * second : (lessonAnswer.steps[to.lessonStep]?.at ?? 0);

@@ -1,57 +1,57 @@
 import { describe, expect, it } from 'vitest';
-import { miniLayout } from '../../src/app/gallery/poster';
-import { sentence } from '../../src/app/shell/Announcer';
-import { readSeed } from '../../src/app/stage/TopBar';
+import { layoutEtcdPoster } from '../../src/app/gallery/poster';
+import { describeChange } from '../../src/app/shell/Announcer';
+import { parseSeed } from '../../src/app/stage/TopBar';
 import type { ClientView, OperationView } from '../../src/components/client/types';
-import { entryOf, holdersOf } from '../../src/components/etcd/page/EntryCard';
-import { dueOf, memberFields } from '../../src/components/etcd/page/MemberCard';
-import { roleSentence } from '../../src/components/etcd/page/memberWords';
+import { findLogCell, getEntryHolders } from '../../src/components/etcd/page/EntryCard';
+import { getMemberFields, listPendingTimers } from '../../src/components/etcd/page/MemberCard';
+import { describeMemberRole } from '../../src/components/etcd/page/memberWords';
 import type { MemberView } from '../../src/components/etcd/types';
 import type { NetworkView } from '../../src/components/network/types';
-import { askedOf } from '../../src/store/selectors';
+import { getLastOperationSelection } from '../../src/store/selectors';
 import { createOrreryStore } from '../../src/store/store';
-import { texts as ofCards } from '../../src/ui/cardWords';
-import { sayIn } from '../../src/ui/i18n';
-import { layoutOf } from '../../src/ui/pageLayout';
+import { cardLabels as ofCards } from '../../src/ui/cardWords';
+import { getTranslator } from '../../src/ui/i18n';
+import { choosePageLayout } from '../../src/ui/pageLayout';
 import { en as pageEn } from '../../src/ui/texts/en';
 import { ko as pageKo } from '../../src/ui/texts/ko';
-import { member } from '../support/member';
+import { createMemberView } from '../support/member';
 import { lessonAnswer, mockInstant, second, tenEvents } from './fixturePlayer';
 
 const members = mockInstant.filter((object): object is MemberView => object.kind === 'member');
 const network =
   mockInstant.find((object): object is NetworkView => object.kind === 'network') ?? null;
-const say = sayIn('en');
+const say = getTranslator('en');
 
-function named(name: string): MemberView {
-  return members.find((each) => each.name === name) ?? member(name);
+function getMember(name: string): MemberView {
+  return members.find((each) => each.name === name) ?? createMemberView(name);
 }
 
 describe('the inspector', () => {
-  it('says what a member is, in both languages', () => {
-    expect(roleSentence(named('e1'), network).en).toBe('Leader of term 3, on side A');
-    expect(roleSentence(named('e1'), network).ko).toBe('A쪽, 임기 3의 리더');
-    expect(roleSentence(named('e4'), null).en).toBe('Follower of e3 in term 4');
+  it("describes a member's role in both languages", () => {
+    expect(describeMemberRole(getMember('e1'), network).en).toBe('Leader of term 3, on side A');
+    expect(describeMemberRole(getMember('e1'), network).ko).toBe('A쪽, 임기 3의 리더');
+    expect(describeMemberRole(getMember('e4'), null).en).toBe('Follower of e3 in term 4');
   });
 
-  it('lists the timers in the order in which they ring', () => {
-    const due = dueOf(named('e1'));
+  it('lists the timers in the order in which they fire', () => {
+    const due = listPendingTimers(getMember('e1'));
     expect(due.map(({ text }) => text)).toEqual(['due.heartbeatAll', 'due.quorumFail']);
     expect(due[1]).toMatchObject({ at: 4.3 * second, values: { active: 2, needed: 3 } });
-    expect(dueOf(member('e4', { status: 'stopped' }))).toEqual([]);
+    expect(listPendingTimers(createMemberView('e4', { status: 'stopped' }))).toEqual([]);
   });
 
-  it('tells the fields that changed with their old value, and no other', () => {
-    const before = member('e4', { term: 4, commit: 104, vote: null });
-    const fields = memberFields({ ...before, commit: 106, vote: 'e3' }, before, 'none');
+  it('shows the old value of changed fields only', () => {
+    const before = createMemberView('e4', { term: 4, commit: 104, vote: null });
+    const fields = getMemberFields({ ...before, commit: 106, vote: 'e3' }, before, 'none');
     expect(fields.filter(({ old }) => old !== null)).toEqual([
       { label: 'inspector.vote', value: 'e3', old: 'none' },
       { label: 'inspector.commit', value: '106', old: '104' },
     ]);
-    expect(memberFields(before, null, 'none').every(({ old }) => old === null)).toBe(true);
+    expect(getMemberFields(before, null, 'none').every(({ old }) => old === null)).toBe(true);
   });
 
-  it('asks about the answer a client got, or about the entry it waits for', () => {
+  it('explains the response a client got, or the entry it waits for', () => {
     const operation = {
       id: 1,
       label: 'put x=1',
@@ -76,18 +76,18 @@ describe('the inspector', () => {
     const timeline = { ...tenEvents, events };
     const newest = events.at(-1) ?? null;
     const ask = (changes: Partial<OperationView>) =>
-      askedOf(client(changes), members, timeline, newest);
+      getLastOperationSelection(client(changes), members, timeline, newest);
     expect(ask({})).toBe('etcd/e1/105');
     expect(ask({ label: 'put y=9' })).toBeNull();
     expect(ask({ outcome: 'ok', answeredAt: events[5]?.at ?? 0 })).toBe('event/5');
   });
 
-  it('counts who holds an entry', () => {
-    const entry = entryOf(named('e1'), 105);
+  it('counts the members that hold an entry', () => {
+    const entry = findLogCell(getMember('e1'), 105);
     if (entry === null) throw new Error('e1 holds 105');
-    const { holders, count, total, needed } = holdersOf(entry, members);
+    const { holders, count, total, needed } = getEntryHolders(entry, members);
     expect({ count, total, needed }).toEqual({ count: 2, total: 5, needed: 3 });
-    expect(holders.map(({ holding }) => holding.kind)).toEqual([
+    expect(holders.map(({ presence }) => presence.kind)).toEqual([
       'same',
       'same',
       'other',
@@ -98,8 +98,8 @@ describe('the inspector', () => {
 });
 
 describe('a card', () => {
-  it('shows a cut between the sides and the commit stair through it', () => {
-    const layout = miniLayout(members, network);
+  it('shows the partition between the sides and the commit line across it', () => {
+    const layout = layoutEtcdPoster(members, network);
     expect(layout.cut).not.toBeNull();
     expect(layout.cells).toHaveLength(13);
     expect(layout.cells.filter(({ isCommitted }) => !isCommitted)).toHaveLength(4);
@@ -108,34 +108,38 @@ describe('a card', () => {
 
   it('gives the ring the whole width when no log has an entry', () => {
     const empty = members.map((each) => ({ ...each, log: [] }));
-    expect(miniLayout(empty, null)).toMatchObject({ ground: 288, stair: '', cut: null });
+    expect(layoutEtcdPoster(empty, null)).toMatchObject({
+      backgroundWidth: 288,
+      stair: '',
+      cut: null,
+    });
   });
 });
 
 describe('the layout', () => {
-  it('follows the width, and the projector where there is room for it', () => {
-    expect(layoutOf(1440, 'light')).toBe('wide');
-    expect(layoutOf(1024, 'dark')).toBe('medium');
-    expect(layoutOf(1024, 'projector')).toBe('projector');
-    expect(layoutOf(800, 'light')).toBe('narrow');
-    expect(layoutOf(390, 'projector')).toBe('article');
-    // A frame in a course page.
-    expect(layoutOf(700, 'light', 400)).toBe('article');
-    expect(layoutOf(1440, 'light', 400)).toBe('wide');
+  it('depends on the width, and uses the projector layout when it fits', () => {
+    expect(choosePageLayout(1440, 'light')).toBe('wide');
+    expect(choosePageLayout(1024, 'dark')).toBe('medium');
+    expect(choosePageLayout(1024, 'projector')).toBe('projector');
+    expect(choosePageLayout(800, 'light')).toBe('narrow');
+    expect(choosePageLayout(390, 'projector')).toBe('article');
+    // An iframe in a course page.
+    expect(choosePageLayout(700, 'light', 400)).toBe('article');
+    expect(choosePageLayout(1440, 'light', 400)).toBe('wide');
   });
 });
 
 describe('a seed', () => {
   it('is an unsigned 32-bit number', () => {
-    expect(readSeed(' 42 ')).toBe(42);
-    expect(readSeed('4294967295')).toBe(4_294_967_295);
-    expect(readSeed('4294967296')).toBeNull();
-    expect(readSeed('-1')).toBeNull();
-    expect(readSeed('')).toBeNull();
+    expect(parseSeed(' 42 ')).toBe(42);
+    expect(parseSeed('4294967295')).toBe(4_294_967_295);
+    expect(parseSeed('4294967296')).toBeNull();
+    expect(parseSeed('-1')).toBeNull();
+    expect(parseSeed('')).toBeNull();
   });
 });
 
-describe('what a listener hears', () => {
+describe('the screen reader announcement', () => {
   function at(step: number, state: 'paused' | 'playing' = 'paused') {
     const store = createOrreryStore();
     store.setState((old) => ({
@@ -163,22 +167,22 @@ describe('what a listener hears', () => {
     lesson: lessonAnswer,
   } as never;
 
-  it('is the event on a step, and a summary while playing', () => {
-    expect(sentence(at(3), at(4), say)).toMatch(/^4\.000\ss: event 3$/);
-    expect(sentence(at(2), at(3), say)).toMatch(/^Step 2 of 3\. /);
-    expect(sentence(at(1, 'playing'), at(4, 'playing'), say)).toBe('3 events; event 3');
-    expect(sentence(at(4), at(4), say)).toBeNull();
+  it('is the event after a step, and a summary while playing', () => {
+    expect(describeChange(at(3), at(4), say)).toMatch(/^4\.000\ss: event 3$/);
+    expect(describeChange(at(2), at(3), say)).toMatch(/^Step 2 of 3\. /);
+    expect(describeChange(at(1, 'playing'), at(4, 'playing'), say)).toBe('3 events; event 3');
+    expect(describeChange(at(4), at(4), say)).toBeNull();
   });
 });
 
 describe('the texts', () => {
-  it('have the same places for values in both languages', () => {
-    const places = (text: string) =>
+  it('have the same placeholders in both languages', () => {
+    const getPlaceholders = (text: string) =>
       [...text.matchAll(/\{\{(\w+)/g)].map((match) => match[1]).sort();
     const en = { ...pageEn, ...ofCards.en };
     const ko = { ...pageKo, ...ofCards.ko };
     for (const key of Object.keys(en) as (keyof typeof en)[]) {
-      expect(places(ko[key]), key).toEqual(places(en[key]));
+      expect(getPlaceholders(ko[key]), key).toEqual(getPlaceholders(en[key]));
     }
   });
 });

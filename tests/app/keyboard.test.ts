@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { commandFor, isKeptBy, type KeyPress, keyRows } from '../../src/ui/keymap';
+import { findCommand, isHandledByElement, KEY_ROWS, type KeyPress } from '../../src/ui/keymap';
 
 function press(key: string, changes: Partial<KeyPress> = {}): KeyPress {
   return { key, altKey: false, shiftKey: false, ctrlKey: false, metaKey: false, ...changes };
 }
-/** Stands for an element that is, or is inside, one of these. */
-function inside(...names: string[]) {
+/** Fakes an element that matches one of these selectors or has an ancestor that does. */
+function fakeTarget(...names: string[]) {
   return {
     closest: (selectors: string) =>
       names.some((name) => selectors.split(', ').includes(name)) ? {} : null,
@@ -13,67 +13,73 @@ function inside(...names: string[]) {
 }
 
 describe('the keyboard', () => {
-  it('knows every key of the list', () => {
-    for (const row of keyRows) expect(Object.keys(row.presses).length).toBeGreaterThan(0);
-    expect(commandFor(press(' '))).toBe('playPause');
-    expect(commandFor(press('K', { shiftKey: true }))).toBe('playPause');
-    expect(commandFor(press('?', { shiftKey: true }))).toBe('help');
-    expect(commandFor(press('j'))).toBeNull();
+  it('maps every listed key to a command', () => {
+    for (const row of KEY_ROWS) expect(Object.keys(row.presses).length).toBeGreaterThan(0);
+    expect(findCommand(press(' '))).toBe('playPause');
+    expect(findCommand(press('K', { shiftKey: true }))).toBe('playPause');
+    expect(findCommand(press('?', { shiftKey: true }))).toBe('help');
+    expect(findCommand(press('j'))).toBeNull();
   });
 
-  it('tells an event, a raw event and a lesson step apart', () => {
-    expect(commandFor(press('ArrowRight'))).toBe('stepForward');
-    expect(commandFor(press('ArrowRight', { altKey: true }))).toBe('rawForward');
-    expect(commandFor(press('ArrowRight', { shiftKey: true }))).toBe('lessonForward');
-    expect(commandFor(press('PageDown'))).toBe('lessonForward');
+  it('distinguishes stepping by event, by raw event and by lesson step', () => {
+    expect(findCommand(press('ArrowRight'))).toBe('stepForward');
+    expect(findCommand(press('ArrowRight', { altKey: true }))).toBe('rawForward');
+    expect(findCommand(press('ArrowRight', { shiftKey: true }))).toBe('lessonForward');
+    expect(findCommand(press('PageDown'))).toBe('lessonForward');
   });
 
-  it('knows undo, redo and the palette with Ctrl or Cmd, and leaves the rest to the browser', () => {
-    expect(commandFor(press('z', { ctrlKey: true }))).toBe('undo');
-    expect(commandFor(press('Z', { metaKey: true, shiftKey: true }))).toBe('redo');
-    expect(commandFor(press('k', { ctrlKey: true }))).toBe('palette');
-    expect(commandFor(press('l', { ctrlKey: true }))).toBeNull();
-    expect(commandFor(press('ArrowLeft', { metaKey: true }))).toBeNull();
+  it('handles undo, redo and the palette with Ctrl or Cmd, and leaves other shortcuts to the browser', () => {
+    expect(findCommand(press('z', { ctrlKey: true }))).toBe('undo');
+    expect(findCommand(press('Z', { metaKey: true, shiftKey: true }))).toBe('redo');
+    expect(findCommand(press('k', { ctrlKey: true }))).toBe('palette');
+    expect(findCommand(press('l', { ctrlKey: true }))).toBeNull();
+    expect(findCommand(press('ArrowLeft', { metaKey: true }))).toBeNull();
   });
 
-  it('lets keys that print something be switched off', () => {
-    expect(commandFor(press('b', {}), false)).toBeNull();
-    expect(commandFor(press('?', { shiftKey: true }), false)).toBeNull();
-    expect(commandFor(press(' '), false)).toBe('playPause');
-    expect(commandFor(press('ArrowRight'), false)).toBe('stepForward');
-    expect(commandFor(press('z', { ctrlKey: true }), false)).toBe('undo');
+  it('allows character key shortcuts to be turned off', () => {
+    expect(findCommand(press('b', {}), false)).toBeNull();
+    expect(findCommand(press('?', { shiftKey: true }), false)).toBeNull();
+    expect(findCommand(press(' '), false)).toBe('playPause');
+    expect(findCommand(press('ArrowRight'), false)).toBe('stepForward');
+    expect(findCommand(press('z', { ctrlKey: true }), false)).toBe('undo');
   });
 
-  it('tells a letter and its capital apart only where both mean something', () => {
-    expect(commandFor(press('b'))).toBe('bookmark');
-    expect(commandFor(press('B', { shiftKey: true }))).toBe('marks');
+  it('distinguishes a letter from its capital only where both are bound', () => {
+    expect(findCommand(press('b'))).toBe('bookmark');
+    expect(findCommand(press('B', { shiftKey: true }))).toBe('marks');
   });
 
   it('is off while typing, except for Escape', () => {
-    expect(isKeptBy(inside('input'), press('k'))).toBe(true);
-    expect(isKeptBy(inside('input'), press('Escape'))).toBe(false);
-    expect(isKeptBy(inside('input', 'dialog'), press('Escape'))).toBe(true);
+    expect(isHandledByElement(fakeTarget('input'), press('k'))).toBe(true);
+    expect(isHandledByElement(fakeTarget('input'), press('Escape'))).toBe(false);
+    expect(isHandledByElement(fakeTarget('input', 'dialog'), press('Escape'))).toBe(true);
   });
 
-  it('passes a clicker and E through a closed list, which keeps the keys that choose', () => {
+  it('passes clicker keys and E through a closed select, which keeps its own keys', () => {
     const keys = ['PageDown', 'PageUp', 'e', 'ArrowDown', ' ', 'b'].map((key) => press(key));
-    expect(keys.filter((key) => isKeptBy(inside('select'), key))).toEqual(keys.slice(3));
-    expect(isKeptBy(inside('select'), press('ㄷ', { code: 'KeyE' }))).toBe(false);
-    expect(keys.every((key) => isKeptBy(inside('select', ':is(select:open)'), key))).toBe(true);
+    expect(keys.filter((key) => isHandledByElement(fakeTarget('select'), key))).toEqual(
+      keys.slice(3),
+    );
+    expect(isHandledByElement(fakeTarget('select'), press('ㄷ', { code: 'KeyE' }))).toBe(false);
+    expect(
+      keys.every((key) => isHandledByElement(fakeTarget('select', ':is(select:open)'), key)),
+    ).toBe(true);
   });
 
-  it('is back at once when a dialog has closed, which keeps the focus for a frame', () => {
-    expect(isKeptBy(inside('input', 'dialog', 'dialog:not([open])'), press('l'))).toBe(false);
+  it('works as soon as a dialog closes, although the dialog keeps the focus for a frame', () => {
+    expect(
+      isHandledByElement(fakeTarget('input', 'dialog', 'dialog:not([open])'), press('l')),
+    ).toBe(false);
   });
 
-  it('lets a focused button be pressed, and keeps everything else', () => {
-    expect(isKeptBy(inside('button'), press(' '))).toBe(true);
-    expect(isKeptBy(inside('button'), press('ArrowRight'))).toBe(false);
-    expect(isKeptBy(null, press(' '))).toBe(false);
+  it('lets Space press a focused button, and handles all other keys', () => {
+    expect(isHandledByElement(fakeTarget('button'), press(' '))).toBe(true);
+    expect(isHandledByElement(fakeTarget('button'), press('ArrowRight'))).toBe(false);
+    expect(isHandledByElement(null, press(' '))).toBe(false);
   });
 
-  it('gives no key to two commands', () => {
-    const presses = keyRows.flatMap((row) => Object.keys(row.presses));
+  it('binds no key to two commands', () => {
+    const presses = KEY_ROWS.flatMap((row) => Object.keys(row.presses));
     expect(new Set(presses).size).toBe(presses.length);
   });
 });

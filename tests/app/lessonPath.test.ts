@@ -3,76 +3,78 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import {
   FIRST_LESSON,
-  lessonsOf,
-  lessonToGoOn,
-  linkOfLesson,
-  nextLesson,
-  PATH,
+  getChapterLessons,
+  getLessonLink,
+  getLessonToResume,
+  getNextLessonId,
+  LESSON_PATH,
 } from '../../src/app/gallery/lessonPath';
-import { entryOf } from '../../src/app/gallery/poster';
+import { toCatalogEntry } from '../../src/app/gallery/poster';
 import { modules } from '../house/files';
 import { graphOf } from '../house/imports';
 import { SHIPPED } from '../scenario/shipped';
 
-const all = PATH.flatMap(lessonsOf);
+const all = LESSON_PATH.flatMap(getChapterLessons);
 const visit = (lesson: string, isFinished: boolean, step = 0) => ({ lesson, isFinished, step });
 
-describe('the path', () => {
-  it('has each lesson that there is, once', () => {
+describe('the lesson path', () => {
+  it('lists every lesson exactly once', () => {
     const files = readdirSync('public/scenarios').map((file) => file.replace('.yaml', ''));
     const ids = all.map(({ id }) => id);
     expect(ids.toSorted()).toEqual(files.toSorted());
     expect(FIRST_LESSON).toBe(ids[0]);
   });
 
-  it('goes from lesson to lesson, past those beside it, and ends', () => {
-    expect(nextLesson('revisions-watch')).toBe('two-writers');
-    expect(nextLesson('two-writers')).toBe('first-election');
-    expect(nextLesson('first-election')).toBe('log-replication');
-    expect(nextLesson('split-vote')).toBe('log-replication');
-    expect(nextLesson('figure-8')).toBe('own-term');
-    expect(nextLesson('pacelc-else')).toBe('far-follower');
-    expect(nextLesson('lost-acks')).toBe('bad-tuesday');
-    expect(nextLesson(all.findLast(({ isBeside }) => !isBeside)?.id ?? '')).toBeNull();
-    expect(nextLesson('no-such-lesson')).toBeNull();
+  it('goes from lesson to lesson, skips side lessons, and ends', () => {
+    expect(getNextLessonId('revisions-watch')).toBe('two-writers');
+    expect(getNextLessonId('two-writers')).toBe('first-election');
+    expect(getNextLessonId('first-election')).toBe('log-replication');
+    expect(getNextLessonId('split-vote')).toBe('log-replication');
+    expect(getNextLessonId('figure-8')).toBe('own-term');
+    expect(getNextLessonId('pacelc-else')).toBe('far-follower');
+    expect(getNextLessonId('lost-acks')).toBe('bad-tuesday');
+    expect(getNextLessonId(all.findLast(({ isOptional }) => !isOptional)?.id ?? '')).toBeNull();
+    expect(getNextLessonId('no-such-lesson')).toBeNull();
     const plan = '?plan=first-election,no-such-lesson,rollout,first-election';
-    expect(nextLesson('first-election', plan)).toBe('rollout');
-    expect(nextLesson('rollout', plan)).toBeNull();
-    expect(nextLesson('two-writers', plan)).toBe('first-election');
+    expect(getNextLessonId('first-election', plan)).toBe('rollout');
+    expect(getNextLessonId('rollout', plan)).toBeNull();
+    expect(getNextLessonId('two-writers', plan)).toBe('first-election');
   });
 
-  it('goes on where somebody stopped, else behind it, else with what was passed over', () => {
-    expect(lessonToGoOn([])).toBe(FIRST_LESSON);
-    expect(lessonToGoOn([visit('quorum-loss', false)])).toBe('quorum-loss');
-    expect(lessonToGoOn([visit('quorum-loss', true)])).toBe('disturbing-rejoin');
-    const main = all.filter(({ isBeside }) => !isBeside).map(({ id }) => visit(id, true));
-    expect(lessonToGoOn(main.slice(1))).toBe(FIRST_LESSON);
-    expect(lessonToGoOn(main)).toBeNull();
+  it('continues with the unfinished lesson, else the next one, else a skipped one', () => {
+    expect(getLessonToResume([])).toBe(FIRST_LESSON);
+    expect(getLessonToResume([visit('quorum-loss', false)])).toBe('quorum-loss');
+    expect(getLessonToResume([visit('quorum-loss', true)])).toBe('disturbing-rejoin');
+    const main = all.filter(({ isOptional }) => !isOptional).map(({ id }) => visit(id, true));
+    expect(getLessonToResume(main.slice(1))).toBe(FIRST_LESSON);
+    expect(getLessonToResume(main)).toBeNull();
   });
 
   it('opens a lesson at the step where it was left, and a finished one from its start', () => {
-    expect(linkOfLesson('quorum-loss', [])).toBe('#/s/quorum-loss');
-    expect(linkOfLesson('quorum-loss', [visit('quorum-loss', false, 2)])).toBe(
+    expect(getLessonLink('quorum-loss', [])).toBe('#/s/quorum-loss');
+    expect(getLessonLink('quorum-loss', [visit('quorum-loss', false, 2)])).toBe(
       '#/s/quorum-loss?step=3',
     );
-    expect(linkOfLesson('quorum-loss', [visit('quorum-loss', true, 2)])).toBe('#/s/quorum-loss');
+    expect(getLessonLink('quorum-loss', [visit('quorum-loss', true, 2)])).toBe('#/s/quorum-loss');
   });
 });
 
-it('every lesson asks something before it is opened, in its title or beside it', () => {
-  const silent = SHIPPED.filter(({ title }) => !title.en.endsWith('?')).flatMap((scenario) => {
-    const { question } = entryOf(scenario);
-    const hasRoom = question !== null && question.en.length <= 44 && question.ko.length <= 32;
-    return hasRoom ? [] : [scenario.id];
-  });
-  expect(silent).toEqual([]);
+it("every lesson's card asks a question, in its title or beside it", () => {
+  const withoutQuestion = SHIPPED.filter(({ title }) => !title.en.endsWith('?')).flatMap(
+    (scenario) => {
+      const { question } = toCatalogEntry(scenario);
+      const fits = question !== null && question.en.length <= 44 && question.ko.length <= 32;
+      return fits ? [] : [scenario.id];
+    },
+  );
+  expect(withoutQuestion).toEqual([]);
   const first = SHIPPED.find(({ id }) => id === FIRST_LESSON) ?? expect.fail('it is shipped');
-  // What the lesson asks in its midst would mean nothing before it.
-  expect(entryOf(first).question).toEqual(first.question);
+  // A question from the middle of the lesson would make no sense on its card.
+  expect(toCatalogEntry(first).question).toEqual(first.question);
   expect(first.question).not.toBeNull();
 });
 
-it('first pictures have every sheet of style that their figures import', () => {
+it('lesson previews include every stylesheet that their figures import', () => {
   const loaders = 'src/views/figureLoaders.ts';
   const figures = [...(modules.get(loaders) ?? '').matchAll(/\(\) => import\('(.+?)'\)/g)].map(
     ([, name = '']) => join(dirname(loaders), `${name}.tsx`),

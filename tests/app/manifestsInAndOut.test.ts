@@ -1,29 +1,35 @@
 import { describe, expect, test } from 'vitest';
-import { deedFor, findingsOf, piecesOf } from '../../src/app/manifests/documents';
-import { completionsAt, hoverAt } from '../../src/app/manifests/fieldHelp';
-import type { RehearsalAsk } from '../../src/components/kubectl/cli/rehearsal';
-import { openEditorFor } from '../../src/store/editing';
+import {
+  createApplyAction,
+  getManifestFindings,
+  parseManifestDocuments,
+} from '../../src/app/manifests/documents';
+import { getCompletions, getHoverInfo } from '../../src/app/manifests/fieldHelp';
+import type { DryRunRequest } from '../../src/components/kubectl/cli/rehearsal';
+import { tryOpenKubectlEdit } from '../../src/store/editing';
 import { createOrreryStore } from '../../src/store/store';
-import { defaultView } from '../../src/store/view';
-import { stage } from './support/stage';
+import { DEFAULT_VIEW } from '../../src/store/view';
+import { openApp } from './support/stage';
 
-const { session, store } = await stage('#/s/replicas-heal?t=12s&mode=explore', 'replicas-heal');
+const { session, store } = await openApp('#/s/replicas-heal?t=12s&mode=explore', 'replicas-heal');
 
-async function fatesOf(deed: NonNullable<RehearsalAsk['deed']>) {
-  let news = await session.query('rehearsal', { ticket: 1, deed });
-  while (news.state === 'going') news = await session.query('rehearsal', { ticket: 1 });
-  if (news.state !== 'over') throw new Error(news.why);
-  return news.fates;
+async function dryRun(action: NonNullable<DryRunRequest['action']>) {
+  let progress = await session.query('rehearsal', { ticket: 1, action });
+  while (progress.state === 'going') progress = await session.query('rehearsal', { ticket: 1 });
+  if (progress.state !== 'over') throw new Error(progress.reason);
+  return progress.outcomes;
 }
 
-async function judged(text: string) {
-  const pieces = [...piecesOf({ name: 'a.yaml', text })];
+async function validateManifests(text: string) {
+  const pieces = [...parseManifestDocuments({ name: 'a.yaml', text })];
   const readable = pieces.filter(({ manifest }) => manifest !== null);
-  const fates = await fatesOf({
+  const fates = await dryRun({
     do: 'apply',
     objects: readable.map(({ manifest }) => manifest ?? {}),
   });
-  const findings = pieces.flatMap((one) => findingsOf(one, fates[readable.indexOf(one)]));
+  const findings = pieces.flatMap((piece) =>
+    getManifestFindings(piece, fates[readable.indexOf(piece)]),
+  );
   const good = new Set(readable.filter((_, i) => fates[i]?.errors.length === 0));
   return {
     pieces,
@@ -69,10 +75,10 @@ items:
 {apiVersion: batch/v1, kind: Job, metadata: {name: j}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: busybox}]}}}}
 `;
 
-describe('manifests in and out', () => {
-  test('every bad document is told at its line, and the run knows nothing of it', async () => {
+describe('manifest import and export', () => {
+  test('each invalid document is reported at its line, and the run is unaffected', async () => {
     const before = await session.query('traceHash', {});
-    const { findings } = await judged(MIXED);
+    const { findings } = await validateManifests(MIXED);
     expect(findings).toEqual([
       expect.stringMatching(/^[34] yaml: /),
       expect.stringMatching(/^15 spec.containers\[1\].name: Invalid value: "B"/),
@@ -89,24 +95,26 @@ describe('manifests in and out', () => {
     );
   });
 
-  test('a change shows its difference to the live object; an edit its error at its line', async () => {
+  test('a change shows its diff against the live object, and an edit shows its error at its line', async () => {
     const { text } = await session.query('exported', {
       id: 'replicaset/default/web',
       isPortable: true,
     });
-    const { fates } = await judged(text.replace('replicas: 3', 'replicas: 4'));
-    expect(fates[0]?.difference.filter((row) => /^[+-]/.test(row))).toEqual([
+    const { fates } = await validateManifests(text.replace('replicas: 3', 'replicas: 4'));
+    expect(fates[0]?.diff.filter((row) => /^[+-]/.test(row))).toEqual([
       '-  replicas: 3',
       '+  replicas: 4',
     ]);
-    const [got] = await fatesOf({ do: 'kubectl', command: 'kubectl get rs/web -o yaml' });
-    const stdin = got?.said.replace('\n  replicas: 3', '\n  replicas: -3') ?? '';
-    const [fate] = await fatesOf({ do: 'kubectl', command: 'kubectl edit rs/web', stdin });
-    const found = [...piecesOf({ name: '', text: stdin })].flatMap((one) => findingsOf(one, fate));
+    const [got] = await dryRun({ do: 'kubectl', command: 'kubectl get rs/web -o yaml' });
+    const stdin = got?.output.replace('\n  replicas: 3', '\n  replicas: -3') ?? '';
+    const [outcome] = await dryRun({ do: 'kubectl', command: 'kubectl edit rs/web', stdin });
+    const found = [...parseManifestDocuments({ name: '', text: stdin })].flatMap((piece) =>
+      getManifestFindings(piece, outcome),
+    );
     expect(found.map(({ line }) => stdin.split('\n')[line - 1])).toEqual(['  replicas: -3']);
   });
 
-  test('what an object owns goes with it', async () => {
+  test('an export includes the objects that the object owns', async () => {
     const { text } = await session.query('exported', {
       id: 'replicaset/default/web',
       withOwned: true,
@@ -115,11 +123,11 @@ describe('manifests in and out', () => {
     expect(text.match(/(?<=^kind: )\w+/gm)).toEqual(['ReplicaSet', 'Pod', 'Pod', 'Pod']);
   });
 
-  test('the good ones are one deed, and the cluster that comes of it can be applied to another', async () => {
-    const { pieces, good } = await judged(MIXED);
-    const deed = deedFor([{ name: 'a.yaml', text: MIXED }], pieces, good);
-    expect(deed.files['a.yaml']).toBe(MIXED);
-    await session.act([deed]);
+  test('the valid documents are applied as one action, and the export applies to another cluster', async () => {
+    const { pieces, good } = await validateManifests(MIXED);
+    const action = createApplyAction([{ name: 'a.yaml', text: MIXED }], pieces, good);
+    expect(action.files['a.yaml']).toBe(MIXED);
+    await session.act([action]);
     await session.computed();
     session.seek({ at: 14e6 });
     await session.settled();
@@ -137,7 +145,9 @@ describe('manifests in and out', () => {
     expect(text).not.toMatch(/uid|resourceVersion|status:|clusterIP/);
     await session.undo();
     await session.settled();
-    expect((await judged(text)).fates.map(({ said, errors }) => said || errors)).toEqual([
+    expect(
+      (await validateManifests(text)).fates.map(({ output, errors }) => output || errors),
+    ).toEqual([
       'namespace/shop created',
       'configmap/a created',
       'job.batch/j created',
@@ -150,13 +160,13 @@ describe('manifests in and out', () => {
     const table = await session.query('fieldTable', {});
     const pod = 'kind: Secret\n---\nkind: Pod\nspec:\n  containers:\n  - name: a\n  - image: b\n';
     const offered = (text: string) =>
-      completionsAt(table, text, text.length)?.options.map(({ label }) => label);
+      getCompletions(table, text, text.length)?.options.map(({ label }) => label);
     expect(offered(`${pod}    `)).toEqual(expect.arrayContaining(['name', 'ports']));
     expect(offered(`${pod}    `)).not.toContain('image');
     expect(offered(`${pod}    ports:\n      - co`)).toContain('containerPort');
     expect(offered(`${pod}  hostNetwork: `)).toEqual(['true', 'false']);
     expect(offered('kind: Job\napiVersion: ')).toEqual(['batch/v1']);
-    expect(hoverAt(table, pod, pod.indexOf('name'))?.title).toBe(
+    expect(getHoverInfo(table, pod, pod.indexOf('name'))?.title).toBe(
       'Container.name <string> -required-',
     );
   });
@@ -168,6 +178,6 @@ describe('manifests in and out', () => {
     ['kubectl edit --help', false],
     ['kubectl get cm edit x', false],
   ])('%s opens the editor: %s', (line, opens) => {
-    expect(openEditorFor(createOrreryStore(defaultView), line)).toBe(opens);
+    expect(tryOpenKubectlEdit(createOrreryStore(DEFAULT_VIEW), line)).toBe(opens);
   });
 });

@@ -1,14 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { messageOf } from '../../src/app/timeline/hoverCard';
-import { findEvents, ghostLanes, nextFind, questionSigns } from '../../src/app/timeline/stripMarks';
+import { formatEventMessage } from '../../src/app/timeline/hoverCard';
+import {
+  findEvents,
+  findNextMatch,
+  getGhostLanes,
+  getQuestionSigns,
+} from '../../src/app/timeline/stripMarks';
 import type { EventView, TimelineView } from '../../src/components/contract';
-import { partingTime } from '../../src/player/parting';
+import { getBranchPointTime } from '../../src/player/parting';
 import type { LessonStep, UserAction } from '../../src/scenario/types';
-import { type Branch, branchesOf, original } from '../../src/store/branches';
+import { type Branch, createBranches, ORIGINAL_BRANCH } from '../../src/store/branches';
 import {
   dropBookmark,
-  metAt,
-  noMarks,
+  findBreakHitAt,
+  NO_MARKS,
   renameBookmark,
   toggleBookmark,
 } from '../../src/store/marks';
@@ -36,39 +41,49 @@ describe('a search over events', () => {
     event(2, 'e3 commit 105', { entities: ['etcd/e3'] }),
   ];
 
-  it('finds all of the words in labels and entities, in any case', () => {
+  it('matches all words against labels and entities, ignoring case', () => {
     expect(findEvents(events, 'COMMIT', 1e6)).toEqual([0, 2]);
     expect(findEvents(events, 'commit etcd/e3', 1e6)).toEqual([2]);
     expect(findEvents(events, 'c1', 1e6)).toEqual([1]);
   });
 
-  it('is none without words, and ends at an open question', () => {
+  it('returns null for a blank query and stops at an open question', () => {
     expect(findEvents(events, '  ', 1e6)).toBeNull();
     expect(findEvents(events, 'commit', 1500)).toEqual([0]);
   });
 
-  it('goes round the ends', () => {
-    expect(nextFind([0, 2], 0, 1)).toBe(2);
-    expect(nextFind([0, 2], 2, 1)).toBe(0);
-    expect(nextFind([0, 2], 0, -1)).toBe(2);
-    expect(nextFind([], 0, 1)).toBeNull();
+  it('wraps around at both ends', () => {
+    expect(findNextMatch([0, 2], 0, 1)).toBe(2);
+    expect(findNextMatch([0, 2], 2, 1)).toBe(0);
+    expect(findNextMatch([0, 2], 0, -1)).toBe(2);
+    expect(findNextMatch([], 0, 1)).toBeNull();
   });
 });
 
 describe('other branches', () => {
-  it('part at the first thing that was not done in both', () => {
-    expect(partingTime(original, branch('B', [heal(2e6)]))).toBe(2e6);
+  it('diverge at the first action that is not in both', () => {
+    expect(getBranchPointTime(ORIGINAL_BRANCH, branch('B', [heal(2e6)]))).toBe(2e6);
     const [b, c] = [branch('B', [heal(2e6)]), branch('C', [heal(2e6), heal(5e6)])];
-    expect(partingTime(b, c)).toBe(5e6);
-    expect(partingTime(branch('B', [heal(4e6)]), branch('C', [heal(3e6)]))).toBe(3e6);
-    expect(partingTime(b, b)).toBeNull();
+    expect(getBranchPointTime(b, c)).toBe(5e6);
+    expect(getBranchPointTime(branch('B', [heal(4e6)]), branch('C', [heal(3e6)]))).toBe(3e6);
+    expect(getBranchPointTime(b, b)).toBeNull();
   });
 
-  it('are called what the viewer calls them, else by their first deed', () => {
-    const deed = event(7, 'heal', { at: 2e6, shape: 'user', lane: 'you' });
-    const timeline: TimelineView = { start: 0, end: 9e6, events: [deed], bands: [], cuts: [] };
-    const list = [original, branch('B', [heal(2e6)]), branch('C', [heal(3e6)], 'mine')];
-    const lanes = ghostLanes(branchesOf(list, 'C'), { A: timeline, B: timeline }, 'original');
+  it("are labeled with the user's name for them, else with their first action", () => {
+    const userEvent = event(7, 'heal', { at: 2e6, shape: 'user', lane: 'you' });
+    const timeline: TimelineView = {
+      start: 0,
+      endTerm: 9e6,
+      events: [userEvent],
+      bands: [],
+      cuts: [],
+    };
+    const list = [ORIGINAL_BRANCH, branch('B', [heal(2e6)]), branch('C', [heal(3e6)], 'mine')];
+    const lanes = getGhostLanes(
+      createBranches(list, 'C'),
+      { A: timeline, B: timeline },
+      'original',
+    );
     expect(lanes.map(({ name, label, from }) => [name, label, from])).toEqual([
       ['A', 'original', 3e6],
       ['B', 'heal', 2e6],
@@ -77,13 +92,13 @@ describe('other branches', () => {
 });
 
 describe('questions on the timeline', () => {
-  it('have a state each', () => {
+  it('each have a state', () => {
     const asks = [true, false, true, true, true].map(
       (isAsked) => ({ ask: isAsked ? {} : null }) as unknown as LessonStep,
     );
     const steps = [1, 2, 3, 4, null].map((at) => ({ at, step: at, facts: {}, reveal: null }));
     const guesses = { 0: { state: 'skipped', answer: null } } as const;
-    expect(questionSigns(asks, steps, guesses, 3)).toEqual([
+    expect(getQuestionSigns(asks, steps, guesses, 3)).toEqual([
       { at: 1, step: 1, state: 'skipped' },
       { at: 3, step: 3, state: 'open' },
       { at: 4, step: 4, state: 'ahead' },
@@ -92,8 +107,8 @@ describe('questions on the timeline', () => {
 });
 
 describe('bookmarks', () => {
-  it('are put, named and taken away', () => {
-    const put = toggleBookmark(toggleBookmark(noMarks, 5, ''), 2, '');
+  it('can be added, renamed and removed', () => {
+    const put = toggleBookmark(toggleBookmark(NO_MARKS, 5, ''), 2, '');
     expect(put.bookmarks.map(({ at }) => at)).toEqual([2, 5]);
     expect(renameBookmark(put, 5, 'the split').bookmarks[1]?.label).toBe('the split');
     expect(dropBookmark(put, 2).bookmarks).toEqual([{ at: 5, label: '' }]);
@@ -101,34 +116,34 @@ describe('bookmarks', () => {
 });
 
 describe('a condition', () => {
-  it('is met where the cursor stands at one of its events', () => {
+  it('is met when the cursor is at one of its events', () => {
     const hits = [{ spec: 0, event: 3, at: 3000, label: 'e3 leader, term 4' }];
-    expect(metAt({ ...noMarks, hits }, 3000)?.label).toBe('e3 leader, term 4');
-    expect(metAt({ ...noMarks, hits }, 3001)).toBeNull();
+    expect(findBreakHitAt({ ...NO_MARKS, hits }, 3000)?.label).toBe('e3 leader, term 4');
+    expect(findBreakHitAt({ ...NO_MARKS, hits }, 3001)).toBeNull();
   });
 });
 
 describe('the message of an event', () => {
-  it('is told verbatim: kind, ends, term, index, body and reasons', () => {
+  it('is shown verbatim: type, endpoints, term, index, body and reasons', () => {
     const body = { type: 'AppResp', from: 'e5', to: 'e1', term: 4, index: 104 };
     const notes = [{ reason: 'commit', about: 'e1', data: { from: 103, to: 104 } }];
-    expect(messageOf({ event: event(150, 'e1 commit 104'), body, notes })).toEqual({
+    expect(formatEventMessage({ event: event(150, 'e1 commit 104'), body, notes })).toEqual({
       head: 'AppResp · e5 → e1 · term 4 · index 104',
       body: '{"type":"AppResp","from":"e5","to":"e1","term":4,"index":104}',
       reasons: ['commit e1 {"from":103,"to":104}'],
     });
   });
 
-  it('looks into the envelope of what was dropped', () => {
+  it('shows the inner message of a dropped message', () => {
     const message = { type: 'Heartbeat', from: 'e1', to: 'e4', term: 4, commit: 104 };
     const body = { type: 'dropped', reason: 'cut', message };
-    const { head } = messageOf({ event: event(260, 'MsgHeartbeat'), body, notes: [] });
+    const { head } = formatEventMessage({ event: event(260, 'MsgHeartbeat'), body, notes: [] });
     expect(head).toBe('dropped Heartbeat · e1 → e4 · term 4 · commit 104 · reason cut');
   });
 
-  it('takes the ends from the event where the body names none', () => {
-    const talk = event(1, 'put', { entities: ['etcd/e1', 'client/c1'] });
-    expect(messageOf({ event: talk, body: { type: 'Request' }, notes: [] }).head).toBe(
+  it('takes the endpoints from the event when the body has none', () => {
+    const request = event(1, 'put', { entities: ['etcd/e1', 'client/c1'] });
+    expect(formatEventMessage({ event: request, body: { type: 'Request' }, notes: [] }).head).toBe(
       'Request · client/c1 → etcd/e1',
     );
   });

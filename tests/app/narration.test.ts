@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { particleAfter, readingOf } from '../../src/i18n/korean';
+import { getKoreanReading, pickParticle } from '../../src/i18n/korean';
 import type { LessonStep } from '../../src/scenario/types';
 import {
   chooseVariant,
   type Facts,
-  plainText,
-  printDuration,
-  printFactor,
-  printNumber,
-  printTime,
+  formatFactDuration,
+  formatGroupedNumber,
+  formatRunTime,
+  formatSpeedFactor,
   renderNarration,
+  toPlainText,
 } from '../../src/ui/narration';
 
 const thin = '\u202f';
@@ -21,7 +21,7 @@ const facts: Facts = {
 };
 
 describe('a narration', () => {
-  it('puts the facts of the run in and marks them', () => {
+  it('inserts the facts of the run and marks them', () => {
     expect(renderNarration('After {wait} side B elects {winner}.', facts, 'en')).toEqual([
       { kind: 'text', text: 'After ' },
       { kind: 'fact', text: `1${thin}088${space}ms`, name: 'wait' },
@@ -31,19 +31,19 @@ describe('a narration', () => {
     ]);
   });
 
-  it('takes the particle that fits how the fact is read, and none in English', () => {
-    expect(plainText(renderNarration('{winner:을/를} 뽑아요', facts, 'ko'))).toBe('e3을 뽑아요');
-    expect(plainText(renderNarration('{wait:이/가} 걸려요', facts, 'ko'))).toBe(
+  it("picks the Korean particle by the fact's pronunciation, and none in English", () => {
+    expect(toPlainText(renderNarration('{winner:을/를} 뽑아요', facts, 'ko'))).toBe('e3을 뽑아요');
+    expect(toPlainText(renderNarration('{wait:이/가} 걸려요', facts, 'ko'))).toBe(
       `1${thin}088${space}ms가 걸려요`,
     );
-    expect(plainText(renderNarration('{winner:을/를}', facts, 'en'))).toBe('e3');
+    expect(toPlainText(renderNarration('{winner:을/를}', facts, 'en'))).toBe('e3');
   });
 
-  it('names a fact that the run does not have', () => {
+  it('reports a fact that the run does not have', () => {
     expect(renderNarration('{nobody}', facts, 'en')).toEqual([{ kind: 'missing', name: 'nobody' }]);
   });
 
-  it('sets machine text apart', () => {
+  it('marks text in backticks as code', () => {
     expect(renderNarration('It says `deadline exceeded`', {}, 'en')).toEqual([
       { kind: 'text', text: 'It says ' },
       { kind: 'code', text: 'deadline exceeded' },
@@ -77,33 +77,33 @@ describe('Korean particles', () => {
     ['e7', '이'],
     ['e8', '이'],
     ['e9', '가'],
-  ])('reads %s and says %s', (name, particle) => {
-    expect(particleAfter(readingOf(name), '이/가')).toBe(particle);
+  ])('%s takes %s', (name, particle) => {
+    expect(pickParticle(getKoreanReading(name), '이/가')).toBe(particle);
   });
 
-  it('knows that ㄹ takes 로', () => {
-    expect(particleAfter(readingOf('e1'), '으로/로')).toBe('로');
-    expect(particleAfter(readingOf('e3'), '으로/로')).toBe('으로');
+  it('a final ㄹ takes 로', () => {
+    expect(pickParticle(getKoreanReading('e1'), '으로/로')).toBe('로');
+    expect(pickParticle(getKoreanReading('e3'), '으로/로')).toBe('으로');
   });
 
-  it('reads letters by their names and Hangul as written', () => {
-    expect(particleAfter(readingOf('l'), '을/를')).toBe('을');
-    expect(particleAfter(readingOf('a'), '을/를')).toBe('를');
-    expect(particleAfter(readingOf('리더'), '은/는')).toBe('는');
-    expect(particleAfter(readingOf('e2'), '와/과')).toBe('와');
-    expect(particleAfter(readingOf('e1'), '과/와')).toBe('과');
+  it('follow the names of Latin letters, and Hangul as written', () => {
+    expect(pickParticle(getKoreanReading('l'), '을/를')).toBe('을');
+    expect(pickParticle(getKoreanReading('a'), '을/를')).toBe('를');
+    expect(pickParticle(getKoreanReading('리더'), '은/는')).toBe('는');
+    expect(pickParticle(getKoreanReading('e2'), '와/과')).toBe('와');
+    expect(pickParticle(getKoreanReading('e1'), '과/와')).toBe('과');
   });
 });
 
 describe('quantities', () => {
   it('keep their unit, and group their digits by thin spaces', () => {
-    expect(printDuration(606_000)).toBe(`606${space}ms`);
-    expect(printDuration(-606_400)).toBe(`606${space}ms`);
-    expect(printDuration(1_500)).toBe(`1.5${space}ms`);
-    expect(printDuration(12_340_000)).toBe(`12.3${space}s`);
-    expect(printTime(4_106_000)).toBe(`4.106${space}s`);
-    expect(printNumber(1234567)).toBe(`1${thin}234${thin}567`);
-    expect(printNumber(105)).toBe('105');
-    expect(printFactor(1.8333)).toBe('1.8');
+    expect(formatFactDuration(606_000)).toBe(`606${space}ms`);
+    expect(formatFactDuration(-606_400)).toBe(`606${space}ms`);
+    expect(formatFactDuration(1_500)).toBe(`1.5${space}ms`);
+    expect(formatFactDuration(12_340_000)).toBe(`12.3${space}s`);
+    expect(formatRunTime(4_106_000)).toBe(`4.106${space}s`);
+    expect(formatGroupedNumber(1234567)).toBe(`1${thin}234${thin}567`);
+    expect(formatGroupedNumber(105)).toBe('105');
+    expect(formatSpeedFactor(1.8333)).toBe('1.8');
   });
 });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { checkLinks } from '../../scripts/viteOffline';
+import { checkRelinkable } from '../../scripts/viteOffline';
 import { relink } from '../../src/app/offline/contents';
 
-test('a built script asks the loader for every file, and keeps its other texts', () => {
+test('relink routes every file reference through the loader and leaves other strings alone', () => {
   expect(
     [
       'import{a}from"./page-AAAAAAAA.js";import"./b.min-AAAA-AAA.js"',
@@ -18,9 +18,9 @@ test('a built script asks the loader for every file, and keeps its other texts',
   ]);
 });
 
-test('a build that the classroom file could not run fails', () => {
+test('the build fails when the classroom file could not run it', () => {
   const check = (page: string) => () =>
-    checkLinks(
+    checkRelinkable(
       new Map([
         ['page-AAAAAAAA.js', page],
         ['a-AAAAAAAA.js', 'import"./b-AAAAAAAA.js"'],

@@ -1,49 +1,54 @@
 import { describe, expect, it } from 'vitest';
-import { buttonsOf, tellDone } from '../../src/app/acting/branchTexts';
-import { differences } from '../../src/app/acting/differences';
-import { entriesOf, matching } from '../../src/app/palette/entries';
-import { type Entry, type Hands, search } from '../../src/app/palette/entry';
-import { linkOf } from '../../src/app/sharing/address';
-import { currentBranch } from '../../src/store/branches';
-import { namedPanels } from '../../src/store/shownPanels';
+import { describeUserActions, selectChallengeButtons } from '../../src/app/acting/branchTexts';
+import { listBranchDifferences } from '../../src/app/acting/differences';
+import { buildPaletteEntries, filterPaletteEntries } from '../../src/app/palette/entries';
+import { type PaletteContext, type PaletteEntry, searchEntries } from '../../src/app/palette/entry';
+import { buildLink } from '../../src/app/sharing/address';
+import { getCurrentBranch } from '../../src/store/branches';
+import { getListedPanels } from '../../src/store/shownPanels';
 import { select } from '../../src/store/store';
-import { TERMS } from '../../src/ui/glossary';
-import { capOf, capsOf, groupedRows, isPrinting } from '../../src/ui/keyCaps';
-import { commandFor, keyRows } from '../../src/ui/keymap';
-import { stage, type TestStage } from './support/stage';
+import { GLOSSARY } from '../../src/ui/glossary';
+import {
+  formatKeyCap,
+  getCommandKeyCaps,
+  groupKeyRows,
+  isCharacterKey,
+} from '../../src/ui/keyCaps';
+import { findCommand, KEY_ROWS } from '../../src/ui/keymap';
+import { openApp, type TestApp } from './support/stage';
 
 const unreachable = (what: string) => () => {
   throw new Error(`${what} is not for this entry`);
 };
 
-function handsOf(
-  { store, session, address, library }: TestStage,
-  more: Partial<Hands> = {},
-): Hands {
+function createPaletteContext(
+  { store, session, address, library }: TestApp,
+  more: Partial<PaletteContext> = {},
+): PaletteContext {
   return {
     store,
     session,
     address,
     library,
-    command: unreachable('a command'),
+    runCommand: unreachable('a command'),
     pick: (selection) => select(store, selection),
-    follow: unreachable('a link'),
+    navigate: unreachable('a link'),
     ...more,
   };
 }
 
-async function entriesAt(hash: string) {
-  const on = await stage(hash);
-  const entries = entriesOf(on.store.getState(), await on.library.list());
-  const find = (query: string) => matching(entries, query, on.store.getState());
-  return { on, entries, find };
+async function openPalette(hash: string) {
+  const app = await openApp(hash);
+  const entries = buildPaletteEntries(app.store.getState(), await app.library.list());
+  const find = (query: string) => filterPaletteEntries(entries, query, app.store.getState());
+  return { on: app, entries, find };
 }
 
-const ids = (entries: readonly Entry[]) => entries.map(({ id }) => id);
+const ids = (entries: readonly PaletteEntry[]) => entries.map(({ id }) => id);
 
-describe('the palette on the stage', () => {
-  it('lists entities, deeds, steps, commands, rates, themes, languages and the other scenarios', async () => {
-    const { entries } = await entriesAt('#/s/minority-leader?t=2.9s');
+describe('the palette in Explore', () => {
+  it('lists entities, actions, steps, commands, rates, themes, languages and the other scenarios', async () => {
+    const { entries } = await openPalette('#/s/minority-leader?t=2.9s');
     expect(ids(entries)).toEqual(
       expect.arrayContaining([
         'entity/etcd/e1',
@@ -69,8 +74,8 @@ describe('the palette on the stage', () => {
   });
 
   it('leaves out what cannot be done now', async () => {
-    const { entries } = await entriesAt('#/s/minority-leader?t=2.9s');
-    // e1 runs, there was nothing to undo, the rate is 0.5 and the palette is open.
+    const { entries } = await openPalette('#/s/minority-leader?t=2.9s');
+    // e1 is running, there is nothing to undo, the rate is 0.5 and the palette is open.
     for (const absent of [
       'deed/restart/e1',
       'deed/resume/e1',
@@ -83,62 +88,64 @@ describe('the palette on the stage', () => {
       expect(ids(entries)).not.toContain(absent);
   });
 
-  it('offers to restart a member that was stopped, on the branch that this made', async () => {
-    const { on, find } = await entriesAt('#/s/minority-leader?t=2.9s');
+  it('offers to restart a stopped member on the branch that stopping it created', async () => {
+    const { on: app, find } = await openPalette('#/s/minority-leader?t=2.9s');
     const crash = find('crash e2')[0];
     expect(crash?.id).toBe('deed/crash/e2');
-    crash?.run(handsOf(on));
-    await on.session.switchBranch('B');
-    const { branches, instant } = on.store.getState();
-    expect(currentBranch(branches).actions.map(({ action }) => action)).toEqual([
+    crash?.run(createPaletteContext(app));
+    await app.session.switchBranch('B');
+    const { branches, instant } = app.store.getState();
+    expect(getCurrentBranch(branches).actions.map(({ action }) => action)).toEqual([
       { do: 'crash', target: 'e2', signal: 'KILL' },
     ]);
-    on.session.step({ at: instant.at + 1_000 });
-    await on.session.settled();
-    const now = ids(entriesOf(on.store.getState(), []));
+    app.session.step({ at: instant.at + 1_000 });
+    await app.session.settled();
+    const now = ids(buildPaletteEntries(app.store.getState(), []));
     expect(now).toContain('deed/restart/e2');
     expect(now).not.toContain('deed/crash/e2');
     expect(now).toContain('branch/A');
     expect(now).toContain('command/undo');
   });
 
-  it('does not act at the end of the run', async () => {
-    const { entries } = await entriesAt('#/s/minority-leader?t=12s');
+  it('offers no actions at the end of the run', async () => {
+    const { entries } = await openPalette('#/s/minority-leader?t=12s');
     expect(ids(entries).filter((id) => id.startsWith('deed/'))).toEqual([]);
   });
 
-  it('selects what is picked and goes to what is named', async () => {
-    const { on, find } = await entriesAt('#/s/minority-leader?t=2.9s');
+  it('selects the chosen entity and opens the chosen scenario', async () => {
+    const { on: app, find } = await openPalette('#/s/minority-leader?t=2.9s');
     find('e4')
       .find(({ group }) => group === 'entities')
-      ?.run(handsOf(on));
-    expect(on.store.getState().selection).toEqual({ kind: 'entity', id: 'etcd/e4' });
+      ?.run(createPaletteContext(app));
+    expect(app.store.getState().selection).toEqual({ kind: 'entity', id: 'etcd/e4' });
     const followed: string[] = [];
-    find('리더가 뽑히는')[0]?.run(handsOf(on, { follow: (to) => followed.push(to) }));
+    find('리더가 뽑히는')[0]?.run(
+      createPaletteContext(app, { navigate: (to) => followed.push(to) }),
+    );
     expect(followed).toEqual(['/s/first-election']);
   });
 });
 
 describe('the etcd browser', () => {
-  it('is opened beside the ring, becomes part of the link, and is closed again', async () => {
-    const { on, entries } = await entriesAt('#/s/minority-leader?t=2.9s');
-    const press = (all: readonly Entry[]) =>
-      all.find(({ id }) => id === 'view/panel/etcd')?.run(handsOf(on));
-    const panels = () => namedPanels(on.store.getState());
+  it('opens beside the ring, becomes part of the link, and closes again', async () => {
+    const { on: app, entries } = await openPalette('#/s/minority-leader?t=2.9s');
+    const press = (all: readonly PaletteEntry[]) =>
+      all.find(({ id }) => id === 'view/panel/etcd')?.run(createPaletteContext(app));
+    const panels = () => getListedPanels(app.store.getState());
     const before = panels();
     press(entries);
     expect(panels()).toEqual([...before, 'etcd']);
-    press(entriesOf(on.store.getState(), []));
+    press(buildPaletteEntries(app.store.getState(), []));
     expect(panels()).toEqual(before);
   });
 
-  it('has no place in a laboratory', async () => {
-    const { entries } = await entriesAt('#/s/cap-side-by-side');
+  it('is not offered in a consistency lab', async () => {
+    const { entries } = await openPalette('#/s/cap-side-by-side');
     expect(ids(entries)).not.toContain('view/panel/etcd');
   });
 });
 
-describe('what is typed out', () => {
+describe('typed commands', () => {
   it.each([
     ['seed 7', 'typed/seed/7'],
     ['시드 7', 'typed/seed/7'],
@@ -150,23 +157,23 @@ describe('what is typed out', () => {
     ['step 3', 'typed/step/3'],
     ['3단계', 'typed/step/3'],
   ])('%s comes first', async (query, id) => {
-    const { find } = await entriesAt('#/s/minority-leader?t=2.9s');
+    const { find } = await openPalette('#/s/minority-leader?t=2.9s');
     expect(find(query)[0]?.id).toBe(id);
   });
 
-  it('goes to the time, the event and the step', async () => {
-    const { on, find } = await entriesAt('#/s/minority-leader?t=2.9s');
-    find('t 2.4s')[0]?.run(handsOf(on));
-    await on.session.settled();
-    expect(on.store.getState().instant.at).toBe(2_400_000);
-    find('event 118')[0]?.run(handsOf(on));
-    await on.session.settled();
-    expect(on.store.getState().instant.event?.id).toBe(118);
-    expect(on.store.getState().selection).toEqual({ kind: 'event', id: 118 });
+  it('go to a time, an event and a step', async () => {
+    const { on: app, find } = await openPalette('#/s/minority-leader?t=2.9s');
+    find('t 2.4s')[0]?.run(createPaletteContext(app));
+    await app.session.settled();
+    expect(app.store.getState().instant.at).toBe(2_400_000);
+    find('event 118')[0]?.run(createPaletteContext(app));
+    await app.session.settled();
+    expect(app.store.getState().instant.event?.id).toBe(118);
+    expect(app.store.getState().selection).toEqual({ kind: 'event', id: 118 });
   });
 
-  it('writes and reads', async () => {
-    const { find } = await entriesAt('#/s/minority-leader?t=2.9s');
+  it('write and read keys', async () => {
+    const { find } = await openPalette('#/s/minority-leader?t=2.9s');
     expect(find('put z=5')[0]?.id).toBe('typed/put/z'.replace('typed', 'deed'));
     expect(
       find('get z')
@@ -179,16 +186,16 @@ describe('what is typed out', () => {
     ]);
   });
 
-  it('offers nothing that the run does not have', async () => {
-    const { find } = await entriesAt('#/s/minority-leader?t=2.9s');
+  it('offer nothing that the run does not have', async () => {
+    const { find } = await openPalette('#/s/minority-leader?t=2.9s');
     for (const query of ['seed 42', 'seed 99999999999', 't 13s', 'event 9999999', 'step 40'])
       expect(find(query).filter(({ group }) => group === 'typed')).toEqual([]);
   });
 });
 
-describe('the palette of the gallery', () => {
-  it('opens scenarios, explains words and changes how it looks, and offers nothing else', async () => {
-    const { entries } = await entriesAt('#/');
+describe('the palette on the home page', () => {
+  it('offers scenarios, glossary terms and view settings, and nothing else', async () => {
+    const { entries } = await openPalette('#/');
     expect(ids(entries)).toEqual([
       'scenario/first-election',
       'scenario/minority-leader',
@@ -200,7 +207,7 @@ describe('the palette of the gallery', () => {
       'command/motion',
       'command/present',
       'command/help',
-      ...TERMS.map(({ name }) => `word/${name.en}`),
+      ...GLOSSARY.map(({ name }) => `word/${name.en}`),
       'pending',
       'build',
       'write-lesson',
@@ -211,7 +218,7 @@ describe('the palette of the gallery', () => {
 });
 
 describe('the search', () => {
-  const entry = (id: string, en: string, ko: string): Entry => ({
+  const entry = (id: string, en: string, ko: string): PaletteEntry => ({
     id,
     group: 'commands',
     title: { en, ko },
@@ -223,74 +230,74 @@ describe('the search', () => {
   ];
 
   it('finds Korean and English words, in any order', () => {
-    expect(ids(search(two, 'pause play'))).toEqual(['play']);
-    expect(ids(search(two, '정지 e1'))).toEqual(['stop']);
-    expect(ids(search(two, '정지'))).toEqual(['play', 'stop']);
-    expect(ids(search(two, 'STOP'))).toEqual(['stop']);
-    expect(search(two, 'nothing like it')).toEqual([]);
+    expect(ids(searchEntries(two, 'pause play'))).toEqual(['play']);
+    expect(ids(searchEntries(two, '정지 e1'))).toEqual(['stop']);
+    expect(ids(searchEntries(two, '정지'))).toEqual(['play', 'stop']);
+    expect(ids(searchEntries(two, 'STOP'))).toEqual(['stop']);
+    expect(searchEntries(two, 'nothing like it')).toEqual([]);
   });
 
-  it('finds with a syllable that is still being written, and by initials', () => {
-    expect(ids(search(two, '재새'))).toEqual(['play']);
-    expect(ids(search(two, 'ㅈㅅ'))).toEqual(['play']);
+  it('matches an incomplete Hangul syllable, and initial consonants', () => {
+    expect(ids(searchEntries(two, '재새'))).toEqual(['play']);
+    expect(ids(searchEntries(two, 'ㅈㅅ'))).toEqual(['play']);
   });
 
-  it('prefers the start of a word to its inside', () => {
+  it('ranks a match at the start of a word above one inside it', () => {
     const words = [entry('inside', 'Undo', '취소'), entry('start', 'Do it', '하기')];
-    expect(ids(search(words, 'do'))).toEqual(['start', 'inside']);
+    expect(ids(searchEntries(words, 'do'))).toEqual(['start', 'inside']);
   });
 });
 
 describe('the keys', () => {
-  it('are printed as they are on the keyboard', () => {
-    expect(capOf('shift+arrowleft')).toBe('Shift ←');
-    expect(capOf('ctrl+shift+z')).toBe('Ctrl Shift Z');
-    expect(capOf(' ')).toBe('Space');
-    expect(capsOf('palette')).toEqual(['/', 'Ctrl K']);
+  it('are labeled as on the keyboard', () => {
+    expect(formatKeyCap('shift+arrowleft')).toBe('Shift ←');
+    expect(formatKeyCap('ctrl+shift+z')).toBe('Ctrl Shift Z');
+    expect(formatKeyCap(' ')).toBe('Space');
+    expect(getCommandKeyCaps('palette')).toEqual(['/', 'Ctrl K']);
   });
 
-  it('print what the list of keys says, row by row', () => {
-    for (const { caps, presses } of keyRows)
-      expect(Object.keys(presses).map(capOf)).toEqual(expect.arrayContaining([...caps]));
+  it('have labels that match their bindings in every row', () => {
+    for (const { caps, presses } of KEY_ROWS)
+      expect(Object.keys(presses).map(formatKeyCap)).toEqual(expect.arrayContaining([...caps]));
   });
 
-  it('each stand in one group', () => {
-    const rows = groupedRows().flatMap(([, found]) => found);
-    expect(rows.length).toBe(keyRows.length);
-    expect(new Set(rows).size).toBe(keyRows.length);
+  it('each belong to one group', () => {
+    const rows = groupKeyRows().flatMap(([, found]) => found);
+    expect(rows.length).toBe(KEY_ROWS.length);
+    expect(new Set(rows).size).toBe(KEY_ROWS.length);
   });
 
-  it('that print something are the ones that the switch turns off', () => {
-    expect(['K', '[', '?', 'Shift B', '1'].every(isPrinting)).toBe(true);
-    expect(['Space', '←', 'Alt ←', 'Shift →', 'PageUp', 'Esc', 'Ctrl K'].some(isPrinting)).toBe(
+  it('that type a character are the ones that the setting turns off', () => {
+    expect(['K', '[', '?', 'Shift B', '1'].every(isCharacterKey)).toBe(true);
+    expect(['Space', '←', 'Alt ←', 'Shift →', 'PageUp', 'Esc', 'Ctrl K'].some(isCharacterKey)).toBe(
       false,
     );
   });
 
-  it('keep their meaning while the keyboard writes Hangul', () => {
+  it('keep working with a Hangul keyboard layout', () => {
     const press = { altKey: false, shiftKey: false, ctrlKey: false, metaKey: false };
-    expect(commandFor({ ...press, key: 'ㅏ', code: 'KeyK' })).toBe('playPause');
-    expect(commandFor({ ...press, key: 'ㅏ', code: 'KeyK' }, false)).toBeNull();
-    expect(commandFor({ ...press, key: 'ㅏ', code: 'KeyK', ctrlKey: true })).toBe('palette');
+    expect(findCommand({ ...press, key: 'ㅏ', code: 'KeyK' })).toBe('playPause');
+    expect(findCommand({ ...press, key: 'ㅏ', code: 'KeyK' }, false)).toBeNull();
+    expect(findCommand({ ...press, key: 'ㅏ', code: 'KeyK', ctrlKey: true })).toBe('palette');
   });
 });
 
-it('finds a word of the glossary at home, and leads only to a lesson that there is', async () => {
-  const { on, find } = await entriesAt('#/');
+it('finds a glossary term on the home page, and links only to a lesson that exists', async () => {
+  const { on: app, find } = await openPalette('#/');
   expect(find('Pending')[0]?.detail?.en).toContain('waits for a node');
   expect(find('').filter(({ group }) => group === 'words')).toEqual([]);
   const followed: string[] = [];
-  const hands = handsOf(on, { follow: (to) => followed.push(to) });
-  for (const catalogue of [[], await on.library.list()])
-    entriesOf(on.store.getState(), catalogue)
+  const context = createPaletteContext(app, { navigate: (to) => followed.push(to) });
+  for (const catalog of [[], await app.library.list()])
+    buildPaletteEntries(app.store.getState(), catalog)
       .find(({ id }) => id === 'word/partition')
-      ?.run(hands);
+      ?.run(context);
   expect(followed).toEqual(['/s/minority-leader']);
 });
 
-it('leads from the scheduler’s words to a tab of its board, where a challenge is told in its own words', async () => {
-  const home = await stage('#/', 'score', 'two-of-six');
-  const entries = entriesOf(home.store.getState(), await home.library.list());
+it("scheduler terms lead to a board tab, where a challenge's actions use their button labels", async () => {
+  const home = await openApp('#/', 'score', 'two-of-six');
+  const entries = buildPaletteEntries(home.store.getState(), await home.library.list());
   for (const word of [
     'scoring',
     'backoff',
@@ -300,21 +307,23 @@ it('leads from the scheduler’s words to a tab of its board, where a challenge 
     'expression',
     'ImageLocality',
   ])
-    expect(ids(search(entries, word)).join(), word).toContain('view/board/');
+    expect(ids(searchEntries(entries, word)).join(), word).toContain('view/board/');
   const followed: string[] = [];
   entries
     .find(({ id }) => id === 'view/board/scoring')
-    ?.run(handsOf(home, { follow: (to) => followed.push(to) }));
-  const { store, session } = await stage(`#${followed[0]}`, 'score');
-  expect((await linkOf(store.getState())).view.tab).toBe('scoring');
+    ?.run(createPaletteContext(home, { navigate: (to) => followed.push(to) }));
+  const { store, session } = await openApp(`#${followed[0]}`, 'score');
+  expect((await buildLink(store.getState())).view.tab).toBe('scoring');
 
-  const buttons = buttonsOf(store.getState());
+  const buttons = selectChallengeButtons(store.getState());
   const { actions, label } = buttons?.[0] ?? expect.fail('no button');
-  expect(tellDone([...actions, ...actions], 'ko', buttons)).toBe(`“${label.ko}”, “${label.ko}”`);
+  expect(describeUserActions([...actions, ...actions], 'ko', buttons)).toBe(
+    `“${label.ko}”, “${label.ko}”`,
+  );
   const before = store.getState().instant.objects;
   session.step({ at: 25e6 });
   await session.settled();
-  expect(differences(before, store.getState().instant.objects, 'en')).toEqual([
+  expect(listBranchDifferences(before, store.getState().instant.objects, 'en')).toEqual([
     { what: 'Pod model', here: 'node-2', there: 'node-1' },
   ]);
 });

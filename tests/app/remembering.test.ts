@@ -1,26 +1,26 @@
 import { expect, it } from 'vitest';
-import { rememberLesson, rememberStop } from '../../src/app/playback/remembering';
-import { stage } from './support/stage';
+import { recordLessonStop, trackLessonProgress } from '../../src/app/playback/remembering';
+import { openApp } from './support/stage';
 
-it('beside the panels each stop counts, and the last one finishes the lesson', async () => {
-  const { store, session } = await stage('#/s/minority-leader?t=0.1s&free=1');
+it('in Explore each step is recorded, and the last one finishes the lesson', async () => {
+  const { store, session } = await openApp('#/s/minority-leader?t=0.1s&free=1');
   const last = (store.getState().run?.input.scenario.lesson.length ?? 0) - 1;
   expect(last).toBeGreaterThan(1);
   session.goToLessonStep(1);
-  await rememberStop(store, session);
+  await recordLessonStop(store, session);
   expect(store.getState().done).toEqual([
     { lesson: 'minority-leader', step: 1, isFinished: false },
   ]);
   session.goToLessonStep(last);
-  await rememberStop(store, session);
+  await recordLessonStop(store, session);
   expect(store.getState().done).toEqual([
     { lesson: 'minority-leader', step: last, isFinished: true },
   ]);
 });
 
-it('watched as a lesson, its end finishes it, and going back leaves it finished', async () => {
-  const { store } = await stage('#/s/first-election');
-  const stop = rememberLesson(store);
+it('in the lesson view the summary finishes the lesson, and going back leaves it finished', async () => {
+  const { store } = await openApp('#/s/first-election');
+  const stop = trackLessonProgress(store);
   const goTo = (step: number) =>
     store.setState(({ place }) => (place.page === 'lesson' ? { place: { ...place, step } } : {}));
   const { lesson = [], closing } = store.getState().run?.input.scenario ?? {};

@@ -1,27 +1,27 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { createLibrary } from '../../src/app/gallery/library';
-import { entryOf } from '../../src/app/gallery/poster';
-import { linkOf, momentName } from '../../src/app/sharing/address';
-import { momentOf, resolve } from '../../src/app/sharing/resolve';
+import { toCatalogEntry } from '../../src/app/gallery/poster';
+import { buildLink, getMomentKey } from '../../src/app/sharing/address';
+import { getInitialSeekTarget, resolveLink } from '../../src/app/sharing/resolve';
 import { formatLink, parseLink } from '../../src/link/link';
 import { parseScenario } from '../../src/scenario/yaml';
 import { createOrreryStore } from '../../src/store/store';
 import { lessonAnswer, tenEvents } from './fixturePlayer';
-import { stage } from './support/stage';
+import { openApp } from './support/stage';
 
 const path = 'public/scenarios/minority-leader.yaml';
 const parsed = parseScenario(readFileSync(path, 'utf8'));
 const shipped = 'scenario' in parsed ? [parsed.scenario] : [];
 const library = createLibrary({
-  entries: async () => shipped.map(entryOf),
+  entries: async () => shipped.map(toCatalogEntry),
   picture: async () => null,
   read: async (id) => shipped.find((scenario) => scenario.id === id) ?? null,
   text: async () => readFileSync(path, 'utf8'),
 });
 
 async function open(hash: string) {
-  return resolve(await parseLink(hash), hash, library);
+  return resolveLink(await parseLink(hash), hash, library);
 }
 
 describe('a link', () => {
@@ -52,28 +52,35 @@ describe('a link', () => {
   });
 
   it.each([
-    ['step=99', [{ part: 'step', asked: '99' }], { place: { step: shipped[0]?.lesson.length } }],
+    [
+      'step=99',
+      [{ part: 'step', requested: '99' }],
+      { place: { step: shipped[0]?.lesson.length } },
+    ],
     ['t=99999s', [{ part: 't' }], { opening: { moment: { at: 12_000_000 } } }],
-    ['f=etcd/e99', [{ part: 'f', asked: 'e99' }], { opening: { selection: null } }],
+    ['f=etcd/e99', [{ part: 'f', requested: 'e99' }], { opening: { selection: null } }],
     [
       'b=D&d=C',
-      [{ part: 'b', instead: 'A' }, { part: 'd' }],
+      [{ part: 'b', used: 'A' }, { part: 'd' }],
       { opening: { forest: { current: 'A' }, beside: null } },
     ],
-  ])('with an old %s opens the nearest that there is, and says so', async (asks, clamps, shown) => {
-    const opened = await open(`#/s/minority-leader?${asks}`);
-    expect(opened.place).toMatchObject({ notice: { kind: 'adjusted', clamps } });
-    expect(opened).toMatchObject(shown);
-  });
+  ])(
+    'with an outdated %s opens the nearest match and shows a notice',
+    async (query, clamps, shown) => {
+      const opened = await open(`#/s/minority-leader?${query}`);
+      expect(opened.place).toMatchObject({ notice: { kind: 'adjusted', clamps } });
+      expect(opened).toMatchObject(shown);
+    },
+  );
 
   it('prefers the event to the time, and the time to the step', () => {
     const [scenario = { lesson: [] }] = shipped;
-    expect(momentOf({ k: 7, t: 5, step: 2 }, scenario)).toEqual({ step: 7 });
-    expect(momentOf({ t: 5, step: 2 }, scenario)).toEqual({ at: 5 });
-    expect(momentOf({ step: 2 }, scenario)).toEqual({ lessonStep: 1 });
+    expect(getInitialSeekTarget({ k: 7, t: 5, step: 2 }, scenario)).toEqual({ step: 7 });
+    expect(getInitialSeekTarget({ t: 5, step: 2 }, scenario)).toEqual({ at: 5 });
+    expect(getInitialSeekTarget({ step: 2 }, scenario)).toEqual({ lessonStep: 1 });
   });
 
-  it('to an unknown scenario leads to the gallery and names what is near', async () => {
+  it('to an unknown scenario opens the home page and suggests similar names', async () => {
     const { place, opening } = await open('#/s/minority-leadr');
     expect(opening).toBeNull();
     expect(place).toMatchObject({
@@ -82,7 +89,7 @@ describe('a link', () => {
     });
   });
 
-  it('keeps what can be read and says what could not', async () => {
+  it('keeps the parts that parse and reports the others', async () => {
     const { place, opening } = await open('#/s/minority-leader?t=soon&seed=7&a=1.AAAA');
     expect(opening).toMatchObject({ moment: { lessonStep: 0 }, input: { seed: 7 } });
     expect(place).toMatchObject({ page: 'lesson', notice: { kind: 'broken' } });
@@ -108,7 +115,7 @@ describe('a link', () => {
 });
 
 describe('the link of a moment', () => {
-  async function standing(hash: string) {
+  async function createPausedStore(hash: string) {
     const { place, opening, view } = await open(hash);
     const store = createOrreryStore(view);
     if (opening === null) throw new Error('nothing opened');
@@ -118,7 +125,7 @@ describe('the link of a moment', () => {
         input: opening.input,
         timeline: tenEvents,
         lesson: lessonAnswer,
-        computedUntil: tenEvents.end,
+        computedUntil: tenEvents.endTerm,
         isComplete: true,
       },
       playback: { state: 'paused' },
@@ -128,34 +135,36 @@ describe('the link of a moment', () => {
     return store;
   }
 
-  it('says the moment and what is selected, and leaves defaults out', async () => {
-    const store = await standing('#/s/minority-leader?t=1s');
-    expect(await formatLink(await linkOf(store.getState()))).toBe(
+  it('holds the time and the selection, and omits defaults', async () => {
+    const store = await createPausedStore('#/s/minority-leader?t=1s');
+    expect(await formatLink(await buildLink(store.getState()))).toBe(
       '#/s/minority-leader?t=4.106s&f=etcd/e1',
     );
   });
 
   it('keeps a language, a theme and a seed that the link had', async () => {
-    const store = await standing('#/s/minority-leader?t=1s&seed=7&lang=ko&theme=projector');
-    expect(await formatLink(await linkOf(store.getState()))).toBe(
+    const store = await createPausedStore(
+      '#/s/minority-leader?t=1s&seed=7&lang=ko&theme=projector',
+    );
+    expect(await formatLink(await buildLink(store.getState()))).toBe(
       '#/s/minority-leader?t=4.106s&seed=7&f=etcd/e1&lang=ko&theme=projector',
     );
   });
 
-  it('names the drawn workload where the selection does not', async () => {
+  it('names the displayed workload when the selection does not', async () => {
     const hash = '#/s/score?t=1s&p=workload&of=job/default/a.b&f=node/a.b';
-    const { store } = await stage(hash, 'score');
-    expect((await linkOf(store.getState())).view.workload).toBe('job/default/a.b');
-    const before = momentName(store.getState());
+    const { store } = await openApp(hash, 'score');
+    expect((await buildLink(store.getState())).view.workload).toBe('job/default/a.b');
+    const before = getMomentKey(store.getState());
     store.setState({ workload: 'job/default/c' });
-    expect(momentName(store.getState())).not.toBe(before);
+    expect(getMomentKey(store.getState())).not.toBe(before);
     expect((await parseLink(hash)).problems).toEqual([]);
   });
 
   it('does not exist while the run plays', async () => {
-    const store = await standing('#/s/minority-leader?t=1s');
-    expect(momentName(store.getState())).not.toBeNull();
+    const store = await createPausedStore('#/s/minority-leader?t=1s');
+    expect(getMomentKey(store.getState())).not.toBeNull();
     store.setState({ playback: { state: 'playing', until: null, factor: 1 } });
-    expect(momentName(store.getState())).toBeNull();
+    expect(getMomentKey(store.getState())).toBeNull();
   });
 });

@@ -1,14 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import type { Action } from '../../src/actions/registry';
-import { iframeOf, markdownOf } from '../../src/app/sharing/ShareDialog';
-import { hasChanges, reachOf, sharedLink } from '../../src/app/sharing/sharedLink';
+import { toIframeTag, toMarkdownLink } from '../../src/app/sharing/ShareDialog';
+import { buildSharedLink, getLinkReach, hasChanges } from '../../src/app/sharing/sharedLink';
 import { formatLink, type Link, parseLink } from '../../src/link/link';
 import { InProcessPlayer } from '../../src/player/inProcess';
-import { withActions } from '../../src/scenario/savedFile';
+import { serializeWithActions } from '../../src/scenario/savedFile';
 import { parseScenario } from '../../src/scenario/yaml';
-import { preferenceChanges, readPreferences, writePreferences } from '../../src/store/preferences';
-import { defaultView } from '../../src/store/view';
-import { fileOf, libraryOf, stage } from './support/stage';
+import {
+  getPreferenceChanges,
+  readPreferences,
+  writePreferences,
+} from '../../src/store/preferences';
+import { DEFAULT_VIEW } from '../../src/store/view';
+import { createTestLibrary, openApp, readScenarioFile } from './support/stage';
 
 const link: Link = {
   route: { kind: 'scenario', id: 'minority-leader' },
@@ -27,21 +31,21 @@ const link: Link = {
     way: `bg~${'A'.repeat(48)}`,
   },
 };
-const wishes = { what: 'moment', changes: true, lang: null, theme: null } as const;
+const shareOptions = { what: 'moment', changes: true, lang: null, theme: null } as const;
 
-describe('what a shared link says', () => {
-  it("is the whole moment with its proof, in the reader's own language unless wished otherwise", () => {
+describe('a shared link', () => {
+  it('holds the moment and its fingerprint, and no language unless one is chosen', () => {
     const { lang: _lang, ...rest } = link.view;
-    expect(sharedLink(link, wishes).view).toEqual(rest);
-    expect(sharedLink(link, { ...wishes, lang: 'ko', theme: 'dark' }).view).toEqual({
+    expect(buildSharedLink(link, shareOptions).view).toEqual(rest);
+    expect(buildSharedLink(link, { ...shareOptions, lang: 'ko', theme: 'dark' }).view).toEqual({
       ...rest,
       lang: 'ko',
       theme: 'dark',
     });
   });
 
-  it('is the run alone when the whole run is wanted', () => {
-    expect(sharedLink(link, { ...wishes, what: 'run' }).view).toEqual({
+  it('holds only the run when the whole run is shared', () => {
+    expect(buildSharedLink(link, { ...shareOptions, what: 'run' }).view).toEqual({
       seed: 7,
       panels: ['raft'],
       actions: link.view.actions,
@@ -50,8 +54,8 @@ describe('what a shared link says', () => {
     });
   });
 
-  it('without my changes proves nothing, because it is another run', () => {
-    expect(sharedLink(link, { ...wishes, changes: false }).view).toEqual({
+  it("without the user's changes has no fingerprint, because it is a different run", () => {
+    expect(buildSharedLink(link, { ...shareOptions, changes: false }).view).toEqual({
       t: 4_106_000,
       seed: 7,
       focus: 'etcd/e1',
@@ -68,18 +72,18 @@ describe('what a shared link says', () => {
     [8_001, 'fileFirst'],
     [64_000, 'fileFirst'],
     [64_001, 'fileOnly'],
-  ])('with %i characters works %s', (length, reach) => {
-    expect(reachOf(length)).toBe(reach);
+  ])('with %i characters is classified as %s', (length, reach) => {
+    expect(getLinkReach(length)).toBe(reach);
   });
 
-  it('can be taken as Markdown and as an iframe, whatever the title holds', () => {
-    expect(markdownOf('http://a/#/s/b?t=1s', 'A [b], t = 1 s')).toBe(
+  it('can be copied as Markdown and as an iframe, with the title escaped', () => {
+    expect(toMarkdownLink('http://a/#/s/b?t=1s', 'A [b], t = 1 s')).toBe(
       '[A \\[b\\], t = 1 s](http://a/#/s/b?t=1s)',
     );
-    expect(markdownOf('http://a/', '<img src=x> *a* & `b`')).toBe(
+    expect(toMarkdownLink('http://a/', '<img src=x> *a* & `b`')).toBe(
       '[\\<img src=x\\> \\*a\\* \\& \\`b\\`](http://a/)',
     );
-    expect(iframeOf('http://a/#/s/b?t=1s&k=2', 'A "b" <c>')).toBe(
+    expect(toIframeTag('http://a/#/s/b?t=1s&k=2', 'A "b" <c>')).toBe(
       '<iframe src="http://a/?mode=embed#/s/b?t=1s&amp;k=2" title="A &quot;b&quot; &lt;c&gt;" width="960" height="640" loading="lazy" allowfullscreen></iframe>',
     );
   });
@@ -87,13 +91,15 @@ describe('what a shared link says', () => {
 
 describe('the link of the moment', () => {
   it('opens elsewhere on the same state, branch and selection', async () => {
-    const here = await stage('#/s/minority-leader?lang=ko&p=raft,net');
+    const here = await openApp('#/s/minority-leader?lang=ko&p=raft,net');
     await here.session.act([{ do: 'crash', target: 'e2', signal: 'KILL' }]);
     here.session.step({ at: 4_000_000 });
-    const made = await here.address.linkOfMoment();
-    expect(made.view).toMatchObject({ lang: 'ko', panels: ['raft', 'net'] });
-    const there = await stage(await formatLink(made));
-    expect((await there.session.query('fingerprint', {})).fingerprint).toBe(made.view.fingerprint);
+    const momentLink = await here.address.getMomentLink();
+    expect(momentLink.view).toMatchObject({ lang: 'ko', panels: ['raft', 'net'] });
+    const there = await openApp(await formatLink(momentLink));
+    expect((await there.session.query('fingerprint', {})).fingerprint).toBe(
+      momentLink.view.fingerprint,
+    );
     const { branches, place, view } = there.store.getState();
     expect(branches.current).toBe('B');
     expect(branches.list.map(({ name }) => name)).toEqual(['A', 'B']);
@@ -102,36 +108,36 @@ describe('the link of the moment', () => {
     expect(there.store.getState().ghosts.A?.events.length).toBeGreaterThan(100);
   });
 
-  it('names panels that this version does not have', async () => {
-    const { store } = await stage('#/s/minority-leader?p=raft,constructor');
+  it('reports panels that this version does not have', async () => {
+    const { store } = await openApp('#/s/minority-leader?p=raft,constructor');
     expect(store.getState().place).toMatchObject({
       panels: ['raft'],
       notice: { kind: 'broken', problems: [{ part: 'p' }] },
     });
   });
 
-  it('waits for what is being done to the run', async () => {
-    const { store, session, address } = await stage('#/s/minority-leader?t=2s');
+  it('waits for a pending action', async () => {
+    const { store, session, address } = await openApp('#/s/minority-leader?t=2s');
     const acting = session.act([{ do: 'crash', target: 'e2', signal: 'KILL' }]);
     await new Promise((soon) => setTimeout(soon, 0));
-    const made = await address.linkOfMoment();
+    const momentLink = await address.getMomentLink();
     await acting;
-    expect(made.view.actions).toBeDefined();
-    expect(made.view.fingerprint).toBe((await session.query('fingerprint', {})).fingerprint);
+    expect(momentLink.view.actions).toBeDefined();
+    expect(momentLink.view.fingerprint).toBe((await session.query('fingerprint', {})).fingerprint);
     expect(store.getState().branches.current).toBe('B');
   });
 
-  it('pauses a run that plays, so that it names one moment', async () => {
-    const { store, session, address } = await stage('#/s/minority-leader?t=2s');
+  it('pauses a playing run so that it names one moment', async () => {
+    const { store, session, address } = await openApp('#/s/minority-leader?t=2s');
     session.play();
     expect(store.getState().playback.state).toBe('playing');
-    await address.linkOfMoment();
+    await address.getMomentLink();
     expect(store.getState().playback.state).toBe('paused');
   });
 });
 
 describe('the scenario file', () => {
-  const deeds: readonly (readonly [number, Action])[] = [
+  const timedActions: readonly (readonly [number, Action])[] = [
     [500_000, { do: 'crash', target: 'e2', signal: 'KILL' }],
     [
       900_001,
@@ -148,9 +154,9 @@ describe('the scenario file', () => {
     [5_000_000, { do: 'compact', target: 'leader', index: null }],
     [12_000_000, { do: 'heal' }],
   ];
-  const actions = deeds.map(([at, action]) => ({ at, action }));
+  const actions = timedActions.map(([at, action]) => ({ at, action }));
 
-  async function traceOf(text: string, seed: number, done: typeof actions) {
+  async function runToEnd(text: string, seed: number, done: typeof actions) {
     const parsed = parseScenario(text);
     if (!('scenario' in parsed)) throw new Error(JSON.stringify(parsed.problems, null, 1));
     const player = new InProcessPlayer();
@@ -164,18 +170,26 @@ describe('the scenario file', () => {
   }
 
   it.each(['minority-leader', 'first-election'])(
-    'of %s with what was done in it gives the very same run',
+    "of %s with the user's actions produces an identical run",
     async (id) => {
-      const { until } = (await libraryOf(id).find(id)) ?? { until: 0 };
+      const { until } = (await createTestLibrary(id).find(id)) ?? { until: 0 };
       const done = actions.filter(({ at }) => at <= until);
-      const text = withActions(fileOf(id), { seed: 7, actions: done, comment: ' Saved.' });
-      const alone = await traceOf(text, 7, []);
-      expect(alone).toEqual({ ...(await traceOf(fileOf(id), 7, done)), seed: 7 });
+      const text = serializeWithActions(readScenarioFile(id), {
+        seed: 7,
+        actions: done,
+        comment: ' Saved.',
+      });
+      const alone = await runToEnd(text, 7, []);
+      expect(alone).toEqual({ ...(await runToEnd(readScenarioFile(id), 7, done)), seed: 7 });
     },
   );
 
-  it('keeps the words of the file, and leaves out what was expected of the untouched run', () => {
-    const text = withActions(fileOf('minority-leader'), { seed: 42, actions, comment: ' Saved.' });
+  it("keeps the file's comments and drops the expectations of the unmodified run", () => {
+    const text = serializeWithActions(readScenarioFile('minority-leader'), {
+      seed: 42,
+      actions,
+      comment: ' Saved.',
+    });
     expect(text.startsWith('# Saved.\n')).toBe(true);
     expect(text).toContain('# The cluster has a past');
     expect(text).not.toContain('expect:');
@@ -183,19 +197,19 @@ describe('the scenario file', () => {
   });
 
   it('without actions is the file itself, with its seed', async () => {
-    const text = withActions(fileOf('minority-leader'), {
+    const text = serializeWithActions(readScenarioFile('minority-leader'), {
       seed: 9,
       actions: [],
       comment: ' Saved.',
     });
     expect(text).toContain('expect:');
-    expect(await traceOf(text, 9, [])).toEqual({
-      ...(await traceOf(fileOf('minority-leader'), 9, [])),
+    expect(await runToEnd(text, 9, [])).toEqual({
+      ...(await runToEnd(readScenarioFile('minority-leader'), 9, [])),
       seed: 9,
     });
   });
 
-  it('of a document that came in a link begins with what it is', async () => {
+  it('of a document from a link starts with apiVersion and kind', async () => {
     const document = {
       apiVersion: 'orrery/v1',
       cluster: { etcd: { members: 3 } },
@@ -206,7 +220,7 @@ describe('the scenario file', () => {
     const hash = await formatLink({ route: { kind: 'custom', document }, view: {} });
     const { link: read } = await parseLink(hash);
     if (read.route.kind !== 'custom') throw new Error('it is a document');
-    const text = withActions(read.route.document as object, {
+    const text = serializeWithActions(read.route.document as object, {
       seed: 3,
       actions: actions.slice(0, 1),
       comment: ' Saved.',
@@ -222,18 +236,18 @@ describe('the scenario file', () => {
 });
 
 describe('preferences', () => {
-  it('remember that single keys are off, and are on as long as nobody said so', () => {
-    const kept = new Map<string, string>();
-    const shelf = () => ({
-      getItem: (key: string) => kept.get(key) ?? null,
-      setItem: (key: string, value: string) => void kept.set(key, value),
+  it('remember that single-key shortcuts are off, and default to on', () => {
+    const stored = new Map<string, string>();
+    const storage = () => ({
+      getItem: (key: string) => stored.get(key) ?? null,
+      setItem: (key: string, value: string) => void stored.set(key, value),
     });
-    expect(readPreferences(shelf).letterKeys).toBe(true);
-    const changes = preferenceChanges(defaultView, { ...defaultView, letterKeys: false });
+    expect(readPreferences(storage).letterKeys).toBe(true);
+    const changes = getPreferenceChanges(DEFAULT_VIEW, { ...DEFAULT_VIEW, letterKeys: false });
     expect(changes).toEqual({ letterKeys: false });
-    writePreferences(shelf, changes ?? {});
-    expect(readPreferences(shelf).letterKeys).toBe(false);
-    kept.set('orrery.preferences', '{"letterKeys":"no"}');
-    expect(readPreferences(shelf).letterKeys).toBe(true);
+    writePreferences(storage, changes ?? {});
+    expect(readPreferences(storage).letterKeys).toBe(false);
+    stored.set('orrery.preferences', '{"letterKeys":"no"}');
+    expect(readPreferences(storage).letterKeys).toBe(true);
   });
 });

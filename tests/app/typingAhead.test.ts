@@ -1,24 +1,27 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
-import { enter, seat } from '../../src/app/console/operator';
-import { linesIn } from '../../src/app/console/pastedLines';
+import { consoleStore, submitLines } from '../../src/app/console/operator';
+import { splitCommands } from '../../src/app/console/pastedLines';
 import { parseScenario } from '../../src/scenario/yaml';
-import { branchesOf, original } from '../../src/store/branches';
+import { createBranches, ORIGINAL_BRANCH } from '../../src/store/branches';
 import { isPlaying } from '../../src/store/playback';
 import type { Orrery } from '../../src/ui/orrery';
-import { stage } from './support/stage';
+import { openApp } from './support/stage';
 
 afterEach(() => vi.unstubAllGlobals());
 
-/** A console on a busy machine: a run that plays has gone on by so many microseconds whenever a transcript arrives. */
-async function consoleWith(lag: number) {
+/**
+ * Opens a console on a simulated slow machine: a playing run advances by `lag` microseconds before
+ * each transcript arrives.
+ */
+async function openConsole(lag: number) {
   vi.stubGlobal('window', { location: { hash: '' } });
   const read = parseScenario(readFileSync('public/examples/playground.yaml', 'utf8'));
   if (!('scenario' in read)) throw new Error('the playground cannot be read');
-  const { store, session } = await stage('#/s/first-election?free');
+  const { store, session } = await openApp('#/s/first-election?free');
   await session.open({
     input: { scenario: { ...read.scenario, until: 12_000_000 }, seed: 1, actions: [] },
-    forest: branchesOf([original], original.name),
+    forest: createBranches([ORIGINAL_BRANCH], ORIGINAL_BRANCH.name),
     moment: { at: 3_000_000 },
     ...{ bookmarks: [], beside: null, proof: null, selection: null },
   });
@@ -32,30 +35,30 @@ async function consoleWith(lag: number) {
   };
   // The console uses nothing else of the page.
   const orrery = { store, session: { ...session, query } } as Orrery;
-  const type = (text: string) => enter(orrery, linesIn(text, 'kubectl') ?? []);
+  const type = (text: string) => submitLines(orrery, splitCommands(text, 'kubectl') ?? []);
   return { store, session, type };
 }
 
 test.each([
   ['runs on', 1_000],
   ['ends meanwhile', 5_000_000],
-])('a line that is typed while a command %s follows it, and the clock stands', async (_, lag) => {
-  const { store, session, type } = await consoleWith(lag);
+])('a line typed while a command %s runs after it, and playback pauses', async (_, lag) => {
+  const { store, session, type } = await openConsole(lag);
   const lines = ['kubectl wait --for=delete ns/default --timeout=4s', 'kubectl get ns'];
   await type(lines[0] ?? '');
   expect(isPlaying(store.getState().playback)).toBe(true);
   await type(lines[1] ?? '');
-  expect(seat.getState()).toMatchObject({ isBusy: false, refused: null });
+  expect(consoleStore.getState()).toMatchObject({ isBusy: false, refused: null });
   const transcript = await session.query('transcript', { tool: 'kubectl' });
   expect(transcript).toMatchObject(lines.map((line) => ({ line, isRunning: false })));
   expect(store.getState().branches.list.map(({ name }) => name)).toEqual(['A', 'B']);
   expect(store.getState().playback.state).toBe('paused');
 });
 
-test('a line behind a command that never ends is refused, and that command runs on', async () => {
-  const { store, type } = await consoleWith(1_000);
+test('a line typed after a command that never ends is refused, and that command keeps running', async () => {
+  const { store, type } = await openConsole(1_000);
   await type('kubectl wait --for=delete ns/default --timeout=1h');
   await type('kubectl get ns');
-  expect(seat.getState().refused?.message).toContain('has not ended');
+  expect(consoleStore.getState().refused?.message).toContain('has not ended');
   expect(isPlaying(store.getState().playback)).toBe(true);
 });

@@ -3,24 +3,24 @@ import { encode } from 'uqr';
 import {
   expect,
   expectAccessible,
-  lessonsByFigure,
   open,
-  ready,
+  pickLessonPerFigure,
   snapshot,
   test,
+  waitUntilReady,
 } from './support/test';
 
-/** The contract of docs/accessibility.md, and what a hall asks of the page. */
+/** Checks the documented accessibility guarantees and presentation mode. */
 
 const isFull = process.env.ORRERY_FULL === '1';
 const LESSON = '#/s/minority-leader?step=3';
 const ETCD = '#/s/minority-leader?t=1s&p=raft';
 const KUBERNETES = '#/s/apply-journey?t=20s';
-const LABORATORY = '#/s/cap-side-by-side?t=3s';
-const EXPLORED = isFull ? [ETCD, KUBERNETES, LABORATORY] : [ETCD];
+const LAB = '#/s/cap-side-by-side?t=3s';
+const EXPLORED = isFull ? [ETCD, KUBERNETES, LAB] : [ETCD];
 const PAGES = [LESSON, ...EXPLORED, ...(isFull ? ['#/', '#/build'] : [])];
 
-async function openStill(page: Page, hash: string): Promise<void> {
+async function openWithReducedMotion(page: Page, hash: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await expect(page.locator('html')).toHaveAttribute('data-motion', 'reduced');
   await open(page, hash);
@@ -28,10 +28,10 @@ async function openStill(page: Page, hash: string): Promise<void> {
 
 async function press(page: Page, key: string): Promise<void> {
   await page.keyboard.press(key);
-  await ready(page);
+  await waitUntilReady(page);
 }
 
-/** Presses Tab until the focus is there. */
+/** Presses Tab until a matching element has the focus. */
 async function tabTo(page: Page, selectors: string): Promise<void> {
   for (
     let presses = 0;
@@ -43,44 +43,44 @@ async function tabTo(page: Page, selectors: string): Promise<void> {
   }
 }
 
-/** Hears as a screen reader does: whatever is added to a live region and not hidden. */
-async function listen(page: Page): Promise<() => Promise<readonly string[]>> {
-  const ear = await page.evaluateHandle(() => {
-    const heard: string[] = [];
+/** Records what a screen reader would announce: visible text added to a live region. */
+async function recordAnnouncements(page: Page): Promise<() => Promise<readonly string[]>> {
+  const handle = await page.evaluateHandle(() => {
+    const announced: string[] = [];
     const observer = new MutationObserver((changes) => {
       for (const { type, target, addedNodes } of changes)
         for (const node of type === 'characterData' ? [target] : addedNodes) {
           const element = node instanceof HTMLElement ? node : node.parentElement;
           const region = element?.closest('[aria-live], [role="status"], [role="alert"]');
           if (element == null || region == null || region.ariaLive === 'off') continue;
-          // Orca would speak it apart from the words around it.
-          if (element.querySelector('button') !== null) heard.push('(torn)');
+          // Orca would announce the button separately from the surrounding text.
+          if (element.querySelector('button') !== null) announced.push('(torn)');
           // biome-ignore lint/performance/useDomNodeTextContent: what is hidden is not heard
           const text = (node === element ? element.innerText : node.textContent) ?? '';
-          if (text.trim() !== '') heard.push(text.replace(/\s+/g, ' ').trim());
+          if (text.trim() !== '') announced.push(text.replace(/\s+/g, ' ').trim());
         }
     });
     observer.observe(document.body, { childList: true, characterData: true, subtree: true });
-    return heard;
+    return announced;
   });
-  return () => ear.jsonValue();
+  return () => handle.jsonValue();
 }
 
-for (const id of isFull ? lessonsByFigure() : ['first-election'])
-  test(`1.1.1, 2.1.1, 2.3.3, 4.1.3: ${id} to its end by keys and by ear, without motion`, async ({
+for (const id of isFull ? pickLessonPerFigure() : ['first-election'])
+  test(`1.1.1, 2.1.1, 2.3.3, 4.1.3: ${id} can be completed with keyboard and screen reader, without motion`, async ({
     page,
   }) => {
-    await openStill(page, `#/s/${id}?lang=en`);
+    await openWithReducedMotion(page, `#/s/${id}?lang=en`);
     const spoken = page.locator('[data-spoken]');
     await expect(spoken).toContainText('In the picture: ');
-    const heard = await listen(page);
-    const told: string[] = [];
+    const announced = await recordAnnouncements(page);
+    const sentences: string[] = [];
     let answers = 0;
     for (let step = 1; (await page.locator('.end').count()) === 0; step += 1) {
       const sentence = page.locator(`.say p[data-step="${step + 1}"]`);
       expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
       await expect(page.locator('.steps .again')).toHaveAccessibleName('Play again');
-      // Nothing in the picture that can be pressed is without a name.
+      // Every control in the figure has an accessible name.
       expect(await page.getByRole('main').ariaSnapshot()).not.toMatch(/- (button|group)(:|$)/m);
       if ((await page.getByRole('button', { name: 'Show me' }).count()) > 0) {
         await expect(spoken).toContainText(/You can answer 1: .+ 2: /);
@@ -95,14 +95,14 @@ for (const id of isFull ? lessonsByFigure() : ['first-election'])
           .count();
         await expect(spoken).toContainText(isRight > 0 ? 'Right. ' : 'Wrong. ');
       } else await press(page, 'ArrowRight');
-      told.push(((await sentence.textContent()) ?? '').replace(/\s+/g, ' ').trim());
-      await expect(page.locator('[data-echo]')).toContainText(told.at(-1)?.slice(0, 30) ?? '');
+      sentences.push(((await sentence.textContent()) ?? '').replace(/\s+/g, ' ').trim());
+      await expect(page.locator('[data-echo]')).toContainText(sentences.at(-1)?.slice(0, 30) ?? '');
     }
-    const all = await heard();
-    // A question begins a line of its own, which is heard as a space.
+    const all = await announced();
+    // A question starts on its own line, which is announced as a space.
     const tight = (text: string) => text.replaceAll(' ', '');
-    for (const one of told)
-      expect(all.filter((text) => tight(text).includes(tight(one)))).toHaveLength(1);
+    for (const item of sentences)
+      expect(all.filter((text) => tight(text).includes(tight(item)))).toHaveLength(1);
     expect(all).not.toContain('(torn)');
     expect(answers).toBeGreaterThan(0);
     expect(all.filter((text) => /^(Right|Wrong)\./.test(text))).toHaveLength(answers);
@@ -112,27 +112,27 @@ for (const id of isFull ? lessonsByFigure() : ['first-election'])
     await expect(spoken).toContainText('Try it yourself');
   });
 
-test('2.2.2, 4.1.3: a scene can be paused, and its sentence and its question are heard once each', async ({
+test('2.2.2, 4.1.3: a scene can be paused, and its sentence and question are each announced once', async ({
   page,
 }) => {
   await open(page, '#/s/minority-leader?step=2&lang=en');
-  const heard = await listen(page);
+  const announced = await recordAnnouncements(page);
   await page.getByRole('button', { name: /^Step 3/ }).click();
   await expect(page.locator('.say p')).toHaveAttribute('data-step', '3');
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   const question = (await page.locator('.say .asks').textContent()) ?? '';
   await expect(page.locator('[data-echo]')).toContainText('Cut off from');
-  expect((await heard()).join()).not.toContain(question);
+  expect((await announced()).join()).not.toContain(question);
   await press(page, 'ArrowRight');
   await expect(page.locator('[data-spoken]')).toContainText('You can answer');
-  const all = await heard();
+  const all = await announced();
   expect(all.filter((text) => text.includes(question))).toEqual([question]);
   expect(new Set(all).size).toBe(all.length);
 });
 
 for (const hash of EXPLORED)
-  test(`1.1.1, 1.3.1, 1.4.1, 2.2.2, 4.1.3: ${hash} stands still, names its marks, and has a table`, async ({
+  test(`1.1.1, 1.3.1, 1.4.1, 2.2.2, 4.1.3: ${hash} opens paused, names its marks, and has a table`, async ({
     page,
   }) => {
     await open(page, `${hash}&lang=en`);
@@ -146,95 +146,99 @@ for (const hash of EXPLORED)
     expect(tree).not.toMatch(/- button(:|$)/m);
     const stops = await page
       .locator('#stage svg')
-      .evaluateAll((all) => all.map((one) => one.querySelectorAll('[tabindex="0"]').length));
+      .evaluateAll((all) => all.map((item) => item.querySelectorAll('[tabindex="0"]').length));
     expect(Math.max(...stops)).toBe(1);
     await press(page, 't');
     await expect(page.locator('#stage').getByRole('table').first()).toBeVisible();
   });
 
 for (const hash of PAGES) {
-  test(`2.1.2, 2.4.3, 2.4.7, 2.4.11: Tab goes once round ${hash}, and the focus is always seen`, async ({
+  test(`2.1.2, 2.4.3, 2.4.7, 2.4.11: Tab cycles through ${hash} once, and the focus is always visible`, async ({
     page,
   }) => {
-    await openStill(page, hash);
+    await openWithReducedMotion(page, hash);
     await page.locator('.skip').first().focus();
     const faults: string[] = [];
     for (let presses = 0; ; presses += 1) {
       expect(presses, 'the focus is trapped').toBeLessThan(150);
       await page.keyboard.press('Tab');
-      const fault = await page.evaluate(faultOfFocus);
+      const fault = await page.evaluate(findFocusProblem);
       if (fault === null) break;
       if (fault !== '') faults.push(fault);
     }
     expect(faults).toEqual([]);
   });
 
-  test(`1.4.4, 1.4.10, 1.4.12, 3.1.1, 3.1.2, 3.2.6: ${hash} spaced, at 320 px and in two languages`, async ({
+  test(`1.4.4, 1.4.10, 1.4.12, 3.1.1, 3.1.2, 3.2.6: ${hash} supports text spacing and 320 px, and marks its languages`, async ({
     page,
   }) => {
-    await openStill(page, `${hash}${hash.includes('?') ? '&' : '?'}lang=en`);
+    await openWithReducedMotion(page, `${hash}${hash.includes('?') ? '&' : '?'}lang=en`);
     await expect(page.locator('html')).toHaveAttribute('lang', 'en');
-    expect(await page.evaluate(unmarkedKorean)).toEqual([]);
-    const [before, after] = await page.evaluate(cutBySpacing);
+    expect(await page.evaluate(findUnmarkedKorean)).toEqual([]);
+    const [before, after] = await page.evaluate(findClippedText);
     expect(after.filter((words) => !before.includes(words))).toEqual([]);
     // 200 % and 400 % of a window of 1280×1024.
     for (const width of [640, 320]) {
       await page.setViewportSize({ width, height: 0.8 * width });
-      await ready(page);
+      await waitUntilReady(page);
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
       if (hash !== LESSON) continue;
-      // The slide does not take back what the zoom has enlarged.
+      // The slide's own scaling does not undo the browser zoom.
       expect(await page.locator('.say').evaluate((say) => say.currentCSSZoom)).toBe(1);
       await page.getByRole('button', { name: 'Show me' }).click({ trial: true });
     }
     await page.keyboard.press('?');
     const help = page.getByRole('dialog', { name: 'Keyboard' });
-    expect(await help.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+    expect(await help.evaluate((item) => item.scrollWidth - item.clientWidth)).toBe(0);
   });
 }
 
-/** '' = it is seen; null = it has left the page. */
-function faultOfFocus(): string | null {
-  const one = document.activeElement;
-  if (one === null || one === document.body) return null;
-  const name = one.outerHTML.slice(0, 90);
-  const { x, y, width, height } = one.getBoundingClientRect();
+/**
+ * Describes why the focus is not visible. Returns '' if it is visible and null if it has left the
+ * page.
+ */
+function findFocusProblem(): string | null {
+  const item = document.activeElement;
+  if (item === null || item === document.body) return null;
+  const name = item.outerHTML.slice(0, 90);
+  const { x, y, width, height } = item.getBoundingClientRect();
   if (x > innerWidth || y > innerHeight || x + width < 0 || y + height < 0)
     return `out of sight: ${name}`;
   // Marks draw a ring of their own, and a field has its caret.
-  if (one instanceof SVGElement || one.matches('input, textarea, [contenteditable]')) return '';
-  const isRinged = [one, ...one.querySelectorAll('*')].some((part) =>
+  if (item instanceof SVGElement || item.matches('input, textarea, [contenteditable]')) return '';
+  const isRinged = [item, ...item.querySelectorAll('*')].some((part) =>
     [null, '::before', '::after'].some(
       (pseudo) => getComputedStyle(part, pseudo).outlineStyle !== 'none',
     ),
   );
   if (!isRinged) return `no ring: ${name}`;
-  const [first = new DOMRect()] = one.getClientRects();
+  const [first = new DOMRect()] = item.getClientRects();
   const top = document.elementFromPoint(
     first.x + first.width / 2,
     first.y + Math.min(first.height / 2, 8),
   );
-  return one.contains(top) || top?.contains(one) ? '' : `covered: ${name}`;
+  return item.contains(top) || top?.contains(item) ? '' : `covered: ${name}`;
 }
 
-function unmarkedKorean(): readonly string[] {
-  return [...document.querySelectorAll('body *:not(:lang(ko))')].flatMap((one) =>
-    [...one.childNodes].flatMap((node) =>
+function findUnmarkedKorean(): readonly string[] {
+  return [...document.querySelectorAll('body *:not(:lang(ko))')].flatMap((item) =>
+    [...item.childNodes].flatMap((node) =>
       node instanceof Text && /[가-힣]/.test(node.data) ? node.data : [],
     ),
   );
 }
 
-/** Words that their box cuts off, before and under the spacing that 1.4.12 names. */
-function cutBySpacing(): readonly [string[], string[]] {
+/** Lists the text that is clipped before and after the text spacing of WCAG 1.4.12 is applied. */
+function findClippedText(): readonly [string[], string[]] {
   const cut = () =>
     [...document.querySelectorAll('h1, h2, h3, p, button, a, summary, label')]
-      .filter((one) => one.closest('.unseen') === null)
-      .filter((one) => getComputedStyle(one).overflowX === 'hidden')
+      .filter((item) => item.closest('.unseen') === null)
+      .filter((item) => getComputedStyle(item).overflowX === 'hidden')
       .filter(
-        (one) => one.scrollWidth > one.clientWidth + 1 || one.scrollHeight > one.clientHeight + 1,
+        (item) =>
+          item.scrollWidth > item.clientWidth + 1 || item.scrollHeight > item.clientHeight + 1,
       )
-      .map((one) => one.textContent);
+      .map((item) => item.textContent);
   const before = cut();
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(
@@ -246,10 +250,10 @@ function cutBySpacing(): readonly [string[], string[]] {
   return [before, after];
 }
 
-test('2.1.1, 2.4.1, 2.5.7: skip links lead on, Escape closes a word, and keys do what a drag does', async ({
+test('2.1.1, 2.4.1, 2.5.7: skip links work, Escape closes a glossary card, and keys can replace dragging', async ({
   page,
 }) => {
-  await openStill(page, `${LESSON}&lang=en`);
+  await openWithReducedMotion(page, `${LESSON}&lang=en`);
   await tabTo(page, '.say .term');
   await page.keyboard.press('Enter');
   await expect(page.locator('.term-card:popover-open b')).toBeVisible();
@@ -266,56 +270,65 @@ test('2.1.1, 2.4.1, 2.5.7: skip links lead on, Escape closes a word, and keys do
   await expect(page.locator('[data-announcer]')).toContainText(/\d\ss: \S/);
 });
 
-/** Words in a sentence are WCAG's own exception; the timeline takes the nearest mark, and has its own test. */
+/**
+ * WCAG exempts inline targets in a sentence. The timeline picks the nearest mark and has its own
+ * test.
+ */
 const EXEMPT = '.term, [data-panel="timeline"] *';
 
-/** Controls in these places that are lower or narrower than so many pixels. */
-function smallerThan(page: Page, least: number, places: string): Promise<readonly string[]> {
+/** Lists the controls inside `places` that are shorter or narrower than `minPixels`. */
+function findSmallControls(
+  page: Page,
+  minPixels: number,
+  places: string,
+): Promise<readonly string[]> {
   const controls = `:is(${places}) :is(button, a, summary, select, input):not(${EXEMPT}):visible`;
   return page.locator(controls).evaluateAll(
     (all, pixels) =>
       all.length === 0
         ? ['nothing was measured']
-        : all.flatMap((one) => {
-            const { width, height } = one.getBoundingClientRect();
+        : all.flatMap((item) => {
+            const { width, height } = item.getBoundingClientRect();
             return Math.min(width, height) < pixels - 0.5
-              ? `${one.textContent} ${width}×${height}`
+              ? `${item.textContent} ${width}×${height}`
               : [];
           }),
-    least,
+    minPixels,
   );
 }
 
-for (const [least, options] of [
+for (const [minPixels, options] of [
   [32, {}],
   [44, { hasTouch: true, viewport: { width: 390, height: 844 } }],
 ] as const)
   test.describe(() => {
     test.use(options);
-    test(`2.5.8: the controls of a lesson and of Explore have ${least} px`, async ({ page }) => {
-      await openStill(page, `${LESSON}&lang=en`);
+    test(`2.5.8: the controls of a lesson and of Explore have ${minPixels} px`, async ({
+      page,
+    }) => {
+      await openWithReducedMotion(page, `${LESSON}&lang=en`);
       await expect(page.locator('[data-option]').first()).toBeVisible();
-      expect(await smallerThan(page, least, '.lesson-page')).toEqual([]);
+      expect(await findSmallControls(page, minPixels, '.lesson-page')).toEqual([]);
       await press(page, 'ArrowRight');
       await expect(page.getByRole('button', { name: 'Numbers' })).toBeVisible();
-      expect(await smallerThan(page, least, '.lesson-page')).toEqual([]);
+      expect(await findSmallControls(page, minPixels, '.lesson-page')).toEqual([]);
       for (const hash of EXPLORED) {
         await open(page, `${hash}&lang=en`);
-        expect(await smallerThan(page, least, '.stage-page')).toEqual([]);
+        expect(await findSmallControls(page, minPixels, '.stage-page')).toEqual([]);
       }
     });
   });
 
-test('1.1.1, 2.3.3: a still outlines what has changed, and T makes a table of it that names the cut', async ({
+test('1.1.1, 2.3.3: a still outlines what changed, and T shows a table that names the partition', async ({
   page,
 }) => {
-  await openStill(page, '#/s/minority-leader?step=3&lang=en');
+  await openWithReducedMotion(page, '#/s/minority-leader?step=3&lang=en');
   await expect(page.locator('[data-spoken]')).toContainText('In the picture: ');
   const changed = page.locator('.picture [data-changed]');
   await expect(changed).toHaveCount(0);
   await press(page, 'ArrowRight');
   await expect(changed.and(page.locator('rect')).first()).toHaveCSS('outline-width', '2px');
-  // What is round is outlined round.
+  // Round marks get a round outline.
   const disc = changed.and(page.locator('circle')).first();
   await expect(disc).toHaveCSS('outline-style', 'none');
   await expect(disc).toHaveCSS('filter', /drop-shadow/);
@@ -335,7 +348,7 @@ test('1.1.1, 2.3.3: a still outlines what has changed, and T makes a table of it
 test('2.3.3: without motion Explore outlines what has changed, and plays in stills', async ({
   page,
 }) => {
-  await openStill(page, '#/s/minority-leader?t=0.4s&p=raft&free=1&lang=en');
+  await openWithReducedMotion(page, '#/s/minority-leader?t=0.4s&p=raft&free=1&lang=en');
   await expect(page.locator('[data-announcer]')).toBeAttached();
   await expect(page.locator('#stage [data-changed]')).toHaveCount(0);
   await page.evaluate(() => window.orrery?.seek({ at: 3_000_000 }));
@@ -347,7 +360,8 @@ test('2.3.3: without motion Explore outlines what has changed, and plays in stil
       times.add(Number(document.documentElement.dataset.time));
     return [...times];
   });
-  // Half a second at this scenario's rate of 0.5; a frame that glides is a fifth of that at most.
+  // Half a second at this scenario's rate of 0.5. An animated frame advances a fifth of that at
+  // most.
   expect(second - first).toBeGreaterThanOrEqual(250_000);
 });
 
@@ -362,16 +376,18 @@ for (const [width, height] of isFull
     page,
   }) => {
     await page.setViewportSize({ width, height });
-    await openStill(page, `${LESSON}&lang=en`);
+    await openWithReducedMotion(page, `${LESSON}&lang=en`);
     await expect(page.locator('[data-option]').first()).toBeVisible();
-    const letters = () =>
+    const getFontSizes = () =>
       page
         .locator('.say p, .option, .steps .btn, .lesson-bar h1')
         .evaluateAll((all) =>
-          all.map((one) => Number.parseFloat(getComputedStyle(one).fontSize) * one.currentCSSZoom),
+          all.map(
+            (item) => Number.parseFloat(getComputedStyle(item).fontSize) * item.currentCSSZoom,
+          ),
         );
-    const before = await letters();
-    // As Chromium zooms: half as many pixels inside, each twice as large, and the same outside.
+    const before = await getFontSizes();
+    // Emulates Chromium's zoom: half the inner size in pixels, and the same outer size.
     const undo = await page.evaluateHandle(() => {
       const real = Object.getOwnPropertyDescriptors(window);
       Object.assign(window, { outerWidth, outerHeight });
@@ -383,15 +399,15 @@ for (const [width, height] of isFull
     });
     await page.setViewportSize({ width: width / 2, height: height / 2 });
     await expect(page.locator('.overlong')).toBeVisible();
-    expect(await letters()).toEqual(before);
+    expect(await getFontSizes()).toEqual(before);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width / 2);
     await undo.evaluate((restore) => restore());
   });
 
-for (const id of isFull ? lessonsByFigure() : ['minority-leader'])
-  test(`1.4.10: at 320 px the options of ${id} cover nothing of its picture`, async ({ page }) => {
+for (const id of isFull ? pickLessonPerFigure() : ['minority-leader'])
+  test(`1.4.10: at 320 px the options of ${id} do not cover its figure`, async ({ page }) => {
     await page.setViewportSize({ width: 320, height: 256 });
-    await openStill(page, `#/s/${id}?lang=en`);
+    await openWithReducedMotion(page, `#/s/${id}?lang=en`);
     const asks = page.locator('.track button:has(em)').first();
     await asks.click();
     await expect(page.locator('[data-spoken]')).toContainText('You can answer');
@@ -399,26 +415,26 @@ for (const id of isFull ? lessonsByFigure() : ['minority-leader'])
       const top = document.querySelector('.options')?.getBoundingClientRect().top ?? 0;
       return [...document.querySelectorAll('.picture svg :is(text, .body)')]
         .filter(
-          (one) =>
-            one.checkVisibility({ opacityProperty: true }) &&
-            one.getBoundingClientRect().bottom > top,
+          (item) =>
+            item.checkVisibility({ opacityProperty: true }) &&
+            item.getBoundingClientRect().bottom > top,
         )
-        .map((one) => one.textContent);
+        .map((item) => item.textContent);
     });
     expect(covered).toEqual([]);
   });
 
-test('1.4.10: a phone with a low window shows the sentence and every option at once', async ({
+test('1.4.10: a phone with a short window shows the sentence and every option at once', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
-  await openStill(page, '#/s/quorum-loss?lang=en');
+  await openWithReducedMotion(page, '#/s/quorum-loss?lang=en');
   await page.locator('.track button:has(em)').first().click();
   const edge = async (selector: string, side: 'top' | 'bottom') =>
     page
       .locator(selector)
       .last()
-      .evaluate((one, name) => one.getBoundingClientRect()[name], side);
+      .evaluate((item, name) => item.getBoundingClientRect()[name], side);
   await expect(page.locator('[data-option="3"]')).toBeEnabled();
   await expect
     .poll(async () => (await edge('.option', 'bottom')) - (await edge('.steps', 'top')))
@@ -426,9 +442,11 @@ test('1.4.10: a phone with a low window shows the sentence and every option at o
   expect(await edge('.say', 'top')).toBeGreaterThanOrEqual(0);
 });
 
-// Only Kubernetes has such panels, and its runs take their time.
+// Only Kubernetes runs have such panels, and they are slow to compute.
 for (const panel of isFull ? ['placement', 'heartbeats'] : [])
-  test(`1.1.1: T makes a table of ${panel}, which has none of its own`, async ({ page }) => {
+  test(`1.1.1: T shows a generated table for ${panel}, which has none of its own`, async ({
+    page,
+  }) => {
     await open(page, `#/s/apply-journey?t=20s&p=${panel}&free=1&lang=en`);
     await press(page, 't');
     const twin = page.locator(`[data-panel="${panel}"] .marks-twin`);
@@ -437,7 +455,7 @@ for (const panel of isFull ? ['placement', 'heartbeats'] : [])
     await expect(page.locator('[data-twinned]')).toHaveCount(0);
   });
 
-test('2.3.1: heartbeats that would flash are a steady bar, until the run stands', async ({
+test('2.3.1: heartbeats that would flash are drawn as a steady bar until the run pauses', async ({
   page,
 }) => {
   await open(page, '#/s/minority-leader?t=0.4s&p=raft&free=1&lang=en');
@@ -459,17 +477,19 @@ test('2.3.1: heartbeats that would flash are a steady bar, until the run stands'
   await expect(bars).toHaveCount(0);
 });
 
-/** For each kind of mark and each look without hues and numbers, the states that have it. */
-function statesByLook(): Record<string, string[]> {
-  const paper = document.createElement('canvas').getContext('2d', { willReadFrequently: true });
-  if (paper === null) throw new Error('no canvas');
-  const toneOf = (paint: string) => {
+/** Groups mark states by the mark's kind and its appearance, ignoring hue and numbers. */
+function groupStatesByAppearance(): Record<string, string[]> {
+  const canvasContext = document
+    .createElement('canvas')
+    .getContext('2d', { willReadFrequently: true });
+  if (canvasContext === null) throw new Error('no canvas');
+  const getTone = (paint: string) => {
     if (!/^(rgb|color|ok)/.test(paint)) return paint;
-    for (const colour of ['white', paint]) {
-      paper.fillStyle = colour;
-      paper.fillRect(0, 0, 1, 1);
+    for (const color of ['white', paint]) {
+      canvasContext.fillStyle = color;
+      canvasContext.fillRect(0, 0, 1, 1);
     }
-    return Math.min(...paper.getImageData(0, 0, 1, 1).data) > 170 ? 'hollow' : 'filled';
+    return Math.min(...canvasContext.getImageData(0, 0, 1, 1).data) > 170 ? 'hollow' : 'filled';
   };
   const found: Record<string, string[]> = {};
   for (const mark of document.querySelectorAll<SVGElement>('#stage svg [data-state]')) {
@@ -478,15 +498,15 @@ function statesByLook(): Record<string, string[]> {
       if (display === 'none' || part.matches('g')) return [];
       if (part.matches('text, tspan')) return part.textContent.replace(/\d+/g, '');
       const shape = part.getAttribute('d')?.replace(/[^a-z]/gi, '') ?? '';
-      return [part.tagName, shape, toneOf(fill), stroke === 'none', strokeDasharray].join();
+      return [part.tagName, shape, getTone(fill), stroke === 'none', strokeDasharray].join();
     });
-    const look = `${mark.classList[0]}: ${parts.join(' ')}`;
-    found[look] = [...new Set([...(found[look] ?? []), mark.dataset.state ?? ''])];
+    const appearance = `${mark.classList[0]}: ${parts.join(' ')}`;
+    found[appearance] = [...new Set([...(found[appearance] ?? []), mark.dataset.state ?? ''])];
   }
   return found;
 }
 
-test('1.4.1: marks in different states differ in more than colour', async ({ page }) => {
+test('1.4.1: marks in different states differ in more than color', async ({ page }) => {
   const states = new Set<string>();
   const divided = '#/s/minority-leader?t=3s&p=raft,network&free=1';
   for (const hash of isFull ? [divided, '#/s/cap-side-by-side?t=6s&free=1'] : [divided]) {
@@ -494,18 +514,18 @@ test('1.4.1: marks in different states differ in more than colour', async ({ pag
     await expect(
       page.locator(`#stage svg [data-state${hash === divided ? '="cut"' : ''}]`).first(),
     ).toBeAttached();
-    const looks = Object.entries(await page.evaluate(statesByLook));
-    expect(looks.filter(([, its]) => its.length > 1)).toEqual([]);
-    for (const state of looks.flatMap(([, its]) => its)) states.add(state);
+    const appearances = Object.entries(await page.evaluate(groupStatesByAppearance));
+    expect(appearances.filter(([, sharedStates]) => sharedStates.length > 1)).toEqual([]);
+    for (const state of appearances.flatMap(([, sharedStates]) => sharedStates)) states.add(state);
   }
   expect([...states]).toEqual(expect.arrayContaining(['leader', 'follower', 'open', 'cut']));
 });
 
-test.describe('in the hall', () => {
-  test('P presents, Q shows the code of the moment, and Escape leaves all as it was', async ({
+test.describe('in presentation mode', () => {
+  test('P starts presenting, Q shows the QR code of the moment, and Escape restores everything', async ({
     page,
   }) => {
-    await openStill(page, `${LESSON}&lang=en`);
+    await openWithReducedMotion(page, `${LESSON}&lang=en`);
     const root = page.locator('html');
     const isFullScreen = () => page.evaluate(() => document.fullscreenElement !== null);
     await page.keyboard.press('p');
@@ -534,14 +554,14 @@ test.describe('in the hall', () => {
     expect(
       await page.evaluate(() => localStorage.getItem('orrery.preferences') ?? ''),
     ).not.toContain('projector');
-    // The first may have a selection to let go of.
+    // The first Escape may only clear a selection.
     await page.keyboard.press('Escape');
     await page.keyboard.press('Escape');
     await expect(root).toHaveAttribute('data-theme', 'light');
     await expect.poll(isFullScreen).toBe(false);
   });
 
-  test('a large wall shows what a small one does, and the pointer hits the same instant', async ({
+  test('a large projector shows the same as a small one, and the pointer hits the same instant', async ({
     page,
   }) => {
     const seen: number[][] = [];
@@ -556,7 +576,7 @@ test.describe('in the hall', () => {
       await page.mouse.down();
       await page.mouse.move(plot.x + plot.width * 0.2, plot.y + plot.height * 0.8, { steps: 2 });
       await page.mouse.up();
-      await ready(page);
+      await waitUntilReady(page);
       seen.push([words.height / zoom, (await snapshot(page)).at]);
     }
     const [small = [], large = []] = seen;
@@ -564,11 +584,11 @@ test.describe('in the hall', () => {
   });
 
   for (const hash of EXPLORED)
-    test(`at 1024×768 ${hash} keeps its stage through questions and branches, and shows two of them`, async ({
+    test(`at 1024×768 ${hash} keeps its panel height through questions and branches, and compares two branches`, async ({
       page,
     }) => {
       await page.setViewportSize({ width: 1024, height: 768 });
-      await openStill(page, `${hash.replace(/t=\w+/, 't=1s')}&theme=projector&lang=en`);
+      await openWithReducedMotion(page, `${hash.replace(/t=\w+/, 't=1s')}&theme=projector&lang=en`);
       const height = () => page.locator('#stage').evaluate((stage) => stage.clientHeight);
       const before = await height();
       for (let presses = 0; (await page.locator('.caption.asking').count()) === 0; presses += 1) {
@@ -578,7 +598,7 @@ test.describe('in the hall', () => {
       expect(await height()).toBe(before);
       await press(page, '1');
       expect(await height()).toBe(before);
-      if (hash === LABORATORY) {
+      if (hash === LAB) {
         await page.locator('.acting summary').filter({ hasText: 'Cut' }).click();
         await page.getByRole('button', { name: 'n1 | n2 n3 n4 n5' }).click();
       } else {

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, FULL_RUN, open, ready, test } from './support/test';
+import { expect, expectAccessible, FULL_RUN, open, test, waitUntilReady } from './support/test';
 
-async function taken(page: Page, name: string | RegExp): Promise<Buffer> {
+async function downloadFile(page: Page, name: string | RegExp): Promise<Buffer> {
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name }).first().click(),
@@ -11,28 +11,28 @@ async function taken(page: Page, name: string | RegExp): Promise<Buffer> {
   return readFileSync(await download.path());
 }
 
-test('a picture, a table and the trace are taken along', async ({ page }) => {
+test('a picture, a table and the trace can be exported', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=4s&free=1');
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByLabel('Picture, data').check();
-  const svg = (await taken(page, /: SVG$/)).toString();
-  expect((await taken(page, /: SVG$/)).toString()).toBe(svg);
+  const svg = (await downloadFile(page, /: SVG$/)).toString();
+  expect((await downloadFile(page, /: SVG$/)).toString()).toBe(svg);
   expect(svg).toMatch(/>e1</);
   expect(svg).not.toMatch(/var\(--|class=|url\((?!#|data:)/);
-  // The browser has read the SVG for it, twice as wide.
-  const png = await taken(page, /: PNG$/);
+  // The browser rasterized the SVG at twice its width.
+  const png = await downloadFile(page, /: PNG$/);
   expect(png.readUInt32BE(16)).toBe(2 * Number(/ width="(\d+)"/.exec(svg)?.[1]));
-  expect((await taken(page, /: CSV$/)).toString()).toMatch(
+  expect((await downloadFile(page, /: CSV$/)).toString()).toMatch(
     /^\uFEFFentity,state,description\r\n.*etcd\/e1,/s,
   );
-  const trace = await taken(page, /: JSONL$/);
+  const trace = await downloadFile(page, /: JSONL$/);
   expect(createHash('sha256').update(trace).digest('hex')).toBe(
     await page.evaluate(() => window.orrery?.traceHash()),
   );
 });
 
 test(
-  'a cluster is taken along as a slide and as tables with one value a column',
+  'a cluster is exported as a slide and as tables with one value per column',
   FULL_RUN,
   async ({ page }) => {
     await page.setViewportSize({ width: 1024, height: 768 });
@@ -42,37 +42,37 @@ test(
       await page.getByLabel('Picture, data').check();
     };
     await share('#/s/stateful?mode=explore&t=60s&p=cluster');
-    const svg = (await taken(page, /: SVG$/)).toString();
+    const svg = (await downloadFile(page, /: SVG$/)).toString();
     expect(svg).toMatch(/ width="1280" height="720"/);
     for (const word of ['db-0', 'StatefulSet', 'Order and identity · 60.000\u00a0s'])
       expect(svg).toContain(`>${word}<`);
-    expect((await taken(page, /^Pods.*CSV$/)).toString()).toMatch(
+    expect((await downloadFile(page, /^Pods.*CSV$/)).toString()).toMatch(
       /^\uFEFFnamespace,pod,node,phase,.*memory requested.*\r\ndefault,db-0,node-c,Running,true,0,0,/,
     );
-    expect((await taken(page, /^Nodes.*CSV$/)).toString()).toMatch(
+    expect((await downloadFile(page, /^Nodes.*CSV$/)).toString()).toMatch(
       /\r\nnode-a,[\w-]*,true,1,0,0,4,/,
     );
-    expect((await taken(page, /^What happened.*CSV$/)).toString()).toMatch(
+    expect((await downloadFile(page, /^What happened.*CSV$/)).toString()).toMatch(
       /,default-scheduler,pod\/db-0,Normal,Scheduled,1,Successfully assigned/,
     );
-    expect((await taken(page, /timeline: CSV$/)).toString()).toMatch(
+    expect((await downloadFile(page, /timeline: CSV$/)).toString()).toMatch(
       /^\uFEFFseconds,lane,object,what\r\n.*db-0/s,
     );
     await page.keyboard.press('Escape');
     await share('#/s/score?mode=explore&t=30s&p=scheduler');
-    expect((await taken(page, /: SVG$/)).toString()).not.toMatch(/>Packing<|>go to/);
-    const [head = [], best = []] = (await taken(page, /model.*CSV$/))
+    expect((await downloadFile(page, /: SVG$/)).toString()).not.toMatch(/>Packing<|>go to/);
+    const [head = [], best = []] = (await downloadFile(page, /model.*CSV$/))
       .toString()
       .split('\r\n')
       .map((line) => line.split(','));
-    const under = (name: string) => best[head.indexOf(name)];
+    const getCell = (name: string) => best[head.indexOf(name)];
     expect(
-      ['NodeResourcesFit score', 'NodeResourcesFit × 3', 'total', 'chosen'].map(under),
+      ['NodeResourcesFit score', 'NodeResourcesFit × 3', 'total', 'chosen'].map(getCell),
     ).toEqual(['62', '186', '586', 'true']);
   },
 );
 
-test('a run is forked, changed in form and text, run, and found again', async ({
+test('a run can be forked, edited in form and text, and run, and the draft is kept', async ({
   reloading: page,
 }) => {
   await open(page, '#/s/minority-leader?t=1s&free=1&seed=9');
@@ -99,11 +99,13 @@ test('a run is forked, changed in form and text, run, and found again', async ({
   await expect(page.locator('.bd-problems li')).toHaveText(/^Line 7.*1 to 9/);
   await expect(page.locator('.bd-sketch')).toContainText('5 members');
   await members.fill('1');
-  expect((await taken(page, 'Download')).toString()).toBe(mine('{ members: 1, preVote: false }'));
+  expect((await downloadFile(page, 'Download')).toString()).toBe(
+    mine('{ members: 1, preVote: false }'),
+  );
 
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(page.getByRole('heading', { name: 'Mine' })).toBeVisible();
-  await ready(page);
+  await waitUntilReady(page);
   await expect(page.getByRole('link', { name: 'Build a cluster' })).toBeVisible();
   await page.goBack();
   await expect(members).toHaveValue('1');
@@ -111,7 +113,7 @@ test('a run is forked, changed in form and text, run, and found again', async ({
   await expect(members).toHaveValue('1');
 });
 
-test('manifests go into a draft, and so does what was done in its run', async ({ page }) => {
+test('manifests and the actions of a run can be added to a draft', async ({ page }) => {
   await page.goto('#/build?lang=en');
   await page.getByLabel('Length').fill('5s');
   await page.getByLabel('Draft', { exact: true }).fill('shop');
@@ -143,11 +145,11 @@ test('manifests go into a draft, and so does what was done in its run', async ({
 });
 
 test(
-  'a lesson is written beside itself: it follows cursor and text, and is given as a lesson',
+  'the lesson preview follows the cursor and the text, and the draft runs as a lesson',
   FULL_RUN,
   async ({ page }) => {
     await page.goto('#/write-a-lesson?lang=en');
-    const [said, told] = [page.locator('.bd-lesson .say'), page.locator('.bd-problems')];
+    const [narration, problems] = [page.locator('.bd-lesson .say'), page.locator('.bd-problems')];
     const line = (text: string) => page.locator('.cm-line', { hasText: text });
     async function rewrite(text: string, next: string): Promise<void> {
       await line(text).click();
@@ -155,25 +157,25 @@ test(
       await page.keyboard.press('Shift+Home');
       await page.keyboard.insertText(next);
     }
-    await expect(said).toHaveText('Three members have elected a leader.');
-    await expect(told).toContainText('The run’s answer: They elect a new leader');
+    await expect(narration).toHaveText('Three members have elected a leader.');
+    await expect(problems).toContainText('The run’s answer: They elect a new leader');
 
-    // Keys are the lesson's only inside it, and never the page's.
+    // The preview handles keys only while it has the focus, and the page never does.
     await page.getByRole('button', { name: 'Undo' }).focus();
     await page.keyboard.press('PageDown');
     await page.keyboard.press('PageDown');
     await page.locator('.bd-lesson .say').click({ position: { x: 2, y: 2 } });
     await page.keyboard.press('PageDown');
-    await expect(said).toContainText('The leader stops.');
+    await expect(narration).toContainText('The leader stops.');
 
     await rewrite('say: They miss it', 'say: Two are enough.');
-    await expect(said).toHaveText('Two are enough.');
+    await expect(narration).toHaveText('Two are enough.');
     await rewrite('say: Two are enough', 'say: Two: enough');
-    await expect(told).toContainText('1 problem');
-    await expect(said).toHaveText('Two are enough.');
+    await expect(problems).toContainText('1 problem');
+    await expect(narration).toHaveText('Two are enough.');
     await rewrite('say: Two: enough', 'say: Two go on.');
     await rewrite('equals: 1', 'if: { path: etcd.leaderCount, equals: 2 }');
-    await expect(told).toContainText(
+    await expect(problems).toContainText(
       'Line 19no option is right in this run: etcd.leaderCount is 1',
     );
     await expect(page.locator('.cm-lint-marker-warning')).toHaveCount(1);
@@ -188,6 +190,6 @@ test(
 
     await page.getByRole('button', { name: 'Guide' }).click();
     await page.getByRole('button', { name: 'Open as a draft' }).nth(1).click();
-    await expect(said).toHaveText('Five members, one leader.');
+    await expect(narration).toHaveText('Five members, one leader.');
   },
 );

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { check } from '../../src/cli/check';
+import { runCheckCommand } from '../../src/cli/check';
 import { expect, open, test } from './support/test';
 
-/** A run that is quick to compute, with a store that answers from old copies. */
-const ELSE = 'pacelc-else';
+/** A run that is quick to compute, with a store that serves stale reads. */
+const SCENARIO_ELSE = 'pacelc-else';
 
 const read = (id: number, client: string, value: number, call: number) => ({
   ...{ id, client, key: 'x', f: 'read', value, call },
@@ -15,7 +15,7 @@ const write = (id: number, client: string, value: number, call: number) => ({
   f: 'write',
 });
 
-async function choose(page: Page, text: string, name = 'history.json'): Promise<void> {
+async function uploadHistory(page: Page, text: string, name = 'history.json'): Promise<void> {
   const section = page.getByRole('button', { name: 'Check a history' });
   if ((await section.getAttribute('aria-expanded')) === 'false') await section.click();
   const buffer = Buffer.from(text);
@@ -24,56 +24,62 @@ async function choose(page: Page, text: string, name = 'history.json'): Promise<
     .setInputFiles({ name, mimeType: 'application/json', buffer });
 }
 
-test('a history leaves the page as a file, and the page and the command line judge it alike', async ({
+test('a history can be saved as a file, and the page and the CLI give it the same verdict', async ({
   page,
 }) => {
-  await open(page, `#/s/${ELSE}?t=8s&free=1`);
+  await open(page, `#/s/${SCENARIO_ELSE}?t=8s&free=1`);
   const saved = page.waitForEvent('download');
   await page
     .locator('[data-lane="local"]')
     .getByRole('button', { name: 'Save this history' })
     .click();
   const download = await saved;
-  expect(download.suggestedFilename()).toBe(`${ELSE}-local-8s.json`);
+  expect(download.suggestedFilename()).toBe(`${SCENARIO_ELSE}-local-8s.json`);
   const file = await download.path();
   const text = readFileSync(file, 'utf8');
-  let said = '';
-  const hear = (words: string) => {
-    said += words;
+  let output = '';
+  const appendOutput = (words: string) => {
+    output += words;
   };
-  expect(check([file, '--json'], { out: hear, err: hear, input: () => '' })).toBe(1);
-  const [judged] = JSON.parse(said).histories;
+  expect(
+    runCheckCommand([file, '--json'], { out: appendOutput, err: appendOutput, input: () => '' }),
+  ).toBe(1);
+  const [result] = JSON.parse(output).histories;
 
-  await choose(page, text);
+  await uploadHistory(page, text);
   const history = page.locator('.check-history');
   await expect(history).toHaveAttribute('data-verdict', 'no');
-  await expect(history).toContainText(`${judged.anomalies.stale.length} stale`);
+  await expect(history).toContainText(`${result.anomalies.stale.length} stale`);
   await expect(history).toContainText(`${JSON.parse(text).histories[0].ops.length} operations`);
   await expect(page.locator('.check-state')).toHaveText('history.json');
 });
 
-test('a file is told its problems with place and remedy, whatever it holds', async ({ page }) => {
-  await open(page, `#/s/${ELSE}?t=1s&free=1`);
-  await choose(page, '{\n  "initial": null,\n  "ops": [}\n');
+test('problems in any file are reported with a position and a remedy', async ({ page }) => {
+  await open(page, `#/s/${SCENARIO_ELSE}?t=1s&free=1`);
+  await uploadHistory(page, '{\n  "initial": null,\n  "ops": [}\n');
   await expect(page.locator('.check-problems')).toContainText('line 3, column 11');
   await expect(page.locator('.check-problems')).toContainText('save the history as JSON');
-  await choose(page, JSON.stringify({ initial: null, ops: [{ ...write(0, 'a', 1, 0), ret: -3 }] }));
+  await uploadHistory(
+    page,
+    JSON.stringify({ initial: null, ops: [{ ...write(0, 'a', 1, 0), ret: -3 }] }),
+  );
   await expect(page.locator('.check-problems')).toContainText('ops[0].ret');
   await expect(page.locator('.check-problems')).toContainText('comes at or after its call');
-  await choose(page, JSON.stringify({ histories: [] }));
+  await uploadHistory(page, JSON.stringify({ histories: [] }));
   await expect(page.locator('.check-state')).toHaveText('The file holds no history.');
-  await choose(
+  await uploadHistory(
     page,
     JSON.stringify({ initial: null, ops: [write(0, 'a', 1, 0), read(1, 'b', 1, 5)] }),
   );
   await expect(page.locator('.check-history')).toHaveAttribute('data-verdict', 'yes');
 });
 
-test('a search that takes too long is stopped by its budget, or by hand, while the page goes on', async ({
+test('a long check is stopped by its budget or by the user, and the page stays responsive', async ({
   page,
 }) => {
-  await open(page, `#/s/${ELSE}?t=1s&free=1`);
-  // Everything at once, each value written twice, and a read of what cannot be there: no short way to an answer.
+  await open(page, `#/s/${SCENARIO_ELSE}?t=1s&free=1`);
+  // Hard to decide: all operations overlap, each value is written twice, and one read is
+  // impossible.
   const ops = Array.from({ length: 60 }, (_, i) => ({
     ...{
       id: i,
@@ -92,7 +98,7 @@ test('a search that takes too long is stopped by its budget, or by hand, while t
   const budget = page.getByLabel('Budget for each key');
   await page.getByRole('button', { name: 'Check a history' }).click();
   await budget.selectOption('50000');
-  await choose(page, text);
+  await uploadHistory(page, text);
   await expect(page.locator('.check-history')).toHaveAttribute('data-verdict', 'unknown');
   await budget.selectOption('5000000');
   await page.getByRole('button', { name: 'Check again' }).click();

@@ -3,32 +3,32 @@ import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import { addBroker, BROKER_PATH } from '../../src/cli/start';
 import {
+  enableSaveData,
   expect,
   expectAccessible,
   FULL_RUN,
-  fingerprint,
+  getFingerprint,
   open,
-  saveData,
   snapshot,
   test,
 } from './support/test';
 
-const place = (page: Pick<Page, 'locator'>) => page.locator('.control .place');
+const stepCounter = (page: Pick<Page, 'locator'>) => page.locator('.control .place');
 const sentence = (page: Pick<Page, 'locator'>) => page.locator('.say p');
 
 test(
-  'a speaker view and a phone follow the wall, whoever drives and whenever they come',
+  'a speaker view and a phone follow the projector, from either controller and after joining late',
   FULL_RUN,
   async ({ cold: wall, context }) => {
     const server = createServer();
     const endBroker = await addBroker(server);
     await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
     const host = `127.0.0.1:${(server.address() as AddressInfo).port}`;
-    await saveData(context);
+    await enableSaveData(context);
     await wall.emulateMedia({ reducedMotion: 'reduce' });
     await open(wall, '#/s/minority-leader?lang=en');
 
-    await test.step('a blocked window leaves a link, and who comes late catches up', async () => {
+    await test.step('a blocked popup leaves a link, and a late window catches up', async () => {
       await wall.evaluate(() => Object.assign(window, { open: () => null }));
       await wall.keyboard.press('s');
       await expect(wall.getByRole('link', { name: 'Open speaker view' })).toBeVisible();
@@ -39,13 +39,13 @@ test(
     const speaker = await context.newPage();
     await speaker.emulateMedia({ reducedMotion: 'reduce' });
     await speaker.goto(link ?? '');
-    await expect(place(speaker)).toHaveText(/^2 of/);
+    await expect(stepCounter(speaker)).toHaveText(/^2 of/);
 
-    await test.step('both ends drive', async () => {
+    await test.step('both windows can control the lesson', async () => {
       await speaker.keyboard.press('PageDown');
-      await expect(place(wall)).toHaveText(/^3 of/);
+      await expect(stepCounter(wall)).toHaveText(/^3 of/);
       await wall.keyboard.press('PageUp');
-      await expect(place(speaker)).toHaveText(/^2 of/);
+      await expect(stepCounter(speaker)).toHaveText(/^2 of/);
       await speaker.keyboard.press('PageDown');
       await expect(sentence(speaker.frameLocator('iframe'))).toContainText('What will the writer');
       await expect(speaker.locator('.speaker-next')).toContainText('“Show me” brings');
@@ -53,7 +53,7 @@ test(
       await expect(wall.locator('.option.was')).toHaveCount(0);
     });
 
-    await test.step('a window that cannot be read is told of, until it can', async () => {
+    await test.step('an unreadable message shows a notice until a valid one arrives', async () => {
       const notice = (page: Page) => page.getByRole('status').filter({ hasText: 'reload both' });
       await wall.evaluate(
         (room) => {
@@ -64,12 +64,12 @@ test(
       );
       for (const page of [wall, speaker]) {
         await expect(notice(page)).toHaveCount(1);
-        await expect(place(page)).toHaveText(/^3 of/);
+        await expect(stepCounter(page)).toHaveText(/^3 of/);
       }
       await wall.keyboard.press('PageUp');
-      await expect(place(speaker)).toHaveText(/^2 of/);
+      await expect(stepCounter(speaker)).toHaveText(/^2 of/);
       await speaker.keyboard.press('PageDown');
-      await expect(place(wall)).toHaveText(/^3 of/);
+      await expect(stepCounter(wall)).toHaveText(/^3 of/);
       for (const page of [wall, speaker]) await expect(notice(page)).toHaveCount(0);
     });
 
@@ -84,12 +84,12 @@ test(
     const phone = await context.newPage();
     await phone.setViewportSize({ width: 390, height: 844 });
     await phone.emulateMedia({ reducedMotion: 'reduce' });
-    // As a course page hands it on.
+    // The link as a course page would mangle it.
     await phone.goto(`${join?.replace('&', '&amp;')}.`);
 
-    await test.step('a phone dials only when its owner agrees, and answers without going on', async () => {
+    await test.step('a phone connects only after consent, and answers without advancing', async () => {
       await expect(phone.getByRole('dialog')).toContainText(host);
-      expect(phone.workers().filter((one) => /broker/.test(one.url()))).toEqual([]);
+      expect(phone.workers().filter((worker) => /broker/.test(worker.url()))).toEqual([]);
       await phone.getByRole('button', { name: 'Follow', exact: true }).click();
       await phone.locator('[data-option="1"]').click();
       await expect(wall.locator('.class-count')).toHaveText('1 of 1 have answered');
@@ -105,12 +105,12 @@ test(
       await speaker.keyboard.press('PageDown');
       await expect(phone.locator('.option.was')).toContainText('your guess');
       await expect
-        .poll(async () => (await fingerprint(phone)) === (await fingerprint(wall)))
+        .poll(async () => (await getFingerprint(phone)) === (await getFingerprint(wall)))
         .toBe(true);
     });
     await speaker.close();
 
-    await test.step('a branch of the presenter is the same on a phone that was away', async () => {
+    await test.step("the presenter's branch is identical on a phone that left and came back", async () => {
       await phone.keyboard.press('PageUp');
       await expect(phone.getByText('You are on your own.')).toBeVisible();
       await wall.keyboard.press('e');
@@ -122,7 +122,7 @@ test(
       await expect(sentence(phone)).toHaveAttribute('data-step', '3');
       await phone.getByRole('button', { name: 'Back to the class' }).click();
       await expect(phone.locator('html')).toHaveAttribute('data-time', '5000000');
-      expect(await fingerprint(phone)).toBe(await fingerprint(wall));
+      expect(await getFingerprint(phone)).toBe(await getFingerprint(wall));
       await wall.keyboard.press('d');
       await expect.poll(() => snapshot(phone)).toMatchObject({ branch: 'B', beside: 'A' });
       await wall.keyboard.press('Shift+S');

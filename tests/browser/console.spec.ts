@@ -3,12 +3,12 @@ import {
   expect,
   expectAccessible,
   FULL_RUN,
-  fingerprint,
-  inNode,
+  getFingerprint,
+  loadNodeModel,
   open,
-  ready,
   snapshot,
   test,
+  waitUntilReady,
 } from './support/test';
 
 const field = (page: Page) => page.locator('.dock textarea');
@@ -20,14 +20,14 @@ async function type(page: Page, text: string): Promise<void> {
   await expect(page.locator('[data-console]')).toHaveAttribute('data-console', 'ready');
 }
 
-/** What the API server sends to a plain request, with no console between. */
-async function statusFor(path: string): Promise<{ reason: string; message: string }> {
-  const { parseScenario, historyOf } = await inNode();
+/** Gets the API server's response to a plain request, bypassing the console. */
+async function requestStatus(path: string): Promise<{ reason: string; message: string }> {
+  const { parseScenario, createHistory } = await loadNodeModel();
   const read = parseScenario(`{
     apiVersion: orrery/v1, kind: Scenario, metadata: { name: a, title: { en: a, ko: a } }, until: 4s,
     cluster: { nodes: 1, etcd: { members: 1 } }, timeline: [{ at: 3s, do: request, method: GET, path: ${path} }] }`);
   if (!('scenario' in read)) throw new Error(JSON.stringify(read));
-  const history = await historyOf({ scenario: read.scenario, seed: 1, actions: [] });
+  const history = await createHistory({ scenario: read.scenario, seed: 1, actions: [] });
   history.complete();
   const answer = [...history.all()].findLast(
     ({ to, kind }) => to === 'kubectl/kubectl' && kind === 'message',
@@ -37,7 +37,7 @@ async function statusFor(path: string): Promise<{ reason: string; message: strin
 }
 
 test(
-  'lines stay on one branch, outlast the document, and replay from the link',
+  'commands stay on one branch, extend the run, and replay from the link',
   FULL_RUN,
   async ({ reloading: page }) => {
     await open(page, '#/s/playground?lang=en&t=55s');
@@ -51,23 +51,25 @@ test(
     await expect(page.locator('[data-changed="true"]')).toHaveCount(1);
     expect(await snapshot(page)).toMatchObject({ branches: [{}, { name: 'B', actions: 4 }] });
 
-    const { reason, message } = await statusFor('/api/v1/namespaces/default/pods/nope');
+    const { reason, message } = await requestStatus('/api/v1/namespaces/default/pods/nope');
     await expect(outputs(page).nth(2)).toHaveText(`Error from server (${reason}): ${message}`);
 
     await expect(page).toHaveURL(/t=65\.\d+s/);
-    const before = [await fingerprint(page), await outputs(page).allTextContents()] as const;
+    const before = [await getFingerprint(page), await outputs(page).allTextContents()] as const;
     await expect(page).toHaveURL(new RegExp(`h=${before[0]}`));
     await page.reload();
-    await ready(page);
+    await waitUntilReady(page);
     await expect(outputs(page)).toHaveText(before[1]);
-    expect(await fingerprint(page)).toBe(before[0]);
+    expect(await getFingerprint(page)).toBe(before[0]);
 
     await page.locator('[data-changed]').nth(1).click();
     await expect(outputs(page)).toHaveCount(2);
   },
 );
 
-test('a line waits for the one before, which so cannot tell of its success', async ({ page }) => {
+test('a command waits for the previous one, and is refused if that never ends', async ({
+  page,
+}) => {
   await open(page, '#/s/playground?lang=en');
   await expect(field(page)).toBeFocused();
   await type(page, 'kubectl create deployment web --image=nginx:broken');
@@ -78,9 +80,7 @@ test('a line waits for the one before, which so cannot tell of its success', asy
   await expect(page.locator('[data-refused]')).toContainText('deploy/web has not ended');
 });
 
-test("etcdctl shows the scenario's commands, what a watch hears, and a refusal", async ({
-  page,
-}) => {
+test("etcdctl shows the scenario's commands, watch events, and a refusal", async ({ page }) => {
   await open(page, '#/s/disaster?lang=en&t=25s');
   await page.keyboard.press('`');
   await expect(outputs(page).last()).toHaveText('blue');

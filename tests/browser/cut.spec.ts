@@ -4,7 +4,7 @@ import type { ViewObject } from '../../src/components/viewObject';
 import { encodePayload } from '../../src/link/link';
 import { expect, open, test } from './support/test';
 
-/** Five members and nothing planned: everything that happens is done by hand. */
+/** Five members and an empty timeline: the test performs every action. */
 const DOCUMENT = {
   apiVersion: 'orrery/v1',
   kind: 'Scenario',
@@ -15,17 +15,17 @@ const DOCUMENT = {
 };
 const NAMES = ['e1', 'e2', 'e3', 'e4', 'e5'];
 
-interface Shot {
+interface AppSnapshot {
   readonly at: number;
   readonly objects: Readonly<Record<string, ViewObject>>;
 }
 
-async function look(page: Page): Promise<Shot> {
+async function getSnapshot(page: Page): Promise<AppSnapshot> {
   await page.evaluate(() => window.orrery?.settled());
-  return (await page.evaluate(() => window.orrery?.snapshot())) as Shot;
+  return (await page.evaluate(() => window.orrery?.snapshot())) as AppSnapshot;
 }
 
-function membersOf({ objects }: Shot): MemberView[] {
+function getMembers({ objects }: AppSnapshot): MemberView[] {
   return NAMES.flatMap((name) => {
     const member = objects[`etcd/${name}`];
     return member?.kind === 'member' ? [member] : [];
@@ -34,8 +34,8 @@ function membersOf({ objects }: Shot): MemberView[] {
 
 const seek = (page: Page, at: number) => page.evaluate((to) => window.orrery?.seek({ at: to }), at);
 
-/** Where the members stand on the network panel, in ring order. */
-async function places(page: Page): Promise<{ x: number; y: number }[]> {
+/** Gets the positions of the members in the network panel, in ring order. */
+async function getMemberPositions(page: Page): Promise<{ x: number; y: number }[]> {
   return Promise.all(
     NAMES.map(async (name) => {
       const node = page.locator(`[data-panel="network"] g.node[data-entity="etcd/${name}"]`);
@@ -46,17 +46,20 @@ async function places(page: Page): Promise<{ x: number; y: number }[]> {
   );
 }
 
-/** The tools take room from the canvas, so the ring moves a frame or more after they appear: where it came to rest. */
-async function standing(page: Page): Promise<{ x: number; y: number }[]> {
+/**
+ * Waits until the ring stops moving. The tools shrink the canvas, so the ring moves a frame or more
+ * after they appear.
+ */
+async function waitForStablePositions(page: Page): Promise<{ x: number; y: number }[]> {
   let before = '';
   await expect
     .poll(async () => {
       const last = before;
-      before = JSON.stringify(await places(page));
+      before = JSON.stringify(await getMemberPositions(page));
       return before === last;
     })
     .toBe(true);
-  return places(page);
+  return getMemberPositions(page);
 }
 
 async function write(page: Page, value: string, member: string): Promise<void> {
@@ -69,19 +72,19 @@ async function write(page: Page, value: string, member: string): Promise<void> {
   await expect(form).toHaveCount(0);
 }
 
-test('a line drawn beside the leader leaves it a minority: its write times out, the others commit', async ({
+test('a line drawn beside the leader leaves it in a minority: its write times out and the others commit', async ({
   page,
 }) => {
   await open(page, `#/x/${await encodePayload(DOCUMENT)}?t=4s&seed=7&lang=en`);
-  const leader = membersOf(await look(page)).findIndex(({ role }) => role === 'leader');
+  const leader = getMembers(await getSnapshot(page)).findIndex(({ role }) => role === 'leader');
   expect(leader).toBeGreaterThanOrEqual(0);
   const at = (offset: number) => NAMES[(leader + offset + 5) % 5] ?? '';
   const minority = [at(0), at(1)].sort();
 
-  // The line passes between the leader and its neighbour before, and behind the neighbour after it.
+  // The line passes between the leader and its previous neighbor, and behind its next neighbor.
   await page.keyboard.press('x');
   await expect(page.locator('[data-panel="network"] .net-tools')).toBeVisible();
-  const ring = await standing(page);
+  const ring = await waitForStablePositions(page);
   const middle = (a: number, b: number) => {
     const [p, q] = [ring[(a + 5) % 5], ring[(b + 5) % 5]];
     return { x: ((p?.x ?? 0) + (q?.x ?? 0)) / 2, y: ((p?.y ?? 0) + (q?.y ?? 0)) / 2 };
@@ -92,7 +95,7 @@ test('a line drawn beside the leader leaves it a minority: its write times out, 
   await page.mouse.move(to.x + (to.x - from.x) * 0.2, to.y + (to.y - from.y) * 0.2, { steps: 8 });
   await page.mouse.up();
   const sides = async () => {
-    const { network } = (await look(page)).objects;
+    const { network } = (await getSnapshot(page)).objects;
     return network?.kind === 'network'
       ? network.sides.map(({ members }) => [...members].sort())
       : [];
@@ -101,23 +104,23 @@ test('a line drawn beside the leader leaves it a minority: its write times out, 
   await expect.poll(sides).toEqual(expect.arrayContaining([minority, majority]));
 
   // The old leader takes the write and cannot commit it; the client gives up after etcdctl's five seconds.
-  const cutAt = (await look(page)).at;
+  const cutAt = (await getSnapshot(page)).at;
   await write(page, '1', at(0));
   await seek(page, cutAt + 4_000_000);
-  const elected = membersOf(await look(page)).find(
+  const elected = getMembers(await getSnapshot(page)).find(
     ({ name, role }) => role === 'leader' && majority.includes(name),
   );
   expect(elected).toBeDefined();
   await write(page, '2', elected?.name ?? '');
   await seek(page, cutAt + 6_000_000);
-  const later = await look(page);
-  const { 'client/you': hand } = later.objects;
-  const asked = hand?.kind === 'client' ? hand.operations : [];
-  expect(asked.map(({ label, outcome, text }) => [label, outcome, text])).toEqual([
+  const later = await getSnapshot(page);
+  const { 'client/you': userClient } = later.objects;
+  const operations = userClient?.kind === 'client' ? userClient.operations : [];
+  expect(operations.map(({ label, outcome, text }) => [label, outcome, text])).toEqual([
     ['put x=2', 'ok', 'OK'],
     ['put x=1', 'unknown', 'context deadline exceeded'],
   ]);
-  const committed = (of: string) => membersOf(later).find(({ name }) => name === of)?.commit ?? 0;
+  const committed = (of: string) => getMembers(later).find(({ name }) => name === of)?.commit ?? 0;
   for (const name of majority) expect(committed(name)).toBeGreaterThan(committed(at(0)));
   await expect(page.getByText('context deadline exceeded').first()).toBeVisible();
 });

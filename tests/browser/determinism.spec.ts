@@ -2,22 +2,22 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { build } from 'vite';
 import { parse } from 'yaml';
-import { expect, FULL_RUN, inNode, lessonsByFigure, test } from './support/test';
-import type { TraceOf } from './support/traces';
+import { expect, FULL_RUN, loadNodeModel, pickLessonPerFigure, test } from './support/test';
+import type { TraceRequest } from './support/traces';
 
 /**
- * The same input gives the same trace in Node and in Chromium, there in a page and in the worker that is shipped.
- * All of them are played in one page that holds nothing else: the interface is no part of the question.
+ * The same input gives the same trace in Node and in Chromium, both in a page and in the shipped
+ * worker. All runs use one blank page, because the UI is not under test.
  */
 test.describe.configure({ mode: 'default' });
 
-/** What Node made of every shipped scenario; `tests/scenario/hashes.suite.ts` holds it to that. */
+/** The trace hashes of every shipped scenario in Node. The hashes suite verifies them. */
 const hashes: Record<string, Record<string, string>> = JSON.parse(
   readFileSync('tests/scenario/hashes.json', 'utf8'),
 );
 const worker = `/assets/${readdirSync('dist/assets').find((name) => /^worker-.*\.js$/.test(name))}`;
 
-let bare: Page;
+let blankPage: Page;
 test.beforeAll(async ({ browser, baseURL }) => {
   const built = await build({
     configFile: false,
@@ -29,36 +29,38 @@ test.beforeAll(async ({ browser, baseURL }) => {
   });
   const [output] = Array.isArray(built) ? built : [built];
   if (output === undefined || !('output' in output)) throw new Error('nothing was built');
-  bare = await browser.newPage();
-  // Of the same origin as the worker, which no other page may start.
+  blankPage = await browser.newPage();
+  // A worker can only be started by a page of the same origin.
   const address = `${baseURL}/bare`;
-  await bare.route(address, (route) => route.fulfill({ contentType: 'text/html', body: '' }));
-  await bare.goto(address);
-  await bare.evaluate(output.output[0].code);
+  await blankPage.route(address, (route) => route.fulfill({ contentType: 'text/html', body: '' }));
+  await blankPage.goto(address);
+  await blankPage.evaluate(output.output[0].code);
 });
-test.afterAll(() => bare.close());
+test.afterAll(() => blankPage.close());
 
-function hashIn(what: TraceOf): Promise<string> {
-  return bare.evaluate(
-    (asked) =>
-      (globalThis as unknown as { traceHash(what: TraceOf): Promise<string> }).traceHash(asked),
+function hashInBrowser(what: TraceRequest): Promise<string> {
+  return blankPage.evaluate(
+    (request) =>
+      (globalThis as unknown as { traceHash(what: TraceRequest): Promise<string> }).traceHash(
+        request,
+      ),
     what,
   );
 }
 
-/** Every day one seed of a laboratory or of a whole cluster, all three of them in the full run. */
-async function seedsHere(document: unknown, bySeed: Record<string, string>) {
-  const read = (await inNode()).readDocument(document);
+/** Selects one seed for a lab or a whole cluster, and all three in the full run. */
+async function selectSeeds(document: unknown, bySeed: Record<string, string>) {
+  const read = (await loadNodeModel()).readDocument(document);
   if (!('scenario' in read)) return [];
-  const { cluster, seed: own } = read.scenario;
-  const only = cluster.kube !== null ? 42 : cluster.lab !== null ? own : null;
+  const { cluster, seed: scenarioSeed } = read.scenario;
+  const only = cluster.kube !== null ? 42 : cluster.lab !== null ? scenarioSeed : null;
   return Object.entries(bySeed).filter(
     ([seed]) => process.env.ORRERY_FULL === '1' || only === null || Number(seed) === only,
   );
 }
 
-/** Every figure stands for other components. */
-const DAILY = [...lessonsByFigure(), 'minority-leader', 'first-election'];
+/** Each figure exercises different components. */
+const DAILY = [...pickLessonPerFigure(), 'minority-leader', 'first-election'];
 
 for (const [name, bySeed] of Object.entries(hashes)) {
   // A scenario, or a scenario and one of its own branches.
@@ -66,20 +68,22 @@ for (const [name, bySeed] of Object.entries(hashes)) {
   const document = () => parse(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
 
   const when = DAILY.includes(id) ? {} : FULL_RUN;
-  test(`${name}: Chromium's worker gives the traces of Node`, when, async () => {
-    const seeds = await seedsHere(document(), bySeed);
+  test(`${name}: Chromium's worker produces the same traces as Node`, when, async () => {
+    const seeds = await selectSeeds(document(), bySeed);
     expect(seeds).not.toHaveLength(0);
     for (const [seed, hash] of seeds)
-      expect(await hashIn({ document: document(), seed: Number(seed), branch, worker })).toBe(hash);
+      expect(
+        await hashInBrowser({ document: document(), seed: Number(seed), branch, worker }),
+      ).toBe(hash);
   });
 
   if (['minority-leader', 'first-election'].includes(name))
-    test(`${name}: Chromium's page gives them, too`, async () => {
-      const seeds = await seedsHere(document(), bySeed);
+    test(`${name}: Chromium's page produces the same traces as Node`, async () => {
+      const seeds = await selectSeeds(document(), bySeed);
       expect(seeds.map(([seed]) => seed)).toEqual(['1', '7', '42']);
       for (const [seed, hash] of seeds)
         expect(
-          await hashIn({ document: document(), seed: Number(seed), branch, worker: null }),
+          await hashInBrowser({ document: document(), seed: Number(seed), branch, worker: null }),
         ).toBe(hash);
     });
 }

@@ -5,7 +5,10 @@ import { type Page, test as plain } from '@playwright/test';
 import sirv from 'sirv';
 import { expect, open, test } from './support/test';
 
-/** A second origin: a dumb host with the site under `/sub/`, and a page that frames whatever its query names. */
+/**
+ * A second origin: a static host with the site under `/sub/`, and a page that frames the URLs in
+ * its query.
+ */
 const files = sirv('dist', { dev: true });
 const server = createServer((request, response) => {
   if (request.url?.startsWith('/sub/')) {
@@ -20,43 +23,45 @@ const server = createServer((request, response) => {
       document.body.append(Object.assign(document.createElement('iframe'), { src, width: 400, height: 300 }));
   </script>`);
 });
-let second = '';
+let secondOrigin = '';
 test.beforeAll(async () => {
   await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
-  second = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  secondOrigin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 });
 test.afterAll(() => {
   server.closeAllConnections();
   server.close();
 });
 
-type News = Record<string, unknown>;
-const heard = (page: Page) => page.evaluate<News[]>('heard');
-const send = (page: Page, message: News) =>
-  page.evaluate((one) => window[0]?.postMessage({ orrery: 1, ...one }, '*'), message);
-const hears = (page: Page, news: News) =>
-  expect.poll(() => heard(page)).toContainEqual(expect.objectContaining(news));
+type HostMessage = Record<string, unknown>;
+const getReceived = (page: Page) => page.evaluate<HostMessage[]>('heard');
+const send = (page: Page, message: HostMessage) =>
+  page.evaluate((item) => window[0]?.postMessage({ orrery: 1, ...item }, '*'), message);
+const expectMessage = (page: Page, expected: HostMessage) =>
+  expect.poll(() => getReceived(page)).toContainEqual(expect.objectContaining(expected));
 
-function host(page: Page, ...frames: string[]) {
-  return page.goto(`${second}/?${new URLSearchParams(frames.map((one) => ['frame', one]))}`);
+function openHostPage(page: Page, ...frames: string[]) {
+  return page.goto(
+    `${secondOrigin}/?${new URLSearchParams(frames.map((item) => ['frame', item]))}`,
+  );
 }
 
-// `plain`: these leave the origin on purpose.
+// These tests use `plain` because they leave the origin on purpose.
 plain(
   'a host on another origin drives seek and step, and hears the answer',
   async ({ page, baseURL }) => {
-    const said: string[] = [];
-    page.on('console', (message) => said.push(message.text()));
-    page.on('pageerror', ({ message }) => said.push(message));
-    await host(
+    const consoleOutput: string[] = [];
+    page.on('console', (message) => consoleOutput.push(message.text()));
+    page.on('pageerror', ({ message }) => consoleOutput.push(message));
+    await openHostPage(
       page,
-      `${baseURL}/?mode=embed&origin=${second}#/s/minority-leader?step=2`,
-      `${second}/`,
+      `${baseURL}/?mode=embed&origin=${secondOrigin}#/s/minority-leader?step=2`,
+      `${secondOrigin}/`,
     );
     const entries = await page.evaluate(() => history.length);
     const frame = page.frameLocator('iframe >> nth=0');
-    await hears(page, { type: 'ready', view: 'lesson', step: 2, playing: false });
-    await hears(page, { type: 'height', height: 664 });
+    await expectMessage(page, { type: 'ready', view: 'lesson', step: 2, playing: false });
+    await expectMessage(page, { type: 'height', height: 664 });
     for (const part of [
       '[data-entity="etcd/e1"] .body',
       '[data-entity="etcd/e3"] .body',
@@ -65,68 +70,72 @@ plain(
     ])
       await expect(frame.locator(part).first()).toBeInViewport({ ratio: 0.99 });
 
-    // A sibling has the host's origin, but is not the host.
+    // A sibling frame has the host's origin but is not the host.
     await page.frames()[2]?.evaluate(() => {
       parent[0]?.postMessage({ orrery: 1, type: 'setLang', lang: 'ko' }, '*');
     });
     await send(page, { type: 'seek', step: 3 });
     await frame.getByRole('button', { name: /Nothing, until/ }).click();
-    await hears(page, {
+    await expectMessage(page, {
       type: 'answer',
       step: 3,
       guess: { kind: 'choice', option: 2 },
       right: true,
     });
-    await hears(page, { type: 'step', step: 4 });
+    await expectMessage(page, { type: 'step', step: 4 });
     await send(page, { type: 'step', by: -1 });
     await send(page, { type: 'getState', id: 'back' });
-    await hears(page, { id: 'back', step: 3, lang: 'en', playing: false });
+    await expectMessage(page, { id: 'back', step: 3, lang: 'en', playing: false });
 
     await send(page, { type: 'seek', t: 3.5 });
     await send(page, { type: 'getState', id: 'sought' });
-    await hears(page, { id: 'sought', view: 'explore', t: 3.5 });
+    await expectMessage(page, { id: 'sought', view: 'explore', t: 3.5 });
     await expect(frame.locator('[data-entity="etcd/e4"]').first()).toBeInViewport();
     await expect(frame.getByRole('link', { name: /full window/ })).toHaveAttribute(
       'href',
       /^[^?]+#\/s\/minority-leader\?t=3\.5s/,
     );
     await send(page, { type: 'seek', t: 9_999, id: 'far' });
-    await hears(page, { type: 'error', id: 'far', path: 't' });
+    await expectMessage(page, { type: 'error', id: 'far', path: 't' });
     await send(page, { type: 'step', by: 2, id: 'bad' });
-    await hears(page, { type: 'error', id: 'bad', path: 'by', remedy: 'write 1 or -1' });
+    await expectMessage(page, { type: 'error', id: 'bad', path: 'by', remedy: 'write 1 or -1' });
 
-    // All that the reference lists can be sent, and all that it promises has come, with its fields.
+    // Every documented command can be sent, and every documented message has arrived with its
+    // fields.
     const reference = readFileSync('docs/embedding.md', 'utf8');
     for (const [, json = ''] of reference.matchAll(/^\| `(\{.+?\})`/gm))
       await send(page, JSON.parse(json));
-    await hears(page, { type: 'state', id: 7, lang: 'ko', theme: 'dark', playing: false });
-    const all = await heard(page);
+    await expectMessage(page, { type: 'state', id: 7, lang: 'ko', theme: 'dark', playing: false });
+    const all = await getReceived(page);
     expect(all.filter(({ type }) => type === 'error')).toHaveLength(2);
-    const fieldsOf = ({ orrery: _orrery, type, ...rest }: News) => [type, Object.keys(rest).sort()];
-    const promised = [...reference.matchAll(/^\| `(\w+)` +\| (`.+?`) +\|/gm)].map(
+    const listFields = ({ orrery: _orrery, type, ...rest }: HostMessage) => [
+      type,
+      Object.keys(rest).sort(),
+    ];
+    const documented = [...reference.matchAll(/^\| `(\w+)` +\| (`.+?`) +\|/gm)].map(
       ([, type, fields = '']) => [type, fields.match(/\w+/g)?.sort()],
     );
-    expect(Object.fromEntries(all.map(fieldsOf))).toEqual(Object.fromEntries(promised));
+    expect(Object.fromEntries(all.map(listFields))).toEqual(Object.fromEntries(documented));
 
     expect(await page.evaluate(() => history.length)).toBe(entries);
     expect(
       await page.frames()[1]?.evaluate(() => localStorage.length + sessionStorage.length),
     ).toBe(0);
-    expect(said).toEqual([]);
+    expect(consoleOutput).toEqual([]);
   },
 );
 
 plain(
   'a host that the address does not name is not obeyed and hears nothing',
   async ({ page, baseURL }) => {
-    await host(
+    await openHostPage(
       page,
       `${baseURL}/?mode=embed&origin=https://course.example#/s/minority-leader?step=3`,
     );
     const frame = page.frameLocator('iframe');
     const option = frame.getByRole('button', { name: /An error/ });
     await expect(option).toBeVisible();
-    // Untouched, the frame leaves the wheel to the page.
+    // Until the user interacts with the frame, the wheel scrolls the page.
     await page.mouse.move(100, 100);
     await page.mouse.wheel(0, 4);
     await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
@@ -134,13 +143,13 @@ plain(
     await send(page, { type: 'getState' });
     await option.click();
     await expect(frame.locator('.option.was')).toContainText('Nothing, until');
-    // Messages of one window keep their order.
+    // Messages from one window arrive in order.
     await page.frames()[1]?.evaluate(() => parent.postMessage({ type: 'last' }, '*'));
-    await expect.poll(() => heard(page)).toEqual([{ type: 'last' }]);
+    await expect.poll(() => getReceived(page)).toEqual([{ type: 'last' }]);
   },
 );
 
-test('the example page drives its frame and shows the answer', async ({ cold }) => {
+test('the example page controls its frame and shows the answer', async ({ cold }) => {
   await cold.goto('/host/');
   await cold.getByRole('button', { name: 'To the question' }).click();
   await cold
@@ -153,10 +162,10 @@ test('the example page drives its frame and shows the answer', async ({ cold }) 
 plain(
   "a lesson's own page under a sub-path: an article without JavaScript, the lesson with it",
   async ({ browser, page }) => {
-    const address = `${second}/sub/s/minority-leader/`;
+    const address = `${secondOrigin}/sub/s/minority-leader/`;
     const reader = await browser.newPage({ javaScriptEnabled: false });
     const missing: string[] = [];
-    reader.on('response', (one) => one.ok() || missing.push(one.url()));
+    reader.on('response', (item) => item.ok() || missing.push(item.url()));
     await reader.goto(address);
     await expect(reader.locator('#ko figure svg svg')).toBeVisible();
     const right = reader.locator('#en .right').first();
@@ -168,7 +177,7 @@ plain(
     await reader.close();
 
     await page.goto(`${address}?step=3&mode=embed`);
-    await page.waitForURL(`${second}/sub/?mode=embed#/s/minority-leader?step=3`);
+    await page.waitForURL(`${secondOrigin}/sub/?mode=embed#/s/minority-leader?step=3`);
     await expect(page.locator('.embed .say')).toContainText('What will the writer hear?');
 
     for (const file of [...readdirSync('public/scenarios'), ...readdirSync('public/examples')]) {
@@ -178,7 +187,7 @@ plain(
   },
 );
 
-test("Share gives an untouched lesson's own page", async ({ page, baseURL }) => {
+test("Share gives the lesson's own page for an unmodified lesson", async ({ page, baseURL }) => {
   await open(page, '#/s/minority-leader?step=2');
   await page.getByText('More', { exact: true }).click();
   await page.getByRole('button', { name: 'Share' }).click();

@@ -1,31 +1,31 @@
 import { readFileSync } from 'node:fs';
 import { chromium, type Page } from '@playwright/test';
 import {
-  begun,
+  enableSaveData,
   expect,
   expectAccessible,
   open,
-  ready,
-  saveData,
   snapshot,
   test,
+  waitForHooks,
+  waitUntilReady,
 } from './support/test';
 
-/** What a browser may do to the page, and what the person then sees. */
+/** Browser faults (storage, hidden tabs, Back) and what the user sees after them. */
 
 const RUN = '#/s/minority-leader?t=1s&free=1&lang=en&rate=0.1';
 
 const go = (page: Page, hash: string) => page.evaluate((to) => window.location.assign(to), hash);
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Scenario as YAML' });
 
-/** Whether the browser would ask before it lets the page go. */
-function warns(page: Page): Promise<boolean> {
+/** Whether the browser would ask for confirmation before leaving the page. */
+function warnsOnUnload(page: Page): Promise<boolean> {
   return page.evaluate(
     () => !window.dispatchEvent(new Event('beforeunload', { cancelable: true })),
   );
 }
 
-async function downloaded(page: Page, name: string): Promise<string> {
+async function downloadText(page: Page, name: string): Promise<string> {
   const [file] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name, exact: true }).click(),
@@ -34,18 +34,18 @@ async function downloaded(page: Page, name: string): Promise<string> {
 }
 
 const FAULTS = {
-  /** Really, to the last letter. */
+  /** Fills the real storage to the last character. */
   full: () => {
-    for (const shelf of [localStorage, sessionStorage])
-      for (let size = 2 ** 22, text = ''; size >= 1 && shelf.length <= 1; size /= 2)
+    for (const storage of [localStorage, sessionStorage])
+      for (let size = 2 ** 22, text = ''; size >= 1 && storage.length <= 1; size /= 2)
         try {
-          shelf.setItem('', text + 'x'.repeat(size));
+          storage.setItem('', text + 'x'.repeat(size));
           text += 'x'.repeat(size);
         } catch {
-          // Half as much, then.
+          // Too large; retry with half the size.
         }
   },
-  /** As where all cookies are blocked. */
+  /** As when all cookies are blocked. */
   denied: () => {
     for (const name of ['localStorage', 'sessionStorage'])
       Object.defineProperty(window, name, {
@@ -59,11 +59,11 @@ const FAULTS = {
 const isFull = process.env.ORRERY_FULL === '1';
 
 for (const fault of isFull ? (['full', 'denied'] as const) : (['denied'] as const))
-  test(`storage that is ${fault}: notes, progress and drafts say so, stay, and leave as files`, async ({
+  test(`when storage is ${fault}, notes, progress and drafts warn, stay in memory, and can be downloaded`, async ({
     cold: page,
     context,
   }) => {
-    await saveData(context);
+    await enableSaveData(context);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.addInitScript(FAULTS[fault]);
     await page.goto('/?mode=speaker&room=a#/s/minority-leader?lang=en');
@@ -76,11 +76,11 @@ for (const fault of isFull ? (['full', 'denied'] as const) : (['denied'] as cons
     await expect(page.getByRole('alert')).toHaveCount(1);
     await note.press('PageUp');
     await expect(note).toHaveValue('Ask the back row.');
-    expect(await warns(page)).toBe(true);
-    expect(await downloaded(page, 'Download it')).toBe(
+    expect(await warnsOnUnload(page)).toBe(true);
+    expect(await downloadText(page, 'Download it')).toBe(
       '# minority-leader.1\nAsk the back row.\n\n# minority-leader.2\nThen wait.\n',
     );
-    expect(await warns(page)).toBe(false);
+    expect(await warnsOnUnload(page)).toBe(false);
 
     await open(page, '#/s/minority-leader?step=2&lang=en');
     await go(page, '#/');
@@ -91,13 +91,15 @@ for (const fault of isFull ? (['full', 'denied'] as const) : (['denied'] as cons
     await expect(page.getByRole('alert')).toHaveText(/^Not saved: my-cluster/);
     await go(page, '#/');
     await expect(page.locator('.home-jumps')).toBeVisible();
-    expect(await warns(page)).toBe(true);
+    expect(await warnsOnUnload(page)).toBe(true);
     await go(page, '#/build');
-    expect(await downloaded(page, 'Download')).toBe('# mine');
+    expect(await downloadText(page, 'Download')).toBe('# mine');
   });
 
 if (isFull)
-  test('a rule that cannot be stored says so, and outlasts its form', async ({ page }) => {
+  test('a scoring rule that cannot be stored shows a warning and survives closing its form', async ({
+    page,
+  }) => {
     await open(page, '#/s/score?t=10s&free=1&tab=scoring&lang=en');
     const rule = page.locator('[data-form="scoring"] textarea');
     const written = await rule.inputValue();
@@ -106,16 +108,18 @@ if (isFull)
     for (const name of ['Queue', 'Scoring']) await page.getByRole('button', { name }).click();
     await expect(rule).toHaveValue('42');
     await expect(page.getByRole('alert')).toHaveText(/storage is full or denied/);
-    expect(await warns(page)).toBe(true);
+    expect(await warnsOnUnload(page)).toBe(true);
     await rule.fill(written);
     await expect(page.getByRole('alert')).toHaveCount(0);
-    expect(await warns(page)).toBe(false);
+    expect(await warnsOnUnload(page)).toBe(false);
   });
 
 if (isFull)
-  test('two tabs keep both their progress, preferences and drafts', async ({ reloading: one }) => {
+  test("two tabs do not overwrite each other's progress, preferences and drafts", async ({
+    reloading: one,
+  }) => {
     const other = await one.context().newPage();
-    // It hears nothing of the first, like a tab that the browser has frozen.
+    // This tab gets no storage events, like a tab that the browser has frozen.
     await other.addInitScript(() =>
       addEventListener('storage', (event) => event.stopImmediatePropagation()),
     );
@@ -150,7 +154,7 @@ if (isFull)
     await other.close();
   });
 
-function hide(page: Page, hidden: boolean): Promise<void> {
+function setHidden(page: Page, hidden: boolean): Promise<void> {
   return page.evaluate(async (value) => {
     Object.defineProperty(document, 'hidden', { value, configurable: true });
     document.dispatchEvent(new Event('visibilitychange'));
@@ -164,30 +168,33 @@ async function play(page: Page): Promise<void> {
   await expect.poll(async () => (await snapshot(page)).at).toBeGreaterThan(at);
 }
 
-test('a tab that is hidden pauses, and stands there when it is seen again', async ({ page }) => {
+test('a hidden tab pauses, and is at the same time when it is shown again', async ({ page }) => {
   await open(page, RUN);
   await play(page);
-  await hide(page, true);
-  // The frame that was on its way still arrives.
-  await ready(page);
+  await setHidden(page, true);
+  // The frame in flight still arrives.
+  await waitUntilReady(page);
   const { at } = await snapshot(page);
-  await hide(page, false);
+  await setHidden(page, false);
   expect(await snapshot(page)).toMatchObject({ at, playback: 'paused' });
   await page.evaluate(() => Reflect.deleteProperty(document, 'hidden'));
 });
 
-/** Does a deed, leaves the page while it plays, and goes Back. Says where it stood. */
+/**
+ * Performs an action, leaves the page while it plays, and goes Back. Returns the time at which it
+ * left.
+ */
 async function leaveAndReturn(page: Page): Promise<number> {
   await open(page, RUN);
   await page.waitForFunction(() =>
     performance.getEntriesByType('resource').some(({ name }) => name.includes('/leaving-')),
   );
-  // Idle time passes like any other, so that a frame is a known length of it.
+  // Turns off idle-time compression, so that a frame covers a known duration.
   await page.keyboard.press('g');
   await page.keyboard.press('c');
   await page.getByRole('button', { name: 'Write to etcd' }).click();
   await expect.poll(() => snapshot(page)).toMatchObject({ branch: 'B' });
-  await ready(page);
+  await waitUntilReady(page);
   await play(page);
   await page.evaluate(() => {
     Object.assign(window, { isOld: true });
@@ -195,15 +202,15 @@ async function leaveAndReturn(page: Page): Promise<number> {
       localStorage.setItem('stood', document.documentElement.dataset.time ?? ''),
     );
   });
-  // For a file of this origin that names no icon the browser would ask for /favicon.ico, in vain.
+  // A same-origin file without an icon would make the browser request the missing /favicon.ico.
   await page.goto('data:text/html,elsewhere');
   await page.goBack({ waitUntil: 'commit' });
-  await begun(page);
-  await ready(page);
+  await waitForHooks(page);
+  await waitUntilReady(page);
   return Number(await page.evaluate(() => localStorage.getItem('stood')));
 }
 
-test('Back to a page that the browser has not kept: the same instant and branch', async ({
+test('Back to a page that the browser discarded restores the instant and the branch', async ({
   reloading: page,
 }) => {
   const at = await leaveAndReturn(page);
@@ -212,25 +219,25 @@ test('Back to a page that the browser has not kept: the same instant and branch'
 });
 
 if (isFull)
-  test('Back to a page in the back/forward cache: it is the old one, and its worker plays on', async ({
+  test('Back to a page in the back/forward cache reuses it, and its worker still plays', async ({
     baseURL,
     launchOptions,
   }) => {
     const browser = await chromium.launch({
       ...launchOptions,
-      // The headless shell has the cache only when it is asked for.
+      // The headless shell enables the cache only on request.
       args: [...(launchOptions.args ?? []), '--enable-bfcache'],
       ignoreDefaultArgs: ['--disable-back-forward-cache'],
     });
     try {
       const context = await browser.newContext({ baseURL: baseURL ?? '' });
-      await saveData(context);
+      await enableSaveData(context);
       const page = await context.newPage();
       const at = await leaveAndReturn(page);
       expect(await page.evaluate(() => 'isOld' in window)).toBe(true);
       const back = await snapshot(page);
       expect(back).toMatchObject({ branch: 'B', playback: 'paused' });
-      // One frame may have been on its way: a tenth of a second at most, at this rate.
+      // One frame may have been in flight: at most a tenth of a second at this rate.
       expect(Math.abs(back.at - at)).toBeLessThanOrEqual(10_000);
       await play(page);
     } finally {
@@ -238,7 +245,7 @@ if (isFull)
     }
   });
 
-test('the licences of all that is bundled are reached from home and from help', async ({
+test('the licenses of everything bundled are reachable from home and from help', async ({
   page,
 }) => {
   await open(page, '#/?lang=en');
@@ -247,10 +254,10 @@ test('the licences of all that is bundled are reached from home and from help', 
   const dialog = page.locator('dialog.licences');
   await expect(dialog).toContainText('github.com/kieler/elkjs');
   const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
-  // With what comes only through others: into the page, and inside a worker's library.
-  const wanted = [...Object.keys(dependencies), 'scheduler', 'mqtt-packet', 'Kubernetes', 'etcd'];
+  // Includes transitive dependencies: one of the page and one of a worker's library.
+  const expected = [...Object.keys(dependencies), 'scheduler', 'mqtt-packet', 'Kubernetes', 'etcd'];
   const listed = await dialog.locator('summary b').allTextContents();
-  expect(wanted.filter((name) => !listed.includes(name))).toEqual([]);
+  expect(expected.filter((name) => !listed.includes(name))).toEqual([]);
   await dialog.getByText('elkjs', { exact: true }).click();
   await expect(dialog.locator('[open] pre')).toContainText('Eclipse Public License');
   if (isFull) await expectAccessible(page);

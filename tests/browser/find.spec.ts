@@ -2,41 +2,39 @@ import type { Page } from '@playwright/test';
 import {
   expect,
   expectAccessible,
-  fingerprint,
-  inNode,
+  getFingerprint,
+  loadNodeModel,
   open,
-  ready,
   snapshot,
   test,
+  waitUntilReady,
 } from './support/test';
 
-/** Each search starts workers, which is dear: every day there is one, and a short one. */
+/** Each search starts workers, which is expensive, so the quick run does only one short search. */
 const FULL = process.env.ORRERY_FULL === '1';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const said = (page: Page) => page.locator('.find-said');
+const searchStatus = (page: Page) => page.locator('.find-said');
 
 async function openFound(page: Page): Promise<void> {
   await page.getByRole('link', { name: 'Open at that instant' }).click();
   await expect(page).toHaveURL(/#\/x\//);
-  await ready(page);
+  await waitUntilReady(page);
 }
 
-test('the page finds the run that Node finds, and the link of either opens it', async ({
-  page,
-}) => {
-  const { explore, formatLink, linkOfShown, searchOf } = await inNode();
+test('the page finds the same run as Node, and the link from either opens it', async ({ page }) => {
+  const { runBatch, formatLink, createResultLink, resolveSearch } = await loadNodeModel();
   const goal = FULL ? 'two-leaders' : 'etcd.leaderCount = 1';
-  const search = searchOf({ goal });
-  let report = await explore(search, 0);
-  let { runs } = report;
-  while (report.best.near < 1 && report.expedition + 1 < search.expeditions.length) {
-    report = await explore(search, report.expedition + 1);
-    runs += report.runs;
+  const search = resolveSearch({ goal });
+  let report = await runBatch(search, 0);
+  let { countRuns } = report;
+  while (report.best.near < 1 && report.expedition + 1 < search.batchSizes.length) {
+    report = await runBatch(search, report.expedition + 1);
+    countRuns += report.countRuns;
   }
   const { best } = report;
-  await open(page, await formatLink(linkOfShown(best)));
-  expect(await fingerprint(page)).toBe(best.fingerprint);
+  await open(page, await formatLink(createResultLink(best)));
+  expect(await getFingerprint(page)).toBe(best.fingerprint);
   await expect(page.locator('.notice')).toHaveCount(0);
 
   await page.evaluate(() => window.orrery?.seek({ at: 100_000 }));
@@ -46,12 +44,12 @@ test('the page finds the run that Node finds, and the link of either opens it', 
   await page.getByText('What may vary').click();
   await page.getByLabel('a plain cluster').check();
   await button(page, 'Search').click();
-  await expect(said(page)).toContainText(`Found after ${runs} run`);
-  await expect(page.locator('.find-deeds li')).toHaveCount(best.deeds.length + 1);
+  await expect(searchStatus(page)).toContainText(`Found after ${countRuns} run`);
+  await expect(page.locator('.find-deeds li')).toHaveCount(best.addedActions.length + 1);
   await page.keyboard.press('Enter');
   await expect.poll(() => snapshot(page)).toMatchObject({ at: best.at, selection: best.about });
-  await ready(page);
-  expect(await fingerprint(page)).toBe(best.fingerprint);
+  await waitUntilReady(page);
+  expect(await getFingerprint(page)).toBe(best.fingerprint);
   await expect(page.locator('[data-causes]')).toBeVisible();
   await expect(page.locator('.notice')).toHaveCount(0);
 
@@ -59,7 +57,7 @@ test('the page finds the run that Node finds, and the link of either opens it', 
   await expect.poll(() => snapshot(page)).toMatchObject({ at: 100_000 });
 });
 
-test("a closing's deed plays in the lesson's picture, beside what the lesson has", async ({
+test("a summary's action plays in the lesson's figure, and can be compared with the lesson", async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -77,7 +75,7 @@ test("a closing's deed plays in the lesson's picture, beside what the lesson has
 });
 
 if (FULL) {
-  test('a clicker alone searches at the end of a lesson, goes through the find, and comes back', async ({
+  test('a clicker alone can search at the end of a lesson, step through the match, and return', async ({
     page,
   }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -91,7 +89,7 @@ if (FULL) {
     await page.keyboard.press('PageDown');
     await expect(page.getByRole('dialog')).toContainText('Without the rule: A member votes once');
     await page.keyboard.press('PageDown');
-    await expect(said(page)).toContainText('Found after', { timeout: 45_000 });
+    await expect(searchStatus(page)).toContainText('Found after', { timeout: 45_000 });
     await expect(page.getByRole('link', { name: 'Open at that instant' })).toBeVisible();
     for (const opacity of ['0', '1']) {
       await page.keyboard.press('.');
@@ -114,14 +112,14 @@ if (FULL) {
     await expect(page).toHaveURL(/disturbing-rejoin/);
   });
 
-  test("a rollout's find is told in the picture of its lesson, and leads back there", async ({
+  test("a rollout match is narrated in its lesson's figure, and leads back to the lesson", async ({
     page,
   }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await open(page, '#/s/break-rollout?n=8');
     await button(page, 'Let Orrery search').click();
     await button(page, 'Search').click();
-    await expect(said(page)).toContainText('Found after', { timeout: 45_000 });
+    await expect(searchStatus(page)).toContainText('Found after', { timeout: 45_000 });
     await openFound(page);
     await expect(page.locator('.say')).toContainText('no node takes');
     await expect(page.locator('.picture')).toContainText('v2');
@@ -129,7 +127,7 @@ if (FULL) {
     await expect(page).toHaveURL(/break-rollout\?n=8/);
   });
 
-  test("a lesson's question is cancelled, ends honestly, and is found without a rule", async ({
+  test("a lesson's search can be canceled, reports no match, and finds one with a rule off", async ({
     page,
   }) => {
     await open(page, '#/s/own-term?step=9');
@@ -142,7 +140,7 @@ if (FULL) {
     await button(page, 'Search').click();
     await expect(page.locator('.find-progress')).toHaveText(/^[1-9].* of 1\s000\s000 runs/);
     await button(page, 'Cancel').click();
-    await expect(said(page)).toContainText('Cancelled after');
+    await expect(searchStatus(page)).toContainText('Cancelled after');
     await expect.poll(() => page.workers().length).toBe(workers);
     await button(page, 'Go on').click();
     await expect.poll(() => page.workers().length).toBeGreaterThan(workers);
@@ -153,25 +151,25 @@ if (FULL) {
     await page.getByText('What may vary').click();
     await page.getByLabel('runs at most').fill('10');
     await button(page, 'Search').click();
-    await expect(said(page)).toHaveText(
+    await expect(searchStatus(page)).toHaveText(
       /None in 10 runs. That is no proof. Each run was 4s of etcd alone.*Here is the nearest/,
     );
     await expectAccessible(page);
     await button(page, 'Go on to 50 runs').click();
-    await expect(said(page)).toContainText('None in 50 runs');
+    await expect(searchStatus(page)).toContainText('None in 50 runs');
     await openFound(page);
     await expect(page.getByRole('heading', { level: 1 })).toContainText('Not found');
 
     await button(page, 'Find a run').click();
-    await expect(said(page)).toContainText('None in 50 runs');
+    await expect(searchStatus(page)).toContainText('None in 50 runs');
     await page.getByText('What may vary').click();
     await page.getByLabel('a plain cluster').check();
     await page.getByLabel('runs at most').fill('');
     await page.getByLabel('A member votes once').check();
     await button(page, 'Search').click();
-    await expect(said(page)).toContainText('Found after', { timeout: 45_000 });
+    await expect(searchStatus(page)).toContainText('Found after', { timeout: 45_000 });
     await button(page, 'Look for another').click();
-    await expect(said(page)).toContainText('Another one', { timeout: 45_000 });
+    await expect(searchStatus(page)).toContainText('Another one', { timeout: 45_000 });
     await openFound(page);
     await expect(page.getByText(/is broken/).first()).toBeVisible();
     await page.goBack();
@@ -179,7 +177,7 @@ if (FULL) {
     await expect(button(page, 'Let Orrery search')).toBeVisible();
   });
 
-  test('a sentence of its own is built from what the run has, and says what is wrong', async ({
+  test("a custom goal is built from the run's paths, and its errors are explained", async ({
     page,
   }) => {
     await open(page, '#/s/first-election?t=3s');
@@ -197,11 +195,11 @@ if (FULL) {
     await page.getByText('What may vary').click();
     await page.getByLabel('runs at most').fill('3');
     await page.keyboard.press('Enter');
-    await expect(said(page)).toContainText('etcd.members.e9.term led nowhere');
+    await expect(searchStatus(page)).toContainText('etcd.members.e9.term led nowhere');
     await expect(page.locator('.find-deeds')).toHaveCount(0);
     await expectAccessible(page);
     await page.getByLabel('As text').fill('ectd.term >= 3');
     await page.keyboard.press('Enter');
-    await expect(said(page)).toContainText('did you mean "etcd"?');
+    await expect(searchStatus(page)).toContainText('did you mean "etcd"?');
   });
 }

@@ -1,7 +1,9 @@
-import { FLASH_LIMIT, FRAMES, flashingArea } from './support/flashes';
-import { expect, lessonsByFigure, open, snapshot, test } from './support/test';
+import { FLASH_LIMIT, FRAMES, measureFlashingArea } from './support/flashes';
+import { expect, open, pickLessonPerFigure, snapshot, test } from './support/test';
 
-/** WCAG 2.3.1, measured. Thirty screenshots take seconds, so all of this belongs to the full run. */
+/**
+ * Measures WCAG 2.3.1. Thirty screenshots take seconds, so these tests are only in the full run.
+ */
 
 const isFull = process.env.ORRERY_FULL === '1';
 const HIGHEST_RATE = 100;
@@ -14,28 +16,29 @@ for (const [side, every, area] of isFull
       [150, 5, 0],
     ] as const)
   : [])
-  test(`the meter finds ${area} px in a square that turns every ${every} frames`, async ({
+  test(`the flash meter finds ${area} px in a square that flips every ${every} frames`, async ({
     page,
   }) => {
     await open(page, '#/s/first-election?t=0s&free=1');
     const square = await page.evaluateHandle((pixels) => {
-      const one = document.body.appendChild(document.createElement('div'));
-      one.style.cssText = `position: fixed; inset: 99px; z-index: 999; width: ${pixels}px; height: ${pixels}px`;
-      return one;
+      const element = document.body.appendChild(document.createElement('div'));
+      element.style.cssText = `position: fixed; inset: 99px; z-index: 999; width: ${pixels}px; height: ${pixels}px`;
+      return element;
     }, side);
-    const found = await flashingArea(page, (frame) =>
+    const found = await measureFlashingArea(page, (frame) =>
       square.evaluate(
-        (one, colour) => one.style.setProperty('background', colour),
+        (element, color) => element.style.setProperty('background', color),
         Math.floor(frame / every) % 2 === 0 ? 'black' : 'white',
       ),
     );
-    await square.evaluate((one) => one.remove());
+    await square.evaluate((element) => element.remove());
     expect(found).toBe(area);
   });
 
-// The wall has the largest marks and the strongest contrast; a desk shows more of the two busiest.
+// The projector theme has the largest marks and the strongest contrast. The light theme shows more
+// of the two busiest lessons.
 for (const [theme, ids] of [
-  ['projector', lessonsByFigure()],
+  ['projector', pickLessonPerFigure()],
   ['light', ['stale-read', 'sloppy-quorum']],
 ] as const)
   for (const id of isFull ? ids : [])
@@ -43,9 +46,10 @@ for (const [theme, ids] of [
       page,
     }) => {
       await open(page, `#/s/${id}?t=0s&free=1&theme=${theme}`);
-      // A run that would be over sooner is spread over the second. No multiple of a heartbeat, which would stand still.
+      // A shorter run is spread over the whole second. The step is not a multiple of the heartbeat
+      // interval, which would look static.
       const span = Math.min((await snapshot(page)).end.at, HIGHEST_RATE * 1e6) * 0.987;
-      const area = await flashingArea(page, (frame) =>
+      const area = await measureFlashingArea(page, (frame) =>
         page.evaluate(
           async (at) => {
             await window.orrery?.seek({ at });

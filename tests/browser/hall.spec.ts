@@ -1,6 +1,8 @@
 import { expect, expectAccessible, open, test } from './support/test';
 
-test('on a wall two branches stand side by side, and the screen can go black', async ({ page }) => {
+test('on a projector two branches fit side by side, and the screen can be blacked out', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await open(page, '#/s/minority-leader?step=6&p=raft&theme=projector&lang=en');
   await page.locator('[data-panel="raft"] [data-entity="etcd/e4"] .body').click({ force: true });
@@ -18,7 +20,7 @@ test('on a wall two branches stand side by side, and the screen can go black', a
 
 test.describe('on a phone held sideways', () => {
   test.use({ hasTouch: true });
-  test('a lesson is a slide, and a press too many can be taken back', async ({ page }) => {
+  test('a lesson is shown as a slide, and one press too many can be undone', async ({ page }) => {
     await page.setViewportSize({ width: 700, height: 400 });
     await open(page, '#/s/minority-leader?step=3&lang=en');
     await expect(page.locator('[data-option]').last()).toBeInViewport({
@@ -34,21 +36,21 @@ test.describe('on a phone held sideways', () => {
   });
 });
 
-test('"What if it stops now?" stays in the figure, and leads back to the step or on into Explore', async ({
+test('"What if it stops now?" plays in the figure, and leads back to the step or into Explore', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/s/minority-leader?n=4&theme=projector&lang=en');
   const e4 = page.locator('.picture [data-entity="etcd/e4"]');
-  async function suppose(): Promise<void> {
+  async function startWhatIf(): Promise<void> {
     await e4.locator('.body').click({ force: true });
     await page.getByRole('button', { name: 'What if it stops now?' }).click();
     await expect(page.locator('.say')).toContainText(
       'e4 stops. No side has a majority, so e1 can commit nothing.',
     );
   }
-  await suppose();
+  await startWhatIf();
   await expect(e4).toHaveAttribute('aria-label', /stopped/);
   await expectAccessible(page);
   await page.getByRole('button', { name: 'As in the lesson' }).click();
@@ -56,7 +58,7 @@ test('"What if it stops now?" stays in the figure, and leads back to the step or
   await page.keyboard.press('Escape');
   await expect(page.locator('.say p')).toHaveAttribute('data-step', '5');
   await expect(page.locator('#stage')).toBeFocused();
-  await suppose();
+  await startWhatIf();
   await expect(page.getByRole('button', { name: 'Play on anyway' })).toBeVisible();
   await page.keyboard.press('PageDown');
   await expect(page.locator('.what-if-note')).toContainText('heal the network');

@@ -2,7 +2,10 @@ import type { Page } from '@playwright/test';
 import { formatLink } from '../../src/link/link';
 import { expect, FULL_RUN, open, snapshot, test } from './support/test';
 
-/** Seven members a second apart: what is sent during one second is on its way at once. */
+/**
+ * Seven members with one second of latency, so everything sent during a second is in flight at
+ * once.
+ */
 const HEAVY = {
   apiVersion: 'orrery/v1',
   kind: 'Scenario',
@@ -16,8 +19,8 @@ const HEAVY = {
 };
 const START = 22_000_000;
 
-/** What stands in the two drawings, without which mark the keyboard is at. */
-function drawn(page: Page): Promise<string[]> {
+/** Serializes the two drawings, ignoring which mark has the keyboard focus. */
+function readDrawings(page: Page): Promise<string[]> {
   return page.evaluate(() =>
     ['svg.raft-ring', 'svg.raft-log'].map((drawing) =>
       [...document.querySelectorAll(`${drawing} :is(path, text, rect, g)`)]
@@ -33,7 +36,7 @@ function drawn(page: Page): Promise<string[]> {
   );
 }
 
-function flights(page: Page): Promise<number> {
+function countMessagesInFlight(page: Page): Promise<number> {
   return page.evaluate(() => {
     const shown = window.orrery?.snapshot() as { objects: Record<string, unknown> } | undefined;
     return Object.keys(shown?.objects ?? {}).filter((key) => key.startsWith('flight/')).length;
@@ -41,7 +44,7 @@ function flights(page: Page): Promise<number> {
 }
 
 test(
-  'with very many messages both drawings are up to date as soon as the run stands',
+  'with many messages in flight both drawings are up to date as soon as the run pauses',
   FULL_RUN,
   async ({ page }) => {
     const route = { kind: 'custom', document: HEAVY } as const;
@@ -54,16 +57,16 @@ test(
       await page.keyboard.press('k');
       await page.evaluate(() => window.orrery?.settled());
       const { at } = await snapshot(page);
-      expect(await flights(page)).toBeGreaterThan(120);
-      const shown = await drawn(page);
-      // Looked at from elsewhere and sought again it is the same picture.
+      expect(await countMessagesInFlight(page)).toBeGreaterThan(120);
+      const shown = await readDrawings(page);
+      // Seeking away and back gives the same picture.
       await page.evaluate((to) => window.orrery?.seek({ at: to }), START - 5_000_000);
       await page.evaluate(() => window.orrery?.settled());
-      const elsewhere = await drawn(page);
+      const elsewhere = await readDrawings(page);
       expect([elsewhere[0] === shown[0], elsewhere[1] === shown[1]]).toEqual([false, false]);
       await page.evaluate((to) => window.orrery?.seek({ at: to }), at);
       await page.evaluate(() => window.orrery?.settled());
-      expect(await drawn(page)).toEqual(shown);
+      expect(await readDrawings(page)).toEqual(shown);
     }
   },
 );

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, open, test } from './support/test';
 
-/** Home: one beginning, the path, and the way back to where one was. */
+/** The home page: one start button, the lesson path, and resuming a lesson. */
 
-const begin = (page: Page) => page.locator('.home-begin');
+const beginButton = (page: Page) => page.locator('.home-begin');
 const chapter = (page: Page, name: string) => page.getByRole('button', { name });
 const picture = (page: Page) => page.locator('[data-picture] svg :is(circle, rect.body)').first();
 
@@ -12,7 +12,9 @@ for (const [width, height] of [
   [1366, 768],
   [1024, 768],
 ] as const)
-  test(`at ${width}×${height} all of it is in view, chapters too`, async ({ page }) => {
+  test(`at ${width}×${height} the home page and its chapters fit without scrolling`, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width, height });
     await open(page, '#/');
     await expect(picture(page)).toBeVisible();
@@ -26,36 +28,38 @@ for (const [width, height] of [
       const cut = await page
         .locator('.lesson-title')
         .evaluateAll((all) =>
-          all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent),
+          all
+            .filter((element) => element.scrollWidth > element.clientWidth)
+            .map((element) => element.textContent),
         );
       expect(cut).toEqual([]);
     }
   });
 
-test('nothing of a first picture is cut off', async ({ page }) => {
+test('no lesson preview is clipped', async ({ page }) => {
   await open(page, '#/');
   for (const name of [null, 'One truth, several copies', 'When the network breaks']) {
     if (name !== null) await chapter(page, name).click();
     await expect(picture(page)).toBeVisible();
     const beyond = await page.evaluate(() => {
-      const paper = document.querySelector('[data-picture]')?.getBoundingClientRect();
+      const bounds = document.querySelector('[data-picture]')?.getBoundingClientRect();
       const drawn = [...document.querySelectorAll('[data-picture] :is(text, [data-layer] > *)')];
-      return drawn.filter((thing) => {
-        const { left, right, top, bottom, width } = thing.getBoundingClientRect();
-        if (paper === undefined || width === 0) return false;
-        const isInside = left >= paper.left - 1 && right <= paper.right + 1;
-        return !isInside || top < paper.top - 1 || bottom > paper.bottom + 1;
+      return drawn.filter((mark) => {
+        const { left, right, top, bottom, width } = mark.getBoundingClientRect();
+        if (bounds === undefined || width === 0) return false;
+        const isInside = left >= bounds.left - 1 && right <= bounds.right + 1;
+        return !isInside || top < bounds.top - 1 || bottom > bounds.bottom + 1;
       }).length;
     });
     expect([name, beyond]).toEqual([name, 0]);
   }
 });
 
-test('a first visit has one filled button, which begins the first lesson', async ({ page }) => {
+test('a first visit has one primary button, which starts the first lesson', async ({ page }) => {
   await open(page, '#/');
-  await expect(begin(page)).toHaveCount(1);
-  await expect(begin(page)).toContainText('Press Enter');
-  await begin(page).click();
+  await expect(beginButton(page)).toHaveCount(1);
+  await expect(beginButton(page)).toContainText('Press Enter');
+  await beginButton(page).click();
   await expect(page).toHaveURL(/#\/s\/replicas-heal/);
   await expect(page.locator('html')).toHaveAttribute('data-page', /lesson|stage/);
 });
@@ -70,25 +74,25 @@ test('the Enter key sends the typed command, which names a pod of the picture', 
   await expect(page).toHaveURL(/#\/s\/replicas-heal/);
 });
 
-test('whoever comes back finds the own chapter, and goes on at the own step', async ({
+test('a returning visitor sees their chapter and continues at their step', async ({
   reloading: page,
 }) => {
   await open(page, '#/s/first-election?step=3');
   await page.evaluate(() => {
     window.location.hash = '/';
   });
-  await expect(begin(page)).toContainText('Go on');
-  await expect(begin(page)).toHaveAttribute('href', '#/s/first-election?step=3');
+  await expect(beginButton(page)).toContainText('Go on');
+  await expect(beginButton(page)).toHaveAttribute('href', '#/s/first-election?step=3');
   await expect(chapter(page, 'One truth, several copies')).toHaveAttribute('aria-pressed', 'true');
   await page.reload();
-  await expect(begin(page)).toHaveAttribute('href', '#/s/first-election?step=3');
+  await expect(beginButton(page)).toHaveAttribute('href', '#/s/first-election?step=3');
 });
 
-test('a lesson that is told beside the panels is remembered as well', async ({ page }) => {
+test('progress in a lesson that is narrated in Explore is saved too', async ({ page }) => {
   await open(page, '#/s/split-vote?step=1&p=raft');
   await page.keyboard.press('PageDown');
-  const kept = () => page.evaluate(() => window.localStorage.getItem('orrery.lessons'));
-  await expect.poll(kept).toContain('"lesson":"split-vote","step":1');
+  const readProgress = () => page.evaluate(() => window.localStorage.getItem('orrery.lessons'));
+  await expect.poll(readProgress).toContain('"lesson":"split-vote","step":1');
 });
 
 test('every lesson can be reached with the keyboard alone', async ({ page }) => {
@@ -111,13 +115,15 @@ test('More has themes, keys and files; the other language is one click away', as
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: '한국어' }).click();
-  await expect(begin(page)).toContainText('Enter 누르기');
+  await expect(beginButton(page)).toContainText('Enter 누르기');
   await chapter(page, '네트워크가 끊기면').click();
   await expectAccessible(page);
 });
 
-test('a lesson that cannot be fetched leaves the path, with "Try again"', async ({ browser }) => {
-  // The network fails on purpose, and the console speaks of it.
+test('a lesson that cannot be fetched keeps the home page and offers "Try again"', async ({
+  browser,
+}) => {
+  // The request fails on purpose and logs a console error, so this test uses its own page.
   const page = await (await browser.newContext()).newPage();
   await page.route('**/assets/log-replication-*.js', (route) => route.abort());
   await open(page, '#/');
@@ -132,11 +138,11 @@ test('a lesson that cannot be fetched leaves the path, with "Try again"', async 
   await page.context().close();
 });
 
-test('on a phone the way in stays at the thumb', async ({ page }) => {
+test('on a phone the start button stays in view while scrolling', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, '#/');
   await expect(picture(page)).toBeInViewport();
   await page.getByRole('button', { name: 'The study note' }).scrollIntoViewIfNeeded();
-  await expect(begin(page)).toBeInViewport({ ratio: 1 });
+  await expect(beginButton(page)).toBeInViewport({ ratio: 1 });
   await expectAccessible(page);
 });

@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
 import {
-  EVENTS,
   expect,
   expectAccessible,
   FULL_RUN,
   open,
+  SAMPLED_EVENTS,
   SIZES,
   snapshot,
   test,
@@ -13,8 +13,8 @@ import {
 const MEMBERS = ['etcd/e1', 'etcd/e2', 'etcd/e3', 'etcd/e4', 'etcd/e5'];
 const CHART = '[data-figure="statechart"]';
 
-/** The same numbers in every run of the test. */
-function random(seed: number): () => number {
+/** Creates a seeded random number generator, so that the test is repeatable. */
+function createRandom(seed: number): () => number {
   let state = seed;
   return () => {
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
@@ -26,21 +26,21 @@ function seek(page: Page, step: number): Promise<void> {
   return page.evaluate((to) => window.orrery?.seek({ step: to }), step);
 }
 
-function choose(page: Page, entity: string): Promise<void> {
-  // Its middle may lie under something in flight, so no pointer is moved there.
+function selectEntity(page: Page, entity: string): Promise<void> {
+  // A message in flight may cover the entity's center, so the click is dispatched directly.
   return page.locator(`svg.raft-ring [data-entity="${entity}"]`).first().dispatchEvent('click');
 }
 
-function machine(page: Page, entity: string): Promise<string> {
+function getMachineState(page: Page, entity: string): Promise<string> {
   return page.evaluate(async (id) => String((await window.orrery?.machine(id))?.value), entity);
 }
 
-function branches(page: Page): Promise<{ branch: string; branches: string[] }> {
+function getBranches(page: Page): Promise<{ branch: string; branches: string[] }> {
   return page.evaluate(() => {
-    const said = window.orrery?.snapshot() as
+    const state = window.orrery?.snapshot() as
       | { branch: string; branches: { name: string }[] }
       | undefined;
-    return { branch: said?.branch ?? '', branches: said?.branches.map(({ name }) => name) ?? [] };
+    return { branch: state?.branch ?? '', branches: state?.branches.map(({ name }) => name) ?? [] };
   });
 }
 
@@ -49,21 +49,23 @@ const activeStates = (page: Page) =>
     .locator(`${CHART} [data-active="true"]`)
     .evaluateAll((states) => states.map((state) => state.getAttribute('data-state-path')));
 
-test(`at ${EVENTS} events the chart shows the state of the running machine`, async ({ page }) => {
+test(`at ${SAMPLED_EVENTS} events the chart shows the state of the running machine`, async ({
+  page,
+}) => {
   test.slow();
   await open(page, '#/s/minority-leader?t=2.92s&f=etcd/e1');
   const { end } = await snapshot(page);
-  const next = random(42);
-  for (let i = 0; i < EVENTS; i += 1) {
+  const next = createRandom(42);
+  for (let i = 0; i < SAMPLED_EVENTS; i += 1) {
     const step = 1 + Math.floor(next() * (end.step - 1));
     const entity = MEMBERS[i % MEMBERS.length] ?? 'etcd/e1';
     await seek(page, step);
-    await choose(page, entity);
+    await selectEntity(page, entity);
     await expect(page.locator('[data-panel="inspector"] article')).toHaveAttribute(
       'data-entity',
       entity,
     );
-    const state = await machine(page, entity);
+    const state = await getMachineState(page, entity);
     await expect.poll(() => activeStates(page), `${entity} at event ${step}`).toEqual([state]);
   }
 });
@@ -75,13 +77,13 @@ test('firing a timer forks and changes the role that the chart shows', async ({ 
   const next = page.locator('[data-possible="TIMER_FIRED"]');
   await next.getByRole('button').click();
   await expect.poll(() => activeStates(page)).toEqual(['precandidate']);
-  expect(await branches(page)).toMatchObject({ branch: 'B', branches: ['A', 'B'] });
-  expect(await machine(page, 'etcd/e2')).toBe('precandidate');
+  expect(await getBranches(page)).toMatchObject({ branch: 'B', branches: ['A', 'B'] });
+  expect(await getMachineState(page, 'etcd/e2')).toBe('precandidate');
   expect((await snapshot(page)).at - before.at).toBeLessThanOrEqual(1);
   await expect(page.locator(`${CHART} .transition.last`)).toContainText('set off by hand');
-  // The run as it was is still there.
+  // The original run still exists.
   await page.keyboard.press('Control+z');
-  await expect.poll(async () => (await branches(page)).branch).toBe('A');
+  await expect.poll(async () => (await getBranches(page)).branch).toBe('A');
   await expect.poll(() => activeStates(page)).toEqual(['follower']);
 });
 
@@ -98,7 +100,7 @@ test('the keyboard alone chooses a transition in the chart and fires it', async 
   const { step } = await snapshot(page);
   await page.keyboard.press('Enter');
   await expect(page.locator(`${CHART} [aria-pressed="true"].transition`)).toHaveCount(1);
-  // Arrows belong to the chart while it has the focus.
+  // The chart handles the arrow keys while it has the focus.
   expect((await snapshot(page)).step).toBe(step);
   for (const key of ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown']) {
     if (await page.locator(`${CHART} .transition.selected.enabled`).count()) break;
@@ -106,11 +108,11 @@ test('the keyboard alone chooses a transition in the chart and fires it', async 
     await page.keyboard.press('Enter');
   }
   await page.keyboard.press('Shift+Enter');
-  await expect.poll(async () => (await branches(page)).branch).toBe('B');
+  await expect.poll(async () => (await getBranches(page)).branch).toBe('B');
 });
 
 test(
-  'a chart that cannot be drawn says so, and is drawn when one tries again',
+  'a chart that cannot be drawn says so, and is drawn on retry',
   FULL_RUN,
   async ({ cold: page }) => {
     await page.route('**/elk-worker*', (route) => route.abort());
@@ -119,7 +121,7 @@ test(
     const again = chart.getByRole('button', { name: 'Try again' });
     await expect(again).toBeVisible();
     await expect(chart.locator('svg')).toHaveCount(0);
-    // The words below the drawing need no drawing.
+    // The caption does not depend on the drawing.
     await expect(chart.locator('figcaption')).toContainText('follower');
     await page.unroute('**/elk-worker*');
     await again.click();
@@ -128,7 +130,7 @@ test(
   },
 );
 
-test('fields tell what the newest event changed, old and new', async ({ page }) => {
+test('fields changed by the newest event show their old and new values', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=2.92s&f=etcd/e1');
   const { step } = await snapshot(page);
   const commit = () =>
@@ -138,7 +140,7 @@ test('fields tell what the newest event changed, old and new', async ({ page }) 
         | undefined;
       return shown?.objects['etcd/e1']?.commit ?? 0;
     });
-  // Back to the event at which its commit index moved last.
+  // Binary search for the event that last moved its commit index.
   const now = await commit();
   let [early, at] = [0, step];
   while (at - early > 1) {
@@ -157,7 +159,7 @@ test('fields tell what the newest event changed, old and new', async ({ page }) 
   await expect(page.locator('[data-field="term"]')).not.toHaveClass('changed');
 });
 
-test('an event tells its causes, its effects and its body', async ({ page }) => {
+test('an event shows its causes, its effects and its body', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=2.92s&f=etcd/e1');
   const inspector = page.locator('[data-panel="inspector"]');
   await inspector.locator('button[data-event]').first().click();
@@ -171,16 +173,18 @@ test('an event tells its causes, its effects and its body', async ({ page }) => 
   await expect(inspector.locator('pre').last()).toContainText('"type"');
 });
 
-test('the raw state is folded, and is the machine’s own when it is opened', async ({ page }) => {
+test("the raw state is collapsed, and equals the machine's snapshot when opened", async ({
+  page,
+}) => {
   await open(page, '#/s/minority-leader?t=2.92s&f=etcd/e1');
   await expect(page.locator('[data-raw]')).toHaveCount(0);
   await page.getByText('Raw state').click();
-  const told = JSON.parse((await page.locator('[data-raw="etcd/e1"]').textContent()) ?? '');
-  expect(told).toEqual(await page.evaluate(() => window.orrery?.machine('etcd/e1')));
+  const rawState = JSON.parse((await page.locator('[data-raw="etcd/e1"]').textContent()) ?? '');
+  expect(rawState).toEqual(await page.evaluate(() => window.orrery?.machine('etcd/e1')));
 });
 
 test(
-  'while the run plays the machine is not asked with every frame',
+  'while the run plays the chart is not queried on every frame',
   FULL_RUN,
   async ({ cold: page }) => {
     await page.addInitScript(() => {
@@ -192,16 +196,17 @@ test(
         real.apply(this, args);
       };
     });
-    const asked = () => page.evaluate(() => Number(document.documentElement.dataset.asked ?? 0));
+    const countChartQueries = () =>
+      page.evaluate(() => Number(document.documentElement.dataset.asked ?? 0));
     await open(page, '#/s/minority-leader?t=0.9s&rate=0.5&free=1&f=etcd/e2');
     await expect(page.locator(`${CHART} [data-active="true"]`)).toHaveCount(1);
-    const still = await asked();
-    expect(still).toBeGreaterThan(0);
+    const queriesWhilePaused = await countChartQueries();
+    expect(queriesWhilePaused).toBeGreaterThan(0);
     await page.keyboard.press('Space');
     await expect.poll(async () => (await snapshot(page)).playback).toContain('playing');
     await page.waitForTimeout(1000);
-    // Once for playing, and once for each role that it takes meanwhile.
-    expect((await asked()) - still).toBeLessThanOrEqual(4);
+    // One query when playback starts, and one for each role change.
+    expect((await countChartQueries()) - queriesWhilePaused).toBeLessThanOrEqual(4);
     await expect(page.locator(`${CHART} [data-active="true"]`)).toHaveCount(1);
     await expect(page.locator('[data-possible]')).toHaveCount(0);
     await page.keyboard.press('Space');
@@ -216,7 +221,7 @@ for (const size of SIZES) {
     await page.setViewportSize({ width: size.width, height: size.height });
     const theme = size.name === 'projector' ? '&theme=projector' : '';
     await open(page, `#/s/minority-leader?t=2.92s&f=etcd/e3${theme}`);
-    // Elsewhere the inspector is a sheet that one opens.
+    // At the other sizes the inspector is a sheet that must be opened.
     if (size.name !== 'study') await page.keyboard.press('i');
     await expect(page.locator(`${CHART} svg`)).toBeVisible();
     const found = await page.locator(CHART).evaluate((figure) => {
@@ -258,7 +263,7 @@ for (const size of SIZES) {
   });
 }
 
-test("the scheduler's card marks a mistake in an expression, and restarts it with a sound one", async ({
+test("the scheduler's card marks an error in an expression, and restarts it with a valid one", async ({
   page,
 }) => {
   await open(page, '#/s/replicas-heal?lang=en&t=3s&f=scheduler/scheduler');
@@ -270,7 +275,7 @@ test("the scheduler's card marks a mistake in an expression, and restarts it wit
   await page.getByLabel('Examples').selectOption('fewest pods');
   await restart.click();
   await expect(page).toHaveURL(/&a=/);
-  // It is what the scheduler's file says now, and so no change any more.
+  // The scheduler's config file already has this value, so there is nothing to apply.
   await expect(restart).toBeDisabled();
   await expect(page.getByLabel('Your own score')).toHaveValue(/size\(node\.pods\)/);
 });

@@ -1,25 +1,21 @@
 import { formatLink } from '../../src/link/link';
-import { expect, open, ready, test } from './support/test';
+import { expect, open, test, waitUntilReady } from './support/test';
 
-test('a size chosen in the palette is what kubectl asks for, and its answer is told', async ({
-  page,
-}) => {
+test('scaling from the palette runs kubectl scale and shows its output', async ({ page }) => {
   await open(page, '#/s/replicas-heal?t=12s&mode=explore');
   await page.keyboard.press('/');
   await page.locator('[cmdk-input]').fill('scale replicaset');
   await page.keyboard.press('Enter');
   const last = page.locator('.last-line');
   await expect(last).toContainText('kubectl scale replicaset web --replicas=4');
-  await ready(page);
-  // At the very end nothing can be done any more, and that is what is told there.
+  await waitUntilReady(page);
+  // At the very end the status line only says that no action is possible, so step back.
   await page.keyboard.press('End');
   await page.keyboard.press('ArrowLeft');
   await expect(last).toContainText('replicaset.apps/web scaled');
 });
 
-test('objects that nobody took are told with their places, and the others are there', async ({
-  page,
-}) => {
+test('an object that the API server rejects is reported with its path', async ({ page }) => {
   const configMap = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'mode' } };
   const document = {
     apiVersion: 'orrery/v1',

@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
 import {
-  EVENTS,
   expect,
   expectAccessible,
   FULL_RUN,
   open,
+  SAMPLED_EVENTS,
   SIZES,
   snapshot,
   test,
@@ -19,7 +19,7 @@ const activeStates = (page: Page) =>
     .locator(`${CHART} [data-active="true"]`)
     .evaluateAll((states) => states.map((state) => state.getAttribute('data-state-path')));
 
-function machine(page: Page, entity: string): Promise<string> {
+function getMachineState(page: Page, entity: string): Promise<string> {
   return page.evaluate(async (id) => String((await window.orrery?.machine(id))?.value), entity);
 }
 
@@ -32,12 +32,12 @@ test('a node, its client and an operation open with their charts and their state
   for (const entity of ['lab/etcd/n1', 'lab/always/n4']) {
     await page.locator(`.cap-strip [data-entity="${entity}"]`).click();
     await expect(card).toHaveAttribute('data-entity', entity);
-    const state = await machine(page, entity);
+    const state = await getMachineState(page, entity);
     await expect.poll(() => activeStates(page)).toEqual([state]);
     await expect(card.locator('[data-field]').first()).toBeVisible();
     await expect(card.locator('.times time').first()).toBeVisible();
   }
-  // Raw state, as the run keeps it.
+  // The raw state, as the run stores it.
   await card.locator('.raw summary').click();
   await expect(card.locator('[data-raw]')).toContainText('"operations"');
   // From the node to an operation's event, to the client, and to its chart.
@@ -47,7 +47,7 @@ test('a node, its client and an operation open with their charts and their state
   const part = card.locator('[data-operation]');
   await expect(part.locator('[data-field="outcome"]')).toBeVisible();
   await expect(card.locator('[data-causes]')).toBeVisible();
-  // The answer has a cause that no timeline shows; `[` goes there and `]` comes back.
+  // The response has a cause that is not on the timeline; `[` goes there and `]` comes back.
   await expect(card.locator('[data-causes] [data-event]').first()).toBeVisible();
   const answer = await card.getAttribute('data-event');
   await page.keyboard.press('[');
@@ -57,11 +57,11 @@ test('a node, its client and an operation open with their charts and their state
   await part.locator('[data-actor]').first().click();
   await expect(card).toHaveAttribute('data-entity', /^lab\/etcd\/c\d$/);
   const client = (await card.getAttribute('data-entity')) ?? '';
-  await expect.poll(async () => activeStates(page)).toEqual([await machine(page, client)]);
+  await expect.poll(async () => activeStates(page)).toEqual([await getMachineState(page, client)]);
 });
 
 test(
-  `at ${EVENTS} events of a laboratory the chart shows where the machine is`,
+  `at ${SAMPLED_EVENTS} events of a consistency lab the chart shows the machine's state`,
   FULL_RUN,
   async ({ page }) => {
     test.slow();
@@ -69,13 +69,13 @@ test(
     const { end } = await snapshot(page);
     const targets = ['lab/etcd/n1', 'lab/always/n3', 'lab/etcd/c5', 'lab/etcd/n4', 'lab/always/c2'];
     let state = 42;
-    for (let i = 0; i < EVENTS; i += 1) {
+    for (let i = 0; i < SAMPLED_EVENTS; i += 1) {
       state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
       const step = 1 + Math.floor((state / 2 ** 32) * (end.step - 1));
       const entity = targets[i % targets.length] ?? 'lab/etcd/n1';
       await page.evaluate((to) => window.orrery?.seek({ step: to }), step);
       const lane = entity.split('/').slice(0, 2).join('/');
-      // A client is reached by way of its store.
+      // A client is selected through its store's card.
       if (/\/n\d$/.test(entity)) {
         await page.locator(`.cap-strip [data-entity="${entity}"]`).dispatchEvent('click');
       } else {
@@ -83,13 +83,15 @@ test(
         await page.locator(`${CARD} [data-actor="${entity}"]`).click();
       }
       await expect(page.locator(CARD)).toHaveAttribute('data-entity', entity);
-      const value = await machine(page, entity);
+      const value = await getMachineState(page, entity);
       await expect.poll(() => activeStates(page), `${entity} at event ${step}`).toEqual([value]);
     }
   },
 );
 
-test('firing a transition makes a branch; what cannot be fired says why', async ({ page }) => {
+test('firing a transition creates a branch, and one that cannot be fired says why', async ({
+  page,
+}) => {
   await open(page, `#/s/${ID}?t=13s&free=1`);
   const card = page.locator(CARD);
   await page.locator('.cap-strip [data-entity="lab/etcd/n2"]').click();
@@ -101,7 +103,7 @@ test('firing a transition makes a branch; what cannot be fired says why', async 
       ),
     )
     .toBe(2);
-  // At the very instant; it may win or lose afterwards.
+  // This is the state at that instant; the candidate may win or lose later.
   await expect.poll(() => activeStates(page)).toEqual(['candidate']);
   await page.keyboard.press('Control+z');
   await page.evaluate(() => window.orrery?.settled());

@@ -1,10 +1,10 @@
 import { expect, expectAccessible, open, test } from './support/test';
 
-/** At 9 s a write has timed out, a read still waits. */
+/** At 9 s a write has timed out and a read is still waiting. */
 const AT = '#/s/quorum-loss?t=9s&free=1';
 const PANEL = '[data-panel="latency"]';
 
-test('latency over time opens from the palette, and its marks select the answers', async ({
+test('the latency panel opens from the palette, and its marks select the responses', async ({
   page,
 }) => {
   await open(page, `${AT}&lang=en`);
@@ -30,7 +30,7 @@ test('latency over time opens from the palette, and its marks select the answers
   await expect(panel.getByRole('row')).toHaveCount(5);
 });
 
-test('its marks have Korean names', async ({ page }) => {
+test('the latency marks have Korean labels', async ({ page }) => {
   await open(page, `${AT}&lang=ko&p=raft,latency`);
   await expect(
     page.locator(PANEL).getByRole('button', { name: /^strict: e1에 get x, 5.*째 대기 중/ }),

@@ -1,10 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { load } from 'js-yaml';
-import { expect, expectAccessible, open, ready, snapshot, test } from './support/test';
+import { expect, expectAccessible, open, snapshot, test, waitUntilReady } from './support/test';
 
-/** Lessons that are watched: every one with scenes, step by step, as somebody who guesses badly goes through it. */
-const WATCHED = readdirSync('public/scenarios')
+/**
+ * Every lesson with scenes. The tests go through each step by step, choosing the options with the
+ * longest explanations.
+ */
+const LESSONS_WITH_SCENES = readdirSync('public/scenarios')
   .filter((name) => name.endsWith('.yaml'))
   .map((name) => ({ name, text: readFileSync(`public/scenarios/${name}`, 'utf8') }))
   .filter(({ text }) => /^figure:/m.test(text))
@@ -12,32 +15,33 @@ const WATCHED = readdirSync('public/scenarios')
   .sort();
 
 const isFull = process.env.ORRERY_FULL === '1';
-const SHOWN = [
+const VIEWPORTS = [
   { width: 1366, height: 768, theme: 'light' },
   { width: 390, height: 844, theme: 'light' },
   ...(isFull
     ? [
         { width: 1440, height: 900, theme: 'light' },
         { width: 1024, height: 768, theme: 'projector' },
-        // Every larger wall is this one, enlarged.
+        // Every larger projector is this one, scaled up.
         { width: 1366, height: 768, theme: 'projector' },
       ]
     : []),
 ];
 
-for (const id of WATCHED)
-  for (const { width, height, theme } of SHOWN)
+for (const id of LESSONS_WITH_SCENES)
+  for (const { width, height, theme } of VIEWPORTS)
     for (const lang of isFull ? ['en', 'ko'] : [width === 390 ? 'ko' : 'en'])
       test(`${id} fits at ${width}×${height} in every step, ${lang}, ${theme}`, async ({
         page,
       }) => {
         await page.setViewportSize({ width, height });
-        // Every step stands at once: what plays first would be pressed to its end instead of on.
+        // With reduced motion each step appears at once. Otherwise a key press would finish the
+        // animation and not advance.
         await reduceMotion(page);
         await open(page, `#/s/${id}?lang=${lang}&theme=${theme}`);
-        // No key leads on before the first scene has come.
+        // Keys do not advance before the first scene has loaded.
         await expect(page.locator('.picture [data-entity]').first()).toBeAttached();
-        const keys = keysThrough(id);
+        const keys = getStepKeys(id);
         const faults: string[] = [];
         const heights = new Set<number>();
         for (let step = 1; ; step += 1) {
@@ -48,9 +52,9 @@ for (const id of WATCHED)
               : Number(keys[step - 2]) > 0
                 ? '.option.was .verdict'
                 : null;
-          const height = await page.evaluate(reach, { step, awaited });
+          const height = await page.evaluate(waitForStep, { step, awaited });
           const place = height === null ? 'end' : `step ${step}`;
-          for (const fault of await faultsOf(page)) faults.push(`${place}: ${fault}`);
+          for (const fault of await findLayoutProblems(page)) faults.push(`${place}: ${fault}`);
           if (height === null) break;
           expect(step).toBeLessThanOrEqual(20);
           heights.add(height);
@@ -62,10 +66,11 @@ for (const id of WATCHED)
       });
 
 /**
- * In the page: waits until a step stands with what is `awaited` in sight, and gives the height of its stage; null = the
- * end has come instead. Asked from outside, each of these conditions costs more than the step does.
+ * Runs in the page. Waits until a step is shown with `awaited` visible, and returns its figure's
+ * height, or null at the summary. Checking these conditions from outside the page would take longer
+ * than the step.
  */
-async function reach({ step, awaited }: { step: number; awaited: string | null }) {
+async function waitForStep({ step, awaited }: { step: number; awaited: string | null }) {
   const deadline = performance.now() + 15_000;
   async function until(what: string, holds: () => boolean): Promise<void> {
     while (!holds()) {
@@ -77,13 +82,13 @@ async function reach({ step, awaited }: { step: number; awaited: string | null }
   await until('the one before to go', () => shown() !== undefined && shown() !== String(step - 1));
   if (document.querySelector('.end') !== null) return null;
   await until('its sentence', () => shown() === String(step));
-  // Answers are judged once the run has been asked.
+  // Guesses are graded after the run has been queried.
   await window.orrery?.settled();
   if (awaited !== null)
     await until(awaited, () => {
-      const one = document.querySelector(awaited);
-      if (one === null || getComputedStyle(one).visibility !== 'visible') return false;
-      const { width, height } = one.getBoundingClientRect();
+      const item = document.querySelector(awaited);
+      if (item === null || getComputedStyle(item).visibility !== 'visible') return false;
+      const { width, height } = item.getBoundingClientRect();
       return width > 0 && height > 0;
     });
   const stage = document.querySelector('#stage');
@@ -91,8 +96,11 @@ async function reach({ step, awaited }: { step: number; awaited: string | null }
   return stage.clientHeight;
 }
 
-/** For each step the key that leads on. Of a choice it is the option whose reason needs the most room. */
-function keysThrough(id: string): readonly string[] {
+/**
+ * Lists the key that advances each step. For a choice it is the option with the longest
+ * explanation.
+ */
+function getStepKeys(id: string): readonly string[] {
   const { lesson } = load(readFileSync(`public/scenarios/${id}.yaml`, 'utf8')) as {
     lesson: { ask?: { kind: string; options?: { because?: { en: string } }[] } }[];
   };
@@ -103,8 +111,8 @@ function keysThrough(id: string): readonly string[] {
   });
 }
 
-/** What a reader would miss: a thing that the words name, a way on, a letter under another one. */
-function faultsOf(page: Page): Promise<readonly string[]> {
+/** Lists layout problems: a named entity or the Next button out of view, or overlapping text. */
+function findLayoutProblems(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const faults: string[] = [];
     const all = (selectors: string, inside: ParentNode = document) => [
@@ -113,19 +121,19 @@ function faultsOf(page: Page): Promise<readonly string[]> {
     const stage = document.querySelector('.lesson-stage');
     const next = document.querySelector('.steps .next');
     if (stage === null || next === null) return ['there is no stage'];
-    const isInside = (one: DOMRect, other: DOMRect) =>
-      one.left >= other.left - 1 &&
-      one.right <= other.right + 1 &&
-      one.top >= other.top - 1 &&
-      one.bottom <= other.bottom + 1;
+    const isInside = (item: DOMRect, other: DOMRect) =>
+      item.left >= other.left - 1 &&
+      item.right <= other.right + 1 &&
+      item.top >= other.top - 1 &&
+      item.bottom <= other.bottom + 1;
     const root = document.documentElement;
-    const window_ = new DOMRect(0, 0, root.clientWidth, root.clientHeight);
+    const viewport = new DOMRect(0, 0, root.clientWidth, root.clientHeight);
     if (root.scrollHeight > root.clientHeight || root.scrollWidth > root.clientWidth)
       faults.push('the page scrolls');
-    if (!isInside(next.getBoundingClientRect(), window_)) faults.push('Next is out of sight');
+    if (!isInside(next.getBoundingClientRect(), viewport)) faults.push('Next is out of sight');
     if (all('[data-missing]').length > 0) faults.push('a fact is missing');
-    const said = document.querySelector('.say')?.textContent ?? '';
-    if (said.trim() === '') faults.push('nothing is said');
+    const narration = document.querySelector('.say')?.textContent ?? '';
+    if (narration.trim() === '') faults.push('nothing is said');
     for (const term of all('.say button.term')) {
       const tail = term.nextSibling?.nextSibling;
       if (!(tail instanceof Text) || !/^\S/.test(tail.data)) continue;
@@ -135,41 +143,44 @@ function faultsOf(page: Page): Promise<readonly string[]> {
       if (letter.getBoundingClientRect().left < term.getBoundingClientRect().right - 2)
         faults.push(`a line begins with "${tail.data}"`);
     }
-    const ground = stage.getBoundingClientRect();
-    // Where a phone has no room for both, the end's words stand alone.
+    const figureBounds = stage.getBoundingClientRect();
+    // When a phone has no space for both, the summary is shown without the figure.
     const picture = stage.querySelector('.picture');
     const hasPicture = picture !== null && getComputedStyle(picture).visibility === 'visible';
     for (const mark of hasPicture ? all('[data-entity]', stage) : []) {
       const name = mark.getAttribute('data-entity')?.split('/')[1] ?? '';
       const body = mark.querySelector('.body, .plate, rect') ?? mark;
-      const isNamed = new RegExp(`(^|[^\\w])${name}([^\\w]|$)`).test(said);
-      if (isNamed && !isInside(body.getBoundingClientRect(), ground))
+      const isNamed = new RegExp(`(^|[^\\w])${name}([^\\w]|$)`).test(narration);
+      if (isNamed && !isInside(body.getBoundingClientRect(), figureBounds))
         faults.push(`${name} is out of sight`);
     }
     const texts = all(
       'svg text, .option, .pick, .end h2, .end p, .end .btn, .numbers > button',
       stage,
     )
-      .filter((one) => (one.textContent ?? '').trim() !== '')
-      .filter((one) => getComputedStyle(one).visibility === 'visible')
-      .map((one) => ({ words: (one.textContent ?? '').trim(), box: one.getBoundingClientRect() }))
+      .filter((item) => (item.textContent ?? '').trim() !== '')
+      .filter((item) => getComputedStyle(item).visibility === 'visible')
+      .map((item) => ({
+        words: (item.textContent ?? '').trim(),
+        box: item.getBoundingClientRect(),
+      }))
       .filter(({ box }) => box.width > 0 && box.height > 0);
-    for (const [i, one] of texts.entries()) {
-      if (!isInside(one.box, ground)) faults.push(`"${one.words}" leaves the stage`);
+    for (const [i, item] of texts.entries()) {
+      if (!isInside(item.box, figureBounds)) faults.push(`"${item.words}" leaves the stage`);
       for (const other of texts.slice(i + 1)) {
         const across =
-          Math.min(one.box.right, other.box.right) - Math.max(one.box.left, other.box.left);
+          Math.min(item.box.right, other.box.right) - Math.max(item.box.left, other.box.left);
         const down =
-          Math.min(one.box.bottom, other.box.bottom) - Math.max(one.box.top, other.box.top);
-        // A line's box is higher than its letters.
-        if (across > 2 && down > 8) faults.push(`"${one.words}" lies on "${other.words}"`);
+          Math.min(item.box.bottom, other.box.bottom) - Math.max(item.box.top, other.box.top);
+        // A line box is taller than its glyphs.
+        if (across > 2 && down > 8) faults.push(`"${item.words}" lies on "${other.words}"`);
       }
     }
     return faults;
   });
 }
 
-/** The page hears of it with its next frame: a lesson that was opened before that would play. */
+/** The page notices the change on its next frame. A lesson opened before that would animate. */
 async function reduceMotion(page: Page): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await expect(page.locator('html')).toHaveAttribute('data-motion', 'reduced');
@@ -181,22 +192,20 @@ function sentence(page: Page) {
 
 const next = (page: Page) => page.locator('.steps .next');
 
-/** Like somebody who wants to see how it ends: to the question, or to the last picture. */
-async function toTheEndOf(page: Page, step: number, id = 'first-election'): Promise<void> {
+/** Opens a step at its question or its final frame. */
+async function openStepEnd(page: Page, step: number, id = 'first-election'): Promise<void> {
   await reduceMotion(page);
   await open(page, `#/s/${id}?lang=en&step=${step}`);
   await expect(sentence(page)).toHaveAttribute('data-step', String(step));
 }
 
-test('a step plays by itself, its words turn to ink one by one, and then Next is filled', async ({
-  page,
-}) => {
+test('a step plays by itself and reveals its sentence clause by clause', async ({ page }) => {
   await open(page, '#/s/first-election?lang=en');
   await expect(next(page)).toHaveClass(/primary/);
   await next(page).click();
   await next(page).click();
   await next(page).click();
-  // Space is the film's, not the button's that was clicked.
+  // Space controls playback, not the button that was clicked.
   await expect(page.locator('.steps .again')).toHaveText('Pause');
   await expect(page.locator('.say span.later')).toHaveCount(1);
   await page.keyboard.press('Space');
@@ -206,8 +215,8 @@ test('a step plays by itself, its words turn to ink one by one, and then Next is
   await expect(sentence(page)).toHaveAttribute('data-step', '3');
 });
 
-test('a member is guessed by a click, and judged by the run', async ({ page }) => {
-  await toTheEndOf(page, 2);
+test('a member is guessed with a click, and the run grades the guess', async ({ page }) => {
+  await openStepEnd(page, 2);
   await expect(next(page)).toHaveText('Show me');
   await expect(page.locator('.option')).toHaveCount(0);
   await expect(page.locator('.candidates button')).toHaveText(['1', '2', '3', '4', '5']);
@@ -224,12 +233,12 @@ test('a member is guessed by a click, and judged by the run', async ({ page }) =
   await expect(page.locator('.option')).toHaveText(/e2, your guess/);
 });
 
-test('what cannot be the answer is no guess, and tells nothing while the question is open', async ({
+test('clicking a figure entity directly is not a guess and opens no card while the question is open', async ({
   page,
 }) => {
-  await toTheEndOf(page, 2);
+  await openStepEnd(page, 2);
   await expect(page.locator('.picture.asking')).toBeAttached();
-  // The thing itself lies under what can be pressed.
+  // The entity is below the candidate button.
   await page.locator('[data-entity="etcd/e4"]').dispatchEvent('click');
   await expect(sentence(page)).toHaveAttribute('data-step', '2');
   await expect(page.locator('.why-card')).toHaveCount(0);
@@ -244,26 +253,24 @@ test('what cannot be the answer is no guess, and tells nothing while the questio
   );
 });
 
-test('on a phone the thing that will answer has a box for it until one has guessed', async ({
-  page,
-}) => {
+test('on a phone a question marker is shown until the viewer has guessed', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   for (const [id, step] of [
     ['minority-leader', 3],
     ['revisions-watch', 3],
     ['pacelc-else', 5],
   ] as const) {
-    await toTheEndOf(page, step, id);
+    await openStepEnd(page, step, id);
     await expect(page.locator('.unknown')).toHaveText('?');
     await page.keyboard.press('1');
     await expect(page.locator('.unknown')).toHaveCount(0);
   }
 });
 
-test('a guess is kept through a reload, and its reason stands where it was wrong', async ({
+test('a guess survives a reload, and a wrong option shows its explanation', async ({
   reloading: page,
 }) => {
-  await toTheEndOf(page, 3);
+  await openStepEnd(page, 3);
   await expect(page.locator('.option')).toHaveCount(3);
   await expect(page.locator('.option:is(.was, .not)')).toHaveCount(0);
   await page.keyboard.press('2');
@@ -275,26 +282,26 @@ test('a guess is kept through a reload, and its reason stands where it was wrong
   );
   await expect.poll(() => page.url()).toContain('?n=3&');
   await page.reload();
-  await ready(page);
+  await waitUntilReady(page);
   await expect(sentence(page)).toHaveAttribute('data-step', '4');
   await page.keyboard.press('PageUp');
   await expect(page.locator('.option[aria-pressed="true"]')).toContainText('Five');
 });
 
-test('answered options follow the stage when the window changes', async ({ page }) => {
+test('answered options move with the figure when the window is resized', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await toTheEndOf(page, 3);
+  await openStepEnd(page, 3);
   await expect(page.locator('.option')).toHaveCount(3);
   await page.keyboard.press('2');
   await expect(page.locator('.option.was')).toBeVisible();
   await page.setViewportSize({ width: 1366, height: 768 });
   const left = async () => (await page.locator('.option.was').boundingBox())?.x;
   await expect.poll(left).toBeGreaterThan(1366 / 2);
-  expect(await faultsOf(page)).toEqual([]);
+  expect(await findLayoutProblems(page)).toEqual([]);
 });
 
-test('E looks closer at the same instant and the same thing, and comes back', async ({ page }) => {
-  await toTheEndOf(page, 4);
+test('E opens Explore at the same instant and selection, and returns', async ({ page }) => {
+  await openStepEnd(page, 4);
   await page.locator('[data-entity="etcd/e3"] .body').click();
   await expect(page.locator('.why-card')).toContainText('e3');
   await page.evaluate(() => window.orrery?.settled());
@@ -312,10 +319,10 @@ test('E looks closer at the same instant and the same thing, and comes back', as
   await expect(page.locator('.why-card')).toHaveCount(0);
 });
 
-test('the end sets the note apart from its correction, and its task goes along into Explore', async ({
+test('the summary separates the note from its correction, and its challenge carries over to Explore', async ({
   page,
 }) => {
-  await toTheEndOf(page, 7, 'replicas-heal');
+  await openStepEnd(page, 7, 'replicas-heal');
   await expect(page.locator('.end blockquote')).toHaveText(/with a mistake.*spare nodes ready.”$/);
   await expect(page.locator('.end del')).toContainText('spare nodes');
   await expect(page.locator('.end .holds')).toHaveText('In fact');
@@ -323,7 +330,9 @@ test('the end sets the note apart from its correction, and its task goes along i
   await expect(page.locator('.challenge')).toContainText('Delete all three pods');
 });
 
-test('a pod in the picture is an answer, and a wrong one gets its own reason', async ({ page }) => {
+test('a pod in the figure can be the answer, and a wrong pod gets its own explanation', async ({
+  page,
+}) => {
   await reduceMotion(page);
   await open(page, '#/s/preemption?lang=en');
   const pods = page.locator('.candidates').getByRole('button');
@@ -333,8 +342,8 @@ test('a pod in the picture is an answer, and a wrong one gets its own reason', a
   await expect(page.locator('.option.not')).toContainText('mail matters more');
 });
 
-test('a task offers to play once something was done while time stands', async ({ page }) => {
-  await toTheEndOf(page, 8);
+test('a challenge offers Play after an action while paused', async ({ page }) => {
+  await openStepEnd(page, 8);
   await page.getByRole('button', { name: 'Explore from here' }).click();
   await page.locator('[data-panel="raft"] [data-entity="etcd/e2"] .body').first().click();
   const play = page.locator('.challenge').getByRole('button', { name: 'Play' });
@@ -344,7 +353,9 @@ test('a task offers to play once something was done while time stands', async ({
   await expect(play).toBeHidden();
 });
 
-test('picture and board say that a kubelet has rejected the pod of a task', async ({ page }) => {
+test('figure and board show that a kubelet has rejected the pod of a challenge', async ({
+  page,
+}) => {
   await open(page, '#/s/custom-scheduler?step=6&lang=en');
   await page.getByRole('button', { name: 'Explore from here' }).click();
   await page.getByRole('button', { name: 'One pod for each, at once' }).click();
@@ -357,10 +368,10 @@ test('picture and board say that a kubelet has rejected the pod of a task', asyn
   await expect(page.locator('.panel-space')).toHaveAttribute('data-panel', 'placement');
 });
 
-test('V unfolds the numbers behind the picture, Esc closes them, and a question hides them', async ({
+test('V shows the numbers behind the figure, Esc closes them, and a question hides them', async ({
   page,
 }) => {
-  await toTheEndOf(page, 4);
+  await openStepEnd(page, 4);
   const numbers = page.locator('.numbers table');
   await expect(page.getByRole('button', { name: 'Numbers' })).toBeVisible();
   await page.keyboard.press('v');
@@ -371,18 +382,18 @@ test('V unfolds the numbers behind the picture, Esc closes them, and a question 
   await expect(numbers).toHaveCount(1);
   await page.keyboard.press('Escape');
   await expect(numbers).toHaveCount(0);
-  await toTheEndOf(page, 3);
+  await openStepEnd(page, 3);
   await expect(page.locator('.option')).toHaveCount(3);
   await expect(page.getByRole('button', { name: 'Numbers' })).toHaveCount(0);
   await open(page, '#/s/cap-side-by-side?lang=en&step=4');
   await page.getByRole('button', { name: 'Numbers' }).click();
   await expect(numbers.getByRole('row', { name: /^etcd n4 n5/ })).toContainText('0 of ');
-  // The axis of revisions has all its numbers on it.
+  // The revision axis already shows all its numbers.
   await open(page, '#/s/revisions-watch?lang=en');
   await expect(page.getByRole('button', { name: 'Numbers' })).toHaveCount(0);
 });
 
-test('More shows the document that the lesson is made of', async ({ page }) => {
+test("More shows the lesson's source document", async ({ page }) => {
   await open(page, '#/s/quorum-loss?lang=en');
   await page.getByText('More', { exact: true }).click();
   await page.getByRole('button', { name: 'Source' }).click();
@@ -395,7 +406,7 @@ test('More shows the document that the lesson is made of', async ({ page }) => {
   await expect(dialog).toHaveCount(0);
 });
 
-test('on a phone the last picture stands above the words of the end', async ({ page }) => {
+test('on a phone the last figure is above the summary text', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, '#/s/etc-to-etcd?lang=en&step=8');
   const picture = page.locator('.picture.small');
@@ -405,21 +416,21 @@ test('on a phone the last picture stands above the words of the end', async ({ p
   expect((lowest?.y ?? 0) + (lowest?.height ?? 0)).toBeLessThanOrEqual(words?.y ?? 0);
 });
 
-test('whatever is clicked has something to say, in the words of the lesson', async ({ page }) => {
+test("every clicked entity gets a card that uses the lesson's terms", async ({ page }) => {
   await reduceMotion(page);
-  for (const [hash, thing, said] of [
+  for (const [hash, entity, narration] of [
     ['minority-leader?lang=en&step=4', 'client/writer', 'writer does not learn what became of'],
     ['minority-leader?lang=ko&step=4', 'client/writer', '쓰는 쪽'],
     ['cap-side-by-side?lang=en&step=4', 'lab/etcd/c5', 'reader beside n5: no answer'],
     ['rollout?lang=en&step=6', 'deployment/default/web', 'web, wants 4'],
   ] as const) {
     await open(page, `#/s/${hash}`);
-    await page.locator(`[data-entity="${thing}"]`).dispatchEvent('click');
-    await expect(page.locator('.why-card p').first()).toContainText(said);
+    await page.locator(`[data-entity="${entity}"]`).dispatchEvent('click');
+    await expect(page.locator('.why-card p').first()).toContainText(narration);
   }
 });
 
-test('a word of the sentence is explained where it comes first, with the lesson that shows it', async ({
+test('a glossary term is explained at its first use, with a link to its lesson', async ({
   page,
 }) => {
   await open(page, '#/s/rollout?lang=en&step=3');
@@ -431,9 +442,7 @@ test('a word of the sentence is explained where it comes first, with the lesson 
   await expect(page).toHaveURL(/#\/s\/replicas-heal/);
 });
 
-test('a clicker makes the screen black, and the next press brings the light back', async ({
-  page,
-}) => {
+test('a clicker blacks out the screen, and the next press restores it', async ({ page }) => {
   await open(page, '#/s/first-election?lang=en');
   await page.keyboard.press('.');
   await expect(page.locator('.black')).toBeVisible();

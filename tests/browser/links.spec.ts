@@ -1,6 +1,6 @@
 import { expect, open, test } from './support/test';
 
-/** Broken links leave a page that lives and says what is missing. */
+/** A broken link leaves a working page that says what is wrong. */
 const BROKEN = [
   ['an unknown scenario', '#/s/minority-leeder', 'minority-leeder'],
   ['a truncated scenario', '#/x/1.q1YqSy0q', ''],
@@ -12,7 +12,7 @@ const BROKEN = [
 ] as const;
 
 for (const [what, hash, word] of BROKEN) {
-  test(`${what} leaves the page alive with a message`, async ({ page }) => {
+  test(`${what} leaves a working page with a message`, async ({ page }) => {
     await open(page, hash);
     const notice = page
       .getByRole('alert')
@@ -25,7 +25,9 @@ for (const [what, hash, word] of BROKEN) {
   });
 }
 
-test('so does one that is all a new visitor has', async ({ cold: page }) => {
+test('a broken link on a first visit also leaves a working page with a message', async ({
+  cold: page,
+}) => {
   await open(page, '#/x/1.q1YqSy0q');
   await expect(page.locator('.notice, .notices').first()).toBeVisible();
   await expect(page.locator('h1').first()).toBeVisible();

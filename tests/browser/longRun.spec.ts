@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { parse } from 'yaml';
 import { formatLink } from '../../src/link/link';
-import { begun, expect, FULL_RUN, open, snapshot, test } from './support/test';
+import { expect, FULL_RUN, open, snapshot, test, waitForHooks } from './support/test';
 
-/** Twenty minutes of model time under load: some hundred thousand events. */
+/** Twenty simulated minutes under load: a few hundred thousand events. */
 const LONG = {
   apiVersion: 'orrery/v1',
   kind: 'Scenario',
@@ -15,22 +15,22 @@ const LONG = {
 
 const linkTo = (document: unknown) => formatLink({ route: { kind: 'custom', document }, view: {} });
 
-/** What the page shows, without waiting for the run to be computed. */
-async function shown(page: Page, link: string): Promise<void> {
+/** Opens a link without waiting for the run to be computed. */
+async function openWithoutWaiting(page: Page, link: string): Promise<void> {
   await page.goto(`/${link}`);
-  await begun(page);
+  await waitForHooks(page);
 }
 
-test('a long run can be looked at while it is computed, and given up for another one', async ({
+test('a long run can be viewed while it is computed, and abandoned for another one', async ({
   page,
 }) => {
-  await shown(page, await linkTo(LONG));
+  await openWithoutWaiting(page, await linkTo(LONG));
   await expect(page.locator('[data-panel=raft]')).toBeVisible();
   const { end } = await snapshot(page);
   expect(end.at).toBe(1_200_000_000);
-  // Its end has not been computed: one waits for it, or stays.
+  // Its end is not computed yet, so the user can wait for it or stay.
   const progress = page.locator('.run-ahead progress');
-  // The page hears keys a moment after it can be seen.
+  // The page handles keys a moment after it becomes visible.
   await expect(async () => {
     await page.keyboard.press('End');
     await expect(progress).toBeVisible({ timeout: 2_000 });
@@ -48,9 +48,9 @@ test('a long run can be looked at while it is computed, and given up for another
 });
 
 for (const name of ['heartbeat-1us', 'client-1us']) {
-  test(`a run without end says which setting makes it so: ${name}`, async ({ page }) => {
+  test(`an oversized run names the setting that causes it: ${name}`, async ({ page }) => {
     const document = parse(readFileSync(`tests/player/tooLarge/${name}.yaml`, 'utf8'));
-    await shown(page, await linkTo(document));
+    await openWithoutWaiting(page, await linkTo(document));
     const notice = page.locator('[data-excess]');
     await expect(notice).toContainText('each 1\u00a0µs makes', { timeout: 30_000 });
     await page.keyboard.press('End');
@@ -58,8 +58,8 @@ for (const name of ['heartbeat-1us', 'client-1us']) {
   });
 }
 
-/** When it would answer next, so that it is certain to come before the answer. */
-const BREAKS = {
+/** Each fault strikes at the worker's next reply, so it always comes before the answer. */
+const WORKER_FAULTS = {
   ends: () => {
     self.postMessage = () => self.close();
   },
@@ -70,14 +70,14 @@ const BREAKS = {
   },
 };
 
-for (const [how, act] of Object.entries(BREAKS)) {
+for (const [how, act] of Object.entries(WORKER_FAULTS)) {
   const when = how === 'hangs' ? FULL_RUN : {};
-  test(`a worker that ${how} is replaced where it stood`, when, async ({ page }) => {
+  test(`a worker that ${how} is replaced at the same position`, when, async ({ page }) => {
     await open(page, '#/s/minority-leader?t=3.2s');
     await page.evaluate(() => window.orrery?.seek('nextRaw'));
     const before = await page.evaluate(() => window.orrery?.fingerprint());
     const { at, step } = await snapshot(page);
-    // Charts are laid out in another one.
+    // Another worker lays out the charts.
     const simulation = page.workers().findLast((worker) => worker.url().includes('/worker-'));
     await simulation?.evaluate(act);
     const from = Date.now();

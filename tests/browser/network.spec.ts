@@ -4,16 +4,16 @@ import {
   expect,
   expectAccessible,
   FULL_RUN,
-  fingerprint,
+  getFingerprint,
   open,
-  ready,
   SIZES,
   snapshot,
   test,
+  waitUntilReady,
 } from './support/test';
 
-/** A leader has been there for a while, and nothing is cut yet. */
-const WHOLE = '#/s/first-election?t=3s';
+/** A leader is established, and there is no partition yet. */
+const UNPARTITIONED = '#/s/first-election?t=3s';
 const LATER = 4_800_000;
 const TWO_AND_THREE = [
   ['e1', 'e2'],
@@ -21,7 +21,7 @@ const TWO_AND_THREE = [
 ];
 const panel = '[data-panel="network"]';
 
-async function network(page: Page): Promise<NetworkView> {
+async function getNetwork(page: Page): Promise<NetworkView> {
   await page.evaluate(() => window.orrery?.settled());
   return page.evaluate(() => {
     const snapshot = window.orrery?.snapshot() as
@@ -34,30 +34,30 @@ async function network(page: Page): Promise<NetworkView> {
 }
 
 async function sides(page: Page): Promise<readonly (readonly string[])[]> {
-  return (await network(page)).sides.map(({ members }) => members);
+  return (await getNetwork(page)).sides.map(({ members }) => members);
 }
 
-/** What was done, as the link says it. */
-async function deeds(page: Page): Promise<string> {
+/** Gets the encoded actions from the link. */
+async function getLinkActions(page: Page): Promise<string> {
   await expect.poll(() => page.url()).toContain('a=');
   return new URL(page.url().replace('#', '')).searchParams.get('a') ?? '';
 }
 
-/** The state much later, and the actions in the link. */
-async function consequence(page: Page): Promise<{ later: string; actions: string }> {
+/** Gets the fingerprint at a much later time, and the actions in the link. */
+async function getCutResult(page: Page): Promise<{ later: string; actions: string }> {
   await expect.poll(() => sides(page)).toEqual(TWO_AND_THREE);
-  const actions = await deeds(page);
+  const actions = await getLinkActions(page);
   await page.evaluate((at) => window.orrery?.seek({ at }), LATER);
-  return { later: await fingerprint(page), actions };
+  return { later: await getFingerprint(page), actions };
 }
 
 async function openCutting(page: Page): Promise<void> {
-  await open(page, WHOLE);
+  await open(page, UNPARTITIONED);
   await page.keyboard.press('x');
   await expect(page.locator(`${panel} .net-tools`)).toBeVisible();
 }
 
-/** Strokes across a drawing, between points given as shares of its width and height. */
+/** Drags across a drawing, between points given as fractions of its width and height. */
 async function stroke(page: Page, drawing: string, points: readonly (readonly [number, number])[]) {
   const box = await page.locator(drawing).boundingBox();
   if (box === null) throw new Error(`${drawing} is not drawn`);
@@ -94,16 +94,16 @@ async function cutByKeys(page: Page): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('a cut drawn across the canvas, across the ring, around members, by taps and by keys is one and the same', async ({
+test('a line on the canvas or the ring, a lasso, taps and keys create the same partition', async ({
   page,
 }) => {
   await cutByLine(page);
-  const byLine = await consequence(page);
+  const byLine = await getCutResult(page);
 
   await openCutting(page);
   await stroke(page, 'svg.cut-overlay', [LINE[1], LINE[0]]);
   await page.mouse.up();
-  expect(await consequence(page)).toEqual(byLine);
+  expect(await getCutResult(page)).toEqual(byLine);
 
   await openCutting(page);
   await page.getByRole('button', { name: 'Lasso' }).click();
@@ -115,42 +115,40 @@ test('a cut drawn across the canvas, across the ring, around members, by taps an
     [0.4, 0.3],
   ]);
   await page.mouse.up();
-  expect(await consequence(page)).toEqual(byLine);
+  expect(await getCutResult(page)).toEqual(byLine);
 
   await openCutting(page);
   await page.getByRole('button', { name: 'Tap' }).click();
   for (const name of ['e5', 'e3', 'e4'])
     await page.locator(`${panel} .node[data-entity="etcd/${name}"]`).click();
   await page.getByRole('button', { name: 'Cut off e3, e4, e5' }).click();
-  expect(await consequence(page)).toEqual(byLine);
+  expect(await getCutResult(page)).toEqual(byLine);
 
   await cutByKeys(page);
-  expect(await consequence(page)).toEqual(byLine);
+  expect(await getCutResult(page)).toEqual(byLine);
 });
 
-test('undo takes a cut back, redo brings it again, and the link carries it elsewhere', async ({
-  reloading: page,
-}) => {
-  await open(page, WHOLE);
-  const before = await fingerprint(page);
+test('a partition can be undone, redone and shared in a link', async ({ reloading: page }) => {
+  await open(page, UNPARTITIONED);
+  const before = await getFingerprint(page);
   await cutByKeys(page);
   await expect.poll(() => sides(page)).toEqual(TWO_AND_THREE);
-  const cut = await fingerprint(page);
+  const cut = await getFingerprint(page);
   expect(cut).not.toBe(before);
-  await deeds(page);
+  await getLinkActions(page);
   const link = page.url();
   await page.keyboard.press('Control+z');
   await expect.poll(() => sides(page)).toEqual([]);
-  expect(await fingerprint(page)).toBe(before);
+  expect(await getFingerprint(page)).toBe(before);
   await page.keyboard.press('Control+Shift+z');
-  await expect.poll(() => fingerprint(page)).toBe(cut);
+  await expect.poll(() => getFingerprint(page)).toBe(cut);
   await page.goto('about:blank');
   await page.goto(link);
-  await ready(page);
+  await waitUntilReady(page);
   expect(await sides(page)).toEqual(TWO_AND_THREE);
 });
 
-test('a stroke that parts nobody says so and does nothing; Escape gives up a stroke', async ({
+test('a stroke that separates no members says so and does nothing; Escape cancels a stroke', async ({
   page,
 }) => {
   await openCutting(page);
@@ -168,23 +166,23 @@ test('a stroke that parts nobody says so and does nothing; Escape gives up a str
   expect(page.url()).not.toContain('a=');
 });
 
-test('a preset is one undo, and a healed network stays healed', async ({ page }) => {
+test('a preset is one undo step, and a healed network stays healed', async ({ page }) => {
   await openCutting(page);
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Presets' }).click();
   await expect(page.getByRole('menuitem')).toHaveCount(5);
   await page.keyboard.press('End');
   await page.keyboard.press('Enter');
-  await expect.poll(async () => (await network(page)).flapping).toHaveLength(1);
+  await expect.poll(async () => (await getNetwork(page)).flapping).toHaveLength(1);
   await expect(page.locator(`${panel} .net-head`)).toContainText('comes and goes');
   await page.getByRole('button', { name: 'Heal the network', exact: true }).click();
-  await expect.poll(async () => (await network(page)).flapping).toEqual([]);
+  await expect.poll(async () => (await getNetwork(page)).flapping).toEqual([]);
   await expect(page.getByRole('button', { name: 'Heal the network', exact: true })).toHaveCount(0);
   await page.keyboard.press('Control+z');
-  await expect.poll(async () => (await network(page)).flapping).toHaveLength(1);
+  await expect.poll(async () => (await getNetwork(page)).flapping).toHaveLength(1);
   await page.keyboard.press('Control+z');
-  await expect.poll(async () => (await network(page)).flapping).toEqual([]);
-  expect((await network(page)).links[0]?.latency).toEqual({
+  await expect.poll(async () => (await getNetwork(page)).flapping).toEqual([]);
+  expect((await getNetwork(page)).links[0]?.latency).toEqual({
     kind: 'uniform',
     min: 10_000,
     max: 15_000,
@@ -192,7 +190,7 @@ test('a preset is one undo, and a healed network stays healed', async ({ page })
 });
 
 test(
-  'what is written into the link table becomes an action in the link',
+  'edits in the link table become an action in the URL',
   FULL_RUN,
   async ({ reloading: page }) => {
     await openCutting(page);
@@ -209,36 +207,36 @@ test(
     await page.getByRole('button', { name: 'Apply' }).click();
     await expect(page.getByRole('dialog')).toHaveCount(0);
     const changed = async () => {
-      const { links, cuts } = await network(page);
+      const { links, cuts } = await getNetwork(page);
       const of = links.find(({ from, to }) => from === 'e1' && to === 'e2');
       return { loss: of?.loss, cuts };
     };
     const expected = { loss: 0.25, cuts: [{ from: 'e3', to: 'e1' }] };
     await expect.poll(changed).toEqual(expected);
-    await deeds(page);
+    await getLinkActions(page);
     await page.reload();
-    await ready(page);
+    await waitUntilReady(page);
     expect(await changed()).toEqual(expected);
   },
 );
 
-test('the arrows reach every member and every link, and members only while one cuts', async ({
+test('arrow keys reach every member and link, and only members while the cut tool is open', async ({
   page,
 }) => {
   const reached = () =>
     page.evaluate((canvas) => {
       const found = new Set<string>();
-      const look = (id: string) => {
+      const visit = (id: string) => {
         if (found.has(id)) return;
         found.add(id);
         for (const key of ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown']) {
           const mark = document.querySelector<SVGElement>(`${canvas} [data-entity="${id}"]`);
           mark?.focus();
           mark?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
-          look(document.activeElement?.getAttribute('data-entity') ?? '');
+          visit(document.activeElement?.getAttribute('data-entity') ?? '');
         }
       };
-      look('etcd/e1');
+      visit('etcd/e1');
       return [...found];
     }, `${panel} svg.net-canvas`);
   await openCutting(page);
@@ -248,32 +246,32 @@ test('the arrows reach every member and every link, and members only while one c
   expect(await reached()).toHaveLength(15);
 });
 
-test('a link can be selected, cut one way, and mended', async ({ page }) => {
+test('a link can be selected, cut one way, and restored', async ({ page }) => {
   await openCutting(page);
   await page.keyboard.press('Escape');
   await page.locator(`${panel} [data-entity="link/e1-e3"]`).focus();
   await page.keyboard.press('Enter');
   await expect(page.getByRole('complementary', { name: 'Inspector' })).toContainText('e1 ↔ e3');
   await page.getByRole('button', { name: 'Cut e1 to e3' }).click();
-  await expect.poll(async () => (await network(page)).cuts).toEqual([{ from: 'e1', to: 'e3' }]);
+  await expect.poll(async () => (await getNetwork(page)).cuts).toEqual([{ from: 'e1', to: 'e3' }]);
   const link = page.locator(`${panel} [data-entity="link/e1-e3"]`);
   await expect(link).toHaveAttribute('data-state', 'oneWay');
   await page.getByRole('button', { name: 'Mend both ways' }).click();
-  await expect.poll(async () => (await network(page)).cuts).toEqual([]);
+  await expect.poll(async () => (await getNetwork(page)).cuts).toEqual([]);
   await page.getByRole('button', { name: 'Cut both ways' }).click();
   await expect(link).toHaveAttribute('data-state', 'cut');
 });
 
-test('messages that are lost leave their cross where they ended', async ({ page }) => {
+test('lost messages leave a cross where they were dropped', async ({ page }) => {
   await openCutting(page);
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Links, one by one' }).click();
   await page.getByRole('textbox', { name: 'loss, %, all links' }).fill('100');
   await page.getByRole('button', { name: 'Apply' }).click();
-  await expect.poll(async () => (await network(page)).links[0]?.loss).toBe(1);
+  await expect.poll(async () => (await getNetwork(page)).links[0]?.loss).toBe(1);
   await page.evaluate(() => window.orrery?.seek({ at: 3_100_000 }));
   await expect(page.locator('svg.raft-ring .flight.ended')).not.toHaveCount(0);
-  expect((await network(page)).dropped).toBeGreaterThan(0);
+  expect((await getNetwork(page)).dropped).toBeGreaterThan(0);
 });
 
 for (const size of SIZES) {
@@ -283,9 +281,9 @@ for (const size of SIZES) {
       hasTouch: size.name === 'phone',
     });
 
-    test('the network can be cut, and is accessible while it is', async ({ page }) => {
+    test('the network can be partitioned, and the cut tool is accessible', async ({ page }) => {
       const theme = size.name === 'projector' ? 'projector' : 'dark';
-      await open(page, `${WHOLE}&theme=${theme}&lang=ko`);
+      await open(page, `${UNPARTITIONED}&theme=${theme}&lang=ko`);
       if (size.name === 'projector') await page.keyboard.press('x');
       else {
         await page.getByRole('button', { name: '네트워크', exact: true }).click();
@@ -307,7 +305,7 @@ for (const size of SIZES) {
   });
 }
 
-test('the scenario that is about a cut shows the network from the start', async ({ page }) => {
+test('a scenario about a partition shows the network panel from the start', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=2.92s');
   await expect(page.locator(panel)).toBeVisible();
   await expect(page.locator(`${panel} tr[data-links="AB"] .dropped`)).toContainText('✕');

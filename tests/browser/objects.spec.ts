@@ -1,10 +1,8 @@
-import { expect, expectAccessible, FULL_RUN, open, ready, test } from './support/test';
+import { expect, expectAccessible, FULL_RUN, open, test, waitUntilReady } from './support/test';
 
 const inspector = '[data-panel="inspector"]';
 
-test('a pod that is clicked says why it stands on its node, and leads to that moment', async ({
-  page,
-}) => {
+test('a clicked pod explains why it is on its node, and links to that moment', async ({ page }) => {
   await open(page, '#/s/replicas-heal?t=12s&mode=explore');
   const pod = page.locator('.cluster-drawing .pod.ready').first();
   const id = (await pod.getAttribute('data-entity')) ?? '';
@@ -14,7 +12,7 @@ test('a pod that is clicked says why it stands on its node, and leads to that mo
   await expect(why.getByRole('heading')).toHaveText(/^Why on node-[abc]\?$/);
   const node = ((await why.getByRole('heading').textContent()) ?? '').slice('Why on '.length, -1);
   await expect(why).toContainText(`${id.split('/').at(-1)} goes to ${node}`);
-  // The map, the scheduler and the object itself say the same.
+  // The map, the scheduler and the object agree on the node.
   await expect(card.locator('[data-field="Node"] dd')).toHaveText(node);
   await expectAccessible(page);
   await why.getByRole('button').first().click();
@@ -38,7 +36,7 @@ test('while nothing is selected the objects are listed, and lead to their cards'
   await expect(row).toBeVisible();
 });
 
-test('a right click on a node offers what can be done to it, and does it', async ({ page }) => {
+test('a right click on a node lists its actions and runs the chosen one', async ({ page }) => {
   await open(page, '#/s/replicas-heal?t=12s&mode=explore');
   const node = page.locator('.cluster-drawing [data-entity="kubelet/node-a"]');
   await node.dispatchEvent('contextmenu', { clientX: 900, clientY: 200 });
@@ -54,7 +52,7 @@ test('a right click on a node offers what can be done to it, and does it', async
   await menu.getByRole('button', { name: 'Cordon' }).click();
   await expect(menu).toBeHidden();
   await expect(page.locator('.last-line')).toContainText('kubectl cordon node-a');
-  await ready(page);
+  await waitUntilReady(page);
   await page.keyboard.press('End');
   await page.keyboard.press('ArrowLeft');
   await expect(page.locator('.last-line')).toContainText('node/node-a cordoned');
@@ -72,7 +70,7 @@ test('a node that is isolated has a cross on its line, which leads to the link',
   await expect(page.locator(`${inspector} h2`)).toHaveText(/node-a ↔|↔ node-a/);
 });
 
-test('a manifest is typed with completion, judged at its line, kept when closed, and applied', async ({
+test('a manifest gets completion and errors by line, is kept when closed, and can be applied', async ({
   page,
 }) => {
   await open(page, '#/s/replicas-heal?t=12s&mode=explore');
@@ -87,7 +85,7 @@ test('a manifest is typed with completion, judged at its line, kept when closed,
   await expect(dialog.locator('[data-finding="error"]')).toHaveText(
     'Line 16 Deployment shopspec.minReadySeconds: Invalid value: -1: must be greater than or equal to 0',
   );
-  // Its styles have passed the page's policy.
+  // The editor's styles pass the page's Content Security Policy.
   await expect(dialog.locator('.cm-lintRange-error').first()).toHaveCSS(
     'text-decoration-style',
     'wavy',
@@ -110,7 +108,7 @@ test('a manifest is typed with completion, judged at its line, kept when closed,
 });
 
 test(
-  'of dropped files the good objects are applied; one is edited from its card, and exported',
+  'the valid objects of dropped files are applied; one is edited from its card and exported',
   FULL_RUN,
   async ({ page }) => {
     await open(page, '#/s/replicas-heal?t=12s&mode=explore');
@@ -155,7 +153,7 @@ test('an API server is restarted from its card with a bad flag, and says why it 
   await expectAccessible(page);
   await page.getByRole('button', { name: 'Restart with these' }).click();
   await expect(page.locator('.setting.edited')).toHaveCount(0);
-  await ready(page);
+  await waitUntilReady(page);
   await page.evaluate(() => window.orrery?.seek({ at: 14e6 }));
   await expect(page.locator('.server-failure')).toContainText('"Foo" is not a valid mode');
 });

@@ -4,20 +4,23 @@ import type { AddressInfo } from 'node:net';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import sirv from 'sirv';
-import { askingLink } from './support/links';
+import { createQuestionLink } from './support/links';
 import {
+  enableSaveData,
   expect,
   expectAccessible,
   FULL_RUN,
-  fingerprint,
+  getFingerprint,
   open,
-  ready,
-  saveData,
   snapshot,
   test,
+  waitUntilReady,
 } from './support/test';
 
-/** Every day: that it reloads without a network, and that the file runs. Both fetch the whole build, which is dear. */
+/**
+ * Checks that the app reloads without a network and that the classroom file runs. Both fetch the
+ * whole build, which is expensive.
+ */
 const FULL = process.env.ORRERY_FULL === '1';
 test.describe.configure({ timeout: 180_000 });
 
@@ -25,8 +28,11 @@ async function inFullRun(title: string, step: () => Promise<void>): Promise<void
   if (FULL) await test.step(title, step);
 }
 
-/** `dist` below a path, from a server that lets no browser cache, counts what is asked, and can be given a new version. */
-async function host() {
+/**
+ * Serves `dist` under a sub-path with caching disabled. It records the requested paths and can
+ * switch to a new version.
+ */
+async function startHost() {
   const files = sirv('dist', { dev: true });
   const site = { asked: [] as string[], changed: new Map<string, string | null>(), isUp: true };
   const server = createServer((request, response) => {
@@ -48,82 +54,82 @@ async function host() {
   return { site, url, close: () => server.close().closeAllConnections() };
 }
 
-const versionOf = (page: Page) => page.locator('meta[name="version"]').getAttribute('content');
+const getVersion = (page: Page) => page.locator('meta[name="version"]').getAttribute('content');
 
-/** 0 = no answer. */
-function statusOf(page: Page, path: string): Promise<number> {
+/** Returns 0 if there is no response. */
+function fetchStatus(page: Page, path: string): Promise<number> {
   return page.evaluate(async (url) => (await fetch(url).catch(() => null))?.status ?? 0, path);
 }
 
-async function choose(page: Page, name: string): Promise<void> {
+async function chooseMenuItem(page: Page, name: string): Promise<void> {
   await page.locator('.menu > summary').last().click();
   await page.getByRole('button', { name, exact: true }).click();
 }
 
 async function openDialog(page: Page): Promise<void> {
-  await choose(page, 'Share');
+  await chooseMenuItem(page, 'Share');
   await page.getByRole('button', { name: 'Download for classroom' }).click();
 }
 
 test(
-  'installed below any path it reloads without a network, and outlives a deployment',
+  'installed under any path, the app reloads without a network and survives a deployment',
   FULL_RUN,
   async ({ browser }) => {
-    const { site, url, close } = await host();
+    const { site, url, close } = await startHost();
     const context = await browser.newContext({ serviceWorkers: 'allow', reducedMotion: 'reduce' });
     const page = await context.newPage();
     const errors: string[] = [];
     page.on('pageerror', ({ message }) => errors.push(message));
     await page.goto(`${url}#/s/first-election?step=2`);
-    await ready(page);
-    // No page asks for it before a statechart is shown.
+    await waitUntilReady(page);
+    // No page requests this file before a statechart is shown.
     const rare = `assets/${readdirSync('dist/assets').find((name) => name.startsWith('elk-worker'))}`;
 
-    await test.step('Chromium would install it, and what is stored was fetched for that alone', async () => {
+    await test.step('the app is installable, and each cached file was fetched once', async () => {
       await openDialog(page);
       await expect(page.getByText(/^Ready for offline use/)).toBeVisible({ timeout: 90_000 });
       const session = await context.newCDPSession(page);
       const { installabilityErrors } = await session.send('Page.getInstallabilityErrors');
       expect(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito')).toEqual([]);
       expect((await session.send('Page.getAppManifest')).errors).toEqual([]);
-      expect(await statusOf(page, rare)).toBe(200);
+      expect(await fetchStatus(page, rare)).toBe(200);
       expect(site.asked.filter((path) => path === rare)).toHaveLength(1);
       const { usage } = await page.evaluate(() => navigator.storage.estimate());
       expect(usage).toBeLessThan(8_000_000);
     });
 
-    await test.step('without the server', async () => {
-      const served = await fingerprint(page);
+    await test.step('it reloads without the server', async () => {
+      const served = await getFingerprint(page);
       site.isUp = false;
       await page.reload();
-      await ready(page);
-      expect(await fingerprint(page)).toBe(served);
-      expect(await statusOf(page, 'class.json')).toBe(0);
-      await choose(page, 'Share');
+      await waitUntilReady(page);
+      expect(await getFingerprint(page)).toBe(served);
+      expect(await fetchStatus(page, 'class.json')).toBe(0);
+      await chooseMenuItem(page, 'Share');
       await expect(page.getByRole('dialog').getByText('Works offline')).toBeVisible();
       await page.keyboard.press('Escape');
     });
 
     await inFullRun('a page for previews leads to its lesson', async () => {
       await page.goto(`${url}s/split-vote/?step=2`);
-      await ready(page);
+      await waitUntilReady(page);
       await expect(page).toHaveURL(`${url}#/s/split-vote?step=2`);
       await expect(page.locator('.lesson-stage svg').first()).toBeVisible();
       site.isUp = true;
-      expect(await statusOf(page, 'class.json')).toBe(200);
+      expect(await fetchStatus(page, 'class.json')).toBe(200);
     });
 
-    const version = String(await versionOf(page));
+    const version = String(await getVersion(page));
     const notice = page.getByText('A new version is ready.');
 
     await inFullRun('a new version waits for the end of a presentation', async () => {
-      await choose(page, 'Present');
-      const anew = (file: string) =>
+      await chooseMenuItem(page, 'Present');
+      const readAsNextVersion = (file: string) =>
         readFileSync(`dist/${file}`, 'utf8').replaceAll(version, 'next');
       site.changed = new Map([
-        ['', anew('index.html')],
-        ['sw.js', anew('sw.js').replace(`{"url":"${rare}","revision":null},`, '')],
-        ['offline-next.json', anew(`offline-${version}.json`)],
+        ['', readAsNextVersion('index.html')],
+        ['sw.js', readAsNextVersion('sw.js').replace(`{"url":"${rare}","revision":null},`, '')],
+        ['offline-next.json', readAsNextVersion(`offline-${version}.json`)],
         [rare, null],
       ]);
       site.asked = [];
@@ -141,16 +147,16 @@ test(
       const old = await context.newPage();
       await old.goto(`${url}#/`);
       await page.bringToFront();
-      const before = await fingerprint(page);
+      const before = await getFingerprint(page);
       await Promise.all([page.waitForEvent('load'), page.getByText('Reload here').click()]);
-      await ready(page);
-      expect([await versionOf(page), await fingerprint(page)]).toEqual(['next', before]);
+      await waitUntilReady(page);
+      expect([await getVersion(page), await getFingerprint(page)]).toEqual(['next', before]);
       await openDialog(page);
       await expect(page.getByText(/^Ready for offline use/)).toBeVisible();
-      expect([await versionOf(old), await statusOf(old, rare)]).toEqual([version, 200]);
+      expect([await getVersion(old), await fetchStatus(old, rare)]).toEqual([version, 200]);
       await old.close();
       await page.reload();
-      await expect.poll(() => statusOf(page, rare)).toBe(404);
+      await expect.poll(() => fetchStatus(page, rare)).toBe(404);
     });
     expect(errors).toEqual([]);
     await context.close();
@@ -158,23 +164,26 @@ test(
   },
 );
 
-/** Next, and "show me" at a question, until the lesson has ended. */
+/** Presses Next, or "Show me" at a question, until the lesson has ended. */
 async function playToEnd(page: Page): Promise<void> {
-  const where = () =>
+  const getStep = () =>
     page.evaluate(async () => {
       await window.orrery?.settled();
       return document.querySelector('.end') === null
         ? document.querySelector('.say p')?.getAttribute('data-step')
         : 'end';
     });
-  for (let step = await where(); step !== 'end'; step = await where()) {
+  for (let step = await getStep(); step !== 'end'; step = await getStep()) {
     await page.keyboard.press('PageDown');
-    await expect.poll(where, { intervals: [20] }).not.toBe(step);
+    await expect.poll(getStep, { intervals: [20] }).not.toBe(step);
   }
 }
 
-/** Of the whole run, and of the last stop: where within its scene a step was left depends on the clock. */
-function proofOf(page: Page): Promise<unknown> {
+/**
+ * Hashes the whole run and the last stop. The position within a scene depends on the clock, so it
+ * is not used.
+ */
+function getRunHashes(page: Page): Promise<unknown> {
   return page.evaluate(async () => {
     await window.orrery?.seek({ lessonStep: 5 });
     return [await window.orrery?.fingerprint(), await window.orrery?.traceHash()];
@@ -182,19 +191,19 @@ function proofOf(page: Page): Promise<unknown> {
 }
 
 async function download(page: Page, path: string): Promise<string> {
-  const coming = page.waitForEvent('download', { timeout: 90_000 });
+  const pendingDownload = page.waitForEvent('download', { timeout: 90_000 });
   await page.getByRole('button', { name: 'Download', exact: true }).click();
-  await (await coming).saveAs(path);
+  await (await pendingDownload).saveAs(path);
   return pathToFileURL(path).href;
 }
 
-test('the classroom file runs from disk, without a request, as the site does', async ({
+test('the classroom file runs from disk without any request and matches the site', async ({
   page,
   browser,
   baseURL,
 }, info) => {
   await open(page, '#/s/node-selector?step=6');
-  const served = await proofOf(page);
+  const served = await getRunHashes(page);
   await openDialog(page);
 
   await inFullRun('it can be cancelled, and says when it fails', async () => {
@@ -214,20 +223,20 @@ test('the classroom file runs from disk, without a request, as the site does', a
   const address = await download(page, info.outputPath('for class.html'));
 
   const context = await browser.newContext({ offline: true, reducedMotion: 'reduce' });
-  if (!FULL) await saveData(context);
-  const heard: string[] = [];
+  if (!FULL) await enableSaveData(context);
+  const unexpected: string[] = [];
   context.on('request', (request) => {
     const url = request.url();
-    if (!/^(?:blob|data):/.test(url) && !url.startsWith(address)) heard.push(url);
+    if (!/^(?:blob|data):/.test(url) && !url.startsWith(address)) unexpected.push(url);
   });
-  context.on('console', (message) => heard.push(message.text()));
-  context.on('weberror', (error) => heard.push(error.error().message));
+  context.on('console', (message) => unexpected.push(message.text()));
+  context.on('weberror', (error) => unexpected.push(error.error().message));
   const file = await context.newPage();
   await file.goto(address);
-  await ready(file);
+  await waitUntilReady(file);
   expect(await snapshot(file)).toMatchObject({ page: 'lesson', scenario: 'node-selector' });
   await playToEnd(file);
-  expect(await proofOf(file)).toEqual(served);
+  expect(await getRunHashes(file)).toEqual(served);
   await expect
     .poll(() =>
       file.evaluate(() =>
@@ -237,7 +246,7 @@ test('the classroom file runs from disk, without a request, as the site does', a
     .toBeGreaterThan(0);
 
   await inFullRun('links lead to the site; phones are told why not', async () => {
-    await choose(file, 'Share');
+    await chooseMenuItem(file, 'Share');
     await expect(file.locator('.share-url textarea')).toHaveValue(
       new RegExp(`^${baseURL}/s/node-selector/`),
     );
@@ -260,7 +269,7 @@ test('the classroom file runs from disk, without a request, as the site does', a
 
   await inFullRun('Explore and its console', async () => {
     await file.keyboard.press('e');
-    await ready(file);
+    await waitUntilReady(file);
     await file.keyboard.press('`');
     await file.locator('.dock textarea').fill('kubectl get nodes');
     await file.keyboard.press('Enter');
@@ -273,9 +282,9 @@ test('the classroom file runs from disk, without a request, as the site does', a
     await file.getByRole('link', { name: 'Open at that instant' }).click({ timeout: 60_000 });
     await expect(file.getByRole('heading', { level: 1 })).toContainText('two members lead at once');
   });
-  expect(heard).toEqual([]);
+  expect(unexpected).toEqual([]);
 
-  await test.step('its policy lets nothing out and no script in, even with its nonce', async () => {
+  await test.step('its Content Security Policy blocks requests and injected scripts, even with its nonce', async () => {
     const refused = await file.evaluate(async () => {
       const seen: string[] = [];
       document.addEventListener('securitypolicyviolation', (event) =>
@@ -298,12 +307,12 @@ test('the classroom file runs from disk, without a request, as the site does', a
   });
 
   await inFullRun('an own document travels in it', async () => {
-    await open(page, await askingLink());
+    await open(page, await createQuestionLink());
     await openDialog(page);
     await file.goto(await download(page, info.outputPath('own.html')));
-    await ready(file);
+    await waitUntilReady(file);
     expect(file.url()).toContain('#/x/');
-    expect(await fingerprint(file)).toBe(await fingerprint(page));
+    expect(await getFingerprint(file)).toBe(await getFingerprint(page));
   });
   await context.close();
 });

@@ -1,16 +1,16 @@
 import { readdirSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
-import { olderLink } from './support/links';
-import { FULL_RUN, open, ready, snapshot } from './support/test';
+import { createOlderLessonLink } from './support/links';
+import { FULL_RUN, open, snapshot, waitUntilReady } from './support/test';
 
 /**
- * Nothing ends the whole page. Here the network fails on purpose and the console speaks of it, so these tests do
- * not listen to it as the others do.
+ * No failure takes down the whole page. Requests fail on purpose here and log console errors, so
+ * these tests do not check the console.
  */
 const failed = (page: Page) => page.locator('[data-part="failed"]');
 const answered = (page: Page) => page.locator('.question:is(.answered, .pinned)');
 
-test('a part that does not arrive stays in its place, and comes with "try again"', async ({
+test('a lazy chunk that fails to load shows an error in place, and loads on "Try again"', async ({
   page,
 }) => {
   await page.route('**/assets/ShareDialog-*.js', (route) => route.abort());
@@ -21,14 +21,14 @@ test('a part that does not arrive stays in its place, and comes with "try again"
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await page.getByRole('button', { name: 'Share' }).click();
-  // Opening it asks for it again: that try has to have failed as well.
+  // Reopening requests the chunk again, and that attempt must have failed too.
   await expect(failed(page)).toBeVisible();
   await page.unroute('**/assets/ShareDialog-*.js');
   await failed(page).getByRole('button', { name: 'Try again' }).click();
   await expect(page.getByRole('dialog', { name: 'Share' })).toBeVisible();
 });
 
-test('styles that did not arrive come when the network is back', async ({ page }) => {
+test('styles that failed to load are fetched when the network returns', async ({ page }) => {
   await page.route('**/assets/Stage-*.css', (route) => route.abort());
   await open(page, '#/s/first-election?free=1&t=0s');
   const styles = page.waitForResponse('**/assets/Stage-*.css');
@@ -38,11 +38,11 @@ test('styles that did not arrive come when the network is back', async ({ page }
 });
 
 test(
-  'after a new deployment "try again" comes back to the same instant, branch and answers',
+  'after a new deployment "Try again" returns to the same instant, branch and answers',
   FULL_RUN,
   async ({ page }) => {
     await page.route('**/assets/ShareDialog-*.js', (route) => route.fulfill({ status: 404 }));
-    await open(page, `${await olderLink('split-vote')}?step=4`);
+    await open(page, `${await createOlderLessonLink('split-vote')}?step=4`);
     await page.locator('.question .choices button').first().click();
     await expect.poll(async () => (await snapshot(page)).playback).toBe('paused');
     await page.evaluate(() => window.orrery?.settled());
@@ -52,18 +52,21 @@ test(
     await page.getByRole('button', { name: 'Share' }).click();
     await failed(page).getByRole('button', { name: 'Try again' }).click();
     await page.waitForFunction(() => !('old' in window) && window.orrery !== undefined);
-    await ready(page);
+    await waitUntilReady(page);
     const after = await snapshot(page);
     expect([after.at, after.step]).toEqual([before.at, before.step]);
     await expect(answered(page)).toHaveCount(1);
   },
 );
 
-test('a hall whose network drops out has everything', async ({ page, context }) => {
+test('everything still works when the network drops after prefetching', async ({
+  page,
+  context,
+}) => {
   const missing = new Set(readdirSync('dist/assets').filter((name) => /\.(?:js|css)$/.test(name)));
   page.on('requestfinished', (request) => missing.delete(request.url().split('/').at(-1) ?? ''));
   await open(page, '#/s/minority-leader');
-  // The page fetches while idle: every file that was built, those of its threads too.
+  // The page prefetches every built file while idle, including those of its workers.
   await expect.poll(() => [...missing], { timeout: 45_000 }).toEqual([]);
   await context.setOffline(true);
   await page.keyboard.press('e');
@@ -74,7 +77,7 @@ test('a hall whose network drops out has everything', async ({ page, context }) 
   await page.keyboard.press('l');
   await expect(page.getByRole('dialog', { name: 'Share' })).toBeVisible();
   await page.keyboard.press('Escape');
-  // Another scenario, with a laboratory that this page has never seen.
+  // Another scenario, with a consistency lab that this page has not loaded before.
   await page.evaluate(() => {
     window.location.hash = '/s/ca-illusion?free=1';
   });
@@ -83,7 +86,7 @@ test('a hall whose network drops out has everything', async ({ page, context }) 
   await expect(page.locator('.notice, .failure')).toHaveCount(0);
 });
 
-test('a scenario that cannot be fetched leaves what was open', async ({ page }) => {
+test('a scenario that cannot be fetched leaves the current one open', async ({ page }) => {
   await page.route('**/assets/quorum-loss-*.js', (route) => route.abort());
   await open(page, '#/s/first-election?free=1');
   await page.evaluate(() => {
@@ -98,12 +101,13 @@ test('a scenario that cannot be fetched leaves what was open', async ({ page }) 
   await expect(page.locator('html')).toHaveAttribute('data-busy', 'false');
 });
 
-test.describe('a stage whose code is broken', () => {
+test.describe('an Explore page whose code throws', () => {
   test.beforeEach(async ({ page }) => {
     await page.route('**/assets/Stage-*.js', async (route) => {
       const body = await (await route.fetch()).text();
       const names = [...(/export\{([^}]*)\}/.exec(body)?.[1] ?? '').matchAll(/as (\w+)/g)];
-      // The file has more than the stage in it, which is then one of the things that a name stands for.
+      // The chunk has several exports, and any of them may be the page or a namespace that holds
+      // it.
       const broken = 'const broken=()=>{throw new Error("broken on purpose")};broken.Stage=broken;';
       const list = names.map(([, name]) => `broken as ${name}`).join();
       await route.fulfill({ body: `${broken}export{${list}}`, contentType: 'text/javascript' });
@@ -112,12 +116,12 @@ test.describe('a stage whose code is broken', () => {
     await expect(page.getByRole('alert')).toContainText('broken on purpose');
   });
 
-  test('leads home', async ({ page }) => {
+  test('offers a way home', async ({ page }) => {
     await page.getByRole('button', { name: 'Lessons' }).click();
     await expect(page.locator('.home .home-begin')).toBeVisible();
   });
 
-  test('is restored', async ({ page }) => {
+  test('can be restored', async ({ page }) => {
     const restore = page.getByRole('button', { name: /^Restore/ });
     await restore.click();
     await expect(restore).toBeEnabled();
@@ -130,19 +134,19 @@ test.describe('a stage whose code is broken', () => {
   });
 });
 
-test('links that lost their "#" on the way open all the same', async ({ page }) => {
+test('links that lost their "#" still open', async ({ page }) => {
   for (const path of ['/s/minority-leader?t=2s', '/%23/s/minority-leader?t=2s']) {
     await page.goto(path);
     await page.waitForURL(/\/#\/s\/minority-leader/);
     await page.waitForFunction(() => window.orrery !== undefined);
-    await ready(page);
+    await waitUntilReady(page);
     expect((await snapshot(page)).at).toBe(2_000_000);
   }
   await page.goto('/%23/why-pending');
   await expect(page).toHaveTitle(/Pending/);
 });
 
-test("a stranger's file: a faulty one is told where, a good one opens, and Back returns", async ({
+test('a dropped file with an error shows its position, a valid one opens, and Back returns', async ({
   page,
 }) => {
   await open(page, '#/s/first-election?free=1');
@@ -176,9 +180,9 @@ test("a stranger's file: a faulty one is told where, a good one opens, and Back 
   await expect(page).toHaveTitle(/A leader is elected/);
 });
 
-test('in a frame of 700×400 a member can be seen', async ({ page }) => {
+test('in a 700×400 frame a member is visible', async ({ page }) => {
   await page.setViewportSize({ width: 700, height: 400 });
-  await open(page, `${await olderLink('split-vote')}?step=4`);
+  await open(page, `${await createOlderLessonLink('split-vote')}?step=4`);
   const member = page.locator('[data-figure="ring"] [data-entity="etcd/e1"]').first();
   const box = await member.boundingBox();
   expect(box).not.toBeNull();

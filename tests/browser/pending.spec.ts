@@ -1,14 +1,17 @@
 import type { Page } from '@playwright/test';
-import { largeDump } from '../../src/cli/bench/largeDump';
-import { yamlLines } from '../../src/explain/pending/dumpText';
-import { EXAMPLE_LINE } from '../../src/explain/pending/exampleDump';
+import { createLargeDump } from '../../src/cli/bench/largeDump';
+import { toYamlLines } from '../../src/explain/pending/dumpText';
+import { EXAMPLE_FAILED_MESSAGE } from '../../src/explain/pending/exampleDump';
 import { expect, expectAccessible, open, test } from './support/test';
 
 const sentence = (page: Page) => page.locator('.wp .home-say');
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 
-/** Gives the page a text, and notes each value of its progress until an answer stands. `cancels`: at the first one. */
-async function give(
+/**
+ * Pastes or drops a text and records each progress value until a result is shown. With `cancels` it
+ * cancels at the first value.
+ */
+async function submitDump(
   page: Page,
   how: 'paste' | 'drop',
   text: string,
@@ -16,24 +19,24 @@ async function give(
 ): Promise<number[]> {
   await expect(page.locator('.wp textarea')).toBeFocused();
   return page.evaluate(
-    (given) =>
+    (input) =>
       new Promise<number[]>((resolve) => {
         const seen = new Set<number>();
         const observer = new MutationObserver(() => {
           const bar = document.querySelector('progress');
           if (bar) seen.add(bar.value);
-          if (given.cancels) document.querySelector<HTMLElement>('.wp-reading button')?.click();
+          if (input.cancels) document.querySelector<HTMLElement>('.wp-reading button')?.click();
           if (seen.size === 0 || !document.querySelector('[data-pod], .wp textarea')) return;
           observer.disconnect();
           resolve([...seen]);
         });
         observer.observe(document.body, { subtree: true, childList: true, attributes: true });
         const data = new DataTransfer();
-        if (given.how === 'paste') data.setData('text/plain', given.text);
-        else data.items.add(new File([given.text], 'cluster.json'));
+        if (input.how === 'paste') data.setData('text/plain', input.text);
+        else data.items.add(new File([input.text], 'cluster.json'));
         const init = { bubbles: true, cancelable: true, clipboardData: data, dataTransfer: data };
         document.activeElement?.dispatchEvent(
-          given.how === 'paste' ? new ClipboardEvent('paste', init) : new DragEvent('drop', init),
+          input.how === 'paste' ? new ClipboardEvent('paste', init) : new DragEvent('drop', init),
         );
       }),
     { how, text, cancels },
@@ -50,9 +53,9 @@ test('from home to the example: each fragment names as many nodes as it counts',
   const counts = await page
     .locator('.wp-fragment')
     .evaluateAll((all) =>
-      all.map((one) => [
-        Number.parseInt(one.textContent, 10),
-        one.querySelectorAll('[data-node]').length,
+      all.map((item) => [
+        Number.parseInt(item.textContent, 10),
+        item.querySelectorAll('[data-node]').length,
       ]),
     );
   expect(counts).toEqual([1, 2, 2, 3, 4, 6, 8].map((count) => [count, count]));
@@ -65,10 +68,10 @@ test('from home to the example: each fragment names as many nodes as it counts',
   ).toMatch(/^\["#\/why-pending",(?!.*search-2)/);
 });
 
-test('a message in the search leads to its explanation', async ({ page }) => {
+test('a scheduler message pasted into the search leads to its explanation', async ({ page }) => {
   await open(page, '#/?lang=ko&theme=dark');
   await page.locator('.home-find').click();
-  await page.getByRole('combobox').fill(EXAMPLE_LINE);
+  await page.getByRole('combobox').fill(EXAMPLE_FAILED_MESSAGE);
   await page.getByRole('option', { name: /Pending일까요/ }).click();
   await expect(page.locator('.wp-funnel b')).toHaveText(['25', '24', '17', '9', '2', '0']);
   await expectAccessible(page);
@@ -78,7 +81,7 @@ test('500 nodes and 5,000 pods load with progress, and are too many for a run', 
   page,
 }) => {
   await open(page, '#/why-pending');
-  const progress = await give(page, 'drop', JSON.stringify(largeDump(500, true)));
+  const progress = await submitDump(page, 'drop', JSON.stringify(createLargeDump(500, true)));
   expect(progress.filter((value) => value > 0 && value < 1)).not.toEqual([]);
   await expect(page.locator('.wp-foot')).toContainText('cluster.json: 500 nodes, 5,000 pods');
   await press(page, 'Board');
@@ -87,32 +90,32 @@ test('500 nodes and 5,000 pods load with progress, and are too many for a run', 
   await expect(page.getByRole('dialog')).toContainText('too large for a run: 500 nodes');
 });
 
-test('2 MB of YAML can be cancelled while it is read, and each broken document has its line', async ({
+test('2 MB of YAML can be canceled while it is read, and each broken document has its line', async ({
   page,
 }) => {
-  const lines = largeDump(44).items.flatMap((one, i) => [
+  const lines = createLargeDump(44).items.flatMap((item, i) => [
     '---',
-    ...yamlLines(one),
+    ...toYamlLines(item),
     ...(i % 40 === 20 ? ['broken: a: b'] : []),
   ]);
   const text = lines.join('\n');
   expect(text.length).toBeGreaterThan(2_000_000);
   await open(page, '#/why-pending');
-  await give(page, 'paste', text, true);
-  // The page has drawn while the reading went on.
-  expect((await give(page, 'paste', text)).length).toBeGreaterThan(1);
+  await submitDump(page, 'paste', text, true);
+  // The page rendered while it was still reading.
+  expect((await submitDump(page, 'paste', text)).length).toBeGreaterThan(1);
   await expect(page.locator('.wp-problems li b')).toHaveText(
     lines.flatMap((line, i) => (line.startsWith('broken') ? `line ${i + 1}` : [])),
   );
   await expect(sentence(page)).toContainText('none of 43 nodes');
 });
 
-test('a dump that is opened at home becomes a run when its owner agrees, and is still there afterwards', async ({
+test('a dump opened on the home page becomes a run after confirmation, and is still there afterwards', async ({
   page,
 }) => {
   await open(page, '#/');
   await press(page, 'I have a file');
-  const buffer = Buffer.from(JSON.stringify(largeDump(1, true)));
+  const buffer = Buffer.from(JSON.stringify(createLargeDump(1, true)));
   await page
     .locator('input[type="file"]')
     .setInputFiles({ name: 'small.json', mimeType: 'application/json', buffer });

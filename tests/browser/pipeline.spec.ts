@@ -1,7 +1,7 @@
 import { expect, expectAccessible, FULL_RUN, open, test } from './support/test';
 
 test(
-  'a request is sent from the panel, says why it stops, and passes under another option',
+  'a request sent from the panel shows why it is rejected, and succeeds with another flag',
   FULL_RUN,
   async ({ reloading: page }) => {
     await open(page, '#/s/rejected?t=17s&lang=en');
@@ -27,7 +27,7 @@ test(
   },
 );
 
-test('a switch is turned from the picture, and another is found by the palette', async ({
+test('a flag is changed from the figure, and another is found through the palette', async ({
   page,
 }) => {
   await open(page, '#/s/options?t=40s&p=gate&free=1&lang=en');
@@ -50,7 +50,7 @@ test('a switch is turned from the picture, and another is found by the palette',
   await expect(page.locator('.server-failure')).toContainText('burst is required');
 });
 
-test('a low frame shows both results of a comparison, and the picture the switch of its step', async ({
+test("a short frame shows both results of a comparison, and the figure shows its step's flag", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 700, height: 400 });

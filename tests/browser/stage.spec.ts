@@ -2,15 +2,15 @@ import {
   expect,
   expectAccessible,
   FULL_RUN,
-  fingerprint,
+  getFingerprint,
   open,
-  ready,
   SIZES,
   snapshot,
   test,
+  waitUntilReady,
 } from './support/test';
 
-/** Each at a moment, since a link without one may open a lesson. */
+/** Each link has a time, because a link without one may open a lesson. */
 const LINKS = ['minority-leader?t=2.92s', 'first-election?t=0.912s'];
 
 for (const size of SIZES) {
@@ -20,10 +20,10 @@ for (const size of SIZES) {
 
     const when = size.name === 'study' ? {} : FULL_RUN;
     test(
-      'a first visit opens paused at its moment and asks for no frame',
+      'a first visit opens paused at its moment and requests no animation frame',
       when,
       async ({ cold: page }) => {
-        // The second one finds a page that is there already.
+        // The second link opens in a page that is already loaded.
         for (const link of LINKS) {
           await open(page, `#/s/${link}${theme}`);
           await expect
@@ -35,15 +35,15 @@ for (const size of SIZES) {
             page.locator('[data-panel="raft"] svg.raft-ring [data-entity="etcd/e1"]'),
           ).toBeVisible();
           const frames = await page.evaluate(async () => {
-            let asked = 0;
+            let requested = 0;
             const real = window.requestAnimationFrame;
             window.requestAnimationFrame = (callback) => {
-              asked += 1;
+              requested += 1;
               return real.call(window, callback);
             };
             await new Promise((done) => setTimeout(done, 600));
             window.requestAnimationFrame = real;
-            return asked;
+            return requested;
           });
           expect(frames).toBe(0);
         }
@@ -71,7 +71,7 @@ for (const size of SIZES) {
   });
 }
 
-test('the gallery and both themes are accessible', async ({ page }) => {
+test('the home page and both themes are accessible', async ({ page }) => {
   await open(page, '#/');
   await expect(page.getByRole('heading', { name: 'Orrery' })).toBeVisible();
   await expectAccessible(page);
@@ -80,15 +80,15 @@ test('the gallery and both themes are accessible', async ({ page }) => {
 });
 
 test('fifty steps back and forward lead to the same fingerprint', async ({ page }) => {
-  // No question stands within these fifty steps: one would hold the cursor on its way forward.
+  // There is no question within these fifty steps; one would stop the cursor going forward.
   await open(page, '#/s/minority-leader?t=2.9s');
-  const before = await fingerprint(page);
+  const before = await getFingerprint(page);
   const { step } = await snapshot(page);
   for (let i = 0; i < 50; i += 1) await page.evaluate(() => window.orrery?.seek('previousRaw'));
   expect((await snapshot(page)).step).toBe(step - 50);
-  expect(await fingerprint(page)).not.toBe(before);
+  expect(await getFingerprint(page)).not.toBe(before);
   for (let i = 0; i < 50; i += 1) await page.evaluate(() => window.orrery?.seek('nextRaw'));
-  expect(await fingerprint(page)).toBe(before);
+  expect(await getFingerprint(page)).toBe(before);
 });
 
 test('the arrow keys step, Home and End seek', async ({ page }) => {
@@ -125,13 +125,13 @@ test(
     await page.keyboard.press('ArrowRight');
     await page.evaluate(() => window.orrery?.settled());
     await expect.poll(() => page.url()).toMatch(/[?&](k|t)=/);
-    const before = await fingerprint(page);
+    const before = await getFingerprint(page);
     await page.reload();
-    await ready(page);
-    expect(await fingerprint(page)).toBe(before);
+    await waitUntilReady(page);
+    expect(await getFingerprint(page)).toBe(before);
     const other = await context.newPage();
     await open(other, page.url().slice((baseURL ?? '').length + 1));
-    expect(await fingerprint(other)).toBe(before);
+    expect(await getFingerprint(other)).toBe(before);
   },
 );
 
@@ -146,7 +146,7 @@ test('the keyboard alone reaches a member and its fields', async ({ page }) => {
   await expect(page.getByRole('complementary').getByText('etcd/e2')).toBeVisible();
 });
 
-test('the table twin says what the drawing says', async ({ page }) => {
+test('the table view shows the same as the drawing', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=2.92s');
   await page.keyboard.press('t');
   const row = page.locator('.raft-table tr[data-entity="etcd/e1"]');

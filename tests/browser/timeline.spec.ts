@@ -1,15 +1,23 @@
 import type { Page } from '@playwright/test';
-import { askingLink, deeds } from './support/links';
-import { expect, expectAccessible, FULL_RUN, open, ready, snapshot, test } from './support/test';
+import { createQuestionLink, encodeSampleActions } from './support/links';
+import {
+  expect,
+  expectAccessible,
+  FULL_RUN,
+  open,
+  snapshot,
+  test,
+  waitUntilReady,
+} from './support/test';
 
 const plot = '[data-panel="timeline"] .tl-plot';
 
-/** Events whose marks stand out, by what the page says of them. */
-function highlighted(page: Page): Promise<number[]> {
+/** Lists the events whose marks are highlighted, from their data attributes. */
+function getHighlightedEvents(page: Page): Promise<number[]> {
   return page.evaluate(() =>
     [...document.querySelectorAll('[data-panel="timeline"] [data-events]')]
       .flatMap((mark) => (mark.getAttribute('data-events') ?? '').split(' ').map(Number))
-      .sort((one, other) => one - other),
+      .sort((a, b) => a - b),
   );
 }
 
@@ -17,21 +25,21 @@ function settled(page: Page): Promise<void> {
   return page.evaluate(() => window.orrery?.settled() ?? Promise.resolve());
 }
 
-/** Bookmarks and the link that carries them. */
+/** Locates the bookmark flags. */
 function flags(page: Page) {
   return page.locator('[data-sign^="bookmark/"]');
 }
 
-test('a committed entry lights up exactly its transitive causes and effects', async ({ page }) => {
+test('a committed entry highlights exactly its transitive causes and effects', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=4.5s&free=1');
   await page.locator('[data-foot="raft"] [data-cell="e4/106"]').first().click();
-  await expect.poll(() => highlighted(page)).not.toEqual([]);
+  await expect.poll(() => getHighlightedEvents(page)).not.toEqual([]);
   const chain = await page.evaluate(() => window.orrery?.chain() ?? null);
   if (chain === null) throw new Error('the entry has no chain');
   expect(chain.upstream.length).toBeGreaterThan(10);
   const all = [...chain.upstream, chain.event, ...chain.downstream];
-  expect(await highlighted(page)).toEqual(all.sort((one, other) => one - other));
-  // Causes solid, effects dashed, everything else recedes.
+  expect(await getHighlightedEvents(page)).toEqual(all.sort((a, b) => a - b));
+  // Causes are solid, effects are dashed, and everything else is dimmed.
   await expect(page.locator('[data-layer="chain"] .tl-cause').first()).toBeAttached();
   await expect(page.locator('[data-layer="chain"] .tl-effect').first()).toBeAttached();
   const opacity = await page
@@ -49,7 +57,7 @@ test('playing stops exactly where a condition is met, and says why', async ({ pa
   await expect(list.getByText('3×')).toBeVisible();
   await expect(page.getByRole('button', { name: /Pause when….*1 condition set/ })).toBeVisible();
   await expect(page.locator('[data-break]').first()).toBeAttached();
-  const wanted = await page
+  const target = await page
     .locator('[data-break]')
     .last()
     .evaluate((octagon) => Number(octagon.getAttribute('data-break')));
@@ -59,13 +67,13 @@ test('playing stops exactly where a condition is met, and says why', async ({ pa
   await expect
     .poll(async () => (await snapshot(page)).playback, { timeout: 20_000 })
     .toBe('paused');
-  expect((await snapshot(page)).step).toBe(wanted + 1);
+  expect((await snapshot(page)).step).toBe(target + 1);
   await expect(page.locator('.tl-stopped')).toContainText('leader, term 5');
   await expect(page.locator('[data-announcer]')).toContainText('Paused at 2.618');
   await expect(page.locator('[data-announcer]')).toContainText('leader, term 5');
 });
 
-test('a member and a state make a condition of their own', async ({ page }) => {
+test('a member and a state make a custom condition', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=2.7s&free=1');
   await page.keyboard.press('Shift+B');
   const list = page.getByRole('dialog');
@@ -94,7 +102,7 @@ test(
     await page.keyboard.press('End');
     await expect.poll(() => page.url()).toMatch(/t=12s.*mn=/);
     await page.reload();
-    await ready(page);
+    await waitUntilReady(page);
     await settled(page);
     await expect(flags(page)).toHaveCount(1);
     const box = await flags(page).boundingBox();
@@ -111,7 +119,7 @@ test(
   },
 );
 
-test('a search rings what it finds, counts it and jumps', async ({ page }) => {
+test('a search circles its matches, counts them and jumps to them', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=0s');
   await page.keyboard.press('Shift+B');
   const field = page.getByRole('textbox', { name: 'Search events' });
@@ -134,7 +142,9 @@ test('a search rings what it finds, counts it and jumps', async ({ page }) => {
   await expect(page.locator('.tl-ring-found')).toHaveCount(0);
 });
 
-test('the wheel zooms around the pointer, keys and a double click fit', async ({ page }) => {
+test('the wheel zooms around the pointer, and keys and a double click fit the run', async ({
+  page,
+}) => {
   await open(page, '#/s/minority-leader?t=2.92s');
   const box = await page.locator(plot).boundingBox();
   if (box === null) throw new Error('the timeline is not drawn');
@@ -163,7 +173,7 @@ test('the wheel zooms around the pointer, keys and a double click fit', async ({
   await expect(page.locator('.tl-overview')).toBeHidden();
 });
 
-test('the card tells the message verbatim, to the pointer and to the focus', async ({ page }) => {
+test('the hover card shows the message verbatim, on hover and on focus', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=2.92s');
   const mark = page.locator('[data-layer="marks"] [role="button"][aria-label^="e4 commit 106"]');
   const near =
@@ -188,9 +198,9 @@ test('the card tells the message verbatim, to the pointer and to the focus', asy
   expect((inside?.x ?? 0) + (inside?.width ?? 0)).toBeLessThanOrEqual(1440);
 });
 
-test('nothing behind an open question is on the timeline or in its list', async ({ page }) => {
-  const link = await askingLink();
-  await open(page, `${link}?t=1.5s&m=1s,3s,9s&a=${await deeds(3_000_000)}&b=A`);
+test('nothing after an open question is on the timeline or in its list', async ({ page }) => {
+  const link = await createQuestionLink();
+  await open(page, `${link}?t=1.5s&m=1s,3s,9s&a=${await encodeSampleActions(3_000_000)}&b=A`);
   await page.keyboard.press('Shift+B');
   const list = page.getByRole('dialog');
   await expect(list.getByText('2 more lie behind the open question.')).toBeVisible();
@@ -219,9 +229,9 @@ test('nothing behind an open question is on the timeline or in its list', async 
       ),
     };
   });
-  // Whoever wants to see more stands at the question.
-  const wanted = 9_000_000;
-  await page.evaluate((at) => window.orrery?.seek({ at }), wanted);
+  // A seek past the question stops at the question.
+  const target = 9_000_000;
+  await page.evaluate((at) => window.orrery?.seek({ at }), target);
   const { step, at } = await snapshot(page);
   expect(at).toBe(2_101_834);
   expect(Math.max(...shown.ids)).toBeLessThan(step);
@@ -229,8 +239,8 @@ test('nothing behind an open question is on the timeline or in its list', async 
   expect(shown.labels.join()).not.toMatch(/heal|term 5/);
 });
 
-test('other branches have lanes of their own, and a press goes there', async ({ page }) => {
-  await open(page, `#/s/minority-leader?t=2.5s&free=1&a=${await deeds()}`);
+test('other branches have their own lanes, and a click switches to one', async ({ page }) => {
+  await open(page, `#/s/minority-leader?t=2.5s&free=1&a=${await encodeSampleActions()}`);
   const ghost = page.locator(`${plot} [data-branch="A"]`);
   await expect(ghost).toHaveAttribute('aria-label', 'Go to branch A: the run as it was');
   await expect(page.locator('.tl-lane-labels')).toContainText('branch B');
@@ -244,12 +254,12 @@ test('other branches have lanes of their own, and a press goes there', async ({ 
   expect((await snapshot(page)).at).toBe(2_500_000);
 });
 
-test('a frame of a run that plays draws no mark anew', async ({ page }) => {
+test('playback frames do not redraw any mark', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=1s&rate=0.5&free=1');
   await page.locator('[data-foot="raft"] [data-cell="e1/104"]').first().click();
-  await expect.poll(() => highlighted(page)).not.toEqual([]);
+  await expect.poll(() => getHighlightedEvents(page)).not.toEqual([]);
   await page.keyboard.press('k');
-  const drawn = await page.evaluate(async () => {
+  const mutations = await page.evaluate(async () => {
     let count = 0;
     const watcher = new MutationObserver((changes) => {
       count += changes.length;
@@ -258,15 +268,15 @@ test('a frame of a run that plays draws no mark anew', async ({ page }) => {
       watcher.observe(layer, { attributes: true, childList: true, subtree: true });
     const at = () => Number(document.documentElement.getAttribute('data-time'));
     const before = at();
-    // The chain of an entry is asked for once more when playing starts.
+    // The entry's chain is queried once more when playback starts.
     await new Promise((done) => setTimeout(done, 200));
     count = 0;
     await new Promise((done) => setTimeout(done, 600));
     watcher.disconnect();
     return { count, moved: at() - before };
   });
-  expect(drawn.moved).toBeGreaterThan(0);
-  expect(drawn.count).toBe(0);
+  expect(mutations.moved).toBeGreaterThan(0);
+  expect(mutations.count).toBe(0);
 });
 
 for (const [name, size, theme] of [
@@ -277,7 +287,10 @@ for (const [name, size, theme] of [
   test.describe(`${name}: bookmarks and conditions`, () => {
     test.use({ viewport: size });
     test('can be reached and are accessible', async ({ page }) => {
-      await open(page, `#/s/minority-leader?t=2.5s&m=1s,2s${theme}&a=${await deeds()}`);
+      await open(
+        page,
+        `#/s/minority-leader?t=2.5s&m=1s,2s${theme}&a=${await encodeSampleActions()}`,
+      );
       if (name === 'phone') await page.getByRole('button', { name: '책갈피와 중단점' }).click();
       else await page.keyboard.press('Shift+B');
       await expect(page.getByRole('dialog')).toBeVisible();

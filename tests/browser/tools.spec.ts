@@ -2,26 +2,29 @@ import { readFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
 import { ENGINE } from '../../src/link/link';
 import {
+  enableSaveData,
   expect,
   expectAccessible,
   FULL_RUN,
-  fingerprint,
-  inNode,
+  getFingerprint,
+  loadNodeModel,
   open,
-  ready,
   SIZES,
-  saveData,
   snapshot,
   test,
+  waitUntilReady,
 } from './support/test';
 
-/** Finding, sharing, and proving: palette, keys, share dialog, notice of a proof that fails. */
+/**
+ * Tests the palette, keyboard shortcuts, the share dialog, and the notice for a fingerprint
+ * mismatch.
+ */
 
 const palette = (page: Page) => page.getByRole('dialog', { name: /^Find an action|찾기$/ });
 const field = (page: Page) => page.getByRole('dialog').getByRole('combobox');
 const option = (page: Page, id: string) => page.locator(`[data-entry="${id}"]`);
 
-async function choose(page: Page, query: string, id: string): Promise<void> {
+async function runPaletteEntry(page: Page, query: string, id: string): Promise<void> {
   await page.keyboard.press('Control+k');
   await expect(field(page)).toBeFocused();
   await page.keyboard.type(query);
@@ -33,8 +36,8 @@ async function choose(page: Page, query: string, id: string): Promise<void> {
   await page.evaluate(() => window.orrery?.settled());
 }
 
-/** What the share dialog's main button copies. */
-async function copiedLink(page: Page): Promise<string> {
+/** Returns the link that the share dialog's main button copies. */
+async function copyLink(page: Page): Promise<string> {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.keyboard.press('l');
   const copy = page.getByRole('dialog').locator('.btn.primary');
@@ -47,17 +50,17 @@ async function copiedLink(page: Page): Promise<string> {
   return url;
 }
 
-async function elsewhere(browser: Browser, url: string): Promise<Page> {
+async function openInNewContext(browser: Browser, url: string): Promise<Page> {
   const context = await browser.newContext();
-  await saveData(context);
+  await enableSaveData(context);
   const page = await context.newPage();
   await page.goto(url);
-  await ready(page);
+  await waitUntilReady(page);
   return page;
 }
 
 test.describe('the palette', () => {
-  test('opens a scenario from the gallery by the keyboard alone', async ({ page }) => {
+  test('opens a scenario from the home page by keyboard alone', async ({ page }) => {
     await open(page, '#/');
     await page.keyboard.press('/');
     await expect(field(page)).toBeFocused();
@@ -71,19 +74,19 @@ test.describe('the palette', () => {
 
   test('selects an entity, goes to a time and runs a command', async ({ page }) => {
     await open(page, '#/s/minority-leader?free=1');
-    await choose(page, 'e4', 'entity/etcd/e4');
+    await runPaletteEntry(page, 'e4', 'entity/etcd/e4');
     expect(await snapshot(page)).toMatchObject({ selection: 'etcd/e4' });
-    await choose(page, 't 3.5s', 'typed/time/3500000');
+    await runPaletteEntry(page, 't 3.5s', 'typed/time/3500000');
     expect((await snapshot(page)).at).toBe(3_500_000);
-    await choose(page, '표로', 'command/table');
+    await runPaletteEntry(page, '표로', 'command/table');
     expect(await snapshot(page)).toMatchObject({ view: { tableView: true } });
-    await choose(page, 'seed 7', 'typed/seed/7');
+    await runPaletteEntry(page, 'seed 7', 'typed/seed/7');
     await expect.poll(async () => (await snapshot(page)) as unknown).toMatchObject({ seed: 7 });
   });
 
-  test('acts on a member, and offers then what can be done next', async ({ page }) => {
+  test('acts on a member, and then offers the actions that apply next', async ({ page }) => {
     await open(page, '#/s/minority-leader?t=3.5s');
-    await choose(page, 'crash e3', 'deed/crash/e3');
+    await runPaletteEntry(page, 'crash e3', 'deed/crash/e3');
     await expect.poll(async () => (await snapshot(page)).playback).toBe('paused');
     await page.keyboard.press('ArrowRight');
     await page.evaluate(() => window.orrery?.settled());
@@ -96,7 +99,7 @@ test.describe('the palette', () => {
     await expect(palette(page)).toHaveCount(0);
   });
 
-  test('says what can be typed when nothing fits', async ({ page }) => {
+  test('suggests what can be typed when nothing matches', async ({ page }) => {
     await open(page, '#/s/minority-leader?free=1');
     await page.keyboard.press('/');
     await expect(field(page)).toBeFocused();
@@ -118,7 +121,7 @@ test(
     await expect(single).not.toBeChecked();
     await page.keyboard.press('Escape');
     await page.reload();
-    await ready(page);
+    await waitUntilReady(page);
     const before = await snapshot(page);
     for (const key of ['t', '?', '/', 'l']) await page.keyboard.press(key);
     await expect(page.getByRole('dialog')).toHaveCount(0);
@@ -140,12 +143,12 @@ test.describe('sharing', () => {
     browser,
   }) => {
     await open(page, '#/s/minority-leader?t=2.92s&lang=ko');
-    await choose(page, 'crash e3', 'deed/crash/e3');
+    await runPaletteEntry(page, 'crash e3', 'deed/crash/e3');
     await page.keyboard.press('ArrowRight');
     await page.evaluate(() => window.orrery?.settled());
-    const url = await copiedLink(page);
-    const other = await elsewhere(browser, url);
-    expect(await fingerprint(other)).toBe(await fingerprint(page));
+    const url = await copyLink(page);
+    const other = await openInNewContext(browser, url);
+    expect(await getFingerprint(other)).toBe(await getFingerprint(page));
     expect((await snapshot(other)).step).toBe((await snapshot(page)).step);
     await expect(other.locator('html')).toHaveAttribute('lang', 'ko');
     await expect(other.locator('.notice')).toHaveText([]);
@@ -154,45 +157,49 @@ test.describe('sharing', () => {
     await other.context().close();
   });
 
-  test('a link without my changes opens the untouched run', async ({ page, browser }) => {
+  test("a link without the user's changes opens the unmodified run", async ({ page, browser }) => {
     await open(page, '#/s/minority-leader?t=3.5s');
-    await choose(page, 'crash e3', 'deed/crash/e3');
+    await runPaletteEntry(page, 'crash e3', 'deed/crash/e3');
     await page.keyboard.press('l');
     await page.getByRole('checkbox', { name: 'my changes' }).uncheck();
     const url = await page.getByRole('textbox', { name: 'Link' }).inputValue();
     expect(url).not.toMatch(/[?&](a|h|w)=/);
-    const other = await elsewhere(browser, url);
+    const other = await openInNewContext(browser, url);
     await expect(other.locator('.notice')).toHaveText([]);
     await other.context().close();
   });
 
-  test('a short link has a code, a long one says why it has none', FULL_RUN, async ({ page }) => {
-    await open(page, '#/s/minority-leader?t=2.92s');
-    await page.keyboard.press('l');
-    await page.getByRole('button', { name: 'QR code' }).click();
-    await expect(page.getByRole('img', { name: /^QR code of the link/ })).toBeVisible();
-    await page.keyboard.press('Escape');
-    for (const name of ['two data', 'lossy', 'asymmetric', 'flapping', 'two data', 'lossy']) {
-      await page.keyboard.press('Control+k');
-      await expect(field(page)).toBeFocused();
-      await page.keyboard.type(name);
-      await expect(page.locator('[cmdk-item][aria-selected="true"]')).toContainText('preset');
-      await page.keyboard.press('Enter');
-      await expect(page.getByRole('dialog')).toHaveCount(0);
-      await page.evaluate(() => window.orrery?.settled());
-    }
-    await page.keyboard.press('l');
-    await expect(page.getByRole('dialog')).toContainText('No QR code: the link has');
-    await expect(page.getByRole('dialog')).toContainText('opens on this computer only');
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('q');
-    await page.getByLabel('Address of your page').pressSequentially('https://e.org/q');
-    await expect(page.getByRole('img', { name: /link: https:\/\/e\.org\/q$/ })).toBeVisible();
-  });
+  test(
+    'a short link has a QR code, and a long one says why it has none',
+    FULL_RUN,
+    async ({ page }) => {
+      await open(page, '#/s/minority-leader?t=2.92s');
+      await page.keyboard.press('l');
+      await page.getByRole('button', { name: 'QR code' }).click();
+      await expect(page.getByRole('img', { name: /^QR code of the link/ })).toBeVisible();
+      await page.keyboard.press('Escape');
+      for (const name of ['two data', 'lossy', 'asymmetric', 'flapping', 'two data', 'lossy']) {
+        await page.keyboard.press('Control+k');
+        await expect(field(page)).toBeFocused();
+        await page.keyboard.type(name);
+        await expect(page.locator('[cmdk-item][aria-selected="true"]')).toContainText('preset');
+        await page.keyboard.press('Enter');
+        await expect(page.getByRole('dialog')).toHaveCount(0);
+        await page.evaluate(() => window.orrery?.settled());
+      }
+      await page.keyboard.press('l');
+      await expect(page.getByRole('dialog')).toContainText('No QR code: the link has');
+      await expect(page.getByRole('dialog')).toContainText('opens on this computer only');
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('q');
+      await page.getByLabel('Address of your page').pressSequentially('https://e.org/q');
+      await expect(page.getByRole('img', { name: /link: https:\/\/e\.org\/q$/ })).toBeVisible();
+    },
+  );
 
-  test('the scenario file holds what was done', async ({ page }) => {
+  test("the scenario file includes the user's actions", async ({ page }) => {
     await open(page, '#/s/minority-leader?t=3.5s&seed=7');
-    await choose(page, 'crash e3', 'deed/crash/e3');
+    await runPaletteEntry(page, 'crash e3', 'deed/crash/e3');
     await page.keyboard.press('l');
     await page.getByRole('radio', { name: 'Scenario file' }).check();
     const [download] = await Promise.all([
@@ -200,7 +207,7 @@ test.describe('sharing', () => {
       page.getByRole('button', { name: 'Download file' }).click(),
     ]);
     expect(download.suggestedFilename()).toBe('minority-leader.yaml');
-    const { parseScenario } = await inNode();
+    const { parseScenario } = await loadNodeModel();
     const parsed = parseScenario(readFileSync(await download.path(), 'utf8'));
     if (!('scenario' in parsed)) throw new Error(JSON.stringify(parsed.problems));
     expect(parsed.scenario.seed).toBe(7);
@@ -211,13 +218,13 @@ test.describe('sharing', () => {
   });
 });
 
-test.describe('a proof that does not fit', () => {
+test.describe('a fingerprint mismatch', () => {
   test(
-    'is told, and explained when nothing but the fingerprint differs',
+    'is reported, and explained when only the fingerprint differs',
     FULL_RUN,
     async ({ reloading: page }) => {
       await open(page, '#/s/minority-leader?t=4.1s');
-      const link = await copiedLink(page);
+      const link = await copyLink(page);
       await page.goto('about:blank');
       await page.goto(link.replace(/h=t[0-9a-f]{8}/, 'h=t00000000'));
       const notice = page.locator('[data-notice="mismatch"]');
@@ -232,10 +239,10 @@ test.describe('a proof that does not fit', () => {
     },
   );
 
-  test('leads to where the replay leaves the recorded way', async ({ reloading: page }) => {
+  test('leads to where the replay diverges from the recorded run', async ({ reloading: page }) => {
     await open(page, '#/s/minority-leader?t=4.1s');
-    const link = await copiedLink(page);
-    // The second half of the way is another one, as a changed rule of a newer engine would make it.
+    const link = await copyLink(page);
+    // Alters the second half of the recorded hashes, as a changed rule in a newer engine would.
     const changed = link
       .replace(/h=t[0-9a-f]{8}/, 'h=t00000000')
       .replace(/e=[\w.]+/, 'e=1')
@@ -244,21 +251,23 @@ test.describe('a proof that does not fit', () => {
     await page.goto(changed);
     const notice = page.locator('[data-notice="mismatch"]');
     await expect(notice).toContainText('This link was made with engine 1.');
-    const said = /differs from t = (\d+\.\d{3})/.exec((await notice.textContent()) ?? '')?.[1];
+    const reportedTime = /differs from t = (\d+\.\d{3})/.exec(
+      (await notice.textContent()) ?? '',
+    )?.[1];
     await notice.getByRole('button', { name: 'Show difference' }).click();
     await page.evaluate(() => window.orrery?.settled());
     const { at } = await snapshot(page);
     expect(at).toBeGreaterThan(0);
     expect(at).toBeLessThan(4_100_000);
-    expect((Math.floor(at / 1000) / 1000).toFixed(3)).toBe(said);
+    expect((Math.floor(at / 1000) / 1000).toFixed(3)).toBe(reportedTime);
     await notice.locator('[data-difference="way"] button').last().click();
     await page.evaluate(() => window.orrery?.settled());
     expect((await snapshot(page)).at).toBeGreaterThan(at);
   });
 
-  test('does not appear for a link that is as it was made', async ({ page, browser }) => {
+  test('is not reported for an unmodified link', async ({ page, browser }) => {
     await open(page, '#/s/first-election?t=1s&seed=3');
-    const other = await elsewhere(browser, await copiedLink(page));
+    const other = await openInNewContext(browser, await copyLink(page));
     await expect(other.locator('.notice')).toHaveText([]);
     await other.context().close();
   });

@@ -3,9 +3,7 @@ import { parse } from 'yaml';
 import { formatLink } from '../../src/link/link';
 import { expect, expectAccessible, open, test } from './support/test';
 
-test('"why 0/3" leads from the palette to the claim that knows, and to its instant', async ({
-  page,
-}) => {
+test('"why 0/3" in the palette leads to the unbound claim and its instant', async ({ page }) => {
   const document = {
     ...parse(readFileSync('public/examples/workloads.yaml', 'utf8')),
     until: '8s',
@@ -30,7 +28,7 @@ test('"why 0/3" leads from the palette to the claim that knows, and to its insta
   await expect(page.locator('.course header p')).not.toContainText('has no volume');
   await expect(page.locator('.course select')).toHaveValue('statefulset/default/db');
 
-  await test.step('both sides keep a choice that one of them has deleted', async () => {
+  await test.step('both branches keep the selected workload after one of them deletes it', async () => {
     await page.getByTitle('kubectl delete statefulset/db').click();
     await expect(page.locator('.last-line')).toContainText('kubectl delete');
     await page.keyboard.press('End');
@@ -44,7 +42,7 @@ test('"why 0/3" leads from the palette to the claim that knows, and to its insta
   });
 });
 
-test('Explore keeps the CronJob that the lesson tells of', async ({ page }) => {
+test("Explore keeps the lesson's CronJob selected", async ({ page }) => {
   await open(page, '#/s/jobs?step=5&lang=en');
   await expect(page.locator('[data-entity="cronjob/default/tick"]')).toBeVisible();
   await page.keyboard.press('e');
@@ -52,7 +50,9 @@ test('Explore keeps the CronJob that the lesson tells of', async ({ page }) => {
   await expect(page.getByTitle('kubectl delete cronjob/tick')).toBeVisible();
 });
 
-test('an image that is taken to exist raises no alarm', async ({ page }) => {
+test('an image that is assumed to exist is listed as an assumption, not a warning', async ({
+  page,
+}) => {
   const spec = { containers: [{ name: 'a', image: 'pg:1' }] };
   const document = {
     apiVersion: 'orrery/v1',

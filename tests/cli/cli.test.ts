@@ -3,44 +3,47 @@ import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { fiftyActions } from '../../src/cli/bench/link';
+import { createFiftyActions } from '../../src/cli/bench/link';
 import { playWorld } from '../../src/cli/fuzz/raft';
-import type { Command } from '../../src/cli/io';
-import { sim } from '../../src/cli/sim';
+import type { CliCommand } from '../../src/cli/io';
+import { runSimCommand } from '../../src/cli/sim';
 import { formatLink } from '../../src/link/link';
 import { packActions } from '../../src/scenario/packing';
-import { conformance } from '../conformance/command';
-import { BOARD } from '../support/boardScenario';
+import { runConformance } from '../conformance/command';
+import { BOARD_SCENARIO } from '../support/boardScenario';
 
-/** What a process would say and end with, without one: each costs more than most of these commands. */
-async function run(command: Command, args: readonly string[], input = '') {
-  const said = { stdout: '', stderr: '' };
+/**
+ * Runs a command in this process and returns its output and exit code. Spawning a process would
+ * cost more than most of these commands.
+ */
+async function run(command: CliCommand, args: readonly string[], input = '') {
+  const output = { stdout: '', stderr: '' };
   const status = await command(args, {
     out: (text) => {
-      said.stdout += text;
+      output.stdout += text;
     },
     err: (text) => {
-      said.stderr += text;
+      output.stderr += text;
     },
     input: () => input,
   });
-  return { status, ...said };
+  return { status, ...output };
 }
 const folder = mkdtempSync(join(tmpdir(), 'orrery-'));
 
 describe('npm run sim', () => {
-  test('says the right option by its text, and --link gives an address of the same run', async () => {
+  test('prints the text of the correct option, and --link prints a URL of the same run', async () => {
     const file = 'tests/situations/page/wrong-answer-marked-right.yaml';
-    const direct = await run(sim, [file, '--seed', '7', '--hash']);
+    const direct = await run(runSimCommand, [file, '--seed', '7', '--hash']);
     expect(direct.stdout).toContain('? step 2: Nobody can commit it');
-    const { status, stdout } = await run(sim, [file, '--seed', '7', '--link']);
+    const { status, stdout } = await run(runSimCommand, [file, '--seed', '7', '--link']);
     expect([status, stdout]).toEqual([0, expect.stringMatching(/^http:\S+#\/x\/\S+\n$/)]);
-    expect((await run(sim, [stdout.trim(), '--hash'])).stdout).toBe(direct.stdout);
+    expect((await run(runSimCommand, [stdout.trim(), '--hash'])).stdout).toBe(direct.stdout);
   });
 
   test('runs a shipped scenario, as JSON, with its trace', async () => {
     const trace = join(folder, 'trace.jsonl');
-    const { status, stdout } = await run(sim, [
+    const { status, stdout } = await run(runSimCommand, [
       'minority-leader',
       '--seed',
       '7',
@@ -49,20 +52,22 @@ describe('npm run sim', () => {
       trace,
     ]);
     expect(status).toBe(0);
-    const said = JSON.parse(stdout);
-    expect(said).toMatchObject({
+    const output = JSON.parse(stdout);
+    expect(output).toMatchObject({
       scenario: 'minority-leader',
       seed: 7,
       end: 12_000_000,
       failure: null,
     });
-    expect(said.expectations.every(({ ok }: { ok: boolean }) => ok)).toBe(true);
-    expect(readFileSync(trace, 'utf8').trim().split('\n')).toHaveLength(said.outcome.events.total);
+    expect(output.expectations.every(({ ok }: { ok: boolean }) => ok)).toBe(true);
+    expect(readFileSync(trace, 'utf8').trim().split('\n')).toHaveLength(
+      output.outcome.events.total,
+    );
   });
 
-  const flagged = (flags: unknown, objects: object[] = []) =>
+  const runWithFlags = (flags: unknown, objects: object[] = []) =>
     run(
-      sim,
+      runSimCommand,
       ['-'],
       JSON.stringify({
         apiVersion: 'orrery/v1',
@@ -80,30 +85,41 @@ describe('npm run sim', () => {
     [
       'kube-apiserver --authorization-mode "rbac" \\\n --authorization-mode=Node --profiling --audit-log-mode=batch\n',
     ],
-  ])('says who is down, and which flags do nothing: %j', async (flags) => {
-    const { stdout, stderr } = await flagged(flags);
+  ])('reports a component that does not start, and flags without effect: %j', async (flags) => {
+    const { stdout, stderr } = await runWithFlags(flags);
     expect(stdout.match(/! .*/g)).toEqual([
       '! apiserver does not start: authorization-mode "rbac" is not a valid mode',
     ]);
     expect(stderr).toContain('no effect here: --profiling, --audit-log-mode;');
   });
 
-  test('refuses a slip in a flag, and warns of a Secret that gets no token', async () => {
-    expect((await flagged('--anonymus-auth')).stderr).toContain('did you mean "anonymous-auth"?');
+  test('rejects a misspelled flag, and warns about a Secret that gets no token', async () => {
+    expect((await runWithFlags('--anonymus-auth')).stderr).toContain(
+      'did you mean "anonymous-auth"?',
+    );
     const type = 'kubernetes.io/service-account-token';
     const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 's' }, type };
-    expect((await flagged({}, [secret])).stderr).toContain('gets no token');
+    expect((await runWithFlags({}, [secret])).stderr).toContain('gets no token');
   });
 
   test('says why pods end Pending', async () => {
-    const { stdout } = await run(sim, ['-', '--until', '6s'], JSON.stringify(BOARD));
+    const { stdout } = await run(
+      runSimCommand,
+      ['-', '--until', '6s'],
+      JSON.stringify(BOARD_SCENARIO),
+    );
     expect(stdout).toMatch(/checkout-2 is Pending, Unschedulable: 0\/\d+ nodes are available/);
     expect(stdout).toContain('mailer is Pending, no word from a scheduler called typo');
   });
 
-  test('says of each store of a laboratory what it did, and writes histories that it reads itself', async () => {
-    const own = mkdtempSync(join(tmpdir(), 'orrery-histories-'));
-    const { status, stdout } = await run(sim, ['ca-illusion', '--json', '--histories', own]);
+  test('reports on each store of a consistency lab, and writes histories that check can read', async () => {
+    const historyFolder = mkdtempSync(join(tmpdir(), 'orrery-histories-'));
+    const { status, stdout } = await run(runSimCommand, [
+      'ca-illusion',
+      '--json',
+      '--histories',
+      historyFolder,
+    ]);
     expect(status).toBe(0);
     const { protocols } = JSON.parse(stdout);
     expect(Object.keys(protocols)).toHaveLength(3);
@@ -112,17 +128,19 @@ describe('npm run sim', () => {
         ...['sides', 'windows', 'availability', 'latency', 'violations', 'staleness'],
         ...['durability', 'recovery', 'letters', 'historyFile'],
       ]);
-      const judged = await run(sim, ['check', String(report.historyFile), '--json']);
+      const checked = await run(runSimCommand, ['check', String(report.historyFile), '--json']);
       const { linearizable } = report.violations as { linearizable: boolean };
-      expect(judged.status).toBe(linearizable ? 0 : 1);
+      expect(checked.status).toBe(linearizable ? 0 : 1);
     }
   });
 
-  test('takes a link, a file and standard input, and agrees with itself', async () => {
+  test('gives the same trace for a link, a file and standard input', async () => {
     const file = join(folder, 'case.yaml');
     writeFileSync(file, readFileSync('public/scenarios/first-election.yaml'));
     const hash = async (args: string[], input = '') =>
-      /trace ([0-9a-f]{64})/.exec((await run(sim, [...args, '--hash'], input)).stdout)?.[1];
+      /trace ([0-9a-f]{64})/.exec(
+        (await run(runSimCommand, [...args, '--hash'], input)).stdout,
+      )?.[1];
     const expected = await hash(['first-election', '--seed', '5']);
     expect(expected).toBeTruthy();
     expect(await hash(['#/s/first-election?seed=5'])).toBe(expected);
@@ -130,26 +148,26 @@ describe('npm run sim', () => {
     expect(await hash(['-', '--seed', '5'], readFileSync(file, 'utf8'))).toBe(expected);
   });
 
-  test('ends with 1 when an expectation fails, and with 2 when the document is invalid', async () => {
+  test('exits with 1 when an expectation fails, and with 2 when the document is invalid', async () => {
     const head = 'apiVersion: orrery/v1\nkind: Scenario\nmetadata: { name: case, title: Case }\n';
     expect(
-      await run(sim, ['-'], `${head}expect: [{ path: etcd.leaderCount, equals: 3 }]\n`),
+      await run(runSimCommand, ['-'], `${head}expect: [{ path: etcd.leaderCount, equals: 3 }]\n`),
     ).toMatchObject({
       status: 1,
       stdout: expect.stringContaining('✕ etcd.leaderCount equals 3, but is 1'),
     });
-    expect(await run(sim, ['-'], `${head}sed: 1\n`)).toMatchObject({
+    expect(await run(runSimCommand, ['-'], `${head}sed: 1\n`)).toMatchObject({
       status: 2,
       stderr: expect.stringContaining(
         'standard input:4:1: sed: unknown field "sed"; did you mean "seed"?',
       ),
     });
-    expect(await run(sim, ['minority-leeder'])).toMatchObject({
+    expect(await run(runSimCommand, ['minority-leeder'])).toMatchObject({
       status: 2,
       stderr: expect.stringContaining('did you mean "minority-leader"?'),
     });
-    expect((await run(sim, ['first-election', '--until', 'soon'])).status).toBe(2);
-    expect((await run(sim, [])).status).toBe(2);
+    expect((await run(runSimCommand, ['first-election', '--until', 'soon'])).status).toBe(2);
+    expect((await run(runSimCommand, [])).status).toBe(2);
   });
 });
 
@@ -166,9 +184,9 @@ describe('npm run sim -- check', () => {
   });
   const write = { ...read(1), id: 0, client: 'a', f: 'write', call: 0, ret: 10 };
   const check = (document: unknown, ...options: string[]) =>
-    run(sim, ['check', '-', ...options], JSON.stringify(document));
+    run(runSimCommand, ['check', '-', ...options], JSON.stringify(document));
 
-  test('says what it found, and ends with 0 or 1 by it', async () => {
+  test('prints the verdict and exits with 0 or 1 accordingly', async () => {
     expect(await check({ id: 'fine', initial: 0, ops: [write, read(1)] })).toMatchObject({
       status: 0,
       stdout: expect.stringContaining('fine: linearizable'),
@@ -178,19 +196,19 @@ describe('npm run sim -- check', () => {
     expect(stdout).toContain('violating keys: x');
     expect(stdout).toContain('stale 1');
     const file = 'tests/conformance/vectors/consistency/histories-cas.json';
-    const { histories } = JSON.parse((await run(sim, ['check', file, '--json'])).stdout);
+    const { histories } = JSON.parse((await run(runSimCommand, ['check', file, '--json'])).stdout);
     expect(histories).toContainEqual(
       expect.objectContaining({ id: 'cas-double-success', linearizable: false }),
     );
   });
 
-  test('ends with 2 when the history is invalid, and with 3 when the budget is used up', async () => {
+  test('exits with 2 when the history is invalid, and with 3 when the budget is exhausted', async () => {
     expect(await check([{ ...write, ret: null }])).toMatchObject({
       status: 2,
       stderr: expect.stringContaining('ops[0].ret: null is only for outcome info; write'),
     });
-    expect((await run(sim, ['check', '-'], '{')).status).toBe(2);
-    expect((await run(sim, ['check', 'no-such-file.json'])).status).toBe(2);
+    expect((await run(runSimCommand, ['check', '-'], '{')).status).toBe(2);
+    expect((await run(runSimCommand, ['check', 'no-such-file.json'])).status).toBe(2);
     const file = 'tests/conformance/vectors/consistency/histories-real.json';
     const { histories } = JSON.parse(readFileSync(file, 'utf8'));
     const hard = histories.find(({ id }: { id: string }) => id === 'etcd-log-002');
@@ -203,9 +221,9 @@ describe('npm run sim -- check', () => {
 });
 
 describe('npm run conformance', () => {
-  test('plays files that it has never seen, and says what failed where', async () => {
+  test('runs vector files from any folder, and reports what failed where', async () => {
     const vectors = join(folder, 'raft');
-    for (const one of [vectors, join(folder, 'later')]) mkdirSync(one);
+    for (const directory of [vectors, join(folder, 'later')]) mkdirSync(directory);
     const quorum = (expected: number) => ({
       kind: 'quorum',
       voters: [1, 2, 3],
@@ -223,7 +241,7 @@ describe('npm run conformance', () => {
     );
     writeFileSync(join(vectors, 'broken.json'), '{');
     writeFileSync(join(folder, 'later', 'some.json'), JSON.stringify([{ name: 'one' }, {}]));
-    const { status, stdout } = await run(conformance, [folder, '--json']);
+    const { status, stdout } = await run(runConformance, [folder, '--json']);
     const { cases, ...counts } = JSON.parse(stdout);
     expect(status).toBe(1);
     expect(counts).toEqual({ passed: 1, failed: 3, skipped: 2 });
@@ -249,14 +267,14 @@ describe('npm run conformance', () => {
       status: 'skipped',
       message: 'a driver',
     });
-    expect((await run(conformance, ['no-such-folder'])).status).toBe(2);
-    expect((await run(conformance, ['--area', 'raft'])).stdout.trim()).toMatch(
+    expect((await run(runConformance, ['no-such-folder'])).status).toBe(2);
+    expect((await run(runConformance, ['--area', 'raft'])).stdout.trim()).toMatch(
       /154 passed, 0 failed, 0 skipped$/,
     );
   });
 });
 
-test('as a process a command reads standard input, speaks and ends with its code', () => {
+test('as a process, a command reads standard input, prints its output and sets its exit code', () => {
   const start = (file: string, args: readonly string[], input = '') =>
     spawnSync('node_modules/.bin/tsx', [file, ...args], { encoding: 'utf8', input });
   const document = readFileSync('public/scenarios/first-election.yaml', 'utf8');
@@ -275,20 +293,21 @@ test('as a process a command reads standard input, speaks and ends with its code
 describe('random worlds', () => {
   const worlds = process.env.ORRERY_FULL === '1' ? 1_000 : 15;
 
-  test(`${worlds} of 20 s each break no invariant`, async () => {
+  test(`${worlds} worlds of 20 s each violate no invariant`, async () => {
     for (let seed = 1; seed <= worlds; seed += 1) {
       const { violations, failure } = await playWorld(seed, 'none');
       expect({ seed, violations, failure }).toEqual({ seed, violations: [], failure: null });
     }
   });
 
-  // The stated bounds: one of so many worlds finds a broken invariant. The one that did so last is asked first.
+  // The documented bounds: one of `bound` worlds violates an invariant. The seed known to do so is
+  // tried first.
   test.each([
     ['oneVotePerTerm', 5, 'Election Safety', 1],
     ['persistBeforeAnswer', 20, 'Leader Completeness', 2],
     ['ownTermCommit', 60, 'Leader Completeness', 31],
   ] as const)(
-    'without %s one of %i worlds breaks an invariant',
+    'without %s, one of %i worlds violates an invariant',
     async (rule, bound, invariant, last) => {
       for (const seed of [last, ...Array.from({ length: bound }, (_, i) => i + 1)]) {
         const [first] = (await playWorld(seed, rule)).violations;
@@ -305,7 +324,7 @@ describe('random worlds', () => {
 test('a link with fifty user actions has at most 2,000 characters', async () => {
   const text = await formatLink({
     route: { kind: 'scenario', id: 'minority-leader' },
-    view: { t: 4_106_000, seed: 42, actions: packActions(fiftyActions(12_000_000)) },
+    view: { t: 4_106_000, seed: 42, actions: packActions(createFiftyActions(12_000_000)) },
   });
   expect(text.length).toBeLessThanOrEqual(2_000);
 });

@@ -1,8 +1,8 @@
-import { testEach } from '../conformance/declare';
-import { driverFor } from '../conformance/drivers';
-import { vectorFiles } from '../conformance/play';
+import { declareVectorTests } from '../conformance/declare';
+import { findDriver } from '../conformance/drivers';
+import { listVectorFiles } from '../conformance/play';
 
-/** What a real kubectl has printed against a real cluster, the console prints against the model. */
-testEach(vectorFiles('tests/conformance/vectors/kubectl'), (area, file) =>
-  driverFor(area, file, 'console'),
+/** The console prints against the model what a real kubectl printed against a real cluster. */
+declareVectorTests(listVectorFiles('tests/conformance/vectors/kubectl'), (area, file) =>
+  findDriver(area, file, 'console'),
 );

@@ -1,28 +1,31 @@
 import { expect, test } from 'vitest';
 import type { Deployment, Pod } from '../../src/kube/types';
-import { typeLine } from '../support/console';
-import { KubeCluster, web } from '../support/kubeCluster';
+import { runConsoleCommand } from '../support/console';
+import { KubeCluster, webDeployment } from '../support/kubeCluster';
 
-/** What the recordings do not show of the commands that change objects. The words are those of a real kubectl 1.34 against the model. */
+/**
+ * Covers behavior of mutating commands that the recordings do not show. The expected output is that
+ * of a real kubectl 1.34 against the model.
+ */
 
-function running() {
+function startCluster() {
   const cluster = new KubeCluster({
     cluster: { nodes: 1, metrics: true },
-    objects: [web(2)],
+    objects: [webDeployment(2)],
     ready: 35,
   });
-  return { cluster, kubectl: (words: string) => typeLine(cluster, `kubectl ${words}`) };
+  return { cluster, kubectl: (words: string) => runConsoleCommand(cluster, `kubectl ${words}`) };
 }
 
-test("a dry run changes nothing, be it the client's or the server's", () => {
-  const { cluster, kubectl } = running();
+test('neither a client nor a server dry run changes anything', () => {
+  const { cluster, kubectl } = startCluster();
   kubectl('set image deploy/web web=nginx:2');
   kubectl('rollout status deploy/web');
-  cluster.for(4);
+  cluster.runFor(4);
   const specs = () =>
     ['deployments', 'minions', 'pods'].flatMap((place) =>
       cluster
-        .stored<Pod>(`/registry/${place}/`)
+        .listStored<Pod>(`/registry/${place}/`)
         .map(({ metadata: { labels, deletionTimestamp }, spec }) => [
           labels,
           deletionTimestamp,
@@ -39,7 +42,7 @@ test("a dry run changes nothing, be it the client's or the server's", () => {
     'scale deploy/web --replicas=0 --current-replicas=2',
     'set env deploy/web A=1',
     'rollout undo deploy/web',
-  ].flatMap((one) => [`${one} --dry-run=client`, `${one} --dry-run=server`])) {
+  ].flatMap((line) => [`${line} --dry-run=client`, `${line} --dry-run=server`])) {
     const { stdout, stderr, exit } = kubectl(words);
     expect([words, stderr, exit]).toEqual([words, '', 0]);
     expect(stdout).toMatch(/dry run\)\n$/);
@@ -47,8 +50,8 @@ test("a dry run changes nothing, be it the client's or the server's", () => {
   expect(specs()).toEqual(before);
 });
 
-test('set env adds, replaces and takes away, and keeps the order', () => {
-  const { cluster, kubectl } = running();
+test('set env adds, replaces and removes variables, and keeps their order', () => {
+  const { cluster, kubectl } = startCluster();
   kubectl('set env deploy/web B=1 A=2 C=3');
   kubectl('set env deploy/web B=4 A-');
   expect(kubectl('set env deploy/web --list').stdout).toBe(
@@ -57,11 +60,11 @@ test('set env adds, replaces and takes away, and keeps the order', () => {
   expect(kubectl('set env deploy/web B=5 --overwrite=false').stderr).toBe(
     "error: deployments/web 'B' already has a value (4), and --overwrite is false\n",
   );
-  expect(cluster.stored<Deployment>('/registry/deployments/')[0]?.metadata.generation).toBe(3);
+  expect(cluster.listStored<Deployment>('/registry/deployments/')[0]?.metadata.generation).toBe(3);
 });
 
-test('drain leaves the pods that its selector does not choose, and can go round a budget', () => {
-  const { kubectl } = running();
+test('drain skips pods outside its selector, and can bypass a disruption budget', () => {
+  const { kubectl } = startCluster();
   kubectl('create pdb web --selector=app=web --min-available=2');
   expect(kubectl('drain node-a --pod-selector=app=other').stdout).toBe(
     'node/node-a cordoned\nnode/node-a drained\n',
@@ -72,7 +75,7 @@ test('drain leaves the pods that its selector does not choose, and can go round 
 });
 
 test('top reads the metrics server', () => {
-  const { kubectl } = running();
+  const { kubectl } = startCluster();
   expect(kubectl('top pods').stdout).toMatch(
     /^NAME +CPU\(cores\) +MEMORY\(bytes\) +\n(web-\S+ +\d+m +\d+Mi +\n){2}$/,
   );
@@ -84,8 +87,8 @@ test.each([
   'exec -it deploy/web -- sh',
   'attach deploy/web',
   'port-forward deploy/web 80',
-])('%s says that it is not modelled', (words) => {
-  expect(running().kubectl(words)).toEqual({
+])('%s says that it is not modeled', (words) => {
+  expect(startCluster().kubectl(words)).toEqual({
     stdout: '',
     stderr: expect.stringMatching(/^error: Orrery does not model /),
     exit: 1,

@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest';
-import { sim } from '../../src/cli/sim';
-import { EXAMPLE_LINE, exampleDump } from '../../src/explain/pending/exampleDump';
+import { runSimCommand } from '../../src/cli/sim';
+import { createExampleDump, EXAMPLE_FAILED_MESSAGE } from '../../src/explain/pending/exampleDump';
 
 async function explain(args: readonly string[], input: string) {
-  const said: string[] = [];
-  const hear = (text: string) => void said.push(text);
-  const status = await sim(['explain', ...args], { out: hear, err: hear, input: () => input });
-  return { status, said: said.join('') };
+  const output: string[] = [];
+  const appendOutput = (text: string) => void output.push(text);
+  const status = await runSimCommand(['explain', ...args], {
+    out: appendOutput,
+    err: appendOutput,
+    input: () => input,
+  });
+  return { status, said: output.join('') };
 }
 
 const workload = (replicas: number) => `
@@ -27,19 +31,21 @@ test.each([
   ['--json', '', 2, 'these wait: shop/search-2'],
   ['search-2 --cluster nowhere.yaml', '', 2, 'nowhere.yaml'],
 ])('explain %s (%#)', async (args, more, status, words) => {
-  expect(await explain([...args.split(' '), '--cluster', '-'], exampleDump() + more)).toEqual({
-    status,
-    said: expect.stringContaining(words),
-  });
+  expect(await explain([...args.split(' '), '--cluster', '-'], createExampleDump() + more)).toEqual(
+    {
+      status,
+      said: expect.stringContaining(words),
+    },
+  );
 });
 
-test('as JSON every node has its changes', async () => {
+test('the JSON output lists the changes for every node', async () => {
   const found = JSON.parse(
-    (await explain(['search-2', '--cluster', '-', '--json'], exampleDump())).said,
+    (await explain(['search-2', '--cluster', '-', '--json'], createExampleDump())).said,
   );
   expect(found).toMatchObject({
     state: 'unschedulable',
-    message: EXAMPLE_LINE,
+    message: EXAMPLE_FAILED_MESSAGE,
     remedies: { length: 25 },
   });
   expect(found.changes[found.remedies[0].changes[0]].edits).toMatchObject([
@@ -52,7 +58,7 @@ test.each([
   ['0/1 nodes are available: 1 too hot.', 3, '1 too hot'],
   ['web', 2, 'add --cluster'],
 ])('explain the message %s', async (text, status, words) => {
-  expect(await explain([text], EXAMPLE_LINE)).toEqual({
+  expect(await explain([text], EXAMPLE_FAILED_MESSAGE)).toEqual({
     status,
     said: expect.stringContaining(words),
   });

@@ -4,63 +4,71 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { find } from '../../src/cli/find';
-import { type Explorer, inThread, reportsOf, usableCores } from '../../src/cli/find/crew';
-import { readOptions } from '../../src/cli/find/options';
-import type { Command } from '../../src/cli/io';
-import { sim } from '../../src/cli/sim';
+import { runFindCommand } from '../../src/cli/find';
+import {
+  countUsableCores,
+  createThreadWorker,
+  runBatches,
+  type SearchWorker,
+} from '../../src/cli/find/crew';
+import { readFindOptions } from '../../src/cli/find/options';
+import type { CliCommand } from '../../src/cli/io';
+import { runSimCommand } from '../../src/cli/sim';
 import type { Pod } from '../../src/kube/types';
 import { formatLink } from '../../src/link/link';
-import { explore, type Report } from '../../src/search/expedition';
-import { READY } from '../../src/search/goals';
-import { type Ask, searchOf } from '../../src/search/question';
+import { type BatchReport, runBatch } from '../../src/search/expedition';
+import { PRESET_GOALS } from '../../src/search/goals';
+import { resolveSearch, type SearchRequest } from '../../src/search/question';
 import { KubeCluster } from '../support/kubeCluster';
 
 const FULL = process.env.ORRERY_FULL === '1';
 
-async function run(command: Command, args: readonly string[], isTerminal = false) {
-  const said = { stdout: '', stderr: '' };
+async function run(command: CliCommand, args: readonly string[], isTerminal = false) {
+  const output = { stdout: '', stderr: '' };
   const status = await command(args, {
     out: (text) => {
-      said.stdout += text;
+      output.stdout += text;
     },
     err: (text) => {
-      said.stderr += text;
+      output.stderr += text;
     },
     input: () => '',
     isTerminal,
   });
-  return { status, ...said };
+  return { status, ...output };
 }
 
-/** A thread would load the model anew, which costs more than all these searches. */
-function inPlace(ask: Ask): Explorer {
-  const search = searchOf(ask);
-  return { explore: (number, onRun) => explore(search, number, onRun), close: async () => {} };
+/**
+ * Searches in this process. A worker thread would load the model again, which costs more than all
+ * these searches.
+ */
+function createInProcessWorker(ask: SearchRequest): SearchWorker {
+  const search = resolveSearch(ask);
+  return { runBatch: (number, onRun) => runBatch(search, number, onRun), close: async () => {} };
 }
-const findHere: Command = (args, io) => find(args, io, inPlace);
-const linesOf = (stdout: string) =>
+const findInProcess: CliCommand = (args, io) => runFindCommand(args, io, createInProcessWorker);
+const parseJsonLines = (stdout: string) =>
   stdout
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line));
-const unionOf = (all: readonly { readonly stdout: string }[]) =>
+const mergeShards = (all: readonly { readonly stdout: string }[]) =>
   all
-    .flatMap(({ stdout }) => linesOf(stdout).slice(0, -1))
+    .flatMap(({ stdout }) => parseJsonLines(stdout).slice(0, -1))
     .sort((a, b) => a.expedition - b.expedition);
 
-/** Found within a few runs, and not in the run that nobody has touched. */
+/** A goal that is reached within a few runs, but not in the unmodified run. */
 const EASY = ['event role to=leader 2 times', '--kinds', 'crashes', '--fixed', '--deeds', '1'];
-const budgetOf = (expeditions: number) => [
+const budgetArgs = (batches: number) => [
   '--budget',
-  String(expeditions * (searchOf({ goal: 'two-leaders' }).expeditions[0] ?? 0)),
+  String(batches * (resolveSearch({ goal: 'two-leaders' }).batchSizes[0] ?? 0)),
 ];
 
 describe('npm run find', () => {
-  test('without a question lists the ready ones', async () => {
-    const { status, stdout, stderr } = await run(findHere, []);
+  test('without a goal lists the predefined ones', async () => {
+    const { status, stdout, stderr } = await run(findInProcess, []);
     expect([status, stdout]).toEqual([2, '']);
-    for (const { name } of READY) expect(stderr).toContain(name);
+    for (const { name } of PRESET_GOALS) expect(stderr).toContain(name);
   });
 
   test.each([
@@ -79,15 +87,15 @@ describe('npm run find', () => {
     ['two-leaders --out no/such/folder.yaml', 'name a file in a folder that exists'],
     ['two-leaders --base example.org', 'write an address'],
     ['two-leaders --scenario minority-leadr', 'did you mean "minority-leader"?'],
-  ])('refuses %s', async (call, message) => {
+  ])('rejects %s', async (call, message) => {
     const stderr = expect.stringContaining(message);
-    expect(await run(findHere, call.split(' '))).toEqual({ status: 2, stdout: '', stderr });
+    expect(await run(findInProcess, call.split(' '))).toEqual({ status: 2, stdout: '', stderr });
   });
 
-  test('makes a question of its options', () => {
+  test('builds a search request from its options', () => {
     const call =
       'no-write for 8s --off ownTermCommit --off oneVotePerTerm --keep-seed --seed 9 --deeds 0 --kinds cuts,timing --vary a.b=3..7 --vary c=1ms..41ms --vary d=false,lease --vary d={min:\t1ms}';
-    expect(readOptions(call.split(' ')).ask).toEqual({
+    expect(readFindOptions(call.split(' ')).ask).toEqual({
       goal: 'no-write for 8s',
       off: ['ownTermCommit', 'oneVotePerTerm'],
       ...{ keepsSeed: true, seed: 9, deeds: 0, kinds: ['cuts', 'timing'] },
@@ -97,47 +105,54 @@ describe('npm run find', () => {
         d: [false, 'lease', { min: '1ms' }],
       },
     });
-    expect(readOptions(['x', '--fixed']).ask.settings).toEqual({});
+    expect(readFindOptions(['x', '--fixed']).ask.settings).toEqual({});
   });
 
-  test('tells a find with a link that sim replays to its fingerprint, and saves the same run', async () => {
+  test('reports a match with a link that sim replays to the same fingerprint, and saves the same run', async () => {
     const file = join(mkdtempSync(join(tmpdir(), 'orrery-')), 'best.yaml');
     const call = [...EASY, '--first', '--out', file, '--base', 'https://example.org/orrery/#/s/x'];
-    const { status, stdout, stderr } = await run(findHere, call, true);
+    const { status, stdout, stderr } = await run(findInProcess, call, true);
     expect([status, stderr]).toEqual([0, expect.stringContaining('1 run of 2,000')]);
     expect(stdout).toMatch(
       /^Expedition 0 found one in \d+ runs, with 1 deed:.*\n1 find in \d+ runs\.\n$/s,
     );
     const [link = '', said = ''] =
       /https:\/\/example.org\/orrery\/#\/x\/\S+h=(\w+)\S*/.exec(stdout) ?? [];
-    const replay = await run(sim, [link, '--hash']);
+    const replay = await run(runSimCommand, [link, '--hash']);
     expect(replay).toMatchObject({
       status: 0,
       stdout: expect.stringContaining(`✓ fingerprint ${said}`),
     });
-    expect(replay.stdout).toContain((await run(sim, [file, '--hash'])).stdout);
-    expect(await run(sim, [link.replace(`h=${said}`, 'h=t00000000')])).toMatchObject({
+    expect(replay.stdout).toContain((await run(runSimCommand, [file, '--hash'])).stdout);
+    expect(await run(runSimCommand, [link.replace(`h=${said}`, 'h=t00000000')])).toMatchObject({
       status: 1,
       stdout: expect.stringContaining(`but here it is ${said}`),
     });
   });
 
-  test('ends honestly, and shows no progress where nobody watches', async () => {
-    const near = await run(findHere, ['etcd.term >= 99', '--budget', '3']);
+  test('says when nothing matched, and shows no progress without a terminal', async () => {
+    const near = await run(findInProcess, ['etcd.term >= 99', '--budget', '3']);
     expect([near.status, near.stderr]).toEqual([0, '']);
     expect(near.stdout).toMatch(/^None in 3 runs; here is the nearest one:.*#\/x\/.*no proof/s);
-    const blind = await run(findHere, ['etcd.members.e9.term >= 2', '--budget', '2']);
+    const blind = await run(findInProcess, ['etcd.members.e9.term >= 2', '--budget', '2']);
     expect(blind.stdout).toContain('none came near.\nThe path etcd.members.e9.term led nowhere');
-    const idle = await run(findHere, ['two-leaders', '--budget', '1', '--shard', '1/2', '--json']);
-    expect(linesOf(idle.stdout)).toMatchObject([{ kind: 'shard', runs: 0, nearest: null }]);
+    const idle = await run(findInProcess, [
+      'two-leaders',
+      '--budget',
+      '1',
+      '--shard',
+      '1/2',
+      '--json',
+    ]);
+    expect(parseJsonLines(idle.stdout)).toMatchObject([{ kind: 'shard', runs: 0, nearest: null }]);
   });
 
-  test('does not pass for a clean search when the model has failed, unless a rule is off', async () => {
+  test('exits with 1 when the model failed, unless a rule is off', async () => {
     const failed = { runs: 1, message: 'a log has a gap', isOfModel: true };
-    const failing: Command = (args, io) =>
-      find(args, io, (ask) => ({
-        ...inPlace(ask),
-        explore: async (number) => ({ ...(await explore(searchOf(ask), number)), failed }),
+    const failing: CliCommand = (args, io) =>
+      runFindCommand(args, io, (ask) => ({
+        ...createInProcessWorker(ask),
+        runBatch: async (number) => ({ ...(await runBatch(resolveSearch(ask), number)), failed }),
       }));
     const call = ['two-leaders', '--budget', '1'];
     expect(await run(failing, call)).toEqual({
@@ -148,82 +163,90 @@ describe('npm run find', () => {
     expect((await run(failing, [...call, '--off', 'ownTermCommit'])).status).toBe(0);
   });
 
-  test("keeps a link's seed and deeds", async () => {
+  test("keeps a link's seed and actions", async () => {
     const route = { kind: 'scenario', id: 'first-election' } as const;
     const actions = [[1_000_000, 'crash', { target: 'e1' }]];
-    const asked = async (view: object) => {
+    const findWithView = async (view: object) => {
       const link = await formatLink({ route, view });
       const call = ['etcd.members.e1.status != running', '--budget', '1', '--json'];
-      return linesOf((await run(findHere, [...call, '--scenario', link])).stdout)[0];
+      return parseJsonLines((await run(findInProcess, [...call, '--scenario', link])).stdout)[0];
     };
-    expect(await asked({ seed: 7, actions })).toMatchObject({ kind: 'find', seed: 7, deeds: [] });
-    expect(await asked({ seed: 7 })).toMatchObject({ kind: 'shard', finds: 0 });
+    expect(await findWithView({ seed: 7, actions })).toMatchObject({
+      kind: 'find',
+      seed: 7,
+      deeds: [],
+    });
+    expect(await findWithView({ seed: 7 })).toMatchObject({ kind: 'shard', finds: 0 });
   });
 
-  test('finds in three shards what it finds in one', async () => {
-    const call = [...EASY, ...budgetOf(4), '--json'];
-    const whole = await run(findHere, [...call, '--workers', '3']);
+  test('finds the same matches in three shards as in one', async () => {
+    const call = [...EASY, ...budgetArgs(4), '--json'];
+    const whole = await run(findInProcess, [...call, '--workers', '3']);
     const shards = [];
     for (const shard of ['0/3', '1/3', '2/3'])
-      shards.push(await run(findHere, [...call, '--workers', '1', '--shard', shard]));
-    expect(shards.map((one) => unionOf([one]).map(({ expedition }) => expedition))).toEqual([
-      [0, 3],
-      [1],
-      [2],
-    ]);
-    expect(unionOf(shards)).toEqual(linesOf(whole.stdout).slice(0, -1));
+      shards.push(await run(findInProcess, [...call, '--workers', '1', '--shard', shard]));
+    expect(
+      shards.map((shardOutput) => mergeShards([shardOutput]).map(({ expedition: batch }) => batch)),
+    ).toEqual([[0, 3], [1], [2]]);
+    expect(mergeShards(shards)).toEqual(parseJsonLines(whole.stdout).slice(0, -1));
   });
 });
 
-describe('expeditions are dealt out', () => {
-  /** Three explorers whose expeditions end when the test says so. */
-  function dealt(first: boolean) {
-    const open = new Map<number, (report: Report) => void>();
+describe('batches are distributed', () => {
+  /** Starts three workers whose batches finish when the test calls `end`. */
+  function startPool(first: boolean) {
+    const open = new Map<number, (report: BatchReport) => void>();
     let [stop, closed] = [() => {}, 0];
-    const explorer: Explorer = {
-      explore: (number) => new Promise((resolve) => open.set(number, resolve)),
+    const explorer: SearchWorker = {
+      runBatch: (number) => new Promise((resolve) => open.set(number, resolve)),
       close: async () => (closed += 1),
     };
     const stopped = new Promise<void>((resolve) => {
       stop = resolve;
     });
-    const told = (async () => {
+    const result = (async () => {
       const all = [];
       const [numbers, explorers] = [
         [0, 1, 2, 3, 4],
         [explorer, explorer, explorer],
       ];
-      for await (const report of reportsOf({ numbers, explorers, first, stopped, onRun() {} }))
+      for await (const report of runBatches({
+        batches: numbers,
+        workers: explorers,
+        stopsAtFirstMatch: first,
+        stopped,
+        onRun() {},
+      }))
         all.push(report.expedition);
       return { all, begun: open.size, closed };
     })();
     async function end(numbers: readonly number[], near: number) {
-      for (const expedition of numbers) {
-        open.get(expedition)?.({ expedition, best: { near } } as Report);
+      for (const batch of numbers) {
+        open.get(batch)?.({ expedition: batch, best: { near } } as BatchReport);
         await new Promise(setImmediate);
       }
     }
-    return { told, end, stop };
+    return { told: result, end, stop };
   }
 
-  test('and told in their order, whoever is quicker', async () => {
-    const { told, end } = dealt(false);
+  test('and reported in order, whichever worker is faster', async () => {
+    const { told: result, end } = startPool(false);
     await end([2, 3, 4, 1, 0], 1);
-    expect(await told).toEqual({ all: [0, 1, 2, 3, 4], begun: 5, closed: 3 });
+    expect(await result).toEqual({ all: [0, 1, 2, 3, 4], begun: 5, closed: 3 });
   });
 
-  test('up to the lowest find, not the quickest', async () => {
-    const { told, end } = dealt(true);
+  test('up to the lowest batch with a match, not the fastest', async () => {
+    const { told: result, end } = startPool(true);
     await end([2, 1], 1);
     await end([0], 0.5);
-    expect(await told).toEqual({ all: [0, 1], begun: 3, closed: 3 });
+    expect(await result).toEqual({ all: [0, 1], begun: 3, closed: 3 });
   });
 
-  test('until somebody stops it: then those count that have ended', async () => {
-    const { told, end, stop } = dealt(false);
+  test('until the search is stopped; then the finished batches count', async () => {
+    const { told: result, end, stop } = startPool(false);
     await end([2], 1);
     stop();
-    expect(await told).toEqual({ all: [2], begun: 4, closed: 3 });
+    expect(await result).toEqual({ all: [2], begun: 4, closed: 3 });
   });
 
   test.each([
@@ -236,7 +259,7 @@ describe('expeditions are dealt out', () => {
   ])(
     "to as many of eight cores as a container's limit allows: %j",
     (files: Record<string, string>, cores) => {
-      expect(usableCores((path) => files[path.replace('/sys/fs/cgroup/', '')] ?? '', 8)).toBe(
+      expect(countUsableCores((path) => files[path.replace('/sys/fs/cgroup/', '')] ?? '', 8)).toBe(
         cores,
       );
     },
@@ -246,12 +269,15 @@ describe('expeditions are dealt out', () => {
 const JOB = parse(readFileSync('docs/find-job.yaml', 'utf8'));
 const INDEX = 'batch.kubernetes.io/job-completion-index';
 
-/** The command line of each pod that the Job controller makes, with variables replaced as a kubelet does it. */
-function commandsOfJob(): string[][] {
+/**
+ * Gets the command line of each pod that the Job controller creates, with variables expanded as a
+ * kubelet does.
+ */
+function getJobCommands(): string[][] {
   const cluster = new KubeCluster({ cluster: { nodes: 1, etcd: { members: 1 } }, ready: 4 });
   cluster.create('/apis/batch/v1/namespaces/default/jobs?fieldValidation=Strict', JOB);
-  cluster.for(0.5);
-  return cluster.stored<Pod>('/registry/pods/').map(({ metadata, spec }) => {
+  cluster.runFor(0.5);
+  return cluster.listStored<Pod>('/registry/pods/').map(({ metadata, spec }) => {
     const [{ command = [], args = [], env } = {}] = spec.containers;
     const valueFrom = { fieldRef: { fieldPath: `metadata.labels['${INDEX}']` } };
     expect(env).toMatchObject([{ name: 'JOB_COMPLETION_INDEX', valueFrom }]);
@@ -261,21 +287,23 @@ function commandsOfJob(): string[][] {
   });
 }
 
-test('the manifest passes strict validation, and its Job makes a pod for each of four shards', () => {
-  const calls = commandsOfJob().map((words) => readOptions(words.slice(words.indexOf('find') + 1)));
+test('the Job manifest passes strict validation and creates a pod for each of four shards', () => {
+  const calls = getJobCommands().map((words) =>
+    readFindOptions(words.slice(words.indexOf('find') + 1)),
+  );
   expect(calls.map(({ shard, shards }) => `${shard}/${shards}`)).toEqual([
     '0/4',
     '1/4',
     '2/4',
     '3/4',
   ]);
-  for (const { ask } of calls) expect(searchOf(ask).expeditions.length).toBeGreaterThan(3);
+  for (const { ask } of calls) expect(resolveSearch(ask).batchSizes.length).toBeGreaterThan(3);
 });
 
 describe.runIf(FULL)('in real processes and threads', () => {
   const NODE = ['node', '--import', 'tsx', 'src/cli/run.ts', 'find'];
-  /** `signal` is sent as soon as it has printed something. */
-  function started([program = '', ...args]: readonly string[], signal?: NodeJS.Signals) {
+  /** `signal` is sent as soon as the process has printed something. */
+  function spawnCommand([program = '', ...args]: readonly string[], signal?: NodeJS.Signals) {
     const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] });
     let stdout = '';
     child.stdout.setEncoding('utf8').on('data', (text) => {
@@ -287,47 +315,47 @@ describe.runIf(FULL)('in real processes and threads', () => {
     );
   }
 
-  test("the Job's four command lines side by side find what one machine finds", async () => {
-    // Of two options the later one holds.
-    const commands = commandsOfJob().map((words) => [...words, ...budgetOf(6)]);
-    const shards = await Promise.all(commands.map((words) => started(words)));
-    const whole = await started([...(commands[0] ?? []), '--shard=0/1']);
+  test("the Job's four commands in parallel find the same matches as one process", async () => {
+    // When an option is repeated, the last one wins.
+    const commands = getJobCommands().map((words) => [...words, ...budgetArgs(6)]);
+    const shards = await Promise.all(commands.map((words) => spawnCommand(words)));
+    const whole = await spawnCommand([...(commands[0] ?? []), '--shard=0/1']);
     expect([...shards, whole].map(({ status }) => status)).toEqual([0, 0, 0, 0, 0]);
-    expect(unionOf(shards).length).toBeGreaterThan(1);
-    expect(unionOf(shards)).toEqual(linesOf(whole.stdout).slice(0, -1));
+    expect(mergeShards(shards).length).toBeGreaterThan(1);
+    expect(mergeShards(shards)).toEqual(parseJsonLines(whole.stdout).slice(0, -1));
   });
 
   test.each([
     ['SIGINT', 0],
     ['SIGTERM', 143],
-  ] as const)('%s ends with what there is, and with %i', async (signal, code) => {
-    const { status, stdout } = await started(
-      [...NODE, ...EASY, ...budgetOf(10_000), '--json'],
+  ] as const)('%s prints the results so far and exits with %i', async (signal, code) => {
+    const { status, stdout } = await spawnCommand(
+      [...NODE, ...EASY, ...budgetArgs(10_000), '--json'],
       signal,
     );
-    const lines = linesOf(stdout);
+    const lines = parseJsonLines(stdout);
     expect([status, lines.pop()]).toMatchObject([code, { interrupted: true, finds: lines.length }]);
   });
 
-  test('threads print what this one prints, also of a question that is at fault', async () => {
-    for (const call of [[...EASY, ...budgetOf(3), '--workers', '2'], ['etcx.term > 3']])
-      expect(await run((args, io) => find(args, io, inThread), call)).toEqual(
-        await run(findHere, call),
+  test('worker threads print the same as an in-process search, also for an invalid goal', async () => {
+    for (const call of [[...EASY, ...budgetArgs(3), '--workers', '2'], ['etcx.term > 3']])
+      expect(await run((args, io) => runFindCommand(args, io, createThreadWorker), call)).toEqual(
+        await run(findInProcess, call),
       );
   });
 
   const RUNS = 100_000;
-  test(`with all its rules Raft breaks no promise in ${RUNS} runs`, {
+  test(`with all its rules on, Raft violates no invariant in ${RUNS} runs`, {
     timeout: 4 * 3_600_000,
   }, async () => {
-    const { status, stdout } = await started([
+    const { status, stdout } = await spawnCommand([
       ...NODE,
       'broken-promise',
       `--budget=${RUNS}`,
       '--json',
     ]);
-    // A find would stand in the message, with its link.
-    expect(linesOf(stdout)).toMatchObject([
+    // A match would appear in the failure message, with its link.
+    expect(parseJsonLines(stdout)).toMatchObject([
       { kind: 'shard', runs: RUNS, finds: 0, failed: null, interrupted: false },
     ]);
     expect(status).toBe(0);

@@ -1,10 +1,13 @@
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
-import { testEach } from '../conformance/declare';
-import { isSame } from '../conformance/drivers/kubectl/compare';
-import { vectorFiles } from '../conformance/play';
+import { declareVectorTests } from '../conformance/declare';
+import { isSameOutput } from '../conformance/drivers/kubectl/compare';
+import { listVectorFiles } from '../conformance/play';
 
-/** A command of a real kubectl costs a tenth of a second and more: each day those that between them use everything. */
+/**
+ * A real kubectl command takes 0.1 s or more, so the quick run uses only these files, which
+ * together cover everything.
+ */
 const DAILY = [
   'describe-deployment',
   'apply-create-change',
@@ -17,16 +20,16 @@ const DAILY = [
   'watch-rollout',
 ].map((name) => `${name}.json`);
 
-test('what a client leaves to chance is no difference, and what stands beside it is', () => {
-  expect(isSame('Warning: a: x; b: y\n', 'Warning: b: y; a: x\n', 'unordered')).toBe(true);
-  expect(isSame('Warning: a: x; b: y\n', 'Warning: b: x; a: y\n', 'unordered')).toBe(false);
+test('output comparison ignores nondeterministic order and padding, and nothing else', () => {
+  expect(isSameOutput('Warning: a: x; b: y\n', 'Warning: b: y; a: x\n', 'unordered')).toBe(true);
+  expect(isSameOutput('Warning: a: x; b: y\n', 'Warning: b: x; a: y\n', 'unordered')).toBe(false);
   const head = 'NAME\tNAMESPACE\tREVISION\tUPDATED  \tSTATUS  \tCHART\n';
-  expect(isSame(head, head.replace('UPDATED ', 'UPDATED'), 'exact')).toBe(true);
-  expect(isSame(head, head.replace('STATUS ', 'STATUS'), 'exact')).toBe(false);
+  expect(isSameOutput(head, head.replace('UPDATED ', 'UPDATED'), 'exact')).toBe(true);
+  expect(isSameOutput(head, head.replace('STATUS ', 'STATUS'), 'exact')).toBe(false);
 });
 
-testEach(
-  vectorFiles('tests/conformance/vectors/kubectl').filter(
+declareVectorTests(
+  listVectorFiles('tests/conformance/vectors/kubectl').filter(
     (file) => process.env.ORRERY_FULL === '1' || DAILY.includes(basename(file)),
   ),
 );

@@ -1,24 +1,24 @@
-import { find } from '../../src/cli/find';
-import type { Command } from '../../src/cli/io';
-import { serve } from '../../src/cli/serve';
-import { sim } from '../../src/cli/sim';
-import { start } from '../../src/cli/start';
-import { explore } from '../../src/search/expedition';
-import { searchOf } from '../../src/search/question';
+import { runFindCommand } from '../../src/cli/find';
+import type { CliCommand } from '../../src/cli/io';
+import { runServeCommand } from '../../src/cli/serve';
+import { runSimCommand } from '../../src/cli/sim';
+import { runStartCommand } from '../../src/cli/start';
+import { runBatch } from '../../src/search/expedition';
+import { resolveSearch } from '../../src/search/question';
 
 /** Runs the commands behind `npm run` in this process, because a process or a worker would load the simulation again. */
 
-const findInProcess: Command = (args, io) =>
-  find(args, io, (request) => {
-    const search = searchOf(request);
-    return { explore: (number, onRun) => explore(search, number, onRun), close: async () => {} };
+const findInProcess: CliCommand = (args, io) =>
+  runFindCommand(args, io, (request) => {
+    const search = resolveSearch(request);
+    return { runBatch: (number, onRun) => runBatch(search, number, onRun), close: async () => {} };
   });
 
-const COMMANDS: ReadonlyMap<string, Command> = new Map([
-  ['sim', sim],
+const COMMANDS: ReadonlyMap<string, CliCommand> = new Map([
+  ['sim', runSimCommand],
   ['find', findInProcess],
-  ['serve', serve],
-  ['start', start],
+  ['serve', runServeCommand],
+  ['start', runStartCommand],
 ]);
 
 export async function runScript(script: string, args: readonly string[], stdin = Buffer.alloc(0)) {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { loadInput } from '../../src/cli/input';
 import { parseLink } from '../../src/link/link';
 import { checkProof, computeFingerprint } from '../../src/player/fingerprint';
-import { historyOf } from '../../src/player/history';
+import { createHistory } from '../../src/player/history';
 import { CAN_REPRODUCE_STATE_HASH } from '../../src/player/legacyFingerprint';
 import type { ProofClaim } from '../../src/player/types';
 import { readRecorded } from './recorded';
@@ -24,7 +24,7 @@ async function replay(
 ) {
   const loaded = await loadInput(link, { seed, until: null });
   if ('errors' in loaded) throw new Error(loaded.errors.join('\n'));
-  const history = await historyOf(loaded.input);
+  const history = await createHistory(loaded.input);
   history.extend(events + 1);
   // A link to a lesson's step carries no fingerprint; the recording has the one that the page computed.
   const { fingerprint = stateFingerprint, way = '', k, t } = (await parseLink(link)).link.view;

@@ -1,13 +1,18 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { readCommand } from '../../src/app/embed/hostProtocol';
-import { follow, lead, type Showing, type Tally } from '../../src/following/classProtocol';
+import { parseHostCommand } from '../../src/app/embed/hostProtocol';
+import {
+  type PresenterState,
+  startFollowing,
+  startPresenting,
+  type Tally,
+} from '../../src/following/classProtocol';
 import { startBroker } from './classroom';
 import { readRecorded } from './recorded';
 
 interface RecordedClass {
   readonly secret: string;
   readonly room: string;
-  readonly showing: Showing;
+  readonly showing: PresenterState;
   /** Payloads by topic. */
   readonly presenter: Readonly<Record<string, string>>;
   readonly vote: { readonly topic: string; readonly payload: string };
@@ -26,8 +31,8 @@ test('a phone follows a recorded presenter and votes in the recorded form', asyn
   const broker = await startBroker();
   for (const [topic, payload] of Object.entries(presenter))
     await broker.client.publishAsync(topic, payload, { retain: true, qos: 1 });
-  const shown: Showing[] = [];
-  const phone = follow(
+  const shown: PresenterState[] = [];
+  const phone = startFollowing(
     broker.url,
     { room, voter },
     { line: () => {}, show: (next) => shown.push(next) },
@@ -41,7 +46,10 @@ test('a phone follows a recorded presenter and votes in the recorded form', asyn
 test('a presenter publishes the recorded messages and counts a recorded vote', async () => {
   const broker = await startBroker();
   const tallies: Tally[] = [];
-  const leader = lead(broker.url, secret, { line: () => {}, tally: (next) => tallies.push(next) });
+  const leader = startPresenting(broker.url, secret, {
+    line: () => {},
+    tally: (next) => tallies.push(next),
+  });
   onTestFinished(() => leader.end().then(broker.stop));
   leader.show(showing);
   for (const [topic, payload] of Object.entries(presenter))
@@ -58,6 +66,6 @@ test("a frame accepts the host's recorded commands", () => {
   expect(commands).not.toEqual([]);
   for (const sent of commands) {
     const { orrery: _version, ...command } = sent as Record<string, unknown>;
-    expect(readCommand(sent)).toEqual({ command });
+    expect(parseHostCommand(sent)).toEqual({ command });
   }
 });

@@ -1,10 +1,10 @@
 import { createSession } from '../../src/app/playback/session';
-import { createAddress } from '../../src/app/sharing/address';
+import { createAddressBar } from '../../src/app/sharing/address';
 import { InProcessPlayer } from '../../src/player/inProcess';
 import { createOrreryStore } from '../../src/store/store';
-import { libraryOf } from '../app/support/stage';
+import { createTestLibrary } from '../app/support/stage';
 
-const library = libraryOf('minority-leader', 'first-election', 'split-vote');
+const library = createTestLibrary('minority-leader', 'first-election', 'split-vote');
 
 /** Follows a link as the page does, without a browser. Returns the link that Share then gives, and the notice on the page. */
 export async function followLink(hash: string): Promise<readonly [string, string]> {
@@ -22,12 +22,12 @@ export async function followLink(hash: string): Promise<readonly [string, string
     addEventListener: ignore,
     removeEventListener: ignore,
   };
-  const address = createAddress({ bar, store, session, library });
-  await address.followAgain();
-  const shared = await address.urlOf(await address.linkOfMoment());
+  const address = createAddressBar({ bar, store, session, library });
+  await address.retryOpen();
+  const shared = await address.toUrl(await address.getMomentLink());
   const { place } = store.getState();
   const notice = place.page === 'opening' ? null : place.notice;
   session.close();
   if (notice?.kind !== 'mismatch') return [shared, notice?.kind ?? ''];
-  return [shared, `mismatch: engine ${notice.engine}, differs after ${notice.departs?.from}`];
+  return [shared, `mismatch: engine ${notice.engine}, differs after ${notice.divergence?.from}`];
 }

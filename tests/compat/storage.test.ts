@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readDone, writeDone } from '../../src/store/done';
+import { readProgress, writeProgress } from '../../src/store/done';
 import { readPreferences, writePreferences } from '../../src/store/preferences';
 import { readRecorded } from './recorded';
 
@@ -21,7 +21,7 @@ test('preferences and progress are read, and written back in the same form', () 
   const written: Record<string, string> = {};
   const [source, target] = [createStorage(recorded.localStorage), createStorage(written)];
   writePreferences(target, readPreferences(source));
-  writeDone(target, readDone(source));
+  writeProgress(target, readProgress(source));
   for (const key of ['orrery.preferences', 'orrery.lessons'])
     expect(JSON.parse(written[key] ?? 'null')).toMatchObject(
       JSON.parse(recorded.localStorage[key] ?? ''),

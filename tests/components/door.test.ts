@@ -1,29 +1,31 @@
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
-import { type AnyVerb, writtenFields } from '../../src/actions/definition';
-import { type Action, VERBS, verbOf } from '../../src/actions/registry';
-import { kindOf } from '../../src/components/machines';
+import { type AnyActionDefinition, serializeActionFields } from '../../src/actions/definition';
+import { ACTIONS, type Action, getActionDefinition } from '../../src/actions/registry';
+import { getEntityKind } from '../../src/components/machines';
 import {
+  getClusterLanes,
   getLaneIds,
-  happenings,
-  namedEntities,
-  namedKinds,
-  ownLanes,
+  getStaticEntityKinds,
+  listEntityIds,
+  listEventTypes,
 } from '../../src/components/names';
 import { InProcessPlayer } from '../../src/player/inProcess';
-import { checkAction, knownIn } from '../../src/scenario/checkTimeline';
+import { checkAction, getKnownNames } from '../../src/scenario/checkTimeline';
 import { unpackActions } from '../../src/scenario/packedBranches';
 import { packActions } from '../../src/scenario/packing';
 import { readDocument } from '../../src/scenario/read';
-import { action as actionSchema } from '../../src/scenario/schema';
+import { actionSchema } from '../../src/scenario/schema';
 import type { Scenario } from '../../src/scenario/types';
-import { lettersOf, SHIPPED, told } from '../scenario/shipped';
-import { historyFor } from '../support/parts';
+import { getBranchLetters, getCachedRun, SHIPPED } from '../scenario/shipped';
+import { createHistory } from '../support/parts';
 
-/** What holds for every component of the list. A new one is tested here by being in it. */
-const verbs = VERBS as readonly AnyVerb[];
+/**
+ * Checks that hold for every registered component. A new component is tested by being registered.
+ */
+const definitions = ACTIONS as readonly AnyActionDefinition[];
 
-function scenarioWith(cluster: object): Scenario {
+function createScenario(cluster: object): Scenario {
   const read = readDocument({
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
@@ -35,94 +37,103 @@ function scenarioWith(cluster: object): Scenario {
 }
 
 const ROLES = ['leader', 'follower'];
-const cluster = scenarioWith({ etcd: { members: 5 }, clients: [{ name: 'c1' }] });
-const kubernetes = scenarioWith({ nodes: [{ name: 'node-a', zone: 'a' }, { name: 'node-b' }] });
-const laboratory = scenarioWith({
+const cluster = createScenario({ etcd: { members: 5 }, clients: [{ name: 'c1' }] });
+const kubernetes = createScenario({ nodes: [{ name: 'node-a', zone: 'a' }, { name: 'node-b' }] });
+const lab = createScenario({
   lab: { lanes: [{ name: 'etcd', preset: 'etcd-linearizable' }] },
 });
 
-const HOMES: Readonly<Record<string, Scenario>> = {
-  laboratory,
+const SCENARIO_BY_TARGET: Readonly<Record<string, Scenario>> = {
+  laboratory: lab,
   kubernetes,
-  cloud: scenarioWith({ nodes: 2, cloud: {} }),
+  cloud: createScenario({ nodes: 2, cloud: {} }),
 };
 
-function exampleOf({ verb, example }: AnyVerb): Action {
-  return v.parse(actionSchema, { do: verb, ...example }) as unknown as Action;
+function parseExample({ name, example }: AnyActionDefinition): Action {
+  return v.parse(actionSchema, { do: name, ...example }) as unknown as Action;
 }
 
-describe.each(verbs.map((verb) => [verb.verb, verb] as const))('the verb %s', (_name, verb) => {
-  const home = HOMES[verb.on] ?? cluster;
-  const known = ({ cluster }: Scenario) => knownIn(cluster, []);
+describe.each(definitions.map((verb) => [verb.name, verb] as const))(
+  'the action %s',
+  (_name, verb) => {
+    const home = SCENARIO_BY_TARGET[verb.requires] ?? cluster;
+    const known = ({ cluster }: Scenario) => getKnownNames(cluster, []);
 
-  it('goes into a link and comes back unchanged', () => {
-    const action = exampleOf(verb);
-    const packed = JSON.parse(JSON.stringify(packActions([{ at: 1_000, action }])));
-    expect(unpackActions(packed, home)).toEqual({ actions: [{ at: 1_000, action }], findings: [] });
-  });
+    it('round-trips through a link', () => {
+      const action = parseExample(verb);
+      const packed = JSON.parse(JSON.stringify(packActions([{ at: 1_000, action }])));
+      expect(unpackActions(packed, home)).toEqual({
+        actions: [{ at: 1_000, action }],
+        findings: [],
+      });
+    });
 
-  it('is written as people write it', () => {
-    // Defaults are left out; what the example names is there as it was, durations in their own unit.
-    const again = { do: verb.verb, ...writtenFields(verb, exampleOf(verb)) };
-    expect(v.parse(actionSchema, again)).toEqual(exampleOf(verb));
-  });
+    it('round-trips through its scenario file form', () => {
+      // Defaults are omitted. The example's fields are kept as written, with durations in their own
+      // unit.
+      const again = { do: verb.name, ...serializeActionFields(verb, parseExample(verb)) };
+      expect(v.parse(actionSchema, again)).toEqual(parseExample(verb));
+    });
 
-  it('has words in both languages that name whom it concerns', () => {
-    const action = exampleOf(verb);
-    for (const lang of ['en', 'ko'] as const) {
-      const words = verbOf(action).words[lang](action);
-      expect(words).not.toMatch(/undefined|null|object/);
-      // Whoever leads has words of his own.
-      if ('target' in action && action.target != null && !ROLES.includes(action.target))
-        expect(words).toContain(action.target);
-    }
-    expect(verb.words.ko(action)).toMatch(/[가-힣]/);
-    expect(verb.label(action)).not.toMatch(/undefined|null|object/);
-  });
+    it('has a description in both languages that names its target', () => {
+      const action = parseExample(verb);
+      for (const lang of ['en', 'ko'] as const) {
+        const words = getActionDefinition(action).phrases[lang](action);
+        expect(words).not.toMatch(/undefined|null|object/);
+        // A role such as "leader" is translated, so it is not checked verbatim.
+        if ('target' in action && action.target != null && !ROLES.includes(action.target))
+          expect(words).toContain(action.target);
+      }
+      expect(verb.phrases.ko(action)).toMatch(/[가-힣]/);
+      expect(verb.label(action)).not.toMatch(/undefined|null|object/);
+    });
 
-  it('happens in a run, which goes on', async () => {
-    const player = new InProcessPlayer();
-    const done = [{ at: 500_000, action: exampleOf(verb) }];
-    const run = { ...home, until: 600_000 };
-    await player.load({ scenario: run, seed: 1, actions: done });
-    const { at, event, failure } = await player.seek('end');
-    // Behind a line of the console the run lasts as long again.
-    const isTyped = ['kubectl', 'interrupt', 'etcdctl', 'quit'].includes(exampleOf(verb).do);
-    expect({ at, failure }).toEqual({ at: isTyped ? 1_100_000 : 600_000, failure: null });
-    expect(event).not.toBeNull();
-  });
+    it('can be performed in a run without a failure', async () => {
+      const player = new InProcessPlayer();
+      const done = [{ at: 500_000, action: parseExample(verb) }];
+      const run = { ...home, until: 600_000 };
+      await player.load({ scenario: run, seed: 1, actions: done });
+      const { at, event, failure } = await player.seek('end');
+      // A console command extends the run.
+      const isTyped = ['kubectl', 'interrupt', 'etcdctl', 'quit'].includes(parseExample(verb).do);
+      expect({ at, failure }).toEqual({ at: isTyped ? 1_100_000 : 600_000, failure: null });
+      expect(event).not.toBeNull();
+    });
 
-  it('is refused where what it is for does not exist', () => {
-    const action = exampleOf(verb);
-    expect(checkAction(action, known(home), [])).toEqual([]);
-    const elsewhere = verb.on === 'laboratory' ? cluster : laboratory;
-    const isEverywhere = verb.on === 'network' || verb.on === 'process';
-    if (!isEverywhere) {
-      const [finding] = checkAction(action, known(elsewhere), ['timeline', 0]);
-      expect(finding?.message).toMatch(/laboratory|Kubernetes/);
-      expect(finding?.remedy).not.toBe('');
-    }
-  });
-});
+    it('is rejected in a scenario without its component', () => {
+      const action = parseExample(verb);
+      expect(checkAction(action, known(home), [])).toEqual([]);
+      const elsewhere = verb.requires === 'laboratory' ? cluster : lab;
+      const isEverywhere = verb.requires === 'network' || verb.requires === 'process';
+      if (!isEverywhere) {
+        const [finding] = checkAction(action, known(elsewhere), ['timeline', 0]);
+        expect(finding?.message).toMatch(/laboratory|Kubernetes/);
+        expect(finding?.remedy).not.toBe('');
+      }
+    });
+  },
+);
 
-describe('what components name', () => {
-  /** Of clusters, with their ready-made branches. */
+describe('the declarations of components', () => {
+  /** The runs of all shipped cluster scenarios, including their predefined branches. */
   const runs = SHIPPED.filter(({ cluster }) => cluster.lab === null).flatMap((scenario) =>
-    lettersOf(scenario).flatMap((letter) => told(scenario, scenario.seed).branchOf(letter) ?? []),
+    getBranchLetters(scenario).flatMap(
+      (letter) => getCachedRun(scenario, scenario.seed).branchOf(letter) ?? [],
+    ),
   );
 
-  it('are the entities that there are', () => {
+  it('name exactly the entities that exist', () => {
     for (const run of runs) {
       const { scenario, actions } = run.input;
       const done = [...scenario.timeline, ...actions].map(({ action }) => action);
       const there = [...run.worldAt(0).entities.keys()].filter((id) =>
-        namedKinds().includes(kindOf(id)),
+        getStaticEntityKinds().includes(getEntityKind(id)),
       );
-      expect(there.sort()).toEqual(namedEntities(scenario.cluster, done).sort());
+      expect(there.sort()).toEqual(listEntityIds(scenario.cluster, done).sort());
     }
   });
 
-  it('is everything that happens, so that conditions can wait for it', () => {
+  it('name every event type that occurs, so that conditions can wait for it', () => {
     const happened = new Set<string>();
     for (const run of runs)
       for (const { kind, body, notes } of run.all()) {
@@ -130,17 +141,17 @@ describe('what components name', () => {
         for (const { reason } of notes) happened.add(reason);
       }
     expect(happened.size).toBeGreaterThan(40);
-    expect([...happened].filter((one) => !happenings().includes(one))).toEqual([]);
+    expect([...happened].filter((eventType) => !listEventTypes().includes(eventType))).toEqual([]);
   });
 
-  it('has a lane for every event', () => {
-    const short = historyFor({ scenario: { ...laboratory, until: 600_000 }, seed: 1, actions: [] });
+  it('name a lane for every event', () => {
+    const short = createHistory({ scenario: { ...lab, until: 600_000 }, seed: 1, actions: [] });
     short.complete();
     for (const run of [...runs, short]) {
       expect(run.length).toBeGreaterThan(0);
-      const known = ['you', ...getLaneIds(), ...ownLanes(run.input.scenario.cluster)];
-      const told = new Set([...run.all()].map((event) => run.view(event).lane));
-      expect(known).toEqual(expect.arrayContaining([...told]));
+      const known = ['you', ...getLaneIds(), ...getClusterLanes(run.input.scenario.cluster)];
+      const usedLanes = new Set([...run.all()].map((event) => run.view(event).lane));
+      expect(known).toEqual(expect.arrayContaining([...usedLanes]));
     }
   });
 });

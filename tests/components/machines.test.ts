@@ -1,50 +1,58 @@
 import { describe, expect, it } from 'vitest';
-import type { Process } from '../../src/actions/definition';
-import { type Action, offersOf } from '../../src/actions/registry';
-import type { SimPart } from '../../src/components/contract';
-import { machinesOf } from '../../src/components/machines';
+import type { ProcessView } from '../../src/actions/definition';
+import { type Action, getAvailableActions } from '../../src/actions/registry';
+import type { ComponentModule } from '../../src/components/contract';
+import { getVisibleHosts } from '../../src/components/machines';
 import type { Component } from '../../src/kernel/types';
 import { History } from '../../src/player/history';
 import { checkAction } from '../../src/scenario/checkTimeline';
 import { readDocument } from '../../src/scenario/read';
-import { sceneOf } from '../../src/store/selectors';
-import { partsFor } from '../support/parts';
+import { buildActionScene } from '../../src/store/selectors';
+import { getComponentModules } from '../support/parts';
 
-/** The network knows machines by what components say of them, and no component by its kind. */
+/**
+ * The network learns hosts from what components declare, and has no special case for any kind of
+ * component.
+ */
 
-const EVERY = 10_000;
+const PING_INTERVAL = 10_000;
 const KUBELETS = ['kubelet/k1', 'kubelet/k2'];
 
-/** Asks both kubelets, again and again. */
-const asking: Component = {
+/** Pings both kubelets repeatedly. */
+const pinger: Component = {
   react: (state) => [
     state,
     [
-      { kind: 'timer', key: 'ask', after: EVERY, body: { type: 'ASK' } },
+      { kind: 'timer', key: 'ask', after: PING_INTERVAL, body: { type: 'ASK' } },
       ...KUBELETS.map((to) => ({ kind: 'send', to, body: { type: 'Ping' } }) as const),
     ],
   ],
 };
-const hearing: Component = { react: (state) => [state, []] };
+const receiver: Component = { react: (state) => [state, []] };
 
-/** Stands on a machine that is called like it. */
-const apiserver: SimPart = {
+/** Runs on a host with its own name. */
+const apiserver: ComponentModule = {
   kinds: ['apiserver'],
-  reacting: () => () => asking,
-  found: () => [{ id: 'apiserver/api', state: null, starts: true }],
-  machineOf: (id) => id.slice('apiserver/'.length),
+  createResolver: () => () => pinger,
+  bootstrap: () => [{ id: 'apiserver/api', state: null, autoStart: true }],
+  getHost: (id) => id.slice('apiserver/'.length),
   *view() {
-    const api: Process = { kind: 'apiserver', id: 'apiserver/api', name: 'api', status: 'running' };
+    const api: ProcessView = {
+      kind: 'apiserver',
+      id: 'apiserver/api',
+      name: 'api',
+      status: 'running',
+    };
     yield [api.id, api];
   },
 };
 
-/** `k1` stands beside the member `e1`, `k2` beside `e2`. */
-const kubelet: SimPart = {
+/** `k1` shares a host with the member `e1`, and `k2` with `e2`. */
+const kubelet: ComponentModule = {
   kinds: ['kubelet'],
-  reacting: () => () => hearing,
-  found: () => KUBELETS.map((id) => ({ id, state: null, starts: true })),
-  machineOf: (id) => `e${id.slice('kubelet/k'.length)}`,
+  createResolver: () => () => receiver,
+  bootstrap: () => KUBELETS.map((id) => ({ id, state: null, autoStart: true })),
+  getHost: (id) => `e${id.slice('kubelet/k'.length)}`,
   *view() {},
 };
 
@@ -57,27 +65,28 @@ const read = readDocument({
 });
 if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
 const { scenario } = read;
-const parts = { ...partsFor(scenario.cluster), apiserver, kubelet };
-const DONE = 1_000_000;
+const parts = { ...getComponentModules(scenario.cluster), apiserver, kubelet };
+const ACTION_TIME = 1_000_000;
 
 function runWith(...done: readonly Action[]): History {
-  const actions = done.map((action, i) => ({ at: DONE + i, action }));
+  const actions = done.map((action, i) => ({ at: ACTION_TIME + i, action }));
   const run = new History({ scenario, seed: 1, actions }, parts);
   run.complete();
   expect(run.failure).toBeNull();
   return run;
 }
 
-/** Who still hears the API server after it was done, and how long a question is under way. */
-function heardIn(run: History): Readonly<Record<string, number>> {
-  const heard = [...run.all()].filter(
-    ({ kind, body, sentAt }) => kind === 'message' && body.type === 'Ping' && sentAt > DONE + EVERY,
+/** Maps each kubelet that still receives pings after the actions to the ping's latency. */
+function getPingLatencies(run: History): Readonly<Record<string, number>> {
+  const pings = [...run.all()].filter(
+    ({ kind, body, sentAt }) =>
+      kind === 'message' && body.type === 'Ping' && sentAt > ACTION_TIME + PING_INTERVAL,
   );
-  return Object.fromEntries(heard.map(({ to, at, sentAt }) => [to, at - sentAt]));
+  return Object.fromEntries(pings.map(({ to, at, sentAt }) => [to, at - sentAt]));
 }
 
 const BOTH = { 'kubelet/k1': 1_000, 'kubelet/k2': 1_000 };
-const parted: Action = {
+const partition: Action = {
   do: 'partition',
   groups: [
     ['e1', 'api'],
@@ -85,22 +94,22 @@ const parted: Action = {
   ],
 };
 
-describe('a component that names its machines', () => {
-  it('is parted, cut off, healed and slowed down like any other', () => {
-    expect(heardIn(runWith())).toEqual(BOTH);
-    expect(heardIn(runWith(parted))).toEqual({ 'kubelet/k1': 1_000 });
-    expect(heardIn(runWith(parted, { do: 'heal' }))).toEqual(BOTH);
+describe('a component that declares its hosts', () => {
+  it('can be partitioned, isolated, healed and slowed down like any other', () => {
+    expect(getPingLatencies(runWith())).toEqual(BOTH);
+    expect(getPingLatencies(runWith(partition))).toEqual({ 'kubelet/k1': 1_000 });
+    expect(getPingLatencies(runWith(partition, { do: 'heal' }))).toEqual(BOTH);
     const cut: Action = { do: 'cut', from: 'api', to: 'e1', oneWay: true };
-    expect(heardIn(runWith(cut))).toEqual({ 'kubelet/k2': 1_000 });
-    expect(heardIn(runWith({ do: 'isolate', target: 'api' }))).toEqual({});
+    expect(getPingLatencies(runWith(cut))).toEqual({ 'kubelet/k2': 1_000 });
+    expect(getPingLatencies(runWith({ do: 'isolate', target: 'api' }))).toEqual({});
     const latency = { kind: 'constant', value: 50_000 } as const;
     const slow: Action = { do: 'link', from: 'api', to: 'e2', oneWay: false, latency };
-    expect(heardIn(runWith(slow))).toEqual({ 'kubelet/k1': 1_000, 'kubelet/k2': 50_000 });
+    expect(getPingLatencies(runWith(slow))).toEqual({ 'kubelet/k1': 1_000, 'kubelet/k2': 50_000 });
   });
 
-  it('stands on a side, and has no vote', () => {
-    const run = runWith(parted);
-    expect(machinesOf(run.last, run.watched)).toEqual({
+  it('belongs to a side of a partition, but has no vote', () => {
+    const run = runWith(partition);
+    expect(getVisibleHosts(run.last, run.runContext)).toEqual({
       names: ['e1', 'e2', 'e3', 'api'],
       voters: ['e1', 'e2', 'e3'],
     });
@@ -110,20 +119,27 @@ describe('a component that names its machines', () => {
     ]);
   });
 
-  it('can be cut off where it is seen to run', () => {
+  it('is offered the isolate action while it runs', () => {
     const run = runWith();
-    const look = { world: run.last, at: run.endAt, recall: () => undefined, watched: run.watched };
+    const look = {
+      world: run.last,
+      at: run.endAt,
+      getEvent: () => undefined,
+      runContext: run.runContext,
+    };
     const objects = new Map(
       [...new Set(Object.values(parts))].flatMap((part) => [...part.view(look)]),
     );
-    const offered = offersOf(sceneOf(objects as unknown as Parameters<typeof sceneOf>[0]));
+    const offered = getAvailableActions(
+      buildActionScene(objects as unknown as Parameters<typeof buildActionScene>[0]),
+    );
     expect(offered.map(({ id }) => id)).toContain('isolate/api');
   });
 
-  it('is told where a document names a machine that is not there', () => {
+  it('gets an error when a document names an unknown host', () => {
     const known = {
       processes: [],
-      machines: ['e1', 'api'],
+      hosts: ['e1', 'api'],
       members: ['e1'],
       clients: [],
       lab: null,

@@ -1,32 +1,32 @@
 import { expect, it } from 'vitest';
-import type { Process, Scene } from '../../src/actions/definition';
-import { offersOf, verbOf } from '../../src/actions/registry';
+import type { ActionScene, ProcessView } from '../../src/actions/definition';
+import { getActionDefinition, getAvailableActions } from '../../src/actions/registry';
 import type { ClusterWorld } from '../../src/components/contract';
-import { aroundOf } from '../../src/components/machines';
-import { Roster } from '../../src/kernel/roster';
+import { createActionContext } from '../../src/components/machines';
+import { FixedKeyMap } from '../../src/kernel/roster';
 import { checkAction } from '../../src/scenario/checkTimeline';
 
-/** A component that names its processes is stopped and started like any other. */
+/** A component that declares its processes is stopped and started like any other. */
 const slot = { state: {}, timers: new Map() };
 const ids = ['etcd/e1', 'scheduler/s1', 'client/s1', 'lab/etcd/n1', 'lab/always/n1', 'lab/etcd/c1'];
-const world = { entities: Roster.of(ids.map((id) => [id, slot])) } as unknown as ClusterWorld;
+const world = { entities: FixedKeyMap.of(ids.map((id) => [id, slot])) } as unknown as ClusterWorld;
 const crash = (target: string) => ({ do: 'crash', target, signal: 'KILL' }) as const;
 
-it('is told by its name, in every component that has one of that name', () => {
-  const told = (target: string) =>
-    verbOf(crash(target))
-      .direct(crash(target), aroundOf(world, ['etcd', 'lab', 'scheduler'], {}))
+it('a process action reaches the process of that name in every component', () => {
+  const getRecipients = (target: string) =>
+    getActionDefinition(crash(target))
+      .dispatch(crash(target), createActionContext(world, ['etcd', 'lab', 'scheduler'], {}))
       .map(({ to }) => to);
-  expect(told('e1')).toEqual(['etcd/e1']);
-  // A client is no process that one can start again.
-  expect(told('s1')).toEqual(['scheduler/s1']);
-  expect(told('n1')).toEqual(['lab/always/n1', 'lab/etcd/n1']);
+  expect(getRecipients('e1')).toEqual(['etcd/e1']);
+  // A client is not a process that can be restarted.
+  expect(getRecipients('s1')).toEqual(['scheduler/s1']);
+  expect(getRecipients('n1')).toEqual(['lab/always/n1', 'lab/etcd/n1']);
 });
 
-it('can be named in a document', () => {
+it('a process can be named in a document', () => {
   const known = {
     processes: ['e1', 's1'],
-    machines: ['e1'],
+    hosts: ['e1'],
     members: ['e1'],
     clients: [],
     lab: null,
@@ -40,11 +40,11 @@ it('can be named in a document', () => {
   expect(finding?.message).toBe('there is no member s1');
 });
 
-it('is offered what its status allows', () => {
-  const offered = (status: Process['status']) => {
-    const one: Process = { kind: 'scheduler', id: 'scheduler/s1', name: 's1', status };
-    const scene: Scene = {
-      entities: [one],
+it('a process is offered the actions that its status allows', () => {
+  const offered = (status: ProcessView['status']) => {
+    const entity: ProcessView = { kind: 'scheduler', id: 'scheduler/s1', name: 's1', status };
+    const scene: ActionScene = {
+      entities: [entity],
       members: [],
       leader: null,
       network: null,
@@ -52,7 +52,7 @@ it('is offered what its status allows', () => {
       key: null,
       nextName: 'e1',
     };
-    return offersOf(scene).map(({ id, tool }) => [id, tool?.entity]);
+    return getAvailableActions(scene).map(({ id, tool }) => [id, tool?.entity]);
   };
   expect(offered('stopped')).toEqual([['restart/s1', 'scheduler/s1']]);
   expect(offered('running')).toEqual([

@@ -1,23 +1,27 @@
 import { parseArgs } from 'node:util';
 import type { Io } from '../../src/cli/io';
-import { areaOf, type CaseResult, casesOf, vectorFiles } from './play';
+import { type CaseResult, getVectorArea, listVectorFiles, loadVectorCases } from './play';
 
-/** `npm run conformance -- [DIR…] [--area NAME] [--console] [--json]`: plays test vectors drawn from the real systems; recorded conversations with the real kubectl, or in the page's console. */
+/**
+ * `npm run conformance -- [DIR…] [--area NAME] [--console] [--json]`: runs test vectors taken from
+ * the real systems. Recorded kubectl sessions run against the real kubectl, or with --console
+ * against the page's console.
+ */
 const USAGE = 'usage: npm run conformance -- [DIR…] [--area NAME] [--console] [--json]';
 const DEFAULT_FOLDER = 'tests/conformance/vectors';
 
-export async function conformance(args: readonly string[], io: Io): Promise<number> {
+export async function runConformance(args: readonly string[], io: Io): Promise<number> {
   let options: ReturnType<typeof readOptions>;
   let files: string[];
   try {
     options = readOptions(args);
-    files = [...new Set(options.folders.flatMap(vectorFiles))];
+    files = [...new Set(options.folders.flatMap(listVectorFiles))];
   } catch (error) {
     io.err(`${error instanceof Error ? error.message : String(error)}\n${USAGE}\n`);
     return 2;
   }
   const chosen = files.filter(
-    (file) => options.area === undefined || areaOf(file) === options.area,
+    (file) => options.area === undefined || getVectorArea(file) === options.area,
   );
   if (chosen.length === 0) {
     io.err(
@@ -25,21 +29,23 @@ export async function conformance(args: readonly string[], io: Io): Promise<numb
     );
     return 2;
   }
-  // They bring the whole simulation along, which a mistyped command need not wait for.
-  const { driverFor } = await import('./drivers');
+  // The drivers import the whole simulation, so load them only after the arguments are validated.
+  const { findDriver } = await import('./drivers');
   const results: CaseResult[] = [];
   for (const file of chosen) {
-    const { cases, close } = casesOf(file, (area, read) => driverFor(area, read, options.by));
+    const { cases, close } = loadVectorCases(file, (area, read) =>
+      findDriver(area, read, options.by),
+    );
     const played: CaseResult[] = [];
     for (const { play } of cases) played.push(await play());
     await close();
-    if (!options.json) io.out(report(file, played));
+    if (!options.json) io.out(formatFileReport(file, played));
     results.push(...played);
   }
   const counts = {
-    passed: count(results, 'passed'),
-    failed: count(results, 'failed'),
-    skipped: count(results, 'skipped'),
+    passed: countByStatus(results, 'passed'),
+    failed: countByStatus(results, 'failed'),
+    skipped: countByStatus(results, 'skipped'),
   };
   io.out(
     options.json
@@ -67,23 +73,23 @@ function readOptions(args: readonly string[]) {
   };
 }
 
-function count(results: readonly CaseResult[], status: CaseResult['status']): number {
+function countByStatus(results: readonly CaseResult[], status: CaseResult['status']): number {
   return results.filter((result) => result.status === status).length;
 }
 
-/** A line for the file, and a paragraph for each failure. */
-function report(file: string, results: readonly CaseResult[]): string {
-  const area = areaOf(file);
+/** Formats one summary line for the file, plus a paragraph for each failure. */
+function formatFileReport(file: string, results: readonly CaseResult[]): string {
+  const area = getVectorArea(file);
   const failed = results.filter(({ status }) => status === 'failed');
   const skipped = results.filter(({ status }) => status === 'skipped');
   const played = results.length - skipped.length;
   const passed = `${played - failed.length} of ${played} passed`;
-  const missing = `${skipped.length} skipped, without ${missingIn(skipped)}`;
-  const told = [
+  const missing = `${skipped.length} skipped, without ${formatSkipReasons(skipped)}`;
+  const summaryParts = [
     played > 0 || skipped.length === 0 ? passed : '',
     skipped.length > 0 ? missing : '',
   ];
-  const head = `${area}/${results[0]?.file ?? ''}: ${told.filter((one) => one !== '').join('; ')}`;
+  const head = `${area}/${results[0]?.file ?? ''}: ${summaryParts.filter((part) => part !== '').join('; ')}`;
   const lines = failed.map(({ id, message, expected, actual }) =>
     [
       `  ${id}: ${message ?? ''}`,
@@ -94,8 +100,8 @@ function report(file: string, results: readonly CaseResult[]): string {
   return `${[head, ...lines].join('\n')}\n`;
 }
 
-/** What cases need that is not there, each with their number: `InterPodAffinity (3)`. */
-function missingIn(skipped: readonly CaseResult[]): string {
+/** Lists the missing features that caused skips, with a count for each: `InterPodAffinity (3)`. */
+function formatSkipReasons(skipped: readonly CaseResult[]): string {
   const counts = new Map<string, number>();
   for (const { message = '' } of skipped) counts.set(message, (counts.get(message) ?? 0) + 1);
   if (counts.size === 1) return [...counts.keys()].join('');

@@ -2,10 +2,13 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { consistencyDriver } from './drivers/consistency';
-import { vectorFiles } from './play';
+import { listVectorFiles } from './play';
 
-/** A driver that always agrees would prove nothing: asked for the opposite verdict, it must disagree. */
-const files = vectorFiles('tests/conformance/vectors/consistency').filter((file) =>
+/**
+ * Checks that the consistency driver can fail: it must reject a case whose expected verdict is
+ * inverted.
+ */
+const files = listVectorFiles('tests/conformance/vectors/consistency').filter((file) =>
   basename(file).startsWith('histories-'),
 );
 
@@ -13,12 +16,15 @@ describe.each(files)('%s', (file) => {
   const document = JSON.parse(readFileSync(file, 'utf8'));
   const play = consistencyDriver(document);
 
-  test('is not judged otherwise', async () => {
-    for (const one of document.histories) {
-      const { expect: wanted } = one;
-      const opposite = { ...one, expect: { ...wanted, linearizable: !wanted.linearizable } };
+  test('fails when the expected linearizability verdict is inverted', async () => {
+    for (const history of document.histories) {
+      const { expect: expected } = history;
+      const opposite = {
+        ...history,
+        expect: { ...expected, linearizable: !expected.linearizable },
+      };
       const failure = await play?.(opposite, document);
-      expect(failure?.message, one.id).toBe('linearizable, engine auto');
+      expect(failure?.message, history.id).toBe('linearizable, engine auto');
     }
   });
 });

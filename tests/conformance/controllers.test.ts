@@ -2,12 +2,14 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { controllersDriver } from './drivers/controllers';
 
-/** A driver that always agrees would prove nothing: where something else is expected, it must disagree. */
-const file = (name: string) =>
+/**
+ * Checks that the controllers driver can fail: it must reject a case whose expectation is altered.
+ */
+const readVectorFile = (name: string) =>
   JSON.parse(readFileSync(`tests/conformance/vectors/controllers/${name}.json`, 'utf8'));
 
 test('a reconcile case fails when a controller does something else', () => {
-  const document = file('replicaset');
+  const document = readVectorFile('replicaset');
   const play = controllersDriver(document);
   const surplus = document.cases.find(({ name }: { name: string }) => /surplus/.test(name));
   const { then } = surplus;
@@ -29,7 +31,7 @@ test('a reconcile case fails when a controller does something else', () => {
 });
 
 test('an invariant of the recorded runs fails when another order is expected', () => {
-  const document = file('recorded-traces-134');
+  const document = readVectorFile('recorded-traces-134');
   const rollout = document.invariants.find(({ id }: { id: string }) => id === 'rollout-4-25-25');
   const sequence = [...rollout.sequence].reverse();
   expect(controllersDriver(document)?.({ ...rollout, sequence }, document)).not.toBeNull();
@@ -42,7 +44,10 @@ const pod = (name: string, restartCount: number) => ({
 });
 const pods = [pod('a', 0), pod('b', 1), pod('c', 2)];
 const names = (...all: string[]) => ({ names: all, ordered: false });
-const hot = { ...file('hpa').cases[0].in, inCpuInitializationPeriod: [true, false, false] };
+const hot = {
+  ...readVectorFile('hpa').cases[0].in,
+  inCpuInitializationPeriod: [true, false, false],
+};
 
 test.each([
   ['sortActivePods', { pods }, ['c', 'b', 'a'], ['a', 'b', 'c']],
@@ -55,9 +60,9 @@ test.each([
   ],
   ['claimName', { template: 'data', set: 'db', ordinal: 2 }, 'data-db-2', 'db-data-2'],
   ['desiredReplicas', hot, { desired: 4 }, { desired: 5 }],
-])('%s does what the README of the vectors says and no case shows', (fn, given, right, wrong) => {
+])("%s follows the vectors' README where no vector covers it", (fn, input, right, wrong) => {
   const play = (out: unknown) =>
-    controllersDriver({})?.({ kind: 'function', fn, in: given, out }, {});
+    controllersDriver({})?.({ kind: 'function', fn, in: input, out }, {});
   expect(play(right)).toBeNull();
   expect(play(wrong)).not.toBeNull();
 });

@@ -1,11 +1,13 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { driverFor } from './drivers';
-import { casesOf } from './play';
+import { findDriver } from './drivers';
+import { loadVectorCases } from './play';
 
-/** Each case of these files as a test. Whatever lacks a driver yet is skipped, and counted so. */
-export function testEach(files: readonly string[], driver = driverFor): void {
+/**
+ * Declares one test for each case in these files. Cases without a driver are reported as skipped.
+ */
+export function declareVectorTests(files: readonly string[], driver = findDriver): void {
   describe.each(files)('%s', (file) => {
-    const { cases, close } = casesOf(file, driver);
+    const { cases, close } = loadVectorCases(file, driver);
     afterAll(close);
     for (const { id, isSkipped, play } of cases)
       test.skipIf(isSkipped)(id, { timeout: 60_000 }, async () =>

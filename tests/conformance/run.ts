@@ -1,4 +1,6 @@
-import { processIo } from '../../src/cli/io';
-import { conformance } from './command';
+/** Entry point of `npm run conformance`. */
 
-process.exitCode = await conformance(process.argv.slice(2), processIo);
+import { processIo } from '../../src/cli/io';
+import { runConformance } from './command';
+
+process.exitCode = await runConformance(process.argv.slice(2), processIo);

@@ -1,8 +1,11 @@
-import { testEach } from './declare';
-import { areaOf, vectorFiles } from './play';
+import { declareVectorTests } from './declare';
+import { getVectorArea, listVectorFiles } from './play';
 
 /**
- * Every vector drawn from the real systems, each once; `npm run conformance` plays the same. A real kubectl lives by
- * the wall clock, which throws here: `cli/kubectl.test.ts` has its conversations.
+ * Runs every vector taken from the real systems once, as `npm run conformance` does. The kubectl
+ * sessions are left to the CLI tests: the real kubectl needs the wall clock, which throws in this
+ * test project.
  */
-testEach(vectorFiles('tests/conformance/vectors').filter((file) => areaOf(file) !== 'kubectl'));
+declareVectorTests(
+  listVectorFiles('tests/conformance/vectors').filter((file) => getVectorArea(file) !== 'kubectl'),
+);

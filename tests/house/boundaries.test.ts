@@ -53,7 +53,7 @@ const EXCEPTIONS: readonly string[] = [
 ];
 
 const rankOf = (file: string) => LAYERS.findIndex(([, pattern]) => pattern.test(file));
-const nameOf = (file: string) => LAYERS[rankOf(file)]?.[0] ?? '';
+const getLabel = (file: string) => LAYERS[rankOf(file)]?.[0] ?? '';
 
 function breaches(files: ReadonlyMap<string, string>): string[] {
   const imports = [...graphOf(files)].flatMap(([file, found]) =>
@@ -61,10 +61,10 @@ function breaches(files: ReadonlyMap<string, string>): string[] {
       .filter(
         (other) =>
           rankOf(other) > rankOf(file) ||
-          (nameOf(file) === 'cli' && NOT_FOR_CLI.includes(nameOf(other))),
+          (getLabel(file) === 'cli' && NOT_FOR_CLI.includes(getLabel(other))),
       )
       .filter((other) =>
-        [file, nameOf(file)].every((from) => !EXCEPTIONS.includes(`${from} -> ${other}`)),
+        [file, getLabel(file)].every((from) => !EXCEPTIONS.includes(`${from} -> ${other}`)),
       )
       .map((other) => `${file} -> ${other}`),
   );
@@ -79,7 +79,7 @@ function breaches(files: ReadonlyMap<string, string>): string[] {
 
 describe('layers', () => {
   test('every module has one, and imports nothing from above', () => {
-    expect([...modules.keys()].filter((file) => nameOf(file) === '')).toEqual([]);
+    expect([...modules.keys()].filter((file) => getLabel(file) === '')).toEqual([]);
     expect(breaches(modules)).toEqual([]);
   });
 
@@ -143,7 +143,7 @@ describe('a simulation knows no clock and no page', () => {
   test('nor does it throw dice of its own', () => {
     const place = /^(kernel|kube|link|rules|components|scenario)$/;
     const found = [...modules].filter(
-      ([file, text]) => place.test(nameOf(file)) && /\bMath\.random\b/.test(text),
+      ([file, text]) => place.test(getLabel(file)) && /\bMath\.random\b/.test(text),
     );
     expect(found.map(([file]) => file)).toEqual([]);
   });

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { worksOf } from '../../scripts/viteLicences';
+import { listBundledWorks } from '../../scripts/viteLicences';
 
-/** The build asks `worksOf` with all that it has bundled, so what throws here fails the build. */
+/** The build asks `listBundledWorks` with all that it has bundled, so what throws here fails the build. */
 
 const root = mkdtempSync(join(tmpdir(), 'orrery-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -15,12 +15,12 @@ function bundle(name: string, license: string, text?: string) {
   const manifest = { name, version: '1.0.0', license, repository: 'github:some/body' };
   writeFileSync(join(folder, 'package.json'), JSON.stringify(manifest));
   if (text !== undefined) writeFileSync(join(folder, 'LICENSE'), text);
-  return worksOf([join(folder, 'lib/index.js')]).find((work) => work.name === name);
+  return listBundledWorks([join(folder, 'lib/index.js')]).find((work) => work.name === name);
 }
 
 test('a bundled package has its entry, with the licence that we choose, its text and its source', () => {
   expect(bundle('@a/b', '(GPL-3.0-only OR MIT)', 'All of it.')).toMatchObject({
-    licence: 'MIT',
+    license: 'MIT',
     text: 'All of it.',
     source: 'https://github.com/some/body',
   });

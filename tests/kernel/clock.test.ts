@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 
-test('in tests of the simulation the wall clock and chance throw', () => {
+test('Date.now() and Math.random() throw in simulation tests', () => {
   expect(() => Date.now()).toThrow('time is virtual');
   expect(() => Math.random()).toThrow('draw from the kernel');
 });

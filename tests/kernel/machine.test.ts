@@ -2,18 +2,18 @@ import { describe, expect, test } from 'vitest';
 import { initialTransition, transition } from 'xstate';
 import { randomScenario } from '../../src/cli/fuzz/world';
 import type { ClusterWorld } from '../../src/components/contract';
-import { nextRole, type RoleEvent, roleChart } from '../../src/components/etcd/raft/roles';
+import { applyRoleEvent, type RoleEvent, roleChart } from '../../src/components/etcd/raft/roles';
 import type { MemberState } from '../../src/components/etcd/types';
-import { assign, chart, fromMachine, setup } from '../../src/kernel/machine';
-import { historyFor } from '../support/parts';
+import { assign, createChart, machineToComponent, setup } from '../../src/kernel/machine';
+import { createHistory } from '../support/parts';
 
-function memberOf(world: ClusterWorld, id: string): MemberState {
+function getMemberState(world: ClusterWorld, id: string): MemberState {
   const slot = world.entities.get(id);
   if (slot === undefined) throw new Error(`there is no ${id}`);
   return slot.state as MemberState;
 }
 
-describe('the adapter', () => {
+describe('the XState adapter', () => {
   test("agrees with XState's public transition() on the role changes of recorded runs", () => {
     const events: RoleEvent[] = [
       { type: 'TIMER_FIRED' },
@@ -27,11 +27,11 @@ describe('the adapter', () => {
     ];
     let compared = 0;
     for (const seed of [1, 2, 3]) {
-      const history = historyFor({ scenario: randomScenario(seed, 'none'), seed, actions: [] });
+      const history = createHistory({ scenario: randomScenario(seed, 'none'), seed, actions: [] });
       history.complete();
       for (const event of history.all()) {
         if (!event.notes.some(({ reason }) => reason === 'role') || compared > 600) continue;
-        const { raft } = memberOf(history.worldAt(event.id), event.to);
+        const { raft } = getMemberState(history.worldAt(event.id), event.to);
         for (const fact of events) {
           const snapshot = roleChart.machine.resolveState({ value: raft.role, context: raft });
           const [after] = transition(roleChart.machine, snapshot, fact);
@@ -45,12 +45,12 @@ describe('the adapter', () => {
     expect(compared).toBeGreaterThan(500);
   });
 
-  test('never changes the state it is given', () => {
-    const history = historyFor({ scenario: randomScenario(4, 'none'), seed: 4, actions: [] });
+  test('never mutates its input state', () => {
+    const history = createHistory({ scenario: randomScenario(4, 'none'), seed: 4, actions: [] });
     history.complete();
-    const { raft } = memberOf(history.last, 'etcd/e1');
+    const { raft } = getMemberState(history.last, 'etcd/e1');
     const before = JSON.stringify(raft);
-    nextRole(Object.freeze(raft), { type: 'HIGHER_TERM', term: 10_000, lead: null });
+    applyRoleEvent(Object.freeze(raft), { type: 'HIGHER_TERM', term: 10_000, lead: null });
     expect(JSON.stringify(raft)).toBe(before);
   });
 
@@ -63,7 +63,7 @@ describe('the adapter', () => {
     delays: { patience: ({ context }) => context.patience },
     actions: {
       count: assign({ shone: ({ context }) => context.shone + 1 }),
-      send: (_given, _params: { to: string; body: { type: string } }) => {},
+      send: (_args, _params: { to: string; body: { type: string } }) => {},
     },
   }).createMachine({
     context: ({ input }) => ({ shone: 0, patience: input.patience }),
@@ -81,8 +81,8 @@ describe('the adapter', () => {
     },
   });
 
-  test('turns delays into timers and sends into sends', () => {
-    const compiled = chart<{ shone: number; patience: number }, { type: string }>(lamp);
+  test('turns delays into timer effects and send actions into send effects', () => {
+    const compiled = createChart<{ shone: number; patience: number }, { type: string }>(lamp);
     const [dark] = compiled.start({ patience: 5_000 });
     expect(dark).toEqual({
       value: 'dark',
@@ -98,9 +98,9 @@ describe('the adapter', () => {
     expect(compiled.can(dark, { type: 'PRESS' })).toBe(true);
   });
 
-  test('makes a component of a whole machine', () => {
-    const component = fromMachine<{ shone: number; patience: number }>(lamp);
-    const occurrence = {
+  test('wraps a machine as a component', () => {
+    const component = machineToComponent<{ shone: number; patience: number }>(lamp);
+    const event = {
       id: 1,
       kind: 'action',
       at: 0,
@@ -110,19 +110,16 @@ describe('the adapter', () => {
       body: { type: 'PRESS' },
       causes: [],
     } as const;
-    const [state] = component.react(
-      { value: 'dark', context: { shone: 0, patience: 1 } },
-      occurrence,
-    );
+    const [state] = component.react({ value: 'dark', context: { shone: 0, patience: 1 } }, event);
     expect(state.value).toBe('bright');
   });
 
-  test('refuses actions that the simulation does not know', () => {
+  test('throws on an action that the simulation does not support', () => {
     const rogue = setup({ actions: { shout: () => {} } }).createMachine({
       initial: 'a',
       states: { a: { on: { GO: { actions: 'shout' } } } },
     });
-    const compiled = chart<unknown, { type: string }>(rogue);
+    const compiled = createChart<unknown, { type: string }>(rogue);
     const [start] = compiled.start(undefined);
     expect(() => compiled.transition(start, { type: 'GO' })).toThrow(
       'a simulation machine has no action shout',

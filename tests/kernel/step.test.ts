@@ -1,14 +1,21 @@
 import { describe, expect, test } from 'vitest';
-import { Cells } from '../../src/kernel/cells';
+import { LinkedMap } from '../../src/kernel/cells';
 import { Heap } from '../../src/kernel/heap';
-import { Roster } from '../../src/kernel/roster';
+import { FixedKeyMap } from '../../src/kernel/roster';
 import { runUntil } from '../../src/kernel/run';
-import { startScript } from '../../src/kernel/script';
+import { createScriptState } from '../../src/kernel/script';
 import { ModelError } from '../../src/kernel/step';
-import type { Component, Effect, Pending, SimEvent, System, World } from '../../src/kernel/types';
+import type {
+  Component,
+  Effect,
+  PendingEvent,
+  SimEvent,
+  System,
+  World,
+} from '../../src/kernel/types';
 
-/** A kernel with one kind of component and a network of 10 µs without luck. */
-function systemOf(
+/** Creates a system with one kind of component and a constant network latency of 10 µs. */
+function createSystem(
   component: Component,
   changes: Partial<System<{ cut: boolean }>> = {},
 ): System<{ cut: boolean }> {
@@ -17,21 +24,24 @@ function systemOf(
     network: {
       route: (net) => [net, [{ fate: 'arrives', after: 10 }]],
       act: (_net, event) => [{ cut: event.body.type === 'cut' }, [], []],
-      severs: (net) => net.cut,
-      severed: (net) => [net, []],
-      awaits: () => false,
+      isUndeliverable: (net) => net.cut,
+      onMessagesDropped: (net) => [net, []],
+      hasPendingWake: () => false,
     },
-    direct: (_world, body) => [{ to: body.type === 'cut' ? 'network' : 'a', body }],
-    resolve: (_world, to) => to,
+    routeAction: (_world, body) => [{ to: body.type === 'cut' ? 'network' : 'a', body }],
+    resolveAddress: (_world, to) => to,
     script: { timed: [], conditional: [] },
-    watch: (witness) => witness,
+    checkInvariants: (witness) => witness,
     bounds: { eventsPerInstant: 100, eventsPerRun: 1_000 },
     ...changes,
   };
 }
 
-function worldOf(system: System<{ cut: boolean }>, names = ['a', 'b']): World<{ cut: boolean }> {
-  const start: Pending[] = names.map((to, seq) => ({
+function createWorld(
+  system: System<{ cut: boolean }>,
+  names = ['a', 'b'],
+): World<{ cut: boolean }> {
+  const start: PendingEvent[] = names.map((to, seq) => ({
     at: 0,
     seq,
     kind: 'action',
@@ -45,11 +55,11 @@ function worldOf(system: System<{ cut: boolean }>, names = ['a', 'b']): World<{ 
   return {
     at: 0,
     step: 0,
-    entities: Roster.of(names.map((name) => [name, { state: 0, timers: Cells.none() }])),
+    entities: FixedKeyMap.of(names.map((name) => [name, { state: 0, timers: LinkedMap.empty() }])),
     queue: Heap.of(start),
     posted: start.length,
     network: { cut: false },
-    script: startScript(system.script),
+    script: createScriptState(system.script),
     witness: null,
     crowd: 0,
   };
@@ -57,19 +67,21 @@ function worldOf(system: System<{ cut: boolean }>, names = ['a', 'b']): World<{ 
 
 function run(system: System<{ cut: boolean }>, at = 1_000): SimEvent[] {
   const events: SimEvent[] = [];
-  runUntil(system, worldOf(system), { at }, (event) => events.push(event));
+  runUntil(system, createWorld(system), { at }, (event) => events.push(event));
   return events;
 }
 
-const counting = (effects: (type: string, state: number) => readonly Effect[]): Component => ({
+const createCountingComponent = (
+  effects: (type: string, state: number) => readonly Effect[],
+): Component => ({
   react: (state, event) => [Number(state) + 1, effects(event.body.type, Number(state))],
 });
 
 describe('events', () => {
-  test('are caused by the event that sent them, and by what their notes needed', () => {
+  test('list as causes the event that sent them and the causes of their notes', () => {
     const events = run(
-      systemOf(
-        counting((type) => {
+      createSystem(
+        createCountingComponent((type) => {
           if (type === 'START') return [{ kind: 'send', to: 'b', body: { type: 'hello' } }];
           return [{ kind: 'note', reason: 'both', about: 'b', data: {}, causes: [0, 1] }];
         }),
@@ -81,10 +93,10 @@ describe('events', () => {
     expect(hellos[1]?.notes).toEqual([{ reason: 'both', about: 'b', data: {} }]);
   });
 
-  test('of a replaced or cancelled timer never happen', () => {
+  test('do not fire for a replaced or canceled timer', () => {
     const events = run(
-      systemOf(
-        counting((type) =>
+      createSystem(
+        createCountingComponent((type) =>
           type === 'START'
             ? [
                 { kind: 'timer', key: 't', after: 5, body: { type: 'early' } },
@@ -99,9 +111,9 @@ describe('events', () => {
     expect(events.map(({ body }) => body.type)).toEqual(['START', 'START', 'late', 'late']);
   });
 
-  test('in flight at a cut become dropped events at that instant', () => {
-    const system = systemOf(
-      counting((type) =>
+  test('are dropped at the moment of a partition if they are in flight', () => {
+    const system = createSystem(
+      createCountingComponent((type) =>
         type === 'START' ? [{ kind: 'send', to: 'b', body: { type: 'hello' } }] : [],
       ),
       {
@@ -126,9 +138,9 @@ describe('events', () => {
     expect(events.some(({ body }) => body.type === 'hello')).toBe(false);
   });
 
-  test('that a condition waits for release its action once, after its delay', () => {
-    const system = systemOf(
-      counting((type) =>
+  test('that match a condition trigger its action once, after its delay', () => {
+    const system = createSystem(
+      createCountingComponent((type) =>
         type === 'START' ? [{ kind: 'send', to: 'b', body: { type: 'hello' } }] : [],
       ),
       {
@@ -152,17 +164,19 @@ describe('events', () => {
 });
 
 describe('a run', () => {
-  test('leaves the world it started from as it was', () => {
-    const system = systemOf(counting(() => []));
-    const start = worldOf(system);
+  test('does not mutate its initial world', () => {
+    const system = createSystem(createCountingComponent(() => []));
+    const start = createWorld(system);
     const before = JSON.stringify(start);
     runUntil(system, start, { at: 100 });
     expect(JSON.stringify(start)).toBe(before);
   });
 
-  test('that never leaves an instant is stopped, with the event that passed the bound', () => {
-    const system = systemOf(
-      counting(() => [{ kind: 'timer', key: 't', after: 0, body: { type: 'again' } }]),
+  test('throws with the offending event when too many events happen at one instant', () => {
+    const system = createSystem(
+      createCountingComponent(() => [
+        { kind: 'timer', key: 't', after: 0, body: { type: 'again' } },
+      ]),
     );
     expect(() => run(system)).toThrow(ModelError);
     try {

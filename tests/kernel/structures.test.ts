@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { AppendList } from '../../src/kernel/appendList';
-import { Cells } from '../../src/kernel/cells';
-import { draw, drawFraction, drawInteger } from '../../src/kernel/draw';
+import { LinkedMap } from '../../src/kernel/cells';
+import { randomFraction, randomInteger, randomUint32 } from '../../src/kernel/draw';
 import { Heap } from '../../src/kernel/heap';
 import { canonicalJson } from '../../src/kernel/json';
-import { Roster } from '../../src/kernel/roster';
+import { FixedKeyMap } from '../../src/kernel/roster';
 import { SortedMap } from '../../src/kernel/sortedMap';
 import { Vector } from '../../src/kernel/vector';
 
-describe('the queue', () => {
-  test('gives items back by time, and in the order of posting at the same time', () => {
+describe('the event heap', () => {
+  test('pops items by time, breaking ties by insertion order', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 20 })), (times) => {
         const items = times.map((at, seq) => ({ at, seq }));
@@ -25,7 +25,7 @@ describe('the queue', () => {
     );
   });
 
-  test('leaves older versions as they were', () => {
+  test('does not mutate older versions', () => {
     const before = Heap.of([{ at: 5, seq: 0 }]);
     before.push({ at: 1, seq: 1 });
     before.pop();
@@ -34,7 +34,7 @@ describe('the queue', () => {
 });
 
 describe('the append-only list', () => {
-  test('behaves like a copied array, whatever versions are appended to', () => {
+  test('behaves like a copied array, whichever version is appended to', () => {
     const command = fc.oneof(
       fc.record({ kind: fc.constant('append' as const), from: fc.nat(9), value: fc.nat() }),
       fc.record({ kind: fc.constant('truncate' as const), from: fc.nat(9), value: fc.nat(6) }),
@@ -60,7 +60,7 @@ describe('the append-only list', () => {
 });
 
 describe('the vector', () => {
-  test('behaves like a copied array, whatever versions are changed', () => {
+  test('behaves like a copied array, whichever version is changed', () => {
     const change = fc.record({ from: fc.nat(9), position: fc.nat(30), value: fc.nat() });
     fc.assert(
       fc.property(fc.array(fc.nat(), { maxLength: 30 }), fc.array(change), (start, changes) => {
@@ -86,10 +86,10 @@ describe('the vector', () => {
   });
 });
 
-describe('the roster', () => {
-  test('keeps names in byte order and older versions as they were', () => {
+describe('the entity table', () => {
+  test('keeps names in byte order and does not mutate older versions', () => {
     const names = ['lab/b/n1', 'B', 'a', 'lab/a/n2', 'lab/a/n10'];
-    const before = Roster.of(names.map((name, i) => [name, i] as const));
+    const before = FixedKeyMap.of(names.map((name, i) => [name, i] as const));
     const after = before.with('a', 7);
     expect([...before.keys()]).toEqual([...names].sort());
     expect(names.map((name) => before.get(name))).toEqual([0, 1, 2, 3, 4]);
@@ -101,7 +101,7 @@ describe('the roster', () => {
 });
 
 describe('cells', () => {
-  test('behave like a map, whatever versions are changed', () => {
+  test('behave like a map, whichever version is changed', () => {
     const change = fc.record({
       from: fc.nat(9),
       key: fc.constantFrom('tick', 'disk', 'due', 'sync/1'),
@@ -109,7 +109,7 @@ describe('cells', () => {
     });
     fc.assert(
       fc.property(fc.array(change, { maxLength: 30 }), (changes) => {
-        const versions = [{ cells: Cells.none<number>(), model: new Map<string, number>() }];
+        const versions = [{ cells: LinkedMap.empty<number>(), model: new Map<string, number>() }];
         for (const { from, key, value } of changes) {
           const base = versions[from % versions.length];
           if (base === undefined) continue;
@@ -131,7 +131,7 @@ describe('cells', () => {
 });
 
 describe('the sorted map', () => {
-  test('keeps keys in byte order and older versions as they were', () => {
+  test('keeps keys in byte order and does not mutate older versions', () => {
     fc.assert(
       fc.property(fc.uniqueArray(fc.stringMatching(/^[a-z]{1,4}$/)), (keys) => {
         let map = SortedMap.of<number>();
@@ -146,15 +146,25 @@ describe('the sorted map', () => {
   });
 });
 
-describe('draws', () => {
+describe('random numbers', () => {
   test('depend on seed, stream and counter only', () => {
-    const once = [draw(7, 'a', 0), draw(7, 'b', 0), draw(7, 'a', 1), draw(8, 'a', 0)];
+    const once = [
+      randomUint32(7, 'a', 0),
+      randomUint32(7, 'b', 0),
+      randomUint32(7, 'a', 1),
+      randomUint32(8, 'a', 0),
+    ];
     expect(new Set(once).size).toBe(4);
-    expect([draw(7, 'a', 0), draw(7, 'b', 0), draw(7, 'a', 1), draw(8, 'a', 0)]).toEqual(once);
+    expect([
+      randomUint32(7, 'a', 0),
+      randomUint32(7, 'b', 0),
+      randomUint32(7, 'a', 1),
+      randomUint32(8, 'a', 0),
+    ]).toEqual(once);
   });
 
-  test('are pinned: a change of the hash would change every run', () => {
-    expect([0, 1, 2].map((n) => draw(42, 'etcd/e1/timeout', n))).toMatchInlineSnapshot(`
+  test('are pinned, because changing the hash would change every run', () => {
+    expect([0, 1, 2].map((n) => randomUint32(42, 'etcd/e1/timeout', n))).toMatchInlineSnapshot(`
       [
         1878037316,
         2756897730,
@@ -166,11 +176,11 @@ describe('draws', () => {
   test('are uniform enough', () => {
     const buckets = new Array<number>(10).fill(0);
     for (let n = 0; n < 20_000; n += 1) {
-      const at = drawInteger(1, 'uniform', n, { min: 0, max: 9 });
+      const at = randomInteger(1, 'uniform', n, { min: 0, max: 9 });
       buckets[at] = (buckets[at] ?? 0) + 1;
     }
     for (const count of buckets) expect(Math.abs(count - 2_000)).toBeLessThan(250);
-    expect(drawFraction(1, 'uniform', 3)).toBeLessThan(1);
+    expect(randomFraction(1, 'uniform', 3)).toBeLessThan(1);
   });
 });
 
@@ -181,16 +191,16 @@ test('canonical JSON does not depend on the order of keys', () => {
   expect(canonicalJson({ a: 1, b: 2 })).toBe(canonicalJson({ b: 2, a: 1 }));
 });
 
-test('the oldest of very many cells goes, and the version before keeps it', () => {
-  let cells = Cells.none<number>();
+test('removing the oldest of 2,000 cells leaves the previous version intact', () => {
+  let cells = LinkedMap.empty<number>();
   for (let i = 0; i < 2_000; i += 1) cells = cells.with(`${i}`, i);
   expect([...cells.without('0')]).toEqual([...cells].slice(0, -1));
   expect(cells.get('0')).toBe(0);
 });
 
-test('cells that have become many keep their order, and end as none', () => {
+test('a large set of cells keeps insertion order and becomes the empty instance when cleared', () => {
   const model = new Map<string, number>();
-  let cells = Cells.none<number>();
+  let cells = LinkedMap.empty<number>();
   for (let n = 0; n < 300; n += 1) {
     const key = `k${(n * 7) % 100}`;
     model.delete(key);
@@ -202,5 +212,5 @@ test('cells that have become many keep their order, and end as none', () => {
     expect(cells.get(key)).toBe(value);
     cells = cells.without(key);
   }
-  expect(cells).toBe(Cells.none());
+  expect(cells).toBe(LinkedMap.empty());
 });

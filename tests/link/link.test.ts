@@ -38,7 +38,7 @@ const route = fc.oneof(
   fc.record({ kind: fc.constant('custom' as const), document: fc.jsonValue() }),
 );
 
-test('what a link says is what it was made from', async () => {
+test('a link round-trips through format and parse', async () => {
   await fc.assert(
     fc.asyncProperty(fc.record({ route, view }), async (link) => {
       const json = JSON.parse(JSON.stringify(link));
@@ -49,7 +49,7 @@ test('what a link says is what it was made from', async () => {
   );
 });
 
-test('no text throws or hangs', async () => {
+test('no input makes the parser throw or hang', async () => {
   await fc.assert(
     fc.asyncProperty(fc.string({ maxLength: 200 }), async (text) => {
       const { link } = await parseLink(`#${text}`);
@@ -80,7 +80,7 @@ describe('a broken payload', () => {
     return 'problem' in decoded ? decoded.problem.kind : 'fine';
   };
 
-  test('is told apart: truncated, tampered, oversized, newer', async () => {
+  test('is classified as truncated, tampered, oversized or newer', async () => {
     const whole = await encodePayload({ a: 'x'.repeat(500) });
     expect(await kind(whole)).toBe('fine');
     expect(await kind(whole.slice(0, -4))).toBe('truncated');
@@ -93,7 +93,7 @@ describe('a broken payload', () => {
     expect(await kind(`1.${bomb}`)).toBe('oversized');
   });
 
-  test('of actions leaves the rest of the link', async () => {
+  test('of actions does not affect the rest of the link', async () => {
     const { link, problems } = await parseLink('#/s/minority-leader?t=2s&a=1.zzz&rate=fast&x=1');
     expect(link).toEqual({
       route: { kind: 'scenario', id: 'minority-leader' },
@@ -110,7 +110,7 @@ test('parameters that this version does not know stay in the link', async () => 
   expect(await parseLink(await formatLink(link))).toMatchObject({ link, problems: [] });
 });
 
-test('a whole link that was changed on its way never throws', async () => {
+test('parsing a link that was altered in transit never throws', async () => {
   const whole = await formatLink({
     route: { kind: 'custom', document: { apiVersion: 'orrery/v1', words: '가나다 '.repeat(40) } },
     view: { t: 12_350_000, seed: 7, focus: 'etcd/e2', actions: [[5, 'heal', {}]] },

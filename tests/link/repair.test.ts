@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { formatLink, parseLink } from '../../src/link/link';
-import { holdsLink } from '../../src/link/repair';
+import { containsLink } from '../../src/link/repair';
 
 const WHOLE =
   '#/s/minority-leader?t=2.916545s&f=etcd/e3&a=1.i442NDa1tDA20VFKLkoszlDSqVYqSSxKTy1RslJKNVKqjY0FAA';
 const SHORT = '#/s/minority-leader?t=2s';
 
-describe('what happens to a link on its way is taken back:', () => {
+describe('a link that was mangled in transit is repaired:', () => {
   test('every line of links.txt opens its scenario', async () => {
     const lines = readFileSync('tests/situations/page/links.txt', 'utf8')
       .split('\n')
@@ -17,7 +17,7 @@ describe('what happens to a link on its way is taken back:', () => {
       ...['scenario', 'scenario', 'scenario', 'scenario', 'custom'],
     ]);
     expect(read.flatMap(({ problems }) => problems)).toEqual([]);
-    // The change that was done, is still in the links that had one.
+    // The links that had actions still have them.
     expect(read.map(({ link }) => link.view.actions !== undefined)).toEqual([
       ...[true, true, false, false, false],
     ]);
@@ -69,10 +69,10 @@ describe('what happens to a link on its way is taken back:', () => {
     const { link, problems } = await parseLink(text);
     expect(problems).toEqual([]);
     expect(await formatLink(link)).toBe(WHOLE);
-    expect(holdsLink(text)).toBe(true);
+    expect(containsLink(text)).toBe(true);
   });
 
-  test('the links of the builder and of the tools as well', async () => {
+  test('builder and tool links too', async () => {
     const draft = await formatLink({ route: { kind: 'build', text: 'a: 1' }, view: {} });
     for (const fragment of [draft, '#/build', '#/write-a-lesson', '#/why-pending?lang=ko']) {
       const whole = `https://orrery.example/build/${fragment}`;
@@ -81,12 +81,12 @@ describe('what happens to a link on its way is taken back:', () => {
     }
   });
 
-  test('in a bare fragment as in an address', async () => {
+  test('in a bare fragment as in a full URL', async () => {
     for (const tail of ['.', '/', '&', '?', '&gclid=a1', '&igsh=a', '&utm_term=a', '&amp'])
       expect(await parseLink(SHORT + tail), tail).toEqual(await parseLink(SHORT));
   });
 
-  test('an end that was cut off', async () => {
+  test('a truncated end', async () => {
     const { link, problems } = await parseLink(`${SHORT}&a=1.i442ND…`);
     expect(link).toEqual((await parseLink(SHORT)).link);
     expect(problems).toMatchObject([{ kind: 'truncated', part: 'a' }]);
@@ -94,7 +94,7 @@ describe('what happens to a link on its way is taken back:', () => {
   });
 });
 
-test('a name that ends like a sentence survives', async () => {
+test('a bookmark name that ends in punctuation survives', async () => {
   for (const name of [
     'Why?',
     'Stop!',
@@ -118,12 +118,12 @@ test('a name that ends like a sentence survives', async () => {
   }
 });
 
-test('words are no link', () => {
+test('plain text is not taken for a link', () => {
   for (const text of [
     '',
     'leader',
     'apiVersion: orrery/v1\nkind: Scenario',
     'https://example.org/a',
   ])
-    expect(holdsLink(text)).toBe(false);
+    expect(containsLink(text)).toBe(false);
 });

@@ -2,50 +2,64 @@ import fc from 'fast-check';
 import { act, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { itemAt, matrixOf, type Shelf, verdictOf } from '../../src/components/scheduler/matrixView';
 import {
-  type Case,
-  packingOf,
-  profilesOf,
-  topologyOf,
+  buildMatrixView,
+  getFilterVerdict,
+  getPackedItem,
+  type PackedList,
+} from '../../src/components/scheduler/matrixView';
+import {
+  buildPackingView,
+  buildProfilesView,
+  buildTopologyView,
+  type SchedulingInput,
 } from '../../src/components/scheduler/nodeViews';
-import { demandsOf } from '../../src/components/scheduler/page/board/Demands';
-import { FailedMessage, useLink } from '../../src/components/scheduler/page/board/FailedMessage';
-import { Matrix, sayCell } from '../../src/components/scheduler/page/board/Matrix';
+import { listPodRequirements } from '../../src/components/scheduler/page/board/Demands';
+import {
+  FailedMessage,
+  useMessageHighlight,
+} from '../../src/components/scheduler/page/board/FailedMessage';
+import { describeCell, Matrix } from '../../src/components/scheduler/page/board/Matrix';
 import { Packing } from '../../src/components/scheduler/page/board/Packing';
-import { marksOf, planOf } from '../../src/components/scheduler/page/board/packingMarks';
+import {
+  buildNodeMarks,
+  computePackingLayout,
+} from '../../src/components/scheduler/page/board/packingMarks';
 import { QueueStrip } from '../../src/components/scheduler/page/board/QueueStrip';
-import { tuned } from '../../src/components/scheduler/profileConfig';
-import { reviewOf, snapshotFrom } from '../../src/components/scheduler/review';
+import { applyProfileChanges } from '../../src/components/scheduler/profileConfig';
+import { buildSnapshotFromObjects, reviewScheduling } from '../../src/components/scheduler/review';
 import { findFeasibleNodes } from '../../src/components/scheduler/sim/algorithm';
-import { profileOf } from '../../src/components/scheduler/sim/profile';
-import type { Review } from '../../src/components/scheduler/types';
-import { printAmount } from '../../src/explain/refusalWords';
-import { milliValueOf, unitsOf } from '../../src/kube/quantity';
+import { buildProfile } from '../../src/components/scheduler/sim/profile';
+import type { SchedulingReview } from '../../src/components/scheduler/types';
+import { formatResourceAmount } from '../../src/explain/refusalWords';
+import { toMilliValue, toWholeUnits } from '../../src/kube/quantity';
 import type { KubeObject, Pod } from '../../src/kube/types';
 import { InProcessPlayer } from '../../src/player/inProcess';
 import { readDocument } from '../../src/scenario/read';
-import { BOARD, podOf } from '../support/boardScenario';
+import { BOARD_SCENARIO, createBoardPod } from '../support/boardScenario';
 import { schedulerWorlds, ZONE } from '../support/schedulerWorlds';
 
 // @vitest-environment happy-dom
 
 const release = { minor: 34, patch: 3, featureGates: {} };
-const profile = profileOf(release);
-const scheduler = { release, configuration: { profiles: [{}] } } as unknown as Case['scheduler'];
+const profile = buildProfile(release);
+const scheduler = {
+  release,
+  configuration: { profiles: [{}] },
+} as unknown as SchedulingInput['scheduler'];
 
-const all = <T,>(shelf: Shelf<T> | undefined) =>
+const toArray = <T,>(shelf: PackedList<T> | undefined) =>
   shelf === undefined
     ? expect.fail('no answer')
-    : [...shelf.ends.keys()].map((i) => itemAt(shelf, i) as T);
-const caseOf = (pod: object, objects: readonly object[]): Case => ({
+    : [...shelf.ends.keys()].map((i) => getPackedItem(shelf, i) as T);
+const createCase = (pod: object, objects: readonly object[]): SchedulingInput => ({
   scheduler,
   pod: pod as Pod,
-  snapshot: snapshotFrom(objects as KubeObject[]),
-  home: '',
+  snapshot: buildSnapshotFromObjects(objects as KubeObject[]),
+  currentNode: '',
 });
-/** Every third one is cordoned. */
-const nodesOf = (count: number) =>
+/** Every third node is cordoned. */
+const createNodes = (count: number) =>
   Array.from({ length: count }, (_, i) => ({
     kind: 'Node',
     metadata: { name: `n${1000 + i}` },
@@ -53,7 +67,7 @@ const nodesOf = (count: number) =>
     status: { allocatable: { cpu: '4', memory: '8Gi', pods: '110' } },
   }));
 
-async function playerOf(document: object) {
+async function loadPlayer(document: object) {
   const read = readDocument(document);
   if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
   const player = new InProcessPlayer();
@@ -90,38 +104,40 @@ test('an amount is printed exactly', () => {
   const amounts = fc.tuple(fc.nat(5_000), fc.constantFrom(1, 1e3, 1e6, 2 ** 20, 2 ** 30));
   fc.assert(
     fc.property(amounts, ([count, unit]) => {
-      expect(unitsOf(printAmount('memory', count * unit))).toBe(count * unit);
-      expect(milliValueOf(printAmount('cpu', count))).toBe(count);
+      expect(toWholeUnits(formatResourceAmount('memory', count * unit))).toBe(count * unit);
+      expect(toMilliValue(formatResourceAmount('cpu', count))).toBe(count);
     }),
   );
 });
 
 describe('in random worlds', () => {
   const cases = schedulerWorlds.map(({ nodes, pods: [pod = {}, ...others] }) =>
-    caseOf(pod, [
+    createCase(pod, [
       ...nodes,
-      ...others.map((one, i) => ({
-        ...one,
-        spec: { ...one.spec, nodeName: `n${i % nodes.length}` },
+      ...others.map((item, i) => ({
+        ...item,
+        spec: { ...item.spec, nodeName: `n${i % nodes.length}` },
       })),
     ]),
   );
 
-  test('solid crosses are the refusals that the scheduler heard, and every cell says why', () => {
+  test("solid crosses are exactly the scheduler's filter failures, and every cell has an explanation", () => {
     fc.assert(
       fc.property(cases, ({ pod, snapshot }) => {
-        const matrix = matrixOf(reviewOf(profile, pod, snapshot));
-        const cells = all(matrix.rows).flatMap((row) =>
+        const matrix = buildMatrixView(reviewScheduling(profile, pod, snapshot));
+        const cells = toArray(matrix.rows).flatMap((row) =>
           matrix.filters.map(({ plugin }, at) => ({ row, plugin, at })),
         );
-        const crosses = cells.filter(({ row, at }) => verdictOf(matrix, row, at) === 'refused');
+        const crosses = cells.filter(
+          ({ row, at }) => getFilterVerdict(matrix, row, at) === 'refused',
+        );
         const { refusals } = findFeasibleNodes(profile, pod, snapshot);
         expect(crosses.map(({ row, plugin }) => row.name + plugin).sort()).toEqual(
           refusals.map(({ node, plugin }) => node + plugin).sort(),
         );
         for (const lang of ['en', 'ko'] as const) {
-          const said = cells.map(({ row, at }) => sayCell({ matrix, row, lang }, at));
-          expect([...said, ...demandsOf(pod, lang).keys()].join('\n')).not.toMatch(
+          const said = cells.map(({ row, at }) => describeCell({ matrix, row, lang }, at));
+          expect([...said, ...listPodRequirements(pod, lang).keys()].join('\n')).not.toMatch(
             /undefined|NaN|node\(s\)|^$/m,
           );
         }
@@ -129,7 +145,7 @@ describe('in random worlds', () => {
     );
   });
 
-  test('a zone is over the line exactly if the filter refuses its nodes', () => {
+  test('a zone exceeds the skew line exactly when the filter rejects its nodes', () => {
     fc.assert(
       fc.property(cases, fc.integer({ min: 1, max: 3 }), (found, minDomains) => {
         const labelSelector = { matchLabels: { app: 'web' } };
@@ -145,12 +161,12 @@ describe('in random worlds', () => {
           spec: { ...found.pod.spec, topologySpreadConstraints: [rule] },
         };
         let skew: number | null = null;
-        for (const one of all(
-          topologyOf({ ...found, pod }, { constraint: 0, toggled: [] }).branches,
+        for (const item of toArray(
+          buildTopologyView({ ...found, pod }, { constraint: 0, toggled: [] }).branches,
         ))
-          if (one.key === ZONE) skew = one.skew;
+          if (item.key === ZONE) skew = item.skew;
           else if (skew !== null)
-            expect(one.refusals.some(({ plugin }) => plugin === 'PodTopologySpread')).toBe(
+            expect(item.refusals.some(({ plugin }) => plugin === 'PodTopologySpread')).toBe(
               skew > 1,
             );
       }),
@@ -159,10 +175,10 @@ describe('in random worlds', () => {
 });
 
 describe('in a run', () => {
-  const run = playerOf(BOARD);
+  const run = loadPlayer(BOARD_SCENARIO);
   const pod = 'default/checkout-2';
 
-  test('the queue says who waits for what', async () => {
+  test('the queue shows which pod waits for which event', async () => {
     const { boardAt } = await run;
     expect((await boardAt(0)).pod).toBeNull();
     const { queues, unowned, pod: shown } = await boardAt(6);
@@ -178,10 +194,13 @@ describe('in a run', () => {
 
   test('an attempt is compared with the one before', async () => {
     const { boardAt, player } = await run;
-    const [before, event] = (await boardAt(8, pod)).attempts.map((one) => one.event);
+    const [before, event] = (await boardAt(8, pod)).attempts.map((item) => item.event);
     const matrix = await player.query('schedulingMatrix', { pod, event, before });
     expect(matrix).toMatchObject({ node: 'node-a3', changes: { came: 0, went: 0, turned: 2 } });
-    expect(all(matrix?.rows)[0]).toMatchObject({ name: 'node-a3', turned: ['TaintToleration'] });
+    expect(toArray(matrix?.rows)[0]).toMatchObject({
+      name: 'node-a3',
+      changed: ['TaintToleration'],
+    });
   });
 
   test('a pod that is being bound is in flight, not in the active queue', async () => {
@@ -194,31 +213,33 @@ describe('in a run', () => {
     });
   });
 
-  test('a rule is tried before any scheduler has it, and one that fails says so', async () => {
+  test('a scoring rule can be tried before any scheduler has it, and one that fails reports its error', async () => {
     const { boardAt, player } = await run;
     await boardAt(8);
-    const tried = async (expression: string) =>
+    const tryExpression = async (expression: string) =>
       (await player.query('schedulingTrial', {
         pod: 'default/mailer',
-        profile: tuned({}, { expression, weights: { Expression: 9 } }),
+        profile: applyProfileChanges({}, { expression, weights: { Expression: 9 } }),
       })) ?? expect.fail('no matrix');
-    const last = all((await tried('0')).rows).findLast(({ score }) => score !== null)?.name;
-    expect((await tried(`node.name == '${last}' ? 100 : 0`)).tied).toEqual([last]);
-    const failed = await tried("node.labels.power == 'green' ? 100 : 0");
+    const last = toArray((await tryExpression('0')).rows).findLast(
+      ({ score }) => score !== null,
+    )?.name;
+    expect((await tryExpression(`node.name == '${last}' ? 100 : 0`)).tied).toEqual([last]);
+    const failed = await tryExpression("node.labels.power == 'green' ? 100 : 0");
     expect(failed.error).toContain('power');
   });
 
-  test('a pod that is carried is not in its own way, and sticks out where it lacks room', async () => {
+  test('a dragged pod does not count against its own node, and overflows nodes that lack capacity', async () => {
     const { boardAt, player } = await run;
     await boardAt(8);
     const packing = (await player.query('schedulingPacking', { pod })) ?? expect.fail('no packing');
-    const boxes = all(packing.boxes);
-    expect(boxes.find(({ name }) => name === packing.home)).toMatchObject({
+    const boxes = toArray(packing.boxes);
+    expect(boxes.find(({ name }) => name === packing.currentNode)).toMatchObject({
       tiles: [],
       refusals: [],
     });
     const over = boxes.filter((box) => {
-      const edges = marksOf(packing, planOf(packing, 800, 12), box, 0).map(
+      const edges = buildNodeMarks(packing, computePackingLayout(packing, 800, 12), box, 0).map(
         ({ x, width }) => x + width,
       );
       return Number(edges.at(-1)) > Number(edges[0]);
@@ -226,10 +247,10 @@ describe('in a run', () => {
     expect(over.map(({ name }) => name)).toEqual(['node-a1', 'node-a2', 'node-c1']);
   });
 
-  test('a back-off counts down, and a namesake inherits no attempts', async () => {
-    const web = { do: 'apply', objects: [podOf('web', '1', '1Gi')] };
-    const { boardAt } = await playerOf({
-      ...BOARD,
+  test('a backoff counts down, and a new pod of the same name inherits no attempts', async () => {
+    const web = { do: 'apply', objects: [createBoardPod('web', '1', '1Gi')] };
+    const { boardAt } = await loadPlayer({
+      ...BOARD_SCENARIO,
       cluster: { nodes: 1 },
       featureGates: { SchedulerPopFromBackoffQ: false },
       objects: [],
@@ -247,36 +268,38 @@ describe('in a run', () => {
     expect(box.querySelector('[data-queue=backoff]')?.textContent).toMatch(
       /web1\.3 s of 2\.0 s left/,
     );
-    // It ends with the next whole second, and that is when the pod is tried.
+    // The backoff ends at the next whole second, and the pod is tried then.
     expect((await boardAt(7.9)).attempts[1]?.at).toBeCloseTo(7e6, -4);
     expect((await boardAt(9)).attempts).toHaveLength(1);
   });
 });
 
-test('for a pod that asks for no memory, tiles are as high as their node', () => {
-  const db = podOf('db', '2', '1Gi', { nodeName: 'n1000' });
-  const packing = packingOf(caseOf(podOf('web', '1', '0'), [...nodesOf(1), db]));
-  const marks = all(packing.boxes).flatMap((box) =>
-    marksOf(packing, planOf(packing, 800, 12), box, 0),
+test('for a pod without a memory request, tiles are as tall as their node', () => {
+  const db = createBoardPod('db', '2', '1Gi', { nodeName: 'n1000' });
+  const packing = buildPackingView(
+    createCase(createBoardPod('web', '1', '0'), [...createNodes(1), db]),
+  );
+  const marks = toArray(packing.boxes).flatMap((box) =>
+    buildNodeMarks(packing, computePackingLayout(packing, 800, 12), box, 0),
   );
   expect(marks.map(({ y, height }) => [y, height])).toEqual(
     Array(3).fill([marks[0]?.y, marks[0]?.height]),
   );
 });
 
-test('two strategies take different nodes', () => {
-  const found = caseOf(podOf('web', '1', '2Gi'), [
-    ...nodesOf(2),
-    podOf('db', '2', '4Gi', { nodeName: 'n1000' }),
+test('two scoring strategies choose different nodes', () => {
+  const found = createCase(createBoardPod('web', '1', '2Gi'), [
+    ...createNodes(2),
+    createBoardPod('db', '2', '4Gi', { nodeName: 'n1000' }),
   ]);
-  expect(profilesOf(found, [], []).sides).toMatchObject([
+  expect(buildProfilesView(found, [], []).sides).toMatchObject([
     { name: 'default-scheduler, LeastAllocated', tied: ['n1001'] },
     { name: 'default-scheduler, MostAllocated', tied: ['n1000'] },
   ]);
 });
 
-function Both({ review }: { readonly review: Review }) {
-  const link = useLink(review.wording);
+function MessageAndMatrix({ review }: { readonly review: SchedulingReview }) {
+  const link = useMessageHighlight(review.wording);
   return (
     <>
       <FailedMessage wording={review.wording} link={link} />
@@ -286,13 +309,13 @@ function Both({ review }: { readonly review: Review }) {
 }
 
 test('bars leave out what all nodes share, and a picked score shows its operands', () => {
-  const { pod, snapshot } = caseOf(podOf('web', '1', '2Gi'), [
-    ...nodesOf(2),
-    podOf('db', '2', '4Gi', { nodeName: 'n1000' }),
+  const { pod, snapshot } = createCase(createBoardPod('web', '1', '2Gi'), [
+    ...createNodes(2),
+    createBoardPod('db', '2', '4Gi', { nodeName: 'n1000' }),
   ]);
-  const box = mount(<Both review={reviewOf(profile, pod, snapshot)} />);
+  const box = mount(<MessageAndMatrix review={reviewScheduling(profile, pod, snapshot)} />);
   const said = (selector: string) =>
-    [...box.querySelectorAll(selector)].map((one) => one.textContent.trim());
+    [...box.querySelectorAll(selector)].map((item) => item.textContent.trim());
   expect(said('.ng-shared, .ng-bar, .ng-total')).toEqual([
     '+400 for all',
     'F 75',
@@ -307,10 +330,12 @@ test('bars leave out what all nodes share, and a picked score shows its operands
 });
 
 describe('among 600 nodes', () => {
-  const found = caseOf(podOf('web', '1', '1Gi'), nodesOf(600));
+  const found = createCase(createBoardPod('web', '1', '1Gi'), createNodes(600));
 
-  test('the keyboard reaches the last one, which was not asked', () => {
-    const box = mount(<Both review={reviewOf(profile, found.pod, found.snapshot)} />);
+  test('the keyboard reaches the last node, which was not evaluated', () => {
+    const box = mount(
+      <MessageAndMatrix review={reviewScheduling(profile, found.pod, found.snapshot)} />,
+    );
     pressControlEnd(box.querySelector('[role=grid]'));
     expect(box.querySelector('.ng-why')?.textContent).toMatch(
       /^n1599: cordoned .* Not asked: 276 feasible/,
@@ -318,10 +343,14 @@ describe('among 600 nodes', () => {
     expect(box.querySelectorAll('[data-node]').length).toBeLessThan(30);
   });
 
-  test('a fragment that is pressed leaves the rows that it counts', () => {
+  test('clicking a message fragment filters to the rows that it counts', () => {
     const box = mount(
-      <Both
-        review={reviewOf(profile, podOf('big', '5', '1Gi') as unknown as Pod, found.snapshot)}
+      <MessageAndMatrix
+        review={reviewScheduling(
+          profile,
+          createBoardPod('big', '5', '1Gi') as unknown as Pod,
+          found.snapshot,
+        )}
       />,
     );
     const counted = [...box.querySelectorAll<HTMLElement>('[data-fragment]')].map((fragment) => {
@@ -334,9 +363,9 @@ describe('among 600 nodes', () => {
     expect(counted).toEqual([200, 400, 600].map((count) => [count, count]));
   });
 
-  test('packing is a canvas, whose twin says what it shows', () => {
+  test('packing is drawn on a canvas, with an accessible list of its contents', () => {
     const box = mount(
-      <Packing packing={packingOf(found)} lang="en" height={300} onChoose={() => {}} />,
+      <Packing packing={buildPackingView(found)} lang="en" height={300} onChoose={() => {}} />,
     );
     expect([...box.querySelectorAll('canvas, svg')].map(({ localName }) => localName)).toEqual([
       'canvas',

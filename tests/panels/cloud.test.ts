@@ -1,15 +1,18 @@
 import { expect, test } from 'vitest';
-import { borderAt } from '../../src/components/cloud/inquiries';
-import { numbers, sheets } from '../../src/components/cloud/page/CloudFigure';
-import { borderLayout } from '../../src/components/cloud/page/cloudLayout';
-import { texts } from '../../src/components/cloud/page/cloudTexts';
-import { Runs } from '../../src/player/runs';
+import { buildCloudView } from '../../src/components/cloud/inquiries';
+import { getCloudTable, sheets } from '../../src/components/cloud/page/CloudFigure';
+import { layoutCloud } from '../../src/components/cloud/page/cloudLayout';
+import { cloudTexts } from '../../src/components/cloud/page/cloudTexts';
+import { BranchCache } from '../../src/player/runs';
 import { readDocument } from '../../src/scenario/read';
-import { partsFor } from '../support/parts';
+import { getComponentModules } from '../support/parts';
 
-/** The border of any cluster; that of the lesson is in scenario/sheetLessons.suite.ts. */
+/**
+ * Tests the cloud border figure for arbitrary clusters. The lesson's own figure is tested in the
+ * sheet lessons suite.
+ */
 
-const show = new Set(sheets.live);
+const show = new Set(sheets.panelLayers);
 const SHOP = {
   apiVersion: 'v1',
   kind: 'Service',
@@ -17,7 +20,7 @@ const SHOP = {
   spec: { type: 'LoadBalancer', ports: [{ port: 80 }] },
 };
 
-function borderOf(count: number, until: string, timeline: readonly object[]) {
+function createBorderView(count: number, until: string, timeline: readonly object[]) {
   const nodes = Array.from({ length: count }, (_, i) => ({ name: `n${i + 1}` }));
   const cloud = { flags: { 'leader-elect': 'false' } };
   const read = readDocument({
@@ -29,23 +32,31 @@ function borderOf(count: number, until: string, timeline: readonly object[]) {
     timeline,
   });
   if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
-  const history = new Runs(read.scenario, 1, partsFor(read.scenario.cluster)).open([]);
+  const history = new BranchCache(
+    read.scenario,
+    1,
+    getComponentModules(read.scenario.cluster),
+  ).getComplete([]);
   return (seconds: number, width = 1_300, isBare = false) => {
     const at = seconds * 1e6;
     const step = history.stepAt(at);
-    const view = borderAt({ history, at, step, world: history.worldAt(step) });
-    const paper = { width, height: 420, type: 14, scrolls: true, isBare };
-    const { marks } = borderLayout({ view, at, flights: [], show, say: texts.en }, paper);
+    const view = buildCloudView({ history, at, step, world: history.worldAt(step) });
+    const bounds = { width, height: 420, type: 14, scrolls: true, isCompact: isBare };
+    const { marks } = layoutCloud({ view, at, flights: [], show, labels: cloudTexts.en }, bounds);
     expect(new Set(marks.map(({ key }) => key)).size).toBe(marks.length);
-    expect(marks.filter((one) => one.x + one.width > width)).toEqual([]);
-    const words = marks.flatMap((one) => one.words ?? []).map(({ text }) => text);
+    expect(marks.filter((mark) => mark.x + mark.width > width)).toEqual([]);
+    const words = marks.flatMap((mark) => mark.texts ?? []).map(({ text }) => text);
     const instant = { at, objects: new Map([['cloud', view]]) };
-    return { marks, words: words.join(' '), rows: numbers({ instant, show, lang: 'en' }).rows };
+    return {
+      marks,
+      words: words.join(' '),
+      rows: getCloudTable({ instant, show, lang: 'en' }).rows,
+    };
   };
 }
 
-test('each fault of the provider shows where it strikes, and no answer before it has come', () => {
-  const at = borderOf(2, '54s', [
+test('each provider fault is shown where it occurs, and no response before it arrives', () => {
+  const at = createBorderView(2, '54s', [
     { at: '4s', do: 'cloud', quota: { loadBalancers: 0 } },
     { at: '5s', do: 'apply', objects: [SHOP] },
     { at: '7s', do: 'cloud', quota: { loadBalancers: null } },
@@ -66,14 +77,21 @@ test('each fault of the provider shows where it strikes, and no answer before it
   expect(at(45).words).toMatch(/n2 Ready, zone a n2 deleted .* leads nowhere .* ListRoutes lost/);
 });
 
-test.each([340, 1_300])('many nodes are cells, each with its why, in %i px', (width) => {
-  const count = process.env.ORRERY_FULL === '1' ? 50 : 10;
-  const at = borderOf(count, '4s', [{ at: '3s', do: 'machine', target: 'n7', to: 'stop' }]);
-  const { marks, words } = at(4, width);
-  const machines = marks.filter(({ key }) => key.startsWith('machine '));
-  expect(words).toContain(`machines · ${count}`);
-  expect(new Set(machines.map(({ x, y }) => `${x} ${y}`)).size).toBe(count);
-  expect(machines.filter(({ look }) => look.includes('ailing')).map(({ is }) => is?.label)).toEqual(
-    ['n7 is switched off, but still exists.'],
-  );
-});
+test.each([340, 1_300])(
+  'many nodes are drawn as cells, each with its explanation, in %i px',
+  (width) => {
+    const count = process.env.ORRERY_FULL === '1' ? 50 : 10;
+    const at = createBorderView(count, '4s', [
+      { at: '3s', do: 'machine', target: 'n7', to: 'stop' },
+    ]);
+    const { marks, words } = at(4, width);
+    const machines = marks.filter(({ key }) => key.startsWith('machine '));
+    expect(words).toContain(`machines · ${count}`);
+    expect(new Set(machines.map(({ x, y }) => `${x} ${y}`)).size).toBe(count);
+    expect(
+      machines
+        .filter(({ className }) => className.includes('ailing'))
+        .map(({ target }) => target?.label),
+    ).toEqual(['n7 is switched off, but still exists.']);
+  },
+);

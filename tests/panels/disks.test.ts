@@ -1,13 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import type { Action } from '../../src/actions/registry';
-import { type DiskRow, disksAt } from '../../src/components/storage/diskScenery';
+import { buildDisksView, type DiskRow } from '../../src/components/storage/diskScenery';
 import { layoutDisks, sheets } from '../../src/components/storage/page/DisksFigure';
-import { deletionOf, shownRows } from '../../src/components/storage/page/DisksPanel';
-import { releaseOf, texts, whyOf } from '../../src/components/storage/page/diskTexts';
-import { Runs } from '../../src/player/runs';
+import { createDeleteAction, filterRows } from '../../src/components/storage/page/DisksPanel';
+import {
+  describeRelease,
+  diskTexts,
+  explainDiskItem,
+} from '../../src/components/storage/page/diskTexts';
+import { BranchCache } from '../../src/player/runs';
 import { readDocument } from '../../src/scenario/read';
-import { widthOf } from '../../src/ui/marks';
-import { partsFor } from '../support/parts';
+import { estimateMarkTextWidth } from '../../src/ui/marks';
+import { getComponentModules } from '../support/parts';
 
 const accessModes = ['ReadWriteOnce'];
 const object = (kind: string, name: string, spec: object) => ({
@@ -42,8 +46,11 @@ const storageClass = (name: string, provisioner: string, volumeBindingMode: stri
   volumeBindingMode,
 });
 
-/** The rows at some second, after deeds at theirs. */
-function run(cluster: object, objects: readonly object[]) {
+/**
+ * Returns a function that gives the rows at a time, after the given actions. All times are in
+ * seconds.
+ */
+function createRowsReader(cluster: object, objects: readonly object[]) {
   const read = readDocument({
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
@@ -53,26 +60,28 @@ function run(cluster: object, objects: readonly object[]) {
     objects,
   });
   if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
-  const runs = new Runs(read.scenario, 1, partsFor(read.scenario.cluster));
-  return (seconds: number, deeds: readonly (readonly [number, Action | null])[] = []) => {
-    const history = runs.open(
-      deeds.flatMap(([at, action]) => (action ? { at: at * 1e6, action } : [])),
+  const runs = new BranchCache(read.scenario, 1, getComponentModules(read.scenario.cluster));
+  return (seconds: number, actions: readonly (readonly [number, Action | null])[] = []) => {
+    const history = runs.getComplete(
+      actions.flatMap(([at, action]) => (action ? { at: at * 1e6, action } : [])),
     );
     const step = history.stepAt(seconds * 1e6);
-    return disksAt({ history, step, at: seconds * 1e6, world: history.worldAt(step) })?.rows ?? [];
+    return (
+      buildDisksView({ history, step, at: seconds * 1e6, world: history.worldAt(step) })?.rows ?? []
+    );
   };
 }
 
-function named(rows: readonly DiskRow[], name: string): DiskRow {
+function findRow(rows: readonly DiskRow[], name: string): DiskRow {
   return rows.find(({ key }) => key.endsWith(name)) ?? expect.fail(`no row ${name}`);
 }
 
-function causesOf({ pods, claims, volumes, nodes }: DiskRow): string {
+function getCauses({ pods, claims, volumes, nodes }: DiskRow): string {
   return [...pods, ...claims, ...volumes, ...nodes].map(({ cause }) => cause).join(' ');
 }
 
-describe('volumes made by hand', () => {
-  const rowsAt = run({}, [
+describe('statically provisioned volumes', () => {
+  const rowsAt = createRowsReader({}, [
     storageClass('foreign', 'example.com/disk', 'Immediate'),
     storageClass('late', 'example.com/disk', 'WaitForFirstConsumer'),
     storageClass('local', 'kubernetes.io/no-provisioner', 'WaitForFirstConsumer'),
@@ -88,10 +97,10 @@ describe('volumes made by hand', () => {
     pod('c', 'unknown'),
   ]);
 
-  test('each claim that waits has its own reason', () => {
+  test('each pending claim has its own reason', () => {
     const rows = rowsAt(12);
     expect(
-      Object.fromEntries(rows.map((row) => [row.key.split('/').at(-1), causesOf(row)])),
+      Object.fromEntries(rows.map((row) => [row.key.split('/').at(-1), getCauses(row)])),
     ).toEqual({
       used: 'uses bound retains direct',
       large: 'awaitsClaim noVolume',
@@ -104,65 +113,67 @@ describe('volumes made by hand', () => {
       unknown: 'awaitsClaim missing',
       tiny: 'free',
     });
-    expect(named(rows, 'large').claims.map((one) => whyOf(one, texts.en))[0]).toContain(
-      '1 taken, 1 too small',
-    );
+    expect(
+      findRow(rows, 'large').claims.map((item) => explainDiskItem(item, diskTexts.en))[0],
+    ).toContain('1 taken, 1 too small');
   });
 
   test('"Add a volume" binds every claim that it is offered for', () => {
     const objects = rowsAt(12).flatMap(({ remedy }) => (remedy ? [remedy] : []));
-    const deeds = [[12, { do: 'apply', objects }]] as const;
-    expect(causesOf(named(rowsAt(14, deeds), 'large'))).toBe('awaitsClaim found reserved');
-    const waiting = rowsAt(18, deeds).filter(({ claims }) => claims[0]?.status === 'Pending');
+    const actions = [[12, { do: 'apply', objects }]] as const;
+    expect(getCauses(findRow(rowsAt(14, actions), 'large'))).toBe('awaitsClaim found reserved');
+    const waiting = rowsAt(18, actions).filter(({ claims }) => claims[0]?.status === 'Pending');
     expect(waiting.map(({ key }) => key)).toEqual(['default/late']);
   });
 
-  test('a pod holds its claim and that its volume, until the pod is deleted too', () => {
-    const { pods, claims, volumes } = named(rowsAt(12), 'used');
-    const deeds = [
-      [12, deletionOf(volumes[0])],
-      [12, deletionOf(claims[0])],
-      [14, deletionOf(pods[0])],
+  test('a pod protects its claim, and the claim its volume, until the pod is deleted too', () => {
+    const { pods, claims, volumes } = findRow(rowsAt(12), 'used');
+    const actions = [
+      [12, createDeleteAction(volumes[0])],
+      [12, createDeleteAction(claims[0])],
+      [14, createDeleteAction(pods[0])],
     ] as const;
-    const held = named(rowsAt(13, deeds), 'used');
+    const held = findRow(rowsAt(13, actions), 'used');
     expect(
       [...held.claims, ...held.volumes].map(
-        ({ status, holds }) => `${status} ${holds.map((one) => releaseOf(one, texts.en))}`,
+        ({ status, holds }) =>
+          `${status} ${holds.map((item) => describeRelease(item, diskTexts.en))}`,
       ),
     ).toEqual([
       expect.stringMatching(/^Terminating The PVC protection .* \(now: a\)\.$/),
       expect.stringMatching(/^Terminating The PV protection .* \(now: used\)\.$/),
     ]);
-    expect(rowsAt(19, deeds).filter(({ key }) => /used|one/.test(key))).toEqual([]);
+    expect(rowsAt(19, actions).filter(({ key }) => /used|one/.test(key))).toEqual([]);
   });
 
-  test.each([340, 700, 1_200])('words stay on their marks in %i px', (width) => {
+  test.each([340, 700, 1_200])('labels fit their marks in %i px', (width) => {
     const view = { kind: 'disks', set: null, rows: rowsAt(12) } as const;
-    for (const say of [texts.en, texts.ko]) {
+    for (const say of [diskTexts.en, diskTexts.ko]) {
       const { marks } = layoutDisks(view, {
         width,
         height: 300,
         type: 14,
-        show: new Set(sheets.live),
-        say,
+        show: new Set(sheets.panelLayers),
+        labels: say,
       });
       expect(new Set(marks.map(({ key }) => key)).size).toBe(marks.length);
       expect(
-        marks.flatMap((one) =>
-          (one.words ?? []).filter(
-            ({ text, size, look }) => widthOf(text, size, look) > one.width + 12,
+        marks.flatMap((item) =>
+          (item.texts ?? []).filter(
+            ({ text, size, className }) =>
+              estimateMarkTextWidth(text, size, className) > item.width + 12,
           ),
         ),
       ).toEqual([]);
     }
   });
 
-  test('among hundreds the one in trouble comes first, and any is found by its name', () => {
-    const [fine, stuck, spare] = ['used', 'large', 'tiny'].map((name) => named(rowsAt(12), name));
+  test('among hundreds of rows the failing one comes first, and any can be found by name', () => {
+    const [fine, stuck, spare] = ['used', 'large', 'tiny'].map((name) => findRow(rowsAt(12), name));
     const rows = [...Array(300).fill(fine), spare, stuck];
-    expect(shownRows(rows, '')).toHaveLength(24);
-    expect(shownRows(rows, '')[0]).toBe(stuck);
-    expect(shownRows(rows, 'tiny')).toEqual([spare]);
+    expect(filterRows(rows, '')).toHaveLength(24);
+    expect(filterRows(rows, '')[0]).toBe(stuck);
+    expect(filterRows(rows, 'tiny')).toEqual([spare]);
   });
 });
 
@@ -170,25 +181,29 @@ test.each([
   [{ storage: 'local' }, 'direct'],
   [{ storage: 'csi', cloud: {} }, 'attached'],
 ])('with %j a claim gets its volume, and a stopped provisioner is named', (cluster, place) => {
-  const rowsAt = run(cluster, [claim('data'), pod('a', 'data')]);
-  expect(rowsAt(20).map(causesOf)).toEqual([`uses bound deletes ${place}`]);
+  const rowsAt = createRowsReader(cluster, [claim('data'), pod('a', 'data')]);
+  expect(rowsAt(20).map(getCauses)).toEqual([`uses bound deletes ${place}`]);
   expect(
     rowsAt(12, [[1, { do: 'crash', target: 'provisioner', signal: 'KILL' }]])[0]?.claims,
-  ).toMatchObject([{ cause: 'ordered', absent: 'provisioner' }]);
+  ).toMatchObject([{ cause: 'ordered', stoppedComponent: 'provisioner' }]);
   const [node] = rowsAt(20)[0]?.nodes ?? [];
   const [dead] = rowsAt(20, [[19, { do: 'crash', target: node?.name ?? '', signal: 'KILL' }]]);
   expect([node?.news, dead?.nodes[0]?.news]).toEqual([undefined, 'off']);
 });
 
-test('a pod on a second node is told where its disk is', () => {
+test('a pod on a second node shows where its disk is attached', () => {
   const pods = ['a', 'b'].map((name) =>
     pod(name, 'data', { nodeSelector: { 'kubernetes.io/hostname': `node-${name}` } }),
   );
-  const row = named(
-    run({ storage: 'csi', cloud: {}, nodes: 2 }, [claim('data'), ...pods])(20),
+  const row = findRow(
+    createRowsReader({ storage: 'csi', cloud: {}, nodes: 2 }, [claim('data'), ...pods])(20),
     'data',
   );
   expect(row.pods.filter(({ isTrouble }) => isTrouble)).toMatchObject([
-    { cause: 'elsewhere', by: row.nodes[0]?.name, said: expect.stringContaining('Multi-Attach') },
+    {
+      cause: 'elsewhere',
+      by: row.nodes[0]?.name,
+      verbatimMessage: expect.stringContaining('Multi-Attach'),
+    },
   ]);
 });

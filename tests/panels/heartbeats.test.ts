@@ -1,19 +1,26 @@
 import { expect, test } from 'vitest';
-import { vigilAt } from '../../src/components/controllers/views/vigil';
-import { stripLayout } from '../../src/components/kubelet/page/heartbeatsLayout';
+import { buildHeartbeatsView } from '../../src/components/controllers/views/vigil';
+import { layoutHeartbeats } from '../../src/components/kubelet/page/heartbeatsLayout';
 import { texts } from '../../src/components/kubelet/page/heartbeatsTexts';
-import { Runs } from '../../src/player/runs';
-import { figureOf } from '../../src/scenario/figures';
+import { BranchCache } from '../../src/player/runs';
+import { findFigure } from '../../src/scenario/figures';
 import { readDocument } from '../../src/scenario/read';
-import { web } from '../support/kubeCluster';
-import { partsFor } from '../support/parts';
+import { webDeployment } from '../support/kubeCluster';
+import { getComponentModules } from '../support/parts';
 
-/** The strip of any cluster; that of the lesson is in scenario/sheetLessons.suite.ts. */
+/**
+ * Tests the heartbeat strip for arbitrary clusters. The lesson's own strip is tested in the sheet
+ * lessons suite.
+ */
 
 const FLAGS = { 'node-monitor-grace-period': '20s', 'leader-elect': 'false' };
-const PAPER = { width: 1_400, height: 400, type: 14, scrolls: true };
+const BOUNDS = { width: 1_400, height: 400, type: 14, scrolls: true };
 
-function stripOf(count: number, timeline: readonly object[], objects: readonly object[] = []) {
+function createStripView(
+  count: number,
+  timeline: readonly object[],
+  objects: readonly object[] = [],
+) {
   const nodes = Array.from({ length: count }, (_, i) => ({ name: `n${i + 1}` }));
   const read = readDocument({
     apiVersion: 'orrery/v1',
@@ -25,32 +32,36 @@ function stripOf(count: number, timeline: readonly object[], objects: readonly o
     timeline,
   });
   if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
-  const history = new Runs(read.scenario, 1, partsFor(read.scenario.cluster)).open([]);
+  const history = new BranchCache(
+    read.scenario,
+    1,
+    getComponentModules(read.scenario.cluster),
+  ).getComplete([]);
   return (seconds: number, chosen = '') => {
     const at = seconds * 1e6;
     const step = history.stepAt(at);
-    const view = vigilAt({ history, at, step, world: history.worldAt(step) }, chosen);
-    const { marks } = stripLayout(
+    const view = buildHeartbeatsView({ history, at, step, world: history.worldAt(step) }, chosen);
+    const { marks } = layoutHeartbeats(
       view,
       at,
-      new Set(figureOf('heartbeats')?.layers),
+      new Set(findFigure('heartbeats')?.layers),
       texts.en,
-      PAPER,
+      BOUNDS,
     );
     expect(new Set(marks.map(({ key }) => key)).size).toBe(marks.length);
-    const words = marks.flatMap((one) => one.words ?? []).map(({ text }) => text);
+    const words = marks.flatMap((mark) => mark.texts ?? []).map(({ text }) => text);
     return { marks, words: words.join(' '), node: view.zones[0]?.nodes[0] };
   };
 }
 
 const crash = (target: string) => ({ at: '9s', do: 'crash', target });
 const tolerating = (seconds: object) =>
-  web(1, 'nginx:1', {
+  webDeployment(1, 'nginx:1', {
     nodeName: 'n1',
     tolerations: [{ operator: 'Exists', effect: 'NoExecute', ...seconds }],
   });
 
-test('bars are as long as the flag and the toleration say, and a restarted manager counts anew', () => {
+test('bar lengths match the flag and the toleration, and a restarted controller manager starts counting again', () => {
   const restart = {
     at: '50s',
     do: 'flags',
@@ -58,30 +69,34 @@ test('bars are as long as the flag and the toleration say, and a restarted manag
     set: { 'node-monitor-grace-period': '30s' },
   };
   const back = { at: '65s', do: 'restart', target: 'n1' };
-  const at = stripOf(2, [crash('n1'), restart, back], [tolerating({ tolerationSeconds: 60 })]);
-  const widthOf = (key: RegExp) => at(45).marks.find((one) => key.test(one.key))?.width ?? 0;
-  expect(widthOf(/toleration .* due$/) / widthOf(/ grace /)).toBeCloseTo(3);
+  const at = createStripView(
+    2,
+    [crash('n1'), restart, back],
+    [tolerating({ tolerationSeconds: 60 })],
+  );
+  const getMarkWidth = (key: RegExp) => at(45).marks.find((mark) => key.test(mark.key))?.width ?? 0;
+  expect(getMarkWidth(/toleration .* due$/) / getMarkWidth(/ grace /)).toBeCloseTo(3);
   expect(at(20).words).toMatch(/silent for 1\d s n1 .*20 s/);
   expect(at(20).words).not.toContain('NotReady');
   expect(at(50.5).words).toContain('No controller-manager leads');
   const waits = (seconds: number) =>
-    at(seconds).node?.pods[0]?.course.filter(({ state }) => state === 'toleration');
+    at(seconds).node?.pods[0]?.intervals.filter(({ state }) => state === 'toleration');
   expect(waits(60)?.[0]?.to).toBeCloseTo(50);
   expect(waits(60)?.at(-1)).toMatchObject({ to: null, allowed: 60 });
   expect(waits(79)?.at(-1)?.to).toBeGreaterThan(65);
   expect(at(79).words).toMatch(/\d+ of 60 s/);
   expect(at(79).node).toMatchObject({
     silentSince: null,
-    course: [
+    intervals: [
       { state: 'grace', allowed: 20 },
       { state: 'Unknown', to: expect.any(Number) },
     ],
   });
 });
 
-test('it says who waits for a turn, and who tolerates for ever', () => {
-  const at = stripOf(3, ['n1', 'n2'].map(crash), [tolerating({})]);
-  const unknown = at(60).node?.course.at(-1)?.from ?? 0;
+test('the strip shows which nodes wait for rate-limited eviction, and which pods tolerate the taint forever', () => {
+  const at = createStripView(3, ['n1', 'n2'].map(crash), [tolerating({})]);
+  const unknown = at(60).node?.intervals.at(-1)?.from ?? 0;
   expect(at(unknown + 6).words).toMatch(
     /1 of 3 ready · Normal .* 0.1 nodes.s .* wait for their turn/,
   );
@@ -89,8 +104,8 @@ test('it says who waits for a turn, and who tolerates for ever', () => {
   expect(at(60).words).toContain('tolerates it for ever');
 });
 
-test('of many nodes it draws the silent and the chosen, and says why their pods stay', () => {
-  const at = stripOf(
+test('of many nodes the strip draws the silent and the selected ones, and says why their pods stay', () => {
+  const at = createStripView(
     14,
     [6, 7, 8, 9, 10, 11, 12, 13, 14].map((i) => crash(`n${i}`)),
   );

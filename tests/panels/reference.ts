@@ -2,12 +2,15 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { expect } from 'vitest';
 
-/** Compares a picture with the committed one. UPDATE=1 draws it anew; look at it before committing. */
-export function expectReference(file: string, drawn: string): void {
+/**
+ * Compares a picture with the committed reference. UPDATE=1 rewrites the reference; review it
+ * before committing.
+ */
+export function expectReference(file: string, svg: string): void {
   if (process.env.UPDATE === '1') {
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, drawn);
+    writeFileSync(file, svg);
   }
   expect(existsSync(file)).toBe(true);
-  expect(drawn).toBe(readFileSync(file, 'utf8'));
+  expect(svg).toBe(readFileSync(file, 'utf8'));
 }

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { answers } from '../../src/components/apiserver/inquiries';
-import { verdictOn } from '../../src/components/apiserver/page/ObjectCard';
-import { texts } from '../../src/components/apiserver/page/objectTexts';
-import { vigilAt } from '../../src/components/controllers/views/vigil';
-import { whyShort } from '../../src/components/controllers/views/workloads';
+import { queryHandlers } from '../../src/components/apiserver/inquiries';
+import { summarizeHealth } from '../../src/components/apiserver/page/ObjectCard';
+import { objectCardTexts } from '../../src/components/apiserver/page/objectTexts';
+import { buildHeartbeatsView } from '../../src/components/controllers/views/vigil';
+import { explainShortfall } from '../../src/components/controllers/views/workloads';
 import { answers as kubelet } from '../../src/components/kubelet/inquiries';
 import { readDocument } from '../../src/scenario/read';
-import { told } from '../scenario/shipped';
-import { web } from '../support/kubeCluster';
+import { getCachedRun } from '../scenario/shipped';
+import { webDeployment } from '../support/kubeCluster';
 
-/** What cards say in the incidents in which "wait" would be the wrong advice. */
+/** Tests what object cards say in incidents where "wait" would be the wrong advice. */
 
-const named = (kind: string, name: string, pod: object = {}) => {
-  const { selector, template } = web(1, 'nginx:1', pod).spec;
+const createWorkload = (kind: string, name: string, pod: object = {}) => {
+  const { selector, template } = webDeployment(1, 'nginx:1', pod).spec;
   const labels = { app: name };
   return {
     apiVersion: 'apps/v1',
@@ -47,9 +47,9 @@ const read = readDocument({
       at: '7s',
       do: 'apply',
       objects: [
-        named('StatefulSet', 'db'),
-        named('DaemonSet', 'agent'),
-        named('Deployment', 'web', { nodeName: 'a' }),
+        createWorkload('StatefulSet', 'db'),
+        createWorkload('DaemonSet', 'agent'),
+        createWorkload('Deployment', 'web', { nodeName: 'a' }),
         ...[budget('one', 'db'), budget('two', 'db'), budget('none', 'nope'), budget('w', 'web')],
       ],
     },
@@ -62,8 +62,8 @@ const read = readDocument({
 if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
 const { scenario } = read;
 
-function moment(seconds: number) {
-  const { history } = told(scenario, 1);
+function getMoment(seconds: number) {
+  const { history } = getCachedRun(scenario, 1);
   const step = history.stepAt(seconds * 1e6);
   return { history, step, at: seconds * 1e6, world: history.worldAt(step) };
 }
@@ -76,17 +76,22 @@ test.each([
   ['pod/default/db-0', 39, /^$/],
   ['pod/default/db-0', 45, /still runs on a,/],
 ])('the card of %s at %d s', (id, at, sentence) => {
-  const answer = answers.questions.kubeObject(moment(at), { id }) ?? expect.fail('no answer');
-  expect(verdictOn(answer, texts.en.verdicts)[0] ?? '').toMatch(sentence);
+  const answer =
+    queryHandlers.queries.kubeObject(getMoment(at), { id }) ?? expect.fail('no answer');
+  expect(summarizeHealth(answer, objectCardTexts.en.health)[0] ?? '').toMatch(sentence);
 });
 
-test('a pod behind a cut is doubted, not untold; forced away, it is drawn as running on', () => {
-  expect(kubelet.explain(moment(39), 'ready/pod/default/db-0')?.code).toBe('podDoubted');
-  const pods = vigilAt(moment(45)).zones.flatMap((zone) => zone.nodes.flatMap((one) => one.pods));
+test('a pod on a partitioned node has unknown readiness, and is drawn as still running after a forced deletion', () => {
+  expect(kubelet.explain(getMoment(39), 'ready/pod/default/db-0')?.code).toBe('podDoubted');
+  const pods = buildHeartbeatsView(getMoment(45)).zones.flatMap((zone) =>
+    zone.nodes.flatMap((item) => item.pods),
+  );
   const forced = pods.find(({ key, node }) => key === 'default/db-0' && node === 'a');
-  expect([forced?.course.at(-1)?.to !== null, forced?.runs]).toEqual([true, true]);
+  expect([forced?.intervals.at(-1)?.to !== null, forced?.runs]).toEqual([true, true]);
 });
 
 test("a DaemonSet's update waits for its pod on the silent node, not for its controller", () => {
-  expect(whyShort(moment(45), { id: 'daemonset/default/agent' })?.cause).toBe('unconfirmed');
+  expect(explainShortfall(getMoment(45), { id: 'daemonset/default/agent' })?.cause).toBe(
+    'unconfirmed',
+  );
 });

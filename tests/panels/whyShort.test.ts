@@ -1,43 +1,50 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { differences } from '../../src/app/acting/differences';
-import { viewObjects } from '../../src/components/apiserver/objects';
-import { layoutCourse, scalingRows } from '../../src/components/controllers/page/courseLayout';
-import { headlineOf, sentenceOf, texts } from '../../src/components/controllers/page/courseTexts';
-import { workloadCourse } from '../../src/components/controllers/views/course';
-import { whyShort } from '../../src/components/controllers/views/workloads';
+import { listBranchDifferences } from '../../src/app/acting/differences';
+import { buildObjectViews } from '../../src/components/apiserver/objects';
+import {
+  buildScalingRows,
+  layoutWorkloadHistory,
+} from '../../src/components/controllers/page/courseLayout';
+import {
+  describeShortfall,
+  formatWorkloadHeadline,
+  texts,
+} from '../../src/components/controllers/page/courseTexts';
+import { buildWorkloadHistory } from '../../src/components/controllers/views/course';
+import { explainShortfall } from '../../src/components/controllers/views/workloads';
 import { readDocument } from '../../src/scenario/read';
-import { Objects } from '../../src/store/shownObjects';
-import { told } from '../scenario/shipped';
-import { web } from '../support/kubeCluster';
+import { ViewObjects } from '../../src/store/shownObjects';
+import { getCachedRun } from '../scenario/shipped';
+import { webDeployment } from '../support/kubeCluster';
 
 const EXAMPLE = parse(readFileSync('public/examples/workloads.yaml', 'utf8'));
 
-/** Workloads are named `job/migrate`. */
-function run(changes: object) {
+/** Runs the example with changes. Its helpers take workload names such as `job/migrate`. */
+function createRun(changes: object) {
   const read = readDocument({ ...EXAMPLE, until: '70s', poster: undefined, ...changes });
   if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
-  const history = () => told(read.scenario, 1).history;
+  const history = () => getCachedRun(read.scenario, 1).history;
   const moment = (seconds: number) => {
     const step = history().stepAt(seconds * 1e6);
     return { history: history(), step, at: seconds * 1e6, world: history().worldAt(step) };
   };
-  const idOf = (name: string) => name.replace('/', '/default/');
+  const toId = (name: string) => name.replace('/', '/default/');
   const why = (name: string, at: number) =>
-    whyShort(moment(at), { id: idOf(name) }) ?? expect.fail(`no ${name}`);
+    explainShortfall(moment(at), { id: toId(name) }) ?? expect.fail(`no ${name}`);
   return {
     why,
-    objects: (at: number) => Objects.of([...viewObjects(moment(at).world)]),
+    objects: (at: number) => ViewObjects.of([...buildObjectViews(moment(at).world)]),
     course: (name: string, at: number) =>
-      workloadCourse(moment(at), { ids: [idOf(name)] }) ?? expect.fail('no workload'),
-    /** All words of the drawing. */
+      buildWorkloadHistory(moment(at), { ids: [toId(name)] }) ?? expect.fail('no workload'),
+    /** Lists all labels of the drawing. */
     drawn(names: string, at: number, size = { width: 780, height: 400 }) {
       const course =
-        workloadCourse(moment(at), { ids: names.split(' ').map(idOf) }) ??
+        buildWorkloadHistory(moment(at), { ids: names.split(' ').map(toId) }) ??
         expect.fail('no workload');
-      return layoutCourse(course, at * 1e6, size, texts.en).marks.flatMap(({ words = [] }) =>
-        words.map(({ text }) => text.replaceAll(/\s/g, ' ')),
+      return layoutWorkloadHistory(course, at * 1e6, size, texts.en).marks.flatMap(
+        ({ texts = [] }) => texts.map(({ text }) => text.replaceAll(/\s/g, ' ')),
       );
     },
     check(name: string, at: number, cause: string, chain: string, words: string) {
@@ -58,12 +65,12 @@ function run(changes: object) {
   };
 }
 
-function sumsOf({ sums }: ReturnType<ReturnType<typeof run>['course']>) {
-  return Object.fromEntries(sums.flatMap(({ lines }) => lines));
+function getSums({ calculations }: ReturnType<ReturnType<typeof createRun>['course']>) {
+  return Object.fromEntries(calculations.flatMap(({ lines }) => lines));
 }
 
 describe('the shipped example', () => {
-  const { check, why, course, drawn, objects } = run({});
+  const { check, why, course, drawn, objects } = createRun({});
 
   // biome-ignore format: a table
   test.each([
@@ -78,7 +85,7 @@ describe('the shipped example', () => {
     ['cronjob/report', 45, 'notDue', '', '* * * * *'],
   ])('%s at %d s: %s', check);
 
-  test('only a count that is off is asked about', () => {
+  test('the heading asks "why" only when the count is short', () => {
     expect([19, 69].map((at) => texts.en.why(why('deployment/web', at)))).toEqual([
       'Is anything missing?',
       'Why 3/4?',
@@ -86,20 +93,20 @@ describe('the shipped example', () => {
   });
 
   test('a comparison begins with workloads, and leaves out the pods that they count', () => {
-    const found = differences(objects(19), objects(22), 'en');
+    const found = listBranchDifferences(objects(19), objects(22), 'en');
     expect(found.slice(0, 3)).toContainEqual({ what: 'Deployment web', here: '4/4', there: '3/4' });
     expect(found.filter(({ what, here }) => what.startsWith('Pod') && here === 'none')).toEqual([]);
   });
 
   test('the sentence names the rule and its cause', () => {
-    expect(sentenceOf(why('statefulset/db', 69), texts.en)).toBe(
+    expect(describeShortfall(why('statefulset/db', 69), texts.en)).toBe(
       'Pod db-1 is made only when db-0 is ready, and pod db-0 waits for its claim data-db-0, which has no volume.',
     );
   });
 
-  test('a stuck update has both sums at zero, and has never left its bounds', () => {
+  test('a stuck update has no surge or unavailability budget left, and has never exceeded its bounds', () => {
     const web = course('deployment/web', 69);
-    expect(sumsOf(web)).toEqual({
+    expect(getSums(web)).toEqual({
       available: 3,
       mustStay: 3,
       mayGo: 0,
@@ -110,27 +117,30 @@ describe('the shipped example', () => {
     expect(web.levels.at(-1)).toMatchObject({ ready: 3, unready: 2, least: 3, wanted: 4, most: 5 });
     expect(Math.max(...web.levels.map(({ ready, unready }) => ready + unready))).toBe(5);
     expect(web.groups.map(({ count }) => count)).toEqual([4, 2]);
-    expect(course(`pod/${web.groups[1]?.rows[0]?.name}`, 69).why.id).toBe(web.why.id);
+    expect(course(`pod/${web.groups[1]?.rows[0]?.name}`, 69).shortfall.id).toBe(web.shortfall.id);
     expect(course('deployment/web', 19).groups).toHaveLength(1);
   });
 
-  test('a Job makes its next pod when it was said to', () => {
+  test('a Job creates its next pod at the predicted time', () => {
     const early = course('job/migrate', 35);
-    expect(sumsOf(early)).toMatchObject({ toSucceed: 1, failed: 2, mayFail: 4 });
-    // Meanwhile its key comes and goes for other reasons.
-    const promised = Array.from({ length: 22 }, (_, i) => why('job/migrate', 14 + i)).filter(
-      ({ values }) => values.failed === 2,
-    );
-    for (const { retryAt } of promised)
-      expect(Math.abs((retryAt ?? 0) - (early.why.retryAt ?? 0))).toBeLessThan(1e6);
+    expect(getSums(early)).toMatchObject({ toSucceed: 1, failed: 2, mayFail: 4 });
+    // Meanwhile its key is queued and processed for other reasons.
+    const afterTwoFailures = Array.from({ length: 22 }, (_, i) =>
+      why('job/migrate', 14 + i),
+    ).filter(({ values }) => values.failed === 2);
+    for (const { retryAt } of afterTwoFailures)
+      expect(Math.abs((retryAt ?? 0) - (early.shortfall.retryAt ?? 0))).toBeLessThan(1e6);
     const third = course('job/migrate', 69).groups[0]?.rows.find(({ order }) => order === 2);
-    expect((third?.spans[0]?.at ?? 0) / 1e6).toBeCloseTo((early.why.retryAt ?? -1e6) / 1e6, 0);
+    expect((third?.spans[0]?.at ?? 0) / 1e6).toBeCloseTo(
+      (early.shortfall.retryAt ?? -1e6) / 1e6,
+      0,
+    );
   });
 
   const [target, scaler] = EXAMPLE.objects.slice(-2);
   const alone = { focus: undefined, objects: [target, scaler] };
-  // More pods relieve none of these.
-  const capped = run({
+  // Adding pods does not lower the usage of any of these pods.
+  const capped = createRun({
     ...alone,
     cluster: { ...EXAMPLE.cluster, images: { api: { uses: { cpu: '450m' } } } },
     objects: [target, { ...scaler, spec: { ...scaler.spec, maxReplicas: 6, behavior: undefined } }],
@@ -139,7 +149,7 @@ describe('the shipped example', () => {
 
   test('its autoscaler settles, and follows the load up and down', () => {
     const [load] = EXAMPLE.timeline;
-    const { levels } = run({
+    const { levels } = createRun({
       ...alone,
       until: EXAMPLE.until,
       timeline: [load, { ...load, at: '70s', cpu: '1450m' }, { ...load, at: '115s' }],
@@ -148,17 +158,20 @@ describe('the shipped example', () => {
     expect([15, 45, 70, 115, 179].map(readyAt)).toEqual([2, 4, 4, 6, 4]);
   });
 
-  test('only a pod that has failed is marked so', () => {
+  test('only a failed pod is marked as failed', () => {
     const marked = (name: string) =>
-      layoutCourse(course(name, 69), 69e6, { width: 780, height: 400 }, texts.en).marks.filter(
-        ({ look }) => look === 'life failed',
-      ).length;
+      layoutWorkloadHistory(
+        course(name, 69),
+        69e6,
+        { width: 780, height: 400 },
+        texts.en,
+      ).marks.filter(({ className }) => className === 'life failed').length;
     expect(['job/migrate', 'cronjob/report', 'deployment/web'].map(marked)).toEqual([3, 0, 0]);
   });
 
-  test('the autoscaler says who is in its average', () => {
+  test('the autoscaler shows which pods are in its average', () => {
     const rowsAt = (at: number) =>
-      scalingRows(
+      buildScalingRows(
         capped.course('horizontalpodautoscaler/api', at).scaling ??
           expect.fail('it has not looked'),
         texts.en,
@@ -167,7 +180,7 @@ describe('the shipped example', () => {
       'pods counted 2',
       'set aside: just started 2',
       'cpu 900m ÷ 1000m 90%',
-      texts.en.again,
+      texts.en.recalculated,
       'cpu 900m ÷ 2000m 45%',
       '45% ÷ target 50% 0.90',
       'within the tolerance 4',
@@ -180,9 +193,11 @@ describe('the shipped example', () => {
     ]);
   });
 
-  test('an autoscaled workload lies between the bounds of its autoscaler', () => {
+  test('an autoscaled workload stays within the bounds of its autoscaler', () => {
     const api = capped.course('deployment/api', 69);
-    expect(headlineOf(api, texts.en)).toBe('The autoscaler wants 8, capped at 6 by maxReplicas.');
+    expect(formatWorkloadHeadline(api, texts.en)).toBe(
+      'The autoscaler wants 8, capped at 6 by maxReplicas.',
+    );
     expect(api.levels.find(({ maxReplicas }) => maxReplicas)?.at).toBeLessThan(5e6);
     expect(capped.drawn('deployment/api', 69).slice(0, 4)).toEqual([
       'maxReplicas 6',
@@ -199,18 +214,18 @@ describe('the shipped example', () => {
     expect(heads(69)).toEqual(['old · shop:1 · ReplicaSet 3/3', 'new · shop:2 · ReplicaSet 0/2']);
   });
 
-  test('a small frame keeps the selected pod, even a removed one, and the bad news', () => {
+  test('a small frame keeps the selected pod, even a removed one, and the not-ready label', () => {
     const small = { width: 300, height: 150 };
     for (const { name } of course('deployment/web', 40).groups.flatMap(({ rows }) => rows))
       expect(drawn(`pod/${name} deployment/web`, 40, small)).toContain(name.slice(-5));
     expect(drawn('deployment/web', 40, { ...small, height: 400 })).toContain('not ready');
   });
 
-  test('a Job shows its waits, a CronJob its schedule', () => {
+  test('a Job shows its backoff delays, and a CronJob its schedule', () => {
     expect(drawn('job/migrate', 69).join()).toMatch(/waited 10 s.*waited 20 s/);
     const report = course('cronjob/report', 69);
     expect(report.schedule).toBe('* * * * *');
-    expect(headlineOf(report, texts.en)).toContain('Next run at 120');
+    expect(formatWorkloadHeadline(report, texts.en)).toContain('Next run at 120');
   });
 
   test.each([358, 780])('thousands of pods stay apart and within %d pixels', (width) => {
@@ -223,13 +238,13 @@ describe('the shipped example', () => {
       count: 1_000,
       rows: Array(4).fill(group.rows).flat(),
     }));
-    const { marks } = layoutCourse(
+    const { marks } = layoutWorkloadHistory(
       { ...web, levels, groups },
       69e6,
       { width, height: 300 },
       texts.ko,
     );
-    const named = marks.filter(({ is }) => is);
+    const named = marks.filter(({ target }) => target);
     for (const a of named) {
       expect(a.y + a.height).toBeLessThanOrEqual(300);
       const over = named.filter(
@@ -263,9 +278,9 @@ describe('further causes', () => {
       spec: { template, ...selector, ...spec },
     };
   }
-  const quota = (most: number) =>
+  const quota = (max: number) =>
     parse(
-      `{apiVersion: v1, kind: ResourceQuota, metadata: {name: team}, spec: {hard: {requests.example.com/gpu: ${most}}}}`,
+      `{apiVersion: v1, kind: ResourceQuota, metadata: {name: team}, spec: {hard: {requests.example.com/gpu: ${max}}}}`,
     );
   const hook =
     parse(`{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: guard},
@@ -281,7 +296,7 @@ describe('further causes', () => {
       { env: args.map((name) => ({ name })) },
     );
   const proxy = { name: 'proxy', image: 'shop:1', command: ['sleep', 'infinity'] };
-  const { check, why, course, drawn } = run({
+  const { check, why, course, drawn } = createRun({
     until: '25s',
     cluster: {
       ...EXAMPLE.cluster,
@@ -345,7 +360,7 @@ describe('further causes', () => {
   // biome-ignore format: a table
   test.each([
     ['deployment/gpu', 15, 'quota', 'ReplicaSet ResourceQuota', 'FailedCreate: Error creating: pods "gpu-'],
-    // The refusal is still among its Events.
+    // The quota rejection is still among its Events.
     ['deployment/gpu', 21, 'unschedulable', 'ReplicaSet Pod', 'Insufficient example.com/gpu'],
     ['deployment/hooked', 21, 'webhook', 'ReplicaSet', 'failed calling webhook "guard.example.com"'],
     ['job/nobody', 21, 'refused', '', 'serviceaccount "none" not found'],
@@ -370,7 +385,7 @@ describe('further causes', () => {
   ])('%s at %d s: %s', check);
 
   test('a pod that is deleted on a silent node keeps its place', () => {
-    run({
+    createRun({
       until: '14s',
       cluster: { etcd: { members: 1 }, nodes: [{ name: 'node-a', images: ['shop:1'] }] },
       objects: [make('StatefulSet', 'db')],
@@ -381,22 +396,22 @@ describe('further causes', () => {
     }).check('statefulset/db', 13, 'unconfirmed', 'Pod Node', '');
   });
 
-  test('each link leads to the instant since which it is so', () => {
+  test('each link of the chain points to the instant at which its state began', () => {
     expect(
       why('deployment/late', 24).links.map(({ since }) => Math.floor((since?.at ?? 0) / 1e6)),
     ).toEqual([23, 22]);
   });
 
-  test('where all are ready, the question is about the update', () => {
-    expect(why('statefulset/canary', 21)).toMatchObject({ gist: '2/2', question: 'update' });
+  test('when all pods are ready, the question is about the update', () => {
+    expect(why('statefulset/canary', 21)).toMatchObject({ summary: '2/2', question: 'update' });
   });
 
   test('a partition keeps the lower ordinals', () => {
     const set = course('statefulset/canary', 21);
-    expect(sumsOf(set)).toMatchObject({ held: 1, updated: 1, toUpdate: 0 });
+    expect(getSums(set)).toMatchObject({ held: 1, updated: 1, toUpdate: 0 });
     expect(
       set.groups[0]?.rows
-        .map(({ name, note, edition }) => `${name} ${note ?? edition?.age}`)
+        .map(({ name, note, revision }) => `${name} ${note ?? revision?.age}`)
         .sort(),
     ).toEqual(['canary-0 held', 'canary-1 new']);
     expect(drawn('statefulset/canary', 21)).toContain('2 ready, 1 new');
@@ -420,7 +435,7 @@ describe('further causes', () => {
         make(kind, kind.toLowerCase(), { updateStrategy: { type: 'OnDelete' } }, {}, { image }),
       ),
     ];
-    const slow = run({
+    const slow = createRun({
       until: '122s',
       cluster: {
         nodes: 1,
@@ -493,7 +508,7 @@ describe('further causes', () => {
         expect(slow.drawn(`${kind}/${kind}`, 30)).toContain('old · shop:1');
     });
 
-    test('a deleted ReplicaSet says so, and one that came again keeps its past', () => {
+    test('a deleted ReplicaSet is labeled as deleted, and a recreated one keeps its history', () => {
       expect(slow.drawn('deployment/anew', 60).join()).toMatch(
         /old · shop:1 · ReplicaSet deleted at 40\..*new · shop:2 · ReplicaSet 1\/1/,
       );
@@ -502,9 +517,9 @@ describe('further causes', () => {
   });
 });
 
-test('a pod waits for its disk: to be made, to be attached, to leave another node', () => {
+test('a pod waits for its disk to be provisioned, attached, and detached from another node', () => {
   const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
-  const { check } = run({
+  const { check } = createRun({
     cluster: {
       nodes: 2,
       etcd: { members: 1 },
@@ -513,7 +528,7 @@ test('a pod waits for its disk: to be made, to be attached, to leave another nod
     },
     objects: [
       { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'c' }, spec },
-      web(1, 'nginx:1', {
+      webDeployment(1, 'nginx:1', {
         containers: [
           { name: 'c', image: 'nginx:1', volumeMounts: [{ name: 'd', mountPath: '/d' }] },
         ],

@@ -5,14 +5,14 @@ import type { Action } from '../../src/actions/registry';
 import { canonicalJson } from '../../src/kernel/json';
 import { runUntil } from '../../src/kernel/run';
 import { InProcessPlayer } from '../../src/player/inProcess';
-import { judge, outcomeOf } from '../../src/scenario/outcome';
+import { checkExpectation, getOutcome } from '../../src/scenario/outcome';
 import type { Scenario, UserAction } from '../../src/scenario/types';
 import { parseScenario } from '../../src/scenario/yaml';
-import { compiled, historyFor } from '../support/parts';
+import { compileRun, createHistory } from '../support/parts';
 
 const crash: Action = { do: 'crash', target: 'e4', signal: 'KILL' };
 
-function shipped(id: string): Scenario {
+function readShipped(id: string): Scenario {
   const parsed = parseScenario(
     readFileSync(new URL(`../../public/scenarios/${id}.yaml`, import.meta.url), 'utf8'),
   );
@@ -23,10 +23,10 @@ function shipped(id: string): Scenario {
 const SCENARIOS = ['minority-leader', 'first-election'];
 
 describe.each(SCENARIOS)('%s', (id) => {
-  const scenario = shipped(id);
+  const scenario = readShipped(id);
 
   test.each([1, 7, 42])(
-    'gives the same trace twice with seed %i, and keeps its expectations',
+    'gives the same trace twice with seed %i, and meets its expectations',
     async (seed) => {
       const input = { scenario, seed, actions: [] };
       const hashes = [];
@@ -35,10 +35,12 @@ describe.each(SCENARIOS)('%s', (id) => {
         hashes.push((await player.query('traceHash', {})).hash);
       }
       expect(hashes[0]).toBe(hashes[1]);
-      const history = historyFor(input);
+      const history = createHistory(input);
       history.complete();
       for (const expectation of scenario.expect.filter(({ at }) => at === 'end')) {
-        expect(judge(expectation, outcomeOf(history.last, history.watched))).toMatchObject({
+        expect(
+          checkExpectation(expectation, getOutcome(history.last, history.runContext)),
+        ).toMatchObject({
           ok: true,
         });
       }
@@ -69,15 +71,15 @@ describe.each(SCENARIOS)('%s', (id) => {
 });
 
 describe('seeking', () => {
-  const scenario = shipped('minority-leader');
+  const scenario = readShipped('minority-leader');
   const input = { scenario, seed: 42, actions: [] };
-  const history = historyFor(input);
+  const history = createHistory(input);
   history.complete();
 
   test('to any step equals running straight there', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: history.length }), (step) => {
-        const { system, world } = compiled(input);
+        const { system, world } = compileRun(input);
         expect(canonicalJson(history.worldAt(step))).toBe(
           canonicalJson(runUntil(system, world, { step })),
         );
@@ -85,11 +87,11 @@ describe('seeking', () => {
     );
   });
 
-  test('in a laboratory, too, and on a branch of it', () => {
-    const lab = { scenario: shipped('cap-side-by-side'), seed: 42, actions: [] };
+  test('equals running straight there in a consistency lab too, and on its branch', () => {
+    const lab = { scenario: readShipped('cap-side-by-side'), seed: 42, actions: [] };
     const at = 15_000_000;
     const heal: UserAction = { at, action: { do: 'heal' } };
-    const run = historyFor(lab);
+    const run = createHistory(lab);
     run.complete();
     const branch = run.fork({ ...lab, actions: [heal] }, at);
     branch.complete();
@@ -97,13 +99,13 @@ describe('seeking', () => {
     const shares =
       process.env.ORRERY_FULL === '1' ? [0.01, 0.2, 0.21, 0.5, 0.501, 0.9, 1] : [0.2, 0.501];
     for (const history of [run, branch]) {
-      let { system, world } = compiled(history.input);
+      let { system, world } = compileRun(history.input);
       for (const share of shares) {
         const step = Math.floor(share * history.length);
         world = runUntil(system, world, { step });
-        // To and fro: it must not matter where one comes from.
+        // Seek elsewhere first: the result must not depend on the previous position.
         history.worldAt(history.length - step);
-        // Megabytes: neither hashed nor, if they differ, printed.
+        // These are megabytes, so they are neither hashed nor printed on a mismatch.
         expect(canonicalJson(history.worldAt(step)) === canonicalJson(world), `${step}`).toBe(true);
       }
     }
@@ -133,10 +135,12 @@ describe('seeking', () => {
     );
   });
 
-  test('names only events of before as causes', () => {
-    const history = historyFor(input);
+  test('names only earlier events as causes', () => {
+    const history = createHistory(input);
     history.complete();
-    const wrong = [...history.all()].filter(({ id, causes }) => causes.some((one) => one >= id));
+    const wrong = [...history.all()].filter(({ id, causes }) =>
+      causes.some((cause) => cause >= id),
+    );
     expect(wrong).toEqual([]);
   });
 
@@ -184,9 +188,9 @@ describe('seeking', () => {
   });
 });
 
-test('a run that passes a bound stops with the event that passed it', () => {
-  const scenario = shipped('first-election');
-  const { system, world } = compiled({ scenario, seed: 1, actions: [] });
+test('a run that exceeds a limit stops at the event that exceeded it', () => {
+  const scenario = readShipped('first-election');
+  const { system, world } = compileRun({ scenario, seed: 1, actions: [] });
   const bounded = { ...system, bounds: { ...system.bounds, eventsPerRun: 10 } };
   expect(() => runUntil(bounded, world, { at: scenario.until })).toThrow(
     'a run has at most 10 events',

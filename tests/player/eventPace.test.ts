@@ -1,105 +1,106 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { FlightView } from '../../src/components/network/types';
 import { InProcessPlayer } from '../../src/player/inProcess';
-import type { Move } from '../../src/player/types';
-import { applyFrame, emptyInstant, type Instant } from '../../src/store/frame';
+import type { CursorMove } from '../../src/player/types';
+import { applyFrame, EMPTY_INSTANT, type Instant } from '../../src/store/frame';
 import { SHIPPED } from '../scenario/shipped';
 
 const second = 1_000_000;
-/** Milliseconds between two frames of a screen. */
-const FRAME = 1_000 / 60;
+/** Milliseconds between two frames on screen. */
+const FRAME_MS = 1_000 / 60;
 
-interface Seen {
-  /** Since one began to watch. */
+interface WatchedFrame {
+  /** Milliseconds since playback began. */
   readonly millis: number;
   readonly instant: Instant;
 }
 
-/** Somebody who looks at a run as a page does. */
+/** Plays a run as a page does. */
 class Viewer {
   private readonly player = new InProcessPlayer();
-  private instant: Instant = emptyInstant;
+  private instant: Instant = EMPTY_INSTANT;
 
   async open(id: string, until?: number): Promise<void> {
-    const scenario = SHIPPED.find((one) => one.id === id);
+    const scenario = SHIPPED.find((candidate) => candidate.id === id);
     if (scenario === undefined) throw new Error(`${id} is shipped`);
     const { seed } = scenario;
     const short = { ...scenario, until: until ?? scenario.until };
     this.instant = applyFrame(
-      emptyInstant,
+      EMPTY_INSTANT,
       await this.player.load({ scenario: short, seed, actions: [] }),
     );
   }
 
-  async seek(to: Move): Promise<Instant> {
+  async seek(to: CursorMove): Promise<Instant> {
     this.instant = applyFrame(this.instant, await this.player.seek(to));
     return this.instant;
   }
 
-  /** All frames from one time to another, or for so many milliseconds. */
-  async watch(from: number, until: number, most = 60_000): Promise<readonly Seen[]> {
+  /** Collects all frames from one time to another, for at most `maxMillis`. */
+  async watch(from: number, until: number, maxMillis = 60_000): Promise<readonly WatchedFrame[]> {
     await this.seek({ at: from });
-    const seen: Seen[] = [];
-    for (let millis = FRAME; millis < most && this.instant.at < until; millis += FRAME)
-      seen.push({ millis, instant: await this.seek({ watch: FRAME, until }) });
-    return seen;
+    const frames: WatchedFrame[] = [];
+    for (let millis = FRAME_MS; millis < maxMillis && this.instant.at < until; millis += FRAME_MS)
+      frames.push({ millis, instant: await this.seek({ watch: FRAME_MS, until }) });
+    return frames;
   }
 }
 
-function flightsIn({ objects }: Instant): FlightView[] {
+function getFlights({ objects }: Instant): FlightView[] {
   return [...objects.values()].filter((object) => object.kind === 'flight');
 }
 
-describe('a run watched event by event', () => {
+describe('a run played event by event', () => {
   const viewer = new Viewer();
   beforeAll(() => viewer.open('first-election'));
 
-  test('shows an election of 25 ms for seconds, and folds the silence around it', async () => {
-    const seen = await viewer.watch(0.1 * second, 2 * second);
-    const whenOf = (label: string) =>
-      seen.find(({ instant }) => instant.event?.label === label)?.millis ?? Number.NaN;
-    const asks = whenOf('e2 candidate, term 1');
-    const leads = whenOf('e2 leader, term 1');
+  test('shows an election of 25 ms for seconds, and compresses the idle time around it', async () => {
+    const frames = await viewer.watch(0.1 * second, 2 * second);
+    const findMillis = (label: string) =>
+      frames.find(({ instant }) => instant.event?.label === label)?.millis ?? Number.NaN;
+    const asks = findMillis('e2 candidate, term 1');
+    const leads = findMillis('e2 leader, term 1');
     expect(leads - asks).toBeGreaterThan(2_000);
-    // Before it there are 800 ms without anything to see, and a second when everybody has heard of the commit.
+    // There are 800 ms of idle time before it, and a second after all members know of the commit.
     expect(asks).toBeLessThan(700);
-    const silent = seen.filter(({ instant }) => instant.at > 0.973 * second);
-    expect(silent.length * FRAME).toBeLessThan(700);
+    const silent = frames.filter(({ instant }) => instant.at > 0.973 * second);
+    expect(silent.length * FRAME_MS).toBeLessThan(700);
   });
 
-  test('lets every message that matters fly long enough to be followed', async () => {
-    const seen = await viewer.watch(0.1 * second, 2 * second);
-    const millisOf = new Map<string, number>();
-    for (const { instant } of seen)
-      for (const { id, type } of flightsIn(instant))
-        if (type === 'VoteResp') millisOf.set(id, (millisOf.get(id) ?? 0) + FRAME);
-    expect(millisOf.size).toBe(4);
-    for (const millis of millisOf.values()) expect(millis).toBeGreaterThan(700 - 2 * FRAME);
+  test('keeps every important message in flight long enough to follow', async () => {
+    const frames = await viewer.watch(0.1 * second, 2 * second);
+    const millisByFlight = new Map<string, number>();
+    for (const { instant } of frames)
+      for (const { id, type } of getFlights(instant))
+        if (type === 'VoteResp') millisByFlight.set(id, (millisByFlight.get(id) ?? 0) + FRAME_MS);
+    expect(millisByFlight.size).toBe(4);
+    for (const millis of millisByFlight.values())
+      expect(millis).toBeGreaterThan(700 - 2 * FRAME_MS);
   });
 
-  test('has messages where the eye is, and where they are when it stops', async () => {
-    const seen = await viewer.watch(0.1 * second, 2 * second, 2_000);
-    const moved = seen.at(-1)?.instant ?? emptyInstant;
+  test('draws messages at paced positions while playing, and at their true positions when paused', async () => {
+    const frames = await viewer.watch(0.1 * second, 2 * second, 2_000);
+    const moved = frames.at(-1)?.instant ?? EMPTY_INSTANT;
     const here = await viewer.seek('here');
     expect({ at: here.at, step: here.step }).toEqual({ at: moved.at, step: moved.step });
-    expect(flightsIn(here)).not.toEqual(flightsIn(moved));
+    expect(getFlights(here)).not.toEqual(getFlights(moved));
     await viewer.seek('start');
     expect(await viewer.seek({ at: here.at, step: here.step })).toEqual(here);
   });
 
-  test('ends at the time given, as a jump there does', async () => {
+  test('ends at the given time in the same state as a seek', async () => {
     const until = 0.93 * second;
     const [end] = (await viewer.watch(0.1 * second, until)).slice(-1);
     expect(end?.instant).toEqual(await viewer.seek({ at: until }));
   });
 });
 
-test('in a laboratory each answer is a moment of its own: its messages are too many to follow', async () => {
+test('in a consistency lab each response is paced on its own, because there are too many messages to follow', async () => {
   const viewer = new Viewer();
   await viewer.open('cap-side-by-side', 1.5 * second);
-  const seen = await viewer.watch(1.2 * second, 1.5 * second, 3_200);
-  const answers = seen.flatMap(({ instant: { event } }, i) =>
-    event?.visible === true && event.id !== seen[i - 1]?.instant.event?.id ? [event.id] : [],
+  const frames = await viewer.watch(1.2 * second, 1.5 * second, 3_200);
+  const answers = frames.flatMap(({ instant: { event } }, i) =>
+    event?.visible === true && event.id !== frames[i - 1]?.instant.event?.id ? [event.id] : [],
   );
   expect(answers).toHaveLength(6);
 });

@@ -5,12 +5,12 @@ import type { SimEvent } from '../../src/kernel/types';
 import { computeFingerprint } from '../../src/player/fingerprint';
 import type { UserAction } from '../../src/scenario/types';
 import { SHIPPED } from '../scenario/shipped';
-import { historyFor } from '../support/parts';
+import { createHistory } from '../support/parts';
 
 const scenario = SHIPPED.find(({ id }) => id === 'far-follower');
 if (scenario === undefined) throw new Error('the lesson is missing');
 const input = { scenario, seed: scenario.seed, actions: [] };
-const history = historyFor(input);
+const history = createHistory(input);
 history.complete();
 
 function hashEvents(events: readonly SimEvent[]): string {
@@ -40,7 +40,7 @@ test('a fingerprint changes with any value of an early event', () => {
 
 test('a branch inherits only the digests of the events that it shares', async () => {
   await computeFingerprint(history, history.length);
-  const at = history.timeOf(1_500);
+  const at = history.getTimeAtStep(1_500);
   const actions: UserAction[] = [{ at, action: { do: 'crash', target: 'e2', signal: 'KILL' } }];
   const branch = history.fork({ ...input, actions }, at);
   branch.complete();

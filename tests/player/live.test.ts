@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lastNoted } from '../../src/components/noted';
+import { findLastNotedEvent } from '../../src/components/noted';
 import { canonicalJson } from '../../src/kernel/json';
 import { sha256Hex } from '../../src/kernel/sha256';
 import { InProcessPlayer } from '../../src/player/inProcess';
@@ -8,9 +8,9 @@ import { nextTask } from '../../src/player/nextTask';
 import type { RunView } from '../../src/player/types';
 import { readDocument } from '../../src/scenario/read';
 import type { UserAction } from '../../src/scenario/types';
-import { historyFor } from '../support/parts';
+import { createHistory } from '../support/parts';
 
-/** Runs that go on elsewhere, followed as `npm run serve` tells of them. */
+/** Tests live runs, which a page follows as `npm run serve` reports them. */
 
 const SECOND = 1_000_000;
 const read = readDocument({
@@ -22,46 +22,46 @@ const read = readDocument({
 if (!('scenario' in read)) throw new Error('it is a scenario');
 const { scenario } = read;
 
-const deeds: readonly UserAction[] = [
+const liveActions: readonly UserAction[] = [
   { at: 4 * SECOND, action: { do: 'crash', target: 'leader', signal: 'KILL' } },
   { at: 7 * SECOND, action: { do: 'partition', groups: [['e1'], ['e2', 'e3']] } },
 ];
 
-test('a run that is followed is the same as one that knew everything from the start', () => {
-  const history = historyFor({ scenario, seed: 3, actions: [], now: 2 * SECOND });
+test('a live run equals a run that had all its actions from the start', () => {
+  const history = createHistory({ scenario, seed: 3, actions: [], now: 2 * SECOND });
   history.complete();
   expect(history.computedUntil).toBe(2 * SECOND);
   history.follow([], 3 * SECOND);
   history.complete();
-  for (const deed of deeds) {
+  for (const liveAction of liveActions) {
     const known = history.computedUntil;
-    history.follow([deed], deed.at + SECOND);
+    history.follow([liveAction], liveAction.at + SECOND);
     expect(history.computedUntil).toBe(known);
     history.complete();
   }
-  const whole = historyFor({
+  const whole = createHistory({
     scenario: { ...scenario, until: 8 * SECOND },
     seed: 3,
-    actions: deeds,
+    actions: liveActions,
   });
   whole.complete();
   expect([...history.all()]).toEqual([...whole.all()]);
-  // The past is reached again, with the deeds that came later.
+  // Seeking into the past still works after actions were added.
   expect(history.worldAt(100).step).toBe(100);
 });
 
-test('a page sees a run grow, and a branch of it goes on by itself for a while', async () => {
+test('a page sees a live run grow, and a branch of it continues on its own for a while', async () => {
   const player = new InProcessPlayer();
   const grown: RunView[] = [];
-  const listener = { onGrown: (run: RunView) => grown.push(run), onRestarted: () => {} };
+  const listener = { onProgress: (run: RunView) => grown.push(run), onRestarted: () => {} };
   const input = { scenario, seed: 3, actions: [], now: 2 * SECOND };
   const { frame } = await player.open(
     input,
-    { at: { at: 2 * SECOND }, branch: 'A', others: {}, breaks: [] },
+    { at: { at: 2 * SECOND }, branch: 'A', otherBranches: {}, breaks: [] },
     listener,
   );
   expect(frame.at).toBe(2 * SECOND);
-  await player.follow(deeds.slice(0, 1), 5 * SECOND);
+  await player.follow(liveActions.slice(0, 1), 5 * SECOND);
   await expect.poll(() => grown.at(-1)?.computedUntil).toBe(5 * SECOND);
   expect(grown.at(-1)).toMatchObject({ isComplete: false });
   const acted: UserAction = {
@@ -73,9 +73,9 @@ test('a page sees a run grow, and a branch of it goes on by itself for a while',
     {
       at: { at: 3 * SECOND },
       branch: 'B',
-      others: { A: deeds.slice(0, 1) },
+      otherBranches: { A: liveActions.slice(0, 1) },
       breaks: [],
-      isPatient: true,
+      waitForTarget: true,
     },
     listener,
   );
@@ -83,20 +83,20 @@ test('a page sees a run grow, and a branch of it goes on by itself for a while',
   player.close();
 });
 
-test('what is noted after the first question is found too', () => {
-  const history = historyFor({ scenario, seed: 3, actions: [], now: 1000 });
+test('notes added after the first query are found too', () => {
+  const history = createHistory({ scenario, seed: 3, actions: [], now: 1000 });
   history.complete();
   const before = history.length;
-  lastNoted(history, before, '', '');
+  findLastNotedEvent(history, before, '', '');
   history.follow([], 3 * SECOND);
   history.complete();
   const event = [...history.all()].slice(before).findLast(({ notes }) => notes.length > 0);
   const { reason, about } = event?.notes[0] ?? expect.fail('somebody was elected');
-  expect(lastNoted(history, history.length, reason, about)).toBe(event?.id);
+  expect(findLastNotedEvent(history, history.length, reason, about)).toBe(event?.id);
 });
 
 test('the state fingerprint of a large world lets others have their turn, and is the same', async () => {
-  const history = historyFor({ scenario, seed: 3, actions: [], now: 3 * SECOND });
+  const history = createHistory({ scenario, seed: 3, actions: [], now: 3 * SECOND });
   history.complete();
   const world = { ...history.last, ballast: Array(40).fill('x'.repeat(100_000)) };
   let answer: unknown;

@@ -1,8 +1,9 @@
-// It draws a number when it is loaded, which no test may.
+// shell-quote uses a random number when it loads, which is not allowed inside a test, so it is
+// loaded first.
 import 'shell-quote';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { growthOf, weigh } from '../../src/cli/bench/memory';
-import { BOUNDS } from '../../src/player/bounds';
+import { getGrowthPerHour, measureHeap } from '../../src/cli/bench/memory';
+import { DEFAULT_RUN_LIMITS } from '../../src/player/bounds';
 import { History } from '../../src/player/history';
 import { InProcessPlayer } from '../../src/player/inProcess';
 import type { Queries, QueryName, RunView, SeekTarget } from '../../src/player/types';
@@ -12,7 +13,7 @@ import type { RunInput } from '../../src/scenario/types';
 const IS_FULL = process.env.ORRERY_FULL === '1';
 const MINUTE = 60_000_000;
 
-function inputOf(cluster: object, timeline: readonly object[]): RunInput {
+function createInput(cluster: object, timeline: readonly object[]): RunInput {
   const metadata = { name: 'long', title: 'long' };
   const head = { apiVersion: 'orrery/v1', kind: 'Scenario', metadata };
   const read = readDocument({ ...head, until: '70m', cluster, timeline });
@@ -20,10 +21,13 @@ function inputOf(cluster: object, timeline: readonly object[]): RunInput {
   return { scenario: read.scenario, seed: 1, actions: [] };
 }
 
-/** One that holds a run whole, and one that forgets all it may. */
-function pair() {
-  const whole = new InProcessPlayer({ ...BOUNDS, bytesWhole: Number.POSITIVE_INFINITY });
-  const long = new InProcessPlayer({ ...BOUNDS, bytesWhole: 0, bytesHeld: 1 });
+/** Creates one player that keeps the whole run and one that evicts all it can. */
+function createPlayerPair() {
+  const whole = new InProcessPlayer({
+    ...DEFAULT_RUN_LIMITS,
+    longRunBytes: Number.POSITIVE_INFINITY,
+  });
+  const long = new InProcessPlayer({ ...DEFAULT_RUN_LIMITS, longRunBytes: 0, retainedBytes: 1 });
   return {
     whole,
     long,
@@ -44,8 +48,8 @@ function pair() {
   };
 }
 
-describe('a run that is too long to be held', () => {
-  const input = inputOf(
+describe('a run that is too long to keep in memory', () => {
+  const input = createInput(
     {
       etcd: { members: 3, heartbeat: '1s', election: '10s' },
       clients: [{ name: 'c', member: 'e1', loop: 'open', every: '5s' }],
@@ -59,7 +63,7 @@ describe('a run that is too long to be held', () => {
       { at: '6m', do: 'heal' },
     ],
   );
-  const { whole, long, load, seek, ask } = pair();
+  const { whole, long, load, seek, ask } = createPlayerPair();
   let replayed = 0;
   beforeAll(async () => {
     History.onReplayed = () => (replayed += 1);
@@ -67,7 +71,7 @@ describe('a run that is too long to be held', () => {
     return () => (History.onReplayed = () => {});
   });
 
-  it('computes again what it has forgotten, and shows the same there', async () => {
+  it('recomputes what it evicted, with the same result', async () => {
     expect(replayed).toBe(0);
     await seek({ at: 35 * MINUTE });
     expect(replayed).toBeGreaterThan(0);
@@ -77,22 +81,25 @@ describe('a run that is too long to be held', () => {
     }
   });
 
-  it('tells everything around the cursor, and says where it does not', async () => {
+  it('has full detail around the cursor, and reports that range', async () => {
     const { at } = await seek({ at: 30 * MINUTE });
-    const [told, all] = [await long.query('timeline', {}), await whole.query('timeline', {})];
-    const { from = 0, to = 0 } = told.detailed ?? {};
-    expect([from < at, at < to, to < told.end]).toEqual([true, true, true]);
+    const [partial, all] = [await long.query('timeline', {}), await whole.query('timeline', {})];
+    const { from = 0, to = 0 } = partial.detailed ?? {};
+    expect([from < at, at < to, to < partial.endTerm]).toEqual([true, true, true]);
     const near = ({ events }: typeof all) =>
       events.filter((event) => event.visible && event.at > from && event.at < to);
-    expect(near(told)).toEqual(near(all));
-    expect(told.events.length).toBeLessThan(all.events.filter((one) => one.visible).length / 2);
-    const deeds = ({ events }: typeof all) => events.filter(({ shape }) => shape === 'user');
-    expect(deeds(all)).not.toEqual([]);
-    expect(deeds(told)).toEqual(deeds(all));
-    expect([told.bands, told.cuts]).toEqual([all.bands, all.cuts]);
+    expect(near(partial)).toEqual(near(all));
+    expect(partial.events.length).toBeLessThan(
+      all.events.filter((event) => event.visible).length / 2,
+    );
+    const getUserEvents = ({ events }: typeof all) =>
+      events.filter(({ shape }) => shape === 'user');
+    expect(getUserEvents(all)).not.toEqual([]);
+    expect(getUserEvents(partial)).toEqual(getUserEvents(all));
+    expect([partial.bands, partial.cuts]).toEqual([all.bands, all.cuts]);
   });
 
-  it('answers a question about all of it in turns', async () => {
+  it('yields to other queries while answering one about the whole run', async () => {
     const order: string[] = [];
     const notes = ask('notes', { reason: 'answer' }).finally(() => order.push('notes'));
     await ask('event', { id: 0 }).finally(() => order.push('event'));
@@ -106,19 +113,21 @@ describe('a run that is too long to be held', () => {
     await ask('chart', { entity: 'etcd/e1' });
     const breaks = [{ kind: 'failed' }] as const;
     let last: RunView | null = null;
-    const listener = { onGrown: (run: RunView) => (last = run), onRestarted: () => {} };
-    last = (await long.open(input, { at: 'start', branch: 'A', others: {}, breaks }, listener)).run;
+    const listener = { onProgress: (run: RunView) => (last = run), onRestarted: () => {} };
+    last = (
+      await long.open(input, { at: 'start', branch: 'A', otherBranches: {}, breaks }, listener)
+    ).run;
     await expect.poll(() => last?.isComplete, { timeout: 60_000 }).toBe(true);
-    expect(last.hits).toEqual(await whole.query('breaks', { specs: breaks }));
-    expect(last.hits).not.toEqual([]);
+    expect(last.breakpoints).toEqual(await whole.query('breaks', { specs: breaks }));
+    expect(last.breakpoints).not.toEqual([]);
   });
 
-  it('tells the page when the cursor has brought other events into the timeline', async () => {
-    const heard: RunView[] = [];
-    const listener = { onGrown: (run: RunView) => heard.push(run), onRestarted: () => {} };
-    await long.open(input, { at: 'start', branch: 'A', others: {}, breaks: [] }, listener);
+  it('notifies the page when a seek brings other events into the timeline', async () => {
+    const updates: RunView[] = [];
+    const listener = { onProgress: (run: RunView) => updates.push(run), onRestarted: () => {} };
+    await long.open(input, { at: 'start', branch: 'A', otherBranches: {}, breaks: [] }, listener);
     await long.seek({ at: 50 * MINUTE });
-    expect(heard.at(-1)?.timelines.A?.detailed?.to).toBeGreaterThan(50 * MINUTE);
+    expect(updates.at(-1)?.timelines.A?.detailed?.to).toBeGreaterThan(50 * MINUTE);
   });
 
   it.runIf(IS_FULL)('has the same branches', async () => {
@@ -131,36 +140,39 @@ describe('a run that is too long to be held', () => {
   });
 });
 
-describe.runIf(IS_FULL)('hours', { timeout: 900_000 }, () => {
-  it('of Kubernetes answer the same when they are forgotten', async () => {
-    const { load, seek, ask } = pair();
+describe.runIf(IS_FULL)('runs of several hours', { timeout: 900_000 }, () => {
+  it('of Kubernetes give the same answers after eviction', async () => {
+    const { load, seek, ask } = createPlayerPair();
     const scale = {
       do: 'kubectl',
       command: 'kubectl create deployment web --image=nginx --replicas=3',
     };
-    await load(inputOf({ nodes: 3, etcd: { members: 1 } }, [{ at: '20m', ...scale }]));
+    await load(createInput({ nodes: 3, etcd: { members: 1 } }, [{ at: '20m', ...scale }]));
     await seek({ at: 40 * MINUTE });
     expect(await ask('kubeObject', { id: 'deployment/default/web' })).not.toBeNull();
     expect(await ask('transcript', { tool: 'kubectl' })).toHaveLength(1);
     await ask('explain', { selection: 'deployment/default/web' });
   });
 
-  /** Megabytes an hour. A run that is held whole takes 71 and 89. */
-  it('eight of etcd at 100× take no more memory than two', async () => {
-    const weights = await weigh('etcd', 8);
+  /** Growth is in megabytes per hour. A run that is kept whole takes 71 and 89. */
+  it('of etcd at 100× take no more memory for eight hours than for two', async () => {
+    const weights = await measureHeap('etcd', 8);
     expect(weights?.failure).toBeNull();
     expect(weights?.played).toHaveLength(9);
-    expect(growthOf(weights?.computed ?? [])).toBeLessThan(1);
-    expect(growthOf(weights?.played ?? [])).toBeLessThan(1);
+    expect(getGrowthPerHour(weights?.computed ?? [])).toBeLessThan(1);
+    expect(getGrowthPerHour(weights?.played ?? [])).toBeLessThan(1);
   });
 
-  /** Not flat: etcd keeps 100,000 entries until its first snapshot, which is a day of leases. */
-  it('eight of Kubernetes take little more than the modelled cluster keeps itself', async () => {
-    const weights = await weigh('kubernetes', 8);
+  /**
+   * Not flat: etcd keeps 100,000 entries until its first snapshot, which is a day of lease
+   * renewals.
+   */
+  it('of Kubernetes take little more memory than the modeled cluster itself', async () => {
+    const weights = await measureHeap('kubernetes', 8);
     expect(weights?.failure).toBeNull();
     expect(weights?.played).toHaveLength(9);
-    const own = growthOf(weights?.bare ?? []);
-    expect(growthOf(weights?.computed ?? [])).toBeLessThan(2 * own);
-    expect(growthOf(weights?.played ?? [])).toBeLessThan(own);
+    const own = getGrowthPerHour(weights?.bare ?? []);
+    expect(getGrowthPerHour(weights?.computed ?? [])).toBeLessThan(2 * own);
+    expect(getGrowthPerHour(weights?.played ?? [])).toBeLessThan(own);
   });
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { InProcessPlayer } from '../../src/player/inProcess';
 import { parseScenario } from '../../src/scenario/yaml';
 
-test('what a component noted can be asked for, of the run on the stage and of another branch', async () => {
+test("a component's notes can be queried for the current run and for another branch", async () => {
   const read = parseScenario(readFileSync('public/scenarios/quorum-loss.yaml', 'utf8'));
   if (!('scenario' in read)) throw new Error('the scenario is valid');
   const player = new InProcessPlayer();
@@ -11,9 +11,9 @@ test('what a component noted can be asked for, of the run on the stage and of an
   const here = await player.query('notes', { reason: 'answer' });
   expect(here.map(({ about }) => about)).toEqual(['writer', 'local', 'writer', 'strict']);
   for (const { event, at, data } of here) {
-    const told = await player.query('event', { id: event });
-    expect(told?.event.at).toBe(at);
-    expect(told?.notes).toContainEqual(expect.objectContaining({ reason: 'answer', data }));
+    const details = await player.query('event', { id: event });
+    expect(details?.event.at).toBe(at);
+    expect(details?.notes).toContainEqual(expect.objectContaining({ reason: 'answer', data }));
   }
   const action = {
     do: 'get',

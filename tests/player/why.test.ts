@@ -12,7 +12,7 @@ const { scenario } = parsed;
 const second = 1_000_000;
 const at = (time: number, action: Action): UserAction => ({ at: time, action });
 
-async function opened(actions: readonly UserAction[] = []): Promise<InProcessPlayer> {
+async function loadPlayer(actions: readonly UserAction[] = []): Promise<InProcessPlayer> {
   const player = new InProcessPlayer();
   await player.load({ scenario, seed: 42, actions });
   return player;
@@ -22,12 +22,12 @@ describe('the chain of an event', () => {
   let player: InProcessPlayer;
   let events: readonly EventView[];
   beforeAll(async () => {
-    player = await opened();
+    player = await loadPlayer();
     ({ events } = await player.query('timeline', {}));
   });
 
-  /** Everything that led to an event, by another way than the player's: backwards through the list. */
-  function ledTo(id: number): number[] {
+  /** Finds all causes of an event independently of the player, by scanning the list backward. */
+  function findAncestors(id: number): number[] {
     const needed = new Set([id]);
     for (let i = id; i >= 0; i -= 1)
       if (needed.has(i)) for (const cause of events[i]?.causes ?? []) needed.add(cause);
@@ -35,8 +35,8 @@ describe('the chain of an event', () => {
     return [...needed].sort((a, b) => a - b);
   }
 
-  /** Everything that came of it: forwards through the list. */
-  function cameOf(id: number): number[] {
+  /** Finds all effects of an event by scanning the list forward. */
+  function findDescendants(id: number): number[] {
     const reached = new Set([id]);
     for (const event of events)
       if (event.causes.some((cause) => reached.has(cause))) reached.add(event.id);
@@ -48,12 +48,12 @@ describe('the chain of an event', () => {
     const visible = events.filter((event) => event.visible).map(({ id }) => id);
     for (const id of visible.filter((_, i) => i % 9 === 0)) {
       const chain = await player.query('chain', { selection: `event/${id}` });
-      expect(chain?.upstream).toEqual(ledTo(id));
-      expect(chain?.downstream).toEqual(cameOf(id));
+      expect(chain?.upstream).toEqual(findAncestors(id));
+      expect(chain?.downstream).toEqual(findDescendants(id));
     }
   });
 
-  test('of a commit names every acknowledgement of its majority', async () => {
+  test('of a commit names every acknowledgment of its majority', async () => {
     await player.seek({ at: 2.92 * second });
     const chain = await player.query('chain', { selection: 'etcd/e4/106' });
     const commit = events[chain?.event ?? -1];
@@ -69,7 +69,7 @@ describe('the chain of an event', () => {
       expect([...(chain?.upstream ?? []), chain?.event]).toContain(event);
   });
 
-  test('begins with what somebody did and ends with the event, each step caused by the one before', async () => {
+  test('begins with an action and ends with the event, each step caused by the one before', async () => {
     await player.seek({ at: 2.92 * second });
     const chain = await player.query('chain', { selection: 'etcd/e4/106' });
     const path = chain?.path.map(({ label }) => label) ?? [];
@@ -77,14 +77,14 @@ describe('the chain of an event', () => {
     expect(path.at(-1)).toBe('e4 commit 106');
     const ids = chain?.path.map(({ id }) => id) ?? [];
     ids.slice(1).forEach((id, i) => {
-      expect(ledTo(id)).toContain(ids[i]);
+      expect(findAncestors(id)).toContain(ids[i]);
     });
   });
 });
 
-describe('why not', () => {
-  test('an entry is not committed: which acknowledgements are missing, and where each ended', async () => {
-    const player = await opened();
+describe('explaining why something did not happen', () => {
+  test('an uncommitted entry lists the missing acknowledgments and where each was dropped', async () => {
+    const player = await loadPlayer();
     await player.seek({ at: 1.9 * second });
     const why = await player.query('explain', { selection: 'etcd/e1/105' });
     expect(why).toMatchObject({ code: 'notCommitted', values: { count: 2, needed: 3 } });
@@ -100,11 +100,11 @@ describe('why not', () => {
       if (code === 'appendCut') expect(events[event ?? -1]?.label).toMatch(/^MsgApp e1→e\d/);
   });
 
-  test('nobody leads: what each member is doing about it', async () => {
+  test('without a leader, it says what each member is doing', async () => {
     const stop = ['e3', 'e4', 'e5'].map((target) =>
       at(second, { do: 'crash', target, signal: 'KILL' } as const),
     );
-    const player = await opened(stop);
+    const player = await loadPlayer(stop);
     await player.seek({ at: 5 * second });
     const why = await player.query('explain', { selection: 'leader' });
     expect(why).toMatchObject({ code: 'noLeader', values: { needed: 3 } });
@@ -120,9 +120,9 @@ describe('why not', () => {
     });
   });
 
-  test('a vote was refused: the rule gives its own reason', async () => {
-    // With its log two entries behind, e2 asks for a vote that nobody can give.
-    const player = await opened([
+  test("a refused vote gives the rule's reason", async () => {
+    // With its log two entries behind, e2 requests a vote that no member can grant.
+    const player = await loadPlayer([
       at(4.6 * second, { do: 'isolate', target: 'e2' }),
       at(4.7 * second, {
         do: 'put',
@@ -149,8 +149,8 @@ describe('why not', () => {
     }
   });
 
-  test('a run, and every selection in it, is explained without an error', async () => {
-    const player = await opened();
+  test('every selection in a run is explained without an error', async () => {
+    const player = await loadPlayer();
     const { events } = await player.query('timeline', {});
     for (const time of [0, 0.3, 1.4, 2.9, 3.3, 4.5, 8, 12]) {
       await player.seek({ at: time * second });

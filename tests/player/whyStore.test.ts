@@ -3,9 +3,9 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { EventView } from '../../src/components/contract';
 import { InProcessPlayer } from '../../src/player/inProcess';
 import { parseScenario } from '../../src/scenario/yaml';
-import { texts } from '../../src/ui/whyTexts';
+import { whyTexts } from '../../src/ui/whyTexts';
 
-async function played(file: string) {
+async function loadRun(file: string) {
   const parsed = parseScenario(readFileSync(file, 'utf8'));
   if (!('scenario' in parsed)) throw new Error(`${file} is not valid`);
   const player = new InProcessPlayer();
@@ -14,60 +14,62 @@ async function played(file: string) {
   return { player, events };
 }
 
-/** The sentence for the first event with such a label, in both languages. */
-async function why(
+/** Explains the first event whose label matches, in both languages. */
+async function explainEvent(
   { player, events }: { player: InProcessPlayer; events: readonly EventView[] },
   label: RegExp,
 ) {
-  const event = events.find((one) => label.test(one.label));
+  const event = events.find((candidate) => label.test(candidate.label));
   if (event === undefined) throw new Error(`nothing is called ${label}`);
   const answer = await player.query('explain', { selection: `event/${event.id}` });
   if (answer === null) throw new Error(`nothing explains ${label}`);
   const { code, values, because, reasons } = answer;
   return {
-    en: texts.en.sentence[code](values),
-    ko: texts.ko.sentence[code](values),
+    en: whyTexts.en.sentence[code](values),
+    ko: whyTexts.ko.sentence[code](values),
     because,
     acks: reasons.length,
   };
 }
 
-describe('why something happened in the key-value store', () => {
-  let watch: Awaited<ReturnType<typeof played>>;
-  let lease: Awaited<ReturnType<typeof played>>;
+describe('the explanation in the key-value store', () => {
+  let watch: Awaited<ReturnType<typeof loadRun>>;
+  let lease: Awaited<ReturnType<typeof loadRun>>;
   beforeAll(async () => {
-    watch = await played('tests/player/whyStore.yaml');
-    lease = await played('public/scenarios/lease-expires.yaml');
+    watch = await loadRun('tests/player/whyStore.yaml');
+    lease = await loadRun('public/scenarios/lease-expires.yaml');
   });
 
-  test('of a transaction: which way it took, and the acknowledgements behind it', async () => {
-    const then = await why(watch, /^e1 commit \d+, txn then/);
+  test('of a transaction gives its branch and the acknowledgments behind it', async () => {
+    const then = await explainEvent(watch, /^e1 commit \d+, txn then/);
     expect(then.en).toBe('e1 applies a transaction. All that it compares holds: it takes “then”.');
     expect(then.acks).toBeGreaterThanOrEqual(2);
-    expect((await why(watch, /^e1 commit \d+, txn else/)).ko).toContain('“else” 갈래');
+    expect((await explainEvent(watch, /^e1 commit \d+, txn else/)).ko).toContain('“else” 갈래');
   });
 
-  test('of a watch that goes on elsewhere, and of one that comes too late', async () => {
-    expect((await why(watch, /^reader watches at e1/)).en).toBe(
+  test('of a watch covers one that resumes elsewhere and one that starts too late', async () => {
+    expect((await explainEvent(watch, /^reader watches at e1/)).en).toBe(
       'reader watches at e1 now, from revision 6 on: it has heard what came before.',
     );
-    const canceled = await why(watch, /^bob watch canceled/);
+    const canceled = await explainEvent(watch, /^bob watch canceled/);
     expect(canceled.ko).toBe('bob의 워치가 취소돼요.');
     expect(canceled.because).toBe('etcdserver: mvcc: required revision has been compacted');
-    expect((await why(watch, /^e2 commit \d+, compacted/)).en).toContain('before revision 9');
+    expect((await explainEvent(watch, /^e2 commit \d+, compacted/)).en).toContain(
+      'before revision 9',
+    );
   });
 
-  test('of a lease that is over: the leader proposes, every member ends it', async () => {
-    expect((await why(lease, /^e1: lease 7b is over/)).en).toBe(
+  test('of an expired lease says that the leader proposes and every member ends it', async () => {
+    expect((await explainEvent(lease, /^e1: lease 7b is over/)).en).toBe(
       'Leader e1 finds lease 7b over and proposes to end it.',
     );
-    const ended = await why(lease, /^e2 commit \d+, lease 7b expired/);
+    const ended = await explainEvent(lease, /^e2 commit \d+, lease 7b expired/);
     expect(ended.en).toBe('Lease 7b ends at e2, and with it 1 key.');
     expect(ended.because).toBe('expired');
   });
 
-  test('of a message: the store’s own are not called after Raft’s', async () => {
-    const { en } = await why(watch, /^e3→reader watch created/);
+  test("of a store message does not use Raft's message names", async () => {
+    const { en } = await explainEvent(watch, /^e3→reader watch created/);
     expect(en).toBe('Watch from e3 arrives at reader.');
   });
 });

@@ -11,19 +11,19 @@ const HEAD = 'apiVersion: orrery/v1\nkind: Scenario\nmetadata: { name: case, tit
 const LAB =
   'cluster: { lab: { lanes: [{ name: etcd, preset: etcd-linearizable }, { name: ring, preset: cassandra-one }] } }\n';
 
-function problems(text: string) {
+function getProblems(text: string) {
   const parsed = parseScenario(text);
   return 'problems' in parsed ? parsed.problems : [];
 }
-function scenario(text = ''): Scenario {
+function createScenario(text = ''): Scenario {
   const parsed = parseScenario(HEAD + text);
   if ('scenario' in parsed) return parsed.scenario;
   throw new Error(JSON.stringify(parsed.problems));
 }
 
 describe('a broken document', () => {
-  test('is told all its problems at once, each with its place and a remedy', () => {
-    const found = problems(
+  test('reports all its problems at once, each with a position and a remedy', () => {
+    const found = getProblems(
       `${HEAD}sed: 4\nuntil: 5\ntimeline:\n  - { at: 1s, do: partion, groups: [[e1], [e2, e3]] }\n  - { at: 1s, do: crash, target: e9 }\n`,
     );
     expect(found.map(({ line, path }) => [line, path])).toEqual([
@@ -192,7 +192,7 @@ describe('a broken document', () => {
     ],
     ['a negative time', 'timeline: [{ at: -1s, do: heal }]', 'is not possible here'],
   ])('with %s says so', (_what, text, message) => {
-    const found = problems(`${HEAD}${text}\n`);
+    const found = getProblems(`${HEAD}${text}\n`);
     expect(found.map((problem) => problem.message).join('\n')).toContain(message);
     for (const { line, remedy } of found) {
       expect(line).toBeGreaterThan(0);
@@ -200,17 +200,19 @@ describe('a broken document', () => {
     }
   });
 
-  test('with a key twice, several documents, or no YAML at all names the place', () => {
-    expect(problems(`${HEAD}seed: 1\nseed: 2\n`)).toMatchObject([
+  test('with a duplicate key, several documents, or invalid YAML reports the position', () => {
+    expect(getProblems(`${HEAD}seed: 1\nseed: 2\n`)).toMatchObject([
       { line: 5, message: 'this key stands here twice' },
     ]);
-    expect(problems(`${HEAD}---\nseed: 2\n`)[0]?.message).toContain('no Kubernetes');
-    expect(problems('{ a: [')[0]?.line).toBeGreaterThan(0);
-    expect(problems('only words')).toMatchObject([{ message: 'this is not a scenario document' }]);
-    expect(problems('')).toHaveLength(1);
+    expect(getProblems(`${HEAD}---\nseed: 2\n`)[0]?.message).toContain('no Kubernetes');
+    expect(getProblems('{ a: [')[0]?.line).toBeGreaterThan(0);
+    expect(getProblems('only words')).toMatchObject([
+      { message: 'this is not a scenario document' },
+    ]);
+    expect(getProblems('')).toHaveLength(1);
   });
 
-  test('with a slip beside a short form is told of the slip alone', () => {
+  test('with a typo beside a short form reports only the typo', () => {
     const head = 'apiVersion: orrery/v1\nkind: Scenario\nmetadata: { name: a, title: A }\n';
     const parsed = parseScenario(
       `${head}cluster: { nodes: 1, storage: { driver: csi, reclaimPolcy: Retain } }`,
@@ -220,60 +222,60 @@ describe('a broken document', () => {
     });
   });
 
-  test('of another version is told apart from nonsense', () => {
-    expect(problems(HEAD.replace('v1', 'v7'))).toMatchObject([
+  test('of a newer version is distinguished from an invalid version', () => {
+    expect(getProblems(HEAD.replace('v1', 'v7'))).toMatchObject([
       { path: 'apiVersion', message: 'this document was made with a newer version (orrery/v7)' },
     ]);
-    expect(problems(HEAD.replace('orrery/v1', 'v1'))[0]?.message).toContain(
+    expect(getProblems(HEAD.replace('orrery/v1', 'v1'))[0]?.message).toContain(
       'is no version of the scenario format',
     );
   });
 
-  test('that holds itself, or has very many keys, is refused quickly', () => {
-    expect(problems('x: &a [*a, *a]\n')).toMatchObject([{ message: 'this part holds itself' }]);
+  test('that contains itself, or has very many keys, is rejected quickly', () => {
+    expect(getProblems('x: &a [*a, *a]\n')).toMatchObject([{ message: 'this part holds itself' }]);
     const keys = Array.from({ length: 20_000 }, (_, i) => `k${i}: 1`).join('\n');
-    expect(problems(keys).length).toBeGreaterThan(0);
+    expect(getProblems(keys).length).toBeGreaterThan(0);
   });
 
-  test('with thousands of problems tells the first hundred and how many more there are', () => {
-    const found = problems(`${HEAD}timeline:\n${'  - { at: 1s }\n'.repeat(300)}`);
+  test('with hundreds of problems reports the first hundred and counts the rest', () => {
+    const found = getProblems(`${HEAD}timeline:\n${'  - { at: 1s }\n'.repeat(300)}`);
     expect(found).toHaveLength(101);
     expect(found.at(-1)?.message).toBe('200 more problems');
   });
 
-  test('may use a member that an earlier entry adds, wherever that entry stands', () => {
+  test('may use a member that an earlier action adds, wherever that entry is listed', () => {
     expect(
-      problems(
+      getProblems(
         `${HEAD}timeline: [{ at: 5s, do: crash, target: e4 }, { at: 2s, do: addMember, member: e4 }]\n`,
       ),
     ).toEqual([]);
   });
 
-  test('with keys that reach for the prototype is refused, and nothing is polluted', () => {
+  test('with prototype keys is rejected, and nothing is polluted', () => {
     for (const key of ['__proto__', 'constructor', 'prototype']) {
-      expect(problems(`${HEAD}cluster: { ${key}: { polluted: true } }\n`)[0]?.message).toBe(
+      expect(getProblems(`${HEAD}cluster: { ${key}: { polluted: true } }\n`)[0]?.message).toBe(
         `the key "${key}" is not allowed`,
       );
     }
     expect('polluted' in {}).toBe(false);
   });
 
-  test('with an alias bomb or of 10 MB is refused quickly', () => {
+  test('with an alias bomb or of 10 MB is rejected quickly', () => {
     const layers = Array.from(
       { length: 12 },
       (_, i) =>
         `a${i}: &a${i} [${Array.from({ length: 9 }, () => (i === 0 ? 'x' : `*a${i - 1}`)).join(', ')}]`,
     );
-    expect(problems(layers.join('\n'))[0]?.remedy).toContain('aliases');
-    expect(problems('x'.repeat(10 * 1024 * 1024))).toMatchObject([
+    expect(getProblems(layers.join('\n'))[0]?.remedy).toContain('aliases');
+    expect(getProblems('x'.repeat(10 * 1024 * 1024))).toMatchObject([
       { message: 'the file has 10.0 MB', remedy: 'a scenario has at most 2 MB' },
     ]);
-    expect(problems(`${HEAD}cluster: ${'['.repeat(3_000)}`).length).toBeGreaterThan(0);
+    expect(getProblems(`${HEAD}cluster: ${'['.repeat(3_000)}`).length).toBeGreaterThan(0);
   });
 });
 
 describe('user actions', () => {
-  const host = scenario('cluster: { clients: [{ name: c1 }] }\nuntil: 10s\n');
+  const host = createScenario('cluster: { clients: [{ name: c1 }] }\nuntil: 10s\n');
   const actions: UserAction[] = [
     {
       at: 1_000_000,
@@ -297,14 +299,14 @@ describe('user actions', () => {
     { at: 6_000_000, action: { do: 'set', rule: 'preVote', to: false, target: null } },
   ];
 
-  test('survive a link', () => {
+  test('round-trip through a link', () => {
     expect(unpackActions(JSON.parse(JSON.stringify(packActions(actions))), host)).toEqual({
       actions,
       findings: [],
     });
   });
 
-  test('that make no sense are named, and the others are kept', () => {
+  test('that are invalid are reported, and the others are kept', () => {
     const packed = [
       ...(packActions(actions.slice(0, 1)) as unknown[]),
       [5, 'crash', { target: 'e9' }],
@@ -326,28 +328,28 @@ describe('user actions', () => {
 });
 
 test.each(['first-election', 'minority-leader'])(
-  'a link of %s with fifty actions passes every chat: at most 2,000 characters',
+  'a link of %s with fifty actions has at most 2,000 characters, so it fits in a chat',
   async (id) => {
     const text = readFileSync(`public/scenarios/${id}.yaml`, 'utf8');
     const parsed = parseScenario(text);
     if (!('scenario' in parsed)) throw new Error(JSON.stringify(parsed.problems));
     const members = parsed.scenario.cluster.etcd.members;
-    const one = (i: number) => members[i % members.length] ?? 'e1';
+    const pickMember = (i: number) => members[i % members.length] ?? 'e1';
     const kinds: ((i: number) => UserAction['action'])[] = [
       (i) => ({
         do: 'partition',
         groups: [members.slice(0, 1 + (i % 4)), members.slice(1 + (i % 4))],
       }),
       () => ({ do: 'heal' }),
-      (i) => ({ do: 'cut', from: one(i), to: one(i + 1), oneWay: i % 2 === 0 }),
-      (i) => ({ do: 'crash', target: one(i * 3), signal: i % 3 === 0 ? 'TERM' : 'KILL' }),
-      (i) => ({ do: 'restart', target: one(i * 3) }),
-      (i) => ({ do: 'pause', target: one(i * 2) }),
-      (i) => ({ do: 'resume', target: one(i * 2) }),
-      (i) => ({ do: 'transfer', to: one(i) }),
-      (i) => ({ do: 'isolate', target: one(i + 2) }),
-      (i) => ({ do: 'set', rule: 'preVote', to: i % 2 === 0, target: one(i) }),
-      (i) => ({ do: 'compact', target: one(i), index: 90 + i }),
+      (i) => ({ do: 'cut', from: pickMember(i), to: pickMember(i + 1), oneWay: i % 2 === 0 }),
+      (i) => ({ do: 'crash', target: pickMember(i * 3), signal: i % 3 === 0 ? 'TERM' : 'KILL' }),
+      (i) => ({ do: 'restart', target: pickMember(i * 3) }),
+      (i) => ({ do: 'pause', target: pickMember(i * 2) }),
+      (i) => ({ do: 'resume', target: pickMember(i * 2) }),
+      (i) => ({ do: 'transfer', to: pickMember(i) }),
+      (i) => ({ do: 'isolate', target: pickMember(i + 2) }),
+      (i) => ({ do: 'set', rule: 'preVote', to: i % 2 === 0, target: pickMember(i) }),
+      (i) => ({ do: 'compact', target: pickMember(i), index: 90 + i }),
     ];
     const actions = Array.from({ length: 50 }, (_, i): UserAction => {
       const at = Math.round(((i + 1) * parsed.scenario.until) / 52) + ((i * 7_919) % 1_000);

@@ -1,24 +1,39 @@
 import { describe, expect, test } from 'vitest';
-import { chapters } from '../../src/app/gallery/claims';
-import { allAnswers, answerOf, resolveMoment, resolveStep } from '../../src/player/lesson';
+import { noteChapters } from '../../src/app/gallery/claims';
+import {
+  resolveAllAnswers,
+  resolveAnswer,
+  resolveMoment,
+  resolveStep,
+} from '../../src/player/lesson';
 import type { FactValue } from '../../src/player/types';
-import { judge, outcomeOf } from '../../src/scenario/outcome';
-import type { Bilingual, Variant } from '../../src/scenario/types';
-import { chooseFrom, renderNarration } from '../../src/ui/narration';
-import { lettersOf, OLDER, SEEDS, SHIPPED, seedsOf, type Told, told } from './shipped';
+import { checkExpectation, getOutcome } from '../../src/scenario/outcome';
+import type { Bilingual, TextVariant } from '../../src/scenario/types';
+import { findMatchingVariant, renderNarration } from '../../src/ui/narration';
+import {
+  type ActionPhrase,
+  getBranchLetters,
+  getCachedRun,
+  getTestSeeds,
+  OLDER_LESSONS,
+  SEEDS,
+  SHIPPED,
+} from './shipped';
 
-/** What every shipped lesson promises, whatever the seed: it can be told, and what it says is so. */
+/**
+ * Checks for every shipped lesson and seed that it can be narrated and that what it says is true.
+ */
 
 type Facts = Readonly<Record<string, FactValue>>;
 
 const RUNS = [
   ...SHIPPED.flatMap((scenario) =>
-    seedsOf(scenario).map((seed) => [scenario.id, seed, scenario] as const),
+    getTestSeeds(scenario).map((seed) => [scenario.id, seed, scenario] as const),
   ),
-  ...OLDER.map((scenario) => [`older ${scenario.id}`, scenario.seed, scenario] as const),
+  ...OLDER_LESSONS.map((scenario) => [`older ${scenario.id}`, scenario.seed, scenario] as const),
 ];
 
-function missingIn(text: Bilingual | null | undefined, facts: Facts): string[] {
+function findMissingFacts(text: Bilingual | null | undefined, facts: Facts): string[] {
   if (text == null) return [];
   return (['en', 'ko'] as const).flatMap((lang) =>
     renderNarration(text[lang], facts, lang).flatMap((segment) =>
@@ -27,17 +42,17 @@ function missingIn(text: Bilingual | null | undefined, facts: Facts): string[] {
   );
 }
 
-function missingIfSaid(variants: readonly Variant[], facts: Facts): string[] {
-  const said = chooseFrom(variants, facts);
-  return said === null ? ['no variant fits'] : missingIn(said.text, facts);
+function findMissingInVariant(variants: readonly TextVariant[], facts: Facts): string[] {
+  const variant = findMatchingVariant(variants, facts);
+  return variant === null ? ['no variant fits'] : findMissingFacts(variant.text, facts);
 }
 
-const resolved = ({ scenario, history, branchOf }: Told) =>
+const resolveSteps = ({ scenario, history, branchOf }: ActionPhrase) =>
   scenario.lesson.map((step) => resolveStep(history, branchOf, step));
 
 describe.each(RUNS)('%s with seed %i', (_id, seed, scenario) => {
-  test('keeps every expectation, in every branch', () => {
-    const { history, branchOf } = told(scenario, seed);
+  test('meets every expectation, in every branch', () => {
+    const { history, branchOf } = getCachedRun(scenario, seed);
     expect(history.failure).toBeNull();
     for (const expectation of scenario.expect) {
       const run = branchOf(expectation.branch) ?? history;
@@ -46,26 +61,28 @@ describe.each(RUNS)('%s with seed %i', (_id, seed, scenario) => {
       const outcome =
         moment === null
           ? null
-          : outcomeOf(
+          : getOutcome(
               run.worldAt(moment.step),
-              run.watched,
-              'at' in moment ? moment.at : run.timeOf(moment.step),
+              run.runContext,
+              'at' in moment ? moment.at : run.getTimeAtStep(moment.step),
             );
-      expect(judge(expectation, outcome), JSON.stringify(expectation)).toMatchObject({ ok: true });
+      expect(checkExpectation(expectation, outcome), JSON.stringify(expectation)).toMatchObject({
+        ok: true,
+      });
     }
   });
 
-  test('stops at every step, each time later, and has a poster', () => {
-    const one = told(scenario, seed);
-    const stops = resolved(one).map(({ at }) => at ?? Number.NaN);
+  test('has a stop for every step, each later than the last, and has a poster', () => {
+    const cached = getCachedRun(scenario, seed);
+    const stops = resolveSteps(cached).map(({ at }) => at ?? Number.NaN);
     expect(stops).not.toContain(Number.NaN);
     expect(stops).toEqual([...new Set(stops)].sort((a, b) => a - b));
-    expect(resolveMoment(one.history, scenario.poster)?.step ?? 0).toBeGreaterThan(0);
+    expect(resolveMoment(cached.history, scenario.poster)?.step ?? 0).toBeGreaterThan(0);
   });
 
-  test('stops everywhere with another branch on the stage, too', () => {
-    const { branchOf } = told(scenario, seed);
-    for (const letter of lettersOf(scenario)) {
+  test('has those stops on every other branch too', () => {
+    const { branchOf } = getCachedRun(scenario, seed);
+    for (const letter of getBranchLetters(scenario)) {
       const history = branchOf(letter);
       if (history === null) throw new Error(`no branch ${letter}`);
       const stops = scenario.lesson.map((step) => resolveMoment(history, step.stop)?.at ?? -1);
@@ -75,28 +92,29 @@ describe.each(RUNS)('%s with seed %i', (_id, seed, scenario) => {
   });
 
   test('has every number that its narration needs, in both languages', () => {
-    const steps = resolved(told(scenario, seed));
+    const steps = resolveSteps(getCachedRun(scenario, seed));
     const missing = scenario.lesson.flatMap(({ say, ask }, i) => {
       const facts = steps[i]?.facts ?? {};
       const options = ask !== null && 'options' in ask ? ask.options : [];
       return [
-        ...missingIfSaid(say, facts),
-        ...missingIn(ask?.question, facts),
-        ...options.flatMap(({ text }) => missingIn(text, facts)),
+        ...findMissingInVariant(say, facts),
+        ...findMissingFacts(ask?.question, facts),
+        ...options.flatMap(({ text }) => findMissingFacts(text, facts)),
       ];
     });
     expect(missing).toEqual([]);
   });
 
-  test('answers every question, explains it, and shows it no earlier than it is asked', () => {
-    const one = told(scenario, seed);
-    const steps = resolved(one);
+  test('answers and explains every question, and reveals no answer before it is asked', () => {
+    const cached = getCachedRun(scenario, seed);
+    const steps = resolveSteps(cached);
     scenario.lesson.forEach((step, i) => {
       if (step.ask === null) return;
-      const answer = answerOf(one.history, one.branchOf, scenario.lesson, i);
+      const answer = resolveAnswer(cached.history, cached.branchOf, scenario.lesson, i);
       if (answer === null) throw new Error(`the question of step ${i + 1} has no answer`);
-      // Where a lesson has scenes, the next one explains.
-      if (step.scene === null) expect(missingIfSaid(step.ask.explain, answer.facts)).toEqual([]);
+      // In a lesson with scenes, the next scene is the explanation.
+      if (step.scene === null)
+        expect(findMissingInVariant(step.ask.explain, answer.facts)).toEqual([]);
       else expect(scenario.lesson[i + 1]?.scene?.clauses ?? []).not.toEqual([]);
       if (step.ask.kind === 'choice') {
         const wrong = step.ask.options.filter(
@@ -105,7 +123,7 @@ describe.each(RUNS)('%s with seed %i', (_id, seed, scenario) => {
         expect(wrong).toHaveLength(step.ask.options.length - 1);
         for (const { because } of wrong) {
           expect(because).not.toBeNull();
-          expect(missingIn(because, answer.facts)).toEqual([]);
+          expect(findMissingFacts(because, answer.facts)).toEqual([]);
         }
       }
       const reveal = step.ask.reveal === null ? steps[i + 1]?.at : steps[i]?.reveal;
@@ -114,7 +132,7 @@ describe.each(RUNS)('%s with seed %i', (_id, seed, scenario) => {
   });
 });
 
-test('a client that lessons speak of by its name has one in both languages', () => {
+test('a client that a lesson mentions by name has a title in both languages', () => {
   const without = SHIPPED.flatMap(({ id, cluster, lesson, titles }) => {
     const said = lesson
       .flatMap(({ scene }) => scene?.clauses ?? [])
@@ -130,13 +148,13 @@ test('a client that lessons speak of by its name has one in both languages', () 
 });
 
 describe('questions', () => {
-  const asked = [...SHIPPED, ...OLDER].flatMap(({ id, lesson }) =>
+  const questions = [...SHIPPED, ...OLDER_LESSONS].flatMap(({ id, lesson }) =>
     lesson.flatMap(({ ask }) => (ask === null ? [] : [{ id, ask }])),
   );
 
   test('are asked in every lesson, and of every kind', () => {
-    expect([...new Set(asked.map(({ id }) => id))]).toEqual(SHIPPED.map(({ id }) => id));
-    expect([...new Set(asked.map(({ ask }) => ask.kind))].sort()).toEqual([
+    expect([...new Set(questions.map(({ id }) => id))]).toEqual(SHIPPED.map(({ id }) => id));
+    expect([...new Set(questions.map(({ ask }) => ask.kind))].sort()).toEqual([
       'choice',
       'entity',
       'number',
@@ -144,10 +162,10 @@ describe('questions', () => {
     ]);
   });
 
-  test('have the right option now here, now there', () => {
+  test('vary the position of the correct option', () => {
     const places = SHIPPED.flatMap((scenario) => {
-      const { history, branchOf } = told(scenario, 42);
-      return allAnswers(history, branchOf, scenario).flatMap(({ answer }) =>
+      const { history, branchOf } = getCachedRun(scenario, 42);
+      return resolveAllAnswers(history, branchOf, scenario).flatMap(({ answer }) =>
         answer?.kind === 'choice' ? [answer.option] : [],
       );
     });
@@ -158,31 +176,31 @@ describe('questions', () => {
       );
   });
 
-  test('have to be sorted: the right order is not the one in which they are listed', () => {
-    for (const scenario of [...SHIPPED, ...OLDER]) {
-      const { history, branchOf } = told(scenario, 42);
-      for (const { answer } of allAnswers(history, branchOf, scenario))
+  test('about order do not list their items in the correct order', () => {
+    for (const scenario of [...SHIPPED, ...OLDER_LESSONS]) {
+      const { history, branchOf } = getCachedRun(scenario, 42);
+      for (const { answer } of resolveAllAnswers(history, branchOf, scenario))
         if (answer?.kind === 'order')
           expect(answer.order, scenario.id).not.toEqual([...answer.order].sort((a, b) => a - b));
     }
   });
 
-  test('are answered by the run: another seed, another first timer', () => {
+  test('are answered by the run: with another seed another timer fires first', () => {
     const scenario = SHIPPED.find(({ id }) => id === 'first-election');
     if (scenario === undefined) throw new Error('first-election is not shipped');
     const first = SEEDS.map((seed) => {
-      const { history, branchOf } = told(scenario, seed);
-      return allAnswers(history, branchOf, scenario).find(
+      const { history, branchOf } = getCachedRun(scenario, seed);
+      return resolveAllAnswers(history, branchOf, scenario).find(
         ({ answer }) => answer?.kind === 'entity',
       );
     });
     expect(first).not.toContain(undefined);
-    expect(new Set(first.map((one) => JSON.stringify(one?.answer))).size).toBeGreaterThan(1);
+    expect(new Set(first.map((cached) => JSON.stringify(cached?.answer))).size).toBeGreaterThan(1);
   });
 });
 
-test('lines of the study note that lessons point to are there', () => {
-  const codes = chapters.flatMap(({ claims }) => claims.map(({ code }) => String(code)));
+test('every study note line that a lesson refers to exists', () => {
+  const codes = noteChapters.flatMap(({ claims }) => claims.map(({ code }) => String(code)));
   for (const { id, lesson } of SHIPPED) {
     for (const { noteRef } of lesson)
       expect([...codes, ''], `${id}: ${noteRef}`).toContain(noteRef);
@@ -195,8 +213,9 @@ test('lines of the study note that lessons point to are there', () => {
 
 test('every line of the study note is shown by a step of a lesson', () => {
   const shown = SHIPPED.flatMap(({ lesson }) => lesson.map(({ noteRef }) => noteRef));
-  const codes = chapters.flatMap(({ claims }) => claims.map(({ code }) => code));
-  // The note itself: a line must not get out of this test by leaving the list.
+  const codes = noteChapters.flatMap(({ claims }) => claims.map(({ code }) => code));
+  // The expected codes are spelled out, so that removing a line from the list cannot exempt it from
+  // this test.
   const note = Object.entries({ E: 6, A: 3, S: 9, C: 6, L: 5 }).flatMap(([chapter, length]) =>
     Array.from({ length }, (_, i) => `${chapter}${i + 1}`),
   );
@@ -204,10 +223,10 @@ test('every line of the study note is shown by a step of a lesson', () => {
   expect(codes.filter((code) => !shown.includes(code))).toEqual([]);
 });
 
-test('words that are struck from the study note stand in it once, and are corrected', () => {
-  for (const { claim, wrong, margin } of chapters.flatMap(({ claims }) => claims)) {
+test('struck-out words occur once in their study note line, and have a correction', () => {
+  for (const { claim, wrong, remark } of noteChapters.flatMap(({ claims }) => claims)) {
     if (wrong === undefined) continue;
-    expect(margin).not.toBeNull();
+    expect(remark).not.toBeNull();
     for (const lang of ['en', 'ko'] as const)
       expect(claim[lang].split(wrong[lang])).toHaveLength(2);
   }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { answerOf, resolveFacts } from '../../src/player/lesson';
-import { lookUp, outcomeOf } from '../../src/scenario/outcome';
-import { withActions } from '../../src/scenario/savedFile';
+import { resolveAnswer, resolveFacts } from '../../src/player/lesson';
+import { getByPath, getOutcome } from '../../src/scenario/outcome';
+import { serializeWithActions } from '../../src/scenario/savedFile';
 import type { FactSpec, Scenario } from '../../src/scenario/types';
-import { parseScenario, placeFindings } from '../../src/scenario/yaml';
-import { told } from './shipped';
+import { locateFindings, parseScenario } from '../../src/scenario/yaml';
+import { getCachedRun } from './shipped';
 
 const HEAD = `apiVersion: orrery/v1
 kind: Scenario
@@ -13,19 +13,19 @@ until: 12s
 cluster: { nodes: 0 }
 `;
 
-const pod = (name: string, more = '') => `apiVersion: v1
+const pod = (name: string, extraResources = '') => `apiVersion: v1
 kind: Pod
 metadata: { name: ${name}, labels: { app: web } }
-spec: { nodeName: node-z, containers: [{ name: web, image: "nginx:1.27" }] }${more}
+spec: { nodeName: node-z, containers: [{ name: web, image: "nginx:1.27" }] }${extraResources}
 `;
 
-function scenarioOf(text: string): Scenario {
+function createScenario(text: string): Scenario {
   const parsed = parseScenario(text);
   if ('scenario' in parsed) return parsed.scenario;
   throw new Error(JSON.stringify(parsed.problems));
 }
 
-function problemsOf(text: string) {
+function getProblems(text: string) {
   const parsed = parseScenario(text);
   return 'problems' in parsed ? parsed.problems : [];
 }
@@ -42,24 +42,24 @@ metadata: { name: modes }
 data: { port: 0o17, mode: 0755, "on": yes, at: 12:30:45 }
 `;
 
-  it('may stand behind it, each in a document of its own, as kubectl reads them', () => {
-    const { cluster } = scenarioOf(text);
+  it('may follow it as separate YAML documents, parsed as kubectl parses them', () => {
+    const { cluster } = createScenario(text);
     expect(cluster.kube?.objects.map(({ metadata }) => metadata)).toMatchObject([
       { name: 'first' },
       { name: 'web-1' },
       { name: 'modes' },
     ]);
-    // YAML 1.1: an octal number, a truth value, and a time that stays a text.
+    // YAML 1.1: an octal number, a boolean, and a time that stays a string.
     expect(cluster.kube?.objects[2]?.data).toMatchObject({ mode: 493, on: true, at: '12:30:45' });
   });
 
-  it('stay behind it when it is saved with what was done', () => {
-    const saved = withActions(text, { seed: 1, actions: [], comment: ' saved' });
-    expect(scenarioOf(saved).cluster).toEqual(scenarioOf(text).cluster);
+  it('are kept when the scenario is saved with actions', () => {
+    const saved = serializeWithActions(text, { seed: 1, actions: [], comment: ' saved' });
+    expect(createScenario(saved).cluster).toEqual(createScenario(text).cluster);
     expect(saved).toContain('# what kubectl get -o yaml wrote');
   });
 
-  it('have their places in the text', () => {
+  it('have their positions in the text', () => {
     const line = text.split('\n').findIndex((one) => one.includes('name: web-1')) + 1;
     const found = {
       path: ['objects', 1, 'metadata', 'name'],
@@ -67,12 +67,12 @@ data: { port: 0o17, mode: 0755, "on": yes, at: 12:30:45 }
       remedy: '',
       atKey: false,
     };
-    expect(placeFindings(text, [found])[0]?.line).toBe(line);
+    expect(locateFindings(text, [found])[0]?.line).toBe(line);
   });
 
-  it('need a cluster, whose parts have names of their own', () => {
+  it('need a Kubernetes cluster, whose components have fixed names', () => {
     const messages = (more: string) =>
-      problemsOf(
+      getProblems(
         `apiVersion: orrery/v1\nkind: Scenario\nmetadata: { name: a, title: A }\n${more}`,
       ).map(({ path, message }) => `${path}: ${message}`);
     expect(messages('objects: []\nstart: 2026-01-05T09:00:00Z')).toEqual([
@@ -101,11 +101,11 @@ data: { port: 0o17, mode: 0755, "on": yes, at: 12:30:45 }
     ['start: 2026-01-05', 'write the time as well: 2026-01-05T00:00:00Z'],
     ['objects: { apiVersion: v1 }', expect.stringContaining('each after a line with ---')],
     ['timeline: [{ at: 1s, do: delete, object: pod/a, selector: app=web }]', 'write object: pod'],
-  ])('or what is said beside them is corrected: %s', (line, remedy) => {
-    expect(problemsOf(`${HEAD}${line}\n`)).toMatchObject([{ remedy }]);
+  ])('get a remedy for a mistake in a related field: %s', (line, remedy) => {
+    expect(getProblems(`${HEAD}${line}\n`)).toMatchObject([{ remedy }]);
   });
 
-  it('that nobody takes are told with the words of whoever refused them and their lines; the others are there', () => {
+  it('that are rejected are reported with the original error and their line; the others are created', () => {
     const text = `${HEAD}objects:
   - { apiVersion: v1, metadata: { name: a } }
   - { apiVersion: example.com/v1, kind: Widget, metadata: { name: w } }
@@ -142,11 +142,11 @@ apiVersion: v1
 kind: ConfigMap
 metadata: { name: last }
 `;
-    const { history } = told({ ...scenarioOf(text), id: 'broken' }, 1);
+    const { history } = getCachedRun({ ...createScenario(text), id: 'broken' }, 1);
     const findings = history.refused.map((one) => ({ ...one, atKey: false }));
     const rows = text.split('\n');
     expect(
-      placeFindings(text, findings).map(({ line, path, message }) => [
+      locateFindings(text, findings).map(({ line, path, message }) => [
         rows[line - 1]?.trim(),
         path,
         message,
@@ -174,7 +174,7 @@ metadata: { name: last }
         'objects[6].metadata.name',
         expect.stringMatching(/^Pod "UPPER" is invalid: metadata.name: Invalid value: "UPPER": /),
       ],
-      // What is missing has no line of its own: that of what should have it.
+      // A missing field has no line, so its parent's line is used.
       [
         '- name: web',
         'objects[6].spec.containers[0].image',
@@ -186,16 +186,16 @@ metadata: { name: last }
         'Deployment in version "v1" cannot be handled as a Deployment: json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type int32',
       ],
     ]);
-    const outcome = outcomeOf(history.last, history.watched);
+    const outcome = getOutcome(history.last, history.runContext);
     for (const name of ['good', 'later', 'last'])
-      expect(lookUp(outcome, `objects.configmaps.default/${name}.metadata.name`)).toBe(name);
+      expect(getByPath(outcome, `objects.configmaps.default/${name}.metadata.name`)).toBe(name);
   });
 
-  it('are not at fault when nobody could take them', () => {
+  it('are not reported as rejected when the API server is down', () => {
     const map = '{ apiVersion: v1, kind: ConfigMap, metadata: { name: a } }';
-    const { history } = told(
+    const { history } = getCachedRun(
       {
-        ...scenarioOf(`${HEAD}timeline:
+        ...createScenario(`${HEAD}timeline:
   - { at: 5s, do: crash, target: apiserver }
   - { at: 6s, do: apply, objects: [${map}] }
 `),
@@ -203,15 +203,15 @@ metadata: { name: last }
       },
       1,
     );
-    expect(outcomeOf(history.last, history.watched)).toMatchObject({ kubectl: { failed: 1 } });
+    expect(getOutcome(history.last, history.runContext)).toMatchObject({ kubectl: { failed: 1 } });
     expect(history.refused).toEqual([]);
   });
 });
 
 describe('facts about objects', () => {
-  const one = told(
-    scenarioOf(`${HEAD}timeline:
-  - { at: 4s, do: apply, objects: [${['a', 'b', 'c'].map((name) => flow(name)).join(', ')}] }
+  const one = getCachedRun(
+    createScenario(`${HEAD}timeline:
+  - { at: 4s, do: apply, objects: [${['a', 'b', 'c'].map((name) => formatPodFlow(name)).join(', ')}] }
   - { when: { path: pods.total, atLeast: 3 }, plus: 1s, name: remove, do: delete, object: pod/a, gracePeriod: 0 }
 moments:
   second: { when: { path: pods.labels.app=web.total, equals: 2 } }
@@ -222,17 +222,17 @@ moments:
     1,
   );
   const { history, branchOf } = one;
-  const factsOf = (specs: Record<string, FactSpec>) => resolveFacts(history, branchOf, specs);
+  const resolveSpecs = (specs: Record<string, FactSpec>) => resolveFacts(history, branchOf, specs);
 
-  it('are waited for by their paths', () => {
+  it('can be awaited by their paths', () => {
     const names = ['second', 'remove', 'asked', 'gone', 'heard'];
     const order = names.map((name) => history.fired[name]?.event ?? Number.NaN);
     expect(order).toEqual(order.toSorted((a, b) => a - b));
   });
 
-  it('say who asked, what was said, and what was most at one instant', () => {
+  it('give the sender, message fields, and the maximum and minimum of a path', () => {
     expect(
-      factsOf({
+      resolveSpecs({
         sender: { senderOf: 'asked' },
         path: { field: 'path', of: 'asked' },
         name: { field: 'name', of: 'asked' },
@@ -252,13 +252,15 @@ moments:
     });
   });
 
-  it('name an entity as it is called, whatever it is', () => {
+  it('give the full id of an entity of any kind', () => {
     const ask = { kind: 'entity', answer: { senderOf: 'asked' }, facts: {} };
     const step = { stop: { at: 0 }, facts: {}, ask } as unknown as Scenario['lesson'][number];
-    expect(answerOf(history, branchOf, [step], 0)).toMatchObject({ entity: 'kubectl/kubectl' });
+    expect(resolveAnswer(history, branchOf, [step], 0)).toMatchObject({
+      entity: 'kubectl/kubectl',
+    });
   });
 });
 
-function flow(name: string): string {
+function formatPodFlow(name: string): string {
   return `{ apiVersion: v1, kind: Pod, metadata: { name: ${name}, labels: { app: web } }, spec: { nodeName: node-z, containers: [{ name: web, image: "nginx:1.27" }] } }`;
 }

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { answerOf, resolveFacts } from '../../src/player/lesson';
+import { resolveAnswer, resolveFacts } from '../../src/player/lesson';
 import type { Scenario } from '../../src/scenario/types';
 import { parseScenario } from '../../src/scenario/yaml';
-import { told } from './shipped';
+import { getCachedRun } from './shipped';
 
 const HEAD = 'apiVersion: orrery/v1\nkind: Scenario\nmetadata: { name: case, title: Case }\n';
 const SAY = 'say: { en: One., ko: 하나예요. }';
 
-function problems(text: string) {
+function getProblems(text: string) {
   const parsed = parseScenario(HEAD + text);
   return 'problems' in parsed ? parsed.problems.map(({ path, message }) => [path, message]) : [];
 }
 
-function scenario(text: string): Scenario {
+function createScenario(text: string): Scenario {
   const parsed = parseScenario(HEAD + text);
   if ('scenario' in parsed) return parsed.scenario;
   throw new Error(JSON.stringify(parsed.problems));
@@ -33,28 +33,28 @@ describe('a branch', () => {
       `lesson: [{ stop: 1s, ${SAY}, ask: { kind: choice, question: { en: A, ko: 가 }, explain: { en: B, ko: 나 }, options: [{ text: { en: C, ko: 다 }, if: { all: [{ branch: C, path: etcd.term, atLeast: 1 }] } }, { text: { en: D, ko: 라 } }] } }]`,
       'lesson[0].ask.options[0].if',
     ],
-  ])('that is not there is named: %s', (_what, text, path) => {
-    expect(problems(BRANCH + text)).toEqual([[path, 'there is no branch C']]);
+  ])('that does not exist is reported: %s', (_what, text, path) => {
+    expect(getProblems(BRANCH + text)).toEqual([[path, 'there is no branch C']]);
   });
 
-  test('does only what can be done, within the run', () => {
+  test('may only have valid actions within the run', () => {
     const text =
       'branches: [{ label: { en: Off, ko: 끔 }, actions: [{ at: 30s, do: heal }, { at: 1s, do: crash, target: e9 }] }]';
-    expect(problems(text).map(([, message]) => message)).toEqual([
+    expect(getProblems(text).map(([, message]) => message)).toEqual([
       'there is no member e9',
       'this is after the end of the run',
     ]);
   });
 });
 
-test('a test inside others needs its facts as well', () => {
+test('a nested test needs its facts too', () => {
   const text = `lesson: [{ stop: 1s, ${SAY}, ask: { kind: choice, question: { en: A, ko: 가 }, explain: { en: B, ko: 나 }, options: [{ text: { en: C, ko: 다 }, if: { all: [{ fact: wait, above: 1 }] } }, { text: { en: D, ko: 라 } }] } }]`;
-  expect(problems(text)).toEqual([['lesson[0].ask.options[0].if', 'there is no fact wait']]);
+  expect(getProblems(text)).toEqual([['lesson[0].ask.options[0].if', 'there is no fact wait']]);
 });
 
 describe('a run', () => {
-  const one = told(
-    scenario(`seed: 7
+  const cached = getCachedRun(
+    createScenario(`seed: 7
 until: 12s
 cluster: { clients: [{ name: c1 }] }
 timeline:
@@ -71,8 +71,8 @@ lesson: [{ stop: 1s, ${SAY} }]
     7,
   );
 
-  test('tells who sent a message, and by how much a value grew', () => {
-    const facts = resolveFacts(one.history, one.branchOf, {
+  test('reports who sent a message, and by how much a value grew', () => {
+    const facts = resolveFacts(cached.history, cached.branchOf, {
       ack: { senderOf: 'committed' },
       at: { memberOf: 'committed' },
       terms: {
@@ -91,10 +91,10 @@ lesson: [{ stop: 1s, ${SAY} }]
   });
 
   const OPTION = { because: null, text: { en: '', ko: '' } };
-  const right = (...tests: Parameters<typeof optionOf>[0][]) => {
-    const answer = answerOf(
-      one.history,
-      one.branchOf,
+  const findCorrectOption = (...tests: Parameters<typeof createOption>[0][]) => {
+    const answer = resolveAnswer(
+      cached.history,
+      cached.branchOf,
       [
         {
           stop: { at: 0 },
@@ -112,7 +112,7 @@ lesson: [{ stop: 1s, ${SAY} }]
             reveal: null,
             explain: [],
             facts: {},
-            options: tests.map(optionOf),
+            options: tests.map(createOption),
           },
         },
       ],
@@ -120,7 +120,7 @@ lesson: [{ stop: 1s, ${SAY} }]
     );
     return answer?.kind === 'choice' ? answer.option : null;
   };
-  function optionOf(
+  function createOption(
     test: Extract<
       NonNullable<Scenario['lesson'][number]['ask']>,
       { kind: 'choice' }
@@ -129,18 +129,26 @@ lesson: [{ stop: 1s, ${SAY} }]
     return { ...OPTION, if: test };
   }
 
-  test('fulfils the first option that it fulfils', () => {
-    expect(right({ moment: 'never' }, { moment: 'told' }, null)).toBe(1);
-    expect(right({ before: ['told', 'committed'] }, { before: ['told', 'never'] })).toBe(1);
-    // Durations of facts are told in milliseconds.
-    expect(right({ fact: 'wait', above: 1_000 }, { fact: 'wait', below: 1_000 })).toBe(1);
-    expect(right({ at: 'end', path: 'etcd.leader', equals: 'e1' }, { moment: 'elected' })).toBe(1);
-    expect(right({ moment: 'never' })).toBeNull();
+  test('answers with the first option whose test holds', () => {
+    expect(findCorrectOption({ moment: 'never' }, { moment: 'told' }, null)).toBe(1);
+    expect(
+      findCorrectOption({ before: ['told', 'committed'] }, { before: ['told', 'never'] }),
+    ).toBe(1);
+    // Duration facts are compared in milliseconds.
+    expect(findCorrectOption({ fact: 'wait', above: 1_000 }, { fact: 'wait', below: 1_000 })).toBe(
+      1,
+    );
+    expect(
+      findCorrectOption({ at: 'end', path: 'etcd.leader', equals: 'e1' }, { moment: 'elected' }),
+    ).toBe(1);
+    expect(findCorrectOption({ moment: 'never' })).toBeNull();
   });
 
-  test('fulfils several tests only together', () => {
+  test('satisfies an `all` test only when every part holds', () => {
     const yes = { moment: 'told' };
     const no = { moment: 'never' };
-    expect(right({ all: [yes, no] }, { all: [yes, { fact: 'wait', above: 0 }] })).toBe(1);
+    expect(findCorrectOption({ all: [yes, no] }, { all: [yes, { fact: 'wait', above: 0 }] })).toBe(
+      1,
+    );
   });
 });

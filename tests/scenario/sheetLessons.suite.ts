@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { ruleAt } from '../../src/app/acting/branchTexts';
-import { stretches } from '../../src/app/timeline/bands';
+import { getChallengeExplanation } from '../../src/app/acting/branchTexts';
+import { computeLeaderStretches } from '../../src/app/timeline/bands';
 import * as cloud from '../../src/components/cloud/page/CloudFigure';
 import * as jobs from '../../src/components/controllers/page/JobsFigure';
 import * as managers from '../../src/components/controllers/page/lanes/ManagersFigure';
@@ -9,26 +9,32 @@ import * as owners from '../../src/components/controllers/page/OwnersFigure';
 import * as namespace from '../../src/components/controllers/page/services/NamespaceFigure';
 import * as copies from '../../src/components/kubectl/page/CopiesFigure';
 import * as heartbeats from '../../src/components/kubelet/page/HeartbeatsFigure';
-import { fetchAnswers } from '../../src/components/list';
+import { loadQueryHandlersForCluster } from '../../src/components/list';
 import * as zones from '../../src/components/network/page/ZonesFigure';
-import { observe, pastFlight } from '../../src/components/observe';
+import { observeWorld, toPastMessageView } from '../../src/components/observe';
 import * as disks from '../../src/components/storage/page/DisksFigure';
 import type { History } from '../../src/player/history';
 import { resolveFacts, resolveMoment } from '../../src/player/lesson';
-import { Runs } from '../../src/player/runs';
-import { sceneryOf } from '../../src/player/scene';
-import { marksOf, NARROW, WIDE } from '../../src/ui/Sheets';
-import { partsFor } from '../support/parts';
-import { KUBE_SEEDS, SHIPPED, told } from './shipped';
+import { BranchCache } from '../../src/player/runs';
+import { createFigureViewBuilder } from '../../src/player/scene';
+import { getVisibleMarks, NARROW_PAPER, WIDE_PAPER } from '../../src/ui/Sheets';
+import { getComponentModules } from '../support/parts';
+import { getCachedRun, KUBE_SEEDS, SHIPPED } from './shipped';
 
-/** Lessons on figures of sheets: their pictures say what their words do, after the task as well. */
+/**
+ * Tests the lessons with sheet figures: each figure shows what the narration says, also after the
+ * challenge.
+ */
 
-const components = await fetchAnswers();
-const lesson = (id: string) =>
-  SHIPPED.find((one) => one.id === id) ?? expect.fail(`there is no ${id}`);
+const components = await loadQueryHandlersForCluster();
+const getLesson = (id: string) =>
+  SHIPPED.find((item) => item.id === id) ?? expect.fail(`there is no ${id}`);
 
-/** The words of a phone's picture; on both papers, all words can be clicked and nothing leaves them. */
-function pictureAt(
+/**
+ * Returns the text of the figure on a phone. In both layouts it checks that all text is clickable
+ * and nothing overflows.
+ */
+function getFigureText(
   history: History,
   at: number,
   layers?: readonly string[],
@@ -36,48 +42,57 @@ function pictureAt(
 ): string {
   const { sheets } =
     [cloud, disks, heartbeats, namespace, owners, copies, queue, managers, jobs, zones].find(
-      (one) => one.sheets.name === history.input.scenario.figure,
+      (item) => item.sheets.name === history.input.scenario.figure,
     ) ?? expect.fail('it has another figure');
   const moment = { history, at, step, world: history.worldAt(step) };
-  const objects = sheets.isOfFrame
-    ? observe(moment.world, at, (id) => history.event(id), history.watched)
-    : new Map(sceneryOf(history, sheets.name, components)(moment));
+  const objects = sheets.drawsFromFrame
+    ? observeWorld(moment.world, at, (id) => history.event(id), history.runContext)
+    : new Map(createFigureViewBuilder(history, sheets.name, components)(moment));
   const instant = { at, objects };
-  const [narrow = ''] = [NARROW, WIDE].map((paper) => {
-    const marks = marksOf(sheets, {
+  const [narrow = ''] = [NARROW_PAPER, WIDE_PAPER].map((bounds) => {
+    const marks = getVisibleMarks(sheets, {
       instant,
-      show: new Set(layers ?? sheets.live),
+      show: new Set(layers ?? sheets.panelLayers),
       lang: 'en',
-      isNarrow: paper === NARROW,
-    }).filter(({ via }) => via === undefined);
+      isNarrow: bounds === NARROW_PAPER,
+    }).filter(({ waypoints }) => waypoints === undefined);
     expect(
-      marks.filter(({ words, is, y, height }) => (words && !is) || y + height > paper.height),
+      marks.filter(
+        ({ texts, target, y, height }) => (texts && !target) || y + height > bounds.height,
+      ),
     ).toEqual([]);
-    return marks.flatMap(({ words = [] }) => words.map(({ text }) => text)).join(' ');
+    return marks.flatMap(({ texts = [] }) => texts.map(({ text }) => text)).join(' ');
   });
   return narrow;
 }
 
-function picturesOf(id: string, seed: number): string[] {
-  const { history, scenario } = told(lesson(id), seed);
+function getStepTexts(id: string, seed: number): string[] {
+  const { history, scenario } = getCachedRun(getLesson(id), seed);
   return scenario.lesson.map(({ stop, scene }) => {
-    // A scene ends on its event, though others may share that microsecond.
+    // A scene ends at its event, although other events may share that microsecond.
     const end = resolveMoment(history, stop);
-    return pictureAt(history, end?.at ?? 0, scene?.show, end?.step);
+    return getFigureText(history, end?.at ?? 0, scene?.show, end?.step);
   });
 }
 
-/** The picture so many seconds after the task's button. */
-function taskOf(id: string, deed = 0): (seconds: number) => string {
-  const scenario = lesson(id);
-  const { at, actions } = scenario.closing?.deeds[deed] ?? expect.fail('there is no task');
+/**
+ * Presses a challenge button and returns a function that gives the figure's text a number of
+ * seconds later.
+ */
+function runChallenge(id: string, buttonIndex = 0): (seconds: number) => string {
+  const scenario = getLesson(id);
+  const { at, actions } = scenario.closing?.deeds[buttonIndex] ?? expect.fail('there is no task');
   const done = actions.map((action) => ({ at: at ?? 0, action }));
-  const history = new Runs(scenario, scenario.seed, partsFor(scenario.cluster)).open(done);
-  return (seconds) => pictureAt(history, (at ?? 0) + seconds * 1_000_000);
+  const history = new BranchCache(
+    scenario,
+    scenario.seed,
+    getComponentModules(scenario.cluster),
+  ).getComplete(done);
+  return (seconds) => getFigureText(history, (at ?? 0) + seconds * 1_000_000);
 }
 
 test.each(KUBE_SEEDS)('two-writers shows two versions and both changes, seed %i', (seed) => {
-  const [read = '', , asked, refused, , both] = picturesOf('two-writers', seed);
+  const [read = '', , asked, refused, , both] = getStepTexts('two-writers', seed);
   expect(new Set(read.match(/resourceVersion \d+/g)).size).toBe(1);
   expect(asked).not.toMatch(/≠|refused/);
   expect(refused).toMatch(/≠ refused: 409 Conflict .* Operation cannot .* try again$/);
@@ -85,27 +100,29 @@ test.each(KUBE_SEEDS)('two-writers shows two versions and both changes, seed %i'
 });
 
 test('two-writers loses Bob’s change to a copy without a version', () => {
-  expect(taskOf('two-writers')(7)).toMatch(/Bob’s copy .* then lost .* replicas 3 image shop:2$/);
+  expect(runChallenge('two-writers')(7)).toMatch(
+    /Bob’s copy .* then lost .* replicas 3 image shop:2$/,
+  );
 });
 
-test.each(KUBE_SEEDS)('zero-of-three keeps the reason until one has guessed, seed %i', (seed) => {
-  const [, , asked, refused, , mended] = picturesOf('zero-of-three', seed);
+test.each(KUBE_SEEDS)('zero-of-three hides the reason until after the guess, seed %i', (seed) => {
+  const [, , asked, refused, , fixed] = getStepTexts('zero-of-three', seed);
   expect(asked).toMatch(/0\/3 .* from 0 to 3 ReplicaSet \S+ \? Pods \? Nodes \?$/);
   expect(refused).toMatch(/FailedCreate Error creating: .* requests.memory for: nginx no pod/);
-  expect(mended).toMatch(/3\/3 cpu 100m, memory 64Mi ReplicaSet \S+ 3\/3 .* 300m of 1/);
-  expect(mended).not.toContain('Failed');
+  expect(fixed).toMatch(/3\/3 cpu 100m, memory 64Mi ReplicaSet \S+ 3\/3 .* 300m of 1/);
+  expect(fixed).not.toContain('Failed');
 });
 
-test('zero-of-three waits for the next try when the quota has gone', () => {
-  const after = taskOf('zero-of-three');
+test('zero-of-three waits for the next retry after the quota is deleted', () => {
+  const after = runChallenge('zero-of-three');
   expect(after(2)).toMatch(/0\/3 .* next try in \d s .* no pod ✕$/);
   expect(after(17)).toContain('3/3 CPU, memory: not stated');
 });
 
 test.each(KUBE_SEEDS)(
-  'work-queue shows one key for five changes, then the ladder, seed %i',
+  'work-queue shows one key for five changes, then the backoff steps, seed %i',
   (seed) => {
-    const [waits, taken, asked, once, again, looked, failed, thrice, back] = picturesOf(
+    const [waits, taken, asked, once, again, looked, failed, thrice, back] = getStepTexts(
       'work-queue',
       seed,
     );
@@ -125,35 +142,35 @@ test.each(KUBE_SEEDS)(
 );
 
 test.each(KUBE_SEEDS)('one-binary shows the gap only after the guess, seed %i', (seed) => {
-  const [, both, asked, taken, , options] = picturesOf('one-binary', seed);
+  const [, both, asked, taken, , options] = getStepTexts('one-binary', seed);
   expect(both).toMatch(/Copy 1 works .* Copy 2 stands by .* Lease: Copy 1 15 s left/);
   expect(asked).toMatch(/Copy 1 stopped .* Lease: Copy 1 +(\S+ Running ){2}missing$/);
   expect(taken).toMatch(/Copy 2 works .* Lease: Copy 2 .* nobody: (1[5-9]|20)\b.* Pending$/);
   expect(options).toContain('--leader-elect-lease-duration=15s');
 });
 
-test('stateful gives no answer away, and has the old disk under each new pod but the last', () => {
-  const [, , first = '', gap, back = '', asked, held, kept] = picturesOf('stateful', 42);
-  const disksIn = (picture: string) => picture.match(/pvc-\w{4}…/g) ?? [];
-  expect(new Set(disksIn(first)).size).toBe(3);
+test('stateful reveals no answer early, and has the old disk under each new pod but the last', () => {
+  const [, , first = '', gap, back = '', asked, held, kept] = getStepTexts('stateful', 42);
+  const findDisks = (picture: string) => picture.match(/pvc-\w{4}…/g) ?? [];
+  expect(new Set(findDisks(first)).size).toBe(3);
   expect(kept).toMatch(/no pod data-db-2 Bound \S+ Bound$/);
   expect(gap).toContain('no pod data-db-1');
   expect(asked).not.toMatch(/Terminating|finalizer/);
   expect(held).toMatch(/data-db-1 Terminating .* 30 s .*pvc-protection .*now: db-1/);
-  const [grown = '', lost = ''] = (lesson('stateful').closing?.deeds ?? []).map(
-    ({ after = 0 }, i) => taskOf('stateful', i)(after / 1e6),
+  const [grown = '', lost = ''] = (getLesson('stateful').closing?.deeds ?? []).map(
+    ({ after = 0 }, i) => runChallenge('stateful', i)(after / 1e6),
   );
-  expect([back, grown].map(disksIn)).toEqual([first, first].map(disksIn));
-  expect(disksIn(lost).map((one) => first.includes(one))).toEqual([true, false, true]);
+  expect([back, grown].map(findDisks)).toEqual([first, first].map(findDisks));
+  expect(findDisks(lost).map((item) => first.includes(item))).toEqual([true, false, true]);
   expect(grown).toContain('db-2 Running');
   expect(lost).toContain('db-1 Running');
-  expect([back, grown, lost].map((one) => one.split('new, empty').length - 1)).toEqual([0, 0, 1]);
+  expect([back, grown, lost].map((item) => item.split('new, empty').length - 1)).toEqual([0, 0, 1]);
 });
 
 test.each(KUBE_SEEDS)(
-  'node-dies shows neither wait before the guess, nor db-0’s fate, seed %i',
+  'node-dies shows neither delay nor the outcome for db-0 before the guess, seed %i',
   (seed) => {
-    const [, asked, noticed, tainted, , replaced, again, stuck, freed] = picturesOf(
+    const [, asked, noticed, tainted, , replaced, again, stuck, freed] = getStepTexts(
       'node-dies',
       seed,
     );
@@ -170,23 +187,31 @@ test.each(KUBE_SEEDS)(
 );
 
 test('node-dies draws each new pod under the node that it is on', () => {
-  const { history, scenario } = told(lesson('node-dies'), 42);
+  const { history, scenario } = getCachedRun(getLesson('node-dies'), 42);
   const { stop, scene } = scenario.lesson.at(-1) ?? expect.fail('it has no steps');
   const { at, step } = resolveMoment(history, stop) ?? expect.fail('it does not end');
   const moment = { history, at, step, world: history.worldAt(step) };
-  const instant = { at, objects: new Map(sceneryOf(history, 'heartbeats', components)(moment)) };
+  const instant = {
+    at,
+    objects: new Map(createFigureViewBuilder(history, 'heartbeats', components)(moment)),
+  };
   const show = new Set(scene?.show);
-  const downwards = marksOf(heartbeats.sheets, { instant, show, lang: 'en', isNarrow: false })
+  const downwards = getVisibleMarks(heartbeats.sheets, {
+    instant,
+    show,
+    lang: 'en',
+    isNarrow: false,
+  })
     .toSorted((a, b) => a.y - b.y)
-    .flatMap(({ words = [] }) => words.map(({ text }) => text))
+    .flatMap(({ texts = [] }) => texts.map(({ text }) => text))
     .filter((text) => /node-\d$/.test(text));
   expect(downwards.join(', ')).toBe('node-1, new pod on node-1, node-2, node-3, new pod on node-3');
 });
 
 test.each(KUBE_SEEDS)(
-  'quiet-controllers shows the silent API only after the guess, seed %i',
+  'quiet-controllers shows the unavailable API only after the guess, seed %i',
   (seed) => {
-    const [made, picked, listed, ready, asked, silent, behind, said, gone] = picturesOf(
+    const [made, picked, listed, ready, asked, silent, behind, said, gone] = getStepTexts(
       'quiet-controllers',
       seed,
     );
@@ -206,42 +231,44 @@ test.each(KUBE_SEEDS)(
   },
 );
 
-test('quiet-controllers lets the namespace go by the time that its second button says so', () => {
-  const scenario = lesson('quiet-controllers');
+test('quiet-controllers has deleted the namespace by the time that its second button says so', () => {
+  const scenario = getLesson('quiet-controllers');
   let now = 0;
   const done = (scenario.closing?.deeds ?? []).flatMap(({ at: given, after = 0, actions }) => {
     const at = given ?? now;
     now = at + after;
     return actions.map((action) => ({ at, action }));
   });
-  const history = new Runs(scenario, 42, partsFor(scenario.cluster)).open(done);
-  expect(pictureAt(history, now)).toMatch(/nothing left gone$/);
+  const history = new BranchCache(scenario, 42, getComponentModules(scenario.cluster)).getComplete(
+    done,
+  );
+  expect(getFigureText(history, now)).toMatch(/nothing left gone$/);
 });
 
 test('work-queue has one row for each deleted pod, and no old result beside them', () => {
-  const after = taskOf('work-queue');
+  const after = runChallenge('work-queue');
   expect(after(0.8).match(/a pod deleted/g)).toHaveLength(2);
   expect(after(0.8)).toMatch(/API server Wait .* 2 changes, 1 entry/);
   expect(after(2.2)).toContain('+2 pods web, in one look');
 });
 
-test('a side of a cut without an etcd member lacks no leader', () => {
-  const scenario = lesson('one-binary');
-  const history = new Runs(scenario, 42, partsFor(scenario.cluster)).open([
+test('a partition side without an etcd member is not shown as leaderless', () => {
+  const scenario = getLesson('one-binary');
+  const history = new BranchCache(scenario, 42, getComponentModules(scenario.cluster)).getComplete([
     { at: 1e6, action: { do: 'isolate', target: 'controller-manager-2' } },
   ]);
   history.stepAt(2e6);
   const { cuts } = history;
   const bands = [{ member: 'e1', term: 2, from: 0, to: null, side: 'A' }];
   expect(cuts[0]?.sides).toHaveLength(2);
-  expect(stretches({ start: 0, end: 2e6, events: [], bands, cuts }, 2e6, 2)).toMatchObject([
-    { member: 'e1', side: '' },
-  ]);
+  expect(
+    computeLeaderStretches({ start: 0, endTerm: 2e6, events: [], bands, cuts }, 2e6, 2),
+  ).toMatchObject([{ member: 'e1', side: '' }]);
 });
 
 test('every message of one-binary can be drawn, that of a static pod too', () => {
-  const { history } = told(lesson('one-binary'), 42);
-  expect([...history.all()].map((event) => pastFlight(event)?.type)).toContain('StaticPod');
+  const { history } = getCachedRun(getLesson('one-binary'), 42);
+  expect([...history.all()].map((event) => toPastMessageView(event)?.type)).toContain('StaticPod');
 });
 
 test.each([
@@ -252,25 +279,25 @@ test.each([
   ['quiet-controllers', /and more 1 left .* example.com\/backup in 1 resource instances$/],
   ['two-writers', /then lost/],
   ['zero-of-three', /web-…/],
-])('%s tells the result of its task only when the picture has it', (id, result) => {
-  const scenario = lesson(id);
+])('%s narrates the result of its challenge only when the figure shows it', (id, result) => {
+  const scenario = getLesson(id);
   const { at, after = 0, actions } = scenario.closing?.deeds[0] ?? expect.fail('there is no task');
   const input = { scenario, seed: 42, actions: actions.map((action) => ({ at: at ?? 0, action })) };
-  expect(ruleAt(input, (at ?? 0) + after - 1)).toBeNull();
-  expect(ruleAt(input, (at ?? 0) + after)).toBe(scenario.closing?.because);
-  expect(taskOf(id)(after / 1e6)).toMatch(result);
+  expect(getChallengeExplanation(input, (at ?? 0) + after - 1)).toBeNull();
+  expect(getChallengeExplanation(input, (at ?? 0) + after)).toBe(scenario.closing?.because);
+  expect(runChallenge(id)(after / 1e6)).toMatch(result);
 });
 
-test('jobs shows doubled waits, and one Job for the night only after the guess', () => {
-  const [, , , complete, , asked, answered, warned] = picturesOf('jobs', 42);
+test('jobs shows doubling delays, and one Job for the night only after the guess', () => {
+  const [, , , complete, , asked, answered, warned] = getStepTexts('jobs', 42);
   expect(complete).toMatch(/10 s ✕ 20 s ✕ 40 s ✕ ✓ 3 failed backoffLimit: 6 Complete$/);
   expect(asked).toMatch(/840 missed$/);
   expect(answered).toMatch(/840 missed for 08:00, [1-9]\d s late: the latest of 840$/);
   expect(warned).toMatch(/TooManyMissedTimes .* clock skew$/);
 });
 
-test.each(KUBE_SEEDS)('cloud keeps node-3 until one has guessed, seed %i', (seed) => {
-  const [, , routed, balanced, , found, asked, deleted, back] = picturesOf('cloud', seed);
+test.each(KUBE_SEEDS)('cloud keeps node-3 until after the guess, seed %i', (seed) => {
+  const [, , routed, balanced, , found, asked, deleted, back] = getStepTexts('cloud', seed);
   expect(routed).toMatch(/node-2 10.244.1.0\/24 route controller CreateRoute node-2 ok$/);
   expect(balanced).toMatch(/shop 203.0.113.10 203.0.113.10 to 2 nodes/);
   expect(found).toMatch(/node-3 NotReady .* InstanceExists node-3 true: it exists$/);
@@ -279,15 +306,18 @@ test.each(KUBE_SEEDS)('cloud keeps node-3 until one has guessed, seed %i', (seed
   expect(back).toMatch(/node-3 Ready, zone c/);
 });
 
-test('cloud misses a deleted machine only after the grace period, and believes no error', () => {
-  const after = taskOf('cloud');
+test('cloud notices a deleted machine only after the grace period, and does not take an error for a deletion', () => {
+  const after = runChallenge('cloud');
   expect(after(38)).toMatch(/node-2 zone b node-2 ✕/);
   expect(after(60)).toMatch(/node-2 ✕ node-2 ✕ .* Deleting node node-2/);
-  expect(taskOf('cloud', 1)(5)).toMatch(/denied .* node-3 ! .* the account may not/);
+  expect(runChallenge('cloud', 1)(5)).toMatch(/denied .* node-3 ! .* the account may not/);
 });
 
 test.each(KUBE_SEEDS)('bad-tuesday shows what runs only after the guesses, seed %i', (seed) => {
-  const [, asked, stopped, taken, sent, doubted, truth, healed] = picturesOf('bad-tuesday', seed);
+  const [, asked, stopped, taken, sent, uncertain, truth, healed] = getStepTexts(
+    'bad-tuesday',
+    seed,
+  );
   expect(asked).toMatch(/^zone a cut off etcd leads API (server )?serves manager works /);
   expect(asked).not.toMatch(/Changes|no leader|unheard/);
   expect(stopped).toMatch(/^Changes stop: etcd has no leader /);
@@ -295,7 +325,7 @@ test.each(KUBE_SEEDS)('bad-tuesday shows what runs only after the guesses, seed 
   expect(taken).toMatch(/manager standby .* zone b .*manager works/);
   expect(sent).toMatch(/Pending web\? .*zone b/);
   expect(sent).not.toMatch(/counts/);
-  expect(doubted).toMatch(/^The API server counts 6 web zone a .* NotReady .*db-0 \?/);
+  expect(uncertain).toMatch(/^The API server counts 6 web zone a .* NotReady .*db-0 \?/);
   expect(truth).toMatch(/counts 6 web Really running [7-9] web /);
   expect(healed).toMatch(
     /counts 6 web Really running 6 web zone a +etcd follows .*Terminating db-0/,
@@ -303,17 +333,19 @@ test.each(KUBE_SEEDS)('bad-tuesday shows what runs only after the guesses, seed 
 });
 
 test('bad-tuesday never runs db-0 twice', () => {
-  const { history, branchOf } = told(lesson('bad-tuesday'), 42);
-  const most = (app: string) =>
+  const { history, branchOf } = getCachedRun(getLesson('bad-tuesday'), 42);
+  const createMaxFact = (app: string) =>
     ({ most: `reallyRunning.labels.app=${app}`, between: ['healed', 'reborn'] }) as const;
-  // Before the link is back, the lesson's own expectations say that there is no second one.
-  expect(resolveFacts(history, branchOf, { db: most('db'), web: most('web') })).toMatchObject({
+  // For the time before the link is restored, the lesson's own expectations rule out a second one.
+  expect(
+    resolveFacts(history, branchOf, { db: createMaxFact('db'), web: createMaxFact('web') }),
+  ).toMatchObject({
     db: { value: 1 },
     web: { value: 9 },
   });
 });
 
-// Each is a run of its own.
+// Each case is a separate run.
 test.runIf(process.env.ORRERY_FULL === '1').each([
   [0, 124, /4 Pending .*zone a +etcd leads .*manager works .*zone c ✕ .*Terminating/],
   [1, 124, /^Changes stop(?!.*(Terminating|NotReady)).* Really running 8 web, 1 db /],
@@ -322,6 +354,6 @@ test.runIf(process.env.ORRERY_FULL === '1').each([
     60,
     /6 web, 1 db .* 6 web, 1 db zone a +etcd no leader API (server )?serves manager works (?!.*web:1)/,
   ],
-])('bad-tuesday ends as its task %i says', (deed, seconds, picture) => {
-  expect(taskOf('bad-tuesday', deed)(seconds)).toMatch(picture);
+])('bad-tuesday ends as its challenge %i says', (buttonIndex, seconds, picture) => {
+  expect(runChallenge('bad-tuesday', buttonIndex)(seconds)).toMatch(picture);
 });

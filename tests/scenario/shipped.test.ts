@@ -1,4 +1,5 @@
-// All of these look at the runs of all shipped scenarios. As one file they are in one process, which computes each once.
+// These suites all use the runs of all shipped scenarios. As one file they share a process, which
+// computes each run once.
 import './hashes.suite';
 import './articles.suite';
 import './lessons.suite';
@@ -6,6 +7,6 @@ import './sheetLessons.suite';
 import './breakLessons.suite';
 import './scenes.suite';
 import { afterAll } from 'vitest';
-import { forgetOtherSeeds } from './shipped';
+import { evictOtherSeeds } from './shipped';
 
-afterAll(forgetOtherSeeds);
+afterAll(evictOtherSeeds);

@@ -1,12 +1,14 @@
+/** The shipped scenarios and their cached runs, shared by many tests. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import type { History } from '../../src/player/history';
-import type { BranchOf } from '../../src/player/runs';
-import { Runs } from '../../src/player/runs';
+import type { BranchLookup } from '../../src/player/runs';
+import { BranchCache } from '../../src/player/runs';
 import type { Scenario } from '../../src/scenario/types';
 import { parseScenario } from '../../src/scenario/yaml';
-import { partsFor } from '../support/parts';
+import { getComponentModules } from '../support/parts';
 
-function scenariosIn(folder: string): readonly Scenario[] {
+function readScenarios(folder: string): readonly Scenario[] {
   return readdirSync(folder)
     .filter((file) => file.endsWith('.yaml'))
     .sort()
@@ -18,58 +20,67 @@ function scenariosIn(folder: string): readonly Scenario[] {
     });
 }
 
-/** Every scenario that is shipped: what lies in the folder, so that a new one is tested without being listed. */
-export const SHIPPED = scenariosIn('public/scenarios');
-/** Lessons as they were shipped before they had scenes: that form must go on working. */
-export const OLDER = scenariosIn('tests/scenario/older');
+/**
+ * Every shipped scenario. They are read from the folder, so a new one is tested without being
+ * listed.
+ */
+export const SHIPPED = readScenarios('public/scenarios');
+/** Lessons in the older format without scenes, which must keep working. */
+export const OLDER_LESSONS = readScenarios('tests/scenario/older');
 
-/** The seeds that must stay good, beside each scenario's own. */
+/** The seeds that every scenario must work with, besides its own. */
 export const SEEDS = [1, 7, 42];
-/** For a test of one lesson with Kubernetes: every day the seed that they have themselves. */
+/** Seeds for a test of one Kubernetes lesson. The quick run uses only the lessons' own seed. */
 export const KUBE_SEEDS = process.env.ORRERY_FULL === '1' ? SEEDS : [42];
-/** Runs of a laboratory or of Kubernetes are long: every day their own seed is run, all by `npm run test:full`. */
-export function seedsOf({ seed, cluster }: Scenario): number[] {
+/**
+ * Lab and Kubernetes runs are long, so the quick run uses only their own seed and `npm run
+ * test:full` uses all.
+ */
+export function getTestSeeds({ seed, cluster }: Scenario): number[] {
   const isLong = cluster.lab !== null || cluster.kube !== null;
   if (isLong && process.env.ORRERY_FULL !== '1') return [seed];
   return [...new Set([...SEEDS, seed])];
 }
 
 /** A run with its branches. */
-export interface Told {
+export interface ActionPhrase {
   readonly scenario: Scenario;
   readonly seed: number;
   readonly history: History;
-  readonly branchOf: BranchOf;
+  readonly branchOf: BranchLookup;
 }
 
-const known = new WeakMap<Scenario, Map<number, Told>>();
+const runCache = new WeakMap<Scenario, Map<number, ActionPhrase>>();
 
-/** They are hundreds of megabytes, which each later collection of garbage would go through; own seeds are asked for again. */
-export function forgetOtherSeeds(): void {
+/**
+ * Frees the runs of other seeds. They take hundreds of megabytes, which every later garbage
+ * collection would scan. Each scenario's own seed is kept for later tests.
+ */
+export function evictOtherSeeds(): void {
   for (const scenario of SHIPPED)
-    for (const seed of SEEDS) if (seed !== scenario.seed) known.get(scenario)?.delete(seed);
+    for (const seed of SEEDS) if (seed !== scenario.seed) runCache.get(scenario)?.delete(seed);
 }
 
-/** The run of a scenario and a seed; all tests of a worker share it. */
-export function told(scenario: Scenario, seed: number): Told {
-  const bySeed = known.get(scenario) ?? new Map<number, Told>();
-  const before = bySeed.get(seed);
-  if (before !== undefined) return before;
-  const runs = new Runs(scenario, seed, partsFor(scenario.cluster));
-  const branchOf: BranchOf = (letter) =>
+/** Gets the run of a scenario and a seed. All tests of a worker share it. */
+export function getCachedRun(scenario: Scenario, seed: number): ActionPhrase {
+  const bySeed = runCache.get(scenario) ?? new Map<number, ActionPhrase>();
+  const cached = bySeed.get(seed);
+  if (cached !== undefined) return cached;
+  const runs = new BranchCache(scenario, seed, getComponentModules(scenario.cluster));
+  const branchOf: BranchLookup = (letter) =>
     letter === undefined
       ? null
-      : runs.open(letter === 'A' ? [] : (branch(scenario, letter)?.actions ?? []));
-  const one = { scenario, seed, history: runs.open([]), branchOf };
-  known.set(scenario, bySeed.set(seed, one));
-  return one;
+      : runs.getComplete(letter === 'A' ? [] : (findBranch(scenario, letter)?.actions ?? []));
+  const run = { scenario, seed, history: runs.getComplete([]), branchOf };
+  runCache.set(scenario, bySeed.set(seed, run));
+  return run;
 }
 
-function branch({ branches }: Scenario, letter: string) {
+function findBranch({ branches }: Scenario, letter: string) {
   return branches[letter.charCodeAt(0) - 'B'.charCodeAt(0)];
 }
 
-/** A, and the letters of the ready-made branches. */
-export function lettersOf({ branches }: Scenario): string[] {
+/** Lists A and the letters of the scenario's predefined branches. */
+export function getBranchLetters({ branches }: Scenario): string[] {
   return ['A', 'B', 'C', 'D'].slice(0, branches.length + 1);
 }

@@ -1,14 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { isParticle } from '../../src/i18n/korean';
-import { placeholders } from '../../src/scenario/checkLesson';
+import { getPlaceholders } from '../../src/scenario/checkLesson';
 import type { Bilingual, LessonStep, RunTest } from '../../src/scenario/types';
-import { TERMS } from '../../src/ui/glossary';
+import { GLOSSARY } from '../../src/ui/glossary';
 import { SHIPPED } from './shipped';
 
-/** The words of every shipped lesson: short enough, complete in both languages, in the house's tone. */
+/**
+ * Checks the text of every shipped lesson: short enough, complete in both languages, and in the
+ * project's tone.
+ */
 
-/** All that a step says at any time, variants included. */
-function textsOf({ say, ask }: LessonStep): Bilingual[] {
+/** Collects every text that a step can show, including variants. */
+function collectTexts({ say, ask }: LessonStep): Bilingual[] {
   const options = ask !== null && 'options' in ask ? ask.options : [];
   return [
     ...say.map(({ text }) => text),
@@ -24,27 +27,27 @@ function textsOf({ say, ask }: LessonStep): Bilingual[] {
 describe.each(SHIPPED.map((scenario) => [scenario.id, scenario] as const))(
   '%s',
   (_id, scenario) => {
-    const texts = scenario.lesson.flatMap(textsOf);
+    const texts = scenario.lesson.flatMap(collectTexts);
 
     test('has five to nine steps', () => {
       expect(scenario.lesson.length).toBeGreaterThanOrEqual(5);
       expect(scenario.lesson.length).toBeLessThanOrEqual(9);
     });
 
-    test('says no more than 60 words, or 120 characters of Korean, at once', () => {
+    test('shows no more than 60 words, or 120 characters of Korean, at once', () => {
       for (const { en, ko } of texts) {
         expect(en.split(/\s+/).length, en).toBeLessThanOrEqual(60);
         for (const paragraph of ko.split('\n\n'))
           expect(paragraph.length, paragraph).toBeLessThanOrEqual(120);
-        // What Koreans call by its English name needs no other.
-        if (!TERMS.some(({ name }) => name.ko === ko)) expect(ko).toMatch(/[가-힣]/);
+        // A term that Korean uses in English needs no translation.
+        if (!GLOSSARY.some(({ name }) => name.ko === ko)) expect(ko).toMatch(/[가-힣]/);
       }
     });
 
-    test('names the same facts and the same machine texts in both languages', () => {
+    test('uses the same facts and the same code spans in both languages', () => {
       for (const { en, ko } of texts) {
-        expect([...new Set(placeholders(ko))].sort(), en).toEqual(
-          [...new Set(placeholders(en))].sort(),
+        expect([...new Set(getPlaceholders(ko))].sort(), en).toEqual(
+          [...new Set(getPlaceholders(en))].sort(),
         );
         const verbatim = (text: string) => [...text.matchAll(/`[^`]+`/g)].map(String).sort();
         expect(verbatim(ko), en).toEqual(verbatim(en));
@@ -60,33 +63,33 @@ describe.each(SHIPPED.map((scenario) => [scenario.id, scenario] as const))(
       }
     });
 
-    test('keeps its voice down', () => {
+    test('has no exclamation marks, "simply" or "just"', () => {
       for (const { en, ko } of [scenario.title, scenario.summary, ...texts]) {
         expect(en + ko).not.toContain('!');
         expect(en).not.toMatch(/\b(simply|just)\b/i);
       }
     });
 
-    test('uses every fact that it asks for', () => {
+    test('uses every fact that it declares', () => {
       scenario.lesson.forEach((step, i) => {
         const used = new Set([
-          ...textsOf(step).flatMap(({ en }) => placeholders(en)),
-          // Messages may be meant by a name that only the run knows.
-          ...(step.scene?.fly ?? []).flatMap((one) =>
-            Object.values(one).flatMap((value) =>
-              typeof value === 'string' ? placeholders(value) : [],
+          ...collectTexts(step).flatMap(({ en }) => getPlaceholders(en)),
+          // A message filter may use a name that only the run knows.
+          ...(step.scene?.fly ?? []).flatMap((flight) =>
+            Object.values(flight).flatMap((value) =>
+              typeof value === 'string' ? getPlaceholders(value) : [],
             ),
           ),
-          ...[...step.say, ...(step.ask?.explain ?? [])].flatMap(({ if: given }) =>
-            given === null ? [] : [given.fact],
+          ...[...step.say, ...(step.ask?.explain ?? [])].flatMap(({ if: condition }) =>
+            condition === null ? [] : [condition.fact],
           ),
-          ...(step.ask?.kind === 'choice' ? step.ask.options : []).flatMap(({ if: given }) =>
-            factsOf(given),
+          ...(step.ask?.kind === 'choice' ? step.ask.options : []).flatMap(({ if: condition }) =>
+            collectFactNames(condition),
           ),
         ]);
-        const asked = Object.keys({ ...step.facts, ...step.ask?.facts });
+        const declared = Object.keys({ ...step.facts, ...step.ask?.facts });
         expect(
-          asked.filter((name) => !used.has(name)),
+          declared.filter((name) => !used.has(name)),
           `step ${i + 1}`,
         ).toEqual([]);
       });
@@ -94,8 +97,8 @@ describe.each(SHIPPED.map((scenario) => [scenario.id, scenario] as const))(
   },
 );
 
-function factsOf(given: RunTest | null): string[] {
-  if (given === null) return [];
-  if ('all' in given) return given.all.flatMap(factsOf);
-  return 'fact' in given ? [given.fact] : [];
+function collectFactNames(condition: RunTest | null): string[] {
+  if (condition === null) return [];
+  if ('all' in condition) return condition.all.flatMap(collectFactNames);
+  return 'fact' in condition ? [condition.fact] : [];
 }

@@ -1,29 +1,37 @@
 import { expect, test } from 'vitest';
-import { sharesOf } from '../../src/app/lesson/room';
-import { fetchAnswers } from '../../src/components/list';
+import { layoutLessonAreas } from '../../src/app/lesson/room';
+import { loadQueryHandlersForCluster } from '../../src/components/list';
 import { layoutPlacement } from '../../src/components/scheduler/page/placement/placementLayout';
-import { answerOf, resolveMoment } from '../../src/player/lesson';
-import { Film } from '../../src/player/paced';
-import { Runs } from '../../src/player/runs';
-import { sceneOf } from '../../src/player/scene';
-import { lookUp, outcomeOf } from '../../src/scenario/outcome';
+import { resolveAnswer, resolveMoment } from '../../src/player/lesson';
+import { ScenePlayback } from '../../src/player/paced';
+import { BranchCache } from '../../src/player/runs';
+import { buildScene } from '../../src/player/scene';
+import { getByPath, getOutcome } from '../../src/scenario/outcome';
 import type { Scenario, UserAction } from '../../src/scenario/types';
-import { partsFor } from '../support/parts';
-import { taskPicture } from '../support/taskPicture';
-import { SHIPPED, told } from './shipped';
+import { getComponentModules } from '../support/parts';
+import { getPlacementText } from '../support/taskPicture';
+import { getCachedRun, SHIPPED } from './shipped';
 
-/** Lessons about use, zones and schedulers: what they only claim is so, and their pictures say what their words do. */
+/**
+ * Tests the lessons about resource usage, zones and schedulers: their claims are true, and their
+ * figures match the narration.
+ */
 
-const components = await fetchAnswers();
+const components = await loadQueryHandlersForCluster();
 
-function lesson(id: string) {
-  const scenario = SHIPPED.find((one) => one.id === id) ?? expect.fail(`there is no ${id}`);
-  return told(scenario, scenario.seed);
+function getLessonRun(id: string) {
+  const scenario =
+    SHIPPED.find((candidate) => candidate.id === id) ?? expect.fail(`there is no ${id}`);
+  return getCachedRun(scenario, scenario.seed);
 }
 
-function endOf(scenario: Scenario, actions: readonly UserAction[] = []) {
-  const run = new Runs(scenario, scenario.seed, partsFor(scenario.cluster)).open(actions);
-  return { ...outcomeOf(run.worldAt(run.length), run.watched), picture: taskPicture(run) };
+function runToEnd(scenario: Scenario, actions: readonly UserAction[] = []) {
+  const run = new BranchCache(
+    scenario,
+    scenario.seed,
+    getComponentModules(scenario.cluster),
+  ).getComplete(actions);
+  return { ...getOutcome(run.worldAt(run.length), run.runContext), picture: getPlacementText(run) };
 }
 
 const REFUSAL = 'events.reasons.FailedScheduling.message';
@@ -53,32 +61,35 @@ test.each([
     /✗ .*-2: OutOfcpu/,
   ],
   ['two-of-six', { 'pods.ready': 6, 'pods.nodes.node-3.ready': 2 }, /(web.*){6}/],
-])('the challenge of %s leads where it should', (id, wanted, seen) => {
-  const { scenario, history } = lesson(id);
+])('the challenge of %s has the expected outcome', (id, expected, seen) => {
+  const { scenario, history } = getLessonRun(id);
   const end = resolveMoment(history, scenario.lesson.at(-1)?.stop ?? { at: 0 })?.at ?? 0;
   const done = scenario.closing?.deeds.flatMap(({ actions }) =>
     actions.map((action) => ({ at: end + 1, action })),
   );
-  const outcome = endOf(scenario, done);
+  const outcome = runToEnd(scenario, done);
   expect(outcome.picture).toMatch(seen);
-  for (const [path, value] of Object.entries(wanted))
-    expect(lookUp(outcome, path), path).toEqual(value);
+  for (const [path, value] of Object.entries(expected))
+    expect(getByPath(outcome, path), path).toEqual(value);
 });
 
 test.each([
   ['"maxSkew":1', '"maxSkew":2', 4],
   ['"cpu":"4"', '"cpu":"64"', 2],
-])('two-of-six with %s made %s runs %i pods, as its wrong answer is told', (from, to, running) => {
-  const text = JSON.stringify({ ...lesson('two-of-six').scenario, until: 11_000_000 });
-  expect(text).toContain(from);
-  expect(endOf(JSON.parse(text.replaceAll(from, to))).pods?.running).toBe(running);
-});
+])(
+  'two-of-six with %s changed to %s runs %i pods, as the explanation of its wrong answer says',
+  (from, to, running) => {
+    const text = JSON.stringify({ ...getLessonRun('two-of-six').scenario, until: 11_000_000 });
+    expect(text).toContain(from);
+    expect(runToEnd(JSON.parse(text.replaceAll(from, to))).pods?.running).toBe(running);
+  },
+);
 
-const DESK = { width: 1_366, height: 528 };
+const DESKTOP = { width: 1_366, height: 528 };
 
 /** `number` is counted from 1. */
-function picture(id: string, number: number) {
-  const { scenario, history, branchOf } = lesson(id);
+function createStepLayout(id: string, number: number) {
+  const { scenario, history, branchOf } = getLessonRun(id);
   const place = {
     history,
     branchOf,
@@ -87,14 +98,17 @@ function picture(id: string, number: number) {
     step: 0,
     branch: () => history,
   };
-  const film = new Film(sceneOf(place, number - 1, components) ?? expect.fail('no scene'), 0);
+  const film = new ScenePlayback(
+    buildScene(place, number - 1, components) ?? expect.fail('no scene'),
+    0,
+  );
   const shows = scenario.lesson.map(({ scene }) => scene?.show ?? []);
   const layers = { show: new Set(shows[number - 1]), ever: new Set(shows.flat()) };
-  return (size = DESK, millis = Number.POSITIVE_INFINITY) =>
+  return (size = DESKTOP, millis = Number.POSITIVE_INFINITY) =>
     layoutPlacement({
       ...layers,
-      instant: film.shot(millis),
-      room: sharesOf(size, 'below').room,
+      instant: film.getFrame(millis),
+      bounds: layoutLessonAreas(size, 'below').bounds,
       lang: 'en',
       selection: null,
     });
@@ -107,35 +121,37 @@ test.each([
   ['zone-spread', 6, ['zone d', '0 pods', '✓ fits']],
   ['custom-scheduler', 5, ['default-scheduler', 'likes full nodes', 'Events: <none>']],
   ['two-of-six', 5, ['not counted', '3 pods', 'web']],
-])('%s has at step %i what it speaks of, on a desk and a phone', (id, number, said) => {
-  const drawn = picture(id, number);
-  for (const size of [DESK, { width: 390, height: 556 }]) {
+])('%s shows at step %i what it mentions, on a desktop and a phone', (id, number, labels) => {
+  const drawn = createStepLayout(id, number);
+  for (const size of [DESKTOP, { width: 390, height: 556 }]) {
     const marks = drawn(size);
-    const { room } = sharesOf(size, 'below');
-    expect(marks.flatMap(({ words = [] }) => words.map(({ text }) => text))).toEqual(
-      expect.arrayContaining(said),
+    const { bounds } = layoutLessonAreas(size, 'below');
+    expect(marks.flatMap(({ texts = [] }) => texts.map(({ text }) => text))).toEqual(
+      expect.arrayContaining(labels),
     );
     expect(
       marks.filter(
-        ({ x, y, width, height }) => x + width > size.width || y + height > room.height + 1,
+        ({ x, y, width, height }) => x + width > size.width || y + height > bounds.height + 1,
       ),
     ).toEqual([]);
   }
 });
 
-test('the zone that one has to guess is the one that the filter refuses', () => {
-  const { scenario, history, branchOf } = lesson('zone-spread');
-  const refused = picture('zone-spread', 3)().filter(({ look }) => look === 'trial over');
+test('the correct zone to guess is the one that the filter rejects', () => {
+  const { scenario, history, branchOf } = getLessonRun('zone-spread');
+  const refused = createStepLayout('zone-spread', 3)().filter(
+    ({ className }) => className === 'trial over',
+  );
   expect(refused.map(({ key }) => ({ entity: key.replace('verdict ', 'zone/') }))).toEqual([
-    { entity: lookUp(answerOf(history, branchOf, scenario.lesson, 1), 'entity') },
+    { entity: getByPath(resolveAnswer(history, branchOf, scenario.lesson, 1), 'entity') },
   ]);
 });
 
-test('a question travels to the cache, and its answer back', () => {
-  const drawn = picture('near-data', 2);
-  const marks = Array.from({ length: 50 }, (_, i) => drawn(DESK, i * 100)).flat();
+test('a request travels to the cache, and its response back', () => {
+  const drawn = createStepLayout('near-data', 2);
+  const marks = Array.from({ length: 50 }, (_, i) => drawn(DESKTOP, i * 100)).flat();
   const travel = (text: string) => {
-    const seen = marks.filter(({ words }) => words?.[0]?.text === text);
+    const seen = marks.filter(({ texts }) => texts?.[0]?.text === text);
     return (seen.at(-1)?.x ?? 0) - (seen[0]?.x ?? 0);
   };
   expect(travel('question')).toBeGreaterThan(400);

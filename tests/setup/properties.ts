@@ -1,8 +1,11 @@
 import fc from 'fast-check';
 
-/** Properties draw the same examples on every machine, or others with `ORRERY_SEED=…`; the full run draws more. */
-const full = process.env.ORRERY_FULL === '1';
+/**
+ * Property tests generate the same examples on every machine. `ORRERY_SEED=…` picks others, and the
+ * full run generates more.
+ */
+const isFullRun = process.env.ORRERY_FULL === '1';
 fc.configureGlobal({
   seed: Number(process.env.ORRERY_SEED ?? 20_260_101),
-  numRuns: full ? 1_000 : 60,
+  numRuns: isFullRun ? 1_000 : 60,
 });

@@ -1,16 +1,16 @@
 import { afterEach, beforeEach } from 'vitest';
 
 /**
- * While a test of the simulation runs, the wall clock and the machine's luck throw: a model that asks for
- * them would not be the same twice.
+ * Makes the wall clock and Math.random() throw during simulation tests, because a model that uses
+ * them is not deterministic.
  */
 const RealDate = Date;
 const realRandom = Math.random;
 
 class ThrowingDate extends RealDate {
-  constructor(...given: unknown[]) {
-    if (given.length === 0) throw new Error('new Date() in the simulation: time is virtual');
-    super(...(given as [number]));
+  constructor(...args: unknown[]) {
+    if (args.length === 0) throw new Error('new Date() in the simulation: time is virtual');
+    super(...(args as [number]));
   }
 
   static override now(): number {
@@ -18,10 +18,11 @@ class ThrowingDate extends RealDate {
   }
 }
 
-const SIMULATION = /^tests\/(?:kernel|kube|components|sim|scenario|player|link|conformance)\//;
+const SIMULATION_TEST_PATH =
+  /^tests\/(?:kernel|kube|components|sim|scenario|player|link|conformance)\//;
 
 beforeEach(({ task }) => {
-  if (!SIMULATION.test(task.file.name)) return;
+  if (!SIMULATION_TEST_PATH.test(task.file.name)) return;
   globalThis.Date = ThrowingDate as DateConstructor;
   Math.random = () => {
     throw new Error('Math.random() in the simulation: draw from the kernel');

@@ -1,25 +1,31 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { sim } from '../../src/cli/sim';
+import { runSimCommand } from '../../src/cli/sim';
 
-/** What operators of etcd met: each document says on top what the real one does, and expects that. */
+/**
+ * Situations that etcd operators have run into. Each scenario describes the real behavior at its
+ * top and expects it.
+ */
 
 const FOLDER = 'tests/situations/etcd';
 
-async function exitOf(text: string) {
-  let said = '';
-  const say = (words: string) => {
-    said += words;
+async function runSim(text: string) {
+  let output = '';
+  const append = (chunk: string) => {
+    output += chunk;
   };
-  return [await sim(['-'], { out: say, err: say, input: () => text }), said] as const;
+  return [
+    await runSimCommand(['-'], { out: append, err: append, input: () => text }),
+    output,
+  ] as const;
 }
 
 test.each(readdirSync(FOLDER))('%s', async (file) => {
-  const [code, said] = await exitOf(readFileSync(`${FOLDER}/${file}`, 'utf8'));
-  expect(code, said).toBe(0);
+  const [code, output] = await runSim(readFileSync(`${FOLDER}/${file}`, 'utf8'));
+  expect(code, output).toBe(0);
 });
 
-/** Commands a tenth of a second apart; what the last one answers. */
+/** Runs the commands 100 ms apart and checks the output of the last one. */
 async function expectLast(etcd: object, member: string, commands: string[], text: string) {
   const timeline = commands.map((command, i) => ({
     at: `${3000 + 100 * i}ms`,
@@ -28,7 +34,7 @@ async function expectLast(etcd: object, member: string, commands: string[], text
     member,
     command,
   }));
-  const [code, said] = await exitOf(
+  const [code, output] = await runSim(
     JSON.stringify({
       apiVersion: 'orrery/v1',
       kind: 'Scenario',
@@ -39,7 +45,7 @@ async function expectLast(etcd: object, member: string, commands: string[], text
       expect: [{ path: 'clients.c1.last.text', equals: text }],
     }),
   );
-  expect(code, said).toBe(0);
+  expect(code, output).toBe(0);
 }
 
 const REFUSED = 'etcdserver: rpc not supported for learner';
@@ -68,13 +74,13 @@ test.each([
   ['lease revoke 2 --user root:pw', 'lease 0000000000000002 revoked'],
   ['compact 1 --user bob:pw', 'compacted revision 1'],
   ['defrag --user bob:pw', 'etcdserver: permission denied'],
-])('with authentication on, %s answers "%s"', (command, text) =>
+])('with authentication enabled, %s prints "%s"', (command, text) =>
   expectLast({ members: 1 }, 'e1', [...LOCKED, command], text),
 );
 
-test('3.4 loses the deletion at the compacted revision', async () => {
+test('etcd 3.4 omits a deletion at the compacted revision from a watch', async () => {
   const text = readFileSync(`${FOLDER}/12-watch-from-compacted-delete.yaml`, 'utf8')
     .replace('members: 1', 'members: 1, preset: etcd-3.4')
     .replace('equals: 2', 'equals: 1');
-  expect((await exitOf(text))[0]).toBe(0);
+  expect((await runSim(text))[0]).toBe(0);
 });

@@ -1,15 +1,18 @@
 import { expect, test } from 'vitest';
-import { operate } from '../support/operate';
+import { runEtcdScenario } from '../support/operate';
 import recorded from './etcdctl.json';
 
 /**
- * One conversation with three members of the real etcd 3.4.23 and 3.5.16 (Debian's builds), played again here. In the
- * recording addresses and the ids in commands have become names; the client's log lines are left out, and of 3.4 the
- * commands at which it only prints its help, panics, or loses the header (`auth status`, `alarm list` as data).
+ * Replays one etcdctl session recorded against three members of etcd 3.4.23 and 3.5.16 (Debian's
+ * builds). In the recording, addresses and the IDs in commands are replaced by names, and the
+ * client's log lines are omitted. For 3.4 it also omits the commands that only print help, panic,
+ * or lose the header (`auth status`, `alarm list` as data).
  */
 
-/** What depends on the machine, on chance, or on the entries with which a real log begins. */
-function masked(command: string, printed: string): string {
+/**
+ * Masks output that depends on the host, on randomness, or on the initial entries of a real log.
+ */
+function maskVolatileOutput(command: string, printed: string): string {
   let text = printed
     .replace(/^Error: (rpc error: code = Unknown desc = auth:)?/, (_, raw) =>
       raw ? 'etcdserver:' : '',
@@ -24,32 +27,35 @@ function masked(command: string, printed: string): string {
     text = text
       .replace(/\b[0-9a-f]{7,8}\b|(?<![\w.:])\d+(?![\d.])|(?<=":)\d+/g, 'N')
       .replace(/true|false/, 'LEADS');
-  // Members are listed by their ids.
+  // Members are listed in ID order, so sort the output.
   return command.includes('member') ? [...text.split(/[\n,{}\]"]/)].sort().join() : text;
 }
 
-test.each(Object.entries(recorded))('etcdctl %s says what it says there', (release, steps) => {
-  const lines = steps.map(({ member, command }, i) => ({
-    // The first one comes before the members have been connected for five seconds.
-    at: `${i === 0 ? 3_000 : 7_000 + 60 * i}ms`,
-    do: 'etcdctl',
-    client: 'c1',
-    member,
-    command: command.replace('--name e7', '--name e4'),
-  }));
-  const { told } = operate({
-    until: '17s',
-    etcd: { preset: `etcd-${release.slice(0, 3)}` },
-    timeline: lines,
-  });
-  const here = steps.map(({ command }, i) => [
-    command,
-    masked(command, told[i]?.text ?? 'nothing'),
-  ]);
-  expect(here).toEqual(
-    steps.map(({ command, printed }) => [
+test.each(Object.entries(recorded))(
+  'etcdctl %s prints the same output as in the recording',
+  (release, steps) => {
+    const lines = steps.map(({ member, command }, i) => ({
+      // The first command runs before the members have been connected for five seconds.
+      at: `${i === 0 ? 3_000 : 7_000 + 60 * i}ms`,
+      do: 'etcdctl',
+      client: 'c1',
+      member,
+      command: command.replace('--name e7', '--name e4'),
+    }));
+    const { outputs } = runEtcdScenario({
+      until: '17s',
+      etcd: { preset: `etcd-${release.slice(0, 3)}` },
+      timeline: lines,
+    });
+    const simulated = steps.map(({ command }, i) => [
       command,
-      masked(command, printed.replace('"e7"', '"e4"')),
-    ]),
-  );
-});
+      maskVolatileOutput(command, outputs[i]?.text ?? 'nothing'),
+    ]);
+    expect(simulated).toEqual(
+      steps.map(({ command, printed }) => [
+        command,
+        maskVolatileOutput(command, printed.replace('"e7"', '"e4"')),
+      ]),
+    );
+  },
+);

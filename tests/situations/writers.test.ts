@@ -1,28 +1,30 @@
 import { expect, test } from 'vitest';
 import type { Deployment, KubeEvent, Service } from '../../src/kube/types';
-import { autoscaler, KubeCluster, web } from '../support/kubeCluster';
+import { KubeCluster, webAutoscaler, webDeployment } from '../support/kubeCluster';
 
-/** Writes that did something else than their writers had thought. */
+/** Reported situations in which a write did not do what its author expected. */
 
 const base = new KubeCluster({ cluster: { nodes: 0, etcd: { members: 1 } } });
 
 // kubernetes/kubernetes#66385
-test('B1-13: kubectl apply takes back what the autoscaler has set, and once more when `replicas` is left out', () => {
+test("kubectl apply overwrites the autoscaler's replica count, and does so once more when `replicas` is removed", () => {
   const cluster = base.fork();
   const sizesAfter = (file: object) => {
-    cluster.type({ do: 'apply', objects: [file] });
+    cluster.runCommand({ do: 'apply', objects: [file] });
     return [0, 15.1].map((seconds) => {
-      cluster.for(seconds);
-      return cluster.stored<Deployment>('/registry/deployments/')[0]?.spec.replicas;
+      cluster.runFor(seconds);
+      return cluster.listStored<Deployment>('/registry/deployments/')[0]?.spec.replicas;
     });
   };
-  const { replicas: _, ...spec } = web(1).spec;
-  const silent = { ...web(1), spec };
-  cluster.type({ do: 'apply', objects: [web(5), autoscaler(5, 10)] });
-  expect([web(1), silent, silent].map(sizesAfter).join(' ')).toBe('1,5 1,5 5,5');
+  const { replicas: _, ...spec } = webDeployment(1).spec;
+  const withoutReplicas = { ...webDeployment(1), spec };
+  cluster.runCommand({ do: 'apply', objects: [webDeployment(5), webAutoscaler(5, 10)] });
+  expect([webDeployment(1), withoutReplicas, withoutReplicas].map(sizesAfter).join(' ')).toBe(
+    '1,5 1,5 5,5',
+  );
   expect(
     cluster
-      .stored<KubeEvent>('/registry/events/')
+      .listStored<KubeEvent>('/registry/events/')
       .filter(({ reason }) => reason === 'SuccessfulRescale'),
   ).toMatchObject([
     { message: 'New size: 5; reason: Current number of replicas below Spec.MinReplicas', count: 2 },
@@ -30,7 +32,7 @@ test('B1-13: kubectl apply takes back what the autoscaler has set, and once more
 });
 
 // kubernetes/kubernetes#105610
-test('B1-17: kubectl apply knows ports by their number alone, and loses one of two', () => {
+test('kubectl apply merges ports by number alone, and loses one of two', () => {
   const path = '/api/v1/namespaces/default/services';
   const service = (...protocols: string[]) => ({
     apiVersion: 'v1',
@@ -44,34 +46,36 @@ test('B1-17: kubectl apply knows ports by their number alone, and loses one of t
   const after = (write: (cluster: KubeCluster) => unknown, from = applied) => {
     const cluster = from.fork();
     write(cluster);
-    return (cluster.ask('GET', `${path}/game`).body as Service).spec.ports?.map(
+    return (cluster.request('GET', `${path}/game`).body as Service).spec.ports?.map(
       ({ protocol }) => protocol,
     );
   };
   const applied = base.fork();
-  applied.type({ do: 'apply', objects: [service('UDP')] });
-  expect(after((cluster) => cluster.type({ do: 'apply', objects: [both] }))).toEqual(['TCP']);
+  applied.runCommand({ do: 'apply', objects: [service('UDP')] });
+  expect(after((cluster) => cluster.runCommand({ do: 'apply', objects: [both] }))).toEqual(['TCP']);
   const serverSide = { 'content-type': 'application/apply-patch+yaml' };
   expect([
     after((cluster) => cluster.create(path, both), base),
-    after((cluster) => cluster.ask('PUT', `${path}/game`, both)),
-    after((cluster) => cluster.ask('PATCH', `${path}/game?fieldManager=kubectl`, both, serverSide)),
+    after((cluster) => cluster.request('PUT', `${path}/game`, both)),
+    after((cluster) =>
+      cluster.request('PATCH', `${path}/game?fieldManager=kubectl`, both, serverSide),
+    ),
   ]).toEqual(Array(3).fill(['TCP', 'UDP']));
 });
 
 // kubernetes/kubernetes#84430
-test('B1-18: an old copy is refused; a new one is taken, and so is a patch', () => {
+test('a PUT of a stale copy is rejected, while a fresh copy and a patch are accepted', () => {
   const cluster = base.fork();
   const path = '/apis/apps/v1/namespaces/default/deployments/web';
   const read = () => {
-    cluster.for(1);
-    return cluster.ask('GET', path).body as Deployment;
+    cluster.runFor(1);
+    return cluster.request('GET', path).body as Deployment;
   };
   const send = (copy: Deployment) =>
-    cluster.ask('PUT', path, { ...copy, spec: { ...copy.spec, minReadySeconds: 5 } });
+    cluster.request('PUT', path, { ...copy, spec: { ...copy.spec, minReadySeconds: 5 } });
   const patch = (to: string, spec: object) =>
-    cluster.ask('PATCH', to, { spec }, { 'content-type': 'application/merge-patch+json' });
-  cluster.type({ do: 'apply', objects: [web(1)] });
+    cluster.request('PATCH', to, { spec }, { 'content-type': 'application/merge-patch+json' });
+  cluster.runCommand({ do: 'apply', objects: [webDeployment(1)] });
   const old = read();
   patch(`${path}/scale`, { replicas: 2 });
   expect(send(old).body).toMatchObject({

@@ -1,62 +1,70 @@
 import { describe, expect, it } from 'vitest';
-import { isFinished, markDone, markStep, readDone, writeDone } from '../../src/store/done';
+import {
+  isLessonFinished,
+  markLessonFinished,
+  markLessonStep,
+  readProgress,
+  writeProgress,
+} from '../../src/store/done';
 import { createOrreryStore } from '../../src/store/store';
 
-function shelfWith(text: string | null) {
-  const kept = new Map(text === null ? [] : [['orrery.lessons', text]]);
+function createStorage(text: string | null) {
+  const stored = new Map(text === null ? [] : [['orrery.lessons', text]]);
   return {
-    getItem: (key: string) => kept.get(key) ?? null,
-    setItem: (key: string, value: string) => void kept.set(key, value),
+    getItem: (key: string) => stored.get(key) ?? null,
+    setItem: (key: string, value: string) => void stored.set(key, value),
   };
 }
 
-describe('what is done', () => {
-  it('knows the step one stopped at, the latest lesson last, and a finished one for good', () => {
+describe('lesson progress', () => {
+  it('records the last step, lists the latest lesson last, and keeps a lesson finished', () => {
     const store = createOrreryStore();
-    markStep(store, 'first-election', 2);
-    markDone(store, 'first-election');
-    markStep(store, 'quorum-loss', 1);
-    markStep(store, 'first-election', 0);
+    markLessonStep(store, 'first-election', 2);
+    markLessonFinished(store, 'first-election');
+    markLessonStep(store, 'quorum-loss', 1);
+    markLessonStep(store, 'first-election', 0);
     const { done } = store.getState();
     expect(done).toEqual([
       { lesson: 'quorum-loss', step: 1, isFinished: false },
       { lesson: 'first-election', step: 0, isFinished: true },
     ]);
-    expect(isFinished(done, 'first-election')).toBe(true);
-    expect(isFinished(done, 'split-vote')).toBe(false);
+    expect(isLessonFinished(done, 'first-election')).toBe(true);
+    expect(isLessonFinished(done, 'split-vote')).toBe(false);
   });
 
-  it('survives a visit', () => {
+  it('round-trips through storage', () => {
     const store = createOrreryStore();
-    markStep(store, 'first-election', 2);
-    const shelf = shelfWith(null);
-    writeDone(() => shelf, store.getState().done);
-    expect(readDone(() => shelf)).toEqual(store.getState().done);
+    markLessonStep(store, 'first-election', 2);
+    const storage = createStorage(null);
+    writeProgress(() => storage, store.getState().done);
+    expect(readProgress(() => storage)).toEqual(store.getState().done);
   });
 
-  it('of two tabs adds up, and what one has finished stays finished', () => {
-    const shelf = shelfWith(null);
+  it('of two tabs is merged, and a lesson finished in one stays finished', () => {
+    const storage = createStorage(null);
     const [one, other] = [createOrreryStore(), createOrreryStore()];
-    for (const tab of [one, other]) tab.subscribe(({ done }) => writeDone(() => shelf, done));
-    markStep(other, 'quorum-loss', 1);
-    markStep(one, 'quorum-loss', 4);
-    markDone(one, 'first-election');
-    markStep(other, 'first-election', 2);
-    expect(readDone(() => shelf)).toEqual([
+    for (const tab of [one, other]) tab.subscribe(({ done }) => writeProgress(() => storage, done));
+    markLessonStep(other, 'quorum-loss', 1);
+    markLessonStep(one, 'quorum-loss', 4);
+    markLessonFinished(one, 'first-election');
+    markLessonStep(other, 'first-election', 2);
+    expect(readProgress(() => storage)).toEqual([
       { lesson: 'quorum-loss', step: 4, isFinished: false },
       { lesson: 'first-election', step: 2, isFinished: true },
     ]);
   });
 
-  it('is empty where nothing may be stored, or something else was', () => {
+  it('is empty when storage is denied or holds invalid data', () => {
     const denied = () => {
       throw new Error('denied');
     };
-    expect(readDone(denied)).toEqual([]);
-    expect(() => writeDone(denied, [])).not.toThrow();
-    expect(readDone(() => shelfWith('{"a":1}'))).toEqual([]);
-    expect(readDone(() => shelfWith('not json'))).toEqual([]);
+    expect(readProgress(denied)).toEqual([]);
+    expect(() => writeProgress(denied, [])).not.toThrow();
+    expect(readProgress(() => createStorage('{"a":1}'))).toEqual([]);
+    expect(readProgress(() => createStorage('not json'))).toEqual([]);
     const one = { lesson: 'first-election', step: 1, isFinished: true };
-    expect(readDone(() => shelfWith(JSON.stringify([one, { lesson: 7 }, null])))).toEqual([one]);
+    expect(readProgress(() => createStorage(JSON.stringify([one, { lesson: 7 }, null])))).toEqual([
+      one,
+    ]);
   });
 });

@@ -1,20 +1,24 @@
 import { describe, expect, it } from 'vitest';
-import { applyFrame, emptyInstant } from '../../src/store/frame';
-import { preferenceChanges, readPreferences, writePreferences } from '../../src/store/preferences';
-import { isSameSelection, nameOfSelection, selectionOfName } from '../../src/store/selection';
-import { membersOf, recentEvents, sideOf } from '../../src/store/selectors';
-import { lessonStepAt, nextStop, previousStop } from '../../src/store/steps';
+import { applyFrame, EMPTY_INSTANT } from '../../src/store/frame';
+import {
+  getPreferenceChanges,
+  readPreferences,
+  writePreferences,
+} from '../../src/store/preferences';
+import { formatSelection, isSameSelection, parseSelection } from '../../src/store/selection';
+import { getMembers, getPartitionSide, getRecentEvents } from '../../src/store/selectors';
+import { findLessonStepAt, getNextStop, getPreviousStop } from '../../src/store/steps';
 import { createOrreryStore, showFrame } from '../../src/store/store';
-import { defaultView, nextTheme } from '../../src/store/view';
-import { eventAt, FixturePlayer, lessonAnswer, second, tenEvents } from '../app/fixturePlayer';
-import { member } from '../support/member';
+import { DEFAULT_VIEW, getNextTheme } from '../../src/store/view';
+import { createEvent, FixturePlayer, lessonAnswer, second, tenEvents } from '../app/fixturePlayer';
+import { createMemberView } from '../support/member';
 
 const frame = { at: 1, step: 1, end: { at: 9, step: 9 }, event: null, failure: null } as const;
 
 describe('applying a frame', () => {
   it('keeps the identity of what did not change, and drops what is gone', () => {
-    const [e1, e2] = [member('e1'), member('e2')];
-    const first = applyFrame(emptyInstant, {
+    const [e1, e2] = [createMemberView('e1'), createMemberView('e2')];
+    const first = applyFrame(EMPTY_INSTANT, {
       ...frame,
       complete: true,
       changed: [
@@ -22,7 +26,7 @@ describe('applying a frame', () => {
         { key: 'etcd/e2', value: e2 },
       ],
     });
-    const newer = member('e2', { term: 5 });
+    const newer = createMemberView('e2', { term: 5 });
     const second = applyFrame(first, {
       ...frame,
       complete: false,
@@ -36,27 +40,27 @@ describe('applying a frame', () => {
       complete: false,
       changed: [{ key: 'etcd/e1', value: null }],
     });
-    expect(membersOf(third.objects)).toEqual([newer]);
+    expect(getMembers(third.objects)).toEqual([newer]);
   });
 
   it('starts over with a complete frame', () => {
-    const old = applyFrame(emptyInstant, {
+    const old = applyFrame(EMPTY_INSTANT, {
       ...frame,
       complete: true,
-      changed: [{ key: 'etcd/e1', value: member('e1') }],
+      changed: [{ key: 'etcd/e1', value: createMemberView('e1') }],
     });
     expect(applyFrame(old, { ...frame, complete: true, changed: [] }).objects.size).toBe(0);
   });
 
-  it('numbers the frames that are played, not those that are sought', () => {
-    const next = (instant: typeof emptyInstant, isPlayed: boolean) =>
+  it('numbers played frames, but not frames from a seek', () => {
+    const next = (instant: typeof EMPTY_INSTANT, isPlayed: boolean) =>
       applyFrame(instant, { ...frame, complete: false, changed: [] }, isPlayed);
-    const sought = next(emptyInstant, false);
+    const sought = next(EMPTY_INSTANT, false);
     const second = next(next(sought, true), true);
     expect([sought.played, second.played, next(second, false).played]).toEqual([null, 2, null]);
   });
 
-  it('tells subscribers once', async () => {
+  it('notifies subscribers once', async () => {
     const store = createOrreryStore();
     let calls = 0;
     store.subscribe(() => {
@@ -71,45 +75,47 @@ describe('applying a frame', () => {
 describe('the lesson', () => {
   const { steps } = lessonAnswer;
   it('shows the step whose stop has not been passed', () => {
-    expect(lessonStepAt(steps, 0)).toBe(0);
-    expect(lessonStepAt(steps, 2 * second)).toBe(0);
-    expect(lessonStepAt(steps, 2 * second + 1)).toBe(1);
-    expect(lessonStepAt(steps, 9 * second)).toBe(2);
-    expect(lessonStepAt([], 0)).toBe(-1);
+    expect(findLessonStepAt(steps, 0)).toBe(0);
+    expect(findLessonStepAt(steps, 2 * second)).toBe(0);
+    expect(findLessonStepAt(steps, 2 * second + 1)).toBe(1);
+    expect(findLessonStepAt(steps, 9 * second)).toBe(2);
+    expect(findLessonStepAt([], 0)).toBe(-1);
   });
 
   it('skips a step whose moment never came', () => {
     const gap = [steps[0], { at: null, step: null, facts: {}, reveal: null }, steps[2]].filter(
       (s) => s !== undefined,
     );
-    expect(lessonStepAt(gap, 3 * second)).toBe(2);
-    expect(nextStop(gap, 2 * second)).toBe(8 * second);
+    expect(findLessonStepAt(gap, 3 * second)).toBe(2);
+    expect(getNextStop(gap, 2 * second)).toBe(8 * second);
   });
 
-  it('knows the stops on either side', () => {
-    expect(nextStop(steps, 5 * second)).toBe(8 * second);
-    expect(nextStop(steps, 8 * second)).toBeNull();
-    expect(previousStop(steps, 5 * second)).toBe(2 * second);
-    expect(previousStop(steps, second)).toBeNull();
+  it('finds the next and previous stops', () => {
+    expect(getNextStop(steps, 5 * second)).toBe(8 * second);
+    expect(getNextStop(steps, 8 * second)).toBeNull();
+    expect(getPreviousStop(steps, 5 * second)).toBe(2 * second);
+    expect(getPreviousStop(steps, second)).toBeNull();
   });
 });
 
 describe('selections', () => {
-  it('go to words and back', () => {
+  it('round-trip through their names', () => {
     for (const name of ['etcd/e1', 'etcd/e1/105', 'event/118', 'client/c1']) {
-      expect(nameOfSelection(selectionOfName(name))).toBe(name);
+      expect(formatSelection(parseSelection(name))).toBe(name);
     }
-    expect(selectionOfName(null)).toBeNull();
-    expect(isSameSelection(selectionOfName('etcd/e1'), selectionOfName('etcd/e1/105'))).toBe(false);
+    expect(parseSelection(null)).toBeNull();
+    expect(isSameSelection(parseSelection('etcd/e1'), parseSelection('etcd/e1/105'))).toBe(false);
   });
 });
 
 describe('selectors', () => {
   it('find the side of a member and the events before the cursor', () => {
     const network = { sides: [{ letter: 'A', members: ['e1'], majority: false }] };
-    expect(sideOf(network as never, 'e1')).toBe('A');
-    expect(sideOf(network as never, 'e2')).toBe('');
-    const ids = recentEvents(tenEvents, 'etcd/e1', { event: eventAt(4) }, 3).map(({ id }) => id);
+    expect(getPartitionSide(network as never, 'e1')).toBe('A');
+    expect(getPartitionSide(network as never, 'e2')).toBe('');
+    const ids = getRecentEvents(tenEvents, 'etcd/e1', { event: createEvent(4) }, 3).map(
+      ({ id }) => id,
+    );
     expect(ids).toEqual([4, 3, 2]);
   });
 });
@@ -123,22 +129,24 @@ describe('preferences', () => {
     expect(() => writePreferences(forbidden, { lang: 'ko' })).not.toThrow();
   });
 
-  it('come back as they were left, and nonsense counts as nothing', () => {
-    const kept = new Map<string, string>();
-    const shelf = () => ({
-      getItem: (key: string) => kept.get(key) ?? null,
-      setItem: (key: string, value: string) => void kept.set(key, value),
+  it('round-trip through storage, and invalid values are ignored', () => {
+    const stored = new Map<string, string>();
+    const storage = () => ({
+      getItem: (key: string) => stored.get(key) ?? null,
+      setItem: (key: string, value: string) => void stored.set(key, value),
     });
-    writePreferences(shelf, { lang: 'ko' });
-    writePreferences(shelf, { theme: 'dark' });
-    expect(readPreferences(shelf)).toMatchObject({ lang: 'ko', theme: 'dark', hintSeen: false });
-    kept.set('orrery.preferences', '{"lang":"fr","theme":7}');
-    expect(readPreferences(shelf)).toMatchObject({ lang: null, theme: null });
+    writePreferences(storage, { lang: 'ko' });
+    writePreferences(storage, { theme: 'dark' });
+    expect(readPreferences(storage)).toMatchObject({ lang: 'ko', theme: 'dark', hintSeen: false });
+    stored.set('orrery.preferences', '{"lang":"fr","theme":7}');
+    expect(readPreferences(storage)).toMatchObject({ lang: null, theme: null });
   });
 
   it('are only what the viewer changed', () => {
-    expect(preferenceChanges(defaultView, { ...defaultView, rate: 5 })).toBeNull();
-    expect(preferenceChanges(defaultView, { ...defaultView, lang: 'ko' })).toEqual({ lang: 'ko' });
-    expect(nextTheme('projector')).toBe('light');
+    expect(getPreferenceChanges(DEFAULT_VIEW, { ...DEFAULT_VIEW, rate: 5 })).toBeNull();
+    expect(getPreferenceChanges(DEFAULT_VIEW, { ...DEFAULT_VIEW, lang: 'ko' })).toEqual({
+      lang: 'ko',
+    });
+    expect(getNextTheme('projector')).toBe('light');
   });
 });

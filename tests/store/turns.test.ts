@@ -1,34 +1,39 @@
 import { describe, expect, it } from 'vitest';
-import type { LampView } from '../../src/components/etcd/types';
-import { emptyInstant } from '../../src/store/frame';
-import { Objects } from '../../src/store/shownObjects';
-import { isCrowded, turnOf } from '../../src/store/turns';
+import type { InvariantLampView } from '../../src/components/etcd/types';
+import { EMPTY_INSTANT } from '../../src/store/frame';
+import { ViewObjects } from '../../src/store/shownObjects';
+import { getRenderSlot, isCrowded } from '../../src/store/turns';
 
 const playing = { state: 'playing', until: null, factor: 1 } as const;
 
-function instantOf(played: number | null, count: number) {
-  const lamp = { kind: 'lamp', violations: [], switchedOff: [], rules: [] } as unknown as LampView;
-  const objects = Objects.of(
+function createInstant(played: number | null, count: number) {
+  const lamp = {
+    kind: 'lamp',
+    violations: [],
+    switchedOff: [],
+    rules: [],
+  } as unknown as InvariantLampView;
+  const objects = ViewObjects.of(
     Array.from({ length: count }, (_, i) => [`flight/${i}`, lamp] as const),
   );
-  return { ...emptyInstant, played, objects };
+  return { ...EMPTY_INSTANT, played, objects };
 }
 
-describe('turns of the drawings', () => {
-  it('nobody waits while the run stands or few messages are on their way', () => {
+describe('staggered redrawing', () => {
+  it('is off while the run is paused or few messages are in flight', () => {
     for (const shown of [
-      { instant: instantOf(7, 500), playback: { state: 'paused' } },
-      { instant: instantOf(null, 500), playback: playing },
-      { instant: instantOf(7, 140), playback: playing },
+      { instant: createInstant(7, 500), playback: { state: 'paused' } },
+      { instant: createInstant(null, 500), playback: playing },
+      { instant: createInstant(7, 140), playback: playing },
     ] as const) {
       expect(isCrowded(shown)).toBe(false);
-      expect(turnOf(shown)).toBeNull();
+      expect(getRenderSlot(shown)).toBeNull();
     }
   });
 
-  it('with many messages one drawing after the other has its turn', () => {
+  it('redraws one drawing per frame when many messages are in flight', () => {
     const turns = [0, 1, 2, 3].map((played) =>
-      turnOf({ instant: instantOf(played, 141), playback: playing }),
+      getRenderSlot({ instant: createInstant(played, 141), playback: playing }),
     );
     expect(turns).toEqual(['log', 'page', 'inspector', 'log']);
   });

@@ -1,10 +1,13 @@
-/** A cluster in which every node has another reason, and every lane of the queue but back-off a pod. */
+/**
+ * A scheduler scenario in which every node is rejected for a different reason, and every queue
+ * except backoff holds a pod.
+ */
 
 const ssd = { disktype: 'ssd' };
 const maintenance = [{ key: 'maintenance', value: 'true', effect: 'NoSchedule' }];
 const labelSelector = { matchLabels: { app: 'checkout' } };
 
-export function podOf(name: string, cpu: string, memory: string, spec: object = {}) {
+export function createBoardPod(name: string, cpu: string, memory: string, spec: object = {}) {
   const containers = [{ name: 'app', image: 'nginx', resources: { requests: { cpu, memory } } }];
   const metadata = { name, labels: { app: name.replace(/-.*/, '') } };
   return { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers, ...spec } };
@@ -32,8 +35,8 @@ const SPREAD = {
   ],
 };
 
-/** `checkout-2` fits nowhere at 5 s, and gets a toleration at 7 s. */
-export const BOARD = {
+/** `checkout-2` is unschedulable at 5 s and gets a toleration at 7 s. */
+export const BOARD_SCENARIO = {
   apiVersion: 'orrery/v1',
   kind: 'Scenario',
   metadata: { name: 'board', title: 'Board', topic: 'scheduler' },
@@ -50,9 +53,9 @@ export const BOARD = {
     ],
   },
   objects: [
-    podOf('db-1', '3200m', '3Gi', { nodeName: 'node-a1' }),
-    podOf('db-2', '3', '7Gi', { nodeName: 'node-a2' }),
-    podOf('checkout-1', '1500m', '2Gi', { nodeName: 'node-b2' }),
+    createBoardPod('db-1', '3200m', '3Gi', { nodeName: 'node-a1' }),
+    createBoardPod('db-2', '3', '7Gi', { nodeName: 'node-a2' }),
+    createBoardPod('checkout-1', '1500m', '2Gi', { nodeName: 'node-b2' }),
   ],
   timeline: [
     { at: '4s', do: 'cordon', node: 'node-b1' },
@@ -60,9 +63,9 @@ export const BOARD = {
       at: '5s',
       do: 'apply',
       objects: [
-        podOf('checkout-2', '1500m', '2Gi', CHECKOUT),
-        podOf('db-3', '500m', '1Gi', SPREAD),
-        podOf('mailer', '100m', '1Gi', { schedulerName: 'typo' }),
+        createBoardPod('checkout-2', '1500m', '2Gi', CHECKOUT),
+        createBoardPod('db-3', '500m', '1Gi', SPREAD),
+        createBoardPod('mailer', '100m', '1Gi', { schedulerName: 'typo' }),
       ],
     },
     {

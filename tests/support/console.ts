@@ -1,8 +1,8 @@
 import type { KubectlState } from '../../src/components/kubectl/types';
 import type { KubeCluster } from './kubeCluster';
 
-/** Types a line into the console of a cluster, and waits for its end, or so many seconds. */
-export function typeLine(
+/** Runs a command line in a cluster's console and waits until it exits, for at most `seconds`. */
+export function runConsoleCommand(
   cluster: KubeCluster,
   command: string,
   files?: Record<string, string>,
@@ -13,15 +13,15 @@ export function typeLine(
       -1,
     );
   const before = last()?.number;
-  cluster.act({ do: 'kubectl', command, files });
+  cluster.runAction({ do: 'kubectl', command, files });
   for (
     let i = 0;
     i < seconds * 20 && (last()?.number === before || last()?.exit === undefined);
     i += 1
   )
-    cluster.for(0.05);
+    cluster.runFor(0.05);
   const { said = [], exit } = last() ?? {};
   const text = (isError: boolean) =>
-    said.flatMap((one) => (one.isError === isError ? one.text : [])).join('');
+    said.flatMap((chunk) => (chunk.isError === isError ? chunk.text : [])).join('');
   return { stdout: text(false), stderr: text(true), exit };
 }

@@ -1,25 +1,31 @@
-import { verbOf } from '../../src/actions/registry';
-import { decode } from '../../src/components/apiserver/sim/etcd';
-import type { Deed } from '../../src/components/dispatch';
-import { membersIn } from '../../src/components/etcd/members';
-import { keysAt, prefixInterval } from '../../src/components/etcd/mvcc/keys';
-import { spoken } from '../../src/components/kubectl/speaker';
-import type { KubectlState, Running, Speaker } from '../../src/components/kubectl/types';
-import { aroundOf } from '../../src/components/machines';
-import { processKinds } from '../../src/components/names';
+/** A simulated Kubernetes cluster for tests, and builders for common objects. */
+
+import { getActionDefinition } from '../../src/actions/registry';
+import { decodeStoredObject } from '../../src/components/apiserver/sim/etcd';
+import type { AnyAction } from '../../src/components/dispatch';
+import { listMembers } from '../../src/components/etcd/members';
+import { getKeysAt, toPrefixInterval } from '../../src/components/etcd/mvcc/keys';
+import { withIdentity } from '../../src/components/kubectl/speaker';
+import type {
+  ClientIdentity,
+  KubectlState,
+  RunningCommand,
+} from '../../src/components/kubectl/types';
+import { createActionContext } from '../../src/components/machines';
+import { getProcessKinds } from '../../src/components/names';
 import type { ClusterSpec } from '../../src/components/spec';
 import { step } from '../../src/kernel/step';
 import type { Component, SimEvent } from '../../src/kernel/types';
 import type { ApiResponse } from '../../src/kube/api';
-import type { Ask } from '../../src/kube/client/apiClient';
+import type { RequestOptions } from '../../src/kube/client/apiClient';
 import type { KubeObject, Status } from '../../src/kube/types';
 import { readDocument } from '../../src/scenario/read';
-import { compiled, partsFor } from './parts';
+import { compileRun, getComponentModules } from './parts';
 
 const SECOND = 1_000_000;
 
-interface Given {
-  /** The `cluster` section; one node where it says nothing. */
+interface KubeClusterOptions {
+  /** The scenario's `cluster` section; defaults to one node. */
   readonly cluster?: object;
   readonly objects?: readonly object[];
   readonly seed?: number;
@@ -27,12 +33,15 @@ interface Given {
   readonly featureGates?: object;
   /** The date and time of t = 0. */
   readonly start?: string;
-  /** Etcd has a leader, and the API server answers: 3 s are enough. */
+  /**
+   * Seconds to run before the test starts. The default of 3 is enough for etcd to elect a leader
+   * and the API server to respond.
+   */
   readonly ready?: number;
 }
 
-/** The Deployment of the examples; `pod` = more of what its pods are like. */
-export function web(replicas: number, image = 'nginx:1', pod: object = {}) {
+/** The Deployment used in the examples. `pod` adds fields to its pod spec. */
+export function webDeployment(replicas: number, image = 'nginx:1', pod: object = {}) {
   const labels = { app: 'web' };
   return {
     apiVersion: 'apps/v1',
@@ -49,8 +58,8 @@ export function web(replicas: number, image = 'nginx:1', pod: object = {}) {
   };
 }
 
-/** Keeps the pods of `web` at half of the processors that they request. */
-export function autoscaler(minReplicas: number, maxReplicas: number) {
+/** An autoscaler that keeps the `web` Deployment at 50 % CPU utilization. */
+export function webAutoscaler(minReplicas: number, maxReplicas: number) {
   const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' };
   const resource = { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } };
   return {
@@ -61,7 +70,7 @@ export function autoscaler(minReplicas: number, maxReplicas: number) {
   };
 }
 
-/** A Job whose pods run a script of the shell. */
+/** A Job whose pods run a shell script. */
 export function batchJob(name: string, script: string, spec: object = {}, pod: object = {}) {
   const containers = [{ name, image: 'busybox:1', command: ['sh', '-c', script] }];
   const template = {
@@ -70,8 +79,11 @@ export function batchJob(name: string, script: string, spec: object = {}, pod: o
   return { apiVersion: 'batch/v1', kind: 'Job', metadata: { name }, spec: { template, ...spec } };
 }
 
-/** Everything without which an event would not have happened, by its causes alone. */
-export function upstream(events: readonly SimEvent[], { id, causes }: SimEvent): Set<number> {
+/** Returns the IDs of an event and all its transitive causes. */
+export function getCausalAncestors(
+  events: readonly SimEvent[],
+  { id, causes }: SimEvent,
+): Set<number> {
   const open = [...causes];
   const found = new Set([id]);
   for (let at = open.pop(); at !== undefined; at = open.pop()) {
@@ -82,17 +94,17 @@ export function upstream(events: readonly SimEvent[], { id, causes }: SimEvent):
   return found;
 }
 
-/** Worlds never change: a cluster that was asked for lately need not boot again. */
-const booted = new Map<string, KubeCluster>();
-const BOOTED_MOST = 24;
+/** Recently booted clusters by their options. Worlds are immutable, so they can be reused. */
+const bootedClusters = new Map<string, KubeCluster>();
+const MAX_BOOTED_CLUSTERS = 24;
 
-/** A whole simulated cluster in a test: one steps through it, and asks its API server as any client would. */
+/** A full simulated cluster that a test steps through and calls as an API client. */
 export class KubeCluster {
-  private readonly run: ReturnType<typeof compiled>;
+  private readonly run: ReturnType<typeof compileRun>;
   readonly events: SimEvent[] = [];
   readonly spec: ClusterSpec;
 
-  constructor({ cluster = { nodes: 1 }, seed = 1, ready = 3, ...rest }: Given = {}) {
+  constructor({ cluster = { nodes: 1 }, seed = 1, ready = 3, ...rest }: KubeClusterOptions = {}) {
     const document = {
       apiVersion: 'orrery/v1',
       kind: 'Scenario',
@@ -102,7 +114,7 @@ export class KubeCluster {
       ...rest,
     };
     const key = JSON.stringify([document, seed, ready]);
-    const before = booted.get(key);
+    const before = bootedClusters.get(key);
     if (before !== undefined) {
       this.run = { ...before.run };
       this.spec = before.spec;
@@ -111,22 +123,26 @@ export class KubeCluster {
     }
     const read = readDocument(document);
     if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
-    const { system, world } = compiled({ scenario: read.scenario, seed, actions: [] });
+    const { system, world } = compileRun({ scenario: read.scenario, seed, actions: [] });
     this.run = { system, world };
     this.spec = read.scenario.cluster;
-    this.until(ready);
-    booted.set(key, Object.assign(this.fork(), { events: [...this.events] }));
-    for (const old of [...booted.keys()].slice(0, -BOOTED_MOST)) booted.delete(old);
+    this.runUntil(ready);
+    bootedClusters.set(key, Object.assign(this.fork(), { events: [...this.events] }));
+    for (const old of [...bootedClusters.keys()].slice(0, -MAX_BOOTED_CLUSTERS))
+      bootedClusters.delete(old);
   }
 
-  /** Another cluster that begins as this one stands; what happens in one never happens in the other. */
+  /**
+   * Returns an independent cluster that starts from this one's current state, with an empty event
+   * list.
+   */
   fork(): KubeCluster {
     const other: KubeCluster = Object.create(KubeCluster.prototype);
     return Object.assign(other, { run: { ...this.run }, events: [], spec: this.spec });
   }
 
-  /** Ids of the entities whose ids fit. */
-  entities(pattern: RegExp): string[] {
+  /** Returns the entity IDs that match the pattern. */
+  findEntityIds(pattern: RegExp): string[] {
     return [...this.run.world.entities].map(([id]) => id).filter((id) => pattern.test(id));
   }
 
@@ -139,25 +155,28 @@ export class KubeCluster {
     return this.run.world;
   }
 
-  /** Runs up to an instant, in seconds since the run began. */
-  until(seconds: number): void {
-    while (this.next(seconds));
+  /** Runs up to a time, in seconds since the run began. */
+  runUntil(seconds: number): void {
+    while (this.stepOnce(seconds));
     (this.run as { world: object }).world = { ...this.run.world, at: Math.round(seconds * SECOND) };
   }
 
-  for(seconds: number): void {
-    this.until(this.now + seconds);
+  runFor(seconds: number): void {
+    this.runUntil(this.now + seconds);
   }
 
-  /** Runs until something holds; fails when it does not within so many seconds. */
-  untilTrue(holds: (cluster: this) => boolean, within = 60): void {
+  /** Runs until the condition holds. Throws if it does not hold within `within` seconds. */
+  runUntilTrue(condition: (cluster: this) => boolean, within = 60): void {
     const end = this.now + within;
-    while (!holds(this))
-      if (!this.next(end)) throw new Error(`it does not hold within ${within} s`);
+    while (!condition(this))
+      if (!this.stepOnce(end)) throw new Error(`it does not hold within ${within} s`);
   }
 
-  /** Does something to an entity, now: `tell('scheduler/scheduler', {type: 'STOP', signal: 'KILL'})`. */
-  tell(to: string, body: { readonly type: string }): void {
+  /**
+   * Sends a message to an entity now: `send('scheduler/scheduler', {type: 'STOP', signal:
+   * 'KILL'})`.
+   */
+  send(to: string, body: { readonly type: string }): void {
     const { world } = this.run;
     const { at, posted } = world;
     const pending = {
@@ -178,37 +197,43 @@ export class KubeCluster {
     };
   }
 
-  /** Does what a verb does, now: `act({do: 'crash', target: 'e1', signal: 'KILL'})`. */
-  act(action: Deed): void {
-    const around = aroundOf(this.world, processKinds(), partsFor(this.spec), this.spec.kube?.zones);
-    for (const { to, body } of verbOf(action).direct(action as never, around)) this.tell(to, body);
+  /** Runs a scenario action now: `runAction({do: 'crash', target: 'e1', signal: 'KILL'})`. */
+  runAction(action: AnyAction): void {
+    const around = createActionContext(
+      this.world,
+      getProcessKinds(),
+      getComponentModules(this.spec),
+      this.spec.kube?.zones,
+    );
+    for (const { to, body } of getActionDefinition(action).dispatch(action as never, around))
+      this.send(to, body);
   }
 
-  /** Types a command as a scenario would, and waits until it is over. */
-  type(action: Deed): Running {
+  /** Runs a kubectl action as a scenario would, and waits until the command ends. */
+  runCommand(action: AnyAction): RunningCommand {
     const before = this.commands.length;
-    this.act(action);
-    this.untilTrue(() => this.commands[before]?.endedAt != null);
-    return this.commands[before] as Running;
+    this.runAction(action);
+    this.runUntilTrue(() => this.commands[before]?.endedAt != null);
+    return this.commands[before] as RunningCommand;
   }
 
   get commands(): KubectlState['commands'] {
-    return this.stateOf<KubectlState>('kubectl/kubectl').commands;
+    return this.getState<KubectlState>('kubectl/kubectl').commands;
   }
 
-  /** Goes back to an instant that was kept; what has happened since then is forgotten. */
-  back(world: KubeCluster['world']): void {
+  /** Restores an earlier world and discards the events since then. */
+  rewindTo(world: KubeCluster['world']): void {
     this.events.length = world.step;
     (this.run as { world: object }).world = world;
   }
 
-  /** The state of an entity, for tests that look inside. */
-  stateOf<S>(id: string): S {
+  /** Returns an entity's state, for tests that inspect internals. */
+  getState<S>(id: string): S {
     return this.run.world.entities.get(id)?.state as S;
   }
 
-  /** Changes the state of an entity from outside, as nothing in the run could. */
-  alter<S>(id: string, change: (state: S) => S): void {
+  /** Changes an entity's state directly, bypassing the simulation. */
+  updateState<S>(id: string, change: (state: S) => S): void {
     const { entities } = this.run.world;
     const slot = entities.get(id);
     if (slot === undefined) throw new Error(`there is no ${id}`);
@@ -216,31 +241,32 @@ export class KubeCluster {
     (this.run as { world: object }).world = { ...this.run.world, entities: altered };
   }
 
-  /** Lets a stand-in react for an entity. */
-  recast(id: string, standIn: Component): void {
+  /** Makes a stand-in component handle an entity's events. */
+  replaceComponent(id: string, standIn: Component): void {
     const { system } = this.run;
-    const components = (one: string) => (one === id ? standIn : system.components(one));
+    const components = (entityId: string) =>
+      entityId === id ? standIn : system.components(entityId);
     (this.run as { system: object }).system = { ...system, components };
   }
 
-  /** Sends a request and runs until it is answered. */
-  ask(
-    method: Ask['method'],
+  /** Sends an API request and runs until it is answered. */
+  request(
+    method: RequestOptions['method'],
     path: string,
     body?: unknown,
-    headers: Ask['headers'] = {},
-    by?: Speaker,
+    headers: RequestOptions['headers'] = {},
+    by?: ClientIdentity,
   ): ApiResponse {
-    const ask = spoken({ method, path, headers, ...(body !== undefined && { body }) }, by);
+    const ask = withIdentity({ method, path, headers, ...(body !== undefined && { body }) }, by);
     let seen = this.events.length;
-    this.tell('kubectl/kubectl', { type: 'ASK', ask } as never);
+    this.send('kubectl/kubectl', { type: 'ASK', ask } as never);
     let id: unknown = null;
     let answer: ApiResponse | null = null;
-    this.untilTrue(() => {
+    this.runUntilTrue(() => {
       for (const event of this.events.slice(seen)) {
         id ??= event.notes.find(({ reason }) => reason === 'asked')?.data.request ?? null;
-        const said = event.body as ApiResponse;
-        if (said.type === 'ApiResponse' && said.id === id) answer = said;
+        const response = event.body as ApiResponse;
+        if (response.type === 'ApiResponse' && response.id === id) answer = response;
       }
       seen = this.events.length;
       return answer !== null;
@@ -248,23 +274,26 @@ export class KubeCluster {
     return answer as unknown as ApiResponse;
   }
 
-  /** Creates an object in its own namespace, and gives it back as it was stored. */
+  /** Creates an object and returns it as stored. Throws unless the response is 201. */
   create<O extends KubeObject>(path: string, object: object): O {
-    const { code, body } = this.ask('POST', path, object);
+    const { code, body } = this.request('POST', path, object);
     if (code !== 201) throw new Error((body as Status).message);
     return body as O;
   }
 
-  /** What lies in etcd, at the member that has applied most: `stored('/registry/pods/')`. */
-  stored<O extends KubeObject>(prefix: string): O[] {
-    const [newest] = membersIn(this.run.world).sort((a, b) => b.raft.applied - a.raft.applied);
+  /**
+   * Lists the objects in etcd under a prefix, on the member that has applied the most:
+   * `listStored('/registry/pods/')`.
+   */
+  listStored<O extends KubeObject>(prefix: string): O[] {
+    const [newest] = listMembers(this.run.world).sort((a, b) => b.raft.applied - a.raft.applied);
     if (newest === undefined) return [];
-    return keysAt(newest.store, prefixInterval(prefix), newest.store.revision).map(
-      (kv) => decode(kv) as O,
+    return getKeysAt(newest.store, toPrefixInterval(prefix), newest.store.revision).map(
+      (kv) => decodeStoredObject(kv) as O,
     );
   }
 
-  private next(seconds: number): boolean {
+  private stepOnce(seconds: number): boolean {
     const stepped = step(this.run.system, this.run.world, Math.round(seconds * SECOND));
     if (stepped === null) return false;
     const [world, event] = stepped;

@@ -2,75 +2,88 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
 
-/** Real clients: those of the PATH, else conda-forge's, where there is a micromamba to fetch them. */
-interface Client {
+/**
+ * A real client binary. It is taken from the PATH, or else fetched from conda-forge if micromamba
+ * is available.
+ */
+interface ClientSpec {
   readonly name: string;
   readonly package: string;
-  /** That of the recordings. */
+  /** The version that the recordings were made with. */
   readonly version: string;
-  /** Whether what `NAME version …` prints will do. */
-  readonly asked: string;
-  readonly fits: RegExp;
+  /** The flag for `NAME version`, whose output must match `versionPattern`. */
+  readonly versionFlag: string;
+  readonly versionPattern: RegExp;
 }
 
 /** 1.34 or newer. */
-export const findKubectl = finder({
+export const findKubectl = createFinder({
   name: 'kubectl',
   package: 'kubernetes-client',
   version: '1.34',
-  asked: '--client',
-  fits: /Client Version: v1\.(3[4-9]|[4-9]\d)\b/,
+  versionFlag: '--client',
+  versionPattern: /Client Version: v1\.(3[4-9]|[4-9]\d)\b/,
 });
 
-/** Its words change from one minor release to the next. */
-export const findHelm = finder({
+/** Requires 4.1, because helm's output changes between minor releases. */
+export const findHelm = createFinder({
   name: 'helm',
   package: 'kubernetes-helm',
   version: '4.1',
-  asked: '--short',
-  fits: /^v4\.1\./,
+  versionFlag: '--short',
+  versionPattern: /^v4\.1\./,
 });
 
-const FETCH_MILLIS_MAX = 90_000;
+const FETCH_TIMEOUT_MS = 90_000;
 
-/** Where it lies; `missing` = why there is none here. */
-type Found = { readonly path: string } | { readonly missing: string };
+/** The binary's path, or the reason it is unavailable. */
+type ClientLocation = { readonly path: string } | { readonly missing: string };
 
-function finder(client: Client): () => Found {
-  let found: Found | null = null;
+function createFinder(client: ClientSpec): () => ClientLocation {
+  let found: ClientLocation | null = null;
   return () => {
-    found ??= onPath(client) ?? fromCondaForge(client);
+    found ??= findOnPath(client) ?? fetchFromCondaForge(client);
     return found;
   };
 }
 
-function onPath(client: Client): Found | null {
+function findOnPath(client: ClientSpec): ClientLocation | null {
   const folders = (process.env.PATH ?? '').split(delimiter);
   const path = folders.map((folder) => join(folder, client.name)).find((file) => existsSync(file));
-  return path !== undefined && willDo(client, path) ? { path } : null;
+  return path !== undefined && isSuitableVersion(client, path) ? { path } : null;
 }
 
-function willDo({ asked, fits }: Client, path: string): boolean {
-  return fits.test(String(spawnSync(path, ['version', asked]).stdout));
+function isSuitableVersion({ versionFlag, versionPattern }: ClientSpec, path: string): boolean {
+  return versionPattern.test(String(spawnSync(path, ['version', versionFlag]).stdout));
 }
 
-function fromCondaForge(client: Client): Found {
+function fetchFromCondaForge(client: ClientSpec): ClientLocation {
   const { name, version } = client;
-  const kept = resolve('node_modules/.cache', client.package, name);
-  if (!existsSync(kept)) {
-    // Others may look for it at the same time: it appears whole.
-    const prefix = `${kept}.${process.pid}`;
-    const wanted = `${client.package}=${version}`;
-    mkdirSync(dirname(kept), { recursive: true });
+  const cachedPath = resolve('node_modules/.cache', client.package, name);
+  if (!existsSync(cachedPath)) {
+    // Install into a per-process prefix and rename atomically, because other processes may look for
+    // it at the same time.
+    const prefix = `${cachedPath}.${process.pid}`;
+    const packageSpec = `${client.package}=${version}`;
+    mkdirSync(dirname(cachedPath), { recursive: true });
     const { status } = spawnSync(
       'micromamba',
-      ['create', '--yes', '--prefix', prefix, '--override-channels', '-c', 'conda-forge', wanted],
-      { stdio: 'ignore', timeout: FETCH_MILLIS_MAX },
+      [
+        'create',
+        '--yes',
+        '--prefix',
+        prefix,
+        '--override-channels',
+        '-c',
+        'conda-forge',
+        packageSpec,
+      ],
+      { stdio: 'ignore', timeout: FETCH_TIMEOUT_MS },
     );
-    if (status === 0) renameSync(join(prefix, 'bin', name), kept);
+    if (status === 0) renameSync(join(prefix, 'bin', name), cachedPath);
     rmSync(prefix, { recursive: true, force: true });
   }
-  return willDo(client, kept)
-    ? { path: kept }
+  return isSuitableVersion(client, cachedPath)
+    ? { path: cachedPath }
     : { missing: `no ${name} ${version} on the PATH, and no micromamba that could fetch it` };
 }

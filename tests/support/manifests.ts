@@ -9,8 +9,8 @@ const WORKLOAD = `replicas: 1, minReadySeconds: 1, selector: {matchExpressions: 
 const TIME = '"2025-01-01T00:00:00Z"';
 const CONDITIONS = `conditions: [{type: Ready, status: "True", lastTransitionTime: ${TIME}}]`;
 
-/** Of each kind one that is accepted, with the fields that somebody reads. */
-export const RICH: Record<string, object> = parse(`
+/** One valid manifest for each kind, with the fields that some component reads. */
+export const RICH_MANIFESTS: Record<string, object> = parse(`
 ConfigMap: {data: {a: b}, binaryData: {c: YQ==}, immutable: true}
 Event: {involvedObject: {kind: Pod, name: x, namespace: default}, reason: R, message: m, type: Normal,
     source: {host: a}, series: {count: 2}, firstTimestamp: ${TIME}}
@@ -84,8 +84,13 @@ Pod:
     initContainerStatuses: [{name: i, state: {running: {}}}]}
 `);
 
-export const MORE: typeof RICH = parse(readFileSync('tests/sim/kube/richKinds.yaml', 'utf8'));
+export const MORE_RICH_MANIFESTS: typeof RICH_MANIFESTS = parse(
+  readFileSync('tests/sim/kube/richKinds.yaml', 'utf8'),
+);
 
-export function richOf({ kind }: Kind): KubeObject {
-  return { metadata: { name: 'x' }, ...(RICH[kind] ?? MORE[kind]) } as KubeObject;
+export function getRichManifest({ kind }: Kind): KubeObject {
+  return {
+    metadata: { name: 'x' },
+    ...(RICH_MANIFESTS[kind] ?? MORE_RICH_MANIFESTS[kind]),
+  } as KubeObject;
 }

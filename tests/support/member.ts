@@ -1,7 +1,7 @@
 import type { MemberView } from '../../src/components/etcd/types';
 
-/** A member of a fixed world: the one place that knows every field of what a frame shows of it. */
-export function member(name: string, changes: Partial<MemberView> = {}): MemberView {
+/** Builds a fixed etcd member view. This is the only test code that lists all of its fields. */
+export function createMemberView(name: string, changes: Partial<MemberView> = {}): MemberView {
   return {
     kind: 'member',
     id: `etcd/${name}`,

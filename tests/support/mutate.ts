@@ -1,8 +1,11 @@
 import fc from 'fast-check';
 
-/** Real input, damaged in a few places: what is nonsense from its first byte never gets past the first check. */
+/**
+ * Generators that damage real input in a few places. Purely random input would never get past the
+ * first check.
+ */
 
-const STRANGE: readonly unknown[] = [
+const ODD_VALUES: readonly unknown[] = [
   ...[null, true, false, 0, -1, 0.5, 7, 1e9, 1e308, -1e308, 2 ** 53],
   ...[
     '',
@@ -20,7 +23,7 @@ const STRANGE: readonly unknown[] = [
   ],
   ...[[], [null], [[]], [1, 'x'], {}, { toString: 1 }, 'x'.repeat(5_000)],
 ];
-const MARKS = [
+const SYNTAX_FRAGMENTS = [
   ...'{}[]:,"\'\\&*!|>%#?=/.-_~ \n\t\0',
   '%00',
   '%E0%A4',
@@ -38,7 +41,7 @@ function pick<T>(list: readonly T[], n: number): T {
   return list[n % list.length] as T;
 }
 
-/** Cut off, or with pieces dropped, doubled, replaced or put in. */
+/** Generates texts that are truncated or have pieces dropped, duplicated, replaced or inserted. */
 export function damagedText(texts: readonly string[]): fc.Arbitrary<string> {
   return fc.tuple(fc.constantFrom(...texts), edits).map(([real, all]) =>
     all.reduce((text, [how, where, what]) => {
@@ -48,9 +51,9 @@ export function damagedText(texts: readonly string[]): fc.Arbitrary<string> {
         head,
         head + tail.slice(span),
         head + tail.slice(0, span) + tail,
-        head + pick(MARKS, what) + tail,
-        head + pick(MARKS, what) + tail.slice(1),
-        head + tail.replace(/\w+/, String(JSON.stringify(pick(STRANGE, what)))),
+        head + pick(SYNTAX_FRAGMENTS, what) + tail,
+        head + pick(SYNTAX_FRAGMENTS, what) + tail.slice(1),
+        head + tail.replace(/\w+/, String(JSON.stringify(pick(ODD_VALUES, what)))),
         head + tail.replace(/\d+/, pick(['0', '-1', '99999999999', '0.0000001'], what)),
       ];
       return pick(ways, how);
@@ -58,24 +61,27 @@ export function damagedText(texts: readonly string[]): fc.Arbitrary<string> {
   );
 }
 
-type Holder = Record<string, unknown>;
+type Container = Record<string, unknown>;
 
-function placesIn(holder: Holder): [Holder, string][] {
-  return Object.entries(holder).flatMap(([key, inner]): [Holder, string][] => [
+function listFields(holder: Container): [Container, string][] {
+  return Object.entries(holder).flatMap(([key, inner]): [Container, string][] => [
     [holder, key],
-    ...(typeof inner === 'object' && inner !== null ? placesIn(inner as Holder) : []),
+    ...(typeof inner === 'object' && inner !== null ? listFields(inner as Container) : []),
   ]);
 }
 
-/** Still well-formed, but with values that are gone, strange, or taken from elsewhere in it. */
+/**
+ * Generates well-formed values with fields removed, replaced by odd values, or copied from
+ * elsewhere in the value.
+ */
 export function damagedValue(values: readonly unknown[]): fc.Arbitrary<unknown> {
   return fc.tuple(fc.constantFrom(...values), edits).map(([real, all]) => {
-    const root: Holder = { real: JSON.parse(JSON.stringify(real)) };
+    const root: Container = { real: JSON.parse(JSON.stringify(real)) };
     for (const [how, where, what] of all) {
-      const places = placesIn(root);
-      const [[holder, key], [other, otherKey]] = [pick(places, where), pick(places, what)];
+      const fields = listFields(root);
+      const [[holder, key], [other, otherKey]] = [pick(fields, where), pick(fields, what)];
       if (how % 4 > 0 || holder === root)
-        holder[key] = structuredClone(how % 4 === 1 ? other[otherKey] : pick(STRANGE, what));
+        holder[key] = structuredClone(how % 4 === 1 ? other[otherKey] : pick(ODD_VALUES, what));
       else if (Array.isArray(holder)) holder.splice(Number(key), 1);
       else delete holder[key];
     }
@@ -83,7 +89,7 @@ export function damagedValue(values: readonly unknown[]): fc.Arbitrary<unknown> 
   });
 }
 
-/** JSON that is damaged in either way, mostly so that it can still be parsed. */
+/** Generates JSON damaged in either way, mostly so that it still parses. */
 export function damagedJson(values: readonly unknown[]): fc.Arbitrary<string> {
   return fc.oneof(
     { weight: 3, arbitrary: damagedValue(values).map((value) => JSON.stringify(value)) },

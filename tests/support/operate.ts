@@ -1,21 +1,27 @@
 import { runUntil } from '../../src/kernel/run';
 import type { SimEvent } from '../../src/kernel/types';
-import { viewEvent } from '../../src/player/viewEvent';
-import { outcomeOf } from '../../src/scenario/outcome';
+import { toEventView } from '../../src/player/viewEvent';
+import { getOutcome } from '../../src/scenario/outcome';
 import { readDocument } from '../../src/scenario/read';
-import { compiled, watchedOf } from './parts';
+import { compileRun, createWatched } from './parts';
 
-interface Case {
+interface EtcdScenarioOptions {
   readonly until: string;
   readonly timeline: readonly object[];
   readonly etcd?: object;
-  /** The rest of `cluster`. */
+  /** The other fields of the `cluster` section. */
   readonly cluster?: object;
   readonly seed?: number;
 }
 
-/** A cluster of etcd with the clients c1 and c2, played to its end. */
-export function operate({ until, timeline, etcd = {}, cluster = {}, seed = 3 }: Case) {
+/** Runs an etcd scenario with the clients c1 and c2 to its end. */
+export function runEtcdScenario({
+  until,
+  timeline,
+  etcd = {},
+  cluster = {},
+  seed = 3,
+}: EtcdScenarioOptions) {
   const read = readDocument({
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
@@ -25,24 +31,24 @@ export function operate({ until, timeline, etcd = {}, cluster = {}, seed = 3 }: 
     timeline,
   });
   if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
-  const { system, world: start } = compiled({ scenario: read.scenario, seed, actions: [] });
+  const { system, world: start } = compileRun({ scenario: read.scenario, seed, actions: [] });
   const events: SimEvent[] = [];
   const world = runUntil(system, start, { at: read.scenario.until }, (event) => {
     events.push(event);
   });
   const notes = events.flatMap(({ at, notes }) => notes.map((note) => ({ at, ...note })));
-  const noted = (reason: string) => notes.filter((note) => note.reason === reason);
+  const findNotes = (reason: string) => notes.filter((note) => note.reason === reason);
   return {
-    outcome: outcomeOf(world, watchedOf(read.scenario)),
-    noted,
-    /** What clients were told, and when, in seconds. */
-    told: noted('answer').map(({ at, about, data }) => ({
+    outcome: getOutcome(world, createWatched(read.scenario)),
+    findNotes,
+    /** The responses that clients received, with times in seconds. */
+    outputs: findNotes('answer').map(({ at, about, data }) => ({
       at: at / 1e6,
       client: about,
       outcome: data.outcome,
       text: String(data.text),
     })),
-    /** What the timeline shows. */
-    labels: () => events.map(viewEvent).flatMap(({ visible, label }) => (visible ? [label] : [])),
+    /** The labels of the events that the timeline shows. */
+    labels: () => events.map(toEventView).flatMap(({ visible, label }) => (visible ? [label] : [])),
   };
 }

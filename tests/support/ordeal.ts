@@ -1,17 +1,17 @@
-import type { Deed } from '../../src/components/dispatch';
+import type { AnyAction } from '../../src/components/dispatch';
 import type { KubeCluster } from './kubeCluster';
 
-/** Random faults for a whole cluster. */
+/** Injects random faults into a whole cluster. */
 
-/** Two API servers: one may know less than the other. */
-export const CLUSTER = {
+/** Has two API servers, so that one can lag behind the other. */
+export const FAULT_TEST_CLUSTER = {
   nodes: 2,
   apiserver: { replicas: 2 },
   controllers: { replicas: 2 },
 };
 export const NODES = ['node-a', 'node-b'];
 const SERVERS = ['apiserver-1', 'apiserver-2'];
-export const MACHINES = [
+export const FAULT_TARGETS = [
   ...SERVERS,
   'controller-manager-1',
   'controller-manager-2',
@@ -22,10 +22,10 @@ export const MACHINES = [
   ...NODES,
 ];
 
-/** What can happen to a machine, and how it is over. */
-export type Kind = 'crash' | 'freeze' | 'cut' | 'deaf' | 'slow';
+/** The kinds of fault. `FAULTS` gives the actions that start and end each one. */
+export type FaultKind = 'crash' | 'freeze' | 'cut' | 'deaf' | 'slow';
 export const FAULTS: Readonly<
-  Record<Kind, (target: string) => readonly [begins: Deed, ends: Deed]>
+  Record<FaultKind, (target: string) => readonly [begins: AnyAction, ends: AnyAction]>
 > = {
   crash: (target: string) => [
     { do: 'crash', target, signal: 'KILL' },
@@ -35,62 +35,67 @@ export const FAULTS: Readonly<
     { do: 'pause', target },
     { do: 'resume', target },
   ],
-  cut: (target: string) => [{ do: 'isolate', target }, MEND(target)],
-  /** It hears nothing of one API server, which hears it. */
+  cut: (target: string) => [{ do: 'isolate', target }, reconnectAction(target)],
+  /**
+   * A one-way partition: the target receives nothing from one API server, but can still send to it.
+   */
   deaf: (target: string) => [
-    { do: 'cut', from: serverOf(target), to: target, oneWay: true },
-    MEND(target),
+    { do: 'cut', from: getOtherApiServer(target), to: target, oneWay: true },
+    reconnectAction(target),
   ],
-  /** Watches and caches lag behind. */
-  slow: (target: string) => [link(target, 2_500_000), link(target, 1_000)],
+  /** A slow link, so that watches and caches lag behind. */
+  slow: (target: string) => [latencyAction(target, 2_500_000), latencyAction(target, 1_000)],
 };
 
-export const MEND = (from: string) => ({ do: 'mend', from, to: null, oneWay: false });
-const serverOf = (target: string) => SERVERS.find((server) => server !== target) as string;
-const link = (target: string, value: number) => ({
+export const reconnectAction = (from: string) => ({ do: 'mend', from, to: null, oneWay: false });
+const getOtherApiServer = (target: string) => SERVERS.find((server) => server !== target) as string;
+const latencyAction = (target: string, value: number) => ({
   do: 'link',
-  from: target.startsWith('e') ? 'apiserver-2' : serverOf(target),
+  from: target.startsWith('e') ? 'apiserver-2' : getOtherApiServer(target),
   to: target,
   oneWay: false,
   latency: { kind: 'constant', value },
 });
 
 export interface Fault {
-  readonly kind: Kind;
+  readonly kind: FaultKind;
   readonly target: string;
-  /** Events since the one before: most happen within a few milliseconds. */
+  /**
+   * The number of events to wait after the previous fault. Most events are only milliseconds apart.
+   */
   readonly after: number;
-  /** Milliseconds. */
+  /** Duration in milliseconds. */
   readonly lasts: number;
 }
 
-/** Some of what watches have told in the last events comes once more, late and behind what is newer. */
+/** Redelivers some recent watch messages, so that they arrive late and out of order. */
 function repeatWatches(cluster: KubeCluster, events: number): void {
   for (const { id, kind, to, body } of cluster.events.slice(-events - 1))
-    if (kind === 'message' && body.type === 'ApiWatch' && id % 3 === 0) cluster.tell(to, body);
+    if (kind === 'message' && body.type === 'ApiWatch' && id % 3 === 0) cluster.send(to, body);
 }
 
-/** Runs a cluster through faults, with a look after each event. */
-export function ordeal(cluster: KubeCluster, look: () => void) {
-  let over: { readonly at: number; readonly deed: Deed }[] = [];
-  const until = (holds: () => boolean, within: number) =>
-    cluster.untilTrue(() => {
-      look();
-      for (const { at, deed } of over) if (at <= cluster.now) cluster.act(deed);
-      over = over.filter(({ at }) => at > cluster.now);
-      return holds();
+/** Returns functions that run a cluster through faults, calling `onEvent` after each event. */
+export function createFaultRunner(cluster: KubeCluster, onEvent: () => void) {
+  let pendingRecoveries: { readonly at: number; readonly action: AnyAction }[] = [];
+  const until = (condition: () => boolean, within: number) =>
+    cluster.runUntilTrue(() => {
+      onEvent();
+      for (const { at, action } of pendingRecoveries)
+        if (at <= cluster.now) cluster.runAction(action);
+      pendingRecoveries = pendingRecoveries.filter(({ at }) => at > cluster.now);
+      return condition();
     }, within);
-  const suffer = (faults: readonly Fault[], meanwhile = () => {}) => {
+  const injectFaults = (faults: readonly Fault[], meanwhile = () => {}) => {
     for (const { kind, target, after, lasts } of faults) {
       const next = cluster.events.length + after;
       until(() => cluster.events.length >= next, 100);
       repeatWatches(cluster, after);
       const [begins, ends] = FAULTS[kind](target);
-      cluster.act(begins);
+      cluster.runAction(begins);
       meanwhile();
-      over.push({ at: cluster.now + lasts / 1_000, deed: ends });
+      pendingRecoveries.push({ at: cluster.now + lasts / 1_000, action: ends });
     }
-    until(() => over.length === 0, 100);
+    until(() => pendingRecoveries.length === 0, 100);
   };
-  return { until, suffer };
+  return { until, injectFaults };
 }

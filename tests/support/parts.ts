@@ -1,45 +1,56 @@
 import * as v from 'valibot';
-import { fetchAdmissionCel } from '../../src/components/apiserver/cel';
-import { fetchYaml } from '../../src/components/apiserver/sim/bodyText';
-import { fetchEtcdctl } from '../../src/components/client/sim/client';
-import type { Parts, Watched } from '../../src/components/contract';
-import { fetchConsole } from '../../src/components/kubectl/sim/kubectl';
+import { loadAdmissionCel } from '../../src/components/apiserver/cel';
+import { loadYamlParser } from '../../src/components/apiserver/sim/bodyText';
+import { loadEtcdctl } from '../../src/components/client/sim/client';
+import type { ComponentModules, RunContext } from '../../src/components/contract';
+import { loadConsole } from '../../src/components/kubectl/sim/kubectl';
 import { COMPONENTS } from '../../src/components/list';
-import { fetchCel } from '../../src/components/scheduler/sim/plugins/expression';
-import { clusterOf, kubernetes, cluster as schema } from '../../src/components/schema';
+import { loadCel } from '../../src/components/scheduler/sim/plugins/expression';
+import {
+  kubernetesFields,
+  clusterSchema as schema,
+  toClusterSpec,
+} from '../../src/components/schema';
 import type { ClusterSpec } from '../../src/components/spec';
-import type { Bounds } from '../../src/player/bounds';
+import type { RunLimits } from '../../src/player/bounds';
 import { History } from '../../src/player/history';
-import { type Compiled, compile } from '../../src/scenario/compile';
+import { type CompiledRun, compileRun as compile } from '../../src/scenario/compile';
 import type { RunInput, Scenario } from '../../src/scenario/types';
 
-// Tests build worlds themselves, without waiting: the components are fetched with this file.
-const fetched = await Promise.all(
-  COMPONENTS.map(async ({ isIn, part }) => ({ isIn, part: await part() })),
+// Loads all component modules when this file is imported, so that tests can build worlds
+// synchronously.
+const loaded = await Promise.all(
+  COMPONENTS.map(async ({ isEnabled, loadModule }) => ({
+    isIn: isEnabled,
+    part: await loadModule(),
+  })),
 );
-await fetchCel();
-await fetchAdmissionCel();
-await fetchYaml();
-await fetchEtcdctl();
-await fetchConsole();
+await loadCel();
+await loadAdmissionCel();
+await loadYamlParser();
+await loadEtcdctl();
+await loadConsole();
 
-export function partsFor(cluster: ClusterSpec): Parts {
-  const parts = fetched.flatMap(({ isIn, part }) => (isIn(cluster) ? [part] : []));
+export function getComponentModules(cluster: ClusterSpec): ComponentModules {
+  const parts = loaded.flatMap(({ isIn, part }) => (isIn(cluster) ? [part] : []));
   return Object.fromEntries(parts.flatMap((part) => part.kinds.map((kind) => [kind, part])));
 }
 
-/** A cluster of which a document says nothing. */
-export const EMPTY: ClusterSpec = clusterOf(v.parse(schema, {}), v.parse(v.object(kubernetes), {}));
+/** The cluster spec of a scenario that sets nothing. */
+export const EMPTY_CLUSTER_SPEC: ClusterSpec = toClusterSpec(
+  v.parse(schema, {}),
+  v.parse(v.object(kubernetesFields), {}),
+);
 
-export function compiled(input: RunInput): Compiled {
-  return compile(input, partsFor(input.scenario.cluster));
+export function compileRun(input: RunInput): CompiledRun {
+  return compile(input, getComponentModules(input.scenario.cluster));
 }
 
-export function historyFor(input: RunInput, bounds?: Bounds): History {
-  return new History(input, partsFor(input.scenario.cluster), null, bounds);
+export function createHistory(input: RunInput, bounds?: RunLimits): History {
+  return new History(input, getComponentModules(input.scenario.cluster), null, bounds);
 }
 
-/** For whoever looks at a world without a history; it has not been cut. */
-export function watchedOf({ cluster: spec }: Pick<Scenario, 'cluster'>): Watched {
-  return { cluster: spec, parts: partsFor(spec), cuts: [] };
+/** The context for observing a world without a history. It lists no network partitions. */
+export function createWatched({ cluster: spec }: Pick<Scenario, 'cluster'>): RunContext {
+  return { cluster: spec, modules: getComponentModules(spec), cuts: [] };
 }

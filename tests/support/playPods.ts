@@ -3,9 +3,14 @@ import type { TxnRequest } from '../../src/components/etcd/mvcc/types';
 import type { KubeObject, Pod } from '../../src/kube/types';
 import type { KubeCluster } from './kubeCluster';
 
-/** A stand-in for scheduler and kubelets, for tests without nodes. The cluster needs an etcd client `c1`. */
+/**
+ * A stand-in for the scheduler and kubelets, for tests without nodes. The cluster needs an etcd
+ * client `c1`.
+ */
 
-/** Writes into etcd itself, unless somebody has written since an object was read; or takes the objects out. */
+/**
+ * Puts or deletes objects directly in etcd, unless they have been modified since they were read.
+ */
 export function writeStored(
   cluster: KubeCluster,
   objects: readonly KubeObject[],
@@ -15,7 +20,7 @@ export function writeStored(
   const kv: TxnRequest = {
     op: 'txn',
     compare: objects.map((object) => ({
-      key: keyFor(object),
+      key: getEtcdKey(object),
       end: '',
       target: 'MOD',
       result: 'EQUAL',
@@ -23,29 +28,29 @@ export function writeStored(
     })),
     success: objects.map((object) =>
       how === 'end'
-        ? { op: 'delete', key: keyFor(object), end: '', prevKv: false }
-        : { op: 'put', key: keyFor(object), value: JSON.stringify(object), ...plain },
+        ? { op: 'delete', key: getEtcdKey(object), end: '', prevKv: false }
+        : { op: 'put', key: getEtcdKey(object), value: JSON.stringify(object), ...plain },
     ),
     failure: [],
   };
   const operation = { op: 'kv', kv };
   const send = { type: 'SEND', operation, to: 'etcd/leader', timeout: null };
-  cluster.tell('client/c1', send);
+  cluster.send('client/c1', send);
 }
 
-function keyFor({ kind, metadata }: KubeObject): string {
+function getEtcdKey({ kind, metadata }: KubeObject): string {
   const { namespace, name } = metadata;
-  const prefix = KINDS.find((one) => one.kind === kind)?.prefix ?? '';
+  const prefix = KINDS.find((candidate) => candidate.kind === kind)?.prefix ?? '';
   return namespace === undefined ? `${prefix}${name}` : `${prefix}${namespace}/${name}`;
 }
 
-/** Pods that end are gone; of the others one more becomes ready, since a time or right now. */
-export function playPods(
+/** Removes terminating pods and makes one more pod ready, as of `since` or its creation time. */
+export function advancePods(
   cluster: KubeCluster,
-  isPlayed: (pod: Pod) => boolean = () => true,
+  shouldBecomeReady: (pod: Pod) => boolean = () => true,
   since?: string,
 ): void {
-  const pods = cluster.stored<Pod>('/registry/pods/');
+  const pods = cluster.listStored<Pod>('/registry/pods/');
   for (const pod of pods) {
     const { deletionTimestamp, finalizers = [] } = pod.metadata;
     if (deletionTimestamp !== undefined && finalizers.length === 0)
@@ -55,7 +60,7 @@ export function playPods(
     (pod) =>
       pod.metadata.deletionTimestamp === undefined &&
       pod.status.podIP === undefined &&
-      isPlayed(pod),
+      shouldBecomeReady(pod),
   );
   if (next === undefined) return;
   const { creationTimestamp } = next.metadata;

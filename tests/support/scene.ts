@@ -1,9 +1,12 @@
 import type { FlightView } from '../../src/components/network/types';
-import type { Scene, SceneFlight } from '../../src/player/types';
+import type { LessonScene, SceneFlight } from '../../src/player/types';
 
-/** Scenes by hand: points in milliseconds of the run, flights between two of them. */
+/**
+ * An in-flight message of a test scene. It travels between two of the scene's points, which are
+ * times in milliseconds.
+ */
 
-export interface HandFlight {
+export interface TestMessage {
   readonly start: number;
   readonly end: number;
   readonly to?: string;
@@ -13,26 +16,35 @@ export interface HandFlight {
   readonly dropped?: FlightView['dropped'];
 }
 
-interface Hand {
+interface TestScene {
   readonly points: readonly number[];
-  readonly flights?: readonly HandFlight[];
-  /** For each clause its point; null = it is true when the step begins. */
+  readonly flights?: readonly TestMessage[];
+  /** The point index of each clause, or null if the clause is true when the step begins. */
   readonly clauses?: readonly (number | null)[];
   readonly wait?: number | null;
 }
 
-export function sceneBy({ points, flights = [], clauses = [null], wait = null }: Hand): Scene {
+export function createScene({
+  points,
+  flights = [],
+  clauses = [null],
+  wait = null,
+}: TestScene): LessonScene {
   return {
     points: points.map((at, step) => ({ at: at * 1_000, step, changed: [] })),
-    flights: flights.map((flight, i) => flightBy(flight, i, points)),
+    flights: flights.map((flight, i) => createSceneMessage(flight, i, points)),
     clauses: clauses.map((point) => point ?? 0),
     moments: clauses.map((point) => (point === null ? null : (points[point] ?? 0) * 1_000)),
     wait: wait === null ? null : wait * 1_000,
-    lasts: null,
+    minDuration: null,
   };
 }
 
-function flightBy(flight: HandFlight, i: number, points: readonly number[]): SceneFlight {
+function createSceneMessage(
+  flight: TestMessage,
+  i: number,
+  points: readonly number[],
+): SceneFlight {
   const { start, end, to = `etcd/e${i + 2}`, label = '', left = 0, reached = 1 } = flight;
   return {
     view: {
@@ -51,7 +63,7 @@ function flightBy(flight: HandFlight, i: number, points: readonly number[]): Sce
     },
     start,
     end,
-    left,
-    reached,
+    startFraction: left,
+    endFraction: reached,
   };
 }

@@ -1,10 +1,13 @@
 import fc from 'fast-check';
 import type { KubeObject, Node, Pod } from '../../src/kube/types';
 
-/** Small, crowded clusters for properties of the scheduler: so few labels and sizes that rules often meet. */
+/**
+ * A small, crowded cluster for scheduler property tests. It has few labels and sizes, so that rules
+ * often interact.
+ */
 export interface SchedulerWorld {
   readonly nodes: readonly Node[];
-  /** None has a node yet. */
+  /** None is bound to a node yet. */
   readonly pods: readonly Pod[];
   readonly budgets: readonly KubeObject[];
 }
@@ -16,20 +19,20 @@ const app = fc.constantFrom('web', 'db', 'job');
 const selector = app.map((name) => ({ matchLabels: { app: name } }));
 const term = fc.record({ topologyKey: fc.constantFrom(ZONE, HOSTNAME), labelSelector: selector });
 
-/** Fields that one in five has. */
+/** Generates the fields one time in five, and an empty object otherwise. */
 function rarely(fields: fc.Arbitrary<object>): fc.Arbitrary<object> {
   return fc.oneof({ arbitrary: fc.constant({}), weight: 4 }, { arbitrary: fields, weight: 1 });
 }
 
-function together(...parts: fc.Arbitrary<object>[]): fc.Arbitrary<object> {
+function mergeArbitraries(...parts: fc.Arbitrary<object>[]): fc.Arbitrary<object> {
   return fc.tuple(...parts).map((all) => Object.assign({}, ...all));
 }
 
-const machine = fc.record({
+const nodeArbitrary = fc.record({
   cpu: fc.constantFrom('2', '3', '4'),
   memory: fc.constantFrom('4Gi', '8Gi'),
   pods: fc.constantFrom('3', '110'),
-  labels: together(
+  labels: mergeArbitraries(
     fc.constantFrom({ [ZONE]: 'a' }, { [ZONE]: 'b' }, { [ZONE]: 'c' }, {}),
     fc.constantFrom({ disk: 'ssd' }, {}),
   ),
@@ -43,13 +46,13 @@ const machine = fc.record({
 });
 
 const rules = fc.oneof(
-  term.map((one) => ({ requiredDuringSchedulingIgnoredDuringExecution: [one] })),
+  term.map((item) => ({ requiredDuringSchedulingIgnoredDuringExecution: [item] })),
   term.map((podAffinityTerm) => ({
     preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 50, podAffinityTerm }],
   })),
 );
 
-const spread = together(
+const spread = mergeArbitraries(
   term,
   fc.record({
     maxSkew: fc.constantFrom(1, 2),
@@ -58,18 +61,18 @@ const spread = together(
   }),
 );
 
-const wishes = fc.record({
+const podArbitrary = fc.record({
   app,
   cpu: fc.constantFrom('500m', '1000m', '2000m'),
   memory: fc.constantFrom('0Gi', '1Gi', '3Gi'),
   container: rarely(fc.constant({ ports: [{ containerPort: 80, hostPort: 80 }] })),
-  spec: together(
+  spec: mergeArbitraries(
     fc.record({ priority: fc.constantFrom(0, 10, 100, 1000) }),
     rarely(fc.constant({ nodeSelector: { disk: 'ssd' } })),
     rarely(fc.constant({ tolerations: [{ key: 'own', operator: 'Exists' }] })),
-    rarely(spread.map((one) => ({ topologySpreadConstraints: [one] }))),
+    rarely(spread.map((item) => ({ topologySpreadConstraints: [item] }))),
     fc.record({
-      affinity: together(
+      affinity: mergeArbitraries(
         rarely(fc.record({ podAffinity: rules })),
         rarely(fc.record({ podAntiAffinity: rules })),
       ),
@@ -77,35 +80,38 @@ const wishes = fc.record({
   ),
 });
 
-function objectOf<O>(kind: string, metadata: object, rest: object): O {
-  // As much of it as the scheduler reads.
+function createObject<O>(kind: string, metadata: object, rest: object): O {
+  // The object has only the fields that the scheduler reads.
   return structuredClone({ apiVersion: 'v1', kind, metadata, ...rest }) as O;
 }
 
 export const schedulerWorlds: fc.Arbitrary<SchedulerWorld> = fc
   .tuple(
-    fc.array(machine, { minLength: 1, maxLength: 6 }),
-    fc.array(wishes, { minLength: 1, maxLength: 30, size: 'max' }),
+    fc.array(nodeArbitrary, { minLength: 1, maxLength: 6 }),
+    fc.array(podArbitrary, { minLength: 1, maxLength: 30, size: 'max' }),
     fc.array(fc.tuple(selector, fc.constantFrom(0, 0, 1)), { maxLength: 2 }),
   )
-  .map(([machines, pods, budgets]) => ({
-    nodes: machines.map(({ labels, spec, images, ...allocatable }, i) =>
-      objectOf<Node>(
+  .map(([nodeSpecs, pods, budgets]) => ({
+    nodes: nodeSpecs.map(({ labels, spec, images, ...allocatable }, i) =>
+      createObject<Node>(
         'Node',
         { name: `n${i}`, labels: { ...labels, [HOSTNAME]: `n${i}` } },
         {
           spec,
-          status: { allocatable, images: images.map((one) => ({ names: [one], sizeBytes: 8e8 })) },
+          status: {
+            allocatable,
+            images: images.map((item) => ({ names: [item], sizeBytes: 8e8 })),
+          },
         },
       ),
     ),
     pods: pods.map(({ app, container, spec, ...requests }, i) => {
       const containers = [{ name: app, image: `${app}:1`, resources: { requests }, ...container }];
       const metadata = { name: `${app}-${i}`, namespace: 'default', labels: { app } };
-      return objectOf<Pod>('Pod', metadata, { spec: { ...spec, containers }, status: {} });
+      return createObject<Pod>('Pod', metadata, { spec: { ...spec, containers }, status: {} });
     }),
     budgets: budgets.map(([selector, disruptionsAllowed], i) =>
-      objectOf<KubeObject>(
+      createObject<KubeObject>(
         'PodDisruptionBudget',
         { name: `b${i}`, namespace: 'default' },
         { apiVersion: 'policy/v1', spec: { selector }, status: { disruptionsAllowed } },

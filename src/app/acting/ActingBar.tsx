@@ -1,77 +1,90 @@
-import { obstacleToActing } from '../../store/acting';
+import { getActionObstacle } from '../../store/acting';
 import '../../ui/styles/acting.css';
 import type { FormEvent } from 'react';
 import { useCallback, useId, useRef, useState } from 'react';
-import { CLIENT_TIMEOUT } from '../../actions/definition';
+import { CLIENT_TIMEOUT_US } from '../../actions/definition';
 import type { Action } from '../../actions/registry';
-import { HAND } from '../../components/client/types';
-import { addedMembers } from '../../components/etcd/names';
-import type { Consistency, LampView, RuleName } from '../../components/etcd/types';
-import { majorityOf, membersOf, nextName, votersOf } from '../../store/selectors';
-import { sharePlace, stagedPanels } from '../../store/shownPanels';
+import { VIEWER_CLIENT } from '../../components/client/types';
+import { getAddedMembers } from '../../components/etcd/names';
+import type { Consistency, InvariantLampView, RuleName } from '../../components/etcd/types';
+import { getMajority, getMembers, getNextMemberName, getVoters } from '../../store/selectors';
+import { getVisiblePanels, shareSlot } from '../../store/shownPanels';
 import type { State } from '../../store/store';
 import { changeView, select } from '../../store/store';
 import { Menu } from '../../ui/Menu';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useToolbar } from '../../ui/useToolbar';
-import { LastLine } from './LastLine';
-import { PointerMenu } from './PointerMenu';
-import { texts } from './texts';
-import { useMember, useSubject, useTarget } from './useTarget';
-import { AtMember, Field, KEY_MAX, keyProblem, Send, WriteForm } from './WriteForm';
+import { LastActionStatus } from './LastLine';
+import { ContextMenu } from './PointerMenu';
+import { actionBarTexts } from './texts';
+import { usePanelSubject, useTarget, useTargetMember } from './useTarget';
+import {
+  MAX_KEY_CHARS,
+  MemberSelect,
+  SubmitButton,
+  TextField,
+  validateKey,
+  WriteForm,
+} from './WriteForm';
 
-type Sheet = 'member' | 'read' | 'members' | 'rules';
+type MenuName = 'member' | 'read' | 'members' | 'rules';
 
-/** Everything that a viewer can do to the cluster, in one quiet row that belongs to the Raft panel. */
-export default function ActingBar() {
+/** The toolbar of actions that the user can perform on the cluster. */
+export default function ActionBar() {
   const { store } = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = actionBarTexts[useOrreryState(({ view }) => view.lang)];
   const proposing = useOrreryState(({ view }) => view.proposing);
   const hasNodes = useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null);
   const isMemberSelected = useOrreryState(
     ({ selection }) => selection?.kind === 'entity' && selection.id.startsWith('etcd/'),
   );
-  const isOfKube = useOrreryState((state) =>
-    stagedPanels(state).every(({ name }) => name === 'network' || sharePlace(name, 'cluster')),
+  const showsOnlyKubePanels = useOrreryState((state) =>
+    getVisiblePanels(state).every(({ name }) => name === 'network' || shareSlot(name, 'cluster')),
   );
-  // Above workloads, the scheduler or the API server, etcd's "Write" and "Rules" would be taken for theirs.
+  // Hide etcd's "Write" and "Rules" above Kubernetes panels, where they would seem to apply to
+  // those panels.
   const hasEtcd =
-    (useSubject() === undefined && !(hasNodes && isOfKube)) || isMemberSelected || proposing;
-  const [open, setOpen] = useState<Sheet | null>(null);
-  const { ref, handlers, leave } = useToolbar();
-  const isByHand = useRef(false);
+    (usePanelSubject() === undefined && !(hasNodes && showsOnlyKubePanels)) ||
+    isMemberSelected ||
+    proposing;
+  const [open, setOpen] = useState<MenuName | null>(null);
+  const { ref, handlers, releaseFocus } = useToolbar();
+  const usedPointer = useRef(false);
 
   const setProposing = useCallback(
     (isOpen: boolean) => changeView(store, { proposing: isOpen }),
     [store],
   );
-  const sheet = (name: Sheet) => ({
+  const getMenuProps = (name: MenuName) => ({
     isOpen: open === name && !proposing,
     onOpen: (isOpen: boolean) => {
-      setOpen((now) => (isOpen ? name : now === name ? null : now));
+      setOpen((current) => (isOpen ? name : current === name ? null : current));
       if (isOpen) setProposing(false);
     },
   });
-  /** By keyboard one goes on from the word that opened the sheet, by hand with the page's own keys. */
-  const done = (close: (isOpen: false) => void) => () => {
+  /**
+   * After a menu closes, keyboard users return to its button; pointer users leave the toolbar so
+   * that the page's shortcuts work.
+   */
+  const createDoneHandler = (close: (isOpen: false) => void) => () => {
     close(false);
-    if (isByHand.current) leave();
+    if (usedPointer.current) releaseFocus();
     else ref.current?.querySelector<HTMLElement>('details[open] > summary')?.focus();
   };
-  const [read, members] = [sheet('read'), sheet('members')];
+  const [read, members] = [getMenuProps('read'), getMenuProps('members')];
   return (
     <div
       className="acting"
       data-acting
       onPointerDownCapture={() => {
-        isByHand.current = true;
+        usedPointer.current = true;
       }}
       onKeyDownCapture={() => {
-        isByHand.current = false;
+        usedPointer.current = false;
       }}
     >
-      <div ref={ref} className="acting-tools" role="toolbar" aria-label={words.bar} {...handlers}>
-        <EntityTools {...sheet('member')} />
+      <div ref={ref} className="acting-tools" role="toolbar" aria-label={labels.bar} {...handlers}>
+        <EntityTools {...getMenuProps('member')} />
         <span className="acting-gap" />
         {hasNodes &&
           (['apply', 'export'] as const).map((kind) => (
@@ -80,63 +93,66 @@ export default function ActingBar() {
               type="button"
               data-tool
               aria-haspopup="dialog"
-              title={words[`${kind}Title`]}
+              title={labels[`${kind}Title`]}
               onClick={() => changeView(store, { manifests: { kind } })}
             >
-              {words[kind]}
+              {labels[kind]}
             </button>
           ))}
         {hasEtcd && (
           <>
             <Menu
-              label={words.write}
-              title={words.sendWrite}
+              label={labels.write}
+              title={labels.sendWrite}
               isOpen={proposing}
               onOpen={setProposing}
             >
-              <WriteForm onDone={done(setProposing)} />
+              <WriteForm onDone={createDoneHandler(setProposing)} />
             </Menu>
-            <Menu label={words.read} title={words.sendRead} {...read}>
-              <ReadForm onDone={done(read.onOpen)} />
+            <Menu label={labels.read} title={labels.sendRead} {...read}>
+              <ReadForm onDone={createDoneHandler(read.onOpen)} />
             </Menu>
-            <Menu label={words.members} title={words.members} {...members}>
-              <MembersSheet onDone={done(members.onOpen)} />
+            <Menu label={labels.members} title={labels.members} {...members}>
+              <MembersMenu onDone={createDoneHandler(members.onOpen)} />
             </Menu>
-            <Menu label={words.rules} title={words.rules} {...sheet('rules')}>
-              <RulesSheet />
+            <Menu label={labels.rules} title={labels.rules} {...getMenuProps('rules')}>
+              <RulesMenu />
             </Menu>
           </>
         )}
       </div>
-      <LastLine />
-      <PointerMenu />
+      <LastActionStatus />
+      <ContextMenu />
     </div>
   );
 }
 
-/** Several of one name may differ in this: a Deployment and its Service. */
-const OBJECTS: readonly string[] = ['pod', 'workload', 'node', 'listed'];
+/**
+ * Kinds whose objects can share a name, such as a Deployment and its Service, so the list also
+ * shows their type.
+ */
+const API_OBJECT_KINDS: readonly string[] = ['pod', 'workload', 'node', 'listed'];
 
-/** Who is selected, and what can be done to it now. */
+/** The target picker and the actions currently available for the target. */
 function EntityTools({ isOpen, onOpen }: { isOpen: boolean; onOpen: (isOpen: boolean) => void }) {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const words = texts[lang];
+  const labels = actionBarTexts[lang];
   const { target, tools, all } = useTarget();
-  const obstacle = useOrreryState(obstacleToActing);
+  const obstacle = useOrreryState(getActionObstacle);
   if (target === null) return null;
-  const shown = new Set(tools.map(({ tool }) => tool.name));
+  const toolNames = new Set(tools.map(({ tool }) => tool.name));
   return (
     <>
-      <Menu label={<b>{target.name}</b>} title={words.choose} isOpen={isOpen} onOpen={onOpen}>
-        <ul className="menu-list" aria-label={words.choose}>
+      <Menu label={<b>{target.name}</b>} title={labels.choose} isOpen={isOpen} onOpen={onOpen}>
+        <ul className="menu-list" aria-label={labels.choose}>
           {all.map(({ id, name, kind }) => (
             <li key={id}>
               <button
                 type="button"
                 aria-pressed={id === target.id}
                 onClick={(event) => {
-                  // By keyboard one goes on from the word that unfolded the list.
+                  // For keyboard users, return focus to the button that opened the list.
                   if (event.detail === 0)
                     event.currentTarget.closest('details')?.querySelector('summary')?.focus();
                   select(store, { kind: 'entity', id });
@@ -144,27 +160,28 @@ function EntityTools({ isOpen, onOpen }: { isOpen: boolean; onOpen: (isOpen: boo
                 }}
               >
                 {name}
-                {OBJECTS.includes(kind) && <small> {id.slice(0, id.indexOf('/'))}</small>}
+                {API_OBJECT_KINDS.includes(kind) && <small> {id.slice(0, id.indexOf('/'))}</small>}
               </button>
             </li>
           ))}
         </ul>
       </Menu>
       {tools.map(({ tool, action }) => {
-        const { name, instead, because, does, label } = tool;
-        const isOff = obstacle !== 'none' || because !== null;
-        const why = obstacle !== 'none' ? words.obstacle[obstacle] : (because ?? does)[lang];
-        // Whoever takes the place of another button keeps its focus.
-        const isHeir = instead !== undefined && !shown.has(instead);
+        const { name, replaces, disabledReason, tooltip, label } = tool;
+        const isDisabled = obstacle !== 'none' || disabledReason !== null;
+        const why =
+          obstacle !== 'none' ? labels.obstacle[obstacle] : (disabledReason ?? tooltip)[lang];
+        // A button that replaces another reuses its key, so it keeps the focus.
+        const isReplacement = replaces !== undefined && !toolNames.has(replaces);
         return (
           <button
-            key={isHeir ? instead : name}
+            key={isReplacement ? replaces : name}
             type="button"
             data-tool
             data-deed={name}
             title={why}
-            aria-disabled={isOff}
-            onClick={() => !isOff && void session.act([action])}
+            aria-disabled={isDisabled}
+            onClick={() => !isDisabled && void session.act([action])}
           >
             {label[lang]}
           </button>
@@ -174,28 +191,34 @@ function EntityTools({ isOpen, onOpen }: { isOpen: boolean; onOpen: (isOpen: boo
   );
 }
 
-/** Who belongs to the cluster; adding, promoting and removing, one change at a time, as Raft wants it. */
-function MembersSheet({ onDone }: { onDone: () => void }) {
+/**
+ * Lists etcd's members, with buttons to add, promote and remove them one change at a time, as Raft
+ * requires.
+ */
+function MembersMenu({ onDone }: { onDone: () => void }) {
   const isStrict = useOrreryState(
     ({ run }) => run?.input.scenario.cluster.etcd.strictReconfigCheck,
   );
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = actionBarTexts[useOrreryState(({ view }) => view.lang)];
   const { session } = useOrrery();
-  const obstacle = useOrreryState(obstacleToActing);
+  const obstacle = useOrreryState(getActionObstacle);
   const objects = useOrreryState(({ instant }) => instant.objects);
   const run = useOrreryState((state) => state.run);
-  const all = membersOf(objects);
-  const members = all.filter(({ membership }) => membership !== 'none');
-  const voters = votersOf(members).length;
+  const allMembers = getMembers(objects);
+  const members = allMembers.filter(({ membership }) => membership !== 'none');
+  const voters = getVoters(members).length;
   const scripted = run?.input.scenario.timeline.map(({ action }) => action) ?? [];
-  const name = nextName([...all.map((one) => one.name), ...addedMembers(scripted)]);
-  const isOff = obstacle !== 'none';
-  const tool = (label: string, spoken: string, action: Action) => (
+  const name = getNextMemberName([
+    ...allMembers.map((member) => member.name),
+    ...getAddedMembers(scripted),
+  ]);
+  const isDisabled = obstacle !== 'none';
+  const renderButton = (label: string, ariaLabel: string, action: Action) => (
     <button
       type="button"
       className="btn"
-      aria-label={spoken}
-      disabled={isOff}
+      aria-label={ariaLabel}
+      disabled={isDisabled}
       onClick={() => {
         void session.act([action]);
         onDone();
@@ -207,33 +230,33 @@ function MembersSheet({ onDone }: { onDone: () => void }) {
   return (
     <div className="members-sheet">
       <p className="look">
-        {isOff ? words.obstacle[obstacle] : words.voters(voters, majorityOf(voters))}
+        {isDisabled ? labels.obstacle[obstacle] : labels.voters(voters, getMajority(voters))}
       </p>
       <ul className="member-rows">
         {members.map((member) => (
           <li key={member.id}>
             <b>{member.name}</b>
-            <span>{words.membership[member.membership]}</span>
+            <span>{labels.membership[member.membership]}</span>
             {member.membership === 'learner' &&
-              tool(words.promote, words.whichMember(words.promote, member.name), {
+              renderButton(labels.promote, labels.memberAction(labels.promote, member.name), {
                 do: 'promote',
                 member: member.name,
               })}
-            {tool(words.remove, words.whichMember(words.remove, member.name), {
+            {renderButton(labels.remove, labels.memberAction(labels.remove, member.name), {
               do: 'removeMember',
               member: member.name,
             })}
           </li>
         ))}
       </ul>
-      {isStrict && <p className="look">{words.strict}</p>}
+      {isStrict && <p className="look">{labels.strict}</p>}
       <div className="sheet-foot">
-        {tool(words.addVoter(name), words.addVoter(name), {
+        {renderButton(labels.addVoter(name), labels.addVoter(name), {
           do: 'addMember',
           member: name,
           learner: false,
         })}
-        {tool(words.addLearner(name), words.addLearner(name), {
+        {renderButton(labels.addLearner(name), labels.addLearner(name), {
           do: 'addMember',
           member: name,
           learner: true,
@@ -251,23 +274,23 @@ const RULES: readonly RuleName[] = [
   'checkQuorum',
 ];
 
-/** The rules that make Raft safe and quiet: five switches, each with what it does. */
-function RulesSheet() {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+/** Switches for five Raft safety and stability rules, each with an explanation. */
+function RulesMenu() {
+  const labels = actionBarTexts[useOrreryState(({ view }) => view.lang)];
   const { session } = useOrrery();
-  const obstacle = useOrreryState(obstacleToActing);
-  const lamp = useOrreryState(lampOf);
-  if (lamp === null) return null;
+  const obstacle = useOrreryState(getActionObstacle);
+  const quorum = useOrreryState(selectQuorumIndicator);
+  if (quorum === null) return null;
   return (
     <fieldset className="rules-sheet">
       <legend className="look">
-        {obstacle === 'none' ? words.rulesLook : words.obstacle[obstacle]}
+        {obstacle === 'none' ? labels.rulesHint : labels.obstacle[obstacle]}
       </legend>
       {RULES.map((rule) => (
         <label key={rule} data-rule={rule}>
           <input
             type="checkbox"
-            checked={lamp.rules[rule]}
+            checked={quorum.rules[rule]}
             disabled={obstacle !== 'none'}
             onChange={({ target }) =>
               void session.act([{ do: 'set', rule, to: target.checked, target: null }])
@@ -275,7 +298,7 @@ function RulesSheet() {
           />
           <span>
             <code>{rule}</code>
-            {words.rule[rule]}
+            {labels.rule[rule]}
           </span>
         </label>
       ))}
@@ -283,61 +306,76 @@ function RulesSheet() {
   );
 }
 
-function lampOf({ instant }: State): LampView | null {
-  const lamp = instant.objects.get('lamp');
-  return lamp?.kind === 'lamp' ? lamp : null;
+function selectQuorumIndicator({ instant }: State): InvariantLampView | null {
+  const quorum = instant.objects.get('lamp');
+  return quorum?.kind === 'lamp' ? quorum : null;
 }
 
-const KINDS: readonly Consistency[] = ['linearizable', 'serializable', 'leader-local'];
+const CONSISTENCY_LEVELS: readonly Consistency[] = ['linearizable', 'serializable', 'leader-local'];
 
-/** A read of one of the three kinds, with what each of them promises. */
+/** A form for a read at one of the three consistency levels, explaining each guarantee. */
 function ReadForm({ onDone }: { onDone: () => void }) {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const byLease = useOrreryState(
+  const labels = actionBarTexts[useOrreryState(({ view }) => view.lang)];
+  const usesLeaseReads = useOrreryState(
     ({ run }) => run?.input.scenario.cluster.etcd.readOnly === 'lease',
   );
   const { session } = useOrrery();
-  const obstacle = useOrreryState(obstacleToActing);
-  const member = useMember();
+  const obstacle = useOrreryState(getActionObstacle);
+  const member = useTargetMember();
   const id = useId();
   const [key, setKey] = useState('x');
   const [kind, setKind] = useState<Consistency>('linearizable');
-  const [at, setAt] = useState(member?.name ?? 'leader');
-  const wrong = keyProblem(key, words);
+  const [targetMember, setTargetMember] = useState(member?.name ?? 'leader');
+  const keyError = validateKey(key, labels);
 
   function onSubmit(event: FormEvent): void {
     event.preventDefault();
-    if (wrong !== null || obstacle !== 'none') return;
+    if (keyError !== null || obstacle !== 'none') return;
     void session.act([
-      { do: 'get', client: HAND, member: at, key, consistency: kind, timeout: CLIENT_TIMEOUT },
+      {
+        do: 'get',
+        client: VIEWER_CLIENT,
+        member: targetMember,
+        key,
+        consistency: kind,
+        timeout: CLIENT_TIMEOUT_US,
+      },
     ]);
     onDone();
   }
 
   return (
     <form className="acting-form" onSubmit={onSubmit} data-form="read">
-      <Field label={words.key} value={key} max={KEY_MAX + 1} onChange={setKey} wrong={wrong} />
+      <TextField
+        label={labels.key}
+        value={key}
+        max={MAX_KEY_CHARS + 1}
+        onChange={setKey}
+        error={keyError}
+      />
       <div className="acting-field">
-        <label htmlFor={id}>{words.kind}</label>
+        <label htmlFor={id}>{labels.kind}</label>
         <select
           id={id}
           className="mono"
           value={kind}
           aria-describedby={`${id}-means`}
-          onChange={(event) => setKind(KINDS.find((one) => one === event.target.value) ?? kind)}
+          onChange={(event) =>
+            setKind(CONSISTENCY_LEVELS.find((level) => level === event.target.value) ?? kind)
+          }
         >
-          {KINDS.map((one) => (
-            <option key={one} value={one}>
-              {one}
+          {CONSISTENCY_LEVELS.map((level) => (
+            <option key={level} value={level}>
+              {level}
             </option>
           ))}
         </select>
       </div>
       <p id={`${id}-means`} className="means">
-        {kind === 'linearizable' && byLease ? words.lease : words.kinds[kind]}
+        {kind === 'linearizable' && usesLeaseReads ? labels.lease : labels.kinds[kind]}
       </p>
-      <AtMember value={at} onChange={setAt} />
-      <Send label={words.sendRead} isOff={wrong !== null} />
+      <MemberSelect value={targetMember} onChange={setTargetMember} />
+      <SubmitButton label={labels.sendRead} isDisabled={keyError !== null} />
     </form>
   );
 }

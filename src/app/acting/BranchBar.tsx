@@ -1,41 +1,53 @@
 import './branches.css';
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import { type Branch, branchToCompare, currentBranch, LABEL_MAX } from '../../store/branches';
+import {
+  type Branch,
+  getBranchToCompare,
+  getCurrentBranch,
+  MAX_BRANCH_LABEL_CHARS,
+} from '../../store/branches';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useToolbar } from '../../ui/useToolbar';
-import { buttonsOf, byLetter, deedWords, texts, titleOf, wordsOf } from './branchTexts';
+import {
+  branchTexts,
+  describeBranch,
+  describeBranchEdit,
+  formatBranchTitle,
+  selectChallengeButtons,
+  sortByLetter,
+} from './branchTexts';
 
-/** The futures of this run: which one is on the stage, the others, and what can be taken back. */
+/** Lists the run's branches, with buttons to switch, rename, drop, compare, undo and redo. */
 export default function BranchBar() {
-  const buttons = useOrreryState(buttonsOf);
+  const buttons = useOrreryState(selectChallengeButtons);
   const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const branches = useOrreryState((state) => state.branches);
   const isSplit = useOrreryState(({ beside }) => beside !== null);
   const { ref, handlers } = useToolbar();
   const [renaming, setRenaming] = useState<string | null>(null);
-  const words = texts[lang];
+  const labels = branchTexts[lang];
   const { list, past, future } = branches;
-  const current = currentBranch(branches);
-  const other = branchToCompare(branches);
+  const current = getCurrentBranch(branches);
+  const other = getBranchToCompare(branches);
   const [last, next] = [past.at(-1), future.at(-1)];
-  const gaveWay = last?.deed.kind === 'act' ? last.deed.gaveWay : null;
+  const evicted = last?.edit.kind === 'act' ? last.edit.evicted : null;
   return (
-    <section className="branch-bar" aria-label={words.branches} data-branches={list.length}>
+    <section className="branch-bar" aria-label={labels.branches} data-branches={list.length}>
       <div
         ref={ref}
         className="branch-tools"
         role="toolbar"
-        aria-label={words.branches}
+        aria-label={labels.branches}
         {...handlers}
       >
-        <b className="branch-title">{words.branches}</b>
-        {byLetter(list).map((branch) =>
+        <b className="branch-title">{labels.branches}</b>
+        {sortByLetter(list).map((branch) =>
           renaming === branch.name ? (
-            <BranchName
+            <BranchNameInput
               key={branch.name}
               branch={branch}
-              label={words.nameOf(branch.name)}
+              label={labels.nameLabel(branch.name)}
               onDone={() => setRenaming(null)}
             />
           ) : (
@@ -48,7 +60,7 @@ export default function BranchBar() {
               aria-current={branch.name === current.name ? 'true' : undefined}
               onClick={() => void session.switchBranch(branch.name)}
             >
-              <b>{branch.name}</b> <span>{wordsOf(branch, list, lang, buttons)}</span>
+              <b>{branch.name}</b> <span>{describeBranch(branch, list, lang, buttons)}</span>
             </button>
           ),
         )}
@@ -58,19 +70,19 @@ export default function BranchBar() {
               type="button"
               data-tool
               className="minor"
-              title={words.renameTitle(current.name)}
+              title={labels.renameTitle(current.name)}
               onClick={() => setRenaming(current.name)}
             >
-              {words.rename}
+              {labels.rename}
             </button>
             <button
               type="button"
               data-tool
               className="minor"
-              title={words.dropTitle(current.name)}
+              title={labels.dropTitle(current.name)}
               onClick={() => void session.dropBranch(current.name)}
             >
-              {words.drop}
+              {labels.drop}
             </button>
           </>
         )}
@@ -83,7 +95,7 @@ export default function BranchBar() {
             title="Ctrl+Z"
             onClick={() => void session.undo()}
           >
-            {words.undo(deedWords(last.deed, last.forest.list, lang, buttons))}
+            {labels.undo(describeBranchEdit(last.edit, last.forest.list, lang, buttons))}
           </button>
         )}
         {next !== undefined && (
@@ -94,7 +106,7 @@ export default function BranchBar() {
             title="Ctrl+Shift+Z"
             onClick={() => void session.redo()}
           >
-            {words.redo(deedWords(next.deed, next.forest.list, lang, buttons))}
+            {labels.redo(describeBranchEdit(next.edit, next.forest.list, lang, buttons))}
           </button>
         )}
         {other !== undefined && (
@@ -103,29 +115,33 @@ export default function BranchBar() {
             data-tool
             data-compare
             aria-pressed={isSplit}
-            title={isSplit ? words.alone : words.compareWith(titleOf(other, list, lang, buttons))}
+            title={
+              isSplit
+                ? labels.singleBranch
+                : labels.compareWith(formatBranchTitle(other, list, lang, buttons))
+            }
             onClick={() => void session.compareWith(isSplit ? null : other.name)}
           >
-            {isSplit ? words.alone : words.compare} <kbd>D</kbd>
+            {isSplit ? labels.singleBranch : labels.compare} <kbd>D</kbd>
           </button>
         )}
       </div>
       {other === undefined && last === undefined && next === undefined && (
         <p className="branch-note" role="status">
-          {words.onlyOne}
+          {labels.onlyOne}
         </p>
       )}
-      {gaveWay !== null && (
+      {evicted !== null && (
         <p className="branch-note" role="status">
-          {words.gaveWay(titleOf(gaveWay, last?.forest.list ?? list, lang, buttons))}
+          {labels.evicted(formatBranchTitle(evicted, last?.forest.list ?? list, lang, buttons))}
         </p>
       )}
     </section>
   );
 }
 
-/** A branch's name while it is being written; Enter or leaving keeps it, Escape does not. */
-function BranchName({
+/** Edits a branch's name. Enter or blur saves it; Escape cancels. */
+function BranchNameInput({
   branch,
   label,
   onDone,
@@ -136,13 +152,13 @@ function BranchName({
 }) {
   const { session } = useOrrery();
   const ref = useRef<HTMLInputElement>(null);
-  const isOver = useRef(false);
+  const isFinished = useRef(false);
   useEffect(() => ref.current?.select(), []);
 
-  function end(isKept: boolean): void {
-    if (isOver.current) return;
-    isOver.current = true;
-    if (isKept) session.renameBranch(branch.name, ref.current?.value ?? '');
+  function finish(shouldSave: boolean): void {
+    if (isFinished.current) return;
+    isFinished.current = true;
+    if (shouldSave) session.renameBranch(branch.name, ref.current?.value ?? '');
     onDone();
   }
 
@@ -150,7 +166,7 @@ function BranchName({
     if (event.nativeEvent.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
     event.preventDefault();
     event.stopPropagation();
-    end(event.key === 'Enter');
+    finish(event.key === 'Enter');
   }
 
   return (
@@ -160,10 +176,10 @@ function BranchName({
         ref={ref}
         aria-label={label}
         defaultValue={branch.label}
-        maxLength={LABEL_MAX}
+        maxLength={MAX_BRANCH_LABEL_CHARS}
         autoComplete="off"
         onKeyDown={onKeyDown}
-        onBlur={() => end(true)}
+        onBlur={() => finish(true)}
       />
     </span>
   );

@@ -1,71 +1,71 @@
 import type { Action } from '../../actions/registry';
-import { verbOf } from '../../actions/registry';
+import { getActionDefinition } from '../../actions/registry';
 import type { ClientView, OperationView } from '../../components/client/types';
-import { HAND } from '../../components/client/types';
+import { VIEWER_CLIENT } from '../../components/client/types';
 import type { EventView, TimelineView } from '../../components/contract';
-import type { Command } from '../../components/kubectl/types';
+import type { KubectlCommand } from '../../components/kubectl/types';
 import type { UserAction } from '../../scenario/types';
-import { obstacleToActing } from '../../store/acting';
-import { clientOf } from '../../store/selectors';
-import { printDuration, printTime } from '../../ui/narration';
+import { getActionObstacle } from '../../store/acting';
+import { findClient } from '../../store/selectors';
+import { formatFactDuration, formatRunTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { goTo } from '../inspector/walking';
-import { endsWithButton, tellDone } from './branchTexts';
-import { texts } from './texts';
+import { goToEvent } from '../inspector/walking';
+import { describeUserActions, isLastActionFromChallenge } from './branchTexts';
+import { actionBarTexts } from './texts';
 
 const SECOND = 1_000_000;
 
-/** What became of what the viewer did last, or why nothing can be done now. */
-export function LastLine() {
+/** Shows the outcome of the user's last action, or why no action is possible now. */
+export function LastActionStatus() {
   const { session } = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const obstacle = useOrreryState(obstacleToActing);
+  const labels = actionBarTexts[useOrreryState(({ view }) => view.lang)];
+  const obstacle = useOrreryState(getActionObstacle);
   const now = useOrreryState(({ instant }) => instant.at);
-  // A lesson's task is meant to be played to the end.
-  const isTask = useOrreryState(endsWithButton);
-  if (obstacle === 'none' || (obstacle === 'end' && isTask)) return <Newest now={now} />;
+  // A lesson's challenge is meant to play to the end, so reaching it is not an obstacle.
+  const isTask = useOrreryState(isLastActionFromChallenge);
+  if (obstacle === 'none' || (obstacle === 'end' && isTask)) return <LatestOutcome now={now} />;
   return (
     <p className="last-line" data-obstacle={obstacle}>
-      {words.obstacle[obstacle]}
+      {labels.obstacle[obstacle]}
       {obstacle === 'end' && (
         <button
           type="button"
           className="link"
           onClick={() => session.step({ at: Math.max(0, now - SECOND) })}
         >
-          {words.goBack}
+          {labels.goBack}
         </button>
       )}
     </p>
   );
 }
 
-function Newest({ now }: { now: number }) {
+function LatestOutcome({ now }: { now: number }) {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const run = useOrreryState((state) => state.run);
-  const hand = useOrreryState(({ instant }) => clientOf(instant.objects, HAND_ID));
+  const userClient = useOrreryState(({ instant }) => findClient(instant.objects, USER_CLIENT_ID));
   const kubectl = useOrreryState(({ instant }) => instant.objects.get(KUBECTL_ID));
-  const words = texts[lang];
+  const labels = actionBarTexts[lang];
   if (run === null || run.input.actions.length === 0) return null;
   const { timeline, input } = run;
   const commands = kubectl?.kind === 'kubectl' ? kubectl.commands : [];
-  const last = lastWord({ timeline, actions: input.actions, hand, commands, now });
+  const last = getLatestOutcome({ timeline, actions: input.actions, userClient, commands, now });
   if (last === null) return null;
   const { event } = last;
-  const when = printTime(last.at);
+  const when = formatRunTime(last.at);
   return (
     <p className="last-line" data-last={last.kind}>
-      <b>{words.you}</b>
+      <b>{labels.you}</b>
       {last.kind === 'deed' ? (
-        <span>{tellDone([last.action], lang, input.scenario.closing?.deeds)}</span>
+        <span>{describeUserActions([last.action], lang, input.scenario.closing?.deeds)}</span>
       ) : (
-        <Heard last={last} now={now} lang={lang} />
+        <OutcomeDetails last={last} now={now} lang={lang} />
       )}
       {event === null ? (
         <time>{when}</time>
       ) : (
-        <button type="button" className="link" onClick={() => goTo(store, session, event)}>
+        <button type="button" className="link" onClick={() => goToEvent(store, session, event)}>
           <time>{when}</time>
         </button>
       )}
@@ -73,17 +73,17 @@ function Newest({ now }: { now: number }) {
   );
 }
 
-/** Machine text stays as it is. */
-function Heard({
+/** Commands and their output are shown verbatim, untranslated. */
+function OutcomeDetails({
   last,
   now,
   lang,
 }: {
-  last: Exclude<LastWord, { kind: 'deed' }>;
+  last: Exclude<ActionOutcome, { kind: 'deed' }>;
   now: number;
   lang: 'en' | 'ko';
 }) {
-  const words = texts[lang];
+  const labels = actionBarTexts[lang];
   if (last.kind === 'command') {
     const { line, output, failed, endedAt } = last.command;
     return (
@@ -93,12 +93,12 @@ function Heard({
         </span>
         {output.length > 0 ? (
           <span className={failed ? 'mono fail' : 'mono ok'} lang="en">
-            {/* A page of output is for the console. */}
+            {/* Long output belongs in the console. */}
             {last.command.said && output.length > 1 ? `${output[0]} …` : output.join(' ')}
           </span>
         ) : (
           endedAt === null && (
-            <span className="wait">{words.waiting(printDuration(now - last.at))}</span>
+            <span className="wait">{labels.waiting(formatFactDuration(now - last.at))}</span>
           )
         )}
       </>
@@ -119,9 +119,9 @@ function Heard({
         {label} → {member}
       </span>
       {last.kind === 'waiting' ? (
-        <span className="wait">{words.waiting(printDuration(now - last.at))}</span>
+        <span className="wait">{labels.waiting(formatFactDuration(now - last.at))}</span>
       ) : isRead && outcome === 'ok' && text === '' ? (
-        <span className="ok">{words.noValue}</span>
+        <span className="ok">{labels.noValue}</span>
       ) : (
         <span className={outcome === 'ok' ? 'mono ok' : 'mono fail'} lang="en">
           {text}
@@ -131,8 +131,8 @@ function Heard({
   );
 }
 
-/** The newest thing about what the viewer did: the deed itself, an answer, or a refusal. */
-type LastWord =
+/** The latest news about the user's last action: the action itself, a response, or a rejection. */
+type ActionOutcome =
   | {
       readonly kind: 'deed';
       readonly at: number;
@@ -151,11 +151,11 @@ type LastWord =
       readonly operation: OperationView;
       readonly event: number | null;
     }
-  /** Of kubectl, which prints while it works. */
+  /** A kubectl command, which prints output while it runs. */
   | {
       readonly kind: 'command';
       readonly at: number;
-      readonly command: Command;
+      readonly command: KubectlCommand;
       readonly event: number | null;
     }
   | {
@@ -165,83 +165,106 @@ type LastWord =
       readonly event: number;
     };
 
-interface Past {
+interface OutcomeInput {
   readonly timeline: TimelineView;
-  /** What was done in the branch on the stage, ascending by time. */
+  /** The user's actions in the current branch, sorted by time. */
   readonly actions: readonly UserAction[];
-  /** The client that acts for the viewer, as it stands at the cursor. */
-  readonly hand: ClientView | null;
-  /** What kubectl was told until then. */
-  readonly commands?: readonly Command[];
+  /** The client that sends the user's requests, as of the cursor. */
+  readonly userClient: ClientView | null;
+  /** The kubectl commands entered up to the cursor. */
+  readonly commands?: readonly KubectlCommand[];
   readonly now: number;
 }
 
-const HAND_ID = `client/${HAND}`;
+const USER_CLIENT_ID = `client/${VIEWER_CLIENT}`;
 const KUBECTL_ID = 'kubectl/kubectl';
 
-export function lastWord({ timeline, actions, hand, commands = [], now }: Past): LastWord | null {
-  const done = actions.findLast(({ at }) => at <= now);
-  if (done === undefined) return null;
-  const { at, action } = done;
-  const deed = deedEvent(timeline.events, done);
+export function getLatestOutcome({
+  timeline,
+  actions,
+  userClient,
+  commands = [],
+  now,
+}: OutcomeInput): ActionOutcome | null {
+  const lastAction = actions.findLast(({ at }) => at <= now);
+  if (lastAction === undefined) return null;
+  const { at, action } = lastAction;
+  const actionEvent = findActionEvent(timeline.events, lastAction);
   const command = commands.findLast(({ since }) => since === at);
-  if (command !== undefined) return { kind: 'command', at, command, event: deed?.id ?? null };
-  const refused = deed === null ? null : refusalOf(timeline.events, deed, now);
-  const answered = newestAnswer(hand);
+  if (command !== undefined)
+    return { kind: 'command', at, command, event: actionEvent?.id ?? null };
+  const rejection = actionEvent === null ? null : findRejection(timeline.events, actionEvent, now);
+  const answered = findLatestAnswered(userClient);
   if (answered !== null && (answered.answeredAt ?? 0) >= at) {
     const answeredAt = answered.answeredAt ?? 0;
-    const event = answerEvent(timeline.events, answered);
+    const event = findAnswerEventId(timeline.events, answered);
     return { kind: 'answer', at: answeredAt, operation: answered, event };
   }
-  if (refused !== null)
-    return { kind: 'refusal', at: refused.at, text: refused.label, event: refused.id };
+  if (rejection !== null)
+    return { kind: 'refusal', at: rejection.at, text: rejection.label, event: rejection.id };
   const waiting = isRequest(action)
-    ? hand?.operations.findLast((one) => one.outcome === 'waiting')
+    ? userClient?.operations.findLast((candidate) => candidate.outcome === 'waiting')
     : undefined;
   if (waiting !== undefined)
-    return { kind: 'waiting', at: waiting.sentAt, operation: waiting, event: deed?.id ?? null };
-  return { kind: 'deed', at, action, event: deed?.id ?? null };
+    return {
+      kind: 'waiting',
+      at: waiting.sentAt,
+      operation: waiting,
+      event: actionEvent?.id ?? null,
+    };
+  return { kind: 'deed', at, action, event: actionEvent?.id ?? null };
 }
 
-/** Something that the viewer's own client asks for, and is answered. */
+/** Whether the action is a request from the user's own client, which gets a response. */
 function isRequest(action: Action): boolean {
-  return verbOf(action).on === 'client' && 'client' in action && action.client === HAND;
-}
-
-/** Deeds of one instant stand in the trace in the order in which they were done. */
-function deedEvent(events: readonly EventView[], { at }: UserAction): EventView | null {
   return (
-    events.findLast((one) => one.at === at && one.lane === 'you' && one.shape === 'user') ?? null
+    getActionDefinition(action).requires === 'client' &&
+    'client' in action &&
+    action.client === VIEWER_CLIENT
   );
 }
 
-/** What the server objected, verbatim. */
-function refusalOf(events: readonly EventView[], deed: EventView, now: number): EventView | null {
-  const found = events.find(
+/** Actions at the same instant appear in the trace in the order they were performed. */
+function findActionEvent(events: readonly EventView[], { at }: UserAction): EventView | null {
+  return (
+    events.findLast(
+      (candidate) => candidate.at === at && candidate.lane === 'you' && candidate.shape === 'user',
+    ) ?? null
+  );
+}
+
+/** Finds the error event with which the server rejected the action. */
+function findRejection(
+  events: readonly EventView[],
+  actionEvent: EventView,
+  now: number,
+): EventView | null {
+  const match = events.find(
     ({ at, lane, shape, causes }) =>
-      at <= now && lane === 'you' && shape === 'error' && causes.includes(deed.id),
+      at <= now && lane === 'you' && shape === 'error' && causes.includes(actionEvent.id),
   );
-  return found ?? null;
+  return match ?? null;
 }
 
-function newestAnswer(hand: ClientView | null): OperationView | null {
+function findLatestAnswered(userClient: ClientView | null): OperationView | null {
   let newest: OperationView | null = null;
-  for (const one of hand?.operations ?? []) {
-    if (one.answeredAt !== null && one.answeredAt >= (newest?.answeredAt ?? 0)) newest = one;
+  for (const candidate of userClient?.operations ?? []) {
+    if (candidate.answeredAt !== null && candidate.answeredAt >= (newest?.answeredAt ?? 0))
+      newest = candidate;
   }
   return newest;
 }
 
-function answerEvent(
+function findAnswerEventId(
   events: readonly EventView[],
   { answeredAt, label }: OperationView,
 ): number | null {
-  const found = events.find(
-    (one) =>
-      one.at === answeredAt &&
-      one.lane === 'client' &&
-      one.entities.includes(HAND_ID) &&
-      one.label.startsWith(`${label}:`),
+  const match = events.find(
+    (candidate) =>
+      candidate.at === answeredAt &&
+      candidate.lane === 'client' &&
+      candidate.entities.includes(USER_CLIENT_ID) &&
+      candidate.label.startsWith(`${label}:`),
   );
-  return found?.id ?? null;
+  return match?.id ?? null;
 }

@@ -1,88 +1,114 @@
 import { useRef } from 'react';
-import { type Action, tellAction, tellActions } from '../../actions/registry';
+import { type Action, describeAction, describeActions } from '../../actions/registry';
 import { describeConsequence } from '../../explain/consequenceTexts';
-import { ownDeeds } from '../../store/store';
-import { secondLang } from '../../store/view';
-import { useAnswer, useBranch, useIsStill } from '../../ui/asking';
-import { part } from '../../ui/later';
-import { printTime } from '../../ui/narration';
+import { getUserActions } from '../../store/store';
+import { getSecondLang } from '../../store/view';
+import { useBranchKey, useIsPaused, usePlayerQuery } from '../../ui/asking';
+import { lazyComponent } from '../../ui/later';
+import { formatRunTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { askWhatFollowed } from '../playback/clusterStops';
-import { buttonsOf, endsWithButton, ruleAt, tellDone, texts } from './branchTexts';
+import { getConsequencesQuery } from '../playback/clusterStops';
+import {
+  branchTexts,
+  describeUserActions,
+  getChallengeExplanation,
+  isLastActionFromChallenge,
+  selectChallengeButtons,
+} from './branchTexts';
 
-const NextLesson = part(async () => ({
+const NextLesson = lazyComponent(async () => ({
   default: (await import('../lesson/Challenge')).NextLesson,
 }));
 
-/** In place of the lesson's sentence: what the viewer did, what followed, what that keeps from happening, and the way back. */
-export default function OwnRun() {
+/**
+ * Replaces the lesson's narration once the user has acted: shows their actions, the consequences,
+ * which scripted actions no longer happen, and a way back.
+ */
+export default function CustomRunNarration() {
   const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const run = useOrreryState((state) => state.run);
   const branches = useOrreryState((state) => state.branches);
-  const buttons = useOrreryState(buttonsOf);
-  const because = useOrreryState(({ instant, run }) => run && ruleAt(run.input, instant.at))?.[
-    lang
-  ];
-  // A task is meant to replace the lesson's ending; a list of that ending would read as its result.
-  const isTask = useOrreryState(endsWithButton);
-  const key = `${useBranch()} ${JSON.stringify(run?.input.actions)}`;
-  const missed = useAnswer('missed', run?.isComplete === true ? {} : null, key) ?? [];
-  const done = ownDeeds({ run, branches }).map(({ action }) => action);
-  const words = texts[lang];
-  const yours = words.yours(tellDone(done, lang, buttons));
-  const followed = useFollowed(key);
-  const other = useOrreryState(({ view }) => secondLang(view, followed));
-  const said = because ?? followed?.[lang];
+  const buttons = useOrreryState(selectChallengeButtons);
+  const explanation = useOrreryState(
+    ({ instant, run }) => run && getChallengeExplanation(run.input, instant.at),
+  )?.[lang];
+  // A challenge replaces the lesson's ending, so a list of the skipped ending would look like its
+  // result.
+  const isTask = useOrreryState(isLastActionFromChallenge);
+  const key = `${useBranchKey()} ${JSON.stringify(run?.input.actions)}`;
+  const missed = usePlayerQuery('missed', run?.isComplete === true ? {} : null, key) ?? [];
+  const userActions = getUserActions({ run, branches }).map(({ action }) => action);
+  const labels = branchTexts[lang];
+  const yours = labels.youChanged(describeUserActions(userActions, lang, buttons));
+  const consequence = useLatestConsequence(key);
+  const otherLang = useOrreryState(({ view }) => getSecondLang(view, consequence));
+  const narration = explanation ?? consequence?.[lang];
   return (
     <>
       <p data-own-run aria-live="polite">
-        {said ?? yours}
+        {narration ?? yours}
       </p>
-      {!because && other !== null && <p lang={other}>{followed?.[other]}</p>}
+      {!explanation && otherLang !== null && <p lang={otherLang}>{consequence?.[otherLang]}</p>}
       <p>
-        {said && `${yours} `}
+        {narration && `${yours} `}
         {!isTask &&
           missed.length > 0 &&
-          words.missed(missed.map((one) => tellAction(one, lang)).join(', '))}{' '}
-        <button type="button" className="btn" onClick={() => void session.leaveOwnRun()}>
-          {words.back}
+          labels.missed(missed.map((item) => describeAction(item, lang)).join(', '))}{' '}
+        <button type="button" className="btn" onClick={() => void session.returnToOriginalRun()}>
+          {labels.back}
         </button>{' '}
-        {because && <NextLesson />}
+        {explanation && <NextLesson />}
       </p>
     </>
   );
 }
 
-/** The newest thing that has followed one's last deed, with its time; null = nothing has, or it is no run with Kubernetes. */
-function useFollowed(branch: string): { en: string; ko: string } | null {
+/**
+ * Describes the latest consequence of the user's last action, with its time. Null if there is none
+ * or the run has no Kubernetes.
+ */
+function useLatestConsequence(branch: string): { en: string; ko: string } | null {
   const { store } = useOrrery();
-  const asked = useOrreryState((state) => JSON.stringify(askWhatFollowed(state)));
-  const isStill = useIsStill();
-  // A run that is still being computed is asked again at each pause.
-  const known = useOrreryState(({ run, instant }) => run?.isComplete || (isStill && instant.at));
-  const about = `${branch} ${asked}`;
-  const answer = useAnswer('consequences', askWhatFollowed(store.getState()), `${about} ${known}`);
-  // The sentence stands until the next answer is there.
-  const kept = useRef({ about, all: answer });
-  if (answer !== undefined) kept.current = { about, all: answer };
-  const all = kept.current.about === about ? kept.current.all : undefined;
+  const requestKey = useOrreryState((state) => JSON.stringify(getConsequencesQuery(state)));
+  const isStill = useIsPaused();
+  // While the run is still being computed, query again at each pause.
+  const progressKey = useOrreryState(
+    ({ run, instant }) => run?.isComplete || (isStill && instant.at),
+  );
+  const cacheKey = `${branch} ${requestKey}`;
+  const answer = usePlayerQuery(
+    'consequences',
+    getConsequencesQuery(store.getState()),
+    `${cacheKey} ${progressKey}`,
+  );
+  // Keep the previous sentence until the next response arrives.
+  const lastAnswer = useRef({ about: cacheKey, all: answer });
+  if (answer !== undefined) lastAnswer.current = { about: cacheKey, all: answer };
+  const all = lastAnswer.current.about === cacheKey ? lastAnswer.current.all : undefined;
   const newest = useOrreryState((state) => {
     const { at, end } = state.instant;
-    const deed = ownDeeds(state).findLast((one) => one.at <= at)?.at ?? at;
-    return all?.findLast((one) => Math.min(one.at, end.at) <= at && one.at > deed) ?? null;
+    const lastActionAt = getUserActions(state).findLast((item) => item.at <= at)?.at ?? at;
+    return (
+      all?.findLast((item) => Math.min(item.at, end.at) <= at && item.at > lastActionAt) ?? null
+    );
   });
   if (newest === null) return null;
   const { since, summaries } = newest;
-  const own = ownDeeds(store.getState()).map(({ action }) => JSON.stringify(action));
-  // Components know no list of verbs; whatever a run has done is one of them.
-  const deeds = (newest.deeds as readonly Action[]).filter(
-    (one) => !own.includes(JSON.stringify(one)),
+  const userActionKeys = getUserActions(store.getState()).map(({ action }) =>
+    JSON.stringify(action),
   );
-  if (deeds.length === 0 && summaries.length === 0) return null;
-  const tell = (lang: 'en' | 'ko') => {
-    const done = deeds.length > 0 ? texts[lang].meanwhile(tellActions(deeds, lang)) : '';
-    return `${printTime(since)} · ${done} ${describeConsequence(newest, lang)}`.trim();
+  // Components do not know the action types, but everything a run has performed is a valid action.
+  const scriptedActions = (newest.actions as readonly Action[]).filter(
+    (item) => !userActionKeys.includes(JSON.stringify(item)),
+  );
+  if (scriptedActions.length === 0 && summaries.length === 0) return null;
+  const format = (lang: 'en' | 'ko') => {
+    const meanwhileText =
+      scriptedActions.length > 0
+        ? branchTexts[lang].meanwhile(describeActions(scriptedActions, lang))
+        : '';
+    return `${formatRunTime(since)} · ${meanwhileText} ${describeConsequence(newest, lang)}`.trim();
   };
-  return { en: tell('en'), ko: tell('ko') };
+  return { en: format('en'), ko: format('ko') };
 }

@@ -1,25 +1,28 @@
 import { useEffect, useRef, useState } from 'react';
-import { obstacleToActing } from '../../store/acting';
-import { selectionOfName } from '../../store/selection';
+import { getActionObstacle } from '../../store/acting';
+import { parseSelection } from '../../store/selection';
 import { select } from '../../store/store';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { zoomAt } from '../../ui/size';
-import { texts } from './texts';
-import { toolOffers, toolsFor } from './useTarget';
+import { getCssZoom } from '../../ui/size';
+import { actionBarTexts } from './texts';
+import { getEntityActions, getToolbarActions } from './useTarget';
 
-interface Place {
+interface MenuAnchor {
   readonly id: string;
   readonly x: number;
   readonly y: number;
 }
 
-/** A right click on something in a panel selects it, and offers at the pointer what the toolbar offers for it. */
-export function PointerMenu() {
+/**
+ * Right-clicking an entity in a panel selects it and shows the toolbar's actions for it at the
+ * pointer.
+ */
+export function ContextMenu() {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const objects = useOrreryState(({ instant }) => instant.objects);
-  const isOff = useOrreryState((state) => obstacleToActing(state) !== 'none');
-  const [place, setPlace] = useState<Place | null>(null);
+  const isDisabled = useOrreryState((state) => getActionObstacle(state) !== 'none');
+  const [anchor, setAnchor] = useState<MenuAnchor | null>(null);
   const menu = useRef<HTMLUListElement>(null);
 
   useEffect(() => {
@@ -29,14 +32,14 @@ export function PointerMenu() {
       const mark = target instanceof Element ? target.closest('[data-entity]') : null;
       const id = mark?.getAttribute('data-entity') ?? '';
       const state = store.getState();
-      if (mark === null || obstacleToActing(state) !== 'none') return;
-      if (toolsFor(toolOffers(state.instant.objects), id).length === 0) return;
+      if (mark === null || getActionObstacle(state) !== 'none') return;
+      if (getEntityActions(getToolbarActions(state.instant.objects), id).length === 0) return;
       event.preventDefault();
-      select(store, selectionOfName(id));
-      // The keyboard's own key for it knows no pointer.
+      select(store, parseSelection(id));
+      // The keyboard's menu key reports no pointer position.
       const { left, bottom } = mark.getBoundingClientRect();
-      const isByKey = clientX === 0 && clientY === 0;
-      setPlace({ id, x: isByKey ? left : clientX, y: isByKey ? bottom : clientY });
+      const isFromKeyboard = clientX === 0 && clientY === 0;
+      setAnchor({ id, x: isFromKeyboard ? left : clientX, y: isFromKeyboard ? bottom : clientY });
     }
     stage?.addEventListener('contextmenu', onContextMenu);
     return () => stage?.removeEventListener('contextmenu', onContextMenu);
@@ -44,33 +47,33 @@ export function PointerMenu() {
 
   useEffect(() => {
     const list = menu.current;
-    if (place === null || list === null) return;
+    if (anchor === null || list === null) return;
     list.showPopover();
     const { width, height } = list.getBoundingClientRect();
-    list.style.left = `${Math.min(place.x, window.innerWidth - width - 8) / zoomAt(list)}px`;
-    list.style.top = `${Math.min(place.y, window.innerHeight - height - 8) / zoomAt(list)}px`;
+    list.style.left = `${Math.min(anchor.x, window.innerWidth - width - 8) / getCssZoom(list)}px`;
+    list.style.top = `${Math.min(anchor.y, window.innerHeight - height - 8) / getCssZoom(list)}px`;
     list.querySelector('button')?.focus();
-  }, [place]);
+  }, [anchor]);
 
-  if (place === null) return null;
-  const tools = toolsFor(toolOffers(objects), place.id);
+  if (anchor === null) return null;
+  const tools = getEntityActions(getToolbarActions(objects), anchor.id);
   return (
     <ul
       ref={menu}
       popover="auto"
       className="menu-list pointer-menu"
-      aria-label={texts[lang].choose}
-      data-menu={place.id}
-      onToggle={({ newState }) => newState === 'closed' && setPlace(null)}
+      aria-label={actionBarTexts[lang].choose}
+      data-menu={anchor.id}
+      onToggle={({ newState }) => newState === 'closed' && setAnchor(null)}
     >
       {tools
-        .filter(({ tool }) => tool.because === null)
+        .filter(({ tool }) => tool.disabledReason === null)
         .map(({ id, tool, action }) => (
           <li key={id}>
             <button
               type="button"
-              title={tool.does[lang]}
-              disabled={isOff}
+              title={tool.tooltip[lang]}
+              disabled={isDisabled}
               onClick={() => {
                 menu.current?.hidePopover();
                 void session.act([action]);

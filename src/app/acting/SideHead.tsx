@@ -1,39 +1,49 @@
-import type { EventView } from '../../components/contract';
-import type { Beside } from '../../store/beside';
-import type { Branch } from '../../store/branches';
-import { horizonOf } from '../../store/store';
-import { printTime } from '../../ui/narration';
-import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { goTo } from '../inspector/walking';
-import { buttonsOf, byLetter, texts, titleOf, wordsOf } from './branchTexts';
-import { differences } from './differences';
+/** The headers and the difference summary of the side-by-side branch comparison. */
 
-interface SideHeadProps {
+import type { EventView } from '../../components/contract';
+import type { ComparedBranch } from '../../store/beside';
+import type { Branch } from '../../store/branches';
+import { getQuestionHorizon } from '../../store/store';
+import { formatRunTime } from '../../ui/narration';
+import { useOrrery, useOrreryState } from '../../ui/orrery';
+import { goToEvent } from '../inspector/walking';
+import {
+  branchTexts,
+  describeBranch,
+  formatBranchTitle,
+  selectChallengeButtons,
+  sortByLetter,
+} from './branchTexts';
+import { listBranchDifferences } from './differences';
+
+interface CompareHeaderProps {
   readonly branch: Branch;
   readonly list: readonly Branch[];
   readonly side: 'own' | 'other';
-  /** The time that is shown: while the run plays, the other side may be a moment behind. */
+  /** The time shown. During playback the other side may lag slightly. */
   readonly at: number;
-  /** Only one side has room: its head is what brings it up. */
+  /** Only one side fits, so the header acts as a tab. */
   readonly isTab: boolean;
   readonly isShown: boolean;
   readonly onShow: () => void;
   readonly onChoose?: (name: string) => void;
 }
 
-/** Which branch a side shows; of the other side one may choose it. */
-export function SideHead(props: SideHeadProps) {
-  const buttons = useOrreryState(buttonsOf);
+/** Names the branch that a side shows. The other side also has a branch picker. */
+export function CompareHeader(props: CompareHeaderProps) {
+  const buttons = useOrreryState(selectChallengeButtons);
   const { branch, list, side, at, isTab, isShown, onShow, onChoose } = props;
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const words = texts[lang];
+  const labels = branchTexts[lang];
   const name = (
     <>
-      <b>{branch.name}</b> <span>{wordsOf(branch, list, lang, buttons)}</span>
+      <b>{branch.name}</b> <span>{describeBranch(branch, list, lang, buttons)}</span>
     </>
   );
-  const others = byLetter(list).filter((one) => one.name !== store.getState().branches.current);
+  const others = sortByLetter(list).filter(
+    (candidate) => candidate.name !== store.getState().branches.current,
+  );
   return (
     <div className="side-head" data-side-head={side}>
       {isTab ? (
@@ -43,16 +53,16 @@ export function SideHead(props: SideHeadProps) {
       ) : (
         <h2 className="side-name">{name}</h2>
       )}
-      <time className="look">{printTime(at)}</time>
+      <time className="look">{formatRunTime(at)}</time>
       {onChoose !== undefined && others.length > 1 && (
         <select
-          aria-label={words.beside}
+          aria-label={labels.comparedBranch}
           value={branch.name}
           onChange={(event) => onChoose(event.target.value)}
         >
-          {others.map((one) => (
-            <option key={one.name} value={one.name}>
-              {titleOf(one, list, lang, buttons)}
+          {others.map((candidate) => (
+            <option key={candidate.name} value={candidate.name}>
+              {formatBranchTitle(candidate, list, lang, buttons)}
             </option>
           ))}
         </select>
@@ -61,70 +71,74 @@ export function SideHead(props: SideHeadProps) {
   );
 }
 
-/** Where two branches part: the first event that each has for itself, and what differs at this moment. */
+/** Shows where two branches diverge: the first event unique to each, and what differs now. */
 export function WhatChanged({
   beside: { name, divergence, objects },
-  unlike,
+  differingIds,
 }: {
-  beside: Beside;
-  unlike: ReadonlySet<string>;
+  beside: ComparedBranch;
+  differingIds: ReadonlySet<string>;
 }) {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const current = useOrreryState(({ branches }) => branches.current);
-  const horizon = useOrreryState(horizonOf);
-  const words = texts[lang];
-  const parting = Math.min(
+  const horizon = useOrreryState(getQuestionHorizon);
+  const labels = branchTexts[lang];
+  const divergedAt = Math.min(
     divergence?.here?.at ?? Number.POSITIVE_INFINITY,
     divergence?.there?.at ?? Number.POSITIVE_INFINITY,
   );
-  const names = [...unlike].flatMap((id) =>
+  const names = [...differingIds].flatMap((id) =>
     id.includes('/') ? [id.slice(id.indexOf('/') + 1)] : [],
   );
-  // In Kubernetes this says more than the first events that differ, which are mostly about leases.
-  const gist = useOrreryState(({ instant, run }) => {
+  // In Kubernetes a summary says more than the first differing events, which are mostly lease
+  // renewals.
+  const summary = useOrreryState(({ instant, run }) => {
     if (run?.input.scenario.cluster.kube == null) return '';
-    const all = differences(instant.objects, objects, lang);
-    const told = all
+    const allDifferences = listBranchDifferences(instant.objects, objects, lang);
+    const sentences = allDifferences
       .slice(0, 2)
       .map(({ what, here, there }) => `${what}: ${here} (${current}), ${there} (${name}).`);
     return (
-      [...told, ...(all.length > 2 ? [words.more(all.length - 2)] : [])].join(' ') || words.alike
+      [
+        ...sentences,
+        ...(allDifferences.length > 2 ? [labels.more(allDifferences.length - 2)] : []),
+      ].join(' ') || labels.sameReadyCounts
     );
   });
-  // What an open question hides stays hidden here too.
-  const isHidden = divergence !== null && horizon !== null && parting > horizon;
+  // Do not reveal events that an open question hides.
+  const isHidden = divergence !== null && horizon !== null && divergedAt > horizon;
 
-  async function goThere(id: number): Promise<void> {
+  async function goToOtherBranch(id: number): Promise<void> {
     await session.switchBranch(name);
-    goTo(store, session, id);
+    goToEvent(store, session, id);
   }
 
   return (
     <div className="what-changed" data-changed={divergence === null ? 'nothing' : 'something'}>
       <p>
-        <b>{words.changed}</b>{' '}
+        <b>{labels.changed}</b>{' '}
         {divergence === null
-          ? words.same
+          ? labels.same
           : isHidden
-            ? words.hidden
-            : gist !== ''
-              ? `${gist} ${words.partAt(printTime(parting))}`
-              : `${words.partAt(printTime(parting))} ${names.length === 0 ? words.agree : words.differs(names.join(', '))}`}
+            ? labels.hidden
+            : summary !== ''
+              ? `${summary} ${labels.divergeAt(formatRunTime(divergedAt))}`
+              : `${labels.divergeAt(formatRunTime(divergedAt))} ${names.length === 0 ? labels.membersEqual : labels.differs(names.join(', '))}`}
       </p>
-      {divergence !== null && !isHidden && gist === '' && (
+      {divergence !== null && !isHidden && summary === '' && (
         <ul>
-          <First
+          <FirstDifferentEvent
             branch={current}
             event={divergence.here}
-            onGo={(id) => goTo(store, session, id)}
-            none={words.nothingMore}
+            onGo={(id) => goToEvent(store, session, id)}
+            emptyText={labels.nothingMore}
           />
-          <First
+          <FirstDifferentEvent
             branch={name}
             event={divergence.there}
-            onGo={(id) => void goThere(id)}
-            none={words.nothingMore}
+            onGo={(id) => void goToOtherBranch(id)}
+            emptyText={labels.nothingMore}
           />
         </ul>
       )}
@@ -132,22 +146,22 @@ export function WhatChanged({
   );
 }
 
-function First({
+function FirstDifferentEvent({
   branch,
   event,
   onGo,
-  none,
+  emptyText,
 }: {
   branch: string;
   event: EventView | null;
   onGo: (id: number) => void;
-  none: string;
+  emptyText: string;
 }) {
   return (
     <li>
       <b>{branch}</b>
       {event === null ? (
-        <span>{none}</span>
+        <span>{emptyText}</span>
       ) : (
         <button
           type="button"
@@ -155,7 +169,7 @@ function First({
           data-event={event.id}
           onClick={() => onGo(event.id)}
         >
-          <time>{printTime(event.at)}</time> <span lang="en">{event.label}</span>
+          <time>{formatRunTime(event.at)}</time> <span lang="en">{event.label}</span>
         </button>
       )}
     </li>

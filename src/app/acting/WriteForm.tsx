@@ -1,37 +1,37 @@
 import type { FormEvent } from 'react';
 import { useId, useState } from 'react';
-import { CLIENT_TIMEOUT } from '../../actions/definition';
+import { CLIENT_TIMEOUT_US } from '../../actions/definition';
 import type { Action } from '../../actions/registry';
-import { HAND } from '../../components/client/types';
-import { obstacleToActing } from '../../store/acting';
+import { VIEWER_CLIENT } from '../../components/client/types';
+import { getActionObstacle } from '../../store/acting';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { texts } from './texts';
-import { useMember, useNames } from './useTarget';
+import { actionBarTexts } from './texts';
+import { useMemberNames, useTargetMember } from './useTarget';
 
-export const KEY_MAX = 256;
-const VALUE_MAX = 1024;
+export const MAX_KEY_CHARS = 256;
+const MAX_VALUE_CHARS = 1024;
 
-/** A write, as `etcdctl put` sends it to one member. */
+/** A form that sends a write to one member, like `etcdctl put`. */
 export function WriteForm({ onDone }: { onDone: () => void }) {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = actionBarTexts[useOrreryState(({ view }) => view.lang)];
   const { session } = useOrrery();
-  const obstacle = useOrreryState(obstacleToActing);
-  const member = useMember();
+  const obstacle = useOrreryState(getActionObstacle);
+  const member = useTargetMember();
   const [key, setKey] = useState('x');
   const [value, setValue] = useState('1');
-  const [at, setAt] = useState(member?.name ?? 'leader');
-  const wrong = keyProblem(key, words);
+  const [targetMember, setTargetMember] = useState(member?.name ?? 'leader');
+  const keyError = validateKey(key, labels);
 
   function onSubmit(event: FormEvent): void {
     event.preventDefault();
-    if (wrong !== null || obstacle !== 'none') return;
+    if (keyError !== null || obstacle !== 'none') return;
     const put: Action = {
       do: 'put',
-      client: HAND,
-      member: at,
+      client: VIEWER_CLIENT,
+      member: targetMember,
       key,
       value,
-      timeout: CLIENT_TIMEOUT,
+      timeout: CLIENT_TIMEOUT_US,
     };
     void session.act([put]);
     onDone();
@@ -39,48 +39,60 @@ export function WriteForm({ onDone }: { onDone: () => void }) {
 
   return (
     <form className="acting-form" onSubmit={onSubmit} data-form="write">
-      <Field label={words.key} value={key} max={KEY_MAX + 1} onChange={setKey} wrong={wrong} />
-      <Field label={words.value} value={value} max={VALUE_MAX} onChange={setValue} wrong={null} />
-      <AtMember value={at} onChange={setAt} />
-      <Send label={words.sendWrite} isOff={wrong !== null} />
+      <TextField
+        label={labels.key}
+        value={key}
+        max={MAX_KEY_CHARS + 1}
+        onChange={setKey}
+        error={keyError}
+      />
+      <TextField
+        label={labels.value}
+        value={value}
+        max={MAX_VALUE_CHARS}
+        onChange={setValue}
+        error={null}
+      />
+      <MemberSelect value={targetMember} onChange={setTargetMember} />
+      <SubmitButton label={labels.sendWrite} isDisabled={keyError !== null} />
     </form>
   );
 }
 
-export function keyProblem(
+export function validateKey(
   key: string,
-  words: { readonly noKey: string; readonly longKey: string },
+  labels: { readonly noKey: string; readonly longKey: string },
 ): string | null {
-  if (key === '') return words.noKey;
-  return key.length > KEY_MAX ? words.longKey : null;
+  if (key === '') return labels.noKey;
+  return key.length > MAX_KEY_CHARS ? labels.longKey : null;
 }
 
-/** What is wrong, or else how long one waits; and the button. */
-export function Send({ label, isOff }: { label: string; isOff: boolean }) {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const obstacle = useOrreryState(obstacleToActing);
-  const isStuck = obstacle !== 'none';
+/** The submit button, with the reason it is blocked or else a note on the timeout. */
+export function SubmitButton({ label, isDisabled }: { label: string; isDisabled: boolean }) {
+  const labels = actionBarTexts[useOrreryState(({ view }) => view.lang)];
+  const obstacle = useOrreryState(getActionObstacle);
+  const isBlocked = obstacle !== 'none';
   return (
     <>
-      <p className="look">{isStuck ? words.obstacle[obstacle] : words.patience}</p>
-      <button type="submit" className="btn primary" disabled={isOff || isStuck}>
+      <p className="look">{isBlocked ? labels.obstacle[obstacle] : labels.timeoutNote}</p>
+      <button type="submit" className="btn primary" disabled={isDisabled || isBlocked}>
         {label}
       </button>
     </>
   );
 }
 
-interface FieldProps {
+interface TextFieldProps {
   readonly label: string;
   readonly value: string;
   readonly max: number;
   readonly onChange: (value: string) => void;
-  /** What is wrong with it and what to do; null = nothing. */
-  readonly wrong: string | null;
+  /** The validation message, or null if the value is valid. */
+  readonly error: string | null;
 }
 
-/** A line of machine text. */
-export function Field({ label, value, max, onChange, wrong }: FieldProps) {
+/** A single-line monospace input. */
+export function TextField({ label, value, max, onChange, error }: TextFieldProps) {
   const id = useId();
   return (
     <div className="acting-field">
@@ -93,29 +105,35 @@ export function Field({ label, value, max, onChange, wrong }: FieldProps) {
         autoComplete="off"
         autoCapitalize="off"
         spellCheck={false}
-        aria-invalid={wrong !== null}
-        aria-describedby={wrong === null ? undefined : `${id}-wrong`}
+        aria-invalid={error !== null}
+        aria-describedby={error === null ? undefined : `${id}-wrong`}
         onChange={(event) => onChange(event.target.value)}
       />
-      {wrong !== null && (
+      {error !== null && (
         <p id={`${id}-wrong`} className="wrong" role="alert">
-          {wrong}
+          {error}
         </p>
       )}
     </div>
   );
 }
 
-/** Which member a request goes to: one by name, or whoever leads when it is sent. */
-export function AtMember({ value, onChange }: { value: string; onChange: (name: string) => void }) {
+/** Picks the member that receives a request: one by name, or the leader at the time of sending. */
+export function MemberSelect({
+  value,
+  onChange,
+}: {
+  value: string;
+  onChange: (name: string) => void;
+}) {
   const id = useId();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const names = useNames();
+  const labels = actionBarTexts[useOrreryState(({ view }) => view.lang)];
+  const names = useMemberNames();
   return (
     <div className="acting-field">
-      <label htmlFor={id}>{words.at}</label>
+      <label htmlFor={id}>{labels.at}</label>
       <select id={id} value={value} onChange={(event) => onChange(event.target.value)}>
-        <option value="leader">{words.leader}</option>
+        <option value="leader">{labels.leader}</option>
         {names.map((name) => (
           <option key={name} value={name}>
             {name}

@@ -1,67 +1,85 @@
 import type { ViewObject } from '../../components/viewObject';
 import type { Lang } from '../../i18n/text';
-import type { Objects } from '../../store/shownObjects';
-import { texts } from './branchTexts';
+import type { ViewObjects } from '../../store/shownObjects';
+import { branchTexts } from './branchTexts';
 
-/** What two branches of a Kubernetes run differ in, as whoever runs the cluster would ask: revisions and leases always do. */
-export function differences(one: Objects, other: Objects, lang: Lang) {
-  const found = [...new Set([...one.keys(), ...other.keys()])].flatMap((id) => {
-    const [here, there] = [standingOf(one.get(id), lang), standingOf(other.get(id), lang)];
-    const known = here ?? there;
-    // Its owner's count tells of it, and its twin may only have drawn another name.
-    if (known === null || (known.isCounted && !(here && there))) return [];
-    const i = known.facts.findIndex((_, i) => here?.facts[i] !== there?.facts[i]);
-    if (i < 0) return [];
-    const { absent } = texts[lang];
-    return { ...known, here: here?.facts[i] ?? absent, there: there?.facts[i] ?? absent };
-  });
-  // A Deployment's ReplicaSets mostly repeat it, under names that nobody chose.
-  const plain = found.filter(({ rank }) => rank < LAST);
-  return (plain.length > 0 ? plain : found)
+/**
+ * Lists the differences between two branches of a Kubernetes run that an operator would care about.
+ * Revisions and leases always differ and are ignored.
+ */
+export function listBranchDifferences(
+  hereObjects: ViewObjects,
+  thereObjects: ViewObjects,
+  lang: Lang,
+) {
+  const allDifferences = [...new Set([...hereObjects.keys(), ...thereObjects.keys()])].flatMap(
+    (id) => {
+      const [here, there] = [
+        summarizeObject(hereObjects.get(id), lang),
+        summarizeObject(thereObjects.get(id), lang),
+      ];
+      const summary = here ?? there;
+      // Skip an owned pod that exists on one side only: its owner's count covers it, and its
+      // counterpart may just have a different random name.
+      if (summary === null || (summary.isCountedByOwner && !(here && there))) return [];
+      const i = summary.facts.findIndex((_, i) => here?.facts[i] !== there?.facts[i]);
+      if (i < 0) return [];
+      const { absent } = branchTexts[lang];
+      return { ...summary, here: here?.facts[i] ?? absent, there: there?.facts[i] ?? absent };
+    },
+  );
+  // ReplicaSets mostly repeat their Deployment under generated names, so they are listed only if
+  // nothing else differs.
+  const significant = allDifferences.filter(({ rank }) => rank < LOWEST_PRIORITY_RANK);
+  return (significant.length > 0 ? significant : allDifferences)
     .sort((a, b) => a.rank - b.rank)
     .map(({ what, here, there }) => ({ what, here, there }));
 }
 
-const LAST = 4;
+const LOWEST_PRIORITY_RANK = 4;
 
-interface Standing {
+interface ObjectSummary {
   readonly what: string;
-  /** The lowest is told first. */
+  /** Lower ranks are listed first. */
   readonly rank: number;
-  /** The first that differs is told. */
+  /** Only the first fact that differs is reported. */
   readonly facts: readonly string[];
-  readonly isCounted?: boolean;
+  readonly isCountedByOwner?: boolean;
 }
 
-function standingOf(one: ViewObject | undefined, lang: Lang): Standing | null {
-  const words = texts[lang];
-  switch (one?.kind) {
+function summarizeObject(object: ViewObject | undefined, lang: Lang): ObjectSummary | null {
+  const labels = branchTexts[lang];
+  switch (object?.kind) {
     case 'workload':
       return {
-        what: `${one.type} ${one.name}`,
-        rank: one.owner ? LAST : 0,
-        facts: [`${one.ready}/${one.wanted}`, one.image, one.progressing || words.absent],
+        what: `${object.type} ${object.name}`,
+        rank: object.owner ? LOWEST_PRIORITY_RANK : 0,
+        facts: [
+          `${object.ready}/${object.wanted}`,
+          object.image,
+          object.progressing || labels.absent,
+        ],
       };
     case 'listed':
-      return one.type === 'withoutEffect'
+      return object.type === 'withoutEffect'
         ? null
         : {
-            what: `${one.type} ${one.name}`,
-            rank: one.owner === '' ? 0 : 3,
-            facts: [one.gist, one.rolls?.image ?? ''],
+            what: `${object.type} ${object.name}`,
+            rank: object.owner === '' ? 0 : 3,
+            facts: [object.summary, object.rolls?.image ?? ''],
           };
     case 'pod':
       return {
-        what: `${words.pod} ${one.name}`,
+        what: `${labels.pod} ${object.name}`,
         rank: 1,
-        facts: [one.node || 'Pending', one.printedStatus, readiness(one)],
-        isCounted: one.owner !== '',
+        facts: [object.node || 'Pending', object.printedStatus, formatReadiness(object)],
+        isCountedByOwner: object.owner !== '',
       };
     case 'node':
       return {
-        what: `${words.node} ${one.name}`,
+        what: `${labels.node} ${object.name}`,
         rank: 2,
-        facts: [`${readiness(one)}${one.isCordoned ? ',SchedulingDisabled' : ''}`],
+        facts: [`${formatReadiness(object)}${object.isCordoned ? ',SchedulingDisabled' : ''}`],
       };
     case 'apiserver':
     case 'scheduler':
@@ -69,15 +87,15 @@ function standingOf(one: ViewObject | undefined, lang: Lang): Standing | null {
     case 'kubelet':
     case 'member':
       return {
-        what: `${one.kind === 'member' ? 'etcd ' : one.kind === 'kubelet' ? 'kubelet ' : ''}${one.name}`,
+        what: `${object.kind === 'member' ? 'etcd ' : object.kind === 'kubelet' ? 'kubelet ' : ''}${object.name}`,
         rank: 2,
-        facts: [words.statuses[one.status] ?? one.status],
+        facts: [labels.statuses[object.status] ?? object.status],
       };
     default:
       return null;
   }
 }
 
-function readiness({ isReady }: { readonly isReady: boolean }): string {
+function formatReadiness({ isReady }: { readonly isReady: boolean }): string {
   return isReady ? 'Ready' : 'NotReady';
 }

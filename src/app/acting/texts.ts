@@ -1,13 +1,15 @@
-import type { Consistency, RuleName } from '../../components/etcd/types';
-import { RULE_WORDS } from '../../i18n/ruleWords';
-import type { Lang } from '../../i18n/text';
-import type { Obstacle } from '../../store/acting';
+/** English and Korean texts for the action bar and its forms. */
 
-interface ActingTexts {
+import type { Consistency, RuleName } from '../../components/etcd/types';
+import { RULE_TEXTS } from '../../i18n/ruleWords';
+import type { Lang } from '../../i18n/text';
+import type { ActionObstacle } from '../../store/acting';
+
+interface ActionBarTexts {
   readonly bar: string;
   readonly member: (name: string) => string;
   readonly choose: string;
-  readonly obstacle: Readonly<Record<Exclude<Obstacle, 'none'>, string>>;
+  readonly obstacle: Readonly<Record<Exclude<ActionObstacle, 'none'>, string>>;
   readonly goBack: string;
   readonly apply: string;
   readonly applyTitle: string;
@@ -28,7 +30,7 @@ interface ActingTexts {
   readonly sendRead: string;
   readonly noKey: string;
   readonly longKey: string;
-  readonly patience: string;
+  readonly timeoutNote: string;
   readonly voters: (count: number, needed: number) => string;
   readonly membership: Readonly<Record<'voter' | 'learner' | 'outgoing' | 'none', string>>;
   readonly addVoter: (name: string) => string;
@@ -36,15 +38,15 @@ interface ActingTexts {
   readonly strict: string;
   readonly promote: string;
   readonly remove: string;
-  readonly whichMember: (deed: string, name: string) => string;
-  readonly rulesLook: string;
+  readonly memberAction: (action: string, name: string) => string;
+  readonly rulesHint: string;
   readonly rule: Readonly<Record<RuleName, string>>;
   readonly you: string;
   readonly waiting: (since: string) => string;
   readonly noValue: string;
 }
 
-const en: ActingTexts = {
+const en: ActionBarTexts = {
   bar: 'Act on the cluster',
   member: (name) => `Act on ${name}`,
   choose: 'Whom to act on',
@@ -79,7 +81,7 @@ const en: ActingTexts = {
   sendRead: 'Read from etcd',
   noKey: 'Write a key, for instance x.',
   longKey: 'A key has at most 256 characters. Shorten it.',
-  patience: 'You give up after 5 s without an answer.',
+  timeoutNote: 'You give up after 5 s without an answer.',
   voters: (count, needed) => `${count} voters, a majority is ${needed}`,
   membership: { voter: 'voter', learner: 'learner', outgoing: 'leaving', none: 'no member' },
   addVoter: (name) => `Add voter ${name}`,
@@ -87,16 +89,16 @@ const en: ActingTexts = {
   strict: 'etcd adds nobody until all voters have been connected for 5 s.',
   promote: 'Promote',
   remove: 'Remove',
-  whichMember: (deed, name) => `${deed} ${name}`,
-  rulesLook:
+  memberAction: (action, name) => `${action} ${name}`,
+  rulesHint:
     'Switched at all members at once. Without one of the first three it is not Raft any more: see what breaks.',
-  rule: RULE_WORDS.en,
+  rule: RULE_TEXTS.en,
   you: 'You',
   waiting: (since) => `no answer yet, ${since}`,
   noValue: 'no such key',
 };
 
-const ko: ActingTexts = {
+const ko: ActionBarTexts = {
   bar: '클러스터에 해 보기',
   member: (name) => `${name}에 해 보기`,
   choose: '대상',
@@ -130,7 +132,7 @@ const ko: ActingTexts = {
   sendRead: 'etcd에서 읽기',
   noKey: '키를 적어 주세요. 예: x',
   longKey: '키는 256자까지예요. 줄여 주세요.',
-  patience: '응답이 없으면 5초 뒤에 포기해요.',
+  timeoutNote: '응답이 없으면 5초 뒤에 포기해요.',
   voters: (count, needed) => `투표 멤버 ${count}, 과반수 ${needed}`,
   membership: { voter: '투표 멤버', learner: '러너', outgoing: '나가는 중', none: '멤버 아님' },
   addVoter: (name) => `투표 멤버 ${name} 추가`,
@@ -138,13 +140,13 @@ const ko: ActingTexts = {
   strict: '투표 멤버가 모두 5초 이상 연결돼 있어야 추가할 수 있어요.',
   promote: '승격',
   remove: '제거',
-  whichMember: (deed, name) => `${name} ${deed}`,
-  rulesLook:
+  memberAction: (action, name) => `${name} ${action}`,
+  rulesHint:
     '모든 멤버에서 한꺼번에 바뀌어요. 앞의 셋 중 하나라도 끄면 더는 Raft가 아니에요. 무엇이 깨지는지 보세요.',
-  rule: RULE_WORDS.ko,
+  rule: RULE_TEXTS.ko,
   you: '나',
   waiting: (since) => `아직 응답 없음, ${since}`,
   noValue: '그런 키 없음',
 };
 
-export const texts: Readonly<Record<Lang, ActingTexts>> = { en, ko };
+export const actionBarTexts: Readonly<Record<Lang, ActionBarTexts>> = { en, ko };

@@ -1,44 +1,49 @@
-import type { Entity, Offer, Tool } from '../../actions/definition';
-import { offersOf } from '../../actions/registry';
+/** Hooks that decide which entity the action bar acts on. */
+
+import type { AvailableAction, EntityView, ToolbarButton } from '../../actions/definition';
+import { getAvailableActions } from '../../actions/registry';
 import type { MemberView } from '../../components/etcd/types';
-import { leaderOf, memberOf, membersOf, sceneOf } from '../../store/selectors';
-import { stagedPanels } from '../../store/shownPanels';
+import { buildActionScene, findLeader, findMember, getMembers } from '../../store/selectors';
+import { getVisiblePanels } from '../../store/shownPanels';
 import type { State } from '../../store/store';
 import { useOrreryState } from '../../ui/orrery';
 
-/** An offer that has a button. */
-type ToolOffer = Offer & { readonly tool: Tool };
+/** An available action that has a toolbar button. */
+type ToolbarAction = AvailableAction & { readonly tool: ToolbarButton };
 
-/** Whom the buttons concern: who is selected, else whom one acts on most; and the buttons. */
+/** Returns the toolbar's target (the selected entity, or a sensible default) and its buttons. */
 export function useTarget(): {
-  readonly target: Entity | null;
-  readonly tools: readonly ToolOffer[];
-  /** Everybody for whom there are buttons. */
-  readonly all: readonly Entity[];
+  readonly target: EntityView | null;
+  readonly tools: readonly ToolbarAction[];
+  /** Every entity that has buttons. */
+  readonly all: readonly EntityView[];
 } {
-  const member = useMember();
-  const selected = useOrreryState(selectedEntity);
+  const member = useTargetMember();
+  const selected = useOrreryState(selectEntityId);
   const objects = useOrreryState(({ instant }) => instant.objects);
-  const offers = toolOffers(objects);
-  const things = new Set(offers.map(({ tool }) => thingOf(tool.entity)));
-  // The first of those that are one thing stands for it.
-  const all = sceneOf(objects).entities.filter(({ id }) => things.delete(thingOf(id)));
-  const wanted = thingOf(selected);
-  const subject = useSubject();
-  const drawn = useOrreryState(({ workload }) => workload);
-  // Nobody stands in for the drawn workload: a second Delete would hit a stranger.
-  const shown =
+  const actions = getToolbarActions(objects);
+  const targetIds = new Set(actions.map(({ tool }) => toTargetId(tool.entity)));
+  // Of the entities that share a target id, keep the first.
+  const all = buildActionScene(objects).entities.filter(({ id }) =>
+    targetIds.delete(toTargetId(id)),
+  );
+  const selectedId = toTargetId(selected);
+  const subject = usePanelSubject();
+  const shownWorkload = useOrreryState(({ workload }) => workload);
+  // No fallback if the displayed workload is gone: a second click on Delete would hit an unrelated
+  // one.
+  const defaultTarget =
     subject === 'workload'
-      ? all.find(({ id }) => id === drawn)
+      ? all.find(({ id }) => id === shownWorkload)
       : (all.find(({ kind }) => kind === subject) ??
-        all.find((one) => one.kind === 'workload' && isWanted(one)) ??
-        all.find(isWanted) ??
+        all.find((entity) => entity.kind === 'workload' && isTopLevelObject(entity)) ??
+        all.find(isTopLevelObject) ??
         member);
-  const target = all.find(({ id }) => thingOf(id) === wanted) ?? shown ?? null;
-  return { target, tools: target === null ? [] : toolsFor(offers, target.id), all };
+  const target = all.find(({ id }) => toTargetId(id) === selectedId) ?? defaultTarget ?? null;
+  return { target, tools: target === null ? [] : getEntityActions(actions, target.id), all };
 }
 
-const SUBJECTS: Readonly<Record<string, string>> = {
+const PANEL_SUBJECTS: Readonly<Record<string, string>> = {
   scheduler: 'scheduler',
   placement: 'scheduler',
   namespace: 'controllers',
@@ -49,53 +54,61 @@ const SUBJECTS: Readonly<Record<string, string>> = {
   jobs: 'workload',
 };
 
-/** The kind of thing that the first panel is all about, if there is one. */
-export function useSubject(): string | undefined {
-  return useOrreryState((state) => SUBJECTS[stagedPanels(state)[0]?.name ?? '']);
+/** Returns the kind of entity that the first panel is about, if any. */
+export function usePanelSubject(): string | undefined {
+  return useOrreryState((state) => PANEL_SUBJECTS[getVisiblePanels(state)[0]?.name ?? '']);
 }
 
-/** What can be done to an entity now. */
-export function toolsFor(offers: readonly ToolOffer[], id: string): readonly ToolOffer[] {
-  const thing = thingOf(id);
+/** Returns the actions currently available for an entity. */
+export function getEntityActions(
+  actions: readonly ToolbarAction[],
+  id: string,
+): readonly ToolbarAction[] {
+  const targetId = toTargetId(id);
   return [
-    ...offers.filter(({ tool }) => thingOf(tool.entity) === thing),
-    ...offers.filter(({ tool }) => tool.also === id),
+    ...actions.filter(({ tool }) => toTargetId(tool.entity) === targetId),
+    ...actions.filter(({ tool }) => tool.secondaryEntity === id),
   ];
 }
 
-export function toolOffers(objects: State['instant']['objects']): readonly ToolOffer[] {
-  return offersOf(sceneOf(objects)).filter((offer): offer is ToolOffer => offer.tool !== undefined);
+export function getToolbarActions(objects: State['instant']['objects']): readonly ToolbarAction[] {
+  return getAvailableActions(buildActionScene(objects)).filter(
+    (available): available is ToolbarAction => available.tool !== undefined,
+  );
 }
 
-/** A node is an object and a machine with its kubelet: what can be done to either concerns the same thing. */
-function thingOf(id: string): string {
+/** A Node object and its kubelet count as the same target. */
+function toTargetId(id: string): string {
   return id.startsWith('kubelet/') ? `node/${id.slice('kubelet/'.length)}` : id;
 }
 
-/** What one has asked a Kubernetes cluster for. */
-function isWanted(one: Entity): boolean {
-  return one.kind !== 'pod' && 'owner' in one && one.owner === '';
+/** Whether the user created the object directly: it has no owner and is not a pod. */
+function isTopLevelObject(entity: EntityView): boolean {
+  return entity.kind !== 'pod' && 'owner' in entity && entity.owner === '';
 }
 
-/** The member that is selected, else whoever leads, else the first one. */
-export function useMember(): MemberView | null {
+/** Returns the selected member, else the leader, else the first member. */
+export function useTargetMember(): MemberView | null {
   return useOrreryState((state) => {
     const { objects } = state.instant;
-    const members = membersOf(objects);
-    return memberOf(objects, selectedEntity(state)) ?? leaderOf(members) ?? members[0] ?? null;
+    const members = getMembers(objects);
+    return findMember(objects, selectEntityId(state)) ?? findLeader(members) ?? members[0] ?? null;
   });
 }
 
-/** Its id, also where one of its entries is selected; '' = none. */
-function selectedEntity({ selection }: State): string {
+/** The selected entity's id, or the owner's id for a selected log entry; '' if there is none. */
+function selectEntityId({ selection }: State): string {
   if (selection?.kind === 'entity') return selection.id;
   return selection?.kind === 'entry' ? selection.entity : '';
 }
 
-/** Short names of all members in ring order; one word, so that only a change of it draws anew. */
-export function useNames(): readonly string[] {
+/**
+ * Returns member names in ring order. The selector joins them into one string so that only a real
+ * change rerenders.
+ */
+export function useMemberNames(): readonly string[] {
   const names = useOrreryState(({ instant }) =>
-    membersOf(instant.objects)
+    getMembers(instant.objects)
       .map(({ name }) => name)
       .sort((a, b) => a.length - b.length || (a < b ? -1 : 1))
       .join(' '),

@@ -1,51 +1,56 @@
+/** The builder's side pane and the lesson preview in it. */
+
 import './beside.css';
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Scenario } from '../../scenario/types';
 import { hasScenes } from '../../store/steps';
-import { part } from '../../ui/later';
+import { lazyComponent } from '../../ui/later';
 import { OrreryContext } from '../../ui/orrery';
 import { useSize } from '../../ui/size';
-import { useBuilderWords } from './builderTexts';
+import { useBuilderTexts } from './builderTexts';
 import type { Preview } from './preview';
 
-const Lesson = part(async () => ({ default: (await import('../lesson/LessonPage')).LessonPage }));
-const Guide = part(() => import('./Guide'));
+const Lesson = lazyComponent(async () => ({
+  default: (await import('../lesson/LessonPage')).LessonPage,
+}));
+const Guide = lazyComponent(() => import('./Guide'));
 
 const PANES = ['lesson', 'cluster', 'guide'] as const;
 type Pane = (typeof PANES)[number];
 
 interface Props {
-  /** Names the draft: another one opens with its own pane. */
-  readonly turn: number;
+  /** Identifies the open draft. Opening another draft resets the pane. */
+  readonly draftKey: number;
   readonly hasLesson: boolean;
-  /** The text has problems, and the lesson is its last good version. */
-  readonly isOld: boolean;
+  /** The text has errors, so the preview shows its last valid version. */
+  readonly isStale: boolean;
   readonly lesson: ReactNode;
   readonly cluster: ReactNode;
 }
 
-/** What stands beside the text: the running lesson, the cluster's form, or the guide. */
-export function Beside({ turn, hasLesson, isOld, lesson, cluster }: Props) {
-  const words = useBuilderWords();
+/** The pane next to the editor: the running lesson, the cluster form, or the guide. */
+export function SidePane({ draftKey, hasLesson, isStale, lesson, cluster }: Props) {
+  const labels = useBuilderTexts();
   const [chosen, choose] = useState<{ readonly turn: number; readonly pane: Pane } | null>(null);
-  const panes = PANES.filter((one) => hasLesson || one !== 'lesson');
-  const pane = panes.find((one) => chosen?.turn === turn && one === chosen.pane) ?? panes[0];
+  const panes = PANES.filter((candidate) => hasLesson || candidate !== 'lesson');
+  const pane =
+    panes.find((candidate) => chosen?.turn === draftKey && candidate === chosen.pane) ?? panes[0];
   return (
-    <section className="bd-beside" aria-label={words.panes}>
+    <section className="bd-beside" aria-label={labels.panes}>
       <header>
-        {panes.map((one) => (
+        {panes.map((candidate) => (
           <button
-            key={one}
+            key={candidate}
             type="button"
             className="quiet"
-            aria-pressed={one === pane}
-            onClick={() => choose({ turn, pane: one })}
+            aria-pressed={candidate === pane}
+            onClick={() => choose({ turn: draftKey, pane: candidate })}
           >
-            {words.pane[one]}
+            {labels.pane[candidate]}
           </button>
         ))}
-        {pane === 'lesson' && isOld && <p className="look">{words.lastGood}</p>}
+        {pane === 'lesson' && isStale && <p className="look">{labels.lastValid}</p>}
       </header>
       {pane === 'lesson' && lesson}
       {pane === 'cluster' && cluster}
@@ -54,12 +59,15 @@ export function Beside({ turn, hasLesson, isOld, lesson, cluster }: Props) {
   );
 }
 
-/** The least room of a lesson with its options beside the picture; in less it is drawn smaller. */
-const LEAST = { width: 760, height: 592 };
-/** Narrower windows have the lesson of a phone. */
-const PHONE = 640;
+/**
+ * The minimum size for a lesson with its options beside the figure. In less space it is scaled
+ * down.
+ */
+const MIN_LESSON_SIZE = { width: 760, height: 592 };
+/** Narrower windows use the phone layout. */
+const PHONE_MAX_WIDTH = 640;
 
-/** The lesson's own page, in a box. */
+/** Renders the real lesson page inside a box. */
 export function LessonBox({
   preview,
   scenario,
@@ -67,26 +75,26 @@ export function LessonBox({
   readonly preview: Preview | null;
   readonly scenario: Scenario | null;
 }) {
-  const words = useBuilderWords();
-  if (scenario === null || preview === null) return <p className="bd-empty">{words.nothingYet}</p>;
-  if (!hasScenes(scenario)) return <p className="bd-empty">{words.noFigure}</p>;
-  return <Running preview={preview} />;
+  const labels = useBuilderTexts();
+  if (scenario === null || preview === null) return <p className="bd-empty">{labels.nothingYet}</p>;
+  if (!hasScenes(scenario)) return <p className="bd-empty">{labels.noFigure}</p>;
+  return <RunningLesson preview={preview} />;
 }
 
-function Running({ preview: { orrery } }: { readonly preview: Preview }) {
-  const [room, size] = useSize<HTMLDivElement>();
-  const isThere = useStore(orrery.store, ({ place }) => place.page !== 'opening');
+function RunningLesson({ preview: { orrery } }: { readonly preview: Preview }) {
+  const [containerRef, size] = useSize<HTMLDivElement>();
+  const isLoaded = useStore(orrery.store, ({ place }) => place.page !== 'opening');
   const zoom =
-    size === null || window.innerWidth < PHONE
+    size === null || window.innerWidth < PHONE_MAX_WIDTH
       ? 1
-      : Math.min(1, size.width / LEAST.width, size.height / LEAST.height);
+      : Math.min(1, size.width / MIN_LESSON_SIZE.width, size.height / MIN_LESSON_SIZE.height);
   return (
-    <div ref={room} className="bd-lesson">
+    <div ref={containerRef} className="bd-lesson">
       <div
         ref={(element) => void Object.assign(orrery.box ?? {}, { current: element })}
         style={{ zoom }}
       >
-        <OrreryContext value={orrery}>{isThere && size !== null && <Lesson />}</OrreryContext>
+        <OrreryContext value={orrery}>{isLoaded && size !== null && <Lesson />}</OrreryContext>
       </div>
     </div>
   );

@@ -1,216 +1,230 @@
+/** The scenario builder page. */
+
 import '../gallery/home.css';
 import './builder.css';
 import { useDeferredValue, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { formatLink, type LinkView } from '../../link/link';
+import { formatLink, type LinkViewState } from '../../link/link';
 import type { Problem } from '../../scenario/types';
-import { parseScenario, placeFindings } from '../../scenario/yaml';
-import { BUILDER, NEW_LESSON } from '../../store/place';
-import type { CatalogueEntry } from '../../store/services/library';
+import { locateFindings, parseScenario } from '../../scenario/yaml';
+import { BUILDER_PAGE, NEW_LESSON_PAGE } from '../../store/place';
+import type { CatalogEntry } from '../../store/services/library';
 import { changeView } from '../../store/store';
-import CodeEditor, { type CodeHandle } from '../../ui/CodeEditor';
+import CodeEditor, { type CodeEditorHandle } from '../../ui/CodeEditor';
 import { Menu } from '../../ui/Menu';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { save } from '../../ui/save';
+import { saveFile } from '../../ui/save';
 import { useCopy } from '../../ui/useCopy';
-import { BarEnd } from '../gallery/HomeBar';
-import { isManifests } from '../manifests/documents';
+import { HeaderActions } from '../gallery/HomeBar';
+import { isManifestText } from '../manifests/documents';
 import { Notice } from '../notices/Notice';
-import { fileWith } from '../sharing/runAsFile';
-import { reachOf } from '../sharing/sharedLink';
-import { Beside, LessonBox } from './Beside';
-import { useBuilderWords } from './builderTexts';
+import { addRunToSource } from '../sharing/runAsFile';
+import { getLinkReach } from '../sharing/sharedLink';
+import { LessonBox, SidePane } from './Beside';
+import { useBuilderTexts } from './builderTexts';
 import { ClusterForm } from './ClusterForm';
 import { ClusterSketch } from './ClusterSketch';
 import {
   addManifests,
-  adopt,
-  adoptText,
-  begin,
+  createBlankDraft,
   type Draft,
-  followRun,
-  keep,
-  keepBeside,
+  deleteOpenDraft,
+  importDraft,
+  importDraftText,
   openDraft,
-  readShelf,
-  remove,
-  rename,
-  restore,
-  resume,
+  reloadDrafts,
+  renameDraft,
+  restoreDeletedDraft,
+  resumeLastDraft,
+  saveDraft,
+  saveDraftCopy,
+  trackDraftRun,
   useDrafts,
 } from './drafts';
-import { type Change, rewritten, stepAt, writtenIn } from './draftText';
+import { applyDraftChanges, type DraftChange, findStepAtOffset, parseDraft } from './draftText';
 import { usePreview } from './preview';
 
-/** By its line, so that it is known also while the text is broken. */
-const LESSON = /^(?:\s*"lesson"|lesson)\s*:/m;
+/** Detects a lesson by its top-level key, which works even while the YAML is invalid. */
+const LESSON_KEY_PATTERN = /^(?:\s*"lesson"|lesson)\s*:/m;
 
-/** A scenario of one's own: its text, and beside it its running lesson or its cluster's form. */
+/** Edits a custom scenario: its text, next to a lesson preview or the cluster form. */
 export default function BuilderPage() {
-  const words = useBuilderWords();
+  const labels = useBuilderTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const isReady = useArrivals();
-  const open = useDrafts((shelf) => shelf.open);
-  const hasLesson = LESSON.test(open.text);
+  const isReady = useInitialDraft();
+  const open = useDrafts((state) => state.open);
+  const hasLesson = LESSON_KEY_PATTERN.test(open.text);
   return (
     <div className="page home bd">
       <header className="home-bar">
         <a className="quiet" href="#/">
           <span aria-hidden="true">◂&nbsp;</span>
-          {words.home}
+          {labels.home}
         </a>
-        <h1>{(hasLesson ? NEW_LESSON : BUILDER).title[lang]}</h1>
-        <BarEnd />
+        <h1>{(hasLesson ? NEW_LESSON_PAGE : BUILDER_PAGE).title[lang]}</h1>
+        <HeaderActions />
       </header>
       <Notice />
-      {isReady && <Desk draft={open} hasLesson={hasLesson} />}
+      {isReady && <DraftEditor draft={open} hasLesson={hasLesson} />}
     </div>
   );
 }
 
-/** Opens the last draft, or what a fork or a link has brought. */
-function useArrivals(): boolean {
+/** Opens the last draft, or the text passed in by a fork or a link. */
+function useInitialDraft(): boolean {
   const { store } = useOrrery();
-  const { blank, template } = useBuilderWords();
-  const handed = useOrreryState(({ view }) => view.handed);
+  const { blank, template } = useBuilderTexts();
+  const incoming = useOrreryState(({ view }) => view.handed);
   const [isReady, setReady] = useState(false);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another language opens no other draft
   useLayoutEffect(() => {
-    resume(blank);
+    resumeLastDraft(blank);
     setReady(true);
-    // A page in the back/forward cache hears nothing of other tabs.
-    const news = ['storage', 'pageshow'];
-    for (const type of news) window.addEventListener(type, readShelf);
+    // A page in the back/forward cache misses storage events from other tabs.
+    const eventTypes = ['storage', 'pageshow'];
+    for (const type of eventTypes) window.addEventListener(type, reloadDrafts);
     return () => {
-      for (const type of news) window.removeEventListener(type, readShelf);
+      for (const type of eventTypes) window.removeEventListener(type, reloadDrafts);
     };
   }, []);
   useLayoutEffect(() => {
-    if (handed === null) return;
+    if (incoming === null) return;
     changeView(store, { handed: null });
-    if (handed.files !== undefined) return void addManifests(handed.files);
-    adoptText(handed.text || template);
-    // Else a reload would bring the link's text again, in place of what has become of it.
-    if (window.location.hash !== BUILDER.link) window.location.replace(BUILDER.link);
-  }, [handed, store, template]);
+    if (incoming.files !== undefined) return void addManifests(incoming.files);
+    importDraftText(incoming.text || template);
+    // Otherwise a reload would restore the link's text over the user's edits.
+    if (window.location.hash !== BUILDER_PAGE.link) window.location.replace(BUILDER_PAGE.link);
+  }, [incoming, store, template]);
   return isReady;
 }
 
-/** By draft: cursor and undo outlive a run, and never reach into another draft. */
-const memories = new Map<string, object>();
+/**
+ * Editor state per draft, so that the cursor and undo history survive a run and never leak into
+ * another draft.
+ */
+const editorStates = new Map<string, object>();
 const NO_PROBLEMS: readonly Problem[] = [];
 
-function Desk({ draft, hasLesson }: { readonly draft: Draft; readonly hasLesson: boolean }) {
+function DraftEditor({ draft, hasLesson }: { readonly draft: Draft; readonly hasLesson: boolean }) {
   const { store, session, address } = useOrrery();
-  const words = useBuilderWords();
+  const labels = useBuilderTexts();
   const { name, text } = draft;
-  const turn = useDrafts((shelf) => shelf.turn);
-  const editor = useRef<CodeHandle>(null);
-  const [refused, setRefused] = useState<Draft | null>(null);
-  const written = useMemo(() => writtenIn(text), [text]);
-  // Typing does not wait for the whole scenario to be judged.
-  const judged = useDeferredValue(draft);
-  const parsed = useMemo(() => parseScenario(judged.text), [judged.text]);
+  const draftKey = useDrafts((state) => state.draftKey);
+  const editor = useRef<CodeEditorHandle>(null);
+  const [rejectedDraft, setRejectedDraft] = useState<Draft | null>(null);
+  const draftDocument = useMemo(() => parseDraft(text), [text]);
+  // Validation is deferred so that it does not block typing.
+  const deferredDraft = useDeferredValue(draft);
+  const parsed = useMemo(() => parseScenario(deferredDraft.text), [deferredDraft.text]);
   const problems = 'problems' in parsed ? parsed.problems : NO_PROBLEMS;
-  const good = useLastGood(judged.name, 'scenario' in parsed ? parsed : null);
-  const scenario = good?.scenario ?? null;
-  const { preview, doubts, answers, isTrying } = usePreview(turn, good, (view) => void run(view));
-  const isGood = problems.length === 0;
+  const lastValid = useLastNonNull(deferredDraft.name, 'scenario' in parsed ? parsed : null);
+  const scenario = lastValid?.scenario ?? null;
+  const { preview, doubts, answers, isTrying } = usePreview(
+    draftKey,
+    lastValid,
+    (view) => void run(view),
+  );
+  const isValid = problems.length === 0;
   const marks = useMemo(
     () =>
-      (isGood ? placeFindings(judged.text, doubts) : problems)
-        .map((one) => ({ ...one, message: `${one.message}; ${one.remedy}`, isWarning: isGood }))
+      (isValid ? locateFindings(deferredDraft.text, doubts) : problems)
+        .map((finding) => ({
+          ...finding,
+          message: `${finding.message}; ${finding.remedy}`,
+          isWarning: isValid,
+        }))
         .sort((a, b) => a.line - b.line),
-    [isGood, judged.text, doubts, problems],
+    [isValid, deferredDraft.text, doubts, problems],
   );
   const notes = useMemo(
     () =>
-      placeFindings(judged.text, isGood ? answers : []).map((one) => ({
-        ...one,
-        message: words.answer(one.message),
+      locateFindings(deferredDraft.text, isValid ? answers : []).map((finding) => ({
+        ...finding,
+        message: labels.answer(finding.message),
       })),
-    [isGood, judged.text, answers, words],
+    [isValid, deferredDraft.text, answers, labels],
   );
-  const lastWritten = useLastGood(name, written);
-  const memory = memories.get(name) ?? {};
-  memories.set(name, memory);
+  const lastDocument = useLastNonNull(name, draftDocument);
+  const editorState = editorStates.get(name) ?? {};
+  editorStates.set(name, editorState);
 
-  function change(...changes: Change[]): void {
-    const next = rewritten(useDrafts.getState().open.text, changes);
-    if (next === null) setRefused(draft);
-    else keep({ name, text: next });
+  function change(...changes: DraftChange[]): void {
+    const next = applyDraftChanges(useDrafts.getState().open.text, changes);
+    if (next === null) setRejectedDraft(draft);
+    else saveDraft({ name, text: next });
   }
 
-  /** A new entry of the history, so that Back returns here. */
-  async function run(view: LinkView = {}): Promise<void> {
+  /** Adds a browser history entry, so that Back returns to the builder. */
+  async function run(view: LinkViewState = {}): Promise<void> {
     const { text: source } = useDrafts.getState().open;
-    const now = parseScenario(source);
-    if ('problems' in now)
-      return editor.current?.goTo(now.problems[0]?.line ?? 1, now.problems[0]?.column);
-    keep({ name, text: source });
+    const current = parseScenario(source);
+    if ('problems' in current)
+      return editor.current?.goTo(current.problems[0]?.line ?? 1, current.problems[0]?.column);
+    saveDraft({ name, text: source });
     changeView(store, { source, built: source });
-    followRun(store, source);
+    trackDraftRun(store, source);
     window.location.hash = await formatLink({
-      route: { kind: 'custom', document: now.document },
+      route: { kind: 'custom', document: current.document },
       view,
     });
-    // At its first instant a cluster has nothing to show.
-    await address.arrived();
-    if (now.scenario.lesson.length === 0 && !store.getState().view.reducedMotion) session.play();
+    // Start playing, because a cluster shows nothing at time zero.
+    await address.waitUntilOpened();
+    if (current.scenario.lesson.length === 0 && !store.getState().view.reducedMotion)
+      session.play();
   }
 
   return (
     <main id="stage" tabIndex={-1}>
       <DraftBar draft={draft} onRun={() => void run()} />
-      <DoneInRun draft={draft} />
+      <RunActionsNotice draft={draft} />
       <div className={hasLesson ? 'bd-sides with-lesson' : 'bd-sides'}>
-        <Beside
-          turn={turn}
+        <SidePane
+          draftKey={draftKey}
           hasLesson={hasLesson}
           lesson={<LessonBox preview={preview} scenario={scenario} />}
-          isOld={problems.length > 0 && scenario !== null}
+          isStale={problems.length > 0 && scenario !== null}
           cluster={
             <div className="bd-left">
               <div className="bd-scroll">
                 <ClusterForm
-                  key={turn}
-                  written={lastWritten ?? {}}
-                  isLocked={written === null}
-                  problems={written === null ? NO_PROBLEMS : problems}
+                  key={draftKey}
+                  draftDocument={lastDocument ?? {}}
+                  isLocked={draftDocument === null}
+                  problems={draftDocument === null ? NO_PROBLEMS : problems}
                   onChange={change}
                 />
               </div>
-              <ClusterSketch scenario={scenario} isOld={problems.length > 0} />
+              <ClusterSketch scenario={scenario} isStale={problems.length > 0} />
             </div>
           }
         />
-        <section className="bd-right" aria-label={words.text}>
+        <section className="bd-right" aria-label={labels.text}>
           <header>
-            <h2>{words.text}</h2>
+            <h2>{labels.text}</h2>
             <ManifestsMenu />
             <button type="button" className="quiet" onClick={() => editor.current?.undo()}>
-              {words.undo}
+              {labels.undo}
             </button>
             <button type="button" className="quiet" onClick={() => editor.current?.redo()}>
-              {words.redo}
+              {labels.redo}
             </button>
           </header>
           <CodeEditor
             ref={editor}
             value={text}
-            label={words.text}
+            label={labels.text}
             problems={marks}
-            memory={memory}
-            onChange={(typed) => keep({ name, text: typed })}
-            onCursor={(typed, at) => preview?.goTo(stepAt(typed, at))}
+            stateKey={editorState}
+            onChange={(editedText) => saveDraft({ name, text: editedText })}
+            onCursor={(editedText, at) => preview?.goTo(findStepAtOffset(editedText, at))}
             onSubmit={() => void run()}
           />
           <div className="bd-problems">
             <p role="status">
-              {!isGood && <b>{words.problems(problems.length)}</b>}
-              {isGood && marks.length > 0 && <strong>{words.doubts(marks.length)}</strong>}
-              {isGood && marks.length === 0 && (isTrying ? words.trying : words.fine)}{' '}
-              {written === null && !hasLesson && words.broken}{' '}
-              {refused === draft && <b>{words.inTheWay}</b>}
+              {!isValid && <b>{labels.problems(problems.length)}</b>}
+              {isValid && marks.length > 0 && <strong>{labels.warnings(marks.length)}</strong>}
+              {isValid && marks.length === 0 && (isTrying ? labels.checking : labels.noProblems)}{' '}
+              {draftDocument === null && !hasLesson && labels.broken}{' '}
+              {rejectedDraft === draft && <b>{labels.cannotWrite}</b>}
             </p>
             <ul>
               {[...marks, ...notes].map(({ line, column, message }, i) => (
@@ -220,7 +234,7 @@ function Desk({ draft, hasLesson }: { readonly draft: Draft; readonly hasLesson:
                     className="link"
                     onClick={() => editor.current?.goTo(line, column)}
                   >
-                    {words.line(line)}
+                    {labels.line(line)}
                   </button>
                   {i < marks.length ? (
                     <span lang="en">{message}</span>
@@ -237,69 +251,70 @@ function Desk({ draft, hasLesson }: { readonly draft: Draft; readonly hasLesson:
   );
 }
 
-/** Whoever comes back from the draft's run has done things there that the draft does not have. */
-function DoneInRun({ draft }: { readonly draft: Draft }) {
-  const words = useBuilderWords();
+/** Offers to add the actions that the user performed in the draft's run to the draft. */
+function RunActionsNotice({ draft }: { readonly draft: Draft }) {
+  const labels = useBuilderTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const ran = useDrafts((shelf) => shelf.ran);
-  if (ran?.text !== draft.text || ran.input.actions.length === 0) return null;
-  const { input } = ran;
-  const take = async () => keep({ ...draft, text: await fileWith(draft.text, input, lang) });
+  const lastRun = useDrafts((state) => state.lastRun);
+  if (lastRun?.text !== draft.text || lastRun.input.actions.length === 0) return null;
+  const { input } = lastRun;
+  const addActionsToDraft = async () =>
+    saveDraft({ ...draft, text: await addRunToSource(draft.text, input, lang) });
   return (
     <p className="bd-note" role="status">
-      {words.doneInRun(input.actions.length)}{' '}
-      <button type="button" className="link" onClick={() => void take()}>
-        {words.keepDone}
+      {labels.actionsInRun(input.actions.length)}{' '}
+      <button type="button" className="link" onClick={() => void addActionsToDraft()}>
+        {labels.addActionsToDraft}
       </button>
     </p>
   );
 }
 
-/** The newest value of this draft that was not null. */
-function useLastGood<T>(name: string, value: T | null): T | null {
+/** Returns the latest non-null value for this draft. */
+function useLastNonNull<T>(name: string, value: T | null): T | null {
   const [last, setLast] = useState({ name, value });
   if (last.name !== name || (value !== null && value !== last.value)) setLast({ name, value });
   return value ?? (last.name === name ? last.value : null);
 }
 
-/** As much as the reader of scenarios takes. */
-const MOST_BYTES = 2 * 1024 * 1024;
+/** The scenario parser's size limit. */
+const MAX_FILE_BYTES = 2 * 1024 * 1024;
 
-/** Which draft it is, whether it is safe, and the ways out of the page. */
+/** The draft's name and save status, with buttons to download, link and run it. */
 function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () => void }) {
   const { address } = useOrrery();
-  const words = useBuilderWords();
-  const { all, unsaved, deleted, passed } = useDrafts();
+  const labels = useBuilderTexts();
+  const { all, unsaved, deleted, skippedFiles } = useDrafts();
   const [copied, copy] = useCopy();
   const [link, setLink] = useState({ of: '', url: '' });
-  const [unread, setUnread] = useState('');
+  const [unreadableFile, setUnreadableFile] = useState('');
   const url = link.of === draft.text ? link.url : '';
-  const reach = reachOf(url.length);
-  const [isByHand, setByHand] = useState(false);
+  const reach = getLinkReach(url.length);
+  const [needsManualCopy, setNeedsManualCopy] = useState(false);
   useEffect(() => {
-    if (copied !== 'idle') setByHand(copied === 'failed');
+    if (copied !== 'idle') setNeedsManualCopy(copied === 'failed');
   }, [copied]);
 
   async function copyLink(): Promise<void> {
     const { text } = draft;
-    const made = await address.urlOf({ route: { kind: 'build', text }, view: {} });
-    setLink({ of: text, url: made });
-    if (reachOf(made.length) !== 'fileOnly') copy(made);
+    const newUrl = await address.toUrl({ route: { kind: 'build', text }, view: {} });
+    setLink({ of: text, url: newUrl });
+    if (getLinkReach(newUrl.length) !== 'fileOnly') copy(newUrl);
   }
 
   async function openFile(file: File): Promise<void> {
-    const text = file.size > MOST_BYTES ? null : await file.text().catch(() => null);
+    const text = file.size > MAX_FILE_BYTES ? null : await file.text().catch(() => null);
     const isText = text !== null && !text.includes('\0');
-    setUnread(isText ? '' : file.name);
-    if (isText && isManifests(text)) await addManifests([file]);
-    else if (isText) adopt({ name: file.name.replace(/(?<=.)\.\w+$/, ''), text });
+    setUnreadableFile(isText ? '' : file.name);
+    if (isText && isManifestText(text)) await addManifests([file]);
+    else if (isText) importDraft({ name: file.name.replace(/(?<=.)\.\w+$/, ''), text });
   }
 
   return (
     <>
       <div className="bd-bar">
         <label className="bd-name">
-          <span className="unseen">{words.draft}</span>
+          <span className="unseen">{labels.draft}</span>
           <input
             key={draft.name}
             type="text"
@@ -307,7 +322,7 @@ function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () 
             spellCheck={false}
             defaultValue={draft.name}
             onBlur={({ target }) => {
-              rename(target.value.trim());
+              renameDraft(target.value.trim());
               target.value = draft.name;
             }}
             onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.blur()}
@@ -315,13 +330,13 @@ function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () 
         </label>
         <DraftMenu draft={draft} onFile={(file) => void openFile(file)} />
         <p className="look" role="status">
-          {!unsaved.includes(draft.name) && (all.has(draft.name) ? words.saved : words.untouched)}
+          {!unsaved.includes(draft.name) && (all.has(draft.name) ? labels.saved : labels.untouched)}
           {deleted !== null && (
             <>
               {' · '}
-              {words.deleted(deleted.name)}{' '}
-              <button type="button" className="link" onClick={restore}>
-                {words.restore}
+              {labels.deleted(deleted.name)}{' '}
+              <button type="button" className="link" onClick={restoreDeletedDraft}>
+                {labels.restore}
               </button>
             </>
           )}
@@ -329,33 +344,33 @@ function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () 
         <button
           type="button"
           className="btn"
-          onClick={() => save(`${draft.name}.yaml`, draft.text, 'application/yaml')}
+          onClick={() => saveFile(`${draft.name}.yaml`, draft.text, 'application/yaml')}
         >
-          {words.download}
+          {labels.download}
         </button>
         <button type="button" className="btn" aria-live="polite" onClick={() => void copyLink()}>
-          {copied === 'copied' ? words.copied : words.copyLink}
+          {copied === 'copied' ? labels.copied : labels.copyLink}
         </button>
         <button type="button" className="btn primary" onClick={onRun}>
-          {words.run}
+          {labels.run}
         </button>
       </div>
-      {passed.length > 0 && (
+      {skippedFiles.length > 0 && (
         <p className="bd-note" role="status">
-          {words.passed(passed.slice(0, 5).join(', '))}
+          {labels.skippedFiles(skippedFiles.slice(0, 5).join(', '))}
         </p>
       )}
       <div className="bd-alerts" role="alert">
-        {unsaved.length > 0 && <p>{words.unsaved(unsaved.join(', '))}</p>}
-        {unread !== '' && <p>{words.unreadable(unread)}</p>}
-        {reach !== 'everywhere' && <p>{reach === 'fileOnly' ? words.tooLong : words.longLink}</p>}
-        {isByHand && url !== '' && (
+        {unsaved.length > 0 && <p>{labels.unsaved(unsaved.join(', '))}</p>}
+        {unreadableFile !== '' && <p>{labels.unreadable(unreadableFile)}</p>}
+        {reach !== 'everywhere' && <p>{reach === 'fileOnly' ? labels.tooLong : labels.longLink}</p>}
+        {needsManualCopy && url !== '' && (
           <p>
-            {words.failed}
+            {labels.failed}
             <input
               readOnly
               className="mono"
-              aria-label={words.link}
+              aria-label={labels.link}
               value={url}
               onFocus={({ target }) => target.select()}
             />
@@ -367,53 +382,58 @@ function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () 
 }
 
 function ManifestsMenu() {
-  const words = useBuilderWords();
+  const labels = useBuilderTexts();
   const [isOpen, setOpen] = useState(false);
   function choose(isFolder: boolean): void {
-    const chooser = Object.assign(document.createElement('input'), {
+    const fileInput = Object.assign(document.createElement('input'), {
       type: 'file',
       multiple: true,
       accept: '.yaml,.yml,.json',
       webkitdirectory: isFolder,
-      onchange: () => void addManifests([...(chooser.files ?? [])]),
+      onchange: () => void addManifests([...(fileInput.files ?? [])]),
     }) as HTMLInputElement;
-    chooser.click();
+    fileInput.click();
     setOpen(false);
   }
   return (
-    <Menu label={words.addManifests} title={words.manifestsAre} isOpen={isOpen} onOpen={setOpen}>
+    <Menu
+      label={labels.addManifests}
+      title={labels.manifestsTitle}
+      isOpen={isOpen}
+      onOpen={setOpen}
+    >
       <div className="menu-list">
         <button type="button" onClick={() => choose(false)}>
-          {words.files}
+          {labels.files}
         </button>
         <button type="button" onClick={() => choose(true)}>
-          {words.folder}
+          {labels.folder}
         </button>
       </div>
     </Menu>
   );
 }
 
-/** A shipped scenario as a new draft. */
+/** Copies a bundled scenario into a new draft. */
 function StartFrom({ onChosen }: { readonly onChosen: () => void }) {
   const { library } = useOrrery();
-  const words = useBuilderWords();
+  const labels = useBuilderTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const [entries, setEntries] = useState<readonly CatalogueEntry[]>([]);
+  const [entries, setEntries] = useState<readonly CatalogEntry[]>([]);
   useEffect(() => void library.list().then(setEntries), [library]);
   async function fork(name: string): Promise<void> {
     const text = await library.text(name);
-    if (text !== null) adopt({ name, text });
+    if (text !== null) importDraft({ name, text });
     onChosen();
   }
   return (
     <select
-      aria-label={words.startFrom}
+      aria-label={labels.startFrom}
       value=""
       onChange={({ target }) => void fork(target.value)}
     >
       <option value="" disabled>
-        {words.startFrom}
+        {labels.startFrom}
       </option>
       {entries.map(({ id, title }) => (
         <option key={id} value={id}>
@@ -431,11 +451,11 @@ function DraftMenu({
   readonly draft: Draft;
   readonly onFile: (file: File) => void;
 }) {
-  const words = useBuilderWords();
-  const all = useDrafts((shelf) => shelf.all);
+  const labels = useBuilderTexts();
+  const all = useDrafts((state) => state.all);
   const [isOpen, setOpen] = useState(false);
-  const chooser = useRef<HTMLInputElement>(null);
-  const item = (text: string, act: () => void, isPressed?: boolean) => (
+  const fileInput = useRef<HTMLInputElement>(null);
+  const renderItem = (text: string, onSelect: () => void, isPressed?: boolean) => (
     <button
       key={text}
       type="button"
@@ -443,7 +463,7 @@ function DraftMenu({
       onClick={({ currentTarget }) => {
         currentTarget.closest('details')?.querySelector('summary')?.focus();
         setOpen(false);
-        act();
+        onSelect();
       }}
     >
       {text}
@@ -451,32 +471,34 @@ function DraftMenu({
   );
   return (
     <>
-      <Menu label={words.drafts} title={words.draftsAre} isOpen={isOpen} onOpen={setOpen}>
+      <Menu label={labels.drafts} title={labels.draftsTitle} isOpen={isOpen} onOpen={setOpen}>
         {all.size > 0 && (
           <div className="menu-list">
             {[...all.keys()]
               .sort()
-              .map((name) => item(name, () => openDraft(name), name === draft.name))}
+              .map((name) => renderItem(name, () => openDraft(name), name === draft.name))}
           </div>
         )}
         <div className="menu-list">
-          {item(words.newDraft, () => begin(words.blank))}
-          {item(words.newLesson, () => keepBeside({ name: 'my-lesson', text: words.template }))}
+          {renderItem(labels.newDraft, () => createBlankDraft(labels.blank))}
+          {renderItem(labels.newLesson, () =>
+            saveDraftCopy({ name: 'my-lesson', text: labels.template }),
+          )}
           <StartFrom onChosen={() => setOpen(false)} />
-          {item(words.duplicate, () => keepBeside(draft))}
-          {item(words.openFile, () => chooser.current?.click())}
-          {all.has(draft.name) && item(words.remove, () => remove(words.blank))}
+          {renderItem(labels.duplicate, () => saveDraftCopy(draft))}
+          {renderItem(labels.openFile, () => fileInput.current?.click())}
+          {all.has(draft.name) && renderItem(labels.remove, () => deleteOpenDraft(labels.blank))}
         </div>
       </Menu>
       <input
-        ref={chooser}
+        ref={fileInput}
         hidden
         type="file"
         accept=".yaml,.yml,.json,.txt"
         onChange={({ target }) => {
           const file = target.files?.[0];
           if (file !== undefined) onFile(file);
-          // The same file may be chosen again after it was changed.
+          // Reset the input so that the same file can be chosen again.
           target.value = '';
         }}
       />

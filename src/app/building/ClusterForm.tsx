@@ -1,66 +1,85 @@
+/** The builder's form for the most common cluster settings, which edits the draft's YAML. */
+
 import { createContext, useContext, useId, useRef, useState } from 'react';
-import { nameOf } from '../../components/kubelet/schema';
-import { pathText } from '../../scenario/read';
+import { getDefaultNodeName } from '../../components/kubelet/schema';
+import { formatPath } from '../../scenario/read';
 import type { Problem } from '../../scenario/types';
 import { useOrreryState } from '../../ui/orrery';
-import { useBuilderWords } from './builderTexts';
-import { type Change, isRecord, SPELLINGS, valueAt, type Where } from './draftText';
+import { useBuilderTexts } from './builderTexts';
+import {
+  type DraftChange,
+  FIELD_FORMATS,
+  getValueAtPath,
+  isRecord,
+  type KeyPath,
+} from './draftText';
 
-interface Form {
-  /** What the text says, right or wrong. */
-  readonly written: object;
+interface FormState {
+  /** The parsed YAML of the draft, which may be an invalid scenario. */
+  readonly draftDocument: object;
   readonly problems: readonly Problem[];
-  readonly onChange: (...changes: Change[]) => void;
+  readonly onChange: (...changes: DraftChange[]) => void;
 }
 
-const FormContext = createContext<Form>({ written: {}, problems: [], onChange: () => undefined });
+const FormContext = createContext<FormState>({
+  draftDocument: {},
+  problems: [],
+  onChange: () => undefined,
+});
 
-const NODES = ['cluster', 'nodes'];
-const PRESET = ['cluster', 'etcd', 'preset'];
-const CLOUD = ['cluster', 'cloud'];
-const SERVERS = ['cluster', 'apiserver', 'replicas'];
-/** More rows than these are quicker to change in the text. */
-const MOST_ROWS = 30;
+const NODES_PATH = ['cluster', 'nodes'];
+const PRESET_PATH = ['cluster', 'etcd', 'preset'];
+const CLOUD_PATH = ['cluster', 'cloud'];
+const API_SERVERS_PATH = ['cluster', 'apiserver', 'replicas'];
+/** Beyond this many nodes, editing the text is quicker. */
+const MAX_NODE_ROWS = 30;
 
-/** The fields that most people want to change. An empty one shows its default, and is absent from the text. */
-export function ClusterForm({ isLocked, ...form }: Form & { readonly isLocked: boolean }) {
-  const words = useBuilderWords();
+/** An empty field shows its default and is omitted from the text. */
+export function ClusterForm({ isLocked, ...form }: FormState & { readonly isLocked: boolean }) {
+  const labels = useBuilderTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const { written } = form;
-  const title = ['metadata', 'title'];
-  const isLab = valueAt(written, ['cluster', 'lab']) != null;
+  const { draftDocument } = form;
+  const titlePath = ['metadata', 'title'];
+  const isLab = getValueAtPath(draftDocument, ['cluster', 'lab']) != null;
   return (
     <FormContext value={form}>
-      <fieldset className="bd-form" disabled={isLocked} aria-label={words.form}>
-        <h2>{words.theRun}</h2>
+      <fieldset className="bd-form" disabled={isLocked} aria-label={labels.form}>
+        <h2>{labels.runSection}</h2>
         <div className="bd-fields">
           <Field
-            label={words.title}
-            where={isRecord(valueAt(written, title)) ? [...title, lang] : title}
+            label={labels.title}
+            keyPath={
+              isRecord(getValueAtPath(draftDocument, titlePath)) ? [...titlePath, lang] : titlePath
+            }
             isWide
           />
-          <Field label={words.until} where={['until']} usual="20s" />
-          <Field label={words.seed} where={['seed']} as="number" usual="1" />
+          <Field label={labels.until} keyPath={['until']} placeholder="20s" />
+          <Field label={labels.seed} keyPath={['seed']} as="number" placeholder="1" />
         </div>
-        <h2>{words.etcdAndNetwork}</h2>
-        {isLab ? <p className="look">{words.isLab}</p> : <Etcd />}
-        {!isLab && <Kubernetes />}
+        <h2>{labels.etcdAndNetwork}</h2>
+        {isLab ? <p className="look">{labels.isLab}</p> : <EtcdFields />}
+        {!isLab && <KubernetesFields />}
       </fieldset>
     </FormContext>
   );
 }
 
-function Etcd() {
-  const words = useBuilderWords();
-  const { written, onChange } = useContext(FormContext);
-  const presets = { 'etcd-3.5': '3.5', 'etcd-3.4': '3.4', paper: words.paper };
-  const preset = String(valueAt(written, PRESET) ?? 'etcd-3.5');
+function EtcdFields() {
+  const labels = useBuilderTexts();
+  const { draftDocument, onChange } = useContext(FormContext);
+  const presets = { 'etcd-3.5': '3.5', 'etcd-3.4': '3.4', paper: labels.paper };
+  const preset = String(getValueAtPath(draftDocument, PRESET_PATH) ?? 'etcd-3.5');
   return (
     <div className="bd-fields">
-      <Field label={words.members} where={['cluster', 'etcd', 'members']} as="members" usual="3" />
+      <Field
+        label={labels.members}
+        keyPath={['cluster', 'etcd', 'members']}
+        as="members"
+        placeholder="3"
+      />
       <label className="bd-field">
-        <span>{words.preset}</span>
-        <select value={preset} onChange={({ target }) => onChange([PRESET, target.value])}>
+        <span>{labels.preset}</span>
+        <select value={preset} onChange={({ target }) => onChange([PRESET_PATH, target.value])}>
           {Object.entries({ [preset]: preset, ...presets })
             .sort()
             .map(([value, text]) => (
@@ -71,21 +90,26 @@ function Etcd() {
         </select>
       </label>
       <Field
-        label={words.latency}
-        where={['cluster', 'network', 'latency']}
+        label={labels.latency}
+        keyPath={['cluster', 'network', 'latency']}
         as="latency"
-        usual="1ms-5ms"
+        placeholder="1ms-5ms"
       />
-      <Field label={words.loss} where={['cluster', 'network', 'loss']} as="number" usual="0" />
+      <Field
+        label={labels.loss}
+        keyPath={['cluster', 'network', 'loss']}
+        as="number"
+        placeholder="0"
+      />
     </div>
   );
 }
 
-function Kubernetes() {
-  const words = useBuilderWords();
-  const { written, onChange } = useContext(FormContext);
-  const nodes = valueAt(written, NODES);
-  const turn = useSwitch();
+function KubernetesFields() {
+  const labels = useBuilderTexts();
+  const { draftDocument, onChange } = useContext(FormContext);
+  const nodes = getValueAtPath(draftDocument, NODES_PATH);
+  const toggle = useSectionToggle();
   return (
     <>
       <h2>
@@ -94,7 +118,11 @@ function Kubernetes() {
             type="checkbox"
             checked={nodes != null}
             onChange={({ target }) =>
-              turn(target.checked, [NODES, 3], [SERVERS, CLOUD, ['kubeVersion']])
+              toggle(
+                target.checked,
+                [NODES_PATH, 3],
+                [API_SERVERS_PATH, CLOUD_PATH, ['kubeVersion']],
+              )
             }
           />
           Kubernetes
@@ -103,99 +131,111 @@ function Kubernetes() {
       {nodes != null && (
         <>
           <div className="bd-fields">
-            <Field label={words.kubeVersion} where={['kubeVersion']} usual="1.34.9" />
-            <Field label={words.apiservers} where={SERVERS} as="number" usual="1" />
+            <Field label={labels.kubeVersion} keyPath={['kubeVersion']} placeholder="1.34.9" />
+            <Field
+              label={labels.apiservers}
+              keyPath={API_SERVERS_PATH}
+              as="number"
+              placeholder="1"
+            />
             {!Array.isArray(nodes) && (
-              <Field label={words.nodes} where={NODES} as="number" isKept />
+              <Field label={labels.nodes} keyPath={NODES_PATH} as="number" isRequired />
             )}
             <label className="bd-box beside">
               <input
                 type="checkbox"
-                checked={valueAt(written, CLOUD) != null}
-                onChange={({ target }) => turn(target.checked, [CLOUD, {}], [])}
+                checked={getValueAtPath(draftDocument, CLOUD_PATH) != null}
+                onChange={({ target }) => toggle(target.checked, [CLOUD_PATH, {}], [])}
               />
-              {words.cloud}
+              {labels.cloud}
             </label>
           </div>
-          <Nodes nodes={nodes} onChange={onChange} />
+          <NodeRows nodes={nodes} onChange={onChange} />
         </>
       )}
     </>
   );
 }
 
-/** Off takes a field out, with those that mean nothing without it; on again brings back what they said. */
-function useSwitch() {
-  const { written, onChange } = useContext(FormContext);
-  const taken = useRef(new Map<Where, Change[]>());
-  return (isOn: boolean, first: Change, others: readonly Where[]) => {
-    const [own] = first;
-    if (isOn) return onChange(...(taken.current.get(own) ?? [first]));
-    const all = [own, ...others];
-    taken.current.set(
-      own,
-      all.map((where) => [where, valueAt(written, where)]),
+/**
+ * Switching off removes a field and the fields that depend on it; switching on again restores their
+ * values.
+ */
+function useSectionToggle() {
+  const { draftDocument, onChange } = useContext(FormContext);
+  const removedValues = useRef(new Map<KeyPath, DraftChange[]>());
+  return (isOn: boolean, initialChange: DraftChange, dependentPaths: readonly KeyPath[]) => {
+    const [sectionPath] = initialChange;
+    if (isOn) return onChange(...(removedValues.current.get(sectionPath) ?? [initialChange]));
+    const paths = [sectionPath, ...dependentPaths];
+    removedValues.current.set(
+      sectionPath,
+      paths.map((fieldPath) => [fieldPath, getValueAtPath(draftDocument, fieldPath)]),
     );
-    onChange(...all.map((where): Change => [where, undefined]));
+    onChange(...paths.map((fieldPath): DraftChange => [fieldPath, undefined]));
   };
 }
 
 const COLUMNS = [
-  { key: 'name', as: 'text', usual: '' },
-  { key: 'cpu', as: 'number', usual: '4' },
-  { key: 'memory', as: 'text', usual: '8Gi' },
-  { key: 'zone', as: 'text', usual: '' },
-  { key: 'labels', as: 'labels', usual: '' },
-  { key: 'taints', as: 'taints', usual: '' },
+  { key: 'name', as: 'text', placeholder: '' },
+  { key: 'cpu', as: 'number', placeholder: '4' },
+  { key: 'memory', as: 'text', placeholder: '8Gi' },
+  { key: 'zone', as: 'text', placeholder: '' },
+  { key: 'labels', as: 'labels', placeholder: '' },
+  { key: 'taints', as: 'taints', placeholder: '' },
 ] as const;
 
-function Nodes({ nodes, onChange }: { readonly nodes: unknown } & Pick<Form, 'onChange'>) {
-  const words = useBuilderWords();
+function NodeRows({ nodes, onChange }: { readonly nodes: unknown } & Pick<FormState, 'onChange'>) {
+  const labels = useBuilderTexts();
   const { problems } = useContext(FormContext);
-  const add = useRef<HTMLButtonElement>(null);
-  const isCounted = !Array.isArray(nodes);
-  const rows: readonly unknown[] = isCounted
-    ? Array.from({ length: Math.min(Number(nodes) || 0, 1_000) }, (_, i) => ({ name: nameOf(i) }))
+  const addButton = useRef<HTMLButtonElement>(null);
+  const isCount = !Array.isArray(nodes);
+  const rows: readonly unknown[] = isCount
+    ? Array.from({ length: Math.min(Number(nodes) || 0, 1_000) }, (_, i) => ({
+        name: getDefaultNodeName(i),
+      }))
     : nodes;
-  const names = rows.map((row) => String(valueAt(row, ['name']) ?? ''));
-  // `nodes: 3` is written out as soon as one of them differs.
-  const change = (...changes: Change[]) =>
-    onChange(...(isCounted ? [[NODES, rows] as const] : []), ...changes);
+  const names = rows.map((row) => String(getValueAtPath(row, ['name']) ?? ''));
+  // `nodes: 3` is expanded to a list as soon as one node is edited.
+  const change = (...changes: DraftChange[]) =>
+    onChange(...(isCount ? [[NODES_PATH, rows] as const] : []), ...changes);
 
-  function addOne(): void {
-    if (isCounted || rows.length === 0) {
-      onChange([NODES, rows.length + 1]);
+  function addNode(): void {
+    if (isCount || rows.length === 0) {
+      onChange([NODES_PATH, rows.length + 1]);
       return;
     }
-    let free = 0;
-    while (names.includes(nameOf(free))) free += 1;
-    const [cpu, memory] = ['cpu', 'memory'].map((key) => valueAt(rows.at(-1), [key]));
-    onChange([[...NODES, rows.length], { name: nameOf(free), cpu, memory }]);
+    let freeIndex = 0;
+    while (names.includes(getDefaultNodeName(freeIndex))) freeIndex += 1;
+    const [cpu, memory] = ['cpu', 'memory'].map((key) => getValueAtPath(rows.at(-1), [key]));
+    onChange([[...NODES_PATH, rows.length], { name: getDefaultNodeName(freeIndex), cpu, memory }]);
   }
 
   return (
-    <FormContext value={{ written: { cluster: { nodes: rows } }, problems, onChange: change }}>
-      <ul className="bd-nodes" aria-label={words.nodes}>
-        {names.slice(0, MOST_ROWS).map((name, i) => (
+    <FormContext
+      value={{ draftDocument: { cluster: { nodes: rows } }, problems, onChange: change }}
+    >
+      <ul className="bd-nodes" aria-label={labels.nodes}>
+        {names.slice(0, MAX_NODE_ROWS).map((name, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: its name changes while it is typed
           <li key={i}>
             {COLUMNS.map(({ key, ...column }) => (
               <Field
                 key={key}
-                label={words[key]}
-                of={i + 1}
-                where={[...NODES, i, key]}
-                isKept={key === 'name'}
+                label={labels[key]}
+                nodeNumber={i + 1}
+                keyPath={[...NODES_PATH, i, key]}
+                isRequired={key === 'name'}
                 {...column}
               />
             ))}
             <button
               type="button"
               className="quiet"
-              aria-label={words.removeNode(name)}
+              aria-label={labels.removeNode(name)}
               onClick={() => {
-                change([[...NODES, i], undefined]);
-                if (i === rows.length - 1) add.current?.focus();
+                change([[...NODES_PATH, i], undefined]);
+                if (i === rows.length - 1) addButton.current?.focus();
               }}
             >
               <span aria-hidden="true">✕</span>
@@ -204,12 +244,12 @@ function Nodes({ nodes, onChange }: { readonly nodes: unknown } & Pick<Form, 'on
         ))}
       </ul>
       <p className="bd-add">
-        <button ref={add} type="button" className="btn" onClick={addOne}>
-          {words.addNode}
+        <button ref={addButton} type="button" className="btn" onClick={addNode}>
+          {labels.addNode}
         </button>
-        {rows.length > MOST_ROWS && (
+        {rows.length > MAX_NODE_ROWS && (
           <span className="look">
-            {words.moreNodes(rows.length - MOST_ROWS)}: {words.inText}
+            {labels.moreNodes(rows.length - MAX_NODE_ROWS)}: {labels.inText}
           </span>
         )}
       </p>
@@ -219,14 +259,14 @@ function Nodes({ nodes, onChange }: { readonly nodes: unknown } & Pick<Form, 'on
 
 interface FieldProps {
   readonly label: string;
-  /** The number of the node that it belongs to. */
-  readonly of?: number;
-  readonly where: Where;
-  readonly as?: keyof typeof SPELLINGS;
-  readonly usual?: string;
+  /** The number of the node that the field belongs to. */
+  readonly nodeNumber?: number;
+  readonly keyPath: KeyPath;
+  readonly as?: keyof typeof FIELD_FORMATS;
+  readonly placeholder?: string;
   readonly isWide?: boolean;
-  /** It has no default: left empty, it says again what it said. */
-  readonly isKept?: boolean;
+  /** The field has no default, so leaving it empty restores its previous value. */
+  readonly isRequired?: boolean;
 }
 
 const EXAMPLES: Readonly<Record<string, string>> = {
@@ -235,32 +275,54 @@ const EXAMPLES: Readonly<Record<string, string>> = {
   latency: '1ms-5ms',
 };
 
-function Field({ label, of, where, as = 'text', usual, isWide, isKept }: FieldProps) {
-  const words = useBuilderWords();
-  const { written, problems, onChange } = useContext(FormContext);
+function Field({
+  label,
+  nodeNumber,
+  keyPath,
+  as = 'text',
+  placeholder,
+  isWide,
+  isRequired,
+}: FieldProps) {
+  const labels = useBuilderTexts();
+  const { draftDocument, problems, onChange } = useContext(FormContext);
   const id = useId();
-  const { show, read } = SPELLINGS[as];
-  const value = valueAt(written, where);
-  const shown = value == null ? '' : show(value);
-  // `0.` and `disk=ssd,` are on their way somewhere: the text's own spelling would take the last sign away.
-  const [typed, setTyped] = useState<{ text: string; isLeft: boolean; over: unknown } | null>(null);
-  const own = typed !== null && (!typed.isLeft || typed.over === shown) ? typed : null;
-  const isUnread = own !== null && own.text.trim() !== '' && read(own.text.trim()) === null;
-  const path = pathText(where);
+  const { format, parse } = FIELD_FORMATS[as];
+  const value = getValueAtPath(draftDocument, keyPath);
+  const displayValue = value == null ? '' : format(value);
+  // Keep the raw input while typing: reformatting partial input such as `0.` or `disk=ssd,` would
+  // drop its last character.
+  const [pendingInput, setPendingInput] = useState<{
+    text: string;
+    isLeft: boolean;
+    over: unknown;
+  } | null>(null);
+  const activeInput =
+    pendingInput !== null && (!pendingInput.isLeft || pendingInput.over === displayValue)
+      ? pendingInput
+      : null;
+  const isUnparsable =
+    activeInput !== null &&
+    activeInput.text.trim() !== '' &&
+    parse(activeInput.text.trim()) === null;
+  const path = formatPath(keyPath);
   const problem = problems.find(
-    (one) => one.path === path || (as !== 'number' && /^[.[]/.test(one.path.replace(path, ''))),
+    (candidate) =>
+      candidate.path === path ||
+      (as !== 'number' && /^[.[]/.test(candidate.path.replace(path, ''))),
   );
-  const remedy = isUnread ? words.write(EXAMPLES[as] ?? '') : problem?.remedy;
+  const remedy = isUnparsable ? labels.write(EXAMPLES[as] ?? '') : problem?.remedy;
 
   function onType(text: string): void {
-    setTyped({ text, isLeft: false, over: shown });
-    // An empty field is mostly about to be filled again: its line stays where it is until it is left.
-    const next = text.trim() === '' ? null : read(text.trim());
-    if (next !== null) onChange([where, next]);
+    setPendingInput({ text, isLeft: false, over: displayValue });
+    // An emptied field is usually about to be refilled, so its YAML line is removed only on blur.
+    const next = text.trim() === '' ? null : parse(text.trim());
+    if (next !== null) onChange([keyPath, next]);
   }
-  function onLeave(): void {
-    if (own?.text.trim() === '' && value !== undefined && !isKept) onChange([where, undefined]);
-    setTyped(isUnread ? { ...own, isLeft: true, over: shown } : null);
+  function commitInput(): void {
+    if (activeInput?.text.trim() === '' && value !== undefined && !isRequired)
+      onChange([keyPath, undefined]);
+    setPendingInput(isUnparsable ? { ...activeInput, isLeft: true, over: displayValue } : null);
   }
 
   return (
@@ -273,21 +335,21 @@ function Field({ label, of, where, as = 'text', usual, isWide, isKept }: FieldPr
           autoComplete="off"
           autoCapitalize="off"
           spellCheck={false}
-          aria-label={of === undefined ? undefined : `${label} ${of}`}
+          aria-label={nodeNumber === undefined ? undefined : `${label} ${nodeNumber}`}
           aria-invalid={remedy !== undefined}
           aria-describedby={remedy === undefined ? undefined : id}
           title={EXAMPLES[as]}
-          disabled={shown === null}
-          placeholder={shown === null ? words.inText : usual}
-          value={own?.text ?? shown ?? ''}
+          disabled={displayValue === null}
+          placeholder={displayValue === null ? labels.inText : placeholder}
+          value={activeInput?.text ?? displayValue ?? ''}
           onChange={({ target }) => onType(target.value)}
-          onBlur={onLeave}
-          onKeyDown={({ key }) => key === 'Enter' && onLeave()}
+          onBlur={commitInput}
+          onKeyDown={({ key }) => key === 'Enter' && commitInput()}
         />
       </label>
       {remedy !== undefined && (
         <p id={id} className="bd-remedy">
-          {label}: <span lang={isUnread ? undefined : 'en'}>{remedy}</span>
+          {label}: <span lang={isUnparsable ? undefined : 'en'}>{remedy}</span>
         </p>
       )}
     </>

@@ -1,73 +1,79 @@
-import { type KubeletSpec, ZONE } from '../../components/kubelet/types';
-import { milliValueOf, unitsOf } from '../../kube/quantity';
+import { type KubeletSpec, ZONE_LABEL } from '../../components/kubelet/types';
+import { toMilliValue, toWholeUnits } from '../../kube/quantity';
 import type { Scenario } from '../../scenario/types';
-import { useBuilderWords } from './builderTexts';
+import { useBuilderTexts } from './builderTexts';
 
-const MOST_NODES = 24;
+const MAX_DRAWN_NODES = 24;
 
-const cpuOf = ({ capacity }: KubeletSpec) => milliValueOf(capacity.cpu) / 1_000;
-const short = (value: number) => `${+value.toFixed(2)}`;
+const getCpuCores = ({ capacity }: KubeletSpec) => toMilliValue(capacity.cpu) / 1_000;
+const formatNumber = (value: number) => `${+value.toFixed(2)}`;
 
-/** The cluster as the reader of scenarios has understood it, defaults and all. As in Explore, a node's width is its CPU. */
+/**
+ * Previews the cluster as parsed, including defaults. As in Explore, a node's width shows its CPU.
+ */
 export function ClusterSketch(props: {
   readonly scenario: Scenario | null;
-  readonly isOld: boolean;
+  readonly isStale: boolean;
 }) {
-  const words = useBuilderWords();
-  const { scenario, isOld } = props;
+  const labels = useBuilderTexts();
+  const { scenario, isStale } = props;
   return (
-    <section className="bd-sketch" aria-label={words.preview} data-old={isOld}>
-      <h2>{isOld && scenario !== null ? words.lastGood : words.preview}</h2>
-      {scenario === null ? <p className="look">{words.nothingYet}</p> : <Parts {...scenario} />}
+    <section className="bd-sketch" aria-label={labels.preview} data-old={isStale}>
+      <h2>{isStale && scenario !== null ? labels.lastValid : labels.preview}</h2>
+      {scenario === null ? (
+        <p className="look">{labels.nothingYet}</p>
+      ) : (
+        <ClusterSummary {...scenario} />
+      )}
     </section>
   );
 }
 
-function Parts({ cluster: { etcd, kube, lab }, timeline }: Scenario) {
-  const words = useBuilderWords();
+function ClusterSummary({ cluster: { etcd, kube, lab }, timeline }: Scenario) {
+  const labels = useBuilderTexts();
   const { members } = etcd;
   const nodes = kube?.kubelets ?? [];
-  const sum = (of: (node: KubeletSpec) => number) =>
-    short(nodes.reduce((all, one) => all + of(one), 0));
-  const largest = Math.max(...nodes.map(cpuOf), 0.001);
-  const drawn = nodes.slice(0, MOST_NODES);
-  const zones = [...new Set(drawn.map(({ labels }) => labels[ZONE]))];
+  const formatTotal = (getValue: (node: KubeletSpec) => number) =>
+    formatNumber(nodes.reduce((total, node) => total + getValue(node), 0));
+  const largest = Math.max(...nodes.map(getCpuCores), 0.001);
+  const drawnNodes = nodes.slice(0, MAX_DRAWN_NODES);
+  const zones = [...new Set(drawnNodes.map(({ labels }) => labels[ZONE_LABEL]))];
   return (
     <dl>
-      <dt>{lab === null ? 'etcd' : words.members}</dt>
+      <dt>{lab === null ? 'etcd' : labels.members}</dt>
       <dd>
-        <Names names={members} look="etcd" />
+        <NameChips names={members} variant="etcd" />
         {lab === null && (
-          <small>{words.quorum(members.length, Math.floor((members.length - 1) / 2))}</small>
+          <small>{labels.quorum(members.length, Math.floor((members.length - 1) / 2))}</small>
         )}
       </dd>
       {kube !== null && (
         <>
-          <dt>{words.controlPlane}</dt>
+          <dt>{labels.controlPlane}</dt>
           <dd>
-            <Names names={kube.apiserver.names} look="api" />
-            <Names names={kube.scheduler.names} look="sched" />
-            <Names names={kube.controllers.names} look="kcm" />
-            <Names names={kube.cloud?.names ?? []} look="cloud" />
+            <NameChips names={kube.apiserver.names} variant="api" />
+            <NameChips names={kube.scheduler.names} variant="sched" />
+            <NameChips names={kube.controllers.names} variant="kcm" />
+            <NameChips names={kube.cloud?.names ?? []} variant="cloud" />
           </dd>
-          <dt>{words.nodes}</dt>
+          <dt>{labels.nodes}</dt>
           <dd>
             {zones.map((zone) => (
               <span key={zone ?? ''} className="bd-zone" data-zone={zone}>
                 {zone !== undefined && <small>{zone}</small>}
-                {drawn
-                  .filter(({ labels }) => labels[ZONE] === zone)
+                {drawnNodes
+                  .filter(({ labels }) => labels[ZONE_LABEL] === zone)
                   .map((node) => (
                     <span key={node.name} className="bd-node" data-tainted={node.taints.length > 0}>
                       <code>{node.name}</code>
-                      <i style={{ width: Math.max(4, (96 * cpuOf(node)) / largest) }} />
-                      {node.taints.length > 0 && <span className="unseen">{words.tainted}</span>}
+                      <i style={{ width: Math.max(4, (96 * getCpuCores(node)) / largest) }} />
+                      {node.taints.length > 0 && <span className="unseen">{labels.tainted}</span>}
                     </span>
                   ))}
               </span>
             ))}
-            {nodes.length > drawn.length && (
-              <small>{words.moreNodes(nodes.length - drawn.length)}</small>
+            {nodes.length > drawnNodes.length && (
+              <small>{labels.moreNodes(nodes.length - drawnNodes.length)}</small>
             )}
           </dd>
         </>
@@ -76,21 +82,27 @@ function Parts({ cluster: { etcd, kube, lab }, timeline }: Scenario) {
       <dd>
         <small>
           {kube !== null &&
-            `${words.sum(
+            `${labels.totals(
               nodes.length,
-              sum(cpuOf),
-              sum(({ capacity }) => unitsOf(capacity.memory) / 2 ** 30),
+              formatTotal(getCpuCores),
+              formatTotal(({ capacity }) => toWholeUnits(capacity.memory) / 2 ** 30),
             )} · `}
-          {words.beside(kube?.objects.length ?? 0, timeline.length)}
+          {labels.objectsAndActions(kube?.objects.length ?? 0, timeline.length)}
         </small>
       </dd>
     </dl>
   );
 }
 
-function Names({ names, look }: { readonly names: readonly string[]; readonly look: string }) {
+function NameChips({
+  names,
+  variant,
+}: {
+  readonly names: readonly string[];
+  readonly variant: string;
+}) {
   return names.map((name) => (
-    <code key={name} className={`bd-part ${look}`}>
+    <code key={name} className={`bd-part ${variant}`}>
       {name}
     </code>
   ));

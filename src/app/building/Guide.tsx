@@ -1,35 +1,37 @@
+/** Shows the lesson authoring guide in the builder. */
+
 import Markdown, { type MarkdownToJSX, RuleType } from 'markdown-to-jsx/react';
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import ko from '../../../docs/write-a-lesson.ko.md?raw';
 import en from '../../../docs/write-a-lesson.md?raw';
 import { useOrreryState } from '../../ui/orrery';
-import { useBuilderWords } from './builderTexts';
-import { adoptText } from './drafts';
+import { useBuilderTexts } from './builderTexts';
+import { importDraftText } from './drafts';
 
-/** Whoever looks at the lesson in between reads on at the same place. */
-let scrolled = 0;
+/** Restores the reading position after a switch to another pane. */
+let savedScrollTop = 0;
 
-/** The guide of the repository, as it is written there. */
+/** Renders the repository's Markdown guide; each YAML example can be opened as a draft. */
 export default function Guide({ onOpened }: { readonly onOpened: () => void }) {
-  const words = useBuilderWords();
+  const labels = useBuilderTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const page = useRef<HTMLElement>(null);
-  useLayoutEffect(() => void page.current?.scrollTo(0, scrolled), []);
+  useLayoutEffect(() => void page.current?.scrollTo(0, savedScrollTop), []);
   const options: MarkdownToJSX.Options = {
     disableParsingRawHTML: true,
     wrapper: null,
-    overrides: { h1: 'h2', h2: 'h3', a: Plain },
+    overrides: { h1: 'h2', h2: 'h3', a: UnlinkedText },
     renderRule(next, node, _children, { key }) {
       if (node.type !== RuleType.codeBlock || node.lang !== 'yaml') return next();
       const open = () => {
-        adoptText(`${node.text.trimEnd()}\n`);
+        importDraftText(`${node.text.trimEnd()}\n`);
         onOpened();
       };
       return (
-        <figure key={key} aria-label={words.example}>
+        <figure key={key} aria-label={labels.example}>
           <pre>{node.text}</pre>
           <button type="button" className="btn" onClick={open}>
-            {words.tryExample}
+            {labels.tryExample}
           </button>
         </figure>
       );
@@ -40,7 +42,7 @@ export default function Guide({ onOpened }: { readonly onOpened: () => void }) {
       ref={page}
       className="bd-guide"
       onScroll={({ currentTarget }) => {
-        scrolled = currentTarget.scrollTop;
+        savedScrollTop = currentTarget.scrollTop;
       }}
     >
       <Markdown options={options}>{lang === 'ko' ? ko : en}</Markdown>
@@ -48,7 +50,7 @@ export default function Guide({ onOpened }: { readonly onOpened: () => void }) {
   );
 }
 
-/** The files that the guide links to are not in the page. */
-function Plain({ children }: { readonly children?: ReactNode }) {
+/** Renders links as text, because the linked files are not part of the site. */
+function UnlinkedText({ children }: { readonly children?: ReactNode }) {
   return children;
 }

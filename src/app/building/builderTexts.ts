@@ -1,7 +1,9 @@
+/** English and Korean texts for the scenario builder. */
+
 import { useOrreryState } from '../../ui/orrery';
 import { LESSON_TEMPLATE } from './lessonTemplate';
 
-const head = (title: string, comment: string) => `apiVersion: orrery/v1
+const createBlankScenario = (title: string, comment: string) => `apiVersion: orrery/v1
 kind: Scenario
 metadata:
   name: my-cluster
@@ -20,24 +22,24 @@ cluster:
 `;
 
 const en = {
-  blank: head('My cluster', 'What happens to it, and when:'),
+  blank: createBlankScenario('My cluster', 'What happens to it, and when:'),
   template: LESSON_TEMPLATE.en,
   home: 'Home',
   draft: 'Draft',
   drafts: 'Drafts',
-  draftsAre: 'Your drafts in this browser',
+  draftsTitle: 'Your drafts in this browser',
   newDraft: 'New cluster',
   newLesson: 'New lesson',
   duplicate: 'Duplicate',
   startFrom: 'From a scenario…',
   addManifests: 'Add manifests',
-  manifestsAre: 'They stand behind the scenario, and are applied when it starts',
+  manifestsTitle: 'They stand behind the scenario, and are applied when it starts',
   files: 'Files…',
   folder: 'A folder…',
-  passed: (names: string) =>
+  skippedFiles: (names: string) =>
     `Not added: ${names}. Only manifests are; render Kustomize and Helm first.`,
-  doneInRun: (count: number) => `What you did in the run (${count}) is not in this draft.`,
-  keepDone: 'Write it into the draft',
+  actionsInRun: (count: number) => `What you did in the run (${count}) is not in this draft.`,
+  addActionsToDraft: 'Write it into the draft',
   openFile: 'Open a file…',
   remove: 'Delete this draft',
   deleted: (name: string) => `${name} is deleted.`,
@@ -58,14 +60,14 @@ const en = {
   undo: 'Undo',
   redo: 'Redo',
   text: 'Scenario as YAML',
-  fine: 'No problems.',
+  noProblems: 'No problems.',
   problems: (count: number) => (count === 1 ? '1 problem' : `${count} problems`),
   line: (line: number) => `Line ${line}`,
   broken: 'The text cannot be read just now. The form keeps what it said last.',
-  inTheWay: 'The form cannot write here without changing something else. Change it in the text.',
-  doubts: (count: number) =>
+  cannotWrite: 'The form cannot write here without changing something else. Change it in the text.',
+  warnings: (count: number) =>
     count === 1 ? 'It runs, with 1 doubt' : `It runs, with ${count} doubts`,
-  trying: 'Playing it through…',
+  checking: 'Playing it through…',
   answer: (text: string) => `The run’s answer: ${text}`,
   panes: 'Beside the text',
   pane: { lesson: 'Lesson', cluster: 'Cluster', guide: 'Guide' },
@@ -75,7 +77,7 @@ const en = {
   example: 'Example',
   inText: 'see the text',
   form: 'The cluster',
-  theRun: 'The run',
+  runSection: 'The run',
   title: 'Title',
   until: 'Length',
   seed: 'Seed',
@@ -102,37 +104,37 @@ const en = {
   moreNodes: (count: number) => `and ${count} more`,
   write: (example: string) => `write it as ${example}`,
   preview: 'What will run',
-  lastGood: 'As it was before the problems',
+  lastValid: 'As it was before the problems',
   nothingYet: 'Nothing to show before the problems are mended.',
   quorum: (members: number, spare: number) =>
     `${members === 1 ? '1 member' : `${members} members`}, ${spare === 0 ? 'none' : spare} may fail`,
-  sum: (nodes: number, cpu: string, memory: string) =>
+  totals: (nodes: number, cpu: string, memory: string) =>
     `${nodes === 1 ? '1 node' : `${nodes} nodes`}, ${cpu} CPU, ${memory} GiB`,
-  beside: (objects: number, actions: number) =>
+  objectsAndActions: (objects: number, actions: number) =>
     `${objects === 1 ? '1 object' : `${objects} objects`}, ${actions === 1 ? '1 action' : `${actions} actions`} on the timeline`,
   tainted: 'tainted',
   controlPlane: 'Control plane',
 };
 
 const ko: typeof en = {
-  blank: head('내 클러스터', '언제 무슨 일이 일어나는지 적어요.'),
+  blank: createBlankScenario('내 클러스터', '언제 무슨 일이 일어나는지 적어요.'),
   template: LESSON_TEMPLATE.ko,
   home: '홈',
   draft: '초안',
   drafts: '초안 목록',
-  draftsAre: '이 브라우저에 있는 초안',
+  draftsTitle: '이 브라우저에 있는 초안',
   newDraft: '새 클러스터',
   newLesson: '새 레슨',
   duplicate: '복제',
   startFrom: '시나리오에서 시작…',
   addManifests: '매니페스트 추가',
-  manifestsAre: '시나리오 뒤에 붙고, 실행을 시작할 때 적용돼요',
+  manifestsTitle: '시나리오 뒤에 붙고, 실행을 시작할 때 적용돼요',
   files: '파일…',
   folder: '폴더…',
-  passed: (names) =>
+  skippedFiles: (names) =>
     `추가하지 않았어요: ${names}. 매니페스트만 추가돼요. Kustomize와 Helm은 먼저 렌더링하세요.`,
-  doneInRun: (count) => `실행 중에 한 일 ${count}건은 이 초안에 없어요.`,
-  keepDone: '초안에 써 넣기',
+  actionsInRun: (count) => `실행 중에 한 일 ${count}건은 이 초안에 없어요.`,
+  addActionsToDraft: '초안에 써 넣기',
   openFile: '파일 열기…',
   remove: '이 초안 삭제',
   deleted: (name) => `${name} 초안을 삭제했어요.`,
@@ -153,13 +155,13 @@ const ko: typeof en = {
   undo: '되돌리기',
   redo: '다시 하기',
   text: '시나리오 YAML',
-  fine: '문제가 없어요.',
+  noProblems: '문제가 없어요.',
   problems: (count) => `문제 ${count}개`,
   line: (line) => `${line}행`,
   broken: '지금은 텍스트를 읽을 수 없어요. 양식에는 마지막으로 읽은 내용이 남아 있어요.',
-  inTheWay: '양식에서 고치면 다른 곳까지 바뀌는 값이에요. 텍스트에서 고쳐 주세요.',
-  doubts: (count) => `실행은 되지만 확인할 곳이 ${count}개 있어요`,
-  trying: '끝까지 실행해 보고 있어요…',
+  cannotWrite: '양식에서 고치면 다른 곳까지 바뀌는 값이에요. 텍스트에서 고쳐 주세요.',
+  warnings: (count) => `실행은 되지만 확인할 곳이 ${count}개 있어요`,
+  checking: '끝까지 실행해 보고 있어요…',
   answer: (text) => `실행이 낸 정답: ${text}`,
   panes: '텍스트 옆에 보기',
   pane: { lesson: '레슨', cluster: '클러스터', guide: '안내' },
@@ -169,7 +171,7 @@ const ko: typeof en = {
   example: '예제',
   inText: '텍스트 참고',
   form: '클러스터',
-  theRun: '실행',
+  runSection: '실행',
   title: '제목',
   until: '길이',
   seed: '시드',
@@ -195,16 +197,16 @@ const ko: typeof en = {
   moreNodes: (count) => `외 ${count}개`,
   write: (example) => `${example} 형식으로 써 주세요`,
   preview: '실행될 클러스터',
-  lastGood: '문제가 생기기 전의 모습',
+  lastValid: '문제가 생기기 전의 모습',
   nothingYet: '문제를 고치면 여기에 보여요.',
   quorum: (members, spare) =>
     `멤버 ${members}개, ${spare === 0 ? '하나도 멈추면 안 돼요' : `${spare}개까지 멈춰도 돼요`}`,
-  sum: (nodes, cpu, memory) => `노드 ${nodes}개, CPU ${cpu}개, ${memory} GiB`,
-  beside: (objects, actions) => `오브젝트 ${objects}개, 타임라인의 동작 ${actions}개`,
+  totals: (nodes, cpu, memory) => `노드 ${nodes}개, CPU ${cpu}개, ${memory} GiB`,
+  objectsAndActions: (objects, actions) => `오브젝트 ${objects}개, 타임라인의 동작 ${actions}개`,
   tainted: '테인트',
   controlPlane: '컨트롤 플레인',
 };
 
-export function useBuilderWords(): typeof en {
+export function useBuilderTexts(): typeof en {
   return useOrreryState(({ view }) => view.lang) === 'ko' ? ko : en;
 }

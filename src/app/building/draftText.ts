@@ -9,42 +9,50 @@ import {
   visit,
 } from 'yaml';
 
-/** A draft is its text. The form reads values out of it and writes single ones back; the rest is left alone. */
+/** Reads and edits single values in a draft's YAML text, leaving the rest of the text unchanged. */
 
-export type Where = readonly (string | number)[];
-/** undefined = the field is taken out, and its default holds. */
-export type Change = readonly [Where, unknown];
+export type KeyPath = readonly (string | number)[];
+/** A value of undefined removes the field, so that its default applies. */
+export type DraftChange = readonly [KeyPath, unknown];
 
-/** Manifests behind the scenario are never written anew: they are YAML 1.1, and somebody's own. */
-function piecesOf(text: string): { readonly pieces: string[]; readonly at: number } {
+/**
+ * Splits the text into YAML documents and finds the scenario. The manifests after it are never
+ * reserialized: they are YAML 1.1 and belong to the user.
+ */
+function splitDocuments(text: string): { readonly pieces: string[]; readonly at: number } {
   const pieces = text.split(/^(?=---(?:\s|$))/m);
   const at = pieces.findIndex((piece) => /apiVersion["']?\s*:\s*["']?orrery\//.test(piece));
   return { pieces, at: Math.max(0, at) };
 }
 
-/** What the scenario says, right or wrong; null = it is no YAML, or no map. */
-export function writtenIn(text: string): object | null {
-  const { pieces, at } = piecesOf(text);
+/** Returns the scenario document without validating it, or null if it is not a YAML map. */
+export function parseDraft(text: string): object | null {
+  const { pieces, at } = splitDocuments(text);
   try {
     const document = parseDocument(pieces[at] ?? '', { logLevel: 'error' });
     return document.errors.length === 0 && isMap(document.contents) ? document.toJS() : null;
   } catch {
-    // Aliases without an anchor, or too many.
+    // Thrown for an alias without an anchor, or for too many aliases.
     return null;
   }
 }
 
-/** The step in whose lines an offset lies, counted from 0; the one behind the last is `closing`. null = in none. */
-export function stepAt(text: string, offset: number): number | null {
-  const { pieces, at } = piecesOf(text);
-  const own = pieces[at] ?? '';
-  const inside = offset - pieces.slice(0, at).join('').length;
-  const { contents, errors } = parseDocument(own, { logLevel: 'error' });
-  if (errors.length > 0 || !isMap(contents) || inside < 0 || inside > own.length) return null;
-  // A step begins at its dash, and so with its line; of several in one line, each at its brace.
+/**
+ * Returns the 0-based lesson step at a text offset, the step count for `closing`, or null
+ * elsewhere.
+ */
+export function findStepAtOffset(text: string, offset: number): number | null {
+  const { pieces, at } = splitDocuments(text);
+  const scenarioText = pieces[at] ?? '';
+  const localOffset = offset - pieces.slice(0, at).join('').length;
+  const { contents, errors } = parseDocument(scenarioText, { logLevel: 'error' });
+  if (errors.length > 0 || !isMap(contents) || localOffset < 0 || localOffset > scenarioText.length)
+    return null;
+  // A step begins at the start of the line with its dash. Several steps on one line each begin at
+  // their brace.
   const beginsBefore = (node: unknown) => {
     const start = isNode(node) ? (node.range?.[0] ?? 0) : 0;
-    return own.slice(0, start).replace(/(?<=\n)[ -]*$/, '').length <= inside;
+    return scenarioText.slice(0, start).replace(/(?<=\n)[ -]*$/, '').length <= localOffset;
   };
   const field = String(contents.items.findLast(({ key }) => beginsBefore(key))?.key);
   const steps: unknown = contents.get('lesson');
@@ -53,10 +61,10 @@ export function stepAt(text: string, offset: number): number | null {
   return field === 'lesson' ? Math.max(0, steps.items.findLastIndex(beginsBefore)) : null;
 }
 
-export function valueAt(written: unknown, where: Where): unknown {
-  return where.reduce(
+export function getValueAtPath(root: unknown, path: KeyPath): unknown {
+  return path.reduce(
     (value, key) => (isRecord(value) || Array.isArray(value) ? Reflect.get(value, key) : undefined),
-    written,
+    root,
   );
 }
 
@@ -64,128 +72,134 @@ export function isRecord(value: unknown): value is Readonly<Record<string, unkno
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** null = the text has something else in the way, such as an alias. */
-export function rewritten(text: string, changes: readonly Change[]): string | null {
-  const { pieces, at } = piecesOf(text);
+/** Returns null if the text cannot be edited at that path, for example because of an alias. */
+export function applyDraftChanges(text: string, changes: readonly DraftChange[]): string | null {
+  const { pieces, at } = splitDocuments(text);
   try {
     const document: Document = parseDocument(pieces[at] ?? '');
-    for (const [where, value] of changes)
-      if (value === undefined) takeOut(document, where);
-      else put(document, where, value);
+    for (const [path, value] of changes)
+      if (value === undefined) removeValue(document, path);
+      else setValue(document, path, value);
     return pieces.with(at, document.toString({ lineWidth: 100 })).join('');
   } catch {
     return null;
   }
 }
 
-function put(document: Document, where: Where, value: unknown): void {
-  const above = where.slice(0, -1);
-  // `network:` with nothing behind it is as good as absent.
-  if (above.length > 0 && (document.getIn(above) ?? null) === null) put(document, above, {});
-  const old = document.getIn(where, true);
+function setValue(document: Document, path: KeyPath, value: unknown): void {
+  const parentPath = path.slice(0, -1);
+  // An empty `network:` counts as absent.
+  if (parentPath.length > 0 && (document.getIn(parentPath) ?? null) === null)
+    setValue(document, parentPath, {});
+  const old = document.getIn(path, true);
   if (isScalar(old) && typeof value !== 'object') {
-    // Its comments stay with it; how the old value was spelled does not.
+    // Keep the scalar's comments, but not the old value's formatting.
     Object.assign(old, { value, source: undefined, format: undefined, minFractionDigits: 0 });
     if (typeof value !== 'string') old.type = 'PLAIN';
     return;
   }
   const node = document.createNode(value, { aliasDuplicateObjects: false });
-  // One line for each thing, as the shipped scenarios have it.
-  const isLong = ['cluster', 'cluster.nodes'].includes(where.join('.'));
+  // Use one line per item, like the bundled scenarios.
+  const isBlockStyle = ['cluster', 'cluster.nodes'].includes(path.join('.'));
   visit(node, {
-    Collection(_key, one) {
-      one.flow = !(isLong && one === node);
+    Collection(_key, child) {
+      child.flow = !(isBlockStyle && child === node);
     },
   });
-  const said = commentsIn(old);
-  if (said !== '') node[isLong || said.includes('\n') ? 'commentBefore' : 'comment'] = said;
-  document.setIn(where, node);
+  const comments = collectComments(old);
+  if (comments !== '')
+    node[isBlockStyle || comments.includes('\n') ? 'commentBefore' : 'comment'] = comments;
+  document.setIn(path, node);
 }
 
-/** What was said about a field is handed to its neighbour; an entry of a list takes its comments along. */
-function takeOut(document: Document, where: Where): void {
-  const above = where.slice(0, -1);
-  const parent = document.getIn(above, true);
-  if (!isCollection(parent) || !parent.has(where.at(-1))) return;
+/**
+ * A removed field's comments move to its neighbor; a removed list item takes its comments with it.
+ */
+function removeValue(document: Document, path: KeyPath): void {
+  const parentPath = path.slice(0, -1);
+  const parent = document.getIn(parentPath, true);
+  if (!isCollection(parent) || !parent.has(path.at(-1))) return;
   if (isMap(parent)) {
-    const place = parent.items.findIndex(({ key }) => isScalar(key) && key.value === where.at(-1));
-    const { key, value } = parent.items[place] ?? {};
-    const said = [commentsIn(key), commentsIn(value)];
-    const next = parent.items[place + 1]?.key;
-    if (isNode(next)) next.commentBefore = joined([...said, next.commentBefore]) || null;
-    else parent.comment = joined([...said, parent.comment]) || null;
+    const index = parent.items.findIndex(({ key }) => isScalar(key) && key.value === path.at(-1));
+    const { key, value } = parent.items[index] ?? {};
+    const comments = [collectComments(key), collectComments(value)];
+    const next = parent.items[index + 1]?.key;
+    if (isNode(next)) next.commentBefore = joinComments([...comments, next.commentBefore]) || null;
+    else parent.comment = joinComments([...comments, parent.comment]) || null;
   }
-  parent.delete(where.at(-1));
-  if (isMap(parent) && parent.items.length === 0 && above.length > 1) takeOut(document, above);
+  parent.delete(path.at(-1));
+  if (isMap(parent) && parent.items.length === 0 && parentPath.length > 1)
+    removeValue(document, parentPath);
 }
 
-function commentsIn(node: unknown): string {
-  const found: (string | null | undefined)[] = [];
+function collectComments(node: unknown): string {
+  const comments: (string | null | undefined)[] = [];
   if (isNode(node))
-    visit(node, { Node: (_key, one) => void found.push(one.commentBefore, one.comment) });
-  return joined(found);
+    visit(node, { Node: (_key, child) => void comments.push(child.commentBefore, child.comment) });
+  return joinComments(comments);
 }
 
-function joined(comments: readonly (string | null | undefined)[]): string {
+function joinComments(comments: readonly (string | null | undefined)[]): string {
   return comments.filter(Boolean).join('\n');
 }
 
-/** How a value stands in a field of one line. */
-export interface Spelling {
-  /** null = it is more than a line can say. */
-  readonly show: (value: unknown) => string | null;
-  /** null = it cannot be read. Whether what was read is allowed, the scenario's own reader says. */
-  readonly read: (text: string) => unknown;
+/** Converts between a value and the text of a single-line input. */
+export interface FieldFormat {
+  /** Returns null if the value does not fit on one line. */
+  readonly format: (value: unknown) => string | null;
+  /** Returns null if the text cannot be parsed. The scenario parser validates the result. */
+  readonly parse: (text: string) => unknown;
 }
 
-const plain = (value: unknown) => (typeof value === 'object' ? null : String(value));
-const number = (text: string) => (/^\d+(?:\.\d+)?$/.test(text) ? Number(text) : text);
-const listed = (text: string) => text.split(/[\s,]+/).filter(Boolean);
-const all = <T>(items: readonly (T | null)[]) => (items.includes(null) ? null : (items as T[]));
+const formatScalar = (value: unknown) => (typeof value === 'object' ? null : String(value));
+const parseNumber = (text: string) => (/^\d+(?:\.\d+)?$/.test(text) ? Number(text) : text);
+const splitList = (text: string) => text.split(/[\s,]+/).filter(Boolean);
+const allOrNull = <T>(items: readonly (T | null)[]) =>
+  items.includes(null) ? null : (items as T[]);
 
-export const SPELLINGS = {
-  text: { show: plain, read: (text) => text },
-  number: { show: plain, read: number },
+export const FIELD_FORMATS = {
+  text: { format: formatScalar, parse: (text) => text },
+  number: { format: formatScalar, parse: parseNumber },
   /** `3`, or `e1, e2, e3`. */
   members: {
-    show: (value) => (Array.isArray(value) ? value.join(', ') : plain(value)),
-    read: (text) => (/^[a-z]/i.test(text) ? listed(text) : number(text)),
+    format: (value) => (Array.isArray(value) ? value.join(', ') : formatScalar(value)),
+    parse: (text) => (/^[a-z]/i.test(text) ? splitList(text) : parseNumber(text)),
   },
   /** `5ms`, or `1ms-5ms`. */
   latency: {
-    show(value) {
-      if (!isRecord(value)) return plain(value);
+    format(value) {
+      if (!isRecord(value)) return formatScalar(value);
       return Object.keys(value).sort().join() === 'max,min' ? `${value.min}-${value.max}` : null;
     },
-    read(text) {
+    parse(text) {
       const [min, max, ...more] = text.split(/\s*[-–~]\s*/);
       return more.length > 0 ? null : max === undefined ? min : { min, max };
     },
   },
-  /** As `kubectl label` takes them. */
+  /** In the syntax of `kubectl label`. */
   labels: {
-    show: (value) =>
+    format: (value) =>
       isRecord(value)
         ? Object.entries(value)
             .map((pair) => pair.join('='))
             .join(', ')
         : null,
-    read(text) {
-      const pairs = all(listed(text).map((one) => /^([\w./-]+)=([\w.-]*)$/.exec(one)));
+    parse(text) {
+      const pairs = allOrNull(splitList(text).map((child) => /^([\w./-]+)=([\w.-]*)$/.exec(child)));
       return pairs && Object.fromEntries(pairs.map(([, key, value]) => [key, value]));
     },
   },
-  /** As `kubectl taint` takes them. */
+  /** In the syntax of `kubectl taint`. */
   taints: {
-    show: (value) =>
+    format: (value) =>
       Array.isArray(value) && value.every(isRecord)
         ? value
-            .map((one) => `${one.key}${one.value ? `=${one.value}` : ''}:${one.effect}`)
+            .map((child) => `${child.key}${child.value ? `=${child.value}` : ''}:${child.effect}`)
             .join(', ')
         : null,
-    read: (text) =>
-      all(listed(text).map((one) => /^([\w./-]+)(?:=([\w.-]*))?:(\w+)$/.exec(one)))?.map(
-        ([, key, value, effect]) => ({ key, ...(value && { value }), effect }),
-      ) ?? null,
+    parse: (text) =>
+      allOrNull(
+        splitList(text).map((child) => /^([\w./-]+)(?:=([\w.-]*))?:(\w+)$/.exec(child)),
+      )?.map(([, key, value, effect]) => ({ key, ...(value && { value }), effect })) ?? null,
   },
-} as const satisfies Readonly<Record<string, Spelling>>;
+} as const satisfies Readonly<Record<string, FieldFormat>>;

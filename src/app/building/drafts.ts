@@ -1,12 +1,13 @@
 import { create } from 'zustand';
 import type { RunInput } from '../../scenario/types';
 import type { Store } from '../../store/store';
-import { isManifests, textsOf } from '../manifests/documents';
-import { valueAt, writtenIn } from './draftText';
+import { isManifestText, readManifestFiles } from '../manifests/documents';
+import { getValueAtPath, parseDraft } from './draftText';
 
 /**
- * The viewer's drafts. Each has a key of its own in the browser's storage, so that two tabs never write over each
- * other's, and is written with every change. What the browser refuses stays here, and the page says so.
+ * The user's drafts. Each has its own localStorage key, so tabs never overwrite each other's
+ * drafts, and is saved on every change. A draft that cannot be stored stays in memory, and the page
+ * warns about it.
  */
 
 export interface Draft {
@@ -14,193 +15,212 @@ export interface Draft {
   readonly text: string;
 }
 
-interface Shelf {
+interface DraftsState {
   /** Texts by name. */
   readonly all: ReadonlyMap<string, string>;
-  /** A new one is not among them before it is touched. */
+  /** A new draft is added to `all` only on its first edit. */
   readonly open: Draft;
-  /** Counts up when another draft is opened; a new name makes no other draft. */
-  readonly turn: number;
-  /** Names of those that live in this page only. */
+  /** Increments when another draft is opened. Renaming does not change it. */
+  readonly draftKey: number;
+  /** Names of the drafts that exist only in memory. */
   readonly unsaved: readonly string[];
-  /** The one that can be brought back. */
+  /** The last deleted draft, which can be restored. */
   readonly deleted: Draft | null;
-  /** Files that came with the last manifests, and were none. */
-  readonly passed: readonly string[];
-  /** The text that was run last, and what has become of its run. */
-  readonly ran: { readonly text: string; readonly input: RunInput } | null;
+  /** Files from the last manifest import that were not manifests. */
+  readonly skippedFiles: readonly string[];
+  /** The text that was run last, and the run's latest input. */
+  readonly lastRun: { readonly text: string; readonly input: RunInput } | null;
 }
 
-const KEY = 'orrery.draft/';
-const LAST = 'orrery.lastDraft';
+const DRAFT_KEY_PREFIX = 'orrery.draft/';
+const LAST_DRAFT_KEY = 'orrery.lastDraft';
 
-export const useDrafts = create<Shelf>(() => ({
+export const useDrafts = create<DraftsState>(() => ({
   all: new Map(),
   open: { name: '', text: '' },
-  turn: 0,
+  draftKey: 0,
   unsaved: [],
   deleted: null,
-  passed: [],
-  ran: null,
+  skippedFiles: [],
+  lastRun: null,
 }));
 const { getState, setState } = useDrafts;
 
-/** What this page last saw in the storage, by name. */
-const seen = new Map<string, string>();
+/** The text that this tab last saw in storage, by draft name. */
+const lastSeenTexts = new Map<string, string>();
 
-/** null = storage is denied, or full. */
-function guarded<T>(use: () => T): T | null {
+/** Returns null if storage is denied or full. */
+function tryStorage<T>(access: () => T): T | null {
   try {
-    return use();
+    return access();
   } catch {
     return null;
   }
 }
 
-/** Takes up what is stored, also what another tab has changed. */
-export function readShelf(): void {
+/** Loads the stored drafts, including changes made by other tabs. */
+export function reloadDrafts(): void {
   const { all, open, unsaved } = getState();
-  const stored = guarded(() => Object.entries<string>(localStorage)) ?? [];
-  const found = new Map([
+  const stored = tryStorage(() => Object.entries<string>(localStorage)) ?? [];
+  const drafts = new Map([
     ...stored
-      .filter(([key]) => key.startsWith(KEY))
-      .map(([key, text]) => [key.slice(KEY.length), text] as const),
+      .filter(([key]) => key.startsWith(DRAFT_KEY_PREFIX))
+      .map(([key, text]) => [key.slice(DRAFT_KEY_PREFIX.length), text] as const),
     ...[...all].filter(([name]) => unsaved.includes(name)),
   ]);
-  for (const [name, text] of found) if (!unsaved.includes(name)) seen.set(name, text);
-  setState({ all: found, open: { ...open, text: found.get(open.name) ?? open.text } });
+  for (const [name, text] of drafts) if (!unsaved.includes(name)) lastSeenTexts.set(name, text);
+  setState({ all: drafts, open: { ...open, text: drafts.get(open.name) ?? open.text } });
 }
 
-/** The one that was open last, in this tab or else in any; `blank` for whoever has none. */
-export function resume(blank: string): void {
-  readShelf();
+/** Opens the draft last used in this tab, else in any tab, else a new one with the text `blank`. */
+export function resumeLastDraft(blank: string): void {
+  reloadDrafts();
   const { all, open } = getState();
-  const last = guarded(() => sessionStorage.getItem(LAST) ?? localStorage.getItem(LAST));
-  const name = [open.name, last, ...all.keys()].find((one) => one !== null && all.has(one));
-  if (name == null) begin(blank);
+  const last = tryStorage(
+    () => sessionStorage.getItem(LAST_DRAFT_KEY) ?? localStorage.getItem(LAST_DRAFT_KEY),
+  );
+  const name = [open.name, last, ...all.keys()].find(
+    (candidate) => candidate !== null && all.has(candidate),
+  );
+  if (name == null) createBlankDraft(blank);
   else openDraft(name);
 }
 
 export function openDraft(name: string): void {
   const text = getState().all.get(name);
   if (text === undefined) return;
-  setState(({ open, turn }) => ({ open: { name, text }, turn: turn + Number(name !== open.name) }));
-  guarded(() => sessionStorage.setItem(LAST, name));
-  guarded(() => localStorage.setItem(LAST, name));
+  setState(({ open, draftKey }) => ({
+    open: { name, text },
+    draftKey: draftKey + Number(name !== open.name),
+  }));
+  tryStorage(() => sessionStorage.setItem(LAST_DRAFT_KEY, name));
+  tryStorage(() => localStorage.setItem(LAST_DRAFT_KEY, name));
 }
 
-export function begin(blank: string): void {
-  setState(({ turn }) => ({ open: { name: freeName('my-cluster'), text: blank }, turn: turn + 1 }));
+export function createBlankDraft(blank: string): void {
+  setState(({ draftKey }) => ({
+    open: { name: findFreeName('my-cluster'), text: blank },
+    draftKey: draftKey + 1,
+  }));
 }
 
-/** A fork, a file or a link never replaces a draft; one that is here already is opened. */
-export function adopt({ name, text }: Draft): void {
-  const same = [...getState().all].find(([, one]) => one === text);
-  if (same === undefined) keepBeside({ name, text });
+/**
+ * A fork, file or link never overwrites a draft. If an identical draft exists, that one is opened.
+ */
+export function importDraft({ name, text }: Draft): void {
+  const same = [...getState().all].find(([, existingText]) => existingText === text);
+  if (same === undefined) saveDraftCopy({ name, text });
   else openDraft(same[0]);
 }
 
-/** Under the name that the document gives itself. */
-export function adoptText(text: string): void {
-  const name = valueAt(writtenIn(text), ['metadata', 'name']);
-  adopt({ name: typeof name === 'string' && name !== '' ? name : 'draft', text });
+/** Imports the text under the name in its metadata. */
+export function importDraftText(text: string): void {
+  const name = getValueAtPath(parseDraft(text), ['metadata', 'name']);
+  importDraft({ name: typeof name === 'string' && name !== '' ? name : 'draft', text });
 }
 
-export function keepBeside({ name, text }: Draft): void {
-  keep({ name: freeName(name), text });
+export function saveDraftCopy({ name, text }: Draft): void {
+  saveDraft({ name: findFreeName(name), text });
 }
 
-export function keep({ name, text }: Draft): void {
+export function saveDraft({ name, text }: Draft): void {
   const isSaved =
-    guarded(() => {
-      const theirs = localStorage.getItem(KEY + name);
-      if (theirs !== null && theirs !== text && theirs !== seen.get(name)) setAside(name, theirs);
-      localStorage.setItem(KEY + name, text);
-      seen.set(name, text);
+    tryStorage(() => {
+      const storedText = localStorage.getItem(DRAFT_KEY_PREFIX + name);
+      if (storedText !== null && storedText !== text && storedText !== lastSeenTexts.get(name))
+        saveConflictCopy(name, storedText);
+      localStorage.setItem(DRAFT_KEY_PREFIX + name, text);
+      lastSeenTexts.set(name, text);
     }) !== null;
   setState(({ all, unsaved }) => ({
     all: new Map(all).set(name, text),
-    unsaved: [...unsaved.filter((one) => one !== name), ...(isSaved ? [] : [name])],
+    unsaved: [...unsaved.filter((otherName) => otherName !== name), ...(isSaved ? [] : [name])],
   }));
   openDraft(name);
 }
 
-/** What another tab has written while this one slept becomes a draft of its own. Throws where there is no room. */
-function setAside(name: string, text: string): void {
-  readShelf();
-  const aside = freeName(name);
-  localStorage.setItem(KEY + aside, text);
-  seen.set(name, text);
-  readShelf();
+/** Saves what another tab wrote in the meantime as a separate draft. Throws if storage is full. */
+function saveConflictCopy(name: string, text: string): void {
+  reloadDrafts();
+  const copyName = findFreeName(name);
+  localStorage.setItem(DRAFT_KEY_PREFIX + copyName, text);
+  lastSeenTexts.set(name, text);
+  reloadDrafts();
 }
 
-/** Behind the open draft, as they are written: its run applies them first. */
+/** Appends manifest files verbatim to the open draft. Its run applies them first. */
 export async function addManifests(files: readonly (File | FileSystemEntry)[]): Promise<void> {
-  const { texts, passed } = await textsOf(files, new AbortController().signal, () => {});
+  const { texts, skipped } = await readManifestFiles(files, new AbortController().signal, () => {});
   const { name, text } = getState().open;
-  const taken = texts.filter((one) => isManifests(one.text));
-  const behind = taken.map(
-    (one) => `---\n# ${one.name}\n${one.text.replace(/^---\n/, '').trimEnd()}\n`,
+  const manifests = texts.filter((file) => isManifestText(file.text));
+  const appended = manifests.map(
+    (file) => `---\n# ${file.name}\n${file.text.replace(/^---\n/, '').trimEnd()}\n`,
   );
-  if (taken.length > 0) keep({ name, text: `${text.trimEnd()}\n${behind.join('')}` });
+  if (manifests.length > 0) saveDraft({ name, text: `${text.trimEnd()}\n${appended.join('')}` });
   setState({
-    passed: [...passed, ...texts.flatMap((one) => (taken.includes(one) ? [] : one.name))],
+    skippedFiles: [
+      ...skipped,
+      ...texts.flatMap((file) => (manifests.includes(file) ? [] : file.name)),
+    ],
   });
 }
 
-/** The stage forgets a run that is left, so this one is followed until then. */
-export function followRun(store: Store, text: string): void {
-  setState({ ran: null });
-  let followed: RunInput | undefined;
+/**
+ * Records the run's input until the user leaves it, because the store forgets a run at that point.
+ */
+export function trackDraftRun(store: Store, text: string): void {
+  setState({ lastRun: null });
+  let lastInput: RunInput | undefined;
   const unsubscribe = store.subscribe(({ run }) => {
-    if (run?.input === followed) return;
-    if (run === null || (followed && followed.scenario.id !== run.input.scenario.id))
+    if (run?.input === lastInput) return;
+    if (run === null || (lastInput && lastInput.scenario.id !== run.input.scenario.id))
       return unsubscribe();
-    followed = run.input;
-    setState({ ran: { text, input: followed } });
+    lastInput = run.input;
+    setState({ lastRun: { text, input: lastInput } });
   });
 }
 
-export function rename(wanted: string): void {
-  const { open, turn } = getState();
-  if (wanted === '' || wanted === open.name) return;
-  const name = freeName(wanted);
-  keep({ name, text: open.text });
-  setState({ turn });
-  // Where there is no room for both, the stored one is all that would outlive the page.
+export function renameDraft(requestedName: string): void {
+  const { open, draftKey } = getState();
+  if (requestedName === '' || requestedName === open.name) return;
+  const name = findFreeName(requestedName);
+  saveDraft({ name, text: open.text });
+  setState({ draftKey });
+  // If storage has no space for both names, keep the stored copy: it is the only one that would
+  // survive the page.
   const { unsaved } = getState();
-  if (!unsaved.includes(name) || unsaved.includes(open.name)) forget(open.name);
+  if (!unsaved.includes(name) || unsaved.includes(open.name)) removeFromStorage(open.name);
 }
 
-export function remove(blank: string): void {
+export function deleteOpenDraft(blank: string): void {
   const { open } = getState();
-  forget(open.name);
+  removeFromStorage(open.name);
   setState({ deleted: open });
-  resume(blank);
+  resumeLastDraft(blank);
 }
 
-export function restore(): void {
+export function restoreDeletedDraft(): void {
   const { deleted } = getState();
-  if (deleted !== null) keepBeside(deleted);
+  if (deleted !== null) saveDraftCopy(deleted);
   setState({ deleted: null });
 }
 
-function forget(name: string): void {
-  guarded(() => localStorage.removeItem(KEY + name));
+function removeFromStorage(name: string): void {
+  tryStorage(() => localStorage.removeItem(DRAFT_KEY_PREFIX + name));
   setState(({ all, unsaved }) => ({
-    all: new Map([...all].filter(([one]) => one !== name)),
-    unsaved: unsaved.filter((one) => one !== name),
+    all: new Map([...all].filter(([otherName]) => otherName !== name)),
+    unsaved: unsaved.filter((otherName) => otherName !== name),
   }));
 }
 
-function freeName(wanted: string): string {
+function findFreeName(requestedName: string): string {
   const { all } = getState();
-  let name = wanted;
-  for (let number = 2; all.has(name); number += 1) name = `${wanted}-${number}`;
+  let name = requestedName;
+  for (let number = 2; all.has(name); number += 1) name = `${requestedName}-${number}`;
   return name;
 }
 
-// Also while its run is looked at, when the builder is not on the page.
+// Registered globally, so that it also warns while the draft's run is open instead of the builder.
 globalThis.window?.addEventListener('beforeunload', (event) => {
   if (getState().unsaved.length > 0) event.preventDefault();
 });

@@ -1,31 +1,31 @@
-import { withActions } from '../../scenario/savedFile';
+import { serializeWithActions } from '../../scenario/savedFile';
 import { parseScenario } from '../../scenario/yaml';
-import { BUILDER } from '../../store/place';
+import { BUILDER_PAGE } from '../../store/place';
 import { changeView, type Store } from '../../store/store';
-import { readShelf, useDrafts } from './drafts';
+import { reloadDrafts, useDrafts } from './drafts';
 
 /**
- * Opens the document on the stage in the builder. A link has no comments, so it is the file or the draft that says the
- * same, where there is one; what was done in the run is offered there.
+ * Opens the current custom scenario in the builder. Links drop comments, so an equivalent file or
+ * draft is preferred if there is one. The builder then offers to add the run's actions.
  */
-export function editOwn(store: Store): void {
+export function openInBuilder(store: Store): void {
   const { place, run, view } = store.getState();
   if (!('route' in place) || place.route.kind !== 'custom') return;
   const document = place.route.document as { readonly seed?: number };
-  const said = inOneOrder(document);
-  readShelf();
+  const canonical = stringifySorted(document);
+  reloadDrafts();
   const text =
-    [view.source, ...useDrafts.getState().all.values()].find((one) => {
-      const parsed = parseScenario(one);
-      return 'document' in parsed && inOneOrder(parsed.document) === said;
-    }) ?? withActions(document, { seed: document.seed ?? 1, actions: [], comment: '' });
-  useDrafts.setState({ ran: run && { text, input: run.input } });
+    [view.source, ...useDrafts.getState().all.values()].find((candidate) => {
+      const parsed = parseScenario(candidate);
+      return 'document' in parsed && stringifySorted(parsed.document) === canonical;
+    }) ?? serializeWithActions(document, { seed: document.seed ?? 1, actions: [], comment: '' });
+  useDrafts.setState({ lastRun: run && { text, input: run.input } });
   changeView(store, { handed: { name: '', text } });
-  window.location.hash = BUILDER.link;
+  window.location.hash = BUILDER_PAGE.link;
 }
 
-/** A link sorts the keys. */
-function inOneOrder(document: object): string {
+/** Sorts keys, because links do. */
+function stringifySorted(document: object): string {
   return JSON.stringify(document, (_key, value: unknown) =>
     typeof value === 'object' && value !== null && !Array.isArray(value)
       ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))

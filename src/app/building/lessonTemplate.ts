@@ -1,4 +1,4 @@
-/** A lesson that already plays, with as little as a lesson needs. It is the first example of the guide. */
+/** The smallest lesson that plays. It is also the guide's first example. */
 
 const en = `apiVersion: orrery/v1
 kind: Scenario
@@ -33,7 +33,7 @@ closing:
   takeaway: A majority is enough to go on.
 `;
 
-const KOREAN = [
+const KOREAN_REPLACEMENTS = [
   ['title: The leader stops', 'title: 리더가 멈추면'],
   ['What happens to the cluster, and when.', '클러스터에 언제 무슨 일이 일어나는지 적어요.'],
   ['Each step plays the run up to its stop.', '각 단계는 stop까지 실행을 재생해요.'],
@@ -51,5 +51,5 @@ const KOREAN = [
 
 export const LESSON_TEMPLATE = {
   en,
-  ko: KOREAN.reduce((text, [english, korean]) => text.replace(english, korean), en),
+  ko: KOREAN_REPLACEMENTS.reduce((text, [english, korean]) => text.replace(english, korean), en),
 };

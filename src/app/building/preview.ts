@@ -1,38 +1,44 @@
 import { createRef, useEffect, useMemo, useRef, useState } from 'react';
 import type { Lang } from '../../i18n/text';
-import type { LinkView } from '../../link/link';
+import type { LinkViewState } from '../../link/link';
 import type { QuestionAnswer } from '../../player/types';
 import { createPlayer } from '../../player/workerPlayer';
-import { type Finding, finding } from '../../scenario/findings';
-import type { Bilingual, Question, Scenario } from '../../scenario/types';
-import { AskError, parseGoal } from '../../search/grammar';
+import { createFinding, type Finding } from '../../scenario/findings';
+import type { Bilingual, LessonQuestion, Scenario } from '../../scenario/types';
+import { parseGoal, SearchRequestError } from '../../search/grammar';
 import { changeView, createOrreryStore, type State } from '../../store/store';
 import { type Orrery, useOrrery, useOrreryState } from '../../ui/orrery';
-import { doubtsOfDocument, doubtsOfRun } from '../notices/runDoubts';
+import { collectDocumentWarnings, collectRunWarnings } from '../notices/runDoubts';
 import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
-import { linkOf } from '../sharing/address';
-import { resolve } from '../sharing/resolve';
+import { buildLink } from '../sharing/address';
+import { resolveLink } from '../sharing/resolve';
 
-/** A draft's lesson in a store and a session of its own: the page around it keeps its address and its keys. */
+/**
+ * Previews a draft's lesson in its own store and session, so that the builder page keeps its URL
+ * and keyboard shortcuts.
+ */
 
-interface Read {
+interface ParsedDraft {
   readonly scenario: Scenario;
   readonly document: object;
 }
 
-/** What the whole run has told. */
-interface Verdict {
-  readonly doubts: readonly Finding[];
-  /** For each question its right answer, as the `message` at its place. */
+/** What playing the whole run revealed. */
+interface RunReport {
+  readonly warnings: readonly Finding[];
+  /** Each question's correct answer, as the `message` of a finding at its position. */
   readonly answers: readonly Finding[];
 }
 
 export interface Preview {
   readonly orrery: Orrery;
-  /** Plays a document in place of the last, at the same step. null = another one came before its run had ended. */
-  show(read: Read): Promise<Verdict | null>;
-  /** The step that is being worked on, counted from 0; null = none, and the lesson stays. */
+  /**
+   * Replaces the previewed document, staying at the same step. Resolves to null if a newer document
+   * arrived before the run finished.
+   */
+  show(parsed: ParsedDraft): Promise<RunReport | null>;
+  /** Goes to the 0-based step being edited. Null leaves the lesson where it is. */
   goTo(step: number | null): void;
   close(): void;
 }
@@ -40,11 +46,11 @@ export interface Preview {
 function createPreview(page: Orrery): Preview {
   const store = createOrreryStore();
   const session = createSession({ store, createPlayer, clock: browserClock, onLessonStop() {} });
-  let shown = 0;
-  /** It may be a step that has been typed and is not in the run yet. */
-  let wanted: number | null = null;
+  let latestTicket = 0;
+  /** May be a step that has been typed but is not in the run yet. */
+  let editedStep: number | null = null;
 
-  function stand(scenario: Scenario, step: number, isReturn: boolean, route = routeNow()): void {
+  function showStep(scenario: Scenario, step: number, isReturn: boolean, route = getRoute()): void {
     if (route === null) return;
     const last = scenario.lesson.length - (scenario.closing === null ? 1 : 0);
     const explicit = { lang: false, theme: false, rate: false };
@@ -54,32 +60,35 @@ function createPreview(page: Orrery): Preview {
       selection: null,
     });
   }
-  function routeNow() {
+  function getRoute() {
     const { place } = store.getState();
     return place.page === 'lesson' ? place.route : null;
   }
-  function stepNow(): number | null {
+  function getStep(): number | null {
     const { place } = store.getState();
     return place.page === 'lesson' ? place.step : null;
   }
-  // Whoever goes on in the lesson itself wants to stay there.
+  // Navigating in the preview itself overrides the step being edited.
   store.subscribe(({ place, run }, before) => {
-    if (place !== before.place && run === before.run && stepNow() !== wanted) wanted = null;
+    if (place !== before.place && run === before.run && getStep() !== editedStep) editedStep = null;
   });
 
-  async function verdictOf({ run, instant, playback, view }: State): Promise<Verdict> {
+  async function buildRunReport({ run, instant, playback, view }: State): Promise<RunReport> {
     const failure = playback.state === 'broken' ? playback : instant.failure;
     const setting = instant.failure?.excess?.setting?.path.split('.');
     const remedy = setting ? 'make this time longer' : 'let the run be shorter, or do less in it';
     if (failure !== null)
-      return { doubts: [finding(setting ?? ['until'], failure.message, remedy)], answers: [] };
-    if (run === null) return NO_VERDICT;
-    const answers = run.input.scenario.lesson.map(async ({ ask }, step) => {
-      const answer = ask && (await session.query('answer', { step }).catch(() => null));
-      return ask && answer ? answerAt(step, ask, answer, view.lang) : [];
+      return {
+        warnings: [createFinding(setting ?? ['until'], failure.message, remedy)],
+        answers: [],
+      };
+    if (run === null) return EMPTY_REPORT;
+    const answers = run.input.scenario.lesson.map(async ({ ask: question }, step) => {
+      const answer = question && (await session.query('answer', { step }).catch(() => null));
+      return question && answer ? toAnswerFinding(step, question, answer, view.lang) : [];
     });
     return {
-      doubts: await doubtsOfRun(run, session.query, view.lang),
+      warnings: await collectRunWarnings(run, session.query, view.lang),
       answers: (await Promise.all(answers)).flat(),
     };
   }
@@ -87,149 +96,183 @@ function createPreview(page: Orrery): Preview {
   return {
     orrery: { ...page, store, session, box: createRef() },
     async show({ scenario, document }) {
-      const ticket = ++shown;
+      const ticket = ++latestTicket;
       const route = { kind: 'custom', document } as const;
-      const { opening } = await resolve(
+      const { opening } = await resolveLink(
         { link: { route, view: {} }, problems: [] },
         '',
         page.library,
       );
-      if (ticket !== shown || opening === null) return null;
-      const step = stepNow();
+      if (ticket !== latestTicket || opening === null) return null;
+      const step = getStep();
       const { playback, instant, run } = store.getState();
-      // A player that broke or has grown too large is not trusted again.
+      // Replace a player that has crashed or grown too large.
       if (playback.state === 'broken' || instant.failure !== null) session.close();
-      else if (run?.isComplete && withoutWords(run.input.scenario) === withoutWords(scenario))
+      else if (
+        run?.isComplete &&
+        serializeWithoutText(run.input.scenario) === serializeWithoutText(scenario)
+      )
         store.setState({ run: { ...run, input: opening.input }, guesses: {} });
       if (store.getState().run?.input !== opening.input)
         await session.open({ ...opening, beside: null, moment: 'start' });
-      if (ticket !== shown) return null;
-      // An edit shows how its step ends, with the question: nobody wants the film again after each word.
-      stand(scenario, wanted ?? step ?? 0, step !== null, route);
+      if (ticket !== latestTicket) return null;
+      // After an edit, show the end of the step with its question instead of replaying the
+      // animation.
+      showStep(scenario, editedStep ?? step ?? 0, step !== null, route);
       await session.computed();
-      const verdict = ticket === shown ? await verdictOf(store.getState()) : null;
-      return ticket === shown ? verdict : null;
+      const report = ticket === latestTicket ? await buildRunReport(store.getState()) : null;
+      return ticket === latestTicket ? report : null;
     },
     goTo(step) {
       const scenario = store.getState().run?.input.scenario;
-      if (step !== null && scenario !== undefined && step !== stepNow())
-        stand(scenario, step, false);
-      wanted = step;
+      if (step !== null && scenario !== undefined && step !== getStep())
+        showStep(scenario, step, false);
+      editedStep = step;
     },
     close() {
-      shown += 1;
+      latestTicket += 1;
       session.close();
       store.setState({ place: { page: 'opening' } });
-      wanted = null;
+      editedStep = null;
     },
   };
 }
 
-/** Other words make no other run, and that of a whole cluster takes seconds. */
-function withoutWords({ title, summary, question, lesson, closing, ...rest }: Scenario): string {
-  const told = JSON.stringify([lesson, closing], (key, value) =>
+/** Text changes do not affect the run, which takes seconds to recompute for a whole cluster. */
+function serializeWithoutText({
+  title,
+  summary,
+  question,
+  lesson,
+  closing,
+  ...rest
+}: Scenario): string {
+  const lessonJson = JSON.stringify([lesson, closing], (key, value) =>
     key === 'en' || key === 'ko' ? '' : value,
   );
-  return told + JSON.stringify(rest);
+  return lessonJson + JSON.stringify(rest);
 }
 
-function answerAt(step: number, ask: Question, answer: QuestionAnswer, lang: Lang): Finding {
+function toAnswerFinding(
+  step: number,
+  question: LessonQuestion,
+  answer: QuestionAnswer,
+  lang: Lang,
+): Finding {
   const path = ['lesson', step, 'ask'];
-  const textOf = (option: number) => ('options' in ask && ask.options[option]?.text[lang]) || '';
+  const getOptionText = (option: number) =>
+    ('options' in question && question.options[option]?.text[lang]) || '';
   switch (answer.kind) {
     case 'choice':
-      return finding([...path, 'options', answer.option], textOf(answer.option), '');
+      return createFinding([...path, 'options', answer.option], getOptionText(answer.option), '');
     case 'order':
-      return finding(path, answer.order.map(textOf).join(' → '), '');
+      return createFinding(path, answer.order.map(getOptionText).join(' → '), '');
     case 'entity':
-      return finding(path, answer.entity, '');
+      return createFinding(path, answer.entity, '');
     case 'number':
-      return finding(path, `${answer.value} ${answer.unit}`, '');
+      return createFinding(path, `${answer.value} ${answer.unit}`, '');
   }
 }
 
-const NO_VERDICT: Verdict = { doubts: [], answers: [] };
-/** Milliseconds without a change before the run is computed anew. */
-const QUIET = 350;
-/** One for a page, however often the builder is opened: its worker is kept. */
+const EMPTY_REPORT: RunReport = { warnings: [], answers: [] };
+/** Time without changes before the run is recomputed. */
+const DEBOUNCE_MS = 350;
+/** One preview per page, so that its worker is reused when the builder is reopened. */
 const previews = new WeakMap<Orrery, Preview>();
 
 /**
- * Keeps the lesson of a draft running. `turn` names the draft, `read` is its last good version. `onExplore` hears the
- * instant at which somebody wants to look closer, for which there is no room in a box.
+ * Keeps a draft's lesson running. `draftKey` identifies the draft, and `parsed` is its last valid
+ * version. `onExplore` is called when the user switches to Explore, which does not fit in the
+ * preview box.
  */
-export function usePreview(turn: number, read: Read | null, onExplore: (view: LinkView) => void) {
+export function usePreview(
+  draftKey: number,
+  parsed: ParsedDraft | null,
+  onExplore: (view: LinkViewState) => void,
+) {
   const page = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const hasLesson = (read?.scenario.lesson.length ?? 0) > 0;
+  const hasLesson = (parsed?.scenario.lesson.length ?? 0) > 0;
   if (hasLesson && !previews.has(page)) previews.set(page, createPreview(page));
   const preview = (hasLesson && previews.get(page)) || null;
-  // A comment or a blank line makes no other run.
-  const said = useMemo(() => JSON.stringify(read?.document), [read]);
-  const [told, setTold] = useState({ said: '', verdict: NO_VERDICT });
-  const latest = useRef({ read, onExplore });
-  latest.current = { read, onExplore };
+  // Comments and blank lines do not affect the run.
+  const documentJson = useMemo(() => JSON.stringify(parsed?.document), [parsed]);
+  const [lastResult, setLastResult] = useState({ documentJson: '', verdict: EMPTY_REPORT });
+  const latest = useRef({ read: parsed, onExplore });
+  latest.current = { read: parsed, onExplore };
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: another draft begins at its first step
   useEffect(() => {
     if (preview === null) return;
     const { store, session } = preview.orrery;
-    const follow = ({ view }: State) => {
+    const copyViewSettings = ({ view }: State) => {
       const { lang, theme, reducedMotion, bothLanguages, letterKeys } = view;
       changeView(store, { lang, theme, reducedMotion, bothLanguages, letterKeys });
     };
-    follow(page.store.getState());
-    const ends = [
-      page.store.subscribe(follow),
+    copyViewSettings(page.store.getState());
+    const cleanups = [
+      page.store.subscribe(copyViewSettings),
       store.subscribe(async ({ place, view }, before) => {
         if (view.lang !== page.store.getState().view.lang)
           changeView(page.store, { lang: view.lang });
         if (place.page !== 'stage' || before.place.page === 'stage') return;
         await session.settled();
-        const link = await linkOf(store.getState());
-        // With a broken text the page stays, and so does its lesson.
+        const link = await buildLink(store.getState());
+        // If the text is invalid, the builder stays open, so the preview returns to its lesson.
         store.setState({ place: before.place });
         latest.current.onExplore(link.view);
       }),
       preview.close,
     ];
     return () => {
-      for (const end of ends) end();
+      for (const cleanup of cleanups) cleanup();
     };
-  }, [preview, page, turn]);
+  }, [preview, page, draftKey]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: `said` stands for the document, and the verdict is in `lang`
   useEffect(() => {
     if (preview === null) return;
     async function show(): Promise<void> {
-      const { read: now } = latest.current;
-      const verdict = now && (await preview?.show(now));
-      if (verdict) setTold({ said, verdict });
+      const { read: latestDraft } = latest.current;
+      const report = latestDraft && (await preview?.show(latestDraft));
+      if (report) setLastResult({ documentJson, verdict: report });
     }
     const isFirst = preview.orrery.store.getState().run === null;
-    const timer = setTimeout(() => void show(), isFirst ? 0 : QUIET);
+    const timer = setTimeout(() => void show(), isFirst ? 0 : DEBOUNCE_MS);
     return () => clearTimeout(timer);
-  }, [preview, said, turn, lang]);
+  }, [preview, documentJson, draftKey, lang]);
 
-  const isTrying = preview !== null && told.said !== said;
-  const isTold = preview !== null && !isTrying;
+  const isChecking = preview !== null && lastResult.documentJson !== documentJson;
+  const hasReport = preview !== null && !isChecking;
   const doubts = useMemo(() => {
-    const all = isTold ? told.verdict.doubts : read ? doubtsOfDocument(read.scenario, lang) : [];
-    // What a run assumes is no fault of its document.
-    return [...all.filter((one) => !('isAssumed' in one)), ...doubtsOfSearch(read?.scenario, lang)];
-  }, [isTold, told, read, lang]);
-  return { preview, doubts, answers: (isTold ? told.verdict : NO_VERDICT).answers, isTrying };
+    const all = hasReport
+      ? lastResult.verdict.warnings
+      : parsed
+        ? collectDocumentWarnings(parsed.scenario, lang)
+        : [];
+    // A run's assumptions are not problems of the document.
+    return [
+      ...all.filter((warning) => !('isAssumed' in warning)),
+      ...getSearchGoalWarnings(parsed?.scenario, lang),
+    ];
+  }, [hasReport, lastResult, parsed, lang]);
+  return {
+    preview,
+    doubts,
+    answers: (hasReport ? lastResult.verdict : EMPTY_REPORT).answers,
+    isTrying: isChecking,
+  };
 }
 
-/** The reader of documents takes any sentence: only the search knows what can be asked. */
-function doubtsOfSearch(scenario: Scenario | undefined, lang: keyof Bilingual): Finding[] {
+/** The scenario parser accepts any goal sentence; only the search can validate it. */
+function getSearchGoalWarnings(scenario: Scenario | undefined, lang: keyof Bilingual): Finding[] {
   const goal = scenario?.closing?.find?.goal;
   try {
     if (goal !== undefined) parseGoal(goal);
     return [];
   } catch (error) {
-    if (!(error instanceof AskError)) throw error;
+    if (!(error instanceof SearchRequestError)) throw error;
     const { problem, remedy } = error.refusal;
-    return [finding(['closing', 'find', 'goal'], problem[lang], remedy[lang])];
+    return [createFinding(['closing', 'find', 'goal'], problem[lang], remedy[lang])];
   }
 }

@@ -5,91 +5,98 @@ import { Modal } from '../../ui/Modal';
 import { useOrrery } from '../../ui/orrery';
 import { useCopy } from '../../ui/useCopy';
 import { QrScreen } from '../sharing/QrCode';
-import { brokerUrl, type Lead, pageWith, type Room } from './audience';
-import { useClassWords } from './classTexts';
+import { buildPageUrl, type ClassConfig, parseBrokerUrl, type Room } from './audience';
+import { useClassTexts } from './classTexts';
 
-/** Begins a class on some broker, shows how to join it, and ends it. */
+/** Starts a class on a broker, shows how to join it, and ends it. */
 export function ClassDialog({ room }: { readonly room: Room }) {
-  const words = useClassWords();
+  const labels = useClassTexts();
   const { store } = useOrrery();
-  const { line, joinLink, tally } = useStore(room.state);
+  const { connection, joinLink, tally } = useStore(room.state);
   const [copied, copy] = useCopy();
   const onClose = () => changeView(store, { classroom: 'joined' });
-  if (line === null)
+  if (connection === null)
     return (
-      <Modal className="class-dialog" label={words.class} onClose={onClose}>
+      <Modal className="class-dialog" label={labels.class} onClose={onClose}>
         {(close) =>
           document.documentElement.dataset.site === undefined ? (
-            <Begin room={room} onClose={close} />
+            <StartClassForm room={room} onClose={close} />
           ) : (
             <>
-              <h2>{words.class}</h2>
-              <p>{words.notFromFile}</p>
+              <h2>{labels.class}</h2>
+              <p>{labels.notFromFile}</p>
             </>
           )
         }
       </Modal>
     );
   return (
-    <QrScreen url={joinLink} line={words.scan} onClose={onClose}>
+    <QrScreen url={joinLink} caption={labels.scan} onClose={onClose}>
       <p role="status">
-        {line === 'connected' ? words.following(tally.present) : words.lines[line]}
+        {connection === 'connected'
+          ? labels.following(tally.present)
+          : labels.connectionStates[connection]}
       </p>
       <div className="class-join">
         {joinLink !== '' && <code data-join>{joinLink}</code>}
         <button type="button" className="link" onClick={() => copy(joinLink)}>
-          {words.copy[copied]}
+          {labels.copy[copied]}
         </button>
         <button type="button" className="link" onClick={room.end}>
-          {words.end}
+          {labels.end}
         </button>
       </div>
     </QrScreen>
   );
 }
 
-/** The page's own server may have a broker, and a room whose code its terminal shows already. */
-async function offered(): Promise<Lead | null> {
-  const answer = await fetch('class.json', { cache: 'no-store' });
-  const { broker, page, secret }: Partial<Lead> = await answer.json();
+/** The page's own server may provide a broker, and a room whose code its terminal already shows. */
+async function fetchServerClassConfig(): Promise<ClassConfig | null> {
+  const response = await fetch('class.json', { cache: 'no-store' });
+  const { broker, page, secret }: Partial<ClassConfig> = await response.json();
   return broker === undefined ? null : { broker, page, secret };
 }
 
-function Begin({ room, onClose }: { readonly room: Room; readonly onClose: () => void }) {
-  const words = useClassWords();
-  const [own, setOwn] = useState<Lead | null>(null);
+function StartClassForm({ room, onClose }: { readonly room: Room; readonly onClose: () => void }) {
+  const labels = useClassTexts();
+  const [serverConfig, setServerConfig] = useState<ClassConfig | null>(null);
   const [broker, setBroker] = useState('');
   const [problem, setProblem] = useState<'noAddress' | 'insecure' | null>(null);
   useEffect(() => {
-    offered().then(
-      (found) => {
-        if (found === null) return;
-        setOwn(found);
-        setBroker(found.broker);
+    fetchServerClassConfig().then(
+      (config) => {
+        if (config === null) return;
+        setServerConfig(config);
+        setBroker(config.broker);
         if (!new URLSearchParams(location.search).has('class')) return;
-        history.replaceState(null, '', `${pageWith({})}${location.hash}`);
-        room.lead(found);
+        history.replaceState(null, '', `${buildPageUrl({})}${location.hash}`);
+        room.lead(config);
       },
-      // Then it is typed.
+      // Without one, the presenter types the broker's address.
       () => undefined,
     );
   }, [room]);
 
-  function begin(event: FormEvent): void {
+  function onSubmit(event: FormEvent): void {
     event.preventDefault();
     const address = broker.trim();
-    const url = brokerUrl(address);
+    const url = parseBrokerUrl(address);
     if (url === null) setProblem('noAddress');
     else if (url.protocol === 'ws:' && location.protocol === 'https:') setProblem('insecure');
-    else room.lead(address === own?.broker ? own : { broker: address, page: own?.page });
+    else
+      room.lead(
+        address === serverConfig?.broker
+          ? serverConfig
+          : { broker: address, page: serverConfig?.page },
+      );
   }
 
   return (
-    <form onSubmit={begin}>
-      <h2>{words.class}</h2>
-      <p>{words.about}</p>
+    <form onSubmit={onSubmit}>
+      <h2>{labels.class}</h2>
+      <p>{labels.about}</p>
       <label>
-        {words.broker}
+        {labels.broker}
         <input
           className="mono"
           value={broker}
@@ -105,20 +112,20 @@ function Begin({ room, onClose }: { readonly room: Room; readonly onClose: () =>
         />
       </label>
       {problem !== null ? (
-        <p role="alert">{words[problem]}</p>
-      ) : broker === own?.broker ? (
-        <p className="look">{words.ownBroker}</p>
+        <p role="alert">{labels[problem]}</p>
+      ) : broker === serverConfig?.broker ? (
+        <p className="look">{labels.ownBroker}</p>
       ) : (
         <p className="look">
-          {words.anyBroker} <code>npm start -- --class</code>
+          {labels.anyBroker} <code>npm start -- --class</code>
         </p>
       )}
       <footer>
         <button type="button" className="btn" onClick={onClose}>
-          {words.cancel}
+          {labels.cancel}
         </button>
         <button type="submit" className="btn primary">
-          {words.begin}
+          {labels.begin}
         </button>
       </footer>
     </form>

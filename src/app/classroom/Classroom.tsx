@@ -1,73 +1,86 @@
+/**
+ * The classroom features of a window: speaker view, attendance count, and the follower's status
+ * bar.
+ */
+
 import './classroom.css';
 import { useContext, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { changeView, type Store } from '../../store/store';
-import { part, Reload } from '../../ui/later';
+import { lazyComponent, ReloadContext } from '../../ui/later';
 import { Modal } from '../../ui/Modal';
 import { type Orrery, useOrrery, useOrreryState } from '../../ui/orrery';
-import { brokerUrl, createRoom, pageWith, type Room } from './audience';
+import { buildPageUrl, createRoom, parseBrokerUrl, type Room } from './audience';
 import { ClassDialog } from './ClassDialog';
-import { useClassWords } from './classTexts';
-import { keptAs, leadSchema } from './heard';
-import { pollOf } from './showing';
-import { kept } from './tabMemory';
+import { useClassTexts } from './classTexts';
+import { leadSchema, readTabJson } from './heard';
+import { getPollId } from './showing';
+import { accessTabStorage } from './tabMemory';
 
-const Speaker = part(() => import('./Speaker'), { isPage: true });
+const Speaker = lazyComponent(() => import('./Speaker'), { isPage: true });
 
 const rooms = new WeakMap<Store, Room>();
 
-/** It is entered once, and takes up what went on in this tab before a reload. */
-function roomOf(orrery: Orrery): Room {
-  const known = rooms.get(orrery.store);
-  if (known !== undefined) return known;
+/** Creates the room once per store, and resumes what this tab was doing before a reload. */
+function getOrCreateRoom(orrery: Orrery): Room {
+  const existing = rooms.get(orrery.store);
+  if (existing !== undefined) return existing;
   const room = createRoom(orrery);
   rooms.set(orrery.store, room);
   const { role } = orrery.store.getState().view;
-  const led = keptAs(leadSchema, 'led');
-  if (role === 'own' ? kept('windows') !== null : role !== 'follower') room.joinWindows();
-  if (role === 'own' && led !== null) room.lead(led);
+  const savedClass = readTabJson(leadSchema, 'led');
+  if (role === 'own' ? accessTabStorage('windows') !== null : role !== 'follower')
+    room.joinWindows();
+  if (role === 'own' && savedClass !== null) room.lead(savedClass);
   return room;
 }
 
-/** What a window has because others look at the same: by what it is in the class. */
+/** Renders the classroom UI for this window's role. */
 export default function Classroom() {
   const orrery = useOrrery();
   const { store } = orrery;
-  const room = roomOf(orrery);
+  const room = getOrCreateRoom(orrery);
   const role = useOrreryState(({ view }) => view.role);
-  const wish = useOrreryState(({ view }) => view.classroom);
+  const requested = useOrreryState(({ view }) => view.classroom);
   const [blocked, setBlocked] = useState('');
   useEffect(() => {
-    const now = store.getState().view.classroom;
-    if (now !== wish || now === 'joined' || (role === 'own' && now === 'class')) return;
+    const current = store.getState().view.classroom;
+    if (current !== requested || current === 'joined' || (role === 'own' && current === 'class'))
+      return;
     changeView(store, { classroom: 'joined' });
-    if (now === 'class') return room.askForClass();
-    const link = `${pageWith({ mode: 'speaker', room: room.joinWindows() })}${location.hash}`;
+    if (current === 'class') return room.askForClass();
+    const link = `${buildPageUrl({ mode: 'speaker', room: room.joinWindows() })}${location.hash}`;
     const opened = window.open(link, 'orrery-speaker', 'popup,width=1280,height=800');
     if (opened === null) setBlocked(link);
-  }, [wish, role, room, store]);
+  }, [requested, role, room, store]);
   if (role === 'speaker') return <Speaker room={room} />;
   if (role === 'follower') return <Follower room={room} />;
   return (
     role === 'own' && (
       <>
-        {blocked !== '' && <Blocked link={blocked} onClose={() => setBlocked('')} />}
-        {wish === 'class' ? <ClassDialog room={room} /> : <Attendance room={room} />}
+        {blocked !== '' && <PopupBlockedDialog link={blocked} onClose={() => setBlocked('')} />}
+        {requested === 'class' ? <ClassDialog room={room} /> : <Attendance room={room} />}
       </>
     )
   );
 }
 
-function Blocked({ link, onClose }: { readonly link: string; readonly onClose: () => void }) {
-  const words = useClassWords();
+function PopupBlockedDialog({
+  link,
+  onClose,
+}: {
+  readonly link: string;
+  readonly onClose: () => void;
+}) {
+  const labels = useClassTexts();
   return (
-    <Modal className="class-dialog" label={words.speaker} onClose={onClose}>
+    <Modal className="class-dialog" label={labels.speaker} onClose={onClose}>
       {(close) => (
         <>
-          <p>{words.blocked}</p>
+          <p>{labels.blocked}</p>
           <a className="link" href={link} target="orrery-speaker" onClick={close}>
-            {words.openSpeaker}
+            {labels.openSpeaker}
           </a>
         </>
       )}
@@ -75,84 +88,85 @@ function Blocked({ link, onClose }: { readonly link: string; readonly onClose: (
   );
 }
 
-/** On the wall: how many have answered, never what. */
+/** The projector shows how many students have answered, never what they answered. */
 function Attendance({ room }: { readonly room: Room }) {
-  const words = useClassWords();
+  const labels = useClassTexts();
   const { store } = useOrrery();
-  const { line, tally, round, isGarbled } = useStore(room.state);
-  const poll = useOrreryState((state) => pollOf(state, round));
+  const { connection, tally, round, isGarbled } = useStore(room.state);
+  const poll = useOrreryState((state) => getPollId(state, round));
   const isLesson = useOrreryState(({ place }) => place.page === 'lesson');
   if (isGarbled)
     return (
       <p className="class-count look" role="status">
-        {words.garbled}
+        {labels.garbled}
       </p>
     );
-  if (line === null || (line === 'connected' && !isLesson)) return null;
+  if (connection === null || (connection === 'connected' && !isLesson)) return null;
   const votes = Object.values(tally.polls[poll] ?? {}).reduce((sum, count) => sum + count, 0);
-  const count = poll === '' ? words.following(tally.present) : words.answered(votes, tally.present);
+  const count =
+    poll === '' ? labels.following(tally.present) : labels.answered(votes, tally.present);
   return (
     <button
       type="button"
       className="class-count quiet"
       onClick={() => changeView(store, { classroom: 'class' })}
     >
-      {line === 'connected' ? count : words.noLine}
+      {connection === 'connected' ? count : labels.noConnection}
     </button>
   );
 }
 
-/** A phone in the hall. A broker on another host is dialled only when its owner has said so. */
+/** A student's phone. It connects to a broker on another host only with the student's consent. */
 function Follower({ room }: { readonly room: Room }) {
-  const words = useClassWords();
-  const { line, isAlone, hasBegun } = useStore(room.state);
+  const labels = useClassTexts();
+  const { connection, isDetached, hasBegun } = useStore(room.state);
   const [broker] = useState(() => {
-    const asked = new URLSearchParams(location.search);
-    const isWhole = /^[\da-f]{20}$/.test(asked.get('room') ?? '');
-    return isWhole ? brokerUrl(asked.get('follow') ?? '') : null;
+    const params = new URLSearchParams(location.search);
+    const isValidRoom = /^[\da-f]{20}$/.test(params.get('room') ?? '');
+    return isValidRoom ? parseBrokerUrl(params.get('follow') ?? '') : null;
   });
-  const [isAllowed, allow] = useState(
-    () => broker?.host === location.host || kept('allowed') === String(broker),
+  const [isAllowed, setAllowed] = useState(
+    () => broker?.host === location.host || accessTabStorage('allowed') === String(broker),
   );
   useEffect(() => {
-    if (broker === null || !isAllowed || room.state.getState().line !== null) return;
-    kept('allowed', String(broker));
+    if (broker === null || !isAllowed || room.state.getState().connection !== null) return;
+    accessTabStorage('allowed', String(broker));
     room.follow(broker);
   }, [broker, isAllowed, room]);
   const hasVoted = useOrreryState(
     ({ place, guesses }) => place.page === 'lesson' && guesses[place.step]?.state === 'guessed',
   );
-  const leave = () => location.assign(`${pageWith({})}${location.hash}`);
-  // The address of a class is always asked of the server, which has the newest version.
-  const reload = useContext(Reload);
+  const leave = () => location.assign(`${buildPageUrl({})}${location.hash}`);
+  // A class URL always bypasses the cache, so reloading gets the newest version.
+  const reload = useContext(ReloadContext);
 
   if (broker === null || !hasBegun)
     return (
       <Modal
         key={String(isAllowed)}
         className="class-dialog waiting whole-screen"
-        label={words.join}
+        label={labels.join}
         onClose={leave}
       >
         {() => (
           <>
-            <h2>{words.join}</h2>
+            <h2>{labels.join}</h2>
             <p role="status">
               {broker === null
-                ? words.damaged
+                ? labels.damaged
                 : !isAllowed
-                  ? words.mayDial(broker.host)
-                  : line === 'connected'
-                    ? words.waiting
-                    : words.lines[line ?? 'connecting']}
+                  ? labels.connectConsent(broker.host)
+                  : connection === 'connected'
+                    ? labels.waiting
+                    : labels.connectionStates[connection ?? 'connecting']}
             </p>
             <footer>
               <button type="button" className="btn" onClick={leave}>
-                {words.leave}
+                {labels.leave}
               </button>
-              {line === 'unreadable' && (
+              {connection === 'unreadable' && (
                 <button type="button" className="btn primary" onClick={reload}>
-                  {words.reload}
+                  {labels.reload}
                 </button>
               )}
               {broker !== null && !isAllowed && (
@@ -160,9 +174,9 @@ function Follower({ room }: { readonly room: Room }) {
                   type="button"
                   className="btn primary"
                   data-first-focus
-                  onClick={() => allow(true)}
+                  onClick={() => setAllowed(true)}
                 >
-                  {words.dial}
+                  {labels.connect}
                 </button>
               )}
             </footer>
@@ -170,21 +184,25 @@ function Follower({ room }: { readonly room: Room }) {
         )}
       </Modal>
     );
-  const fine = isAlone ? words.alone : hasVoted ? words.voted : words.youFollow;
+  const connectedStatus = isDetached ? labels.detached : hasVoted ? labels.voted : labels.youFollow;
   return createPortal(
-    <aside className="class-bar" aria-label={words.join} data-line={line}>
-      <p role="status">{line === 'connected' ? fine : words.lines[line ?? 'connecting']}</p>
-      {line === 'over' ? (
+    <aside className="class-bar" aria-label={labels.join} data-line={connection}>
+      <p role="status">
+        {connection === 'connected'
+          ? connectedStatus
+          : labels.connectionStates[connection ?? 'connecting']}
+      </p>
+      {connection === 'over' ? (
         <button type="button" className="link" onClick={leave}>
-          {words.goAlone}
+          {labels.detach}
         </button>
-      ) : line === 'unreadable' ? (
+      ) : connection === 'unreadable' ? (
         <button type="button" className="link" onClick={reload}>
-          {words.reload}
+          {labels.reload}
         </button>
       ) : (
-        <button type="button" className="link" onClick={() => room.setAlone(!isAlone)}>
-          {isAlone ? words.rejoin : words.goAlone}
+        <button type="button" className="link" onClick={() => room.setDetached(!isDetached)}>
+          {isDetached ? labels.rejoin : labels.detach}
         </button>
       )}
     </aside>,

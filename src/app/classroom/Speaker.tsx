@@ -1,42 +1,50 @@
 import './speaker.css';
 import { type MouseEvent, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { figureOf } from '../../scenario/figures';
+import { findFigure } from '../../scenario/figures';
 import { changeView } from '../../store/store';
 import { chooseVariant, renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useSize } from '../../ui/size';
 import { Controls } from '../lesson/Controls';
-import { useFilms, useNextLesson } from '../lesson/LessonPage';
+import { useLessonPlayback, useNextLesson } from '../lesson/LessonPage';
 import { useLessonKeys } from '../lesson/lessonKeys';
-import { texts as lessonTexts } from '../lesson/lessonTexts';
-import { Picture } from '../lesson/Picture';
-import { sharesOf } from '../lesson/room';
+import { lessonTexts } from '../lesson/lessonTexts';
+import { LessonFigure } from '../lesson/Picture';
+import { layoutLessonAreas } from '../lesson/room';
 import { Sentence } from '../lesson/Sentence';
-import { createScreening } from '../lesson/screening';
-import { useAsked, useScreen, useWatching, WatchingContext } from '../lesson/watching';
-import { backToLesson } from '../playback/depth';
+import { createLessonPlayback } from '../lesson/screening';
+import {
+  LessonContext,
+  useActiveQuestion,
+  useLessonContext,
+  useLessonPlaybackState,
+} from '../lesson/watching';
+import { switchToLesson } from '../playback/depth';
 import { browserClock } from '../playback/drawingLoop';
-import { pageWith, type Room } from './audience';
-import { useClassWords } from './classTexts';
-import { minutesOf, Notes, useNow, Votes } from './SpeakerNotes';
-import { kept } from './tabMemory';
+import { buildPageUrl, type Room } from './audience';
+import { useClassTexts } from './classTexts';
+import { formatMinutesSeconds, Notes, useNow, Votes } from './SpeakerNotes';
+import { accessTabStorage } from './tabMemory';
 
-/** The presenter's own screen. What the class sees is the page itself once more, in a frame as large as the wall. */
+/**
+ * The speaker view. It mirrors the projector by loading the page again in an iframe of the
+ * projector's size.
+ */
 export default function Speaker({ room }: { readonly room: Room }) {
-  const words = useClassWords();
+  const labels = useClassTexts();
   const page = useOrreryState(({ place }) => place.page);
   const frame = useRef<HTMLIFrameElement>(null);
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only takes the focus away, so that Space never repeats a button
     <div className="speaker" data-shows={page} onMouseDown={keepFocusAway}>
-      <Head room={room} />
+      <SpeakerHeader room={room} />
       <section className="speaker-wall">
-        <h2>{words.sees}</h2>
-        <Wall room={room} frame={frame} />
+        <h2>{labels.classSees}</h2>
+        <ProjectorMirror room={room} frame={frame} />
       </section>
-      {page === 'lesson' && <InLesson room={room} frame={frame} />}
-      {page === 'stage' && <InExplore />}
+      {page === 'lesson' && <LessonControls room={room} frame={frame} />}
+      {page === 'stage' && <ExploreControls />}
     </div>
   );
 }
@@ -47,25 +55,28 @@ function keepFocusAway(event: MouseEvent): void {
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
 }
 
-function Head({ room }: { readonly room: Room }) {
-  const words = useClassWords();
+function SpeakerHeader({ room }: { readonly room: Room }) {
+  const labels = useClassTexts();
   const { store } = useOrrery();
-  const wall = useStore(room.state, (state) => state.wall);
+  const wall = useStore(room.state, (state) => state.projector);
   const isGarbled = useStore(room.state, (state) => state.isGarbled);
   const title = useOrreryState(({ run, view }) => run?.input.scenario.title[view.lang]);
   const isBlack = useOrreryState(({ view }) => view.isBlack);
   const step = useOrreryState(({ place }) => (place.page === 'lesson' ? place.step : -1));
   const now = useNow();
-  const [began, setBegan] = useState(() => Number(kept('began') ?? kept('began', `${Date.now()}`)));
+  const [startedAt, setStartedAt] = useState(() =>
+    Number(accessTabStorage('began') ?? accessTabStorage('began', `${Date.now()}`)),
+  );
   // biome-ignore lint/correctness/useExhaustiveDependencies: another step begins
-  const stepBegan = useMemo(() => Date.now(), [step, title]);
-  const [planned, setPlanned] = useState(kept('planned') ?? '45');
-  const ofWall = wall === null ? words.noWall : isBlack ? words.isBlack : words.wallFollows;
+  const stepStartedAt = useMemo(() => Date.now(), [step, title]);
+  const [plannedMinutes, setPlannedMinutes] = useState(accessTabStorage('planned') ?? '45');
+  const projectorStatus =
+    wall === null ? labels.projectorClosed : isBlack ? labels.isBlack : labels.projectorConnected;
   return (
     <header>
-      <h1>{title ?? words.speaker}</h1>
+      <h1>{title ?? labels.speaker}</h1>
       <p role="status" data-line={wall === null || isBlack || isGarbled ? 'lost' : 'connected'}>
-        {isGarbled ? words.garbled : ofWall}
+        {isGarbled ? labels.garbled : projectorStatus}
       </p>
       {wall !== null && (
         <button
@@ -74,141 +85,154 @@ function Head({ room }: { readonly room: Room }) {
           onClick={() => changeView(store, { classroom: 'class' })}
         >
           {wall.line === null
-            ? words.class
+            ? labels.class
             : wall.line === 'connected'
-              ? words.following(wall.tally?.present ?? 0)
-              : words.noLine}
+              ? labels.following(wall.tally?.present ?? 0)
+              : labels.noConnection}
         </button>
       )}
-      <span className="step">{words.thisStep(minutesOf(now - stepBegan))}</span>
+      <span className="step">{labels.thisStep(formatMinutesSeconds(now - stepStartedAt))}</span>
       <button
         type="button"
         className="clock"
-        data-over={Number(planned) > 0 && now - began > Number(planned) * 60_000}
-        title={words.restart}
-        onClick={() => setBegan(Number(kept('began', `${Date.now()}`)))}
+        data-over={Number(plannedMinutes) > 0 && now - startedAt > Number(plannedMinutes) * 60_000}
+        title={labels.restart}
+        onClick={() => setStartedAt(Number(accessTabStorage('began', `${Date.now()}`)))}
       >
-        {minutesOf(now - began)} <span className="unseen">{words.restart}</span>
+        {formatMinutesSeconds(now - startedAt)} <span className="unseen">{labels.restart}</span>
       </button>
       <label>
-        {words.of}
+        {labels.of}
         <input
           inputMode="numeric"
           maxLength={3}
-          value={planned}
+          value={plannedMinutes}
           onChange={({ target }) =>
-            setPlanned(kept('planned', target.value.replace(/\D/g, '')) ?? '')
+            setPlannedMinutes(accessTabStorage('planned', target.value.replace(/\D/g, '')) ?? '')
           }
           onKeyDown={({ key, currentTarget }) =>
             /^(?:Enter|Page)/.test(key) && currentTarget.blur()
           }
         />
-        {words.minutes}
+        {labels.minutes}
       </label>
     </header>
   );
 }
 
-interface Framed {
+interface ProjectorFrameProps {
   readonly room: Room;
   readonly frame: RefObject<HTMLIFrameElement | null>;
 }
 
-const USUAL_WALL = { width: 1_280, height: 720 };
+const DEFAULT_PROJECTOR_SIZE = { width: 1_280, height: 720 };
 
-function Wall({ room, frame }: Framed) {
-  const words = useClassWords();
-  const { width, height } = useStore(room.state, (state) => state.wall) ?? USUAL_WALL;
+function ProjectorMirror({ room, frame }: ProjectorFrameProps) {
+  const labels = useClassTexts();
+  const { width, height } =
+    useStore(room.state, (state) => state.projector) ?? DEFAULT_PROJECTOR_SIZE;
   const [box, size] = useSize<HTMLDivElement>();
   const [address] = useState(
-    () => `${pageWith({ mode: 'mirror', room: room.joinWindows() })}${location.hash}`,
+    () => `${buildPageUrl({ mode: 'mirror', room: room.joinWindows() })}${location.hash}`,
   );
   const scale = Math.min(1, (size?.width ?? 0) / width, (size?.height ?? 0) / height);
   return (
     <div ref={box}>
       <div style={{ width: width * scale, height: height * scale }}>
-        <iframe ref={frame} title={words.sees} src={address} style={{ width, height, scale }} />
+        <iframe
+          ref={frame}
+          title={labels.classSees}
+          src={address}
+          style={{ width, height, scale }}
+        />
       </div>
     </div>
   );
 }
 
-function InLesson({ room, frame }: Framed) {
+function LessonControls({ room, frame }: ProjectorFrameProps) {
   const next = useNextLesson();
   const lang = useOrreryState(({ view }) => view.lang);
-  // Keys are this page's again after a visit to Explore, which one works in the frame.
+  // Take the keyboard focus back after Explore, which is operated inside the iframe.
   useEffect(() => {
     frame.current?.blur();
     window.focus();
   }, [frame]);
   return (
-    <WatchingContext value={useFilms(next)}>
-      <Keys />
-      <Coming nextLesson={next?.title[lang] ?? null} />
+    <LessonContext value={useLessonPlayback(next)}>
+      <LessonKeys />
+      <NextStepPreview nextLesson={next?.title[lang] ?? null} />
       <main className="speaker-side" id="stage">
         <Notes />
         <Votes room={room} frame={frame} />
       </main>
       <Controls />
-    </WatchingContext>
+    </LessonContext>
   );
 }
 
-/** The lesson's own; digits count hands here instead. */
-function Keys() {
+/** The lesson's shortcuts, except that digits count raised hands here. */
+function LessonKeys() {
   useLessonKeys();
   return null;
 }
 
-/** The lesson's stage on a desk. */
-const STAGE = { width: 1_200, height: 620 };
+/** The size of a lesson's figure on a desktop. */
+const FIGURE_SIZE = { width: 1_200, height: 620 };
 
-/** The next step as it ends. */
-function Coming({ nextLesson }: { readonly nextLesson: string | null }) {
-  const words = useClassWords();
+/** Shows the final state of the next step. */
+function NextStepPreview({ nextLesson }: { readonly nextLesson: string | null }) {
+  const labels = useClassTexts();
   const { store, session } = useOrrery();
-  const { moves } = useWatching();
+  const { lessonNavigation } = useLessonContext();
   const input = useOrreryState(({ run }) => run?.input);
   const lang = useOrreryState(({ view }) => view.lang);
-  const said = lessonTexts[lang];
-  const step = useScreen((screen) => screen.step) + 1;
+  const lessonLabels = lessonTexts[lang];
+  const step = useLessonPlaybackState((screen) => screen.step) + 1;
   const facts =
     useOrreryState(({ run }) => run?.lesson.steps[step]?.facts ?? run?.lesson.closing) ?? {};
-  const isAsking = useAsked()?.state === 'open';
+  const isAsking = useActiveQuestion()?.state === 'open';
   // biome-ignore lint/correctness/useExhaustiveDependencies: `input` stands for the run that is asked.
-  const ahead = useMemo(
+  const previewContext = useMemo(
     () => ({
-      moves,
-      screening: createScreening({
+      lessonNavigation,
+      lessonPlayback: createLessonPlayback({
         store,
         scene: (step) => session.query('scene', { step }),
         clock: browserClock,
       }),
     }),
-    [moves, store, session, input],
+    [lessonNavigation, store, session, input],
   );
   useEffect(() => {
-    if (step > 0) ahead.screening.go(step, 'ended');
-    return ahead.screening.close;
-  }, [ahead, step]);
+    if (step > 0) previewContext.lessonPlayback.showStep(step, 'ended');
+    return previewContext.lessonPlayback.close;
+  }, [previewContext, step]);
   if (input === undefined || step === 0) return null;
   const { lesson, closing, figure } = input.scenario;
-  const isBeyond = step >= lesson.length + (closing === null ? 0 : 1);
-  const own = lesson[step];
+  const isPastEnd = step >= lesson.length + (closing === null ? 0 : 1);
+  const nextStep = lesson[step];
   const texts = (
-    own ? [chooseVariant(own, facts)?.text, own.ask?.question] : [closing?.takeaway]
+    nextStep ? [chooseVariant(nextStep, facts)?.text, nextStep.ask?.question] : [closing?.takeaway]
   ).filter((text) => text !== undefined);
-  const { room } = sharesOf(STAGE, figureOf(figure ?? '')?.asks ?? 'beside');
+  const { bounds } = layoutLessonAreas(
+    FIGURE_SIZE,
+    findFigure(figure ?? '')?.choicesPlacement ?? 'beside',
+  );
   return (
     <section className="speaker-next">
-      <h2>{words.brings(isAsking ? said.showMe : isBeyond ? said.nextLesson : said.next)}</h2>
-      {isBeyond ? (
-        <p>{closing === null ? words.lastStep : (nextLesson ?? said.lessons)}</p>
+      <h2>
+        {labels.nextShows(
+          isAsking ? lessonLabels.showMe : isPastEnd ? lessonLabels.nextLesson : lessonLabels.next,
+        )}
+      </h2>
+      {isPastEnd ? (
+        <p>{closing === null ? labels.lastStep : (nextLesson ?? lessonLabels.lessons)}</p>
       ) : (
-        <WatchingContext value={ahead}>
+        <LessonContext value={previewContext}>
           <div className="small" inert>
-            <div className="lesson-stage" style={STAGE}>
-              <Picture size={STAGE} room={room} still={null} />
+            <div className="lesson-stage" style={FIGURE_SIZE}>
+              <LessonFigure size={FIGURE_SIZE} room={bounds} still={null} />
             </div>
           </div>
           <div>
@@ -220,40 +244,40 @@ function Coming({ nextLesson }: { readonly nextLesson: string | null }) {
               />
             ))}
           </div>
-        </WatchingContext>
+        </LessonContext>
       )}
     </section>
   );
 }
 
-/** There the frame is what one works in. */
-function InExplore() {
-  const words = useClassWords();
+/** In Explore the presenter works directly in the iframe. */
+function ExploreControls() {
+  const labels = useClassTexts();
   const { store, session } = useOrrery();
-  const said = lessonTexts[useOrreryState(({ view }) => view.lang)];
+  const lessonLabels = lessonTexts[useOrreryState(({ view }) => view.lang)];
   const hasLesson = useOrreryState(({ run }) => run?.input.scenario.figure != null);
   const isPlaying = useOrreryState(({ playback }) => playback.state === 'playing');
   return (
     <footer className="control">
-      <p>{words.workInFrame}</p>
+      <p>{labels.workInFrame}</p>
       <div className="steps">
         {hasLesson && (
           <button
             type="button"
             className="btn wide"
-            onClick={() => void backToLesson(store, session)}
+            onClick={() => void switchToLesson(store, session)}
           >
-            {words.toLesson}
+            {labels.toLesson}
           </button>
         )}
         <button type="button" className="btn back" onClick={session.previousLessonStep}>
-          {said.back}
+          {lessonLabels.back}
         </button>
         <button type="button" className="btn again" onClick={session.toggle}>
-          {isPlaying ? said.pause : said.goOn}
+          {isPlaying ? lessonLabels.pause : lessonLabels.play}
         </button>
         <button type="button" className="btn next" onClick={session.nextLessonStep}>
-          {said.next}
+          {lessonLabels.next}
         </button>
       </div>
     </footer>

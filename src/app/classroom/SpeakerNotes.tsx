@@ -1,24 +1,24 @@
 import { type RefObject, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { QuestionAnswer } from '../../player/types';
-import { type Guess, isRight } from '../../store/guesses';
-import { TERMS, termsBefore } from '../../ui/glossary';
-import { NotKept, useKeptText } from '../../ui/keptText';
-import { isKeptBy } from '../../ui/keymap';
-import { chooseFrom, renderNarration } from '../../ui/narration';
+import { type Guess, isCorrectGuess } from '../../store/guesses';
+import { GLOSSARY, getTermsBeforeStep } from '../../ui/glossary';
+import { NotStoredWarning, useStoredText } from '../../ui/keptText';
+import { isHandledByElement } from '../../ui/keymap';
+import { findMatchingVariant, renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { Words } from '../lesson/Sentence';
-import { type Answerable, questionOf } from '../lesson/segments';
-import { useFacts, useScreen } from '../lesson/watching';
+import { InlineNarration } from '../lesson/Sentence';
+import { type FigureQuestion, getFigureQuestion } from '../lesson/segments';
+import { useLessonPlaybackState, useStepFacts } from '../lesson/watching';
 import type { Room } from './audience';
-import { useClassWords } from './classTexts';
-import { handsSchema, keptAs } from './heard';
-import { pollOf } from './showing';
-import { kept } from './tabMemory';
+import { useClassTexts } from './classTexts';
+import { handsSchema, readTabJson } from './heard';
+import { getPollId } from './showing';
+import { accessTabStorage } from './tabMemory';
 
-/** What only the presenter sees of a step: notes, and the answers with the hands that each has got. */
+/** The speaker view's notes for a step, and its answer options with their vote counts. */
 
-/** The wall clock, each second. */
+/** Returns the wall-clock time, updated twice a second. */
 export function useNow(): number {
   const [now, setNow] = useState(Date.now);
   useEffect(() => {
@@ -28,103 +28,112 @@ export function useNow(): number {
   return now;
 }
 
-/** `12:40` of milliseconds. */
-export function minutesOf(millis: number): string {
+/** Formats milliseconds as `12:40`. */
+export function formatMinutesSeconds(millis: number): string {
   const seconds = Math.max(0, Math.floor(millis / 1_000));
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
-const NOTES = 'orrery.notes.';
+const NOTES_KEY_PREFIX = 'orrery.notes.';
 
-/** The document's notes, the words that this step is the first to use, and the presenter's own lines. */
+/**
+ * Shows the step's notes, the glossary terms that it introduces, and the presenter's personal note.
+ */
 export function Notes() {
-  const words = useClassWords();
+  const labels = useClassTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
-  const step = useScreen((screen) => screen.step);
-  const facts = useFacts(step);
-  const lastFacts = useOrreryState(({ run }) => run?.lesson.closing) ?? {};
+  const step = useLessonPlaybackState((screen) => screen.step);
+  const facts = useStepFacts(step);
+  const summaryFacts = useOrreryState(({ run }) => run?.lesson.closing) ?? {};
   if (scenario === undefined || step < 0) return null;
   const { id, lesson, topic, closing } = scenario;
   const isEnd = step >= lesson.length;
   const notes = (isEnd ? closing?.because : lesson[step]?.notes)?.[lang];
-  const known = new Set(termsBefore(lesson, step, lang, topic));
-  const fresh = new Set(termsBefore(lesson, step + 1, lang, topic));
-  const terms = TERMS.filter(({ name }) => fresh.has(name.en) && !known.has(name.en));
+  const earlierTerms = new Set(getTermsBeforeStep(lesson, step, lang, topic));
+  const termsSoFar = new Set(getTermsBeforeStep(lesson, step + 1, lang, topic));
+  const terms = GLOSSARY.filter(
+    ({ name }) => termsSoFar.has(name.en) && !earlierTerms.has(name.en),
+  );
   return (
     <section className="speaker-notes">
-      <h2>{words.notes}</h2>
+      <h2>{labels.notes}</h2>
       {notes !== undefined && (
         <p>
-          {isEnd && `${words.task} `}
-          <Words segments={renderNarration(notes, isEnd ? lastFacts : facts, lang)} lang={lang} />
+          {isEnd && `${labels.task} `}
+          <InlineNarration
+            segments={renderNarration(notes, isEnd ? summaryFacts : facts, lang)}
+            lang={lang}
+          />
         </p>
       )}
-      {terms.map(({ name, does }) => (
+      {terms.map(({ name, definition }) => (
         <p key={name.en} className="term">
-          <b>{name[lang]}</b>: {does[lang]}
+          <b>{name[lang]}</b>: {definition[lang]}
         </p>
       ))}
-      <OwnNote key={`${id} ${step}`} name={`${NOTES}${id}.${step + 1}`} />
+      <PersonalNote key={`${id} ${step}`} name={`${NOTES_KEY_PREFIX}${id}.${step + 1}`} />
     </section>
   );
 }
 
-function OwnNote({ name }: { readonly name: string }) {
-  const words = useClassWords();
-  const [text, write] = useKeptText('localStorage', name, '');
+function PersonalNote({ name }: { readonly name: string }) {
+  const labels = useClassTexts();
+  const [text, write] = useStoredText('localStorage', name, '');
   return (
     <>
       <textarea
-        aria-label={words.ownNote}
-        placeholder={words.ownNote}
+        aria-label={labels.ownNote}
+        placeholder={labels.ownNote}
         value={text}
         onChange={({ target }) => write(target.value)}
-        // The clicker must not get stuck in it.
+        // A presentation clicker's keys must still work while the textarea has focus.
         onKeyDownCapture={(event) => {
           if (!/^(?:Escape|Page)/.test(event.key)) return;
           event.currentTarget.blur();
           window.dispatchEvent(new KeyboardEvent('keydown', { key: event.key }));
         }}
       />
-      <NotKept prefix={NOTES} file="notes.txt" />
+      <NotStoredWarning prefix={NOTES_KEY_PREFIX} file="notes.txt" />
     </>
   );
 }
 
 interface VotesProps {
   readonly room: Room;
-  /** What the class sees. */
+  /** The iframe that mirrors the projector. */
   readonly frame: RefObject<HTMLIFrameElement | null>;
 }
 
-/** Of this step's question, or of the one that it answers. */
+/** Shows the votes on this step's question, or on the question that this step answers. */
 export function Votes(props: VotesProps) {
-  const first = useOrreryState((state) => pollOf(state, 1));
+  const first = useOrreryState((state) => getPollId(state, 1));
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
   const index = Number(first.split('/')[1]);
-  const ask = questionOf(lesson?.[index]);
+  const ask = getFigureQuestion(lesson?.[index]);
   return ask && <Poll key={first} question={first.slice(2)} index={index} ask={ask} {...props} />;
 }
 
-/** So long neighbours talk, in milliseconds. */
-const TALK = 90_000;
+/** Time for peer discussion between the two votes. */
+const DISCUSSION_MS = 90_000;
 
-type Hands = Readonly<Record<string, number>>;
+type HandCounts = Readonly<Record<string, number>>;
 
-function Poll(props: VotesProps & { question: string; index: number; ask: Answerable }) {
+function Poll(props: VotesProps & { question: string; index: number; ask: FigureQuestion }) {
   const { room, frame, question, index, ask } = props;
-  const words = useClassWords();
+  const labels = useClassTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const { round, wall } = useStore(room.state);
+  const { round, projector } = useStore(room.state);
   const answer = useAnswer(index);
-  const facts = { ...useFacts(index), ...useFacts(index + 1), ...answer?.facts };
-  // With scenes it is the next step that says why.
-  const told = useOrreryState(({ run }) => run?.input.scenario.lesson[index + 1]?.say);
-  const explained = ask.explain.length > 0 ? ask.explain : (told ?? []);
-  const things = useCandidates(frame, question, ask.kind === 'entity');
-  const [hands, setHands] = useState<Hands>(() => keptAs(handsSchema, `hands ${question}`) ?? {});
-  const [talksSince, setTalk] = useState<number | null>(null);
+  const facts = { ...useStepFacts(index), ...useStepFacts(index + 1), ...answer?.facts };
+  // In a lesson with scenes, the next step gives the explanation.
+  const nextNarration = useOrreryState(({ run }) => run?.input.scenario.lesson[index + 1]?.say);
+  const explanations = ask.explain.length > 0 ? ask.explain : (nextNarration ?? []);
+  const candidates = useCandidates(frame, question, ask.kind === 'entity');
+  const [hands, setHands] = useState<HandCounts>(
+    () => readTabJson(handsSchema, `hands ${question}`) ?? {},
+  );
+  const [discussionStartedAt, setDiscussionStartedAt] = useState<number | null>(null);
   const now = useNow();
   const isOpen = useOrreryState(({ place }) => place.page === 'lesson' && place.step === index);
 
@@ -135,110 +144,128 @@ function Poll(props: VotesProps & { question: string; index: number; ask: Answer
           text: text[lang],
           because,
         }))
-      : things.map((entity) => {
+      : candidates.map((entity) => {
           const text = entity.slice(entity.lastIndexOf('/') + 1);
           const because = ask.others[text] ?? ask.because;
           return { guess: { kind: 'entity', entity } as Guess, text, because };
         });
-  const votesOf = (of: number, guess: Guess) =>
-    (hands[`${of} ${JSON.stringify(guess)}`] ?? 0) +
-    (wall?.tally?.polls[`${of}/${question}`]?.[JSON.stringify(guess)] ?? 0);
-  const sumOf = (of: number) => rows.reduce((sum, { guess }) => sum + votesOf(of, guess), 0);
-  const shareOf = (of: number, guess: Guess) => votesOf(of, guess) / Math.max(1, sumOf(of));
+  const countVotes = (pollRound: number, guess: Guess) =>
+    (hands[`${pollRound} ${JSON.stringify(guess)}`] ?? 0) +
+    (projector?.tally?.polls[`${pollRound}/${question}`]?.[JSON.stringify(guess)] ?? 0);
+  const countAllVotes = (pollRound: number) =>
+    rows.reduce((sum, { guess }) => sum + countVotes(pollRound, guess), 0);
+  const getVoteShare = (pollRound: number, guess: Guess) =>
+    countVotes(pollRound, guess) / Math.max(1, countAllVotes(pollRound));
 
-  function count(guess: Guess | undefined, more: number): void {
+  function addHands(guess: Guess | undefined, delta: number): void {
     if (guess === undefined) return;
     const name = `${round} ${JSON.stringify(guess)}`;
-    const next = { ...hands, [name]: Math.max(0, (hands[name] ?? 0) + more) };
-    kept(`hands ${question}`, JSON.stringify(next));
+    const next = { ...hands, [name]: Math.max(0, (hands[name] ?? 0) + delta) };
+    accessTabStorage(`hands ${question}`, JSON.stringify(next));
     setHands(next);
   }
   useEffect(() => {
     function onKey(event: KeyboardEvent): void {
       const digit = /^(?:Digit|Numpad)(\d)$/.exec(event.code)?.[1];
       const target = event.target instanceof Element ? event.target : null;
-      if (digit === undefined || event.ctrlKey || event.metaKey || isKeptBy(target, event)) return;
-      count(rows[Number(digit) - 1]?.guess, event.shiftKey ? -1 : 1);
+      if (
+        digit === undefined ||
+        event.ctrlKey ||
+        event.metaKey ||
+        isHandledByElement(target, event)
+      )
+        return;
+      addHands(rows[Number(digit) - 1]?.guess, event.shiftKey ? -1 : 1);
     }
     addEventListener('keydown', onKey, true);
     return () => removeEventListener('keydown', onKey, true);
   });
 
-  const phase = talksSince !== null ? 'talk' : round === 1 ? 'first' : 'second';
-  const right = rows.find(({ guess }) => answer !== null && isRight(guess, answer));
-  const share = right === undefined || sumOf(1) < 5 ? null : shareOf(1, right.guess);
+  const phase = discussionStartedAt !== null ? 'talk' : round === 1 ? 'first' : 'second';
+  const correctRow = rows.find(({ guess }) => answer !== null && isCorrectGuess(guess, answer));
+  const share =
+    correctRow === undefined || countAllVotes(1) < 5 ? null : getVoteShare(1, correctRow.guess);
   return (
-    <section className="speaker-votes" aria-label={words.votes}>
+    <section className="speaker-votes" aria-label={labels.votes}>
       <div className="phases">
-        {(['first', 'talk', 'second'] as const).map((one) => (
+        {(['first', 'talk', 'second'] as const).map((phaseName) => (
           <button
-            key={one}
+            key={phaseName}
             type="button"
-            aria-pressed={one === phase}
+            aria-pressed={phaseName === phase}
             onClick={() => {
-              setTalk(one === 'talk' ? Date.now() : null);
-              room.setRound(one === 'second' ? 2 : 1);
+              setDiscussionStartedAt(phaseName === 'talk' ? Date.now() : null);
+              room.setRound(phaseName === 'second' ? 2 : 1);
             }}
           >
-            {words.phases[one]}
-            {one === 'talk' &&
-              talksSince !== null &&
-              ` ${minutesOf(talksSince + TALK - Math.max(now, talksSince))}`}
+            {labels.phases[phaseName]}
+            {phaseName === 'talk' &&
+              discussionStartedAt !== null &&
+              ` ${formatMinutesSeconds(discussionStartedAt + DISCUSSION_MS - Math.max(now, discussionStartedAt))}`}
           </button>
         ))}
-        <span>{round === 2 && words.before}</span>
-        <span>{words.now}</span>
+        <span>{round === 2 && labels.before}</span>
+        <span>{labels.now}</span>
       </div>
       {rows.map(({ guess, text, because }, i) => {
-        const isIt = guess === right?.guess;
-        const why = (isIt ? chooseFrom(explained, facts)?.text : because)?.[lang];
+        const isCorrect = guess === correctRow?.guess;
+        const explanation = (
+          isCorrect ? findMatchingVariant(explanations, facts)?.text : because
+        )?.[lang];
         return (
           <button
             key={JSON.stringify(guess)}
             type="button"
             className="vote"
-            data-right={isIt}
-            onClick={({ shiftKey }) => count(guess, shiftKey ? -1 : 1)}
+            data-right={isCorrect}
+            onClick={({ shiftKey }) => addHands(guess, shiftKey ? -1 : 1)}
           >
             <kbd>{i + 1}</kbd>
             <span className="words">
-              <Words segments={renderNarration(text, facts, lang)} lang={lang} />
-              {isIt && (
-                <b role="img" aria-label={words.right}>
+              <InlineNarration segments={renderNarration(text, facts, lang)} lang={lang} />
+              {isCorrect && (
+                <b role="img" aria-label={labels.right}>
                   ✓
                 </b>
               )}
-              {why !== undefined && answer !== null && (
+              {explanation !== undefined && answer !== null && (
                 <small>
-                  <Words segments={renderNarration(why, facts, lang)} lang={lang} />
+                  <InlineNarration
+                    segments={renderNarration(explanation, facts, lang)}
+                    lang={lang}
+                  />
                 </small>
               )}
             </span>
-            <span className="before">{round === 2 && votesOf(1, guess)}</span>
-            <span className="now">{votesOf(round, guess)}</span>
+            <span className="before">{round === 2 && countVotes(1, guess)}</span>
+            <span className="now">{countVotes(round, guess)}</span>
             <span className="share">
-              <i style={{ width: `${100 * shareOf(round, guess)}%` }} />
-              {round === 2 && sumOf(1) > 0 && <u style={{ left: `${100 * shareOf(1, guess)}%` }} />}
+              <i style={{ width: `${100 * getVoteShare(round, guess)}%` }} />
+              {round === 2 && countAllVotes(1) > 0 && (
+                <u style={{ left: `${100 * getVoteShare(1, guess)}%` }} />
+              )}
             </span>
           </button>
         );
       })}
       <p>
-        {words.hands(sumOf(round), Math.min(9, rows.length))}{' '}
-        {/* Talking pays between 35 and 70 % (Crouch and Mazur, Peer Instruction: ten years, 2001). */}
+        {labels.hands(countAllVotes(round), Math.min(9, rows.length))}{' '}
+        {/* Discussion helps most when 35 to 70% are correct (Crouch and Mazur, Peer Instruction: ten years, 2001). */}
         {isOpen && round === 1 && share !== null && (
-          <b>{words.advice[share < 0.35 ? 'explain' : share > 0.7 ? 'goOn' : 'talk']}</b>
+          <b>{labels.advice[share < 0.35 ? 'explain' : share > 0.7 ? 'goOn' : 'talk']}</b>
         )}
       </p>
     </section>
   );
 }
 
-/** What the run answers; the class's window does not ask before its time. */
+/**
+ * Queries the correct answer right away, unlike the projector window, which waits for the reveal.
+ */
 function useAnswer(step: number): QuestionAnswer | null {
   const { session } = useOrrery();
   const [answer, setAnswer] = useState<QuestionAnswer | null>(null);
-  // A run that is left has no answer any more.
+  // The query fails if the run has been closed.
   useEffect(
     () => void session.query('answer', { step }).then(setAnswer, () => null),
     [session, step],
@@ -246,17 +273,20 @@ function useAnswer(step: number): QuestionAnswer | null {
   return answer;
 }
 
-/** Things that can be picked, numbered as the wall numbers them. They stay when its picture goes on. */
-function useCandidates(frame: VotesProps['frame'], question: string, isWanted: boolean): string[] {
-  const [ids, setIds] = useState(kept(`things ${question}`) ?? '');
+/**
+ * The entities that can be picked, in the projector's numbering. They are remembered after its
+ * figure moves on.
+ */
+function useCandidates(frame: VotesProps['frame'], question: string, isEnabled: boolean): string[] {
+  const [ids, setIds] = useState(accessTabStorage(`things ${question}`) ?? '');
   useEffect(() => {
-    if (!isWanted) return;
+    if (!isEnabled) return;
     const timer = setInterval(() => {
       const all = [...(frame.current?.contentDocument?.querySelectorAll('[data-candidate]') ?? [])];
-      const found = all.map((one) => one.getAttribute('data-candidate')).join();
-      if (found !== '') setIds(kept(`things ${question}`, found) ?? '');
+      const candidateIds = all.map((element) => element.getAttribute('data-candidate')).join();
+      if (candidateIds !== '') setIds(accessTabStorage(`things ${question}`, candidateIds) ?? '');
     }, 200);
     return () => clearInterval(timer);
-  }, [frame, question, isWanted]);
+  }, [frame, question, isEnabled]);
   return ids.split(',').filter(Boolean);
 }

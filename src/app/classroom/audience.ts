@@ -1,63 +1,75 @@
 import { createStore } from 'zustand/vanilla';
-import type { FollowState, Showing, Tally } from '../../following/classProtocol';
-import type { Place } from '../../store/place';
+import type { FollowState, PresenterState, Tally } from '../../following/classProtocol';
+import type { AppLocation } from '../../store/place';
 import { changeView } from '../../store/store';
-import { later } from '../../ui/later';
+import { lazyImport } from '../../ui/later';
 import type { Orrery } from '../../ui/orrery';
-import type { News, Order } from './brokerThread';
+import type { BrokerCommand, BrokerEvent } from './brokerThread';
 import threadUrl from './brokerThread?worker&url';
-import { type Message, readMessage, type Wall } from './heard';
-import { createMirror, NO_RUN, type Shown, type Telling, tellShown } from './showing';
-import { kept } from './tabMemory';
+import { type ProjectorState, parseWindowMessage, type WindowMessage } from './heard';
+import {
+  createMirror,
+  NO_RUN_LINK,
+  publishSharedState,
+  type SharedWindowState,
+  type StatePublisher,
+} from './showing';
+import { accessTabStorage } from './tabMemory';
 
-/** Who else looks at what this window shows: the presenter's other windows, and the phones of a class. */
+/** Synchronizes this window with the presenter's other windows and with the phones of a class. */
 
 export interface RoomState {
-  /** The window that the class sees, as it last said; null = there is none. */
-  readonly wall: Wall | null;
-  /** What another of the presenter's windows said last of some matter could not be read. */
+  /** The projector window's last reported state, or null if there is none. */
+  readonly projector: ProjectorState | null;
+  /** The last message on some topic from another presenter window could not be parsed. */
   readonly isGarbled: boolean;
-  /** The first vote on a question, or the one after talking about it. */
+  /** The first vote on a question, or the second vote after discussion. */
   readonly round: 1 | 2;
-  /** The class that this window leads or follows. */
-  readonly line: FollowState | null;
+  /** The connection state of the class that this window leads or follows. */
+  readonly connection: FollowState | null;
   readonly joinLink: string;
   readonly tally: Tally;
-  /** A follower has gone on by themselves. */
-  readonly isAlone: boolean;
-  /** The presenter shows a run. */
+  /** This follower has stopped following and navigates independently. */
+  readonly isDetached: boolean;
+  /** The presenter is showing a run. */
   readonly hasBegun: boolean;
 }
 
-export interface Lead {
+export interface ClassConfig {
   readonly broker: string;
-  /** Where phones find this page, if not where this window does. */
+  /** The page's URL for phones, if it differs from this window's. */
   readonly page?: string | undefined;
-  /** Leads a room that has a name already. */
+  /** The secret of an existing room to lead. */
   readonly secret?: string | undefined;
 }
 
-/** Milliseconds within which a change is taken for the doing of whoever has touched the page. */
-const TOUCH = 2_000;
+/** A change within this time after user input is attributed to the user. */
+const USER_INPUT_WINDOW_MS = 2_000;
 
-const NOBODY: Tally = { present: 0, polls: {} };
+const EMPTY_TALLY: Tally = { present: 0, polls: {} };
 
-later(() => fetch(threadUrl).then((answer) => answer.blob()));
+lazyImport(() => fetch(threadUrl).then((response) => response.blob()));
 
-function keptName(name: string): string {
-  return kept(name) ?? kept(name, crypto.getRandomValues(new Uint32Array(2)).join('-')) ?? '';
+function getOrCreateTabId(name: string): string {
+  return (
+    accessTabStorage(name) ??
+    accessTabStorage(name, crypto.getRandomValues(new Uint32Array(2)).join('-')) ??
+    ''
+  );
 }
 
-/** This page with other parameters before its fragment; they outlast every link that is followed in it. */
-export function pageWith(parameters: Record<string, string>, page = location.href): string {
+/** Returns the page's URL with the given query parameters, which survive hash navigation. */
+export function buildPageUrl(parameters: Record<string, string>, page = location.href): string {
   const query = new URLSearchParams(parameters)
     .toString()
     .replace(/%(?:2F|3A)/g, decodeURIComponent);
   return `${page.replace(/[?#].*/s, '')}${query === '' ? '' : '?'}${query}`;
 }
 
-/** A broker's whole address; one without a host is on the page's own server. null = it is none. */
-export function brokerUrl(address: string): URL | null {
+/**
+ * Resolves a broker address; a path refers to the page's own server. Returns null if it is invalid.
+ */
+export function parseBrokerUrl(address: string): URL | null {
   const isAddress = /^(?:wss?:\/\/|\/(?!\/))/i.test(address);
   const base = location.href.replace(/^http/, 'ws');
   return isAddress && URL.canParse(address, base) ? new URL(address, base) : null;
@@ -68,174 +80,183 @@ export type Room = ReturnType<typeof createRoom>;
 export function createRoom(orrery: Orrery) {
   const { store } = orrery;
   const { role } = store.getState().view;
-  const asked = new URLSearchParams(location.search);
+  const params = new URLSearchParams(location.search);
   const state = createStore<RoomState>()(() => ({
-    wall: null,
+    projector: null,
     isGarbled: false,
     round: 1,
-    line: null,
+    connection: null,
     joinLink: '',
-    tally: NOBODY,
-    isAlone: false,
+    tally: EMPTY_TALLY,
+    isDetached: false,
     hasBegun: false,
   }));
   const mirror = createMirror(orrery);
   const round = () => state.getState().round;
   let channel: BroadcastChannel | null = null;
-  let thread: Worker | null = null;
-  /** Only the window that was touched last tells the others; they would else tell each other back. */
-  let driving: Telling | null = null;
-  let leading: Telling | null = null;
-  let newest: Extract<Message, { type: 'shown' }> | null = null;
-  let heard: Showing | null = null;
-  /** Matters of which the last message could not be read. */
-  const garbled = new Set<string>();
-  const post = (message: Message) => channel?.postMessage(message);
-  const order = (what: Order) => thread?.postMessage(what);
+  let worker: Worker | null = null;
+  /** Only the window used last publishes its state; otherwise windows would echo each other. */
+  let windowPublisher: StatePublisher | null = null;
+  let classPublisher: StatePublisher | null = null;
+  let latestMessage: Extract<WindowMessage, { type: 'shown' }> | null = null;
+  let receivedState: PresenterState | null = null;
+  /** Topics whose last message could not be parsed. */
+  const unreadableTopics = new Set<string>();
+  const post = (message: WindowMessage) => channel?.postMessage(message);
+  const postToWorker = (command: BrokerCommand) => worker?.postMessage(command);
 
-  function drive(): void {
-    if (driving !== null || (newest === null && role !== 'own')) return;
-    mirror.letGo();
-    // What it stands at is the others' own news, and may be older than theirs.
-    let isEcho = newest !== null;
-    driving = tellShown(orrery, { round }, (shown) => {
-      if (isEcho && isSameShown(shown, newest?.shown)) return;
+  function takeControl(): void {
+    if (windowPublisher !== null || (latestMessage === null && role !== 'own')) return;
+    mirror.cancel();
+    // The initial state came from the other windows and may be stale, so do not send it back.
+    let isEcho = latestMessage !== null;
+    windowPublisher = publishSharedState(orrery, { round }, (shown) => {
+      if (isEcho && isSameState(shown, latestMessage?.shown)) return;
       isEcho = false;
-      const isOtherQuestion = shown.poll.slice(1) !== newest?.shown.poll.slice(1);
+      const isOtherQuestion = shown.poll.slice(1) !== latestMessage?.shown.poll.slice(1);
       if (isOtherQuestion && round() === 2) return setRound(1);
-      newest = { type: 'shown', shown, lang: store.getState().view.lang, round: round() };
-      post(newest);
+      latestMessage = { type: 'shown', shown, lang: store.getState().view.lang, round: round() };
+      post(latestMessage);
     });
   }
 
-  function showNewest(): void {
-    if (newest === null) return;
+  function applyLatestMessage(): void {
+    if (latestMessage === null) return;
     const { lang, theme } = store.getState().view;
-    const wanted = role === 'mirror' ? (state.getState().wall?.theme ?? theme) : theme;
-    void mirror.show(newest.shown, {
-      ...(newest.lang !== lang && { lang: newest.lang }),
-      ...(wanted !== theme && { theme: wanted }),
+    const targetTheme = role === 'mirror' ? (state.getState().projector?.theme ?? theme) : theme;
+    void mirror.show(latestMessage.shown, {
+      ...(latestMessage.lang !== lang && { lang: latestMessage.lang }),
+      ...(targetTheme !== theme && { theme: targetTheme }),
     });
   }
 
-  function tellWall(): void {
-    const { line, tally } = state.getState();
+  function postProjectorState(): void {
+    const { connection, tally } = state.getState();
     const size = { width: innerWidth, height: innerHeight, theme: store.getState().view.theme };
-    if (role === 'own') post({ type: 'wall', wall: { ...size, line, tally: line && tally } });
+    if (role === 'own')
+      post({ type: 'wall', wall: { ...size, line: connection, tally: connection && tally } });
   }
 
   function onMessage({ data }: MessageEvent<unknown>): void {
-    const message = readMessage(data);
-    // Each matter mends by itself: a good message about the other one would else make the notice flicker.
-    if (message === null) garbled.add(Object(data).type === 'wall' ? 'wall' : 'shown');
-    else if (message.type === 'gone') garbled.clear();
-    else garbled.delete(message.type);
-    if (garbled.size > 0 !== state.getState().isGarbled)
-      state.setState({ isGarbled: garbled.size > 0 });
+    const message = parseWindowMessage(data);
+    // Track each topic separately, or a good message on the other topic would make the notice
+    // flicker.
+    if (message === null) unreadableTopics.add(Object(data).type === 'wall' ? 'wall' : 'shown');
+    else if (message.type === 'gone') unreadableTopics.clear();
+    else unreadableTopics.delete(message.type);
+    if (unreadableTopics.size > 0 !== state.getState().isGarbled)
+      state.setState({ isGarbled: unreadableTopics.size > 0 });
     switch (message?.type) {
       case 'hello':
-        tellWall();
-        driving?.again();
-        if (newest !== null) post(newest);
+        postProjectorState();
+        windowPublisher?.republish();
+        if (latestMessage !== null) post(latestMessage);
         break;
       case 'gone':
-        state.setState({ wall: null });
+        state.setState({ projector: null });
         break;
       case 'class':
         if (role === 'own') changeView(store, { classroom: 'class' });
         break;
       case 'wall':
-        state.setState({ wall: message.wall });
+        state.setState({ projector: message.wall });
         if (role !== 'mirror' || message.wall.theme === store.getState().view.theme) break;
-        mirror.letGo();
-        showNewest();
+        mirror.cancel();
+        applyLatestMessage();
         break;
       case 'shown':
-        if (message.shown.cue < (newest?.shown.cue ?? 0)) break;
-        driving?.stop();
-        driving = null;
-        newest = message;
+        if (message.shown.cue < (latestMessage?.shown.cue ?? 0)) break;
+        windowPublisher?.stop();
+        windowPublisher = null;
+        latestMessage = message;
         state.setState({ round: message.round });
-        showNewest();
+        applyLatestMessage();
     }
   }
 
-  /** Name of the channel between the presenter's windows. */
+  /** Joins the channel between the presenter's windows and returns its name. */
   function joinWindows(): string {
-    const name = role === 'own' ? keptName('windows') : (asked.get('room') ?? '');
+    const name = role === 'own' ? getOrCreateTabId('windows') : (params.get('room') ?? '');
     if (channel !== null) return name;
     channel = new BroadcastChannel(`orrery:${name}`);
     channel.onmessage = onMessage;
     channel.onmessageerror = onMessage;
     for (const type of ['keydown', 'pointerdown', 'hashchange'])
-      addEventListener(type, drive, { capture: true });
+      addEventListener(type, takeControl, { capture: true });
     if (role !== 'own') post({ type: 'hello' });
     else {
-      addEventListener('resize', tellWall);
+      addEventListener('resize', postProjectorState);
       addEventListener('pagehide', () => post({ type: 'gone' }));
-      addEventListener('pageshow', tellWall);
-      store.subscribe((now, before) => now.view.theme !== before.view.theme && tellWall());
-      state.subscribe(tellWall);
-      tellWall();
-      drive();
+      addEventListener('pageshow', postProjectorState);
+      store.subscribe(
+        (current, before) => current.view.theme !== before.view.theme && postProjectorState(),
+      );
+      state.subscribe(postProjectorState);
+      postProjectorState();
+      takeControl();
     }
     return name;
   }
 
   function setRound(to: RoomState['round']): void {
     state.setState({ round: to });
-    driving?.again();
+    windowPublisher?.republish();
   }
 
-  function startThread(onNews: (news: News) => void): void {
-    order({ type: 'end' });
-    const own = new Worker(threadUrl, { type: 'module', name: 'orrery-class' });
-    thread = own;
-    state.setState({ line: 'connecting', tally: NOBODY });
-    own.onerror = () => state.setState({ line: 'lost' });
-    own.onmessage = ({ data: news }: MessageEvent<News>) => {
-      if (thread !== own) return;
-      if (news.type === 'line') state.setState({ line: news.state });
-      else onNews(news);
+  function startWorker(onWorkerEvent: (workerEvent: BrokerEvent) => void): void {
+    postToWorker({ type: 'end' });
+    const newWorker = new Worker(threadUrl, { type: 'module', name: 'orrery-class' });
+    worker = newWorker;
+    state.setState({ connection: 'connecting', tally: EMPTY_TALLY });
+    newWorker.onerror = () => state.setState({ connection: 'lost' });
+    newWorker.onmessage = ({ data: workerEvent }: MessageEvent<BrokerEvent>) => {
+      if (worker !== newWorker) return;
+      if (workerEvent.type === 'line') state.setState({ connection: workerEvent.state });
+      else onWorkerEvent(workerEvent);
     };
   }
 
   function end(): void {
-    order({ type: 'end' });
-    thread = null;
-    leading?.stop();
-    kept('led', null);
-    state.setState({ line: null, joinLink: '', tally: NOBODY });
+    postToWorker({ type: 'end' });
+    worker = null;
+    classPublisher?.stop();
+    accessTabStorage('led', null);
+    state.setState({ connection: null, joinLink: '', tally: EMPTY_TALLY });
   }
 
-  function lead(given: Lead): void {
-    const { broker, page, secret = null } = given;
-    startThread((news) => {
-      if (news.type === 'tally') state.setState({ tally: news.tally });
-      if (news.type !== 'room') return;
-      kept('led', JSON.stringify({ ...given, secret: news.secret }));
-      state.setState({ joinLink: pageWith({ follow: broker, room: news.room }, page) });
+  function lead(config: ClassConfig): void {
+    const { broker, page, secret = null } = config;
+    startWorker((workerEvent) => {
+      if (workerEvent.type === 'tally') state.setState({ tally: workerEvent.tally });
+      if (workerEvent.type !== 'room') return;
+      accessTabStorage('led', JSON.stringify({ ...config, secret: workerEvent.secret }));
+      state.setState({ joinLink: buildPageUrl({ follow: broker, room: workerEvent.room }, page) });
     });
     changeView(store, { pageForAll: page ?? '' });
-    order({ type: 'lead', broker: String(brokerUrl(broker)), secret });
-    leading?.stop();
-    leading = tellShown(
+    postToWorker({ type: 'lead', broker: String(parseBrokerUrl(broker)), secret });
+    classPublisher?.stop();
+    classPublisher = publishSharedState(
       orrery,
-      { round, proves: true },
-      ({ guesses: _guesses, view: _view, ...showing }) => order({ type: 'show', showing }),
+      { round, addsFingerprint: true },
+      ({ guesses: _guesses, view: _view, ...showing }) => postToWorker({ type: 'show', showing }),
     );
   }
 
   function follow(broker: URL): void {
-    startThread((news) => {
-      if (news.type !== 'show' || news.showing.link === NO_RUN) return;
-      takeBackGuess(news.showing);
-      heard = news.showing;
+    startWorker((workerEvent) => {
+      if (workerEvent.type !== 'show' || workerEvent.showing.link === NO_RUN_LINK) return;
+      clearFirstRoundGuess(workerEvent.showing);
+      receivedState = workerEvent.showing;
       state.setState({ hasBegun: true });
-      if (!state.getState().isAlone) void mirror.show(heard);
+      if (!state.getState().isDetached) void mirror.show(receivedState);
     });
-    const room = asked.get('room') ?? '';
-    order({ type: 'follow', broker: String(broker), room, voter: keptName('voter') });
+    const room = params.get('room') ?? '';
+    postToWorker({
+      type: 'follow',
+      broker: String(broker),
+      room,
+      voter: getOrCreateTabId('voter'),
+    });
     let touchedAt = Number.NEGATIVE_INFINITY;
     const onTouch = () => {
       touchedAt = performance.now();
@@ -243,35 +264,46 @@ export function createRoom(orrery: Orrery) {
     for (const type of ['keydown', 'pointerdown', 'click', 'hashchange'])
       addEventListener(type, onTouch, true);
     store.subscribe(({ guesses, place, playback }, before) => {
-      if (heard === null || state.getState().isAlone) return;
-      const step = Number(heard.poll.split('/')[1]);
-      const own = guesses[step];
-      if (own?.state === 'guessed' && own !== before.guesses[step] && !heard.passed.includes(step))
-        order({ type: 'vote', poll: heard.poll, choice: JSON.stringify(own.guess) });
-      // Whoever turns a page or goes elsewhere in the run is not pulled back.
+      if (receivedState === null || state.getState().isDetached) return;
+      const step = Number(receivedState.poll.split('/')[1]);
+      const ownGuess = guesses[step];
+      if (
+        ownGuess?.state === 'guessed' &&
+        ownGuess !== before.guesses[step] &&
+        !receivedState.passed.includes(step)
+      )
+        postToWorker({
+          type: 'vote',
+          poll: receivedState.poll,
+          choice: JSON.stringify(ownGuess.guess),
+        });
+      // A student who changes step or seeks is not pulled back.
       const hasMoved =
-        whereIs(place) !== whereIs(before.place) ||
+        getPosition(place) !== getPosition(before.place) ||
         (playback.state === 'seeking' && before.playback.state !== 'seeking');
-      if (hasMoved && !mirror.isBusy() && performance.now() - touchedAt < TOUCH) setAlone(true);
+      if (hasMoved && !mirror.isBusy() && performance.now() - touchedAt < USER_INPUT_WINDOW_MS)
+        setDetached(true);
     });
   }
 
-  /** The second vote on a question is a new one. */
-  function takeBackGuess({ poll }: Showing): void {
-    if (!poll.startsWith('2') || heard?.poll !== `1${poll.slice(1)}`) return;
+  /** The second round of voting starts without the first round's guess. */
+  function clearFirstRoundGuess({ poll }: PresenterState): void {
+    if (!poll.startsWith('2') || receivedState?.poll !== `1${poll.slice(1)}`) return;
     const { [Number(poll.split('/')[1])]: _gone, ...guesses } = store.getState().guesses;
     store.setState({ guesses });
   }
 
-  function setAlone(isAlone: boolean): void {
-    if (isAlone === state.getState().isAlone) return;
-    state.setState({ isAlone });
+  function setDetached(isAlone: boolean): void {
+    if (isAlone === state.getState().isDetached) return;
+    state.setState({ isDetached: isAlone });
     changeView(store, { isLed: !isAlone });
-    mirror.letGo();
-    if (!isAlone && heard !== null) void mirror.show(heard);
+    mirror.cancel();
+    if (!isAlone && receivedState !== null) void mirror.show(receivedState);
   }
 
-  state.subscribe((now, before) => now.round !== before.round && leading?.again());
+  state.subscribe(
+    (current, before) => current.round !== before.round && classPublisher?.republish(),
+  );
 
   return {
     state,
@@ -280,18 +312,18 @@ export function createRoom(orrery: Orrery) {
     lead,
     end,
     follow,
-    setAlone,
-    /** Has the window that the class sees show how to join. */
+    setDetached,
+    /** Asks the projector window to show how to join. */
     askForClass: () => post({ type: 'class' }),
   };
 }
 
-function isSameShown(one: Shown, other: Shown | undefined): boolean {
-  const nameOf = ({ cue: _cue, millis, ...rest }: Shown) =>
+function isSameState(a: SharedWindowState, b: SharedWindowState | undefined): boolean {
+  const toKey = ({ cue: _cue, millis, ...rest }: SharedWindowState) =>
     JSON.stringify([rest, rest.isPlaying || millis]);
-  return other !== undefined && nameOf(one) === nameOf(other);
+  return b !== undefined && toKey(a) === toKey(b);
 }
 
-function whereIs(place: Place): unknown {
+function getPosition(place: AppLocation): unknown {
   return place.page === 'lesson' ? place.step : place.page;
 }

@@ -1,21 +1,21 @@
 import {
-  type Following,
+  type FollowerSession,
   type FollowState,
-  follow,
-  type Leading,
-  lead,
-  newSecret,
-  roomOf,
-  type Showing,
+  generateSecret,
+  getRoomId,
+  type PresenterSession,
+  type PresenterState,
+  startFollowing,
+  startPresenting,
   type Tally,
 } from '../../following/classProtocol';
 
 /**
- * The only code that speaks to a broker. The page's own policy lets nothing leave the origin, and this thread is not
- * bound by it; its timers also go on while the window is hidden.
+ * The only code that connects to a broker. It runs in a worker because the page's CSP forbids other
+ * origins, and because a worker's timers keep running while the window is hidden.
  */
 
-export type Order =
+export type BrokerCommand =
   | { readonly type: 'lead'; readonly broker: string; readonly secret: string | null }
   | {
       readonly type: 'follow';
@@ -23,43 +23,43 @@ export type Order =
       readonly room: string;
       readonly voter: string;
     }
-  | { readonly type: 'show'; readonly showing: Showing }
+  | { readonly type: 'show'; readonly showing: PresenterState }
   | { readonly type: 'vote'; readonly poll: string; readonly choice: string }
   | { readonly type: 'end' };
 
-export type News =
+export type BrokerEvent =
   | { readonly type: 'room'; readonly room: string; readonly secret: string }
   | { readonly type: 'line'; readonly state: FollowState }
   | { readonly type: 'tally'; readonly tally: Tally }
-  | { readonly type: 'show'; readonly showing: Showing };
+  | { readonly type: 'show'; readonly showing: PresenterState };
 
-const tell = (news: News) => postMessage(news);
-const line = (state: FollowState) => tell({ type: 'line', state });
-let leading: Leading | null = null;
-let following: Following | null = null;
+const postEvent = (brokerEvent: BrokerEvent) => postMessage(brokerEvent);
+const postConnectionState = (state: FollowState) => postEvent({ type: 'line', state });
+let leaderConnection: PresenterSession | null = null;
+let followerConnection: FollowerSession | null = null;
 
-addEventListener('message', ({ data: order }: MessageEvent<Order>) => {
-  switch (order.type) {
+addEventListener('message', ({ data: command }: MessageEvent<BrokerCommand>) => {
+  switch (command.type) {
     case 'lead': {
-      const secret = order.secret ?? newSecret();
-      tell({ type: 'room', room: roomOf(secret), secret });
-      leading = lead(order.broker, secret, {
-        line,
-        tally: (tally) => tell({ type: 'tally', tally }),
+      const secret = command.secret ?? generateSecret();
+      postEvent({ type: 'room', room: getRoomId(secret), secret });
+      leaderConnection = startPresenting(command.broker, secret, {
+        line: postConnectionState,
+        tally: (tally) => postEvent({ type: 'tally', tally }),
       });
       return;
     }
     case 'follow':
-      following = follow(order.broker, order, {
-        line,
-        show: (showing) => tell({ type: 'show', showing }),
+      followerConnection = startFollowing(command.broker, command, {
+        line: postConnectionState,
+        show: (showing) => postEvent({ type: 'show', showing }),
       });
       return;
     case 'show':
-      return leading?.show(order.showing);
+      return leaderConnection?.show(command.showing);
     case 'vote':
-      return following?.vote(order.poll, order.choice);
+      return followerConnection?.vote(command.poll, command.choice);
     case 'end':
-      void (leading?.end() ?? following?.close())?.finally(close);
+      void (leaderConnection?.end() ?? followerConnection?.close())?.finally(close);
   }
 });

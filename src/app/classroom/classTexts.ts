@@ -1,14 +1,16 @@
+/** English and Korean texts for the speaker view and classes on phones. */
+
 import { useOrreryState } from '../../ui/orrery';
 
 const en = {
   speaker: 'Speaker view',
   blocked: 'The browser has blocked the second window.',
   openSpeaker: 'Open speaker view',
-  sees: 'The class sees',
-  brings: (button: string) => `“${button}” brings`,
+  classSees: 'The class sees',
+  nextShows: (button: string) => `“${button}” brings`,
   lastStep: 'This is the last step.',
-  wallFollows: 'the class window follows',
-  noWall: 'the class window is closed',
+  projectorConnected: 'the class window follows',
+  projectorClosed: 'the class window is closed',
   garbled: 'the other window cannot be read: reload both',
   isBlack: 'the wall is black',
   thisStep: (time: string) => `this step ${time}`,
@@ -50,8 +52,8 @@ const en = {
   end: 'End the class',
   following: (count: number) => `${count} ${count === 1 ? 'phone follows' : 'phones follow'}`,
   answered: (count: number, all: number) => `${count} of ${all} have answered`,
-  noLine: 'Phones: no connection',
-  lines: {
+  noConnection: 'Phones: no connection',
+  connectionStates: {
     connecting: 'Connecting…',
     connected: 'Connected.',
     lost: 'No connection to the broker. Trying again…',
@@ -62,17 +64,17 @@ const en = {
   },
 
   join: 'Follow the class',
-  mayDial: (host: string) =>
+  connectConsent: (host: string) =>
     `This link follows a presenter through ${host}. That server sees your network address and your answers, but no name.`,
-  dial: 'Follow',
+  connect: 'Follow',
   damaged: 'This link to a class is cut off. Scan the code again.',
   waiting: 'You are in. Your screen follows as soon as a lesson is shown.',
   leave: 'Leave',
   reload: 'Reload',
   youFollow: 'You follow the class.',
   voted: 'Your answer is counted.',
-  alone: 'You are on your own.',
-  goAlone: 'Go on by myself',
+  detached: 'You are on your own.',
+  detach: 'Go on by myself',
   rejoin: 'Back to the class',
 };
 
@@ -80,11 +82,11 @@ const ko: typeof en = {
   speaker: '발표자 화면',
   blocked: '브라우저가 새 창을 막았어요.',
   openSpeaker: '발표자 화면 열기',
-  sees: '학생들이 보는 화면',
-  brings: (button) => `“${button}” 버튼을 누르면`,
+  classSees: '학생들이 보는 화면',
+  nextShows: (button) => `“${button}” 버튼을 누르면`,
   lastStep: '마지막 단계예요.',
-  wallFollows: '강의실 화면이 따라와요',
-  noWall: '강의실 화면이 닫혀 있어요',
+  projectorConnected: '강의실 화면이 따라와요',
+  projectorClosed: '강의실 화면이 닫혀 있어요',
   garbled: '다른 창의 메시지를 읽지 못해요. 두 창 모두 새로 고치세요',
   isBlack: '강의실 화면이 검은색이에요',
   thisStep: (time) => `이 단계 ${time}`,
@@ -125,8 +127,8 @@ const ko: typeof en = {
   end: '수업 끝내기',
   following: (count) => `${count}명이 함께 봐요`,
   answered: (count, all) => `${all}명 중 ${count}명이 답했어요`,
-  noLine: '휴대폰 연결 없음',
-  lines: {
+  noConnection: '휴대폰 연결 없음',
+  connectionStates: {
     connecting: '연결하고 있어요…',
     connected: '연결됐어요.',
     lost: '브로커에 연결되지 않아요. 다시 시도해요…',
@@ -137,22 +139,22 @@ const ko: typeof en = {
   },
 
   join: '수업 함께 보기',
-  mayDial: (host) =>
+  connectConsent: (host) =>
     `이 링크는 ${host} 서버를 거쳐 발표자를 따라가요. 그 서버는 내 네트워크 주소와 답을 보지만 이름은 몰라요.`,
-  dial: '함께 보기',
+  connect: '함께 보기',
   damaged: '수업 링크가 잘렸어요. 코드를 다시 스캔해 주세요.',
   waiting: '들어왔어요. 레슨이 시작되면 화면이 따라가요.',
   leave: '나가기',
   reload: '새로 고침',
   youFollow: '수업을 함께 보고 있어요.',
   voted: '내 답이 집계됐어요.',
-  alone: '혼자 보고 있어요.',
-  goAlone: '혼자 보기',
+  detached: '혼자 보고 있어요.',
+  detach: '혼자 보기',
   rejoin: '수업으로 돌아가기',
 };
 
-export const texts = { en, ko };
+export const classTexts = { en, ko };
 
-export function useClassWords(): typeof en {
-  return texts[useOrreryState(({ view }) => view.lang)];
+export function useClassTexts(): typeof en {
+  return classTexts[useOrreryState(({ view }) => view.lang)];
 }

@@ -1,35 +1,41 @@
 import * as v from 'valibot';
 import type { FollowState, Tally } from '../../following/classProtocol';
-import { count, showingSchema } from '../../following/showingSchema';
+import { nonNegativeNumber, presenterStateSchema } from '../../following/showingSchema';
 import type { Lang } from '../../i18n/text';
-import { readGuesses } from '../../store/guesses';
+import { parseGuesses } from '../../store/guesses';
 import type { Theme } from '../../store/view';
-import { OPEN, type Shown } from './showing';
-import { kept } from './tabMemory';
+import { type SharedWindowState, SYNCED_VIEW_KEYS } from './showing';
+import { accessTabStorage } from './tabMemory';
 
-/** What a window hears from the presenter's other ones, or finds in its storage: either may be of another version. */
+/**
+ * Schemas for messages from the presenter's other windows and for values in session storage. Either
+ * may come from another version of the app.
+ */
 
-export interface Wall {
+export interface ProjectorState {
   readonly width: number;
   readonly height: number;
   readonly theme: Theme;
   readonly line: FollowState | null;
-  /** null = no class follows. */
+  /** Null if no class is following. */
   readonly tally: Tally | null;
 }
 
-/** State, not commands: whoever comes late or has missed something needs only the last message. */
-export type Message =
+/**
+ * Messages carry state, not commands, so a window that joins late or misses one needs only the
+ * latest.
+ */
+export type WindowMessage =
   | { readonly type: 'hello' | 'gone' | 'class' }
-  | { readonly type: 'wall'; readonly wall: Wall }
+  | { readonly type: 'wall'; readonly wall: ProjectorState }
   | {
       readonly type: 'shown';
-      readonly shown: Shown;
+      readonly shown: SharedWindowState;
       readonly lang: Lang;
       readonly round: 1 | 2;
     };
 
-export const handsSchema = v.record(v.string(), count);
+export const handsSchema = v.record(v.string(), nonNegativeNumber);
 
 export const leadSchema = v.object({
   broker: v.string(),
@@ -42,13 +48,15 @@ const messageSchema = v.variant('type', [
   v.object({
     type: v.literal('wall'),
     wall: v.object({
-      width: count,
-      height: count,
+      width: nonNegativeNumber,
+      height: nonNegativeNumber,
       theme: v.picklist(['light', 'dark', 'projector']),
       line: v.nullable(
         v.picklist(['connecting', 'connected', 'lost', 'refused', 'silent', 'over']),
       ),
-      tally: v.nullable(v.object({ present: count, polls: v.record(v.string(), handsSchema) })),
+      tally: v.nullable(
+        v.object({ present: nonNegativeNumber, polls: v.record(v.string(), handsSchema) }),
+      ),
     }),
   }),
   v.object({
@@ -56,23 +64,23 @@ const messageSchema = v.variant('type', [
     lang: v.picklist(['en', 'ko']),
     round: v.picklist([1, 2]),
     shown: v.object({
-      ...showingSchema.entries,
-      guesses: v.pipe(v.unknown(), v.transform(readGuesses)),
-      view: v.record(v.picklist(OPEN), v.nullable(v.boolean())),
+      ...presenterStateSchema.entries,
+      guesses: v.pipe(v.unknown(), v.transform(parseGuesses)),
+      view: v.record(v.picklist(SYNCED_VIEW_KEYS), v.nullable(v.boolean())),
     }),
   }),
 ]);
 
-/** null = it is none; the next one says everything again. */
-export function readMessage(data: unknown): Message | null {
-  const read = v.safeParse(messageSchema, data);
-  return read.success ? (read.output as Message) : null;
+/** Returns null for an invalid message. The next message repeats the full state. */
+export function parseWindowMessage(data: unknown): WindowMessage | null {
+  const parsed = v.safeParse(messageSchema, data);
+  return parsed.success ? (parsed.output as WindowMessage) : null;
 }
 
-/** JSON that this tab has kept; null = there is none of that shape. */
-export function keptAs<T>(schema: v.GenericSchema<unknown, T>, name: string): T | null {
+/** Reads JSON from this tab's storage; null if it is missing or does not match the schema. */
+export function readTabJson<T>(schema: v.GenericSchema<unknown, T>, name: string): T | null {
   try {
-    return v.parse(schema, JSON.parse(kept(name) ?? ''));
+    return v.parse(schema, JSON.parse(accessTabStorage(name) ?? ''));
   } catch {
     return null;
   }

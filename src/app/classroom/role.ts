@@ -1,37 +1,54 @@
+/** Reads a window's role (presenter, speaker view, follower, embed) from its URL. */
+
 import type { Theme, View } from '../../store/view';
 
-/** Parameters of the window rather than of a moment. They stand before the `#`, where every link leaves them alone. */
-const OWN = /[?&]((?:mode=(?:speaker|mirror|embed)|(?:follow|room|ui|origin|plan)=[^&]*))(?=&|$)/g;
+/**
+ * Parameters that belong to the window rather than to a link. They go before the `#`, so hash
+ * navigation keeps them.
+ */
+const WINDOW_PARAMS =
+  /[?&]((?:mode=(?:speaker|mirror|embed)|(?:follow|room|ui|origin|plan)=[^&]*))(?=&|$)/g;
 
-/** Begins the keys of what a tab keeps of its class. */
-export const KEPT = 'orrery.class.';
+/** Prefix of the sessionStorage keys for class state. */
+export const CLASS_KEY_PREFIX = 'orrery.class.';
 
-/** What the address says that this window is in a class, or in a page. Who has written it behind the `#` means the same. */
-export function roleOf({ location, history }: Window): Partial<View> {
-  // Course pages write `&amp;`, and chats hang a full stop on.
-  const [hash = '', search = ''] = [location.hash, location.search].map((one) =>
-    one.replace(/&(?:amp;)+/g, '&').replace(/(room=[\w-]+)[^&]*/, '$1'),
+/**
+ * Returns the window's role in a class or host page. Window parameters written after the `#` are
+ * moved in front of it.
+ */
+export function readWindowRole({ location, history }: Window): Partial<View> {
+  // Course pages write `&amp;`, and chat apps append a period.
+  const [hash = '', search = ''] = [location.hash, location.search].map((urlPart) =>
+    urlPart.replace(/&(?:amp;)+/g, '&').replace(/(room=[\w-]+)[^&]*/, '$1'),
   );
-  const moved = [...hash.matchAll(OWN)].map(([, pair]) => pair);
+  const moved = [...hash.matchAll(WINDOW_PARAMS)].map(([, pair]) => pair);
   const query = [search.slice(1), ...moved].filter(Boolean).join('&');
   if (moved.length > 0 || search !== location.search)
-    history.replaceState(null, '', `?${query}${hash.replace(OWN, '').replace(/[?&]/, '?')}`);
-  const asked = new URLSearchParams(query);
-  const mode = asked.get('mode');
+    history.replaceState(
+      null,
+      '',
+      `?${query}${hash.replace(WINDOW_PARAMS, '').replace(/[?&]/, '?')}`,
+    );
+  const params = new URLSearchParams(query);
+  const mode = params.get('mode');
   if (mode === 'embed') return { role: mode };
   if (mode === 'speaker' || mode === 'mirror') return { role: mode, classroom: 'joined' };
-  if (asked.has('follow')) return { role: 'follower', classroom: 'joined', isLed: true };
-  if (asked.has('class')) return { classroom: 'class' };
-  const presenting = stored('presenting')?.match(/^(?:light|dark|projector)$/)?.[0] as Theme;
+  if (params.has('follow')) return { role: 'follower', classroom: 'joined', isLed: true };
+  if (params.has('class')) return { classroom: 'class' };
+  const presenting = readSessionValue('presenting')?.match(
+    /^(?:light|dark|projector)$/,
+  )?.[0] as Theme;
   return {
-    ...((stored('windows') ?? stored('led')) !== null && { classroom: 'joined' }),
+    ...((readSessionValue('windows') ?? readSessionValue('led')) !== null && {
+      classroom: 'joined',
+    }),
     ...(presenting && { presenting, theme: 'projector' }),
   };
 }
 
-function stored(name: string): string | null {
+function readSessionValue(name: string): string | null {
   try {
-    return sessionStorage.getItem(KEPT + name);
+    return sessionStorage.getItem(CLASS_KEY_PREFIX + name);
   } catch {
     return null;
   }

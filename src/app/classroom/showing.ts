@@ -1,25 +1,28 @@
-import type { Showing } from '../../following/classProtocol';
-import { formatLink, type LinkView, parseLink } from '../../link/link';
-import { type Guesses, unanswered } from '../../store/guesses';
+import type { PresenterState } from '../../following/classProtocol';
+import { formatLink, type LinkViewState, parseLink } from '../../link/link';
+import { clearAnswers, type Guesses } from '../../store/guesses';
 import { isPlaying } from '../../store/playback';
 import type { State } from '../../store/store';
 import type { View } from '../../store/view';
 import type { Orrery } from '../../ui/orrery';
-import { questionOf } from '../lesson/segments';
-import { watchingIn } from '../lesson/watching';
-import { linkOf, momentName } from '../sharing/address';
-import { momentOf } from '../sharing/resolve';
+import { getFigureQuestion } from '../lesson/segments';
+import { getLessonContextStore } from '../lesson/watching';
+import { buildLink, getMomentKey } from '../sharing/address';
+import { getInitialSeekTarget } from '../sharing/resolve';
 
-/** What a window shows, said so that another one can show the same: a link, and whether it moves. */
+/**
+ * Describes what a window shows, as a link plus playback state, and applies such a description in
+ * another window.
+ */
 
-/** Windows of one presenter have more in common than a class has. */
-export interface Shown extends Showing {
+/** The presenter's windows share more state with each other than with a class. */
+export interface SharedWindowState extends PresenterState {
   readonly guesses: Guesses;
   readonly view: Partial<View>;
 }
 
-/** What is open on the wall, though no link says it. */
-export const OPEN = [
+/** View settings that are mirrored although links do not contain them. */
+export const SYNCED_VIEW_KEYS = [
   'isBlack',
   'qrOpen',
   'maximized',
@@ -31,21 +34,24 @@ export const OPEN = [
   'compress',
 ] as const;
 
-function openIn(view: View): Partial<View> {
-  return Object.fromEntries(OPEN.map((name) => [name, view[name]]));
+function pickSyncedView(view: View): Partial<View> {
+  return Object.fromEntries(SYNCED_VIEW_KEYS.map((name) => [name, view[name]]));
 }
 
-/** Where no run is shown. */
-export const NO_RUN = '#/';
+/** The link that is sent while no run is shown. */
+export const NO_RUN_LINK = '#/';
 
-/** Milliseconds between two reports of what plays. */
-const BEAT = 1_000;
+/** Time between reports during playback. */
+const REPORT_INTERVAL_MS = 1_000;
 
-/** The film of the step that the address names; one that has not come yet stands at its beginning, or at its end. */
-function filmOf({ store }: Orrery): Pick<Showing, 'isPlaying' | 'millis'> {
+/**
+ * Returns the animation position of the current step. A step that has not loaded yet counts as at
+ * its start, or at its end if it will not play.
+ */
+function getPlaybackPosition({ store }: Orrery): Pick<PresenterState, 'isPlaying' | 'millis'> {
   const { place, playback, view } = store.getState();
   if (place.page !== 'lesson') return { isPlaying: isPlaying(playback), millis: null };
-  const screen = watchingIn(store).getState()?.screening.screen.getState();
+  const screen = getLessonContextStore(store).getState()?.lessonPlayback.playbackStore.getState();
   if (screen?.step !== place.step) {
     const plays = place.isReturn !== true && !view.reducedMotion;
     return { isPlaying: plays, millis: plays ? 0 : null };
@@ -54,210 +60,237 @@ function filmOf({ store }: Orrery): Pick<Showing, 'isPlaying' | 'millis'> {
   return { isPlaying: state === 'playing', millis: state === 'over' ? null : Math.round(millis) };
 }
 
-/** `round/step/seed/lesson`: the vote on the question of this step, or on the one that it answers; '' = none. */
-export function pollOf({ place, run }: State, round: number): string {
+/**
+ * Returns `round/step/seed/lesson` for this step's question or the question that it answers; '' if
+ * there is none.
+ */
+export function getPollId({ place, run }: State, round: number): string {
   if (place.page !== 'lesson' || run === null) return '';
   const { id, lesson } = run.input.scenario;
-  const step = [place.step, place.step - 1].find((one) => questionOf(lesson[one]) !== null);
+  const step = [place.step, place.step - 1].find(
+    (candidate) => getFigureQuestion(lesson[candidate]) !== null,
+  );
   return step === undefined ? '' : [round, step, run.input.seed, id.slice(0, 60)].join('/');
 }
 
-/** Equal for as long as only time passes; null = it is on its way to something else. */
-function nameOf(orrery: Orrery): string | null {
+/** A key that stays the same while only time passes. Null during a transition. */
+function getStateKey(orrery: Orrery): string | null {
   const state = orrery.store.getState();
   const { place, run, playback, guesses, view } = state;
   if (place.page === 'opening') return null;
-  if (!('route' in place)) return NO_RUN;
+  if (!('route' in place)) return NO_RUN_LINK;
   if (run === null || playback.state === 'loading') return null;
-  const film = filmOf(orrery);
+  const film = getPlaybackPosition(orrery);
   const moment =
     place.page === 'stage' && playback.state === 'playing'
       ? [
           playback.until,
-          momentName({
+          getMomentKey({
             ...state,
             playback: { state: 'paused' },
             instant: { ...state.instant, at: 0, step: 0 },
           }),
         ]
-      : momentName(state);
+      : getMomentKey(state);
   if (moment === null) return null;
-  const where = [place.page, run.input.scenario.id, place.page === 'lesson' && state.selection];
-  const still = film.isPlaying || film.millis;
-  return JSON.stringify([where, moment, still, unanswered(guesses), openIn(view)]);
+  const pageKey = [place.page, run.input.scenario.id, place.page === 'lesson' && state.selection];
+  const position = film.isPlaying || film.millis;
+  return JSON.stringify([pageKey, moment, position, clearAnswers(guesses), pickSyncedView(view)]);
 }
 
-async function shownIn(
+async function buildSharedState(
   orrery: Orrery,
   cue: number,
   round: number,
-  isProven: boolean,
-): Promise<Shown> {
+  withFingerprint: boolean,
+): Promise<SharedWindowState> {
   const state = orrery.store.getState();
   const { place, playback, guesses, view, selection } = state;
-  const film = filmOf(orrery);
-  const { route, view: all } = await (isProven ? orrery.address.linkOfMoment() : linkOf(state));
-  const { lang: _lang, theme: _theme, ...moment } = all;
+  const film = getPlaybackPosition(orrery);
+  const { route, view: linkView } = await (withFingerprint
+    ? orrery.address.getMomentLink()
+    : buildLink(state));
+  const { lang: _lang, theme: _theme, ...moment } = linkView;
   const card = place.page === 'lesson' && selection?.kind === 'entity' && { focus: selection.id };
-  // The token of a live run is nobody else's.
+  // Never share a live run's link, which contains its token.
   const isRun = route.kind === 'scenario' || route.kind === 'custom';
   return {
-    link: isRun ? await formatLink({ route, view: { ...moment, ...card } }) : NO_RUN,
+    link: isRun ? await formatLink({ route, view: { ...moment, ...card } }) : NO_RUN_LINK,
     cue,
     ...film,
     until: playback.state === 'playing' ? playback.until : null,
     passed: Object.keys(guesses).map(Number),
-    poll: pollOf(state, round),
-    guesses: unanswered(guesses),
-    view: openIn(view),
+    poll: getPollId(state, round),
+    guesses: clearAnswers(guesses),
+    view: pickSyncedView(view),
     ...(place.page === 'stage' && place.cameFrom !== undefined && { cameFrom: place.cameFrom }),
   };
 }
 
-export interface Telling {
-  /** Tells it as something new, though nothing on the stage has changed. */
-  again(): void;
+export interface StatePublisher {
+  /** Publishes the state again even though it has not changed. */
+  republish(): void;
   stop(): void;
 }
 
 /**
- * Tells what is shown whenever that changes, and once a second while it plays. `round` = of the vote. With `proves`, what
- * stands still in Explore is told a second time with its fingerprint, which takes a while to compute.
+ * Publishes the window's state on every change, and once a second during playback. `round` is the
+ * voting round. With `addsFingerprint`, a paused state in Explore is published a second time with
+ * its fingerprint, which is slow to compute.
  */
-export function tellShown(
+export function publishSharedState(
   orrery: Orrery,
-  { round, proves = false }: { readonly round: () => number; readonly proves?: boolean },
-  tell: (shown: Shown) => void,
-): Telling {
+  {
+    round,
+    addsFingerprint = false,
+  }: { readonly round: () => number; readonly addsFingerprint?: boolean },
+  publish: (shown: SharedWindowState) => void,
+): StatePublisher {
   const { store, session } = orrery;
-  let told: string | null = null;
+  let lastKey: string | null = null;
   let cue = 0;
   let millis = 0;
   let ticket = 0;
-  let standing = '';
-  let leaveFilm: (() => void) | undefined;
+  let cursorKey = '';
+  let unsubscribeFromFilm: (() => void) | undefined;
 
-  async function say(isProven = false): Promise<void> {
-    const own = ++ticket;
-    // A run that is left meanwhile has no link any more.
-    const shown = await shownIn(orrery, cue, round(), isProven).catch(() => null);
-    if (shown === null || own !== ticket) return;
-    tell(shown);
+  async function report(withFingerprint = false): Promise<void> {
+    const ownTicket = ++ticket;
+    // Building the link fails if the run has been closed in the meantime.
+    const shown = await buildSharedState(orrery, cue, round(), withFingerprint).catch(() => null);
+    if (shown === null || ownTicket !== ticket) return;
+    publish(shown);
     const { place, playback } = store.getState();
     const isStill = playback.state === 'paused' || playback.state === 'atEnd';
-    if (!proves || isProven || place.page !== 'stage' || !isStill) return;
+    if (!addsFingerprint || withFingerprint || place.page !== 'stage' || !isStill) return;
     cue += 1;
-    await say(true);
+    await report(true);
   }
 
-  /** A lesson plays films and leaves the cursor alone; whoever follows has it at the step, and so shall this window. */
-  function standAtStep({ place, run, guesses }: State): void {
-    if (place.page !== 'lesson' || run === null) standing = '';
+  /**
+   * A lesson plays animations without moving the cursor. Followers put theirs at the step, so this
+   * window does too.
+   */
+  function moveCursorToStep({ place, run, guesses }: State): void {
+    if (place.page !== 'lesson' || run === null) cursorKey = '';
     else {
       const name = [run.input.scenario.id, run.input.seed, place.step, Object.keys(guesses)].join();
-      if (name === standing) return;
-      standing = name;
-      session.step(momentOf({ step: place.step + 1 }, run.input.scenario));
+      if (name === cursorKey) return;
+      cursorKey = name;
+      session.step(getInitialSeekTarget({ step: place.step + 1 }, run.input.scenario));
     }
   }
 
-  function look(): void {
-    const name = nameOf(orrery);
-    const film = filmOf(orrery).millis ?? 0;
+  function checkForChange(): void {
+    const name = getStateKey(orrery);
+    const film = getPlaybackPosition(orrery).millis ?? 0;
     const isRewound = film < millis;
     millis = film;
-    const isSame = name === told && !isRewound;
-    // A seek in the midst of playing ends under the same name.
-    told = name;
+    const isSame = name === lastKey && !isRewound;
+    // Store null too: a seek during playback ends with the same key and must still be reported.
+    lastKey = name;
     if (name === null || isSame) return;
     cue = Math.max(cue + 1, Date.now());
-    void say();
-    standAtStep(store.getState());
+    void report();
+    moveCursorToStep(store.getState());
   }
 
-  // Whoever changes one thing often changes the next one at once.
-  let isDue = false;
-  function soon(): void {
-    if (isDue) return;
-    isDue = true;
+  // Batch changes, which often come in quick succession.
+  let isScheduled = false;
+  function scheduleCheck(): void {
+    if (isScheduled) return;
+    isScheduled = true;
     queueMicrotask(() => {
-      if (isDue) look();
-      isDue = false;
+      if (isScheduled) checkForChange();
+      isScheduled = false;
     });
   }
 
   function onFilm(): void {
-    leaveFilm?.();
-    leaveFilm = watchingIn(store).getState()?.screening.screen.subscribe(soon);
+    unsubscribeFromFilm?.();
+    unsubscribeFromFilm = getLessonContextStore(store)
+      .getState()
+      ?.lessonPlayback.playbackStore.subscribe(scheduleCheck);
   }
-  const leaves = [store.subscribe(soon), watchingIn(store).subscribe(onFilm)];
-  const beat = setInterval(() => told !== null && filmOf(orrery).isPlaying && void say(), BEAT);
+  const unsubscribers = [
+    store.subscribe(scheduleCheck),
+    getLessonContextStore(store).subscribe(onFilm),
+  ];
+  const interval = setInterval(
+    () => lastKey !== null && getPlaybackPosition(orrery).isPlaying && void report(),
+    REPORT_INTERVAL_MS,
+  );
   onFilm();
-  soon();
+  scheduleCheck();
   return {
-    again() {
-      told = null;
-      soon();
+    republish() {
+      lastKey = null;
+      scheduleCheck();
     },
     stop() {
       ticket += 1;
-      isDue = false;
-      clearInterval(beat);
-      for (const leave of [...leaves, leaveFilm]) leave?.();
+      isScheduled = false;
+      clearInterval(interval);
+      for (const unsubscribe of [...unsubscribers, unsubscribeFromFilm]) unsubscribe?.();
     },
   };
 }
 
-export interface Mirror {
-  /** `view` = what this window wants otherwise than the link says. */
-  show(shown: Showing | Shown, view?: LinkView): Promise<void>;
-  /** What is on its way is not shown any more, and whatever comes next is new. */
-  letGo(): void;
-  /** Whether it is on its way to what it was told last. */
+export interface StateMirror {
+  /** `view` holds this window's overrides of the link's settings. */
+  show(shown: PresenterState | SharedWindowState, view?: LinkViewState): Promise<void>;
+  /** Cancels any pending update, and treats the next one as new. */
+  cancel(): void;
+  /** Whether the last update is still being applied. */
   isBusy(): boolean;
 }
 
-/** Shows what another window has told. Of a class's presenter it takes no guesses: everybody has their own. */
-export function createMirror(orrery: Orrery): Mirror {
+/** Shows the state that another window published. Followers in a class keep their own guesses. */
+export function createMirror(orrery: Orrery): StateMirror {
   const { store, session, address } = orrery;
   let last: { readonly cue: number; readonly at: number } | null = null;
   let ticket = 0;
-  let done = 0;
-  let leaveFilm: (() => void) | undefined;
+  let completedTicket = 0;
+  let unsubscribeFromFilm: (() => void) | undefined;
 
-  function takeGuesses(shown: Showing | Shown): void {
-    const own = store.getState().guesses;
+  function syncGuesses(shown: PresenterState | SharedWindowState): void {
+    const localGuesses = store.getState().guesses;
     const skipped = shown.passed.map((step) => [step, { state: 'skipped', answer: null }]);
     const guesses: Guesses =
-      'guesses' in shown ? shown.guesses : { ...Object.fromEntries(skipped), ...own };
-    if (JSON.stringify(unanswered(guesses)) !== JSON.stringify(unanswered(own)))
+      'guesses' in shown ? shown.guesses : { ...Object.fromEntries(skipped), ...localGuesses };
+    if (JSON.stringify(clearAnswers(guesses)) !== JSON.stringify(clearAnswers(localGuesses)))
       store.setState({ guesses });
   }
 
-  async function show(shown: Showing | Shown, view: LinkView, own: number): Promise<void> {
+  async function show(
+    shown: PresenterState | SharedWindowState,
+    view: LinkViewState,
+    ownTicket: number,
+  ): Promise<void> {
     const { link } = await parseLink(shown.link);
-    if (own !== ticket) return;
+    if (ownTicket !== ticket) return;
     const before = last;
     last = { cue: shown.cue, at: link.view.t ?? 0 };
     const { place, instant } = store.getState();
-    // Only who has fallen behind the report before catches up: a leap is worse than a second's delay.
+    // Catch up only when behind the previous report, because a jump is worse than a second's delay.
     if (before?.cue === shown.cue && (place.page !== 'stage' || instant.at >= before.at)) return;
     const step = (link.view.step ?? 1) - 1;
     const cueFilm = () =>
-      watchingIn(store)
+      getLessonContextStore(store)
         .getState()
-        ?.screening.cue({ ...shown, step });
-    leaveFilm?.();
-    leaveFilm = watchingIn(store).subscribe(cueFilm);
+        ?.lessonPlayback.syncTo({ ...shown, step });
+    unsubscribeFromFilm?.();
+    unsubscribeFromFilm = getLessonContextStore(store).subscribe(cueFilm);
     cueFilm();
-    // A question that is open would stand in the way, and another run forgets all guesses.
+    // Sync guesses first so that an open question does not block the seek. Opening another run
+    // clears them anyway.
     const isSameLesson =
       'route' in place && JSON.stringify(place.route) === JSON.stringify(link.route);
-    if (isSameLesson) takeGuesses(shown);
+    if (isSameLesson) syncGuesses(shown);
     const hash = await formatLink({ ...link, view: { ...link.view, ...view } });
     await address.open(hash, { cameFrom: shown.cameFrom, view: 'view' in shown ? shown.view : {} });
-    if (own !== ticket) return;
-    takeGuesses(shown);
+    if (ownTicket !== ticket) return;
+    syncGuesses(shown);
     if (!shown.isPlaying || store.getState().place.page !== 'stage') return;
     if (shown.until !== null) session.playTo(shown.until);
     else if (!store.getState().view.reducedMotion) session.play();
@@ -265,18 +298,18 @@ export function createMirror(orrery: Orrery): Mirror {
 
   return {
     async show(shown, view = {}) {
-      // A report of the same thing must not call off the way to it.
-      if (last?.cue === shown.cue && done !== ticket) return;
-      const own = ++ticket;
-      await show(shown, view, own);
-      if (own === ticket) done = own;
+      // A repeated report must not cancel the update in progress.
+      if (last?.cue === shown.cue && completedTicket !== ticket) return;
+      const ownTicket = ++ticket;
+      await show(shown, view, ownTicket);
+      if (ownTicket === ticket) completedTicket = ownTicket;
     },
-    letGo() {
-      done = ++ticket;
+    cancel() {
+      completedTicket = ++ticket;
       last = null;
-      leaveFilm?.();
-      watchingIn(store).getState()?.screening.cue(null);
+      unsubscribeFromFilm?.();
+      getLessonContextStore(store).getState()?.lessonPlayback.syncTo(null);
     },
-    isBusy: () => done !== ticket,
+    isBusy: () => completedTicket !== ticket,
   };
 }

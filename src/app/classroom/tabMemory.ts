@@ -1,18 +1,23 @@
-import { KEPT } from './role';
+/** Per-tab storage for class state, with an in-memory fallback. */
 
-/** What the browser would not store. */
-const refused = new Map<string, string | null>();
+import { CLASS_KEY_PREFIX } from './role';
 
-/** For this tab, across a reload; null forgets. Where nothing may be stored, a reload ends the class. */
-export function kept(name: string, value?: string | null): string | null {
-  const key = KEPT + name;
+/** Values that the browser refused to store. */
+const memoryFallback = new Map<string, string | null>();
+
+/**
+ * Reads a value, or writes it if one is given; null deletes it. Values survive a reload. If storage
+ * is unavailable, a reload ends the class.
+ */
+export function accessTabStorage(name: string, value?: string | null): string | null {
+  const key = CLASS_KEY_PREFIX + name;
   try {
-    if (value === undefined && !refused.has(name)) return sessionStorage.getItem(key);
+    if (value === undefined && !memoryFallback.has(name)) return sessionStorage.getItem(key);
     if (value === null) sessionStorage.removeItem(key);
     else if (value !== undefined) sessionStorage.setItem(key, value);
-    if (value !== undefined) refused.delete(name);
+    if (value !== undefined) memoryFallback.delete(name);
   } catch {
-    if (value !== undefined) refused.set(name, value);
+    if (value !== undefined) memoryFallback.set(name, value);
   }
-  return value ?? refused.get(name) ?? null;
+  return value ?? memoryFallback.get(name) ?? null;
 }

@@ -1,43 +1,50 @@
+/** The console's input line. */
+
 import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Tool } from '../../player/types';
+import type { ConsoleTool } from '../../player/types';
 import { isPlaying } from '../../store/playback';
 import { changeView } from '../../store/store';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { texts } from './consoleTexts';
-import { A_WHILE, clear, enter, letPass, seat } from './operator';
-import { completed, linesIn } from './pastedLines';
+import { consoleTexts } from './consoleTexts';
+import {
+  advanceTime,
+  clearTranscript,
+  consoleStore,
+  DEFAULT_WAIT_SECONDS,
+  submitLines,
+} from './operator';
+import { applyCompletion, splitCommands } from './pastedLines';
 
 interface Props {
-  readonly tool: Tool;
-  /** A command of the viewer's has not ended. */
+  readonly tool: ConsoleTool;
+  /** One of the user's commands is still running. */
   readonly isRunning: boolean;
   readonly isNarrow: boolean;
   readonly onInterrupt: () => void;
 }
 
-/** Completions that are listed. */
-const LISTED = 60;
+const MAX_LISTED_COMPLETIONS = 60;
 
-/** The line that is being typed, with a shell's keys. */
+/** The input line, with shell-style history, completion and shortcuts. */
 export function CommandLine({ tool, isRunning, isNarrow, onInterrupt }: Props) {
   const orrery = useOrrery();
   const { store, session } = orrery;
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const plays = useOrreryState(({ playback }) => isPlaying(playback));
-  const handed = useOrreryState(({ view }) => view.consoleLine);
-  const isBusy = useStore(seat, (state) => state.isBusy);
+  const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
+  const isRunPlaying = useOrreryState(({ playback }) => isPlaying(playback));
+  const prefilledLine = useOrreryState(({ view }) => view.consoleLine);
+  const isBusy = useStore(consoleStore, (state) => state.isBusy);
   const field = useRef<HTMLTextAreaElement>(null);
   const [text, setText] = useState('');
-  const [offered, setOffered] = useState<readonly string[]>([]);
-  /** How far ↑ has gone back, and what stood in the field before. */
+  const [completions, setCompletions] = useState<readonly string[]>([]);
+  /** How far ↑ has gone back in the history, and what the field held before. */
   const recalled = useRef({ back: 0, draft: '' });
   const caret = useRef<number | null>(null);
 
-  function put(next: string, at = next.length): void {
+  function setLine(next: string, at = next.length): void {
     caret.current = at;
     setText(next);
-    setOffered([]);
+    setCompletions([]);
   }
   useLayoutEffect(() => {
     if (caret.current !== null) field.current?.setSelectionRange(caret.current, caret.current);
@@ -45,89 +52,95 @@ export function CommandLine({ tool, isRunning, isNarrow, onInterrupt }: Props) {
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: only what is handed over matters
   useEffect(() => {
-    if (handed === null) return;
-    if (handed !== '') put(handed);
+    if (prefilledLine === null) return;
+    if (prefilledLine !== '') setLine(prefilledLine);
     field.current?.focus();
     changeView(store, { consoleLine: null });
-  }, [handed]);
-  // A console that opens by itself invites typing, and elsewhere each letter is a shortcut.
+  }, [prefilledLine]);
+  // Focus a console that opens automatically: it invites typing, and elsewhere each letter is a
+  // shortcut.
   useEffect(() => {
     const { view, run } = store.getState();
-    // A frame would take the keys from its host, a touch screen would raise its keyboard.
-    const isGuest = window.top !== window || view.role !== 'own';
-    if (view.consoleOpen !== null || isGuest || matchMedia('(pointer: coarse)').matches) return;
-    // Whoever is typing elsewhere, or has opened it by a deed, keeps the focus.
-    const kept = run?.input.actions.length ? 'body *' : 'input, textarea, dialog *';
-    if (!document.activeElement?.matches(kept)) field.current?.focus({ preventScroll: true });
+    // An iframe would steal keys from its host, and a touch screen would raise its keyboard.
+    const isEmbedded = window.top !== window || view.role !== 'own';
+    if (view.consoleOpen !== null || isEmbedded || matchMedia('(pointer: coarse)').matches) return;
+    // Do not take the focus from a user who is typing elsewhere or whose action opened the console.
+    const focusKeepers = run?.input.actions.length ? 'body *' : 'input, textarea, dialog *';
+    if (!document.activeElement?.matches(focusKeepers))
+      field.current?.focus({ preventScroll: true });
   }, [store]);
 
-  /** Puts something in the place of the word before the caret. */
+  /** Replaces the word before the caret. */
   function replaceWord(change: (word: string) => string): void {
     const { value = '', selectionStart = 0 } = field.current ?? {};
     const before = value.slice(0, selectionStart).replace(/\S*$/, change);
-    put(before + value.slice(selectionStart), before.length);
+    setLine(before + value.slice(selectionStart), before.length);
   }
 
   async function complete({ value, selectionStart }: HTMLTextAreaElement): Promise<void> {
     const before = value.slice(0, selectionStart);
-    const found = await session.query('completions', { tool, before }).catch(() => []);
-    // Whoever has typed on does not want it any more.
+    const matches = await session.query('completions', { tool, before }).catch(() => []);
+    // Drop the completions if the user has kept typing.
     if (field.current?.value !== value) return;
-    replaceWord((word) => completed(word, found));
-    if (found.length > 1) setOffered(found);
+    replaceWord((word) => applyCompletion(word, matches));
+    if (matches.length > 1) setCompletions(matches);
   }
 
-  function recall(by: 1 | -1): void {
-    const { history } = seat.getState();
+  function recall(direction: 1 | -1): void {
+    const { history } = consoleStore.getState();
     const { back, draft } = recalled.current;
-    const next = Math.min(Math.max(0, back + by), history.length);
+    const next = Math.min(Math.max(0, back + direction), history.length);
     recalled.current = { back: next, draft: back === 0 ? text : draft };
-    put(next === 0 ? recalled.current.draft : (history.at(-next) ?? ''));
+    setLine(next === 0 ? recalled.current.draft : (history.at(-next) ?? ''));
   }
 
-  /** False = the command is not finished, and Enter begins its next line. */
+  /** Returns false if the command is incomplete, so that Enter starts a new line. */
   function submit(): boolean {
-    const lines = linesIn(text, tool);
+    const lines = splitCommands(text, tool);
     if (lines === null) return false;
-    if (text !== '') void enter(orrery, lines);
-    else if (!plays && !isBusy) void letPass(orrery, A_WHILE);
+    if (text !== '') void submitLines(orrery, lines);
+    else if (!isRunPlaying && !isBusy) void advanceTime(orrery, DEFAULT_WAIT_SECONDS);
     recalled.current.back = 0;
-    put('');
+    setLine('');
     return true;
   }
 
-  /** Whether the key was the console's. */
-  function press({
+  /** Returns whether the console handled the key. */
+  function handleKey({
     key,
     code,
     ctrlKey,
     shiftKey,
-    currentTarget: own,
+    currentTarget: textarea,
   }: KeyboardEvent<HTMLTextAreaElement>): boolean {
-    const { selectionStart: from, selectionEnd: to } = own;
-    // By its place where the keyboard writes Hangul.
+    const { selectionStart: from, selectionEnd: to } = textarea;
+    // Use the physical key when the keyboard layout produces Hangul.
     const letter = /^[a-z]$/.test(key) ? key : code.slice(3).toLowerCase();
     if (shiftKey) return false;
     if (key === 'Enter') return submit();
-    // From an empty line Tab goes on through the page.
-    if (key === 'Tab' && text !== '') void complete(own);
+    // On an empty line, Tab moves the focus as usual.
+    if (key === 'Tab' && text !== '') void complete(textarea);
     else if (key === 'ArrowUp' && !text.slice(0, from).includes('\n')) recall(1);
     else if (key === 'ArrowDown' && !text.slice(to).includes('\n')) recall(-1);
-    else if (key === 'Escape' && offered.length > 0) setOffered([]);
+    else if (key === 'Escape' && completions.length > 0) setCompletions([]);
     else if (key === 'Escape') document.getElementById('stage')?.focus();
     else if (key === '`' && text === '') {
       changeView(store, { consoleOpen: false });
       document.getElementById('stage')?.focus();
-    } else if (ctrlKey && letter === 'l') void clear(orrery, tool).catch(() => undefined);
-    else if (ctrlKey && letter === 'u') put(text.slice(from), 0);
+    } else if (ctrlKey && letter === 'l') void clearTranscript(orrery, tool).catch(() => undefined);
+    else if (ctrlKey && letter === 'u') setLine(text.slice(from), 0);
     else if (ctrlKey && letter === 'c' && from === to) {
       if (isRunning && text === '') onInterrupt();
-      put('');
+      setLine('');
     } else return false;
     return true;
   }
 
-  const hint = isRunning ? words.runs : plays ? words.plays : words.stands(A_WHILE);
+  const hint = isRunning
+    ? labels.runningHint
+    : isRunPlaying
+      ? labels.playingHint
+      : labels.pausedHint(DEFAULT_WAIT_SECONDS);
   return (
     <>
       <div className="dock-line dock-prompt">
@@ -136,8 +149,8 @@ export function CommandLine({ tool, isRunning, isNarrow, onInterrupt }: Props) {
           className="mono"
           rows={text.split('\n').length}
           value={text}
-          aria-label={words.field(tool)}
-          placeholder={isBusy ? '' : isNarrow ? words.short : hint}
+          aria-label={labels.field(tool)}
+          placeholder={isBusy ? '' : isNarrow ? labels.shortHint : hint}
           spellCheck={false}
           autoCapitalize="off"
           autoComplete="off"
@@ -145,35 +158,37 @@ export function CommandLine({ tool, isRunning, isNarrow, onInterrupt }: Props) {
           enterKeyHint="send"
           onChange={({ target }) => {
             setText(target.value);
-            setOffered([]);
+            setCompletions([]);
           }}
           onKeyDown={(event) => {
-            if (!event.nativeEvent.isComposing && press(event)) event.preventDefault();
+            if (!event.nativeEvent.isComposing && handleKey(event)) event.preventDefault();
           }}
         />
         {isRunning && !isBusy && (
           <span className="dock-margin">
             <button type="button" className="link" onClick={onInterrupt}>
-              {words.stop}
+              {labels.stop}
             </button>
           </span>
         )}
       </div>
       <div className="dock-offered mono" role="status" lang="en">
-        {offered.slice(0, LISTED).map((one) => (
+        {completions.slice(0, MAX_LISTED_COMPLETIONS).map((completion) => (
           <button
-            key={one}
+            key={completion}
             type="button"
             tabIndex={-1}
             onClick={() => {
-              replaceWord((word) => completed(word, [one]));
+              replaceWord((word) => applyCompletion(word, [completion]));
               field.current?.focus();
             }}
           >
-            {one}
+            {completion}
           </button>
         ))}
-        {offered.length > LISTED && <span>{words.more(offered.length - LISTED)}</span>}
+        {completions.length > MAX_LISTED_COMPLETIONS && (
+          <span>{labels.more(completions.length - MAX_LISTED_COMPLETIONS)}</span>
+        )}
       </div>
     </>
   );

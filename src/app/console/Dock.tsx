@@ -1,67 +1,75 @@
+/** The kubectl and etcdctl console of Explore. */
+
 import './dock.css';
 import { type MouseEvent, useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import type { Tool, Typed } from '../../player/types';
+import type { ConsoleTool, TranscriptEntry } from '../../player/types';
 import { changeView } from '../../store/store';
-import { useBranch, useIsStill, useLatest } from '../../ui/asking';
+import { useBranchKey, useIsPaused, useLatestQuery } from '../../ui/asking';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import type { Layout } from '../../ui/pageLayout';
+import type { PageLayout } from '../../ui/pageLayout';
 import { CommandLine } from './CommandLine';
-import { texts } from './consoleTexts';
-import { A_WHILE, interrupt, letPass, seat, sitAt } from './operator';
-import { Said } from './Said';
+import { consoleTexts } from './consoleTexts';
+import {
+  advanceTime,
+  consoleStore,
+  DEFAULT_WAIT_SECONDS,
+  interruptCommand,
+  resetConsoleForRun,
+} from './operator';
+import { TranscriptEntry as Said } from './Said';
 
-/** Milliseconds between two looks at the transcript while the run plays. */
-const LOOK = 200;
+/** Time between transcript queries during playback. */
+const TRANSCRIPT_POLL_MS = 200;
 
-/** The console under Explore: the transcript of the run up to the instant on screen, and a line to go on with. */
-export default function Dock({ layout }: { layout: Layout }) {
+/** Shows the run's transcript up to the current instant, and an input line. */
+export default function ConsoleDock({ layout }: { layout: PageLayout }) {
   const orrery = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const of = useOrreryState(({ run }) => `${run?.input.scenario.id} ${run?.input.seed}`);
+  const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
+  const runKey = useOrreryState(({ run }) => `${run?.input.scenario.id} ${run?.input.seed}`);
   const hasKube = useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null);
-  useLayoutEffect(() => sitAt(of), [of]);
-  const { tool: chosen, isTall, isBusy } = useStore(seat);
-  const tools: readonly Tool[] = hasKube ? ['kubectl', 'etcdctl'] : ['etcdctl'];
+  useLayoutEffect(() => resetConsoleForRun(runKey), [runKey]);
+  const { tool: chosen, isTall, isBusy } = useStore(consoleStore);
+  const tools: readonly ConsoleTool[] = hasKube ? ['kubectl', 'etcdctl'] : ['etcdctl'];
   const tool = hasKube ? (chosen ?? 'kubectl') : 'etcdctl';
   return (
     <section
       className={`dock ${isTall ? 'tall' : ''}`}
-      aria-label={words.console}
+      aria-label={labels.console}
       data-console={isBusy ? 'busy' : 'ready'}
     >
       <header className="dock-head">
-        {tools.map((one) => (
+        {tools.map((item) => (
           <button
-            key={one}
+            key={item}
             type="button"
             className="dock-tab"
-            aria-pressed={one === tool}
+            aria-pressed={item === tool}
             onClick={() => {
-              seat.setState({ tool: one, refused: null });
+              consoleStore.setState({ tool: item, refused: null });
               changeView(orrery.store, { consoleLine: '' });
             }}
           >
-            {one}
+            {item}
           </button>
         ))}
-        {tool === 'etcdctl' && <MemberChoice />}
+        {tool === 'etcdctl' && <MemberSelect />}
         <span className="dock-gap" />
         <button
           type="button"
           className="quiet"
-          title={words.passLabel(A_WHILE)}
-          onClick={() => void letPass(orrery, A_WHILE)}
+          title={labels.passLabel(DEFAULT_WAIT_SECONDS)}
+          onClick={() => void advanceTime(orrery, DEFAULT_WAIT_SECONDS)}
         >
-          {words.pass(A_WHILE)}
+          {labels.pass(DEFAULT_WAIT_SECONDS)}
         </button>
         {layout !== 'article' && (
           <button
             type="button"
             className="quiet"
-            onClick={() => seat.setState({ isTall: !isTall })}
+            onClick={() => consoleStore.setState({ isTall: !isTall })}
           >
-            {isTall ? words.lower : words.taller}
+            {isTall ? labels.lower : labels.taller}
           </button>
         )}
         <button
@@ -69,16 +77,16 @@ export default function Dock({ layout }: { layout: Layout }) {
           className="quiet"
           onClick={() => changeView(orrery.store, { consoleOpen: false })}
         >
-          {words.close}
+          {labels.close}
         </button>
       </header>
-      <Screen key={of} tool={tool} isNarrow={layout === 'article'} />
+      <Transcript key={runKey} tool={tool} isNarrow={layout === 'article'} />
     </section>
   );
 }
 
-function MemberChoice() {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+function MemberSelect() {
+  const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
   const names = useOrreryState(({ instant }) =>
     [...instant.objects.keys()]
       .flatMap((id) => /^etcd\/([^/]+)$/.exec(id)?.[1] ?? [])
@@ -86,14 +94,14 @@ function MemberChoice() {
       .join(' '),
   ).split(' ');
   const first = useOrreryState(({ run }) => run?.input.scenario.cluster.etcd.members[0] ?? '');
-  const member = useStore(seat, (state) => state.member) ?? first;
+  const member = useStore(consoleStore, (state) => state.member) ?? first;
   return (
     <label className="dock-member">
-      {words.member}
+      {labels.member}
       <select
-        aria-label={words.memberLabel}
+        aria-label={labels.memberLabel}
         value={member}
-        onChange={({ target }) => seat.setState({ member: target.value })}
+        onChange={({ target }) => consoleStore.setState({ member: target.value })}
       >
         {[...new Set([...names, member, 'leader'])].map((name) => (
           <option key={name}>{name}</option>
@@ -103,51 +111,59 @@ function MemberChoice() {
   );
 }
 
-/** The newest answer about this tool: the other one's lines do not stand in while it is on its way. */
-function useTranscript(tool: Tool): readonly Typed[] | undefined {
+/**
+ * Returns the latest transcript for this tool, and never the other tool's while a query is pending.
+ */
+function useTranscript(tool: ConsoleTool): readonly TranscriptEntry[] | undefined {
   const step = useOrreryState(({ instant }) => instant.step);
-  // Undo, and another line in its place, leave the branch its name and its length.
+  // Undoing a command and entering another leaves the branch's name and length unchanged, so the
+  // key needs this too.
   const newest = useOrreryState(({ run }) => run?.input.actions.at(-1));
   const isLoading = useOrreryState(({ playback }) => playback.state === 'loading');
-  const key = `${tool} ${useBranch()} ${step} ${newest?.at} ${isLoading}`;
-  const answer = useLatest('transcript', { tool }, key, useIsStill() ? 0 : LOOK);
+  const key = `${tool} ${useBranchKey()} ${step} ${newest?.at} ${isLoading}`;
+  const answer = useLatestQuery(
+    'transcript',
+    { tool },
+    key,
+    useIsPaused() ? 0 : TRANSCRIPT_POLL_MS,
+  );
   return answer?.every(({ member }) => (member === '') === (tool === 'kubectl'))
     ? answer
     : undefined;
 }
 
-function Screen({ tool, isNarrow }: { tool: Tool; isNarrow: boolean }) {
+function Transcript({ tool, isNarrow }: { tool: ConsoleTool; isNarrow: boolean }) {
   const orrery = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const { cleared, refused, waiting, history } = useStore(seat);
+  const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
+  const { cleared, refused, waiting, history } = useStore(consoleStore);
   const transcript = useTranscript(tool);
   const shown = transcript?.filter(({ event }) => !cleared.includes(event)) ?? [];
-  const isRunning = shown.some((one) => one.isRunning && one.who === '');
+  const isRunning = shown.some((item) => item.isRunning && item.source === '');
   const screen = useRef<HTMLDivElement>(null);
   const content = useRef<HTMLDivElement>(null);
-  /** Whoever has scrolled up is reading, and is left alone. */
-  const sticks = useRef(true);
-  const top = useRef(0);
-  const toEnd = () => {
-    if (!sticks.current || screen.current === null) return;
+  /** Do not auto-scroll while the user has scrolled up. */
+  const isPinnedToEnd = useRef(true);
+  const lastScrollTop = useRef(0);
+  const scrollToEnd = () => {
+    if (!isPinnedToEnd.current || screen.current === null) return;
     screen.current.scrollTo(0, screen.current.scrollHeight);
-    top.current = screen.current.scrollTop;
+    lastScrollTop.current = screen.current.scrollTop;
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: it uses nothing but references
   useEffect(() => {
-    const observer = new ResizeObserver(toEnd);
-    for (const one of [screen.current, content.current]) if (one !== null) observer.observe(one);
+    const observer = new ResizeObserver(scrollToEnd);
+    for (const item of [screen.current, content.current]) if (item !== null) observer.observe(item);
     return () => observer.disconnect();
   }, []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a line that is entered leads back to the end
   useLayoutEffect(() => {
-    sticks.current = true;
-    toEnd();
+    isPinnedToEnd.current = true;
+    scrollToEnd();
   }, [history, tool]);
 
   function onClick({ target }: MouseEvent): void {
-    const isOwn = (target as Element).closest('button, summary, textarea') !== null;
-    if (!isOwn && window.getSelection()?.isCollapsed !== false)
+    const isInteractive = (target as Element).closest('button, summary, textarea') !== null;
+    if (!isInteractive && window.getSelection()?.isCollapsed !== false)
       screen.current?.querySelector('textarea')?.focus({ preventScroll: true });
   }
 
@@ -158,22 +174,23 @@ function Screen({ tool, isNarrow }: { tool: Tool; isNarrow: boolean }) {
       ref={screen}
       onClick={onClick}
       onScroll={({ currentTarget: { scrollHeight, scrollTop, clientHeight } }) => {
-        // Our own scrolling is reported late, when more may have been printed.
+        // Our own scrolling is reported late, when more output may have been added.
         const isAtEnd = scrollHeight - scrollTop - clientHeight < 24;
-        sticks.current = isAtEnd || (sticks.current && scrollTop >= top.current);
-        top.current = scrollTop;
+        isPinnedToEnd.current =
+          isAtEnd || (isPinnedToEnd.current && scrollTop >= lastScrollTop.current);
+        lastScrollTop.current = scrollTop;
       }}
     >
       <div ref={content}>
         <div role="log" aria-label={tool}>
-          {shown.map((typed) => (
-            <Said key={`${typed.event} ${typed.line}`} typed={typed} />
+          {shown.map((entry) => (
+            <Said key={`${entry.event} ${entry.line}`} typed={entry} />
           ))}
           {refused !== null && (
             <div className="dock-entry" data-refused="">
               <div className="dock-line">
                 <code lang="en">{refused.line}</code>
-                <span className="dock-margin">{words.notRun}</span>
+                <span className="dock-margin">{labels.notRun}</span>
               </div>
               <pre>
                 <span className="dock-error">{`${refused.message}\n`}</span>
@@ -193,14 +210,14 @@ function Screen({ tool, isNarrow }: { tool: Tool; isNarrow: boolean }) {
           tool={tool}
           isRunning={isRunning}
           isNarrow={isNarrow}
-          onInterrupt={() => void interrupt(orrery, tool).catch(() => undefined)}
+          onInterrupt={() => void interruptCommand(orrery, tool).catch(() => undefined)}
         />
       </div>
     </div>
   );
 }
 
-const SUGGESTED = {
+const SUGGESTED_COMMANDS = {
   bare: [
     'kubectl create deployment web --image=nginx --replicas=3',
     'kubectl get nodes',
@@ -215,11 +232,11 @@ const SUGGESTED = {
   ],
 };
 
-/** A suggested command is typed into the field, not run. */
-function Suggestions({ tool }: { tool: Tool }) {
+/** Clicking a suggestion fills the input without running it. */
+function Suggestions({ tool }: { tool: ConsoleTool }) {
   const { store } = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const which = useOrreryState(({ run, instant }): keyof typeof SUGGESTED => {
+  const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
+  const suggestionSet = useOrreryState(({ run, instant }): keyof typeof SUGGESTED_COMMANDS => {
     if (tool === 'etcdctl') return run?.input.scenario.cluster.kube ? 'registry' : 'etcdctl';
     return [...instant.objects.keys()].some((id) => /^pod\/(?!kube-system\/)/.test(id))
       ? 'kubectl'
@@ -228,9 +245,9 @@ function Suggestions({ tool }: { tool: Tool }) {
   return (
     <div className="dock-empty">
       <p>
-        <b>{which === 'bare' ? words.noPods : words.nothing}</b> {words.tryOne}
+        <b>{suggestionSet === 'bare' ? labels.noPods : labels.nothing}</b> {labels.tryOne}
       </p>
-      {SUGGESTED[which].map((line) => (
+      {SUGGESTED_COMMANDS[suggestionSet].map((line) => (
         <button
           key={line}
           type="button"

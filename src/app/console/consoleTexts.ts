@@ -1,3 +1,5 @@
+/** English and Korean texts for the console. */
+
 const en = {
   console: 'Console',
   close: 'Close',
@@ -9,11 +11,11 @@ const en = {
   passLabel: (seconds: number) => `Let ${seconds} seconds pass`,
   stop: 'Interrupt',
   field: (tool: string) => `Command line of ${tool}`,
-  stands: (seconds: number) =>
+  pausedHint: (seconds: number) =>
     `The clock stands. Enter lets ${seconds} s pass · Tab completes · ↑ recalls`,
-  plays: 'The clock runs. Tab completes · ↑ recalls',
-  runs: 'Still running. Ctrl+C ends it',
-  short: 'Type a command',
+  playingHint: 'The clock runs. Tab completes · ↑ recalls',
+  runningHint: 'Still running. Ctrl+C ends it',
+  shortHint: 'Type a command',
   noPods: 'No pods yet.',
   nothing: 'Nothing has been typed up to this moment.',
   tryOne: 'Try one of these, or your own:',
@@ -22,7 +24,7 @@ const en = {
   copied: 'Copied',
   notCopied: 'No clipboard here',
   changed: 'Changed something',
-  looked: 'Changed nothing',
+  unchanged: 'Changed nothing',
   goTo: (time: string) => `Go to its event at ${time}`,
   more: (count: number) => `${count} more`,
   input: (count: number) => `standard input, ${count} lines`,
@@ -47,11 +49,11 @@ const ko: typeof en = {
   passLabel: (seconds) => `${seconds}초 흘려보내기`,
   stop: '중단',
   field: (tool) => `${tool} 명령줄`,
-  stands: (seconds) =>
+  pausedHint: (seconds) =>
     `시계가 멈춰 있어요. Enter ${seconds}초 흘려보내기 · Tab 자동 완성 · ↑ 이전 명령`,
-  plays: '시간이 흐르고 있어요. Tab 자동 완성 · ↑ 이전 명령',
-  runs: '아직 실행 중이에요. Ctrl+C로 끝내요',
-  short: '명령을 입력하세요',
+  playingHint: '시간이 흐르고 있어요. Tab 자동 완성 · ↑ 이전 명령',
+  runningHint: '아직 실행 중이에요. Ctrl+C로 끝내요',
+  shortHint: '명령을 입력하세요',
   noPods: '아직 파드가 없어요.',
   nothing: '이 순간까지 입력한 명령이 없어요.',
   tryOne: '하나 고르거나 직접 입력해 보세요.',
@@ -60,7 +62,7 @@ const ko: typeof en = {
   copied: '복사했어요',
   notCopied: '클립보드를 쓸 수 없어요',
   changed: '무언가를 바꾼 명령',
-  looked: '아무것도 바꾸지 않은 명령',
+  unchanged: '아무것도 바꾸지 않은 명령',
   goTo: (time) => `${time}의 이벤트로 이동`,
   more: (count) => `외 ${count}개`,
   input: (count) => `표준 입력 ${count}줄`,
@@ -74,4 +76,4 @@ const ko: typeof en = {
   tooLongRemedy: '큰 텍스트는 파일로 페이지에 끌어다 놓으세요.',
 };
 
-export const texts = { en, ko };
+export const consoleTexts = { en, ko };

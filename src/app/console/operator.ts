@@ -1,181 +1,208 @@
 import { createStore } from 'zustand/vanilla';
-import { CLIENT_TIMEOUT } from '../../actions/definition';
+import { CLIENT_TIMEOUT_US } from '../../actions/definition';
 import type { Action } from '../../actions/registry';
-import { HAND } from '../../components/client/types';
-import type { Tool } from '../../player/types';
-import { checkAction, knownIn } from '../../scenario/checkTimeline';
-import { openEditorFor } from '../../store/editing';
+import { VIEWER_CLIENT } from '../../components/client/types';
+import type { ConsoleTool } from '../../player/types';
+import { checkAction, getKnownNames } from '../../scenario/checkTimeline';
+import { tryOpenKubectlEdit } from '../../store/editing';
 import { isPlaying } from '../../store/playback';
 import type { Orrery } from '../../ui/orrery';
-import { texts } from './consoleTexts';
-import type { Line } from './pastedLines';
+import { consoleTexts } from './consoleTexts';
+import type { ConsoleLine } from './pastedLines';
 
-/** Whoever sits at the console: turns lines into deeds, one after the other, and moves the clock for them. */
+/** Turns console lines into actions, one at a time, and advances the clock for them. */
 
-/** A line that never became a deed. It stands in the transcript until the next line is entered. */
-interface Refused {
+/**
+ * A line that was rejected and never became an action. It stays in the transcript until the next
+ * line is entered.
+ */
+interface RejectedLine {
   readonly line: string;
   readonly message: string;
   readonly remedy: string;
 }
 
-/** What the console remembers beside the run, also while it is closed. */
-interface Seat {
-  /** The run that the next four are about. */
-  readonly of: string;
-  /** null = the first that the run has. */
-  readonly tool: Tool | null;
+/** Console state that is not part of the run. It persists while the console is closed. */
+interface ConsoleState {
+  /** Identifies the run that the next four fields belong to. */
+  readonly runKey: string;
+  /** Null selects the run's first tool. */
+  readonly tool: ConsoleTool | null;
   readonly member: string | null;
-  /** Ctrl+L has put away the commands of these events. */
+  /** Event ids of the commands hidden by Ctrl+L. */
   readonly cleared: readonly number[];
-  readonly refused: Refused | null;
-  /** Entered, and not begun yet. */
-  readonly waiting: readonly Line[];
+  readonly refused: RejectedLine | null;
+  /** Lines that were entered but have not started. */
+  readonly waiting: readonly ConsoleLine[];
   readonly isBusy: boolean;
   /** Oldest first. */
   readonly history: readonly string[];
   readonly isTall: boolean;
 }
 
-const fresh = { tool: null, member: null, cleared: [], refused: null, waiting: [] } as const;
-export const seat = createStore<Seat>()(() => ({
-  ...fresh,
-  of: '',
+const PER_RUN_DEFAULTS = {
+  tool: null,
+  member: null,
+  cleared: [],
+  refused: null,
+  waiting: [],
+} as const;
+export const consoleStore = createStore<ConsoleState>()(() => ({
+  ...PER_RUN_DEFAULTS,
+  runKey: '',
   isBusy: false,
   history: [],
   isTall: false,
 }));
 
-/** Another run is on the stage. */
-export function sitAt(of: string): void {
-  if (seat.getState().of !== of) seat.setState({ ...fresh, of });
+/** Resets the per-run state if the run has changed. */
+export function resetConsoleForRun(runKey: string): void {
+  if (consoleStore.getState().runKey !== runKey)
+    consoleStore.setState({ ...PER_RUN_DEFAULTS, runKey });
 }
 
 const SECOND = 1_000_000;
-/** A command that ends within so long is not watched: its end is jumped to. */
-const PROMPT = 2 * SECOND;
-/** Nobody types in no time: `get pods` behind `create` finds what the controllers have made of it. */
-const TYPING = 2 * SECOND;
-const FOR_EVER = Number.MAX_SAFE_INTEGER;
-/** Seconds that an empty line lets pass. */
-export const A_WHILE = 10;
-/** What the verbs take, and so what a link can bring back. */
-const LONGEST = { command: 16_384, stdin: 4_000_000 };
+/** If a command ends within this time, jump to its end instead of playing it. */
+const QUICK_COMMAND_MICROS = 2 * SECOND;
+/** Simulated typing time, so that `get pods` after `create` sees what the controllers did. */
+const TYPING_DELAY_MICROS = 2 * SECOND;
+const NO_TIME_LIMIT = Number.MAX_SAFE_INTEGER;
+/** How far an empty line advances the clock. */
+export const DEFAULT_WAIT_SECONDS = 10;
+/** The limits of the action schemas, and so of what a link can restore. */
+const MAX_CHARS = { command: 16_384, stdin: 4_000_000 };
 
-export async function enter(orrery: Orrery, lines: readonly Line[]): Promise<void> {
-  const written = lines.map((line) => line.written);
-  seat.setState(({ waiting, history }) => ({
+export async function submitLines(orrery: Orrery, lines: readonly ConsoleLine[]): Promise<void> {
+  const written = lines.map((line) => line.source);
+  consoleStore.setState(({ waiting, history }) => ({
     waiting: [...waiting, ...lines],
-    history: [...history.filter((one) => !written.includes(one)), ...written].slice(-500),
+    history: [...history.filter((entry) => !written.includes(entry)), ...written].slice(-500),
   }));
-  if (seat.getState().isBusy) return;
-  seat.setState({ isBusy: true });
-  for (let line = take(); line !== undefined; line = take())
-    // A run that is left or breaks meanwhile answers nothing; one that is broken says so itself.
-    await carryOut(orrery, line, line === lines[0]).catch(() => seat.setState({ waiting: [] }));
-  seat.setState({ isBusy: false });
+  if (consoleStore.getState().isBusy) return;
+  consoleStore.setState({ isBusy: true });
+  for (let line = dequeueLine(); line !== undefined; line = dequeueLine())
+    // Queries fail if the run is closed or crashes meanwhile; a crashed run shows its own error.
+    await executeLine(orrery, line, line === lines[0]).catch(() =>
+      consoleStore.setState({ waiting: [] }),
+    );
+  consoleStore.setState({ isBusy: false });
 }
 
-function take(): Line | undefined {
-  const [line, ...waiting] = seat.getState().waiting;
-  if (line !== undefined) seat.setState({ waiting, refused: null });
+function dequeueLine(): ConsoleLine | undefined {
+  const [line, ...waiting] = consoleStore.getState().waiting;
+  if (line !== undefined) consoleStore.setState({ waiting, refused: null });
   return line;
 }
 
-async function carryOut(orrery: Orrery, line: Line, isTyped: boolean): Promise<void> {
+async function executeLine(orrery: Orrery, line: ConsoleLine, isTyped: boolean): Promise<void> {
   const { store, session } = orrery;
   const { tool, command, stdin } = line;
   const { run, view, playback } = store.getState();
   if (run === null) return;
-  const words = texts[view.lang];
-  // The clock of a command that is waited for is not the viewer's own. Waiting for it ends the following.
+  const labels = consoleTexts[view.lang];
+  // Playback that only follows a running command does not count as the user playing. Read this
+  // first, because waiting ends the following.
   const wasPlaying = playback.state === 'playing' && playback.until === null && !isFollowing;
-  // What was pasted behind a refused line counted on it.
+  // Lines pasted after a rejected line depend on it, so they are dropped.
   const refuse = (message: string, remedy: string) =>
-    seat.setState({ refused: { line: command.slice(0, 500), message, remedy }, waiting: [] });
-  if (command === 'clear') return clear(orrery, tool);
-  const [, slept] = /^sleep +(\d{1,4})$/.exec(command) ?? [];
-  if (tool === 'etcdctl' && slept !== undefined) return letPass(orrery, Number(slept));
-  if (playback.state === 'broken') return refuse(words.broken, words.brokenRemedy);
-  if (command.length > LONGEST.command || (stdin?.length ?? 0) > LONGEST.stdin)
-    return refuse(words.tooLong, words.tooLongRemedy);
+    consoleStore.setState({
+      refused: { line: command.slice(0, 500), message, remedy },
+      waiting: [],
+    });
+  if (command === 'clear') return clearTranscript(orrery, tool);
+  const [, sleepSeconds] = /^sleep +(\d{1,4})$/.exec(command) ?? [];
+  if (tool === 'etcdctl' && sleepSeconds !== undefined)
+    return advanceTime(orrery, Number(sleepSeconds));
+  if (playback.state === 'broken') return refuse(labels.broken, labels.brokenRemedy);
+  if (command.length > MAX_CHARS.command || (stdin?.length ?? 0) > MAX_CHARS.stdin)
+    return refuse(labels.tooLong, labels.tooLongRemedy);
 
   const { scenario, actions } = run.input;
-  const known = knownIn(
+  const known = getKnownNames(
     scenario.cluster,
     [...scenario.timeline, ...actions].map(({ action }) => action),
   );
-  const member = seat.getState().member ?? known.members[0] ?? 'leader';
+  const member = consoleStore.getState().member ?? known.members[0] ?? 'leader';
   const action: Action =
     tool === 'kubectl'
       ? { do: 'kubectl', command, ...(stdin !== undefined && { stdin }) }
       : {
           do: 'etcdctl',
-          client: HAND,
+          client: VIEWER_CLIENT,
           member,
           command: command.replace(/^(ETCDCTL_API=3 +)?etcdctl +/, ''),
-          timeout: CLIENT_TIMEOUT,
+          timeout: CLIENT_TIMEOUT_US,
         };
-  // As a link is judged: what becomes a deed here comes back from there.
+  // Validate as a link would, so that every action created here can be restored from a link.
   const [finding] = checkAction(action, known, []);
   if (finding !== undefined) return refuse(finding.message, finding.remedy);
-  const blocking = tool === 'kubectl' ? await waitForLast(orrery) : null;
-  if (blocking !== null) return refuse(words.blocks(blocking), words.blocksRemedy);
-  // Events to come may take the numbers of those that were put away in another future.
+  const blocking = tool === 'kubectl' ? await waitForRunningCommand(orrery) : null;
+  if (blocking !== null) return refuse(labels.blocks(blocking), labels.blocksRemedy);
+  // Future events may reuse the ids of commands that were cleared in another branch.
   const { step } = store.getState().instant;
-  seat.setState(({ cleared }) => ({ tool, cleared: cleared.filter((event) => event < step) }));
-  if (stdin === undefined && openEditorFor(store, command)) return untilEdited(orrery);
+  consoleStore.setState(({ cleared }) => ({
+    tool,
+    cleared: cleared.filter((event) => event < step),
+  }));
+  if (stdin === undefined && tryOpenKubectlEdit(store, command)) return waitForEditor(orrery);
 
   isFollowing = false;
   const { at } = store.getState().instant;
-  if (tool === 'kubectl' && isTyped && (at === 0 || at === endedAt))
-    await jump(orrery, at + TYPING);
-  await act(orrery, action);
-  addressWithout = window.location.hash;
-  const isAwaited = /\bsleep\b/.test(command) || seat.getState().waiting.length > 0;
-  const end = await session.query('ending', { tool, within: isAwaited ? FOR_EVER : PROMPT });
-  if (end === null) return follow(orrery, tool);
-  await jump(orrery, end);
-  endedAt = end;
+  if (tool === 'kubectl' && isTyped && (at === 0 || at === lastCommandEnd))
+    await seekTo(orrery, at + TYPING_DELAY_MICROS);
+  await performAction(orrery, action);
+  staleHash = window.location.hash;
+  const isAwaited = /\bsleep\b/.test(command) || consoleStore.getState().waiting.length > 0;
+  const end = await session.query('ending', {
+    tool,
+    within: isAwaited ? NO_TIME_LIMIT : QUICK_COMMAND_MICROS,
+  });
+  if (end === null) return playUntilCommandEnds(orrery, tool);
+  await seekTo(orrery, end);
+  lastCommandEnd = end;
   if (wasPlaying) session.play();
 }
 
 /**
- * As a terminal does, but for a watch. Else `rollout status` would tell, in its old place, the success of a later line.
- * Returns the line that does not end in this run.
+ * Waits for the previous command as a terminal does, unless it is a watch. Otherwise `rollout
+ * status` would report the success of a later command. Returns the command if it does not end in
+ * this run.
  */
-async function waitForLast(orrery: Orrery): Promise<string | null> {
+async function waitForRunningCommand(orrery: Orrery): Promise<string | null> {
   const { store, session } = orrery;
-  if ((await runningLine(orrery)) === null) return null;
-  const [hasPlayed, hasFollowed] = [isPlaying(store.getState().playback), isFollowing];
-  // The clock stands while its end is asked for. Of a command that ended meanwhile the answer would be its beginning:
-  // the clock would go back there, and stand with the command still running.
+  if ((await getRunningCommand(orrery)) === null) return null;
+  const [wasPlaying, wasFollowing] = [isPlaying(store.getState().playback), isFollowing];
+  // Pause before asking for the end. If the command finished meanwhile, the query would return its
+  // start, and the clock would jump back to where it is still running.
   session.pause();
   await session.settled();
-  const line = await runningLine(orrery);
+  const line = await getRunningCommand(orrery);
   if (line === null) return null;
-  const end = await session.query('ending', { tool: 'kubectl', within: FOR_EVER });
-  if (end !== null) return jump(orrery, end).then(() => null);
-  if (hasFollowed) follow(orrery, 'kubectl');
-  else if (hasPlayed) session.play();
+  const end = await session.query('ending', { tool: 'kubectl', within: NO_TIME_LIMIT });
+  if (end !== null) return seekTo(orrery, end).then(() => null);
+  if (wasFollowing) playUntilCommandEnds(orrery, 'kubectl');
+  else if (wasPlaying) session.play();
   return line;
 }
 
-/** The viewer's last line of kubectl, if it has not ended and is no watch. */
-async function runningLine({ session }: Orrery): Promise<string | null> {
+/** Returns the user's last kubectl command if it is still running and is not a watch. */
+async function getRunningCommand({ session }: Orrery): Promise<string | null> {
   const last = (await session.query('transcript', { tool: 'kubectl' })).at(-1);
   const isWatch = /\s(-[A-Za-z]*w|--watch\S*)(\s|$)/.test(last?.line ?? '');
-  return last?.isRunning && last.who === '' && !isWatch ? last.line : null;
+  return last?.isRunning && last.source === '' && !isWatch ? last.line : null;
 }
 
-/** The address takes a line up only when the clock has stood for a moment; until then a reload would lose it. */
-let addressWithout: string | null = null;
+/**
+ * The URL hash from before the last command. The URL is updated only after a short pause; until
+ * then a reload would lose the command.
+ */
+let staleHash: string | null = null;
 globalThis.window?.addEventListener('beforeunload', (event) => {
-  if (window.location.hash === addressWithout) event.preventDefault();
+  if (window.location.hash === staleHash) event.preventDefault();
 });
 
-/** The editor makes the deed, if there is one. Lines behind it wait, as they do in a terminal. */
-async function untilEdited({ store, session }: Orrery): Promise<void> {
+/** The editor performs the action, if any. Later lines wait, as in a terminal. */
+async function waitForEditor({ store, session }: Orrery): Promise<void> {
   await new Promise<void>((resolve) => {
     const unsubscribe = store.subscribe(({ view }) => {
       if (view.manifests !== null) return;
@@ -186,20 +213,20 @@ async function untilEdited({ store, session }: Orrery): Promise<void> {
   await session.settled();
 }
 
-/** Where the last line has left the clock. */
-let endedAt: number | null = null;
-/** The run plays because a command has not ended. */
+/** The simulated time at which the last command ended. */
+let lastCommandEnd: number | null = null;
+/** Whether the run is playing only because a command has not ended. */
 let isFollowing = false;
 
-/** Plays on, and stops at the command's end once that is known. */
-function follow({ store, session }: Orrery, tool: Tool): void {
+/** Starts playback, and stops at the command's end once that is known. */
+function playUntilCommandEnds({ store, session }: Orrery, tool: ConsoleTool): void {
   const { branches } = store.getState();
   isFollowing = true;
-  session.query('ending', { tool, within: FOR_EVER }).then(
+  session.query('ending', { tool, within: NO_TIME_LIMIT }).then(
     (end) => {
-      const now = store.getState();
-      if (end === null || now.branches !== branches || !isPlaying(now.playback)) return;
-      if (end > now.instant.at) session.playTo(end);
+      const current = store.getState();
+      if (end === null || current.branches !== branches || !isPlaying(current.playback)) return;
+      if (end > current.instant.at) session.playTo(end);
       else session.pause();
     },
     () => undefined,
@@ -212,48 +239,51 @@ function follow({ store, session }: Orrery, tool: Tool): void {
   });
 }
 
-async function jump({ session }: Orrery, at: number): Promise<void> {
+async function seekTo({ session }: Orrery, at: number): Promise<void> {
   session.step({ at });
   await session.settled();
 }
 
-async function act(orrery: Orrery, action: Action): Promise<void> {
+async function performAction(orrery: Orrery, action: Action): Promise<void> {
   const { store, session } = orrery;
   session.pause();
   await session.settled();
   const { at, end } = store.getState().instant;
-  // Nothing can be done at the last instant; a moment before it, a line makes the run longer.
+  // No action is possible at the last instant; just before it, a command extends the run.
   const isAtEnd = at >= end.at;
-  if (isAtEnd) await jump(orrery, end.at - 2);
+  if (isAtEnd) await seekTo(orrery, end.at - 2);
   await session.act([action], isAtEnd);
-  // A branch that takes long to compute opens at its start, and comes here by itself.
+  // A branch that is slow to compute opens at its start and then seeks here.
   await session.settled();
 }
 
 /** Ctrl+C. */
-export async function interrupt(orrery: Orrery, tool: Tool): Promise<void> {
-  seat.setState({ waiting: [] });
+export async function interruptCommand(orrery: Orrery, tool: ConsoleTool): Promise<void> {
+  consoleStore.setState({ waiting: [] });
   const action: Action =
-    tool === 'kubectl' ? { do: 'interrupt' } : { do: 'quit', client: HAND, signal: 'INT' };
-  await act(orrery, action);
-  // A lock is given up first.
-  const end = await orrery.session.query('ending', { tool, within: FOR_EVER });
-  if (end !== null && end > orrery.store.getState().instant.at) await jump(orrery, end);
+    tool === 'kubectl' ? { do: 'interrupt' } : { do: 'quit', client: VIEWER_CLIENT, signal: 'INT' };
+  await performAction(orrery, action);
+  // The command releases any lock before it ends.
+  const end = await orrery.session.query('ending', { tool, within: NO_TIME_LIMIT });
+  if (end !== null && end > orrery.store.getState().instant.at) await seekTo(orrery, end);
 }
 
-/** Ctrl+L. What still runs stays in sight. */
-export async function clear({ session }: Orrery, tool: Tool): Promise<void> {
-  const shown = await session.query('transcript', { tool });
-  const gone = shown.filter(({ isRunning }) => !isRunning).map(({ event }) => event);
-  seat.setState(({ cleared }) => ({ cleared: [...new Set([...cleared, ...gone])], refused: null }));
+/** Ctrl+L. Running commands stay visible. */
+export async function clearTranscript({ session }: Orrery, tool: ConsoleTool): Promise<void> {
+  const transcript = await session.query('transcript', { tool });
+  const finishedEvents = transcript.filter(({ isRunning }) => !isRunning).map(({ event }) => event);
+  consoleStore.setState(({ cleared }) => ({
+    cleared: [...new Set([...cleared, ...finishedEvents])],
+    refused: null,
+  }));
 }
 
-/** No deed, unless the run would end before: then `sleep` makes it longer. */
-export async function letPass(orrery: Orrery, seconds: number): Promise<void> {
+/** Records no action, unless the run would end first; then `sleep` extends it. */
+export async function advanceTime(orrery: Orrery, seconds: number): Promise<void> {
   await orrery.session.settled();
   const { instant, run } = orrery.store.getState();
   const at = instant.at + seconds * SECOND;
   if (at >= instant.end.at && run?.input.scenario.cluster.kube != null)
-    await act(orrery, { do: 'kubectl', command: `sleep ${seconds}` });
-  await jump(orrery, at);
+    await performAction(orrery, { do: 'kubectl', command: `sleep ${seconds}` });
+  await seekTo(orrery, at);
 }

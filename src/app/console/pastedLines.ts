@@ -1,27 +1,30 @@
-import type { Tool } from '../../player/types';
+import type { ConsoleTool } from '../../player/types';
 
-/** What stands in the console's field, taken apart into commands. The words of each are read by the run's own shell. */
+/** Splits the console's input into commands. The simulated shell parses each command's words. */
 
-export interface Line {
-  readonly tool: Tool;
+export interface ConsoleLine {
+  readonly tool: ConsoleTool;
   readonly command: string;
-  /** The text of its here-document. */
+  /** The body of the command's here-document. */
   readonly stdin?: string;
-  /** As it was written, for ↑. */
-  readonly written: string;
+  /** The original text, for the history. */
+  readonly source: string;
 }
 
-const HERE = /<<-?\s*(['"]?)(\w+)\1/;
+const HEREDOC_PATTERN = /<<-?\s*(['"]?)(\w+)\1/;
 
-/** null = the last one is not finished: a quote is open, a line ends in `\` or `|`, a here-document has no end. */
-export function linesIn(text: string, tab: Tool): Line[] | null {
+/**
+ * Returns null if the last command is incomplete: an open quote, a trailing `\` or `|`, or an
+ * unterminated here-document.
+ */
+export function splitCommands(text: string, defaultTool: ConsoleTool): ConsoleLine[] | null {
   const rows = text.replaceAll('\r', '').split('\n');
-  const lines: Line[] = [];
+  const lines: ConsoleLine[] = [];
   for (let row = rows.shift(); row !== undefined; row = rows.shift()) {
-    // Documents show their commands behind a prompt.
+    // Commands copied from documentation often start with a prompt.
     let command = row.replace(/^\s*(\$ +)?/, '');
     if (command === '' || command.startsWith('#')) continue;
-    while (goesOn(command)) {
+    while (isIncomplete(command)) {
       const next = rows.shift();
       if (next === undefined) return null;
       command = command.endsWith('\\') ? command.slice(0, -1) + next : `${command}\n${next}`;
@@ -31,45 +34,50 @@ export function linesIn(text: string, tab: Tool): Line[] | null {
       ? 'etcdctl'
       : /^k(ubectl)?\b/.test(command)
         ? 'kubectl'
-        : tab;
-    const [mark, , end] = HERE.exec(command) ?? [];
+        : defaultTool;
+    const [mark, , delimiter] = HEREDOC_PATTERN.exec(command) ?? [];
     if (mark === undefined) {
       if (tool === 'etcdctl' && /^(etcdctl +)?(-\S+ +)*txn\b/.test(command)) {
-        // It reads all that follows: comparisons, what to do if they hold and what if not, each ended by an empty line.
+        // `txn` reads all remaining lines: comparisons, success requests and failure requests, each
+        // ended by an empty line.
         if (rows.length === 0 || (rows.length < 3 && rows.at(-1) !== '')) return null;
-        if (rows.filter((one) => one.trim() === '').length < 2) return null;
+        if (rows.filter((item) => item.trim() === '').length < 2) return null;
         command = [command, ...rows.splice(0)].join('\n');
       }
-      lines.push({ tool, command, written: command });
+      lines.push({ tool, command, source: command });
       continue;
     }
-    const length = rows.findIndex((one) => one.trim() === end);
+    const length = rows.findIndex((item) => item.trim() === delimiter);
     if (length < 0) return null;
     const body = rows.splice(0, length + 1);
-    const stdin = body.slice(0, -1).map((one) => `${one}\n`);
-    const [bare, written] = [
+    const stdin = body.slice(0, -1).map((item) => `${item}\n`);
+    const [stripped, written] = [
       command.replace(` ${mark}`, '').replace(mark, '').trim(),
       [command, ...body].join('\n'),
     ];
     lines.push(
       tool === 'etcdctl'
-        ? { tool, command: `${bare}\n${stdin.join('')}`, written }
-        : { tool, command: bare, stdin: stdin.join(''), written },
+        ? { tool, command: `${stripped}\n${stdin.join('')}`, source: written }
+        : { tool, command: stripped, stdin: stdin.join(''), source: written },
     );
   }
   return lines;
 }
 
-function goesOn(command: string): boolean {
-  const bare = command.replace(/\\.|'[^']*'|"(?:\\.|[^"\\])*"|\s#.*/gs, 'x');
-  return /['"]|\\$|(\||&&)\s*$/.test(bare);
+function isIncomplete(command: string): boolean {
+  const stripped = command.replace(/\\.|'[^']*'|"(?:\\.|[^"\\])*"|\s#.*/gs, 'x');
+  return /['"]|\\$|(\||&&)\s*$/.test(stripped);
 }
 
-/** What Tab makes of a word: as much as all its completions share, and a space behind the only one. */
-export function completed(word: string, found: readonly string[]): string {
-  const [first = word] = found;
-  if (found.length === 1) return /[=/]$/.test(first) ? first : `${first} `;
+/**
+ * Tab completion: extends the word to the completions' common prefix, and adds a space after a
+ * unique match.
+ */
+export function applyCompletion(word: string, completions: readonly string[]): string {
+  const [first = word] = completions;
+  if (completions.length === 1) return /[=/]$/.test(first) ? first : `${first} `;
   let length = word.length;
-  while (length < first.length && found.every((one) => one[length] === first[length])) length += 1;
+  while (length < first.length && completions.every((item) => item[length] === first[length]))
+    length += 1;
   return first.slice(0, length);
 }

@@ -1,79 +1,81 @@
+/** The page shown when Orrery is embedded in an iframe. */
+
 import '../lesson/lessonPage.css';
 import './embed.css';
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Figure } from '../../scenario/figures';
-import { figureOf } from '../../scenario/figures';
+import { findFigure } from '../../scenario/figures';
 import type { Size } from '../../scenario/panel';
-import { nameOfSelection } from '../../store/selection';
-import { part } from '../../ui/later';
+import { formatSelection } from '../../store/selection';
+import { lazyComponent } from '../../ui/later';
 import { OrreryContext, useOrrery, useOrreryState } from '../../ui/orrery';
 import { useSize } from '../../ui/size';
 import { Candidates } from '../lesson/Candidates';
 import { Controls } from '../lesson/Controls';
-import { useFilms } from '../lesson/LessonPage';
+import { useLessonPlayback } from '../lesson/LessonPage';
 import { useLessonKeys } from '../lesson/lessonKeys';
-import { Options } from '../lesson/Options';
-import { Picture } from '../lesson/Picture';
-import { Told } from '../lesson/Told';
-import { WatchingContext } from '../lesson/watching';
+import { AnswerOptions } from '../lesson/Options';
+import { LessonFigure } from '../lesson/Picture';
+import { StepNarration } from '../lesson/Told';
+import { LessonContext } from '../lesson/watching';
 import { Notice } from '../notices/Notice';
-import { linkOf, momentName } from '../sharing/address';
-import { useEmbedWords } from './embedTexts';
-import { type Framed, fitFigure, isLow } from './fitting';
+import { buildLink, getMomentKey } from '../sharing/address';
+import { useEmbedTexts } from './embedTexts';
+import { type EmbedViewProps, fitFigure, isShortFrame } from './fitting';
 import { connectHost } from './host';
-import { readFraming } from './hostProtocol';
+import { parseEmbedOptions } from './hostProtocol';
 
-const LessonCard = part(() => import('../lesson/LessonCard'));
-const Explored = part(() => import('./Explored'));
+const LessonCard = lazyComponent(() => import('../lesson/LessonCard'));
+const Explored = lazyComponent(() => import('./Explored'));
 
-/** Orrery in a frame of somebody's page: the picture, its sentence and a way on (docs/embedding.md). */
+/** Shows the figure, its narration and the controls (docs/embedding.md). */
 export default function Embed() {
   const page = useOrrery();
-  // In a box a lesson keeps no guesses and leads to no other one.
+  // With `box` set, a lesson stores no guesses and does not link to the next lesson.
   const orrery = useMemo(() => ({ ...page, box: { current: document.body } }), [page]);
-  const [{ ui, origin, unread }] = useState(() => readFraming(location.search));
-  const words = useEmbedWords();
-  const place = useOrreryState((state) => state.place.page);
+  const [{ ui, origin, invalidParams }] = useState(() => parseEmbedOptions(location.search));
+  const labels = useEmbedTexts();
+  const currentPage = useOrreryState((state) => state.place.page);
   const [frame, size] = useSize<HTMLDivElement>();
   useEffect(
     () => (origin === null || parent === window ? undefined : connectHost(orrery, origin)),
     [orrery, origin],
   );
-  useOwnHistory();
-  const foot = (controls: ReactNode) =>
+  useLinksInNewWindow();
+  const renderFooter = (controls: ReactNode) =>
     ui !== 'none' && (
       <div className="embed-foot">
         {controls}
-        <FullWindow />
+        <FullWindowLink />
       </div>
     );
-  const shape = size !== null && isLow(size) ? 'low' : 'upright';
+  const shape = size !== null && isShortFrame(size) ? 'low' : 'upright';
   return (
     <OrreryContext value={orrery}>
       <div ref={frame} className={`lesson-page embed ${shape}`} data-ui={ui} tabIndex={-1}>
         <div className="embed-notices">
-          {unread.map((name) => (
+          {invalidParams.map((name) => (
             <p key={name} role="alert">
-              {words.unread[name]}
+              {labels.unread[name]}
             </p>
           ))}
-          {(place === 'lesson' || place === 'stage') && <Notice />}
+          {(currentPage === 'lesson' || currentPage === 'stage') && <Notice />}
         </div>
-        {place === 'lesson' ? (
-          <Watched foot={foot} />
-        ) : place === 'stage' ? (
-          <Explored foot={foot} />
+        {currentPage === 'lesson' ? (
+          <EmbeddedLesson renderFooter={renderFooter} />
+        ) : currentPage === 'stage' ? (
+          <Explored renderFooter={renderFooter} />
         ) : (
-          place !== 'opening' && (
+          currentPage !== 'opening' && (
             <p className="embed-nothing" role="alert">
-              {words.nothing}{' '}
+              {labels.nothing}{' '}
               <a
                 className="link"
                 href={location.pathname + location.hash}
                 target="_blank"
                 rel="noopener"
               >
-                {words.open}
+                {labels.open}
               </a>
             </p>
           )
@@ -83,49 +85,51 @@ export default function Embed() {
   );
 }
 
-function Watched({ foot }: Framed) {
+function EmbeddedLesson({ renderFooter }: EmbedViewProps) {
   const { store } = useOrrery();
-  // Nothing moves in somebody's page before it is asked to: the step stands there as it ends.
+  // An embed does not autoplay: it shows the end of the step.
   useLayoutEffect(() => {
     const { place } = store.getState();
     if (place.page === 'lesson') store.setState({ place: { ...place, isReturn: true } });
   }, [store]);
   return (
-    <WatchingContext value={useFilms(null)}>
-      <Scene />
-      {foot(<Controls />)}
-    </WatchingContext>
+    <LessonContext value={useLessonPlayback(null)}>
+      <LessonScene />
+      {renderFooter(<Controls />)}
+    </LessonContext>
   );
 }
 
-function Scene() {
-  const words = useEmbedWords();
-  const selection = useOrreryState((state) => nameOfSelection(state.selection));
-  const [place, box] = useSize<HTMLDivElement>();
+function LessonScene() {
+  const labels = useEmbedTexts();
+  const selection = useOrreryState((state) => formatSelection(state.selection));
+  const [pictureRef, box] = useSize<HTMLDivElement>();
   const stage = useRef<HTMLElement>(null);
   const { size, zoom } = useMemo(() => fitFigure(box ?? { width: 0, height: 0 }), [box]);
-  const asks = useOrreryState(({ run }) => figureOf(run?.input.scenario.figure ?? '')?.asks);
-  const room = useMemo(() => roomIn(size, asks), [size, asks]);
+  const asks = useOrreryState(
+    ({ run }) => findFigure(run?.input.scenario.figure ?? '')?.choicesPlacement,
+  );
+  const figureBounds = useMemo(() => getFigureBounds(size, asks), [size, asks]);
   useLessonKeys(useOrrery().box);
   return (
     <>
       <div className="embed-words">
-        <Told />
+        <StepNarration />
         <div className="embed-options">
-          <Options stage={stage} size={size} aside={room} asks="below" />
+          <AnswerOptions stage={stage} size={size} aside={figureBounds} asks="below" />
         </div>
       </div>
-      <div ref={place} className="embed-picture">
+      <div ref={pictureRef} className="embed-picture">
         <main
           ref={stage}
           id="stage"
           className="lesson-stage"
-          aria-label={words.picture}
+          aria-label={labels.picture}
           style={{ ...size, zoom }}
         >
           {box !== null && (
             <>
-              <Picture size={size} room={room} still={null} />
+              <LessonFigure size={size} room={figureBounds} still={null} />
               <Candidates stage={stage} size={size} />
               {selection !== null && (
                 <LessonCard key={selection} selection={selection} stage={stage} size={size} />
@@ -140,27 +144,33 @@ function Scene() {
 
 const MARGIN = 16;
 
-/** A figure that has its options beside it is made for so much, and keeps to their side of more. */
-const BESIDE = 640;
+/**
+ * A figure with its options beside it is designed for this width, and would sit off-center in a
+ * wider area.
+ */
+const MAX_BESIDE_FIGURE_WIDTH = 640;
 
-function roomIn({ width, height }: Size, asks: Figure['asks'] | undefined) {
-  const own = Math.min(width - 2 * MARGIN, asks === 'beside' ? BESIDE : width);
-  return { x: (width - own) / 2, y: 0, width: own, height };
+function getFigureBounds({ width, height }: Size, asks: Figure['choicesPlacement'] | undefined) {
+  const figureWidth = Math.min(
+    width - 2 * MARGIN,
+    asks === 'beside' ? MAX_BESIDE_FIGURE_WIDTH : width,
+  );
+  return { x: (width - figureWidth) / 2, y: 0, width: figureWidth, height };
 }
 
-/** The same moment with everything around it. A link, so that no blocker of pop-ups minds it. */
-function FullWindow() {
+/** Opens the current moment in the full app. It is a real link, so pop-up blockers allow it. */
+function FullWindowLink() {
   const { store, session, address } = useOrrery();
-  const words = useEmbedWords();
-  const moment = useOrreryState(momentName);
+  const labels = useEmbedTexts();
+  const moment = useOrreryState(getMomentKey);
   const [url, setUrl] = useState(location.pathname + location.hash);
   useEffect(() => {
     if (moment === null) return;
     let isCurrent = true;
     const state = store.getState();
-    void linkOf(state)
-      .then(({ route, view }) => address.urlOf({ route, view: { ...view, lang: state.view.lang } }))
-      .then((made) => isCurrent && setUrl(made));
+    void buildLink(state)
+      .then(({ route, view }) => address.toUrl({ route, view: { ...view, lang: state.view.lang } }))
+      .then((newUrl) => isCurrent && setUrl(newUrl));
     return () => {
       isCurrent = false;
     };
@@ -170,9 +180,9 @@ function FullWindow() {
       className="embed-out"
       href={url}
       target="_blank"
-      title={words.open}
-      aria-label={words.open}
-      // The pointer goes down before the link is read: what plays has a moment by then.
+      title={labels.open}
+      aria-label={labels.open}
+      // Pause before the link is followed, so that it points to a definite moment.
       onPointerDown={session.pause}
       onFocus={session.pause}
       rel="noopener"
@@ -182,8 +192,8 @@ function FullWindow() {
   );
 }
 
-/** A frame shares Back with its host. So links inside it get a window of their own. */
-function useOwnHistory(): void {
+/** An iframe shares its history with the host page, so internal links open in a new window. */
+function useLinksInNewWindow(): void {
   useEffect(() => {
     function onClick({ target }: MouseEvent): void {
       const link = target instanceof Element ? target.closest('a[href^="#/"]') : null;

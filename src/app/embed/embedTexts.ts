@@ -1,6 +1,8 @@
+/** English and Korean texts for the embedded page. */
+
 import { useOrreryState } from '../../ui/orrery';
 
-export const texts = {
+export const embedTexts = {
   en: {
     open: 'Open in a full window',
     picture: 'Picture',
@@ -29,6 +31,6 @@ export const texts = {
   },
 } as const;
 
-export function useEmbedWords() {
-  return texts[useOrreryState(({ view }) => view.lang)];
+export function useEmbedTexts() {
+  return embedTexts[useOrreryState(({ view }) => view.lang)];
 }

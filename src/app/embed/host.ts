@@ -1,93 +1,106 @@
 import { formatLink } from '../../link/link';
-import { type Guess, isRight } from '../../store/guesses';
+import { type Guess, isCorrectGuess } from '../../store/guesses';
 import { isPlaying } from '../../store/playback';
-import { hasScenes, lessonStepAt } from '../../store/steps';
+import { findLessonStepAt, hasScenes } from '../../store/steps';
 import { changeView, type Store } from '../../store/store';
 import type { Orrery } from '../../ui/orrery';
-import { watchingIn } from '../lesson/watching';
-import { backToLesson } from '../playback/depth';
-import { linkOf } from '../sharing/address';
-import { wantedHeight } from './fitting';
+import { getLessonContextStore } from '../lesson/watching';
+import { switchToLesson } from '../playback/depth';
+import { buildLink } from '../sharing/address';
+import { getPreferredHeight } from './fitting';
 import {
-  type FrameNews,
+  type FrameMessage,
   type FrameState,
   type HostCommand,
-  type Refusal,
-  readCommand,
+  type HostCommandError,
+  parseHostCommand,
 } from './hostProtocol';
 
-/** The line to the page around the frame: its commands are carried out in their order, and it is told what happens. */
+/** The connection to the host page: executes its commands in order and notifies it of changes. */
 
 const SECOND = 1_000_000;
 
-/** What is on the stage, in microseconds and from step 0; null = it is on its way. */
-function standingOf(store: Store) {
+/**
+ * Returns the current position, with time in microseconds and a 0-based step. Null while loading or
+ * seeking.
+ */
+function getPosition(store: Store) {
   const { place, run, instant, playback } = store.getState();
   if (run === null || playback.state === 'loading') return null;
   const { scenario } = run.input;
   const steps = scenario.lesson.length + (hasScenes(scenario) && scenario.closing !== null ? 1 : 0);
   if (place.page === 'stage') {
     if (playback.state === 'seeking') return null;
-    const step = steps === 0 ? -1 : lessonStepAt(run.lesson.steps, instant.at);
+    const step = steps === 0 ? -1 : findLessonStepAt(run.lesson.steps, instant.at);
     return { scenario, steps, step, at: instant.at, k: instant.step, playing: isPlaying(playback) };
   }
-  const screen = watchingIn(store).getState()?.screening.screen.getState();
+  const screen = getLessonContextStore(store).getState()?.lessonPlayback.playbackStore.getState();
   if (place.page !== 'lesson' || screen?.step !== place.step) return null;
   const { at, step: k } = screen.shot ?? instant;
   return { scenario, steps, step: place.step, at, k, playing: screen.state === 'playing' };
 }
 
-/** Calls whenever the store or a lesson's film changes. Returns how to stop. */
-function onAnyChange(store: Store, look: () => void): () => void {
-  let leaveFilm: (() => void) | undefined;
+/**
+ * Calls the listener whenever the store or a lesson's animation changes. Returns an unsubscribe
+ * function.
+ */
+function onAnyChange(store: Store, listener: () => void): () => void {
+  let unsubscribeFromFilm: (() => void) | undefined;
   function onFilm(): void {
-    leaveFilm?.();
-    leaveFilm = watchingIn(store).getState()?.screening.screen.subscribe(look);
+    unsubscribeFromFilm?.();
+    unsubscribeFromFilm = getLessonContextStore(store)
+      .getState()
+      ?.lessonPlayback.playbackStore.subscribe(listener);
   }
-  const leaves = [store.subscribe(look), watchingIn(store).subscribe(onFilm)];
+  const unsubscribers = [store.subscribe(listener), getLessonContextStore(store).subscribe(onFilm)];
   onFilm();
   return () => {
-    for (const leave of [...leaves, leaveFilm]) leave?.();
+    for (const unsubscribe of [...unsubscribers, unsubscribeFromFilm]) unsubscribe?.();
   };
 }
 
-/** Resolves once something stands on the stage; null = the address names no run. */
-function arrival(store: Store): Promise<ReturnType<typeof standingOf>> {
+/** Resolves once a run is shown, or to null if the URL names no run. */
+function waitForPosition(store: Store): Promise<ReturnType<typeof getPosition>> {
   return new Promise((resolve) => {
-    const stop = onAnyChange(store, look);
-    function look(): void {
+    const stop = onAnyChange(store, check);
+    function check(): void {
       const { place, playback } = store.getState();
-      const isNone = playback.state === 'broken' || !('route' in place || place.page === 'opening');
-      const standing = standingOf(store);
-      if (standing === null && !isNone) return;
+      const hasNoRun =
+        playback.state === 'broken' || !('route' in place || place.page === 'opening');
+      const position = getPosition(store);
+      if (position === null && !hasNoRun) return;
       stop();
-      resolve(isNone ? null : standing);
+      resolve(hasNoRun ? null : position);
     }
-    look();
+    check();
   });
 }
 
-const NO_RUN: Refusal = {
+const NO_RUN_ERROR: HostCommandError = {
   path: 'address',
   message: 'the frame shows no run',
   remedy: 'copy the address from Share, with all that follows the #',
 };
 
-function failureOf(error: unknown): Refusal {
+function toCommandError(error: unknown): HostCommandError {
   const message = error instanceof Error ? error.message : String(error);
   return { path: '', message, remedy: 'send it again, or load the frame anew' };
 }
 
-/** Hears and tells the parent window, and only while it has this origin. Returns how to stop. */
+/**
+ * Exchanges messages with the parent window, but only while it has the given origin. Returns a
+ * disconnect function.
+ */
 export function connectHost({ store, session, address }: Orrery, origin: string): () => void {
   let isOpen = true;
-  const post = (news: FrameNews) => isOpen && parent.postMessage({ orrery: 1, ...news }, origin);
+  const post = (message: FrameMessage) =>
+    isOpen && parent.postMessage({ orrery: 1, ...message }, origin);
 
-  async function stateOf(): Promise<FrameState | null> {
-    const standing = await arrival(store);
-    if (standing === null) return null;
+  async function getFrameState(): Promise<FrameState | null> {
+    const position = await waitForPosition(store);
+    if (position === null) return null;
     const state = store.getState();
-    const { scenario, step, steps, at, playing } = standing;
+    const { scenario, step, steps, at, playing } = position;
     return {
       scenario: scenario.id,
       view: state.place.page === 'lesson' ? 'lesson' : 'explore',
@@ -98,14 +111,14 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
       playing,
       lang: state.view.lang,
       theme: state.view.theme,
-      url: await address.urlOf(await linkOf(state)),
+      url: await address.toUrl(await buildLink(state)),
     };
   }
 
-  /** In Explore an open question holds the run back; whoever is sent past one has skipped it. */
-  async function seekTime(timeOf: () => number): Promise<void> {
+  /** In Explore an open question blocks the run, so seeking past one marks it as skipped. */
+  async function seekTime(getTime: () => number): Promise<void> {
     await session.computed();
-    const t = timeOf();
+    const t = getTime();
     const { run, guesses } = store.getState();
     const passed = (run?.input.scenario.lesson ?? []).flatMap(({ ask }, i) =>
       ask !== null && (run?.lesson.steps[i]?.at ?? t) < t
@@ -113,7 +126,7 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
         : [],
     );
     store.setState({ guesses: { ...Object.fromEntries(passed), ...guesses } });
-    const { route, view } = await linkOf(store.getState());
+    const { route, view } = await buildLink(store.getState());
     const { k: _k, step: _step, ...rest } = view;
     await address.open(await formatLink({ route, view: { ...rest, t } }), {});
   }
@@ -122,27 +135,28 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
     const { place, run } = store.getState();
     if (place.page === 'lesson') {
       store.setState({ place: { ...place, step, isReturn: true }, selection: null });
-      if (place.step === step) watchingIn(store).getState()?.screening.finish();
+      if (place.step === step) getLessonContextStore(store).getState()?.lessonPlayback.finish();
     } else if (run !== null && hasScenes(run.input.scenario))
-      await backToLesson(store, session, step);
+      await switchToLesson(store, session, step);
     else await seekTime(() => store.getState().run?.lesson.steps[step]?.at ?? 0);
   }
 
-  async function obey(command: HostCommand): Promise<Refusal | undefined> {
-    const standing = await arrival(store);
-    if (standing === null) return NO_RUN;
-    const film = store.getState().place.page === 'lesson' ? watchingIn(store).getState() : null;
-    const { steps, scenario, playing } = standing;
+  async function executeCommand(command: HostCommand): Promise<HostCommandError | undefined> {
+    const position = await waitForPosition(store);
+    if (position === null) return NO_RUN_ERROR;
+    const film =
+      store.getState().place.page === 'lesson' ? getLessonContextStore(store).getState() : null;
+    const { steps, scenario, playing } = position;
     switch (command.type) {
       case 'play':
-        if (!playing) (film?.screening.toggle ?? session.play)();
+        if (!playing) (film?.lessonPlayback.toggle ?? session.play)();
         return;
       case 'pause':
-        (film?.screening ?? session).pause();
+        (film?.lessonPlayback ?? session).pause();
         return;
       case 'step':
-        if (command.by === 1) (film?.moves.next ?? session.nextLessonStep)();
-        else (film?.moves.back ?? session.previousLessonStep)();
+        if (command.by === 1) (film?.lessonNavigation.next ?? session.nextLessonStep)();
+        else (film?.lessonNavigation.back ?? session.previousLessonStep)();
         return;
       case 'seek': {
         if ('t' in command) {
@@ -163,84 +177,89 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
         changeView(store, { theme: command.theme });
         return;
       case 'getState': {
-        const state = await stateOf();
-        if (state !== null) post({ type: 'state', ...state, ...idOf(command) });
+        const state = await getFrameState();
+        if (state !== null) post({ type: 'state', ...state, ...pickCommandId(command) });
         return;
       }
     }
   }
 
-  let told = { step: -1, k: -1 };
-  function tellChanges(): void {
-    const standing = standingOf(store);
-    if (standing === null) return;
-    const { step, steps, k, playing } = standing;
-    if (step !== told.step) post({ type: 'step', step: step + 1, steps });
-    if (!playing && k !== told.k && k > 0)
+  let lastPosted = { step: -1, k: -1 };
+  function postChanges(): void {
+    const position = getPosition(store);
+    if (position === null) return;
+    const { step, steps, k, playing } = position;
+    if (step !== lastPosted.step) post({ type: 'step', step: step + 1, steps });
+    if (!playing && k !== lastPosted.k && k > 0)
       session.query('event', { id: k - 1 }).then(
-        (one) =>
-          one && post({ type: 'event', t: one.event.at / SECOND, k, label: one.event.label }),
-        // A run that is left has no events any more.
+        (result) =>
+          result &&
+          post({ type: 'event', t: result.event.at / SECOND, k, label: result.event.label }),
+        // The query fails if the run has been closed.
         () => undefined,
       );
-    told = { step, k: playing ? told.k : k };
+    lastPosted = { step, k: playing ? lastPosted.k : k };
   }
 
-  async function tellAnswer(scenario: string, step: number, guess: Guess): Promise<void> {
+  async function postAnswer(scenario: string, step: number, guess: Guess): Promise<void> {
     const answer = await session.query('answer', { step }).catch(() => null);
-    const right = answer && isRight(guess, answer);
+    const right = answer && isCorrectGuess(guess, answer);
     post({ type: 'answer', scenario, step: step + 1, guess, right });
   }
 
   let height = 0;
-  function tellHeight(): void {
-    const wanted = wantedHeight(innerWidth);
-    if (wanted !== height) post({ type: 'height', height: wanted });
-    height = wanted;
+  function postHeight(): void {
+    const preferred = getPreferredHeight(innerWidth);
+    if (preferred !== height) post({ type: 'height', height: preferred });
+    height = preferred;
   }
 
-  const leaves = [
+  const unsubscribers = [
     store.subscribe(({ guesses, run }, before) => {
       if (guesses === before.guesses) return;
-      for (const [key, now] of Object.entries(guesses)) {
+      for (const [key, current] of Object.entries(guesses)) {
         const old = before.guesses[Number(key)];
-        if (now.state === 'guessed' && (old?.state !== 'guessed' || old.guess !== now.guess))
-          void tellAnswer(run?.input.scenario.id ?? '', Number(key), now.guess);
+        if (
+          current.state === 'guessed' &&
+          (old?.state !== 'guessed' || old.guess !== current.guess)
+        )
+          void postAnswer(run?.input.scenario.id ?? '', Number(key), current.guess);
       }
     }),
   ];
-  let queue = stateOf().then(
+  let queue = getFrameState().then(
     (state) => {
       if (!isOpen) return;
-      post(state === null ? { type: 'error', ...NO_RUN } : { type: 'ready', ...state });
-      leaves.push(onAnyChange(store, tellChanges));
-      tellChanges();
+      post(state === null ? { type: 'error', ...NO_RUN_ERROR } : { type: 'ready', ...state });
+      unsubscribers.push(onAnyChange(store, postChanges));
+      postChanges();
     },
-    (error: unknown) => void post({ type: 'error', ...failureOf(error) }),
+    (error: unknown) => void post({ type: 'error', ...toCommandError(error) }),
   );
 
-  function hear({ source, origin: from, data }: MessageEvent): void {
-    // A stranger is not even told that he was refused.
-    const read = source === parent && from === origin ? readCommand(data) : null;
-    if (read === null) return;
+  function onMessage({ source, origin: from, data }: MessageEvent): void {
+    // Messages from other sources are ignored without a reply.
+    const parsed = source === parent && from === origin ? parseHostCommand(data) : null;
+    if (parsed === null) return;
     queue = queue.then(async () => {
-      if ('refusal' in read) return void post({ type: 'error', ...read.refusal });
-      const refusal = await obey(read.command).catch(failureOf);
-      if (refusal !== undefined) post({ type: 'error', ...refusal, ...idOf(read.command) });
+      if ('refusal' in parsed) return void post({ type: 'error', ...parsed.refusal });
+      const refusal = await executeCommand(parsed.command).catch(toCommandError);
+      if (refusal !== undefined)
+        post({ type: 'error', ...refusal, ...pickCommandId(parsed.command) });
     });
   }
 
-  addEventListener('message', hear);
-  addEventListener('resize', tellHeight);
-  tellHeight();
+  addEventListener('message', onMessage);
+  addEventListener('resize', postHeight);
+  postHeight();
   return () => {
     isOpen = false;
-    removeEventListener('message', hear);
-    removeEventListener('resize', tellHeight);
-    for (const leave of leaves) leave();
+    removeEventListener('message', onMessage);
+    removeEventListener('resize', postHeight);
+    for (const unsubscribe of unsubscribers) unsubscribe();
   };
 }
 
-function idOf({ id }: HostCommand): Pick<HostCommand, 'id'> {
+function pickCommandId({ id }: HostCommand): Pick<HostCommand, 'id'> {
   return id === undefined ? {} : { id };
 }

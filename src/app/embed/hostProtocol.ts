@@ -3,15 +3,19 @@ import type { Lang } from '../../i18n/text';
 import type { Guess } from '../../store/guesses';
 import type { Theme } from '../../store/view';
 
-/** What a page and the Orrery in its frame say to each other (docs/embedding.md). Pure: no window is known here. */
+/**
+ * The messages between a host page and the embedded Orrery (docs/embedding.md). This module does
+ * not touch the DOM.
+ */
 
-const whole = (most: number) => v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(most));
+const positiveInteger = (max: number) =>
+  v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(max));
 
-/** Each field of a command: what it may be, and how to say so. */
+/** Each command field's schema and its description for error messages. */
 const FIELDS = {
   id: [v.union([v.pipe(v.string(), v.maxLength(100)), v.number()]), 'a number or a short text'],
   t: [v.pipe(v.number(), v.minValue(0), v.maxValue(999_999)), 'seconds of the run, such as 4.1'],
-  step: [whole(99), 'the number of a step, from 1'],
+  step: [positiveInteger(99), 'the number of a step, from 1'],
   by: [v.picklist([1, -1]), '1 or -1'],
   lang: [v.picklist(['en', 'ko']), '"en" or "ko"'],
   theme: [v.picklist(['light', 'dark', 'projector']), '"light", "dark" or "projector"'],
@@ -19,7 +23,7 @@ const FIELDS = {
 
 type Field = keyof typeof FIELDS;
 
-/** Exactly one of a command's fields stands in it. */
+/** A command with fields takes exactly one of them. */
 export const COMMANDS = {
   play: [],
   pause: [],
@@ -41,8 +45,8 @@ export type HostCommand = { readonly id?: Id } & (
   | { readonly type: 'setTheme'; readonly theme: Theme }
 );
 
-export interface Refusal {
-  /** The field at fault; `address` = the frame's own. */
+export interface HostCommandError {
+  /** The invalid field; `address` means the frame's own URL. */
   readonly path: string;
   readonly message: string;
   readonly remedy: string;
@@ -52,20 +56,20 @@ export interface Refusal {
 export interface FrameState {
   readonly scenario: string;
   readonly view: 'lesson' | 'explore';
-  /** Counted as in links, from 1; 0 = there is no lesson. */
+  /** 1-based, as in links; 0 if there is no lesson. */
   readonly step: number;
   readonly steps: number;
-  /** Seconds of the run. */
+  /** Simulated time in seconds. */
   readonly t: number;
   readonly end: number;
   readonly playing: boolean;
   readonly lang: Lang;
   readonly theme: Theme;
-  /** This moment in a window of its own. */
+  /** A link that opens this moment in the full app. */
   readonly url: string;
 }
 
-export type FrameNews =
+export type FrameMessage =
   | ({ readonly type: 'ready' | 'state'; readonly id?: Id } & FrameState)
   | { readonly type: 'event'; readonly t: number; readonly k: number; readonly label: string }
   | { readonly type: 'step'; readonly step: number; readonly steps: number }
@@ -74,65 +78,72 @@ export type FrameNews =
       readonly scenario: string;
       readonly step: number;
       readonly guess: Guess;
-      /** null = the run could not tell. */
+      /** Null if the run yields no answer. */
       readonly right: boolean | null;
     }
   | { readonly type: 'height'; readonly height: number }
-  | ({ readonly type: 'error' } & Refusal);
+  | ({ readonly type: 'error' } & HostCommandError);
 
-/** Reads whatever `postMessage` can carry; never throws. null = it is not meant for Orrery: pages post much else. */
-export function readCommand(
+/**
+ * Parses anything that `postMessage` can carry and never throws. Returns null for messages not
+ * meant for Orrery, which are common.
+ */
+export function parseHostCommand(
   data: unknown,
-): { readonly command: HostCommand } | { readonly refusal: Refusal } | null {
+): { readonly command: HostCommand } | { readonly refusal: HostCommandError } | null {
   if (typeof data === 'string' && /^\s*\{.*"orrery"/s.test(data.slice(0, 1_000)))
     return { refusal: { path: '', message: 'it is a text', remedy: 'post the object itself' } };
   if (typeof data !== 'object' || data === null || !Object.hasOwn(data, 'orrery')) return null;
-  const { orrery, type, ...given } = data as Record<string, unknown>;
-  const id = v.is(FIELDS.id[0], given.id) && { id: given.id };
+  const { orrery, type, ...fields } = data as Record<string, unknown>;
+  const id = v.is(FIELDS.id[0], fields.id) && { id: fields.id };
   const refuse = (path: string, message: string, remedy: string) => ({
     refusal: { path: path.slice(0, 40), message, remedy, ...id },
   });
   if (orrery !== 1) return refuse('orrery', 'this version is not known', 'write orrery: 1');
   if (typeof type !== 'string' || !Object.hasOwn(COMMANDS, type))
     return refuse('type', 'there is no such command', `write ${Object.keys(COMMANDS).join(', ')}`);
-  const own: readonly Field[] = COMMANDS[type as keyof typeof COMMANDS];
-  for (const [name, value] of Object.entries(given)) {
-    const field = [...own, 'id' as const].find((one) => one === name);
+  const allowedFields: readonly Field[] = COMMANDS[type as keyof typeof COMMANDS];
+  for (const [name, value] of Object.entries(fields)) {
+    const field = [...allowedFields, 'id' as const].find((candidate) => candidate === name);
     if (field === undefined) return refuse(name, `${type} has no such field`, 'leave it out');
     const [schema, help] = FIELDS[field];
     if (!v.is(schema, value)) return refuse(name, `${name} cannot be read`, `write ${help}`);
   }
-  const [first] = own;
-  const [one, second] = own.filter((name) => Object.hasOwn(given, name));
-  if (first !== undefined && one === undefined)
-    return refuse(first, `${type} needs ${own.join(' or ')}`, `write ${FIELDS[first][1]}`);
-  if (second !== undefined) return refuse(second, `${one} is given as well`, 'leave one out');
-  // Every field has been looked at.
-  return { command: { type, ...given } as HostCommand };
+  const [first] = allowedFields;
+  const [candidate, second] = allowedFields.filter((name) => Object.hasOwn(fields, name));
+  if (first !== undefined && candidate === undefined)
+    return refuse(
+      first,
+      `${type} needs ${allowedFields.join(' or ')}`,
+      `write ${FIELDS[first][1]}`,
+    );
+  if (second !== undefined) return refuse(second, `${candidate} is given as well`, 'leave one out');
+  // All fields have been validated above.
+  return { command: { type, ...fields } as HostCommand };
 }
 
-export const UIS = ['full', 'min', 'none'] as const;
+export const UI_MODES = ['full', 'min', 'none'] as const;
 
-export interface Framing {
-  readonly ui: (typeof UIS)[number];
-  /** The one page that is heard and told; null = nobody. */
+export interface EmbedOptions {
+  readonly ui: (typeof UI_MODES)[number];
+  /** The only origin that messages are exchanged with; null disables messaging. */
   readonly origin: string | null;
-  /** Parameters that cannot be read. */
-  readonly unread: readonly ('ui' | 'origin')[];
+  /** Parameters whose values are invalid. */
+  readonly invalidParams: readonly ('ui' | 'origin')[];
 }
 
-/** From what stands before the `#`. `*` and `null` are no origins. */
-export function readFraming(search: string): Framing {
-  const asked = new URLSearchParams(search);
-  const ui = UIS.find((one) => one === (asked.get('ui') ?? 'full'));
-  const named = asked.get('origin') ?? '';
-  const isPage = /^https?:\/\/[^*]+$/i.test(named) && URL.canParse(named);
+/** Reads the query string before the `#`. `*` and `null` are not accepted as origins. */
+export function parseEmbedOptions(search: string): EmbedOptions {
+  const params = new URLSearchParams(search);
+  const ui = UI_MODES.find((candidate) => candidate === (params.get('ui') ?? 'full'));
+  const originParam = params.get('origin') ?? '';
+  const isValidOrigin = /^https?:\/\/[^*]+$/i.test(originParam) && URL.canParse(originParam);
   return {
     ui: ui ?? 'full',
-    origin: isPage ? new URL(named).origin : null,
-    unread: [
+    origin: isValidOrigin ? new URL(originParam).origin : null,
+    invalidParams: [
       ...(ui === undefined ? (['ui'] as const) : []),
-      ...(asked.has('origin') && !isPage ? (['origin'] as const) : []),
+      ...(params.has('origin') && !isValidOrigin ? (['origin'] as const) : []),
     ],
   };
 }

@@ -1,28 +1,30 @@
+/** The export section of the Share dialog. */
+
 import './takeAlong.css';
 import { Fragment, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
-import { changeView, horizonOf } from '../../store/store';
-import { later } from '../../ui/later';
-import { printTime } from '../../ui/narration';
+import { changeView, getQuestionHorizon } from '../../store/store';
+import { lazyImport } from '../../ui/later';
+import { formatRunTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { save } from '../../ui/save';
-import { placeOf } from '../lesson/segments';
-import { texts as shareTexts } from '../sharing/texts';
-import { lessonReel, type Script, scriptOf } from './lessonSlides';
-import { GIF, type Reel } from './studio';
-import { texts } from './texts';
+import { saveFile } from '../../ui/save';
+import { getStepPosition } from '../lesson/segments';
+import { shareTexts } from '../sharing/texts';
+import { buildLessonScript, createLessonVideo, type LessonScript } from './lessonSlides';
+import { GIF, type VideoSource } from './studio';
+import { exportTexts } from './texts';
 import {
-  clusterWares,
-  explored,
-  lessonWares,
-  type Make,
-  panelWares,
-  runWares,
-  type Ware,
+  type ExportTarget,
+  type FileExporter,
+  getClusterTargets,
+  getLessonTargets,
+  getPanelTargets,
+  getRunTargets,
+  loadExploreSlides,
 } from './wares';
 
-const encoders = later(() => import('./filmFiles'));
+const loadEncoders = lazyImport(() => import('./filmFiles'));
 
-const TYPES: Readonly<Record<string, string>> = {
+const MIME_TYPES: Readonly<Record<string, string>> = {
   svg: 'image/svg+xml',
   png: 'image/png',
   csv: 'text/csv',
@@ -33,24 +35,27 @@ const TYPES: Readonly<Record<string, string>> = {
   gif: 'image/gif',
 };
 
-/** What stands on the stage, its lesson and its run, as files. */
-export default function TakeAlong() {
+/** Lists the files that can be exported from the current view, its lesson and its run. */
+export default function ExportList() {
   const orrery = useOrrery();
   const { store } = orrery;
   const { lang, tab, tableView, shareOpen } = useOrreryState(({ view }) => view);
   const input = useOrreryState(({ run }) => run?.input);
   const at = useOrreryState(({ instant }) => instant.at);
-  // A lesson plays a film, and the run stands still elsewhere meanwhile.
+  // A lesson plays an animation, during which the run's cursor is elsewhere.
   const step = useOrreryState(({ place }) => (place.page === 'lesson' ? place.step : null));
-  const words = texts[lang];
+  const labels = exportTexts[lang];
   // biome-ignore lint/correctness/useExhaustiveDependencies: `input` stands for the run that is asked.
-  const script = useMemo(() => once(() => scriptOf(orrery, lang)), [orrery, lang, input]);
-  const { parts, hasTwins, hasNumbers } = useStage();
-  const video = useVideo(script, step);
-  const [fineness, setFineness] = useState(2);
-  const { making, said, take, cancel } = useMaking(fineness);
+  const getScript = useMemo(
+    () => memoizeAsync(() => buildLessonScript(orrery, lang)),
+    [orrery, lang, input],
+  );
+  const { parts, hasTableViews, hasNumbers } = useExportablePanels();
+  const video = useVideoExport(getScript, step);
+  const [pixelRatio, setPixelRatio] = useState(2);
+  const { progress, status, startExport, cancel } = useExportJob(pixelRatio);
   const list = useRef<HTMLUListElement>(null);
-  // Whoever came from the palette has asked for a kind of file.
+  // Focus the file type that the user chose in the palette.
   useEffect(() => {
     list.current?.querySelector<HTMLElement>(`[data-file="${shareOpen}"]`)?.focus();
   }, [shareOpen]);
@@ -58,83 +63,87 @@ export default function TakeAlong() {
 
   const { id, title, cluster } = input.scenario;
   const moment =
-    step === null ? [tab, `${at / 1e6}s`] : [`step${placeOf(input.scenario, step).number}`];
-  const heading = `${title[lang]} · ${printTime(at)}`;
-  const all: readonly Ware[] = [
+    step === null ? [tab, `${at / 1e6}s`] : [`step${getStepPosition(input.scenario, step).number}`];
+  const heading = `${title[lang]} · ${formatRunTime(at)}`;
+  const targets: readonly ExportTarget[] = [
     ...(step === null
-      ? parts.flatMap((part) => panelWares(part, lang, heading))
-      : lessonWares(orrery, { script, lang, step, hasNumbers })),
-    video.ware,
-    ...(step === null && cluster.kube != null ? clusterWares(orrery, lang) : []),
-    ...runWares(orrery, lang),
+      ? parts.flatMap((part) => getPanelTargets(part, lang, heading))
+      : getLessonTargets(orrery, { script: getScript, lang, step, hasNumbers })),
+    video.target,
+    ...(step === null && cluster.kube != null ? getClusterTargets(orrery, lang) : []),
+    ...getRunTargets(orrery, lang),
   ];
-  const labelOf = (ending: string) =>
-    ({ print: words.print, webm: 'WebM' })[ending] ?? ending.toUpperCase();
+  const getFormatLabel = (extension: string) =>
+    ({ print: labels.print, webm: 'WebM' })[extension] ?? extension.toUpperCase();
   return (
     <>
-      <ul className="share-wares" ref={list} aria-busy={making !== null}>
-        {all.map((ware) => (
-          <Fragment key={ware === video.ware ? 'video' : ware.name}>
-            <li className={ware.isPart && 'part'}>
+      <ul className="share-wares" ref={list} aria-busy={progress !== null}>
+        {targets.map((target) => (
+          <Fragment key={target === video.target ? 'video' : target.name}>
+            <li className={target.isSubItem && 'part'}>
               <span>
-                {ware.title} {ware === video.ware && video.choice}
+                {target.title} {target === video.target && video.choice}
               </span>
-              {Object.entries(ware.files).map(([ending, make]) => {
-                const name = [id, ware.name, ...(ware.isWhole ? [] : moment)]
+              {Object.entries(target.files).map(([extension, make]) => {
+                const name = [id, target.name, ...(target.isTimeIndependent ? [] : moment)]
                   .filter(Boolean)
                   .join('-');
                 return (
                   <button
-                    key={ending}
+                    key={extension}
                     type="button"
                     className="btn"
-                    data-file={ending}
-                    aria-label={`${ware.title}: ${labelOf(ending)}`}
+                    data-file={extension}
+                    aria-label={`${target.title}: ${getFormatLabel(extension)}`}
                     onClick={() =>
-                      void take(ending in TYPES ? `${name}.${ending}` : name, ending, make)
+                      void startExport(
+                        extension in MIME_TYPES ? `${name}.${extension}` : name,
+                        extension,
+                        make,
+                      )
                     }
                   >
-                    {labelOf(ending)}
+                    {getFormatLabel(extension)}
                   </button>
                 );
               })}
             </li>
-            {ware === video.ware && video.note !== '' && <li className="note">{video.note}</li>}
+            {target === video.target && video.note !== '' && <li className="note">{video.note}</li>}
           </Fragment>
         ))}
       </ul>
       <div className="share-include share-wares">
         <label>
-          {words.fineness}
+          {labels.pngSize}
           <select
-            value={fineness}
-            onChange={(event) => setFineness(Number(event.currentTarget.value))}
+            value={pixelRatio}
+            onChange={(event) => setPixelRatio(Number(event.currentTarget.value))}
           >
-            {[1, 2, 3].map((one) => (
-              <option key={one} value={one}>{`${one}×`}</option>
+            {[1, 2, 3].map((ratio) => (
+              <option key={ratio} value={ratio}>{`${ratio}×`}</option>
             ))}
           </select>
         </label>
-        {hasTwins && (
+        {hasTableViews && (
           <label>
             <input
               type="checkbox"
               checked={tableView}
               onChange={() => changeView(store, { tableView: !tableView })}
             />
-            {words.twins}
+            {labels.showAsTables}
           </label>
         )}
       </div>
       <div className="share-making">
         <p className="look" role="status">
-          {said}
+          {status}
         </p>
-        {making !== null && (
+        {progress !== null && (
           <>
-            <progress aria-label={said} value={making.share} />
+            <progress aria-label={status} value={progress.share} />
             <button type="button" className="btn" onClick={cancel}>
-              {words.cancel}
+              {labels.cancel}
             </button>
           </>
         )}
@@ -143,122 +152,132 @@ export default function TakeAlong() {
   );
 }
 
-/** What has failed is tried anew. */
-function once<T>(make: () => Promise<T>): () => Promise<T> {
-  let made: Promise<T> | null = null;
+/** Caches the result; a failed call is retried next time. */
+function memoizeAsync<T>(make: () => Promise<T>): () => Promise<T> {
+  let cached: Promise<T> | null = null;
   return () => {
-    made ??= make().catch((error: unknown) => {
-      made = null;
+    cached ??= make().catch((error: unknown) => {
+      cached = null;
       throw error;
     });
-    return made;
+    return cached;
   };
 }
 
-/** One file at a time. Whoever leaves the list cancels it. */
-function useMaking(fineness: number) {
+/** Exports one file at a time. Unmounting cancels the export. */
+function useExportJob(pixelRatio: number) {
   const lang = useOrreryState(({ view }) => view.lang);
-  const [making, setMaking] = useState<{ readonly share?: number } | null>(null);
-  const [said, setSaid] = useState('');
-  const newest = useRef<AbortController | null>(null);
-  useEffect(() => () => newest.current?.abort(), []);
+  const [progress, setProgress] = useState<{ readonly share?: number } | null>(null);
+  const [status, setStatus] = useState('');
+  const controller = useRef<AbortController | null>(null);
+  useEffect(() => () => controller.current?.abort(), []);
 
-  async function take(name: string, ending: string, make: Make): Promise<void> {
-    if (making !== null) return;
-    newest.current?.abort();
-    newest.current = new AbortController();
-    const open = newest.current.signal;
+  async function startExport(name: string, extension: string, make: FileExporter): Promise<void> {
+    if (progress !== null) return;
+    controller.current?.abort();
+    controller.current = new AbortController();
+    const open = controller.current.signal;
     const work = new AbortController();
     const { signal } = work;
-    // Cancel answers at once, also while the run or the network is waited for.
+    // Cancel takes effect immediately, even while waiting for the run or the network.
     const cancelled = new Promise<never>((_, reject) =>
       open.addEventListener('abort', () => reject(open.reason)),
     );
-    const tell = (done: number, all: number) => signal.aborted || setMaking({ share: done / all });
-    const asker = document.activeElement;
-    setMaking({});
-    setSaid(texts[lang].making(name));
+    const tell = (done: number, all: number) =>
+      signal.aborted || setProgress({ share: done / all });
+    const trigger = document.activeElement;
+    setProgress({});
+    setStatus(exportTexts[lang].exporting(name));
     try {
-      const file = await Promise.race([make({ signal, tell, fineness, open }), cancelled]);
-      if (file !== null) save(name, file, TYPES[ending] ?? '');
-      setSaid(file === null ? texts[lang].printed : shareTexts[lang].saved(name));
+      const file = await Promise.race([
+        make({ signal, reportProgress: tell, pixelRatio, listSignal: open }),
+        cancelled,
+      ]);
+      if (file !== null) saveFile(name, file, MIME_TYPES[extension] ?? '');
+      setStatus(file === null ? exportTexts[lang].printed : shareTexts[lang].saved(name));
     } catch (error) {
-      const why = error instanceof Error ? error.message : '';
-      setSaid(open.aborted ? texts[lang].cancelled : `${shareTexts[lang].fileFailed} ${why}`);
+      const reason = error instanceof Error ? error.message : '';
+      setStatus(
+        open.aborted ? exportTexts[lang].cancelled : `${shareTexts[lang].fileFailed} ${reason}`,
+      );
     }
     work.abort();
-    // The button that has the focus is about to go.
-    if (document.activeElement?.closest('.share-making') && asker instanceof HTMLElement)
-      asker.focus();
-    setMaking(null);
+    // The focused Cancel button is about to disappear.
+    if (document.activeElement?.closest('.share-making') && trigger instanceof HTMLElement)
+      trigger.focus();
+    setProgress(null);
   }
-  return { making, said, take, cancel: () => newest.current?.abort() };
+  return { progress, status, startExport, cancel: () => controller.current?.abort() };
 }
 
-/** Seconds of Explore that can be chosen. */
-const STRETCHES = [5, 10, 30, 60];
+/** The video lengths offered in Explore. */
+const VIDEO_DURATIONS_SECONDS = [5, 10, 30, 60];
 
-/** The line of the video: what it shows, and what is to be said of that choice in this browser. */
-function useVideo(
-  script: () => Promise<Script>,
+/** The video row: the choice of content, and notes on this browser's limits. */
+function useVideoExport(
+  getScript: () => Promise<LessonScript>,
   step: number | null,
-): { ware: Ware; choice: ReactNode; note: string } {
+): { target: ExportTarget; choice: ReactNode; note: string } {
   const orrery = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  // It stops at an open question, as Play does. Where nothing lies ahead, it shows how it came to this.
-  const until = useOrreryState((state) => horizonOf(state) ?? Number.POSITIVE_INFINITY);
+  const labels = exportTexts[useOrreryState(({ view }) => view.lang)];
+  // The video stops at an open question, like playback. At the end of the run it starts from the
+  // beginning.
+  const until = useOrreryState((state) => getQuestionHorizon(state) ?? Number.POSITIVE_INFINITY);
   const from = useOrreryState(({ instant: { at, end } }) =>
     at < Math.min(until, end.at) ? at : 0,
   );
   const [chosen, setChosen] = useState(0);
-  const [known, setKnown] = useState<Script | null>(null);
+  const [loadedScript, setLoadedScript] = useState<LessonScript | null>(null);
   useEffect(() => {
-    // What went wrong is said to whoever asks for a file.
-    if (step !== null) script().then(setKnown, () => undefined);
-  }, [script, step]);
+    // Errors are reported when the user requests a file.
+    if (step !== null) getScript().then(setLoadedScript, () => undefined);
+  }, [getScript, step]);
   const choices =
     step === null
-      ? STRETCHES.map((seconds) => ({
-          label: words.from(printTime(from)),
+      ? VIDEO_DURATIONS_SECONDS.map((seconds) => ({
+          label: labels.from(formatRunTime(from)),
           seconds,
-          reel: async (): Promise<Reel> =>
-            (await explored()).exploredReel(orrery, from, until, seconds),
+          reel: async (): Promise<VideoSource> =>
+            (await loadExploreSlides()).createExploreVideo(orrery, from, until, seconds),
         }))
-      : [step, null].map((one) => ({
-          label: one === null ? words.ofLesson : words.ofStep,
-          seconds: known === null ? 0 : lessonReel(known, one).seconds,
-          reel: async () => lessonReel(await script(), one),
+      : [step, null].map((onlyStep) => ({
+          label: onlyStep === null ? labels.wholeLesson : labels.thisStep,
+          seconds: loadedScript === null ? 0 : createLessonVideo(loadedScript, onlyStep).seconds,
+          reel: async () => createLessonVideo(await getScript(), onlyStep),
         }));
   const { seconds = 0, reel } = choices[chosen] ?? {};
   const canEncode = 'VideoEncoder' in window;
-  const webm: Make = async (job) => {
-    const file = reel && (await (await encoders()).webmOf(await reel(), job));
-    if (!file) throw new Error(words.noEncoder);
+  const webm: FileExporter = async (job) => {
+    const file = reel && (await (await loadEncoders()).encodeWebm(await reel(), job));
+    if (!file) throw new Error(labels.noEncoder);
     return file;
   };
-  const gif: Make = async (job) => (reel ? (await encoders()).gifOf(await reel(), job) : null);
+  const gif: FileExporter = async (job) =>
+    reel ? (await loadEncoders()).encodeGif(await reel(), job) : null;
   const notes = [
-    !canEncode && (isSecureContext ? words.noEncoder : words.insecure),
-    seconds > GIF.seconds && words.gifIsCut(GIF.seconds),
+    !canEncode && (isSecureContext ? labels.noEncoder : labels.insecure),
+    seconds > GIF.seconds && labels.gifTruncated(GIF.seconds),
   ];
   return {
-    ware: {
-      title: words.video,
+    target: {
+      title: labels.video,
       name: 'video',
-      ...(step !== null && chosen === 1 && { isWhole: true }),
+      ...(step !== null && chosen === 1 && { isTimeIndependent: true }),
       files: { ...(canEncode && { webm }), gif },
     },
     note: notes.filter(Boolean).join(' '),
     choice: (
       <select
-        aria-label={words.stretch}
+        aria-label={labels.videoRange}
         data-file="film"
         value={chosen}
         onChange={(event) => setChosen(Number(event.currentTarget.value))}
       >
-        {choices.map(({ label, seconds: own }, i) => (
-          <option key={step === null ? own : label} value={i}>
-            {own === 0 ? label : `${label}, ${(step === null ? words.atMost : words.seconds)(own)}`}
+        {choices.map(({ label, seconds: duration }, i) => (
+          <option key={step === null ? duration : label} value={i}>
+            {duration === 0
+              ? label
+              : `${label}, ${(step === null ? labels.atMost : labels.seconds)(duration)}`}
           </option>
         ))}
       </select>
@@ -266,8 +285,8 @@ function useVideo(
   };
 }
 
-/** Panels and their tables come when their code does, also behind the dialog. */
-function useStage() {
+/** Panels and their tables appear as their code loads, even behind the dialog. */
+function useExportablePanels() {
   const [, setChanges] = useState(0);
   useEffect(() => {
     const observer = new MutationObserver(() => setChanges((count) => count + 1));
@@ -277,8 +296,8 @@ function useStage() {
   }, []);
   return {
     parts: [...document.querySelectorAll<HTMLElement>('#root .panel-space')],
-    hasTwins: document.querySelector('#root .panel-space [data-turns-table]') !== null,
-    // The lesson alone knows when they would give an answer away.
+    hasTableViews: document.querySelector('#root .panel-space [data-turns-table]') !== null,
+    // Only the lesson knows whether its numbers would reveal an answer.
     hasNumbers: document.querySelector('.lesson-stage > .numbers') !== null,
   };
 }

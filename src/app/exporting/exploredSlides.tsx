@@ -1,107 +1,122 @@
+/** Renders Explore's panels off screen, for video and table exports. */
+
 import { createRef } from 'react';
 import { flushSync } from 'react-dom';
 import { nextTask } from '../../player/nextTask';
-import { advance } from '../../player/pace';
+import { advanceTime } from '../../player/pace';
 import { createPlayer } from '../../player/workerPlayer';
 import type { Session } from '../../store/services/session';
-import { visibleTimes } from '../../store/shownRun';
+import { getVisibleTimes } from '../../store/shownRun';
 import { createOrreryStore, type State, type Store, showFrame } from '../../store/store';
-import { printTime } from '../../ui/narration';
+import { formatRunTime } from '../../ui/narration';
 import { type Orrery, OrreryContext, useOrreryState } from '../../ui/orrery';
 import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
 import { Panels } from '../stage/Panels';
-import { frames, type Rows, rowsOfTable } from './sheetRows';
-import { type Still, stillOf } from './stillPicture';
-import { type Job, openStudio, type Reel, SLIDE } from './studio';
+import { type Rows, readTableRows, waitForFrames } from './sheetRows';
+import { captureSvgImage, type SvgImage } from './stillPicture';
+import { createOffscreenRenderer, type ExportJob, SLIDE_SIZE, type VideoSource } from './studio';
 
-/** Explore's panels once more, in a store of their own. */
+/** A second copy of Explore's panels, backed by a separate store. */
 
-function Slide() {
+function ExploreSlide() {
   const title = useOrreryState(({ run, view }) => run?.input.scenario.title[view.lang]);
   const at = useOrreryState(({ instant }) => instant.at);
   return (
-    <div className="slide explored" style={SLIDE}>
+    <div className="slide explored" style={SLIDE_SIZE}>
       <p className="slide-foot">
         <span>{title}</span>
-        <span>{printTime(at)}</span>
+        <span>{formatRunTime(at)}</span>
       </p>
       <Panels layout="wide" hasTools={false} />
     </div>
   );
 }
 
-function copyOf(state: State): Store {
+function cloneStore(state: State): Store {
   const store = createOrreryStore();
   store.setState({ ...state, beside: null, view: { ...state.view, cutting: null } });
   return store;
 }
 
-/** Frames that a panel gets for its size and its code. */
-const PATIENCE = 600;
+/** How many animation frames to wait for a panel's code and size. */
+const MAX_WAIT_FRAMES = 600;
 
-/** `drawn` resolves when the panels have heard all that they have asked the run. */
-async function staged(page: Orrery, store: Store, session: Session, { signal }: Job) {
-  const asked = new Set<Promise<unknown>>();
-  const query: Session['query'] = (name, ask) => {
-    const answer = session.query(name, ask);
-    asked.add(answer);
+/** `waitUntilDrawn` resolves when all of the panels' queries have been answered. */
+async function renderOffscreenPanels(
+  page: Orrery,
+  store: Store,
+  session: Session,
+  { signal }: ExportJob,
+) {
+  const pendingQueries = new Set<Promise<unknown>>();
+  const query: Session['query'] = (name, request) => {
+    const answer = session.query(name, request);
+    pendingQueries.add(answer);
     return answer;
   };
-  const slide = openStudio(
+  const slide = createOffscreenRenderer(
     signal,
     store.getState().view.lang,
   )(
     <OrreryContext value={{ ...page, store, session: { ...session, query }, box: createRef() }}>
-      <Slide />
+      <ExploreSlide />
     </OrreryContext>,
   );
-  async function drawn(): Promise<void> {
+  async function waitUntilDrawn(): Promise<void> {
     do {
-      const waiting = [...asked];
-      asked.clear();
+      const waiting = [...pendingQueries];
+      pendingQueries.clear();
       await Promise.allSettled(waiting);
-      // One task for React to draw the answer, one for what it then asks.
+      // One task for React to render the response, and one for the queries that follow.
       await nextTask();
       await nextTask();
       signal.throwIfAborted();
-    } while (asked.size > 0);
+    } while (pendingQueries.size > 0);
   }
-  const isComing = () =>
+  const isLoading = () =>
     !slide.querySelector('.panel-space') || slide.querySelector('.panel-space:empty');
-  for (let waited = 0; isComing() && waited < PATIENCE && !signal.aborted; waited += 1)
-    await frames(1);
-  for (let turn = 0; turn < 2; turn += 1) {
-    await drawn();
-    await frames(2);
+  for (let waited = 0; isLoading() && waited < MAX_WAIT_FRAMES && !signal.aborted; waited += 1)
+    await waitForFrames(1);
+  for (let pass = 0; pass < 2; pass += 1) {
+    await waitUntilDrawn();
+    await waitForFrames(2);
   }
-  return { slide, drawn };
+  return { slide, waitUntilDrawn };
 }
 
-/** The scheduler's verdicts and scores as its board would show them now; null = it has tried no pod yet. */
-export async function verdictsOf(page: Orrery, job: Job): Promise<Rows | null> {
-  const store = copyOf(page.store.getState());
+/**
+ * Returns the verdicts and scores that the scheduler board would show now, or null if no pod has
+ * been attempted.
+ */
+export async function readSchedulerVerdicts(page: Orrery, job: ExportJob): Promise<Rows | null> {
+  const store = cloneStore(page.store.getState());
   store.setState(({ place, view }) => ({
     place: place.page === 'stage' ? { ...place, panels: ['scheduler'] } : place,
     view: { ...view, tab: '', networkOpen: false },
   }));
-  const { slide } = await staged(page, store, page.session, job);
+  const { slide } = await renderOffscreenPanels(page, store, page.session, job);
   const table = slide.querySelector('.ng-matrix, .ng-brief');
-  return table && rowsOfTable(table);
+  return table && readTableRows(table);
 }
 
 /**
- * The run as Play would show it, at the viewer's rate, between two virtual times in microseconds. A player of its own
- * computes it, so the viewer's cursor stays where it is.
+ * Plays the run at the user's speed between two simulated times (microseconds). It uses a separate
+ * player, so the user's cursor does not move.
  */
-export function exploredReel(page: Orrery, from: number, until: number, seconds: number): Reel {
+export function createExploreVideo(
+  page: Orrery,
+  from: number,
+  until: number,
+  seconds: number,
+): VideoSource {
   return {
     seconds,
     async *frames(rate, job) {
       const state = page.store.getState();
       const { run, view, branches, selection, workload } = state;
       if (run === null) return;
-      const store = copyOf(state);
+      const store = cloneStore(state);
       job.signal.throwIfAborted();
       const player = createPlayer();
       job.signal.addEventListener('abort', () => player.close());
@@ -119,27 +134,27 @@ export function exploredReel(page: Orrery, from: number, until: number, seconds:
       if (playback.state === 'broken') throw new Error(playback.message);
       store.setState({ guesses: state.guesses });
       showFrame(store, await player.seek({ at: from }), null);
-      const { slide, drawn } = await staged(page, store, session, job);
-      const times = visibleTimes((whole ?? run).timeline);
-      let last: Still | null = null;
+      const { slide, waitUntilDrawn } = await renderOffscreenPanels(page, store, session, job);
+      const times = getVisibleTimes((whole ?? run).timeline);
+      let finalImage: SvgImage | null = null;
       for (let frame = 0; frame < seconds * rate; frame += 1) {
-        if (last !== null && frame % rate === 0) return;
-        const still: Still = last ?? (await stillOf(slide, ''));
-        yield still;
+        if (finalImage !== null && frame % rate === 0) return;
+        const image: SvgImage = finalImage ?? (await captureSvgImage(slide, ''));
+        yield image;
         const { at, end: ending } = store.getState().instant;
         const end = Math.min(until, ending.at);
         if (at >= end) {
-          last = still;
+          finalImage = image;
           continue;
         }
         const pace = { at: from, wallSeconds: (frame + 1) / rate, compress: view.compress, end };
         const next = await player.seek(
           view.rate === 'events'
             ? { watch: 1_000 / rate, until: end }
-            : { at: Math.floor(advance({ ...pace, rate: view.rate, visibleTimes: times })) },
+            : { at: Math.floor(advanceTime({ ...pace, rate: view.rate, visibleTimes: times })) },
         );
         flushSync(() => showFrame(store, next, null));
-        await drawn();
+        await waitUntilDrawn();
       }
     },
   };

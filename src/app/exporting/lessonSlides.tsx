@@ -1,81 +1,89 @@
+/** Renders lesson steps as slides and video frames. */
+
 import type { ComponentType } from 'react';
 import type { Lang } from '../../i18n/text';
-import { Film, type Shot } from '../../player/paced';
+import { type SceneFrame, ScenePlayback } from '../../player/paced';
 import type { QuestionAnswer } from '../../player/types';
 import type { Figure, FigureName } from '../../scenario/figures';
-import { figureOf } from '../../scenario/figures';
+import { findFigure } from '../../scenario/figures';
 import type { Size } from '../../scenario/panel';
 import type { Scenario } from '../../scenario/types';
-import { chooseFrom, type Facts, plainText, renderNarration } from '../../ui/narration';
+import { type Facts, findMatchingVariant, renderNarration, toPlainText } from '../../ui/narration';
 import type { Orrery } from '../../ui/orrery';
 import type { FigureProps } from '../../ui/viewProps';
 import { FIGURE_LOADERS } from '../../views/figureLoaders';
-import { sharesOf } from '../lesson/room';
-import { leadOf } from '../lesson/screening';
-import { type Answerable, placeOf, questionOf } from '../lesson/segments';
-import { type Still, stillOf } from './stillPicture';
-import { openStudio, type Reel, SLIDE } from './studio';
+import { layoutLessonAreas } from '../lesson/room';
+import { getLeadInMillis } from '../lesson/screening';
+import { type FigureQuestion, getFigureQuestion, getStepPosition } from '../lesson/segments';
+import { captureSvgImage, type SvgImage } from './stillPicture';
+import { createOffscreenRenderer, SLIDE_SIZE, type VideoSource } from './studio';
 
-/** A lesson away from its page: what is said and asked in each step, and any instant of it as a slide. */
+/**
+ * A lesson's resolved narration, questions and animations, for rendering outside the lesson page.
+ */
 
-export interface Script {
+export interface LessonScript {
   readonly scenario: Scenario;
   readonly lang: Lang;
   readonly figure: Figure<FigureName>;
-  readonly Drawn: ComponentType<FigureProps>;
-  readonly steps: readonly Step[];
-  /** '' = it has no closing. */
+  readonly FigureComponent: ComponentType<FigureProps>;
+  readonly steps: readonly ScriptStep[];
+  /** Empty if the lesson has no summary. */
   readonly takeaway: string;
 }
 
-export interface Step {
+export interface ScriptStep {
   readonly index: number;
-  /** null = its moments did not come in this run. */
-  readonly film: Film | null;
+  /** Null if the step's events did not occur in this run. */
+  readonly film: ScenePlayback | null;
   readonly clauses: readonly string[];
-  readonly asked: Asked | null;
+  readonly asked: ScriptQuestion | null;
 }
 
-export interface Asked {
-  readonly ask: Answerable;
+export interface ScriptQuestion {
+  readonly ask: FigureQuestion;
   readonly question: string;
-  /** None where a thing in the picture is meant. */
+  /** Empty if the answer is an entity in the figure. */
   readonly options: readonly string[];
-  /** null = the run has none. */
+  /** Null if the run yields no answer. */
   readonly answer: QuestionAnswer | null;
-  /** Virtual microseconds from which the picture shows it. */
+  /** Simulated time from which the figure shows the answer, in microseconds. */
   readonly reveal: number;
-  /** A text of the question, with all that the run knows put in. */
-  say(text: string): string;
+  /** Fills the run's facts into one of the question's texts. */
+  formatText(text: string): string;
 }
 
-/** Of the run on the stage, once it has been computed; the viewer's guesses are neither read nor written. */
-export async function scriptOf({ store, session }: Orrery, lang: Lang): Promise<Script> {
+/** Waits for the current run to be computed. The user's guesses are neither read nor changed. */
+export async function buildLessonScript(
+  { store, session }: Orrery,
+  lang: Lang,
+): Promise<LessonScript> {
   await session.computed();
   const { run } = store.getState();
-  const figure = figureOf(run?.input.scenario.figure ?? '');
+  const figure = findFigure(run?.input.scenario.figure ?? '');
   if (run === null || figure === null) throw new Error('this run has no lesson with a figure');
   const { scenario } = run.input;
-  const said = (text: string, facts: Facts = {}) => plainText(renderNarration(text, facts, lang));
-  const steps = scenario.lesson.map(async (step, index): Promise<Step> => {
+  const renderText = (text: string, facts: Facts = {}) =>
+    toPlainText(renderNarration(text, facts, lang));
+  const steps = scenario.lesson.map(async (step, index): Promise<ScriptStep> => {
     const { facts = {}, reveal } = run.lesson.steps[index] ?? {};
     const scene = await session.query('scene', { step: index });
-    const ask = questionOf(step);
+    const ask = getFigureQuestion(step);
     const answer = ask && (await session.query('answer', { step: index }));
     return {
       index,
-      film: scene && new Film(scene, leadOf(scenario.lesson, index)),
+      film: scene && new ScenePlayback(scene, getLeadInMillis(scenario.lesson, index)),
       clauses: (step.scene?.clauses ?? []).map(({ say }) =>
-        said(chooseFrom(say, facts)?.text[lang] ?? '', facts),
+        renderText(findMatchingVariant(say, facts)?.text[lang] ?? '', facts),
       ),
       asked: ask && {
         ask,
-        question: said(ask.question[lang], facts),
+        question: renderText(ask.question[lang], facts),
         options:
-          ask.kind === 'choice' ? ask.options.map(({ text }) => said(text[lang], facts)) : [],
+          ask.kind === 'choice' ? ask.options.map(({ text }) => renderText(text[lang], facts)) : [],
         answer: answer && { ...answer, facts: { ...facts, ...answer.facts } },
         reveal: reveal ?? Number.POSITIVE_INFINITY,
-        say: (text) => said(text, { ...facts, ...answer?.facts }),
+        formatText: (text) => renderText(text, { ...facts, ...answer?.facts }),
       },
     };
   });
@@ -84,36 +92,41 @@ export async function scriptOf({ store, session }: Orrery, lang: Lang): Promise<
     lang,
     figure,
     steps: await Promise.all(steps),
-    Drawn: (await FIGURE_LOADERS[figure.name]()).default,
-    takeaway: said(scenario.closing?.takeaway[lang] ?? '', run.lesson.closing ?? {}),
+    FigureComponent: (await FIGURE_LOADERS[figure.name]()).default,
+    takeaway: renderText(scenario.closing?.takeaway[lang] ?? '', run.lesson.closing ?? {}),
   };
 }
 
-interface DrawnProps extends Pick<FigureProps, 'size' | 'room' | 'variant' | 'still'> {
-  readonly script: Script;
+interface SlideFigureProps
+  extends Pick<FigureProps, 'size' | 'bounds' | 'variant' | 'reducedMotion'> {
+  readonly script: LessonScript;
   readonly index: number;
-  readonly shot: Shot;
+  readonly shot: SceneFrame;
 }
 
-/** The figure alone. */
-export function Drawn({ script, index, shot, ...rest }: DrawnProps) {
+/** The figure without text or options. */
+export function SlideFigure({ script, index, shot, ...rest }: SlideFigureProps) {
   const { lesson, titles } = script.scenario;
-  const layersOf = (step: number) => lesson[step]?.scene?.show;
-  const show = new Set(layersOf(index));
-  const { glide } = shot;
-  const shown = glide?.isFirst ? new Set(layersOf(index - 1) ?? show) : show;
+  const getLayers = (step: number) => lesson[step]?.scene?.show;
+  const show = new Set(getLayers(index));
+  const { transition } = shot;
+  const previousLayers = transition?.isFirst ? new Set(getLayers(index - 1) ?? show) : show;
   return (
     <div className="slide-stage" style={rest.size}>
-      <script.Drawn
+      <script.FigureComponent
         {...rest}
         instant={shot}
         show={show}
-        ever={new Set(lesson.flatMap(({ scene }) => scene?.show ?? []))}
-        glide={glide === null || rest.still ? null : { ...glide, shown }}
-        landed={shot.landed}
+        allLayers={new Set(lesson.flatMap(({ scene }) => scene?.show ?? []))}
+        transition={
+          transition === null || rest.reducedMotion
+            ? null
+            : { ...transition, shown: previousLayers }
+        }
+        arrivedMessages={shot.arrivedMessages}
         lang={script.lang}
         titles={titles}
-        asked=""
+        questionAnchor=""
         selection={null}
         onSelect={() => undefined}
       />
@@ -121,46 +134,51 @@ export function Drawn({ script, index, shot, ...rest }: DrawnProps) {
   );
 }
 
-const STAGE: Size = { width: SLIDE.width, height: 536 };
-/** Of a longer sentence the letters give way. A Korean one counts twice. */
-const WORDY = 190;
+const FIGURE_SIZE: Size = { width: SLIDE_SIZE.width, height: 536 };
+/** Longer narration uses a smaller font. Korean characters count double. */
+const LONG_TEXT_CHARS = 190;
 
-interface SlideProps {
-  readonly script: Script;
-  /** The one behind the last is the lesson's end. */
+interface LessonSlideProps {
+  readonly script: LessonScript;
+  /** An index past the last step means the summary. */
   readonly index: number;
   readonly millis: number;
-  /** No other step is seen with it, so it needs no room for their options. */
-  readonly isAlone: boolean;
+  /** The step is exported alone, so it needs no space for other steps' options. */
+  readonly isSingleStep: boolean;
 }
 
-/** As the lesson's page has it: a question stays until the first word of its answer is true. */
-export function Slide({ script, index, millis, isAlone }: SlideProps) {
+/** As on the lesson page, a question stays until the first clause of its answer is true. */
+export function LessonSlide({ script, index, millis, isSingleStep }: LessonSlideProps) {
   const { scenario, steps, figure, lang } = script;
   const isEnd = index >= steps.length;
-  const own = isEnd ? steps.findLast(({ film }) => film !== null) : steps[index];
-  const shot = own?.film?.shot(isEnd ? Number.POSITIVE_INFINITY : millis);
-  if (own === undefined || shot === undefined)
+  const step = isEnd ? steps.findLast(({ film }) => film !== null) : steps[index];
+  const shot = step?.film?.getFrame(isEnd ? Number.POSITIVE_INFINITY : millis);
+  if (step === undefined || shot === undefined)
     throw new Error('this step does not come in the run');
-  const before = isEnd || isAlone ? undefined : steps[index - 1];
-  const isAnswering = before?.asked != null && shot.told === 0;
-  const told = isAnswering ? before : own;
-  const clauses = isEnd ? [script.takeaway] : told.clauses;
-  const question = isEnd ? undefined : told.asked?.question;
-  const open = !isEnd && shot.isOver ? own.asked : null;
-  const asked = open ?? before?.asked ?? null;
-  const isShown = open === null && asked !== null && (shot.isOver || shot.at >= asked.reveal);
-  const right = isShown && asked.answer?.kind === 'choice' ? asked.answer.option : null;
-  const { room, aside } = sharesOf(STAGE, figure.asks);
-  const isCentred = isAlone && (isEnd || !own.asked?.options.length);
-  const { number, total } = placeOf(scenario, index);
+  const previousStep = isEnd || isSingleStep ? undefined : steps[index - 1];
+  const isAnswering = previousStep?.asked != null && shot.shownClauses === 0;
+  const narratedStep = isAnswering ? previousStep : step;
+  const clauses = isEnd ? [script.takeaway] : narratedStep.clauses;
+  const question = isEnd ? undefined : narratedStep.asked?.question;
+  const openQuestion = !isEnd && shot.isOver ? step.asked : null;
+  const asked = openQuestion ?? previousStep?.asked ?? null;
+  const isAnswerShown =
+    openQuestion === null && asked !== null && (shot.isOver || shot.at >= asked.reveal);
+  const correctOption =
+    isAnswerShown && asked.answer?.kind === 'choice' ? asked.answer.option : null;
+  const { bounds, aside } = layoutLessonAreas(FIGURE_SIZE, figure.choicesPlacement);
+  const isCentered = isSingleStep && (isEnd || !step.asked?.options.length);
+  const { number, total } = getStepPosition(scenario, index);
   const length = `${clauses.join(' ')}${question ?? ''}`.replace(/[가-힣]/g, '..').length;
   return (
-    <div className="slide" style={SLIDE}>
-      <div className={length > WORDY ? 'slide-words wordy' : 'slide-words'}>
+    <div className="slide" style={SLIDE_SIZE}>
+      <div className={length > LONG_TEXT_CHARS ? 'slide-words wordy' : 'slide-words'}>
         <p>
           {clauses.map((clause, i) => (
-            <span key={clause} className={isEnd || isAnswering || i < shot.told ? '' : 'later'}>
+            <span
+              key={clause}
+              className={isEnd || isAnswering || i < shot.shownClauses ? '' : 'later'}
+            >
               {`${clause} `}
             </span>
           ))}
@@ -168,22 +186,25 @@ export function Slide({ script, index, millis, isAlone }: SlideProps) {
         {question && <b className={isAnswering || shot.isOver ? '' : 'later'}>{question}</b>}
       </div>
       <div className="slide-stage">
-        <Drawn
+        <SlideFigure
           script={script}
-          index={own.index}
+          index={step.index}
           shot={shot}
-          size={STAGE}
-          room={isCentred ? { ...room, x: (STAGE.width - room.width) / 2 } : room}
+          size={FIGURE_SIZE}
+          bounds={isCentered ? { ...bounds, x: (FIGURE_SIZE.width - bounds.width) / 2 } : bounds}
           variant="study"
-          still={false}
+          reducedMotion={false}
         />
         <ol
-          className={`slide-options ${figure.asks}`}
+          className={`slide-options ${figure.choicesPlacement}`}
           style={{ left: aside.x, top: aside.y, width: aside.width, height: aside.height }}
         >
           {asked?.options.map((option, i) => (
-            <li key={option} className={right === null ? '' : i === right ? 'was' : 'not'}>
-              <span>{i === right ? '✓' : i + 1}</span>
+            <li
+              key={option}
+              className={correctOption === null ? '' : i === correctOption ? 'was' : 'not'}
+            >
+              <span>{i === correctOption ? '✓' : i + 1}</span>
               <span>{option}</span>
             </li>
           ))}
@@ -197,35 +218,44 @@ export function Slide({ script, index, millis, isAlone }: SlideProps) {
   );
 }
 
-/** Milliseconds: nobody can press Next in a video, so a picture waits for the reader. */
-const WAIT = { after: 700, least: 3_000, letter: 45, question: 4_000 };
+/** A video has no Next button, so each picture stays long enough to be read. */
+const READING_TIME_MS = { after: 700, min: 3_000, perChar: 45, question: 4_000 };
 
-function secondsOf({ steps, takeaway }: Script, index: number): number {
+function getStepSeconds({ steps, takeaway }: LessonScript, index: number): number {
   const { film, clauses, asked } = steps[index] ?? { clauses: [takeaway] };
   if (film === null) return 0;
-  const reading = clauses.join(' ').replace(/[가-힣]/g, '..').length * WAIT.letter;
-  const told = Math.max((film?.paced.total ?? 0) + WAIT.after, reading, WAIT.least);
-  return Math.ceil((told + (asked ? WAIT.question : 0)) / 1_000);
+  const readingMs = clauses.join(' ').replace(/[가-힣]/g, '..').length * READING_TIME_MS.perChar;
+  const narrationMs = Math.max(
+    (film?.timing.total ?? 0) + READING_TIME_MS.after,
+    readingMs,
+    READING_TIME_MS.min,
+  );
+  return Math.ceil((narrationMs + (asked ? READING_TIME_MS.question : 0)) / 1_000);
 }
 
-/** One step, counted from 0; null = the whole lesson with its closing sentence. */
-export function lessonReel(script: Script, step: number | null): Reel {
+/** `step` is 0-based; null means the whole lesson with its takeaway. */
+export function createLessonVideo(script: LessonScript, step: number | null): VideoSource {
   const count = script.steps.length + (script.takeaway === '' ? 0 : 1);
   const indices = step === null ? Array.from({ length: count }, (_, index) => index) : [step];
   return {
-    seconds: indices.reduce((sum, index) => sum + secondsOf(script, index), 0),
+    seconds: indices.reduce((sum, index) => sum + getStepSeconds(script, index), 0),
     async *frames(rate, { signal }) {
-      const draw = openStudio(signal, script.lang);
+      const draw = createOffscreenRenderer(signal, script.lang);
       for (const index of indices) {
-        const total = script.steps[index]?.film?.paced.total ?? 0;
-        let last: Still | null = null;
-        for (let frame = 0; frame < secondsOf(script, index) * rate; frame += 1) {
+        const total = script.steps[index]?.film?.timing.total ?? 0;
+        let finalImage: SvgImage | null = null;
+        for (let frame = 0; frame < getStepSeconds(script, index) * rate; frame += 1) {
           const millis = (frame * 1_000) / rate;
           const slide = (
-            <Slide script={script} index={index} millis={millis} isAlone={step !== null} />
+            <LessonSlide
+              script={script}
+              index={index}
+              millis={millis}
+              isSingleStep={step !== null}
+            />
           );
-          const still: Still = last ?? (await stillOf(draw(slide), ''));
-          if (millis >= total) last = still;
+          const still: SvgImage = finalImage ?? (await captureSvgImage(draw(slide), ''));
+          if (millis >= total) finalImage = still;
           yield still;
         }
       }

@@ -1,11 +1,11 @@
-import { escaped } from '../../ui/escaped';
+import { escapeHtml } from '../../ui/escaped';
 
-/** The boxes of a page, their grounds and borders, as SVG. */
+/** Renders the backgrounds and borders of HTML boxes as SVG. */
 
 export type Box = Readonly<Record<'x' | 'y' | 'width' | 'height', number>>;
 
-/** Its ground and its borders. */
-export function frame(style: CSSStyleDeclaration, box: Box, defs: string[]): string {
+/** Renders a box's background and borders. */
+export function renderBox(style: CSSStyleDeclaration, box: Box, defs: string[]): string {
   const { x, y, width, height } = box;
   const radius = style.borderTopLeftRadius;
   const rx = Math.min(
@@ -13,19 +13,28 @@ export function frame(style: CSSStyleDeclaration, box: Box, defs: string[]): str
     height / 2,
     radius.endsWith('%') ? width : Number.parseFloat(radius),
   );
-  const fill = colour(style.backgroundColor);
-  const ground =
-    (isClear(fill) ? '' : tag('rect', { ...box, rx, fill })) + gradients(style, box, defs);
-  const pens = ['top', 'right', 'bottom', 'left'].map((side) => {
-    const read = (what: string) => style.getPropertyValue(`border-${side}-${what}`);
-    const thick = Number.parseFloat(read('width'));
-    const dashes = { dashed: `${3 * thick} ${2 * thick}`, dotted: `${thick}` }[read('style')];
-    return { stroke: colour(read('color')), 'stroke-width': thick, 'stroke-dasharray': dashes };
+  const fill = toRgbColor(style.backgroundColor);
+  const background =
+    (isTransparent(fill) ? '' : renderTag('rect', { ...box, rx, fill })) +
+    renderGradients(style, box, defs);
+  const borders = ['top', 'right', 'bottom', 'left'].map((side) => {
+    const read = (property: string) => style.getPropertyValue(`border-${side}-${property}`);
+    const borderWidth = Number.parseFloat(read('width'));
+    const dashes = { dashed: `${3 * borderWidth} ${2 * borderWidth}`, dotted: `${borderWidth}` }[
+      read('style')
+    ];
+    return {
+      stroke: toRgbColor(read('color')),
+      'stroke-width': borderWidth,
+      'stroke-dasharray': dashes,
+    };
   });
-  const [top = 0, right = 0, bottom = 0, left = 0] = pens.map((pen) => pen['stroke-width'] / 2);
-  if (top > 0 && new Set(pens.map((pen) => JSON.stringify(pen))).size === 1) {
+  const [top = 0, right = 0, bottom = 0, left = 0] = borders.map(
+    (border) => border['stroke-width'] / 2,
+  );
+  if (top > 0 && new Set(borders.map((border) => JSON.stringify(border))).size === 1) {
     const inner = { x: x + top, y: y + top, width: width - 2 * top, height: height - 2 * top };
-    return ground + tag('rect', { ...inner, rx, fill: 'none', ...pens[0] });
+    return background + renderTag('rect', { ...inner, rx, fill: 'none', ...borders[0] });
   }
   const sides = [
     { x1: x, x2: x + width, y1: y + top, y2: y + top },
@@ -33,119 +42,140 @@ export function frame(style: CSSStyleDeclaration, box: Box, defs: string[]): str
     { x1: x, x2: x + width, y1: y + height - bottom, y2: y + height - bottom },
     { x1: x + left, x2: x + left, y1: y, y2: y + height },
   ];
-  const drawn = pens.map((pen, i) =>
-    pen['stroke-width'] > 0 && !isClear(pen.stroke) ? tag('line', { ...sides[i], ...pen }) : '',
+  const borderLines = borders.map((border, i) =>
+    border['stroke-width'] > 0 && !isTransparent(border.stroke)
+      ? renderTag('line', { ...sides[i], ...border })
+      : '',
   );
-  return ground + drawn.join('');
+  return background + borderLines.join('');
 }
 
-/** Ticks, crosses and hatches of the page are layers of linear gradients. */
-function gradients(style: CSSStyleDeclaration, box: Box, defs: string[]): string {
-  const layers = parted(style.backgroundImage, ',').map((image, i) => {
+/** The page draws check marks, crosses and hatching as layers of linear gradients. */
+function renderGradients(style: CSSStyleDeclaration, box: Box, defs: string[]): string {
+  const layers = splitTopLevel(style.backgroundImage, ',').map((image, i) => {
     const [, repeating, inside] = /^(repeating-)?linear-gradient\((.*)\)$/.exec(image) ?? [];
     if (inside === undefined) return '';
-    const of = (list: string) =>
-      parted(parted(list, ',').at(i % parted(list, ',').length) ?? '', ' ');
-    const [wide = 'auto', high = 'auto'] = of(style.backgroundSize);
-    const [left = '', top = ''] = of(style.backgroundPosition);
-    const width = lengthOf(wide, box.width) ?? box.width;
-    const height = lengthOf(high, box.height) ?? box.height;
-    const x = box.x + (lengthOf(left, box.width - width) ?? 0);
-    const y = box.y + (lengthOf(top, box.height - height) ?? 0);
+    const getLayerValues = (list: string) =>
+      splitTopLevel(splitTopLevel(list, ',').at(i % splitTopLevel(list, ',').length) ?? '', ' ');
+    const [sizeX = 'auto', sizeY = 'auto'] = getLayerValues(style.backgroundSize);
+    const [left = '', top = ''] = getLayerValues(style.backgroundPosition);
+    const width = parseLength(sizeX, box.width) ?? box.width;
+    const height = parseLength(sizeY, box.height) ?? box.height;
+    const x = box.x + (parseLength(left, box.width - width) ?? 0);
+    const y = box.y + (parseLength(top, box.height - height) ?? 0);
     const id = `d${defs.length}`;
-    defs.push(gradient(id, parted(inside, ','), { width, height }, repeating !== undefined));
-    const tile = tag('rect', { width, height, fill: `url(#${id})` });
-    if (of(style.backgroundRepeat)[0] === 'no-repeat')
-      return tag('g', { transform: `translate(${x.toFixed(2)} ${y.toFixed(2)})` }, tile);
     defs.push(
-      tag('pattern', { id: `${id}p`, x, y, width, height, patternUnits: 'userSpaceOnUse' }, tile),
+      renderGradient(id, splitTopLevel(inside, ','), { width, height }, repeating !== undefined),
     );
-    return tag('rect', { ...box, fill: `url(#${id}p)` });
+    const tile = renderTag('rect', { width, height, fill: `url(#${id})` });
+    if (getLayerValues(style.backgroundRepeat)[0] === 'no-repeat')
+      return renderTag('g', { transform: `translate(${x.toFixed(2)} ${y.toFixed(2)})` }, tile);
+    defs.push(
+      renderTag(
+        'pattern',
+        { id: `${id}p`, x, y, width, height, patternUnits: 'userSpaceOnUse' },
+        tile,
+      ),
+    );
+    return renderTag('rect', { ...box, fill: `url(#${id}p)` });
   });
   return layers.reverse().join('');
 }
 
-const TOWARDS: Readonly<Record<string, number>> = { 'to top': 0, 'to right': 90, 'to left': 270 };
+const DIRECTION_DEGREES: Readonly<Record<string, number>> = {
+  'to top': 0,
+  'to right': 90,
+  'to left': 270,
+};
 
 /** CSS Images 3, §3.1.1. */
-function gradient(
+function renderGradient(
   id: string,
-  said: string[],
+  args: string[],
   { width, height }: Omit<Box, 'x' | 'y'>,
   repeats: boolean,
 ): string {
-  const way = /^to |deg$/.test(said[0] ?? '') ? (said.shift() ?? '') : '180';
-  const angle = ((TOWARDS[way] ?? Number.parseFloat(way)) * Math.PI) / 180;
+  const direction = /^to |deg$/.test(args[0] ?? '') ? (args.shift() ?? '') : '180';
+  const angle = ((DIRECTION_DEGREES[direction] ?? Number.parseFloat(direction)) * Math.PI) / 180;
   const [dx, dy] = [Math.sin(angle), -Math.cos(angle)];
-  const whole = Math.abs(width * dx) + Math.abs(height * dy);
-  const stops = said.map((stop, i) => {
-    const [ink = '', at = ''] = parted(stop, ' ');
-    return { ink, at: lengthOf(at, whole) ?? (whole * i) / Math.max(1, said.length - 1) };
+  const lineLength = Math.abs(width * dx) + Math.abs(height * dy);
+  const stops = args.map((stop, i) => {
+    const [color = '', at = ''] = splitTopLevel(stop, ' ');
+    return {
+      color,
+      at: parseLength(at, lineLength) ?? (lineLength * i) / Math.max(1, args.length - 1),
+    };
   });
-  const length = (repeats && stops.at(-1)?.at) || whole || 1;
-  const [x1, y1] = [(width - dx * whole) / 2, (height - dy * whole) / 2];
+  const length = (repeats && stops.at(-1)?.at) || lineLength || 1;
+  const [x1, y1] = [(width - dx * lineLength) / 2, (height - dy * lineLength) / 2];
   const line = { x1, y1, x2: x1 + dx * length, y2: y1 + dy * length };
-  const inks = stops.map(({ ink, at }) =>
-    tag('stop', { offset: at / length, 'stop-color': colour(ink) }),
+  const stopTags = stops.map(({ color, at }) =>
+    renderTag('stop', { offset: at / length, 'stop-color': toRgbColor(color) }),
   );
   const spreadMethod = repeats ? 'repeat' : undefined;
-  return tag(
+  return renderTag(
     'linearGradient',
     { id, ...line, gradientUnits: 'userSpaceOnUse', spreadMethod },
-    inks.join(''),
+    stopTags.join(''),
   );
 }
 
-/** `3px`, `50%` or `calc(50% - 3px)`; null = it is none. */
-function lengthOf(text: string, whole: number): number | null {
+/** Parses `3px`, `50%` or `calc(50% - 3px)`; returns null for anything else. */
+function parseLength(text: string, reference: number): number | null {
   const terms = [...text.replaceAll(' ', '').matchAll(/(-?[\d.]+)(%|px)/g)];
   if (terms.length === 0) return null;
-  return terms.reduce((sum, [, n, unit]) => sum + Number(n) * (unit === '%' ? whole / 100 : 1), 0);
+  return terms.reduce(
+    (sum, [, n, unit]) => sum + Number(n) * (unit === '%' ? reference / 100 : 1),
+    0,
+  );
 }
 
-/** Parts a list where no bracket is open. */
-function parted(text: string, sign: string): string[] {
+/** Splits at separators that are outside parentheses. */
+function splitTopLevel(text: string, separator: string): string[] {
   const parts = [''];
   let depth = 0;
-  for (const letter of text) {
-    depth += Number(letter === '(') - Number(letter === ')');
-    if (letter === sign && depth === 0) parts.push('');
-    else parts[parts.length - 1] += letter;
+  for (const char of text) {
+    depth += Number(char === '(') - Number(char === ')');
+    if (char === separator && depth === 0) parts.push('');
+    else parts[parts.length - 1] += char;
   }
   return parts.map((part) => part.trim());
 }
 
-const mixed = new Map<string, string>();
+const rgbCache = new Map<string, string>();
 
-/** Mixed colours are computed in spaces that only browsers read. */
-export function colour(value: string): string {
+/** Converts to RGB, because mixed colors compute to color spaces that only browsers support. */
+export function toRgbColor(value: string): string {
   if (!/^(?:color|(?:ok)?l(?:ab|ch))\(/.test(value)) return value;
-  const known = mixed.get(value);
-  const pen = known === undefined ? new OffscreenCanvas(1, 1).getContext('2d') : null;
-  if (pen === null) return known ?? value;
+  const cached = rgbCache.get(value);
+  const context = cached === undefined ? new OffscreenCanvas(1, 1).getContext('2d') : null;
+  if (context === null) return cached ?? value;
   const [, alpha = '1'] = /\/ ([\d.]+)\)$/.exec(value) ?? [];
-  pen.fillStyle = value.replace(/ \/ [\d.]+\)$/, ')');
-  pen.fillRect(0, 0, 1, 1);
-  const plain = `rgba(${pen.getImageData(0, 0, 1, 1).data.slice(0, 3).join(', ')}, ${alpha})`;
-  mixed.set(value, plain);
-  return plain;
+  context.fillStyle = value.replace(/ \/ [\d.]+\)$/, ')');
+  context.fillRect(0, 0, 1, 1);
+  const rgba = `rgba(${context.getImageData(0, 0, 1, 1).data.slice(0, 3).join(', ')}, ${alpha})`;
+  rgbCache.set(value, rgba);
+  return rgba;
 }
 
-function isClear(value: string): boolean {
+function isTransparent(value: string): boolean {
   return /^rgba\(.*, 0\)$/.test(value);
 }
 
-/** Written as text: the page's policy would complain of a style in any document that it makes. */
-export function tag(
+/**
+ * Builds markup as a string, because the page's CSP would reject inline styles in any document that
+ * the page creates.
+ */
+export function renderTag(
   name: string,
   attributes: Readonly<Record<string, string | number | undefined>>,
-  inside = '',
+  content = '',
 ): string {
-  const said = Object.entries(attributes).map(([key, value]) => {
+  const serialized = Object.entries(attributes).map(([key, value]) => {
     if (value === undefined) return '';
     const text =
-      typeof value === 'number' ? `${+value.toFixed(2)}` : escaped(value.replaceAll('"', "'"));
+      typeof value === 'number' ? `${+value.toFixed(2)}` : escapeHtml(value.replaceAll('"', "'"));
     return ` ${key}="${text}"`;
   });
-  return `<${name}${said.join('')}${inside === '' ? '/>' : `>${inside}</${name}>`}`;
+  return `<${name}${serialized.join('')}${content === '' ? '/>' : `>${content}</${name}>`}`;
 }

@@ -2,55 +2,57 @@ import type { ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import type { Lang } from '../../i18n/text';
-import type { Still } from './stillPicture';
+import type { SvgImage } from './stillPicture';
 
-/** Where things are drawn that are only to become files. The viewer's page does not move for it. */
+/** Renders content off screen for export, without affecting the visible page. */
 
-/** Something that takes time. */
-export interface Job {
-  /** Aborted when it is cancelled, has failed or is done: whatever was set up for it goes then. */
+/** A running export. */
+export interface ExportJob {
+  /** Aborted when the export is canceled, fails or finishes, which triggers cleanup. */
   readonly signal: AbortSignal;
-  /** So many of so many are done. */
-  tell(done: number, all: number): void;
+  reportProgress(done: number, total: number): void;
 }
 
-/** A film before it is encoded. */
-export interface Reel {
-  /** Whole seconds; that of a run which ends sooner has fewer. */
+/** A video before encoding. */
+export interface VideoSource {
+  /** Duration in whole seconds. The video is shorter if the run ends sooner. */
   readonly seconds: number;
-  /** `rate` stills for each second, as large as a `SLIDE`. */
-  frames(rate: number, job: Job): AsyncIterable<Still>;
+  /** Yields `rate` images per second, each of `SLIDE_SIZE`. */
+  frames(rate: number, job: ExportJob): AsyncIterable<SvgImage>;
 }
 
 /** CSS pixels. */
-export const SLIDE = { width: 1280, height: 720 } as const;
-/** Frames a second; a GIF's greatest length, and its size as a share of a slide's. */
+export const SLIDE_SIZE = { width: 1280, height: 720 } as const;
+/**
+ * `rate` is in frames per second. A GIF also has a maximum length and a scale relative to a slide.
+ */
 export const WEBM = { rate: 24 } as const;
 export const GIF = { rate: 12, seconds: 10, scale: 0.75 } as const;
 
 /**
- * Returns how to draw: at once, and the result is the outermost element. That throws what the drawing throws, and the
- * reason of the `signal` once it is aborted. `isPaper` = ink on white, whatever the viewer's theme.
+ * Returns a function that renders synchronously and returns the outermost element. It rethrows
+ * render errors, and throws once `signal` is aborted. `isPaper` forces dark on white regardless of
+ * the theme.
  */
-export function openStudio(signal: AbortSignal, lang: Lang, isPaper = false) {
+export function createOffscreenRenderer(signal: AbortSignal, lang: Lang, isPaper = false) {
   signal.throwIfAborted();
-  const place = document.createElement('div');
-  Object.assign(place, { className: isPaper ? 'studio paper' : 'studio', inert: true, lang });
-  if (isPaper) place.dataset.theme = 'projector';
-  document.body.append(place);
+  const container = document.createElement('div');
+  Object.assign(container, { className: isPaper ? 'studio paper' : 'studio', inert: true, lang });
+  if (isPaper) container.dataset.theme = 'projector';
+  document.body.append(container);
   const failures: unknown[] = [];
-  const root = createRoot(place, { onUncaughtError: (error) => failures.push(error) });
-  // The dialog may be closing just now, and React takes down one tree at a time.
+  const root = createRoot(container, { onUncaughtError: (error) => failures.push(error) });
+  // Deferred, because the dialog may be closing and React unmounts one tree at a time.
   signal.addEventListener('abort', () =>
     queueMicrotask(() => {
       root.unmount();
-      place.remove();
+      container.remove();
     }),
   );
-  return (what: ReactNode): HTMLElement => {
+  return (node: ReactNode): HTMLElement => {
     signal.throwIfAborted();
-    flushSync(() => root.render(what));
+    flushSync(() => root.render(node));
     if (failures.length > 0) throw failures[0];
-    return place.firstElementChild as HTMLElement;
+    return container.firstElementChild as HTMLElement;
   };
 }

@@ -1,161 +1,197 @@
+/** Defines what can be exported from a lesson, a panel, the cluster and the run. */
+
 import type { Lang } from '../../i18n/text';
-import { panelOf } from '../../scenario/panels';
-import { later } from '../../ui/later';
+import { findPanel } from '../../scenario/panels';
+import { lazyImport } from '../../ui/later';
 import type { Orrery } from '../../ui/orrery';
 import { NUMBERS_LOADERS } from '../../views/figureLoaders';
-import { watchingIn } from '../lesson/watching';
-import { sharedLink } from '../sharing/sharedLink';
-import { fileOf, handoutOf, print } from './handout';
-import { type Script, Slide } from './lessonSlides';
-import { csvOf, frames, jsonOf, type Rows, rowsOfMarks, rowsOfTable, TABLES } from './sheetRows';
-import { pngOf, type Still, stillOf } from './stillPicture';
-import { type Job, openStudio } from './studio';
-import { texts } from './texts';
+import { getLessonContextStore } from '../lesson/watching';
+import { buildSharedLink } from '../sharing/sharedLink';
+import { buildHandout, printHandout, toStandaloneHtml } from './handout';
+import { type LessonScript, LessonSlide } from './lessonSlides';
+import {
+  type Rows,
+  readMarkRows,
+  readTableRows,
+  TABLE_SELECTOR,
+  toCsv,
+  toJson,
+  waitForFrames,
+} from './sheetRows';
+import { captureSvgImage, type SvgImage, toPng } from './stillPicture';
+import { createOffscreenRenderer, type ExportJob } from './studio';
+import { exportTexts } from './texts';
 
-/** One line of the list: something of the run, and the files that it can become, by their endings. */
-export interface Ware {
+/** One row of the export list, with an exporter for each file extension. */
+export interface ExportTarget {
   readonly title: string;
-  /** Of its files. */
+  /** Used in the file names. */
   readonly name: string;
-  /** It belongs to the line above. */
-  readonly isPart?: true;
-  /** It is the same at every moment. */
-  readonly isWhole?: true;
-  readonly files: Readonly<Record<string, Make>>;
+  /** The row belongs to the row above. */
+  readonly isSubItem?: true;
+  /** The content does not depend on the current time. */
+  readonly isTimeIndependent?: true;
+  readonly files: Readonly<Record<string, FileExporter>>;
 }
 
-/** null = it went to the printer. `fineness` is a PNG's; `open` is aborted when the list goes, or makes another file. */
-export type Make = (
-  job: Job & { readonly fineness: number; readonly open: AbortSignal },
+/**
+ * Resolves to null if the result was printed. `pixelRatio` applies to PNGs. `listSignal` is aborted
+ * when the list closes or starts another export.
+ */
+export type FileExporter = (
+  job: ExportJob & { readonly pixelRatio: number; readonly listSignal: AbortSignal },
 ) => Promise<string | Blob | null>;
 
-// It needs Explore, which a lesson has not fetched.
-export const explored = later(() => import('./exploredSlides'));
+// Loaded on demand, because it imports Explore, which a lesson page has not loaded.
+export const loadExploreSlides = lazyImport(() => import('./exploredSlides'));
 
-function pictures(still: (job: Job) => Promise<Still>): Ware['files'] {
+function createImageExporters(
+  getImage: (job: ExportJob) => Promise<SvgImage>,
+): ExportTarget['files'] {
   return {
-    svg: async (job) => (await still(job)).svg,
-    png: async (job) => pngOf(await still(job), job.fineness),
+    svg: async (job) => (await getImage(job)).svg,
+    png: async (job) => toPng(await getImage(job), job.pixelRatio),
   };
 }
 
-function tables(rows: (job: Job) => Promise<Rows>): Ware['files'] {
+function createTableExporters(getRows: (job: ExportJob) => Promise<Rows>): ExportTarget['files'] {
   return {
-    csv: async (job) => csvOf(await rows(job)),
-    json: async (job) => jsonOf(await rows(job)),
+    csv: async (job) => toCsv(await getRows(job)),
+    json: async (job) => toJson(await getRows(job)),
   };
 }
 
-interface Lesson {
-  readonly script: () => Promise<Script>;
+interface LessonExportOptions {
+  readonly script: () => Promise<LessonScript>;
   readonly lang: Lang;
-  /** Counted from 0. */
+  /** 0-based. */
   readonly step: number;
-  /** The figure has numbers, and they would answer no open question. */
+  /** The figure has numbers, and they would not reveal the answer to an open question. */
   readonly hasNumbers: boolean;
 }
 
-/** The handout, and the step as a slide: where its film was paused, else as it ends. */
-export function lessonWares(
+/** The handout, and the step as a slide: at its paused position, otherwise at its end. */
+export function getLessonTargets(
   { store, address }: Orrery,
-  { script, lang, step, hasNumbers }: Lesson,
-): Ware[] {
-  const words = texts[lang];
-  function millis(): number {
-    const screen = watchingIn(store).getState()?.screening.screen.getState();
+  { script, lang, step, hasNumbers }: LessonExportOptions,
+): ExportTarget[] {
+  const labels = exportTexts[lang];
+  function getMillis(): number {
+    const screen = getLessonContextStore(store).getState()?.lessonPlayback.playbackStore.getState();
     return screen?.state === 'paused' ? screen.millis : Number.POSITIVE_INFINITY;
   }
-  async function slide({ signal }: Job): Promise<HTMLElement> {
-    const own = <Slide script={await script()} index={step} millis={millis()} isAlone={true} />;
-    return openStudio(signal, lang)(own);
+  async function renderSlide({ signal }: ExportJob): Promise<HTMLElement> {
+    const element = (
+      <LessonSlide script={await script()} index={step} millis={getMillis()} isSingleStep={true} />
+    );
+    return createOffscreenRenderer(signal, lang)(element);
   }
-  async function handout(job: Job) {
-    const wishes = { what: 'run', changes: false, lang, theme: null } as const;
-    const url = await address.urlOf(sharedLink(await address.linkOfMoment(), wishes));
-    return handoutOf(await script(), url, job);
+  async function createHandout(job: ExportJob) {
+    const linkOptions = { what: 'run', changes: false, lang, theme: null } as const;
+    const url = await address.toUrl(buildSharedLink(await address.getMomentLink(), linkOptions));
+    return buildHandout(await script(), url, job);
   }
-  async function numbers(): Promise<Rows> {
+  async function getNumberRows(): Promise<Rows> {
     const { figure, steps, scenario } = await script();
-    const instant = steps[step]?.film?.shot(millis());
+    const instant = steps[step]?.film?.getFrame(getMillis());
     const show = new Set(scenario.lesson[step]?.scene?.show);
     const table = instant && (await NUMBERS_LOADERS[figure.name]?.())?.({ instant, show, lang });
     return table ? [table.columns, ...table.rows] : [];
   }
   return [
     {
-      title: words.handout,
+      title: labels.handout,
       name: 'handout',
-      isWhole: true,
+      isTimeIndependent: true,
       files: {
-        print: async (job) => print(await handout(job), job.open).then(() => null),
-        html: async (job) => fileOf(await handout(job)),
+        print: async (job) =>
+          printHandout(await createHandout(job), job.listSignal).then(() => null),
+        html: async (job) => toStandaloneHtml(await createHandout(job)),
       },
     },
     {
-      title: words.step,
+      title: labels.step,
       name: 'picture',
       files: {
-        ...pictures(async (job) =>
-          stillOf(await slide(job), (await script()).scenario.title[lang]),
+        ...createImageExporters(async (job) =>
+          captureSvgImage(await renderSlide(job), (await script()).scenario.title[lang]),
         ),
-        ...tables(async (job) => rowsOfMarks(await slide(job))),
+        ...createTableExporters(async (job) => readMarkRows(await renderSlide(job))),
       },
     },
     ...(hasNumbers
-      ? [{ title: words.numbers, name: 'numbers', isPart: true, files: tables(numbers) } as const]
+      ? [
+          {
+            title: labels.numbers,
+            name: 'numbers',
+            isSubItem: true,
+            files: createTableExporters(getNumberRows),
+          } as const,
+        ]
       : []),
   ];
 }
 
-/** A panel on the stage, and the tables in it. `heading` says which run, and when. */
-export function panelWares(part: HTMLElement, lang: Lang, heading: string): Ware[] {
-  const words = texts[lang];
-  const { panel, foot, side } = part.dataset;
-  const record = foot === undefined ? panelOf(panel ?? '') : panelOf(foot)?.foot;
+/** A visible panel and the tables in it. `heading` names the run and the time. */
+export function getPanelTargets(
+  panelElement: HTMLElement,
+  lang: Lang,
+  heading: string,
+): ExportTarget[] {
+  const labels = exportTexts[lang];
+  const { panel, foot, side } = panelElement.dataset;
+  const definition = foot === undefined ? findPanel(panel ?? '') : findPanel(foot)?.footer;
   const isBeside = side === 'other';
-  const title = `${record?.title[lang] ?? words.picture}${isBeside ? ` (${words.beside})` : ''}`;
+  const title = `${definition?.title[lang] ?? labels.picture}${isBeside ? ` (${labels.comparedBranch})` : ''}`;
   const name = `${foot ? `${foot}-below` : panel}${isBeside ? '-beside' : ''}`;
-  const inside = [...part.querySelectorAll(TABLES)].filter((table) => table.checkVisibility());
-  const isSlide = panel !== undefined && panelOf(panel)?.area === 'main' && !panelOf(panel)?.isLong;
+  const visibleTables = [...panelElement.querySelectorAll(TABLE_SELECTOR)].filter((table) =>
+    table.checkVisibility(),
+  );
+  const isSlide =
+    panel !== undefined && findPanel(panel)?.area === 'main' && !findPanel(panel)?.isScrollable;
   const files = {
-    ...pictures(() => posed(part, isSlide, () => stillOf(part, title, heading))),
-    ...(inside.length === 0 && tables(async () => rowsOfMarks(part))),
+    ...createImageExporters(() =>
+      withExportLayout(panelElement, isSlide, () => captureSvgImage(panelElement, title, heading)),
+    ),
+    ...(visibleTables.length === 0 && createTableExporters(async () => readMarkRows(panelElement))),
   };
   return [
     { title, name, files },
-    ...inside.map(
-      (table, i): Ware => ({
-        title: nameOf(table) || words.table(i + 1),
+    ...visibleTables.map(
+      (table, i): ExportTarget => ({
+        title: getTableName(table) || labels.table(i + 1),
         name: `${name}-${i + 1}`,
-        isPart: true,
-        files: tables(() => rowsOfTable(table)),
+        isSubItem: true,
+        files: createTableExporters(() => readTableRows(table)),
       }),
     ),
   ];
 }
 
-/** What Kubernetes has at this moment, whichever panel is open. */
-export function clusterWares(orrery: Orrery, lang: Lang): Ware[] {
-  const words = texts[lang];
-  async function verdicts(job: Job): Promise<Rows> {
-    const rows = await (await explored()).verdictsOf(orrery, job);
-    if (rows === null) throw new Error(words.noVerdicts);
+/** The current Kubernetes state, regardless of which panel is open. */
+export function getClusterTargets(orrery: Orrery, lang: Lang): ExportTarget[] {
+  const labels = exportTexts[lang];
+  async function getVerdictRows(job: ExportJob): Promise<Rows> {
+    const rows = await (await loadExploreSlides()).readSchedulerVerdicts(orrery, job);
+    if (rows === null) throw new Error(labels.noVerdicts);
     return rows;
   }
   return [
     ...(['pods', 'nodes', 'events'] as const).map((name) => ({
-      title: words[name],
+      title: labels[name],
       name,
-      files: tables(async () => (await orrery.session.query('schedulingSheets', {}))[name]),
+      files: createTableExporters(
+        async () => (await orrery.session.query('schedulingSheets', {}))[name],
+      ),
     })),
-    { title: words.verdicts, name: 'verdicts', files: tables(verdicts) },
+    { title: labels.verdicts, name: 'verdicts', files: createTableExporters(getVerdictRows) },
   ];
 }
 
-/** What every run has. */
-export function runWares({ store, session }: Orrery, lang: Lang): Ware[] {
-  const words = texts[lang];
-  async function timeline(): Promise<Rows> {
+/** The targets that every run has. */
+export function getRunTargets({ store, session }: Orrery, lang: Lang): ExportTarget[] {
+  const labels = exportTexts[lang];
+  async function getTimelineRows(): Promise<Rows> {
     await session.computed();
     const rows = (store.getState().run?.timeline.events ?? [])
       .filter(({ visible }) => visible)
@@ -167,45 +203,58 @@ export function runWares({ store, session }: Orrery, lang: Lang): Ware[] {
       ]);
     return [['seconds', 'lane', 'object', 'what'], ...rows];
   }
-  /** In portions: a worker that is silent for seconds counts as gone. */
-  async function trace({ signal, tell }: Job): Promise<Blob> {
+  /** Fetched in chunks, because a worker that is silent for seconds is considered dead. */
+  async function exportTrace({ signal, reportProgress }: ExportJob): Promise<Blob> {
     const input = store.getState().run?.input;
-    const portions: Blob[] = [];
+    const chunks: Blob[] = [];
     for (let from = 0; ; ) {
       const { lines, next, events } = await session.query('trace', { from });
       signal.throwIfAborted();
-      if (store.getState().run?.input !== input) throw new Error(words.changed);
-      portions.push(new Blob([lines]));
-      if (next >= events) return new Blob(portions);
-      tell(next, events);
+      if (store.getState().run?.input !== input) throw new Error(labels.changed);
+      chunks.push(new Blob([lines]));
+      if (next >= events) return new Blob(chunks);
+      reportProgress(next, events);
       from = next;
     }
   }
   return [
-    { title: words.timeline, name: 'timeline', isWhole: true, files: tables(timeline) },
-    { title: words.trace, name: 'trace', isWhole: true, files: { jsonl: trace } },
+    {
+      title: labels.timeline,
+      name: 'timeline',
+      isTimeIndependent: true,
+      files: createTableExporters(getTimelineRows),
+    },
+    { title: labels.trace, name: 'trace', isTimeIndependent: true, files: { jsonl: exportTrace } },
   ];
 }
 
-/** A panel is taken without what one presses; one that fills its room is drawn anew as a slide of 1280×720, whatever the window. */
-async function posed<T>(part: HTMLElement, isSlide: boolean, take: () => Promise<T>): Promise<T> {
-  part.dataset.posed = isSlide ? 'slide' : '';
+/**
+ * Captures a panel without its controls. A panel that fills its area is redrawn at 1280×720,
+ * regardless of the window size.
+ */
+async function withExportLayout<T>(
+  panelElement: HTMLElement,
+  isSlide: boolean,
+  capture: () => Promise<T>,
+): Promise<T> {
+  panelElement.dataset.posed = isSlide ? 'slide' : '';
   try {
-    // A panel says the width that it was drawn for.
-    const isDrawn = () => !isSlide || Number(part.dataset.width) === part.clientWidth;
-    for (let waited = 0; !isDrawn() && waited < 300; waited += 1) await frames(1);
-    await frames(2);
+    // A panel reports the width that it was drawn for.
+    const isDrawn = () =>
+      !isSlide || Number(panelElement.dataset.width) === panelElement.clientWidth;
+    for (let waited = 0; !isDrawn() && waited < 300; waited += 1) await waitForFrames(1);
+    await waitForFrames(2);
     await Promise.allSettled(
-      part
+      panelElement
         .getAnimations({ subtree: true })
-        .flatMap((one) => (one instanceof CSSTransition ? one.finished : [])),
+        .flatMap((animation) => (animation instanceof CSSTransition ? animation.finished : [])),
     );
-    return await take();
+    return await capture();
   } finally {
-    delete part.dataset.posed;
+    delete panelElement.dataset.posed;
   }
 }
 
-function nameOf(table: Element): string {
+function getTableName(table: Element): string {
   return table.getAttribute('aria-label') ?? table.querySelector('caption')?.textContent ?? '';
 }

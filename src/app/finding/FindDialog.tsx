@@ -1,79 +1,87 @@
 import './finding.css';
 import { type FormEvent, type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { createStore, type StoreApi, useStore } from 'zustand';
-import { newWorker } from '../../player/workerPlayer';
-import { MOST } from '../../scenario/schema';
+import { createWorker } from '../../player/workerPlayer';
+import { SEARCH_LIMITS } from '../../scenario/schema';
 import { parseScenario } from '../../scenario/yaml';
-import { caveatsOf } from '../../search/finds';
-import type { Written } from '../../search/goals';
-import type { Refusal } from '../../search/grammar';
-import { readyOf } from '../../search/grammar';
-import type { Ask } from '../../search/question';
+import { formatCaveats } from '../../search/finds';
+import type { PlainDocument } from '../../search/goals';
+import type { SearchProblem } from '../../search/grammar';
+import { findPresetGoal } from '../../search/grammar';
+import type { SearchRequest } from '../../search/question';
 import { changeView } from '../../store/store';
 import { Modal } from '../../ui/Modal';
-import { printNumber } from '../../ui/narration';
+import { formatGroupedNumber } from '../../ui/narration';
 import { type Orrery, useOrrery, useOrreryState } from '../../ui/orrery';
-import { fileOfRun } from '../sharing/runAsFile';
+import { exportRunAsYaml } from '../sharing/runAsFile';
 import { FoundRun } from './FoundRun';
-import { texts } from './findTexts';
+import { findTexts } from './findTexts';
 import { GoalSentence } from './GoalSentence';
-import { Leeway } from './Leeway';
-import { SearchParty, type Standing } from './searchParty';
-import { isAskedHere, understand, type Wish, wishOf } from './wish';
+import { SearchOptions } from './Leeway';
+import { SearchRunner, type SearchStatus } from './searchParty';
+import {
+  createFormValues,
+  parseSearchForm,
+  type SearchFormValues,
+  searchesCurrentScenario,
+} from './wish';
 
-/** "Find me a run where …": the question, the search for it, and what has come of that. */
+/** The "Find me a run where …" dialog: the goal form, the search, and its results. */
 
-interface Kept {
-  readonly wish: Wish;
-  /** Of this very wish; null = nobody has searched for it. */
-  readonly search: Searched | null;
+interface FindState {
+  readonly values: SearchFormValues;
+  /** The search for exactly these values, or null if none was started. */
+  readonly search: ActiveSearch | null;
 }
 
-interface Searched {
-  readonly party: SearchParty;
-  readonly standing: Standing;
-  /** The scenario that it was asked in; null = a plain cluster. */
-  readonly document: Written | null;
+interface ActiveSearch {
+  readonly runner: SearchRunner;
+  readonly status: SearchStatus;
+  /** The scenario that was searched; null for a plain cluster. */
+  readonly document: PlainDocument | null;
 }
 
-/** It outlives the dialog: who has opened a find comes back for the next. */
-const keptFor = new WeakMap<Orrery, StoreApi<Kept>>();
+/** The state outlives the dialog, so a user who opens a match can come back for the next one. */
+const findStores = new WeakMap<Orrery, StoreApi<FindState>>();
 
-function keptOf(orrery: Orrery): StoreApi<Kept> {
-  const kept = keptFor.get(orrery) ?? createStore<Kept>(() => ({ wish: wishOf(), search: null }));
-  keptFor.set(orrery, kept);
+function getFindStore(orrery: Orrery): StoreApi<FindState> {
+  const findStore =
+    findStores.get(orrery) ??
+    createStore<FindState>(() => ({ values: createFormValues(), search: null }));
+  findStores.set(orrery, findStore);
   const { view, run } = orrery.store.getState();
-  const wish = view.findOpen === 'lesson' ? wishOf(run?.input.scenario.closing?.find) : null;
-  if (wish !== null && JSON.stringify(wish) !== JSON.stringify(kept.getState().wish))
-    kept.setState({ wish, search: null });
-  return kept;
+  const values =
+    view.findOpen === 'lesson' ? createFormValues(run?.input.scenario.closing?.find) : null;
+  if (values !== null && JSON.stringify(values) !== JSON.stringify(findStore.getState().values))
+    findStore.setState({ values, search: null });
+  return findStore;
 }
 
 export default function FindDialog() {
   const orrery = useOrrery();
   const { store, session } = orrery;
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = findTexts[useOrreryState(({ view }) => view.lang)];
   const isBlack = useOrreryState(({ view }) => view.isBlack);
-  const [kept] = useState(() => keptOf(orrery));
+  const [findStore] = useState(() => getFindStore(orrery));
   useEffect(() => {
-    // The address bar then says where one was, and the cores are free.
+    // Pausing updates the URL to the current moment and frees the CPU for the search.
     session.pause();
-    return () => kept.getState().search?.party.cancel();
-  }, [session, kept]);
+    return () => findStore.getState().search?.runner.cancel();
+  }, [session, findStore]);
   return (
     <Modal
       className={isBlack ? 'find in-the-dark' : 'find'}
-      label={words.title}
+      label={labels.title}
       onClose={() => changeView(store, { findOpen: false })}
-      onKeyDown={(event) => obeyClicker(event, store)}
+      onKeyDown={(event) => handleClickerKey(event, store)}
     >
       {(close) => (
         <>
-          <Question kept={kept} />
+          <SearchForm findStore={findStore} />
           <button
             type="button"
             className="quiet find-close"
-            aria-label={words.close}
+            aria-label={labels.close}
             onClick={close}
           >
             <span aria-hidden="true">✕</span>
@@ -84,8 +92,11 @@ export default function FindDialog() {
   );
 }
 
-/** In a hall the one key that leads on searches, and then opens what is found; otherwise it would pick another question. */
-function obeyClicker(event: KeyboardEvent<HTMLDialogElement>, store: Orrery['store']): void {
+/**
+ * When presenting, the clicker's forward key starts the search and then opens the match. By default
+ * it would change the selected goal.
+ */
+function handleClickerKey(event: KeyboardEvent<HTMLDialogElement>, store: Orrery['store']): void {
   const { key, target, currentTarget: dialog } = event;
   const { presenting, isBlack } = store.getState().view;
   const isTyped = key === '.' && target instanceof HTMLInputElement;
@@ -96,80 +107,82 @@ function obeyClicker(event: KeyboardEvent<HTMLDialogElement>, store: Orrery['sto
   else dialog.querySelector<HTMLElement>('.btn.primary, [data-standing="cancelled"] .btn')?.click();
 }
 
-function Question({ kept }: { readonly kept: StoreApi<Kept> }) {
+function SearchForm({ findStore }: { readonly findStore: StoreApi<FindState> }) {
   const { store } = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const wish = useStore(kept, (state) => state.wish);
-  const hasSearch = useStore(kept, ({ search }) => search !== null);
-  const isHere = useOrreryState(({ run }) => run !== null) && isAskedHere(wish);
-  const staged = useStagedDocument(isHere);
-  const document = isHere && typeof staged === 'object' ? staged : null;
+  const labels = findTexts[useOrreryState(({ view }) => view.lang)];
+  const values = useStore(findStore, (state) => state.values);
+  const hasSearch = useStore(findStore, ({ search }) => search !== null);
+  const isHere = useOrreryState(({ run }) => run !== null) && searchesCurrentScenario(values);
+  const currentDocument = useCurrentDocument(isHere);
+  const document = isHere && typeof currentDocument === 'object' ? currentDocument : null;
   const isWaiting = isHere && document === null;
-  const understood = useMemo(() => understand(wish, document), [wish, document]);
-  const { ask } = understood;
-  const isUnfinished = wish.pieces.some(
+  const parsedForm = useMemo(() => parseSearchForm(values, document), [values, document]);
+  const { request } = parsedForm;
+  const isUnfinished = values.pieces.some(
     (piece) =>
-      readyOf(piece) === undefined &&
+      findPresetGoal(piece) === undefined &&
       (piece.name === '' || (piece.kind === 'path' && piece.value === '')),
   );
-  // A lesson's sentence is not being typed.
-  const isOfLesson = useOrreryState(({ view }) => view.findOpen === 'lesson');
-  const [isTried, setTried] = useState(isOfLesson);
-  // Asked in another scenario than the one on the stage now, it can be asked anew.
-  const isElsewhere = useStore(
-    kept,
+  // A goal from a lesson is complete, so its errors show immediately.
+  const isFromLesson = useOrreryState(({ view }) => view.findOpen === 'lesson');
+  const [wasSubmitted, setSubmitted] = useState(isFromLesson);
+  // A search made in another scenario can be repeated in the current one.
+  const isFromOtherScenario = useStore(
+    findStore,
     ({ search }) =>
       search !== null &&
-      search.standing.is !== 'searching' &&
+      search.status.kind !== 'searching' &&
       !isWaiting &&
       JSON.stringify(search.document) !== JSON.stringify(document),
   );
 
-  function change(part: Partial<Wish>): void {
-    kept.getState().search?.party.cancel();
-    kept.setState({ wish: { ...wish, ...part }, search: null });
-    setTried(false);
+  function change(patch: Partial<SearchFormValues>): void {
+    findStore.getState().search?.runner.cancel();
+    findStore.setState({ values: { ...values, ...patch }, search: null });
+    setSubmitted(false);
   }
 
   function submit(event: FormEvent): void {
     event.preventDefault();
-    setTried(true);
-    if ('goal' in ask && !isWaiting) begin(kept, ask);
+    setSubmitted(true);
+    if ('goal' in request && !isWaiting) startSearch(findStore, request);
     changeView(store, { searchedIn: store.getState().run?.input.scenario.id ?? '' });
   }
 
   return (
     <form onSubmit={submit}>
       <GoalSentence
-        sentence={wish}
-        usual={understood.usual}
+        sentence={values}
+        defaults={parsedForm.defaults}
         document={document}
         onChange={change}
       />
-      <Leeway wish={wish} understood={understood} isHere={isHere} onChange={change} />
+      <SearchOptions values={values} parsedForm={parsedForm} isHere={isHere} onChange={change} />
       <div role="alert" className="find-wrong">
-        {isHere && staged === 'failed' && (
+        {isHere && currentDocument === 'failed' && (
           <p>
-            <b>{words.unread}</b>
+            <b>{labels.loadFailed}</b>
           </p>
         )}
-        {/* A blank that is not filled yet is no mistake. */}
-        {'problem' in ask && !isWaiting && (isTried || !isUnfinished) && <Wrong {...ask} />}
+        {/* An unfilled blank is not an error yet. */}
+        {'problem' in request && !isWaiting && (wasSubmitted || !isUnfinished) && (
+          <ProblemMessage {...request} />
+        )}
       </div>
-      {hasSearch && <Outcome kept={kept} />}
-      {(!hasSearch || isElsewhere) && (
+      {hasSearch && <SearchOutcome findStore={findStore} />}
+      {(!hasSearch || isFromOtherScenario) && (
         <p className="find-buttons">
           <button
             type="submit"
             className={hasSearch ? 'btn' : 'btn primary'}
-            aria-busy={isWaiting && staged === 'coming'}
+            aria-busy={isWaiting && currentDocument === 'coming'}
             disabled={isWaiting}
           >
-            {hasSearch ? words.searchHere : words.search}
+            {hasSearch ? labels.searchHere : labels.search}
           </button>
-          {isHere && (staged === 'failed' || ('problem' in ask && !isUnfinished)) && (
+          {isHere && (currentDocument === 'failed' || ('problem' in request && !isUnfinished)) && (
             <button type="button" className="btn" onClick={() => change({ here: false })}>
-              {words.askPlain}
+              {labels.searchPlainCluster}
             </button>
           )}
         </p>
@@ -178,32 +191,33 @@ function Question({ kept }: { readonly kept: StoreApi<Kept> }) {
   );
 }
 
-function begin(kept: StoreApi<Kept>, ask: Ask): void {
-  kept.getState().search?.party.cancel();
-  const crew = { size: navigator.hardwareConcurrency || 2, hire: newWorker };
-  const party: SearchParty = new SearchParty(ask, crew, (standing) =>
-    kept.setState({ search: { party, standing, document: ask.document ?? null } }),
+function startSearch(findStore: StoreApi<FindState>, ask: SearchRequest): void {
+  findStore.getState().search?.runner.cancel();
+  const workerPool = { size: navigator.hardwareConcurrency || 2, createWorker };
+  const runner: SearchRunner = new SearchRunner(ask, workerPool, (status) =>
+    findStore.setState({ search: { runner, status, document: ask.document ?? null } }),
   );
-  party.goOn();
+  runner.findNext();
 }
 
-/** The scenario on the stage with what was done in it, as Share's file has it; fetched once it is wanted. */
-function useStagedDocument(isWanted: boolean): Written | 'coming' | 'failed' {
+/** Loads the current scenario, including the user's actions, as Share would save it. */
+function useCurrentDocument(isEnabled: boolean): PlainDocument | 'coming' | 'failed' {
   const { store, library } = useOrrery();
-  const [document, setDocument] = useState<Written | 'coming' | 'failed'>('coming');
+  const [document, setDocument] = useState<PlainDocument | 'coming' | 'failed'>('coming');
   useEffect(() => {
-    if (!isWanted) return;
-    fileOfRun(store, library, true)
+    if (!isEnabled) return;
+    exportRunAsYaml(store, library, true)
       .then(parseScenario)
       .then(
-        (parsed) => setDocument('document' in parsed ? (parsed.document as Written) : 'failed'),
+        (parsed) =>
+          setDocument('document' in parsed ? (parsed.document as PlainDocument) : 'failed'),
         () => setDocument('failed'),
       );
-  }, [isWanted, store, library]);
+  }, [isEnabled, store, library]);
   return document;
 }
 
-function Wrong({ problem, remedy }: Refusal) {
+function ProblemMessage({ problem, remedy }: SearchProblem) {
   const lang = useOrreryState(({ view }) => view.lang);
   return (
     <p>
@@ -213,84 +227,87 @@ function Wrong({ problem, remedy }: Refusal) {
   );
 }
 
-/** By so much a budget is offered larger. */
-const WIDER = 5;
+const BUDGET_GROWTH_FACTOR = 5;
 
-function Outcome({ kept }: { readonly kept: StoreApi<Kept> }) {
+function SearchOutcome({ findStore }: { readonly findStore: StoreApi<FindState> }) {
   const lang = useOrreryState(({ view }) => view.lang);
-  const words = texts[lang];
-  const search = useStore(kept, (state) => state.search);
+  const labels = findTexts[lang];
+  const search = useStore(findStore, (state) => state.search);
   const box = useRef<HTMLElement>(null);
-  const is = search?.standing.is;
+  const statusKind = search?.status.kind;
   // biome-ignore lint/correctness/useExhaustiveDependencies: with each standing the button that was pressed is gone
   useEffect(() => {
     const next = box.current?.querySelector<HTMLElement>('[data-next]');
     if (window.document.activeElement === window.document.body) next?.focus();
     box.current?.scrollIntoView({ block: 'nearest' });
-  }, [is]);
+  }, [statusKind]);
   if (search === null) return null;
-  const { party, standing } = search;
-  const { finds } = party;
-  const { budget } = party.search;
-  const runs = 'runs' in standing ? printNumber(standing.runs) : '';
-  const wider = Math.min(budget * WIDER, MOST.budget);
-  const button = (text: string, act: () => void) => (
-    <button key={text} type="button" className="btn" data-next="" onClick={act}>
+  const { runner, status } = search;
+  const { matches } = runner;
+  const { budget } = runner.search;
+  const runs = 'countRuns' in status ? formatGroupedNumber(status.countRuns) : '';
+  const largerBudget = Math.min(budget * BUDGET_GROWTH_FACTOR, SEARCH_LIMITS.budget);
+  const renderButton = (text: string, onClick: () => void) => (
+    <button key={text} type="button" className="btn" data-next="" onClick={onClick}>
       {text}
     </button>
   );
-  const widen = wider > budget && button(words.widen(printNumber(wider)), () => party.widen(wider));
-  const last = standing.is === 'none' ? (standing.nearest ?? finds.at(-1)) : undefined;
+  const widenButton =
+    largerBudget > budget &&
+    renderButton(labels.widen(formatGroupedNumber(largerBudget)), () =>
+      runner.extendBudget(largerBudget),
+    );
+  const last = status.kind === 'none' ? (status.nearest ?? matches.at(-1)) : undefined;
   return (
-    <section className="find-outcome" ref={box} data-standing={standing.is}>
+    <section className="find-outcome" ref={box} data-standing={status.kind}>
       <div role="status" className="find-said">
-        {standing.is === 'searching' && (standing.isShrinking ? words.shrinking : words.searching)}
-        {standing.is === 'cancelled' && words.cancelled(runs)}
-        {standing.is === 'found' && (
+        {status.kind === 'searching' && (status.isShrinking ? labels.shrinking : labels.searching)}
+        {status.kind === 'cancelled' && labels.cancelled(runs)}
+        {status.kind === 'found' && (
           <>
-            <b>{finds.length > 1 ? words.another(runs) : words.found(runs)}</b>{' '}
-            {standing.report.deedsBefore > standing.report.best.deeds.length &&
-              words.shrunk(standing.report.deedsBefore, standing.report.best.deeds.length)}
+            <b>{matches.length > 1 ? labels.another(runs) : labels.found(runs)}</b>{' '}
+            {status.report.deedsBefore > status.report.best.addedActions.length &&
+              labels.shrunk(status.report.deedsBefore, status.report.best.addedActions.length)}
           </>
         )}
-        {standing.is === 'none' && (
+        {status.kind === 'none' && (
           <>
-            <b>{finds.length > 0 ? words.noOther(runs) : words.none(runs)}</b> {words.noProof}{' '}
-            {finds.length === 0 && `${caveatsOf(party.search, standing, lang).join(' ')} `}
-            {last !== undefined && (finds.length > 0 ? words.lastFound : words.nearest)}
+            <b>{matches.length > 0 ? labels.noOther(runs) : labels.none(runs)}</b> {labels.noProof}{' '}
+            {matches.length === 0 && `${formatCaveats(runner.search, status, lang).join(' ')} `}
+            {last !== undefined && (matches.length > 0 ? labels.lastFound : labels.nearest)}
           </>
         )}
-        {standing.is === 'refused' && (
+        {status.kind === 'refused' && (
           <div className="find-wrong">
-            <Wrong {...standing} />
+            <ProblemMessage {...status} />
           </div>
         )}
-        {standing.is === 'failed' && (
+        {status.kind === 'failed' && (
           <>
-            {words.failed} <code>{standing.message}</code>
+            {labels.failed} <code>{status.message}</code>
           </>
         )}
       </div>
-      {standing.is === 'searching' && (
+      {status.kind === 'searching' && (
         <label className="find-progress">
-          <progress value={standing.runs} max={budget} />
-          {words.progress(runs, printNumber(budget))}
+          <progress value={status.countRuns} max={budget} />
+          {labels.progress(runs, formatGroupedNumber(budget))}
         </label>
       )}
-      {standing.is === 'found' ? (
-        <FoundRun shown={standing.report.best}>
-          {button(words.lookAgain, () => party.goOn())}
+      {status.kind === 'found' ? (
+        <FoundRun match={status.report.best}>
+          {renderButton(labels.findAnother, () => runner.findNext())}
         </FoundRun>
       ) : last !== undefined ? (
-        <FoundRun shown={last.best}>{widen}</FoundRun>
+        <FoundRun match={last.best}>{widenButton}</FoundRun>
       ) : (
-        standing.is !== 'refused' && (
+        status.kind !== 'refused' && (
           <p className="find-buttons">
-            {standing.is === 'none'
-              ? widen
-              : standing.is === 'searching'
-                ? button(words.cancel, () => party.cancel())
-                : button(words.goOn, () => party.goOn())}
+            {status.kind === 'none'
+              ? widenButton
+              : status.kind === 'searching'
+                ? renderButton(labels.cancel, () => runner.cancel())
+                : renderButton(labels.resume, () => runner.findNext())}
           </p>
         )
       )}

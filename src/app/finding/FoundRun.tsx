@@ -1,73 +1,84 @@
+/** Shows a run that the search found. */
+
 import { type MouseEvent, type ReactNode, useMemo } from 'react';
 import { formatLink } from '../../link/link';
-import { circumstancesOf, linkOfShown, type Shown, storyOf } from '../../search/finds';
+import {
+  createResultLink,
+  describeRun,
+  describeSetup,
+  type SearchResult,
+} from '../../search/finds';
 import { changeView } from '../../store/store';
-import { printTime } from '../../ui/narration';
+import { formatRunTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useCopy } from '../../ui/useCopy';
-import { useUrl } from '../sharing/sharedLink';
-import { texts } from './findTexts';
+import { useLinkUrl } from '../sharing/sharedLink';
+import { findTexts } from './findTexts';
 
 interface Props {
-  readonly shown: Shown;
-  /** Further buttons. */
+  readonly match: SearchResult;
+  /** Additional buttons. */
   readonly children: ReactNode;
 }
 
-/** A run that the search hands back, in words, and the ways into it. */
-export function FoundRun({ shown, children }: Props) {
+/** Describes a matching run, with buttons to open it or copy its link. */
+export function FoundRun({ match, children }: Props) {
   const { store, address } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const words = texts[lang];
-  const link = useMemo(() => linkOfShown(shown), [shown]);
-  const url = useUrl(link);
-  const [copying, copy] = useCopy();
-  const { deeds } = shown;
+  const labels = findTexts[lang];
+  const link = useMemo(() => createResultLink(match), [match]);
+  const url = useLinkUrl(link);
+  const [copyState, copy] = useCopy();
+  const { addedActions } = match;
 
   async function open(event: MouseEvent): Promise<void> {
-    // A new tab is the browser's business.
+    // Let the browser open a new tab.
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     const { view, run } = store.getState();
-    const { figure, lesson } = shown.document;
-    // Who comes from a lesson stays in its picture, where the find has one; Explore is one key away.
-    // A hall hears the story from its beginning.
-    const isTold = view.findOpen === 'lesson' && figure !== undefined && Array.isArray(lesson);
+    const { figure, lesson } = match.document;
+    // From a lesson, open the match as a lesson if it has a figure. When presenting, start at its
+    // first step.
+    const opensAsLesson =
+      view.findOpen === 'lesson' && figure !== undefined && Array.isArray(lesson);
     const hash = await formatLink(
-      isTold ? { ...link, view: { step: view.presenting ? 1 : lesson.length } } : link,
+      opensAsLesson ? { ...link, view: { step: view.presenting ? 1 : lesson.length } } : link,
     );
-    // From one find to the next, the way back stays the one to where the first was asked for.
-    const from = run?.input.scenario.id === 'found' ? {} : { found: window.location.hash || '#/' };
-    changeView(store, { findOpen: false, ledFrom: { ...view.ledFrom, ...from } });
-    // An entry of its own, so that Back returns.
+    // When moving from one match to the next, keep the link back to where the first search started.
+    const returnLink =
+      run?.input.scenario.id === 'found' ? {} : { found: window.location.hash || '#/' };
+    changeView(store, { findOpen: false, ledFrom: { ...view.ledFrom, ...returnLink } });
+    // Add a history entry, so that Back returns here.
     if (window.location.hash !== hash) window.history.pushState(null, '', hash);
-    // On a phone the way in here is at the foot of the page.
+    // On a phone, the button that opens this dialog is at the bottom of the page.
     window.scrollTo(0, 0);
     await address.open(hash, {});
   }
 
   return (
     <>
-      {circumstancesOf(shown, lang).map((line) => (
+      {describeSetup(match, lang).map((line) => (
         <p key={line} className="find-means">
           {line}
         </p>
       ))}
-      {deeds.length === 0 && shown.near === 1 && <p className="find-means">{words.noDeeds}</p>}
+      {addedActions.length === 0 && match.near === 1 && (
+        <p className="find-means">{labels.noActions}</p>
+      )}
       <ol className="find-deeds">
-        {storyOf(shown, lang).map(({ at, kind, words }, i) => (
+        {describeRun(match, lang).map(({ at, kind, words: labels }, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: two deeds may be the same, and none ever moves
           <li key={i} data-kind={kind}>
-            <span className="mono">{printTime(at)}</span> <span>{words}</span>
+            <span className="mono">{formatRunTime(at)}</span> <span>{labels}</span>
           </li>
         ))}
       </ol>
       <p className="find-buttons">
         <a className="btn primary" href={url} data-next="" onClick={(event) => void open(event)}>
-          {words.open}
+          {labels.open}
         </a>
         <button type="button" className="btn" disabled={url === ''} onClick={() => copy(url)}>
-          <span aria-live="polite">{words.copy[copying]}</span>
+          <span aria-live="polite">{labels.copy[copyState]}</span>
         </button>
         {children}
       </p>

@@ -1,86 +1,98 @@
 import { Fragment, type ReactNode, useEffect, useId, useRef, useState } from 'react';
-import { happenings } from '../../components/names';
-import type { Reply, Request } from '../../player/wire';
-import { newWorker } from '../../player/workerPlayer';
-import { READY, type Written } from '../../search/goals';
-import { COMPARISONS, type Piece, pieceOf, readyOf, usualLasts } from '../../search/grammar';
-import type { Search } from '../../search/question';
+import { listEventTypes } from '../../components/names';
+import type { WorkerReply, WorkerRequest } from '../../player/wire';
+import { createWorker } from '../../player/workerPlayer';
+import { type PlainDocument, PRESET_GOALS } from '../../search/goals';
+import {
+  COMPARISONS,
+  createClause,
+  findPresetGoal,
+  getDefaultDuration,
+  type GoalClause as Piece,
+} from '../../search/grammar';
+import type { ResolvedSearch } from '../../search/question';
 import { useOrreryState } from '../../ui/orrery';
-import { texts } from './findTexts';
-import { ANYTHING, type Sentence, sentenceOfPieces, sentenceOfText } from './wish';
+import { findTexts } from './findTexts';
+import { buildSentence, type GoalSentenceValues, parseSentence, TRIVIAL_GOAL } from './wish';
 
-/** The question as one sentence with blanks, and as the text that says the same. */
+/** Edits the search goal as a sentence with blanks, and as the equivalent text. */
 
 interface Props {
-  readonly sentence: Sentence;
-  /** The search whose paths and moments are offered, and the scenario that it is asked in. */
-  readonly usual: Search | null;
-  readonly document: Written | null;
-  readonly onChange: (sentence: Sentence) => void;
+  readonly sentence: GoalSentenceValues;
+  /** The default search, whose paths and moments are suggested, and the scenario being searched. */
+  readonly defaults: ResolvedSearch | null;
+  readonly document: PlainDocument | null;
+  readonly onChange: (sentence: GoalSentenceValues) => void;
 }
 
-/** A name, and what is known of it. */
-type Offer = readonly [string, string];
-const OWN = ['path', 'event', 'moment'] as const;
+/** A suggested name and its description. */
+type Suggestion = readonly [string, string];
+const CUSTOM_CLAUSE_KINDS = ['path', 'event', 'moment'] as const;
 
-export function GoalSentence({ sentence, usual, document, onChange }: Props) {
+export function GoalSentence({ sentence, defaults, document, onChange }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
-  const words = texts[lang];
+  const labels = findTexts[lang];
   const { pieces, lasts } = sentence;
-  const ground = document ?? usual?.goal.ground.document ?? null;
-  const paths = usePaths(pieces.some(({ kind }) => kind === 'path') ? ground : null);
-  const { moments = {}, timeline = [] } = usual?.scenario ?? {};
-  const named = [...Object.keys(moments), ...timeline.map(({ name }) => name).filter(Boolean)];
-  const ownLasts = usualLasts(pieces);
-  const lasting = lasts ?? ownLasts;
-  const line = useRef<HTMLParagraphElement>(null);
-  /** The button that was pressed may be gone: the keyboard goes on at the sentence's last such control. */
-  function reshape(next: readonly Piece[], duration: string | null, control: string): void {
-    onChange(sentenceOfPieces(next, duration));
+  const baseDocument = document ?? defaults?.goal.domain.document ?? null;
+  const paths = usePaths(pieces.some(({ kind }) => kind === 'path') ? baseDocument : null);
+  const { moments = {}, timeline = [] } = defaults?.scenario ?? {};
+  const momentNames = [
+    ...Object.keys(moments),
+    ...timeline.map(({ name }) => name).filter(Boolean),
+  ];
+  const defaultDuration = getDefaultDuration(pieces);
+  const shownDuration = lasts ?? defaultDuration;
+  const sentenceRef = useRef<HTMLParagraphElement>(null);
+  /** The pressed button may be gone, so move the focus to the sentence's last matching control. */
+  function updateClauses(next: readonly Piece[], duration: string | null, control: string): void {
+    onChange(buildSentence(next, duration));
     requestAnimationFrame(() =>
-      [...(line.current?.querySelectorAll<HTMLElement>(control) ?? [])].at(-1)?.focus(),
+      [...(sentenceRef.current?.querySelectorAll<HTMLElement>(control) ?? [])].at(-1)?.focus(),
     );
   }
-  const notes = pieces.map((piece) => {
-    if (piece.kind !== 'path') return readyOf(piece)?.means[lang];
-    const value = paths?.find(([path]) => path === piece.name)?.[1];
-    return paths === null ? words.noPaths : value && words.alone(piece.name, value);
+  const notes = pieces.map((clause) => {
+    if (clause.kind !== 'path') return findPresetGoal(clause)?.definition[lang];
+    const value = paths?.find(([path]) => path === clause.name)?.[1];
+    return paths === null ? labels.noPaths : value && labels.defaultOutcome(clause.name, value);
   });
   return (
     <>
-      <p className="find-sentence" ref={line}>
-        {words.begin}{' '}
-        {pieces.map((piece, i) => (
+      <p className="find-sentence" ref={sentenceRef}>
+        {labels.begin}{' '}
+        {pieces.map((clause, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a part is known by its place alone
           <Fragment key={i}>
-            {i > 0 && `${words.and} `}
-            <PieceWords
-              piece={piece}
+            {i > 0 && `${labels.and} `}
+            <GoalClause
+              clause={clause}
               number={i + 1}
               paths={paths ?? []}
-              moments={named}
-              onChange={(next) => onChange(sentenceOfPieces(pieces.with(i, next), lasts))}
+              moments={momentNames}
+              onChange={(next) => onChange(buildSentence(pieces.with(i, next), lasts))}
             />
             {pieces.length > 1 && (
-              <Remove
-                label={words.remove(i + 1)}
-                onClick={() => reshape(pieces.toSpliced(i, 1), lasts, 'select')}
+              <RemoveButton
+                label={labels.remove(i + 1)}
+                onClick={() => updateClauses(pieces.toSpliced(i, 1), lasts, 'select')}
               />
             )}{' '}
           </Fragment>
         ))}
-        {lasting !== undefined && (
+        {shownDuration !== undefined && (
           <span className="find-lasts">
-            {words.lasting.before}{' '}
-            <Blank
-              label={words.fields.lasts}
-              value={lasting}
-              hint={ownLasts ?? '5s'}
-              onChange={(next) => onChange(sentenceOfPieces(pieces, next))}
+            {labels.lasting.before}{' '}
+            <InlineInput
+              label={labels.fields.lasts}
+              value={shownDuration}
+              hint={defaultDuration ?? '5s'}
+              onChange={(next) => onChange(buildSentence(pieces, next))}
             />{' '}
-            {words.lasting.after}
-            {ownLasts === undefined && (
-              <Remove label={words.removeLasts} onClick={() => reshape(pieces, null, 'select')} />
+            {labels.lasting.after}
+            {defaultDuration === undefined && (
+              <RemoveButton
+                label={labels.removeDuration}
+                onClick={() => updateClauses(pieces, null, 'select')}
+              />
             )}
           </span>
         )}
@@ -90,21 +102,25 @@ export function GoalSentence({ sentence, usual, document, onChange }: Props) {
         <button
           type="button"
           className="quiet"
-          onClick={() => reshape([...pieces, pieceOf('path')], lasts, '[data-kind]')}
+          onClick={() => updateClauses([...pieces, createClause('path')], lasts, '[data-kind]')}
         >
-          {words.addPiece}
+          {labels.addClause}
         </button>
-        {lasting === undefined && (
-          <button type="button" className="quiet" onClick={() => reshape(pieces, '1s', 'input')}>
-            {words.addLasts}
+        {shownDuration === undefined && (
+          <button
+            type="button"
+            className="quiet"
+            onClick={() => updateClauses(pieces, '1s', 'input')}
+          >
+            {labels.addDuration}
           </button>
         )}
         <label>
-          {words.asText}
+          {labels.asText}
           <input
-            {...CODE}
+            {...CODE_INPUT_PROPS}
             value={sentence.text}
-            onChange={({ target }) => onChange(sentenceOfText(target.value))}
+            onChange={({ target }) => onChange(parseSentence(target.value))}
           />
         </label>
       </div>
@@ -112,8 +128,8 @@ export function GoalSentence({ sentence, usual, document, onChange }: Props) {
   );
 }
 
-/** Of a field for what is no prose. */
-export const CODE = {
+/** Props for an input that takes code rather than prose. */
+export const CODE_INPUT_PROPS = {
   type: 'text',
   className: 'mono',
   autoComplete: 'off',
@@ -121,93 +137,110 @@ export const CODE = {
   spellCheck: false,
 } as const;
 
-function PieceWords(props: {
-  readonly piece: Piece;
+function GoalClause(props: {
+  readonly clause: Piece;
   readonly number: number;
-  readonly paths: readonly Offer[];
+  readonly paths: readonly Suggestion[];
   readonly moments: readonly string[];
-  readonly onChange: (piece: Piece) => void;
+  readonly onChange: (clause: Piece) => void;
 }) {
-  const { piece, number, paths, moments, onChange } = props;
+  const { clause, number, paths, moments, onChange } = props;
   const lang = useOrreryState(({ view }) => view.lang);
-  const words = texts[lang];
-  const own = OWN.find((kind) => kind === piece.kind);
-  const names = own === 'event' ? happenings() : moments;
-  const sign = COMPARISONS.find((one) => one === piece.sign) ?? '=';
-  const setValue = (value: string) => onChange({ ...piece, value });
+  const labels = findTexts[lang];
+  const customKind = CUSTOM_CLAUSE_KINDS.find((kind) => kind === clause.kind);
+  const names = customKind === 'event' ? listEventTypes() : moments;
+  const sign = COMPARISONS.find((comparison) => comparison === clause.sign) ?? '=';
+  const setValue = (value: string) => onChange({ ...clause, value });
   return (
     <>
-      <Choice shown={own === undefined ? readyOf(piece)?.words[lang] : words.own[own]}>
+      <InlineSelect
+        shown={
+          customKind === undefined ? findPresetGoal(clause)?.phrase[lang] : labels.own[customKind]
+        }
+      >
         <select
-          aria-label={words.what(number)}
+          aria-label={labels.what(number)}
           data-kind=""
           data-first-focus=""
-          value={piece.kind}
-          onChange={({ target }) => onChange(pieceOf(target.value))}
+          value={clause.kind}
+          onChange={({ target }) => onChange(createClause(target.value))}
         >
           {(['etcd', 'kubernetes'] as const).map((group) => (
-            <optgroup key={group} label={words.groups[group]}>
-              {READY.filter(({ ground }) => ground.name === group).map((ready) => (
+            <optgroup key={group} label={labels.groups[group]}>
+              {PRESET_GOALS.filter(({ domain }) => domain.name === group).map((ready) => (
                 <option key={ready.name} value={ready.name}>
-                  {ready.words[lang]}
+                  {ready.phrase[lang]}
                 </option>
               ))}
             </optgroup>
           ))}
-          <optgroup label={words.groups.own}>
-            {OWN.map((kind) => (
+          <optgroup label={labels.groups.own}>
+            {CUSTOM_CLAUSE_KINDS.map((kind) => (
               <option key={kind} value={kind}>
-                {words.ownOffer[kind]}
+                {labels.customOptions[kind]}
               </option>
             ))}
           </optgroup>
         </select>
-      </Choice>{' '}
-      {own !== undefined && (
-        <Blank
-          label={words.fields[own]}
-          value={piece.name}
-          hint={words.typeToSearch}
-          offers={own === 'path' ? paths : [...new Set(names)].map((name) => [name, ''])}
-          onChange={(name) => onChange({ ...piece, name })}
+      </InlineSelect>{' '}
+      {customKind !== undefined && (
+        <InlineInput
+          label={labels.fields[customKind]}
+          value={clause.name}
+          hint={labels.typeToSearch}
+          suggestions={
+            customKind === 'path' ? paths : [...new Set(names)].map((name) => [name, ''])
+          }
+          onChange={(name) => onChange({ ...clause, name })}
         />
       )}{' '}
-      {own === 'path' && (
+      {customKind === 'path' && (
         <>
-          <Choice shown={words.signs[sign]}>
+          <InlineSelect shown={labels.signs[sign]}>
             <select
-              aria-label={words.fields.sign}
+              aria-label={labels.fields.sign}
               value={sign}
-              onChange={({ target }) => onChange({ ...piece, sign: target.value })}
+              onChange={({ target }) => onChange({ ...clause, sign: target.value })}
             >
-              {COMPARISONS.map((one) => (
-                <option key={one} value={one}>
-                  {words.signs[one]}
+              {COMPARISONS.map((comparison) => (
+                <option key={comparison} value={comparison}>
+                  {labels.signs[comparison]}
                 </option>
               ))}
             </select>
-          </Choice>{' '}
-          <Blank label={words.fields.value} value={piece.value} hint="…" onChange={setValue} />
+          </InlineSelect>{' '}
+          <InlineInput
+            label={labels.fields.value}
+            value={clause.value}
+            hint="…"
+            onChange={setValue}
+          />
         </>
       )}
-      {own === 'event' && (
+      {customKind === 'event' && (
         <>
-          {words.happens}{' '}
-          <Blank
-            label={words.fields.details}
-            value={piece.value}
+          {labels.happens}{' '}
+          <InlineInput
+            label={labels.fields.details}
+            value={clause.value}
             hint="to=leader 3 times"
             onChange={setValue}
           />
         </>
       )}
-      {own === 'moment' && words.hasCome}
+      {customKind === 'moment' && labels.hasCome}
     </>
   );
 }
 
-/** Words that break like the rest of the sentence; the browser's own list lies unseen over them. */
-function Choice({ shown, children }: { readonly shown: ReactNode; readonly children: ReactNode }) {
+/** Text that wraps with the rest of the sentence, with an invisible native select on top. */
+function InlineSelect({
+  shown,
+  children,
+}: {
+  readonly shown: ReactNode;
+  readonly children: ReactNode;
+}) {
   return (
     <span className="find-choice">
       <span aria-hidden="true">{shown}</span>
@@ -216,34 +249,35 @@ function Choice({ shown, children }: { readonly shown: ReactNode; readonly child
   );
 }
 
-/** More than this nobody reads. */
-const OFFERED = 80;
+const MAX_SUGGESTIONS = 80;
 
-function Blank(props: {
+function InlineInput(props: {
   readonly label: string;
   readonly value: string;
   readonly hint: string;
-  readonly offers?: readonly Offer[];
+  readonly suggestions?: readonly Suggestion[];
   readonly onChange: (value: string) => void;
 }) {
-  const { label, value, hint, offers, onChange } = props;
+  const { label, value, hint, suggestions, onChange } = props;
   const id = useId();
-  const fitting = offers?.filter(([name]) => name.toLowerCase().includes(value.toLowerCase()));
+  const matching = suggestions?.filter(([name]) =>
+    name.toLowerCase().includes(value.toLowerCase()),
+  );
   return (
     <>
       <input
-        {...CODE}
+        {...CODE_INPUT_PROPS}
         aria-label={label}
         placeholder={hint}
-        list={offers && id}
+        list={suggestions && id}
         size={Math.max(2, (value || hint).length)}
         value={value}
         onChange={({ target }) => onChange(target.value)}
       />
-      {fitting && (
+      {matching && (
         <datalist id={id}>
-          {fitting.slice(0, OFFERED).map(([name, known]) => (
-            <option key={name} value={name} label={known} />
+          {matching.slice(0, MAX_SUGGESTIONS).map(([name, description]) => (
+            <option key={name} value={name} label={description} />
           ))}
         </datalist>
       )}
@@ -251,7 +285,13 @@ function Blank(props: {
   );
 }
 
-function Remove({ label, onClick }: { readonly label: string; readonly onClick: () => void }) {
+function RemoveButton({
+  label,
+  onClick,
+}: {
+  readonly label: string;
+  readonly onClick: () => void;
+}) {
   return (
     <button type="button" className="quiet" aria-label={label} title={label} onClick={onClick}>
       <span aria-hidden="true">✕</span>
@@ -259,23 +299,26 @@ function Remove({ label, onClick }: { readonly label: string; readonly onClick: 
   );
 }
 
-/** The paths of a document's outcome: none while they are on their way, null when its run cannot be played. */
-function usePaths(document: Written | null): readonly Offer[] | null {
-  const [paths, setPaths] = useState<readonly Offer[] | null>([]);
+/**
+ * Returns the paths in a scenario's outcome: empty while loading, null if the scenario cannot be
+ * run.
+ */
+function usePaths(document: PlainDocument | null): readonly Suggestion[] | null {
+  const [paths, setPaths] = useState<readonly Suggestion[] | null>([]);
   useEffect(() => {
     setPaths([]);
     if (document === null) return;
-    const worker = newWorker();
-    function end(found: readonly Offer[] | null): void {
+    const worker = createWorker();
+    function finish(result: readonly Suggestion[] | null): void {
       worker.terminate();
-      setPaths(found);
+      setPaths(result);
     }
-    // The worker answers this call with nothing else.
-    worker.onmessage = ({ data }: MessageEvent<Reply>) =>
-      end('answer' in data ? (data.answer as Offer[]) : null);
-    worker.onerror = () => end(null);
-    const ask = { goal: ANYTHING, document };
-    worker.postMessage({ id: 0, call: 'paths', ask } satisfies Request);
+    // The worker's answer to this call always has this type.
+    worker.onmessage = ({ data }: MessageEvent<WorkerReply>) =>
+      finish('answer' in data ? (data.answer as Suggestion[]) : null);
+    worker.onerror = () => finish(null);
+    const ask = { goal: TRIVIAL_GOAL, document };
+    worker.postMessage({ id: 0, call: 'paths', request: ask } satisfies WorkerRequest);
     return () => worker.terminate();
   }, [document]);
   return paths;

@@ -1,43 +1,55 @@
+/** The options of the Find dialog. */
+
 import type { ReactNode } from 'react';
-import { RULE_WORDS } from '../../i18n/ruleWords';
-import { KINDS, RULES } from '../../scenario/schema';
-import { ruleOffWords, settingName } from '../../search/finds';
-import { mischiefIn } from '../../search/mischief';
-import type { Search } from '../../search/question';
-import { printNumber } from '../../ui/narration';
+import { RULE_TEXTS } from '../../i18n/ruleWords';
+import { FAULT_KINDS, OPTIONAL_RAFT_RULES } from '../../scenario/schema';
+import { formatDisabledRule, getSettingLabel } from '../../search/finds';
+import { getAvailableFaults } from '../../search/mischief';
+import type { ResolvedSearch } from '../../search/question';
+import { formatGroupedNumber } from '../../ui/narration';
 import { useOrreryState } from '../../ui/orrery';
-import { texts } from './findTexts';
-import { CODE } from './GoalSentence';
-import type { Understood, Wish } from './wish';
+import { findTexts } from './findTexts';
+import { CODE_INPUT_PROPS } from './GoalSentence';
+import type { ParsedSearchForm, SearchFormValues } from './wish';
 
 interface Props {
-  readonly wish: Wish;
-  readonly understood: Understood;
+  readonly values: SearchFormValues;
+  readonly parsedForm: ParsedSearchForm;
   readonly isHere: boolean;
-  readonly onChange: (change: Partial<Wish>) => void;
+  readonly onChange: (change: Partial<SearchFormValues>) => void;
 }
 
-/** "What may vary", folded under the sentence; folded, it says the most of it in one line. */
-export function Leeway({ wish, understood, isHere, onChange }: Props) {
+/**
+ * The collapsible "What may vary" section. When collapsed, it summarizes the options in one line.
+ */
+export function SearchOptions({ values, parsedForm, isHere, onChange }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
-  const done = useOrreryState(({ run }) => run?.input.actions.length ?? null);
-  const words = texts[lang];
-  const { usual, ask } = understood;
-  const { deeds = 0, budget = 0, off = [] } = { ...usual, ...('goal' in ask && ask) };
-  const where = isHere ? words.here : words.plain;
+  const actionCount = useOrreryState(({ run }) => run?.input.actions.length ?? null);
+  const labels = findTexts[lang];
+  const { defaults, request } = parsedForm;
+  const {
+    deeds: maxActions = 0,
+    budget = 0,
+    off = [],
+  } = { ...defaults, ...('goal' in request && request) };
+  const where = isHere ? labels.here : labels.plain;
   return (
     <details className="find-leeway">
       <summary>
-        {words.vary}{' '}
-        <span>{usual === null ? where : words.summary(where, deeds, printNumber(budget))}</span>
+        {labels.vary}{' '}
+        <span>
+          {defaults === null
+            ? where
+            : labels.summary(where, maxActions, formatGroupedNumber(budget))}
+        </span>
         {off.map((rule) => (
           <span key={rule} className="find-off">
-            {ruleOffWords(rule, lang)}
+            {formatDisabledRule(rule, lang)}
           </span>
         ))}
       </summary>
-      {done !== null && (
-        <Row name={words.where}>
+      {actionCount !== null && (
+        <Row name={labels.where}>
           {[true, false].map((here) => (
             <label key={String(here)}>
               <input
@@ -46,71 +58,82 @@ export function Leeway({ wish, understood, isHere, onChange }: Props) {
                 checked={here === isHere}
                 onChange={() => onChange({ here })}
               />
-              {here ? words.here : words.plain}
-              {here && done > 0 && `, ${words.withDone(done)}`}
+              {here ? labels.here : labels.plain}
+              {here && actionCount > 0 && `, ${labels.withUserActions(actionCount)}`}
             </label>
           ))}
         </Row>
       )}
-      {usual !== null && (
-        <Choices wish={wish} usual={usual} settings={understood.settings} onChange={onChange} />
+      {defaults !== null && (
+        <OptionFields
+          values={values}
+          usual={defaults}
+          settings={parsedForm.settings}
+          onChange={onChange}
+        />
       )}
     </details>
   );
 }
 
-function Choices(
-  props: Pick<Props, 'wish' | 'onChange'> & Pick<Understood, 'settings'> & { usual: Search },
+function OptionFields(
+  props: Pick<Props, 'values' | 'onChange'> &
+    Pick<ParsedSearchForm, 'settings'> & { usual: ResolvedSearch },
 ) {
-  const { wish, usual, settings, onChange } = props;
+  const { values, usual, settings, onChange } = props;
   const lang = useOrreryState(({ view }) => view.lang);
-  const words = texts[lang];
+  const labels = findTexts[lang];
   const { cluster } = usual.scenario;
-  const kinds = wish.kinds ?? usual.kinds;
-  const number = (name: keyof Wish['numbers'], label: string) => (
+  const kinds = values.kinds ?? usual.kinds;
+  const renderNumberField = (name: keyof SearchFormValues['numbers'], label: string) => (
     <label>
       {label}
       <input
-        {...CODE}
+        {...CODE_INPUT_PROPS}
         inputMode={name === 'until' ? 'text' : 'numeric'}
         size={{ budget: 8, until: 5, deeds: 3, seed: 3 }[name]}
         placeholder={String(usual[name])}
-        value={wish.numbers[name] ?? usual[name]}
-        onChange={({ target }) => onChange({ numbers: { ...wish.numbers, [name]: target.value } })}
+        value={values.numbers[name] ?? usual[name]}
+        onChange={({ target }) =>
+          onChange({ numbers: { ...values.numbers, [name]: target.value } })
+        }
       />
     </label>
   );
   return (
     <>
-      <Row name={words.faults}>
-        {KINDS.filter((kind) => kinds.includes(kind) || mischiefIn(cluster, [kind]).length > 0).map(
-          (kind) => (
-            <Tick
-              key={kind}
-              isOn={kinds.includes(kind)}
-              onChange={() => onChange({ kinds: toggled(KINDS, kinds, kind) })}
-            >
-              {words.kinds[kind]}
-            </Tick>
-          ),
-        )}
-        {number('deeds', words.deeds)}
+      <Row name={labels.faults}>
+        {FAULT_KINDS.filter(
+          (kind) => kinds.includes(kind) || getAvailableFaults(cluster, [kind]).length > 0,
+        ).map((kind) => (
+          <Checkbox
+            key={kind}
+            isOn={kinds.includes(kind)}
+            onChange={() => onChange({ kinds: toggleItem(FAULT_KINDS, kinds, kind) })}
+          >
+            {labels.kinds[kind]}
+          </Checkbox>
+        ))}
+        {renderNumberField('deeds', labels.maxActions)}
       </Row>
       {Object.keys(settings).length > 0 && (
-        <Row name={words.settings}>
-          {Object.entries(settings).map(([path, one]) => {
-            const set = (change: Partial<typeof one>) =>
-              onChange({ settings: { ...wish.settings, [path]: { ...one, ...change } } });
+        <Row name={labels.settings}>
+          {Object.entries(settings).map(([path, setting]) => {
+            const updateSetting = (change: Partial<typeof setting>) =>
+              onChange({ settings: { ...values.settings, [path]: { ...setting, ...change } } });
             return (
               <div key={path} className="find-setting" title={path}>
-                <Tick isOn={one.isOn} onChange={() => set({ isOn: !one.isOn })}>
-                  {settingName(path, lang)}
-                </Tick>
+                <Checkbox
+                  isOn={setting.isOn}
+                  onChange={() => updateSetting({ isOn: !setting.isOn })}
+                >
+                  {getSettingLabel(path, lang)}
+                </Checkbox>
                 <input
-                  {...CODE}
-                  aria-label={words.valuesOf(settingName(path, lang))}
-                  value={one.values}
-                  onChange={({ target }) => set({ isOn: true, values: target.value })}
+                  {...CODE_INPUT_PROPS}
+                  aria-label={labels.valuesLabel(getSettingLabel(path, lang))}
+                  value={setting.values}
+                  onChange={({ target }) => updateSetting({ isOn: true, values: target.value })}
                 />
               </div>
             );
@@ -118,35 +141,38 @@ function Choices(
         </Row>
       )}
       {cluster.lab === null && (
-        <Row name={words.rules}>
-          {RULES.map((rule) => (
-            <Tick
+        <Row name={labels.rules}>
+          {OPTIONAL_RAFT_RULES.map((rule) => (
+            <Checkbox
               key={rule}
-              isOn={wish.off.includes(rule)}
-              onChange={() => onChange({ off: toggled(RULES, wish.off, rule) })}
+              isOn={values.off.includes(rule)}
+              onChange={() => onChange({ off: toggleItem(OPTIONAL_RAFT_RULES, values.off, rule) })}
             >
-              {RULE_WORDS[lang][rule]}
-            </Tick>
+              {RULE_TEXTS[lang][rule]}
+            </Checkbox>
           ))}
         </Row>
       )}
-      <Row name={words.chance}>
-        <Tick isOn={!wish.keepsSeed} onChange={() => onChange({ keepsSeed: !wish.keepsSeed })}>
-          {words.otherSeeds}
-        </Tick>
-        {number('seed', words.searchSeed)}
+      <Row name={labels.chance}>
+        <Checkbox
+          isOn={!values.keepsSeed}
+          onChange={() => onChange({ keepsSeed: !values.keepsSeed })}
+        >
+          {labels.otherSeeds}
+        </Checkbox>
+        {renderNumberField('seed', labels.searchSeed)}
       </Row>
-      <Row name={words.budget}>
-        {number('budget', words.runs)}
-        {number('until', words.until)}
+      <Row name={labels.budget}>
+        {renderNumberField('budget', labels.runs)}
+        {renderNumberField('until', labels.until)}
       </Row>
     </>
   );
 }
 
-/** In the order of `all`, so that the order of clicks makes no other question. */
-function toggled<T>(all: readonly T[], chosen: readonly T[], one: T): T[] {
-  return all.filter((each) => chosen.includes(each) !== (each === one));
+/** Keeps the order of `all`, so that the click order does not change the search. */
+function toggleItem<T>(all: readonly T[], chosen: readonly T[], item: T): T[] {
+  return all.filter((candidate) => chosen.includes(candidate) !== (candidate === item));
 }
 
 function Row({ name, children }: { readonly name: string; readonly children: ReactNode }) {
@@ -158,7 +184,7 @@ function Row({ name, children }: { readonly name: string; readonly children: Rea
   );
 }
 
-function Tick(props: {
+function Checkbox(props: {
   readonly isOn: boolean;
   readonly onChange: () => void;
   readonly children: ReactNode;

@@ -1,159 +1,185 @@
-import type { Scouted } from '../../player/scouting';
-import type { Reply, Request } from '../../player/wire';
-import type { Report } from '../../search/expedition';
-import { byWorth, type Doubts, doubtsOfAll, wayOf } from '../../search/finds';
-import type { Refusal } from '../../search/grammar';
-import { type Ask, type Search, searchOf } from '../../search/question';
+import type { SearchProgress } from '../../player/scouting';
+import type { WorkerReply, WorkerRequest } from '../../player/wire';
+import type { BatchReport } from '../../search/expedition';
+import {
+  compareResults,
+  getResultSignature,
+  mergeWarnings,
+  type SearchWarnings,
+} from '../../search/finds';
+import type { SearchProblem } from '../../search/grammar';
+import { type ResolvedSearch, resolveSearch, type SearchRequest } from '../../search/question';
 
-/** Deals the expeditions of a search to workers, and tells what one machine would that made them one after another. */
+/**
+ * Distributes a search's batches to workers, and reports the same results as running the batches in
+ * order would.
+ */
 
-export type Standing =
-  | { readonly is: 'searching'; readonly runs: number; readonly isShrinking: boolean }
-  /** `runs` = of its own expedition and all lower ones. */
-  | { readonly is: 'found'; readonly runs: number; readonly report: Report }
-  /** `nearest`: null = nothing came near. */
-  | ({ readonly is: 'none'; readonly runs: number; readonly nearest: Report | null } & Doubts)
-  | { readonly is: 'cancelled'; readonly runs: number }
-  | ({ readonly is: 'refused' } & Refusal)
-  | { readonly is: 'failed'; readonly message: string };
+export type SearchStatus =
+  | { readonly kind: 'searching'; readonly countRuns: number; readonly isShrinking: boolean }
+  /** `runs` counts the matching batch and all earlier ones. */
+  | { readonly kind: 'found'; readonly countRuns: number; readonly report: BatchReport }
+  /** `nearest` is null if no run came close. */
+  | ({
+      readonly kind: 'none';
+      readonly countRuns: number;
+      readonly nearest: BatchReport | null;
+    } & SearchWarnings)
+  | { readonly kind: 'cancelled'; readonly countRuns: number }
+  | ({ readonly kind: 'refused' } & SearchProblem)
+  | { readonly kind: 'failed'; readonly message: string };
 
-/** The parts of a worker that are used. */
-export type Scout = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>;
+/** The subset of the Worker interface that is used. */
+export type SearchWorker = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>;
 
-export class SearchParty {
-  /** What it has told as found, in order. */
-  readonly finds: Report[] = [];
-  search: Search;
-  private readonly reports = new Map<number, Report>();
-  private readonly underWay = new Map<number, Scouted>();
-  private scouts: Scout[] = [];
-  /** Expeditions below it have been judged, and have had so many runs. */
-  private judged = 0;
-  private judgedRuns = 0;
+export class SearchRunner {
+  /** The matches reported so far, in order. */
+  readonly matches: BatchReport[] = [];
+  search: ResolvedSearch;
+  private readonly reports = new Map<number, BatchReport>();
+  private readonly inProgress = new Map<number, SearchProgress>();
+  private workers: SearchWorker[] = [];
+  /** The number of leading batches that have been checked, and their total runs. */
+  private checkedBatches = 0;
+  private checkedRuns = 0;
 
   /** Throws AskError. */
   constructor(
-    private ask: Ask,
-    private readonly crew: { readonly size: number; readonly hire: () => Scout },
-    private readonly tell: (standing: Standing) => void,
+    private request: SearchRequest,
+    private readonly workerPool: {
+      readonly size: number;
+      readonly createWorker: () => SearchWorker;
+    },
+    private readonly onStatus: (status: SearchStatus) => void,
   ) {
-    this.search = searchOf(ask);
+    this.search = resolveSearch(request);
   }
 
-  private get expeditions(): readonly number[] {
-    return this.search.expeditions;
+  private get batches(): readonly number[] {
+    return this.search.batchSizes;
   }
 
-  /** To the next find that is not one of those before, or to the end of the budget. */
-  goOn(): void {
-    if (this.hasEnded()) return;
-    const size = Math.min(this.crew.size, this.expeditions.length - this.reports.size);
-    this.scouts = Array.from({ length: size }, () => this.hired());
-    for (const scout of this.scouts) this.deal(scout);
-    this.tellProgress();
+  /** Searches until the next new match or the end of the budget. */
+  findNext(): void {
+    if (this.finishIfDecided()) return;
+    const size = Math.min(this.workerPool.size, this.batches.length - this.reports.size);
+    this.workers = Array.from({ length: size }, () => this.spawnWorker());
+    for (const worker of this.workers) this.assignNextBatch(worker);
+    this.reportProgress();
   }
 
-  /** Goes on with a larger budget. Only an expedition that the old one had cut short is made again. */
-  widen(budget: number): void {
-    const last = this.expeditions.length - 1;
-    const before = this.expeditions[last];
-    this.ask = { ...this.ask, budget };
-    this.search = searchOf(this.ask);
-    if (this.expeditions[last] !== before) this.reports.delete(last);
-    [this.judged, this.judgedRuns] = [0, 0];
-    this.goOn();
+  /** Continues with a larger budget. Only a batch that the old budget truncated is run again. */
+  extendBudget(budget: number): void {
+    const last = this.batches.length - 1;
+    const previousSize = this.batches[last];
+    this.request = { ...this.request, budget };
+    this.search = resolveSearch(this.request);
+    if (this.batches[last] !== previousSize) this.reports.delete(last);
+    [this.checkedBatches, this.checkedRuns] = [0, 0];
+    this.findNext();
   }
 
   cancel(): void {
-    if (this.scouts.length > 0) this.end({ is: 'cancelled', runs: this.runs() });
+    if (this.workers.length > 0) this.finish({ kind: 'cancelled', countRuns: this.countRuns() });
   }
 
-  private hired(): Scout {
-    const scout = this.crew.hire();
-    scout.onerror = (event) => {
+  private spawnWorker(): SearchWorker {
+    const worker = this.workerPool.createWorker();
+    worker.onerror = (event) => {
       event.preventDefault();
-      this.end({ is: 'failed', message: event.message ?? '' });
+      this.finish({ kind: 'failed', message: event.message ?? '' });
     };
-    return scout;
+    return worker;
   }
 
-  private deal(scout: Scout): void {
-    let expedition = this.judged;
-    for (; this.reports.has(expedition) || this.underWay.has(expedition); expedition += 1)
-      // What lies behind a find is not needed before somebody asks for another.
-      if (this.isNew(this.reports.get(expedition))) return;
-    if (expedition >= this.expeditions.length) return;
-    this.underWay.set(expedition, { runs: 0, isShrinking: false });
-    scout.onmessage = ({ data }: MessageEvent<Reply>) => this.hear(scout, expedition, data);
-    scout.postMessage({ id: 0, call: 'explore', ask: this.ask, expedition } satisfies Request);
+  private assignNextBatch(worker: SearchWorker): void {
+    let batch = this.checkedBatches;
+    for (; this.reports.has(batch) || this.inProgress.has(batch); batch += 1)
+      // Batches after a match are not needed until the user asks for another.
+      if (this.isNewMatch(this.reports.get(batch))) return;
+    if (batch >= this.batches.length) return;
+    this.inProgress.set(batch, { countRuns: 0, isShrinking: false });
+    worker.onmessage = ({ data }: MessageEvent<WorkerReply>) => this.onReply(worker, batch, data);
+    worker.postMessage({
+      id: 0,
+      call: 'explore',
+      request: this.request,
+      batch,
+    } satisfies WorkerRequest);
   }
 
-  private hear(scout: Scout, expedition: number, reply: Reply): void {
-    // The worker answers this call with nothing else.
-    const answer = 'answer' in reply ? (reply.answer as Scouted | Report | Refusal) : null;
-    if (answer === null) this.end({ is: 'failed', message: 'error' in reply ? reply.error : '' });
-    else if ('problem' in answer) this.end({ is: 'refused', ...answer });
+  private onReply(worker: SearchWorker, batch: number, reply: WorkerReply): void {
+    // The worker's answer to this call always has one of these types.
+    const answer =
+      'answer' in reply ? (reply.answer as SearchProgress | BatchReport | SearchProblem) : null;
+    if (answer === null)
+      this.finish({ kind: 'failed', message: 'error' in reply ? reply.error : '' });
+    else if ('problem' in answer) this.finish({ kind: 'refused', ...answer });
     else if ('best' in answer) {
-      this.underWay.delete(expedition);
-      this.reports.set(expedition, answer);
-      if (this.hasEnded()) return;
-      this.deal(scout);
-      this.tellProgress();
+      this.inProgress.delete(batch);
+      this.reports.set(batch, answer);
+      if (this.finishIfDecided()) return;
+      this.assignNextBatch(worker);
+      this.reportProgress();
     } else {
-      this.underWay.set(expedition, answer);
-      this.tellProgress();
+      this.inProgress.set(batch, answer);
+      this.reportProgress();
     }
   }
 
-  /** Judges the reports in their order, as far as they are there. */
-  private hasEnded(): boolean {
-    while (this.judged < this.expeditions.length) {
-      const report = this.reports.get(this.judged);
+  /**
+   * Checks the available reports in batch order, and ends the search at a new match or when all are
+   * checked.
+   */
+  private finishIfDecided(): boolean {
+    while (this.checkedBatches < this.batches.length) {
+      const report = this.reports.get(this.checkedBatches);
       if (report === undefined) return false;
-      this.judged += 1;
-      this.judgedRuns += report.runs;
-      if (!this.isNew(report)) continue;
-      this.finds.push(report);
-      this.end({ is: 'found', runs: this.judgedRuns, report });
+      this.checkedBatches += 1;
+      this.checkedRuns += report.countRuns;
+      if (!this.isNewMatch(report)) continue;
+      this.matches.push(report);
+      this.finish({ kind: 'found', countRuns: this.checkedRuns, report });
       return true;
     }
     const all = [...this.reports.values()].sort(
-      (a, b) => byWorth(a.best, b.best) || a.expedition - b.expedition,
+      (a, b) => compareResults(a.best, b.best) || a.expedition - b.expedition,
     );
     const [first] = all;
-    this.end({
-      is: 'none',
-      runs: this.judgedRuns,
+    this.finish({
+      kind: 'none',
+      countRuns: this.checkedRuns,
       nearest: first !== undefined && first.best.near > 0 && first.best.near < 1 ? first : null,
-      ...doubtsOfAll(all),
+      ...mergeWarnings(all),
     });
     return true;
   }
 
-  /** Many expeditions find the same, a little earlier or at another machine. */
-  private isNew(report: Report | undefined): boolean {
+  /** Many batches find the same match, slightly earlier or on another host. */
+  private isNewMatch(report: BatchReport | undefined): boolean {
     return (
-      report?.best.near === 1 && !this.finds.some(({ best }) => wayOf(best) === wayOf(report.best))
+      report?.best.near === 1 &&
+      !this.matches.some(({ best }) => getResultSignature(best) === getResultSignature(report.best))
     );
   }
 
-  private runs(): number {
-    const all = [...this.reports.values(), ...this.underWay.values()];
-    return all.reduce((sum, { runs }) => sum + runs, 0);
+  private countRuns(): number {
+    const all = [...this.reports.values(), ...this.inProgress.values()];
+    return all.reduce((sum, { countRuns }) => sum + countRuns, 0);
   }
 
-  private tellProgress(): void {
-    const isShrinking = [...this.underWay.values()].some((one) => one.isShrinking);
-    this.tell({ is: 'searching', runs: this.runs(), isShrinking });
+  private reportProgress(): void {
+    const isShrinking = [...this.inProgress.values()].some((progress) => progress.isShrinking);
+    this.onStatus({ kind: 'searching', countRuns: this.countRuns(), isShrinking });
   }
 
-  private end(standing: Standing): void {
-    for (const scout of this.scouts) {
-      scout.onmessage = null;
-      scout.terminate();
+  private finish(status: SearchStatus): void {
+    for (const worker of this.workers) {
+      worker.onmessage = null;
+      worker.terminate();
     }
-    this.scouts = [];
-    this.underWay.clear();
-    this.tell(standing);
+    this.workers = [];
+    this.inProgress.clear();
+    this.onStatus(status);
   }
 }

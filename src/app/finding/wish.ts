@@ -1,167 +1,194 @@
 import { parse, stringify } from 'yaml';
-import type { Closing } from '../../scenario/types';
-import { type Kind, READY, type Settings, type Written } from '../../search/goals';
+import type { LessonSummary } from '../../scenario/types';
 import {
-  AskError,
-  type Piece,
-  piecesOf,
-  type Refusal,
-  readyOf,
-  refused,
-  textOf,
+  type FaultKind,
+  type PlainDocument,
+  PRESET_GOALS,
+  type SearchSettings,
+} from '../../search/goals';
+import {
+  createSearchError,
+  findPresetGoal,
+  formatClause,
+  type GoalClause,
+  type SearchProblem,
+  SearchRequestError,
+  splitGoalSentence,
 } from '../../search/grammar';
-import { type Ask, type Search, searchOf } from '../../search/question';
+import { type ResolvedSearch, resolveSearch, type SearchRequest } from '../../search/question';
 
-/** A question as it is typed, with whatever is still wrong in it, and the way from there to the search's `Ask`. */
+/** The Find dialog's form values, which may be invalid, and their conversion to an `Ask`. */
 
-export interface Sentence {
-  readonly pieces: readonly Piece[];
-  /** null = as long as its ready question says, or not at all. */
+export interface GoalSentenceValues {
+  readonly pieces: readonly GoalClause[];
+  /** Null uses the preset goal's duration, if it has one. */
   readonly lasts: string | null;
-  /** The same as `parseGoal` reads it. */
+  /** The same goal in the syntax of `parseGoal`. */
   readonly text: string;
 }
 
-/** What is null or absent is as the question has it. */
-export interface Wish extends Sentence {
-  /** Asked in the scenario on the stage; null = if it has parts of one's own, which are about that. */
+/** Null or absent values use the goal's defaults. */
+export interface SearchFormValues extends GoalSentenceValues {
+  /**
+   * Whether to search the current scenario. Null does so if the goal has custom clauses, which
+   * refer to that scenario.
+   */
   readonly here: boolean | null;
   readonly keepsSeed: boolean;
-  readonly kinds: readonly Kind[] | null;
-  readonly off: NonNullable<Ask['off']>;
+  readonly kinds: readonly FaultKind[] | null;
+  readonly off: NonNullable<SearchRequest['off']>;
   readonly numbers: Readonly<Partial<Record<'deeds' | 'budget' | 'seed' | 'until', string>>>;
-  /** Those that were touched, by their paths. */
-  readonly settings: Readonly<Record<string, Setting>>;
-  /** Whether those vary that were not. */
-  readonly variesUsual: boolean;
+  /** The settings that the user changed, by path. */
+  readonly settings: Readonly<Record<string, SettingChoice>>;
+  /** Whether the goal's default settings vary too. */
+  readonly variesDefaults: boolean;
 }
 
-export interface Setting {
+export interface SettingChoice {
   readonly isOn: boolean;
-  /** YAML, with commas between them. */
+  /** Comma-separated YAML values. */
   readonly values: string;
 }
 
-/** Whoever writes no unit means seconds. */
-const durationIn = (text: string) => text.replaceAll(' ', '').replace(/\d$/, '$&s');
+/** A number without a unit means seconds. */
+const normalizeDuration = (text: string) => text.replaceAll(' ', '').replace(/\d$/, '$&s');
 
-export function sentenceOfPieces(pieces: readonly Piece[], lasts: string | null): Sentence {
-  const duration = lasts && durationIn(lasts);
+export function buildSentence(
+  pieces: readonly GoalClause[],
+  lasts: string | null,
+): GoalSentenceValues {
+  const duration = lasts && normalizeDuration(lasts);
   return {
     pieces,
     lasts,
-    text: pieces.map(textOf).join(' and ') + (duration ? ` for ${duration}` : ''),
+    text: pieces.map(formatClause).join(' and ') + (duration ? ` for ${duration}` : ''),
   };
 }
 
-export const sentenceOfText = (text: string): Sentence => ({ text, ...piecesOf(text) });
+export const parseSentence = (text: string): GoalSentenceValues => ({
+  text,
+  ...splitGoalSentence(text),
+});
 
-export function valuesText(values: readonly unknown[]): string {
+export function formatValues(values: readonly unknown[]): string {
   const options = { collectionStyle: 'flow', lineWidth: 0, flowCollectionPadding: false } as const;
   return stringify(values, options).trim().slice(1, -1);
 }
 
-function settingsOf(settings: Settings, isOn: boolean): Record<string, Setting> {
+function toSettingChoices(settings: SearchSettings, isOn: boolean): Record<string, SettingChoice> {
   return Object.fromEntries(
-    Object.entries(settings).map(([path, values]) => [path, { isOn, values: valuesText(values) }]),
+    Object.entries(settings).map(([path, values]) => [
+      path,
+      { isOn, values: formatValues(values) },
+    ]),
   );
 }
 
-/** A lesson's question, or without one the first ready question. */
-export function wishOf(find?: Closing['find']): Wish {
+/** Returns the values for a lesson's search, or for the first preset goal. */
+export function createFormValues(find?: LessonSummary['find']): SearchFormValues {
   const numbers = (['deeds', 'budget', 'seed', 'until'] as const).flatMap((name) =>
     find?.[name] === undefined ? [] : [[name, String(find[name])]],
   );
   return {
-    ...sentenceOfText(find?.goal ?? READY[0]?.name ?? ''),
+    ...parseSentence(find?.goal ?? PRESET_GOALS[0]?.name ?? ''),
     here: find?.here ?? null,
     keepsSeed: find?.keepsSeed ?? false,
     kinds: find?.kinds ?? null,
     off: find?.off ?? [],
     numbers: Object.fromEntries(numbers),
-    settings: settingsOf(find?.settings ?? {}, true),
-    variesUsual: find?.settings === undefined,
+    settings: toSettingChoices(find?.settings ?? {}, true),
+    variesDefaults: find?.settings === undefined,
   };
 }
 
-export function isAskedHere({ here, pieces }: Wish): boolean {
-  return here ?? pieces.some((piece) => readyOf(piece) === undefined);
+export function searchesCurrentScenario({ here, pieces }: SearchFormValues): boolean {
+  return here ?? pieces.some((piece) => findPresetGoal(piece) === undefined);
 }
 
-/** A sentence that can be asked of any cluster. */
-export const ANYTHING = 'events.total > 0';
+/** A goal that is valid for any cluster. */
+export const TRIVIAL_GOAL = 'events.total > 0';
 
-export interface Understood {
-  /** With nothing but sentence and cluster given; null = not even the cluster can be searched. */
-  readonly usual: Search | null;
-  /** All that can be ticked. */
-  readonly settings: Readonly<Record<string, Setting>>;
-  readonly ask: Ask | Refusal;
+export interface ParsedSearchForm {
+  /**
+   * The search with only the goal and cluster set. Null if the cluster cannot be searched at all.
+   */
+  readonly defaults: ResolvedSearch | null;
+  /** Every setting that can be selected. */
+  readonly settings: Readonly<Record<string, SettingChoice>>;
+  readonly request: SearchRequest | SearchProblem;
 }
 
-/** `document` = the scenario in which it is asked; null = a plain cluster. */
-export function understand(wish: Wish, document: Written | null): Understood {
-  const where = document === null ? {} : { document };
-  const own = refusing(() => searchOf({ goal: wish.text, ...where }));
-  // What may vary stays in sight while the sentence is being written.
-  const any = 'problem' in own ? refusing(() => searchOf({ goal: ANYTHING, ...where })) : own;
-  const usual = 'problem' in any ? null : any;
+/** `document` is the scenario to search; null means a plain cluster. */
+export function parseSearchForm(
+  form: SearchFormValues,
+  document: PlainDocument | null,
+): ParsedSearchForm {
+  const documentField = document === null ? {} : { document };
+  const goalSearch = catchAskError(() => resolveSearch({ goal: form.text, ...documentField }));
+  // Keep the options visible while the goal is incomplete.
+  const baseSearch =
+    'problem' in goalSearch
+      ? catchAskError(() => resolveSearch({ goal: TRIVIAL_GOAL, ...documentField }))
+      : goalSearch;
+  const usual = 'problem' in baseSearch ? null : baseSearch;
   const settings = {
-    ...settingsOf(usual?.offered ?? {}, false),
-    ...settingsOf(usual?.settings ?? {}, wish.variesUsual),
-    ...wish.settings,
+    ...toSettingChoices(usual?.availableSettings ?? {}, false),
+    ...toSettingChoices(usual?.settings ?? {}, form.variesDefaults),
+    ...form.settings,
   };
-  if ('problem' in own) return { usual, settings, ask: own };
-  const ask = refusing((): Ask => {
+  if ('problem' in goalSearch) return { defaults: usual, settings, request: goalSearch };
+  const ask = catchAskError((): SearchRequest => {
     const ticked = Object.entries(settings).filter(([, { isOn }]) => isOn);
-    const numbers = Object.entries(wish.numbers).filter(([, text]) => text.trim() !== '');
-    const whole: Ask = {
-      goal: wish.text.trim(),
-      ...where,
+    const numbers = Object.entries(form.numbers).filter(([, text]) => text.trim() !== '');
+    const fullRequest: SearchRequest = {
+      goal: form.text.trim(),
+      ...documentField,
       ...Object.fromEntries(
         numbers.map(([name, text]) => [
           name,
-          name === 'until' ? durationIn(text) : numberIn(name, text),
+          name === 'until' ? normalizeDuration(text) : parseInteger(name, text),
         ]),
       ),
-      ...(wish.kinds !== null && { kinds: wish.kinds }),
-      settings: Object.fromEntries(ticked.map(([path, one]) => [path, valuesIn(path, one.values)])),
-      keepsSeed: wish.keepsSeed,
-      // A laboratory's stores have no such rules, and the dialog shows none there.
-      off: own.scenario.cluster.lab === null ? wish.off : [],
+      ...(form.kinds !== null && { kinds: form.kinds }),
+      settings: Object.fromEntries(
+        ticked.map(([path, setting]) => [path, parseValues(path, setting.values)]),
+      ),
+      keepsSeed: form.keepsSeed,
+      // The consistency lab's stores have no Raft rules, and the dialog shows none for them.
+      off: goalSearch.scenario.cluster.lab === null ? form.off : [],
     };
-    searchOf(whole);
-    return whole;
+    resolveSearch(fullRequest);
+    return fullRequest;
   });
-  return { usual, settings, ask };
+  return { defaults: usual, settings, request: ask };
 }
 
-function refusing<T>(make: () => T): T | Refusal {
+function catchAskError<T>(action: () => T): T | SearchProblem {
   try {
-    return make();
+    return action();
   } catch (error) {
-    if (error instanceof AskError) return error.refusal;
+    if (error instanceof SearchRequestError) return error.refusal;
     throw error;
   }
 }
 
-function numberIn(name: string, text: string): number {
+function parseInteger(name: string, text: string): number {
   const digits = text.replace(/[\s,]/g, '');
   if (/^\d{1,10}$/.test(digits)) return Number(digits);
-  throw refused(
+  throw createSearchError(
     [`${name} cannot be "${text}"`, `쓸 수 없는 값이에요: ${name} "${text}"`],
     ['write a whole number', '정수를 쓰세요'],
   );
 }
 
-function valuesIn(path: string, text: string): unknown[] {
+function parseValues(path: string, text: string): unknown[] {
   try {
     const values: unknown = parse(`[${text}]`, { logLevel: 'error' });
     if (Array.isArray(values) && values.length > 0) return values;
   } catch {
-    // The parser's own words are about brackets that nobody has typed.
+    // The parser's message would mention brackets that the user did not type.
   }
-  throw refused(
+  throw createSearchError(
     [`${path}: "${text}" is no list of values`, `${path}: 값의 목록이 아니에요: "${text}"`],
     ['write them with commas: 3, 5', '쉼표로 나눠 쓰세요: 3, 5'],
   );

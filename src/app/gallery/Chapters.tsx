@@ -1,55 +1,57 @@
-import { isFinished } from '../../store/done';
+/** The home page's row of chapters. */
+
+import { isLessonFinished } from '../../store/done';
 import { useOrreryState } from '../../ui/orrery';
-import { progressOf, type ShownChapter } from './shownChapters';
-import { useHomeSay } from './texts';
+import { getChapterProgress, type HomeChapter } from './shownChapters';
+import { useHomeTranslate } from './texts';
 
 interface Props {
-  readonly chapters: readonly ShownChapter[];
-  /** The lesson to go on with. */
+  readonly chapters: readonly HomeChapter[];
+  /** The id of the lesson to continue with. */
   readonly next: string | null;
   readonly shown: number | null;
   readonly onShow: (chapter: number) => void;
 }
 
-/** The path: one stop a chapter, its bar cut into lessons. */
+/** Shows each chapter with a progress bar that has one segment per lesson. */
 export function Chapters({ chapters, ...rest }: Props) {
-  const say = useHomeSay();
+  const translate = useHomeTranslate();
   return (
-    <nav className="home-path" aria-label={say('path.label')}>
+    <nav className="home-path" aria-label={translate('path.label')}>
       <ol>
         {chapters.map((chapter) => (
-          <Stop key={chapter.id} chapter={chapter} {...rest} />
+          <ChapterItem key={chapter.id} chapter={chapter} {...rest} />
         ))}
       </ol>
     </nav>
   );
 }
 
-function Stop({
+function ChapterItem({
   chapter,
   next,
   shown,
   onShow,
-}: Omit<Props, 'chapters'> & { readonly chapter: ShownChapter }) {
-  const say = useHomeSay();
+}: Omit<Props, 'chapters'> & { readonly chapter: HomeChapter }) {
+  const translate = useHomeTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
   const done = useOrreryState((state) => state.done);
-  const progress = progressOf(chapter, done);
+  const progress = getChapterProgress(chapter, done);
   const count = progress.lessons.length;
   const isDone = progress.done === count;
-  const isHere = progress.lessons.some(({ id }) => id === next);
+  const isCurrent = progress.lessons.some(({ id }) => id === next);
   const { minutes } = progress;
-  const words = isDone
-    ? say('path.done')
+  const progressText = isDone
+    ? translate('path.done')
     : progress.done > 0
-      ? say('path.left', { done: progress.done, count, minutes })
+      ? translate('path.left', { done: progress.done, count, minutes })
       : count === 1
-        ? say('path.one', { minutes })
-        : say('path.lessons', { count, minutes });
+        ? translate('path.one', { minutes })
+        : translate('path.lessons', { count, minutes });
   return (
-    <li className={isDone ? 'path-stop done' : isHere ? 'path-stop here' : 'path-stop'}>
+    <li className={isDone ? 'path-stop done' : isCurrent ? 'path-stop here' : 'path-stop'}>
       <span className="path-number" aria-hidden="true">
-        {isDone ? <Check /> : chapter.id}
+        {isDone ? <CheckIcon /> : chapter.id}
       </span>
       <h2 className="path-name">
         <button
@@ -64,17 +66,17 @@ function Stop({
       <p className="path-promise">{chapter.promise[lang]}</p>
       <span className="path-bar" aria-hidden="true">
         {progress.lessons.map(({ id }) => (
-          <i key={id} className={isFinished(done, id) ? 'done' : id === next ? 'next' : ''} />
+          <i key={id} className={isLessonFinished(done, id) ? 'done' : id === next ? 'next' : ''} />
         ))}
       </span>
       <p className="path-count" id={`chapter-${chapter.id}`}>
-        {words}
+        {progressText}
       </p>
     </li>
   );
 }
 
-function Check() {
+function CheckIcon() {
   return (
     <svg width="12" height="12" viewBox="0 0 12 12" aria-hidden="true">
       <path d="M2 6.5l2.5 2.5l5 -6" className="home-check" />

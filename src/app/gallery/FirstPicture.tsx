@@ -1,77 +1,85 @@
+/** A lesson's preview picture and start button on the home page. */
+
 import './firstPicture.css';
 import '../../components/figures.css';
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { isFinished } from '../../store/done';
+import { isLessonFinished } from '../../store/done';
 import {
-  type CatalogueEntry,
+  type CatalogEntry,
   type MiniLayout,
-  miniSize,
-  OVERVIEW_ROOMS,
-  PICTURE_ROOMS,
-  type Picture,
-  type PictureRoom,
+  OVERVIEW_SIZES,
+  PICTURE_SIZES,
+  type PictureSizeName,
+  POSTER_SIZE,
+  type PreviewPicture,
 } from '../../store/services/library';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { linkOfLesson } from './lessonPath';
-import { useHomeSay } from './texts';
+import { getLessonLink } from './lessonPath';
+import { useHomeTranslate } from './texts';
 
-/** The page's one filled button: into the lesson, at the step where it was left. */
+/** The page's primary button: opens the lesson at the step where the user left it. */
 export function BeginButton({
   lesson,
-  words,
+  caption,
 }: {
-  readonly lesson: CatalogueEntry;
-  /** What stands beside "Begin". */
-  readonly words: 'first' | 'minutes' | 'lesson';
+  readonly lesson: CatalogEntry;
+  /** Which text to show next to "Begin". */
+  readonly caption: 'first' | 'minutes' | 'lesson';
 }) {
-  const say = useHomeSay();
+  const translate = useHomeTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
   const done = useOrreryState((state) => state.done);
   const { id, title, minutes: count } = lesson;
   return (
-    <a className="home-begin" href={linkOfLesson(id, done)}>
+    <a className="home-begin" href={getLessonLink(id, done)}>
       <b>
-        {say(isFinished(done, id) ? 'home.again' : done.length > 0 ? 'home.goOn' : 'home.begin')}
+        {translate(
+          isLessonFinished(done, id) ? 'home.again' : done.length > 0 ? 'home.goOn' : 'home.begin',
+        )}
       </b>{' '}
       <small>
-        {words === 'lesson'
-          ? say('home.lesson', { title: title[lang], count })
-          : say(words === 'first' ? 'home.first' : 'lesson.minutes', { count })}
+        {caption === 'lesson'
+          ? translate('home.lesson', { title: title[lang], count })
+          : translate(caption === 'first' ? 'home.first' : 'lesson.minutes', { count })}
       </small>
     </a>
   );
 }
 
-/** A first visit: the lesson's command is typed already, and the button under it is the Enter key. */
-export function TypedBeginning({
+/**
+ * For a first visit: shows the lesson's command already typed, with a button that acts as the Enter
+ * key.
+ */
+export function CommandIntro({
   lesson,
-  room,
+  sizeName,
 }: {
-  readonly lesson: CatalogueEntry;
-  readonly room: PictureRoom;
+  readonly lesson: CatalogEntry;
+  readonly sizeName: PictureSizeName;
 }) {
-  const say = useHomeSay();
+  const translate = useHomeTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
   const picture = usePicture(lesson.id);
   const button = useRef<HTMLAnchorElement>(null);
   useEffect(() => {
-    const press = ({ key, target, repeat }: KeyboardEvent) => {
-      // Whatever has the focus keeps its own Enter.
-      const isFree = target instanceof Element && target.matches('body, main');
-      if (key === 'Enter' && isFree && !repeat) button.current?.click();
+    const onKeyDown = ({ key, target, repeat }: KeyboardEvent) => {
+      // A focused element handles Enter itself.
+      const isUnfocused = target instanceof Element && target.matches('body, main');
+      if (key === 'Enter' && isUnfocused && !repeat) button.current?.click();
     };
-    window.addEventListener('keydown', press);
-    return () => window.removeEventListener('keydown', press);
+    window.addEventListener('keydown', onKeyDown);
+    return () => window.removeEventListener('keydown', onKeyDown);
   }, []);
-  const markup = picture?.kind === 'figure' ? picture.overview?.[lang][room] : undefined;
-  const { width, height } = OVERVIEW_ROOMS[room];
-  const href = linkOfLesson(lesson.id, []);
+  const markup = picture?.kind === 'figure' ? picture.overview?.[lang][sizeName] : undefined;
+  const { width, height } = OVERVIEW_SIZES[sizeName];
+  const href = getLessonLink(lesson.id, []);
   return (
     <div className="home-stage home-beginning home-typed">
       <div className="home-offer">
         <code className="home-title">$ {lesson.command}</code>
         <a ref={button} className="home-begin" href={href}>
-          <b>{say('home.enter')}</b> <small>{say('home.first', { count: lesson.minutes })}</small>
+          <b>{translate('home.enter')}</b>{' '}
+          <small>{translate('home.first', { count: lesson.minutes })}</small>
         </a>
       </div>
       <a
@@ -97,15 +105,15 @@ export function TypedBeginning({
 }
 
 /**
- * What the lesson begins with. To look at, and to press for whoever has a pointer: the button beside it says the same
- * to everybody.
+ * The lesson's first picture. It is clickable but not a Tab stop, because the button beside it has
+ * the same link.
  */
 export function FirstPicture({
   lesson,
-  room,
+  sizeName,
 }: {
-  readonly lesson: CatalogueEntry;
-  readonly room: PictureRoom;
+  readonly lesson: CatalogEntry;
+  readonly sizeName: PictureSizeName;
 }) {
   const { id } = lesson;
   const title = useOrreryState(({ view }) => lesson.title[view.lang]);
@@ -114,37 +122,37 @@ export function FirstPicture({
   return (
     <a
       className="home-picture"
-      href={linkOfLesson(id, done)}
+      href={getLessonLink(id, done)}
       tabIndex={-1}
       aria-label={title}
       data-picture={picture?.kind ?? ''}
     >
-      {picture?.kind === 'mini' && <MiniFrame layout={picture.layout} id={id} />}
-      {picture?.kind === 'figure' && <Still drawn={picture.drawn} room={room} />}
+      {picture?.kind === 'mini' && <PosterThumbnail layout={picture.layout} id={id} />}
+      {picture?.kind === 'figure' && <StaticFigure drawn={picture.drawn} sizeName={sizeName} />}
     </a>
   );
 }
 
-function Still({
+function StaticFigure({
   drawn,
-  room,
+  sizeName,
 }: {
-  readonly drawn: Extract<Picture, { kind: 'figure' }>['drawn'];
-  readonly room: PictureRoom;
+  readonly drawn: Extract<PreviewPicture, { kind: 'figure' }>['drawn'];
+  readonly sizeName: PictureSizeName;
 }) {
   const lang = useOrreryState(({ view }) => view.lang);
-  const markup = drawn[lang][room];
+  const markup = drawn[lang][sizeName];
   const fill = useCallback(
-    (place: HTMLElement | null) => {
-      if (place === null) return;
-      place.innerHTML = markup;
-      for (const one of place.querySelectorAll<HTMLElement>('[data-style]'))
-        one.style.cssText = one.dataset.style ?? '';
-      lookAtThings(place);
+    (container: HTMLElement | null) => {
+      if (container === null) return;
+      container.innerHTML = markup;
+      for (const element of container.querySelectorAll<HTMLElement>('[data-style]'))
+        element.style.cssText = element.dataset.style ?? '';
+      cropToContent(container);
     },
     [markup],
   );
-  const { width, height } = PICTURE_ROOMS[room];
+  const { width, height } = PICTURE_SIZES[sizeName];
   return (
     <svg key={markup} viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
       <foreignObject width={width} height={height}>
@@ -154,53 +162,56 @@ function Still({
   );
 }
 
-/** Room around what is drawn. */
-const AIR = 16;
+const PADDING = 16;
 
-/** A lesson's stage has room for what will come; here the picture is as large as what stands there already. */
-function lookAtThings(place: HTMLElement): void {
-  const svg = place.closest<SVGSVGElement>('svg');
-  const toPaper = svg?.getScreenCTM()?.inverse();
-  const boxes = [...place.querySelectorAll('text, [data-layer] > *')]
-    .map((thing) => thing.getBoundingClientRect())
+/** A lesson's figure reserves space for later steps; the preview is cropped to what is drawn. */
+function cropToContent(container: HTMLElement): void {
+  const svg = container.closest<SVGSVGElement>('svg');
+  const screenToSvg = svg?.getScreenCTM()?.inverse();
+  const boxes = [...container.querySelectorAll('text, [data-layer] > *')]
+    .map((mark) => mark.getBoundingClientRect())
     .filter(({ width, height }) => width > 0 && height > 0);
-  if (svg === null || toPaper === undefined || boxes.length === 0) return;
+  if (svg === null || screenToSvg === undefined || boxes.length === 0) return;
   const from = new DOMPoint(
     Math.min(...boxes.map(({ left }) => left)),
     Math.min(...boxes.map(({ top }) => top)),
-  ).matrixTransform(toPaper);
+  ).matrixTransform(screenToSvg);
   const to = new DOMPoint(
     Math.max(...boxes.map(({ right }) => right)),
     Math.max(...boxes.map(({ bottom }) => bottom)),
-  ).matrixTransform(toPaper);
-  const size = [to.x - from.x + 2 * AIR, to.y - from.y + 2 * AIR];
-  svg.setAttribute('viewBox', [from.x - AIR, from.y - AIR, ...size].join(' '));
+  ).matrixTransform(screenToSvg);
+  const size = [to.x - from.x + 2 * PADDING, to.y - from.y + 2 * PADDING];
+  svg.setAttribute('viewBox', [from.x - PADDING, from.y - PADDING, ...size].join(' '));
 }
 
-/** null = on its way. A picture that does not come leaves its place empty: the words and the button are there. */
-function usePicture(id: string): Picture | null {
+/**
+ * Returns null while loading. If loading fails, the space stays empty; the text and button still
+ * work.
+ */
+function usePicture(id: string): PreviewPicture | null {
   const { library } = useOrrery();
-  const [found, setFound] = useState<{ readonly id: string; readonly picture: Picture } | null>(
-    null,
-  );
+  const [loaded, setLoaded] = useState<{
+    readonly id: string;
+    readonly picture: PreviewPicture;
+  } | null>(null);
   useEffect(() => {
     let isCurrent = true;
     library.picture(id).then(
-      (picture) => isCurrent && picture !== null && setFound({ id, picture }),
+      (picture) => isCurrent && picture !== null && setLoaded({ id, picture }),
       () => undefined,
     );
     return () => {
       isCurrent = false;
     };
   }, [library, id]);
-  return found?.id === id ? found.picture : null;
+  return loaded?.id === id ? loaded.picture : null;
 }
 
-/** The poster of a lesson without a figure, too small for words. */
-function MiniFrame({ layout, id }: { readonly layout: MiniLayout; readonly id: string }) {
+/** The preview of a lesson without a figure, too small for labels. */
+function PosterThumbnail({ layout, id }: { readonly layout: MiniLayout; readonly id: string }) {
   const hatch = `hatch-${id}`;
-  const { width, height } = miniSize;
-  const { ground } = layout;
+  const { width, height } = POSTER_SIZE;
+  const { backgroundWidth } = layout;
   return (
     <svg className="mini" viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
       <defs>
@@ -214,10 +225,10 @@ function MiniFrame({ layout, id }: { readonly layout: MiniLayout; readonly id: s
           <line y2="6" className="hatch" />
         </pattern>
         <clipPath id={`${hatch}-ground`}>
-          <rect width={ground} height={height} />
+          <rect width={backgroundWidth} height={height} />
         </clipPath>
       </defs>
-      <rect x={ground} width={width - ground} height={height} className="paper" />
+      <rect x={backgroundWidth} width={width - backgroundWidth} height={height} className="paper" />
       {layout.cut !== null && (
         <g clipPath={`url(#${hatch}-ground)`}>
           <polygon

@@ -1,7 +1,7 @@
 import './home.css';
 import { useEffect, useState } from 'react';
-import { BUILDER, NEW_LESSON, PENDING } from '../../store/place';
-import type { CatalogueEntry } from '../../store/services/library';
+import { BUILDER_PAGE, NEW_LESSON_PAGE, PENDING_PAGE } from '../../store/place';
+import type { CatalogEntry } from '../../store/services/library';
 import { changeView } from '../../store/store';
 import { Menu } from '../../ui/Menu';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
@@ -9,42 +9,50 @@ import { useLayout } from '../../ui/pageLayout';
 import { Notice } from '../notices/Notice';
 import { Chapters } from './Chapters';
 import { ChapterView } from './ChapterView';
-import { BeginButton, FirstPicture, TypedBeginning } from './FirstPicture';
+import { BeginButton, CommandIntro, FirstPicture } from './FirstPicture';
 import { HomeBar, Readiness } from './HomeBar';
-import { lessonToGoOn } from './lessonPath';
+import { getLessonToResume } from './lessonPath';
 import { NoteView } from './NoteView';
-import { type ShownChapter, shownChapters } from './shownChapters';
-import { useHomeSay } from './texts';
+import { buildHomeChapters, type HomeChapter } from './shownChapters';
+import { useHomeTranslate } from './texts';
 
-/** Home: the way through all lessons, and one obvious beginning. */
+/** The home page: the path through all lessons, with one obvious place to start. */
 export function Home() {
-  const shelf = useCatalogue();
+  const catalog = useCatalog();
   return (
-    <div className="page home" data-panel="gallery" data-busy={shelf.state === 'reading'}>
+    <div className="page home" data-panel="gallery" data-busy={catalog.state === 'reading'}>
       <HomeBar />
       <Notice />
-      {shelf.state === 'ready' ? <Path entries={shelf.entries} /> : <Waiting shelf={shelf} />}
+      {catalog.state === 'ready' ? (
+        <LessonPath entries={catalog.entries} />
+      ) : (
+        <CatalogStatus catalog={catalog} />
+      )}
     </div>
   );
 }
 
-/** What stands above the path: the beginning, a chapter's lessons, or the study note. */
-type Shown = 'beginning' | 'note' | ShownChapter['id'];
+/**
+ * What is shown above the chapters: the featured lesson, a chapter's lessons, or the study note.
+ */
+type HomeSection = 'beginning' | 'note' | HomeChapter['id'];
 
-function Path({ entries }: { readonly entries: readonly CatalogueEntry[] }) {
+function LessonPath({ entries }: { readonly entries: readonly CatalogEntry[] }) {
   const done = useOrreryState((state) => state.done);
-  const chapters = shownChapters(entries);
-  const all = chapters.flatMap(({ lessons }) => lessons);
-  const next = lessonToGoOn(done, all);
-  const own = chapters.find(({ lessons }) => lessons.some(({ id }) => id === next));
-  // Whoever comes back finds the own chapter open.
-  const [shown, setShown] = useState<Shown>(
-    all.some(({ id }) => done.some(({ lesson }) => lesson === id)) && own !== undefined
-      ? own.id
+  const chapters = buildHomeChapters(entries);
+  const allLessons = chapters.flatMap(({ lessons }) => lessons);
+  const next = getLessonToResume(done, allLessons);
+  const currentChapter = chapters.find(({ lessons }) => lessons.some(({ id }) => id === next));
+  // A returning user starts with their current chapter open.
+  const [shown, setShown] = useState<HomeSection>(
+    allLessons.some(({ id }) => done.some(({ lesson }) => lesson === id)) &&
+      currentChapter !== undefined
+      ? currentChapter.id
       : 'beginning',
   );
   const chapter = chapters.find(({ id }) => id === shown);
-  const show = (which: Shown) => setShown(which === shown ? 'beginning' : which);
+  const toggleSection = (section: HomeSection) =>
+    setShown(section === shown ? 'beginning' : section);
   return (
     <>
       <main id="stage" tabIndex={-1} data-shown={chapter === undefined ? shown : 'chapter'}>
@@ -53,41 +61,46 @@ function Path({ entries }: { readonly entries: readonly CatalogueEntry[] }) {
         ) : shown === 'note' ? (
           <NoteView entries={entries.filter(({ isExample }) => !isExample)} chapters={chapters} />
         ) : (
-          <Beginning entries={all} next={next} />
+          <FeaturedLesson entries={allLessons} next={next} />
         )}
       </main>
-      <Chapters chapters={chapters} next={next} shown={chapter?.id ?? null} onShow={show} />
-      <Jumps
+      <Chapters
+        chapters={chapters}
+        next={next}
+        shown={chapter?.id ?? null}
+        onShow={toggleSection}
+      />
+      <QuickLinks
         examples={entries.filter(({ isExample }) => isExample)}
         isNote={shown === 'note'}
-        onNote={() => show('note')}
+        onNote={() => toggleSection('note')}
       />
     </>
   );
 }
 
-/** The first lesson there is, or the one to go on with, with its own first picture. */
-function Beginning({
+/** The first lesson, or the one to continue, with its preview picture. */
+function FeaturedLesson({
   entries,
   next,
 }: {
-  readonly entries: ShownChapter['lessons'];
+  readonly entries: HomeChapter['lessons'];
   readonly next: string | null;
 }) {
-  const say = useHomeSay();
+  const translate = useHomeTranslate();
   const { lang, theme } = useOrreryState(({ view }) => view);
-  const room = useLayout(theme) === 'article' ? 'narrow' : 'wide';
+  const sizeName = useLayout(theme) === 'article' ? 'narrow' : 'wide';
   const isNew = useOrreryState(({ done }) => done.length === 0);
   const lesson = entries.find(({ id }) => id === next) ?? entries[0];
   if (lesson === undefined) return null;
   const isTyped = isNew && lesson.command !== undefined;
-  const question = isTyped ? say('home.whatThen') : lesson.question?.[lang];
+  const question = isTyped ? translate('home.whatThen') : lesson.question?.[lang];
   return (
     <>
       <div className="home-say">
         <p>
-          <span className="on-desk">{say('home.model')}</span>
-          <span className="on-phone">{say('home.modelShort')}</span>
+          <span className="on-desk">{translate('home.model')}</span>
+          <span className="on-phone">{translate('home.modelShort')}</span>
         </p>
         {question !== undefined && (
           <p>
@@ -96,46 +109,46 @@ function Beginning({
         )}
       </div>
       {isTyped ? (
-        <TypedBeginning lesson={lesson} room={room} />
+        <CommandIntro lesson={lesson} sizeName={sizeName} />
       ) : (
         <div className="home-stage home-beginning">
           <div className="home-offer">
             <h2 className="home-title">{lesson.title[lang]}</h2>
-            <BeginButton lesson={lesson} words={lesson === entries[0] ? 'first' : 'minutes'} />
+            <BeginButton lesson={lesson} caption={lesson === entries[0] ? 'first' : 'minutes'} />
           </div>
-          <FirstPicture lesson={lesson} room={room} />
+          <FirstPicture lesson={lesson} sizeName={sizeName} />
         </div>
       )}
     </>
   );
 }
 
-/** Other doors; only what leads somewhere. */
-function Jumps({
+/** Links to tools, examples and the study note. */
+function QuickLinks({
   examples,
   isNote,
   onNote,
 }: {
-  readonly examples: readonly CatalogueEntry[];
+  readonly examples: readonly CatalogEntry[];
   readonly isNote: boolean;
   readonly onNote: () => void;
 }) {
-  const say = useHomeSay();
+  const translate = useHomeTranslate();
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const [isOpen, setOpen] = useState(false);
   const hasProgress = useOrreryState(({ done }) => done.length > 0);
   return (
     <footer className="home-jumps">
-      <span>{say('jump.label')}</span>
-      {[PENDING, BUILDER, NEW_LESSON].map(({ link, title }) => (
+      <span>{translate('jump.label')}</span>
+      {[PENDING_PAGE, BUILDER_PAGE, NEW_LESSON_PAGE].map(({ link, title }) => (
         <a key={link} className="btn" href={link}>
           {title[lang]}
         </a>
       ))}
       <Menu
-        label={say('jump.examples')}
-        title={say('jump.examplesAre')}
+        label={translate('jump.examples')}
+        title={translate('jump.examplesAre')}
         isOpen={isOpen}
         onOpen={setOpen}
       >
@@ -155,41 +168,45 @@ function Jumps({
         aria-haspopup="dialog"
         onClick={() => changeView(store, { incoming: { name: '', text: '' } })}
       >
-        {say('jump.file')}
+        {translate('jump.file')}
       </button>
       <button type="button" className="btn" aria-pressed={isNote} onClick={onNote}>
-        {say('jump.note')}
+        {translate('jump.note')}
       </button>
-      <Readiness isDoor />
+      <Readiness opensDialog />
       {hasProgress && !canStore() && (
         <p className="look" role="status">
-          {say('home.notKept')}
+          {translate('home.notKept')}
         </p>
       )}
     </footer>
   );
 }
 
-type ShelfState =
+type CatalogState =
   | { readonly state: 'reading' }
-  | { readonly state: 'ready'; readonly entries: readonly CatalogueEntry[] }
+  | { readonly state: 'ready'; readonly entries: readonly CatalogEntry[] }
   | { readonly state: 'failed'; readonly retry: () => void };
 
-function Waiting({ shelf }: { readonly shelf: Exclude<ShelfState, { state: 'ready' }> }) {
-  const say = useHomeSay();
+function CatalogStatus({
+  catalog,
+}: {
+  readonly catalog: Exclude<CatalogState, { state: 'ready' }>;
+}) {
+  const translate = useHomeTranslate();
   return (
     <main id="stage" tabIndex={-1}>
       <div className="home-say">
-        <p>{say('home.model')}</p>
+        <p>{translate('home.model')}</p>
       </div>
       <div className="home-stage">
-        {shelf.state === 'reading' ? (
-          <p className="unseen">{say('home.loading')}</p>
+        {catalog.state === 'reading' ? (
+          <p className="unseen">{translate('home.loading')}</p>
         ) : (
           <p role="alert">
-            {say('home.failed')}{' '}
-            <button type="button" className="btn" onClick={shelf.retry}>
-              {say('home.retry')}
+            {translate('home.failed')}{' '}
+            <button type="button" className="btn" onClick={catalog.retry}>
+              {translate('home.retry')}
             </button>
           </p>
         )}
@@ -198,29 +215,29 @@ function Waiting({ shelf }: { readonly shelf: Exclude<ShelfState, { state: 'read
   );
 }
 
-function useCatalogue(): ShelfState {
+function useCatalog(): CatalogState {
   const { library } = useOrrery();
   const [attempt, setAttempt] = useState(0);
-  const [shelf, setShelf] = useState<ShelfState>({ state: 'reading' });
+  const [catalog, setCatalog] = useState<CatalogState>({ state: 'reading' });
   // biome-ignore lint/correctness/useExhaustiveDependencies: `attempt` is the wish to read again.
   useEffect(() => {
     let isCurrent = true;
     const retry = () => {
-      setShelf({ state: 'reading' });
+      setCatalog({ state: 'reading' });
       setAttempt((number) => number + 1);
     };
     library.list().then(
-      (entries) => isCurrent && setShelf({ state: 'ready', entries }),
-      () => isCurrent && setShelf({ state: 'failed', retry }),
+      (entries) => isCurrent && setCatalog({ state: 'ready', entries }),
+      () => isCurrent && setCatalog({ state: 'failed', retry }),
     );
     return () => {
       isCurrent = false;
     };
   }, [library, attempt]);
-  return shelf;
+  return catalog;
 }
 
-/** Whether there is room for about as much as the progress of all lessons takes. */
+/** Tests whether storage has about as much space as the progress of all lessons needs. */
 function canStore(): boolean {
   try {
     localStorage.setItem('orrery.room', ' '.repeat(4_000));

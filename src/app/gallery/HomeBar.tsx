@@ -1,27 +1,32 @@
-import { useLicences } from '../licences/useLicences';
+/** The home page's header. */
+
+import { useLicenses } from '../licences/useLicences';
 import '../../ui/styles/acting.css';
 import { useState } from 'react';
-import { FIND } from '../../store/place';
+import { FIND_DIALOG } from '../../store/place';
 import { changeView } from '../../store/store';
-import { otherLang, type Theme } from '../../store/view';
-import { part } from '../../ui/later';
+import { getOtherLang, type Theme } from '../../store/view';
+import { lazyComponent } from '../../ui/later';
 import { Menu } from '../../ui/Menu';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { useHomeSay } from './texts';
+import { useHomeTranslate } from './texts';
 
-/** In the bar, where it can grow without moving anything; on a phone in the foot. */
-export const Readiness = part(() => import('../offline/Readiness'));
+/**
+ * The offline status. It sits in the header, where it can grow without shifting the layout, or in
+ * the footer on a phone.
+ */
+export const Readiness = lazyComponent(() => import('../offline/Readiness'));
 
 export function HomeBar() {
-  const say = useHomeSay();
+  const translate = useHomeTranslate();
   const { store } = useOrrery();
   return (
     <header className="home-bar">
       <h1>
-        <Mark />
+        <Logo />
         Orrery
       </h1>
-      <Readiness isDoor />
+      <Readiness opensDialog />
       <button
         type="button"
         className="home-find"
@@ -32,46 +37,46 @@ export function HomeBar() {
           <circle cx="10" cy="10" r="6.5" />
           <path d="M15 15l6 6" />
         </svg>
-        <span>{say('home.search')}</span>
+        <span>{translate('home.search')}</span>
         <kbd>/</kbd>
       </button>
-      <BarEnd />
+      <HeaderActions />
     </header>
   );
 }
 
-/** The other language, and what one needs rarely. */
-export function BarEnd() {
-  const say = useHomeSay();
+/** The language switch and the More menu. */
+export function HeaderActions() {
+  const translate = useHomeTranslate();
   const { store } = useOrrery();
-  const other = otherLang(useOrreryState(({ view }) => view.lang));
+  const nextLang = getOtherLang(useOrreryState(({ view }) => view.lang));
   return (
     <>
       <button
         type="button"
         className="quiet"
-        lang={other}
-        onClick={() => changeView(store, { lang: other })}
+        lang={nextLang}
+        onClick={() => changeView(store, { lang: nextLang })}
       >
-        {say('home.otherLang')}
+        {translate('home.otherLang')}
       </button>
-      <More />
+      <MoreMenu />
     </>
   );
 }
 
-const themes: readonly Theme[] = ['light', 'dark', 'projector'];
+const THEMES: readonly Theme[] = ['light', 'dark', 'projector'];
 
-/** What one needs rarely. */
-function More() {
-  const say = useHomeSay();
+/** Rarely needed commands. */
+function MoreMenu() {
+  const translate = useHomeTranslate();
   const { store } = useOrrery();
   const theme = useOrreryState(({ view }) => view.theme);
   const [isOpen, setOpen] = useState(false);
   const lang = useOrreryState(({ view }) => view.lang);
-  const label = say('more.label');
-  const licences = useLicences();
-  const leave = (changes: Parameters<typeof changeView>[1]) => {
+  const label = translate('more.label');
+  const licenses = useLicenses();
+  const closeAndOpen = (changes: Parameters<typeof changeView>[1]) => {
     setOpen(false);
     changeView(store, changes);
   };
@@ -79,54 +84,66 @@ function More() {
     <>
       <Menu label={label} title={label} isOpen={isOpen} onOpen={setOpen}>
         <fieldset className="menu-list">
-          <legend className="label">{say('more.theme')}</legend>
-          {themes.map((each) => (
+          <legend className="label">{translate('more.theme')}</legend>
+          {THEMES.map((option) => (
             <button
-              key={each}
+              key={option}
               type="button"
-              aria-pressed={each === theme}
-              onClick={() => changeView(store, { theme: each })}
+              aria-pressed={option === theme}
+              onClick={() => changeView(store, { theme: option })}
             >
-              {say(`more.${each}`)}
+              {translate(`more.${option}`)}
             </button>
           ))}
         </fieldset>
         <div className="menu-list">
-          <button type="button" aria-haspopup="dialog" onClick={() => leave({ keysOpen: true })}>
-            {say('more.keys')}
+          <button
+            type="button"
+            aria-haspopup="dialog"
+            onClick={() => closeAndOpen({ keysOpen: true })}
+          >
+            {translate('more.keys')}
           </button>
           <button
             type="button"
             aria-haspopup="dialog"
-            onClick={() => leave({ incoming: { name: '', text: '' } })}
+            onClick={() => closeAndOpen({ incoming: { name: '', text: '' } })}
           >
-            {say('more.open')}
+            {translate('more.open')}
           </button>
-          <button type="button" aria-haspopup="dialog" onClick={() => leave({ findOpen: true })}>
-            {FIND.title[lang]}…
+          <button
+            type="button"
+            aria-haspopup="dialog"
+            onClick={() => closeAndOpen({ findOpen: true })}
+          >
+            {FIND_DIALOG.title[lang]}…
           </button>
-          <button type="button" aria-haspopup="dialog" onClick={() => leave({ offlineOpen: true })}>
-            {say('more.classroom')}
+          <button
+            type="button"
+            aria-haspopup="dialog"
+            onClick={() => closeAndOpen({ offlineOpen: true })}
+          >
+            {translate('more.classroom')}
           </button>
           <button
             type="button"
             aria-haspopup="dialog"
             onClick={() => {
               setOpen(false);
-              licences.open();
+              licenses.open();
             }}
           >
-            {licences.title}
+            {licenses.title}
           </button>
         </div>
       </Menu>
-      {licences.dialog}
+      {licenses.dialog}
     </>
   );
 }
 
-/** The product's mark: one body, its orbit, and what goes round. */
-function Mark() {
+/** The logo: a body, its orbit and a moon. */
+function Logo() {
   return (
     <svg className="home-mark" width="24" height="24" viewBox="0 0 30 30" aria-hidden="true">
       <circle cx="15" cy="15" r="12.5" className="line" />

@@ -1,44 +1,49 @@
-import type { CatalogueEntry } from '../../store/services/library';
+/** The home page's index of the study note. */
+
+import type { CatalogEntry } from '../../store/services/library';
 import { useOrreryState } from '../../ui/orrery';
-import { chapters as note } from './claims';
-import type { ShownChapter } from './shownChapters';
-import { useHomeSay } from './texts';
+import { noteChapters as note } from './claims';
+import type { HomeChapter } from './shownChapters';
+import { useHomeTranslate } from './texts';
 
 interface Props {
-  readonly entries: readonly CatalogueEntry[];
-  readonly chapters: readonly ShownChapter[];
+  readonly entries: readonly CatalogEntry[];
+  readonly chapters: readonly HomeChapter[];
 }
 
-/** The step at which a lesson comes to a claim. */
-export function placeOf({ id, notes }: CatalogueEntry, code: string): string {
+/** Returns a link to the step at which a lesson demonstrates a claim. */
+export function getClaimLink({ id, notes }: CatalogEntry, code: string): string {
   const step = notes[code] ?? 1;
   return step > 1 ? `#/s/${id}?step=${step}` : `#/s/${id}`;
 }
 
-/** The study note's outline: each line that some lesson shows, and where. What stands in no chapter is here as well. */
+/**
+ * Lists each claim of the study note with the lessons that demonstrate it, then the lessons that
+ * are in no chapter.
+ */
 export function NoteView({ entries, chapters }: Props) {
-  const say = useHomeSay();
+  const translate = useHomeTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
   const onPath = new Set(chapters.flatMap(({ lessons }) => lessons.map(({ id }) => id)));
-  const inOrder = chapters.flatMap(({ lessons }): readonly CatalogueEntry[] => lessons);
+  const orderedLessons = chapters.flatMap(({ lessons }): readonly CatalogEntry[] => lessons);
   const lines = note
     .flatMap(({ claims }) => claims)
     .map(({ code, topic }) => ({
       key: code,
       title: topic[lang],
-      shownBy: inOrder.filter(({ notes }) => code in notes),
+      shownBy: orderedLessons.filter(({ notes }) => code in notes),
     }));
   const others = {
     key: 'others',
-    title: say('note.others'),
+    title: translate('note.others'),
     shownBy: entries.filter(({ id }) => !onPath.has(id)),
   };
   return (
     <>
       <div className="home-say">
-        <p>{say('note.title')}</p>
+        <p>{translate('note.title')}</p>
         <p>
-          <b>{say('note.question')}</b>
+          <b>{translate('note.question')}</b>
         </p>
       </div>
       <dl className="home-stage home-note">
@@ -49,7 +54,7 @@ export function NoteView({ entries, chapters }: Props) {
               <dt>{title}</dt>
               {shownBy.map((entry) => (
                 <dd key={entry.id}>
-                  <a href={placeOf(entry, key)}>{entry.title[lang]}</a>
+                  <a href={getClaimLink(entry, key)}>{entry.title[lang]}</a>
                 </dd>
               ))}
             </div>

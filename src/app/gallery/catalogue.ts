@@ -1,37 +1,47 @@
 import type { Scenario } from '../../scenario/types';
-import type { CatalogueEntry, Picture } from '../../store/services/library';
+import type { CatalogEntry, PreviewPicture } from '../../store/services/library';
 
-/** One entry for each file of public/scenarios and public/examples, made while building. Fetched by whatever shows a list. */
+/**
+ * One catalog entry per file in public/scenarios and public/examples, generated at build time.
+ * Loaded by any page that lists scenarios.
+ */
 
-const entries = import.meta.glob<CatalogueEntry>('../../../public/scenarios/*.yaml', {
+const entries = import.meta.glob<CatalogEntry>('../../../public/scenarios/*.yaml', {
   query: '?entry',
   import: 'default',
   eager: true,
 });
 
-const exampleEntries = import.meta.glob<CatalogueEntry>('../../../public/examples/*.yaml', {
+const exampleEntries = import.meta.glob<CatalogEntry>('../../../public/examples/*.yaml', {
   query: '?entry',
   import: 'default',
   eager: true,
 });
 
-export const catalogue: readonly CatalogueEntry[] = [
+export const catalog: readonly CatalogEntry[] = [
   ...Object.values(entries),
   ...Object.values(exampleEntries).map((entry) => ({ ...entry, isExample: true })),
 ];
 
-export interface Compiled {
+export interface CompiledScenarioModule {
   readonly default: Scenario;
   readonly headStart?: string;
 }
 
-/** Each fetched when somebody asks for it. They stand here because a lesson's first picture needs none of these lists. */
-export const examples = import.meta.glob<Compiled>('../../../public/examples/*.yaml');
-export const pictures = import.meta.glob<Picture>('../../../public/scenarios/*.yaml', {
+/**
+ * Lazy loaders. They are in this module because a lesson's first paint needs none of these lists.
+ */
+export const exampleLoaders = import.meta.glob<CompiledScenarioModule>(
+  '../../../public/examples/*.yaml',
+);
+export const pictureLoaders = import.meta.glob<PreviewPicture>('../../../public/scenarios/*.yaml', {
   query: '?picture',
   import: 'default',
 });
-export const written = import.meta.glob<string>('../../../public/{scenarios,examples}/*.yaml', {
-  query: '?text',
-  import: 'default',
-});
+export const sourceLoaders = import.meta.glob<string>(
+  '../../../public/{scenarios,examples}/*.yaml',
+  {
+    query: '?text',
+    import: 'default',
+  },
+);

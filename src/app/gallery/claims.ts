@@ -1,20 +1,20 @@
 import type { Bilingual } from '../../scenario/types';
 
 /**
- * What the study note claims, restated, with the remark that stands beside it when practice differs.
- * A step of some lesson shows each of them; the order is the note's own.
+ * The study note's claims, restated in the note's order, each with a remark if practice differs. A
+ * lesson step demonstrates each of them.
  */
 
 interface Claim {
   readonly code: string;
-  /** The line in the note map. */
+  /** The claim's title in the note index. */
   readonly topic: Bilingual;
   readonly claim: Bilingual;
-  /** The words of the claim that are false; absent = none, or it is too simple as a whole. */
+  /** The false part of the claim. Absent if it is true or merely oversimplified. */
   readonly wrong?: Bilingual;
-  readonly margin: Bilingual | null;
+  readonly remark: Bilingual | null;
 }
-interface Chapter {
+interface NoteChapter {
   readonly title: string;
   readonly claims: readonly Claim[];
 }
@@ -27,7 +27,7 @@ const etcd: readonly Claim[] = [
       en: 'The name etcd joins the Unix folder /etc, where one machine keeps its configuration, with “distributed”.',
       ko: 'etcd라는 이름은 설정을 담는 /etc 폴더에 distributed를 붙인 것이다.',
     },
-    margin: null,
+    remark: null,
   },
   {
     code: 'E2',
@@ -36,7 +36,7 @@ const etcd: readonly Claim[] = [
       en: 'Of consistency, availability and partition tolerance only two can be had. Networks cannot be trusted, so P is kept and one chooses between C and A.',
       ko: 'CAP에서는 셋 중 둘만 보장할 수 있다. 네트워크는 믿을 수 없으니 P를 두고 C와 A 중 하나를 고른다.',
     },
-    margin: {
+    remark: {
       en: 'C means linearizable: as if there were one copy. An error answer does not count as available. P is an event to survive, not a feature to pick.',
       ko: 'C는 선형화 가능, 곧 복사본이 하나인 것처럼 보인다는 뜻이에요. 오류 응답은 가용성으로 치지 않아요. P는 고르는 기능이 아니라 견뎌야 할 사건이에요.',
     },
@@ -48,7 +48,7 @@ const etcd: readonly Claim[] = [
       en: 'CA: relational databases. CP: MongoDB, HBase, Redis. AP: CouchDB, Cassandra, DynamoDB, Riak.',
       ko: 'CA는 RDBMS, CP는 MongoDB·HBase·Redis, AP는 CouchDB·Cassandra·DynamoDB·Riak이다.',
     },
-    margin: {
+    remark: {
       en: 'A product is not a point: configuration and operation decide. “CA” means that replication was left out.',
       ko: '제품은 한 점이 아니에요. 설정과 연산이 정해요. “CA”는 복제를 뺐다는 뜻이에요.',
     },
@@ -61,7 +61,7 @@ const etcd: readonly Claim[] = [
       ko: 'PACELC는 분할이 없을 때 지연 시간과 일관성 중 무엇을 고르는지까지 말한다. etcd는 CP/EC이고 가용성을 크게 챙긴다.',
     },
     wrong: { en: 'and gives great weight to availability', ko: '가용성을 크게 챙긴다' },
-    margin: {
+    remark: {
       en: 'PC/EC gives up availability and latency for consistency. E is the same system at times without a partition.',
       ko: 'PC/EC는 일관성을 위해 가용성과 지연 시간을 내줘요. E는 분할이 없을 때의 같은 시스템이에요.',
     },
@@ -70,13 +70,13 @@ const etcd: readonly Claim[] = [
     code: 'E5',
     topic: { en: 'The Raft algorithm', ko: 'Raft 알고리즘' },
     claim: { en: 'etcd agrees by the Raft algorithm.', ko: 'etcd는 Raft 알고리즘을 쓴다.' },
-    margin: null,
+    remark: null,
   },
   {
     code: 'E6',
     topic: { en: 'A key-value store', ko: 'key-value로 된 저장소' },
     claim: { en: 'So etcd is a key-value store.', ko: 'etcd는 키-값 저장소다.' },
-    margin: null,
+    remark: null,
   },
 ];
 
@@ -89,7 +89,7 @@ const apiserver: readonly Claim[] = [
       ko: '모든 요청은 apiserver를 먼저 거쳐 다른 곳으로 전달된다.',
     },
     wrong: { en: 'and is then handed on', ko: '다른 곳으로 전달된다' },
-    margin: {
+    remark: {
       en: 'It does not hand requests on: it stores the new state, and the others watch.',
       ko: '요청을 넘겨주지는 않아요. 새 상태를 저장하면 다른 쪽이 지켜보다가 알아채요.',
     },
@@ -101,7 +101,7 @@ const apiserver: readonly Claim[] = [
       en: 'kube-apiserver judges whether a request is valid.',
       ko: 'apiserver는 들어온 요청이 유효한지 판단한다.',
     },
-    margin: null,
+    remark: null,
   },
   {
     code: 'A3',
@@ -110,7 +110,7 @@ const apiserver: readonly Claim[] = [
       en: 'Its options cover admission, addresses, privileged containers, the number of apiservers, CORS, certificates and a token file.',
       ko: '옵션으로 승인 제어, 접근 주소, privileged 허용, apiserver 개수, CORS 허용 목록, TLS 인증서 경로, 토큰 인증 파일 등을 다룬다.',
     },
-    margin: null,
+    remark: null,
   },
 ];
 
@@ -122,7 +122,7 @@ const scheduler: readonly Claim[] = [
       en: 'The scheduler picks, for a new pod, a suitable node among those that can take it; such nodes are called feasible.',
       ko: '새 파드를 받을 수 있는 노드(피지블 노드) 가운데 알맞은 것을 고른다.',
     },
-    margin: null,
+    remark: null,
   },
   {
     code: 'S2',
@@ -132,7 +132,7 @@ const scheduler: readonly Claim[] = [
       ko: '필터링은 리소스 요구를 확인하고(request와 limit), 스코어링은 남은 노드 중 최적을 찾는다.',
     },
     wrong: { en: 'and limits', ko: '와 limit' },
-    margin: {
+    remark: {
       en: 'Requests decide; limits do not take part.',
       ko: 'request가 정해요. limit은 끼지 않아요.',
     },
@@ -145,7 +145,7 @@ const scheduler: readonly Claim[] = [
       ko: 'nodeSelector는 라벨로 노드를 지정한다(스코어링 항목).',
     },
     wrong: { en: 'listed under scoring', ko: '스코어링 항목' },
-    margin: { en: 'It is a filter.', ko: '필터예요.' },
+    remark: { en: 'It is a filter.', ko: '필터예요.' },
   },
   {
     code: 'S4',
@@ -154,7 +154,7 @@ const scheduler: readonly Claim[] = [
       en: 'Node affinity: ‘required…’ leaves the pod unscheduled when no node fits, ‘preferred…’ places it anyway.',
       ko: 'required는 맞는 노드가 없으면 배치하지 않고, preferred는 없어도 어딘가에 둔다.',
     },
-    margin: null,
+    remark: null,
   },
   {
     code: 'S5',
@@ -163,7 +163,7 @@ const scheduler: readonly Claim[] = [
       en: 'Anti-affinity with two replicas puts the two pods on different nodes.',
       ko: 'anti-affinity를 주면 레플리카 두 개가 서로 다른 노드에 뜬다.',
     },
-    margin: null,
+    remark: null,
   },
   {
     code: 'S6',
@@ -173,7 +173,7 @@ const scheduler: readonly Claim[] = [
       ko: 'taint 효과는 NoSchedule, NoExecute(뜨지만 축출), PreferNoSchedule이고 toleration이 있으면 뜬다.',
     },
     wrong: { en: 'schedules them but', ko: '뜨지만' },
-    margin: {
+    remark: {
       en: 'NoExecute also blocks scheduling, and evicts what runs.',
       ko: 'NoExecute는 배치도 막고, 돌던 파드도 내보내요.',
     },
@@ -186,7 +186,7 @@ const scheduler: readonly Claim[] = [
       ko: '네트워크 토폴로지를 고려해 같은 서브넷에 배치한다.',
     },
     wrong: { en: 'is considered', ko: '고려해 같은 서브넷에 배치한다' },
-    margin: {
+    remark: {
       en: 'Not by default: topology labels, affinity or an own plugin do it.',
       ko: '기본으로는 아니에요. 토폴로지 라벨과 어피니티, 또는 직접 만든 플러그인이 해요.',
     },
@@ -198,7 +198,7 @@ const scheduler: readonly Claim[] = [
       en: 'Stability: spread containers over places to avoid a single point of failure.',
       ko: '여러 위치에 분산해 단일 장애 지점을 피한다.',
     },
-    margin: null,
+    remark: null,
   },
   {
     code: 'S9',
@@ -207,7 +207,7 @@ const scheduler: readonly Claim[] = [
       en: 'For special needs one can write a custom scheduler.',
       ko: '특별한 요구가 있으면 커스텀 스케줄러를 만든다.',
     },
-    margin: null,
+    remark: null,
   },
 ];
 
@@ -219,7 +219,7 @@ const controllers: readonly Claim[] = [
       en: 'Node controller: watches the nodes’ health.',
       ko: 'node-controller는 노드를 헬스 체크한다.',
     },
-    margin: null,
+    remark: null,
   },
   {
     code: 'C2',
@@ -232,7 +232,7 @@ const controllers: readonly Claim[] = [
       en: 'takes node states from the apiserver and keeps spare nodes ready',
       ko: '노드 상태를 받아 대기 노드를 준비한다',
     },
-    margin: {
+    remark: {
       en: 'It keeps a number of pods; it prepares no nodes.',
       ko: '파드의 수를 지켜요. 노드를 준비하지는 않아요.',
     },
@@ -244,7 +244,7 @@ const controllers: readonly Claim[] = [
       en: 'There are many more controllers, for Deployments, ReplicaSets, Jobs, namespaces and others.',
       ko: '그 밖에 Deployment, ReplicaSet, Job, Namespace 등 많은 컨트롤러가 있다.',
     },
-    margin: null,
+    remark: null,
   },
   {
     code: 'C4',
@@ -253,7 +253,7 @@ const controllers: readonly Claim[] = [
       en: 'Controllers are logically separate, but compiled into one binary and run as one process.',
       ko: '논리적으로는 개별 프로세스지만 한 바이너리, 한 프로세스로 실행된다.',
     },
-    margin: null,
+    remark: null,
   },
   {
     code: 'C5',
@@ -262,7 +262,7 @@ const controllers: readonly Claim[] = [
       en: 'kubectl shows the controller manager’s options.',
       ko: 'kubectl로 controller manager 옵션을 알 수 있다.',
     },
-    margin: { en: 'From its pod’s command line.', ko: '그 파드의 명령줄에 적혀 있어요.' },
+    remark: { en: 'From its pod’s command line.', ko: '그 파드의 명령줄에 적혀 있어요.' },
   },
   {
     code: 'C6',
@@ -271,7 +271,7 @@ const controllers: readonly Claim[] = [
       en: 'A new controller becomes a structure that is put into the manager’s queue and run.',
       ko: '새 컨트롤러의 구조체를 큐에 넣어 실행한다.',
     },
-    margin: {
+    remark: {
       en: 'Each controller has its own queue, and what stands in it are keys of objects.',
       ko: '큐는 컨트롤러마다 따로 있고, 그 안에는 오브젝트의 키가 들어가요.',
     },
@@ -286,7 +286,7 @@ const cloud: readonly Claim[] = [
       en: 'Cloud node controller: manages nodes in the cloud service.',
       ko: '클라우드의 노드를 관리한다.',
     },
-    margin: null,
+    remark: null,
   },
   {
     code: 'L2',
@@ -295,7 +295,7 @@ const cloud: readonly Claim[] = [
       en: 'Route controller: network routes inside the cloud infrastructure.',
       ko: '클라우드 안의 네트워크 라우팅을 관리한다.',
     },
-    margin: null,
+    remark: null,
   },
   {
     code: 'L3',
@@ -304,7 +304,7 @@ const cloud: readonly Claim[] = [
       en: 'Service controller: creates, updates, deletes the provider’s load balancers.',
       ko: '로드밸런서를 생성·갱신·삭제한다.',
     },
-    margin: null,
+    remark: null,
   },
   {
     code: 'L4',
@@ -314,7 +314,7 @@ const cloud: readonly Claim[] = [
       ko: '볼륨 컨트롤러: 볼륨을 만들어 노드에 붙이고 마운트한다.',
     },
     wrong: { en: 'Volume controller:', ko: '볼륨 컨트롤러:' },
-    margin: {
+    remark: {
       en: 'Today that is CSI’s work, outside the cloud-controller-manager.',
       ko: '지금은 cloud-controller-manager 밖에서 CSI 드라이버가 해요.',
     },
@@ -326,11 +326,11 @@ const cloud: readonly Claim[] = [
       en: 'The provider’s code is kept by each cloud company.',
       ko: '관련 코드는 각 클라우드 회사가 관리한다.',
     },
-    margin: null,
+    remark: null,
   },
 ];
 
-export const chapters: readonly Chapter[] = [
+export const noteChapters: readonly NoteChapter[] = [
   { title: 'etcd', claims: etcd },
   { title: 'kube-apiserver', claims: apiserver },
   { title: 'kube-scheduler', claims: scheduler },
@@ -338,11 +338,11 @@ export const chapters: readonly Chapter[] = [
   { title: 'cloud-controller-manager', claims: cloud },
 ];
 
-const byCode: ReadonlyMap<string, Claim> = new Map(
-  chapters.flatMap(({ claims }) => claims).map((claim) => [claim.code, claim]),
+const claimsByCode: ReadonlyMap<string, Claim> = new Map(
+  noteChapters.flatMap(({ claims }) => claims).map((claim) => [claim.code, claim]),
 );
 
-/** null = the step refers to no line of the note. */
-export function claimOf(code: string): Claim | null {
-  return byCode.get(code) ?? null;
+/** Returns null if the code refers to no claim. */
+export function findClaim(code: string): Claim | null {
+  return claimsByCode.get(code) ?? null;
 }

@@ -1,19 +1,24 @@
 import type { Bilingual } from '../../scenario/types';
-import { type Done, isFinished, type Visit, visitOf } from '../../store/done';
+import {
+  findVisit,
+  isLessonFinished,
+  type LessonProgress,
+  type LessonVisit,
+} from '../../store/done';
 
 /**
- * The way through all lessons, from what one sees to what one must believe. Title, minutes and questions come from the
- * lessons' own documents; a new lesson is one line here.
+ * The order of all lessons, from the visible to the abstract. Titles, durations and questions come
+ * from the scenario files, so a new lesson needs only its id here.
  */
 
 export interface Chapter {
   readonly name: Bilingual;
   readonly promise: Bilingual;
-  /** Ids of scenarios, in order. `○` in front: beside the path, for those who want to know why. */
+  /** Scenario ids, in order. A leading `○` marks an optional lesson. */
   readonly lessons: readonly string[];
 }
 
-export const PATH: readonly Chapter[] = [
+export const LESSON_PATH: readonly Chapter[] = [
   {
     name: { en: 'A cluster, alive', ko: '살아 있는 클러스터' },
     promise: {
@@ -118,51 +123,58 @@ export const PATH: readonly Chapter[] = [
   },
 ];
 
-export interface Lesson {
+export interface PathLesson {
   readonly id: string;
-  /** Not needed to go on. */
-  readonly isBeside: boolean;
+  readonly isOptional: boolean;
 }
 
-export function lessonsOf({ lessons }: Chapter): readonly Lesson[] {
-  return lessons.map((line) => ({ id: line.replace('○', ''), isBeside: line.startsWith('○') }));
+export function getChapterLessons({ lessons }: Chapter): readonly PathLesson[] {
+  return lessons.map((line) => ({ id: line.replace('○', ''), isOptional: line.startsWith('○') }));
 }
 
-const all = PATH.flatMap(lessonsOf);
+const ALL_LESSONS = LESSON_PATH.flatMap(getChapterLessons);
 
-/** What stands nowhere on it comes behind the others. */
-export function placeOnPath(id: string): number {
-  const place = all.findIndex((lesson) => lesson.id === id);
-  return place < 0 ? all.length : place;
+/** Lessons that are not on the path sort last. */
+export function getPathIndex(id: string): number {
+  const index = ALL_LESSONS.findIndex((lesson) => lesson.id === id);
+  return index < 0 ? ALL_LESSONS.length : index;
 }
 
-/** Where everybody begins. */
-export const FIRST_LESSON = all[0]?.id ?? '';
+export const FIRST_LESSON = ALL_LESSONS[0]?.id ?? '';
 
 /**
- * The next lesson on the path, past those beside it; who is beside it already goes on with the neighbour. null = this
- * was the last, or it stands nowhere on it. A window whose address has a `plan` follows that one where it is on it.
+ * Returns the next lesson, skipping optional ones unless the current lesson is optional too. Null
+ * if it is the last or is not on the path. A `plan` URL parameter that contains the lesson
+ * overrides the order.
  */
-export function nextLesson(id: string, search = globalThis.location?.search): string | null {
-  const named = new Set(new URLSearchParams(search).get('plan')?.split(','));
-  const plan = [...named].filter((one) => placeOnPath(one) < all.length);
+export function getNextLessonId(id: string, search = globalThis.location?.search): string | null {
+  const planIds = new Set(new URLSearchParams(search).get('plan')?.split(','));
+  const plan = [...planIds].filter((lessonId) => getPathIndex(lessonId) < ALL_LESSONS.length);
   if (plan.includes(id)) return plan[plan.indexOf(id) + 1] ?? null;
-  const [here, ...after] = all.slice(placeOnPath(id));
-  return after.find(({ isBeside }) => !isBeside || here?.isBeside)?.id ?? null;
+  const [current, ...after] = ALL_LESSONS.slice(getPathIndex(id));
+  return after.find(({ isOptional }) => !isOptional || current?.isOptional)?.id ?? null;
 }
 
-/** Where somebody goes on: what was left unfinished, else what comes next, else what was passed over; null = all is done. */
-export function lessonToGoOn(done: Done, among: readonly Lesson[] = all): string | null {
-  const latest = done.findLast((visit) => among.some(({ id }) => id === visit.lesson));
+/**
+ * Returns the unfinished lesson, else the next one, else one that was skipped. Null if all are
+ * done.
+ */
+export function getLessonToResume(
+  done: LessonProgress,
+  lessons: readonly PathLesson[] = ALL_LESSONS,
+): string | null {
+  const latest = done.findLast((visit) => lessons.some(({ id }) => id === visit.lesson));
   if (latest !== undefined && !latest.isFinished) return latest.lesson;
-  const place = among.findIndex(({ id }) => id === latest?.lesson);
-  const inTurn = [...among.slice(place + 1), ...among.slice(0, place + 1)];
-  return inTurn.find(({ id, isBeside }) => !isBeside && !isFinished(done, id))?.id ?? null;
+  const index = lessons.findIndex(({ id }) => id === latest?.lesson);
+  const rotated = [...lessons.slice(index + 1), ...lessons.slice(0, index + 1)];
+  return (
+    rotated.find(({ id, isOptional }) => !isOptional && !isLessonFinished(done, id))?.id ?? null
+  );
 }
 
-/** A lesson's link; one that was left in its midst opens there. */
-export function linkOfLesson(id: string, done: Done): string {
-  const visit: Visit | null = visitOf(done, id);
+/** An unfinished lesson's link opens the step where it was left. */
+export function getLessonLink(id: string, done: LessonProgress): string {
+  const visit: LessonVisit | null = findVisit(done, id);
   return visit === null || visit.isFinished || visit.step === 0
     ? `#/s/${id}`
     : `#/s/${id}?step=${visit.step + 1}`;

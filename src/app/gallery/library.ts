@@ -1,38 +1,38 @@
 import type { Scenario } from '../../scenario/types';
-import type { CatalogueEntry, Library, Picture } from '../../store/services/library';
-import { placeOnPath } from './lessonPath';
+import type { CatalogEntry, Library, PreviewPicture } from '../../store/services/library';
+import { getPathIndex } from './lessonPath';
 
-/** Where they lie. Reading may fail once, when a download does. */
-export interface Shelf {
-  entries(): Promise<readonly CatalogueEntry[]>;
+/** Loads the bundled scenarios. A call rejects if its download fails. */
+export interface ScenarioSource {
+  entries(): Promise<readonly CatalogEntry[]>;
   read(id: string): Promise<Scenario | null>;
-  picture(id: string): Promise<Picture | null>;
+  picture(id: string): Promise<PreviewPicture | null>;
   text(id: string): Promise<string | null>;
 }
 
-export function createLibrary(shelf: Shelf): Library {
-  let reading: Promise<readonly CatalogueEntry[]> | null = null;
+export function createLibrary(source: ScenarioSource): Library {
+  let entriesPromise: Promise<readonly CatalogEntry[]> | null = null;
   return {
     list() {
-      reading ??= shelf
+      entriesPromise ??= source
         .entries()
-        .then(inOrder)
+        .then(sortByPath)
         .catch((error: unknown) => {
-          // A failed download may work the next time.
-          reading = null;
+          // Allow a retry after a failed download.
+          entriesPromise = null;
           throw error;
         });
-      return reading;
+      return entriesPromise;
     },
-    find: (id) => shelf.read(id),
-    picture: (id) => shelf.picture(id),
-    text: (id) => shelf.text(id),
+    find: (id) => source.read(id),
+    picture: (id) => source.picture(id),
+    text: (id) => source.text(id),
   };
 }
 
-/** As on the path; what is not on it comes behind. */
-function inOrder(entries: readonly CatalogueEntry[]): readonly CatalogueEntry[] {
+/** Sorts by position on the lesson path, with other scenarios last. */
+function sortByPath(entries: readonly CatalogEntry[]): readonly CatalogEntry[] {
   return entries.toSorted(
-    (one, other) => placeOnPath(one.id) - placeOnPath(other.id) || (one.id < other.id ? -1 : 1),
+    (a, b) => getPathIndex(a.id) - getPathIndex(b.id) || (a.id < b.id ? -1 : 1),
   );
 }

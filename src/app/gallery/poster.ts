@@ -1,69 +1,77 @@
-import type { Parts } from '../../components/contract';
-import { appearanceOf } from '../../components/etcd/page/memberWords';
+/** Build-time helpers that derive a scenario's catalog entry and poster from its run. */
+
+import type { ComponentModules } from '../../components/contract';
+import { getMemberAppearance } from '../../components/etcd/page/memberWords';
 import type { LogCell, MemberView } from '../../components/etcd/types';
 import type { LabNodeView, LaneView } from '../../components/laboratory/laneView';
 import type { NetworkView } from '../../components/network/types';
-import { observe } from '../../components/observe';
+import { observeWorld } from '../../components/observe';
 import type { ViewObject } from '../../components/viewObject';
 import { History } from '../../player/history';
 import { resolveMoment } from '../../player/lesson';
 import type { Bilingual, Scenario } from '../../scenario/types';
 import type {
-  CatalogueEntry,
+  CatalogEntry,
   MiniCell,
   MiniLayout,
   MiniMember,
   Point,
 } from '../../store/services/library';
-import { miniSize } from '../../store/services/library';
+import { POSTER_SIZE } from '../../store/services/library';
 
-/** Events between two looks whether the poster's moment has come. */
-const SLICE = 2_000;
+/** Events to simulate between checks for the poster's moment. */
+const EVENTS_PER_CHECK = 2_000;
 
-/** What lists show of a scenario. */
-export function entryOf(scenario: Scenario): CatalogueEntry {
+export function toCatalogEntry(scenario: Scenario): CatalogEntry {
   const { id, title, summary, minutes, lesson } = scenario;
   const codes = lesson.map(({ noteRef }) => noteRef);
   const notes = Object.fromEntries(
     codes.filter((code) => code !== '').map((code) => [code, codes.indexOf(code) + 1]),
   );
-  const questions = lesson.flatMap(({ ask }) => (ask === null ? [] : [inShort(ask.question)]));
-  const question = scenario.question ?? questions.find((each) => each !== null) ?? null;
+  const questions = lesson.flatMap(({ ask }) =>
+    ask === null ? [] : [extractShortQuestion(ask.question)],
+  );
+  const question = scenario.question ?? questions.find((candidate) => candidate !== null) ?? null;
   return { id, title, summary, minutes, question, notes };
 }
 
-/** A line has room for so much. */
-const LONGEST = { en: 44, ko: 32 };
+const MAX_QUESTION_CHARS = { en: 44, ko: 32 };
 
-/** The question itself, without what leads to it; null = it is long, or names what only the run knows. */
-function inShort({ en, ko }: Bilingual): Bilingual | null {
-  const asked = (text: string, longest: number) =>
+/**
+ * Returns only the question sentence. Null if it is too long or contains placeholders for run
+ * facts.
+ */
+function extractShortQuestion({ en, ko }: Bilingual): Bilingual | null {
+  const findQuestion = (text: string, maxChars: number) =>
     text
       .split(/(?<=[.?!])\s+/)
-      .find((sentence) => sentence.length <= longest && /^[^{]*\?$/.test(sentence));
-  const [english, korean] = [asked(en, LONGEST.en), asked(ko, LONGEST.ko)];
+      .find((sentence) => sentence.length <= maxChars && /^[^{]*\?$/.test(sentence));
+  const [english, korean] = [
+    findQuestion(en, MAX_QUESTION_CHARS.en),
+    findQuestion(ko, MAX_QUESTION_CHARS.ko),
+  ];
   return english === undefined || korean === undefined ? null : { en: english, ko: korean };
 }
 
 /**
- * Runs a scenario up to its poster's moment. Done once for each, while the page is built: a visitor of home then
- * needs neither the simulation nor any scenario.
+ * Runs a scenario up to its poster's moment and lays the poster out. This happens at build time, so
+ * the home page needs neither the simulation nor the scenarios.
  */
-export function posterOf(scenario: Scenario, parts: Parts): MiniLayout {
+export function layoutPoster(scenario: Scenario, parts: ComponentModules): MiniLayout {
   const input = { scenario, seed: scenario.seed, actions: [] };
   const history = new History(input, parts);
   for (;;) {
     const { at = 0 } = resolveMoment(history, scenario.poster) ?? { at: Number.POSITIVE_INFINITY };
     if (history.isComplete || history.last.at > at) break;
-    history.extend(SLICE);
+    history.extend(EVENTS_PER_CHECK);
   }
   const at = resolveMoment(history, scenario.poster)?.at ?? 0;
   const objects = [
-    ...observe(
+    ...observeWorld(
       history.worldAt(history.stepAt(at)),
       at,
       (id) => history.event(id),
-      history.watched,
+      history.runContext,
     ).values(),
   ];
   const lanes = objects.filter((object) => object.kind === 'lane');
@@ -71,47 +79,53 @@ export function posterOf(scenario: Scenario, parts: Parts): MiniLayout {
   const members = objects
     .filter((object) => object.kind === 'member')
     .sort((a, b) => a.name.length - b.name.length || (a.name < b.name ? -1 : 1));
-  return lanes.length > 0 ? labMini(lanes) : miniLayout(members, network);
+  return lanes.length > 0 ? layoutLabPoster(lanes) : layoutEtcdPoster(members, network);
 }
 
-export interface Opening {
+export interface LessonOpening {
   readonly command: string;
-  /** The cluster just before it is typed. */
+  /** The cluster just before the command is typed. */
   readonly objects: readonly ViewObject[];
 }
 
-/** The first command that is typed into the running cluster; null = there is none. */
-export function openingOf(scenario: Scenario, parts: Parts): Opening | null {
+/** Finds the first kubectl command of the run, or returns null if there is none. */
+export function findLessonOpening(
+  scenario: Scenario,
+  parts: ComponentModules,
+): LessonOpening | null {
   const history = new History({ scenario, seed: scenario.seed, actions: [] }, parts);
-  const seenAt = (at: number) => [
-    ...observe(
+  const getObjectsAt = (at: number) => [
+    ...observeWorld(
       history.worldAt(history.stepAt(at)),
       at,
       (id) => history.event(id),
-      history.watched,
+      history.runContext,
     ).values(),
   ];
   while (!history.isComplete) {
-    history.extend(SLICE);
-    // The scenario's own objects are applied before all else.
-    const typed = seenAt(history.last.at)
+    history.extend(EVENTS_PER_CHECK);
+    // Skip the initial command that applies the scenario's own objects.
+    const firstCommand = getObjectsAt(history.last.at)
       .find((object) => object.kind === 'kubectl')
       ?.commands.at(scenario.cluster.kube?.objects.length ? 1 : 0);
-    if (typed?.endedAt == null) continue;
-    // A scenario cannot know a drawn name, so it has the shell look it up. The run has printed it.
-    const [, type, name] = /^(\S+) "(.+)"[^\n]*$/.exec(typed.output.join('\n')) ?? [];
+    if (firstCommand?.endedAt == null) continue;
+    // A scenario cannot know a generated name, so it uses command substitution. Take the actual
+    // name from the output.
+    const [, type, name] = /^(\S+) "(.+)"[^\n]*$/.exec(firstCommand.output.join('\n')) ?? [];
     const command =
-      name === undefined ? typed.line : typed.line.replace(/\$\(.*\)/, `${type} ${name}`);
-    return { command, objects: seenAt(typed.since - 1) };
+      name === undefined
+        ? firstCommand.line
+        : firstCommand.line.replace(/\$\(.*\)/, `${type} ${name}`);
+    return { command, objects: getObjectsAt(firstCommand.since - 1) };
   }
   return null;
 }
 
-/** The ring of members, and the last three entries of their logs beside it. */
-const ring = { x: 92, y: 84, radius: 54 } as const;
-/** The ground under the ring; without a log it has the whole card. */
-const groundWidth = 190;
-const cell = {
+/** The ring of members; the last three entries of their logs are drawn beside it. */
+const RING = { x: 92, y: 84, radius: 54 } as const;
+/** Without logs, the ring's background fills the whole poster. */
+const RING_BACKGROUND_WIDTH = 190;
+const CELL = {
   x: 206,
   width: 21,
   height: 18,
@@ -121,40 +135,43 @@ const cell = {
   sideGap: 8,
 } as const;
 
-export function miniLayout(
+export function layoutEtcdPoster(
   members: readonly MemberView[],
   network: NetworkView | null,
 ): MiniLayout {
   const hasLog = members.some((member) => member.log.length > 0);
-  const ground = hasLog ? groundWidth : miniSize.width;
-  const shift = hasLog ? 0 : miniSize.width / 2 - ring.x;
+  const backgroundWidth = hasLog ? RING_BACKGROUND_WIDTH : POSTER_SIZE.width;
+  const shift = hasLog ? 0 : POSTER_SIZE.width / 2 - RING.x;
   const placed = members.map((member, index) => ({
     name: member.name,
     key: member.id,
-    appearance: appearanceOf(member),
+    appearance: getMemberAppearance(member),
     text: String(member.term),
-    ...onRing(index, members.length, shift),
+    ...getRingPoint(index, members.length, shift),
   }));
   const sides = network?.sides ?? [];
   return {
-    ground,
+    backgroundWidth,
     members: placed,
-    links: linksOf(placed, network),
-    cut: sides.length === 2 ? cutOf(members, sides, { ground, shift }) : null,
-    ...(hasLog ? logOf(members, sides) : { cells: [], stair: '' }),
-    cellSize: cell,
+    links: layoutLinks(placed, network),
+    cut: sides.length === 2 ? layoutPartition(members, sides, { backgroundWidth, shift }) : null,
+    ...(hasLog ? layoutLogs(members, sides) : { cells: [], stair: '' }),
+    cellSize: CELL,
   };
 }
 
-function onRing(position: number, count: number, shift: number): Point {
+function getRingPoint(position: number, count: number, shift: number): Point {
   const angle = (2 * Math.PI * position) / count - Math.PI / 2;
   return {
-    x: ring.x + shift + ring.radius * Math.cos(angle),
-    y: ring.y + ring.radius * Math.sin(angle),
+    x: RING.x + shift + RING.radius * Math.cos(angle),
+    y: RING.y + RING.radius * Math.sin(angle),
   };
 }
 
-function linksOf(placed: readonly MiniMember[], network: NetworkView | null): MiniLayout['links'] {
+function layoutLinks(
+  placed: readonly MiniMember[],
+  network: NetworkView | null,
+): MiniLayout['links'] {
   const cuts = new Set(network?.cuts.map(({ from, to }) => `${from} ${to}`));
   return placed.flatMap((from, index) =>
     placed.slice(index + 1).flatMap((to) => {
@@ -165,122 +182,125 @@ function linksOf(placed: readonly MiniMember[], network: NetworkView | null): Mi
   );
 }
 
-/** A line through the two gaps between the sides; sides that interleave on the ring have no such line. */
-function cutOf(
+/**
+ * Draws a line through the two gaps between the sides. Returns null if the sides interleave on the
+ * ring.
+ */
+function layoutPartition(
   members: readonly MemberView[],
   sides: NetworkView['sides'],
-  { ground, shift }: { ground: number; shift: number },
+  { backgroundWidth, shift }: { backgroundWidth: number; shift: number },
 ): MiniLayout['cut'] {
   const count = members.length;
   const isFirst = members.map(({ name }) => sides[0]?.members.includes(name) ?? false);
   const gaps = members
     .map((_, index) => index)
     .filter((index) => isFirst[index] !== isFirst[(index + 1) % count]);
-  const [one, other] = gaps;
-  if (one === undefined || other === undefined || gaps.length !== 2) return null;
-  const a = onRing(one + 0.5, count, shift);
-  const b = onRing(other + 0.5, count, shift);
-  const inside = onRing(isFirst.indexOf(true), count, shift);
+  const [firstGap, secondGap] = gaps;
+  if (firstGap === undefined || secondGap === undefined || gaps.length !== 2) return null;
+  const a = getRingPoint(firstGap + 0.5, count, shift);
+  const b = getRingPoint(secondGap + 0.5, count, shift);
+  const inside = getRingPoint(isFirst.indexOf(true), count, shift);
   const corners: Point[] = [
     { x: 0, y: 0 },
-    { x: ground, y: 0 },
-    { x: ground, y: miniSize.height },
-    { x: 0, y: miniSize.height },
+    { x: backgroundWidth, y: 0 },
+    { x: backgroundWidth, y: POSTER_SIZE.height },
+    { x: 0, y: POSTER_SIZE.height },
   ];
-  const sign = Math.sign(across(a, b, inside));
+  const sign = Math.sign(crossProduct(a, b, inside));
   return {
-    from: stretch(a, b, -4),
-    to: stretch(a, b, 5),
-    side: clip(corners, (p) => sign * across(a, b, p)),
+    from: interpolatePoint(a, b, -4),
+    to: interpolatePoint(a, b, 5),
+    side: clipPolygon(corners, (p) => sign * crossProduct(a, b, p)),
   };
 }
 
-function across(a: Point, b: Point, p: Point): number {
+function crossProduct(a: Point, b: Point, p: Point): number {
   return (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x);
 }
 
-function stretch(a: Point, b: Point, share: number): Point {
-  return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
+function interpolatePoint(a: Point, b: Point, fraction: number): Point {
+  return { x: a.x + (b.x - a.x) * fraction, y: a.y + (b.y - a.y) * fraction };
 }
 
-/** The part of a convex shape where `height` is positive. */
-function clip(shape: readonly Point[], height: (point: Point) => number): Point[] {
+/** Returns the part of a convex polygon where `signedDistance` is positive. */
+function clipPolygon(shape: readonly Point[], signedDistance: (point: Point) => number): Point[] {
   return shape.flatMap((from, index) => {
     const to = shape[(index + 1) % shape.length] ?? from;
-    const [start, end] = [height(from), height(to)];
-    const crossing = start > 0 !== end > 0 ? [stretch(from, to, start / (start - end))] : [];
+    const [start, end] = [signedDistance(from), signedDistance(to)];
+    const crossing =
+      start > 0 !== end > 0 ? [interpolatePoint(from, to, start / (start - end))] : [];
     return start > 0 ? [from, ...crossing] : crossing;
   });
 }
 
-function logOf(
+function layoutLogs(
   members: readonly MemberView[],
   sides: NetworkView['sides'],
 ): Pick<MiniLayout, 'cells' | 'stair'> {
-  const last = Math.max(...members.map((member) => member.last), cell.columns);
-  const first = last - cell.columns + 1;
-  const rows = rowsOf(members, sides);
+  const last = Math.max(...members.map((member) => member.last), CELL.columns);
+  const first = last - CELL.columns + 1;
+  const rows = layoutRows(members, sides);
   const cells = rows.flatMap(({ member, y }) =>
     member.log
       .filter(({ index }) => index >= first)
       .map((entry) =>
-        miniCell(member, entry, { x: cell.x + (entry.index - first) * cell.pitchX, y }),
+        createLogCell(member, entry, { x: CELL.x + (entry.index - first) * CELL.pitchX, y }),
       ),
   );
   const stair = rows.map(({ member, y }, index) => {
-    const shown = Math.min(Math.max(member.commit - first + 1, 0), cell.columns);
-    const x = cell.x + shown * cell.pitchX - 1;
-    const bottom = y + cell.pitchY - 2;
+    const shown = Math.min(Math.max(member.commit - first + 1, 0), CELL.columns);
+    const x = CELL.x + shown * CELL.pitchX - 1;
+    const bottom = y + CELL.pitchY - 2;
     return index === 0 ? `M${x} ${y - 6}V${bottom}` : `H${x}V${bottom}`;
   });
   return { cells, stair: stair.join('') };
 }
 
-function miniCell(member: MemberView, entry: LogCell, place: Point): MiniCell {
+function createLogCell(member: MemberView, entry: LogCell, position: Point): MiniCell {
   const isCommitted = entry.index <= member.commit;
-  return { key: `${member.name}/${entry.index}`, ...place, term: entry.term, isCommitted };
+  return { key: `${member.name}/${entry.index}`, ...position, term: entry.term, isCommitted };
 }
 
-/** One row a member, those of a side together. */
-function rowsOf(
+/** One row per member, grouped by partition side. */
+function layoutRows(
   members: readonly MemberView[],
   sides: NetworkView['sides'],
 ): { member: MemberView; y: number }[] {
-  const sideOf = (member: MemberView) =>
+  const getSideIndex = (member: MemberView) =>
     sides.findIndex((side) => side.members.includes(member.name));
-  const sorted = members.toSorted((one, other) => sideOf(one) - sideOf(other));
+  const sorted = members.toSorted((a, b) => getSideIndex(a) - getSideIndex(b));
   const gaps = sorted.map((member, index) =>
-    index > 0 && sideOf(member) !== sideOf(sorted[index - 1] ?? member) ? 1 : 0,
+    index > 0 && getSideIndex(member) !== getSideIndex(sorted[index - 1] ?? member) ? 1 : 0,
   );
   const height =
-    sorted.length * cell.pitchY + gaps.reduce<number>((sum, gap) => sum + gap, 0) * cell.sideGap;
-  let y = (miniSize.height - height) / 2;
+    sorted.length * CELL.pitchY + gaps.reduce<number>((sum, gap) => sum + gap, 0) * CELL.sideGap;
+  let y = (POSTER_SIZE.height - height) / 2;
   return sorted.map((member, index) => {
-    y += (gaps[index] ?? 0) * cell.sideGap;
+    y += (gaps[index] ?? 0) * CELL.sideGap;
     const row = { member, y };
-    y += cell.pitchY;
+    y += CELL.pitchY;
     return row;
   });
 }
 
-/** More rows than these do not fit. */
-const ROWS = 2;
+const MAX_LAB_ROWS = 2;
 const MARGIN = 34;
 
-/** A laboratory's frame: the nodes of its first lanes in a row each, and the cut through all of them. */
-function labMini(lanes: readonly LaneView[]): MiniLayout {
-  const shown = lanes.slice(0, ROWS);
-  const { width, height } = miniSize;
+/** One row of nodes for each of the first lanes, with the partition line through all of them. */
+function layoutLabPoster(lanes: readonly LaneView[]): MiniLayout {
+  const shown = lanes.slice(0, MAX_LAB_ROWS);
+  const { width, height } = POSTER_SIZE;
   const first = shown[0]?.nodes ?? [];
   const order = [...first].sort((a, b) => (a.side < b.side ? -1 : a.side > b.side ? 1 : 0));
   const pitch = (width - 2 * MARGIN) / Math.max(1, order.length - 1);
   const rows = shown.map(({ nodes, id }, row) =>
-    order.map((place, i): MiniMember & { readonly side: string } => {
-      const node = nodes.find(({ name }) => name === place.name) ?? place;
+    order.map((column, i): MiniMember & { readonly side: string } => {
+      const node = nodes.find(({ name }) => name === column.name) ?? column;
       return {
-        key: `${id}/${place.name}`,
-        name: place.name,
-        appearance: lookOf(node),
+        key: `${id}/${column.name}`,
+        name: column.name,
+        appearance: getLabNodeAppearance(node),
         text: node.term === null ? '' : String(node.term),
         x: MARGIN + i * pitch,
         y: (height * (row + 1)) / (shown.length + 1),
@@ -288,10 +308,10 @@ function labMini(lanes: readonly LaneView[]): MiniLayout {
       };
     }),
   );
-  const parts = order.findIndex((node, i) => i > 0 && node.side !== order[i - 1]?.side);
-  const x = MARGIN + (parts - 0.5) * pitch;
+  const partitionIndex = order.findIndex((node, i) => i > 0 && node.side !== order[i - 1]?.side);
+  const x = MARGIN + (partitionIndex - 0.5) * pitch;
   return {
-    ground: width,
+    backgroundWidth: width,
     members: rows.flat(),
     links: rows.flatMap((row) =>
       row.slice(1).flatMap((to, i) => {
@@ -300,7 +320,7 @@ function labMini(lanes: readonly LaneView[]): MiniLayout {
       }),
     ),
     cut:
-      parts < 0
+      partitionIndex < 0
         ? null
         : {
             from: { x, y: 0 },
@@ -318,7 +338,7 @@ function labMini(lanes: readonly LaneView[]): MiniLayout {
   };
 }
 
-function lookOf({ status, leads, role }: LabNodeView): MiniMember['appearance'] {
+function getLabNodeAppearance({ status, leads, role }: LabNodeView): MiniMember['appearance'] {
   if (status !== 'running') return status;
   if (leads) return 'leader';
   return role === 'candidate' || role === 'precandidate' ? role : 'follower';

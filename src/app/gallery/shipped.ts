@@ -1,44 +1,52 @@
 import type { HeadStart } from '../../player/headStart';
 import type { Scenario } from '../../scenario/types';
-import { later } from '../../ui/later';
-import type { Compiled } from './catalogue';
-import type { Shelf } from './library';
+import { lazyImport } from '../../ui/later';
+import type { CompiledScenarioModule } from './catalogue';
+import type { ScenarioSource } from './library';
 
-/** The files of public/scenarios and public/examples, compiled to scenarios while building, each fetched only when it is opened. */
+/**
+ * The files in public/scenarios and public/examples, compiled at build time and fetched when
+ * opened.
+ */
 
-const files = allLater(import.meta.glob<Compiled>('../../../public/scenarios/*.yaml'));
-/** Not by id: somebody's own document may have that of a shipped one. */
+const scenarioLoaders = toLazyLoaders(
+  import.meta.glob<CompiledScenarioModule>('../../../public/scenarios/*.yaml'),
+);
+/** Keyed by object, because a user's scenario may have the same id as a bundled one. */
 const headStarts = new WeakMap<Scenario, string | Promise<HeadStart>>();
-const catalogue = later(() => import('./catalogue'));
-const examples = later(async () => allLater((await catalogue()).examples));
-const texts = later(async () => allLater((await catalogue()).written));
-const pictures = later(async () => allLater((await catalogue()).pictures));
+const loadCatalog = lazyImport(() => import('./catalogue'));
+const loadExamples = lazyImport(async () => toLazyLoaders((await loadCatalog()).exampleLoaders));
+const loadSources = lazyImport(async () => toLazyLoaders((await loadCatalog()).sourceLoaders));
+const loadPictures = lazyImport(async () => toLazyLoaders((await loadCatalog()).pictureLoaders));
 
-export const shipped: Shelf = {
-  entries: async () => (await catalogue()).catalogue,
+export const bundledScenarios: ScenarioSource = {
+  entries: async () => (await loadCatalog()).catalog,
   async read(id) {
-    const file = await (files.get(id) ?? (await examples()).get(id))?.();
+    const file = await (scenarioLoaders.get(id) ?? (await loadExamples()).get(id))?.();
     if (file?.headStart !== undefined && !headStarts.has(file.default))
       headStarts.set(file.default, file.headStart);
     return file?.default ?? null;
   },
-  picture: async (id) => (await (await pictures()).get(id)?.()) ?? null,
-  text: async (id) => (await (await texts()).get(id)?.()) ?? null,
+  picture: async (id) => (await (await loadPictures()).get(id)?.()) ?? null,
+  text: async (id) => (await (await loadSources()).get(id)?.()) ?? null,
 };
 
-/** null = it has none, or none can be had now. */
+/** Returns null if the scenario has no head start or the browser is offline. */
 export function fetchHeadStart(scenario: Scenario): Promise<HeadStart> | null {
-  const known = headStarts.get(scenario) ?? null;
-  if (typeof known !== 'string') return known;
+  const cached = headStarts.get(scenario) ?? null;
+  if (typeof cached !== 'string') return cached;
   if (!navigator.onLine) return null;
-  const coming = fetch(known).then((answer) => answer.json());
-  headStarts.set(scenario, coming);
-  return coming;
+  const pending = fetch(cached).then((response) => response.json());
+  headStarts.set(scenario, pending);
+  return pending;
 }
 
-/** By id. */
-function allLater<T>(loads: Readonly<Record<string, () => Promise<T>>>) {
+/** Returns the loaders keyed by scenario id. */
+function toLazyLoaders<T>(loads: Readonly<Record<string, () => Promise<T>>>) {
   return new Map(
-    Object.entries(loads).map(([path, load]) => [path.replace(/.*\/|\.yaml$/g, ''), later(load)]),
+    Object.entries(loads).map(([path, load]) => [
+      path.replace(/.*\/|\.yaml$/g, ''),
+      lazyImport(load),
+    ]),
   );
 }

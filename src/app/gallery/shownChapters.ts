@@ -1,19 +1,22 @@
-import { type Done, isFinished } from '../../store/done';
-import type { CatalogueEntry } from '../../store/services/library';
-import { type Chapter, type Lesson, lessonsOf, PATH } from './lessonPath';
+import { isLessonFinished, type LessonProgress } from '../../store/done';
+import type { CatalogEntry } from '../../store/services/library';
+import { type Chapter, getChapterLessons, LESSON_PATH, type PathLesson } from './lessonPath';
 
-/** A chapter as home shows it: with what its lessons say of themselves, numbered among those that have some. */
-export interface ShownChapter extends Pick<Chapter, 'name' | 'promise'> {
+/**
+ * Chapters as the home page shows them: joined with their catalog entries and numbered, skipping
+ * empty ones.
+ */
+export interface HomeChapter extends Pick<Chapter, 'name' | 'promise'> {
   readonly id: number;
-  readonly lessons: readonly ShownLesson[];
+  readonly lessons: readonly HomeLesson[];
 }
-export type ShownLesson = Lesson & CatalogueEntry;
+export type HomeLesson = PathLesson & CatalogEntry;
 
-export function shownChapters(entries: readonly CatalogueEntry[]): readonly ShownChapter[] {
+export function buildHomeChapters(entries: readonly CatalogEntry[]): readonly HomeChapter[] {
   const byId = new Map(entries.map((entry) => [entry.id, entry]));
-  return PATH.map((chapter) => ({
+  return LESSON_PATH.map((chapter) => ({
     ...chapter,
-    lessons: lessonsOf(chapter).flatMap((lesson) => {
+    lessons: getChapterLessons(chapter).flatMap((lesson) => {
       const entry = byId.get(lesson.id);
       return entry === undefined ? [] : [{ ...entry, ...lesson }];
     }),
@@ -22,10 +25,10 @@ export function shownChapters(entries: readonly CatalogueEntry[]): readonly Show
     .map((chapter, index) => ({ ...chapter, id: index + 1 }));
 }
 
-/** How far one is in a chapter. What stands beside the path is nobody's duty. */
-export function progressOf({ lessons }: ShownChapter, done: Done) {
-  const own = lessons.filter(({ isBeside }) => !isBeside);
-  const left = own.filter(({ id }) => !isFinished(done, id));
-  const minutes = left.reduce((sum, lesson) => sum + lesson.minutes, 0);
-  return { lessons: own, done: own.length - left.length, minutes };
+/** Optional lessons do not count toward progress. */
+export function getChapterProgress({ lessons }: HomeChapter, done: LessonProgress) {
+  const required = lessons.filter(({ isOptional }) => !isOptional);
+  const remaining = required.filter(({ id }) => !isLessonFinished(done, id));
+  const minutes = remaining.reduce((sum, lesson) => sum + lesson.minutes, 0);
+  return { lessons: required, done: required.length - remaining.length, minutes };
 }

@@ -1,7 +1,10 @@
-import { type Say, sayer } from '../../ui/i18n';
+import { createTranslator, type Translate } from '../../ui/i18n';
 import { useOrreryState } from '../../ui/orrery';
 
-/** Home's own words; a run needs none of them. */
+/**
+ * English and Korean texts for the home page, kept separate so that scenario pages do not load
+ * them.
+ */
 const en = {
   'home.model':
     'A working model of Kubernetes, in this page. Stop it, cut its network, turn back time.',
@@ -95,8 +98,8 @@ const ko: Readonly<Record<keyof typeof en, string>> = {
   'more.classroom': '오프라인으로 쓰기, 내려받기…',
 };
 
-const says = { en: sayer(en), ko: sayer(ko) };
+const translators = { en: createTranslator(en), ko: createTranslator(ko) };
 
-export function useHomeSay(): Say<keyof typeof en> {
-  return says[useOrreryState(({ view }) => view.lang)];
+export function useHomeTranslate(): Translate<keyof typeof en> {
+  return translators[useOrreryState(({ view }) => view.lang)];
 }

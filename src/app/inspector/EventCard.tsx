@@ -1,89 +1,91 @@
+/** The inspector card for an event. */
+
 import type { EventView } from '../../components/contract';
 import type { Queries } from '../../player/types';
-import { useAnswer } from '../../ui/asking';
-import { CardHead, EntityLinks, EventLinks, Why } from '../../ui/card';
-import { texts } from '../../ui/cardTexts';
-import { useCardSay } from '../../ui/cardWords';
-import { part } from '../../ui/later';
-import { printTime } from '../../ui/narration';
+import { usePlayerQuery } from '../../ui/asking';
+import { CardHead, EntityLinks, EventLinks, LazyWhyCard } from '../../ui/card';
+import { cardTexts } from '../../ui/cardTexts';
+import { useCardTranslate } from '../../ui/cardWords';
+import { lazyComponent } from '../../ui/later';
+import { formatRunTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { shownChain } from './walking';
+import { selectVisibleChain } from './walking';
 
-// Fetched with the first event of a laboratory.
-const OperationPart = part(() => import('../../components/laboratory/page/OperationPart'));
+// Loaded when the first consistency lab event is shown.
+const OperationPart = lazyComponent(() => import('../../components/laboratory/page/OperationPart'));
 
-/** One event, verbatim, with the decisions it led to. */
+/** Shows an event's raw body and the decisions that it led to. */
 export default function EventCard({ id }: { id: number }) {
-  const say = useCardSay();
-  const answer = useAnswer('event', { id }, String(id));
-  if (answer === undefined) return <p aria-busy="true">{say('event.loading')}</p>;
-  if (answer === null) return <p>{say('event.gone', { id })}</p>;
+  const translate = useCardTranslate();
+  const answer = usePlayerQuery('event', { id }, String(id));
+  if (answer === undefined) return <p aria-busy="true">{translate('event.loading')}</p>;
+  if (answer === null) return <p>{translate('event.gone', { id })}</p>;
   return <EventBody {...answer} />;
 }
 
 function EventBody({ event, causes, body, notes }: NonNullable<Queries['event']['answer']>) {
-  const say = useCardSay();
+  const translate = useCardTranslate();
   const { session } = useOrrery();
   return (
     <article data-event={event.id}>
       <CardHead
         glyph={null}
         name={event.label}
-        sentence={`${say('event.title', { id: event.id })}, ${say('event.at', { time: printTime(event.at) })}`}
+        sentence={`${translate('event.title', { id: event.id })}, ${translate('event.at', { time: formatRunTime(event.at) })}`}
       />
       <button type="button" className="btn" onClick={() => session.step({ step: event.id + 1 })}>
-        {say('event.go')}
+        {translate('event.go')}
       </button>
       <section>
-        <h3>{say('event.entities')}</h3>
+        <h3>{translate('event.entities')}</h3>
         <EntityLinks ids={event.entities} />
       </section>
       {event.entities.some((entity) => entity.startsWith('lab/')) && (
         <OperationPart event={event.id} />
       )}
-      <Why selection={`event/${event.id}`} />
+      <LazyWhyCard selection={`event/${event.id}`} />
       <EventChain event={event} causes={causes} />
       {notes.length > 0 && (
         <section>
-          <h3>{say('event.notes')}</h3>
-          <pre>{notes.map(printValue).join('\n')}</pre>
+          <h3>{translate('event.notes')}</h3>
+          <pre>{notes.map(formatValue).join('\n')}</pre>
         </section>
       )}
       <section>
-        <h3>{say('event.body')}</h3>
-        <pre>{printValue(body)}</pre>
+        <h3>{translate('event.body')}</h3>
+        <pre>{formatValue(body)}</pre>
       </section>
     </article>
   );
 }
 
-function printValue(value: unknown): string {
+function formatValue(value: unknown): string {
   return typeof value === 'string' ? value : (JSON.stringify(value, null, 2) ?? String(value));
 }
 
-/** What led straight to an event, and what came straight of it; while a question is open nothing behind it. */
+/** Lists an event's direct causes and effects, except those hidden by an open question. */
 function EventChain(props: { readonly event: EventView; readonly causes: readonly EventView[] }) {
   const { event, causes } = props;
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const chain = useOrreryState(shownChain);
-  // The chain of what was selected before may still stand for a moment.
-  const own = chain?.event === event.id ? chain : null;
+  const labels = cardTexts[useOrreryState(({ view }) => view.lang)];
+  const chain = useOrreryState(selectVisibleChain);
+  // The store may briefly still hold the previous selection's chain.
+  const currentChain = chain?.event === event.id ? chain : null;
   return (
     <>
       <section data-causes={event.id}>
-        <h3>{words.causes}</h3>
-        {causes.length === 0 ? <p>{words.noCauses}</p> : <EventLinks events={causes} />}
+        <h3>{labels.causes}</h3>
+        {causes.length === 0 ? <p>{labels.noCauses}</p> : <EventLinks events={causes} />}
       </section>
-      {own !== null && (
+      {currentChain !== null && (
         <section data-effects={event.id}>
-          <h3>{words.effects}</h3>
-          {own.effects.length === 0 ? (
-            <p>{words.noEffects}</p>
+          <h3>{labels.effects}</h3>
+          {currentChain.effects.length === 0 ? (
+            <p>{labels.noEffects}</p>
           ) : (
-            <EventLinks events={own.effects} />
+            <EventLinks events={currentChain.effects} />
           )}
-          {own.downstream.length > own.effects.length && (
-            <p>{words.allEffects(own.downstream.length)}</p>
+          {currentChain.downstream.length > currentChain.effects.length && (
+            <p>{labels.allEffects(currentChain.downstream.length)}</p>
           )}
         </section>
       )}

@@ -1,36 +1,40 @@
+/** The inspector, which shows the details of the selection. */
+
 import './inspector.css';
 import { type ReactNode, useState } from 'react';
-import { kindOf } from '../../components/machines';
-import { memberOf } from '../../store/selectors';
+import { getEntityKind } from '../../components/machines';
+import { findMember } from '../../store/selectors';
 import { changeView } from '../../store/store';
-import { useCardSay } from '../../ui/cardWords';
-import { part } from '../../ui/later';
+import { useCardTranslate } from '../../ui/cardWords';
+import { lazyComponent } from '../../ui/later';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { CARDS } from '../../views/cardLoaders';
+import { INSPECTOR_CARDS } from '../../views/cardLoaders';
 
-// Fetched with the first thing of its kind.
-const cards = new Map(Object.entries(CARDS).map(([kind, load]) => [kind, part(load)]));
-const EntryCard = part(() => import('../../components/etcd/page/EntryCard'));
-const ObjectList = part(() => import('../../components/apiserver/page/ObjectList'));
-const EventCard = part(() => import('./EventCard'));
+// Each card is loaded when the first entity of its kind is selected.
+const CARDS_BY_KIND = new Map(
+  Object.entries(INSPECTOR_CARDS).map(([kind, load]) => [kind, lazyComponent(load)]),
+);
+const EntryCard = lazyComponent(() => import('../../components/etcd/page/EntryCard'));
+const ObjectList = lazyComponent(() => import('../../components/apiserver/page/ObjectList'));
+const EventCard = lazyComponent(() => import('./EventCard'));
 
-/** What is selected, in full. A column where there is room, else a sheet over the stage. */
+/** Rendered as a column if there is space, otherwise as a sheet over the panels. */
 export function Inspector({
   form,
-  isSeen,
+  isVisible,
   children,
 }: {
   form: 'column' | 'sheet';
-  isSeen: boolean;
+  isVisible: boolean;
   children?: ReactNode;
 }) {
-  const say = useCardSay();
+  const translate = useCardTranslate();
   const { store } = useOrrery();
   const [isTall, setTall] = useState(false);
   return (
     <aside
       className={`inspector ${form} ${isTall ? 'tall' : ''}`}
-      aria-label={say('inspector.label')}
+      aria-label={translate('inspector.label')}
       data-panel="inspector"
     >
       {form === 'sheet' && (
@@ -38,7 +42,7 @@ export function Inspector({
           <button
             type="button"
             className="quiet stretch"
-            aria-label={say(isTall ? 'inspector.shorter' : 'inspector.taller')}
+            aria-label={translate(isTall ? 'inspector.shorter' : 'inspector.taller')}
             aria-pressed={isTall}
             onClick={() => setTall(!isTall)}
           >
@@ -47,7 +51,7 @@ export function Inspector({
           <button
             type="button"
             className="quiet"
-            aria-label={say('inspector.close')}
+            aria-label={translate('inspector.close')}
             onClick={() => changeView(store, { inspectorOpen: null })}
           >
             ✕
@@ -55,20 +59,20 @@ export function Inspector({
         </div>
       )}
       {children}
-      {isSeen && <Selected />}
+      {isVisible && <SelectionCard />}
     </aside>
   );
 }
 
-function Selected() {
-  const say = useCardSay();
+function SelectionCard() {
+  const translate = useCardTranslate();
   const selection = useOrreryState((state) => state.selection);
   const hasObjects = useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null);
   if (selection === null)
     return (
       <>
         {hasObjects && <ObjectList />}
-        <p className="hint">{say('inspector.empty')}</p>
+        <p className="hint">{translate('inspector.empty')}</p>
       </>
     );
   if (selection.kind === 'event') return <EventCard id={selection.id} />;
@@ -77,14 +81,18 @@ function Selected() {
 }
 
 function SelectedEntry({ entity, index }: { entity: string; index: number }) {
-  const say = useCardSay();
-  const member = useOrreryState(({ instant }) => memberOf(instant.objects, entity));
-  if (member === null) return <p className="hint">{say('inspector.gone')}</p>;
+  const translate = useCardTranslate();
+  const member = useOrreryState(({ instant }) => findMember(instant.objects, entity));
+  if (member === null) return <p className="hint">{translate('inspector.gone')}</p>;
   return <EntryCard member={member} index={index} />;
 }
 
 function SelectedEntity({ id }: { id: string }) {
-  const say = useCardSay();
-  const Card = cards.get(kindOf(id));
-  return Card === undefined ? <p className="hint">{say('inspector.gone')}</p> : <Card id={id} />;
+  const translate = useCardTranslate();
+  const Card = CARDS_BY_KIND.get(getEntityKind(id));
+  return Card === undefined ? (
+    <p className="hint">{translate('inspector.gone')}</p>
+  ) : (
+    <Card id={id} />
+  );
 }

@@ -1,22 +1,24 @@
 import { useEffect } from 'react';
-import { memberName } from '../../components/etcd/members';
+import { parseMemberName } from '../../components/etcd/members';
 import type { Lang } from '../../i18n/text';
 import type { QuestionAnswer } from '../../player/types';
-import type { Question } from '../../scenario/types';
-import { type Guess, isRight } from '../../store/guesses';
+import type { LessonQuestion } from '../../scenario/types';
+import { type Guess, isCorrectGuess } from '../../store/guesses';
 import {
-  chooseFrom,
   type Facts,
-  plainText,
+  findMatchingVariant,
   renderNarration,
   type Segment,
+  toPlainText,
 } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { type Asked, askAgain, fetchAnswer, texts } from './questions';
+import { type ExploreQuestion, fetchAnswer, questionTexts, resetQuestion } from './questions';
 import { Sentence, Sentences } from './Sentence';
 
-/** A guess that waits for the run, and, once the run has shown it, what was right and why. */
-export default function Answered({ asked }: { asked: Asked }) {
+/**
+ * Shows a submitted guess and, once the run reveals it, the correct answer with its explanation.
+ */
+export default function AnsweredQuestion({ asked }: { asked: ExploreQuestion }) {
   const { store, session, address } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const seed = useOrreryState(({ run }) => run?.input.seed ?? 0);
@@ -27,123 +29,128 @@ export default function Answered({ asked }: { asked: Asked }) {
   useEffect(() => {
     if (isRevealed && answer === null) void fetchAnswer(store, session, index);
   }, [isRevealed, answer, index, store, session]);
-  const words = texts[lang];
+  const labels = questionTexts[lang];
   if (guess === undefined) return null;
   const guessed = guess.state === 'guessed' ? guess.guess : null;
   if (!isRevealed) {
     return guessed === null ? null : (
       <section className="question pinned" data-question={index}>
-        <h3>{words.yourGuess}</h3>
+        <h3>{labels.yourGuess}</h3>
         <p>
-          <b>{printGuess(guessed, ask, lang)}</b>
+          <b>{formatGuess(guessed, ask, lang)}</b>
         </p>
-        <p className="look">{words.pinned}</p>
+        <p className="look">{labels.pinned}</p>
       </section>
     );
   }
   if (answer === null) {
     return (
       <section className="question" aria-busy="true">
-        {!isComplete && <p className="look">{words.computing}</p>}
+        {!isComplete && <p className="look">{labels.computing}</p>}
       </section>
     );
   }
-  const right = guessed !== null && isRight(guessed, answer);
+  const isCorrect = guessed !== null && isCorrectGuess(guessed, answer);
   return (
-    <section className="question answered" data-question={index} data-right={right} role="status">
-      <h3>{guessed === null ? words.skipped : right ? words.right : words.notRight}</h3>
+    <section
+      className="question answered"
+      data-question={index}
+      data-right={isCorrect}
+      role="status"
+    >
+      <h3>{guessed === null ? labels.skipped : isCorrect ? labels.right : labels.wrong}</h3>
       <p className="verdict">
         {guessed !== null && (
           <>
-            {words.yourGuess} <b>{printGuess(guessed, ask, lang)}</b>
+            {labels.yourGuess} <b>{formatGuess(guessed, ask, lang)}</b>
             {' · '}
           </>
         )}
-        {words.itWas} <b data-answer>{printAnswer(answer, ask, lang)}</b>
+        {labels.actualAnswer} <b data-answer>{formatAnswer(answer, ask, lang)}</b>
       </p>
-      <Because ask={ask} guess={guessed} answer={answer} lang={lang} />
+      <AnswerExplanation ask={ask} guess={guessed} answer={answer} lang={lang} />
       <p className="question-foot">
-        <button type="button" className="link" onClick={() => address.reseed(nextSeed(seed))}>
-          {words.another}
+        <button type="button" className="link" onClick={() => address.reseed(getNextSeed(seed))}>
+          {labels.tryAnotherSeed}
         </button>
-        <button type="button" className="link" onClick={() => askAgain(store, session, index)}>
-          {words.again}
+        <button type="button" className="link" onClick={() => resetQuestion(store, session, index)}>
+          {labels.again}
         </button>
       </p>
     </section>
   );
 }
 
-/** Why the chosen option is not it, and what the run shows. */
-function Because(props: {
-  ask: Question;
+/** Explains why the chosen option is wrong, and what the run shows. */
+function AnswerExplanation(props: {
+  ask: LessonQuestion;
   guess: Guess | null;
   answer: QuestionAnswer;
   lang: Lang;
 }) {
   const { ask, guess, answer, lang } = props;
   const { facts } = answer;
-  const chosen =
-    ask.kind === 'choice' && guess?.kind === 'choice' && !isRight(guess, answer)
+  const wrongReason =
+    ask.kind === 'choice' && guess?.kind === 'choice' && !isCorrectGuess(guess, answer)
       ? (ask.options[guess.option]?.because ?? null)
       : null;
-  const said = chooseFrom(ask.explain, facts)?.text ?? null;
+  const explanation = findMatchingVariant(ask.explain, facts)?.text ?? null;
   return (
     <>
-      {chosen !== null && (
-        <Sentence segments={renderNarration(chosen[lang], facts, lang)} lang={lang} />
+      {wrongReason !== null && (
+        <Sentence segments={renderNarration(wrongReason[lang], facts, lang)} lang={lang} />
       )}
-      {said !== null && <Sentences text={said} facts={facts} />}
+      {explanation !== null && <Sentences text={explanation} facts={facts} />}
     </>
   );
 }
 
-/** Seeds are unsigned 32-bit numbers; any other one is another run. */
-function nextSeed(seed: number): number {
+/** Seeds are unsigned 32-bit integers. */
+function getNextSeed(seed: number): number {
   return (seed + 1) >>> 0;
 }
 
-function printGuess(guess: Guess, ask: Question, lang: Lang): string {
+function formatGuess(guess: Guess, ask: LessonQuestion, lang: Lang): string {
   switch (guess.kind) {
     case 'choice':
-      return ask.kind === 'choice' ? optionText(ask.options[guess.option]?.text[lang]) : '';
+      return ask.kind === 'choice' ? formatOption(ask.options[guess.option]?.text[lang]) : '';
     case 'entity':
-      return memberName(guess.entity) ?? guess.entity;
+      return parseMemberName(guess.entity) ?? guess.entity;
     case 'order':
-      return printOrder(guess.order, ask, lang);
+      return formatOrder(guess.order, ask, lang);
     case 'number':
       return `${guess.value} ${ask.kind === 'number' ? ask.unit : ''}`.trim();
   }
 }
 
-function printAnswer(answer: QuestionAnswer, ask: Question, lang: Lang): string {
+function formatAnswer(answer: QuestionAnswer, ask: LessonQuestion, lang: Lang): string {
   switch (answer.kind) {
     case 'choice':
       return ask.kind === 'choice'
-        ? optionText(ask.options[answer.option]?.text[lang], answer.facts)
+        ? formatOption(ask.options[answer.option]?.text[lang], answer.facts)
         : '';
     case 'entity':
-      return memberName(answer.entity) ?? answer.entity;
+      return parseMemberName(answer.entity) ?? answer.entity;
     case 'order':
-      return printOrder(answer.order, ask, lang, answer.facts);
+      return formatOrder(answer.order, ask, lang, answer.facts);
     case 'number': {
-      const within = answer.tolerance > 0 ? ` (± ${answer.tolerance})` : '';
-      return `${answer.value} ${answer.unit}${within}`.trim();
+      const toleranceText = answer.tolerance > 0 ? ` (± ${answer.tolerance})` : '';
+      return `${answer.value} ${answer.unit}${toleranceText}`.trim();
     }
   }
 }
 
-function printOrder(
+function formatOrder(
   order: readonly number[],
-  ask: Question,
+  ask: LessonQuestion,
   lang: Lang,
   facts: Facts = {},
 ): string {
   if (ask.kind !== 'order') return '';
-  return order.map((option) => optionText(ask.options[option]?.text[lang], facts)).join(' → ');
+  return order.map((option) => formatOption(ask.options[option]?.text[lang], facts)).join(' → ');
 }
 
-function optionText(text: string | undefined, facts: Facts = {}): string {
+function formatOption(text: string | undefined, facts: Facts = {}): string {
   const segments: readonly Segment[] = renderNarration(text ?? '', facts, 'en');
-  return plainText(segments);
+  return toPlainText(segments);
 }

@@ -1,45 +1,51 @@
+/** Overlays answer buttons on the entities of a figure. */
+
 import { type RefObject, useLayoutEffect, useMemo, useState } from 'react';
 import type { Size } from '../../scenario/panel';
-import { membersOf } from '../../store/selectors';
+import { getMembers } from '../../store/selectors';
 import { useOrreryState } from '../../ui/orrery';
 import type { Rect } from './hanging';
-import { texts } from './lessonTexts';
-import { thingAt } from './Options';
-import { useAsked, useScreen, useWatching } from './watching';
+import { lessonTexts } from './lessonTexts';
+import { findFigureRect } from './Options';
+import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './watching';
 
 interface Props {
   readonly stage: RefObject<HTMLElement | null>;
   readonly size: Size;
 }
 
-/** Where the answer is a thing in the picture: whatever may be it can be pressed, and nothing else. */
+/** For a question answered by picking an entity, makes each candidate clickable. */
 export function Candidates(props: Props) {
-  const asked = useAsked();
+  const asked = useActiveQuestion();
   if (asked?.state !== 'open' || asked.ask.kind !== 'entity') return null;
-  return <Offered index={asked.index} among={asked.ask.among} {...props} />;
+  return <CandidateButtons index={asked.index} among={asked.ask.among} {...props} />;
 }
 
-function Offered({ index, among, stage, size }: Props & { index: number; among: string }) {
-  const { moves } = useWatching();
+function CandidateButtons({ index, among, stage, size }: Props & { index: number; among: string }) {
+  const { lessonNavigation } = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
-  const objects = useScreen(({ shot }) => shot?.objects);
+  const objects = useLessonPlaybackState(({ shot }) => shot?.objects);
   const guess = useOrreryState(({ guesses }) => guesses[index]);
   const picked =
     guess?.state === 'guessed' && guess.guess.kind === 'entity' ? guess.guess.entity : null;
   const members = useMemo(
     () =>
-      [...membersOf(objects ?? new Map())].sort(
+      [...getMembers(objects ?? new Map())].sort(
         (a, b) => a.name.length - b.name.length || (a.name < b.name ? -1 : 1),
       ),
     [objects],
   );
-  const places = usePlaces(stage, among === 'member' ? members.map(({ id }) => id) : among, size);
+  const rects = useEntityRects(
+    stage,
+    among === 'member' ? members.map(({ id }) => id) : among,
+    size,
+  );
   return (
     <ol
       className={among === 'member' ? 'candidates' : 'candidates square'}
-      aria-label={texts[lang].options}
+      aria-label={lessonTexts[lang].options}
     >
-      {[...places].map(([id, place], i) => (
+      {[...rects].map(([id, rect], i) => (
         <li key={id}>
           <button
             type="button"
@@ -47,10 +53,10 @@ function Offered({ index, among, stage, size }: Props & { index: number; among: 
             aria-pressed={picked === id}
             data-option={i + 1}
             data-candidate={id}
-            style={{ left: place.x, top: place.y, width: place.width, height: place.height }}
-            onClick={() => moves.answer({ kind: 'entity', entity: id })}
+            style={{ left: rect.x, top: rect.y, width: rect.width, height: rect.height }}
+            onClick={() => lessonNavigation.answer({ kind: 'entity', entity: id })}
           >
-            {i < KEYS && <kbd>{i + 1}</kbd>}
+            {i < MAX_DIGIT_KEYS && <kbd>{i + 1}</kbd>}
           </button>
         </li>
       ))}
@@ -58,40 +64,41 @@ function Offered({ index, among, stage, size }: Props & { index: number; among: 
   );
 }
 
-/** Keys from 1 to 9. */
-const KEYS = 9;
+const MAX_DIGIT_KEYS = 9;
 
-/** Where things lie on the stage, once the figure stands: those with these ids, or all of a kind. */
-function usePlaces(
+/** Measures entities once the figure is drawn: those with the given ids, or all of one kind. */
+function useEntityRects(
   stage: RefObject<HTMLElement | null>,
-  meant: readonly string[] | string,
+  idsOrKind: readonly string[] | string,
   size: Size,
 ): ReadonlyMap<string, Rect> {
-  const [places, setPlaces] = useState<ReadonlyMap<string, Rect>>(new Map());
-  const key = `${meant} ${size.width} ${size.height}`;
+  const [rects, setRects] = useState<ReadonlyMap<string, Rect>>(new Map());
+  const key = `${idsOrKind} ${size.width} ${size.height}`;
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for everything that is measured.
   useLayoutEffect(() => {
     let frame = 0;
-    function look(): void {
-      const ids = typeof meant === 'string' ? drawn(stage.current, meant) : meant;
-      const found = ids.flatMap((id) => {
-        const thing = thingAt(stage.current, id);
-        return thing === null ? [] : [[id, thing] as const];
+    function measure(): void {
+      const ids =
+        typeof idsOrKind === 'string' ? findDrawnIds(stage.current, idsOrKind) : idsOrKind;
+      const measured = ids.flatMap((id) => {
+        const element = findFigureRect(stage.current, id);
+        return element === null ? [] : [[id, element] as const];
       });
-      // The figure's code may still be on its way.
-      if (found.length === 0) frame = requestAnimationFrame(look);
-      // Numbered as one reads.
-      if (typeof meant === 'string') found.sort(([, a], [, b]) => a.y - b.y || a.x - b.x);
-      setPlaces(new Map(found));
+      // The figure's code may still be loading.
+      if (measured.length === 0) frame = requestAnimationFrame(measure);
+      // Number them in reading order.
+      if (typeof idsOrKind === 'string') measured.sort(([, a], [, b]) => a.y - b.y || a.x - b.x);
+      setRects(new Map(measured));
     }
-    look();
+    measure();
     return () => cancelAnimationFrame(frame);
   }, [stage, key]);
-  return places;
+  return rects;
 }
 
-/** Things of a kind stand in the layer that is named for them. */
-function drawn(stage: HTMLElement | null, kind: string): string[] {
-  const things = stage?.querySelectorAll(`[data-layer="${kind}s"][data-entity^="${kind}/"]`) ?? [];
-  return [...things].flatMap((thing) => thing.getAttribute('data-entity') ?? []);
+/** Entities of a kind are drawn in the layer named after that kind. */
+function findDrawnIds(stage: HTMLElement | null, kind: string): string[] {
+  const elements =
+    stage?.querySelectorAll(`[data-layer="${kind}s"][data-entity^="${kind}/"]`) ?? [];
+  return [...elements].flatMap((element) => element.getAttribute('data-entity') ?? []);
 }

@@ -1,22 +1,26 @@
+/** The caption bar of Explore in projector mode. */
+
 import './caption.css';
 import { isPlaying } from '../../store/playback';
-import { horizonOf } from '../../store/store';
-import { useSay } from '../../ui/i18n';
-import { plainText } from '../../ui/narration';
+import { getQuestionHorizon } from '../../store/store';
+import { useTranslate } from '../../ui/i18n';
+import { toPlainText } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { LessonButton, ShareButton, Title, TitleText } from '../stage/TopBar';
-import { FindButton, KeysButton, LangButton, ThemeButton } from '../stage/ViewButtons';
+import { KeysButton, LangButton, PaletteButton, ThemeButton } from '../stage/ViewButtons';
 import { Transport } from '../timeline/Timeline';
-import { Asking, OwnRun, useIsOwnRun } from './Narration';
+import { LazyQuestions, OwnRun, useHasUserActions } from './Narration';
 import { Sentences } from './Sentence';
 import { useLesson } from './useLesson';
 
-/** More than two lines of the large size; then the type gives way, not the picture. */
-const lettersMax = { en: 110, ko: 64 } as const;
+/**
+ * Text that exceeds two lines at the large size gets a smaller font, so the picture keeps its size.
+ */
+const MAX_LARGE_CAPTION_CHARS = { en: 110, ko: 64 } as const;
 
-/** What the class reads: the sentence, its question, and the few controls. */
+/** Shows the narration, its question and a few controls. */
 export default function Caption() {
-  const say = useSay();
+  const translate = useTranslate();
   const { session } = useOrrery();
   const lesson = useLesson();
   const lang = useOrreryState(({ view }) => view.lang);
@@ -25,18 +29,19 @@ export default function Caption() {
     ({ instant: { at, step, end } }) => step >= end.step && at >= end.at,
   );
   const playing = useOrreryState(({ playback }) => isPlaying(playback));
-  const isWaiting = useOrreryState((state) => horizonOf(state) === state.instant.at);
-  const isOwn = useIsOwnRun();
-  const isLong = lesson !== null && plainText(lesson.sentences[lang]).length > lettersMax[lang];
+  const isWaiting = useOrreryState((state) => getQuestionHorizon(state) === state.instant.at);
+  const isCustomRun = useHasUserActions();
+  const isLong =
+    lesson !== null && toPlainText(lesson.sentences[lang]).length > MAX_LARGE_CAPTION_CHARS[lang];
   return (
     <section
       className={`caption${isLong ? ' long' : ''}${isWaiting ? ' asking' : ''}`}
       id="narration"
       tabIndex={-1}
-      aria-label={say('narration.label')}
+      aria-label={translate('narration.label')}
     >
       <div className="caption-text">
-        {lesson === null && !isOwn ? (
+        {lesson === null && !isCustomRun ? (
           <Title />
         ) : (
           <>
@@ -48,7 +53,7 @@ export default function Caption() {
             ) : (
               <Sentences text={lesson.text} rendered={lesson.sentences} />
             )}
-            <Asking />
+            <LazyQuestions />
           </>
         )}
       </div>
@@ -68,12 +73,12 @@ export default function Caption() {
           />
         </div>
         <div className="caption-view">
-          <a className="quiet" href="#/" aria-label={say('bar.gallery')}>
+          <a className="quiet" href="#/" aria-label={translate('bar.gallery')}>
             ◂
           </a>
           <LangButton />
           <ThemeButton />
-          <FindButton />
+          <PaletteButton />
           <KeysButton />
           <LessonButton />
         </div>

@@ -1,86 +1,91 @@
 import './end.css';
 import { useEffect, useRef } from 'react';
-import { obstacleToActing } from '../../store/acting';
-import { ownDeeds } from '../../store/store';
+import { getActionObstacle } from '../../store/acting';
+import { getUserActions } from '../../store/store';
 import { renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { ruleAt } from '../acting/branchTexts';
-import { AskButton } from './AskButton';
+import { getChallengeExplanation } from '../acting/branchTexts';
+import { LessonSearchButton } from './AskButton';
 import { useNextLesson } from './LessonPage';
-import { texts } from './lessonTexts';
-import { Words } from './Sentence';
+import { lessonTexts } from './lessonTexts';
+import { InlineNarration } from './Sentence';
 
-/** The task of a lesson's end, above Explore. Fetched apart: only who comes from there needs it. */
+/** Shows the challenge from a lesson's summary above Explore. Loaded on demand. */
 export default function Challenge() {
   const lang = useOrreryState(({ view }) => view.lang);
-  const task = useOrreryState(({ run }) => run?.input.scenario.closing?.challenge);
-  const deeds = useOrreryState(({ run }) => run?.input.scenario.closing?.deeds);
-  const canAct = useOrreryState(obstacleToActing) === 'none';
+  const challenge = useOrreryState(({ run }) => run?.input.scenario.closing?.challenge);
+  const buttons = useOrreryState(({ run }) => run?.input.scenario.closing?.deeds);
+  const canAct = useOrreryState(getActionObstacle) === 'none';
   const facts = useOrreryState(({ run }) => run?.lesson.closing) ?? {};
   const { session, store } = useOrrery();
-  const hasActed = useOrreryState((state) => ownDeeds(state).length > 0);
-  // A deed shows nothing until time goes on.
-  const isHeld = useOrreryState(
+  const hasActed = useOrreryState((state) => getUserActions(state).length > 0);
+  // An action has no visible effect until time advances.
+  const needsResume = useOrreryState(
     ({ playback, run, instant }) =>
-      hasActed && playback.state === 'paused' && !(run && ruleAt(run.input, instant.at)),
+      hasActed &&
+      playback.state === 'paused' &&
+      !(run && getChallengeExplanation(run.input, instant.at)),
   );
   const bar = useRef<HTMLParagraphElement>(null);
-  // Whoever came by the keyboard would find it behind a dozen stops.
+  // Focus the bar, which would otherwise be a dozen Tab stops away.
   useEffect(() => bar.current?.focus({ preventScroll: true }), []);
-  if (task === undefined) return null;
-  async function attempt({
+  if (challenge === undefined) return null;
+  async function runChallengeButton({
     at,
     actions,
     after = 0,
     rests,
-  }: NonNullable<typeof deeds>[number]): Promise<void> {
+  }: NonNullable<typeof buttons>[number]): Promise<void> {
     if (at !== null) {
-      // What another button did in the same instant would else be done as well.
-      if ((ownDeeds(store.getState())[0]?.at ?? -1) >= at) await session.leaveOwnRun();
+      // Discard earlier attempts, or another button's actions at the same instant would apply too.
+      if ((getUserActions(store.getState())[0]?.at ?? -1) >= at)
+        await session.returnToOriginalRun();
       session.step({ at });
       await session.settled();
     }
     await session.act(actions);
-    // Behind an event a deed is a microsecond later than the cursor was, and its rule waits for the deed's time.
+    // After an event, an action is recorded one microsecond past the cursor, and its explanation is
+    // timed from the action.
     const shownAt = (store.getState().run?.input.actions.at(-1)?.at ?? 0) + after;
     if (rests) session.playTo(shownAt);
     else session.play();
   }
   return (
     <p className="challenge" role="status" lang={lang} ref={bar} tabIndex={-1}>
-      <strong>{texts[lang].tryIt}</strong>{' '}
-      <Words segments={renderNarration(task[lang], facts, lang)} lang={lang} />
-      {deeds?.map((deed, i) => (
+      <strong>{lessonTexts[lang].tryIt}</strong>{' '}
+      <InlineNarration segments={renderNarration(challenge[lang], facts, lang)} lang={lang} />
+      {buttons?.map((button, i) => (
         <button
-          key={deed.label.en}
+          key={button.label.en}
           type="button"
           className="btn deed"
-          // Behind a deed that goes to its own instant, one without is the next move.
-          disabled={deed.at === null && (!canAct || (!hasActed && deeds[i - 1]?.at != null))}
-          onClick={() => void attempt(deed)}
+          // A button without a time that follows a timed one is a follow-up, so it needs an earlier
+          // action.
+          disabled={button.at === null && (!canAct || (!hasActed && buttons[i - 1]?.at != null))}
+          onClick={() => void runChallengeButton(button)}
         >
-          {deed.label[lang]}
+          {button.label[lang]}
         </button>
       ))}
-      <AskButton className="btn deed" />
-      <span className={isHeld ? 'go-on' : 'go-on unneeded'}>
-        {texts[lang].paused}{' '}
+      <LessonSearchButton className="btn deed" />
+      <span className={needsResume ? 'go-on' : 'go-on unneeded'}>
+        {lessonTexts[lang].paused}{' '}
         <button type="button" className="btn primary" onClick={() => session.play()}>
-          {texts[lang].goOn}
+          {lessonTexts[lang].play}
         </button>
       </span>
     </p>
   );
 }
 
-/** The way on, once a task has shown its result. */
+/** A link to the next lesson, shown once a challenge has shown its result. */
 export function NextLesson() {
   const lang = useOrreryState(({ view }) => view.lang);
   const next = useNextLesson();
   return (
     next !== null && (
       <a className="btn primary" href={`#/s/${next.id}`}>
-        {texts[lang].nextLesson}
+        {lessonTexts[lang].nextLesson}
       </a>
     )
   );

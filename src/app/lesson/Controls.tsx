@@ -1,46 +1,48 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { nextLesson } from '../gallery/lessonPath';
-import { isFound } from '../playback/lessonSteps';
-import { texts } from './lessonTexts';
-import { segmentAt, segmentsOf } from './segments';
-import { useAsked, useScreen, useWatching } from './watching';
+import { getNextLessonId } from '../gallery/lessonPath';
+import { isSearchResult } from '../playback/lessonSteps';
+import { lessonTexts } from './lessonTexts';
+import { buildSegments, findSegmentIndex } from './segments';
+import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './watching';
 
-/** Where one is, and the three buttons. They keep their places and sizes through the whole lesson. */
+/** The lesson's progress track and three buttons, which keep their position and size throughout. */
 export function Controls() {
   return (
     <footer className="control">
-      <Track />
-      <Buttons />
+      <StepTrack />
+      <StepButtons />
     </footer>
   );
 }
 
-function Track() {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+function StepTrack() {
+  const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
-  const step = useScreen((screen) => screen.step);
-  const { moves } = useWatching();
+  const step = useLessonPlaybackState((screen) => screen.step);
+  const { lessonNavigation } = useLessonContext();
   const segments = useMemo(
-    () => segmentsOf(scenario?.lesson ?? [], scenario?.closing != null),
+    () => buildSegments(scenario?.lesson ?? [], scenario?.closing != null),
     [scenario],
   );
-  const here = segmentAt(segments, step);
+  const currentSegment = findSegmentIndex(segments, step);
   return (
     <>
-      <span className="place">{step >= 0 && words.place(here + 1, segments.length)}</span>
-      <nav className="track" aria-label={words.track}>
+      <span className="place">
+        {step >= 0 && labels.position(currentSegment + 1, segments.length)}
+      </span>
+      <nav className="track" aria-label={labels.track}>
         {segments.map((segment, i) => (
           <button
             key={segment.step}
             type="button"
-            className={i < here ? 'done' : i === here ? 'now' : ''}
-            aria-current={i === here ? 'step' : undefined}
-            aria-label={words.goTo(i + 1, segment.asks)}
-            onClick={() => moves.goTo(segment.step)}
+            className={i < currentSegment ? 'done' : i === currentSegment ? 'now' : ''}
+            aria-current={i === currentSegment ? 'step' : undefined}
+            aria-label={labels.goTo(i + 1, segment.hasQuestion)}
+            onClick={() => lessonNavigation.goTo(segment.step)}
           >
-            {i === here ? <Passed /> : <i />}
-            {segment.asks && <em aria-hidden="true">?</em>}
+            {i === currentSegment ? <StepProgress /> : <i />}
+            {segment.hasQuestion && <em aria-hidden="true">?</em>}
           </button>
         ))}
       </nav>
@@ -48,20 +50,24 @@ function Track() {
   );
 }
 
-/** How much of the step has been played. */
-function Passed() {
-  const share = useScreen(({ film, millis, state }) =>
-    film === null || state === 'over' ? 1 : Math.min(1, millis / film.paced.total),
+/** Shows how much of the step has played. */
+function StepProgress() {
+  const fraction = useLessonPlaybackState(({ film, millis, state }) =>
+    film === null || state === 'over' ? 1 : Math.min(1, millis / film.timing.total),
   );
-  return <i style={{ '--passed': `${100 * share}%` } as React.CSSProperties} />;
+  return <i style={{ '--passed': `${100 * fraction}%` } as React.CSSProperties} />;
 }
 
-/** Whether the step that was asked for, or its verdict, has kept the viewer waiting: on a slow machine its run is not there yet. */
+/**
+ * Whether the user has been waiting for the requested step or its verdict, because the run is still
+ * being computed.
+ */
 function useIsLate(): boolean {
-  const shown = useScreen((screen) => screen.step);
-  const isUnmarked = useScreen((screen) => screen.unmarked === screen.step);
+  const shownStep = useLessonPlaybackState((screen) => screen.step);
+  const isUnmarked = useLessonPlaybackState((screen) => screen.awaitingVerdictAt === screen.step);
   const isBehind =
-    useOrreryState(({ place }) => place.page === 'lesson' && place.step !== shown) || isUnmarked;
+    useOrreryState(({ place }) => place.page === 'lesson' && place.step !== shownStep) ||
+    isUnmarked;
   const [isLate, setLate] = useState(false);
   useEffect(() => {
     if (!isBehind) return;
@@ -74,48 +80,56 @@ function useIsLate(): boolean {
   return isLate;
 }
 
-function Buttons() {
+function StepButtons() {
   const isLate = useIsLate();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const { moves, screening } = useWatching();
-  const state = useScreen((screen) => screen.state);
-  const isFirst = useScreen((screen) => screen.step <= 0);
+  const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
+  const { lessonNavigation, lessonPlayback } = useLessonContext();
+  const state = useLessonPlaybackState((screen) => screen.state);
+  const isFirst = useLessonPlaybackState((screen) => screen.step <= 0);
   const isLast =
     useOrreryState(({ run }) => run?.input.scenario.lesson.length) ===
-    useScreen((screen) => screen.step);
-  const step = useScreen((screen) => screen.step);
-  const isBoxed = useOrrery().box !== undefined;
+    useLessonPlaybackState((screen) => screen.step);
+  const step = useLessonPlaybackState((screen) => screen.step);
+  const isEmbedded = useOrrery().box !== undefined;
   const isAtEnd = useOrreryState(
     ({ run }) =>
       run?.input.scenario.closing === null && step === run.input.scenario.lesson.length - 1,
   );
-  // Behind a find comes the place where it was asked for.
-  const leadsBack = useOrreryState(isFound) && isAtEnd;
-  const hasNoNext = (isBoxed && isLast) || (isAtEnd && !leadsBack);
-  const asked = useAsked();
+  // After a search result, Next returns to where the search started.
+  const leadsBack = useOrreryState(isSearchResult) && isAtEnd;
+  const hasNoNext = (isEmbedded && isLast) || (isAtEnd && !leadsBack);
+  const asked = useActiveQuestion();
   const isGuessed = useOrreryState(
     ({ guesses }) => asked !== null && guesses[asked.index]?.state === 'guessed',
   );
   const isAsking = asked?.state === 'open' && !isGuessed;
-  // Behind the end of the path comes the list of lessons.
-  const isFinal = useOrreryState(({ run }) => nextLesson(run?.input.scenario.id ?? '') === null);
-  const beyond = isFinal ? words.lessons : words.nextLesson;
-  const onward =
-    isLast && !isBoxed ? beyond : isAsking ? words.showMe : leadsBack ? words.done : words.next;
+  // After the last lesson on the path, Next opens the list of lessons.
+  const isFinal = useOrreryState(
+    ({ run }) => getNextLessonId(run?.input.scenario.id ?? '') === null,
+  );
+  const lastStepLabel = isFinal ? labels.lessons : labels.nextLesson;
+  const nextLabel =
+    isLast && !isEmbedded
+      ? lastStepLabel
+      : isAsking
+        ? labels.showMe
+        : leadsBack
+          ? labels.done
+          : labels.next;
   return (
     <div className="steps">
-      <button type="button" className="btn back" disabled={isFirst} onClick={moves.back}>
-        {words.back}
+      <button type="button" className="btn back" disabled={isFirst} onClick={lessonNavigation.back}>
+        {labels.back}
       </button>
-      <button type="button" className="btn again" onClick={screening.toggle}>
+      <button type="button" className="btn again" onClick={lessonPlayback.toggle}>
         {state === 'playing' ? (
-          words.pause
+          labels.pause
         ) : state === 'paused' ? (
-          words.goOn
+          labels.play
         ) : (
           <>
-            <span className="long">{words.again}</span>
-            <span className="short">{words.againShort}</span>
+            <span className="long">{labels.again}</span>
+            <span className="short">{labels.againShort}</span>
           </>
         )}
       </button>
@@ -123,11 +137,11 @@ function Buttons() {
         type="button"
         className={`btn next ${state === 'over' && !isAsking && !hasNoNext ? 'primary' : ''}`}
         disabled={state === 'coming' || (hasNoNext && state === 'over')}
-        onClick={moves.next}
-        aria-label={onward}
+        onClick={lessonNavigation.next}
+        aria-label={nextLabel}
         aria-busy={isLate}
       >
-        {isLate ? words.computing : onward}
+        {isLate ? labels.computing : nextLabel}
       </button>
     </div>
   );

@@ -1,106 +1,114 @@
+/** The summary screen after a lesson's last step. */
+
 import './end.css';
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import type { Size } from '../../scenario/panel';
-import type { CatalogueEntry } from '../../store/services/library';
+import type { CatalogEntry } from '../../store/services/library';
 import { renderNarration } from '../../ui/narration';
 import { useOrreryState } from '../../ui/orrery';
-import { Struck } from '../../ui/Struck';
-import { claimOf } from '../gallery/claims';
-import { AskButton } from './AskButton';
-import { texts } from './lessonTexts';
-import { type Shares, variantOf } from './room';
-import { Words } from './Sentence';
-import { useScreen, useWatching } from './watching';
+import { StruckText } from '../../ui/Struck';
+import { findClaim } from '../gallery/claims';
+import { LessonSearchButton } from './AskButton';
+import { lessonTexts } from './lessonTexts';
+import { getFigureVariant, type LessonAreas } from './room';
+import { InlineNarration } from './Sentence';
+import { useLessonContext, useLessonPlaybackState } from './watching';
 
 interface Props {
-  /** null = this was the last one. */
-  readonly next: CatalogueEntry | null;
+  /** The next lesson, or null after the last. */
+  readonly next: CatalogEntry | null;
   readonly stage: RefObject<HTMLElement | null>;
   readonly size: Size;
-  readonly aside: Shares['aside'];
-  /** Hears how large the last picture can be above the words; null = it has its own room, or there is none. */
-  readonly onStill: (still: Still | null) => void;
+  readonly aside: LessonAreas['aside'];
+  /**
+   * Receives the scale at which the figure fits above the text. Null if it needs no scaling or does
+   * not fit at all.
+   */
+  readonly onFigureScale: (still: FigureScale | null) => void;
 }
 
-/** Behind the last step: what the study note says, what to try, and how it goes on. */
-export default function End({ next, stage, size, aside, onStill }: Props) {
+/** Shows what the study note claims, what to try, and the next lesson. */
+export default function LessonSummary({ next, stage, size, aside, onFigureScale }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   const facts = useOrreryState(({ run }) => run?.lesson.closing) ?? {};
-  const step = useScreen((screen) => screen.step);
-  const { moves, screening } = useWatching();
+  const step = useLessonPlaybackState((screen) => screen.step);
+  const { lessonNavigation, lessonPlayback } = useLessonContext();
   const box = useRef<HTMLDivElement>(null);
   const isShown = scenario?.closing != null && step >= scenario.lesson.length;
   // biome-ignore lint/correctness/useExhaustiveDependencies: words of another length leave other room.
   useLayoutEffect(() => {
     let frame = 0;
-    function look(): void {
+    function measure(): void {
       const picture = stage.current?.querySelector<HTMLElement>('.picture') ?? null;
-      const marks = marksOf(picture);
-      const room = size.height - (box.current?.offsetHeight ?? 0);
-      // The figure's code may still be on its way.
-      if (picture === null || marks.length === 0) frame = requestAnimationFrame(look);
-      else onStill(stillOf(picture.getBoundingClientRect(), marks, size.width, room));
+      const marks = measureMarks(picture);
+      const availableHeight = size.height - (box.current?.offsetHeight ?? 0);
+      // The figure's code may still be loading.
+      if (picture === null || marks.length === 0) frame = requestAnimationFrame(measure);
+      else
+        onFigureScale(
+          computeFigureScale(picture.getBoundingClientRect(), marks, size.width, availableHeight),
+        );
     }
-    if (isShown && variantOf(size.width, false) === 'article') look();
-    else onStill(null);
+    if (isShown && getFigureVariant(size.width, false) === 'article') measure();
+    else onFigureScale(null);
     return () => cancelAnimationFrame(frame);
-  }, [stage, size, onStill, isShown, next, lang]);
+  }, [stage, size, onFigureScale, isShown, next, lang]);
   if (scenario?.closing == null || step < scenario.lesson.length) return null;
-  const { note, card, challenge, deeds } = scenario.closing;
-  const claim = claimOf(note);
-  const isCorrected = claim?.margin != null;
-  const words = texts[lang];
+  const { note, card, challenge, deeds: buttons } = scenario.closing;
+  const claim = findClaim(note);
+  const isCorrected = claim?.remark != null;
+  const labels = lessonTexts[lang];
   return (
     <div ref={box} className="end" lang={lang} style={{ left: aside.x, width: aside.width }}>
       {(claim !== null || card !== undefined) && (
         <section>
           {claim !== null && (
             <blockquote>
-              <h2>{claim.wrong ? words.wrongNote : words.note}</h2>
+              <h2>{claim.wrong ? labels.wrongNote : labels.note}</h2>
               <p>
-                <Struck text={words.quoted(claim.claim[lang])} wrong={claim.wrong?.[lang]} />
+                <StruckText text={labels.quoted(claim.claim[lang])} wrong={claim.wrong?.[lang]} />
               </p>
             </blockquote>
           )}
           {card !== undefined && (
             <>
-              <h2 className="holds">{isCorrected ? words.inFact : words.adds}</h2>
+              <h2 className="holds">{isCorrected ? labels.inFact : labels.goodToKnow}</h2>
               <p>
-                <Words segments={renderNarration(card[lang], facts, lang)} lang={lang} />
+                <InlineNarration segments={renderNarration(card[lang], facts, lang)} lang={lang} />
               </p>
             </>
           )}
         </section>
       )}
       <section>
-        <h2>{words.tryIt}</h2>
+        <h2>{labels.tryIt}</h2>
         {challenge !== undefined && (
           <p>
-            <Words segments={renderNarration(challenge[lang], facts, lang)} lang={lang} />
+            <InlineNarration segments={renderNarration(challenge[lang], facts, lang)} lang={lang} />
           </p>
         )}
-        {deeds.map(
+        {buttons.map(
           ({ label, inPicture }, i) =>
             inPicture && (
               <button
                 key={label.en}
                 type="button"
                 className="btn"
-                onClick={() => screening.screen.setState({ supposed: i })}
+                onClick={() => lessonPlayback.playbackStore.setState({ whatIf: i })}
               >
                 {label[lang]}
               </button>
             ),
         )}
-        <button type="button" className="btn" onClick={() => moves.explore()}>
-          {words.exploreHere} <kbd>E</kbd>
+        <button type="button" className="btn" onClick={() => lessonNavigation.explore()}>
+          {labels.exploreHere} <kbd>E</kbd>
         </button>
-        <AskButton className="btn" />
+        <LessonSearchButton className="btn" />
       </section>
       {next !== null && (
         <section className="next-lesson">
-          <h2>{words.nextLesson}</h2>
+          <h2>{labels.nextLesson}</h2>
           <p>
             <a href={`#/s/${next.id}`}>{next.title[lang]}</a>
           </p>
@@ -110,33 +118,33 @@ export default function End({ next, stage, size, aside, onStill }: Props) {
   );
 }
 
-/** How a picture is drawn smaller: by how much, and what it is moved by first, in pixels of the stage. */
-export interface Still {
+/** A figure's scale and vertical offset, in the lesson area's pixels. */
+export interface FigureScale {
   readonly scale: number;
   readonly top: number;
 }
 
-/** Smaller letters than these cannot be read. */
-const LEAST = 0.55;
-const AIR = 12;
+/** Text is unreadable below this scale. */
+const MIN_SCALE = 0.55;
+const PADDING = 12;
 
-function marksOf(picture: HTMLElement | null): readonly DOMRect[] {
+function measureMarks(picture: HTMLElement | null): readonly DOMRect[] {
   return [...(picture?.querySelectorAll('svg :is(text, .body, .plate)') ?? [])]
     .map((mark) => mark.getBoundingClientRect())
     .filter((mark) => mark.height > 0);
 }
 
-/** `width` = of the stage, `room` = what the words leave above them. */
-function stillOf(
-  ground: DOMRect,
+/** `width` is the lesson area's width; `availableHeight` is the space left above the text. */
+function computeFigureScale(
+  pictureRect: DOMRect,
   marks: readonly DOMRect[],
   width: number,
-  room: number,
-): Still | null {
-  // It may be drawn smaller already.
-  const shrunk = ground.width / width;
-  const top = (Math.min(...marks.map((mark) => mark.top)) - ground.top) / shrunk;
-  const bottom = (Math.max(...marks.map((mark) => mark.bottom)) - ground.top) / shrunk;
-  const scale = Math.min(1, (room - 2 * AIR) / (bottom - top));
-  return scale >= LEAST ? { scale, top: AIR - top * scale } : null;
+  availableHeight: number,
+): FigureScale | null {
+  // The figure may already be scaled down.
+  const currentScale = pictureRect.width / width;
+  const top = (Math.min(...marks.map((mark) => mark.top)) - pictureRect.top) / currentScale;
+  const bottom = (Math.max(...marks.map((mark) => mark.bottom)) - pictureRect.top) / currentScale;
+  const scale = Math.min(1, (availableHeight - 2 * PADDING) / (bottom - top));
+  return scale >= MIN_SCALE ? { scale, top: PADDING - top * scale } : null;
 }

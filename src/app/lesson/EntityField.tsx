@@ -1,10 +1,12 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Guess } from '../../store/guesses';
-import { membersOf } from '../../store/selectors';
+import { getMembers } from '../../store/selectors';
 import { useOrreryState } from '../../ui/orrery';
-import { texts } from './questions';
+import { questionTexts } from './questions';
 
-/** A thing, picked on the stage or from the list; picking is not yet answering. */
+/**
+ * An answer field for picking an entity in a panel or from a list. The pick must then be submitted.
+ */
 export default function EntityField({
   among,
   onGuess,
@@ -16,30 +18,30 @@ export default function EntityField({
   const objects = useOrreryState(({ instant }) => instant.objects);
   const selection = useOrreryState((state) => state.selection);
   const [picked, setPicked] = useState<string | null>(null);
-  const first = useRef(selection);
-  const words = texts[lang];
+  const initialSelection = useRef(selection);
+  const labels = questionTexts[lang];
   const prefix = among === 'member' ? 'etcd/' : `${among}/`;
-  // What was selected before the question is no answer to it.
+  // A selection made before the question is not an answer.
   useEffect(() => {
-    if (selection === first.current) return;
+    if (selection === initialSelection.current) return;
     if (selection?.kind === 'entity' && selection.id.startsWith(prefix)) setPicked(selection.id);
   }, [selection, prefix]);
-  const nameOf = (id: string) => id.slice(id.lastIndexOf('/') + 1);
-  // A zone is no object: it is where machines stand.
-  const ids = [...objects].map(([id, one]) =>
-    one.kind === 'kubelet' && one.zone !== '' ? `zone/${one.zone}` : id,
+  const getShortName = (id: string) => id.slice(id.lastIndexOf('/') + 1);
+  // Zones are not entities, so derive them from the kubelets.
+  const ids = [...objects].map(([id, object]) =>
+    object.kind === 'kubelet' && object.zone !== '' ? `zone/${object.zone}` : id,
   );
-  const things = [...new Set(ids)]
+  const entities = [...new Set(ids)]
     .filter((id) => id.startsWith(prefix))
-    .map((id) => ({ id, name: nameOf(id) }));
-  const members = [...(among === 'member' ? membersOf(objects) : things)].sort(
+    .map((id) => ({ id, name: getShortName(id) }));
+  const choices = [...(among === 'member' ? getMembers(objects) : entities)].sort(
     (a, b) => a.name.length - b.name.length || (a.name < b.name ? -1 : 1),
   );
   return (
     <div className="pick">
-      <p>{picked === null ? words.pick : words.picked(nameOf(picked))}</p>
+      <p>{picked === null ? labels.pick : labels.picked(getShortName(picked))}</p>
       <div className="pick-members">
-        {members.map(({ id, name }) => (
+        {choices.map(({ id, name }) => (
           <button
             key={id}
             type="button"
@@ -57,7 +59,7 @@ export default function EntityField({
         disabled={picked === null}
         onClick={() => picked !== null && onGuess({ kind: 'entity', entity: picked })}
       >
-        {words.submit}
+        {labels.submit}
       </button>
     </div>
   );

@@ -1,43 +1,46 @@
 import { Suspense, useState } from 'react';
 import { changeView } from '../../store/store';
-import { otherLang, type Theme, togglePresenting } from '../../store/view';
-import { part } from '../../ui/later';
+import { getOtherLang, type Theme, togglePresenting } from '../../store/view';
+import { lazyComponent } from '../../ui/later';
 import { Menu } from '../../ui/Menu';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { EditButton } from '../sharing/EditButton';
-import { texts } from './lessonTexts';
-import { useWatching } from './watching';
+import { lessonTexts } from './lessonTexts';
+import { useLessonContext } from './watching';
 
-/** Where one is, the other language, and the way deeper. Everything else is under More. */
+/**
+ * The lesson's header: its title, the language switch and the Explore button. Everything else is
+ * under More.
+ */
 export function LessonBar() {
   const { store } = useOrrery();
-  const { moves } = useWatching();
+  const { lessonNavigation } = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
   const title = useOrreryState(({ run }) => run?.input.scenario.title);
-  const words = texts[lang];
-  // Whoever has the document's text can change it; a class that came by a link cannot.
+  const labels = lessonTexts[lang];
+  // Only a user who has the source text can edit it; students who followed a link cannot.
   const isAuthor = useOrreryState(
     ({ place, view }) => 'route' in place && place.route.kind === 'custom' && view.source !== '',
   );
   return (
     <>
       <header className="lesson-bar">
-        <a href="#/" aria-label={words.lessons}>
-          <span aria-hidden="true">◂</span> <span className="long">{words.lessons}</span>
+        <a href="#/" aria-label={labels.lessons}>
+          <span aria-hidden="true">◂</span> <span className="long">{labels.lessons}</span>
         </a>
         <h1>{title?.[lang]}</h1>
         <button
           type="button"
           className="quiet long"
-          lang={otherLang(lang)}
-          onClick={() => changeView(store, { lang: otherLang(lang) })}
+          lang={getOtherLang(lang)}
+          onClick={() => changeView(store, { lang: getOtherLang(lang) })}
         >
-          {words.otherLang}
+          {labels.otherLang}
         </button>
         <EditButton className="quiet long" />
-        <More />
-        <button type="button" className="btn" onClick={() => moves.explore()}>
-          {words.explore} <kbd className="long">E</kbd>
+        <MoreMenu />
+        <button type="button" className="btn" onClick={() => lessonNavigation.explore()}>
+          {labels.explore} <kbd className="long">E</kbd>
         </button>
       </header>
       {isAuthor && <Doubts />}
@@ -45,33 +48,33 @@ export function LessonBar() {
   );
 }
 
-// Fetched when it is opened for the first time.
-const Source = part(() => import('./Source'));
-const Doubts = part(() => import('../notices/Doubts'));
+// Loaded on first use.
+const Source = lazyComponent(() => import('./Source'));
+const Doubts = lazyComponent(() => import('../notices/Doubts'));
 
 const THEMES: readonly Theme[] = ['light', 'dark', 'projector'];
 
-function More() {
+function MoreMenu() {
   const { store } = useOrrery();
   const [isOpen, setOpen] = useState(false);
-  const [hasSource, setSource] = useState(false);
+  const [isSourceOpen, setSourceOpen] = useState(false);
   const view = useOrreryState((state) => state.view);
-  const words = texts[view.lang];
+  const labels = lessonTexts[view.lang];
   return (
     <>
-      {hasSource && (
+      {isSourceOpen && (
         <Suspense fallback={null}>
-          <Source onClose={() => setSource(false)} />
+          <Source onClose={() => setSourceOpen(false)} />
         </Suspense>
       )}
-      <Menu label={words.more} title={words.more} isOpen={isOpen} onOpen={setOpen}>
+      <Menu label={labels.more} title={labels.more} isOpen={isOpen} onOpen={setOpen}>
         <button
           type="button"
           className="quiet other-lang"
-          lang={otherLang(view.lang)}
-          onClick={() => changeView(store, { lang: otherLang(view.lang) })}
+          lang={getOtherLang(view.lang)}
+          onClick={() => changeView(store, { lang: getOtherLang(view.lang) })}
         >
-          {words.otherLang}
+          {labels.otherLang}
         </button>
         <label>
           <input
@@ -79,7 +82,7 @@ function More() {
             checked={view.bothLanguages}
             onChange={(event) => changeView(store, { bothLanguages: event.currentTarget.checked })}
           />
-          {words.both}
+          {labels.both}
         </label>
         <label>
           <input
@@ -87,17 +90,17 @@ function More() {
             checked={view.reducedMotion}
             onChange={(event) => changeView(store, { reducedMotion: event.currentTarget.checked })}
           />
-          {words.motion}
+          {labels.motion}
         </label>
         <label>
-          {words.theme}
+          {labels.theme}
           <select
             value={view.theme}
             onChange={(event) => changeView(store, { theme: event.currentTarget.value as Theme })}
           >
             {THEMES.map((theme) => (
               <option key={theme} value={theme}>
-                {words.themes[theme]}
+                {labels.themes[theme]}
               </option>
             ))}
           </select>
@@ -107,28 +110,28 @@ function More() {
           className="quiet"
           onClick={() => changeView(store, { keysOpen: true })}
         >
-          {words.keys}
+          {labels.keys}
         </button>
         <button
           type="button"
           className="quiet"
           onClick={() => changeView(store, { paletteOpen: true })}
         >
-          {words.find}
+          {labels.find}
         </button>
         <button
           type="button"
           className="quiet"
           onClick={() => changeView(store, { shareOpen: true })}
         >
-          {words.share}
+          {labels.share}
         </button>
         <button
           type="button"
           className="quiet"
           onClick={() => changeView(store, { shareOpen: 'print' })}
         >
-          {words.handout}
+          {labels.handout}
         </button>
         {view.role === 'own' &&
           (['speaker', 'class'] as const).map((classroom) => (
@@ -138,11 +141,11 @@ function More() {
               className="quiet"
               onClick={() => changeView(store, { classroom })}
             >
-              {words[classroom]}
+              {labels[classroom]}
             </button>
           ))}
         <button type="button" className="quiet" onClick={() => changeView(store, { qrOpen: true })}>
-          {words.qr}
+          {labels.qr}
         </button>
         <button
           type="button"
@@ -152,10 +155,10 @@ function More() {
             changeView(store, togglePresenting(view));
           }}
         >
-          {view.presenting === null ? words.present : words.stopPresenting}
+          {view.presenting === null ? labels.present : labels.stopPresenting}
         </button>
-        <button type="button" className="quiet" onClick={() => setSource(true)}>
-          {words.source}
+        <button type="button" className="quiet" onClick={() => setSourceOpen(true)}>
+          {labels.source}
         </button>
         <EditButton className="quiet" />
       </Menu>

@@ -1,115 +1,133 @@
+/** The lesson page. */
+
 import './lessonPage.css';
 import './scrolling.css';
 import { type MouseEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { formatLink } from '../../link/link';
-import { figureOf } from '../../scenario/figures';
-import { nameOfSelection } from '../../store/selection';
-import type { CatalogueEntry } from '../../store/services/library';
+import { findFigure } from '../../scenario/figures';
+import { formatSelection } from '../../store/selection';
+import type { CatalogEntry } from '../../store/services/library';
 import { changeView } from '../../store/store';
-import { part } from '../../ui/later';
+import { lazyComponent } from '../../ui/later';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { SLIDE, useSize, useSlide } from '../../ui/size';
-import { nextLesson } from '../gallery/lessonPath';
+import { SLIDE_HEIGHT, useSize, useSlideScale } from '../../ui/size';
+import { getNextLessonId } from '../gallery/lessonPath';
 import { Notice } from '../notices/Notice';
 import { browserClock } from '../playback/drawingLoop';
-import { linkOf } from '../sharing/address';
+import { buildLink } from '../sharing/address';
 import { Candidates } from './Candidates';
 import { Controls } from './Controls';
-import type { Still } from './End';
+import type { FigureScale } from './End';
 import { LessonBar } from './LessonBar';
 import { useLessonKeys } from './lessonKeys';
-import { texts } from './lessonTexts';
-import { createMoves, keepGuesses } from './moves';
-import { Numbers } from './Numbers';
-import { Options } from './Options';
-import { Picture } from './Picture';
-import { besideEnd, sharesOf, variantOf } from './room';
-import { createScreening } from './screening';
-import { Told } from './Told';
-import { useScreen, type Watching, WatchingContext, watchingIn } from './watching';
+import { lessonTexts } from './lessonTexts';
+import { createLessonNavigation, persistGuesses } from './moves';
+import { FigureNumbers } from './Numbers';
+import { AnswerOptions } from './Options';
+import { LessonFigure } from './Picture';
+import { getFigureVariant, layoutLessonAreas, layoutSummaryAreas } from './room';
+import { createLessonPlayback } from './screening';
+import { StepNarration } from './Told';
+import {
+  getLessonContextStore,
+  LessonContext,
+  type LessonContextValue,
+  useLessonPlaybackState,
+} from './watching';
 
-// It brings the words for every reason along.
-const LessonCard = part(() => import('./LessonCard'));
-// Only a phone has it.
-const Unknown = part(() => import('./Unknown'));
-// It brings the study note along, once the first picture stands.
-const End = part(() => import('./End'));
-const WhatIf = part(() => import('./WhatIf'));
+// Loaded lazily, because it includes the texts of all explanations.
+const LessonCard = lazyComponent(() => import('./LessonCard'));
+// Used only on phones.
+const Unknown = lazyComponent(() => import('./Unknown'));
+// Loaded after the first picture, because it includes the study note.
+const End = lazyComponent(() => import('./End'));
+const WhatIf = lazyComponent(() => import('./WhatIf'));
 
-/** One sentence, one picture, one thing that moves, and the way on always at the same place. */
+/**
+ * Shows one sentence and one animated figure at a time, with the controls always in the same place.
+ */
 export function LessonPage() {
   const next = useNextLesson();
   return (
-    <WatchingContext value={useFilms(next)}>
-      <Frame next={next} />
-    </WatchingContext>
+    <LessonContext value={useLessonPlayback(next)}>
+      <LessonFrame next={next} />
+    </LessonContext>
   );
 }
 
-/** Plays the step that the address names; behind the last one comes the `next` lesson. */
-export function useFilms(next: CatalogueEntry | null): Watching {
+/** Plays the step that the URL names. The last step leads to the `next` lesson. */
+export function useLessonPlayback(next: CatalogEntry | null): LessonContextValue {
   const orrery = useOrrery();
   const { store, session } = orrery;
   const onEnd = useRef(() => {});
   onEnd.current = async () => {
     if (orrery.box) return;
-    const here = await formatLink(await linkOf(store.getState()));
+    const currentLink = await formatLink(await buildLink(store.getState()));
     if (next !== null)
-      changeView(store, { ledFrom: { ...store.getState().view.ledFrom, [next.id]: here } });
+      changeView(store, { ledFrom: { ...store.getState().view.ledFrom, [next.id]: currentLink } });
     window.location.hash = next === null ? '/' : `/s/${next.id}`;
   };
   const input = useOrreryState(({ run }) => run?.input);
-  // Another run has other scenes.
+  // A different run needs new playback state, because its scenes differ.
   // biome-ignore lint/correctness/useExhaustiveDependencies: `input` stands for the run that is asked.
-  const watching = useMemo(() => {
+  const lessonContext = useMemo(() => {
     const scene = (step: number) => session.query('scene', { step });
-    const screening = createScreening({ store, scene, clock: browserClock });
-    return { screening, moves: createMoves(orrery, screening, () => onEnd.current()) };
+    const screening = createLessonPlayback({ store, scene, clock: browserClock });
+    return {
+      lessonPlayback: screening,
+      lessonNavigation: createLessonNavigation(orrery, screening, () => onEnd.current()),
+    };
   }, [orrery, store, session, input]);
-  useArrivals(watching, input !== undefined);
+  useStepFromRoute(lessonContext, input !== undefined);
   useEffect(() => {
-    watchingIn(store).setState(watching, true);
-    return () => watchingIn(store).setState(null, true);
-  }, [store, watching]);
-  return watching;
+    getLessonContextStore(store).setState(lessonContext, true);
+    return () => getLessonContextStore(store).setState(null, true);
+  }, [store, lessonContext]);
+  return lessonContext;
 }
 
-/** Shows the step that the address names, and plays nothing while nobody looks. */
-function useArrivals({ screening, moves }: Watching, isRunning: boolean): void {
+/** Shows the step that the URL names, and pauses while the tab is hidden. */
+function useStepFromRoute(
+  { lessonPlayback, lessonNavigation }: LessonContextValue,
+  isRunning: boolean,
+): void {
   const { store, box } = useOrrery();
   const step = useOrreryState(({ place }) => (place.page === 'lesson' ? place.step : 0));
   const isReturn = useOrreryState(
     ({ place }) => place.page === 'lesson' && place.isReturn === true,
   );
-  useEffect(() => (isRunning && !box ? keepGuesses(store) : undefined), [store, isRunning, box]);
+  useEffect(() => (isRunning && !box ? persistGuesses(store) : undefined), [store, isRunning, box]);
   useEffect(() => {
     if (!isRunning) return;
-    moves.arrive(step);
-    screening.go(step, isReturn ? 'ended' : 'playing');
-  }, [screening, moves, isRunning, step, isReturn]);
+    lessonNavigation.arrive(step);
+    lessonPlayback.showStep(step, isReturn ? 'ended' : 'playing');
+  }, [lessonPlayback, lessonNavigation, isRunning, step, isReturn]);
   useEffect(() => {
     const onHidden = () =>
-      document.hidden && store.getState().view.classroom === null && screening.pause();
+      document.hidden && store.getState().view.classroom === null && lessonPlayback.pause();
     document.addEventListener('visibilitychange', onHidden);
     return () => {
       document.removeEventListener('visibilitychange', onHidden);
-      screening.close();
+      lessonPlayback.close();
     };
-  }, [screening, store]);
+  }, [lessonPlayback, store]);
 }
 
-function Frame({ next }: { readonly next: CatalogueEntry | null }) {
+function LessonFrame({ next }: { readonly next: CatalogEntry | null }) {
   const { box } = useOrrery();
-  const slide = useSlide();
-  const zoom = box ? 1 : slide;
-  const supposed = useScreen((screen) => screen.supposed ?? null);
+  const slideZoom = useSlideScale();
+  const zoom = box ? 1 : slideZoom;
+  const supposed = useLessonPlaybackState((screen) => screen.whatIf ?? null);
 
-  /** So that Space never repeats a button, and arrows are the lesson's again. */
-  function letGo({ detail, target, currentTarget }: MouseEvent): void {
+  /**
+   * Moves focus off clicked buttons, so that Space does not repeat them and the arrow keys control
+   * the lesson.
+   */
+  function moveFocusAfterClick({ detail, target, currentTarget }: MouseEvent): void {
     const isMouse = detail > 0 && target instanceof Element;
     if (isMouse && target.closest('.menu, dialog, input, select') === null)
       currentTarget.querySelector<HTMLElement>('.lesson-stage')?.focus({ preventScroll: true });
-    // An answer cannot be pressed again: the focus goes to the way on, not to nowhere.
+    // A chosen option is disabled, so move the focus to Next.
     else if (target instanceof Element && target.matches('[data-option]:focus'))
       document.querySelector<HTMLElement>('.steps .next')?.focus();
   }
@@ -119,32 +137,34 @@ function Frame({ next }: { readonly next: CatalogueEntry | null }) {
     // biome-ignore lint/a11y/useKeyWithClickEvents: keys keep the focus where it is
     <div
       className={zoom ? 'lesson-page' : 'lesson-page overlong'}
-      style={zoom > 0 && zoom < 1 ? { zoom, height: SLIDE } : undefined}
-      onClick={letGo}
+      style={zoom > 0 && zoom < 1 ? { zoom, height: SLIDE_HEIGHT } : undefined}
+      onClick={moveFocusAfterClick}
     >
-      {supposed === null ? <Step next={next} /> : <WhatIf what={supposed} />}
+      {supposed === null ? <LessonStep next={next} /> : <WhatIf what={supposed} />}
     </div>
   );
 }
 
-function Step({ next }: { readonly next: CatalogueEntry | null }) {
+function LessonStep({ next }: { readonly next: CatalogEntry | null }) {
   const { box } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const isLed = useOrreryState(({ view }) => view.isLed);
   const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
-  const selection = useOrreryState((state) => nameOfSelection(state.selection));
+  const selection = useOrreryState((state) => formatSelection(state.selection));
   const [stage, size] = useSize<HTMLElement>();
-  const [still, setStill] = useState<Still | null>(null);
-  const asks = (figure === null ? null : figureOf(figure))?.asks ?? 'beside';
+  const [figureScale, setFigureScale] = useState<FigureScale | null>(null);
+  const asks = (figure === null ? null : findFigure(figure))?.choicesPlacement ?? 'beside';
   const steps = useOrreryState(({ run }) => run?.input.scenario.lesson.length ?? 0);
-  const isEnd = useScreen((screen) => steps > 0 && screen.step >= steps);
-  const hasBegun = useScreen((screen) => screen.step >= 0);
-  const isWall = useOrreryState(({ view }) => view.theme === 'projector');
-  const shares = useMemo(() => {
+  const isEnd = useLessonPlaybackState((screen) => steps > 0 && screen.step >= steps);
+  const hasBegun = useLessonPlaybackState((screen) => screen.step >= 0);
+  const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
+  const areas = useMemo(() => {
     if (size === null) return null;
-    return isEnd ? besideEnd(size, asks, isWall) : { ...sharesOf(size, asks, isWall), size };
-  }, [size, asks, isEnd, isWall]);
-  const words = texts[lang];
+    return isEnd
+      ? layoutSummaryAreas(size, asks, isProjector)
+      : { ...layoutLessonAreas(size, asks, isProjector), size };
+  }, [size, asks, isEnd, isProjector]);
+  const labels = lessonTexts[lang];
 
   useLessonKeys(stage);
 
@@ -152,29 +172,35 @@ function Step({ next }: { readonly next: CatalogueEntry | null }) {
     <>
       {!box && <LessonBar />}
       <Notice />
-      <Told />
+      <StepNarration />
       <main
         ref={stage}
         className="lesson-stage"
         id={box ? undefined : 'stage'}
         role={box && 'group'}
         tabIndex={-1}
-        aria-label={words.picture}
+        aria-label={labels.picture}
       >
-        {size !== null && shares !== null && (
+        {size !== null && areas !== null && (
           <>
-            <Picture size={shares.size} room={shares.room} still={still} />
-            <Options stage={stage} size={size} aside={shares.aside} asks={asks} />
+            <LessonFigure size={areas.size} room={areas.bounds} still={figureScale} />
+            <AnswerOptions stage={stage} size={size} aside={areas.aside} asks={asks} />
             <Candidates stage={stage} size={size} />
-            {variantOf(size.width, false) === 'article' && (
-              <Unknown stage={stage} size={size} aside={shares.aside} />
+            {getFigureVariant(size.width, false) === 'article' && (
+              <Unknown stage={stage} size={size} aside={areas.aside} />
             )}
             {selection !== null && (
               <LessonCard key={selection} selection={selection} stage={stage} size={size} />
             )}
-            <Numbers />
+            <FigureNumbers />
             {hasBegun && (
-              <End next={next} stage={stage} size={size} aside={shares.aside} onStill={setStill} />
+              <End
+                next={next}
+                stage={stage}
+                size={size}
+                aside={areas.aside}
+                onFigureScale={setFigureScale}
+              />
             )}
           </>
         )}
@@ -184,23 +210,23 @@ function Step({ next }: { readonly next: CatalogueEntry | null }) {
   );
 }
 
-/** null = this was the last one, or it is not known yet. */
-export function useNextLesson(): CatalogueEntry | null {
+/** Returns null after the last lesson or while loading. */
+export function useNextLesson(): CatalogEntry | null {
   const { library } = useOrrery();
   const id = useOrreryState(({ run }) => run?.input.scenario.id);
-  const [next, setNext] = useState<CatalogueEntry | null>(null);
+  const [next, setNext] = useState<CatalogEntry | null>(null);
   useEffect(() => {
-    let isWanted = true;
+    let isCurrent = true;
     library.list().then(
-      (all) => {
-        const following = nextLesson(id ?? '');
-        if (isWanted) setNext(all.find((one) => one.id === following) ?? null);
+      (entries) => {
+        const nextId = getNextLessonId(id ?? '');
+        if (isCurrent) setNext(entries.find((entry) => entry.id === nextId) ?? null);
       },
-      // Whoever has no network goes on from the list of lessons.
+      // Without a network, Next falls back to the list of lessons.
       () => undefined,
     );
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
   }, [library, id]);
   return next;

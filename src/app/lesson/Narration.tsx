@@ -1,32 +1,37 @@
 import './narration.css';
-import { ownDeeds } from '../../store/store';
-import { secondLang } from '../../store/view';
-import { useSay } from '../../ui/i18n';
-import { part } from '../../ui/later';
+import { getUserActions } from '../../store/store';
+import { getSecondLang } from '../../store/view';
+import { useTranslate } from '../../ui/i18n';
+import { lazyComponent } from '../../ui/later';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { backToLesson } from '../playback/depth';
+import { switchToLesson } from '../playback/depth';
 import { NoteMargin } from '../stage/NoteMargin';
 import { Hint } from './Hint';
 import { Sentences } from './Sentence';
-import { trackOf } from './segments';
-import { type LessonMoment, useLesson } from './useLesson';
+import { buildTrack } from './segments';
+import { type CurrentLessonStep, useLesson } from './useLesson';
 
-/** What to look at now, in the viewer's language first. */
+/** The narration of the current lesson step in Explore. */
 export function Narration() {
-  const say = useSay();
+  const translate = useTranslate();
   const lesson = useLesson();
   return (
-    <section className="narration" id="narration" tabIndex={-1} aria-label={say('narration.label')}>
+    <section
+      className="narration"
+      id="narration"
+      tabIndex={-1}
+      aria-label={translate('narration.label')}
+    >
       {lesson === null ? (
         <NoLesson />
       ) : (
         <>
           <StepDots index={lesson.number - 1} total={lesson.total} />
           <StepText lesson={lesson} />
-          <Asking />
+          <LazyQuestions />
           <StepButtons lesson={lesson} />
           <NoteMargin code={lesson.step.noteRef} />
-          <WholeStory />
+          <MatchStory />
         </>
       )}
       <Hint />
@@ -34,41 +39,46 @@ export function Narration() {
   );
 }
 
-/** A run that was searched for opens at its last step: what has led there stands under it. */
-export function WholeStory() {
+/** A search result opens at its last step, so the events that led there are listed below. */
+export function MatchStory() {
   const lang = useOrreryState(({ view }) => view.lang);
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   if (scenario?.id !== 'found') return null;
   return (
     <div className="sentences whole-story">
-      <Lines lang={lang} text={scenario.summary[lang]} />
+      <MultilineText lang={lang} text={scenario.summary[lang]} />
     </div>
   );
 }
 
-/** In an article only the sentence stands above the picture; the rest follows it. */
+/** In the phone layout only the sentence is above the picture; the rest follows it. */
 export function ArticleNarration() {
-  const say = useSay();
+  const translate = useTranslate();
   const lesson = useLesson();
   return (
-    <section className="narration" id="narration" tabIndex={-1} aria-label={say('narration.label')}>
+    <section
+      className="narration"
+      id="narration"
+      tabIndex={-1}
+      aria-label={translate('narration.label')}
+    >
       {lesson === null ? <NoLesson /> : <StepText lesson={lesson} />}
-      <Asking />
+      <LazyQuestions />
     </section>
   );
 }
 
-// Fetched with the first lesson that asks something.
-const Questions = part(() => import('./Questions'));
+// Loaded with the first lesson that has a question.
+const Questions = lazyComponent(() => import('./Questions'));
 
-export function Asking() {
-  const asks = useOrreryState(
+export function LazyQuestions() {
+  const hasQuestions = useOrreryState(
     ({ run }) => run?.input.scenario.lesson.some(({ ask }) => ask !== null) ?? false,
   );
-  return asks ? <Questions /> : null;
+  return hasQuestions ? <Questions /> : null;
 }
 
-function StepText({ lesson }: { lesson: LessonMoment }) {
+function StepText({ lesson }: { lesson: CurrentLessonStep }) {
   return (
     <div className="sentences" data-step={lesson.index + 1}>
       <Sentences text={lesson.text} rendered={lesson.sentences} />
@@ -76,8 +86,8 @@ function StepText({ lesson }: { lesson: LessonMoment }) {
   );
 }
 
-function StepButtons({ lesson }: { lesson: LessonMoment }) {
-  const say = useSay();
+function StepButtons({ lesson }: { lesson: CurrentLessonStep }) {
+  const translate = useTranslate();
   const { session } = useOrrery();
   return (
     <div className="step-buttons">
@@ -87,7 +97,7 @@ function StepButtons({ lesson }: { lesson: LessonMoment }) {
         disabled={!lesson.hasPrevious}
         onClick={() => session.previousLessonStep()}
       >
-        {say('narration.previous')}
+        {translate('narration.previous')}
       </button>
       <button
         type="button"
@@ -95,27 +105,27 @@ function StepButtons({ lesson }: { lesson: LessonMoment }) {
         disabled={!lesson.hasNext}
         onClick={() => session.nextLessonStep()}
       >
-        {say('narration.next')}
+        {translate('narration.next')}
       </button>
     </div>
   );
 }
 
-export const OwnRun = part(() => import('../acting/OwnRun'));
+export const OwnRun = lazyComponent(() => import('../acting/OwnRun'));
 
-export function useIsOwnRun(): boolean {
-  return useOrreryState((state) => ownDeeds(state).length > 0);
+export function useHasUserActions(): boolean {
+  return useOrreryState((state) => getUserActions(state).length > 0);
 }
 
 function NoLesson() {
-  const say = useSay();
+  const translate = useTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
   const summary = useOrreryState(({ run }) => run?.input.scenario.summary ?? null);
   const free = useOrreryState(
     ({ view, run }) => view.free && run?.input.scenario.lesson.length !== 0,
   );
-  const other = useOrreryState(({ view }) => secondLang(view, summary));
-  if (useIsOwnRun())
+  const otherLang = useOrreryState(({ view }) => getSecondLang(view, summary));
+  if (useHasUserActions())
     return (
       <div className="sentences">
         <OwnRun />
@@ -123,30 +133,32 @@ function NoLesson() {
     );
   return (
     <div className="sentences">
-      {summary !== null && <Lines lang={lang} text={summary[lang]} />}
-      {summary !== null && other !== null && <Lines lang={other} text={summary[other]} />}
-      <p className="look">{say(free ? 'narration.free' : 'narration.none')}</p>
+      {summary !== null && <MultilineText lang={lang} text={summary[lang]} />}
+      {summary !== null && otherLang !== null && (
+        <MultilineText lang={otherLang} text={summary[otherLang]} />
+      )}
+      <p className="look">{translate(free ? 'narration.free' : 'narration.none')}</p>
     </div>
   );
 }
 
-/** One bar per lesson step; each leads to its stop. */
+/** One button per lesson step, which seeks to that step. */
 function StepDots({ index, total }: { index: number; total: number }) {
-  const say = useSay();
+  const translate = useTranslate();
   const { store, session } = useOrrery();
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   if (scenario === undefined) return null;
-  // The end is on the lesson's own page.
+  // The summary is shown on the lesson page.
   const goTo = (step: number) =>
     step < scenario.lesson.length
       ? session.goToLessonStep(step)
-      : void backToLesson(store, session, step);
+      : void switchToLesson(store, session, step);
   return (
     <div className="step-line">
       <ol className="dots">
-        {trackOf(scenario).map(({ step }, each) => {
-          const label = say('narration.goto', { number: each + 1, total });
-          const state = each === index ? 'now' : each < index ? 'done' : 'ahead';
+        {buildTrack(scenario).map(({ step }, position) => {
+          const label = translate('narration.goto', { number: position + 1, total });
+          const state = position === index ? 'now' : position < index ? 'done' : 'ahead';
           return (
             <li key={step}>
               <button
@@ -160,13 +172,13 @@ function StepDots({ index, total }: { index: number; total: number }) {
           );
         })}
       </ol>
-      <span>{say('narration.step', { number: index + 1, total })}</span>
+      <span>{translate('narration.step', { number: index + 1, total })}</span>
     </div>
   );
 }
 
-/** A run that was found has a line for each deed. */
-function Lines({ lang, text }: { readonly lang: string; readonly text: string }) {
+/** A search result's summary has one line per action. */
+function MultilineText({ lang, text }: { readonly lang: string; readonly text: string }) {
   return (
     <p lang={lang} className={text.includes('\n') ? 'lines' : undefined}>
       {text.split('\n').map((line, i) => (

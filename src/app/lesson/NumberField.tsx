@@ -1,7 +1,9 @@
+/** The answer field for a numeric question. */
+
 import { type FormEvent, useId, useState } from 'react';
 import type { Guess } from '../../store/guesses';
 import { useOrreryState } from '../../ui/orrery';
-import { texts } from './questions';
+import { questionTexts } from './questions';
 
 interface Props {
   readonly unit: 'ms' | 's' | '';
@@ -10,20 +12,20 @@ interface Props {
 
 export default function NumberField({ unit, onGuess }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
-  const [isWrong, setWrong] = useState(false);
+  const [isInvalid, setInvalid] = useState(false);
   const id = useId();
-  const words = texts[lang];
+  const labels = questionTexts[lang];
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const text = String(new FormData(event.currentTarget).get('guess') ?? '').trim();
     const value = Number(text.replace(',', '.'));
     const isNumber = text !== '' && Number.isFinite(value);
-    setWrong(!isNumber);
+    setInvalid(!isNumber);
     if (isNumber) onGuess({ kind: 'number', value });
   };
   return (
     <form className="number-guess" onSubmit={submit} noValidate>
-      <label htmlFor={id}>{words.number}</label>
+      <label htmlFor={id}>{labels.number}</label>
       <input
         id={id}
         name="guess"
@@ -33,16 +35,16 @@ export default function NumberField({ unit, onGuess }: Props) {
         autoComplete="off"
         maxLength={12}
         size={6}
-        aria-invalid={isWrong}
-        aria-describedby={isWrong ? `${id}-wrong` : undefined}
+        aria-invalid={isInvalid}
+        aria-describedby={isInvalid ? `${id}-wrong` : undefined}
       />
       <span>{unit}</span>
       <button type="submit" className="btn primary">
-        {words.submit}
+        {labels.submit}
       </button>
-      {isWrong && (
+      {isInvalid && (
         <p id={`${id}-wrong`} role="alert">
-          {words.notANumber}
+          {labels.notANumber}
         </p>
       )}
     </form>

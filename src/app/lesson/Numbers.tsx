@@ -2,36 +2,39 @@ import { useLayoutEffect, useState } from 'react';
 import { select } from '../../store/store';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { TableHead } from '../../ui/TableHead';
-import type { NumbersOf } from '../../ui/viewProps';
+import type { NumbersTableBuilder } from '../../ui/viewProps';
 import { NUMBERS_LOADERS } from '../../views/figureLoaders';
-import { texts } from './lessonTexts';
-import { useAsked, useScreen, useWatching } from './watching';
+import { lessonTexts } from './lessonTexts';
+import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './watching';
 
-/** The numbers behind the picture, where it has any, for whoever unfolds them. They would answer an open question. */
-export function Numbers() {
+/**
+ * An expandable table of the numbers behind the figure, if it has any. Hidden while a question is
+ * open, because it would reveal the answer.
+ */
+export function FigureNumbers() {
   const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
   const steps = useOrreryState(({ run }) => run?.input.scenario.lesson.length ?? 0);
-  const step = useScreen((screen) => screen.step);
+  const step = useLessonPlaybackState((screen) => screen.step);
   const load = figure === null ? undefined : NUMBERS_LOADERS[figure];
-  const asked = useAsked();
+  const asked = useActiveQuestion();
   const isAsking = asked !== null && asked.state !== 'answered';
   if (load === undefined || isAsking || step < 0 || step >= steps) return null;
-  return <Folded key={step} load={load} />;
+  return <NumbersToggle key={step} load={load} />;
 }
 
-function Folded({ load }: { load: () => Promise<NumbersOf> }) {
+function NumbersToggle({ load }: { load: () => Promise<NumbersTableBuilder> }) {
   const { store } = useOrrery();
-  const { screening } = useWatching();
+  const { lessonPlayback } = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
   const isCardOpen = useOrreryState(({ selection }) => selection !== null);
-  const [numbersOf, setNumbers] = useState<NumbersOf | null>(null);
-  const isOpen = numbersOf !== null && !isCardOpen;
+  const [getNumbers, setNumbers] = useState<NumbersTableBuilder | null>(null);
+  const isOpen = getNumbers !== null && !isCardOpen;
   const close = () => setNumbers(null);
   useLayoutEffect(() => {
     if (!isOpen) return;
     const onKey = (event: KeyboardEvent) => {
       if (event.key !== 'Escape') return;
-      // It closes this and nothing behind it.
+      // Close only this table, not what is behind it.
       event.preventDefault();
       setNumbers(null);
     };
@@ -39,11 +42,11 @@ function Folded({ load }: { load: () => Promise<NumbersOf> }) {
     return () => document.removeEventListener('keydown', onKey);
   }, [isOpen]);
   async function open(): Promise<void> {
-    // One card at a time, and the film waits while one reads.
+    // Close any open card, and pause the animation while the user reads.
     select(store, null);
-    screening.pause();
-    const found = await load();
-    setNumbers(() => found);
+    lessonPlayback.pause();
+    const loaded = await load();
+    setNumbers(() => loaded);
   }
   return (
     <div className="numbers">
@@ -54,21 +57,21 @@ function Folded({ load }: { load: () => Promise<NumbersOf> }) {
         aria-expanded={isOpen}
         onClick={() => (isOpen ? close() : void open())}
       >
-        {texts[lang].numbers}
+        {lessonTexts[lang].numbers}
       </button>
-      {isOpen && <Table numbersOf={numbersOf} />}
+      {isOpen && <NumbersTable getNumbers={getNumbers} />}
     </div>
   );
 }
 
-function Table({ numbersOf }: { numbersOf: NumbersOf }) {
+function NumbersTable({ getNumbers }: { getNumbers: NumbersTableBuilder }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
-  const step = useScreen((screen) => screen.step);
-  const shot = useScreen((screen) => screen.shot);
+  const step = useLessonPlaybackState((screen) => screen.step);
+  const shot = useLessonPlaybackState((screen) => screen.shot);
   if (shot === null) return null;
   const show = new Set(lesson?.[step]?.scene?.show);
-  const { caption, columns, rows } = numbersOf({ instant: shot, show, lang });
+  const { caption, columns, rows } = getNumbers({ instant: shot, show, lang });
   return (
     <div className="numbers-sheet">
       <table>

@@ -1,156 +1,192 @@
+/**
+ * The answer options of a lesson question, positioned next to the part of the figure that will
+ * answer it.
+ */
+
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { Lang } from '../../i18n/text';
 import type { QuestionAnswer } from '../../player/types';
 import type { Figure } from '../../scenario/figures';
 import type { Size } from '../../scenario/panel';
-import { type Guess, isRight } from '../../store/guesses';
-import { chooseFrom, renderNarration } from '../../ui/narration';
+import { type Guess, isCorrectGuess } from '../../store/guesses';
+import { findMatchingVariant, renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { rectOf } from '../../ui/size';
-import { type Hanging, hang, type Rect } from './hanging';
-import { texts } from './lessonTexts';
+import { getLayoutRect } from '../../ui/size';
+import { layoutOptions, type OptionsPlacement, type Rect } from './hanging';
+import { lessonTexts } from './lessonTexts';
 import { fetchAnswer } from './questions';
-import { type Shares, variantOf } from './room';
-import { Words } from './Sentence';
-import { questionOf } from './segments';
-import { type Asked, useAsked, useFacts, useWatching } from './watching';
+import { getFigureVariant, type LessonAreas } from './room';
+import { InlineNarration } from './Sentence';
+import { getFigureQuestion } from './segments';
+import { type ActiveQuestion, useActiveQuestion, useLessonContext, useStepFacts } from './watching';
 
 interface Props {
   readonly stage: RefObject<HTMLElement | null>;
   readonly size: Size;
-  readonly aside: Shares['aside'];
-  readonly asks: Figure['asks'];
+  readonly aside: LessonAreas['aside'];
+  readonly asks: Figure['choicesPlacement'];
 }
 
-/** What one can answer, hung on what will answer it. One click answers and plays. */
-export function Options(props: Props) {
-  const asked = useAsked();
+/** One click submits the answer and resumes playback. */
+export function AnswerOptions(props: Props) {
+  const asked = useActiveQuestion();
   if (asked === null) return null;
   return (
     <>
-      {asked.state === 'open' && <Earlier index={asked.index - 1} aside={props.aside} />}
-      <Hung key={asked.index} asked={asked} {...props} />
+      {asked.state === 'open' && <PreviousVerdict index={asked.index - 1} aside={props.aside} />}
+      <AnchoredOptions key={asked.index} asked={asked} {...props} />
     </>
   );
 }
 
-/** A step that answers one question and asks the next keeps the verdict, for its film is too short to read it. */
-function Earlier({ index, aside }: { index: number; aside: Shares['aside'] }) {
+/**
+ * A step that answers one question and asks the next keeps the verdict visible, because its
+ * animation is too short to read it.
+ */
+function PreviousVerdict({ index, aside }: { index: number; aside: LessonAreas['aside'] }) {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const ask = questionOf(useOrreryState(({ run }) => run?.input.scenario.lesson[index]));
+  const ask = getFigureQuestion(useOrreryState(({ run }) => run?.input.scenario.lesson[index]));
   const guessed = useOrreryState(({ guesses }) => guesses[index]);
-  const own = useFacts(index);
-  const isWanted = guessed?.state === 'guessed' && guessed.answer === null;
+  const stepFacts = useStepFacts(index);
+  const needsAnswer = guessed?.state === 'guessed' && guessed.answer === null;
   useEffect(() => {
-    if (isWanted) void fetchAnswer(store, session, index);
-  }, [isWanted, store, session, index]);
+    if (needsAnswer) void fetchAnswer(store, session, index);
+  }, [needsAnswer, store, session, index]);
   if (ask === null || guessed?.state !== 'guessed' || guessed.answer === null) return null;
   const { guess, answer } = guessed;
-  const mine = optionsOf(ask, guess, answer, lang).find((one) => isSame(one.guess, guess));
-  if (mine === undefined) return null;
-  const isIt = isRight(guess, answer);
-  const { yourGuess, soItIs } = texts[lang];
-  const said = `${mine.text} (${yourGuess}): ${isIt ? soItIs : (mine.because ?? '')}`;
+  const chosenOption = listOptions(ask, guess, answer, lang).find((item) =>
+    isSameGuess(item.guess, guess),
+  );
+  if (chosenOption === undefined) return null;
+  const isCorrect = isCorrectGuess(guess, answer);
+  const { yourGuess, correctAnswer } = lessonTexts[lang];
+  const verdictText = `${chosenOption.text} (${yourGuess}): ${isCorrect ? correctAnswer : (chosenOption.because ?? '')}`;
   return (
     <p className="earlier-guess" lang={lang} style={{ left: aside.x, width: aside.width }}>
-      <b data-right={isIt} aria-hidden="true">
-        {isIt ? '✓' : '✗'}
+      <b data-right={isCorrect} aria-hidden="true">
+        {isCorrect ? '✓' : '✗'}
       </b>{' '}
-      <Words segments={renderNarration(said, { ...own, ...answer.facts }, lang)} lang={lang} />
+      <InlineNarration
+        segments={renderNarration(verdictText, { ...stepFacts, ...answer.facts }, lang)}
+        lang={lang}
+      />
     </p>
   );
 }
 
-/** One line of the list: an option, or the thing that was picked in the picture. */
-interface Option {
+/** One row of the list: an option, or the entity picked in the figure. */
+interface AnswerOption {
   readonly key: string;
   readonly text: string;
   readonly guess: Guess;
-  /** Why this is not it, for whoever chose it. */
+  /** Why the option is wrong, shown to a user who chose it. */
   readonly because: string | null;
 }
 
-function Hung({ asked, stage, size, aside, asks }: Props & { asked: Asked }) {
+function AnchoredOptions({ asked, stage, size, aside, asks }: Props & { asked: ActiveQuestion }) {
   const { store, session } = useOrrery();
-  const { moves } = useWatching();
+  const { lessonNavigation } = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
   const guessed = useOrreryState(({ guesses }) => guesses[asked.index]);
-  const own = useFacts(asked.index);
+  const stepFacts = useStepFacts(asked.index);
   const { index, ask, state } = asked;
   const answer = state === 'answered' ? (guessed?.answer ?? null) : null;
-  const isWanted = state === 'answered' && guessed !== undefined && answer === null;
+  const needsAnswer = state === 'answered' && guessed !== undefined && answer === null;
   useEffect(() => {
-    if (isWanted) void fetchAnswer(store, session, index);
-  }, [isWanted, store, session, index]);
+    if (needsAnswer) void fetchAnswer(store, session, index);
+  }, [needsAnswer, store, session, index]);
   const guess = guessed?.state === 'guessed' ? guessed.guess : null;
-  // The reason for a wrong guess gets the room of the options that were neither chosen nor right.
-  const options = optionsOf(ask, guess, answer, lang).filter(
-    (one) =>
+  // After a wrong guess, options that were neither chosen nor correct make way for the explanation.
+  const options = listOptions(ask, guess, answer, lang).filter(
+    (item) =>
       answer === null ||
       guess === null ||
-      isRight(guess, answer) ||
-      isRight(one.guess, answer) ||
-      isSame(one.guess, guess),
+      isCorrectGuess(guess, answer) ||
+      isCorrectGuess(item.guess, answer) ||
+      isSameGuess(item.guess, guess),
   );
   const list = useRef<HTMLOListElement>(null);
   const isPhone = aside.y > 0 && asks === 'beside';
   const key = `${lang} ${answer === null} ${options.length} ${size.width} ${size.height}`;
   const isAnswered = answer !== null;
-  const place = useHanging(stage, list, ask.at, { stage: size, aside, isPhone }, key, isAnswered);
-  const words = texts[lang];
-  const facts = answer === null ? own : { ...own, ...answer.facts };
+  const placement = useOptionsPlacement(
+    stage,
+    list,
+    ask.at,
+    { stage: size, aside, isPhone },
+    key,
+    isAnswered,
+  );
+  const labels = lessonTexts[lang];
+  const facts = answer === null ? stepFacts : { ...stepFacts, ...answer.facts };
   return (
     <>
-      {asks === 'beside' && <Lines place={place} options={options} answer={answer} size={size} />}
+      {asks === 'beside' && (
+        <ConnectorLines placement={placement} options={options} answer={answer} size={size} />
+      )}
       <ol
         ref={list}
         className={`options ${asks} ${state}`}
-        aria-label={words.options}
+        aria-label={labels.options}
         style={
           asks === 'below'
-            ? { left: aside.x, width: aside.width, ...rowIn(aside, size) }
-            : { left: place?.left ?? aside.x, top: place?.top ?? aside.y, width: aside.width }
+            ? { left: aside.x, width: aside.width, ...getRowPosition(aside, size) }
+            : {
+                left: placement?.left ?? aside.x,
+                top: placement?.top ?? aside.y,
+                width: aside.width,
+              }
         }
       >
-        {ask.kind === 'entity' && state === 'open' && <li className="pick">{words.pick}</li>}
+        {ask.kind === 'entity' && state === 'open' && <li className="pick">{labels.pick}</li>}
         {options.map((option, i) => {
-          const isMine = guess !== null && isSame(option.guess, guess);
-          const isIt = answer !== null && isRight(option.guess, answer);
-          const fate = answer === null ? '' : isIt ? 'was' : 'not';
-          const explained = isIt ? (chooseFrom(ask.explain, facts)?.text[lang] ?? null) : null;
-          const why = answer !== null && isMine && !isIt ? option.because : explained;
+          const isChosen = guess !== null && isSameGuess(option.guess, guess);
+          const isCorrect = answer !== null && isCorrectGuess(option.guess, answer);
+          const outcomeClass = answer === null ? '' : isCorrect ? 'was' : 'not';
+          const explanation = isCorrect
+            ? (findMatchingVariant(ask.explain, facts)?.text[lang] ?? null)
+            : null;
+          const reason = answer !== null && isChosen && !isCorrect ? option.because : explanation;
           return (
             <li key={option.key}>
               <button
                 type="button"
-                className={`option ${fate}`}
+                className={`option ${outcomeClass}`}
                 data-option={ask.kind === 'choice' ? i + 1 : undefined}
                 disabled={state !== 'open'}
-                aria-pressed={state === 'open' ? isMine : undefined}
-                onClick={() => moves.answer(option.guess)}
+                aria-pressed={state === 'open' ? isChosen : undefined}
+                onClick={() => lessonNavigation.answer(option.guess)}
               >
-                {isIt || (isMine && isAnswered) ? (
+                {isCorrect || (isChosen && isAnswered) ? (
                   <b className="verdict" aria-hidden="true">
-                    {isIt ? '✓' : '✗'}
+                    {isCorrect ? '✓' : '✗'}
                   </b>
                 ) : (
                   ask.kind === 'choice' && <kbd>{i + 1}</kbd>
                 )}
                 <span lang={lang}>
-                  <Words segments={renderNarration(option.text, facts, lang)} lang={lang} />
-                  {isMine && (
+                  <InlineNarration
+                    segments={renderNarration(option.text, facts, lang)}
+                    lang={lang}
+                  />
+                  {isChosen && (
                     <>
                       <span className="unseen">, </span>
-                      <em>{words.yourGuess}</em>
+                      <em>{labels.yourGuess}</em>
                     </>
                   )}
                   {isAnswered && (
-                    <span className="unseen">{isIt ? `, ${words.soItIs}. ` : '. '}</span>
+                    <span className="unseen">
+                      {isCorrect ? `, ${labels.correctAnswer}. ` : '. '}
+                    </span>
                   )}
-                  {why !== null && (
+                  {reason !== null && (
                     <small>
-                      <Words segments={renderNarration(why, facts, lang)} lang={lang} />
+                      <InlineNarration
+                        segments={renderNarration(reason, facts, lang)}
+                        lang={lang}
+                      />
                     </small>
                   )}
                 </span>
@@ -163,20 +199,26 @@ function Hung({ asked, stage, size, aside, asks }: Props & { asked: Asked }) {
   );
 }
 
-/** A row grows upwards, away from the stage's edge, when it says why a guess was wrong; a phone's list downwards. */
-function rowIn({ y, height }: Shares['aside'], stage: Size) {
-  return variantOf(stage.width, false) === 'article'
+/**
+ * A row grows upward, away from the edge, when it shows an explanation. A phone's list grows
+ * downward.
+ */
+function getRowPosition({ y, height }: LessonAreas['aside'], stage: Size) {
+  return getFigureVariant(stage.width, false) === 'article'
     ? { top: y }
     : { bottom: stage.height - y - height };
 }
 
-/** What is picked in the picture is not offered here as well; it is only said what was picked, and what was right. */
-function optionsOf(
-  ask: Asked['ask'],
+/**
+ * For an entity question, lists only the picked and the correct entity, because the candidates are
+ * in the figure.
+ */
+function listOptions(
+  ask: ActiveQuestion['ask'],
   guess: Guess | null,
   answer: QuestionAnswer | null,
   lang: Lang,
-): readonly Option[] {
+): readonly AnswerOption[] {
   if (ask.kind === 'choice')
     return ask.options.map(({ text, because }, option) => ({
       key: text.en,
@@ -185,129 +227,157 @@ function optionsOf(
       because: because?.[lang] ?? null,
     }));
   const picked = guess?.kind === 'entity' ? [guess.entity] : [];
-  const right = answer?.kind === 'entity' ? [answer.entity] : [];
-  return [...new Set([...right, ...picked])].map((entity) => {
+  const correct = answer?.kind === 'entity' ? [answer.entity] : [];
+  return [...new Set([...correct, ...picked])].map((entity) => {
     const name = entity.slice(entity.lastIndexOf('/') + 1);
-    const text = ask.among === 'zone' ? `${texts[lang].zone} ${name}` : name;
+    const text = ask.among === 'zone' ? `${lessonTexts[lang].zone} ${name}` : name;
     const because = (ask.others[name] ?? ask.because)?.[lang] ?? null;
     return { key: entity, text, guess: { kind: 'entity', entity }, because };
   });
 }
 
-function isSame(one: Guess, other: Guess): boolean {
-  return JSON.stringify(one) === JSON.stringify(other);
+function isSameGuess(a: Guess, b: Guess): boolean {
+  return JSON.stringify(a) === JSON.stringify(b);
 }
 
-interface LinesProps {
-  readonly place: Hanging | null;
-  readonly options: readonly Option[];
+interface ConnectorLinesProps {
+  readonly placement: OptionsPlacement | null;
+  readonly options: readonly AnswerOption[];
   readonly answer: QuestionAnswer | null;
   readonly size: Size;
 }
 
-/** All may be true; then one is. */
-function Lines({ place, options, answer, size }: LinesProps) {
-  if (place === null || place.lines.length === 0) return null;
+/** Connects every option to the figure, and after the reveal only the correct one. */
+function ConnectorLines({ placement, options, answer, size }: ConnectorLinesProps) {
+  if (placement === null || placement.lines.length === 0) return null;
   return (
     <svg className="lines" width={size.width} height={size.height} aria-hidden="true">
-      {place.lines.map((line, i) => {
+      {placement.lines.map((line, i) => {
         const option = options[i];
-        const isIt = answer !== null && option !== undefined && isRight(option.guess, answer);
-        return answer === null || isIt ? (
-          <path key={option?.key ?? line} d={line} className={isIt ? 'was' : 'may'} />
+        const isCorrect =
+          answer !== null && option !== undefined && isCorrectGuess(option.guess, answer);
+        return answer === null || isCorrect ? (
+          <path key={option?.key ?? line} d={line} className={isCorrect ? 'was' : 'may'} />
         ) : null;
       })}
     </svg>
   );
 }
 
-type Around = Pick<Parameters<typeof hang>[0], 'stage' | 'aside' | 'isPhone'>;
+type PlacementBounds = Pick<Parameters<typeof layoutOptions>[0], 'stage' | 'aside' | 'isPhone'>;
 
-/** Measured once the figure stands; `key` = what changes the sizes. */
-function useHanging(
+/** Measures once the figure is drawn. `key` covers everything that affects the sizes. */
+function useOptionsPlacement(
   stage: RefObject<HTMLElement | null>,
   list: RefObject<HTMLOListElement | null>,
-  at: string,
-  around: Around,
+  anchor: string,
+  bounds: PlacementBounds,
   key: string,
   isAnswered: boolean,
-): Hanging | null {
-  const [place, setPlace] = useState<Hanging | null>(null);
-  /** Nothing was there to hang them on when they were placed. */
-  const isLoose = useRef(true);
-  /** The stage for which they were placed. */
+): OptionsPlacement | null {
+  const [placement, setPlacement] = useState<OptionsPlacement | null>(null);
+  /** The anchor was not drawn yet when the options were placed. */
+  const isUnanchored = useRef(true);
+  /** The size of the lesson area when the options were placed. */
   const placedFor = useRef('');
-  const latest = useRef(around);
-  latest.current = around;
+  const latest = useRef(bounds);
+  latest.current = bounds;
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for everything that is measured.
   useLayoutEffect(() => {
     let frame = 0;
     const { width, height } = latest.current.stage;
     const isResized = placedFor.current !== `${width} ${height}`;
     placedFor.current = `${width} ${height}`;
-    function look(): void {
-      const target = at === '' ? null : thingAt(stage.current, at);
-      // The figure's code may still be on its way.
-      if (at !== '' && target === null) frame = requestAnimationFrame(look);
+    function measure(): void {
+      const target = anchor === '' ? null : findFigureRect(stage.current, anchor);
+      // The figure's code may still be loading.
+      if (anchor !== '' && target === null) frame = requestAnimationFrame(measure);
       const items = [...(list.current?.children ?? [])];
-      const heights = items.map((item) => rectOf(item).height);
+      const heights = items.map((item) => getLayoutRect(item).height);
       const gap = Number.parseFloat(getComputedStyle(list.current ?? document.body).rowGap) || 0;
-      const others = thingsOn(stage.current, `[data-layer]:not([data-layer="${at}"])`);
-      const things = thingsOn(
+      const otherLayers = measureElements(
         stage.current,
-        `[data-entity*="/"]:not([data-entity="${at}"], [data-entity^="event"], [data-entity^="flight"])`,
+        `[data-layer]:not([data-layer="${anchor}"])`,
       );
-      const isThing = at.includes('/');
-      const next = hang({ ...latest.current, target, isThing, others, things, heights, gap });
-      const stays = isAnswered && !isLoose.current && !isResized;
-      isLoose.current = at !== '' && target === null;
-      // A reason makes the list longer.
-      const lowest = latest.current.stage.height - heights.reduce((sum, one) => sum + one + gap, 0);
-      setPlace((before) => (stays && before !== null ? stayed(before, next, lowest) : next));
+      const entityRects = measureElements(
+        stage.current,
+        `[data-entity*="/"]:not([data-entity="${anchor}"], [data-entity^="event"], [data-entity^="flight"])`,
+      );
+      const isEntity = anchor.includes('/');
+      const next = layoutOptions({
+        ...latest.current,
+        target,
+        isEntity,
+        others: otherLayers,
+        entityRects,
+        heights,
+        gap,
+      });
+      const keepsPosition = isAnswered && !isUnanchored.current && !isResized;
+      isUnanchored.current = anchor !== '' && target === null;
+      // An explanation makes the list taller.
+      const maxTop =
+        latest.current.stage.height - heights.reduce((sum, item) => sum + item + gap, 0);
+      setPlacement((before) =>
+        keepsPosition && before !== null ? keepPosition(before, next, maxTop) : next,
+      );
     }
-    look();
+    measure();
     return () => cancelAnimationFrame(frame);
-  }, [stage, list, at, key]);
-  return place;
+  }, [stage, list, anchor, key]);
+  return placement;
 }
 
-/** The picture has more to show once it has answered: the options keep out of its way where they were. */
-function stayed(before: Hanging, next: Hanging, lowest: number): Hanging {
-  const isSame = before.left === next.left && before.top === next.top;
-  return isSame ? next : { ...before, top: Math.max(0, Math.min(before.top, lowest)), lines: [] };
+/** The figure shows more after the reveal, so the options stay where they were. */
+function keepPosition(
+  before: OptionsPlacement,
+  next: OptionsPlacement,
+  maxTop: number,
+): OptionsPlacement {
+  const isUnmoved = before.left === next.left && before.top === next.top;
+  return isUnmoved
+    ? next
+    : { ...before, top: Math.max(0, Math.min(before.top, maxTop)), lines: [] };
 }
 
-/** An entity or a layer of the figure, as it lies on the stage; null = it is not there. */
-export function thingAt(stage: HTMLElement | null, name: string): Rect | null {
-  const [thing] = thingsOn(stage, `[data-entity="${name}"]`);
-  return thing ?? around(thingsOn(stage, `[data-layer="${name}"]`));
+/**
+ * Returns the bounds of an entity or layer relative to the lesson area, or null if it is not drawn.
+ */
+export function findFigureRect(stage: HTMLElement | null, name: string): Rect | null {
+  const [entityRect] = measureElements(stage, `[data-entity="${name}"]`);
+  return entityRect ?? getBoundingRect(measureElements(stage, `[data-layer="${name}"]`));
 }
 
-function around(things: readonly Rect[]): Rect | null {
-  if (things.length === 0) return null;
-  const x = Math.min(...things.map((one) => one.x));
-  const y = Math.min(...things.map((one) => one.y));
-  const width = Math.max(...things.map((one) => one.x + one.width)) - x;
-  const height = Math.max(...things.map((one) => one.y + one.height)) - y;
+function getBoundingRect(rects: readonly Rect[]): Rect | null {
+  if (rects.length === 0) return null;
+  const x = Math.min(...rects.map((item) => item.x));
+  const y = Math.min(...rects.map((item) => item.y));
+  const width = Math.max(...rects.map((item) => item.x + item.width)) - x;
+  const height = Math.max(...rects.map((item) => item.y + item.height)) - y;
   return { x, y, width, height };
 }
 
-function thingsOn(stage: HTMLElement | null, selectors: string): readonly Rect[] {
+function measureElements(stage: HTMLElement | null, selectors: string): readonly Rect[] {
   if (stage === null) return [];
-  const ground = rectOf(stage);
-  return [...stage.querySelectorAll(selectors)].flatMap((thing) => {
-    const shapes = shapesOf(thing).map((shape) => rectOf(shape));
-    const seen = shapes.filter(({ width, height }) => width > 0 && height > 0);
-    if (seen.length === 0) return [];
-    const all = around(seen);
-    return all === null ? [] : [{ ...all, x: all.x - ground.x, y: all.y - ground.y }];
+  const stageRect = getLayoutRect(stage);
+  return [...stage.querySelectorAll(selectors)].flatMap((element) => {
+    const shapes = getVisibleShapes(element).map((shape) => getLayoutRect(shape));
+    const visible = shapes.filter(({ width, height }) => width > 0 && height > 0);
+    if (visible.length === 0) return [];
+    const bounds = getBoundingRect(visible);
+    return bounds === null
+      ? []
+      : [{ ...bounds, x: bounds.x - stageRect.x, y: bounds.y - stageRect.y }];
   });
 }
 
-/** A thing is its body; what is empty in a group still has a place, which nobody sees. */
-function shapesOf(thing: Element): readonly Element[] {
-  const body = thing.querySelector('.body, .plate, rect');
-  if (thing.hasAttribute('data-entity') && body !== null) return [body];
-  const inside = [...thing.querySelectorAll('*')].filter((one) => one.childElementCount === 0);
-  return inside.length === 0 ? [thing] : inside;
+/**
+ * Uses an entity's body, or else the leaf shapes: empty elements in a group would enlarge its
+ * bounds.
+ */
+function getVisibleShapes(element: Element): readonly Element[] {
+  const body = element.querySelector('.body, .plate, rect');
+  if (element.hasAttribute('data-entity') && body !== null) return [body];
+  const leaves = [...element.querySelectorAll('*')].filter((item) => item.childElementCount === 0);
+  return leaves.length === 0 ? [element] : leaves;
 }

@@ -1,9 +1,11 @@
+/** The answer field for an ordering question. */
+
 import { useState } from 'react';
 import type { Lang } from '../../i18n/text';
 import type { OrderOption } from '../../scenario/types';
 import type { Guess } from '../../store/guesses';
-import { type Facts, plainText, renderNarration } from '../../ui/narration';
-import { texts } from './questions';
+import { type Facts, renderNarration, toPlainText } from '../../ui/narration';
+import { questionTexts } from './questions';
 
 interface Props {
   readonly options: readonly OrderOption[];
@@ -12,10 +14,10 @@ interface Props {
   onGuess(guess: Guess): void;
 }
 
-/** Rows that are moved up and down; every move is a button, so that no drag is needed. */
+/** Rows are reordered with buttons, so no dragging is needed. */
 export default function OrderField({ options, facts, lang, onGuess }: Props) {
   const [order, setOrder] = useState(() => options.map((_, i) => i));
-  const words = texts[lang];
+  const labels = questionTexts[lang];
   const swap = (position: number) => {
     setOrder((before) => {
       const next = [...before];
@@ -28,17 +30,17 @@ export default function OrderField({ options, facts, lang, onGuess }: Props) {
   };
   return (
     <div className="ordering">
-      <p>{words.order}</p>
+      <p>{labels.order}</p>
       <ol>
         {order.map((option, position) => {
-          const text = plainText(renderNarration(options[option]?.text[lang] ?? '', facts, lang));
+          const text = toPlainText(renderNarration(options[option]?.text[lang] ?? '', facts, lang));
           return (
             <li key={option}>
               <span>{text}</span>
               <button
                 type="button"
                 className="quiet"
-                aria-label={words.earlier(text)}
+                aria-label={labels.earlier(text)}
                 disabled={position === 0}
                 onClick={() => swap(position - 1)}
               >
@@ -47,7 +49,7 @@ export default function OrderField({ options, facts, lang, onGuess }: Props) {
               <button
                 type="button"
                 className="quiet"
-                aria-label={words.later(text)}
+                aria-label={labels.later(text)}
                 disabled={position === order.length - 1}
                 onClick={() => swap(position)}
               >
@@ -62,7 +64,7 @@ export default function OrderField({ options, facts, lang, onGuess }: Props) {
         className="btn primary"
         onClick={() => onGuess({ kind: 'order', order })}
       >
-        {words.submit}
+        {labels.submit}
       </button>
     </div>
   );

@@ -1,84 +1,88 @@
+/** Draws a lesson's figure. */
+
 import { type ComponentType, useCallback, useMemo } from 'react';
 import { FIGURES, type FigureName } from '../../scenario/figures';
 import type { Size } from '../../scenario/panel';
-import { nameOfSelection, selectionOfName } from '../../store/selection';
+import { formatSelection, parseSelection } from '../../store/selection';
 import { select } from '../../store/store';
-import { part } from '../../ui/later';
+import { lazyComponent } from '../../ui/later';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import type { FigureProps } from '../../ui/viewProps';
 import { FIGURE_LOADERS } from '../../views/figureLoaders';
-import type { Still } from './End';
-import { type Shares, variantOf } from './room';
-import { useAsked, useScreen } from './watching';
+import type { FigureScale } from './End';
+import { getFigureVariant, type LessonAreas } from './room';
+import { useActiveQuestion, useLessonPlaybackState } from './watching';
 
-const CODE = Object.fromEntries(
-  FIGURES.map(({ name }) => [name, part(FIGURE_LOADERS[name])]),
+const FIGURE_COMPONENTS = Object.fromEntries(
+  FIGURES.map(({ name }) => [name, lazyComponent(FIGURE_LOADERS[name])]),
 ) as Readonly<Record<FigureName, ComponentType<FigureProps>>>;
 
 const NO_LAYERS: readonly string[] = [];
 const NO_TITLES: FigureProps['titles'] = {};
 
-/** The figure, drawn anew for every frame of the film. What is clicked is asked why it is so. */
-export function Picture(props: {
+/** Rerendered for every animation frame. Clicking an entity opens its explanation. */
+export function LessonFigure(props: {
   readonly size: Size;
-  readonly room: Shares['room'];
-  /** It is drawn smaller, above the words of the end; null = as large as it is. */
-  readonly still: Still | null;
-  /** Layers that a what-if adds to those of the step. Nothing is asked there, and nothing can be selected. */
-  readonly supposed?: readonly string[];
+  readonly room: LessonAreas['bounds'];
+  /** Scales the figure down above the summary text; null for full size. */
+  readonly still: FigureScale | null;
+  /** Layers that a what-if adds to the step's. A what-if has no questions and no selection. */
+  readonly whatIfLayers?: readonly string[];
 }) {
-  const { size, room, still: small, supposed } = props;
+  const { size, room, still: figureScale, whatIfLayers } = props;
   const { store } = useOrrery();
   const name = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
   const lang = useOrreryState(({ view }) => view.lang);
   const still = useOrreryState(({ view }) => view.reducedMotion);
   const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
-  const selection = useOrreryState((state) => nameOfSelection(state.selection));
+  const selection = useOrreryState((state) => formatSelection(state.selection));
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
   const titles = useOrreryState(({ run }) => run?.input.scenario.titles) ?? NO_TITLES;
-  const shot = useScreen((screen) => screen.shot);
-  const step = useScreen((screen) => screen.step);
+  const shot = useLessonPlaybackState((screen) => screen.shot);
+  const step = useLessonPlaybackState((screen) => screen.step);
   const layers = lesson?.[Math.min(step, lesson.length - 1)]?.scene?.show ?? NO_LAYERS;
-  const show = useMemo(() => new Set([...layers, ...(supposed ?? [])]), [layers, supposed]);
+  const show = useMemo(() => new Set([...layers, ...(whatIfLayers ?? [])]), [layers, whatIfLayers]);
   const ever = useMemo(() => new Set(lesson?.flatMap(({ scene }) => scene?.show ?? [])), [lesson]);
-  const asked = useAsked();
-  const isAsking = asked?.state === 'open' && !supposed;
-  const isMute = isAsking || supposed !== undefined;
+  const asked = useActiveQuestion();
+  const isAsking = asked?.state === 'open' && !whatIfLayers;
+  const isSelectionDisabled = isAsking || whatIfLayers !== undefined;
   const onSelect = useCallback(
     (id: string | null) => {
-      // Whatever the picture could tell now would be the answer.
-      if (!isMute) select(store, selectionOfName(id));
+      // Any explanation would reveal the answer.
+      if (!isSelectionDisabled) select(store, parseSelection(id));
     },
-    [isMute, store],
+    [isSelectionDisabled, store],
   );
   if (name === null || shot === null) return null;
-  const Drawn = CODE[name];
-  const { glide } = shot;
-  // New layers come with the step's first movement.
-  const shown =
-    glide?.isFirst && !supposed ? new Set(lesson?.[step - 1]?.scene?.show ?? layers) : show;
+  const FigureComponent = FIGURE_COMPONENTS[name];
+  const { transition } = shot;
+  // New layers appear with the step's first movement.
+  const previousLayers =
+    transition?.isFirst && !whatIfLayers
+      ? new Set(lesson?.[step - 1]?.scene?.show ?? layers)
+      : show;
   return (
     <div
-      className={`picture${isMute ? ' asking' : ''}${small === null ? '' : ' small'}`}
+      className={`picture${isSelectionDisabled ? ' asking' : ''}${figureScale === null ? '' : ' small'}`}
       style={
-        small === null
+        figureScale === null
           ? undefined
-          : { transform: `translateY(${small.top}px) scale(${small.scale})` }
+          : { transform: `translateY(${figureScale.top}px) scale(${figureScale.scale})` }
       }
     >
-      <Drawn
+      <FigureComponent
         instant={shot}
         size={size}
-        room={room}
-        variant={variantOf(size.width, isProjector)}
+        bounds={room}
+        variant={getFigureVariant(size.width, isProjector)}
         show={show}
-        ever={ever}
-        glide={glide === null || still ? null : { ...glide, shown }}
-        landed={shot.landed}
+        allLayers={ever}
+        transition={transition === null || still ? null : { ...transition, shown: previousLayers }}
+        arrivedMessages={shot.arrivedMessages}
         lang={lang}
         titles={titles}
-        asked={isAsking ? asked.ask.at : ''}
-        still={still}
+        questionAnchor={isAsking ? asked.ask.at : ''}
+        reducedMotion={still}
         selection={selection}
         onSelect={onSelect}
       />

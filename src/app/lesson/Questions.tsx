@@ -1,55 +1,63 @@
+/** Lesson questions as Explore shows them. */
+
 import './question.css';
 import { useState } from 'react';
 import type { Lang } from '../../i18n/text';
 import type { ChoiceOption } from '../../scenario/types';
 import type { Guess } from '../../store/guesses';
-import { lessonCommandFor, useKeyboard } from '../../ui/keymap';
-import { part } from '../../ui/later';
+import { findLessonCommand, useKeyboard } from '../../ui/keymap';
+import { lazyComponent } from '../../ui/later';
 import { type Facts, renderNarration } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { type Asked, guessAt, skipAt, texts, useQuestions } from './questions';
+import {
+  type ExploreQuestion,
+  questionTexts,
+  skipQuestion,
+  submitGuess,
+  useQuestions,
+} from './questions';
 import { Sentence, Sentences } from './Sentence';
 
-// There is nothing to judge before something was guessed.
-const Answered = part(() => import('./Answered'));
+// Loaded after the first guess.
+const Answered = lazyComponent(() => import('./Answered'));
 
-/** The questions of the moment, below the sentence that they belong to. */
+/** Shows the current questions below their narration. */
 export default function Questions() {
   const asked = useQuestions();
   const seed = useOrreryState(({ run }) => run?.input.seed);
   return (
     <>
-      {asked.map((one) =>
-        one.state === 'open' ? (
-          <OpenQuestion key={`${seed} ${one.index}`} asked={one} />
+      {asked.map((question) =>
+        question.state === 'open' ? (
+          <OpenQuestion key={`${seed} ${question.index}`} asked={question} />
         ) : (
-          <Answered key={`${seed} ${one.index}`} asked={one} />
+          <Answered key={`${seed} ${question.index}`} asked={question} />
         ),
       )}
     </>
   );
 }
 
-// Most questions are a choice; the other forms are fetched with the first of their kind.
-const EntityField = part(() => import('./EntityField'));
-const NumberField = part(() => import('./NumberField'));
-const OrderField = part(() => import('./OrderField'));
+// Most questions are multiple choice; the other fields load on first use.
+const EntityField = lazyComponent(() => import('./EntityField'));
+const NumberField = lazyComponent(() => import('./NumberField'));
+const OrderField = lazyComponent(() => import('./OrderField'));
 
-/** A question that the run waits for. Nothing in it tells the answer: nobody has asked the run yet. */
-function OpenQuestion({ asked: { index, ask } }: { asked: Asked }) {
+/** A question that blocks the run. It cannot leak the answer, which has not been queried yet. */
+function OpenQuestion({ asked: { index, ask } }: { asked: ExploreQuestion }) {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const facts = useOrreryState(({ run }) => run?.lesson.steps[index]?.facts);
   const [isSent, setSent] = useState(false);
-  const words = texts[lang];
+  const labels = questionTexts[lang];
   const send = (guess: Guess) => {
     if (isSent) return;
     setSent(true);
-    guessAt(store, session, index, guess);
+    submitGuess(store, session, index, guess);
   };
   return (
-    <section className="question" data-question={index} aria-label={words.predict}>
-      <h3>{words.predict}</h3>
+    <section className="question" data-question={index} aria-label={labels.predict}>
+      <h3>{labels.predict}</h3>
       <Sentences text={ask.question} facts={facts ?? {}} />
       {ask.kind === 'choice' && (
         <ChoiceField options={ask.options} facts={facts ?? {}} lang={lang} onGuess={send} />
@@ -60,13 +68,13 @@ function OpenQuestion({ asked: { index, ask } }: { asked: Asked }) {
       )}
       {ask.kind === 'number' && <NumberField unit={ask.unit} onGuess={send} />}
       <p className="question-foot">
-        <span>{words.waits}</span>
+        <span>{labels.waits}</span>
         <button
           type="button"
           className="skip-question"
-          onClick={() => skipAt(store, session, index)}
+          onClick={() => skipQuestion(store, session, index)}
         >
-          {words.skip}
+          {labels.skip}
         </button>
       </p>
     </section>
@@ -82,9 +90,9 @@ interface Props {
 
 function ChoiceField({ options, facts, lang, onGuess }: Props) {
   useKeyboard(
-    (typed, characters) => {
+    (keystroke, characters) => {
       const option = options.findIndex(
-        (_, i) => lessonCommandFor(typed, characters) === `answer${i + 1}`,
+        (_, i) => findLessonCommand(keystroke, characters) === `answer${i + 1}`,
       );
       return option < 0 ? null : option;
     },

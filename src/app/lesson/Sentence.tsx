@@ -1,36 +1,38 @@
+/** Components that render narration segments. */
+
 import type { Lang } from '../../i18n/text';
 import type { Bilingual } from '../../scenario/types';
-import { secondLang } from '../../store/view';
-import { useSayIn } from '../../ui/i18n';
+import { getSecondLang } from '../../store/view';
+import { useTranslateIn } from '../../ui/i18n';
 import { type Facts, renderNarration, type Segment } from '../../ui/narration';
 import { useOrreryState } from '../../ui/orrery';
-import { TermMark } from '../../ui/TermMark';
+import { GlossaryTerm } from '../../ui/TermMark';
 
-interface Said {
+interface SentenceProps {
   readonly segments: readonly Segment[];
   readonly lang: Lang;
 }
 
-/** A rendered narration. Facts carry the dotted line that says: this number comes from the run. */
-export function Sentence({ segments, lang }: Said) {
+/** A narration paragraph. Facts get a dotted underline to show that they come from the run. */
+export function Sentence({ segments, lang }: SentenceProps) {
   return (
     <p lang={lang}>
-      <Words segments={segments} lang={lang} />
+      <InlineNarration segments={segments} lang={lang} />
     </p>
   );
 }
 
-/** A text in the viewer's language, and in the other one for whoever asked for both. */
+/** Renders a text in the user's language, and in the other one if both are enabled. */
 export function Sentences(props: {
   readonly text: Bilingual;
   readonly facts?: Facts;
-  /** Where it is rendered already. */
+  /** Pre-rendered segments, if available. */
   readonly rendered?: Readonly<Record<Lang, readonly Segment[]>>;
 }) {
   const { text, facts = {}, rendered } = props;
-  const own = useOrreryState(({ view }) => view.lang);
-  const second = useOrreryState(({ view }) => secondLang(view, text));
-  return (second === null ? [own] : [own, second]).map((lang) => (
+  const primaryLang = useOrreryState(({ view }) => view.lang);
+  const second = useOrreryState(({ view }) => getSecondLang(view, text));
+  return (second === null ? [primaryLang] : [primaryLang, second]).map((lang) => (
     <Sentence
       key={lang}
       segments={rendered?.[lang] ?? renderNarration(text[lang], facts, lang)}
@@ -39,19 +41,22 @@ export function Sentences(props: {
   ));
 }
 
-/** A narration as a part of a line. */
-export function Words({ segments, lang }: Said) {
-  const say = useSayIn(lang);
+/** Renders narration without a paragraph around it. */
+export function InlineNarration({ segments, lang }: SentenceProps) {
+  const translate = useTranslateIn(lang);
   const isComplete = useOrreryState(({ run }) => run?.isComplete ?? true);
   return (
     <>
       {segments.map((segment, index) => {
-        // Segments have no names of their own and never move.
+        // Segments have no ids and are never reordered.
         const key = `${index} ${segment.kind}`;
         switch (segment.kind) {
           case 'text':
             return (
-              <Unbroken key={key} text={segment.text.slice(tailOf(segments, index - 1).length)} />
+              <Unbroken
+                key={key}
+                text={segment.text.slice(getTermSuffix(segments, index - 1).length)}
+              />
             );
           case 'code':
             return <code key={key}>{segment.text}</code>;
@@ -64,14 +69,14 @@ export function Words({ segments, lang }: Said) {
           case 'term':
             return (
               <span key={key} className="unbroken">
-                <TermMark name={segment.name} text={segment.text} lang={lang} />
-                {tailOf(segments, index)}
+                <GlossaryTerm name={segment.name} text={segment.text} lang={lang} />
+                {getTermSuffix(segments, index)}
               </span>
             );
           case 'missing':
             return (
               <i key={key} data-missing={segment.name}>
-                {say(isComplete ? 'narration.missing' : 'narration.pending')}
+                {translate(isComplete ? 'narration.missing' : 'narration.pending')}
               </i>
             );
         }
@@ -81,23 +86,26 @@ export function Words({ segments, lang }: Said) {
   );
 }
 
-/** The full stop or particle behind a term: a browser would begin a line with it, since the term is a button. */
-function tailOf(segments: readonly Segment[], index: number): string {
+/**
+ * Returns the period or Korean particle after a term. A term is a button, so the browser could
+ * otherwise break the line before it.
+ */
+function getTermSuffix(segments: readonly Segment[], index: number): string {
   const next = segments[index + 1];
   return segments[index]?.kind === 'term' && next?.kind === 'text'
     ? (next.text.split(/\s/)[0] ?? '')
     : '';
 }
 
-/** No line ends within a name such as node-2. */
+/** Prevents line breaks within names such as node-2. */
 function Unbroken({ text }: { readonly text: string }) {
-  const found = /[a-z]+-[a-z]?\d+[가-힣]*/.exec(text);
-  if (found === null) return text;
+  const match = /[a-z]+-[a-z]?\d+[가-힣]*/.exec(text);
+  if (match === null) return text;
   return (
     <>
-      {text.slice(0, found.index)}
-      <span className="unbroken">{found[0]}</span>
-      <Unbroken text={text.slice(found.index + found[0].length)} />
+      {text.slice(0, match.index)}
+      <span className="unbroken">{match[0]}</span>
+      <Unbroken text={text.slice(match.index + match[0].length)} />
     </>
   );
 }

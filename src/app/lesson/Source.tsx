@@ -1,21 +1,21 @@
 import './source.css';
 import { useCallback, useEffect, useState } from 'react';
-import { withActions } from '../../scenario/savedFile';
-import { texts as laterTexts } from '../../ui/later';
+import { serializeWithActions } from '../../scenario/savedFile';
+import { lazyTexts as laterTexts } from '../../ui/later';
 import { Modal } from '../../ui/Modal';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useCopy } from '../../ui/useCopy';
-import { texts as sharingTexts } from '../sharing/texts';
-import { texts } from './lessonTexts';
+import { shareTexts as sharingTexts } from '../sharing/texts';
+import { lessonTexts } from './lessonTexts';
 
-/** The document that the lesson is made of, to read and to take away: whoever wants another lesson begins with one. */
-export default function Source({ onClose }: { onClose(): void }) {
+/** Shows a lesson's YAML to read and copy, as a starting point for a new lesson. */
+export default function SourceDialog({ onClose }: { onClose(): void }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const id = useOrreryState(({ run }) => run?.input.scenario.id ?? '');
-  const [source, fetchIt] = useSource();
+  const [source, loadSource] = useSource();
   const [state, copy] = useCopy();
-  const words = texts[lang];
-  const said = sharingTexts[lang];
+  const labels = lessonTexts[lang];
+  const sharingLabels = sharingTexts[lang];
   return (
     <Modal className="source" labelledBy="source-title" onClose={onClose}>
       {(close) => (
@@ -24,15 +24,20 @@ export default function Source({ onClose }: { onClose(): void }) {
             <h2 id="source-title" className="mono">
               {id}.yaml
             </h2>
-            <button type="button" className="quiet" aria-label={said.close} onClick={close}>
+            <button
+              type="button"
+              className="quiet"
+              aria-label={sharingLabels.close}
+              onClick={close}
+            >
               <span aria-hidden="true">✕</span>
             </button>
           </header>
           {source === 'missing' ? (
             <p role="alert">
-              {laterTexts[lang].notFetched}{' '}
-              <button type="button" className="btn" onClick={fetchIt}>
-                {laterTexts[lang].again}
+              {laterTexts[lang].loadFailed}{' '}
+              <button type="button" className="btn" onClick={loadSource}>
+                {laterTexts[lang].retry}
               </button>
             </p>
           ) : (
@@ -40,7 +45,7 @@ export default function Source({ onClose }: { onClose(): void }) {
               <textarea
                 readOnly
                 className="mono"
-                aria-label={words.source}
+                aria-label={labels.source}
                 aria-busy={source === 'coming'}
                 spellCheck={false}
                 value={source === 'coming' ? '' : source.text}
@@ -52,9 +57,9 @@ export default function Source({ onClose }: { onClose(): void }) {
                   data-first-focus
                   onClick={() => source !== 'coming' && copy(source.text)}
                 >
-                  {state === 'idle' ? words.copy : said[state]}
+                  {state === 'idle' ? labels.copy : sharingLabels[state]}
                   <span className="unseen" role="status">
-                    {state === 'idle' ? '' : said[state]}
+                    {state === 'idle' ? '' : sharingLabels[state]}
                   </span>
                 </button>
               </p>
@@ -66,18 +71,21 @@ export default function Source({ onClose }: { onClose(): void }) {
   );
 }
 
-type Fetched = 'coming' | 'missing' | { readonly text: string };
+type SourceState = 'coming' | 'missing' | { readonly text: string };
 
-/** As it was written; what travelled in a link is written anew. And how to ask for it again. */
-function useSource(): readonly [Fetched, () => void] {
+/**
+ * Returns the source text and a function to retry loading it. A scenario from a link is serialized
+ * again.
+ */
+function useSource(): readonly [SourceState, () => void] {
   const { library } = useOrrery();
   const route = useOrreryState(({ place }) => (place.page === 'lesson' ? place.route : null));
   const seed = useOrreryState(({ run }) => run?.input.scenario.seed ?? 0);
-  const [source, setSource] = useState<Fetched>('coming');
-  const fetchIt = useCallback(() => {
+  const [source, setSource] = useState<SourceState>('coming');
+  const loadSource = useCallback(() => {
     if (route !== null && route.kind !== 'scenario') {
       const document = route.document as object;
-      setSource({ text: withActions(document, { seed, actions: [], comment: '' }) });
+      setSource({ text: serializeWithActions(document, { seed, actions: [], comment: '' }) });
     } else if (route !== null) {
       setSource('coming');
       library.text(route.id).then(
@@ -86,6 +94,6 @@ function useSource(): readonly [Fetched, () => void] {
       );
     }
   }, [library, route, seed]);
-  useEffect(fetchIt, [fetchIt]);
-  return [source, fetchIt];
+  useEffect(loadSource, [loadSource]);
+  return [source, loadSource];
 }

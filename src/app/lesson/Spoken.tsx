@@ -1,74 +1,87 @@
+/** Announces a lesson's narration and figure to screen readers. */
+
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Lang } from '../../i18n/text';
 import { MarkTables } from '../../ui/MarkTables';
 import { useOrreryState } from '../../ui/orrery';
-import { useOutlines } from '../../ui/outlines';
-import { SLIDE } from '../../ui/size';
-import { useAsked, useScreen, useWatching } from './watching';
-
-/** Milliseconds for which the stage has to stand still: options, verdict and figure come one after the other. */
-const STILL = 500;
-/** The sentence goes before them: browsers hand on what comes close together in any order. */
-const SOON = 100;
-/** More things than these are not told unasked; all of them are in the picture, by name. */
-const MOST = 4;
+import { useChangeOutlines } from '../../ui/outlines';
+import { SLIDE_HEIGHT } from '../../ui/size';
+import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './watching';
 
 /**
- * What a screen reader hears behind the sentence, once a scene is over: the verdict, what has changed in the picture,
- * and what can be answered. It is read off the stage, so it cannot differ from what is seen, whatever the figure.
- * The outlines of less motion and the table of `T` are read off it too, and are fetched with this.
+ * How long the DOM must be unchanged before announcing: the options, verdict and figure appear one
+ * after another.
  */
-export default function Spoken() {
+const SETTLE_DELAY_MS = 500;
+/**
+ * Shorter, so that the narration comes first: browsers may reorder live updates that are close
+ * together.
+ */
+const NARRATION_DELAY_MS = 100;
+/** Further items are only counted; all of them have labels in the figure. */
+const MAX_ANNOUNCED_ITEMS = 4;
+
+/**
+ * After a scene ends, announces the verdict, what changed in the figure, and the options. It reads
+ * them from the DOM, so they always match what is visible. The reduced-motion outlines and the `T`
+ * table are read from the DOM too, and load with this component.
+ */
+export default function LessonAnnouncer() {
   const lang = useOrreryState(({ view }) => view.lang);
-  const step = useScreen((screen) => screen.step);
-  const isOver = useScreen(({ state }) => state === 'over');
-  const { screen } = useWatching().screening;
-  useOutlines(
+  const step = useLessonPlaybackState((screen) => screen.step);
+  const isOver = useLessonPlaybackState(({ state }) => state === 'over');
+  const { playbackStore } = useLessonContext().lessonPlayback;
+  useChangeOutlines(
     useCallback(
       (onStill) =>
-        screen.subscribe(({ shot }, old) => {
+        playbackStore.subscribe(({ shot }, old) => {
           if (shot !== old.shot && old.shot !== null) onStill();
         }),
-      [screen],
+      [playbackStore],
     ),
   );
   // biome-ignore lint/correctness/useExhaustiveDependencies: where a lesson scrolls, each step begins at its sentence.
   useEffect(() => {
     document.querySelector('.lesson-page.overlong')?.scrollIntoView();
   }, [step]);
-  const asking = useAsked()?.state;
+  const questionState = useActiveQuestion()?.state;
   // biome-ignore lint/correctness/useExhaustiveDependencies: a phone's browser takes height, and a question's last option or its verdict would lie under the buttons.
   useEffect(() => {
     const list = document.querySelector('.overlong .options');
-    if (list === null || innerHeight < SLIDE) return;
-    const growth = new ResizeObserver(() => list.scrollIntoView({ block: 'nearest' }));
-    growth.observe(list);
-    return () => growth.disconnect();
-  }, [asking, step, isOver]);
-  const [said, setSaid] = useState({ step, lang, lines: [] as readonly string[] });
-  /** What the picture held when it was last told of. */
-  const known = useRef<readonly string[]>([]);
+    if (list === null || innerHeight < SLIDE_HEIGHT) return;
+    const resizeObserver = new ResizeObserver(() => list.scrollIntoView({ block: 'nearest' }));
+    resizeObserver.observe(list);
+    return () => resizeObserver.disconnect();
+  }, [questionState, step, isOver]);
+  const [announcement, setAnnouncement] = useState({ step, lang, lines: [] as readonly string[] });
+  /** The figure's labels at the last announcement. */
+  const announcedNames = useRef<readonly string[]>([]);
   useEffect(() => {
     const stage = document.getElementById('stage');
     if (!isOver || stage === null) return;
-    const before = new Set(known.current);
+    const before = new Set(announcedNames.current);
     let picture = '';
-    function read(from: Element): void {
-      const names = namesIn(from);
-      known.current = names;
-      // Once for a step: what one selects afterwards speaks in its card.
-      picture ||= pictureOf(names, before, lang);
-      const parts = [verdictOn(from, lang), picture, optionsOn(from, lang), endOn(from)];
-      setSaid((old) => ({
+    function announce(container: Element): void {
+      const names = readFigureLabels(container);
+      announcedNames.current = names;
+      // Describe the figure once per step; later selections are announced by their cards.
+      picture ||= describeFigureChanges(names, before, lang);
+      const parts = [
+        describeVerdict(container, lang),
+        picture,
+        describeOptions(container, lang),
+        describeSummary(container),
+      ];
+      setAnnouncement((old) => ({
         step,
         lang,
-        lines: withNews(old.step === step && old.lang === lang ? old.lines : [], parts),
+        lines: mergeNewParts(old.step === step && old.lang === lang ? old.lines : [], parts),
       }));
     }
-    let timer = setTimeout(read, STILL, stage);
+    let timer = setTimeout(announce, SETTLE_DELAY_MS, stage);
     const observer = new MutationObserver(() => {
       clearTimeout(timer);
-      timer = setTimeout(read, STILL, stage);
+      timer = setTimeout(announce, SETTLE_DELAY_MS, stage);
     });
     observer.observe(stage, { childList: true, subtree: true });
     return () => {
@@ -78,117 +91,142 @@ export default function Spoken() {
   }, [step, isOver, lang]);
   return (
     <>
-      <Echo />
+      <NarrationEcho />
       <div className="unseen" data-spoken>
-        {said.step === step && said.lines.map((line) => line && <div key={line}>{line}</div>)}
+        {announcement.step === step &&
+          announcement.lines.map((line) => line && <div key={line}>{line}</div>)}
         <MarkTables />
       </div>
     </>
   );
 }
 
-/** What is new becomes one line, in the place of its first part: lines that come together are heard in any order. */
-function withNews(lines: readonly string[], parts: readonly string[]): readonly string[] {
-  const news = parts.filter((part) => part !== '' && !lines.some((line) => line.includes(part)));
-  return parts.map((part, i) => (part === news[0] ? news.join(' ') : (lines[i] ?? '')));
+/**
+ * Joins all new parts into one line at the first one's position, because simultaneous lines may be
+ * read in any order.
+ */
+function mergeNewParts(lines: readonly string[], parts: readonly string[]): readonly string[] {
+  const added = parts.filter((part) => part !== '' && !lines.some((line) => line.includes(part)));
+  return parts.map((part, i) => (part === added[0] ? added.join(' ') : (lines[i] ?? '')));
 }
 
-/** Milliseconds after which a screen reader has taken the echo; who reads the page then finds the sentence once. */
-const ECHO = 10_000;
+/**
+ * The echo is removed after a screen reader has read it, so that the page contains the sentence
+ * only once.
+ */
+const ECHO_LIFETIME_MS = 10_000;
 
 /**
- * The sentence, and later its question, as plain text. From the sentence itself a screen reader would take the words
- * that can be pressed apart: "A is one running copy. Pod."
+ * Repeats the narration, and later its question, as plain text. In the real narration a screen
+ * reader would separate the clickable terms: "A is one running copy. Pod."
  */
-function Echo() {
-  const place = useRef<HTMLDivElement>(null);
+function NarrationEcho() {
+  const echoRef = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const echo = place.current;
-    const say = echo?.parentElement?.querySelector('.say');
-    if (echo == null || say == null) return;
-    const told = new WeakSet<Node>();
-    function read(): void {
-      const first = say?.firstElementChild;
-      if (first != null && !told.has(first)) echo?.replaceChildren();
-      for (const sentence of say?.querySelectorAll<HTMLElement>(':scope > p') ?? []) {
-        const clauses = told.has(sentence) ? [] : [...sentence.childNodes];
-        const asks = sentence.querySelector('.asks:not(.later)');
-        const parts = clauses.filter((one) => !(one instanceof Element && one.matches('.asks')));
-        if (asks !== null && !told.has(asks)) parts.push(asks);
-        told.add(sentence).add(asks ?? sentence);
+    const echo = echoRef.current;
+    const narration = echo?.parentElement?.querySelector('.say');
+    if (echo == null || narration == null) return;
+    const echoed = new WeakSet<Node>();
+    function echoNewText(): void {
+      const first = narration?.firstElementChild;
+      if (first != null && !echoed.has(first)) echo?.replaceChildren();
+      for (const sentence of narration?.querySelectorAll<HTMLElement>(':scope > p') ?? []) {
+        const clauses = echoed.has(sentence) ? [] : [...sentence.childNodes];
+        const question = sentence.querySelector('.asks:not(.later)');
+        const parts = clauses.filter((node) => !(node instanceof Element && node.matches('.asks')));
+        if (question !== null && !echoed.has(question)) parts.push(question);
+        echoed.add(sentence).add(question ?? sentence);
         if (parts.length === 0) continue;
         const line = Object.assign(document.createElement('div'), {
           lang: sentence.lang,
-          // Orca drops as a duplicate what equals, to the letter, the text that was added last.
-          textContent: `${parts.map((one) => one.textContent).join('')}\u00a0`,
+          // Orca drops text that is identical to the text added last.
+          textContent: `${parts.map((node) => node.textContent).join('')}\u00a0`,
         });
         echo?.append(line);
-        setTimeout(() => line.remove(), ECHO);
+        setTimeout(() => line.remove(), ECHO_LIFETIME_MS);
       }
     }
-    // A region that comes with its words is not heard.
-    let timer = setTimeout(read, SOON);
+    // A live region is not announced if it is inserted together with its content.
+    let timer = setTimeout(echoNewText, NARRATION_DELAY_MS);
     const observer = new MutationObserver(() => {
       clearTimeout(timer);
-      timer = setTimeout(read, SOON);
+      timer = setTimeout(echoNewText, NARRATION_DELAY_MS);
     });
-    observer.observe(say, { childList: true, subtree: true });
+    observer.observe(narration, { childList: true, subtree: true });
     return () => {
       observer.disconnect();
       clearTimeout(timer);
     };
   }, []);
-  return <div ref={place} className="unseen" data-echo />;
+  return <div ref={echoRef} className="unseen" data-echo />;
 }
 
-const all = (inside: Element, selectors: string) => [...inside.querySelectorAll(selectors)];
-const nameOf = (one: Element) =>
-  (one.getAttribute('aria-label') ?? one.textContent).replace(/\s+/g, ' ').trim();
-const sentences = (parts: readonly string[]) =>
+const queryAll = (root: Element, selectors: string) => [...root.querySelectorAll(selectors)];
+const getAccessibleName = (node: Element) =>
+  (node.getAttribute('aria-label') ?? node.textContent).replace(/\s+/g, ' ').trim();
+const joinSentences = (parts: readonly string[]) =>
   parts.map((part) => (/[.?!]$/.test(part) ? part : `${part}.`)).join(' ');
 
-/** The drawings' captions first, then their things. */
-function namesIn(stage: Element): readonly string[] {
-  const named = ['.picture svg[aria-label]', '.picture svg [role="button"][aria-label]'];
-  return [...new Set(named.flatMap((selectors) => all(stage, selectors).map(nameOf)))];
+/** Returns the drawings' labels first, then their entities' labels. */
+function readFigureLabels(stage: Element): readonly string[] {
+  const labelSelectors = ['.picture svg[aria-label]', '.picture svg [role="button"][aria-label]'];
+  return [
+    ...new Set(
+      labelSelectors.flatMap((selectors) => queryAll(stage, selectors).map(getAccessibleName)),
+    ),
+  ];
 }
 
-function pictureOf(names: readonly string[], before: ReadonlySet<string>, lang: Lang): string {
-  const news = names.filter((name) => !before.has(name));
-  if (news.length === 0) return '';
-  const more = news.length > MOST ? [texts[lang].more(news.length - MOST)] : [];
-  return `${texts[lang].picture} ${sentences([...news.slice(0, MOST), ...more])}`;
+function describeFigureChanges(
+  names: readonly string[],
+  before: ReadonlySet<string>,
+  lang: Lang,
+): string {
+  const added = names.filter((name) => !before.has(name));
+  if (added.length === 0) return '';
+  const more =
+    added.length > MAX_ANNOUNCED_ITEMS
+      ? [announcerTexts[lang].more(added.length - MAX_ANNOUNCED_ITEMS)]
+      : [];
+  return `${announcerTexts[lang].picture} ${joinSentences([...added.slice(0, MAX_ANNOUNCED_ITEMS), ...more])}`;
 }
 
-function optionsOn(stage: Element, lang: Lang): string {
-  // Without the mark of one's own vote, which a second vote takes back.
-  const options = all(stage, '[data-option]:enabled').map(
+function describeOptions(stage: Element, lang: Lang): string {
+  // Omit the "your guess" marker, which a second vote resets.
+  const options = queryAll(stage, '[data-option]:enabled').map(
     (option, i) =>
-      `${i + 1}: ${nameOf(option.querySelector(':scope > span') ?? option).replace(`, ${option.querySelector('em')?.textContent}`, '')}`,
+      `${i + 1}: ${getAccessibleName(option.querySelector(':scope > span') ?? option).replace(`, ${option.querySelector('em')?.textContent}`, '')}`,
   );
-  return options.length === 0 ? '' : `${texts[lang].options} ${sentences(options)}`;
+  return options.length === 0 ? '' : `${announcerTexts[lang].options} ${joinSentences(options)}`;
 }
 
-/** What is offered behind the last step. */
-function endOn(stage: Element): string {
-  return sentences(all(stage, '.end h2').map(nameOf));
+/** Lists the headings of the summary screen. */
+function describeSummary(stage: Element): string {
+  return joinSentences(queryAll(stage, '.end h2').map(getAccessibleName));
 }
 
-function verdictOn(stage: Element, lang: Lang): string {
-  const { right, wrong } = texts[lang];
+function describeVerdict(stage: Element, lang: Lang): string {
+  const { right, wrong } = announcerTexts[lang];
   const earlier = stage.querySelector('.earlier-guess');
   if (earlier !== null) {
     const isRight = earlier.querySelector('[data-right="true"]') !== null;
-    return sentences([isRight ? right : wrong, nameOf(earlier).replace(/^[✓✗] /, '')]);
+    return joinSentences([
+      isRight ? right : wrong,
+      getAccessibleName(earlier).replace(/^[✓✗] /, ''),
+    ]);
   }
-  const [it] = all(stage, '.option.was > span');
-  if (it === undefined) return '';
-  const [mine] = all(stage, '.option:has(em) > span');
-  if (mine === undefined) return sentences([nameOf(it)]);
-  return sentences(mine === it ? [right, nameOf(it)] : [wrong, nameOf(mine), nameOf(it)]);
+  const [correctOption] = queryAll(stage, '.option.was > span');
+  if (correctOption === undefined) return '';
+  const [chosenOption] = queryAll(stage, '.option:has(em) > span');
+  if (chosenOption === undefined) return joinSentences([getAccessibleName(correctOption)]);
+  return joinSentences(
+    chosenOption === correctOption
+      ? [right, getAccessibleName(correctOption)]
+      : [wrong, getAccessibleName(chosenOption), getAccessibleName(correctOption)],
+  );
 }
 
-export const texts = {
+export const announcerTexts = {
   en: {
     right: 'Right.',
     wrong: 'Wrong.',

@@ -1,110 +1,125 @@
+/** The narration above a lesson's figure. */
+
 import { Fragment, type RefObject, useLayoutEffect, useMemo, useRef } from 'react';
 import type { Lang } from '../../i18n/text';
 import type { Clause, LessonStep, Topic } from '../../scenario/types';
-import { secondLang } from '../../store/view';
-import { termsBefore, termsIn, withTerms } from '../../ui/glossary';
-import { part } from '../../ui/later';
+import { getSecondLang } from '../../store/view';
+import { findTermsInText, getTermsBeforeStep, markTerms } from '../../ui/glossary';
+import { lazyComponent } from '../../ui/later';
 import {
-  chooseFrom,
   type Facts,
-  plainText,
+  findMatchingVariant,
   renderNarration,
   type Segment,
+  toPlainText,
 } from '../../ui/narration';
 import { useOrreryState } from '../../ui/orrery';
-import { Words } from './Sentence';
-import { questionOf } from './segments';
-import { useAsked, useFacts, useScreen } from './watching';
+import { InlineNarration } from './Sentence';
+import { getFigureQuestion } from './segments';
+import { useActiveQuestion, useLessonPlaybackState, useStepFacts } from './watching';
 
-// Nothing of it is seen, so the first picture does not wait for it.
-const Spoken = part(() => import('./Spoken'));
+// It is invisible, so the first picture does not wait for it.
+const LessonAnnouncer = lazyComponent(() => import('./Spoken'));
 
 /**
- * The sentence of the step. Each clause is grey until the run has come to its moment, and nothing moves when it turns
- * to ink. A question stays until the first word of its answer is true: grey can be read as well.
+ * Each clause is gray until the run reaches its moment; the color change causes no layout shift. A
+ * question stays until the first clause of its answer is true, because gray text can be read too.
  */
-export function Told() {
+export function StepNarration() {
   const lang = useOrreryState(({ view }) => view.lang);
-  const isBoth = useOrreryState(({ view }) => view.bothLanguages);
+  const showsBothLanguages = useOrreryState(({ view }) => view.bothLanguages);
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
-  const closing = useOrreryState(({ run }) => run?.input.scenario.closing ?? null);
-  const lastFacts = useOrreryState(({ run }) => run?.lesson.closing);
-  const step = useScreen((screen) => screen.step);
-  const told = useScreen(({ shot }) => shot?.told ?? Number.POSITIVE_INFINITY);
-  const isOver = useScreen(({ state }) => state === 'over');
-  const isAnswering = useAsked()?.state === 'answering' && told === 0;
-  const shown = isAnswering ? step - 1 : step;
-  const facts = useFacts(shown);
-  const clauses = lesson?.[shown]?.scene?.clauses ?? [];
+  const summary = useOrreryState(({ run }) => run?.input.scenario.closing ?? null);
+  const summaryFacts = useOrreryState(({ run }) => run?.lesson.closing);
+  const step = useLessonPlaybackState((screen) => screen.step);
+  const trueClauseCount = useLessonPlaybackState(
+    ({ shot }) => shot?.shownClauses ?? Number.POSITIVE_INFINITY,
+  );
+  const isOver = useLessonPlaybackState(({ state }) => state === 'over');
+  const isAnswering = useActiveQuestion()?.state === 'answering' && trueClauseCount === 0;
+  const shownStep = isAnswering ? step - 1 : step;
+  const facts = useStepFacts(shownStep);
+  const clauses = lesson?.[shownStep]?.scene?.clauses ?? [];
   const topic = useOrreryState(({ run }) => run?.input.scenario.topic) ?? 'etcd';
-  const words = useMemo(() => {
-    const all = lesson ?? [];
+  const segmentsByLang = useMemo(() => {
+    const steps = lesson ?? [];
     return {
-      en: wordsOf(all, shown, facts, 'en', topic),
-      ko: wordsOf(all, shown, facts, 'ko', topic),
+      en: renderClauses(steps, shownStep, facts, 'en', topic),
+      ko: renderClauses(steps, shownStep, facts, 'ko', topic),
     };
-  }, [lesson, shown, facts, topic]);
-  const ask = questionOf(lesson?.[shown]);
+  }, [lesson, shownStep, facts, topic]);
+  const question = getFigureQuestion(lesson?.[shownStep]);
   const isAsking = isAnswering || isOver;
   const box = useRef<HTMLDivElement>(null);
-  useWholeClauses(box, `${shown} ${lang} ${isBoth}`);
-  const second = secondLang(
-    { lang, bothLanguages: isBoth },
-    lesson?.[shown]?.say[0]?.text ?? closing?.takeaway,
+  useClauseLineBreaks(box, `${shownStep} ${lang} ${showsBothLanguages}`);
+  const second = getSecondLang(
+    { lang, bothLanguages: showsBothLanguages },
+    lesson?.[shownStep]?.say[0]?.text ?? summary?.takeaway,
   );
   const langs = second === null ? [lang] : [lang, second];
   return (
     <div id="narration" aria-live="polite">
-      {/* It is heard through `Spoken`. */}
+      {/* `LessonAnnouncer` announces this text. */}
       <div ref={box} className="say" aria-live="off">
-        {langs.map((one, i) => (
-          // Another sentence is another element: a reader hears it once, whatever turns to ink in it.
+        {langs.map((textLang, i) => (
+          // A new element per sentence, so that it is announced once and not on each color change.
           <p
-            key={`${shown} ${one}`}
-            lang={one}
+            key={`${shownStep} ${textLang}`}
+            lang={textLang}
             className={i > 0 ? 'second' : ''}
-            data-step={shown + 1}
+            data-step={shownStep + 1}
           >
-            {shown === lesson?.length
-              ? plainText(renderNarration(closing?.takeaway[one] ?? '', lastFacts ?? {}, one))
+            {shownStep === lesson?.length
+              ? toPlainText(
+                  renderNarration(summary?.takeaway[textLang] ?? '', summaryFacts ?? {}, textLang),
+                )
               : clauses.map((clause, index) => (
-                  <Fragment key={keyOf(clause)}>
-                    <span className={isAnswering || index < told ? '' : 'later'}>
-                      <Words segments={words[one][index] ?? []} lang={one} />
+                  <Fragment key={getClauseKey(clause)}>
+                    <span className={isAnswering || index < trueClauseCount ? '' : 'later'}>
+                      <InlineNarration
+                        segments={segmentsByLang[textLang][index] ?? []}
+                        lang={textLang}
+                      />
                     </span>{' '}
                   </Fragment>
                 ))}
-            {ask !== null && (
-              // Another element once it is asked, so that it is heard then.
+            {question !== null && (
+              // A new element when the question is asked, so that it is announced then.
               <b key={String(isAsking)} className={isAsking ? 'asks' : 'asks later'}>
-                <Words segments={renderNarration(ask.question[one], facts, one)} lang={one} />
+                <InlineNarration
+                  segments={renderNarration(question.question[textLang], facts, textLang)}
+                  lang={textLang}
+                />
               </b>
             )}
           </p>
         ))}
       </div>
-      {step >= 0 && <Spoken />}
+      {step >= 0 && <LessonAnnouncer />}
     </div>
   );
 }
 
-/** Pixels; of a longer sentence the letters give way, not the stage. */
-const TWO_LINES = 96;
+/** In pixels. A taller sentence gets a smaller font, so the figure keeps its size. */
+const TWO_LINES_HEIGHT = 96;
 
-/** A line ends where a clause does, unless that takes more lines. */
-function useWholeClauses(box: RefObject<HTMLDivElement | null>, key: string): void {
+/** Breaks lines at clause boundaries, unless that takes more lines. */
+function useClauseLineBreaks(box: RefObject<HTMLDivElement | null>, key: string): void {
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for the sentence.
   useLayoutEffect(() => {
     function measure(): void {
       const { current } = box;
       if (current === null) return;
-      const heightOf = () =>
+      const measureHeight = () =>
         [...current.children].reduce((sum, { clientHeight }) => sum + clientHeight, 0);
       current.classList.remove('whole', 'wordy');
-      current.classList.toggle('wordy', (current.firstElementChild?.clientHeight ?? 0) > TWO_LINES);
-      const least = heightOf();
+      current.classList.toggle(
+        'wordy',
+        (current.firstElementChild?.clientHeight ?? 0) > TWO_LINES_HEIGHT,
+      );
+      const minHeight = measureHeight();
       current.classList.add('whole');
-      if (heightOf() > least) current.classList.remove('whole');
+      if (measureHeight() > minHeight) current.classList.remove('whole');
     }
     measure();
     window.addEventListener('resize', measure);
@@ -112,23 +127,23 @@ function useWholeClauses(box: RefObject<HTMLDivElement | null>, key: string): vo
   }, [box, key]);
 }
 
-function keyOf({ say }: Clause): string {
+function getClauseKey({ say }: Clause): string {
   return say.map(({ text }) => text.en).join();
 }
 
-/** The clauses of a step; a word that can be explained is marked where the lesson first uses it. */
-function wordsOf(
+/** Renders a step's clauses, marking each glossary term where the lesson first uses it. */
+function renderClauses(
   lesson: readonly LessonStep[],
   step: number,
   facts: Facts,
   lang: Lang,
   topic: Topic,
 ): readonly (readonly Segment[])[] {
-  const known = new Set(termsBefore(lesson, step, lang, topic));
+  const explainedTerms = new Set(getTermsBeforeStep(lesson, step, lang, topic));
   return (lesson[step]?.scene?.clauses ?? []).map(({ say }) => {
-    const text = chooseFrom(say, facts)?.text[lang] ?? '';
-    const segments = withTerms(renderNarration(text, facts, lang), lang, topic, known);
-    for (const name of termsIn(text, lang, topic)) known.add(name);
+    const text = findMatchingVariant(say, facts)?.text[lang] ?? '';
+    const segments = markTerms(renderNarration(text, facts, lang), lang, topic, explainedTerms);
+    for (const name of findTermsInText(text, lang, topic)) explainedTerms.add(name);
     return segments;
   });
 }

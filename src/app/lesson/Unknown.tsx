@@ -1,44 +1,47 @@
+/** Marks the subject of a question in the figure on phones. */
+
 import { type RefObject, useLayoutEffect, useState } from 'react';
 import type { Size } from '../../scenario/panel';
-import { rectOf } from '../../ui/size';
+import { getLayoutRect } from '../../ui/size';
 import type { Rect } from './hanging';
-import { thingAt } from './Options';
-import type { Shares } from './room';
-import { useAsked } from './watching';
+import { findFigureRect } from './Options';
+import type { LessonAreas } from './room';
+import { useActiveQuestion } from './watching';
 
 interface Props {
   readonly stage: RefObject<HTMLElement | null>;
   readonly size: Size;
-  readonly aside: Shares['aside'];
+  readonly aside: LessonAreas['aside'];
 }
 
 /**
- * On a phone options stand under the picture, too far for lines. A box at the thing that will answer says where to
- * look.
+ * On a phone the options are below the figure, too far for connector lines, so a "?" box marks the
+ * entity that will answer.
  */
-export default function Unknown(props: Props) {
-  const asked = useAsked();
+export default function QuestionMarker(props: Props) {
+  const asked = useActiveQuestion();
   if (asked?.state !== 'open' || !asked.ask.at.includes('/')) return null;
-  return <Box key={asked.index} at={asked.ask.at} {...props} />;
+  return <MarkerBox key={asked.index} at={asked.ask.at} {...props} />;
 }
 
-function Box({ at, stage, size, aside }: Props & { at: string }) {
-  const [place, setPlace] = useState<Place | null>(null);
+function MarkerBox({ at, stage, size, aside }: Props & { at: string }) {
+  const [placement, setPlacement] = useState<MarkerPlacement | null>(null);
   const { width } = size;
   const height = aside.y;
   useLayoutEffect(() => {
     let frame = 0;
-    function look(): void {
-      const thing = thingAt(stage.current, at);
-      // The figure's code may still be on its way.
-      if (thing === null) frame = requestAnimationFrame(look);
-      else setPlace(besides(thing, { width, height }, takenOn(stage.current)));
+    function measure(): void {
+      const target = findFigureRect(stage.current, at);
+      // The figure's code may still be loading.
+      if (target === null) frame = requestAnimationFrame(measure);
+      else
+        setPlacement(placeMarker(target, { width, height }, measureOccupiedRects(stage.current)));
     }
-    look();
+    measure();
     return () => cancelAnimationFrame(frame);
   }, [stage, at, width, height]);
-  if (place === null) return null;
-  const { line, ...box } = place;
+  if (placement === null) return null;
+  const { line, ...box } = placement;
   return (
     <svg className="lines unknown" width={width} height={size.height} aria-hidden="true">
       <path d={line} className="may" />
@@ -50,59 +53,64 @@ function Box({ at, stage, size, aside }: Props & { at: string }) {
   );
 }
 
-/** What would be covered: words, things, and the line that stands for what a client hears. */
-function takenOn(stage: HTMLElement | null): readonly Rect[] {
-  const ground = stage === null ? undefined : rectOf(stage);
+/**
+ * Measures what the marker must not cover: text, entities, and the bar that shows a client's
+ * response.
+ */
+function measureOccupiedRects(stage: HTMLElement | null): readonly Rect[] {
+  const stageRect = stage === null ? undefined : getLayoutRect(stage);
   const marks = stage?.querySelectorAll('.picture svg :is(text, .body, .plate, .bar)') ?? [];
   return [...marks].flatMap((mark) => {
-    const { x, y, width, height } = rectOf(mark);
-    return width === 0 || ground === undefined
+    const { x, y, width, height } = getLayoutRect(mark);
+    return width === 0 || stageRect === undefined
       ? []
-      : [{ x: x - ground.x, y: y - ground.y, width, height }];
+      : [{ x: x - stageRect.x, y: y - stageRect.y, width, height }];
   });
 }
 
-interface Place extends Rect {
-  /** SVG path from the thing to the box. */
+interface MarkerPlacement extends Rect {
+  /** The SVG path from the target to the box. */
   readonly line: string;
 }
 
-const BOX = { width: 48, height: 32, edge: 4 };
-/** Close to it if possible. */
-const PLACES = [14, 32].flatMap((away) => [
-  { dx: 0, dy: 1, away },
-  { dx: 1, dy: 0, away },
-  { dx: 0, dy: -1, away },
-  { dx: -1, dy: 0, away },
+const MARKER_SIZE = { width: 48, height: 32, edge: 4 };
+/** Nearer positions come first. */
+const CANDIDATE_OFFSETS = [14, 32].flatMap((distance) => [
+  { dx: 0, dy: 1, distance },
+  { dx: 1, dy: 0, distance },
+  { dx: 0, dy: -1, distance },
+  { dx: -1, dy: 0, distance },
 ]);
 
-/** Under the thing, else at another side of it; null = everywhere something else would be covered. */
-export function besides(thing: Rect, room: Size, taken: readonly Rect[]): Place | null {
-  const [x, y] = [thing.x + thing.width / 2, thing.y + thing.height / 2];
-  for (const { dx, dy, away } of PLACES) {
-    const edge = { x: x + (dx * thing.width) / 2, y: y + (dy * thing.height) / 2 };
-    const near = { x: edge.x + dx * away, y: edge.y + dy * away };
+/**
+ * Places the box below the target, or else on another side. Null if every position would cover
+ * something.
+ */
+export function placeMarker(
+  target: Rect,
+  bounds: Size,
+  occupied: readonly Rect[],
+): MarkerPlacement | null {
+  const [x, y] = [target.x + target.width / 2, target.y + target.height / 2];
+  for (const { dx, dy, distance } of CANDIDATE_OFFSETS) {
+    const edge = { x: x + (dx * target.width) / 2, y: y + (dy * target.height) / 2 };
+    const near = { x: edge.x + dx * distance, y: edge.y + dy * distance };
     const box = {
-      x: near.x + ((dx - 1) * BOX.width) / 2,
-      y: near.y + ((dy - 1) * BOX.height) / 2,
-      width: BOX.width,
-      height: BOX.height,
+      x: near.x + ((dx - 1) * MARKER_SIZE.width) / 2,
+      y: near.y + ((dy - 1) * MARKER_SIZE.height) / 2,
+      width: MARKER_SIZE.width,
+      height: MARKER_SIZE.height,
     };
     const isInside =
-      Math.min(box.x, box.y) >= BOX.edge &&
-      box.x + box.width <= room.width - BOX.edge &&
-      box.y + box.height <= room.height;
-    if (isInside && !taken.some((one) => isOver(one, box)))
+      Math.min(box.x, box.y) >= MARKER_SIZE.edge &&
+      box.x + box.width <= bounds.width - MARKER_SIZE.edge &&
+      box.y + box.height <= bounds.height;
+    if (isInside && !occupied.some((rect) => overlaps(rect, box)))
       return { ...box, line: `M${edge.x} ${edge.y}L${near.x} ${near.y}` };
   }
   return null;
 }
 
-function isOver(one: Rect, other: Rect): boolean {
-  return (
-    one.x < other.x + other.width &&
-    other.x < one.x + one.width &&
-    one.y < other.y + other.height &&
-    other.y < one.y + one.height
-  );
+function overlaps(a: Rect, b: Rect): boolean {
+  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }

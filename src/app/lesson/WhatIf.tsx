@@ -1,64 +1,71 @@
+/** Shows a what-if run in place of a lesson step. */
+
 import './whatIf.css';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { Queries } from '../../player/types';
-import { figureOf } from '../../scenario/figures';
-import type { Bilingual, Closing } from '../../scenario/types';
-import { plainText, printDuration, renderNarration } from '../../ui/narration';
+import { findFigure } from '../../scenario/figures';
+import type { Bilingual, LessonSummary } from '../../scenario/types';
+import { formatFactDuration, renderNarration, toPlainText } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useSize } from '../../ui/size';
-import { tellDone } from '../acting/branchTexts';
+import { describeUserActions } from '../acting/branchTexts';
 import { browserClock } from '../playback/drawingLoop';
 import { LessonBar } from './LessonBar';
 import { useLessonKeys } from './lessonKeys';
-import { texts as lessonTexts } from './lessonTexts';
-import type { Moves } from './moves';
-import { Picture } from './Picture';
-import { sharesOf } from './room';
-import { createScreening } from './screening';
-import { placeOf } from './segments';
-import { useScreen, useWatching, type Watching, WatchingContext } from './watching';
-import { sentencesOf, texts } from './whatIfTexts';
+import { lessonTexts } from './lessonTexts';
+import type { LessonNavigation } from './moves';
+import { LessonFigure } from './Picture';
+import { layoutLessonAreas } from './room';
+import { createLessonPlayback } from './screening';
+import { getStepPosition } from './segments';
+import {
+  LessonContext,
+  type LessonContextValue,
+  useLessonContext,
+  useLessonPlaybackState,
+} from './watching';
+import { describeWhatIf, whatIfTexts } from './whatIfTexts';
 
-type Futures = Queries['whatIf']['answer'];
+type WhatIfResult = Queries['whatIf']['answer'];
 type Side = 'stopped' | 'lesson';
 
 /**
- * "What if it stops now?" of a member, or the closing's deed with that index, in place of the step and in its figure.
- * The lesson's own film waits where it was; the branch is only asked about, and becomes one of the viewer's when he takes
- * it into Explore.
+ * `what` is a member to stop now, or the index of a challenge button. The lesson's own animation
+ * stays paused. The what-if is only queried; it becomes a real branch if the user opens it in
+ * Explore.
  */
 export default function WhatIf({ what }: { readonly what: string | number }) {
   const { store, session } = useOrrery();
   const member = String(what);
-  const deed = useOrreryState(({ run }) =>
+  const button = useOrreryState(({ run }) =>
     typeof what === 'number' ? run?.input.scenario.closing?.deeds[what] : undefined,
   );
-  const lesson = useWatching();
-  const [left] = useState(() => lesson.screening.screen.getState());
+  const lessonContext = useLessonContext();
+  const [originState] = useState(() => lessonContext.lessonPlayback.playbackStore.getState());
   const [question, setQuestion] = useState(() => {
     const { run, guesses } = store.getState();
     const next = (run?.input.scenario.lesson ?? []).findIndex(
-      ({ ask }, i) => ask !== null && i >= left.step && guesses[i]?.state !== 'guessed',
+      ({ ask }, i) => ask !== null && i >= originState.step && guesses[i]?.state !== 'guessed',
     );
     return next < 0 ? null : next;
   });
-  const [futures, setFutures] = useState<Futures | 'failed' | null>(null);
+  const [futures, setFutures] = useState<WhatIfResult | 'failed' | null>(null);
   const [side, setSide] = useState<Side>('stopped');
   useEffect(() => {
-    let isWanted = true;
-    const { at = 0, step = 0 } = left.shot ?? {};
-    const asked =
+    let isCurrent = true;
+    const { at = 0, step = 0 } = originState.shot ?? {};
+    const request =
       typeof what === 'number'
-        ? session.query('tried', { deed: what })
+        ? session.query('tried', { actionIndex: what })
         : session.query('whatIf', { at, step, member: what, question });
-    asked.then(
-      (found) => isWanted && setFutures(found),
-      () => isWanted && setFutures('failed'),
+    request.then(
+      (result) => isCurrent && setFutures(result),
+      () => isCurrent && setFutures('failed'),
     );
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
-  }, [session, left, what, question]);
+  }, [session, originState, what, question]);
 
   const playOn = useCallback(() => {
     setFutures(null);
@@ -66,162 +73,178 @@ export default function WhatIf({ what }: { readonly what: string | number }) {
     setQuestion(null);
   }, []);
 
-  const watching = useMemo((): Watching => {
+  const whatIfContext = useMemo((): LessonContextValue => {
     const scene = futures === null || futures === 'failed' ? null : futures[side].scene;
-    const screening = createScreening({ store, scene: async () => scene, clock: browserClock });
-    // Until the branch is there, the picture stands as it was left.
-    screening.screen.setState({ step: left.step, shot: left.shot });
+    const screening = createLessonPlayback({
+      store,
+      scene: async () => scene,
+      clock: browserClock,
+    });
+    // Keep showing the lesson's frame until the what-if is computed.
+    screening.playbackStore.setState({ step: originState.step, shot: originState.shot });
     function back(): void {
-      lesson.screening.screen.setState({ supposed: null });
+      lessonContext.lessonPlayback.playbackStore.setState({ whatIf: null });
       requestAnimationFrame(() => document.getElementById('stage')?.focus({ preventScroll: true }));
     }
     async function explore(): Promise<void> {
-      const { at = 0, step = 0 } = screening.screen.getState().shot ?? {};
-      const words = texts[store.getState().view.lang];
-      lesson.moves.explore();
-      // The task goes along by itself, with its buttons.
-      if (deed !== undefined) return;
+      const { at = 0, step = 0 } = screening.playbackStore.getState().shot ?? {};
+      const labels = whatIfTexts[store.getState().view.lang];
+      lessonContext.lessonNavigation.explore();
+      // Explore shows the challenge with its own buttons.
+      if (button !== undefined) return;
       await session.settled();
       if (side === 'stopped') {
         await session.act([{ do: 'crash', target: member, signal: 'KILL' }]);
         const { current } = store.getState().branches;
-        if (current !== 'A') session.renameBranch(current, words.ifStops(member));
+        if (current !== 'A') session.renameBranch(current, labels.ifStops(member));
         await session.computed();
       }
-      if (at > (left.shot?.at ?? 0)) session.step({ at, step });
+      if (at > (originState.shot?.at ?? 0)) session.step({ at, step });
     }
-    const moves: Moves = {
-      ...lesson.moves,
-      // A clicker has these two only: neither may lose the lecturer his step.
+    const moves: LessonNavigation = {
+      ...lessonContext.lessonNavigation,
+      // A clicker has only Next and Back, and neither may lose the presenter's place.
       next() {
-        if (screening.screen.getState().state === 'playing') screening.finish();
+        if (screening.playbackStore.getState().state === 'playing') screening.finish();
         else if (futures !== 'failed' && futures?.isHeld && side === 'stopped') playOn();
         else back();
       },
       back,
       explore: () => void explore(),
     };
-    return { screening, moves };
-  }, [store, session, lesson, left, member, deed, futures, side, playOn]);
+    return { lessonPlayback: screening, lessonNavigation: moves };
+  }, [store, session, lessonContext, originState, member, button, futures, side, playOn]);
   useEffect(() => {
-    const { screening } = watching;
-    // The end of a lesson is a still: this plays as its last step.
+    const { lessonPlayback } = whatIfContext;
+    // The summary has no animation, so the what-if plays as the last step.
     const last = (store.getState().run?.input.scenario.lesson.length ?? 1) - 1;
     if (futures !== null && futures !== 'failed')
-      screening.go(Math.min(left.step, last), 'playing');
-    return screening.close;
-  }, [store, watching, futures, left]);
+      lessonPlayback.showStep(Math.min(originState.step, last), 'playing');
+    return lessonPlayback.close;
+  }, [store, whatIfContext, futures, originState]);
 
   return (
-    <WatchingContext value={watching}>
+    <LessonContext value={whatIfContext}>
       <LessonBar />
-      {deed === undefined ? (
-        <Said member={member} futures={futures} side={side} />
+      {button === undefined ? (
+        <StopNarration member={member} futures={futures} side={side} />
       ) : (
-        <Tried deed={deed} futures={futures} side={side} />
+        <ChallengeNarration button={button} futures={futures} side={side} />
       )}
-      <Stage
+      <WhatIfFigure
         futures={futures === 'failed' ? null : futures}
         side={side}
-        hasNote={deed === undefined}
+        hasNote={button === undefined}
         onPlayOn={playOn}
       />
-      <Ways step={left.step} member={member} label={deed?.label} side={side} onSide={setSide} />
-    </WatchingContext>
+      <WhatIfControls
+        step={originState.step}
+        member={member}
+        label={button?.label}
+        side={side}
+        onSide={setSide}
+      />
+    </LessonContext>
   );
 }
 
-/** As in a step, words are grey until the film has come to them; so are those of the run that is not shown. */
-function Said(props: {
+/**
+ * As in a step, text is gray until the animation reaches it. Text about the run that is not shown
+ * is gray too.
+ */
+function StopNarration(props: {
   readonly member: string;
-  readonly futures: Futures | 'failed' | null;
+  readonly futures: WhatIfResult | 'failed' | null;
   readonly side: Side;
 }) {
   const { member, futures, side } = props;
   const lang = useOrreryState(({ view }) => view.lang);
-  const isOver = useScreen(({ state }) => state === 'over');
-  const words = texts[lang];
-  const found = futures === 'failed' ? null : futures;
-  const said = found && sentencesOf(found, lang);
-  const waiting = futures === null ? lessonTexts[lang].computing : words.failed;
+  const isOver = useLessonPlaybackState(({ state }) => state === 'over');
+  const labels = whatIfTexts[lang];
+  const result = futures === 'failed' ? null : futures;
+  const narration = result && describeWhatIf(result, lang);
+  const waiting = futures === null ? lessonTexts[lang].computing : labels.failed;
   return (
     <div className="say what-if" id="narration" lang={lang} aria-live="polite">
       <p>
-        <b className={side === 'stopped' ? '' : 'later'}>{words.stops(member)}</b>{' '}
+        <b className={side === 'stopped' ? '' : 'later'}>{labels.stops(member)}</b>{' '}
         <span className={side === 'stopped' && (isOver || futures === 'failed') ? '' : 'later'}>
-          {said?.stopped ?? waiting}
+          {narration?.stopped ?? waiting}
         </span>{' '}
-        <span className={isOver ? 'otherwise' : 'otherwise later'}>{said?.lesson}</span>
+        <span className={isOver ? 'otherwise' : 'otherwise later'}>{narration?.lesson}</span>
       </p>
     </div>
   );
 }
 
-/** Its author has said what comes of a closing's deed. */
-function Tried(props: {
-  readonly deed: Closing['deeds'][number];
-  readonly futures: Futures | 'failed' | null;
+/** Uses the explanation that the author wrote for the challenge button. */
+function ChallengeNarration(props: {
+  readonly button: LessonSummary['deeds'][number];
+  readonly futures: WhatIfResult | 'failed' | null;
   readonly side: Side;
 }) {
-  const { deed, futures, side } = props;
+  const { button, futures, side } = props;
   const lang = useOrreryState(({ view }) => view.lang);
   const facts = useOrreryState(({ run }) => run?.lesson.closing) ?? {};
-  const isOver = useScreen(({ state }) => state === 'over');
-  const words = texts[lang];
-  const because = plainText(renderNarration(deed.because?.[lang] ?? '', facts, lang));
-  const said =
-    futures === null ? lessonTexts[lang].computing : futures === 'failed' ? words.failed : because;
+  const isOver = useLessonPlaybackState(({ state }) => state === 'over');
+  const labels = whatIfTexts[lang];
+  const because = toPlainText(renderNarration(button.because?.[lang] ?? '', facts, lang));
+  const narration =
+    futures === null ? lessonTexts[lang].computing : futures === 'failed' ? labels.failed : because;
   return (
     <div className="say what-if" id="narration" lang={lang} aria-live="polite">
       <p>
-        <b>{side === 'stopped' ? deed.label[lang] : words.asInLesson}.</b>{' '}
-        {side === 'stopped' && <span className={isOver ? '' : 'later'}>{said}</span>}
+        <b>{side === 'stopped' ? button.label[lang] : labels.asInLesson}.</b>{' '}
+        {side === 'stopped' && <span className={isOver ? '' : 'later'}>{narration}</span>}
       </p>
     </div>
   );
 }
 
-function Stage(props: {
-  readonly futures: Futures | null;
+function WhatIfFigure(props: {
+  readonly futures: WhatIfResult | null;
   readonly hasNote: boolean;
   readonly side: Side;
   readonly onPlayOn: () => void;
 }) {
   const { futures, side, hasNote, onPlayOn } = props;
-  const { moves } = useWatching();
+  const { lessonNavigation } = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
-  const isWall = useOrreryState(({ view }) => view.theme === 'projector');
+  const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
   const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? '');
   const [stage, size] = useSize<HTMLElement>();
-  const asks = figureOf(figure)?.asks ?? 'beside';
-  const shares = useMemo(() => size && sharesOf(size, asks, isWall), [size, asks, isWall]);
-  const last = useOrreryState(({ run }) => run?.input.scenario.lesson.at(-1)?.scene?.show);
-  const step = useScreen((screen) => screen.step);
+  const asks = findFigure(figure)?.choicesPlacement ?? 'beside';
+  const areas = useMemo(
+    () => size && layoutLessonAreas(size, asks, isProjector),
+    [size, asks, isProjector],
+  );
+  const finalLayers = useOrreryState(({ run }) => run?.input.scenario.lesson.at(-1)?.scene?.show);
+  const step = useLessonPlaybackState((screen) => screen.step);
   const hasVotes = useOrreryState(({ run }) =>
     run?.input.scenario.lesson[step]?.scene?.show.includes('votes'),
   );
-  // What the sentence names is drawn, whether the step had come to it or not.
-  const more = useMemo(() => {
+  // Draw the layers that the narration mentions, even if the step has not introduced them.
+  const extraLayers = useMemo(() => {
     const both = futures === null ? [] : [futures.stopped, futures.lesson];
     const hasPods = futures?.isHeld === false && both.some(({ pods }) => pods.all > 0);
     const hasClients = both.some(({ requests }) => requests.length > 0);
-    return ['leader', ...(hasClients ? ['clients'] : []), ...((hasPods && last) || [])];
-  }, [futures, last]);
-  const words = texts[lang];
-  const { scene, deeds = [] } = futures?.[side] ?? {};
+    return ['leader', ...(hasClients ? ['clients'] : []), ...((hasPods && finalLayers) || [])];
+  }, [futures, finalLayers]);
+  const labels = whatIfTexts[lang];
+  const { scene, actions = [] } = futures?.[side] ?? {};
   const span = (scene?.points.at(-1)?.at ?? 0) - (scene?.points[0]?.at ?? 0);
   useLessonKeys();
   useEffect(() => stage.current?.focus({ preventScroll: true }), [stage]);
   useEffect(() => {
     function onKey(event: KeyboardEvent): void {
       if (event.key !== 'Escape' || document.querySelector('dialog[open], .menu[open]')) return;
-      // It closes this and nothing behind it.
+      // Close only the what-if, not what is behind it.
       event.preventDefault();
-      moves.back();
+      lessonNavigation.back();
     }
     document.addEventListener('keydown', onKey);
     return () => document.removeEventListener('keydown', onKey);
-  }, [moves]);
+  }, [lessonNavigation]);
   return (
     <main
       ref={stage}
@@ -230,27 +253,28 @@ function Stage(props: {
       tabIndex={-1}
       aria-label={lessonTexts[lang].picture}
     >
-      {size !== null && shares !== null && (
+      {size !== null && areas !== null && (
         <>
-          <Picture size={size} room={shares.room} still={null} supposed={more} />
+          <LessonFigure size={size} room={areas.bounds} still={null} whatIfLayers={extraLayers} />
           {futures !== null && hasNote && (
             <div
               className={`what-if-note ${hasVotes ? 'under-votes' : asks}`}
               lang={lang}
               style={{
-                left: shares.aside.x,
-                top: shares.aside.y,
-                width: shares.aside.width,
-                height: shares.aside.height,
+                left: areas.aside.x,
+                top: areas.aside.y,
+                width: areas.aside.width,
+                height: areas.aside.height,
               }}
             >
               <p>
-                {words.shown(printDuration(span))}{' '}
-                {deeds.length > 0 && words.meanwhile(tellDone(deeds, lang, undefined))}
+                {labels.shown(formatFactDuration(span))}{' '}
+                {actions.length > 0 &&
+                  labels.meanwhile(describeUserActions(actions, lang, undefined))}
               </p>
               {futures.isHeld && (
                 <p>
-                  {words.held}{' '}
+                  {labels.stopsAtQuestion}{' '}
                   <button
                     type="button"
                     className="link"
@@ -259,7 +283,7 @@ function Stage(props: {
                       stage.current?.focus({ preventScroll: true });
                     }}
                   >
-                    {words.playOn}
+                    {labels.playOn}
                   </button>
                 </p>
               )}
@@ -271,41 +295,43 @@ function Stage(props: {
   );
 }
 
-function Ways(props: {
-  /** The one that was left. */
+function WhatIfControls(props: {
+  /** The lesson step to return to. */
   readonly step: number;
   readonly member: string;
-  /** Of a closing's deed. */
+  /** The challenge button's label, if any. */
   readonly label: Bilingual | undefined;
   readonly side: Side;
   readonly onSide: (side: Side) => void;
 }) {
   const { step, member, label, side, onSide } = props;
-  const { moves, screening } = useWatching();
+  const { lessonNavigation, lessonPlayback } = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
-  const number = useOrreryState(({ run }) => (run ? placeOf(run.input.scenario, step).number : 1));
-  const words = texts[lang];
-  const names = { stopped: label?.[lang] ?? words.ifStops(member), lesson: words.asInLesson };
+  const number = useOrreryState(({ run }) =>
+    run ? getStepPosition(run.input.scenario, step).number : 1,
+  );
+  const labels = whatIfTexts[lang];
+  const names = { stopped: label?.[lang] ?? labels.ifStops(member), lesson: labels.asInLesson };
   return (
     <footer className="control what-if">
-      <fieldset aria-label={words.futures}>
-        {(['stopped', 'lesson'] as const).map((one) => (
+      <fieldset aria-label={labels.futures}>
+        {(['stopped', 'lesson'] as const).map((sideName) => (
           <button
-            key={one}
+            key={sideName}
             type="button"
-            aria-pressed={one === side}
-            onClick={() => (one === side ? screening.again() : onSide(one))}
+            aria-pressed={sideName === side}
+            onClick={() => (sideName === side ? lessonPlayback.replay() : onSide(sideName))}
           >
-            {names[one]}
+            {names[sideName]}
           </button>
         ))}
       </fieldset>
       <div className="steps">
-        <button type="button" className="btn" onClick={() => moves.explore()}>
+        <button type="button" className="btn" onClick={() => lessonNavigation.explore()}>
           {lessonTexts[lang].exploreHere}
         </button>
-        <button type="button" className="btn primary" onClick={moves.back}>
-          {words.back(number)}
+        <button type="button" className="btn primary" onClick={lessonNavigation.back}>
+          {labels.back(number)}
         </button>
       </div>
     </footer>

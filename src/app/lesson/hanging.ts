@@ -1,12 +1,15 @@
 import type { Size } from '../../scenario/panel';
-import type { Shares } from './room';
+import type { LessonAreas } from './room';
 
-/** Where the options of a question stand, and the lines that lead to them from what will answer. */
-export interface Hanging {
+/**
+ * Positions a question's options and the connector lines from the part of the figure that will
+ * answer it.
+ */
+export interface OptionsPlacement {
   readonly left: number;
   readonly top: number;
   readonly width: number;
-  /** SVG paths, one for each option; none where the options stand right under what they are about. */
+  /** One SVG path per option. Empty if the options are directly below their subject. */
   readonly lines: readonly string[];
 }
 
@@ -15,76 +18,83 @@ export interface Rect extends Size {
   readonly y: number;
 }
 
-interface Things {
+interface OptionsLayoutInput {
   readonly stage: Size;
-  readonly aside: Shares['aside'];
-  /** What the question hangs on; null = the whole picture. */
+  readonly aside: LessonAreas['aside'];
+  /** The question's anchor; null means the whole figure. */
   readonly target: Rect | null;
-  /** A thing of its own sends lines out; a layer is only stood by. */
-  readonly isThing: boolean;
-  /** Other things, of which some may stand where the options would. */
+  /** An entity gets connector lines; a layer only gets the options placed next to it. */
+  readonly isEntity: boolean;
+  /** Other drawn elements, which the options should not cover. */
   readonly others: readonly Rect[];
-  /** Bodies of the other entities, which no line may cross. */
-  readonly things: readonly Rect[];
-  /** Of the options, from top to bottom. */
+  /** The bodies of other entities, which no line may cross. */
+  readonly entityRects: readonly Rect[];
+  /** The options' heights, from top to bottom. */
   readonly heights: readonly number[];
   readonly gap: number;
   readonly isPhone: boolean;
 }
 
-/** To the stage's lower edge, to the upper one, where the way to the numbers is, and from a layer to what is asked about it. */
-const EDGE = 16;
-const TOP = 56;
-const UNDER = 24;
+/** Margins in pixels. The top margin leaves space for the Numbers link. */
+const BOTTOM_MARGIN = 16;
+const TOP_MARGIN = 56;
+const LAYER_GAP = 24;
 
-/** Options in a column beside the picture, or on a phone under it. */
-export function hang(around: Things): Hanging {
-  const { stage, aside, target, isThing, others, things, heights, gap, isPhone } = around;
+/** Places the options in a column beside the figure, or below it on a phone. */
+export function layoutOptions(input: OptionsLayoutInput): OptionsPlacement {
+  const { stage, aside, target, isEntity, others, entityRects, heights, gap, isPhone } = input;
   const { x: left, width } = aside;
-  const height = heights.reduce((sum, one) => sum + one + gap, -gap);
-  const inside = (top: number) => Math.max(TOP, Math.min(top, stage.height - EDGE - height));
-  if (isPhone) return { left, top: inside(aside.y), width, lines: [] };
-  const inColumn = others.filter((one) => one.x + one.width / 2 > left);
-  const free = (wanted: number) => freeTop(inside(wanted), height, inColumn, inside);
-  if (target === null) return { left, top: free((stage.height - height) / 2), width, lines: [] };
+  const height = heights.reduce((sum, item) => sum + item + gap, -gap);
+  const clampTop = (top: number) =>
+    Math.max(TOP_MARGIN, Math.min(top, stage.height - BOTTOM_MARGIN - height));
+  if (isPhone) return { left, top: clampTop(aside.y), width, lines: [] };
+  const inColumn = others.filter((item) => item.x + item.width / 2 > left);
+  const findTop = (preferredTop: number) =>
+    findFreeTop(clampTop(preferredTop), height, inColumn, clampTop);
+  if (target === null) return { left, top: findTop((stage.height - height) / 2), width, lines: [] };
   const isInTheWay = target.x + target.width > left;
   if (isInTheWay) {
     const from = Math.min(left, Math.max(target.x, left - width / 2));
-    return { left: from, top: inside(target.y + target.height + UNDER), width, lines: [] };
+    return { left: from, top: clampTop(target.y + target.height + LAYER_GAP), width, lines: [] };
   }
   const middle = target.y + target.height / 2;
-  if (!isThing) return { left, top: free(middle - height / 2), width, lines: [] };
-  const top = free(middle - (heights[0] ?? 0) / 2);
+  if (!isEntity) return { left, top: findTop(middle - height / 2), width, lines: [] };
+  const top = findTop(middle - (heights[0] ?? 0) / 2);
   const start = target.x + target.width;
-  // Nothing is crossed out to say what a question is about.
+  // Omit the lines if they would cross another entity.
   const [from, to] = [Math.min(middle, top), Math.max(middle, top + height)];
-  const isBetween = things.some(
-    (one) => one.x < left && one.x + one.width > start && one.y + one.height > from && one.y < to,
+  const isBetween = entityRects.some(
+    (item) =>
+      item.x < left && item.x + item.width > start && item.y + item.height > from && item.y < to,
   );
   if (isBetween) return { left, top, width, lines: [] };
   const half = (left - start) / 2;
-  let above = top;
-  const lines = heights.map((own) => {
-    const to = above + own / 2;
-    above += own + gap;
+  let nextTop = top;
+  const lines = heights.map((itemHeight) => {
+    const to = nextTop + itemHeight / 2;
+    nextTop += itemHeight + gap;
     return `M${start} ${middle}C${start + half} ${middle} ${start + half} ${to} ${left} ${to}`;
   });
   return { left, top, width, lines };
 }
 
-/** The place nearest to the wanted one where nothing stands yet; the wanted one where there is none. */
-function freeTop(
-  wanted: number,
+/** Returns the free position nearest to the preferred one, or the preferred one if none is free. */
+function findFreeTop(
+  preferredTop: number,
   height: number,
   others: readonly Rect[],
-  inside: (top: number) => number,
+  clampTop: (top: number) => number,
 ): number {
   const isFree = (top: number) =>
-    others.every((one) => top >= one.y + one.height || top + height <= one.y);
-  const places = others.flatMap(({ y, height: own }) => [y - UNDER - height, y + own + UNDER]);
+    others.every((item) => top >= item.y + item.height || top + height <= item.y);
+  const candidates = others.flatMap(({ y, height: itemHeight }) => [
+    y - LAYER_GAP - height,
+    y + itemHeight + LAYER_GAP,
+  ]);
   return (
-    [wanted, ...places.map(inside)]
+    [preferredTop, ...candidates.map(clampTop)]
       .filter(isFree)
-      .sort((one, other) => Math.abs(one - wanted) - Math.abs(other - wanted))[0] ?? wanted
+      .sort((item, other) => Math.abs(item - preferredTop) - Math.abs(other - preferredTop))[0] ??
+    preferredTop
   );
 }

@@ -1,57 +1,68 @@
+/** Keyboard shortcuts of the lesson page. */
+
 import { type RefObject, useCallback } from 'react';
 import { changeView, type Store } from '../../store/store';
-import { otherLang } from '../../store/view';
-import { type LessonCommand, lessonCommandFor, useKeyboard } from '../../ui/keymap';
+import { getOtherLang } from '../../store/view';
+import { findLessonCommand, type LessonCommand, useKeyboard } from '../../ui/keymap';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { useWatching } from './watching';
+import { useLessonContext } from './watching';
 
-/** Without a `stage` there is nothing to answer or to unfold. */
+/** Without `stage`, the keys that answer or expand something do nothing. */
 export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
   const { store } = useOrrery();
-  const { screening, moves } = useWatching();
+  const { lessonPlayback, lessonNavigation } = useLessonContext();
   const letterKeys = useOrreryState(({ view }) => view.letterKeys);
   const run = useCallback(
     (command: LessonCommand) => {
       switch (command) {
         case 'next':
-          return offersSearch(store) ? changeView(store, { findOpen: 'lesson' }) : moves.next();
+          return shouldOpenSearch(store)
+            ? changeView(store, { findOpen: 'lesson' })
+            : lessonNavigation.next();
         case 'back':
-          return moves.back();
+          return lessonNavigation.back();
         case 'again':
-          return screening.again();
+          return lessonPlayback.replay();
         case 'toggle':
-          return screening.toggle();
+          return lessonPlayback.toggle();
         case 'explore':
-          return moves.explore();
+          return lessonNavigation.explore();
         case 'language':
-          return changeView(store, { lang: otherLang(store.getState().view.lang) });
+          return changeView(store, { lang: getOtherLang(store.getState().view.lang) });
         case 'black':
-          screening.pause();
+          lessonPlayback.pause();
           return changeView(store, { isBlack: true });
         case 'table':
           return changeView(store, { tableView: !store.getState().view.tableView });
         case 'unfold':
-          return press(stage?.current ?? null, '[data-unfold]', 1);
+          return clickNth(stage?.current ?? null, '[data-unfold]', 1);
         default:
-          return press(stage?.current ?? null, OPTIONS, Number(command.slice('answer'.length)));
+          return clickNth(
+            stage?.current ?? null,
+            OPTION_SELECTOR,
+            Number(command.slice('answer'.length)),
+          );
       }
     },
-    [moves, screening, store, stage],
+    [lessonNavigation, lessonPlayback, store, stage],
   );
-  useKeyboard(lessonCommandFor, run, letterKeys);
+  useKeyboard(findLessonCommand, run, letterKeys);
 }
 
-/** A clicker has no other key to get to the search at a lesson's end with; once that has been made, it leads on. */
-function offersSearch(store: Store): boolean {
+/**
+ * When presenting, Next opens the lesson's search at the summary, because a clicker has no other
+ * key. After the search, Next moves on.
+ */
+function shouldOpenSearch(store: Store): boolean {
   const { place, run, view } = store.getState();
   if (!view.presenting || place.page !== 'lesson' || run === null) return false;
   const { id, lesson, closing } = run.input.scenario;
   return closing?.find !== undefined && place.step >= lesson.length && view.searchedIn !== id;
 }
 
-const OPTIONS = '[data-option]:enabled';
+const OPTION_SELECTOR = '[data-option]:enabled';
 
-function press(stage: HTMLElement | null, what: string, number: number): void {
-  const found = stage?.querySelectorAll(what)[number - 1];
-  found?.dispatchEvent(new window.MouseEvent('click', { bubbles: true, cancelable: true }));
+function clickNth(stage: HTMLElement | null, selector: string, number: number): void {
+  const element = stage?.querySelectorAll(selector)[number - 1];
+  element?.dispatchEvent(new window.MouseEvent('click', { bubbles: true, cancelable: true }));
 }

@@ -1,7 +1,7 @@
 import type { Lang } from '../../i18n/text';
 import type { Theme } from '../../store/view';
 
-/** Words of the lesson's page. */
+/** English and Korean texts for the lesson page. */
 interface LessonTexts {
   readonly lessons: string;
   readonly more: string;
@@ -13,7 +13,7 @@ interface LessonTexts {
   readonly themes: Readonly<Record<Theme, string>>;
   readonly keys: string;
   readonly find: string;
-  readonly place: (number: number, total: number) => string;
+  readonly position: (number: number, total: number) => string;
   readonly track: string;
   readonly goTo: (number: number, asks: boolean) => string;
   readonly back: string;
@@ -21,7 +21,7 @@ interface LessonTexts {
   readonly againShort: string;
   readonly pause: string;
   readonly paused: string;
-  readonly goOn: string;
+  readonly play: string;
   readonly next: string;
   readonly showMe: string;
   readonly computing: string;
@@ -32,14 +32,14 @@ interface LessonTexts {
   readonly pick: string;
   readonly zone: string;
   readonly yourGuess: string;
-  readonly soItIs: string;
-  readonly inside: (name: string) => string;
+  readonly correctAnswer: string;
+  readonly inspect: (name: string) => string;
   readonly whatIf: string;
   readonly closeCard: string;
-  /** Above a line of the study note, and above what the lesson says to it. */
+  /** Headings above a study note claim and above the lesson's comment on it. */
   readonly note: string;
-  readonly adds: string;
-  /** The same where practice differs from the note. */
+  readonly goodToKnow: string;
+  /** The same headings for a claim that is wrong in practice. */
   readonly wrongNote: string;
   readonly inFact: string;
   readonly quoted: (claim: string) => string;
@@ -68,7 +68,7 @@ const en: LessonTexts = {
   themes: { light: 'Light', dark: 'Dark', projector: 'Projector' },
   keys: 'Keyboard',
   find: 'Find',
-  place: (number, total) => `${number} of ${total}`,
+  position: (number, total) => `${number} of ${total}`,
   track: 'Steps',
   goTo: (number, asks) => (asks ? `Step ${number}, with a question` : `Step ${number}`),
   back: 'Back',
@@ -76,7 +76,7 @@ const en: LessonTexts = {
   againShort: 'Again',
   pause: 'Pause',
   paused: 'Time is paused.',
-  goOn: 'Play',
+  play: 'Play',
   next: 'Next',
   showMe: 'Show me',
   computing: 'Working…',
@@ -87,12 +87,12 @@ const en: LessonTexts = {
   zone: 'Zone',
   pick: 'Click it in the picture.',
   yourGuess: 'your guess',
-  soItIs: 'so it is',
-  inside: (name) => `Look inside ${name}`,
+  correctAnswer: 'so it is',
+  inspect: (name) => `Look inside ${name}`,
   whatIf: 'What if it stops now?',
   closeCard: 'Close',
   note: 'From a learner’s study note',
-  adds: 'Good to know',
+  goodToKnow: 'Good to know',
   wrongNote: 'A learner’s study note, with a mistake in it',
   inFact: 'In fact',
   quoted: (claim) => `“${claim}”`,
@@ -121,7 +121,7 @@ const ko: LessonTexts = {
   themes: { light: '밝게', dark: '어둡게', projector: '프로젝터' },
   keys: '단축키',
   find: '찾기',
-  place: (number, total) => `${number} / ${total}`,
+  position: (number, total) => `${number} / ${total}`,
   track: '단계',
   goTo: (number, asks) => (asks ? `${number}단계, 질문 있음` : `${number}단계`),
   back: '뒤로',
@@ -129,7 +129,7 @@ const ko: LessonTexts = {
   againShort: '다시',
   pause: '멈춤',
   paused: '시간이 멈춰 있어요.',
-  goOn: '재생',
+  play: '재생',
   next: '다음',
   showMe: '바로 보기',
   computing: '계산 중…',
@@ -140,12 +140,12 @@ const ko: LessonTexts = {
   zone: '존',
   pick: '그림에서 골라 누르세요.',
   yourGuess: '내 예측',
-  soItIs: '실제 결과',
-  inside: (name) => `${name} 안을 들여다보기`,
+  correctAnswer: '실제 결과',
+  inspect: (name) => `${name} 안을 들여다보기`,
   whatIf: '지금 멈추면 어떻게 될까요?',
   closeCard: '닫기',
   note: '어느 학습자의 공부 노트에서',
-  adds: '알아 두기',
+  goodToKnow: '알아 두기',
   wrongNote: '어느 학습자의 공부 노트, 틀린 곳이 있어요',
   inFact: '실제로는',
   quoted: (claim) => `“${claim}”`,
@@ -163,4 +163,4 @@ const ko: LessonTexts = {
   copy: '복사',
 };
 
-export const texts: Readonly<Record<Lang, LessonTexts>> = { en, ko };
+export const lessonTexts: Readonly<Record<Lang, LessonTexts>> = { en, ko };

@@ -1,52 +1,52 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Guess, Guesses } from '../../store/guesses';
-import { readGuesses, unanswered } from '../../store/guesses';
-import { selectionOfName } from '../../store/selection';
+import { clearAnswers, parseGuesses } from '../../store/guesses';
+import { parseSelection } from '../../store/selection';
 import { type Store, select } from '../../store/store';
 import type { Orrery } from '../../ui/orrery';
-import { explore } from '../playback/depth';
-import { isFound, toLessonBefore } from '../playback/lessonSteps';
+import { switchToExplore } from '../playback/depth';
+import { goToPreviousPage, isSearchResult } from '../playback/lessonSteps';
 import { fetchAnswer } from './questions';
-import type { Screen, Screening } from './screening';
-import { questionOf } from './segments';
+import type { LessonPlayback, LessonPlaybackState } from './screening';
+import { getFigureQuestion } from './segments';
 
-/** What a viewer can do in a lesson: buttons, keys and clicks on the picture all come here. */
-export interface Moves {
-  /** On to the next step; where a question waits, "Show me". */
+/** Navigation within a lesson. Buttons, keys and clicks on the figure all go through it. */
+export interface LessonNavigation {
+  /** Goes to the next step. At an open question this is "Show me". */
   next(): void;
   back(): void;
-  /** To any step. It is played, as when one comes to it by Next. */
+  /** Goes to any step and plays it. */
   goTo(step: number): void;
   answer(guess: Guess): void;
-  /** One has come to a step in whatever way: the questions before it are not asked any more. */
+  /** Called on arrival at a step by any route. Earlier questions count as skipped. */
   arrive(step: number): void;
-  /** Opens Explore at this instant; `selection` = with that thing selected, else with the one that is. */
+  /** Opens Explore at the current instant, optionally with a new selection. */
   explore(selection?: string): void;
 }
 
-export function createMoves(
+export function createLessonNavigation(
   { store, session, address }: Orrery,
-  screening: Screening,
+  lessonPlayback: LessonPlayback,
   onEnd: () => void,
-): Moves {
-  const screen: StoreApi<Screen> = screening.screen;
-  const lessonOf = () => store.getState().run?.input.scenario ?? null;
+): LessonNavigation {
+  const playbackStore: StoreApi<LessonPlaybackState> = lessonPlayback.playbackStore;
+  const getScenario = () => store.getState().run?.input.scenario ?? null;
 
-  /** Where one is, or is on the way to. */
-  function stepNow(): number {
+  /** The step that is shown or loading. */
+  function getCurrentStep(): number {
     const { place } = store.getState();
     return place.page === 'lesson' ? place.step : 0;
   }
 
-  function show(step: number, isReturn = false): void {
-    const scenario = lessonOf();
+  function showStep(step: number, isReturn = false): void {
+    const scenario = getScenario();
     const { place } = store.getState();
     if (place.page !== 'lesson' || scenario === null) return;
     const last = scenario.lesson.length - (scenario.closing === null ? 1 : 0);
     if (step > last) {
-      // Only a closing says that the next press leaves the lesson.
-      if (isFound(store.getState())) toLessonBefore(store);
-      else if (scenario.closing === null) screening.finish();
+      // Only a summary tells the user that Next will leave the lesson.
+      if (isSearchResult(store.getState())) goToPreviousPage(store);
+      else if (scenario.closing === null) lessonPlayback.finish();
       else onEnd();
       return;
     }
@@ -58,103 +58,116 @@ export function createMoves(
     });
   }
 
-  /** What lies behind one does not stand in the way of whoever looks closer. */
-  function passed(guesses: Guesses, step: number): Guesses {
-    const open = (lessonOf()?.lesson ?? []).flatMap(({ ask }, index) =>
+  /** Marks unanswered earlier questions as skipped, so that they do not block Explore. */
+  function skipEarlierQuestions(guesses: Guesses, step: number): Guesses {
+    const unansweredSteps = (getScenario()?.lesson ?? []).flatMap(({ ask }, index) =>
       ask !== null && index < step && guesses[index] === undefined ? [index] : [],
     );
     const skipped = { state: 'skipped', answer: null } as const;
-    return open.length === 0
+    return unansweredSteps.length === 0
       ? guesses
-      : { ...guesses, ...Object.fromEntries(open.map((index) => [index, skipped])) };
+      : { ...guesses, ...Object.fromEntries(unansweredSteps.map((index) => [index, skipped])) };
   }
 
-  /** Guesses that the run was asked about: one that it cannot judge holds nobody up. */
-  const judged = new WeakSet<object>();
+  /**
+   * Guesses whose answer was already queried, so that one that cannot be checked does not block
+   * Next.
+   */
+  const queriedGuesses = new WeakSet<object>();
 
-  /** Whether this step has yet to mark the guess before it; if so, the run is asked. */
+  /** Returns whether the previous step's guess still needs its verdict, and if so requests it. */
   function awaitVerdict(step: number): boolean {
     const guess = store.getState().guesses[step - 1];
-    if (guess?.state !== 'guessed' || guess.answer !== null || judged.has(guess)) return false;
-    screen.setState({ unmarked: step });
+    if (guess?.state !== 'guessed' || guess.answer !== null || queriedGuesses.has(guess))
+      return false;
+    playbackStore.setState({ awaitingVerdictAt: step });
     void fetchAnswer(store, session, step - 1).then(() => {
-      judged.add(guess);
-      screen.setState({ unmarked: null });
+      queriedGuesses.add(guess);
+      playbackStore.setState({ awaitingVerdictAt: null });
     });
     return true;
   }
 
   return {
     next() {
-      const step = stepNow();
-      const { step: shown, state } = screen.getState();
-      // Nobody means to leave a step before it has appeared: one press waits for it, further ones are dropped.
-      if (shown !== step) return;
-      const own = lessonOf()?.lesson[step];
-      const isUnmarked = own !== undefined && awaitVerdict(step);
-      const isAnswer = own !== undefined && questionOf(lessonOf()?.lesson[step - 1]) !== null;
-      const isAhead = isAnswer || questionOf(own) !== null;
-      // A question, its answer or a verdict is the next thing there is, also for somebody in a hurry.
-      if (isUnmarked || (isAhead && state !== 'over')) screening.finish();
-      else show(step + 1);
+      const step = getCurrentStep();
+      const { step: shownStep, state } = playbackStore.getState();
+      // Ignore Next until the requested step has appeared, so that extra presses do not skip steps.
+      if (shownStep !== step) return;
+      const lessonStep = getScenario()?.lesson[step];
+      const isAwaitingVerdict = lessonStep !== undefined && awaitVerdict(step);
+      const isAnswer =
+        lessonStep !== undefined && getFigureQuestion(getScenario()?.lesson[step - 1]) !== null;
+      const hasPendingReveal = isAnswer || getFigureQuestion(lessonStep) !== null;
+      // Next first finishes the animation if it ends in a question, an answer or a verdict.
+      if (isAwaitingVerdict || (hasPendingReveal && state !== 'over')) lessonPlayback.finish();
+      else showStep(step + 1);
     },
     back() {
-      if (stepNow() === 0) toLessonBefore(store);
-      show(stepNow() - 1, true);
+      if (getCurrentStep() === 0) goToPreviousPage(store);
+      showStep(getCurrentStep() - 1, true);
     },
-    goTo: (step) => show(step),
+    goTo: (step) => showStep(step),
     answer(guess) {
-      const step = stepNow();
-      // The options stay on screen until the next step has come, but are not its options.
-      if (screen.getState().step !== step) return;
+      const step = getCurrentStep();
+      // The previous step's options stay visible until the next step has loaded; ignore them.
+      if (playbackStore.getState().step !== step) return;
       store.setState(({ guesses }) => ({
         guesses: { ...guesses, [step]: { state: 'guessed', guess, answer: null } },
       }));
-      // In a class it is a vote, and the presenter says when the answer comes.
-      if (!store.getState().view.isLed) show(step + 1);
+      // In a class the answer is a vote, and the presenter decides when to reveal.
+      if (!store.getState().view.isLed) showStep(step + 1);
     },
-    arrive: (step) => store.setState(({ guesses }) => ({ guesses: passed(guesses, step) })),
+    arrive: (step) =>
+      store.setState(({ guesses }) => ({ guesses: skipEarlierQuestions(guesses, step) })),
     explore(selection) {
-      const { step, shot } = screen.getState();
+      const { step, shot } = playbackStore.getState();
       if (shot === null) return;
-      screening.pause();
-      if (selection !== undefined) select(store, selectionOfName(selection));
-      const isTask = selection === undefined && step === lessonOf()?.lesson.length;
-      explore(store, session, { step, at: shot.at, events: shot.step, isTask });
-      address.keepMoment();
+      lessonPlayback.pause();
+      if (selection !== undefined) select(store, parseSelection(selection));
+      const isTask = selection === undefined && step === getScenario()?.lesson.length;
+      switchToExplore(store, session, {
+        step,
+        at: shot.at,
+        events: shot.step,
+        isChallenge: isTask,
+      });
+      address.pushMoment();
     },
   };
 }
 
-const KEPT = 'orrery.guesses';
+const GUESSES_KEY = 'orrery.guesses';
 
-/** Keeps what was guessed for a page that is loaded anew. It is nobody else's, so no link carries it. */
-export function keepGuesses(store: Store): () => void {
+/**
+ * Keeps guesses in sessionStorage across reloads. They are private, so links do not contain them.
+ */
+export function persistGuesses(store: Store): () => void {
   const { run } = store.getState();
   const name = run === null ? '' : `${run.input.scenario.id} ${run.input.seed}`;
   if (Object.keys(store.getState().guesses).length === 0) {
-    const kept = read(name);
-    if (kept !== null) store.setState({ guesses: kept });
+    const stored = readStoredGuesses(name);
+    if (stored !== null) store.setState({ guesses: stored });
   }
   return store.subscribe(({ guesses }, before) => {
     if (guesses === before.guesses || Object.keys(guesses).length === 0) return;
-    // What is right is asked of the run each time.
-    const own = unanswered(guesses);
+    // Correct answers are not stored; they are queried from the run each time.
+    const withoutAnswers = clearAnswers(guesses);
     try {
-      window.sessionStorage.setItem(KEPT, JSON.stringify({ name, guesses: own }));
+      window.sessionStorage.setItem(GUESSES_KEY, JSON.stringify({ name, guesses: withoutAnswers }));
     } catch {
-      // Where nothing may be stored, the questions are asked again.
+      // Without storage, the questions are asked again after a reload.
     }
   });
 }
 
-function read(name: string): Guesses | null {
+function readStoredGuesses(name: string): Guesses | null {
   try {
-    const kept = JSON.parse(window.sessionStorage.getItem(KEPT) ?? 'null') as {
+    const stored = JSON.parse(window.sessionStorage.getItem(GUESSES_KEY) ?? 'null') as {
       readonly name: string;
       readonly guesses: unknown;
     } | null;
-    return kept?.name === name ? readGuesses(kept.guesses) : null;
+    return stored?.name === name ? parseGuesses(stored.guesses) : null;
   } catch {
     return null;
   }

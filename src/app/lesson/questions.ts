@@ -1,64 +1,64 @@
 import { useMemo } from 'react';
 import type { Lang } from '../../i18n/text';
-import type { Question } from '../../scenario/types';
-import { type Guess, type Guesses, openQuestion, revealAt } from '../../store/guesses';
+import type { LessonQuestion } from '../../scenario/types';
+import { findOpenQuestion, type Guess, type Guesses, getRevealTime } from '../../store/guesses';
 import type { Session } from '../../store/services/session';
-import { lessonStepAt, nextStop } from '../../store/steps';
-import { isTold, type Store } from '../../store/store';
+import { findLessonStepAt, getNextStop } from '../../store/steps';
+import { isGuided, type Store } from '../../store/store';
 import { useOrreryState } from '../../ui/orrery';
 
-/** Which questions concern the moment on screen: one that waits, guesses that wait for the run, verdicts. */
+/** The state of lesson questions in Explore: open, answered but not yet revealed, or revealed. */
 
-export interface Asked {
+export interface ExploreQuestion {
   readonly index: number;
-  readonly ask: Question;
+  readonly ask: LessonQuestion;
   readonly state: 'open' | 'pinned' | 'revealed';
   readonly guess: Guesses[number] | undefined;
 }
 
-export function useQuestions(): readonly Asked[] {
+export function useQuestions(): readonly ExploreQuestion[] {
   const run = useOrreryState((state) => state.run);
   const at = useOrreryState(({ instant }) => instant.at);
   const end = useOrreryState(({ instant }) => instant.end.at);
   const guesses = useOrreryState((state) => state.guesses);
-  const free = !useOrreryState(isTold);
+  const isFreeMode = !useOrreryState(isGuided);
   return useMemo(() => {
-    if (run === null || free) return [];
+    if (run === null || isFreeMode) return [];
     const { lesson } = run.input.scenario;
     const { steps } = run.lesson;
-    const open = openQuestion(lesson, steps, guesses, at);
-    const here = lessonStepAt(steps, at);
-    return lesson.flatMap(({ ask }, index): Asked[] => {
+    const open = findOpenQuestion(lesson, steps, guesses, at);
+    const currentStep = findLessonStepAt(steps, at);
+    return lesson.flatMap(({ ask }, index): ExploreQuestion[] => {
       const stop = steps[index]?.at ?? null;
       if (ask === null || stop === null || at < stop) return [];
       const guess = guesses[index];
       if (index === open) return [{ index, ask, state: 'open', guess }];
       if (guess === undefined) return [];
-      const reveal = revealAt(steps, index, end);
+      const reveal = getRevealTime(steps, index, end);
       if (at < reveal) return [{ index, ask, state: 'pinned', guess }];
-      const last = Math.max(index + 1, lessonStepAt(steps, reveal));
-      return here <= last ? [{ index, ask, state: 'revealed', guess }] : [];
+      const last = Math.max(index + 1, findLessonStepAt(steps, reveal));
+      return currentStep <= last ? [{ index, ask, state: 'revealed', guess }] : [];
     });
-  }, [run, at, end, guesses, free]);
+  }, [run, at, end, guesses, isFreeMode]);
 }
 
-/** A question is answered: the way is free, and the run goes on to show what is right. */
-export function guessAt(store: Store, session: Session, index: number, guess: Guess): void {
+/** Records a guess and plays on to reveal the answer. */
+export function submitGuess(store: Store, session: Session, index: number, guess: Guess): void {
   store.setState(({ guesses }) => ({
     guesses: { ...guesses, [index]: { state: 'guessed', guess, answer: null } },
   }));
-  goOn(store, session, index);
+  playToReveal(store, session, index);
 }
 
-export function skipAt(store: Store, session: Session, index: number): void {
+export function skipQuestion(store: Store, session: Session, index: number): void {
   store.setState(({ guesses }) => ({
     guesses: { ...guesses, [index]: { state: 'skipped', answer: null } },
   }));
-  goOn(store, session, index);
+  playToReveal(store, session, index);
 }
 
-/** Back to before the question was answered. */
-export function askAgain(store: Store, session: Session, index: number): void {
+/** Clears the guess and seeks back to the question. */
+export function resetQuestion(store: Store, session: Session, index: number): void {
   const stop = store.getState().run?.lesson.steps[index]?.at ?? null;
   store.setState(({ guesses }) => {
     const { [index]: _gone, ...rest } = guesses;
@@ -67,10 +67,10 @@ export function askAgain(store: Store, session: Session, index: number): void {
   if (stop !== null) session.step({ at: stop });
 }
 
-/** Asks the run for what is right; only called when the run shows it anyway. */
+/** Queries the correct answer. Call it only once the run reveals the answer anyway. */
 export async function fetchAnswer(store: Store, session: Session, index: number): Promise<void> {
   const { run } = store.getState();
-  // A run that is left while it is being computed has no answer any more.
+  // The query fails if the run is closed while it is being computed.
   const answer = await session.query('answer', { step: index }).catch(() => null);
   if (store.getState().run?.input !== run?.input || answer === null) return;
   store.setState(({ guesses }) => {
@@ -79,13 +79,13 @@ export async function fetchAnswer(store: Store, session: Session, index: number)
   });
 }
 
-/** Plays on to the next stop, or to where the answer shows if that comes first. */
-function goOn(store: Store, session: Session, index: number): void {
+/** Plays to the next stop, or to the reveal if that comes first. */
+function playToReveal(store: Store, session: Session, index: number): void {
   const { run, instant } = store.getState();
   if (run === null) return;
   const { steps } = run.lesson;
-  const reveal = revealAt(steps, index, instant.end.at);
-  const next = nextStop(steps, instant.at) ?? instant.end.at;
+  const reveal = getRevealTime(steps, index, instant.end.at);
+  const next = getNextStop(steps, instant.at) ?? instant.end.at;
   session.playTo(reveal > instant.at ? Math.min(next, reveal) : next);
 }
 
@@ -105,11 +105,11 @@ interface QuestionTexts {
   readonly pinned: string;
   readonly computing: string;
   readonly right: string;
-  readonly notRight: string;
-  readonly itWas: string;
+  readonly wrong: string;
+  readonly actualAnswer: string;
   readonly skipped: string;
   readonly within: (tolerance: string) => string;
-  readonly another: string;
+  readonly tryAnotherSeed: string;
   readonly again: string;
 }
 
@@ -129,11 +129,11 @@ const en: QuestionTexts = {
   pinned: 'Your guess stays here until the run shows the answer.',
   computing: 'The answer needs the whole run, which is still being computed.',
   right: 'So it is',
-  notRight: 'It came differently',
-  itWas: 'it was',
+  wrong: 'It came differently',
+  actualAnswer: 'it was',
   skipped: 'You skipped this one',
   within: (tolerance) => `within ${tolerance}`,
-  another: 'Try another seed',
+  tryAnotherSeed: 'Try another seed',
   again: 'Ask me again',
 };
 
@@ -153,12 +153,12 @@ const ko: QuestionTexts = {
   pinned: '실행이 답을 보여 줄 때까지 예측이 여기 남아 있어요.',
   computing: '답을 알려면 실행 전체가 필요해요. 아직 계산하고 있어요.',
   right: '맞았어요',
-  notRight: '다르게 되었어요',
-  itWas: '실제 답',
+  wrong: '다르게 되었어요',
+  actualAnswer: '실제 답',
   skipped: '건너뛴 질문이에요',
   within: (tolerance) => `오차 ${tolerance}`,
-  another: '다른 시드로 해 보기',
+  tryAnotherSeed: '다른 시드로 해 보기',
   again: '다시 물어보기',
 };
 
-export const texts: Readonly<Record<Lang, QuestionTexts>> = { en, ko };
+export const questionTexts: Readonly<Record<Lang, QuestionTexts>> = { en, ko };

@@ -1,184 +1,198 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { Film, LEAD, type Shot } from '../../player/paced';
-import type { Scene } from '../../player/types';
+import { LEAD_IN_MS, type SceneFrame, ScenePlayback } from '../../player/paced';
+import type { LessonScene } from '../../player/types';
 import type { LessonStep } from '../../scenario/types';
 import type { Store } from '../../store/store';
 import { createDrawingLoop, type FrameClock } from '../playback/drawingLoop';
 
-/** What the lesson's page shows: one step, played as a film. The run itself stands still meanwhile. */
-export interface Screen {
-  /** Counted from 0; −1 = nothing has come yet. The one behind the last is the lesson's end. */
+/** Plays one lesson step at a time as an animation. The run's cursor does not move meanwhile. */
+export interface LessonPlaybackState {
+  /** 0-based, or −1 before the first step has loaded. One past the last step is the summary. */
   readonly step: number;
-  /** null = the run has no such scene: its moments did not come. */
-  readonly film: Film | null;
+  /** Null if the scene's events did not occur in the run. */
+  readonly film: ScenePlayback | null;
   /** Milliseconds since the step appeared. */
   readonly millis: number;
-  readonly shot: Shot | null;
+  readonly shot: SceneFrame | null;
   readonly state: 'coming' | 'playing' | 'paused' | 'over';
-  /** The step that Next cannot leave until the run has judged the guess before it. */
-  readonly unmarked?: number | null;
-  /** A what-if in place of the step: of the member whose stop is supposed, or of the closing's deed with this index. */
-  readonly supposed?: string | number | null;
+  /** The step that Next cannot leave until the previous guess has been checked. */
+  readonly awaitingVerdictAt?: number | null;
+  /**
+   * The what-if shown in place of the step: the member to stop, or the index of a challenge button.
+   */
+  readonly whatIf?: string | number | null;
 }
 
-export interface Screening {
-  readonly screen: StoreApi<Screen>;
-  /** Plays a step from its beginning, or shows how it ended. */
-  go(step: number, arrival: Arrival): void;
-  /** The same once more; where nothing moves, the next one of its stills. */
-  again(): void;
-  /** Pauses, goes on, or plays again what is over. */
+export interface LessonPlayback {
+  readonly playbackStore: StoreApi<LessonPlaybackState>;
+  /** Plays a step from its start, or shows its end. */
+  showStep(step: number, start: StepStart): void;
+  /** Replays the step. With reduced motion, shows its next keyframe. */
+  replay(): void;
+  /** Pauses, resumes, or replays a finished step. */
   toggle(): void;
   pause(): void;
-  /** To the end of what is being played. */
+  /** Jumps to the end of the step. */
   finish(): void;
-  /** Where another window stands in a step: so does this one, now or as soon as the step has come. null = nobody leads. */
-  cue(cue: Cue | null): void;
+  /** Follows another window's position, now or once that step has loaded. Null stops following. */
+  syncTo(target: SyncTarget | null): void;
   close(): void;
 }
 
-interface Cue {
+interface SyncTarget {
   readonly step: number;
-  /** null = at its end. */
+  /** Null means the end of the step. */
   readonly millis: number | null;
   readonly isPlaying: boolean;
 }
 
-export type Arrival = 'playing' | 'ended';
+export type StepStart = 'playing' | 'ended';
 
-interface Parts {
+interface LessonPlaybackDeps {
   readonly store: Store;
-  /** Of a step, counted from 0. */
-  readonly scene: (step: number) => Promise<Scene | null>;
+  /** Fetches the scene of a 0-based step. */
+  readonly scene: (step: number) => Promise<LessonScene | null>;
   readonly clock: FrameClock;
 }
 
-const NOTHING: Screen = { step: -1, film: null, millis: 0, shot: null, state: 'coming' };
+const INITIAL_STATE: LessonPlaybackState = {
+  step: -1,
+  film: null,
+  millis: 0,
+  shot: null,
+  state: 'coming',
+};
 
-/** A frame that took longer slows the film down instead of making it leap. Seconds. */
-const LONGEST_FRAME = 0.1;
+/** A longer frame slows the animation down instead of making it jump. */
+const MAX_FRAME_SECONDS = 0.1;
 
-export function createScreening({ store, scene: fetchScene, clock }: Parts): Screening {
-  const screen = createStore<Screen>()(() => NOTHING);
-  const scenes = new Map<number, Promise<Scene | null>>();
+export function createLessonPlayback({
+  store,
+  scene: fetchScene,
+  clock,
+}: LessonPlaybackDeps): LessonPlayback {
+  const playbackStore = createStore<LessonPlaybackState>()(() => INITIAL_STATE);
+  const scenes = new Map<number, Promise<LessonScene | null>>();
   const loop = createDrawingLoop(clock, (seconds) =>
-    put(screen.getState().millis + Math.min(seconds, LONGEST_FRAME) * 1_000),
+    setPosition(playbackStore.getState().millis + Math.min(seconds, MAX_FRAME_SECONDS) * 1_000),
   );
-  let asked = 0;
-  let cued: Cue | null = null;
+  let latestTicket = 0;
+  let syncTarget: SyncTarget | null = null;
 
-  const lesson = () => store.getState().run?.input.scenario.lesson ?? [];
+  const getSteps = () => store.getState().run?.input.scenario.lesson ?? [];
 
-  function sceneOf(step: number): Promise<Scene | null> {
-    const known = scenes.get(step);
-    if (known !== undefined) return known;
-    const coming = fetchScene(step).catch(() => {
-      // A run that breaks says so itself; another one has other scenes.
+  function loadScene(step: number): Promise<LessonScene | null> {
+    const cached = scenes.get(step);
+    if (cached !== undefined) return cached;
+    const pending = fetchScene(step).catch(() => {
+      // Do not cache the failure. A crashed run shows its own error.
       scenes.delete(step);
       return null;
     });
-    scenes.set(step, coming);
-    return coming;
+    scenes.set(step, pending);
+    return pending;
   }
 
-  function put(millis: number): void {
-    const { film, state } = screen.getState();
+  function setPosition(millis: number): void {
+    const { film, state } = playbackStore.getState();
     if (film === null) return;
-    const shot = film.shot(millis);
+    const shot = film.getFrame(millis);
     if (shot.isOver) loop.stop();
-    // Who goes through the stills of a step that was over has its question still to come.
-    const now = state === 'over' ? 'paused' : state;
-    screen.setState({ millis, shot, state: shot.isOver ? 'over' : now });
+    // Stepping through the keyframes of a finished step hides its question again.
+    const nextState = state === 'over' ? 'paused' : state;
+    playbackStore.setState({ millis, shot, state: shot.isOver ? 'over' : nextState });
   }
 
-  async function go(step: number, arrival: Arrival): Promise<void> {
-    asked += 1;
-    const ticket = asked;
+  async function showStep(step: number, start: StepStart): Promise<void> {
+    latestTicket += 1;
+    const ticket = latestTicket;
     loop.stop();
-    const steps = lesson();
+    const steps = getSteps();
     const last = Math.min(step, steps.length - 1);
-    const scene = await sceneOf(last);
-    if (ticket !== asked) return;
-    // The end stands on the last picture.
+    const scene = await loadScene(last);
+    if (ticket !== latestTicket) return;
+    // The summary shows the last step's final frame.
     const isEnd = step > last;
-    const film = scene === null ? null : new Film(scene, leadOf(steps, last));
-    const isStill = store.getState().view.reducedMotion || isEnd || arrival === 'ended';
+    const film = scene === null ? null : new ScenePlayback(scene, getLeadInMillis(steps, last));
+    const isStill = store.getState().view.reducedMotion || isEnd || start === 'ended';
     const millis = film === null || isStill ? Number.POSITIVE_INFINITY : 0;
-    const shot = film?.shot(millis) ?? null;
+    const shot = film?.getFrame(millis) ?? null;
     const isOver = shot?.isOver !== false;
     const state = isOver ? 'over' : 'playing';
-    screen.setState({ step, film, millis, shot, state, supposed: null });
+    playbackStore.setState({ step, film, millis, shot, state, whatIf: null });
     if (!isOver) loop.start();
-    takeCue();
-    // So that the next step is there as soon as it is wanted.
-    if (last + 1 < steps.length) void sceneOf(last + 1);
+    applySyncTarget();
+    // Prefetch the next step.
+    if (last + 1 < steps.length) void loadScene(last + 1);
   }
 
   function play(from: number): void {
-    const { film } = screen.getState();
-    if (film === null || film.paced.isStill) return;
-    screen.setState({ state: 'playing' });
-    put(from);
+    const { film } = playbackStore.getState();
+    if (film === null || film.timing.isStill) return;
+    playbackStore.setState({ state: 'playing' });
+    setPosition(from);
     loop.start();
   }
 
   function pause(): void {
     loop.stop();
-    if (screen.getState().state === 'playing') screen.setState({ state: 'paused' });
+    if (playbackStore.getState().state === 'playing') playbackStore.setState({ state: 'paused' });
   }
 
-  function takeCue(): void {
-    const { step, film } = screen.getState();
-    if (cued?.step !== step || film === null || store.getState().view.reducedMotion) return;
-    if (cued.millis !== null && cued.isPlaying) play(cued.millis);
+  function applySyncTarget(): void {
+    const { step, film } = playbackStore.getState();
+    if (syncTarget?.step !== step || film === null || store.getState().view.reducedMotion) return;
+    if (syncTarget.millis !== null && syncTarget.isPlaying) play(syncTarget.millis);
     else {
       pause();
-      put(cued.millis ?? Number.POSITIVE_INFINITY);
+      setPosition(syncTarget.millis ?? Number.POSITIVE_INFINITY);
     }
   }
 
-  function again(): void {
-    const { film, millis } = screen.getState();
+  function replay(): void {
+    const { film, millis } = playbackStore.getState();
     if (film === null) return;
     if (!store.getState().view.reducedMotion) play(0);
     else {
-      const stills = stillsOf(film);
-      put(stills.find((still) => still > millis) ?? stills[0] ?? Number.POSITIVE_INFINITY);
+      const stills = getKeyframeTimes(film);
+      setPosition(stills.find((still) => still > millis) ?? stills[0] ?? Number.POSITIVE_INFINITY);
     }
   }
 
   return {
-    screen,
-    go: (step, arrival) => void go(step, arrival),
-    again,
+    playbackStore,
+    showStep: (step, start) => void showStep(step, start),
+    replay,
     toggle() {
-      const { state, millis } = screen.getState();
+      const { state, millis } = playbackStore.getState();
       if (state === 'playing') pause();
       else if (state === 'paused' && !store.getState().view.reducedMotion) play(millis);
-      else again();
+      else replay();
     },
     pause,
-    finish: () => put(Number.POSITIVE_INFINITY),
-    cue(cue) {
-      cued = cue;
-      takeCue();
+    finish: () => setPosition(Number.POSITIVE_INFINITY),
+    syncTo(target) {
+      syncTarget = target;
+      applySyncTarget();
     },
     close() {
-      asked += 1;
+      latestTicket += 1;
       loop.stop();
     },
   };
 }
 
-/** After a question one looks already; a new sentence is read first. */
-export function leadOf(lesson: readonly LessonStep[], step: number): number {
-  return lesson[step - 1]?.ask == null ? LEAD.sentence : LEAD.answer;
+/**
+ * The pause before movement starts: shorter after a question, when the user is already watching.
+ */
+export function getLeadInMillis(getSteps: readonly LessonStep[], step: number): number {
+  return getSteps[step - 1]?.ask == null ? LEAD_IN_MS.sentence : LEAD_IN_MS.answer;
 }
 
-/** One for each clause, at the instant at which it becomes true; the last one is the end of the step. */
-export function stillsOf({ scene, paced }: Film): readonly number[] {
-  const moments = [...new Set(scene.clauses.map((point) => paced.times[point] ?? 0))].sort(
-    (one, other) => one - other,
+/** Returns the time at which each clause becomes true; the last is the end of the step. */
+export function getKeyframeTimes({ scene, timing }: ScenePlayback): readonly number[] {
+  const moments = [...new Set(scene.clauses.map((point) => timing.times[point] ?? 0))].sort(
+    (a, b) => a - b,
   );
   return [...moments.slice(0, -1), Number.POSITIVE_INFINITY];
 }

@@ -1,55 +1,69 @@
-import type { LessonStep, Question, Scenario } from '../../scenario/types';
+import type { LessonQuestion, LessonStep, Scenario } from '../../scenario/types';
 import { hasScenes } from '../../store/steps';
 
-/** The track under a lesson: a question and what the run answers to it are one piece of the way. */
-export interface Segment {
-  /** The step that it begins with, counted from 0. */
+/**
+ * Groups a lesson's steps into the segments of its progress track. A question and its answer form
+ * one segment.
+ */
+export interface TrackSegment {
+  /** The segment's first step, 0-based. */
   readonly step: number;
-  readonly asks: boolean;
+  readonly hasQuestion: boolean;
 }
 
-/** One for each numbered step, and one for the end. */
-export function segmentsOf(lesson: readonly LessonStep[], hasEnd: boolean): readonly Segment[] {
-  const segments: Segment[] = [];
+/** One segment per numbered step, and one for the summary. */
+export function buildSegments(
+  lesson: readonly LessonStep[],
+  hasSummary: boolean,
+): readonly TrackSegment[] {
+  const segments: TrackSegment[] = [];
   lesson.forEach(({ scene }, step) => {
     if (step > 0 && scene?.isAnswer === true) return;
-    const next = lesson.findIndex((one, i) => i > step && one.scene?.isAnswer !== true);
-    const own = lesson.slice(step, next < 0 ? undefined : next);
-    segments.push({ step, asks: own.some((one) => questionOf(one) !== null) });
+    const next = lesson.findIndex(
+      (lessonStep, i) => i > step && lessonStep.scene?.isAnswer !== true,
+    );
+    const steps = lesson.slice(step, next < 0 ? undefined : next);
+    segments.push({
+      step,
+      hasQuestion: steps.some((lessonStep) => getFigureQuestion(lessonStep) !== null),
+    });
   });
-  return hasEnd ? [...segments, { step: lesson.length, asks: false }] : segments;
+  return hasSummary ? [...segments, { step: lesson.length, hasQuestion: false }] : segments;
 }
 
-/** The index of the segment in which a step lies. */
-export function segmentAt(segments: readonly Segment[], step: number): number {
+/** Returns the index of the segment that contains a step. */
+export function findSegmentIndex(segments: readonly TrackSegment[], step: number): number {
   return segments.findLastIndex((segment) => segment.step <= step);
 }
 
-export function trackOf(scenario: Scenario): readonly Segment[] {
-  return segmentsOf(scenario.lesson, scenario.closing !== null && hasScenes(scenario));
+export function buildTrack(scenario: Scenario): readonly TrackSegment[] {
+  return buildSegments(scenario.lesson, scenario.closing !== null && hasScenes(scenario));
 }
 
-/** "5 of 8": what a step is called wherever it is shown. Only documents count every step. */
-export function placeOf(scenario: Scenario, step: number): { number: number; total: number } {
-  const track = trackOf(scenario);
-  return { number: segmentAt(track, step) + 1, total: track.length };
+/** The "5 of 8" shown to users. Only scenario files count answer steps separately. */
+export function getStepPosition(
+  scenario: Scenario,
+  step: number,
+): { number: number; total: number } {
+  const track = buildTrack(scenario);
+  return { number: findSegmentIndex(track, step) + 1, total: track.length };
 }
 
-/** What links call each step of the document, and the end: `3`, `3a` for the answer to its question, `4`. */
-export function numbersOf(scenario: Scenario): readonly string[] {
-  const track = trackOf(scenario);
+/** The labels that links use for each step and the summary: `3`, `3a` for its answer, `4`. */
+export function getStepLabels(scenario: Scenario): readonly string[] {
+  const track = buildTrack(scenario);
   const length = scenario.lesson.length + (scenario.closing === null ? 0 : 1);
   return Array.from({ length }, (_, step) => {
-    const index = segmentAt(track, step);
-    const behind = step - (track[index]?.step ?? 0);
-    return `${index + 1}${behind === 0 ? '' : String.fromCharCode(96 + behind)}`;
+    const index = findSegmentIndex(track, step);
+    const offset = step - (track[index]?.step ?? 0);
+    return `${index + 1}${offset === 0 ? '' : String.fromCharCode(96 + offset)}`;
   });
 }
 
-export type Answerable = Extract<Question, { kind: 'choice' | 'entity' }>;
+export type FigureQuestion = Extract<LessonQuestion, { kind: 'choice' | 'entity' }>;
 
-/** Numbers and orders are asked beside the panels only. */
-export function questionOf(step: LessonStep | undefined): Answerable | null {
+/** Number and order questions are asked only in Explore. */
+export function getFigureQuestion(step: LessonStep | undefined): FigureQuestion | null {
   const ask = step?.ask ?? null;
   return ask !== null && (ask.kind === 'choice' || ask.kind === 'entity') ? ask : null;
 }

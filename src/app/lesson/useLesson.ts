@@ -1,16 +1,18 @@
+/** The lesson step at Explore's cursor. */
+
 import { useMemo } from 'react';
 import type { Lang } from '../../i18n/text';
 import type { Bilingual, LessonStep } from '../../scenario/types';
-import { lessonStepAt, nextStop, previousStop } from '../../store/steps';
-import { horizonOf, isTold } from '../../store/store';
-import { termsBefore, withTerms } from '../../ui/glossary';
+import { findLessonStepAt, getNextStop, getPreviousStop } from '../../store/steps';
+import { getQuestionHorizon, isGuided } from '../../store/store';
+import { getTermsBeforeStep, markTerms } from '../../ui/glossary';
 import { chooseVariant, type Facts, renderNarration, type Segment } from '../../ui/narration';
 import { useOrreryState } from '../../ui/orrery';
-import { placeOf } from './segments';
+import { getStepPosition } from './segments';
 
-export interface LessonMoment {
+export interface CurrentLessonStep {
   readonly index: number;
-  /** As the viewer counts. */
+  /** The step number shown to the user. */
   readonly number: number;
   readonly total: number;
   readonly step: LessonStep;
@@ -20,49 +22,49 @@ export interface LessonMoment {
   readonly hasPrevious: boolean;
 }
 
-const noFacts: Facts = {};
+const NO_FACTS: Facts = {};
 
-/** The lesson as it stands at the cursor; null = this scenario has none, or the viewer goes without. */
-export function useLesson(): LessonMoment | null {
+/** Returns null if the scenario has no lesson or the user is in free mode. */
+export function useLesson(): CurrentLessonStep | null {
   const run = useOrreryState((state) => state.run);
-  const free = !useOrreryState(isTold);
+  const isFreeMode = !useOrreryState(isGuided);
   const index = useOrreryState(({ run, instant }) =>
-    lessonStepAt(run?.lesson.steps ?? [], instant.at),
+    findLessonStepAt(run?.lesson.steps ?? [], instant.at),
   );
   const hasNext = useOrreryState(
     (state) =>
       state.run !== null &&
-      nextStop(state.run.lesson.steps, state.instant.at) !== null &&
-      // A question that stands here is answered or skipped first.
-      horizonOf(state) !== state.instant.at,
+      getNextStop(state.run.lesson.steps, state.instant.at) !== null &&
+      // A question at this point must be answered or skipped first.
+      getQuestionHorizon(state) !== state.instant.at,
   );
   const hasPrevious = useOrreryState(
-    ({ run, instant }) => run !== null && previousStop(run.lesson.steps, instant.at) !== null,
+    ({ run, instant }) => run !== null && getPreviousStop(run.lesson.steps, instant.at) !== null,
   );
   return useMemo(() => {
     const steps = run?.input.scenario.lesson ?? [];
     const step = steps[index];
-    if (run === null || step === undefined || free) return null;
-    const facts = run.lesson.steps[index]?.facts ?? noFacts;
+    if (run === null || step === undefined || isFreeMode) return null;
+    const facts = run.lesson.steps[index]?.facts ?? NO_FACTS;
     const text = chooseVariant(step, facts)?.text ?? { en: '', ko: '' };
-    // A word is explained where the lesson first uses it.
+    // Glossary terms are marked only where the lesson first uses them.
     const { topic } = run.input.scenario;
-    const sentence = (lang: Lang) =>
-      withTerms(
+    const renderSentence = (lang: Lang) =>
+      markTerms(
         renderNarration(text[lang], facts, lang),
         lang,
         topic,
-        termsBefore(steps, index, lang, topic),
+        getTermsBeforeStep(steps, index, lang, topic),
       );
-    const sentences = { en: sentence('en'), ko: sentence('ko') };
+    const sentences = { en: renderSentence('en'), ko: renderSentence('ko') };
     return {
       index,
-      ...placeOf(run.input.scenario, index),
+      ...getStepPosition(run.input.scenario, index),
       step,
       text,
       sentences,
       hasNext,
       hasPrevious,
     };
-  }, [run, index, hasNext, hasPrevious, free]);
+  }, [run, index, hasNext, hasPrevious, isFreeMode]);
 }

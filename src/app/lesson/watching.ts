@@ -4,62 +4,68 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Store } from '../../store/store';
 import type { Facts } from '../../ui/narration';
 import { useOrreryState } from '../../ui/orrery';
-import type { Moves } from './moves';
-import type { Screen, Screening } from './screening';
-import { type Answerable, questionOf } from './segments';
+import type { LessonNavigation } from './moves';
+import type { LessonPlayback, LessonPlaybackState } from './screening';
+import { type FigureQuestion, getFigureQuestion } from './segments';
 
-/** What the parts of the lesson's page share: the film, and what can be done to it. */
-export interface Watching {
-  readonly screening: Screening;
-  readonly moves: Moves;
+/** The context shared by the lesson page's components: playback and navigation. */
+export interface LessonContextValue {
+  readonly lessonPlayback: LessonPlayback;
+  readonly lessonNavigation: LessonNavigation;
 }
 
-export const WatchingContext = createContext<Watching | null>(null);
+export const LessonContext = createContext<LessonContextValue | null>(null);
 
-const watched = new WeakMap<Store, StoreApi<Watching | null>>();
+const contextStores = new WeakMap<Store, StoreApi<LessonContextValue | null>>();
 
-/** The same for whoever stands outside the page and shows it elsewhere; null = no lesson is watched. */
-export function watchingIn(store: Store): StoreApi<Watching | null> {
-  const known = watched.get(store) ?? createStore<Watching | null>()(() => null);
-  watched.set(store, known);
-  return known;
+/** The same context for code outside the lesson page. Its state is null while no lesson is open. */
+export function getLessonContextStore(store: Store): StoreApi<LessonContextValue | null> {
+  const contextStore =
+    contextStores.get(store) ?? createStore<LessonContextValue | null>()(() => null);
+  contextStores.set(store, contextStore);
+  return contextStore;
 }
 
-export function useWatching(): Watching {
-  const watching = useContext(WatchingContext);
-  if (watching === null) throw new Error('WatchingContext is provided by LessonPage');
-  return watching;
+export function useLessonContext(): LessonContextValue {
+  const context = useContext(LessonContext);
+  if (context === null) throw new Error('WatchingContext is provided by LessonPage');
+  return context;
 }
 
-/** Re-renders only when the selected value changes: a film changes sixty times a second. */
-export function useScreen<T>(selector: (screen: Screen) => T): T {
-  return useStore(useWatching().screening.screen, selector);
+/** Rerenders only when the selected value changes; the state changes 60 times a second. */
+export function useLessonPlaybackState<T>(selector: (state: LessonPlaybackState) => T): T {
+  return useStore(useLessonContext().lessonPlayback.playbackStore, selector);
 }
 
-/** A question on the picture: it waits, or the run is showing what is right. */
-export interface Asked {
+/** A question that is waiting for a guess, or whose answer the run is showing. */
+export interface ActiveQuestion {
   readonly index: number;
-  readonly ask: Answerable;
+  readonly ask: FigureQuestion;
   readonly state: 'open' | 'answering' | 'answered';
 }
 
-/** The question of this step once its scene is over, else that of the step before, which this one answers. */
-export function useAsked(): Asked | null {
+/**
+ * Returns this step's question once its scene has ended, otherwise the previous step's, which this
+ * step answers.
+ */
+export function useActiveQuestion(): ActiveQuestion | null {
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
   const steps = useOrreryState(({ run }) => run?.lesson.steps);
-  const step = useScreen((screen) => screen.step);
-  const isOver = useScreen((screen) => screen.state === 'over');
-  const own = questionOf(lesson?.[step]);
-  const before = questionOf(lesson?.[step - 1]);
+  const step = useLessonPlaybackState((state) => state.step);
+  const isOver = useLessonPlaybackState((state) => state.state === 'over');
+  const ownQuestion = getFigureQuestion(lesson?.[step]);
+  const previousQuestion = getFigureQuestion(lesson?.[step - 1]);
   const reveal = steps?.[step - 1]?.reveal ?? Number.POSITIVE_INFINITY;
-  const isShown = useScreen(({ shot }) => shot !== null && (shot.isOver || shot.at >= reveal));
-  if (own !== null && isOver) return { index: step, ask: own, state: 'open' };
-  if (before === null || lesson?.[step] === undefined) return null;
-  return { index: step - 1, ask: before, state: isShown ? 'answered' : 'answering' };
+  const isRevealed = useLessonPlaybackState(
+    ({ shot }) => shot !== null && (shot.isOver || shot.at >= reveal),
+  );
+  if (ownQuestion !== null && isOver) return { index: step, ask: ownQuestion, state: 'open' };
+  if (previousQuestion === null || lesson?.[step] === undefined) return null;
+  return { index: step - 1, ask: previousQuestion, state: isRevealed ? 'answered' : 'answering' };
 }
 
 const NO_FACTS: Facts = {};
 
-export function useFacts(step: number): Facts {
+export function useStepFacts(step: number): Facts {
   return useOrreryState(({ run }) => run?.lesson.steps[step]?.facts) ?? NO_FACTS;
 }

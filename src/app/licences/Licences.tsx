@@ -1,23 +1,25 @@
+/** The dialog that lists the licenses of everything bundled. */
+
 import './licences.css';
 import { useState } from 'react';
 import { Modal } from '../../ui/Modal';
 import { useOrreryState } from '../../ui/orrery';
 
-/** Somebody's work that is in the product. */
-export interface Work {
+/** A work that is included in the product. */
+export interface BundledWork {
   readonly group: 'own' | 'taken' | 'fonts' | 'code';
   readonly name: string;
-  /** '' = it has none. */
+  /** Empty if it has no version. */
   readonly version: string;
-  /** As SPDX names it. */
-  readonly licence: string;
-  /** Address of its source code. */
+  /** The SPDX identifier. */
+  readonly license: string;
+  /** The URL of its source code. */
   readonly source: string;
-  /** The licence in full, with its notices. */
+  /** The full license text, with its notices. */
   readonly text: string;
 }
 
-/** The build puts the list here, as JSON (scripts/viteLicences.ts). */
+/** The licenses Vite plugin replaces this placeholder with the list, as JSON. */
 const WORKS = '@@licences@@';
 
 interface Props {
@@ -25,9 +27,9 @@ interface Props {
   readonly onClose: () => void;
 }
 
-export default function Licences({ title, onClose }: Props) {
-  const words = licenceTexts[useOrreryState(({ view }) => view.lang)];
-  const [works] = useState<readonly Work[]>(() => JSON.parse(WORKS));
+export default function Licenses({ title, onClose }: Props) {
+  const labels = licenseTexts[useOrreryState(({ view }) => view.lang)];
+  const [works] = useState<readonly BundledWork[]>(() => JSON.parse(WORKS));
   return (
     <Modal className="licences" labelledBy="licences-title" onClose={onClose}>
       {(close) => (
@@ -37,23 +39,23 @@ export default function Licences({ title, onClose }: Props) {
               {title}
             </h2>
             <button type="button" className="btn" onClick={close}>
-              {words.close}
+              {labels.close}
             </button>
           </header>
           {(['own', 'taken', 'fonts', 'code'] as const).map((group) => (
             <section key={group}>
-              <h3 className="label">{words.groups[group]}</h3>
-              {group !== 'own' && <p className="look">{words.about[group]}</p>}
+              <h3 className="label">{labels.groups[group]}</h3>
+              {group !== 'own' && <p className="look">{labels.about[group]}</p>}
               {works
                 .filter((work) => work.group === group)
-                .map(({ name, version, licence, source, text }) => (
+                .map(({ name, version, license, source, text }) => (
                   <details key={`${name} ${version}`}>
                     <summary lang="en">
-                      <b>{name}</b> <small>{version}</small> <i>{licence}</i>
+                      <b>{name}</b> <small>{version}</small> <i>{license}</i>
                     </summary>
                     {source !== '' && (
                       <p>
-                        {words.source}{' '}
+                        {labels.source}{' '}
                         <a className="link" href={source} target="_blank" rel="noreferrer">
                           {source}
                         </a>
@@ -70,7 +72,7 @@ export default function Licences({ title, onClose }: Props) {
   );
 }
 
-export const licenceTexts = {
+export const licenseTexts = {
   en: {
     close: 'Close',
     source: 'Source code:',

@@ -1,15 +1,17 @@
+/** The hook that opens the Licenses dialog from the home menu and the help dialog. */
+
 import { useState } from 'react';
-import { part } from '../../ui/later';
+import { lazyComponent } from '../../ui/later';
 import { useOrreryState } from '../../ui/orrery';
 
-const Licences = part(() => import('./Licences'));
+const Licenses = lazyComponent(() => import('./Licences'));
 
-export const licenceTitles = { en: { title: 'Licences' }, ko: { title: '라이선스' } } as const;
+export const licenseTitles = { en: { title: 'Licences' }, ko: { title: '라이선스' } } as const;
 
-/** The way to the licences, from home's menu and from the help: their name, what opens them, and their dialog. */
-export function useLicences() {
-  const { title } = licenceTitles[useOrreryState(({ view }) => view.lang)];
+/** Returns the dialog's title, a function that opens it, and the dialog element. */
+export function useLicenses() {
+  const { title } = licenseTitles[useOrreryState(({ view }) => view.lang)];
   const [isOpen, setOpen] = useState(false);
-  const dialog = isOpen && <Licences title={title} onClose={() => setOpen(false)} />;
+  const dialog = isOpen && <Licenses title={title} onClose={() => setOpen(false)} />;
   return { title, open: () => setOpen(true), dialog };
 }

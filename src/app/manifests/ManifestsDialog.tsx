@@ -2,77 +2,86 @@ import './manifests.css';
 import { useEffect, useState } from 'react';
 import { isPlaying } from '../../store/playback';
 import { changeView } from '../../store/store';
-import type { ManifestsWish } from '../../store/view';
-import { useAnswer, useMoment } from '../../ui/asking';
+import type { ManifestsRequest } from '../../store/view';
+import { useMomentKey, usePlayerQuery } from '../../ui/asking';
 import { Modal } from '../../ui/Modal';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { save } from '../../ui/save';
+import { saveFile } from '../../ui/save';
 import { useCopy } from '../../ui/useCopy';
-import { texts } from './manifestTexts';
-import { ApplyBench, EditBench } from './Workbench';
+import { manifestTexts } from './manifestTexts';
+import { ApplyEditor, KubectlEditEditor } from './Workbench';
 
-/** Manifests in and out. The run stands still meanwhile: everything here is about the instant on screen. */
-export default function ManifestsDialog({ wish }: { readonly wish: ManifestsWish }) {
+/**
+ * The dialog for applying, editing and exporting manifests. It pauses the run, because it works on
+ * the current instant.
+ */
+export default function ManifestsDialog({ request }: { readonly request: ManifestsRequest }) {
   const { store, session } = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
   const [wasPlaying] = useState(() => isPlaying(store.getState().playback));
   useEffect(() => session.pause(), [session]);
   function onClose(): void {
     changeView(store, { manifests: null });
-    if (wasPlaying) void session.done().then(() => session.play());
+    if (wasPlaying) void session.waitForEdits().then(() => session.play());
   }
   return (
     <Modal className="manifests" labelledBy="manifests-title" onClose={onClose}>
       {(close) => (
         <>
           <header>
-            <h2 id="manifests-title" className={wish.kind === 'edit' ? 'mono' : ''}>
-              {wish.kind === 'edit' ? wish.line : words[`${wish.kind}Title`]}
+            <h2 id="manifests-title" className={request.kind === 'edit' ? 'mono' : ''}>
+              {request.kind === 'edit' ? request.line : labels[`${request.kind}Title`]}
             </h2>
-            <button type="button" className="quiet" aria-label={words.close} onClick={close}>
+            <button type="button" className="quiet" aria-label={labels.close} onClick={close}>
               <span aria-hidden="true">✕</span>
             </button>
           </header>
-          {wish.kind === 'export' && <Export id={wish.id} />}
-          {wish.kind === 'edit' && <EditBench line={wish.line} onDone={close} />}
-          {wish.kind === 'apply' && <ApplyBench arrived={wish.arrived} onDone={close} />}
+          {request.kind === 'export' && <ExportView id={request.id} />}
+          {request.kind === 'edit' && <KubectlEditEditor line={request.line} onDone={close} />}
+          {request.kind === 'apply' && <ApplyEditor arrived={request.arrived} onDone={close} />}
         </>
       )}
     </Modal>
   );
 }
 
-/** Characters of an export that are shown. */
-const SHOWN = 60_000;
+const MAX_PREVIEW_CHARS = 60_000;
 
-function Export({ id }: { readonly id: string | undefined }) {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const [scope, setScope] = useState<keyof typeof words.scopes>(
+function ExportView({ id }: { readonly id: string | undefined }) {
+  const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
+  const [scope, setScope] = useState<keyof typeof labels.scopes>(
     id === undefined ? 'cluster' : 'object',
   );
   const [filter, setFilter] = useState({ kind: '', namespace: '' });
   const [isPortable, setPortable] = useState(false);
   const [copied, copy] = useCopy();
-  const isOfCluster = scope === 'cluster' || id === undefined;
-  const ask = { isPortable, ...(isOfCluster ? filter : { id, withOwned: scope === 'owned' }) };
-  const answer = useAnswer('exported', ask, `${useMoment()} ${JSON.stringify(ask)}`);
-  // The one before stands until the next is there, so that the lists keep their choices.
-  const [shown, setShown] = useState(answer);
-  if (answer !== undefined && answer !== shown) setShown(answer);
-  const { text = '', kinds = [], namespaces = [] } = shown ?? {};
-  const name = isOfCluster
+  const isWholeCluster = scope === 'cluster' || id === undefined;
+  const exportRequest = {
+    isPortable,
+    ...(isWholeCluster ? filter : { id, withOwned: scope === 'owned' }),
+  };
+  const answer = usePlayerQuery(
+    'exported',
+    exportRequest,
+    `${useMomentKey()} ${JSON.stringify(exportRequest)}`,
+  );
+  // Keep the previous result while loading, so that the selects keep their options.
+  const [lastAnswer, setLastAnswer] = useState(answer);
+  if (answer !== undefined && answer !== lastAnswer) setLastAnswer(answer);
+  const { text = '', kinds = [], namespaces = [] } = lastAnswer ?? {};
+  const name = isWholeCluster
     ? [filter.namespace, filter.kind.toLowerCase()].filter(Boolean).join('-') || 'cluster'
     : id.replaceAll('/', '-');
-  const choice = (field: 'kind' | 'namespace', values: readonly string[]) => (
+  const renderFilter = (field: 'kind' | 'namespace', values: readonly string[]) => (
     <label>
-      {words[field]}
+      {labels[field]}
       <select
         value={filter[field]}
         onChange={({ target }) => setFilter({ ...filter, [field]: target.value })}
       >
-        <option value="">{words.all}</option>
-        {values.map((one) => (
-          <option key={one}>{one}</option>
+        <option value="">{labels.all}</option>
+        {values.map((option) => (
+          <option key={option}>{option}</option>
         ))}
       </select>
     </label>
@@ -81,19 +90,19 @@ function Export({ id }: { readonly id: string | undefined }) {
     <>
       <div className="bench-tools">
         {id !== undefined &&
-          (['object', 'owned', 'cluster'] as const).map((one) => (
-            <label key={one}>
+          (['object', 'owned', 'cluster'] as const).map((option) => (
+            <label key={option}>
               <input
                 type="radio"
                 name="scope"
-                checked={scope === one}
-                onChange={() => setScope(one)}
+                checked={scope === option}
+                onChange={() => setScope(option)}
               />
-              {words.scopes[one]}
+              {labels.scopes[option]}
             </label>
           ))}
-        {isOfCluster && choice('kind', kinds)}
-        {isOfCluster && choice('namespace', namespaces)}
+        {isWholeCluster && renderFilter('kind', kinds)}
+        {isWholeCluster && renderFilter('namespace', namespaces)}
       </div>
       <div className="bench-tools">
         <label>
@@ -102,7 +111,7 @@ function Export({ id }: { readonly id: string | undefined }) {
             checked={isPortable}
             onChange={({ target }) => setPortable(target.checked)}
           />
-          {words.portable}
+          {labels.portable}
         </label>
       </div>
       <textarea
@@ -111,23 +120,23 @@ function Export({ id }: { readonly id: string | undefined }) {
         wrap="off"
         aria-label="YAML"
         aria-busy={answer === undefined}
-        value={text.slice(0, SHOWN)}
+        value={text.slice(0, MAX_PREVIEW_CHARS)}
       />
       <footer>
         <p role="status">
-          {shown && words.counted(shown.count, shown.leftOut)}
-          {text.length > SHOWN && <span className="look"> · {words.shortened}</span>}
+          {lastAnswer && labels.exportedCount(lastAnswer.count, lastAnswer.leftOut)}
+          {text.length > MAX_PREVIEW_CHARS && <span className="look"> · {labels.shortened}</span>}
         </p>
         <button type="button" className="btn" disabled={!answer?.count} onClick={() => copy(text)}>
-          {words.copy[copied]}
+          {labels.copy[copied]}
         </button>
         <button
           type="button"
           className="btn primary"
           disabled={!answer?.count}
-          onClick={() => save(`${name}.yaml`, text, 'application/yaml')}
+          onClick={() => saveFile(`${name}.yaml`, text, 'application/yaml')}
         >
-          {words.download}
+          {labels.download}
         </button>
       </footer>
     </>

@@ -1,26 +1,38 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
-import { obstacleToActing } from '../../store/acting';
+import { getActionObstacle } from '../../store/acting';
 import { changeView } from '../../store/store';
-import type { Incoming } from '../../store/view';
-import { useAnswer, useMoment } from '../../ui/asking';
-import CodeEditor, { type CodeHandle } from '../../ui/CodeEditor';
+import type { IncomingInput } from '../../store/view';
+import { useMomentKey, usePlayerQuery } from '../../ui/asking';
+import CodeEditor, { type CodeEditorHandle } from '../../ui/CodeEditor';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { texts as actingTexts } from '../acting/texts';
-import { deedFor, MOST, type Text, textsOf } from './documents';
-import { completionsAt, hoverAt } from './fieldHelp';
-import { type Progress, rehearsed, useVerdict, type Verdict } from './judging';
-import { texts } from './manifestTexts';
+import { actionBarTexts as actingTexts } from '../acting/texts';
+import {
+  createApplyAction,
+  MAX_MANIFEST_CHARS,
+  type ManifestFile,
+  readManifestFiles,
+} from './documents';
+import { getCompletions, getHoverInfo } from './fieldHelp';
+import { type DryRunProgress, type DryRunVerdict, runDryRun, useDryRun } from './judging';
+import { manifestTexts } from './manifestTexts';
 
-/** The editor with what the cluster would say below it: for files that are applied, and for `kubectl edit`. */
+/**
+ * The manifest editor, with the cluster's dry-run response below it. Used for applying files and
+ * for `kubectl edit`.
+ */
 
-interface Draft extends Text {
-  /** There is something in it that exists nowhere else. */
-  readonly isTyped: boolean;
-  /** Under which the editor keeps its undo. */
-  readonly memory: object;
+interface ManifestDraft extends ManifestFile {
+  /** The draft has edits that exist nowhere else. */
+  readonly isEdited: boolean;
+  /** The key under which the editor stores its undo history. */
+  readonly editorState: object;
 }
 
-const draftOf = (text: Text): Draft => ({ ...text, isTyped: false, memory: {} });
+const createDraft = (text: ManifestFile): ManifestDraft => ({
+  ...text,
+  isEdited: false,
+  editorState: {},
+});
 
 const EXAMPLE = `apiVersion: apps/v1
 kind: Deployment
@@ -38,156 +50,169 @@ spec:
         - name: shop
           image: nginx:1.27
 `;
-const FIRST = draftOf({ name: 'manifest.yaml', text: EXAMPLE });
+const EXAMPLE_DRAFT = createDraft({ name: 'manifest.yaml', text: EXAMPLE });
 
-/** What was in the editor when it was closed: by the line of an edit, and under '' what is to be applied. */
-const kept = new Map<string, readonly Draft[]>();
+/** The drafts at the time the editor was closed, keyed by the edit command, or by '' for apply. */
+const savedDrafts = new Map<string, readonly ManifestDraft[]>();
 
-function useDrafts(key: string, first: () => readonly Draft[]) {
-  const [drafts, setDrafts] = useState(first);
-  useEffect(() => void kept.set(key, drafts), [key, drafts]);
+function useDrafts(key: string, getInitial: () => readonly ManifestDraft[]) {
+  const [drafts, setDrafts] = useState(getInitial);
+  useEffect(() => void savedDrafts.set(key, drafts), [key, drafts]);
   return [drafts, setDrafts] as const;
 }
 
-export function ApplyBench({
+export function ApplyEditor({
   arrived,
   onDone,
 }: {
-  arrived: Incoming | undefined;
+  arrived: IncomingInput | undefined;
   onDone: () => void;
 }) {
   const { store } = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  // What is dropped on the run takes the place of the files before it, but of nothing that was typed.
+  const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
+  // Dropped files replace earlier files, but never edited drafts.
   const [drafts, setDrafts] = useDrafts('', () =>
-    (kept.get('') ?? [FIRST]).filter(({ isTyped }) => isTyped || arrived === undefined),
+    (savedDrafts.get('') ?? [EXAMPLE_DRAFT]).filter(
+      ({ isEdited }) => isEdited || arrived === undefined,
+    ),
   );
-  const [taken, setTaken] = useState<number | null>(null);
-  const [passed, setPassed] = useState<readonly string[]>([]);
-  const bring = (files?: readonly File[]) =>
+  const [filesRead, setFilesRead] = useState<number | null>(null);
+  const [skipped, setSkipped] = useState<readonly string[]>([]);
+  const loadFiles = (files?: readonly File[]) =>
     changeView(store, {
       manifests: { kind: 'apply', ...(files && { arrived: { name: '', text: '', files } }) },
     });
 
   useEffect(() => {
     if (arrived === undefined) return;
-    const stop = new AbortController();
+    const controller = new AbortController();
     const { files = [], text } = arrived;
-    setTaken(0);
-    textsOf(
+    setFilesRead(0);
+    readManifestFiles(
       files.length > 0 ? files : [new File([text], 'pasted.yaml')],
-      stop.signal,
-      setTaken,
+      controller.signal,
+      setFilesRead,
     ).then(
-      (read) => {
-        if (stop.signal.aborted) return;
-        setDrafts((before) => joined(before, read.texts));
-        setPassed(read.passed);
-        setTaken(null);
+      (result) => {
+        if (controller.signal.aborted) return;
+        setDrafts((before) => mergeDrafts(before, result.texts));
+        setSkipped(result.skipped);
+        setFilesRead(null);
       },
-      // It has been cancelled.
+      // Reading was canceled.
       () => undefined,
     );
     return () => {
-      stop.abort();
-      setTaken(null);
+      controller.abort();
+      setFilesRead(null);
     };
   }, [arrived, setDrafts]);
 
-  const chooser = (label: string, more: object) => (
+  const renderFileInput = (label: string, inputProps: object) => (
     <label className="file-button">
       {label}
       <input
         type="file"
         multiple
-        {...more}
+        {...inputProps}
         onChange={({ currentTarget }) => {
-          bring([...(currentTarget.files ?? [])]);
-          // The same file may be chosen again after it was changed.
+          loadFiles([...(currentTarget.files ?? [])]);
+          // Reset the input so that the same file can be chosen again.
           currentTarget.value = '';
         }}
       />
     </label>
   );
-  if (taken !== null)
-    return <Working progress={{ stage: 'reading', done: taken, of: 0 }} onCancel={() => bring()} />;
+  if (filesRead !== null)
+    return (
+      <ValidationProgress
+        progress={{ stage: 'reading', done: filesRead, total: 0 }}
+        onCancel={() => loadFiles()}
+      />
+    );
   return (
-    <Bench
-      drafts={drafts.length > 0 ? drafts : BLANK}
+    <ManifestEditor
+      drafts={drafts.length > 0 ? drafts : BLANK_DRAFTS}
       onChange={setDrafts}
       onDone={onDone}
       note={
-        passed.length > 0
-          ? words.passed(
-              `${passed.slice(0, 3).join(', ')} ${passed.length > 3 ? words.more(passed.length - 3) : ''}`,
+        skipped.length > 0
+          ? labels.skippedFiles(
+              `${skipped.slice(0, 3).join(', ')} ${skipped.length > 3 ? labels.more(skipped.length - 3) : ''}`,
             )
           : ''
       }
     >
-      {chooser(words.chooseFiles, { accept: '.yaml,.yml,.json' })}
-      {chooser(words.chooseFolder, { webkitdirectory: '' })}
-    </Bench>
+      {renderFileInput(labels.chooseFiles, { accept: '.yaml,.yml,.json' })}
+      {renderFileInput(labels.chooseFolder, { webkitdirectory: '' })}
+    </ManifestEditor>
   );
 }
 
-const BLANK = [draftOf({ name: FIRST.name, text: '' })];
+const BLANK_DRAFTS = [createDraft({ name: EXAMPLE_DRAFT.name, text: '' })];
 
-/** A file takes the place of an older one of its name; what was typed or pasted stays beside it. */
-function joined(before: readonly Draft[], arrived: readonly Text[]): readonly Draft[] {
-  const stays = (one: Draft) =>
-    one !== FIRST &&
-    (one.isTyped ||
-      one.name.startsWith('pasted') ||
-      !arrived.some(({ name }) => name === one.name));
-  const all = before.filter(stays);
-  const names = new Set(all.map(({ name }) => name));
+/**
+ * A file replaces an older one with the same name. Edited or pasted drafts are kept alongside it.
+ */
+function mergeDrafts(
+  before: readonly ManifestDraft[],
+  arrived: readonly ManifestFile[],
+): readonly ManifestDraft[] {
+  const shouldKeep = (item: ManifestDraft) =>
+    item !== EXAMPLE_DRAFT &&
+    (item.isEdited ||
+      item.name.startsWith('pasted') ||
+      !arrived.some(({ name }) => name === item.name));
+  const merged = before.filter(shouldKeep);
+  const names = new Set(merged.map(({ name }) => name));
   for (const { name, text } of arrived) {
-    let free = name;
-    for (let i = 2; names.has(free); i += 1) free = name.replace(/(\.\w+)?$/, `-${i}$1`);
-    names.add(free);
-    all.push(draftOf({ name: free, text }));
+    let freeName = name;
+    for (let i = 2; names.has(freeName); i += 1) freeName = name.replace(/(\.\w+)?$/, `-${i}$1`);
+    names.add(freeName);
+    merged.push(createDraft({ name: freeName, text }));
   }
-  return all;
+  return merged;
 }
 
-export function EditBench({ line, onDone }: { line: string; onDone: () => void }) {
+export function KubectlEditEditor({ line, onDone }: { line: string; onDone: () => void }) {
   const { session } = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const moment = useMoment();
+  const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
+  const moment = useMomentKey();
   const [drafts, setDrafts] = useDrafts(
     line,
-    () => kept.get(line)?.filter(({ isTyped }) => isTyped) ?? [],
+    () => savedDrafts.get(line)?.filter(({ isEdited }) => isEdited) ?? [],
   );
-  const [live, setLive] = useState<{ text: string; wrong: string } | null>(null);
+  const [live, setLive] = useState<{ text: string; error: string } | null>(null);
   const [isCompared, setCompared] = useState(true);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: another moment has another object
   useEffect(() => {
-    const stop = new AbortController();
-    const named = line.replace(/\s--(field-manager[= ]\S+|(validate|save-config)\S*)/g, '');
-    const command = `${named.replace(/\sedit\s/, ' get ')} -o yaml`;
-    rehearsed(session.query, { do: 'kubectl', command }, stop.signal).then(
-      (news) => {
-        const { said: text = '', errors = [] } = news.state === 'over' ? (news.fates[0] ?? {}) : {};
-        setLive({ text, wrong: news.state === 'over' ? errors.join('\n') : news.why });
+    const controller = new AbortController();
+    const baseCommand = line.replace(/\s--(field-manager[= ]\S+|(validate|save-config)\S*)/g, '');
+    const command = `${baseCommand.replace(/\sedit\s/, ' get ')} -o yaml`;
+    runDryRun(session.query, { do: 'kubectl', command }, controller.signal).then(
+      (dryRun) => {
+        const { output: text = '', errors = [] } =
+          dryRun.state === 'over' ? (dryRun.outcomes[0] ?? {}) : {};
+        setLive({ text, error: dryRun.state === 'over' ? errors.join('\n') : dryRun.reason });
         if (text !== '')
-          setDrafts((before) => (before[0]?.isTyped ? before : [draftOf({ name: '', text })]));
+          setDrafts((before) => (before[0]?.isEdited ? before : [createDraft({ name: '', text })]));
       },
-      (error: Error) => stop.signal.aborted || setLive({ text: '', wrong: error.message }),
+      (error: Error) => controller.signal.aborted || setLive({ text: '', error: error.message }),
     );
-    return () => stop.abort();
+    return () => controller.abort();
   }, [session, line, moment, setDrafts]);
 
   const [draft] = drafts;
-  if (live === null) return <p aria-busy="true">{words.fetching}</p>;
+  if (live === null) return <p aria-busy="true">{labels.fetching}</p>;
   if (draft === undefined)
     return (
       <p role="alert" className="mono bench-wrong">
-        {live.wrong || words.unanswered}
+        {live.error || labels.unanswered}
       </p>
     );
   return (
-    <Bench
+    <ManifestEditor
       drafts={drafts}
       onChange={setDrafts}
       onDone={onDone}
@@ -198,9 +223,9 @@ export function EditBench({ line, onDone }: { line: string; onDone: () => void }
       <button
         type="button"
         disabled={live.text === '' || draft.text === live.text}
-        onClick={() => setDrafts([{ ...draft, text: live.text, isTyped: false }])}
+        onClick={() => setDrafts([{ ...draft, text: live.text, isEdited: false }])}
       >
-        {words.startOver}
+        {labels.startOver}
       </button>
       <label>
         <input
@@ -208,115 +233,124 @@ export function EditBench({ line, onDone }: { line: string; onDone: () => void }
           checked={isCompared}
           onChange={({ target }) => setCompared(target.checked)}
         />
-        {words.difference}
+        {labels.difference}
       </label>
-    </Bench>
+    </ManifestEditor>
   );
 }
 
-interface BenchProps {
-  readonly drafts: readonly Draft[];
-  readonly onChange: (drafts: readonly Draft[]) => void;
+interface ManifestEditorProps {
+  readonly drafts: readonly ManifestDraft[];
+  readonly onChange: (drafts: readonly ManifestDraft[]) => void;
   readonly onDone: () => void;
   readonly line?: string;
   readonly original?: string | undefined;
   readonly note: string;
-  /** More tools. */
+  /** Additional toolbar buttons. */
   readonly children: ReactNode;
 }
 
-function Bench({ drafts, onChange, onDone, line, original, note, children }: BenchProps) {
+function ManifestEditor({
+  drafts,
+  onChange,
+  onDone,
+  line,
+  original,
+  note,
+  children,
+}: ManifestEditorProps) {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const words = texts[lang];
-  const obstacle = useOrreryState(obstacleToActing);
-  const left = useOrreryState(({ instant }) => instant.end.at - instant.at);
-  const table = useAnswer('fieldTable', {}, '');
-  const editor = useRef<CodeHandle>(null);
-  const [place, setPlace] = useState<{ file: string; line?: number }>({ file: '' });
-  const [cancelled, setCancelled] = useState<readonly Draft[] | null>(null);
-  /** Ctrl+Enter has come before the verdict on this text. */
-  const [sent, setSent] = useState<string | null>(null);
-  const isTooLarge = drafts.reduce((sum, { text }) => sum + text.length, 0) > MOST;
-  const { verdict, progress } = useVerdict(drafts, line, cancelled !== drafts && !isTooLarge);
-  const draft = drafts.find(({ name }) => name === place.file) ?? (drafts[0] as Draft); // there is always one
+  const labels = manifestTexts[lang];
+  const obstacle = useOrreryState(getActionObstacle);
+  const remainingMicros = useOrreryState(({ instant }) => instant.end.at - instant.at);
+  const table = usePlayerQuery('fieldTable', {}, '');
+  const editor = useRef<CodeEditorHandle>(null);
+  const [cursorTarget, setCursorTarget] = useState<{ file: string; line?: number }>({ file: '' });
+  const [canceledDrafts, setCanceledDrafts] = useState<readonly ManifestDraft[] | null>(null);
+  /** The text for which Ctrl+Enter was pressed before validation finished. */
+  const [submittedText, setSubmittedText] = useState<string | null>(null);
+  const isTooLarge = drafts.reduce((sum, { text }) => sum + text.length, 0) > MAX_MANIFEST_CHARS;
+  const { verdict, progress } = useDryRun(drafts, line, canceledDrafts !== drafts && !isTooLarge);
+  const draft =
+    drafts.find(({ name }) => name === cursorTarget.file) ?? (drafts[0] as ManifestDraft); // there is always at least one
   const problems = useMemo(
     () => verdict?.findings.filter(({ file }) => file === draft.name) ?? [],
     [verdict, draft.name],
   );
-  const refused = verdict?.findings.filter(({ isWarning }) => !isWarning) ?? [];
-  const isJudged = verdict?.texts === drafts && progress === null;
-  const canSend = isJudged && verdict.good.size > 0 && obstacle === 'none';
+  const errors = verdict?.findings.filter(({ isWarning }) => !isWarning) ?? [];
+  const isValidated = verdict?.texts === drafts && progress === null;
+  const canSend = isValidated && verdict.accepted.size > 0 && obstacle === 'none';
   useEffect(() => {
-    if (place.line !== undefined) editor.current?.goTo(place.line);
-  }, [place]);
+    if (cursorTarget.line !== undefined) editor.current?.goTo(cursorTarget.line);
+  }, [cursorTarget]);
 
   async function send(): Promise<void> {
     if (!canSend) return;
-    const { pieces, good, took } = verdict;
-    const deed =
+    const { docs, accepted, durationMicros } = verdict;
+    const action =
       line === undefined
-        ? deedFor(drafts, pieces, new Set(good.keys()))
+        ? createApplyAction(drafts, docs, new Set(accepted.keys()))
         : ({ do: 'kubectl', command: line, stdin: draft.text } as const);
     const { at } = store.getState().instant;
-    // What the cluster has taken is in the run now; the rest is still to be put right.
+    // Accepted manifests are now in the run; only rejected ones still count as edits.
     if (verdict.unanswered === null)
-      kept.set(
+      savedDrafts.set(
         line ?? '',
-        drafts.map((one) => ({
-          ...one,
-          isTyped: one.isTyped && refused.some(({ file }) => file === one.name),
+        drafts.map((item) => ({
+          ...item,
+          isEdited: item.isEdited && errors.some(({ file }) => file === item.name),
         })),
       );
-    // On to kubectl's answer, which the last line then shows.
-    const acted = session
-      .act([deed])
-      .then(() => took > 0 && session.step({ at: at + took + 1_000 }));
+    // Seek to kubectl's response, which the status line then shows.
+    const applied = session
+      .act([action])
+      .then(() => durationMicros > 0 && session.step({ at: at + durationMicros + 1_000 }));
     onDone();
-    await acted;
+    await applied;
   }
-  // By a key nothing is left out unseen.
+  // The shortcut applies only if nothing is rejected, so nothing is skipped unnoticed.
   useEffect(() => {
-    // Whoever has typed on has taken it back.
-    const isMeant = sent === draft.text.replace(/\r\n?/g, '\n');
-    if (sent === null || (isMeant && !isJudged)) return;
-    setSent(null);
-    if (isMeant && refused.length === 0) void send();
+    // Further typing cancels the pending submit.
+    const isUnchanged = submittedText === draft.text.replace(/\r\n?/g, '\n');
+    if (submittedText === null || (isUnchanged && !isValidated)) return;
+    setSubmittedText(null);
+    if (isUnchanged && errors.length === 0) void send();
   });
 
   return (
     <>
       <div className="bench-tools">
         <button type="button" onClick={() => editor.current?.undo()}>
-          {words.undo}
+          {labels.undo}
         </button>
         <button type="button" onClick={() => editor.current?.redo()}>
-          {words.redo}
+          {labels.redo}
         </button>
         {children}
       </div>
       <div className="bench" data-form={line === undefined ? 'apply' : 'edit'}>
         {drafts.length > 1 && (
-          <ul className="bench-files" aria-label={words.files}>
-            {drafts.map((one) => (
-              <li key={one.name}>
+          <ul className="bench-files" aria-label={labels.files}>
+            {drafts.map((item) => (
+              <li key={item.name}>
                 <button
                   type="button"
                   className="mono"
-                  aria-current={one === draft}
-                  title={one.name}
-                  onClick={() => setPlace({ file: one.name })}
+                  aria-current={item === draft}
+                  title={item.name}
+                  onClick={() => setCursorTarget({ file: item.name })}
                 >
-                  {one.name}
+                  {item.name}
                 </button>
                 <b className="bench-wrong">
-                  {refused.filter(({ file }) => file === one.name).length || ''}
+                  {errors.filter(({ file }) => file === item.name).length || ''}
                 </b>
                 <button
                   type="button"
                   className="quiet"
-                  aria-label={words.remove(one.name)}
-                  onClick={() => onChange(drafts.filter((other) => other !== one))}
+                  aria-label={labels.remove(item.name)}
+                  onClick={() => onChange(drafts.filter((other) => other !== item))}
                 >
                   <span aria-hidden="true">✕</span>
                 </button>
@@ -326,51 +360,53 @@ function Bench({ drafts, onChange, onDone, line, original, note, children }: Ben
         )}
         <CodeEditor
           ref={editor}
-          label={draft.name || words.manifest}
+          label={draft.name || labels.manifest}
           value={draft.text}
-          memory={draft.memory}
+          stateKey={draft.editorState}
           original={original}
           problems={problems}
-          takesFocus
+          autoFocus
           onChange={(text) =>
-            onChange(drafts.map((one) => (one === draft ? { ...one, text, isTyped: true } : one)))
+            onChange(
+              drafts.map((item) => (item === draft ? { ...item, text, isEdited: true } : item)),
+            )
           }
-          onSubmit={setSent}
-          // Whoever types before the table has come is answered when it is there.
+          onSubmit={setSubmittedText}
+          // Fetch the field table if the user types before it has loaded.
           complete={async (text, at) =>
-            completionsAt(table ?? (await session.query('fieldTable', {})), text, at)
+            getCompletions(table ?? (await session.query('fieldTable', {})), text, at)
           }
-          hover={(text, at) => (table ? hoverAt(table, text, at) : null)}
+          hover={(text, at) => (table ? getHoverInfo(table, text, at) : null)}
         />
         <section className="bench-verdict" aria-busy={progress !== null}>
           {isTooLarge ? (
-            <p role="alert">{words.tooLarge}</p>
-          ) : cancelled === drafts ? (
+            <p role="alert">{labels.tooLarge}</p>
+          ) : canceledDrafts === drafts ? (
             <p>
-              {words.cancelled}{' '}
-              <button type="button" className="link" onClick={() => setCancelled(null)}>
-                {words.check}
+              {labels.cancelled}{' '}
+              <button type="button" className="link" onClick={() => setCanceledDrafts(null)}>
+                {labels.check}
               </button>
             </p>
           ) : progress !== null ? (
-            <Working progress={progress} onCancel={() => setCancelled(drafts)} />
+            <ValidationProgress progress={progress} onCancel={() => setCanceledDrafts(drafts)} />
           ) : (
             verdict !== null && (
               <p role="status">
-                <b>{summaryOf(verdict, words, line !== undefined)}</b>
+                <b>{summarizeVerdict(verdict, labels, line !== undefined)}</b>
               </p>
             )
           )}
-          {obstacle === 'none' && (verdict?.took ?? 0) > left && (
-            <p role="alert">{words.tooLate}</p>
+          {obstacle === 'none' && (verdict?.durationMicros ?? 0) > remainingMicros && (
+            <p role="alert">{labels.tooLate}</p>
           )}
           {note !== '' && <p className="look">{note}</p>}
-          {verdict !== null && <Findings verdict={verdict} onGo={setPlace} />}
+          {verdict !== null && <Findings verdict={verdict} onGo={setCursorTarget} />}
         </section>
       </div>
       <footer>
         <p className="look">
-          {obstacle === 'none' ? words.keys : actingTexts[lang].obstacle[obstacle]}
+          {obstacle === 'none' ? labels.keys : actingTexts[lang].obstacle[obstacle]}
         </p>
         <button
           type="button"
@@ -379,66 +415,66 @@ function Bench({ drafts, onChange, onDone, line, original, note, children }: Ben
           onClick={() => void send()}
         >
           {line !== undefined
-            ? words.save
-            : refused.length > 0 && verdict?.good.size
-              ? words.applySome(verdict.good.size)
-              : words.apply}
+            ? labels.save
+            : errors.length > 0 && verdict?.accepted.size
+              ? labels.applySome(verdict.accepted.size)
+              : labels.apply}
         </button>
       </footer>
     </>
   );
 }
 
-function summaryOf(
-  { pieces, good, unanswered }: Verdict,
-  words: (typeof texts)['en'],
+function summarizeVerdict(
+  { docs, accepted, unanswered }: DryRunVerdict,
+  labels: (typeof manifestTexts)['en'],
   isEdit: boolean,
 ): string {
-  if (unanswered !== null) return words.unanswered;
-  if (pieces.length === 0) return words.empty;
-  if ([...good.values()][0]?.said.startsWith('Edit cancelled')) return words.unchanged;
-  if (good.size === pieces.length) return words.accepted(good.size);
-  return isEdit ? words.refused : words.partly(good.size, pieces.length - good.size);
+  if (unanswered !== null) return labels.unanswered;
+  if (docs.length === 0) return labels.empty;
+  if ([...accepted.values()][0]?.output.startsWith('Edit cancelled')) return labels.unchanged;
+  if (accepted.size === docs.length) return labels.accepted(accepted.size);
+  return isEdit ? labels.refused : labels.partly(accepted.size, docs.length - accepted.size);
 }
 
-function Working({
-  progress: { stage, done, of },
+function ValidationProgress({
+  progress: { stage, done, total },
   onCancel,
 }: {
-  progress: Progress;
+  progress: DryRunProgress;
   onCancel: () => void;
 }) {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
   return (
     <p className="bench-working">
-      {words[stage](done, of)}
-      {of > 1 && <progress value={done} max={of} aria-label={words.asking(done, of)} />}
+      {labels[stage](done, total)}
+      {total > 1 && <progress value={done} max={total} aria-label={labels.asking(done, total)} />}
       <button type="button" className="link" onClick={onCancel}>
-        {words.cancel}
+        {labels.cancel}
       </button>
     </p>
   );
 }
 
-/** Of those that are taken; every refusal is listed. */
-const LISTED = 50;
+/** Errors are always listed in full. */
+const MAX_LISTED_ACCEPTED = 50;
 
-/** Refusals first, each leading to its line; then what kubectl would print, and what would change. */
+/** Lists errors first, each linked to its line, then kubectl's output and the diffs. */
 function Findings({
   verdict,
   onGo,
 }: {
-  verdict: Verdict;
-  onGo: (place: { file: string; line: number }) => void;
+  verdict: DryRunVerdict;
+  onGo: (cursorTarget: { file: string; line: number }) => void;
 }) {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const { findings, good, unanswered, texts: files } = verdict;
-  const taken = [...good].flatMap(([{ file, line }, fate]) =>
-    fate?.said ? { file, line, ...fate } : [],
+  const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
+  const { findings, accepted, unanswered, texts: files } = verdict;
+  const taken = [...accepted].flatMap(([{ file, line }, outcome]) =>
+    outcome?.output ? { file, line, ...outcome } : [],
   );
-  const link = (file: string, line: number) => (
+  const renderLineLink = (file: string, line: number) => (
     <button type="button" className="link" onClick={() => onGo({ file, line })}>
-      {files.length > 1 ? `${file}:${line}` : words.line(line)}
+      {files.length > 1 ? `${file}:${line}` : labels.line(line)}
     </button>
   );
   return (
@@ -455,17 +491,17 @@ function Findings({
             key={`${file} ${line} ${title} ${message}`}
             data-finding={isWarning ? 'warning' : 'error'}
           >
-            {link(file, line)} {title}
+            {renderLineLink(file, line)} {title}
             <samp lang="en">{message}</samp>
           </li>
         ))}
-      {taken.slice(0, LISTED).map(({ file, line, said, difference }) => (
-        <li key={`${file} ${line} ${said}`} data-finding="taken">
-          {link(file, line)}
-          <samp lang="en">{said}</samp>
-          {difference.length > 0 && (
-            <pre title={words.difference}>
-              {difference.map((row, i) => (
+      {taken.slice(0, MAX_LISTED_ACCEPTED).map(({ file, line, output, diff }) => (
+        <li key={`${file} ${line} ${output}`} data-finding="taken">
+          {renderLineLink(file, line)}
+          <samp lang="en">{output}</samp>
+          {diff.length > 0 && (
+            <pre title={labels.difference}>
+              {diff.map((row, i) => (
                 // biome-ignore lint/suspicious/noArrayIndexKey: lines have nothing but their place
                 <span key={i} data-sign={row[0]}>{`${row}\n`}</span>
               ))}
@@ -473,7 +509,9 @@ function Findings({
           )}
         </li>
       ))}
-      {taken.length > LISTED && <li>{words.more(taken.length - LISTED)}</li>}
+      {taken.length > MAX_LISTED_ACCEPTED && (
+        <li>{labels.more(taken.length - MAX_LISTED_ACCEPTED)}</li>
+      )}
     </ul>
   );
 }

@@ -1,61 +1,71 @@
 import { Composer, isMap, isNode, isScalar, isSeq, LineCounter, Parser, stringify } from 'yaml';
-import type { Fate } from '../../components/kubectl/cli/rehearsal';
+import type { DryRunOutcome } from '../../components/kubectl/cli/rehearsal';
 import type { Manifest } from '../../components/kubectl/types';
 
-/** Texts taken apart into objects, with the line of every field; and from a message of the server back to its line. */
+/**
+ * Parses manifest files into objects with the line of every field, and maps API server messages
+ * back to lines.
+ */
 
-export interface Text {
+export interface ManifestFile {
   readonly name: string;
   readonly text: string;
 }
 
-/** A document, or an item of a List. */
-export interface Piece {
+/** A YAML document, or an item of a List. */
+export interface ManifestDocument {
   readonly file: string;
   readonly line: number;
-  /** `Deployment web`; '' = it does not say. */
+  /** For example `Deployment web`; '' if it has no kind or name. */
   readonly title: string;
-  /** null = it cannot be read, and `wrong` says why. */
+  /** Null if parsing failed; see `parseError`. */
   readonly manifest: Manifest | null;
-  readonly wrong: string;
-  /** By paths such as `spec.containers.0.image`. */
+  readonly parseError: string;
+  /** Line numbers, keyed by paths such as `spec.containers.0.image`. */
   readonly lines: ReadonlyMap<string, number>;
 }
 
 /** kubectl reads YAML 1.1, in which `0755` is octal and `no` is false. */
-const DIALECT = { version: '1.1', uniqueKeys: false, logLevel: 'silent' } as const;
+const YAML_OPTIONS = { version: '1.1', uniqueKeys: false, logLevel: 'silent' } as const;
 
-/** One at a time, so that whoever reads can say how far he is. A broken document does not hide those behind it. */
-export function* piecesOf({ name: file, text }: Text): Generator<Piece> {
+/**
+ * A generator, so that the caller can report progress. An invalid document does not hide the ones
+ * after it.
+ */
+export function* parseManifestDocuments({
+  name: file,
+  text,
+}: ManifestFile): Generator<ManifestDocument> {
   const counter = new LineCounter();
   const lineAt = (offset = 0) => Math.max(1, counter.linePos(offset).line);
-  const bad = (line: number, wrong: string): Piece => ({
+  const createInvalidDocument = (line: number, parseError: string): ManifestDocument => ({
     file,
     line,
     title: '',
     manifest: null,
-    wrong,
+    parseError,
     lines: new Map(),
   });
-  function pieceOf(value: unknown, node: unknown): Piece {
+  function createDocument(value: unknown, node: unknown): ManifestDocument {
     const line = lineAt(isNode(node) ? node.range?.[0] : 0);
-    if (!isObject(value)) return bad(line, 'a document must be a mapping');
+    if (!isObject(value)) return createInvalidDocument(line, 'a document must be a mapping');
     const { kind, metadata } = value;
     const title = [kind, isObject(metadata) && metadata.name].filter(
-      (one) => typeof one === 'string',
+      (item) => typeof item === 'string',
     );
     return {
       file,
       line,
       title: title.join(' '),
       manifest: value,
-      wrong: '',
-      lines: new Map(linesOf(node, '', lineAt)),
+      parseError: '',
+      lines: new Map(walkFieldLines(node, '', lineAt)),
     };
   }
-  if (text.includes('\0')) return yield bad(1, 'yaml: control characters are not allowed');
+  if (text.includes('\0'))
+    return yield createInvalidDocument(1, 'yaml: control characters are not allowed');
   const composer = new Composer({
-    ...DIALECT,
+    ...YAML_OPTIONS,
     customTags: (tags) =>
       tags.filter((tag) => typeof tag === 'string' || !tag.tag.endsWith(':timestamp')),
   });
@@ -67,18 +77,20 @@ export function* piecesOf({ name: file, text }: Text): Generator<Piece> {
     } = document;
     try {
       if (error !== undefined) {
-        yield bad(lineAt(error.pos[0]), `yaml: ${error.message}`);
+        yield createInvalidDocument(lineAt(error.pos[0]), `yaml: ${error.message}`);
         continue;
       }
       const value: unknown = JSON.parse(JSON.stringify(document.toJS() ?? null));
       const items = isObject(value) && String(value.kind).endsWith('List') ? value.items : null;
       const nodes = document.get('items');
       if (Array.isArray(items))
-        yield* items.map((one, i) => pieceOf(one, isSeq(nodes) ? nodes.items[i] : contents));
-      else if (value !== null) yield pieceOf(value, contents);
+        yield* items.map((item, i) =>
+          createDocument(item, isSeq(nodes) ? nodes.items[i] : contents),
+        );
+      else if (value !== null) yield createDocument(value, contents);
     } catch (thrown) {
-      // Aliases that lead nowhere, in a circle, or to more than fits into a memory.
-      yield bad(
+      // Thrown for undefined, circular or excessively expanding aliases.
+      yield createInvalidDocument(
         lineAt(contents?.range[0] ?? range[0]),
         `yaml: ${(thrown as Error).message.split('\n')[0]}`,
       );
@@ -90,7 +102,7 @@ function isObject(value: unknown): value is Manifest {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-function* linesOf(
+function* walkFieldLines(
   node: unknown,
   path: string,
   lineAt: (offset?: number) => number,
@@ -98,15 +110,15 @@ function* linesOf(
   const children = isMap(node)
     ? node.items.map(({ key, value }) => [isScalar(key) ? key.value : '', key, value])
     : isSeq(node)
-      ? node.items.map((one, i) => [i, one, one])
+      ? node.items.map((item, i) => [i, item, item])
       : [];
-  for (const [name, head, value] of children) {
-    if (isNode(head)) yield [`${path}${name}`, lineAt(head.range?.[0])];
-    yield* linesOf(value, `${path}${name}.`, lineAt);
+  for (const [name, keyNode, value] of children) {
+    if (isNode(keyNode)) yield [`${path}${name}`, lineAt(keyNode.range?.[0])];
+    yield* walkFieldLines(value, `${path}${name}.`, lineAt);
   }
 }
 
-export interface Finding {
+export interface ManifestFinding {
   readonly file: string;
   readonly line: number;
   readonly title: string;
@@ -114,35 +126,44 @@ export interface Finding {
   readonly isWarning: boolean;
 }
 
-/** What is wrong with a piece, in the words of whoever has found it. */
-export function findingsOf(piece: Piece, fate: Fate | undefined): Finding[] {
-  const { file, title, wrong } = piece;
-  const placed = (isWarning: boolean) => (message: string) =>
-    linesFor(piece, message).map((line) => ({ file, line, title, message, isWarning }));
+/**
+ * Returns a document's parse error or the server's errors and warnings, verbatim, with their lines.
+ */
+export function getManifestFindings(
+  doc: ManifestDocument,
+  outcome: DryRunOutcome | undefined,
+): ManifestFinding[] {
+  const { file, title, parseError } = doc;
+  const toFindings = (isWarning: boolean) => (message: string) =>
+    findMessageLines(doc, message).map((line) => ({ file, line, title, message, isWarning }));
   return [
-    ...(wrong === '' ? (fate?.errors ?? []) : [wrong]).flatMap(placed(false)),
-    ...(fate?.warnings ?? []).flatMap(placed(true)),
+    ...(parseError === '' ? (outcome?.errors ?? []) : [parseError]).flatMap(toFindings(false)),
+    ...(outcome?.warnings ?? []).flatMap(toFindings(true)),
   ];
 }
 
-/** The lines of the fields that a message names. For one that is missing, that of the nearest one above it. */
-function linesFor({ line, lines }: Piece, message: string): number[] {
-  const named = (pattern: RegExp) => [...message.matchAll(pattern)].map((found) => found[1] ?? '');
-  // Go's decoder leaves out the positions in lists.
-  const bare = (path: string) => path.replace(/\.\d+(?=\.|$)/g, '');
+/**
+ * Returns the lines of the fields that a message names. A missing field maps to its nearest
+ * ancestor.
+ */
+function findMessageLines({ line, lines }: ManifestDocument, message: string): number[] {
+  const matchPaths = (pattern: RegExp) =>
+    [...message.matchAll(pattern)].map((found) => found[1] ?? '');
+  // Go's decoder omits list indices.
+  const stripIndices = (path: string) => path.replace(/\.\d+(?=\.|$)/g, '');
   const paths = [
-    named(/unknown field \\?"([^"\\]+)/g),
-    named(/Go struct field \w*\.(\S+) of type/g).map(
-      (path) => [...lines.keys()].find((one) => bare(one) === path) ?? path,
+    matchPaths(/unknown field \\?"([^"\\]+)/g),
+    matchPaths(/Go struct field \w*\.(\S+) of type/g).map(
+      (path) => [...lines.keys()].find((item) => stripIndices(item) === path) ?? path,
     ),
-    named(
+    matchPaths(
       /(?:^|[\s[])([a-z][\w.[\]/-]*): (?:Invalid|Required|Unsupported|Forbidden|Duplicate|Not found|Too )/g,
     ),
-    named(/^Warning: ([a-z]\w*[.[]\S+):/g),
-    named(/no matches for (kind)/g),
-    named(/^(namespace)s "[^"]*" not found/g).map(() => 'metadata.namespace'),
-    named(/(the object has been modified)/g).map(() => 'metadata.resourceVersion'),
-  ].find((some) => some.length > 0);
+    matchPaths(/^Warning: ([a-z]\w*[.[]\S+):/g),
+    matchPaths(/no matches for (kind)/g),
+    matchPaths(/^(namespace)s "[^"]*" not found/g).map(() => 'metadata.namespace'),
+    matchPaths(/(the object has been modified)/g).map(() => 'metadata.resourceVersion'),
+  ].find((matches) => matches.length > 0);
   const found = (paths ?? ['']).map((path) => {
     const parts = path.replace(/\[([^\]]*)\]/g, '.$1').split('.');
     while (parts.length > 0 && !lines.has(parts.join('.'))) parts.pop();
@@ -151,91 +172,104 @@ function linesFor({ line, lines }: Piece, message: string): number[] {
   return [...new Set(found)];
 }
 
-/** More files than this are one, or the line that names them could not be read. */
-const NAMED = 6;
+/** More files than this are merged into one, to keep the command line readable. */
+const MAX_NAMED_FILES = 6;
 
-/** What one deed takes. */
-export const MOST = 4_000_000;
+/** The size limit of one action. */
+export const MAX_MANIFEST_CHARS = 4_000_000;
 
 /**
- * The one deed that applies the good pieces. A file without a bad one goes as it was written. What is left of another
- * has a name of its own, and the whole lies beside it: whoever applies that again must not get a part for it.
+ * Builds the action that applies the accepted documents. A fully accepted file is sent verbatim.
+ * The accepted part of any other file gets a new name, and the original is included too, so that
+ * applying it later gets the whole file.
  */
-export function deedFor(
-  texts: readonly Text[],
-  pieces: readonly Piece[],
-  good: ReadonlySet<Piece>,
+export function createApplyAction(
+  texts: readonly ManifestFile[],
+  docs: readonly ManifestDocument[],
+  accepted: ReadonlySet<ManifestDocument>,
 ) {
-  const kept = texts.flatMap(({ name, text }): [string, string][] => {
-    const its = pieces.filter(({ file }) => file === name);
-    const taken = its.filter((one) => good.has(one));
-    if (taken.length === 0) return [];
-    const isWhole = taken.length === its.length && texts.length <= NAMED;
+  const applied = texts.flatMap(({ name, text }): [string, string][] => {
+    const fileDocs = docs.filter(({ file }) => file === name);
+    const acceptedDocs = fileDocs.filter((item) => accepted.has(item));
+    if (acceptedDocs.length === 0) return [];
+    const isWhole = acceptedDocs.length === fileDocs.length && texts.length <= MAX_NAMED_FILES;
     return [
       [
         isWhole ? name : name.replace(/(\.\w+)?$/, '.good.yaml'),
-        isWhole ? text : taken.map(({ manifest }) => stringify(manifest, DIALECT)).join('---\n'),
+        isWhole
+          ? text
+          : acceptedDocs.map(({ manifest }) => stringify(manifest, YAML_OPTIONS)).join('---\n'),
       ],
     ];
   });
   const files: [string, string][] =
-    texts.length <= NAMED ? kept : [['manifests.yaml', kept.map(([, text]) => text).join('---\n')]];
+    texts.length <= MAX_NAMED_FILES
+      ? applied
+      : [['manifests.yaml', applied.map(([, text]) => text).join('---\n')]];
   const command = `kubectl apply ${files.map(([name]) => `-f ${name}`).join(' ')}`;
-  const written = texts.length <= NAMED ? texts.map(({ name, text }) => [name, text]) : [];
-  const all = Object.fromEntries([...written, ...files]) as Record<string, string>;
-  const fits = Object.values(all).join('').length <= MOST;
-  return { do: 'kubectl', command, files: fits ? all : Object.fromEntries(files) } as const;
+  const originals =
+    texts.length <= MAX_NAMED_FILES ? texts.map(({ name, text }) => [name, text]) : [];
+  const allFiles = Object.fromEntries([...originals, ...files]) as Record<string, string>;
+  const fits = Object.values(allFiles).join('').length <= MAX_MANIFEST_CHARS;
+  return { do: 'kubectl', command, files: fits ? allFiles : Object.fromEntries(files) } as const;
 }
 
-/** The manifests among files and folders, in the order of their paths, but those that make a namespace first; `passed` = files that are none, or too much. */
-export async function textsOf(
-  given: readonly (File | FileSystemEntry)[],
+/**
+ * Reads the manifests in files and folders, sorted by path with Namespace files first. `skipped`
+ * lists files that are not manifests or exceed the size limit.
+ */
+export async function readManifestFiles(
+  entries: readonly (File | FileSystemEntry)[],
   signal: AbortSignal,
-  tell: (done: number) => void,
+  onProgress: (done: number) => void,
 ) {
-  const [texts, passed]: [Text[], string[]] = [[], []];
+  const [texts, skipped]: [ManifestFile[], string[]] = [[], []];
   let size = 0;
-  async function take(one: File | FileSystemEntry, isNamed: boolean): Promise<void> {
+  async function readEntry(item: File | FileSystemEntry, isTopLevel: boolean): Promise<void> {
     signal.throwIfAborted();
     const path =
-      one instanceof File ? one.webkitRelativePath || one.name : one.fullPath.replace(/^\//, '');
+      item instanceof File
+        ? item.webkitRelativePath || item.name
+        : item.fullPath.replace(/^\//, '');
     if (/(^|\/)(\.git|node_modules)(\/|$)/.test(path)) return;
-    if (!(one instanceof File) && one.isDirectory) {
-      const reader = (one as FileSystemDirectoryEntry).createReader();
-      const more = () =>
+    if (!(item instanceof File) && item.isDirectory) {
+      const reader = (item as FileSystemDirectoryEntry).createReader();
+      const readBatch = () =>
         new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
-      for (let some = await more(); some.length > 0; some = await more())
-        for (const entry of some) await take(entry, false);
+      for (let batch = await readBatch(); batch.length > 0; batch = await readBatch())
+        for (const entry of batch) await readEntry(entry, false);
       return;
     }
     const file =
-      one instanceof File
-        ? one
+      item instanceof File
+        ? item
         : await new Promise<File>((resolve, reject) =>
-            (one as FileSystemFileEntry).file(resolve, reject),
+            (item as FileSystemFileEntry).file(resolve, reject),
           );
-    // As kubectl: in a folder by its ending, by name whatever it is called.
+    // Like kubectl: files in a folder are filtered by extension, and explicitly named files are
+    // always read.
     const isManifest =
-      (isNamed && !path.includes('/')) || /(?<!kustomization)\.(ya?ml|json)$/.test(path);
-    if (!isManifest || size + file.size > MOST) return void passed.push(path);
+      (isTopLevel && !path.includes('/')) || /(?<!kustomization)\.(ya?ml|json)$/.test(path);
+    if (!isManifest || size + file.size > MAX_MANIFEST_CHARS) return void skipped.push(path);
     size += file.size;
-    // It will stand in a command line.
+    // The name will appear in a command line.
     const name = path.replace(/[^\p{L}\p{N}./_-]|^-/gu, '_').slice(-200);
-    tell(texts.push({ name, text: (await file.text()).replace(/\r\n?/g, '\n') }));
+    onProgress(texts.push({ name, text: (await file.text()).replace(/\r\n?/g, '\n') }));
   }
-  for (const one of given)
-    await take(one, true).catch(() => {
+  for (const item of entries)
+    await readEntry(item, true).catch(() => {
       signal.throwIfAborted();
-      passed.push(one.name);
+      skipped.push(item.name);
     });
-  const turn = ({ name, text }: Text) => `${/^kind: *Namespace\b/m.test(text) ? 0 : 1}${name}`;
-  return { texts: texts.sort((a, b) => (turn(a) < turn(b) ? -1 : 1)), passed };
+  const getSortKey = ({ name, text }: ManifestFile) =>
+    `${/^kind: *Namespace\b/m.test(text) ? 0 : 1}${name}`;
+  return { texts: texts.sort((a, b) => (getSortKey(a) < getSortKey(b) ? -1 : 1)), skipped };
 }
 
-/** It says that it is one, be it right or not. */
-export const SCENARIO = /orrery\/v|kind"?: *"?Scenario/;
+/** Matches text that claims to be a scenario, valid or not. */
+export const SCENARIO_PATTERN = /orrery\/v|kind"?: *"?Scenario/;
 
-/** Objects of Kubernetes, with no scenario around them. */
-export function isManifests(text: string): boolean {
-  return /apiVersion"?: *"?([\w.-]+\/)?v\d/.test(text) && !SCENARIO.test(text);
+/** Whether the text contains Kubernetes objects and no scenario. */
+export function isManifestText(text: string): boolean {
+  return /apiVersion"?: *"?([\w.-]+\/)?v\d/.test(text) && !SCENARIO_PATTERN.test(text);
 }

@@ -1,22 +1,25 @@
 import type { FieldTable } from '../../components/kubectl/cli/rehearsal';
-import type { Completions, Hovered } from '../../ui/CodeEditor';
+import type { Completions, HoverInfo } from '../../ui/CodeEditor';
 
-/** Completion and hover from the field table. They go by indentation, because a text that is being typed is no YAML. */
+/**
+ * Completion and hover help from the field table. Both rely on indentation, because half-typed text
+ * is not valid YAML.
+ */
 
-/** Indentation with its dashes, and a key. */
-const LINE = /^((?: *- )* *)(?:([\w./-]+):(?: +|$))?/;
+/** Matches the indentation, including list dashes, and a key. */
+const LINE_PATTERN = /^((?: *- )* *)(?:([\w./-]+):(?: +|$))?/;
 
-interface Place {
-  /** The type whose fields stand in this line; '' = not known. */
+interface CursorContext {
+  /** The type whose fields belong on this line; '' if unknown. */
   readonly type: string;
-  /** Keys that stand beside it already, with their values. */
+  /** The sibling keys already present, with their values. */
   readonly siblings: ReadonlyMap<string, string>;
-  readonly isTop: boolean;
+  readonly isTopLevel: boolean;
 }
 
-function placeOf(table: FieldTable, text: string, start: number): Place {
+function getCursorContext(table: FieldTable, text: string, start: number): CursorContext {
   const rows = text.split('\n').map((row) => {
-    const [head = '', lead = '', key = ''] = LINE.exec(row) ?? [];
+    const [head = '', lead = '', key = ''] = LINE_PATTERN.exec(row) ?? [];
     const value = row
       .slice(head.length)
       .replace(/\s+#.*|["']/g, '')
@@ -26,64 +29,68 @@ function placeOf(table: FieldTable, text: string, start: number): Place {
       isItem: lead.includes('-'),
       key,
       value,
-      isEdge: row.startsWith('---'),
+      isSeparator: row.startsWith('---'),
     };
   });
-  const siblingsOf = (at: number) => {
+  const getSiblings = (at: number) => {
     const { depth = 0, isItem = false } = rows[at] ?? {};
     const found = new Map<string, string>();
-    for (const way of isItem ? [1] : [-1, 1])
+    for (const direction of isItem ? [1] : [-1, 1])
       for (
-        let i = at + way, row = rows[i];
-        row !== undefined && !row.isEdge;
-        i += way, row = rows[i]
+        let i = at + direction, row = rows[i];
+        row !== undefined && !row.isSeparator;
+        i += direction, row = rows[i]
       ) {
         if (row.key === '' || row.depth > depth) continue;
-        if (row.depth < depth || (row.isItem && way > 0)) break;
+        if (row.depth < depth || (row.isItem && direction > 0)) break;
         found.set(row.key, row.value);
         if (row.isItem) break;
       }
     return found;
   };
-  const here = text.slice(0, start).split('\n').length - 1;
+  const currentRow = text.slice(0, start).split('\n').length - 1;
   const path: string[] = [];
-  let top = here;
-  for (let i = here - 1, row = rows[i]; row !== undefined && !row.isEdge; i -= 1, row = rows[i]) {
+  let top = currentRow;
+  for (
+    let i = currentRow - 1, row = rows[i];
+    row !== undefined && !row.isSeparator;
+    i -= 1, row = rows[i]
+  ) {
     if (row.key === '' || row.depth >= (rows[top]?.depth ?? 0)) continue;
-    // The items of a List begin anew.
+    // Each item of a List is a top-level object.
     if (row.key === 'items' && row.depth === 0) break;
     path.unshift(row.key);
     top = i;
   }
-  const head = siblingsOf(top).set(rows[top]?.key ?? '', rows[top]?.value ?? '');
+  const head = getSiblings(top).set(rows[top]?.key ?? '', rows[top]?.value ?? '');
   const kinds = table.kinds.filter(({ kind }) => kind === head.get('kind'));
   const root = kinds.find(({ apiVersion }) => apiVersion === head.get('apiVersion')) ?? kinds[0];
   const type = path.reduce(
     (outer, key) =>
       outer.startsWith('map[string]')
         ? outer.slice(11)
-        : bare(fieldsOf(table, outer).get(key) ?? ''),
+        : unwrapType(getFields(table, outer).get(key) ?? ''),
     root?.type ?? '',
   );
-  return { type, siblings: siblingsOf(here), isTop: path.length === 0 };
+  return { type, siblings: getSiblings(currentRow), isTopLevel: path.length === 0 };
 }
 
-function bare(type: string): string {
+function unwrapType(type: string): string {
   return type.replace(/^(\[\])+|!$/g, '');
 }
 
-function fieldsOf({ types }: FieldTable, type: string): ReadonlyMap<string, string> {
+function getFields({ types }: FieldTable, type: string): ReadonlyMap<string, string> {
   const found = Object.hasOwn(types, type) ? types[type] : undefined;
   return new Map(found === undefined || Array.isArray(found) ? [] : Object.entries(found));
 }
 
-function valuesOf({ types }: FieldTable, type: string): readonly string[] {
-  const found = types[bare(type)];
-  return Array.isArray(found) ? found : bare(type) === 'boolean' ? ['true', 'false'] : [];
+function getAllowedValues({ types }: FieldTable, type: string): readonly string[] {
+  const found = types[unwrapType(type)];
+  return Array.isArray(found) ? found : unwrapType(type) === 'boolean' ? ['true', 'false'] : [];
 }
 
-/** As `kubectl explain` writes a type. */
-function told(type: string): string {
+/** Formats a type like `kubectl explain`. */
+function formatType(type: string): string {
   return `<${type.replace('!', '')}>${type.endsWith('!') ? ' -required-' : ''}`;
 }
 
@@ -91,50 +98,52 @@ const ANY_OBJECT = new Map(
   Object.entries({ apiVersion: 'string', kind: 'string', metadata: 'ObjectMeta' }),
 );
 
-export function completionsAt(table: FieldTable, text: string, at: number): Completions | null {
+export function getCompletions(table: FieldTable, text: string, at: number): Completions | null {
   const start = text.slice(0, at).lastIndexOf('\n') + 1;
-  const [head = '', lead = '', key] = LINE.exec(text.slice(start, at)) ?? [];
+  const [head = '', lead = '', key] = LINE_PATTERN.exec(text.slice(start, at)) ?? [];
   const from = start + head.length;
   if (!/^[\w./-]*$/.test(text.slice(from, at)) || head.endsWith(':')) return null;
-  const { type, siblings, isTop } = placeOf(table, text, start);
-  const fields = isTop && type === '' ? ANY_OBJECT : fieldsOf(table, type);
+  const { type, siblings, isTopLevel } = getCursorContext(table, text, start);
+  const fields = isTopLevel && type === '' ? ANY_OBJECT : getFields(table, type);
   if (key !== undefined) {
     const other = key === 'kind' ? 'apiVersion' : 'kind';
-    const fitting = table.kinds.filter((one) => one[other] === siblings.get(other));
+    const matchingKinds = table.kinds.filter((entry) => entry[other] === siblings.get(other));
     const values =
-      isTop && (key === 'kind' || key === 'apiVersion')
-        ? (fitting.length > 0 ? fitting : table.kinds).map((one) => one[key])
-        : valuesOf(table, fields.get(key) ?? '');
+      isTopLevel && (key === 'kind' || key === 'apiVersion')
+        ? (matchingKinds.length > 0 ? matchingKinds : table.kinds).map((entry) => entry[key])
+        : getAllowedValues(table, fields.get(key) ?? '');
     return { from, options: [...new Set(values)].map((label) => ({ label })) };
   }
   const hasColon = /^\w*:/.test(text.slice(at, at + 80));
   const indent = `\n${' '.repeat(lead.length + 2)}`;
-  const behind = (its: string) =>
-    its.startsWith('[]')
+  const getSuffix = (fieldType: string) =>
+    fieldType.startsWith('[]')
       ? `${indent}- `
-      : its.startsWith('map[') || fieldsOf(table, bare(its)).size > 0
+      : fieldType.startsWith('map[') || getFields(table, unwrapType(fieldType)).size > 0
         ? indent
         : ' ';
   const options = [...fields]
     .filter(([label]) => !siblings.has(label))
-    .map(([label, its]) => ({
+    .map(([label, fieldType]) => ({
       label,
-      detail: told(its),
-      apply: hasColon ? label : `${label}:${behind(its)}`,
-      boost: Number(its.endsWith('!')),
+      detail: formatType(fieldType),
+      apply: hasColon ? label : `${label}:${getSuffix(fieldType)}`,
+      boost: Number(fieldType.endsWith('!')),
     }));
   return { from, options };
 }
 
-export function hoverAt(table: FieldTable, text: string, at: number): Hovered | null {
+export function getHoverInfo(table: FieldTable, text: string, at: number): HoverInfo | null {
   const start = text.slice(0, at).lastIndexOf('\n') + 1;
-  const [, lead = '', key = ''] = LINE.exec(text.slice(start).split('\n', 1)[0] ?? '') ?? [];
+  const [, lead = '', key = ''] =
+    LINE_PATTERN.exec(text.slice(start).split('\n', 1)[0] ?? '') ?? [];
   const [from, to] = [start + lead.length, start + lead.length + key.length];
   if (key === '' || at < from || at > to) return null;
-  const { type } = placeOf(table, text, start);
-  const its = fieldsOf(table, type).get(key);
-  if (its === undefined) return null;
-  const inside =
-    [...fieldsOf(table, bare(its)).keys()].join(', ') || valuesOf(table, its).join(' | ');
-  return { from, to, title: `${type}.${key} ${told(its)}`, text: inside };
+  const { type } = getCursorContext(table, text, start);
+  const fieldType = getFields(table, type).get(key);
+  if (fieldType === undefined) return null;
+  const details =
+    [...getFields(table, unwrapType(fieldType)).keys()].join(', ') ||
+    getAllowedValues(table, fieldType).join(' | ');
+  return { from, to, title: `${type}.${key} ${formatType(fieldType)}`, text: details };
 }

@@ -1,15 +1,27 @@
 import { useEffect, useState } from 'react';
-import type { Fate, RehearsalAsk, Rehearsed } from '../../components/kubectl/cli/rehearsal';
-import { spareThread } from '../../player/spareThread';
+import type {
+  DryRunOutcome,
+  DryRunRequest,
+  DryRunResult,
+} from '../../components/kubectl/cli/rehearsal';
+import { createSpareWorker } from '../../player/spareThread';
 import type { Player } from '../../player/types';
-import { useMoment } from '../../ui/asking';
+import { useMomentKey } from '../../ui/asking';
 import { useOrrery } from '../../ui/orrery';
-import { type Finding, findingsOf, type Piece, type Text } from './documents';
-import type { ReadingNews } from './manifestThread';
+import {
+  getManifestFindings,
+  type ManifestDocument,
+  type ManifestFile,
+  type ManifestFinding,
+} from './documents';
+import type { ParserMessage } from './manifestThread';
 
-/** From texts to what the cluster on screen would say to them: read in a thread, rehearsed by the player. */
+/**
+ * Validates manifests against the current cluster: they are parsed in a worker and dry-run by the
+ * player.
+ */
 
-const spare = spareThread(
+const parserWorkers = createSpareWorker(
   () =>
     new Worker(new URL('./manifestThread.ts', import.meta.url), {
       type: 'module',
@@ -17,138 +29,153 @@ const spare = spareThread(
     }),
 );
 
-function read(
-  texts: readonly Text[],
+function parseInWorker(
+  texts: readonly ManifestFile[],
   signal: AbortSignal,
-  tell: (done: number) => void,
-): Promise<readonly Piece[]> {
-  const worker = spare.take();
+  onProgress: (done: number) => void,
+): Promise<readonly ManifestDocument[]> {
+  const worker = parserWorkers.take();
   return new Promise((resolve, reject) => {
-    function end(why: string): void {
+    function abort(reason: string): void {
       worker.terminate();
-      reject(new Error(why));
+      reject(new Error(reason));
     }
-    const cancel = () => end('');
+    const cancel = () => abort('');
     signal.addEventListener('abort', cancel);
     worker.onerror = (event) => {
       event.preventDefault();
-      end(event.message ?? '');
+      abort(event.message ?? '');
     };
-    worker.onmessage = ({ data }: MessageEvent<ReadingNews>) => {
-      if (typeof data === 'number') return tell(data);
+    worker.onmessage = ({ data }: MessageEvent<ParserMessage>) => {
+      if (typeof data === 'number') return onProgress(data);
       signal.removeEventListener('abort', cancel);
-      spare.keep(worker);
+      parserWorkers.keep(worker);
       resolve(data);
     };
     worker.postMessage(texts.map(({ name, text }) => ({ name, text })));
   });
 }
 
-let tickets = 0;
+let lastTicket = 0;
 
-/** A slice at a time, so that the run's thread stays free, and stops when nobody asks on. */
-export async function rehearsed(
+/**
+ * Runs in slices, so that the player's worker stays responsive and the dry run stops when polling
+ * stops.
+ */
+export async function runDryRun(
   query: Player['query'],
-  deed: NonNullable<RehearsalAsk['deed']>,
+  action: NonNullable<DryRunRequest['action']>,
   signal: AbortSignal,
-  tell: (done: number) => void = () => {},
-): Promise<Exclude<Rehearsed, { state: 'going' }>> {
-  tickets += 1;
-  const ticket = tickets;
-  let news = await query('rehearsal', { ticket, deed });
-  while (news.state === 'going') {
+  onProgress: (done: number) => void = () => {},
+): Promise<Exclude<DryRunResult, { state: 'going' }>> {
+  lastTicket += 1;
+  const ticket = lastTicket;
+  let result = await query('rehearsal', { ticket, action });
+  while (result.state === 'going') {
     signal.throwIfAborted();
-    tell(news.done);
-    news = await query('rehearsal', { ticket });
+    onProgress(result.done);
+    result = await query('rehearsal', { ticket });
   }
   signal.throwIfAborted();
-  return news;
+  return result;
 }
 
-export interface Verdict {
-  readonly texts: readonly Text[];
-  readonly pieces: readonly Piece[];
-  readonly findings: readonly Finding[];
-  /** Those that nobody has objected to, with what kubectl would say. */
-  readonly good: ReadonlyMap<Piece, Fate | undefined>;
-  readonly took: number;
-  /** Why the cluster has not judged them ('' = silence); null = it has. */
+export interface DryRunVerdict {
+  readonly texts: readonly ManifestFile[];
+  readonly docs: readonly ManifestDocument[];
+  readonly findings: readonly ManifestFinding[];
+  /** The documents without errors, each with kubectl's output. */
+  readonly accepted: ReadonlyMap<ManifestDocument, DryRunOutcome | undefined>;
+  readonly durationMicros: number;
+  /** Why the cluster did not respond ('' if it timed out), or null if it did. */
   readonly unanswered: string | null;
 }
 
-export interface Progress {
+export interface DryRunProgress {
   readonly stage: 'reading' | 'asking';
   readonly done: number;
-  /** 0 = not known. */
-  readonly of: number;
+  /** 0 if unknown. */
+  readonly total: number;
 }
 
-/** Milliseconds without a key after which a text is judged. */
-const QUIET = 300;
+/** Time after the last keystroke before validating. */
+const DEBOUNCE_MS = 300;
 
-/** `line` is the `kubectl edit` that gets the one text; without it the texts are applied. A verdict stands until the next. */
-export function useVerdict(texts: readonly Text[], line: string | undefined, isWanted: boolean) {
+/**
+ * `line` is the `kubectl edit` command that receives the single text; without it the texts are
+ * applied. A verdict is kept until the next one arrives.
+ */
+export function useDryRun(
+  texts: readonly ManifestFile[],
+  line: string | undefined,
+  isEnabled: boolean,
+) {
   const { session } = useOrrery();
-  const moment = useMoment();
-  const [verdict, setVerdict] = useState<Verdict | null>(null);
-  const [progress, setProgress] = useState<Progress | null>(null);
+  const moment = useMomentKey();
+  const [verdict, setVerdict] = useState<DryRunVerdict | null>(null);
+  const [progress, setProgress] = useState<DryRunProgress | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another moment has another answer
   useEffect(() => {
-    if (!isWanted) return;
-    const stop = new AbortController();
-    const { signal } = stop;
-    setProgress({ stage: 'reading', done: 0, of: 0 });
-    async function judge(): Promise<Verdict> {
-      const pieces = await read(texts, signal, (done) =>
-        setProgress({ stage: 'reading', done, of: 0 }),
+    if (!isEnabled) return;
+    const controller = new AbortController();
+    const { signal } = controller;
+    setProgress({ stage: 'reading', done: 0, total: 0 });
+    async function validate(): Promise<DryRunVerdict> {
+      const docs = await parseInWorker(texts, signal, (done) =>
+        setProgress({ stage: 'reading', done, total: 0 }),
       );
-      const readable = pieces.filter(({ manifest }) => manifest !== null);
-      const tell = (done: number) => setProgress({ stage: 'asking', done, of: readable.length });
-      const deed =
+      const readable = docs.filter(({ manifest }) => manifest !== null);
+      const onProgress = (done: number) =>
+        setProgress({ stage: 'asking', done, total: readable.length });
+      const action =
         line === undefined
           ? ({
               do: 'apply',
               objects: readable.flatMap(({ manifest }) => (manifest ? [manifest] : [])),
             } as const)
           : ({ do: 'kubectl', command: line, stdin: texts[0]?.text ?? '' } as const);
-      const isAsked =
-        readable.length > 0 && (line === undefined || readable.length === pieces.length);
-      const news = isAsked ? await rehearsed(session.query, deed, signal, tell) : null;
-      const fates = new Map(
-        readable.map((piece, i) => [piece, news?.state === 'over' ? news.fates[i] : undefined]),
+      const shouldDryRun =
+        readable.length > 0 && (line === undefined || readable.length === docs.length);
+      const result = shouldDryRun
+        ? await runDryRun(session.query, action, signal, onProgress)
+        : null;
+      const outcomes = new Map(
+        readable.map((doc, i) => [doc, result?.state === 'over' ? result.outcomes[i] : undefined]),
       );
-      const findings = pieces.flatMap((piece) => findingsOf(piece, fates.get(piece)));
-      // An edit is saved whole or not at all.
-      const isSpoilt = line !== undefined && findings.some(({ isWarning }) => !isWarning);
+      const findings = docs.flatMap((doc) => getManifestFindings(doc, outcomes.get(doc)));
+      // An edit is saved completely or not at all.
+      const isRejected = line !== undefined && findings.some(({ isWarning }) => !isWarning);
       return {
         texts,
-        pieces,
+        docs,
         findings,
-        good: new Map([...fates].filter(([, fate]) => !isSpoilt && !fate?.errors.length)),
-        took: news?.state === 'over' ? news.took : 0,
-        unanswered: news?.state === 'unanswered' ? news.why : null,
+        accepted: new Map(
+          [...outcomes].filter(([, outcome]) => !isRejected && !outcome?.errors.length),
+        ),
+        durationMicros: result?.state === 'over' ? result.duration : 0,
+        unanswered: result?.state === 'unanswered' ? result.reason : null,
       };
     }
     const timer = setTimeout(async () => {
-      const found = await judge().catch(
-        (error: Error): Verdict => ({
+      const nextVerdict = await validate().catch(
+        (error: Error): DryRunVerdict => ({
           texts,
-          pieces: [],
+          docs: [],
           findings: [],
-          good: new Map(),
-          took: 0,
+          accepted: new Map(),
+          durationMicros: 0,
           unanswered: error.message,
         }),
       );
       if (signal.aborted) return;
-      setVerdict(found);
+      setVerdict(nextVerdict);
       setProgress(null);
-    }, QUIET);
+    }, DEBOUNCE_MS);
     return () => {
       clearTimeout(timer);
-      stop.abort();
+      controller.abort();
       setProgress(null);
     };
-  }, [session, texts, line, isWanted, moment]);
+  }, [session, texts, line, isEnabled, moment]);
   return { verdict, progress };
 }

@@ -1,6 +1,8 @@
+/** English and Korean texts for the manifests dialog. */
+
 import type { Lang } from '../../i18n/text';
 
-const objects = (count: number) => `${count} ${count === 1 ? 'object' : 'objects'}`;
+const formatObjectCount = (count: number) => `${count} ${count === 1 ? 'object' : 'objects'}`;
 
 const en = {
   applyTitle: 'Apply manifests',
@@ -18,17 +20,17 @@ const en = {
   keys: 'Ctrl Space completes · Ctrl Enter sends · Tab leaves · what you type is kept',
   fetching: 'Asking the API server for the object…',
   reading: (done: number) => (done === 0 ? 'Checking…' : `Reading: ${done} so far`),
-  asking: (done: number, of: number) => `Dry run: ${done} of ${of}`,
+  asking: (done: number, total: number) => `Dry run: ${done} of ${total}`,
   cancel: 'Cancel',
   cancelled: 'Not checked.',
   check: 'Check',
   empty: 'No object yet. Type one, or drop files or a folder here.',
-  accepted: (count: number) => `Dry run: the API server takes ${objects(count)}.`,
+  accepted: (count: number) => `Dry run: the API server takes ${formatObjectCount(count)}.`,
   partly: (good: number, bad: number) => `Dry run: ${good} taken, ${bad} refused.`,
   unchanged: 'Nothing is changed yet.',
   refused: 'This cannot be saved yet.',
   unanswered: 'No dry run: the cluster gives no answer at this instant.',
-  passed: (names: string) =>
+  skippedFiles: (names: string) =>
     `Not read (no YAML or JSON, a kustomization, or more than 4 MB in all): ${names}`,
   tooLate: 'The run ends before kubectl would be through. Go back, then apply.',
   tooLarge: 'One command takes 4 MB at the most. Remove some of it.',
@@ -42,8 +44,8 @@ const en = {
   namespace: 'Namespace',
   all: 'All',
   portable: 'Leave out what the cluster fills in and makes, so that it can be applied again',
-  counted: (count: number, leftOut: number) =>
-    `${objects(count)}${leftOut === 0 ? '' : `; ${leftOut} left out that the cluster makes by itself. What you changed on those is left out too, such as labels and taints of nodes; pods lose their nodeName`}`,
+  exportedCount: (count: number, leftOut: number) =>
+    `${formatObjectCount(count)}${leftOut === 0 ? '' : `; ${leftOut} left out that the cluster makes by itself. What you changed on those is left out too, such as labels and taints of nodes; pods lose their nodeName`}`,
   shortened: 'The beginning. The copy and the file have all of it.',
   copy: { idle: 'Copy', copied: 'Copied', failed: 'Not copied' },
   download: 'Download',
@@ -65,7 +67,7 @@ const ko: typeof en = {
   keys: 'Ctrl Space 자동 완성 · Ctrl Enter 보내기 · Tab 나가기 · 닫아도 입력한 내용은 남아요',
   fetching: 'API 서버에서 오브젝트를 가져오는 중…',
   reading: (done) => (done === 0 ? '확인하는 중…' : `읽는 중: 지금까지 ${done}개`),
-  asking: (done, of) => `드라이 런: ${of}개 중 ${done}개`,
+  asking: (done, total) => `드라이 런: ${total}개 중 ${done}개`,
   cancel: '취소',
   cancelled: '확인하지 않았어요.',
   check: '확인하기',
@@ -75,7 +77,7 @@ const ko: typeof en = {
   unchanged: '아직 바꾼 것이 없어요.',
   refused: '아직 저장할 수 없어요.',
   unanswered: '지금은 클러스터가 응답하지 않아서 드라이 런을 못 했어요.',
-  passed: (names) =>
+  skippedFiles: (names) =>
     `읽지 않은 파일(YAML이나 JSON이 아님, kustomization, 또는 모두 합쳐 4 MB 초과): ${names}`,
   tooLate: 'kubectl이 끝나기 전에 실행이 끝나요. 뒤로 간 다음에 적용해 보세요.',
   tooLarge: '명령 하나에는 4 MB까지만 담을 수 있어요. 일부를 빼 주세요.',
@@ -89,11 +91,11 @@ const ko: typeof en = {
   namespace: '네임스페이스',
   all: '전체',
   portable: '다시 적용할 수 있도록 클러스터가 채우거나 만든 것은 빼기',
-  counted: (count, leftOut) =>
+  exportedCount: (count, leftOut) =>
     `오브젝트 ${count}개${leftOut === 0 ? '' : `, 클러스터가 스스로 만드는 ${leftOut}개는 뺐어요. 노드의 라벨과 테인트처럼 거기에 직접 바꾼 것도 함께 빠지고, 파드의 nodeName도 빠져요`}`,
   shortened: '앞부분만 보여요. 복사하거나 내려받으면 전부 들어 있어요.',
   copy: { idle: '복사', copied: '복사했어요', failed: '복사하지 못했어요' },
   download: '내려받기',
 };
 
-export const texts: Readonly<Record<Lang, typeof en>> = { en, ko };
+export const manifestTexts: Readonly<Record<Lang, typeof en>> = { en, ko };

@@ -1,13 +1,14 @@
-import { type Piece, piecesOf, type Text } from './documents';
+/** A worker that parses manifest files. It is canceled by terminating it. */
 
-/** How many documents it has read, and at last all of them. */
-export type ReadingNews = number | readonly Piece[];
+import { type ManifestDocument, type ManifestFile, parseManifestDocuments } from './documents';
 
-/** A worker that takes texts apart; whoever does not want to wait ends it. */
-addEventListener('message', ({ data }: MessageEvent<readonly Text[]>) => {
-  const pieces: Piece[] = [];
+/** The number of documents parsed so far, or finally all of them. */
+export type ParserMessage = number | readonly ManifestDocument[];
+
+addEventListener('message', ({ data }: MessageEvent<readonly ManifestFile[]>) => {
+  const docs: ManifestDocument[] = [];
   for (const text of data)
-    for (const piece of piecesOf(text))
-      if (pieces.push(piece) % 20 === 0) postMessage(pieces.length);
-  postMessage(pieces);
+    for (const doc of parseManifestDocuments(text))
+      if (docs.push(doc) % 20 === 0) postMessage(docs.length);
+  postMessage(docs);
 });

@@ -1,14 +1,14 @@
 import './notices.css';
 import { useEffect, useState } from 'react';
 import type { Finding } from '../../scenario/findings';
-import { pathText } from '../../scenario/read';
-import { later } from '../../ui/later';
+import { formatPath } from '../../scenario/read';
+import { lazyImport } from '../../ui/later';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { doubtsOfRun } from './runDoubts';
+import { collectRunWarnings } from './runDoubts';
 
-/** What somebody's own document says and its run does not do: told to whoever can change it. */
+/** Warns the author of a custom scenario about things that it specifies but its run does not do. */
 
-export const texts = {
+export const warningTexts = {
   en: {
     title: 'Not everything in this document happens.',
     places: (count: number) => `Where (${count})`,
@@ -23,74 +23,80 @@ export const texts = {
   },
 } as const;
 
-const reader = later(() => import('../../scenario/yaml'));
+const loadYamlParser = lazyImport(() => import('../../scenario/yaml'));
 
-export default function Doubts() {
+export default function ScenarioWarnings() {
   const { session } = useOrrery();
   const run = useOrreryState((state) => state.run);
   const isUntouched = useOrreryState(({ branches }) => branches.current === 'A');
   const source = useOrreryState(({ view }) => view.source);
   const lang = useOrreryState(({ view }) => view.lang);
-  const words = texts[lang];
-  const [said, setSaid] = useState<readonly string[]>([]);
-  const [isQuiet, setQuiet] = useState(false);
-  const [hidden, setHidden] = useState<unknown>(null);
+  const labels = warningTexts[lang];
+  const [warnings, setWarnings] = useState<readonly string[]>([]);
+  const [isOnlyAssumptions, setOnlyAssumptions] = useState(false);
+  const [dismissedScenario, setDismissedScenario] = useState<unknown>(null);
   const scenario = run?.input.scenario;
 
   useEffect(() => {
     if (run === null || !isUntouched) return;
     let isCurrent = true;
-    void doubtsOfRun(run, session.query, lang).then(async (all) => {
-      const found = all.filter(({ isMeant }) => !isMeant);
-      const lines = await placed(found, source);
+    void collectRunWarnings(run, session.query, lang).then(async (allFindings) => {
+      const findings = allFindings.filter(({ mayBeIntentional }) => !mayBeIntentional);
+      const lines = await formatFindings(findings, source);
       if (!isCurrent) return;
-      setSaid(lines);
-      setQuiet(found.every((one) => 'isAssumed' in one));
+      setWarnings(lines);
+      setOnlyAssumptions(findings.every((item) => 'isAssumed' in item));
     });
     return () => {
       isCurrent = false;
     };
   }, [run, session, isUntouched, source, lang]);
 
-  if (said.length === 0 || !isUntouched || hidden === scenario) return null;
+  if (warnings.length === 0 || !isUntouched || dismissedScenario === scenario) return null;
   const dismiss = (
     <p className="buttons">
-      <button type="button" className="btn" onClick={() => setHidden(scenario)}>
-        {words.dismiss}
+      <button type="button" className="btn" onClick={() => setDismissedScenario(scenario)}>
+        {labels.dismiss}
       </button>
     </p>
   );
   return (
-    <section className={isQuiet ? 'notice assumed' : 'notice'} role="status" data-notice="doubts">
-      {!isQuiet && (
+    <section
+      className={isOnlyAssumptions ? 'notice assumed' : 'notice'}
+      role="status"
+      data-notice="doubts"
+    >
+      {!isOnlyAssumptions && (
         <p>
-          <b>{words.title}</b>
+          <b>{labels.title}</b>
         </p>
       )}
-      {/* On a phone the list would leave no room for the run. */}
-      <details open={!isQuiet && window.innerWidth >= 640}>
-        <summary>{words[isQuiet ? 'assumed' : 'places'](said.length)}</summary>
+      {/* Collapsed on a phone, where the list would leave no space for the run. */}
+      <details open={!isOnlyAssumptions && window.innerWidth >= 640}>
+        <summary>{labels[isOnlyAssumptions ? 'assumed' : 'places'](warnings.length)}</summary>
         <ul>
-          {said.map((one) => (
-            <li key={one} lang={/[가-힣]/.test(one) ? 'ko' : 'en'}>
-              {one}
+          {warnings.map((item) => (
+            <li key={item} lang={/[가-힣]/.test(item) ? 'ko' : 'en'}>
+              {item}
             </li>
           ))}
         </ul>
-        {isQuiet && dismiss}
+        {isOnlyAssumptions && dismiss}
       </details>
-      {!isQuiet && dismiss}
+      {!isOnlyAssumptions && dismiss}
     </section>
   );
 }
 
-/** With line and column where the text is at hand; a link carries only its values. */
-async function placed(found: readonly Finding[], source: string): Promise<string[]> {
-  if (found.length === 0) return [];
+/** Includes line and column if the source text is available; a link carries only values. */
+async function formatFindings(findings: readonly Finding[], source: string): Promise<string[]> {
+  if (findings.length === 0) return [];
   if (source === '')
-    return found.map(({ path, message, remedy }) => `${pathText(path)}: ${message}; ${remedy}`);
-  const { placeFindings } = await reader();
-  return placeFindings(source, found).map(
+    return findings.map(
+      ({ path, message, remedy }) => `${formatPath(path)}: ${message}; ${remedy}`,
+    );
+  const { locateFindings } = await loadYamlParser();
+  return locateFindings(source, findings).map(
     ({ line, column, path, message, remedy }) => `${line}:${column} ${path}: ${message}; ${remedy}`,
   );
 }

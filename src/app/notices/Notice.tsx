@@ -1,13 +1,15 @@
-import { part } from '../../ui/later';
+/** The notice area at the top of every page. */
+
+import { lazyComponent } from '../../ui/later';
 import { useOrreryState } from '../../ui/orrery';
 
-// Fetched only when something was wrong.
-const Notices = part(() => import('./Notices'));
-const NewVersion = part(() => import('../offline/NewVersion'));
+// Loaded only when there is a problem.
+const LinkNotice = lazyComponent(() => import('./Notices'));
+const NewVersion = lazyComponent(() => import('../offline/NewVersion'));
 
-/** What was wrong with the link that led here, or that there is a new version; almost always nothing. */
+/** Shows a problem with the opened link, or that a new version is available. Usually empty. */
 export function Notice() {
   const notice = useOrreryState(({ place }) => (place.page === 'opening' ? null : place.notice));
   const hasNewVersion = useOrreryState(({ view }) => view.hasNewVersion);
-  return notice === null ? hasNewVersion && <NewVersion /> : <Notices notice={notice} />;
+  return notice === null ? hasNewVersion && <NewVersion /> : <LinkNotice notice={notice} />;
 }

@@ -1,44 +1,44 @@
 import './notices.css';
 import { useState } from 'react';
 import type { Lang } from '../../i18n/text';
-import type { Clamp, Mismatch, Notice } from '../../store/place';
-import { useSay } from '../../ui/i18n';
-import { isServerThere } from '../../ui/later';
-import { printTime } from '../../ui/narration';
+import type { FingerprintMismatch, LinkAdjustment, LinkNoticeData } from '../../store/place';
+import { useTranslate } from '../../ui/i18n';
+import { isServerReachable } from '../../ui/later';
+import { formatRunTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useCopy } from '../../ui/useCopy';
 
-/** What was wrong with the link that led here. Calm, and never in the way. */
+/** Explains what was wrong with the opened link, without blocking the page. */
 
-export default function Notices({ notice }: { notice: Notice }) {
+export default function LinkNotice({ notice }: { notice: LinkNoticeData }) {
   switch (notice.kind) {
     case 'broken':
-      return <Broken notice={notice} />;
+      return <BrokenLinkNotice notice={notice} />;
     case 'missing':
-      return <Missing notice={notice} />;
+      return <MissingScenarioNotice notice={notice} />;
     case 'adjusted':
-      return <Adjusted clamps={notice.clamps} />;
+      return <AdjustedLinkNotice clamps={notice.clamps} />;
     case 'unfetched':
-      return <Unfetched />;
+      return <FetchFailedNotice />;
     case 'mismatch':
       return <MismatchNotice notice={notice} />;
   }
 }
 
-function Broken({ notice }: { notice: Extract<Notice, { kind: 'broken' }> }) {
-  const say = useSay();
+function BrokenLinkNotice({ notice }: { notice: Extract<LinkNoticeData, { kind: 'broken' }> }) {
+  const translate = useTranslate();
   const { address } = useOrrery();
   const isOnStage = useOrreryState(({ place }) => place.page === 'stage');
   const [copied, copy] = useCopy();
   return (
     <section className="notice" role="status">
       <p>
-        <b>{say('broken.title')}</b> {say(isOnStage ? 'broken.kept' : 'broken.nothing')}
+        <b>{translate('broken.title')}</b> {translate(isOnStage ? 'broken.kept' : 'broken.nothing')}
       </p>
       <ul>
         {notice.problems.map((problem) => (
           <li key={`${problem.part} ${problem.detail}`}>
-            {say(`broken.problem.${problem.kind}`, { part: problem.part })}{' '}
+            {translate(`broken.problem.${problem.kind}`, { part: problem.part })}{' '}
             <span lang="en" className="look">
               {problem.detail}
             </span>
@@ -47,34 +47,38 @@ function Broken({ notice }: { notice: Extract<Notice, { kind: 'broken' }> }) {
       </ul>
       {notice.clamps !== undefined && notice.clamps.length > 0 && (
         <p>
-          <Clamps clamps={notice.clamps} />
+          <ClampMessages clamps={notice.clamps} />
         </p>
       )}
       <label>
-        <span className="label">{say('broken.raw')}</span>
+        <span className="label">{translate('broken.raw')}</span>
         <textarea readOnly rows={2} value={notice.raw} className="mono" />
       </label>
       <p className="buttons">
         <button type="button" className="btn" onClick={() => copy(notice.raw)}>
-          {say(copied === 'copied' ? 'broken.copied' : 'broken.copy')}
+          {translate(copied === 'copied' ? 'broken.copied' : 'broken.copy')}
         </button>
         <button type="button" className="btn" onClick={() => address.dismissNotice()}>
-          {say('broken.dismiss')}
+          {translate('broken.dismiss')}
         </button>
       </p>
     </section>
   );
 }
 
-function Missing({ notice }: { notice: Extract<Notice, { kind: 'missing' }> }) {
-  const say = useSay();
+function MissingScenarioNotice({
+  notice,
+}: {
+  notice: Extract<LinkNoticeData, { kind: 'missing' }>;
+}) {
+  const translate = useTranslate();
   return (
     <section className="notice" role="status">
       <p>
-        <b>{say('missing.title', { id: notice.id })}</b>{' '}
+        <b>{translate('missing.title', { id: notice.id })}</b>{' '}
         {notice.near.length > 0 && (
           <>
-            {say('missing.near')}{' '}
+            {translate('missing.near')}{' '}
             {notice.near.map((id) => (
               <a key={id} className="link" href={`#/s/${id}`}>
                 {id}
@@ -83,154 +87,185 @@ function Missing({ notice }: { notice: Extract<Notice, { kind: 'missing' }> }) {
           </>
         )}
       </p>
-      <p className="look">{say('missing.below')}</p>
+      <p className="look">{translate('missing.below')}</p>
     </section>
   );
 }
 
-/** The link's proof does not fit: another engine, or a link that was changed. The run here stays as it is. */
-function MismatchNotice({ notice }: { notice: Mismatch }) {
+/**
+ * The link's fingerprint does not match, because of another engine version or an edited link. The
+ * local run is unaffected.
+ */
+function MismatchNotice({ notice }: { notice: FingerprintMismatch }) {
   const { session, address } = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = mismatchTexts[useOrreryState(({ view }) => view.lang)];
   const [isShown, setShown] = useState(false);
-  const { departs, at } = notice;
+  const { divergence, at } = notice;
 
   function show(): void {
     setShown(true);
-    session.step({ at: departs?.from ?? at });
+    session.step({ at: divergence?.from ?? at });
   }
 
   return (
     <section className="notice" role="status" data-notice="mismatch">
       <p>
-        <b>{words.title}</b> {madeBy(notice, words)} {whatDiffers(notice, words)}
+        <b>{labels.title}</b> {describeEngine(notice, labels)} {describeMismatch(notice, labels)}
       </p>
-      {isShown && <Difference notice={notice} words={words} />}
+      {isShown && <MismatchDetails notice={notice} words={labels} />}
       <p className="buttons">
         {!isShown && (
           <button type="button" className="btn" onClick={show}>
-            {words.show}
+            {labels.show}
           </button>
         )}
         <button type="button" className="btn" onClick={() => address.dismissNotice()}>
-          {words.dismiss}
+          {labels.dismiss}
         </button>
       </p>
     </section>
   );
 }
 
-function madeBy({ engine, own }: Mismatch, words: MismatchTexts): string {
-  if (engine === '') return words.unknownEngine(own);
-  return engine === own ? words.sameEngine(own) : words.made(engine, own);
+function describeEngine(
+  { engine, localEngine }: FingerprintMismatch,
+  labels: MismatchTexts,
+): string {
+  if (engine === '') return labels.unknownEngine(localEngine);
+  return engine === localEngine
+    ? labels.sameEngine(localEngine)
+    : labels.otherEngine(engine, localEngine);
 }
 
-function whatDiffers({ departs, hasWay, at }: Mismatch, words: MismatchTexts): string {
-  if (departs !== null) return words.differsFrom(printTime(departs.from));
-  return hasWay ? words.onlyPrint(printTime(at)) : words.noWay(printTime(at));
+function describeMismatch(
+  { divergence, hasCheckpoints, at }: FingerprintMismatch,
+  labels: MismatchTexts,
+): string {
+  if (divergence !== null) return labels.differsFrom(formatRunTime(divergence.from));
+  return hasCheckpoints
+    ? labels.onlyFingerprint(formatRunTime(at))
+    : labels.noCheckpoints(formatRunTime(at));
 }
 
-/** Between which two moments the run leaves the recorded way, with both to go to; or why that is unknown. */
-function Difference({ notice, words }: { notice: Mismatch; words: MismatchTexts }) {
+/**
+ * Shows the two moments between which the run diverges from the link's checkpoints, or why they are
+ * unknown.
+ */
+function MismatchDetails({
+  notice,
+  words: labels,
+}: {
+  notice: FingerprintMismatch;
+  words: MismatchTexts;
+}) {
   const { session } = useOrrery();
-  const { departs, hasWay, said, found } = notice;
-  if (departs === null)
+  const { divergence, hasCheckpoints, expected, actual } = notice;
+  if (divergence === null)
     return (
       <p className="difference" data-difference="print">
-        {hasWay ? words.printAlone : words.unlocated} {words.print}: {words.inLink}{' '}
-        <code>{said}</code>, {words.here} <code>{found}</code>.
+        {hasCheckpoints ? labels.fingerprintOnlyDetail : labels.unlocated} {labels.fingerprint}:{' '}
+        {labels.inLink} <code>{expected}</code>, {labels.here} <code>{actual}</code>.
       </p>
     );
-  const [from, to] = [printTime(departs.from), printTime(departs.to)];
+  const [from, to] = [formatRunTime(divergence.from), formatRunTime(divergence.to)];
   return (
     <p className="difference" data-difference="way">
-      {words.between(from, to)}{' '}
-      <button type="button" className="link" onClick={() => session.step({ at: departs.from })}>
-        {words.goBefore(from)}
+      {labels.between(from, to)}{' '}
+      <button type="button" className="link" onClick={() => session.step({ at: divergence.from })}>
+        {labels.goBefore(from)}
       </button>{' '}
-      <button type="button" className="link" onClick={() => session.step({ at: departs.to })}>
-        {words.goAfter(to)}
+      <button type="button" className="link" onClick={() => session.step({ at: divergence.to })}>
+        {labels.goAfter(to)}
       </button>
     </p>
   );
 }
 
-/** What is said when a link's proof does not fit the replay. Times come printed, with their unit. */
+/** Texts for a fingerprint mismatch. Times arrive formatted, with their unit. */
 interface MismatchTexts {
   readonly title: string;
-  /** Who made the link, and what replayed it. */
-  readonly made: (engine: string, own: string) => string;
-  readonly sameEngine: (own: string) => string;
-  readonly unknownEngine: (own: string) => string;
-  /** The replay leaves the recorded way here. */
+  /** Names the engine that made the link and the one that replayed it. */
+  readonly otherEngine: (engine: string, localEngine: string) => string;
+  readonly sameEngine: (localEngine: string) => string;
+  readonly unknownEngine: (localEngine: string) => string;
+  /** The replay diverges from the link's checkpoints at this time. */
   readonly differsFrom: (time: string) => string;
-  /** Every event is the same, the fingerprint is not. */
-  readonly onlyPrint: (time: string) => string;
-  /** The link does not hold its way. */
-  readonly noWay: (time: string) => string;
+  /** All events match, but the fingerprint does not. */
+  readonly onlyFingerprint: (time: string) => string;
+  /** The link has no checkpoints. */
+  readonly noCheckpoints: (time: string) => string;
   readonly show: string;
   readonly dismiss: string;
   readonly between: (from: string, to: string) => string;
   readonly goBefore: (time: string) => string;
   readonly goAfter: (time: string) => string;
-  readonly print: string;
+  readonly fingerprint: string;
   readonly inLink: string;
   readonly here: string;
-  readonly printAlone: string;
+  readonly fingerprintOnlyDetail: string;
   readonly unlocated: string;
 }
 
 const en: MismatchTexts = {
   title: 'The replay is not what the link says.',
-  made: (engine, own) => `This link was made with engine ${engine}. Replayed on ${own},`,
-  sameEngine: (own) => `This link was made with engine ${own}, as it runs here. Replayed,`,
-  unknownEngine: (own) => `The link does not say which engine made it. Replayed on engine ${own},`,
+  otherEngine: (engine, localEngine) =>
+    `This link was made with engine ${engine}. Replayed on ${localEngine},`,
+  sameEngine: (localEngine) =>
+    `This link was made with engine ${localEngine}, as it runs here. Replayed,`,
+  unknownEngine: (localEngine) =>
+    `The link does not say which engine made it. Replayed on engine ${localEngine},`,
   differsFrom: (time) => `the run differs from t = ${time}.`,
-  onlyPrint: (time) => `every event is the same, but the fingerprint at t = ${time} is not.`,
-  noWay: (time) => `the state at t = ${time} is another one.`,
+  onlyFingerprint: (time) => `every event is the same, but the fingerprint at t = ${time} is not.`,
+  noCheckpoints: (time) => `the state at t = ${time} is another one.`,
   show: 'Show difference',
   dismiss: 'Hide this message',
   between: (from, to) =>
     `Up to t = ${from} the events are those of the link; by t = ${to} they are not. The first one that differs lies between.`,
   goBefore: (time) => `Go to t = ${time}`,
   goAfter: (time) => `Go to t = ${time}`,
-  print: 'Fingerprint',
+  fingerprint: 'Fingerprint',
   inLink: 'in the link',
   here: 'here',
-  printAlone:
+  fingerprintOnlyDetail:
     'The link records the way to its moment, and this run follows it to the end. So the eight digits were changed, or the engine writes its state in another form.',
   unlocated: 'The link does not record the way to its moment, so the place cannot be named.',
 };
 
 const ko: MismatchTexts = {
   title: '다시 실행한 결과가 링크의 기록과 달라요.',
-  made: (engine, own) => `이 링크는 엔진 ${engine}에서 만들었어요. 엔진 ${own}에서 다시 실행하니`,
-  sameEngine: (own) => `이 링크는 여기와 같은 엔진 ${own}에서 만들었어요. 다시 실행하니`,
-  unknownEngine: (own) => `이 링크에는 만든 엔진이 적혀 있지 않아요. 엔진 ${own}에서 다시 실행하니`,
+  otherEngine: (engine, localEngine) =>
+    `이 링크는 엔진 ${engine}에서 만들었어요. 엔진 ${localEngine}에서 다시 실행하니`,
+  sameEngine: (localEngine) =>
+    `이 링크는 여기와 같은 엔진 ${localEngine}에서 만들었어요. 다시 실행하니`,
+  unknownEngine: (localEngine) =>
+    `이 링크에는 만든 엔진이 적혀 있지 않아요. 엔진 ${localEngine}에서 다시 실행하니`,
   differsFrom: (time) => `t = ${time}부터 실행이 달라요.`,
-  onlyPrint: (time) => `이벤트는 모두 같은데 t = ${time}의 지문이 달라요.`,
-  noWay: (time) => `t = ${time}의 상태가 달라요.`,
+  onlyFingerprint: (time) => `이벤트는 모두 같은데 t = ${time}의 지문이 달라요.`,
+  noCheckpoints: (time) => `t = ${time}의 상태가 달라요.`,
   show: '차이 보기',
   dismiss: '이 메시지 숨기기',
   between: (from, to) =>
     `t = ${from}까지는 링크의 이벤트와 같고, t = ${to}에는 달라져 있어요. 처음 다른 이벤트는 그 사이에 있어요.`,
   goBefore: (time) => `t = ${time}로 이동`,
   goAfter: (time) => `t = ${time}로 이동`,
-  print: '지문',
+  fingerprint: '지문',
   inLink: '링크',
   here: '여기',
-  printAlone:
+  fingerprintOnlyDetail:
     '링크에는 이 순간까지의 길이 적혀 있고, 이 실행은 그 길을 끝까지 따라가요. 여덟 자리 지문이 바뀌었거나, 엔진이 상태를 다른 형식으로 적은 거예요.',
   unlocated: '링크에 이 순간까지의 길이 적혀 있지 않아서 어디서 달라지는지는 알 수 없어요.',
 };
 
-export const texts: Readonly<Record<Lang, MismatchTexts>> = { en, ko };
+export const mismatchTexts: Readonly<Record<Lang, MismatchTexts>> = { en, ko };
 
-type Told = (asked: string, instead: string) => string;
+type ClampMessage = (asked: string, instead: string) => string;
 
-/** What a link asked for and this run does not have. */
+/** Messages for link parameters that do not fit the run. */
 export const clampTexts: Readonly<
-  Record<Lang, Readonly<Record<Clamp['part'], Told>> & { readonly dismiss: string }>
+  Record<
+    Lang,
+    Readonly<Record<LinkAdjustment['part'], ClampMessage>> & { readonly dismiss: string }
+  >
 > = {
   en: {
     t: (asked, instead) => `The link asks for t = ${asked}; this run ends at ${instead}.`,
@@ -256,44 +291,44 @@ export const clampTexts: Readonly<
   },
 };
 
-/** One line: what the link asked for, and what is shown instead. */
-function Adjusted({ clamps }: { readonly clamps: readonly Clamp[] }) {
+/** Says what the link requested and what is shown instead. */
+function AdjustedLinkNotice({ clamps }: { readonly clamps: readonly LinkAdjustment[] }) {
   const { address } = useOrrery();
-  const words = clampTexts[useOrreryState(({ view }) => view.lang)];
+  const labels = clampTexts[useOrreryState(({ view }) => view.lang)];
   return (
     <section className="notice" role="status" data-notice="adjusted">
       <p>
-        <Clamps clamps={clamps} />{' '}
+        <ClampMessages clamps={clamps} />{' '}
         <button type="button" className="btn" onClick={() => address.dismissNotice()}>
-          {words.dismiss}
+          {labels.dismiss}
         </button>
       </p>
     </section>
   );
 }
 
-function Clamps({ clamps }: { readonly clamps: readonly Clamp[] }) {
-  const words = clampTexts[useOrreryState(({ view }) => view.lang)];
-  return <>{clamps.map(({ part, asked, instead }) => words[part](asked, instead)).join(' ')}</>;
+function ClampMessages({ clamps }: { readonly clamps: readonly LinkAdjustment[] }) {
+  const labels = clampTexts[useOrreryState(({ view }) => view.lang)];
+  return <>{clamps.map(({ part, requested, used }) => labels[part](requested, used)).join(' ')}</>;
 }
 
-/** The link is fine, but what it names did not arrive. What was open stays open. */
-function Unfetched() {
-  const say = useSay();
+/** The link is valid, but its scenario could not be fetched. The current page stays open. */
+function FetchFailedNotice() {
+  const translate = useTranslate();
   const { address } = useOrrery();
   const [isOffline, setOffline] = useState(false);
   async function tryAgain(): Promise<void> {
-    if (await address.followAgain()) return;
-    // The file is gone since a newer version is there; its page knows the new one.
-    if (await isServerThere()) window.location.reload();
+    if (await address.retryOpen()) return;
+    // If the server is reachable, a newer version has replaced the file, so reload.
+    if (await isServerReachable()) window.location.reload();
     else setOffline(true);
   }
   return (
     <section className="notice" role="alert" data-notice="unfetched">
       <p>
-        {say(isOffline ? 'unfetched.offline' : 'unfetched.title')}{' '}
+        {translate(isOffline ? 'unfetched.offline' : 'unfetched.title')}{' '}
         <button type="button" className="btn" onClick={() => void tryAgain()}>
-          {say('unfetched.again')}
+          {translate('unfetched.again')}
         </button>
       </p>
     </section>

@@ -1,36 +1,41 @@
-import { unmodelledIn } from '../../components/unmodelled';
+/** Collects the warnings for a scenario, from its document and from its run. */
+
+import { findUnmodeledSettings } from '../../components/unmodelled';
 import { GAP_TRANSLATIONS } from '../../explain/unmodelledTexts';
 import type { Lang } from '../../i18n/text';
-import { gapsOf } from '../../player/gaps';
-import type { LessonDoubt, Player } from '../../player/types';
-import { doubtsOf } from '../../scenario/doubts';
+import { findLessonGaps } from '../../player/gaps';
+import type { LessonWarning, Player } from '../../player/types';
+import { findScenarioWarnings } from '../../scenario/doubts';
 import type { Scenario } from '../../scenario/types';
-import type { Run } from '../../store/shownRun';
+import type { LoadedRun } from '../../store/shownRun';
 
-/** What can be told of a document without running it. */
-export function doubtsOfDocument(scenario: Scenario, lang: Lang): LessonDoubt[] {
+/** Returns the warnings that can be found without running the scenario. */
+export function collectDocumentWarnings(scenario: Scenario, lang: Lang): LessonWarning[] {
   return [
-    ...doubtsOf(scenario),
-    ...unmodelledIn(scenario, GAP_TRANSLATIONS[lang]).map((one) => ({ ...one, atKey: false })),
+    ...findScenarioWarnings(scenario),
+    ...findUnmodeledSettings(scenario, GAP_TRANSLATIONS[lang]).map((warning) => ({
+      ...warning,
+      atKey: false,
+    })),
   ];
 }
 
-/** The same, and what its run can tell as far as it has been computed. Never rejects. */
-export async function doubtsOfRun(
-  { input: { scenario }, lesson, refused = [], isComplete }: Run,
+/** Adds the warnings from the part of the run that has been computed. Never rejects. */
+export async function collectRunWarnings(
+  { input: { scenario }, lesson, refused = [], isComplete }: LoadedRun,
   query: Player['query'],
   lang: Lang,
-): Promise<LessonDoubt[]> {
-  const written = doubtsOfDocument(scenario, lang);
-  const known = new Set(written.map(({ path }) => path.join()));
-  // A step that is still being computed only seems never to come.
+): Promise<LessonWarning[]> {
+  const documentWarnings = collectDocumentWarnings(scenario, lang);
+  const warnedPaths = new Set(documentWarnings.map(({ path }) => path.join()));
+  // A step that is still being computed must not be reported as missing.
   const steps = lesson.steps.filter(({ isPending }) => !isPending);
-  const isAsked = isComplete && steps.length > 0;
+  const shouldQuery = isComplete && steps.length > 0;
   return [
-    ...written,
-    ...gapsOf(scenario, steps).filter(({ path }) => !known.has(path.join())),
-    ...refused.map((one) => ({ ...one, atKey: false })),
-    // A run that breaks says so itself.
-    ...(isAsked ? await query('doubts', {}).catch(() => []) : []),
+    ...documentWarnings,
+    ...findLessonGaps(scenario, steps).filter(({ path }) => !warnedPaths.has(path.join())),
+    ...refused.map((warning) => ({ ...warning, atKey: false })),
+    // A crashed run shows its own error.
+    ...(shouldQuery ? await query('doubts', {}).catch(() => []) : []),
   ];
 }

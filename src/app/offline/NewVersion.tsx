@@ -1,36 +1,40 @@
 import './offline.css';
 import { useContext } from 'react';
 import { changeView } from '../../store/store';
-import { Reload } from '../../ui/later';
+import { ReloadContext } from '../../ui/later';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { takeNewVersion } from './keeping';
+import { activateNewVersion } from './keeping';
 import { offlineTexts } from './offlineTexts';
 
-/** One line, which takes no focus and waits until nobody else is looking. */
+/** A one-line update notice. It takes no focus, and stays hidden while presenting or embedded. */
 export default function NewVersion() {
   const { store } = useOrrery();
-  const reload = useContext(Reload);
-  const words = offlineTexts[useOrreryState(({ view }) => view.lang)];
-  const isInTheWay = useOrreryState(
+  const reload = useContext(ReloadContext);
+  const labels = offlineTexts[useOrreryState(({ view }) => view.lang)];
+  const wouldDistract = useOrreryState(
     ({ view }) =>
       window.top !== window ||
       view.presenting !== null ||
       view.classroom !== null ||
       view.theme === 'projector',
   );
-  if (isInTheWay) return null;
+  if (wouldDistract) return null;
   return (
     <p className="new-version" role="status">
-      {words.newVersion}
-      <button type="button" className="quiet" onClick={() => void takeNewVersion().then(reload)}>
-        {words.reload}
+      {labels.newVersion}
+      <button
+        type="button"
+        className="quiet"
+        onClick={() => void activateNewVersion().then(reload)}
+      >
+        {labels.reload}
       </button>
       <button
         type="button"
         className="quiet"
         onClick={() => changeView(store, { hasNewVersion: false })}
       >
-        {words.later}
+        {labels.later}
       </button>
     </p>
   );

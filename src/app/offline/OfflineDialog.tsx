@@ -6,18 +6,18 @@ import { formatLink } from '../../link/link';
 import { changeView, type State } from '../../store/store';
 import { Modal } from '../../ui/Modal';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { save } from '../../ui/save';
-import { linkOf } from '../sharing/address';
-import { sharedLink } from '../sharing/sharedLink';
-import { classroomFile } from './classroomFile';
-import type { Contents } from './contents';
-import { fetchContents, keep, keeping } from './keeping';
+import { saveFile } from '../../ui/save';
+import { buildLink } from '../sharing/address';
+import { buildSharedLink } from '../sharing/sharedLink';
+import { buildClassroomFile } from './classroomFile';
+import type { BuildContents } from './contents';
+import { cacheForOffline, fetchContents, offlineStatusStore } from './keeping';
 import { offlineTexts } from './offlineTexts';
 
-/** The two ways to do without a network: a file to take along, and this browser's own copy. */
+/** The two ways to work offline: a downloadable file, and this browser's cache. */
 export default function OfflineDialog() {
   const { store } = useOrrery();
-  const words = useWords();
+  const labels = useOfflineTexts();
   const { site } = document.documentElement.dataset;
   return (
     <Modal
@@ -28,16 +28,16 @@ export default function OfflineDialog() {
       {(close) => (
         <>
           <header className="share-head">
-            <h2 id="offline-title">{words.title}</h2>
-            <button type="button" className="quiet" aria-label={words.close} onClick={close}>
+            <h2 id="offline-title">{labels.title}</h2>
+            <button type="button" className="quiet" aria-label={labels.close} onClick={close}>
               <span aria-hidden="true">✕</span>
             </button>
           </header>
           {site === undefined ? (
-            <Ways />
+            <OfflineOptions />
           ) : (
             <p>
-              {words.isFile}{' '}
+              {labels.isFile}{' '}
               <a className="link" href={site} target="_blank" rel="noreferrer">
                 {site}
               </a>
@@ -49,33 +49,33 @@ export default function OfflineDialog() {
   );
 }
 
-function useWords() {
+function useOfflineTexts() {
   return offlineTexts[useOrreryState(({ view }) => view.lang)];
 }
 
-function Ways() {
+function OfflineOptions() {
   const { store } = useOrrery();
-  const words = useWords();
-  const state = useStore(keeping);
-  const [contents, setContents] = useState<Contents | null>(null);
-  // Only sizes depend on it; a download asks again, and says what fails.
+  const labels = useOfflineTexts();
+  const state = useStore(offlineStatusStore);
+  const [contents, setContents] = useState<BuildContents | null>(null);
+  // Only the sizes need this. A download fetches it again and reports any failure.
   useEffect(() => void fetchContents().then(setContents, () => undefined), []);
-  const sizeOf = (kind: 'stored' | 'packed') =>
-    contents === null ? '' : words.size((contents[kind] / 1e6).toFixed(0));
+  const formatSize = (kind: 'stored' | 'packed') =>
+    contents === null ? '' : labels.size((contents[kind] / 1e6).toFixed(0));
   return (
     <>
-      <Download size={sizeOf('packed')} />
+      <Download size={formatSize('packed')} />
       <section className="offline-kept" data-keeping={state}>
-        <h3 className="label">{words.browser}</h3>
+        <h3 className="label">{labels.browser}</h3>
         <p className="look" role="status">
-          {words.keeping[state]}
+          {labels.keeping[state]}
         </p>
         {(state === 'notYet' || state === 'failed') && (
           <p className="buttons">
-            <button type="button" className="btn" onClick={() => void keep(store)}>
-              {words.keep}
+            <button type="button" className="btn" onClick={() => void cacheForOffline(store)}>
+              {labels.keep}
             </button>
-            <span className="look">{sizeOf('stored')}</span>
+            <span className="look">{formatSize('stored')}</span>
           </p>
         )}
       </section>
@@ -83,42 +83,46 @@ function Ways() {
   );
 }
 
-function scenarioOf({ place, run }: State) {
-  // A live run is its server's.
+function selectScenario({ place, run }: State) {
+  // A live run exists only on its server.
   return 'route' in place && place.route.kind !== 'live' ? run?.input.scenario : undefined;
 }
 
-/** The run from its beginning, with what was done to it, in the language of now: the hall's computer knows neither. */
-async function openingOf(state: State): Promise<string> {
-  if (scenarioOf(state) === undefined) return '';
-  const wish = { what: 'run', changes: true, lang: state.view.lang, theme: null } as const;
-  return formatLink(sharedLink(await linkOf(state), wish));
+/**
+ * Links to the start of the run, including the user's actions and language, which the classroom
+ * computer does not know.
+ */
+async function buildStartLink(state: State): Promise<string> {
+  if (selectScenario(state) === undefined) return '';
+  const linkOptions = { what: 'run', changes: true, lang: state.view.lang, theme: null } as const;
+  return formatLink(buildSharedLink(await buildLink(state), linkOptions));
 }
 
 function Download({ size }: { readonly size: string }) {
   const { store } = useOrrery();
-  const words = useWords();
+  const labels = useOfflineTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const scenario = useOrreryState(scenarioOf);
+  const scenario = useOrreryState(selectScenario);
   const name = scenario === undefined ? 'orrery.html' : `orrery-${scenario.id}.html`;
-  /** A number is how far it is, in percent. */
+  /** A number is the progress in percent. */
   const [state, setState] = useState<number | 'saved' | 'cancelled' | 'failed' | null>(null);
   const running = useRef<AbortController | null>(null);
   useEffect(() => () => running.current?.abort(), []);
 
   async function download(): Promise<void> {
-    const own = new AbortController();
-    const { signal } = own;
-    running.current = own;
+    const controller = new AbortController();
+    const { signal } = controller;
+    running.current = controller;
     setState(0);
     try {
-      const onProgress = (share: number) => signal.aborted || setState(Math.floor(share * 100));
-      const hash = await openingOf(store.getState());
-      save(name, await classroomFile({ hash, signal, onProgress }), 'text/html');
+      const onProgress = (fraction: number) =>
+        signal.aborted || setState(Math.floor(fraction * 100));
+      const hash = await buildStartLink(store.getState());
+      saveFile(name, await buildClassroomFile({ hash, signal, onProgress }), 'text/html');
       setState('saved');
     } catch {
       if (!signal.aborted) setState('failed');
-      own.abort();
+      controller.abort();
     }
   }
 
@@ -128,30 +132,38 @@ function Download({ size }: { readonly size: string }) {
   }
 
   const isBusy = typeof state === 'number';
-  const ends = { saved: words.saved(name), cancelled: words.cancelled, failed: words.failed };
-  const said = isBusy ? (state < 100 ? words.fetching : words.packing) : state && ends[state];
+  const resultMessages = {
+    saved: labels.saved(name),
+    cancelled: labels.cancelled,
+    failed: labels.failed,
+  };
+  const status = isBusy
+    ? state < 100
+      ? labels.fetching
+      : labels.packing
+    : state && resultMessages[state];
   return (
     <>
       <p>
-        {words.about} {scenario ? words.opensAt(scenario.title[lang]) : words.opensHome}
+        {labels.about} {scenario ? labels.opensAt(scenario.title[lang]) : labels.opensHome}
       </p>
       <p className="offline-name">
         <code>{name}</code> <span className="look">{size}</span>
       </p>
       <p className="buttons">
-        {/* One button, so that the focus stays where it is. */}
+        {/* One button for both states, so that it keeps the focus. */}
         <button
           type="button"
           className={isBusy ? 'btn' : 'btn primary'}
           data-first-focus
           onClick={isBusy ? cancel : () => void download()}
         >
-          {isBusy ? words.cancel : words.download}
+          {isBusy ? labels.cancel : labels.download}
         </button>
-        {isBusy && <progress aria-label={words.title} max={100} value={state} />}
+        {isBusy && <progress aria-label={labels.title} max={100} value={state} />}
       </p>
       <p className="look offline-said" role="status">
-        {said}
+        {status}
       </p>
     </>
   );

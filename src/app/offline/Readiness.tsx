@@ -2,18 +2,21 @@ import './offline.css';
 import { useStore } from 'zustand';
 import { changeView } from '../../store/store';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { keeping } from './keeping';
+import { offlineStatusStore } from './keeping';
 import { offlineTexts } from './offlineTexts';
 
-/** Whether this browser opens the page without a network, in a few words. `isDoor` = it opens the dialog that says more. */
-export default function Readiness({ isDoor = false }: { readonly isDoor?: boolean }) {
+/**
+ * Says briefly whether this browser can open the page offline. With `opensDialog` it is a button
+ * for the offline dialog.
+ */
+export default function OfflineStatus({ opensDialog = false }: { readonly opensDialog?: boolean }) {
   const { store } = useOrrery();
-  const words = offlineTexts[useOrreryState(({ view }) => view.lang)].readiness;
-  const state = useStore(keeping);
+  const labels = offlineTexts[useOrreryState(({ view }) => view.lang)].readiness;
+  const state = useStore(offlineStatusStore);
   // The classroom file needs no network anyway.
   if (document.documentElement.dataset.site !== undefined) return null;
-  const said = state === 'ready' || state === 'fetching' ? words[state] : words.not;
-  return isDoor ? (
+  const label = state === 'ready' || state === 'fetching' ? labels[state] : labels.not;
+  return opensDialog ? (
     <button
       type="button"
       className="quiet readiness"
@@ -21,11 +24,11 @@ export default function Readiness({ isDoor = false }: { readonly isDoor?: boolea
       aria-haspopup="dialog"
       onClick={() => changeView(store, { offlineOpen: true })}
     >
-      {said}
+      {label}
     </button>
   ) : (
     <span className="readiness" data-readiness={state}>
-      {said}
+      {label}
     </span>
   );
 }

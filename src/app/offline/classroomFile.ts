@@ -1,23 +1,38 @@
-import { escaped } from '../../ui/escaped';
-import { type Contents, isSource, type Label, relink } from './contents';
+import { escapeHtml } from '../../ui/escaped';
+import {
+  type BuildContents,
+  type ClassroomFileManifest,
+  isScriptOrStyle,
+  relink,
+} from './contents';
 import { fetchContents } from './keeping';
 import { offlineTexts } from './offlineTexts';
 
-/** Packs the built files, as the page is served them, into one document that needs no server. `fileLoader.ts` opens it. */
+/**
+ * Packs the built files into one HTML document that needs no server. The file loader script unpacks
+ * it.
+ */
 
-interface Wish {
-  /** The link at which it opens, from its `#` on; '' = home. */
+interface ClassroomFileOptions {
+  /** The URL hash at which the file opens; '' for the home page. */
   readonly hash: string;
   readonly signal: AbortSignal;
   /** From 0 to 1. */
-  readonly onProgress: (share: number) => void;
+  readonly onProgress: (fraction: number) => void;
 }
 
-/** As many as a browser asks of one server at a time. */
-const AT_ONCE = 6;
+/** The number of connections that a browser opens to one server. */
+const MAX_PARALLEL_FETCHES = 6;
 
-/** Rejects when it is cancelled, and when a file cannot be had: no network, or a newer version on the server. */
-export async function classroomFile({ hash, signal, onProgress }: Wish): Promise<Blob> {
+/**
+ * Rejects if canceled, or if a file cannot be fetched because the network is down or the server has
+ * a newer version.
+ */
+export async function buildClassroomFile({
+  hash,
+  signal,
+  onProgress,
+}: ClassroomFileOptions): Promise<Blob> {
   const contents = await fetchContents();
   const files = await fetchAll(contents, signal, onProgress);
   const sources: Record<string, string> = {};
@@ -25,41 +40,45 @@ export async function classroomFile({ hash, signal, onProgress }: Wish): Promise
   for (const name of Object.keys(contents.files)) {
     signal.throwIfAborted();
     const bytes = files.get(name) ?? new ArrayBuffer();
-    if (!isSource(name)) binaries[name] = await base64Of(new Blob([bytes]));
+    if (!isScriptOrStyle(name)) binaries[name] = await toBase64(new Blob([bytes]));
     else sources[name] = relink(new TextDecoder().decode(bytes));
   }
-  const packing = new Blob([JSON.stringify(sources)])
+  const compressed = new Blob([JSON.stringify(sources)])
     .stream()
     .pipeThrough(new CompressionStream('gzip'), { signal });
-  const packed = await base64Of(await new Response(packing).blob());
+  const packed = await toBase64(await new Response(compressed).blob());
   signal.throwIfAborted();
-  const html = documentOf(contents, { entries: contents.entries, hash, binaries }, packed);
+  const html = renderDocument(contents, { entries: contents.entries, hash, binaries }, packed);
   return new Blob([html], { type: 'text/html' });
 }
 
-async function fetchAll({ files }: Contents, signal: AbortSignal, onProgress: Wish['onProgress']) {
-  const waiting = Object.entries(files);
-  const total = waiting.reduce((sum, [, size]) => sum + size, 0);
+async function fetchAll(
+  { files }: BuildContents,
+  signal: AbortSignal,
+  onProgress: ClassroomFileOptions['onProgress'],
+) {
+  const queue = Object.entries(files);
+  const total = queue.reduce((sum, [, size]) => sum + size, 0);
   const fetched = new Map<string, ArrayBuffer>();
   let done = 0;
-  async function work(): Promise<void> {
-    for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+  async function fetchQueued(): Promise<void> {
+    for (let next = queue.pop(); next !== undefined; next = queue.pop()) {
       const [name, size] = next;
-      // A name has its content's hash: any copy is the right one.
-      const answer = await fetch(`assets/${name}`, { signal, cache: 'force-cache' });
-      // Some servers answer with the page for what they do not have.
-      if (!answer.ok || answer.headers.get('Content-Type')?.startsWith('text/html'))
-        throw new Error(`${name}: ${answer.status}`);
-      fetched.set(name, await answer.arrayBuffer());
+      // File names contain a content hash, so any cached copy is correct.
+      const response = await fetch(`assets/${name}`, { signal, cache: 'force-cache' });
+      // Some servers return index.html for missing files.
+      if (!response.ok || response.headers.get('Content-Type')?.startsWith('text/html'))
+        throw new Error(`${name}: ${response.status}`);
+      fetched.set(name, await response.arrayBuffer());
       done += size;
       onProgress(done / total);
     }
   }
-  await Promise.all(Array.from({ length: AT_ONCE }, work));
+  await Promise.all(Array.from({ length: MAX_PARALLEL_FETCHES }, fetchQueued));
   return fetched;
 }
 
-function base64Of(blob: Blob): Promise<string> {
+function toBase64(blob: Blob): Promise<string> {
   return new Promise((resolve, reject) => {
     const reader = new FileReader();
     reader.onload = () => resolve(String(reader.result).replace(/^[^,]*,/, ''));
@@ -68,7 +87,11 @@ function base64Of(blob: Blob): Promise<string> {
   });
 }
 
-function documentOf({ loader, icon }: Contents, label: Label, packed: string): string {
+function renderDocument(
+  { loader, icon }: BuildContents,
+  manifest: ClassroomFileManifest,
+  packed: string,
+): string {
   const nonce = crypto.getRandomValues(new Uint32Array(4)).join('');
   const policy = [
     "default-src 'none'",
@@ -76,14 +99,14 @@ function documentOf({ loader, icon }: Contents, label: Label, packed: string): s
     ...['style', 'font', 'connect', 'worker'].map((kind) => `${kind}-src blob:`),
     'img-src data: blob:',
     'media-src blob:',
-    // The speaker view shows this same file in a frame.
+    // The speaker view loads this same file in an iframe.
     "frame-src 'self' file:",
     "base-uri 'none'",
     "form-action 'none'",
   ].join('; ');
-  const site = escaped(location.href.replace(/[?#].*/s, ''));
+  const site = escapeHtml(location.href.replace(/[?#].*/s, ''));
   const { en, ko } = offlineTexts;
-  // The loader comes before the data, so that it can speak of a file that was cut off.
+  // The loader precedes the data, so that it can report a truncated file.
   return `<!doctype html>
 <html lang="en" data-site="${site}">
 <head>
@@ -99,7 +122,7 @@ function documentOf({ loader, icon }: Contents, label: Label, packed: string): s
 <div id="root"></div>
 <noscript><p>${en.noScript}</p><p lang="ko">${ko.noScript}</p></noscript>
 <div id="damaged" role="alert" hidden><p>${en.damaged}</p><p lang="ko">${ko.damaged}</p><a href="${site}">${site}</a></div>
-<script type="application/json" id="label">${JSON.stringify(label).replaceAll('<', '\\u003c')}</script>
+<script type="application/json" id="label">${JSON.stringify(manifest).replaceAll('<', '\\u003c')}</script>
 <script type="text/plain" id="sources">${packed}</script>
 </body>
 </html>

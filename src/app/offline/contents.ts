@@ -1,45 +1,48 @@
-/** What the build tells about itself (`scripts/viteOffline.ts`), and how its files refer to each other. */
+/**
+ * The build's table of contents, written by the offline Vite plugin, and the rewriting of
+ * references between built files.
+ */
 
-/** `offline-VERSION.json`, beside the page. Names are those within `assets/`. */
-export interface Contents {
-  /** Bytes by name. */
+/** The format of `offline-VERSION.json`, next to the page. Names are relative to `assets/`. */
+export interface BuildContents {
+  /** Sizes in bytes, by name. */
   readonly files: Readonly<Record<string, number>>;
-  /** What the document itself names, in its order. */
+  /** The scripts and style sheets that index.html references, in order. */
   readonly entries: readonly string[];
-  /** The script of `fileLoader.ts`. */
+  /** The built file loader script. */
   readonly loader: string;
   readonly icon: string;
   /** Bytes that the service worker stores. */
   readonly stored: number;
-  /** Bytes of the classroom file, to within a few percent. */
+  /** The classroom file's size in bytes, to within a few percent. */
   readonly packed: number;
 }
 
-/** What the classroom file holds beside its code. */
-export interface Label {
+/** The classroom file's data other than code. */
+export interface ClassroomFileManifest {
   readonly entries: readonly string[];
-  /** The link at which it opens, from its `#` on; '' = home. */
+  /** The URL hash at which the file opens; '' for the home page. */
   readonly hash: string;
-  /** All that is neither script nor style, in base64. */
+  /** All files other than scripts and style sheets, in base64. */
   readonly binaries: Readonly<Record<string, string>>;
 }
 
-/** Scripts and sheets of style by name. */
-export type Sources = Readonly<Record<string, string>>;
+/** Scripts and style sheets by name. */
+export type SourceFiles = Readonly<Record<string, string>>;
 
-export function isSource(name: string): boolean {
+export function isScriptOrStyle(name: string): boolean {
   return /\.(?:js|css)$/.test(name);
 }
 
-/** A static import after `relink`; its group is the name. */
-export const IMPORTED = /"orrery:([\w.-]+)"/g;
+/** Matches a static import after `relink`, capturing the file name. */
+export const STATIC_IMPORT_PATTERN = /"orrery:([\w.-]+)"/g;
 
-/** Whatever a script can come to need after `relink`; its group is the name. */
-export const NEEDED = /(?:"orrery:|orreryFile\.(?:load|address)\(")([\w.-]+)"/g;
+/** Matches any reference to another file after `relink`, capturing the file name. */
+export const DEPENDENCY_PATTERN = /(?:"orrery:|orreryFile\.(?:load|address)\(")([\w.-]+)"/g;
 
 /**
- * A built script that asks the loader for its neighbours instead of a server. Nothing else in it changes. Built names
- * end in a hash, so no other text is taken for one; the build fails if a way to name a file is missing here.
+ * Rewrites a built script to get other files from the loader instead of a server. Built names end
+ * in a hash, so other text cannot match. The build fails if a kind of reference is missing here.
  */
 export function relink(code: string): string {
   return code

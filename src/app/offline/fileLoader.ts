@@ -1,87 +1,105 @@
-import { IMPORTED, type Label, NEEDED, type Sources } from './contents';
+import {
+  type ClassroomFileManifest,
+  DEPENDENCY_PATTERN,
+  type SourceFiles,
+  STATIC_IMPORT_PATTERN,
+} from './contents';
 
 /**
- * The one script of the classroom file, built by itself. It gives the packed files `blob:` addresses and starts the
- * page. Under `file:` Chromium starts no module worker and lets no worker import a blob of the page, so a worker is this
- * same script as a classic one, with the sources that it needs, and makes its own blobs.
+ * The classroom file's only script, built separately. It creates `blob:` URLs for the packed files
+ * and starts the page. Under `file:` Chromium cannot start module workers, and workers cannot
+ * import the page's blobs. So each worker runs this same script as a classic script, with the
+ * sources it needs, and creates its own blobs.
  */
 
-interface Thread {
+interface WorkerBundle {
   readonly entry: string;
-  readonly sources: Sources;
+  readonly sources: SourceFiles;
   readonly loader: string;
 }
 
-const TYPES: Readonly<Record<string, string>> = {
+const MIME_TYPES: Readonly<Record<string, string>> = {
   js: 'text/javascript',
   css: 'text/css',
   svg: 'image/svg+xml',
 };
 
-function blobOf(name: string, content: BlobPart): string {
-  const type = TYPES[name.replace(/.*\./, '')] ?? '';
+function createBlobUrl(name: string, content: BlobPart): string {
+  const type = MIME_TYPES[name.replace(/.*\./, '')] ?? '';
   return URL.createObjectURL(new Blob([content], { type }));
 }
 
-function once<T>(make: (name: string) => T): (name: string) => T {
-  const made = new Map<string, T>();
+function memoize<T>(compute: (name: string) => T): (name: string) => T {
+  const cache = new Map<string, T>();
   return (name) => {
-    if (!made.has(name)) made.set(name, make(name));
-    return made.get(name) as T;
+    if (!cache.has(name)) cache.set(name, compute(name));
+    return cache.get(name) as T;
   };
 }
 
-function bytesOf(base64: string): Uint8Array<ArrayBuffer> {
+function decodeBase64(base64: string): Uint8Array<ArrayBuffer> {
   const text = atob(base64);
   const bytes = new Uint8Array(text.length);
   for (let i = 0; i < text.length; i += 1) bytes[i] = text.charCodeAt(i);
   return bytes;
 }
 
-/** A script is named by its address only to be started as a worker. What was not packed (a head start) has none. */
-function addresses(sources: Sources, binaries: Label['binaries'], loader: string) {
+/**
+ * Resolves a file name to a URL. A script's URL is only ever used to start a worker. Files that
+ * were not packed (head starts) resolve to undefined.
+ */
+function createUrlResolver(
+  sources: SourceFiles,
+  binaries: ClassroomFileManifest['binaries'],
+  loader: string,
+) {
   globalThis.Worker = class extends Worker {
     constructor(url: string | URL, options?: WorkerOptions) {
       super(url, { ...options, type: 'classic' });
     }
   };
-  return once((entry) => {
+  return memoize((entry) => {
     const binary = binaries[entry];
-    if (binary !== undefined) return blobOf(entry, bytesOf(binary));
+    if (binary !== undefined) return createBlobUrl(entry, decodeBase64(binary));
     if (sources[entry] === undefined) return undefined;
     const needed = new Map([[entry, sources[entry]]]);
     for (const [, code] of needed)
-      for (const [, name = ''] of code.matchAll(NEEDED)) needed.set(name, sources[name] ?? '');
-    const thread: Thread = { entry, sources: Object.fromEntries(needed), loader };
-    return blobOf(entry, `self.orreryThread=${JSON.stringify(thread)};${loader}`);
+      for (const [, name = ''] of code.matchAll(DEPENDENCY_PATTERN))
+        needed.set(name, sources[name] ?? '');
+    const bundle: WorkerBundle = { entry, sources: Object.fromEntries(needed), loader };
+    return createBlobUrl(entry, `self.orreryThread=${JSON.stringify(bundle)};${loader}`);
   });
 }
 
-async function startThread({ entry, sources, loader }: Thread): Promise<void> {
-  // Workers have no import maps. Their imports go in no circle: the build sees to that.
-  const linked: (name: string) => string = once((name) =>
-    blobOf(
+async function startWorker({ entry, sources, loader }: WorkerBundle): Promise<void> {
+  // Workers have no import maps, so imports are rewritten recursively. The build ensures that there
+  // are no cycles.
+  const getLinkedUrl: (name: string) => string = memoize((name) =>
+    createBlobUrl(
       name,
-      (sources[name] ?? '').replace(IMPORTED, (_all, other) => `"${linked(other)}"`),
+      (sources[name] ?? '').replace(
+        STATIC_IMPORT_PATTERN,
+        (_all, other) => `"${getLinkedUrl(other)}"`,
+      ),
     ),
   );
-  const load = (name: string) => import(/* @vite-ignore */ linked(name));
-  Object.assign(self, { orreryFile: { load, address: addresses(sources, {}, loader) } });
-  // A module worker would hear nothing before its code has run.
-  const early: MessageEvent[] = [];
-  const hold = (event: MessageEvent) => {
+  const load = (name: string) => import(/* @vite-ignore */ getLinkedUrl(name));
+  Object.assign(self, { orreryFile: { load, address: createUrlResolver(sources, {}, loader) } });
+  // Buffer messages until the code has run, as a module worker would.
+  const earlyMessages: MessageEvent[] = [];
+  const bufferMessage = (event: MessageEvent) => {
     event.stopImmediatePropagation();
-    early.push(event);
+    earlyMessages.push(event);
   };
-  addEventListener('message', hold);
+  addEventListener('message', bufferMessage);
   await load(entry);
-  removeEventListener('message', hold);
-  for (const { data, ports } of early)
+  removeEventListener('message', bufferMessage);
+  for (const { data, ports } of earlyMessages)
     dispatchEvent(new MessageEvent('message', { data, ports: [...ports] }));
 }
 
-/** Reads a block of data and lets its megabytes go. */
-function take(id: string): string {
+/** Reads a data block and removes it to free its memory. */
+function takeDataBlock(id: string): string {
   const block = document.getElementById(id);
   block?.remove();
   return block?.textContent ?? '';
@@ -96,39 +114,43 @@ function addToHead<Tag extends keyof HTMLElementTagNameMap>(
 
 async function startPage({ nonce = '', textContent: loader }: HTMLOrSVGScriptElement) {
   await new Promise((resolve) => addEventListener('DOMContentLoaded', resolve));
-  const { entries, hash, binaries }: Label = JSON.parse(take('label'));
-  const packed = new Blob([bytesOf(take('sources'))]).stream();
-  const sources: Sources = await new Response(
+  const { entries, hash, binaries }: ClassroomFileManifest = JSON.parse(takeDataBlock('label'));
+  const packed = new Blob([decodeBase64(takeDataBlock('sources'))]).stream();
+  const sources: SourceFiles = await new Response(
     packed.pipeThrough(new DecompressionStream('gzip')),
   ).json();
-  const address = addresses(sources, binaries, loader ?? '');
+  const address = createUrlResolver(sources, binaries, loader ?? '');
 
   const imports = Object.entries(sources)
     .filter(([name]) => name.endsWith('.js'))
-    .map(([name, code]) => [`orrery:${name}`, blobOf(name, code)]);
+    .map(([name, code]) => [`orrery:${name}`, createBlobUrl(name, code)]);
   const textContent = JSON.stringify({ imports: Object.fromEntries(imports) });
   addToHead('script', { type: 'importmap', nonce, textContent });
-  // Whoever has the file can read its nonce. From here on it allows nothing.
+  // Anyone who has the file can read its nonce, so disable the nonce from here on.
   addToHead('meta', { httpEquiv: 'Content-Security-Policy', content: 'script-src blob:' });
 
-  let styled: Promise<unknown> = Promise.resolve();
-  const addSheet = once((name) => {
+  let stylesLoaded: Promise<unknown> = Promise.resolve();
+  const addSheet = memoize((name) => {
     const css = (sources[name] ?? '').replace(
       /url\(\.\/([^)]+)\)/g,
       (_all, file) => `url(${address(file)})`,
     );
-    const link = addToHead('link', { rel: 'stylesheet', href: blobOf(name, css) });
+    const link = addToHead('link', { rel: 'stylesheet', href: createBlobUrl(name, css) });
     const loaded = new Promise((resolve) => {
-      for (const end of ['load', 'error']) link.addEventListener(end, resolve);
+      for (const eventType of ['load', 'error']) link.addEventListener(eventType, resolve);
     });
-    styled = Promise.all([styled, loaded]);
+    stylesLoaded = Promise.all([stylesLoaded, loaded]);
   });
-  /** Takes what the bundler would preload, and leaves it nothing. Sheets come in the order in which a served page gets them. */
+  /**
+   * Intercepts the bundler's preload list and returns an empty one. Style sheets are added in the
+   * same order as on the served page.
+   */
   function style(paths: readonly string[]): [] {
     for (const path of paths) if (path.endsWith('.css')) addSheet(path.replace('./', ''));
     return [];
   }
-  const load = (name: string) => styled.then(() => import(/* @vite-ignore */ `orrery:${name}`));
+  const load = (name: string) =>
+    stylesLoaded.then(() => import(/* @vite-ignore */ `orrery:${name}`));
   Object.assign(window, { orreryFile: { load, address, style } });
 
   if (location.hash === '' && hash !== '') history.replaceState(null, '', hash);
@@ -136,8 +158,8 @@ async function startPage({ nonce = '', textContent: loader }: HTMLOrSVGScriptEle
   for (const name of entries) if (name.endsWith('.js')) await load(name);
 }
 
-const { orreryThread } = globalThis as { orreryThread?: Thread };
-if (orreryThread !== undefined) startThread(orreryThread).catch(reportError);
+const { orreryThread } = globalThis as { orreryThread?: WorkerBundle };
+if (orreryThread !== undefined) startWorker(orreryThread).catch(reportError);
 else if (document.currentScript !== null)
   startPage(document.currentScript).catch((error: unknown) => {
     document.getElementById('damaged')?.removeAttribute('hidden');

@@ -1,3 +1,5 @@
+/** English and Korean texts for offline use and the classroom file. */
+
 export const offlineTexts = {
   en: {
     title: 'Download for classroom',

@@ -8,53 +8,57 @@ import {
   CommandRoot,
 } from 'cmdk';
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { CatalogueEntry } from '../../store/services/library';
+import type { CatalogEntry } from '../../store/services/library';
 import { changeView, select } from '../../store/store';
-import { secondLang } from '../../store/view';
+import { getSecondLang } from '../../store/view';
 import type { Command } from '../../ui/keymap';
 import { Modal } from '../../ui/Modal';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { hasInspectorColumn, layoutOf } from '../../ui/pageLayout';
-import { entriesOf, examplesOf, matching } from './entries';
-import type { Entry, Group, Hands } from './entry';
-import { type Example, texts } from './paletteTexts';
+import { choosePageLayout, hasInspectorColumn } from '../../ui/pageLayout';
+import { buildPaletteEntries, filterPaletteEntries, getExampleQueries } from './entries';
+import type { PaletteContext, PaletteEntry, PaletteGroup } from './entry';
+import { type ExampleQuery, paletteTexts } from './paletteTexts';
 
 /**
- * Every action, entity and scenario by its name. The dialog is our own, because cmdk's brings a scroll lock
- * that writes style elements, which our policy refuses.
+ * The command palette: finds any action, entity or scenario by name. It uses our own dialog,
+ * because cmdk's scroll lock injects style elements, which our CSP forbids.
  */
 export default function PaletteDialog(props: { readonly onCommand: (command: Command) => void }) {
   const { store, session, address, library } = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const hands: Hands = {
+  const labels = paletteTexts[useOrreryState(({ view }) => view.lang)];
+  const ctx: PaletteContext = {
     store,
     session,
     address,
     library,
-    command: props.onCommand,
+    runCommand: props.onCommand,
     pick(selection) {
       select(store, selection);
-      // Where the inspector has no column of its own, picking something is asking to see it.
-      const layout = layoutOf(window.innerWidth, store.getState().view.theme, window.innerHeight);
+      // If the inspector has no column, open it so that the selection is visible.
+      const layout = choosePageLayout(
+        window.innerWidth,
+        store.getState().view.theme,
+        window.innerHeight,
+      );
       if (!hasInspectorColumn(layout, store.getState())) changeView(store, { inspectorOpen: true });
     },
-    follow(fragment) {
+    navigate(fragment) {
       window.location.hash = fragment;
     },
   };
   return (
     <Modal
       className="palette"
-      label={words.label}
+      label={labels.label}
       onClose={() => changeView(store, { paletteOpen: false })}
     >
       {(close) => (
-        <Finder
+        <PaletteSearch
           onClose={close}
           onPick={(entry) => {
-            // The focus is back where it was before the entry moves it.
+            // Close first, so that the focus is restored before the entry moves it.
             close();
-            entry.run(hands);
+            entry.run(ctx);
           }}
         />
       )}
@@ -64,27 +68,33 @@ export default function PaletteDialog(props: { readonly onCommand: (command: Com
 
 interface Props {
   readonly onClose: () => void;
-  readonly onPick: (entry: Entry) => void;
+  readonly onPick: (entry: PaletteEntry) => void;
 }
 
-/** The field and what fits it. cmdk moves the mark and speaks to screen readers; what fits is decided here. */
-function Finder({ onClose, onPick }: Props) {
+/**
+ * The search field and its results. cmdk handles keyboard navigation and screen readers; filtering
+ * is done here.
+ */
+function PaletteSearch({ onClose, onPick }: Props) {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const words = texts[lang];
+  const labels = paletteTexts[lang];
   const [query, setQuery] = useState('');
-  // The moment at which it was opened: a list that changes under one's fingers cannot be chosen from.
+  // Snapshot the state on open, so that the list does not change while the user chooses.
   const [state] = useState(() => store.getState());
-  const onStage = state.place.page === 'stage';
-  const catalogue = useCatalogue();
-  const entries = useMemo(() => entriesOf(state, catalogue), [state, catalogue]);
-  const groups = useMemo(() => byGroup(matching(entries, query, state)), [entries, query, state]);
-  const examples = useMemo(() => examplesOf(entries, state), [entries, state]);
+  const isExplore = state.place.page === 'stage';
+  const catalog = useCatalog();
+  const entries = useMemo(() => buildPaletteEntries(state, catalog), [state, catalog]);
+  const groups = useMemo(
+    () => groupEntriesByRank(filterPaletteEntries(entries, query, state)),
+    [entries, query, state],
+  );
+  const examples = useMemo(() => getExampleQueries(entries, state), [entries, state]);
   const list = useRef<HTMLDivElement>(null);
-  const [marked, setMarked] = useState('');
-  // Another list begins at its head.
+  const [activeId, setActiveId] = useState('');
+  // New results start at the top.
   useLayoutEffect(() => {
-    setMarked(groups[0]?.[1][0]?.id ?? '');
+    setActiveId(groups[0]?.[1][0]?.id ?? '');
     list.current?.scrollTo(0, 0);
   }, [groups]);
 
@@ -96,90 +106,90 @@ function Finder({ onClose, onPick }: Props) {
   }
 
   return (
-    // Ctrl+J, Ctrl+N and the like belong to the browser.
+    // Leave Ctrl+J, Ctrl+N and similar keys to the browser.
     <CommandRoot
-      label={words.label}
+      label={labels.label}
       shouldFilter={false}
       vimBindings={false}
       loop
-      value={marked}
-      onValueChange={setMarked}
+      value={activeId}
+      onValueChange={setActiveId}
       onKeyDown={onKeyDown}
     >
       <div className="palette-field">
         <CommandInput
           value={query}
           onValueChange={setQuery}
-          placeholder={onStage ? words.placeholder : words.placeholderHome}
+          placeholder={isExplore ? labels.placeholder : labels.placeholderHome}
           data-first-focus=""
           lang={lang}
         />
-        <button type="button" className="quiet" aria-label={words.close} onClick={onClose}>
+        <button type="button" className="quiet" aria-label={labels.close} onClick={onClose}>
           <span aria-hidden="true">✕</span>
         </button>
       </div>
-      <CommandList label={words.label} ref={list}>
+      <CommandList label={labels.label} ref={list}>
         <CommandEmpty>
-          <Nothing query={query} examples={examples} />
+          <NoResults query={query} examples={examples} />
         </CommandEmpty>
-        {groups.map(([group, found]) => (
-          <CommandGroup key={group} heading={words.groups[group]}>
-            {found.map((entry) => (
-              <Line key={entry.id} entry={entry} onPick={() => onPick(entry)} />
+        {groups.map(([group, groupEntries]) => (
+          <CommandGroup key={group} heading={labels.groups[group]}>
+            {groupEntries.map((entry) => (
+              <PaletteItem key={entry.id} entry={entry} onPick={() => onPick(entry)} />
             ))}
           </CommandGroup>
         ))}
       </CommandList>
-      <Foot examples={onStage ? examples : []} />
+      <PaletteFooter examples={isExplore ? examples : []} />
     </CommandRoot>
   );
 }
 
-function Foot({ examples }: { readonly examples: readonly Example[] }) {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+function PaletteFooter({ examples }: { readonly examples: readonly ExampleQuery[] }) {
+  const labels = paletteTexts[useOrreryState(({ view }) => view.lang)];
   return (
     <p className="palette-foot">
       <span className="palette-typed">
-        {examples.slice(0, 3).map(({ type }) => (
-          <code key={type}>{type}</code>
+        {examples.slice(0, 3).map(({ query }) => (
+          <code key={query}>{query}</code>
         ))}
       </span>
       <span className="with-keys">
-        <kbd>↑</kbd> <kbd>↓</kbd> {words.keys.move}
+        <kbd>↑</kbd> <kbd>↓</kbd> {labels.keys.move}
       </span>
       <span className="with-keys">
-        <kbd>Enter</kbd> {words.keys.choose}
+        <kbd>Enter</kbd> {labels.keys.choose}
       </span>
       <span className="with-keys">
-        <kbd>Esc</kbd> {words.keys.close}
+        <kbd>Esc</kbd> {labels.keys.close}
       </span>
     </p>
   );
 }
 
-/** Instead of a blank: what would be understood. */
-function Nothing({
+/** Shows example queries when nothing matches. */
+function NoResults({
   query,
   examples,
 }: {
   readonly query: string;
-  readonly examples: readonly Example[];
+  readonly examples: readonly ExampleQuery[];
 }) {
   const isLesson = useOrreryState(({ place }) => place.page === 'lesson');
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = paletteTexts[useOrreryState(({ view }) => view.lang)];
   return (
     <>
       <p>
-        {words.none(query)} {isLesson && words.actInExplore}
+        {labels.none(query)} {isLesson && labels.actInExplore}
       </p>
-      <p className="label">{words.typed}</p>
+      <p className="label">{labels.typed}</p>
       <dl className="palette-examples">
-        {examples.map(({ type, does }) => (
-          <div key={type}>
+        {examples.map(({ query, description }) => (
+          <div key={query}>
             <dt>
-              <code>{type}</code>
+              <code>{query}</code>
             </dt>
-            <dd>{does}</dd>
+            <dd>{description}</dd>
           </div>
         ))}
       </dl>
@@ -187,26 +197,34 @@ function Nothing({
   );
 }
 
-/** Groups in the order of their best entry. */
-function byGroup(entries: readonly Entry[]): readonly (readonly [Group, readonly Entry[]])[] {
-  const groups = new Map<Group, Entry[]>();
+/** Groups are ordered by their best entry. */
+function groupEntriesByRank(
+  entries: readonly PaletteEntry[],
+): readonly (readonly [PaletteGroup, readonly PaletteEntry[]])[] {
+  const groups = new Map<PaletteGroup, PaletteEntry[]>();
   for (const entry of entries) groups.set(entry.group, [...(groups.get(entry.group) ?? []), entry]);
   return [...groups];
 }
 
-/** One entry: its name, what there is to say about it, and the keys that do the same. */
-function Line({ entry, onPick }: { readonly entry: Entry; readonly onPick: () => void }) {
+/** One entry: its title, detail and keyboard shortcuts. */
+function PaletteItem({
+  entry,
+  onPick,
+}: {
+  readonly entry: PaletteEntry;
+  readonly onPick: () => void;
+}) {
   const lang = useOrreryState(({ view }) => view.lang);
-  const other = useOrreryState(({ view }) => secondLang(view, entry.title));
+  const otherLang = useOrreryState(({ view }) => getSecondLang(view, entry.title));
   const { id, group, title, detail, caps = [] } = entry;
-  // Names of members and clients are the machine's own; words are in the viewer's language.
+  // Entity names are untranslated identifiers, so they use a monospace font.
   const isMono = group === 'entities' && title.en === title.ko;
   return (
     <CommandItem value={id} onSelect={onPick} data-entry={id} data-group={group}>
       <span className={isMono ? 'palette-title mono' : 'palette-title'}>{title[lang]}</span>
-      {group === 'scenarios' && other !== null && (
-        <span className="palette-other" lang={other}>
-          {title[other]}
+      {group === 'scenarios' && otherLang !== null && (
+        <span className="palette-other" lang={otherLang}>
+          {title[otherLang]}
         </span>
       )}
       {detail !== undefined && <span className="palette-detail">{detail[lang]}</span>}
@@ -221,21 +239,21 @@ function Line({ entry, onPick }: { readonly entry: Entry; readonly onPick: () =>
   );
 }
 
-const none: readonly CatalogueEntry[] = [];
+const NO_ENTRIES: readonly CatalogEntry[] = [];
 
-/** The scenarios arrive a moment later than everything else; without them the rest works. */
-function useCatalogue(): readonly CatalogueEntry[] {
+/** The catalog loads shortly after the palette opens; the other entries work without it. */
+function useCatalog(): readonly CatalogEntry[] {
   const { library } = useOrrery();
-  const [catalogue, setCatalogue] = useState(none);
+  const [catalog, setCatalog] = useState(NO_ENTRIES);
   useEffect(() => {
     let isCurrent = true;
     library.list().then(
-      (entries) => isCurrent && setCatalogue(entries),
+      (entries) => isCurrent && setCatalog(entries),
       () => undefined,
     );
     return () => {
       isCurrent = false;
     };
   }, [library]);
-  return catalogue;
+  return catalog;
 }

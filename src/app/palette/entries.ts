@@ -1,86 +1,97 @@
+/** Builds and filters the command palette's entries. */
+
 import { FLAG_NAMES } from '../../components/apiserver/commandLine';
-import { WORKLOAD } from '../../components/apiserver/names';
+import { WORKLOAD_ID_PATTERN } from '../../components/apiserver/names';
 import { MANAGER_FLAGS } from '../../components/controllers/flagNames';
-import { extending } from '../../components/scheduler/profileConfig';
-import { STRATEGIES } from '../../components/scheduler/schedulerConfig';
+import { getPluginNamesForPoint } from '../../components/scheduler/profileConfig';
+import { SCORING_STRATEGIES } from '../../components/scheduler/schedulerConfig';
 import type { Lang } from '../../i18n/text';
-import { RATES } from '../../player/pace';
+import { PLAYBACK_RATES } from '../../player/pace';
 import type { Panel } from '../../scenario/panel';
 import { PANELS, type PanelName } from '../../scenario/panels';
 import type { Bilingual } from '../../scenario/types';
-import { hasConsole, obstacleToActing } from '../../store/acting';
-import { currentBranch } from '../../store/branches';
-import { PENDING } from '../../store/place';
-import { sceneOf } from '../../store/selectors';
-import type { CatalogueEntry } from '../../store/services/library';
-import { namedPanels, sharePlace } from '../../store/shownPanels';
+import { getActionObstacle, hasConsole } from '../../store/acting';
+import { getCurrentBranch } from '../../store/branches';
+import { PENDING_PAGE } from '../../store/place';
+import { buildActionScene } from '../../store/selectors';
+import type { CatalogEntry } from '../../store/services/library';
+import { getListedPanels, shareSlot } from '../../store/shownPanels';
 import { hasScenes } from '../../store/steps';
-import { changeView, horizonOf, ownDeeds, type State, type Store } from '../../store/store';
+import {
+  changeView,
+  getQuestionHorizon,
+  getUserActions,
+  type State,
+  type Store,
+} from '../../store/store';
 import type { Theme, View } from '../../store/view';
-import { TERMS } from '../../ui/glossary';
-import { capsOf } from '../../ui/keyCaps';
+import { GLOSSARY } from '../../ui/glossary';
+import { getCommandKeyCaps } from '../../ui/keyCaps';
 import type { Command } from '../../ui/keymap';
-import { chooseVariant, plainText, printTime, renderNarration } from '../../ui/narration';
-import { shownChain } from '../inspector/walking';
-import { placeOf } from '../lesson/segments';
-import { type Entry, same, search } from './entry';
-import { findable } from './findable';
-import { makingEntries } from './makingEntries';
-import { deedEntries } from './paletteDeeds';
-import { type Example, texts } from './paletteTexts';
-import { typedEntries } from './typed';
+import { chooseVariant, formatRunTime, renderNarration, toPlainText } from '../../ui/narration';
+import { selectVisibleChain } from '../inspector/walking';
+import { getStepPosition } from '../lesson/segments';
+import { inBothLanguages, type PaletteEntry, searchEntries } from './entry';
+import { listPaletteEntries } from './findable';
+import { getAuthoringEntries } from './makingEntries';
+import { getActionEntries } from './paletteDeeds';
+import { type ExampleQuery, paletteTexts } from './paletteTexts';
+import { getTypedEntries } from './typed';
 
-/** Everything that the palette offers at a moment, in the order in which it is listed before one types. */
+/** Returns all current entries, in the order shown for an empty query. */
 
-export function entriesOf(state: State, catalogue: readonly CatalogueEntry[]): readonly Entry[] {
+export function buildPaletteEntries(
+  state: State,
+  catalog: readonly CatalogEntry[],
+): readonly PaletteEntry[] {
   const { place, run, instant } = state;
   const current = place.page === 'stage' && place.route.kind === 'scenario' ? place.route.id : null;
-  const scenarios = scenarioEntries(catalogue, current);
+  const scenarios = getScenarioEntries(catalog, current);
   const tools = [
-    ...(place.page === 'pending' ? [] : [pendingEntry]),
-    ...makingEntries(state),
-    ...boardEntries(state, catalogue),
-    ...sightEntries(catalogue),
+    ...(place.page === 'pending' ? [] : [PENDING_ENTRY]),
+    ...getAuthoringEntries(state),
+    ...getBoardEntries(state, catalog),
+    ...getFeaturedEntries(catalog),
   ];
   if (place.page !== 'stage' || run === null)
     return [
       ...scenarios,
-      ...viewEntries(state),
-      ...commandEntries(state),
-      ...wordEntries(catalogue),
+      ...getViewEntries(state),
+      ...getCommandEntries(state),
+      ...getGlossaryEntries(catalog),
       ...tools,
     ];
   return [
-    ...entityEntries(state),
-    ...whyEntries(state),
-    ...(mayAct(state) ? deedEntries(sceneOf(instant.objects)) : []),
-    ...lessonEntries(state),
-    ...branchEntries(state),
-    ...commandEntries(state),
-    ...panelEntries(state),
-    ...PROGRAMS.flatMap((program) => flagEntries(state, program)),
-    ...viewEntries(state),
+    ...getEntityEntries(state),
+    ...getWhyEntries(state),
+    ...(canAct(state) ? getActionEntries(buildActionScene(instant.objects)) : []),
+    ...getLessonEntries(state),
+    ...getBranchEntries(state),
+    ...getCommandEntries(state),
+    ...getPanelEntries(state),
+    ...PROGRAMS.flatMap((program) => getFlagEntries(state, program)),
+    ...getViewEntries(state),
     ...scenarios,
-    ...wordEntries(catalogue),
+    ...getGlossaryEntries(catalog),
     ...tools,
   ];
 }
 
-const pendingEntry: Entry = {
+const PENDING_ENTRY: PaletteEntry = {
   id: 'pending',
   group: 'commands',
-  title: PENDING.title,
-  words:
+  title: PENDING_PAGE.title,
+  keywords:
     'FailedScheduling Unschedulable Insufficient cpu memory nodes are available dump explain 덤프 펜딩 대기',
-  run: ({ follow }) => follow(PENDING.link),
+  run: ({ navigate }) => navigate(PENDING_PAGE.link),
 };
 
-/** Tabs of the scheduler's board, each with a moment of a lesson at which it has something to show. */
+/** The scheduler board's tabs, each with a lesson moment at which it has something to show. */
 const BOARD_TABS = [
   {
     tab: 'matrix',
     title: { en: 'Scheduler: what each plugin says', ko: '스케줄러: 플러그인별 판정' },
-    words: `plugins filtering matrix 필터 ${extending('filter').join(' ')}`,
+    words: `plugins filtering matrix 필터 ${getPluginNamesForPoint('filter').join(' ')}`,
     lesson: 'feasible',
     at: '10s',
   },
@@ -90,39 +101,39 @@ const BOARD_TABS = [
       en: 'Scheduler: scoring, and a rule of your own',
       ko: '스케줄러: 점수 설정과 직접 쓰는 규칙',
     },
-    words: `CEL scores plugins weights strategy profiles 가중치 전략 표현식 스코어링 플러그인 ${[...extending('score'), ...STRATEGIES].join(' ')}`,
+    words: `CEL scores plugins weights strategy profiles 가중치 전략 표현식 스코어링 플러그인 ${[...getPluginNamesForPoint('score'), ...SCORING_STRATEGIES].join(' ')}`,
     lesson: 'score',
     at: '10s',
   },
   {
     tab: 'queue',
     title: { en: 'Scheduler: the queue', ko: '스케줄러: 큐' },
-    words: `back-off backoffQ activeQ gated 백오프 대기열 ${[...extending('preEnqueue'), ...extending('queueSort')].join(' ')}`,
+    words: `back-off backoffQ activeQ gated 백오프 대기열 ${[...getPluginNamesForPoint('preEnqueue'), ...getPluginNamesForPoint('queueSort')].join(' ')}`,
     lesson: 'two-of-six',
     at: '15s',
   },
 ] as const;
 
-/** In the run on the stage if it has a scheduler, else in that lesson's. */
-function boardEntries({ place, run }: State, catalogue: readonly CatalogueEntry[]): Entry[] {
-  const isHere = place.page === 'stage' && run?.input.scenario.cluster.kube != null;
-  return BOARD_TABS.filter(({ lesson }) => isHere || catalogue.some(({ id }) => id === lesson)).map(
-    ({ tab, title, words, lesson, at }) => ({
-      id: `view/board/${tab}`,
-      group: 'view',
-      title,
-      words,
-      run: ({ store, follow }) => {
-        if (!isHere) return follow(`/s/${lesson}?t=${at}&free=1&tab=${tab}`);
-        showPanel(store, 'scheduler', true);
-        changeView(store, { tab });
-      },
-    }),
-  );
+/** Opens the tab in the current run if it has a scheduler, otherwise in the lesson. */
+function getBoardEntries({ place, run }: State, catalog: readonly CatalogEntry[]): PaletteEntry[] {
+  const hasScheduler = place.page === 'stage' && run?.input.scenario.cluster.kube != null;
+  return BOARD_TABS.filter(
+    ({ lesson }) => hasScheduler || catalog.some(({ id }) => id === lesson),
+  ).map(({ tab, title, words, lesson, at }) => ({
+    id: `view/board/${tab}`,
+    group: 'view',
+    title,
+    keywords: words,
+    run: ({ store, navigate }) => {
+      if (!hasScheduler) return navigate(`/s/${lesson}?t=${at}&free=1&tab=${tab}`);
+      showPanel(store, 'scheduler', true);
+      changeView(store, { tab });
+    },
+  }));
 }
 
-/** What no title of a scenario names, each at a moment of an example at which it has something to show. */
-const SIGHTS = [
+/** Features that no scenario title mentions, each linked to an example that shows it. */
+const FEATURED_VIEWS = [
   {
     name: 'autoscaler',
     title: {
@@ -150,51 +161,60 @@ const SIGHTS = [
   },
 ] as const;
 
-function sightEntries(catalogue: readonly CatalogueEntry[]): Entry[] {
-  return SIGHTS.flatMap(({ name, title, words, example, view }): Entry | [] => {
-    const found = catalogue.find(({ id }) => id === example);
-    if (found === undefined) return [];
+function getFeaturedEntries(catalog: readonly CatalogEntry[]): PaletteEntry[] {
+  return FEATURED_VIEWS.flatMap(({ name, title, words, example, view }): PaletteEntry | [] => {
+    const exampleEntry = catalog.find(({ id }) => id === example);
+    if (exampleEntry === undefined) return [];
     return {
       id: `sight/${name}`,
       group: 'scenarios',
       title,
-      detail: found.title,
-      words,
-      run: ({ follow }) => follow(`/s/${example}?${view}`),
+      detail: exampleEntry.title,
+      keywords: words,
+      run: ({ navigate }) => navigate(`/s/${example}?${view}`),
     };
   });
 }
 
-/** What is typed out comes first, then what is found. */
-export function matching(entries: readonly Entry[], query: string, state: State): readonly Entry[] {
-  // The glossary is looked up, not leafed through.
+/** Typed commands come before search results. */
+export function filterPaletteEntries(
+  entries: readonly PaletteEntry[],
+  query: string,
+  state: State,
+): readonly PaletteEntry[] {
+  // Glossary terms appear only in search results.
   if (query.trim() === '') return entries.filter(({ group }) => group !== 'words');
   if (/\d nodes are available|node\(s\) /.test(query)) {
-    const run: Entry['run'] = (hands) => {
-      changeView(hands.store, { handed: { name: '', text: query } });
-      pendingEntry.run(hands);
+    const run: PaletteEntry['run'] = (ctx) => {
+      changeView(ctx.store, { handed: { name: '', text: query } });
+      PENDING_ENTRY.run(ctx);
     };
-    return [{ ...pendingEntry, run }];
+    return [{ ...PENDING_ENTRY, run }];
   }
-  return [...typedEntries(query, state, mayAct(state)), ...search(entries, query)];
+  return [...getTypedEntries(query, state, canAct(state)), ...searchEntries(entries, query)];
 }
 
-/** Only what would be understood here and now is suggested. */
-export function examplesOf(entries: readonly Entry[], state: State): readonly Example[] {
-  const { examples, examplesHome } = texts[state.view.lang];
-  const fitting = examples.filter(({ type }) =>
-    matching(entries, type, state).some(({ group }) => group === 'typed' || group === 'deeds'),
+/** Suggests only queries that would work in the current state. */
+export function getExampleQueries(
+  entries: readonly PaletteEntry[],
+  state: State,
+): readonly ExampleQuery[] {
+  const { examples, examplesHome } = paletteTexts[state.view.lang];
+  const applicable = examples.filter(({ query }) =>
+    filterPaletteEntries(entries, query, state).some(
+      ({ group }) => group === 'typed' || group === 'deeds',
+    ),
   );
-  return state.place.page === 'stage' ? fitting : [...fitting, ...examplesHome];
+  return state.place.page === 'stage' ? applicable : [...applicable, ...examplesHome];
 }
 
-function mayAct(state: State): boolean {
-  return state.run !== null && obstacleToActing(state) === 'none';
+function canAct(state: State): boolean {
+  return state.run !== null && getActionObstacle(state) === 'none';
 }
 
-/** Every command of the keyboard by its own name, with its keys; what cannot be done now is absent. */
+/** The palette title of every keyboard command. */
 // biome-ignore format: a table, one line for each command
-const titles: Readonly<Record<Command, Bilingual>> = {
+const COMMAND_TITLES: Readonly<Record<Command, Bilingual>> = {
   playPause: { en: 'Play or pause', ko: '재생, 일시 정지' },
   stepBack: { en: 'Step back to the previous event', ko: '이전 이벤트로' },
   stepForward: { en: 'Step to the next event', ko: '다음 이벤트로' },
@@ -236,9 +256,9 @@ const titles: Readonly<Record<Command, Bilingual>> = {
   help: { en: 'Keyboard shortcuts', ko: '단축키' },
 };
 
-/** Where there is something for a command to do. What is not here can always be done on the stage. */
-const possible: Readonly<Partial<Record<Command, (state: State) => boolean>>> = {
-  // It is open.
+/** When each command is available in Explore. Unlisted commands always are. */
+const COMMAND_CONDITIONS: Readonly<Partial<Record<Command, (state: State) => boolean>>> = {
+  // The palette is already open.
   palette: () => false,
   console: hasConsole,
   stepBack: ({ instant }) => instant.step > 0,
@@ -252,9 +272,9 @@ const possible: Readonly<Partial<Record<Command, (state: State) => boolean>>> = 
   panel2: ({ run }) => (run?.input.scenario.panels.length ?? 0) > 1,
   maximize: ({ run }) => (run?.input.scenario.panels.length ?? 0) > 1,
   cutMode: ({ run }) => run?.input.scenario.panels.includes('network') ?? false,
-  cause: (state) => (shownChain(state)?.path.length ?? 0) > 1,
-  effect: (state) => (shownChain(state)?.downstream.length ?? 0) > 0,
-  why: (state) => shownChain(state) !== null,
+  cause: (state) => (selectVisibleChain(state)?.path.length ?? 0) > 1,
+  effect: (state) => (selectVisibleChain(state)?.downstream.length ?? 0) > 0,
+  why: (state) => selectVisibleChain(state) !== null,
   undo: ({ branches }) => branches.past.length > 0,
   redo: ({ branches }) => branches.future.length > 0,
   split: ({ branches }) => branches.list.length > 1,
@@ -262,19 +282,21 @@ const possible: Readonly<Partial<Record<Command, (state: State) => boolean>>> = 
   depth: ({ run }) => run !== null && hasScenes(run.input.scenario),
 };
 
-/** Off the stage there is no run to command. */
-const anywhere: ReadonlySet<string> = new Set<Command>(['help', 'motion', 'present']);
+/** The commands that work without a run. */
+const GLOBAL_COMMANDS: ReadonlySet<string> = new Set<Command>(['help', 'motion', 'present']);
 
-function commandEntries(state: State): Entry[] {
-  const onStage = state.place.page === 'stage' && state.run !== null;
-  return (Object.keys(titles) as Command[])
-    .filter((command) => (onStage ? (possible[command]?.(state) ?? true) : anywhere.has(command)))
+function getCommandEntries(state: State): PaletteEntry[] {
+  const isExplore = state.place.page === 'stage' && state.run !== null;
+  return (Object.keys(COMMAND_TITLES) as Command[])
+    .filter((command) =>
+      isExplore ? (COMMAND_CONDITIONS[command]?.(state) ?? true) : GLOBAL_COMMANDS.has(command),
+    )
     .map((command) => ({
       id: `command/${command}`,
       group: 'commands',
-      title: titles[command],
-      caps: capsOf(command),
-      run: (hands) => hands.command(command),
+      title: COMMAND_TITLES[command],
+      caps: getCommandKeyCaps(command),
+      run: (ctx) => ctx.runCommand(command),
     }));
 }
 
@@ -282,65 +304,72 @@ function hasLesson({ run }: State): boolean {
   return (run?.lesson.steps.length ?? 0) > 0;
 }
 
-/** Panels that a run can have whether its scenario names them or not. */
-function panelEntries(state: State): Entry[] {
+/** Toggles the optional panels that the run supports. */
+function getPanelEntries(state: State): PaletteEntry[] {
   const cluster = state.run?.input.scenario.cluster;
   if (cluster === undefined) return [];
-  const named = namedPanels(state);
-  return PANELS.flatMap(({ name, asked, offered }: Panel<PanelName>): Entry[] => {
-    if (asked === undefined || !offered(cluster)) return [];
-    const isShown = named.includes(name);
+  const listedPanels = getListedPanels(state);
+  return PANELS.flatMap(({ name, paletteEntry, isAvailable }: Panel<PanelName>): PaletteEntry[] => {
+    if (paletteEntry === undefined || !isAvailable(cluster)) return [];
+    const isShown = listedPanels.includes(name);
     return [
       {
         id: `view/panel/${name}`,
         group: 'view',
-        title: isShown ? asked.close : asked.open,
-        words: asked.words,
+        title: isShown ? paletteEntry.close : paletteEntry.open,
+        keywords: paletteEntry.keywords,
         run: ({ store }) => showPanel(store, name, !isShown),
       },
     ];
   });
 }
 
-/** What a link would say: the panels are part of the place. When nothing else is left, the first one there is stays. */
+/**
+ * The panel list is part of the route, so it appears in links. Closing the last panel falls back to
+ * the first available one.
+ */
 function showPanel(store: Store, name: PanelName, isShown: boolean): void {
   store.setState((state) => {
     const { place, run } = state;
     if (place.page !== 'stage' || run === null) return state;
-    const others = namedPanels(state).filter((other) => other !== name);
+    const others = getListedPanels(state).filter((other) => other !== name);
     const { cluster } = run.input.scenario;
-    const first = PANELS.filter((panel) => panel.offered(cluster)).slice(0, 1);
+    const first = PANELS.filter((panel) => panel.isAvailable(cluster)).slice(0, 1);
     const rest = others.length > 0 ? others : first.map((panel) => panel.name);
-    const kept = rest.filter((other) => !sharePlace(other, name));
-    return { place: { ...place, panels: isShown ? [...kept, name] : rest } };
+    const compatible = rest.filter((other) => !shareSlot(other, name));
+    return { place: { ...place, panels: isShown ? [...compatible, name] : rest } };
   });
 }
 
-/** What the components have in view at this moment. */
-function entityEntries({ instant }: State): Entry[] {
-  return findable([...instant.objects.values()], sceneOf(instant.objects)).map(
-    ({ id, ...words }) => ({
+/** The entities that exist at the current instant. */
+function getEntityEntries({ instant }: State): PaletteEntry[] {
+  return listPaletteEntries([...instant.objects.values()], buildActionScene(instant.objects)).map(
+    ({ id, ...searchFields }) => ({
       id: `entity/${id}`,
       group: 'entities',
-      ...words,
+      ...searchFields,
       run: ({ pick }) => pick({ kind: 'entity', id }),
     }),
   );
 }
 
-/** "Why 0/3?" of each workload that lacks something: its card begins with the answer. */
-function whyEntries({ instant }: State): Entry[] {
-  return [...instant.objects.values()].flatMap((one): Entry | [] => {
-    if ((one.kind !== 'workload' && one.kind !== 'listed') || !WORKLOAD.test(one.id)) return [];
-    if (one.kind === 'listed' ? !one.isInTheWay : one.ready >= one.wanted) return [];
-    const gist = one.kind === 'listed' ? one.gist : `${one.ready}/${one.wanted}`;
+/** A "Why 0/3?" entry for each workload that is not ready. Its card starts with the answer. */
+function getWhyEntries({ instant }: State): PaletteEntry[] {
+  return [...instant.objects.values()].flatMap((object): PaletteEntry | [] => {
+    if (
+      (object.kind !== 'workload' && object.kind !== 'listed') ||
+      !WORKLOAD_ID_PATTERN.test(object.id)
+    )
+      return [];
+    if (object.kind === 'listed' ? !object.isBlocking : object.ready >= object.wanted) return [];
+    const gist = object.kind === 'listed' ? object.summary : `${object.ready}/${object.wanted}`;
     return {
-      id: `why/${one.id}`,
+      id: `why/${object.id}`,
       group: 'commands',
       title: { en: `Why ${gist}?`, ko: `왜 ${gist}일까요?` },
-      detail: same(`${one.type} ${one.name}`),
-      words: 'not ready stuck 이유 원인',
-      run: ({ pick }) => pick({ kind: 'entity', id: one.id }),
+      detail: inBothLanguages(`${object.type} ${object.name}`),
+      keywords: 'not ready stuck 이유 원인',
+      run: ({ pick }) => pick({ kind: 'entity', id: object.id }),
     };
   });
 }
@@ -358,20 +387,22 @@ const PROGRAMS = [
   },
 ] as const;
 
-/** Each leads to its field on the card of the copy that is selected, else of the first. */
-function flagEntries(
+/** Each entry opens the flag's field on the selected replica's card, or on the first replica's. */
+function getFlagEntries(
   { run, selection }: State,
   { kind, flags, detail }: (typeof PROGRAMS)[number],
-): Entry[] {
+): PaletteEntry[] {
   const ids = run?.input.scenario.cluster.kube?.[kind].names.map((name) => `${kind}/${name}`);
-  const id = ids?.find((one) => selection?.kind === 'entity' && selection.id === one) ?? ids?.[0];
+  const id =
+    ids?.find((candidate) => selection?.kind === 'entity' && selection.id === candidate) ??
+    ids?.[0];
   if (id === undefined) return [];
   return flags.map((setting) => ({
     id: `view/flag/${setting}`,
     group: 'view',
-    title: same(`--${setting}`),
+    title: inBothLanguages(`--${setting}`),
     detail,
-    words: `${kind} flags options switches 플래그 스위치`,
+    keywords: `${kind} flags options switches 플래그 스위치`,
     run: ({ store, pick }) => {
       changeView(store, { setting, inspectorOpen: true });
       pick({ kind: 'entity', id });
@@ -379,47 +410,50 @@ function flagEntries(
   }));
 }
 
-/** Steps up to an open question; what lies behind it is not told. */
-function lessonEntries(state: State): Entry[] {
+/** Lists steps only up to an open question. */
+function getLessonEntries(state: State): PaletteEntry[] {
   const { run } = state;
-  if (run === null || ownDeeds(state).length > 0) return [];
-  const horizon = horizonOf(state) ?? Number.POSITIVE_INFINITY;
+  if (run === null || getUserActions(state).length > 0) return [];
+  const horizon = getQuestionHorizon(state) ?? Number.POSITIVE_INFINITY;
   return run.input.scenario.lesson.flatMap((step, index) => {
     const resolved = run.lesson.steps[index];
     if (resolved === undefined || resolved.at === null || resolved.at > horizon) return [];
     const text = chooseVariant(step, resolved.facts)?.text ?? { en: '', ko: '' };
-    const { number } = placeOf(run.input.scenario, index);
+    const { number } = getStepPosition(run.input.scenario, index);
     return {
       id: `lesson/${index}`,
       group: 'lesson' as const,
       title: { en: `Step ${number}`, ko: `${number}단계` },
       detail: {
-        en: plainText(renderNarration(text.en, resolved.facts, 'en')),
-        ko: plainText(renderNarration(text.ko, resolved.facts, 'ko')),
+        en: toPlainText(renderNarration(text.en, resolved.facts, 'en')),
+        ko: toPlainText(renderNarration(text.ko, resolved.facts, 'ko')),
       },
-      words: `${printTime(resolved.at)} lesson 레슨`,
+      keywords: `${formatRunTime(resolved.at)} lesson 레슨`,
       run: ({ session }) => session.goToLessonStep(index),
-    } satisfies Entry;
+    } satisfies PaletteEntry;
   });
 }
 
-function branchEntries({ branches, run }: State): Entry[] {
+function getBranchEntries({ branches, run }: State): PaletteEntry[] {
   if (run === null) return [];
-  const current = currentBranch(branches);
+  const current = getCurrentBranch(branches);
   return branches.list
     .filter((branch) => branch !== current)
     .map(({ name, label }) => ({
       id: `branch/${name}`,
       group: 'branches',
       title: { en: `Switch to branch ${name}`, ko: `갈래 ${name} 보기` },
-      ...(label !== '' && { detail: same(label) }),
-      words: 'branch 갈래',
+      ...(label !== '' && { detail: inBothLanguages(label) }),
+      keywords: 'branch 갈래',
       run: ({ session }) => void session.switchBranch(name),
     }));
 }
 
-/** The one on the stage is where the viewer is already. */
-function scenarioEntries(entries: readonly CatalogueEntry[], current: string | null): Entry[] {
+/** Omits the current scenario. */
+function getScenarioEntries(
+  entries: readonly CatalogEntry[],
+  current: string | null,
+): PaletteEntry[] {
   return entries
     .filter(({ id }) => id !== current)
     .map(({ id, title, summary, question, notes, isExample }) => ({
@@ -427,62 +461,72 @@ function scenarioEntries(entries: readonly CatalogueEntry[], current: string | n
       group: 'scenarios',
       title,
       detail: summary,
-      words: `${id} ${question?.en ?? ''} ${question?.ko ?? ''} ${Object.keys(notes).join(' ')} scenario 시나리오${isExample ? ' example playground 예제' : ''}`,
-      run: ({ follow }) => follow(`/s/${id}`),
+      keywords: `${id} ${question?.en ?? ''} ${question?.ko ?? ''} ${Object.keys(notes).join(' ')} scenario 시나리오${isExample ? ' example playground 예제' : ''}`,
+      run: ({ navigate }) => navigate(`/s/${id}`),
     }));
 }
 
-/** A word has its meaning beside it, and leads to the lesson that shows it where there is one. */
-function wordEntries(catalogue: readonly CatalogueEntry[]): Entry[] {
-  return TERMS.map(({ name, does, lesson, also = [] }) => ({
+/** Each term shows its definition and opens its lesson, if it has one. */
+function getGlossaryEntries(catalog: readonly CatalogEntry[]): PaletteEntry[] {
+  return GLOSSARY.map(({ name, definition, lesson, aliases = [] }) => ({
     id: `word/${name.en}`,
     group: 'words',
     title: name,
-    detail: does,
-    words: also.join(' '),
-    run: ({ follow }) => {
-      if (catalogue.some(({ id }) => id === lesson)) follow(`/s/${lesson}`);
+    detail: definition,
+    keywords: aliases.join(' '),
+    run: ({ navigate }) => {
+      if (catalog.some(({ id }) => id === lesson)) navigate(`/s/${lesson}`);
     },
   }));
 }
 
-/** How it looks and how fast it goes: themes, languages, rates. What is already so is absent. */
-const themes: Readonly<Record<Theme, Bilingual>> = {
+const THEME_TITLES: Readonly<Record<Theme, Bilingual>> = {
   light: { en: 'Theme: light', ko: '테마: 밝게' },
   dark: { en: 'Theme: dark', ko: '테마: 어둡게' },
   projector: { en: 'Theme: projector', ko: '테마: 프로젝터' },
 };
-const languages: Readonly<Record<Lang, string>> = {
+const LANGUAGE_TITLES: Readonly<Record<Lang, string>> = {
   en: 'Language: English',
   ko: '언어: 한국어',
 };
 
-function viewEntries({ view, run }: State): Entry[] {
-  const entry = (id: string, title: Bilingual, words: string, changes: Partial<View>): Entry => ({
+/** Theme, language and speed entries. The current values are omitted. */
+function getViewEntries({ view, run }: State): PaletteEntry[] {
+  const createEntry = (
+    id: string,
+    title: Bilingual,
+    words: string,
+    changes: Partial<View>,
+  ): PaletteEntry => ({
     id: `view/${id}`,
     group: 'view',
     title,
-    words,
+    keywords: words,
     run: ({ store }) => changeView(store, changes),
   });
-  const open: Entry = {
+  const openFileEntry: PaletteEntry = {
     id: 'open',
     group: 'commands',
     title: { en: 'Open file…', ko: '파일 열기…' },
-    words: 'scenario yaml link paste 시나리오 링크 붙여 넣기',
+    keywords: 'scenario yaml link paste 시나리오 링크 붙여 넣기',
     run: ({ store }) => changeView(store, { incoming: { name: '', text: '' } }),
   };
   return [
-    open,
-    ...(Object.keys(themes) as Theme[])
+    openFileEntry,
+    ...(Object.keys(THEME_TITLES) as Theme[])
       .filter((theme) => theme !== view.theme)
-      .map((theme) => entry(`theme/${theme}`, themes[theme], 'theme', { theme })),
-    ...(Object.keys(languages) as Lang[])
+      .map((theme) => createEntry(`theme/${theme}`, THEME_TITLES[theme], 'theme', { theme })),
+    ...(Object.keys(LANGUAGE_TITLES) as Lang[])
       .filter((lang) => lang !== view.lang)
       .map((lang) =>
-        entry(`lang/${lang}`, same(languages[lang]), 'language 언어 Korean 영어', { lang }),
+        createEntry(
+          `lang/${lang}`,
+          inBothLanguages(LANGUAGE_TITLES[lang]),
+          'language 언어 Korean 영어',
+          { lang },
+        ),
       ),
-    entry(
+    createEntry(
       'both',
       view.bothLanguages
         ? { en: 'One language', ko: '한 언어만' }
@@ -494,24 +538,24 @@ function viewEntries({ view, run }: State): Entry[] {
       ? []
       : view.free
         ? [
-            entry('lesson', { en: 'Follow the lesson', ko: '레슨 따라가기' }, 'lesson mode', {
+            createEntry('lesson', { en: 'Follow the lesson', ko: '레슨 따라가기' }, 'lesson mode', {
               free: false,
             }),
           ]
         : [
-            entry(
+            createEntry(
               'free',
               { en: 'Explore freely, without the lesson', ko: '레슨 없이 자유롭게 보기' },
               'free mode 자유',
               { free: true },
             ),
           ]),
-    ...RATES.filter((rate) => run !== null && rate !== view.rate).map((rate) => {
+    ...PLAYBACK_RATES.filter((rate) => run !== null && rate !== view.rate).map((rate) => {
       const title =
         rate === 'events'
           ? { en: 'Rate: event by event', ko: '속도: 이벤트별' }
           : { en: `Rate ${rate}×`, ko: `속도 ${rate}×` };
-      return entry(`rate/${rate}`, title, `rate speed pace ${rate}x`, { rate });
+      return createEntry(`rate/${rate}`, title, `rate speed pace ${rate}x`, { rate });
     }),
   ];
 }

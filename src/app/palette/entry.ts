@@ -1,30 +1,32 @@
+/** The command palette's entry type and its search. */
+
 import { disassemble, getChoseong } from 'es-hangul';
 import type { Bilingual } from '../../scenario/types';
 import type { Selection } from '../../store/selection';
-import type { Address } from '../../store/services/address';
+import type { AddressBar } from '../../store/services/address';
 import type { Library } from '../../store/services/library';
 import type { Session } from '../../store/services/session';
 import type { Store } from '../../store/store';
 import type { Command } from '../../ui/keymap';
 
-/** One line of the palette, whatever it does. */
+/** One row of the palette. */
 
-export interface Entry {
-  /** Unique, and the same as long as the entry means the same. */
+export interface PaletteEntry {
+  /** Unique, and stable while the entry means the same thing. */
   readonly id: string;
-  readonly group: Group;
-  /** Both are searched, whichever is shown. */
+  readonly group: PaletteGroup;
+  /** Both languages are searched, whichever is shown. */
   readonly title: Bilingual;
-  /** Shown beside the title, paler. */
+  /** Secondary text next to the title. */
   readonly detail?: Bilingual;
-  /** Further words that find it, in any language. */
-  readonly words?: string;
-  /** Keys that do the same. */
+  /** Additional search keywords, in any language. */
+  readonly keywords?: string;
+  /** Keyboard shortcuts for the same command. */
   readonly caps?: readonly string[];
-  readonly run: (hands: Hands) => void;
+  readonly run: (ctx: PaletteContext) => void;
 }
 
-export type Group =
+export type PaletteGroup =
   | 'typed'
   | 'entities'
   | 'deeds'
@@ -35,55 +37,58 @@ export type Group =
   | 'scenarios'
   | 'words';
 
-/** What an entry can reach. */
-export interface Hands {
+/** What an entry's `run` can use. */
+export interface PaletteContext {
   readonly store: Store;
   readonly session: Session;
-  readonly address: Address;
+  readonly address: AddressBar;
   readonly library: Library;
-  readonly command: (command: Command) => void;
-  /** Selects something and shows what is known about it. */
+  readonly runCommand: (command: Command) => void;
+  /** Selects something and shows it in the inspector. */
   readonly pick: (selection: Selection) => void;
-  /** Follows a link's fragment. */
-  readonly follow: (fragment: string) => void;
+  /** Navigates to a URL fragment. */
+  readonly navigate: (fragment: string) => void;
 }
 
-/** A word that is the same in both languages. */
-export function same(text: string): Bilingual {
+/** Wraps text that needs no translation. */
+export function inBothLanguages(text: string): Bilingual {
   return { en: text, ko: text };
 }
 
-/** More than this nobody reads. */
-const MOST = 60;
+const MAX_RESULTS = 60;
 
 /**
- * Finds entries by what is typed. Every word must occur in the entry, in either language; Hangul is compared
- * letter by letter, so that a syllable that is still being written (저 of 정지) finds already, and initials
- * alone (ㅈㅅㅈ) find as well.
+ * Every query word must occur in the entry, in either language. Hangul is compared by jamo, so an
+ * incomplete syllable (저 of 정지) matches, and so do initials alone (ㅈㅅㅈ).
  */
-export function search(entries: readonly Entry[], query: string): readonly Entry[] {
+export function searchEntries(
+  entries: readonly PaletteEntry[],
+  query: string,
+): readonly PaletteEntry[] {
   const words = query.trim().split(/\s+/).filter(Boolean);
   if (words.length === 0) return entries;
   return entries
-    .map((entry, order) => ({ entry, order, score: scoreOf(entry, words) }))
+    .map((entry, order) => ({ entry, order, score: scoreEntry(entry, words) }))
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score || a.order - b.order)
-    .slice(0, MOST)
+    .slice(0, MAX_RESULTS)
     .map(({ entry }) => entry);
 }
 
-/** 0 = not found. A word counts more at the start of a word than inside, and more in the title than beside it. */
-function scoreOf(entry: Entry, words: readonly string[]): number {
-  const { title, detail, words: more = '' } = entry;
-  const inTitle = letters(`${title.en} ${title.ko}`);
-  const beside = letters(`${detail?.en ?? ''} ${detail?.ko ?? ''} ${more}`);
+/**
+ * Returns 0 for no match. A match scores higher at the start of a word, and higher in the title.
+ */
+function scoreEntry(entry: PaletteEntry, words: readonly string[]): number {
+  const { title, detail, keywords = '' } = entry;
+  const inTitle = normalize(`${title.en} ${title.ko}`);
+  const inDetail = normalize(`${detail?.en ?? ''} ${detail?.ko ?? ''} ${keywords}`);
   const initials = getChoseong(title.ko);
   let sum = 0;
   for (const word of words) {
-    const sought = letters(word);
+    const needle = normalize(word);
     const score =
-      3 * placeOf(inTitle, sought) ||
-      placeOf(beside, sought) ||
+      3 * scoreMatch(inTitle, needle) ||
+      scoreMatch(inDetail, needle) ||
       (isInitials(word) && initials.includes(word) ? 1 : 0);
     if (score === 0) return 0;
     sum += score;
@@ -91,14 +96,14 @@ function scoreOf(entry: Entry, words: readonly string[]): number {
   return sum;
 }
 
-/** 2 = a word begins so, 1 = somewhere, 0 = nowhere. */
-function placeOf(text: string, sought: string): number {
-  const at = text.indexOf(sought);
+/** Returns 2 for a match at the start of a word, 1 for one elsewhere, 0 for none. */
+function scoreMatch(text: string, needle: string): number {
+  const at = text.indexOf(needle);
   if (at < 0) return 0;
-  return at === 0 || text.includes(` ${sought}`) ? 2 : 1;
+  return at === 0 || text.includes(` ${needle}`) ? 2 : 1;
 }
 
-function letters(text: string): string {
+function normalize(text: string): string {
   return disassemble(text.toLowerCase());
 }
 

@@ -1,44 +1,51 @@
-import type { Entity, Scene } from '../../actions/definition';
+import type { ActionScene, EntityView } from '../../actions/definition';
 import type {
-  ListedView,
+  ListedObjectView,
   NodeView,
   ObjectView,
   PodView,
   WorkloadView,
 } from '../../components/apiserver/objects';
-import { roleSentence } from '../../components/etcd/page/memberWords';
+import { describeMemberRole } from '../../components/etcd/page/memberWords';
 import type { MemberView } from '../../components/etcd/types';
 import type { ViewObject } from '../../components/viewObject';
-import type { Text } from '../../i18n/text';
+import type { LocalizedText } from '../../i18n/text';
 import type { EntityId } from '../../kernel/types';
 
-/** Everything in view that one can look for. */
-export function findable(objects: readonly ViewObject[], scene: Scene): Found[] {
-  return Object.entries(SEARCH_ENTRIES).flatMap(([kind, find]) =>
-    objects.filter((object) => object.kind === kind).map((object) => find(object as never, scene)),
+/** Palette entries for all visible objects. */
+export function listPaletteEntries(
+  objects: readonly ViewObject[],
+  scene: ActionScene,
+): PaletteEntry[] {
+  return Object.entries(SEARCH_ENTRIES).flatMap(([kind, toEntry]) =>
+    objects
+      .filter((object) => object.kind === kind)
+      .map((object) => toEntry(object as never, scene)),
   );
 }
 
-/** How the palette offers what is in view, by the kind of the object; it leaves out all other kinds. */
-const SEARCH_ENTRIES: Readonly<Record<string, (object: never, scene: Scene) => Found>> = {
+/** Builds palette entries from view objects, by object kind. Other kinds are not listed. */
+const SEARCH_ENTRIES: Readonly<
+  Record<string, (object: never, scene: ActionScene) => PaletteEntry>
+> = {
   member: (member: MemberView, { network }) => ({
     ...toEntityEntry(member),
-    detail: roleSentence(member, network),
-    words: `${member.id} member 멤버`,
+    detail: describeMemberRole(member, network),
+    keywords: `${member.id} member 멤버`,
   }),
-  client: (client: Entity) => ({
+  client: (client: EntityView) => ({
     ...toEntityEntry(client),
     detail: { en: 'client', ko: '클라이언트' },
   }),
   apiserver: toEntityEntry,
-  workload: ({ type, ...view }: WorkloadView) => object(view, type),
-  listed: (view: ListedView) => object(view, view.type),
-  pod: (view: PodView) => object(view, 'Pod'),
-  node: (view: NodeView) => object(view, 'Node'),
+  workload: ({ type, ...view }: WorkloadView) => toSearchResult(view, type),
+  listed: (view: ListedObjectView) => toSearchResult(view, view.type),
+  pod: (view: PodView) => toSearchResult(view, 'Pod'),
+  node: (view: NodeView) => toSearchResult(view, 'Node'),
   scheduler: toEntityEntry,
   controllers: toEntityEntry,
-  // Its node has the same name.
-  kubelet: (kubelet: Entity) => object(kubelet, 'kubelet'),
+  // The detail distinguishes the kubelet from its node, which has the same name.
+  kubelet: (kubelet: EntityView) => toSearchResult(kubelet, 'kubelet'),
   kubectl: toEntityEntry,
   storage: toEntityEntry,
   provider: toEntityEntry,
@@ -46,20 +53,20 @@ const SEARCH_ENTRIES: Readonly<Record<string, (object: never, scene: Scene) => F
   network: () => ({ id: 'network', title: { en: 'Network', ko: '네트워크' } }),
 };
 
-function toEntityEntry({ id, name }: Entity): Found {
-  return { id, title: { en: name, ko: name }, words: id };
+function toEntityEntry({ id, name }: EntityView): PaletteEntry {
+  return { id, title: { en: name, ko: name }, keywords: id };
 }
 
-/** Several may have one name, so each says its kind. */
-function object({ id, name }: Pick<ObjectView, 'id' | 'name'>, kind: string): Found {
-  return { id, title: { en: name, ko: name }, detail: { en: kind, ko: kind }, words: id };
+/** Objects of different kinds can share a name, so each result shows its kind. */
+function toSearchResult({ id, name }: Pick<ObjectView, 'id' | 'name'>, kind: string): PaletteEntry {
+  return { id, title: { en: name, ko: name }, detail: { en: kind, ko: kind }, keywords: id };
 }
 
-/** Something in view that one can look for. */
-interface Found {
+/** A visible object that the palette can find. */
+interface PaletteEntry {
   readonly id: EntityId;
-  readonly title: Text;
-  readonly detail?: Text;
-  /** Further words that find it. */
-  readonly words?: string;
+  readonly title: LocalizedText;
+  readonly detail?: LocalizedText;
+  /** Extra search keywords. */
+  readonly keywords?: string;
 }

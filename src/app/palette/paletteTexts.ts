@@ -1,24 +1,26 @@
-import type { Lang } from '../../i18n/text';
-import type { Group } from './entry';
+/** English and Korean texts for the command palette. */
 
-export interface Example {
-  readonly type: string;
-  readonly does: string;
+import type { Lang } from '../../i18n/text';
+import type { PaletteGroup } from './entry';
+
+export interface ExampleQuery {
+  readonly query: string;
+  readonly description: string;
 }
 
 interface PaletteTexts {
   readonly label: string;
   readonly placeholder: string;
-  /** Off the stage there is nothing to act on. */
+  /** Outside Explore there is nothing to act on. */
   readonly placeholderHome: string;
-  readonly groups: Readonly<Record<Group, string>>;
-  /** Nothing fits what was typed. */
+  readonly groups: Readonly<Record<PaletteGroup, string>>;
+  /** Shown when nothing matches. */
   readonly none: (query: string) => string;
   readonly actInExplore: string;
-  /** Stands before the examples of what can be typed. */
+  /** The heading above the example queries. */
   readonly typed: string;
-  readonly examples: readonly Example[];
-  readonly examplesHome: readonly Example[];
+  readonly examples: readonly ExampleQuery[];
+  readonly examplesHome: readonly ExampleQuery[];
   readonly keys: { readonly move: string; readonly choose: string; readonly close: string };
   readonly close: string;
   readonly open: string;
@@ -43,17 +45,17 @@ const en: PaletteTexts = {
   actInExplore: 'To act on the cluster, go to Explore: Esc, then E.',
   typed: 'What can be typed',
   examples: [
-    { type: 'seed 7', does: 'the same scenario with another seed' },
-    { type: 't 4.1s', does: 'go to a time' },
-    { type: 'event 118', does: 'go to an event' },
-    { type: 'step 3', does: 'go to a lesson step' },
-    { type: 'put x=5', does: 'write to etcd' },
-    { type: 'crash e1', does: 'act on a member' },
+    { query: 'seed 7', description: 'the same scenario with another seed' },
+    { query: 't 4.1s', description: 'go to a time' },
+    { query: 'event 118', description: 'go to an event' },
+    { query: 'step 3', description: 'go to a lesson step' },
+    { query: 'put x=5', description: 'write to etcd' },
+    { query: 'crash e1', description: 'act on a member' },
   ],
   examplesHome: [
-    { type: 'leader', does: 'find a scenario by a word of its title or summary' },
-    { type: 'dark', does: 'change the theme' },
-    { type: '한국어', does: 'change the language' },
+    { query: 'leader', description: 'find a scenario by a word of its title or summary' },
+    { query: 'dark', description: 'change the theme' },
+    { query: '한국어', description: 'change the language' },
   ],
   keys: { move: 'move', choose: 'choose', close: 'close' },
   close: 'Close',
@@ -79,21 +81,21 @@ const ko: PaletteTexts = {
   actInExplore: '클러스터는 탐색에서 조작해요. Esc 다음 E를 누르세요.',
   typed: '이렇게 입력할 수 있어요',
   examples: [
-    { type: '시드 7', does: '같은 시나리오를 다른 시드로' },
-    { type: '시간 4.1s', does: '그 시각으로 이동' },
-    { type: '이벤트 118', does: '그 이벤트로 이동' },
-    { type: '단계 3', does: '그 단계로 이동' },
-    { type: 'put x=5', does: 'etcd에 쓰기' },
-    { type: 'e1 정지', does: '멤버 조작' },
+    { query: '시드 7', description: '같은 시나리오를 다른 시드로' },
+    { query: '시간 4.1s', description: '그 시각으로 이동' },
+    { query: '이벤트 118', description: '그 이벤트로 이동' },
+    { query: '단계 3', description: '그 단계로 이동' },
+    { query: 'put x=5', description: 'etcd에 쓰기' },
+    { query: 'e1 정지', description: '멤버 조작' },
   ],
   examplesHome: [
-    { type: '리더', does: '제목이나 요약의 낱말로 시나리오 찾기' },
-    { type: '어둡게', does: '테마 바꾸기' },
-    { type: 'English', does: '언어 바꾸기' },
+    { query: '리더', description: '제목이나 요약의 낱말로 시나리오 찾기' },
+    { query: '어둡게', description: '테마 바꾸기' },
+    { query: 'English', description: '언어 바꾸기' },
   ],
   keys: { move: '이동', choose: '선택', close: '닫기' },
   close: '닫기',
   open: '동작, 개체, 시나리오 찾기',
 };
 
-export const texts: Readonly<Record<Lang, PaletteTexts>> = { en, ko };
+export const paletteTexts: Readonly<Record<Lang, PaletteTexts>> = { en, ko };

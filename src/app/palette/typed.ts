@@ -1,106 +1,119 @@
-import { readsAt, writeOf } from '../../actions/client';
+import { createReadActions, createWriteAction } from '../../actions/client';
 import { hasConsole } from '../../store/acting';
 import type { State } from '../../store/store';
-import { changeView, horizonOf } from '../../store/store';
-import { printTime } from '../../ui/narration';
-import { trackOf } from '../lesson/segments';
-import { type Entry, same } from './entry';
-import { entryOf } from './paletteDeeds';
+import { changeView, getQuestionHorizon } from '../../store/store';
+import { formatRunTime } from '../../ui/narration';
+import { buildTrack } from '../lesson/segments';
+import { inBothLanguages, type PaletteEntry } from './entry';
+import { toActionEntry } from './paletteDeeds';
 
-/** What is written out instead of found: `seed 7`, `t 4.1s`, `event 118`, `step 3`, `put x=5`, `get x`. */
+/**
+ * Palette commands that are typed out rather than searched for: `seed 7`, `t 4.1s`, `event 118`,
+ * `step 3`, `put x=5`, `get x`.
+ */
 
-type Reader = (match: RegExpExecArray, state: State) => readonly Entry[];
+type TypedCommandParser = (match: RegExpExecArray, state: State) => readonly PaletteEntry[];
 
-const readers: readonly (readonly [RegExp, Reader])[] = [
-  [/^(?:seed|시드)\s*=?\s*(\d{1,10})$/i, seed],
-  [/^(?:t|time|시간|시각)\s*=?\s*(\d{1,6}(?:\.\d{1,6})?)\s*(ms|s|초)?$/i, time],
-  [/^(?:event|이벤트|사건|#)\s*(\d{1,8})$/i, event],
-  [/^(?:step|단계)\s*(\d{1,2})$/i, step],
-  [/^(\d{1,2})\s*단계$/, step],
+const NAVIGATION_PARSERS: readonly (readonly [RegExp, TypedCommandParser])[] = [
+  [/^(?:seed|시드)\s*=?\s*(\d{1,10})$/i, parseSeedCommand],
+  [/^(?:t|time|시간|시각)\s*=?\s*(\d{1,6}(?:\.\d{1,6})?)\s*(ms|s|초)?$/i, parseTimeCommand],
+  [/^(?:event|이벤트|사건|#)\s*(\d{1,8})$/i, parseEventCommand],
+  [/^(?:step|단계)\s*(\d{1,2})$/i, parseStepCommand],
+  [/^(\d{1,2})\s*단계$/, parseStepCommand],
 ];
-const deedReaders: readonly (readonly [RegExp, Reader])[] = [
+const ACTION_PARSERS: readonly (readonly [RegExp, TypedCommandParser])[] = [
   [
     /^(?:put|쓰기)\s+([^\s=]{1,256})\s*=\s*(\S{1,256})$/i,
-    ([, key = '', value = '']) => [entryOf(writeOf(key, value))],
+    ([, key = '', value = '']) => [toActionEntry(createWriteAction(key, value))],
   ],
-  [/^(?:get|읽기)\s+([^\s=]{1,256})$/i, ([, key = '']) => readsAt(key, 'leader').map(entryOf)],
+  [
+    /^(?:get|읽기)\s+([^\s=]{1,256})$/i,
+    ([, key = '']) => createReadActions(key, 'leader').map(toActionEntry),
+  ],
 ];
 
-export function typedEntries(query: string, state: State, mayAct: boolean): Entry[] {
-  if (/^(kubectl|etcdctl) +\S/.test(query.trim())) return [consoleEntry(query.trim(), state)];
+export function getTypedEntries(query: string, state: State, canAct: boolean): PaletteEntry[] {
+  if (/^(kubectl|etcdctl) +\S/.test(query.trim())) return [createConsoleEntry(query.trim(), state)];
   if (state.run === null) return [];
-  const all = mayAct ? [...readers, ...deedReaders] : readers;
-  return all.flatMap(([pattern, read]) => {
-    // A lesson's picture shows its steps, and no other moment or run.
-    if (state.place.page === 'lesson' && read !== seed && read !== step) return [];
+  const parsers = canAct ? [...NAVIGATION_PARSERS, ...ACTION_PARSERS] : NAVIGATION_PARSERS;
+  return parsers.flatMap(([pattern, parse]) => {
+    // The lesson page can only change its step or seed.
+    if (state.place.page === 'lesson' && parse !== parseSeedCommand && parse !== parseStepCommand)
+      return [];
     const match = pattern.exec(query.trim());
     return match === null
       ? []
-      : read(match, state).map((entry) => ({ ...entry, group: 'typed' as const }));
+      : parse(match, state).map((entry) => ({ ...entry, group: 'typed' as const }));
   });
 }
 
-/** Into the console of the run on the stage; where that cannot take the line, into the playground's. */
-function consoleEntry(line: string, state: State): Entry {
+/**
+ * Puts the line into the current run's console, or into the playground's if the run has no such
+ * tool.
+ */
+function createConsoleEntry(line: string, state: State): PaletteEntry {
   const hasTool = line.startsWith('etcdctl') || state.run?.input.scenario.cluster.kube != null;
-  const isHere = state.place.page === 'stage' && hasConsole(state) && hasTool;
+  const hasUsableConsole = state.place.page === 'stage' && hasConsole(state) && hasTool;
   return {
     id: 'typed/console',
     group: 'typed',
-    title: isHere
+    title: hasUsableConsole
       ? { en: 'Put into the console', ko: '콘솔에 입력' }
       : { en: "Put into the playground's console", ko: '놀이터의 콘솔에 입력' },
-    detail: same(line),
-    run({ store, follow }) {
-      // The console of the run that is left must not take it.
-      if (!isHere) {
+    detail: inBothLanguages(line),
+    run({ store, navigate }) {
+      // Wait for the playground, or the previous run's console would take the line.
+      if (!hasUsableConsole) {
         const unsubscribe = store.subscribe(({ run }) => {
           if (run?.input.scenario.id !== 'playground') return;
           unsubscribe();
           changeView(store, { consoleOpen: true, consoleLine: line });
         });
-        follow('/s/playground');
+        navigate('/s/playground');
       } else changeView(store, { consoleOpen: true, consoleLine: line });
     },
   };
 }
 
-function seed([, digits = '']: RegExpExecArray, { run }: State): Entry[] {
-  const wanted = Number(digits);
-  if (wanted > 0xffff_ffff || wanted === run?.input.seed) return [];
+function parseSeedCommand([, digits = '']: RegExpExecArray, { run }: State): PaletteEntry[] {
+  const newSeed = Number(digits);
+  if (newSeed > 0xffff_ffff || newSeed === run?.input.seed) return [];
   return [
     {
-      id: `typed/seed/${wanted}`,
+      id: `typed/seed/${newSeed}`,
       group: 'typed',
-      title: { en: `Run with seed ${wanted}`, ko: `시드 ${wanted}의 실행 열기` },
-      run: ({ address }) => address.reseed(wanted),
+      title: { en: `Run with seed ${newSeed}`, ko: `시드 ${newSeed}의 실행 열기` },
+      run: ({ address }) => address.reseed(newSeed),
     },
   ];
 }
 
-function time([, digits = '', unit = 's']: RegExpExecArray, state: State): Entry[] {
+function parseTimeCommand(
+  [, digits = '', unit = 's']: RegExpExecArray,
+  state: State,
+): PaletteEntry[] {
   const at = Math.round(Number(digits) * (unit === 'ms' ? 1_000 : 1_000_000));
-  if (at > reach(state)) return [];
+  if (at > getSeekLimit(state)) return [];
   return [
     {
       id: `typed/time/${at}`,
       group: 'typed',
-      title: { en: `Go to ${printTime(at)}`, ko: `${printTime(at)}로 이동` },
+      title: { en: `Go to ${formatRunTime(at)}`, ko: `${formatRunTime(at)}로 이동` },
       run: ({ session }) => session.step({ at }),
     },
   ];
 }
 
-function event([, digits = '']: RegExpExecArray, state: State): Entry[] {
+function parseEventCommand([, digits = '']: RegExpExecArray, state: State): PaletteEntry[] {
   const id = Number(digits);
-  const found = state.run?.timeline.events.find((one) => one.id === id);
-  if (found === undefined || found.at > reach(state)) return [];
+  const found = state.run?.timeline.events.find((candidate) => candidate.id === id);
+  if (found === undefined || found.at > getSeekLimit(state)) return [];
   return [
     {
       id: `typed/event/${id}`,
       group: 'typed',
       title: { en: `Go to event ${id}`, ko: `이벤트 ${id}번으로 이동` },
-      detail: same(found.label),
+      detail: inBothLanguages(found.label),
       run: ({ pick, session }) => {
         pick({ kind: 'event', id });
         session.step({ step: id + 1 });
@@ -109,13 +122,13 @@ function event([, digits = '']: RegExpExecArray, state: State): Entry[] {
   ];
 }
 
-function step([, digits = '']: RegExpExecArray, state: State): Entry[] {
+function parseStepCommand([, digits = '']: RegExpExecArray, state: State): PaletteEntry[] {
   const number = Number(digits);
   const { run, place } = state;
-  const index = run === null ? undefined : trackOf(run.input.scenario)[number - 1]?.step;
+  const index = run === null ? undefined : buildTrack(run.input.scenario)[number - 1]?.step;
   if (index === undefined) return [];
   const at = run?.lesson.steps[index]?.at ?? null;
-  if (place.page !== 'lesson' && (at === null || at > reach(state))) return [];
+  if (place.page !== 'lesson' && (at === null || at > getSeekLimit(state))) return [];
   return [
     {
       id: `typed/step/${number}`,
@@ -129,7 +142,7 @@ function step([, digits = '']: RegExpExecArray, state: State): Entry[] {
   ];
 }
 
-/** How far one may go: to the end, or to a question that is still open. */
-function reach(state: State): number {
-  return Math.min(state.instant.end.at, horizonOf(state) ?? Number.POSITIVE_INFINITY);
+/** Returns the end of the run, or the time of an open question. */
+function getSeekLimit(state: State): number {
+  return Math.min(state.instant.end.at, getQuestionHorizon(state) ?? Number.POSITIVE_INFINITY);
 }

@@ -1,16 +1,21 @@
+/** The footer of the Pending tool while a dump is loaded. */
+
 import { useState } from 'react';
-import type { Runnable } from '../../explain/pending/dumpScenario';
+import type { DumpScenarioResult } from '../../explain/pending/dumpScenario';
 import { formatLink } from '../../link/link';
-import { later } from '../../ui/later';
+import { lazyImport } from '../../ui/later';
 import { Modal } from '../../ui/Modal';
-import { useDesk } from './desk';
+import { usePendingStore } from './desk';
 import { FileButton } from './deskParts';
-import type { Summary } from './dumpThread';
-import { useWords } from './texts';
+import type { DumpSummary } from './dumpThread';
+import { usePendingTexts } from './texts';
 
-const reader = later(() => import('../../scenario/read'));
+const loadScenarioReader = lazyImport(() => import('../../scenario/read'));
 
-/** One for each wording: within 1.34 the reason for taints has changed. */
+/**
+ * One release for each wording of the scheduler's messages. The reason for taints changed within
+ * 1.34.
+ */
 const RELEASES = [
   'v1.35.0',
   'v1.34.9',
@@ -18,97 +23,99 @@ const RELEASES = [
   ...Array.from({ length: 16 }, (_, i) => `v1.${33 - i}.0`),
 ];
 
-/** Where the dump is from, whose rules judge it, and the ways on. */
-export function DumpFoot({ summary }: { readonly summary: Summary }) {
-  const { words } = useWords();
-  const { files, picked, release, runnable, read, pick, clear } = useDesk();
-  const [isAsking, setAsking] = useState(false);
+/** Shows the dump's source, the Kubernetes release whose rules apply, and further actions. */
+export function DumpFooter({ summary }: { readonly summary: DumpSummary }) {
+  const { labels } = usePendingTexts();
+  const { files, picked, release, runnable, read, pick, clear } = usePendingStore();
+  const [isConfirming, setConfirming] = useState(false);
   return (
     <>
       <p>
-        <span>{files.map(({ name }) => name || words.pasted).join(', ')}</span>:{' '}
-        {words.holds(summary.nodes, summary.podCount)} {words.private}
+        <span>{files.map(({ name }) => name || labels.pasted).join(', ')}</span>:{' '}
+        {labels.contents(summary.nodes, summary.podCount)} {labels.private}
       </p>
       <select
         className="btn"
-        aria-label={words.release}
-        title={words.release}
+        aria-label={labels.release}
+        title={labels.release}
         value={release}
         onChange={({ currentTarget }) => pick(picked, currentTarget.value)}
       >
-        {[...new Set([summary.release, ...RELEASES])].map((one) => (
-          <option key={one}>{one}</option>
+        {[...new Set([summary.release, ...RELEASES])].map((version) => (
+          <option key={version}>{version}</option>
         ))}
       </select>
-      <FileButton onFiles={(more) => read([...files, ...more])}>{words.add}</FileButton>
+      <FileButton onFiles={(addedFiles) => read([...files, ...addedFiles])}>
+        {labels.add}
+      </FileButton>
       <button type="button" className="btn" onClick={clear}>
-        {words.another}
+        {labels.startOver}
       </button>
       {picked !== '' && summary.nodes > 0 && (
         <button
           type="button"
           className="btn primary"
           aria-haspopup="dialog"
-          onClick={() => setAsking(true)}
+          onClick={() => setConfirming(true)}
         >
-          {words.explore}
+          {labels.explore}
         </button>
       )}
-      {isAsking && runnable && (
-        <Modal className="wp-dialog" label={words.explore} onClose={() => setAsking(false)}>
-          {(close) => <ToExplore runnable={runnable} onClose={close} />}
+      {isConfirming && runnable && (
+        <Modal className="wp-dialog" label={labels.explore} onClose={() => setConfirming(false)}>
+          {(close) => <ExploreConfirmation runnable={runnable} onClose={close} />}
         </Modal>
       )}
     </>
   );
 }
 
-/** Nothing of a dump goes into the address before its owner has read what would. */
-function ToExplore({
+/** Asks for confirmation before any of the dump is put into the URL. */
+function ExploreConfirmation({
   runnable,
   onClose,
 }: {
-  readonly runnable: Runnable;
+  readonly runnable: DumpScenarioResult;
   readonly onClose: () => void;
 }) {
-  const { words } = useWords();
-  const [fault, setFault] = useState('');
+  const { labels } = usePendingTexts();
+  const [errorMessage, setErrorMessage] = useState('');
   async function open(document: object): Promise<void> {
-    const read = (await reader()).readDocument(document);
-    if ('scenario' in read)
+    const parsed = (await loadScenarioReader()).readDocument(document);
+    if ('scenario' in parsed)
       window.location.hash = await formatLink({ route: { kind: 'custom', document }, view: {} });
-    else setFault(read.findings.map(({ message }) => message).join('; '));
+    else setErrorMessage(parsed.findings.map(({ message }) => message).join('; '));
   }
   return (
     <>
-      <h2>{words.explore}</h2>
+      <h2>{labels.explore}</h2>
       {'document' in runnable ? (
         <>
           <p>
-            {words.run} {runnable.renamed > 0 && words.renamed(runnable.renamed)}
+            {labels.run} {runnable.renamed > 0 && labels.renamed(runnable.renamed)}
           </p>
-          <p>{words.address}</p>
+          <p>{labels.address}</p>
         </>
       ) : (
-        <p>{words.tooLarge(runnable.tooLarge.nodes, runnable.tooLarge.objects, runnable.most)}</p>
+        <p>{labels.tooLarge(runnable.tooLarge.nodes, runnable.tooLarge.objects, runnable.most)}</p>
       )}
-      {fault !== '' && (
+      {errorMessage !== '' && (
         <p role="alert">
-          {words.unfit} <span lang="en">{fault}</span>
+          {labels.cannotRun} <span lang="en">{errorMessage}</span>
         </p>
       )}
       <p className="wp-buttons">
         <button type="button" className="btn" onClick={onClose}>
-          {words.close}
+          {labels.close}
         </button>
         {'document' in runnable && (
           <button
             type="button"
             className="btn primary"
             data-first-focus=""
-            onClick={() => open(runnable.document).catch((error) => setFault(String(error)))}
+            onClick={() => open(runnable.document).catch((error) => setErrorMessage(String(error)))}
           >
-            {words.open}
+            {labels.open}
           </button>
         )}
       </p>

@@ -1,173 +1,193 @@
+/** The Pending tool's view of a cluster dump. */
+
 import { useEffect, useMemo, useRef, useState } from 'react';
 import {
-  counts,
   FailedMessage,
-  type Link,
-  useLink,
+  fragmentCountsNode,
+  type MessageHighlight,
+  useMessageHighlight,
 } from '../../components/scheduler/page/board/FailedMessage';
 import { Matrix } from '../../components/scheduler/page/board/Matrix';
-import type { Fragment, Wording } from '../../components/scheduler/types';
+import type { MessageFragment, MessageParts } from '../../components/scheduler/types';
 import type { Diagnosis } from '../../explain/pending/diagnosis';
-import { recognise } from '../../explain/pending/failedLine';
-import { meaningOf } from '../../explain/pending/knownReasons';
-import type { Change } from '../../explain/pending/menders';
+import { recognizeReason } from '../../explain/pending/failedLine';
+import { explainReason } from '../../explain/pending/knownReasons';
+import type { SuggestedFix } from '../../explain/pending/menders';
 import {
-  countsReplicas,
-  FULL_DUMP,
-  sayChange,
-  sayFirstStep,
-  sayNotes,
-  sayRemedy,
-  sayReplicas,
-  sayUnadvised,
-  wantsFullDump,
+  describeFix,
+  describeRemedy,
+  describeReplicaFit,
+  explainMissingRemedies,
+  FULL_DUMP_COMMAND,
+  getDiagnosisNotes,
+  getFirstStep,
+  needsFullDump,
+  shouldCountReplicas,
 } from '../../explain/pending/pendingWords';
 import type { Remedy } from '../../explain/pending/remedies';
-import { useDesk } from './desk';
-import { Copyable, MARKS_MOST, MoreButton, Notes, useFirst } from './deskParts';
-import type { Summary } from './dumpThread';
-import { useWords } from './texts';
+import { usePendingStore } from './desk';
+import { Copyable, MAX_NODE_MARKS, MoreButton, Notes, useExpandableList } from './deskParts';
+import type { DumpSummary } from './dumpThread';
+import { usePendingTexts } from './texts';
 
 const VIEWS = ['message', 'board'] as const;
-type View = (typeof VIEWS)[number];
+type DiagnosisTab = (typeof VIEWS)[number];
 
-/** The pods of a dump, and for one of them who refuses it and what would help. */
-export function DumpView({ summary }: { readonly summary: Summary }) {
-  const { diagnosis, picked } = useDesk();
-  const [view, setView] = useState<View>('message');
+/**
+ * Lists the dump's pods and, for the selected one, why each node rejects it and what would help.
+ */
+export function DumpView({ summary }: { readonly summary: DumpSummary }) {
+  const { diagnosis, picked } = usePendingStore();
+  const [view, setView] = useState<DiagnosisTab>('message');
   return (
     <div
       className="wp-columns"
       data-pod={diagnosis?.key}
       aria-busy={picked !== (diagnosis?.key ?? '')}
     >
-      <Pods summary={summary} />
-      {diagnosis && <Answer key={diagnosis.key} found={diagnosis} view={view} onView={setView} />}
+      <PodList summary={summary} />
+      {diagnosis && (
+        <DiagnosisView key={diagnosis.key} found={diagnosis} view={view} onView={setView} />
+      )}
     </div>
   );
 }
 
-function Pods({ summary: { pods } }: { readonly summary: Summary }) {
-  const { lang, words, answers } = useWords();
-  const { picked, pick, diagnosis } = useDesk();
+function PodList({ summary: { pods } }: { readonly summary: DumpSummary }) {
+  const { lang, labels, answerLabels } = usePendingTexts();
+  const { picked, pick, diagnosis } = usePendingStore();
   const [query, setQuery] = useState('');
   const waiting = useMemo(() => pods.filter(({ isWaiting }) => isWaiting), [pods]);
-  const isMixed = useMemo(() => new Set(pods.map(({ key }) => key.split('/')[0])).size > 1, [pods]);
-  const sought = query.trim().toLowerCase();
-  const found = pods.filter(({ key, isWaiting }) =>
-    sought === '' ? isWaiting || key === picked || waiting.length === 0 : key.includes(sought),
+  const hasSeveralNamespaces = useMemo(
+    () => new Set(pods.map(({ key }) => key.split('/')[0])).size > 1,
+    [pods],
   );
-  const list = useFirst(found, 40);
+  const searchText = query.trim().toLowerCase();
+  const matches = pods.filter(({ key, isWaiting }) =>
+    searchText === ''
+      ? isWaiting || key === picked || waiting.length === 0
+      : key.includes(searchText),
+  );
+  const list = useExpandableList(matches, 40);
   return (
     <section className="wp-pods">
-      <h2 className="wp-head">{words.waiting(waiting.length, pods.length)}</h2>
+      <h2 className="wp-head">{labels.waiting(waiting.length, pods.length)}</h2>
       <input
         type="search"
-        aria-label={words.find}
-        placeholder={words.find}
+        aria-label={labels.find}
+        placeholder={labels.find}
         spellCheck={false}
         autoComplete="off"
         value={query}
         onChange={({ currentTarget }) => setQuery(currentTarget.value)}
-        onKeyDown={({ key }) => key === 'Enter' && found[0] && pick(found[0].key)}
+        onKeyDown={({ key }) => key === 'Enter' && matches[0] && pick(matches[0].key)}
       />
       <ul>
-        {list.shown.map(({ key, name, reason, isTooLarge, state: glanced }) => {
-          const state = diagnosis?.key === key ? diagnosis.state : glanced;
+        {list.shown.map(({ key, name, reason, isTooLarge, state: initialState }) => {
+          const state = diagnosis?.key === key ? diagnosis.state : initialState;
           return (
             <li key={key}>
               <button type="button" aria-pressed={key === picked} onClick={() => pick(key)}>
-                {isMixed && <small className="mono">{key.split('/')[0]}</small>}
+                {hasSeveralNamespaces && <small className="mono">{key.split('/')[0]}</small>}
                 <b className="mono">{name}</b>
                 <span>
                   {reason &&
                   reason.id !== 'unknown' &&
                   (state === 'unschedulable' || state === 'refused')
                     ? isTooLarge
-                      ? answers.larger
-                      : meaningOf(reason, lang).title
-                    : state && words.states[state]}
+                      ? answerLabels.larger
+                      : explainReason(reason, lang).title
+                    : state && labels.states[state]}
                 </span>
               </button>
             </li>
           );
         })}
       </ul>
-      {found.length === 0 && <p>{words.noMatch}</p>}
+      {matches.length === 0 && <p>{labels.noMatch}</p>}
       <MoreButton {...list} />
     </section>
   );
 }
 
-function Answer({
+function DiagnosisView({
   found,
   view,
   onView,
 }: {
   readonly found: Diagnosis;
-  readonly view: View;
-  readonly onView: (view: View) => void;
+  readonly view: DiagnosisTab;
+  readonly onView: (view: DiagnosisTab) => void;
 }) {
-  const { lang, words, answers } = useWords();
+  const { lang, labels, answerLabels } = usePendingTexts();
   const { review, remedies, message, state } = found;
-  const link = useLink(review.wording);
+  const link = useMessageHighlight(review.wording);
   const node =
     link.picked ||
-    (message === '' || sayFirstStep(found, lang) ? '' : (remedies[0]?.[0]?.node ?? ''));
-  if (review.nodes.length === 0) return <Remarks found={found} />;
-  const isTried = ['unschedulable', 'preempts', 'nominated'].includes(state);
+    (message === '' || getFirstStep(found, lang) ? '' : (remedies[0]?.[0]?.node ?? ''));
+  if (review.nodes.length === 0) return <DiagnosisNotes found={found} />;
+  const wasAttempted = ['unschedulable', 'preempts', 'nominated'].includes(state);
   return (
     <>
       <section className="wp-said">
         <div className="wp-head">
-          <h2>{isTried ? words.wrote : state === 'refused' ? words.checked : words.would}</h2>
+          <h2>
+            {wasAttempted
+              ? labels.schedulerMessage
+              : state === 'refused'
+                ? labels.checked
+                : labels.ifScheduledNow}
+          </h2>
           {message !== '' &&
-            VIEWS.map((one) => (
+            VIEWS.map((item) => (
               <button
-                key={one}
+                key={item}
                 type="button"
-                aria-pressed={one === view}
-                onClick={() => onView(one)}
+                aria-pressed={item === view}
+                onClick={() => onView(item)}
               >
-                {words.views[one]}
+                {labels.views[item]}
               </button>
             ))}
         </div>
-        {message === '' && <Remarks found={found} />}
+        {message === '' && <DiagnosisNotes found={found} />}
         {view === 'message' && message !== '' ? (
-          <Counted wording={review.wording} link={link} node={node} />
+          <MessageBreakdown wording={review.wording} link={link} node={node} />
         ) : (
           <div className="wp-board">
             {message !== '' && <FailedMessage wording={review.wording} link={link} />}
             {found.gaps.includes('volumes') && (
               <p className="wp-unchecked">
-                <b>{answers.withoutVolumes}</b>
+                <b>{answerLabels.withoutVolumes}</b>
               </p>
             )}
             <Matrix review={review} link={link} lang={lang} height={message === '' ? 260 : 300} />
           </div>
         )}
-        {message !== '' && <Remarks found={found} />}
+        {message !== '' && <DiagnosisNotes found={found} />}
       </section>
       <Remedies
         found={found}
         node={node}
-        reveals={view === 'message' && message !== '' ? link.picked : ''}
+        revealedNode={view === 'message' && message !== '' ? link.picked : ''}
         onPick={link.pick}
       />
     </>
   );
 }
 
-interface Linked {
-  readonly link: Link;
-  /** Whose change is shown. */
+interface LinkedNodeProps {
+  readonly link: MessageHighlight;
+  /** The node whose remedy is shown. */
   readonly node: string;
 }
 
-/** The message, a fragment to a line, each with the nodes that it counts. */
-function Counted({ wording, ...linked }: Linked & { readonly wording: Wording }) {
-  const end = wording.findLastIndex((one) => typeof one !== 'string' && one.of === 'filter') + 2;
+/** Shows the scheduler's message one fragment per line, each with the nodes that it counts. */
+function MessageBreakdown({
+  wording,
+  ...linked
+}: LinkedNodeProps & { readonly wording: MessageParts }) {
+  const end = wording.findLastIndex((item) => typeof item !== 'string' && item.of === 'filter') + 2;
   return (
     <div className="wp-counted">
       <p className="mono" lang="en">
@@ -178,10 +198,10 @@ function Counted({ wording, ...linked }: Linked & { readonly wording: Wording })
         .map(
           (piece, i) =>
             typeof piece !== 'string' && (
-              <Named
+              <FragmentNodes
                 key={piece.reason}
                 fragment={piece}
-                mark={String(wording[i + 1])}
+                punctuation={String(wording[i + 1])}
                 {...linked}
               />
             ),
@@ -191,22 +211,22 @@ function Counted({ wording, ...linked }: Linked & { readonly wording: Wording })
   );
 }
 
-const byName = new Intl.Collator('en', { numeric: true }).compare;
+const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
-function Named({
+function FragmentNodes({
   fragment,
-  mark,
+  punctuation,
   link,
   node,
-}: Linked & { readonly fragment: Fragment; readonly mark: string }) {
-  const { lang } = useWords();
+}: LinkedNodeProps & { readonly fragment: MessageFragment; readonly punctuation: string }) {
+  const { lang } = usePendingTexts();
   const { text, reason, nodes } = fragment;
-  const list = useFirst(
-    useMemo(() => nodes.toSorted(byName), [nodes]),
-    MARKS_MOST,
+  const list = useExpandableList(
+    useMemo(() => nodes.toSorted(compareNames), [nodes]),
+    MAX_NODE_MARKS,
   );
   const isOpen = link.pressed === fragment;
-  const { title, advice } = meaningOf(recognise(reason), lang);
+  const { title, advice } = explainReason(recognizeReason(reason), lang);
   const shown = list.rest.includes(node) ? list.shown.with(-1, node) : list.shown;
   return (
     <div className="wp-fragment">
@@ -219,7 +239,7 @@ function Named({
       >
         <b>{text.slice(0, -reason.length)}</b>
         {reason}
-        {mark}
+        {punctuation}
       </button>
       {isOpen && (
         <p>
@@ -235,12 +255,13 @@ function Named({
             title={name}
             data-node={name}
             data-lit={
-              link.lit === fragment || (link.lit?.of === 'preemption' && counts(link.lit, name))
+              link.highlighted === fragment ||
+              (link.highlighted?.of === 'preemption' && fragmentCountsNode(link.highlighted, name))
             }
             aria-pressed={name === node}
             onClick={() => link.pick(name)}
           >
-            {shortName(name)}
+            {shortenNodeName(name)}
           </button>
         ))}
         <MoreButton {...list} />
@@ -249,44 +270,47 @@ function Named({
   );
 }
 
-/** Names of one pool differ at their ends, those of one network before their domain. */
-function shortName(name: string): string {
+/** Node names in a pool differ at the end, and host names differ before the domain. */
+function shortenNodeName(name: string): string {
   const host = name.length > 20 ? name.replace(/\.[a-z].*/, '') : name;
   return host.length > 20 ? `${host.slice(0, 8)}…${host.slice(-11)}` : host;
 }
 
-function Remarks({ found }: { readonly found: Diagnosis }) {
-  const { lang, words, answers } = useWords();
-  const { replicas, paste } = useDesk();
+function DiagnosisNotes({ found }: { readonly found: Diagnosis }) {
+  const { lang, labels, answerLabels } = usePendingTexts();
+  const { replicas, paste } = usePendingStore();
   const { recorded, review } = found;
   const hasNodes = review.nodes.length > 0;
   return (
     <div className="wp-notes">
-      {countsReplicas(found) && (
+      {shouldCountReplicas(found) && (
         <p data-replicas={replicas?.count}>
-          <b>{replicas ? sayReplicas(replicas, lang) : words.counting}</b>{' '}
+          <b>{replicas ? describeReplicaFit(replicas, lang) : labels.counting}</b>{' '}
           {replicas?.next && replicas.count > 0 && (
             <>
-              {answers.next} <code lang="en">{replicas.next.message}</code>{' '}
+              {answerLabels.next} <code lang="en">{replicas.next.message}</code>{' '}
               {replicas.next.remedy &&
-                answers.one(replicas.next.remedy.node, sayRemedy(replicas.next.remedy, lang))}
+                answerLabels.singleChange(
+                  replicas.next.remedy.node,
+                  describeRemedy(replicas.next.remedy, lang),
+                )}
             </>
           )}
         </p>
       )}
       {recorded && (
         <p data-differs={recorded.differs}>
-          {hasNodes && answers.differs[recorded.differs]}{' '}
+          {hasNodes && answerLabels.differs[recorded.differs]}{' '}
           {recorded.differs !== 'no' && <code lang="en">{recorded.message}</code>}{' '}
           {!hasNodes && (
             <button type="button" className="link" onClick={() => paste(recorded.message)}>
-              {words.explainThis}
+              {labels.explainThis}
             </button>
           )}
         </p>
       )}
-      <Notes notes={sayNotes(found, lang)} />
-      {wantsFullDump(found) && <Copyable lines={[FULL_DUMP]} />}
+      <Notes notes={getDiagnosisNotes(found, lang)} />
+      {needsFullDump(found) && <Copyable lines={[FULL_DUMP_COMMAND]} />}
     </div>
   );
 }
@@ -294,30 +318,30 @@ function Remarks({ found }: { readonly found: Diagnosis }) {
 function Remedies({
   found,
   node,
-  reveals,
+  revealedNode,
   onPick,
 }: {
   readonly found: Diagnosis;
-  /** A node whose card is brought into view: on a phone it stands far below the names. */
-  readonly reveals: string;
+  /** A node whose card is scrolled into view; on a phone the card is far below the names. */
+  readonly revealedNode: string;
   readonly node: string;
   readonly onPick: (node: string) => void;
 }) {
-  const { lang, words } = useWords();
+  const { lang, labels } = usePendingTexts();
   const { remedies: rows, feasible, review } = found;
-  const step = sayFirstStep(found, lang);
-  const unadvised = sayUnadvised(found, lang);
-  const list = useFirst(rows, 7);
+  const step = getFirstStep(found, lang);
+  const unadvised = explainMissingRemedies(found, lang);
+  const list = useExpandableList(rows, 7);
   const card = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (reveals !== '') card.current?.scrollIntoView({ block: 'nearest' });
-  }, [reveals]);
-  const own = rows.flat().find((one) => one.node === node);
+    if (revealedNode !== '') card.current?.scrollIntoView({ block: 'nearest' });
+  }, [revealedNode]);
+  const selectedRemedy = rows.flat().find((item) => item.node === node);
   return (
     <section className="wp-remedies">
       {step && (
         <>
-          <h2 className="wp-head">{words.first}</h2>
+          <h2 className="wp-head">{labels.first}</h2>
           <div className="wp-card wp-first">
             <div className="wp-step">
               <h3>{step.title}</h3>
@@ -327,16 +351,16 @@ function Remedies({
           </div>
         </>
       )}
-      <h2 className="wp-head">{step && found.cause ? words.around : words.smallest}</h2>
+      <h2 className="wp-head">{step && found.cause ? labels.workarounds : labels.smallest}</h2>
       <div aria-live="polite" ref={card}>
-        {own ? (
-          <Card remedy={own} />
+        {selectedRemedy ? (
+          <RemedyCard remedy={selectedRemedy} />
         ) : unadvised ? (
           <p>{unadvised}</p>
         ) : rows.length === 0 ? (
-          <p>{feasible.length < review.nodes.length ? words.asking : words.allTake}</p>
+          <p>{feasible.length < review.nodes.length ? labels.asking : labels.allTake}</p>
         ) : (
-          node !== '' && <p className="wp-card">{words.noChange(node)}</p>
+          node !== '' && <p className="wp-card">{labels.noChange(node)}</p>
         )}
       </div>
       <ul>
@@ -346,14 +370,14 @@ function Remedies({
               <li key={first.node}>
                 <button
                   type="button"
-                  aria-pressed={[first, ...others].some((one) => one === own)}
+                  aria-pressed={[first, ...others].some((item) => item === selectedRemedy)}
                   onClick={() => onPick(first.node)}
                 >
                   <span className="mono">
-                    {shortName(first.node)}
+                    {shortenNodeName(first.node)}
                     {others.length > 0 && ` +${others.length}`}
                   </span>
-                  {sayRemedy(first, lang)}
+                  {describeRemedy(first, lang)}
                 </button>
               </li>
             ),
@@ -361,8 +385,8 @@ function Remedies({
         {list.rest.length > 0 && (
           <li>
             <button type="button" onClick={list.grow}>
-              <span className="mono">{words.more(list.rest.flat().length)}</span>
-              {words.larger}
+              <span className="mono">{labels.more(list.rest.flat().length)}</span>
+              {labels.larger}
             </button>
           </li>
         )}
@@ -371,29 +395,29 @@ function Remedies({
   );
 }
 
-function Card({ remedy }: { readonly remedy: Remedy }) {
-  const { lang, words } = useWords();
+function RemedyCard({ remedy }: { readonly remedy: Remedy }) {
+  const { lang, labels } = usePendingTexts();
   const { node, changes, instead, stuck } = remedy;
-  const told = (list: readonly Change[]) =>
-    [...list.entries()].map(([place, one]) => <Step key={place} change={one} />);
+  const renderChanges = (list: readonly SuggestedFix[]) =>
+    [...list.entries()].map(([index, item]) => <ChangeStep key={index} change={item} />);
   return (
     <div className="wp-card" data-remedy={node}>
       <p className="mono">{node}</p>
-      {stuck && <h3>{sayRemedy(remedy, lang)}</h3>}
-      {told(changes)}
+      {stuck && <h3>{describeRemedy(remedy, lang)}</h3>}
+      {renderChanges(changes)}
       {instead.length > 0 && (
         <details>
-          <summary>{`${words.or}: ${sayRemedy({ ...remedy, changes: instead }, lang)}`}</summary>
-          {told(instead)}
+          <summary>{`${labels.or}: ${describeRemedy({ ...remedy, changes: instead }, lang)}`}</summary>
+          {renderChanges(instead)}
         </details>
       )}
     </div>
   );
 }
 
-function Step({ change }: { readonly change: Change }) {
-  const { lang } = useWords();
-  const [title, about] = sayChange(change, lang);
+function ChangeStep({ change }: { readonly change: SuggestedFix }) {
+  const { lang } = usePendingTexts();
+  const [title, about] = describeFix(change, lang);
   const [used = 0, all = 0, request = 0] = ['used', 'allocatable', 'request'].map((name) =>
     Number(change.values[name] ?? 0),
   );

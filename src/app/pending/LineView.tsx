@@ -1,46 +1,55 @@
 import { useState } from 'react';
-import type { FailedLine, LineFragment } from '../../explain/pending/failedLine';
-import { type Hurdle, meaningOf, REASONS } from '../../explain/pending/knownReasons';
+import type { ParsedFailedMessage, ParsedFragment } from '../../explain/pending/failedLine';
+import { explainReason, type FilterStage, KNOWN_REASONS } from '../../explain/pending/knownReasons';
 import {
-  printBetween,
-  SHORT_DUMP,
-  sayEviction,
-  sayLineNotes,
-  sayTail,
+  describeEvictionOptions,
+  explainPreemptionFragment,
+  formatCountRange,
+  getMessageNotes,
+  SHORT_DUMP_COMMAND,
 } from '../../explain/pending/pendingWords';
-import { Copyable, MARKS_MOST, Notes } from './deskParts';
-import { useWords } from './texts';
+import { Copyable, MAX_NODE_MARKS, Notes } from './deskParts';
+import { usePendingTexts } from './texts';
 
-/** The message alone: it keeps its words and their order, and what they mean stands beside them. */
-export function LineView({ line }: { readonly line: FailedLine }) {
-  const { lang, words, answers } = useWords();
-  const [lit, setLit] = useState<Hurdle | null>(null);
+/**
+ * Explains a FailedScheduling message without a dump: its fragments appear verbatim and in order,
+ * each with its meaning.
+ */
+export function MessageView({ line }: { readonly line: ParsedFailedMessage }) {
+  const { lang, labels, answerLabels } = usePendingTexts();
+  const [highlighted, setHighlighted] = useState<FilterStage | null>(null);
   const { nodes, fragments, tail, funnel } = line;
-  const toggle = (hurdle: Hurdle | null) => setLit(hurdle === lit ? null : hurdle);
-  const row = (one: LineFragment, place: number, list: readonly LineFragment[]) => {
-    const { title, advice } = list === tail ? sayTail(one, lang) : meaningOf(one, lang);
-    const { hurdle } = REASONS[one.id];
-    const boxes = list === tail ? 0 : (one.count ?? 0);
+  const toggle = (hurdle: FilterStage | null) =>
+    setHighlighted(hurdle === highlighted ? null : hurdle);
+  const renderFragment = (
+    fragment: ParsedFragment,
+    index: number,
+    list: readonly ParsedFragment[],
+  ) => {
+    const { title, advice } =
+      list === tail ? explainPreemptionFragment(fragment, lang) : explainReason(fragment, lang);
+    const { hurdle } = KNOWN_REASONS[fragment.id];
+    const nodeCount = list === tail ? 0 : (fragment.count ?? 0);
     return (
-      <li key={`${place} ${one.reason}`} data-reason={one.id} data-tail={list === tail}>
+      <li key={`${index} ${fragment.reason}`} data-reason={fragment.id} data-tail={list === tail}>
         <div>
           <p className="mono" lang="en">
-            {one.lead}
-            <b>{one.count}</b> {one.reason}
-            {one.id === 'cut' ? '…' : place < list.length - 1 ? ',' : '.'}
+            {fragment.lead}
+            <b>{fragment.count}</b> {fragment.reason}
+            {fragment.id === 'cut' ? '…' : index < list.length - 1 ? ',' : '.'}
           </p>
-          {boxes > 0 && (
+          {nodeCount > 0 && (
             <button
               type="button"
               className="wp-marks"
-              aria-pressed={hurdle === lit}
+              aria-pressed={hurdle === highlighted}
               onClick={() => toggle(hurdle)}
             >
               <span className="unseen">{title}</span>
-              {[...Array(Math.min(boxes, MARKS_MOST)).keys()].map((box) => (
+              {[...Array(Math.min(nodeCount, MAX_NODE_MARKS)).keys()].map((box) => (
                 <i key={box} />
               ))}
-              {boxes > MARKS_MOST && words.more(boxes - MARKS_MOST)}
+              {nodeCount > MAX_NODE_MARKS && labels.more(nodeCount - MAX_NODE_MARKS)}
             </button>
           )}
         </div>
@@ -55,42 +64,42 @@ export function LineView({ line }: { readonly line: FailedLine }) {
       <section className="wp-funnel">
         {nodes !== null && funnel.length > 0 && (
           <>
-            <h2 className="wp-head">{words.howFar}</h2>
+            <h2 className="wp-head">{labels.howFar}</h2>
             {[{ hurdle: null, least: nodes, most: nodes }, ...funnel].map((step) => (
               <button
                 key={step.hurdle}
                 type="button"
-                aria-pressed={lit !== null && lit === step.hurdle}
+                aria-pressed={highlighted !== null && highlighted === step.hurdle}
                 onClick={() => toggle(step.hurdle)}
               >
-                <b>{printBetween(step)}</b>{' '}
-                {step.hurdle === null ? answers.nodes : answers.hurdles[step.hurdle]}
+                <b>{formatCountRange(step)}</b>{' '}
+                {step.hurdle === null ? answerLabels.nodes : answerLabels.stages[step.hurdle]}
                 <i style={{ width: `${(100 * step.least) / (nodes || 1)}%` }} />
               </button>
             ))}
           </>
         )}
         <div className="wp-notes">
-          <Notes notes={sayLineNotes(line, lang)} />
+          <Notes notes={getMessageNotes(line, lang)} />
         </div>
       </section>
       <section className="wp-read">
         <div className="wp-pair">
-          <h2 className="wp-head">{words.yours}</h2>
-          <p className="wp-head">{words.means}</p>
+          <h2 className="wp-head">{labels.yourMessage}</h2>
+          <p className="wp-head">{labels.means}</p>
         </div>
         {nodes !== null && fragments.length > 0 && (
           <p className="mono" lang="en">{`0/${nodes} nodes are available:`}</p>
         )}
-        <ul>{fragments.map(row)}</ul>
-        <ul>{tail.map(row)}</ul>
+        <ul>{fragments.map(renderFragment)}</ul>
+        <ul>{tail.map(renderFragment)}</ul>
         <div className="wp-pair">
           <div className="wp-notes">
-            <Notes notes={sayEviction(line, lang)} />
+            <Notes notes={describeEvictionOptions(line, lang)} />
           </div>
           <div className="wp-notes">
-            <p>{words.forNames}</p>
-            <Copyable lines={[SHORT_DUMP]} />
+            <p>{labels.forNames}</p>
+            <Copyable lines={[SHORT_DUMP_COMMAND]} />
           </div>
         </div>
       </section>

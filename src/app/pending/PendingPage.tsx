@@ -1,68 +1,75 @@
 import '../gallery/home.css';
 import './pending.css';
 import { useEffect, useRef, useState } from 'react';
-import { EXAMPLE_LINE, exampleDump } from '../../explain/pending/exampleDump';
-import { SHORT_DUMP, sayDiagnosis, sayLine } from '../../explain/pending/pendingWords';
-import { PENDING } from '../../store/place';
+import { createExampleDump, EXAMPLE_FAILED_MESSAGE } from '../../explain/pending/exampleDump';
+import {
+  formatDiagnosisHeadline,
+  formatMessageHeadline,
+  SHORT_DUMP_COMMAND,
+} from '../../explain/pending/pendingWords';
+import { PENDING_PAGE } from '../../store/place';
 import { changeView } from '../../store/store';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { BarEnd } from '../gallery/HomeBar';
+import { HeaderActions } from '../gallery/HomeBar';
 import { Notice } from '../notices/Notice';
-import { DumpFoot } from './DumpFoot';
+import { DumpFooter } from './DumpFoot';
 import { DumpView } from './DumpView';
-import { useDesk } from './desk';
+import { usePendingStore } from './desk';
 import { Copyable, FileButton, Problems } from './deskParts';
-import { LineView } from './LineView';
-import { useWords } from './texts';
+import { MessageView } from './LineView';
+import { usePendingTexts } from './texts';
 
-/** Why is my pod Pending? Somebody's own cluster, or only its message, before the scheduler of this model. */
+/**
+ * The "Why is my pod Pending?" tool: runs the simulated scheduler on a dump of the user's cluster,
+ * or explains a single message.
+ */
 export default function PendingPage() {
-  const { lang, words } = useWords();
-  const { progress, line, summary, failure, read, clear } = useDesk();
+  const { lang, labels } = usePendingTexts();
+  const { progress, line, summary, failure, read, clear } = usePendingStore();
   const dump = summary !== null && summary.pods.length > 0 ? summary : null;
-  const shown = progress !== null ? 'reading' : line ? 'line' : dump ? 'dump' : 'empty';
-  const [plain, point] = useHeadline();
+  const mode = progress !== null ? 'reading' : line ? 'line' : dump ? 'dump' : 'empty';
+  const [headline, emphasis] = useHeadline();
   const main = useRef<HTMLElement>(null);
-  useArrivals();
-  // What had the focus has gone with the view before.
+  usePastedInput();
+  // The focused element was removed with the previous view.
   useEffect(() => {
     window.scrollTo(0, 0);
-    const field = shown === 'empty' ? main.current?.querySelector('textarea') : null;
+    const field = mode === 'empty' ? main.current?.querySelector('textarea') : null;
     (field ?? main.current)?.focus({ preventScroll: true });
-  }, [shown]);
+  }, [mode]);
   return (
-    <div className="page home wp" data-shown={shown}>
+    <div className="page home wp" data-shown={mode}>
       <header className="home-bar">
         <a className="quiet" href="#/">
           <i aria-hidden="true" />
-          {words.home}
+          {labels.home}
         </a>
-        <h1>{PENDING.title[lang]}</h1>
-        <BarEnd />
+        <h1>{PENDING_PAGE.title[lang]}</h1>
+        <HeaderActions />
       </header>
       <Notice />
       <main id="stage" tabIndex={-1} ref={main}>
         <div className="home-say">
           <p role="status">
-            {plain} <b>{point}</b>
+            {headline} <b>{emphasis}</b>
           </p>
         </div>
         <div className="wp-body">
           {failure !== '' && (
             <p role="alert" className="wp-problems">
-              {words.failed} <span lang="en">{failure}</span>
+              {labels.failed} <span lang="en">{failure}</span>
             </p>
           )}
           {summary && <Problems problems={summary.problems} />}
-          {shown === 'empty' && <Invitation />}
-          {line && <LineView line={line} />}
+          {mode === 'empty' && <InputPrompt />}
+          {line && <MessageView line={line} />}
           {dump && <DumpView summary={dump} />}
           {progress !== null && (
             <div className="wp-reading">
-              <progress value={progress} aria-label={words.reading} />
+              <progress value={progress} aria-label={labels.reading} />
               <span>{Math.floor(100 * progress)} %</span>
               <button type="button" className="btn" onClick={clear}>
-                {words.cancel}
+                {labels.cancel}
               </button>
             </div>
           )}
@@ -70,19 +77,19 @@ export default function PendingPage() {
       </main>
       <footer className="wp-foot">
         {dump ? (
-          <DumpFoot summary={dump} />
+          <DumpFooter summary={dump} />
         ) : (
           <>
-            {line && <AnotherLine />}
+            {line && <AnotherMessageInput />}
             <p>
-              {words.private} {!line && words.offline}
+              {labels.private} {!line && labels.offline}
             </p>
             {line && (
               <button type="button" className="btn" onClick={clear}>
-                {words.another}
+                {labels.startOver}
               </button>
             )}
-            <FileButton onFiles={read}>{words.choose}</FileButton>
+            <FileButton onFiles={read}>{labels.choose}</FileButton>
           </>
         )}
       </footer>
@@ -91,36 +98,39 @@ export default function PendingPage() {
 }
 
 function useHeadline(): readonly string[] {
-  const { lang, words } = useWords();
-  const { progress, line, summary, diagnosis, replicas, picked } = useDesk();
-  if (progress !== null) return [words.reading];
-  if (line !== null) return sayLine(line, lang);
-  if (summary === null) return words.invite;
-  if (summary.pods.length === 0) return words.nothing;
-  if (diagnosis !== null) return sayDiagnosis(diagnosis, replicas, lang);
-  if (picked !== '') return [words.asking];
+  const { lang, labels } = usePendingTexts();
+  const { progress, line, summary, diagnosis, replicas, picked } = usePendingStore();
+  if (progress !== null) return [labels.reading];
+  if (line !== null) return formatMessageHeadline(line, lang);
+  if (summary === null) return labels.invite;
+  if (summary.pods.length === 0) return labels.nothing;
+  if (diagnosis !== null) return formatDiagnosisHeadline(diagnosis, replicas, lang);
+  if (picked !== '') return [labels.asking];
   const placed = summary.pods.filter(({ state }) => state === 'placed').length;
   return [
-    placed > 0 && placed === summary.podCount ? words.allPlaced(placed) : words.noneWaits,
-    words.pickAny,
+    placed > 0 && placed === summary.podCount ? labels.allPlaced(placed) : labels.noneWaits,
+    labels.pickAny,
   ];
 }
 
-/** Longer texts never enter a field: laying out megabytes would stop the page. */
-const FIELD_MOST = 20_000;
+/** Longer text is never put in a field, because laying out megabytes would freeze the page. */
+const MAX_FIELD_CHARS = 20_000;
 
-/** Here what is dropped or pasted is no scenario; the window, which would take it for one, hears of it later. */
-function useArrivals(): void {
+/**
+ * Handles drops and pastes on the document, before the window's handler can treat them as a
+ * scenario.
+ */
+function usePastedInput(): void {
   const { store } = useOrrery();
-  const { read, paste } = useDesk();
-  const handed = useOrreryState(({ view }) => view.handed);
+  const { read, paste } = usePendingStore();
+  const incoming = useOrreryState(({ view }) => view.handed);
   useEffect(() => {
-    if (handed === null) return;
+    if (incoming === null) return;
     changeView(store, { handed: null });
-    paste(handed.text, handed.name);
-  }, [handed, paste, store]);
+    paste(incoming.text, incoming.name);
+  }, [incoming, paste, store]);
   useEffect(() => {
-    const take = (event: ClipboardEvent | DragEvent) => {
+    const onPasteOrDrop = (event: ClipboardEvent | DragEvent) => {
       const data = 'clipboardData' in event ? event.clipboardData : event.dataTransfer;
       const { target } = event;
       if (data === null || (target instanceof Element && target.closest('dialog'))) return;
@@ -128,31 +138,34 @@ function useArrivals(): void {
       const isEditing =
         (target instanceof HTMLInputElement && target.type === 'search') ||
         (target instanceof HTMLTextAreaElement && target.value !== '');
-      if (files.length === 0 && (text.trim() === '' || (isEditing && text.length < FIELD_MOST)))
+      if (
+        files.length === 0 &&
+        (text.trim() === '' || (isEditing && text.length < MAX_FIELD_CHARS))
+      )
         return;
       event.preventDefault();
       if (files.length > 0) read(files);
       else paste(text);
     };
-    document.addEventListener('paste', take);
-    document.addEventListener('drop', take);
+    document.addEventListener('paste', onPasteOrDrop);
+    document.addEventListener('drop', onPasteOrDrop);
     return () => {
-      document.removeEventListener('paste', take);
-      document.removeEventListener('drop', take);
+      document.removeEventListener('paste', onPasteOrDrop);
+      document.removeEventListener('drop', onPasteOrDrop);
     };
   }, [read, paste]);
 }
 
-function Invitation() {
-  const { words } = useWords();
-  const { paste, files } = useDesk();
+function InputPrompt() {
+  const { labels } = usePendingTexts();
+  const { paste, files } = usePendingStore();
   const [text, setText] = useState('');
-  // What could not be read comes back, to be put right.
+  // Put unparsable input back into the field, so that it can be corrected.
   useEffect(() => {
     const [file] = files;
-    if (file?.name === '' && file.size < FIELD_MOST) void file.text().then(setText);
+    if (file?.name === '' && file.size < MAX_FIELD_CHARS) void file.text().then(setText);
   }, [files]);
-  const way = ([title, about]: readonly string[]) => (
+  const renderOption = ([title, about]: readonly string[]) => (
     <>
       <h3>{title}</h3>
       <p>{about}</p>
@@ -162,7 +175,7 @@ function Invitation() {
     <div className="wp-empty">
       <div className="wp-field">
         <label className="wp-head" htmlFor="wp-text">
-          {words.pasteHere}
+          {labels.pasteHere}
         </label>
         <textarea
           id="wp-text"
@@ -175,36 +188,36 @@ function Invitation() {
         />
         {text.trim() !== '' && (
           <button type="button" className="btn primary" onClick={() => paste(text)}>
-            {words.explain}
+            {labels.explain}
           </button>
         )}
       </div>
       <section>
-        <h2 className="wp-head">{words.what}</h2>
+        <h2 className="wp-head">{labels.what}</h2>
         <ul className="wp-ways">
           <li>
-            {way(words.all)}
-            <Copyable lines={[SHORT_DUMP]} />
+            {renderOption(labels.all)}
+            <Copyable lines={[SHORT_DUMP_COMMAND]} />
           </li>
           <li>
-            {way(words.message)}
+            {renderOption(labels.message)}
             <button
               type="button"
               className="btn mono"
-              title={words.tryLine}
-              onClick={() => paste(EXAMPLE_LINE)}
+              title={labels.tryLine}
+              onClick={() => paste(EXAMPLE_FAILED_MESSAGE)}
             >
               0/25 nodes are available: …
             </button>
           </li>
           <li>
-            {way(words.example)}
+            {renderOption(labels.example)}
             <button
               type="button"
               className="btn"
-              onClick={() => paste(exampleDump(), 'example.json')}
+              onClick={() => paste(createExampleDump(), 'example.json')}
             >
-              {words.openExample}
+              {labels.openExample}
             </button>
           </li>
         </ul>
@@ -213,14 +226,14 @@ function Invitation() {
   );
 }
 
-function AnotherLine() {
-  const { words } = useWords();
-  const { paste } = useDesk();
+function AnotherMessageInput() {
+  const { labels } = usePendingTexts();
+  const { paste } = usePendingStore();
   return (
     <input
       className="mono"
-      aria-label={words.anotherLine}
-      placeholder={words.anotherLine}
+      aria-label={labels.anotherLine}
+      placeholder={labels.anotherLine}
       spellCheck={false}
       autoComplete="off"
       onKeyDown={({ key, currentTarget: { value } }) =>

@@ -1,22 +1,22 @@
 import { createStore, useStore } from 'zustand';
 import { type Orrery, useOrrery } from '../../ui/orrery';
-import type { DumpAsk, Findings } from './dumpThread';
+import type { DumpRequest, DumpResults } from './dumpThread';
 
-/** What lies on the tool's desk: in memory alone, and still there for whoever comes back from Explore. */
-interface Laid extends Findings {
+/** The Pending tool's state. It is kept only in memory, and survives a visit to Explore. */
+interface PendingState extends DumpResults {
   readonly files: readonly File[];
-  /** The key of the pod; '' = none. */
+  /** The selected pod's key; '' if none. */
   readonly picked: string;
   readonly release: string;
 }
-interface Desk extends Laid {
+interface PendingStore extends PendingState {
   read(files: readonly File[]): void;
   paste(text: string, name?: string): void;
   pick(key: string, release?: string): void;
   clear(): void;
 }
 
-const EMPTY: Laid = {
+const EMPTY: PendingState = {
   files: [],
   picked: '',
   release: '',
@@ -29,58 +29,63 @@ const EMPTY: Laid = {
   failure: '',
 };
 
-/** It comes with this code: by the time of the first dump there may be no network. */
-let thread: Worker | null = start();
-let tickets = 0;
+/**
+ * Started when this module loads, because the network may be gone by the time of the first dump.
+ */
+let dumpWorker: Worker | null = startWorker();
+let lastTicket = 0;
 
-function start(): Worker {
+function startWorker(): Worker {
   const worker = new Worker(new URL('./dumpThread.ts', import.meta.url), {
     type: 'module',
     name: 'orrery-dump',
   });
   worker.addEventListener('error', () => {
-    thread = null;
+    dumpWorker = null;
   });
   return worker;
 }
 
-function send(ask: DumpAsk, hear: (news: Partial<Findings>) => void): void {
-  const ticket = ++tickets;
-  thread ??= start();
-  thread.onmessage = ({ data }) => data.ticket === ticket && hear(data.news);
-  thread.onerror = ({ message }) =>
-    hear({ progress: null, failure: message || 'the reader could not be fetched' });
-  thread.postMessage({ ticket, ask });
+function sendToWorker(
+  request: DumpRequest,
+  onUpdate: (update: Partial<DumpResults>) => void,
+): void {
+  const ticket = ++lastTicket;
+  dumpWorker ??= startWorker();
+  dumpWorker.onmessage = ({ data }) => data.ticket === ticket && onUpdate(data.news);
+  dumpWorker.onerror = ({ message }) =>
+    onUpdate({ progress: null, failure: message || 'the reader could not be fetched' });
+  dumpWorker.postMessage({ ticket, ask: request });
 }
 
-function createDesk() {
-  return createStore<Desk>((set, get) => ({
+function createPendingStore() {
+  return createStore<PendingStore>((set, get) => ({
     ...EMPTY,
     read(files) {
       set({ ...EMPTY, files, progress: 0 });
-      send({ type: 'read', files }, (news) => {
-        set({ ...news, release: news.summary?.release ?? '' });
-        const first = news.summary?.pods[0];
+      sendToWorker({ type: 'read', files }, (update) => {
+        set({ ...update, release: update.summary?.release ?? '' });
+        const first = update.summary?.pods[0];
         if (first?.isWaiting) get().pick(first.key);
       });
     },
     paste: (text, name = '') => get().read([new File([text], name)]),
     pick(key, release = get().release) {
       set({ picked: key, release, failure: '' });
-      send({ type: 'pod', key, release }, set);
+      sendToWorker({ type: 'pod', key, release }, set);
     },
     clear() {
       set(EMPTY);
-      send({ type: 'forget' }, set);
+      sendToWorker({ type: 'forget' }, set);
     },
   }));
 }
 
-const desks = new WeakMap<Orrery, ReturnType<typeof createDesk>>();
+const stores = new WeakMap<Orrery, ReturnType<typeof createPendingStore>>();
 
-export function useDesk(): Desk {
+export function usePendingStore(): PendingStore {
   const orrery = useOrrery();
-  const desk = desks.get(orrery) ?? createDesk();
-  desks.set(orrery, desk);
-  return useStore(desk);
+  const store = stores.get(orrery) ?? createPendingStore();
+  stores.set(orrery, store);
+  return useStore(store);
 }

@@ -1,19 +1,19 @@
 import { type ReactNode, useState } from 'react';
 import type { DumpProblem } from '../../explain/pending/dump';
 import { useCopy } from '../../ui/useCopy';
-import { useWords } from './texts';
+import { usePendingTexts } from './texts';
 
-/** What the views of the tool share. */
+/** Components and hooks shared by the Pending tool's views. */
 
-/** Names or boxes beside one fragment. */
-export const MARKS_MOST = 24;
+/** The maximum number of node names or boxes next to one fragment. */
+export const MAX_NODE_MARKS = 24;
 
-/** A long list begins short, and doubles for whoever asks. */
-export function useFirst<T>(all: readonly T[], first: number) {
-  const [count, setCount] = useState(first);
+/** Shows the start of a long list, and at least doubles it on request. */
+export function useExpandableList<T>(items: readonly T[], initialCount: number) {
+  const [count, setCount] = useState(initialCount);
   return {
-    shown: all.slice(0, count),
-    rest: all.slice(count),
+    shown: items.slice(0, count),
+    rest: items.slice(count),
     grow: () => setCount(Math.max(2 * count, count + 100)),
   };
 }
@@ -25,25 +25,25 @@ export function MoreButton({
   readonly rest: readonly unknown[];
   readonly grow: () => void;
 }) {
-  const { words } = useWords();
+  const { labels } = usePendingTexts();
   return (
     rest.length > 0 && (
       <button type="button" className="link wp-more" onClick={grow}>
-        {words.more(rest.length)}
+        {labels.more(rest.length)}
       </button>
     )
   );
 }
 
-/** Lines of a diff or commands, and a way to take them along. */
+/** Diff lines or commands with a Copy button. */
 export function Copyable({ lines }: { readonly lines: readonly string[] }) {
-  const { words } = useWords();
+  const { labels } = usePendingTexts();
   const [state, copy] = useCopy();
   return (
     <div className="wp-copy">
       <pre className="mono" lang="en">
-        {[...lines.entries()].map(([place, line]) => (
-          <span key={place} data-sign={line[0]}>
+        {[...lines.entries()].map(([index, line]) => (
+          <span key={index} data-sign={line[0]}>
             {line}
           </span>
         ))}
@@ -54,7 +54,7 @@ export function Copyable({ lines }: { readonly lines: readonly string[] }) {
         aria-live="polite"
         onClick={() => copy(lines.join('\n'))}
       >
-        {words.copy[state]}
+        {labels.copy[state]}
       </button>
     </div>
   );
@@ -75,7 +75,7 @@ export function FileButton({
         multiple
         onChange={({ currentTarget }) => {
           const files = [...(currentTarget.files ?? [])];
-          // The same file may be chosen again after it was changed.
+          // Reset the input so that the same file can be chosen again.
           currentTarget.value = '';
           if (files.length > 0) onFiles(files);
         }}
@@ -85,17 +85,17 @@ export function FileButton({
 }
 
 export function Problems({ problems }: { readonly problems: readonly DumpProblem[] }) {
-  const { words } = useWords();
-  const list = useFirst(problems, 200);
+  const { labels } = usePendingTexts();
+  const list = useExpandableList(problems, 200);
   if (problems.length === 0) return null;
   return (
     <details className="wp-problems" open>
-      <summary>{words.problems(problems.length)}</summary>
+      <summary>{labels.problems(problems.length)}</summary>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keys must be able to scroll it */}
       <ul tabIndex={0}>
-        {[...list.shown.entries()].map(([place, { file, line, message, text }]) => (
-          <li key={place} data-line={line}>
-            <b>{`${file} ${words.line(line)}`}</b> <span lang="en">{message}</span>{' '}
+        {[...list.shown.entries()].map(([index, { file, line, message, text }]) => (
+          <li key={index} data-line={line}>
+            <b>{`${file} ${labels.line(line)}`}</b> <span lang="en">{message}</span>{' '}
             <code>{text}</code>
           </li>
         ))}

@@ -1,138 +1,152 @@
 import {
+  buildSearch,
   type Diagnosis,
-  examine,
+  diagnoseWithoutRemedies,
   findPod,
-  type Listed,
+  getDumpRelease,
   listPods,
-  releaseIn,
-  searchFor,
+  type PodListEntry,
   withRemedies,
 } from '../../explain/pending/diagnosis';
 import {
-  allOf,
   type Dump,
   type DumpProblem,
+  filterByKind,
+  type ProgressTask,
+  parseRelease,
   readDump,
-  releaseOf,
-  type Work,
 } from '../../explain/pending/dump';
-import { type Runnable, scenarioOf } from '../../explain/pending/dumpScenario';
-import { plainText, textOfBytes } from '../../explain/pending/dumpText';
-import { type FailedLine, readLine } from '../../explain/pending/failedLine';
-import { type Replicas, replicasOf } from '../../explain/pending/remedies';
-import { versionOf } from '../../kube/release';
+import { buildScenarioFromDump, type DumpScenarioResult } from '../../explain/pending/dumpScenario';
+import { decodeDumpBytes, normalizePastedText } from '../../explain/pending/dumpText';
+import { type ParsedFailedMessage, parseFailedMessage } from '../../explain/pending/failedLine';
+import { computeReplicaFit, type ReplicaFit } from '../../explain/pending/remedies';
+import { formatReleaseVersion } from '../../kube/release';
 
-/** The thread that holds a dump. The page hears only what it shows. */
+/** The worker that holds a cluster dump. It sends the page only what the page displays. */
 
-export type DumpAsk =
+export type DumpRequest =
   | { readonly type: 'read'; readonly files: readonly File[] }
   | { readonly type: 'pod'; readonly key: string; readonly release: string }
   | { readonly type: 'forget' };
 
-export interface Summary {
+export interface DumpSummary {
   readonly nodes: number;
-  readonly pods: readonly Listed[];
-  /** Without those that workloads would make. */
+  readonly pods: readonly PodListEntry[];
+  /** Excludes pods that workloads would create. */
   readonly podCount: number;
   readonly release: string;
   readonly problems: readonly DumpProblem[];
 }
 
-/** What is known so far; each message replaces some of it. */
-export interface Findings {
-  /** From 0 to 1; null = nothing is being read. */
+/** The results so far. Each message updates some of the fields. */
+export interface DumpResults {
+  /** From 0 to 1, or null when nothing is being read. */
   readonly progress: number | null;
-  readonly line: FailedLine | null;
-  readonly summary: Summary | null;
+  readonly line: ParsedFailedMessage | null;
+  readonly summary: DumpSummary | null;
   readonly diagnosis: Diagnosis | null;
-  readonly replicas: Replicas | null;
-  readonly runnable: Runnable | null;
+  readonly replicas: ReplicaFit | null;
+  readonly runnable: DumpScenarioResult | null;
   readonly failure: string;
 }
 
-/** Between two looks at whether somebody still wants the answer. */
+/** Time between checks for a newer request. */
 const SLICE_MILLIS = 40;
 
-/** Beyond so many nodes the board does not wait for the remedies; below, that would only flicker. */
-const NODES_AT_ONCE = 60;
+/**
+ * With more nodes than this, the diagnosis is sent before the remedies. With fewer, that would only
+ * flicker.
+ */
+const EARLY_RESULT_NODE_COUNT = 60;
 
 let dump: Dump | null = null;
-let newest = 0;
+let latestTicket = 0;
 
-self.onmessage = ({ data: { ticket, ask } }: MessageEvent<{ ticket: number; ask: DumpAsk }>) => {
-  newest = ticket;
-  const tell = (news: Partial<Findings>) => self.postMessage({ ticket, news });
-  answer(ask, tell, () => newest === ticket).catch((error: unknown) =>
-    tell({ progress: null, failure: String(error) }),
+self.onmessage = ({
+  data: { ticket, ask },
+}: MessageEvent<{ ticket: number; ask: DumpRequest }>) => {
+  latestTicket = ticket;
+  const postUpdate = (update: Partial<DumpResults>) => self.postMessage({ ticket, news: update });
+  handleRequest(ask, postUpdate, () => latestTicket === ticket).catch((error: unknown) =>
+    postUpdate({ progress: null, failure: String(error) }),
   );
 };
 
-async function answer(
-  ask: DumpAsk,
-  tell: (news: Partial<Findings>) => void,
-  isWanted: () => boolean,
+async function handleRequest(
+  request: DumpRequest,
+  postUpdate: (update: Partial<DumpResults>) => void,
+  isCurrent: () => boolean,
 ): Promise<void> {
-  if (ask.type === 'pod') {
-    await breath();
-    const own = dump;
-    const pod = own === null ? [] : findPod(own, ask.key);
-    if (own === null || Array.isArray(pod) || !isWanted()) return;
-    const release = releaseOf(ask.release) ?? releaseIn(own);
-    const search = searchFor(own, pod, release);
-    const first = examine(own, pod, search);
-    if (first.review.nodes.length > NODES_AT_ONCE)
-      tell({ diagnosis: first, replicas: null, runnable: null });
-    const diagnosis = await inSlices(withRemedies(first, search), isWanted);
+  if (request.type === 'pod') {
+    await yieldToEventLoop();
+    const currentDump = dump;
+    const pod = currentDump === null ? [] : findPod(currentDump, request.key);
+    if (currentDump === null || Array.isArray(pod) || !isCurrent()) return;
+    const release = parseRelease(request.release) ?? getDumpRelease(currentDump);
+    const search = buildSearch(currentDump, pod, release);
+    const initialDiagnosis = diagnoseWithoutRemedies(currentDump, pod, search);
+    if (initialDiagnosis.review.nodes.length > EARLY_RESULT_NODE_COUNT)
+      postUpdate({ diagnosis: initialDiagnosis, replicas: null, runnable: null });
+    const diagnosis = await runInSlices(withRemedies(initialDiagnosis, search), isCurrent);
     if (diagnosis === null) return;
-    tell({ diagnosis, replicas: null, runnable: scenarioOf(own, pod, release) });
-    tell({ replicas: await inSlices(replicasOf(search, diagnosis), isWanted) });
+    postUpdate({
+      diagnosis,
+      replicas: null,
+      runnable: buildScenarioFromDump(currentDump, pod, release),
+    });
+    postUpdate({ replicas: await runInSlices(computeReplicaFit(search, diagnosis), isCurrent) });
     return;
   }
   dump = null;
-  if (ask.type === 'forget') return;
+  if (request.type === 'forget') return;
   const files = await Promise.all(
-    ask.files.map(async (file) => ({
+    request.files.map(async (file) => ({
       name: file.name,
-      text: textOfBytes(new Uint8Array(await file.arrayBuffer())),
+      text: decodeDumpBytes(new Uint8Array(await file.arrayBuffer())),
     })),
   );
-  const read = await inSlices(readDump(files), isWanted, (progress) => tell({ progress }));
-  if (read === null) return;
-  dump = read;
-  const pods = listPods(read);
-  const nodes = allOf(read.objects, 'Node').length;
+  const parsedDump = await runInSlices(readDump(files), isCurrent, (progress) =>
+    postUpdate({ progress }),
+  );
+  if (parsedDump === null) return;
+  dump = parsedDump;
+  const pods = listPods(parsedDump);
+  const nodes = filterByKind(parsedDump.objects, 'Node').length;
   const line =
     pods.length + nodes === 0
-      ? readLine(plainText(files.map(({ text }) => text).join('\n')))
+      ? parseFailedMessage(normalizePastedText(files.map(({ text }) => text).join('\n')))
       : null;
-  const podCount = pods.length - read.templates.length;
+  const podCount = pods.length - parsedDump.templates.length;
   const summary = {
     nodes,
     pods,
     podCount,
-    release: versionOf(releaseIn(read)),
-    problems: read.problems,
+    release: formatReleaseVersion(getDumpRelease(parsedDump)),
+    problems: parsedDump.problems,
   };
-  tell({ progress: null, ...(line === null ? { summary } : { line }) });
+  postUpdate({ progress: null, ...(line === null ? { summary } : { line }) });
 }
 
-/** null = something else was asked meanwhile. The thread is never ended: without a network no other would come. */
-async function inSlices<T>(
-  work: Work<T>,
-  isWanted: () => boolean,
+/**
+ * Resolves to null if a newer request arrived. The worker is never terminated, because it could not
+ * be reloaded offline.
+ */
+async function runInSlices<T>(
+  work: ProgressTask<T>,
+  isCurrent: () => boolean,
   onPause?: (done: number) => void,
 ): Promise<T | null> {
-  for (let end = 0; isWanted(); ) {
+  for (let sliceEnd = 0; isCurrent(); ) {
     const step = work.next();
     if (step.done) return step.value;
-    if (performance.now() < end) continue;
+    if (performance.now() < sliceEnd) continue;
     onPause?.(step.value);
-    await breath();
-    end = performance.now() + SLICE_MILLIS;
+    await yieldToEventLoop();
+    sliceEnd = performance.now() + SLICE_MILLIS;
   }
   return null;
 }
 
-function breath(): Promise<void> {
+function yieldToEventLoop(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, 0));
 }

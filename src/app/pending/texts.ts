@@ -1,10 +1,12 @@
-import type { PodState } from '../../explain/pending/diagnosis';
-import { answerTexts } from '../../explain/pending/pendingWords';
+/** English and Korean texts for the Pending tool. */
+
+import type { DiagnosedState } from '../../explain/pending/diagnosis';
+import { pendingTexts as answerTexts } from '../../explain/pending/pendingWords';
 import { useOrreryState } from '../../ui/orrery';
 
-const number = (count: number) => count.toLocaleString('en');
-const counted = (count: number, noun: string) =>
-  `${number(count)} ${noun}${count === 1 ? '' : 's'}`;
+const formatNumber = (count: number) => count.toLocaleString('en');
+const pluralize = (count: number, noun: string) =>
+  `${formatNumber(count)} ${noun}${count === 1 ? '' : 's'}`;
 
 // biome-ignore format: a table, one line for each text
 const en = {
@@ -23,32 +25,32 @@ const en = {
   offline: 'It works with the network off.',
   choose: 'Choose a file',
   add: 'Add a file',
-  another: 'Start over',
+  startOver: 'Start over',
   pasted: 'Pasted text',
   reading: 'Reading.',
   cancel: 'Cancel',
   failed: 'This could not be worked out:',
   copy: { idle: 'Copy', copied: 'Copied', failed: 'Select it to copy' },
-  problems: (count: number) => `${counted(count, 'part')} could not be read`,
+  problems: (count: number) => `${pluralize(count, 'part')} could not be read`,
   line: (line: number) => `line ${line}`,
-  holds: (nodes: number, pods: number) => `${counted(nodes, 'node')}, ${counted(pods, 'pod')}.`,
+  contents: (nodes: number, pods: number) => `${pluralize(nodes, 'node')}, ${pluralize(pods, 'pod')}.`,
   release: 'Release',
-  waiting: (count: number, pods: number) => `${number(count)} of ${counted(pods, 'pod')} ${count === 1 ? 'waits' : 'wait'}`,
-  allPlaced: (pods: number): string => (pods === 1 ? 'The only pod has a node.' : `All ${number(pods)} pods have a node.`),
+  waiting: (count: number, pods: number) => `${formatNumber(count)} of ${pluralize(pods, 'pod')} ${count === 1 ? 'waits' : 'wait'}`,
+  allPlaced: (pods: number): string => (pods === 1 ? 'The only pod has a node.' : `All ${formatNumber(pods)} pods have a node.`),
   noneWaits: 'No pod waits.',
   pickAny: 'Pick one to see where it would fit.',
   asking: 'Asking the nodes.',
   find: 'Find any pod',
   noMatch: 'No pod has such a name.',
-  more: (count: number) => `${number(count)} more`,
+  more: (count: number) => `${formatNumber(count)} more`,
   larger: 'need larger changes',
-  states: { unschedulable: 'no node takes it', fits: 'fits', refused: 'refused, says its condition', unseen: 'no scheduler has looked', preempts: 'would evict others', nominated: 'a node is kept for it', gated: 'held by a gate', noScheduler: 'no sign of its scheduler', otherScheduler: 'of another scheduler', noNodes: 'no nodes in the dump', starting: 'has a node, not started', placed: 'has a node', ended: 'has ended', deleted: 'being deleted' } satisfies Record<PodState, string>,
-  wrote: 'What the scheduler says, and whom it counts',
-  would: 'If it were scheduled now',
+  states: { unschedulable: 'no node takes it', fits: 'fits', refused: 'refused, says its condition', unseen: 'no scheduler has looked', preempts: 'would evict others', nominated: 'a node is kept for it', gated: 'held by a gate', noScheduler: 'no sign of its scheduler', otherScheduler: 'of another scheduler', noNodes: 'no nodes in the dump', starting: 'has a node, not started', placed: 'has a node', ended: 'has ended', deleted: 'being deleted' } satisfies Record<DiagnosedState, string>,
+  schedulerMessage: 'What the scheduler says, and whom it counts',
+  ifScheduledNow: 'If it were scheduled now',
   views: { message: 'Message', board: 'Board' },
   explainThis: 'Explain this line',
   first: 'What to do first',
-  around: 'Or get around it, node by node',
+  workarounds: 'Or get around it, node by node',
   checked: 'What could be checked',
   smallest: 'Smallest change for each node',
   noChange: (node: string) => `${node} takes it as it is.`,
@@ -56,17 +58,17 @@ const en = {
   or: 'Or instead',
   counting: 'Counting replicas.',
   howFar: 'How far they came',
-  yours: 'Your message; one box is one node',
+  yourMessage: 'Your message; one box is one node',
   means: 'What it means',
   forNames: 'For names and the smallest change, paste this:',
   anotherLine: 'Paste another message, or a dump',
   explore: 'Try it in Explore',
   run: 'The run has these nodes with their pods; then this pod comes. Owners, Services, the volumes of other pods and other pods that wait are left out. Hundreds of pods take a while.',
   address: "Explore keeps its run in the address, and so in this browser's history: names, labels, rules and requests. Variables, commands, images and annotations stay out.",
-  renamed: (count: number) => `${counted(count, 'node')} will have a name that a run allows.`,
+  renamed: (count: number) => `${pluralize(count, 'node')} will have a name that a run allows.`,
   open: 'Open the run',
-  tooLarge: (nodes: number, objects: number, most: { nodes: number; objects: number }) => `This is too large for a run: ${counted(nodes, 'node')} and ${counted(objects, 'object')}. Explore plays every kubelet and every write to etcd, and takes ${most.nodes} nodes and ${most.objects} objects at most. The answers on this page hold at any size.`,
-  unfit: 'No run can be made of this:',
+  tooLarge: (nodes: number, objects: number, limits: { nodes: number; objects: number }) => `This is too large for a run: ${pluralize(nodes, 'node')} and ${pluralize(objects, 'object')}. Explore plays every kubelet and every write to etcd, and takes ${limits.nodes} nodes and ${limits.objects} objects at most. The answers on this page hold at any size.`,
+  cannotRun: 'No run can be made of this:',
   close: 'Close',
 };
 
@@ -87,32 +89,32 @@ const ko: typeof en = {
   offline: '네트워크를 꺼도 돼요.',
   choose: '파일 고르기',
   add: '파일 추가',
-  another: '처음부터',
+  startOver: '처음부터',
   pasted: '붙여 넣은 글',
   reading: '읽는 중이에요.',
   cancel: '취소',
   failed: '계산하지 못했어요:',
   copy: { idle: '복사', copied: '복사됨', failed: '선택해서 복사하세요' },
-  problems: (count) => `${number(count)}곳을 읽지 못했어요`,
+  problems: (count) => `${formatNumber(count)}곳을 읽지 못했어요`,
   line: (line) => `${line}행`,
-  holds: (nodes, pods) => `노드 ${number(nodes)}개, 파드 ${number(pods)}개.`,
+  contents: (nodes, pods) => `노드 ${formatNumber(nodes)}개, 파드 ${formatNumber(pods)}개.`,
   release: '버전',
-  waiting: (count, pods) => `파드 ${number(pods)}개 중 ${number(count)}개 대기`,
-  allPlaced: (pods) => `파드 ${number(pods)}개 모두 노드가 있어요.`,
+  waiting: (count, pods) => `파드 ${formatNumber(pods)}개 중 ${formatNumber(count)}개 대기`,
+  allPlaced: (pods) => `파드 ${formatNumber(pods)}개 모두 노드가 있어요.`,
   noneWaits: '기다리는 파드가 없어요.',
   pickAny: '하나를 고르면 어디에 맞는지 보여요.',
   asking: '노드를 확인하는 중이에요.',
   find: '파드 찾기',
   noMatch: '그런 이름의 파드가 없어요.',
-  more: (count) => `${number(count)}개 더`,
+  more: (count) => `${formatNumber(count)}개 더`,
   larger: '더 큰 변경이 필요해요',
   states: { unschedulable: '받아 주는 노드 없음', fits: '맞는 노드 있음', refused: '컨디션에 거절 기록', unseen: '스케줄러가 보지 않음', preempts: '다른 파드 축출 예정', nominated: '노드를 지명받음', gated: '게이트에 막힘', noScheduler: '스케줄러 흔적 없음', otherScheduler: '다른 스케줄러 담당', noNodes: '덤프에 노드 없음', starting: '배치됨, 시작 전', placed: '배치됨', ended: '끝남', deleted: '삭제 중' },
-  wrote: '스케줄러의 메시지와 거기서 센 노드',
-  would: '지금 스케줄링한다면',
+  schedulerMessage: '스케줄러의 메시지와 거기서 센 노드',
+  ifScheduledNow: '지금 스케줄링한다면',
   views: { message: '메시지', board: '보드' },
   explainThis: '이 메시지 풀어 보기',
   first: '먼저 할 일',
-  around: '또는 노드별로 우회하기',
+  workarounds: '또는 노드별로 우회하기',
   checked: '확인할 수 있었던 것',
   smallest: '노드별 가장 작은 변경',
   noChange: (node) => `${node}에는 그대로 들어가요.`,
@@ -120,7 +122,7 @@ const ko: typeof en = {
   or: '또는',
   counting: '레플리카를 세는 중이에요.',
   howFar: '어디까지 통과했나',
-  yours: '붙여 넣은 메시지. 칸 하나가 노드 하나예요',
+  yourMessage: '붙여 넣은 메시지. 칸 하나가 노드 하나예요',
   means: '뜻',
   forNames: '노드 이름과 가장 작은 변경은 이 결과를 넣으세요:',
   anotherLine: '다른 메시지나 덤프 붙여 넣기',
@@ -129,14 +131,14 @@ const ko: typeof en = {
   address: '탐색은 실행을 주소에 담기 때문에 이름, 라벨, 규칙, 요청량이 브라우저 기록에 남아요. 환경 변수, 명령, 이미지, 어노테이션은 담지 않아요.',
   renamed: (count) => `노드 ${count}개는 실행에서 쓸 수 있는 이름으로 바뀌어요.`,
   open: '실행 열기',
-  tooLarge: (nodes, objects, most) => `실행하기에는 너무 커요. 노드 ${number(nodes)}개, 오브젝트 ${number(objects)}개예요. 탐색은 모든 kubelet과 etcd 쓰기를 재현해서 노드 ${most.nodes}개, 오브젝트 ${most.objects}개까지 받아요. 이 페이지의 답은 크기와 상관없이 유효해요.`,
-  unfit: '실행으로 만들 수 없어요:',
+  tooLarge: (nodes, objects, limits) => `실행하기에는 너무 커요. 노드 ${formatNumber(nodes)}개, 오브젝트 ${formatNumber(objects)}개예요. 탐색은 모든 kubelet과 etcd 쓰기를 재현해서 노드 ${limits.nodes}개, 오브젝트 ${limits.objects}개까지 받아요. 이 페이지의 답은 크기와 상관없이 유효해요.`,
+  cannotRun: '실행으로 만들 수 없어요:',
   close: '닫기',
 };
 
-export const texts = { en, ko };
+export const pendingTexts = { en, ko };
 
-export function useWords() {
+export function usePendingTexts() {
   const lang = useOrreryState(({ view }) => view.lang);
-  return { lang, words: texts[lang], answers: answerTexts[lang] };
+  return { lang, labels: pendingTexts[lang], answerLabels: answerTexts[lang] };
 }

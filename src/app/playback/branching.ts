@@ -1,209 +1,239 @@
-/** Acting on the run: forks, undo and redo, several branches, and two of them side by side. */
+/**
+ * Operations that change the run: actions and forks, undo and redo, switching and comparing
+ * branches.
+ */
 
 import type { Action } from '../../actions/registry';
 import type { Player } from '../../player/types';
 import type { UserAction } from '../../scenario/types';
-import { obstacleToActing } from '../../store/acting';
-import { type Beside, besideOf } from '../../store/beside';
+import { getActionObstacle } from '../../store/acting';
+import { type ComparedBranch, createComparedBranch } from '../../store/beside';
 import {
-  act,
-  actAtStart,
+  addActions,
+  addActionsAtStart,
   type Branches,
   type Cursor,
-  currentBranch,
-  drop,
-  redo,
-  rename,
-  switchTo,
-  undo,
+  dropBranch,
+  getCurrentBranch,
+  redoBranchEdit,
+  renameBranch,
+  switchToBranch,
+  undoBranchEdit,
 } from '../../store/branches';
 import type { Instant } from '../../store/frame';
-import { openQuestion } from '../../store/guesses';
+import { findOpenQuestion } from '../../store/guesses';
 import { isSameBreak } from '../../store/marks';
 import { isPlaying } from '../../store/playback';
 import type { Branching } from '../../store/services/session';
-import { isTold, ownDeeds, type Store } from '../../store/store';
+import { getUserActions, isGuided, type Store } from '../../store/store';
 
-interface Parts {
+interface BranchingDeps {
   readonly store: Store;
   readonly query: Player['query'];
-  /** How far the branch on the stage has been looked at, in virtual microseconds. */
-  readonly seen: () => number;
+  /** How far the current branch has been viewed, in simulated microseconds. */
+  readonly getSeenUntil: () => number;
   readonly pause: () => void;
   readonly play: () => void;
-  /** Resolves when no seek is on its way. */
-  readonly idle: () => Promise<void>;
-  /** Puts the current one of some branches on the stage. */
+  /** Resolves when no seek is in progress. */
+  readonly waitForSeeks: () => Promise<void>;
+  /** Opens the current branch of `branches` at the cursor. */
   readonly show: (branches: Branches, cursor: Cursor) => Promise<void>;
 }
 
-/** Whoever acts or goes on where a question waits leaves it behind; it can be asked again. */
+/**
+ * Marks a question at the current instant as skipped, when the user acts or moves on. It can be
+ * asked again.
+ */
 export function skipQuestion(store: Store): void {
   const { run, guesses, instant } = store.getState();
-  if (run === null || !isTold(store.getState())) return;
-  const open = openQuestion(run.input.scenario.lesson, run.lesson.steps, guesses, instant.at);
+  if (run === null || !isGuided(store.getState())) return;
+  const open = findOpenQuestion(run.input.scenario.lesson, run.lesson.steps, guesses, instant.at);
   if (open === null || run.lesson.steps[open]?.at !== instant.at) return;
   store.setState({ guesses: { ...guesses, [open]: { state: 'skipped', answer: null } } });
 }
 
-export function createBranching({ store, query, seen, pause, play, idle, show }: Parts): Branching {
-  /** One thing after the other: every deed builds on the one before. */
+export function createBranching({
+  store,
+  query,
+  getSeenUntil,
+  pause,
+  play,
+  waitForSeeks,
+  show,
+}: BranchingDeps): Branching {
+  /** Operations run one at a time, because each builds on the previous one. */
   let queue: Promise<void> = Promise.resolve();
-  let following = false;
+  let isSyncing = false;
 
-  function inTurn(work: () => Promise<void>): Promise<void> {
+  function enqueue(work: () => Promise<void>): Promise<void> {
     queue = queue.then(work, work);
     return queue;
   }
 
-  const here = (): Cursor => cursorOf(store.getState().instant);
+  const getCursor = (): Cursor => toCursor(store.getState().instant);
 
-  async function move(change: { readonly branches: Branches; readonly cursor: Cursor } | null) {
+  async function applyChange(
+    change: { readonly branches: Branches; readonly cursor: Cursor } | null,
+  ) {
     if (change === null) return;
     const { run, branches, ghosts } = store.getState();
     if (run === null) return;
     const { branches: next, cursor } = change;
-    const isSame = sameActions(branches, next);
-    // What is known of the other branches stays; one that comes back is asked for.
+    const isSame = hasSameCurrentBranch(branches, next);
+    // Cached timelines of other branches are reused; a restored branch must be queried.
     const isKnown = next.list.every(
-      (one) => one.name === next.current || (one.name in ghosts && branches.list.includes(one)),
+      (branch) =>
+        branch.name === next.current || (branch.name in ghosts && branches.list.includes(branch)),
     );
     if (!isSame || !isKnown) {
-      await showBranch(next, isSame ? here() : cursor);
+      await showBranch(next, isSame ? getCursor() : cursor);
       return;
     }
-    const kept = Object.entries(ghosts).filter(([name]) =>
-      next.list.some((one) => one.name === name),
+    const remainingGhosts = Object.entries(ghosts).filter(([name]) =>
+      next.list.some((branch) => branch.name === name),
     );
-    store.setState({ branches: next, ghosts: Object.fromEntries(kept) });
+    store.setState({ branches: next, ghosts: Object.fromEntries(remainingGhosts) });
   }
 
-  /** Another run on the stage; the branch beside stays, as long as it is there and another one. */
+  /**
+   * Opens another branch. The comparison stays open if its branch still exists and is not the
+   * current one.
+   */
   async function showBranch(branches: Branches, cursor: Cursor): Promise<void> {
     await show(branches, cursor);
     const { beside } = store.getState();
     if (beside !== null) await compare(beside.name, null);
   }
 
-  /** `known` = where the two part, when that was asked before; else it is asked. */
-  async function compare(name: string, known: Beside | null): Promise<void> {
+  /** `previous` supplies the divergence if it is already known. */
+  async function compare(name: string, previous: ComparedBranch | null): Promise<void> {
     const { branches, instant } = store.getState();
-    const other = branches.list.find((one) => one.name === name);
+    const other = branches.list.find((branch) => branch.name === name);
     if (other === undefined || name === branches.current) {
       store.setState({ beside: null });
       return;
     }
     const { actions } = other;
-    const found = await sideOf(actions, instant.at, known).catch(() => null);
-    // Whoever leaves the run does not wait for its other side; one that is broken says so itself.
-    if (found === null) return;
-    const { view, divergence } = found;
-    const { branches: now, beside } = store.getState();
-    // Whoever closed it meanwhile, or opened another one, does not want this one back.
-    const isWanted = known === null || (beside?.name === name && beside.divergence === divergence);
-    if (now === branches && isWanted) store.setState({ beside: besideOf(name, view, divergence) });
+    const otherSide = await queryOtherSide(actions, instant.at, previous).catch(() => null);
+    // The query fails if the run was closed or crashed; a crashed run shows its own error.
+    if (otherSide === null) return;
+    const { view, divergence } = otherSide;
+    const { branches: currentBranches, beside } = store.getState();
+    // Discard the result if the comparison was closed or changed meanwhile.
+    const isStillOpen =
+      previous === null || (beside?.name === name && beside.divergence === divergence);
+    if (currentBranches === branches && isStillOpen)
+      store.setState({ beside: createComparedBranch(name, view, divergence) });
   }
 
-  async function sideOf(actions: readonly UserAction[], at: number, known: Beside | null) {
+  async function queryOtherSide(
+    actions: readonly UserAction[],
+    at: number,
+    previous: ComparedBranch | null,
+  ) {
     const view = await query('view', { actions, at });
-    const divergence = known === null ? await query('diverge', { actions }) : known.divergence;
+    const divergence =
+      previous === null ? await query('diverge', { actions }) : previous.divergence;
     return { view, divergence };
   }
 
   return {
-    act: (actions, carriesOn) =>
-      inTurn(async () => {
+    act: (actions, continuesBranch) =>
+      enqueue(async () => {
         const wasPlaying = isPlaying(store.getState().playback);
         pause();
-        await idle();
+        await waitForSeeks();
         const { branches, instant, run } = store.getState();
         if (run === null || actions.length === 0) return;
-        if (obstacleToActing(store.getState()) !== 'none') return;
-        // Behind an event one acts after it.
-        const at = instant.at + (isBehindEvent(instant) ? 1 : 0);
-        // What is offered is an action of its verb.
-        const done = actions.map((action): UserAction => ({ at, action: action as Action }));
-        const next = act(branches, done, {
-          cursor: cursorOf(instant),
-          seen: carriesOn ? 0 : seen(),
+        if (getActionObstacle(store.getState()) !== 'none') return;
+        // At an event's instant, act just after the event.
+        const at = instant.at + (isAtEvent(instant) ? 1 : 0);
+        // Available actions are always valid actions.
+        const userActions = actions.map((action): UserAction => ({ at, action: action as Action }));
+        const next = addActions(branches, userActions, {
+          cursor: toCursor(instant),
+          seenUntil: continuesBranch ? 0 : getSeenUntil(),
         });
         skipQuestion(store);
         await showBranch(next, { at });
-        // Whoever leaves a future first looks at where he is.
+        // After a fork, stay paused so that the user can get oriented.
         if (wasPlaying && next.current === branches.current) play();
       }),
     actAtStart: (actions) =>
-      inTurn(async () => {
+      enqueue(async () => {
         pause();
-        await idle();
+        await waitForSeeks();
         const { branches, instant, run } = store.getState();
         if (run === null) return;
         const cursor = { at: instant.at };
-        await showBranch(actAtStart(branches, actions, cursor), cursor);
+        await showBranch(addActionsAtStart(branches, actions, cursor), cursor);
       }),
-    undo: () => inTurn(() => move(undo(store.getState().branches, here()))),
-    redo: () => inTurn(() => move(redo(store.getState().branches, here()))),
+    undo: () => enqueue(() => applyChange(undoBranchEdit(store.getState().branches, getCursor()))),
+    redo: () => enqueue(() => applyChange(redoBranchEdit(store.getState().branches, getCursor()))),
     switchBranch: (name) =>
-      inTurn(async () => {
+      enqueue(async () => {
         const { branches, instant, beside } = store.getState();
         const before = branches.current;
-        await move({ branches: switchTo(branches, name), cursor: { at: instant.at } });
-        // Two branches side by side stay two when they change places.
+        await applyChange({ branches: switchToBranch(branches, name), cursor: { at: instant.at } });
+        // Switching to the compared branch swaps the two sides.
         if (beside?.name === name) await compare(before, null);
       }),
-    leaveOwnRun: () =>
-      inTurn(async () => {
+    returnToOriginalRun: () =>
+      enqueue(async () => {
         pause();
         const state = store.getState();
-        const at = ownDeeds(state)[0]?.at ?? 0;
-        // A deed lies a microsecond behind an event, and one at the very beginning was done from anywhere.
+        const at = getUserActions(state)[0]?.at ?? 0;
+        // An action is recorded a microsecond after an event. One at time zero could have been made
+        // from any instant, so the cursor stays.
         const stop = state.run?.lesson.steps.find((step) => step.at === at - 1)?.at ?? at;
         const cursor = { at: at === 0 ? state.instant.at : stop };
-        await move({ branches: switchTo(state.branches, 'A'), cursor });
+        await applyChange({ branches: switchToBranch(state.branches, 'A'), cursor });
       }),
     dropBranch: (name) =>
-      inTurn(async () => {
+      enqueue(async () => {
         const { branches, beside } = store.getState();
         if (beside?.name === name) store.setState({ beside: null });
         const { at } = store.getState().instant;
-        await move({ branches: drop(branches, name, here()), cursor: { at } });
+        await applyChange({ branches: dropBranch(branches, name, getCursor()), cursor: { at } });
       }),
     renameBranch(name, label) {
-      store.setState(({ branches }) => ({ branches: rename(branches, name, label, here()) }));
+      store.setState(({ branches }) => ({
+        branches: renameBranch(branches, name, label, getCursor()),
+      }));
     },
     compareWith: (name) =>
-      inTurn(async () => {
+      enqueue(async () => {
         if (name === null) return store.setState({ beside: null });
-        // The inspector's sheet would lie on one of the two.
+        // Close the inspector sheet, which would cover one side.
         store.setState(({ view }) => ({ view: { ...view, inspectorOpen: null } }));
         await compare(name, null);
       }),
-    async followBeside() {
+    async syncComparedBranch() {
       const { beside, instant } = store.getState();
-      if (beside === null || following || beside.at === instant.at) return;
-      following = true;
+      if (beside === null || isSyncing || beside.at === instant.at) return;
+      isSyncing = true;
       try {
         await compare(beside.name, beside);
       } finally {
-        following = false;
+        isSyncing = false;
       }
     },
     toggleBreak(spec) {
-      // The box is ticked at once; where the run meets the condition comes when the run has said so.
+      // Update the checkbox immediately; the hits follow when the query returns.
       store.setState(({ marks }) => {
-        const others = marks.breaks.filter((one) => !isSameBreak(one, spec));
+        const others = marks.breaks.filter((branch) => !isSameBreak(branch, spec));
         const breaks = others.length < marks.breaks.length ? others : [...others, spec];
         return { marks: { ...marks, breaks, hits: [] } };
       });
-      return inTurn(async () => {
+      return enqueue(async () => {
         const { breaks } = store.getState().marks;
         const hits = await query('breaks', { specs: breaks, isSet: true });
         if (store.getState().marks.breaks === breaks)
           store.setState(({ marks }) => ({ marks: { ...marks, hits } }));
       });
     },
-    async done() {
-      // What is done meanwhile is waited for as well.
+    async waitForEdits() {
+      // Also wait for operations that are queued meanwhile.
       for (let last: Promise<void> | null = null; last !== queue; ) {
         last = queue;
         await last;
@@ -212,16 +242,16 @@ export function createBranching({ store, query, seen, pause, play, idle, show }:
   };
 }
 
-/** Of events that happen at once, the step says behind which one of them the cursor stands. */
-function cursorOf(instant: Instant): Cursor {
-  return isBehindEvent(instant) ? { step: instant.step } : { at: instant.at };
+/** Among simultaneous events, only the step identifies the cursor's position. */
+function toCursor(instant: Instant): Cursor {
+  return isAtEvent(instant) ? { step: instant.step } : { at: instant.at };
 }
 
-function isBehindEvent({ event, at }: Instant): boolean {
+function isAtEvent({ event, at }: Instant): boolean {
   return event?.at === at;
 }
 
-function sameActions(one: Branches, other: Branches): boolean {
-  const [a, b] = [currentBranch(one), currentBranch(other)];
+function hasSameCurrentBranch(first: Branches, second: Branches): boolean {
+  const [a, b] = [getCurrentBranch(first), getCurrentBranch(second)];
   return a.name === b.name && JSON.stringify(a.actions) === JSON.stringify(b.actions);
 }

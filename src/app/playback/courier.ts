@@ -1,101 +1,101 @@
 /**
- * Carries seeks to the player, one at a time. An absolute target replaces whatever waits, because only
- * the newest place matters; single steps are kept in order, because each was a key press.
+ * Sends seeks to the player one at a time. An absolute target replaces the queue, because only the
+ * latest position matters. Relative steps are kept in order, because each is a key press.
  */
-import type { Frame, Move } from '../../player/types';
+import type { CursorMove, Frame } from '../../player/types';
 
-export interface Courier {
-  send(target: Move): void;
+export interface SeekQueue {
+  send(target: CursorMove): void;
   readonly busy: boolean;
-  /** The run has grown: what waited for it may be on its way now. */
-  goOn(): void;
-  /** Forgets what waits. */
+  /** Call when more of the run has been computed, to retry a waiting seek. */
+  resume(): void;
+  /** Clears the queue. */
   cancel(): void;
-  /** Resolves when nothing waits and nothing is on its way any more. */
+  /** Resolves when the queue is empty and no seek is in progress. */
   settled(): Promise<void>;
-  /** Forgets what waits; an answer that is still on its way is not delivered. */
+  /** Clears the queue and discards the result of a seek in progress. */
   close(): void;
 }
 
-interface Route {
-  readonly seek: (target: Move) => Promise<Frame>;
-  /** Whether the run has been computed as far as that. */
-  readonly isOpen: (target: Move) => boolean;
-  /** `last` = nothing else waits. */
-  readonly onFrame: (frame: Frame, last: boolean) => void;
+interface SeekQueueDeps {
+  readonly seek: (target: CursorMove) => Promise<Frame>;
+  /** Whether the run has been computed up to the target. */
+  readonly isComputed: (target: CursorMove) => boolean;
+  /** `isLast` means that the queue is empty. */
+  readonly onFrame: (frame: Frame, isLast: boolean) => void;
   readonly onError: (error: unknown) => void;
 }
 
-/** More presses than this ahead of the drawing are a stuck key. */
-const waitingMax = 8;
+/** More queued presses than this indicate a stuck key. */
+const MAX_QUEUED_STEPS = 8;
 
-export function createCourier({ seek, isOpen, onFrame, onError }: Route): Courier {
-  let waiting: Move[] = [];
-  let underway = false;
-  let closed = false;
-  /** Who wants to hear when nothing is left to do. */
-  let idle: (() => void)[] = [];
+export function createSeekQueue({ seek, isComputed, onFrame, onError }: SeekQueueDeps): SeekQueue {
+  let queue: CursorMove[] = [];
+  let isSeeking = false;
+  let isClosed = false;
+  /** Callbacks to run when the queue is empty. */
+  let idleCallbacks: (() => void)[] = [];
 
-  async function deliver(): Promise<void> {
-    for (let target = waiting[0]; target !== undefined && isOpen(target); target = waiting[0]) {
-      waiting.shift();
+  async function drainQueue(): Promise<void> {
+    for (let target = queue[0]; target !== undefined && isComputed(target); target = queue[0]) {
+      queue.shift();
       const frame = await seek(target);
-      if (closed) return;
-      onFrame(frame, waiting.length === 0);
+      if (isClosed) return;
+      onFrame(frame, queue.length === 0);
     }
   }
 
   function start(): void {
-    if (underway || closed) return;
-    underway = true;
-    deliver()
+    if (isSeeking || isClosed) return;
+    isSeeking = true;
+    drainQueue()
       .catch((error: unknown) => {
-        waiting = [];
-        if (!closed) onError(error);
+        queue = [];
+        if (!isClosed) onError(error);
       })
       .finally(() => {
-        underway = false;
-        const next = waiting[0];
-        if (next !== undefined && isOpen(next)) start();
-        else rest();
+        isSeeking = false;
+        const next = queue[0];
+        if (next !== undefined && isComputed(next)) start();
+        else notifyIfIdle();
       });
   }
 
-  function rest(): void {
-    if (underway || waiting.length > 0) return;
-    for (const tell of idle) tell();
-    idle = [];
+  function notifyIfIdle(): void {
+    if (isSeeking || queue.length > 0) return;
+    for (const callback of idleCallbacks) callback();
+    idleCallbacks = [];
   }
 
   return {
     send(target) {
-      if (isRelative(target)) waiting = [...waiting, target].slice(0, waitingMax);
-      else waiting = [target];
+      if (isRelative(target)) queue = [...queue, target].slice(0, MAX_QUEUED_STEPS);
+      else queue = [target];
       start();
     },
     get busy() {
-      return underway || waiting.length > 0;
+      return isSeeking || queue.length > 0;
     },
-    goOn: start,
+    resume: start,
     cancel() {
-      waiting = [];
-      rest();
+      queue = [];
+      notifyIfIdle();
     },
     settled() {
       return new Promise((resolve) => {
-        idle.push(resolve);
-        rest();
+        idleCallbacks.push(resolve);
+        notifyIfIdle();
       });
     },
     close() {
-      closed = true;
-      waiting = [];
-      rest();
+      isClosed = true;
+      queue = [];
+      notifyIfIdle();
     },
   };
 }
 
-function isRelative(target: Move): boolean {
+function isRelative(target: CursorMove): boolean {
   return (
     typeof target === 'string' && target !== 'start' && target !== 'end' && target !== 'poster'
   );

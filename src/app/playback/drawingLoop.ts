@@ -1,4 +1,4 @@
-/** Asks the browser for animation frames while something plays, and for none while nothing does. */
+/** Requests animation frames only while something is playing. */
 
 interface DrawingLoop {
   start(): void;
@@ -15,18 +15,18 @@ export const browserClock: FrameClock = {
   cancel: (handle) => cancelAnimationFrame(handle),
 };
 
-/** `onTick` gets the wall time since the tick before, in seconds. */
+/** `onTick` receives the wall-clock seconds since the previous tick. */
 export function createDrawingLoop(
   clock: FrameClock,
   onTick: (seconds: number) => void,
 ): DrawingLoop {
   let handle: number | null = null;
-  let before: number | null = null;
+  let lastTickAt: number | null = null;
 
   function tick(now: number): void {
     handle = clock.request(tick);
-    const seconds = before === null ? 0 : (now - before) / 1000;
-    before = now;
+    const seconds = lastTickAt === null ? 0 : (now - lastTickAt) / 1000;
+    lastTickAt = now;
     if (seconds > 0) onTick(seconds);
   }
 
@@ -37,7 +37,7 @@ export function createDrawingLoop(
     stop() {
       if (handle !== null) clock.cancel(handle);
       handle = null;
-      before = null;
+      lastTickAt = null;
     },
   };
 }

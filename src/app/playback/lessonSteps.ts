@@ -1,14 +1,20 @@
 import type { Player, SeekTarget } from '../../player/types';
-import { selectionOfName } from '../../store/selection';
+import { parseSelection } from '../../store/selection';
 import type { LessonSteps } from '../../store/services/session';
-import type { Run } from '../../store/shownRun';
-import { lessonStepAt, nextStop, previousStop, stopOf } from '../../store/steps';
-import { horizonOf, ownDeeds, type State, type Store, select } from '../../store/store';
+import type { LoadedRun } from '../../store/shownRun';
+import { findLessonStepAt, getNextStop, getPreviousStop, getStepStop } from '../../store/steps';
+import {
+  getQuestionHorizon,
+  getUserActions,
+  type State,
+  type Store,
+  select,
+} from '../../store/store';
 import { skipQuestion } from './branching';
 
-/** Going through a lesson: forwards by playing to the next stop, everywhere else by a jump. */
+/** Steps through a lesson in Explore: forward by playing to the next stop, otherwise by jumping. */
 
-interface Parts {
+interface LessonStepsDeps {
   readonly store: Store;
   readonly query: Player['query'];
   readonly step: (target: SeekTarget) => void;
@@ -17,27 +23,30 @@ interface Parts {
   readonly leaveOwnRun: () => void;
 }
 
-/** So many presses lead through a whole run, at most. */
-const PRESSES = 12;
+/** A run without narration is divided into about this many stops. */
+const MAX_STOPS_PER_RUN = 12;
 
-/** A branch of one's own has no steps: one stops at its first deed, now and then where something happens, and at its end. */
-function ownStops(state: State): readonly number[] | null {
-  const [first] = ownDeeds(state);
-  if (first === undefined) return untoldStops(state);
+/**
+ * A user's branch has no lesson steps, so it stops at its first action, at spaced-out events, and
+ * at its end.
+ */
+function getGenericStops(state: State): readonly number[] | null {
+  const [first] = getUserActions(state);
+  if (first === undefined) return getStopsWithoutLesson(state);
   const end = state.instant.end.at;
   const stops = [first.at];
   for (const { at, visible } of state.run?.timeline.events ?? [])
-    if (visible && at >= (stops.at(-1) ?? 0) + end / PRESSES) stops.push(at);
+    if (visible && at >= (stops.at(-1) ?? 0) + end / MAX_STOPS_PER_RUN) stops.push(at);
   return [...stops, end];
 }
 
-/** Nor has a run without a lesson: one stops after the last thing that happens in each stretch of it. */
-function untoldStops({ run, instant: { end } }: State): readonly number[] | null {
+/** A run without a lesson stops after the last visible event in each time slice. */
+function getStopsWithoutLesson({ run, instant: { end } }: State): readonly number[] | null {
   if (run === null || run.input.scenario.lesson.length > 0) return null;
-  const lasts = new Map<number, number>();
+  const lastEventTimes = new Map<number, number>();
   for (const { at, visible } of run.timeline.events)
-    if (visible) lasts.set(Math.floor((at * PRESSES) / end.at), at);
-  return [0, ...lasts.values(), end.at];
+    if (visible) lastEventTimes.set(Math.floor((at * MAX_STOPS_PER_RUN) / end.at), at);
+  return [0, ...lastEventTimes.values(), end.at];
 }
 
 export function createLessonSteps({
@@ -47,36 +56,36 @@ export function createLessonSteps({
   play,
   onLessonStop,
   leaveOwnRun,
-}: Parts): LessonSteps {
-  function jumpTo(run: Run | null, stop: number | null): void {
+}: LessonStepsDeps): LessonSteps {
+  function jumpTo(run: LoadedRun | null, stop: number | null): void {
     if (run === null || stop === null) return;
     focusOn(run, stop);
     step({ at: stop });
   }
 
-  /** The object that the narration names is the object that is selected. */
-  function focusOn(run: Run, stop: number): void {
-    if (ownDeeds(store.getState()).length > 0) return;
-    const index = lessonStepAt(run.lesson.steps, stop);
+  /** Selects the entity that the step's narration is about. */
+  function focusOn(run: LoadedRun, stop: number): void {
+    if (getUserActions(store.getState()).length > 0) return;
+    const index = findLessonStepAt(run.lesson.steps, stop);
     const focus = run.input.scenario.lesson[index]?.focus[0];
-    if (focus !== undefined) select(store, selectionOfName(focus));
+    if (focus !== undefined) select(store, parseSelection(focus));
   }
 
-  /** Where no lesson says when to stop, a cluster with Kubernetes does. */
+  /** Without lesson steps, a Kubernetes run supplies more meaningful stops. */
   function withStops(
     isForward: boolean,
-    go: (stops: readonly number[] | null) => void,
+    navigate: (stops: readonly number[] | null) => void,
   ): () => void {
     return () => {
       const state = store.getState();
-      const stops = ownStops(state);
-      if (stops === null || state.run?.input.scenario.cluster.kube == null) return go(stops);
+      const stops = getGenericStops(state);
+      if (stops === null || state.run?.input.scenario.cluster.kube == null) return navigate(stops);
       import('./clusterStops')
-        .then(({ clusterStops }) => clusterStops(store, query, stops, isForward))
+        .then(({ findClusterStops }) => findClusterStops(store, query, stops, isForward))
         .then(
-          (found) => found && go(found),
-          // Without the network the plain stops still lead on.
-          () => go(ownStops(store.getState())),
+          (refinedStops) => refinedStops && navigate(refinedStops),
+          // Offline, fall back to the generic stops.
+          () => navigate(getGenericStops(store.getState())),
         );
     };
   }
@@ -85,22 +94,25 @@ export function createLessonSteps({
     nextLessonStep: withStops(true, (stops) => {
       const { run, instant, playback, view } = store.getState();
       if (run === null) return;
-      // While a step is still being played, asking for the next one first ends it.
+      // While a step is playing, Next first jumps to its end.
       const until = playback.state === 'playing' ? playback.until : null;
-      // A clicker has no other key to get past a question with.
-      const isAsked = horizonOf(store.getState()) === instant.at;
+      // Next skips an open question, because a clicker has no other key.
+      const isAtQuestion = getQuestionHorizon(store.getState()) === instant.at;
       skipQuestion(store);
-      let own = stops?.find((at) => at > instant.at);
-      // What is not computed yet only seems to be quiet.
-      if (own === instant.end.at && !run.isComplete)
-        own = Math.min(own, instant.at + Math.ceil(own / PRESSES));
-      const stop = until ?? own ?? nextStop(run.lesson.steps, instant.at);
+      let genericStop = stops?.find((at) => at > instant.at);
+      // The uncomputed part of the run only appears to have no events.
+      if (genericStop === instant.end.at && !run.isComplete)
+        genericStop = Math.min(
+          genericStop,
+          instant.at + Math.ceil(genericStop / MAX_STOPS_PER_RUN),
+        );
+      const stop = until ?? genericStop ?? getNextStop(run.lesson.steps, instant.at);
       if (stop === null) {
-        // Where the next step stops comes out when the run has been computed so far.
+        // The next step's stop is known only once the run has been computed that far.
         const pending = run.lesson.steps.findIndex(({ isPending }) => isPending === true);
         if (pending >= 0) step({ lessonStep: pending });
-        else if (isAsked) play(instant.end.at);
-        else if (view.presenting && isFound(store.getState())) toLessonBefore(store);
+        else if (isAtQuestion) play(instant.end.at);
+        else if (view.presenting && isSearchResult(store.getState())) goToPreviousPage(store);
         return;
       }
       if (until === null && !view.reducedMotion) {
@@ -111,31 +123,34 @@ export function createLessonSteps({
         onLessonStop();
       }
     }),
-    previousLessonStep: withStops(false, (own) => {
+    previousLessonStep: withStops(false, (genericStop) => {
       const { run, instant } = store.getState();
       const stop =
-        own === null
-          ? previousStop(run?.lesson.steps ?? [], instant.at)
-          : own.findLast((at) => at < instant.at);
+        genericStop === null
+          ? getPreviousStop(run?.lesson.steps ?? [], instant.at)
+          : genericStop.findLast((at) => at < instant.at);
       if (stop != null) jumpTo(run, stop);
-      else if (ownDeeds(store.getState()).length > 0) leaveOwnRun();
-      else toLessonBefore(store);
+      else if (getUserActions(store.getState()).length > 0) leaveOwnRun();
+      else goToPreviousPage(store);
     }),
     goToLessonStep(index) {
       const { run } = store.getState();
-      jumpTo(run, run && stopOf(run.lesson.steps, index));
+      jumpTo(run, run && getStepStop(run.lesson.steps, index));
     },
   };
 }
 
-/** Takes back the press too many that has led from the end of one lesson into this one. */
-export function toLessonBefore(store: Store): void {
+/**
+ * Returns to the page that led here, such as the end of the previous lesson after one press too
+ * many.
+ */
+export function goToPreviousPage(store: Store): void {
   const { view, run } = store.getState();
   const from = view.ledFrom[run?.input.scenario.id ?? ''];
   if (typeof from === 'string') window.location.hash = from;
 }
 
-/** The run on the stage was searched for here, so there is a place to go back to. */
-export function isFound({ run, view }: State): boolean {
+/** Whether the current run is a search result with a page to return to. */
+export function isSearchResult({ run, view }: State): boolean {
   return run?.input.scenario.id === 'found' && 'found' in view.ledFrom;
 }

@@ -1,32 +1,32 @@
-import { nextRate } from '../../player/pace';
-import { branchToCompare } from '../../store/branches';
+import { getNextRate } from '../../player/pace';
+import { getBranchToCompare } from '../../store/branches';
 import { toggleBookmark } from '../../store/marks';
 import type { Session } from '../../store/services/session';
 import { changeView, type Store, select } from '../../store/store';
 import { togglePresenting, type View } from '../../store/view';
 import type { Command } from '../../ui/keymap';
 import { walkToCause, walkToEffect } from '../inspector/walking';
-import { backToLesson } from './depth';
-import { isFound, toLessonBefore } from './lessonSteps';
+import { switchToLesson } from './depth';
+import { goToPreviousPage, isSearchResult } from './lessonSteps';
 
-/** What each command does. The keyboard speaks in commands; buttons call the same functions. */
+/** The handlers of keyboard commands. Buttons call the same underlying functions. */
 
-interface Surroundings {
+interface CommandContext {
   readonly store: Store;
   readonly session: Session;
-  /** Moves the focus into a panel, counted from 1. */
+  /** Focuses a panel, counted from 1. */
   readonly focusPanel: (number: number) => void;
-  /** The inspector has its own column at this width. */
+  /** Whether the inspector has its own column at this width. */
   readonly hasInspectorColumn: () => boolean;
 }
 
-export function runCommand(command: Command, page: Surroundings): void {
-  // Whoever uses a key has read the line for the first visit.
-  if (page.store.getState().view.hint) changeView(page.store, { hint: false });
-  doings[command](page);
+export function runCommand(command: Command, ctx: CommandContext): void {
+  // Any shortcut dismisses the first-visit hint.
+  if (ctx.store.getState().view.hint) changeView(ctx.store, { hint: false });
+  COMMAND_HANDLERS[command](ctx);
 }
 
-const doings: Readonly<Record<Command, (page: Surroundings) => void>> = {
+const COMMAND_HANDLERS: Readonly<Record<Command, (ctx: CommandContext) => void>> = {
   playPause: ({ session }) => session.toggle(),
   stepBack: ({ session }) => session.step('previous'),
   stepForward: ({ session }) => session.step('next'),
@@ -36,21 +36,21 @@ const doings: Readonly<Record<Command, (page: Surroundings) => void>> = {
   lessonForward: ({ session }) => session.nextLessonStep(),
   start: ({ session }) => session.step('start'),
   end: ({ session }) => session.step('end'),
-  slower: changing(({ rate }) => ({ rate: nextRate(rate, -1) })),
-  faster: changing(({ rate }) => ({ rate: nextRate(rate, 1) })),
-  inspector: changing(({ inspectorOpen }, { store, hasInspectorColumn }) => ({
-    // Two branches side by side take its column.
+  slower: createViewCommand(({ rate }) => ({ rate: getNextRate(rate, -1) })),
+  faster: createViewCommand(({ rate }) => ({ rate: getNextRate(rate, 1) })),
+  inspector: createViewCommand(({ inspectorOpen }, { store, hasInspectorColumn }) => ({
+    // A branch comparison takes over the inspector's column.
     inspectorOpen: !(inspectorOpen ?? (hasInspectorColumn() && store.getState().beside === null)),
   })),
-  table: changing(({ tableView }) => ({ tableView: !tableView })),
-  motion: changing(({ reducedMotion }) => ({ reducedMotion: !reducedMotion })),
-  compress: changing(({ compress }) => ({ compress: !compress })),
+  table: createViewCommand(({ tableView }) => ({ tableView: !tableView })),
+  motion: createViewCommand(({ reducedMotion }) => ({ reducedMotion: !reducedMotion })),
+  compress: createViewCommand(({ compress }) => ({ compress: !compress })),
   panel1: ({ focusPanel }) => focusPanel(1),
   panel2: ({ focusPanel }) => focusPanel(2),
-  maximize: changing(({ maximized }) => ({ maximized: !maximized })),
+  maximize: createViewCommand(({ maximized }) => ({ maximized: !maximized })),
   cause: ({ store, session }) => walkToCause(store, session),
   effect: ({ store, session }) => walkToEffect(store, session),
-  why: changing(({ whyOpen }) => ({ whyOpen: !whyOpen })),
+  why: createViewCommand(({ whyOpen }) => ({ whyOpen: !whyOpen })),
   undo: ({ session }) => void session.undo(),
   redo: ({ session }) => void session.redo(),
   bookmark: ({ store }) => {
@@ -58,51 +58,53 @@ const doings: Readonly<Record<Command, (page: Surroundings) => void>> = {
     if (run === null) return;
     store.setState(({ marks }) => ({ marks: toggleBookmark(marks, instant.at, '') }));
   },
-  marks: changing(({ marksOpen }) => ({ marksOpen: !marksOpen })),
+  marks: createViewCommand(({ marksOpen }) => ({ marksOpen: !marksOpen })),
   split: ({ store, session }) => {
     const { branches, beside } = store.getState();
-    const other = branchToCompare(branches);
-    // With a single branch the row of branches says how to get another one.
+    const other = getBranchToCompare(branches);
+    // With only one branch, show the branch bar, which explains how to create another.
     if (other === undefined)
       changeView(store, { branchesOpen: !store.getState().view.branchesOpen });
     else void session.compareWith(beside === null ? other.name : null);
   },
-  cutMode: changing(({ cutting }) =>
-    // The panel stays when the cut is made: there it can be healed.
+  cutMode: createViewCommand(({ cutting }) =>
+    // The network panel stays open after the partition is made, so that it can be healed there.
     cutting === null
       ? { cutting: { tool: 'line', group: [] }, networkOpen: true }
       : { cutting: null },
   ),
-  propose: changing(() => ({ proposing: true })),
-  console: changing(() => ({ consoleOpen: true, consoleLine: '' })),
-  palette: changing(({ paletteOpen }) => ({ paletteOpen: !paletteOpen })),
-  share: changing(({ shareOpen }) => ({ shareOpen: !shareOpen })),
+  propose: createViewCommand(() => ({ proposing: true })),
+  console: createViewCommand(() => ({ consoleOpen: true, consoleLine: '' })),
+  palette: createViewCommand(({ paletteOpen }) => ({ paletteOpen: !paletteOpen })),
+  share: createViewCommand(({ shareOpen }) => ({ shareOpen: !shareOpen })),
   depth: ({ store, session }) =>
-    isFound(store.getState()) ? toLessonBefore(store) : void backToLesson(store, session),
+    isSearchResult(store.getState())
+      ? goToPreviousPage(store)
+      : void switchToLesson(store, session),
   black({ store, session }) {
     session.pause();
     changeView(store, { isBlack: true });
   },
-  speaker: changing(({ role }) => (role === 'own' ? { classroom: 'speaker' } : {})),
-  class: changing(({ role }) => (role === 'follower' ? {} : { classroom: 'class' })),
-  present: changing(togglePresenting),
+  speaker: createViewCommand(({ role }) => (role === 'own' ? { classroom: 'speaker' } : {})),
+  class: createViewCommand(({ role }) => (role === 'follower' ? {} : { classroom: 'class' })),
+  present: createViewCommand(togglePresenting),
   qr({ store, session }) {
     if (!('route' in store.getState().place)) return;
     session.pause();
     changeView(store, { qrOpen: true });
   },
-  help: changing(({ keysOpen }) => ({ keysOpen: !keysOpen })),
-  escape: letGo,
+  help: createViewCommand(({ keysOpen }) => ({ keysOpen: !keysOpen })),
+  escape: dismissTopmost,
 };
 
-function changing(
-  changes: (view: View, page: Surroundings) => Partial<View>,
-): (page: Surroundings) => void {
-  return (page) => changeView(page.store, changes(page.store.getState().view, page));
+function createViewCommand(
+  getChanges: (view: View, ctx: CommandContext) => Partial<View>,
+): (ctx: CommandContext) => void {
+  return (ctx) => changeView(ctx.store, getChanges(ctx.store.getState().view, ctx));
 }
 
-/** What lies on top goes first: the sheet, then the selection, then the presentation. */
-function letGo({ store, hasInspectorColumn }: Surroundings): void {
+/** Escape closes the topmost thing first: a sheet, then the selection, then presentation mode. */
+function dismissTopmost({ store, hasInspectorColumn }: CommandContext): void {
   const { view, selection } = store.getState();
   if (view.marksOpen) changeView(store, { marksOpen: false });
   else if (view.cutting !== null) changeView(store, { cutting: null });

@@ -1,75 +1,87 @@
-/** One viewer and one run: opens it, plays it, seeks in it, and keeps the store up to date. */
+/** Controls one run for one user: opens, plays and seeks it, and keeps the store up to date. */
 
-import type { Move, Player, RunView, SeekTarget } from '../../player/types';
+import type { CursorMove, Player, RunView, SeekTarget } from '../../player/types';
 import type { RunInput } from '../../scenario/types';
-import { branchesOf, currentBranch, type Forest, original } from '../../store/branches';
-import { applyFrame, applyGrowth, emptyInstant } from '../../store/frame';
-import { unanswered } from '../../store/guesses';
-import { isPlaying, nextPlayback } from '../../store/playback';
-import type { Opening, Session } from '../../store/services/session';
-import { noTimeline } from '../../store/shownRun';
 import {
-  emptyStage,
-  horizonOf,
+  type BranchSet,
+  createBranches,
+  getCurrentBranch,
+  ORIGINAL_BRANCH,
+} from '../../store/branches';
+import { applyFrame, applyGrowth, EMPTY_INSTANT } from '../../store/frame';
+import { clearAnswers } from '../../store/guesses';
+import { isPlaying, reducePlayback } from '../../store/playback';
+import type { OpenRunOptions, Session } from '../../store/services/session';
+import { EMPTY_TIMELINE } from '../../store/shownRun';
+import {
+  dispatchPlayback,
+  EMPTY_RUN_STATE,
+  getQuestionHorizon,
   type State,
   type Store,
   showFrame,
-  tellPlayback,
 } from '../../store/store';
-import { aheadOf } from './ahead';
+import { getTimeToCompute } from './ahead';
 import { createBranching } from './branching';
-import { type Courier, createCourier } from './courier';
+import { createSeekQueue, type SeekQueue } from './courier';
 import type { FrameClock } from './drawingLoop';
 import { createLessonSteps } from './lessonSteps';
-import { createPlaying } from './playing';
+import { createPlaybackLoop } from './playing';
 
-interface SessionParts {
+interface SessionDeps {
   readonly store: Store;
   readonly createPlayer: () => Player;
   readonly clock: FrameClock;
-  /** A lesson step was played to its stop. */
+  /** Called when a lesson step has played to its stop. */
   readonly onLessonStop: () => void;
 }
 
-export function createSession({ store, createPlayer, clock, onLessonStop }: SessionParts): Session {
+export function createSession({ store, createPlayer, clock, onLessonStop }: SessionDeps): Session {
   let player = createPlayer();
-  let courier: Courier | null = null;
-  let opened = 0;
-  let opening: Promise<void> = Promise.resolve();
-  let last: Opening | null = null;
-  /** Where the run was to be opened, when that had not been computed. */
-  let early: SeekTarget | null = null;
-  const playing = createPlaying({ store, clock, courier: () => courier, onLessonStop });
-  const { play, keepLoop } = playing;
+  let seekQueue: SeekQueue | null = null;
+  let latestTicket = 0;
+  let openPromise: Promise<void> = Promise.resolve();
+  let lastOptions: OpenRunOptions | null = null;
+  /** The initial target, if it had not been computed when the run was opened. */
+  let deferredTarget: SeekTarget | null = null;
+  const playbackLoop = createPlaybackLoop({
+    store,
+    clock,
+    getSeekQueue: () => seekQueue,
+    onLessonStop,
+  });
+  const { play, syncLoop } = playbackLoop;
 
   function onError(error: unknown): void {
-    tellPlayback(store, { type: 'BROKE', ...told(error) });
-    keepLoop();
+    dispatchPlayback(store, { type: 'BROKE', ...describeError(error) });
+    syncLoop();
   }
 
   function seek(target: SeekTarget): void {
-    if (courier === null || store.getState().playback.state === 'broken') return;
-    tellPlayback(store, {
+    if (seekQueue === null || store.getState().playback.state === 'broken') return;
+    dispatchPlayback(store, {
       type: 'SEEK',
-      ahead: aheadOf(store.getState(), target, within(target)),
+      ahead: getTimeToCompute(store.getState(), target, getSeekLimit(target)),
     });
-    courier.send(target);
+    seekQueue.send(target);
   }
 
-  /** A question that is open stands in the way, but not in that of a link that leads past it. */
-  function within(target: Move): number | undefined {
-    return target === early ? undefined : (horizonOf(store.getState()) ?? undefined);
+  /** An open question limits seeking, except for the link's initial target. */
+  function getSeekLimit(target: CursorMove): number | undefined {
+    return target === deferredTarget
+      ? undefined
+      : (getQuestionHorizon(store.getState()) ?? undefined);
   }
 
-  /** What is sought has not been computed yet. */
-  function isWaiting(): boolean {
+  /** Whether the seek target has not been computed yet. */
+  function isWaitingForCompute(): boolean {
     const { playback } = store.getState();
     return playback.state === 'seeking' && playback.ahead !== undefined;
   }
 
   function pause(): void {
-    if (isWaiting()) courier?.cancel();
-    playing.pause();
+    if (isWaitingForCompute()) seekQueue?.cancel();
+    playbackLoop.pause();
   }
 
   function step(target: SeekTarget): void {
@@ -77,16 +89,16 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     seek(target);
   }
 
-  /** Has the player open a branch and puts everything about it on the stage at once. */
-  async function show(
+  /** Opens a branch in the player and updates the store in a single change. */
+  async function openBranch(
     input: RunInput,
-    forest: Forest,
+    forest: BranchSet,
     moment: SeekTarget,
-    rest: Partial<State>,
+    extraState: Partial<State>,
   ): Promise<boolean> {
-    const ticket = ++opened;
-    courier?.close();
-    courier = null;
+    const ticket = ++latestTicket;
+    seekQueue?.close();
+    seekQueue = null;
     const others = forest.list.filter(({ name }) => name !== forest.current);
     try {
       const { frame, run, isEarly } = await player.open(
@@ -94,57 +106,57 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
         {
           at: moment,
           branch: forest.current,
-          others: Object.fromEntries(others.map(({ name, actions }) => [name, actions])),
+          otherBranches: Object.fromEntries(others.map(({ name, actions }) => [name, actions])),
           breaks: store.getState().marks.breaks,
         },
         {
-          onGrown: (grown) => {
-            if (ticket !== opened) return;
+          onProgress: (grown) => {
+            if (ticket !== latestTicket) return;
             store.setState((state) => ({
-              ...known(grown, input, state),
+              ...toRunState(grown, input, state),
               instant: applyGrowth(state.instant, grown),
             }));
-            courier?.goOn();
+            seekQueue?.resume();
           },
-          onFailed: (error) => ticket === opened && onError(error),
-          onRestarted: (again) => {
-            if (ticket !== opened) return;
-            showFrame(store, again, null);
-            store.setState({ restartedAt: again.at });
+          onFailed: (error) => ticket === latestTicket && onError(error),
+          onRestarted: (restartFrame) => {
+            if (ticket !== latestTicket) return;
+            showFrame(store, restartFrame, null);
+            store.setState({ restartedAt: restartFrame.at });
           },
         },
       );
-      if (ticket !== opened) return false;
-      const instant = applyFrame(emptyInstant, frame);
-      early = isEarly ? moment : null;
-      courier = createCourier({
-        seek: (to) => player.seek(to, within(to)),
-        isOpen: (to) => aheadOf(store.getState(), to, within(to)) === null,
-        onFrame: playing.onFrame,
+      if (ticket !== latestTicket) return false;
+      const instant = applyFrame(EMPTY_INSTANT, frame);
+      deferredTarget = isEarly ? moment : null;
+      seekQueue = createSeekQueue({
+        seek: (to) => player.seek(to, getSeekLimit(to)),
+        isComputed: (to) => getTimeToCompute(store.getState(), to, getSeekLimit(to)) === null,
+        onFrame: playbackLoop.onFrame,
         onError,
       });
-      playing.startAt(instant.at);
+      playbackLoop.startAt(instant.at);
       store.setState((state) => ({
-        ...rest,
-        ...known(run, input, { ...state, ...rest }),
+        ...extraState,
+        ...toRunState(run, input, { ...state, ...extraState }),
         instant,
-        playback: nextPlayback(state.playback, { type: 'LOADED' }),
+        playback: reducePlayback(state.playback, { type: 'LOADED' }),
       }));
       if (isEarly) seek(moment);
       return true;
     } catch (error) {
-      if (ticket === opened) onError(error);
+      if (ticket === latestTicket) onError(error);
       return false;
     }
   }
 
-  async function start(next: Opening): Promise<void> {
-    last = next;
-    tellPlayback(store, { type: 'LOAD' });
-    keepLoop();
+  async function start(next: OpenRunOptions): Promise<void> {
+    lastOptions = next;
+    dispatchPlayback(store, { type: 'LOAD' });
+    syncLoop();
     const { forest, bookmarks, selection } = next;
-    const branches = branchesOf(forest.list, forest.current);
-    await show(next.input, branches, next.moment, {
+    const branches = createBranches(forest.list, forest.current);
+    await openBranch(next.input, branches, next.moment, {
       selection,
       workload: next.workload ?? '',
       branches,
@@ -156,9 +168,9 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     if (next.beside !== null) await branching.compareWith(next.beside);
   }
 
-  function open(next: Opening): Promise<void> {
-    opening = start(next);
-    return opening;
+  function open(next: OpenRunOptions): Promise<void> {
+    openPromise = start(next);
+    return openPromise;
   }
 
   const lessonSteps = createLessonSteps({
@@ -167,31 +179,31 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     step,
     play,
     onLessonStop,
-    leaveOwnRun: () => void branching.leaveOwnRun(),
+    leaveOwnRun: () => void branching.returnToOriginalRun(),
   });
   const branching = createBranching({
     store,
     query: (name, ask) => player.query(name, ask),
-    seen: playing.seen,
+    getSeenUntil: playbackLoop.getSeenUntil,
     pause,
     play: () => play(null),
-    idle: async () => {
-      // Whoever acts does not wait for what he wanted to look at before.
-      if (isWaiting()) courier?.cancel();
-      await courier?.settled();
+    waitForSeeks: async () => {
+      // An action cancels a seek that is waiting for computation.
+      if (isWaitingForCompute()) seekQueue?.cancel();
+      await seekQueue?.settled();
     },
     async show(branches, cursor) {
       const { run, beside, guesses } = store.getState();
       if (run === null) return;
-      tellPlayback(store, { type: 'LOAD' });
-      const { actions, name } = currentBranch(branches);
-      // A branch is not beside itself.
-      const stays = beside?.name === name ? null : beside;
-      await show({ ...run.input, actions }, branches, cursor, {
+      dispatchPlayback(store, { type: 'LOAD' });
+      const { actions, name } = getCurrentBranch(branches);
+      // A branch cannot be compared with itself.
+      const comparedBranch = beside?.name === name ? null : beside;
+      await openBranch({ ...run.input, actions }, branches, cursor, {
         branches,
-        beside: stays,
+        beside: comparedBranch,
         chain: null,
-        guesses: unanswered(guesses),
+        guesses: clearAnswers(guesses),
       });
     },
   });
@@ -199,19 +211,20 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
   return {
     open,
     async restore() {
-      if (last === null) return;
+      if (lastOptions === null) return;
       const { instant, selection, branches, run } = store.getState();
-      // A player that broke is not trusted again.
+      // Replace the crashed player.
       player.close();
       player = createPlayer();
-      const input = run?.input ?? last.input;
-      // It may have broken before it came to where it was opened.
-      const wanted = run === null ? last.moment : instant.at === 0 ? early : null;
+      const input = run?.input ?? lastOptions.input;
+      // The run may have crashed before reaching its initial target.
+      const pendingTarget =
+        run === null ? lastOptions.moment : instant.at === 0 ? deferredTarget : null;
       await open({
-        ...last,
+        ...lastOptions,
         input,
         forest: branches,
-        moment: wanted ?? { at: instant.at },
+        moment: pendingTarget ?? { at: instant.at },
         selection,
       });
     },
@@ -228,91 +241,93 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     seek,
     step,
     cancelSeek() {
-      courier?.cancel();
-      tellPlayback(store, { type: 'CANCEL' });
+      seekQueue?.cancel();
+      dispatchPlayback(store, { type: 'CANCEL' });
     },
-    follow(done, now) {
+    follow(newActions, now) {
       store.setState(({ run, branches }) => {
         if (run === null) return {};
-        const isShown = branches.current === original.name;
-        const actions = isShown ? [...run.input.actions, ...done] : run.input.actions;
-        const list = branches.list.map((one) =>
-          one.name === original.name ? { ...one, actions: [...one.actions, ...done] } : one,
+        const isShown = branches.current === ORIGINAL_BRANCH.name;
+        const actions = isShown ? [...run.input.actions, ...newActions] : run.input.actions;
+        const list = branches.list.map((branch) =>
+          branch.name === ORIGINAL_BRANCH.name
+            ? { ...branch, actions: [...branch.actions, ...newActions] }
+            : branch,
         );
         return {
           run: { ...run, input: { ...run.input, actions, now } },
-          ...(done.length > 0 && { branches: { ...branches, list } }),
+          ...(newActions.length > 0 && { branches: { ...branches, list } }),
         };
       });
-      player.follow(done, now).catch(onError);
+      player.follow(newActions, now).catch(onError);
     },
     ...lessonSteps,
     ...branching,
     scrubStart() {
-      playing.scrub(true);
+      playbackLoop.scrub(true);
     },
     scrubEnd() {
-      playing.scrub(false);
+      playbackLoop.scrub(false);
     },
     query: (name, ask) => player.query(name, ask),
     async settled() {
-      await opening;
-      await branching.done();
-      await courier?.settled();
+      await openPromise;
+      await branching.waitForEdits();
+      await seekQueue?.settled();
     },
     computed: () =>
       new Promise((resolve) => {
-        const look = ({ run, playback }: State) => {
+        const check = ({ run, playback }: State) => {
           if (run?.isComplete === false && playback.state !== 'broken') return;
           unsubscribe();
           resolve();
         };
-        const unsubscribe = store.subscribe(look);
-        look(store.getState());
+        const unsubscribe = store.subscribe(check);
+        check(store.getState());
       }),
     close() {
-      opened += 1;
-      playing.stop();
-      courier?.close();
-      courier = null;
-      // Whatever is being computed, or has grown too large, ends with its player. One that is at rest is kept: the
-      // next run finds its code fetched and compiled.
+      latestTicket += 1;
+      playbackLoop.stop();
+      seekQueue?.close();
+      seekQueue = null;
+      // A busy or oversized player is terminated. An idle one is kept, so that the next run finds
+      // its code already loaded and compiled.
       const { run, instant, playback } = store.getState();
-      const isAtRest =
+      const isReusable =
         run === null ||
         (run.isComplete &&
           run.input.now === undefined &&
           instant.failure === null &&
           playback.state !== 'broken' &&
           playback.state !== 'loading');
-      if (!isAtRest) {
+      if (!isReusable) {
         player.close();
         player = createPlayer();
       }
-      store.setState(emptyStage);
+      store.setState(EMPTY_RUN_STATE);
     },
   };
 }
 
-/** What the player knows of a run, as the store keeps it. */
-function known(
-  { timelines, lesson, hits, computedUntil, isComplete, refused }: RunView,
+/** Converts the player's view of a run into store state. */
+function toRunState(
+  { timelines, lesson, breakpoints, computedUntil, isComplete, refused }: RunView,
   input: RunInput,
   { branches, marks }: Pick<State, 'branches' | 'marks'>,
 ): Pick<State, 'run' | 'ghosts' | 'marks'> {
-  const { [branches.current]: timeline = noTimeline, ...others } = timelines;
-  // A branch may have been let go since.
+  const { [branches.current]: timeline = EMPTY_TIMELINE, ...others } = timelines;
+  // A branch may have been dropped meanwhile.
   const ghosts = Object.entries(others).filter(([name]) =>
-    branches.list.some((one) => one.name === name),
+    branches.list.some((branch) => branch.name === name),
   );
   return {
     run: { input, timeline, lesson, computedUntil, isComplete, refused },
     ghosts: Object.fromEntries(ghosts),
-    marks: { ...marks, hits },
+    marks: { ...marks, hits: breakpoints },
   };
 }
 
-function told(error: unknown): { message: string; cause: string } {
+function describeError(error: unknown): { message: string; cause: string } {
   if (!(error instanceof Error)) return { message: String(error), cause: '' };
   const cause = error.cause === undefined ? '' : String(error.cause);
   return { message: error.message, cause };

@@ -1,25 +1,27 @@
+/** The button that opens a custom scenario in the builder. */
+
 import { changeView } from '../../store/store';
-import { useSay } from '../../ui/i18n';
-import { later } from '../../ui/later';
+import { useTranslate } from '../../ui/i18n';
+import { lazyImport } from '../../ui/later';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 
-const editing = later(() => import('../building/editOwn'));
+const loadOpenInBuilder = lazyImport(() => import('../building/editOwn'));
 
-/** From the run of somebody's own document into the builder; a shipped one has none. */
+/** Renders nothing for a bundled scenario. */
 export function EditButton({ className }: { readonly className: string }) {
-  const say = useSay();
+  const translate = useTranslate();
   const { store } = useOrrery();
-  const isOwn = useOrreryState(({ place }) => 'route' in place && place.route.kind === 'custom');
-  if (!isOwn) return null;
+  const isCustom = useOrreryState(({ place }) => 'route' in place && place.route.kind === 'custom');
+  if (!isCustom) return null;
   const edit = () =>
-    editing().then(
-      ({ editOwn }) => editOwn(store),
-      // The dialog has a fork as well, and a place to say what went wrong.
+    loadOpenInBuilder().then(
+      ({ openInBuilder }) => openInBuilder(store),
+      // Fall back to the Share dialog, which can also fork and can show errors.
       () => changeView(store, { shareOpen: true }),
     );
   return (
     <button type="button" className={className} onClick={() => void edit()}>
-      {say('bar.edit')}
+      {translate('bar.edit')}
     </button>
   );
 }

@@ -1,40 +1,50 @@
 import { useMemo } from 'react';
 import type { Link } from '../../link/link';
 import { changeView } from '../../store/store';
-import { printTime } from '../../ui/narration';
+import { formatRunTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { isFound } from '../playback/lessonSteps';
+import { isSearchResult } from '../playback/lessonSteps';
 import { QrScreen } from './QrCode';
-import { QR_MAX, sharedLink, useMomentLink, useUrl } from './sharedLink';
-import { texts } from './texts';
+import { buildSharedLink, MAX_QR_CHARS, useLinkUrl, useMomentLink } from './sharedLink';
+import { shareTexts } from './texts';
 
-/** The link of this moment for the phones of a class, which keep their own language and look. */
-export default function MomentCode() {
+/**
+ * Shows a QR code of the current moment for a class. The link omits language and theme, so phones
+ * keep their own.
+ */
+export default function MomentQrCode() {
   const { store } = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = shareTexts[useOrreryState(({ view }) => view.lang)];
   const link = useMomentLink();
   const close = () => changeView(store, { qrOpen: false });
   if (link === null) return null;
-  if (link === 'failed') return <QrScreen url="" line={words.linkFailed} onClose={close} />;
-  return <Made link={link} onClose={close} />;
+  if (link === 'failed') return <QrScreen url="" caption={labels.linkFailed} onClose={close} />;
+  return <LinkQrScreen link={link} onClose={close} />;
 }
 
-function Made({ link, onClose }: { readonly link: Link; readonly onClose: () => void }) {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+function LinkQrScreen({ link, onClose }: { readonly link: Link; readonly onClose: () => void }) {
+  const labels = shareTexts[useOrreryState(({ view }) => view.lang)];
   const title = useOrreryState(({ run, view }) => run?.input.scenario.title[view.lang] ?? '');
-  const url = useUrl(
+  const url = useLinkUrl(
     useMemo(
-      () => sharedLink(link, { what: 'moment', changes: true, lang: null, theme: null }),
+      () => buildSharedLink(link, { what: 'moment', changes: true, lang: null, theme: null }),
       [link],
     ),
   );
-  const searchedAt = useOrreryState((state) => (isFound(state) ? state.view.ledFrom.found : ''));
-  // A find's own link is too long to scan; at a lesson's end every phone's search finds the same.
-  if (url.length > QR_MAX && searchedAt?.match(/^#\/s\/.*[?&]n=/))
+  const searchedAt = useOrreryState((state) =>
+    isSearchResult(state) ? state.view.ledFrom.found : '',
+  );
+  // A search result's link is too long to scan, so link to the lesson's summary, where the same
+  // search finds the same run.
+  if (url.length > MAX_QR_CHARS && searchedAt?.match(/^#\/s\/.*[?&]n=/))
     return (
-      <QrScreen url={url.replace(/#.*/, searchedAt)} line={words.qrOfSearch} onClose={onClose} />
+      <QrScreen
+        url={url.replace(/#.*/, searchedAt)}
+        caption={labels.qrOfSearch}
+        onClose={onClose}
+      />
     );
   const { t } = link.view;
-  const line = t === undefined ? title : words.moment(title, printTime(t));
-  return <QrScreen url={url} line={line} onClose={onClose} />;
+  const caption = t === undefined ? title : labels.moment(title, formatRunTime(t));
+  return <QrScreen url={url} caption={caption} onClose={onClose} />;
 }

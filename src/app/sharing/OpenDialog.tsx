@@ -2,23 +2,25 @@ import './opening.css';
 import { useEffect, useRef, useState } from 'react';
 import type { Lang } from '../../i18n/text';
 import { formatLink, parseLink } from '../../link/link';
-import { holdsLink, repairLink } from '../../link/repair';
+import { containsLink, repairLink } from '../../link/repair';
 import type { Problem } from '../../scenario/types';
 import { parseScenario } from '../../scenario/yaml';
-import { BUILDER, PENDING } from '../../store/place';
+import { BUILDER_PAGE, PENDING_PAGE } from '../../store/place';
 import { changeView, type Store } from '../../store/store';
-import type { Incoming } from '../../store/view';
+import type { IncomingInput } from '../../store/view';
 import { Modal } from '../../ui/Modal';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { isManifests, SCENARIO } from '../manifests/documents';
+import { isManifestText, SCENARIO_PATTERN } from '../manifests/documents';
 
-/** A stranger's file: opened when it is right, else shown with what is wrong, where it can be put right. */
-export default function OpenDialog({ incoming }: { readonly incoming: Incoming }) {
+/**
+ * Opens a user's file or link if it is valid. Otherwise shows its problems in an editable field.
+ */
+export default function OpenDialog({ incoming }: { readonly incoming: IncomingInput }) {
   const { store } = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const isOthers = heirOf(store, incoming) !== null;
-  useEffect(() => heirOf(store, incoming)?.(store, incoming), [store, incoming]);
-  if (isOthers) return null;
+  const labels = openDialogTexts[useOrreryState(({ view }) => view.lang)];
+  const isHandledElsewhere = findOtherHandler(store, incoming) !== null;
+  useEffect(() => findOtherHandler(store, incoming)?.(store, incoming), [store, incoming]);
+  if (isHandledElsewhere) return null;
   return (
     <Modal
       className="opening"
@@ -28,85 +30,94 @@ export default function OpenDialog({ incoming }: { readonly incoming: Incoming }
       {(close) => (
         <>
           <header className="opening-head">
-            <h2 id="opening-title">{words.title}</h2>
-            <button type="button" className="quiet" aria-label={words.close} onClick={close}>
+            <h2 id="opening-title">{labels.title}</h2>
+            <button type="button" className="quiet" aria-label={labels.close} onClick={close}>
               <span aria-hidden="true">✕</span>
             </button>
           </header>
-          <p className="look">{words.about}</p>
-          <Form incoming={incoming} onOpened={close} />
+          <p className="look">{labels.about}</p>
+          <OpenForm incoming={incoming} onOpened={close} />
         </>
       )}
     </Modal>
   );
 }
 
-/** Who takes what is no scenario. On a run with Kubernetes that is its API server, but for a dump of real nodes. */
-function heirOf(store: Store, { name, text, files = [] }: Incoming) {
+/**
+ * Returns the handler for input that is not a scenario. In a Kubernetes run, manifests go to the
+ * apply dialog, unless they are a dump of real nodes.
+ */
+function findOtherHandler(store: Store, { name, text, files = [] }: IncomingInput) {
   const { run, place, view } = store.getState();
   const isOnKube =
     run?.input.scenario.cluster.kube != null && ['stage', 'lesson'].includes(place.page);
   const isManifest =
     files.length > 1 || (name !== '' && text === '') || /\b(apiVersion|kind)"?\s*:/.test(text);
   const isDump =
-    isForPending(text) && /allocatable|nodes are available/.test(text) && view.manifests === null;
-  if (isOnKube && isManifest && !isDump && !SCENARIO.test(text)) return toEditor;
-  if (isForPending(text)) return handOver;
-  const isFolder = files.length > 1 || files.some((one) => 'isDirectory' in one && one.isDirectory);
-  return (isFolder && !SCENARIO.test(text)) || isManifests(text) ? toBuilder : null;
+    isPendingToolInput(text) &&
+    /allocatable|nodes are available/.test(text) &&
+    view.manifests === null;
+  if (isOnKube && isManifest && !isDump && !SCENARIO_PATTERN.test(text))
+    return openInManifestEditor;
+  if (isPendingToolInput(text)) return openInPendingTool;
+  const isFolder =
+    files.length > 1 || files.some((entry) => 'isDirectory' in entry && entry.isDirectory);
+  return (isFolder && !SCENARIO_PATTERN.test(text)) || isManifestText(text) ? openInBuilder : null;
 }
 
-/** They need a cluster. */
-function toBuilder(store: Store, { name, text, files = [] }: Incoming): void {
-  const all = files.length > 0 ? files : [new File([text], name || 'pasted.yaml')];
-  changeView(store, { incoming: null, handed: { name, text, files: all } });
-  window.location.hash = BUILDER.link;
+/** Manifests need a cluster, so they are added to a draft. */
+function openInBuilder(store: Store, { name, text, files = [] }: IncomingInput): void {
+  const allFiles = files.length > 0 ? files : [new File([text], name || 'pasted.yaml')];
+  changeView(store, { incoming: null, handed: { name, text, files: allFiles } });
+  window.location.hash = BUILDER_PAGE.link;
 }
 
-function toEditor(store: Store, arrived: Incoming): void {
+function openInManifestEditor(store: Store, arrived: IncomingInput): void {
   changeView(store, { incoming: null, manifests: { kind: 'apply', arrived } });
 }
 
-/** A cluster's nodes or a scheduler's message, without a scenario around them, have a page of their own. */
-function isForPending(text: string): boolean {
-  return !SCENARIO.test(text) && /\bkind"?: *"?Node(List)?\b|\d nodes are available/.test(text);
+/** A node dump or a scheduler message outside a scenario goes to the Pending tool. */
+function isPendingToolInput(text: string): boolean {
+  return (
+    !SCENARIO_PATTERN.test(text) && /\bkind"?: *"?Node(List)?\b|\d nodes are available/.test(text)
+  );
 }
 
-function handOver(store: Store, handed: Incoming): void {
-  changeView(store, { incoming: null, manifests: null, handed });
-  window.location.hash = PENDING.link;
+function openInPendingTool(store: Store, input: IncomingInput): void {
+  changeView(store, { incoming: null, manifests: null, handed: input });
+  window.location.hash = PENDING_PAGE.link;
 }
 
-type Problems = Extract<Read, { problems: unknown }>['problems'];
+type Problems = Extract<OpenResult, { problems: unknown }>['problems'];
 
-function Form({ incoming, onOpened }: { incoming: Incoming; onOpened: () => void }) {
+function OpenForm({ incoming, onOpened }: { incoming: IncomingInput; onOpened: () => void }) {
   const { store } = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = openDialogTexts[useOrreryState(({ view }) => view.lang)];
   const [{ name, text }, setIncoming] = useState(incoming);
   const [problems, setProblems] = useState<Problems>([]);
   const field = useRef<HTMLTextAreaElement>(null);
 
-  async function open(given: Incoming): Promise<void> {
-    const heir = heirOf(store, given);
-    if (heir !== null) return heir(store, given);
-    setIncoming(given);
-    const read = await readText(given.text);
-    if ('problems' in read) {
-      setProblems(read.problems);
+  async function open(input: IncomingInput): Promise<void> {
+    const handler = findOtherHandler(store, input);
+    if (handler !== null) return handler(store, input);
+    setIncoming(input);
+    const result = await parseInput(input.text);
+    if ('problems' in result) {
+      setProblems(result.problems);
       return;
     }
     onOpened();
-    changeView(store, { source: given.text, manifests: null });
-    window.location.hash = read.fragment;
+    changeView(store, { source: input.text, manifests: null });
+    window.location.hash = result.fragment;
   }
 
-  // What was dropped or pasted has been asked for already.
+  // Dropped or pasted input opens without further confirmation.
   // biome-ignore lint/correctness/useExhaustiveDependencies: only what arrives is opened by itself
   useEffect(() => {
     if (incoming.text !== '') void open(incoming);
   }, [incoming]);
 
-  function goTo(line: number, column: number): void {
+  function selectPosition(line: number, column: number): void {
     const start =
       text
         .split('\n')
@@ -126,13 +137,13 @@ function Form({ incoming, onOpened }: { incoming: Incoming; onOpened: () => void
       {problems.length > 0 && (
         <div role="alert">
           <p>
-            <b>{words.wrong(name)}</b>
+            <b>{labels.cannotOpen(name)}</b>
           </p>
           <ul className="opening-problems">
             {problems.map(({ line, column, message, remedy }) => (
               <li key={`${line} ${column} ${message}`}>
-                <button type="button" className="link" onClick={() => goTo(line, column)}>
-                  {words.place(line, column)}
+                <button type="button" className="link" onClick={() => selectPosition(line, column)}>
+                  {labels.position(line, column)}
                 </button>{' '}
                 <span lang="en">
                   {message}; {remedy}
@@ -143,7 +154,7 @@ function Form({ incoming, onOpened }: { incoming: Incoming; onOpened: () => void
         </div>
       )}
       <label>
-        <span className="label">{words.text}</span>
+        <span className="label">{labels.text}</span>
         <textarea
           ref={field}
           data-first-focus=""
@@ -156,7 +167,7 @@ function Form({ incoming, onOpened }: { incoming: Incoming; onOpened: () => void
       </label>
       <p className="buttons">
         <button type="submit" className="btn primary" disabled={text.trim() === ''}>
-          {words.open}
+          {labels.open}
         </button>
         {problems.length > 0 && isDocument(text) && (
           <button
@@ -164,22 +175,22 @@ function Form({ incoming, onOpened }: { incoming: Incoming; onOpened: () => void
             className="btn"
             onClick={() => {
               changeView(store, { incoming: null, handed: { name, text } });
-              window.location.hash = BUILDER.link;
+              window.location.hash = BUILDER_PAGE.link;
             }}
           >
-            {words.mend}
+            {labels.fixInEditor}
           </button>
         )}
         <label className="btn file-button">
-          {words.choose}
+          {labels.choose}
           <input
             type="file"
             accept=".yaml,.yml,.json,.txt"
             onChange={({ currentTarget }) => {
               const file = currentTarget.files?.[0];
               if (file !== undefined)
-                void file.text().then((read) => open({ name: file.name, text: read }));
-              // The same file may be chosen again after it was changed.
+                void file.text().then((result) => open({ name: file.name, text: result }));
+              // Reset the input so that the same file can be chosen again.
               currentTarget.value = '';
             }}
           />
@@ -189,59 +200,61 @@ function Form({ incoming, onOpened }: { incoming: Incoming; onOpened: () => void
   );
 }
 
-interface OpeningTexts {
+interface OpenDialogTexts {
   readonly title: string;
   readonly about: string;
   readonly choose: string;
   readonly text: string;
   readonly open: string;
-  readonly mend: string;
+  readonly fixInEditor: string;
   readonly close: string;
-  /** `name` = the file's; '' = it was pasted. */
-  readonly wrong: (name: string) => string;
-  readonly place: (line: number, column: number) => string;
+  /** `name` is the file's name, or '' for pasted text. */
+  readonly cannotOpen: (name: string) => string;
+  readonly position: (line: number, column: number) => string;
 }
 
-const en: OpeningTexts = {
+const en: OpenDialogTexts = {
   title: 'Open a scenario',
   about:
     'Choose a file, drop one anywhere on the page, or paste a document or a link. It stays on this computer.',
   choose: 'Choose a file…',
   text: 'Document or link',
   open: 'Open',
-  mend: 'Mend it in the editor',
+  fixInEditor: 'Mend it in the editor',
   close: 'Close',
-  wrong: (name) =>
+  cannotOpen: (name) =>
     `${name === '' ? 'This' : name} cannot be opened yet. What you had open is still there.`,
-  place: (line, column) => `Line ${line}, column ${column}`,
+  position: (line, column) => `Line ${line}, column ${column}`,
 };
 
-const ko: OpeningTexts = {
+const ko: OpenDialogTexts = {
   title: '시나리오 열기',
   about:
     '파일을 고르거나, 페이지 아무 데나 끌어다 놓거나, 문서나 링크를 붙여 넣으세요. 이 컴퓨터 밖으로 나가지 않아요.',
   choose: '파일 고르기…',
   text: '문서 또는 링크',
   open: '열기',
-  mend: '편집기에서 고치기',
+  fixInEditor: '편집기에서 고치기',
   close: '닫기',
-  wrong: (name) =>
+  cannotOpen: (name) =>
     `${name === '' ? '이 내용은' : `${name} 파일은`} 아직 열 수 없어요. 보고 있던 것은 그대로 있어요.`,
-  place: (line, column) => `${line}행 ${column}열`,
+  position: (line, column) => `${line}행 ${column}열`,
 };
 
-export const texts: Readonly<Record<Lang, OpeningTexts>> = { en, ko };
+export const openDialogTexts: Readonly<Record<Lang, OpenDialogTexts>> = { en, ko };
 
-/** A link's fragment that opens the text, or everything that is wrong with it. */
-type Read = { readonly fragment: string } | { readonly problems: readonly Omit<Problem, 'path'>[] };
+/** The URL fragment that opens the text, or all of its problems. */
+type OpenResult =
+  | { readonly fragment: string }
+  | { readonly problems: readonly Omit<Problem, 'path'>[] };
 
-/** A scenario document or a link, from a file, the clipboard or wherever text comes from. */
-async function readText(text: string): Promise<Read> {
+/** Parses a scenario document or a link. */
+async function parseInput(text: string): Promise<OpenResult> {
   if (text.trim() === '')
-    return wrong('there is nothing in it', 'choose a scenario, such as my.yaml');
+    return createProblem('there is nothing in it', 'choose a scenario, such as my.yaml');
   if (text.includes('\0'))
-    return wrong('this is no text', 'choose a scenario document in YAML, such as my.yaml');
-  if (!isDocument(text) && holdsLink(text)) return readLink(text);
+    return createProblem('this is no text', 'choose a scenario document in YAML, such as my.yaml');
+  if (!isDocument(text) && containsLink(text)) return parseLinkInput(text);
   const parsed = parseScenario(text);
   if ('problems' in parsed) return parsed;
   return {
@@ -249,17 +262,17 @@ async function readText(text: string): Promise<Read> {
   };
 }
 
-async function readLink(text: string): Promise<Read> {
+async function parseLinkInput(text: string): Promise<OpenResult> {
   const { link, problems } = await parseLink(text);
   if (link.route.kind !== 'unknown') return { fragment: `#${repairLink(text)}` };
-  return wrong(problems[0]?.message ?? 'this link leads nowhere', 'copy the link again');
+  return createProblem(problems[0]?.message ?? 'this link leads nowhere', 'copy the link again');
 }
 
-/** A document may well have links in it. */
+/** Checked first, because a document may contain links. */
 function isDocument(text: string): boolean {
   return /^\s*["']?(?:apiVersion|kind|metadata)["']?\s*:|^\s*\{/m.test(text);
 }
 
-function wrong(message: string, remedy: string): Read {
+function createProblem(message: string, remedy: string): OpenResult {
   return { problems: [{ line: 1, column: 1, message, remedy }] };
 }

@@ -1,40 +1,42 @@
+/** QR codes, inline and full-screen. */
+
 import './qrCode.css';
 import { type KeyboardEvent, type ReactNode, useMemo, useState } from 'react';
 import { encode } from 'uqr';
-import { anywhereCommandFor, lessonCommandFor } from '../../ui/keymap';
+import { findGlobalCommand, findLessonCommand } from '../../ui/keymap';
 import { Modal } from '../../ui/Modal';
-import { printNumber } from '../../ui/narration';
+import { formatGroupedNumber } from '../../ui/narration';
 import { useOrreryState } from '../../ui/orrery';
-import { isLocal, QR_MAX } from './sharedLink';
-import { texts } from './texts';
+import { isLocalUrl, MAX_QR_CHARS } from './sharedLink';
+import { shareTexts } from './texts';
 
 interface QrScreenProps {
-  /** '' = it is still being written. */
+  /** Empty while the link is being built. */
   readonly url: string;
-  /** What the code leads to, in the viewer's language. */
-  readonly line: string;
+  /** Describes the link's target, in the user's language. */
+  readonly caption: string;
   readonly onClose: () => void;
-  /** What else stands under it. */
+  /** Extra content below the code. */
   readonly children?: ReactNode;
 }
 
 /**
- * A code as large as the screen, for the last row. It says so when the link is too long to scan or opens on this
- * computer only. Escape, Q, a clicker's keys and its button close it.
+ * A full-screen QR code, readable from the back row. It warns if the link is too long to scan or
+ * works only on this computer. Escape, Q, a clicker's keys and the close button close it.
  */
-export function QrScreen({ url, line, onClose, children }: QrScreenProps) {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  /** An address of the presenter's own, which leads to a link that is too long. */
-  const [own, setOwn] = useState('');
-  const isTooLong = url.length > QR_MAX;
-  const coded = isTooLong ? own.trim() : url;
+export function QrScreen({ url, caption, onClose, children }: QrScreenProps) {
+  const labels = shareTexts[useOrreryState(({ view }) => view.lang)];
+  /** A short URL entered by the presenter, which redirects to a link that is too long. */
+  const [shortUrl, setShortUrl] = useState('');
+  const isTooLong = url.length > MAX_QR_CHARS;
+  const encodedUrl = isTooLong ? shortUrl.trim() : url;
   function onKeyDown(event: KeyboardEvent<HTMLDialogElement>): void {
     if (event.target instanceof HTMLInputElement && !event.key.startsWith('Page')) return;
-    const command = lessonCommandFor(event) ?? anywhereCommandFor(event);
-    // These go on to the page, which hears keys again once the dialog is closed.
-    const isOfPage = command === 'present' || command === 'speaker';
-    if (!isOfPage && command !== 'qr' && command !== 'next' && command !== 'back') return;
-    if (!isOfPage) event.preventDefault();
+    const command = findLessonCommand(event) ?? findGlobalCommand(event);
+    // These keys pass through to the page, which handles keys again once the dialog is closed.
+    const isPageCommand = command === 'present' || command === 'speaker';
+    if (!isPageCommand && command !== 'qr' && command !== 'next' && command !== 'back') return;
+    if (!isPageCommand) event.preventDefault();
     event.currentTarget.close();
   }
   return (
@@ -46,28 +48,28 @@ export function QrScreen({ url, line, onClose, children }: QrScreenProps) {
     >
       {(close) => (
         <>
-          {coded !== '' && <QrCode text={coded} label={words.qrLabel(coded)} />}
-          {isTooLong && coded === '' && (
+          {encodedUrl !== '' && <QrCode text={encodedUrl} label={labels.qrLabel(encodedUrl)} />}
+          {isTooLong && encodedUrl === '' && (
             <p role="alert">
-              {words.qrTooLong(printNumber(url.length), QR_MAX)} {words.qrRemedy}
+              {labels.qrTooLong(formatGroupedNumber(url.length), MAX_QR_CHARS)} {labels.qrRemedy}
             </p>
           )}
           {isTooLong && (
             <input
               type="url"
-              maxLength={QR_MAX}
-              aria-label={words.qrOwn}
-              placeholder={words.qrOwn}
-              value={own}
-              onChange={({ target }) => setOwn(target.value)}
+              maxLength={MAX_QR_CHARS}
+              aria-label={labels.qrOwn}
+              placeholder={labels.qrOwn}
+              value={shortUrl}
+              onChange={({ target }) => setShortUrl(target.value)}
             />
           )}
           <h2 id="qr-line" tabIndex={-1} data-first-focus="">
-            {line}
+            {caption}
           </h2>
           {children}
-          {isLocal(coded || url) && <p>{words.local}</p>}
-          <button type="button" className="quiet" aria-label={words.close} onClick={close}>
+          {isLocalUrl(encodedUrl || url) && <p>{labels.local}</p>}
+          <button type="button" className="quiet" aria-label={labels.close} onClick={close}>
             <span aria-hidden="true">✕</span>
           </button>
         </>
@@ -76,12 +78,12 @@ export function QrScreen({ url, line, onClose, children }: QrScreenProps) {
   );
 }
 
-/** Modules of quiet around the code that the standard asks for. */
-const QUIET = 4;
+/** The margin that the QR standard requires. */
+const QUIET_ZONE_MODULES = 4;
 
-/** One path: a code is a picture, not a thousand squares. */
+/** Draws the code as one path rather than a thousand squares. */
 export function QrCode({ text, label }: { readonly text: string; readonly label: string }) {
-  const { size, path } = useMemo(() => codeOf(text), [text]);
+  const { size, path } = useMemo(() => encodeQrPath(text), [text]);
   return (
     <svg
       className="qr"
@@ -96,9 +98,9 @@ export function QrCode({ text, label }: { readonly text: string; readonly label:
   );
 }
 
-/** Its side in modules, and the dark ones. */
-export function codeOf(text: string): { readonly size: number; readonly path: string } {
-  const { data, size } = encode(text, { ecc: 'M', border: QUIET });
+/** Returns the side length in modules and an SVG path of the dark modules. */
+export function encodeQrPath(text: string): { readonly size: number; readonly path: string } {
+  const { data, size } = encode(text, { ecc: 'M', border: QUIET_ZONE_MODULES });
   const path = data.flatMap((row, y) =>
     row.flatMap((isDark, x) => (isDark ? [`M${x} ${y}h1v1h-1z`] : [])),
   );

@@ -2,36 +2,36 @@ import './share.css';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Link } from '../../link/link';
 import { changeView } from '../../store/store';
-import { escaped } from '../../ui/escaped';
-import { part } from '../../ui/later';
+import { escapeHtml } from '../../ui/escaped';
+import { lazyComponent } from '../../ui/later';
 import { Modal } from '../../ui/Modal';
-import { printNumber, printTime } from '../../ui/narration';
+import { formatGroupedNumber, formatRunTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { save } from '../../ui/save';
+import { saveFile } from '../../ui/save';
 import { useCopy } from '../../ui/useCopy';
 import { QrCode } from './QrCode';
-import { fileOfRun, fork } from './runAsFile';
+import { exportRunAsYaml, forkIntoBuilder } from './runAsFile';
 import {
+  buildSharedLink,
+  getLinkReach,
   hasChanges,
-  isLocal,
-  QR_MAX,
-  reachOf,
-  sharedLink,
+  isLocalUrl,
+  MAX_QR_CHARS,
+  toPreviewUrl,
+  useLinkUrl,
   useMomentLink,
-  useUrl,
-  withPreview,
 } from './sharedLink';
-import { texts, type What } from './texts';
+import { type ShareKind, shareTexts } from './texts';
 
-const whats: readonly What[] = ['moment', 'run', 'file', 'along'];
+const SHARE_KINDS: readonly ShareKind[] = ['moment', 'run', 'file', 'along'];
 
-const Readiness = part(() => import('../offline/Readiness'));
-const TakeAlong = part(() => import('../exporting/TakeAlong'));
+const OfflineStatus = lazyComponent(() => import('../offline/Readiness'));
+const ExportList = lazyComponent(() => import('../exporting/TakeAlong'));
 
-/** Passing on what is on the stage: as a link of this moment, of the whole run, or as a file. */
+/** Shares the current run as a link to this moment, a link to the whole run, or a file. */
 export default function ShareDialog() {
   const { store } = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = shareTexts[useOrreryState(({ view }) => view.lang)];
   const link = useMomentLink();
   return (
     <Modal
@@ -42,23 +42,23 @@ export default function ShareDialog() {
       {(close) => (
         <>
           <header className="share-head">
-            <h2 id="share-title">{words.title}</h2>
-            <button type="button" className="quiet" aria-label={words.close} onClick={close}>
+            <h2 id="share-title">{labels.title}</h2>
+            <button type="button" className="quiet" aria-label={labels.close} onClick={close}>
               <span aria-hidden="true">✕</span>
             </button>
           </header>
-          {link === null && <p aria-busy="true">{words.linkComing}</p>}
-          {link === 'failed' && <p role="alert">{words.linkFailed}</p>}
-          {link !== null && link !== 'failed' && <Forms link={link} />}
+          {link === null && <p aria-busy="true">{labels.linkPending}</p>}
+          {link === 'failed' && <p role="alert">{labels.linkFailed}</p>}
+          {link !== null && link !== 'failed' && <ShareTabs link={link} />}
           <p className="share-foot">
             <button
               type="button"
               className="quiet"
               onClick={() => changeView(store, { shareOpen: false, offlineOpen: true })}
             >
-              {words.classroom}
+              {labels.classroom}
             </button>
-            <Readiness />
+            <OfflineStatus />
           </p>
         </>
       )}
@@ -66,87 +66,89 @@ export default function ShareDialog() {
   );
 }
 
-function Forms({ link }: { readonly link: Link }) {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const own = useOrreryState(({ place }) => place.page === 'lesson') ? words.inLesson : null;
+function ShareTabs({ link }: { readonly link: Link }) {
+  const labels = shareTexts[useOrreryState(({ view }) => view.lang)];
+  const lessonLabels = useOrreryState(({ place }) => place.page === 'lesson')
+    ? labels.inLesson
+    : null;
   const isForFiles = useOrreryState(({ view }) => typeof view.shareOpen === 'string');
   const input = useOrreryState(({ run }) => run?.input);
-  const isOwn = link.route.kind !== 'scenario';
+  const isCustom = link.route.kind !== 'scenario';
   const hasSecret = useMemo(
     () =>
       /kind\W{1,6}Secret\b|create secret/.test(
-        JSON.stringify(isOwn ? input : input?.actions) ?? '',
+        JSON.stringify(isCustom ? input : input?.actions) ?? '',
       ),
-    [input, isOwn],
+    [input, isCustom],
   );
-  const [what, setWhat] = useState<What>(isForFiles ? 'along' : 'moment');
+  const [kind, setKind] = useState<ShareKind>(isForFiles ? 'along' : 'moment');
   const ref = useRef<HTMLDivElement>(null);
-  // L and Enter copy the link.
+  // Focus the Copy button, so that L followed by Enter copies the link.
   useEffect(() => ref.current?.querySelector<HTMLElement>('.buttons .primary')?.focus(), []);
   return (
     <div ref={ref}>
       <fieldset className="segments">
-        <legend className="unseen">{words.what}</legend>
-        {whats.map((each) => (
-          <label key={each} className={what === each ? 'chosen' : ''}>
+        <legend className="unseen">{labels.what}</legend>
+        {SHARE_KINDS.map((option) => (
+          <label key={option} className={kind === option ? 'chosen' : ''}>
             <input
               type="radio"
               name="share-what"
-              checked={what === each}
-              onChange={() => setWhat(each)}
+              checked={kind === option}
+              onChange={() => setKind(option)}
             />
-            <span>{own?.whats[each] ?? words.whats[each]}</span>
+            <span>{lessonLabels?.whats[option] ?? labels.whats[option]}</span>
           </label>
         ))}
       </fieldset>
-      <p className="look share-about">{own?.about[what] ?? words.about[what]}</p>
+      <p className="look share-about">{lessonLabels?.about[kind] ?? labels.about[kind]}</p>
       {hasSecret && (
         <p role="note">
-          <b>{words.secret}</b>
+          <b>{labels.secret}</b>
         </p>
       )}
-      {what === 'along' ? (
-        <TakeAlong />
-      ) : what === 'file' ? (
+      {kind === 'along' ? (
+        <ExportList />
+      ) : kind === 'file' ? (
         <FileBody />
       ) : (
-        <LinkBody link={link} what={what} onFile={() => setWhat('file')} />
+        <LinkBody link={link} what={kind} onFile={() => setKind('file')} />
       )}
     </div>
   );
 }
 
-/** The scenario as a document, with what was done in the branch on the stage. */
+/** Offers the scenario as a file, with the current branch's actions. */
 function FileBody() {
   const { store, library } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const id = useOrreryState(({ run }) => run?.input.scenario.id ?? '');
   const count = useOrreryState(({ run }) => run?.input.actions.length ?? 0);
-  const words = texts[lang];
+  const labels = shareTexts[lang];
   const [changes, setChanges] = useState(true);
-  const [said, setSaid] = useState('');
+  const [status, setStatus] = useState('');
   const name = `${id}.yaml`;
 
   async function download(): Promise<void> {
-    save(name, await fileOfRun(store, library, changes), 'application/yaml');
+    saveFile(name, await exportRunAsYaml(store, library, changes), 'application/yaml');
   }
 
   return (
     <>
       <p className="share-file">
         <code>{name}</code>
-        <code className="look">{words.run(name)}</code>
+        <code className="look">{labels.run(name)}</code>
       </p>
       {count > 0 && (
         <fieldset className="share-include">
-          <legend className="label">{words.include}</legend>
+          <legend className="label">{labels.include}</legend>
           <label>
             <input
               type="checkbox"
               checked={changes}
               onChange={(event) => setChanges(event.currentTarget.checked)}
             />
-            {words.changes} ({count})
+            {labels.changes} ({count})
           </label>
         </fieldset>
       )}
@@ -156,23 +158,25 @@ function FileBody() {
           className="btn primary"
           onClick={() => {
             download().then(
-              () => setSaid(words.saved(name)),
-              () => setSaid(words.fileFailed),
+              () => setStatus(labels.saved(name)),
+              () => setStatus(labels.fileFailed),
             );
           }}
         >
-          {words.download}
+          {labels.download}
         </button>
         <button
           type="button"
           className="btn"
-          onClick={() => void fork(store, library, changes).catch(() => setSaid(words.fileFailed))}
+          onClick={() =>
+            void forkIntoBuilder(store, library, changes).catch(() => setStatus(labels.fileFailed))
+          }
         >
-          {words.fork}
+          {labels.fork}
         </button>
       </p>
       <p className="look" role="status">
-        {said}
+        {status}
       </p>
     </>
   );
@@ -184,18 +188,18 @@ interface Props {
   readonly onFile: () => void;
 }
 
-/** The link in full, how far it reaches, what it carries, and the forms in which it can be taken. */
+/** Shows the link, where its length works, what it includes, and the formats to copy it in. */
 function LinkBody({ link, what, onFile }: Props) {
   const { lang, theme } = useOrreryState(({ view }) => view);
   const explicit = useOrreryState(({ place }) => ('explicit' in place ? place.explicit : null));
   const title = useOrreryState(({ run, view }) => run?.input.scenario.title[view.lang] ?? '');
-  const words = texts[lang];
+  const labels = shareTexts[lang];
   const [changes, setChanges] = useState(true);
   const [withLang, setWithLang] = useState(explicit?.lang ?? false);
   const [withTheme, setWithTheme] = useState(explicit?.theme ?? false);
   const shared = useMemo(
     () =>
-      sharedLink(link, {
+      buildSharedLink(link, {
         what,
         changes,
         lang: withLang ? lang : null,
@@ -203,16 +207,17 @@ function LinkBody({ link, what, onFile }: Props) {
       }),
     [link, what, changes, withLang, withTheme, lang, theme],
   );
-  const plain = useUrl(shared);
-  // While developing no pages are built.
-  const url = import.meta.env.DEV ? plain : withPreview(plain);
-  const reach = reachOf(url.length);
+  const appUrl = useLinkUrl(shared);
+  // Static preview pages are not built in development.
+  const url = import.meta.env.DEV ? appUrl : toPreviewUrl(appUrl);
+  const reach = getLinkReach(url.length);
   const { t } = link.view;
-  const name = what === 'moment' && t !== undefined ? words.moment(title, printTime(t)) : title;
+  const name =
+    what === 'moment' && t !== undefined ? labels.moment(title, formatRunTime(t)) : title;
   return (
     <>
       <label className="share-url">
-        <span className="label">{words.link}</span>
+        <span className="label">{labels.link}</span>
         <textarea
           readOnly
           rows={4}
@@ -222,39 +227,43 @@ function LinkBody({ link, what, onFile }: Props) {
         />
       </label>
       <p className={`share-length ${reach}`} role="status">
-        {words.length(printNumber(url.length))} · <b>{words.reach[reach]}</b>
+        {labels.length(formatGroupedNumber(url.length))} · <b>{labels.reach[reach]}</b>
       </p>
-      {isLocal(url) && <p className="share-local">{words.local}</p>}
+      {isLocalUrl(url) && <p className="share-local">{labels.local}</p>}
       <fieldset className="share-include">
-        <legend className="label">{words.include}</legend>
-        {hasChanges(link) && <Box text={words.changes} on={changes} onChange={setChanges} />}
-        <Box text={words.lang} on={withLang} onChange={setWithLang} />
-        <Box text={words.theme(words.themes[theme])} on={withTheme} onChange={setWithTheme} />
+        <legend className="label">{labels.include}</legend>
+        {hasChanges(link) && <Checkbox text={labels.changes} on={changes} onChange={setChanges} />}
+        <Checkbox text={labels.lang} on={withLang} onChange={setWithLang} />
+        <Checkbox
+          text={labels.theme(labels.themes[theme])}
+          on={withTheme}
+          onChange={setWithTheme}
+        />
       </fieldset>
       {reach === 'fileOnly' ? (
         <p className="buttons">
           <button type="button" className="btn primary" onClick={onFile}>
-            {words.fileInstead}
+            {labels.fileInstead}
           </button>
         </p>
       ) : (
         <p className="buttons">
           {reach === 'fileFirst' && (
             <button type="button" className="btn primary" onClick={onFile}>
-              {words.fileInstead}
+              {labels.fileInstead}
             </button>
           )}
-          <CopyButton text={url} label={words.copy} isMain={reach !== 'fileFirst'} />
-          <CopyButton text={url && markdownOf(url, name)} label={words.markdown} />
-          <CopyButton text={plain && iframeOf(plain, name)} label={words.iframe} />
+          <CopyButton text={url} label={labels.copy} isMain={reach !== 'fileFirst'} />
+          <CopyButton text={url && toMarkdownLink(url, name)} label={labels.markdown} />
+          <CopyButton text={appUrl && toIframeTag(appUrl, name)} label={labels.iframe} />
         </p>
       )}
-      <Code url={url} name={name} />
+      <QrSection url={url} name={name} />
     </>
   );
 }
 
-function Box(props: {
+function Checkbox(props: {
   readonly text: string;
   readonly on: boolean;
   readonly onChange: (on: boolean) => void;
@@ -276,35 +285,38 @@ function CopyButton(props: {
   readonly label: string;
   readonly isMain?: boolean;
 }) {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = shareTexts[useOrreryState(({ view }) => view.lang)];
   const [state, copy] = useCopy();
-  // The link is written a moment after the dialog: who is quicker gets it as soon as it stands.
-  const [isAsked, setAsked] = useState(false);
+  // The link is built shortly after the dialog opens; an earlier click copies it as soon as it is
+  // ready.
+  const [isCopyPending, setCopyPending] = useState(false);
   useEffect(() => {
-    if (!isAsked || props.text === '') return;
-    setAsked(false);
+    if (!isCopyPending || props.text === '') return;
+    setCopyPending(false);
     copy(props.text);
   });
   return (
     <button
       type="button"
       className={props.isMain === true ? 'btn primary' : 'btn'}
-      onClick={() => setAsked(true)}
+      onClick={() => setCopyPending(true)}
     >
-      {state === 'idle' ? props.label : words[state]}
+      {state === 'idle' ? props.label : labels[state]}
       <span className="unseen" role="status">
-        {state === 'idle' ? '' : words[state]}
+        {state === 'idle' ? '' : labels[state]}
       </span>
     </button>
   );
 }
 
-/** The code of a short link; of a long one, why there is none. */
-function Code({ url, name }: { readonly url: string; readonly name: string }) {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+/** Shows the QR code of a short link, or explains that the link is too long. */
+function QrSection({ url, name }: { readonly url: string; readonly name: string }) {
+  const labels = shareTexts[useOrreryState(({ view }) => view.lang)];
   const [isShown, setShown] = useState(false);
-  if (url.length > QR_MAX)
-    return <p className="look">{words.qrTooLong(printNumber(url.length), QR_MAX)}</p>;
+  if (url.length > MAX_QR_CHARS)
+    return (
+      <p className="look">{labels.qrTooLong(formatGroupedNumber(url.length), MAX_QR_CHARS)}</p>
+    );
   return (
     <div className="share-code">
       <button
@@ -313,24 +325,22 @@ function Code({ url, name }: { readonly url: string; readonly name: string }) {
         aria-expanded={isShown}
         onClick={() => setShown(!isShown)}
       >
-        {isShown ? `◂ ${words.link}` : words.qr}
+        {isShown ? `◂ ${labels.link}` : labels.qr}
       </button>
-      {isShown && <QrCode text={url} label={words.qrLabel(name)} />}
+      {isShown && <QrCode text={url} label={labels.qrLabel(name)} />}
     </div>
   );
 }
 
-/** A link in the forms in which others want it. */
-
 /**
- * `[A leader without a majority, t = 4.106 s](…)`. Brackets in a title would end it, and the other signs mean
- * something to Markdown or, as `<` and `&`, to the HTML that it becomes.
+ * Returns `[A leader without a majority, t = 4.106 s](…)`. Brackets would end the title, and the
+ * other escaped characters are special in Markdown or, like `<` and `&`, in the resulting HTML.
  */
-export function markdownOf(url: string, title: string): string {
+export function toMarkdownLink(url: string, title: string): string {
   return `[${title.replace(/\s+/g, ' ').replace(/[\\`*_[\]<>&~|$]/g, '\\$&')}](${url})`;
 }
 
-export function iframeOf(url: string, title: string): string {
+export function toIframeTag(url: string, title: string): string {
   const src = url.replace('#', '?mode=embed#');
-  return `<iframe src="${escaped(src)}" title="${escaped(title)}" width="960" height="640" loading="lazy" allowfullscreen></iframe>`;
+  return `<iframe src="${escapeHtml(src)}" title="${escapeHtml(title)}" width="960" height="640" loading="lazy" allowfullscreen></iframe>`;
 }

@@ -1,69 +1,69 @@
 import { ENGINE, formatLink, type Link, parseLink } from '../../link/link';
 import type { SeekTarget } from '../../player/types';
-import type { Forest } from '../../store/branches';
-import { ownBranches } from '../../store/branches';
-import type { Mismatch } from '../../store/place';
-import { nextPlayback } from '../../store/playback';
-import { nameOfSelection } from '../../store/selection';
-import { workloadOf } from '../../store/selectors';
-import type { Address, Besides } from '../../store/services/address';
+import type { BranchSet } from '../../store/branches';
+import { getScenarioBranches } from '../../store/branches';
+import type { FingerprintMismatch } from '../../store/place';
+import { reducePlayback } from '../../store/playback';
+import { formatSelection } from '../../store/selection';
+import { findRootWorkload } from '../../store/selectors';
+import type { AddressBar, OpenExtras } from '../../store/services/address';
 import type { Library } from '../../store/services/library';
-import type { Proof, Session } from '../../store/services/session';
-import { shownPanels } from '../../store/shownPanels';
+import type { ExpectedFingerprint, Session } from '../../store/services/session';
+import { getOpenPanelNames } from '../../store/shownPanels';
 import { type State, type Store, select } from '../../store/store';
-import { nothingOpen } from '../../store/view';
-import { later } from '../../ui/later';
-import { numbersOf } from '../lesson/segments';
+import { DIALOGS_CLOSED } from '../../store/view';
+import { lazyImport } from '../../ui/later';
+import { getStepLabels } from '../lesson/segments';
 import type { LiveRun } from './liveRun';
-import { type Resolution, resolve, writePanels } from './resolve';
+import { formatPanelNames, type LinkResolution, resolveLink } from './resolve';
 
 /**
- * The address bar and the page, kept in step. Reading: every change of the fragment. Writing: what is
- * paused, after a moment of quiet; nothing while the run plays.
+ * Keeps the URL and the page in sync. Every hash change is opened. The URL is written shortly after
+ * the run is paused, and never during playback.
  */
 
-/** The parts of `window` that are used. */
-interface Bar {
+/** The subset of `window` that is used. */
+interface BrowserWindow {
   readonly location: { readonly href: string; hash: string };
   readonly history: Pick<History, 'pushState' | 'replaceState'>;
   addEventListener(type: 'hashchange', listener: () => void): void;
   removeEventListener(type: 'hashchange', listener: () => void): void;
 }
 
-interface Parts {
-  readonly bar: Bar;
+interface AddressBarDeps {
+  readonly bar: BrowserWindow;
   readonly store: Store;
   readonly session: Session;
   readonly library: Library;
 }
 
-const quietMillis = 400;
+const WRITE_DEBOUNCE_MS = 400;
 /** Packing imports every action definition, which home and lessons do not need. */
-const loadPacking = later(() => import('../../scenario/packing'));
+const loadPacking = lazyImport(() => import('../../scenario/packing'));
 
-export function createAddress({ bar, store, session, library }: Parts): Address {
-  let read = 0;
-  let written = '';
-  let arriving: Promise<void> = Promise.resolve();
+export function createAddressBar({ bar, store, session, library }: AddressBarDeps): AddressBar {
+  let latestTicket = 0;
+  let lastHash = '';
+  let openPromise: Promise<void> = Promise.resolve();
   let timer: ReturnType<typeof setTimeout> | undefined;
-  /** What stood on the stage when it was opened: its link is already right. */
-  let settledName: string | null = null;
-  /** The next moment that stands still gets an entry of its own. */
-  let isKeeping = false;
-  /** Tells how the run on the stage goes on elsewhere. */
+  /** The key of the moment that the URL already describes. */
+  let writtenKey: string | null = null;
+  /** Whether the next paused moment gets its own history entry. */
+  let shouldPush = false;
+  /** The connection to a live run's server. */
   let live: LiveRun | null = null;
 
   const isEmbed = () => store.getState().view.role === 'embed';
 
-  async function follow(besides: Besides = {}): Promise<void> {
+  async function openCurrentHash(extras: OpenExtras = {}): Promise<void> {
     const raw = bar.location.hash;
-    const ticket = ++read;
+    const ticket = ++latestTicket;
     clearTimeout(timer);
-    isKeeping = false;
-    written = raw;
+    shouldPush = false;
+    lastHash = raw;
     const parsed = await parseLink(raw);
-    const resolution = await resolve(parsed, raw, library).catch(() => null);
-    if (ticket !== read) return;
+    const resolution = await resolveLink(parsed, raw, library).catch(() => null);
+    if (ticket !== latestTicket) return;
     if (resolution === null) {
       const { place } = store.getState();
       const notice = { kind: 'unfetched' } as const;
@@ -72,32 +72,33 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
       });
       return;
     }
-    await show(resolution, besides);
-    if (ticket === read) settledName = momentName(store.getState());
+    await applyResolution(resolution, extras);
+    if (ticket === latestTicket) writtenKey = getMomentKey(store.getState());
   }
 
-  async function show(
-    { place, view, opening, ...rest }: Resolution,
-    { view: open, cameFrom }: Besides,
+  async function applyResolution(
+    { place, view, opening, ...rest }: LinkResolution,
+    { view: extraView, cameFrom }: OpenExtras,
   ): Promise<void> {
     live?.close();
     live = rest.live ?? null;
     const { run, branches } = store.getState();
     const isSameRun =
-      opening !== null && runName(opening.input, opening.forest) === runName(run?.input, branches);
+      opening !== null &&
+      getRunKey(opening.input, opening.forest) === getRunKey(run?.input, branches);
     store.setState((state) => ({
       place: place.page === 'stage' && cameFrom !== undefined ? { ...place, cameFrom } : place,
-      // Whoever follows a link has left the dialogs behind.
+      // Following a link closes all dialogs.
       view: {
         ...state.view,
         ...view,
         inspectorOpen: null,
         networkOpen: null,
-        ...nothingOpen,
-        ...open,
+        ...DIALOGS_CLOSED,
+        ...extraView,
       },
       ...(opening !== null &&
-        !isSameRun && { playback: nextPlayback(state.playback, { type: 'LOAD' }) }),
+        !isSameRun && { playback: reducePlayback(state.playback, { type: 'LOAD' }) }),
     }));
     if (opening === null) session.close();
     else if (isSameRun) {
@@ -108,29 +109,33 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
         await session.compareWith(opening.beside);
       await session.settled();
     } else await session.open(opening);
-    if (live !== null) goOn(live);
-    // Whoever leaves the run before it is compared wants to hear nothing of it.
-    if (opening?.proof != null) await prove(opening.proof, opening.moment).catch(() => undefined);
+    if (live !== null) followLiveRun(live);
+    // Verification fails if the run is closed first, which needs no message.
+    if (opening?.proof != null)
+      await verifyFingerprint(opening.proof, opening.moment).catch(() => undefined);
   }
 
-  /** The run is watched as it goes on, until somebody stops it to look closer. */
-  function goOn(source: LiveRun): void {
+  /** Plays a live run as it progresses, until the user pauses. */
+  function followLiveRun(source: LiveRun): void {
     source.follow(
-      (news) => session.follow(news.type === 'deed' ? [news.deed] : [], news.now),
+      (message) => session.follow(message.type === 'deed' ? [message.deed] : [], message.now),
       () => live === source && session.pause(),
     );
     session.play();
   }
 
-  /** Compares what a link says about its moment with the replay here. */
-  async function prove({ engine, ...claim }: Proof, moment: SeekTarget): Promise<void> {
+  /** Compares the link's fingerprint with the local replay, and shows a notice if they differ. */
+  async function verifyFingerprint(
+    { engine, ...claim }: ExpectedFingerprint,
+    moment: SeekTarget,
+  ): Promise<void> {
     const { fingerprint, way } = claim;
     const { run: shown, playback } = store.getState();
     if (shown === null) return;
-    // A far moment is still being computed, and the viewer may go elsewhere meanwhile.
+    // A distant moment may still be computing, and the user may navigate elsewhere meanwhile.
     if (playback.state === 'seeking') {
       await session.settled();
-      if (!isAt(store.getState(), moment)) return;
+      if (!isAtMoment(store.getState(), moment)) return;
     }
     const { found, ok } = await session.query('proof', claim);
     if (ok) return;
@@ -138,73 +143,73 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
     const departs = await session.query('departs', { way });
     const { place } = store.getState();
     if (place.page !== 'stage' || store.getState().run?.input !== shown.input) return;
-    // A link that could not be read completely says so already, and that is why the run differs.
+    // A damaged link already has a notice, which explains the difference.
     if (place.notice !== null) return;
-    const notice: Mismatch = {
+    const notice: FingerprintMismatch = {
       kind: 'mismatch',
       engine,
-      own: ENGINE,
+      localEngine: ENGINE,
       at,
-      said: fingerprint,
-      found,
-      hasWay: way !== '',
-      departs,
+      expected: fingerprint,
+      actual: found,
+      hasCheckpoints: way !== '',
+      divergence: departs,
     };
     store.setState({ place: { ...place, notice } });
   }
 
-  /** The link of what stands still on the stage, with its proof. */
-  async function provenLink(): Promise<Link> {
+  /** Builds the link to the paused moment, with its fingerprint. */
+  async function buildFingerprintedLink(): Promise<Link> {
     const state = store.getState();
-    // A lesson's step is the same wherever it is opened: it needs no proof.
-    if (state.place.page !== 'stage' || state.run === null) return linkOf(state);
+    // A link to a lesson step needs no fingerprint.
+    if (state.place.page !== 'stage' || state.run === null) return buildLink(state);
     const [link, { fingerprint }, { way }] = await Promise.all([
-      linkOf(state),
+      buildLink(state),
       session.query('fingerprint', {}),
       session.query('way', {}),
     ]);
     return { ...link, view: { ...link.view, fingerprint, engine: ENGINE, ...(way && { way }) } };
   }
 
-  async function write(how: 'pushState' | 'replaceState'): Promise<void> {
+  async function writeHash(method: 'pushState' | 'replaceState'): Promise<void> {
     clearTimeout(timer);
     const state = store.getState();
-    const name = momentName(state);
-    if (name === null || name === settledName) return;
-    const [ticket, stood] = [read, bar.location.hash];
-    // A run that is left meanwhile, or breaks, proves nothing any more.
-    const link = await provenLink().catch(() => null);
+    const momentKey = getMomentKey(state);
+    if (momentKey === null || momentKey === writtenKey) return;
+    const [ticket, hashAtStart] = [latestTicket, bar.location.hash];
+    // The fingerprint query fails if the run is closed or crashes meanwhile.
+    const link = await buildFingerprintedLink().catch(() => null);
     if (link === null) return;
-    const hash = await formatLink(numbered(link, state));
-    if (momentName(store.getState()) !== name) return;
-    // Nor may it take the place of a link that was followed meanwhile.
-    if (ticket !== read || stood !== bar.location.hash) return;
-    settledName = name;
-    written = hash;
-    // A frame shares its history with the page around it.
-    bar.history[isEmbed() ? 'replaceState' : how](null, '', hash);
+    const hash = await formatLink(withStepLabel(link, state));
+    if (getMomentKey(store.getState()) !== momentKey) return;
+    // Do not overwrite a link that was followed meanwhile.
+    if (ticket !== latestTicket || hashAtStart !== bar.location.hash) return;
+    writtenKey = momentKey;
+    lastHash = hash;
+    // An iframe shares its history with the host page, so never push there.
+    bar.history[isEmbed() ? 'replaceState' : method](null, '', hash);
   }
 
   function onChange(): void {
-    const name = momentName(store.getState());
-    if (name === null || name === settledName) return;
+    const momentKey = getMomentKey(store.getState());
+    if (momentKey === null || momentKey === writtenKey) return;
     clearTimeout(timer);
-    if (isKeeping) {
-      isKeeping = false;
-      void write('pushState');
+    if (shouldPush) {
+      shouldPush = false;
+      void writeHash('pushState');
       return;
     }
-    timer = setTimeout(() => void write('replaceState'), quietMillis);
+    timer = setTimeout(() => void writeHash('replaceState'), WRITE_DEBOUNCE_MS);
   }
 
   return {
     start() {
       const onHash = () => {
-        if (bar.location.hash !== written) arriving = follow();
+        if (bar.location.hash !== lastHash) openPromise = openCurrentHash();
       };
       bar.addEventListener('hashchange', onHash);
       const unsubscribe = store.subscribe(onChange);
-      written = '\0';
+      lastHash = '\0';
       onHash();
       return () => {
         bar.removeEventListener('hashchange', onHash);
@@ -212,45 +217,45 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
         clearTimeout(timer);
       };
     },
-    async arrived() {
-      // A browser tells of a new fragment in a task of its own.
-      if (bar.location.hash !== written) await new Promise((resolve) => setTimeout(resolve, 0));
-      await arriving;
+    async waitUntilOpened() {
+      // The hashchange event fires in a separate task.
+      if (bar.location.hash !== lastHash) await new Promise((resolve) => setTimeout(resolve, 0));
+      await openPromise;
     },
-    open(hash, besides) {
+    open(hash, extras) {
       bar.history.replaceState(null, '', hash);
-      arriving = follow(besides);
-      return arriving;
+      openPromise = openCurrentHash(extras);
+      return openPromise;
     },
     async reseed(seed) {
-      const { route, view } = await linkOf(store.getState());
-      // What belongs to this very run stays behind: the moment, what was marked in it, what was done.
+      const { route, view } = await buildLink(store.getState());
+      // Drop what is specific to this run: the moment and the bookmarks.
       const { t: _t, k: _k, seed: _seed, bookmarks: _marks, bookmarkNames: _names, ...rest } = view;
       const isDefault = store.getState().run?.input.scenario.seed === seed;
       const hash = await formatLink({ route, view: isDefault ? rest : { ...rest, seed } });
       if (isEmbed()) void this.open(hash, {});
       else bar.location.hash = hash;
     },
-    async linkOfMoment() {
+    async getMomentLink() {
       session.pause();
-      // What is being done to the run, is done first.
-      await loaded(store);
+      // Wait for pending changes to the run.
+      await waitUntilLoaded(store);
       await session.settled();
-      return provenLink();
+      return buildFingerprintedLink();
     },
-    async urlOf(link) {
-      return `${store.getState().view.pageForAll || bar.location.href.replace(/[?#].*/s, '')}${await formatLink(numbered(link, store.getState()))}`;
+    async toUrl(link) {
+      return `${store.getState().view.pageForAll || bar.location.href.replace(/[?#].*/s, '')}${await formatLink(withStepLabel(link, store.getState()))}`;
     },
-    async followAgain() {
-      await follow();
+    async retryOpen() {
+      await openCurrentHash();
       const { place } = store.getState();
       return place.page !== 'opening' && place.notice?.kind !== 'unfetched';
     },
-    keepMoment() {
-      isKeeping = true;
+    pushMoment() {
+      shouldPush = true;
       onChange();
     },
-    isWritten: () => settledName === (momentName(store.getState()) ?? ''),
+    isUpToDate: () => writtenKey === (getMomentKey(store.getState()) ?? ''),
     dismissNotice() {
       const { place } = store.getState();
       if (place.page !== 'opening') store.setState({ place: { ...place, notice: null } });
@@ -258,16 +263,18 @@ export function createAddress({ bar, store, session, library }: Parts): Address 
   };
 }
 
-/** Where people read a link to the lesson on the stage, its step has the number that the page shows. */
-function numbered(link: Link, { place, run }: State): Link {
+/** In a link to the current lesson, writes the step as the label that the page shows. */
+function withStepLabel(link: Link, { place, run }: State): Link {
   const { step, ...view } = link.view;
-  const isOwn = 'route' in place && JSON.stringify(place.route) === JSON.stringify(link.route);
-  const number = step && run && isOwn ? numbersOf(run.input.scenario)[step - 1] : undefined;
+  const isCurrentRoute =
+    'route' in place && JSON.stringify(place.route) === JSON.stringify(link.route);
+  const number =
+    step && run && isCurrentRoute ? getStepLabels(run.input.scenario)[step - 1] : undefined;
   return number === undefined ? link : { ...link, view: { ...view, number } };
 }
 
-/** In a run that differs, a link's time and its number of events need not both fit. */
-function isAt({ instant }: State, moment: SeekTarget): boolean {
+/** In a run that differs, the link's time and event count may not both match. */
+function isAtMoment({ instant }: State, moment: SeekTarget): boolean {
   if (typeof moment !== 'object') return false;
   return (
     ('at' in moment && moment.at === instant.at) ||
@@ -275,32 +282,35 @@ function isAt({ instant }: State, moment: SeekTarget): boolean {
   );
 }
 
-function loaded(store: Store): Promise<void> {
+function waitUntilLoaded(store: Store): Promise<void> {
   return new Promise((resolve) => {
-    const look = () => {
+    const check = () => {
       if (store.getState().playback.state === 'loading') return;
       unsubscribe();
       resolve();
     };
-    const unsubscribe = store.subscribe(look);
-    look();
+    const unsubscribe = store.subscribe(check);
+    check();
   });
 }
 
-/** Equal inputs come from the same reader, so their keys stand in the same order. */
-function runName(input: unknown, { list, current }: Forest): string | null {
+/** Equal inputs come from the same parser, so their keys are in the same order. */
+function getRunKey(input: unknown, { list, current }: BranchSet): string | null {
   return input === undefined ? null : JSON.stringify([input, list, current]);
 }
 
-/** What a link made from here says. Defaults are left out, so that an untouched scenario has a short link. */
-export async function linkOf(state: State): Promise<Link> {
+/**
+ * Builds a link to the current state. Defaults are omitted, so an unchanged scenario has a short
+ * link.
+ */
+export async function buildLink(state: State): Promise<Link> {
   const { place, run, instant, selection, view } = state;
   const { bookmarks } = state.marks;
   if (place.page === 'pending' || place.page === 'build')
     return { route: { kind: place.page }, view: {} };
   if (run === null || !('route' in place)) return { route: { kind: 'gallery' }, view: {} };
   const { scenario, seed } = run.input;
-  const always = {
+  const commonParams = {
     ...(seed !== scenario.seed && { seed }),
     ...(place.explicit.lang && { lang: view.lang }),
     ...(place.explicit.theme && { theme: view.theme }),
@@ -308,20 +318,20 @@ export async function linkOf(state: State): Promise<Link> {
   if (place.page === 'lesson')
     return {
       route: place.route,
-      view: { ...always, ...(place.step > 0 && { step: place.step + 1 }) },
+      view: { ...commonParams, ...(place.step > 0 && { step: place.step + 1 }) },
     };
-  const focus = nameOfSelection(selection);
-  const workload = keptWorkload(state);
-  // Standing right behind an event, its number says exactly where; between events only the time does.
-  const isBehindEvent = instant.event?.at === instant.at;
+  const focus = formatSelection(selection);
+  const workload = getPinnedWorkload(state);
+  // At an event, the event count gives the exact position; between events only the time does.
+  const isAtEvent = instant.event?.at === instant.at;
   return {
     route: place.route,
     view: {
       t: instant.at,
-      ...(isBehindEvent && { k: instant.step }),
-      ...always,
-      ...(place.panels !== undefined || shownPanels(state) !== scenario.panels
-        ? { panels: writePanels(shownPanels(state)) }
+      ...(isAtEvent && { k: instant.step }),
+      ...commonParams,
+      ...(place.panels !== undefined || getOpenPanelNames(state) !== scenario.panels
+        ? { panels: formatPanelNames(getOpenPanelNames(state)) }
         : {}),
       ...(view.tab !== '' && { tab: view.tab }),
       ...(view.request !== '' && { request: view.request }),
@@ -330,7 +340,7 @@ export async function linkOf(state: State): Promise<Link> {
       ...(focus !== null && { focus }),
       ...((place.explicit.rate || view.rate !== scenario.rate) && { rate: view.rate }),
       ...(view.free && { free: true as const }),
-      ...(await branchesOf(state)),
+      ...(await getBranchParams(state)),
       ...(bookmarks.length > 0 && { bookmarks: bookmarks.map(({ at }) => at) }),
       ...(bookmarks.some(({ label }) => label !== '') && {
         bookmarkNames: bookmarks.map(({ label }) => label),
@@ -339,46 +349,51 @@ export async function linkOf(state: State): Promise<Link> {
   };
 }
 
-/** The workload that is drawn although the selection has gone elsewhere; '' = none. */
-function keptWorkload(state: State): string {
-  const isImplied = workloadOf(state.instant.objects, nameOfSelection(state.selection) ?? '');
-  return !isImplied && shownPanels(state).includes('workload') ? state.workload : '';
+/** Returns the workload that is drawn although something else is selected; '' if none. */
+function getPinnedWorkload(state: State): string {
+  const isImplied = findRootWorkload(state.instant.objects, formatSelection(state.selection) ?? '');
+  return !isImplied && getOpenPanelNames(state).includes('workload') ? state.workload : '';
 }
 
-/** Branches that were grown here; the scenario's own need no mention, nor does the one that opens. */
-async function branchesOf({ run, branches, beside }: State): Promise<Partial<Link['view']>> {
+/**
+ * Returns link parameters for the user's branches. The scenario's own branches and the default
+ * branch are omitted.
+ */
+async function getBranchParams({ run, branches, beside }: State): Promise<Partial<Link['view']>> {
   const scenario = run?.input.scenario;
   if (scenario === undefined) return {};
-  const own = new Map(ownBranches(scenario, 'en').map(({ name, actions }) => [name, actions]));
-  const grown = branches.list.filter(
-    ({ name, actions, parent }) => parent !== null && own.get(name) !== actions,
+  const scenarioBranches = new Map(
+    getScenarioBranches(scenario, 'en').map(({ name, actions }) => [name, actions]),
   );
-  const packing = grown.length === 0 ? null : await loadPacking();
-  const actions = packing?.packBranches(grown, own.size);
-  const opens = own.size === 0 ? (grown.at(-1)?.name ?? 'A') : 'A';
+  const userBranches = branches.list.filter(
+    ({ name, actions, parent }) => parent !== null && scenarioBranches.get(name) !== actions,
+  );
+  const packing = userBranches.length === 0 ? null : await loadPacking();
+  const actions = packing?.packBranches(userBranches, scenarioBranches.size);
+  const defaultBranch = scenarioBranches.size === 0 ? (userBranches.at(-1)?.name ?? 'A') : 'A';
   const split = beside?.name ?? null;
   return {
     ...(actions !== undefined && { actions }),
-    ...((branches.current !== opens || (own.size > 0 && split === null)) && {
+    ...((branches.current !== defaultBranch || (scenarioBranches.size > 0 && split === null)) && {
       branch: branches.current,
     }),
     ...(split !== null && { beside: split }),
   };
 }
 
-/** Changes of these make another moment worth an address; null = nothing settled to name. */
-export function momentName(state: State): string | null {
+/** A key that changes whenever the URL should; null while the run is playing or loading. */
+export function getMomentKey(state: State): string | null {
   const { place, run, instant, selection, view, playback, branches, beside, marks } = state;
   if (place.page === 'lesson' && run !== null)
     return JSON.stringify([place.step, run.input.seed, view.lang, view.theme]);
-  const isStill = playback.state === 'paused' || playback.state === 'atEnd';
-  if (place.page !== 'stage' || run === null || !isStill) return null;
-  const grown = branches.list.map(({ name, label, actions }) => [name, label, actions]);
+  const isPaused = playback.state === 'paused' || playback.state === 'atEnd';
+  if (place.page !== 'stage' || run === null || !isPaused) return null;
+  const userBranches = branches.list.map(({ name, label, actions }) => [name, label, actions]);
   return JSON.stringify([
     [
       instant.at,
       instant.step,
-      nameOfSelection(selection),
+      formatSelection(selection),
       view.rate,
       view.lang,
       view.theme,
@@ -386,8 +401,8 @@ export function momentName(state: State): string | null {
       view.tab,
       view.request,
       view.option,
-      keptWorkload(state),
+      getPinnedWorkload(state),
     ],
-    [branches.current, grown, beside?.name, marks.bookmarks, shownPanels(state)],
+    [branches.current, userBranches, beside?.name, marks.bookmarks, getOpenPanelNames(state)],
   ]);
 }

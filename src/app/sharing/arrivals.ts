@@ -1,25 +1,31 @@
-import type { Incoming } from '../../store/view';
+import type { IncomingInput } from '../../store/view';
 
-/** Files, texts and links that are dropped or pasted anywhere on the page. */
+/** Handles files, text and links dropped or pasted anywhere on the page. */
 
-/** Listens until the returned function is called. Whatever has a use of its own for a drop or a paste, keeps it. */
-export function hearArrivals(page: Window, tell: (incoming: Incoming) => void): () => void {
+/**
+ * Listens until the returned function is called. Drops and pastes that another element handles are
+ * ignored.
+ */
+export function listenForDropAndPaste(
+  page: Window,
+  onInput: (incoming: IncomingInput) => void,
+): () => void {
   const root = page.document.documentElement;
 
-  async function take(data: DataTransfer | null): Promise<void> {
+  async function readTransfer(data: DataTransfer | null): Promise<void> {
     const file = data?.files[0];
     const name = file?.name ?? '';
-    // What was dragged is gone after the first wait.
+    // The DataTransfer is emptied after the first await, so read it first.
     const text = data?.getData('text/plain') ?? '';
     const files = [...(data?.items ?? [])].flatMap(
-      (one) => one.webkitGetAsEntry() ?? one.getAsFile() ?? [],
+      (item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? [],
     );
-    // A folder has no text.
-    const read = file === undefined ? text : await file.text().catch(() => '');
-    if (read !== '' || files.length > 0) tell({ name, text: read, files });
+    // Reading a folder as text fails.
+    const content = file === undefined ? text : await file.text().catch(() => '');
+    if (content !== '' || files.length > 0) onInput({ name, text: content, files });
   }
   function onDragOver(event: DragEvent): void {
-    // Else the browser would leave the page for the file.
+    // Otherwise the browser would navigate to the file.
     event.preventDefault();
     root.dataset.dropping = '';
   }
@@ -30,10 +36,10 @@ export function hearArrivals(page: Window, tell: (incoming: Incoming) => void): 
     delete root.dataset.dropping;
     if (event.defaultPrevented || isField(event.target)) return;
     event.preventDefault();
-    void take(event.dataTransfer);
+    void readTransfer(event.dataTransfer);
   }
   function onPaste(event: ClipboardEvent): void {
-    if (!event.defaultPrevented && !isField(event.target)) void take(event.clipboardData);
+    if (!event.defaultPrevented && !isField(event.target)) void readTransfer(event.clipboardData);
   }
 
   page.addEventListener('dragover', onDragOver);

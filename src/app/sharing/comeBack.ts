@@ -1,80 +1,90 @@
 import { formatLink } from '../../link/link';
-import { type Guesses, readGuesses } from '../../store/guesses';
-import type { Address } from '../../store/services/address';
+import { type Guesses, parseGuesses } from '../../store/guesses';
+import type { AddressBar } from '../../store/services/address';
 import { changeView, type Store } from '../../store/store';
-import { linkOf } from './address';
+import { buildLink } from './address';
 
-/** A new page that continues the old one: the same instant, branches and answers. */
+/** Restores the instant, branches and answers after the page is reloaded. */
 
-const KEPT = 'orrery.answers';
+const RELOAD_STATE_KEY = 'orrery.answers';
 const DIALOGS = ['keysOpen', 'paletteOpen', 'shareOpen'] as const;
 
-export const LEFT = 'orrery.left';
+export const LAST_POSITION_KEY = 'orrery.left';
 
-/** A page that was left under the address `hash`, while it showed the fragment `to` (without its `#`). */
-export interface Left {
+/**
+ * A page that was left with the URL hash `hash` while showing the fragment `to` (without its `#`).
+ */
+export interface LastPosition {
   readonly hash: string;
   readonly to: string;
 }
 
-/** What a link does not carry, because it is nobody else's: the viewer's answers, and the dialog that was open. */
-interface Kept {
+/** Private state that links do not contain: the user's guesses and the open dialog. */
+interface ReloadState {
   readonly hash: string;
   readonly guesses: Guesses;
   readonly open: (typeof DIALOGS)[number] | undefined;
 }
 
-export async function reloadHere(store: Store, address: Address): Promise<void> {
+export async function reloadAtCurrentMoment(store: Store, address: AddressBar): Promise<void> {
   const state = store.getState();
   if (state.run !== null) {
-    // A run that broke proves nothing, but it still knows where it stood.
+    // A crashed run has no fingerprint, but its position is still known.
     const link =
       state.playback.state === 'broken'
-        ? await linkOf(state)
-        : await address.linkOfMoment().catch(() => linkOf(state));
+        ? await buildLink(state)
+        : await address.getMomentLink().catch(() => buildLink(state));
     const hash = await formatLink(link);
     const open = DIALOGS.find((name) => state.view[name]);
-    const kept: Kept = { hash, guesses: state.guesses, open };
+    const saved: ReloadState = { hash, guesses: state.guesses, open };
     window.history.replaceState(null, '', hash);
     try {
-      window.sessionStorage.setItem(KEPT, JSON.stringify(kept));
+      window.sessionStorage.setItem(RELOAD_STATE_KEY, JSON.stringify(saved));
     } catch {
-      // Where nothing may be stored, the questions are asked again.
+      // Without storage, the questions are asked again.
     }
   }
   window.location.reload();
 }
 
-/** Gives them back as soon as the run stands. Before the address is read: a page that was left may know better. */
-export function comeBack(store: Store): void {
-  const [kept, left] = [taken<Kept>(KEPT), taken<Left>(LEFT)];
-  if (kept === null) {
-    if (typeof left?.to === 'string' && isReturn())
-      window.history.replaceState(null, '', `#${left.to}`);
+/**
+ * Restores the saved state once the run has loaded. Call it before the URL is read, because it may
+ * replace the URL.
+ */
+export function restoreAfterReload(store: Store): void {
+  const [saved, lastPosition] = [
+    takeStored<ReloadState>(RELOAD_STATE_KEY),
+    takeStored<LastPosition>(LAST_POSITION_KEY),
+  ];
+  if (saved === null) {
+    if (typeof lastPosition?.to === 'string' && isBackOrReload())
+      window.history.replaceState(null, '', `#${lastPosition.to}`);
     return;
   }
   const unsubscribe = store.subscribe(({ run, playback, place }) => {
     if (place.page === 'gallery') unsubscribe();
     if (run === null || playback.state === 'loading') return;
     unsubscribe();
-    store.setState({ guesses: readGuesses(kept.guesses) });
-    const open = DIALOGS.find((name) => name === kept.open);
+    store.setState({ guesses: parseGuesses(saved.guesses) });
+    const open = DIALOGS.find((name) => name === saved.open);
     if (open) changeView(store, { [open]: true });
   });
 }
 
-/** By Back or a reload; who follows the same link once more wants what it says. */
-function isReturn(): boolean {
-  const [way] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  return way?.type !== 'navigate';
+/** Following the same link again should open what the link says. */
+function isBackOrReload(): boolean {
+  const [navigationEntry] = performance.getEntriesByType(
+    'navigation',
+  ) as PerformanceNavigationTiming[];
+  return navigationEntry?.type !== 'navigate';
 }
 
-/** What was kept for this address, once. */
-function taken<T extends { readonly hash: string }>(key: string): T | null {
+/** Reads and removes the stored value, and returns it if it belongs to the current URL. */
+function takeStored<T extends { readonly hash: string }>(key: string): T | null {
   try {
-    const kept = JSON.parse(window.sessionStorage.getItem(key) ?? '') as T;
+    const saved = JSON.parse(window.sessionStorage.getItem(key) ?? '') as T;
     window.sessionStorage.removeItem(key);
-    return kept.hash === window.location.hash ? kept : null;
+    return saved.hash === window.location.hash ? saved : null;
   } catch {
     return null;
   }

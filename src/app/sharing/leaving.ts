@@ -1,45 +1,45 @@
 import { formatLink } from '../../link/link';
-import type { Address } from '../../store/services/address';
+import type { AddressBar } from '../../store/services/address';
 import type { State, Store } from '../../store/store';
-import { linkOf } from './address';
-import { LEFT, type Left } from './comeBack';
+import { buildLink } from './address';
+import { LAST_POSITION_KEY, type LastPosition } from './comeBack';
 
 /**
- * Who leaves while the run plays, or before the address has followed, comes back to the same instant and branch also
- * where the browser has not kept the page. A page that goes has no time to pack a link, so all of it but the time
- * lies ready.
+ * Saves the position when the page is left before the URL has caught up, so that Back returns to
+ * the same instant and branch even without the back/forward cache. There is no time to build a link
+ * then, so everything but the time is prepared in advance.
  */
-export function keepWhenLeft(store: Store, address: Address): void {
-  let ready = '';
+export function savePositionOnLeave(store: Store, address: AddressBar): void {
+  let preparedLink = '';
   let ticket = 0;
   async function prepare(state: State): Promise<void> {
-    const own = ++ticket;
-    // What goes on elsewhere has no instant to come back to.
+    const ownTicket = ++ticket;
+    // A live run has no instant to return to.
     const hasMoment = 'route' in state.place && state.place.route.kind !== 'live' && state.run;
-    const link = hasMoment ? await linkOf(state).then(formatLink, () => '') : '';
-    if (own === ticket) ready = link.slice(1);
+    const link = hasMoment ? await buildLink(state).then(formatLink, () => '') : '';
+    if (ownTicket === ticket) preparedLink = link.slice(1);
   }
-  const partsOf = ({ place, run, branches, beside, selection, marks, view }: State) => [
+  const getLinkInputs = ({ place, run, branches, beside, selection, marks, view }: State) => [
     ...[place, run?.input, branches.current, branches.list, beside?.name],
     ...[selection, marks.bookmarks, view],
   ];
   void prepare(store.getState());
-  store.subscribe((now, before) => {
-    const old = partsOf(before);
-    if (partsOf(now).some((part, i) => part !== old[i])) void prepare(now);
+  store.subscribe((current, before) => {
+    const old = getLinkInputs(before);
+    if (getLinkInputs(current).some((part, i) => part !== old[i])) void prepare(current);
   });
   for (const type of ['pagehide', 'pageshow'])
     window.addEventListener(type, () => {
-      const to = ready
+      const to = preparedLink
         .replace(/&k=\d+/, '')
         .replace(/([?&]t=)[^&]*/, `$1${(store.getState().instant.at / 1e6).toFixed(6)}s`);
-      const left: Left = { hash: window.location.hash, to };
+      const lastPosition: LastPosition = { hash: window.location.hash, to };
       try {
-        if (type === 'pageshow' || to === '' || address.isWritten())
-          sessionStorage.removeItem(LEFT);
-        else sessionStorage.setItem(LEFT, JSON.stringify(left));
+        if (type === 'pageshow' || to === '' || address.isUpToDate())
+          sessionStorage.removeItem(LAST_POSITION_KEY);
+        else sessionStorage.setItem(LAST_POSITION_KEY, JSON.stringify(lastPosition));
       } catch {
-        // The address still says where the run stood last.
+        // Without storage, the URL still has the last paused position.
       }
     });
 }

@@ -1,52 +1,59 @@
-import type { LiveNews } from '../../scenario/types';
+import type { LiveUpdate } from '../../scenario/types';
 
-/** A run that goes on in the server from which this page came (`npm run serve`), told as server-sent events. */
+/** A run in progress on the page's own server (`npm run serve`), received as server-sent events. */
 export interface LiveRun {
-  /** What it is, and all that has happened by now. */
-  readonly begun: Extract<LiveNews, { type: 'run' }>;
-  /** Tells everything since, and from then on what comes; `over` = the server has ended. */
-  follow(tell: (news: Exclude<LiveNews, { type: 'run' }>) => void, over: () => void): void;
+  /** The first message: the scenario and everything that has happened so far. */
+  readonly initial: Extract<LiveUpdate, { type: 'run' }>;
+  /** Delivers all later messages. `onEnd` is called when the server closes the stream. */
+  follow(
+    onMessage: (messages: Exclude<LiveUpdate, { type: 'run' }>) => void,
+    onEnd: () => void,
+  ): void;
   close(): void;
 }
 
-const PATH = '/orrery/run';
+const LIVE_RUN_PATH = '/orrery/run';
 
-/** Throws when there is no such server, or the token is not its own. */
-export async function connect(token: string): Promise<LiveRun> {
-  const ending = new AbortController();
-  const response = await fetch(PATH, {
+/** Throws if there is no such server or the token is wrong. */
+export async function connectToLiveRun(token: string): Promise<LiveRun> {
+  const controller = new AbortController();
+  const response = await fetch(LIVE_RUN_PATH, {
     headers: { authorization: `Bearer ${token}` },
-    signal: ending.signal,
+    signal: controller.signal,
   });
-  if (!response.ok || response.body === null) throw new Error(`${PATH}: ${response.status}`);
-  const news = newsIn(response.body);
-  const first = await news.next();
-  if (first.done === true || first.value.type !== 'run') throw new Error(`${PATH} tells of no run`);
+  if (!response.ok || response.body === null)
+    throw new Error(`${LIVE_RUN_PATH}: ${response.status}`);
+  const messages = readServerSentEvents(response.body);
+  const first = await messages.next();
+  if (first.done === true || first.value.type !== 'run')
+    throw new Error(`${LIVE_RUN_PATH} tells of no run`);
   return {
-    begun: first.value,
-    follow: (tell, over) =>
-      void hear(news, tell)
+    initial: first.value,
+    follow: (onMessage, onEnd) =>
+      void forwardMessages(messages, onMessage)
         .catch(() => undefined)
-        .finally(over),
-    close: () => ending.abort(),
+        .finally(onEnd),
+    close: () => controller.abort(),
   };
 }
 
-async function hear(
-  news: AsyncGenerator<LiveNews>,
-  tell: (news: Exclude<LiveNews, { type: 'run' }>) => void,
+async function forwardMessages(
+  messages: AsyncGenerator<LiveUpdate>,
+  onMessage: (messages: Exclude<LiveUpdate, { type: 'run' }>) => void,
 ): Promise<void> {
-  for await (const one of news) if (one.type !== 'run') tell(one);
+  for await (const message of messages) if (message.type !== 'run') onMessage(message);
 }
 
-/** Each event is a line of data and an empty one. */
-async function* newsIn(body: ReadableStream<Uint8Array<ArrayBuffer>>): AsyncGenerator<LiveNews> {
+/** Each event is one data line followed by an empty line. */
+async function* readServerSentEvents(
+  body: ReadableStream<Uint8Array<ArrayBuffer>>,
+): AsyncGenerator<LiveUpdate> {
   const reader = body.pipeThrough(new TextDecoderStream()).getReader();
-  let rest = '';
-  for (let part = await reader.read(); !part.done; part = await reader.read()) {
-    const events = (rest + part.value).split('\n\n');
-    rest = events.pop() ?? '';
-    // The same release has written it.
-    for (const event of events) yield JSON.parse(event.replace(/^data: /, '')) as LiveNews;
+  let buffered = '';
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+    const events = (buffered + chunk.value).split('\n\n');
+    buffered = events.pop() ?? '';
+    // The server is the same version as this page, so no validation is needed.
+    for (const event of events) yield JSON.parse(event.replace(/^data: /, '')) as LiveUpdate;
   }
 }

@@ -1,116 +1,130 @@
-import { nearest } from '../../components/suggest';
-import type { LinkProblem, LinkView, ParsedLink } from '../../link/link';
+import { findClosestMatch } from '../../components/suggest';
+import type { LinkProblem, LinkViewState, ParsedLink } from '../../link/link';
 import type { UnpackedBranch } from '../../scenario/packedBranches';
-import { PANELS, type PanelName, panelOf } from '../../scenario/panels';
+import { findPanel, PANELS, type PanelName } from '../../scenario/panels';
 import type { Scenario } from '../../scenario/types';
-import { currentBranch, openingForest, original } from '../../store/branches';
-import type { Clamp, Notice, NoticedProblem, Place, StageRoute } from '../../store/place';
-import { selectionOfName } from '../../store/selection';
-import type { CatalogueEntry, Library } from '../../store/services/library';
-import type { Opening } from '../../store/services/session';
+import { getCurrentBranch, getInitialBranchSet, ORIGINAL_BRANCH } from '../../store/branches';
+import type {
+  AppLocation,
+  LinkAdjustment,
+  LinkNoticeData,
+  LinkNoticeProblem,
+  RunRoute,
+} from '../../store/place';
+import { parseSelection } from '../../store/selection';
+import type { CatalogEntry, Library } from '../../store/services/library';
+import type { OpenRunOptions } from '../../store/services/session';
 import { hasScenes } from '../../store/steps';
 import type { View } from '../../store/view';
-import { later } from '../../ui/later';
-import { clamp } from './clamps';
+import { lazyImport } from '../../ui/later';
+import { clampLinkView } from './clamps';
 import type { LiveRun } from './liveRun';
 
-/** From what a link says to what is to be shown. Never throws and never leads to nothing. */
+/**
+ * Resolves a parsed link to the page and run to show. An invalid link still resolves to a page,
+ * with a notice.
+ */
 
-const reader = later(() => import('../../scenario/read'));
-const branchReader = later(() => import('../../scenario/packedBranches'));
-const liveRuns = later(() => import('./liveRun'));
+const loadScenarioReader = lazyImport(() => import('../../scenario/read'));
+const loadBranchReader = lazyImport(() => import('../../scenario/packedBranches'));
+const loadLiveRun = lazyImport(() => import('./liveRun'));
 
-export interface Resolution {
-  readonly place: Place;
+export interface LinkResolution {
+  readonly place: AppLocation;
   readonly view: Partial<View>;
-  /** null = there is no run to open. */
-  readonly opening: Opening | null;
-  /** Tells how the run goes on elsewhere; absent = it is played here alone. */
+  /** Null if there is no run to open. */
+  readonly opening: OpenRunOptions | null;
+  /** The connection to a live run; absent for a local run. */
   readonly live?: LiveRun;
 }
 
-export async function resolve(
+export async function resolveLink(
   parsed: ParsedLink,
   raw: string,
   library: Library,
-): Promise<Resolution> {
+): Promise<LinkResolution> {
   const { route, view } = parsed.link;
-  const problems = parsed.problems.map(noticed);
-  const notice = brokenNotice(problems, raw);
+  const problems = parsed.problems.map(toNoticedProblem);
+  const notice = createBrokenNotice(problems, raw);
   switch (route.kind) {
     case 'gallery':
-      return gallery(notice, view);
+      return resolveHome(notice, view);
     case 'pending':
-      return { place: { page: 'pending', notice }, view: asked(view), opening: null };
+      return { place: { page: 'pending', notice }, view: getRequestedView(view), opening: null };
     case 'build': {
       const text = route.isNewLesson ? '' : route.text;
       const handed = text !== undefined && { handed: { name: '', text } };
       return {
         place: { page: 'build', notice },
-        view: { ...asked(view), ...handed },
+        view: { ...getRequestedView(view), ...handed },
         opening: null,
       };
     }
     case 'unknown':
-      return gallery(notice ?? missing(route.path, await library.list()), view);
+      return resolveHome(notice ?? createMissingNotice(route.path, await library.list()), view);
     case 'live':
-      return live(route, view, problems, raw);
+      return resolveLive(route, view, problems, raw);
     case 'custom':
-      return custom(route, view, problems, raw);
+      return resolveCustom(route, view, problems, raw);
     case 'scenario': {
       const scenario = await library.find(route.id);
-      if (scenario === null) return gallery(missing(route.id, await library.list()), view);
-      return stage(route, scenario, view, problems, raw);
+      if (scenario === null)
+        return resolveHome(createMissingNotice(route.id, await library.list()), view);
+      return resolveRun(route, scenario, view, problems, raw);
     }
   }
 }
 
-async function custom(
-  route: Extract<StageRoute, { kind: 'custom' }>,
-  view: LinkView,
-  problems: readonly NoticedProblem[],
+async function resolveCustom(
+  route: Extract<RunRoute, { kind: 'custom' }>,
+  view: LinkViewState,
+  problems: readonly LinkNoticeProblem[],
   raw: string,
-): Promise<Resolution> {
-  const { readDocument } = await reader();
-  const read = readDocument(route.document);
-  if ('scenario' in read) return stage(route, read.scenario, view, problems, raw);
-  const found = read.findings.map(
-    ({ message, remedy }): NoticedProblem => ({
+): Promise<LinkResolution> {
+  const { readDocument } = await loadScenarioReader();
+  const parsedDocument = readDocument(route.document);
+  if ('scenario' in parsedDocument)
+    return resolveRun(route, parsedDocument.scenario, view, problems, raw);
+  const documentProblems = parsedDocument.findings.map(
+    ({ message, remedy }): LinkNoticeProblem => ({
       kind: 'invalid',
       part: 'scenario',
       detail: `${message}; ${remedy}`,
     }),
   );
-  return gallery(brokenNotice([...problems, ...found], raw), view);
+  return resolveHome(createBrokenNotice([...problems, ...documentProblems], raw), view);
 }
 
-/** The run that the page's own server plays: it opens where that stands now, and goes on with it. */
-async function live(
+/** Opens the run on the page's own server at its current time, and follows it. */
+async function resolveLive(
   { token }: Extract<ParsedLink['link']['route'], { kind: 'live' }>,
-  view: LinkView,
-  problems: readonly NoticedProblem[],
+  view: LinkViewState,
+  problems: readonly LinkNoticeProblem[],
   raw: string,
-): Promise<Resolution> {
-  const [{ connect }, { readDocument }] = await Promise.all([liveRuns(), reader()]);
-  const source = await connect(token);
-  const { document, seed, deeds, now } = source.begun;
-  const read = readDocument(document);
-  if (!('scenario' in read)) throw new Error('a server plays scenarios that can be read');
+): Promise<LinkResolution> {
+  const [{ connectToLiveRun }, { readDocument }] = await Promise.all([
+    loadLiveRun(),
+    loadScenarioReader(),
+  ]);
+  const source = await connectToLiveRun(token);
+  const { document, seed, deeds: actions, now } = source.initial;
+  const parsedDocument = readDocument(document);
+  if (!('scenario' in parsedDocument)) throw new Error('a server plays scenarios that can be read');
   const route = { kind: 'live', token, document } as const;
-  const { place, ...shown } = await stage(
+  const { place, ...resolved } = await resolveRun(
     route,
-    read.scenario,
+    parsedDocument.scenario,
     { ...view, free: true },
     problems,
     raw,
   );
-  const run = { ...original, actions: deeds };
+  const run = { ...ORIGINAL_BRANCH, actions };
   return {
     place,
-    view: shown.view,
-    opening: shown.opening && {
-      ...shown.opening,
-      input: { scenario: read.scenario, seed, actions: deeds, now },
+    view: resolved.view,
+    opening: resolved.opening && {
+      ...resolved.opening,
+      input: { scenario: parsedDocument.scenario, seed, actions, now },
       forest: { list: [run], current: run.name },
       beside: null,
       moment: { at: Math.min(view.t ?? now, now) },
@@ -119,27 +133,27 @@ async function live(
   };
 }
 
-async function stage(
-  route: StageRoute,
+async function resolveRun(
+  route: RunRoute,
   scenario: Scenario,
-  asks: LinkView,
-  problems: readonly NoticedProblem[],
+  requested: LinkViewState,
+  problems: readonly LinkNoticeProblem[],
   raw: string,
-): Promise<Resolution> {
-  const { branches, findings } = await readBranches(asks.actions, scenario);
-  const grown = openingForest(scenario, asks.lang ?? 'en', branches, undefined);
-  const { view, clamps } = await clamp(asks, scenario, grown);
-  const forest = { ...grown, current: view.branch ?? grown.current };
-  const found = findings.map(
-    ({ message, remedy }): NoticedProblem => ({
+): Promise<LinkResolution> {
+  const { branches, findings } = await readBranches(requested.actions, scenario);
+  const initialForest = getInitialBranchSet(scenario, requested.lang ?? 'en', branches, undefined);
+  const { view, clamps } = await clampLinkView(requested, scenario, initialForest);
+  const forest = { ...initialForest, current: view.branch ?? initialForest.current };
+  const documentProblems = findings.map(
+    ({ message, remedy }): LinkNoticeProblem => ({
       kind: 'invalid',
       part: 'a',
       detail: `${message}; ${remedy}`,
     }),
   );
-  const { panels, strange } = readPanels(view.panels ?? []);
-  const unknown = strange.map(
-    (name): NoticedProblem => ({
+  const { panels, unknownNames } = parsePanelNames(view.panels ?? []);
+  const unknown = unknownNames.map(
+    (name): LinkNoticeProblem => ({
       kind: 'invalid',
       part: 'p',
       detail: `there is no panel ${name}; write raft or net`,
@@ -150,14 +164,14 @@ async function stage(
     theme: view.theme !== undefined,
     rate: view.rate !== undefined,
   };
-  const notice = stageNotice([...problems, ...unknown, ...found], raw, clamps);
-  const isLesson = hasScenes(scenario) && !looksCloser(asks);
+  const notice = createRunNotice([...problems, ...unknown, ...documentProblems], raw, clamps);
+  const isLesson = hasScenes(scenario) && !needsExplore(requested);
   return {
     place: isLesson
       ? { page: 'lesson', route, explicit, step: (view.step ?? 1) - 1, notice }
       : { page: 'stage', route, explicit, ...(panels.length > 0 && { panels }), notice },
     view: {
-      ...asked(view),
+      ...getRequestedView(view),
       rate: view.rate ?? scenario.rate,
       free: view.free ?? false,
       tab: view.tab ?? '',
@@ -169,7 +183,7 @@ async function stage(
       input: {
         scenario,
         seed: view.seed ?? scenario.seed,
-        actions: currentBranch(forest).actions,
+        actions: getCurrentBranch(forest).actions,
       },
       forest,
       bookmarks: (view.bookmarks ?? []).map((at, i) => ({
@@ -178,10 +192,10 @@ async function stage(
       })),
       beside:
         view.beside ?? (scenario.branches.length > 0 && view.branch === undefined ? 'B' : null),
-      proof: proofOf(view),
-      moment: momentOf(view, scenario),
-      // A lesson's picture says nothing before it is asked.
-      selection: selectionOfName(view.focus ?? (isLesson || view.workload ? null : scenario.focus)),
+      proof: getExpectedFingerprint(view),
+      moment: getInitialSeekTarget(view, scenario),
+      // A lesson starts with nothing selected, because a selection opens an explanation.
+      selection: parseSelection(view.focus ?? (isLesson || view.workload ? null : scenario.focus)),
       workload: view.workload,
     },
   };
@@ -192,34 +206,48 @@ type Unpacked = {
   readonly findings: readonly { readonly message: string; readonly remedy: string }[];
 };
 
-/** The reader of actions knows every verb; it is fetched only for links that carry some. */
+/**
+ * The action parser includes every action definition, so it is loaded only for links that have
+ * actions.
+ */
 async function readBranches(packed: unknown, scenario: Scenario): Promise<Unpacked> {
   if (packed === undefined) return { branches: [], findings: [] };
-  const { unpackBranches } = await branchReader();
+  const { unpackBranches } = await loadBranchReader();
   return unpackBranches(packed, scenario);
 }
 
-/** What a link says that its moment looks like; null = nothing. */
-function proofOf({ fingerprint, engine, way, k, t }: LinkView): Opening['proof'] {
+/** Returns null if the link has no fingerprint. */
+function getExpectedFingerprint({
+  fingerprint,
+  engine,
+  way,
+  k,
+  t,
+}: LinkViewState): OpenRunOptions['proof'] {
   return fingerprint === undefined
     ? null
     : { fingerprint, engine: engine ?? '', way: way ?? '', step: k, at: t };
 }
 
-/** `k` wins over `t`, `t` over the lesson step; a link that names no moment opens the lesson at its beginning. */
-export function momentOf(
-  { k, t, step }: LinkView,
+/**
+ * `k` takes precedence over `t`, and `t` over the lesson step. Without any of them a lesson opens
+ * at its first step.
+ */
+export function getInitialSeekTarget(
+  { k, t, step }: LinkViewState,
   { lesson }: Pick<Scenario, 'lesson'>,
-): Opening['moment'] {
+): OpenRunOptions['moment'] {
   if (k !== undefined) return { step: k };
   if (t !== undefined) return { at: t };
   if (lesson.length === 0) return 'poster';
-  // The end of a lesson stands at the instant of its last step.
+  // The summary is at the instant of the last step.
   return { lessonStep: Math.min((step ?? 1) - 1, lesson.length - 1) };
 }
 
-/** What only Explore can show: a moment of one's own, things that were done, panels by name. */
-function looksCloser({
+/**
+ * Whether the link has parameters that only Explore can show, such as a time, actions or panels.
+ */
+function needsExplore({
   t,
   k,
   actions,
@@ -229,63 +257,72 @@ function looksCloser({
   branch,
   beside,
   bookmarks,
-}: LinkView): boolean {
+}: LinkViewState): boolean {
   return [t, k, actions, free, panels, tab, branch, beside, bookmarks].some(
-    (one) => one !== undefined,
+    (value) => value !== undefined,
   );
 }
 
-function asked({ lang, theme }: LinkView): Partial<View> {
+function getRequestedView({ lang, theme }: LinkViewState): Partial<View> {
   return { ...(lang !== undefined && { lang }), ...(theme !== undefined && { theme }) };
 }
 
-function gallery(notice: Notice | null, view: LinkView): Resolution {
-  return { place: { page: 'gallery', notice }, view: asked(view), opening: null };
+function resolveHome(notice: LinkNoticeData | null, view: LinkViewState): LinkResolution {
+  return { place: { page: 'gallery', notice }, view: getRequestedView(view), opening: null };
 }
 
-function missing(id: string, entries: readonly CatalogueEntry[]): Notice {
+function createMissingNotice(id: string, entries: readonly CatalogEntry[]): LinkNoticeData {
   const ids = entries.map((entry) => entry.id);
-  const near = nearest(id, ids);
-  const inside = ids.filter((each) => each.includes(id) || id.includes(each));
-  return { kind: 'missing', id, near: [...new Set([...(near === null ? [] : [near]), ...inside])] };
+  const near = findClosestMatch(id, ids);
+  const substringMatches = ids.filter(
+    (candidate) => candidate.includes(id) || id.includes(candidate),
+  );
+  return {
+    kind: 'missing',
+    id,
+    near: [...new Set([...(near === null ? [] : [near]), ...substringMatches])],
+  };
 }
 
-function stageNotice(
-  problems: readonly NoticedProblem[],
+function createRunNotice(
+  problems: readonly LinkNoticeProblem[],
   raw: string,
-  clamps: readonly Clamp[],
-): Notice | null {
+  clamps: readonly LinkAdjustment[],
+): LinkNoticeData | null {
   if (problems.length > 0) return { kind: 'broken', problems, raw, clamps };
   return clamps.length > 0 ? { kind: 'adjusted', clamps } : null;
 }
 
-function brokenNotice(problems: readonly NoticedProblem[], raw: string): Notice | null {
+function createBrokenNotice(
+  problems: readonly LinkNoticeProblem[],
+  raw: string,
+): LinkNoticeData | null {
   return problems.length === 0 ? null : { kind: 'broken', problems, raw };
 }
 
-function noticed({ kind, part, message }: LinkProblem): NoticedProblem {
+function toNoticedProblem({ kind, part, message }: LinkProblem): LinkNoticeProblem {
   return { kind, part, detail: message };
 }
 
-/** Panels as links write them, `p=raft,net`; the long name is read as well. */
-const read: ReadonlyMap<string, PanelName> = new Map(
+/** Links name panels by their short names (`p=raft,net`); full names are accepted too. */
+const PANELS_BY_LINK_NAME: ReadonlyMap<string, PanelName> = new Map(
   PANELS.flatMap((panel) => [
     [panel.name, panel.name],
-    [panel.short ?? panel.name, panel.name],
+    [panel.linkName ?? panel.name, panel.name],
   ]),
 );
 
-export function writePanels(names: readonly PanelName[]): string[] {
-  return names.map((name) => panelOf(name)?.short ?? name);
+export function formatPanelNames(names: readonly PanelName[]): string[] {
+  return names.map((name) => findPanel(name)?.linkName ?? name);
 }
 
-/** Panels that a link names, each once, and what this version has no panel for. */
-function readPanels(names: readonly string[]): {
+/** Returns the named panels without duplicates, and the names that this version does not know. */
+function parsePanelNames(names: readonly string[]): {
   readonly panels: readonly PanelName[];
-  readonly strange: readonly string[];
+  readonly unknownNames: readonly string[];
 } {
   return {
-    panels: [...new Set(names.flatMap((name) => read.get(name) ?? []))],
-    strange: names.filter((name) => !read.has(name)),
+    panels: [...new Set(names.flatMap((name) => PANELS_BY_LINK_NAME.get(name) ?? []))],
+    unknownNames: names.filter((name) => !PANELS_BY_LINK_NAME.has(name)),
   };
 }

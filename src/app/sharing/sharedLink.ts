@@ -4,19 +4,25 @@ import type { Link } from '../../link/link';
 import type { Theme } from '../../store/view';
 import { useOrrery } from '../../ui/orrery';
 
-/** What a link that is shared says: the moment or the whole run, and what the viewer wants it to carry. */
+/**
+ * Builds links for sharing, to a moment or to the whole run, with the parts that the user chose to
+ * include.
+ */
 
-interface Wishes {
+interface ShareOptions {
   readonly what: 'moment' | 'run';
-  /** What was done, its branches and bookmarks. */
+  /** Whether to include actions, branches and bookmarks. */
   readonly changes: boolean;
-  /** null = the reader's own. */
+  /** Null leaves it to the recipient's preference. */
   readonly lang: Lang | null;
   readonly theme: Theme | null;
 }
 
-/** `link` = the link of the moment, complete with its proof. */
-export function sharedLink({ route, view }: Link, { what, changes, lang, theme }: Wishes): Link {
+/** The first argument is the complete link to the moment, with its fingerprint. */
+export function buildSharedLink(
+  { route, view }: Link,
+  { what, changes, lang, theme }: ShareOptions,
+): Link {
   const {
     step,
     t,
@@ -27,19 +33,19 @@ export function sharedLink({ route, view }: Link, { what, changes, lang, theme }
     focus,
     lang: _lang,
     theme: _theme,
-    ...lasting
+    ...remaining
   } = view;
-  const { request, option, ...rest } = lasting;
-  const { actions, branch, beside, bookmarks, ...plain } = rest;
-  // Without what was done it is another run: its events have other numbers and other proofs.
+  const { request, option, ...rest } = remaining;
+  const { actions, branch, beside, bookmarks, ...base } = rest;
+  // Without the actions it is a different run, with other event numbers and fingerprints.
   const isSameRun = changes || actions === undefined;
-  // Branches that are the scenario's own are there without anybody's doing.
-  const untouched = {
-    ...plain,
+  // The scenario's own branches exist without any actions by the user.
+  const withoutChanges = {
+    ...base,
     ...(isSameRun && branch !== undefined && { branch }),
     ...(isSameRun && beside !== undefined && { beside }),
   };
-  const carried = changes ? rest : untouched;
+  const included = changes ? rest : withoutChanges;
   const moment = {
     ...(step !== undefined && { step }),
     ...(t !== undefined && { t }),
@@ -54,7 +60,7 @@ export function sharedLink({ route, view }: Link, { what, changes, lang, theme }
   return {
     route,
     view: {
-      ...carried,
+      ...included,
       ...(what === 'moment' && moment),
       ...(lang !== null && { lang }),
       ...(theme !== null && { theme }),
@@ -63,48 +69,51 @@ export function sharedLink({ route, view }: Link, { what, changes, lang, theme }
 }
 
 /**
- * An untouched shipped lesson has a page of its own, of which chats show a picture: what follows a `#` never reaches
- * them. Any other address, and one on a disk, stays as it is.
+ * Points a link to an unchanged bundled lesson at its static page, so that chat apps show a
+ * preview; they never see the fragment. Other URLs, including `file:` URLs, are unchanged.
  */
-export function withPreview(url: string): string {
+export function toPreviewUrl(url: string): string {
   return url.replace(
     /^(https?:[^#]*\/)(?:index\.html)?#\/s\/([\w-]+)((?:[?&](?:n|step|lang|theme)=\w+)*)$/,
     '$1s/$2/$3',
   );
 }
 
-/** Whether there is anything that "my changes" would leave out. */
+/** Whether the link has anything that unchecking "my changes" would remove. */
 export function hasChanges({ view }: Link): boolean {
   return view.actions !== undefined || view.bookmarks !== undefined;
 }
 
-/** What chats, mails and browsers do with a link of this length (experience.md §1). */
-export type Reach = 'everywhere' | 'perhaps' | 'fileFirst' | 'fileOnly';
+/** How well a link of a given length survives chat apps, email and browsers. */
+export type LinkReach = 'everywhere' | 'perhaps' | 'fileFirst' | 'fileOnly';
 
-export function reachOf(length: number): Reach {
+export function getLinkReach(length: number): LinkReach {
   if (length <= 2_000) return 'everywhere';
   if (length <= 8_000) return 'perhaps';
   return length <= 64_000 ? 'fileFirst' : 'fileOnly';
 }
 
-/** An address that means another machine to everybody who opens it. */
-export function isLocal(url: string): boolean {
+/** Whether the URL works only on this computer. */
+export function isLocalUrl(url: string): boolean {
   return /^(?:file:|https?:\/\/(?:(?:[\w.-]+\.)?localhost|127(?:\.\d+){3}|0\.0\.0\.0|\[::1\])[:/])/.test(
     url,
   );
 }
 
-/** Codes with more in them do not scan from a projector. */
-export const QR_MAX = 300;
+/** Denser codes do not scan from a projector. */
+export const MAX_QR_CHARS = 300;
 
-/** The link of the moment with its proof; null while it is being made, 'failed' when there is no run to ask. */
+/**
+ * Returns the fingerprinted link to the current moment: null while it is being built, 'failed' if
+ * there is no run.
+ */
 export function useMomentLink(): Link | null | 'failed' {
   const { address } = useOrrery();
   const [link, setLink] = useState<Link | null | 'failed'>(null);
   useEffect(() => {
     let isCurrent = true;
-    address.linkOfMoment().then(
-      (made) => isCurrent && setLink(made),
+    address.getMomentLink().then(
+      (momentLink) => isCurrent && setLink(momentLink),
       () => isCurrent && setLink('failed'),
     );
     return () => {
@@ -114,13 +123,15 @@ export function useMomentLink(): Link | null | 'failed' {
   return link;
 }
 
-/** A link as text; '' until it is written. The one before stays in view meanwhile. */
-export function useUrl(link: Link): string {
+/**
+ * Returns a link's URL. It is '' at first, and keeps the previous value while a new one is built.
+ */
+export function useLinkUrl(link: Link): string {
   const { address } = useOrrery();
   const [url, setUrl] = useState('');
   useEffect(() => {
     let isCurrent = true;
-    void address.urlOf(link).then((text) => isCurrent && setUrl(text));
+    void address.toUrl(link).then((text) => isCurrent && setUrl(text));
     return () => {
       isCurrent = false;
     };

@@ -1,21 +1,23 @@
-import type { Lang } from '../../i18n/text';
-import type { Reach } from './sharedLink';
+/** English and Korean texts for the Share dialog. */
 
-export type What = 'moment' | 'run' | 'file' | 'along';
+import type { Lang } from '../../i18n/text';
+import type { LinkReach } from './sharedLink';
+
+export type ShareKind = 'moment' | 'run' | 'file' | 'along';
 
 interface ShareTexts {
   readonly button: string;
   readonly title: string;
   readonly classroom: string;
   readonly what: string;
-  readonly whats: Readonly<Record<What, string>>;
-  readonly about: Readonly<Record<What, string>>;
-  /** In a lesson the moment is a step, and the run the lesson. */
-  readonly inLesson: Readonly<Record<'whats' | 'about', Partial<Record<What, string>>>>;
+  readonly whats: Readonly<Record<ShareKind, string>>;
+  readonly about: Readonly<Record<ShareKind, string>>;
+  /** Overrides for the lesson page, where the moment is a step and the run is the lesson. */
+  readonly inLesson: Readonly<Record<'whats' | 'about', Partial<Record<ShareKind, string>>>>;
   readonly local: string;
   readonly link: string;
   readonly length: (count: string) => string;
-  readonly reach: Readonly<Record<Reach, string>>;
+  readonly reach: Readonly<Record<LinkReach, string>>;
   readonly include: string;
   readonly changes: string;
   readonly lang: string;
@@ -31,18 +33,18 @@ interface ShareTexts {
   readonly qrOwn: string;
   readonly qrOfSearch: string;
   readonly qrLabel: (title: string) => string;
-  /** Why there is no code. */
-  readonly qrTooLong: (length: string, most: number) => string;
+  /** Explains why there is no QR code. */
+  readonly qrTooLong: (length: string, max: number) => string;
   readonly download: string;
   readonly saved: (name: string) => string;
   readonly fileFailed: string;
   readonly secret: string;
-  readonly linkComing: string;
+  readonly linkPending: string;
   readonly linkFailed: string;
   readonly fileInstead: string;
   readonly run: (name: string) => string;
   readonly moment: (title: string, time: string) => string;
-  /** At the head of the file. */
+  /** The comment at the top of a saved file. */
   readonly comment: (count: number) => string;
   readonly close: string;
   readonly fork: string;
@@ -92,13 +94,13 @@ const en: ShareTexts = {
   qrOwn: 'Address of your page',
   qrOfSearch: 'The end of the lesson: search there for this run yourself',
   qrLabel: (title) => `QR code of the link: ${title}`,
-  qrTooLong: (length, most) =>
-    `No QR code: the link has ${length} characters, and codes of more than ${most} do not scan from a projector.`,
+  qrTooLong: (length, max) =>
+    `No QR code: the link has ${length} characters, and codes of more than ${max} do not scan from a projector.`,
   download: 'Download file',
   saved: (name) => `${name} is saved.`,
   fileFailed: 'The file could not be made.',
   secret: 'This run has a Secret. Link, file and trace hold its values, readable for anybody.',
-  linkComing: 'Making the link…',
+  linkPending: 'Making the link…',
   linkFailed: 'The link could not be made: the run is not there.',
   fileInstead: 'Take the file instead',
   run: (name) => `npm run sim -- ${name}`,
@@ -155,14 +157,14 @@ const ko: ShareTexts = {
   qrOwn: '내 페이지 주소',
   qrOfSearch: '레슨의 끝이에요. 거기서 이 실행을 직접 찾아보세요',
   qrLabel: (title) => `링크의 QR 코드: ${title}`,
-  qrTooLong: (length, most) =>
-    `QR 코드가 없어요. 링크가 ${length}자인데, ${most}자가 넘는 코드는 프로젝터에서 읽히지 않아요.`,
+  qrTooLong: (length, max) =>
+    `QR 코드가 없어요. 링크가 ${length}자인데, ${max}자가 넘는 코드는 프로젝터에서 읽히지 않아요.`,
   download: '파일 내려받기',
   saved: (name) => `${name} 파일을 저장했어요.`,
   fileFailed: '파일을 만들지 못했어요.',
   secret:
     '이 실행에는 시크릿이 있어요. 링크, 파일, 트레이스에 그 값이 그대로 담겨 누구나 읽을 수 있어요.',
-  linkComing: '링크를 만드는 중…',
+  linkPending: '링크를 만드는 중…',
   linkFailed: '링크를 만들지 못했어요. 실행이 없어요.',
   fileInstead: '파일로 받기',
   run: (name) => `npm run sim -- ${name}`,
@@ -175,4 +177,4 @@ const ko: ShareTexts = {
   fork: '빌더로 가져가 고치기',
 };
 
-export const texts: Readonly<Record<Lang, ShareTexts>> = { en, ko };
+export const shareTexts: Readonly<Record<Lang, ShareTexts>> = { en, ko };

@@ -1,24 +1,26 @@
+/** Announces changes in Explore to screen readers. */
+
 import { useCallback, useEffect, useState } from 'react';
 import type { EventShape, EventView } from '../../components/contract';
-import { metAt } from '../../store/marks';
+import { findBreakHitAt } from '../../store/marks';
 import { isPlaying } from '../../store/playback';
-import { lessonStepAt } from '../../store/steps';
-import { isTold, type State } from '../../store/store';
-import { type Say, useSay } from '../../ui/i18n';
+import { findLessonStepAt } from '../../store/steps';
+import { isGuided, type State } from '../../store/store';
+import { type Translate, useTranslate } from '../../ui/i18n';
 import { MarkTables } from '../../ui/MarkTables';
-import { printTime } from '../../ui/narration';
+import { formatRunTime } from '../../ui/narration';
 import { useOrrery } from '../../ui/orrery';
-import { useOutlines } from '../../ui/outlines';
-import { placeOf } from '../lesson/segments';
+import { useChangeOutlines } from '../../ui/outlines';
+import { getStepPosition } from '../lesson/segments';
 
-const quietMillis = 2000;
+const MIN_INTERVAL_MS = 2000;
 
-/** The one polite live region: at most a sentence every two seconds, about what matters. */
+/** The only polite live region. It announces at most one sentence every two seconds. */
 export default function Announcer() {
-  const say = useSay();
+  const translate = useTranslate();
   const { store } = useOrrery();
-  const [said, setSaid] = useState('');
-  useOutlines(
+  const [announcement, setAnnouncement] = useState('');
+  useChangeOutlines(
     useCallback(
       (onStill) =>
         store.subscribe(({ instant, run }, old) => {
@@ -29,27 +31,29 @@ export default function Announcer() {
     ),
   );
   useEffect(() => {
-    let heard = store.getState();
+    let announcedState = store.getState();
     let spokenAt = Number.NEGATIVE_INFINITY;
     let timer: ReturnType<typeof setTimeout> | undefined;
 
     function speak(): void {
       timer = undefined;
-      const now = store.getState();
-      const next = sentence(heard, now, say);
-      heard = now;
+      const current = store.getState();
+      const next = describeChange(announcedState, current, translate);
+      announcedState = current;
       if (next === null) return;
       spokenAt = performance.now();
-      setSaid(next);
+      setAnnouncement(next);
     }
 
-    function onChange(now: State): void {
-      // What came and went between two sentences counts too: another run, and a run that played for a moment.
-      if (now.run?.input !== heard.run?.input) heard = { ...now, view: heard.view };
-      if (isPlaying(now.playback)) heard = { ...heard, playback: now.playback };
+    function onChange(current: State): void {
+      // Account for transient changes between announcements: a different run, or brief playback.
+      if (current.run?.input !== announcedState.run?.input)
+        announcedState = { ...current, view: announcedState.view };
+      if (isPlaying(current.playback))
+        announcedState = { ...announcedState, playback: current.playback };
       if (timer !== undefined) return;
-      // The first word waits a moment too: a seek and its frame are one change.
-      const wait = Math.max(80, spokenAt + quietMillis - performance.now());
+      // Delay the first announcement slightly, so that a seek and its frame count as one change.
+      const wait = Math.max(80, spokenAt + MIN_INTERVAL_MS - performance.now());
       timer = setTimeout(speak, wait);
     }
 
@@ -58,18 +62,18 @@ export default function Announcer() {
       unsubscribe();
       clearTimeout(timer);
     };
-  }, [store, say]);
+  }, [store, translate]);
   return (
     <div className="unseen" aria-live="polite" data-announcer>
-      {said}
-      {/* It stands in the panels; here it is fetched after the first picture. */}
+      {announcement}
+      {/* The tables are portaled into the panels; mounting them here loads them after the first picture. */}
       <MarkTables />
     </div>
   );
 }
 
-/** Heartbeats and acknowledgements go by in silence. */
-const significant: ReadonlySet<EventShape> = new Set([
+/** Heartbeats and acknowledgments are not announced. */
+const ANNOUNCED_SHAPES: ReadonlySet<EventShape> = new Set([
   'role',
   'commit',
   'user',
@@ -77,72 +81,77 @@ const significant: ReadonlySet<EventShape> = new Set([
   'decision',
 ]);
 
-/** What has happened since one was last told, or null when nothing was worth hearing. */
-export function sentence(before: State, after: State, say: Say): string | null {
-  const said = [viewChange(before, after, say), movement(before, after, say)];
-  return said.filter((one) => one !== null).join(' ') || null;
+/** Describes what changed since the last announcement, or returns null if nothing notable did. */
+export function describeChange(before: State, after: State, translate: Translate): string | null {
+  const parts = [
+    describeViewChange(before, after, translate),
+    describeMovement(before, after, translate),
+  ];
+  return parts.filter((part) => part !== null).join(' ') || null;
 }
 
-function viewChange({ view: old }: State, { view, place }: State, say: Say): string | null {
+function describeViewChange(
+  { view: old }: State,
+  { view, place }: State,
+  translate: Translate,
+): string | null {
   if (place.page !== 'stage') return null;
   if (old.reducedMotion !== view.reducedMotion)
-    return say(view.reducedMotion ? 'say.motionOn' : 'say.motionOff');
+    return translate(view.reducedMotion ? 'say.motionOn' : 'say.motionOff');
   if (old.compress !== view.compress)
-    return say(view.compress ? 'say.compressOn' : 'say.compressOff');
+    return translate(view.compress ? 'say.compressOn' : 'say.compressOff');
   if (old.rate !== view.rate)
-    return view.rate === 'events' ? say('say.rateEvents') : say('say.rate', { rate: view.rate });
+    return view.rate === 'events'
+      ? translate('say.rateEvents')
+      : translate('say.rate', { rate: view.rate });
   return null;
 }
 
-function movement(before: State, after: State, say: Say): string | null {
+function describeMovement(before: State, after: State, translate: Translate): string | null {
   const { run, instant } = after;
   if (run === null || before.run?.input !== run.input) return null;
-  const step = stepChange(before, after, say);
-  const passed = eventsBetween(run.timeline.events, before.instant.step, instant.step);
-  if (isPlaying(after.playback)) return summary(passed, say);
+  const step = describeStepChange(before, after, translate);
+  const passed = sliceEvents(run.timeline.events, before.instant.step, instant.step);
+  if (isPlaying(after.playback)) return summarizeEvents(passed, translate);
   const isAtEnd = after.playback.state === 'atEnd';
   if (isPlaying(before.playback)) {
-    const time = printTime(instant.at);
-    const met = metAt(after.marks, instant.at);
+    const time = formatRunTime(instant.at);
+    const breakpoint = findBreakHitAt(after.marks, instant.at);
     const paused = isAtEnd
-      ? say('say.end')
-      : met === null
-        ? say('say.paused', { time })
-        : say('say.met', { time, label: met.label });
+      ? translate('say.end')
+      : breakpoint === null
+        ? translate('say.paused', { time })
+        : translate('say.met', { time, label: breakpoint.label });
     return step === null ? paused : `${step} ${paused}`;
   }
   if (before.instant.step === instant.step && before.instant.at === instant.at) return null;
   const label = instant.event?.label ?? '';
-  const where = say('say.event', { time: printTime(instant.at), label });
-  if (isAtEnd) return `${where} ${say('say.end')}`;
-  return step === null ? where : `${step} ${where}`;
+  const position = translate('say.event', { time: formatRunTime(instant.at), label });
+  if (isAtEnd) return `${position} ${translate('say.end')}`;
+  return step === null ? position : `${step} ${position}`;
 }
 
-function stepChange(before: State, after: State, say: Say): string | null {
-  if (after.run === null || !isTold(after)) return null;
+function describeStepChange(before: State, after: State, translate: Translate): string | null {
+  if (after.run === null || !isGuided(after)) return null;
   const { steps } = after.run.lesson;
-  const index = lessonStepAt(steps, after.instant.at);
-  if (index < 0 || index === lessonStepAt(steps, before.instant.at)) return null;
-  return say('say.step', placeOf(after.run.input.scenario, index));
+  const index = findLessonStepAt(steps, after.instant.at);
+  if (index < 0 || index === findLessonStepAt(steps, before.instant.at)) return null;
+  return translate('say.step', getStepPosition(after.run.input.scenario, index));
 }
 
-function summary(passed: readonly EventView[], say: Say): string | null {
-  const last = passed.findLast((event) => significant.has(event.shape));
+function summarizeEvents(passed: readonly EventView[], translate: Translate): string | null {
+  const last = passed.findLast((event) => ANNOUNCED_SHAPES.has(event.shape));
   if (last === undefined) return null;
   const count = passed.filter((event) => event.visible).length;
-  return say('say.events', { count, label: last.label });
+  return translate('say.events', { count, label: last.label });
 }
 
-/** Events with id ≥ from and < to; none when time went back. */
-function eventsBetween(
-  events: readonly EventView[],
-  from: number,
-  to: number,
-): readonly EventView[] {
-  return events.slice(firstFrom(events, from), firstFrom(events, to));
+/** Returns the events with `from` ≤ id < `to`; none if time went backward. */
+function sliceEvents(events: readonly EventView[], from: number, to: number): readonly EventView[] {
+  return events.slice(findFirstIndexFrom(events, from), findFirstIndexFrom(events, to));
 }
 
-function firstFrom(events: readonly EventView[], id: number): number {
+function findFirstIndexFrom(events: readonly EventView[], id: number): number {
   let low = 0;
   let high = events.length;
   while (low < high) {

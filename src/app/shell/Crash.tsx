@@ -1,11 +1,13 @@
+/** The app's error boundary and crash page. */
+
 import '../notices/notices.css';
 import { Component, type ReactNode, useContext } from 'react';
 import { changeView } from '../../store/store';
-import { nothingOpen } from '../../store/view';
-import { report } from '../../ui/crashReport';
-import { useSay } from '../../ui/i18n';
-import { Reload } from '../../ui/later';
-import { printTime } from '../../ui/narration';
+import { DIALOGS_CLOSED } from '../../store/view';
+import { buildCrashReport } from '../../ui/crashReport';
+import { useTranslate } from '../../ui/i18n';
+import { ReloadContext } from '../../ui/later';
+import { formatRunTime } from '../../ui/narration';
 import { type Orrery, useOrreryState } from '../../ui/orrery';
 import { useCopy } from '../../ui/useCopy';
 
@@ -14,7 +16,7 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** Whatever a component throws ends here, as a page that still knows where the viewer was. */
+/** Catches any render error and shows a page that can restore the user's position. */
 export class CrashBoundary extends Component<Props, { readonly error: Error | null }> {
   override state = { error: null };
   private hasBroken = false;
@@ -47,28 +49,33 @@ function CrashPage(props: {
   onRestored: () => void;
 }) {
   const { error, orrery, hasBrokenBefore, onRestored } = props;
-  const reload = useContext(Reload);
-  const say = useSay();
+  const reload = useContext(ReloadContext);
+  const translate = useTranslate();
   const [copied, copy] = useCopy();
   const state = orrery.store.getState();
-  // The run may stand only after the page has failed to show it.
+  // The run may finish loading only after the page has crashed.
   const hasRun = useOrreryState(({ run }) => run !== null);
   const cause = error.cause === undefined ? '' : String(error.cause);
   const stack = error.stack ?? '';
 
-  /** What was open over the stage may be what broke it. A page that breaks again starts anew, at the same instant. */
+  /**
+   * Closes overlays first, because one may have caused the crash. After a second crash, reloads at
+   * the same instant.
+   */
   async function restore(): Promise<void> {
     if (hasBrokenBefore) {
       reload();
       return;
     }
-    changeView(orrery.store, { ...nothingOpen, inspectorOpen: null, tableView: false });
+    changeView(orrery.store, { ...DIALOGS_CLOSED, inspectorOpen: null, tableView: false });
     await orrery.session.restore();
     onRestored();
   }
 
-  /** Only when the gallery is what the page would show: else it would show what broke once more. */
-  function toGallery(): void {
+  /**
+   * Reset the boundary only once the route is the home page, or the broken page would render again.
+   */
+  function goHome(): void {
     const unsubscribe = orrery.store.subscribe(({ place }) => {
       if (place.page !== 'gallery') return;
       unsubscribe();
@@ -79,29 +86,29 @@ function CrashPage(props: {
   }
   return (
     <main className="crash" role="alert">
-      <h1>{say('crash.title')}</h1>
-      <p>{say('crash.text')}</p>
+      <h1>{translate('crash.title')}</h1>
+      <p>{translate('crash.text')}</p>
       <pre>{error.message}</pre>
       {cause !== '' && (
         <p>
-          {say('crash.cause')}: <code>{cause}</code>
+          {translate('crash.cause')}: <code>{cause}</code>
         </p>
       )}
       <p className="buttons">
         {hasRun && (
           <button type="button" className="btn primary" onClick={() => void restore()}>
-            {say('failure.restore', { time: printTime(state.instant.at) })}
+            {translate('failure.restore', { time: formatRunTime(state.instant.at) })}
           </button>
         )}
-        <button type="button" className="btn" onClick={toGallery}>
-          {say('bar.gallery')}
+        <button type="button" className="btn" onClick={goHome}>
+          {translate('bar.gallery')}
         </button>
         <button
           type="button"
           className="btn"
-          onClick={() => copy(report({ message: error.message, cause, stack }, state))}
+          onClick={() => copy(buildCrashReport({ message: error.message, cause, stack }, state))}
         >
-          {say(copied === 'copied' ? 'failure.reported' : 'failure.report')}
+          {translate(copied === 'copied' ? 'failure.reported' : 'failure.report')}
         </button>
       </p>
     </main>

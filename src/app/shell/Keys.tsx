@@ -1,24 +1,29 @@
 import './keys.css';
 import type { Lang } from '../../i18n/text';
 import { changeView } from '../../store/store';
-import { groupedRows, isPrinting, type KeyGroup } from '../../ui/keyCaps';
-import { everywhereRows, type KeyRow, type KeyText, lessonRows } from '../../ui/keymap';
+import { groupKeyRows, isCharacterKey, type KeyGroup } from '../../ui/keyCaps';
+import {
+  GLOBAL_KEY_ROWS,
+  type KeyDescriptionId,
+  type KeyRow,
+  LESSON_KEY_ROWS,
+} from '../../ui/keymap';
 import { Modal } from '../../ui/Modal';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { useLicences } from '../licences/useLicences';
+import { useLicenses } from '../licences/useLicences';
 
-/** The list of keys, printed from the map that the keyboard obeys. */
+/** Lists the keyboard shortcuts, generated from the key map. */
 export default function KeysDialog() {
   const { store } = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = keysTexts[useOrreryState(({ view }) => view.lang)];
   const isLesson = useOrreryState(({ place }) => place.page === 'lesson');
-  const licences = useLicences();
+  const licenses = useLicenses();
   const groups = isLesson
     ? ([
-        ['lesson', lessonRows],
-        ['page', everywhereRows],
+        ['lesson', LESSON_KEY_ROWS],
+        ['page', GLOBAL_KEY_ROWS],
       ] as const)
-    : groupedRows();
+    : groupKeyRows();
   return (
     <Modal
       className="keys-dialog"
@@ -27,65 +32,68 @@ export default function KeysDialog() {
     >
       {(close) => (
         <>
-          {/* The list is read from its head, also where it does not fit at once. */}
+          {/* Focus the heading, so that the list starts at the top even if it scrolls. */}
           <h2 id="keys-title" tabIndex={-1} data-first-focus="">
-            {words.keys.title}
+            {labels.keys.title}
           </h2>
           <div className="key-groups">
             {groups.map(([group, rows]) => (
               <section key={group}>
-                <h3 className="label">{words.groups[group]}</h3>
+                <h3 className="label">{labels.groups[group]}</h3>
                 <dl className="keys">
                   {rows.map((row) => (
-                    <Row key={row.text} row={row} />
+                    <ShortcutRow key={row.text} row={row} />
                   ))}
                 </dl>
               </section>
             ))}
           </div>
-          <SingleKeys />
+          <SingleKeySwitch />
           <footer>
-            <span className="look">{words.keys.hint}</span>
-            <button type="button" className="link" aria-haspopup="dialog" onClick={licences.open}>
-              {licences.title}
+            <span className="look">{labels.keys.hint}</span>
+            <button type="button" className="link" aria-haspopup="dialog" onClick={licenses.open}>
+              {licenses.title}
             </button>
             <button type="button" className="btn" onClick={close}>
-              {words.keys.close}
+              {labels.keys.close}
             </button>
           </footer>
-          {licences.dialog}
+          {licenses.dialog}
         </>
       )}
     </Modal>
   );
 }
 
-function Row({ row }: { row: Pick<KeyRow, 'text' | 'caps'> }) {
+function ShortcutRow({ row }: { row: Pick<KeyRow, 'text' | 'caps'> }) {
   const { lang, letterKeys } = useOrreryState(({ view }) => view);
   return (
     <div>
       <dt>
         {row.caps.map((cap) =>
-          letterKeys || !isPrinting(cap) ? (
+          letterKeys || !isCharacterKey(cap) ? (
             <kbd key={cap}>{cap}</kbd>
           ) : (
             <del key={cap}>
               <kbd>{cap}</kbd>
-              <span className="unseen">{texts[lang].off}</span>
+              <span className="unseen">{keysTexts[lang].off}</span>
             </del>
           ),
         )}
       </dt>
-      <dd>{texts[lang].keys[row.text]}</dd>
+      <dd>{keysTexts[lang].keys[row.text]}</dd>
     </div>
   );
 }
 
-/** WCAG 2.1.4: whoever dictates, or rests a hand on the keys, sets nothing off. */
-function SingleKeys() {
+/**
+ * WCAG 2.1.4: single-key shortcuts can be turned off, so that dictation or a resting hand triggers
+ * nothing.
+ */
+function SingleKeySwitch() {
   const { store } = useOrrery();
   const { lang, letterKeys } = useOrreryState(({ view }) => view);
-  const words = texts[lang];
+  const labels = keysTexts[lang];
   return (
     <label className="switch">
       <input
@@ -96,19 +104,19 @@ function SingleKeys() {
         onChange={(event) => changeView(store, { letterKeys: event.currentTarget.checked })}
       />
       <span>
-        <b>{words.single}</b>
-        <span className="look">{words.singleHint}</span>
+        <b>{labels.single}</b>
+        <span className="look">{labels.singleHint}</span>
       </span>
     </label>
   );
 }
 
 interface KeysTexts {
-  /** What a key does. */
-  readonly keys: Readonly<Record<KeyText | 'title' | 'close' | 'hint', string>>;
+  /** The description of each shortcut. */
+  readonly keys: Readonly<Record<KeyDescriptionId | 'title' | 'close' | 'hint', string>>;
   readonly groups: Readonly<Record<KeyGroup | 'lesson', string>>;
   readonly single: string;
-  /** What the switch does, and what always works. */
+  /** Explains the switch and which keys always work. */
   readonly singleHint: string;
   readonly off: string;
 }
@@ -228,4 +236,4 @@ const ko: KeysTexts = {
   off: '꺼짐',
 };
 
-export const texts: Readonly<Record<Lang, KeysTexts>> = { en, ko };
+export const keysTexts: Readonly<Record<Lang, KeysTexts>> = { en, ko };

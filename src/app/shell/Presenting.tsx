@@ -1,90 +1,96 @@
+/** Presentation mode: full screen, with controls that hide while the pointer rests. */
+
 import './presenting.css';
 import { useCallback, useEffect } from 'react';
 import { changeView } from '../../store/store';
 import { togglePresenting } from '../../store/view';
-import { type Finder, lessonCommandFor, useKeyboard } from '../../ui/keymap';
+import { type CommandFinder, findLessonCommand, useKeyboard } from '../../ui/keymap';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { kept } from '../classroom/tabMemory';
+import { accessTabStorage } from '../classroom/tabMemory';
 
-/** Milliseconds that the pointer rests before it and the buttons go. */
-const IDLE = 2_000;
-/** A browser gives the full screen only in answer to one of these. */
-const TOUCHES = ['click', 'keyup'];
+/** How long the pointer rests before it and the buttons are hidden. */
+const POINTER_IDLE_MS = 2_000;
+/** Browsers allow full screen only in response to one of these events. */
+const ACTIVATION_EVENTS = ['click', 'keyup'];
 
-/** Where a browser has it, Escape closes what is open before it leaves the full screen. */
+/** With the Keyboard Lock API, Escape closes dialogs before it exits full screen. */
 interface KeyboardLock {
   readonly keyboard?: { lock(keys: readonly string[]): Promise<void>; unlock(): void };
 }
 
-const blackFor: Finder<'black'> = (typed, characters) =>
-  !typed.shiftKey && lessonCommandFor(typed, characters) === 'black' ? 'black' : null;
+const findBlackoutCommand: CommandFinder<'black'> = (keystroke, characters) =>
+  !keystroke.shiftKey && findLessonCommand(keystroke, characters) === 'black' ? 'black' : null;
 
-/** While it is there the page has the whole screen, and shows its buttons only to a pointer that moves or to the focus. */
-export default function Presenting() {
+/**
+ * Keeps the page in full screen while mounted. Buttons are shown only on pointer movement or focus.
+ */
+export default function PresentationMode() {
   const { store, session } = useOrrery();
   useEffect(() => {
     const { keyboard } = navigator as KeyboardLock;
-    function onScreen(): void {
+    function onFullscreenChange(): void {
       const { view } = store.getState();
       if (document.fullscreenElement !== null || view.presenting === null) return;
-      // The speaker view takes the full screen away as it opens; the next click or key on the wall brings it back.
+      // Opening the speaker view exits full screen; the next click or key in the projector window
+      // restores it.
       if (view.classroom === null) changeView(store, togglePresenting(view));
-      else awaitTouch();
+      else waitForActivation();
     }
-    kept('presenting', store.getState().view.presenting);
-    document.addEventListener('fullscreenchange', onScreen);
-    // A frame may not be allowed to, and an iPhone cannot: there it is presented in the window.
-    function awaitTouch(): void {
-      for (const name of TOUCHES) window.addEventListener(name, fill);
+    accessTabStorage('presenting', store.getState().view.presenting);
+    document.addEventListener('fullscreenchange', onFullscreenChange);
+    // An iframe may lack permission and an iPhone has no full screen; there the presentation stays
+    // in the window.
+    function waitForActivation(): void {
+      for (const name of ACTIVATION_EVENTS) window.addEventListener(name, enterFullscreen);
     }
-    function forget(): void {
-      for (const name of TOUCHES) window.removeEventListener(name, fill);
+    function removeActivationListeners(): void {
+      for (const name of ACTIVATION_EVENTS) window.removeEventListener(name, enterFullscreen);
     }
-    function fill(): void {
-      forget();
+    function enterFullscreen(): void {
+      removeActivationListeners();
       document.documentElement
         .requestFullscreen?.()
         .then(() => keyboard?.lock(['Escape']))
         .catch(() => undefined);
     }
-    // After a reload nobody has touched the page yet.
-    if (navigator.userActivation?.isActive === false) awaitTouch();
-    else fill();
+    // After a reload the page has no user activation yet.
+    if (navigator.userActivation?.isActive === false) waitForActivation();
+    else enterFullscreen();
     return () => {
-      document.removeEventListener('fullscreenchange', onScreen);
-      forget();
-      kept('presenting', null);
+      document.removeEventListener('fullscreenchange', onFullscreenChange);
+      removeActivationListeners();
+      accessTabStorage('presenting', null);
       keyboard?.unlock();
       if (document.fullscreenElement) document.exitFullscreen().catch(() => undefined);
     };
   }, [store]);
-  useIdle();
+  useIdleAttribute();
 
-  // A clicker's button for a black screen sends B, which in Explore is a bookmark otherwise.
+  // A clicker's blank-screen button sends B, which would otherwise set a bookmark in Explore.
   const isExploring = useOrreryState(({ place, view }) => place.page === 'stage' && !view.isBlack);
-  const black = useCallback(() => {
+  const blackOut = useCallback(() => {
     session.pause();
     changeView(store, { isBlack: true });
   }, [store, session]);
   const letterKeys = useOrreryState(({ view }) => view.letterKeys);
-  useKeyboard(blackFor, black, isExploring && letterKeys, 'first');
+  useKeyboard(findBlackoutCommand, blackOut, isExploring && letterKeys, 'first');
   return null;
 }
 
-function useIdle(): void {
+function useIdleAttribute(): void {
   useEffect(() => {
     const root = document.documentElement;
     let timer: ReturnType<typeof setTimeout> | undefined;
     function wake(): void {
       root.removeAttribute('data-idle');
       clearTimeout(timer);
-      timer = setTimeout(() => root.setAttribute('data-idle', ''), IDLE);
+      timer = setTimeout(() => root.setAttribute('data-idle', ''), POINTER_IDLE_MS);
     }
     wake();
-    const stirrings = ['pointermove', 'pointerdown'];
-    for (const name of stirrings) window.addEventListener(name, wake);
+    const pointerEvents = ['pointermove', 'pointerdown'];
+    for (const name of pointerEvents) window.addEventListener(name, wake);
     return () => {
-      for (const name of stirrings) window.removeEventListener(name, wake);
+      for (const name of pointerEvents) window.removeEventListener(name, wake);
       clearTimeout(timer);
       root.removeAttribute('data-idle');
     };

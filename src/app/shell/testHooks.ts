@@ -1,30 +1,35 @@
-import type { ChainView } from '../../components/contract';
+import type { CausalChainView } from '../../components/contract';
 import { nextTask } from '../../player/nextTask';
 import type { Queries, SeekTarget } from '../../player/types';
-import { nameOfSelection } from '../../store/selection';
-import type { Address } from '../../store/services/address';
+import { formatSelection } from '../../store/selection';
+import type { AddressBar } from '../../store/services/address';
 import type { Session } from '../../store/services/session';
 import type { Store } from '../../store/store';
 
-/** `window.orrery`: what tests, and the curious, may ask of the page. Stable; see README.md. */
+/** `window.orrery`: a stable API for tests and curious users; see README.md. */
 
 interface TestHooks {
-  /** Resolves when the first page stands. */
+  /** Resolves when the first page has loaded. */
   readonly ready: Promise<void>;
-  /** Forgets this visitor, and everything but the code: the next address is opened as by somebody new. */
+  /** Clears all state but keeps the loaded code, so the next URL opens as for a new visitor. */
   reset(): Promise<void>;
   snapshot(): unknown;
   fingerprint(): Promise<string>;
   /** SHA-256 of the whole run's trace. */
   traceHash(): Promise<string>;
   seek(target: SeekTarget): Promise<void>;
-  /** Milliseconds from asking for a moment until it stands on the page, laid out; without waiting for a frame. */
+  /**
+   * Measures the milliseconds from a seek until the result is laid out, without waiting for a
+   * frame.
+   */
   timeSeek(target: SeekTarget): Promise<number>;
-  /** The statechart snapshot of an entity at the cursor; null when it is no machine. */
+  /** An entity's statechart snapshot at the cursor, or null if it has no statechart. */
   machine(entity: string): Promise<Queries['snapshot']['answer']>;
-  /** Causes and effects of what is selected; null when it has none. */
-  chain(): Pick<ChainView, 'event' | 'upstream' | 'downstream'> | null;
-  /** Resolves when the whole run is there, no frame is on its way, and what arrived has been drawn. */
+  /** The selection's causes and effects, or null if it has none. */
+  chain(): Pick<CausalChainView, 'event' | 'upstream' | 'downstream'> | null;
+  /**
+   * Resolves when the whole run is computed, no frame is pending, and everything has been drawn.
+   */
   settled(): Promise<void>;
 }
 
@@ -34,29 +39,29 @@ declare global {
   }
 }
 
-interface Hooked {
+interface TestHookDeps {
   readonly store: Store;
   readonly session: Session;
-  readonly address: Address;
-  /** Leaves the address bar alone until its fragment changes, and shows an empty page like the first one. */
+  readonly address: AddressBar;
+  /** Resets to an empty initial page and ignores the URL until its fragment changes. */
   readonly startOver: () => void;
 }
 
-export function createTestHooks({ store, session, address, startOver }: Hooked): TestHooks {
+export function createTestHooks({ store, session, address, startOver }: TestHookDeps): TestHooks {
   async function settled(): Promise<void> {
-    await address.arrived();
+    await address.waitUntilOpened();
     await session.settled();
     await session.computed();
     await session.settled();
-    await new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn, 0)));
+    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 0)));
   }
   return {
     get ready() {
-      return firstPage(store);
+      return waitForFirstPage(store);
     },
     async reset() {
       session.pause();
-      // What is still being done to the old run would else be told to the new one.
+      // Otherwise pending operations on the old run would affect the new one.
       await session.settled();
       session.close();
       window.localStorage.clear();
@@ -73,7 +78,7 @@ export function createTestHooks({ store, session, address, startOver }: Hooked):
         scenario: run?.input.scenario.id ?? null,
         seed: run?.input.seed ?? null,
         playback: playback.state,
-        selection: nameOfSelection(selection),
+        selection: formatSelection(selection),
         branch: branches.current,
         branches: branches.list.map(({ name, label, actions }) => ({
           name,
@@ -95,7 +100,7 @@ export function createTestHooks({ store, session, address, startOver }: Hooked):
       return (await session.query('traceHash', {})).hash;
     },
     async seek(target) {
-      // A seek in the midst of a deed would be lost: the run is being put on the stage anew.
+      // A seek during an action would be lost, because the run is being reopened.
       await session.settled();
       session.step(target);
       await settled();
@@ -104,7 +109,7 @@ export function createTestHooks({ store, session, address, startOver }: Hooked):
       const from = performance.now();
       session.step(target);
       await session.settled();
-      // What React put off to the next task is part of it, and so is the layout.
+      // Include the work that React deferred to the next task, and the layout.
       await nextTask();
       document.body.getBoundingClientRect();
       return performance.now() - from;
@@ -120,16 +125,16 @@ export function createTestHooks({ store, session, address, startOver }: Hooked):
   };
 }
 
-function firstPage(store: Store): Promise<void> {
+function waitForFirstPage(store: Store): Promise<void> {
   return new Promise((resolve) => {
-    function look(): void {
+    function check(): void {
       const { place, playback } = store.getState();
       if (place.page === 'opening') return;
       if ('route' in place && playback.state === 'loading') return;
       unsubscribe();
       resolve();
     }
-    const unsubscribe = store.subscribe(look);
-    look();
+    const unsubscribe = store.subscribe(check);
+    check();
   });
 }

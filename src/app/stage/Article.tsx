@@ -1,22 +1,25 @@
 import { changeView } from '../../store/store';
-import { useSay } from '../../ui/i18n';
+import { useTranslate } from '../../ui/i18n';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { Hint } from '../lesson/Hint';
-import { WholeStory } from '../lesson/Narration';
+import { MatchStory } from '../lesson/Narration';
 import { useLesson } from '../lesson/useLesson';
 import { NoteMargin } from './NoteMargin';
 import { ConsoleButton, ModeSwitch, SearchButton, SeedField, ShareButton } from './TopBar';
-import { FindButton, LangButton, ThemeButton } from './ViewButtons';
+import { LangButton, PaletteButton, ThemeButton } from './ViewButtons';
 
-/** What follows the picture: the note, the hint, and the step to take next. */
-export default function ArticleAfter() {
-  const say = useSay();
+/**
+ * What follows the picture in Explore's phone layout: the study note, the hint, settings and the
+ * step buttons.
+ */
+export default function ArticleFooter() {
+  const translate = useTranslate();
   const { session } = useOrrery();
   const lesson = useLesson();
   return (
     <>
       {lesson !== null && <NoteMargin code={lesson.step.noteRef} />}
-      <WholeStory />
+      <MatchStory />
       <Hint />
       <ArticleSettings />
       {lesson !== null && (
@@ -24,14 +27,14 @@ export default function ArticleAfter() {
           <button
             type="button"
             className="quiet"
-            aria-label={say('narration.previous')}
+            aria-label={translate('narration.previous')}
             disabled={!lesson.hasPrevious}
             onClick={() => session.previousLessonStep()}
           >
             ◂
           </button>
           <button type="button" disabled={!lesson.hasNext} onClick={() => session.nextLessonStep()}>
-            {say('narration.next')}
+            {translate('narration.next')}
             <span aria-hidden="true">▸</span>
           </button>
         </div>
@@ -40,7 +43,7 @@ export default function ArticleAfter() {
   );
 }
 
-/** What stands in the bar elsewhere. */
+/** The controls that other layouts have in the top bar. */
 function ArticleSettings() {
   const title = useOrreryState(({ run }) => run?.input.scenario.title ?? null);
   const hasLesson = useLesson() !== null;
@@ -54,15 +57,15 @@ function ArticleSettings() {
       <ShareButton />
       {hasLesson && <ConsoleButton />}
       <SearchButton />
-      <FindButton />
+      <PaletteButton />
       <MarksButton />
     </footer>
   );
 }
 
-/** The transport has no room for it; the list lies over the article. */
+/** The playback controls have no space for this button on a phone. The list opens over the page. */
 function MarksButton() {
-  const say = useSay();
+  const translate = useTranslate();
   const { store } = useOrrery();
   const marksOpen = useOrreryState(({ view }) => view.marksOpen);
   return (
@@ -73,7 +76,7 @@ function MarksButton() {
       aria-expanded={marksOpen}
       onClick={() => changeView(store, { marksOpen: !marksOpen })}
     >
-      {say('keys.marks')}
+      {translate('keys.marks')}
     </button>
   );
 }

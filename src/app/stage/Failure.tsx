@@ -1,24 +1,26 @@
-import { report } from '../../ui/crashReport';
-import { useSay } from '../../ui/i18n';
-import { printTime } from '../../ui/narration';
+import { buildCrashReport } from '../../ui/crashReport';
+import { useTranslate } from '../../ui/i18n';
+import { formatRunTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useCopy } from '../../ui/useCopy';
 
 /**
- * The run broke. The last good frame stays on the stage; here is what happened and what can be done.
- * Two kinds: the model stopped itself at a broken assertion, or the player is gone.
+ * Explains why the run stopped and how to recover, while the last good frame stays visible. Either
+ * the simulation hit a failed assertion, or the player crashed.
  */
-export default function Failure() {
+export default function RunFailure() {
   const playback = useOrreryState((state) => state.playback);
   const failure = useOrreryState(({ instant }) => instant.failure);
   if (playback.state === 'broken')
-    return <Broken message={playback.message} cause={playback.cause} />;
+    return <FailureMessage message={playback.message} cause={playback.cause} />;
   if (failure === null) return null;
-  return <Broken message={failure.message} cause={failure.event?.label ?? ''} at={failure.at} />;
+  return (
+    <FailureMessage message={failure.message} cause={failure.event?.label ?? ''} at={failure.at} />
+  );
 }
 
-function Broken({ message, cause, at }: { message: string; cause: string; at?: number }) {
-  const say = useSay();
+function FailureMessage({ message, cause, at }: { message: string; cause: string; at?: number }) {
+  const translate = useTranslate();
   const { session, store } = useOrrery();
   const [copied, copy] = useCopy();
   const shownAt = useOrreryState(({ instant }) => instant.at);
@@ -27,23 +29,23 @@ function Broken({ message, cause, at }: { message: string; cause: string; at?: n
   return (
     <div className="failure" role="alert">
       <p>
-        <b>{say('failure.title')}</b> <code>{message}</code>
+        <b>{translate('failure.title')}</b> <code>{message}</code>
       </p>
       {cause !== '' && (
         <p>
-          {say('crash.cause')}: <code>{cause}</code>
+          {translate('crash.cause')}: <code>{cause}</code>
         </p>
       )}
       <p className="buttons">
         <button type="button" className="btn primary" onClick={restore}>
-          {say('failure.restore', { time: printTime(restoreAt) })}
+          {translate('failure.restore', { time: formatRunTime(restoreAt) })}
         </button>
         <button
           type="button"
           className="btn"
-          onClick={() => copy(report({ message, cause }, store.getState()))}
+          onClick={() => copy(buildCrashReport({ message, cause }, store.getState()))}
         >
-          {say(copied === 'copied' ? 'failure.reported' : 'failure.report')}
+          {translate(copied === 'copied' ? 'failure.reported' : 'failure.report')}
         </button>
       </p>
     </div>

@@ -1,32 +1,34 @@
-import { secondLang } from '../../store/view';
-import { useSay } from '../../ui/i18n';
+import { getSecondLang } from '../../store/view';
+import { useTranslate } from '../../ui/i18n';
 import { useOrreryState } from '../../ui/orrery';
-import { Struck } from '../../ui/Struck';
-import { claimOf } from '../gallery/claims';
+import { StruckText } from '../../ui/Struck';
+import { findClaim } from '../gallery/claims';
 
-/** The study note's claim that this step shows, and what practice adds to it. */
+/** Shows the study note claim that this step demonstrates, with any correction. */
 export function NoteMargin({ code }: { code: string }) {
-  const say = useSay();
+  const translate = useTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
-  const claim = claimOf(code);
-  const other = useOrreryState(({ view }) => secondLang(view, claim?.claim));
+  const claim = findClaim(code);
+  const otherLang = useOrreryState(({ view }) => getSecondLang(view, claim?.claim));
   if (claim === null) return null;
   return (
     <aside className="note-margin" data-note={claim.code}>
       <p>
         <b>
-          {say(claim.margin === null ? 'note.says' : 'note.errs', { topic: claim.topic[lang] })}
+          {translate(claim.remark === null ? 'note.says' : 'note.errs', {
+            topic: claim.topic[lang],
+          })}
         </b>{' '}
-        <Struck text={claim.claim[lang]} wrong={claim.wrong?.[lang]} />
+        <StruckText text={claim.claim[lang]} wrong={claim.wrong?.[lang]} />
       </p>
-      {other !== null && (
-        <p lang={other}>
-          <Struck text={claim.claim[other]} wrong={claim.wrong?.[other]} />
+      {otherLang !== null && (
+        <p lang={otherLang}>
+          <StruckText text={claim.claim[otherLang]} wrong={claim.wrong?.[otherLang]} />
         </p>
       )}
-      {claim.margin !== null && (
+      {claim.remark !== null && (
         <p className="practice">
-          <b>{say('note.margin')}</b> {claim.margin[lang]}
+          <b>{translate('note.margin')}</b> {claim.remark[lang]}
         </p>
       )}
     </aside>

@@ -1,3 +1,5 @@
+/** Lays out and renders Explore's panels. */
+
 import './panels.css';
 import {
   Component,
@@ -10,93 +12,103 @@ import {
   useRef,
   useState,
 } from 'react';
-import type { Panel, Part, Size } from '../../scenario/panel';
+import type { Panel, PanelSection, Size } from '../../scenario/panel';
 import { PANELS } from '../../scenario/panels';
-import { stagedPanels } from '../../store/shownPanels';
-import { turnOf } from '../../store/turns';
-import { useArrival } from '../../ui/later';
-import { InTurn, useOrreryState } from '../../ui/orrery';
-import { type Layout, variantOf } from '../../ui/pageLayout';
+import { getVisiblePanels } from '../../store/shownPanels';
+import { getRenderSlot } from '../../store/turns';
+import { useLazyLoad } from '../../ui/later';
+import { RenderSlotContext, useOrreryState } from '../../ui/orrery';
+import { getLayoutVariant, type PageLayout } from '../../ui/pageLayout';
 import { useSize } from '../../ui/size';
-import type { PanelProps, Side } from '../../ui/viewProps';
-import { fetchPanelCode, panelCode } from '../../views/panelCode';
+import type { BranchSide, PanelProps } from '../../ui/viewProps';
+import { getLoadedPanel, loadPanelComponent } from '../../views/panelCode';
 import { PANEL_LOADERS, type PanelLoader, type PanelLoaders } from '../../views/panelLoaders';
-import { arrange, type Item, type Slot } from './arrange';
-import { StageTools } from './StageTools';
+import { type LayoutItem, layoutPanels, type PanelSlot } from './arrange';
+import { ExploreToolbar } from './StageTools';
 
-const NOTHING: ReadonlySet<string> = new Set();
+const NO_IDS: ReadonlySet<string> = new Set();
 
-/** The panels of the branch on the stage, with what can be done to the cluster. */
-export function Panels({ layout, hasTools = true }: { layout: Layout; hasTools?: boolean }) {
+/** The current branch's panels, with the action toolbar. */
+export function Panels({ layout, hasTools = true }: { layout: PageLayout; hasTools?: boolean }) {
   const instant = useOrreryState((state) => state.instant);
-  const tools = hasTools && <StageTools layout={layout} />;
-  // On a wall and on a phone looking comes first, unless one would have to scroll past all of it.
-  const isLong = useOrreryState((state) => stagedPanels(state)[0]?.isLong === true);
-  const isAbove = isLong || variantOf(layout) === 'study';
-  // For sheets of style: `:has()` up here would have all panels styled anew with each mark that comes or goes.
-  const main = useOrreryState((state) => stagedPanels(state)[0]?.name);
+  const tools = hasTools && <ExploreToolbar layout={layout} />;
+  // On a projector or phone the toolbar goes below the panels, unless the first panel is long
+  // enough to scroll.
+  const isLong = useOrreryState((state) => getVisiblePanels(state)[0]?.isScrollable === true);
+  const isAbove = isLong || getLayoutVariant(layout) === 'study';
+  // Exposed for CSS: a `:has()` selector at this level would restyle all panels whenever a mark is
+  // added or removed.
+  const main = useOrreryState((state) => getVisiblePanels(state)[0]?.name);
   return (
     <div className="panels-column" data-main={main}>
       {isAbove && tools}
-      <Arranged layout={layout} instant={instant} tools={isAbove ? null : tools} />
+      <PanelGrid layout={layout} instant={instant} tools={isAbove ? null : tools} />
     </div>
   );
 }
 
-type Tab = readonly [string | null, (id: string) => void];
+type TabState = readonly [string | null, (id: string) => void];
 
-interface ArrangedProps {
-  readonly layout: Layout;
+interface PanelGridProps {
+  readonly layout: PageLayout;
   readonly instant: PanelProps['instant'];
-  readonly side?: Side;
+  readonly side?: BranchSide;
   readonly isHalf?: boolean;
-  /** A wall too narrow for two: the panels take turns as on any wall, and are drawn as on a desk. */
+  /**
+   * For a projector too narrow for two branches: panels are tabbed as on a projector, but drawn as
+   * on a desktop.
+   */
   readonly isSmall?: boolean;
-  /** The tab in front, where two branches show the same one. */
-  readonly tab?: Tab;
+  /** The active tab, shared when two branches are shown. */
+  readonly tab?: TabState;
   readonly differing?: ReadonlySet<string>;
-  /** What stands among the panels, behind the last one that is not scrolled. */
+  /** The toolbar, placed after the last panel that does not scroll. */
   readonly tools?: ReactNode;
   readonly panels?: readonly Panel[];
   readonly loaders?: PanelLoaders;
 }
 
-/** The panels of one branch, each in its place. */
-export function Arranged(props: ArrangedProps) {
-  const { layout, instant, side = 'own', isHalf = false, differing = NOTHING } = props;
+/** Lays out the panels of one branch. */
+export function PanelGrid(props: PanelGridProps) {
+  const { layout, instant, side = 'own', isHalf = false, differing = NO_IDS } = props;
   const { tools = null, panels = PANELS, loaders = PANEL_LOADERS } = props;
   const [ref, size] = useSize<HTMLDivElement>();
-  const variant = props.isSmall === true ? 'study' : variantOf(layout);
+  const variant = props.isSmall === true ? 'study' : getLayoutVariant(layout);
   const names = useOrreryState((state) =>
-    stagedPanels(state, panels)
+    getVisiblePanels(state, panels)
       .map(({ name }) => name)
       .join(' '),
   );
-  const [front, setFront] = useFront(names, props.tab);
-  const parts = useMemo(() => partsOf(panels, names.split(' '), loaders), [panels, names, loaders]);
-  const items = [...parts.values()].map((part) => itemOf(part, instant.objects, variant));
+  const [activeTab, setActiveTab] = useActiveTab(names, props.tab);
+  const parts = useMemo(
+    () => getPanelParts(panels, names.split(' '), loaders),
+    [panels, names, loaders],
+  );
+  const items = [...parts.values()].map((part) => toLayoutItem(part, instant.objects, variant));
   const slots =
-    size === null ? [] : arrange(items, { ...size, variant: variantOf(layout), isHalf });
-  const foot = toolsAfter(slots, items);
+    size === null
+      ? []
+      : layoutPanels(items, { ...size, variant: getLayoutVariant(layout), isHalf });
+  const toolsSlotIndex = findToolsSlot(slots, items);
   const shared = { variant, side, isHalf, differing };
   return (
     <div ref={ref} className={`arranged ${variant}`}>
       {slots.map((slot, i) => {
-        const id = slot.panels.includes(front ?? '') ? front : slot.panels[0];
+        const id = slot.panels.includes(activeTab ?? '') ? activeTab : slot.panels[0];
         const part = parts.get(id ?? '');
         if (part === undefined) return null;
         return (
-          <Frame
-            // A panel that moves stays what it is; one that takes turns has a frame of its own.
+          <PanelFrame
+            // Keyed by the slot's first panel, so a panel keeps its state when it moves.
             key={slot.panels[0]}
             slot={slot}
             part={part}
-            least={items.find((item) => item.id === id)?.half.height ?? 0}
+            minHeight={items.find((item) => item.id === id)?.minSharedSize.height ?? 0}
             tabs={slot.panels.flatMap((other) => parts.get(other) ?? [])}
-            onTab={setFront}
+            onTab={setActiveTab}
             isFirst={i === 0}
             instant={instant}
-            tools={i === foot ? tools : null}
+            tools={i === toolsSlotIndex ? tools : null}
             {...shared}
           />
         );
@@ -105,45 +117,47 @@ export function Arranged(props: ArrangedProps) {
   );
 }
 
-interface FrameProps extends Omit<PanelProps, 'size'> {
-  readonly slot: Slot;
-  readonly part: StagedPart;
-  /** Height that it keeps, whatever else is in its place. */
-  readonly least: number;
-  /** Everything that takes turns in this place. */
-  readonly tabs: readonly StagedPart[];
+interface PanelFrameProps extends Omit<PanelProps, 'size'> {
+  readonly slot: PanelSlot;
+  readonly part: PanelPart;
+  /** The height that the panel keeps regardless of what shares its slot. */
+  readonly minHeight: number;
+  /** All panels that share this slot as tabs. */
+  readonly tabs: readonly PanelPart[];
   readonly onTab: (id: string) => void;
   readonly isFirst: boolean;
   readonly tools: ReactNode;
 }
 
-/** The one frame of all panels: its place and size, its tabs, and what is said when it fails. */
-function Frame(props: FrameProps) {
-  const { slot, part, least, tabs, onTab, isFirst, tools, ...told } = props;
+/** The frame around every panel: its position and size, its tabs, and its error boundary. */
+function PanelFrame(props: PanelFrameProps) {
+  const { slot, part, minHeight, tabs, onTab, isFirst, tools, ...panelProps } = props;
   const [ref, size] = useSize<HTMLDivElement>();
-  const instant = useInstantInTurn(told.instant, isFirst);
+  const instant = useThrottledInstant(panelProps.instant, isFirst);
   const { x, y, width, height, isOpen } = slot;
-  const place: CSSProperties = { left: x, top: y, width, height: isOpen ? 'auto' : height };
-  const isLong = tabs.some((tab) => tab.isLong);
+  const position: CSSProperties = { left: x, top: y, width, height: isOpen ? 'auto' : height };
+  const isLong = tabs.some((tab) => tab.isScrollable);
   return (
     <div
       className={`panel-frame${isOpen ? ' open' : isLong ? ' long' : ''}`}
-      style={told.variant === 'article' ? undefined : { ...place, minHeight: height }}
+      style={panelProps.variant === 'article' ? undefined : { ...position, minHeight: height }}
     >
       {tabs.length > 1 && <Tabs tabs={tabs} shown={part} onTab={onTab} />}
       <div
         ref={ref}
         className={`panel-space ${part.area}`}
-        style={told.variant === 'article' || part.isLong ? undefined : { minHeight: least }}
-        data-side={told.side}
+        style={panelProps.variant === 'article' || part.isScrollable ? undefined : { minHeight }}
+        data-side={panelProps.side}
         data-width={size?.width}
         {...(part.isFoot ? { 'data-foot': part.name } : { 'data-panel': part.name })}
       >
-        <FailurePlace key={part.id}>
-          <InTurn value={isFirst ? null : 'log'}>
-            {size !== null && <Shown part={part} {...told} instant={instant} size={size} />}
-          </InTurn>
-        </FailurePlace>
+        <PanelErrorBoundary key={part.id}>
+          <RenderSlotContext value={isFirst ? null : 'log'}>
+            {size !== null && (
+              <LazyPanel part={part} {...panelProps} instant={instant} size={size} />
+            )}
+          </RenderSlotContext>
+        </PanelErrorBoundary>
       </div>
       {tools}
     </div>
@@ -151,8 +165,8 @@ function Frame(props: FrameProps) {
 }
 
 interface TabsProps {
-  readonly tabs: readonly StagedPart[];
-  readonly shown: StagedPart;
+  readonly tabs: readonly PanelPart[];
+  readonly shown: PanelPart;
   readonly onTab: (id: string) => void;
 }
 
@@ -160,7 +174,7 @@ function Tabs({ tabs, shown, onTab }: TabsProps) {
   const lang = useOrreryState(({ view }) => view.lang);
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot lie in a row
-    <div className="panel-tabs" role="group" aria-label={TEXTS[lang].tabs}>
+    <div className="panel-tabs" role="group" aria-label={panelTexts[lang].tabs}>
       {tabs.map(({ id, title }) => (
         <button key={id} type="button" aria-pressed={id === shown.id} onClick={() => onTab(id)}>
           {title[lang]}
@@ -171,56 +185,71 @@ function Tabs({ tabs, shown, onTab }: TabsProps) {
 }
 
 /**
- * The first panel is what one looks at and is drawn in every frame. While very much is on its way the others
- * wait for their turn, and keep the instant that they were drawn with.
+ * The first panel is redrawn every frame. With very many messages in flight, the others take turns
+ * and keep their last instant in between.
  */
-function useInstantInTurn(now: PanelProps['instant'], isFirst: boolean): PanelProps['instant'] {
-  const turn = useOrreryState(turnOf);
-  const kept = useRef(now);
-  if (isFirst || turn === null || turn === 'log') kept.current = now;
-  return kept.current;
+function useThrottledInstant(
+  current: PanelProps['instant'],
+  isFirst: boolean,
+): PanelProps['instant'] {
+  const turn = useOrreryState(getRenderSlot);
+  const lastDrawn = useRef(current);
+  if (isFirst || turn === null || turn === 'log') lastDrawn.current = current;
+  return lastDrawn.current;
 }
 
-/** Which of several tabs is in front: the one that was chosen, unless a panel was asked for since. */
-function useFront(names: string, shared: Tab | undefined): Tab {
+/** The active tab is the one chosen by the user, unless a panel has been opened since. */
+function useActiveTab(names: string, shared: TabState | undefined): TabState {
   const isCutting = useOrreryState(({ view }) => view.cutting !== null);
-  const own = useState<string | null>(null);
-  const [front, setFront] = shared ?? own;
-  const known = useRef(names);
+  const localState = useState<string | null>(null);
+  const [activeTab, setActiveTab] = shared ?? localState;
+  const previousNames = useRef(names);
   useEffect(() => {
-    const before = known.current.split(' ');
-    known.current = names;
+    const before = previousNames.current.split(' ');
+    previousNames.current = names;
     const added = names.split(' ').find((name) => !before.includes(name));
-    if (added !== undefined) setFront(added);
-  }, [names, setFront]);
-  return [isCutting ? 'network' : front, setFront];
+    if (added !== undefined) setActiveTab(added);
+  }, [names, setActiveTab]);
+  return [isCutting ? 'network' : activeTab, setActiveTab];
 }
 
-/** A panel, or what of it stands below everything. */
-interface StagedPart extends Part {
+/** A panel, or its footer section that is shown below all panels. */
+interface PanelPart extends PanelSection {
   readonly id: string;
   readonly name: string;
   readonly isFoot: boolean;
-  readonly area: Item['area'];
-  readonly half: Size | null;
-  readonly isLong: boolean;
-  readonly most?: number;
+  readonly area: LayoutItem['area'];
+  readonly minHalfSize: Size | null;
+  readonly isScrollable: boolean;
+  readonly maxHeight?: number;
   readonly load: PanelLoader;
 }
 
-function partsOf(
+function getPanelParts(
   panels: readonly Panel[],
   names: readonly string[],
   loaders: PanelLoaders,
-): Map<string, StagedPart> {
-  const staged = names.flatMap((name) => panels.filter((panel) => panel.name === name));
-  const parts = staged.flatMap((panel): StagedPart[] => {
-    const { name, foot, isLong = false } = panel;
-    const own = { ...panel, id: name, isFoot: false, isLong, load: getLoader(loaders, name) };
-    if (foot === undefined) return [own];
-    const below = { name, isFoot: true, area: 'below', half: null, isLong: false } as const;
+): Map<string, PanelPart> {
+  const shownPanels = names.flatMap((name) => panels.filter((panel) => panel.name === name));
+  const parts = shownPanels.flatMap((panel): PanelPart[] => {
+    const { name, footer, isScrollable = false } = panel;
+    const main = {
+      ...panel,
+      id: name,
+      isFoot: false,
+      isScrollable,
+      load: getLoader(loaders, name),
+    };
+    if (footer === undefined) return [main];
+    const below = {
+      name,
+      isFoot: true,
+      area: 'below',
+      minHalfSize: null,
+      isScrollable: false,
+    } as const;
     const id = `${name}/foot`;
-    return [own, { ...foot, ...below, id, load: getLoader(loaders, id) }];
+    return [main, { ...footer, ...below, id, load: getLoader(loaders, id) }];
   });
   return new Map(parts.map((part) => [part.id, part]));
 }
@@ -231,45 +260,46 @@ function getLoader(loaders: PanelLoaders, id: string): PanelLoader {
   return load;
 }
 
-function itemOf(
-  { id, area, least, half, isLong, most }: StagedPart,
+function toLayoutItem(
+  { id, area, minSize, minHalfSize, isScrollable, maxHeight }: PanelPart,
   objects: PanelProps['instant']['objects'],
   variant: PanelProps['variant'],
-): Item {
-  const needed = typeof least === 'function' ? least(objects, variant) : least;
-  // Everything on a wall is half as large again.
-  const tall = variant === 'projector' ? 1.5 : 1;
+): LayoutItem {
+  const needed = typeof minSize === 'function' ? minSize(objects, variant) : minSize;
+  // Everything is 1.5 times as large on a projector.
+  const heightScale = variant === 'projector' ? 1.5 : 1;
   return {
     id,
     area,
-    least: needed,
-    half: half === null ? needed : { ...half, height: half.height * tall },
-    isLong,
-    ...(most !== undefined && { most }),
+    minSize: needed,
+    minSharedSize:
+      minHalfSize === null ? needed : { ...minHalfSize, height: minHalfSize.height * heightScale },
+    isLong: isScrollable,
+    ...(maxHeight !== undefined && { maxHeight }),
   };
 }
 
-/** Behind which place the tools stand: the last one that is not scrolled. */
-function toolsAfter(slots: readonly Slot[], items: readonly Item[]): number {
+/** Returns the index of the last slot that does not scroll. */
+function findToolsSlot(slots: readonly PanelSlot[], items: readonly LayoutItem[]): number {
   const long = new Set(items.filter(({ isLong }) => isLong).map(({ id }) => id));
   return slots.findLastIndex(({ panels }) => !panels.some((id) => long.has(id)));
 }
 
-interface ShownProps extends PanelProps {
-  readonly part: StagedPart;
+interface LazyPanelProps extends PanelProps {
+  readonly part: PanelPart;
 }
 
-/** What is there is shown at once; what is not holds up its own place only. */
-const Shown = memo(function Shown({ part, ...told }: ShownProps) {
-  const Code = panelCode(part.load);
-  const fetchIt = useCallback(() => fetchPanelCode(part.load), [part]);
-  const failure = useArrival(Code !== null, fetchIt);
+/** Renders a loaded panel immediately; one that is still loading delays only its own slot. */
+const LazyPanel = memo(function LazyPanel({ part, ...panelProps }: LazyPanelProps) {
+  const PanelComponent = getLoadedPanel(part.load);
+  const load = useCallback(() => loadPanelComponent(part.load), [part]);
+  const failure = useLazyLoad(PanelComponent !== null, load);
   if (failure !== null) throw failure;
-  return Code && <Code {...told} />;
+  return PanelComponent && <PanelComponent {...panelProps} />;
 });
 
-/** A panel that fails leaves the others alone. */
-class FailurePlace extends Component<
+/** A panel that crashes does not affect the others. */
+class PanelErrorBoundary extends Component<
   { readonly children: ReactNode },
   { readonly hasFailed: boolean }
 > {
@@ -281,23 +311,23 @@ class FailurePlace extends Component<
 
   override render(): ReactNode {
     if (!this.state.hasFailed) return this.props.children;
-    return <Failed onRetry={() => this.setState({ hasFailed: false })} />;
+    return <PanelError onRetry={() => this.setState({ hasFailed: false })} />;
   }
 }
 
-function Failed({ onRetry }: { onRetry: () => void }) {
+function PanelError({ onRetry }: { onRetry: () => void }) {
   const lang = useOrreryState(({ view }) => view.lang);
   return (
     <div className="panel-failed" role="alert">
-      <p>{TEXTS[lang].failed}</p>
+      <p>{panelTexts[lang].failed}</p>
       <button type="button" className="btn" onClick={onRetry}>
-        {TEXTS[lang].again}
+        {panelTexts[lang].again}
       </button>
     </div>
   );
 }
 
-export const TEXTS = {
+export const panelTexts = {
   en: { tabs: 'Panels in this place', failed: 'This panel cannot be shown.', again: 'Try again' },
   ko: { tabs: '이 자리의 패널', failed: '이 패널을 표시하지 못했어요.', again: '다시 시도' },
 } as const;

@@ -1,23 +1,26 @@
 import './runNews.css';
-import type { Failure } from '../../player/types';
-import { printTime } from '../../ui/narration';
+import type { RunFailure } from '../../player/types';
+import { formatRunTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { runNewsTexts } from './runNewsTexts';
+import { runNoticeTexts } from './runNewsTexts';
 
-/** What there is to say about the run itself: it was too large, the player was replaced, or one waits for it. */
+/**
+ * Notices about the run itself: it grew too large, the player was restarted, or it is still being
+ * computed.
+ */
 
-/** A bound ended the run. What was computed can be looked at like any other run. */
-function TooLarge({ failure }: { failure: Failure }) {
-  const words = runNewsTexts[useOrreryState(({ view }) => view.lang)];
+/** A limit ended the run. The part that was computed can still be explored. */
+function TooLargeNotice({ failure }: { failure: RunFailure }) {
+  const labels = runNoticeTexts[useOrreryState(({ view }) => view.lang)];
   if (failure.excess === null) return null;
   const { setting } = failure.excess;
   return (
     <section className="notice" role="status" data-excess={setting?.path ?? ''}>
       <p>
-        <b>{words.kept(printTime(failure.at))}</b> {words.tooLarge(failure.excess)}{' '}
+        <b>{labels.endsAt(formatRunTime(failure.at))}</b> {labels.tooLarge(failure.excess)}{' '}
         {setting !== null && (
           <>
-            {words.remedy} <code>{setting.path}</code>
+            {labels.remedy} <code>{setting.path}</code>
           </>
         )}
       </p>
@@ -25,39 +28,38 @@ function TooLarge({ failure }: { failure: Failure }) {
   );
 }
 
-/** The player did not answer; another one stands where it stood. */
-function Restarted({ at }: { at: number }) {
+/** The player stopped responding and was replaced at the same position. */
+function RestartedNotice({ at }: { at: number }) {
   const { store } = useOrrery();
-  const words = runNewsTexts[useOrreryState(({ view }) => view.lang)];
+  const labels = runNoticeTexts[useOrreryState(({ view }) => view.lang)];
   return (
     <p className="notice run-restarted" role="status">
-      {words.restarted(printTime(at))}{' '}
+      {labels.restarted(formatRunTime(at))}{' '}
       <button type="button" className="link" onClick={() => store.setState({ restartedAt: null })}>
-        {words.dismiss}
+        {labels.dismiss}
       </button>
     </p>
   );
 }
 
-/** The viewer wants to see what has not been computed yet. */
-function Ahead({ until }: { until: number }) {
+/** The user is seeking to a time that has not been computed yet. */
+function ComputingNotice({ until }: { until: number }) {
   const { session } = useOrrery();
-  const words = runNewsTexts[useOrreryState(({ view }) => view.lang)];
+  const labels = runNoticeTexts[useOrreryState(({ view }) => view.lang)];
   const computed = useOrreryState(({ run }) => run?.computedUntil ?? 0);
-  const text = words.computing(printTime(until));
+  const text = labels.computing(formatRunTime(until));
   return (
     <div className="run-ahead" role="status">
       <span>{text}</span>
       <progress value={Math.min(1, computed / until)} aria-label={text} />
       <button type="button" className="link" onClick={() => session.cancelSeek()}>
-        {words.stay}
+        {labels.stay}
       </button>
     </div>
   );
 }
 
-/** All of it that stands above the stage. */
-export default function RunNews() {
+export default function RunNotices() {
   const failure = useOrreryState(({ instant }) => instant.failure);
   const restartedAt = useOrreryState((state) => state.restartedAt);
   const ahead = useOrreryState(({ playback }) =>
@@ -65,9 +67,9 @@ export default function RunNews() {
   );
   return (
     <>
-      {failure !== null && <TooLarge failure={failure} />}
-      {restartedAt !== null && <Restarted at={restartedAt} />}
-      {ahead !== null && <Ahead until={ahead} />}
+      {failure !== null && <TooLargeNotice failure={failure} />}
+      {restartedAt !== null && <RestartedNotice at={restartedAt} />}
+      {ahead !== null && <ComputingNotice until={ahead} />}
     </>
   );
 }

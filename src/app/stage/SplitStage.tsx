@@ -1,64 +1,67 @@
+/** Shows two branches side by side. */
+
 import './split.css';
 import { type CSSProperties, useRef, useState } from 'react';
-import { type Beside, differing } from '../../store/beside';
-import { currentBranch } from '../../store/branches';
+import { type ComparedBranch, findDifferingIds } from '../../store/beside';
+import { getCurrentBranch } from '../../store/branches';
 import type { Instant } from '../../store/frame';
-import { stagedPanels } from '../../store/shownPanels';
-import { useSay } from '../../ui/i18n';
+import { getVisiblePanels } from '../../store/shownPanels';
+import { useTranslate } from '../../ui/i18n';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import type { Layout } from '../../ui/pageLayout';
+import type { PageLayout } from '../../ui/pageLayout';
 import { useSize } from '../../ui/size';
-import { texts } from '../acting/branchTexts';
-import { SideHead, WhatChanged } from '../acting/SideHead';
-import { Arranged } from './Panels';
-import { StageTools } from './StageTools';
+import { branchTexts } from '../acting/branchTexts';
+import { CompareHeader, WhatChanged } from '../acting/SideHead';
+import { PanelGrid } from './Panels';
+import { ExploreToolbar } from './StageTools';
 
-/** Between two branches, in pixels. */
+/** The gap between the two branches, in pixels. */
 const GAP = 24;
-/** On a wall all is half as large again, and needs some air. */
-const WALL = 1.65;
-/** Both are drawn smaller to stand side by side, down to where their words could not be read. */
-const LEAST_ZOOM = 0.76;
+/** On a projector everything is 1.5 times as large, plus some spacing. */
+const PROJECTOR_SCALE = 1.65;
+/** Both sides are scaled down to fit, but not so far that their text is unreadable. */
+const MIN_ZOOM = 0.76;
 
-/** The branch on the stage and another one at the same time, with what differs marked on both. */
-export default function SplitStage({ layout }: { layout: Layout }) {
-  const say = useSay();
+/** Shows the current branch and another at the same time, with differences marked in both. */
+export default function CompareView({ layout }: { layout: PageLayout }) {
+  const translate = useTranslate();
   const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const beside = useOrreryState((state) => state.beside);
   const branches = useOrreryState((state) => state.branches);
   const instant = useOrreryState((state) => state.instant);
-  // With less room than both need one looks at one after the other.
-  const needed = useOrreryState(
-    (state) => 2 * Math.max(...stagedPanels(state).map(({ half }) => half.width)) + GAP,
+  // With less width than this, the branches are shown one at a time.
+  const neededWidth = useOrreryState(
+    (state) =>
+      2 * Math.max(...getVisiblePanels(state).map(({ minHalfSize }) => minHalfSize.width)) + GAP,
   );
   const isCluster = useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null);
   const [ref, size] = useSize<HTMLElement>();
   const [isOtherShown, setOtherShown] = useState(false);
   const tab = useState<string | null>(null);
-  const unlike = useDiffering(instant, beside);
+  const differingIds = useDifferingIds(instant, beside);
   const other = branches.list.find(({ name }) => name === beside?.name);
   if (beside === null || other === undefined) return null;
-  const share = (size?.width ?? 0) / needed;
-  const hasBoth = share >= LEAST_ZOOM;
-  const isSmall = layout === 'projector' && share < WALL;
-  const shared = { layout, isHalf: hasBoth, isSmall, tab, differing: unlike };
-  // A phone reads downwards, and whoever follows a link to two futures should not have to find the second.
+  const widthRatio = (size?.width ?? 0) / neededWidth;
+  const hasBoth = widthRatio >= MIN_ZOOM;
+  const isSmall = layout === 'projector' && widthRatio < PROJECTOR_SCALE;
+  const shared = { layout, isHalf: hasBoth, isSmall, tab, differing: differingIds };
+  // On a phone the branches are stacked, so that the second is not hidden behind a tab.
   const isStacked = !hasBoth && isCluster && layout === 'article';
-  const head = { list: branches.list, isTab: !hasBoth && !isStacked };
-  const ownHead = (
-    <SideHead
-      {...head}
-      branch={currentBranch(branches)}
+  const headerProps = { list: branches.list, isTab: !hasBoth && !isStacked };
+  const ownHeader = (
+    <CompareHeader
+      {...headerProps}
+      branch={getCurrentBranch(branches)}
       side="own"
       at={instant.at}
       isShown={hasBoth || !isOtherShown}
       onShow={() => setOtherShown(false)}
     />
   );
-  const otherHead = (
-    <SideHead
-      {...head}
+  const otherHeader = (
+    <CompareHeader
+      {...headerProps}
       branch={other}
       side="other"
       at={beside.at}
@@ -67,32 +70,35 @@ export default function SplitStage({ layout }: { layout: Layout }) {
       onChoose={(name) => void session.compareWith(name)}
     />
   );
-  const ownSide = <Arranged {...shared} instant={instant} side="own" />;
-  const otherSide = <Arranged {...shared} instant={beside} side="other" />;
+  const ownSide = <PanelGrid {...shared} instant={instant} side="own" />;
+  const otherSide = <PanelGrid {...shared} instant={beside} side="other" />;
   return (
     <section
       ref={ref}
       className={hasBoth ? 'split both' : 'split'}
-      aria-label={texts[lang].split}
-      style={{ '--waiting': JSON.stringify(say('stage.loading')) } as CSSProperties}
+      aria-label={branchTexts[lang].split}
+      style={{ '--waiting': JSON.stringify(translate('stage.loading')) } as CSSProperties}
       data-split={hasBoth ? 'both' : isStacked ? 'stacked' : isOtherShown ? 'other' : 'own'}
     >
-      <WhatChanged beside={beside} unlike={unlike} />
-      {layout !== 'projector' && <StageTools layout={layout} />}
+      <WhatChanged beside={beside} differingIds={differingIds} />
+      {layout !== 'projector' && <ExploreToolbar layout={layout} />}
       {isStacked ? (
         <div>
-          {ownHead}
+          {ownHeader}
           {ownSide}
-          {otherHead}
+          {otherHeader}
           {otherSide}
         </div>
       ) : (
         <>
           <div className="split-heads">
-            {ownHead}
-            {otherHead}
+            {ownHeader}
+            {otherHeader}
           </div>
-          <div className="split-sides" style={hasBoth && share < 1 ? { zoom: share } : undefined}>
+          <div
+            className="split-sides"
+            style={hasBoth && widthRatio < 1 ? { zoom: widthRatio } : undefined}
+          >
             {(hasBoth || !isOtherShown) && ownSide}
             {(hasBoth || isOtherShown) && otherSide}
           </div>
@@ -102,18 +108,21 @@ export default function SplitStage({ layout }: { layout: Layout }) {
   );
 }
 
-/** What is not the same. While the run plays, the side that comes a moment later is not compared with the other. */
-function useDiffering(instant: Instant, beside: Beside | null): ReadonlySet<string> {
-  const known = useRef<{ readonly key: unknown[]; readonly unlike: ReadonlySet<string> }>({
+/**
+ * Returns the ids of the objects that differ. While the other side lags during playback, the last
+ * result is kept.
+ */
+function useDifferingIds(instant: Instant, beside: ComparedBranch | null): ReadonlySet<string> {
+  const cache = useRef<{ readonly key: unknown[]; readonly differingIds: ReadonlySet<string> }>({
     key: [],
-    unlike: new Set(),
+    differingIds: new Set(),
   });
-  if (beside === null || beside.at !== instant.at) return known.current.unlike;
+  if (beside === null || beside.at !== instant.at) return cache.current.differingIds;
   const key = [instant.objects, beside.objects];
-  if (key.some((one, i) => one !== known.current.key[i])) {
-    const unlike = differing(instant.objects, beside.objects);
-    const isSame = [...unlike].join() === [...known.current.unlike].join();
-    known.current = { key, unlike: isSame ? known.current.unlike : unlike };
+  if (key.some((item, i) => item !== cache.current.key[i])) {
+    const differingIds = findDifferingIds(instant.objects, beside.objects);
+    const isSame = [...differingIds].join() === [...cache.current.differingIds].join();
+    cache.current = { key, differingIds: isSame ? cache.current.differingIds : differingIds };
   }
-  return known.current.unlike;
+  return cache.current.differingIds;
 }

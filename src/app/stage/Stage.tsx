@@ -1,27 +1,29 @@
+/** The Explore page. */
+
 import './stage.css';
 import { useDeferredValue } from 'react';
 import { isConsoleOpen } from '../../store/acting';
-import { stagedPanels } from '../../store/shownPanels';
-import { useSay } from '../../ui/i18n';
-import { part } from '../../ui/later';
-import { InTurn, useOrreryState } from '../../ui/orrery';
-import { hasInspectorColumn, type Layout } from '../../ui/pageLayout';
+import { getVisiblePanels } from '../../store/shownPanels';
+import { useTranslate } from '../../ui/i18n';
+import { lazyComponent } from '../../ui/later';
+import { RenderSlotContext, useOrreryState } from '../../ui/orrery';
+import { hasInspectorColumn, type PageLayout } from '../../ui/pageLayout';
 import { Inspector } from '../inspector/Inspector';
 import { ArticleNarration, Narration } from '../lesson/Narration';
 import { Notice } from '../notices/Notice';
 import { Panels } from './Panels';
-import { StageTools } from './StageTools';
-import { TimelineRoom, TimelineStrip } from './TimelineStrip';
+import { ExploreToolbar } from './StageTools';
+import { TimelinePlaceholder, TimelineStrip } from './TimelineStrip';
 import { ArticleBar, TopBar } from './TopBar';
 
-// Fetched with the first thing that is asked about.
-const ChainRow = part(() => import('../inspector/ChainRow'));
+// Loaded when the first event is selected.
+const ChainRow = lazyComponent(() => import('../inspector/ChainRow'));
 
-const BranchBar = part(() => import('../acting/BranchBar'));
-const SplitStage = part(() => import('./SplitStage'));
+const BranchBar = lazyComponent(() => import('../acting/BranchBar'));
+const CompareView = lazyComponent(() => import('./SplitStage'));
 
-/** There is nothing to say about branches until something was done. */
-function Branches() {
+/** The branch bar is hidden until there is more than one branch or something to undo. */
+function BranchBarIfNeeded() {
   const isShown = useOrreryState(
     ({ branches, view }) =>
       view.branchesOpen || branches.list.length + branches.past.length + branches.future.length > 1,
@@ -29,27 +31,29 @@ function Branches() {
   return isShown ? <BranchBar /> : null;
 }
 
-function Chain() {
+function ChainRowIfNeeded() {
   const hasChain = useOrreryState(({ chain }) => chain !== null);
   return hasChain ? <ChainRow /> : null;
 }
 
-// Only a phone has something behind the picture, only a wall a caption, and only a run that broke a failure.
-const ArticleAfter = part(() => import('./Article'));
-const Caption = part(() => import('../lesson/Caption'));
-// Shipped scenarios do all that they say.
-const Doubts = part(() => import('../notices/Doubts'));
-const Failure = part(() => import('./Failure'));
-const Challenge = part(() => import('../lesson/Challenge'));
-const Dock = part(() => import('../console/Dock'));
-const RunNews = part(() => import('./RunNews'));
+// Loaded on demand: the footer is only for phones, the caption for projectors, and the failure
+// notice for crashed runs.
+const ArticleFooter = lazyComponent(() => import('./Article'));
+const Caption = lazyComponent(() => import('../lesson/Caption'));
+// Only custom scenarios have warnings.
+const ScenarioWarnings = lazyComponent(() => import('../notices/Doubts'));
+const RunFailure = lazyComponent(() => import('./Failure'));
+const Challenge = lazyComponent(() => import('../lesson/Challenge'));
+const ConsoleDock = lazyComponent(() => import('../console/Dock'));
+const RunNotices = lazyComponent(() => import('./RunNews'));
 
-/** One run and everything that looks at it. */
-export function Stage({ layout }: { layout: Layout }) {
-  const say = useSay();
+/** Shows one run with its narration, panels, inspector and timeline. */
+export function ExplorePage({ layout }: { layout: PageLayout }) {
+  const translate = useTranslate();
   const run = useOrreryState((state) => state.run);
-  // Sentence and picture come first; what looks deeper is drawn once they can be seen.
-  const isSeen = useDeferredValue(run !== null, false);
+  // The narration and panels render first; the inspector and timeline follow once those are
+  // visible.
+  const hasPainted = useDeferredValue(run !== null, false);
   const isLoading = useOrreryState(({ playback }) => playback.state === 'loading');
   const inspectorOpen = useOrreryState(({ view }) => view.inspectorOpen);
   const isSplit = useOrreryState(({ beside }) => beside !== null);
@@ -58,7 +62,7 @@ export function Stage({ layout }: { layout: Layout }) {
     ({ playback, instant }) =>
       playback.state === 'broken' || (instant.failure !== null && instant.failure.excess === null),
   );
-  const hasNews = useOrreryState(
+  const hasRunNotice = useOrreryState(
     ({ playback, instant, restartedAt }) =>
       instant.failure?.excess != null ||
       restartedAt !== null ||
@@ -67,73 +71,90 @@ export function Stage({ layout }: { layout: Layout }) {
   const isCustom = useOrreryState(
     ({ place }) => place.page === 'stage' && place.route.kind === 'custom',
   );
-  const isChallenged = useOrreryState(
+  const isChallengeActive = useOrreryState(
     ({ place, run }) =>
       place.page === 'stage' && run !== null && place.cameFrom === run.input.scenario.lesson.length,
   );
-  const isDocked = useOrreryState(isConsoleOpen);
+  const isConsoleShown = useOrreryState(isConsoleOpen);
   const isLab = useOrreryState(({ run }) => run?.input.scenario.cluster.lab != null);
   const hasColumn = useOrreryState((state) => hasInspectorColumn(layout, state));
-  // Two branches side by side need the room of its column.
-  const isOpen = inspectorOpen ?? (hasColumn && !isSplit);
-  const form = hasColumn ? 'column' : 'sheet';
-  const givesWay = useOrreryState((state) => stagedPanels(state)[0]?.givesWay === true);
-  const isBeside = givesWay && isOpen && !hasColumn && !isSplit && !isMaximized;
-  // On a wall the inspector lies where the deeds stood, so it takes them in.
-  const holdsTools = layout === 'projector' && isOpen && !isLab && !isMaximized;
-  // A task with buttons is about its picture: a plain slider, as on a phone, leaves that the room. "Free" has all lanes.
+  // A branch comparison needs the inspector's column.
+  const isInspectorOpen = inspectorOpen ?? (hasColumn && !isSplit);
+  const inspectorForm = hasColumn ? 'column' : 'sheet';
+  const givesWay = useOrreryState(
+    (state) => getVisiblePanels(state)[0]?.shrinksForInspector === true,
+  );
+  const isBesideSheet = givesWay && isInspectorOpen && !hasColumn && !isSplit && !isMaximized;
+  // On a projector the inspector covers the action toolbar, so it shows the toolbar itself.
+  const inspectorHoldsTools = layout === 'projector' && isInspectorOpen && !isLab && !isMaximized;
+  // A challenge with buttons uses the phone's plain slider, to leave more space for the picture.
+  // Free mode shows all lanes.
   const isGuided = useOrreryState(
     ({ run, view }) => !view.free && (run?.input.scenario.closing?.deeds.length ?? 0) > 0,
   );
-  const strip = isChallenged && isGuided && layout !== 'projector' ? 'article' : layout;
+  const timelineLayout =
+    isChallengeActive && isGuided && layout !== 'projector' ? 'article' : layout;
   return (
-    <InTurn value="page">
+    <RenderSlotContext value="page">
       <div
-        className={`page stage-page ${layout} ${isOpen && hasColumn ? 'with-inspector' : ''} ${isMaximized ? 'maximized' : ''} ${isBeside ? 'beside-sheet' : ''} ${isLab ? 'lab' : ''} ${layout === 'wide' && !hasColumn ? 'crowded' : ''}`}
+        className={`page stage-page ${layout} ${isInspectorOpen && hasColumn ? 'with-inspector' : ''} ${isMaximized ? 'maximized' : ''} ${isBesideSheet ? 'beside-sheet' : ''} ${isLab ? 'lab' : ''} ${layout === 'wide' && !hasColumn ? 'crowded' : ''}`}
       >
         {layout === 'article' ? <ArticleBar /> : layout !== 'projector' && <TopBar />}
         <div className="notices">
           <Notice />
-          {isChallenged && <Challenge />}
-          {isCustom && <Doubts />}
-          {hasFailed && <Failure />}
-          {hasNews && <RunNews />}
+          {isChallengeActive && <Challenge />}
+          {isCustom && <ScenarioWarnings />}
+          {hasFailed && <RunFailure />}
+          {hasRunNotice && <RunNotices />}
         </div>
         <main className="columns">
           {layout === 'article' ? <ArticleNarration /> : layout !== 'projector' && <Narration />}
-          <section className="panels" id="stage" tabIndex={-1} aria-label={say('stage.label')}>
-            {/* The panels are in motion; what they give a turn to says so itself. */}
-            <InTurn value={null}>
+          <section
+            className="panels"
+            id="stage"
+            tabIndex={-1}
+            aria-label={translate('stage.label')}
+          >
+            {/* The panels redraw every frame; parts that can be throttled opt in themselves. */}
+            <RenderSlotContext value={null}>
               {run !== null && isSplit && (
-                <SplitStage layout={layout} meanwhile={<Panels layout={layout} />} />
+                <CompareView layout={layout} fallback={<Panels layout={layout} />} />
               )}
-              {run !== null && !isSplit && <Panels layout={layout} hasTools={!holdsTools} />}
-            </InTurn>
-            {layout === 'article' && <Branches />}
+              {run !== null && !isSplit && (
+                <Panels layout={layout} hasTools={!inspectorHoldsTools} />
+              )}
+            </RenderSlotContext>
+            {layout === 'article' && <BranchBarIfNeeded />}
             {isLoading && run === null && (
               <div className="look waiting">
-                <p>{say('stage.loading')}</p>
-                <progress aria-label={say('stage.loading')} />
+                <p>{translate('stage.loading')}</p>
+                <progress aria-label={translate('stage.loading')} />
               </div>
             )}
           </section>
-          {isOpen && (
-            <InTurn value="inspector">
-              <Inspector form={form} isSeen={isSeen}>
-                {holdsTools && <StageTools layout={layout} />}
+          {isInspectorOpen && (
+            <RenderSlotContext value="inspector">
+              <Inspector form={inspectorForm} isVisible={hasPainted}>
+                {inspectorHoldsTools && <ExploreToolbar layout={layout} />}
               </Inspector>
-            </InTurn>
+            </RenderSlotContext>
           )}
-          {layout === 'article' && <ArticleAfter />}
+          {layout === 'article' && <ArticleFooter />}
         </main>
         <div className="under-stage">
           {layout === 'projector' && <Caption />}
-          <Chain />
-          {layout !== 'article' && <Branches />}
+          <ChainRowIfNeeded />
+          {layout !== 'article' && <BranchBarIfNeeded />}
         </div>
-        {isSeen ? <TimelineStrip layout={strip} /> : <TimelineRoom layout={strip} />}
-        {isDocked && <Dock layout={layout} meanwhile={<i id="console-comes" hidden />} />}
+        {hasPainted ? (
+          <TimelineStrip layout={timelineLayout} />
+        ) : (
+          <TimelinePlaceholder layout={timelineLayout} />
+        )}
+        {isConsoleShown && (
+          <ConsoleDock layout={layout} fallback={<i id="console-comes" hidden />} />
+        )}
       </div>
-    </InTurn>
+    </RenderSlotContext>
   );
 }

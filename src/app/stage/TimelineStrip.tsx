@@ -1,53 +1,56 @@
+/** Connects the timeline component to the store and session. */
+
 import { useCallback, useMemo } from 'react';
-import type { Rate } from '../../player/pace';
+import type { PlaybackRate } from '../../player/pace';
 import { dropBookmark } from '../../store/marks';
 import { isPlaying } from '../../store/playback';
-import { nameOfSelection, selectionOfName } from '../../store/selection';
-import { changeView, horizonOf, select } from '../../store/store';
-import { part } from '../../ui/later';
+import { formatSelection, parseSelection } from '../../store/selection';
+import { changeView, getQuestionHorizon, select } from '../../store/store';
+import { lazyComponent } from '../../ui/later';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { hasInspectorColumn, type Layout } from '../../ui/pageLayout';
-import { shownChain } from '../inspector/walking';
-import { useDescribe, useStripMarks } from '../timeline/stripMarks';
+import { hasInspectorColumn, type PageLayout } from '../../ui/pageLayout';
+import { selectVisibleChain } from '../inspector/walking';
+import { useEventDetails, useTimelineOverlays } from '../timeline/stripMarks';
 import { Timeline, type TimelineProps } from '../timeline/Timeline';
 
-// Fetched when it is opened for the first time.
-const Marks = part(() => import('../timeline/Bookmarks'));
+// Loaded on first use.
+const BookmarksPanel = lazyComponent(() => import('../timeline/Bookmarks'));
 
-const noLanes: TimelineProps['lanes'] = [];
+const NO_LANES: TimelineProps['lanes'] = [];
 
-/** Keeps the timeline's place until there is time to draw it, so that nothing above it moves. */
-export function TimelineRoom({ layout }: { layout: Layout }) {
+/** Reserves the timeline's space until it is drawn, so that the layout does not shift. */
+export function TimelinePlaceholder({ layout }: { layout: PageLayout }) {
   return (
     <div className="timeline-strip" id="timeline" tabIndex={-1}>
-      <div className={`tl tl-${timelineOf(layout)}`} />
+      <div className={`tl tl-${getTimelineVariant(layout)}`} />
     </div>
   );
 }
 
-function timelineOf(layout: Layout): NonNullable<TimelineProps['variant']> {
+function getTimelineVariant(layout: PageLayout): NonNullable<TimelineProps['variant']> {
   return layout === 'projector' || layout === 'article' ? layout : 'study';
 }
 
-/** The timeline at the foot of every stage, wired to the session. */
-export function TimelineStrip({ layout }: { layout: Layout }) {
+/** The timeline at the bottom of Explore. */
+export function TimelineStrip({ layout }: { layout: PageLayout }) {
   const { store, session } = useOrrery();
   const timeline = useOrreryState(({ run }) => run?.timeline ?? null);
-  const named = useOrreryState(({ run }) => run?.input.scenario.lanes ?? noLanes);
+  const scenarioLanes = useOrreryState(({ run }) => run?.input.scenario.lanes ?? NO_LANES);
   const hasActed = useOrreryState(({ run }) => (run?.input.actions.length ?? 0) > 0);
-  // What the viewer does has its lane, whether the scenario names one or not.
+  // The user's actions always get a lane, even if the scenario does not list one.
   const lanes = useMemo(
-    (): TimelineProps['lanes'] => (hasActed && !named.includes('you') ? ['you', ...named] : named),
-    [named, hasActed],
+    (): TimelineProps['lanes'] =>
+      hasActed && !scenarioLanes.includes('you') ? ['you', ...scenarioLanes] : scenarioLanes,
+    [scenarioLanes, hasActed],
   );
   const { at, step, end } = useOrreryState(({ instant }) => instant);
   const playback = useOrreryState((state) => state.playback);
-  const selection = useOrreryState((state) => nameOfSelection(state.selection));
-  const chain = useOrreryState(shownChain);
-  const hiddenFrom = useOrreryState(horizonOf);
+  const selection = useOrreryState((state) => formatSelection(state.selection));
+  const chain = useOrreryState(selectVisibleChain);
+  const hiddenFrom = useOrreryState(getQuestionHorizon);
   const { rate, compress, lang, reducedMotion, marksOpen } = useOrreryState(({ view }) => view);
-  const marks = useStripMarks();
-  const onDescribe = useDescribe();
+  const marks = useTimelineOverlays();
+  const onDescribe = useEventDetails();
 
   const handlers = useMemo(
     () => ({
@@ -59,7 +62,7 @@ export function TimelineStrip({ layout }: { layout: Layout }) {
         session.seek({ at: to });
         if (phase === 'end') session.scrubEnd();
       },
-      onRate: (to: Rate) => changeView(store, { rate: to }),
+      onRate: (to: PlaybackRate) => changeView(store, { rate: to }),
       onCompress: (on: boolean) => changeView(store, { compress: on }),
       onBranch: (name: string) => void session.switchBranch(name),
       onBookmark: (to: number) =>
@@ -70,7 +73,7 @@ export function TimelineStrip({ layout }: { layout: Layout }) {
   );
   const onSelect = useCallback(
     (name: string | null) => {
-      select(store, selectionOfName(name));
+      select(store, parseSelection(name));
       if (name !== null && !hasInspectorColumn(layout, store.getState()))
         changeView(store, { inspectorOpen: true });
     },
@@ -79,7 +82,7 @@ export function TimelineStrip({ layout }: { layout: Layout }) {
 
   return (
     <div className="timeline-strip" id="timeline" tabIndex={-1}>
-      {marksOpen && <Marks />}
+      {marksOpen && <BookmarksPanel />}
       <Timeline
         timeline={timeline}
         at={at}
@@ -95,7 +98,7 @@ export function TimelineStrip({ layout }: { layout: Layout }) {
         }
         compress={compress}
         lang={lang}
-        variant={timelineOf(layout)}
+        variant={getTimelineVariant(layout)}
         reducedMotion={reducedMotion}
         selection={selection}
         chain={chain}

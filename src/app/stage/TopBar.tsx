@@ -1,33 +1,35 @@
+/** The header of Explore and its buttons. */
+
 import './topBar.css';
 import { type FormEvent, useId } from 'react';
 import { hasConsole, isConsoleOpen } from '../../store/acting';
-import { BUILDER, FIND } from '../../store/place';
+import { BUILDER_PAGE, FIND_DIALOG } from '../../store/place';
 import { hasScenes } from '../../store/steps';
 import { changeView } from '../../store/store';
-import { secondLang } from '../../store/view';
-import { useSay } from '../../ui/i18n';
+import { getSecondLang } from '../../store/view';
+import { useTranslate } from '../../ui/i18n';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import { useLesson } from '../lesson/useLesson';
-import { backToLesson } from '../playback/depth';
-import { isFound, toLessonBefore } from '../playback/lessonSteps';
+import { switchToLesson } from '../playback/depth';
+import { goToPreviousPage, isSearchResult } from '../playback/lessonSteps';
 import { EditButton } from '../sharing/EditButton';
-import { FindButton, KeysButton, LangButton, ThemeButton } from './ViewButtons';
+import { KeysButton, LangButton, PaletteButton, ThemeButton } from './ViewButtons';
 
-/** A draft's run leads back to the builder. */
-function useWayBack(): { readonly href: string; readonly name: string } {
-  const say = useSay();
+/** A draft's run links back to the builder. */
+function useBackLink(): { readonly href: string; readonly name: string } {
+  const translate = useTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
-  const isBuilt = useOrreryState(
+  const isDraftRun = useOrreryState(
     ({ place, view }) =>
       'route' in place && place.route.kind === 'custom' && view.built === view.source,
   );
-  return isBuilt
-    ? { href: BUILDER.link, name: BUILDER.title[lang] }
-    : { href: '#/', name: say('bar.gallery') };
+  return isDraftRun
+    ? { href: BUILDER_PAGE.link, name: BUILDER_PAGE.title[lang] }
+    : { href: '#/', name: translate('bar.gallery') };
 }
 
 export function TopBar() {
-  const back = useWayBack();
+  const back = useBackLink();
   return (
     <header className="bar">
       <a className="back" href={back.href}>
@@ -43,16 +45,16 @@ export function TopBar() {
       <SearchButton />
       <EditButton className="quiet" />
       <ShareButton />
-      <FindButton />
+      <PaletteButton />
       <KeysButton />
       <LessonButton />
     </header>
   );
 }
 
-/** A phone's top line: where one is, and how far. */
+/** The header on a phone: the title and lesson progress. */
 export function ArticleBar() {
-  const back = useWayBack();
+  const back = useBackLink();
   const lesson = useLesson();
   return (
     <header className="bar">
@@ -80,93 +82,98 @@ export function Title() {
   );
 }
 
-/** The viewer's language first; the other beside it, if both are asked for. */
+/** The title in the user's language, followed by the other language if both are enabled. */
 export function TitleText() {
   const title = useOrreryState(({ run }) => run?.input.scenario.title ?? null);
   const lang = useOrreryState(({ view }) => view.lang);
-  const other = useOrreryState(({ view }) => secondLang(view, title));
+  const otherLang = useOrreryState(({ view }) => getSecondLang(view, title));
   return (
     <>
       <span lang={lang}>{title?.[lang]}</span>{' '}
-      {other !== null && (
-        <span lang={other} className="other">
-          {title?.[other]}
+      {otherLang !== null && (
+        <span lang={otherLang} className="other">
+          {title?.[otherLang]}
         </span>
       )}
     </>
   );
 }
 
-/** Back from everything there is to see to the one thing that the lesson tells. */
+/** Returns from Explore to the lesson page. */
 export function LessonButton() {
-  const say = useSay();
+  const translate = useTranslate();
   const { store, session } = useOrrery();
-  const isWatched = useOrreryState(({ run }) => run !== null && hasScenes(run.input.scenario));
-  if (useOrreryState(isFound))
+  const hasLessonPage = useOrreryState(({ run }) => run !== null && hasScenes(run.input.scenario));
+  if (useOrreryState(isSearchResult))
     return (
-      <button type="button" className="btn" onClick={() => toLessonBefore(store)}>
-        {say('bar.back')} <kbd>E</kbd>
+      <button type="button" className="btn" onClick={() => goToPreviousPage(store)}>
+        {translate('bar.back')} <kbd>E</kbd>
       </button>
     );
-  if (!isWatched) return null;
+  if (!hasLessonPage) return null;
   return (
-    <button type="button" className="btn" onClick={() => void backToLesson(store, session)}>
-      {say('bar.lesson')} <kbd>E</kbd>
+    <button type="button" className="btn" onClick={() => void switchToLesson(store, session)}>
+      {translate('bar.lesson')} <kbd>E</kbd>
     </button>
   );
 }
 
-/** Led by the lesson, or left alone with the cluster: no narration, no questions, nothing sealed. */
+/**
+ * Switches between guided mode and free mode, which has no narration, questions or hidden future.
+ */
 export function ModeSwitch() {
-  const say = useSay();
+  const translate = useTranslate();
   const { store } = useOrrery();
   const hasLesson = useOrreryState(({ run }) => (run?.input.scenario.lesson.length ?? 0) > 0);
-  const isWatched = useOrreryState(({ run }) => run !== null && hasScenes(run.input.scenario));
+  const hasLessonPage = useOrreryState(({ run }) => run !== null && hasScenes(run.input.scenario));
   const free = useOrreryState(({ view }) => view.free);
   if (!hasLesson) return null;
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot lie in a bar's row
-    <div className="mode-switch" role="group" aria-label={say('bar.mode')}>
-      {[false, true].map((to) => (
+    <div className="mode-switch" role="group" aria-label={translate('bar.mode')}>
+      {[false, true].map((isFree) => (
         <button
-          key={String(to)}
+          key={String(isFree)}
           type="button"
-          aria-pressed={free === to}
-          onClick={() => changeView(store, { free: to })}
+          aria-pressed={free === isFree}
+          onClick={() => changeView(store, { free: isFree })}
         >
-          {say(to ? 'bar.free' : isWatched ? 'bar.told' : 'bar.lesson')}
+          {translate(isFree ? 'bar.free' : hasLessonPage ? 'bar.told' : 'bar.lesson')}
         </button>
       ))}
     </div>
   );
 }
 
-/** The number that decides every draw of the run. Another number opens another run, and another link. */
+/**
+ * The seed determines all of the run's randomness. Changing it opens a different run with a
+ * different link.
+ */
 export function SeedField() {
-  const say = useSay();
+  const translate = useTranslate();
   const id = useId();
   const { address } = useOrrery();
   const seed = useOrreryState(({ run }) => run?.input.seed ?? null);
   if (seed === null) return null;
 
   function commit(form: HTMLFormElement): void {
-    const wanted = readSeed(new FormData(form).get('seed'));
-    if (wanted === null) form.reset();
-    else if (wanted !== seed) address.reseed(wanted);
+    const newSeed = parseSeed(new FormData(form).get('seed'));
+    if (newSeed === null) form.reset();
+    else if (newSeed !== seed) address.reseed(newSeed);
   }
 
   return (
     <form
-      // A new seed is a new field: whatever was being typed is over.
+      // Remount on a new seed, which discards unfinished input.
       key={seed}
       className="seed mono"
-      title={say('bar.seedHint')}
+      title={translate('bar.seedHint')}
       onSubmit={(event: FormEvent<HTMLFormElement>) => {
         event.preventDefault();
         commit(event.currentTarget);
       }}
     >
-      <label htmlFor={id}>{say('bar.seed')}</label>
+      <label htmlFor={id}>{translate('bar.seed')}</label>
       <input
         id={id}
         name="seed"
@@ -183,8 +190,8 @@ export function SeedField() {
   );
 }
 
-/** Seeds are unsigned 32-bit numbers. */
-export function readSeed(text: FormDataEntryValue | null): number | null {
+/** Seeds are unsigned 32-bit integers. */
+export function parseSeed(text: FormDataEntryValue | null): number | null {
   const trimmed = typeof text === 'string' ? text.trim() : '';
   if (!/^\d{1,10}$/.test(trimmed)) return null;
   const seed = Number(trimmed);
@@ -192,7 +199,7 @@ export function readSeed(text: FormDataEntryValue | null): number | null {
 }
 
 export function ConsoleButton() {
-  const say = useSay();
+  const translate = useTranslate();
   const { store } = useOrrery();
   const isOpen = useOrreryState(isConsoleOpen);
   if (!useOrreryState(hasConsole)) return null;
@@ -203,12 +210,12 @@ export function ConsoleButton() {
       aria-expanded={isOpen}
       onClick={() => changeView(store, { consoleOpen: !isOpen, consoleLine: '' })}
     >
-      {say('bar.console')}
+      {translate('bar.console')}
     </button>
   );
 }
 
-/** Opens the dialog in which the model looks for a run by itself. */
+/** Opens the Find dialog, which searches for a run that meets a goal. */
 export function SearchButton() {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
@@ -219,14 +226,14 @@ export function SearchButton() {
       aria-haspopup="dialog"
       onClick={() => changeView(store, { findOpen: true })}
     >
-      {FIND.title[lang]}
+      {FIND_DIALOG.title[lang]}
     </button>
   );
 }
 
-/** Opens the dialog in which the moment, the run or the scenario can be taken along. */
+/** Opens the Share dialog. */
 export function ShareButton() {
-  const say = useSay();
+  const translate = useTranslate();
   const { store } = useOrrery();
   return (
     <button
@@ -235,7 +242,7 @@ export function ShareButton() {
       aria-haspopup="dialog"
       onClick={() => changeView(store, { shareOpen: true })}
     >
-      {say('bar.share')}
+      {translate('bar.share')}
     </button>
   );
 }

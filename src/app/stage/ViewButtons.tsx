@@ -1,21 +1,21 @@
 import type { ReactNode } from 'react';
 import { changeView } from '../../store/store';
-import { nextTheme, otherLang } from '../../store/view';
-import { useSay } from '../../ui/i18n';
+import { getNextTheme, getOtherLang } from '../../store/view';
+import { useTranslate } from '../../ui/i18n';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 
-/** The quiet buttons that change how everything looks; the gallery and the stage share them. */
+/** Small header buttons for the language, theme, palette and keyboard help. */
 
 export function LangButton() {
-  const say = useSay();
+  const translate = useTranslate();
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   return (
     <button
       type="button"
       className="quiet"
-      aria-label={say('bar.lang')}
-      onClick={() => changeView(store, { lang: otherLang(lang) })}
+      aria-label={translate('bar.lang')}
+      onClick={() => changeView(store, { lang: getOtherLang(lang) })}
     >
       {lang === 'ko' ? <b>ko</b> : 'ko'}
       <span>&nbsp;·&nbsp;</span>
@@ -25,29 +25,29 @@ export function LangButton() {
 }
 
 export function ThemeButton() {
-  const say = useSay();
+  const translate = useTranslate();
   const { store } = useOrrery();
   const theme = useOrreryState(({ view }) => view.theme);
   return (
-    <QuietButton
-      label={say(`theme.${theme}`)}
-      onClick={() => changeView(store, { theme: nextTheme(theme) })}
+    <IconButton
+      label={translate(`theme.${theme}`)}
+      onClick={() => changeView(store, { theme: getNextTheme(theme) })}
     >
       <Icon>
         <circle cx="8" cy="8" r="6.5" fill="none" stroke="currentColor" strokeWidth="1.4" />
         <path d="M8 1.5a6.5 6.5 0 0 1 0 13z" fill="currentColor" />
       </Icon>
-    </QuietButton>
+    </IconButton>
   );
 }
 
-/** The palette for whoever has no keyboard at hand. */
-export function FindButton() {
-  const say = useSay();
+/** Opens the command palette without a keyboard. */
+export function PaletteButton() {
+  const translate = useTranslate();
   const { store } = useOrrery();
   return (
-    <QuietButton
-      label={say('bar.find')}
+    <IconButton
+      label={translate('bar.find')}
       opensDialog
       onClick={() => changeView(store, { paletteOpen: true })}
     >
@@ -55,33 +55,33 @@ export function FindButton() {
         <circle cx="7" cy="7" r="4.8" fill="none" stroke="currentColor" strokeWidth="1.4" />
         <path d="M10.6 10.6 14.5 14.5" fill="none" stroke="currentColor" strokeWidth="1.4" />
       </Icon>
-    </QuietButton>
+    </IconButton>
   );
 }
 
 export function KeysButton() {
-  const say = useSay();
+  const translate = useTranslate();
   const { store } = useOrrery();
   return (
-    <QuietButton
-      label={say('bar.keys')}
+    <IconButton
+      label={translate('bar.keys')}
       opensDialog
       onClick={() => changeView(store, { keysOpen: true })}
     >
       ?
-    </QuietButton>
+    </IconButton>
   );
 }
 
-interface QuietButtonProps {
+interface IconButtonProps {
   readonly label: string;
   readonly opensDialog?: boolean;
   readonly onClick: () => void;
   readonly children: ReactNode;
 }
 
-/** A mark instead of a word; the word is its name. */
-function QuietButton({ label, opensDialog = false, onClick, children }: QuietButtonProps) {
+/** An icon button with an accessible label. */
+function IconButton({ label, opensDialog = false, onClick, children }: IconButtonProps) {
   return (
     <button
       type="button"

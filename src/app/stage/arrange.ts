@@ -1,192 +1,259 @@
-import type { Area, Size, Variant } from '../../scenario/panel';
-import { ACROSS } from '../../ui/pageLayout';
+/** Computes the position and size of Explore's panels. */
 
-/** What the stage has to know of a panel, or of a panel's foot, to find a place for it. */
-export interface Item {
+import type { LayoutVariant, PanelArea, Size } from '../../scenario/panel';
+import { PANEL_COLUMN_GAP } from '../../ui/pageLayout';
+
+/** The layout requirements of a panel or a panel's footer. */
+export interface LayoutItem {
   readonly id: string;
-  readonly area: Area;
-  readonly least: Size;
-  /** The least room where it has to share. */
-  readonly half: Size;
+  readonly area: PanelArea;
+  readonly minSize: Size;
+  /** The minimum size when space is shared. */
+  readonly minSharedSize: Size;
   readonly isLong: boolean;
-  /** More height than this is of no use to it. */
-  readonly most?: number;
+  /** The panel cannot use more height than this. */
+  readonly maxHeight?: number;
 }
 
-/** A rectangle of the stage, in CSS pixels from its corner. Several panels in one take turns: they are tabs. */
-export interface Slot extends Size {
+/**
+ * A rectangle in CSS pixels, relative to the panel area. Several panels in one slot become tabs.
+ */
+export interface PanelSlot extends Size {
   readonly panels: readonly string[];
   readonly x: number;
   readonly y: number;
-  /** Nothing stands beside or below it, so it may be as long as it likes: the stage is scrolled. */
+  /** Nothing is beside or below the slot, so it can grow and the page scrolls. */
   readonly isOpen: boolean;
 }
 
-export interface Room extends Size {
-  readonly variant: Variant;
-  /** Two branches share the stage. */
+export interface LayoutBounds extends Size {
+  readonly variant: LayoutVariant;
+  /** Two branches share the panel area. */
   readonly isHalf: boolean;
 }
-export const DOWN = 14;
-/** Height of a row of tabs. */
-export const TABS = 40;
-/** On a wall the ring is read from the last row, what stands beside it by whoever teaches. */
-const BESIDE = 0.34;
+export const ROW_GAP = 14;
+export const TAB_BAR_HEIGHT = 40;
+/**
+ * On a projector the main panel must be readable from the back row; side panels are for the
+ * presenter.
+ */
+const PROJECTOR_SIDE_FRACTION = 0.34;
 
 /**
- * Finds a place for any set of panels. Nothing lies over anything else, and each gets at least its least size
- * or a tab; what does not fit beside stands below. A room that is narrower than a panel gives it all it has.
+ * Lays out any set of panels without overlap. Each gets at least its minimum size or becomes a tab,
+ * and what does not fit beside goes below. A panel wider than the bounds gets their full width.
  */
-export function arrange(items: readonly Item[], room: Room): readonly Slot[] {
-  const isTight = room.isHalf || room.variant !== 'study';
-  const sized = items.map((item) => ({ ...item, least: isTight ? item.half : item.least }));
-  const [first, ...others] = inOrder(sized);
+export function layoutPanels(
+  items: readonly LayoutItem[],
+  bounds: LayoutBounds,
+): readonly PanelSlot[] {
+  const isTight = bounds.isHalf || bounds.variant !== 'study';
+  const sized = items.map((item) => ({
+    ...item,
+    minSize: isTight ? item.minSharedSize : item.minSize,
+  }));
+  const [first, ...others] = sortByArea(sized);
   if (first === undefined) return [];
-  if (room.variant === 'article') return pile(lastLong([first, ...others]), room);
-  if (room.variant === 'projector' && !first.isLong && others.length > 0)
-    return onWall(first, others, room);
-  return onDesk(first, others, room);
+  if (bounds.variant === 'article') return layoutStacked(moveLongToEnd([first, ...others]), bounds);
+  if (bounds.variant === 'projector' && !first.isLong && others.length > 0)
+    return layoutProjector(first, others, bounds);
+  return layoutDesktop(first, others, bounds);
 }
 
-/** Main ones first, then what belongs below them, then what may stand beside. */
-function inOrder(items: readonly Item[]): Item[] {
-  const of = (area: Area) => items.filter((item) => item.area === area);
-  return [...of('main'), ...of('below'), ...of('side')];
+/** Main panels first, then those that go below, then side panels. */
+function sortByArea(items: readonly LayoutItem[]): LayoutItem[] {
+  const inArea = (area: PanelArea) => items.filter((item) => item.area === area);
+  return [...inArea('main'), ...inArea('below'), ...inArea('side')];
 }
 
-/** What is long ends a column: nobody scrolls past all of it to see what comes next. */
-function lastLong(items: readonly Item[]): Item[] {
+/** Long panels go last, so that nothing is hidden after them. */
+function moveLongToEnd(items: readonly LayoutItem[]): LayoutItem[] {
   return [...items.filter(({ isLong }) => !isLong), ...items.filter(({ isLong }) => isLong)];
 }
 
-/** A phone is read downwards. */
-function pile(items: readonly Item[], { width }: Room): Slot[] {
+/** A phone stacks all panels vertically. */
+function layoutStacked(items: readonly LayoutItem[], { width }: LayoutBounds): PanelSlot[] {
   let y = 0;
-  return items.map(({ id, least, isLong }, i) => {
-    const slot = { panels: [id], x: 0, y, width, height: least.height };
-    y += least.height + DOWN;
+  return items.map(({ id, minSize, isLong }, i) => {
+    const slot = { panels: [id], x: 0, y, width, height: minSize.height };
+    y += minSize.height + ROW_GAP;
     return { ...slot, isOpen: isLong && i === items.length - 1 };
   });
 }
 
-/** Nobody scrolls a wall: the first panel, and beside it the others in turns; with less room all in turns. */
-function onWall(first: Item, others: readonly Item[], { width, height }: Room): Slot[] {
+/**
+ * A projector does not scroll: the first panel is on the left and the others are tabs beside it.
+ * With less space, all are tabs.
+ */
+function layoutProjector(
+  first: LayoutItem,
+  others: readonly LayoutItem[],
+  { width, height }: LayoutBounds,
+): PanelSlot[] {
   const isShared = others.some(({ area }) => area === 'main');
-  const right = Math.floor((width - ACROSS) * (isShared ? 0.5 : BESIDE));
-  const left = width - ACROSS - right;
-  const slot = (items: readonly Item[]) => {
-    const least = tallest(items) + (items.length > 1 ? TABS : 0);
-    return { panels: ids(items), y: 0, height: Math.max(height, least), isOpen: false };
+  const right = Math.floor((width - PANEL_COLUMN_GAP) * (isShared ? 0.5 : PROJECTOR_SIDE_FRACTION));
+  const left = width - PANEL_COLUMN_GAP - right;
+  const createSlot = (items: readonly LayoutItem[]) => {
+    const minHeight = getMaxHeight(items) + (items.length > 1 ? TAB_BAR_HEIGHT : 0);
+    return { panels: getIds(items), y: 0, height: Math.max(height, minHeight), isOpen: false };
   };
-  if (left < first.least.width || right < widest(others))
-    return [{ ...slot([first, ...others]), x: 0, width }];
+  if (left < first.minSize.width || right < getMaxWidth(others))
+    return [{ ...createSlot([first, ...others]), x: 0, width }];
   return [
-    { ...slot([first]), x: 0, width: left },
-    { ...slot(others), x: left + ACROSS, width: right },
+    { ...createSlot([first]), x: 0, width: left },
+    { ...createSlot(others), x: left + PANEL_COLUMN_GAP, width: right },
   ];
 }
 
-/** Columns for the main panels as far as they fit; all else beside or below the first of them. */
-function onDesk(first: Item, others: readonly Item[], room: Room): Slot[] {
-  const { columns, widths, sides, under } = columnsOf(first, others, room.width);
-  const [width = room.width] = widths;
+/**
+ * Gives main panels their own columns as far as they fit. The rest go beside or below the first.
+ */
+function layoutDesktop(
+  first: LayoutItem,
+  others: readonly LayoutItem[],
+  bounds: LayoutBounds,
+): PanelSlot[] {
+  const { columns, widths, sides, under } = chooseColumns(first, others, bounds.width);
+  const [width = bounds.width] = widths;
   const isAlone = columns.length === 1;
-  const own = column({ first, sides, under, width, height: room.height, isAlone });
-  const height = Math.max(room.height, ...own.map((slot) => slot.y + slot.height));
-  const tall = Math.max(height, tallest(columns));
+  const firstColumn = layoutFirstColumn({
+    first,
+    sides,
+    under,
+    width,
+    height: bounds.height,
+    isAlone,
+  });
+  const height = Math.max(bounds.height, ...firstColumn.map((slot) => slot.y + slot.height));
+  const slotHeight = Math.max(height, getMaxHeight(columns));
   let x = width;
   return [
-    ...own,
-    ...columns.slice(1).map((item, i): Slot => {
-      const left = x + ACROSS;
-      const wide = widths[i + 1] ?? 0;
-      x = left + wide;
-      return { panels: [item.id], x: left, y: 0, width: wide, height: tall, isOpen: false };
+    ...firstColumn,
+    ...columns.slice(1).map((item, i): PanelSlot => {
+      const left = x + PANEL_COLUMN_GAP;
+      const columnWidth = widths[i + 1] ?? 0;
+      x = left + columnWidth;
+      return {
+        panels: [item.id],
+        x: left,
+        y: 0,
+        width: columnWidth,
+        height: slotHeight,
+        isOpen: false,
+      };
     }),
   ];
 }
 
-/** As many columns as fit, as long as what then stands in the first one has the width that it needs. */
-function columnsOf(first: Item, others: readonly Item[], width: number) {
-  const fitting = [first, ...beside(first, others, 'main', width)];
-  for (let count = fitting.length; ; count -= 1) {
-    const columns = fitting.slice(0, count);
-    const widths = share(columns, width);
-    const own = widths[0] ?? width;
-    const sides = beside(first, others, 'side', own);
+/** Uses as many columns as fit while the first is wide enough for everything in it. */
+function chooseColumns(first: LayoutItem, others: readonly LayoutItem[], width: number) {
+  const candidates = [first, ...pickFittingBeside(first, others, 'main', width)];
+  for (let count = candidates.length; ; count -= 1) {
+    const columns = candidates.slice(0, count);
+    const widths = distributeWidth(columns, width);
+    const firstWidth = widths[0] ?? width;
+    const sides = pickFittingBeside(first, others, 'side', firstWidth);
     const under = others.filter((item) => !columns.includes(item) && !sides.includes(item));
-    if (count === 1 || widest([first, ...under]) <= own) return { columns, widths, sides, under };
+    if (count === 1 || getMaxWidth([first, ...under]) <= firstWidth)
+      return { columns, widths, sides, under };
   }
 }
 
-/** Those of an area, in their order, that fit into the width beside the first. */
-function beside(first: Item, others: readonly Item[], area: Area, width: number): Item[] {
-  let left = width - first.least.width;
+/** Returns the items of an area, in order, that fit beside the first. */
+function pickFittingBeside(
+  first: LayoutItem,
+  others: readonly LayoutItem[],
+  area: PanelArea,
+  width: number,
+): LayoutItem[] {
+  let remaining = width - first.minSize.width;
   return others.filter((item) => {
-    const needed = ACROSS + item.least.width;
-    if (item.area !== area || needed > left) return false;
-    left -= needed;
+    const needed = PANEL_COLUMN_GAP + item.minSize.width;
+    if (item.area !== area || needed > remaining) return false;
+    remaining -= needed;
     return true;
   });
 }
 
-/** Whoever needs more gets more. */
-function share(columns: readonly Item[], width: number): number[] {
-  const room = width - ACROSS * (columns.length - 1);
-  const needed = columns.reduce((sum, { least }) => sum + least.width, 0);
-  return columns.map(({ least }) => Math.floor((room * least.width) / needed));
+/** Distributes the width in proportion to the minimum widths. */
+function distributeWidth(columns: readonly LayoutItem[], width: number): number[] {
+  const usableWidth = width - PANEL_COLUMN_GAP * (columns.length - 1);
+  const needed = columns.reduce((sum, { minSize }) => sum + minSize.width, 0);
+  return columns.map(({ minSize }) => Math.floor((usableWidth * minSize.width) / needed));
 }
 
-interface Column extends Size {
-  readonly first: Item;
-  readonly sides: readonly Item[];
-  readonly under: readonly Item[];
-  /** No other column stands beside it. */
+interface ColumnSpec extends Size {
+  readonly first: LayoutItem;
+  readonly sides: readonly LayoutItem[];
+  readonly under: readonly LayoutItem[];
+  /** There are no other columns. */
   readonly isAlone: boolean;
 }
 
-/** The first panel with what stands beside it, and the rest under them: in rows, or in turns if these are too many. */
-function column({ first, sides, under, width, height, isAlone }: Column): Slot[] {
-  const top = { items: [first], height: tallest([first, ...sides]) };
-  const rows = under.map((item) => ({ items: [item], height: item.least.height }));
-  const sum = (all: typeof rows) => all.reduce((total, row) => total + DOWN + row.height, -DOWN);
-  const isCrowded = under.length > 1 && sum([top, ...rows]) > height;
-  const lower = isCrowded ? [{ items: [...under], height: tallest(under) + TABS }] : rows;
+/**
+ * Lays out the first panel with its side panels, and the rest below in rows, or as tabs if rows do
+ * not fit.
+ */
+function layoutFirstColumn({
+  first,
+  sides,
+  under,
+  width,
+  height,
+  isAlone,
+}: ColumnSpec): PanelSlot[] {
+  const top = { items: [first], height: getMaxHeight([first, ...sides]) };
+  const rows = under.map((item) => ({ items: [item], height: item.minSize.height }));
+  const getTotalHeight = (all: typeof rows) =>
+    all.reduce((total, row) => total + ROW_GAP + row.height, -ROW_GAP);
+  const isCrowded = under.length > 1 && getTotalHeight([top, ...rows]) > height;
+  const lower = isCrowded
+    ? [{ items: [...under], height: getMaxHeight(under) + TAB_BAR_HEIGHT }]
+    : rows;
   const isLong = ({ items }: typeof top) => items.some((item) => item.isLong);
   const all = [top, ...lower];
   const sorted = [...all.filter((row) => !isLong(row)), ...all.filter(isLong)];
-  // What is left over goes to the panel that the stage is about, and to what is long.
-  const spare = Math.max(0, height - sum(sorted));
-  const takers = sorted.filter((row) => row === top || isLong(row));
-  const most = first.most ?? Number.POSITIVE_INFINITY;
+  // Spare height goes to the main panel and to long panels.
+  const spare = Math.max(0, height - getTotalHeight(sorted));
+  const growingRows = sorted.filter((row) => row === top || isLong(row));
+  const heightLimit = first.maxHeight ?? Number.POSITIVE_INFINITY;
   let y = 0;
   return sorted.flatMap((row, i) => {
-    const wanted = row.height + (takers.includes(row) ? Math.floor(spare / takers.length) : 0);
-    const tall = Math.max(row.height, Math.min(wanted, row === top ? most : wanted));
+    const preferredHeight =
+      row.height + (growingRows.includes(row) ? Math.floor(spare / growingRows.length) : 0);
+    const slotHeight = Math.max(
+      row.height,
+      Math.min(preferredHeight, row === top ? heightLimit : preferredHeight),
+    );
     const isLast = i === sorted.length - 1;
     const isOpen = isAlone && isLast && isLong(row) && (row !== top || sides.length === 0);
     const aside = row === top ? sides : [];
-    const taken = aside.reduce((total, { least }) => total + ACROSS + least.width, 0);
-    const slots: Slot[] = [
-      { panels: ids(row.items), x: 0, y, width: width - taken, height: tall, isOpen },
+    const sideWidth = aside.reduce(
+      (total, { minSize }) => total + PANEL_COLUMN_GAP + minSize.width,
+      0,
+    );
+    const slots: PanelSlot[] = [
+      { panels: getIds(row.items), x: 0, y, width: width - sideWidth, height: slotHeight, isOpen },
     ];
-    let x = width - taken;
-    for (const { id, least } of aside) {
+    let x = width - sideWidth;
+    for (const { id, minSize } of aside) {
       slots.push({
         panels: [id],
-        x: x + ACROSS,
+        x: x + PANEL_COLUMN_GAP,
         y,
-        width: least.width,
-        height: tall,
+        width: minSize.width,
+        height: slotHeight,
         isOpen: false,
       });
-      x += ACROSS + least.width;
+      x += PANEL_COLUMN_GAP + minSize.width;
     }
-    y += tall + DOWN;
+    y += slotHeight + ROW_GAP;
     return slots;
   });
 }
 
-const ids = (items: readonly Item[]) => items.map(({ id }) => id);
-const tallest = (items: readonly Item[]) => Math.max(...items.map(({ least }) => least.height));
-const widest = (items: readonly Item[]) => Math.max(...items.map(({ least }) => least.width));
+const getIds = (items: readonly LayoutItem[]) => items.map(({ id }) => id);
+const getMaxHeight = (items: readonly LayoutItem[]) =>
+  Math.max(...items.map(({ minSize }) => minSize.height));
+const getMaxWidth = (items: readonly LayoutItem[]) =>
+  Math.max(...items.map(({ minSize }) => minSize.width));

@@ -2,139 +2,143 @@ import './bookmarks.css';
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import type { BreakHit, BreakSpec } from '../../player/types';
 import { dropBookmark, isSameBreak, renameBookmark, toggleBookmark } from '../../store/marks';
-import { membersOf } from '../../store/selectors';
-import { changeView, horizonOf } from '../../store/store';
-import { useAnswer } from '../../ui/asking';
-import { printTime } from '../../ui/narration';
+import { getMembers } from '../../store/selectors';
+import { changeView, getQuestionHorizon } from '../../store/store';
+import { usePlayerQuery } from '../../ui/asking';
+import { formatRunTime } from '../../ui/narration';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
-import { nameOfBreak, texts } from './bookmarkTexts';
-import { findEvents, nextFind } from './stripMarks';
+import { bookmarkTexts, describeBreakpoint } from './bookmarkTexts';
+import { findEvents, findNextMatch } from './stripMarks';
 
-/** What the viewer puts on the timeline. Lies over the stage and leaves the run within reach. */
-export default function Marks() {
+/**
+ * The popover for breakpoints, bookmarks and event search. It is not modal, so the run stays
+ * usable.
+ */
+export default function BookmarksPanel() {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const box = useRef<HTMLElement>(null);
   useEffect(() => {
-    const before = document.activeElement;
+    const previousFocus = document.activeElement;
     box.current?.focus();
     return () => {
-      // Rings without a field that says what they mean would be a riddle.
+      // Clear the search on close, because its rings on the timeline would be unexplained.
       store.setState(({ marks }) => ({ marks: { ...marks, search: '' } }));
-      if (before instanceof HTMLElement || before instanceof SVGElement) before.focus();
+      if (previousFocus instanceof HTMLElement || previousFocus instanceof SVGElement)
+        previousFocus.focus();
     };
   }, [store]);
-  const words = texts[lang];
+  const labels = bookmarkTexts[lang];
   return (
-    <section ref={box} className="marks" role="dialog" aria-label={words.title} tabIndex={-1}>
+    <section ref={box} className="marks" role="dialog" aria-label={labels.title} tabIndex={-1}>
       <button
         type="button"
         className="quiet marks-close"
-        aria-label={words.close}
+        aria-label={labels.close}
         onClick={() => changeView(store, { marksOpen: false })}
       >
         ✕
       </button>
-      <Conditions />
-      <Bookmarks />
-      <Search />
+      <BreakpointList />
+      <BookmarkList />
+      <EventSearch />
     </section>
   );
 }
 
-const ALWAYS: readonly BreakSpec[] = [
+const BUILT_IN_BREAKPOINTS: readonly BreakSpec[] = [
   { kind: 'leader' },
   { kind: 'commit' },
   { kind: 'failed' },
   { kind: 'invariant' },
 ];
 
-/** What playing may stop at, how often this run meets it, and the way to the next time. */
-function Conditions() {
+/** Lists the pause conditions, how often the run meets each, and a button for the next hit. */
+function BreakpointList() {
   const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const breaks = useOrreryState(({ marks }) => marks.breaks);
   const run = useOrreryState((state) => state.run);
   const branch = useOrreryState(({ branches }) => branches.current);
-  const horizon = useOrreryState(horizonOf);
-  const newest = useOrreryState(({ instant }) => instant.step - 1);
-  const specs = [...ALWAYS, ...breaks.filter(({ kind }) => kind === 'state')];
+  const horizon = useOrreryState(getQuestionHorizon);
+  const currentEvent = useOrreryState(({ instant }) => instant.step - 1);
+  const specs = [...BUILT_IN_BREAKPOINTS, ...breaks.filter(({ kind }) => kind === 'state')];
   const key = [run?.input.seed, branch, run?.input.actions.length, JSON.stringify(specs)].join(' ');
-  const hits = useAnswer('breaks', run === null ? null : { specs }, key);
-  const words = texts[lang];
+  const hits = usePlayerQuery('breaks', run === null ? null : { specs }, key);
+  const labels = bookmarkTexts[lang];
   return (
     <div className="marks-conditions">
-      <h2 className="label">{words.pauseWhen}</h2>
+      <h2 className="label">{labels.pauseWhen}</h2>
       <ul className="plain">
         {specs.map((spec, index) => {
-          const name = nameOfBreak(spec, lang);
-          const met = hits?.filter((hit) => hit.spec === index && isNear(hit, horizon));
-          const next = met?.find(({ event }) => event > newest);
+          const name = describeBreakpoint(spec, lang);
+          const visibleHits = hits?.filter((hit) => hit.spec === index && isRevealed(hit, horizon));
+          const next = visibleHits?.find(({ event }) => event > currentEvent);
           return (
             <li key={JSON.stringify(spec)}>
               <label>
                 <input
                   type="checkbox"
-                  checked={breaks.some((one) => isSameBreak(one, spec))}
+                  checked={breaks.some((other) => isSameBreak(other, spec))}
                   onChange={() => void session.toggleBreak(spec)}
                 />
                 {name}
               </label>
               <span className="look">
-                {met !== undefined && words.met(met.length, horizon === null)}
+                {visibleHits !== undefined && labels.hitCount(visibleHits.length, horizon === null)}
               </span>
               <button
                 type="button"
                 className="quiet"
-                aria-label={words.nextOf(name)}
+                aria-label={labels.nextHitLabel(name)}
                 disabled={next === undefined}
                 onClick={() => next !== undefined && session.step({ step: next.event + 1 })}
               >
-                {words.next}
+                {labels.next}
               </button>
             </li>
           );
         })}
       </ul>
-      <CustomCondition />
+      <StateBreakpointForm />
     </div>
   );
 }
 
-/** Nothing behind an open question is counted: the number alone would tell. */
-function isNear({ at }: BreakHit, horizon: number | null): boolean {
+/** Hits after an open question are not counted, because the count could reveal the answer. */
+function isRevealed({ at }: BreakHit, horizon: number | null): boolean {
   return horizon === null || at <= horizon;
 }
 
-/** A member and a state of the chart that it runs. */
-function CustomCondition() {
+/** Adds a breakpoint for a member entering a statechart state. */
+function StateBreakpointForm() {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const names = useOrreryState(({ instant }) =>
-    membersOf(instant.objects)
+    getMembers(instant.objects)
       .map(({ id }) => id)
       .join(' '),
   );
   const [picked, setPicked] = useState('');
-  const [wanted, setWanted] = useState('');
+  const [pickedState, setPickedState] = useState('');
   const members = names === '' ? [] : names.split(' ');
   const entity = members.includes(picked) ? picked : (members[0] ?? '');
-  const chart = useAnswer('chart', entity === '' ? null : { entity }, entity);
+  const chart = usePlayerQuery('chart', entity === '' ? null : { entity }, entity);
   const states = (chart?.states ?? []).map(({ path }) => path);
-  const state = states.includes(wanted) ? wanted : (states.at(-1) ?? '');
-  const words = texts[lang];
+  const state = states.includes(pickedState) ? pickedState : (states.at(-1) ?? '');
+  const labels = bookmarkTexts[lang];
   if (members.length === 0) return null;
   const add = () => {
     const spec = { kind: 'state', entity, state } as const;
-    const isSet = store.getState().marks.breaks.some((one) => isSameBreak(one, spec));
+    const isSet = store.getState().marks.breaks.some((other) => isSameBreak(other, spec));
     if (state !== '' && !isSet) void session.toggleBreak(spec);
   };
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset's legend cannot stand in a row
-    <div className="marks-custom" role="group" aria-label={words.custom}>
+    <div className="marks-custom" role="group" aria-label={labels.custom}>
       <select
         className="mono"
-        aria-label={words.entity}
+        aria-label={labels.entity}
         value={entity}
         onChange={(event) => setPicked(event.target.value)}
       >
@@ -142,58 +146,57 @@ function CustomCondition() {
           <option key={id}>{id}</option>
         ))}
       </select>
-      <span>{words.becomes}</span>
+      <span>{labels.becomes}</span>
       <select
         className="mono"
-        aria-label={words.becomes}
+        aria-label={labels.becomes}
         value={state}
-        onChange={(event) => setWanted(event.target.value)}
+        onChange={(event) => setPickedState(event.target.value)}
       >
         {states.map((path) => (
           <option key={path}>{path}</option>
         ))}
       </select>
       <button type="button" className="btn" disabled={state === ''} onClick={add}>
-        {words.add}
+        {labels.add}
       </button>
     </div>
   );
 }
 
-/** As long as a name may be. */
-const NAME_MAX = 60;
+const MAX_BOOKMARK_NAME_CHARS = 60;
 
-/** Moments worth returning to, with the viewer's own words for them. */
-function Bookmarks() {
+/** Lists the bookmarks with their editable names. */
+function BookmarkList() {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const bookmarks = useOrreryState(({ marks }) => marks.bookmarks);
-  const horizon = useOrreryState(horizonOf);
+  const horizon = useOrreryState(getQuestionHorizon);
   const now = useOrreryState(({ instant }) => instant.at);
-  const words = texts[lang];
+  const labels = bookmarkTexts[lang];
   const shown = bookmarks.filter(({ at }) => horizon === null || at <= horizon);
-  const behind = bookmarks.length - shown.length;
+  const hiddenCount = bookmarks.length - shown.length;
   const isHere = bookmarks.some(({ at }) => at === now);
   return (
     <div className="marks-bookmarks">
-      <h2 className="label">{words.bookmarks}</h2>
-      {bookmarks.length === 0 && <p className="look">{words.noBookmarks}</p>}
+      <h2 className="label">{labels.bookmarks}</h2>
+      {bookmarks.length === 0 && <p className="look">{labels.noBookmarks}</p>}
       <ul className="plain">
         {shown.map(({ at, label }) => (
           <li key={at}>
             <button
               type="button"
               className="link mono"
-              aria-label={words.goTo(printTime(at))}
+              aria-label={labels.goTo(formatRunTime(at))}
               onClick={() => session.step({ at })}
             >
-              {printTime(at)}
+              {formatRunTime(at)}
             </button>
             <input
               type="text"
-              maxLength={NAME_MAX}
-              aria-label={words.label(printTime(at))}
-              placeholder={words.labelHint}
+              maxLength={MAX_BOOKMARK_NAME_CHARS}
+              aria-label={labels.label(formatRunTime(at))}
+              placeholder={labels.labelHint}
               value={label}
               onChange={(event) => {
                 const name = event.target.value;
@@ -203,7 +206,7 @@ function Bookmarks() {
             <button
               type="button"
               className="quiet"
-              aria-label={words.remove(printTime(at))}
+              aria-label={labels.remove(formatRunTime(at))}
               onClick={() => store.setState(({ marks }) => ({ marks: dropBookmark(marks, at) }))}
             >
               ✕
@@ -211,39 +214,39 @@ function Bookmarks() {
           </li>
         ))}
       </ul>
-      {behind > 0 && <p className="look">{words.behind(behind)}</p>}
+      {hiddenCount > 0 && <p className="look">{labels.hiddenByQuestion(hiddenCount)}</p>}
       {!isHere && (
         <button
           type="button"
           className="btn"
           onClick={() => store.setState(({ marks }) => ({ marks: toggleBookmark(marks, now, '') }))}
         >
-          {words.here}
+          {labels.here}
         </button>
       )}
     </div>
   );
 }
 
-const nothing: readonly number[] = [];
+const NO_MATCHES: readonly number[] = [];
 
-/** Words to look for among the events; what is found has a ring on the timeline. */
-function Search() {
+/** Searches event labels. Matches get a ring on the timeline. */
+function EventSearch() {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const search = useOrreryState(({ marks }) => marks.search);
   const events = useOrreryState(({ run }) => run?.timeline.events);
-  const horizon = useOrreryState(horizonOf);
-  const newest = useOrreryState(({ instant }) => instant.step - 1);
-  const words = texts[lang];
+  const horizon = useOrreryState(getQuestionHorizon);
+  const currentEvent = useOrreryState(({ instant }) => instant.step - 1);
+  const labels = bookmarkTexts[lang];
   const found = findEvents(events ?? [], search, horizon ?? Number.POSITIVE_INFINITY);
-  const finds = found ?? nothing;
-  const place = finds.indexOf(newest);
+  const matches = found ?? NO_MATCHES;
+  const matchIndex = matches.indexOf(currentEvent);
 
   const change = (to: string) =>
     store.setState(({ marks }) => ({ marks: { ...marks, search: to } }));
   const jump = (direction: 1 | -1) => {
-    const id = nextFind(finds, newest, direction);
+    const id = findNextMatch(matches, currentEvent, direction);
     if (id !== null) session.step({ step: id + 1 });
   };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
@@ -256,7 +259,7 @@ function Search() {
   return (
     <div className="marks-search">
       <label className="label" htmlFor="marks-search">
-        {words.search}
+        {labels.search}
       </label>
       <div className="marks-find">
         <input
@@ -265,7 +268,7 @@ function Search() {
           type="text"
           autoComplete="off"
           spellCheck={false}
-          placeholder={words.searchHint}
+          placeholder={labels.searchHint}
           value={search}
           onChange={(event) => change(event.target.value)}
           onKeyDown={onKeyDown}
@@ -273,8 +276,8 @@ function Search() {
         <button
           type="button"
           className="quiet"
-          aria-label={words.previousFind}
-          disabled={finds.length === 0}
+          aria-label={labels.previousMatch}
+          disabled={matches.length === 0}
           onClick={() => jump(-1)}
         >
           ◂
@@ -282,8 +285,8 @@ function Search() {
         <button
           type="button"
           className="quiet"
-          aria-label={words.nextFind}
-          disabled={finds.length === 0}
+          aria-label={labels.nextMatch}
+          disabled={matches.length === 0}
           onClick={() => jump(1)}
         >
           ▸
@@ -291,11 +294,11 @@ function Search() {
       </div>
       <p className="look" role="status">
         {found !== null &&
-          (finds.length === 0
-            ? words.none
-            : place < 0
-              ? words.count(finds.length)
-              : words.place(place + 1, finds.length))}
+          (matches.length === 0
+            ? labels.none
+            : matchIndex < 0
+              ? labels.count(matches.length)
+              : labels.position(matchIndex + 1, matches.length))}
       </p>
     </div>
   );

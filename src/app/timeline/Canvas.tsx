@@ -1,38 +1,40 @@
 import { memo, type ReactNode, type RefObject, useId, useLayoutEffect, useState } from 'react';
 import type { Lang } from '../../i18n/text';
 import { formatSeconds } from '../../ui/axis';
-import { rectOf } from '../../ui/size';
+import { getLayoutRect } from '../../ui/size';
 import { LAYERS_ABOVE, LAYERS_BELOW } from './draw';
 import { LANE_LABELS } from './laneLabels';
-import type { Layout } from './layout';
-import { eventOf, type Target } from './targets';
-import { newestEvent, texts, textWidth } from './texts';
+import type { TimelineLayout } from './layout';
+import { getTargetEventId, type TimelineTarget } from './targets';
+import { estimateLabelWidth, formatCurrentEvent, timelineTexts } from './texts';
 
-/** The frame of the drawing, which React owns; the marks in its layers are drawn by `draw.ts`. */
+/**
+ * The React-owned parts of the timeline's drawing. The marks inside its layers are drawn with d3.
+ */
 
 interface CanvasProps {
   readonly canvas: RefObject<HTMLDivElement | null>;
-  readonly drawn: Layout;
+  readonly plotLayout: TimelineLayout;
   readonly playheadX: number;
-  /** A question hides what lies behind it. */
+  /** An open question hides the rest of the run. */
   readonly isHidden: boolean;
   readonly isWide: boolean;
   readonly lang: Lang;
-  /** The ring around what is looked at. */
+  /** The ring around the hovered or focused mark. */
   readonly children: ReactNode;
 }
 
-/** Marks at the very end stand out by half their width. */
+/** Marks at either end stick out by half their width. */
 const OVERHANG = 10;
 
 /**
- * The layers, the veil over what is still to come, and the hatch over what may not be seen yet. The veil is
- * no shape of the drawing but a box between two of them: it moves in every frame, and a shape that moves has
- * all the others laid out and painted again.
+ * Renders the layers, the veil over the future, and the hatching over hidden regions. The veil is
+ * an HTML box between two SVGs: it moves every frame, and a moving SVG shape would force layout and
+ * repaint of all the others.
  */
 export function Canvas({
   canvas,
-  drawn,
+  plotLayout,
   playheadX,
   isHidden,
   isWide,
@@ -40,12 +42,12 @@ export function Canvas({
   children,
 }: CanvasProps) {
   const [hatch, clip] = [useId(), useId()];
-  const { frame, plotWidth, width, computing } = drawn;
+  const { frame, plotWidth, width, computing } = plotLayout;
   const size = { width, height: frame.height };
-  const future = playheadX < plotWidth ? Math.max(playheadX, 0) : plotWidth + OVERHANG;
+  const veilX = playheadX < plotWidth ? Math.max(playheadX, 0) : plotWidth + OVERHANG;
   return (
     // biome-ignore lint/a11y/useSemanticElements: HTML has no element for a group of shapes
-    <div ref={canvas} className="tl-canvas" role="group" aria-label={texts[lang].marks}>
+    <div ref={canvas} className="tl-canvas" role="group" aria-label={timelineTexts[lang].marks}>
       <svg {...size} role="presentation">
         {LAYERS_BELOW.map((name) => (
           <g key={name} data-layer={name} />
@@ -57,7 +59,7 @@ export function Canvas({
       >
         <div
           className="tl-veil"
-          style={{ transform: `translateX(${Math.round((future + OVERHANG) * 2) / 2}px)` }}
+          style={{ transform: `translateX(${Math.round((veilX + OVERHANG) * 2) / 2}px)` }}
         />
       </div>
       <svg {...size} className="tl-above" role="presentation">
@@ -83,11 +85,11 @@ export function Canvas({
             clipPath={name === 'folds' ? `url(#${clip})` : undefined}
           />
         ))}
-        {[...drawn.sketched, ...(computing === null ? [] : [computing])].map((stretch) => {
+        {[...plotLayout.sketched, ...(computing === null ? [] : [computing])].map((stretch) => {
           const kind = stretch === computing ? 'computing' : 'sketched';
-          const words = texts[lang][kind];
+          const labels = timelineTexts[lang][kind];
           return (
-            <Unknown
+            <HatchedRegion
               key={kind + stretch.x}
               kind={kind}
               {...stretch}
@@ -95,12 +97,12 @@ export function Canvas({
               height={frame.veil}
               middle={frame.veil / 2}
               fill={hatch}
-              words={textWidth(words, frame.font) < stretch.width ? words : ''}
+              text={estimateLabelWidth(labels, frame.font) < stretch.width ? labels : ''}
             />
           );
         })}
         {isHidden && (
-          <Unknown
+          <HatchedRegion
             kind="hidden"
             x={plotWidth}
             y={isWide ? 20 : 0}
@@ -108,9 +110,10 @@ export function Canvas({
             height={isWide ? frame.veil - 20 : frame.height - 2}
             middle={frame.veil / 2}
             fill={hatch}
-            words={
-              isWide && textWidth(texts[lang].hidden, frame.font) < width - plotWidth
-                ? texts[lang].hidden
+            text={
+              isWide &&
+              estimateLabelWidth(timelineTexts[lang].hidden, frame.font) < width - plotWidth
+                ? timelineTexts[lang].hidden
                 : '?'
             }
           />
@@ -120,62 +123,62 @@ export function Canvas({
   );
 }
 
-interface UnknownProps {
+interface HatchedRegionProps {
   readonly kind: 'hidden' | 'computing' | 'sketched';
   readonly x: number;
   readonly y: number;
   readonly width: number;
   readonly height: number;
-  /** Height of the words' middle. */
+  /** The vertical center of the text. */
   readonly middle: number;
-  /** Name of the hatch. */
+  /** The id of the hatch pattern. */
   readonly fill: string;
-  readonly words: string;
+  readonly text: string;
 }
 
-/** A stretch of the run of which nothing can be said, and why. */
-function Unknown({ kind, middle, fill, words, ...box }: UnknownProps) {
+/** A hatched part of the run that cannot be shown, labeled with the reason. */
+function HatchedRegion({ kind, middle, fill, text, ...box }: HatchedRegionProps) {
   return (
     <g className={`tl-${kind}`}>
       <rect {...box} fill={`url(#${fill})`} />
       <text x={box.x + box.width / 2} y={middle + 4} textAnchor="middle">
-        {words}
+        {text}
       </text>
     </g>
   );
 }
 
 interface LaneProps {
-  readonly drawn: Layout;
-  /** Letter of the branch on the stage; of use only beside others. */
+  readonly plotLayout: TimelineLayout;
+  /** The current branch's letter; shown only when there are other branches. */
   readonly branch?: string | undefined;
   readonly lang: Lang;
 }
 
-/** Names of the lanes, left of them; a line of text is 12 px high like a lane. */
-export const LaneLabels = memo(function LaneLabels({ drawn, branch, lang }: LaneProps) {
-  const words = texts[lang];
-  const { frame, ghosts } = drawn;
+/** The lane names, left of the lanes. A line of text is 12 px high, like a lane. */
+export const LaneLabels = memo(function LaneLabels({ plotLayout, branch, lang }: LaneProps) {
+  const labels = timelineTexts[lang];
+  const { frame, ghosts } = plotLayout;
   const { bands, axisY, veil } = frame;
   const hasBands = axisY !== null && bands.top < veil;
   return (
     <div className="tl-lane-labels" aria-hidden="true">
       {branch !== undefined && ghosts.length > 0 && (
         <span className="tl-branch" style={{ top: 3 }}>
-          {words.branch(branch)}
+          {labels.branch(branch)}
         </span>
       )}
       {frame.lanes.map(({ lane, y }) => (
         <span key={lane} style={{ top: y - 6 }}>
-          {lane === 'you' ? words.you : (LANE_LABELS[lane]?.[lang] ?? lane)}
+          {lane === 'you' ? labels.you : (LANE_LABELS[lane]?.[lang] ?? lane)}
         </span>
       ))}
       {hasBands && (
-        <span style={{ top: Math.round((bands.top + veil) / 2) - 6 }}>{words.leaders}</span>
+        <span style={{ top: Math.round((bands.top + veil) / 2) - 6 }}>{labels.leaders}</span>
       )}
       {ghosts.map(({ name, y }) => (
         <span key={name} style={{ top: y - 6 }}>
-          {words.branch(name)}
+          {labels.branch(name)}
         </span>
       ))}
     </div>
@@ -188,32 +191,34 @@ interface PlayheadProps {
   readonly start: number;
   readonly stop: number;
   readonly x: number;
-  /** It stands outside of what is in view; still reachable by keyboard, at the edge. */
+  /**
+   * The playhead is outside the visible range. It is pinned to the edge so that it stays focusable.
+   */
   readonly isBeyond?: boolean;
-  /** Of its line in pixels; without it the sheet says. */
+  /** The line's height in pixels; defaults to the CSS value. */
   readonly height?: number;
   readonly lang: Lang;
   readonly hasHandle: boolean;
 }
 
 /**
- * A slider whose arrows are the page's own: ← and → step through events everywhere, so it needs no
- * keys of its own. Dragging belongs to the plot under it.
+ * A slider without key handlers, because ← and → step through events everywhere. The plot below it
+ * handles dragging.
  */
 export function Playhead({ hasHandle, lang, x, ...props }: PlayheadProps) {
-  const words = texts[lang];
+  const labels = timelineTexts[lang];
   const { at, step, start, stop, isBeyond = false, height } = props;
   return (
     <div
       className={isBeyond ? 'tl-playhead is-beyond' : 'tl-playhead'}
       role="slider"
       tabIndex={0}
-      aria-label={words.playhead}
+      aria-label={labels.playhead}
       aria-orientation="horizontal"
       aria-valuemin={Math.floor(start)}
       aria-valuemax={Math.floor(Math.max(start, stop))}
       aria-valuenow={Math.floor(at)}
-      aria-valuetext={words.position(formatSeconds(at), newestEvent(step, lang))}
+      aria-valuetext={labels.position(formatSeconds(at), formatCurrentEvent(step, lang))}
       style={{ transform: `translateX(${Math.round(x * 2) / 2}px)`, height }}
     >
       {hasHandle && (
@@ -225,26 +230,33 @@ export function Playhead({ hasHandle, lang, x, ...props }: PlayheadProps) {
   );
 }
 
-/** Around the mark that is looked at. */
-export function PreviewRing({ target, drawn }: { target: Target | null; drawn: Layout }) {
-  const mark = drawn.marks[drawn.holders.get(eventOf(target) ?? -1) ?? -1];
+/** A ring around the hovered or focused mark. */
+export function PreviewRing({
+  target,
+  plotLayout,
+}: {
+  target: TimelineTarget | null;
+  plotLayout: TimelineLayout;
+}) {
+  const mark =
+    plotLayout.marks[plotLayout.markIndexByEvent.get(getTargetEventId(target) ?? -1) ?? -1];
   return mark === undefined ? null : (
     <circle
       className="tl-preview"
       cx={mark.x + mark.width / 2}
       cy={mark.y + 0.5}
-      r={8.5 * drawn.frame.scale}
+      r={8.5 * plotLayout.frame.scale}
     />
   );
 }
 
-/** Width of an element in whole pixels; `initial` until it stands on a page. */
-export function useWidth(element: RefObject<HTMLElement | null>, initial: number): number {
+/** Returns an element's width in whole pixels, or `initial` before it is mounted. */
+export function useElementWidth(element: RefObject<HTMLElement | null>, initial: number): number {
   const [width, setWidth] = useState(initial);
   useLayoutEffect(() => {
     const target = element.current;
     if (target === null) return;
-    const measure = () => setWidth(Math.max(1, Math.floor(rectOf(target).width)));
+    const measure = () => setWidth(Math.max(1, Math.floor(getLayoutRect(target).width)));
     measure();
     const observer = new ResizeObserver(measure);
     observer.observe(target);

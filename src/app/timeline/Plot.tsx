@@ -1,3 +1,5 @@
+/** The timeline's plot: its drawing and its pointer and keyboard interaction. */
+
 import {
   type KeyboardEvent,
   type PointerEvent,
@@ -12,102 +14,109 @@ import {
 import type { EventView, TimelineView } from '../../components/contract';
 import type { Lang } from '../../i18n/text';
 import type { SeekTarget } from '../../player/types';
-import { later } from '../../ui/later';
-import { pointIn } from '../../ui/size';
-import { Canvas, LaneLabels, Playhead, PreviewRing, useWidth } from './Canvas';
-import { draw } from './draw';
+import { lazyImport } from '../../ui/later';
+import { getPointerPosition } from '../../ui/size';
+import { Canvas, LaneLabels, Playhead, PreviewRing, useElementWidth } from './Canvas';
+import { drawTimeline } from './draw';
 import type { TimelineChain } from './emphasis';
-import type { Extras } from './extras';
+import type { TimelineExtras } from './extras';
 import type { GhostLane } from './ghosts';
-import type { EventAnswer } from './hoverCard';
-import { type ScrubPhase, usePinch, usePreview, useScrub } from './input';
-import { type Layout, layout } from './layout';
+import type { EventDetails } from './hoverCard';
+import { type ScrubPhase, useHoverTarget, usePinch, useScrub } from './input';
+import { layoutTimeline, type TimelineLayout } from './layout';
 import type {
   Octagon,
-  Sign,
   TimelineBookmark,
   TimelineBreakpoint,
   TimelineQuestion,
+  TimelineSign,
 } from './signs';
 import {
-  type Arrow,
-  branchOf,
-  eventOf,
-  focusOn,
-  neighbour,
+  type ArrowKey,
+  findNeighborTarget,
+  findTargetAt,
+  focusTarget,
+  getElementTarget,
+  getTargetBranch,
+  getTargetEventId,
+  getTargetSign,
   setTabStop,
-  signOf,
-  type Target,
-  targetAt,
-  targetOf,
+  type TimelineTarget,
 } from './targets';
-import { inView, useZoom } from './zoom';
+import { getVisibleRange, useZoom } from './zoom';
 
-/** What is drawn, and what hands can do with it. */
+/** The plot's data and callbacks. */
 export interface PlotProps {
   readonly timeline: TimelineView;
-  /** Cursor: virtual time in microseconds and number of events delivered so far. */
+  /** The cursor: simulated time in microseconds, and the number of events delivered. */
   readonly at: number;
   readonly step: number;
-  /** Names of the known lanes, or a laboratory's own. */
+  /** Built-in lane names, or a consistency lab's own. */
   readonly lanes: readonly string[];
   readonly compress: boolean;
   readonly lang: Lang;
   readonly variant: 'study' | 'projector';
   /** Entity id or `event/118`. */
   readonly selection: string | null;
-  /** While a question is open: nothing after this time is shown or reachable. */
+  /** While a question is open, nothing after this time is shown or reachable. */
   readonly hiddenFrom?: number | null;
-  /** How far the run has been computed; without it all of it is. The rest is hatched. */
+  /** How far the run has been computed; defaults to all of it. The rest is hatched. */
   readonly computedUntil?: number;
-  /** The causal chain of what is selected: causes in solid ink, effects dashed, the rest recedes. */
+  /** The selection's causal chain: causes are solid, effects dashed, and other marks dimmed. */
   readonly chain?: TimelineChain | null;
-  /** Other branches of this run, drawn as thin lanes under the leaders from where they part. */
+  /** Other branches, drawn as thin lanes below the leader bands, starting where they diverge. */
   readonly ghosts?: readonly GhostLane[];
-  /** Name of the branch on the stage, e.g. `B`; only of use together with `ghosts`. */
+  /** The current branch's letter, such as `B`. Used only with `ghosts`. */
   readonly branch?: string;
   readonly bookmarks?: readonly TimelineBookmark[];
   readonly questions?: readonly TimelineQuestion[];
-  /** Where "pause when" conditions are met, as small octagons. */
+  /** Breakpoint hits, drawn as small octagons. */
   readonly breakpoints?: readonly TimelineBreakpoint[];
-  /** Events that a search has found; null = nothing is searched. */
+  /** The ids of the events that match the search; null if there is no search. */
   readonly found?: readonly number[] | null;
   onSeek(target: SeekTarget): void;
   onScrub(phase: ScrubPhase, at: number): void;
   onSelect(id: string | null): void;
-  /** What an event says, for the hover card; null when there is none. */
-  onDescribe?(id: number): Promise<EventAnswer | null>;
-  /** Another branch was chosen. */
+  /** Fetches an event's details for the hover card; null if there is no such event. */
+  onDescribe?(id: number): Promise<EventDetails | null>;
+  /** Called when another branch is chosen. */
   onBranch?(name: string): void;
-  /** Takes a bookmark away. */
+  /** Called to remove a bookmark. */
   onBookmark?(at: number): void;
 }
 
 interface Props extends PlotProps {
-  /** Last time that may be shown. */
+  /** The latest time that may be shown. */
   readonly stop: number;
-  /** What stands beside the plot. */
+  /** Content beside the plot. */
   readonly children?: ReactNode;
 }
 
-/** What one press of `+` does. */
+/** The zoom factor for one press of `+`. */
 const ZOOM_STEP = 1.6;
 
 export function Plot(props: Props) {
   const { timeline, lanes, at, step, compress, variant, lang, ghosts } = props;
-  const { hiddenFrom = null, computedUntil = timeline.end } = props;
+  const { hiddenFrom = null, computedUntil = timeline.endTerm } = props;
   const box = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLDivElement>(null);
-  const width = useWidth(box, 1010);
-  const preview = usePreview();
+  const width = useElementWidth(box, 1010);
+  const preview = useHoverTarget();
   const extras = useExtras();
-  const handle = useZoom(box, at);
-  const { zoom } = handle;
-  // The app may pass a fresh list with each frame; its words are what counts.
+  const zoomControl = useZoom(box, at);
+  const { zoom } = zoomControl;
+  // The caller may pass a new array every frame, so memoize on its content.
   const laneNames = lanes.join(' ');
-  const drawn = useMemo(() => {
-    const shown = { timeline, lanes: laneNames.split(' '), width, compress, variant, hiddenFrom };
-    return layout({ ...shown, computedUntil, lang, ghosts: ghosts ?? [], zoom });
+  const plotLayout = useMemo(() => {
+    const visibleRange = {
+      timeline,
+      lanes: laneNames.split(' '),
+      width,
+      compress,
+      variant,
+      hiddenFrom,
+    };
+    return layoutTimeline({ ...visibleRange, computedUntil, lang, ghosts: ghosts ?? [], zoom });
   }, [
     timeline,
     laneNames,
@@ -120,73 +129,82 @@ export function Plot(props: Props) {
     ghosts,
     zoom,
   ]);
-  const view = useMemo(() => ({ base: drawn.base, width: drawn.plotWidth }), [drawn]);
-  const { look } = handle;
-  useLayoutEffect(() => look(view), [look, view]);
-  const { signs, octagons } = useSigns(extras, drawn, timeline.events, props);
-  usePainting(canvas, { ...props, drawn, events: timeline.events, extras, signs, octagons });
+  const view = useMemo(
+    () => ({ base: plotLayout.base, width: plotLayout.plotWidth }),
+    [plotLayout],
+  );
+  const { setView } = zoomControl;
+  useLayoutEffect(() => setView(view), [setView, view]);
+  const { signs, octagons } = useTimelineSigns(extras, plotLayout, timeline.events, props);
+  usePainting(canvas, { ...props, plotLayout, events: timeline.events, extras, signs, octagons });
 
-  const pick = (target: Target) => {
-    const [event, sign, branch] = [eventOf(target), signOf(target, signs), branchOf(target)];
+  const pick = (target: TimelineTarget) => {
+    const [event, sign, branch] = [
+      getTargetEventId(target),
+      getTargetSign(target, signs),
+      getTargetBranch(target),
+    ];
     if (event !== null) {
       props.onSelect(target);
-      // Cursor right after the event: that many have been delivered then.
+      // Put the cursor right after the event.
       props.onSeek({ step: event + 1 });
     } else if (sign !== null) props.onSeek({ at: sign.at });
     else if (branch !== null) props.onBranch?.(branch);
   };
-  const playheadX = drawn.axis.toX(at, drawn.plotWidth);
+  const playheadX = plotLayout.axis.toX(at, plotLayout.plotWidth);
   const scrub = useScrub({
-    timeAt: (x) => Math.floor(drawn.axis.toTime(x, drawn.plotWidth)),
+    timeAt: (x) => Math.floor(plotLayout.axis.toTime(x, plotLayout.plotWidth)),
     playheadX,
-    pickAt: (x, y, reach) => targetAt(drawn, signs, x, y, reach),
+    pickAt: (x, y, radius) => findTargetAt(plotLayout, signs, x, y, radius),
     onPick: pick,
     onScrub: (phase, time) => props.onScrub(phase, time),
   });
   const pinch = usePinch({
     onStart: scrub.cancel,
     onPinch: (factor, x, moved) => {
-      handle.by(factor, x);
-      handle.pan(moved);
+      zoomControl.zoomBy(factor, x);
+      zoomControl.pan(moved);
     },
   });
   const zoomBy = (factor: number) => {
-    const isSeen = playheadX >= 0 && playheadX <= drawn.plotWidth;
-    handle.by(factor, isSeen ? playheadX : undefined);
+    const isPlayheadVisible = playheadX >= 0 && playheadX <= plotLayout.plotWidth;
+    zoomControl.zoomBy(factor, isPlayheadVisible ? playheadX : undefined);
   };
 
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>) => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
-    const target = targetOf(event.target);
+    const target = getElementTarget(event.target);
     const { key } = event;
     if (key === '+' || key === '=') zoomBy(ZOOM_STEP);
     else if (key === '-') zoomBy(1 / ZOOM_STEP);
-    else if (key === '0') handle.fit();
+    else if (key === '0') zoomControl.fit();
     else if (target === null || event.shiftKey) return;
-    // The page's own arrows step the run; inside the lanes they move from mark to mark.
+    // Arrow keys normally step the run; inside the lanes they move between marks.
     else if (key.startsWith('Arrow') && canvas.current !== null)
-      focusOn(canvas.current, neighbour(drawn, signs, target, key as Arrow));
+      focusTarget(canvas.current, findNeighborTarget(plotLayout, signs, target, key as ArrowKey));
     else if (key === 'Enter') pick(target);
     else if (key === 'Delete' || key === 'Backspace') {
-      const sign = signOf(target, signs);
+      const sign = getTargetSign(target, signs);
       if (sign?.kind !== 'bookmark') return;
       props.onBookmark?.(sign.at);
       if (canvas.current !== null)
-        focusOn(canvas.current, neighbour(drawn, signs, target, 'ArrowDown'));
+        focusTarget(canvas.current, findNeighborTarget(plotLayout, signs, target, 'ArrowDown'));
     } else return;
     event.preventDefault();
     event.stopPropagation();
   };
-  const lookAt = (event: PointerEvent<HTMLDivElement>) => {
-    const { x, y } = pointIn(event.currentTarget, event);
-    preview.point(event.buttons > 0 ? null : targetAt(drawn, signs, x, y));
+  const updateHover = (event: PointerEvent<HTMLDivElement>) => {
+    const { x, y } = getPointerPosition(event.currentTarget, event);
+    preview.point(event.buttons > 0 ? null : findTargetAt(plotLayout, signs, x, y));
   };
 
-  const { plotWidth } = drawn;
-  const shown = inView(view, zoom);
+  const { plotWidth } = plotLayout;
+  const visibleRange = getVisibleRange(view, zoom);
   return (
     <>
-      {variant === 'study' && <LaneLabels drawn={drawn} branch={props.branch} lang={lang} />}
+      {variant === 'study' && (
+        <LaneLabels plotLayout={plotLayout} branch={props.branch} lang={lang} />
+      )}
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the marks and the playhead in it are the controls */}
       <div
         className="tl-plot"
@@ -198,7 +216,7 @@ export function Plot(props: Props) {
         onPointerMove={(event) => {
           if (pinch.move(event)) return;
           scrub.handlers.onPointerMove(event);
-          lookAt(event);
+          updateHover(event);
         }}
         onPointerUp={(event) => {
           pinch.up(event);
@@ -209,25 +227,25 @@ export function Plot(props: Props) {
           scrub.handlers.onPointerCancel(event);
         }}
         onPointerLeave={() => preview.point(null)}
-        onDoubleClick={handle.fit}
+        onDoubleClick={zoomControl.fit}
         onKeyDown={onKeyDown}
-        onFocus={(event) => preview.focus(targetOf(event.target))}
+        onFocus={(event) => preview.focus(getElementTarget(event.target))}
         onBlur={preview.hide}
         onClick={(event) => {
-          // Screen readers press without a pointer.
-          const target = event.detail === 0 ? targetOf(event.target) : null;
+          // Screen readers click without a pointer.
+          const target = event.detail === 0 ? getElementTarget(event.target) : null;
           if (target !== null) pick(target);
         }}
       >
         <Canvas
           canvas={canvas}
-          drawn={drawn}
+          plotLayout={plotLayout}
           playheadX={playheadX}
           isHidden={hiddenFrom !== null}
           isWide={variant === 'study'}
           lang={lang}
         >
-          <PreviewRing target={preview.target} drawn={drawn} />
+          <PreviewRing target={preview.target} plotLayout={plotLayout} />
         </Canvas>
         <Playhead
           at={at}
@@ -236,21 +254,21 @@ export function Plot(props: Props) {
           stop={props.stop}
           x={Math.min(Math.max(playheadX, 0), plotWidth)}
           isBeyond={playheadX < 0 || playheadX > plotWidth}
-          height={drawn.frame.bottom}
+          height={plotLayout.frame.bottom}
           lang={lang}
           hasHandle={variant === 'study'}
         />
         {extras !== null && zoom.scale > 1 && (
-          <extras.Overview {...shown} width={plotWidth} onPan={handle.panTo} />
+          <extras.Overview {...visibleRange} width={plotWidth} onPan={zoomControl.panTo} />
         )}
         {extras !== null && preview.target !== null && (
           <extras.HoverCard
             target={preview.target}
-            drawn={drawn}
+            plotLayout={plotLayout}
             signs={signs}
             lang={lang}
             onDescribe={props.onDescribe}
-            onEnter={preview.stay}
+            onEnter={preview.keepOpen}
             onLeave={() => preview.point(null)}
           />
         )}
@@ -263,7 +281,7 @@ export function Plot(props: Props) {
               isFit={zoom.scale <= 1}
               lang={lang}
               onZoom={zoomBy}
-              onFit={handle.fit}
+              onFit={zoomControl.fit}
             />
           )}
         </div>
@@ -274,79 +292,85 @@ export function Plot(props: Props) {
 
 const NONE: readonly never[] = [];
 
-/** Bookmarks, questions and places to pause, where the drawing has them. */
-function useSigns(
-  extras: Extras | null,
-  drawn: Layout,
+/** Positions the bookmarks, questions and breakpoints. */
+function useTimelineSigns(
+  extras: TimelineExtras | null,
+  plotLayout: TimelineLayout,
   events: readonly EventView[],
   {
     bookmarks = NONE,
     questions = NONE,
     breakpoints = NONE,
   }: Pick<PlotProps, 'bookmarks' | 'questions' | 'breakpoints'>,
-): { readonly signs: readonly Sign[]; readonly octagons: readonly Octagon[] } {
+): { readonly signs: readonly TimelineSign[]; readonly octagons: readonly Octagon[] } {
   const signs = useMemo(
-    () => extras?.placeSigns(bookmarks, questions, drawn) ?? NONE,
-    [extras, bookmarks, questions, drawn],
+    () => extras?.placeSigns(bookmarks, questions, plotLayout) ?? NONE,
+    [extras, bookmarks, questions, plotLayout],
   );
   const octagons = useMemo(() => {
     if (extras === null || breakpoints.length === 0) return NONE;
     const lanes = new Map(events.map(({ id, lane }) => [id, lane]));
-    return extras.placeOctagons(breakpoints, (id) => lanes.get(id), drawn);
-  }, [extras, breakpoints, events, drawn]);
+    return extras.placeOctagons(breakpoints, (id) => lanes.get(id), plotLayout);
+  }, [extras, breakpoints, events, plotLayout]);
   return { signs, octagons };
 }
 
-interface Painted extends Pick<PlotProps, 'lang' | 'selection' | 'chain' | 'found'> {
-  readonly drawn: Layout;
+interface PaintInput extends Pick<PlotProps, 'lang' | 'selection' | 'chain' | 'found'> {
+  readonly plotLayout: TimelineLayout;
   readonly events: readonly EventView[];
-  readonly extras: Extras | null;
-  readonly signs: readonly Sign[];
+  readonly extras: TimelineExtras | null;
+  readonly signs: readonly TimelineSign[];
   readonly octagons: readonly Octagon[];
 }
 
-/** Draws what has changed and only then: a frame of a run that plays draws nothing here. */
-function usePainting(canvas: RefObject<HTMLElement | null>, input: Painted): void {
-  const { drawn, events, extras, signs, octagons, lang, selection } = input;
+/** Redraws only what changed. A playback frame draws nothing here. */
+function usePainting(canvas: RefObject<HTMLElement | null>, input: PaintInput): void {
+  const { plotLayout, events, extras, signs, octagons, lang, selection } = input;
   const { chain = null, found = null } = input;
   useLayoutEffect(() => {
-    if (canvas.current !== null) draw(canvas.current, drawn, lang);
-  }, [canvas, drawn, lang]);
+    if (canvas.current !== null) drawTimeline(canvas.current, plotLayout, lang);
+  }, [canvas, plotLayout, lang]);
 
   useLayoutEffect(() => {
-    if (canvas.current !== null) extras?.drawGhosts(canvas.current, drawn, lang);
-  }, [canvas, extras, drawn, lang]);
+    if (canvas.current !== null) extras?.drawGhosts(canvas.current, plotLayout, lang);
+  }, [canvas, extras, plotLayout, lang]);
 
   useLayoutEffect(() => {
-    if (canvas.current !== null) extras?.drawSigns(canvas.current, drawn, signs, octagons, lang);
-  }, [canvas, extras, drawn, signs, octagons, lang]);
+    if (canvas.current !== null)
+      extras?.drawSigns(canvas.current, plotLayout, signs, octagons, lang);
+  }, [canvas, extras, plotLayout, signs, octagons, lang]);
 
   useLayoutEffect(() => {
     if (canvas.current === null || extras === null) return;
-    extras.drawEmphasis(canvas.current, drawn, extras.emphasise(drawn, events, chain, found));
-  }, [canvas, extras, drawn, events, chain, found]);
+    extras.drawEmphasis(
+      canvas.current,
+      plotLayout,
+      extras.computeEmphasis(plotLayout, events, chain, found),
+    );
+  }, [canvas, extras, plotLayout, events, chain, found]);
 
   useLayoutEffect(() => {
-    if (canvas.current !== null) setTabStop(canvas.current, drawn, eventOf(selection));
-  }, [canvas, drawn, selection]);
+    if (canvas.current !== null)
+      setTabStop(canvas.current, plotLayout, getTargetEventId(selection));
+  }, [canvas, plotLayout, selection]);
 }
 
-/** Kept when it has come: another timeline has it at once. */
-let loaded: Extras | null = null;
-const loadExtras = later(() => import('./extras'));
+/** Cached, so that a later timeline has it immediately. */
+let cachedExtras: TimelineExtras | null = null;
+const loadExtras = lazyImport(() => import('./extras'));
 
-/** The parts that come after the first picture; null until they are there. */
-function useExtras(): Extras | null {
-  const [extras, setExtras] = useState(loaded);
+/** Lazy-loads the parts that the first picture does not need; null until then. */
+function useExtras(): TimelineExtras | null {
+  const [extras, setExtras] = useState(cachedExtras);
   useEffect(() => {
-    if (loaded !== null) return;
+    if (cachedExtras !== null) return;
     let isMounted = true;
     loadExtras().then(
-      ({ extras: parts }) => {
-        loaded = parts;
+      ({ timelineExtras: parts }) => {
+        cachedExtras = parts;
         if (isMounted) setExtras(parts);
       },
-      // Offline: the timeline stays what it is without them.
+      // Offline, the timeline works without them.
       () => undefined,
     );
     return () => {

@@ -1,3 +1,5 @@
+/** The timeline and its playback controls. */
+
 import './timeline.css';
 import './marks.css';
 import './controls.css';
@@ -5,14 +7,14 @@ import './variants.css';
 import { type MouseEvent, memo, useMemo, useRef } from 'react';
 import type { TimelineView } from '../../components/contract';
 import type { Lang } from '../../i18n/text';
-import { RATES, type Rate, speedOf } from '../../player/pace';
+import { getRateSpeed, PLAYBACK_RATES, type PlaybackRate } from '../../player/pace';
 import type { SeekTarget } from '../../player/types';
 import { formatTime } from '../../ui/axis';
-import { Playhead, useWidth } from './Canvas';
+import { Playhead, useElementWidth } from './Canvas';
 import { useScrub } from './input';
-import { axisOf } from './layout';
+import { createTimelineAxis } from './layout';
 import { Plot, type PlotProps } from './Plot';
-import { formatRate, newestEvent, texts } from './texts';
+import { formatCurrentEvent, formatRate, timelineTexts } from './texts';
 
 export interface TimelineProps extends Omit<PlotProps, 'timeline' | 'variant'> {
   readonly timeline: TimelineView | null;
@@ -20,30 +22,30 @@ export interface TimelineProps extends Omit<PlotProps, 'timeline' | 'variant'> {
   readonly variant: 'study' | 'projector' | 'article';
   readonly end: { readonly at: number; readonly step: number };
   readonly playing: boolean;
-  readonly rate: Rate;
-  /** What the machine really reaches, when that is less than the rate. */
+  readonly rate: PlaybackRate;
+  /** The speed actually achieved, when it is below `rate`. */
   readonly realRate: number | null;
   readonly reducedMotion: boolean;
   onPlay(): void;
   onPause(): void;
-  onRate(rate: Rate): void;
+  onRate(rate: PlaybackRate): void;
   onCompress(on: boolean): void;
-  /** Opens and closes the list of bookmarks and conditions; absent = there is none. */
+  /** Toggles the bookmarks and breakpoints panel. Absent if there is none. */
   onMarks?(): void;
   readonly marksOpen?: boolean;
-  /** Number of conditions to pause at that are set. */
+  /** The number of active breakpoints. */
   readonly conditions?: number;
-  /** Why playing has stopped where the cursor stands; null = not at a condition. */
+  /** The breakpoint that stopped playback at the cursor, or null. */
   readonly stoppedBy?: string | null;
 }
 
-/** The run at a glance and the only clock on the page. Nothing in here moves by itself. */
+/** Shows the whole run and the page's only clock. It has no animation of its own. */
 export function Timeline(props: TimelineProps) {
   const { timeline, at, step, end, playing, lang, variant, hiddenFrom = null } = props;
   const stop = hiddenFrom === null ? end.at : Math.min(end.at, hiddenFrom);
   const isWaiting = hiddenFrom !== null && at >= hiddenFrom;
-  const shown = useMemo(
-    () => timeline ?? { start: 0, end: 0, events: [], bands: [], cuts: [] },
+  const timelineOrEmpty = useMemo(
+    () => timeline ?? { start: 0, endTerm: 0, events: [], bands: [], cuts: [] },
     [timeline],
   );
   const isAtStart = step <= 0 && at <= 0;
@@ -51,31 +53,31 @@ export function Timeline(props: TimelineProps) {
   const transport = { isAtStart, isAtEnd, playing, lang, isWaiting };
   const { rate, realRate, compress, onRate, onCompress } = props;
   const pace = { rate, realRate, compress, lang, onRate, onCompress };
-  const moves = { onSeek: props.onSeek, onPlay: props.onPlay, onPause: props.onPause };
+  const transportHandlers = { onSeek: props.onSeek, onPlay: props.onPlay, onPause: props.onPause };
   return (
     <section
       className={`tl tl-${variant}`}
       data-panel="timeline"
       data-reduced-motion={props.reducedMotion}
-      aria-label={texts[lang].timeline}
+      aria-label={timelineTexts[lang].timeline}
       lang={lang}
     >
       {variant === 'article' ? (
         <>
-          <Transport {...transport} {...moves} kind="article" />
-          <ArticleBar {...props} timeline={shown} stop={stop} />
+          <Transport {...transport} {...transportHandlers} kind="article" />
+          <PhoneScrubber {...props} timeline={timelineOrEmpty} stop={stop} />
           <Readout at={at} step={step} lang={lang} isShort />
         </>
       ) : (
         <>
           {variant === 'study' && (
             <div className="tl-controls">
-              <Transport {...transport} {...moves} kind="study" />
+              <Transport {...transport} {...transportHandlers} kind="study" />
               <PaceControls {...pace} />
-              <PauseWhen {...props} />
+              <BreakpointsButton {...props} />
             </div>
           )}
-          <Plot {...props} timeline={shown} variant={variant} stop={stop}>
+          <Plot {...props} timeline={timelineOrEmpty} variant={variant} stop={stop}>
             <Readout at={at} step={step} lang={lang} stoppedBy={props.stoppedBy ?? null} />
           </Plot>
         </>
@@ -89,30 +91,32 @@ type PaceProps = Pick<
   'rate' | 'realRate' | 'compress' | 'lang' | 'onRate' | 'onCompress'
 >;
 
-/** A native select: its list works with every keyboard, finger and screen reader. */
+/** Uses a native select, which works with any keyboard, touch screen and screen reader. */
 const PaceControls = memo(function PaceControls(props: PaceProps) {
   const { rate, realRate, compress, lang, onRate, onCompress } = props;
-  const words = texts[lang];
-  const isSlower = realRate !== null && realRate < speedOf(rate) * 0.95;
-  const rates = [...new Set([...RATES, rate])].sort((one, other) => speedOf(one) - speedOf(other));
+  const labels = timelineTexts[lang];
+  const isSlower = realRate !== null && realRate < getRateSpeed(rate) * 0.95;
+  const rates = [...new Set([...PLAYBACK_RATES, rate])].sort(
+    (a, b) => getRateSpeed(a) - getRateSpeed(b),
+  );
   return (
     <div className="tl-pace">
       <span className="tl-rate">
         <select
-          aria-label={words.rate}
-          title={words.rate}
+          aria-label={labels.rate}
+          title={labels.rate}
           value={rate}
           onChange={({ target: { value } }) => onRate(value === 'events' ? value : Number(value))}
         >
-          {rates.map((each) => (
-            <option key={each} value={each}>
-              {each === 'events' ? words.byEvents : formatRate(each)}
+          {rates.map((option) => (
+            <option key={option} value={option}>
+              {option === 'events' ? labels.byEvents : formatRate(option)}
             </option>
           ))}
         </select>
       </span>
       {isSlower ? (
-        <span className="tl-real-rate">{words.realRate(formatRate(realRate))}</span>
+        <span className="tl-real-rate">{labels.realRate(formatRate(realRate))}</span>
       ) : (
         <button
           type="button"
@@ -120,18 +124,23 @@ const PaceControls = memo(function PaceControls(props: PaceProps) {
           aria-pressed={compress}
           onClick={() => onCompress(!compress)}
         >
-          {words.compressed}
+          {labels.compressed}
         </button>
       )}
     </div>
   );
 });
 
-type PauseProps = Pick<TimelineProps, 'lang' | 'onMarks' | 'marksOpen' | 'conditions'>;
+type BreakpointsButtonProps = Pick<TimelineProps, 'lang' | 'onMarks' | 'marksOpen' | 'conditions'>;
 
-/** Opens the list of bookmarks and conditions; says how many conditions are set. */
-function PauseWhen({ lang, onMarks, marksOpen = false, conditions = 0 }: PauseProps) {
-  const words = texts[lang];
+/** Opens the bookmarks and breakpoints panel, and shows the number of active breakpoints. */
+function BreakpointsButton({
+  lang,
+  onMarks,
+  marksOpen = false,
+  conditions = 0,
+}: BreakpointsButtonProps) {
+  const labels = timelineTexts[lang];
   if (onMarks === undefined) return null;
   return (
     <button
@@ -144,11 +153,11 @@ function PauseWhen({ lang, onMarks, marksOpen = false, conditions = 0 }: PausePr
       <svg className="tl-octagon" viewBox="-8 -8 16 16" width="14" height="14" aria-hidden="true">
         <path d="M-3 -7.2h6l4.2 4.2v6l-4.2 4.2h-6l-4.2 -4.2v-6z" />
       </svg>
-      {words.pauseWhen}
+      {labels.pauseWhen}
       {conditions > 0 && (
         <b>
           <span aria-hidden="true">{conditions}</span>
-          <span className="unseen">{words.conditions(conditions)}</span>
+          <span className="unseen">{labels.conditions(conditions)}</span>
         </b>
       )}
     </button>
@@ -160,16 +169,16 @@ interface ReadoutProps {
   readonly step: number;
   readonly lang: Lang;
   readonly isShort?: boolean;
-  /** The condition at which playing has stopped here. */
+  /** The breakpoint that stopped playback here. */
   readonly stoppedBy?: string | null;
 }
 
-/** Both clocks: virtual time and the newest event. */
+/** Shows the simulated time and the latest event. */
 function Readout({ at, step, lang, isShort = false, stoppedBy = null }: ReadoutProps) {
   return (
     <div className="tl-readout" data-time={Math.floor(at)} data-step={step}>
       <b>{formatTime(at)}</b>
-      {!isShort && <span className="tl-event">{newestEvent(step, lang)}</span>}
+      {!isShort && <span className="tl-event">{formatCurrentEvent(step, lang)}</span>}
       {stoppedBy !== null && (
         <span className="tl-stopped" title={stoppedBy}>
           <svg
@@ -188,21 +197,21 @@ function Readout({ at, step, lang, isShort = false, stoppedBy = null }: ReadoutP
   );
 }
 
-interface BarProps extends TimelineProps {
+interface PhoneScrubberProps extends TimelineProps {
   readonly timeline: TimelineView;
   readonly stop: number;
 }
 
-/** A line to drag along: on a phone the story is read, not surveyed. */
-function ArticleBar(props: BarProps) {
+/** On a phone the timeline is just a line to drag along. */
+function PhoneScrubber(props: PhoneScrubberProps) {
   const { timeline, at, step, stop, compress, lang, onScrub } = props;
   const frontier = Math.min(props.computedUntil ?? stop, stop);
   const box = useRef<HTMLDivElement>(null);
-  const width = useWidth(box, 140);
-  const isHidden = stop < timeline.end;
+  const width = useElementWidth(box, 140);
+  const isHidden = stop < timeline.endTerm;
   const axis = useMemo(
     () =>
-      axisOf(
+      createTimelineAxis(
         timeline.events,
         [],
         { start: timeline.start, frontier, end: stop },
@@ -210,11 +219,11 @@ function ArticleBar(props: BarProps) {
       ),
     [timeline, frontier, stop, compress],
   );
-  // While a question is open the line goes on, but the way there is closed.
-  const reach = isHidden ? width * 0.78 : width;
-  const x = axis.toX(at, reach);
+  // While a question is open, the line continues past the reachable part.
+  const usableWidth = isHidden ? width * 0.78 : width;
+  const x = axis.toX(at, usableWidth);
   const scrub = useScrub({
-    timeAt: (position) => Math.floor(axis.toTime(position, reach)),
+    timeAt: (position) => Math.floor(axis.toTime(position, usableWidth)),
     playheadX: x,
     pickAt: () => null,
     onPick: () => undefined,
@@ -224,7 +233,7 @@ function ArticleBar(props: BarProps) {
     <div className="tl-bar" ref={box} {...scrub.handlers}>
       <span className="tl-bar-past" style={{ width: x }} />
       {frontier < stop && (
-        <span className="tl-bar-computing" style={{ left: axis.toX(frontier, reach) }} />
+        <span className="tl-bar-computing" style={{ left: axis.toX(frontier, usableWidth) }} />
       )}
       <Playhead
         at={at}
@@ -241,13 +250,13 @@ function ArticleBar(props: BarProps) {
 
 interface TransportProps {
   readonly isAtStart: boolean;
-  /** At the end, or where a question waits. */
+  /** At the end of the run, or at an open question. */
   readonly isAtEnd: boolean;
   readonly playing: boolean;
   readonly lang: Lang;
-  /** A question is open: the run goes on only after an answer. */
+  /** A question is open, so playback waits for an answer. */
   readonly isWaiting?: boolean;
-  /** The article has no room for start and end; its targets are made for thumbs. */
+  /** The phone variant omits the start and end buttons and has larger touch targets. */
   readonly kind?: 'study' | 'article';
   onSeek(target: SeekTarget): void;
   onPlay(): void;
@@ -263,44 +272,49 @@ const ICONS = {
   toEnd: 'M-6 -6v12l9 -6zM4 -6h2v12h-2z',
 };
 
-/** Buttons stay focusable at either end of the run: who steps by keyboard keeps their place. */
+/** Buttons stay focusable at either end of the run, so keyboard users keep their place. */
 export const Transport = memo(function Transport(props: TransportProps) {
   const { isAtStart, isAtEnd, playing, lang, isWaiting = false, kind = 'study' } = props;
-  const words = texts[lang];
-  // Alt steps through every event, as the keyboard does.
+  const labels = timelineTexts[lang];
+  // Alt steps through every event, as it does with the arrow keys.
   const stepTo = (target: 'next' | 'previous') => (event: MouseEvent) => {
     props.onSeek(event.altKey ? `${target}Raw` : target);
   };
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset is for forms
-    <div className={`tl-transport tl-transport-${kind}`} role="group" aria-label={words.transport}>
+    <div className={`tl-transport tl-transport-${kind}`} role="group" aria-label={labels.transport}>
       {kind === 'study' && (
         <TransportButton
-          name={words.toStart}
+          name={labels.toStart}
           icon="toStart"
-          isOff={isAtStart}
+          isDisabled={isAtStart}
           onPress={() => props.onSeek('start')}
         />
       )}
       <TransportButton
-        name={words.previous}
+        name={labels.previous}
         icon="previous"
-        isOff={isAtStart}
+        isDisabled={isAtStart}
         onPress={stepTo('previous')}
       />
       <TransportButton
-        name={isWaiting ? words.answerFirst : playing ? words.pause : words.play}
+        name={isWaiting ? labels.answerFirst : playing ? labels.pause : labels.play}
         icon={isWaiting ? 'question' : playing ? 'pause' : 'play'}
-        isOff={isWaiting}
+        isDisabled={isWaiting}
         isMain
         onPress={playing ? props.onPause : props.onPlay}
       />
-      <TransportButton name={words.next} icon="next" isOff={isAtEnd} onPress={stepTo('next')} />
+      <TransportButton
+        name={labels.next}
+        icon="next"
+        isDisabled={isAtEnd}
+        onPress={stepTo('next')}
+      />
       {kind === 'study' && (
         <TransportButton
-          name={words.toEnd}
+          name={labels.toEnd}
           icon="toEnd"
-          isOff={isAtEnd}
+          isDisabled={isAtEnd}
           onPress={() => props.onSeek('end')}
         />
       )}
@@ -311,20 +325,20 @@ export const Transport = memo(function Transport(props: TransportProps) {
 interface ButtonProps {
   readonly name: string;
   readonly icon: keyof typeof ICONS | 'question';
-  readonly isOff: boolean;
+  readonly isDisabled: boolean;
   readonly isMain?: boolean;
   onPress(event: MouseEvent): void;
 }
 
-function TransportButton({ name, icon, isOff, isMain = false, onPress }: ButtonProps) {
+function TransportButton({ name, icon, isDisabled, isMain = false, onPress }: ButtonProps) {
   return (
     <button
       type="button"
       className={isMain ? 'tl-button is-main' : 'tl-button'}
       aria-label={name}
       title={name}
-      aria-disabled={isOff}
-      onClick={isOff ? undefined : onPress}
+      aria-disabled={isDisabled}
+      onClick={isDisabled ? undefined : onPress}
     >
       <svg viewBox="-16 -16 32 32" width="32" height="32" aria-hidden="true">
         {isMain && <circle r="16" />}

@@ -1,9 +1,12 @@
-import type { BandView, TimelineView } from '../../components/contract';
+import type { LeaderBandView, TimelineView } from '../../components/contract';
 import type { Lang } from '../../i18n/text';
-import type { Axis } from '../../player/pace';
-import { formatDuration, texts, textWidth } from './texts';
+import type { TimeAxis } from '../../player/pace';
+import { estimateLabelWidth, formatDuration, timelineTexts } from './texts';
 
-/** Who led when: one row while the cluster is whole, a row per side while it is cut. */
+/**
+ * Lays out the timeline's leader bands: one row for a connected cluster, and one per side during a
+ * partition.
+ */
 
 export interface BandMark {
   readonly key: string;
@@ -11,44 +14,43 @@ export interface BandMark {
   readonly y: number;
   readonly width: number;
   readonly height: number;
-  /** Which tint; null where nobody leads. */
+  /** Alternates by term; null if there is no leader. */
   readonly tint: 'odd' | 'even' | null;
-  /** The longest wording that fits, or ''. */
+  /** The longest label that fits, or ''. */
   readonly text: string;
   readonly textX: number;
 }
 
 const INDENT = 8;
 
-/** How many rows stretches take. */
-export function rowsOf(list: readonly Stretch[]): number {
-  return list.reduce((most, { row, rows }) => Math.max(most, row + rows), 0);
+export function countBandRows(list: readonly LeaderStretch[]): number {
+  return list.reduce((max, { row, rows }) => Math.max(max, row + rows), 0);
 }
 
-/** Where the rows stand, and how large their words are. */
-interface Rows {
+/** The rows' geometry and font size. */
+interface BandStyle {
   readonly bands: { readonly top: number; readonly height: number; readonly gap: number };
   readonly font: number;
 }
 
-interface Place {
-  readonly axis: Axis;
+interface BandContext {
+  readonly axis: TimeAxis;
   readonly width: number;
   readonly lang: Lang;
 }
 
-export function bandMarks(
-  list: readonly Stretch[],
-  { bands: { top, height, gap }, font }: Rows,
-  { axis, width, lang }: Place,
+export function layoutBandMarks(
+  list: readonly LeaderStretch[],
+  { bands: { top, height, gap }, font }: BandStyle,
+  { axis, width, lang }: BandContext,
 ): readonly BandMark[] {
   const shown = list.filter(({ from, to }) => to >= axis.start && from <= axis.end);
   return shown.map((stretch): BandMark => {
     const left = Math.max(0, axis.toX(stretch.from, width));
     const right = Math.min(width, axis.toX(stretch.to, width));
-    const room = widestRoom(left, right, axis, width);
-    const text = wording(stretch, lang).find(
-      (words) => textWidth(words, font) + INDENT * 1.5 <= room.to - room.from,
+    const span = findWidestSpan(left, right, axis, width);
+    const text = getLabelCandidates(stretch, lang).find(
+      (label) => estimateLabelWidth(label, font) + INDENT * 1.5 <= span.to - span.from,
     );
     return {
       key: `${stretch.row}/${stretch.from}/${stretch.member ?? '-'}/${stretch.term}`,
@@ -58,62 +60,65 @@ export function bandMarks(
       height: stretch.rows * (height + gap) - gap,
       tint: stretch.member === null ? null : stretch.term % 2 === 1 ? 'odd' : 'even',
       text: text ?? '',
-      textX: room.from + INDENT,
+      textX: span.from + INDENT,
     };
   });
 }
 
-/** From the full sentence to the bare numeral: the term is always printed where anything fits. */
-function wording({ member, term, side, from, to }: Stretch, lang: Lang): readonly string[] {
-  const words = texts[lang];
-  const prefix = side === '' ? '' : `${side.length > 1 ? words.sideOf(side) : side}: `;
+/** Returns labels from longest to shortest. Even the shortest shows the term. */
+function getLabelCandidates(
+  { member, term, side, from, to }: LeaderStretch,
+  lang: Lang,
+): readonly string[] {
+  const labels = timelineTexts[lang];
+  const prefix = side === '' ? '' : `${side.length > 1 ? labels.sideOf(side) : side}: `;
   if (member === null) {
-    const duration = words.noLeaderFor(formatDuration(to - from));
-    return [prefix + duration, prefix + words.noLeader, words.noLeader];
+    const duration = labels.noLeaderFor(formatDuration(to - from));
+    return [prefix + duration, prefix + labels.noLeader, labels.noLeader];
   }
   const name = member.slice(member.lastIndexOf('/') + 1);
   return [
-    prefix + words.leads(name, term),
+    prefix + labels.leads(name, term),
     `${prefix}${name} T${term}`,
     `${name} T${term}`,
     `T${term}`,
   ];
 }
 
-/** Words do not run across a fold. */
-function widestRoom(left: number, right: number, axis: Axis, width: number) {
+/** Labels do not cross a fold in the axis. */
+function findWidestSpan(left: number, right: number, axis: TimeAxis, width: number) {
   const folds = axis.breaks.map(({ from, to }) => {
     return { from: axis.toX(from, width), to: axis.toX(to, width) };
   });
   const inside = folds.filter(({ from, to }) => to > left && from < right);
   const starts = [left, ...inside.map(({ to }) => to)];
   const ends = [...inside.map(({ from }) => from), right];
-  const rooms = starts.map((from, index) => ({ from, to: ends[index] ?? right }));
-  return rooms.reduce((best, room) => (room.to - room.from > best.to - best.from ? room : best));
+  const spans = starts.map((from, index) => ({ from, to: ends[index] ?? right }));
+  return spans.reduce((best, span) => (span.to - span.from > best.to - best.from ? span : best));
 }
 
-interface Stretch {
+interface LeaderStretch {
   readonly row: number;
-  /** Rows it covers: all of them while there is one cluster, one of them on a side. */
+  /** The number of rows covered: all for a connected cluster, one for a side. */
   readonly rows: number;
   readonly from: number;
   readonly to: number;
-  /** null = nobody leads. */
+  /** Null if there is no leader. */
   readonly member: string | null;
   readonly term: number;
-  /** Letter or first member of the side, '' while the cluster is whole. */
+  /** The side's letter or first member; '' without a partition. */
   readonly side: string;
 }
 
-type Slot = Omit<Stretch, 'from' | 'to'>;
+type BandSlot = Omit<LeaderStretch, 'from' | 'to'>;
 
-export function stretches(
+export function computeLeaderStretches(
   timeline: TimelineView,
   end: number,
-  rowsMax: number,
-  /** Beside branches, or where no picture shows them, the letters of the sides would be taken for those of branches. */
+  maxRows: number,
+  /** Name sides by a member where their letters could be mistaken for branch letters. */
   isByMember = false,
-): readonly Stretch[] {
+): readonly LeaderStretch[] {
   const { start, bands } = timeline;
   const cuts = timeline.cuts
     .map((cut) => ({
@@ -126,7 +131,7 @@ export function stretches(
   if (bands.length === 0 || end <= start) return [];
   const ends = [...bands, ...cuts].flatMap(({ from, to }) => [from, to ?? end]);
   const inside = ends.filter((time) => time > start && time < end);
-  const bounds = [...new Set([start, ...inside, end])].sort((one, other) => one - other);
+  const bounds = [...new Set([start, ...inside, end])].sort((a, b) => a - b);
   const spans = bounds.slice(1).map((to, index) => ({ from: bounds[index] ?? start, to }));
   const moments = spans.map((span) => ({
     ...span,
@@ -134,63 +139,67 @@ export function stretches(
     cut: cuts.find((cut) => cut.from <= span.from && (cut.to ?? end) >= span.to),
   }));
   const needed = moments.map(({ leaders, cut }) => cut?.sides.length ?? leaders.length);
-  const rows = Math.min(rowsMax, Math.max(1, ...needed));
+  const rows = Math.min(maxRows, Math.max(1, ...needed));
 
-  const done: Stretch[] = [];
-  let open: Stretch[] = [];
+  const finished: LeaderStretch[] = [];
+  let open: LeaderStretch[] = [];
   for (const { from, to, leaders, cut } of moments) {
     const slots =
-      cut === undefined ? whole(leaders, rows, open) : divided(leaders, rows, cut.sides);
+      cut === undefined
+        ? getUnpartitionedSlots(leaders, rows, open)
+        : getPartitionedSlots(leaders, rows, cut.sides);
     const next = slots.map((slot) => {
-      const same = open.find((before) => isSame(before, slot));
-      return { ...slot, from: same?.from ?? from, to };
+      const continued = open.find((before) => isSameSlot(before, slot));
+      return { ...slot, from: continued?.from ?? from, to };
     });
-    done.push(...open.filter((before) => !next.some((slot) => isSame(before, slot))));
+    finished.push(...open.filter((before) => !next.some((slot) => isSameSlot(before, slot))));
     open = next;
   }
-  return [...done, ...open].sort((one, other) => one.from - other.from || one.row - other.row);
+  return [...finished, ...open].sort((a, b) => a.from - b.from || a.row - b.row);
 }
 
-function whole(
-  leaders: readonly BandView[],
+function getUnpartitionedSlots(
+  leaders: readonly LeaderBandView[],
   rows: number,
-  before: readonly Slot[],
-): readonly Slot[] {
+  before: readonly BandSlot[],
+): readonly BandSlot[] {
   const [only, second] = leaders;
   if (only === undefined) return [{ row: 0, rows, member: null, term: 0, side: '' }];
   if (second === undefined || rows === 1) {
     const newest = leaders.reduce((best, band) => (band.term > best.term ? band : best), only);
     return [{ row: 0, rows, member: newest.member, term: newest.term, side: '' }];
   }
-  // Two leaders in a healed cluster, for a moment: each stays in its row, a new one finds its own.
-  const rowOf = new Map<BandView, number>();
+  // A healed cluster can briefly have two leaders. Each keeps its row, and a new one takes a free
+  // row.
+  const rowByBand = new Map<LeaderBandView, number>();
   for (const band of leaders) {
     const slot = before.find(({ member, term }) => member === band.member && term === band.term);
-    if (slot !== undefined && ![...rowOf.values()].includes(slot.row)) rowOf.set(band, slot.row);
+    if (slot !== undefined && ![...rowByBand.values()].includes(slot.row))
+      rowByBand.set(band, slot.row);
   }
   for (const band of leaders) {
-    const free = [...Array(rows).keys()].find((row) => ![...rowOf.values()].includes(row));
-    if (!rowOf.has(band) && free !== undefined) rowOf.set(band, free);
+    const free = [...Array(rows).keys()].find((row) => ![...rowByBand.values()].includes(row));
+    if (!rowByBand.has(band) && free !== undefined) rowByBand.set(band, free);
   }
-  return [...rowOf].map(([band, row]) => {
+  return [...rowByBand].map(([band, row]) => {
     return { row, rows: 1, member: band.member, term: band.term, side: '' };
   });
 }
 
-function divided(
-  leaders: readonly BandView[],
+function getPartitionedSlots(
+  leaders: readonly LeaderBandView[],
   rows: number,
   sides: TimelineView['cuts'][number]['sides'],
-): readonly Slot[] {
-  const led = sides.map((side) => {
-    const here = leaders.filter((band) => side.members.includes(shortName(band.member)));
-    const newest = here.sort((one, other) => other.term - one.term)[0];
+): readonly BandSlot[] {
+  const sideLeaders = sides.map((side) => {
+    const here = leaders.filter((band) => side.members.includes(getMemberName(band.member)));
+    const newest = here.sort((a, b) => b.term - a.term)[0];
     return { side, newest };
   });
-  // With more sides than rows, those that somebody leads are worth showing.
-  const crowded = led.length > rows;
-  const shown = crowded ? led.filter(({ newest }) => newest !== undefined) : led;
-  return (shown.length > 0 ? shown : led).slice(0, rows).map(({ side, newest }, row) => ({
+  // With more sides than rows, prefer those that have a leader.
+  const isCrowded = sideLeaders.length > rows;
+  const shown = isCrowded ? sideLeaders.filter(({ newest }) => newest !== undefined) : sideLeaders;
+  return (shown.length > 0 ? shown : sideLeaders).slice(0, rows).map(({ side, newest }, row) => ({
     row,
     rows: 1,
     member: newest === undefined ? null : newest.member,
@@ -199,17 +208,17 @@ function divided(
   }));
 }
 
-/** Views name members `e1`; an entity id is accepted too. */
-function shortName(member: string): string {
+/** Accepts a member name such as `e1`, or an entity id. */
+function getMemberName(member: string): string {
   return member.slice(member.lastIndexOf('/') + 1);
 }
 
-function isSame(one: Slot, other: Slot): boolean {
+function isSameSlot(a: BandSlot, b: BandSlot): boolean {
   return (
-    one.row === other.row &&
-    one.rows === other.rows &&
-    one.member === other.member &&
-    one.term === other.term &&
-    one.side === other.side
+    a.row === b.row &&
+    a.rows === b.rows &&
+    a.member === b.member &&
+    a.term === b.term &&
+    a.side === b.side
   );
 }

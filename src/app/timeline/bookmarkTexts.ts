@@ -1,24 +1,26 @@
+/** English and Korean texts for the bookmarks and breakpoints panel. */
+
 import type { Lang } from '../../i18n/text';
 import type { BreakSpec } from '../../player/types';
 
-type Kind = Exclude<BreakSpec['kind'], 'state'>;
+type BuiltInBreakKind = Exclude<BreakSpec['kind'], 'state'>;
 
-interface MarksTexts {
+interface BookmarkTexts {
   readonly title: string;
   readonly close: string;
   readonly search: string;
   readonly searchHint: string;
   readonly none: string;
   readonly count: (count: number) => string;
-  readonly place: (place: number, count: number) => string;
-  readonly previousFind: string;
-  readonly nextFind: string;
+  readonly position: (index: number, count: number) => string;
+  readonly previousMatch: string;
+  readonly nextMatch: string;
   readonly pauseWhen: string;
-  readonly kinds: Readonly<Record<Kind, string>>;
+  readonly kinds: Readonly<Record<BuiltInBreakKind, string>>;
   readonly state: (entity: string, state: string) => string;
-  readonly met: (count: number, isAll: boolean) => string;
+  readonly hitCount: (count: number, isAll: boolean) => string;
   readonly next: string;
-  readonly nextOf: (name: string) => string;
+  readonly nextHitLabel: (name: string) => string;
   readonly custom: string;
   readonly entity: string;
   readonly becomes: string;
@@ -30,19 +32,19 @@ interface MarksTexts {
   readonly goTo: (time: string) => string;
   readonly label: (time: string) => string;
   readonly labelHint: string;
-  readonly behind: (count: number) => string;
+  readonly hiddenByQuestion: (count: number) => string;
 }
 
-const en: MarksTexts = {
+const en: BookmarkTexts = {
   title: 'Bookmarks, conditions and search',
   close: 'Close',
   search: 'Search events',
   searchHint: 'commit e3',
   none: 'No event has these words.',
   count: (count) => (count === 1 ? '1 event' : `${count} events`),
-  place: (place, count) => `${place} of ${count}`,
-  previousFind: 'Previous event found',
-  nextFind: 'Next event found',
+  position: (index, count) => `${index} of ${count}`,
+  previousMatch: 'Previous event found',
+  nextMatch: 'Next event found',
   pauseWhen: 'Pause when',
   kinds: {
     leader: 'the leader changes',
@@ -51,9 +53,9 @@ const en: MarksTexts = {
     invariant: 'an invariant breaks',
   },
   state: (entity, state) => `${entity} becomes ${state}`,
-  met: (count, isAll) => `${count === 0 ? 'never' : `${count}×`}${isAll ? '' : ' so far'}`,
+  hitCount: (count, isAll) => `${count === 0 ? 'never' : `${count}×`}${isAll ? '' : ' so far'}`,
   next: 'Next',
-  nextOf: (name) => `Go to the next time ${name}`,
+  nextHitLabel: (name) => `Go to the next time ${name}`,
   custom: 'One member takes a state',
   entity: 'Member',
   becomes: 'becomes',
@@ -65,22 +67,22 @@ const en: MarksTexts = {
   goTo: (time) => `Go to ${time}`,
   label: (time) => `Name of the bookmark at ${time}`,
   labelHint: 'name it',
-  behind: (count) =>
+  hiddenByQuestion: (count) =>
     count === 1
       ? '1 more lies behind the open question.'
       : `${count} more lie behind the open question.`,
 };
 
-const ko: MarksTexts = {
+const ko: BookmarkTexts = {
   title: '책갈피, 멈출 조건, 검색',
   close: '닫기',
   search: '이벤트 검색',
   searchHint: 'commit e3',
   none: '이 말이 들어 있는 이벤트가 없어요.',
   count: (count) => `이벤트 ${count}개`,
-  place: (place, count) => `${count}개 중 ${place}번째`,
-  previousFind: '이전 검색 결과',
-  nextFind: '다음 검색 결과',
+  position: (index, count) => `${count}개 중 ${index}번째`,
+  previousMatch: '이전 검색 결과',
+  nextMatch: '다음 검색 결과',
   pauseWhen: '멈출 조건',
   kinds: {
     leader: '리더가 바뀔 때',
@@ -89,9 +91,9 @@ const ko: MarksTexts = {
     invariant: '불변식이 깨질 때',
   },
   state: (entity, state) => `${entity} → ${state}`,
-  met: (count, isAll) => `${isAll ? '' : '지금까지 '}${count === 0 ? '없음' : `${count}번`}`,
+  hitCount: (count, isAll) => `${isAll ? '' : '지금까지 '}${count === 0 ? '없음' : `${count}번`}`,
   next: '다음',
-  nextOf: (name) => `${name}: 다음으로 이동`,
+  nextHitLabel: (name) => `${name}: 다음으로 이동`,
   custom: '한 멤버의 상태가 바뀔 때',
   entity: '멤버',
   becomes: '새 상태',
@@ -103,13 +105,12 @@ const ko: MarksTexts = {
   goTo: (time) => `${time} 이동`,
   label: (time) => `${time} 책갈피 이름`,
   labelHint: '이름 쓰기',
-  behind: (count) => `열린 질문 뒤에 ${count}개가 더 있어요.`,
+  hiddenByQuestion: (count) => `열린 질문 뒤에 ${count}개가 더 있어요.`,
 };
 
-export const texts: Readonly<Record<Lang, MarksTexts>> = { en, ko };
+export const bookmarkTexts: Readonly<Record<Lang, BookmarkTexts>> = { en, ko };
 
-/** A condition in words. */
-export function nameOfBreak(spec: BreakSpec, lang: Lang): string {
-  const words = texts[lang];
-  return spec.kind === 'state' ? words.state(spec.entity, spec.state) : words.kinds[spec.kind];
+export function describeBreakpoint(spec: BreakSpec, lang: Lang): string {
+  const labels = bookmarkTexts[lang];
+  return spec.kind === 'state' ? labels.state(spec.entity, spec.state) : labels.kinds[spec.kind];
 }

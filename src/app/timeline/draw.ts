@@ -2,45 +2,47 @@ import { type Selection, select } from 'd3-selection';
 import type { EventShape } from '../../components/contract';
 import type { Lang } from '../../i18n/text';
 import { formatTime } from '../../ui/axis';
-import { attrs, say } from '../../ui/svg';
-import type { Layout } from './layout';
-import type { Mark } from './marks';
-import { texts } from './texts';
+import { setAttrs, setTexts } from '../../ui/svg';
+import type { TimelineLayout } from './layout';
+import type { TimelineMark } from './marks';
+import { timelineTexts } from './texts';
 
-/** Puts a layout on the page: d3 joins by key, nothing here decides where anything stands. */
+/** Renders a timeline layout with keyed d3 joins. All positions come from the layout. */
 
-/** Layers whose shapes are buttons. */
-const PRESSED: ReadonlySet<string> = new Set(['marks', 'ghosts', 'signs']);
+/** Layers whose shapes act as buttons. */
+const INTERACTIVE_LAYERS: ReadonlySet<string> = new Set(['marks', 'ghosts', 'signs']);
 
 /** Draws everything that does not depend on the cursor or the selection. */
-export function draw(canvas: HTMLElement, drawn: Layout, lang: Lang): void {
-  // Only what can be pressed has a name; words beside it say the same again.
+export function drawTimeline(canvas: HTMLElement, plotLayout: TimelineLayout, lang: Lang): void {
+  // Only interactive layers are exposed to screen readers; the others would repeat them.
   for (const name of [...LAYERS_BELOW, ...LAYERS_ABOVE]) {
-    layerOf(canvas, name).call(attrs, { 'aria-hidden': PRESSED.has(name) ? null : true });
+    selectLayer(canvas, name).call(setAttrs, {
+      'aria-hidden': INTERACTIVE_LAYERS.has(name) ? null : true,
+    });
   }
-  drawBars(layerOf(canvas, 'bars'), drawn);
-  drawLines(layerOf(canvas, 'lines'), drawn);
-  drawBands(layerOf(canvas, 'bands'), layerOf(canvas, 'band-texts'), drawn);
-  drawMarks(layerOf(canvas, 'marks'), drawn, lang);
-  drawLabels(layerOf(canvas, 'labels'), drawn);
-  drawFolds(layerOf(canvas, 'folds'), drawn, lang);
-  drawTicks(layerOf(canvas, 'ticks'), drawn);
+  drawBars(selectLayer(canvas, 'bars'), plotLayout);
+  drawLines(selectLayer(canvas, 'lines'), plotLayout);
+  drawBands(selectLayer(canvas, 'bands'), selectLayer(canvas, 'band-texts'), plotLayout);
+  drawMarks(selectLayer(canvas, 'marks'), plotLayout, lang);
+  drawLabels(selectLayer(canvas, 'labels'), plotLayout);
+  drawFolds(selectLayer(canvas, 'folds'), plotLayout, lang);
+  drawTicks(selectLayer(canvas, 'ticks'), plotLayout);
 }
 
-function drawBars(layer: Layer, { bars }: Layout): void {
-  // One path: nobody asks a single bar, and each element is looked at in every frame.
+function drawBars(layer: Layer, { bars }: TimelineLayout): void {
+  // One path for all bars: they are not interactive, and each element costs time in every frame.
   layer
-    .selectAll<SVGPathElement, Layout['bars']>('path')
+    .selectAll<SVGPathElement, TimelineLayout['bars']>('path')
     .data([bars])
     .join('path')
-    .call(attrs, { d: (all) => all.map(barAt).join('') });
+    .call(setAttrs, { d: (allBars) => allBars.map(getBarPath).join('') });
 }
 
-function barAt({ x, y, width, height }: Layout['bars'][number]): string {
-  return `M${round(x)} ${round(y)}h${width}v${round(height)}h${-width}z`;
+function getBarPath({ x, y, width, height }: TimelineLayout['bars'][number]): string {
+  return `M${roundPixel(x)} ${roundPixel(y)}h${width}v${roundPixel(height)}h${-width}z`;
 }
 
-function drawLines(layer: Layer, { frame, plotWidth }: Layout): void {
+function drawLines(layer: Layer, { frame, plotWidth }: TimelineLayout): void {
   const lanes = frame.histogram === null ? [] : frame.rows.map((y) => ({ y, kind: 'lane' }));
   const edges =
     frame.axisY === null ? [] : [(frame.histogram?.bottom ?? 0) + 0.5, frame.axisY + 0.5];
@@ -48,7 +50,7 @@ function drawLines(layer: Layer, { frame, plotWidth }: Layout): void {
     .selectAll<SVGLineElement, { y: number; kind: string }>('line')
     .data([...lanes, ...edges.map((y) => ({ y, kind: 'edge' }))])
     .join('line')
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ kind }) => `tl-${kind}`,
       x2: plotWidth,
       y1: ({ y }) => (Number.isInteger(y) ? y + 0.5 : y),
@@ -56,44 +58,45 @@ function drawLines(layer: Layer, { frame, plotWidth }: Layout): void {
     });
 }
 
-function drawBands(layer: Layer, words: Layer, { bands, frame }: Layout): void {
+function drawBands(layer: Layer, textLayer: Layer, { bands, frame }: TimelineLayout): void {
   layer
-    .selectAll<SVGRectElement, Layout['bands'][number]>('rect')
+    .selectAll<SVGRectElement, TimelineLayout['bands'][number]>('rect')
     .data(
       bands.filter(({ tint }) => tint !== null),
       ({ key }) => key,
     )
     .join('rect')
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ tint }) => `tl-term-${tint}`,
-      x: ({ x }) => round(x),
+      x: ({ x }) => roundPixel(x),
       y: ({ y }) => y,
-      width: ({ width }) => round(Math.max(width, 1)),
+      width: ({ width }) => roundPixel(Math.max(width, 1)),
       height: ({ height }) => height,
     });
-  words
-    .selectAll<SVGTextElement, Layout['bands'][number]>('text')
+  textLayer
+    .selectAll<SVGTextElement, TimelineLayout['bands'][number]>('text')
     .data(
       bands.filter(({ text }) => text !== ''),
       ({ key }) => key,
     )
     .join('text')
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ tint }) => (tint === null ? 'tl-leaderless' : null),
-      x: ({ textX }) => round(textX),
-      // Optical middle of the letters: a third of their size below the band's middle.
-      y: ({ y, height }) => round(y + height / 2 + frame.font * 0.35),
+      x: ({ textX }) => roundPixel(textX),
+      // Center the text optically, with its baseline a third of the font size below the band's
+      // middle.
+      y: ({ y, height }) => roundPixel(y + height / 2 + frame.font * 0.35),
     })
-    .call(say, ({ text }) => text);
+    .call(setTexts, ({ text }) => text);
 }
 
-function drawMarks(layer: Layer, { marks, frame }: Layout, lang: Lang): void {
-  const more = texts[lang].more;
+function drawMarks(layer: Layer, { marks, frame }: TimelineLayout, lang: Lang): void {
+  const more = timelineTexts[lang].more;
   layer
-    .selectAll<SVGPathElement, Mark>('path')
+    .selectAll<SVGPathElement, TimelineMark>('path')
     .data(marks, (mark) => mark.key)
     .join((enter) => enter.append('path').attr('tabindex', -1))
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ shape, event }) => `tl-mark tl-${shape}${event.visible ? '' : ' is-quiet'}`,
       'data-event': ({ event }) => event.id,
       role: ({ event }) => (event.visible ? 'button' : null),
@@ -102,70 +105,78 @@ function drawMarks(layer: Layer, { marks, frame }: Layout, lang: Lang): void {
         const rest = count > 1 ? `, ${more(count - 1)}` : '';
         return event.visible ? `${event.label}, ${formatTime(event.at)}${rest}` : null;
       },
-      transform: (mark) => markTransform(mark, frame.scale),
-      d: (mark) => markPath(mark, frame.scale),
+      transform: (mark) => getMarkTransform(mark, frame.scale),
+      d: (mark) => getMarkPath(mark, frame.scale),
     });
 }
 
-function drawLabels(layer: Layer, { labels }: Layout): void {
+function drawLabels(layer: Layer, { labels }: TimelineLayout): void {
   layer
-    .selectAll<SVGTextElement, Layout['labels'][number]>('text')
+    .selectAll<SVGTextElement, TimelineLayout['labels'][number]>('text')
     .data(labels, ({ key }) => key)
     .join('text')
-    .call(attrs, { x: ({ x }) => round(x), y: ({ y }) => y, 'text-anchor': ({ anchor }) => anchor })
-    .call(say, ({ text }) => text);
+    .call(setAttrs, {
+      x: ({ x }) => roundPixel(x),
+      y: ({ y }) => y,
+      'text-anchor': ({ anchor }) => anchor,
+    })
+    .call(setTexts, ({ text }) => text);
 }
 
-function drawFolds(layer: Layer, { folds, frame }: Layout, lang: Lang): void {
+function drawFolds(layer: Layer, { folds, frame }: TimelineLayout, lang: Lang): void {
   const top = frame.histogram === null ? 0 : frame.histogram.bottom + 2;
-  const folded = layer
-    .selectAll<SVGGElement, Layout['folds'][number]>('g')
+  const foldGroups = layer
+    .selectAll<SVGGElement, TimelineLayout['folds'][number]>('g')
     .data(folds)
     .join((enter) => {
-      const fresh = enter.append('g');
-      fresh.append('title');
-      fresh.append('path').attr('class', 'tl-fold-ground');
-      fresh.append('path').attr('class', 'tl-fold-edge');
-      fresh.append('text').attr('text-anchor', 'middle');
-      return fresh;
+      const group = enter.append('g');
+      group.append('title');
+      group.append('path').attr('class', 'tl-fold-ground');
+      group.append('path').attr('class', 'tl-fold-edge');
+      group.append('text').attr('text-anchor', 'middle');
+      return group;
     })
-    .call(attrs, { transform: ({ x }) => `translate(${round(x)} 0)` });
+    .call(setAttrs, { transform: ({ x }) => `translate(${roundPixel(x)} 0)` });
   const [head, foot] = [top, frame.bottom + 1];
-  const lean = 5;
-  folded
+  const slant = 5;
+  foldGroups
     .select('title')
-    .call(say, ({ skipped, text }) => (skipped > 0 ? texts[lang].skipped(text.slice(1)) : ''));
-  folded
+    .call(setTexts, ({ skipped, text }) =>
+      skipped > 0 ? timelineTexts[lang].skipped(text.slice(1)) : '',
+    );
+  foldGroups
     .select('.tl-fold-ground')
-    .call(attrs, { d: ({ width }) => `M${lean} ${head}H${width}L${width - lean} ${foot}H0z` });
-  folded.select('.tl-fold-edge').call(attrs, {
-    d: ({ width }) => `M${lean} ${head}L0 ${foot}M${width} ${head}L${width - lean} ${foot}`,
+    .call(setAttrs, { d: ({ width }) => `M${slant} ${head}H${width}L${width - slant} ${foot}H0z` });
+  foldGroups.select('.tl-fold-edge').call(setAttrs, {
+    d: ({ width }) => `M${slant} ${head}L0 ${foot}M${width} ${head}L${width - slant} ${foot}`,
   });
-  folded
+  foldGroups
     .select('text')
-    .call(attrs, { x: ({ width }) => width / 2, y: frame.height - 2 })
-    .call(say, ({ text }) => (frame.axisY === null ? '' : text));
+    .call(setAttrs, { x: ({ width }) => width / 2, y: frame.height - 2 })
+    .call(setTexts, ({ text }) => (frame.axisY === null ? '' : text));
 }
 
-function drawTicks(layer: Layer, { ticks, frame }: Layout): void {
-  const ticked = layer
-    .selectAll<SVGGElement, Layout['ticks'][number]>('g')
+function drawTicks(layer: Layer, { ticks, frame }: TimelineLayout): void {
+  const tickGroups = layer
+    .selectAll<SVGGElement, TimelineLayout['ticks'][number]>('g')
     .data(ticks, ({ at }) => at)
     .join((enter) => {
-      const fresh = enter.append('g');
-      fresh.append('line').attr('y1', 1).attr('y2', 3);
-      fresh.append('text').attr('y', 12).attr('text-anchor', 'middle');
-      return fresh;
+      const group = enter.append('g');
+      group.append('line').attr('y1', 1).attr('y2', 3);
+      group.append('text').attr('y', 12).attr('text-anchor', 'middle');
+      return group;
     })
-    .call(attrs, { transform: ({ x }) => `translate(${Math.round(x) + 0.5} ${frame.axisY ?? 0})` });
-  ticked.select('text').call(say, ({ text }) => text);
+    .call(setAttrs, {
+      transform: ({ x }) => `translate(${Math.round(x) + 0.5} ${frame.axisY ?? 0})`,
+    });
+  tickGroups.select('text').call(setTexts, ({ text }) => text);
 }
 
 export type Layer = Selection<SVGGElement, unknown, null, undefined>;
 
-/** Under the veil over the future. */
+/** Layers below the veil that dims the future. */
 export const LAYERS_BELOW = ['bars', 'lines', 'bands', 'marks'];
-/** Words and the axis stay legible through it, and so does what stands out. */
+/** Layers above the veil: text, the axis and highlights. */
 export const LAYERS_ABOVE = [
   'ghosts',
   'chain',
@@ -179,16 +190,16 @@ export const LAYERS_ABOVE = [
   'signs',
 ];
 
-export function layerOf(canvas: HTMLElement, name: string): Layer {
+export function selectLayer(canvas: HTMLElement, name: string): Layer {
   return select(canvas).select<SVGGElement>(`[data-layer="${name}"]`);
 }
 
-/** A tenth of a pixel is finer than any screen shows, and keeps the document short. */
-export function round(value: number): number {
+/** Rounds to a tenth of a pixel, which is finer than any screen and keeps the markup short. */
+export function roundPixel(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-/** One shape per class of event, around the origin, for lanes 12 px apart. */
+/** One shape per event class, centered on the origin, for lanes 12 px apart. */
 const SHAPES: Readonly<Record<EventShape, string>> = {
   request: 'M-4 -5v10l8 -5z',
   response: 'M4 -5v10l-8 -5z',
@@ -204,27 +215,28 @@ const SHAPES: Readonly<Record<EventShape, string>> = {
 };
 
 /**
- * Where a mark stands; null where its path says so itself. A transform of its own makes a layer of every
- * mark, in every frame, so only enlarged drawings have one.
+ * Returns null at scale 1, where the path includes the position. A transform makes each mark a
+ * separate layer in every frame, so only scaled drawings use one.
  */
-export function markTransform({ x, y }: Mark, scale: number): string | null {
-  return scale === 1 ? null : `translate(${round(x)} ${y + 0.5}) scale(${scale})`;
+export function getMarkTransform({ x, y }: TimelineMark, scale: number): string | null {
+  return scale === 1 ? null : `translate(${roundPixel(x)} ${y + 0.5}) scale(${scale})`;
 }
 
-export function markPath(mark: Mark, scale: number): string {
-  const path = mark.shape === 'bar' ? barPath(mark) : SHAPES[mark.shape];
-  return scale === 1 ? shifted(path, round(mark.x), mark.y + 0.5) : path;
+export function getMarkPath(mark: TimelineMark, scale: number): string {
+  const path = mark.shape === 'bar' ? getMarkBarPath(mark) : SHAPES[mark.shape];
+  return scale === 1 ? translatePath(path, roundPixel(mark.x), mark.y + 0.5) : path;
 }
 
-function barPath(mark: Mark): string {
-  const [width, height] = [round(mark.width), round(mark.height)];
-  return `M0 ${round(-mark.height / 2)}h${width}v${height}h${-width}z`;
+function getMarkBarPath(mark: TimelineMark): string {
+  const [width, height] = [roundPixel(mark.width), roundPixel(mark.height)];
+  return `M0 ${roundPixel(-mark.height / 2)}h${width}v${height}h${-width}z`;
 }
 
-/** Only places that are absolute move; everything else in a shape is relative to them. */
-function shifted(path: string, x: number, y: number): string {
+/** Shifts only the absolute moves; all other commands in the shapes are relative. */
+function translatePath(path: string, x: number, y: number): string {
   return path.replace(
     /M(-?[\d.]+) (-?[\d.]+)/g,
-    (_place, dx: string, dy: string) => `M${round(x + Number(dx))} ${round(y + Number(dy))}`,
+    (_match, dx: string, dy: string) =>
+      `M${roundPixel(x + Number(dx))} ${roundPixel(y + Number(dy))}`,
   );
 }

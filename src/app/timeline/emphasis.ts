@@ -1,10 +1,10 @@
-/** What stands out and what recedes: a causal chain, the finds of a search, or nothing. */
+/** Highlights a causal chain or search matches on the timeline, and dims the other marks. */
 import { select } from 'd3-selection';
 import type { EventView } from '../../components/contract';
-import { attrs } from '../../ui/svg';
-import { layerOf, markPath, markTransform, round } from './draw';
-import type { Layout } from './layout';
-import type { Mark } from './marks';
+import { setAttrs } from '../../ui/svg';
+import { getMarkPath, getMarkTransform, roundPixel, selectLayer } from './draw';
+import type { TimelineLayout } from './layout';
+import type { TimelineMark } from './marks';
 
 export interface TimelineChain {
   readonly event: number;
@@ -12,7 +12,7 @@ export interface TimelineChain {
   readonly downstream: readonly number[];
 }
 
-type Role = 'cause' | 'effect' | 'found';
+type EmphasisRole = 'cause' | 'effect' | 'found';
 
 interface Ring {
   readonly key: string;
@@ -22,68 +22,77 @@ interface Ring {
 }
 
 interface Emphasis {
-  /** Roles of marks by their keys; without any nothing recedes. */
-  readonly roles: ReadonlyMap<string, Role>;
-  /** Events of the chain by the key of the mark that stands for them; out of view none does. */
-  readonly members: ReadonlyMap<string, readonly number[]>;
+  /** The role of each highlighted mark, by mark key. */
+  readonly roles: ReadonlyMap<string, EmphasisRole>;
+  /** The chain's events, keyed by the mark that represents them. Events out of view are omitted. */
+  readonly eventsByMark: ReadonlyMap<string, readonly number[]>;
   readonly links: readonly ChainLink[];
   readonly rings: readonly Ring[];
-  readonly recedes: boolean;
+  readonly dimsOthers: boolean;
 }
 
-export function emphasise(
-  drawn: Layout,
+export function computeEmphasis(
+  plotLayout: TimelineLayout,
   events: readonly EventView[],
   chain: TimelineChain | null,
   found: readonly number[] | null,
 ): Emphasis {
-  // What a question hides takes no part, not even by letting the rest recede.
+  // Events hidden by an open question are ignored, so that even dimming reveals nothing.
   const shown = new Map(
-    events.filter(({ at }) => at <= drawn.end).map((event) => [event.id, event]),
+    events.filter(({ at }) => at <= plotLayout.end).map((event) => [event.id, event]),
   );
   const isShown = (id: number) => shown.has(id);
-  const finds = (found ?? []).filter(isShown);
-  const linked = chain !== null && isShown(chain.event) ? chain : null;
-  const upstream = linked === null ? [] : [...linked.upstream.filter(isShown), linked.event];
-  const downstream = linked === null ? [] : linked.downstream.filter(isShown);
+  const matches = (found ?? []).filter(isShown);
+  const visibleChain = chain !== null && isShown(chain.event) ? chain : null;
+  const upstream =
+    visibleChain === null ? [] : [...visibleChain.upstream.filter(isShown), visibleChain.event];
+  const downstream = visibleChain === null ? [] : visibleChain.downstream.filter(isShown);
 
-  const roles = new Map<string, Role>();
-  const give = (ids: readonly number[], role: Role) => {
+  const roles = new Map<string, EmphasisRole>();
+  const assignRole = (ids: readonly number[], role: EmphasisRole) => {
     for (const id of ids) {
-      const mark = drawn.marks[drawn.holders.get(id) ?? -1];
+      const mark = plotLayout.marks[plotLayout.markIndexByEvent.get(id) ?? -1];
       if (mark !== undefined) roles.set(mark.key, role);
     }
   };
-  give(finds, 'found');
-  give(downstream, 'effect');
-  give(upstream, 'cause');
+  assignRole(matches, 'found');
+  assignRole(downstream, 'effect');
+  assignRole(upstream, 'cause');
 
-  const anchorOf = anchorsOf(drawn);
-  const pick = (ids: readonly number[]) =>
-    [...ids].sort((one, other) => one - other).flatMap((id) => shown.get(id) ?? []);
-  const effects = linked === null ? [] : [linked.event, ...downstream];
+  const getAnchor = createAnchorFinder(plotLayout);
+  const toSortedEvents = (ids: readonly number[]) =>
+    [...ids].sort((a, b) => a - b).flatMap((id) => shown.get(id) ?? []);
+  const effects = visibleChain === null ? [] : [visibleChain.event, ...downstream];
   return {
     roles,
-    members: standIns(pick(upstream), pick(effects), drawn),
+    eventsByMark: groupEventsByMark(toSortedEvents(upstream), toSortedEvents(effects), plotLayout),
     links: [
-      ...linksWithin(pick(upstream), 'cause', anchorOf),
-      ...linksWithin(pick(effects), 'effect', anchorOf),
+      ...buildChainLinks(toSortedEvents(upstream), 'cause', getAnchor),
+      ...buildChainLinks(toSortedEvents(effects), 'effect', getAnchor),
     ],
     rings: [
-      ...ringsOf(drawn, pick(finds), 'found'),
-      ...ringsOf(drawn, linked === null ? [] : pick([linked.event]), 'chosen'),
+      ...getRings(plotLayout, toSortedEvents(matches), 'found'),
+      ...getRings(
+        plotLayout,
+        visibleChain === null ? [] : toSortedEvents([visibleChain.event]),
+        'chosen',
+      ),
     ],
-    recedes: linked !== null || finds.length > 0,
+    dimsOthers: visibleChain !== null || matches.length > 0,
   };
 }
 
-/** One ring per mark; a bar holds many events, so there each event has its own place. */
-function ringsOf(drawn: Layout, events: readonly EventView[], kind: Ring['kind']): readonly Ring[] {
+/** One ring per mark, except in a bar, where each event gets a ring at its own position. */
+function getRings(
+  plotLayout: TimelineLayout,
+  events: readonly EventView[],
+  kind: Ring['kind'],
+): readonly Ring[] {
   const rings = new Map<string, Ring>();
   for (const event of events) {
-    const mark = drawn.marks[drawn.holders.get(event.id) ?? -1];
+    const mark = plotLayout.marks[plotLayout.markIndexByEvent.get(event.id) ?? -1];
     if (mark === undefined) continue;
-    const x = mark.shape === 'bar' ? drawn.axis.toX(event.at, drawn.plotWidth) : mark.x;
+    const x = mark.shape === 'bar' ? plotLayout.axis.toX(event.at, plotLayout.plotWidth) : mark.x;
     const key = `${kind}/${mark.shape === 'bar' ? `${mark.y}/${Math.round(x / 4)}` : mark.key}`;
     if (!rings.has(key)) rings.set(key, { key, kind, x, y: mark.y });
   }
@@ -92,7 +101,7 @@ function ringsOf(drawn: Layout, events: readonly EventView[], kind: Ring['kind']
 
 interface ChainLink {
   readonly key: string;
-  /** Solid towards the chosen event, dashed away from it. */
+  /** Causes are drawn solid and effects dashed. */
   readonly kind: 'cause' | 'effect';
   readonly x1: number;
   readonly y1: number;
@@ -100,49 +109,49 @@ interface ChainLink {
   readonly y2: number;
 }
 
-/** Where a line may begin or end. */
+/** An endpoint of a link. */
 interface Anchor {
   readonly key: string;
   readonly x: number;
   readonly y: number;
-  /** The event is out of view; the line runs to the edge. */
-  readonly isBeyond: boolean;
+  /** The event is out of view, so the link runs to the edge. */
+  readonly isOutOfView: boolean;
 }
 
-/** Finds the mark that stands for an event; null where nothing is drawn for it. */
-function anchorsOf(drawn: Layout): (event: EventView) => Anchor | null {
-  const laneOf = new Map(drawn.frame.lanes.map(({ lane, y }) => [lane, y]));
+/** The returned function finds an event's anchor, or null if nothing is drawn for it. */
+function createAnchorFinder(plotLayout: TimelineLayout): (event: EventView) => Anchor | null {
+  const yByLane = new Map(plotLayout.frame.lanes.map(({ lane, y }) => [lane, y]));
   return (event) => {
-    const mark = drawn.marks[drawn.holders.get(event.id) ?? -1];
+    const mark = plotLayout.marks[plotLayout.markIndexByEvent.get(event.id) ?? -1];
     if (mark !== undefined) {
-      return { key: mark.key, x: mark.x + mark.width / 2, y: mark.y, isBeyond: false };
+      return { key: mark.key, x: mark.x + mark.width / 2, y: mark.y, isOutOfView: false };
     }
-    const y = laneOf.get(event.lane);
-    const x = drawn.axis.toX(event.at, drawn.plotWidth);
-    if (y === undefined || (x >= 0 && x <= drawn.plotWidth)) return null;
-    const edge = x < 0 ? 0 : drawn.plotWidth;
-    return { key: `${edge}/${y}`, x: edge, y, isBeyond: true };
+    const y = yByLane.get(event.lane);
+    const x = plotLayout.axis.toX(event.at, plotLayout.plotWidth);
+    if (y === undefined || (x >= 0 && x <= plotLayout.plotWidth)) return null;
+    const edge = x < 0 ? 0 : plotLayout.plotWidth;
+    return { key: `${edge}/${y}`, x: edge, y, isOutOfView: true };
   };
 }
 
 /**
- * Lines from cause to effect among the given events, ascending by id. Where an event has no mark
- * (it is folded away, or the projector leaves it out) the line goes on to what caused it.
+ * Builds links from cause to effect among the events, which are sorted by id. If an event has no
+ * mark (folded away, or omitted on a projector), the link continues to its causes.
  */
-function linksWithin(
+function buildChainLinks(
   events: readonly EventView[],
   kind: ChainLink['kind'],
-  anchorOf: (event: EventView) => Anchor | null,
+  getAnchor: (event: EventView) => Anchor | null,
 ): readonly ChainLink[] {
   const links = new Map<string, ChainLink>();
   const nearest = new Map<number, readonly Anchor[]>();
   for (const event of events) {
-    const causes = distinct(event.causes.flatMap((id) => nearest.get(id) ?? []));
-    const effect = anchorOf(event);
+    const causes = dedupeAnchors(event.causes.flatMap((id) => nearest.get(id) ?? []));
+    const effect = getAnchor(event);
     nearest.set(event.id, effect === null ? causes : [effect]);
     if (effect === null) continue;
     for (const cause of causes) {
-      if (cause.key === effect.key || (cause.isBeyond && effect.isBeyond)) continue;
+      if (cause.key === effect.key || (cause.isOutOfView && effect.isOutOfView)) continue;
       const key = `${kind}/${cause.key}-${effect.key}`;
       links.set(key, { key, kind, x1: cause.x, y1: cause.y, x2: effect.x, y2: effect.y });
     }
@@ -150,101 +159,106 @@ function linksWithin(
   return [...links.values()];
 }
 
-function distinct(anchors: readonly Anchor[]): readonly Anchor[] {
+function dedupeAnchors(anchors: readonly Anchor[]): readonly Anchor[] {
   return anchors.length < 2
     ? anchors
     : [...new Map(anchors.map((anchor) => [anchor.key, anchor])).values()];
 }
 
 /**
- * Which mark stands for an event of a chain. An event that is not drawn (bookkeeping, or folded away)
- * belongs to the mark that its line goes on to: of a cause that is what came of it, of an effect what it
- * came from. Both lists ascend by id and are within what may be shown.
+ * Assigns each event of a chain to a mark. An event without its own mark goes to the next one along
+ * the chain: a cause to its effect's mark, an effect to its cause's. Both lists are sorted by id
+ * and contain only revealed events.
  */
-function standIns(
+function groupEventsByMark(
   upstream: readonly EventView[],
   downstream: readonly EventView[],
-  drawn: Layout,
+  plotLayout: TimelineLayout,
 ): ReadonlyMap<string, readonly number[]> {
-  const keyOf = new Map<number, string>();
-  const passedOn = new Map<number, string>();
-  const own = (event: EventView) => drawn.marks[drawn.holders.get(event.id) ?? -1]?.key;
-  const isBeyond = ({ at }: EventView) => {
-    const x = drawn.axis.toX(at, drawn.plotWidth);
-    return x < 0 || x > drawn.plotWidth;
+  const markKeyByEvent = new Map<number, string>();
+  const inheritedKeys = new Map<number, string>();
+  const getOwnMarkKey = (event: EventView) =>
+    plotLayout.marks[plotLayout.markIndexByEvent.get(event.id) ?? -1]?.key;
+  const isOutOfView = ({ at }: EventView) => {
+    const x = plotLayout.axis.toX(at, plotLayout.plotWidth);
+    return x < 0 || x > plotLayout.plotWidth;
   };
   for (const event of [...upstream].reverse()) {
-    const key = own(event) ?? passedOn.get(event.id);
-    if (key === undefined || isBeyond(event)) continue;
-    keyOf.set(event.id, key);
-    for (const cause of event.causes) if (!passedOn.has(cause)) passedOn.set(cause, key);
+    const key = getOwnMarkKey(event) ?? inheritedKeys.get(event.id);
+    if (key === undefined || isOutOfView(event)) continue;
+    markKeyByEvent.set(event.id, key);
+    for (const cause of event.causes) if (!inheritedKeys.has(cause)) inheritedKeys.set(cause, key);
   }
   for (const event of downstream) {
-    if (keyOf.has(event.id) || isBeyond(event)) continue;
-    const key = own(event) ?? event.causes.map((id) => keyOf.get(id)).find(isKnown);
-    if (key !== undefined) keyOf.set(event.id, key);
+    if (markKeyByEvent.has(event.id) || isOutOfView(event)) continue;
+    const key =
+      getOwnMarkKey(event) ?? event.causes.map((id) => markKeyByEvent.get(id)).find(isDefined);
+    if (key !== undefined) markKeyByEvent.set(event.id, key);
   }
   const members = new Map<string, number[]>();
-  for (const [id, key] of keyOf) {
+  for (const [id, key] of markKeyByEvent) {
     const ids = members.get(key);
     if (ids === undefined) members.set(key, [id]);
     else ids.push(id);
   }
-  for (const ids of members.values()) ids.sort((one, other) => one - other);
+  for (const ids of members.values()) ids.sort((a, b) => a - b);
   return members;
 }
 
-function isKnown(key: string | undefined): key is string {
+function isDefined(key: string | undefined): key is string {
   return key !== undefined;
 }
 
-/**
- * Lets a chain or the finds of a search stand out. No mark moves: what matters is drawn once more above
- * the veil over the future, and the layer of all marks recedes as one.
- */
-
-/** Just outside the largest shape. */
+/** Slightly larger than the largest shape. */
 const RING_RADIUS = 8.5;
 
-export function drawEmphasis(canvas: HTMLElement, drawn: Layout, emphasis: Emphasis): void {
-  const { roles, members, links, rings, recedes } = emphasis;
-  const { scale } = drawn.frame;
-  select(canvas).classed('is-receding', recedes);
-  layerOf(canvas, 'chained')
-    .selectAll<SVGPathElement, Mark>('path')
+/**
+ * No mark moves: highlighted marks are drawn again above the veil, and the layer of all marks is
+ * dimmed as a whole.
+ */
+export function drawEmphasis(
+  canvas: HTMLElement,
+  plotLayout: TimelineLayout,
+  emphasis: Emphasis,
+): void {
+  const { roles, eventsByMark, links, rings, dimsOthers } = emphasis;
+  const { scale } = plotLayout.frame;
+  select(canvas).classed('is-receding', dimsOthers);
+  selectLayer(canvas, 'chained')
+    .selectAll<SVGPathElement, TimelineMark>('path')
     .data(
-      drawn.marks.filter(({ key }) => roles.has(key)),
+      plotLayout.marks.filter(({ key }) => roles.has(key)),
       ({ key }) => key,
     )
     .join('path')
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ shape, key }) => `tl-mark tl-${shape} is-${roles.get(key)}`,
-      'data-events': ({ key }) => members.get(key)?.join(' ') ?? null,
-      transform: (mark) => markTransform(mark, scale),
-      d: (mark) => markPath(mark, scale),
+      'data-events': ({ key }) => eventsByMark.get(key)?.join(' ') ?? null,
+      transform: (mark) => getMarkTransform(mark, scale),
+      d: (mark) => getMarkPath(mark, scale),
     });
-  layerOf(canvas, 'labels')
-    .selectAll<SVGTextElement, Layout['labels'][number]>('text')
+  selectLayer(canvas, 'labels')
+    .selectAll<SVGTextElement, TimelineLayout['labels'][number]>('text')
     .classed('is-lifted', ({ key }) => roles.has(key))
     .classed('is-chained', ({ key }) => roles.get(key) === 'cause');
-  layerOf(canvas, 'chain')
+  selectLayer(canvas, 'chain')
     .selectAll<SVGLineElement, ChainLink>('line')
     .data(links, ({ key }) => key)
     .join('line')
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ kind }) => `tl-${kind}`,
-      x1: ({ x1 }) => round(x1),
+      x1: ({ x1 }) => roundPixel(x1),
       y1: ({ y1 }) => y1 + 0.5,
-      x2: ({ x2 }) => round(x2),
+      x2: ({ x2 }) => roundPixel(x2),
       y2: ({ y2 }) => y2 + 0.5,
     });
-  layerOf(canvas, 'rings')
+  selectLayer(canvas, 'rings')
     .selectAll<SVGCircleElement, Ring>('circle')
     .data(rings, ({ key }) => key)
     .join('circle')
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ kind }) => `tl-ring-${kind}`,
-      cx: ({ x }) => round(x),
+      cx: ({ x }) => roundPixel(x),
       cy: ({ y }) => y + 0.5,
       r: RING_RADIUS * scale,
     });

@@ -1,49 +1,52 @@
+/** The timeline's tooltip for an event, a bookmark, a question or another branch. */
+
 import { type CSSProperties, useEffect, useId, useState } from 'react';
 import type { EventView } from '../../components/contract';
 import type { Lang } from '../../i18n/text';
 import type { Queries } from '../../player/types';
 import { formatTime } from '../../ui/axis';
-import type { Layout } from './layout';
-import { nameOfSign, type Sign } from './signs';
-import { branchOf, eventOf, signOf, type Target } from './targets';
-import { texts } from './texts';
+import type { TimelineLayout } from './layout';
+import { describeSign, type TimelineSign } from './signs';
+import { getTargetBranch, getTargetEventId, getTargetSign, type TimelineTarget } from './targets';
+import { timelineTexts } from './texts';
 
 interface Props {
-  readonly target: Target;
-  readonly drawn: Layout;
-  readonly signs: readonly Sign[];
+  readonly target: TimelineTarget;
+  readonly plotLayout: TimelineLayout;
+  readonly signs: readonly TimelineSign[];
   readonly lang: Lang;
-  readonly onDescribe: ((id: number) => Promise<EventAnswer | null>) | undefined;
+  readonly onDescribe: ((id: number) => Promise<EventDetails | null>) | undefined;
   onEnter(): void;
   onLeave(): void;
 }
 
-const WIDTH = 380;
+const CARD_WIDTH = 380;
 
-/** Floats above the timeline, inside the window: it takes no room and covers no other mark. */
+/** Floats above the timeline and inside the window, so it takes no space and covers no marks. */
 export function HoverCard(props: Props) {
-  const { target, drawn, signs, lang, onEnter, onLeave } = props;
+  const { target, plotLayout, signs, lang, onEnter, onLeave } = props;
   const id = useId();
-  useDescription(id);
-  const mark = drawn.marks[drawn.holders.get(eventOf(target) ?? -1) ?? -1];
-  const sign = signOf(target, signs);
-  const ghost = drawn.ghosts.find(({ name }) => name === branchOf(target));
+  useAriaDescription(id);
+  const mark =
+    plotLayout.marks[plotLayout.markIndexByEvent.get(getTargetEventId(target) ?? -1) ?? -1];
+  const sign = getTargetSign(target, signs);
+  const ghost = plotLayout.ghosts.find(({ name }) => name === getTargetBranch(target));
   const x = mark === undefined ? (sign?.x ?? ghost?.left) : mark.x + mark.width / 2;
   if (x === undefined) return null;
-  const width = Math.min(WIDTH, drawn.width);
-  const place: CSSProperties = {
-    left: Math.max(0, Math.min(drawn.width - width, x - width / 2)),
-    bottom: drawn.frame.height + 4,
+  const width = Math.min(CARD_WIDTH, plotLayout.width);
+  const position: CSSProperties = {
+    left: Math.max(0, Math.min(plotLayout.width - width, x - width / 2)),
+    bottom: plotLayout.frame.height + 4,
     width,
   };
   return (
-    <div className="tl-card" style={place}>
+    <div className="tl-card" style={position}>
       <div id={id} role="tooltip" onPointerEnter={onEnter} onPointerLeave={onLeave}>
         {mark !== undefined && (
           <EventLines event={mark.event} count={mark.count} {...props} key={mark.event.id} />
         )}
-        {sign !== null && <span>{nameOfSign(sign, lang)}</span>}
-        {ghost !== undefined && <span>{texts[lang].ghost(ghost.name, ghost.label)}</span>}
+        {sign !== null && <span>{describeSign(sign, lang)}</span>}
+        {ghost !== undefined && <span>{timelineTexts[lang].ghost(ghost.name, ghost.label)}</span>}
       </div>
     </div>
   );
@@ -59,23 +62,23 @@ function EventLines({ event, count, lang, onDescribe }: EventProps) {
   useEffect(() => {
     let isCurrent = true;
     onDescribe?.(event.id).then(
-      (heard) => isCurrent && setMessage(heard === null ? null : messageOf(heard)),
-      // Without an answer the label has to do; a broken run says so itself.
+      (details) => isCurrent && setMessage(details === null ? null : formatEventMessage(details)),
+      // If the query fails, the label is enough; a crashed run shows its own error.
       () => undefined,
     );
     return () => {
       isCurrent = false;
     };
   }, [event.id, onDescribe]);
-  const words = texts[lang];
+  const labels = timelineTexts[lang];
   return (
     <>
       <code lang="en">{event.label}</code>
       <span>
         {formatTime(event.at)}
         {' · '}
-        {words.event(event.id)}
-        {count > 1 && ` · ${words.more(count - 1)}`}
+        {labels.event(event.id)}
+        {count > 1 && ` · ${labels.more(count - 1)}`}
       </span>
       {message !== null && (
         <div className="tl-message" lang="en" data-message={event.id}>
@@ -90,8 +93,8 @@ function EventLines({ event, count, lang, onDescribe }: EventProps) {
   );
 }
 
-/** What has the focus is described by the card. */
-function useDescription(id: string): void {
+/** Makes the card the accessible description of the focused mark. */
+function useAriaDescription(id: string): void {
   useEffect(() => {
     const focused = document.activeElement?.closest('[data-layer] [role="button"]');
     focused?.setAttribute('aria-describedby', id);
@@ -99,44 +102,47 @@ function useDescription(id: string): void {
   }, [id]);
 }
 
-/** What the player says of an event. */
-export type EventAnswer = Pick<NonNullable<Queries['event']['answer']>, 'event' | 'body' | 'notes'>;
+/** The player's response to an event query. */
+export type EventDetails = Pick<
+  NonNullable<Queries['event']['answer']>,
+  'event' | 'body' | 'notes'
+>;
 
-/** Fields worth naming before the body, in this order; ends of the way come first. */
-const NAMED = ['term', 'index', 'logTerm', 'commit', 'reason'] as const;
+/** Body fields shown in the headline, in this order, after the sender and receiver. */
+const HEADLINE_FIELDS = ['term', 'index', 'logTerm', 'commit', 'reason'] as const;
 
 interface EventMessage {
   /** `AppResp  e5 → e1  term 4  index 104` */
   readonly head: string;
   readonly body: string;
-  /** What was decided in it, one line each. */
+  /** The decisions made during the event, one per line. */
   readonly reasons: readonly string[];
 }
 
-/** An event in its own words: nothing is translated, nothing rounded. */
-export function messageOf({ event, body, notes }: EventAnswer): EventMessage {
+/** Formats an event verbatim, without translation or rounding. */
+export function formatEventMessage({ event, body, notes }: EventDetails): EventMessage {
   const outer = isRecord(body) ? body : {};
-  // What was dropped is a message in an envelope.
+  // A drop event wraps the dropped message.
   const inner = isRecord(outer.message) ? outer.message : outer;
-  const type = [outer.type, inner === outer ? undefined : inner.type].filter(isPlain).join(' ');
+  const type = [outer.type, inner === outer ? undefined : inner.type].filter(isScalar).join(' ');
   const [to, from] = event.entities;
-  // Where the body does not name both ends, the event does: the receiver first.
-  const ends = isPlain(inner.from) && isPlain(inner.to) ? [inner.from, inner.to] : [from, to];
-  const way = ends.filter(isPlain).join(' → ');
-  const fields = NAMED.flatMap((name) => {
+  // If the body does not name both ends, use the event's entities, which list the receiver first.
+  const ends = isScalar(inner.from) && isScalar(inner.to) ? [inner.from, inner.to] : [from, to];
+  const route = ends.filter(isScalar).join(' → ');
+  const fields = HEADLINE_FIELDS.flatMap((name) => {
     const value = inner[name] ?? outer[name];
-    return isPlain(value) ? [`${name} ${value}`] : [];
+    return isScalar(value) ? [`${name} ${value}`] : [];
   });
   return {
-    head: [type, way, ...fields].filter((part) => part !== '').join(' · '),
+    head: [type, route, ...fields].filter((part) => part !== '').join(' · '),
     body: typeof body === 'string' ? body : (JSON.stringify(body) ?? String(body)),
-    reasons: notes.map(reasonOf),
+    reasons: notes.map(formatNote),
   };
 }
 
-function reasonOf(note: unknown): string {
-  if (!isRecord(note) || !isPlain(note.reason)) return JSON.stringify(note) ?? String(note);
-  const about = isPlain(note.about) ? ` ${note.about}` : '';
+function formatNote(note: unknown): string {
+  if (!isRecord(note) || !isScalar(note.reason)) return JSON.stringify(note) ?? String(note);
+  const about = isScalar(note.about) ? ` ${note.about}` : '';
   return `${note.reason}${about} ${JSON.stringify(note.data) ?? ''}`.trim();
 }
 
@@ -144,6 +150,6 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-function isPlain(value: unknown): value is string | number {
+function isScalar(value: unknown): value is string | number {
   return typeof value === 'string' || typeof value === 'number';
 }

@@ -1,17 +1,16 @@
-/** What hands do on the plot: drag and press, rest on a mark, spread two fingers. */
+/** Pointer gestures on the timeline: scrubbing, clicking, hovering and pinching. */
 import { type PointerEvent, useEffect, useRef, useState } from 'react';
-import { pointIn } from '../../ui/size';
-import type { Target } from './targets';
+import { getPointerPosition } from '../../ui/size';
+import type { TimelineTarget } from './targets';
 
 export type ScrubPhase = 'start' | 'move' | 'end';
 
 interface ScrubInput {
-  /** Time at a distance from the left edge of the element that listens. */
+  /** Converts an offset from the element's left edge to a time. */
   timeAt(x: number): number;
-  /** Where the playhead stands. */
   playheadX: number;
-  /** What a press without movement would pick; null lets the press scrub at once. */
-  pickAt(x: number, y: number, reach: number): string | null;
+  /** Returns what a click would pick. Null makes the press scrub immediately. */
+  pickAt(x: number, y: number, radius: number): string | null;
   onPick(target: string): void;
   onScrub(phase: ScrubPhase, at: number): void;
 }
@@ -19,109 +18,112 @@ interface ScrubInput {
 interface Gesture {
   readonly pointer: number;
   readonly pressedAt: number;
-  /** Distance of the finger from the playhead when it was taken by its handle. */
-  readonly grip: number;
+  /** The pointer's offset from the playhead when its handle was grabbed. */
+  readonly grabOffset: number;
   readonly picked: string | null;
   isScrubbing: boolean;
-  /** Kept for a gesture that is cancelled and brings no position of its own. */
+  /** The last time scrubbed to, for a canceled gesture, which has no position. */
   at: number;
 }
 
-/** A hand that wants to click still moves this far. */
-const SLOP = 4;
+/** A press that moves less than this is still a click. */
+const CLICK_TOLERANCE_PX = 4;
 
-/** Drag to scrub, press a mark to pick it. The gesture lives in a ref: it redraws nothing. */
+/**
+ * Drag to scrub, or click a mark to pick it. The gesture is kept in a ref, so it causes no renders.
+ */
 export function useScrub(input: ScrubInput) {
   const gesture = useRef<Gesture | null>(null);
-  const position = (event: PointerEvent<HTMLElement>) => pointIn(event.currentTarget, event);
-  const scrub = (held: Gesture, phase: ScrubPhase, x: number) => {
-    held.at = input.timeAt(x - held.grip);
-    input.onScrub(phase, held.at);
+  const getPosition = (event: PointerEvent<HTMLElement>) =>
+    getPointerPosition(event.currentTarget, event);
+  const scrub = (active: Gesture, phase: ScrubPhase, x: number) => {
+    active.at = input.timeAt(x - active.grabOffset);
+    input.onScrub(phase, active.at);
   };
-  const finish = (held: Gesture) => {
+  const finish = (active: Gesture) => {
     gesture.current = null;
-    if (held.isScrubbing) input.onScrub('end', held.at);
+    if (active.isScrubbing) input.onScrub('end', active.at);
   };
 
   const handlers = {
     onPointerDown(event: PointerEvent<HTMLElement>) {
       if (event.button !== 0 || gesture.current !== null) return;
-      const { x, y } = position(event);
+      const { x, y } = getPosition(event);
       const offset = x - input.playheadX;
-      // Half a target, in pixels.
-      const reach = event.pointerType === 'touch' ? 22 : 16;
-      const isHandle = Math.abs(offset) <= reach && y < 18;
-      const picked = isHandle ? null : input.pickAt(x, y, reach);
-      const held: Gesture = {
+      // Half the target size, in pixels.
+      const radius = event.pointerType === 'touch' ? 22 : 16;
+      const isHandle = Math.abs(offset) <= radius && y < 18;
+      const picked = isHandle ? null : input.pickAt(x, y, radius);
+      const active: Gesture = {
         pointer: event.pointerId,
         pressedAt: x,
-        grip: isHandle ? offset : 0,
+        grabOffset: isHandle ? offset : 0,
         picked,
         isScrubbing: picked === null,
         at: 0,
       };
-      gesture.current = held;
+      gesture.current = active;
       event.currentTarget.setPointerCapture(event.pointerId);
-      if (held.isScrubbing) scrub(held, 'start', x);
+      if (active.isScrubbing) scrub(active, 'start', x);
     },
     onPointerMove(event: PointerEvent<HTMLElement>) {
-      const held = gesture.current;
-      if (held === null || held.pointer !== event.pointerId) return;
-      const { x } = position(event);
-      if (held.isScrubbing) scrub(held, 'move', x);
-      else if (Math.abs(x - held.pressedAt) > SLOP) {
-        held.isScrubbing = true;
-        scrub(held, 'start', x);
+      const active = gesture.current;
+      if (active === null || active.pointer !== event.pointerId) return;
+      const { x } = getPosition(event);
+      if (active.isScrubbing) scrub(active, 'move', x);
+      else if (Math.abs(x - active.pressedAt) > CLICK_TOLERANCE_PX) {
+        active.isScrubbing = true;
+        scrub(active, 'start', x);
       }
     },
     onPointerUp(event: PointerEvent<HTMLElement>) {
-      const held = gesture.current;
-      if (held === null || held.pointer !== event.pointerId) return;
-      finish(held);
-      if (!held.isScrubbing && held.picked !== null) input.onPick(held.picked);
+      const active = gesture.current;
+      if (active === null || active.pointer !== event.pointerId) return;
+      finish(active);
+      if (!active.isScrubbing && active.picked !== null) input.onPick(active.picked);
     },
     onPointerCancel(event: PointerEvent<HTMLElement>) {
-      const held = gesture.current;
-      if (held !== null && held.pointer === event.pointerId) finish(held);
+      const active = gesture.current;
+      if (active !== null && active.pointer === event.pointerId) finish(active);
     },
   };
   return {
     handlers,
-    /** Lets go where it is: a second finger has come. */
+    /** Ends the gesture in place when a second finger touches. */
     cancel() {
       if (gesture.current !== null) finish(gesture.current);
     },
   };
 }
 
-/** A pointer that only passes by asks for nothing … */
-const DELAY_MILLIS = 80;
-/** … and on its way to the card it may cross what is between. */
-const LEAVE_MILLIS = 160;
+/** A pointer that just passes over a mark triggers no query. */
+const HOVER_DELAY_MS = 80;
+/** Gives the pointer time to reach the card. */
+const HOVER_LEAVE_DELAY_MS = 160;
 
-/** What is being looked at, by pointer (after a moment) or by focus (at once). */
-export function usePreview() {
-  const [target, setTarget] = useState<Target | null>(null);
-  const wanted = useRef<Target | null>(null);
+/** Tracks the hovered target (after a delay) or the focused one (immediately). */
+export function useHoverTarget() {
+  const [target, setTarget] = useState<TimelineTarget | null>(null);
+  const pendingTarget = useRef<TimelineTarget | null>(null);
   const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   useEffect(() => () => clearTimeout(timer.current), []);
-  const show = (next: Target | null, delay: number) => {
-    if (next === wanted.current) return;
-    wanted.current = next;
+  const show = (next: TimelineTarget | null, delay: number) => {
+    if (next === pendingTarget.current) return;
+    pendingTarget.current = next;
     clearTimeout(timer.current);
     if (delay === 0) setTarget(next);
     else timer.current = setTimeout(() => setTarget(next), delay);
   };
   const hide = () => show(null, 0);
   const isShown = target !== null;
-  // What hover shows goes first when Esc is pressed, before the page lets go of anything.
+  // Escape closes the hover card before the page handles the key.
   useEffect(() => {
     if (!isShown) return;
     const onKey = (event: KeyboardEvent) => {
       if (event.key !== 'Escape') return;
       event.preventDefault();
       event.stopPropagation();
-      wanted.current = null;
+      pendingTarget.current = null;
       setTarget(null);
     };
     window.addEventListener('keydown', onKey, { capture: true });
@@ -130,40 +132,44 @@ export function usePreview() {
   return {
     target,
     hide,
-    point: (next: Target | null) => show(next, next === null ? LEAVE_MILLIS : DELAY_MILLIS),
-    focus: (next: Target | null) => show(next, 0),
-    /** The pointer has reached the card. */
-    stay: () => show(target, 0),
+    point: (next: TimelineTarget | null) =>
+      show(next, next === null ? HOVER_LEAVE_DELAY_MS : HOVER_DELAY_MS),
+    focus: (next: TimelineTarget | null) => show(next, 0),
+    /** Call when the pointer enters the card. */
+    keepOpen: () => show(target, 0),
   };
 }
 
 interface PinchInput {
   onStart(): void;
-  /** Fingers have parted by a factor around a place, and moved aside by pixels. */
-  onPinch(factor: number, x: number, moved: number): void;
+  /** The fingers spread by `factor` around `x` and panned by `panPixels`. */
+  onPinch(factor: number, x: number, panPixels: number): void;
 }
 
-/** Two fingers zoom. The handlers say whether the gesture is theirs; one finger never is. */
+/**
+ * Two-finger zoom. The handlers return whether they took the event, which they never do for one
+ * finger.
+ */
 export function usePinch({ onStart, onPinch }: PinchInput) {
   const fingers = useRef(new Map<number, number>());
-  const spread = () => {
-    const [one = 0, other = 0] = fingers.current.values();
-    return { middle: (one + other) / 2, apart: Math.max(16, Math.abs(one - other)) };
+  const measureFingers = () => {
+    const [first = 0, second = 0] = fingers.current.values();
+    return { middle: (first + second) / 2, distance: Math.max(16, Math.abs(first - second)) };
   };
   return {
     down(event: PointerEvent<HTMLElement>): boolean {
       if (event.pointerType !== 'touch') return false;
-      fingers.current.set(event.pointerId, pointIn(event.currentTarget, event).x);
+      fingers.current.set(event.pointerId, getPointerPosition(event.currentTarget, event).x);
       if (fingers.current.size === 2) onStart();
       return fingers.current.size > 1;
     },
     move(event: PointerEvent<HTMLElement>): boolean {
       if (!fingers.current.has(event.pointerId)) return false;
-      const before = spread();
-      fingers.current.set(event.pointerId, pointIn(event.currentTarget, event).x);
+      const before = measureFingers();
+      fingers.current.set(event.pointerId, getPointerPosition(event.currentTarget, event).x);
       if (fingers.current.size !== 2) return false;
-      const after = spread();
-      onPinch(after.apart / before.apart, before.middle, before.middle - after.middle);
+      const after = measureFingers();
+      onPinch(after.distance / before.distance, before.middle, before.middle - after.middle);
       return true;
     },
     up(event: PointerEvent<HTMLElement>): void {

@@ -1,7 +1,7 @@
-import type { Text } from '../../i18n/text';
+import type { LocalizedText } from '../../i18n/text';
 
 /** Labels of the timeline's lanes, by lane id. A lane without one shows its id. */
-export const LANE_LABELS: Readonly<Record<string, Text>> = {
+export const LANE_LABELS: Readonly<Record<string, LocalizedText>> = {
   client: { en: 'client', ko: '클라이언트' },
   raft: { en: 'raft', ko: 'raft' },
   log: { en: 'log', ko: '로그' },

@@ -1,74 +1,77 @@
 /**
- * Which marks are drawn: a pixel can show one thing, so what overlaps is absorbed by what matters
- * more.
+ * Decides which marks are drawn. Where marks overlap, the more important one absorbs the others.
  */
 import { group as binned, max } from 'd3-array';
 import type { EventShape, EventView } from '../../components/contract';
 
-export interface Mark {
-  /** Stays the same while the event keeps its mark. */
+export interface TimelineMark {
+  /** Stable as long as the event keeps its own mark. */
   readonly key: string;
   readonly event: EventView;
   readonly shape: EventShape | 'bar';
   readonly x: number;
   readonly y: number;
-  /** Size of a bar; 0 for shapes. */
+  /** The size of a bar; 0 for other shapes. */
   readonly width: number;
   readonly height: number;
-  /** Events that this mark stands for, its own included. */
+  /** The number of events that the mark represents, including its own. */
   readonly count: number;
 }
 
-export interface Placed {
+export interface PlacedEvent {
   readonly event: EventView;
   readonly x: number;
   readonly y: number;
 }
 
-export interface Thinned {
-  readonly marks: readonly Mark[];
-  /** Position in `marks` of the mark that stands for an event. */
-  readonly holders: ReadonlyMap<number, number>;
+export interface ThinnedMarks {
+  readonly marks: readonly TimelineMark[];
+  /** For each event id, the index in `marks` of the mark that represents it. */
+  readonly markIndexByEvent: ReadonlyMap<number, number>;
 }
 
-export const MARKS_MAX = 1500;
-/** Shapes may overlap by nearly half and still be told apart. */
-const OVERLAP = 0.55;
-/** Heartbeats closer than this, this many in a row, read better as a steady line. */
-const STEADY_PIXELS = 6;
-const STEADY_COUNT_MIN = 6;
+export const MAX_MARKS = 1500;
+/** Shapes can overlap by nearly half and still be distinguished. */
+const MIN_SEPARATION_RATIO = 0.55;
+/** A run of at least this many heartbeats this close together is drawn as a line. */
+const HEARTBEAT_MERGE_PIXELS = 6;
+const HEARTBEAT_MERGE_MIN_COUNT = 6;
 
-/** `events` per lane, each ascending in x. */
-export function thin(lanes: readonly (readonly Placed[])[], width: number, size = 1): Thinned {
-  const drawn = lanes.map((lane) => mergeHeartbeats(absorb(lane, size)));
-  if (count(drawn) <= MARKS_MAX) return number(drawn);
-  // Too dense for shapes: a bar per stretch of each lane; only deeds and losses keep theirs.
+/** Each lane's events must be sorted by x. */
+export function thinMarks(
+  lanes: readonly (readonly PlacedEvent[])[],
+  width: number,
+  scale = 1,
+): ThinnedMarks {
+  const drawn = lanes.map((lane) => mergeHeartbeats(mergeOverlapping(lane, scale)));
+  if (countMarks(drawn) <= MAX_MARKS) return indexMarks(drawn);
+  // Too dense for shapes, so draw bars. Only actions and errors keep their shapes.
   for (let pixels = 4; ; pixels *= 1.6) {
-    const bars = lanes.map((lane) => toBars(lane, pixels, size));
-    if (count(bars) <= MARKS_MAX || pixels > width) return number(bars);
+    const bars = lanes.map((lane) => toBars(lane, pixels, scale));
+    if (countMarks(bars) <= MAX_MARKS || pixels > width) return indexMarks(bars);
   }
 }
 
-interface Group {
-  readonly mark: Mark;
+interface MarkGroup {
+  readonly mark: TimelineMark;
   readonly members: number[];
 }
 
-function absorb(lane: readonly Placed[], size: number): readonly Group[] {
-  const order = [...lane].sort(
-    (one, other) =>
-      PRIORITY[one.event.shape] - PRIORITY[other.event.shape] ||
-      Number(other.event.visible) - Number(one.event.visible) ||
-      one.event.id - other.event.id,
+function mergeOverlapping(lane: readonly PlacedEvent[], scale: number): readonly MarkGroup[] {
+  const byPriority = [...lane].sort(
+    (a, other) =>
+      SHAPE_PRIORITY[a.event.shape] - SHAPE_PRIORITY[other.event.shape] ||
+      Number(other.event.visible) - Number(a.event.visible) ||
+      a.event.id - other.event.id,
   );
-  const groups: Group[] = [];
-  // Which group stands at a pixel: looking around one position beats comparing all pairs.
-  const taken = new Map<number, number>();
-  for (const { event, x, y } of order) {
-    const shape = glyphOf(event);
-    const radius = RADII[shape] * size;
-    const near = nearest(Math.round(x), radius);
-    const group = near === null ? undefined : groups[near];
+  const groups: MarkGroup[] = [];
+  // Indexing groups by pixel avoids comparing all pairs.
+  const groupByPixel = new Map<number, number>();
+  for (const { event, x, y } of byPriority) {
+    const shape = getDrawnShape(event);
+    const radius = SHAPE_RADII[shape] * scale;
+    const nearIndex = findOverlapping(Math.round(x), radius);
+    const group = nearIndex === null ? undefined : groups[nearIndex];
     if (group !== undefined) {
       group.members.push(event.id);
       continue;
@@ -83,43 +86,43 @@ function absorb(lane: readonly Placed[], size: number): readonly Group[] {
       height: 0,
       count: 1,
     };
-    taken.set(Math.round(x), groups.length);
+    groupByPixel.set(Math.round(x), groups.length);
     groups.push({ mark, members: [event.id] });
   }
-  return groups.sort((one, other) => one.mark.x - other.mark.x);
+  return groups.sort((a, other) => a.mark.x - other.mark.x);
 
-  function nearest(x: number, radius: number): number | null {
-    const reach = Math.ceil((radius + RADII.user * size) * OVERLAP);
+  function findOverlapping(x: number, radius: number): number | null {
+    const reach = Math.ceil((radius + SHAPE_RADII.user * scale) * MIN_SEPARATION_RATIO);
     for (let offset = 0; offset <= reach; offset += 1) {
       for (const pixel of offset === 0 ? [x] : [x - offset, x + offset]) {
-        const index = taken.get(pixel);
+        const index = groupByPixel.get(pixel);
         const group = index === undefined ? undefined : groups[index];
         if (index === undefined || group === undefined) continue;
-        const other = RADII[glyphOf(group.mark.event)] * size;
-        if (offset < (radius + other) * OVERLAP) return index;
+        const other = SHAPE_RADII[getDrawnShape(group.mark.event)] * scale;
+        if (offset < (radius + other) * MIN_SEPARATION_RATIO) return index;
       }
     }
     return null;
   }
 }
 
-/** Timers that only go round are as quiet as heartbeats, and as many. */
-function glyphOf({ shape, visible }: EventView): EventShape {
+/** Invisible periodic timers are drawn like heartbeats. */
+function getDrawnShape({ shape, visible }: EventView): EventShape {
   return shape === 'timer' && !visible ? 'heartbeat' : shape;
 }
 
-/** A long row of dots becomes one line. */
-function mergeHeartbeats(groups: readonly Group[]): readonly Group[] {
-  const result: Group[] = [];
-  let row: Group[] = [];
+/** Merges a long row of heartbeat dots into one line. */
+function mergeHeartbeats(groups: readonly MarkGroup[]): readonly MarkGroup[] {
+  const result: MarkGroup[] = [];
+  let row: MarkGroup[] = [];
   const flush = () => {
     const first = row[0];
     const last = row.at(-1);
-    if (first === undefined || last === undefined || row.length < STEADY_COUNT_MIN) {
+    if (first === undefined || last === undefined || row.length < HEARTBEAT_MERGE_MIN_COUNT) {
       result.push(...row);
     } else {
       const width = last.mark.x - first.mark.x;
-      const mark: Mark = { ...first.mark, shape: 'bar', width, height: 2 };
+      const mark: TimelineMark = { ...first.mark, shape: 'bar', width, height: 2 };
       result.push({ mark, members: row.flatMap((group) => group.members) });
     }
     row = [];
@@ -127,7 +130,7 @@ function mergeHeartbeats(groups: readonly Group[]): readonly Group[] {
   for (const group of groups) {
     const gap = group.mark.x - (row.at(-1)?.mark.x ?? group.mark.x);
     const isDot = group.mark.shape === 'heartbeat';
-    if (!isDot || gap > STEADY_PIXELS) flush();
+    if (!isDot || gap > HEARTBEAT_MERGE_PIXELS) flush();
     if (isDot) row.push(group);
     else result.push(group);
   }
@@ -136,23 +139,23 @@ function mergeHeartbeats(groups: readonly Group[]): readonly Group[] {
 }
 
 const KEEPS_SHAPE: ReadonlySet<EventShape> = new Set(['user', 'error']);
-const BAR_HEIGHT_MAX = 9;
+const MAX_BAR_HEIGHT = 9;
 
-function toBars(lane: readonly Placed[], pixels: number, size: number): readonly Group[] {
-  const kept = absorb(
+function toBars(lane: readonly PlacedEvent[], pixels: number, scale: number): readonly MarkGroup[] {
+  const shapeGroups = mergeOverlapping(
     lane.filter(({ event }) => KEEPS_SHAPE.has(event.shape)),
-    (size * pixels) / 4,
+    (scale * pixels) / 4,
   );
   const bins = binned(
     lane.filter(({ event }) => !KEEPS_SHAPE.has(event.shape)),
     ({ x }) => Math.floor(x / pixels),
   );
-  const most = max(bins.values(), (inside) => inside.length) ?? 1;
-  const bars = [...bins].flatMap(([bin, inside]) => {
-    const first = inside.find(({ event }) => event.visible) ?? inside[0];
+  const maxCount = max(bins.values(), (binEvents) => binEvents.length) ?? 1;
+  const bars = [...bins].flatMap(([bin, binEvents]) => {
+    const first = binEvents.find(({ event }) => event.visible) ?? binEvents[0];
     if (first === undefined) return [];
-    const height = 2 + (BAR_HEIGHT_MAX - 2) * Math.sqrt(inside.length / most);
-    const mark: Mark = {
+    const height = 2 + (MAX_BAR_HEIGHT - 2) * Math.sqrt(binEvents.length / maxCount);
+    const mark: TimelineMark = {
       key: `e${first.event.id}`,
       event: first.event,
       shape: 'bar',
@@ -162,29 +165,29 @@ function toBars(lane: readonly Placed[], pixels: number, size: number): readonly
       height,
       count: 1,
     };
-    return [{ mark, members: inside.map(({ event }) => event.id) }];
+    return [{ mark, members: binEvents.map(({ event }) => event.id) }];
   });
-  return [...bars, ...kept];
+  return [...bars, ...shapeGroups];
 }
 
-function count(lanes: readonly (readonly Group[])[]): number {
+function countMarks(lanes: readonly (readonly MarkGroup[])[]): number {
   return lanes.reduce((sum, lane) => sum + lane.length, 0);
 }
 
-function number(lanes: readonly (readonly Group[])[]): Thinned {
+function indexMarks(lanes: readonly (readonly MarkGroup[])[]): ThinnedMarks {
   const groups = lanes.flat();
-  const holders = new Map<number, number>();
+  const markIndexByEvent = new Map<number, number>();
   groups.forEach(({ members }, index) => {
-    for (const id of members) holders.set(id, index);
+    for (const id of members) markIndexByEvent.set(id, index);
   });
   return {
     marks: groups.map(({ mark, members }) => ({ ...mark, count: members.length })),
-    holders,
+    markIndexByEvent,
   };
 }
 
-/** Half the width, for thinning and for words beside a mark. */
-export const RADII: Readonly<Record<EventShape, number>> = {
+/** Half of each shape's width, for thinning and label placement. */
+export const SHAPE_RADII: Readonly<Record<EventShape, number>> = {
   request: 4,
   response: 4,
   write: 4,
@@ -198,8 +201,8 @@ export const RADII: Readonly<Record<EventShape, number>> = {
   role: 4,
 };
 
-/** Who stays when marks overlap: deeds and lost messages before what repeats by itself. */
-export const PRIORITY: Readonly<Record<EventShape, number>> = {
+/** Lower values win when marks overlap: actions and errors before periodic events. */
+export const SHAPE_PRIORITY: Readonly<Record<EventShape, number>> = {
   user: 0,
   error: 1,
   decision: 2,

@@ -1,12 +1,12 @@
 import type { Lang } from '../../i18n/text';
-import type { Axis } from '../../player/pace';
+import type { TimeAxis } from '../../player/pace';
 import { formatTime } from '../../ui/axis';
-import { attrs } from '../../ui/svg';
-import { layerOf, round } from './draw';
-import type { Frame, Layout } from './layout';
-import { type QuestionState, texts } from './texts';
+import { setAttrs } from '../../ui/svg';
+import { roundPixel, selectLayer } from './draw';
+import type { TimelineFrame, TimelineLayout } from './layout';
+import { type QuestionState, timelineTexts } from './texts';
 
-/** What was put on the run from outside: bookmarks, questions, and places to pause. */
+/** Places and draws the timeline's annotations ("signs"): bookmarks, questions and breakpoints. */
 
 export interface TimelineBookmark {
   readonly at: number;
@@ -14,7 +14,7 @@ export interface TimelineBookmark {
 }
 export interface TimelineQuestion {
   readonly at: number;
-  /** Number of the lesson's step, from 1. */
+  /** The lesson step's number, 1-based. */
   readonly step: number;
   readonly state: QuestionState;
 }
@@ -23,150 +23,154 @@ export interface TimelineBreakpoint {
   readonly at: number;
 }
 
-/** A bookmark or a question: it can be pressed. */
-export interface Sign {
+/** A clickable bookmark or question. */
+export interface TimelineSign {
   readonly key: string;
   readonly kind: 'bookmark' | 'question';
   readonly at: number;
   readonly x: number;
-  /** Middle of the glyph. */
+  /** The glyph's vertical center. */
   readonly y: number;
   readonly label: string;
-  /** Of a question; null otherwise. */
+  /** Null for a bookmark. */
   readonly state: QuestionState | null;
-  /** Bookmarks that this one stands for, its own included. */
+  /** The number of bookmarks that this sign represents, including itself. */
   readonly count: number;
 }
 
-/** An octagon around the mark of the event at which playing stops. */
+/** An octagon around the event at which a breakpoint stops playback. */
 export interface Octagon {
   readonly key: string;
   readonly x: number;
   readonly y: number;
 }
 
-export interface Place {
-  readonly axis: Axis;
-  /** Width of what may be shown. */
+export interface SignLayoutInput {
+  readonly axis: TimeAxis;
+  /** The width of the revealed part of the plot. */
   readonly plotWidth: number;
-  /** Last time that may be shown, in virtual microseconds. */
+  /** The latest time that may be shown, in simulated microseconds. */
   readonly end: number;
-  readonly frame: Frame;
+  readonly frame: TimelineFrame;
 }
 
-/** Closer than this two flags or two octagons cannot be told apart. */
-const SPACING = 9;
-/** Half the playhead's handle and half a question mark. */
-const BESIDE = 15;
+/** Two flags or octagons closer than this cannot be distinguished. */
+const MIN_SPACING = 9;
+/** Half the playhead's handle plus half a question mark. */
+const QUESTION_OFFSET = 15;
 
 export function placeSigns(
   bookmarks: readonly TimelineBookmark[],
   questions: readonly TimelineQuestion[],
-  place: Place,
-): readonly Sign[] {
-  const { histogram, rows } = place.frame;
-  // Without a histogram the signs stand on the one lane that there is.
+  input: SignLayoutInput,
+): readonly TimelineSign[] {
+  const { histogram, rows } = input.frame;
+  // Without a histogram, signs go on the only lane.
   const y = histogram === null ? (rows[0] ?? 0) : (histogram.top + histogram.bottom) / 2;
-  const placed: Sign[] = [];
-  for (const { at, label } of [...bookmarks].sort((one, other) => one.at - other.at)) {
-    const x = xIn(place, at);
+  const placed: TimelineSign[] = [];
+  for (const { at, label } of [...bookmarks].sort((a, b) => a.at - b.at)) {
+    const x = getVisibleX(input, at);
     if (x === null) continue;
     const before = placed.at(-1);
-    if (before !== undefined && x - before.x < SPACING * place.frame.scale) {
+    if (before !== undefined && x - before.x < MIN_SPACING * input.frame.scale) {
       placed[placed.length - 1] = { ...before, count: before.count + 1 };
     } else {
       const key = `bookmark/${at}`;
       placed.push({ key, kind: 'bookmark', at, x, y, label, state: null, count: 1 });
     }
   }
-  // Questions are few, and each has its own state: none stands for another.
+  // Questions are never merged: there are few, and each has its own state.
   for (const { at, step, state } of questions) {
-    const found = xIn(place, at);
+    const questionX = getVisibleX(input, at);
     const label = String(step);
     const key = `question/${step}`;
-    if (found === null) continue;
-    // At the end of what may be shown it stands behind it, clear of the playhead that waits there.
-    const x = found >= place.plotWidth - 1 ? found + BESIDE * place.frame.scale : found;
+    if (questionX === null) continue;
+    // A question at the end of the revealed part is shifted right, clear of the playhead.
+    const x =
+      questionX >= input.plotWidth - 1
+        ? questionX + QUESTION_OFFSET * input.frame.scale
+        : questionX;
     placed.push({ key, kind: 'question', at, x, y, label, state, count: 1 });
   }
-  return placed.sort((one, other) => one.at - other.at);
+  return placed.sort((a, b) => a.at - b.at);
 }
 
 export function placeOctagons(
   breakpoints: readonly TimelineBreakpoint[],
-  laneOf: (event: number) => string | undefined,
-  place: Place,
+  getLane: (event: number) => string | undefined,
+  input: SignLayoutInput,
 ): readonly Octagon[] {
-  const heights = new Map(place.frame.lanes.map(({ lane, y }) => [lane, y]));
+  const yByLane = new Map(input.frame.lanes.map(({ lane, y }) => [lane, y]));
   const octagons: Octagon[] = [];
-  const last = new Map<number, number>();
+  const lastXByRow = new Map<number, number>();
   for (const { event, at } of breakpoints) {
-    const x = xIn(place, at);
-    const lane = laneOf(event);
-    const y = lane === undefined ? undefined : heights.get(lane);
+    const x = getVisibleX(input, at);
+    const lane = getLane(event);
+    const y = lane === undefined ? undefined : yByLane.get(lane);
     if (x === null || y === undefined) continue;
-    if (x - (last.get(y) ?? Number.NEGATIVE_INFINITY) < SPACING * place.frame.scale) continue;
-    last.set(y, x);
+    if (x - (lastXByRow.get(y) ?? Number.NEGATIVE_INFINITY) < MIN_SPACING * input.frame.scale)
+      continue;
+    lastXByRow.set(y, x);
     octagons.push({ key: `${event}`, x, y });
   }
   return octagons;
 }
 
-/** Where a time stands; null where it is hidden, folded away or out of view. */
-function xIn({ axis, plotWidth, end }: Place, at: number): number | null {
+/** Returns null if the time is hidden or out of view. */
+function getVisibleX({ axis, plotWidth, end }: SignLayoutInput, at: number): number | null {
   if (at > end) return null;
   const x = axis.toX(at, plotWidth);
   return x < 0 || x > plotWidth ? null : x;
 }
 
-/** The pole stands at the time itself. */
+/** The flag's pole marks the exact time. */
 const FLAG = 'M0 7V-7H8L5.5 -3.75L8 -0.5H1.2V7z';
 const OCTAGON = 'M-3 -7.2h6l4.2 4.2v6l-4.2 4.2h-6l-4.2 -4.2v-6z';
 
 export function drawSigns(
   canvas: HTMLElement,
-  { frame }: Layout,
-  signs: readonly Sign[],
+  { frame }: TimelineLayout,
+  signs: readonly TimelineSign[],
   octagons: readonly Octagon[],
   lang: Lang,
 ): void {
-  const drawn = layerOf(canvas, 'signs')
-    .selectAll<SVGGElement, Sign>('g')
+  const signGroups = selectLayer(canvas, 'signs')
+    .selectAll<SVGGElement, TimelineSign>('g')
     .data(signs, ({ key }) => key)
     .join((enter) => {
-      const fresh = enter.append('g').attr('role', 'button').attr('tabindex', -1);
-      fresh
+      const group = enter.append('g').attr('role', 'button').attr('tabindex', -1);
+      group
         .filter(({ kind }) => kind === 'bookmark')
         .append('path')
         .attr('d', FLAG);
-      const question = fresh.filter(({ kind }) => kind === 'question');
+      const question = group.filter(({ kind }) => kind === 'question');
       question.append('circle').attr('r', 7);
       question.append('text').attr('text-anchor', 'middle').attr('y', 4.2).text('?');
-      return fresh;
+      return group;
     })
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ kind, state }) => `tl-${kind}${state === null ? '' : ` is-${state}`}`,
       'data-sign': ({ key }) => key,
-      'aria-label': (sign) => nameOfSign(sign, lang),
-      transform: ({ x, y }) => `translate(${round(x)} ${y}) scale(${frame.scale})`,
+      'aria-label': (sign) => describeSign(sign, lang),
+      transform: ({ x, y }) => `translate(${roundPixel(x)} ${y}) scale(${frame.scale})`,
     });
-  drawn.order();
-  layerOf(canvas, 'breakpoints')
+  signGroups.order();
+  selectLayer(canvas, 'breakpoints')
     .selectAll<SVGPathElement, Octagon>('path')
     .data(octagons, ({ key }) => key)
     .join('path')
-    .call(attrs, {
+    .call(setAttrs, {
       d: OCTAGON,
       'data-break': ({ key }) => key,
-      transform: ({ x, y }) => `translate(${round(x)} ${y + 0.5}) scale(${frame.scale})`,
+      transform: ({ x, y }) => `translate(${roundPixel(x)} ${y + 0.5}) scale(${frame.scale})`,
     });
 }
 
-/** A sign in one line: for its name and its card. */
-export function nameOfSign({ kind, at, label, state, count }: Sign, lang: Lang): string {
-  const words = texts[lang];
+/** Describes a sign in one line, for its label and hover card. */
+export function describeSign({ kind, at, label, state, count }: TimelineSign, lang: Lang): string {
+  const labels = timelineTexts[lang];
   const time = formatTime(at);
-  if (kind === 'question') return words.question(label, words.questionStates[state ?? 'ahead']);
-  const rest = count > 1 ? `, ${words.more(count - 1)}` : '';
-  return `${words.bookmark(time, label)}${rest}`;
+  if (kind === 'question') return labels.question(label, labels.questionStates[state ?? 'ahead']);
+  const rest = count > 1 ? `, ${labels.more(count - 1)}` : '';
+  return `${labels.bookmark(time, label)}${rest}`;
 }

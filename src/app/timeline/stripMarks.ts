@@ -1,51 +1,54 @@
 import { useMemo } from 'react';
 import type { EventView, TimelineView } from '../../components/contract';
-import { partingTime } from '../../player/parting';
+import { getBranchPointTime } from '../../player/parting';
 import type { ResolvedStep } from '../../player/types';
 import type { LessonStep } from '../../scenario/types';
-import { type Branch, type Branches, currentBranch } from '../../store/branches';
+import { type Branch, type Branches, getCurrentBranch } from '../../store/branches';
 import type { Guesses } from '../../store/guesses';
-import { metAt } from '../../store/marks';
+import { findBreakHitAt } from '../../store/marks';
 import { isPlaying } from '../../store/playback';
-import { horizonOf } from '../../store/store';
+import { getQuestionHorizon } from '../../store/store';
 import { useOrrery, useOrreryState } from '../../ui/orrery';
 import type { GhostLane } from './ghosts';
-import type { EventAnswer } from './hoverCard';
+import type { EventDetails } from './hoverCard';
 import type { TimelineQuestion } from './signs';
 import type { TimelineProps } from './Timeline';
-import { texts } from './texts';
+import { timelineTexts } from './texts';
 
-/** What the timeline shows besides the run: other branches, bookmarks, questions, conditions, finds. */
+/**
+ * The data that the timeline shows on top of the run: other branches, bookmarks, questions,
+ * breakpoints and search matches.
+ */
 
-type StripMarks = Pick<
+type TimelineOverlays = Pick<
   TimelineProps,
   'ghosts' | 'bookmarks' | 'questions' | 'breakpoints' | 'found' | 'stoppedBy' | 'conditions'
 >;
 
-const none: readonly never[] = [];
+const EMPTY: readonly never[] = [];
 
-/** Every list keeps its identity while a run plays, so that nothing is drawn anew for a frame. */
-export function useStripMarks(): StripMarks & { readonly branch: string } {
+/** Every list keeps its identity during playback, so that frames cause no redraw. */
+export function useTimelineOverlays(): TimelineOverlays & { readonly branch: string } {
   const run = useOrreryState((state) => state.run);
   const branches = useOrreryState((state) => state.branches);
   const timelines = useOrreryState((state) => state.ghosts);
   const guesses = useOrreryState((state) => state.guesses);
   const { lang, free } = useOrreryState(({ view }) => view);
-  const horizon = useOrreryState(horizonOf);
-  const isWaiting = useOrreryState((state) => horizonOf(state) === state.instant.at);
+  const horizon = useOrreryState(getQuestionHorizon);
+  const isWaiting = useOrreryState((state) => getQuestionHorizon(state) === state.instant.at);
   const { bookmarks, hits, search, breaks } = useOrreryState(({ marks }) => marks);
   const stoppedBy = useOrreryState(({ marks, instant, playback }) =>
-    isPlaying(playback) ? null : (metAt(marks, instant.at)?.label ?? null),
+    isPlaying(playback) ? null : (findBreakHitAt(marks, instant.at)?.label ?? null),
   );
 
   const ghosts = useMemo(
-    () => ghostLanes(branches, timelines, texts[lang].original),
+    () => getGhostLanes(branches, timelines, timelineTexts[lang].original),
     [branches, timelines, lang],
   );
   const questions = useMemo(() => {
-    if (run === null || free) return none;
+    if (run === null || free) return EMPTY;
     const waiting = isWaiting ? horizon : null;
-    return questionSigns(run.input.scenario.lesson, run.lesson.steps, guesses, waiting);
+    return getQuestionSigns(run.input.scenario.lesson, run.lesson.steps, guesses, waiting);
   }, [run, guesses, isWaiting, horizon, free]);
   const found = useMemo(
     () =>
@@ -66,34 +69,36 @@ export function useStripMarks(): StripMarks & { readonly branch: string } {
   };
 }
 
-/** The other branches as lanes, each from where it parts from the one on the stage. */
-export function ghostLanes(
+/** Returns the other branches as lanes, each starting where it diverges from the current one. */
+export function getGhostLanes(
   branches: Branches,
   timelines: Readonly<Record<string, TimelineView>>,
-  original: string,
+  originalLabel: string,
 ): readonly GhostLane[] {
-  const here = currentBranch(branches);
+  const current = getCurrentBranch(branches);
   return branches.list.flatMap((branch): readonly GhostLane[] => {
     const timeline = timelines[branch.name];
     if (branch.name === branches.current || timeline === undefined) return [];
-    const from = partingTime(here, branch);
+    const from = getBranchPointTime(current, branch);
     if (from === null) return [];
-    return [{ name: branch.name, label: labelOf(branch, timeline, original), from, timeline }];
+    return [
+      { name: branch.name, label: getBranchLabel(branch, timeline, originalLabel), from, timeline },
+    ];
   });
 }
 
-/** What the viewer calls it, else the first thing that was done in it, verbatim. */
-function labelOf(branch: Branch, timeline: TimelineView, original: string): string {
+/** Returns the user's name for the branch, or else its first action, verbatim. */
+function getBranchLabel(branch: Branch, timeline: TimelineView, originalLabel: string): string {
   if (branch.label !== '') return branch.label;
-  if (branch.parent === null) return original;
-  const deed = timeline.events.find(
+  if (branch.parent === null) return originalLabel;
+  const firstAction = timeline.events.find(
     ({ at, shape, visible }) => visible && shape === 'user' && at >= branch.from,
   );
-  return deed?.label ?? '';
+  return firstAction?.label ?? '';
 }
 
-/** Where a lesson asks. `waiting` = stop of the question that is open at the cursor; null = none is. */
-export function questionSigns(
+/** `waiting` is the time of the question open at the cursor, or null. */
+export function getQuestionSigns(
   lesson: readonly LessonStep[],
   steps: readonly ResolvedStep[],
   guesses: Guesses,
@@ -109,7 +114,7 @@ export function questionSigns(
   });
 }
 
-/** Ids of the events in whose label or entities all of the words occur, up to a time. */
+/** Returns the ids of events up to `end` whose label or entities contain all search words. */
 export function findEvents(
   events: readonly EventView[],
   search: string,
@@ -126,41 +131,44 @@ export function findEvents(
   return found;
 }
 
-/** The find before (-1) or after (1) the newest event, round the ends; null when there are none. */
-export function nextFind(
+/**
+ * Returns the match before (-1) or after (1) the current event, wrapping around. Null if there are
+ * none.
+ */
+export function findNextMatch(
   found: readonly number[],
-  newest: number,
+  currentEvent: number,
   direction: 1 | -1,
 ): number | null {
   return direction === 1
-    ? (found.find((id) => id > newest) ?? found[0] ?? null)
-    : (found.findLast((id) => id < newest) ?? found.at(-1) ?? null);
+    ? (found.find((id) => id > currentEvent) ?? found[0] ?? null)
+    : (found.findLast((id) => id < currentEvent) ?? found.at(-1) ?? null);
 }
 
 function isWord(word: string): boolean {
   return word !== '';
 }
 
-/** As many messages as one looks at in a while; the oldest gives way. */
-const KEPT = 200;
+/** The oldest entry is evicted first. */
+const MAX_CACHED_EVENTS = 200;
 
-/** What an event of the run on the stage says; asked once. */
-export function useDescribe(): (id: number) => Promise<EventAnswer | null> {
+/** Returns a function that queries an event's details and caches them. */
+export function useEventDetails(): (id: number) => Promise<EventDetails | null> {
   const { session } = useOrrery();
   const run = useOrreryState((state) => state.run);
   return useMemo(() => {
-    const known = new Map<number, Promise<EventAnswer | null>>();
+    const cache = new Map<number, Promise<EventDetails | null>>();
     return (id) => {
       if (run === null) return Promise.resolve(null);
-      const before = known.get(id);
-      if (before !== undefined) return before;
-      const asked = session.query('event', { id });
-      // An answer that failed may be asked for again.
-      asked.catch(() => known.delete(id));
-      known.set(id, asked);
-      const oldest = known.keys().next();
-      if (known.size > KEPT && oldest.done !== true) known.delete(oldest.value);
-      return asked;
+      const cached = cache.get(id);
+      if (cached !== undefined) return cached;
+      const pending = session.query('event', { id });
+      // Do not cache a failure.
+      pending.catch(() => cache.delete(id));
+      cache.set(id, pending);
+      const oldest = cache.keys().next();
+      if (cache.size > MAX_CACHED_EVENTS && oldest.done !== true) cache.delete(oldest.value);
+      return pending;
     };
   }, [session, run]);
 }

@@ -1,61 +1,69 @@
-/** What the pointer or the focus can be on: the mark of an event, a sign, another branch. */
+/** Hit testing and keyboard focus for the timeline's event marks, signs and branches. */
 import { least } from 'd3-array';
-import type { Layout } from './layout';
-import type { Mark } from './marks';
-import type { Sign } from './signs';
+import type { TimelineLayout } from './layout';
+import type { TimelineMark } from './marks';
+import type { TimelineSign } from './signs';
 
-/** `event/118`, `sign/bookmark/2480000`, `branch/B`: one word, so that equal targets are equal. */
-export type Target = string;
+/**
+ * `event/118`, `sign/bookmark/2480000` or `branch/B`. A string, so that targets compare by value.
+ */
+export type TimelineTarget = string;
 
-export function eventOf(target: Target | null): number | null {
+export function getTargetEventId(target: TimelineTarget | null): number | null {
   return target?.startsWith('event/') === true ? Number(target.slice(6)) : null;
 }
 
-export function signOf(target: Target | null, signs: readonly Sign[]): Sign | null {
+export function getTargetSign(
+  target: TimelineTarget | null,
+  signs: readonly TimelineSign[],
+): TimelineSign | null {
   if (target?.startsWith('sign/') !== true) return null;
   return signs.find(({ key }) => key === target.slice(5)) ?? null;
 }
 
-export function branchOf(target: Target | null): string | null {
+export function getTargetBranch(target: TimelineTarget | null): string | null {
   return target?.startsWith('branch/') === true ? target.slice(7) : null;
 }
 
-/** So near its middle a flag or a question mark goes before any mark. */
-const SIGN_REACH = 11;
+/** Within this distance of its center, a sign takes precedence over any mark. */
+const SIGN_HIT_RADIUS = 11;
 
-/** Marks are small, so the nearest one is taken within half a target: `reach` pixels, 22 for a finger. */
-export function targetAt(
-  drawn: Layout,
-  signs: readonly Sign[],
+/** Marks are small, so the nearest one within `radius` pixels is taken (22 for touch). */
+export function findTargetAt(
+  plotLayout: TimelineLayout,
+  signs: readonly TimelineSign[],
   x: number,
   y: number,
-  reach = 16,
-): Target | null {
-  const { frame, ghosts, plotWidth } = drawn;
-  // A flag flies to the right of its pole.
-  const asideOf = (sign: Sign) => Math.abs(x - sign.x - (sign.kind === 'bookmark' ? 3 : 0));
-  const signWithin = (aside: number, above: number) => {
-    const near = signs.filter((sign) => asideOf(sign) <= aside && Math.abs(y - sign.y) <= above);
-    const sign = least(near, asideOf);
+  radius = 16,
+): TimelineTarget | null {
+  const { frame, ghosts, plotWidth } = plotLayout;
+  // A flag extends to the right of its pole.
+  const getHorizontalDistance = (sign: TimelineSign) =>
+    Math.abs(x - sign.x - (sign.kind === 'bookmark' ? 3 : 0));
+  const findSignWithin = (maxDx: number, maxDy: number) => {
+    const near = signs.filter(
+      (sign) => getHorizontalDistance(sign) <= maxDx && Math.abs(y - sign.y) <= maxDy,
+    );
+    const sign = least(near, getHorizontalDistance);
     return sign === undefined ? null : `sign/${sign.key}`;
   };
-  const sign = signWithin(SIGN_REACH * frame.scale, 9);
+  const sign = findSignWithin(SIGN_HIT_RADIUS * frame.scale, 9);
   if (sign !== null) return sign;
   const ghost = ghosts.find((row) => Math.abs(y - row.y) <= 6 && x >= 0 && x <= plotWidth);
   if (ghost !== undefined) return `branch/${ghost.name}`;
-  const mark = markAt(drawn, x, y, reach);
-  return mark === null ? signWithin(reach, reach) : `event/${mark.event.id}`;
+  const mark = findMarkAt(plotLayout, x, y, radius);
+  return mark === null ? findSignWithin(radius, radius) : `event/${mark.event.id}`;
 }
 
-/** The target to which an arrow key moves the focus. */
-export function neighbour(
-  drawn: Layout,
-  signs: readonly Sign[],
-  from: Target,
-  key: Arrow,
-): Target | null {
-  const stops: Stop[] = [
-    ...drawn.marks
+/** Returns the target that an arrow key moves the focus to. */
+export function findNeighborTarget(
+  plotLayout: TimelineLayout,
+  signs: readonly TimelineSign[],
+  from: TimelineTarget,
+  key: ArrowKey,
+): TimelineTarget | null {
+  const stops: FocusStop[] = [
+    ...plotLayout.marks
       .filter((mark) => mark.event.visible)
       .map((mark) => ({
         target: `event/${mark.event.id}`,
@@ -65,57 +73,65 @@ export function neighbour(
         y: mark.y,
       })),
     ...signs.map(({ key: name, at, x, y }) => {
-      // On a merged lane signs and marks are as high as each other; signs count as above.
+      // On a merged lane signs and marks have the same y; treat signs as above.
       return { target: `sign/${name}`, kind: 'sign' as const, order: at, x, y: y - 1 };
     }),
-    ...drawn.ghosts.map(({ name, left, y }) => {
+    ...plotLayout.ghosts.map(({ name, left, y }) => {
       return { target: `branch/${name}`, kind: 'branch' as const, order: 0, x: left, y };
     }),
   ];
-  const holder = drawn.marks[drawn.holders.get(eventOf(from) ?? -1) ?? -1];
-  const name = holder === undefined ? from : `event/${holder.event.id}`;
-  return nearestStop(stops, name, key)?.target ?? null;
+  const currentMark =
+    plotLayout.marks[plotLayout.markIndexByEvent.get(getTargetEventId(from) ?? -1) ?? -1];
+  const name = currentMark === undefined ? from : `event/${currentMark.event.id}`;
+  return findNextStop(stops, name, key)?.target ?? null;
 }
 
-export function markAt({ marks }: Layout, x: number, y: number, reach = 16): Mark | null {
-  const asideOf = (mark: Mark) => Math.max(0, mark.x - x, x - mark.x - mark.width);
-  const near = marks.filter((mark) => Math.max(asideOf(mark), Math.abs(mark.y - y)) <= reach);
-  // Rows lie closer than columns: a wrong row is worse than a few pixels aside.
-  const distance = (mark: Mark) =>
-    Math.hypot(asideOf(mark), 1.6 * (mark.y - y)) + (mark.event.visible ? 0 : 4);
+export function findMarkAt(
+  { marks }: TimelineLayout,
+  x: number,
+  y: number,
+  radius = 16,
+): TimelineMark | null {
+  const getHorizontalDistance = (mark: TimelineMark) =>
+    Math.max(0, mark.x - x, x - mark.x - mark.width);
+  const near = marks.filter(
+    (mark) => Math.max(getHorizontalDistance(mark), Math.abs(mark.y - y)) <= radius,
+  );
+  // Rows are close together, so vertical distance weighs more.
+  const distance = (mark: TimelineMark) =>
+    Math.hypot(getHorizontalDistance(mark), 1.6 * (mark.y - y)) + (mark.event.visible ? 0 : 4);
   return least(near, distance) ?? null;
 }
 
-export type Arrow = 'ArrowLeft' | 'ArrowRight' | 'ArrowUp' | 'ArrowDown';
+export type ArrowKey = 'ArrowLeft' | 'ArrowRight' | 'ArrowUp' | 'ArrowDown';
 
-/** A place where the focus can be. */
-interface Stop {
+/** A focusable target and its position. */
+interface FocusStop {
   readonly target: string;
   readonly kind: 'event' | 'sign' | 'branch';
-  /** Left and right walk along this, among stops of one kind. */
+  /** The order for Left and Right, among stops of the same kind. */
   readonly order: number;
   readonly x: number;
   readonly y: number;
 }
 
-/** Left and right go through time, up and down to the nearest stop of the rows there. */
-function nearestStop(stops: readonly Stop[], from: string, key: Arrow): Stop | null {
-  const here = stops.find(({ target }) => target === from);
-  if (here === undefined) return stops[0] ?? null;
+/** Left and Right move through time; Up and Down move to the nearest stop in another row. */
+function findNextStop(stops: readonly FocusStop[], from: string, key: ArrowKey): FocusStop | null {
+  const current = stops.find(({ target }) => target === from);
+  if (current === undefined) return stops[0] ?? null;
   if (key === 'ArrowLeft' || key === 'ArrowRight') {
-    const row = stops.filter(({ kind }) => kind === here.kind);
-    row.sort((one, other) => one.order - other.order);
-    return row[row.indexOf(here) + (key === 'ArrowLeft' ? -1 : 1)] ?? null;
+    const row = stops.filter(({ kind }) => kind === current.kind);
+    row.sort((a, b) => a.order - b.order);
+    return row[row.indexOf(current) + (key === 'ArrowLeft' ? -1 : 1)] ?? null;
   }
-  const beyond = stops.filter(({ y }) => (key === 'ArrowUp' ? y < here.y : y > here.y));
-  const distance = (stop: Stop) => Math.abs(stop.y - here.y) * 1000 + Math.abs(stop.x - here.x);
-  return least(beyond, distance) ?? null;
+  const candidates = stops.filter(({ y }) => (key === 'ArrowUp' ? y < current.y : y > current.y));
+  const distance = (stop: FocusStop) =>
+    Math.abs(stop.y - current.y) * 1000 + Math.abs(stop.x - current.x);
+  return least(candidates, distance) ?? null;
 }
 
-// Focus inside the drawing: one Tab stop, arrows move from mark to mark, sign to sign, branch to branch.
-
-/** What an element of the drawing stands for. */
-export function targetOf(element: EventTarget): Target | null {
+/** Returns the target that an element of the drawing represents. */
+export function getElementTarget(element: EventTarget): TimelineTarget | null {
   if (!(element instanceof Element)) return null;
   const [event, sign, branch] = ['data-event', 'data-sign', 'data-branch'].map((name) =>
     element.getAttribute(name),
@@ -125,20 +141,24 @@ export function targetOf(element: EventTarget): Target | null {
   return branch == null ? null : `branch/${branch}`;
 }
 
-/** Tab enters at the selected mark, else where the focus was last, else at the first. */
-export function setTabStop(canvas: HTMLElement, drawn: Layout, chosen: number | null): void {
-  const selected = drawn.marks[drawn.holders.get(chosen ?? -1) ?? -1];
+/** The drawing has one Tab stop: the selected mark, else the last focused one, else the first. */
+export function setTabStop(
+  canvas: HTMLElement,
+  plotLayout: TimelineLayout,
+  selectedEvent: number | null,
+): void {
+  const selected = plotLayout.marks[plotLayout.markIndexByEvent.get(selectedEvent ?? -1) ?? -1];
   const before = canvas.querySelector('[role="button"][tabindex="0"]');
-  const first = drawn.marks.find((mark) => mark.event.visible);
+  const first = plotLayout.marks.find((mark) => mark.event.visible);
   const next =
-    elementOf(canvas, selected?.event.visible ? `event/${selected.event.id}` : null) ??
+    findTargetElement(canvas, selected?.event.visible ? `event/${selected.event.id}` : null) ??
     before ??
-    elementOf(canvas, first === undefined ? null : `event/${first.event.id}`);
+    findTargetElement(canvas, first === undefined ? null : `event/${first.event.id}`);
   moveTabStop(canvas, next);
 }
 
-export function focusOn(canvas: HTMLElement, target: Target | null): void {
-  const element = elementOf(canvas, target);
+export function focusTarget(canvas: HTMLElement, target: TimelineTarget | null): void {
+  const element = findTargetElement(canvas, target);
   if (element === null) return;
   moveTabStop(canvas, element);
   element.focus({ preventScroll: true });
@@ -149,11 +169,11 @@ function moveTabStop(canvas: HTMLElement, next: Element | null): void {
   next?.setAttribute('tabindex', '0');
 }
 
-function elementOf(canvas: HTMLElement, target: Target | null): SVGElement | null {
+function findTargetElement(canvas: HTMLElement, target: TimelineTarget | null): SVGElement | null {
   if (target === null) return null;
-  const cut = target.indexOf('/');
+  const slashIndex = target.indexOf('/');
   const attribute = { event: 'data-event', sign: 'data-sign', branch: 'data-branch' }[
-    target.slice(0, cut)
+    target.slice(0, slashIndex)
   ];
-  return canvas.querySelector<SVGElement>(`[${attribute}="${target.slice(cut + 1)}"]`);
+  return canvas.querySelector<SVGElement>(`[${attribute}="${target.slice(slashIndex + 1)}"]`);
 }

@@ -1,10 +1,11 @@
-import type { Lang } from '../../i18n/text';
-import { NO_BREAK } from '../../ui/axis';
+/** English and Korean texts and number formats for the timeline. */
 
-/** How it stands with a question of the lesson. */
+import type { Lang } from '../../i18n/text';
+import { NO_BREAK_SPACE } from '../../ui/axis';
+
 export type QuestionState = 'ahead' | 'open' | 'answered' | 'skipped';
 
-interface Texts {
+interface TimelineTexts {
   readonly timeline: string;
   readonly marks: string;
   readonly transport: string;
@@ -16,7 +17,7 @@ interface Texts {
   readonly toEnd: string;
   readonly answerFirst: string;
   readonly rate: string;
-  /** The rate at which everything that happens can be followed. */
+  /** The speed setting that plays event by event. */
   readonly byEvents: string;
   readonly realRate: (rate: string) => string;
   readonly compressed: string;
@@ -34,10 +35,10 @@ interface Texts {
   readonly computing: string;
   readonly sketched: string;
   readonly leaders: string;
-  /** The lane of what the viewer does. */
+  /** The lane of the user's actions. */
   readonly you: string;
   readonly branch: (name: string) => string;
-  /** The branch that nobody has acted in. */
+  /** The branch without any actions by the user. */
   readonly original: string;
   readonly ghost: (name: string, label: string) => string;
   readonly bookmark: (time: string, label: string) => string;
@@ -51,7 +52,7 @@ interface Texts {
   readonly conditions: (count: number) => string;
 }
 
-const en: Texts = {
+const en: TimelineTexts = {
   timeline: 'Timeline',
   marks: 'Events',
   transport: 'Playback',
@@ -101,7 +102,7 @@ const en: Texts = {
 };
 
 // Korean avoids particles after member names: whether it is 이 or 가 depends on the numeral.
-const ko: Texts = {
+const ko: TimelineTexts = {
   timeline: '타임라인',
   marks: '이벤트',
   transport: '재생',
@@ -151,30 +152,30 @@ const ko: Texts = {
 };
 
 /**
- * The newest event at the cursor, by the number that the card, the inspector and links use: events
- * count from 0, so it is one less than the number of events delivered.
+ * Names the latest event at the cursor by its id, as cards and links do. Ids start at 0, so it is
+ * one less than the number of events delivered.
  */
-export function newestEvent(step: number, lang: Lang): string {
-  return step > 0 ? texts[lang].event(step - 1) : texts[lang].beforeFirst;
+export function formatCurrentEvent(step: number, lang: Lang): string {
+  return step > 0 ? timelineTexts[lang].event(step - 1) : timelineTexts[lang].beforeFirst;
 }
 
-export const texts: Readonly<Record<Lang, Texts>> = { en, ko };
+export const timelineTexts: Readonly<Record<Lang, TimelineTexts>> = { en, ko };
 
-// Times as readers see them: numbers keep their unit, thousands part at a narrow space.
-const NARROW = '\u202f';
+// The thousands separator.
+const NARROW_SPACE = '\u202f';
 
 /** `1 088 ms` below ten seconds, `12.4 s` above. */
 export function formatDuration(micros: number): string {
-  if (micros >= 10e6) return `${(micros / 1e6).toFixed(1)}${NO_BREAK}s`;
+  if (micros >= 10e6) return `${(micros / 1e6).toFixed(1)}${NO_BREAK_SPACE}s`;
   const millis = String(Math.round(micros / 1000));
-  return `${millis.replace(/\B(?=(\d{3})+$)/g, NARROW)}${NO_BREAK}ms`;
+  return `${millis.replace(/\B(?=(\d{3})+$)/g, NARROW_SPACE)}${NO_BREAK_SPACE}ms`;
 }
 
-/** `2.1 s`, `5.0 min`: a fold's number has little room. */
+/** A compact format for folds: `2.1 s`, `5.0 min`. */
 export function formatSkipped(micros: number): string {
   const [size, unit] =
     micros >= 7_200e6 ? [3_600e6, 'h'] : micros >= 120e6 ? [60e6, 'min'] : [1e6, 's'];
-  return `${(micros / size).toFixed(1)}${NO_BREAK}${unit}`;
+  return `${(micros / size).toFixed(1)}${NO_BREAK_SPACE}${unit}`;
 }
 
 /** `0.25×` */
@@ -183,15 +184,15 @@ export function formatRate(rate: number): string {
 }
 
 /**
- * Width of a text in pixels, a little too wide rather than too narrow: layout must not depend on
- * the browser, so it estimates by kinds of characters (Pretendard's averages).
+ * Estimates a text's width in pixels from Pretendard's average character widths, erring on the wide
+ * side. Layout must not depend on the browser.
  */
-export function textWidth(text: string, size: number): number {
+export function estimateLabelWidth(text: string, size: number): number {
   let ems = 0;
-  for (const letter of text) {
-    if (letter >= '\u1100') ems += 0.92;
-    else if (/[ilj.,:;|'!\s]/.test(letter)) ems += 0.3;
-    else if (/[A-Zmw=+]/.test(letter)) ems += 0.7;
+  for (const char of text) {
+    if (char >= '\u1100') ems += 0.92;
+    else if (/[ilj.,:;|'!\s]/.test(char)) ems += 0.3;
+    else if (/[A-Zmw=+]/.test(char)) ems += 0.7;
     else ems += 0.59;
   }
   return ems * size;

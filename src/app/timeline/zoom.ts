@@ -1,177 +1,188 @@
 /**
- * The part of the axis that is in view. Zooming stretches the folded axis and keeps folds as wide
- * as they are: what is left out stays left out, however close one looks.
- * d3-zoom cannot do that. It takes what is in view for a multiple of the whole, so with three folds the time under
- * the pointer slips away by 66 px at four times the size and by 640 at thirty; its wheel does not move aside, and
- * a finger that scrolls the page over it is kept. It would add 15 KB (gzip) as well.
+ * Zoom and pan for the timeline. Zooming stretches the axis but keeps folds at a fixed width.
+ * d3-zoom cannot do that: it scales linearly, so with three folds the time under the pointer drifts
+ * by 66 px at 4× and 640 px at 30×. It also does not pan with the wheel, captures touches that
+ * should scroll the page, and would add 15 KB (gzip).
  */
 import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import type { Axis } from '../../player/pace';
-import { pointIn } from '../../ui/size';
+import type { TimeAxis } from '../../player/pace';
+import { getPointerPosition } from '../../ui/size';
 
 export interface Zoom {
-  /** How many times wider than the plot the whole axis is; 1 = everything is in view. */
+  /** The whole axis's width as a multiple of the plot's; 1 shows everything. */
   readonly scale: number;
-  /** Virtual microseconds at the left edge. A time, not a distance, so that it survives resizing. */
+  /**
+   * The simulated time at the left edge, in microseconds. A time rather than an offset, so that it
+   * survives resizing.
+   */
   readonly left: number;
 }
 
-/** The whole axis and the pixels that it has when nothing is zoomed. */
-export interface View {
-  readonly base: Axis;
+/** The whole axis and its unzoomed width in pixels. */
+export interface ZoomView {
+  readonly base: TimeAxis;
   readonly width: number;
 }
 
-export const FIT: Zoom = { scale: 1, left: Number.NEGATIVE_INFINITY };
+export const ZOOM_TO_FIT: Zoom = { scale: 1, left: Number.NEGATIVE_INFINITY };
 
-/** Closer than this over the whole width there is nothing more to tell apart. */
-const WINDOW_MICROS_MIN = 5_000;
+/** Zooming in further than this shows no more detail. */
+const MIN_VISIBLE_MICROS = 5_000;
 
-/** The axis of what is in view; times outside of it stand outside 0 … width. */
-export function zoomedAxis(view: View, zoom: Zoom): Axis {
+/** Returns the axis of the visible range. Times outside it map outside 0 … width. */
+export function getZoomedAxis(view: ZoomView, zoom: Zoom): TimeAxis {
   const { base, width } = view;
-  const { wide, offset } = place(view, zoom);
-  if (offset === 0 && wide === width) return base;
-  const start = base.toTime(offset, wide);
-  const end = base.toTime(offset + width, wide);
+  const { fullWidth, offset } = getScrollGeometry(view, zoom);
+  if (offset === 0 && fullWidth === width) return base;
+  const start = base.toTime(offset, fullWidth);
+  const end = base.toTime(offset + width, fullWidth);
   return {
     start,
     end,
     breaks: base.breaks.filter(({ from, to }) => to > start && from < end),
-    // Without the rounding what stands exactly at an edge could fall out of view.
-    toX: (at) => Math.round((base.toX(at, wide) - offset) * 1000) / 1000,
-    toTime: (x) => base.toTime(offset + Math.min(Math.max(x, 0), width), wide),
+    // Without rounding, a time exactly at an edge could fall out of view.
+    toX: (at) => Math.round((base.toX(at, fullWidth) - offset) * 1000) / 1000,
+    toTime: (x) => base.toTime(offset + Math.min(Math.max(x, 0), width), fullWidth),
   };
 }
 
-/** Zooms by a factor; the time under `x` stays where it is. */
-export function zoomAround(view: View, zoom: Zoom, factor: number, x: number): Zoom {
-  const scale = Math.min(Math.max(zoom.scale * factor, 1), scaleMax(view.base));
+/** Zooms by a factor, keeping the time under `x` in place. */
+export function zoomAround(view: ZoomView, zoom: Zoom, factor: number, x: number): Zoom {
+  const scale = Math.min(Math.max(zoom.scale * factor, 1), getMaxScale(view.base));
   if (scale === zoom.scale) return zoom;
-  return putAt(view, scale, zoomedAxis(view, zoom).toTime(x, view.width), x);
+  return placeTimeAt(view, scale, getZoomedAxis(view, zoom).toTime(x, view.width), x);
 }
 
-/** Moves what is in view to the right by that many pixels, as far as the run goes. */
-export function panBy(view: View, zoom: Zoom, pixels: number): Zoom {
+/** Pans right by a number of pixels, within the run. */
+export function panBy(view: ZoomView, zoom: Zoom, pixels: number): Zoom {
   if (zoom.scale <= 1 || pixels === 0) return zoom;
-  const { wide, offset } = place(view, zoom);
-  return startingAt(view, zoom.scale, wide, offset + pixels);
+  const { fullWidth, offset } = getScrollGeometry(view, zoom);
+  return createZoom(view, zoom.scale, fullWidth, offset + pixels);
 }
 
-/** Starts the view at a share (0 … 1) of the whole axis. */
-export function panTo(view: View, zoom: Zoom, share: number): Zoom {
-  const wide = view.width * zoom.scale;
-  return zoom.scale <= 1 ? zoom : startingAt(view, zoom.scale, wide, share * wide);
+/** Starts the view at a fraction (0 to 1) of the whole axis. */
+export function panTo(view: ZoomView, zoom: Zoom, fraction: number): Zoom {
+  const fullWidth = view.width * zoom.scale;
+  return zoom.scale <= 1 ? zoom : createZoom(view, zoom.scale, fullWidth, fraction * fullWidth);
 }
 
-/** Brings a time back into view: with most of the room on the side towards which it moves. */
-export function reveal(view: View, zoom: Zoom, at: number): Zoom {
+/** Pans a time back into view, leaving most of the space in its direction of movement. */
+export function scrollIntoView(view: ZoomView, zoom: Zoom, at: number): Zoom {
   if (zoom.scale <= 1) return zoom;
-  const x = zoomedAxis(view, zoom).toX(at, view.width);
+  const x = getZoomedAxis(view, zoom).toX(at, view.width);
   if (x >= 0 && x <= view.width) return zoom;
-  return putAt(view, zoom.scale, at, view.width * (x < 0 ? 0.75 : 0.25));
+  return placeTimeAt(view, zoom.scale, at, view.width * (x < 0 ? 0.75 : 0.25));
 }
 
-/** Which part of the whole axis is in view, as shares 0 … 1. */
-export function inView(view: View, zoom: Zoom): { readonly from: number; readonly to: number } {
-  const { wide, offset } = place(view, zoom);
-  return { from: offset / wide, to: (offset + view.width) / wide };
+/** Returns the visible range as fractions (0 to 1) of the whole axis. */
+export function getVisibleRange(
+  view: ZoomView,
+  zoom: Zoom,
+): { readonly from: number; readonly to: number } {
+  const { fullWidth, offset } = getScrollGeometry(view, zoom);
+  return { from: offset / fullWidth, to: (offset + view.width) / fullWidth };
 }
 
-function putAt(view: View, scale: number, at: number, x: number): Zoom {
-  const wide = view.width * scale;
-  return startingAt(view, scale, wide, view.base.toX(at, wide) - x);
+function placeTimeAt(view: ZoomView, scale: number, at: number, x: number): Zoom {
+  const fullWidth = view.width * scale;
+  return createZoom(view, scale, fullWidth, view.base.toX(at, fullWidth) - x);
 }
 
-function startingAt({ base, width }: View, scale: number, wide: number, offset: number): Zoom {
-  if (scale <= 1) return FIT;
-  return { scale, left: base.toTime(Math.min(Math.max(offset, 0), wide - width), wide) };
+function createZoom(
+  { base, width }: ZoomView,
+  scale: number,
+  fullWidth: number,
+  offset: number,
+): Zoom {
+  if (scale <= 1) return ZOOM_TO_FIT;
+  return { scale, left: base.toTime(Math.min(Math.max(offset, 0), fullWidth - width), fullWidth) };
 }
 
-function place({ base, width }: View, zoom: Zoom) {
-  // A shorter axis (a question has opened) may allow less than was asked for.
-  const scale = Math.min(zoom.scale, scaleMax(base));
-  const wide = width * scale;
-  const offset = scale <= 1 ? 0 : Math.min(base.toX(zoom.left, wide), wide - width);
-  return { wide, offset };
+function getScrollGeometry({ base, width }: ZoomView, zoom: Zoom) {
+  // A shorter axis (after a question opens) may allow less zoom than requested.
+  const scale = Math.min(zoom.scale, getMaxScale(base));
+  const fullWidth = width * scale;
+  const offset = scale <= 1 ? 0 : Math.min(base.toX(zoom.left, fullWidth), fullWidth - width);
+  return { fullWidth, offset };
 }
 
-function scaleMax({ start, end, breaks }: Axis): number {
+function getMaxScale({ start, end, breaks }: TimeAxis): number {
   const skipped = breaks.reduce((sum, { from, to }) => sum + to - from, 0);
-  return Math.max(1, (end - start - skipped) / WINDOW_MICROS_MIN);
+  return Math.max(1, (end - start - skipped) / MIN_VISIBLE_MICROS);
 }
 
 export interface ZoomHandle {
   readonly zoom: Zoom;
-  /** Tells what is drawn, once it is. */
-  look(view: View): void;
-  /** Zooms around a place in pixels; without one around the middle. */
-  by(factor: number, x?: number): void;
+  /** Call with the current view after it is drawn. */
+  setView(view: ZoomView): void;
+  /** Zooms around a pixel position, or the center by default. */
+  zoomBy(factor: number, x?: number): void;
   pan(pixels: number): void;
-  /** Starts the view at a share of the whole run. */
-  panTo(share: number): void;
+  /** Starts the view at a fraction of the whole run. */
+  panTo(fraction: number): void;
   fit(): void;
 }
 
-/** Wheels turn by about a hundred pixels a notch, fingers on a pad by a few. */
+/** A wheel notch is about a hundred pixels; a trackpad pinch reports only a few. */
 const WHEEL_RATE = 0.002;
 const PINCH_RATE = 0.01;
-/** Pixels of a line and of a page, for wheels that count in those. */
-const UNITS = [1, 16, 400] as const;
+/** Pixels per unit for each WheelEvent.deltaMode: pixel, line, page. */
+const WHEEL_UNIT_PIXELS = [1, 16, 400] as const;
 
-/** What is in view: wheel, and the playhead, which takes the view along. */
+/** Holds the zoom state, handles the wheel, and keeps the playhead in view. */
 export function useZoom(box: RefObject<HTMLElement | null>, at: number): ZoomHandle {
-  const [zoom, setZoom] = useState(FIT);
-  const seen = useRef<View | null>(null);
-  const now = useRef(zoom);
+  const [zoom, setZoom] = useState(ZOOM_TO_FIT);
+  const viewRef = useRef<ZoomView | null>(null);
+  const zoomRef = useRef(zoom);
   useLayoutEffect(() => {
-    now.current = zoom;
+    zoomRef.current = zoom;
   }, [zoom]);
 
-  const change = useCallback((next: (view: View, zoom: Zoom) => Zoom): boolean => {
-    if (seen.current === null) return false;
-    const after = next(seen.current, now.current);
-    if (after === now.current) return false;
-    now.current = after;
+  const change = useCallback((next: (view: ZoomView, zoom: Zoom) => Zoom): boolean => {
+    if (viewRef.current === null) return false;
+    const after = next(viewRef.current, zoomRef.current);
+    if (after === zoomRef.current) return false;
+    zoomRef.current = after;
     setZoom(after);
     return true;
   }, []);
 
   useEffect(() => {
-    change((view, before) => reveal(view, before, at));
+    change((view, before) => scrollIntoView(view, before, at));
   }, [at, change]);
 
   useEffect(() => {
     const target = box.current;
     if (target === null) return;
     const onWheel = (event: WheelEvent) => {
-      const unit = UNITS[event.deltaMode] ?? 1;
+      const unit = WHEEL_UNIT_PIXELS[event.deltaMode] ?? 1;
       const [dx, dy] = [event.deltaX * unit, event.deltaY * unit];
-      const isAside = event.shiftKey || Math.abs(dx) > Math.abs(dy);
-      const { x } = pointIn(target, event);
+      const isHorizontal = event.shiftKey || Math.abs(dx) > Math.abs(dy);
+      const { x } = getPointerPosition(target, event);
       const rate = event.ctrlKey ? PINCH_RATE : WHEEL_RATE;
       const changed = change((view, before) =>
-        isAside
+        isHorizontal
           ? panBy(view, before, Math.abs(dx) > Math.abs(dy) ? dx : dy)
           : zoomAround(view, before, Math.exp(-dy * rate), Math.min(x, view.width)),
       );
-      // A wheel that changes nothing here is the page's own; with Ctrl it would enlarge the page.
+      // Let the page scroll if the wheel changed nothing here, but never let Ctrl+wheel zoom the
+      // page.
       if (changed || event.ctrlKey) event.preventDefault();
     };
-    // React listens passively, and could not keep the page from scrolling.
+    // React's wheel listeners are passive and cannot prevent scrolling.
     target.addEventListener('wheel', onWheel, { passive: false });
     return () => target.removeEventListener('wheel', onWheel);
   }, [box, change]);
 
   return {
     zoom,
-    look: useCallback((view: View) => {
-      seen.current = view;
+    setView: useCallback((view: ZoomView) => {
+      viewRef.current = view;
     }, []),
-    by: (factor, x) =>
+    zoomBy: (factor, x) =>
       void change((view, before) => zoomAround(view, before, factor, x ?? view.width / 2)),
     pan: (pixels) => void change((view, before) => panBy(view, before, pixels)),
-    panTo: (share) => void change((view, before) => panTo(view, before, share)),
-    fit: () => void change(() => FIT),
+    panTo: (fraction) => void change((view, before) => panTo(view, before, fraction)),
+    fit: () => void change(() => ZOOM_TO_FIT),
   };
 }

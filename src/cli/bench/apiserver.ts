@@ -1,34 +1,36 @@
-import type { ClusterSystem, ClusterWorld, Parts } from '../../components/contract';
-import { partsOf } from '../../components/list';
-import { certificate } from '../../components/spec';
+/** Benchmark of the API server's request throughput and watch fan-out. */
+
+import type { ClusterSystem, ClusterWorld, ComponentModules } from '../../components/contract';
+import { loadComponents } from '../../components/list';
+import { createClientCertificate } from '../../components/spec';
 import { runUntil } from '../../kernel/run';
 import type { Body, EntityId } from '../../kernel/types';
 import type { ApiRequest, ApiResponse, ApiWatch } from '../../kube/api';
-import { compile } from '../../scenario/compile';
+import { compileRun } from '../../scenario/compile';
 import { readDocument } from '../../scenario/read';
 import type { Scenario } from '../../scenario/types';
-import { cpuSeconds, type Figures, quantile, rounded } from './measure';
-import { machineSpeed } from './raft';
+import { type BenchResults, measureCpuSeconds, quantile, roundTo } from './measure';
+import { measureMachineSpeed } from './raft';
 
 const CLIENT = 'kubectl/kubectl';
-const ADMIN = certificate('admin', 'system:masters');
-/** Somebody who is exempt from nothing: she takes a seat, and RBAC is asked. */
-const ANN = certificate('ann');
-const MAPS = '/api/v1/namespaces/default/configmaps';
-const PODS = '/api/v1/namespaces/default/pods';
+const ADMIN = createClientCertificate('admin', 'system:masters');
+/** An ordinary user, subject to API Priority and Fairness and to RBAC. */
+const ANN = createClientCertificate('ann');
+const CONFIG_MAPS_PATH = '/api/v1/namespaces/default/configmaps';
+const PODS_PATH = '/api/v1/namespaces/default/pods';
 
-type Ask = Pick<ApiRequest, 'method' | 'path'> & Partial<ApiRequest>;
+type PartialRequest = Pick<ApiRequest, 'method' | 'path'> & Partial<ApiRequest>;
 
-/** A cluster whose API servers are asked directly, with no client program and no history in between. */
-class Load {
-  /** Changes that watches have told. */
-  told = 0;
+/** Sends requests directly to a cluster's API server, without a client program or a history. */
+class LoadGenerator {
+  /** The number of watch events received. */
+  watchEventCount = 0;
   world: ClusterWorld;
   private readonly system: ClusterSystem;
   private silent = new Set<EntityId>([CLIENT]);
 
-  constructor(scenario: Scenario, parts: Parts) {
-    const { system, world } = compile({ scenario, seed: 42, actions: [] }, parts);
+  constructor(scenario: Scenario, parts: ComponentModules) {
+    const { system, world } = compileRun({ scenario, seed: 42, actions: [] }, parts);
     this.system = {
       ...system,
       bounds: { ...system.bounds, eventsPerRun: Number.POSITIVE_INFINITY },
@@ -36,88 +38,102 @@ class Load {
         this.silent.has(id) ? { react: (state) => [state, []] } : system.components(id),
     };
     this.world = runUntil(this.system, world, { at: 10_000_000 });
-    // From here on the others only listen: what they make of new pods is not the server's work.
+    // Silence the other components, because their reactions to new pods are not the API server's
+    // work.
     const ids = [...this.world.entities].map(([id]) => id);
     this.silent = new Set(ids.filter((id) => !/^(?:etcd|apiserver)\//.test(id)));
   }
 
-  /** Runs until it is answered; throws if it is refused. */
-  ask(ask: Ask): void {
+  /** Runs until the response arrives; throws on an error status. */
+  send(request: PartialRequest): void {
     const { at, posted, queue } = this.world;
     const id = `${CLIENT}#${posted}`;
-    const body: ApiRequest = { type: 'ApiRequest', id, client: CLIENT, credentials: ANN, ...ask };
+    const body: ApiRequest = {
+      type: 'ApiRequest',
+      id,
+      client: CLIENT,
+      credentials: ANN,
+      ...request,
+    };
     const sent = { at, sentAt: at, seq: posted, from: CLIENT, to: 'apiserver/apiserver', body };
     const pending = queue.push({ ...sent, kind: 'message', causes: [], key: '' });
     this.world = runUntil(
       this.system,
       { ...this.world, posted: posted + 1, queue: pending },
-      { when: (event) => event.to === CLIENT && this.hear(event.body) },
+      { when: (event) => event.to === CLIENT && this.onMessage(event.body) },
     );
   }
 
-  private hear(body: Body): boolean {
-    if (body.type === 'ApiWatch') this.told += (body as ApiWatch).events.length;
+  private onMessage(body: Body): boolean {
+    if (body.type === 'ApiWatch') this.watchEventCount += (body as ApiWatch).events.length;
     if (body.type !== 'ApiResponse') return false;
     if ((body as ApiResponse).code >= 400) throw new Error(JSON.stringify(body));
     return true;
   }
 }
 
-const map = (name: string) => ({ metadata: { name }, data: { colour: 'red' } });
-const pod = (name: string) => ({
+const createConfigMap = (name: string) => ({ metadata: { name }, data: { colour: 'red' } });
+const createPod = (name: string) => ({
   metadata: { name },
   spec: { containers: [{ name: 'web', image: 'nginx:1.29' }] },
 });
-const label = (path: string, n: number): Ask => ({
+const createLabelPatch = (path: string, n: number): PartialRequest => ({
   method: 'PATCH',
   path,
   headers: { 'content-type': 'application/merge-patch+json' },
   body: { metadata: { labels: { n: String(n) } } },
 });
 
-const LIVES = 250;
+const POD_LIFECYCLES = 250;
 
-/** Processor seconds for one request, of pods that are created, read, changed and deleted. The world is left as it was. */
-function perRequest(load: Load, world: ClusterWorld): number {
+/**
+ * Measures CPU seconds per request over the create, read, patch and delete of pods. The given world
+ * is not modified.
+ */
+function measureSecondsPerRequest(load: LoadGenerator, world: ClusterWorld): number {
   load.world = world;
-  const seconds = cpuSeconds(() => {
-    for (let n = 0; n < LIVES; n += 1) {
-      const path = `${PODS}/p${n}-passing`;
-      load.ask({ method: 'POST', path: PODS, body: pod(`p${n}-passing`) });
-      load.ask({ method: 'GET', path });
-      load.ask(label(path, n));
-      load.ask({ method: 'DELETE', path });
+  const seconds = measureCpuSeconds(() => {
+    for (let n = 0; n < POD_LIFECYCLES; n += 1) {
+      const path = `${PODS_PATH}/p${n}-passing`;
+      load.send({ method: 'POST', path: PODS_PATH, body: createPod(`p${n}-passing`) });
+      load.send({ method: 'GET', path });
+      load.send(createLabelPatch(path, n));
+      load.send({ method: 'DELETE', path });
     }
   });
-  return seconds / (LIVES * 4);
+  return seconds / (POD_LIFECYCLES * 4);
 }
 
-/** Changes told in a processor second, where 1,000 watch the same collection. */
-function fanOut(load: Load, world: ClusterWorld): number {
+/** Measures watch events per CPU second with 1,000 watchers on one collection. */
+function measureWatchFanOut(load: LoadGenerator, world: ClusterWorld): number {
   load.world = world;
-  for (let n = 0; n < 1_000; n += 1) load.ask({ method: 'GET', path: `${MAPS}?watch=true` });
-  load.ask({ method: 'POST', path: MAPS, body: map('watched') });
-  load.ask({ method: 'GET', path: `${MAPS}/watched` });
-  const before = load.told;
-  const seconds = cpuSeconds(() => {
-    for (let n = 0; n < 100; n += 1) load.ask(label(`${MAPS}/watched`, n));
+  for (let n = 0; n < 1_000; n += 1)
+    load.send({ method: 'GET', path: `${CONFIG_MAPS_PATH}?watch=true` });
+  load.send({ method: 'POST', path: CONFIG_MAPS_PATH, body: createConfigMap('watched') });
+  load.send({ method: 'GET', path: `${CONFIG_MAPS_PATH}/watched` });
+  const before = load.watchEventCount;
+  const seconds = measureCpuSeconds(() => {
+    for (let n = 0; n < 100; n += 1) load.send(createLabelPatch(`${CONFIG_MAPS_PATH}/watched`, n));
   });
-  return (load.told - before) / seconds;
+  return (load.watchEventCount - before) / seconds;
 }
 
-/** Requests through all stages into three members of etcd, among 100 pods and among 30,000; and 1,000 watchers. */
-export async function benchApiServer(): Promise<Figures> {
-  const speed = await machineSpeed();
-  const read = readDocument({
+/**
+ * Measures requests through all stages into a three-member etcd, with 100 and with 30,000 pods, and
+ * with 1,000 watchers.
+ */
+export async function benchApiServer(): Promise<BenchResults> {
+  const speed = await measureMachineSpeed();
+  const parsed = readDocument({
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
     metadata: { name: 'load', title: 'An API server under load' },
     until: '24h',
     cluster: { nodes: 1, etcd: { members: 3 } },
   });
-  if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings[0]));
-  const load = new Load(read.scenario, await partsOf(read.scenario.cluster));
-  load.ask({
+  if (!('scenario' in parsed)) throw new Error(JSON.stringify(parsed.findings[0]));
+  const load = new LoadGenerator(parsed.scenario, await loadComponents(parsed.scenario.cluster));
+  load.send({
     credentials: ADMIN,
     method: 'POST',
     path: '/apis/rbac.authorization.k8s.io/v1/namespaces/default/rolebindings',
@@ -128,27 +144,34 @@ export async function benchApiServer(): Promise<Figures> {
     },
   });
   let pods = 0;
-  const having = (count: number) => {
+  const growTo = (count: number) => {
     for (; pods < count; pods += 1)
-      load.ask({ credentials: ADMIN, method: 'POST', path: PODS, body: pod(`p${pods}`) });
+      load.send({
+        credentials: ADMIN,
+        method: 'POST',
+        path: PODS_PATH,
+        body: createPod(`p${pods}`),
+      });
     return load.world;
   };
-  const [few, many] = [having(100), having(30_000)];
-  // In turns, so that both meet the same machine.
-  const rounds = Array.from({ length: 7 }, () => [few, many].map((one) => perRequest(load, one)));
+  const [few, many] = [growTo(100), growTo(30_000)];
+  // Alternate the two sizes, so that both see the same machine load.
+  const rounds = Array.from({ length: 7 }, () =>
+    [few, many].map((world) => measureSecondsPerRequest(load, world)),
+  );
   const [small = 0, large = 0] = [0, 1].map((side) =>
     quantile(
       rounds.map((round) => round[side] ?? 0),
       0.5,
     ),
   );
-  const told = fanOut(load, few);
+  const watchEventsPerSecond = measureWatchFanOut(load, few);
   return {
     ...speed,
-    '100 pods: requests per CPU s': rounded(1 / small, 0),
-    '30,000 pods: requests per CPU s': rounded(1 / large, 0),
-    '30,000 against 100, per request': rounded(large / small),
-    '1,000 watchers: told per CPU s': rounded(told, 0),
-    '1,000 watchers: ms for a write': rounded(1_000_000 / told),
+    '100 pods: requests per CPU s': roundTo(1 / small, 0),
+    '30,000 pods: requests per CPU s': roundTo(1 / large, 0),
+    '30,000 against 100, per request': roundTo(large / small),
+    '1,000 watchers: told per CPU s': roundTo(watchEventsPerSecond, 0),
+    '1,000 watchers: ms for a write': roundTo(1_000_000 / watchEventsPerSecond),
   };
 }

@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { type Browser, type Page, chromium as playwright } from '@playwright/test';
 import { build } from 'vite';
 import { chromium } from '../../../scripts/chromium.mjs';
-import { host, type Line } from './host';
-import { quantile, rounded } from './measure';
+import { type NetworkProfile, startThrottledServer } from './host';
+import { quantile, roundTo } from './measure';
 
-/** The built app in a real browser, and what the browser's main thread does from frame to frame. */
-export interface Stand {
-  /** Where the app is served; a link's fragment goes behind it. */
+/** Runs the built app in a real browser, and measures its main thread frame by frame. */
+export interface BrowserHarness {
+  /** The app's URL, to which a link's fragment is appended. */
   readonly address: string;
   readonly browser: Browser;
   open(url: string): Promise<Page>;
@@ -18,22 +18,21 @@ export interface Stand {
 /** Wide enough for the inspector's own column. */
 const VIEWPORT = { width: 1440, height: 900 };
 
-/** As fast as this machine. */
-const OPEN: Line = { bytesPerSecond: Number.POSITIVE_INFINITY, latency: 0 };
+const UNTHROTTLED: NetworkProfile = { bytesPerSecond: Number.POSITIVE_INFINITY, latency: 0 };
 
 /**
- * Builds the app, unless a folder has it already, serves it on a free port and starts a browser; afterwards nothing
- * of it is left.
+ * Builds the app (unless `dist` is given), serves it on a free port and starts a browser. Cleans
+ * everything up afterward.
  */
-export async function withStand<T>(
-  work: (stand: Stand) => Promise<T>,
+export async function withBrowserHarness<T>(
+  work: (harness: BrowserHarness) => Promise<T>,
   {
-    line = OPEN,
+    line = UNTHROTTLED,
     dist,
     root,
   }: {
-    /** Of another page than the app. */ readonly root?: string;
-    readonly line?: Line;
+    /** The root folder of a page other than the app. */ readonly root?: string;
+    readonly line?: NetworkProfile;
     readonly dist?: string;
   } = {},
 ): Promise<T> {
@@ -55,7 +54,7 @@ export async function withStand<T>(
           worker: { format: 'es' },
         }),
       });
-    const server = await host(dist ?? outDir, line);
+    const server = await startThrottledServer(dist ?? outDir, line);
     const asRoot = process.getuid?.() === 0;
     const browser = await playwright.launch({
       executablePath,
@@ -78,11 +77,17 @@ export async function withStand<T>(
   }
 }
 
-/** Longer than the page waits before, and between, the things that it fetches for later. */
+/** Longer than the page's delays before and between prefetches. */
 const QUIET_MILLIS = 2_500;
 
-/** A run's page that has computed and fetched everything: that is done once, and is no part of a frame or a seek. */
-export async function openAtRest({ address, open }: Stand, hash: string): Promise<Page> {
+/**
+ * Opens a run and waits until everything is computed and fetched, so that one-time work is not
+ * measured.
+ */
+export async function openAndSettle(
+  { address, open }: BrowserHarness,
+  hash: string,
+): Promise<Page> {
   const page = await open(`${address}${hash}`);
   await page.waitForFunction(() => window.orrery !== undefined);
   await page.evaluate(() => window.orrery?.settled());
@@ -92,92 +97,96 @@ export async function openAtRest({ address, open }: Stand, hash: string): Promis
 
 /** Main-thread work of one frame, in milliseconds. */
 export interface FrameWork {
-  /** From beginning to end of its tasks; includes waiting for a processor that others keep busy. */
+  /** The wall-clock duration of the frame's tasks, including time spent waiting for a busy CPU. */
   readonly wall: number;
-  /** Processor time of the same tasks. */
+  /** The CPU time of the same tasks. */
   readonly cpu: number;
 }
 
 /**
- * What the page's main thread works between successive animation frames for so many milliseconds, or during some work.
- *
- * Read from a trace: every task that the thread runs is an event with its duration. A frame begins with the
- * task in which animation callbacks run (style, layout and paint of that frame belong to the same task) and
- * has all later tasks up to the next such one: the worker's answer, what React does with it, timers,
- * collections of garbage. Sleeping between tasks does not count.
+ * Measures the main thread's work per animation frame, for a number of milliseconds or while a
+ * function runs. It reads a trace, in which each task is an event with a duration. A frame starts
+ * with the task that runs the animation callbacks (and that frame's style, layout and paint) and
+ * includes all tasks up to the next such task: worker responses, React, timers and garbage
+ * collection. Idle time is not counted.
  */
 export async function traceFrames(
-  { browser }: Stand,
+  { browser }: BrowserHarness,
   page: Page,
   during: number | (() => Promise<unknown>),
 ): Promise<FrameWork[]> {
   await browser.startTracing(page, { categories: ['toplevel', 'devtools.timeline'] });
   await (typeof during === 'number' ? page.waitForTimeout(during) : during());
-  const trace = JSON.parse((await browser.stopTracing()).toString()) as { traceEvents: Traced[] };
-  return framesOf(trace.traceEvents);
+  const trace = JSON.parse((await browser.stopTracing()).toString()) as {
+    traceEvents: TraceEvent[];
+  };
+  return groupTasksIntoFrames(trace.traceEvents);
 }
 
-/** An event of a trace; times in microseconds. */
-interface Traced {
+/** Times are in microseconds. */
+interface TraceEvent {
   readonly name: string;
   readonly ph: string;
   readonly pid: number;
   readonly tid: number;
   readonly ts: number;
   readonly dur?: number;
-  /** Processor time of the thread. */
+  /** The thread's CPU time. */
   readonly tdur?: number;
 }
 
-function framesOf(events: readonly Traced[]): FrameWork[] {
+function groupTasksIntoFrames(events: readonly TraceEvent[]): FrameWork[] {
   const fired = events.filter(({ name, ph }) => name === 'FireAnimationFrame' && ph === 'X');
   const [first] = fired;
   if (first === undefined) return [];
-  // Only the measured page asks for animation frames.
-  const isMain = ({ pid, tid }: Traced) => pid === first.pid && tid === first.tid;
+  // Only the measured page requests animation frames.
+  const isMain = ({ pid, tid }: TraceEvent) => pid === first.pid && tid === first.tid;
   const tasks = events
     .filter((event) => event.name === 'ThreadControllerImpl::RunTask' && event.ph === 'X')
     .filter(isMain)
     .sort((a, b) => a.ts - b.ts);
-  const begins = fired.map(({ ts }) => ts).sort((a, b) => a - b);
+  const frameStarts = fired.map(({ ts }) => ts).sort((a, b) => a - b);
   const frames: { wall: number; cpu: number }[] = [];
   let next = 0;
   let until = 0;
   for (const { ts, dur = 0, tdur = 0 } of tasks) {
-    // A task that another one runs inside of itself is counted with that one.
+    // A nested task is counted as part of the outer one.
     if (ts < until) continue;
     until = ts + dur;
     const before = next;
-    while ((begins[next] ?? Number.POSITIVE_INFINITY) < until) next += 1;
+    while ((frameStarts[next] ?? Number.POSITIVE_INFINITY) < until) next += 1;
     if (next > before) frames.push({ wall: 0, cpu: 0 });
     const frame = frames.at(-1);
     if (frame === undefined) continue;
     frame.wall += dur / 1_000;
     frame.cpu += tdur / 1_000;
   }
-  // The trace ends within the last one.
+  // The last frame is cut off by the end of the trace.
   return frames.slice(0, -1);
 }
 
-/** Milliseconds that the page for the self-check burns in every frame. */
-const BURNT = 5;
+/** How long the self-check page busy-waits in every frame. */
+const BUSY_MILLIS = 5;
 
-/** The median frame work of a page that burns a known time in each frame; throws when that is not seen. */
-export async function checkTracing(stand: Stand): Promise<number> {
-  const page = await stand.open('about:blank');
-  // As text, since tsx would add helpers to a function that the page does not have.
+/**
+ * Self-check: measures a page with a known cost per frame and returns the median. Throws if it is
+ * off.
+ */
+export async function checkTracing(harness: BrowserHarness): Promise<number> {
+  const page = await harness.open('about:blank');
+  // Passed as a string, because tsx would inject helpers that the page does not have.
   await page.evaluate(`(function burn() {
-    const end = performance.now() + ${BURNT};
+    const end = performance.now() + ${BUSY_MILLIS};
     while (performance.now() < end);
     requestAnimationFrame(burn);
   })()`);
-  const frames = await traceFrames(stand, page, 2_000);
+  const frames = await traceFrames(harness, page, 2_000);
   await page.close();
-  const seen = quantile(
+  const median = quantile(
     frames.map(({ wall }) => wall),
     0.5,
   );
-  if (!(seen >= BURNT - 0.1 && seen <= BURNT + 1.5))
-    throw new Error(`a page that burns ${BURNT} ms per frame was measured as ${seen} ms`);
-  return rounded(seen);
+  if (!(median >= BUSY_MILLIS - 0.1 && median <= BUSY_MILLIS + 1.5))
+    throw new Error(`a page that burns ${BUSY_MILLIS} ms per frame was measured as ${median} ms`);
+  return roundTo(median);
 }

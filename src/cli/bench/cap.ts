@@ -1,67 +1,72 @@
-import { observe } from '../../components/observe';
-import { historyOf } from '../../player/history';
-import { readDocument } from '../../scenario/read';
-import { cpuSeconds, type Figures, rounded } from './measure';
-import { machineSpeed } from './raft';
+/** Benchmark of the consistency lab. */
 
-/** The standard timeline: 10 s healthy, 20 s cut, 15 s healed; a request of each of five clients each 100 ms, or each 20 ms. */
-const PRESETS = ['etcd-linearizable', 'cassandra-one', 'mongodb-4', 'cassandra-quorum'] as const;
-const SECONDS = 45;
-const LOOK_EVERY = 250_000;
+import { observeWorld } from '../../components/observe';
+import { createHistory } from '../../player/history';
+import { readDocument } from '../../scenario/read';
+import { type BenchResults, measureCpuSeconds, roundTo } from './measure';
+import { measureMachineSpeed } from './raft';
 
 /**
- * Model seconds per CPU second of four protocols with the checker looking each 250 ms. In it is all that a reader's
- * worker does: the run of every lane with trace and checkpoints, as it is computed when it is loaded; then, at each
- * look, the seek there (a checkpoint stands at each), the verdict on all that was heard until then, and the whole
- * view: replicas, table of the last ten seconds, letters, durability. Compiling and collecting garbage count, too.
- * As in `raft`: warm is the median of five after the first, which is the cold one.
+ * The standard timeline is 10 s healthy, 20 s partitioned and 15 s healed. Each of five clients
+ * sends a request every 100 ms or every 20 ms.
  */
-export async function benchCap(): Promise<Figures> {
-  const cold = await once('100ms');
+const PRESETS = ['etcd-linearizable', 'cassandra-one', 'mongodb-4', 'cassandra-quorum'] as const;
+const SECONDS = 45;
+const OBSERVE_INTERVAL_MICROS = 250_000;
+
+/**
+ * Measures simulated seconds per CPU second for four protocols, observed every 250 ms. It includes
+ * everything that the page's worker does: the run of every lane with trace and checkpoints, and at
+ * each observation the seek (to a checkpoint), the verdict so far, and the full view (replicas, the
+ * table of the last ten seconds, letters, durability). Compilation and garbage collection count
+ * too. As in the `raft` benchmark, the first run is cold, and warm is the median of the next five.
+ */
+export async function benchCap(): Promise<BenchResults> {
+  const cold = await measureOnce('100ms');
   return {
-    ...(await machineSpeed()),
-    'every 100 ms: cold': speedOf(cold),
-    ...(await named('every 100 ms', '100ms', 5)),
-    ...(await named('every 20 ms', '20ms', 3)),
+    ...(await measureMachineSpeed()),
+    'every 100 ms: cold': getSpeed(cold),
+    ...(await measureMedian('every 100 ms', '100ms', 5)),
+    ...(await measureMedian('every 20 ms', '20ms', 3)),
   };
 }
 
 interface Cost {
   readonly events: number;
-  /** CPU seconds of the run, and of looking at it. */
+  /** CPU seconds for the run (`run`) and for observing it (`checked`). */
   readonly run: number;
   readonly checked: number;
 }
 
-async function named(name: string, every: string, times: number): Promise<Figures> {
+async function measureMedian(name: string, every: string, times: number): Promise<BenchResults> {
   const costs: Cost[] = [];
-  for (let i = 0; i < times; i += 1) costs.push(await once(every));
+  for (let i = 0; i < times; i += 1) costs.push(await measureOnce(every));
   costs.sort((a, b) => a.run + a.checked - (b.run + b.checked));
-  const median = costs[times >> 1] ?? (await once(every));
+  const median = costs[times >> 1] ?? (await measureOnce(every));
   const { events, run, checked } = median;
   return {
     [`${name}: events`]: events,
-    [`${name}: model s per CPU s`]: speedOf(median),
-    [`${name}: share of measuring`]: rounded(checked / (run + checked)),
+    [`${name}: model s per CPU s`]: getSpeed(median),
+    [`${name}: share of measuring`]: roundTo(checked / (run + checked)),
   };
 }
 
-function speedOf({ run, checked }: Cost): number {
-  return rounded(SECONDS / (run + checked), 1);
+function getSpeed({ run, checked }: Cost): number {
+  return roundTo(SECONDS / (run + checked), 1);
 }
 
-async function once(every: string): Promise<Cost> {
-  const history = await historyOf({ scenario: scenarioOf(every), seed: 42, actions: [] });
-  const run = cpuSeconds(() => history.complete());
-  const checked = cpuSeconds(() => {
-    for (let at = LOOK_EVERY; at <= SECONDS * 1_000_000; at += LOOK_EVERY)
-      observe(history.worldAt(history.stepAt(at)), at, () => undefined, history.watched);
+async function measureOnce(every: string): Promise<Cost> {
+  const history = await createHistory({ scenario: createScenario(every), seed: 42, actions: [] });
+  const run = measureCpuSeconds(() => history.complete());
+  const checked = measureCpuSeconds(() => {
+    for (let at = OBSERVE_INTERVAL_MICROS; at <= SECONDS * 1_000_000; at += OBSERVE_INTERVAL_MICROS)
+      observeWorld(history.worldAt(history.stepAt(at)), at, () => undefined, history.runContext);
   });
   return { events: history.length, run, checked };
 }
 
-function scenarioOf(every: string) {
-  const read = readDocument({
+function createScenario(every: string) {
+  const parsed = readDocument({
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
     metadata: { name: 'cap', title: 'Cap' },
@@ -84,6 +89,6 @@ function scenarioOf(every: string) {
       { at: '30s', do: 'heal' },
     ],
   });
-  if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings[0]));
-  return read.scenario;
+  if (!('scenario' in parsed)) throw new Error(JSON.stringify(parsed.findings[0]));
+  return parsed.scenario;
 }

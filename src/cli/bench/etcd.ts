@@ -1,60 +1,64 @@
+/** Benchmark of etcd puts, ranges and watches. */
+
 import type { ClusterSystem, ClusterWorld } from '../../components/contract';
-import { plainPut } from '../../components/etcd/kv/apply';
-import { plainRange, prefixInterval, range } from '../../components/etcd/mvcc/keys';
+import { createPutRequest } from '../../components/etcd/kv/apply';
+import { createRangeRequest, rangeKeys, toPrefixInterval } from '../../components/etcd/mvcc/keys';
 import type { MemberState, Operation } from '../../components/etcd/types';
-import { partsOf } from '../../components/list';
+import { loadComponents } from '../../components/list';
 import { step } from '../../kernel/step';
 import type { Body } from '../../kernel/types';
-import { type Compiled, compile } from '../../scenario/compile';
+import { type CompiledRun, compileRun } from '../../scenario/compile';
 import { readDocument } from '../../scenario/read';
-import { cpuSeconds, type Figures, quantile, rounded } from './measure';
-import { machineSpeed } from './raft';
+import { type BenchResults, measureCpuSeconds, quantile, roundTo } from './measure';
+import { measureMachineSpeed } from './raft';
 
-/** Keys that are written in all; each decade is measured for itself. */
-const KEYS = 100_000;
-const DECADES = [100, 1_000, 10_000, KEYS] as const;
-/** Model microseconds between two puts. */
-const APART = 1_000;
+/** Each power of ten up to this many keys is measured separately. */
+const TOTAL_KEYS = 100_000;
+const DECADES = [100, 1_000, 10_000, TOTAL_KEYS] as const;
+/** In simulated time. */
+const PUT_INTERVAL_MICROS = 1_000;
 const WATCHERS = 1_000;
 const WATCHED_PUTS = 5_000;
 const CLIENT = 'client/c1';
 
 /**
- * Puts through a cluster of three members, each a key of its own: per CPU second, and how its cost grows with the
- * number of keys; a range over all of them; the same puts while 1,000 clients watch a key each.
+ * Measures puts of distinct keys through three members: throughput per CPU second, growth of the
+ * cost with the key count, a range over all keys, and puts while 1,000 clients each watch one key.
  */
-export async function benchEtcd(): Promise<Figures> {
-  const cold = await loaded();
+export async function benchEtcd(): Promise<BenchResults> {
+  const cold = await createBenchCluster();
   cold.put(5_000);
-  const cluster = await loaded();
+  const cluster = await createBenchCluster();
   cluster.put(DECADES[0]);
   const costs: number[] = [];
   for (let i = 1; i < DECADES.length; i += 1) {
     const count = (DECADES[i] ?? 0) - (DECADES[i - 1] ?? 0);
-    costs.push((cpuSeconds(() => cluster.put(count)) * 1_000_000) / count);
+    costs.push((measureCpuSeconds(() => cluster.put(count)) * 1_000_000) / count);
   }
   const [first = 0, , last = 0] = costs;
   const { store } = cluster.member;
-  const all = plainRange(prefixInterval(''));
-  const reads = Array.from({ length: 9 }, () => cpuSeconds(() => range(store, all)));
-  const watched = await loaded();
+  const allKeysRange = createRangeRequest(toPrefixInterval(''));
+  const reads = Array.from({ length: 9 }, () =>
+    measureCpuSeconds(() => rangeKeys(store, allKeysRange)),
+  );
+  const watched = await createBenchCluster();
   watched.put(WATCHERS);
-  const alone = cpuSeconds(() => watched.put(WATCHED_PUTS, WATCHERS));
+  const withoutWatchers = measureCpuSeconds(() => watched.put(WATCHED_PUTS, WATCHERS));
   watched.watch(WATCHERS);
-  const withWatchers = cpuSeconds(() => watched.put(WATCHED_PUTS, WATCHERS));
+  const withWatchers = measureCpuSeconds(() => watched.put(WATCHED_PUTS, WATCHERS));
   return {
-    ...(await machineSpeed()),
+    ...(await measureMachineSpeed()),
     'puts per CPU second': Math.round(1_000_000 / last),
-    'µs per put, 100 to 1,000 keys': rounded(first, 1),
-    'µs per put, 10,000 to 100,000 keys': rounded(last, 1),
-    'growth of the cost': rounded(last / first),
-    'range over 100,000 keys, ms': rounded(quantile(reads, 0.5) * 1_000, 1),
-    'cost of a put with 1,000 watchers, × without': rounded(withWatchers / alone),
+    'µs per put, 100 to 1,000 keys': roundTo(first, 1),
+    'µs per put, 10,000 to 100,000 keys': roundTo(last, 1),
+    'growth of the cost': roundTo(last / first),
+    'range over 100,000 keys, ms': roundTo(quantile(reads, 0.5) * 1_000, 1),
+    'cost of a put with 1,000 watchers, × without': roundTo(withWatchers / withoutWatchers),
   };
 }
 
-async function loaded(): Promise<Loaded> {
-  const read = readDocument({
+async function createBenchCluster(): Promise<BenchCluster> {
+  const parsed = readDocument({
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
     metadata: { name: 'bench-etcd', title: 'Bench' },
@@ -65,44 +69,44 @@ async function loaded(): Promise<Loaded> {
       clients: [{ name: 'c1', loop: 'none' }],
     },
   });
-  if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings[0]));
-  const { scenario } = read;
-  const parts = await partsOf(scenario.cluster);
-  return new Loaded(compile({ scenario, seed: 42, actions: [] }, parts));
+  if (!('scenario' in parsed)) throw new Error(JSON.stringify(parsed.findings[0]));
+  const { scenario } = parsed;
+  const components = await loadComponents(scenario.cluster);
+  return new BenchCluster(compileRun({ scenario, seed: 42, actions: [] }, components));
 }
 
-/** A cluster that is given work from outside. */
-class Loaded {
+/** A cluster that receives requests injected directly into its event queue. */
+class BenchCluster {
   private readonly system: ClusterSystem;
   private world: ClusterWorld;
   private count = 0;
 
-  constructor({ system, world }: Compiled) {
+  constructor({ system, world }: CompiledRun) {
     this.system = system;
     this.world = world;
     this.run(5_000_000);
   }
 
   get member(): MemberState {
-    // It is one of three members.
+    // The scenario always has member e1.
     return this.world.entities.get('etcd/e1')?.state as MemberState;
   }
 
-  /** Puts so many keys, over and over the first `cycle` of them when that is given. */
+  /** Puts `count` new keys or, with `cycle`, cycles through the first `cycle` keys. */
   put(count: number, cycle = Number.POSITIVE_INFINITY): void {
     const from = this.world.at;
     for (let i = 0; i < count; i += 1) {
-      const key = keyOf(cycle < Number.POSITIVE_INFINITY ? i % cycle : this.count++);
-      this.send({ op: 'kv', kv: plainPut(key, String(i)) }, from + i * APART);
+      const key = getKeyName(cycle < Number.POSITIVE_INFINITY ? i % cycle : this.count++);
+      this.send({ op: 'kv', kv: createPutRequest(key, String(i)) }, from + i * PUT_INTERVAL_MICROS);
     }
-    this.run(count * APART + 500_000);
+    this.run(count * PUT_INTERVAL_MICROS + 500_000);
   }
 
   watch(count: number): void {
     for (let i = 0; i < count; i += 1) {
       const kv = {
         op: 'watch',
-        key: keyOf(i),
+        key: getKeyName(i),
         end: '',
         startRev: 0,
         prevKv: false,
@@ -143,6 +147,6 @@ class Loaded {
   }
 }
 
-function keyOf(i: number): string {
+function getKeyName(i: number): string {
   return `/registry/pods/default/p${String(i).padStart(6, '0')}`;
 }

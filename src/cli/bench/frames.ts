@@ -1,17 +1,19 @@
+/** Benchmark of main-thread work per frame during playback. */
+
 import type { Page } from '@playwright/test';
 import { formatLink } from '../../link/link';
 import {
+  type BrowserHarness,
   checkTracing,
   type FrameWork,
-  openAtRest,
-  type Stand,
+  openAndSettle,
   traceFrames,
-  withStand,
+  withBrowserHarness,
 } from './browser';
-import { type Figures, quantile, rounded } from './measure';
-import { machineSpeed } from './raft';
+import { type BenchResults, quantile, roundTo } from './measure';
+import { measureMachineSpeed } from './raft';
 
-/** Seven members a second apart: what is sent during one second is in flight at once, some 300 messages. */
+/** Seven members with one second of latency, so about 300 messages are in flight at once. */
 const DOCUMENT = {
   apiVersion: 'orrery/v1',
   kind: 'Scenario',
@@ -25,109 +27,114 @@ const DOCUMENT = {
     ],
   },
 };
-/** Model time in microseconds from which the leader has caught up with its clients. */
-const START = 22_000_000;
+/** The simulated time by which the leader has caught up with its clients. */
+const START_MICROS = 22_000_000;
 const WARM_UP_MILLIS = 2_000;
 const MEASURED_MILLIS = 8_000;
 const REPEATS = 3;
-/** Places at which messages are counted. */
-const COUNTED = 40;
+/** The number of instants at which in-flight messages are counted. */
+const SAMPLE_COUNT = 40;
 
-/** Keys of the page that set it up; the inspector is open at first and shows what the link selects. */
+/**
+ * The shortcuts to press for each setup. The inspector starts open and shows the link's selection.
+ */
 const SETUPS = { stage: ['i', 'g'], 'stage+inspector': ['g'] } as const;
 
 /**
- * Main-thread work per frame while the app plays at 1× with about 300 messages in flight. The target is a
- * 95th percentile of at most 8 ms.
+ * Plays at 1× with about 300 messages in flight. The target is a 95th percentile of at most 8 ms.
  */
-export function benchFrames(): Promise<Figures> {
-  return withStand(async (stand) => {
-    const figures: Record<string, number | string> = {
-      ...(await machineSpeed()),
-      'self-check: 5 ms burnt, seen ms': await checkTracing(stand),
+export function benchFrames(): Promise<BenchResults> {
+  return withBrowserHarness(async (harness) => {
+    const results: Record<string, number | string> = {
+      ...(await measureMachineSpeed()),
+      'self-check: 5 ms burnt, seen ms': await checkTracing(harness),
     };
     for (const [name, keys] of Object.entries(SETUPS)) {
-      const runs: Run[] = [];
-      for (let i = 0; i < REPEATS; i += 1) runs.push(await runOnce(stand, keys));
-      Object.assign(figures, summary(name, runs));
+      const runs: Measurement[] = [];
+      for (let i = 0; i < REPEATS; i += 1) runs.push(await runOnce(harness, keys));
+      Object.assign(results, summarize(name, runs));
     }
-    return figures;
+    return results;
   });
 }
 
-interface Run {
+interface Measurement {
   readonly frames: readonly FrameWork[];
-  /** Mean number of messages in view while it was measured. */
-  readonly flights: number;
-  /** Model seconds per wall second. */
+  /** The mean number of in-flight messages during the measurement. */
+  readonly inFlightMessages: number;
+  /** Simulated seconds per wall-clock second. */
   readonly pace: number;
 }
 
-async function runOnce(stand: Stand, keys: readonly string[]): Promise<Run> {
+async function runOnce(harness: BrowserHarness, keys: readonly string[]): Promise<Measurement> {
   const hash = await formatLink({
     route: { kind: 'custom', document: DOCUMENT },
-    view: { t: START, seed: 42, rate: 1, focus: 'etcd/e2', lang: 'en', theme: 'light' },
+    view: { t: START_MICROS, seed: 42, rate: 1, focus: 'etcd/e2', lang: 'en', theme: 'light' },
   });
-  const page = await openAtRest(stand, hash);
+  const page = await openAndSettle(harness, hash);
   for (const key of keys) await page.keyboard.press(key);
   await page.keyboard.press('k');
   await page.waitForTimeout(WARM_UP_MILLIS);
-  const { at: from } = await snapshot(page);
-  const began = performance.now();
-  const frames = await traceFrames(stand, page, MEASURED_MILLIS);
-  const { at: to } = await snapshot(page);
+  const { at: from } = await readSnapshot(page);
+  const startedAt = performance.now();
+  const frames = await traceFrames(harness, page, MEASURED_MILLIS);
+  const { at: to } = await readSnapshot(page);
   if (to === from) throw new Error('the run did not play');
-  const passed = performance.now() - began;
+  const elapsed = performance.now() - startedAt;
   await page.keyboard.press('k');
-  const flights = await meanFlights(page, from, to);
+  const flights = await countMeanInFlight(page, from, to);
   await page.close();
-  return { frames, flights, pace: (to - from) / 1_000 / passed };
+  return { frames, inFlightMessages: flights, pace: (to - from) / 1_000 / elapsed };
 }
 
-/** What `window.orrery.snapshot()` says, as far as it is of use here. */
+/** The fields of `window.orrery.snapshot()` that are used. */
 interface Snapshot {
-  /** Model time, microseconds. */
+  /** Simulated time in microseconds. */
   readonly at: number;
   readonly objects: Readonly<Record<string, { readonly kind: string }>>;
 }
 
-async function snapshot(page: Page): Promise<Snapshot> {
+async function readSnapshot(page: Page): Promise<Snapshot> {
   return (await page.evaluate(() => window.orrery?.snapshot())) as Snapshot;
 }
 
-/** Counted afterwards, at places of the same stretch of time: counting while it plays would be work too. */
-async function meanFlights(page: Page, from: number, to: number): Promise<number> {
+/** Samples the same time range afterward, because counting during playback would add work. */
+async function countMeanInFlight(page: Page, from: number, to: number): Promise<number> {
   let sum = 0;
-  for (let i = 0; i < COUNTED; i += 1) {
-    const at = Math.round(from + ((to - from) * i) / COUNTED);
+  for (let i = 0; i < SAMPLE_COUNT; i += 1) {
+    const at = Math.round(from + ((to - from) * i) / SAMPLE_COUNT);
     await page.evaluate((at) => window.orrery?.seek({ at }), at);
-    const { objects } = await snapshot(page);
+    const { objects } = await readSnapshot(page);
     sum += Object.values(objects).filter(({ kind }) => kind === 'flight').length;
   }
-  return sum / COUNTED;
+  return sum / SAMPLE_COUNT;
 }
 
-/** All frames together; the 95th percentile also of each run, since other work on the machine may spoil one. */
-function summary(name: string, runs: readonly Run[]): Figures {
-  const of = (part: keyof FrameWork, share: number) => (run: Run) =>
-    rounded(
+/**
+ * Reports medians across runs, and each run's 95th percentile, because other load on the machine
+ * may spoil one run.
+ */
+function summarize(name: string, runs: readonly Measurement[]): BenchResults {
+  const frameQuantile = (metric: keyof FrameWork, fraction: number) => (run: Measurement) =>
+    roundTo(
       quantile(
-        run.frames.map((frame) => frame[part]),
-        share,
+        run.frames.map((frame) => frame[metric]),
+        fraction,
       ),
     );
-  const middle = (value: (run: Run) => number) => rounded(quantile(runs.map(value), 0.5));
+  const medianAcrossRuns = (value: (run: Measurement) => number) =>
+    roundTo(quantile(runs.map(value), 0.5));
   return {
-    [`${name}: median ms`]: middle(of('wall', 0.5)),
-    [`${name}: p95 ms`]: middle(of('wall', 0.95)),
-    [`${name}: p95 ms of each run`]: runs.map(of('wall', 0.95)).join(' '),
-    [`${name}: p99 ms`]: middle(of('wall', 0.99)),
-    [`${name}: p95 ms of processor time`]: middle(of('cpu', 0.95)),
+    [`${name}: median ms`]: medianAcrossRuns(frameQuantile('wall', 0.5)),
+    [`${name}: p95 ms`]: medianAcrossRuns(frameQuantile('wall', 0.95)),
+    [`${name}: p95 ms of each run`]: runs.map(frameQuantile('wall', 0.95)).join(' '),
+    [`${name}: p99 ms`]: medianAcrossRuns(frameQuantile('wall', 0.99)),
+    [`${name}: p95 ms of processor time`]: medianAcrossRuns(frameQuantile('cpu', 0.95)),
     [`${name}: frames`]: runs.reduce((sum, { frames }) => sum + frames.length, 0),
-    [`${name}: mean flights`]: rounded(
-      middle(({ flights }) => flights),
+    [`${name}: mean flights`]: roundTo(
+      medianAcrossRuns(({ inFlightMessages }) => inFlightMessages),
       1,
     ),
-    [`${name}: model s per wall s`]: rounded(middle(({ pace }) => pace)),
+    [`${name}: model s per wall s`]: roundTo(medianAcrossRuns(({ pace }) => pace)),
   };
 }

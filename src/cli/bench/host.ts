@@ -4,20 +4,23 @@ import type { AddressInfo } from 'node:net';
 import { extname, join, relative, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
-/** A web host as one finds them: what can be compressed is, and the way to it is a line of some width and length. */
-export interface Host {
+/**
+ * A static web server like a typical host: it compresses responses, and has limited bandwidth and
+ * some latency.
+ */
+export interface ThrottledServer {
   readonly address: string;
   close(): Promise<void>;
 }
 
-export interface Line {
-  /** Of everything together that goes through it at once. */
+export interface NetworkProfile {
+  /** Shared by all concurrent responses. */
   readonly bytesPerSecond: number;
-  /** Milliseconds from a request to the first byte of its answer. */
+  /** Milliseconds from a request to the first byte of its response. */
   readonly latency: number;
 }
 
-const TYPES: Readonly<Record<string, string>> = {
+const MIME_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
@@ -26,25 +29,28 @@ const TYPES: Readonly<Record<string, string>> = {
   '.yaml': 'text/yaml; charset=utf-8',
   '.woff2': 'font/woff2',
 };
-/** One packet: answers that are under way together take turns with it. */
-const PACKET = 1_400;
+/** Concurrent responses are interleaved in packets of this size. */
+const PACKET_BYTES = 1_400;
 
 /**
- * Serves a folder. The line is narrow here rather than in the browser's own emulation, since that one knows each
- * page and each worker for itself: together they would have a wider line than there is, or none at all.
+ * Throttles on the server, because the browser's emulation applies separately to each page and
+ * worker, or not at all.
  */
-export async function host(folder: string, line: Line): Promise<Host> {
-  const files = new Map<string, { readonly body: Buffer; readonly isPacked: boolean }>();
+export async function startThrottledServer(
+  folder: string,
+  profile: NetworkProfile,
+): Promise<ThrottledServer> {
+  const files = new Map<string, { readonly body: Buffer; readonly isGzipped: boolean }>();
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
     if (!entry.isFile()) continue;
     const path = join(entry.parentPath, entry.name);
-    const isPacked = extname(path) !== '.woff2';
+    const isGzipped = extname(path) !== '.woff2';
     const body = readFileSync(path);
     const name = relative(folder, path).split(sep).join('/');
-    // Hosts have it ready: nobody waits for the packing.
-    files.set(`/${name}`, { body: isPacked ? gzipSync(body) : body, isPacked });
+    // Compress in advance, as real hosts do.
+    files.set(`/${name}`, { body: isGzipped ? gzipSync(body) : body, isGzipped });
   }
-  const send = sender(line);
+  const send = createThrottledSender(profile);
   const server = createServer(({ url = '/' }, response) => {
     const { pathname } = new URL(url, 'http://host');
     const name = pathname === '/' ? '/index.html' : pathname;
@@ -53,15 +59,15 @@ export async function host(folder: string, line: Line): Promise<Host> {
       response.writeHead(404).end();
       return;
     }
-    const { body, isPacked } = file;
+    const { body, isGzipped } = file;
     setTimeout(() => {
       response.writeHead(200, {
-        'Content-Type': TYPES[extname(name)] ?? 'application/octet-stream',
+        'Content-Type': MIME_TYPES[extname(name)] ?? 'application/octet-stream',
         'Content-Length': body.length,
-        ...(isPacked && { 'Content-Encoding': 'gzip' }),
+        ...(isGzipped && { 'Content-Encoding': 'gzip' }),
       });
       send(response, body);
-    }, line.latency);
+    }, profile.latency);
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
@@ -75,32 +81,35 @@ export async function host(folder: string, line: Line): Promise<Host> {
   };
 }
 
-/** Everything that is under way gets its turn, packet by packet, as fast as the line is. */
-function sender({ bytesPerSecond }: Line): (response: ServerResponse, body: Buffer) => void {
-  const underway: { readonly response: ServerResponse; readonly body: Buffer; sent: number }[] = [];
-  let free = 0;
+/** Sends all pending responses round-robin, one packet at a time, at the profile's bandwidth. */
+function createThrottledSender({
+  bytesPerSecond,
+}: NetworkProfile): (response: ServerResponse, body: Buffer) => void {
+  const transfers: { readonly response: ServerResponse; readonly body: Buffer; sent: number }[] =
+    [];
+  let availableAt = 0;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  function go(): void {
+  function sendPackets(): void {
     timer = undefined;
     const now = performance.now();
-    while (free <= now) {
-      const next = underway.shift();
+    while (availableAt <= now) {
+      const next = transfers.shift();
       if (next === undefined) return;
       const { response, body, sent } = next;
-      const packet = body.subarray(sent, sent + PACKET);
+      const packet = body.subarray(sent, sent + PACKET_BYTES);
       response.write(packet);
-      free += (packet.length / bytesPerSecond) * 1_000;
+      availableAt += (packet.length / bytesPerSecond) * 1_000;
       next.sent += packet.length;
-      if (next.sent < body.length) underway.push(next);
+      if (next.sent < body.length) transfers.push(next);
       else response.end();
     }
-    timer = setTimeout(go, 1);
+    timer = setTimeout(sendPackets, 1);
   }
   return (response, body) => {
-    underway.push({ response, body, sent: 0 });
+    transfers.push({ response, body, sent: 0 });
     if (timer !== undefined) return;
-    // A line that was idle has saved nothing up.
-    free = Math.max(free, performance.now());
-    go();
+    // Idle time earns no extra bandwidth.
+    availableAt = Math.max(availableAt, performance.now());
+    sendPackets();
   };
 }

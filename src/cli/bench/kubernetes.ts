@@ -1,43 +1,45 @@
-import { partsOf } from '../../components/list';
+/** Benchmarks of a whole Kubernetes cluster: idle, and during a rollout. */
+
+import { loadComponents } from '../../components/list';
 import { step } from '../../kernel/step';
 import type { SimEvent } from '../../kernel/types';
 import type { ApiWatch } from '../../kube/api';
 import type { Deployment } from '../../kube/types';
-import { boundsUpTo } from '../../player/bounds';
-import { historyOf } from '../../player/history';
-import { compile } from '../../scenario/compile';
+import { createLimitsUpTo } from '../../player/bounds';
+import { createHistory } from '../../player/history';
+import { compileRun } from '../../scenario/compile';
 import { readDocument } from '../../scenario/read';
-import { cpuSeconds, type Figures, quantile, rounded } from './measure';
-import { machineSpeed } from './raft';
+import { type BenchResults, measureCpuSeconds, quantile, roundTo } from './measure';
+import { measureMachineSpeed } from './raft';
 
 const SECOND = 1_000_000;
-/** By then 50 pods run, and nobody has anything left to do but to say that all is well. */
-const SETTLED = 60;
-const MEASURED = 120;
-const [OLD, NEW] = ['nginx:1.29', 'nginx:1.30'];
+/** By then all 50 pods are running and only heartbeats remain. */
+const SETTLE_SECONDS = 60;
+const MEASURED_SECONDS = 120;
+const [OLD_IMAGE, NEW_IMAGE] = ['nginx:1.29', 'nginx:1.30'];
 
 /**
- * A whole cluster at rest, three members of etcd, 10 nodes and 50 pods, against workload W in the same run; and what an
- * event costs in one of 200 nodes against that. Then a large rollout.
+ * Measures an idle cluster (three etcd members, 10 nodes, 50 pods) relative to workload W, the cost
+ * per event with 200 nodes relative to that, and a large rollout.
  */
-export async function benchCluster(): Promise<Figures> {
-  const speed = await machineSpeed();
-  const small = await median(10);
-  const large = await median(200);
+export async function benchCluster(): Promise<BenchResults> {
+  const speed = await measureMachineSpeed();
+  const small = await measureMedian(10);
+  const large = await measureMedian(200);
   const [raft = 0] = Object.values(speed).map(Number);
   return {
     ...speed,
-    '10 nodes: model s per CPU s': rounded(MEASURED / small.seconds, 0),
-    'of workload W': rounded(MEASURED / small.seconds / raft),
-    '10 nodes: µs per event': rounded(small.perEvent),
-    '200 nodes: µs per event': rounded(large.perEvent),
-    '200 nodes against 10, per event': rounded(large.perEvent / small.perEvent),
+    '10 nodes: model s per CPU s': roundTo(MEASURED_SECONDS / small.seconds, 0),
+    'of workload W': roundTo(MEASURED_SECONDS / small.seconds / raft),
+    '10 nodes: µs per event': roundTo(small.perEvent),
+    '200 nodes: µs per event': roundTo(large.perEvent),
+    '200 nodes against 10, per event': roundTo(large.perEvent / small.perEvent),
     ...(await benchRollout(200, 2_000)),
   };
 }
 
-async function median(nodes: number) {
-  const measured = [await once(nodes), await once(nodes), await once(nodes)];
+async function measureMedian(nodes: number) {
+  const measured = [await measureOnce(nodes), await measureOnce(nodes), await measureOnce(nodes)];
   return {
     seconds: quantile(
       measured.map(({ seconds }) => seconds),
@@ -50,20 +52,23 @@ async function median(nodes: number) {
   };
 }
 
-async function once(nodes: number) {
-  const history = await historyOf(
-    { scenario: atRest(nodes), seed: 42, actions: [] },
-    boundsUpTo(2_000_000),
+async function measureOnce(nodes: number) {
+  const history = await createHistory(
+    { scenario: createIdleScenario(nodes), seed: 42, actions: [] },
+    createLimitsUpTo(2_000_000),
   );
-  while (history.computedUntil < SETTLED * SECOND) history.extend(1_000);
+  while (history.computedUntil < SETTLE_SECONDS * SECOND) history.extend(1_000);
   const before = history.length;
-  const seconds = cpuSeconds(() => history.complete());
+  const seconds = measureCpuSeconds(() => history.complete());
   return { seconds, events: history.length - before };
 }
 
-/** A Deployment comes up, and then gets another image. Without a history: nobody goes back here. */
-export async function benchRollout(nodes: number, pods: number): Promise<Figures> {
-  const isOut = (image: string) => (event: SimEvent) =>
+/**
+ * Starts a Deployment and then changes its image. It records no history, because nothing seeks
+ * back.
+ */
+export async function benchRollout(nodes: number, pods: number): Promise<BenchResults> {
+  const isRolledOut = (image: string) => (event: SimEvent) =>
     event.body.type === 'ApiWatch' &&
     (event.body as ApiWatch).events.some(({ type, object }) => {
       const { kind, metadata, spec, status } = object as Deployment;
@@ -75,53 +80,56 @@ export async function benchRollout(nodes: number, pods: number): Promise<Figures
         [status.replicas, status.updatedReplicas, status.availableReplicas].every((n) => n === pods)
       );
     });
-  // A controller makes 20 pods in a second.
+  // A controller creates 20 pods per second.
   const at = `${30 + Math.ceil(pods / 20)}s`;
-  const timeline = [{ at, do: 'apply', objects: [web(pods, NEW)] }];
-  const scenario = scenarioOf(nodes, pods, { until: '1h', timeline });
-  const run = compile({ scenario, seed: 42, actions: [] }, await partsOf(scenario.cluster));
+  const timeline = [{ at, do: 'apply', objects: [createDeployment(pods, NEW_IMAGE)] }];
+  const scenario = createScenario(nodes, pods, { until: '1h', timeline });
+  const run = compileRun(
+    { scenario, seed: 42, actions: [] },
+    await loadComponents(scenario.cluster),
+  );
   let { world } = run;
-  const until = (isOver: (event: SimEvent) => boolean) => {
+  const runUntilEvent = (isDone: (event: SimEvent) => boolean) => {
     for (;;) {
       const next = step(run.system, world, scenario.until);
       if (next === null) throw new Error('the rollout does not end within an hour');
       [world] = next;
-      if (isOver(next[1])) return;
+      if (isDone(next[1])) return;
     }
   };
-  const rising = cpuSeconds(() => until(isOut(OLD)));
-  until(({ kind }) => kind === 'action');
+  const startupSeconds = measureCpuSeconds(() => runUntilEvent(isRolledOut(OLD_IMAGE)));
+  runUntilEvent(({ kind }) => kind === 'action');
   const from = world;
-  const seconds = cpuSeconds(() => until(isOut(NEW)));
+  const seconds = measureCpuSeconds(() => runUntilEvent(isRolledOut(NEW_IMAGE)));
   const events = world.step - from.step;
   return {
     rollout: `${nodes} nodes, ${pods} pods`,
-    'boot and first pods: CPU s': rounded(rising),
-    'rollout: model s': rounded((world.at - from.at) / SECOND, 0),
-    'rollout: CPU s': rounded(seconds),
+    'boot and first pods: CPU s': roundTo(startupSeconds),
+    'rollout: model s': roundTo((world.at - from.at) / SECOND, 0),
+    'rollout: CPU s': roundTo(seconds),
     'rollout: events': events,
-    'rollout: µs per event': rounded((seconds * SECOND) / events),
+    'rollout: µs per event': roundTo((seconds * SECOND) / events),
   };
 }
 
-export function atRest(nodes: number) {
-  return scenarioOf(nodes, 50, { until: `${SETTLED + MEASURED}s` });
+export function createIdleScenario(nodes: number) {
+  return createScenario(nodes, 50, { until: `${SETTLE_SECONDS + MEASURED_SECONDS}s` });
 }
 
-function scenarioOf(nodes: number, pods: number, rest: object) {
-  const read = readDocument({
+function createScenario(nodes: number, pods: number, extraFields: object) {
+  const parsed = readDocument({
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
     metadata: { name: 'at-rest', title: 'A cluster at rest' },
     cluster: { nodes },
-    objects: [web(pods, OLD)],
-    ...rest,
+    objects: [createDeployment(pods, OLD_IMAGE)],
+    ...extraFields,
   });
-  if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings[0]));
-  return read.scenario;
+  if (!('scenario' in parsed)) throw new Error(JSON.stringify(parsed.findings[0]));
+  return parsed.scenario;
 }
 
-function web(replicas: number, image: string) {
+function createDeployment(replicas: number, image: string) {
   const labels = { app: 'web' };
   return {
     apiVersion: 'apps/v1',

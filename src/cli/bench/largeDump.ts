@@ -1,58 +1,64 @@
-/** A cluster as a cloud has it, with the weight of real objects: images on nodes, variables and statuses in pods. */
+/**
+ * Generates a dump of a cloud cluster with realistically large objects: images on nodes,
+ * environment variables and statuses in pods.
+ */
 
 const TIME = '2026-01-05T09:00:00Z';
 const ZONE = 'topology.kubernetes.io/zone';
 const HOSTNAME = 'kubernetes.io/hostname';
 
-/** Ten pods a node; the last three wait: `big-0`, `picky-0` and `small-0`. `isLean`: only what the scheduler reads. */
-export function largeDump(nodes: number, isLean = false) {
+/**
+ * Ten pods per node. The last three are Pending: `big-0`, `picky-0` and `small-0`. With `isLean`,
+ * objects have only the fields that the scheduler reads.
+ */
+export function createLargeDump(nodes: number, isLean = false) {
   const labelSelector = { matchLabels: { app: 'app-0' } };
   const topologySpreadConstraints = [
     { maxSkew: 1, topologyKey: ZONE, whenUnsatisfiable: 'DoNotSchedule', labelSelector },
   ];
   const items = [
-    ...times(nodes, (i) => node(i, isLean)),
+    ...times(nodes, (i) => createNode(i, isLean)),
     ...times(10 * nodes - 3, (i) => {
       const app = Math.floor(i / 50);
-      return pod(
+      return createPod(
         `app-${app}-${i}`,
         app,
         `${500 + ((i * 37) % 223)}m`,
-        { nodeName: nodeName(i % nodes) },
+        { nodeName: getNodeName(i % nodes) },
         isLean,
       );
     }),
-    pod('big-0', 1, '6', {}, isLean),
-    pod(
+    createPod('big-0', 1, '6', {}, isLean),
+    createPod(
       'picky-0',
       0,
       '4',
       { nodeSelector: { pool: 'pool-1' }, topologySpreadConstraints, priority: 1000 },
       isLean,
     ),
-    pod('small-0', 0, '100m', { topologySpreadConstraints }, isLean),
+    createPod('small-0', 0, '100m', { topologySpreadConstraints }, isLean),
   ];
   return { apiVersion: 'v1', items, kind: 'List', metadata: { resourceVersion: '' } };
 }
 
-function times<T>(count: number, make: (i: number) => T): T[] {
-  return Array.from({ length: count }, (_, i) => make(i));
+function times<T>(count: number, create: (i: number) => T): T[] {
+  return Array.from({ length: count }, (_, i) => create(i));
 }
 
-function nodeName(i: number): string {
+function getNodeName(i: number): string {
   return `ip-10-0-${i >> 7}-${i % 128}.eu-west-1.compute.internal`;
 }
 
-function image(i: number): string {
+function getImageName(i: number): string {
   return `registry.example.com/shop/app-${i}@sha256:${String(i).padStart(64, 'c0ffee')}`;
 }
 
-function conditions(types: string, status: string) {
+function createConditions(types: string, status: string) {
   return types.split(' ').map((type) => ({ lastTransitionTime: TIME, status, type }));
 }
 
-function node(i: number, isLean: boolean) {
-  const name = nodeName(i);
+function createNode(i: number, isLean: boolean) {
+  const name = getNodeName(i);
   const allocatable = {
     cpu: '7910m',
     'ephemeral-storage': '95491281146',
@@ -79,11 +85,11 @@ function node(i: number, isLean: boolean) {
       ...(!isLean && {
         capacity: allocatable,
         conditions: [
-          ...conditions('MemoryPressure DiskPressure PIDPressure', 'False'),
-          ...conditions('Ready', 'True'),
+          ...createConditions('MemoryPressure DiskPressure PIDPressure', 'False'),
+          ...createConditions('Ready', 'True'),
         ],
         images: times(30, (k) => ({
-          names: [image((i + k) % 100)],
+          names: [getImageName((i + k) % 100)],
           sizeBytes: 40_000_000 * (k + 1),
         })),
       }),
@@ -91,24 +97,30 @@ function node(i: number, isLean: boolean) {
   };
 }
 
-function pod(name: string, number: number, cpu: string, more: object, isLean: boolean) {
-  const app = `app-${number}`;
-  const isPlaced = 'nodeName' in more;
-  const apart = [{ labelSelector: { matchLabels: { app } }, topologyKey: HOSTNAME }];
+function createPod(
+  name: string,
+  appIndex: number,
+  cpu: string,
+  extraSpec: object,
+  isLean: boolean,
+) {
+  const app = `app-${appIndex}`;
+  const isPlaced = 'nodeName' in extraSpec;
+  const antiAffinityTerms = [{ labelSelector: { matchLabels: { app } }, topologyKey: HOSTNAME }];
   const probe = {
     failureThreshold: 3,
     httpGet: { path: '/healthz', port: 8080, scheme: 'HTTP' },
     periodSeconds: 10,
   };
-  const container = (own: string, requests: object) => ({
-    name: own,
+  const createContainer = (containerName: string, requests: object) => ({
+    name: containerName,
     resources: { requests },
     ...(!isLean && {
       env: times(8, (k) => ({
         name: `SETTING_${k}`,
         value: `https://service-${k}.shop.svc.cluster.local`,
       })),
-      image: image(number),
+      image: getImageName(appIndex),
       livenessProbe: probe,
       readinessProbe: probe,
       ports: [{ containerPort: 8080, protocol: 'TCP' }],
@@ -134,19 +146,21 @@ function pod(name: string, number: number, cpu: string, more: object, isLean: bo
     metadata: {
       labels: { app },
       name,
-      namespace: `team-${number % 12}`,
+      namespace: `team-${appIndex % 12}`,
       uid: name,
       ...(!isLean && { creationTimestamp: TIME, ownerReferences: [owner] }),
     },
     spec: {
-      ...(number % 5 === 0 && {
-        affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: apart } },
+      ...(appIndex % 5 === 0 && {
+        affinity: {
+          podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: antiAffinityTerms },
+        },
       }),
       containers: [
-        container('app', { cpu, memory: '2Gi' }),
-        ...(isLean ? [] : [container('proxy', { cpu: '50m' })]),
+        createContainer('app', { cpu, memory: '2Gi' }),
+        ...(isLean ? [] : [createContainer('proxy', { cpu: '50m' })]),
       ],
-      ...more,
+      ...extraSpec,
       ...(!isLean && {
         tolerations: ['not-ready', 'unreachable'].map((key) => ({
           effect: 'NoExecute',
@@ -168,14 +182,14 @@ function pod(name: string, number: number, cpu: string, more: object, isLean: bo
       phase: isPlaced ? 'Running' : 'Pending',
       ...(isPlaced &&
         !isLean && {
-          conditions: conditions(
+          conditions: createConditions(
             'PodReadyToStartContainers Initialized Ready ContainersReady PodScheduled',
             'True',
           ),
-          containerStatuses: ['app', 'proxy'].map((own) => ({
-            image: image(number),
-            imageID: image(number),
-            name: own,
+          containerStatuses: ['app', 'proxy'].map((containerName) => ({
+            image: getImageName(appIndex),
+            imageID: getImageName(appIndex),
+            name: containerName,
             ready: true,
             restartCount: 0,
             state: { running: { startedAt: TIME } },

@@ -1,17 +1,22 @@
+/** Benchmark of link encoding. */
+
 import type { Action } from '../../actions/registry';
 import { formatLink, parseLink } from '../../link/link';
 import { packActions } from '../../scenario/packing';
 import type { UserAction } from '../../scenario/types';
-import { loadInput, shippedIds } from '../input';
-import { type Figures, rounded } from './measure';
+import { listBundledIds, loadInput } from '../input';
+import { type BenchResults, roundTo } from './measure';
 
-/** Characters and milliseconds of the links of all shipped scenarios with fifty user actions each. */
-export async function benchLink(): Promise<Figures> {
-  const figures: Record<string, number> = {};
-  for (const id of shippedIds()) {
+/**
+ * Measures the length and round-trip time of a link with 50 user actions, for every bundled
+ * scenario.
+ */
+export async function benchLink(): Promise<BenchResults> {
+  const results: Record<string, number> = {};
+  for (const id of listBundledIds()) {
     const loaded = await loadInput(id, { seed: null, until: null });
     if ('errors' in loaded) throw new Error(loaded.errors.join());
-    const actions = fiftyActions(loaded.input.scenario.until);
+    const actions = createFiftyActions(loaded.input.scenario.until);
     const link = {
       route: { kind: 'scenario', id } as const,
       view: {
@@ -26,14 +31,14 @@ export async function benchLink(): Promise<Figures> {
     const text = await formatLink(link);
     const { problems } = await parseLink(text);
     if (problems.length > 0) throw new Error(`${id}: ${problems[0]?.message}`);
-    figures[`${id} characters`] = text.length;
-    figures[`${id} ms`] = rounded(Number(process.hrtime.bigint() - started) / 1_000_000);
+    results[`${id} characters`] = text.length;
+    results[`${id} ms`] = roundTo(Number(process.hrtime.bigint() - started) / 1_000_000);
   }
-  return figures;
+  return results;
 }
 
-/** What somebody might have tried in a lesson: writes, cuts, crashes, heals. */
-export function fiftyActions(until: number): UserAction[] {
+/** Typical actions of a user in a lesson: partitions, crashes, restarts and heals. */
+export function createFiftyActions(until: number): UserAction[] {
   const kinds: readonly Action[] = [
     { do: 'isolate', target: 'follower' },
     {

@@ -1,23 +1,25 @@
 import { quantile as quantileOf } from 'd3-array';
 
-/** Measures process CPU time, not wall time: other work on the machine then counts less. */
+/**
+ * Helpers for benchmarks. They measure process CPU time rather than wall time, so other load on the
+ * machine matters less.
+ */
 
-/** CPU seconds that `work` takes. */
-export function cpuSeconds(work: () => void): number {
+export function measureCpuSeconds(work: () => void): number {
   const before = process.cpuUsage();
   work();
   const { user, system } = process.cpuUsage(before);
   return (user + system) / 1_000_000;
 }
 
-/** The value below which a share of the values lies; NaN of none. */
-export function quantile(values: readonly number[], share: number): number {
-  return quantileOf(values, share) ?? Number.NaN;
+/** Returns NaN for an empty list. */
+export function quantile(values: readonly number[], fraction: number): number {
+  return quantileOf(values, fraction) ?? Number.NaN;
 }
 
-export function rounded(value: number, digits = 2): number {
+export function roundTo(value: number, digits = 2): number {
   return Number(value.toFixed(digits));
 }
 
-/** What a benchmark says: figures by name. */
-export type Figures = Readonly<Record<string, number | string>>;
+/** A benchmark's results, by name. */
+export type BenchResults = Readonly<Record<string, number | string>>;

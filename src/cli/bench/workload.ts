@@ -3,11 +3,11 @@ import { readDocument } from '../../scenario/read';
 import type { RunInput, TimelineEntry } from '../../scenario/types';
 
 /**
- * Workload W: five members of the paper's preset, heartbeats each 50 ms, 10–15 ms on the wire, a write each
- * 100 ms at the leader, the leader killed every 10 s and back after 2 s.
+ * Workload W: five members with the Raft paper's preset, heartbeats every 50 ms, 10–15 ms latency,
+ * and a write to the leader every 100 ms. The leader is killed every 10 s and restarted 2 s later.
  */
-export function workload(seconds: number): RunInput {
-  const read = readDocument({
+export function createWorkloadW(seconds: number): RunInput {
+  const parsed = readDocument({
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
     metadata: { name: 'workload-w', title: 'Workload W' },
@@ -17,12 +17,16 @@ export function workload(seconds: number): RunInput {
       clients: [{ name: 'c1', member: 'leader', loop: 'open', every: '100ms', key: 'x' }],
     },
   });
-  if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings[0]));
-  const scenario = { ...read.scenario, until: seconds * 1_000_000, timeline: failures(seconds) };
+  if (!('scenario' in parsed)) throw new Error(JSON.stringify(parsed.findings[0]));
+  const scenario = {
+    ...parsed.scenario,
+    until: seconds * 1_000_000,
+    timeline: createFailureTimeline(seconds),
+  };
   return { scenario, seed: 42, actions: [] };
 }
 
-function failures(seconds: number): TimelineEntry[] {
+function createFailureTimeline(seconds: number): TimelineEntry[] {
   const entries: TimelineEntry[] = [];
   const add = (at: number, action: Action) =>
     entries.push({ name: '', at: at * 1_000_000, when: null, plus: 0, action });

@@ -1,120 +1,121 @@
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import type { OnRun, Report } from '../../search/expedition';
-import { AskError } from '../../search/grammar';
-import type { Ask } from '../../search/question';
-import type { Said } from './explorer';
+import type { BatchReport, OnRun } from '../../search/expedition';
+import { SearchRequestError } from '../../search/grammar';
+import type { SearchRequest } from '../../search/question';
+import type { SearchWorkerMessage } from './explorer';
 
-/** Who makes the expeditions of a search, and how they are dealt out. */
+/** The CLI's pool of search workers, and the distribution of batches among them. */
 
-/** Makes one expedition at a time. */
-export interface Explorer {
-  /** Rejects with an AskError where the question is at fault. */
-  explore(number: number, onRun: OnRun): Promise<Report>;
-  /** Ends it, also in the midst of an expedition. */
+/** Runs one batch at a time. */
+export interface SearchWorker {
+  /** Rejects with an AskError if the goal is invalid. */
+  runBatch(batch: number, onRun: OnRun): Promise<BatchReport>;
+  /** Stops the worker, even during a batch. */
   close(): Promise<unknown>;
 }
 
-/** An explorer in a thread of its own, so that the process still hears Ctrl+C while it computes. */
-export function inThread(ask: Ask): Explorer {
+/** Runs in its own thread, so that the process can still handle Ctrl+C. */
+export function createThreadWorker(ask: SearchRequest): SearchWorker {
   const worker = new Worker(new URL('./thread.mjs', import.meta.url), {
     execArgv: [],
     workerData: ask,
   });
-  let hear = (_: Said) => {};
+  let onMessage = (_: SearchWorkerMessage) => {};
   const failed = new Promise<never>((_, reject) => worker.on('error', reject));
-  worker.on('message', (said: Said) => hear(said));
+  worker.on('message', (message: SearchWorkerMessage) => onMessage(message));
   return {
-    explore: (number, onRun) =>
+    runBatch: (batch, onRun) =>
       new Promise((resolve, reject) => {
-        hear = (said) => {
-          if ('progress' in said) onRun(said.progress);
-          else if ('report' in said) resolve(said.report);
-          else reject(new AskError(said));
+        onMessage = (message) => {
+          if ('progress' in message) onRun(message.progress);
+          else if ('report' in message) resolve(message.report);
+          else reject(new SearchRequestError(message));
         };
         failed.catch(reject);
-        worker.postMessage(number);
+        worker.postMessage(batch);
       }),
     close: () => worker.terminate(),
   };
 }
 
-export interface Deal {
-  /** The expeditions that are to be made, ascending. */
-  readonly numbers: readonly number[];
-  readonly explorers: readonly Explorer[];
-  /** Nothing behind the first find is wanted. */
-  readonly first: boolean;
-  /** Settles when the search is to end with what there is. */
+export interface BatchPlan {
+  /** The numbers of the batches to run, ascending. */
+  readonly batches: readonly number[];
+  readonly workers: readonly SearchWorker[];
+  /** Skip all batches after the first match. */
+  readonly stopsAtFirstMatch: boolean;
+  /** Settles when the search should stop early. */
   readonly stopped: Promise<unknown>;
   readonly onRun: OnRun;
 }
 
 /**
- * Gives each explorer the next expedition as soon as it is free, and yields the reports in the order of their numbers,
- * whoever is quicker; an expedition's error is thrown in its place. Once stopped, it yields those that are finished,
- * with gaps. Closes the explorers.
+ * Gives each worker the next batch when it is free, and yields the reports in batch order. A
+ * batch's error is thrown at its position. After a stop, it yields the finished reports, with gaps.
+ * Closes the workers at the end.
  */
-export async function* reportsOf(deal: Deal): AsyncGenerator<Report> {
-  const { numbers, explorers, first, onRun } = deal;
-  const made = new Map<number, { readonly report: Report } | { readonly error: unknown }>();
-  let [dealt, wanted, isStopped] = [0, numbers.length, false];
+export async function* runBatches(plan: BatchPlan): AsyncGenerator<BatchReport> {
+  const { batches, workers, stopsAtFirstMatch, onRun } = plan;
+  const results = new Map<number, { readonly report: BatchReport } | { readonly error: unknown }>();
+  let [nextIndex, endIndex, isStopped] = [0, batches.length, false];
   let wake = () => {};
-  void deal.stopped.then(() => {
+  void plan.stopped.then(() => {
     isStopped = true;
     wake();
   });
-  async function work(explorer: Explorer): Promise<void> {
-    while (dealt < wanted && !isStopped) {
-      const place = dealt;
-      dealt += 1;
-      const result = await explorer.explore(numbers[place] ?? 0, onRun).then(
+  async function runQueue(worker: SearchWorker): Promise<void> {
+    while (nextIndex < endIndex && !isStopped) {
+      const index = nextIndex;
+      nextIndex += 1;
+      const result = await worker.runBatch(batches[index] ?? 0, onRun).then(
         (report) => ({ report }),
         (error: unknown) => ({ error }),
       );
-      made.set(place, result);
-      if ('error' in result || (first && isFind(result.report)))
-        wanted = Math.min(wanted, place + 1);
+      results.set(index, result);
+      if ('error' in result || (stopsAtFirstMatch && isMatch(result.report)))
+        endIndex = Math.min(endIndex, index + 1);
       wake();
     }
   }
   try {
-    for (const explorer of explorers) void work(explorer);
-    for (let place = 0; place < wanted; place += 1) {
-      while (!made.has(place) && !isStopped)
+    for (const worker of workers) void runQueue(worker);
+    for (let index = 0; index < endIndex; index += 1) {
+      while (!results.has(index) && !isStopped)
         await new Promise<void>((resolve) => {
           wake = resolve;
         });
-      const result = made.get(place);
-      made.delete(place);
+      const result = results.get(index);
+      results.delete(index);
       if (result !== undefined && 'report' in result) yield result.report;
-      // Ctrl+C also reaches the compiler of a thread that is still loading: that is no fault of the search.
+      // Ctrl+C also hits the compiler of a thread that is still loading, which is not a search
+      // error.
       else if (result !== undefined && !isStopped) throw result.error;
     }
   } finally {
     isStopped = true;
-    await Promise.all(explorers.map((explorer) => explorer.close()));
+    await Promise.all(workers.map((worker) => worker.close()));
   }
 }
 
-export const isFind = ({ best }: Report) => best.near === 1;
+export const isMatch = ({ best }: BatchReport) => best.near === 1;
 
 /**
- * Cores that this process can keep busy. Node 20 counts those of the machine, also in a container that may use only a
- * part of their time. `read` gives a file's text, '' where there is none.
+ * Node 20 reports the machine's cores even in a container with a CPU limit, so check the cgroup
+ * quota. `read` returns a file's text, or '' if it does not exist.
  */
-export function usableCores(read = textOf, cores = availableParallelism()): number {
+export function countUsableCores(read = readTextOrEmpty, cores = availableParallelism()): number {
   const [quota, period] = (
     read('/sys/fs/cgroup/cpu.max') ||
-    ['quota', 'period'].map((what) => read(`/sys/fs/cgroup/cpu/cpu.cfs_${what}_us`)).join(' ')
+    ['quota', 'period'].map((name) => read(`/sys/fs/cgroup/cpu/cpu.cfs_${name}_us`)).join(' ')
   ).split(/\s+/);
-  // Without a limit the quota is `max`, or -1 in the first version of control groups.
+  // Without a limit the quota is `max`, or -1 in cgroup v1.
   const limit = Number(quota) / Number(period);
   return limit > 0 ? Math.min(cores, Math.ceil(limit)) : cores;
 }
 
-function textOf(path: string): string {
+function readTextOrEmpty(path: string): string {
   try {
     return readFileSync(path, 'utf8');
   } catch {

@@ -1,23 +1,26 @@
 import { parentPort, workerData } from 'node:worker_threads';
-import { explore, type OnRun, type Report } from '../../search/expedition';
-import { AskError, type Refusal } from '../../search/grammar';
-import { searchOf } from '../../search/question';
+import { type BatchReport, type OnRun, runBatch } from '../../search/expedition';
+import { type SearchProblem, SearchRequestError } from '../../search/grammar';
+import { resolveSearch } from '../../search/question';
 
-/** A thread of `npm run find`: it is born with the question, and makes each expedition whose number it is sent. */
-export type Said =
+/**
+ * A worker thread of `npm run find`. It starts with the search request and runs each batch whose
+ * number it receives.
+ */
+export type SearchWorkerMessage =
   | { readonly progress: Parameters<OnRun>[0] }
-  | { readonly report: Report }
-  | Refusal;
+  | { readonly report: BatchReport }
+  | SearchProblem;
 
-const search = searchOf(workerData);
-const say = (said: Said) => parentPort?.postMessage(said);
+const search = resolveSearch(workerData);
+const post = (message: SearchWorkerMessage) => parentPort?.postMessage(message);
 
-parentPort?.on('message', async (number: number) => {
+parentPort?.on('message', async (batch: number) => {
   try {
-    say({ report: await explore(search, number, (progress) => say({ progress })) });
+    post({ report: await runBatch(search, batch, (progress) => post({ progress })) });
   } catch (error) {
-    // An error loses its class on the way to another thread.
-    if (!(error instanceof AskError)) throw error;
-    say(error.refusal);
+    // Errors lose their class when sent to another thread.
+    if (!(error instanceof SearchRequestError)) throw error;
+    post(error.refusal);
   }
 });

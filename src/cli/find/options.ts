@@ -2,25 +2,25 @@ import { accessSync, constants, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parseArgs } from 'node:util';
 import { parse } from 'yaml';
-import { suggestion } from '../../components/suggest';
-import { parseDuration, writtenDuration } from '../../components/values';
-import { KINDS, MOST, RULES } from '../../scenario/schema';
-import { READY, type Settings } from '../../search/goals';
+import { formatSuggestion } from '../../components/suggest';
+import { parseDuration, serializeDuration } from '../../components/values';
+import { FAULT_KINDS, OPTIONAL_RAFT_RULES, SEARCH_LIMITS } from '../../scenario/schema';
+import { PRESET_GOALS, type SearchSettings } from '../../search/goals';
 import { COMPARISONS } from '../../search/grammar';
-import type { Ask } from '../../search/question';
+import type { SearchRequest } from '../../search/question';
 
-/** The words after `npm run find`. */
+/** The options of `npm run find`. */
 
-/** Values that a range stands for, at the most. */
-const STEPS = 9;
-const BASE = 'http://localhost:4173/';
+/** A range expands to at most this many values. */
+const MAX_RANGE_VALUES = 9;
+const DEFAULT_BASE_URL = 'http://localhost:4173/';
 
-export const USAGE = `usage: npm run find -- CONDITION [--scenario FILE] [--budget N] [--shard I/N] [--json] …
+export const FIND_USAGE = `usage: npm run find -- CONDITION [--scenario FILE] [--budget N] [--shard I/N] [--json] …
 
 Searches for a run in which CONDITION holds, shrinks it, and prints its link.
 
 Find me a run where …
-${READY.map(({ name, words, lasts }) => `  ${name.padEnd(19)}${words.en}${lasts ? ` (for ${lasts})` : ''}`).join('\n')}
+${PRESET_GOALS.map(({ name, phrase, lasts }) => `  ${name.padEnd(19)}${phrase.en}${lasts ? ` (for ${lasts})` : ''}`).join('\n')}
 
 CONDITION is PART [and PART …] [for DURATION], and a PART is one of
   a name from above                       'no-write for 8s'
@@ -30,11 +30,11 @@ CONDITION is PART [and PART …] [for DURATION], and a PART is one of
 
 Where, and what may vary
   --scenario FILE   a file, a shipped scenario, - or a link with its deeds (default: a small cluster)
-  --off RULE        without ${RULES.join(', ')}; repeatable
-  --deeds N         so many deeds in a run at the most (0 to ${MOST.deeds})
-  --kinds A,B       deeds of these kinds: ${KINDS.join(', ')}
+  --off RULE        without ${OPTIONAL_RAFT_RULES.join(', ')}; repeatable
+  --deeds N         so many deeds in a run at the most (0 to ${SEARCH_LIMITS.deeds})
+  --kinds A,B       deeds of these kinds: ${FAULT_KINDS.join(', ')}
   --vary PATH=a,b   this field of the document varies, in place of the usual ones; repeatable;
-                    also a range, 3..7 or 1ms..40ms, for up to ${STEPS} values at even distances
+                    also a range, 3..7 or 1ms..40ms, for up to ${MAX_RANGE_VALUES} values at even distances
   --fixed           no setting varies
   --until TIME      how long each run is (default: the scenario's; 10s of etcd, 60s of Kubernetes)
   --keep-seed       the scenario's seed stays
@@ -49,69 +49,74 @@ How long, and by whom
 What comes out
   --json            a line for each find, and a last one for the shard
   --out FILE        the best run as a scenario file
-  --base URL        where links lead (default: ${BASE}, as after npm start)
+  --base URL        where links lead (default: ${DEFAULT_BASE_URL}, as after npm start)
 
 Exit 0 = it has searched, whether or not it has found; 2 = the call is invalid;
 1 = the model has failed in runs with all of Raft's rules. More in docs/find.md.
 `;
 
-const text = { type: 'string' } as const;
-const flag = { type: 'boolean', default: false } as const;
+const STRING_OPTION = { type: 'string' } as const;
+const BOOLEAN_OPTION = { type: 'boolean', default: false } as const;
 const OPTIONS = {
-  scenario: text,
-  off: { ...text, multiple: true },
-  deeds: text,
-  kinds: text,
-  vary: { ...text, multiple: true },
-  fixed: flag,
-  until: text,
-  'keep-seed': flag,
-  budget: text,
-  seed: text,
-  first: flag,
-  shard: text,
-  workers: text,
-  json: flag,
-  out: text,
-  base: text,
-  help: flag,
+  scenario: STRING_OPTION,
+  off: { ...STRING_OPTION, multiple: true },
+  deeds: STRING_OPTION,
+  kinds: STRING_OPTION,
+  vary: { ...STRING_OPTION, multiple: true },
+  fixed: BOOLEAN_OPTION,
+  until: STRING_OPTION,
+  'keep-seed': BOOLEAN_OPTION,
+  budget: STRING_OPTION,
+  seed: STRING_OPTION,
+  first: BOOLEAN_OPTION,
+  shard: STRING_OPTION,
+  workers: STRING_OPTION,
+  json: BOOLEAN_OPTION,
+  out: STRING_OPTION,
+  base: STRING_OPTION,
+  help: BOOLEAN_OPTION,
 } as const;
 
-export type Options = ReturnType<typeof readOptions>;
+export type FindOptions = ReturnType<typeof readFindOptions>;
 
-/** Throws an Error that names the option and says what to write. */
-export function readOptions(args: readonly string[]) {
+/** Throws an Error that names the invalid option and says how to fix it. */
+export function readFindOptions(args: readonly string[]) {
   const names = Object.keys(OPTIONS).map((name) => `--${name}`);
   const unknown = args
-    .map((word) => word.replace(/=.*/s, ''))
-    .find((word) => /^--./.test(word) && !names.includes(word));
+    .map((arg) => arg.replace(/=.*/s, ''))
+    .find((arg) => /^--./.test(arg) && !names.includes(arg));
   if (unknown !== undefined)
-    throw new Error(`${unknown}: there is no such option; ${suggestion(unknown, names)}`);
+    throw new Error(`${unknown}: there is no such option; ${formatSuggestion(unknown, names)}`);
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,
     options: OPTIONS,
   });
-  const whole = (name: 'budget' | 'deeds' | 'seed' | 'workers', least: number, most: number) => {
-    const written = values[name];
-    if (written === undefined) return undefined;
-    if (/^\d+$/.test(written) && Number(written) >= least && Number(written) <= most)
-      return Number(written);
-    throw new Error(`--${name} ${written}: write a whole number from ${least} to ${most}`);
+  const parseInteger = (
+    name: 'budget' | 'deeds' | 'seed' | 'workers',
+    min: number,
+    max: number,
+  ) => {
+    const raw = values[name];
+    if (raw === undefined) return undefined;
+    if (/^\d+$/.test(raw) && Number(raw) >= min && Number(raw) <= max) return Number(raw);
+    throw new Error(`--${name} ${raw}: write a whole number from ${min} to ${max}`);
   };
   if (values.fixed && values.vary !== undefined)
     throw new Error('--fixed: no setting varies, but --vary names one; leave one of them out');
-  const budget = whole('budget', 1, MOST.budget);
-  const deeds = whole('deeds', 0, MOST.deeds);
-  const seed = whole('seed', 0, 4_294_967_295);
-  const settings = values.fixed ? {} : values.vary && settingsOf(values.vary);
-  const kinds = values.kinds?.split(',').map((kind) => among('--kinds', kind.trim(), KINDS));
-  const ask: Ask = {
+  const budget = parseInteger('budget', 1, SEARCH_LIMITS.budget);
+  const maxActions = parseInteger('deeds', 0, SEARCH_LIMITS.deeds);
+  const seed = parseInteger('seed', 0, 4_294_967_295);
+  const settings = values.fixed ? {} : values.vary && parseSettings(values.vary);
+  const kinds = values.kinds
+    ?.split(',')
+    .map((kind) => parseChoice('--kinds', kind.trim(), FAULT_KINDS));
+  const ask: SearchRequest = {
     goal: positionals.join(' '),
     keepsSeed: values['keep-seed'],
-    off: (values.off ?? []).map((rule) => among('--off', rule, RULES)),
+    off: (values.off ?? []).map((rule) => parseChoice('--off', rule, OPTIONAL_RAFT_RULES)),
     ...(budget !== undefined && { budget }),
-    ...(deeds !== undefined && { deeds }),
+    ...(maxActions !== undefined && { deeds: maxActions }),
     ...(seed !== undefined && { seed }),
     ...(settings !== undefined && { settings }),
     ...(values.until !== undefined && { until: values.until }),
@@ -120,63 +125,65 @@ export function readOptions(args: readonly string[]) {
   return {
     ask,
     scenario: values.scenario ?? null,
-    ...shardOf(values.shard ?? '0/1'),
-    workers: whole('workers', 1, 1_024) ?? null,
+    ...parseShard(values.shard ?? '0/1'),
+    workers: parseInteger('workers', 1, 1_024) ?? null,
     first: values.first,
     json: values.json,
     help: values.help,
-    out: values.out === undefined ? null : writable(values.out),
-    base: baseOf(values.base ?? BASE),
+    out: values.out === undefined ? null : checkWritable(values.out),
+    base: parseBaseUrl(values.base ?? DEFAULT_BASE_URL),
   };
 }
 
-function among<T extends string>(option: string, written: string, known: readonly T[]): T {
-  const found = known.find((one) => one === written);
-  if (found === undefined) throw new Error(`${option} ${written}: ${suggestion(written, known)}`);
+function parseChoice<T extends string>(option: string, raw: string, choices: readonly T[]): T {
+  const found = choices.find((choice) => choice === raw);
+  if (found === undefined) throw new Error(`${option} ${raw}: ${formatSuggestion(raw, choices)}`);
   return found;
 }
 
-function shardOf(written: string) {
-  const [, index, count] = /^(\d{1,9})\/(\d{1,9})$/.exec(written) ?? [];
+function parseShard(raw: string) {
+  const [, index, count] = /^(\d{1,9})\/(\d{1,9})$/.exec(raw) ?? [];
   const [shard, shards] = [Number(index), Number(count)];
   if (shard < shards) return { shard, shards };
-  throw new Error(`--shard ${written}: write I/N with I from 0 to N - 1, such as 0/4 … 3/4`);
+  throw new Error(`--shard ${raw}: write I/N with I from 0 to N - 1, such as 0/4 … 3/4`);
 }
 
-function baseOf(written: string): string {
-  if (!/^(https?|file):\/\//.test(written) || !URL.canParse(written))
-    throw new Error(`--base ${written}: write an address, such as https://example.org/orrery/`);
-  return new URL(written).href.replace(/#.*/, '');
+function parseBaseUrl(raw: string): string {
+  if (!/^(https?|file):\/\//.test(raw) || !URL.canParse(raw))
+    throw new Error(`--base ${raw}: write an address, such as https://example.org/orrery/`);
+  return new URL(raw).href.replace(/#.*/, '');
 }
 
-/** Asked before the search, which may take hours. */
-function writable(path: string): string {
+/** Checked before the search, which may take hours. */
+function checkWritable(path: string): string {
   try {
-    const found = statSync(path, { throwIfNoEntry: false });
-    accessSync(found === undefined ? dirname(path) : path, constants.W_OK);
-    if (path !== '' && !found?.isDirectory()) return path;
+    const stats = statSync(path, { throwIfNoEntry: false });
+    accessSync(stats === undefined ? dirname(path) : path, constants.W_OK);
+    if (path !== '' && !stats?.isDirectory()) return path;
   } catch {
-    // Whatever the reason, the remedy is the same.
+    // All causes get the same message.
   }
   throw new Error(`--out ${path}: it cannot be written; name a file in a folder that exists`);
 }
 
-function settingsOf(written: readonly string[]): Settings {
+function parseSettings(raw: readonly string[]): SearchSettings {
   const settings = new Map<string, unknown[]>();
-  for (const one of written) {
-    const [, path, list] = /^([^=\s]+)=(.+)$/.exec(one) ?? [];
-    const values = list === undefined ? [] : valuesOf(list);
+  for (const assignment of raw) {
+    const [, path, list] = /^([^=\s]+)=(.+)$/.exec(assignment) ?? [];
+    const values = list === undefined ? [] : parseValues(list);
     if (path === undefined || values.length === 0)
       throw new Error(
-        `--vary ${one}: write a path with values or a rising range, such as cluster.etcd.members=3,5 or cluster.network.latency=1ms..40ms`,
+        `--vary ${assignment}: write a path with values or a rising range, such as cluster.etcd.members=3,5 or cluster.network.latency=1ms..40ms`,
       );
     settings.set(path, [...(settings.get(path) ?? []), ...values]);
   }
   return Object.fromEntries(settings);
 }
 
-/** A range, or values as YAML has them between brackets; none = it cannot be read. */
-function valuesOf(list: string): unknown[] {
+/**
+ * Parses a range or a comma-separated list of YAML values. Returns an empty list if it is invalid.
+ */
+function parseValues(list: string): unknown[] {
   const [, from, to] = /^([\w.]+?)\.\.([\w.]+)$/.exec(list) ?? [];
   if (from === undefined || to === undefined)
     try {
@@ -184,16 +191,16 @@ function valuesOf(list: string): unknown[] {
     } catch {
       return [];
     }
-  if (/^\d+$/.test(from) && /^\d+$/.test(to)) return spread(Number(from), Number(to));
-  const [least, most] = [parseDuration(from), parseDuration(to)];
-  // No fractions of a millisecond where nobody has written one.
-  const unit = least % 1_000 === 0 && most % 1_000 === 0 ? 1_000 : 1;
-  return spread(least / unit, most / unit).map((count) => writtenDuration(count * unit));
+  if (/^\d+$/.test(from) && /^\d+$/.test(to)) return getEvenSteps(Number(from), Number(to));
+  const [min, max] = [parseDuration(from), parseDuration(to)];
+  // Use whole milliseconds unless an endpoint has a fraction.
+  const unit = min % 1_000 === 0 && max % 1_000 === 0 ? 1_000 : 1;
+  return getEvenSteps(min / unit, max / unit).map((count) => serializeDuration(count * unit));
 }
 
-/** Whole numbers at even distances, both ends among them. */
-function spread(least: number, most: number): number[] {
-  if (!(least <= most)) return [];
-  const at = (i: number) => Math.round(least + ((most - least) * i) / (STEPS - 1));
-  return [...new Set(Array.from({ length: STEPS }, (_, i) => at(i)))];
+/** Returns evenly spaced integers, including both ends. */
+function getEvenSteps(min: number, max: number): number[] {
+  if (!(min <= max)) return [];
+  const at = (i: number) => Math.round(min + ((max - min) * i) / (MAX_RANGE_VALUES - 1));
+  return [...new Set(Array.from({ length: MAX_RANGE_VALUES }, (_, i) => at(i)))];
 }

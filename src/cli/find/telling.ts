@@ -1,117 +1,149 @@
-import { verbOf } from '../../actions/registry';
+import { getActionDefinition } from '../../actions/registry';
 import { ENGINE, formatLink } from '../../link/link';
-import type { Report } from '../../search/expedition';
+import type { BatchReport } from '../../search/expedition';
 import {
-  caveatsOf,
-  circumstancesOf,
-  type Doubts,
-  linkOfShown,
-  type Shown,
-  secondsOf,
-  storyOf,
+  createResultLink,
+  describeRun,
+  describeSetup,
+  formatCaveats,
+  formatClockTime,
+  type SearchResult,
+  type SearchWarnings,
 } from '../../search/finds';
-import type { Search } from '../../search/question';
-import type { Options } from './options';
+import type { ResolvedSearch } from '../../search/question';
+import type { FindOptions } from './options';
 
-/** What `npm run find` prints. Nothing in it tells how long it took or who did it: the same call gives the same text. */
+/**
+ * Formats the output of `npm run find`. It contains no timings or worker ids, so the same call
+ * always prints the same text.
+ */
 
-/** The reports of a shard, added up. */
-export interface Tally extends Doubts {
+/**
+ * The sum of a shard's reports. The field names appear in `--json` output: `expeditions` counts
+ * batches, and `finds` counts matches.
+ */
+export interface ShardTotals extends SearchWarnings {
   readonly expeditions: number;
   readonly runs: number;
   readonly shrinking: number;
   readonly finds: number;
-  /** The simplest find, else the run that came nearest; null = no expedition has ended. */
-  readonly best: Report | null;
+  /** The simplest match, else the nearest run. Null if no batch has finished. */
+  readonly best: BatchReport | null;
 }
 
-export interface Teller {
-  find(report: Report): Promise<string>;
-  end(tally: Tally, isInterrupted: boolean): Promise<string>;
+export interface Reporter {
+  formatMatch(report: BatchReport): Promise<string>;
+  formatSummary(totals: ShardTotals, isInterrupted: boolean): Promise<string>;
 }
 
-const linkOf = async (shown: Shown, base: string) => base + (await formatLink(linkOfShown(shown)));
+const buildMatchUrl = async (match: SearchResult, base: string) =>
+  base + (await formatLink(createResultLink(match)));
 
-export function counted(count: number, noun: string): string {
+export function pluralize(count: number, noun: string): string {
   return `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
 }
 
-const deedsOf = ({ deeds }: Shown) =>
-  deeds.map(({ at, action }) => ({ at, words: verbOf(action).words.en(action) }));
+const listActions = ({ addedActions }: SearchResult) =>
+  addedActions.map(({ at, action }) => ({
+    at,
+    words: getActionDefinition(action).phrases.en(action),
+  }));
 
-export function asLines(search: Search, { base, shard, shards }: Options): Teller {
-  const line = (fields: object) => `${JSON.stringify(fields)}\n`;
-  async function fieldsOf({ expedition, best }: Report) {
+export function createJsonReporter(
+  search: ResolvedSearch,
+  { base, shard, shards }: FindOptions,
+): Reporter {
+  const toJsonLine = (fields: object) => `${JSON.stringify(fields)}\n`;
+  async function getMatchFields({ expedition, best }: BatchReport) {
     const { fingerprint, near, at, step, settings, document } = best;
-    const [deeds, link] = [deedsOf(best), await linkOf(best, base)];
-    return { expedition, fingerprint, near, at, step, seed: document.seed, settings, deeds, link };
+    const [actions, link] = [listActions(best), await buildMatchUrl(best, base)];
+    return {
+      expedition,
+      fingerprint,
+      near,
+      at,
+      step,
+      seed: document.seed,
+      settings,
+      deeds: actions,
+      link,
+    };
   }
   return {
-    async find(report) {
-      const { runs, shrinking, deedsBefore } = report;
-      return line({ kind: 'find', ...(await fieldsOf(report)), runs, shrinking, deedsBefore });
+    async formatMatch(report) {
+      const { countRuns, shrinking, deedsBefore } = report;
+      return toJsonLine({
+        kind: 'find',
+        ...(await getMatchFields(report)),
+        runs: countRuns,
+        shrinking,
+        deedsBefore,
+      });
     },
-    end: async ({ best, ...counts }, interrupted) =>
-      line({
+    formatSummary: async ({ best, ...counts }, interrupted) =>
+      toJsonLine({
         kind: 'shard',
         ...{ shard, shards, condition: search.sentence, budget: search.budget, engine: ENGINE },
         ...counts,
         interrupted,
-        nearest: best && (await fieldsOf(best)),
+        nearest: best && (await getMatchFields(best)),
       }),
   };
 }
 
-export function inWords(search: Search, { base, shard, shards }: Options): Teller {
-  async function told(shown: Shown): Promise<string> {
-    // The number of an event says nothing here; the link selects it.
-    const where = /^(event\/|$)/.test(shown.about) ? '' : ` (${shown.about})`;
-    const asked = shown.near < 1 ? '' : `${what}: `;
+export function createTextReporter(
+  search: ResolvedSearch,
+  { base, shard, shards }: FindOptions,
+): Reporter {
+  async function formatRun(match: SearchResult): Promise<string> {
+    // An event id would mean nothing here; the link selects the event.
+    const where = /^(event\/|$)/.test(match.about) ? '' : ` (${match.about})`;
+    const goalPrefix = match.near < 1 ? '' : `${goalText}: `;
     const lines = [
-      ...circumstancesOf(shown, 'en'),
-      ...storyOf(shown, 'en').map(
+      ...describeSetup(match, 'en'),
+      ...describeRun(match, 'en').map(
         ({ at, kind, words }) =>
-          `${secondsOf(at).padStart(9)}  ${kind === 'end' ? `→ ${asked}${words}${where}` : words}`,
+          `${formatClockTime(at).padStart(9)}  ${kind === 'end' ? `→ ${goalPrefix}${words}${where}` : words}`,
       ),
-      await linkOf(shown, base),
+      await buildMatchUrl(match, base),
     ];
-    return lines.map((one) => `  ${one}\n`).join('');
+    return lines.map((textLine) => `  ${textLine}\n`).join('');
   }
-  const { parts, ready, lasts } = search.goal;
-  const what =
+  const { parts, presets, lasts } = search.goal;
+  const goalText =
     parts
-      .map(({ text }) => ready.find(({ name }) => name === text)?.words.en ?? text)
+      .map(({ text }) => presets.find(({ name }) => name === text)?.phrase.en ?? text)
       .join(' and ') + (lasts > 0 ? `, for ${lasts / 1_000_000} s` : '');
-  const ofShard = shards > 1 ? ` of shard ${shard}/${shards}` : '';
-  /** Expeditions often shrink to one and the same run. */
-  const firstWith = new Map<string, number>();
+  const shardSuffix = shards > 1 ? ` of shard ${shard}/${shards}` : '';
+  /** Different batches often shrink to the same run. */
+  const firstBatchByFingerprint = new Map<string, number>();
   return {
-    async find({ expedition, runs, deedsBefore, best }) {
-      const head = `Expedition ${expedition} found one in ${counted(runs, 'run')}`;
-      const earlier = firstWith.get(best.fingerprint);
+    async formatMatch({ expedition, countRuns, deedsBefore, best }) {
+      const head = `Expedition ${expedition} found one in ${pluralize(countRuns, 'run')}`;
+      const earlier = firstBatchByFingerprint.get(best.fingerprint);
       if (earlier !== undefined) return `${head}: the same as expedition ${earlier}.\n\n`;
-      firstWith.set(best.fingerprint, expedition);
-      const { length } = best.deeds;
+      firstBatchByFingerprint.set(best.fingerprint, expedition);
+      const { length } = best.addedActions;
       const shrunk = deedsBefore > length ? `, shrunk from ${deedsBefore}` : '';
-      return `${head}, with ${counted(length, 'deed')}${shrunk}:\n${await told(best)}\n`;
+      return `${head}, with ${pluralize(length, 'deed')}${shrunk}:\n${await formatRun(best)}\n`;
     },
-    async end({ runs, finds, best, ...doubts }, isInterrupted) {
+    async formatSummary({ runs, finds, best, ...warnings }, isInterrupted) {
       if (best === null)
         return isInterrupted
           ? 'Interrupted before any expedition had ended.\n'
-          : `Shard ${shard}/${shards} has nothing to do: the budget makes only ${counted(search.expeditions.length, 'expedition')}.\n`;
+          : `Shard ${shard}/${shards} has nothing to do: the budget makes only ${pluralize(search.batchSizes.length, 'expedition')}.\n`;
       const start = isInterrupted ? 'Interrupted; only expeditions that had ended count.\n' : '';
-      const among = `in ${counted(runs, 'run')}${ofShard}`;
+      const runCount = `in ${pluralize(runs, 'run')}${shardSuffix}`;
       if (finds > 0) {
-        const which = `, ${firstWith.size} of them different; the simplest is that of expedition ${best.expedition}`;
-        return `${start}${counted(finds, 'find')} ${among}${firstWith.size > 1 ? which : ''}.\n`;
+        const variety = `, ${firstBatchByFingerprint.size} of them different; the simplest is that of expedition ${best.expedition}`;
+        return `${start}${pluralize(finds, 'find')} ${runCount}${firstBatchByFingerprint.size > 1 ? variety : ''}.\n`;
       }
       return [
         start,
         best.best.near > 0
-          ? `None ${among}; here is the nearest one:\n${await told(best.best)}`
-          : `None ${among}, and none came near.\n`,
-        ...caveatsOf(search, doubts, 'en').map((line) => `${line}\n`),
+          ? `None ${runCount}; here is the nearest one:\n${await formatRun(best.best)}`
+          : `None ${runCount}, and none came near.\n`,
+        ...formatCaveats(search, warnings, 'en').map((line) => `${line}\n`),
         'That is no proof that there is none: a larger --budget, another --seed, more --deeds or a later --until may find one.\n',
       ].join('');
     },

@@ -1,5 +1,6 @@
 import { register } from 'tsx/esm/api';
 
-// Plain JavaScript, because Node 20 does not hand a process's loader of TypeScript on to its threads.
+// The search worker's entry point. It is plain JavaScript, because Node 20 does not pass the
+// TypeScript loader on to worker threads.
 register();
 await import('./explorer.ts');

@@ -1,25 +1,34 @@
-import { judgeHistory } from '../../components/laboratory/checker/judge';
-import { observe, startLive } from '../../components/laboratory/checker/live';
-import { judgeSequential } from '../../components/laboratory/checker/sequential';
-import type { History, KeyVerdict, Operation } from '../../components/laboratory/checker/types';
-import { isLinearizable, isSequential } from './enumerate';
-import { luckOf, randomHistory } from './histories';
+/** Cross-checks the consistency checkers against each other on random histories. */
 
-/** What judges said of one history; they disagree when it is not the same. */
+import { checkHistory } from '../../components/laboratory/checker/judge';
+import {
+  createIncrementalState,
+  observeOperations,
+} from '../../components/laboratory/checker/live';
+import { checkSequential } from '../../components/laboratory/checker/sequential';
+import type {
+  HistoryOperation,
+  KeyVerdict,
+  OperationHistory,
+} from '../../components/laboratory/checker/types';
+import { isLinearizable, isSequential } from './enumerate';
+import { createHistoryRandom, randomHistory } from './histories';
+
+/** The verdicts of several checkers on one history, which should all be equal. */
 interface Comparison {
   readonly between: string;
-  readonly said: readonly unknown[];
-  readonly history: History;
+  readonly verdicts: readonly unknown[];
+  readonly history: OperationHistory;
 }
 
-interface Compared {
-  /** null = all agree. */
+interface ComparisonResult {
+  /** Null if all agree. */
   readonly disagreement: Comparison | null;
-  /** Whether any of the compared histories was not linearizable: a comparison of "yes" alone would say little. */
+  /** Whether any history was not linearizable. Agreement on "yes" alone would prove little. */
   readonly violated: boolean;
 }
 
-const PARTIES = [
+const COMPARISONS = [
   compareEnumeration,
   compareSequential,
   compareZones,
@@ -27,21 +36,24 @@ const PARTIES = [
   compareLiveZones,
 ];
 const BUDGET = 100_000;
-/** Registers with unique values: what zones can judge. */
-const UNIQUE = { opsMax: 30, clients: 4, keys: 1, unique: true } as const;
+/** The zones algorithm requires unique values. */
+const UNIQUE_VALUES_SHAPE = { opsMax: 30, clients: 4, keys: 1, unique: true } as const;
 
-/** Now few, now many: what never answered is where the judges differ most from a plain search. */
-function lostIn(seed: number): number {
+/**
+ * Alternates between few and many unanswered operations, where the checkers differ most from a
+ * plain search.
+ */
+function getLostFraction(seed: number): number {
   return seed % 4 < 2 ? 0.2 : 0.5;
 }
 
-/** Lets the judges compare their verdicts on the histories of one seed. */
-export function compareJudges(seed: number): Compared {
+/** Runs all comparisons on the histories of one seed. */
+export function compareCheckers(seed: number): ComparisonResult {
   let violated = false;
-  for (const party of PARTIES) {
-    const heard = party(seed);
-    violated ||= heard.said.includes(false);
-    if (new Set(heard.said).size > 1) return { disagreement: heard, violated };
+  for (const compare of COMPARISONS) {
+    const comparison = compare(seed);
+    violated ||= comparison.verdicts.includes(false);
+    if (new Set(comparison.verdicts).size > 1) return { disagreement: comparison, violated };
   }
   return { disagreement: null, violated };
 }
@@ -52,14 +64,14 @@ function compareEnumeration(seed: number): Comparison {
     clients: 3,
     keys: 1 + (seed % 2),
     unique: false,
-    lost: lostIn(seed),
+    lost: getLostFraction(seed),
   });
-  const { linearizable, keys } = judgeHistory(history, { engine: 'search', budget: BUDGET });
-  const said = [isLinearizable(history), linearizable];
+  const { linearizable, keys } = checkHistory(history, { engine: 'search', budget: BUDGET });
+  const verdicts = [isLinearizable(history), linearizable];
   return {
     history,
     between: 'enumeration and search',
-    said: [...said, ...badWitnesses(history, keys)],
+    verdicts: [...verdicts, ...findInvalidWitnesses(history, keys)],
   };
 }
 
@@ -69,24 +81,32 @@ function compareSequential(seed: number): Comparison {
     clients: 3,
     keys: 2,
     unique: false,
-    lost: lostIn(seed),
+    lost: getLostFraction(seed),
   });
-  const { sequential } = judgeSequential(history, { budget: BUDGET, opsMax: 6 });
+  const { sequential } = checkSequential(history, { budget: BUDGET, maxOps: 6 });
   return {
     history,
     between: 'enumeration and sequential search',
-    said: [isSequential(history), sequential],
+    verdicts: [isSequential(history), sequential],
   };
 }
 
 function compareZones(seed: number): Comparison {
-  const history = randomHistory(seed, { ...UNIQUE, lost: lostIn(seed) });
-  const zones = judgeHistory(history);
-  const search = judgeHistory(history, { engine: 'search', budget: BUDGET });
-  const said = [zones.linearizable, search.linearizable, ...badWitnesses(history, zones.keys)];
-  // The lists are proofs: they are empty when the history is linearizable.
-  const isAccused = Object.values(zones.anomalies ?? {}).some((list) => list.length > 0);
-  return { history, between: 'zones and search', said: isAccused ? [...said, false] : said };
+  const history = randomHistory(seed, { ...UNIQUE_VALUES_SHAPE, lost: getLostFraction(seed) });
+  const zones = checkHistory(history);
+  const search = checkHistory(history, { engine: 'search', budget: BUDGET });
+  const verdicts = [
+    zones.linearizable,
+    search.linearizable,
+    ...findInvalidWitnesses(history, zones.keys),
+  ];
+  // An anomaly proves a violation, so a linearizable history must have none.
+  const hasAnomalies = Object.values(zones.anomalies ?? {}).some((list) => list.length > 0);
+  return {
+    history,
+    between: 'zones and search',
+    verdicts: hasAnomalies ? [...verdicts, false] : verdicts,
+  };
 }
 
 function compareLive(seed: number): Comparison {
@@ -95,70 +115,97 @@ function compareLive(seed: number): Comparison {
     clients: 4,
     keys: 1,
     unique: false,
-    lost: lostIn(seed),
+    lost: getLostFraction(seed),
   });
-  return { history, between: 'live sets and search', said: liveAndBatch(seed, history) };
+  return {
+    history,
+    between: 'live sets and search',
+    verdicts: compareLiveWithBatch(seed, history),
+  };
 }
 
 function compareLiveZones(seed: number): Comparison {
-  const history = randomHistory(seed, { ...UNIQUE, lost: lostIn(seed) });
-  return { history, between: 'live zones and zones', said: liveAndBatch(seed, history) };
+  const history = randomHistory(seed, { ...UNIQUE_VALUES_SHAPE, lost: getLostFraction(seed) });
+  return {
+    history,
+    between: 'live zones and zones',
+    verdicts: compareLiveWithBatch(seed, history),
+  };
 }
 
-/** Judges every beginning of a history twice; returns the two answers at the first difference, or at the end. */
-function liveAndBatch(seed: number, { ops, initial }: History): readonly unknown[] {
-  const luck = luckOf(seed);
-  const isGivenUp = new Map(ops.map((op) => [op.id, op.call + luck.integer(0, 10)]));
-  const endOfOp = ({ id, ret }: Operation) => ret ?? isGivenUp.get(id) ?? 0;
-  const times = new Set(ops.flatMap((op) => [op.call, endOfOp(op)]));
-  // One configuration only: then the sets lose count, and everything is searched again and again.
-  let live = seed % 3 === 0 ? startLive(initial, 1) : startLive(initial);
-  let said: readonly unknown[] = [];
+/**
+ * Checks every prefix with the live and the batch checker. Returns both verdicts at the first
+ * difference, or at the end.
+ */
+function compareLiveWithBatch(
+  seed: number,
+  { ops, initial }: OperationHistory,
+): readonly unknown[] {
+  const random = createHistoryRandom(seed);
+  const giveUpTimes = new Map(ops.map((op) => [op.id, op.call + random.integer(0, 10)]));
+  const getEndTime = ({ id, ret }: HistoryOperation) => ret ?? giveUpTimes.get(id) ?? 0;
+  const times = new Set(ops.flatMap((op) => [op.call, getEndTime(op)]));
+  // A limit of one configuration overflows the sets, which exercises the fallback to repeated
+  // search.
+  let live = seed % 3 === 0 ? createIncrementalState(initial, 1) : createIncrementalState(initial);
+  let verdicts: readonly unknown[] = [];
   for (const now of [...times].sort((a, b) => a - b)) {
     const called = ops.filter(({ call }) => call <= now);
-    const open = called.filter((op) => endOfOp(op) > now).map(asOpen);
-    const newlyEnded = called.filter((op) => endOfOp(op) === now);
-    live = observe(live, newlyEnded, open, now);
-    const beginning = [...called.filter((op) => endOfOp(op) <= now), ...open];
-    const batch = judgeHistory({ initial, ops: beginning }, { budget: BUDGET });
-    said = [batch.linearizable, live.verdict];
-    if (batch.linearizable !== live.verdict) return said;
+    const open = called.filter((op) => getEndTime(op) > now).map(toPendingOperation);
+    const newlyEnded = called.filter((op) => getEndTime(op) === now);
+    live = observeOperations(live, newlyEnded, open, now);
+    const prefix = [...called.filter((op) => getEndTime(op) <= now), ...open];
+    const batch = checkHistory({ initial, ops: prefix }, { budget: BUDGET });
+    verdicts = [batch.linearizable, live.verdict];
+    if (batch.linearizable !== live.verdict) return verdicts;
   }
-  return said;
+  return verdicts;
 }
 
-/** What is known of an operation before it ends. */
-function asOpen({ id, client, key, f, value, from, to, call }: Operation): Operation {
-  const known =
+/** Keeps only what is known about an operation before it ends. */
+function toPendingOperation({
+  id,
+  client,
+  key,
+  f,
+  value,
+  from,
+  to,
+  call,
+}: HistoryOperation): HistoryOperation {
+  const args =
     f === 'write'
       ? { value: value ?? null }
       : f === 'cas'
         ? { from: from ?? null, to: to ?? null }
         : {};
-  return { id, client, key, f, ...known, call, ret: null, outcome: 'info' };
+  return { id, client, key, f, ...args, call, ret: null, outcome: 'info' };
 }
 
-/** A text for each witness that is no legal order after all. */
-function badWitnesses({ ops, initial }: History, keys: readonly KeyVerdict[]): string[] {
+/** Returns a message for each witness that is not a legal order. */
+function findInvalidWitnesses(
+  { ops, initial }: OperationHistory,
+  keys: readonly KeyVerdict[],
+): string[] {
   return keys.flatMap(({ key, certificate }) => {
     if (certificate.kind !== 'witness') return [];
     const byId = new Map(ops.map((op) => [op.id, op]));
     const order = certificate.order.map(({ op, at }) => ({ op: byId.get(op), at }));
-    let held = initial;
+    let registerValue = initial;
     let last = Number.NEGATIVE_INFINITY;
     for (const { op, at } of order) {
       const end = op?.outcome === 'ok' ? (op.ret ?? at) : at;
       if (op === undefined || at < last || at < op.call || at > end)
         return [`${key}: instant ${at}`];
       last = at;
-      const asked = op.f === 'read' ? op.value : op.f === 'cas' ? op.from : held;
-      if ((asked === held) === (op.f === 'cas' && op.swapped === false))
+      const expected = op.f === 'read' ? op.value : op.f === 'cas' ? op.from : registerValue;
+      if ((expected === registerValue) === (op.f === 'cas' && op.swapped === false))
         return [`${key}: ${op.id}`];
-      if (op.f === 'write') held = op.value ?? null;
-      if (op.f === 'cas' && op.swapped !== false) held = op.to ?? null;
+      if (op.f === 'write') registerValue = op.value ?? null;
+      if (op.f === 'cas' && op.swapped !== false) registerValue = op.to ?? null;
     }
     const missing = ops.filter(
-      (op) => op.key === key && op.outcome === 'ok' && !order.some((one) => one.op === op),
+      (op) => op.key === key && op.outcome === 'ok' && !order.some((entry) => entry.op === op),
     );
     return missing.length > 0 ? [`${key}: without ${missing.length}`] : [];
   });

@@ -1,52 +1,66 @@
-import { byKey, counted, endOf } from '../../components/laboratory/checker/coding';
-import type { History, Operation, Value } from '../../components/laboratory/checker/types';
+import { getEndTime, getRelevantOps, groupByKey } from '../../components/laboratory/checker/coding';
+import type {
+  HistoryOperation,
+  OperationHistory,
+  RegisterValue,
+} from '../../components/laboratory/checker/types';
 
 /**
- * The definitions, tried out: every order of the operations is walked, with no memory and no shortcut. For a handful
- * of operations only. Shares no rule with the checkers but which operations count and when they end.
+ * Reference checkers that try every order of the operations, without memoization or shortcuts, so
+ * they suit only tiny histories. They share nothing with the real checkers except which operations
+ * count and when they end.
  */
-export function isLinearizable({ ops, initial }: History): boolean {
-  return byKey(counted(ops)).every(([, own]) =>
-    someOrder(own, initial, (first, second) => endOf(first) < second.call),
+export function isLinearizable({ ops, initial }: OperationHistory): boolean {
+  return groupByKey(getRelevantOps(ops)).every(([, keyOps]) =>
+    hasLegalOrder(keyOps, initial, (first, second) => getEndTime(first) < second.call),
   );
 }
 
-export function isSequential({ ops, initial }: History): boolean {
-  return someOrder(
-    counted(ops),
+export function isSequential({ ops, initial }: OperationHistory): boolean {
+  return hasLegalOrder(
+    getRelevantOps(ops),
     initial,
     (first, second) =>
       first.client === second.client && first.call <= second.call && first.id < second.id,
   );
 }
 
-type Before = (first: Operation, second: Operation) => boolean;
+type Precedes = (first: HistoryOperation, second: HistoryOperation) => boolean;
 
-function someOrder(ops: readonly Operation[], initial: Value, before: Before): boolean {
-  return walk(ops, new Map(), initial, before);
+function hasLegalOrder(
+  ops: readonly HistoryOperation[],
+  initial: RegisterValue,
+  precedes: Precedes,
+): boolean {
+  return tryOrders(ops, new Map(), initial, precedes);
 }
 
-function walk(
-  left: readonly Operation[],
-  registers: ReadonlyMap<string, Value>,
-  initial: Value,
-  before: Before,
+function tryOrders(
+  remaining: readonly HistoryOperation[],
+  registers: ReadonlyMap<string, RegisterValue>,
+  initial: RegisterValue,
+  precedes: Precedes,
 ): boolean {
-  if (left.every(({ outcome }) => outcome === 'info')) return true;
-  return left.some((op) => {
-    const others = left.filter((other) => other !== op);
-    if (others.some((other) => other.outcome === 'ok' && before(other, op))) return false;
-    const held = registers.has(op.key) ? (registers.get(op.key) ?? null) : initial;
-    const then = effect(op, held);
-    if (then === undefined) return false;
-    return walk(others, new Map(registers).set(op.key, then), initial, before);
+  if (remaining.every(({ outcome }) => outcome === 'info')) return true;
+  return remaining.some((op) => {
+    const others = remaining.filter((other) => other !== op);
+    if (others.some((other) => other.outcome === 'ok' && precedes(other, op))) return false;
+    const registerValue = registers.has(op.key) ? (registers.get(op.key) ?? null) : initial;
+    const nextValue = applyOperation(op, registerValue);
+    if (nextValue === undefined) return false;
+    return tryOrders(others, new Map(registers).set(op.key, nextValue), initial, precedes);
   });
 }
 
-/** What the register holds afterwards; undefined = the answer contradicts what it held. */
-function effect({ f, value = null, from = null, to = null, swapped }: Operation, held: Value) {
+/**
+ * Returns the register's new value, or undefined if the operation's result contradicts the old one.
+ */
+function applyOperation(
+  { f, value = null, from = null, to = null, swapped }: HistoryOperation,
+  registerValue: RegisterValue,
+) {
   if (f === 'write') return value;
-  if (f === 'read') return value === held ? held : undefined;
-  if (swapped === false) return from === held ? undefined : held;
-  return from === held ? to : undefined;
+  if (f === 'read') return value === registerValue ? registerValue : undefined;
+  if (swapped === false) return from === registerValue ? undefined : registerValue;
+  return from === registerValue ? to : undefined;
 }

@@ -1,107 +1,118 @@
-import type { History, Operation, Value } from '../../components/laboratory/checker/types';
-import { drawFraction, drawInteger } from '../../kernel/draw';
+/** Generates random register histories for fuzzing the consistency checkers. */
 
-/** What random histories look like. */
-interface Shape {
+import type {
+  HistoryOperation,
+  OperationHistory,
+  RegisterValue,
+} from '../../components/laboratory/checker/types';
+import { randomFraction, randomInteger } from '../../kernel/draw';
+
+interface HistoryShape {
   readonly opsMax: number;
   readonly clients: number;
   readonly keys: number;
-  /** Every write has a value of its own, and there is no cas. */
+  /** Every write has a distinct value, and there is no cas. */
   readonly unique: boolean;
-  /** The share of operations without an answer. */
+  /** The fraction of operations that get no response. */
   readonly lost: number;
 }
 
-const VALUES = 3;
+const VALUE_COUNT = 3;
 
 /**
- * A random history: each operation takes effect at one instant of its interval, or not at all when its outcome
- * allows that; then, in about half of the histories, some answers are falsified. Instants are few, so that they
- * often coincide.
+ * Each operation takes effect at one instant in its interval, or not at all if its outcome allows.
+ * In about half of the histories, some results are then falsified. Times come from a small range,
+ * so they often coincide.
  */
-export function randomHistory(seed: number, shape: Shape): History {
-  const luck = luckOf(seed);
-  const intervals = drawIntervals(luck, shape);
-  const truthful = answered(intervals, luck);
-  const falsified = luck.chance(0.5) ? falsify(truthful, luck) : truthful;
+export function randomHistory(seed: number, shape: HistoryShape): OperationHistory {
+  const random = createHistoryRandom(seed);
+  const intervals = planOperations(random, shape);
+  const truthful = executePlans(intervals, random);
+  const falsified = random.chance(0.5) ? falsify(truthful, random) : truthful;
   return { initial: 0, ops: falsified };
 }
 
-interface Luck {
+interface HistoryRandom {
   integer(min: number, max: number): number;
-  chance(share: number): boolean;
+  chance(probability: number): boolean;
 }
 
-export function luckOf(seed: number): Luck {
+export function createHistoryRandom(seed: number): HistoryRandom {
   let n = 0;
   const next = () => {
     n += 1;
     return n;
   };
   return {
-    integer: (min, max) => drawInteger(seed, 'history', next(), { min, max }),
-    chance: (share) => drawFraction(seed, 'history', next()) < share,
+    integer: (min, max) => randomInteger(seed, 'history', next(), { min, max }),
+    chance: (probability) => randomFraction(seed, 'history', next()) < probability,
   };
 }
 
-type Plan = Operation & { readonly ret: number; readonly takesEffect: boolean };
+type PlannedOperation = HistoryOperation & { readonly ret: number; readonly takesEffect: boolean };
 
-function drawIntervals(luck: Luck, { opsMax, clients, keys, unique, lost }: Shape): Plan[] {
-  const count = luck.integer(1, opsMax);
-  const free = Array.from({ length: clients }, (_, i) => ({
+function planOperations(
+  random: HistoryRandom,
+  { opsMax, clients, keys, unique, lost }: HistoryShape,
+): PlannedOperation[] {
+  const count = random.integer(1, opsMax);
+  const clientStates = Array.from({ length: clients }, (_, i) => ({
     name: `c${i}`,
-    at: luck.integer(0, 3),
+    at: random.integer(0, 3),
   }));
-  const plans: Plan[] = [];
+  const plans: PlannedOperation[] = [];
   for (let id = 0; id < count; id += 1) {
-    const client = free[luck.integer(0, free.length - 1)];
+    const client = clientStates[random.integer(0, clientStates.length - 1)];
     if (client === undefined) break;
-    const call = client.at + luck.integer(0, 2);
-    const ret = call + luck.integer(0, 6);
-    const f = luck.chance(0.5) ? 'read' : !unique && luck.chance(0.5) ? 'cas' : 'write';
-    const outcome = luck.chance(lost) ? 'info' : luck.chance(0.1) ? 'fail' : 'ok';
+    const call = client.at + random.integer(0, 2);
+    const ret = call + random.integer(0, 6);
+    const f = random.chance(0.5) ? 'read' : !unique && random.chance(0.5) ? 'cas' : 'write';
+    const outcome = random.chance(lost) ? 'info' : random.chance(0.1) ? 'fail' : 'ok';
     plans.push({
       id,
       client: client.name,
-      key: `k${luck.integer(1, keys)}`,
+      key: `k${random.integer(1, keys)}`,
       f,
-      ...(f === 'write' ? { value: unique ? id + 1 : luck.integer(0, VALUES - 1) } : {}),
+      ...(f === 'write' ? { value: unique ? id + 1 : random.integer(0, VALUE_COUNT - 1) } : {}),
       ...(f === 'cas'
-        ? { from: luck.integer(0, VALUES - 1), to: luck.integer(0, VALUES - 1) }
+        ? { from: random.integer(0, VALUE_COUNT - 1), to: random.integer(0, VALUE_COUNT - 1) }
         : {}),
       call,
       ret,
       outcome,
-      takesEffect: outcome === 'ok' || (outcome === 'info' && luck.chance(0.6)),
+      takesEffect: outcome === 'ok' || (outcome === 'info' && random.chance(0.6)),
     });
-    client.at = ret + luck.integer(0, 1);
+    client.at = ret + random.integer(0, 1);
     if (outcome === 'info') client.name = `c${clients + id}`;
   }
   return plans;
 }
 
-/** Runs the plans at instants within their intervals and notes what they see. */
-function answered(plans: readonly Plan[], luck: Luck): Operation[] {
-  const late = 12;
+/** Applies each operation at a random instant in its interval and records its result. */
+function executePlans(
+  plans: readonly PlannedOperation[],
+  random: HistoryRandom,
+): HistoryOperation[] {
+  const maxLateness = 12;
   const instants = plans.map(({ call, ret, outcome }) =>
-    luck.integer(call, outcome === 'info' ? ret + late : ret),
+    random.integer(call, outcome === 'info' ? ret + maxLateness : ret),
   );
   const order = plans
     .map((_, i) => i)
     .sort((a, b) => (instants[a] ?? 0) - (instants[b] ?? 0) || a - b);
-  const registers = new Map<string, Value>();
-  const ops: Operation[] = [];
+  const registers = new Map<string, RegisterValue>();
+  const ops: HistoryOperation[] = [];
   for (const i of order) {
     const plan = plans[i];
     if (plan === undefined) continue;
     const { takesEffect, ...op } = plan;
-    const held = registers.get(op.key) ?? 0;
-    const swaps = op.f === 'cas' && op.from === held;
+    const registerValue = registers.get(op.key) ?? 0;
+    const swaps = op.f === 'cas' && op.from === registerValue;
     if (takesEffect && op.f === 'write') registers.set(op.key, op.value ?? null);
     if (takesEffect && swaps) registers.set(op.key, op.to ?? null);
     ops.push({
       ...op,
-      ...(op.f === 'read' && op.outcome === 'ok' ? { value: held } : {}),
+      ...(op.f === 'read' && op.outcome === 'ok' ? { value: registerValue } : {}),
       ...(op.f === 'cas' && op.outcome === 'ok' ? { swapped: swaps } : {}),
       ret: op.outcome === 'info' ? null : op.ret,
     });
@@ -109,14 +120,14 @@ function answered(plans: readonly Plan[], luck: Luck): Operation[] {
   return ops.sort((a, b) => a.id - b.id);
 }
 
-function falsify(ops: readonly Operation[], luck: Luck): Operation[] {
+function falsify(ops: readonly HistoryOperation[], random: HistoryRandom): HistoryOperation[] {
   const values = [
     0,
     ...ops.flatMap(({ f, value, to }) => (f === 'read' ? [] : [value ?? to ?? 0])),
   ];
   return ops.map((op) => {
-    if (op.outcome !== 'ok' || !luck.chance(0.3)) return op;
-    if (op.f === 'read') return { ...op, value: values[luck.integer(0, values.length - 1)] ?? 0 };
+    if (op.outcome !== 'ok' || !random.chance(0.3)) return op;
+    if (op.f === 'read') return { ...op, value: values[random.integer(0, values.length - 1)] ?? 0 };
     return op.f === 'cas' ? { ...op, swapped: !(op.swapped ?? false) } : op;
   });
 }

@@ -1,35 +1,36 @@
-import type { RaftWitness, Violation } from '../../components/etcd/raft/invariants';
-import { partsOf } from '../../components/list';
+/** Runs one random Raft world for the fuzzer. */
+
+import type { RaftInvariantState, Violation } from '../../components/etcd/raft/invariants';
+import { loadComponents } from '../../components/list';
 import { runUntil } from '../../kernel/run';
 import { ModelError } from '../../kernel/step';
-import { compile } from '../../scenario/compile';
-import { randomScenario, type SwitchedOff, type Wires } from './world';
+import { compileRun } from '../../scenario/compile';
+import { type DisabledRule, type NetworkMode, randomScenario } from './world';
 
-/** What a random world has shown. */
 interface WorldResult {
   readonly seed: number;
   readonly events: number;
-  /** Model time of the first violation in microseconds; null when there was none. */
+  /** The simulated time of the first violation in microseconds, or null. */
   readonly brokenAt: number | null;
   readonly violations: readonly Violation[];
-  /** An assertion or a bound that stopped the run. */
+  /** The assertion or limit that stopped the run. */
   readonly failure: string | null;
   readonly leaders: number;
 }
 
-/** Plays one world to its end, or to the first broken invariant; they are checked after every event. */
+/** Runs to the end or to the first violation. Invariants are checked after every event. */
 export async function playWorld(
   seed: number,
-  off: SwitchedOff,
-  wires?: Wires,
+  off: DisabledRule,
+  networkMode?: NetworkMode,
 ): Promise<WorldResult> {
-  const scenario = randomScenario(seed, off, wires);
-  const { system, world } = compile(
+  const scenario = randomScenario(seed, off, networkMode);
+  const { system, world } = compileRun(
     { scenario, seed, actions: [] },
-    await partsOf(scenario.cluster),
+    await loadComponents(scenario.cluster),
   );
   let events = 0;
-  let witness = world.witness as RaftWitness;
+  let checker = world.witness as RaftInvariantState;
   let brokenAt: number | null = null;
   let failure: string | null = null;
   try {
@@ -39,8 +40,8 @@ export async function playWorld(
       { at: scenario.until, when: () => brokenAt !== null },
       (event, after) => {
         events += 1;
-        witness = after.witness as RaftWitness;
-        if (witness.violations.length > 0 && brokenAt === null) brokenAt = event.at;
+        checker = after.witness as RaftInvariantState;
+        if (checker.violations.length > 0 && brokenAt === null) brokenAt = event.at;
       },
     );
   } catch (error) {
@@ -51,8 +52,8 @@ export async function playWorld(
     seed,
     events,
     brokenAt,
-    violations: witness.violations,
+    violations: checker.violations,
     failure,
-    leaders: Object.keys(witness.leaders).length,
+    leaders: Object.keys(checker.leaders).length,
   };
 }

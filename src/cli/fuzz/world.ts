@@ -1,27 +1,32 @@
 import type { Action } from '../../actions/registry';
 import type { EtcdSpec } from '../../components/etcd/types';
-import { drawFraction, drawInteger } from '../../kernel/draw';
+import { randomFraction, randomInteger } from '../../kernel/draw';
 import { readDocument } from '../../scenario/read';
 import type { Scenario, TimelineEntry } from '../../scenario/types';
 
 /**
- * Random worlds for Raft: a seeded scenario of crashes, cuts, loss, reordering, membership changes,
- * transfers and client load. The result is an ordinary scenario document, so a failing seed is a file.
+ * Generates random worlds for Raft: seeded scenarios with crashes, partitions, loss, reordering,
+ * membership changes, leader transfers and client load. Each is an ordinary scenario document, so a
+ * failing seed can be saved as a file.
  */
-export type SwitchedOff = 'none' | keyof EtcdSpec['rules'];
+export type DisabledRule = 'none' | keyof EtcdSpec['rules'];
 
-/** Bare packets that are lost, doubled and reordered, or TCP connections over them. */
-export type Wires = 'raw' | 'connections';
+/** Raw packets that can be lost, duplicated and reordered, or TCP connections on top of them. */
+export type NetworkMode = 'raw' | 'connections';
 
-/** Model time of one world. */
+/** The simulated duration of one world. */
 export const WORLD_SECONDS = 20;
 
-/** A document for `readDocument`; the same seed and switch give the same world. */
-export function randomDocument(seed: number, off: SwitchedOff, wires: Wires = 'raw'): unknown {
-  const dice = new Dice(seed);
-  const members = dice.pick([3, 4, 5, 7]);
-  // Without a safety rule trouble needs crashes at short intervals and slow disks: biased generation.
-  const hunting = off !== 'none';
+/** Returns a document for `readDocument`. The same arguments give the same world. */
+export function randomDocument(
+  seed: number,
+  off: DisabledRule,
+  networkMode: NetworkMode = 'raw',
+): unknown {
+  const random = new RandomStream(seed);
+  const members = random.pick([3, 4, 5, 7]);
+  // With a safety rule off, bias toward frequent crashes and slow disks, which violations need.
+  const isSeekingViolation = off !== 'none';
   const names = Array.from({ length: members }, (_, i) => `e${i + 1}`);
   return {
     apiVersion: 'orrery/v1',
@@ -32,43 +37,44 @@ export function randomDocument(seed: number, off: SwitchedOff, wires: Wires = 'r
     cluster: {
       etcd: {
         members,
-        preset: dice.pick(['etcd-3.5', 'etcd-3.5', 'etcd-3.4', 'paper']),
-        ...(hunting ? { preset: 'paper', tick: '10ms', heartbeat: '50ms' } : {}),
-        fsync: dice.pick(
+        preset: random.pick(['etcd-3.5', 'etcd-3.5', 'etcd-3.4', 'paper']),
+        ...(isSeekingViolation ? { preset: 'paper', tick: '10ms', heartbeat: '50ms' } : {}),
+        fsync: random.pick(
           off === 'ownTermCommit'
             ? ['1ms']
-            : hunting
+            : isSeekingViolation
               ? [{ min: '5ms', max: '40ms' }]
               : ['1ms', { min: '1ms', max: '20ms' }, { exponential: { min: '1ms', mean: '8ms' } }],
         ),
-        preVote: dice.chance(0.5),
-        checkQuorum: dice.chance(0.5),
-        // Figure 8 needs an old entry to travel without the new leader's own one.
+        preVote: random.chance(0.5),
+        checkQuorum: random.chance(0.5),
+        // Figure 8 of the Raft paper needs an old entry to be replicated without the new leader's
+        // own entry.
         ...(off === 'ownTermCommit' ? { maxSizePerMessage: 0 } : {}),
         rules: off === 'none' ? {} : { [off]: false },
-        snapshotCount: dice.pick([20, 100, 100_000]),
-        snapshotCatchUp: dice.pick([2, 10]),
-        // In so much trouble the check lets few changes through; Raft must be safe without it.
+        snapshotCount: random.pick([20, 100, 100_000]),
+        snapshotCatchUp: random.pick([2, 10]),
+        // With this many faults the check rejects most changes, and Raft must be safe without it.
         strictReconfigCheck: seed % 4 === 0,
       },
       network: {
-        latency: dice.pick([
+        latency: random.pick([
           { min: '1ms', max: '5ms' },
           { min: '1ms', max: '60ms' },
           { exponential: { min: '1ms', mean: '15ms' } },
         ]),
-        loss: dice.pick([0, 0, 0.02, 0.1]),
-        duplicate: dice.pick([0, 0.05]),
-        reorder: dice.chance(0.4),
-        // Raft is safe whatever the network does, not only on connections.
-        raw: wires === 'raw',
+        loss: random.pick([0, 0, 0.02, 0.1]),
+        duplicate: random.pick([0, 0.05]),
+        reorder: random.chance(0.4),
+        // Raft must be safe on any network, not only over connections.
+        raw: networkMode === 'raw',
       },
       clients: [
         {
           name: 'c1',
           member: 'any',
           loop: 'open',
-          every: dice.pick(['40ms', '150ms', '300ms']),
+          every: random.pick(['40ms', '150ms', '300ms']),
           key: 'x',
         },
         {
@@ -76,54 +82,73 @@ export function randomDocument(seed: number, off: SwitchedOff, wires: Wires = 'r
           member: 'leader',
           loop: 'closed',
           every: '100ms',
-          op: dice.pick(['get', 'put']),
+          op: random.pick(['get', 'put']),
           key: 'x',
         },
       ],
     },
-    timeline: [...timeline(dice, names, off), ...(hunting ? [] : replacements(dice, names))],
+    timeline: [
+      ...createRandomTimeline(random, names, off),
+      ...(isSeekingViolation ? [] : createReplacementActions(random, names)),
+    ],
   };
 }
 
-/** The world of a seed, ready to run. */
-export function randomScenario(seed: number, off: SwitchedOff, wires?: Wires): Scenario {
-  const read = readDocument(randomDocument(seed, off, wires));
-  if ('scenario' in read) return read.scenario;
-  throw new Error(`the generator wrote an invalid world: ${JSON.stringify(read.findings[0])}`);
+/** Returns the parsed scenario for a seed. */
+export function randomScenario(
+  seed: number,
+  off: DisabledRule,
+  networkMode?: NetworkMode,
+): Scenario {
+  const parsed = readDocument(randomDocument(seed, off, networkMode));
+  if ('scenario' in parsed) return parsed.scenario;
+  throw new Error(`the generator wrote an invalid world: ${JSON.stringify(parsed.findings[0])}`);
 }
 
-type Written = Omit<Record<keyof TimelineEntry, unknown>, 'action' | 'name' | 'when' | 'plus'> & {
+type WrittenEntry = Omit<
+  Record<keyof TimelineEntry, unknown>,
+  'action' | 'name' | 'when' | 'plus'
+> & {
   at: string;
   do: Action['do'];
 };
 
-function timeline(dice: Dice, names: readonly string[], off: SwitchedOff): object[] {
+function createRandomTimeline(
+  random: RandomStream,
+  names: readonly string[],
+  off: DisabledRule,
+): object[] {
   const entries: object[] = [];
   const present = [...names];
-  const steps = STEPS[off];
+  const steps = FAULT_INTERVALS_MS[off];
   let next = names.length + 1;
-  for (let at = 300; at < WORLD_SECONDS * 1_000 - 500; at += dice.between(steps.min, steps.max)) {
-    const add = (what: object) => entries.push({ at: `${at}ms`, ...what });
-    const kind = dice.pick(KINDS[off]);
-    const one = dice.pick(present);
+  for (let at = 300; at < WORLD_SECONDS * 1_000 - 500; at += random.between(steps.min, steps.max)) {
+    const add = (action: object) => entries.push({ at: `${at}ms`, ...action });
+    const kind = random.pick(FAULTS_BY_RULE[off]);
+    const member = random.pick(present);
     if (kind === 'crash') {
       add({
         do: 'crash',
-        target: dice.pick([one, 'leader']),
-        signal: dice.chance(0.2) ? 'TERM' : 'KILL',
+        target: random.pick([member, 'leader']),
+        signal: random.chance(0.2) ? 'TERM' : 'KILL',
       });
-      const back = later(at + dice.between(20, off === 'none' ? 3_000 : 400));
-      for (const name of present) entries.push({ at: `${back}ms`, do: 'restart', target: name });
+      const restartAt = clampToRun(at + random.between(20, off === 'none' ? 3_000 : 400));
+      for (const name of present)
+        entries.push({ at: `${restartAt}ms`, do: 'restart', target: name });
     } else if (kind === 'blackout') {
       for (const name of present) add({ do: 'crash', target: name });
       for (const name of present)
-        entries.push({ at: `${later(at + dice.between(10, 200))}ms`, do: 'restart', target: name });
+        entries.push({
+          at: `${clampToRun(at + random.between(10, 200))}ms`,
+          do: 'restart',
+          target: name,
+        });
     } else if (kind === 'partition') {
-      const left = present.filter(() => dice.chance(0.5));
+      const left = present.filter(() => random.chance(0.5));
       const right = present.filter((name) => !left.includes(name));
       if (left.length > 0 && right.length > 0) add({ do: 'partition', groups: [left, right] });
     } else if (kind === 'bridge' && present.length > 2) {
-      const [bridge = one, ...others] = [one, ...present.filter((name) => name !== one)];
+      const [bridge = member, ...others] = [member, ...present.filter((name) => name !== member)];
       const half = Math.ceil(others.length / 2);
       add({
         do: 'partition',
@@ -132,38 +157,42 @@ function timeline(dice: Dice, names: readonly string[], off: SwitchedOff): objec
           [bridge, ...others.slice(half)],
         ],
       });
-    } else if (kind === 'isolate') add({ do: 'isolate', target: dice.pick([one, 'leader']) });
+    } else if (kind === 'isolate') add({ do: 'isolate', target: random.pick([member, 'leader']) });
     else if (kind === 'cut')
       add({
         do: 'cut',
-        from: one,
-        to: dice.pick(present.filter((name) => name !== one)),
-        oneWay: dice.chance(0.6),
+        from: member,
+        to: random.pick(present.filter((name) => name !== member)),
+        oneWay: random.chance(0.6),
       });
     else if (kind === 'heal') add({ do: 'heal' });
-    else if (kind === 'transfer') add({ do: 'transfer', to: one });
+    else if (kind === 'transfer') add({ do: 'transfer', to: member });
     else if (kind === 'pause') {
-      add({ do: 'pause', target: one });
-      entries.push({ at: `${later(at + dice.between(50, 2_500))}ms`, do: 'resume', target: one });
-    } else if (kind === 'compact') add({ do: 'compact', target: one });
+      add({ do: 'pause', target: member });
+      entries.push({
+        at: `${clampToRun(at + random.between(50, 2_500))}ms`,
+        do: 'resume',
+        target: member,
+      });
+    } else if (kind === 'compact') add({ do: 'compact', target: member });
     else if (kind === 'add' && present.length < 8) {
       const name = `e${next}`;
       next += 1;
-      add({ do: 'addMember', member: name, learner: dice.chance(0.5) });
+      add({ do: 'addMember', member: name, learner: random.chance(0.5) });
       entries.push({
-        at: `${later(at + dice.between(300, 2_000))}ms`,
+        at: `${clampToRun(at + random.between(300, 2_000))}ms`,
         do: 'promote',
         member: name,
       });
       present.push(name);
     } else if (kind === 'remove' && present.length > 3) {
-      const gone = dice.pick(present);
-      add({ do: 'removeMember', member: gone });
-      present.splice(present.indexOf(gone), 1);
+      const removed = random.pick(present);
+      add({ do: 'removeMember', member: removed });
+      present.splice(present.indexOf(removed), 1);
     }
   }
   return entries
-    .map((entry, order) => ({ entry: entry as Written, order }))
+    .map((entry, order) => ({ entry: entry as WrittenEntry, order }))
     .sort(
       (a, b) =>
         Number.parseInt(a.entry.at, 10) - Number.parseInt(b.entry.at, 10) || a.order - b.order,
@@ -171,34 +200,37 @@ function timeline(dice: Dice, names: readonly string[], off: SwitchedOff): objec
     .map(({ entry }) => entry);
 }
 
-/** A founder that is told of its removal may lose its disk and come back under its name, as another member. */
-function replacements(dice: Dice, names: readonly string[]): object[] {
-  const member = dice.pick(names);
+/**
+ * An initial member that learns of its removal may lose its disk and rejoin under the same name as
+ * a new member.
+ */
+function createReplacementActions(random: RandomStream, names: readonly string[]): object[] {
+  const member = random.pick(names);
   const when = { event: { type: 'exited', member } };
-  const at = `${dice.between(1_000, 10_000)}ms`;
-  if (!dice.chance(0.5)) return [];
+  const at = `${random.between(1_000, 10_000)}ms`;
+  if (!random.chance(0.5)) return [];
   return [
     { at, do: 'removeMember', member },
     { when, do: 'wipe', target: member },
-    { when, do: 'addMember', member, learner: dice.chance(0.5) },
+    { when, do: 'addMember', member, learner: random.chance(0.5) },
   ];
 }
 
-/** Within the run. */
-function later(at: number): number {
+function clampToRun(at: number): number {
   return Math.min(WORLD_SECONDS * 1_000 - 100, at);
 }
 
-/** Milliseconds between two disturbances. */
-const STEPS = {
+/** The time between two faults. */
+const FAULT_INTERVALS_MS = {
   none: { min: 120, max: 900 },
   oneVotePerTerm: { min: 30, max: 400 },
   persistBeforeAnswer: { min: 30, max: 400 },
-  // An old entry must reach a majority while the new leader's own entry does not: cuts every few round trips.
+  // An old entry must reach a majority while the new leader's own entry does not, which takes a
+  // partition every few round trips.
   ownTermCommit: { min: 15, max: 160 },
 } as const;
 
-const CALM = [
+const DEFAULT_FAULTS = [
   'crash',
   'crash',
   'partition',
@@ -214,7 +246,7 @@ const CALM = [
   'add',
   'remove',
 ] as const;
-const TROUBLE = [
+const CRASH_FAULTS = [
   'crash',
   'crash',
   'blackout',
@@ -226,27 +258,27 @@ const TROUBLE = [
   'transfer',
 ] as const;
 
-const CUTS = ['partition', 'partition', 'partition', 'isolate', 'heal', 'cut'] as const;
-const KINDS = {
-  none: CALM,
-  oneVotePerTerm: TROUBLE,
-  persistBeforeAnswer: TROUBLE,
-  ownTermCommit: CUTS,
+const PARTITION_FAULTS = ['partition', 'partition', 'partition', 'isolate', 'heal', 'cut'] as const;
+const FAULTS_BY_RULE = {
+  none: DEFAULT_FAULTS,
+  oneVotePerTerm: CRASH_FAULTS,
+  persistBeforeAnswer: CRASH_FAULTS,
+  ownTermCommit: PARTITION_FAULTS,
 } as const;
 
-/** Draws one after the other from one stream. */
-class Dice {
+/** Sequential random numbers from one seeded stream. */
+class RandomStream {
   private n = 0;
   constructor(private readonly seed: number) {}
 
   between(min: number, max: number): number {
     this.n += 1;
-    return drawInteger(this.seed, 'fuzz', this.n, { min, max });
+    return randomInteger(this.seed, 'fuzz', this.n, { min, max });
   }
 
   chance(probability: number): boolean {
     this.n += 1;
-    return drawFraction(this.seed, 'fuzz', this.n) < probability;
+    return randomFraction(this.seed, 'fuzz', this.n) < probability;
   }
 
   pick<T>(choices: readonly T[]): T {

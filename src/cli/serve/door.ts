@@ -1,29 +1,38 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Http2ServerResponse } from 'node:http2';
-import { fetchYaml, parseBody } from '../../components/apiserver/sim/bodyText';
-import { remarked } from '../../components/kubectl/cli/remarks';
+import { loadYamlParser, parseBody } from '../../components/apiserver/sim/bodyText';
+import { addModelWarnings } from '../../components/kubectl/cli/remarks';
 import type { ApiResponse, ApiWatch, Method } from '../../kube/api';
 import type { KubeList, Pod, Status } from '../../kube/types';
-import type { Caller, Exchange, LiveRun } from './liveRun';
-import { withProse } from './prose';
-import { isProtobuf, UnreadableBody, unpackProtobuf } from './protobuf';
-import { entering, leaving, type Visitor } from './tokens';
+import type { Exchange, LiveRun, Responder } from './liveRun';
+import { withDescriptions } from './prose';
+import { decodeProtobuf, isProtobuf, UnreadableBodyError } from './protobuf';
+import { type ClientIdentity, sealResponseToken, unsealRequestToken } from './tokens';
 
 /**
- * The API server's port, as it really is: HTTP in, HTTP out. Each request becomes a deed of the run, and its answer is
- * whatever the simulated client hears.
+ * Bridges real HTTP to the simulated API server. Each request becomes an action in the run, and the
+ * response is whatever the simulated client receives.
  */
 
 /** --max-request-body-bytes of the real server (apiserver pkg/server/config.go, MaxRequestBodyBytes). */
-const BODY_MOST = 3 * 1024 * 1024;
+const MAX_BODY_BYTES = 3 * 1024 * 1024;
 
-type Served = Exclude<Method, 'OPTIONS'>;
-const METHODS: readonly string[] = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'] satisfies Served[];
+type ServedMethod = Exclude<Method, 'OPTIONS'>;
+const METHODS: readonly string[] = [
+  'GET',
+  'POST',
+  'PUT',
+  'PATCH',
+  'DELETE',
+] satisfies ServedMethod[];
 
-/** Takes a request that may be made, and answers it when the run does. `onSent` hears of each line that has left. */
-export async function carry(
+/**
+ * Handles an authenticated request and responds when the run does. `onSent` is called after each
+ * write is flushed.
+ */
+export async function handleApiRequest(
   live: LiveRun,
-  visitor: Visitor,
+  identity: ClientIdentity,
   request: IncomingMessage,
   response: ServerResponse,
   onSent: () => void = () => {},
@@ -31,48 +40,55 @@ export async function carry(
 ): Promise<void> {
   const { method = 'GET', url = '/', headers } = request;
   if (!METHODS.includes(method)) {
-    refuse(response, 405, 'MethodNotAllowed', `${method} is not supported`);
+    sendErrorStatus(response, 405, 'MethodNotAllowed', `${method} is not supported`);
     return;
   }
-  const body = await bodyOf(request);
+  const body = await readRequestBytes(request);
   if (body === null) {
-    const message = `Request entity too large: limit is ${BODY_MOST}`;
-    refuse(response, 413, 'RequestEntityTooLarge', message);
+    const message = `Request entity too large: limit is ${MAX_BODY_BYTES}`;
+    sendErrorStatus(response, 413, 'RequestEntityTooLarge', message);
     return;
   }
-  await fetchYaml();
-  let read: unknown;
+  await loadYamlParser();
+  let parsedBody: unknown;
   try {
-    read = entering(visitor, url, readBody(body, headers['content-type'] ?? ''));
+    parsedBody = unsealRequestToken(identity, url, decodeBody(body, headers['content-type'] ?? ''));
   } catch (error) {
-    if (!(error instanceof UnreadableBody)) throw error;
-    refuse(response, 400, 'BadRequest', error.message);
+    if (!(error instanceof UnreadableBodyError)) throw error;
+    sendErrorStatus(response, 400, 'BadRequest', error.message);
     return;
   }
-  const asked = { method: method as Served, path: url };
+  const requestLine = { method: method as ServedMethod, path: url };
   const { kube } = live.input.scenario.cluster;
-  const form = url.startsWith('/openapi/v3/') ? withProse : onWire;
-  const caller = callerOf(response, onSent, (said) => form(leaving(visitor, url, said)));
-  const { token } = visitor;
+  const encode = url.startsWith('/openapi/v3/') ? withDescriptions : toWireFormat;
+  const responder = createResponder(response, onSent, (responseBody) =>
+    encode(sealResponseToken(identity, url, responseBody)),
+  );
+  const { token } = identity;
   const exchange: Exchange = live.request(
     {
       do: 'request',
       ...(token !== undefined && { by: { token } }),
-      ...asked,
-      ...(read !== undefined && { body: read }),
-      headers: told(headers, read !== undefined),
+      ...requestLine,
+      ...(parsedBody !== undefined && { body: parsedBody }),
+      headers: pickForwardedHeaders(headers, parsedBody !== undefined),
     },
     isVerbatim
-      ? caller
-      : { ...caller, hearAnswer: (answer) => caller.hearAnswer(remarked(asked, answer, kube)) },
+      ? responder
+      : {
+          ...responder,
+          onResponse: (answer) => responder.onResponse(addModelWarnings(requestLine, answer, kube)),
+        },
   );
-  // A client that has seen enough closes its side.
+  // A client closes the connection when it stops watching.
   response.on('close', () => live.hangUp(exchange));
 }
 
-/** Of the headers what the simulated server reads; without any it is JSON both ways. */
-function told(headers: IncomingMessage['headers'], hasBody: boolean) {
-  const accept = acceptedForm(headers.accept ?? '');
+/**
+ * Keeps only the headers that the simulated server reads. JSON is the default in both directions.
+ */
+function pickForwardedHeaders(headers: IncomingMessage['headers'], hasBody: boolean) {
+  const accept = chooseMediaType(headers.accept ?? '');
   const type = headers['content-type'] ?? JSON_TYPE;
   const [agent = ''] = (headers['user-agent'] ?? '').split('/');
   return {
@@ -83,64 +99,64 @@ function told(headers: IncomingMessage['headers'], hasBody: boolean) {
     ),
     ...(accept !== JSON_TYPE && { accept }),
     ...(hasBody && agent !== 'kubectl' && { 'user-agent': agent }),
-    // What came in another form is JSON by now.
+    // Protobuf bodies have already been converted to JSON.
     ...(hasBody && type !== JSON_TYPE && !isProtobuf(type) && { 'content-type': type }),
   };
 }
 const JSON_TYPE = 'application/json';
 
-/** The first form that is served here: clients name the ones that they like best first. */
-function acceptedForm(accept: string): string {
-  const forms = accept.split(',').map((form) => form.trim());
-  return forms.find((form) => form.startsWith(JSON_TYPE)) ?? JSON_TYPE;
+/** Picks the first supported media type; clients list them in order of preference. */
+function chooseMediaType(accept: string): string {
+  const mediaTypes = accept.split(',').map((mediaType) => mediaType.trim());
+  return mediaTypes.find((mediaType) => mediaType.startsWith(JSON_TYPE)) ?? JSON_TYPE;
 }
 
-/** null = it is too large. */
-async function bodyOf(request: IncomingMessage): Promise<Buffer | null> {
-  const parts: Buffer[] = [];
+/** Returns null if the body is too large. */
+async function readRequestBytes(request: IncomingMessage): Promise<Buffer | null> {
+  const chunks: Buffer[] = [];
   let size = 0;
-  for await (const part of request) {
-    size += part.length;
-    // The rest is read and forgotten: whoever still writes does not hear an answer.
-    if (size <= BODY_MOST) parts.push(part);
+  for await (const chunk of request) {
+    size += chunk.length;
+    // Read and discard the rest, because a client that is still writing would not see the response.
+    if (size <= MAX_BODY_BYTES) chunks.push(chunk);
   }
-  return size > BODY_MOST ? null : Buffer.concat(parts);
+  return size > MAX_BODY_BYTES ? null : Buffer.concat(chunks);
 }
 
-function readBody(body: Buffer, type: string): unknown {
+function decodeBody(body: Buffer, type: string): unknown {
   if (body.length === 0) return undefined;
-  if (isProtobuf(type)) return unpackProtobuf(body);
+  if (isProtobuf(type)) return decodeProtobuf(body);
   const text = body.toString('utf8');
   const parsed = parseBody(text, type.includes('yaml'));
-  // What is wrong with a text the API server says itself, to those who get so far.
+  // Pass a malformed body on as text, so that the API server reports the error after authorization.
   const isPlain =
     typeof parsed !== 'string' && parsed.doubts.length === 0 && typeof parsed.value === 'object';
   return isPlain ? parsed.value : text;
 }
 
-/** `form` = what is made of an object before it is written. */
-function callerOf(
+/** `encode` transforms each object before it is written. */
+function createResponder(
   response: ServerResponse,
   onSent: () => void,
-  form: (body: object) => object,
-): Caller {
+  encode: (body: object) => object,
+): Responder {
   return {
-    hearAnswer(answer) {
+    onResponse(answer) {
       writeHead(response, answer);
       const isStream = answer.body === null;
-      // Clients wait for the head of a stream before anything has changed.
+      // Clients wait for a watch's headers before any event occurs.
       if (isStream) response.flushHeaders();
-      else response.end(written(answer, form), onSent);
+      else response.end(serializeResponse(answer, encode), onSent);
     },
-    hearStream({ events, ends }: ApiWatch) {
+    onWatchEvents({ events, ends }: ApiWatch) {
       const lines = events
-        .map((event) => `${JSON.stringify({ ...event, object: form(event.object) })}\n`)
+        .map((event) => `${JSON.stringify({ ...event, object: encode(event.object) })}\n`)
         .join('');
       if (ends === true) response.end(lines, onSent);
       else if (lines !== '') response.write(lines, onSent);
     },
-    // As a connection ends whose other side has gone.
-    lose: () =>
+    // Drop the connection, as when the server has gone away.
+    onConnectionLost: () =>
       (response instanceof Http2ServerResponse ? response.stream.session : response)?.destroy(),
   };
 }
@@ -150,7 +166,7 @@ function writeHead(response: ServerResponse, { code, body, headers, warnings = [
   if (warnings.length > 0)
     response.setHeader(
       'warning',
-      // Names are quoted in them, and Node takes a header as bytes, without DEL.
+      // Warnings quote object names, and Node needs header values as bytes without DEL.
       warnings.map((text) =>
         Buffer.from(`299 - ${JSON.stringify(text).replaceAll('\x7f', '')}`).toString('latin1'),
       ),
@@ -162,35 +178,35 @@ function writeHead(response: ServerResponse, { code, body, headers, warnings = [
   });
 }
 
-function written({ code, body }: ApiResponse, form: (body: object) => object): string {
+function serializeResponse({ code, body }: ApiResponse, encode: (body: object) => object): string {
   if (typeof body === 'string') return body;
-  // Whoever is refused reads a Status, whatever he has asked for.
-  return `${JSON.stringify(code < 400 ? form(body as object) : body)}\n`;
+  // An error is always a Status, whatever format was requested.
+  return `${JSON.stringify(code < 400 ? encode(body as object) : body)}\n`;
 }
 
-/** Items of a list do not say what they are: the list does. */
-function onWire(body: object): object {
+/** List items omit `apiVersion` and `kind`, which the list carries. */
+function toWireFormat(body: object): object {
   const { kind = '', items } = body as Partial<KubeList>;
-  if (items === undefined) return kind === 'Pod' ? withTimes(body as Pod) : body;
-  const written = items.map((item) => {
+  if (items === undefined) return kind === 'Pod' ? withNullProbeTimes(body as Pod) : body;
+  const wireItems = items.map((item) => {
     if (`${item.kind}List` !== kind || kind === 'PartialObjectMetadataList') return item;
     const { apiVersion: _version, kind: _kind, ...rest } = item;
-    return item.kind === 'Pod' ? withTimes(rest as Pod) : rest;
+    return item.kind === 'Pod' ? withNullProbeTimes(rest as Pod) : rest;
   });
-  return { ...body, items: written };
+  return { ...body, items: wireItems };
 }
 
-/** Nobody probes conditions, and Go writes a time that is none as null. */
-function withTimes(pod: Partial<Pod>): object {
-  // A watch's bookmark is a Pod with nothing but a version.
+/** Conditions are never probed, and Go writes a zero time as null. */
+function withNullProbeTimes(pod: Partial<Pod>): object {
+  // A watch bookmark is a Pod with only a resourceVersion.
   const conditions = pod.status?.conditions;
   if (conditions === undefined) return pod;
-  const written = conditions.map((one) => ({ lastProbeTime: null, ...one }));
-  return { ...pod, status: { ...pod.status, conditions: written } };
+  const wireConditions = conditions.map((condition) => ({ lastProbeTime: null, ...condition }));
+  return { ...pod, status: { ...pod.status, conditions: wireConditions } };
 }
 
-/** What is said without asking the run: it is not about the cluster. */
-export function refuse(
+/** Sends an error without involving the run. */
+export function sendErrorStatus(
   response: ServerResponse,
   code: number,
   reason: string,

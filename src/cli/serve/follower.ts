@@ -1,39 +1,38 @@
 import type { ServerResponse } from 'node:http';
-import type { LiveNews } from '../../scenario/types';
+import type { LiveUpdate } from '../../scenario/types';
 import type { LiveRun } from './liveRun';
 
 /**
- * Tells pages what is done to a live run, as server-sent events: first everything so far, then each deed, and how far
- * the run has come. A page plays the same scenario itself; no state travels.
+ * Streams a live run to pages as server-sent events: first everything so far, then each action and
+ * the current time. Pages simulate the scenario themselves, so no state is sent.
  */
-export interface Follower {
-  /** Somebody wants to hear it. */
-  tell(response: ServerResponse): void;
+export interface RunBroadcaster {
+  /** Starts streaming to a new client. */
+  addListener(response: ServerResponse): void;
   close(): void;
 }
 
-/** Milliseconds between two words about how far it is. */
-const BEAT = 500;
+const PROGRESS_INTERVAL_MS = 500;
 
-export function followRun(live: LiveRun, document: object): Follower {
+export function createRunBroadcaster(live: LiveRun, document: object): RunBroadcaster {
   const listeners = new Set<ServerResponse>();
-  const say = (told: LiveNews, to: Iterable<ServerResponse> = listeners) => {
-    const text = `data: ${JSON.stringify(told)}\n\n`;
-    for (const one of to) one.write(text);
+  const send = (message: LiveUpdate, to: Iterable<ServerResponse> = listeners) => {
+    const text = `data: ${JSON.stringify(message)}\n\n`;
+    for (const listener of to) listener.write(text);
   };
-  live.onDeed = (deed) => say({ type: 'deed', deed, now: live.now });
-  const timer = setInterval(() => say({ type: 'now', now: live.now }), BEAT);
+  live.onAction = (action) => send({ type: 'deed', deed: action, now: live.now });
+  const timer = setInterval(() => send({ type: 'now', now: live.now }), PROGRESS_INTERVAL_MS);
   return {
-    tell(response) {
+    addListener(response) {
       response.writeHead(200, { 'content-type': 'text/event-stream', 'cache-control': 'no-store' });
-      const { deeds, now, input } = live;
-      say({ type: 'run', document, seed: input.seed, deeds, now }, [response]);
+      const { actions, now, input } = live;
+      send({ type: 'run', document, seed: input.seed, deeds: actions, now }, [response]);
       listeners.add(response);
       response.on('close', () => listeners.delete(response));
     },
     close() {
       clearInterval(timer);
-      for (const one of listeners) one.end();
+      for (const listener of listeners) listener.end();
     },
   };
 }

@@ -1,103 +1,105 @@
+/** The simulation behind `npm run serve`, which advances in real time and accepts requests. */
+
 import type { Action } from '../../actions/registry';
-import type { ClusterSystem, ClusterWorld, Parts } from '../../components/contract';
+import type { ClusterSystem, ClusterWorld, ComponentModules } from '../../components/contract';
 import { runUntil } from '../../kernel/run';
-import { nextDue } from '../../kernel/step';
+import { getNextEventTime } from '../../kernel/step';
 import type { Micros, SimEvent } from '../../kernel/types';
 import type { ApiResponse, ApiWatch } from '../../kube/api';
-import { alsoDoing, compile } from '../../scenario/compile';
+import { compileRun, withExtraAction } from '../../scenario/compile';
 import type { RunInput, UserAction } from '../../scenario/types';
 
-/** Whoever waits for the answer to an HTTP request. */
-export interface Caller {
-  hearAnswer(answer: ApiResponse): void;
-  hearStream(stream: ApiWatch): void;
-  /** The connection has ended without an answer. */
-  lose(): void;
+/** Receives the simulated response to an HTTP request. */
+export interface Responder {
+  onResponse(response: ApiResponse): void;
+  onWatchEvents(stream: ApiWatch): void;
+  /** The connection ended without a response. */
+  onConnectionLost(): void;
 }
 
-/** A request that runs within the simulation. */
+/** A request in progress inside the simulation. */
 export interface Exchange {
-  /** As the trace names it; '' = it has not been sent yet. */
+  /** The request's id in the trace; '' until it has been sent. */
   id: string;
-  /** Its answer has begun, and goes on. */
+  /** The response has started and is streaming. */
   isStream: boolean;
-  readonly caller: Caller;
+  readonly responder: Responder;
 }
 
-/** Model time is nobody's to wait for: a computer of any age gets through a slice within this. */
+/** The longest that one call may compute, so that the process stays responsive on any machine. */
 const SLICE_MILLIS = 10;
 
 /**
- * A run that goes on while things are done to it. Every deed has an instant of its own, later than everything that has
- * happened: the scenario with all deeds, played anew, is the same run.
+ * A run that accepts actions while it advances. Each action gets its own instant, after everything
+ * that has happened, so replaying the scenario with all actions gives the same run.
  */
 export class LiveRun {
-  readonly deeds: UserAction[] = [];
-  /** Everything up to here has happened. */
+  readonly actions: UserAction[] = [];
+  /** The run has been simulated up to this time. */
   now: Micros = 0;
-  /** Changes that watches have told. */
-  told = 0;
-  /** Told of each deed, as soon as it has its instant. */
-  onDeed: (deed: UserAction) => void = () => {};
+  /** The number of watch events delivered. */
+  watchEventCount = 0;
+  /** Called for each action as soon as its time is assigned. */
+  onAction: (userAction: UserAction) => void = () => {};
   private system: ClusterSystem;
   private world: ClusterWorld;
-  /** By the instant of their deeds, until the trace has named them. */
-  private readonly asked = new Map<Micros, Exchange>();
-  private readonly open = new Map<string, Exchange>();
+  /** Requests keyed by their action's time, until the trace gives them an id. */
+  private readonly unsent = new Map<Micros, Exchange>();
+  private readonly openExchanges = new Map<string, Exchange>();
 
   constructor(
     readonly input: RunInput,
-    parts: Parts,
+    components: ComponentModules,
   ) {
-    const { system, world } = compile(input, parts);
-    // Nobody keeps the events: a session may last for days.
+    const { system, world } = compileRun(input, components);
+    // No event limit: events are not stored, and a session may last for days.
     const bounds = { ...system.bounds, eventsPerRun: Number.POSITIVE_INFINITY };
     this.system = { ...system, bounds };
     this.world = world;
   }
 
-  do(action: Action): UserAction {
-    const last = Math.max(this.now, this.world.at, this.deeds.at(-1)?.at ?? 0);
-    // Whole milliseconds: one reads them in the file that is saved.
+  perform(action: Action): UserAction {
+    const last = Math.max(this.now, this.world.at, this.actions.at(-1)?.at ?? 0);
+    // Whole milliseconds keep the saved file readable.
     const at = (Math.floor(last / 1_000) + 1) * 1_000;
-    const deed: UserAction = { at, action };
-    this.deeds.push(deed);
-    this.system = alsoDoing(this.system, deed);
-    this.onDeed(deed);
-    return deed;
+    const userAction: UserAction = { at, action };
+    this.actions.push(userAction);
+    this.system = withExtraAction(this.system, userAction);
+    this.onAction(userAction);
+    return userAction;
   }
 
-  /** Sends a request to the API server, now. */
-  request(action: Extract<Action, { readonly do: 'request' }>, caller: Caller): Exchange {
-    const exchange: Exchange = { id: '', isStream: false, caller };
-    this.asked.set(this.do(action).at, exchange);
+  /** Sends a request to the API server at the current time. */
+  request(action: Extract<Action, { readonly do: 'request' }>, responder: Responder): Exchange {
+    const exchange: Exchange = { id: '', isStream: false, responder };
+    this.unsent.set(this.perform(action).at, exchange);
     return exchange;
   }
 
-  /** The client has gone: nobody reads the rest. */
+  /** Call when the client has disconnected. */
   hangUp(exchange: Exchange): void {
-    if (!this.open.delete(exchange.id)) return;
-    this.do({ do: 'hangup', request: exchange.id });
+    if (!this.openExchanges.delete(exchange.id)) return;
+    this.perform({ do: 'hangup', request: exchange.id });
   }
 
-  /** Requests that have no answer yet. */
-  get unanswered(): number {
-    return this.asked.size + this.open.size - this.streams;
+  /** The number of requests without a response. */
+  get pendingCount(): number {
+    return this.unsent.size + this.openExchanges.size - this.watchCount;
   }
 
-  /** Watches that clients have open. */
-  get streams(): number {
+  /** The number of open watches. */
+  get watchCount(): number {
     let count = 0;
-    for (const { isStream } of this.open.values()) if (isStream) count += 1;
+    for (const { isStream } of this.openExchanges.values()) if (isStream) count += 1;
     return count;
   }
 
   /**
-   * Runs up to an instant, or as far as a slice of computing time gets; stops behind an event for which `isEnough`
-   * says so. Returns whether it got there.
+   * Runs until a time, the end of a compute slice, or an event after which `shouldStop` is true.
+   * Returns whether the time was reached.
    */
-  advance(until: Micros, isEnough: () => boolean = () => false): boolean {
-    const end = performance.now() + SLICE_MILLIS;
+  advance(until: Micros, shouldStop: () => boolean = () => false): boolean {
+    const deadline = performance.now() + SLICE_MILLIS;
     let isStopped = false;
     this.world = runUntil(
       this.system,
@@ -105,65 +107,64 @@ export class LiveRun {
       {
         at: until,
         when: ({ id }) => {
-          isStopped = isEnough() || (id % 64 === 0 && performance.now() > end);
+          isStopped = shouldStop() || (id % 64 === 0 && performance.now() > deadline);
           return isStopped;
         },
       },
-      (event) => this.hear(event),
+      (event) => this.handleEvent(event),
     );
     this.now = isStopped ? Math.max(this.now, this.world.at) : until;
     return !isStopped;
   }
 
-  /** When something happens next. */
+  /** The time of the next event. */
   get nextAt(): Micros {
-    return nextDue(this.system, this.world);
+    return getNextEventTime(this.system, this.world);
   }
 
-  /** What bystanders may look at. */
-  get present(): ClusterWorld {
+  get currentWorld(): ClusterWorld {
     return this.world;
   }
 
-  private hear(event: SimEvent): void {
+  private handleEvent(event: SimEvent): void {
     if (!event.to.startsWith('kubectl/')) return;
     const { body } = event;
-    if (event.kind === 'action') this.name(event);
-    else if (body.type === 'ApiResponse') this.answer(body as ApiResponse);
-    else if (body.type === 'ApiWatch') this.stream(body as ApiWatch);
+    if (event.kind === 'action') this.registerRequestId(event);
+    else if (body.type === 'ApiResponse') this.handleResponse(body as ApiResponse);
+    else if (body.type === 'ApiWatch') this.handleWatch(body as ApiWatch);
     for (const { reason, data } of event.notes)
-      if (reason === 'unanswered') this.lose(String(data.request));
+      if (reason === 'unanswered') this.handleLostRequest(String(data.request));
   }
 
-  /** The trace says under which name a request was sent. */
-  private name({ at, notes }: SimEvent): void {
+  /** Takes the request's id from the trace event that sent it. */
+  private registerRequestId({ at, notes }: SimEvent): void {
     const sent = notes.find(({ reason }) => reason === 'asked');
-    const exchange = this.asked.get(at);
+    const exchange = this.unsent.get(at);
     if (sent === undefined || exchange === undefined) return;
-    this.asked.delete(at);
+    this.unsent.delete(at);
     exchange.id = String(sent.data.request);
-    this.open.set(exchange.id, exchange);
+    this.openExchanges.set(exchange.id, exchange);
   }
 
-  private answer(answer: ApiResponse): void {
-    const exchange = this.open.get(answer.id);
+  private handleResponse(response: ApiResponse): void {
+    const exchange = this.openExchanges.get(response.id);
     if (exchange === undefined) return;
-    // Of a watch this is the head; what it tells follows.
-    if (answer.body === null && answer.code === 200) exchange.isStream = true;
-    else this.open.delete(answer.id);
-    exchange.caller.hearAnswer(answer);
+    // For a watch this is only the header; its events follow.
+    if (response.body === null && response.code === 200) exchange.isStream = true;
+    else this.openExchanges.delete(response.id);
+    exchange.responder.onResponse(response);
   }
 
-  private stream(stream: ApiWatch): void {
-    const exchange = this.open.get(stream.id);
-    this.told += stream.events.length;
-    if (stream.ends === true) this.open.delete(stream.id);
-    exchange?.caller.hearStream(stream);
+  private handleWatch(stream: ApiWatch): void {
+    const exchange = this.openExchanges.get(stream.id);
+    this.watchEventCount += stream.events.length;
+    if (stream.ends === true) this.openExchanges.delete(stream.id);
+    exchange?.responder.onWatchEvents(stream);
   }
 
-  private lose(id: string): void {
-    const exchange = this.open.get(id);
-    this.open.delete(id);
-    exchange?.caller.lose();
+  private handleLostRequest(id: string): void {
+    const exchange = this.openExchanges.get(id);
+    this.openExchanges.delete(id);
+    exchange?.responder.onConnectionLost();
   }
 }

@@ -1,43 +1,46 @@
 import type { LiveRun } from './liveRun';
 
-/** Leads a live run through time. */
-export interface Pace {
-  /** Brings the run to the present instant: what is done now, happens now. */
+/** Advances a live run through time. */
+export interface Pacer {
+  /** Advances the run to the present, so that the next action happens now. */
   catchUp(): void;
-  /** Something has been done or sent: the next event may be due earlier than it was. */
-  stir(): void;
+  /** Call after an action, because the next event may now be due earlier. */
+  reschedule(): void;
   close(): void;
 }
 
-/** Milliseconds: nobody sees shorter ones, and a machine that slept does not have to make up for it. */
-const TICK = { least: 1, most: 50, lostAfter: 2_000 };
+/**
+ * Limits on the tick interval. Lag beyond `maxLag`, as after the machine slept, is dropped rather
+ * than caught up.
+ */
+const TICK_MS = { min: 1, max: 50, maxLag: 2_000 };
 
-/** The run's time is the clock's, `rate` times as fast. */
-export function followClock(live: LiveRun, rate: number): Pace {
-  let zero = { wall: performance.now(), at: live.now };
+/** Advances the run at `rate` times the wall clock. */
+export function createRealTimePacer(live: LiveRun, rate: number): Pacer {
+  let origin = { wall: performance.now(), at: live.now };
   let timer: NodeJS.Timeout | undefined;
 
-  function present(): number {
-    return Math.floor(zero.at + (performance.now() - zero.wall) * 1_000 * rate);
+  function getTargetTime(): number {
+    return Math.floor(origin.at + (performance.now() - origin.wall) * 1_000 * rate);
   }
 
   function catchUp(): void {
-    const behind = (present() - live.now) / 1_000 / rate;
-    if (behind > TICK.lostAfter) zero = { wall: performance.now(), at: live.now };
-    live.advance(Math.max(live.now, present()));
+    const lagMillis = (getTargetTime() - live.now) / 1_000 / rate;
+    if (lagMillis > TICK_MS.maxLag) origin = { wall: performance.now(), at: live.now };
+    live.advance(Math.max(live.now, getTargetTime()));
   }
 
   function tick(): void {
     catchUp();
-    wait();
+    scheduleTick();
   }
 
-  function wait(): void {
+  function scheduleTick(): void {
     clearTimeout(timer);
-    const millis = (live.nextAt - present()) / 1_000 / rate;
-    timer = setTimeout(tick, Math.min(TICK.most, Math.max(TICK.least, millis)));
+    const millis = (live.nextAt - getTargetTime()) / 1_000 / rate;
+    timer = setTimeout(tick, Math.min(TICK_MS.max, Math.max(TICK_MS.min, millis)));
   }
 
-  wait();
-  return { catchUp, stir: wait, close: () => clearTimeout(timer) };
+  scheduleTick();
+  return { catchUp, reschedule: scheduleTick, close: () => clearTimeout(timer) };
 }

@@ -2,45 +2,47 @@ import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 /**
- * What fields mean, in the words of the API's own documentation. The simulation has no use for it, and it is not ours:
- * it is read from the generated client of the Kubernetes API, where that is installed.
+ * Adds the Kubernetes API's field descriptions to OpenAPI documents. The simulation does not need
+ * them and they are not ours, so they are read from the generated Kubernetes client if it is
+ * installed.
  */
-const MODELS = '@kubernetes/client-node';
+const CLIENT_PACKAGE = '@kubernetes/client-node';
 
 interface Schema {
   readonly properties?: Readonly<Record<string, object>>;
 }
-interface Document {
+interface OpenApiDocument {
   readonly components: { readonly schemas: Readonly<Record<string, Schema>> };
 }
 
-const explained = new WeakMap<object, object>();
+const cache = new WeakMap<object, object>();
 
-/** An OpenAPI document with the descriptions of its types and fields. */
-export function withProse(document: object): object {
-  const known = explained.get(document);
-  if (known !== undefined) return known;
-  const { components, ...rest } = document as Document; // as the simulated server writes it
+export function withDescriptions(document: object): object {
+  const cached = cache.get(document);
+  if (cached !== undefined) return cached;
+  const { components, ...rest } = document as OpenApiDocument; // the simulated server always writes this shape
   const schemas = Object.entries(components.schemas).map(([name, schema]) => {
-    const text = declarationOf(name.slice(name.lastIndexOf('.') + 1));
-    return [name, text === null ? schema : described(schema, text)];
+    const text = readDeclaration(name.slice(name.lastIndexOf('.') + 1));
+    return [name, text === null ? schema : describeSchema(schema, text)];
   });
-  const whole = { ...rest, components: { schemas: Object.fromEntries(schemas) } };
-  explained.set(document, whole);
-  return whole;
+  const result = { ...rest, components: { schemas: Object.fromEntries(schemas) } };
+  cache.set(document, result);
+  return result;
 }
 
-function described(schema: Schema, text: string): object {
+function describeSchema(schema: Schema, text: string): object {
   const properties = Object.entries(schema.properties ?? {}).map(([name, property]) => {
-    const description = commentBefore(text, `    '${name.replace('$', '_')}'`);
+    const description = findCommentBefore(text, `    '${name.replace('$', '_')}'`);
     return [name, { description, ...property }];
   });
-  const description = commentBefore(text, 'export declare class');
+  const description = findCommentBefore(text, 'export declare class');
   return { description, ...schema, properties: Object.fromEntries(properties) };
 }
 
-/** The comment that ends right before a line that begins so; '' = there is none. */
-function commentBefore(text: string, line: string): string {
+/**
+ * Returns the doc comment directly before the line that starts with `line`, or '' if there is none.
+ */
+function findCommentBefore(text: string, line: string): string {
   const at = text.indexOf(`*/\n${line}`);
   if (at < 0) return '';
   const comment = text.slice(text.lastIndexOf('/**', at) + 3, at);
@@ -50,18 +52,18 @@ function commentBefore(text: string, line: string): string {
     .trim();
 }
 
-/** The file in which a type is declared; null = it has none, or the client is not installed. */
-function declarationOf(type: string): string | null {
+/** Returns the type's declaration file, or null if it has none or the client is not installed. */
+function readDeclaration(type: string): string | null {
   for (const model of [`V1${type}`, `CoreV1${type}`]) {
-    const file = fileOf(model);
+    const file = resolveModelFile(model);
     if (file !== null && existsSync(file)) return readFileSync(file, 'utf8');
   }
   return null;
 }
 
-function fileOf(model: string): string | null {
+function resolveModelFile(model: string): string | null {
   try {
-    return fileURLToPath(new URL(`gen/models/${model}.d.ts`, import.meta.resolve(MODELS)));
+    return fileURLToPath(new URL(`gen/models/${model}.d.ts`, import.meta.resolve(CLIENT_PACKAGE)));
   } catch {
     return null;
   }

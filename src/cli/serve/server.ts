@@ -1,52 +1,59 @@
+/**
+ * The server of `npm run serve`: the Kubernetes API over TLS and the page over HTTP, on one port.
+ */
+
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createSecureServer } from 'node:http2';
 import { createServer as createPort, type Server, type Socket } from 'node:net';
 import { generate } from 'selfsigned';
 import sirv from 'sirv';
-import { carry, refuse } from './door';
-import type { Follower } from './follower';
+import { handleApiRequest, sendErrorStatus } from './door';
+import type { RunBroadcaster } from './follower';
 import type { LiveRun } from './liveRun';
-import type { Pace } from './pace';
-import { visitorOf } from './tokens';
+import type { Pacer } from './pace';
+import { authenticate } from './tokens';
 
-interface Parts {
+interface ServerDeps {
   readonly live: LiveRun;
-  readonly pace: Pace;
-  /** Whoever shows it is the cluster's administrator, and may follow the run. */
+  readonly pacer: Pacer;
+  /** The bearer token that grants cluster admin access and access to the run's stream. */
   readonly token: string;
-  /** Where the built page lies; null = there is none. */
+  /** The folder of the built page, or null. */
   readonly site: string | null;
-  /** Tells the page what is done to the run; null = nobody is told. */
-  readonly follower: Follower | null;
-  /** Hears of each answer and each line of a watch that has left. */
+  /** Streams the run to pages; null if there is no page. */
+  readonly broadcaster: RunBroadcaster | null;
+  /** Called after each response and each batch of watch events is sent. */
   readonly onSent?: () => void;
-  /** Orrery adds no remarks of its own: for comparing with what a real cluster has said. */
+  /** Omits Orrery's own warnings, for comparison with a real cluster's output. */
   readonly isVerbatim: boolean;
 }
 
-/** Only from this very machine. */
+/** Listens on loopback only. */
 const ADDRESS = '127.0.0.1';
-/** What a real API server has at its root; everything else is the page's. */
-const API =
+/** The root paths of a real API server. All other paths belong to the page. */
+const API_PATH_PATTERN =
   /^\/(api|apis|openapi|version|livez|readyz|healthz|metrics|logs|debug|openid|\.well-known)(\/|\?|$)/;
-const CLOSED =
+const UNAUTHORIZED_MESSAGE =
   'Orrery: serve opens only to the token in its kubeconfig; the simulated API server, which may allow anonymous requests, was not asked';
-/** Where the page asks for the run that it follows. */
+/** The path of the run's event stream. */
 export const RUN_PATH = '/orrery/run';
 
-export interface Door {
-  /** Listens on a port of this machine alone; null = somebody else does. 0 = any free one. Returns the port. */
+export interface ApiPort {
+  /**
+   * Listens on a loopback port (0 for any free one). Resolves to the port, or null if it is in use.
+   */
   listen(port: number): Promise<number | null>;
-  /** By which clients know that it is this one, as PEM. */
+  /** The server's certificate, as PEM. */
   readonly certificate: string;
   close(): Promise<void>;
 }
 
-/** The API server's port, and on the same one the page that shows its cluster. */
-export async function createDoor(parts: Parts): Promise<Door> {
-  const listener = listenerFor(parts);
+/** Serves the API and the page on the same port. */
+export async function createApiPort(deps: ServerDeps): Promise<ApiPort> {
+  const listener = createRequestListener(deps);
   const plain = createServer(listener);
-  // kubectl shows its token to nobody whose connection is not encrypted; browsers trust no certificate of our own.
+  // kubectl sends its token only over TLS, and browsers do not trust a self-signed certificate, so
+  // both protocols are served.
   const { private: key, cert } = await generate([{ name: 'commonName', value: 'kube-apiserver' }], {
     keyType: 'ec',
     algorithm: 'sha256',
@@ -61,11 +68,12 @@ export async function createDoor(parts: Parts): Promise<Door> {
       },
     ],
   });
-  // HTTP/2, as the real one: over HTTP/1.1 a kubectl whose --timeout ends a watch now and then logs that it failed.
+  // HTTP/2, like the real server. Over HTTP/1.1, kubectl sometimes logs a failure when --timeout
+  // ends a watch.
   const secure = createSecureServer({ key, cert, allowHTTP1: true });
   secure.on('request', listener);
   const sockets = new Set<Socket>();
-  const port = createPort((socket) => {
+  const tcpServer = createPort((socket) => {
     sockets.add(socket);
     socket.on('close', () => sockets.delete(socket));
     socket.on('error', () => socket.destroy());
@@ -78,10 +86,10 @@ export async function createDoor(parts: Parts): Promise<Door> {
   });
   return {
     certificate: cert,
-    listen: (wanted) => listen(port, wanted),
+    listen: (requestedPort) => listen(tcpServer, requestedPort),
     close: () => {
       for (const socket of sockets) socket.destroy();
-      return new Promise((resolve) => port.close(() => resolve()));
+      return new Promise((resolve) => tcpServer.close(() => resolve()));
     },
   };
 }
@@ -89,45 +97,66 @@ export async function createDoor(parts: Parts): Promise<Door> {
 /** The first byte of every TLS connection (RFC 8446, ContentType handshake). */
 const TLS_HANDSHAKE = 22;
 
-function listenerFor({ live, pace, token, site, follower, onSent, isVerbatim }: Parts) {
+function createRequestListener({
+  live,
+  pacer,
+  token,
+  site,
+  broadcaster,
+  onSent,
+  isVerbatim,
+}: ServerDeps) {
   const page = site === null ? null : sirv(site, { dev: true });
 
-  async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async function handleRequest(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const path = request.url ?? '/';
     if (!isOwnHost(request)) {
-      // A page from elsewhere can make a browser ask here under a name of its own.
+      // Blocks DNS rebinding, in which another site makes a browser connect here under its own
+      // name.
       response.writeHead(403, { 'content-type': 'text/plain' });
       response.end(`this server answers as ${ADDRESS} and localhost only\n`);
       return;
     }
     const isRun = path === RUN_PATH;
-    if (isRun || API.test(path)) {
-      const visitor = visitorOf(token, request.headers.authorization);
-      // Strangers leave no trace in the run: any page can make a browser ask here.
-      if (visitor === null || (isRun && visitor.token !== undefined)) {
-        refuse(response, 401, 'Unauthorized', isVerbatim ? 'Unauthorized' : CLOSED);
+    if (isRun || API_PATH_PATTERN.test(path)) {
+      const identity = authenticate(token, request.headers.authorization);
+      // Unauthenticated requests never reach the run, because any web page can make a browser send
+      // them.
+      if (identity === null || (isRun && identity.token !== undefined)) {
+        sendErrorStatus(
+          response,
+          401,
+          'Unauthorized',
+          isVerbatim ? 'Unauthorized' : UNAUTHORIZED_MESSAGE,
+        );
         return;
       }
-      if (isRun && follower !== null) follower.tell(response);
+      if (isRun && broadcaster !== null) broadcaster.addListener(response);
       else {
-        pace.catchUp();
-        await carry(live, visitor, request, response, onSent, isVerbatim);
-        pace.stir();
+        pacer.catchUp();
+        await handleApiRequest(live, identity, request, response, onSent, isVerbatim);
+        pacer.reschedule();
       }
       return;
     }
-    const missing = () => {
+    const sendNotFound = () => {
       response.writeHead(404, { 'content-type': 'text/plain' });
       response.end('404 page not found\n');
     };
-    if (page === null) missing();
-    else page(request, response, missing);
+    if (page === null) sendNotFound();
+    else page(request, response, sendNotFound);
   }
 
   return (request: IncomingMessage, response: ServerResponse) => {
-    answer(request, response).catch((error: unknown) => {
+    handleRequest(request, response).catch((error: unknown) => {
       if (response.headersSent) response.destroy();
-      else refuse(response, 500, 'InternalError', error instanceof Error ? error.message : '');
+      else
+        sendErrorStatus(
+          response,
+          500,
+          'InternalError',
+          error instanceof Error ? error.message : '',
+        );
     });
   };
 }

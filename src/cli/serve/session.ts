@@ -1,114 +1,115 @@
 import { randomBytes } from 'node:crypto';
 import { stringify } from 'yaml';
-import { fetchAdmissionCel } from '../../components/apiserver/cel';
-import { partsOf } from '../../components/list';
+import { loadAdmissionCel } from '../../components/apiserver/cel';
+import { loadComponents } from '../../components/list';
 import { readDocument } from '../../scenario/read';
 import type { UserAction } from '../../scenario/types';
-import { followRun } from './follower';
+import { createRunBroadcaster } from './follower';
 import { LiveRun } from './liveRun';
-import type { Pace } from './pace';
-import { createDoor } from './server';
+import type { Pacer } from './pace';
+import { createApiPort } from './server';
 
-/** A simulated cluster that answers at a port of this machine. */
-export interface Session {
+/** A simulated cluster that is served on a local port. */
+export interface ServeSession {
   readonly live: LiveRun;
-  /** As it is played: with the instant at which it has begun. */
+  /** The scenario as it is run, including its start time. */
   readonly document: LiveDocument;
   readonly port: number;
-  /** `127.0.0.1:6443`: kubectl comes by https, browsers by http. */
+  /** For example `127.0.0.1:6443`. kubectl connects by HTTPS, browsers by HTTP. */
   readonly address: string;
-  /** As PEM. */
+  /** In PEM format. */
   readonly certificate: string;
-  /** What every request to its API has to show. */
+  /** The bearer token that every API request needs. */
   readonly token: string;
   readonly site: string | null;
   close(): Promise<void>;
 }
 
-interface Opening {
-  /** A scenario document that is known to be one, with a Kubernetes cluster. */
+interface ServeSessionOptions {
+  /** A valid scenario document with a Kubernetes cluster. */
   readonly document: object;
   readonly seed: number;
   readonly actions: readonly UserAction[];
-  /** Folder of the built page; null = none. */
+  /** The folder of the built page, or null. */
   readonly site: string | null;
-  /** 0 = any free one. */
+  /** 0 picks any free port. */
   readonly port: number;
-  /** No other port will do. */
+  /** Fail rather than use another port. */
   readonly isStrict: boolean;
-  readonly pace: (live: LiveRun) => Pace;
-  /** How long ago the cluster has begun when the first command can be given, in microseconds. */
+  readonly createPacer: (live: LiveRun) => Pacer;
+  /** How long the cluster runs before the first request, in microseconds. */
   readonly headStart?: number;
   readonly onSent?: () => void;
-  /** Orrery adds no remarks of its own: for comparing with what a real cluster has said. */
+  /** Omits Orrery's own warnings, for comparison with a real cluster's output. */
   readonly isVerbatim?: boolean;
 }
 
 export type LiveDocument = object & { readonly start: string; readonly until: string };
 
-/** By then everybody has started, and nodes are Ready. */
-const HEAD_START = 15_000_000;
-/** The longest that a document can say: a session ends when its user does. */
-const UNTIL = '8784h';
+/** By then all components have started and the nodes are Ready. */
+const HEAD_START_MICROS = 15_000_000;
+/** The longest duration that a scenario allows. The session ends when the user stops it. */
+const MAX_DURATION = '8784h';
 
-/** Opens a session; `taken` = the port is in use, and which is the next free one. */
+/**
+ * With `isStrict` and a port in use, returns that port as `taken` and the next free one as `free`.
+ */
 export async function openSession(
-  opening: Opening,
-): Promise<Session | { readonly taken: number; readonly free: number }> {
-  const { headStart = HEAD_START, site, seed, actions } = opening;
-  const document = onClock(opening.document, headStart);
-  const read = readDocument(document);
-  if (!('scenario' in read))
-    throw new Error(read.findings.map(({ message }) => message).join('; '));
-  const { scenario } = read;
-  // Nobody knows what a real client will send.
-  await fetchAdmissionCel();
+  options: ServeSessionOptions,
+): Promise<ServeSession | { readonly taken: number; readonly free: number }> {
+  const { headStart = HEAD_START_MICROS, site, seed, actions } = options;
+  const document = withCurrentStartTime(options.document, headStart);
+  const parsed = readDocument(document);
+  if (!('scenario' in parsed))
+    throw new Error(parsed.findings.map(({ message }) => message).join('; '));
+  const { scenario } = parsed;
+  // Load CEL support up front, because a real client may send anything.
+  await loadAdmissionCel();
   const live = new LiveRun(
     { scenario, seed, actions },
-    await partsOf(scenario.cluster, [scenario, actions]),
+    await loadComponents(scenario.cluster, [scenario, actions]),
   );
   while (!live.advance(headStart));
-  const pace = opening.pace(live);
-  const follower = site === null ? null : followRun(live, document);
+  const pacer = options.createPacer(live);
+  const broadcaster = site === null ? null : createRunBroadcaster(live, document);
   const token = randomBytes(24).toString('base64url');
-  const { onSent, isVerbatim = false } = opening;
-  const door = await createDoor({
+  const { onSent, isVerbatim = false } = options;
+  const apiPort = await createApiPort({
     live,
-    pace,
+    pacer,
     token,
     site,
-    follower,
+    broadcaster,
     isVerbatim,
     ...(onSent !== undefined && { onSent }),
   });
   const close = async () => {
-    pace.close();
-    follower?.close();
-    await door.close();
+    pacer.close();
+    broadcaster?.close();
+    await apiPort.close();
   };
-  let port = await door.listen(opening.port);
-  for (let next = opening.port + 1; port === null; next += 1) port = await door.listen(next);
-  if (opening.isStrict && port !== opening.port) {
+  let port = await apiPort.listen(options.port);
+  for (let next = options.port + 1; port === null; next += 1) port = await apiPort.listen(next);
+  if (options.isStrict && port !== options.port) {
     await close();
-    return { taken: opening.port, free: port };
+    return { taken: options.port, free: port };
   }
   const address = `127.0.0.1:${port}`;
-  const { certificate } = door;
+  const { certificate } = apiPort;
   return { live, document, port, address, certificate, token, site, close };
 }
 
 /**
- * The run's calendar is that of this machine: kubectl tells ages by its own clock. A document that names a date of its
- * own keeps it.
+ * Aligns the run's calendar with this machine's, because kubectl computes ages from its own clock.
+ * A document's own start date takes precedence.
  */
-function onClock(document: object, headStart: number): LiveDocument {
-  const begun = new Date(Date.now() - headStart / 1_000);
-  const start = `${begun.toISOString().slice(0, 19)}Z`;
-  return { start, ...document, until: UNTIL };
+function withCurrentStartTime(document: object, headStart: number): LiveDocument {
+  const startDate = new Date(Date.now() - headStart / 1_000);
+  const start = `${startDate.toISOString().slice(0, 19)}Z`;
+  return { start, ...document, until: MAX_DURATION };
 }
 
-/** What kubectl reads to find a session's cluster. */
-export function kubeconfigOf({ address, certificate, token }: Session): string {
+export function buildKubeconfig({ address, certificate, token }: ServeSession): string {
   const name = 'orrery';
   const authority = Buffer.from(certificate).toString('base64');
   return stringify({

@@ -1,61 +1,65 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 
 /**
- * A run has no secrets: its tokens follow from document and seed. So at the port one of them counts only with proof
- * that it comes from this session. The proof stays outside, and the run can be saved and played again.
+ * Authenticates requests to `npm run serve`. A run's tokens follow from its document and seed, so
+ * they are not secret. A token is therefore accepted only with proof that it comes from this
+ * session. The proof stays outside the run, so the run can be saved and replayed.
  */
 
-/** Who has been let in. */
-export interface Visitor {
-  /** The session's own token. */
+/** An authenticated client. */
+export interface ClientIdentity {
+  /** The session's token. */
   readonly secret: string;
-  /** What the simulated server is shown; absent = the administrator's certificate. */
+  /** The token to present to the simulated server. If absent, the admin certificate is used. */
   readonly token?: string;
 }
 
-/** null = a stranger. */
-export function visitorOf(secret: string, authorization = ''): Visitor | null {
-  const shown = /^bearer (\S{1,4000})$/i.exec(authorization)?.[1] ?? '';
-  if (isSame(shown, secret)) return { secret };
-  const token = isSame(shown.slice(0, secret.length + 1), `${secret}:`)
-    ? shown.slice(secret.length + 1)
-    : unsealed(secret, shown);
+/** Returns null if authentication fails. */
+export function authenticate(secret: string, authorization = ''): ClientIdentity | null {
+  const presented = /^bearer (\S{1,4000})$/i.exec(authorization)?.[1] ?? '';
+  if (constantTimeEquals(presented, secret)) return { secret };
+  const token = constantTimeEquals(presented.slice(0, secret.length + 1), `${secret}:`)
+    ? presented.slice(secret.length + 1)
+    : unsealToken(secret, presented);
   return token ? { secret, token } : null;
 }
 
-/** Its signature grows, so it is still a JSON web token. */
-function sealed(secret: string, token: string): string {
+/** Appends an HMAC to the signature, so that the result still has the form of a JWT. */
+function sealToken(secret: string, token: string): string {
   return token + createHmac('sha256', secret).update(token).digest('hex');
 }
 const SEAL_LENGTH = 64;
 
-function unsealed(secret: string, shown: string): string | null {
-  const token = shown.slice(0, -SEAL_LENGTH);
-  return isSame(shown, sealed(secret, token)) ? token : null;
+function unsealToken(secret: string, presented: string): string | null {
+  const token = presented.slice(0, -SEAL_LENGTH);
+  return constantTimeEquals(presented, sealToken(secret, token)) ? token : null;
 }
 
-function isSame(given: string, wanted: string): boolean {
-  const [a, b] = [Buffer.from(given), Buffer.from(wanted)];
+function constantTimeEquals(actual: string, expected: string): boolean {
+  const [a, b] = [Buffer.from(actual), Buffer.from(expected)];
   return a.length === b.length && timingSafeEqual(a, b);
 }
 
-// By the path, never by what a body calls itself: anybody's custom resource could carry a forged token out.
-const ISSUING = /^\/api\/v1\/namespaces\/[\w.-]+\/serviceaccounts\/[\w.-]+\/token(\?|$)/;
-const REVIEWING = /^\/apis\/authentication\.k8s\.io\/v1\/tokenreviews(\?|$)/;
+// Match by path, never by the body's kind: any custom resource could otherwise get a forged token
+// sealed.
+const TOKEN_REQUEST_PATH = /^\/api\/v1\/namespaces\/[\w.-]+\/serviceaccounts\/[\w.-]+\/token(\?|$)/;
+const TOKEN_REVIEW_PATH = /^\/apis\/authentication\.k8s\.io\/v1\/tokenreviews(\?|$)/;
 
-/** An answer as it leaves: a token that was issued gets its seal. */
-export function leaving<B>({ secret }: Visitor, path: string, body: B): B {
-  return ISSUING.test(path) ? withToken(body, 'status', (token) => sealed(secret, token)) : body;
+/** Seals the token in a TokenRequest response. */
+export function sealResponseToken<B>({ secret }: ClientIdentity, path: string, body: B): B {
+  return TOKEN_REQUEST_PATH.test(path)
+    ? mapToken(body, 'status', (token) => sealToken(secret, token))
+    : body;
 }
 
-/** A body as it comes in: a token to be reviewed loses it. */
-export function entering<B>({ secret }: Visitor, path: string, body: B): B {
-  if (!REVIEWING.test(path)) return body;
-  return withToken(body, 'spec', (token) => unsealed(secret, token) ?? token);
+/** Removes the seal from the token in a TokenReview request. */
+export function unsealRequestToken<B>({ secret }: ClientIdentity, path: string, body: B): B {
+  if (!TOKEN_REVIEW_PATH.test(path)) return body;
+  return mapToken(body, 'spec', (token) => unsealToken(secret, token) ?? token);
 }
 
-function withToken<B>(body: B, field: string, change: (token: string) => string): B {
-  const part = (body as Record<string, { readonly token?: unknown } | null> | null)?.[field];
-  if (typeof part?.token !== 'string' || part.token === '') return body;
-  return { ...body, [field]: { ...part, token: change(part.token) } };
+function mapToken<B>(body: B, field: string, change: (token: string) => string): B {
+  const section = (body as Record<string, { readonly token?: unknown } | null> | null)?.[field];
+  if (typeof section?.token !== 'string' || section.token === '') return body;
+  return { ...body, [field]: { ...section, token: change(section.token) } };
 }

@@ -1,19 +1,22 @@
 import * as v from 'valibot';
-import { isSince, type Release } from '../../kube/release';
-import { nearest, suggestion } from '../suggest';
+import { isAtLeastRelease, type Release } from '../../kube/release';
+import { findClosestMatch, formatSuggestion } from '../suggest';
 import { FLAG_NAMES } from './optionNames';
 
-/** How documents and verbs write flags, the controller-manager's too, and an API server's files. */
+/**
+ * Schemas for the command-line flags (of the controller manager too) and API server files that
+ * scenarios and actions specify.
+ */
 
 export { FLAG_NAMES };
 export type FlagName = (typeof FLAG_NAMES)[number];
 
-/** A command line: what stands behind each `--name=`. */
+/** A command line: the value of each `--name=`. */
 export type Flags<Name extends string = FlagName> = { readonly [N in Name]?: string };
-/** null takes a flag off the command line. */
+/** Changes to a command line; null removes a flag. */
 export type FlagChanges = Readonly<Record<string, string | null>>;
 
-const OF_BOTH = {
+const COMMON_REMOVED_FLAGS = {
   address: 24,
   port: 24,
   logtostderr: 26,
@@ -21,10 +24,13 @@ const OF_BOTH = {
   'log-dir': 26,
   'log-file': 26,
 };
-/** Flags that old guides still give, with the first minor release without them. Only 1.34.3 was tried: it refuses all. */
-const REMOVED: Record<'apiserver' | 'manager', Readonly<Record<string, number>>> = {
+/**
+ * Flags that old guides still mention, with the first minor release that lacks them. Only 1.34.3
+ * was tested: it rejects them all.
+ */
+const REMOVED_FLAGS: Record<'apiserver' | 'manager', Readonly<Record<string, number>>> = {
   apiserver: {
-    ...OF_BOTH,
+    ...COMMON_REMOVED_FLAGS,
     'basic-auth-file': 19,
     'kubelet-https': 22,
     'insecure-port': 24,
@@ -36,7 +42,7 @@ const REMOVED: Record<'apiserver' | 'manager', Readonly<Record<string, number>>>
     'cloud-config': 33,
   },
   manager: {
-    ...OF_BOTH,
+    ...COMMON_REMOVED_FLAGS,
     'horizontal-pod-autoscaler-use-rest-clients': 22,
     'experimental-cluster-signing-duration': 25,
     'deleting-pods-qps': 25,
@@ -48,59 +54,65 @@ const REMOVED: Record<'apiserver' | 'manager', Readonly<Record<string, number>>>
   },
 };
 
-export function removedIn(release: Release, program: keyof typeof REMOVED, name: string): boolean {
-  return isSince(release, REMOVED[program][name] ?? Number.POSITIVE_INFINITY);
+export function isFlagRemoved(
+  release: Release,
+  program: keyof typeof REMOVED_FLAGS,
+  name: string,
+): boolean {
+  return isAtLeastRelease(release, REMOVED_FLAGS[program][name] ?? Number.POSITIVE_INFINITY);
 }
 
-/** How pflag refuses the first flag that has been removed; null = the line has none. */
-export function unknownFlag(
+/** Returns pflag's error for the first removed flag, or null if there is none. */
+export function getUnknownFlagError(
   release: Release,
-  program: keyof typeof REMOVED,
+  program: keyof typeof REMOVED_FLAGS,
   line: Flags<string>,
 ): string | null {
-  const name = Object.keys(line).find((one) => removedIn(release, program, one));
+  const name = Object.keys(line).find((flag) => isFlagRemoved(release, program, flag));
   return name === undefined ? null : `unknown flag: --${name}`;
 }
 
-const text = v.pipe(v.string(), v.maxLength(2_000));
+const textSchema = v.pipe(v.string(), v.maxLength(2_000));
 
-/** Whether a value makes sense is for the server to say, when it starts. */
-export const flagChanges = (known: readonly string[]) =>
+/** Checks flag names only. The server validates the values when it starts. */
+export const flagChangesSchema = (knownFlags: readonly string[]) =>
   v.record(
     v.pipe(
-      text,
-      // The real server has some 150 more, none of them so near to one of ours. They are kept, and warned of.
+      textSchema,
+      // The real server has about 150 more flags, none this similar to a modeled one. Other names
+      // are kept, with a warning.
       v.check(
-        (name) => /^[a-z][a-z\d-]*$/.test(name) && (nearest(name, known, 2) ?? name) === name,
-        ({ input }) => `no such flag: ${suggestion(input, known)}`,
+        (name) =>
+          /^[a-z][a-z\d-]*$/.test(name) && (findClosestMatch(name, knownFlags, 2) ?? name) === name,
+        ({ input }) => `no such flag: ${formatSuggestion(input, knownFlags)}`,
       ),
     ),
     v.pipe(
       v.union(
-        [text, v.number(), v.boolean(), v.array(text), v.null()],
+        [textSchema, v.number(), v.boolean(), v.array(textSchema), v.null()],
         'write a value, a list, or null to leave the flag out',
       ),
       v.transform((value) => (value === null ? null : String(value))),
     ),
   );
 
-/** Also as a shell has it, or as the `command` of a static pod. */
-export const commandLineOf = (known: readonly string[]) =>
-  v.pipe(v.unknown(), v.transform(pasted), flagChanges(known));
+/** Also accepts a shell command line or the `command` list of a static pod. */
+export const commandLineSchema = (knownFlags: readonly string[]) =>
+  v.pipe(v.unknown(), v.transform(parsePastedCommandLine), flagChangesSchema(knownFlags));
 
-function pasted(line: unknown): unknown {
+function parsePastedCommandLine(line: unknown): unknown {
   if (typeof line !== 'string' && !Array.isArray(line)) return line;
   const flags = new Map<string, string>();
-  const whole = [line]
+  const joined = [line]
     .flat()
     .join(' ')
     .replace(/^\S*kube-(apiserver|controller-manager)|\\\s|["']/g, '');
-  for (const one of ` ${whole}`.split(/(?<!--controllers)\s--?(?=[a-z])/)) {
-    const [name, value = 'true'] = one.trim().split(/[=\s]\s*(.*)/s);
+  for (const argument of ` ${joined}`.split(/(?<!--controllers)\s--?(?=[a-z])/)) {
+    const [name, value = 'true'] = argument.trim().split(/[=\s]\s*(.*)/s);
     if (!name) continue;
-    // Lists add up; of other flags the last one holds.
-    const before = /(plugins|origins|mode|^controllers)$/.test(name) && flags.get(name);
-    flags.set(name, before ? `${before},${value}` : value);
+    // List flags accumulate. For other flags the last value wins.
+    const previous = /(plugins|origins|mode|^controllers)$/.test(name) && flags.get(name);
+    flags.set(name, previous ? `${previous},${value}` : value);
   }
   return Object.fromEntries(flags);
 }
@@ -110,13 +122,13 @@ export const tokenFile = v.pipe(
   v.maxLength(20_000),
 );
 
-const names = v.optional(v.array(text));
+const nameListSchema = v.optional(v.array(textSchema));
 const omitStages = v.optional(
   v.array(v.picklist(['RequestReceived', 'ResponseStarted', 'ResponseComplete', 'Panic'])),
 );
 export const AUDIT_LEVELS = ['None', 'Metadata', 'Request', 'RequestResponse'] as const;
 
-/** A real Policy of audit.k8s.io can be pasted. The first rule that fits a request holds. */
+/** Accepts a real audit.k8s.io Policy. The first rule that matches a request applies. */
 export const auditPolicy = v.strictObject({
   apiVersion: v.optional(v.literal('audit.k8s.io/v1')),
   kind: v.optional(v.literal('Policy')),
@@ -125,16 +137,20 @@ export const auditPolicy = v.strictObject({
     v.array(
       v.strictObject({
         level: v.picklist(AUDIT_LEVELS, `write one of ${AUDIT_LEVELS.join(', ')}`),
-        users: names,
-        userGroups: names,
-        verbs: names,
-        namespaces: names,
+        users: nameListSchema,
+        userGroups: nameListSchema,
+        verbs: nameListSchema,
+        namespaces: nameListSchema,
         resources: v.optional(
           v.array(
-            v.strictObject({ group: v.optional(text), resources: names, resourceNames: names }),
+            v.strictObject({
+              group: v.optional(textSchema),
+              resources: nameListSchema,
+              resourceNames: nameListSchema,
+            }),
           ),
         ),
-        nonResourceURLs: names,
+        nonResourceURLs: nameListSchema,
         omitStages,
       }),
     ),
@@ -144,14 +160,16 @@ export const auditPolicy = v.strictObject({
 export type AuditPolicy = v.InferOutput<typeof auditPolicy>;
 export type AuditRule = AuditPolicy['rules'][number];
 
-/** Whoever writes one of these files wants it to be read. */
-export const READ_TOKENS = { 'token-auth-file': '/etc/kubernetes/tokens.csv' };
-export const READ_POLICY = {
+/** Flags that make the server read a token file or audit policy that the scenario provides. */
+export const TOKEN_FILE_FLAGS = { 'token-auth-file': '/etc/kubernetes/tokens.csv' };
+export const AUDIT_FILE_FLAGS = {
   'audit-policy-file': '/etc/kubernetes/audit-policy.yaml',
   'audit-log-path': '/var/log/kubernetes/audit/audit.log',
 };
 
-export function changed(flags: Flags<string>, changes: FlagChanges): Flags<string> {
-  const all = Object.entries({ ...flags, ...changes });
-  return Object.fromEntries(all.filter((one): one is [string, string] => one[1] !== null));
+export function applyFlagChanges(flags: Flags<string>, changes: FlagChanges): Flags<string> {
+  const entries = Object.entries({ ...flags, ...changes });
+  return Object.fromEntries(
+    entries.filter((entry): entry is [string, string] => entry[1] !== null),
+  );
 }

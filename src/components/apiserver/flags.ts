@@ -1,168 +1,176 @@
 import { parseDuration } from '../values';
 import type { FlagName, Flags } from './commandLine';
 
-/** The flags of kube-apiserver 1.34, one record each. Defaults and errors are those of the real program. */
+/**
+ * Definitions of the kube-apiserver 1.34 flags. Defaults and error messages match the real program.
+ */
 
-interface Flag<T> {
-  /** What holds when it is not on the command line. */
-  readonly usual: string;
-  /** An Error = the words with which Go refuses the text. */
-  read(text: string): T | Error;
+interface FlagDefinition<T> {
+  /** The value used when the flag is not on the command line. */
+  readonly defaultValue: string;
+  /** Parses the value. An Error carries Go's message for invalid input. */
+  parse(text: string): T | Error;
 }
 
-type Readers = Readonly<Record<string, Pick<Flag<unknown>, 'read' | 'usual'>>>;
-export type ValuesOf<R extends Readers> = {
-  readonly [N in keyof R]: Exclude<ReturnType<R[N]['read']>, Error>;
+type FlagParsers = Readonly<
+  Record<string, Pick<FlagDefinition<unknown>, 'parse' | 'defaultValue'>>
+>;
+export type ParsedFlags<R extends FlagParsers> = {
+  readonly [N in keyof R]: Exclude<ReturnType<R[N]['parse']>, Error>;
 };
-export type FlagValues = ValuesOf<typeof FLAGS>;
+export type FlagValues = ParsedFlags<typeof FLAGS>;
 
-/** A text = how pflag refuses the line. */
-export function valuesOf<R extends Readers>(readers: R, line: Flags<string>): ValuesOf<R> | string {
+/** Parses a command line. A string result is pflag's error message. */
+export function parseFlags<R extends FlagParsers>(
+  parsers: R,
+  line: Flags<string>,
+): ParsedFlags<R> | string {
   const values: [string, unknown][] = [];
-  for (const [name, { read, usual }] of Object.entries(readers)) {
-    const text = line[name] ?? usual;
-    const value = read(text);
+  for (const [name, { parse, defaultValue }] of Object.entries(parsers)) {
+    const text = line[name] ?? defaultValue;
+    const value = parse(text);
     if (value instanceof Error)
-      return `invalid argument ${quoted(text)} for "--${name}" flag: ${value.message}`;
+      return `invalid argument ${quote(text)} for "--${name}" flag: ${value.message}`;
     values.push([name, value]);
   }
-  return Object.fromEntries(values) as ValuesOf<R>; // each by its own reader
+  return Object.fromEntries(values) as ParsedFlags<R>; // each value comes from its own flag's parser
 }
 
-const quoted = JSON.stringify;
-const word = (text: string) => text;
-export const list = (text: string): readonly string[] => (text === '' ? [] : fieldsOf(text));
+const quote = JSON.stringify;
+const parseString = (text: string) => text;
+export const parseList = (text: string): readonly string[] =>
+  text === '' ? [] : parseCsvLine(text);
 
-/** A line of CSV: commas between quotation marks part nothing. */
-export function fieldsOf(line: string): string[] {
+/** Splits a CSV line. Commas inside quotes do not separate fields. */
+export function parseCsvLine(line: string): string[] {
   return [...`${line},`.matchAll(/"((?:[^"]|"")*)",|([^,]*),/g)].map(
     ([, inner, plain = '']) => inner?.replaceAll('""', '"') ?? plain,
   );
 }
 
-export function truth(text: string): boolean | Error {
+export function parseBool(text: string): boolean | Error {
   if (/^(1|t|T|true|True|TRUE)$/.test(text)) return true;
   if (/^(0|f|F|false|False|FALSE)$/.test(text)) return false;
-  return new Error(`strconv.ParseBool: parsing ${quoted(text)}: invalid syntax`);
+  return new Error(`strconv.ParseBool: parsing ${quote(text)}: invalid syntax`);
 }
 
-export function whole(text: string): number | Error {
-  const why = /^[+-]?\d+$/.test(text) ? 'value out of range' : 'invalid syntax';
+export function parseInteger(text: string): number | Error {
+  const reason = /^[+-]?\d+$/.test(text) ? 'value out of range' : 'invalid syntax';
   if (/^[+-]?\d{1,18}$/.test(text)) return Number(text);
-  return new Error(`strconv.ParseInt: parsing ${quoted(text)}: ${why}`);
+  return new Error(`strconv.ParseInt: parsing ${quote(text)}: ${reason}`);
 }
 
-/** In microseconds. */
-export function goDuration(text: string): number | Error {
-  const bare = text.replace(/^[+-]/, '');
-  const parts = bare === '0' ? [] : bare.split(/(?<=[a-z])(?=\d)/);
+/** Parses a Go duration into microseconds. */
+export function parseGoDuration(text: string): number | Error {
+  const unsigned = text.replace(/^[+-]/, '');
+  const parts = unsigned === '0' ? [] : unsigned.split(/(?<=[a-z])(?=\d)/);
   const micros = parts.reduce((sum, part) => sum + parseDuration(part), 0);
   if (micros >= 0) return text.startsWith('-') ? -micros : micros;
-  const unit = /^[\d.]+([^\d.]*)$/.exec(bare)?.[1];
-  if (unit === undefined) return new Error(`time: invalid duration ${quoted(text)}`);
-  const why = unit === '' ? 'missing unit' : `unknown unit ${quoted(unit)}`;
-  return new Error(`time: ${why} in duration ${quoted(text)}`);
+  const unit = /^[\d.]+([^\d.]*)$/.exec(unsigned)?.[1];
+  if (unit === undefined) return new Error(`time: invalid duration ${quote(text)}`);
+  const reason = unit === '' ? 'missing unit' : `unknown unit ${quote(unit)}`;
+  return new Error(`time: ${reason} in duration ${quote(text)}`);
 }
 
 export function isIPv4(text: string): boolean {
   const parts = text.split('.');
-  return parts.length === 4 && parts.every((one) => /^(0|[1-9]\d*)$/.test(one) && +one < 256);
+  return parts.length === 4 && parts.every((octet) => /^(0|[1-9]\d*)$/.test(octet) && +octet < 256);
 }
 
-/** The machines have IPv4 alone, so of IPv6 only "everywhere" and "here" mean something. */
-function address(text: string): string | Error {
+/** Hosts are IPv4-only, so the only IPv6 addresses accepted are the wildcard and loopback. */
+function parseIpAddress(text: string): string | Error {
   if (text === '::') return '0.0.0.0';
   if (text === '::1') return '127.0.0.1';
-  return text === '' || isIPv4(text) ? text : new Error(`failed to parse IP: ${quoted(text)}`);
+  return text === '' || isIPv4(text) ? text : new Error(`failed to parse IP: ${quote(text)}`);
 }
 
-export function allowsAll({ 'authorization-mode': modes }: Flags): boolean {
-  return list(modes || 'AlwaysAllow').includes('AlwaysAllow');
+export function hasAlwaysAllow({ 'authorization-mode': modes }: Flags): boolean {
+  return parseList(modes || 'AlwaysAllow').includes('AlwaysAllow');
 }
 
 export const FLAGS = {
   'enable-admission-plugins': {
-    read: list,
-    usual: '',
+    parse: parseList,
+    defaultValue: '',
   },
   'disable-admission-plugins': {
-    read: list,
-    usual: '',
+    parse: parseList,
+    defaultValue: '',
   },
   'allow-privileged': {
-    read: truth,
-    usual: 'false',
+    parse: parseBool,
+    defaultValue: 'false',
   },
   'authorization-mode': {
-    read: (text: string) => list(text || 'AlwaysAllow'),
-    usual: 'AlwaysAllow',
+    parse: (text: string) => parseList(text || 'AlwaysAllow'),
+    defaultValue: 'AlwaysAllow',
   },
   'anonymous-auth': {
-    read: truth,
-    usual: 'true',
+    parse: parseBool,
+    defaultValue: 'true',
   },
   'token-auth-file': {
-    read: word,
-    usual: '',
+    parse: parseString,
+    defaultValue: '',
   },
   'cors-allowed-origins': {
-    read: list,
-    usual: '',
+    parse: parseList,
+    defaultValue: '',
   },
   'advertise-address': {
-    read: address,
-    usual: '',
+    parse: parseIpAddress,
+    defaultValue: '',
   },
   'bind-address': {
-    read: address,
-    usual: '0.0.0.0',
+    parse: parseIpAddress,
+    defaultValue: '0.0.0.0',
   },
   'endpoint-reconciler-type': {
-    read: (text: string) => text || 'lease',
-    usual: 'lease',
+    parse: (text: string) => text || 'lease',
+    defaultValue: 'lease',
   },
   'apiserver-count': {
-    read: whole,
-    usual: '1',
+    parse: parseInteger,
+    defaultValue: '1',
   },
   'service-cluster-ip-range': {
-    read: (text: string) => text || '10.0.0.0/24',
-    usual: '10.0.0.0/24',
+    parse: (text: string) => text || '10.0.0.0/24',
+    defaultValue: '10.0.0.0/24',
   },
   'tls-cert-file': {
-    read: word,
-    usual: '',
+    parse: parseString,
+    defaultValue: '',
   },
   'tls-private-key-file': {
-    read: word,
-    usual: '',
+    parse: parseString,
+    defaultValue: '',
   },
   'cert-dir': {
-    read: word,
-    usual: '/var/run/kubernetes',
+    parse: parseString,
+    defaultValue: '/var/run/kubernetes',
   },
   'enable-priority-and-fairness': {
-    read: truth,
-    usual: 'true',
+    parse: parseBool,
+    defaultValue: 'true',
   },
   'max-requests-inflight': {
-    read: whole,
-    usual: '400',
+    parse: parseInteger,
+    defaultValue: '400',
   },
   'max-mutating-requests-inflight': {
-    read: whole,
-    usual: '200',
+    parse: parseInteger,
+    defaultValue: '200',
   },
   'request-timeout': {
-    read: goDuration,
-    usual: '1m0s',
+    parse: parseGoDuration,
+    defaultValue: '1m0s',
   },
   'audit-policy-file': {
-    read: word,
-    usual: '',
+    parse: parseString,
+    defaultValue: '',
   },
   'audit-log-path': {
-    read: word,
-    usual: '',
+    parse: parseString,
+    defaultValue: '',
   },
-} satisfies Record<FlagName, Flag<unknown>>;
+} satisfies Record<FlagName, FlagDefinition<unknown>>;

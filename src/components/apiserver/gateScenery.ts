@@ -1,117 +1,135 @@
+/** Builds the view model of the figure that shows a request passing through the API server. */
+
 import type { RoleBinding } from '../../kube/rbac';
 import type { KubeObject } from '../../kube/types';
-import type { ClusterWorld, Moment } from '../contract';
-import { runIndex } from '../noted';
+import type { ClusterWorld, QueryContext } from '../contract';
+import { createRunIndex } from '../noted';
 import type { Flags } from './commandLine';
-import { fieldsOf } from './flags';
-import { detailOf, lastSent, type Passage, passageOf, serverIn } from './passages';
-import { roleOf } from './sim/access/roleRules';
-import { infoOf } from './sim/requestInfo';
+import { parseCsvLine } from './flags';
+import {
+  describePodDetail,
+  findLastSentRequest,
+  getApiServerState,
+  getRequestTrace,
+  type RequestTrace,
+} from './passages';
+import { getBoundRole } from './sim/access/roleRules';
+import { parseRequestInfo } from './sim/requestInfo';
 import type { ApiServerState } from './types';
 
-/** What the five stations are drawn from: a server, the request that was last sent by hand, and what judges it. */
+/**
+ * View model of the five-stage figure: a server, the last manually sent request, and the settings
+ * that apply to it.
+ */
 export interface GateView {
   readonly kind: 'gate';
-  /** Of the server. */
+  /** ID of the server. */
   readonly id: string;
   readonly state: 'serving' | 'starting' | 'down';
-  /** Why it does not start; '' = it does. */
+  /** The startup error; '' = none. */
   readonly failure: string;
   readonly flags: Flags;
-  /** Flags that were changed last, until a request is sent. */
-  readonly turned: readonly string[];
-  /** The file as it lies on the disk, read or not. */
+  /** The flags changed most recently; empty once a request has been sent. */
+  readonly changedFlags: readonly string[];
+  /** The token file on disk, whether or not the server has read it. */
   readonly tokens: readonly { readonly token: string; readonly user: string }[];
-  /** null = none was sent to the server as it runs now. */
-  readonly passage: Passage | null;
-  /** It shows kubectl's own certificate. */
-  readonly isYours: boolean;
-  /** What its pod asks for beside an image: `privileged: true`. */
+  /** Trace of the last request; null = none since the server last started or stopped. */
+  readonly trace: RequestTrace | null;
+  /** True if the request presents kubectl's own certificate. */
+  readonly usesOwnCertificate: boolean;
+  /** What the request's pod specifies besides an image, such as `privileged: true`. */
   readonly detail: string;
-  /** Of its namespace: `Bob: get pods`, how many pods there may be, and those that there are. */
-  readonly rights: readonly string[];
+  /**
+   * For the request's namespace: permissions (`Bob: get pods`), the pod quota and the existing
+   * pods.
+   */
+  readonly permissions: readonly string[];
   readonly quota: string | null;
   readonly pods: readonly string[];
 }
 
-function serversIn(world: ClusterWorld): ApiServerState[] {
-  return world.entities.under('apiserver/').map(({ state }) => state as ApiServerState);
+function listApiServers(world: ClusterWorld): ApiServerState[] {
+  return world.entities.valuesWithPrefix('apiserver/').map(({ state }) => state as ApiServerState);
 }
 
-const restartsOf = runIndex(
+const getFlagRestarts = createRunIndex(
   () => [] as { id: number; to: string; names: string[] }[],
-  (all, { id, to, body }) => {
+  (restarts, { id, to, body }) => {
     if (body.type === 'FLAGS' && 'set' in body)
-      all.push({ id, to, names: Object.keys(body.set ?? {}) });
+      restarts.push({ id, to, names: Object.keys(body.set ?? {}) });
   },
 );
 
-export function gateOf(moment: Moment): GateView | null {
-  const [server] = serversIn(moment.world);
+export function buildGateView(moment: QueryContext): GateView | null {
+  const [server] = listApiServers(moment.world);
   if (server === undefined) return null;
   const { machine, status, failure, cache } = server;
   const id = `apiserver/${server.name}`;
-  const sent = lastSent(moment);
-  const then = serverIn(sent?.world ?? moment.world, id);
+  const sent = findLastSentRequest(moment);
+  const serverAtRequest = getApiServerState(sent?.world ?? moment.world, id);
   const request =
-    then.starts === server.starts && then.status === status ? sent?.request : undefined;
-  const restart = restartsOf(moment.history).findLast(
-    (one) => one.id < moment.step && one.to === id,
+    serverAtRequest.starts === server.starts && serverAtRequest.status === status
+      ? sent?.request
+      : undefined;
+  const restart = getFlagRestarts(moment.history).findLast(
+    (entry) => entry.id < moment.step && entry.to === id,
   );
-  const namespace = request === undefined ? '' : infoOf(request).namespace;
-  const within = <T extends KubeObject>(resource: string) =>
-    cachedUnder<T>(server, `${resource}/${namespace}`);
-  const [quota] = within<KubeObject & { spec?: { hard?: { pods?: string } } }>('resourcequotas');
+  const namespace = request === undefined ? '' : parseRequestInfo(request).namespace;
+  const listInNamespace = <T extends KubeObject>(resource: string) =>
+    listCachedObjects<T>(server, `${resource}/${namespace}`);
+  const [quota] = listInNamespace<KubeObject & { spec?: { hard?: { pods?: string } } }>(
+    'resourcequotas',
+  );
   return {
     kind: 'gate',
     id,
     state: status !== 'running' ? 'down' : server.isServing ? 'serving' : 'starting',
     failure: failure?.why ?? '',
     flags: machine.flags,
-    turned: request === undefined ? (restart?.names ?? []) : [],
-    tokens: tokensOf(server),
-    passage: request === undefined ? null : passageOf(moment, request),
-    isYours: sent?.isYours ?? false,
-    detail: detailOf(request?.body),
-    rights: within<RoleBinding>('rolebindings').flatMap((binding) =>
-      (roleOf(cache, binding)?.rules ?? []).map(
+    changedFlags: request === undefined ? (restart?.names ?? []) : [],
+    tokens: listTokens(server),
+    trace: request === undefined ? null : getRequestTrace(moment, request),
+    usesOwnCertificate: sent?.usesOwnCertificate ?? false,
+    detail: describePodDetail(request?.body),
+    permissions: listInNamespace<RoleBinding>('rolebindings').flatMap((binding) =>
+      (getBoundRole(cache, binding)?.rules ?? []).map(
         ({ verbs, resources }) =>
           `${binding.subjects?.map(({ name }) => name) ?? ''}: ${verbs} ${resources}`,
       ),
     ),
     quota: quota?.spec?.hard?.pods ?? null,
-    pods: within('pods').map(({ metadata }) => metadata.name),
+    pods: listInNamespace('pods').map(({ metadata }) => metadata.name),
   };
 }
 
-function cachedUnder<T extends KubeObject>({ cache }: ApiServerState, folder: string): T[] {
-  // A folder holds one kind, and `0` follows `/`.
+function listCachedObjects<T extends KubeObject>({ cache }: ApiServerState, prefix: string): T[] {
+  // A prefix holds a single kind, and `0` is the character after `/`.
   return cache.objects
-    .range(`/registry/${folder}/`, `/registry/${folder}0`)
-    .map(([, one]) => one as T);
+    .range(`/registry/${prefix}/`, `/registry/${prefix}0`)
+    .map(([, object]) => object as T);
 }
 
-function tokensOf({ machine }: ApiServerState): GateView['tokens'] {
+function listTokens({ machine }: ApiServerState): GateView['tokens'] {
   return (machine.tokens?.match(/.+/g) ?? [])
-    .map(fieldsOf)
+    .map(parseCsvLine)
     .map(([token = '', user = '']) => ({ token, user }));
 }
 
-/** Who could send a request, and where to. */
-export interface Cast {
+/** The credentials, users and namespaces that a request can be sent with. */
+export interface RequestChoices {
   readonly tokens: GateView['tokens'];
   readonly namespaces: readonly string[];
-  /** Users and service accounts that bindings outside the system's own name. */
+  /** Users and service accounts named in non-system bindings. */
   readonly users: readonly string[];
 }
 
-export function castOf({ world }: Moment): Cast {
-  const servers = serversIn(world);
+export function getRequestChoices({ world }: QueryContext): RequestChoices {
+  const servers = listApiServers(world);
   const server = servers.find(({ isServing }) => isServing) ?? servers[0];
   if (server === undefined) return { tokens: [], namespaces: [], users: [] };
-  const tokens = tokensOf(server);
+  const tokens = listTokens(server);
   const users = ['rolebindings', 'clusterrolebindings']
-    .flatMap((folder) => cachedUnder<RoleBinding>(server, folder))
+    .flatMap((prefix) => listCachedObjects<RoleBinding>(server, prefix))
     .filter(({ metadata }) => !metadata.name.startsWith('system:'))
     .flatMap(({ subjects = [], metadata }) =>
       subjects.flatMap(({ kind, name, namespace = metadata.namespace }) =>
@@ -125,7 +143,7 @@ export function castOf({ world }: Moment): Cast {
     .filter((name) => !tokens.some(({ user }) => user === name));
   return {
     tokens,
-    namespaces: cachedUnder(server, 'namespaces').map(({ metadata }) => metadata.name),
+    namespaces: listCachedObjects(server, 'namespaces').map(({ metadata }) => metadata.name),
     users: [
       ...new Set([...users, 'system:serviceaccount:default:default', 'system:kube-scheduler']),
     ],

@@ -1,30 +1,40 @@
+/**
+ * Queries about Kubernetes objects and API servers, and explanations of why an object was created
+ * or deleted.
+ */
+
 import type { EntityId, EventId } from '../../kernel/types';
 import type { ApiRequest } from '../../kube/api';
-import { selects } from '../../kube/labelSelectors';
-import { sinceStart } from '../../kube/time';
+import { selectorMatches } from '../../kube/labelSelectors';
+import { toRunMicros } from '../../kube/time';
 import type { Condition, KubeEvent, KubeObject, Pod, PodDisruptionBudget } from '../../kube/types';
-import type { Answers, ClusterWorld, Moment, Past } from '../contract';
-import { membersIn, newestStore } from '../etcd/members';
-import { newest } from '../etcd/mvcc/keys';
-import { type Explanation, explanation, type Reason as ReasonOf, short } from '../explanation';
+import type { ClusterWorld, QueryContext, QueryHandlers, RunHistory } from '../contract';
+import { getNewestStore, listMembers } from '../etcd/members';
+import { getLatestVersion } from '../etcd/mvcc/keys';
+import {
+  createExplanation,
+  type Explanation,
+  getShortName,
+  type ExplanationReason as ReasonOf,
+} from '../explanation';
 import { isRunning } from '../kubelet/sim/containerd';
 import type { KubeletState } from '../kubelet/types';
-import { labelOfRequest } from '../kubeTalk';
-import { lastNoted } from '../noted';
-import { type Change, changesOf, decisionOf } from './apiChanges';
-import { castOf, gateOf } from './gateScenery';
+import { formatRequestLabel } from '../kubeTalk';
+import { findLastNotedEvent } from '../noted';
+import { findClientDecision, getObjectChanges, type ObjectChange } from './apiChanges';
+import { buildGateView, getRequestChoices } from './gateScenery';
 import { KINDS } from './kinds';
-import { type Definition, definedBy, definitionKind } from './kinds/definitionKind';
+import { type CustomResourceDefinition, crdKind, getCustomKinds } from './kinds/definitionKind';
 import type { Kind } from './kinds/kind';
-import { storedObjects } from './objects';
-import { type PipelineAsk, pipelineOf } from './passages';
-import { decode } from './sim/etcd';
-import { withOwners } from './sim/fields/managers';
-import { agesAt } from './sim/table';
+import { listStoredObjects } from './objects';
+import { type PipelineQuery, queryPipeline } from './passages';
+import { decodeStoredObject } from './sim/etcd';
+import { withManagedFields } from './sim/fields/managers';
+import { createAgeFormatter } from './sim/table';
 import type { AuditEvent } from './types';
 
-/** Who has made an object, and who ends it. */
-type Sentence =
+/** Codes of the sentences that explain an object's creation or deletion. */
+type SentenceCode =
   | 'objectMade'
   | 'objectEnds'
   | 'objectHeld'
@@ -32,226 +42,273 @@ type Sentence =
   | 'objectUnconfirmed'
   | 'objectGone';
 type ReasonCode = 'wantedIt' | 'endsIt' | 'terminating' | 'terminated' | 'forgotten';
-type Why = Explanation<Sentence, ReasonCode>;
-type Reason = ReasonOf<ReasonCode>;
+type ObjectExplanation = Explanation<SentenceCode, ReasonCode>;
+type ObjectReason = ReasonOf<ReasonCode>;
 
-/** An object as one looks it up. */
-export interface ObjectAnswer {
-  /** As its view is called. */
+/** The details shown for one object. */
+export interface ObjectDetails {
+  /** ID of the object's view. */
   readonly id: string;
-  /** As it lies in etcd, but for `managedFields`, which kubectl hides too; null = it is not there. */
+  /**
+   * The object as stored in etcd, without `managedFields`, which kubectl hides too; null = not
+   * found.
+   */
   readonly object: KubeObject | null;
-  /** Its line of `kubectl get -o wide`, by the names of the columns. */
+  /** The object's row in `kubectl get -o wide`, by column name. */
   readonly facts: readonly { readonly name: string; readonly value: string }[];
   readonly conditions: readonly Condition[];
-  /** The newest last. */
-  readonly events: readonly SaidEvent[];
-  /** Of a budget: others that select one of its pods. Of a pod: other nodes on which one of its name runs. */
-  readonly rivals: readonly string[];
+  /** Oldest first. */
+  readonly events: readonly RecordedEvent[];
+  /**
+   * For a disruption budget, other budgets that select one of its pods. For a pod, nodes that run
+   * another pod of the same name.
+   */
+  readonly conflicts: readonly string[];
 }
 
-/** An Event of the API: what a component has said about an object. */
-export interface SaidEvent extends Pick<KubeEvent, 'type' | 'reason' | 'message'> {
+/** A Kubernetes Event that a component recorded about an object. */
+export interface RecordedEvent extends Pick<KubeEvent, 'type' | 'reason' | 'message'> {
   readonly name: string;
   readonly count: number;
-  /** When it was said first, and the event of the run in which it was; null = none is known. */
+  /** When the Event was first recorded, and in which simulation event; null = unknown. */
   readonly at: number;
   readonly event: EventId | null;
 }
 
-export const answers = {
+export const queryHandlers = {
   kinds: ['apiserver'],
-  questions: {
-    /** An object with what was said about it; null = there are no such objects. */
-    kubeObject: objectAnswer,
-    /** What an API server has answered last, the newest first; leases are renewed all the time and left out. */
-    apiAnswers: lastAnswers,
-    /** Requests stage by stage, and who could send another one. */
-    pipeline: (moment: Moment, ask: PipelineAsk) => ({
-      ...pipelineOf(moment, ask),
-      cast: castOf(moment),
-      among: ask.among,
-      search: ask.search,
+  queries: {
+    /** Returns an object with its Events, or null if the kind is unknown. */
+    kubeObject: getObjectDetails,
+    /**
+     * Returns an API server's latest responses, newest first. Lease renewals are constant, so they
+     * are omitted.
+     */
+    apiAnswers: getRecentResponses,
+    /** Returns request traces and the choices for sending another request. */
+    pipeline: (moment: QueryContext, query: PipelineQuery) => ({
+      ...queryPipeline(moment, query),
+      requestChoices: getRequestChoices(moment),
+      among: query.among,
+      search: query.search,
     }),
-    /** The last lines of its audit log that have `word` in them, the newest first. */
-    auditLog,
+    /** Returns the latest audit log lines that contain `word`, newest first. */
+    auditLog: searchAuditLog,
   },
-  /** `made/pod/default/web`: why it is there. `ended/pod/default/web`: why it goes, or is gone. */
+  /** `made/pod/default/web` explains a creation, and `ended/pod/default/web` a deletion. */
   explain(moment, selection) {
     const [, about, id = ''] = /^(made|ended)\/(.+)$/.exec(selection) ?? [];
     if (about === undefined) return null;
-    return about === 'made' ? explainMade(moment, id) : explainEnd(moment, id);
+    return about === 'made' ? explainCreation(moment, id) : explainDeletion(moment, id);
   },
-  *scenery(moment, { figure }) {
-    const gate = figure === 'gate' ? gateOf(moment) : null;
+  *buildFigureViews(moment, { figure }) {
+    const gate = figure === 'gate' ? buildGateView(moment) : null;
     if (gate !== null) yield ['gate', gate];
   },
-} satisfies Answers;
+} satisfies QueryHandlers;
 
-function objectAnswer(moment: Moment, { id }: { readonly id: string }): ObjectAnswer | null {
+function getObjectDetails(
+  moment: QueryContext,
+  { id }: { readonly id: string },
+): ObjectDetails | null {
   const { world, at, history } = moment;
-  const { kube } = history.watched.cluster;
-  const [, group, resource, place] = /^custom\/([^/]+)\/([^/]+)\/(.*)$/.exec(id) ?? [];
-  const kind = place === undefined ? kindOfId(id) : customKindIn(world, `${resource}.${group}`);
-  const plain = place === undefined ? id : `${resource}/${place}`;
+  const { kube } = history.runContext.cluster;
+  const [, group, resource, objectKey] = /^custom\/([^/]+)\/([^/]+)\/(.*)$/.exec(id) ?? [];
+  const kind =
+    objectKey === undefined ? findKindByViewId(id) : findCustomKind(world, `${resource}.${group}`);
+  const builtInStyleId = objectKey === undefined ? id : `${resource}/${objectKey}`;
   if (kube === null || kind === null) return null;
-  const object = storedIn(world, kind, plain);
-  const since = agesAt({ now: at, state: kube });
+  const object = getStoredObject(world, kind, builtInStyleId);
+  const formatAge = createAgeFormatter({ now: at, state: kube });
   const columns = object === null ? [] : kind.columns.filter(({ name }) => name !== 'Name');
   return {
     id,
-    object: object && withOwners(object, [], null),
+    object: object && withManagedFields(object, [], null),
     facts: columns.map(({ name, cell }) => ({
       name,
-      value: String(cell(object as KubeObject, since) ?? ''), // without it there are no columns
+      value: String(cell(object as KubeObject, formatAge) ?? ''), // `columns` is empty when the object is null
     })),
-    // The status of a custom object may have any shape.
-    conditions: kind.custom ? [] : conditionsOf(object),
-    events: eventsAbout(moment, kind, plain, kube.epoch),
-    rivals: object === null || kind.custom ? [] : rivalsOf(moment, object),
+    // The status of a custom resource can have any shape.
+    conditions: kind.custom ? [] : getConditions(object),
+    events: listObjectEvents(moment, kind, builtInStyleId, kube.epoch),
+    conflicts: object === null || kind.custom ? [] : findConflicts(moment, object),
   };
 }
 
-function rivalsOf({ world, at }: Moment, { kind, metadata, ...rest }: KubeObject): string[] {
+function findConflicts(
+  { world, at }: QueryContext,
+  { kind, metadata, ...rest }: KubeObject,
+): string[] {
   if (kind === 'Pod')
     return [...world.entities].flatMap(([id, { state }]) => {
       const { machine } = (id.startsWith('kubelet/') ? state : {}) as Partial<KubeletState>;
-      const hasTwin = [...(machine?.offSince === null ? machine.pods : [])].some(
+      const hasDuplicate = [...(machine?.offSince === null ? machine.pods : [])].some(
         ([uid, { name, namespace, containers }]) =>
           uid !== metadata.uid &&
           name === metadata.name &&
           namespace === metadata.namespace &&
-          containers.some((one) => isRunning(one, at)),
+          containers.some((candidate) => isRunning(candidate, at)),
       );
-      return hasTwin ? short(id) : [];
+      return hasDuplicate ? getShortName(id) : [];
     });
   if (kind !== 'PodDisruptionBudget') return [];
-  const near = storedObjects(newestStore(membersIn(world))).filter(
-    (one) => one.metadata.namespace === metadata.namespace && one.metadata.uid !== metadata.uid,
+  const neighbors = listStoredObjects(getNewestStore(listMembers(world))).filter(
+    (candidate) =>
+      candidate.metadata.namespace === metadata.namespace &&
+      candidate.metadata.uid !== metadata.uid,
   );
-  const takes = (budget: object, pod: KubeObject) =>
-    selects((budget as PodDisruptionBudget).spec.selector, pod.metadata.labels);
-  const pods = near.filter((one) => one.kind === 'Pod' && takes(rest, one));
-  return near
-    .filter((one) => one.kind === kind && pods.some((pod) => takes(one, pod)))
-    .map((one) => one.metadata.name);
+  const selectsPod = (budget: object, pod: KubeObject) =>
+    selectorMatches((budget as PodDisruptionBudget).spec.selector, pod.metadata.labels);
+  const pods = neighbors.filter(
+    (candidate) => candidate.kind === 'Pod' && selectsPod(rest, candidate),
+  );
+  return neighbors
+    .filter(
+      (candidate) => candidate.kind === kind && pods.some((pod) => selectsPod(candidate, pod)),
+    )
+    .map((candidate) => candidate.metadata.name);
 }
 
-/** An answer of an API server. */
-export interface ApiAnswer {
+/** A response sent by an API server. */
+export interface ApiResponseSummary {
   readonly event: EventId;
   readonly at: number;
   readonly client: EntityId;
-  /** `POST /api/v1/namespaces/default/pods`. */
+  /** For example `POST /api/v1/namespaces/default/pods`. */
   readonly label: string;
   readonly code: number;
 }
 
-/** As many as one looks at. */
-const ANSWERS = 8;
+/** Maximum number of responses or audit lines that a query returns. */
+const MAX_RESULTS = 8;
 
-function lastAnswers({ history, step }: Moment, { id }: { readonly id: string }): ApiAnswer[] {
-  const found: ApiAnswer[] = [];
-  for (let event = step - 1; event >= 0 && found.length < ANSWERS; event -= 1) {
+function getRecentResponses(
+  { history, step }: QueryContext,
+  { id }: { readonly id: string },
+): ApiResponseSummary[] {
+  const responses: ApiResponseSummary[] = [];
+  for (let event = step - 1; event >= 0 && responses.length < MAX_RESULTS; event -= 1) {
     const { to, at, notes } = history.event(event) ?? { to: '', at: 0, notes: [] };
     if (to !== id) continue;
-    for (const { reason, data } of notes) {
-      if (reason !== 'replied') continue;
-      const { request, method, path, code } = data as unknown as Replied; // the server notes no other
+    for (const { reason: createReason, data } of notes) {
+      if (createReason !== 'replied') continue;
+      const { request, method, path, code } = data as unknown as RepliedNote; // every `replied` note has this shape
       if (path.includes('/leases')) continue;
       const client = request.slice(0, request.indexOf('#'));
-      found.push({ event, at, client, label: labelOfRequest({ method, path }), code });
+      responses.push({ event, at, client, label: formatRequestLabel({ method, path }), code });
     }
   }
-  return found;
+  return responses;
 }
-interface Replied extends Pick<ApiRequest, 'method' | 'path'> {
+interface RepliedNote extends Pick<ApiRequest, 'method' | 'path'> {
   readonly request: string;
   readonly code: number;
 }
 
-function customKindIn(world: ClusterWorld, name: string): Kind | null {
-  const definition = storedIn(world, definitionKind, `crd/${name}`) as Definition | null;
-  return definedBy(definition ?? undefined)[0] ?? null;
+function findCustomKind(world: ClusterWorld, name: string): Kind | null {
+  const definition = getStoredObject(
+    world,
+    crdKind,
+    `crd/${name}`,
+  ) as CustomResourceDefinition | null;
+  return getCustomKinds(definition ?? undefined)[0] ?? null;
 }
 
-function auditLog(
-  { history, step }: Moment,
+function searchAuditLog(
+  { history, step }: QueryContext,
   { id, word }: { readonly id: string; readonly word: string },
 ) {
-  const found: { readonly at: number; readonly line: AuditEvent }[] = [];
-  for (let event = step - 1; event >= 0 && found.length < ANSWERS; event -= 1) {
+  const entries: { readonly at: number; readonly line: AuditEvent }[] = [];
+  for (let event = step - 1; event >= 0 && entries.length < MAX_RESULTS; event -= 1) {
     const { to, at, notes } = history.event(event) ?? { to: '', at: 0, notes: [] };
     if (to !== id) continue;
-    for (const { reason, data } of notes.toReversed())
-      if (reason === 'audited' && JSON.stringify(data).includes(word))
-        found.push({ at, line: data as AuditEvent });
+    for (const { reason: createReason, data } of notes.toReversed())
+      if (createReason === 'audited' && JSON.stringify(data).includes(word))
+        entries.push({ at, line: data as AuditEvent });
   }
-  return found.slice(0, ANSWERS);
+  return entries.slice(0, MAX_RESULTS);
 }
 
-function kindOfId(id: string): Kind | null {
+function findKindByViewId(id: string): Kind | null {
   const singular = id.slice(0, id.indexOf('/'));
-  return KINDS.find((one) => one.singular === singular) ?? null;
+  return KINDS.find((kind) => kind.singular === singular) ?? null;
 }
 
-/** What lies under its key, which ends as its id does. */
-function storedIn(world: ClusterWorld, { prefix }: Kind, id: string): KubeObject | null {
-  const store = newestStore(membersIn(world));
-  const stored = store === null ? null : newest(store, prefix + short(id));
-  return stored === null ? null : decode(stored);
+/** Reads an object from etcd. Its key ends with the same namespace and name as its ID. */
+function getStoredObject(world: ClusterWorld, { prefix }: Kind, id: string): KubeObject | null {
+  const store = getNewestStore(listMembers(world));
+  const stored = store === null ? null : getLatestVersion(store, prefix + getShortName(id));
+  return stored === null ? null : decodeStoredObject(stored);
 }
 
-function conditionsOf(object: KubeObject | null): readonly Condition[] {
+function getConditions(object: KubeObject | null): readonly Condition[] {
   const { status } = (object ?? {}) as {
     readonly status?: { readonly conditions?: readonly Condition[] };
   };
   return status?.conditions ?? [];
 }
 
-function eventsAbout(moment: Moment, { kind }: Kind, id: string, epoch: number): SaidEvent[] {
-  const [name, namespace] = short(id).split('/').toReversed();
-  return storedObjects(newestStore(membersIn(moment.world)))
-    .filter((one): one is KubeEvent => one.kind === 'Event')
+function listObjectEvents(
+  moment: QueryContext,
+  { kind }: Kind,
+  id: string,
+  epoch: number,
+): RecordedEvent[] {
+  const [name, namespace] = getShortName(id).split('/').toReversed();
+  return listStoredObjects(getNewestStore(listMembers(moment.world)))
+    .filter((object): object is KubeEvent => object.kind === 'Event')
     .filter(
-      ({ involvedObject: about }) =>
-        about.kind === kind &&
-        about.name === name &&
-        (namespace === undefined || about.namespace === namespace),
+      ({ involvedObject: involved }) =>
+        involved.kind === kind &&
+        involved.name === name &&
+        (namespace === undefined || involved.namespace === namespace),
     )
-    .map((said) => {
-      const { type, reason, message, count, series, metadata } = said;
+    .map((kubeEvent) => {
+      const { type, reason: createReason, message, count, series, metadata } = kubeEvent;
       return {
         name: metadata.name,
         type,
-        reason,
+        reason: createReason,
         message,
         count: series?.count ?? count ?? 1,
-        ...whenSaid(moment, said, epoch),
+        ...locateKubeEvent(moment, kubeEvent, epoch),
       };
     })
     .sort((a, b) => a.at - b.at);
 }
 
-export function whenSaid(moment: Moment, said: KubeEvent, epoch: number) {
-  const at = saidAt(said, epoch);
-  return { at, event: eventAt(moment, at, said.source?.host) };
+export function locateKubeEvent(moment: QueryContext, kubeEvent: KubeEvent, epoch: number) {
+  const at = getKubeEventTime(kubeEvent, epoch);
+  return { at, event: findRecordingEvent(moment, at, kubeEvent.source?.host) };
 }
 
-/** To the microsecond: who makes an Event writes the time into its name, in nanoseconds. */
-function saidAt({ eventTime, metadata }: KubeEvent, epoch: number): number {
-  if (eventTime != null) return sinceStart(epoch, eventTime);
+/**
+ * Returns an Event's time to the microsecond. Recorders encode it in the Event's name, in
+ * nanoseconds.
+ */
+function getKubeEventTime({ eventTime, metadata }: KubeEvent, epoch: number): number {
+  if (eventTime != null) return toRunMicros(epoch, eventTime);
   const nanos = metadata.name.slice(metadata.name.lastIndexOf('.') + 1);
-  // One that was written by hand may have any name.
-  if (!/^[0-9a-f]{15,16}$/.test(nanos)) return sinceStart(epoch, metadata.creationTimestamp);
+  // A manually created Event can have any name.
+  if (!/^[0-9a-f]{15,16}$/.test(nanos)) return toRunMicros(epoch, metadata.creationTimestamp);
   return Number(BigInt(`0x${nanos}`) / 1000n) - epoch;
 }
 
-/** Who writes no Events, or none without its host; each other component may. */
-const SILENT = /^(network$|(etcd|client|apiserver|kubectl|kubelet)\/|$)/;
+/**
+ * Entities that record no Events, or only Events that name their host. Any other component may
+ * record them.
+ */
+const NON_RECORDER_PATTERN = /^(network$|(etcd|client|apiserver|kubectl|kubelet)\/|$)/;
 
-/** What somebody who says such things did at an instant; of the nodes, the one that is named. */
-function eventAt({ history, step }: Moment, at: number, host: string | undefined): EventId | null {
+/**
+ * Finds the simulation event at time `at` of a component that records Events, or of the given
+ * host's kubelet.
+ */
+function findRecordingEvent(
+  { history, step }: QueryContext,
+  at: number,
+  host: string | undefined,
+): EventId | null {
   let low = 0;
   let high = step;
   while (low < high) {
@@ -261,90 +318,119 @@ function eventAt({ history, step }: Moment, at: number, host: string | undefined
   }
   for (let id = low; id < step && history.event(id)?.at === at; id += 1) {
     const to = history.event(id)?.to ?? '';
-    if (host === undefined ? !SILENT.test(to) : to === `kubelet/${host}`) return id;
+    if (host === undefined ? !NON_RECORDER_PATTERN.test(to) : to === `kubelet/${host}`) return id;
   }
   return null;
 }
 
-function isCreation({ method, part }: Change): boolean {
-  return method === 'POST' && part === '';
+function isCreation({ method, subresource }: ObjectChange): boolean {
+  return method === 'POST' && subresource === '';
 }
 
-function explainMade({ history, step }: Moment, id: string): Why | null {
-  const made = changesOf(history, step, id).findLast(isCreation);
-  if (made === undefined) return null;
-  const { event, because } = decisionOf(history, made);
-  const who = nameOfClient(made.client);
-  return explanation('objectMade', { who, what: nameIn(id) }, because, [
-    reason(history, 'wantedIt', who, event),
+function explainCreation({ history, step }: QueryContext, id: string): ObjectExplanation | null {
+  const creation = getObjectChanges(history, step, id).findLast(isCreation);
+  if (creation === undefined) return null;
+  const { event, because } = findClientDecision(history, creation);
+  const actor = formatClientName(creation.client);
+  return createExplanation('objectMade', { who: actor, what: getObjectName(id) }, because, [
+    createReason(history, 'wantedIt', actor, event),
   ]);
 }
 
-/** Who wanted it to end, and what has become of that. */
-function explainEnd({ history, step, world, at }: Moment, id: string): Why | null {
-  const changes = changesOf(history, step, id);
-  // Before it, there may have been another one of the same name.
-  const own = changes.slice(changes.findLastIndex(isCreation));
-  const ends = own.filter(({ method, part }) => method === 'DELETE' && part === '');
-  const [first] = ends;
-  const last = ends.at(-1);
-  const kind = kindOfId(id);
+/** Explains which client deleted an object and how far the deletion has progressed. */
+function explainDeletion(
+  { history, step, world, at }: QueryContext,
+  id: string,
+): ObjectExplanation | null {
+  const changes = getObjectChanges(history, step, id);
+  // Skip changes to an earlier object of the same name.
+  const currentChanges = changes.slice(changes.findLastIndex(isCreation));
+  const deletions = currentChanges.filter(
+    ({ method, subresource }) => method === 'DELETE' && subresource === '',
+  );
+  const [first] = deletions;
+  const last = deletions.at(-1);
+  const kind = findKindByViewId(id);
   if (first === undefined || last === undefined || kind === null) return null;
-  const { event, because } = decisionOf(history, first);
-  const who = nameOfClient(first.client);
-  const node = short(own.find(({ client }) => client.startsWith('kubelet/'))?.client ?? '');
-  const left = storedIn(world, kind, id);
-  const steps = [reason(history, 'endsIt', who, event)];
+  const { event, because } = findClientDecision(history, first);
+  const actor = formatClientName(first.client);
+  const node = getShortName(
+    currentChanges.find(({ client }) => client.startsWith('kubelet/'))?.client ?? '',
+  );
+  const remaining = getStoredObject(world, kind, id);
+  const steps = [createReason(history, 'endsIt', actor, event)];
   for (const state of ['terminating', 'terminated'] as const) {
-    const reached = lastNoted(
+    const reached = findLastNotedEvent(
       history,
       step,
       'podWorker',
       node,
       ({ data }) => `pod/${data.pod}` === id && data.state === state,
     );
-    if (reached !== null && reached > event) steps.push(reason(history, state, node, reached));
+    if (reached !== null && reached > event)
+      steps.push(createReason(history, state, node, reached));
   }
-  if (left === null)
-    steps.push(reason(history, 'forgotten', short(answererOf(history, last)), last.answered));
+  if (remaining === null)
+    steps.push(
+      createReason(
+        history,
+        'forgotten',
+        getShortName(getHandlingServer(history, last)),
+        last.handledEvent,
+      ),
+    );
   const values = {
-    who,
-    what: nameIn(id),
-    finalizers: (left?.metadata.finalizers ?? []).join(', '),
-    node: (left as Partial<Pod> | null)?.spec?.nodeName ?? '',
+    who: actor,
+    what: getObjectName(id),
+    finalizers: (remaining?.metadata.finalizers ?? []).join(', '),
+    node: (remaining as Partial<Pod> | null)?.spec?.nodeName ?? '',
   };
-  const now = (history.watched.cluster.kube?.epoch ?? 0) + at;
-  return explanation(left === null ? 'objectGone' : delayOf(left, now), values, because, steps);
+  const now = (history.runContext.cluster.kube?.epoch ?? 0) + at;
+  return createExplanation(
+    remaining === null ? 'objectGone' : explainDeletionDelay(remaining, now),
+    values,
+    because,
+    steps,
+  );
 }
 
-/** A kubelet that is heard confirms a pod's end well within this, once its grace period is over. */
-const CONFIRMING = 10_000_000;
+/**
+ * A reachable kubelet confirms a pod's termination well within this time after the grace period.
+ */
+const KUBELET_CONFIRM_MICROS = 10_000_000;
 
-/** Why something that is deleted is still there; `now` = microseconds since 1970. */
-function delayOf({ kind, metadata }: KubeObject, now: number): Sentence {
+/** Explains why a deleted object still exists. `now` is in microseconds since 1970. */
+function explainDeletionDelay({ kind, metadata }: KubeObject, now: number): SentenceCode {
   const { deletionTimestamp = '', deletionGracePeriodSeconds: grace = 0, finalizers } = metadata;
   if (kind === 'Pod' && grace > 0)
-    return sinceStart(0, deletionTimestamp) + CONFIRMING < now ? 'objectUnconfirmed' : 'objectEnds';
+    return toRunMicros(0, deletionTimestamp) + KUBELET_CONFIRM_MICROS < now
+      ? 'objectUnconfirmed'
+      : 'objectEnds';
   if (kind === 'Namespace' || finalizers?.join() === 'foregroundDeletion') return 'objectEmptied';
   return finalizers?.length ? 'objectHeld' : 'objectEnds';
 }
 
-/** A kubelet is called as its node is. */
-function nameOfClient(id: EntityId): string {
-  return id.startsWith('kubelet/') ? id : short(id);
+/** A kubelet keeps its prefix, because its short name is that of its node. */
+function formatClientName(id: EntityId): string {
+  return id.startsWith('kubelet/') ? id : getShortName(id);
 }
 
-/** The API server that has done it. */
-function answererOf(history: Past, { answered }: Change): string {
-  return history.event(answered)?.to ?? '';
+/** Returns the API server that applied the change. */
+function getHandlingServer(history: RunHistory, { handledEvent }: ObjectChange): string {
+  return history.event(handledEvent)?.to ?? '';
 }
 
-/** `web-x` of `pod/default/web-x`. */
-function nameIn(id: string): string {
+/** Returns `web-x` for `pod/default/web-x`. */
+function getObjectName(id: string): string {
   return id.slice(id.lastIndexOf('/') + 1);
 }
 
-function reason(history: Past, code: ReasonCode, member: string, event: EventId): Reason {
+function createReason(
+  history: RunHistory,
+  code: ReasonCode,
+  member: string,
+  event: EventId,
+): ObjectReason {
   const at = history.event(event)?.at ?? null;
   return { code, values: { member }, holds: true, event, at };
 }

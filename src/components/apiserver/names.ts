@@ -1,16 +1,19 @@
-import type { Names } from '../contract';
+/** Declares the API server's entity names, event types, timeline lanes and search results. */
 
-const names: NonNullable<Names['entities']>[string] = ({ kube }) => kube?.apiserver.names ?? [];
+import type { ComponentMetadata } from '../contract';
 
-/** Ids of the objects that make pods. */
-export const WORKLOAD =
+const getServerNames: NonNullable<ComponentMetadata['entities']>[string] = ({ kube }) =>
+  kube?.apiserver.names ?? [];
+
+/** Matches the IDs of objects that create pods. */
+export const WORKLOAD_ID_PATTERN =
   /^(deployment|replicaset|replicationcontroller|statefulset|daemonset|job|cronjob)\//;
 
-export const apiserverNames: Names = {
-  entities: { apiserver: names },
-  processes: { apiserver: names },
-  machines: names,
-  happenings: [
+export const apiserverNames: ComponentMetadata = {
+  entities: { apiserver: getServerNames },
+  processes: { apiserver: getServerNames },
+  hosts: getServerNames,
+  eventTypes: [
     'ApiRequest',
     'ApiResponse',
     'ApiWatch',
@@ -31,7 +34,7 @@ export const apiserverNames: Names = {
     'turnedAway',
   ],
   laneIds: ['api'],
-  // Of etcd's own doings the roles are enough.
-  ownLanes: ({ kube }) =>
+  // Of etcd's lanes, only the Raft roles are shown.
+  getActiveLanes: ({ kube }) =>
     kube === null ? [] : ['api', 'controllers', 'scheduler', 'nodes', 'raft'],
 };

@@ -1,141 +1,149 @@
-import { keyOf } from '../../kube/api';
+import { getObjectKey } from '../../kube/api';
 import type { KubeEvent, KubeObject, Pod } from '../../kube/types';
 import type { ClusterWorld } from '../contract';
-import { membersIn, newestStore } from '../etcd/members';
-import { historiesIn, type KeyHistory, type Mvcc, prefixInterval } from '../etcd/mvcc/keys';
+import { getNewestStore, listMembers } from '../etcd/members';
+import { getKeyHistories, type KeyHistory, type Mvcc, toPrefixInterval } from '../etcd/mvcc/keys';
 import { KINDS } from './kinds';
-import { isTrue } from './objects';
-import { decode } from './sim/etcd';
+import { isConditionTrue } from './objects';
+import { decodeStoredObject } from './sim/etcd';
 
-/** What expectations, facts and conditions find of a cluster's objects: as they stand in etcd. */
+/**
+ * The cluster's objects, as stored in etcd, in the form that expectations, facts and conditions
+ * read.
+ */
 export interface ObjectOutcome {
   /** By resource, then by namespace and name: `objects.pods.default/web-1.status.phase`. */
   readonly objects: Readonly<Record<string, Readonly<Record<string, KubeObject>>>>;
   readonly pods: PodCounts & {
-    /** Of those with a label, `app=web`; with an image, on a node. */
+    /** Counts by label (`app=web`), by image and by node. */
     readonly labels: Readonly<Record<string, PodCounts>>;
     readonly images: Readonly<Record<string, PodCounts>>;
     readonly nodes: Readonly<Record<string, PodCounts>>;
   };
   readonly events: {
-    /** What components have said about objects, by reason. */
+    /** Kubernetes Events, grouped by reason. */
     readonly reasons: Readonly<Record<string, ReasonOutcome>>;
   };
 }
 
 interface PodCounts {
   readonly total: number;
-  /** Neither over nor about to end: what controllers count. */
+  /** Pods that are neither finished nor terminating, as controllers count them. */
   readonly active: number;
   readonly pending: number;
   readonly running: number;
   readonly succeeded: number;
   readonly failed: number;
-  /** They have a node. */
+  /** Pods that are bound to a node. */
   readonly scheduled: number;
-  /** They are active, and their condition Ready is True. */
+  /** Active pods whose Ready condition is True. */
   readonly ready: number;
   readonly ending: number;
-  /** Of all their containers. */
+  /** Sum over all containers. */
   readonly restarts: number;
 }
 
 interface ReasonOutcome {
-  /** How often it was said. */
+  /** Total number of occurrences. */
   readonly count: number;
-  /** The newest one: its words, whom it is about (`Pod/web-1`), and who says it. */
+  /** The newest Event's message, involved object (`Pod/web-1`) and source component. */
   readonly message: string;
   readonly object: string;
   readonly source: string;
 }
 
-const known = new WeakMap<Mvcc['keys'], ObjectOutcome>();
+const outcomeCache = new WeakMap<Mvcc['keys'], ObjectOutcome>();
 
-/** The same object for as long as nothing is written; what is in it is found when somebody asks. */
-export function outcomeOfObjects(world: ClusterWorld): ObjectOutcome {
-  const store = newestStore(membersIn(world));
+/** Returns the same object until the store is written to. Its fields are computed lazily. */
+export function getObjectOutcome(world: ClusterWorld): ObjectOutcome {
+  const store = getNewestStore(listMembers(world));
   if (store === null) throw new Error('a Kubernetes cluster has an etcd');
-  let found = known.get(store.keys);
-  if (found === undefined) {
-    found = {
+  let outcome = outcomeCache.get(store.keys);
+  if (outcome === undefined) {
+    outcome = {
       get objects() {
-        return Object.defineProperties({}, propertiesOf(store));
+        return Object.defineProperties({}, createResourceProperties(store));
       },
       get pods() {
-        return countsOf(store);
+        return getPodCounts(store);
       },
       get events() {
-        return { reasons: reasonsOf(store) };
+        return { reasons: getEventReasons(store) };
       },
     };
-    known.set(store.keys, found);
+    outcomeCache.set(store.keys, outcome);
   }
-  return found;
+  return outcome;
 }
 
-/** What is made of the objects under a prefix; made anew only when one of them has changed since it was asked last. */
-function madeOf<O extends KubeObject, T>(
+/**
+ * Derives a value from the objects under a key prefix, and recomputes it only when one of them has
+ * changed.
+ */
+function memoizeByPrefix<O extends KubeObject, T>(
   prefix: string,
-  make: (objects: readonly O[]) => T,
+  compute: (objects: readonly O[]) => T,
 ): (store: Mvcc) => T {
-  let last: { readonly histories: readonly KeyHistory[]; readonly made: T } | null = null;
+  let last: { readonly histories: readonly KeyHistory[]; readonly value: T } | null = null;
   return (store) => {
-    const histories = historiesIn(store, prefixInterval(prefix));
+    const histories = getKeyHistories(store, toPrefixInterval(prefix));
     const isSame =
       last?.histories.length === histories.length &&
-      last.histories.every((one, i) => one === histories[i]);
+      last.histories.every((history, i) => history === histories[i]);
     if (last === null || !isSame) {
-      const kvs = histories.flatMap((one) => one.at(store.revision) ?? []);
-      // What lies under a resource is of its kind.
-      last = { histories, made: make(kvs.map((kv) => decode(kv) as O)) };
+      const kvs = histories.flatMap((history) => history.at(store.revision) ?? []);
+      // All objects under a resource's prefix have that resource's kind.
+      last = { histories, value: compute(kvs.map((kv) => decodeStoredObject(kv) as O)) };
     }
-    return last.made;
+    return last.value;
   };
 }
 
-const countsOf = madeOf('/registry/pods/', countedPods);
-const reasonsOf = madeOf('/registry/events/', reasonsIn);
-const groups = KINDS.map(
+const getPodCounts = memoizeByPrefix('/registry/pods/', countPodsByGroup);
+const getEventReasons = memoizeByPrefix('/registry/events/', groupEventsByReason);
+const RESOURCE_GETTERS = KINDS.map(
   ({ resource, prefix }) =>
     [
       resource,
-      madeOf(prefix, (objects) => Object.fromEntries(objects.map((one) => [keyOf(one), one]))),
+      memoizeByPrefix(prefix, (objects) =>
+        Object.fromEntries(objects.map((object) => [getObjectKey(object), object])),
+      ),
     ] as const,
 );
 
-function propertiesOf(store: Mvcc): PropertyDescriptorMap {
+function createResourceProperties(store: Mvcc): PropertyDescriptorMap {
   return Object.fromEntries(
-    groups.map(([resource, group]) => [
+    RESOURCE_GETTERS.map(([resource, getObjects]) => [
       resource,
-      { enumerable: true, get: () => group(store) } as const,
+      { enumerable: true, get: () => getObjects(store) } as const,
     ]),
   );
 }
 
-type Counting = { -readonly [C in keyof PodCounts]: PodCounts[C] };
-type Groups = Record<string, Counting>;
+type MutablePodCounts = { -readonly [C in keyof PodCounts]: PodCounts[C] };
+type PodCountsByGroup = Record<string, MutablePodCounts>;
 
-function countedPods(pods: readonly Pod[]): ObjectOutcome['pods'] {
-  const all = nobody();
-  const labels: Groups = {};
-  const images: Groups = {};
-  const nodes: Groups = {};
+function countPodsByGroup(pods: readonly Pod[]): ObjectOutcome['pods'] {
+  const all = createEmptyCounts();
+  const labels: PodCountsByGroup = {};
+  const images: PodCountsByGroup = {};
+  const nodes: PodCountsByGroup = {};
   for (const pod of pods) {
     const { metadata, spec } = pod;
     const groups = [
       all,
       ...Object.entries(metadata.labels ?? {}).map(([key, value]) =>
-        groupIn(labels, `${key}=${value}`),
+        getOrCreateGroup(labels, `${key}=${value}`),
       ),
-      ...new Set(spec.containers.map(({ image = '' }) => groupIn(images, image))),
-      ...(spec.nodeName === undefined ? [] : [groupIn(nodes, spec.nodeName)]),
+      ...new Set(spec.containers.map(({ image = '' }) => getOrCreateGroup(images, image))),
+      ...(spec.nodeName === undefined ? [] : [getOrCreateGroup(nodes, spec.nodeName)]),
     ];
-    for (const group of groups) count(group, pod);
+    for (const group of groups) addPodToCounts(group, pod);
   }
   return { ...all, labels, images, nodes };
 }
 
-function nobody(): Counting {
+function createEmptyCounts(): MutablePodCounts {
   return {
     total: 0,
     active: 0,
@@ -150,42 +158,42 @@ function nobody(): Counting {
   };
 }
 
-function groupIn(groups: Groups, name: string): Counting {
-  groups[name] ??= nobody();
+function getOrCreateGroup(groups: PodCountsByGroup, name: string): MutablePodCounts {
+  groups[name] ??= createEmptyCounts();
   return groups[name];
 }
 
-function count(counts: Counting, { metadata, spec, status }: Pod): void {
+function addPodToCounts(counts: MutablePodCounts, { metadata, spec, status }: Pod): void {
   const { phase = 'Pending', conditions, containerStatuses = [] } = status ?? {};
-  const isEnding = metadata.deletionTimestamp !== undefined;
-  const isActive = !isEnding && phase !== 'Succeeded' && phase !== 'Failed';
+  const isTerminating = metadata.deletionTimestamp !== undefined;
+  const isActive = !isTerminating && phase !== 'Succeeded' && phase !== 'Failed';
   counts.total += 1;
   if (isActive) counts.active += 1;
-  if (isEnding) counts.ending += 1;
-  if (phase !== 'Unknown') counts[PHASES[phase]] += 1;
+  if (isTerminating) counts.ending += 1;
+  if (phase !== 'Unknown') counts[PHASE_COUNTERS[phase]] += 1;
   if ((spec.nodeName ?? '') !== '') counts.scheduled += 1;
-  if (isActive && isTrue(conditions, 'Ready')) counts.ready += 1;
+  if (isActive && isConditionTrue(conditions, 'Ready')) counts.ready += 1;
   for (const { restartCount } of containerStatuses) counts.restarts += restartCount;
 }
 
-const PHASES = {
+const PHASE_COUNTERS = {
   Pending: 'pending',
   Running: 'running',
   Succeeded: 'succeeded',
   Failed: 'failed',
 } as const;
 
-function reasonsIn(events: readonly KubeEvent[]): Record<string, ReasonOutcome> {
-  const found: Record<string, ReasonOutcome> = {};
+function groupEventsByReason(events: readonly KubeEvent[]): Record<string, ReasonOutcome> {
+  const byReason: Record<string, ReasonOutcome> = {};
   const inOrder = events.toSorted(
     (a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion),
   );
   for (const { reason, message, involvedObject, source, count = 1 } of inOrder)
-    found[reason] = {
-      count: (found[reason]?.count ?? 0) + count,
+    byReason[reason] = {
+      count: (byReason[reason]?.count ?? 0) + count,
       message,
       object: `${involvedObject.kind}/${involvedObject.name}`,
       source: source.component ?? '',
     };
-  return found;
+  return byReason;
 }

@@ -1,4 +1,4 @@
-import { keyOf } from '../../kube/api';
+import { getObjectKey } from '../../kube/api';
 import type { Autoscaler } from '../../kube/autoscalers';
 import type { BatchJob, CronJob } from '../../kube/jobs';
 import type {
@@ -24,38 +24,41 @@ import type {
   StatefulSet,
 } from '../../kube/types';
 import type { ClusterWorld } from '../contract';
-import { membersIn, newestStore } from '../etcd/members';
-import { keysAt, type Mvcc, prefixInterval } from '../etcd/mvcc/keys';
-import { requestsOf } from '../scheduler/sim/podRequests';
-import { kindOfKey } from './kinds';
-import { podStatusOf } from './kinds/podColumns';
-import { decode, MASTER_LEASES, REGISTRY } from './sim/etcd';
+import { getNewestStore, listMembers } from '../etcd/members';
+import { getKeysAt, type Mvcc, toPrefixInterval } from '../etcd/mvcc/keys';
+import { getPodRequests } from '../scheduler/sim/podRequests';
+import { findKindByEtcdKey } from './kinds';
+import { formatPodStatus } from './kinds/podColumns';
+import { decodeStoredObject, MASTER_LEASES_PREFIX, REGISTRY_PREFIX } from './sim/etcd';
 
 /**
- * Objects as a bystander sees them: as they stand in etcd, at the member that has applied most. Nobody in the cluster
- * knows this much.
+ * View models of Kubernetes objects, read from the etcd member that has applied the most entries.
+ * No component in the cluster has this complete a view.
  */
 
 export interface PodView {
   readonly kind: 'pod';
-  /** `pod/default/web-x`. */
+  /** For example `pod/default/web-x`. */
   readonly id: string;
   readonly name: string;
   readonly namespace: string;
-  /** '' = it has none yet. */
+  /** '' = not scheduled yet. */
   readonly node: string;
   readonly phase: string;
-  /** As `kubectl get pods` says it: `ContainerCreating`. Not `status`: whatever has that is offered the verbs of processes. */
+  /**
+   * The status that `kubectl get pods` prints, such as `ContainerCreating`. It is not called
+   * `status`, because views with that field get the process actions.
+   */
   readonly printedStatus: string;
-  /** What the scheduler counts for it: its request, and nothing once it is over. */
+  /** The CPU request that the scheduler counts; 0 once the pod has finished. */
   readonly milliCpu: number;
   readonly isReady: boolean;
-  /** It has been deleted, and ends. */
-  readonly isEnding: boolean;
-  /** Id of the view of its controller, `replicaset/default/web-5d…`; '' = it has none. */
+  /** True if the pod has a deletion timestamp. */
+  readonly isTerminating: boolean;
+  /** View ID of the pod's controller, such as `replicaset/default/web-5d…`; '' = none. */
   readonly owner: string;
   readonly labels: Readonly<Record<string, string>>;
-  /** Of its first container. */
+  /** Image of the first container. */
   readonly image: string;
   readonly createdAt: string;
 }
@@ -63,41 +66,41 @@ export interface PodView {
 /** A Deployment or a ReplicaSet. */
 export interface WorkloadView {
   readonly kind: 'workload';
-  /** `deployment/default/web`. */
+  /** For example `deployment/default/web`. */
   readonly id: string;
   readonly type: 'Deployment' | 'ReplicaSet';
   readonly name: string;
   readonly namespace: string;
   readonly wanted: number;
-  /** Labels of the pods that it counts. */
+  /** The labels that select the workload's pods. */
   readonly selector: Readonly<Record<string, string>>;
-  /** How many pods more, and how many ready ones fewer, an update may have; numbers or percentages. */
+  /** maxSurge and maxUnavailable of a rolling update, as numbers or percentages. */
   readonly update: { readonly surge: number | string; readonly unavailable: number | string };
   readonly ready: number;
   readonly owner: string;
   readonly image: string;
-  /** Only of what rolls a new template out: its first container. */
+  /** The first container; set only for kinds that roll out template changes. */
   readonly rolls?: { readonly container: string; readonly image: string };
-  /** Verbatim reason of the condition Progressing; '' = none. */
+  /** Verbatim reason of the Progressing condition; '' = none. */
   readonly progressing: string;
   readonly createdAt: string;
 }
 
 export interface NodeView {
   readonly kind: 'node';
-  /** `node/node-a`. */
+  /** For example `node/node-a`. */
   readonly id: string;
   readonly name: string;
-  /** `Ready`, `NotReady`, as kubectl says it. */
+  /** True if kubectl would print `Ready`. */
   readonly isReady: boolean;
   readonly isCordoned: boolean;
-  /** It keeps off pods that do not tolerate it. */
+  /** True if a taint keeps away pods that do not tolerate it. */
   readonly isTainted: boolean;
-  /** Quantities, `{cpu: '4', memory: '8Gi'}`. */
+  /** Quantities, such as `{cpu: '4', memory: '8Gi'}`. */
   readonly allocatable: Readonly<Record<string, string>>;
 }
 
-type Listed =
+type ListedObject =
   | PersistentVolumeClaim
   | PersistentVolume
   | DaemonSet
@@ -115,122 +118,128 @@ type Listed =
   | PodDisruptionBudget
   | PriorityClass;
 
-/** What is listed and has a card, but no mark on the map. */
-export interface ListedView {
+/** An object that is listed and has a card, but has no mark on the cluster map. */
+export interface ListedObjectView {
   readonly kind: 'listed';
-  /** `persistentvolumeclaim/default/data`. */
+  /** For example `persistentvolumeclaim/default/data`. */
   readonly id: string;
-  readonly type: Listed['kind'] | 'withoutEffect';
+  readonly type: ListedObject['kind'] | 'withoutEffect';
   readonly name: string;
-  /** '' = it lies in none. */
+  /** '' = cluster-scoped. */
   readonly namespace: string;
-  /** What one wants to know of it first: a phase, a priority, how many disruptions it allows. */
-  readonly gist: string;
-  /** Somebody may be waiting because of it. */
-  readonly isInTheWay: boolean;
-  /** Only of what makes pods; '' = nobody controls it. */
+  /**
+   * The most important fact about the object, such as its phase, priority or allowed disruptions.
+   */
+  readonly summary: string;
+  /** True if something may be waiting on this object. */
+  readonly isBlocking: boolean;
+  /** Set only for workloads; '' = it has no controller. */
   readonly owner?: string;
   readonly rolls?: NonNullable<WorkloadView['rolls']>;
-  /** Only of what can be scaled. */
+  /** Set only for scalable kinds. */
   readonly wanted?: number;
   readonly selector?: WorkloadView['selector'];
-  /** Of an autoscaler: the id of its target. */
+  /** For an autoscaler, the ID of its target. */
   readonly scales?: string;
 }
 
-export type ObjectView = PodView | WorkloadView | NodeView | ListedView;
+export type ObjectView = PodView | WorkloadView | NodeView | ListedObjectView;
 
-const views = new WeakMap<KubeObject, ObjectView | null>();
+const viewCache = new WeakMap<KubeObject, ObjectView | null>();
 
-export function* viewObjects(world: ClusterWorld): Iterable<readonly [string, ObjectView]> {
-  for (const stored of entriesOf(newestStore(membersIn(world)))) {
-    const object = decode(stored);
-    let view = views.get(object);
+export function* buildObjectViews(world: ClusterWorld): Iterable<readonly [string, ObjectView]> {
+  for (const stored of listRegistryEntries(getNewestStore(listMembers(world)))) {
+    const object = decodeStoredObject(stored);
+    let view = viewCache.get(object);
     if (view === undefined) {
       view =
-        kindOfKey(stored.key) === null
-          ? viewIdle(object, stored.key.replace(REGISTRY, 'custom/'))
-          : viewOf(object);
-      views.set(object, view);
+        findKindByEtcdKey(stored.key) === null
+          ? buildInertView(object, stored.key.replace(REGISTRY_PREFIX, 'custom/'))
+          : buildObjectView(object);
+      viewCache.set(object, view);
     }
     if (view !== null) yield [view.id, view];
   }
 }
 
-/** In the order of their keys; no custom ones, whose kinds may have any name. */
-export function storedObjects(store: Mvcc | null): KubeObject[] {
-  return entriesOf(store)
-    .filter(({ key }) => kindOfKey(key) !== null)
-    .map(decode);
+/**
+ * Returns the built-in objects in key order. Custom resources are left out, because their kinds can
+ * have any name.
+ */
+export function listStoredObjects(store: Mvcc | null): KubeObject[] {
+  return listRegistryEntries(store)
+    .filter(({ key }) => findKindByEtcdKey(key) !== null)
+    .map(decodeStoredObject);
 }
 
-export function entriesOf(store: Mvcc | null) {
+export function listRegistryEntries(store: Mvcc | null) {
   return store === null
     ? []
-    : keysAt(store, prefixInterval(REGISTRY), store.revision).filter(
-        ({ key }) => !key.startsWith(MASTER_LEASES),
+    : getKeysAt(store, toPrefixInterval(REGISTRY_PREFIX), store.revision).filter(
+        ({ key }) => !key.startsWith(MASTER_LEASES_PREFIX),
       );
 }
 
-function viewIdle(
+function buildInertView(
   { kind, metadata: { name, namespace = '' } }: KubeObject,
   id: string,
-): ListedView {
+): ListedObjectView {
   return {
     kind: 'listed',
     id,
     type: 'withoutEffect',
     name,
     namespace,
-    gist: kind,
-    isInTheWay: false,
+    summary: kind,
+    isBlocking: false,
   };
 }
 
-function viewOf(object: KubeObject): ObjectView | null {
+function buildObjectView(object: KubeObject): ObjectView | null {
   switch (object.kind) {
     case 'Pod':
-      return viewPod(object as Pod);
+      return buildPodView(object as Pod);
     case 'Deployment':
     case 'ReplicaSet':
-      return viewWorkload(object as Deployment | ReplicaSet);
+      return buildWorkloadView(object as Deployment | ReplicaSet);
     case 'Node':
-      return viewNode(object as Node);
+      return buildNodeView(object as Node);
     default:
-      return viewListed(object as Listed); // or of a kind without a gist
+      return buildListedView(object as ListedObject); // or a kind that has no summary
   }
 }
 
-/** Namespaces. */
-export const OF_EVERY_CLUSTER = /^(default|kube-(system|public|node-lease))$/;
+/** Matches the namespaces that every cluster has. */
+export const SYSTEM_NAMESPACE_PATTERN = /^(default|kube-(system|public|node-lease))$/;
 
-const MAKERS = ['StatefulSet', 'DaemonSet', 'ReplicationController', 'Job', 'CronJob'];
+const WORKLOAD_KINDS = ['StatefulSet', 'DaemonSet', 'ReplicationController', 'Job', 'CronJob'];
 
-function rolling({ spec }: Deployment['spec']['template']) {
+function getRolloutFields({ spec }: Deployment['spec']['template']) {
   const { name = '', image = '' } = spec.containers[0] ?? {};
   return { rolls: { container: name, image } };
 }
 
-function viewListed(object: Listed): ListedView | null {
-  if (isIdle(object.kind)) return viewIdle(object, `${object.kind.toLowerCase()}/${keyOf(object)}`);
-  const found = gistOf(object);
-  if (found === null) return null;
+function buildListedView(object: ListedObject): ListedObjectView | null {
+  if (isInertKind(object.kind))
+    return buildInertView(object, `${object.kind.toLowerCase()}/${getObjectKey(object)}`);
+  const summarized = summarizeObject(object);
+  if (summarized === null) return null;
   const {
     kind: type,
     metadata: { name, namespace = '' },
   } = object;
-  const [gist, isInTheWay = false] = found;
+  const [summary, isBlocking = false] = summarized;
   return {
     kind: 'listed',
-    id: `${type.toLowerCase()}/${keyOf(object)}`,
+    id: `${type.toLowerCase()}/${getObjectKey(object)}`,
     type,
     name,
     namespace,
-    gist,
-    isInTheWay,
-    ...(MAKERS.includes(type) && { owner: ownerOf(object.metadata) }),
+    summary,
+    isBlocking,
+    ...(WORKLOAD_KINDS.includes(type) && { owner: getOwnerViewId(object.metadata) }),
     ...((object.kind === 'StatefulSet' || object.kind === 'DaemonSet') &&
-      rolling(object.spec.template)),
+      getRolloutFields(object.spec.template)),
     ...((object.kind === 'StatefulSet' || object.kind === 'ReplicationController') && {
       wanted: object.spec.replicas,
       selector:
@@ -243,7 +252,7 @@ function viewListed(object: Listed): ListedView | null {
   };
 }
 
-function gistOf(object: Listed): readonly [string, isInTheWay?: boolean] | null {
+function summarizeObject(object: ListedObject): readonly [string, isInTheWay?: boolean] | null {
   switch (object.kind) {
     case 'PersistentVolume':
     case 'PersistentVolumeClaim': {
@@ -258,17 +267,20 @@ function gistOf(object: Listed): readonly [string, isInTheWay?: boolean] | null 
     }
     case 'Job': {
       const { succeeded = 0, conditions } = object.status ?? {};
-      return [`${succeeded}/${object.spec.completions ?? 1}`, !isTrue(conditions, 'Complete')];
+      return [
+        `${succeeded}/${object.spec.completions ?? 1}`,
+        !isConditionTrue(conditions, 'Complete'),
+      ];
     }
     case 'Service': {
-      if (keyOf(object) === 'default/kubernetes') return null;
+      if (getObjectKey(object) === 'default/kubernetes') return null;
       const { type = '' } = object.spec;
       const isPending = type === 'LoadBalancer' && !object.status?.loadBalancer?.ingress?.length;
       return isPending ? ['<pending>', true] : [type];
     }
     case 'Namespace':
       if (object.metadata.deletionTimestamp) return ['Terminating', true];
-      return OF_EVERY_CLUSTER.test(object.metadata.name) ? null : ['Active'];
+      return SYSTEM_NAMESPACE_PATTERN.test(object.metadata.name) ? null : ['Active'];
     case 'CronJob':
       return object.spec.suspend ? ['Suspended', true] : [object.spec.schedule];
     case 'StorageClass':
@@ -283,7 +295,7 @@ function gistOf(object: Listed): readonly [string, isInTheWay?: boolean] | null 
       const { minReplicas, maxReplicas } = object.spec;
       return [
         `${currentReplicas} (${minReplicas}–${maxReplicas})`,
-        conditions !== undefined && !isTrue(conditions, 'ScalingActive'),
+        conditions !== undefined && !isConditionTrue(conditions, 'ScalingActive'),
       ];
     }
     case 'CSIDriver':
@@ -300,16 +312,16 @@ function gistOf(object: Listed): readonly [string, isInTheWay?: boolean] | null 
       return [String(disruptionsAllowed), disruptionsAllowed === 0];
     }
     case 'PriorityClass':
-      // Those that every cluster has tell nothing about this one.
+      // Built-in priority classes say nothing about this particular cluster.
       return object.metadata.name.startsWith('system-') ? null : [String(object.value)];
     default:
       return null;
   }
 }
 
-function viewPod(pod: Pod): PodView {
+function buildPodView(pod: Pod): PodView {
   const { metadata, spec, status } = pod;
-  const isOver = status?.phase === 'Succeeded' || status?.phase === 'Failed';
+  const isFinished = status?.phase === 'Succeeded' || status?.phase === 'Failed';
   const { name, namespace = '', labels = {} } = metadata;
   return {
     kind: 'pod',
@@ -318,18 +330,23 @@ function viewPod(pod: Pod): PodView {
     namespace,
     node: spec.nodeName ?? '',
     phase: status?.phase ?? '',
-    printedStatus: status === undefined ? '' : podStatusOf(pod),
-    milliCpu: isOver ? 0 : (requestsOf(pod).requests.cpu ?? 0),
-    isReady: isTrue(status?.conditions, 'Ready'),
-    isEnding: metadata.deletionTimestamp !== undefined,
-    owner: ownerOf(metadata),
+    printedStatus: status === undefined ? '' : formatPodStatus(pod),
+    milliCpu: isFinished ? 0 : (getPodRequests(pod).requests.cpu ?? 0),
+    isReady: isConditionTrue(status?.conditions, 'Ready'),
+    isTerminating: metadata.deletionTimestamp !== undefined,
+    owner: getOwnerViewId(metadata),
     labels,
     image: spec.containers[0]?.image ?? '',
     createdAt: metadata.creationTimestamp,
   };
 }
 
-function viewWorkload({ kind, metadata, spec, status }: Deployment | ReplicaSet): WorkloadView {
+function buildWorkloadView({
+  kind,
+  metadata,
+  spec,
+  status,
+}: Deployment | ReplicaSet): WorkloadView {
   const { name, namespace = '' } = metadata;
   return {
     kind: 'workload',
@@ -344,42 +361,50 @@ function viewWorkload({ kind, metadata, spec, status }: Deployment | ReplicaSet)
       unavailable: ('strategy' in spec && spec.strategy.rollingUpdate?.maxUnavailable) || 0,
     },
     ready: status?.readyReplicas ?? 0,
-    owner: ownerOf(metadata),
+    owner: getOwnerViewId(metadata),
     image: spec.template.spec.containers[0]?.image ?? '',
-    ...(kind === 'Deployment' && rolling(spec.template)),
+    ...(kind === 'Deployment' && getRolloutFields(spec.template)),
     progressing: status?.conditions?.find(({ type }) => type === 'Progressing')?.reason ?? '',
     createdAt: metadata.creationTimestamp,
   };
 }
 
-function viewNode({ metadata: { name }, spec, status }: Node): NodeView {
+function buildNodeView({ metadata: { name }, spec, status }: Node): NodeView {
   return {
     kind: 'node',
     id: `node/${name}`,
     name,
-    isReady: isTrue(status?.conditions, 'Ready'),
+    isReady: isConditionTrue(status?.conditions, 'Ready'),
     isCordoned: spec?.unschedulable === true,
     isTainted: spec?.taints?.some(({ effect }) => effect !== 'PreferNoSchedule') ?? false,
     allocatable: status?.allocatable ?? {},
   };
 }
 
-export function isTrue(
+export function isConditionTrue(
   conditions: readonly { readonly type: string; readonly status: string }[] = [],
-  wanted: string,
+  conditionType: string,
 ): boolean {
-  return conditions.some(({ type, status }) => type === wanted && status === 'True');
+  return conditions.some(({ type, status }) => type === conditionType && status === 'True');
 }
 
-function ownerOf({ namespace = '', ownerReferences = [] }: KubeObject['metadata']): string {
+function getOwnerViewId({ namespace = '', ownerReferences = [] }: KubeObject['metadata']): string {
   const owner = ownerReferences.find(({ controller }) => controller === true);
   return owner === undefined ? '' : `${owner.kind.toLowerCase()}/${namespace}/${owner.name}`;
 }
 
-/** Kinds that are stored, judged and printed, and no more; a real cluster, too, needs an add-on. */
-const IDLE = ['Ingress', 'IngressClass', 'NetworkPolicy', 'CustomResourceDefinition'] as const;
-export type IdleKind = (typeof IDLE)[number];
+/**
+ * Kinds that are only validated, stored and printed. A real cluster also needs an add-on to act on
+ * them.
+ */
+const INERT_KINDS = [
+  'Ingress',
+  'IngressClass',
+  'NetworkPolicy',
+  'CustomResourceDefinition',
+] as const;
+export type InertKind = (typeof INERT_KINDS)[number];
 
-export function isIdle(kind: string): boolean {
-  return IDLE.some((one) => one === kind);
+export function isInertKind(kind: string): boolean {
+  return INERT_KINDS.some((inertKind) => inertKind === kind);
 }

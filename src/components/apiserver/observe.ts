@@ -1,18 +1,18 @@
 import type { SimEvent } from '../../kernel/types';
-import { describeTalk, flightOfTalk } from '../client/talk';
-import type { Described, Seen } from '../contract';
-import { short } from '../explanation';
-import { describeApi, flightOfApi, labelOfRequest } from '../kubeTalk';
+import { describeClientFlight, describeClientMessage } from '../client/talk';
+import type { ComponentObserver, EventDescription } from '../contract';
+import { getShortName } from '../explanation';
+import { describeApiEvent, describeApiMessage, formatRequestLabel } from '../kubeTalk';
 import type { ApiServerState, ApiServerView } from './types';
 
-/** What happens at API servers, in the words of the timeline. */
-export const apiserverSeen: Seen = {
+/** Describes API server events for the timeline and builds the server's view model. */
+export const apiserverObserver: ComponentObserver = {
   kinds: ['apiserver'],
-  describe,
-  flight: (body) => flightOfApi(body) ?? flightOfTalk(body),
+  describe: describeEvent,
+  describeMessage: (body) => describeApiMessage(body) ?? describeClientFlight(body),
 };
 
-function describe(event: SimEvent): Described {
+function describeEvent(event: SimEvent): EventDescription {
   const exited = event.notes.find(({ reason }) => reason === 'exited');
   if (exited !== undefined) {
     const label = `${exited.about} does not start: ${exited.data.why}`;
@@ -26,7 +26,7 @@ function describe(event: SimEvent): Described {
       readonly code: number;
       readonly message?: string;
     };
-    const label = `${labelOfRequest({ method, path })}: ${code}${message === undefined ? '' : ` ${message}`}`;
+    const label = `${formatRequestLabel({ method, path })}: ${code}${message === undefined ? '' : ` ${message}`}`;
     return {
       lane: 'api',
       shape: code >= 400 ? 'error' : 'response',
@@ -34,14 +34,14 @@ function describe(event: SimEvent): Described {
       visible: !path.includes('/leases'),
     };
   }
-  return describeTalk(event) ?? describeApi(event, 'api');
+  return describeClientMessage(event) ?? describeApiEvent(event, 'api');
 }
 
-const views = new WeakMap<ApiServerState, ApiServerView>();
+const viewCache = new WeakMap<ApiServerState, ApiServerView>();
 
-export function viewApiServer(id: string, state: ApiServerState): ApiServerView {
-  const known = views.get(state);
-  if (known !== undefined) return known;
+export function buildApiServerView(id: string, state: ApiServerState): ApiServerView {
+  const cached = viewCache.get(state);
+  if (cached !== undefined) return cached;
   const { name, status, cache, etcd, inFlight } = state;
   const view: ApiServerView = {
     kind: 'apiserver',
@@ -52,17 +52,17 @@ export function viewApiServer(id: string, state: ApiServerState): ApiServerView 
     machine: state.machine,
     failure: state.failure?.why ?? '',
     barred: state.options.barred,
-    tokenUsers: state.options.tokens.map((one) => one.name),
+    tokenUsers: state.options.tokens.map((tokenUser) => tokenUser.name),
     levels: state.fairness.levels.map(({ name, seats, rejected }) => {
-      const own = inFlight.filter(({ flow }) => flow?.level === name);
-      const waiting = own.filter(({ stage }) => stage === 'fairness').length;
-      return { name, seats, rejected, waiting, seated: own.length - waiting };
+      const levelRequests = inFlight.filter(({ flow }) => flow?.level === name);
+      const waiting = levelRequests.filter(({ stage }) => stage === 'fairness').length;
+      return { name, seats, rejected, waiting, seated: levelRequests.length - waiting };
     }),
-    endpoint: short(etcd.endpoints[etcd.at] ?? ''),
+    endpoint: getShortName(etcd.endpoints[etcd.at] ?? ''),
     revision: cache.revision,
     requests: inFlight.map(({ request, stage, since }) => ({
       id: request.id,
-      label: labelOfRequest(request),
+      label: formatRequestLabel(request),
       from: request.client,
       stage,
       since,
@@ -72,6 +72,6 @@ export function viewApiServer(id: string, state: ApiServerState): ApiServerView 
       resource: info.resource,
     })),
   };
-  views.set(state, view);
+  viewCache.set(state, view);
   return view;
 }

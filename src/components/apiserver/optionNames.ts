@@ -1,6 +1,7 @@
 /**
- * Every page knows these names, the first one too, which must not fetch the schemas of `commandLine.ts` for them.
- * Their records in `flags.ts` come with a cluster.
+ * Names of the modeled kube-apiserver flags. They are separate so that every page, including the
+ * landing page, can use them without loading the command-line schemas. The flag definitions load
+ * with a cluster.
  */
 export const FLAG_NAMES = [
   'enable-admission-plugins',

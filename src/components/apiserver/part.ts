@@ -1,65 +1,69 @@
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Component } from '../../kernel/types';
-import { CLOUD_MANAGER, CLOUD_RIGHTS } from '../cloud/types';
-import type { Parts, SimPart } from '../contract';
-import { memberId } from '../etcd/members';
+import { CLOUD_MANAGER, CLOUD_MANAGER_RULES } from '../cloud/types';
+import type { ComponentModule, ComponentModules } from '../contract';
+import { toMemberId } from '../etcd/members';
 import type { KubeSpec } from '../spec';
-import { fetchAdmissionCel } from './cel';
-import { outcomeOfObjects } from './objectOutcome';
-import { viewObjects } from './objects';
-import { viewApiServer } from './observe';
-import { fetchYaml } from './sim/bodyText';
-import { NO_CACHE } from './sim/cache';
-import { NO_FAIRNESS } from './sim/fairness';
-import { NO_OPTIONS } from './sim/options';
+import { loadAdmissionCel } from './cel';
+import { getObjectOutcome } from './objectOutcome';
+import { buildObjectViews } from './objects';
+import { buildApiServerView } from './observe';
+import { loadYamlParser } from './sim/bodyText';
+import { EMPTY_WATCH_CACHE } from './sim/cache';
+import { EMPTY_FAIRNESS_STATE } from './sim/fairness';
+import { DEFAULT_SERVER_OPTIONS } from './sim/options';
 import { apiServer } from './sim/server';
-import type { ApiServerState, Machine } from './types';
+import type { ApiServerHost, ApiServerState } from './types';
 
-/** kube-apiserver, as the simulation knows it. */
-export const apiserver: SimPart = {
+/** The component module of kube-apiserver. */
+export const apiserver: ComponentModule = {
   kinds: ['apiserver'],
-  // Whoever is founded here has an API server's state.
-  reacting: () => () => apiServer as unknown as Component,
-  found: ({ kube, etcd }, seed, _, parts) =>
+  // Every entity that this module creates has an ApiServerState.
+  createResolver: () => () => apiServer as unknown as Component,
+  bootstrap: ({ kube, etcd }, seed, _, parts) =>
     (kube?.apiserver.names ?? []).map((name, i) => ({
       id: `apiserver/${name}`,
-      // There are names only where there is a cluster.
+      // `kube` is not null if there are server names.
       state: {
         ...(parts?.storage?.addons && { addons: parts.storage.addons(kube as KubeSpec) }),
-        ...stateOf(name, kube as KubeSpec, seed, {
-          endpoints: etcd.members.map(memberId),
+        ...createInitialState(name, kube as KubeSpec, seed, {
+          endpoints: etcd.members.map(toMemberId),
           at: i,
         }),
         ...collectAddOns(kube as KubeSpec, parts),
       },
-      starts: true,
+      autoStart: true,
     })),
-  prepare: async (written) => {
-    const text = JSON.stringify(written);
-    // A request names the group in its path, a manifest in its version.
-    if (text.includes('admissionregistration')) await fetchAdmissionCel();
-    if (/application\/(apply-patch\+)?yaml/.test(text)) await fetchYaml();
+  prepare: async (scenario) => {
+    const text = JSON.stringify(scenario);
+    // The API group appears in a request's path or in a manifest's apiVersion.
+    if (text.includes('admissionregistration')) await loadAdmissionCel();
+    if (/application\/(apply-patch\+)?yaml/.test(text)) await loadYamlParser();
   },
-  machineOf: (id) => id.slice(id.indexOf('/') + 1),
+  getHost: (id) => id.slice(id.indexOf('/') + 1),
   *view({ world }) {
-    yield* viewObjects(world);
+    yield* buildObjectViews(world);
     for (const [id, slot] of world.entities)
-      if (id.startsWith('apiserver/')) yield [id, viewApiServer(id, slot.state as ApiServerState)];
+      if (id.startsWith('apiserver/'))
+        yield [id, buildApiServerView(id, slot.state as ApiServerState)];
   },
-  outcome: ({ world }) => outcomeOfObjects(world),
-  outcomeFrom: 'etcd',
+  outcome: ({ world }) => getObjectOutcome(world),
+  outcomeSourceKind: 'etcd',
 };
 
 /** The accounts to install beside the bootstrap policy. The field is absent when there are none. */
-function collectAddOns({ cloud }: KubeSpec, parts?: Parts): Pick<ApiServerState, 'addOns'> {
+function collectAddOns(
+  { cloud }: KubeSpec,
+  parts?: ComponentModules,
+): Pick<ApiServerState, 'addOns'> {
   const addOns = {
-    ...(cloud && { [CLOUD_MANAGER]: CLOUD_RIGHTS }),
+    ...(cloud && { [CLOUD_MANAGER]: CLOUD_MANAGER_RULES }),
     ...parts?.controllers?.accountRules,
   };
   return Object.keys(addOns).length === 0 ? {} : { addOns };
 }
 
-function stateOf(
+function createInitialState(
   name: string,
   { epoch, release, apiserver, kubelets, hasMetrics }: KubeSpec,
   seed: number,
@@ -73,8 +77,8 @@ function stateOf(
     epoch,
     seed,
     release,
-    machine: apiserver.machines[at] as Machine, // each name has one
-    options: NO_OPTIONS,
+    machine: apiserver.machines[at] as ApiServerHost, // there is one host per name
+    options: DEFAULT_SERVER_OPTIONS,
     failure: null,
     etcd: {
       endpoints,
@@ -84,9 +88,9 @@ function stateOf(
       sent: 0,
       calls: [],
     },
-    nodes: kubelets.map((one) => one.name),
+    nodes: kubelets.map((kubelet) => kubelet.name),
     ...(hasMetrics && { metrics: {} }),
-    cache: NO_CACHE,
+    cache: EMPTY_WATCH_CACHE,
     inFlight: [],
     seating: {},
     watchers: SortedMap.of(),
@@ -97,7 +101,7 @@ function stateOf(
     stocking: 0,
     masterLease: 0,
     unseen: [],
-    fairness: NO_FAIRNESS,
+    fairness: EMPTY_FAIRNESS_STATE,
     isServing: false,
   };
 }

@@ -1,84 +1,95 @@
+/** Reconstructs how requests passed through the API server's pipeline. */
+
 import { isSameJson } from '../../kernel/json';
 import type { SimEvent } from '../../kernel/types';
 import type { ApiRequest } from '../../kube/api';
 import type { KubeObject, Pod, Status } from '../../kube/types';
-import type { ClusterWorld, Moment, Past } from '../contract';
+import type { ClusterWorld, QueryContext, RunHistory } from '../contract';
 import type { KubectlState } from '../kubectl/types';
-import { lastNoted, runIndex } from '../noted';
-import { optionsOf } from './sim/options';
-import { overhear } from './sim/pipeline';
-import { nextStage } from './sim/requestChart';
-import { infoOf } from './sim/requestInfo';
-import type { ApiServerState, Decision, InFlight, Reply, Stage } from './types';
+import { createRunIndex, findLastNotedEvent } from '../noted';
+import { parseServerOptions } from './sim/options';
+import { observeReplies } from './sim/pipeline';
+import { getNextStage } from './sim/requestChart';
+import { parseRequestInfo } from './sim/requestInfo';
+import type {
+  ApiServerState,
+  AuthorizerDecision,
+  InFlightRequest,
+  Reply,
+  RequestStage,
+} from './types';
 
 /**
- * What became of a request, stage by stage. A run keeps nothing for this: the event in which it was answered is played
- * once more while somebody listens.
+ * What happened to a request at each stage. A run stores nothing for this: the event that produced
+ * the response is replayed with a listener attached.
  */
-export interface Passage extends Pick<ApiRequest, 'id' | 'method' | 'path'> {
+export interface RequestTrace extends Pick<ApiRequest, 'id' | 'method' | 'path'> {
   readonly verb: string;
-  /** `create pods/web`. */
-  readonly wish: string;
-  /** What it shows, the site whose script has sent it, and whom the server takes it for; '' = none. */
+  /** For example `create pods/web`. */
+  readonly summary: string;
+  /**
+   * The presented token and certificate, the browser origin, and the user that the server
+   * identified; '' = none.
+   */
   readonly token: string;
   readonly certificate: string;
   readonly origin: string;
   readonly user: string;
-  /** Whom it wants to act as; '' = itself. */
-  readonly as: string;
-  /** It was sent by hand. */
-  readonly isMine: boolean;
-  /** What it is about, as a role would name it: `pods/log`, or a path. */
+  /** The user to impersonate; '' = none. */
+  readonly impersonatedUser: string;
+  /** True if the request was sent from kubectl. */
+  readonly isManual: boolean;
+  /** The resource as a role would name it, such as `pods/log`, or a non-resource path. */
   readonly resource: string;
   readonly namespace: string;
   readonly name: string;
-  /** What its pod asks for beside an image: `privileged: true`. */
+  /** What the request's pod specifies besides an image, such as `privileged: true`. */
   readonly detail: string;
-  /** Of the modes of authorization, in the order in which they were asked. */
-  readonly decisions: readonly Decision[];
-  /** Where it waits or was answered; null = it is in no server. */
-  readonly stage: Step | null;
+  /** Decisions of the authorization modes, in the order in which they were consulted. */
+  readonly decisions: readonly AuthorizerDecision[];
+  /** The stage at which the request is waiting or was answered; null = it is not in a server. */
+  readonly stage: TraceStage | null;
   readonly steps: readonly {
-    readonly stage: Step;
-    readonly fate: Fate;
-    /** In the server's words, what matters most first. */
+    readonly stage: TraceStage;
+    readonly outcome: StageOutcome;
+    /** Details in the server's wording, most important first. */
     readonly facts: readonly string[];
-    readonly changes: readonly Difference[];
+    readonly changes: readonly MutationDiff[];
   }[];
-  /** The admission plugin that has refused it; '' = none. */
-  readonly refuser: string;
-  /** Its client has given up with this error; `isDown` = it has called a server that does not run. */
+  /** The admission plugin that rejected the request; '' = none. */
+  readonly rejectedBy: string;
+  /** The error with which the client gave up. `isDown` = the server it called was not running. */
   readonly loss?: { readonly error: string; readonly isDown: boolean };
-  readonly answer: {
+  readonly response: {
     readonly code: number;
     readonly reason: string;
     readonly message: string;
-    /** Headers, warnings and body; a list is left out. */
+    /** Headers, warnings and body. The body of a list is omitted. */
     readonly verbatim: string;
-    /** A browser lets a page of that origin read it. */
-    readonly isForPage: boolean;
+    /** True if a browser would let a page of the request's origin read the response. */
+    readonly isCorsAllowed: boolean;
   } | null;
 }
-export type Step = Exclude<Stage, 'answered'>;
-/** `idle` = there was nothing to do, `ahead` = it has not come so far. */
-export type Fate = 'passed' | 'idle' | 'stopped' | 'waiting' | 'ahead';
-interface Difference {
+export type TraceStage = Exclude<RequestStage, 'answered'>;
+/** `idle` = the stage had nothing to do; `ahead` = the request has not reached it. */
+export type StageOutcome = 'passed' | 'idle' | 'stopped' | 'waiting' | 'ahead';
+interface MutationDiff {
   readonly by: string;
   readonly lines: readonly string[];
 }
 
-interface Arrival {
+interface RequestArrival {
   readonly request: ApiRequest;
   readonly event: SimEvent;
   answered: { readonly event: number; readonly code: number } | null;
-  /** What was computed of it, by the option that was changed; '' = none. */
-  known?: Map<string, Passage | null>;
-  /** As it found it; looked up once. */
+  /** Computed traces by changed flag; '' = no change. */
+  traceCache?: Map<string, RequestTrace | null>;
+  /** The server's state when the request arrived, looked up once. */
   server?: ApiServerState;
 }
 
-const arrivalsOf = runIndex(
-  () => ({ all: [] as Arrival[], open: new Map<string, Arrival>() }),
+const getArrivalIndex = createRunIndex(
+  () => ({ all: [] as RequestArrival[], open: new Map<string, RequestArrival>() }),
   ({ all, open }, event) => {
     if (!event.to.startsWith('apiserver/')) return;
     if (event.body.type === 'ApiRequest') {
@@ -95,252 +106,303 @@ const arrivalsOf = runIndex(
   },
 );
 
-function newest({ history, step }: Moment, isMeant: (request: ApiRequest) => boolean) {
-  return arrivalsOf(history).all.findLast(
-    ({ event, request }) => event.id < step && isMeant(request),
+function findLastArrival(
+  { history, step }: QueryContext,
+  predicate: (request: ApiRequest) => boolean,
+) {
+  return getArrivalIndex(history).all.findLast(
+    ({ event, request }) => event.id < step && predicate(request),
   );
 }
 
-/** Of a request that may still be on its way. */
-export function passageOf(moment: Moment, request: ApiRequest): Passage {
+/** Returns the trace of a request, which may still be in transit. */
+export function getRequestTrace(moment: QueryContext, request: ApiRequest): RequestTrace {
   const { history, world, step } = moment;
-  const arrival = newest(moment, ({ id }) => id === request.id);
-  if (arrival === undefined) return withLoss(moment, described(request));
+  const arrival = findLastArrival(moment, ({ id }) => id === request.id);
+  if (arrival === undefined) return addClientError(moment, buildTrace(request));
   const { answered } = arrival;
   if (answered === null || answered.event >= step)
-    return withLoss(moment, waitingIn(world, arrival));
-  const heard = remembered(arrival, '', () => {
-    // Reaching the world before it is not what is listened to.
+    return addClientError(moment, tracePendingRequest(world, arrival));
+  const replayed = getCachedTrace(arrival, '', () => {
+    // Compute the preceding world first, so that the listener does not observe that replay.
     history.worldAt(answered.event);
-    return answerDuring(request, () => history.rerun(answered.event));
+    return captureTrace(request, () => history.rerun(answered.event));
   });
-  return heard ?? described(request);
+  return replayed ?? buildTrace(request);
 }
 
-const lossesOf = runIndex(
+const getLostRequests = createRunIndex(
   () => new Map<unknown, { event: SimEvent; error: string }>(),
-  (all, event) => {
+  (losses, event) => {
     for (const { reason, data } of event.notes)
-      if (reason === 'unanswered') all.set(data.request, { event, error: String(data.error) });
+      if (reason === 'unanswered') losses.set(data.request, { event, error: String(data.error) });
   },
 );
 
-function withLoss({ history, step }: Moment, passage: Passage): Passage {
-  const lost = lossesOf(history).get(passage.id);
-  if (lost === undefined || lost.event.id >= step) return passage;
+function addClientError({ history, step }: QueryContext, trace: RequestTrace): RequestTrace {
+  const lost = getLostRequests(history).get(trace.id);
+  if (lost === undefined || lost.event.id >= step) return trace;
   const isDown = lost.event.causes
     .flatMap((id) => history.event(id)?.notes ?? [])
     .some(({ reason, data }) => reason === 'dropped' && data.reason === 'stopped');
-  return { ...passage, loss: { error: lost.error, isDown } };
+  return { ...trace, loss: { error: lost.error, isDown } };
 }
 
-function remembered(arrival: Arrival, option: string, compute: () => Passage | null) {
-  arrival.known ??= new Map();
-  if (!arrival.known.has(option)) arrival.known.set(option, compute());
-  return arrival.known.get(option) ?? null;
+function getCachedTrace(
+  arrival: RequestArrival,
+  option: string,
+  compute: () => RequestTrace | null,
+) {
+  arrival.traceCache ??= new Map();
+  if (!arrival.traceCache.has(option)) arrival.traceCache.set(option, compute());
+  return arrival.traceCache.get(option) ?? null;
 }
 
-export function serverIn(world: ClusterWorld, id: string): ApiServerState {
-  return world.entities.get(id)?.state as ApiServerState; // ids of servers come from the run
+export function getApiServerState(world: ClusterWorld, id: string): ApiServerState {
+  return world.entities.get(id)?.state as ApiServerState; // server IDs come from the run
 }
 
-function waitingIn(world: ClusterWorld, { request, event }: Arrival): Passage {
-  return described(
+function tracePendingRequest(
+  world: ClusterWorld,
+  { request, event }: RequestArrival,
+): RequestTrace {
+  return buildTrace(
     request,
-    serverIn(world, event.to).inFlight.find((one) => one.request.id === request.id),
+    getApiServerState(world, event.to).inFlight.find(
+      (pending) => pending.request.id === request.id,
+    ),
   );
 }
 
-function answerDuring(request: ApiRequest, play: () => void): Passage | null {
-  let passage: Passage | null = null;
-  overhear((flight, reply) => {
-    if (flight.request.id === request.id) passage = described(request, flight, reply);
+function captureTrace(request: ApiRequest, play: () => void): RequestTrace | null {
+  let trace: RequestTrace | null = null;
+  observeReplies((inFlight, reply) => {
+    if (inFlight.request.id === request.id) trace = buildTrace(request, inFlight, reply);
   }, play);
-  return passage;
+  return trace;
 }
 
-/** A supposed run goes on until the answer, but no longer than any write may take, nor for more events than this. */
-const SUPPOSED = { micros: 35_000_000, events: 20_000 };
+/**
+ * A what-if run continues until the response, but no longer than a write may take and for no more
+ * than this many events.
+ */
+const WHAT_IF_LIMITS = { micros: 35_000_000, events: 20_000 };
 
-/** The whole cluster plays on from the request's arrival, as if its server had been started with `--name=value`. */
-function supposing(history: Past, arrival: Arrival, option: string): Passage | null {
+/**
+ * Replays the whole cluster from the request's arrival as if the server had been started with
+ * `--name=value`.
+ */
+function traceWhatIf(
+  history: RunHistory,
+  arrival: RequestArrival,
+  option: string,
+): RequestTrace | null {
   const { request, event } = arrival;
   const before = history.worldAt(event.id);
-  const server = serverIn(before, event.to);
+  const server = getApiServerState(before, event.to);
   const [, name = '', value = ''] = /^--([^=]+)=(.*)$/.exec(option) ?? [];
-  const read = optionsOf({ ...server.machine, flags: { ...server.machine.flags, [name]: value } });
+  const parsedOptions = parseServerOptions({
+    ...server.machine,
+    flags: { ...server.machine.flags, [name]: value },
+  });
   const slot = before.entities.get(event.to);
-  if (typeof read === 'string' || slot === undefined) return null;
-  // The file may have been edited since it was read: that would be a second change.
-  const options = name === 'token-auth-file' ? read : { ...read, tokens: server.options.tokens };
+  if (typeof parsedOptions === 'string' || slot === undefined) return null;
+  // Keep the loaded tokens: the file may have been edited since startup, which would be a second
+  // change.
+  const options =
+    name === 'token-auth-file'
+      ? parsedOptions
+      : { ...parsedOptions, tokens: server.options.tokens };
   let world = {
     ...before,
     entities: before.entities.with(event.to, { ...slot, state: { ...server, options } }),
   };
-  const passage = answerDuring(request, () => {
-    world = history.suppose(world, {
-      at: event.at + SUPPOSED.micros,
-      step: event.id + SUPPOSED.events,
+  const trace = captureTrace(request, () => {
+    world = history.simulateWhatIf(world, {
+      at: event.at + WHAT_IF_LIMITS.micros,
+      step: event.id + WHAT_IF_LIMITS.events,
       when: ({ notes }) =>
         notes.some(({ reason, data }) => reason === 'replied' && data.request === request.id),
     });
   });
-  return passage ?? waitingIn(world, arrival);
+  return trace ?? tracePendingRequest(world, arrival);
 }
 
-/** Single changes of a server's command line that can decide about one request. */
-function alternatives({ options }: ApiServerState, { origin, refuser, steps }: Passage): string[] {
-  const [on, off] = [options['enable-admission-plugins'], options['disable-admission-plugins']];
-  const involved = [refuser, ...steps.flatMap(({ changes }) => changes.map(({ by }) => by))];
-  const without = (plugin: string) =>
-    on.includes(plugin)
-      ? `--enable-admission-plugins=${on.filter((one) => one !== plugin)}`
-      : `--disable-admission-plugins=${[...off, plugin]}`;
-  const offered = [
-    // Only plugins have such names.
-    ...involved.filter((by) => /^[A-Z]\w+$/.test(by)).map(without),
-    ...off.map((plugin) => `--disable-admission-plugins=${off.filter((one) => one !== plugin)}`),
+/** Lists the single flag changes that could alter the outcome of a request. */
+function listFlagAlternatives(
+  { options }: ApiServerState,
+  { origin, rejectedBy, steps }: RequestTrace,
+): string[] {
+  const [enabled, disabled] = [
+    options['enable-admission-plugins'],
+    options['disable-admission-plugins'],
+  ];
+  const involved = [rejectedBy, ...steps.flatMap(({ changes }) => changes.map(({ by }) => by))];
+  const disablePlugin = (plugin: string) =>
+    enabled.includes(plugin)
+      ? `--enable-admission-plugins=${enabled.filter((name) => name !== plugin)}`
+      : `--disable-admission-plugins=${[...disabled, plugin]}`;
+  const candidates = [
+    // Only admission plugins have capitalized names.
+    ...involved.filter((by) => /^[A-Z]\w+$/.test(by)).map(disablePlugin),
+    ...disabled.map(
+      (plugin) => `--disable-admission-plugins=${disabled.filter((name) => name !== plugin)}`,
+    ),
     ...['AlwaysPullImages']
-      .filter((plugin) => ![...on, ...off].includes(plugin))
-      .map((plugin) => `--enable-admission-plugins=${[...on, plugin]}`),
+      .filter((plugin) => ![...enabled, ...disabled].includes(plugin))
+      .map((plugin) => `--enable-admission-plugins=${[...enabled, plugin]}`),
     `--allow-privileged=${!options['allow-privileged']}`,
     `--anonymous-auth=${!options['anonymous-auth']}`,
     ...['AlwaysAllow', 'AlwaysDeny', 'RBAC', 'Node,RBAC']
       .filter((modes) => modes !== options['authorization-mode'].join())
       .map((modes) => `--authorization-mode=${modes}`),
   ];
-  if (options['token-auth-file'] !== '') offered.push('--token-auth-file=');
-  if (options['cors-allowed-origins'].length > 0) offered.push('--cors-allowed-origins=');
-  if (origin !== '') offered.push(`--cors-allowed-origins=^${origin.replaceAll('.', '\\.')}$`);
-  return [...new Set(offered)];
+  if (options['token-auth-file'] !== '') candidates.push('--token-auth-file=');
+  if (options['cors-allowed-origins'].length > 0) candidates.push('--cors-allowed-origins=');
+  if (origin !== '') candidates.push(`--cors-allowed-origins=^${origin.replaceAll('.', '\\.')}$`);
+  return [...new Set(candidates)];
 }
 
-export type Among = 'all' | 'refused' | 'changes' | 'mine';
-export interface PipelineAsk {
-  /** Its id; '' = the newest, and among all of them kubectl's. */
+export type RequestFilter = 'all' | 'refused' | 'changes' | 'mine';
+export interface PipelineQuery {
+  /** Request ID; '' = the newest, preferring kubectl's when the list is unfiltered. */
   readonly request: string;
-  readonly among: Among;
+  readonly among: RequestFilter;
   readonly search: string;
-  /** One of the answer's `options`; anything else = none. */
+  /** One of the result's `options`; any other value means none. */
   readonly option: string;
 }
 
-/** So many are listed; older ones are found by their words. */
-const LISTED = 60;
+/** Older requests can be found by searching. */
+const MAX_LISTED_REQUESTS = 60;
 
-const isMine = ({ client }: ApiRequest) => client.startsWith('kubectl/');
+const isFromKubectl = ({ client }: ApiRequest) => client.startsWith('kubectl/');
 
-function listed({ history, step, world }: Moment, { among, search }: PipelineAsk) {
-  const { all } = arrivalsOf(history);
+function listRequests({ history, step, world }: QueryContext, { among, search }: PipelineQuery) {
+  const { all } = getArrivalIndex(history);
   const words = search.toLowerCase().match(/\S+/g) ?? [];
-  const rows: { id: string; at: number; code: number | null; wish: string; who: string }[] = [];
-  for (let i = all.length - 1; i >= 0 && rows.length < LISTED; i -= 1) {
-    const { request, event, answered } = all[i] as Arrival; // within the list
+  const rows: { id: string; at: number; code: number | null; summary: string; sender: string }[] =
+    [];
+  for (let i = all.length - 1; i >= 0 && rows.length < MAX_LISTED_REQUESTS; i -= 1) {
+    const { request, event, answered } = all[i] as RequestArrival; // the index is in range
     const { id, method, path } = request;
     const code = answered !== null && answered.event < step ? answered.code : null;
-    const isRefused = (code ?? 0) >= 400;
-    const fits = {
+    const isRejected = (code ?? 0) >= 400;
+    const filterMatches = {
       all: true,
-      refused: isRefused,
+      refused: isRejected,
       changes: method !== 'GET',
-      mine: isMine(request),
+      mine: isFromKubectl(request),
     };
-    // Leases are renewed all the time.
-    const isRoutine = path.includes('/leases') && !isRefused && !fits.mine && words.length === 0;
-    if (event.id >= step || !fits[among] || isRoutine) continue;
-    const who = senderOf(request, code, serverIn(world, event.to));
-    const row = { id, at: event.at, code, wish: wishOf(request), who };
-    const text = `${code} ${row.wish} ${row.who} ${path}`.toLowerCase();
-    // What was sent again stands once.
-    if (words.every((word) => text.includes(word)) && !rows.some((one) => one.id === id))
+    // Hide the constant lease renewals.
+    const isRoutine =
+      path.includes('/leases') && !isRejected && !filterMatches.mine && words.length === 0;
+    if (event.id >= step || !filterMatches[among] || isRoutine) continue;
+    const sender = describeSender(request, code, getApiServerState(world, event.to));
+    const row = { id, at: event.at, code, summary: summarizeRequest(request), sender };
+    const text = `${code} ${row.summary} ${row.sender} ${path}`.toLowerCase();
+    // List a retried request only once.
+    if (words.every((word) => text.includes(word)) && !rows.some((other) => other.id === id))
       rows.push(row);
   }
   return rows;
 }
 
-/** Requests up to now, the newest first; one of them in full, and what another option would have made of it. */
-export function pipelineOf(moment: Moment, ask: PipelineAsk) {
+/**
+ * Returns the requests so far, newest first, the trace of one of them, and its what-if trace for a
+ * changed flag.
+ */
+export function queryPipeline(moment: QueryContext, query: PipelineQuery) {
   const { history } = moment;
-  const requests = listed(moment, ask);
-  const byId = (wanted = '') =>
-    wanted === '' ? undefined : newest(moment, ({ id }) => id === wanted);
-  const isOpen = ask.among === 'all' && ask.search === '';
-  const chosen = byId(ask.request);
-  const coming = chosen === undefined && isOpen ? onItsWay(moment) : null;
-  const arrival = chosen ?? (isOpen ? newest(moment, isMine) : undefined) ?? byId(requests[0]?.id);
-  if (coming !== null || arrival === undefined)
-    return { requests, passage: coming, variant: null, option: '', options: [] as string[] };
-  const passage = passageOf(moment, arrival.request);
-  arrival.server ??= serverIn(history.worldAt(arrival.event.id), arrival.event.to);
-  // No option decides about what no server has read.
+  const requests = listRequests(moment, query);
+  const byId = (requestId = '') =>
+    requestId === '' ? undefined : findLastArrival(moment, ({ id }) => id === requestId);
+  const isUnfiltered = query.among === 'all' && query.search === '';
+  const chosen = byId(query.request);
+  const inTransit = chosen === undefined && isUnfiltered ? traceRequestInTransit(moment) : null;
+  const arrival =
+    chosen ??
+    (isUnfiltered ? findLastArrival(moment, isFromKubectl) : undefined) ??
+    byId(requests[0]?.id);
+  if (inTransit !== null || arrival === undefined)
+    return { requests, trace: inTransit, variant: null, option: '', options: [] as string[] };
+  const trace = getRequestTrace(moment, arrival.request);
+  arrival.server ??= getApiServerState(history.worldAt(arrival.event.id), arrival.event.to);
+  // No flag affects a request that no server has read.
   const options =
-    passage.loss && passage.stage === null ? [] : alternatives(arrival.server, passage);
-  const variant = options.includes(ask.option)
-    ? remembered(arrival, ask.option, () => supposing(history, arrival, ask.option))
+    trace.loss && trace.stage === null ? [] : listFlagAlternatives(arrival.server, trace);
+  const variant = options.includes(query.option)
+    ? getCachedTrace(arrival, query.option, () => traceWhatIf(history, arrival, query.option))
     : null;
-  return { requests, passage, variant, option: ask.option, options };
+  return { requests, trace, variant, option: query.option, options };
 }
 
-const KUBECTL = 'kubectl/kubectl';
+const KUBECTL_ID = 'kubectl/kubectl';
 
-interface Sent {
+interface SentRequest {
   readonly event: number;
   readonly request: ApiRequest | undefined;
-  readonly isYours: boolean;
+  readonly usesOwnCertificate: boolean;
   readonly world: ClusterWorld;
 }
-/** By the event of its sending: a picture that plays asks four times a second. */
-const sendings = new WeakMap<object, Sent>();
+/** Cached by sending event, because a playing figure queries four times a second. */
+const sentRequestCache = new WeakMap<object, SentRequest>();
 
-/** The request that was last sent with the verb `request`. */
-export function lastSent({ history, step }: Moment): Sent | null {
-  const event = history.event(lastNoted(history, step, 'asked', 'kubectl') ?? -1);
+/** Returns the last request sent with the `request` action. */
+export function findLastSentRequest({ history, step }: QueryContext): SentRequest | null {
+  const event = history.event(findLastNotedEvent(history, step, 'asked', 'kubectl') ?? -1);
   if (event === undefined) return null;
-  const known = sendings.get(event);
-  if (known !== undefined) return known;
+  const cached = sentRequestCache.get(event);
+  if (cached !== undefined) return cached;
   const world = history.worldAt(event.id + 1);
   const id = event.notes.find(({ reason }) => reason === 'asked')?.data.request;
-  const kubectl = world.entities.get(KUBECTL)?.state as KubectlState; // it has just asked
+  const kubectl = world.entities.get(KUBECTL_ID)?.state as KubectlState; // kubectl exists, since it just sent the request
   const { calls, credentials } = kubectl.connection;
-  const request = calls.find((one) => one.request.id === id)?.request;
-  const sent = { event: event.id, request, world, isYours: request?.credentials === credentials };
-  sendings.set(event, sent);
+  const request = calls.find((call) => call.request.id === id)?.request;
+  const sent = {
+    event: event.id,
+    request,
+    world,
+    usesOwnCertificate: request?.credentials === credentials,
+  };
+  sentRequestCache.set(event, sent);
   return sent;
 }
 
-/** What kubectl has sent last, while no server has got it. */
-function onItsWay(moment: Moment): Passage | null {
-  const kubectl = moment.world.entities.get(KUBECTL)?.state as KubectlState | undefined;
-  // One that has never got a connection is no call any more.
-  const sent = lastSent(moment);
-  const isNewest = sent !== null && sent.event > (newest(moment, isMine)?.event.id ?? -1);
+/** Returns the trace of kubectl's last request if no server has received it. */
+function traceRequestInTransit(moment: QueryContext): RequestTrace | null {
+  const kubectl = moment.world.entities.get(KUBECTL_ID)?.state as KubectlState | undefined;
+  // A request that never got a connection has already been removed from `calls`.
+  const sent = findLastSentRequest(moment);
+  const isNewest =
+    sent !== null && sent.event > (findLastArrival(moment, isFromKubectl)?.event.id ?? -1);
   const request =
     kubectl?.connection.calls.at(-1)?.request ?? (isNewest ? sent.request : undefined);
-  return request && !newest(moment, ({ id }) => id === request.id)
-    ? passageOf(moment, request)
+  return request && !findLastArrival(moment, ({ id }) => id === request.id)
+    ? getRequestTrace(moment, request)
     : null;
 }
 
-function wishOf(request: ApiRequest): string {
-  const { isResource, verb, resource, subresource, name, path } = infoOf(request);
+function summarizeRequest(request: ApiRequest): string {
+  const { isResource, verb, resource, subresource, name, path } = parseRequestInfo(request);
   if (!isResource) return `${request.method.toLowerCase()} ${path}`;
-  return `${verb} ${[resource, name || nameIn(request), subresource].filter(Boolean).join('/')}`;
+  return `${verb} ${[resource, name || getNameFromBody(request), subresource].filter(Boolean).join('/')}`;
 }
 
-function nameIn({ body }: ApiRequest): string {
-  const { metadata } = (body ?? {}) as Partial<KubeObject>; // or anything else: only texts are taken
+function getNameFromBody({ body }: ApiRequest): string {
+  const { metadata } = (body ?? {}) as Partial<KubeObject>; // the body can be anything; only strings are used
   const name = metadata?.name || metadata?.generateName;
   return typeof name === 'string' ? name : '';
 }
 
-export function detailOf(body: unknown): string {
-  // Nobody has checked it yet, so it is read as text.
+export function describePodDetail(body: unknown): string {
+  // The body is not validated yet, so it is searched as text.
   const text = JSON.stringify((body as Partial<Pod> | null | undefined)?.spec ?? {});
   const [, name, value] = /"(privileged|containerPort)":(\w+)/.exec(text) ?? [];
   return name === undefined ? '' : `${name}: ${value}`;
 }
 
-function shownBy({ credentials }: ApiRequest) {
+function getPresentedCredentials({ credentials }: ApiRequest) {
   return {
     token: credentials !== null && 'token' in credentials ? credentials.token : '',
     certificate:
@@ -350,103 +412,120 @@ function shownBy({ credentials }: ApiRequest) {
   };
 }
 
-/** In whose name it asks: `replicaset-controller`, `bob (--as)`. A token is no name; '' = nobody is known. */
-function senderOf(request: ApiRequest, code: number | null, { options }: ApiServerState): string {
+/**
+ * Names a request's sender, such as `replicaset-controller` or `bob (--as)`. A token is resolved to
+ * its user; '' = unknown.
+ */
+function describeSender(
+  request: ApiRequest,
+  code: number | null,
+  { options }: ApiServerState,
+): string {
   const { credentials, headers } = request;
   if (code === 401) return '';
-  const brief = (user: string) => user.replace(/^.*:/, '');
-  const as = headers?.['impersonate-user'];
-  if (as) return `${brief(as)} (--as)`;
+  const shortenUser = (user: string) => user.replace(/^.*:/, '');
+  const impersonated = headers?.['impersonate-user'];
+  if (impersonated) return `${shortenUser(impersonated)} (--as)`;
   if (credentials !== null && 'account' in credentials) return credentials.account;
-  const { token, certificate } = shownBy(request);
-  if (token === '') return brief(certificate || 'anonymous');
-  return brief(options.tokens.find((one) => one.token === token)?.name ?? subjectOf(token));
+  const { token, certificate } = getPresentedCredentials(request);
+  if (token === '') return shortenUser(certificate || 'anonymous');
+  return shortenUser(
+    options.tokens.find((tokenUser) => tokenUser.token === token)?.name ?? getTokenSubject(token),
+  );
 }
 
-function subjectOf(token: string): string {
+function getTokenSubject(token: string): string {
   const [, claims = ''] = token.split('.');
   try {
     return String(JSON.parse(atob(claims.replaceAll('-', '+').replaceAll('_', '/'))).sub);
   } catch {
-    // From a token file that the server has forgotten since.
+    // Not a JWT: the token came from a token file that the server no longer has.
     return 'token';
   }
 }
 
-/** The stages that the chart leads a request through. */
-function wayOf(isRead: boolean): Step[] {
-  const way: Step[] = [];
-  for (let stage: Stage = 'cors'; stage !== 'answered'; ) {
-    way.push(stage);
+/** Lists the stages that the statechart takes a read or a write through. */
+function listStages(isRead: boolean): TraceStage[] {
+  const stages: TraceStage[] = [];
+  for (let stage: RequestStage = 'cors'; stage !== 'answered'; ) {
+    stages.push(stage);
     if (stage === 'storage' || stage === 'reading') break;
-    stage = nextStage(stage, isRead && stage === 'negotiation' ? 'READS' : 'PASSED');
+    stage = getNextStage(stage, isRead && stage === 'negotiation' ? 'READS' : 'PASSED');
   }
-  return way;
+  return stages;
 }
 
-function described(request: ApiRequest, flight?: InFlight, reply?: Reply): Passage {
+function buildTrace(request: ApiRequest, inFlight?: InFlightRequest, reply?: Reply): RequestTrace {
   const { id, method, path, headers } = request;
-  const info = infoOf(request);
+  const info = parseRequestInfo(request);
   const { verb, namespace, resource, subresource } = info;
-  const way = wayOf(['get', 'list', 'watch'].includes(verb));
-  const reached = way.indexOf(flight?.stage as Step); // -1 where it is in no server
-  const end = flight && reply && isStoresWord(flight, reply) ? way.length - 1 : reached;
-  const steps = way.map((stage, i): Passage['steps'][number] => {
-    if (flight === undefined || i > end) return { stage, fate: 'ahead', facts: [], changes: [] };
-    const isOver = i < end || (reply !== undefined && reply.code < 400);
-    const facts = factsAt(stage, flight, i === end, reply).filter((fact): fact is string =>
+  const stages = listStages(['get', 'list', 'watch'].includes(verb));
+  const reached = stages.indexOf(inFlight?.stage as TraceStage); // -1 if the request is not in a server
+  const end = inFlight && reply && isStorageError(inFlight, reply) ? stages.length - 1 : reached;
+  const steps = stages.map((stage, i): RequestTrace['steps'][number] => {
+    if (inFlight === undefined || i > end)
+      return { stage, outcome: 'ahead', facts: [], changes: [] };
+    const isComplete = i < end || (reply !== undefined && reply.code < 400);
+    const facts = getStageFacts(stage, inFlight, i === end, reply).filter((fact): fact is string =>
       Boolean(fact),
     );
-    const held = reply === undefined ? 'waiting' : 'stopped';
-    const isSkipped = i >= reached && i < end && flight.tries === 0;
-    const changes = changesAt(stage, flight);
+    const haltedOutcome = reply === undefined ? 'waiting' : 'stopped';
+    const isSkipped = i >= reached && i < end && inFlight.tries === 0;
+    const changes = getStageDiffs(stage, inFlight);
     const passed =
-      (isSkipped || OPTIONAL.includes(stage)) && facts.length + changes.length === 0
+      (isSkipped || CONDITIONAL_STAGES.includes(stage)) && facts.length + changes.length === 0
         ? 'idle'
         : 'passed';
-    return { stage, fate: isOver ? passed : held, facts, changes };
+    return { stage, outcome: isComplete ? passed : haltedOutcome, facts, changes };
   });
   return {
     ...{ id, method, path, verb, namespace, steps },
-    ...shownBy(request),
-    wish: wishOf(request),
+    ...getPresentedCredentials(request),
+    summary: summarizeRequest(request),
     origin: headers?.origin ?? '',
-    user: flight?.user?.name ?? '',
-    as: headers?.['impersonate-user'] ?? '',
-    isMine: isMine(request),
+    user: inFlight?.user?.name ?? '',
+    impersonatedUser: headers?.['impersonate-user'] ?? '',
+    isManual: isFromKubectl(request),
     resource: info.isResource ? `${resource}${subresource && '/'}${subresource}` : info.path,
-    name: info.name || nameIn(request),
-    detail: detailOf(request.body),
-    decisions: end < way.indexOf('authorization') ? [] : (flight?.decisions ?? []),
-    stage: way[end] ?? null,
-    refuser: flight?.refusedBy ?? '',
-    answer: flight === undefined || reply === undefined ? null : answerOf(flight, reply),
+    name: info.name || getNameFromBody(request),
+    detail: describePodDetail(request.body),
+    decisions: end < stages.indexOf('authorization') ? [] : (inFlight?.decisions ?? []),
+    stage: stages[end] ?? null,
+    rejectedBy: inFlight?.refusedBy ?? '',
+    response:
+      inFlight === undefined || reply === undefined ? null : describeResponse(inFlight, reply),
   };
 }
 
-/** Missing, taken or changed meanwhile: that is what etcd has said, though the model learns it at the start of a try. */
-function isStoresWord({ stage, refusedBy }: InFlight, { code, body }: Reply): boolean {
-  const isTry = stage === 'mutation' || stage === 'validation';
-  // A conflict between field managers has causes.
+/**
+ * True for not-found, already-exists and conflict errors. They belong to the storage stage,
+ * although the model detects them at the start of an attempt.
+ */
+function isStorageError({ stage, refusedBy }: InFlightRequest, { code, body }: Reply): boolean {
+  const isWriteAttempt = stage === 'mutation' || stage === 'validation';
+  // A field manager conflict, unlike these, has causes.
   return (
-    isTry && refusedBy === '' && (code === 404 || code === 409) && !(body as Status).details?.causes
+    isWriteAttempt &&
+    refusedBy === '' &&
+    (code === 404 || code === 409) &&
+    !(body as Status).details?.causes
   );
 }
 
-/** These work only for requests that give them a reason. */
-const OPTIONAL: readonly Step[] = ['cors', 'audit', 'impersonation', 'fairness'];
+/** Stages that act only on certain requests. */
+const CONDITIONAL_STAGES: readonly TraceStage[] = ['cors', 'audit', 'impersonation', 'fairness'];
 const ALLOW_ORIGIN = 'access-control-allow-origin';
 
-function factsAt(
-  stage: Step,
-  flight: InFlight,
+function getStageFacts(
+  stage: TraceStage,
+  inFlight: InFlightRequest,
   isLast: boolean,
   reply?: Reply,
 ): readonly (string | false | undefined)[] {
-  const { request, info, identity, user, decisions = [], kind, flow } = flight;
+  const { request, info, identity, user, decisions = [], kind, flow } = inFlight;
   const { headers = {} } = request;
   const fact = (name: string, value: string | undefined) => value && `${name}: ${value}`;
-  const decided = decisions
+  const decisionLines = decisions
     .toReversed()
     .map(
       ({ mode, isAllowed, reason }) => reason || `${mode}: ${isAllowed ? 'Allow' : 'NoOpinion'}`,
@@ -456,7 +535,7 @@ function factsAt(
     case 'cors':
       return [
         fact('origin', headers.origin),
-        fact(ALLOW_ORIGIN, (flight.headers ?? reply?.headers)?.[ALLOW_ORIGIN]),
+        fact(ALLOW_ORIGIN, (inFlight.headers ?? reply?.headers)?.[ALLOW_ORIGIN]),
       ];
     case 'authentication':
       return [
@@ -466,9 +545,9 @@ function factsAt(
         fact('by', identity?.by),
       ];
     case 'audit':
-      return [fact('audit-id', flight.headers?.['audit-id'])];
+      return [fact('audit-id', inFlight.headers?.['audit-id'])];
     case 'impersonation':
-      if (isLast) return decided.toReversed();
+      if (isLast) return decisionLines.toReversed();
       return 'impersonate-user' in headers
         ? [fact('user', user?.name), fact('groups', user?.groups.join(', '))]
         : [];
@@ -479,18 +558,21 @@ function factsAt(
         fact('flow', flow?.distinguisher),
       ];
     case 'authorization':
-      return decided;
+      return decisionLines;
     case 'routing':
       return [kind === null ? info.path : `${kind.apiVersion} ${kind.kind} ${info.subresource}`];
     case 'negotiation':
       return [fact('content-type', headers['content-type']), fact('accept', headers.accept)];
     case 'decoding':
-      return [fact('kind', flight.sent?.kind), fact('fieldValidation', info.query.fieldValidation)];
+      return [
+        fact('kind', inFlight.sent?.kind),
+        fact('fieldValidation', info.query.fieldValidation),
+      ];
     case 'naming':
       return [fact('namespace', info.namespace), fact('name', info.name)];
     case 'mutation':
     case 'admission':
-      return [isLast && fact('plugin', flight.refusedBy || flight.paused?.plugin)];
+      return [isLast && fact('plugin', inFlight.refusedBy || inFlight.paused?.plugin)];
     case 'validation':
       return isLast
         ? (details?.causes ?? []).map(({ field, message }) => `${field}: ${message}`)
@@ -504,70 +586,79 @@ function factsAt(
   }
 }
 
-const REASONS: Readonly<Record<number, string>> = {
+const STATUS_TEXTS: Readonly<Record<number, string>> = {
   200: 'OK',
   201: 'Created',
   202: 'Accepted',
   204: 'No Content',
 };
 
-function answerOf(flight: InFlight, { code, body, headers: own }: Reply): Passage['answer'] {
-  const headers = { ...flight.headers, ...own };
+function describeResponse(
+  inFlight: InFlightRequest,
+  { code, body, headers: replyHeaders }: Reply,
+): RequestTrace['response'] {
+  const headers = { ...inFlight.headers, ...replyHeaders };
   const isText = typeof body === 'string';
   const { reason = '', message = '' } = (
     code < 400 ? {} : isText ? { message: body } : body
   ) as Partial<Status>;
   const lines = [
     ...Object.entries(headers).map(([name, value]) => `${name}: ${value}`),
-    ...flight.warnings.map((text) => `warning: 299 - ${JSON.stringify(text)}`),
+    ...inFlight.warnings.map((text) => `warning: 299 - ${JSON.stringify(text)}`),
   ];
-  if (code >= 400 || !['list', 'watch'].includes(flight.info.verb))
+  if (code >= 400 || !['list', 'watch'].includes(inFlight.info.verb))
     lines.push(isText ? body : JSON.stringify(body, null, 2));
   return {
     code,
-    reason: REASONS[code] ?? reason,
+    reason: STATUS_TEXTS[code] ?? reason,
     message,
     verbatim: lines.join('\n'),
-    isForPage: ALLOW_ORIGIN in headers,
+    isCorsAllowed: ALLOW_ORIGIN in headers,
   };
 }
 
-/** The strategy prepares an object right before it is validated; all others change it at mutating admission. */
-function changesAt(stage: Step, { mutations, existing, info }: InFlight): Difference[] {
+/**
+ * The strategy prepares an object just before validation. All other changes happen in mutating
+ * admission.
+ */
+function getStageDiffs(
+  stage: TraceStage,
+  { mutations, existing, info }: InFlightRequest,
+): MutationDiff[] {
   return mutations.flatMap(({ by, object }, i) => {
     const before = mutations[i - 1]?.object ?? (info.verb === 'create' ? null : existing);
     if (before === null || stage !== (by === 'strategy' ? 'validation' : 'mutation')) return [];
-    const lines = differences(before, object, '');
+    const lines = diffJson(before, object, '');
     return lines.length === 0 ? [] : [{ by, lines }];
   });
 }
 
-/** `+ spec.priority: 0`, field by field; a list that is new, item by item. */
-function differences(before: unknown, after: unknown, path: string): string[] {
+/** Lists changed fields as lines such as `+ spec.priority: 0`. A new list is shown item by item. */
+function diffJson(before: unknown, after: unknown, path: string): string[] {
   if (isSameJson(before, after)) return [];
-  // As long as the object itself; the answer has them.
+  // managedFields is as long as the object itself, and the response shows it.
   if (path === 'metadata.managedFields') return [`~ ${path}`];
   const from = before ?? (Array.isArray(after) ? [] : before);
-  if (isNested(from) && isNested(after))
+  if (isObjectOrArray(from) && isObjectOrArray(after))
     return Object.keys({ ...from, ...after }).flatMap((key) =>
-      differences(
+      diffJson(
         from[key],
         after[key],
         Array.isArray(after) ? `${path}[${key}]` : `${path}${path && '.'}${key}`,
       ),
     );
   const line = (sign: string, value: unknown) =>
-    value === undefined ? [] : [`${sign} ${path}: ${inOneLine(value)}`];
+    value === undefined ? [] : [`${sign} ${path}: ${formatInline(value)}`];
   return [...line('-', before), ...line('+', after)];
 }
 
-function isNested(value: unknown): value is Readonly<Record<string, unknown>> {
+function isObjectOrArray(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null;
 }
 
-function inOneLine(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(inOneLine).join(', ')}]`;
-  if (!isNested(value)) return value === '' ? '""' : String(value);
-  const fields = Object.entries(value).filter(([, one]) => one !== undefined);
-  return `{${fields.map(([key, one]) => `${key}: ${inOneLine(one)}`).join(', ')}}`;
+function formatInline(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatInline).join(', ')}]`;
+  if (!isObjectOrArray(value)) return value === '' ? '""' : String(value);
+  const fields = Object.entries(value).filter(([, fieldValue]) => fieldValue !== undefined);
+  return `{${fields.map(([key, fieldValue]) => `${key}: ${formatInline(fieldValue)}`).join(', ')}}`;
 }

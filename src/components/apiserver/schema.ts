@@ -1,21 +1,26 @@
+/** Schema of a scenario's API server section, and its compilation into an ApiServerSpec. */
+
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
-import { copiesOf } from '../spec';
+import { getReplicaNames } from '../spec';
 import { integer, name } from '../values';
 import {
+  AUDIT_FILE_FLAGS,
+  applyFlagChanges,
   auditPolicy,
-  changed,
-  commandLineOf,
+  commandLineSchema,
   FLAG_NAMES,
   type Flags,
-  READ_POLICY,
-  READ_TOKENS,
+  TOKEN_FILE_FLAGS,
   tokenFile,
 } from './commandLine';
 import type { ApiServerSpec } from './types';
 
-/** What kubeadm writes into the static pod (cmd/kubeadm/app/phases/controlplane/manifests.go), with the range that kind gives it. */
-const KUBEADM: Flags = {
+/**
+ * The flags that kubeadm writes into the static pod
+ * (cmd/kubeadm/app/phases/controlplane/manifests.go), with kind's Service IP range.
+ */
+const KUBEADM_FLAGS: Flags = {
   'allow-privileged': 'true',
   'authorization-mode': 'Node,RBAC',
   'enable-admission-plugins': 'NodeRestriction',
@@ -24,13 +29,13 @@ const KUBEADM: Flags = {
   'tls-private-key-file': '/etc/kubernetes/pki/apiserver.key',
 };
 
-const commandLine = commandLineOf(FLAG_NAMES);
+const commandLine = commandLineSchema(FLAG_NAMES);
 
-export const apiserver = v.pipe(
+export const apiserverSchema = v.pipe(
   v.strictObject({
     replicas: v.optional(integer(1, 5), 1),
     flags: v.optional(commandLine, {}),
-    /** Further flags of single servers, by their names. */
+    /** Additional flags for individual servers, by server name. */
     flagsOf: v.optional(v.record(name, commandLine), {}),
     tokens: v.optional(tokenFile),
     audit: v.optional(auditPolicy),
@@ -38,21 +43,28 @@ export const apiserver = v.pipe(
   v.forward(
     v.check(
       ({ replicas, flagsOf }) =>
-        Object.keys(flagsOf).every((one) => copiesOf('apiserver', replicas).includes(one)),
-      ({ input }) => `the servers are called ${copiesOf('apiserver', input.replicas).join(', ')}`,
+        Object.keys(flagsOf).every((serverName) =>
+          getReplicaNames('apiserver', replicas).includes(serverName),
+        ),
+      ({ input }) =>
+        `the servers are called ${getReplicaNames('apiserver', input.replicas).join(', ')}`,
     ),
     ['flagsOf'],
   ),
 );
 
-export function apiserverOf(written: InferOutput<typeof apiserver>): ApiServerSpec {
-  const { replicas, flags, flagsOf, tokens = null, audit = null } = written;
-  const names = copiesOf('apiserver', replicas);
-  const usual = { ...KUBEADM, ...(tokens !== null && READ_TOKENS), ...(audit && READ_POLICY) };
-  const machines = names.map((one, i) => {
+export function compileApiServerSpec(config: InferOutput<typeof apiserverSchema>): ApiServerSpec {
+  const { replicas, flags, flagsOf, tokens = null, audit = null } = config;
+  const names = getReplicaNames('apiserver', replicas);
+  const defaultFlags = {
+    ...KUBEADM_FLAGS,
+    ...(tokens !== null && TOKEN_FILE_FLAGS),
+    ...(audit && AUDIT_FILE_FLAGS),
+  };
+  const machines = names.map((serverName, i) => {
     const address = `192.168.0.${11 + i}`;
-    const own = { 'advertise-address': address, ...flags, ...flagsOf[one] };
-    return { address, flags: changed(usual, own), tokens, audit };
+    const overrides = { 'advertise-address': address, ...flags, ...flagsOf[serverName] };
+    return { address, flags: applyFlagChanges(defaultFlags, overrides), tokens, audit };
   });
   return { names, machines };
 }

@@ -1,8 +1,12 @@
+/**
+ * Types of the simulated kube-apiserver: configuration, state, in-flight requests and view model.
+ */
+
 import type { AppendList } from '../../kernel/appendList';
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { EntityId, Micros } from '../../kernel/types';
 import type { Addon, ApiRequest } from '../../kube/api';
-import type { Scraped } from '../../kube/autoscalers';
+import type { ScrapeResponse } from '../../kube/autoscalers';
 import type { ProcessState } from '../../kube/daemon';
 import type { Release } from '../../kube/release';
 import type { KubeObject, Status } from '../../kube/types';
@@ -12,32 +16,35 @@ import type { FlagValues } from './flags';
 import type { FlowSchema, Queuing } from './kinds/flowObjects';
 import type { AddressRange, Kind } from './kinds/kind';
 
-/** An API server: the only one that talks to etcd, and the only one that everybody else talks to. */
+/**
+ * Configuration of the API servers. They are etcd's only clients, and all other components talk to
+ * them.
+ */
 
 export interface ApiServerSpec {
-  /** Short names; all of them work at once. */
+  /** Short names of the servers, which all serve at the same time. */
   readonly names: readonly string[];
-  /** In the same order. */
-  readonly machines: readonly Machine[];
+  /** The host of each server, in the order of `names`. */
+  readonly machines: readonly ApiServerHost[];
 }
 
-/** What a server finds when it starts. */
-export interface Machine {
+/** The address, flags and files that a server starts with. */
+export interface ApiServerHost {
   readonly address: string;
   readonly flags: Flags;
-  /** The file that --token-auth-file names, wherever that is; null = there is none. */
+  /** Content of the file that --token-auth-file names, whatever its path; null = no such file. */
   readonly tokens: string | null;
-  /** The same for --audit-policy-file. */
+  /** Content of the file that --audit-policy-file names; null = no such file. */
   readonly audit: AuditPolicy | null;
 }
 
-/** What it has made of that: flags under their real names, and the files that it has read. */
-export interface Options extends FlagValues {
+/** Parsed flags, under their real names, and the files that the server read at startup. */
+export interface ServerOptions extends FlagValues {
   readonly tokens: readonly TokenUser[];
-  /** null = nothing is recorded. */
+  /** Audit policy; null = auditing is off. */
   readonly audit: AuditPolicy | null;
   readonly services: AddressRange;
-  /** Why no client gets a connection; null = they do. */
+  /** Why clients cannot connect; null = they can. */
   readonly barred: 'loopback' | 'self-signed' | null;
 }
 export interface TokenUser {
@@ -50,81 +57,92 @@ export interface TokenUser {
 export interface ApiServerState extends ProcessState {
   readonly name: string;
   readonly release: Release;
-  readonly machine: Machine;
-  /** The same object from one start to the next. */
-  readonly options: Options;
-  /** Its last words, and how often in a row it has not started; null = it has. */
+  readonly machine: ApiServerHost;
+  /** Keeps its object identity until the next start. */
+  readonly options: ServerOptions;
+  /** The startup error and the number of consecutive failed starts; null = the server started. */
   readonly failure: { readonly why: string; readonly times: number } | null;
   readonly etcd: EtcdConnection;
-  /** Machines that there really are: a Node may be written for one that is not. */
+  /** Names of the hosts that exist. A Node object can be created for a host that does not. */
   readonly nodes: readonly string[];
-  /** Rules of the accounts that have been installed with the cluster, by their names. */
+  /** Permissions of the add-on accounts installed with the cluster, by account name. */
   readonly addOns?: Readonly<Record<string, readonly string[]>>;
-  /** What each node said last of its use; absent = the cluster has no metrics. */
-  readonly metrics?: Readonly<Record<string, Scraped>>;
+  /** Latest resource usage reported by each node; absent = the cluster has no metrics. */
+  readonly metrics?: Readonly<Record<string, ScrapeResponse>>;
   readonly cache: WatchCache;
-  /** In the order in which they came. */
-  readonly inFlight: readonly InFlight[];
-  /** The same by priority level, so that nobody has to count thousands. `setFlight` writes both. */
-  readonly seating: Readonly<Record<string, Seating>>;
-  /** By what they watch, so that a change is told only to those whom it may concern: see `topicOf`. */
+  /** Requests being handled, in order of arrival. */
+  readonly inFlight: readonly InFlightRequest[];
+  /**
+   * The in-flight requests by priority level, to avoid scanning thousands. `setInFlight` updates
+   * both.
+   */
+  readonly seating: Readonly<Record<string, LevelOccupancy>>;
+  /**
+   * Watchers by topic (see `getWatcherTopic`), so that a change is only checked against those it
+   * can match.
+   */
   readonly watchers: SortedMap<readonly Watcher[]>;
-  /** Names, uids and addresses that it has drawn: the counter of those draws. */
+  /** Counter of the random numbers used for generated names, UIDs and addresses. */
   readonly draws: number;
-  /** The lease in etcd that events are attached to; null = none yet (storage/etcd3/lease_manager.go). */
+  /**
+   * The etcd lease that Events are attached to; null = none yet (storage/etcd3/lease_manager.go).
+   */
   readonly eventLease: EventLease | null;
-  readonly compactor: Compactor;
-  /** The lease in etcd under which its address lies; 0 = none yet. */
+  readonly compactor: CompactorState;
+  /** ID of the etcd lease that holds this server's advertised address; 0 = none yet. */
   readonly masterLease: number;
-  readonly fairness: Fairness;
-  /** What it has given addresses to and stored lately: its cache may not know yet. */
+  readonly fairness: FairnessState;
+  /** Recently stored objects with allocated addresses, which the watch cache may not have yet. */
   readonly unseen: readonly KubeObject[];
-  /** How many of the objects that it looks after itself it has seen to. */
+  /** Number of this server's bootstrap objects that it has created or found. */
   readonly founded: number;
-  /** What other components have it found beside its own. */
+  /** Extra bootstrap objects contributed by other components. */
   readonly addons?: readonly Addon[];
-  /** It looks over the objects of `stock.ts` as soon as its cache has this revision. */
+  /** The server reconciles the default objects as soon as its cache reaches this revision. */
   readonly stocking: number | 'paused' | 'done';
-  /** It has seen to all of them once: clients are let in. */
+  /** True once all bootstrap objects have been ensured; only then are clients accepted. */
   readonly isServing: boolean;
 }
 
-export interface Fairness {
-  /** Those whose level exists, in the order in which they are tried. */
+export interface FairnessState {
+  /** Flow schemas whose priority level exists, in matching order. */
   readonly schemas: readonly (Pick<FlowSchema, 'spec'> & {
     readonly name: string;
     readonly headers: Readonly<Record<string, string>>;
   })[];
-  /** Without priority and fairness: `readOnly` and `mutating`. */
-  readonly levels: readonly Level[];
-  /** Somebody may be waiting for a seat. */
+  /** Priority levels. With priority and fairness off, these are `readOnly` and `mutating`. */
+  readonly levels: readonly PriorityLevelState[];
+  /** True if a request may be waiting for a seat. */
   readonly isQueuing: boolean;
 }
-export interface Level {
+export interface PriorityLevelState {
   readonly name: string;
-  /** null = no limit. */
+  /** Concurrency limit; null = unlimited. */
   readonly seats: number | null;
-  /** null = whoever finds no seat is turned away. */
+  /** Queue settings; null = a request that finds no seat is rejected. */
   readonly queuing: Queuing | null;
-  /** The queue whose turn it was last. */
+  /** Index of the queue that was served last. */
   readonly served: number;
   readonly rejected: number;
-  /** What it tells those whom it turns away, when it has raised that, and how many they were lately; all in seconds. */
+  /**
+   * The Retry-After value for rejected requests, when it was last raised, and recent rejection
+   * counts. Times are in seconds.
+   */
   readonly retryAfter: number;
   readonly raisedAt: number;
   readonly drops: readonly { readonly second: number; readonly count: number }[];
 }
-export interface Flow {
-  /** '' = priority and fairness is off. */
+export interface RequestFlow {
+  /** Name of the flow schema; '' = priority and fairness is off. */
   readonly schema: string;
   readonly level: string;
-  /** The user or the namespace. */
+  /** The user or namespace that identifies the flow. */
   readonly distinguisher: string;
-  /** -1 = it has not waited. */
+  /** Queue index; -1 = the request was not queued. */
   readonly queue: number;
 }
 
-/** A line of the audit log (audit.k8s.io/v1), as far as somebody here reads it. */
+/** An audit log entry (audit.k8s.io/v1). Only the fields that this project reads are typed. */
 export interface AuditEvent {
   readonly auditID: string;
   readonly level: AuditRule['level'];
@@ -139,51 +157,54 @@ export interface AuditEvent {
 export interface EventLease {
   readonly id: number;
   readonly until: Micros;
-  /** Events that are attached to it. */
+  /** Number of Events attached to the lease. */
   readonly used: number;
 }
 
-/** What it knows of the store's compactions (storage/etcd3/compact.go). */
-export interface Compactor {
-  /** Version of the key by which all API servers agree on who compacts. */
+/** State of the etcd compactor (storage/etcd3/compact.go). */
+export interface CompactorState {
+  /** Version of the key that API servers use to agree on which one compacts. */
   readonly time: number;
-  /** Revision of the store 5 minutes ago: everything before it goes next time. */
+  /** The etcd revision of 5 minutes ago. The next compaction drops the history before it. */
   readonly revision: number;
 }
 
-/** Its connection to etcd (etcd clientv3): one member at a time, the next one when that is lost. */
+/**
+ * The server's etcd client (etcd clientv3). It uses one member at a time and fails over to the
+ * next.
+ */
 export interface EtcdConnection {
   readonly endpoints: readonly EntityId[];
   readonly at: number;
-  /** That member has answered: requests can leave. */
+  /** True once the current member has responded, so that requests can be sent. */
   readonly isOpen: boolean;
-  /** Members in a row that could not be reached. */
+  /** Number of consecutive members that were unreachable. */
   readonly failures: number;
   readonly sent: number;
   readonly calls: readonly EtcdCall[];
 }
 export interface EtcdCall {
   readonly id: string;
-  /** '' = it waits for a connection. */
+  /** The member that the call was sent to; '' = waiting for a connection. */
   readonly to: EntityId;
   readonly kv: KvRequest | LocalRequest;
-  /** Id of the request in flight that needs it; '' = the server itself. */
+  /** ID of the in-flight request that needs the result; '' = the server's own call. */
   readonly for: string;
   readonly what: EtcdPurpose;
-  /** When it was sent last. */
+  /** When the call was last sent. */
   readonly since: Micros;
 }
-/** What is asked of etcd. */
+/** The purpose of an etcd call. */
 export type EtcdPurpose =
-  /** What is stored under the key of the request. */
+  /** Read the object that the request refers to. */
   | 'object'
-  /** Whether the namespace exists: the cache may not know it yet. */
+  /** Check whether the namespace exists, since the cache may be behind. */
   | 'namespace'
-  /** How far the store is. */
+  /** Read etcd's current revision. */
   | 'revision'
-  /** Objects of a list, at one revision. */
+  /** Read a page of a list at a fixed revision. */
   | 'page'
-  /** The write itself. */
+  /** Write the object. */
   | 'write'
   | 'lease'
   | 'fill'
@@ -192,32 +213,32 @@ export type EtcdPurpose =
   | 'compactor'
   | 'compaction';
 
-/** Everything under `/registry/` as its watch has told it, by the keys of etcd (apiserver storage/cacher). */
+/** Watch cache of everything under `/registry/`, by etcd key (apiserver storage/cacher). */
 export interface WatchCache {
-  /** It has read everything once and is fed since then. */
+  /** True once the initial list is complete and the watch keeps the cache current. */
   readonly isReady: boolean;
-  /** Of the store: everything up to it is in the cache. */
+  /** The etcd revision up to which the cache is complete. */
   readonly revision: number;
   readonly objects: SortedMap<KubeObject>;
-  /** Keys of objects by whom they concern: see `access/relations.ts`. */
+  /** Secondary index of object keys by the user, node or object that they relate to. */
   readonly relations: SortedMap<string>;
-  /** The newest changes, for whoever wants to go on from an older revision. */
+  /** Recent changes, for watches that resume from an older revision. */
   readonly window: AppendList<CacheChange>;
-  /** Nothing older than this can be watched from. */
+  /** Oldest revision that a watch can start from. */
   readonly oldest: number;
-  /** Id of the watch at etcd; '' = none. */
+  /** ID of the etcd watch; '' = none. */
   readonly stream: string;
 }
 export interface CacheChange {
   readonly key: string;
   readonly revision: number;
-  /** What there is now; null = it is gone. */
+  /** The object after the change; null = deleted. */
   readonly object: KubeObject | null;
   readonly before: KubeObject | null;
 }
 
-/** Stages of a request, in their order: the states of `requestChart`. */
-export type Stage =
+/** Stages of the request pipeline, in order. They are the states of `requestChart`. */
+export type RequestStage =
   | 'cors'
   | 'authentication'
   | 'audit'
@@ -235,7 +256,7 @@ export type Stage =
   | 'reading'
   | 'answered';
 
-/** What a path asks for (apiserver request/requestinfo.go). */
+/** A parsed request path (apiserver request/requestinfo.go). */
 export interface RequestInfo {
   readonly verb:
     | 'get'
@@ -247,199 +268,213 @@ export interface RequestInfo {
     | 'delete'
     | 'deletecollection';
   readonly isResource: boolean;
-  /** Without its query. */
+  /** The path without its query string. */
   readonly path: string;
   readonly query: Readonly<Record<string, string>>;
-  /** '' = the core group. */
+  /** API group; '' = the core group. */
   readonly group: string;
   readonly version: string;
   readonly resource: string;
   readonly subresource: string;
-  /** '' = all of them, or a kind that has none. */
+  /** '' = all namespaces, or a cluster-scoped kind. */
   readonly namespace: string;
-  /** '' = a collection. */
+  /** Object name; '' = a collection. */
   readonly name: string;
 }
 
-export interface User {
+export interface UserInfo {
   readonly name: string;
   readonly uid?: string;
   readonly extra?: Readonly<Record<string, readonly string[]>>;
   readonly groups: readonly string[];
 }
 
-/** What authentication has found. */
-export interface Identity {
-  /** What was shown; of a token, where it was looked for. */
+/** The result of authenticating a request. */
+export interface AuthenticationResult {
+  /** The credential presented; for a token, the authenticator that checked it. */
   readonly by: 'certificate' | 'token file' | 'service account' | 'nothing';
-  /** null = nobody: 401. */
-  readonly user: User | null;
-  /** Why a token is no good. It goes into the server's log, never to the client. */
+  /** null = unauthenticated, which results in 401. */
+  readonly user: UserInfo | null;
+  /** Why the token was rejected. It is logged by the server and never sent to the client. */
   readonly error: string;
   readonly audiences?: readonly string[];
 }
 
-/** What somebody wants to do, as authorizers are asked it (authorization/authorizer, Attributes). */
-export interface Attributes extends Omit<RequestInfo, 'verb' | 'query' | 'version'> {
+/** The action that authorizers are asked about (authorization/authorizer, Attributes). */
+export interface AuthorizerAttributes extends Omit<RequestInfo, 'verb' | 'query' | 'version'> {
   readonly verb: string;
   readonly fieldSelector?: string;
 }
 
-/** What one mode of authorization has said. None of them forbids: it allows, or leaves it to the next. */
-export interface Decision {
-  /** `Node`, `RBAC`, `AlwaysAllow`, `AlwaysDeny`; `system:masters` for that group, about which no mode is asked. */
+/** The decision of one authorization mode. No mode denies: each allows or defers to the next. */
+export interface AuthorizerDecision {
+  /**
+   * `Node`, `RBAC`, `AlwaysAllow` or `AlwaysDeny`; `system:masters` for that group, which bypasses
+   * all modes.
+   */
   readonly mode: string;
   readonly isAllowed: boolean;
-  /** Verbatim; '' = it gives none. */
+  /** The authorizer's verbatim reason; '' = none. */
   readonly reason: string;
 }
 
-export interface InFlight {
+export interface InFlightRequest {
   readonly request: ApiRequest;
   readonly since: Micros;
-  readonly stage: Stage;
+  readonly stage: RequestStage;
   readonly info: RequestInfo;
-  /** From the stage `fairness` on, unless no limit concerns it. */
-  readonly flow?: Flow;
-  /** Of its answer, whatever that will be. */
+  /** Set from the `fairness` stage on, unless the request is exempt from limits. */
+  readonly flow?: RequestFlow;
+  /** Headers to add to the response. */
   readonly headers?: Readonly<Record<string, string>>;
-  /** As whom it is judged: after impersonation another one than its `identity`. null before authentication. */
-  readonly user: User | null;
-  readonly identity?: Identity;
-  /** Of authorization, or of an impersonation that was refused, in the order of the modes. */
-  readonly decisions?: readonly Decision[];
-  /** null before routing, and for paths that are no resource. */
+  /**
+   * The effective user, which differs from `identity` after impersonation; null before
+   * authentication.
+   */
+  readonly user: UserInfo | null;
+  readonly identity?: AuthenticationResult;
+  /** Decisions for the request, or for a denied impersonation, in the order of the modes. */
+  readonly decisions?: readonly AuthorizerDecision[];
+  /** null before routing and for non-resource paths. */
   readonly kind: Kind | null;
-  /** What the body says; from mutation on what shall be stored, null = nothing any more. */
+  /** The decoded body; from mutation on, the object to store (null = remove it). */
   readonly object: KubeObject | null;
-  /** What is stored now, as far as this server knows. */
+  /** The currently stored object, as far as this server knows. */
   readonly existing: KubeObject | null;
-  /** `existing` comes from etcd, not from the cache: it can be refused by it. */
+  /**
+   * True if `existing` was read from etcd, not the cache, so that a rejection based on it is final.
+   */
   readonly isCurrent: boolean;
-  /** The namespace as etcd has it, where the cache did not know it; null = not asked for. */
+  /** The namespace as read from etcd after a cache miss; null = not requested. */
   readonly namespace: { readonly found: KubeObject | null } | null;
-  /** Of a body that came as text. */
+  /** Parse result of a body that was sent as text. */
   readonly parsed?: ParsedBody;
-  /** The body as it was decoded: each try begins with it. */
+  /** The body as first decoded. Each retry starts from it. */
   readonly sent: KubeObject | null;
-  /** What this try has made of the object, step by step. */
+  /** The object after each mutation of the current attempt. */
   readonly mutations: readonly Mutation[];
-  /** The admission plugin that has refused it; '' = none. */
+  /** The admission plugin that rejected the request; '' = none. */
   readonly refusedBy: string;
-  /** What stages and plugins have to tell the audit log. */
+  /** Audit annotations added by stages and plugins. */
   readonly annotations: Readonly<Record<string, string>>;
-  readonly paused: Paused | null;
-  /** Id of the server's own request or timer that it waits for, '' = none; how many it has had; the last answer. */
+  readonly paused: PausedAdmission | null;
+  /**
+   * `awaits` is the ID of the pending loopback request or timer ('' = none), `waits` counts them,
+   * and `heard` is the last response.
+   */
   readonly awaits: string;
   readonly waits: number;
   readonly heard: Reply | undefined;
-  /** An answer that holds if etcd has what the cache had. */
+  /** A response that is valid if etcd confirms the cached object. */
   readonly unconfirmed: Reply | null;
-  /** The revision that its answer must have seen; null = not known yet. */
+  /** The minimum revision that the response must reflect; null = not known yet. */
   readonly revision: number | null;
-  /** How often it was written in vain, because somebody else was quicker. */
+  /** Number of writes that failed because of a concurrent update. */
   readonly tries: number;
   readonly warnings: readonly string[];
 }
 
 export interface ParsedBody {
   readonly value: unknown;
-  /** What strict decoding would refuse, verbatim: fields that stand twice. */
+  /** Verbatim warnings about duplicate fields, which strict decoding would reject. */
   readonly doubts: readonly string[];
 }
 
 export interface Mutation {
-  /** `request` (the body, or the patched object), `defaults`, a plugin, a webhook, `strategy`. */
+  /**
+   * Source of the change: `request` (the body or patched object), `defaults`, a plugin, a webhook
+   * or `strategy`.
+   */
   readonly by: string;
   readonly object: KubeObject;
 }
 
-/** Where admission stands while one of its plugins waits. */
-interface Paused {
+/** Progress of the admission chain while one of its plugins is waiting. */
+interface PausedAdmission {
   readonly plugin: string;
-  /** Its place among those that are asked. */
+  /** Index of the waiting plugin in the chain. */
   readonly at: number;
   readonly object: KubeObject | null;
-  /** By plugin. */
+  /** Saved state by plugin name. */
   readonly memos: Readonly<Record<string, unknown>>;
-  /** `repeated` = the first of two. */
+  /** `repeated` = the first of two passes. */
   readonly round: 'only' | 'repeated' | 'second';
 }
 
-/** An answer, or a refusal: then the body is a Status. */
+/** A response. For an error, the body is a Status. */
 export interface Reply {
   readonly code: number;
   readonly body: KubeObject | Status | object | string;
-  /** Beside JSON: what the body is. */
+  /** Extra headers, such as the content type of a body that is not JSON. */
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** What a stage makes of a request. */
-export type Verdict =
-  | { readonly event: 'PASSED' | 'READS'; readonly flight?: InFlight }
-  /** It waits for etcd, or for the cache to be new enough. */
+/** The result of running one pipeline stage on a request. */
+export type StageResult =
+  | { readonly event: 'PASSED' | 'READS'; readonly flight?: InFlightRequest }
+  /** The request waits for etcd, or for the cache to catch up. */
   | {
       readonly event: 'WAITS';
-      readonly flight?: InFlight;
-      /** What the server asks itself for it. */
+      readonly flight?: InFlightRequest;
+      /** Loopback requests that the server sends on the request's behalf. */
       readonly requests?: readonly ApiRequest[];
     }
-  | { readonly event: 'ANSWERED'; readonly reply: Reply; readonly flight?: InFlight };
+  | { readonly event: 'ANSWERED'; readonly reply: Reply; readonly flight?: InFlightRequest };
 
-/** What a client wants in place of objects; '' = themselves. */
-export type Form = '' | 'Table' | 'PartialObjectMetadata' | 'PartialObjectMetadataList';
+/** The representation that the client asks for; '' = plain objects. */
+export type ResponseFormat = '' | 'Table' | 'PartialObjectMetadata' | 'PartialObjectMetadataList';
 
 export interface Watcher extends Pick<ApiRequest, 'standsIn'> {
-  /** Of its request. */
+  /** ID of the watch request. */
   readonly id: string;
   readonly client: EntityId;
   readonly kind: Kind;
   readonly info: RequestInfo;
-  /** It has heard of everything up to this revision. */
+  /** The watcher has received all changes up to this revision. */
   readonly from: number;
   readonly wantsBookmarks: boolean;
-  /** Its request, where the audit log is to hear of its end. */
-  readonly audited?: InFlight;
-  /** In which it is told of each change. */
-  readonly form: Form;
+  /** The watch request, kept if the audit log must record its end. */
+  readonly audited?: InFlightRequest;
+  /** The representation used for each watch event. */
+  readonly form: ResponseFormat;
 }
 
-/** As a bystander sees it. */
+/** View model of an API server. */
 export interface ApiServerView {
   readonly kind: 'apiserver';
-  /** `apiserver/api1`. */
+  /** Entity ID, such as `apiserver/api1`. */
   readonly id: string;
   readonly name: string;
   readonly status: 'running' | 'stopped' | 'paused';
-  /** It can answer: its cache is filled. */
+  /** True once the watch cache is filled and the server can respond. */
   readonly isReady: boolean;
-  readonly machine: Machine;
-  /** Why it does not start; '' = it does. */
+  readonly machine: ApiServerHost;
+  /** The startup error; '' = none. */
   readonly failure: string;
-  readonly barred: Options['barred'];
-  /** Users of the token file as it has read it. */
+  readonly barred: ServerOptions['barred'];
+  /** Users in the token file as read at startup. */
   readonly tokenUsers: readonly string[];
-  readonly levels: readonly (Pick<Level, 'name' | 'seats' | 'rejected'> & {
+  readonly levels: readonly (Pick<PriorityLevelState, 'name' | 'seats' | 'rejected'> & {
     readonly seated: number;
     readonly waiting: number;
   })[];
-  /** Short name of the etcd member that it talks to. */
+  /** Short name of the etcd member in use. */
   readonly endpoint: string;
   readonly revision: number;
   readonly requests: readonly {
     readonly id: string;
-    /** `POST /api/v1/namespaces/default/pods`. */
+    /** For example `POST /api/v1/namespaces/default/pods`. */
     readonly label: string;
     readonly from: EntityId;
-    readonly stage: Stage;
+    readonly stage: RequestStage;
     readonly since: number;
   }[];
-  /** Who watches what: `scheduler/s1` → `pods`. */
+  /** Open watches, such as `scheduler/s1` watching `pods`. */
   readonly watches: readonly { readonly client: EntityId; readonly resource: string }[];
 }
 
-export interface Seating {
+export interface LevelOccupancy {
   readonly taken: number;
-  /** By the number of their queue, oldest first; no queue here is empty. */
-  readonly queues: Readonly<Record<number, readonly InFlight[]>>;
+  /** Waiting requests by queue index, oldest first. Empty queues are omitted. */
+  readonly queues: Readonly<Record<number, readonly InFlightRequest[]>>;
 }

@@ -1,25 +1,31 @@
-import type { Names } from '../contract';
-import type { Deed } from '../dispatch';
+/** Entity and event names of etcd clients, for validation and search. */
+
+import type { ComponentMetadata } from '../contract';
+import type { AnyAction } from '../dispatch';
 import type { WatchResponseBody } from '../etcd/kv/types';
 import type { RequestBody, ResponseBody } from '../etcd/types';
 
-/** What clients and members say to each other. */
-const TALK: Readonly<Record<(RequestBody | ResponseBody | WatchResponseBody)['type'], true>> = {
+/** Types of the messages between clients and members. */
+const CLIENT_MESSAGE_TYPES: Readonly<
+  Record<(RequestBody | ResponseBody | WatchResponseBody)['type'], true>
+> = {
   Request: true,
   Response: true,
   Watch: true,
 };
 
-export const clientNames: Names = {
+export const clientNames: ComponentMetadata = {
   entities: {
-    client: ({ clients }, done) => [
-      ...new Set([...clients.map(({ name }) => name), ...askingClients(done)]),
+    client: ({ clients }, actions) => [
+      ...new Set([...clients.map(({ name }) => name), ...getActionClients(actions)]),
     ],
   },
-  happenings: [...Object.keys(TALK), 'answer', 'watched', 'rewatched'],
+  eventTypes: [...Object.keys(CLIENT_MESSAGE_TYPES), 'answer', 'watched', 'rewatched'],
 };
 
-/** Clients in whose name something is done; they exist even where the scenario does not name them. */
-export function askingClients(done: readonly Deed[]): string[] {
-  return done.flatMap(({ client }) => (typeof client === 'string' ? [client] : []));
+/**
+ * Returns the clients that the actions name. They exist even if the scenario does not declare them.
+ */
+export function getActionClients(actions: readonly AnyAction[]): string[] {
+  return actions.flatMap(({ client }) => (typeof client === 'string' ? [client] : []));
 }

@@ -1,48 +1,65 @@
 import { assert } from '../../kernel/assert';
 import type { Note, SimEvent } from '../../kernel/types';
-import type { Described, Seen } from '../contract';
+import type { ComponentObserver, EventDescription } from '../contract';
 import type { WatchResponseBody } from '../etcd/kv/types';
-import { hex, wordsOf } from '../etcd/kv/words';
-import { short } from '../explanation';
-import { describeStream, describeTalk, flightOfTalk, quiet, say } from './talk';
+import { formatKvRequest, toLeaseHex } from '../etcd/kv/words';
+import { getShortName } from '../explanation';
+import {
+  describeClientFlight,
+  describeClientMessage,
+  describeHidden,
+  describeStreamEvent,
+  describeVisible,
+} from './talk';
 import type { ClientState, ClientView, ClientWatch, RunningView } from './types';
 
-/** What happens at clients, in the words of the timeline. */
-export const clientSeen: Seen = { kinds: ['client'], describe, flight: flightOfTalk };
+/** Describes client events for the timeline and builds client views. */
+export const clientObserver: ComponentObserver = {
+  kinds: ['client'],
+  describe,
+  describeMessage: describeClientFlight,
+};
 
-function describe(event: SimEvent): Described {
+function describe(event: SimEvent): EventDescription {
   const { kind, body, to } = event;
-  for (const [reason, tell] of TELLING) {
-    const note = event.notes.find((one) => one.reason === reason);
-    if (note !== undefined) return tell(note, event);
+  for (const [reason, describeNote] of NOTE_DESCRIBERS) {
+    const note = event.notes.find((candidate) => candidate.reason === reason);
+    if (note !== undefined) return describeNote(note, event);
   }
-  const label = `${short(to)} ${body.type}`;
+  const label = `${getShortName(to)} ${body.type}`;
   if (kind === 'action') return { lane: 'you', shape: 'timer', label, visible: false };
-  if (kind === 'timer') return quiet('client', label);
-  const said = describeStream(event) ?? describeTalk(event);
-  assert(said !== null, `${body.type} is a message that clients hear`);
-  return said;
+  if (kind === 'timer') return describeHidden('client', label);
+  const description = describeStreamEvent(event) ?? describeClientMessage(event);
+  assert(description !== null, `${body.type} is a message that clients hear`);
+  return description;
 }
 
-/** What the client made of it matters more than what it was; the first of these wins. */
-const TELLING = Object.entries<(note: Note, event: SimEvent) => Described>({
+/**
+ * A note says more than the event that caused it, so notes take precedence. The first matching
+ * reason wins.
+ */
+const NOTE_DESCRIBERS = Object.entries<(note: Note, event: SimEvent) => EventDescription>({
   answer: ({ data }) =>
-    say(
+    describeVisible(
       'client',
       data.outcome === 'ok' ? 'response' : 'error',
-      `${data.label}: ${gist(String(data.text))}`,
+      `${data.label}: ${truncateOutput(String(data.text))}`,
     ),
   watched: ({ about, data }, { body }) =>
     data.error === ''
-      ? // A watch notes what the message said that it has just heard.
-        say('client', 'response', `${about} hears ${heard(body as WatchResponseBody)}`)
-      : say('client', 'error', `${about} watch canceled: ${String(data.error)}`),
+      ? // A `watched` note always belongs to the watch response that is being handled.
+        describeVisible(
+          'client',
+          'response',
+          `${about} hears ${summarizeWatchEvents(body as WatchResponseBody)}`,
+        )
+      : describeVisible('client', 'error', `${about} watch canceled: ${String(data.error)}`),
   rewatched: ({ about, data }) =>
-    say('client', 'request', `${about} watches at ${data.member} from ${data.from} on`),
+    describeVisible('client', 'request', `${about} watches at ${data.member} from ${data.from} on`),
 });
 
-/** A table or a page of JSON is for the client's card. */
-function gist(text: string): string {
+/** Shortens long output such as a table or JSON. The client's card shows the full text. */
+function truncateOutput(text: string): string {
   return text.length <= 120
     ? text
     : `${text
@@ -51,8 +68,8 @@ function gist(text: string): string {
         ?.slice(0, 100)} …`;
 }
 
-/** `PUT /a at 5`; several by their number and revisions. */
-function heard({ events }: WatchResponseBody): string {
+/** Formats one event as `PUT /a at 5`, and several as their count and revision range. */
+function summarizeWatchEvents({ events }: WatchResponseBody): string {
   const [first] = events;
   const last = events.at(-1);
   if (first === undefined || last === undefined) return 'nothing';
@@ -63,57 +80,59 @@ function heard({ events }: WatchResponseBody): string {
 
 const cache = new WeakMap<ClientState, ClientView>();
 
-/** A client as a bystander sees it. */
+/** Builds a client's view, cached per state object. */
 export function viewClient(id: string, state: ClientState): ClientView {
-  const known = cache.get(state);
-  if (known !== undefined) return known;
+  const cached = cache.get(state);
+  if (cached !== undefined) return cached;
   const view: ClientView = {
     kind: 'client',
     id,
     name: state.spec.name,
-    operations: [...state.done, ...state.waiting].slice(-16).map((one) => ({
-      id: one.number,
-      label: one.label,
-      member: one.to.slice('etcd/'.length),
-      sentAt: one.sentAt,
-      outcome: one.outcome,
-      answeredAt: one.answeredAt,
-      text: one.text,
+    operations: [...state.done, ...state.waiting].slice(-16).map((operation) => ({
+      id: operation.number,
+      label: operation.label,
+      member: operation.to.slice('etcd/'.length),
+      sentAt: operation.sentAt,
+      outcome: operation.outcome,
+      answeredAt: operation.answeredAt,
+      text: operation.text,
     })),
     counts: state.counts,
-    running: runningOf(state),
+    running: listRunning(state),
   };
   cache.set(state, view);
   return view;
 }
 
-function runningOf({
+function listRunning({
   watches,
   keepAlives,
   commands,
   waiting,
 }: ClientState): readonly RunningView[] {
-  const goingOn = commands.filter(({ number }) => waiting.every((one) => one.number !== number));
+  const backgroundCommands = commands.filter(({ number }) =>
+    waiting.every((operation) => operation.number !== number),
+  );
   return [
-    ...goingOn.map(
+    ...backgroundCommands.map(
       ({ number, label, to }): RunningView => ({
         id: `command ${number}`,
         label,
         member: to.slice('etcd/'.length),
         state: 'open',
-        heard: 0,
+        eventCount: 0,
         revision: 0,
         error: '',
       }),
     ),
-    ...watches.map(watchView),
+    ...watches.map(viewWatch),
     ...keepAlives.map(
       ({ lease, to }): RunningView => ({
         id: `lease ${lease}`,
-        label: `lease keep-alive ${hex(lease)}`,
+        label: `lease keep-alive ${toLeaseHex(lease)}`,
         member: to.slice('etcd/'.length),
         state: 'open',
-        heard: 0,
+        eventCount: 0,
         revision: 0,
         error: '',
       }),
@@ -121,48 +140,48 @@ function runningOf({
   ];
 }
 
-function watchView({ number, request, to, state, count, delivered, error }: ClientWatch) {
+function viewWatch({ number, request, to, state, count, delivered, error }: ClientWatch) {
   return {
     id: `watch ${number}`,
-    label: wordsOf(request),
+    label: formatKvRequest(request),
     member: to.slice('etcd/'.length),
     state: state === 'canceled' ? 'ended' : state,
-    heard: count,
+    eventCount: count,
     revision: delivered,
     error,
   } satisfies RunningView;
 }
 
-/** What expectations and facts find of a client. */
+/** Client values that expectations and facts can read. */
 export interface ClientOutcome {
   readonly ok: number;
   readonly failed: number;
   readonly unknown: number;
   readonly waiting: number;
-  /** The newest answer, verbatim. */
+  /** The latest finished operation, with its exact text. */
   readonly last: {
     readonly label: string;
     readonly outcome: string;
     readonly text: string;
     readonly code: string;
   };
-  /** By their order, from 1. */
+  /** Watches by creation order, starting at 1. */
   readonly watches: Readonly<Record<string, WatchOutcome>>;
 }
 interface WatchOutcome {
   readonly state: string;
   readonly member: string;
-  /** The revision that it asked for first; 0 = whatever comes next. */
+  /** The start revision first requested; 0 means the next change. */
   readonly from: number;
-  /** Changes heard so far, and the revision of the newest. */
+  /** Number of events received so far, and the revision of the latest. */
   readonly count: number;
   readonly delivered: number;
-  /** The revisions of the newest 64, in the order in which they were heard: `3, 4, 5, 5`. */
+  /** Revisions of the last 64 events in the order received: `3, 4, 5, 5`. */
   readonly revisions: string;
   readonly error: string;
 }
 
-export function outcomeOfClient(state: ClientState): ClientOutcome {
+export function getClientOutcome(state: ClientState): ClientOutcome {
   const { counts, waiting, done, watches } = state;
   const newest = done.at(-1);
   return {

@@ -1,34 +1,36 @@
 import type { Component } from '../../kernel/types';
-import type { SimPart } from '../contract';
-import { releaseOf } from '../etcd/members';
+import type { ComponentModule } from '../contract';
+import { getEtcdRelease } from '../etcd/members';
 import type { EtcdSpec } from '../etcd/types';
-import { askingClients } from './names';
-import { outcomeOfClient, viewClient } from './observe';
-import { fetchEtcdctl, client as reacting } from './sim/client';
+import { getActionClients } from './names';
+import { getClientOutcome, viewClient } from './observe';
+import { loadEtcdctl, client as reacting } from './sim/client';
 import type { ClientSpec, ClientState } from './types';
 
-/** Clients of etcd, as the simulation knows them. */
-export const client: SimPart = {
+/** Component module of the etcd clients. */
+export const client: ComponentModule = {
   kinds: ['client'],
-  prepare: async (written) => {
-    if (JSON.stringify(written).includes('"etcdctl"')) await fetchEtcdctl();
+  prepare: async (source) => {
+    if (JSON.stringify(source).includes('"etcdctl"')) await loadEtcdctl();
   },
-  // Whoever is founded here has a client's state.
-  reacting: () => () => reacting as unknown as Component,
-  found: ({ clients, etcd }, _seed, later) => [
+  // The cast is safe: every entity that this module creates has a client state.
+  createResolver: () => () => reacting as unknown as Component,
+  bootstrap: ({ clients, etcd }, _seed, lateClients) => [
     ...clients.map((spec) => ({
       id: `client/${spec.name}`,
-      state: clientState(spec, etcd),
-      starts: true,
+      state: createClientState(spec, etcd),
+      autoStart: true,
     })),
-    ...later.map((name) => ({
+    ...lateClients.map((name) => ({
       id: `client/${name}`,
-      state: clientState(handClient(name), etcd),
-      starts: false,
+      state: createClientState(createIdleClientSpec(name), etcd),
+      autoStart: false,
     })),
   ],
-  joining: ({ clients }, done) =>
-    [...new Set(askingClients(done))].filter((name) => clients.every((one) => one.name !== name)),
+  getLateJoiners: ({ clients }, actions) =>
+    [...new Set(getActionClients(actions))].filter((name) =>
+      clients.every((spec) => spec.name !== name),
+    ),
   *view({ world }) {
     for (const [id, slot] of world.entities)
       if (id.startsWith('client/')) yield [id, viewClient(id, slot.state as ClientState)];
@@ -37,13 +39,13 @@ export const client: SimPart = {
     const clients: Record<string, unknown> = {};
     for (const [id, slot] of world.entities)
       if (id.startsWith('client/'))
-        clients[id.slice('client/'.length)] = outcomeOfClient(slot.state as ClientState);
+        clients[id.slice('client/'.length)] = getClientOutcome(slot.state as ClientState);
     return { clients };
   },
 };
 
-/** A client without a load of its own. */
-function handClient(name: string): ClientSpec {
+/** Returns the spec of a client that generates no load. */
+function createIdleClientSpec(name: string): ClientSpec {
   return {
     name,
     member: 'leader',
@@ -58,10 +60,10 @@ function handClient(name: string): ClientSpec {
   };
 }
 
-function clientState(spec: ClientSpec, etcd: EtcdSpec): ClientState {
+function createClientState(spec: ClientSpec, etcd: EtcdSpec): ClientState {
   return {
     spec,
-    release: releaseOf(etcd),
+    release: getEtcdRelease(etcd),
     commands: [],
     files: [],
     members: etcd.members,

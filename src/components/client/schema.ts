@@ -1,13 +1,15 @@
+/** Scenario schema of an etcd client. */
+
 import * as v from 'valibot';
-import { bilingual, duration, limit, name, span } from '../values';
+import { bilingual, duration, durationOrNone, name, positiveDuration } from '../values';
 
 export const client = v.strictObject({
   name,
-  /** What lessons call it; the run knows its name only. */
+  /** Display name in lessons. The simulation uses only `name`. */
   title: v.optional(bilingual),
   member: v.optional(name, 'leader'),
   loop: v.optional(v.picklist(['open', 'closed', 'none'], 'write open, closed or none'), 'none'),
-  every: v.optional(span, '500ms'),
+  every: v.optional(positiveDuration, '500ms'),
   start: v.optional(duration, '0s'),
   stop: v.optional(v.nullable(duration), null),
   op: v.optional(v.picklist(['put', 'get'], 'write put or get'), 'put'),
@@ -19,5 +21,5 @@ export const client = v.strictObject({
     ),
     'linearizable',
   ),
-  timeout: v.optional(limit, '5s'),
+  timeout: v.optional(durationOrNone, '5s'),
 });

@@ -1,23 +1,26 @@
-import type { Effect, EntityId, Micros, Occurrence } from '../../kernel/types';
-import type { Ask, Shell, Told } from '../etcd/ctl/dialogues';
-import type { AtEndpoint } from '../etcd/ctl/printAnswer';
+/**
+ * Types of the simulated etcd client, which sends single requests on command and can generate its
+ * own load.
+ */
+
+import type { CurrentEvent, Effect, EntityId, Micros } from '../../kernel/types';
+import type { CtlEnvironment, CtlRequest, CtlStepResult } from '../etcd/ctl/dialogues';
+import type { EndpointResponse } from '../etcd/ctl/printAnswer';
 import type { CtlCall } from '../etcd/ctl/types';
-import type { LocalRequest, Store, WatchResponseBody } from '../etcd/kv/types';
+import type { KvStore, LocalRequest, WatchResponseBody } from '../etcd/kv/types';
 import type { WatchEvent } from '../etcd/mvcc/compact';
 import type { Consistency, Operation, Release, ResponseBody } from '../etcd/types';
 
-/** A client of etcd: single requests on command, and a load of its own. */
-
-/** The client in whose name a viewer acts; no scenario need name it. */
-export const HAND = 'you';
+/** Name of the client that performs the viewer's actions. Scenarios need not declare it. */
+export const VIEWER_CLIENT = 'you';
 
 /** `unknown`: a write that may or may not have happened. */
-export type Settled = 'ok' | 'failed' | 'unknown';
-export type Outcome = 'waiting' | Settled;
+export type SettledOutcome = 'ok' | 'failed' | 'unknown';
+export type OperationOutcome = 'waiting' | SettledOutcome;
 
-/** The working copy of one reaction. */
-export interface ClientTurn {
-  readonly event: Occurrence;
+/** Mutable working copy of the client's state while it handles one event. */
+export interface ClientContext {
+  readonly event: CurrentEvent;
   readonly client: { -readonly [K in keyof ClientState]: ClientState[K] };
   readonly effects: Effect[];
 }
@@ -25,118 +28,130 @@ export interface ClientTurn {
 export interface ClientOperation {
   readonly number: number;
   readonly label: string;
-  /** A single request; null = a command of etcdctl. */
+  /** The single request, or null for an etcdctl command. */
   readonly operation: Operation | null;
   readonly to: EntityId;
   readonly sentAt: Micros;
-  /** When the client gives up; null = it waits for the server's own answer. */
+  /** Time at which the client gives up, or null to wait for the server's response. */
   readonly deadline: Micros | null;
-  /** How often it has been sent again. */
+  /** Number of times the request has been resent. */
   readonly retries: number;
-  /** gRPC's code of its error; '' = there is none, or it is the client's own. */
+  /** gRPC status code of the error; '' if there is no error or the client raised it. */
   readonly code: string;
-  readonly outcome: Outcome;
+  readonly outcome: OperationOutcome;
   readonly answeredAt: Micros | null;
   /** The value read, or the error's exact text. */
   readonly text: string;
-  /** True when the client's own loop sent it. */
+  /** True if the client's load loop sent the request. */
   readonly looped: boolean;
 }
 
-/** A process of etcdctl. */
-export interface Command {
-  /** That of its operation. */
+/** A running etcdctl process. */
+export interface EtcdctlCommand {
+  /** Number of the command's operation. */
   readonly number: number;
   readonly label: string;
   readonly call: CtlCall;
-  readonly shell: Shell;
-  /** --command-timeout in microseconds, and when it is over; null = it waits for the server's own answer. */
+  readonly shell: CtlEnvironment;
+  /**
+   * --command-timeout in microseconds, and the resulting deadline; null waits for the server's
+   * response.
+   */
   readonly timeout: Micros | null;
   readonly deadline: Micros | null;
-  /** The member that has let it in; '' = none has yet. */
+  /**
+   * The member that accepted the connection; '' if none has yet. `told` holds the results of the
+   * steps so far.
+   */
   readonly to: EntityId;
-  readonly told: readonly Told[];
-  /** What it waits for. */
+  readonly told: readonly CtlStepResult[];
+  /** The step that the command is blocked on. `asked` holds the requests of that step. */
   readonly step: 'ask' | 'restore' | 'watch' | 'hold';
-  readonly asked: readonly Question[];
-  /** Requests so far. */
+  readonly asked: readonly CommandRequest[];
+  /** Number of requests sent so far. */
   readonly sent: number;
-  /** Its lease has ended. */
+  /** True once the command's lease has expired. */
   readonly isExpired: boolean;
 }
 
-/** One request of a command, until all of its step are answered. */
-export interface Question extends Ask {
+/**
+ * One request of a command, kept until all requests of its step are answered. `heard` is its
+ * response.
+ */
+export interface CommandRequest extends CtlRequest {
   readonly id: string;
   readonly since: Micros;
-  /** It waits for an endpoint to let it in. */
+  /** True while the request waits for an endpoint to accept a connection. */
   readonly isDialling: boolean;
   readonly retries: number;
-  readonly heard: Omit<AtEndpoint, 'endpoint'> | null;
+  readonly heard: Omit<EndpointResponse, 'endpoint'> | null;
 }
 
-/** A lease that is renewed again and again. */
+/** A lease that the client keeps renewing. */
 export interface KeepAlive {
   readonly lease: number;
   readonly to: EntityId;
-  /** Where it goes on when `to` says nothing. */
+  /** Members to fail over to when `to` does not respond. */
   readonly endpoints: readonly string[];
-  /** The request on its way; '' = it is answered. */
+  /** ID of the request in flight; '' once it is answered. */
   readonly request: string;
-  /** Of a lock or an election: its command, and when it takes the lease for lost unless it hears otherwise. */
+  /**
+   * For a lock or an election: the owning command, and the time at which the lease counts as lost
+   * unless it is renewed.
+   */
   readonly session?: { readonly command: number; readonly until: Micros };
 }
 
 export interface ClientState {
   readonly release: Release;
-  readonly commands: readonly Command[];
-  /** Saved databases by their names. */
-  readonly files: readonly { readonly name: string; readonly store: Store }[];
+  readonly commands: readonly EtcdctlCommand[];
+  /** Saved database snapshots, by file name. */
+  readonly files: readonly { readonly name: string; readonly store: KvStore }[];
   readonly spec: ClientSpec;
-  /** Members to take turns with when the spec says `any`. */
+  /** Members to use in round robin when the spec says `any`. */
   readonly members: readonly string[];
   /** Number of requests sent so far. */
   readonly sent: number;
-  /** Requests of the loop so far: the next value to write. */
+  /** Number of requests that the load loop has sent; it determines the next value to write. */
   readonly looped: number;
   readonly waiting: readonly ClientOperation[];
-  /** The newest finished ones, oldest first, 16 at the most. */
+  /** The last 16 finished operations, oldest first. */
   readonly done: readonly ClientOperation[];
   readonly watches: readonly ClientWatch[];
   readonly keepAlives: readonly KeepAlive[];
   readonly counts: { readonly ok: number; readonly failed: number; readonly unknown: number };
 }
 
-/** A watch as its client knows it. */
+/** Client-side state of a watch. */
 export interface ClientWatch {
   readonly number: number;
   readonly request: Extract<LocalRequest, { op: 'watch' }>;
   readonly to: EntityId;
-  /** The members at which it may go on. */
+  /** Members on which the watch may resume. */
   readonly members: readonly string[];
-  /** Nobody has named them: they are all founders. */
+  /** True if the user named no endpoints, so `members` lists all initial members. */
   readonly isRoaming?: boolean;
-  /** The command that waits for its first change. */
+  /** Number of the command that waits for the watch's first event. */
   readonly command?: number;
-  /** Name of the present stream; another connection is another one. */
+  /** ID of the current stream. Each new connection gets a new ID. */
   readonly stream: string;
   readonly state: 'opening' | 'open' | 'canceled';
-  /** The first revision that has not been heard; 0 = from whatever is newest. */
+  /** First revision not yet received; 0 starts from the latest. */
   readonly next: number;
-  /** Messages heard on this stream. */
+  /** Number of messages received on this stream. */
   readonly heard: number;
-  /** Of the store, as the member last said. */
+  /** Store revision that the member last reported. */
   readonly revision: number;
-  /** Of the newest event; 0 = none yet. */
+  /** Revision of the latest event; 0 if there is none yet. */
   readonly delivered: number;
-  /** The newest, 64 at the most. */
+  /** The last 64 events. */
   readonly events: readonly WatchEvent[];
   readonly count: number;
-  /** Verbatim; '' = none. */
+  /** Exact error text; '' if there is none. */
   readonly error: string;
 }
 
-/** Sends an operation; a watch is one that does not end. */
+/** Sends an operation. A watch is an operation that never finishes. */
 interface SendBody {
   readonly type: 'SEND';
   readonly operation: Operation;
@@ -155,9 +170,9 @@ export type ClientBody =
   | { readonly type: 'START' }
   | { readonly type: 'LOOP' }
   | { readonly type: 'GIVE_UP'; readonly number: number }
-  /** A request is sent again. */
+  /** Retries a request. */
   | { readonly type: 'AGAIN'; readonly id: string }
-  /** Nobody listens at the member to which a request went. */
+  /** The member that a request was sent to refused the connection. */
   | { readonly type: 'REFUSED'; readonly id: string }
   | { readonly type: 'QUIT'; readonly signal: 'KILL' | 'INT' }
   | { readonly type: 'PING'; readonly number: number; readonly sent: boolean }
@@ -165,35 +180,35 @@ export type ClientBody =
   | WatchResponseBody
   | ResponseBody;
 
-/** A client that sends by itself; single requests come from the timeline. */
+/** Configuration of a client's own load. Single requests come from the timeline. */
 export interface ClientSpec {
   readonly name: string;
   /** Member short name, or `leader`, or `any` (round robin). */
   readonly member: string;
   readonly loop: 'open' | 'closed' | 'none';
-  /** Open: time between requests. Closed: pause after an answer. */
+  /** Open loop: time between requests. Closed loop: pause after a response. */
   readonly every: Micros;
   readonly start: Micros;
   readonly stop: Micros | null;
   readonly op: 'put' | 'get';
   readonly key: string;
   readonly consistency: Consistency;
-  /** null = the client waits for the server's own answer. */
+  /** Null waits for the server's response. */
   readonly timeout: Micros | null;
 }
 
-/** What a client has running besides single requests: a watch, a lease that it keeps alive, a lock that it holds. */
+/** A client's long-running activity: a watch, a lease keep-alive or a held lock. */
 export interface RunningView {
-  /** Unique at the client, and stays with it from one connection to the next. */
+  /** Unique within the client and stable across reconnections. */
   readonly id: string;
-  /** As one would type it behind `etcdctl`. */
+  /** The arguments as typed after `etcdctl`. */
   readonly label: string;
   readonly member: string;
   readonly state: 'opening' | 'open' | 'ended';
-  /** Changes that a watch has heard, and the revision of the newest; 0 = none. */
-  readonly heard: number;
+  /** Number of events that a watch has received, and the revision of the latest (0 if none). */
+  readonly eventCount: number;
   readonly revision: number;
-  /** Why it has ended, verbatim; '' = it has not, or by the client's own will. */
+  /** Exact error that ended the activity; '' if it is still running or the client ended it. */
   readonly error: string;
 }
 
@@ -203,13 +218,13 @@ export interface ClientView {
   readonly name: string;
   readonly operations: readonly OperationView[];
   readonly counts: { readonly ok: number; readonly failed: number; readonly unknown: number };
-  /** Empty unless it uses etcdctl. */
+  /** Empty unless the client uses etcdctl. */
   readonly running: readonly RunningView[];
-  /** It has no part in this scene: what it once wrote is drawn, it is not. */
+  /** True if the client is hidden in this scene. The data that it wrote is still drawn. */
   readonly isAside?: true;
 }
 
-/** The newest 16 operations at the most. */
+/** One operation of a client. The view holds the last 16. */
 export interface OperationView {
   readonly id: number;
   /** `put x=1`, `get x`. */
@@ -222,17 +237,17 @@ export interface OperationView {
   readonly text: string;
 }
 
-/** A request; times in virtual microseconds. */
-export interface Asked {
+/** A request that a client has sent. Times are in virtual microseconds. */
+export interface SentRequest {
   readonly client: string;
   readonly label: string;
   readonly member: string;
   readonly sentAt: number;
 }
-export interface Answer extends Asked {
-  /** Of the trace: the one in which the client heard, or gave up. */
+export interface CompletedRequest extends SentRequest {
+  /** Trace event in which the client received the response or gave up. */
   readonly event: number;
   readonly at: number;
-  readonly outcome: Settled;
+  readonly outcome: SettledOutcome;
   readonly text: string;
 }

@@ -1,68 +1,76 @@
+/** Builds the view model of the cloud figure. */
+
 import type { DroppedBody } from '../../kernel/effects';
 import type { EventId, Micros } from '../../kernel/types';
-import { keyOf } from '../../kube/api';
+import { getObjectKey } from '../../kube/api';
 import { isLeading } from '../../kube/client/leaderElection';
 import type { PersistentVolume, PersistentVolumeClaim } from '../../kube/storage';
-import { sinceStart } from '../../kube/time';
+import { toRunMicros } from '../../kube/time';
 import type { KubeEvent, KubeObject, Node, Service } from '../../kube/types';
-import { isTrue } from '../apiserver/objects';
-import type { Answers, Moment } from '../contract';
+import { isConditionTrue } from '../apiserver/objects';
+import type { QueryContext, QueryHandlers } from '../contract';
 import type { ControllersState } from '../controllers/types';
-import { idOf, plainly } from '../controllers/views/ownerChain';
-import { balancerOf, every } from '../controllers/views/serviceViews';
-import { type Run, runAt } from '../controllers/views/workloads';
-import { runIndex } from '../noted';
+import { getObjectId, getPlainEventMessage } from '../controllers/views/ownerChain';
+import { buildLoadBalancerView, listObjectsOfKind } from '../controllers/views/serviceViews';
+import { getRunSnapshot, type RunSnapshot } from '../controllers/views/workloads';
+import { createRunIndex } from '../noted';
 import {
+  CLOUD_RESOURCE_TYPES,
   type CloudCall,
   type CloudReply,
-  PROVIDER,
+  type CloudResourceType,
+  getCallResourceType,
+  PROVIDER_ID,
+  PROVIDER_NODE_LABELS,
+  type ProviderSettings,
   type ProviderState,
-  type Terms,
-  UNINITIALIZED,
-  WARES,
-  type Ware,
-  wareOf,
-  ZONAL,
+  UNINITIALIZED_TAINT,
 } from './types';
 
-/** Both sides of the provider's border: what etcd has, and what really exists. Nobody in the run sees both. */
-export interface BorderView {
+/**
+ * Both sides of the cloud boundary: the objects in etcd and the resources that really exist. No
+ * component in the run sees both.
+ */
+export interface CloudView {
   readonly kind: 'border';
-  readonly terms: Terms;
-  /** The copy that leads, else the first; '' = there is none. */
+  readonly terms: ProviderSettings;
+  /** The leading replica, or else the first; '' = there is none. */
   readonly manager: string;
-  readonly isLed: boolean;
-  /** Who asks for volumes. */
+  readonly hasLeader: boolean;
+  /** The kind of driver that requests volumes. */
   readonly driver: 'csi' | 'in-tree' | 'nobody';
-  readonly bands: readonly Band[];
-  /** The newest Event in which a controller deletes a node, or complains of the provider. */
-  readonly news: { readonly text: string; readonly at: Micros } | null;
+  readonly bands: readonly ResourceBand[];
+  /** The newest Event in which a controller deletes a node or reports a provider error. */
+  readonly latestEvent: { readonly text: string; readonly at: Micros } | null;
 }
 
-export interface Band {
-  readonly ware: Ware;
-  /** Whoever asks the provider for this ware is running. */
-  readonly isKept: boolean;
-  readonly pairs: readonly Pair[];
-  readonly last: Exchange | null;
+export interface ResourceBand {
+  readonly resourceType: CloudResourceType;
+  /** True if the controller for this resource type is running. */
+  readonly hasController: boolean;
+  readonly pairs: readonly ResourcePair[];
+  readonly last: CallExchange | null;
   readonly calls: number;
   readonly refused: number;
 }
 
-/** An object, and what stands for it at the provider. */
-export type Pair = readonly [inside: Thing, outside: Thing];
+/** A Kubernetes object and its counterpart at the provider. */
+export type ResourcePair = readonly [inside: CloudItem, outside: CloudItem];
 
-export interface Thing {
-  /** Of an object that exists, its id in a frame. */
+export interface CloudItem {
+  /** For an existing object, its view ID. */
   readonly id: string;
   readonly name: string;
-  readonly state: State;
-  /** What its words name. */
+  readonly state: CloudItemState;
+  /** Values for the item's label. */
   readonly facts: readonly string[];
 }
 
-/** Of a Node and a machine, a range and a route, a Service and a load balancer, a claim and a volume. */
-export type State =
+/**
+ * States of a Node and its machine, a pod range and its route, a Service and its load balancer, and
+ * a claim and its volume.
+ */
+export type CloudItemState =
   | ('ready' | 'uninitialized' | 'notReady' | 'off' | 'unregistered' | 'deleted')
   | ('running' | 'unseen' | 'shutdown' | 'scrapped' | 'noMachine')
   | ('range' | 'unrouted' | 'noRange')
@@ -72,107 +80,127 @@ export type State =
   | ('bound' | 'unbound' | 'noClaim')
   | ('attached' | 'free' | 'noVolume');
 
-/** A call that has reached the provider or was lost on its way, and its answer once that has come back. */
-export interface Exchange extends Pick<CloudCall, 'call' | 'about'> {
+/** A call that reached the provider or was lost, with its response once that has arrived. */
+export interface CallExchange extends Pick<CloudCall, 'call' | 'about'> {
   readonly at: Micros;
   readonly isLost: boolean;
   readonly answer: (Pick<CloudReply, 'code' | 'said'> & { readonly at: Micros }) | null;
 }
 
-export const answers = {
+export const queryHandlers = {
   kinds: ['provider', 'cloud'],
-  questions: {},
-  scenery: (moment, { figure }) => (figure === 'cloud' ? [[figure, borderAt(moment)]] : []),
-} satisfies Answers;
+  queries: {},
+  buildFigureViews: (moment, { figure }) =>
+    figure === 'cloud' ? [[figure, buildCloudView(moment)]] : [],
+} satisfies QueryHandlers;
 
-export function borderAt(moment: Moment): BorderView {
-  const run = runAt(moment);
-  const stateOf = (id: string) => moment.world.entities.get(id)?.state;
-  const provider = stateOf(PROVIDER) as ProviderState;
-  const { cloud, storage } = moment.history.watched.cluster.kube ?? {};
-  const copies = (cloud?.names ?? []).map((name) => stateOf(`cloud/${name}`) as ControllersState);
-  const leader = copies.find((one) => one.status === 'running' && isLeading(one));
+export function buildCloudView(moment: QueryContext): CloudView {
+  const run = getRunSnapshot(moment);
+  const getEntityState = (id: string) => moment.world.entities.get(id)?.state;
+  const provider = getEntityState(PROVIDER_ID) as ProviderState;
+  const { cloud, storage } = moment.history.runContext.cluster.kube ?? {};
+  const replicas = (cloud?.names ?? []).map(
+    (name) => getEntityState(`cloud/${name}`) as ControllersState,
+  );
+  const leader = replicas.find((item) => item.status === 'running' && isLeading(item));
   const driver = storage?.driver === 'csi' || storage?.driver === 'in-tree' ? storage.driver : null;
-  const works = (id: string) => (stateOf(id) as ControllersState).status === 'running';
-  const has = (...names: string[]) => names.some((name) => leader?.controllers[name]);
-  const isKept = {
-    machines: has('cloud-node-controller', 'cloud-node-lifecycle-controller'),
-    routes: has('node-route-controller'),
-    loadBalancers: has('service-lb-controller'),
+  const isRunning = (id: string) => (getEntityState(id) as ControllersState).status === 'running';
+  const runsController = (...names: string[]) => names.some((name) => leader?.controllers[name]);
+  const hasControllerFor = {
+    machines: runsController('cloud-node-controller', 'cloud-node-lifecycle-controller'),
+    routes: runsController('node-route-controller'),
+    loadBalancers: runsController('service-lb-controller'),
     volumes:
       driver === 'csi'
-        ? ['storage/provisioner', 'storage/attacher'].some(works)
+        ? ['storage/provisioner', 'storage/attacher'].some(isRunning)
         : driver !== null && run.leader !== undefined,
   };
-  const told = every<KubeEvent>(run, 'Event')
+  const notableEvents = listObjectsOfKind<KubeEvent>(run, 'Event')
     .filter(({ reason = '', type }) =>
       type === 'Warning' ? /LoadBalancer|Route/.test(reason) : reason === 'DeletingNode',
     )
-    .map((one) => ({
-      text: `${one.reason}: ${plainly(one)}`,
-      at: sinceStart(run.epoch, one.lastTimestamp ?? one.metadata.creationTimestamp),
-      node: one.reason === 'DeletingNode' ? one.involvedObject.name : '',
+    .map((item) => ({
+      text: `${item.reason}: ${getPlainEventMessage(item)}`,
+      at: toRunMicros(run.epoch, item.lastTimestamp ?? item.metadata.creationTimestamp),
+      node: item.reason === 'DeletingNode' ? item.involvedObject.name : '',
     }))
     .sort((a, b) => a.at - b.at);
   const pairs = {
-    machines: nodePairs(run, provider, (name) => told.findLast(({ node }) => node === name)?.text),
-    routes: routePairs(run, provider),
-    loadBalancers: servicePairs(run, provider),
-    volumes: driver === null ? [] : claimPairs(run, provider),
+    machines: buildNodePairs(
+      run,
+      provider,
+      (name) => notableEvents.findLast(({ node }) => node === name)?.text,
+    ),
+    routes: buildRoutePairs(run, provider),
+    loadBalancers: buildServicePairs(run, provider),
+    volumes: driver === null ? [] : buildClaimPairs(run, provider),
   };
   return {
     kind: 'border',
     terms: provider.terms,
-    manager: (leader ?? copies[0])?.name ?? '',
-    isLed: leader !== undefined,
+    manager: (leader ?? replicas[0])?.name ?? '',
+    hasLeader: leader !== undefined,
     driver: driver ?? 'nobody',
-    bands: WARES.map((ware) => ({
-      ware,
-      isKept: isKept[ware],
-      pairs: pairs[ware],
-      ...talkOf(moment, ware),
+    bands: CLOUD_RESOURCE_TYPES.map((resourceType) => ({
+      resourceType,
+      hasController: hasControllerFor[resourceType],
+      pairs: pairs[resourceType],
+      ...summarizeCalls(moment, resourceType),
     })),
-    news: told.at(-1) ?? null,
+    latestEvent: notableEvents.at(-1) ?? null,
   };
 }
 
-function thing(id: string, name: string, state: State, ...facts: string[]): Thing {
+function createItem(
+  id: string,
+  name: string,
+  state: CloudItemState,
+  ...facts: string[]
+): CloudItem {
   return { id, name, state, facts };
 }
 
-/** Each object with its counterpart; then what the provider has that no object asks for. */
-function paired<O extends KubeObject, W>(
+/**
+ * Pairs each object with its counterpart, and adds the provider's resources that have no object.
+ */
+function pairUp<O extends KubeObject, W>(
   objects: readonly O[],
-  wares: readonly W[],
-  fits: (object: O, ware: W) => boolean,
-  pair: (object: O | undefined, ware: W | undefined) => Pair,
-): Pair[] {
-  const found = objects.map((object) => wares.find((ware) => fits(object, ware)));
-  const taken = new Set(found);
+  resources: readonly W[],
+  isMatch: (object: O, resource: W) => boolean,
+  createPair: (object: O | undefined, resource: W | undefined) => ResourcePair,
+): ResourcePair[] {
+  const counterparts = objects.map((object) =>
+    resources.find((resource) => isMatch(object, resource)),
+  );
+  const taken = new Set(counterparts);
   return [
-    ...objects.map((object, i) => pair(object, found[i])),
-    ...wares.filter((ware) => !taken.has(ware)).map((ware) => pair(undefined, ware)),
-  ].sort(([a], [b]) => ORDER.compare(a.name, b.name));
+    ...objects.map((object, i) => createPair(object, counterparts[i])),
+    ...resources
+      .filter((resource) => !taken.has(resource))
+      .map((resource) => createPair(undefined, resource)),
+  ].sort(([a], [b]) => NAME_COLLATOR.compare(a.name, b.name));
 }
 
-const ORDER = new Intl.Collator('en', { numeric: true });
+const NAME_COLLATOR = new Intl.Collator('en', { numeric: true });
 
-function nodePairs(
-  run: Run,
+function buildNodePairs(
+  run: RunSnapshot,
   { machines, terms }: ProviderState,
-  whyDeleted: (name: string) => string | undefined,
-): Pair[] {
-  function inside(name: string, node: Node | undefined): Thing {
+  getDeletionReason: (name: string) => string | undefined,
+): ResourcePair[] {
+  function toClusterItem(name: string, node: Node | undefined): CloudItem {
     if (node === undefined) {
-      const why = whyDeleted(name);
-      return thing(`no node ${name}`, name, why ? 'deleted' : 'unregistered', why ?? '');
+      const reason = getDeletionReason(name);
+      return createItem(`no node ${name}`, name, reason ? 'deleted' : 'unregistered', reason ?? '');
     }
     const taints = node.spec?.taints?.map(({ key }) => key) ?? [];
-    const zone = node.metadata.labels?.[ZONAL.zone[0]] ?? '';
-    if (taints.includes(UNINITIALIZED.key)) return thing(idOf(node), name, 'uninitialized');
-    if (isTrue(node.status?.conditions, 'Ready')) return thing(idOf(node), name, 'ready', zone);
+    const zone = node.metadata.labels?.[PROVIDER_NODE_LABELS.zone[0]] ?? '';
+    if (taints.includes(UNINITIALIZED_TAINT.key))
+      return createItem(getObjectId(node), name, 'uninitialized');
+    if (isConditionTrue(node.status?.conditions, 'Ready'))
+      return createItem(getObjectId(node), name, 'ready', zone);
     const isOff = taints.some((key) => key.endsWith('/shutdown'));
-    return thing(idOf(node), name, isOff ? 'off' : 'notReady');
+    return createItem(getObjectId(node), name, isOff ? 'off' : 'notReady');
   }
   const states = {
     running: terms.rights.machines === 'hidden' ? 'unseen' : 'running',
@@ -180,136 +208,154 @@ function nodePairs(
     deleted: 'scrapped',
     unborn: 'noMachine',
   } as const;
-  return paired(
-    every<Node>(run, 'Node'),
+  return pairUp(
+    listObjectsOfKind<Node>(run, 'Node'),
     machines.filter(({ state }) => state !== 'unborn'),
     (node, { name }) => node.metadata.name === name,
     (node, machine) => {
       const name = node?.metadata.name ?? machine?.name ?? '';
       const { state = 'unborn', zone = '', providerID = '' } = machine ?? {};
-      return [inside(name, node), thing(`machine ${name}`, name, states[state], zone, providerID)];
+      return [
+        toClusterItem(name, node),
+        createItem(`machine ${name}`, name, states[state], zone, providerID),
+      ];
     },
   );
 }
 
-function routePairs(run: Run, { routes }: ProviderState): Pair[] {
-  return paired(
-    every<Node>(run, 'Node').filter(({ spec }) => spec?.podCIDRs?.length),
+function buildRoutePairs(run: RunSnapshot, { routes }: ProviderState): ResourcePair[] {
+  return pairUp(
+    listObjectsOfKind<Node>(run, 'Node').filter(({ spec }) => spec?.podCIDRs?.length),
     routes,
     ({ metadata, spec }, { targetNode, destinationCIDR }) =>
       metadata.name === targetNode && spec.podCIDRs?.[0] === destinationCIDR,
     (node, route) => {
       const name = node?.metadata.name ?? route?.targetNode ?? '';
       const range = node?.spec.podCIDRs?.[0] ?? route?.destinationCIDR ?? '';
-      const isCut = isTrue(node?.status?.conditions, 'NetworkUnavailable');
-      const there = route ? (route.blackhole ? 'blackhole' : 'route') : 'noRoute';
+      const isUnrouted = isConditionTrue(node?.status?.conditions, 'NetworkUnavailable');
+      const routeState = route ? (route.blackhole ? 'blackhole' : 'route') : 'noRoute';
       return [
-        thing(
+        createItem(
           `range ${name} ${range.replace('/', ' ')}`,
           name,
-          node ? (isCut ? 'unrouted' : 'range') : 'noRange',
+          node ? (isUnrouted ? 'unrouted' : 'range') : 'noRange',
           range,
         ),
-        thing(`route ${name} ${range.replace('/', ' ')}`, name, there, range),
+        createItem(`route ${name} ${range.replace('/', ' ')}`, name, routeState, range),
       ];
     },
   );
 }
 
-function servicePairs(run: Run, { loadBalancers }: ProviderState): Pair[] {
-  function inside(service: Service): Thing {
-    const { state, address, warning } = balancerOf(run, service, []);
-    const own = state === 'going' || state === 'refused' ? state : address ? 'served' : 'pending';
-    return thing(idOf(service), service.metadata.name, own, address, warning);
+function buildServicePairs(run: RunSnapshot, { loadBalancers }: ProviderState): ResourcePair[] {
+  function toClusterItem(service: Service): CloudItem {
+    const { state, address, warning } = buildLoadBalancerView(run, service, []);
+    const serviceState =
+      state === 'going' || state === 'refused' ? state : address ? 'served' : 'pending';
+    return createItem(getObjectId(service), service.metadata.name, serviceState, address, warning);
   }
-  return paired(
-    // One that names a class is another controller's.
-    every<Service>(run, 'Service').filter(
+  return pairUp(
+    // A Service with a load balancer class belongs to another controller.
+    listObjectsOfKind<Service>(run, 'Service').filter(
       ({ spec }) => spec.type === 'LoadBalancer' && spec.loadBalancerClass === undefined,
     ),
     loadBalancers,
-    (service, made) => keyOf(service) === made.service,
-    (service, made) => {
-      const key = (service ? keyOf(service) : (made?.service ?? '')).replace('/', ' ');
+    (service, balancer) => getObjectKey(service) === balancer.service,
+    (service, balancer) => {
+      const key = (service ? getObjectKey(service) : (balancer?.service ?? '')).replace('/', ' ');
       const name = key.replace(/.* /, '');
       return [
-        service ? inside(service) : thing(`no service ${made?.name}`, name, 'noService'),
-        made
-          ? thing(`balancer ${made.name}`, name, 'balancer', made.ip, ...made.hosts)
-          : thing(`no balancer ${key}`, name, 'noBalancer'),
+        service
+          ? toClusterItem(service)
+          : createItem(`no service ${balancer?.name}`, name, 'noService'),
+        balancer
+          ? createItem(
+              `balancer ${balancer.name}`,
+              name,
+              'balancer',
+              balancer.ip,
+              ...balancer.hosts,
+            )
+          : createItem(`no balancer ${key}`, name, 'noBalancer'),
       ];
     },
   );
 }
 
-function claimPairs(run: Run, { volumes }: ProviderState): Pair[] {
-  const written = every<PersistentVolume>(run, 'PersistentVolume');
-  function diskOf({ metadata, spec }: PersistentVolumeClaim): string | undefined {
-    const volume = written.find((one) => one.metadata.name === spec.volumeName)?.spec;
+function buildClaimPairs(run: RunSnapshot, { volumes }: ProviderState): ResourcePair[] {
+  const persistentVolumes = listObjectsOfKind<PersistentVolume>(run, 'PersistentVolume');
+  function getDiskName({ metadata, spec }: PersistentVolumeClaim): string | undefined {
+    const volume = persistentVolumes.find((item) => item.metadata.name === spec.volumeName)?.spec;
     return volume
       ? (volume.csi?.volumeHandle ?? volume.gcePersistentDisk?.pdName)
       : `pvc-${metadata.uid}`;
   }
-  return paired(
-    every<PersistentVolumeClaim>(run, 'PersistentVolumeClaim').filter(diskOf),
+  return pairUp(
+    listObjectsOfKind<PersistentVolumeClaim>(run, 'PersistentVolumeClaim').filter(getDiskName),
     volumes,
-    (claim, { name }) => diskOf(claim) === name,
+    (claim, { name }) => getDiskName(claim) === name,
     (claim, disk) => {
-      const name = disk?.name ?? (claim && diskOf(claim)) ?? '';
+      const name = disk?.name ?? (claim && getDiskName(claim)) ?? '';
       const state = disk ? (disk.attachedTo ? 'attached' : 'free') : 'noVolume';
       return [
         claim
-          ? thing(
-              idOf(claim),
+          ? createItem(
+              getObjectId(claim),
               claim.metadata.name,
               claim.status?.phase === 'Bound' ? 'bound' : 'unbound',
             )
-          : thing(`no claim ${name}`, name, 'noClaim'),
-        thing(`volume ${name}`, name, state, disk?.zone ?? '', disk?.attachedTo ?? ''),
+          : createItem(`no claim ${name}`, name, 'noClaim'),
+        createItem(`volume ${name}`, name, state, disk?.zone ?? '', disk?.attachedTo ?? ''),
       ];
     },
   );
 }
 
-interface Talk extends Omit<Exchange, 'answer'> {
+interface TracedCall extends Omit<CallExchange, 'answer'> {
   readonly event: EventId;
   readonly from: string;
-  answer: (NonNullable<Exchange['answer']> & { readonly event: EventId }) | null;
+  answer: (NonNullable<CallExchange['answer']> & { readonly event: EventId }) | null;
 }
 
-/** From the trace: the provider's own log knows neither what was lost nor when an answer arrived. */
-const talksOf = runIndex(
-  (): Talk[] => [],
-  (talks, { id: event, at, kind, body, from, to }) => {
+/**
+ * Built from the trace, because the provider's own log has neither lost calls nor the arrival time
+ * of responses.
+ */
+const getTracedCalls = createRunIndex(
+  (): TracedCall[] => [],
+  (calls, { id: event, at, kind, body, from, to }) => {
     const isLost = kind === 'dropped';
     const message = isLost ? (body as DroppedBody).message : body;
     if (message.type !== 'CloudCall' && message.type !== 'CloudReply') return;
     const { call, about, code, said } = message as CloudReply;
     if (message.type === 'CloudCall') {
-      talks.push({ call, about, at, event, from, isLost, answer: null });
+      calls.push({ call, about, at, event, from, isLost, answer: null });
       return;
     }
-    const asked = talks.findLast(
-      (one) => one.from === to && one.call === call && one.about === about && !one.answer,
+    const pending = calls.findLast(
+      (item) => item.from === to && item.call === call && item.about === about && !item.answer,
     );
-    if (asked && !isLost) asked.answer = { code, said, at, event };
+    if (pending && !isLost) pending.answer = { code, said, at, event };
   },
 );
 
-/** For so long a call that tells something is not pushed aside by those that always follow it. */
-const STANDS = 4_000_000;
+/** For this long, a notable call is not replaced by the routine calls that follow it. */
+const NOTABLE_CALL_HOLD_MICROS = 4_000_000;
 
-function talkOf({ history, step, at }: Moment, ware: Ware) {
-  const talks = talksOf(history)
-    .filter(({ event, call }) => event < step && wareOf(call) === ware)
-    .map((one) => (one.answer && one.answer.event >= step ? { ...one, answer: null } : one));
-  const isRefused = ({ answer }: Talk) => answer !== null && answer.code !== 200;
-  const telling = talks.findLast(
-    (one) =>
-      isRefused(one) ||
-      one.answer?.said === 'true' ||
-      (!one.call.startsWith('List') && one.call !== 'InstanceShutdown'),
+function summarizeCalls({ history, step, at }: QueryContext, resourceType: CloudResourceType) {
+  const calls = getTracedCalls(history)
+    .filter(({ event, call }) => event < step && getCallResourceType(call) === resourceType)
+    .map((item) => (item.answer && item.answer.event >= step ? { ...item, answer: null } : item));
+  const isRejected = ({ answer }: TracedCall) => answer !== null && answer.code !== 200;
+  const notable = calls.findLast(
+    (item) =>
+      isRejected(item) ||
+      item.answer?.said === 'true' ||
+      (!item.call.startsWith('List') && item.call !== 'InstanceShutdown'),
   );
-  const last = telling && at - (telling.answer?.at ?? telling.at) < STANDS ? telling : talks.at(-1);
-  return { last: last ?? null, calls: talks.length, refused: talks.filter(isRefused).length };
+  const last =
+    notable && at - (notable.answer?.at ?? notable.at) < NOTABLE_CALL_HOLD_MICROS
+      ? notable
+      : calls.at(-1);
+  return { last: last ?? null, calls: calls.length, refused: calls.filter(isRejected).length };
 }

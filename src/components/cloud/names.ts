@@ -1,14 +1,16 @@
-import type { Names } from '../contract';
+/** Declares the cloud component's entity names, event types, timeline lane and search results. */
+
+import type { ComponentMetadata } from '../contract';
 import type { ClusterSpec } from '../spec';
 
-const copies = ({ kube }: ClusterSpec) => kube?.cloud?.names ?? [];
-const provider = ({ kube }: ClusterSpec) => (kube?.cloud ? ['cloud'] : []);
+const getManagerNames = ({ kube }: ClusterSpec) => kube?.cloud?.names ?? [];
+const getProviderNames = ({ kube }: ClusterSpec) => (kube?.cloud ? ['cloud'] : []);
 
-export const cloudNames: Names = {
-  entities: { provider, cloud: copies },
-  processes: { cloud: copies },
-  machines: (cluster) => [...provider(cluster), ...copies(cluster)],
-  happenings: [
+export const cloudNames: ComponentMetadata = {
+  entities: { provider: getProviderNames, cloud: getManagerNames },
+  processes: { cloud: getManagerNames },
+  hosts: (cluster) => [...getProviderNames(cluster), ...getManagerNames(cluster)],
+  eventTypes: [
     'CloudCall',
     'CloudReply',
     'machine',
@@ -19,5 +21,5 @@ export const cloudNames: Names = {
     'balancerDeleted',
   ],
   laneIds: ['cloud'],
-  ownLanes: provider,
+  getActiveLanes: getProviderNames,
 };

@@ -1,76 +1,85 @@
+/** The component module of the cloud provider and the cloud-controller-manager. */
+
 import type { Component } from '../../kernel/types';
-import type { ClusterWorld, SimPart } from '../contract';
-import { managerOf, newManager, viewControllers } from '../controllers/sim/machinery/managing';
+import type { ClusterWorld, ComponentModule } from '../contract';
+import {
+  buildControllersView,
+  createManagerProcess,
+  createManagerState,
+} from '../controllers/sim/machinery/managing';
 import { asStaticPod } from '../controllers/sim/machinery/staticPod';
 import type { ControllersState } from '../controllers/types';
-import { addressesOf } from '../kubelet/part';
-import { ZONE } from '../kubelet/types';
+import { getNodeAddresses } from '../kubelet/part';
+import { ZONE_LABEL } from '../kubelet/types';
 import type { KubeSpec } from '../spec';
-import { cloudFlagsOf, runsInCloud } from './cloudFlags';
+import { isCloudControllerEnabled, parseCloudFlags } from './cloudFlags';
 import { cloudNodeController, cloudNodeLifecycleController } from './sim/cloudNodes';
 import { routeController } from './sim/nodeRoutes';
-import { provider } from './sim/provider';
+import { cloudProvider } from './sim/provider';
 import { serviceController } from './sim/serviceBalancers';
 import {
   CLOUD_MANAGER,
+  type CloudMachine,
   type CloudSpec,
-  type Machine,
-  PROVIDER,
+  PROVIDER_ID,
+  PROVIDER_NODE_LABELS,
   type ProviderState,
   type ProviderView,
-  ZONAL,
 } from './types';
 
-const manager = asStaticPod(
-  managerOf({
+const cloudManager = asStaticPod(
+  createManagerProcess({
     controllers: [
       cloudNodeController,
       cloudNodeLifecycleController,
       routeController,
       serviceController,
     ],
-    flagsOf: cloudFlagsOf,
-    isSwitchedOn: runsInCloud,
+    parseFlags: parseCloudFlags,
+    isEnabled: isCloudControllerEnabled,
   }),
 );
 
-/** The provider and the cloud-controller-manager, as the simulation knows them. */
-export const cloud: SimPart = {
+export const cloud: ComponentModule = {
   kinds: ['provider', 'cloud'],
-  // Each is founded with the state that it needs.
-  reacting: () => (id) => (id === PROVIDER ? provider : manager) as unknown as Component,
-  found: ({ kube }, seed) => {
+  // Each entity is created with the state type that its component expects.
+  createResolver: () => (id) =>
+    (id === PROVIDER_ID ? cloudProvider : cloudManager) as unknown as Component,
+  bootstrap: ({ kube }, seed) => {
     if (!kube?.cloud) return [];
     const { names, line } = kube.cloud;
-    const copy = { line, lease: CLOUD_MANAGER, credentials: { account: CLOUD_MANAGER } };
+    const replicaConfig = { line, lease: CLOUD_MANAGER, credentials: { account: CLOUD_MANAGER } };
     return [
-      { id: PROVIDER, state: newProvider(kube, kube.cloud), starts: false },
+      { id: PROVIDER_ID, state: createProviderState(kube, kube.cloud), autoStart: false },
       ...names.map((name) => ({
         id: `cloud/${name}`,
-        state: newManager({ ...copy, name }, kube, seed),
-        starts: true,
+        state: createManagerState({ ...replicaConfig, name }, kube, seed),
+        autoStart: true,
       })),
     ];
   },
-  machineOf: (id) => id.slice(id.indexOf('/') + 1),
-  *view({ world, watched }) {
-    yield [PROVIDER, viewProvider(world)];
-    for (const name of watched.cluster.kube?.cloud?.names ?? []) {
+  getHost: (id) => id.slice(id.indexOf('/') + 1),
+  *view({ world, runContext }) {
+    yield [PROVIDER_ID, buildProviderView(world)];
+    for (const name of runContext.cluster.kube?.cloud?.names ?? []) {
       const id = `cloud/${name}`;
       const state = world.entities.get(id)?.state as ControllersState;
-      yield [id, kept(state, () => ({ ...viewControllers(id, state), kind: 'cloud' }))];
+      yield [
+        id,
+        getCachedView(state, () => ({ ...buildControllersView(id, state), kind: 'cloud' })),
+      ];
     }
   },
   outcome: ({ world }) => ({
     get cloud() {
-      const { machines, routes, loadBalancers, volumes } = viewProvider(world);
-      // Elements of lists are looked up by `name`.
+      const { machines, routes, loadBalancers, volumes } = buildProviderView(world);
+      // Expectations look up list elements by `name`.
       return {
         machines,
-        routes: routes.map((one) => ({ ...one, name: one.targetNode })),
-        loadBalancers: loadBalancers.map((one) => ({
-          ...one,
-          name: one.service.replace(/^default\//, ''),
+        routes: routes.map((item) => ({ ...item, name: item.targetNode })),
+        loadBalancers: loadBalancers.map((item) => ({
+          ...item,
+          name: item.service.replace(/^default\//, ''),
         })),
         volumes,
       };
@@ -78,18 +87,18 @@ export const cloud: SimPart = {
   }),
 };
 
-function newProvider({ kubelets }: KubeSpec, { region, terms }: CloudSpec): ProviderState {
-  const machines = kubelets.map(({ name, labels, capacity, joinsLater }, i): Machine => {
-    const zone = labels[ZONE] ?? 'a';
+function createProviderState({ kubelets }: KubeSpec, { region, terms }: CloudSpec): ProviderState {
+  const machines = kubelets.map(({ name, labels, capacity, joinsLater }, i): CloudMachine => {
+    const zone = labels[ZONE_LABEL] ?? 'a';
     return {
       name,
       state: joinsLater ? 'unborn' : 'running',
       providerID: `orrery://${region}/${zone}/${name}`,
-      region: labels[ZONAL.region[0]] ?? region,
+      region: labels[PROVIDER_NODE_LABELS.region[0]] ?? region,
       zone,
-      instanceType: labels[ZONAL.instanceType[0]] ?? `standard-${capacity.cpu}`,
+      instanceType: labels[PROVIDER_NODE_LABELS.instanceType[0]] ?? `standard-${capacity.cpu}`,
       addresses: [
-        { type: 'InternalIP', address: addressesOf(i).address },
+        { type: 'InternalIP', address: getNodeAddresses(i).address },
         { type: 'Hostname', address: name },
       ],
     };
@@ -106,21 +115,21 @@ function newProvider({ kubelets }: KubeSpec, { region, terms }: CloudSpec): Prov
   };
 }
 
-const views = new WeakMap<object, object>();
+const viewCache = new WeakMap<object, object>();
 
-/** Views of equal states are the same object. */
-function kept<V extends object>(state: object, make: () => V): V {
-  if (!views.has(state)) views.set(state, make());
-  return views.get(state) as V;
+/** The same state always yields the same view object. */
+function getCachedView<V extends object>(state: object, build: () => V): V {
+  if (!viewCache.has(state)) viewCache.set(state, build());
+  return viewCache.get(state) as V;
 }
 
-function viewProvider({ entities }: ClusterWorld): ProviderView {
-  const state = entities.get(PROVIDER)?.state as ProviderState;
-  return kept(state, () => ({
+function buildProviderView({ entities }: ClusterWorld): ProviderView {
+  const state = entities.get(PROVIDER_ID)?.state as ProviderState;
+  return getCachedView(state, () => ({
     ...state,
     kind: 'provider',
-    id: PROVIDER,
+    id: PROVIDER_ID,
     name: 'cloud',
-    machines: state.machines.filter((one) => one.state !== 'unborn'),
+    machines: state.machines.filter((item) => item.state !== 'unborn'),
   }));
 }

@@ -1,11 +1,13 @@
-import * as v from 'valibot';
-import { changed, commandLineOf } from '../apiserver/commandLine';
-import { MANAGER_FLAGS } from '../controllers/flagNames';
-import { copiesOf } from '../spec';
-import { duration, integer, name } from '../values';
-import { CLOUD_MANAGER, type CloudSpec, WARES } from './types';
+/** Schema of a scenario's `cloud` section, and its compilation into a CloudSpec. */
 
-export const OWN_FLAGS = [
+import * as v from 'valibot';
+import { applyFlagChanges, commandLineSchema } from '../apiserver/commandLine';
+import { MANAGER_FLAGS } from '../controllers/flagNames';
+import { getReplicaNames } from '../spec';
+import { duration, integer, name } from '../values';
+import { CLOUD_MANAGER, CLOUD_RESOURCE_TYPES, type CloudSpec } from './types';
+
+export const CLOUD_ONLY_FLAGS = [
   'configure-cloud-routes',
   'route-reconciliation-period',
   'cluster-cidr',
@@ -13,33 +15,40 @@ export const OWN_FLAGS = [
   'concurrent-node-syncs',
   'concurrent-service-syncs',
 ] as const;
-/** Those that it shares with kube-controller-manager stand first in that one's list. */
+/** The flags shared with kube-controller-manager are at the start of its list. */
 export const CLOUD_FLAGS: readonly string[] = [
   ...MANAGER_FLAGS.slice(0, MANAGER_FLAGS.indexOf('node-monitor-period') + 1),
-  ...OWN_FLAGS,
+  ...CLOUD_ONLY_FLAGS,
 ];
 
-export const oneOf = <const W extends readonly string[]>(words: W) =>
-  v.picklist(words, `write one of ${words.join(', ')}`);
+export const choiceSchema = <const W extends readonly string[]>(choices: W) =>
+  v.picklist(choices, `write one of ${choices.join(', ')}`);
 
-/** The verb `cloud` has the same fields. */
-export const terms = {
+/** The `cloud` action has the same fields. */
+export const providerSettingFields = {
   latency: v.optional(duration),
   provisioning: v.optional(duration),
   outage: v.optional(v.boolean('write true or false')),
-  rights: v.optional(v.record(oneOf(WARES), oneOf(['granted', 'denied', 'hidden']))),
-  quota: v.optional(v.record(oneOf(WARES.slice(1)), v.nullable(integer(0, 10_000)))),
+  rights: v.optional(
+    v.record(choiceSchema(CLOUD_RESOURCE_TYPES), choiceSchema(['granted', 'denied', 'hidden'])),
+  ),
+  quota: v.optional(
+    v.record(choiceSchema(CLOUD_RESOURCE_TYPES.slice(1)), v.nullable(integer(0, 10_000))),
+  ),
 };
 
-export const cloud = v.strictObject({
+export const cloudSchema = v.strictObject({
   region: v.optional(name, 'region-1'),
-  ...terms,
+  ...providerSettingFields,
   replicas: v.optional(integer(0, 5), 1),
-  flags: v.optional(commandLineOf(CLOUD_FLAGS), {}),
+  flags: v.optional(commandLineSchema(CLOUD_FLAGS), {}),
 });
 
-/** `range` = what kube-controller-manager has been told that pods' addresses come from. */
-export function cloudOf(raw: v.InferOutput<typeof cloud>, range?: string | null): CloudSpec {
+/** `clusterCidr` is the pod address range that kube-controller-manager was given. */
+export function compileCloudSpec(
+  raw: v.InferOutput<typeof cloudSchema>,
+  clusterCidr?: string | null,
+): CloudSpec {
   const {
     latency = 100_000,
     provisioning = 2_000_000,
@@ -50,9 +59,9 @@ export function cloudOf(raw: v.InferOutput<typeof cloud>, range?: string | null)
   return {
     region: raw.region,
     terms: { latency, provisioning, outage, rights, quota },
-    names: copiesOf(CLOUD_MANAGER, raw.replicas),
-    line: changed(
-      { 'cluster-cidr': range ?? '10.244.0.0/16', 'use-service-account-credentials': 'true' },
+    names: getReplicaNames(CLOUD_MANAGER, raw.replicas),
+    line: applyFlagChanges(
+      { 'cluster-cidr': clusterCidr ?? '10.244.0.0/16', 'use-service-account-credentials': 'true' },
       raw.flags,
     ),
   };

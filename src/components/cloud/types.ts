@@ -1,28 +1,31 @@
 import type { Body, EntityId, EventId, Micros } from '../../kernel/types';
-import type { ControllersView, Reply } from '../controllers/types';
+import type { ControllersView, ExternalResponse } from '../controllers/types';
 
-/** A cloud provider, and the cloud-controller-manager that speaks with it. */
+/** Types of the simulated cloud provider and of the cloud-controller-manager that calls it. */
 
-/** Its machine is called `cloud`: `isolate cloud` cuts it off. */
-export const PROVIDER = 'provider/cloud';
+/** The provider's host is named `cloud`, so `isolate cloud` partitions it. */
+export const PROVIDER_ID = 'provider/cloud';
 export const CLOUD_MANAGER = 'cloud-controller-manager';
 
-/** A kubelet with --cloud-provider=external registers with it. */
-export const UNINITIALIZED = {
+/** A kubelet with --cloud-provider=external registers its node with this taint. */
+export const UNINITIALIZED_TAINT = {
   key: 'node.cloudprovider.kubernetes.io/uninitialized',
   value: 'true',
   effect: 'NoSchedule',
 } as const;
 
-/** Labels that only the provider can give a node, each with its beta name. */
-export const ZONAL = {
+/** Node labels that only the provider can supply, each with its beta name. */
+export const PROVIDER_NODE_LABELS = {
   instanceType: ['node.kubernetes.io/instance-type', 'beta.kubernetes.io/instance-type'],
   zone: ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'],
   region: ['topology.kubernetes.io/region', 'failure-domain.beta.kubernetes.io/region'],
 } as const;
 
-/** The ClusterRole that kubernetes.io gives a cloud-controller-manager, and its Lease; written as in `bootstrapPolicy.json`. */
-export const CLOUD_RIGHTS = [
+/**
+ * The ClusterRole that kubernetes.io documents for a cloud-controller-manager, plus its Lease, in
+ * the format of `bootstrapPolicy.json`.
+ */
+export const CLOUD_MANAGER_RULES = [
   'create,patch,update  events',
   '*  nodes',
   'patch  nodes/status',
@@ -33,36 +36,42 @@ export const CLOUD_RIGHTS = [
   'create,get,update coordination.k8s.io leases',
 ];
 
-/** What a provider has; rights and quotas go by these. */
-export const WARES = ['machines', 'routes', 'loadBalancers', 'volumes'] as const;
-export type Ware = (typeof WARES)[number];
+/** The provider's resource types. Permissions and quotas are set per type. */
+export const CLOUD_RESOURCE_TYPES = ['machines', 'routes', 'loadBalancers', 'volumes'] as const;
+export type CloudResourceType = (typeof CLOUD_RESOURCE_TYPES)[number];
 
-/** How the provider treats the cluster's account. The verb `cloud` changes it. */
-export interface Terms {
-  /** Between a call's arrival and its answer. */
+/** How the provider treats the cluster's account. The `cloud` action changes these settings. */
+export interface ProviderSettings {
+  /** Time from a call's arrival to its response. */
   readonly latency: Micros;
-  /** So much longer it takes to make a load balancer, or to make, attach or detach a volume. */
+  /** Additional time to create a load balancer, or to create, attach or detach a volume. */
   readonly provisioning: Micros;
-  /** Every call is answered with 503. What exists goes on working. */
+  /** Every call fails with 503. Existing resources keep working. */
   readonly outage: boolean;
-  /** Absent = granted. `denied` is answered with 403; `hidden` as if there were no such thing. */
-  readonly rights: { readonly [W in Ware]?: 'granted' | 'denied' | 'hidden' | undefined };
+  /**
+   * Absent = granted. `denied` responds with 403, and `hidden` as if the resource did not exist.
+   */
+  readonly rights: {
+    readonly [W in CloudResourceType]?: 'granted' | 'denied' | 'hidden' | undefined;
+  };
   /** Absent or null = no limit. */
-  readonly quota: { readonly [W in Exclude<Ware, 'machines'>]?: number | null | undefined };
+  readonly quota: {
+    readonly [W in Exclude<CloudResourceType, 'machines'>]?: number | null | undefined;
+  };
 }
 
 export interface CloudSpec {
   readonly region: string;
-  readonly terms: Terms;
-  /** Short names of the manager's copies. */
+  readonly terms: ProviderSettings;
+  /** Short names of the manager's replicas. */
   readonly names: readonly string[];
   readonly line: Readonly<Record<string, string | undefined>>;
 }
 
-export interface Machine {
-  /** That of its node. */
+export interface CloudMachine {
+  /** The name of the machine's node. */
   readonly name: string;
-  /** `unborn` = of a node that joins later; no view has it. */
+  /** `unborn` = the machine of a node that joins later; no view shows it. */
   readonly state: 'unborn' | 'running' | 'shutdown' | 'deleted';
   readonly providerID: string;
   readonly region: string;
@@ -71,129 +80,140 @@ export interface Machine {
   readonly addresses: readonly { readonly type: string; readonly address: string }[];
 }
 
-export interface Route {
+export interface CloudRoute {
   readonly targetNode: string;
   readonly destinationCIDR: string;
-  /** A provider lists them only if its routes lead to addresses (EnableNodeAddresses); ours lead to machines. */
+  /**
+   * A provider lists these only if its routes target addresses (EnableNodeAddresses). This one's
+   * routes target machines.
+   */
   readonly targetNodeAddresses?: readonly string[];
-  /** Its machine has been deleted. */
+  /** Set if the target machine has been deleted. */
   readonly blackhole?: true;
 }
 
 export interface LoadBalancer {
-  /** Made of the uid of its Service. */
+  /** Derived from the Service's UID. */
   readonly name: string;
-  /** `default/shop`. */
+  /** The Service's key, such as `default/shop`. */
   readonly service: string;
   readonly ip: string;
   readonly ports: readonly { readonly port: number; readonly nodePort: number }[];
-  /** Names of nodes. */
+  /** Node names. */
   readonly hosts: readonly string[];
 }
 
-export interface Volume {
+export interface CloudVolume {
   readonly name: string;
   readonly bytes: number;
-  /** '' = machines of any zone can have it. */
+  /** '' = machines in any zone can attach it. */
   readonly zone: string;
-  /** Name of a machine; '' = none. */
+  /** A machine name; '' = not attached. */
   readonly attachedTo: string;
 }
 
-/** By its providerID, or without one by its name. */
-type Instance = Pick<Machine, 'name' | 'providerID'>;
+/** Identifies a machine by providerID, or by name if it has none. */
+type InstanceRef = Pick<CloudMachine, 'name' | 'providerID'>;
 type Named = { readonly name: string };
-type Attaching = Named & { readonly machine: string };
+type AttachmentRef = Named & { readonly machine: string };
 
 /**
- * What can be asked, and what comes back, by the names of k8s.io/cloud-provider (cloud.go) and of CSI's controller
- * service. Each can be asked twice without harm.
+ * The argument and result of each call, named as in k8s.io/cloud-provider (cloud.go) and CSI's
+ * controller service. All calls are idempotent.
  */
-export interface Calls {
-  InstanceExists: [Instance, boolean];
-  InstanceShutdown: [Instance, boolean];
-  InstanceMetadata: [Instance, Machine];
-  ListRoutes: [object, readonly Route[]];
-  CreateRoute: [Route, null];
-  DeleteRoute: [Route, null];
+export interface CloudCalls {
+  InstanceExists: [InstanceRef, boolean];
+  InstanceShutdown: [InstanceRef, boolean];
+  InstanceMetadata: [InstanceRef, CloudMachine];
+  ListRoutes: [object, readonly CloudRoute[]];
+  CreateRoute: [CloudRoute, null];
+  DeleteRoute: [CloudRoute, null];
   GetLoadBalancer: [Pick<LoadBalancer, 'name' | 'service'>, boolean];
-  /** `ip` '' = any. */
+  /** An `ip` of '' means any address. */
   EnsureLoadBalancer: [LoadBalancer, LoadBalancer];
   UpdateLoadBalancer: [Pick<LoadBalancer, 'name' | 'service' | 'hosts'>, null];
   EnsureLoadBalancerDeleted: [Pick<LoadBalancer, 'name' | 'service'>, null];
-  CreateVolume: [Omit<Volume, 'attachedTo'>, Volume];
+  CreateVolume: [Omit<CloudVolume, 'attachedTo'>, CloudVolume];
   DeleteVolume: [Named, null];
-  ListVolumes: [object, readonly Volume[]];
-  ControllerPublishVolume: [Attaching, null];
-  ControllerUnpublishVolume: [Attaching, null];
+  ListVolumes: [object, readonly CloudVolume[]];
+  ControllerPublishVolume: [AttachmentRef, null];
+  ControllerUnpublishVolume: [AttachmentRef, null];
 }
-export type CallName = keyof Calls;
+export type CloudCallName = keyof CloudCalls;
 
-export function wareOf(call: CallName): Ware {
+export function getCallResourceType(call: CloudCallName): CloudResourceType {
   if (call.includes('Instance')) return 'machines';
   if (call.includes('Route')) return 'routes';
   return call.includes('Volume') ? 'volumes' : 'loadBalancers';
 }
 
-interface Topic {
-  readonly call: CallName;
-  /** A node, the key of a Service, or a volume; '' = all routes or volumes. */
+interface CallSubject {
+  readonly call: CloudCallName;
+  /** A node name, Service key or volume name; '' = all routes or volumes. */
   readonly about: string;
 }
 
-export interface CloudCall extends Body, Topic {
+export interface CloudCall extends Body, CallSubject {
   readonly type: 'CloudCall';
-  readonly given: Calls[CallName][0];
-  /** The asker's own; it comes back with the reply. */
+  readonly given: CloudCalls[CloudCallName][0];
+  /** Opaque caller data that the reply echoes. */
   readonly ticket?: unknown;
 }
 
-/** `code` as in HTTP: 200, 403 no right, 404, 409 in use or elsewhere, 429 quota, 503 outage. */
-export interface CloudReply extends Body, Topic, Reply {
+/**
+ * `code` is an HTTP status: 200, 403 forbidden, 404, 409 in use or in another zone, 429 over quota,
+ * 503 outage.
+ */
+export interface CloudReply extends Body, CallSubject, ExternalResponse {
   readonly type: 'CloudReply';
-  /** In a word or a few: `true`, `false`, `ok`, an address, or the error. */
+  /** A short summary of the result: `true`, `false`, `ok`, an address or the error. */
   readonly said: string;
   readonly ticket: unknown;
 }
 
-/** A machine's own word that it is on or off. */
-export interface Powered extends Body {
+/** A machine's report that it has been powered on or off. */
+export interface PowerChanged extends Body {
   readonly type: 'POWER';
   readonly machine: string;
   readonly isOn: boolean;
 }
 
-export interface LoggedCall extends Topic {
-  readonly ware: Ware;
+export interface LoggedCall extends CallSubject {
+  readonly ware: CloudResourceType;
   readonly from: EntityId;
-  /** Of its arrival. */
+  /** The event in which the call arrived. */
   readonly event: EventId;
   readonly at: Micros;
-  /** null = the provider is at work. */
+  /** null = the provider is still processing the call. */
   readonly answer:
     | (Pick<CloudReply, 'code' | 'said'> & { readonly event: EventId; readonly at: Micros })
     | null;
 }
 
 export interface ProviderState extends Pick<CloudSpec, 'region' | 'terms'> {
-  readonly machines: readonly Machine[];
-  readonly routes: readonly Route[];
+  readonly machines: readonly CloudMachine[];
+  readonly routes: readonly CloudRoute[];
   readonly loadBalancers: readonly LoadBalancer[];
-  readonly volumes: readonly Volume[];
-  /** The newest, oldest first; of those that were asked and answered alike only the last. */
+  readonly volumes: readonly CloudVolume[];
+  /**
+   * Recent calls, oldest first. Of identical calls with identical results, only the last is kept.
+   */
   readonly calls: readonly LoggedCall[];
-  /** The last event that changed a term (`outage`), those of a ware (`routes`), or a machine (`machines/node-a`). */
+  /**
+   * The last event that changed a setting (`outage`), a resource type's settings (`routes`) or a
+   * machine (`machines/node-a`).
+   */
   readonly changedBy: Readonly<Record<string, EventId>>;
 }
 
-/** Under the key `provider/cloud`. */
+/** View model under the key `provider/cloud`. */
 export interface ProviderView extends ProviderState {
   readonly kind: 'provider';
   readonly id: EntityId;
   readonly name: string;
 }
 
-/** Under the key `cloud/cloud-controller-manager`. */
+/** View model under the key `cloud/cloud-controller-manager`. */
 export interface CloudManagerView extends Omit<ControllersView, 'kind'> {
   readonly kind: 'cloud';
 }

@@ -1,67 +1,84 @@
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { EventId, Micros } from '../../kernel/types';
 
-/** What the autoscaler has reckoned, step by step, for whoever wants to follow it. Amounts are in thousandths. */
+/**
+ * Types that record each step of the HorizontalPodAutoscaler's calculation, so that it can be
+ * displayed. Amounts are in milli-units.
+ */
 
-/** Its name among the controllers; its `memory` there is `Autoscalers`. */
-export const AUTOSCALER = 'horizontal-pod-autoscaler-controller';
+/** Name of the HPA controller. Its `memory` holds `AutoscalerStates`. */
+export const HPA_CONTROLLER_NAME = 'horizontal-pod-autoscaler-controller';
 
-/** By `default/web`. */
-export type Autoscalers = SortedMap<Autoscaling>;
+/** Autoscaler states by key, such as `default/web`. */
+export type AutoscalerStates = SortedMap<AutoscalerState>;
 
-export interface Autoscaling {
-  /** Sizes that the metrics have asked for lately; the size at first sight counts as one. */
-  readonly recommended: readonly Sized[];
-  /** Pods that it has added (or taken away, below 0) lately. */
-  readonly changes: readonly Sized[];
-  /** Of its target's pods, `app=web`; '' = not read yet. */
+export interface AutoscalerState {
+  /** Recent replica recommendations. The replica count at the first sync counts as one. */
+  readonly recommended: readonly TimedReplicaCount[];
+  /** Recent scale events: pods added, or removed if negative. */
+  readonly changes: readonly TimedReplicaCount[];
+  /** Label selector of the target's pods, such as `app=web`, or '' if not read yet. */
   readonly selector: string;
-  readonly last: Reckoning;
+  readonly last: ScaleCalculation;
 }
-export interface Sized {
+export interface TimedReplicaCount {
   readonly at: Micros;
   readonly replicas: number;
 }
 
-/** One look at one HorizontalPodAutoscaler: `current` → `proposed` → `stabilized` → `desired`. */
-export interface Reckoning {
+/**
+ * One reconcile of one HorizontalPodAutoscaler: `current` → `proposed` → `stabilized` → `desired`.
+ */
+export interface ScaleCalculation {
   readonly at: Micros;
   readonly event: EventId;
-  /** `Deployment/web`. */
+  /** Scale target, such as `Deployment/web`. */
   readonly target: string;
   readonly min: number;
   readonly max: number;
   readonly current: number;
-  /** One for each metric; none where the size alone has decided (0, or outside min and max). */
-  readonly averages: readonly Average[];
-  /** The largest that a metric asks for; null = they have not decided. */
+  /**
+   * One calculation per metric. Empty if the current size alone decided (0, or outside min and
+   * max).
+   */
+  readonly averages: readonly MetricCalculation[];
+  /** Largest replica count that any metric proposes, or null if the metrics did not decide. */
   readonly proposed: number | null;
-  /** After a look at the recent recommendations. */
+  /** Replica count after the stabilization window is applied. */
   readonly stabilized: number | null;
-  /** What has cut that: `TooManyReplicas`, `TooFewReplicas`, `ScaleUpLimit`, `ScaleDownLimit`; '' = nothing. */
+  /**
+   * The limit that was applied: `TooManyReplicas`, `TooFewReplicas`, `ScaleUpLimit`,
+   * `ScaleDownLimit`, or '' for none.
+   */
   readonly limit: string;
   readonly desired: number;
 }
 
-export interface Average {
+export interface MetricCalculation {
   /** `cpu`, `memory`, or the name of another metric. */
   readonly resource: string;
-  /** Whether `target` and the `value` of a mean are percent of the requests, or amounts for each pod. */
+  /**
+   * Whether `target` and a mean's `value` are percentages of the requests rather than amounts per
+   * pod.
+   */
   readonly isPercent: boolean;
   readonly target: number;
-  readonly pods: readonly Sample[];
-  /** Over the pods that are `counted`; null = it did not get so far. */
-  readonly first: Mean | null;
-  /** Over those and the ones with an `assumed` amount; null = there were none. */
-  readonly second: Mean | null;
-  /** `scaled`: ⌈ratio · pods⌉ of the last mean. `tolerated`, `reversed` (by what was assumed): the size stays. */
+  readonly pods: readonly PodMetricSample[];
+  /** Mean over the `counted` pods, or null if the calculation failed earlier. */
+  readonly first: MetricMean | null;
+  /** Mean that also includes pods with an `assumed` amount, or null if there are none. */
+  readonly second: MetricMean | null;
+  /**
+   * `scaled`: replicas = ⌈ratio · pods⌉ of the last mean. `tolerated` and `reversed` (the assumed
+   * amounts flip the direction) keep the current size.
+   */
   readonly verdict: 'scaled' | 'tolerated' | 'reversed' | 'failed';
   readonly replicas: number;
-  /** The controller's words, if it has `failed`. */
+  /** The controller's error message if the verdict is `failed`. */
   readonly error: string;
 }
 
-export interface Mean {
+export interface MetricMean {
   readonly pods: number;
   readonly used: number;
   readonly requested: number;
@@ -71,9 +88,12 @@ export interface Mean {
   readonly ratio: number;
 }
 
-export interface Sample {
+export interface PodMetricSample {
   readonly name: string;
-  /** `warming`: ready, but not yet when its sample began. `missing`: it has no sample. */
+  /**
+   * How the pod is classified. `warming`: ready now, but not when its sample began. `missing`: it
+   * has no sample.
+   */
   readonly standing:
     | 'counted'
     | 'terminating'
@@ -84,6 +104,6 @@ export interface Sample {
     | 'missing';
   readonly used: number | null;
   readonly requested: number;
-  /** What stands for it in the second mean; null = nothing does. */
+  /** Usage assumed for the pod in the second mean, or null if none is assumed. */
   readonly assumed: number | null;
 }

@@ -1,4 +1,7 @@
-/** Every page knows the names of the manager's flags; their records in `managerFlags.ts` are fetched with a cluster. */
+/**
+ * Names of kube-controller-manager's flags. Every page bundles the names; the flag definitions load
+ * lazily with a cluster.
+ */
 export const MANAGER_FLAGS = [
   'controllers',
   'leader-elect',
@@ -44,15 +47,15 @@ export const MANAGER_FLAGS = [
 ] as const;
 export type ManagerFlag = (typeof MANAGER_FLAGS)[number];
 
-/** What stands behind each `--name=`. */
+/** The value after each `--name=`. */
 export type CommandLine = { readonly [N in ManagerFlag]?: string };
 
-export interface Aimed {
+export interface TargetedAction {
   readonly target?: string | undefined;
 }
 
-export const MANAGER = 'controller-manager';
+export const CONTROLLER_MANAGER = 'controller-manager';
 
-export function isForManager({ target }: Aimed): boolean {
-  return target?.includes(MANAGER) === true;
+export function targetsManager({ target }: TargetedAction): boolean {
+  return target?.includes(CONTROLLER_MANAGER) === true;
 }

@@ -1,62 +1,68 @@
-import type { Micros } from '../../kernel/types';
-import { sinceStart } from '../../kube/time';
-import type { Answers, Moment } from '../contract';
-import { disksAt } from '../storage/diskScenery';
-import { controllerOf } from './sim/machinery/caches';
-import { consequences } from './views/consequences';
-import { workloadCourse } from './views/course';
-import { jobsAt } from './views/jobScenery';
-import { lanesAt, managersAt, queueAt } from './views/laneViews';
-import { type Chain, chainOf, makesPods } from './views/ownerChain';
-import { namespaceAt, servicesAt } from './views/serviceViews';
-import { vigilAt } from './views/vigil';
-import { runAt, whyShort, workloadTurns } from './views/workloads';
+/** Query handlers and figure view models of the controllers. */
 
-/** The chain of the first owner that has none above it, and what only a run knows of it. */
-export interface OwnersView extends Chain {
+import type { Micros } from '../../kernel/types';
+import { toRunMicros } from '../../kube/time';
+import type { QueryContext, QueryHandlers } from '../contract';
+import { buildDisksView } from '../storage/diskScenery';
+import { getControllerRef } from './sim/machinery/caches';
+import { listConsequences } from './views/consequences';
+import { buildWorkloadHistory } from './views/course';
+import { buildJobsView } from './views/jobScenery';
+import { buildLanesView, buildManagersView, buildQueueView } from './views/laneViews';
+import { buildOwnerChain, isWorkload, type OwnerChain } from './views/ownerChain';
+import { buildNamespaceView, buildServicesView } from './views/serviceViews';
+import { buildHeartbeatsView } from './views/vigil';
+import { explainShortfall, getRunSnapshot, getWorkloadChangeTimes } from './views/workloads';
+
+/**
+ * The owner chain of the first top-level workload, with timing that only a running simulation has.
+ */
+export interface OwnersView extends OwnerChain {
   readonly kind: 'owners';
   readonly createdAt: Micros;
-  /** When the last owner's controller will look at it again; null = when something changes. */
+  /** Time of the next retry by the last owner's controller, or null if it waits for a change. */
   readonly retryAt: Micros | null;
 }
 
 export const answers = {
   kinds: ['controllers'],
-  questions: {
-    lanes: (moment, _ask: object) => lanesAt(moment),
-    /** "Why 0/3?"; null = that is no workload, or it is not there. */
-    whyShort,
-    /** A workload's pods over time; null = the cluster has none. */
-    workloadCourse,
-    workloadTurns,
-    consequences,
-    vigil: (moment, ask: { readonly node: string }) => vigilAt(moment, ask.node),
-    services: servicesAt,
-    namespace: namespaceAt,
+  queries: {
+    lanes: (moment, _query: object) => buildLanesView(moment),
+    /** Answers "Why 0/3?". Returns null if the object is missing or is not a workload. */
+    whyShort: explainShortfall,
+    /** A workload's pods over time, or null if the cluster has no workload. */
+    workloadCourse: buildWorkloadHistory,
+    workloadTurns: getWorkloadChangeTimes,
+    consequences: listConsequences,
+    vigil: (moment, query: { readonly node: string }) => buildHeartbeatsView(moment, query.node),
+    services: buildServicesView,
+    namespace: buildNamespaceView,
   },
-  scenery(moment, { figure }) {
-    const view = SCENERY[figure]?.(moment) ?? null;
+  buildFigureViews(moment, { figure }) {
+    const view = FIGURE_VIEW_BUILDERS[figure]?.(moment) ?? null;
     return view === null ? [] : [[figure, view] as const];
   },
-} satisfies Answers;
+} satisfies QueryHandlers;
 
-/** By the names of the figures. */
-const SCENERY: Readonly<Record<string, (moment: Moment) => object | null>> = {
-  jobs: jobsAt,
-  owners: ownersAt,
-  disks: disksAt,
-  queue: queueAt,
-  heartbeats: vigilAt,
-  namespace: (moment) => namespaceAt(moment, { id: '' }),
-  managers: (moment) => managersAt(moment, ownersAt(moment)),
+/** View model builders by figure name. */
+const FIGURE_VIEW_BUILDERS: Readonly<Record<string, (moment: QueryContext) => object | null>> = {
+  jobs: buildJobsView,
+  owners: buildOwnersView,
+  disks: buildDisksView,
+  queue: buildQueueView,
+  heartbeats: buildHeartbeatsView,
+  namespace: (moment) => buildNamespaceView(moment, { id: '' }),
+  managers: (moment) => buildManagersView(moment, buildOwnersView(moment)),
 };
 
-function ownersAt(moment: Moment): OwnersView | null {
-  const run = runAt(moment);
-  const root = run.objects.find((one) => makesPods(one) && controllerOf(one) === null);
+function buildOwnersView(moment: QueryContext): OwnersView | null {
+  const run = getRunSnapshot(moment);
+  const root = run.objects.find(
+    (object) => isWorkload(object) && getControllerRef(object) === null,
+  );
   if (root === undefined) return null;
-  const chain = chainOf(run, root);
-  const { retryAt } = run.workOn(run.get(chain.owners.at(-1)?.id ?? '') ?? root);
-  const createdAt = sinceStart(run.epoch, root.metadata.creationTimestamp);
+  const chain = buildOwnerChain(run, root);
+  const { retryAt } = run.getControllerStatus(run.get(chain.owners.at(-1)?.id ?? '') ?? root);
+  const createdAt = toRunMicros(run.epoch, root.metadata.creationTimestamp);
   return { ...chain, kind: 'owners', createdAt, retryAt };
 }

@@ -1,125 +1,160 @@
-import { spanOf } from '../../kube/addresses';
+import { parseIpv4Cidr } from '../../kube/addresses';
 import type { LeaseTimes } from '../../kube/client/leaderElection';
-import { isSince, type Release } from '../../kube/release';
-import { unknownFlag } from '../apiserver/commandLine';
-import { goDuration, list, truth, type ValuesOf, valuesOf, whole } from '../apiserver/flags';
+import { isAtLeastRelease, type Release } from '../../kube/release';
+import { getUnknownFlagError } from '../apiserver/commandLine';
+import {
+  type ParsedFlags,
+  parseBool,
+  parseFlags,
+  parseGoDuration,
+  parseInteger,
+  parseList,
+} from '../apiserver/flags';
 import { type CommandLine, MANAGER_FLAGS, type ManagerFlag } from './flagNames';
 
-/** What a starting kube-controller-manager makes of its command line. Defaults and errors are recorded from 1.34.3. */
+/**
+ * Parses and validates the command line of kube-controller-manager. Defaults and error messages are
+ * recorded from 1.34.3.
+ */
 
-export function int32(text: string): number | Error {
-  const value = whole(text);
+export function parseInt32(text: string): number | Error {
+  const value = parseInteger(text);
   if (value instanceof Error || value === (value | 0)) return value;
   return new Error(`strconv.ParseInt: parsing "${text}": value out of range`);
 }
 
-function fraction(text: string): number | Error {
+function parseFloat64(text: string): number | Error {
   if (/^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d\d?)?$/i.test(text)) return Number(text);
   return new Error(`strconv.ParseFloat: parsing ${JSON.stringify(text)}: invalid syntax`);
 }
 
-/** A real loop without a pause burns a processor; here it would hold the run up. So 100 ms at least. */
-export function period(text: string): number | Error {
-  const value = goDuration(text);
+/**
+ * Parses a loop period and clamps it to at least 100 ms. A real loop without a pause only burns
+ * CPU, but here it would stall the simulation.
+ */
+export function parsePeriod(text: string): number | Error {
+  const value = parseGoDuration(text);
   return value instanceof Error ? value : Math.max(value, 100_000);
 }
 
 const FLAGS = {
-  controllers: { read: list, usual: '*' },
-  'leader-elect': { read: truth, usual: 'true' },
-  'leader-elect-lease-duration': { read: goDuration, usual: '15s' },
-  'leader-elect-renew-deadline': { read: goDuration, usual: '10s' },
-  'leader-elect-retry-period': { read: goDuration, usual: '2s' },
-  'kube-api-qps': { read: fraction, usual: '20' },
-  'kube-api-burst': { read: int32, usual: '30' },
-  'use-service-account-credentials': { read: truth, usual: 'false' },
-  'min-resync-period': { read: goDuration, usual: '12h0m0s' },
-  'node-monitor-period': { read: period, usual: '5s' },
-  'node-monitor-grace-period': { read: goDuration, usual: '50s' },
-  'node-startup-grace-period': { read: goDuration, usual: '1m0s' },
-  'node-eviction-rate': { read: fraction, usual: '0.1' },
-  'secondary-node-eviction-rate': { read: fraction, usual: '0.01' },
-  'unhealthy-zone-threshold': { read: fraction, usual: '0.55' },
-  'large-cluster-size-threshold': { read: int32, usual: '50' },
-  'allocate-node-cidrs': { read: truth, usual: 'false' },
-  'cluster-cidr': { read: (text: string) => text.trim(), usual: '' },
-  'node-cidr-mask-size': { read: (text: string) => int32(text) || 24, usual: '24' },
-  'terminated-pod-gc-threshold': { read: int32, usual: '12500' },
-  'disable-force-detach-on-timeout': { read: truth, usual: 'false' },
-  'horizontal-pod-autoscaler-sync-period': { read: period, usual: '15s' },
-  'horizontal-pod-autoscaler-tolerance': { read: fraction, usual: '0.1' },
-  'horizontal-pod-autoscaler-downscale-stabilization': { read: goDuration, usual: '5m0s' },
-  'horizontal-pod-autoscaler-cpu-initialization-period': { read: goDuration, usual: '5m0s' },
-  'horizontal-pod-autoscaler-initial-readiness-delay': { read: goDuration, usual: '30s' },
-  'concurrent-deployment-syncs': { read: int32, usual: '5' },
-  'concurrent-replicaset-syncs': { read: int32, usual: '5' },
-  'concurrent-rc-syncs': { read: int32, usual: '5' },
-  'concurrent-daemonset-syncs': { read: int32, usual: '2' },
-  'concurrent-statefulset-syncs': { read: int32, usual: '5' },
-  'concurrent-endpoint-syncs': { read: int32, usual: '5' },
-  'concurrent-service-endpoint-syncs': { read: int32, usual: '5' },
-  'concurrent-ephemeralvolume-syncs': { read: int32, usual: '5' },
-  'concurrent-gc-syncs': { read: int32, usual: '20' },
-  'concurrent-horizontal-pod-autoscaler-syncs': { read: int32, usual: '5' },
-  'concurrent-job-syncs': { read: int32, usual: '5' },
-  'concurrent-cron-job-syncs': { read: int32, usual: '5' },
-  'concurrent-namespace-syncs': { read: int32, usual: '10' },
-  'concurrent-resource-quota-syncs': { read: int32, usual: '5' },
-  'concurrent-ttl-after-finished-syncs': { read: int32, usual: '5' },
+  controllers: { parse: parseList, defaultValue: '*' },
+  'leader-elect': { parse: parseBool, defaultValue: 'true' },
+  'leader-elect-lease-duration': { parse: parseGoDuration, defaultValue: '15s' },
+  'leader-elect-renew-deadline': { parse: parseGoDuration, defaultValue: '10s' },
+  'leader-elect-retry-period': { parse: parseGoDuration, defaultValue: '2s' },
+  'kube-api-qps': { parse: parseFloat64, defaultValue: '20' },
+  'kube-api-burst': { parse: parseInt32, defaultValue: '30' },
+  'use-service-account-credentials': { parse: parseBool, defaultValue: 'false' },
+  'min-resync-period': { parse: parseGoDuration, defaultValue: '12h0m0s' },
+  'node-monitor-period': { parse: parsePeriod, defaultValue: '5s' },
+  'node-monitor-grace-period': { parse: parseGoDuration, defaultValue: '50s' },
+  'node-startup-grace-period': { parse: parseGoDuration, defaultValue: '1m0s' },
+  'node-eviction-rate': { parse: parseFloat64, defaultValue: '0.1' },
+  'secondary-node-eviction-rate': { parse: parseFloat64, defaultValue: '0.01' },
+  'unhealthy-zone-threshold': { parse: parseFloat64, defaultValue: '0.55' },
+  'large-cluster-size-threshold': { parse: parseInt32, defaultValue: '50' },
+  'allocate-node-cidrs': { parse: parseBool, defaultValue: 'false' },
+  'cluster-cidr': { parse: (text: string) => text.trim(), defaultValue: '' },
+  'node-cidr-mask-size': { parse: (text: string) => parseInt32(text) || 24, defaultValue: '24' },
+  'terminated-pod-gc-threshold': { parse: parseInt32, defaultValue: '12500' },
+  'disable-force-detach-on-timeout': { parse: parseBool, defaultValue: 'false' },
+  'horizontal-pod-autoscaler-sync-period': { parse: parsePeriod, defaultValue: '15s' },
+  'horizontal-pod-autoscaler-tolerance': { parse: parseFloat64, defaultValue: '0.1' },
+  'horizontal-pod-autoscaler-downscale-stabilization': {
+    parse: parseGoDuration,
+    defaultValue: '5m0s',
+  },
+  'horizontal-pod-autoscaler-cpu-initialization-period': {
+    parse: parseGoDuration,
+    defaultValue: '5m0s',
+  },
+  'horizontal-pod-autoscaler-initial-readiness-delay': {
+    parse: parseGoDuration,
+    defaultValue: '30s',
+  },
+  'concurrent-deployment-syncs': { parse: parseInt32, defaultValue: '5' },
+  'concurrent-replicaset-syncs': { parse: parseInt32, defaultValue: '5' },
+  'concurrent-rc-syncs': { parse: parseInt32, defaultValue: '5' },
+  'concurrent-daemonset-syncs': { parse: parseInt32, defaultValue: '2' },
+  'concurrent-statefulset-syncs': { parse: parseInt32, defaultValue: '5' },
+  'concurrent-endpoint-syncs': { parse: parseInt32, defaultValue: '5' },
+  'concurrent-service-endpoint-syncs': { parse: parseInt32, defaultValue: '5' },
+  'concurrent-ephemeralvolume-syncs': { parse: parseInt32, defaultValue: '5' },
+  'concurrent-gc-syncs': { parse: parseInt32, defaultValue: '20' },
+  'concurrent-horizontal-pod-autoscaler-syncs': { parse: parseInt32, defaultValue: '5' },
+  'concurrent-job-syncs': { parse: parseInt32, defaultValue: '5' },
+  'concurrent-cron-job-syncs': { parse: parseInt32, defaultValue: '5' },
+  'concurrent-namespace-syncs': { parse: parseInt32, defaultValue: '10' },
+  'concurrent-resource-quota-syncs': { parse: parseInt32, defaultValue: '5' },
+  'concurrent-ttl-after-finished-syncs': { parse: parseInt32, defaultValue: '5' },
 } satisfies Record<ManagerFlag, unknown>;
 
-/** Durations are in microseconds. */
-export type ManagerFlags = ValuesOf<typeof FLAGS>;
+/** Parsed flag values. Durations are in microseconds. */
+export type ManagerFlags = ParsedFlags<typeof FLAGS>;
 export type NumberFlag = {
   [N in ManagerFlag]: ManagerFlags[N] extends number ? N : never;
 }[ManagerFlag];
 
-/** What holds when a flag is not on the command line. */
-export function usualOf(name: ManagerFlag, release: Release): string {
-  return name === 'node-monitor-grace-period' && !isSince(release, 32) ? '40s' : FLAGS[name].usual;
+/** Returns the value of a flag that is not on the command line. */
+export function getManagerFlagDefault(name: ManagerFlag, release: Release): string {
+  return name === 'node-monitor-grace-period' && !isAtLeastRelease(release, 32)
+    ? '40s'
+    : FLAGS[name].defaultValue;
 }
 
-/** A text = the last words of a manager that does not start. */
-export function flagsOf(
+/** Returns the parsed flags, or the fatal error message of a manager that fails to start. */
+export function parseManagerFlags(
   line: CommandLine,
   release: Release,
   registeredNames: readonly string[] = [],
 ): ManagerFlags | string {
-  const usual = Object.fromEntries(MANAGER_FLAGS.map((name) => [name, usualOf(name, release)]));
-  const flags = unknownFlag(release, 'manager', line) ?? valuesOf(FLAGS, { ...usual, ...line });
+  const defaults = Object.fromEntries(
+    MANAGER_FLAGS.map((name) => [name, getManagerFlagDefault(name, release)]),
+  );
+  const flags =
+    getUnknownFlagError(release, 'manager', line) ?? parseFlags(FLAGS, { ...defaults, ...line });
   if (typeof flags === 'string') return flags;
-  const faults = [...new Set([...unknownIn(flags, registeredNames), ...faultsOfWorkers(flags)])];
-  if (faults.length > 0) return faults.length === 1 ? faults.join() : `[${faults.join(', ')}]`;
+  const errors = [
+    ...new Set([
+      ...validateControllerNames(flags, registeredNames),
+      ...validateWorkerCounts(flags),
+    ]),
+  ];
+  if (errors.length > 0) return errors.length === 1 ? errors.join() : `[${errors.join(', ')}]`;
   if (flags['kube-api-qps'] > 0 && flags['kube-api-burst'] <= 0)
     return 'burst is required to be greater than 0 when RateLimiter is not set and QPS is set to greater than 0';
-  const fault = flags['leader-elect'] ? faultOfTimes(leaseTimesOf(flags)) : '';
-  return fault === '' ? faultOfRanges(flags, release) || flags : `panic: ${fault}`;
+  const error = flags['leader-elect'] ? validateLeaseTimes(getLeaseTimes(flags)) : '';
+  return error === '' ? validateCidrFlags(flags, release) || flags : `panic: ${error}`;
 }
 
-function faultOfRanges(flags: ManagerFlags, release: Release): string {
-  if (!flags['allocate-node-cidrs'] || !isSwitchedOn('node-ipam-controller', flags, release))
+function validateCidrFlags(flags: ManagerFlags, release: Release): string {
+  if (!flags['allocate-node-cidrs'] || !isControllerEnabled('node-ipam-controller', flags, release))
     return '';
   const { 'cluster-cidr': cidr, 'node-cidr-mask-size': mask } = flags;
-  const whole = spanOf(cidr);
+  const clusterRange = parseIpv4Cidr(cidr);
   if (/[:,]/.test(cidr) || mask > 32) return 'Not modelled: any range for pods but one of IPv4';
-  if (whole === null) return `invalid CIDR[0]: <nil> (invalid CIDR address: ${cidr})`;
-  return whole.size < 2 ** (32 - mask)
+  if (clusterRange === null) return `invalid CIDR[0]: <nil> (invalid CIDR address: ${cidr})`;
+  return clusterRange.size < 2 ** (32 - mask)
     ? 'Controller: Invalid --cluster-cidr, mask size of cluster CIDR must be less than or equal to --node-cidr-mask-size configured for CIDR family'
     : '';
 }
 
-/** '' = these times leave a leader the time to notice that it is none any more (leaderelection.go, NewLeaderElector). */
-export function faultOfTimes({ duration, renewDeadline, retryPeriod }: LeaseTimes): string {
+/**
+ * Returns an error, or '' if these times let a leader notice that it has lost the lease
+ * (leaderelection.go, NewLeaderElector).
+ */
+export function validateLeaseTimes({ duration, renewDeadline, retryPeriod }: LeaseTimes): string {
   if (duration <= renewDeadline) return 'leaseDuration must be greater than renewDeadline';
   if (renewDeadline <= 1.2 * retryPeriod)
     return 'renewDeadline must be greater than retryPeriod*JitterFactor';
-  const none = Object.entries({ leaseDuration: duration, renewDeadline, retryPeriod }).find(
+  const nonPositive = Object.entries({ leaseDuration: duration, renewDeadline, retryPeriod }).find(
     ([, time]) => time <= 0,
   );
-  return none === undefined ? '' : `${none[0]} must be greater than zero`;
+  return nonPositive === undefined ? '' : `${nonPositive[0]} must be greater than zero`;
 }
 
-export function leaseTimesOf(flags: ManagerFlags): LeaseTimes {
+export function getLeaseTimes(flags: ManagerFlags): LeaseTimes {
   return {
     duration: flags['leader-elect-lease-duration'],
     renewDeadline: flags['leader-elect-renew-deadline'],
@@ -127,8 +162,8 @@ export function leaseTimesOf(flags: ManagerFlags): LeaseTimes {
   };
 }
 
-/** The others start without workers, and never do anything. */
-const CHECKED = [
+/** Controllers whose worker count is validated. The others accept 0 and then never sync. */
+const VALIDATED_WORKER_FLAGS = [
   'daemonset',
   'statefulset',
   'service-endpoint',
@@ -138,18 +173,22 @@ const CHECKED = [
   'cron-job',
 ] as const;
 
-function faultsOfWorkers(flags: ManagerFlags): string[] {
-  return CHECKED.flatMap((what) => {
-    const name = `concurrent-${what}-syncs` as const;
-    const must = (rule: string) => `${name} must ${rule}, but got ${flags[name]}`;
-    if (what !== 'service-endpoint') return flags[name] < 1 ? must('be greater than 0') : [];
-    if (flags[name] > 50) return must('not be more than 50');
-    return flags[name] < 1 ? must('not be less than 1') : [];
+function validateWorkerCounts(flags: ManagerFlags): string[] {
+  return VALIDATED_WORKER_FLAGS.flatMap((controller) => {
+    const name = `concurrent-${controller}-syncs` as const;
+    const formatError = (rule: string) => `${name} must ${rule}, but got ${flags[name]}`;
+    if (controller !== 'service-endpoint')
+      return flags[name] < 1 ? formatError('be greater than 0') : [];
+    if (flags[name] > 50) return formatError('not be more than 50');
+    return flags[name] < 1 ? formatError('not be less than 1') : [];
   });
 }
 
-/** All that the real program has, each without its `-controller`. These were called just so before 1.28 … */
-const PLAIN = [
+/**
+ * This list and the next two name all controllers of the real program, without the `-controller`
+ * suffix. These had the same names before 1.28.
+ */
+const PLAIN_CONTROLLERS = [
   'cloud-node-lifecycle',
   'clusterrole-aggregation',
   'cronjob',
@@ -171,8 +210,8 @@ const PLAIN = [
   'ttl',
   'ttl-after-finished',
 ];
-/** … these otherwise … */
-const RENAMED = new Map(
+/** Controllers that had a different name before 1.28, keyed by the old name. */
+const CONTROLLER_ALIASES = new Map(
   Object.entries({
     bootstrapsigner: 'bootstrap-signer',
     csrapproving: 'certificatesigningrequest-approving',
@@ -198,8 +237,8 @@ const RENAMED = new Map(
     tokencleaner: 'token-cleaner',
   }),
 );
-/** … and these have no second name. */
-const YOUNG = [
+/** Controllers that have no alias. */
+const UNALIASED_CONTROLLERS = [
   'device-taint-eviction',
   'kube-apiserver-serving-clustertrustbundle-publisher',
   'podcertificaterequest-cleaner',
@@ -210,34 +249,43 @@ const YOUNG = [
   'volumeattributesclass-protection',
 ];
 
-/** The name that a controller has today; null = there is no such controller. */
-function canonical(word: string): string | null {
-  const known = [...PLAIN, ...RENAMED.values(), ...YOUNG];
-  const stem = PLAIN.includes(word)
-    ? word
-    : (RENAMED.get(word) ?? known.find((one) => word === `${one}-controller`));
+/** Returns a controller's current name, or null if there is no such controller. */
+function toCanonicalControllerName(entry: string): string | null {
+  const known = [...PLAIN_CONTROLLERS, ...CONTROLLER_ALIASES.values(), ...UNALIASED_CONTROLLERS];
+  const stem = PLAIN_CONTROLLERS.includes(entry)
+    ? entry
+    : (CONTROLLER_ALIASES.get(entry) ??
+      known.find((candidate) => entry === `${candidate}-controller`));
   return stem === undefined ? null : `${stem}-controller`;
 }
 
-const unsigned = (word: string) => word.replace(/^-/, '');
+const stripMinus = (entry: string) => entry.replace(/^-/, '');
 
-function unknownIn({ controllers }: ManagerFlags, registeredNames: readonly string[]): string[] {
+function validateControllerNames(
+  { controllers }: ManagerFlags,
+  registeredNames: readonly string[],
+): string[] {
   return controllers
-    .filter((word) => word !== '*' && canonical(unsigned(word)) === null)
-    .filter((word) => !registeredNames.includes(unsigned(word)))
-    .map((word) => `${JSON.stringify(unsigned(word))} is not in the list of known controllers`);
+    .filter((entry) => entry !== '*' && toCanonicalControllerName(stripMinus(entry)) === null)
+    .filter((entry) => !registeredNames.includes(stripMinus(entry)))
+    .map((entry) => `${JSON.stringify(stripMinus(entry))} is not in the list of known controllers`);
 }
 
-/** The first word that names it holds, wherever the star stands (controller-manager/app, IsControllerEnabled). */
-export function isSwitchedOn(
+/**
+ * The first entry that names the controller decides, regardless of the position of `*`
+ * (controller-manager/app, IsControllerEnabled).
+ */
+export function isControllerEnabled(
   name: string,
   { controllers }: ManagerFlags,
   release: Release,
 ): boolean {
-  const isPart = name === 'taint-eviction-controller' && !isSince(release, 29);
-  const own = isPart ? 'node-lifecycle-controller' : name;
-  const said = controllers.find(
-    (word) => word !== '*' && (canonical(unsigned(word)) ?? unsigned(word)) === own,
+  const isInNodeLifecycle = name === 'taint-eviction-controller' && !isAtLeastRelease(release, 29);
+  const canonicalName = isInNodeLifecycle ? 'node-lifecycle-controller' : name;
+  const match = controllers.find(
+    (entry) =>
+      entry !== '*' &&
+      (toCanonicalControllerName(stripMinus(entry)) ?? stripMinus(entry)) === canonicalName,
   );
-  return said === undefined ? controllers.includes('*') : !said.startsWith('-');
+  return match === undefined ? controllers.includes('*') : !match.startsWith('-');
 }

@@ -1,12 +1,18 @@
-import type { Names } from '../contract';
+/**
+ * Entity names, event types and lane labels that the controllers contribute to scenarios and
+ * search.
+ */
 
-const names: NonNullable<Names['entities']>[string] = ({ kube }) => kube?.controllers.names ?? [];
+import type { ComponentMetadata } from '../contract';
 
-export const controllersNames: Names = {
-  entities: { controllers: names },
-  processes: { controllers: names },
-  machines: names,
-  happenings: [
+const getManagerNames: NonNullable<ComponentMetadata['entities']>[string] = ({ kube }) =>
+  kube?.controllers.names ?? [];
+
+export const controllersNames: ComponentMetadata = {
+  entities: { controllers: getManagerNames },
+  processes: { controllers: getManagerNames },
+  hosts: getManagerNames,
+  eventTypes: [
     'elected',
     'leaseLost',
     'exited',

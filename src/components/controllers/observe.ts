@@ -1,55 +1,85 @@
+/** Describes the events of the controller manager and the storage sidecars for the timeline. */
+
 import type { SimEvent } from '../../kernel/types';
-import { describeCloud, flightOfCloud } from '../cloud/observe';
-import type { Described, Seen } from '../contract';
-import { describeApi, flightOfApi } from '../kubeTalk';
+import { describeCloudEvent, describeCloudMessage } from '../cloud/observe';
+import type { ComponentObserver, EventDescription } from '../contract';
+import { describeApiEvent, describeApiMessage } from '../kubeTalk';
 
-export const controllersSeen: Seen = { kinds: ['controllers'], describe, flight };
-/** A driver's sidecars do what the manager once did itself, and are told in its words. */
-export const storageSeen: Seen = { kinds: ['storage'], describe, flight };
+export const controllersObserver: ComponentObserver = {
+  kinds: ['controllers'],
+  describe,
+  describeMessage: describeInFlightMessage,
+};
+/** CSI sidecars do work that once belonged to the controller manager, so they share its labels. */
+export const storageObserver: ComponentObserver = {
+  kinds: ['storage'],
+  describe,
+  describeMessage: describeInFlightMessage,
+};
 
-function flight(body: SimEvent['body']) {
-  return flightOfCloud(body) ?? flightOfApi(body);
+function describeInFlightMessage(body: SimEvent['body']) {
+  return describeCloudMessage(body) ?? describeApiMessage(body);
 }
 
-type Facts = Readonly<Record<string, unknown>>;
+type NoteData = Readonly<Record<string, unknown>>;
 
-/** What was decided matters more than what it was decided on; the first of these wins. */
-const TOLD: readonly (readonly [
+/**
+ * Timeline labels by note reason. The first match wins, so decisions come before the facts behind
+ * them.
+ */
+const NOTE_LABELS: readonly (readonly [
   reason: string,
-  shape: Described['shape'],
-  words: (facts: Facts, who: string) => string,
+  shape: EventDescription['shape'],
+  words: (data: NoteData, subject: string) => string,
 ])[] = [
-  ['leaseLost', 'error', (_, who) => `${who} has lost its lease`],
-  ['elected', 'role', (_, who) => `${who} leads`],
+  ['leaseLost', 'error', (_, subject) => `${subject} has lost its lease`],
+  ['elected', 'role', (_, subject) => `${subject} leads`],
   ['scaled', 'decision', ({ replicaSet, from, to }) => `${replicaSet} ${from}→${to}`],
-  ['rescaled', 'decision', ({ target, from, to }) => `autoscaler: ${nameOf(target)} ${from}→${to}`],
-  ['ordinalMissing', 'decision', ({ statefulSet, pod }) => `${nameOf(statefulSet)} +${pod}`],
+  [
+    'rescaled',
+    'decision',
+    ({ target, from, to }) => `autoscaler: ${stripNamespace(target)} ${from}→${to}`,
+  ],
+  [
+    'ordinalMissing',
+    'decision',
+    ({ statefulSet, pod }) => `${stripNamespace(statefulSet)} +${pod}`,
+  ],
   [
     'ordinalDismissed',
     'decision',
-    ({ statefulSet, pod, why }) => `${nameOf(statefulSet)} −${pod}: ${why}`,
+    ({ statefulSet, pod, why }) => `${stripNamespace(statefulSet)} −${pod}: ${why}`,
   ],
-  ['jobPodsMissing', 'decision', ({ job, count }) => `${nameOf(job)} +${count} pods`],
-  ['jobPodsDismissed', 'decision', ({ job, count }) => `${nameOf(job)} −${count} pods`],
-  ['jobEnded', 'decision', ({ job, as }) => `${nameOf(job)} ${as}`],
-  ['tooFewReplicas', 'decision', ({ replicaSet, count }) => `${nameOf(replicaSet)} +${count} pods`],
+  ['jobPodsMissing', 'decision', ({ job, count }) => `${stripNamespace(job)} +${count} pods`],
+  ['jobPodsDismissed', 'decision', ({ job, count }) => `${stripNamespace(job)} −${count} pods`],
+  ['jobEnded', 'decision', ({ job, as }) => `${stripNamespace(job)} ${as}`],
+  [
+    'tooFewReplicas',
+    'decision',
+    ({ replicaSet, count }) => `${stripNamespace(replicaSet)} +${count} pods`,
+  ],
   [
     'tooManyReplicas',
     'decision',
-    ({ replicaSet, pods }) => `${nameOf(replicaSet)} −${listed(pods)}`,
+    ({ replicaSet, pods }) => `${stripNamespace(replicaSet)} −${formatNameOrCount(pods)}`,
   ],
   [
     'daemonsMissing',
     'decision',
-    ({ daemonSet, nodes }) => `${nameOf(daemonSet)} wants a pod on ${listed(nodes, 'nodes')}`,
+    ({ daemonSet, nodes }) =>
+      `${stripNamespace(daemonSet)} wants a pod on ${formatNameOrCount(nodes, 'nodes')}`,
   ],
   [
     'daemonsDismissed',
     'decision',
-    ({ daemonSet, pods }) => `${nameOf(daemonSet)} −${listed(pods)}`,
+    ({ daemonSet, pods }) => `${stripNamespace(daemonSet)} −${formatNameOrCount(pods)}`,
   ],
-  ['collected', 'decision', ({ object }) => `${nameOf(object)} has lost its owner`],
-  ['adopted', 'decision', ({ object, owner }) => `${nameOf(owner)} adopts ${nameOf(object)}`],
+  ['collected', 'decision', ({ object }) => `${stripNamespace(object)} has lost its owner`],
+  [
+    'adopted',
+    'decision',
+    ({ object, owner }) => `${stripNamespace(owner)} adopts ${stripNamespace(object)}`,
+  ],
   [
     'zoneState',
     'decision',
@@ -57,12 +87,16 @@ const TOLD: readonly (readonly [
   ],
   ['nodeSilent', 'decision', ({ node, seconds }) => `${node} is silent for ${seconds} s`],
   ['taints', 'decision', ({ node, change }) => `${node} ${change}`],
-  ['podNotReady', 'decision', ({ pod, node }) => `${nameOf(pod)} on ${node} is not ready`],
-  ['evicted', 'decision', ({ pod, node }) => `${nameOf(pod)} is evicted from ${node}`],
-  ['evictionPlanned', 'decision', ({ pod, seconds }) => `${nameOf(pod)} may stay ${seconds} s`],
-  ['evictionCancelled', 'decision', ({ pod }) => `${nameOf(pod)} is not evicted`],
-  ['podCollected', 'decision', ({ pod, why }) => `${nameOf(pod)} is removed: ${why}`],
-  ['provisioned', 'decision', ({ claim }) => `a volume is made for ${nameOf(claim)}`],
+  ['podNotReady', 'decision', ({ pod, node }) => `${stripNamespace(pod)} on ${node} is not ready`],
+  ['evicted', 'decision', ({ pod, node }) => `${stripNamespace(pod)} is evicted from ${node}`],
+  [
+    'evictionPlanned',
+    'decision',
+    ({ pod, seconds }) => `${stripNamespace(pod)} may stay ${seconds} s`,
+  ],
+  ['evictionCancelled', 'decision', ({ pod }) => `${stripNamespace(pod)} is not evicted`],
+  ['podCollected', 'decision', ({ pod, why }) => `${stripNamespace(pod)} is removed: ${why}`],
+  ['provisioned', 'decision', ({ claim }) => `a volume is made for ${stripNamespace(claim)}`],
   ['reclaimed', 'decision', ({ volume }) => `${volume} is deleted with its data`],
   ['forceDetach', 'decision', ({ node, why }) => `a disk is taken from ${node} by force: ${why}`],
   ['multiAttach', 'error', ({ node, holder }) => `${node} waits for a disk of ${holder}`],
@@ -72,22 +106,23 @@ const TOLD: readonly (readonly [
   ['emptied', 'decision', ({ namespace }) => `namespace ${namespace} is empty`],
 ];
 
-/** `web` of `default/web`. */
-function nameOf(key: unknown): string {
+/** Returns `web` for `default/web`. */
+function stripNamespace(key: unknown): string {
   return String(key).split('/').at(-1) ?? '';
 }
 
-function listed(names: unknown, what = 'pods'): string {
-  const [first = '', ...more] = names as readonly string[];
-  return more.length === 0 ? first : `${more.length + 1} ${what}`;
+function formatNameOrCount(names: unknown, noun = 'pods'): string {
+  const [first = '', ...rest] = names as readonly string[];
+  return rest.length === 0 ? first : `${rest.length + 1} ${noun}`;
 }
 
-function describe(event: SimEvent): Described {
-  for (const [reason, shape, words] of TOLD) {
-    const note = event.notes.find((one) => one.reason === reason);
+function describe(event: SimEvent): EventDescription {
+  for (const [reason, shape, formatLabel] of NOTE_LABELS) {
+    const note = event.notes.find((candidate) => candidate.reason === reason);
     if (note === undefined) continue;
-    return { lane: 'controllers', shape, label: words(note.data, note.about), visible: true };
+    return { lane: 'controllers', shape, label: formatLabel(note.data, note.about), visible: true };
   }
-  if (event.from.startsWith('provider/') || 'ticket' in event.body) return describeCloud(event);
-  return describeApi(event, 'controllers');
+  if (event.from.startsWith('provider/') || 'ticket' in event.body)
+    return describeCloudEvent(event);
+  return describeApiEvent(event, 'controllers');
 }

@@ -1,28 +1,30 @@
 import type { Component } from '../../kernel/types';
-import type { SimPart } from '../contract';
-import { certificate, type KubeSpec } from '../spec';
-import { newManager, viewControllers } from './sim/machinery/managing';
+import type { ComponentModule } from '../contract';
+import { createClientCertificate, type KubeSpec } from '../spec';
+import { buildControllersView, createManagerState } from './sim/machinery/managing';
 import { asStaticPod } from './sim/machinery/staticPod';
-import { CONTROLLERS, controllersIn, controllersProcess } from './sim/manager';
+import { CONTROLLERS, createControllerManager, getClusterControllers } from './sim/manager';
 import type { ControllersState } from './types';
 
-/** kube-controller-manager, as the simulation knows it. */
-export const controllers: SimPart = {
+/** Component module of kube-controller-manager. */
+export const controllers: ComponentModule = {
   kinds: ['controllers'],
-  // Whoever is founded here has this process's state.
-  reacting: (cluster, parts) => () =>
-    asStaticPod(controllersProcess(controllersIn({ cluster, parts }))) as unknown as Component,
-  found: ({ kube }, seed) =>
+  // The cast is safe because every entity bootstrapped here has this process's state.
+  createResolver: (cluster, parts) => () =>
+    asStaticPod(
+      createControllerManager(getClusterControllers({ cluster, modules: parts })),
+    ) as unknown as Component,
+  bootstrap: ({ kube }, seed) =>
     (kube?.controllers.names ?? []).map((name) => ({
       id: `controllers/${name}`,
-      state: stateOf(name, kube as KubeSpec, seed), // there are names only then
-      starts: true,
+      state: createInitialState(name, kube as KubeSpec, seed), // names exist only when kube is defined
+      autoStart: true,
     })),
   accountRules: Object.fromEntries(
     CONTROLLERS.flatMap(({ name, account = name, rules }) => (rules ? [[account, rules]] : [])),
   ),
-  machineOf: (id) => id.slice(id.indexOf('/') + 1),
-  outcomeFrom: 'controllers',
+  getHost: (id) => id.slice(id.indexOf('/') + 1),
+  outcomeSourceKind: 'controllers',
   outcome: ({ world }) => ({
     get queues() {
       const running = [...world.entities].flatMap(([id, { state }]) =>
@@ -41,15 +43,19 @@ export const controllers: SimPart = {
   *view({ world }) {
     for (const [id, slot] of world.entities)
       if (id.startsWith('controllers/'))
-        yield [id, viewControllers(id, slot.state as ControllersState)];
+        yield [id, buildControllersView(id, slot.state as ControllersState)];
   },
 };
 
-function stateOf(name: string, kube: KubeSpec, seed: number): ControllersState {
+function createInitialState(name: string, kube: KubeSpec, seed: number): ControllersState {
   const { line, syncTime, mirrorOn, names } = kube.controllers;
   const lease = 'kube-controller-manager';
   return {
-    ...newManager({ name, line, lease, credentials: certificate(`system:${lease}`) }, kube, seed),
+    ...createManagerState(
+      { name, line, lease, credentials: createClientCertificate(`system:${lease}`) },
+      kube,
+      seed,
+    ),
     syncTime,
     node: mirrorOn[names.indexOf(name)] ?? '',
   };

@@ -1,40 +1,45 @@
+/** Scenario schema of kube-controller-manager. */
+
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
-import { changed, commandLineOf } from '../apiserver/commandLine';
-import { copiesOf } from '../spec';
-import { integer, name, span } from '../values';
+import { applyFlagChanges, commandLineSchema } from '../apiserver/commandLine';
+import { getReplicaNames } from '../spec';
+import { integer, name, positiveDuration } from '../values';
 import { type CommandLine, MANAGER_FLAGS } from './flagNames';
 import type { ControllersSpec } from './types';
 
-/** Of what kubeadm writes into the static pod, what has an effect here. */
-const KUBEADM: CommandLine = {
+/** The flags in kubeadm's static pod manifest that affect the simulation. */
+const KUBEADM_FLAGS: CommandLine = {
   controllers: '*,bootstrapsigner,tokencleaner',
   'leader-elect': 'true',
   'use-service-account-credentials': 'true',
 };
 
-/** What it adds with --pod-network-cidr: a cloud's routes lead to these ranges. */
-const ROUTED: CommandLine = { 'allocate-node-cidrs': 'true', 'cluster-cidr': '10.244.0.0/16' };
+/** Flags that kubeadm adds for --pod-network-cidr. A cloud's routes point to these ranges. */
+const POD_NETWORK_FLAGS: CommandLine = {
+  'allocate-node-cidrs': 'true',
+  'cluster-cidr': '10.244.0.0/16',
+};
 
-const controller = v.pipe(
+const controllerName = v.pipe(
   v.string(),
   v.regex(/^[a-z-]+-controller$/, 'write its whole name, such as replicaset-controller'),
 );
 
 export const controllers = v.strictObject({
   replicas: v.optional(integer(1, 5), 1),
-  flags: v.optional(commandLineOf(MANAGER_FLAGS), {}),
+  flags: v.optional(commandLineSchema(MANAGER_FLAGS), {}),
   mirrorOn: v.optional(v.array(name), []),
-  syncTime: v.optional(v.record(controller, span), {}),
+  syncTime: v.optional(v.record(controllerName, positiveDuration), {}),
 });
 
-export function controllersOf(
+export function compileControllersSpec(
   { replicas, flags, ...rest }: InferOutput<typeof controllers>,
   hasCloud: boolean,
 ): ControllersSpec {
   return {
-    names: copiesOf('controller-manager', replicas),
-    line: changed({ ...KUBEADM, ...(hasCloud && ROUTED) }, flags),
+    names: getReplicaNames('controller-manager', replicas),
+    line: applyFlagChanges({ ...KUBEADM_FLAGS, ...(hasCloud && POD_NETWORK_FLAGS) }, flags),
     ...rest,
   };
 }

@@ -1,68 +1,75 @@
+/** Spec, state and view types of the simulated kube-controller-manager. */
+
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { EventId, Micros } from '../../kernel/types';
-import type { Answer, Connection, Informer } from '../../kube/client/apiClient';
+import type { ApiConnection, ApiResult, Informer } from '../../kube/client/apiClient';
 import type { Election } from '../../kube/client/leaderElection';
-import type { Recorder } from '../../kube/client/recorder';
-import type { Bucket, WorkQueue } from '../../kube/client/workqueue';
-import type { Failing } from '../../kube/daemon';
+import type { EventRecorder } from '../../kube/client/recorder';
+import type { TokenBucket, WorkQueue } from '../../kube/client/workqueue';
+import type { FailableProcessState } from '../../kube/daemon';
 import type { Release } from '../../kube/release';
 import type { KubeObject } from '../../kube/types';
 import type { CommandLine } from './flagNames';
 import type { ManagerFlags } from './managerFlags';
 
-/** kube-controller-manager: one process, many controllers. */
+/** Configuration of kube-controller-manager, one process that runs many controllers. */
 
 export interface ControllersSpec {
-  /** Short names of its copies; one of them works, the others stand by. */
+  /** Short names of the replicas. One leads and the others are on standby. */
   readonly names: readonly string[];
   readonly line: CommandLine;
-  /** For each copy, the node whose kubelet shows it as a mirror pod. */
+  /** For each replica, the node whose kubelet reports it as a mirror pod. */
   readonly mirrorOn: readonly string[];
-  /** How long a worker takes from reading its caches to acting, by the names of controllers. */
+  /** Time that a worker takes from reading its caches to acting, by controller name. */
   readonly syncTime: Readonly<Record<string, Micros>>;
 }
 
-export interface ControllersState extends Failing, Pick<ControllersSpec, 'line' | 'syncTime'> {
-  /** What it has made of its command line when it started. */
+export interface ControllersState
+  extends FailableProcessState,
+    Pick<ControllersSpec, 'line' | 'syncTime'> {
+  /** Flags parsed from the command line at startup. */
   readonly flags: ManagerFlags;
-  /** Where its mirror pod stands; '' = it has none. */
+  /** Node of the manager's mirror pod, or '' if it has none. */
   readonly node: string;
-  /** Starts under earlier command lines: they are no restarts of this pod. */
+  /** Number of starts under earlier command lines. They do not count as restarts of this pod. */
   readonly formerStarts: number;
   readonly name: string;
   readonly release: Release;
-  readonly connection: Connection;
+  readonly connection: ApiConnection;
   readonly election: Election;
-  readonly recorder: Recorder;
-  readonly controlled: Controlled;
-  /** By their names; there are none before it leads. */
+  readonly recorder: EventRecorder;
+  readonly controlled: OwnerIndex;
+  /** Controller states by name. Empty until this replica becomes the leader. */
   readonly controllers: Readonly<Record<string, ControllerState>>;
 }
 
 /**
- * Objects of each cache by who controls them: `UID|NAMESPACE/NAME`, and `|NAMESPACE/NAME` for those that nobody does
- * (controller_utils.go, AddPodControllerIndexer).
+ * Objects of each cache, indexed by controller: the key is `UID|NAMESPACE/NAME`, or
+ * `|NAMESPACE/NAME` for orphans (controller_utils.go, AddPodControllerIndexer).
  */
-export type Controlled = Readonly<Record<string, SortedMap<KubeObject>>>;
+export type OwnerIndex = Readonly<Record<string, SortedMap<KubeObject>>>;
 
-/** What controllers know of the cluster: it may be old. */
+/** The controllers' informer caches, which may be stale. */
 export interface Caches {
   readonly informers: Readonly<Record<string, Informer>>;
-  readonly controlled: Controlled;
+  readonly controlled: OwnerIndex;
 }
 
 export interface ControllerState {
   readonly queue: WorkQueue;
-  /** When it will look at its delayed keys; 0 = never. */
+  /** Time of the next check for delayed keys, or 0 if none is scheduled. */
   readonly alarm: Micros;
-  /** Events that have put a key into the queue since it was taken last: it may have to wait for a worker. */
+  /**
+   * For each key, the events that enqueued it since a worker last took it. A key may have to wait
+   * for a free worker.
+   */
   readonly because: SortedMap<readonly EventId[]>;
   readonly workers: readonly Worker[];
-  /** What it keeps between two syncs, such as its expectations. */
+  /** Controller-specific state kept between syncs, such as expectations. */
   readonly memory: unknown;
-  /** Its client asks no faster than this allows. */
-  readonly throttle: Bucket;
-  /** Syncs that it has begun. */
+  /** Client-side rate limiter of this controller's API requests. */
+  readonly throttle: TokenBucket;
+  /** Number of syncs started. */
   readonly syncs: number;
 }
 
@@ -71,47 +78,50 @@ export type WorkerStage = 'idle' | 'syncing' | 'waiting';
 
 export interface Worker {
   readonly stage: WorkerStage;
-  /** null while it is idle. */
-  readonly syncing: Syncing | null;
+  /** The sync in progress, or null while the worker is idle. */
+  readonly syncing: ActiveSync | null;
 }
 
-/** A key that is looked at: with the same facts and answers, a sync comes to the same point again. */
-export interface Syncing {
+/**
+ * A sync in progress for one key. Replaying it with the same inputs and responses reaches the same
+ * point.
+ */
+export interface ActiveSync {
   readonly key: string;
   readonly number: number;
   readonly since: Micros;
-  /** When it began, and what was known then; null = it has not begun yet. */
+  /** Start time of the sync and its inputs at that time, or null if it has not started. */
   readonly known: {
     readonly at: Micros;
     readonly caches: Caches;
     readonly memory: unknown;
   } | null;
-  /** In the order in which they came. */
-  readonly heard: readonly Heard[];
+  /** Responses received so far, in order of arrival. */
+  readonly heard: readonly RecordedResponse[];
 }
-export interface Heard {
-  /** Position of the request among those of the sync. */
+export interface RecordedResponse {
+  /** Index of the request within the sync. */
   readonly asked: number;
   readonly at: Micros;
-  readonly answer: Answer | Reply;
+  readonly answer: ApiResult | ExternalResponse;
   readonly caches: Caches;
 }
-/** Of a party that is no API server; `code` 0 = it has not answered. */
-export type Reply = Pick<Answer, 'code' | 'body' | 'error'>;
+/** Response from a service other than the API server. `code` is 0 if it did not respond. */
+export type ExternalResponse = Pick<ApiResult, 'code' | 'body' | 'error'>;
 
-/** As a bystander sees it. */
+/** View model of a kube-controller-manager replica. */
 export interface ControllersView {
   readonly kind: 'controllers';
-  /** `controllers/controller-manager`. */
+  /** Entity ID, such as `controllers/controller-manager`. */
   readonly id: string;
   readonly name: string;
   readonly line: CommandLine;
-  /** Why it does not start; '' = it does. */
+  /** Startup error, or '' if the manager starts. */
   readonly failure: string;
   readonly status: 'running' | 'stopped' | 'paused';
   readonly isLeading: boolean;
   readonly controllers: readonly ControllerView[];
-  /** How old what it knows may be, by the names of its caches. */
+  /** Size and staleness of each informer cache. */
   readonly caches: readonly {
     readonly name: string;
     readonly objects: number;
@@ -120,11 +130,11 @@ export interface ControllersView {
   }[];
 }
 export interface ControllerView {
-  /** `deployment-controller`. */
+  /** Controller name, such as `deployment-controller`. */
   readonly name: string;
-  /** Keys that wait for a worker, in their order. */
+  /** Keys waiting for a worker, in queue order. */
   readonly waiting: readonly string[];
-  /** Keys that will come again at an instant. */
+  /** Keys scheduled to be requeued, with their due times. */
   readonly delayed: readonly { readonly key: string; readonly at: Micros }[];
   readonly workers: readonly { readonly stage: WorkerStage; readonly key: string }[];
 }

@@ -1,24 +1,31 @@
+/** Explains why members, log entries and etcd events are in their current state. */
+
 import type { DroppedBody } from '../../kernel/effects';
 import type { Body, Note, SimEvent } from '../../kernel/types';
-import { isTalk, labelOfTalk } from '../client/talk';
-import type { ClusterWorld, Moment, Past } from '../contract';
-import { type Explanation, explanation, type Reason as ReasonOf, short } from '../explanation';
-import { sidesOf } from '../network/sim/faults';
-import { lastNoted } from '../noted';
-import { foremost, memberIn, membersIn } from './members';
-import { majority, voterIds, whyNotCommitted } from './raft/commit';
-import { isMember, NO_MEMBERS } from './raft/configuration';
-import { hasEntry, termAt } from './raft/log';
-import { acknowledgedAt } from './raft/replicate';
+import { formatClientMessage, isClientMessage } from '../client/talk';
+import type { ClusterWorld, QueryContext, RunHistory } from '../contract';
+import {
+  createExplanation,
+  type Explanation,
+  getShortName,
+  type ExplanationReason as ReasonOf,
+} from '../explanation';
+import { getPartitionSides } from '../network/sim/faults';
+import { findLastNotedEvent } from '../noted';
+import { findMember, findMostAdvancedMember, listMembers } from './members';
+import { findCommitBlockers, getQuorumSize, getVoterIds } from './raft/commit';
+import { EMPTY_CONFIGURATION, isMember } from './raft/configuration';
+import { getTermAt, hasEntry } from './raft/log';
+import { findAckEvent } from './raft/replicate';
 import { isPromotable } from './raft/roles';
 import type { Message } from './raft/types';
 import { REMOVED, UNHEALTHY } from './sim/errors';
-import { tickTime } from './sim/memberTurn';
+import { getTickTime } from './sim/memberTurn';
 import type { MemberState } from './types';
 
-/** What is explained in one sentence. */
-type Sentence =
-  | StoreSentence
+/** Codes of the one-sentence explanations. */
+type SentenceCode =
+  | StoreSentenceCode
   | 'role'
   | 'voted'
   | 'refusedVote'
@@ -55,8 +62,8 @@ type Sentence =
   | 'leads'
   | 'noLeader';
 
-/** What etcd's key-value store does. */
-type StoreSentence =
+/** Sentence codes for the key-value store. */
+type StoreSentenceCode =
   | 'txnThen'
   | 'txnElse'
   | 'compacted'
@@ -71,7 +78,7 @@ type StoreSentence =
   | 'watchCanceled'
   | 'rewatched';
 
-/** One line under the sentence. */
+/** Codes of the reasons listed under a sentence. */
 type ReasonCode =
   | 'ownDisk'
   | 'acknowledged'
@@ -94,153 +101,183 @@ type ReasonCode =
   | 'noMajority'
   | 'learnerOnly';
 
-type Why = Explanation<Sentence, ReasonCode>;
+type EtcdExplanation = Explanation<SentenceCode, ReasonCode>;
 type Reason = ReasonOf<ReasonCode>;
 
-/** Why a member or a log entry is as it is; `leader` asks about the leadership as such. */
-export function explain({ history, world }: Moment, selection: string): Why | null {
+/**
+ * Explains the state of the selected member or log entry. The selection `leader` asks who leads and
+ * why.
+ */
+export function explain(
+  { history, world }: QueryContext,
+  selection: string,
+): EtcdExplanation | null {
   if (selection === 'leader') return explainLeader(history, world);
-  const entry = entryOf(selection);
+  const entry = parseEntrySelection(selection);
   if (entry !== null) return explainEntry(history, world, entry.member, entry.index);
   const member = /^etcd\/([^/]+)$/.exec(selection);
   return member === null ? null : explainMember(history, world, member[1] ?? '');
 }
 
-/** The event that a selected log entry stands for. */
-export function eventOfEntry({ history, step }: Moment, selection: string): number | null {
-  const entry = entryOf(selection);
-  return entry === null ? null : originOfEntry(history, step, entry.member, entry.index);
+/** Returns the event that a selected log entry links to. */
+export function findEntryEvent({ history, step }: QueryContext, selection: string): number | null {
+  const entry = parseEntrySelection(selection);
+  return entry === null ? null : findEntryOrigin(history, step, entry.member, entry.index);
 }
 
-function entryOf(selection: string): { readonly member: string; readonly index: number } | null {
+function parseEntrySelection(
+  selection: string,
+): { readonly member: string; readonly index: number } | null {
   const match = /^etcd\/([^/]+)\/(\d+)$/.exec(selection);
   return match === null ? null : { member: match[1] ?? '', index: Number(match[2]) };
 }
 
-/** Why an event happened, from what the rules noted in it; null = they noted nothing that explains it. */
-export function explainEvent(history: Past, event: SimEvent): Why | null {
-  for (const say of SAYINGS) {
+/** Explains an event from its notes. Returns null if no note explains it. */
+export function explainEvent(history: RunHistory, event: SimEvent): EtcdExplanation | null {
+  for (const explainer of NOTE_EXPLAINERS) {
     for (const note of event.notes) {
-      const said = say(note, event, history);
-      if (said !== null) return said;
+      const result = explainer(note, event, history);
+      if (result !== null) return result;
     }
   }
   return null;
 }
 
-type Saying = (note: Note, event: SimEvent, history: Past) => Why | null;
+type NoteExplainer = (note: Note, event: SimEvent, history: RunHistory) => EtcdExplanation | null;
 
-const text = (value: unknown) => String(value ?? '');
+const toText = (value: unknown) => String(value ?? '');
 
-/** A sentence for notes of one kind; the first kind that an event has is what it is about. */
-function saying(
+/**
+ * Creates an explainer for notes with one reason. The first explainer that matches an event decides
+ * its explanation.
+ */
+function forNote(
   reason: string,
-  say: (data: Note['data'], who: string, event: SimEvent, history: Past) => Why | null,
-): Saying {
+  explainData: (
+    data: Note['data'],
+    who: string,
+    event: SimEvent,
+    history: RunHistory,
+  ) => EtcdExplanation | null,
+): NoteExplainer {
   return (note, event, history) =>
-    note.reason === reason ? say(note.data, note.about, event, history) : null;
+    note.reason === reason ? explainData(note.data, note.about, event, history) : null;
 }
 
-/** By the words of its log. */
-function explainExit(who: string, because: string): Why {
-  if (because === REMOVED) return explanation('exitRemoved', { who }, because);
+/** Explains a process exit from its log message. */
+function explainExit(who: string, because: string): EtcdExplanation {
+  if (because === REMOVED) return createExplanation('exitRemoved', { who }, because);
   if (/^tocommit|bootstrapped$/.test(because))
-    return explanation('exitForgetful', { who }, because);
-  return explanation(because.endsWith('unequal') ? 'exitStranger' : 'exitOther', { who }, because);
+    return createExplanation('exitForgetful', { who }, because);
+  return createExplanation(
+    because.endsWith('unequal') ? 'exitStranger' : 'exitOther',
+    { who },
+    because,
+  );
 }
 
-const SAYINGS: readonly Saying[] = [
-  saying('exited', ({ because }, who) => explainExit(who, text(because))),
-  saying('wiped', (_, who) => explanation('empty', { who })),
-  saying('restored', ({ revision }, who) =>
-    explanation('restored', { who, revision: Number(revision) }),
+const NOTE_EXPLAINERS: readonly NoteExplainer[] = [
+  forNote('exited', ({ because }, who) => explainExit(who, toText(because))),
+  forNote('wiped', (_, who) => createExplanation('empty', { who })),
+  forNote('restored', ({ revision }, who) =>
+    createExplanation('restored', { who, revision: Number(revision) }),
   ),
-  saying('forced', ({ discarded }, who) =>
-    explanation('forced', { who, count: Number(discarded) }),
+  forNote('forced', ({ discarded }, who) =>
+    createExplanation('forced', { who, count: Number(discarded) }),
   ),
-  saying('refused', ({ error }, who) =>
-    explanation(
+  forNote('refused', ({ error }, who) =>
+    createExplanation(
       error === UNHEALTHY.message ? 'refusedUnhealthy' : 'refusedOther',
       { who },
-      text(error),
+      toText(error),
     ),
   ),
-  saying('joined', (_, who) => explanation('joined', { who })),
-  saying('autoCompaction', ({ revision }, who) =>
-    explanation('autoCompaction', { who, revision: Number(revision) }),
+  forNote('joined', (_, who) => createExplanation('joined', { who })),
+  forNote('autoCompaction', ({ revision }, who) =>
+    createExplanation('autoCompaction', { who, revision: Number(revision) }),
   ),
-  saying('role', ({ from, to, term, because }, who, event, history) =>
-    explanation(
+  forNote('role', ({ from, to, term, because }, who, event, history) =>
+    createExplanation(
       'role',
-      { who, from: text(from), to: text(to), term: Number(term) },
-      text(because),
-      ballotsOf(history, event),
+      { who, from: toText(from), to: toText(to), term: Number(term) },
+      toText(because),
+      getBallotReasons(history, event),
     ),
   ),
-  saying('truncate', ({ from, to, because }, who) =>
-    explanation('truncate', { who, from: Number(from), to: Number(to) }, text(because)),
+  forNote('truncate', ({ from, to, because }, who) =>
+    createExplanation('truncate', { who, from: Number(from), to: Number(to) }, toText(because)),
   ),
-  saying('answer', ({ member, text: said }) =>
-    said === UNHEALTHY.message
-      ? explanation('refusedUnhealthy', { who: short(text(member)) }, said)
+  forNote('answer', ({ member, text: message }) =>
+    message === UNHEALTHY.message
+      ? createExplanation('refusedUnhealthy', { who: getShortName(toText(member)) }, message)
       : null,
   ),
-  saying('answer', ({ client, label, text: said, outcome }) =>
-    explanation(
+  forNote('answer', ({ client, label, text: message, outcome }) =>
+    createExplanation(
       outcome === 'ok'
         ? 'answerOk'
         : outcome === 'failed' || outcome === 'fail'
           ? 'answerFailed'
           : 'answerUnknown',
-      { who: text(client), label: text(label) },
-      text(said),
+      { who: toText(client), label: toText(label) },
+      toText(message),
     ),
   ),
-  saying('quorumCheck', ({ passed, active }, who) =>
+  forNote('quorumCheck', ({ passed, active }, who) =>
     passed === true
       ? null
-      : explanation('quorumFailed', { who, active: (active as readonly string[]).join(', ') }),
+      : createExplanation('quorumFailed', {
+          who,
+          active: (active as readonly string[]).join(', '),
+        }),
   ),
   (_note, event, history) => explainStore(history, event),
-  saying('commit', ({ to }, who, event, history) => explainCommit(history, event, who, Number(to))),
-  saying('append', ({ first, last, term }, who, event) => {
+  forNote('commit', ({ to }, who, event, history) =>
+    explainCommit(history, event, who, Number(to)),
+  ),
+  forNote('append', ({ first, last, term }, who, event) => {
     const values = { who, from: Number(first), to: Number(last), term: Number(term) };
     return event.kind === 'message' && event.body.type === 'App'
-      ? explanation('appendCopy', { ...values, lead: short(event.from) })
-      : explanation('appendOwn', values);
+      ? createExplanation('appendCopy', { ...values, lead: getShortName(event.from) })
+      : createExplanation('appendOwn', values);
   }),
-  saying('vote', ({ to, granted, term, because }, who) =>
-    explanation(
+  forNote('vote', ({ to, granted, term, because }, who) =>
+    createExplanation(
       granted === true ? 'voted' : 'refusedVote',
-      { who, to: text(to), term: Number(term) },
-      text(because),
+      { who, to: toText(to), term: Number(term) },
+      toText(because),
     ),
   ),
-  saying('ballot', ({ from, granted }, who) =>
-    explanation('ballot', { who, from: text(from), granted: granted === true ? 1 : 0 }),
+  forNote('ballot', ({ from, granted }, who) =>
+    createExplanation('ballot', { who, from: toText(from), granted: granted === true ? 1 : 0 }),
   ),
-  saying('ignored', ({ message, from, because }, who) =>
-    explanation(
+  forNote('ignored', ({ message, from, because }, who) =>
+    createExplanation(
       'message',
-      { type: `Msg${text(message)}`, from: text(from), to: who },
-      text(because),
+      { type: `Msg${toText(message)}`, from: toText(from), to: who },
+      toText(because),
     ),
   ),
 ];
 
-/** At a leader a majority's acknowledgements commit, at the others the leader's word. */
-function explainCommit(history: Past, event: SimEvent, who: string, index: number): Why {
+/** A leader commits on a majority's acknowledgments; a follower commits when the leader says so. */
+function explainCommit(
+  history: RunHistory,
+  event: SimEvent,
+  who: string,
+  index: number,
+): EtcdExplanation {
   const note = event.notes.find(({ reason, about }) => reason === 'commit' && about === who);
-  // The rule names the acknowledgements that made the majority; for a follower there are none.
-  const named = (note?.data.causes ?? []) as readonly number[];
-  if (named.length === 0 && event.kind === 'message' && event.body.type !== 'AppResp')
-    return explanation('commitFollower', { who, index, lead: short(event.from) });
-  const reasons = [...new Set(named)]
+  // The note lists the acknowledgments that formed the majority. A follower's note has none.
+  const causeIds = (note?.data.causes ?? []) as readonly number[];
+  if (causeIds.length === 0 && event.kind === 'message' && event.body.type !== 'AppResp')
+    return createExplanation('commitFollower', { who, index, lead: getShortName(event.from) });
+  const reasons = [...new Set(causeIds)]
     .filter((id) => id >= 0)
     .map((id) => history.event(id))
     .filter((cause) => cause !== undefined)
     .map((cause): Reason => {
-      const from = cause.kind === 'message' ? short(cause.from) : who;
+      const from = cause.kind === 'message' ? getShortName(cause.from) : who;
       return {
         code: from === who ? 'ownDisk' : 'acknowledged',
         values: { member: from, index },
@@ -249,11 +286,11 @@ function explainCommit(history: Past, event: SimEvent, who: string, index: numbe
         at: cause.at,
       };
     });
-  return explanation('commitLeader', { who, index, count: reasons.length }, '', reasons);
+  return createExplanation('commitLeader', { who, index, count: reasons.length }, '', reasons);
 }
 
-/** The ballots that decided a change of role. */
-function ballotsOf(history: Past, event: SimEvent): Reason[] {
+/** Returns the ballots that decided a role change. */
+function getBallotReasons(history: RunHistory, event: SimEvent): Reason[] {
   const role = event.notes.find(({ reason }) => reason === 'role');
   const deciding = (role?.data.causes ?? []) as readonly number[];
   return deciding
@@ -266,7 +303,7 @@ function ballotsOf(history: Past, event: SimEvent): Reason[] {
         .map(
           ({ data }): Reason => ({
             code: data.granted === true ? 'granted' : 'refused',
-            values: { member: text(data.from), term: Number(data.term) },
+            values: { member: toText(data.from), term: Number(data.term) },
             holds: data.granted === true,
             event: cause.id,
             at: cause.at,
@@ -275,8 +312,8 @@ function ballotsOf(history: Past, event: SimEvent): Reason[] {
     );
 }
 
-/** Streams and calls of the key-value store and the transport, which are no messages of Raft. */
-const STORE: ReadonlySet<string> = new Set([
+/** Message types of the key-value store and the transport, which are not Raft messages. */
+const NON_RAFT_TYPES: ReadonlySet<string> = new Set([
   'Watch',
   'LeaseForward',
   'LeaseAnswer',
@@ -284,47 +321,64 @@ const STORE: ReadonlySet<string> = new Set([
   'DialAnswer',
 ]);
 
-/** What members and clients send by its name: Raft's messages as etcd's own log writes them. */
-export function nameOfMessage(body: Body): string {
-  if (STORE.has(body.type)) return body.type;
-  return isTalk(body) ? labelOfTalk(body) : `Msg${(body as Message).type}`;
+/** Returns the display name of a message. Raft messages are named as in etcd's log. */
+export function getMessageName(body: Body): string {
+  if (NON_RAFT_TYPES.has(body.type)) return body.type;
+  return isClientMessage(body) ? formatClientMessage(body) : `Msg${(body as Message).type}`;
 }
 
-/** Why a log entry is committed at a member, or why it is not: which acknowledgements are missing, and where each ended. */
-function explainEntry(history: Past, world: ClusterWorld, name: string, index: number): Why | null {
-  const member = memberIn(world, name);
+/**
+ * Explains why a log entry is committed at a member or, if it is not, which acknowledgments are
+ * missing and what became of each.
+ */
+function explainEntry(
+  history: RunHistory,
+  world: ClusterWorld,
+  name: string,
+  index: number,
+): EtcdExplanation | null {
+  const member = findMember(world, name);
   if (member === null) return null;
   if (index <= member.raft.commit) {
-    const id = originOfEntry(history, world.step, name, index);
+    const id = findEntryOrigin(history, world.step, name, index);
     const event = id === null ? undefined : history.event(id);
     return event === undefined ? null : explainCommit(history, event, name, index);
   }
-  const lead = leaderOf(world, member, index);
-  if (lead === null) return explanation('notCommitted', { index, count: 0, needed: 0, who: '' });
+  const lead = findDecidingLeader(world, member, index);
+  if (lead === null)
+    return createExplanation('notCommitted', { index, count: 0, needed: 0, who: '' });
   const { raft } = lead;
-  const missing = whyNotCommitted(raft, index);
-  if (missing === null) return explanation('awaits', { who: name, index, lead: raft.id });
+  const missing = findCommitBlockers(raft, index);
+  if (missing === null) return createExplanation('awaits', { who: name, index, lead: raft.id });
   const reasons = [
-    ...missing.held.map(
-      (id): Reason => heldBy(history, acknowledgedAt(raft.progress[id], index), raft.id, id, index),
+    ...missing.replicated.map(
+      (id): Reason =>
+        createAckReason(history, findAckEvent(raft.progress[id], index), raft.id, id, index),
     ),
-    ...missing.missing.map((id) => fateOf(history, world, lead, id, index)),
+    ...missing.missing.map((id) => explainMissingAck(history, world, lead, id, index)),
   ];
   const values = {
     who: raft.id,
     index,
-    count: missing.held.length,
+    count: missing.replicated.length,
     needed: missing.needed,
     term: raft.term,
   };
   const code = missing.blockedByOwnTermRule ? 'ownTermRule' : 'notCommitted';
-  return explanation(code, values, '', reasons);
+  return createExplanation(code, values, '', reasons);
 }
 
-/** The leader whose count decides: the member itself, else the newest leader that holds this very entry. */
-function leaderOf(world: ClusterWorld, member: MemberState, index: number): MemberState | null {
-  const term = termAt(member.raft.log, index);
-  const leaders = membersIn(world)
+/**
+ * Finds the leader whose count decides the commit: the member itself, else the latest leader that
+ * holds the same entry.
+ */
+function findDecidingLeader(
+  world: ClusterWorld,
+  member: MemberState,
+  index: number,
+): MemberState | null {
+  const term = getTermAt(member.raft.log, index);
+  const leaders = listMembers(world)
     .filter(({ raft, status }) => raft.role === 'leader' && status !== 'stopped')
     .sort((a, b) => b.raft.term - a.raft.term);
   if (leaders.includes(member)) return member;
@@ -333,8 +387,8 @@ function leaderOf(world: ClusterWorld, member: MemberState, index: number): Memb
     : (leaders.find(({ raft }) => hasEntry(raft.log, index, term)) ?? null);
 }
 
-function heldBy(
-  history: Past,
+function createAckReason(
+  history: RunHistory,
   acked: number,
   leader: string,
   member: string,
@@ -350,9 +404,9 @@ function heldBy(
   };
 }
 
-/** What became of the attempts to get one member's acknowledgement: the newest thing known. */
-function fateOf(
-  history: Past,
+/** Returns the latest known reason why the leader lacks a peer's acknowledgment. */
+function explainMissingAck(
+  history: RunHistory,
   world: ClusterWorld,
   lead: MemberState,
   peer: string,
@@ -366,41 +420,42 @@ function fateOf(
     event: event?.id ?? null,
     at: event?.at ?? null,
   });
-  const there = (from: string, to: string) => from === `etcd/${leader}` && to === `etcd/${peer}`;
+  const isLeaderToPeer = (from: string, to: string) =>
+    from === `etcd/${leader}` && to === `etcd/${peer}`;
   for (const { kind, from, to, body } of world.queue.items()) {
     if (kind !== 'message') continue;
-    if (there(from, to) && carries(body, index)) return reason('appendUnderway');
-    if (there(to, from) && acknowledges(body, index)) return reason('ackUnderway');
+    if (isLeaderToPeer(from, to) && carriesEntry(body, index)) return reason('appendUnderway');
+    if (isLeaderToPeer(to, from) && acknowledgesEntry(body, index)) return reason('ackUnderway');
   }
-  const state = memberIn(world, peer);
+  const state = findMember(world, peer);
   if (state?.status === 'stopped') return reason('memberStopped');
   if (state?.status === 'paused') return reason('memberPaused');
   if (state !== null && state.sync !== null && hasEntry(state.raft.log, index, lead.raft.term))
     return reason('syncing');
   if (peer === leader) return reason('syncing');
-  const from = originOfEntry(history, world.step, leader, index) ?? 0;
+  const from = findEntryOrigin(history, world.step, leader, index) ?? 0;
   for (let id = world.step - 1; id >= from; id -= 1) {
     const event = history.event(id);
     if (event === undefined) continue;
     if (event.kind === 'dropped') {
-      const { message, reason: why } = event.body as DroppedBody;
-      if (there(event.from, event.to) && carries(message, index))
-        return reason(why === 'cut' ? 'appendCut' : 'appendLost', event);
-      if (there(event.to, event.from) && acknowledges(message, index))
-        return reason(why === 'cut' ? 'ackCut' : 'ackLost', event);
-    } else if (there(event.to, event.from) && isRejection(event.body)) {
+      const { message, reason: dropReason } = event.body as DroppedBody;
+      if (isLeaderToPeer(event.from, event.to) && carriesEntry(message, index))
+        return reason(dropReason === 'cut' ? 'appendCut' : 'appendLost', event);
+      if (isLeaderToPeer(event.to, event.from) && acknowledgesEntry(message, index))
+        return reason(dropReason === 'cut' ? 'ackCut' : 'ackLost', event);
+    } else if (isLeaderToPeer(event.to, event.from) && isRejection(event.body)) {
       return reason('rejected', event);
     }
   }
   return reason(lead.raft.progress[peer]?.state === 'snapshot' ? 'needsSnapshot' : 'notSent');
 }
 
-function carries(body: Body, index: number): boolean {
+function carriesEntry(body: Body, index: number): boolean {
   const { type, entries = [] } = body as Message;
   return type === 'App' && entries.some((entry) => entry.index === index);
 }
 
-function acknowledges(body: Body, index: number): boolean {
+function acknowledgesEntry(body: Body, index: number): boolean {
   const message = body as Message;
   return message.type === 'AppResp' && message.reject !== true && (message.index ?? 0) >= index;
 }
@@ -410,52 +465,56 @@ function isRejection(body: Body): boolean {
   return message.type === 'AppResp' && message.reject === true;
 }
 
-/** Why a member is what it is: the event that last changed its role. */
-function explainMember(history: Past, world: ClusterWorld, name: string): Why | null {
-  const member = memberIn(world, name);
+/** Explains a member's state, usually by the event that last changed its role. */
+function explainMember(
+  history: RunHistory,
+  world: ClusterWorld,
+  name: string,
+): EtcdExplanation | null {
+  const member = findMember(world, name);
   if (member === null) return null;
   if (member.exit !== '') return explainExit(name, member.exit);
   if (member.status === 'stopped')
-    return explanation(member.disk.identity === null ? 'empty' : 'stopped', { who: name });
-  if (member.status === 'paused') return explanation('paused', { who: name });
-  if (member.sync?.isStalling) return explanation('stalled', { who: name });
+    return createExplanation(member.disk.identity === null ? 'empty' : 'stopped', { who: name });
+  if (member.status === 'paused') return createExplanation('paused', { who: name });
+  if (member.sync?.isStalling) return createExplanation('stalled', { who: name });
   if (member.joining !== null && member.joining.stage !== 'founding')
-    return explanation('joining', { who: name });
-  const event = lastRoleEvent(history, world.step, name);
+    return createExplanation('joining', { who: name });
+  const event = findLastRoleEvent(history, world.step, name);
   if (event !== null) return explainEvent(history, event);
   const { lead, term } = member.raft;
   return lead === null
     ? explainLeader(history, world)
-    : explanation('follows', { who: name, lead, index: member.raft.commit, term });
+    : createExplanation('follows', { who: name, lead, index: member.raft.commit, term });
 }
 
-function lastRoleEvent(history: Past, step: number, name: string) {
-  const id = lastNoted(history, step, 'role', name);
+function findLastRoleEvent(history: RunHistory, step: number, name: string) {
+  const id = findLastNotedEvent(history, step, 'role', name);
   return id === null ? null : (history.event(id) ?? null);
 }
 
-/** Who leads and by whose votes, or why nobody does: what each member is doing about it. */
-function explainLeader(history: Past, world: ClusterWorld): Why {
-  const members = membersIn(world).filter((one, _, all) =>
-    isMember((foremost(all) ?? one).raft.config, one.raft.id),
+/** Explains who leads and with whose votes or, without a leader, what each member is doing. */
+function explainLeader(history: RunHistory, world: ClusterWorld): EtcdExplanation {
+  const members = listMembers(world).filter((candidate, _, all) =>
+    isMember((findMostAdvancedMember(all) ?? candidate).raft.config, candidate.raft.id),
   );
   const leader = members
     .filter(({ raft, status }) => raft.role === 'leader' && status === 'running')
     .sort((a, b) => b.raft.term - a.raft.term)
     .at(0);
   if (leader !== undefined) {
-    const event = lastRoleEvent(history, world.step, leader.raft.id);
+    const event = findLastRoleEvent(history, world.step, leader.raft.id);
     const { id, term } = leader.raft;
-    return explanation(
+    return createExplanation(
       'leads',
       { who: id, term },
       '',
-      event === null ? [] : ballotsOf(history, event),
+      event === null ? [] : getBallotReasons(history, event),
     );
   }
-  const voters = voterIds(foremost(members)?.raft.config ?? NO_MEMBERS);
-  const needed = majority(new Set(voters).size);
-  const sides = sidesOf(
+  const voters = getVoterIds(findMostAdvancedMember(members)?.raft.config ?? EMPTY_CONFIGURATION);
+  const needed = getQuorumSize(new Set(voters).size);
+  const sides = getPartitionSides(
     world.network,
     members.map(({ raft }) => raft.id),
   );
@@ -479,75 +538,102 @@ function explainLeader(history: Past, world: ClusterWorld): Why {
       return reason('asks', { count: granted, needed });
     }
     if (!isPromotable(raft)) return reason('learnerOnly');
-    const due = tickTime(member, member.ticks + raft.randomizedTimeout - raft.electionElapsed);
+    const due = getTickTime(member, member.ticks + raft.randomizedTimeout - raft.electionElapsed);
     return { ...reason('waits'), at: due };
   });
-  return explanation('noLeader', { needed }, '', reasons);
+  return createExplanation('noLeader', { needed }, '', reasons);
 }
 
-/** What the key-value store did in an event; null = it has no part in it. */
-function explainStore(history: Past, event: SimEvent): Why | null {
+/** Explains what the key-value store did in an event. Returns null if it was not involved. */
+function explainStore(history: RunHistory, event: SimEvent): EtcdExplanation | null {
   for (const note of event.notes) {
-    const said = fromNote(note, () => commitReasons(history, event));
-    if (said !== null) return said;
+    const result = explainStoreNote(note, () => getCommitReasons(history, event));
+    if (result !== null) return result;
   }
   return null;
 }
 
-/** What an entry does is done because it is committed: the same acknowledgements speak for it. */
-function commitReasons(history: Past, event: SimEvent): readonly Reason[] {
+/** An entry takes effect because it is committed, so its reasons are those of the commit. */
+function getCommitReasons(history: RunHistory, event: SimEvent): readonly Reason[] {
   const commit = event.notes.find(({ reason }) => reason === 'commit');
   if (commit === undefined) return [];
   return explainCommit(history, event, commit.about, Number(commit.data.to)).reasons;
 }
 
-function fromNote({ reason, about: who, data }: Note, acks: () => readonly Reason[]): Why | null {
-  const lease = text(data.lease);
+function explainStoreNote(
+  { reason, about: who, data }: Note,
+  getAcks: () => readonly Reason[],
+): EtcdExplanation | null {
+  const lease = toText(data.lease);
   switch (reason) {
     case 'txn':
-      return explanation(data.succeeded === true ? 'txnThen' : 'txnElse', { who }, '', acks());
+      return createExplanation(
+        data.succeeded === true ? 'txnThen' : 'txnElse',
+        { who },
+        '',
+        getAcks(),
+      );
     case 'compacted':
-      return explanation('compacted', { who, revision: Number(data.revision) }, '', acks());
+      return createExplanation(
+        'compacted',
+        { who, revision: Number(data.revision) },
+        '',
+        getAcks(),
+      );
     case 'leaseGranted':
-      return explanation('leaseGranted', { who, lease, ttl: Number(data.ttl) }, '', acks());
+      return createExplanation(
+        'leaseGranted',
+        { who, lease, ttl: Number(data.ttl) },
+        '',
+        getAcks(),
+      );
     case 'leaseEnded': {
       const values = { who, lease, keys: Number(data.keys) };
-      return explanation('leaseEnded', values, text(data.because), acks());
+      return createExplanation('leaseEnded', values, toText(data.because), getAcks());
     }
     case 'leaseExpired':
-      return explanation('leaseExpired', { who, lease });
+      return createExplanation('leaseExpired', { who, lease });
     case 'renewed':
-      return explanation('renewed', { who, lease, ttl: Number(data.ttl) });
+      return createExplanation('renewed', { who, lease, ttl: Number(data.ttl) });
     case 'alarm':
-      return explanation(data.on === true ? 'alarmOn' : 'alarmOff', { who }, '', acks());
+      return createExplanation(data.on === true ? 'alarmOn' : 'alarmOff', { who }, '', getAcks());
     case 'defrag':
-      return explanation('defrag', { who });
+      return createExplanation('defrag', { who });
     case 'watched':
       return data.error === ''
-        ? explanation('watched', {
+        ? createExplanation('watched', {
             who,
             count: Number(data.events),
             revision: Number(data.delivered),
           })
-        : explanation('watchCanceled', { who }, text(data.error));
+        : createExplanation('watchCanceled', { who }, toText(data.error));
     case 'rewatched':
-      return explanation('rewatched', { who, member: text(data.member), from: Number(data.from) });
+      return createExplanation('rewatched', {
+        who,
+        member: toText(data.member),
+        from: Number(data.from),
+      });
     default:
       return null;
   }
 }
 
 /**
- * The event that a log entry's cell stands for at a moment: the one that committed it there, else the one
- * that appended it; null when the member never held it up to then.
+ * Returns the event that committed a log entry at a member, else the one that appended it. Null if
+ * the member has not held the entry before `step`.
  */
-function originOfEntry(history: Past, step: number, member: string, index: number): number | null {
-  const isIn = (first: number, last: unknown) => first <= index && index <= Number(last);
-  const committed = lastNoted(history, step, 'commit', member, ({ data }) =>
-    isIn(Number(data.from) + 1, data.to),
+function findEntryOrigin(
+  history: RunHistory,
+  step: number,
+  member: string,
+  index: number,
+): number | null {
+  const isInRange = (first: number, last: unknown) => first <= index && index <= Number(last);
+  const committed = findLastNotedEvent(history, step, 'commit', member, ({ data }) =>
+    isInRange(Number(data.from) + 1, data.to),
   );
-  const appended = lastNoted(history, step, 'append', member, ({ data }) =>
-    isIn(Number(data.first), data.last),
+  const appended = findLastNotedEvent(history, step, 'append', member, ({ data }) =>
+    isInRange(Number(data.first), data.last),
   );
   return committed === null || appended === null
     ? (committed ?? appended)

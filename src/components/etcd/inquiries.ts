@@ -1,17 +1,17 @@
-import { shapeOf } from '../../kernel/shape';
+import { getChartShape } from '../../kernel/shape';
 import type { SimEvent } from '../../kernel/types';
-import type { Actor, Answers, Moment, Past } from '../contract';
-import { lastNoted, lastTransition, runIndex } from '../noted';
+import type { QueryContext, QueryHandlers, RunHistory, StatechartActor } from '../contract';
+import { createRunIndex, findLastNotedEvent, findLastTransition } from '../noted';
 import {
   type EtcdView,
-  firstToShow,
-  type KeyAnswer,
+  getNewestRevision,
+  type KeyHistoryView,
   type LeasesView,
-  membersSeen,
-  newestRevision,
+  listStartedMembers,
+  pickDefaultMember,
   type RevisionsView,
   type TxnView,
-  viewHistory,
+  viewKeyHistory,
   viewKeys,
   viewLeases,
   viewStore,
@@ -19,115 +19,130 @@ import {
   viewWatches,
   viewWrites,
 } from './browse';
-import { newestElection } from './election';
-import { eventOfEntry, explain, explainEvent, nameOfMessage } from './explain';
+import { findLatestElection } from './election';
+import { explain, explainEvent, findEntryEvent, getMessageName } from './explain';
 import { applyCommand } from './kv/apply';
-import type { KvResponse, Store, WatchResponseBody } from './kv/types';
-import { memberIn } from './members';
+import type { KvResponse, KvStore, WatchResponseBody } from './kv/types';
+import { findMember } from './members';
 import type { TxnRequest } from './mvcc/types';
 import { roleChart } from './raft/roles';
-import { isRead } from './sim/answers';
-import { asCommand } from './sim/database';
+import { isReadOperation } from './sim/answers';
+import { toLogCommand } from './sim/database';
 import type { MemberState, Operation, RequestBody } from './types';
 import { FIREABLE_EVENTS } from './types';
 
-/** What members and their clients answer when somebody looks closer. */
-export const answers = {
+/** Query handlers for etcd members and their clients. */
+export const queryHandlers = {
   kinds: ['etcd', 'client'],
-  questions: {
-    /** The key-value store at the cursor, of one member and at one revision; null = the run has no etcd. */
-    etcd: etcdAnswer,
-    /** One key of it with every version that the member keeps. */
-    etcdKey: keyAnswer,
-    /** The event in which a member came to a revision; null = it has not, or has had it from the start. */
-    etcdReached: reachedAnswer,
+  queries: {
+    /** One member's key-value store at the cursor, at one revision; null if the run has no etcd. */
+    etcd: queryEtcd,
+    /** One key with every version that the member retains. */
+    etcdKey: queryKey,
+    /**
+     * The event in which a member reached a revision; null if it has not, or had it from the start.
+     */
+    etcdReached: queryRevisionReached,
   },
   explain,
   explainEvent,
-  nameOf: nameOfMessage,
-  eventOf: eventOfEntry,
-  scenery(moment, { figure }) {
-    const election = newestElection(moment);
-    const found = [
+  getMessageName,
+  findEvent: findEntryEvent,
+  buildFigureViews(moment, { figure }) {
+    const election = findLatestElection(moment);
+    const views = [
       election,
-      revisionsAt(moment),
-      figure === 'ring' ? leasesAt(moment) : null,
-    ].filter((one) => one !== null);
-    return found.map((one) => [one.id, one]);
+      buildRevisionsView(moment),
+      figure === 'ring' ? buildLeasesView(moment) : null,
+    ].filter((view) => view !== null);
+    return views.map((view) => [view.id, view]);
   },
-  actor: memberActor,
-} satisfies Answers;
+  actor: getMemberActor,
+} satisfies QueryHandlers;
 
-const ROLES = shapeOf(roleChart.machine);
-const BY_HAND: Actor['hand'] = Object.fromEntries(FIREABLE_EVENTS.map((one) => [one, 'fire']));
+const ROLE_CHART_SHAPE = getChartShape(roleChart.machine);
+const MANUAL_EVENTS: StatechartActor['triggers'] = Object.fromEntries(
+  FIREABLE_EVENTS.map((type) => [type, 'fire']),
+);
 
-/** A member is the chart of its role. */
-function memberActor({ history, world, step }: Moment, address: string): Actor | null {
+/** Exposes a member as an actor of its role statechart. */
+function getMemberActor(
+  { history, world, step }: QueryContext,
+  address: string,
+): StatechartActor | null {
   const name = /^etcd\/(.+)$/.exec(address)?.[1];
-  const member = name === undefined ? null : memberIn(world, name);
+  const member = name === undefined ? null : findMember(world, name);
   if (name === undefined || member === null) return null;
   const { raft, status } = member;
   const state = { value: raft.role, context: raft };
   return {
     ...state,
-    shape: ROLES,
-    holds: (guard) => roleChart.holds(guard, state),
+    shape: ROLE_CHART_SHAPE,
+    evaluateGuard: (guard) => roleChart.evaluateGuard(guard, state),
     isRunning: status === 'running',
-    hand: BY_HAND,
-    last: () => lastTransition(history, step, name),
+    triggers: MANUAL_EVENTS,
+    last: () => findLastTransition(history, step, name),
   };
 }
 
-/** Which member's store the browser shows, and when in etcd's own time. */
-interface EtcdAsk {
-  /** Short name; null = whoever leads. */
+/** Selects the member and the revision that the browser shows. */
+interface EtcdQuery {
+  /** Short name; null selects the leader. */
   readonly member: string | null;
-  /** null, or one that no member has reached yet = the member's newest. */
+  /** Null, or a revision that no member has reached yet, selects the member's latest. */
   readonly revision: number | null;
 }
 
-/** null = the run has no etcd, or no member of that name. */
-function etcdAnswer(moment: Moment, ask: EtcdAsk): EtcdView | null {
-  const { member, revision } = ask;
+/**
+ * Returns null if no member has ever run. An unknown member name falls back to the default member.
+ */
+function queryEtcd(moment: QueryContext, query: EtcdQuery): EtcdView | null {
+  const { member, revision } = query;
   const { history, world, step } = moment;
-  const members = membersSeen(world);
-  const shown = members.find(({ config }) => config.name === member) ?? firstToShow(members);
+  const members = listStartedMembers(world);
+  const shown = members.find(({ config }) => config.name === member) ?? pickDefaultMember(members);
   if (shown === undefined) return null;
-  const newest = newestRevision(members);
+  const newest = getNewestRevision(members);
   const at = revision === null || revision > newest ? shown.store.revision : revision;
   return {
     step,
-    stores: members.map((one) => viewStore(one, newest)),
+    stores: members.map((state) => viewStore(state, newest)),
     member: shown.config.name,
     newest,
     revision: at,
     ...viewKeys(shown.store, at),
     writes: viewWrites(shown.store),
     leases: viewLeases(shown, members),
-    watches: viewWatches(world, members, pastOf(history, step)),
-    txns: transactionsOf(history, step),
+    watches: viewWatches(world, members, createWatchHistory(history, step)),
+    txns: listTransactions(history, step),
   };
 }
 
-/** A lesson has no room for more writes than these. */
-const DRAWN = 16;
+/** Number of writes that fit in a lesson figure. */
+const MAX_DRAWN_WRITES = 16;
 
-/** The axis of revisions of whoever leads, with the watches along it; null = there is no store. */
-function revisionsAt({ history, world, step }: Moment): RevisionsView | null {
-  const members = membersSeen(world);
-  const shown = firstToShow(members);
+/** Builds the leader's revision axis with its watches. Returns null if there is no store. */
+function buildRevisionsView({ history, world, step }: QueryContext): RevisionsView | null {
+  const members = listStartedMembers(world);
+  const shown = pickDefaultMember(members);
   if (shown === undefined) return null;
-  const newest = newestRevision(members);
+  const newest = getNewestRevision(members);
   const store = viewStore(shown, newest);
-  const watches = viewWatches(world, members, pastOf(history, step));
-  const writes = viewWrites(shown.store).slice(-DRAWN);
+  const watches = viewWatches(world, members, createWatchHistory(history, step));
+  const writes = viewWrites(shown.store).slice(-MAX_DRAWN_WRITES);
   const events = writes.map(({ revision }) =>
-    lastNoted(history, step, 'stored', store.name, ({ data }) => data.revision === revision),
+    findLastNotedEvent(
+      history,
+      step,
+      'stored',
+      store.name,
+      ({ data }) => data.revision === revision,
+    ),
   );
   return { kind: 'revisions', id: 'revisions', newest, writes, events, watches, store };
 }
 
-const endsIn = runIndex(
+const getEndEvents = createRunIndex(
   () => ({ quits: [] as SimEvent[], leases: [] as number[] }),
   ({ quits, leases }, event) => {
     if ((event.body as { type?: string } | null)?.type === 'QUIT') quits.push(event);
@@ -135,26 +150,28 @@ const endsIn = runIndex(
   },
 );
 
-function leasesAt({ history, world, step }: Moment): LeasesView {
-  const members = membersSeen(world);
-  const { quits, leases } = endsIn(history);
+function buildLeasesView({ history, world, step }: QueryContext): LeasesView {
+  const members = listStartedMembers(world);
+  const { quits, leases } = getEndEvents(history);
   return {
     kind: 'leases',
     id: 'leases',
-    held: Object.fromEntries(members.map((one) => [one.config.name, viewLeases(one, members)])),
+    byMember: Object.fromEntries(
+      members.map((state) => [state.config.name, viewLeases(state, members)]),
+    ),
     hasEnded: (leases[0] ?? step) < step,
-    quit: quits.flatMap(({ id, to }) => (id < step ? [to] : [])),
+    quitClients: quits.flatMap(({ id, to }) => (id < step ? [to] : [])),
   };
 }
 
-function pastOf(history: Past, step: number): Parameters<typeof viewWatches>[2] {
+function createWatchHistory(history: RunHistory, step: number): Parameters<typeof viewWatches>[2] {
   return {
-    createdAt(stream) {
-      const created = tracedOf(history).created.get(stream);
+    getCreatedRevision(stream) {
+      const created = getTraceIndex(history).created.get(stream);
       return created === undefined || created.event >= step ? null : created.revision;
     },
-    lastHeard: (client, watch) =>
-      lastNoted(
+    findLastDelivery: (client, watch) =>
+      findLastNotedEvent(
         history,
         step,
         'watched',
@@ -164,83 +181,88 @@ function pastOf(history: Past, step: number): Parameters<typeof viewWatches>[2] 
   };
 }
 
-interface KeyAsk extends EtcdAsk {
+interface KeyQuery extends EtcdQuery {
   readonly key: string;
 }
 
-/** One key at one member; null = there is no such member. */
-function keyAnswer({ world }: Moment, ask: KeyAsk): KeyAnswer | null {
-  const { member, revision, key } = ask;
-  const store = member === null ? undefined : memberIn(world, member)?.store;
-  return store === undefined ? null : viewHistory(store, key, revision ?? store.revision);
+/** Returns null if there is no such member. */
+function queryKey({ world }: QueryContext, query: KeyQuery): KeyHistoryView | null {
+  const { member, revision, key } = query;
+  const store = member === null ? undefined : findMember(world, member)?.store;
+  return store === undefined ? null : viewKeyHistory(store, key, revision ?? store.revision);
 }
 
-/** The event in which a member came to a revision; null = it has not, or has had it from the start. */
-function reachedAnswer(
-  { history, step }: Moment,
+/**
+ * Finds the event in which a member reached a revision; null if it has not, or had it from the
+ * start.
+ */
+function queryRevisionReached(
+  { history, step }: QueryContext,
   { member, revision }: { readonly member: string; readonly revision: number },
 ): { readonly event: number } | null {
-  const event = crossing(history, step, member, ({ store }) => store.revision >= revision);
+  const event = findCrossingEvent(history, step, member, ({ store }) => store.revision >= revision);
   return event === null ? null : { event };
 }
 
-/** What became of the transactions that clients have asked for, carried out again to see which way they went. */
+/** Transactions are re-executed to find out which branch they took. */
 
-/** Transactions that are shown. */
-const SHOWN = 8;
+const MAX_SHOWN_TXNS = 8;
 
-/** The newest transactions before the cursor, oldest first. */
-function transactionsOf(history: Past, step: number): readonly TxnView[] {
-  const before = tracedOf(history).txns.filter((id) => id < step);
-  return before.slice(-SHOWN).flatMap((id) => {
-    const done = settledIn(history).get(id);
-    if (done !== undefined && (done.event ?? step) < step) return [done];
+/** Returns the latest transactions before the cursor, oldest first. */
+function listTransactions(history: RunHistory, step: number): readonly TxnView[] {
+  const before = getTraceIndex(history).txns.filter((id) => id < step);
+  return before.slice(-MAX_SHOWN_TXNS).flatMap((id) => {
+    const cached = getExecutedTxnCache(history).get(id);
+    if (cached !== undefined && (cached.event ?? step) < step) return [cached];
     const event = history.event(id);
     if (event === undefined) return [];
-    const view = viewOf(history, step, event);
-    if (view.event !== null) settledIn(history).set(id, view);
+    const view = buildTxnView(history, step, event);
+    if (view.event !== null) getExecutedTxnCache(history).set(id, view);
     return [view];
   });
 }
 
-/** What was carried out stays so: to look again is a run of many events. By the event of the request. */
-const settled = new WeakMap<Past, Map<number, TxnView>>();
+/**
+ * Views of executed transactions, by request event. They never change, and recomputing one replays
+ * many events.
+ */
+const executedTxnCaches = new WeakMap<RunHistory, Map<number, TxnView>>();
 
-function settledIn(history: Past): Map<number, TxnView> {
-  const known = settled.get(history) ?? new Map<number, TxnView>();
-  settled.set(history, known);
-  return known;
+function getExecutedTxnCache(history: RunHistory): Map<number, TxnView> {
+  const cache = executedTxnCaches.get(history) ?? new Map<number, TxnView>();
+  executedTxnCaches.set(history, cache);
+  return cache;
 }
 
-/** A transaction as it was carried out at some member. */
-interface Outcome {
+/** A transaction as executed at one member. */
+interface TxnExecution {
   readonly event: number;
   readonly at: string;
-  readonly before: Store;
-  readonly after: Store;
+  readonly before: KvStore;
+  readonly after: KvStore;
   readonly response: KvResponse | null;
   readonly error: string;
 }
 
-function viewOf(history: Past, step: number, event: SimEvent): TxnView {
-  // Indexed as a request for a transaction.
+function buildTxnView(history: RunHistory, step: number, event: SimEvent): TxnView {
+  // The trace index lists only transaction requests, so the casts are safe.
   const { id, client, operation } = event.body as RequestBody;
   const request = (operation as { readonly kv: TxnRequest }).kv;
   const member = event.to.slice('etcd/'.length);
-  const asked = { id, client, member, asked: event.id, askedAt: event.at };
-  const answered = tracedOf(history).answered.get(id) ?? Number.POSITIVE_INFINITY;
-  const outcome = outcomeOf(history, step, { id, member, answered, operation });
+  const base = { id, client, member, requestEvent: event.id, requestedAt: event.at };
+  const answered = getTraceIndex(history).answered.get(id) ?? Number.POSITIVE_INFINITY;
+  const outcome = findTxnExecution(history, step, { id, member, answered, operation });
   if (outcome === null) {
-    const error = answered < step ? errorIn(history.event(answered), id) : '';
-    const nothing = { took: null, revision: null, wrote: false, event: null, at: null };
-    return { ...asked, ...viewTxn(request, null), ...nothing, error };
+    const error = answered < step ? getRequestError(history.event(answered), id) : '';
+    const notExecuted = { branch: null, revision: null, wrote: false, event: null, at: null };
+    return { ...base, ...viewTxn(request, null), ...notExecuted, error };
   }
   const { response, before, after } = outcome;
   const refused = response?.op !== 'txn';
   return {
-    ...asked,
+    ...base,
     ...viewTxn(request, before),
-    took: refused ? null : response.succeeded ? 'success' : 'failure',
+    branch: refused ? null : response.succeeded ? 'success' : 'failure',
     revision: refused ? null : after.revision,
     wrote: after.revision > before.revision,
     event: outcome.event,
@@ -249,61 +271,70 @@ function viewOf(history: Past, step: number, event: SimEvent): TxnView {
   };
 }
 
-function errorIn(event: SimEvent | undefined, request: string): string {
+function getRequestError(event: SimEvent | undefined, request: string): string {
   const note = event?.notes.find(
     ({ reason, data }) => reason === 'answered' && data.request === request,
   );
   return String(note?.data.error ?? '');
 }
 
-interface Asked {
+interface TxnLookup {
   readonly id: string;
   readonly member: string;
   readonly answered: number;
   readonly operation: Operation;
 }
 
-function outcomeOf(history: Past, step: number, asked: Asked): Outcome | null {
-  const { answered, member } = asked;
+function findTxnExecution(history: RunHistory, step: number, txn: TxnLookup): TxnExecution | null {
+  const { answered, member } = txn;
   if (answered < step) {
-    const here = applied(history, answered, member, asked.id) ?? read(history, asked);
-    if (here !== null) return here;
+    const local =
+      replayAppliedTxn(history, answered, member, txn.id) ?? replayReadOnlyTxn(history, txn);
+    if (local !== null) return local;
   }
-  // Nobody was told of it; it may have been carried out all the same.
+  // The client got no result, but the transaction may have been applied anyway.
   const world = history.worldAt(step);
   for (const [id] of world.entities) {
     if (!id.startsWith('etcd/')) continue;
     const name = id.slice('etcd/'.length);
-    const index = indexOf(memberIn(world, name), asked.id);
+    const index = findRequestIndex(findMember(world, name), txn.id);
     if (index === null) continue;
-    const event = crossing(history, step, name, ({ raft }) => raft.applied >= index);
-    const found = event === null ? null : applied(history, event, name, asked.id);
+    const event = findCrossingEvent(history, step, name, ({ raft }) => raft.applied >= index);
+    const found = event === null ? null : replayAppliedTxn(history, event, name, txn.id);
     if (found !== null) return found;
   }
   return null;
 }
 
-/** The entry of a member's log that a request has become; null = it holds none. */
-function indexOf(member: MemberState | null, request: string): number | null {
+/** Returns the index of a request's entry in a member's log, or null. */
+function findRequestIndex(member: MemberState | null, request: string): number | null {
   if (member === null) return null;
   const { entries } = member.raft.log;
   for (let i = entries.length - 1; i >= 0; i -= 1) {
     const entry = entries.at(i);
-    if (entry !== undefined && asCommand(entry.data)?.request === request) return entry.index;
+    if (entry !== undefined && toLogCommand(entry.data)?.request === request) return entry.index;
   }
   return null;
 }
 
-/** What an event's entries did to the store up to the one that is meant; null = it is not among them. */
-function applied(history: Past, event: number, name: string, request: string): Outcome | null {
-  const start = memberIn(history.worldAt(event), name);
-  const end = memberIn(history.worldAt(event + 1), name);
+/**
+ * Re-applies the entries that an event applied, up to the request's entry. Returns null if that
+ * entry is not among them.
+ */
+function replayAppliedTxn(
+  history: RunHistory,
+  event: number,
+  name: string,
+  request: string,
+): TxnExecution | null {
+  const start = findMember(history.worldAt(event), name);
+  const end = findMember(history.worldAt(event + 1), name);
   if (start === null || end === null) return null;
   const { snapshot, entries } = end.raft.log;
   const first = Math.max(0, start.raft.applied - snapshot.index);
   let { store } = start;
   for (const { data, change } of entries.slice(first, end.raft.applied - snapshot.index)) {
-    const command = change === undefined ? asCommand(data) : null;
+    const command = change === undefined ? toLogCommand(data) : null;
     if (command === null) continue;
     const result = applyCommand(store, command, start.config.kv);
     if (command.request === request) {
@@ -316,31 +347,35 @@ function applied(history: Past, event: number, name: string, request: string): O
   return null;
 }
 
-/** A transaction that only reads goes past the log: it is answered from the store as it is. */
-function read(history: Past, asked: Asked): Outcome | null {
-  const { answered, member, operation } = asked;
-  if (!isRead(operation) || operation.op !== 'kv' || operation.kv.op !== 'txn') return null;
+/** A read-only transaction bypasses the log and is answered from the current store. */
+function replayReadOnlyTxn(history: RunHistory, txn: TxnLookup): TxnExecution | null {
+  const { answered, member, operation } = txn;
+  if (!isReadOperation(operation) || operation.op !== 'kv' || operation.kv.op !== 'txn')
+    return null;
   const event = history.event(answered);
-  const state = memberIn(history.worldAt(answered + 1), member);
-  if (event === undefined || state === null || errorIn(event, asked.id) !== '') return null;
+  const state = findMember(history.worldAt(answered + 1), member);
+  if (event === undefined || state === null || getRequestError(event, txn.id) !== '') return null;
   const { store, config } = state;
   const command = { op: 'kv', kv: operation.kv, token: null, origin: '', request: '' } as const;
   const { response } = applyCommand(store, command, config.kv);
   return { event: answered, at: member, before: store, after: store, response, error: '' };
 }
 
-/** What of a run's trace the etcd browser needs to find again. */
-interface Traced {
+/** Index of the trace events that the etcd browser looks up. */
+interface TraceIndex {
   /** Events in which a member received a transaction, ascending. */
   readonly txns: number[];
-  /** Events in which a request was answered, by its id. */
+  /** The event in which each request was answered, by request ID. */
   readonly answered: Map<string, number>;
-  /** Streams of watches that were created: in which event their client heard it, and at what revision. */
+  /**
+   * For each watch stream, the event in which its client learned that it was created, and the
+   * revision.
+   */
   readonly created: Map<string, { readonly event: number; readonly revision: number }>;
 }
 
-const tracedOf = runIndex(
-  (): Traced => ({ txns: [], answered: new Map(), created: new Map() }),
+const getTraceIndex = createRunIndex(
+  (): TraceIndex => ({ txns: [], answered: new Map(), created: new Map() }),
   ({ txns, answered, created }, { id, to, kind, body, notes }) => {
     for (const { reason, data } of notes)
       if (reason === 'answered' && !answered.has(String(data.request)))
@@ -361,19 +396,19 @@ function isTxn({ operation }: RequestBody): boolean {
 }
 
 /**
- * An event, at the most the `step`-th, before which something about a member did not hold and behind which it did;
- * null = it holds from the start, or does not hold at `step`. What is taken back by a crash may be crossed twice;
- * each of these events is a true answer.
+ * Binary-searches for an event before `step` that makes `predicate` true for a member. Returns null
+ * if it is true from the start or false at `step`. A crash can undo the condition; then any of the
+ * crossings is a valid result.
  */
-function crossing(
-  history: Past,
+function findCrossingEvent(
+  history: RunHistory,
   step: number,
   name: string,
-  holds: (member: MemberState) => boolean,
+  predicate: (member: MemberState) => boolean,
 ): number | null {
   const holdsAt = (at: number) => {
-    const member = memberIn(history.worldAt(at), name);
-    return member !== null && holds(member);
+    const member = findMember(history.worldAt(at), name);
+    return member !== null && predicate(member);
   };
   if (!holdsAt(step) || holdsAt(0)) return null;
   let [before, after] = [0, step];

@@ -2,54 +2,54 @@ import type { EntityId } from '../../kernel/types';
 import type { ClusterWorld } from '../contract';
 import type { EtcdSpec, MemberState, Release } from './types';
 
-/** Who of a world's entities is a member of etcd, and how it is called: `etcd/e1` is the member `e1`. */
+/** Finds etcd members among a world's entities. The entity `etcd/e1` is the member `e1`. */
 
-const KIND = 'etcd/';
+const MEMBER_ID_PREFIX = 'etcd/';
 
-export function memberId(name: string): EntityId {
-  return `${KIND}${name}`;
+export function toMemberId(name: string): EntityId {
+  return `${MEMBER_ID_PREFIX}${name}`;
 }
 
 export function isMemberId(id: EntityId): boolean {
-  return id.startsWith(KIND);
+  return id.startsWith(MEMBER_ID_PREFIX);
 }
 
-/** Its short name; null = the entity is no member. */
-export function memberName(id: EntityId): string | null {
-  return isMemberId(id) ? id.slice(KIND.length) : null;
+/** Returns the member's short name, or null if the entity is not a member. */
+export function parseMemberName(id: EntityId): string | null {
+  return isMemberId(id) ? id.slice(MEMBER_ID_PREFIX.length) : null;
 }
 
-/** All members, those included that have never started. */
-export function membersIn({ entities }: Pick<ClusterWorld, 'entities'>): MemberState[] {
-  // Entities of this kind hold members.
-  return entities.under(KIND).map(({ state }) => state as MemberState);
+/** Returns all members, including those that have never started. */
+export function listMembers({ entities }: Pick<ClusterWorld, 'entities'>): MemberState[] {
+  // Every entity with this prefix holds a member state.
+  return entities.valuesWithPrefix(MEMBER_ID_PREFIX).map(({ state }) => state as MemberState);
 }
 
-/** null = there is none of that name. */
-export function memberIn(world: ClusterWorld, name: string): MemberState | null {
-  const slot = world.entities.get(memberId(name));
+export function findMember(world: ClusterWorld, name: string): MemberState | null {
+  const slot = world.entities.get(toMemberId(name));
   return slot === undefined ? null : (slot.state as MemberState);
 }
 
 /**
- * The member by which a bystander judges the cluster: the one that has applied most. An operator who restores a cluster
- * or forces a new one means that one, however short its log. null = there are no members.
+ * Returns the member that observers treat as authoritative: the one that has applied the most. A
+ * restored or forced new cluster takes precedence, however short its log. Null if there are no
+ * members.
  */
-export function foremost(members: readonly MemberState[]): MemberState | null {
+export function findMostAdvancedMember(members: readonly MemberState[]): MemberState | null {
   const rank = ({ disk }: MemberState) => disk.identity?.since ?? -1;
   let best: MemberState | null = null;
-  for (const one of members)
-    if (best === null || (rank(one) - rank(best) || one.raft.applied - best.raft.applied) > 0)
-      best = one;
+  for (const member of members)
+    if (best === null || (rank(member) - rank(best) || member.raft.applied - best.raft.applied) > 0)
+      best = member;
   return best;
 }
 
-/** The key space as a bystander takes it to be. */
-export function newestStore(members: readonly MemberState[]): MemberState['store'] | null {
-  return foremost(members)?.store ?? null;
+/** Returns the key space of the most advanced member. */
+export function getNewestStore(members: readonly MemberState[]): MemberState['store'] | null {
+  return findMostAdvancedMember(members)?.store ?? null;
 }
 
-/** Whose answers a cluster gives; the paper's Raft gets those of 3.5. */
-export function releaseOf({ preset }: EtcdSpec): Release {
+/** Returns the etcd release whose responses a cluster gives. The `paper` preset uses 3.5. */
+export function getEtcdRelease({ preset }: EtcdSpec): Release {
   return preset === 'etcd-3.4' ? '3.4' : '3.5';
 }

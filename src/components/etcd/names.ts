@@ -1,5 +1,7 @@
-import type { Names } from '../contract';
-import type { Deed } from '../dispatch';
+/** Entity, event and lane names of etcd, for validation and search. */
+
+import type { ComponentMetadata } from '../contract';
+import type { AnyAction } from '../dispatch';
 import type { ClusterSpec } from '../spec';
 import type { MessageType, RaftNote } from './raft/types';
 import type { DialAnswerBody, DialBody, LeaseAnswerBody, LeaseForwardBody } from './types';
@@ -22,7 +24,7 @@ export const RAFT_MESSAGES: Readonly<Record<MessageType, true>> = {
   TransferLeader: true,
 };
 
-/** What a member asks the leader about leases, and its peers when it starts. */
+/** Lease requests forwarded to the leader, and the connection handshake between peers. */
 const OTHER_MESSAGES: Readonly<
   Record<(LeaseForwardBody | LeaseAnswerBody | DialBody | DialAnswerBody)['type'], true>
 > = {
@@ -51,7 +53,7 @@ const RAFT_NOTES: Readonly<Record<RaftNote['kind'], true>> = {
   transfer: true,
 };
 
-/** Notes of the server around Raft. */
+/** Notes emitted by the etcd server rather than by Raft. */
 const SERVER_NOTES = [
   'answered',
   'refused',
@@ -74,29 +76,35 @@ const SERVER_NOTES = [
   'forced',
 ];
 
-export const etcdNames: Names = {
-  entities: { etcd: membersOf },
-  processes: { etcd: membersOf },
-  machines: membersOf,
-  happenings: [
+export const etcdNames: ComponentMetadata = {
+  entities: { etcd: getMemberNames },
+  processes: { etcd: getMemberNames },
+  hosts: getMemberNames,
+  eventTypes: [
     ...Object.keys({ ...RAFT_MESSAGES, ...OTHER_MESSAGES, ...RAFT_NOTES }),
     ...SERVER_NOTES,
   ],
   laneIds: ['client', 'raft', 'log', 'net'],
 };
 
-function membersOf({ etcd }: ClusterSpec, done: readonly Deed[]): string[] {
-  return [...new Set([...etcd.members, ...etcd.learners, ...addedMembers(done)])];
+function getMemberNames({ etcd }: ClusterSpec, actions: readonly AnyAction[]): string[] {
+  return [...new Set([...etcd.members, ...etcd.learners, ...getAddedMembers(actions)])];
 }
 
-/** Of etcdctl; read here, since its parser is not there for every run. */
-const MEMBER_ADD = /(?:^|\s)member\s+add\s+(?:--learner\s+)?([a-z][a-z0-9-]*)/;
+/**
+ * Matches etcdctl's `member add`. The etcdctl parser is loaded lazily, so it cannot be used here.
+ */
+const MEMBER_ADD_PATTERN = /(?:^|\s)member\s+add\s+(?:--learner\s+)?([a-z][a-z0-9-]*)/;
 
-/** Members that come to exist through what is done. Apart from the verbs' schemas, which no run needs. */
-export function addedMembers(done: readonly Deed[]): string[] {
-  return done.flatMap((deed) => {
-    if (deed.do === 'addMember') return [String(deed.member)];
-    const [, name] = deed.do === 'etcdctl' ? (MEMBER_ADD.exec(String(deed.command)) ?? []) : [];
+/**
+ * Returns the members that the actions add. It is separate from the action schemas, which a run
+ * does not load.
+ */
+export function getAddedMembers(actions: readonly AnyAction[]): string[] {
+  return actions.flatMap((action) => {
+    if (action.do === 'addMember') return [String(action.member)];
+    const [, name] =
+      action.do === 'etcdctl' ? (MEMBER_ADD_PATTERN.exec(String(action.command)) ?? []) : [];
     return name === undefined ? [] : [name];
   });
 }

@@ -1,32 +1,45 @@
+/** Builds the views of etcd members and describes their events for the timeline. */
+
 import { assert } from '../../kernel/assert';
 import type { DroppedBody } from '../../kernel/effects';
 import type { Body, Note, SimEvent } from '../../kernel/types';
-import { describeTalk, flightOfTalk, labelOf } from '../client/talk';
-import type { Described, FlightWords, Recall, Seen } from '../contract';
-import { short } from '../explanation';
-import { wordsOf } from './kv/words';
+import { describeClientFlight, describeClientMessage, formatOperation } from '../client/talk';
+import type {
+  ComponentObserver,
+  EventDescription,
+  EventLookup,
+  MessageDescription,
+} from '../contract';
+import { getShortName } from '../explanation';
+import { formatKvRequest } from './kv/words';
 import { RAFT_MESSAGES } from './names';
-import { describeKv, flightBesideRaft } from './observeStore';
-import { majority, voterIds } from './raft/commit';
-import type { RaftWitness } from './raft/invariants';
+import { describePeerFlight, describeStoreEvent } from './observeStore';
+import { getQuorumSize, getVoterIds } from './raft/commit';
+import type { RaftInvariantState } from './raft/invariants';
 import { lastIndex, lastTerm } from './raft/log';
 import { isPromotable, lacksQuorum } from './raft/roles';
 import type { ConfChange, Entry, Message } from './raft/types';
-import { asCommand } from './sim/database';
-import { tickTime } from './sim/memberTurn';
-import type { LampView, LogCell, MemberState, MemberView } from './types';
+import { toLogCommand } from './sim/database';
+import { getTickTime } from './sim/memberTurn';
+import type { InvariantLampView, LogCell, MemberState, MemberView } from './types';
 
-/** Entries that a view shows at the most. */
-const SHOWN = 64;
+const MAX_SHOWN_ENTRIES = 64;
 const cache = new WeakMap<MemberState, MemberView>();
 
-/** One member as a bystander sees it. `cluster` = the member that knows best who belongs to it. Equal states give the same object. */
-export function viewMember(state: MemberState, recall: Recall, cluster: MemberState): MemberView {
-  const membership = membershipOf(state, cluster);
-  const known = cache.get(state);
-  if (known?.membership === membership) return known;
+/**
+ * Builds a member's view, cached per state object. `cluster` is the member with the most
+ * authoritative membership.
+ */
+export function viewMember(
+  state: MemberState,
+  recall: EventLookup,
+  cluster: MemberState,
+): MemberView {
+  const membership = getMembership(state, cluster);
+  const cached = cache.get(state);
+  if (cached?.membership === membership) return cached;
   const { raft, config, status } = state;
-  const leads = raft.role === 'leader' && status !== 'stopped';
+  const isLeader = raft.role === 'leader' && status !== 'stopped';
   const view: MemberView = {
     kind: 'member',
     id: `etcd/${config.name}`,
@@ -47,37 +60,42 @@ export function viewMember(state: MemberState, recall: Recall, cluster: MemberSt
     last: lastIndex(raft.log),
     lastTerm: lastTerm(raft.log),
     snapshot: { index: raft.log.snapshot.index, term: raft.log.snapshot.term },
-    log: cellsOf(state),
+    log: toLogCells(state),
     durable: lastIndex(state.disk.log),
     syncingUntil: state.sync?.doneAt ?? null,
     slowDisk: state.slowDisk,
-    timer: timerOf(state),
-    heartbeatDueAt: leads ? due(state, raft.options.heartbeatTick - raft.heartbeatElapsed) : null,
-    quorumCheck: leads && raft.options.checkQuorum ? quorumCheckOf(state) : null,
+    timer: viewElectionTimer(state),
+    heartbeatDueAt: isLeader
+      ? getTickTimeAfter(state, raft.options.heartbeatTick - raft.heartbeatElapsed)
+      : null,
+    quorumCheck: isLeader && raft.options.checkQuorum ? viewQuorumCheck(state) : null,
     transferee: raft.transferee,
-    leaderSince: leads ? state.roleSince : null,
+    leaderSince: isLeader ? state.roleSince : null,
     ballots: Object.entries(raft.votes).map(([from, { granted, event }]) => ({
       from,
       granted,
-      because: voteReason(config.name, from, event, recall),
+      because: findVoteReason(config.name, from, event, recall),
     })),
-    progress: leads ? progressOf(state) : [],
-    waiting: state.waiting.map((one) => ({
-      label: labelOf(one.operation),
-      since: one.since,
-      dueAt: one.dueAt,
+    progress: isLeader ? viewProgress(state) : [],
+    waiting: state.waiting.map((request) => ({
+      label: formatOperation(request.operation),
+      since: request.since,
+      dueAt: request.dueAt,
     })),
   };
   cache.set(state, view);
   return view;
 }
 
-/** One that serves is what it takes itself for; of the others the cluster knows better, by their ids where they have one. */
-function membershipOf(state: MemberState, cluster: MemberState): MemberView['membership'] {
+/**
+ * A serving member's own configuration decides. For other members the cluster's configuration does,
+ * matched by member ID if there is one.
+ */
+function getMembership(state: MemberState, cluster: MemberState): MemberView['membership'] {
   const { id } = state.raft;
   const isServing = state.status !== 'stopped' && state.joining === null;
-  const own = state.disk.identity?.member;
-  if (!isServing && own !== undefined && cluster.store.cluster.members[id]?.id !== own)
+  const ownId = state.disk.identity?.member;
+  if (!isServing && ownId !== undefined && cluster.store.cluster.members[id]?.id !== ownId)
     return 'none';
   const { voters, learners, learnersNext, outgoing } = (isServing ? state : cluster).raft.config;
   if (voters.includes(id)) return 'voter';
@@ -85,48 +103,48 @@ function membershipOf(state: MemberState, cluster: MemberState): MemberView['mem
   return outgoing.includes(id) ? 'outgoing' : 'none';
 }
 
-function cellsOf({ raft }: MemberState): readonly LogCell[] {
+function toLogCells({ raft }: MemberState): readonly LogCell[] {
   const { entries } = raft.log;
-  return entries.slice(Math.max(0, entries.length - SHOWN)).map((entry): LogCell => {
-    const label = labelOfEntry(entry);
+  return entries.slice(Math.max(0, entries.length - MAX_SHOWN_ENTRIES)).map((entry): LogCell => {
+    const label = formatEntry(entry);
     const kind = entry.change !== undefined ? 'config' : label === '' ? 'empty' : 'write';
     return { index: entry.index, term: entry.term, kind, label };
   });
 }
 
-/** When a tick that lies `ticks` ahead of the last one fires. */
-function due(state: MemberState, ticks: number): number {
-  return tickTime(state, state.ticks + ticks);
+/** Returns the time of the tick that is `ticks` after the last one. */
+function getTickTimeAfter(state: MemberState, ticks: number): number {
+  return getTickTime(state, state.ticks + ticks);
 }
 
-function timerOf(state: MemberState): MemberView['timer'] {
+function viewElectionTimer(state: MemberState): MemberView['timer'] {
   const { raft, config, status } = state;
   if (status !== 'running' || state.tickDueAt < 0 || raft.role === 'leader' || !isPromotable(raft))
     return null;
-  const startedAt = due(state, -raft.electionElapsed);
+  const startedAt = getTickTimeAfter(state, -raft.electionElapsed);
   const { timeout } = raft.options;
-  const most = timeout.kind === 'drawn' ? timeout.max : timeout.ticks;
+  const maxTicks = timeout.kind === 'drawn' ? timeout.max : timeout.ticks;
   return {
     startedAt,
-    dueAt: due(state, raft.randomizedTimeout - raft.electionElapsed),
+    dueAt: getTickTimeAfter(state, raft.randomizedTimeout - raft.electionElapsed),
     timeout: raft.randomizedTimeout * config.tick,
-    timeoutMax: most * config.tick,
+    timeoutMax: maxTicks * config.tick,
   };
 }
 
-function quorumCheckOf(state: MemberState): MemberView['quorumCheck'] {
+function viewQuorumCheck(state: MemberState): MemberView['quorumCheck'] {
   const { raft } = state;
-  const voters = voterIds(raft.config);
+  const voters = getVoterIds(raft.config);
   return {
-    startedAt: due(state, -raft.electionElapsed),
-    dueAt: due(state, raft.options.electionTick - raft.electionElapsed),
+    startedAt: getTickTimeAfter(state, -raft.electionElapsed),
+    dueAt: getTickTimeAfter(state, raft.options.electionTick - raft.electionElapsed),
     active: voters.filter((id) => raft.progress[id]?.recentActive),
-    needed: majority(raft.config.voters.length),
+    needed: getQuorumSize(raft.config.voters.length),
     passing: !lacksQuorum(raft),
   };
 }
 
-function progressOf({ raft }: MemberState): MemberView['progress'] {
+function viewProgress({ raft }: MemberState): MemberView['progress'] {
   return Object.entries(raft.progress)
     .filter(([id]) => id !== raft.id)
     .map(([name, progress]) => ({
@@ -140,11 +158,16 @@ function progressOf({ raft }: MemberState): MemberView['progress'] {
     }));
 }
 
-/** The voter's own reason, found through the event in which it answered. */
-function voteReason(candidate: string, voter: string, heard: number, recall: Recall): string {
-  for (const cause of recall(heard)?.causes ?? []) {
-    const asked = recall(cause);
-    for (const source of [asked, ...(asked?.causes.map(recall) ?? [])]) {
+/** Finds the voter's own reason through the event in which it answered. */
+function findVoteReason(
+  candidate: string,
+  voter: string,
+  ballotEvent: number,
+  recall: EventLookup,
+): string {
+  for (const cause of recall(ballotEvent)?.causes ?? []) {
+    const causeEvent = recall(cause);
+    for (const source of [causeEvent, ...(causeEvent?.causes.map(recall) ?? [])]) {
       const note = source?.notes.find(
         ({ reason, about, data }) => reason === 'vote' && about === voter && data.to === candidate,
       );
@@ -154,19 +177,21 @@ function voteReason(candidate: string, voter: string, heard: number, recall: Rec
   return '';
 }
 
-/** The invariant lamp: what was broken, and which safety rules are switched off somewhere. */
-export function viewLamp(
-  witness: RaftWitness,
+/**
+ * Builds the invariant indicator: the violations, and the safety rules that are off on any member.
+ */
+export function viewInvariantLamp(
+  checker: RaftInvariantState,
   members: readonly MemberState[],
-  recall: Recall,
-): LampView {
+  recall: EventLookup,
+): InvariantLampView {
   const off = new Set<string>();
   for (const { config } of members) {
     for (const [rule, on] of Object.entries(config.raft.rules)) if (!on) off.add(rule);
   }
   return {
     kind: 'lamp',
-    violations: witness.violations.map((violation) => ({
+    violations: checker.violations.map((violation) => ({
       ...violation,
       at: recall(violation.events.at(-1) ?? -1)?.at ?? 0,
     })),
@@ -181,34 +206,34 @@ export function viewLamp(
   };
 }
 
-const CHANGE_WORDS = {
+const CONF_CHANGE_LABELS = {
   voter: 'add',
   learner: 'add learner',
   remove: 'remove',
   update: 'update',
 } as const;
 
-/** `x=1`, `add e4`; empty for an empty entry. */
-export function labelOfEntry(entry: Pick<Entry, 'data' | 'change'>): string {
-  if (entry.change !== undefined) return labelOfChange(entry.change);
-  const command = asCommand(entry.data);
+/** Formats an entry as `x=1` or `add e4`; '' for an empty entry. */
+export function formatEntry(entry: Pick<Entry, 'data' | 'change'>): string {
+  if (entry.change !== undefined) return formatConfChange(entry.change);
+  const command = toLogCommand(entry.data);
   if (command === null) return '';
-  return command.op === 'kv' ? wordsOf(command.kv) : `${command.key}=${command.value}`;
+  return command.op === 'kv' ? formatKvRequest(command.kv) : `${command.key}=${command.value}`;
 }
 
-function labelOfChange(change: ConfChange): string {
+function formatConfChange(change: ConfChange): string {
   if (change.changes.length === 0) return 'leave joint';
   const isPromote = (change.context as { isPromote?: boolean } | undefined)?.isPromote === true;
   return change.changes
-    .map(({ type, id }) => `${isPromote ? 'promote' : CHANGE_WORDS[type]} ${id}`)
+    .map(({ type, id }) => `${isPromote ? 'promote' : CONF_CHANGE_LABELS[type]} ${id}`)
     .join(', ');
 }
 
-/** What a message says beside its arrow. */
-export function labelOfMessage(message: Message): string {
+/** Returns the label shown next to a message's arrow. */
+export function formatRaftMessage(message: Message): string {
   switch (message.type) {
     case 'App':
-      return labelOfAppend(message);
+      return formatAppend(message);
     case 'AppResp':
       return message.reject === true
         ? `refused ${message.index ?? 0}`
@@ -226,49 +251,56 @@ export function labelOfMessage(message: Message): string {
     case 'HeartbeatResp':
       return '';
     case 'Prop':
-      return message.entries?.map(labelOfEntry).join(' ') ?? '';
+      return message.entries?.map(formatEntry).join(' ') ?? '';
     default:
       return message.type;
   }
 }
 
-function labelOfAppend(message: Message): string {
+function formatAppend(message: Message): string {
   const { entries = [], commit = 0 } = message;
   const [first] = entries;
   if (first === undefined) return `commit=${commit}`;
-  const words = entries.map(labelOfEntry).filter((label) => label !== '');
-  // One or two writes are told by what they write, whatever empty entries travel with them.
-  if (words.length > 0 && words.length <= 2) return words.join(' ');
+  const labels = entries.map(formatEntry).filter((label) => label !== '');
+  // One or two writes are labeled by their content, ignoring any empty entries in the message.
+  if (labels.length > 0 && labels.length <= 2) return labels.join(' ');
   return entries.length > 1
     ? `${first.index}…${first.index + entries.length - 1}`
     : `empty ${first.index}`;
 }
 
-const MESSAGES: ReadonlySet<string> = new Set(Object.keys(RAFT_MESSAGES));
+const RAFT_MESSAGE_TYPES: ReadonlySet<string> = new Set(Object.keys(RAFT_MESSAGES));
 
 export function isRaftMessage(body: Body): body is Body & Message {
-  return MESSAGES.has(body.type);
+  return RAFT_MESSAGE_TYPES.has(body.type);
 }
 
-/** What happens at members, in the words of the timeline. */
-export const etcdSeen: Seen = { kinds: ['etcd'], describe, flight };
+/** Describes member events for the timeline. */
+export const etcdObserver: ComponentObserver = {
+  kinds: ['etcd'],
+  describe,
+  describeMessage: describeFlight,
+};
 
-function describe(event: SimEvent): Described {
-  return describeKv(event) ?? fromNotes(event) ?? fromBody(event);
+function describe(event: SimEvent): EventDescription {
+  return describeStoreEvent(event) ?? describeNotes(event) ?? describeBody(event);
 }
 
-/** Everything that members send; null = what is no message of theirs. */
-function flight(body: Body): FlightWords | null {
-  const said = flightBesideRaft(body) ?? flightOfTalk(body);
-  if (said !== null || !isRaftMessage(body)) return said;
+/** Describes an in-flight message of a member. Returns null for any other message. */
+function describeFlight(body: Body): MessageDescription | null {
+  const description = describePeerFlight(body) ?? describeClientFlight(body);
+  if (description !== null || !isRaftMessage(body)) return description;
   const { type, term = 0, reject } = body;
-  return { type, term, label: labelOfMessage(body), reject: reject === true };
+  return { type, term, label: formatRaftMessage(body), reject: reject === true };
 }
 
-type Telling = ({ about, data }: Note) => Omit<Described, 'visible'> | null;
+type NoteDescriber = ({ about, data }: Note) => Omit<EventDescription, 'visible'> | null;
 
-/** What the event decided matters more than what it was; the first of these wins. */
-const TELLING = Object.entries<Telling>({
+/**
+ * A note says more than the event that caused it, so notes take precedence. The first matching
+ * reason wins.
+ */
+const NOTE_DESCRIBERS = Object.entries<NoteDescriber>({
   exited: ({ about, data }) => ({
     lane: 'raft',
     shape: 'error',
@@ -297,7 +329,7 @@ const TELLING = Object.entries<Telling>({
   truncate: ({ about, data }) => ({
     lane: 'log',
     shape: 'error',
-    label: `${about} truncates ${range(data.from, data.to)}`,
+    label: `${about} truncates ${formatRange(data.from, data.to)}`,
   }),
   refused: ({ about, data }) => ({ lane: 'you', shape: 'error', label: `${about}: ${data.error}` }),
   config: ({ about }) => ({
@@ -337,7 +369,7 @@ const TELLING = Object.entries<Telling>({
   append: ({ about, data }) => ({
     lane: 'log',
     shape: 'write',
-    label: `${about} append ${range(data.first, data.last)} (T${data.term})`,
+    label: `${about} append ${formatRange(data.first, data.last)} (T${data.term})`,
   }),
   vote: ({ about, data }) => ({
     lane: 'raft',
@@ -351,62 +383,62 @@ const TELLING = Object.entries<Telling>({
   }),
 });
 
-function range(from: unknown, to: unknown): string {
+function formatRange(from: unknown, to: unknown): string {
   return from === to ? String(from) : `${String(from)}–${String(to)}`;
 }
 
-function fromNotes({ notes }: SimEvent): Described | null {
-  for (const [reason, tell] of TELLING) {
+function describeNotes({ notes }: SimEvent): EventDescription | null {
+  for (const [reason, describeNote] of NOTE_DESCRIBERS) {
     for (const note of notes) {
-      const said = note.reason === reason ? tell(note) : null;
-      if (said !== null) return { ...said, visible: true };
+      const description = note.reason === reason ? describeNote(note) : null;
+      if (description !== null) return { ...description, visible: true };
     }
   }
   return null;
 }
 
-function fromBody(event: SimEvent): Described {
+function describeBody(event: SimEvent): EventDescription {
   const { body, kind } = event;
   if (kind === 'action')
     return {
       lane: 'you',
       shape: 'timer',
-      label: `${short(event.to)} ${body.type}`,
+      label: `${getShortName(event.to)} ${body.type}`,
       visible: false,
     };
   if (kind === 'timer')
     return {
       lane: 'raft',
       shape: 'timer',
-      label: `${short(event.to)} ${body.type}`,
+      label: `${getShortName(event.to)} ${body.type}`,
       visible: false,
     };
-  const talk = describeTalk(event);
-  if (talk !== null) return talk;
+  const clientMessage = describeClientMessage(event);
+  if (clientMessage !== null) return clientMessage;
   if (kind === 'dropped') return describeDropped(event, body as DroppedBody);
   assert(isRaftMessage(body), `${body.type} is a message that members send`);
   const message = body;
-  const idle =
+  const isIdle =
     message.type === 'Heartbeat' ||
     message.type === 'HeartbeatResp' ||
     message.type === 'AppResp' ||
     (message.type === 'App' && (message.entries ?? []).length === 0);
   return {
     lane: 'net',
-    shape: idle ? 'heartbeat' : 'decision',
+    shape: isIdle ? 'heartbeat' : 'decision',
     label:
-      `Msg${message.type} ${short(event.from)}→${short(event.to)} ${labelOfMessage(message)}`.trim(),
-    visible: !idle,
+      `Msg${message.type} ${getShortName(event.from)}→${getShortName(event.to)} ${formatRaftMessage(message)}`.trim(),
+    visible: !isIdle,
   };
 }
 
-function describeDropped(event: SimEvent, body: DroppedBody): Described {
+function describeDropped(event: SimEvent, body: DroppedBody): EventDescription {
   const inner = body.message as Message;
-  const idle = inner.type === 'Heartbeat' || inner.type === 'HeartbeatResp';
+  const isIdle = inner.type === 'Heartbeat' || inner.type === 'HeartbeatResp';
   return {
     lane: 'net',
     shape: 'error',
-    label: `Msg${inner.type} ${short(event.from)}→${short(event.to)} ${body.reason === 'cut' ? 'ended at the cut' : 'was lost'}`,
-    visible: !idle,
+    label: `Msg${inner.type} ${getShortName(event.from)}→${getShortName(event.to)} ${body.reason === 'cut' ? 'ended at the cut' : 'was lost'}`,
+    visible: !isIdle,
   };
 }

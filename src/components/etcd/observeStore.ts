@@ -1,20 +1,27 @@
+/** Describes events of the key-value store for the timeline. */
+
 import type { Body, Note, SimEvent } from '../../kernel/types';
-import { arrived, describeStream, quiet, say, sentIn } from '../client/talk';
-import type { Described, FlightWords } from '../contract';
-import { short } from '../explanation';
+import {
+  describeDelivery,
+  describeHidden,
+  describeStreamEvent,
+  describeVisible,
+  getSentBody,
+} from '../client/talk';
+import type { EventDescription, MessageDescription } from '../contract';
+import { getShortName } from '../explanation';
 import type { DialAnswerBody, DialBody, LeaseForwardBody } from './types';
 
 /**
- * Events of the key-value store in the words of the timeline; fetched with it. null = another part of the event
- * tells more, or the store has no part in it.
+ * Returns null if another aspect of the event is more important, or if the store was not involved.
  */
-export function describeKv(event: SimEvent): Described | null {
-  if (event.notes.some(({ reason }) => LOUDER.has(reason))) return null;
-  return fromNotes(event) ?? fromBody(event);
+export function describeStoreEvent(event: SimEvent): EventDescription | null {
+  if (event.notes.some(({ reason }) => HIGHER_PRIORITY_NOTES.has(reason))) return null;
+  return describeNotes(event) ?? describeBody(event);
 }
 
-/** What a viewer wants to hear of first. */
-const LOUDER: ReadonlySet<string> = new Set([
+/** Notes whose description takes precedence over the store's. */
+const HIGHER_PRIORITY_NOTES: ReadonlySet<string> = new Set([
   'truncate',
   'refused',
   'config',
@@ -24,56 +31,60 @@ const LOUDER: ReadonlySet<string> = new Set([
   'joined',
 ]);
 
-const seconds = (micros: unknown) => `${Number(micros) / 1_000_000} s`;
+const formatSeconds = (micros: unknown) => `${Number(micros) / 1_000_000} s`;
 
-function noted(event: SimEvent, reason: string): Note | undefined {
+function findNote(event: SimEvent, reason: string): Note | undefined {
   return event.notes.find((note) => note.reason === reason);
 }
 
-function fromNotes(event: SimEvent): Described | null {
-  const role = noted(event, 'role');
-  const extended = noted(event, 'leasesExtended');
+function describeNotes(event: SimEvent): EventDescription | null {
+  const role = findNote(event, 'role');
+  const extended = findNote(event, 'leasesExtended');
   if (extended !== undefined && role !== undefined) {
     const { leases, by } = extended.data;
-    const label = `${role.about} ${role.data.to}, term ${role.data.term}, ${count(leases, 'lease')} anew and ${seconds(by)} longer`;
+    const label = `${role.about} ${role.data.to}, term ${role.data.term}, ${formatCount(leases, 'lease')} anew and ${formatSeconds(by)} longer`;
     return { lane: 'raft', shape: 'role', label, visible: true };
   }
   if (role !== undefined) return null;
   for (const note of event.notes) {
-    const said = fromNote(note);
-    if (said !== null) return said;
+    const description = describeNote(note);
+    if (description !== null) return description;
   }
-  return applied(event);
+  return describeApply(event);
 }
 
-function fromNote({ reason, about, data }: Note): Described | null {
+function describeNote({ reason, about, data }: Note): EventDescription | null {
   switch (reason) {
     case 'leaseExpired':
-      return say('log', 'timer', `${about}: lease ${data.lease} is over`);
+      return describeVisible('log', 'timer', `${about}: lease ${data.lease} is over`);
     case 'defrag':
-      return say('log', 'write', `${about} defragments for ${Number(data.micros) / 1_000} ms`);
+      return describeVisible(
+        'log',
+        'write',
+        `${about} defragments for ${Number(data.micros) / 1_000} ms`,
+      );
     case 'renewed':
-      return quiet('log', `${about} renews lease ${data.lease} for ${data.ttl} s`);
+      return describeHidden('log', `${about} renews lease ${data.lease} for ${data.ttl} s`);
     default:
       return null;
   }
 }
 
-/** A commit with what came of it in the store: `e1 commit 7, revision 5`. */
-function applied(event: SimEvent): Described | null {
-  const parts = event.notes.flatMap((note) => partOf(note) ?? []);
+/** Describes a commit and its effect on the store: `e1 commit 7, revision 5`. */
+function describeApply(event: SimEvent): EventDescription | null {
+  const parts = event.notes.flatMap((note) => formatApplyNote(note) ?? []);
   const stored = event.notes.filter(({ reason }) => reason === 'stored');
   const last = stored.at(-1);
   if (last !== undefined) parts.push(`revision ${last.data.revision}`);
   if (parts.length === 0) return null;
-  const commit = noted(event, 'commit');
-  const what = parts.join(', ');
+  const commit = findNote(event, 'commit');
+  const summary = parts.join(', ');
   return commit === undefined
-    ? say('log', 'write', `${short(event.to)} applies ${what}`)
-    : say('log', 'commit', `${commit.about} commit ${commit.data.to}, ${what}`);
+    ? describeVisible('log', 'write', `${getShortName(event.to)} applies ${summary}`)
+    : describeVisible('log', 'commit', `${commit.about} commit ${commit.data.to}, ${summary}`);
 }
 
-function partOf({ reason, data }: Note): string | null {
+function formatApplyNote({ reason, data }: Note): string | null {
   switch (reason) {
     case 'txn':
       return `txn ${data.took}`;
@@ -82,7 +93,7 @@ function partOf({ reason, data }: Note): string | null {
     case 'leaseGranted':
       return `lease ${data.lease} for ${data.ttl} s`;
     case 'leaseEnded':
-      return `lease ${data.lease} ${data.because}, ${count(data.keys, 'key')} deleted`;
+      return `lease ${data.lease} ${data.because}, ${formatCount(data.keys, 'key')} deleted`;
     case 'alarm':
       return `alarm ${data.type} ${data.on === true ? 'on' : 'off'}`;
     default:
@@ -90,39 +101,51 @@ function partOf({ reason, data }: Note): string | null {
   }
 }
 
-function fromBody(event: SimEvent): Described | null {
+function describeBody(event: SimEvent): EventDescription | null {
   const { kind, body, to } = event;
   if (kind === 'action') return null;
   if (kind === 'timer')
-    return body.type === 'DEFRAGMENTED' ? say('log', 'write', `${short(to)} defragmented`) : null;
-  const said = besideRaft(sentIn(event));
-  if (said !== null) return arrived(event, said);
-  return event.notes.some(({ reason }) => reason === 'dropped') ? null : describeStream(event);
+    return body.type === 'DEFRAGMENTED'
+      ? describeVisible('log', 'write', `${getShortName(to)} defragmented`)
+      : null;
+  const description = describePeerMessage(getSentBody(event));
+  if (description !== null) return describeDelivery(event, description);
+  return event.notes.some(({ reason }) => reason === 'dropped') ? null : describeStreamEvent(event);
 }
 
-/** What members ask each other about leases and connections; null = another message. */
-function besideRaft(body: Body): Described | null {
+/**
+ * Describes a non-Raft message between members, about leases or connections. Returns null for any
+ * other message.
+ */
+function describePeerMessage(body: Body): EventDescription | null {
   if (body.type === 'Dial')
-    return quiet('net', (body as DialBody).identity === null ? 'who is a member' : 'connect');
+    return describeHidden(
+      'net',
+      (body as DialBody).identity === null ? 'who is a member' : 'connect',
+    );
   if (body.type === 'DialAnswer') {
     const { status, found } = body as DialAnswerBody;
-    if (status !== 'OK') return say('net', 'error', status === 'Gone' ? 'you are removed' : status);
-    return quiet('net', Object.keys(found?.membership.members ?? {}).join(' ') || 'connected');
+    if (status !== 'OK')
+      return describeVisible('net', 'error', status === 'Gone' ? 'you are removed' : status);
+    return describeHidden(
+      'net',
+      Object.keys(found?.membership.members ?? {}).join(' ') || 'connected',
+    );
   }
-  if (body.type === 'LeaseAnswer') return quiet('net', 'about the lease');
+  if (body.type === 'LeaseAnswer') return describeHidden('net', 'about the lease');
   if (body.type !== 'LeaseForward') return null;
   const { kv } = body as LeaseForwardBody;
-  return quiet('net', kv.op === 'leaseTTL' ? 'how long has the lease' : 'renew the lease');
+  return describeHidden('net', kv.op === 'leaseTTL' ? 'how long has the lease' : 'renew the lease');
 }
 
-/** The same on its way. */
-export function flightBesideRaft(body: Body): FlightWords | null {
-  const said = besideRaft(body);
-  if (said === null) return null;
+/** Describes a non-Raft message between members while it is in flight. */
+export function describePeerFlight(body: Body): MessageDescription | null {
+  const description = describePeerMessage(body);
+  if (description === null) return null;
   const type = body.type.endsWith('Answer') ? 'Response' : 'Request';
-  return { type, term: 0, label: said.label, reject: said.shape === 'error' };
+  return { type, term: 0, label: description.label, reject: description.shape === 'error' };
 }
 
-function count(number: unknown, word: string): string {
+function formatCount(number: unknown, word: string): string {
   return `${Number(number)} ${word}${number === 1 ? '' : 's'}`;
 }

@@ -1,62 +1,63 @@
 import type { Component } from '../../kernel/types';
-import type { ClusterWorld, SimPart } from '../contract';
-import { hex } from './kv/words';
-import { foremost, memberId, memberName, membersIn } from './members';
-import { keysAt, prefixInterval } from './mvcc/keys';
-import { addedMembers } from './names';
-import { viewLamp, viewMember } from './observe';
-import { majority } from './raft/commit';
+import type { ClusterWorld, ComponentModule } from '../contract';
+import { toLeaseHex } from './kv/words';
+import { findMostAdvancedMember, listMembers, parseMemberName, toMemberId } from './members';
+import { getKeysAt, toPrefixInterval } from './mvcc/keys';
+import { getAddedMembers } from './names';
+import { viewInvariantLamp, viewMember } from './observe';
+import { getQuorumSize } from './raft/commit';
 import { isMember } from './raft/configuration';
-import type { RaftWitness } from './raft/invariants';
+import type { RaftInvariantState } from './raft/invariants';
 import { lastIndex } from './raft/log';
-import { founding } from './sim/founding';
-import { member } from './sim/member';
+import { createEtcdEntities } from './sim/founding';
+import { memberComponent } from './sim/member';
 import type { MemberState } from './types';
 
-/** An etcd cluster, as the simulation knows it. */
-export const etcd: SimPart = {
+/** Component module of the etcd cluster. */
+export const etcd: ComponentModule = {
   kinds: ['etcd'],
-  // Whoever is founded here has a member's state.
-  reacting: () => () => member as unknown as Component,
-  found: founding,
-  joining: (_cluster, done) => [...new Set(addedMembers(done))],
-  machineOf: memberName,
-  machines(world) {
-    const members = membersOf(world);
-    return { names: members.map(({ config }) => config.name), voters: voterNames(members) };
+  // The cast is safe: every entity that this module creates has a member state.
+  createResolver: () => () => memberComponent as unknown as Component,
+  bootstrap: createEtcdEntities,
+  getLateJoiners: (_cluster, actions) => [...new Set(getAddedMembers(actions))],
+  getHost: parseMemberName,
+  getHosts(world) {
+    const members = listVisibleMembers(world);
+    return { names: members.map(({ config }) => config.name), voters: getVoterNames(members) };
   },
-  *view({ world, recall }) {
-    const members = membersOf(world);
-    const cluster = foremost(members);
+  *view({ world, getEvent }) {
+    const members = listVisibleMembers(world);
+    const cluster = findMostAdvancedMember(members);
     for (const state of members)
-      yield [memberId(state.config.name), viewMember(state, recall, cluster ?? state)];
-    yield ['lamp', viewLamp(world.witness as RaftWitness, members, recall)];
+      yield [toMemberId(state.config.name), viewMember(state, getEvent, cluster ?? state)];
+    yield ['lamp', viewInvariantLamp(world.witness as RaftInvariantState, members, getEvent)];
   },
-  outcome: ({ world, at }) => outcomeOfEtcd(world, at),
+  outcome: ({ world, at }) => getEtcdOutcome(world, at),
 };
 
-/** Members that take part, have ever run, or have been added and wait to be started. */
-function membersOf(world: ClusterWorld): MemberState[] {
-  const all = membersIn(world);
-  const known = foremost(all)?.raft.config;
+/** Returns the members that have ever run, or that have been added and wait to be started. */
+function listVisibleMembers(world: ClusterWorld): MemberState[] {
+  const all = listMembers(world);
+  const clusterConfig = findMostAdvancedMember(all)?.raft.config;
   return all.filter(
-    ({ starts, config }) => starts > 0 || (known !== undefined && isMember(known, config.name)),
+    ({ starts, config }) =>
+      starts > 0 || (clusterConfig !== undefined && isMember(clusterConfig, config.name)),
   );
 }
 
 /** Voters in the newest configuration that any member has applied. */
-function voterNames(members: readonly MemberState[]): readonly string[] {
-  return foremost(members)?.raft.config.voters ?? [];
+function getVoterNames(members: readonly MemberState[]): readonly string[] {
+  return findMostAdvancedMember(members)?.raft.config.voters ?? [];
 }
 
-/** What has become of a cluster, as plain data that expectations and facts look into. */
+/** The cluster's state as plain data that expectations and facts can read. */
 export interface EtcdOutcome {
   readonly etcd: {
     readonly leaderCount: number;
-    /** The leader of the newest term; '' when nobody leads. */
+    /** The leader with the highest term; '' if there is none. */
     readonly leader: string;
     readonly term: number;
-    /** How many have a vote, and how many of them make a majority, at the member that has applied most. */
+    /** Number of voters and the size of their majority, according to the most advanced member. */
     readonly voters: number;
     readonly quorum: number;
     readonly members: Readonly<Record<string, MemberOutcome>>;
@@ -64,23 +65,23 @@ export interface EtcdOutcome {
   readonly raft: { readonly violations: number; readonly broken: readonly string[] };
 }
 
-/** `at` = the instant, in microseconds. */
-function outcomeOfEtcd(world: ClusterWorld, at: number): EtcdOutcome {
+/** `at` is the current time in microseconds. */
+function getEtcdOutcome(world: ClusterWorld, at: number): EtcdOutcome {
   const members = Object.fromEntries(
-    membersIn(world).map((state) => [state.config.name, outcomeOfMember(state, at)]),
+    listMembers(world).map((state) => [state.config.name, getMemberOutcome(state, at)]),
   );
   const leaders = Object.entries(members)
     .filter(([, { role, status }]) => role === 'leader' && status !== 'stopped')
     .sort(([, a], [, b]) => b.term - a.term);
-  const { violations } = world.witness as RaftWitness;
-  const voters = voterNames(membersIn(world)).length;
+  const { violations } = world.witness as RaftInvariantState;
+  const voters = getVoterNames(listMembers(world)).length;
   return {
     etcd: {
       leaderCount: leaders.length,
       leader: leaders[0]?.[0] ?? '',
       term: Math.max(0, ...Object.values(members).map(({ term }) => term)),
       voters,
-      quorum: majority(voters),
+      quorum: getQuorumSize(voters),
       members,
     },
     raft: {
@@ -90,30 +91,30 @@ function outcomeOfEtcd(world: ClusterWorld, at: number): EtcdOutcome {
   };
 }
 
-/** What expectations and facts find of a member. */
+/** Member values that expectations and facts can read. */
 interface MemberOutcome {
   readonly status: string;
-  /** Whether it lets clients in. */
+  /** True if the member accepts clients. */
   readonly serving: boolean;
-  /** Why its process has ended by itself, verbatim; '' = it has not. */
+  /** The exact message with which the process exited by itself; '' if it has not. */
   readonly exit: string;
   readonly role: string;
   readonly term: number;
   readonly lead: string;
-  /** Whom it voted for in its term; '' = nobody. */
+  /** The member that it voted for in its current term; '' if none. */
   readonly vote: string;
   readonly commit: number;
   readonly applied: number;
   readonly last: number;
   readonly revision: number;
   readonly keys: Readonly<Record<string, string>>;
-  /** What lies before this revision cannot be read any more; 0 = nothing is compacted. */
+  /** Compaction revision, before which nothing can be read; 0 if nothing is compacted. */
   readonly compacted: number;
   readonly records: Readonly<Record<string, RecordOutcome>>;
-  /** By their ids as etcdctl writes them. */
+  /** Leases by hexadecimal ID, as etcdctl prints it. */
   readonly leases: Readonly<Record<string, LeaseOutcome>>;
   readonly alarms: number;
-  /** Bytes of the database file. */
+  /** Size of the database file in bytes. */
   readonly size: number;
 }
 interface RecordOutcome {
@@ -122,15 +123,15 @@ interface RecordOutcome {
   readonly version: number;
 }
 interface LeaseOutcome {
-  /** Seconds that were granted. */
+  /** Granted TTL in seconds. */
   readonly ttl: number;
-  /** Milliseconds that are left; -1 where nobody counts them: only the leader does. */
+  /** Remaining time in milliseconds; -1 on members other than the leader, which do not track it. */
   readonly remaining: number;
   readonly keys: number;
 }
-function outcomeOfMember(state: MemberState, at: number): MemberOutcome {
+function getMemberOutcome(state: MemberState, at: number): MemberOutcome {
   const { raft, status, store, lessor } = state;
-  const found = () => keysAt(store, prefixInterval(''), store.revision);
+  const listKeys = () => getKeysAt(store, toPrefixInterval(''), store.revision);
   return {
     status,
     serving: status === 'running' && state.joining === null,
@@ -143,21 +144,22 @@ function outcomeOfMember(state: MemberState, at: number): MemberOutcome {
     applied: raft.applied,
     last: lastIndex(raft.log),
     revision: store.revision,
-    // A store may hold thousands of keys, and who asks for a term wants none of them.
+    // A getter, because a store may hold thousands of keys and most readers need none of them.
     get keys() {
-      return Object.fromEntries(found().map(({ key, value }) => [key, value]));
+      return Object.fromEntries(listKeys().map(({ key, value }) => [key, value]));
     },
     compacted: store.compacted,
     get records() {
       return Object.fromEntries(
-        found().map(({ key, create, mod, version }) => [key, { create, mod, version }]),
+        listKeys().map(({ key, create, mod, version }) => [key, { create, mod, version }]),
       );
     },
     get leases() {
       const leases = [...store.leases.values()].map(({ id, ttl, keys }) => {
-        const ends = lessor.expiry[id];
-        const remaining = ends === undefined ? -1 : Math.max(0, Math.round((ends - at) / 1_000));
-        return [hex(id), { ttl, remaining, keys: keys.size }] as const;
+        const expiresAt = lessor.expiry[id];
+        const remaining =
+          expiresAt === undefined ? -1 : Math.max(0, Math.round((expiresAt - at) / 1_000));
+        return [toLeaseHex(id), { ttl, remaining, keys: keys.size }] as const;
       });
       return Object.fromEntries(leases);
     },

@@ -1,10 +1,13 @@
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
-import { integer, latency, name, span } from '../values';
-import { QUOTA_DEFAULT } from './kv/bytes';
+import { integer, latency, name, positiveDuration } from '../values';
+import { DEFAULT_QUOTA_BYTES } from './kv/bytes';
 import type { EtcdSpec } from './types';
 
-/** The `cluster` section as people write it. Defaults that depend on the preset are filled in later. */
+/**
+ * Scenario schema of the etcd cluster. Defaults that depend on the preset are filled in by
+ * `toEtcdSpec`.
+ */
 const ticks = integer(1, 500);
 
 const members = v.pipe(
@@ -26,9 +29,9 @@ export const etcd = v.strictObject({
   ),
   members: v.optional(members, 3),
   learners: v.optional(v.pipe(v.array(name), v.maxLength(4)), []),
-  heartbeat: v.optional(span),
-  tick: v.optional(span),
-  election: v.optional(span),
+  heartbeat: v.optional(positiveDuration),
+  tick: v.optional(positiveDuration),
+  election: v.optional(positiveDuration),
   timeoutTicks: v.optional(
     v.pipe(
       v.strictObject({ min: ticks, max: ticks }),
@@ -50,7 +53,7 @@ export const etcd = v.strictObject({
   ),
   maxSizePerMessage: v.optional(integer(0, 1_073_741_824)),
   snapshotCount: v.optional(integer(1, 10_000_000)),
-  quota: v.optional(integer(1_048_576, 8 * 1024 ** 3), QUOTA_DEFAULT),
+  quota: v.optional(integer(1_048_576, 8 * 1024 ** 3), DEFAULT_QUOTA_BYTES),
   snapshotCatchUp: v.optional(integer(0, 10_000_000)),
   strictReconfigCheck: v.optional(v.boolean('write true or false')),
   autoCompaction: v.optional(
@@ -60,7 +63,7 @@ export const etcd = v.strictObject({
         v.strictObject({
           mode: v.literal('periodic'),
           retention: v.pipe(
-            span,
+            positiveDuration,
             v.check((micros) => micros >= 1_000_000, 'write 1s or more'),
           ),
         }),
@@ -79,9 +82,12 @@ export const etcd = v.strictObject({
   compacted: v.optional(integer(0, 100_000), 0),
 });
 
-/** Fills in what depends on other fields; afterwards the scenario is complete. */
+/** Presets supply the defaults that the schema leaves open. */
 
-/** etcd: --heartbeat-interval 100 ms, --election-timeout 1000 ms (server/embed/config.go). paper: the values of workload W. */
+/**
+ * etcd presets: --heartbeat-interval 100 ms, --election-timeout 1000 ms (server/embed/config.go).
+ * The `paper` preset uses the values of the reference workload W.
+ */
 const ETCD_PRESETS = {
   'etcd-3.5': {
     tick: 100_000,
@@ -89,7 +95,7 @@ const ETCD_PRESETS = {
     electionTicks: 10,
     preVote: true,
     checkQuorum: true,
-    advance: true,
+    initialElectionTickAdvance: true,
   },
   // Pre-vote became the default in 3.5.
   'etcd-3.4': {
@@ -98,7 +104,7 @@ const ETCD_PRESETS = {
     electionTicks: 10,
     preVote: false,
     checkQuorum: true,
-    advance: true,
+    initialElectionTickAdvance: true,
   },
   paper: {
     tick: 10_000,
@@ -106,7 +112,7 @@ const ETCD_PRESETS = {
     electionTicks: 10,
     preVote: false,
     checkQuorum: false,
-    advance: false,
+    initialElectionTickAdvance: false,
   },
 } as const;
 
@@ -117,15 +123,15 @@ const SNAPSHOT_CATCH_UP = 5_000;
 /** etcd: maxSizePerMsg, 1 MiB (server/etcdserver/raft.go). */
 const MAX_SIZE_PER_MESSAGE = 1024 * 1024;
 
-export function etcdOf(raw: InferOutput<typeof etcd>): EtcdSpec {
+export function toEtcdSpec(raw: InferOutput<typeof etcd>): EtcdSpec {
   const preset = ETCD_PRESETS[raw.preset];
   const heartbeat = raw.heartbeat ?? preset.tick * preset.heartbeatTicks;
-  // etcd ticks once per heartbeat interval; the paper's preset counts finer.
+  // etcd ticks once per heartbeat interval; the `paper` preset ticks more often.
   const tick =
     raw.tick ?? (raw.heartbeat === undefined ? preset.tick : heartbeat / preset.heartbeatTicks);
   const electionTicks =
     raw.election === undefined ? preset.electionTicks : Math.round(raw.election / tick);
-  const count = raw.snapshotCount ?? SNAPSHOT_COUNT;
+  const snapshotCount = raw.snapshotCount ?? SNAPSHOT_COUNT;
   return {
     preset: raw.preset,
     members: raw.members,
@@ -138,14 +144,14 @@ export function etcdOf(raw: InferOutput<typeof etcd>): EtcdSpec {
     preVote: raw.preVote ?? preset.preVote,
     checkQuorum: raw.checkQuorum ?? preset.checkQuorum,
     readOnly: raw.readOnly,
-    initialElectionTickAdvance: raw.initialElectionTickAdvance ?? preset.advance,
+    initialElectionTickAdvance: raw.initialElectionTickAdvance ?? preset.initialElectionTickAdvance,
     rules: raw.rules,
     maxSizePerMessage: raw.maxSizePerMessage ?? MAX_SIZE_PER_MESSAGE,
-    snapshotCount: count,
+    snapshotCount,
     quota: raw.quota,
     strictReconfigCheck: raw.strictReconfigCheck ?? raw.preset !== 'paper',
     autoCompaction: raw.autoCompaction ?? null,
-    snapshotCatchUp: raw.snapshotCatchUp ?? Math.min(SNAPSHOT_CATCH_UP, count),
+    snapshotCatchUp: raw.snapshotCatchUp ?? Math.min(SNAPSHOT_CATCH_UP, snapshotCount),
     history: raw.history,
     compacted: raw.compacted,
   };

@@ -1,15 +1,15 @@
-import type { Effect, EntityId, EventId, Micros, Occurrence } from '../../kernel/types';
+import type { CurrentEvent, Effect, EntityId, EventId, Micros } from '../../kernel/types';
 import type { LatencyModel, ReachableBody, UnreachableBody } from '../network/types';
 import type {
   KvLimits,
   KvRequest,
   KvResponse,
+  KvStore,
   Lessor,
   LocalRequest,
   LocalResponse,
   MemberRequest,
   Membership,
-  Store,
   Watcher,
   WatchResponseBody,
 } from './kv/types';
@@ -26,7 +26,7 @@ import type {
 } from './raft/types';
 import type { GrpcCode } from './sim/errors';
 
-/** One etcd member: its Raft node, its disk, its key space and the requests that wait at it. */
+/** Types of an etcd member: its Raft node, disk, key space and pending requests. */
 
 export interface MemberConfig {
   readonly name: string;
@@ -39,107 +39,128 @@ export interface MemberConfig {
   readonly initialElectionTickAdvance: boolean;
   readonly kv: KvLimits;
   readonly release: Release;
-  /** etcd's server is around Raft: it joins before it serves, and knows who is connected. False = Raft and a store. */
+  /**
+   * True for a full etcd server, which joins before it serves and tracks connected peers. False for
+   * bare Raft with a store.
+   */
   readonly joins: boolean;
   /** --strict-reconfig-check. */
   readonly isStrict: boolean;
   readonly autoCompaction: AutoCompaction | null;
-  /** The cluster that its flags describe (--initial-cluster), and everybody whom it may ask for another one. */
+  /**
+   * The initial cluster from the flags (--initial-cluster), and all peers that the member may ask
+   * for the current membership.
+   */
   readonly founders: Membership;
   readonly peers: readonly string[];
-  /** Ids of its peers begin with this; absent = `etcd/`. The laboratory has several clusters in one world. */
+  /**
+   * Entity ID prefix of the peers; defaults to `etcd/`. The consistency lab runs several clusters
+   * in one world.
+   */
   readonly peersUnder?: string;
 }
 
 export type Release = '3.4' | '3.5';
 
-/** --auto-compaction-mode with its retention: microseconds for `periodic`, else revisions. */
+/** --auto-compaction-mode and its retention: microseconds for `periodic`, otherwise revisions. */
 export interface AutoCompaction {
   readonly mode: 'periodic' | 'revision';
   readonly retention: number;
 }
 
-/** Whose data directory it is; ids are sixteen hexadecimal digits. */
-export interface Identity {
+/** The cluster and member that own a data directory. IDs are 16 hexadecimal digits. */
+export interface MemberIdentity {
   readonly cluster: string;
   readonly member: string;
-  /** The history that its log is part of. A restore or a forced cluster begins another; only bystanders know of it. */
+  /**
+   * The history that the log belongs to. A restore or a forced new cluster starts a new one. Only
+   * observers use it.
+   */
   readonly lineage: string;
-  /** When an operator has begun it; 0 for the founders'. */
+  /** Time at which an operator started the lineage; 0 for the initial cluster. */
   readonly since: Micros;
 }
 
-/** What survives a crash: exactly what the last finished sync has written. */
+/** The state that survives a crash: exactly what the last completed sync wrote. */
 export interface Disk {
-  /** null = the data directory is empty. */
-  readonly identity: Identity | null;
+  /** Null if the data directory is empty. */
+  readonly identity: MemberIdentity | null;
   readonly hardState: HardState;
   readonly log: RaftLog;
-  /** The newest snapshot file. */
+  /** The latest snapshot file. */
   readonly snapshot: StoredSnapshot;
-  /** The applied key space as the backend has it; what the log holds beyond is applied again at a start. */
+  /** The applied key space in the backend. Later log entries are reapplied on startup. */
   readonly backend: Backend;
 }
 export interface StoredSnapshot {
   readonly index: number;
   readonly term: number;
   readonly config: Configuration;
-  readonly store: Store;
+  readonly store: KvStore;
 }
 
-/** Applied state with the index that it stands for (etcd's consistent index). */
+/** Applied state and the log index that it reflects (etcd's consistent index). */
 export interface Backend {
   readonly index: number;
   readonly config: Configuration;
-  readonly store: Store;
+  readonly store: KvStore;
 }
 
-/** A write to the disk that is under way, and what waits for it. */
-export interface Sync {
+/** A disk write in progress, and the messages that wait for it. */
+export interface DiskSync {
   readonly doneAt: Micros;
-  /** It lasts longer than a tick. etcd's loop waits for the disk and takes no ticks meanwhile (etcdserver raft.go, start). */
+  /**
+   * True if the write takes longer than a tick. etcd's loop blocks on the disk and handles no ticks
+   * meanwhile (etcdserver raft.go, start).
+   */
   readonly isStalling: boolean;
-  /** What the server knew of Raft when it began; it learns nothing new until it takes the next Ready. */
+  /**
+   * The server's view of Raft when the write began. It does not change until the server takes the
+   * next Ready.
+   */
   readonly known: Pick<RaftState, 'lead' | 'term' | 'commit'>;
   readonly disk: Disk;
-  /** Messages to others that may leave afterwards, and to itself. */
+  /** Messages to peers and to the member itself that are sent once the write completes. */
   readonly messages: readonly Message[];
 }
 
-/** A message, and the event to which it is due. */
-export interface Delayed {
+/** A message and the event that caused it. */
+export interface DelayedMessage {
   readonly message: Message;
   readonly event: EventId;
 }
 
-/** Entries of the log, and the event that has brought them. */
-export interface Appended {
+/** A range of log entries and the event that appended them. */
+export interface AppendedRange {
   readonly first: number;
   readonly last: number;
   readonly event: EventId;
 }
 
-/** What an entry of the log asks the store to do: a plain put, or anything else that etcd can be asked for. */
-export type Command = (
+/** The payload of a log entry: a plain put or any other etcd request. */
+export type LogCommand = (
   | { readonly op: 'put'; readonly key: string; readonly value: string }
   | { readonly op: 'kv'; readonly kv: KvRequest; readonly token: string | null }
 ) & {
-  /** The member that answers the client, and the request's id there; '' = nobody waits. */
+  /**
+   * The member that answers the client, and the request's ID at that member; '' if no client is
+   * waiting.
+   */
   readonly origin: string;
   readonly request: string;
 };
 
-/** A client's request at the member that received it. */
-export interface Waiting {
+/** A client request that is pending at the member that received it. */
+export interface PendingRequest {
   /** Unique in the run: `client/c1#4`. */
   readonly id: string;
   readonly client: EntityId;
   readonly operation: Operation;
   readonly since: Micros;
-  /** In which it has come. */
+  /** The event in which the request arrived. */
   readonly event: EventId;
   readonly dueAt: Micros;
-  /** When its client will have gone. */
+  /** Time at which the client gives up. */
   readonly deadline: Micros | undefined;
   /** blocked: no leader to propose to · proposed: waits for apply · reading: waits for its index · applying: waits until that index is applied. */
   readonly stage: 'blocked' | 'proposed' | 'reading' | 'applying';
@@ -152,135 +173,162 @@ export type Operation =
   | {
       readonly op: 'kv';
       readonly kv: KvRequest | LocalRequest;
-      /** What a login has handed out; absent without one. */
+      /** Auth token from a login; absent if the client has not logged in. */
       readonly token?: string;
     };
 
 export interface MemberState {
   readonly config: MemberConfig;
   readonly status: 'running' | 'stopped' | 'paused';
-  /** Has received SIGTERM and hands its leadership over before it stops. */
+  /** True after SIGTERM, while the member transfers leadership before it stops. */
   readonly leaving: boolean;
-  /** How far a process has come that serves no client yet; null = it serves, or is stopped. */
-  readonly joining: Joining | null;
-  /** Why the process has ended by itself, as its log says it; '' = it has not. */
+  /**
+   * Startup progress of a process that does not serve clients yet; null if it is serving or
+   * stopped.
+   */
+  readonly joining: JoinProgress | null;
+  /** The log message with which the process exited by itself; '' if it has not. */
   readonly exit: string;
-  /** --initial-cluster-state: what it does with an empty data directory. */
+  /** --initial-cluster-state: how the member starts with an empty data directory. */
   readonly clusterState: ClusterState;
-  /** Since when each peer has been connected; absent = it is not. */
+  /** Time since which each peer has been connected. Disconnected peers are absent. */
   readonly connected: Readonly<Record<string, Micros>>;
-  /** A restored data directory beside the one in use: a start takes it only if its flags name it. */
+  /**
+   * A restored data directory next to the one in use. A start uses it only if the flags name it.
+   */
   readonly restored: { readonly directory: string; readonly disk: Disk } | null;
-  /** What the automatic compaction remembers: revisions of the past, and when it is due next. */
+  /** Auto-compaction state: sampled past revisions and the time of the next run. */
   readonly compactor: { readonly revisions: readonly number[]; readonly dueAt: Micros } | null;
   readonly raft: RaftState;
   readonly disk: Disk;
-  readonly sync: Sync | null;
-  /** To whom the entries are due that are not applied yet: they may leave long after they have come. */
-  readonly appended: readonly Appended[];
-  /** The events in which it has learned of commits that it has yet to apply. */
+  readonly sync: DiskSync | null;
+  /**
+   * The events that appended the entries not yet applied. Entries can be sent long after they
+   * arrive, and must keep their cause.
+   */
+  readonly appended: readonly AppendedRange[];
+  /** Events in which the member learned of commits that it has not applied yet. */
   readonly committedBy: readonly EventId[];
-  /** The same for messages that wait for the disk. */
-  readonly delayed: readonly Delayed[];
-  /** How long each write to the disk takes; null = as its configuration draws it. */
+  /** Messages that wait for the disk, with the events that caused them. */
+  readonly delayed: readonly DelayedMessage[];
+  /** Fixed duration of each disk write; null samples the configured latency model. */
   readonly slowDisk: Micros | null;
-  /** Number of syncs begun: the draw counter of their durations. */
+  /** Number of syncs started; the random number counter for their durations. */
   readonly syncs: number;
-  readonly store: Store;
-  /** Where between two whole ticks this member's ticker fires. */
+  readonly store: KvStore;
+  /** Offset of this member's ticker within the tick interval. */
   readonly phase: Micros;
-  /** Ticks since time 0 that this process has seen or slept through. */
+  /** Ticks since time 0 that this process has handled or skipped. */
   readonly ticks: number;
-  /** When the armed tick is due; -1 = none. */
+  /** Due time of the armed tick; -1 if none is armed. */
   readonly tickDueAt: Micros;
   readonly starts: number;
   readonly roleSince: Micros;
-  /** When this member became leader last; decides the text of timed-out writes. */
+  /**
+   * Time at which this member last became leader. It selects the error text of timed-out writes.
+   */
   readonly leadElectedAt: Micros | null;
-  /** When each peer was heard last. */
+  /** Time of the last message from each peer. */
   readonly heard: Readonly<Record<string, Micros>>;
-  readonly waiting: readonly Waiting[];
-  /** Streams of changes that clients have opened here. */
+  readonly waiting: readonly PendingRequest[];
+  /** Watch streams that clients have opened on this member. */
   readonly watchers: readonly Watcher[];
-  /** Every watch has heard of everything up to this revision. */
+  /** All watchers have been notified up to this revision. */
   readonly toldRevision: number;
   readonly lessor: Lessor;
-  /** The database file is being rewritten: until then nothing is applied and no client is served. */
+  /**
+   * Set while the database file is being rewritten. Until then nothing is applied and no client is
+   * served.
+   */
   readonly defrag: Defrag | null;
-  /** What arrived while the process was paused, oldest first. */
-  readonly inbox: readonly Occurrence[];
+  /** Events that arrived while the process was paused, oldest first. */
+  readonly inbox: readonly CurrentEvent[];
 }
 
-/** `added` is `existing` for an operator who has waited for `member add`, and checks that the id is the new one. */
+/**
+ * `added` is `existing` for an operator who waited for `member add` and checks that the ID is the
+ * new one.
+ */
 export type ClusterState = 'new' | 'existing' | 'added';
 
-export interface Joining {
+export interface JoinProgress {
   /**
-   * discovering: its directory is empty, it asks its peers · founding: waits for the first leader · blocked: has no
-   * leader to tell that it is there · published: has told one, and waits until that is applied here · joined: it is.
+   * discovering: the data directory is empty and the member asks its peers
+   * founding: waits for the cluster's first leader
+   * blocked: has no leader to publish itself to
+   * published: waits until its publish entry is applied locally
+   * joined: that entry is applied
    */
   readonly stage: 'discovering' | 'founding' | 'blocked' | 'published' | 'joined';
-  /** While it discovers: the cluster that a peer has described, which has no place for it. */
+  /** During discovery: the cluster that a peer reported and that does not include this member. */
   readonly refusedBy?: string;
-  /** Clients that wait to be let in, oldest first. */
+  /** Client requests held until the member is ready, oldest first. */
   readonly held: readonly RequestBody[];
 }
 
-/** A member opens its connection to a peer (rafthttp stream.go, dial); without an identity it asks who is a member. */
+/**
+ * Opens a connection to a peer (rafthttp stream.go, dial). Without an identity, it asks for the
+ * member list.
+ */
 export interface DialBody {
   readonly type: 'Dial';
   readonly peer: string;
-  readonly identity: Identity | null;
+  readonly identity: MemberIdentity | null;
 }
 export interface DialAnswerBody {
   readonly type: 'DialAnswer';
   readonly peer: string;
-  /** 410 Gone for a member that was removed, 412 for one of another cluster. */
+  /** 410 Gone for a removed member, 412 for a member of another cluster. */
   readonly status: 'OK' | 'Gone' | 'cluster ID mismatch';
-  /** The member that is meant: its name may be another one's by now. '' = one without an identity. */
+  /**
+   * ID of the member that dialed, whose name may have been reused since; '' if it has no identity.
+   */
   readonly member: string;
-  /** For a member without an identity. */
-  readonly found?: { readonly membership: Membership; readonly identity: Identity };
+  /** The membership and the assigned identity, for a member that has none. */
+  readonly found?: { readonly membership: Membership; readonly identity: MemberIdentity };
 }
 
-/** A message of Raft with the ids that etcd's transport checks; absent among the founders of an unchanged cluster. */
-export type Stamped = Message & {
+/**
+ * A Raft message with the IDs that etcd's transport checks. They are absent among the initial
+ * members of an unchanged cluster.
+ */
+export type StampedMessage = Message & {
   readonly ids?: { readonly cluster: string; readonly from: string; readonly to: string };
 };
 
-/** `etcdctl snapshot restore`, on the member's machine. */
+/** Runs `etcdctl snapshot restore` on the member's host. */
 export interface RestoreBody {
   readonly type: 'RESTORE';
   readonly id: string;
   readonly client: EntityId;
-  readonly store: Store;
+  readonly store: KvStore;
   /** --initial-cluster and its token. */
   readonly members: readonly string[];
   readonly token: string;
-  /** What --data-dir names; '' = the directory in use. */
+  /** The value of --data-dir; '' means the directory in use. */
   readonly beside: string;
   /** --bump-revision with --mark-compacted. */
   readonly bump: number;
 }
 
-/** What a member hears in the matter of leases and its database file. */
-export type KvOwnBody =
+/** A member's internal messages about leases and defragmentation. */
+export type KvInternalBody =
   | { readonly type: 'LEASE_CHECK' }
   | { readonly type: 'DEFRAGMENTED' }
   | LeaseForwardBody
   | LeaseAnswerBody;
 
 export interface Defrag {
-  /** The request that asked for it. */
+  /** ID of the request that started the defragmentation. */
   readonly id: string;
   readonly client: EntityId;
   readonly until: Micros;
-  /** What clients have asked for meanwhile, oldest first. */
+  /** Client requests that arrived during the defragmentation, oldest first. */
   readonly held: readonly RequestBody[];
 }
 
 export type MemberBody =
-  | Stamped
+  | StampedMessage
   | RequestBody
   | ResponseBody
   | DialBody
@@ -293,7 +341,7 @@ export type MemberBody =
   | { readonly type: 'ADVANCE' }
   | { readonly type: 'REQUEST_TIMEOUT'; readonly id: string }
   | { readonly type: 'READ_RETRY'; readonly id: string }
-  | KvOwnBody
+  | KvInternalBody
   | { readonly type: 'SNAPSHOT_TIMEOUT'; readonly peer: string }
   | { readonly type: 'REMOVED' }
   | { readonly type: 'LEAVE_TIMEOUT' }
@@ -319,21 +367,27 @@ export type MemberBody =
   | { readonly type: 'SLOW'; readonly disk: Micros | null }
   | { readonly type: 'FIRE'; readonly event: FireableEvent };
 
-/** What a client asks a member for. */
+/** A client's request to a member. */
 export interface RequestBody {
   readonly type: 'Request';
   readonly id: string;
   readonly client: EntityId;
   readonly operation: Operation;
-  /** When the client gives up (grpc-timeout): what has not been proposed by then never is. */
+  /**
+   * Time at which the client gives up (grpc-timeout). A request not proposed by then is never
+   * proposed.
+   */
   readonly deadline?: Micros;
 }
 
-/** A request about a lease that only the leader can answer, passed on to it (etcdserver v3_server.go, LeaseRenew). */
+/**
+ * A lease request forwarded to the leader, the only member that can answer it (etcdserver
+ * v3_server.go, LeaseRenew).
+ */
 export interface LeaseForwardBody {
   readonly type: 'LeaseForward';
   readonly id: string;
-  /** Who asks. */
+  /** The forwarding member. */
   readonly peer: string;
   readonly kv: Extract<LocalRequest, { op: 'leaseKeepAlive' | 'leaseTTL' }>;
 }
@@ -343,7 +397,7 @@ export interface LeaseAnswerBody {
   readonly response: LocalResponse;
 }
 
-/** The answer to a client. */
+/** A member's response to a client. */
 export interface ResponseBody {
   readonly type: 'Response';
   readonly id: string;
@@ -351,21 +405,24 @@ export interface ResponseBody {
   /** The value read (null = no such key), or null for a put. */
   readonly value: string | null;
   readonly revision: number;
-  /** The rest of its header: who has answered, in which term. Absent where the connection itself has failed. */
-  readonly by?: Identity | null;
+  /**
+   * The rest of the response header: the responding member and its term. Absent if the connection
+   * failed.
+   */
+  readonly by?: MemberIdentity | null;
   readonly term?: number;
   /** Verbatim error; '' when ok. */
   readonly error: string;
-  /** The whole answer to anything but a plain put or get. */
+  /** The full response to any request other than a plain put or get. */
   readonly response?: KvResponse | LocalResponse | undefined;
-  /** The error's code, where it has one. */
+  /** gRPC status code of the error, if it has one. */
   readonly grpc?: GrpcCode | undefined;
 }
-export type { Store } from './kv/types';
+export type { KvStore } from './kv/types';
 export type { WatchResponseBody };
 
-/** The working copy of one reaction: the state's fields may be replaced until it is over. */
-export interface MemberTurn {
+/** Mutable working copy of a member's state while it handles one event. */
+export interface MemberContext {
   readonly now: Micros;
   readonly event: EventId;
   member: MutableMember;
@@ -381,13 +438,13 @@ export interface EtcdSpec {
   readonly preset: 'etcd-3.5' | 'etcd-3.4' | 'paper';
   /** Voting members e1 … en, in ring order. */
   readonly members: readonly string[];
-  /** Members that start as learners; they stand after the voters. */
+  /** Members that start as learners. They follow the voters in the ring. */
   readonly learners: readonly string[];
-  /** One tick; a heartbeat each `heartbeatTicks`. */
+  /** Duration of one tick. The leader sends a heartbeat every `heartbeatTicks`. */
   readonly tick: Micros;
   readonly heartbeatTicks: number;
   readonly electionTicks: number;
-  /** Range of the drawn election timeout in ticks, both included. */
+  /** Inclusive range of the randomized election timeout, in ticks. */
   readonly timeoutTicks: { readonly min: number; readonly max: number };
   readonly fsync: LatencyModel;
   readonly preVote: boolean;
@@ -403,23 +460,23 @@ export interface EtcdSpec {
   };
   /** Bytes of entries in one append; 0 = one entry at a time. */
   readonly maxSizePerMessage: number;
-  /** Entries applied before a snapshot is taken, and kept behind it. */
+  /** Number of entries applied between snapshots, and number kept in the log after one. */
   readonly snapshotCount: number;
   readonly snapshotCatchUp: number;
   /** --quota-backend-bytes. */
   readonly quota: number;
   readonly strictReconfigCheck: boolean;
   readonly autoCompaction: AutoCompaction | null;
-  /** A history that all members hold, committed, when the run starts: [{term, count}]. */
+  /** Committed log entries that all members hold when the run starts. */
   readonly history: readonly {
     readonly term: number;
     readonly entries: number;
   }[];
-  /** How much of the history is already compacted into a snapshot (index). */
+  /** Index up to which `history` is already compacted into a snapshot. */
   readonly compacted: number;
 }
 export type Consistency = 'linearizable' | 'serializable' | 'leader-local';
-/** Events of the role chart that a member can meet without a message of somebody else. */
+/** Events of the role statechart that can be fired without a message from another member. */
 export const FIREABLE_EVENTS = [
   'TIMER_FIRED',
   'TIMEOUT_NOW',
@@ -434,17 +491,17 @@ export type RuleName =
   | 'persistBeforeAnswer'
   | 'oneVotePerTerm';
 
-/** One entry of a log as a bystander sees it. */
+/** View of one log entry. */
 export interface LogCell {
   readonly index: number;
   readonly term: number;
   readonly kind: 'empty' | 'write' | 'config';
-  /** What the entry says, e.g. `x=1`, `add e4`; empty for an empty entry. */
+  /** The entry's content, such as `x=1` or `add e4`; '' for an empty entry. */
   readonly label: string;
 }
 
-/** What the shape of a member shows; a stopped one shows that before anything else. */
-export type Appearance =
+/** The state that a member's shape shows. Stopped and paused take precedence over the role. */
+export type MemberAppearance =
   | 'leader'
   | 'follower'
   | 'precandidate'
@@ -461,13 +518,13 @@ export interface MemberView {
   readonly status: 'running' | 'stopped' | 'paused';
   /** Active state of the member's statechart. */
   readonly role: Role;
-  /** Has started after the founding, and lets no client in yet. */
+  /** True if the member started after bootstrap and does not accept clients yet. */
   readonly isJoining: boolean;
-  /** Its data directory is empty. */
+  /** True if the data directory is empty. */
   readonly isEmpty: boolean;
-  /** A restored directory that waits beside the one in use. */
+  /** Name of a restored data directory that is not in use yet. */
   readonly restoredTo?: string;
-  /** Why its process has ended by itself, verbatim; '' = it has not. */
+  /** The exact message with which the process exited by itself; '' if it has not. */
   readonly exit: string;
   readonly membership: 'voter' | 'learner' | 'outgoing' | 'none';
   readonly term: number;
@@ -481,18 +538,18 @@ export interface MemberView {
   readonly last: number;
   readonly lastTerm: number;
   readonly snapshot: { readonly index: number; readonly term: number };
-  /** The newest 64 entries at the most, ascending. */
+  /** The last 64 entries, ascending. */
   readonly log: readonly LogCell[];
-  /** Highest index on the member's own disk, and when a write under way will be done. */
+  /** Highest index on the member's disk, and the time at which the write in progress completes. */
   readonly durable: number;
   readonly syncingUntil: number | null;
-  /** How long each write takes by the hand of somebody, in microseconds; null = as usual. */
+  /** Duration of each disk write set by an action, in microseconds; null for normal latency. */
   readonly slowDisk: number | null;
   /** Election timer, absent for a leader or a member that may not campaign. */
   readonly timer: {
     readonly startedAt: number;
     readonly dueAt: number;
-    /** The drawn timeout and the longest possible one, in microseconds. */
+    /** The randomized timeout and its maximum, in microseconds. */
     readonly timeout: number;
     readonly timeoutMax: number;
   } | null;
@@ -501,14 +558,14 @@ export interface MemberView {
   readonly quorumCheck: {
     readonly startedAt: number;
     readonly dueAt: number;
-    /** Who answered since the last check, the leader included. */
+    /** Members that responded since the last check, including the leader. */
     readonly active: readonly string[];
     readonly needed: number;
     /** False when the check would fail if it happened now. */
     readonly passing: boolean;
   } | null;
   readonly transferee: string | null;
-  /** Since when it has led, resp. null. */
+  /** Time at which the member became leader; null if it is not the leader. */
   readonly leaderSince: number | null;
   /** Ballots that a (pre-)candidate has received, itself included. */
   readonly ballots: readonly {
@@ -534,25 +591,25 @@ export interface MemberView {
   }[];
 }
 
-/** An election as a lesson's picture needs it; it is in no frame, since it is known only from what was. */
+/** An election, for lesson figures. It is derived from the trace, so frames do not contain it. */
 export interface ElectionView {
   readonly kind: 'election';
   readonly id: string;
   readonly term: number;
-  /** How many have a vote, and how many votes make a leader. */
-  readonly places: number;
+  /** Number of voters, and the number of votes needed to win. */
+  readonly voterCount: number;
   readonly needed: number;
-  /** In the order in which they stood. */
+  /** Candidates in the order in which they campaigned. */
   readonly candidates: readonly {
-    /** Short names: its own, and of those who have voted for it, in the order in which it heard them. */
+    /** Short names of the candidate and of its voters, in the order in which the votes arrived. */
     readonly name: string;
     readonly votes: readonly string[];
     readonly isWon: boolean;
   }[];
 }
 
-/** The invariant lamp: dark while `violations` is empty. */
-export interface LampView {
+/** The invariant indicator, which is off while `violations` is empty. */
+export interface InvariantLampView {
   readonly kind: 'lamp';
   readonly violations: readonly {
     readonly invariant: string;

@@ -1,80 +1,89 @@
-import type { Deployment, KubeObject } from '../../kube/types';
-import { idOf } from '../apiserver/apiChanges';
-import { KINDS } from '../apiserver/kinds';
-import { storedObjects } from '../apiserver/objects';
-import type { Answers, Moment } from '../contract';
-import { membersIn, newestStore } from '../etcd/members';
-import type { ExportAsk, RehearsalAsk } from './cli/rehearsal';
-import { isCalled } from './sim/errands';
-import type { KubectlState, Running } from './types';
+/** kubectl's query handlers, and the view model of the `copies` figure. */
 
-/** An object as it lies in etcd, and the files into which people have read it. */
+import type { Deployment, KubeObject } from '../../kube/types';
+import { formatObjectId } from '../apiserver/apiChanges';
+import { KINDS } from '../apiserver/kinds';
+import { listStoredObjects } from '../apiserver/objects';
+import type { QueryContext, QueryHandlers } from '../contract';
+import { getNewestStore, listMembers } from '../etcd/members';
+import type { DryRunRequest, ExportRequest } from './cli/rehearsal';
+import { matchKindName } from './sim/errands';
+import type { KubectlState, RunningCommand } from './types';
+
+/** An object as stored in etcd, and the local files that it was saved to. */
 export interface CopiesView {
   readonly kind: 'copies';
   /** `deployment/default/web`. */
   readonly id: string;
   readonly type: string;
   readonly name: string;
-  /** Empty once it is deleted. */
-  readonly stored: Lines;
-  /** In the order of their names. */
-  readonly copies: readonly Copy[];
+  /** Empty once the object is deleted. */
+  readonly stored: ComparedFields;
+  /** Sorted by file name. */
+  readonly copies: readonly FileCopy[];
 }
 
-/** The few fields that one compares, its version first; '' = it is not written there. */
-export type Lines = Readonly<Record<string, string>>;
+/**
+ * The few fields that the figure compares, resourceVersion first. '' means the field is missing.
+ */
+export type ComparedFields = Readonly<Record<string, string>>;
 
-export interface Copy {
+export interface FileCopy {
   readonly file: string;
-  readonly lines: Lines;
-  /** As it was before anybody edited it. */
-  readonly read: Lines;
-  /** null = it has not been sent since it was last written. */
+  readonly lines: ComparedFields;
+  /** The fields before any edits. */
+  readonly read: ComparedFields;
+  /** Null if the file has not been sent since it last changed. */
   readonly sent: {
     readonly number: number;
     readonly state: 'waiting' | 'accepted' | 'refused';
-    /** Of a refusal: `409 Conflict`, and its message. */
+    /** For a rejected request, the status (`409 Conflict`) and its message. */
     readonly status: string;
     readonly message: string;
   } | null;
 }
 
-/** No lesson asks for it. */
-const forEditor = () => import('./cli/rehearsal');
+/** Loaded lazily, because no lesson uses the editor's queries. */
+const loadEditorQueries = () => import('./cli/rehearsal');
 
-export const answers = {
+export const queryHandlers = {
   kinds: ['kubectl'],
-  questions: {
-    rehearsal: async (moment: Moment, ask: RehearsalAsk) =>
-      (await forEditor()).rehearse(moment, ask),
-    exported: async (moment: Moment, ask: ExportAsk) => (await forEditor()).exported(moment, ask),
-    fieldTable: async (moment: Moment, _: object) => (await forEditor()).fieldTable(moment),
+  queries: {
+    rehearsal: async (context: QueryContext, request: DryRunRequest) =>
+      (await loadEditorQueries()).runDryRun(context, request),
+    exported: async (context: QueryContext, request: ExportRequest) =>
+      (await loadEditorQueries()).exportObjects(context, request),
+    fieldTable: async (context: QueryContext, _: object) =>
+      (await loadEditorQueries()).buildFieldTable(context),
   },
-  scenery(moment, { figure }) {
-    const view = figure === 'copies' ? copiesAt(moment) : null;
+  buildFigureViews(context, { figure }) {
+    const view = figure === 'copies' ? buildCopiesView(context) : null;
     return view === null ? [] : [['copies', view] as const];
   },
-} satisfies Answers;
+} satisfies QueryHandlers;
 
-/** Of the object that was asked for first; null = none was. */
-function copiesAt({ world }: Moment): CopiesView | null {
+/** Builds the view for the first object that was saved to a file; null if none was. */
+function buildCopiesView({ world }: QueryContext): CopiesView | null {
   // Only runs with Kubernetes have this figure.
   const { commands, files } = (world.entities.get('kubectl/kubectl') as { state: KubectlState })
     .state;
-  const named = commands.map(({ order }) => order).find((one) => one.verb === 'save')?.object;
-  const kind = KINDS.find(isCalled(named?.type ?? ''));
-  if (named === undefined || kind === undefined) return null;
-  const id = idOf(kind, named.namespace, named.name);
-  const isIt = (one: KubeObject) =>
-    one.kind === kind.kind && idOf(kind, one.metadata.namespace ?? '', one.metadata.name) === id;
-  const stored = storedObjects(newestStore(membersIn(world))).find(isIt);
+  const objectSelector = commands
+    .map(({ order }) => order)
+    .find((candidate) => candidate.verb === 'save')?.object;
+  const kind = KINDS.find(matchKindName(objectSelector?.type ?? ''));
+  if (objectSelector === undefined || kind === undefined) return null;
+  const id = formatObjectId(kind, objectSelector.namespace, objectSelector.name);
+  const isSameObject = (candidate: KubeObject) =>
+    candidate.kind === kind.kind &&
+    formatObjectId(kind, candidate.metadata.namespace ?? '', candidate.metadata.name) === id;
+  const stored = listStoredObjects(getNewestStore(listMembers(world))).find(isSameObject);
   const copies = [...files]
-    .filter(([, { read }]) => isIt(read))
+    .filter(([, { read }]) => isSameObject(read))
     .map(([file, { read, content }]) => ({
       file,
-      lines: linesOf(content),
-      read: linesOf(read),
-      sent: sentBy(
+      lines: getComparedFields(content),
+      read: getComparedFields(read),
+      sent: getSendStatus(
         commands.findLast(
           ({ order, input }) =>
             order.verb === 'replace' && order.file === file && input?.content === content,
@@ -85,15 +94,17 @@ function copiesAt({ world }: Moment): CopiesView | null {
     kind: 'copies',
     id,
     type: kind.kind,
-    name: named.name,
-    stored: stored === undefined ? {} : linesOf(stored),
+    name: objectSelector.name,
+    stored: stored === undefined ? {} : getComparedFields(stored),
     copies,
   };
 }
 
-/** An editor may have left anything of it. */
-function linesOf(object: object): Lines {
-  const { metadata, spec, data } = object as Partial<Deployment> & { readonly data?: Lines };
+/** An edited file may lack any field. */
+function getComparedFields(object: object): ComparedFields {
+  const { metadata, spec, data } = object as Partial<Deployment> & {
+    readonly data?: ComparedFields;
+  };
   const image = spec?.template?.spec?.containers?.[0]?.image;
   const fields = {
     resourceVersion: metadata?.resourceVersion ?? '',
@@ -108,7 +119,7 @@ function linesOf(object: object): Lines {
   );
 }
 
-function sentBy(command: Running | undefined): Copy['sent'] {
+function getSendStatus(command: RunningCommand | undefined): FileCopy['sent'] {
   if (command === undefined) return null;
   const { number, endedAt, failed, errors } = command;
   const { status, text = '' } = errors[0] ?? {};

@@ -1,6 +1,8 @@
-import type { Names } from '../contract';
+/** kubectl's entity names, event types and palette entry. */
 
-export const kubectlNames: Names = {
-  happenings: ['asked', 'typed', 'printed', 'ended', 'unanswered'],
+import type { ComponentMetadata } from '../contract';
+
+export const kubectlMetadata: ComponentMetadata = {
+  eventTypes: ['asked', 'typed', 'printed', 'ended', 'unanswered'],
   entities: { kubectl: ({ kube }) => (kube === null ? [] : ['kubectl']) },
 };

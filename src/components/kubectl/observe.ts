@@ -1,15 +1,21 @@
+/** Timeline descriptions, views and outcome values for kubectl. */
+
 import type { SimEvent } from '../../kernel/types';
-import type { Described, Seen } from '../contract';
-import { describeApi, flightOfApi } from '../kubeTalk';
-import type { Command, KubectlState, KubectlView, Running } from './types';
+import type { ComponentObserver, EventDescription } from '../contract';
+import { describeApiEvent, describeApiMessage } from '../kubeTalk';
+import type { KubectlCommand, KubectlState, KubectlView, RunningCommand } from './types';
 
-export const kubectlSeen: Seen = { kinds: ['kubectl'], describe, flight: flightOfApi };
+export const kubectlObserver: ComponentObserver = {
+  kinds: ['kubectl'],
+  describe: describeEvent,
+  describeMessage: describeApiMessage,
+};
 
-/** What it prints is what one sees of it. */
-function describe(event: SimEvent): Described {
+/** An event that prints output is labeled with that output. */
+function describeEvent(event: SimEvent): EventDescription {
   const printed = event.notes.filter(({ reason }) => reason === 'printed');
-  if (printed.length === 0) return describeApi(event, 'you');
-  // Notes of this kind have these fields.
+  if (printed.length === 0) return describeApiEvent(event, 'you');
+  // The cast is safe: `printed` notes always have these fields.
   const lines = printed.map(
     ({ data }) => data as { readonly line: string; readonly isError: boolean },
   );
@@ -21,23 +27,23 @@ function describe(event: SimEvent): Described {
   };
 }
 
-const views = new WeakMap<KubectlState['commands'], KubectlView>();
+const viewCache = new WeakMap<KubectlState['commands'], KubectlView>();
 
-export function viewKubectl(id: string, { commands }: KubectlState): KubectlView {
-  const known = views.get(commands);
-  if (known !== undefined) return known;
+export function toKubectlView(id: string, { commands }: KubectlState): KubectlView {
+  const cached = viewCache.get(commands);
+  if (cached !== undefined) return cached;
   const view: KubectlView = {
     kind: 'kubectl',
     id,
     name: 'kubectl',
-    commands: commands.map(commandOf),
+    commands: commands.map(toCommandView),
   };
-  views.set(commands, view);
+  viewCache.set(commands, view);
   return view;
 }
 
-/** Without what only kubectl itself needs. */
-export function commandOf(command: Running): Command {
+/** Drops the fields that only the simulation needs. */
+export function toCommandView(command: RunningCommand): KubectlCommand {
   const { number, line, since, endedAt, output, failed, said, exit, hasChanged } = command;
   return { number, line, since, endedAt, output, failed, ...(said && { said, exit, hasChanged }) };
 }
@@ -45,28 +51,28 @@ export function commandOf(command: Running): Command {
 export interface KubectlOutcome {
   readonly kubectl: {
     readonly commands: readonly CommandOutcome[];
-    /** How many have failed. */
+    /** Number of failed commands. */
     readonly failed: number;
-    /** The newest one. */
+    /** The latest command. */
     readonly last: CommandOutcome;
   };
 }
 
-/** `output` in one text, line by line. */
+/** `output` is the command's lines joined into one string. */
 interface CommandOutcome {
   readonly line: string;
   readonly output: string;
   readonly failed: boolean;
 }
 
-const NONE: CommandOutcome = { line: '', output: '', failed: false };
+const EMPTY_OUTCOME: CommandOutcome = { line: '', output: '', failed: false };
 
-export function outcomeOfKubectl(state: KubectlState): KubectlOutcome {
+export function getKubectlOutcome(state: KubectlState): KubectlOutcome {
   const commands = state.commands.map(({ line, output, failed }) => ({
     line,
     output: output.join('\n'),
     failed,
   }));
-  const failed = commands.filter((one) => one.failed).length;
-  return { kubectl: { commands, failed, last: commands.at(-1) ?? NONE } };
+  const failed = commands.filter((command) => command.failed).length;
+  return { kubectl: { commands, failed, last: commands.at(-1) ?? EMPTY_OUTCOME } };
 }

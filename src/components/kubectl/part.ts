@@ -1,45 +1,50 @@
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Component } from '../../kernel/types';
-import { connect } from '../../kube/client/apiClient';
-import type { ClusterWorld, SimPart } from '../contract';
-import { apiServersOf, certificate, type KubeSpec } from '../spec';
-import { outcomeOfKubectl, viewKubectl } from './observe';
-import { refusedObjects } from './refusals';
-import { fetchConsole, kubectlProcess } from './sim/kubectl';
+import { createConnection } from '../../kube/client/apiClient';
+import type { ClusterWorld, ComponentModule } from '../contract';
+import { createClientCertificate, getApiServerIds, type KubeSpec } from '../spec';
+import { getKubectlOutcome, toKubectlView } from './observe';
+import { findRejectedObjects } from './refusals';
+import { kubectlProcess, loadConsole } from './sim/kubectl';
 import type { KubectlState } from './types';
 
-/** kubectl, as the simulation knows it. */
-export const kubectl: SimPart = {
+/** The kubectl component module. */
+export const kubectl: ComponentModule = {
   kinds: ['kubectl'],
-  prepare: async (written) => {
-    if (JSON.stringify(written).includes('"do":"kubectl"')) await fetchConsole();
+  prepare: async (settings) => {
+    if (JSON.stringify(settings).includes('"do":"kubectl"')) await loadConsole();
   },
-  // Whoever is founded here has its state.
-  reacting: () => () => kubectlProcess as unknown as Component,
-  found: ({ kube }, seed) =>
-    kube === null ? [] : [{ id: 'kubectl/kubectl', state: stateOf(kube, seed), starts: true }],
+  // The cast is safe: the only entity created here has a `KubectlState`.
+  createResolver: () => () => kubectlProcess as unknown as Component,
+  bootstrap: ({ kube }, seed) =>
+    kube === null
+      ? []
+      : [{ id: 'kubectl/kubectl', state: createKubectlState(kube, seed), autoStart: true }],
   *view({ world }) {
     for (const [id, slot] of world.entities)
-      if (id.startsWith('kubectl/')) yield [id, viewKubectl(id, slot.state as KubectlState)];
+      if (id.startsWith('kubectl/')) yield [id, toKubectlView(id, slot.state as KubectlState)];
   },
-  outcome: ({ world }) => outcomeOfKubectl(stateIn(world)),
-  outcomeFrom: 'kubectl',
-  refused: (world, timeline) => refusedObjects(stateIn(world), timeline),
+  outcome: ({ world }) => getKubectlOutcome(getKubectlState(world)),
+  outcomeSourceKind: 'kubectl',
+  getRefusedInputs: (world, timeline) => findRejectedObjects(getKubectlState(world), timeline),
 };
 
-/** It is founded with every run that has this part. */
-function stateIn(world: ClusterWorld): KubectlState {
+/** The entity exists in every run that has this component. */
+function getKubectlState(world: ClusterWorld): KubectlState {
   return world.entities.get('kubectl/kubectl')?.state as KubectlState;
 }
 
-function stateOf(kube: KubeSpec, seed: number): KubectlState {
+function createKubectlState(kube: KubeSpec, seed: number): KubectlState {
   return {
     status: 'stopped',
     starts: 0,
     inbox: [],
     epoch: kube.epoch,
     seed,
-    connection: connect(certificate('kubernetes-admin', 'system:masters'), apiServersOf(kube)),
+    connection: createConnection(
+      createClientCertificate('kubernetes-admin', 'system:masters'),
+      getApiServerIds(kube),
+    ),
     spec: kube,
     objects: kube.objects,
     awaited: kube.cloud === undefined ? 0 : kube.kubelets.length,

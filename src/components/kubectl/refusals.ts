@@ -1,85 +1,99 @@
+/** Maps errors from applying a scenario's manifests back to their positions in the scenario. */
+
 import { canonicalJson } from '../../kernel/json';
-import type { Refused } from '../contract';
-import type { Deed } from '../dispatch';
-import { isOfConnection } from './sim/complaints';
-import { OBJECTS } from './sim/kubectl';
-import type { Complaint, KubectlState, Manifest } from './types';
+import type { RefusedInput } from '../contract';
+import type { AnyAction } from '../dispatch';
+import { isConnectionError } from './sim/complaints';
+import { SCENARIO_OBJECTS_FILE } from './sim/kubectl';
+import type { CommandError, KubectlState, Manifest } from './types';
 
-type Field = readonly (string | number)[];
+type FieldPath = readonly (string | number)[];
 
-/** What became of a document's objects that nobody took, with the place in the document where each is at fault. */
-export function refusedObjects(
+/**
+ * Lists the scenario's rejected objects, each with the path of the invalid field in the document.
+ */
+export function findRejectedObjects(
   { commands }: KubectlState,
-  timeline: readonly Deed[],
-): readonly Refused[] {
+  timeline: readonly AnyAction[],
+): readonly RefusedInput[] {
   return commands.flatMap(({ order, errors }) => {
     if (order.verb !== 'apply' || errors.length === 0) return [];
-    const place = order.file === OBJECTS ? ['objects'] : placeOf(order.objects, timeline);
-    if (place === null) return [];
-    return errors.filter(isOfObject).flatMap((complaint) =>
-      faultsOf(complaint).map(({ field, message }) => ({
-        path: [...place, complaint.task, ...field],
+    const basePath =
+      order.file === SCENARIO_OBJECTS_FILE ? ['objects'] : findApplyPath(order.objects, timeline);
+    if (basePath === null) return [];
+    return errors.filter(isObjectError).flatMap((error) =>
+      getFieldErrors(error).map(({ field, message }) => ({
+        path: [...basePath, error.task, ...field],
         message,
-        remedy: remedyOf(message),
+        remedy: getRemedy(message),
       })),
     );
   });
 }
 
-/** Where a document applies these objects; null = somebody else has. */
-function placeOf(objects: readonly Manifest[], timeline: readonly Deed[]): Field | null {
+/**
+ * Returns the path of the timeline action that applies these objects; null if they are not from the
+ * scenario.
+ */
+function findApplyPath(
+  objects: readonly Manifest[],
+  timeline: readonly AnyAction[],
+): FieldPath | null {
   const text = canonicalJson(objects);
-  const found = timeline.findIndex(
-    (deed) => deed.do === 'apply' && canonicalJson(deed.objects) === text,
+  const index = timeline.findIndex(
+    (action) => action.do === 'apply' && canonicalJson(action.objects) === text,
   );
-  return found < 0 ? null : ['timeline', found, 'objects'];
+  return index < 0 ? null : ['timeline', index, 'objects'];
 }
 
-/** Whether the object is at fault, and not the cluster of that moment. */
-function isOfObject({ status, text }: Complaint): boolean {
+/** Whether the error is caused by the object rather than by the cluster's current condition. */
+function isObjectError({ status, text }: CommandError): boolean {
   const { code = 0 } = status ?? {};
-  return status === null ? !isOfConnection(text) : code >= 400 && code < 500;
+  return status === null ? !isConnectionError(text) : code >= 400 && code < 500;
 }
 
-interface Fault {
-  readonly field: Field;
+interface FieldError {
+  readonly field: FieldPath;
   readonly message: string;
 }
 
-/** Every field that an error names, with the server's own words for it, or kubectl's; one without any is about the whole. */
-function faultsOf({ status, text }: Complaint): readonly Fault[] {
-  const message = status === null ? ownWordsOf(text) : (status.message ?? '');
+/**
+ * Lists every field that an error names, with the server's or kubectl's message. An error without
+ * fields applies to the whole object.
+ */
+function getFieldErrors({ status, text }: CommandError): readonly FieldError[] {
+  const message = status === null ? summarizeClientError(text) : (status.message ?? '');
   const { causes = [] } = status?.details ?? {};
-  // In front of all of them stands what is invalid.
-  const what = message.slice(0, message.indexOf(' is invalid: ') + ' is invalid: '.length);
+  // Each message is prefixed with the name of the invalid object.
+  const prefix = message.slice(0, message.indexOf(' is invalid: ') + ' is invalid: '.length);
   if (causes.length > 0)
     return causes.map((cause) => ({
-      field: pathOfField(cause.field ?? ''),
-      message: `${what}${cause.field}: ${cause.message}`,
+      field: parseFieldPath(cause.field ?? ''),
+      message: `${prefix}${cause.field}: ${cause.message}`,
     }));
-  const unknown = [...message.matchAll(/unknown field "([^"]+)"/g)];
-  // A Go struct's name stands before the way from the object's own top.
-  const typed = [...message.matchAll(/Go struct field \w+\.(\S+) of type/g)];
-  const found = [...unknown, ...typed].map(([, field = '']) => pathOfField(field));
-  return (found.length === 0 ? [[]] : found).map((field) => ({ field, message }));
+  const unknownFields = [...message.matchAll(/unknown field "([^"]+)"/g)];
+  // The Go struct name precedes the field's path from the object root.
+  const typeErrors = [...message.matchAll(/Go struct field \w+\.(\S+) of type/g)];
+  const paths = [...unknownFields, ...typeErrors].map(([, field = '']) => parseFieldPath(field));
+  return (paths.length === 0 ? [[]] : paths).map((field) => ({ field, message }));
 }
 
-/** What is wrong, in one line: without the object that it is about, and without where the file is. */
-function ownWordsOf(text: string): string {
+/** Reduces kubectl's own error to one line, without the object or the file location. */
+function summarizeClientError(text: string): string {
   const nameless = /: (resource name may not be empty)$/.exec(text);
   if (nameless !== null) return nameless[1] ?? '';
   const [line = ''] = text.split('\n');
   return line;
 }
 
-/** `spec.containers[0].image` as keys and positions; `data[a.b]` names a key of a map. */
-function pathOfField(field: string): Field {
-  return [...field.matchAll(/\[([^\]]*)\]|[^.[\]]+/g)].map(([whole, inside]) =>
-    inside === undefined ? whole : /^\d+$/.test(inside) ? Number(inside) : inside,
+/** Splits `spec.containers[0].image` into keys and indexes. `data[a.b]` names a map key. */
+function parseFieldPath(field: string): FieldPath {
+  return [...field.matchAll(/\[([^\]]*)\]|[^.[\]]+/g)].map(([segment, bracketed]) =>
+    bracketed === undefined ? segment : /^\d+$/.test(bracketed) ? Number(bracketed) : bracketed,
   );
 }
 
-function remedyOf(message: string): string {
+function getRemedy(message: string): string {
   if (/no matches for kind/.test(message))
     return 'leave it out, or apply it in the timeline, later than its CustomResourceDefinition';
   return /unknown field/.test(message)

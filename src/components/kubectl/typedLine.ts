@@ -1,70 +1,78 @@
-import type { Named, Order } from './types';
+/** Formats kubectl operations as command lines. */
 
-/** What errors call what is typed in and no file. */
+import type { KubectlOperation, ObjectSelector } from './types';
+
+/** The file name that errors use for standard input. */
 export const STDIN = 'STDIN';
 
-/** A command as one would type it. */
-export function lineOf(order: Order): string {
-  const { token, anonymous, user = anonymous && 'nobody', as, asGroups = [] } = order.by ?? {};
+/** Formats an operation as the user would type it. */
+export function formatCommandLine(operation: KubectlOperation): string {
+  const { token, anonymous, user = anonymous && 'nobody', as, asGroups = [] } = operation.by ?? {};
   const flags = [
     ...Object.entries({ token, user, as }),
-    ...asGroups.map((one) => ['as-group', one]),
+    ...asGroups.map((group) => ['as-group', group]),
   ];
-  const given = flags.flatMap(([name, value]) => (value === undefined ? [] : `--${name}=${value}`));
-  return [taskOf(order), ...given].join(' ');
+  const flagArgs = flags.flatMap(([name, value]) =>
+    value === undefined ? [] : `--${name}=${value}`,
+  );
+  return [formatOperation(operation), ...flagArgs].join(' ');
 }
 
-function taskOf(order: Order): string {
-  switch (order.verb) {
+function formatOperation(operation: KubectlOperation): string {
+  switch (operation.verb) {
     case 'shell':
       return '';
     case 'apply':
-      return `kubectl apply ${flagsOf(order)}-f ${order.file === STDIN ? '-' : order.file}`;
+      return `kubectl apply ${formatApplyFlags(operation)}-f ${operation.file === STDIN ? '-' : operation.file}`;
     case 'cordon':
     case 'uncordon':
-      return `kubectl ${order.verb} ${order.node}`;
+      return `kubectl ${operation.verb} ${operation.node}`;
     case 'drain': {
       const flags = [
-        order.ignoreDaemonSets && 'ignore-daemonsets',
-        order.deleteEmptyDirData && 'delete-emptydir-data',
-        order.force && 'force',
-        order.timeout > 0 && `timeout=${order.timeout}s`,
+        operation.ignoreDaemonSets && 'ignore-daemonsets',
+        operation.deleteEmptyDirData && 'delete-emptydir-data',
+        operation.force && 'force',
+        operation.timeout > 0 && `timeout=${operation.timeout}s`,
       ];
-      return `kubectl drain ${order.node}${flags.map((flag) => (flag ? ` --${flag}` : '')).join('')}`;
+      return `kubectl drain ${operation.node}${flags.map((flag) => (flag ? ` --${flag}` : '')).join('')}`;
     }
     case 'label':
     case 'taint':
-      return `kubectl ${order.verb} node ${order.node} ${order.changes.join(' ')}`;
+      return `kubectl ${operation.verb} node ${operation.node} ${operation.changes.join(' ')}`;
     case 'save':
-      return `kubectl get ${wordsOf(order.object)} -o yaml > ${order.file}`;
+      return `kubectl get ${formatObjectArgs(operation.object)} -o yaml > ${operation.file}`;
     case 'edit':
-      return `vi ${order.file}`;
+      return `vi ${operation.file}`;
     case 'replace':
-      return `kubectl replace -f ${order.file}`;
+      return `kubectl replace -f ${operation.file}`;
     case 'scale':
-      return `kubectl scale ${wordsOf(order.object)} --replicas=${order.replicas}`;
+      return `kubectl scale ${formatObjectArgs(operation.object)} --replicas=${operation.replicas}`;
     case 'setImage':
-      return `kubectl set image ${wordsOf(order.object)} ${order.container}=${order.image}`;
+      return `kubectl set image ${formatObjectArgs(operation.object)} ${operation.container}=${operation.image}`;
     case 'rollBack':
-      return `kubectl rollout undo ${wordsOf(order.object)}${order.toRevision === 0 ? '' : ` --to-revision=${order.toRevision}`}`;
+      return `kubectl rollout undo ${formatObjectArgs(operation.object)}${operation.toRevision === 0 ? '' : ` --to-revision=${operation.toRevision}`}`;
     case 'expose': {
-      const flags = Object.entries({ port: order.port, type: order.type, name: order.service });
-      const given = flags.map(([flag, value]) => (value ? ` --${flag}=${value}` : ''));
-      return `kubectl expose ${wordsOf(order.object)}${given.join('')}`;
+      const flags = Object.entries({
+        port: operation.port,
+        type: operation.type,
+        name: operation.service,
+      });
+      const flagArgs = flags.map(([flag, value]) => (value ? ` --${flag}=${value}` : ''));
+      return `kubectl expose ${formatObjectArgs(operation.object)}${flagArgs.join('')}`;
     }
     case 'delete': {
-      const { gracePeriod, cascade } = order;
+      const { gracePeriod, cascade } = operation;
       const grace = gracePeriod === null ? '' : ` --grace-period=${gracePeriod}`;
-      return `kubectl delete ${wordsOf(order.object)}${grace}${gracePeriod === 0 ? ' --force' : ''}${cascade ? ` --cascade=${cascade}` : ''}`;
+      return `kubectl delete ${formatObjectArgs(operation.object)}${grace}${gracePeriod === 0 ? ' --force' : ''}${cascade ? ` --cascade=${cascade}` : ''}`;
     }
   }
 }
 
-export function flagsOf({
+export function formatApplyFlags({
   serverSide,
   manager,
   force,
-}: Pick<Extract<Order, { verb: 'apply' }>, 'serverSide' | 'manager' | 'force'>) {
+}: Pick<Extract<KubectlOperation, { verb: 'apply' }>, 'serverSide' | 'manager' | 'force'>) {
   const flags = [
     serverSide && 'server-side',
     manager && `field-manager=${manager}`,
@@ -73,11 +81,11 @@ export function flagsOf({
   return flags.map((flag) => (flag ? `--${flag} ` : '')).join('');
 }
 
-function wordsOf({ type, name, namespace, selector, first }: Named): string {
-  const within = namespace === 'default' ? '' : ` -n ${namespace}`;
-  if (name !== '') return `${type} ${name}${within}`;
-  const chosen = selector === '' ? '' : ` -l ${selector}`;
+function formatObjectArgs({ type, name, namespace, selector, first }: ObjectSelector): string {
+  const namespaceFlag = namespace === 'default' ? '' : ` -n ${namespace}`;
+  if (name !== '') return `${type} ${name}${namespaceFlag}`;
+  const selectorFlag = selector === '' ? '' : ` -l ${selector}`;
   return first === null
-    ? `${type}${selector === '' ? ' --all' : chosen}${within}`
-    : `$(kubectl get ${type}${chosen}${within} -o name | head -${first})${within}`;
+    ? `${type}${selector === '' ? ' --all' : selectorFlag}${namespaceFlag}`
+    : `$(kubectl get ${type}${selectorFlag}${namespaceFlag} -o name | head -${first})${namespaceFlag}`;
 }

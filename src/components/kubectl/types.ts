@@ -1,47 +1,60 @@
+/** State, message and view types of the kubectl component. */
+
 import type { InferOutput } from 'valibot';
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { Micros } from '../../kernel/types';
 import type { WatchedChange } from '../../kube/api';
-import type { Ask, Connection } from '../../kube/client/apiClient';
+import type { ApiConnection, RequestOptions } from '../../kube/client/apiClient';
 import type { ProcessState } from '../../kube/daemon';
 import type { KubeObject, Status } from '../../kube/types';
-import type { speaker } from './schema';
+import type { identitySchema } from './schema';
 
-/** kubectl in the hand of whoever runs the cluster: each command is a process of its own and a few requests. */
+/**
+ * The state of the cluster administrator's kubectl. Each command is a separate process that makes a
+ * few requests.
+ */
 
 export interface KubectlState extends ProcessState {
-  readonly connection: Connection;
-  /** The cluster's `KubeSpec`, which knows this file: the console remarks on what it does not model. */
+  readonly connection: ApiConnection;
+  /**
+   * The cluster's `KubeSpec`, untyped to avoid an import cycle. The console uses it to warn about
+   * unmodeled features.
+   */
   readonly spec: object;
-  /** What is applied as soon as the API server answers. */
+  /** Manifests to apply as soon as the API server is serving. */
   readonly objects: readonly Manifest[];
-  /** Nodes that a cloud has to open before that. */
+  /** Number of nodes that the cloud provider must initialize before the manifests are applied. */
   readonly awaited: number;
-  /** In the order in which they were typed. */
-  readonly commands: readonly Running[];
-  /** What `kubectl get -o yaml` has written, by the names of the files. */
+  /** All commands, in the order they were typed. */
+  readonly commands: readonly RunningCommand[];
+  /** Output of `kubectl get -o yaml`, by file name. */
   readonly files: SortedMap<SavedFile>;
-  /** The console's files by their paths. */
+  /** The console's files, by path. */
   readonly texts: SortedMap<string>;
 }
 
 export interface SavedFile {
   readonly read: KubeObject;
-  /** The same, after whatever was edited. */
+  /** The object after any edits. */
   readonly content: Manifest;
 }
 
-/** An object as a file has it: nobody has looked at it yet. */
+/** An unvalidated object from a file. */
 export type Manifest = Readonly<Record<string, unknown>>;
 
-/** What is done with it. */
+/** The messages that kubectl handles. */
 export type KubectlBody =
-  | { readonly type: 'ASK'; readonly ask: Ask }
-  /** So many callers at once, each so often in a row. */
-  | { readonly type: 'FLOOD'; readonly ask: Ask; readonly callers: number; readonly rounds: number }
-  /** `request` = id of the one that nobody reads any more. */
+  | { readonly type: 'ASK'; readonly ask: RequestOptions }
+  /** `callers` concurrent callers each send the request `rounds` times in a row. */
+  | {
+      readonly type: 'FLOOD';
+      readonly ask: RequestOptions;
+      readonly callers: number;
+      readonly rounds: number;
+    }
+  /** `request` is the id of the request to close. */
   | { readonly type: 'HANG_UP'; readonly request: string }
-  /** A line of the console, with the files that come to be there first. */
+  /** A console line, with files to create before it runs. */
   | {
       readonly type: 'TYPE';
       readonly line: string;
@@ -49,15 +62,15 @@ export type KubectlBody =
       readonly stdin?: string | undefined;
     }
   | { readonly type: 'INTERRUPT' }
-  | { readonly type: 'RUN'; readonly order: Order };
+  | { readonly type: 'RUN'; readonly order: KubectlOperation };
 
-/** Who speaks, where it is not the cluster's administrator. */
-export type Speaker = InferOutput<typeof speaker>;
+/** The identity that a command uses instead of the cluster administrator's. */
+export type ClientIdentity = InferOutput<typeof identitySchema>;
 
-/** What stands behind `kubectl`. */
-export type Order = Task & { readonly by?: Speaker };
-type Task =
-  /** A line of the console: `job` has the rest. */
+/** A parsed kubectl command. */
+export type KubectlOperation = OperationSpec & { readonly by?: ClientIdentity };
+type OperationSpec =
+  /** A console line; the details are in `job`. */
   | { readonly verb: 'shell' }
   | {
       readonly verb: 'apply';
@@ -71,32 +84,32 @@ type Task =
     }
   | {
       readonly verb: 'delete';
-      readonly object: Named;
-      /** null = what the object says of itself; 0 = at once. In seconds. */
+      readonly object: ObjectSelector;
+      /** In seconds. Null uses the object's own grace period; 0 deletes immediately. */
       readonly gracePeriod: number | null;
       readonly cascade?: 'background' | 'foreground' | 'orphan' | undefined;
     }
-  | { readonly verb: 'save'; readonly object: Named; readonly file: string }
+  | { readonly verb: 'save'; readonly object: ObjectSelector; readonly file: string }
   | { readonly verb: 'edit'; readonly file: string; readonly patch: Manifest }
   | { readonly verb: 'replace'; readonly file: string }
-  | { readonly verb: 'scale'; readonly object: Named; readonly replicas: number }
+  | { readonly verb: 'scale'; readonly object: ObjectSelector; readonly replicas: number }
   | {
       readonly verb: 'setImage';
-      readonly object: Named;
+      readonly object: ObjectSelector;
       readonly container: string;
       readonly image: string;
     }
   | {
       readonly verb: 'expose';
-      readonly object: Named;
+      readonly object: ObjectSelector;
       /** `--port`, `--type`, `--name`. */
       readonly port?: number | undefined;
       readonly type?: string | undefined;
       readonly service?: string | undefined;
     }
-  /** 0 = the one before the newest. */
-  | { readonly verb: 'rollBack'; readonly object: Named; readonly toRevision: number }
-  /** Each change as it is typed: `disk=ssd`, `repair:NoSchedule`; with `-` at its end it is taken off. */
+  /** A `toRevision` of 0 means the previous revision. */
+  | { readonly verb: 'rollBack'; readonly object: ObjectSelector; readonly toRevision: number }
+  /** Each change as typed: `disk=ssd`, `repair:NoSchedule`. A trailing `-` removes it. */
   | { readonly verb: 'label' | 'taint'; readonly node: string; readonly changes: readonly string[] }
   | { readonly verb: 'cordon' | 'uncordon'; readonly node: string }
   | {
@@ -105,119 +118,130 @@ type Task =
       readonly ignoreDaemonSets: boolean;
       readonly deleteEmptyDirData: boolean;
       readonly force: boolean;
-      /** In seconds; 0 = none. */
+      /** In seconds; 0 means no timeout. */
       readonly timeout: number;
     };
 
-/** How far a drain has come. Times are seconds that it has slept. */
-export interface Draining {
+/** Progress of a drain. Times are in seconds slept so far. */
+export interface DrainProgress {
   readonly slept: number;
-  readonly pods: readonly Leaving[];
-  /** Of the pods that it has given up. */
+  readonly pods: readonly EvictingPod[];
+  /** Errors for the pods that the drain gave up on. */
   readonly errors: readonly string[];
 }
 
-export interface Leaving {
+export interface EvictingPod {
   readonly namespace: string;
   readonly name: string;
   readonly uid: string;
-  /** Its end is waited for; until then its eviction is asked for. */
+  /**
+   * True once the eviction is accepted and the drain waits for deletion; until then it retries the
+   * eviction.
+   */
   readonly isEvicted: boolean;
   readonly due: number;
 }
 
-/** Objects as one names them on the command line. */
-export interface Named {
+/** Selects objects as on the command line. */
+export interface ObjectSelector {
   /** `pod`, `pods`, `po`, `deployments.apps`. */
   readonly type: string;
-  /** '' = all that the selector chooses. */
+  /** '' selects every object that matches `selector`. */
   readonly name: string;
   readonly namespace: string;
-  /** `app=web`; '' = all of them. */
+  /** A label selector such as `app=web`; '' matches all. */
   readonly selector: string;
-  /** Only so many, in the order of their names; null = all. */
+  /** Limits the selection to the first n objects by name; null means all. */
   readonly first: number | null;
 }
 
-export interface Command {
+export interface KubectlCommand {
   readonly number: number;
-  /** As one would type it: `kubectl delete pod web-1`. */
+  /** The command as typed: `kubectl delete pod web-1`. */
   readonly line: string;
   readonly since: Micros;
-  /** null = it is not done yet. */
+  /** Null while the command is running. */
   readonly endedAt: Micros | null;
-  /** What it has printed so far, verbatim. */
+  /** The lines printed so far. */
   readonly output: readonly string[];
   readonly failed: boolean;
-  /** Of a line of the console: the same piece by piece, its exit code, and whether the server has taken a write of it. */
-  readonly said?: readonly Said[] | undefined;
+  /**
+   * Console lines only: the output in chunks (`said`), the exit code, and whether the server
+   * accepted a write.
+   */
+  readonly said?: readonly OutputChunk[] | undefined;
   readonly exit?: number | undefined;
   readonly hasChanged?: boolean | undefined;
 }
 
-/** A text with its newlines, on standard output or standard error. */
-export interface Said {
+/** Text written to stdout or stderr, including newlines. */
+export interface OutputChunk {
   readonly text: string;
   readonly isError: boolean;
 }
 
-/** What a line of the console needs until it has ended. */
-export interface Job {
-  /** The files when it began. */
+/**
+ * The state of a console line while it runs. `heard` holds the results received so far, with their
+ * times.
+ */
+export interface ShellJob {
+  /** The files when the line started. */
   readonly texts: SortedMap<string>;
   readonly stdin: string | undefined;
-  readonly responses: readonly (readonly [Micros, Heard])[];
-  /** The request of its watch; '' = none. */
+  readonly responses: readonly (readonly [Micros, RequestResult])[];
+  /** Request id of the line's watch; '' if there is none. */
   readonly stream: string;
-  /** The server has taken it. */
+  /** The server has accepted the watch. */
   readonly isOpen?: boolean;
   readonly unread: readonly (readonly WatchedChange[] | 'closed')[];
-  /** It waits for what its watch says. */
+  /** The line is waiting for a watch event. */
   readonly isListening: boolean;
 }
 
-/** A command with what it needs to go on. */
-export interface Running extends Command {
-  readonly order: Order;
-  readonly job?: Job;
-  /** The saved file that it names, as that was when it was typed. */
+/** A command with the state that it needs to continue. */
+export interface RunningCommand extends KubectlCommand {
+  readonly order: KubectlOperation;
+  readonly job?: ShellJob;
+  /** The saved file that the command names, as it was when the command was typed. */
   readonly input?: SavedFile;
-  /** Which of its errands it is at; `apply` has one for each object. */
+  /** Index of the current task; `apply` has one task per object. */
   readonly task: number;
-  /** What the errand before has left to this one. */
-  readonly left?: Draining;
-  /** What this errand has heard so far. */
-  readonly responses: readonly Heard[];
-  /** What was printed before this errand. */
+  /** State carried over from the previous task. */
+  readonly left?: DrainProgress;
+  /** The results that the current task has received so far. */
+  readonly responses: readonly RequestResult[];
+  /** The lines printed before the current task. */
   readonly printed: readonly string[];
-  /** Told at the end, together. */
-  readonly errors: readonly Complaint[];
+  /** Errors collected so far; they are printed together at the end. */
+  readonly errors: readonly CommandError[];
 }
 
-/** How a request went, or a stretch of waiting. */
-export interface Heard {
-  /** 0 = there was no answer, and `error` says why. */
+/** The result of a request or of a wait. */
+export interface RequestResult {
+  /** The HTTP status, or 0 if there was no response, in which case `error` says why. */
   readonly code: number;
   readonly body: unknown;
   readonly error: string;
   readonly warnings: readonly string[];
 }
 
-/** Why an errand has failed: a refusal by the server, or kubectl's own words. */
-export interface Complaint {
+/**
+ * Why a task failed: a Status from the server, or kubectl's own message. `errand` is the index of
+ * the task.
+ */
+export interface CommandError {
   readonly task: number;
-  /** `error when creating "web.yaml"`; '' = the message stands alone. */
+  /** A prefix such as `error when creating "web.yaml"`, or ''. */
   readonly context: string;
   readonly status: Status | null;
-  /** Without a status. */
+  /** The message, if there is no status. */
   readonly text: string;
 }
 
-/** As a bystander sees it. */
 export interface KubectlView {
   readonly kind: 'kubectl';
   /** `kubectl/kubectl`. */
   readonly id: string;
   readonly name: string;
-  readonly commands: readonly Command[];
+  readonly commands: readonly KubectlCommand[];
 }

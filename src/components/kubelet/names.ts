@@ -1,12 +1,14 @@
-import type { Names } from '../contract';
+/** Entity names, event types and lane labels that kubelets contribute to scenarios and search. */
 
-const names: NonNullable<Names['entities']>[string] = ({ kube }) =>
+import type { ComponentMetadata } from '../contract';
+
+const getNodeNames: NonNullable<ComponentMetadata['entities']>[string] = ({ kube }) =>
   kube?.kubelets.map(({ name }) => name) ?? [];
 
-export const kubeletNames: Names = {
-  entities: { kubelet: names },
-  processes: { kubelet: names },
-  machines: names,
-  happenings: ['reported', 'podWorker', 'orphan', 'PodQuestion', 'PodAnswer', 'roundTrip'],
+export const kubeletNames: ComponentMetadata = {
+  entities: { kubelet: getNodeNames },
+  processes: { kubelet: getNodeNames },
+  hosts: getNodeNames,
+  eventTypes: ['reported', 'podWorker', 'orphan', 'PodQuestion', 'PodAnswer', 'roundTrip'],
   laneIds: ['nodes'],
 };

@@ -1,35 +1,44 @@
 import type { Body, SimEvent } from '../../kernel/types';
-import type { Described, FlightWords, Seen } from '../contract';
-import { short } from '../explanation';
-import { describeApi, flightOfApi } from '../kubeTalk';
+import type { ComponentObserver, EventDescription, MessageDescription } from '../contract';
+import { getShortName } from '../explanation';
+import { describeApiEvent, describeApiMessage } from '../kubeTalk';
 import type { PodMessage } from './types';
 
-/** What happens on nodes, in the words of the timeline: the kubelet's own Events, verbatim. */
-export const kubeletSeen: Seen = { kinds: ['kubelet', 'fleet'], describe, flight };
+/** Describes node events for the timeline, using the kubelet's own Events verbatim. */
+export const kubeletObserver: ComponentObserver = {
+  kinds: ['kubelet', 'fleet'],
+  describe,
+  describeMessage: describeInFlightMessage,
+};
 
-function isOfPods(body: Body): body is PodMessage {
+function isPodMessage(body: Body): body is PodMessage {
   return body.type === 'PodQuestion' || body.type === 'PodAnswer';
 }
 
-function wayOf({ type, pod, peer }: PodMessage): string {
-  return (type === 'PodQuestion' ? [pod, peer] : [peer, pod]).map(short).join('→');
+function formatRoute({ type, pod, peer }: PodMessage): string {
+  return (type === 'PodQuestion' ? [pod, peer] : [peer, pod]).map(getShortName).join('→');
 }
 
-function flight(body: Body): FlightWords | null {
-  if (!isOfPods(body)) return flightOfApi(body);
-  return { type: body.type, term: 0, label: wayOf(body), reject: false };
+function describeInFlightMessage(body: Body): MessageDescription | null {
+  if (!isPodMessage(body)) return describeApiMessage(body);
+  return { type: body.type, term: 0, label: formatRoute(body), reject: false };
 }
 
-function describe(event: SimEvent): Described {
+function describe(event: SimEvent): EventDescription {
   const { body, at } = event;
-  if (isOfPods(body)) {
-    const isAnswer = body.type === 'PodAnswer';
-    const label = `${wayOf(body)}${isAnswer ? ` after ${(at - body.askedAt) / 1_000} ms` : ''}`;
-    return { lane: 'nodes', shape: isAnswer ? 'response' : 'request', label, visible: isAnswer };
+  if (isPodMessage(body)) {
+    const isResponse = body.type === 'PodAnswer';
+    const label = `${formatRoute(body)}${isResponse ? ` after ${(at - body.askedAt) / 1_000} ms` : ''}`;
+    return {
+      lane: 'nodes',
+      shape: isResponse ? 'response' : 'request',
+      label,
+      visible: isResponse,
+    };
   }
-  const said = event.notes.filter(({ reason }) => reason === 'reported').at(-1);
-  if (said === undefined) return describeApi(event, 'nodes');
-  const { type, message, object } = said.data as {
+  const lastReport = event.notes.filter(({ reason }) => reason === 'reported').at(-1);
+  if (lastReport === undefined) return describeApiEvent(event, 'nodes');
+  const { type, message, object } = lastReport.data as {
     readonly type: string;
     readonly message: string;
     readonly object: string;
@@ -37,7 +46,7 @@ function describe(event: SimEvent): Described {
   return {
     lane: 'nodes',
     shape: type === 'Warning' ? 'error' : 'decision',
-    label: `${short(event.to)} ${short(object)}: ${message}`,
+    label: `${getShortName(event.to)} ${getShortName(object)}: ${message}`,
     visible: true,
   };
 }

@@ -1,17 +1,28 @@
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Component } from '../../kernel/types';
-import { connect } from '../../kube/client/apiClient';
-import { recorder } from '../../kube/client/recorder';
-import { milliValueOf } from '../../kube/quantity';
-import type { ClusterWorld, SimPart } from '../contract';
-import { requestsOf } from '../scheduler/sim/podRequests';
-import { apiServersOf, certificate, type KubeSpec, nearestServer } from '../spec';
-import { newMachine } from './sim/containerd';
-import { FLEET, FLEET_BEYOND, fleet, NEW_FLEET, ofFleet } from './sim/fleet';
-import { kubeletProcess, rented } from './sim/kubelet';
-import { NEW_NODE } from './sim/nodeStatus';
-import { NO_PRESSURE } from './sim/pressure';
-import { cpuUse, memoryUse, sumOf } from './sim/usage';
+import { createConnection } from '../../kube/client/apiClient';
+import { createRecorder } from '../../kube/client/recorder';
+import { toMilliValue } from '../../kube/quantity';
+import type { ClusterWorld, ComponentModule } from '../contract';
+import { getPodRequests } from '../scheduler/sim/podRequests';
+import {
+  createClientCertificate,
+  getApiServerIds,
+  getNearestApiServerIndex,
+  type KubeSpec,
+} from '../spec';
+import { createHostState } from './sim/containerd';
+import {
+  FLEET_ID,
+  FLEET_THRESHOLD_NODES,
+  fleetComponent,
+  INITIAL_FLEET_STATE,
+  withBatchedTimers,
+} from './sim/fleet';
+import { kubeletProcess, withCloudPowerReports } from './sim/kubelet';
+import { INITIAL_NODE_STATUS_STATE } from './sim/nodeStatus';
+import { INITIAL_EVICTION_STATE } from './sim/pressure';
+import { computePodCpu, getPodMemoryBytes, sumBy } from './sim/usage';
 import {
   type KubeletSpec,
   type KubeletState,
@@ -19,115 +30,123 @@ import {
   type NodePodView,
   type PodWorker,
   type RuntimePod,
-  ZONE,
+  ZONE_LABEL,
 } from './types';
 
-/** The nodes' kubelets, as the simulation knows them. */
-export const kubelet: SimPart = {
-  kinds: ['kubelet', FLEET],
-  reacting: ({ kube }) => {
-    const own = kube?.cloud ? rented(kubeletProcess) : kubeletProcess;
-    const one = hasFleet(kube) ? ofFleet(own) : own;
-    // Each is founded with the state that it needs.
-    return (id) => (id === FLEET ? fleet : one) as unknown as Component;
+/** Component module of the kubelets. */
+export const kubelet: ComponentModule = {
+  kinds: ['kubelet', FLEET_ID],
+  createResolver: ({ kube }) => {
+    const baseProcess = kube?.cloud ? withCloudPowerReports(kubeletProcess) : kubeletProcess;
+    const item = hasFleet(kube) ? withBatchedTimers(baseProcess) : baseProcess;
+    // The cast is safe because each entity is bootstrapped with the matching state.
+    return (id) => (id === FLEET_ID ? fleetComponent : item) as unknown as Component;
   },
-  found: ({ kube }, seed) => {
+  bootstrap: ({ kube }, seed) => {
     const neighbours = kube?.kubelets.map(({ name }) => name) ?? [];
     const kubelets = (kube?.kubelets ?? []).map((spec, i) => ({
       id: `kubelet/${spec.name}`,
-      state: { ...stateOf(spec, kube as KubeSpec, seed, i), neighbours }, // there are nodes only then
-      starts: !spec.joinsLater,
-      isOfFleet: hasFleet(kube),
+      state: { ...createInitialState(spec, kube as KubeSpec, seed, i), neighbours }, // nodes exist only when kube is defined
+      autoStart: !spec.joinsLater,
+      isFleetMember: hasFleet(kube),
     }));
     return hasFleet(kube)
-      ? [...kubelets, { id: FLEET, state: NEW_FLEET, starts: false }]
+      ? [...kubelets, { id: FLEET_ID, state: INITIAL_FLEET_STATE, autoStart: false }]
       : kubelets;
   },
-  machineOf: (id) => (id === FLEET ? null : id.slice(id.indexOf('/') + 1)),
+  getHost: (id) => (id === FLEET_ID ? null : id.slice(id.indexOf('/') + 1)),
   *view({ world, at }) {
     for (const [id, slot] of world.entities)
-      if (id.startsWith('kubelet/')) yield [id, viewKubelet(id, slot.state as KubeletState, at)];
+      if (id.startsWith('kubelet/'))
+        yield [id, buildKubeletView(id, slot.state as KubeletState, at)];
   },
   outcome: ({ world, at }) => ({
     get machines() {
       return Object.fromEntries(
-        kubeletsIn(world).map((one) => [one.spec.name, outcomeOf(one, at)]),
+        getKubeletStates(world).map((item) => [item.spec.name, getHostUsage(item, at)]),
       );
     },
     get reallyRunning() {
-      return runningIn(kubeletsIn(world), at);
+      return countRunningPods(getKubeletStates(world), at);
     },
     get fullestZone() {
       const counts = new Map<string, number>();
-      for (const { spec, machine } of kubeletsIn(world)) {
-        const zone = spec.labels[ZONE];
+      for (const { spec, machine } of getKubeletStates(world)) {
+        const zone = spec.labels[ZONE_LABEL];
         if (zone !== undefined) counts.set(zone, (counts.get(zone) ?? 0) + machine.pods.size);
       }
       return [...counts].sort(([, a], [, b]) => b - a)[0]?.[0] ?? '';
     },
   }),
-  outcomeFrom: 'kubelet',
+  outcomeSourceKind: 'kubelet',
 };
 
 function hasFleet(kube: KubeSpec | null): boolean {
-  return (kube?.kubelets.length ?? 0) > FLEET_BEYOND;
+  return (kube?.kubelets.length ?? 0) > FLEET_THRESHOLD_NODES;
 }
 
-function kubeletsIn({ entities }: ClusterWorld): KubeletState[] {
+function getKubeletStates({ entities }: ClusterWorld): KubeletState[] {
   return [...entities].flatMap(([id, { state }]) =>
     id.startsWith('kubelet/') ? (state as KubeletState) : [],
   );
 }
 
-/** What really goes on on a machine, whatever the API server believes. In processors and bytes. */
-function outcomeOf(state: KubeletState, at: number) {
+/** Returns a host's real usage in cores and bytes, regardless of what the API server reports. */
+function getHostUsage(state: KubeletState, at: number) {
   const { machine, workers, spec } = state;
-  const cpuOf = cpuUse(state, at);
+  const getCpuUsage = computePodCpu(state, at);
   const pods = [...machine.pods.values()];
-  const requestOf = (worker?: PodWorker) =>
+  const getCpuRequest = (worker?: PodWorker) =>
     worker === undefined || worker.chart.value === 'terminated'
       ? 0
-      : (requestsOf(worker.pod).requests.cpu ?? 0);
-  const capacity = milliValueOf(spec.capacity.cpu);
-  const used = sumOf(pods, (pod) => cpuOf(pod).used);
-  const requested = sumOf([...workers.values()], requestOf);
+      : (getPodRequests(worker.pod).requests.cpu ?? 0);
+  const capacity = toMilliValue(spec.capacity.cpu);
+  const used = sumBy(pods, (pod) => getCpuUsage(pod).used);
+  const requested = sumBy([...workers.values()], getCpuRequest);
   return {
     isOff: machine.offSince !== null,
     cpu: {
       used: used / 1_000,
-      // Cut, not rounded, as by `kubectl top`.
+      // Truncated rather than rounded, as in `kubectl top`.
       percent: Math.floor((used * 100) / Math.max(1, capacity)),
       requested: requested / 1_000,
       free: (capacity - requested) / 1_000,
     },
     pods: pods.map((pod) => ({
       name: pod.name,
-      cpu: { used: cpuOf(pod).used / 1_000, requested: requestOf(workers.get(pod.uid)) / 1_000 },
-      memory: memoryUse(machine, pod, at),
+      cpu: {
+        used: getCpuUsage(pod).used / 1_000,
+        requested: getCpuRequest(workers.get(pod.uid)) / 1_000,
+      },
+      memory: getPodMemoryBytes(machine, pod, at),
     })),
   };
 }
 
-/** Pods of which a container runs, in all and by label. Only a kubelet that runs knows their labels. */
-function runningIn(kubelets: readonly KubeletState[], at: number) {
+/**
+ * Counts pods with a running container, in total and by label. Labels are known only to a running
+ * kubelet.
+ */
+function countRunningPods(kubelets: readonly KubeletState[], at: number) {
   const running = { total: 0, labels: {} as Record<string, number> };
   for (const { machine, workers } of kubelets)
     for (const { uid, containers } of machine.pods.values()) {
-      const runs = machine.offSince === null && containers.some(({ end }) => !end || end.at > at);
-      running.total += Number(runs);
+      const isRunning =
+        machine.offSince === null && containers.some(({ end }) => !end || end.at > at);
+      running.total += Number(isRunning);
       for (const pair of Object.entries(workers.get(uid)?.pod.metadata.labels ?? {}))
-        running.labels[pair.join('=')] = (running.labels[pair.join('=')] ?? 0) + Number(runs);
+        running.labels[pair.join('=')] = (running.labels[pair.join('=')] ?? 0) + Number(isRunning);
     }
   return running;
 }
 
-function stateOf(
+function createInitialState(
   spec: KubeletSpec,
   kube: KubeSpec,
   seed: number,
   position: number,
 ): Omit<KubeletState, 'neighbours'> {
-  const user = certificate(`system:node:${spec.name}`, 'system:nodes');
+  const user = createClientCertificate(`system:node:${spec.name}`, 'system:nodes');
   return {
     status: 'stopped',
     starts: 0,
@@ -136,15 +155,19 @@ function stateOf(
     epoch: kube.epoch,
     seed,
     release: kube.release,
-    ...addressesOf(position),
+    ...getNodeAddresses(position),
     ...(kube.cloud && { isInCloud: true }),
     ...(/^[1t]/i.test(kube.controllers.line['allocate-node-cidrs'] ?? '') && { podRange: '' }),
-    connection: connect(user, apiServersOf(kube), nearestServer(kube, spec.name, position)),
-    recorder: recorder({ component: 'kubelet', host: spec.name }),
-    machine: newMachine(spec),
+    connection: createConnection(
+      user,
+      getApiServerIds(kube),
+      getNearestApiServerIndex(kube, spec.name, position),
+    ),
+    recorder: createRecorder({ component: 'kubelet', host: spec.name }),
+    machine: createHostState(spec),
     startedAt: 0,
-    node: NEW_NODE,
-    pressure: NO_PRESSURE,
+    node: INITIAL_NODE_STATUS_STATE,
+    pressure: INITIAL_EVICTION_STATE,
     workers: SortedMap.of(),
     fetched: {},
     ...(kube.storage && kube.storage.driver !== 'local' && { storage: kube.storage.driver }),
@@ -156,8 +179,8 @@ function stateOf(
   };
 }
 
-/** Machines count from 10.0.0.11; each has 256 addresses for its pods, from 10.244.1.0 on. */
-export function addressesOf(position: number): Pick<KubeletState, 'address' | 'podRange'> {
+/** Host addresses start at 10.0.0.11. Each host has 256 pod addresses, starting at 10.244.1.0. */
+export function getNodeAddresses(position: number): Pick<KubeletState, 'address' | 'podRange'> {
   const [host, range] = [position + 11, position + 1];
   return {
     address: `10.0.${host >> 8}.${host & 255}`,
@@ -165,29 +188,30 @@ export function addressesOf(position: number): Pick<KubeletState, 'address' | 'p
   };
 }
 
-const views = new WeakMap<KubeletState, { readonly at: number; readonly view: KubeletView }>();
+const viewCache = new WeakMap<KubeletState, { readonly at: number; readonly view: KubeletView }>();
 
-/** `at` = the instant: containers end by themselves. */
-export function viewKubelet(id: string, state: KubeletState, at: number): KubeletView {
-  const known = views.get(state);
-  if (known !== undefined && (known.at === at || !changes(state, known.at, at))) return known.view;
+/** The view depends on the instant `at`, because containers exit without an event. */
+export function buildKubeletView(id: string, state: KubeletState, at: number): KubeletView {
+  const cached = viewCache.get(state);
+  if (cached !== undefined && (cached.at === at || !hasContainerExitBetween(state, cached.at, at)))
+    return cached.view;
   const { spec, status, machine, workers } = state;
-  const cpuOf = cpuUse(state, at);
+  const getCpuUsage = computePodCpu(state, at);
   const view: KubeletView = {
     kind: 'kubelet',
     id,
     name: spec.name,
     status,
     isOff: machine.offSince !== null,
-    zone: machine.boots === 0 ? '' : (spec.labels[ZONE] ?? ''),
+    zone: machine.boots === 0 ? '' : (spec.labels[ZONE_LABEL] ?? ''),
     pods: [...machine.pods.values()].map((pod) => ({
-      ...viewPod(
+      ...buildNodePodView(
         pod,
         workers.get(pod.uid) ?? null,
         machine.offSince ?? at,
         machine.offSince !== null,
       ),
-      cpu: cpuOf(pod),
+      cpu: getCpuUsage(pod),
       answer: pod.answer ?? null,
       ...((pod.fault || pod.containers.some(({ healthy, end }) => healthy && !end)) && {
         isAfflicted: true as const,
@@ -198,29 +222,28 @@ export function viewKubelet(id: string, state: KubeletState, at: number): Kubele
     ...(machine.taken && {
       filled: Object.entries(machine.taken)
         .filter(([, bytes]) => bytes > 0)
-        .map(([what]) => (what === 'memory' ? what : 'disk')),
+        .map(([resource]) => (resource === 'memory' ? resource : 'disk')),
     }),
   };
-  views.set(state, { at, view });
+  viewCache.set(state, { at, view });
   return view;
 }
 
-/** Whether a container ends between two instants. */
-function changes({ machine }: KubeletState, from: number, to: number): boolean {
+function hasContainerExitBetween({ machine }: KubeletState, from: number, to: number): boolean {
   const [first, last] = from < to ? [from, to] : [to, from];
   for (const { containers } of machine.pods.values())
     if (containers.some(({ end }) => end !== null && end.at > first && end.at <= last)) return true;
   return false;
 }
 
-function viewPod(
+function buildNodePodView(
   { uid, namespace, name, sandbox, containers }: RuntimePod,
   worker: PodWorker | null,
   at: number,
   isOff: boolean,
 ): Omit<NodePodView, 'cpu' | 'answer'> {
-  const newest = containers.filter((one, i) =>
-    containers.slice(i + 1).every((later) => later.name !== one.name),
+  const newest = containers.filter((container, i) =>
+    containers.slice(i + 1).every((later) => later.name !== container.name),
   );
   return {
     id: `pod/${namespace}/${name}`,

@@ -1,16 +1,23 @@
+/** Scenario schemas of nodes, images and zones. */
+
 import type { InferOutput } from 'valibot';
 import * as v from 'valibot';
-import { canonicalQuantity, milliValueOf, nanosOf, unitsOf } from '../../kube/quantity';
+import {
+  canonicalizeQuantity,
+  parseQuantityNanos,
+  toMilliValue,
+  toWholeUnits,
+} from '../../kube/quantity';
 import type { LinkSpec, Zones } from '../network/types';
-import { duration, integer, latency, name, span } from '../values';
-import { tableName, USUAL_BYTES } from './sim/registry';
-import { type ImageSpec, type KubeletSpec, type Threshold, ZONE } from './types';
+import { duration, integer, latency, name, positiveDuration } from '../values';
+import { DEFAULT_IMAGE_BYTES, getImageTableKey } from './sim/registry';
+import { type EvictionThreshold, type ImageSpec, type KubeletSpec, ZONE_LABEL } from './types';
 
 const QUANTITY_HELP = 'write a quantity such as 2, 500m or 4Gi';
 export const quantity = v.pipe(
   v.union([v.string(), v.number()], QUANTITY_HELP),
   v.transform(String),
-  v.check((text) => (nanosOf(text) ?? -1n) >= 0n, QUANTITY_HELP),
+  v.check((text) => (parseQuantityNanos(text) ?? -1n) >= 0n, QUANTITY_HELP),
 );
 const LABEL_HELP = 'write a label such as app=cache';
 export const label = v.pipe(v.string(LABEL_HELP), v.regex(/^[\w./-]+=[\w.-]+$/, LABEL_HELP));
@@ -18,30 +25,33 @@ const labels = v.record(v.string(), v.string('write a text, in quotation marks')
 
 const image = v.pipe(
   v.strictObject({
-    size: v.optional(quantity, String(USUAL_BYTES)),
-    /** No registry has it. */
+    size: v.optional(quantity, String(DEFAULT_IMAGE_BYTES)),
+    /** The image is in no registry. */
     missing: v.optional(v.boolean('write true or false'), false),
-    /** How long after its start it answers probes. */
+    /** Time from start until it responds to probes. */
     ready: v.optional(
       v.union([v.literal('never'), duration], 'write a duration such as 5s, or never'),
       '0s',
     ),
-    /** So long after its start it answers no more. */
+    /** Time from start until it stops responding. */
     hangs: v.optional(duration),
-    /** It ends by itself, with this exit code … */
+    /** Exit code with which it exits on its own. */
     exits: v.optional(v.nullable(integer(0, 255)), null),
-    /** … so long after its start. */
+    /** Time from start until it exits. */
     after: v.optional(duration, '0s'),
-    /** Only so many of its first starts on a machine end with that code, or only those before an instant; others with 0. */
+    /**
+     * The exit code applies only to the `first` starts on a host, or to starts `before` an instant.
+     * Other starts exit with 0.
+     */
     first: v.optional(integer(1, 1_000)),
     before: v.optional(duration),
     uses: v.optional(
       v.strictObject({
         cpu: v.optional(quantity, '0'),
         memory: v.optional(quantity, '0'),
-        /** Memory, with each second. */
+        /** Memory growth per second. */
         grows: v.optional(quantity, '0'),
-        /** Disk, with each second. */
+        /** Disk writes per second. */
         writes: v.optional(quantity),
       }),
       {},
@@ -49,13 +59,13 @@ const image = v.pipe(
     asks: v.optional(
       v.strictObject({
         label,
-        every: v.optional(span, '1s'),
+        every: v.optional(positiveDuration, '1s'),
       }),
     ),
   }),
   v.transform(
     ({ size, missing, ready, hangs, exits, after, first, before, uses, asks }): ImageSpec => ({
-      bytes: unitsOf(size),
+      bytes: toWholeUnits(size),
       missing,
       ready: ready === 'never' ? null : ready,
       ...(hangs !== undefined && { hangs }),
@@ -64,17 +74,17 @@ const image = v.pipe(
       ...(first !== undefined && { first }),
       ...(before !== undefined && { before }),
       uses: {
-        milliCpu: milliValueOf(uses.cpu),
-        bytes: unitsOf(uses.memory),
-        grows: unitsOf(uses.grows),
-        ...(uses.writes !== undefined && { disk: { bytes: 0, grows: unitsOf(uses.writes) } }),
+        milliCpu: toMilliValue(uses.cpu),
+        bytes: toWholeUnits(uses.memory),
+        grows: toWholeUnits(uses.grows),
+        ...(uses.writes !== undefined && { disk: { bytes: 0, grows: toWholeUnits(uses.writes) } }),
       },
       asks: asks ?? null,
     }),
   ),
 );
 
-/** What is known of images, by their references; without a tag a line speaks of all tags. */
+/** Image behavior by reference. A reference without a tag applies to all tags. */
 export const images = v.record(v.string(), image);
 
 const SIGNALS = ['memory.available', 'nodefs.available', 'imagefs.available'] as const;
@@ -88,7 +98,10 @@ const levels = v.record(
   ),
 );
 
-/** The fields `eviction…` of a KubeletConfiguration, with their defaults (pkg/kubelet/eviction/defaults_linux.go). */
+/**
+ * The `eviction…` fields of a KubeletConfiguration, with their defaults
+ * (pkg/kubelet/eviction/defaults_linux.go).
+ */
 const eviction = v.pipe(
   v.strictObject({
     hard: v.optional(levels, {
@@ -97,39 +110,45 @@ const eviction = v.pipe(
       'imagefs.available': '15%',
     }),
     soft: v.optional(levels, {}),
-    softGracePeriod: v.optional(v.record(signal, span), {}),
+    softGracePeriod: v.optional(v.record(signal, positiveDuration), {}),
     maxPodGracePeriod: v.optional(integer(0, 3_600), 0),
-    pressureTransitionPeriod: v.optional(span, '5m'),
+    pressureTransitionPeriod: v.optional(positiveDuration, '5m'),
   }),
   v.check(
-    ({ soft, softGracePeriod }) => Object.keys(soft).every((one) => one in softGracePeriod),
+    ({ soft, softGracePeriod }) =>
+      Object.keys(soft).every((signalName) => signalName in softGracePeriod),
     'give every soft threshold its softGracePeriod',
   ),
 );
 
-function evictionOf(
-  given: InferOutput<typeof eviction>,
+function compileEvictionConfig(
+  config: InferOutput<typeof eviction>,
   capacity: KubeletSpec['capacity'],
 ): KubeletSpec['eviction'] {
   const thresholds = (['hard', 'soft'] as const).flatMap((kind) =>
-    SIGNALS.flatMap((one): Threshold | [] => {
-      const level = given[kind][one];
+    SIGNALS.flatMap((signalName): EvictionThreshold | [] => {
+      const level = config[kind][signalName];
       if (level === undefined) return [];
-      const resource = one === 'memory.available' ? 'memory' : 'ephemeral-storage';
-      const grace = kind === 'hard' ? 0 : (given.softGracePeriod[one] ?? 0);
+      const resource = signalName === 'memory.available' ? 'memory' : 'ephemeral-storage';
+      const grace = kind === 'hard' ? 0 : (config.softGracePeriod[signalName] ?? 0);
       if (!level.endsWith('%'))
-        return { resource, grace, bytes: unitsOf(level), quantity: canonicalQuantity(level) };
-      // A share is a float32, which is why real messages have such odd numbers.
+        return {
+          resource,
+          grace,
+          bytes: toWholeUnits(level),
+          quantity: canonicalizeQuantity(level),
+        };
+      // Upstream stores a percentage as a float32, which explains the odd numbers in real messages.
       const share = Math.fround(Number.parseFloat(level) / 100);
-      const bytes = Math.floor(unitsOf(capacity[resource]) * share);
-      const quantity = bytes % 1_024 ? `${bytes}` : canonicalQuantity(`${bytes / 1_024}Ki`);
+      const bytes = Math.floor(toWholeUnits(capacity[resource]) * share);
+      const quantity = bytes % 1_024 ? `${bytes}` : canonicalizeQuantity(`${bytes / 1_024}Ki`);
       return { resource, grace, bytes, quantity };
     }),
   );
   return {
     thresholds,
-    transition: given.pressureTransitionPeriod,
-    maxPodGrace: given.maxPodGracePeriod,
+    transition: config.pressureTransitionPeriod,
+    maxPodGrace: config.maxPodGracePeriod,
   };
 }
 
@@ -142,14 +161,14 @@ const node = v.strictObject({
   pods: v.optional(
     v.pipe(
       quantity,
-      v.check((text) => unitsOf(text) <= 250, 'a node has addresses for 250 pods'),
+      v.check((text) => toWholeUnits(text) <= 250, 'a node has addresses for 250 pods'),
     ),
     '110',
   ),
-  /** What else it offers, by name: `nvidia.com/gpu`. */
+  /** Extended resources by name, such as `nvidia.com/gpu`. */
   resources: v.optional(v.record(v.string(), quantity), {}),
   labels: v.optional(labels, {}),
-  /** Short for its label. */
+  /** Shorthand for the zone label. */
   zone: v.optional(name),
   taints: v.optional(
     v.array(
@@ -161,14 +180,14 @@ const node = v.strictObject({
     ),
     [],
   ),
-  /** On its disk from the start. */
+  /** Images that are on disk from the start. */
   images: v.optional(v.array(v.string('write an image such as nginx:1.27')), []),
-  readyAfter: v.optional(span),
-  /** It is off until `restart` switches it on. */
+  readyAfter: v.optional(positiveDuration),
+  /** The node is off until a `restart` action starts it. */
   later: v.optional(v.boolean('write true or false'), false),
 });
 
-/** Machines: how many (`node-a`, `node-b`, …), or what each is like. */
+/** A number of nodes (`node-a`, `node-b`, …), or a list of node descriptions. */
 export const nodes = v.pipe(
   v.union(
     [
@@ -179,26 +198,26 @@ export const nodes = v.pipe(
   ),
   v.transform((value) =>
     typeof value === 'number'
-      ? Array.from({ length: value }, (_, i) => v.parse(node, { name: nameOf(i) }))
+      ? Array.from({ length: value }, (_, i) => v.parse(node, { name: getDefaultNodeName(i) }))
       : value,
   ),
   v.check(
-    (all) => new Set(all.map((one) => one.name)).size === all.length,
+    (all) => new Set(all.map((entry) => entry.name)).size === all.length,
     'give every node a name of its own',
   ),
 );
 
-/** `node-a` … `node-z`, `node-27` and so on. */
-export function nameOf(position: number): string {
+/** Returns `node-a` to `node-z`, then `node-27` and so on. */
+export function getDefaultNodeName(position: number): string {
   return `node-${position < 26 ? String.fromCharCode(97 + position) : position + 1}`;
 }
 
-export function kubeletsOf(
+export function compileKubeletSpecs(
   raw: InferOutput<typeof nodes>,
-  known: InferOutput<typeof images>,
+  imageSpecs: InferOutput<typeof images>,
 ): readonly KubeletSpec[] {
   const images = Object.fromEntries(
-    Object.entries(known).map(([name, spec]) => [tableName(name), spec]),
+    Object.entries(imageSpecs).map(([name, spec]) => [getImageTableKey(name), spec]),
   );
   return raw.map(({ name, cpu, memory, disk, pods, resources, labels, zone, taints, ...rest }) => {
     const capacity = { cpu, 'ephemeral-storage': disk, ...resources, memory, pods };
@@ -209,39 +228,39 @@ export function kubeletsOf(
       joinsLater: rest.later,
       ...(rest.readyAfter && { readyAfter: rest.readyAfter }),
       capacity,
-      eviction: evictionOf(rest.eviction, capacity),
-      labels: zone === undefined ? labels : { ...labels, [ZONE]: zone },
-      taints: taints as KubeletSpec['taints'], // `undefined` differs from "absent" only here
+      eviction: compileEvictionConfig(rest.eviction, capacity),
+      labels: zone === undefined ? labels : { ...labels, [ZONE_LABEL]: zone },
+      taints: taints as KubeletSpec['taints'], // the types differ only in undefined versus absent
     };
   });
 }
 
 export const zones = v.pipe(
   v.strictObject({
-    /** One way between two machines of a zone, and between those of two zones. */
+    /** One-way latency between hosts in the same zone (`near`) and in different zones (`far`). */
     near: v.optional(latency),
     far: v.optional(latency),
-    /** Members of etcd and processes of the control plane, by the zone that they stand in. */
+    /** Names of etcd members and control plane processes, by zone. */
     holds: v.optional(v.record(name, v.array(name)), {}),
   }),
   v.check(({ near, far }) => !near === !far, 'write both near and far, or neither'),
 );
 type RawZones = InferOutput<typeof zones>;
 
-/** undefined = no machine stands in one. */
-export function zonesOf(kubelets: readonly KubeletSpec[], raw?: RawZones): Zones | undefined {
-  const found = new Map(Object.entries(raw?.holds ?? {}));
+/** Returns undefined if no host is in a zone. */
+export function compileZones(kubelets: readonly KubeletSpec[], raw?: RawZones): Zones | undefined {
+  const membersByZone = new Map(Object.entries(raw?.holds ?? {}));
   for (const { name, labels } of kubelets) {
-    const zone = labels[ZONE];
-    if (zone !== undefined) found.set(zone, [...(found.get(zone) ?? []), name]);
+    const zone = labels[ZONE_LABEL];
+    if (zone !== undefined) membersByZone.set(zone, [...(membersByZone.get(zone) ?? []), name]);
   }
-  return found.size === 0 ? undefined : Object.fromEntries(found);
+  return membersByZone.size === 0 ? undefined : Object.fromEntries(membersByZone);
 }
 
-export function zoneLinks(zones: Zones = {}, raw?: RawZones): LinkSpec[] {
+export function buildZoneLinks(zones: Zones = {}, raw?: RawZones): LinkSpec[] {
   if (raw?.near === undefined) return [];
-  const placed = Object.entries(zones).flatMap(([zone, all]) =>
-    all.map((name) => ({ zone, name })),
+  const placed = Object.entries(zones).flatMap(([zone, members]) =>
+    members.map((name) => ({ zone, name })),
   );
   return placed.flatMap((from, i) =>
     placed.slice(i + 1).map((to) => ({

@@ -1,8 +1,13 @@
+/**
+ * Spec, state and view types of a simulated host and its kubelet, which runs the pods bound to its
+ * node.
+ */
+
 import type { ChartState } from '../../kernel/machine';
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { Micros } from '../../kernel/types';
-import type { Connection } from '../../kube/client/apiClient';
-import type { Recorder } from '../../kube/client/recorder';
+import type { ApiConnection } from '../../kube/client/apiClient';
+import type { EventRecorder } from '../../kube/client/recorder';
 import type { ProcessState } from '../../kube/daemon';
 import type { Release } from '../../kube/release';
 import type {
@@ -16,119 +21,122 @@ import type {
   Taint,
 } from '../../kube/types';
 
-/** A machine with its kubelet: it runs the pods that are bound to it. */
-
-export const ZONE = 'topology.kubernetes.io/zone';
+export const ZONE_LABEL = 'topology.kubernetes.io/zone';
 
 export interface KubeletSpec {
-  /** Of the node. */
+  /** Node name. */
   readonly name: string;
   readonly capacity: ResourceList;
   readonly labels: Labels;
   readonly taints: readonly Taint[];
-  /** What is known of images, by their references; of all others, `sim/software.ts` judges by their names. */
+  /** Configured images by reference. The behavior of any other image is inferred from its name. */
   readonly images: Readonly<Record<string, ImageSpec>>;
-  /** References of the images that lie on its disk from the start. */
+  /** References of the images that are on disk from the start. */
   readonly pulled: readonly string[];
-  /** Nobody knows of it until it is switched on. */
+  /** The node stays off and unregistered until it is started. */
   readonly joinsLater: boolean;
-  /** So long after each start its network plugin is not there, and the node not Ready. */
+  /** After each start the network plugin is missing for this long, so the node is not Ready. */
   readonly readyAfter?: Micros;
   readonly eviction: {
-    readonly thresholds: readonly Threshold[];
-    /** So long a condition outlasts its cause. */
+    readonly thresholds: readonly EvictionThreshold[];
+    /** How long a pressure condition stays after its cause is gone. */
     readonly transition: Micros;
-    /** Seconds that a pod gets at most when a soft threshold evicts it. */
+    /** Maximum grace period in seconds for a pod evicted by a soft threshold. */
     readonly maxPodGrace: number;
   };
 }
 
-export type Scarce = 'memory' | 'ephemeral-storage';
+export type EvictionResource = 'memory' | 'ephemeral-storage';
 
-/** It is met when less than so much is available. */
-export interface Threshold {
-  readonly resource: Scarce;
+/** A threshold is met when fewer than `bytes` are available. */
+export interface EvictionThreshold {
+  readonly resource: EvictionResource;
   readonly bytes: number;
-  /** The same, as messages print it. */
+  /** `bytes` as messages print it. */
   readonly quantity: string;
-  /** So long it has to be met before anybody is evicted; 0 = it is hard. */
+  /** How long the threshold must be met before a pod is evicted; 0 for a hard threshold. */
   readonly grace: Micros;
 }
 
-/** What the eviction manager remembers. */
-export interface Pressure {
+export interface EvictionManagerState {
   readonly lookedAt: Micros | null;
-  /** For each threshold; null = it is not met. */
+  /** For each threshold, the time since when it is met, or null. */
   readonly metSince: readonly (Micros | null)[];
-  /** Those that hold, `DiskPressure`, with when their cause was seen last. */
+  /** Active conditions such as `DiskPressure`, with the time their cause was last seen. */
   readonly conditions: Readonly<Record<string, Micros>>;
-  /** Whose end it waits for. */
+  /** Evicted pods whose termination the eviction manager is waiting for. */
   readonly evicted: { readonly uids: readonly string[]; readonly at: Micros } | null;
 }
 
-/** Why the kubelet itself ends a pod, which fails by that. */
-export interface Verdict extends Why {
-  /** Seconds, where they may be fewer than the pod's own. */
+/** Why the kubelet itself terminates and fails a pod. */
+export interface PodFailureReason extends ReasonAndMessage {
+  /** Grace period in seconds, which may be shorter than the pod's own. */
   readonly grace?: number;
   readonly isDisruption?: true;
 }
 
-/** What the programs of a pod can be made to do in mid-run. */
-export const FAULTS = ['startSlowly', 'crash', 'hang', 'leak', 'fillDisk', 'recover'] as const;
-export type Fault = (typeof FAULTS)[number];
+/** Faults that can be injected into a pod's programs during a run. */
+export const POD_FAULTS = ['startSlowly', 'crash', 'hang', 'leak', 'fillDisk', 'recover'] as const;
+export type PodFault = (typeof POD_FAULTS)[number];
 
 export interface AfflictBody {
   readonly type: 'AFFLICT';
-  /** A name, or a label: `app=web`. */
+  /** A pod name, or a label such as `app=web`. */
   readonly pod: string;
   readonly namespace: string;
-  readonly to: Fault;
+  readonly to: PodFault;
 }
 
 export interface FillBody {
   readonly type: 'FILL';
   readonly what: 'disk' | 'memory';
-  /** A quantity, or `all`. */
+  /** The quantity to leave free, or `all`. */
   readonly leaves: string;
 }
 
-/** An image, and what its own program does. Times in microseconds. */
+/** An image and the behavior of its default program. Times are in microseconds. */
 export interface ImageSpec {
   readonly bytes: number;
-  /** No registry has it. */
+  /** The image is in no registry. */
   readonly missing: boolean;
-  /** How long after its start it answers probes; null = never. */
+  /** Time from start until it responds to probes, or null for never. */
   readonly ready: Micros | null;
-  /** It ends by itself with this exit code; null = it runs until it is stopped. */
+  /** Exit code with which it exits on its own, or null if it runs until stopped. */
   readonly exits: number | null;
-  /** So long after its start, if it ends. */
+  /** Time from start until it exits. */
   readonly after: Micros;
-  /** `exits` holds for so many starts on a machine, and for those before an instant; all others end with 0. */
+  /**
+   * `exits` applies only to the `first` starts on a host and to starts `before` an instant. Other
+   * starts exit with 0.
+   */
   readonly first?: number;
   readonly before?: Micros;
-  /** So long after its start it answers no more. */
+  /** Time from start until it stops responding. */
   readonly hangs?: Micros;
-  readonly uses: Appetite;
-  readonly asks: Asking | null;
+  readonly uses: ResourceDemand;
+  readonly asks: PeerRequestSpec | null;
 }
 
-/** What a program takes where nothing holds it back. */
-export interface Appetite {
+/** The resources that a program uses when nothing limits it. */
+export interface ResourceDemand {
   readonly milliCpu: number;
-  /** Memory at its start, and how much more with each second. */
+  /** Memory at start; `grows` is added every second. */
   readonly bytes: number;
   readonly grows: number;
-  /** The same of the disk; absent = it writes nothing. */
+  /** The same for disk. Absent if the program writes nothing. */
   readonly disk?: { readonly bytes: number; readonly grows: number };
 }
 
-/** A program asks the pods of its namespace that have a label, `app=cache`, in turn. */
-export interface Asking {
+/**
+ * A program sends requests, round robin, to the pods in its namespace with a label such as
+ * `app=cache`.
+ */
+export interface PeerRequestSpec {
   readonly label: string;
   readonly every: Micros;
 }
 
-/** Work that comes from outside to the pods with a label: those that are ready share it evenly. */
+/** External load on the pods with a label. Ready pods share it evenly. */
 export interface Load {
   readonly type: 'LOAD';
   readonly namespace: string;
@@ -136,7 +144,10 @@ export interface Load {
   readonly milliCpu: number;
 }
 
-/** From one machine to another and back. Pods go by `default/web`. */
+/**
+ * A request or response between pods on two hosts. Pods are identified by key, such as
+ * `default/web`.
+ */
 export interface PodMessage {
   readonly type: 'PodQuestion' | 'PodAnswer';
   readonly pod: string;
@@ -146,22 +157,22 @@ export interface PodMessage {
   readonly askedAt: Micros;
 }
 
-/** The newest answer that a pod has had. */
+/** The latest response that a pod received. */
 export interface RoundTrip {
-  /** `default/cache`. */
+  /** Key of the responding pod, such as `default/cache`. */
   readonly peer: string;
   readonly node: string;
   readonly took: Micros;
 }
 
-/** Thousandths of a processor. */
-export interface CpuUse {
+/** CPU usage in millicores. */
+export interface CpuUsage {
   readonly used: number;
-  /** What it would take; more than `used` = it is throttled. */
+  /** Demand. The pod is throttled if this exceeds `used`. */
   readonly wanted: number;
 }
 
-/** A file of /etc/kubernetes/manifests, and how its one container does. */
+/** A manifest in /etc/kubernetes/manifests, and the status of its single container. */
 export interface StaticPod {
   readonly type: 'StaticPod';
   readonly manifest: {
@@ -179,80 +190,86 @@ export interface KubeletState extends ProcessState {
   readonly staticPod?: StaticPod;
   readonly spec: KubeletSpec;
   readonly release: Release;
-  /** Of the machine, and of its pods: `10.244.1.0/24`; '' = its network plugin takes the Node's `podCIDR`. */
+  /**
+   * The host's address, and its pod range such as `10.244.1.0/24`. A range of '' means that the
+   * network plugin uses the Node's `podCIDR`.
+   */
   readonly address: string;
   readonly podRange: string;
-  /** --cloud-provider=external: where it stands and which addresses it has is for others to say. */
+  /** --cloud-provider=external: the cloud controller sets the node's zone and addresses. */
   readonly isInCloud?: true;
-  /** Nodes that have a machine: only these can be reached. */
+  /** Nodes that have a host. Only these can be reached. */
   readonly neighbours: readonly string[];
-  readonly connection: Connection;
-  readonly recorder: Recorder;
+  readonly connection: ApiConnection;
+  readonly recorder: EventRecorder;
   readonly loads?: readonly Load[];
-  readonly machine: Machine;
+  readonly machine: HostState;
   readonly startedAt: Micros;
-  readonly node: NodeKeeping;
-  readonly pressure: Pressure;
-  /** By the pods' uids. */
+  readonly node: NodeStatusState;
+  readonly pressure: EvictionManagerState;
+  /** Pod workers by pod UID. */
   readonly workers: SortedMap<PodWorker>;
-  /** How long containers and images that fail are left alone, by what fails. */
+  /** Backoffs of failing containers and images, keyed by what fails. */
   readonly backoffs: SortedMap<Backoff>;
-  /** Claims and volumes of the pods whose volumes it is trying to mount. */
+  /** Claims and volumes fetched for the pods whose volumes are being mounted. */
   readonly fetched: Readonly<Record<string, Fetched>>;
-  /** Only where the cluster has disks to attach. */
+  /** Set only if the cluster has attachable disks. */
   readonly storage?: 'csi' | 'in-tree';
-  /** The disks of its pods by their uids; after a start it finds them again in the pods' folders. */
+  /** Disks by pod UID. After a restart the kubelet rediscovers them from the pod directories. */
   readonly disks?: Readonly<
     Record<string, { readonly names: readonly string[]; readonly awaitedUntil: Micros | null }>
   >;
-  /** Pods whose status the API server does not know yet, in the order in which they changed. */
+  /** Pods whose status has not been sent to the API server yet, in order of change. */
   readonly unsent: readonly string[];
-  /** The pod whose status is on its way; '' = none. */
+  /** The pod whose status update is in flight, or ''. */
   readonly sending: string;
-  /** Images are pulled one after the other: when the last one in line is there. */
+  /** Image pulls are serialized. This is when the last queued pull finishes. */
   readonly pullsUntil: Micros;
-  /** What it has drawn so far. */
+  /** Number of random numbers used so far. */
   readonly draws: number;
 }
 
-/** What is done to it besides what is done to every process. `pod` is `default/web-1`; without a container all of them. */
+/**
+ * Kills a pod's container, or all of them if `container` is absent. `pod` is a key such as
+ * `default/web-1`.
+ */
 export interface KillContainerBody {
   readonly type: 'KILL_CONTAINER';
   readonly pod: string;
   readonly container?: string;
 }
 
-/** What the kubelet has told of its node, and when it does so again. */
-export interface NodeKeeping {
-  /** Until `readyAfter` is over. */
+/** State of node registration, lease renewal and status reporting. */
+export interface NodeStatusState {
+  /** True until `readyAfter` has passed. */
   readonly lacksPlugin?: boolean;
   readonly isRegistered: boolean;
-  /** Failed tries to register, in a row. */
+  /** Consecutive failed registration attempts. */
   readonly failures: number;
-  /** As it was written last; null = it has to look. */
+  /** The Lease as last written, or null if it must be fetched. */
   readonly lease: Lease | null;
   readonly reportedAt: Micros | null;
-  /** Added to the time until the next report, so that not all nodes report at once. */
+  /** Jitter added to the next report time, so that nodes do not all report at once. */
   readonly reportDelay: Micros;
 }
 
-/** The machine beside the kubelet, containerd above all: it goes on when the kubelet does not. */
-export interface Machine {
-  /** How often it has been switched on. */
+/** The host apart from the kubelet, mainly containerd. It keeps running when the kubelet stops. */
+export interface HostState {
+  /** Number of times the host was powered on. */
   readonly boots: number;
-  /** When it lost its power; null = it has it. */
+  /** Time when the host lost power, or null if it is on. */
   readonly offSince: Micros | null;
-  /** Bytes by full references: `docker.io/library/nginx:1.27`. */
+  /** Image sizes in bytes by full reference, such as `docker.io/library/nginx:1.27`. */
   readonly images: SortedMap<number>;
-  /** By their uids. */
+  /** Pods by UID. */
   readonly pods: SortedMap<RuntimePod>;
-  /** Last number of the address that was given out last. */
+  /** Last octet of the most recently assigned pod address. */
   readonly lastAddress: number;
-  /** Containers made so far. */
+  /** Number of containers created so far. */
   readonly made: number;
-  /** Bytes that something outside of all pods has taken. */
-  readonly taken?: Readonly<Partial<Record<Scarce, number>>>;
-  /** Starts by full references, of images whose first ones are special. */
+  /** Bytes used by something outside all pods. */
+  readonly taken?: Readonly<Partial<Record<EvictionResource, number>>>;
+  /** Start counts by full image reference, for images whose first starts behave differently. */
   readonly starts?: Readonly<Record<string, number>>;
 }
 
@@ -261,18 +278,20 @@ export interface RuntimePod {
   readonly uid: string;
   readonly name: string;
   readonly namespace: string;
-  /** What its containers share, the network above all; null = it was never made. */
+  /**
+   * The sandbox that the containers share, mainly for networking, or null if it was never created.
+   */
   readonly sandbox: Sandbox | null;
-  /** In the order in which they were started; of each name the last two are kept. */
+  /** In start order. The last two of each name are kept. */
   readonly containers: readonly RuntimeContainer[];
   readonly answer?: RoundTrip;
-  /** What its programs do at each further start. */
-  readonly fault?: Fault;
+  /** Fault applied at every further container start. */
+  readonly fault?: PodFault;
 }
 export interface Sandbox {
   readonly address: string;
   readonly since: Micros;
-  /** Lost when the machine was switched off: a new one has to be made. */
+  /** False after the host lost power, so a new sandbox must be created. */
   readonly isReady: boolean;
 }
 
@@ -280,18 +299,18 @@ export interface RuntimeContainer {
   /** 64 hexadecimal digits. */
   readonly id: string;
   readonly name: string;
-  /** Full reference. */
+  /** Full image reference. */
   readonly image: string;
   readonly restarts: number;
   readonly startedAt: Micros;
-  readonly program: Program;
-  /** What it would be without the fault that it has been given. */
-  readonly healthy?: Program;
+  readonly program: ContainerProgram;
+  /** The program without its injected fault. */
+  readonly healthy?: ContainerProgram;
   readonly cgroup: Cgroup;
-  /** When and how it ends, or has ended; null = it runs until somebody stops it. */
+  /** When and how the container exits or exited, or null if it runs until stopped. */
   readonly end: ContainerEnd | null;
 }
-/** What the kernel is told of a container's request and limits; a limit of 0 is none. */
+/** A container's request and limits as cgroup settings. A limit of 0 means unlimited. */
 export interface Cgroup {
   readonly shares: number;
   readonly milliCpu: number;
@@ -304,26 +323,26 @@ export interface ContainerEnd {
   readonly reason: string;
 }
 
-/** What a container's program does, as far as it can be told from outside. Times count from its start. */
-export interface Program {
+/** The externally visible behavior of a container's program. Times count from its start. */
+export interface ContainerProgram {
   readonly ends: { readonly after: Micros; readonly exitCode: number } | null;
-  /** It answers probes from then on; null = never. */
+  /** Time from which it responds to probes, or null for never. */
   readonly answers: Micros | null;
-  /** From then on it takes connections and says nothing. */
+  /** Time from which it accepts connections but does not respond. */
   readonly hangs?: Micros;
-  /** How long it takes to end after SIGTERM; null = it does not hear it. */
+  /** Time it takes to exit after SIGTERM, or null if it ignores the signal. */
   readonly stops: Micros | null;
-  /** Ports on which it listens; none = on whichever it is asked. */
+  /** Ports it listens on. Empty means any port. */
   readonly ports: readonly number[];
-  /** It serves files and knows no path but `/`. */
+  /** It serves static files and has no path other than `/`. */
   readonly isWebServer: boolean;
-  readonly uses: Appetite;
-  readonly asks: Asking | null;
-  /** Files that it makes and removes. */
+  readonly uses: ResourceDemand;
+  readonly asks: PeerRequestSpec | null;
+  /** Files that it creates and removes. */
   readonly files: readonly { readonly path: string; readonly from: Micros; readonly to: Micros }[];
 }
 
-/** States of a pod worker, as its chart has them. */
+/** States of the pod worker statechart. */
 export type WorkerState =
   | 'idle'
   | 'creatingSandbox'
@@ -333,49 +352,49 @@ export type WorkerState =
   | 'terminating'
   | 'terminated';
 
-/** Whoever looks after one pod: one thing at a time (pkg/kubelet/pod_workers.go). */
+/** Manages one pod, one operation at a time (pkg/kubelet/pod_workers.go). */
 export interface PodWorker {
-  /** As the API server told it last. */
+  /** The pod as last received from the API server. */
   readonly pod: Pod;
-  /** The API server has forgotten it. */
+  /** The pod was removed from the API server. */
   readonly isGone: boolean;
   readonly chart: ChartState<unknown>;
-  /** The round of work that it is in; null = it waits. */
-  readonly round: Round | null;
-  /** Something has changed in the middle of a round: the next one follows at once. */
+  /** The sync in progress, or null while idle. */
+  readonly round: PodSyncProgress | null;
+  /** Something changed during the sync, so another follows immediately. */
   readonly isBehind: boolean;
-  /** When it has seen its containers last. */
+  /** When the worker last observed its containers. */
   readonly lookedAt: Micros;
-  /** Something could not be done in this round: it tries again later. */
+  /** A step of this sync failed and will be retried. */
   readonly hasFailed: boolean;
-  /** Why containers do not start, by their names (reason_cache.go). */
-  readonly reasons: Readonly<Record<string, Why>>;
+  /** Why containers do not start, by container name (reason_cache.go). */
+  readonly reasons: Readonly<Record<string, ReasonAndMessage>>;
   readonly probes: readonly ProbeWorker[];
-  /** Seconds that its containers get to end; 0 = nobody has asked them yet. */
+  /** Grace period in seconds for its containers, or 0 if termination has not been requested. */
   readonly grace: number;
   readonly status: PodStatus;
   /** Counts changes of `status`. */
   readonly version: number;
   /** The newest version that the API server has. */
   readonly sentVersion: number;
-  /** The API server was told that nothing is left of it. */
+  /** The final deletion was sent to the API server. */
   readonly isDeleted: boolean;
-  readonly verdict?: Verdict;
+  readonly verdict?: PodFailureReason;
 }
-export interface Why {
+export interface ReasonAndMessage {
   /** `CrashLoopBackOff`, `ErrImagePull`. */
   readonly reason: string;
   readonly message: string;
 }
-export interface Round {
+export interface PodSyncProgress {
   readonly since: Micros;
-  /** What it is doing now ends then. */
+  /** When the current operation ends. */
   readonly until: Micros;
-  /** The container that it deals with; '' = the whole pod. */
+  /** The container being handled, or '' for the whole pod. */
   readonly container: string;
-  /** Containers that it has tried to start in this round. */
+  /** Containers whose start was attempted in this sync. */
   readonly done: readonly string[];
-  /** Of an image: when it was asked for, and when its turn came. */
+  /** For an image pull: when it was requested, and when it started. */
   readonly pull: { readonly askedAt: Micros; readonly from: Micros } | null;
 }
 
@@ -384,15 +403,15 @@ export type ProbeType = 'startup' | 'liveness' | 'readiness';
 export interface ProbeWorker {
   readonly container: string;
   readonly type: ProbeType;
-  /** Its ticks count from here. */
+  /** Start of the probe's periodic schedule. */
   readonly since: Micros;
-  /** Id of the container that the result is about; '' = none yet. */
+  /** ID of the container that the result applies to, or '' if there is none yet. */
   readonly target: string;
   readonly result: 'unknown' | 'success' | 'failure';
   readonly last: 'success' | 'failure' | null;
-  /** How often `last` came in a row. */
+  /** Number of consecutive results equal to `last`. */
   readonly run: number;
-  /** It has decided, and waits for another container. */
+  /** The probe has reached a final result and waits for a new container. */
   readonly isOnHold: boolean;
   readonly probedAt: Micros;
 }
@@ -403,32 +422,32 @@ export interface Backoff {
   readonly at: Micros;
 }
 
-/** As a bystander sees it. */
+/** View model of a kubelet and its host. */
 export interface KubeletView {
   readonly kind: 'kubelet';
-  /** `kubelet/node-a`. */
+  /** Entity ID, such as `kubelet/node-a`. */
   readonly id: string;
   readonly name: string;
   readonly status: 'running' | 'stopped' | 'paused';
-  /** The machine is off: not only its kubelet is gone. */
+  /** The whole host is off, not just the kubelet. */
   readonly isOff: boolean;
-  /** '' = it stands in none, or has not joined yet. */
+  /** '' if the host is in no zone or has not joined yet. */
   readonly zone: string;
-  /** Pods whose containers are on the machine, known to the API server or not. */
+  /** Pods with containers on the host, whether or not the API server knows them. */
   readonly pods: readonly NodePodView[];
-  /** Full references of the images on its disk. */
+  /** Full references of the images on disk. */
   readonly images: readonly string[];
   readonly loads?: readonly Load[];
   readonly filled?: readonly FillBody['what'][];
 }
 export interface NodePodView {
-  /** As the object's own view: `pod/default/web-1`. */
+  /** Same ID as the pod object's view, such as `pod/default/web-1`. */
   readonly id: string;
   readonly uid: string;
-  /** Of its worker; null = the kubelet does not run, or knows nothing of it. */
+  /** State of the pod's worker, or null if the kubelet is not running or does not know the pod. */
   readonly worker: WorkerState | null;
   readonly address: string;
-  readonly cpu: CpuUse;
+  readonly cpu: CpuUsage;
   readonly answer: RoundTrip | null;
   readonly isAfflicted?: true;
   readonly containers: readonly {
@@ -442,5 +461,5 @@ export interface NodePodView {
 export type Fetched<O = KubeObject> =
   | O
   | { readonly error: string }
-  /** The API server has not answered since then. */
+  /** Requested at this time, with no response from the API server yet. */
   | { readonly asked: Micros };

@@ -1,311 +1,352 @@
-import { type ChartShape, shapeOf } from '../../kernel/shape';
-import type { Pending } from '../../kernel/types';
+import { type ChartShape, getChartShape } from '../../kernel/shape';
+import type { PendingEvent } from '../../kernel/types';
 import type {
-  Actor,
-  Answers,
   ChartField,
   ChartView,
   ClusterWorld,
+  EntityStatechart,
   EventView,
-  InnerChart,
-  Moment,
-  Past,
+  QueryContext,
+  QueryHandlers,
+  RunHistory,
+  StatechartActor,
 } from '../contract';
 import { explainEvent } from '../etcd/explain';
-import { kindOf } from '../machines';
-import { historyText, recordedOperations } from './measure/historyFile';
-import { clientsOf } from './measure/ledger';
-import { latenciesAt, readersAt } from './measure/readers';
-import { type PbsSetting, samplePbs, shareUpTo } from './quorums';
-import { type ActorAddress, actorName, parseActor } from './sim/actor';
-import { hearTurns, type Turn } from './sim/replication';
+import { getEntityKind } from '../machines';
+import { formatHistoryFile, getRecordedOperations } from './measure/historyFile';
+import { getLaneClients } from './measure/ledger';
+import { getLatencyViews, getReaderViews } from './measure/readers';
+import { getFractionAtMost, type PbsSetting, samplePbs } from './quorums';
+import { type ActorAddress, getActorName, parseActorAddress } from './sim/actor';
+import { type ChartTransition, setTransitionSink } from './sim/replication';
 import type { LabClientState, LabOutcome } from './sim/workloadTypes';
 import type { LabSpec, LaneSpec } from './types';
 
-/** What a laboratory answers when somebody looks closer. */
-export const answers = {
+/** Query handlers of the consistency lab. */
+export const queryHandlers = {
   kinds: ['lab'],
-  questions: {
-    /** What runs inside an entity at the cursor: `lab/etcd/n1`, `lab/always/n1/operation/c1#4`. */
-    actor: (moment: Moment, { entity }: { readonly entity: string }) => actorAnswer(moment, entity),
-    /** The operation of a client that an event began or ended, as it stands at the cursor. */
-    operation: (moment: Moment, { event }: { readonly event: number }) =>
-      operationAnswer(moment, event),
-    /** Monte Carlo of a partial quorum; has nothing to do with the run on the stage. */
-    quorum: (_moment: Moment, ask: QuorumAsk) => estimateQuorum(ask),
-    /** What the clients of a lane sent and heard until the cursor, as a file; null = no such lane. */
-    recorded: recordedAnswer,
+  queries: {
+    /**
+     * The statechart running inside an entity at the cursor: `lab/etcd/n1`,
+     * `lab/always/n1/operation/c1#4`.
+     */
+    actor: (moment: QueryContext, { entity }: { readonly entity: string }) =>
+      queryActor(moment, entity),
+    /** The client operation that an event started or ended, in its state at the cursor. */
+    operation: (moment: QueryContext, { event }: { readonly event: number }) =>
+      queryOperation(moment, event),
+    /** Monte Carlo estimate for a partial quorum, independent of the current run. */
+    quorum: (_moment: QueryContext, query: QuorumQuery) => estimateQuorum(query),
+    /** A lane's client history up to the cursor, as file text; null if there is no such lane. */
+    recorded: queryRecordedHistory,
   },
-  // Its Raft is etcd's and notes the same.
+  // The lab uses etcd's Raft, which emits the same notes.
   explainEvent,
-  scenery: (moment) =>
-    [...readersAt(moment), ...latenciesAt(moment)].map((one) => [one.id, one] as const),
-  actor: charted,
-} satisfies Answers;
+  buildFigureViews: (moment) =>
+    [...getReaderViews(moment), ...getLatencyViews(moment)].map((view) => [view.id, view] as const),
+  actor: getChartActor,
+} satisfies QueryHandlers;
 
-/** What the inspector asks about an entity of a laboratory, beyond its chart. */
+/** What the inspector shows about a lab entity besides its statechart. */
 
-export interface ActorAnswer {
+export interface LabActorView {
   readonly machine: string;
-  /** The active state; null = the process does not run. */
+  /** The active state; null if the process is not running. */
   readonly value: string | null;
-  /** Null = the entity itself. */
+  /** The request that the chart handles; null for the entity's own chart. */
   readonly request: string | null;
-  /** `old` = what it was before the newest event; absent = the same, or it was not there. */
+  /** `old` is the value before the latest event; absent if it is unchanged or did not exist. */
   readonly fields: readonly (ChartField & { readonly old?: ChartField['value'] })[];
-  /** Timers of the entity in the order in which they ring; `name` is what the process hears then. */
+  /** The entity's timers in firing order. `name` is the type of the event that each delivers. */
   readonly timers: readonly { readonly at: number; readonly name: string; readonly key: string }[];
-  /** Its newest events, newest first; those that the timeline leaves out, too. */
+  /** The latest events, newest first, including those that the timeline hides. */
   readonly recent: readonly EventView[];
   /** The other charts inside the entity. */
   readonly others: readonly ActorLink[];
 }
 
-/** A chart by its address, and the state that it is in. */
+/** A statechart's address and its current state. */
 export interface ActorLink {
   readonly id: string;
   readonly value: string | null;
 }
 
-function actorAnswer(place: Moment, id: string): ActorAnswer | null {
-  const { history, world, step } = place;
-  const address = parseActor(id);
-  const all = address === null ? null : actorsAt(place, address);
-  const own = all?.find((one) => isMeant(one, address));
-  if (address === null || all === null || own === undefined) return null;
+function queryActor(moment: QueryContext, id: string): LabActorView | null {
+  const { history, world, step } = moment;
+  const address = parseActorAddress(id);
+  const charts = address === null ? null : getEntityCharts(moment, address);
+  const selected = charts?.find((chart) => matchesAddress(chart, address));
+  if (address === null || charts === null || selected === undefined) return null;
   const newest = history.event(step - 1);
-  const was =
+  const previous =
     newest?.to !== address.entity
       ? undefined
-      : actorsAt({ history, world: history.worldAt(step - 1), at: newest.at }, address)?.find(
-          (one) => isMeant(one, address),
-        );
+      : getEntityCharts(
+          { history, world: history.worldAt(step - 1), at: newest.at },
+          address,
+        )?.find((chart) => matchesAddress(chart, address));
   return {
-    machine: own.machine.id,
-    value: own.value,
-    request: own.request,
-    fields: own.fields.map((field) => ({ ...field, ...oldOf(field, was) })),
-    timers: timersOf(world, address.entity),
-    recent: recentOf(place, address.entity),
-    others: all.filter((one) => one !== own).map((one) => linkTo(address.entity, one)),
+    machine: selected.machine.id,
+    value: selected.value,
+    request: selected.request,
+    fields: selected.fields.map((field) => ({ ...field, ...getOldValue(field, previous) })),
+    timers: getPendingTimers(world, address.entity),
+    recent: getRecentEvents(moment, address.entity),
+    others: charts
+      .filter((chart) => chart !== selected)
+      .map((chart) => toActorLink(address.entity, chart)),
   };
 }
 
-function linkTo(entity: string, one: InnerChart): ActorLink {
-  const name = actorName(one);
-  return { id: name === '' ? entity : `${entity}/${name}`, value: one.value };
+function toActorLink(entity: string, chart: EntityStatechart): ActorLink {
+  const name = getActorName(chart);
+  return { id: name === '' ? entity : `${entity}/${name}`, value: chart.value };
 }
 
-function oldOf({ name, value }: ChartField, was: InnerChart | undefined) {
-  const old = was?.fields.find((one) => one.name === name);
+function getOldValue({ name, value }: ChartField, previous: EntityStatechart | undefined) {
+  const old = previous?.fields.find((field) => field.name === name);
   return old === undefined || old.value === value ? {} : { old: old.value };
 }
 
-const RECENT = 6;
-/** A process that did nothing in so many events of its neighbours did nothing lately. */
-const FAR_BACK = 5_000;
+const MAX_RECENT_EVENTS = 6;
+/** Events further back than this do not count as recent. */
+const MAX_LOOKBACK_EVENTS = 5_000;
 
-function recentOf({ history, step }: Moment, entity: string): EventView[] {
+function getRecentEvents({ history, step }: QueryContext, entity: string): EventView[] {
   const found: EventView[] = [];
-  for (let id = step - 1; id >= Math.max(0, step - FAR_BACK) && found.length < RECENT; id -= 1) {
+  for (
+    let id = step - 1;
+    id >= Math.max(0, step - MAX_LOOKBACK_EVENTS) && found.length < MAX_RECENT_EVENTS;
+    id -= 1
+  ) {
     const event = history.event(id);
     if (event?.to === entity || event?.from === entity) found.push(history.view(event));
   }
   return found;
 }
 
-/** Those that were replaced or cancelled are in the queue still, and mean nothing. */
-function timersOf(world: ClusterWorld, entity: string): ActorAnswer['timers'] {
-  const live = world.entities.get(entity)?.timers ?? null;
-  const due: Pending[] = [];
-  for (const one of world.queue.items())
-    if (one.to === entity && one.key !== '' && live?.get(one.key) === one.seq) due.push(one);
+/** Replaced and canceled timers are still in the queue and must be skipped. */
+function getPendingTimers(world: ClusterWorld, entity: string): LabActorView['timers'] {
+  const activeTimers = world.entities.get(entity)?.timers ?? null;
+  const due: PendingEvent[] = [];
+  for (const pending of world.queue.items())
+    if (
+      pending.to === entity &&
+      pending.key !== '' &&
+      activeTimers?.get(pending.key) === pending.seq
+    )
+      due.push(pending);
   due.sort((a, b) => a.at - b.at || a.seq - b.seq);
   return due.map(({ at, body, key }) => ({ at, name: body.type, key }));
 }
 
-/** One operation of a client, from call to answer. */
-export interface OperationAnswer {
+/** One client operation, from call to response. */
+export interface OperationDetails {
   /** `lab/etcd/c1` and `lab/etcd/c1#4`. */
   readonly client: string;
   readonly request: string;
   readonly op: 'put' | 'get' | 'add';
   readonly key: string;
-  /** What is written, or what was read; null = nothing was heard, or the key was never written. */
+  /** The value written or read; null if there was no response or the key was never written. */
   readonly value: string | null;
   readonly call: number;
   /** null = still open. */
   readonly ret: number | null;
   readonly outcome: LabOutcome | 'open';
-  /** Verbatim; '' = none. */
+  /** Exact error text; '' if there is none. */
   readonly error: string;
   /** Events in which it began and ended. */
   readonly called: number;
   readonly ended: number | null;
-  /** The charts that deal with it now, wherever they run. */
+  /** The statecharts that currently handle the operation, on any node. */
   readonly charts: readonly ActorLink[];
 }
 
-function operationAnswer(place: Moment, id: number): OperationAnswer | null {
-  const { world, history } = place;
+function queryOperation(moment: QueryContext, id: number): OperationDetails | null {
+  const { world, history } = moment;
   const client = history.event(id)?.to ?? '';
   if (!/^lab\/[^/]+\/[crs]\d+$/.test(client)) return null;
-  // Founded as a client of the laboratory.
+  // The cast is safe: the ID matched the pattern of lab clients.
   const state = world.entities.get(client)?.state as LabClientState | undefined;
   if (state === undefined) return null;
   const { open, done } = state;
-  const common = ({ operation, number, call, called }: NonNullable<LabClientState['open']>) => ({
+  const getCommonFields = ({
+    operation,
+    number,
+    call,
+    called,
+  }: NonNullable<LabClientState['open']>) => ({
     client,
     request: `${client}#${number}`,
     op: operation.op,
     key: operation.key,
     call,
     called,
-    charts: chartsOf(place, `${client}#${number}`),
+    charts: findRequestCharts(moment, `${client}#${number}`),
   });
   if (open !== null && open.called === id) {
     const { operation } = open;
     const value = operation.op === 'get' ? null : operation.value;
-    return { ...common(open), value, ret: null, outcome: 'open', error: '', ended: null };
+    return { ...getCommonFields(open), value, ret: null, outcome: 'open', error: '', ended: null };
   }
   for (let i = done.length - 1; i >= 0; i -= 1) {
-    const one = done.at(i);
-    if (one === undefined || one.ended < id) return null;
-    if (one.called !== id && one.ended !== id) continue;
-    const value = one.operation.op === 'get' ? one.value : one.operation.value;
-    const { ret, outcome, error, ended } = one;
-    return { ...common(one), value, ret, outcome, error, ended };
+    const record = done.at(i);
+    if (record === undefined || record.ended < id) return null;
+    if (record.called !== id && record.ended !== id) continue;
+    const value = record.operation.op === 'get' ? record.value : record.operation.value;
+    const { ret, outcome, error, ended } = record;
+    return { ...getCommonFields(record), value, ret, outcome, error, ended };
   }
   return null;
 }
 
-/** Nodes of the client's lane that have a chart for a request. */
-function chartsOf(place: Moment, request: string): ActorLink[] {
+/** Returns the statecharts for a request on the nodes of the client's lane. */
+function findRequestCharts(moment: QueryContext, request: string): ActorLink[] {
   const lane = request.slice(0, request.lastIndexOf('/'));
-  const { lab } = place.history.watched.cluster;
+  const { lab } = moment.history.runContext.cluster;
   return (lab?.nodes ?? []).flatMap((node) => {
     const entity = `${lane}/${node}`;
-    const all = actorsAt(place, { entity, machine: null, request: null }) ?? [];
-    return all.filter((one) => one.request === request).map((one) => linkTo(entity, one));
+    const charts = getEntityCharts(moment, { entity, machine: null, request: null }) ?? [];
+    return charts
+      .filter((chart) => chart.request === request)
+      .map((chart) => toActorLink(entity, chart));
   });
 }
 
-/** The statechart at an address, as the page draws it. */
-function charted(place: Moment, address: string): Actor | null {
-  const actor = labActor(place, address);
+/** Returns the statechart at an address, for drawing. */
+function getChartActor(moment: QueryContext, address: string): StatechartActor | null {
+  const actor = findLabActor(moment, address);
   if (actor === null) return null;
-  const { machine, holds, value, context, hand } = actor;
-  const shape = shapeOf(machine);
-  const last = () => lastOfActor(place, address, actor, shape);
-  return { shape, holds, value, context, hand, isRunning: value !== null, last };
+  const { machine, evaluateGuard, value, context, triggers } = actor;
+  const shape = getChartShape(machine);
+  const last = () => findLastTransition(moment, address, actor, shape);
+  return { shape, evaluateGuard, value, context, triggers, isRunning: value !== null, last };
 }
 
-/** What of a run it takes to find an actor. */
-type ActorPlace = Pick<Moment, 'history' | 'world' | 'at'>;
+/** The parts of a run that are needed to find an actor. */
+type ActorMoment = Pick<QueryContext, 'history' | 'world' | 'at'>;
 
-/** A statechart of the laboratory at the cursor; null = there is none of that name, or not any more. */
-function labActor(place: ActorPlace, id: string): InnerChart | null {
-  const address = parseActor(id);
-  const actors = address === null ? null : actorsAt(place, address);
-  return actors?.find((one) => isMeant(one, address)) ?? null;
+/** Returns a lab statechart at the cursor, or null if it does not exist or has finished. */
+function findLabActor(moment: ActorMoment, id: string): EntityStatechart | null {
+  const address = parseActorAddress(id);
+  const actors = address === null ? null : getEntityCharts(moment, address);
+  return actors?.find((chart) => matchesAddress(chart, address)) ?? null;
 }
 
 /** All charts inside the entity of an address, its own first. */
-function actorsAt(
-  { history, world, at }: ActorPlace,
+function getEntityCharts(
+  { history, world, at }: ActorMoment,
   { entity }: ActorAddress,
-): readonly InnerChart[] | null {
-  const { watched } = history;
-  return watched.parts[kindOf(entity)]?.actors?.({ world, at, watched }, entity) ?? null;
+): readonly EntityStatechart[] | null {
+  const { runContext } = history;
+  return (
+    runContext.modules[getEntityKind(entity)]?.actors?.({ world, at, runContext }, entity) ?? null
+  );
 }
 
-function isMeant({ machine, request }: InnerChart, address: ActorAddress | null): boolean {
+function matchesAddress(
+  { machine, request }: EntityStatechart,
+  address: ActorAddress | null,
+): boolean {
   if (address?.machine == null) return request === null;
   return machine.id === address.machine && request === address.request;
 }
 
-/** How a chart of the laboratory came to the state that it is in. */
+/** Finds how a lab statechart reached its current state. */
 
-/** The newest transition of an actor; null = none since it began. */
-function lastOfActor(
-  place: ActorPlace,
+/** Returns an actor's latest transition, or null if it has taken none. */
+function findLastTransition(
+  moment: ActorMoment,
   id: string,
-  { request }: InnerChart,
+  { request }: EntityStatechart,
   shape: ChartShape,
 ): ChartView['last'] {
-  const { history, world } = place;
-  const address = parseActor(id);
+  const { history, world } = moment;
+  const address = parseActorAddress(id);
   if (address === null) return null;
-  if (request !== null) return lastOfRequest(place, address, shape);
-  if (shape.id === 'client') return lastOfClient(history, world, address);
-  const known = new Set(shape.transitions.map((one) => one.id));
+  if (request !== null) return findLastRequestTransition(moment, address, shape);
+  if (shape.id === 'client') return findLastClientTransition(history, world, address);
+  const transitionIds = new Set(shape.transitions.map((transition) => transition.id));
   const taken =
-    history.transitions?.last(address.entity, world.step, (one) => known.has(one)) ?? null;
-  return taken === null ? null : told(history, taken.event, taken.transition, taken.because);
+    history.transitions?.last(address.entity, world.step, (transition) =>
+      transitionIds.has(transition),
+    ) ?? null;
+  return taken === null
+    ? null
+    : toLastTransition(history, taken.event, taken.transition, taken.because);
 }
 
-/** A client keeps what it has called and heard. */
-function lastOfClient(
-  history: Past,
+/** A client's last transition is derived from its operation history. */
+function findLastClientTransition(
+  history: RunHistory,
   world: ClusterWorld,
   { entity }: ActorAddress,
 ): ChartView['last'] {
-  // Founded as a client of the laboratory.
+  // The cast is safe: only lab clients run the client chart.
   const client = world.entities.get(entity)?.state as LabClientState | undefined;
   if (client === undefined) return null;
   const { open, done } = client;
-  if (open !== null) return told(history, open.called, 'idle:DUE:0');
+  if (open !== null) return toLastTransition(history, open.called, 'idle:DUE:0');
   const ended = history.event(done.at(done.length - 1)?.ended ?? -1);
   if (ended === undefined) return null;
-  const how = ended.body.type === 'Response' ? 'Response' : 'GIVE_UP';
-  return told(history, ended.id, `waiting:${how}:0`);
+  const eventType = ended.body.type === 'Response' ? 'Response' : 'GIVE_UP';
+  return toLastTransition(history, ended.id, `waiting:${eventType}:0`);
 }
 
-/** A request's chart never returns to a state that it has left, so the event that brought this one can be halved in. */
-function lastOfRequest(
-  place: ActorPlace,
+/**
+ * A request's chart never returns to an earlier state, so a binary search finds the event that
+ * entered the current one.
+ */
+function findLastRequestTransition(
+  moment: ActorMoment,
   address: ActorAddress,
   shape: ChartShape,
 ): ChartView['last'] {
-  const { history, world } = place;
-  const called = calledIn(world, address.request ?? '');
+  const { history, world } = moment;
+  const called = findCallEvent(world, address.request ?? '');
   if (called === null) return null;
-  const valueIn = (then: ClusterWorld) =>
-    actorsAt({ history, world: then, at: then.at }, address)?.find((one) => isMeant(one, address))
-      ?.value ?? null;
-  const now = valueIn(world);
-  let [early, late] = [called, world.step];
-  while (late - early > 1) {
-    const middle = (early + late) >> 1;
-    if (valueIn(history.worldAt(middle)) === now) late = middle;
-    else early = middle;
+  const getStateValue = (pastWorld: ClusterWorld) =>
+    getEntityCharts({ history, world: pastWorld, at: pastWorld.at }, address)?.find((candidate) =>
+      matchesAddress(candidate, address),
+    )?.value ?? null;
+  const currentValue = getStateValue(world);
+  let [low, high] = [called, world.step];
+  while (high - low > 1) {
+    const middle = (low + high) >> 1;
+    if (getStateValue(history.worldAt(middle)) === currentValue) high = middle;
+    else low = middle;
   }
-  const way = turnsIn(history, early).findLast(
+  const taken = recordTransitions(history, low).findLast(
     ({ machine, from, event }) =>
       machine === shape.id &&
       shape.transitions.some(
-        (one) => one.source === from && one.event === event && one.target === now,
+        (candidate) =>
+          candidate.source === from &&
+          candidate.event === event &&
+          candidate.target === currentValue,
       ),
   );
-  return way === undefined ? null : told(history, early, `${way.from}:${way.event}:0`);
+  return taken === undefined
+    ? null
+    : toLastTransition(history, low, `${taken.from}:${taken.event}:0`);
 }
 
-/** The steps that charts take in one event. */
-function turnsIn(history: Past, step: number): readonly Turn[] {
-  // Reaching the world before it is not what is listened to.
+/** Reruns one event and returns the transitions that statecharts take in it. */
+function recordTransitions(history: RunHistory, step: number): readonly ChartTransition[] {
+  // Computes the preceding world first, so that its transitions are not recorded.
   history.worldAt(step);
-  const turns: Turn[] = [];
-  hearTurns(turns);
+  const transitions: ChartTransition[] = [];
+  setTransitionSink(transitions);
   try {
     history.rerun(step);
   } finally {
-    hearTurns(null);
+    setTransitionSink(null);
   }
-  return turns;
+  return transitions;
 }
 
-/** Event in which a client's request was sent: 4 of `lab/etcd/c1#4`. */
-function calledIn(world: ClusterWorld, request: string): number | null {
+/** Returns the event in which a request such as `lab/etcd/c1#4` was sent. */
+function findCallEvent(world: ClusterWorld, request: string): number | null {
   const [client = '', number = ''] = request.split('#');
   const state = world.entities.get(client)?.state as LabClientState | undefined;
   if (state === undefined) return null;
@@ -316,7 +357,12 @@ function calledIn(world: ClusterWorld, request: string): number | null {
   return null;
 }
 
-function told(history: Past, id: number, transition: string, because = ''): ChartView['last'] {
+function toLastTransition(
+  history: RunHistory,
+  id: number,
+  transition: string,
+  because = '',
+): ChartView['last'] {
   const event = history.event(id);
   if (event === undefined) return null;
   return {
@@ -327,16 +373,16 @@ function told(history: Past, id: number, transition: string, because = ''): Char
   };
 }
 
-/** A partial quorum and the times that are asked about, in milliseconds. */
-export interface QuorumAsk {
+/** A partial quorum setting and the times to evaluate, in milliseconds. */
+export interface QuorumQuery {
   readonly setting: PbsSetting;
   /** Times after a write's commit. */
   readonly waits: readonly number[];
   readonly latencies: readonly number[];
 }
 
-/** Shares in [0, 1], one for each time. */
-export interface QuorumAnswer {
+/** Fractions in [0, 1], one per requested time. */
+export interface QuorumEstimate {
   readonly consistent: readonly number[];
   readonly reads: readonly number[];
   readonly writes: readonly number[];
@@ -346,42 +392,45 @@ export interface QuorumAnswer {
 const TRIALS = 20_000;
 const SEED = 1;
 
-function estimateQuorum({ setting, waits, latencies }: QuorumAsk): QuorumAnswer {
+function estimateQuorum({ setting, waits, latencies }: QuorumQuery): QuorumEstimate {
   const sample = samplePbs(setting, SEED, TRIALS);
   return {
-    consistent: waits.map((wait) => shareUpTo(sample.waits, wait)),
-    reads: latencies.map((latency) => shareUpTo(sample.reads, latency)),
-    writes: latencies.map((latency) => shareUpTo(sample.writes, latency)),
+    consistent: waits.map((wait) => getFractionAtMost(sample.waits, wait)),
+    reads: latencies.map((latency) => getFractionAtMost(sample.reads, latency)),
+    writes: latencies.map((latency) => getFractionAtMost(sample.writes, latency)),
   };
 }
 
-function recordedAnswer(
-  { history, world, at }: Moment,
+function queryRecordedHistory(
+  { history, world, at }: QueryContext,
   { lane, engine }: { readonly lane: string; readonly engine: string },
 ): { readonly text: string } | null {
   const { scenario, seed } = history.input;
-  const { lab } = history.watched.cluster;
+  const { lab } = history.runContext.cluster;
   const found = lab?.lanes.find(({ name }) => name === lane);
   if (lab === null || found === undefined) return null;
-  return { text: recordedText({ scenario, seed, world, at, engine }, lab, found) };
+  return { text: formatRecordedHistory({ scenario, seed, world, at, engine }, lab, found) };
 }
 
-/** A lane's history as a file that `npm run sim -- check` and the page read. `at` in microseconds. */
-export function recordedText(
+/**
+ * Formats a lane's history as a file that `npm run sim -- check` and the page can read. `at` is in
+ * microseconds.
+ */
+export function formatRecordedHistory(
   run: {
     readonly scenario: { readonly id: string };
     readonly seed: number;
     readonly world: ClusterWorld;
     readonly at: number;
-    /** Number of the engine, as links carry it. */
+    /** Engine version, as carried in links. */
     readonly engine: string;
   },
   lab: LabSpec,
   lane: LaneSpec,
 ): string {
   const { scenario, seed, world, at, engine } = run;
-  return historyText(
+  return formatHistoryFile(
     { scenario: scenario.id, seed, engine, lane: lane.name, title: lane.title.en, at },
-    recordedOperations(clientsOf(world, lab, lane, 'c')),
+    getRecordedOperations(getLaneClients(world, lab, lane, 'c')),
   );
 }

@@ -2,34 +2,43 @@ import type { LabRecord, OpenOperation } from './sim/workloadTypes';
 import type { LaneSpec } from './types';
 
 /**
- * What the laboratory shows: one object for each lane of a frame, under the key `lab/<lane>`. Everything is
- * measured from what clients sent and heard; nothing is asserted. Times are virtual microseconds.
+ * View models of the consistency lab: one object per lane in a frame, under the key `lab/<lane>`.
+ * Everything is measured from the clients' requests and responses. Times are virtual microseconds.
  */
 
 export interface LaneView extends LaneSpec {
   readonly kind: 'lane';
   /** `lab/etcd`. */
   readonly id: string;
-  /** Position among the lanes, as the scenario writes them. */
+  /** Position among the lanes, in scenario order. */
   readonly order: number;
-  /** Each client's requests are due this far apart by now. `protocol` too is what it is by now. */
+  /**
+   * Current interval between each client's requests. `protocol` also reflects changes made during
+   * the run.
+   */
   readonly pace: number;
   readonly nodes: readonly LabNodeView[];
-  /** The stretch that `rows` and `errors` are about, from its first instant to the cursor. */
+  /** The time range that `rows` and `errors` cover, ending at the cursor. */
   readonly window: { readonly from: number; readonly to: number };
-  /** Writes, then reads, of each side in the order of its letters; one pair of rows while nothing is cut. */
+  /**
+   * A write row and a read row for each side of a partition, in letter order; one pair if there is
+   * no partition.
+   */
   readonly rows: readonly LabRow[];
   readonly errors: readonly LabError[];
   readonly verdict: LabVerdict;
-  /** Of the set workload: what was acknowledged and stands in no running replica now; null = no such workload. */
+  /**
+   * For the set workload: the acknowledged elements, and those missing from every running replica.
+   * Null without that workload.
+   */
   readonly durability: { readonly acknowledged: number; readonly lost: number } | null;
-  /** How many of the acknowledged stand in the first running replica, and in no other. */
+  /** Number of acknowledged elements that only the first running replica holds. */
   readonly alone: number;
-  /** Number of different values over running replicas of the key; 1 = they agree. */
+  /** Number of distinct values of the key across running replicas; 1 means that they agree. */
   readonly divergence: number;
   readonly letters: LabLetters;
   readonly point: LabPoint;
-  /** What each client did lately and does now; the drawing's window is `recent.from` … `recent.to`. */
+  /** Each client's recent and open operations. The drawing covers `recent.from` to `recent.to`. */
   readonly recent: {
     readonly from: number;
     readonly to: number;
@@ -41,40 +50,43 @@ export interface LabNodeView {
   /** `lab/etcd/n1`. */
   readonly id: string;
   readonly name: string;
-  /** Letter of its side of the cut; '' = nothing is cut. */
+  /** Letter of the node's side of the partition; '' if there is no partition. */
   readonly side: string;
   readonly status: 'running' | 'stopped' | 'paused';
-  /** The word of its statechart, such as `leader`. */
+  /** Label of the node's statechart state, such as `leader`. */
   readonly role: string;
   readonly leads: boolean;
   readonly term: number | null;
-  /** Its own copy of the first key of the workload; several = siblings; empty = never written. */
+  /**
+   * The node's values for the workload's first key. Several values are siblings; empty means never
+   * written.
+   */
   readonly values: readonly string[];
-  /** false = that key has its copies elsewhere. */
+  /** False if the node is not a replica of that key. */
   readonly owns?: boolean;
-  /** What it keeps of that key for other nodes. */
+  /** Values of that key that the node holds as hints for other nodes. */
   readonly hinted?: readonly string[];
 }
 
-/** One side and kind of operation within the window. */
+/** Statistics for one side and one kind of operation within the window. */
 export interface LabRow {
   readonly side: string;
   readonly f: 'write' | 'read';
-  /** What the open loop wanted to send; availability divides by this. */
+  /** Number of requests that the open loop scheduled; the denominator of availability. */
   readonly offered: number;
   readonly sent: number;
   readonly ok: number;
-  /** Answered with an error, and not answered in time: two different things. */
+  /** Requests answered with an error, counted separately from those not answered in time. */
   readonly refused: number;
   readonly timedOut: number;
-  /** Over operations that succeeded, nearest rank; null = there are none. */
+  /** Nearest-rank latency percentiles of successful operations; null if there are none. */
   readonly p50: number | null;
   readonly p99: number | null;
-  /** Reads only. */
+  /** Number of stale reads; null for a write row. */
   readonly stale: number | null;
 }
 
-/** An error that clients of one side have heard, verbatim. */
+/** An exact error text that the clients on one side have received. */
 export interface LabError {
   readonly side: string;
   readonly text: string;
@@ -83,27 +95,27 @@ export interface LabError {
   readonly after: number;
 }
 
-/** What the checker says of everything up to `until`. */
+/** The checker's result for everything up to `until`. */
 export interface LabVerdict {
   readonly linearizable: boolean | 'unknown';
-  /** Checked so far; the checker looks each 250 ms of model time. */
+  /** Time of the latest check. The checker runs every 250 ms of simulated time. */
   readonly until: number;
-  /** Calls that nobody has answered yet, or whose effect is unknown. */
+  /** Number of calls that are unanswered or whose outcome is unknown. */
   readonly open: number;
   readonly stale: number;
   readonly inversion: number;
   readonly phantom: number;
   readonly readYourWrites: number;
   readonly monotonicReads: number;
-  /** Of stale reads; null = there are none. */
+  /** Staleness statistics of stale reads; null if there are none. */
   readonly staleForMax: number | null;
   readonly staleForP99: number | null;
   readonly versionsBehindMax: number | null;
-  /** Reads that were checked. */
+  /** Number of reads checked. */
   readonly reads: number;
   /**
-   * The proof that is newest at the cursor: a read, and the write or the earlier read that it contradicts.
-   * `gap` = how long before the read's call that was over.
+   * The latest violation at the cursor: a read, and the write or earlier read that it contradicts.
+   * `gap` is the time from that operation's end to the read's call.
    */
   readonly proof: {
     readonly read: LabOperationView;
@@ -112,43 +124,46 @@ export interface LabVerdict {
   } | null;
 }
 
-/** The reading in letters, with the numbers that it rests on. null = nothing to tell it by yet. */
+/** The lane's PACELC classification and the numbers behind it. Null parts have no data yet. */
 export interface LabLetters {
-  /** Of the last cut, up to now or its end. */
+  /** Measured over the latest partition, up to its end or the cursor. */
   readonly partition: {
     readonly consistent: boolean | 'unknown';
     readonly available: boolean;
     readonly violations: number;
     readonly reads: number;
-    /** ok of offered, by side. */
+    /** Successful and scheduled requests, by side. */
     readonly sides: readonly {
       readonly side: string;
       readonly ok: number;
       readonly offered: number;
     }[];
   } | null;
-  /** Of the time before the first cut. */
+  /** Measured before the first partition. */
   readonly healthy: {
     readonly consistent: boolean | 'unknown';
     readonly quick: boolean;
     readonly violations: number;
     readonly reads: number;
-    /** Median over clients beside other nodes than the first; null = none succeeded. */
+    /** Median latency of the clients at nodes other than the first; null if none succeeded. */
     readonly p50: number | null;
-    /** Smallest round trip that reaches a majority, and half of which is the bar for "quick". */
+    /** Smallest round trip that reaches a majority. Half of it is the threshold for `quick`. */
     readonly majorityRoundTrip: number;
   } | null;
 }
 
-/** Where the lane stands on the PACELC plane; null = not measured yet. */
+/** The lane's position on the PACELC plane. Null fields are not measured yet. */
 export interface LabPoint {
-  /** Median latency of successful operations before the first cut. */
+  /** Median latency of successful operations before the first partition. */
   readonly latency: number | null;
-  /** ok of offered during the last cut, both kinds and all sides. */
+  /**
+   * Fraction of scheduled requests that succeeded during the latest partition, over both kinds and
+   * all sides.
+   */
   readonly answered: number | null;
-  /** Share of reads that were stale, over the whole run. */
+  /** Fraction of reads that were stale, over the whole run. */
   readonly stale: number | null;
-  /** Where the point stood at earlier instants, oldest first, 24 at the most. */
+  /** Up to 24 earlier positions, oldest first. */
   readonly trail: readonly { readonly latency: number; readonly answered: number }[];
 }
 
@@ -166,45 +181,51 @@ export interface LabOperationView {
   readonly id: string;
   readonly client: string;
   readonly f: 'read' | 'write' | 'add';
-  /** What was written or read; null = absent, or nothing was heard. */
+  /** The value written or read; null if it is absent or there was no response. */
   readonly value: string | null;
   readonly call: number;
-  /** null = still open, or its effect is unknown for ever. */
+  /** Null if the operation is still open or its outcome is permanently unknown. */
   readonly ret: number | null;
   readonly outcome: LabRecord['outcome'] | 'open';
   readonly mark: 'stale' | 'inversion' | 'phantom' | null;
-  /** Event of the trace, for the question why. */
+  /** The trace event that the inspector explains for this operation. */
   readonly event: number;
 }
 
-/** What a client that only reads, or only writes, has heard last: a lesson's picture shows it, under the key of its client. */
+/**
+ * The latest result of a client that only reads or only writes, for lesson figures. Stored under
+ * the client's ID.
+ */
 export interface ReaderView {
   readonly kind: 'reader';
   /** `lab/etcd/c5`. */
   readonly id: string;
-  /** Names of its lane, of the node it stands beside, and of the key that it reads. */
+  /** Names of the client's lane, of its node, and of its key. */
   readonly lane: string;
   readonly node: string;
   readonly key: string;
   readonly writes: boolean;
-  /** What the wall clock of its machine is ahead by. */
+  /** Offset by which its host's wall clock is ahead. */
   readonly ahead: number;
-  /** When it sent the request that is open; null = it waits for nothing. */
+  /** Send time of its open request; null if there is none. */
   readonly askedAt: number | null;
-  /** Its last request that has ended; null = none since the network last changed. */
+  /** Its latest finished request; null if there is none since the network last changed. */
   readonly heard: {
     readonly outcome: LabRecord['outcome'];
-    /** What it has read or written. */
+    /** The value read or written. */
     readonly value: string | null;
     readonly sentAt: number;
-    /** Microseconds from question to answer, or until it gave up. */
+    /** Microseconds from the request to its response or timeout. */
     readonly took: number;
-    /** A value that had replaced this one, and whose writer had heard "ok", before the read was sent; null = none. */
+    /** A newer value that was acknowledged before this read was sent; null if there is none. */
     readonly missed: string | null;
   } | null;
 }
 
-/** A store's median latency while the network was last whole; its `point` keeps the one before the first cut. */
+/**
+ * A store's median latency during the latest period without a partition. The lane's `point` keeps
+ * the one before the first partition.
+ */
 export interface LatencyView {
   readonly kind: 'latency';
   /** `latency/etcd`. */

@@ -1,13 +1,16 @@
-import type { Names } from '../contract';
+import type { ComponentMetadata } from '../contract';
 
-/** Each store has a lane of the timeline, called as the document calls the store. */
-export const laboratoryNames: Names = {
-  // A machine runs a node of each store: `n1` is all of them.
+/**
+ * Names of the consistency lab's hosts, events and timeline lanes. Each store has a lane named as
+ * in the scenario.
+ */
+export const labNames: ComponentMetadata = {
+  // A host runs one node of each store, so `n1` refers to all of them.
   processes: { lab: ({ lab }) => lab?.nodes ?? [] },
-  machines: ({ lab }) => lab?.nodes ?? [],
+  hosts: ({ lab }) => lab?.nodes ?? [],
   parties: ({ lab }) =>
     lab?.lanes.flatMap(({ name }) =>
       lab.nodes.flatMap((node) => [`${name}/${node}`, `${name}/c${node.slice(1)}`]),
     ) ?? [],
-  ownLanes: ({ lab }) => lab?.lanes.map(({ name }) => name) ?? [],
+  getActiveLanes: ({ lab }) => lab?.lanes.map(({ name }) => name) ?? [],
 };

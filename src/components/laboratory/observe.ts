@@ -1,20 +1,23 @@
 import type { Body, Note, SimEvent } from '../../kernel/types';
-import type { EventView, FlightWords, Seen } from '../contract';
-import { isRaftMessage, labelOfMessage } from '../etcd/observe';
-import { type LabRequest, type LabResponse, shortName } from './sim/replication';
+import type { ComponentObserver, EventView, MessageDescription } from '../contract';
+import { formatRaftMessage, isRaftMessage } from '../etcd/observe';
+import { getShortName, type LabRequest, type LabResponse } from './sim/replication';
 
-/** What happens in a laboratory. */
-export const laboratorySeen: Seen = {
+/** Describes the consistency lab's events for the timeline. */
+export const labObserver: ComponentObserver = {
   kinds: ['lab'],
-  describe: describeLab,
-  flight,
-  isCrowded: true,
+  describe: describeLabEvent,
+  describeMessage: describeFlight,
+  isHighVolume: true,
 };
 
-/** A message between nodes, or of a client, in a few words. Only those that lessons follow are told apart. */
-function flight(body: Body): FlightWords {
+/**
+ * Labels an in-flight message of a node or client. Only the types that lessons show are
+ * distinguished.
+ */
+function describeFlight(body: Body): MessageDescription {
   const { type } = body;
-  // Clients and nodes of the laboratory talk in these two.
+  // Lab clients and nodes exchange these two message types.
   if (type === 'Request') {
     const { operation } = body as LabRequest;
     const label = operation.op === 'get' ? '' : `${operation.key}=${operation.value}`;
@@ -24,67 +27,74 @@ function flight(body: Body): FlightWords {
     const { ok, value, error } = body as LabResponse;
     return { type, term: 0, label: ok ? (value ?? '') : error, reject: !ok };
   }
-  // Raft has a `Vote`, too; this one is of a two-phase commit.
+  // Raft also has a `Vote`; this one belongs to two-phase commit.
   if ('yes' in body) return { type, term: 0, label: '', reject: body.yes !== true };
-  if (!isRaftMessage(body)) return { type, term: 0, label: copyIn(body), reject: false };
+  if (!isRaftMessage(body))
+    return { type, term: 0, label: formatReplicatedValue(body), reject: false };
   const { term = 0, reject = false, context } = body;
-  // Of a read the type says it all.
-  const label = type.startsWith('ReadIndex') ? '' : context && readerIn(context);
-  return { type, term, label: label ?? labelOfMessage(body), reject };
+  // A ReadIndex message needs no label besides its type.
+  const label = type.startsWith('ReadIndex') ? '' : context && getReaderName(context);
+  return { type, term, label: label ?? formatRaftMessage(body), reject };
 }
 
-/** A leader asks with its heartbeat whether it still leads before it lets a read be answered: whose read it is. */
-function readerIn(context: string): string {
-  return shortName(context.slice(0, context.indexOf('#')));
+/**
+ * Returns the client whose read a heartbeat confirms. The leader checks that it still leads before
+ * the read is answered.
+ */
+function getReaderName(context: string): string {
+  return getShortName(context.slice(0, context.indexOf('#')));
 }
 
-/** What a replica is sent: `x=475`; '' = something else. */
-function copyIn(body: Body): string {
-  const { key, versions, write, entries } = body as Body & Copy;
+/** Formats the value sent to a replica as `x=475`; '' for any other message. */
+function formatReplicatedValue(body: Body): string {
+  const { key, versions, write, entries } = body as Body & ReplicaPayload;
   const put = write ?? entries?.find(({ op }) => op === 'put');
   const value = put?.value ?? versions?.[0]?.content;
   const name = put?.key ?? key;
   return name !== undefined && typeof value === 'string' ? `${name}=${value}` : '';
 }
 
-/** Each protocol has its own way to carry a value. */
-interface Copy {
+/** Each protocol carries values in different fields. */
+interface ReplicaPayload {
   readonly key?: string;
   readonly versions?: readonly { readonly content: unknown }[];
-  readonly write?: Put;
-  readonly entries?: readonly Put[];
+  readonly write?: PutPayload;
+  readonly entries?: readonly PutPayload[];
 }
 
-type Put = Readonly<Record<'op' | 'key' | 'value', string>>;
+type PutPayload = Readonly<Record<'op' | 'key' | 'value', string>>;
 
 /**
- * An event of the laboratory. Its timeline is about what clients heard and who leads; thousands of messages
- * between nodes are there for causes only.
+ * The lab's timeline shows client responses and leadership changes. The thousands of messages
+ * between nodes are hidden and serve only as causes.
  */
-function describeLab(event: SimEvent): Pick<EventView, 'lane' | 'shape' | 'label' | 'visible'> {
+function describeLabEvent(
+  event: SimEvent,
+): Pick<EventView, 'lane' | 'shape' | 'label' | 'visible'> {
   const lane = event.to.split('/')[1] ?? '';
   for (const note of event.notes) {
-    const told = TELLING[note.reason]?.(note);
-    if (told !== undefined) return { lane, ...told, visible: true };
+    const description = NOTE_DESCRIBERS[note.reason]?.(note);
+    if (description !== undefined) return { lane, ...description, visible: true };
   }
-  const what = event.kind === 'dropped' ? `${innerType(event)} ended at the cut` : event.body.type;
+  const summary =
+    event.kind === 'dropped' ? `${getDroppedMessageType(event)} ended at the cut` : event.body.type;
   return {
     lane,
     shape: event.kind === 'timer' ? 'timer' : 'heartbeat',
-    label: `${shortName(event.from)}→${shortName(event.to)} ${what}`,
+    label: `${getShortName(event.from)}→${getShortName(event.to)} ${summary}`,
     visible: false,
   };
 }
 
-const TELLING: Readonly<
+const NOTE_DESCRIBERS: Readonly<
   Record<string, (note: Note) => Pick<EventView, 'shape' | 'label'> | undefined>
 > = {
   answer: ({ about, data }) => {
     const isOk = data.outcome === 'ok';
-    const said = isOk ? '' : `: ${String(data.text)}`;
+    const errorSuffix = isOk ? '' : `: ${String(data.text)}`;
     return {
       shape: isOk ? 'response' : 'error',
-      label: `${about} ${String(data.label)}${said}`,
+      label: `${about} ${String(data.label)}${errorSuffix}`,
     };
   },
   role: ({ about, data }) => ({
@@ -97,7 +107,7 @@ const TELLING: Readonly<
   }),
 };
 
-function innerType(event: SimEvent): string {
-  // What a `dropped` event carries is the message that ended.
+function getDroppedMessageType(event: SimEvent): string {
+  // A `dropped` event carries the message that was dropped.
   return (event.body as { message?: { type: string } }).message?.type ?? '';
 }

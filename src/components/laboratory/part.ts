@@ -1,44 +1,56 @@
 import { assert } from '../../kernel/assert';
-import type { SimPart, Watched } from '../contract';
+import type { ComponentModule, RunContext } from '../contract';
 import type { LaneView } from './laneView';
 import { viewLanes } from './measure/lane';
-import { laneOutcome } from './measure/laneOutcome';
-import { ChartTurns } from './sim/chartTurns';
-import { actorsIn, foundLab, labComponents } from './sim/lanes';
-import { type LabSpec, LOOK_EVERY } from './types';
+import { getLaneOutcome } from './measure/laneOutcome';
+import { TransitionLog } from './sim/chartTurns';
+import { createLabComponents, createLabEntities, getEntityActors } from './sim/lanes';
+import { CHECK_INTERVAL_MICROS, type LabSpec } from './types';
 
-/** Several stores side by side on the same machines, as the simulation knows them. */
-export const laboratory: SimPart = {
+/** Component module of the consistency lab: several stores side by side on the same hosts. */
+export const consistencyLab: ComponentModule = {
   kinds: ['lab'],
-  reacting: (cluster) => labComponents(labOf({ cluster })),
-  found: (cluster, seed) =>
-    foundLab(labOf({ cluster }), seed).map(([id, state]) => ({ id, state, starts: true })),
-  // Each store has a node, a watcher and clients on `n1`; who is called `r1` goes from node to node.
-  machineOf(id) {
+  createResolver: (cluster) => createLabComponents(getLabSpec({ cluster })),
+  bootstrap: (cluster, seed) =>
+    createLabEntities(getLabSpec({ cluster }), seed).map(([id, state]) => ({
+      id,
+      state,
+      autoStart: true,
+    })),
+  // Each store has a node, a sentinel and clients on `n1`. The roaming client `r1` has no fixed
+  // host.
+  getHost(id) {
     const name = id.slice(id.lastIndexOf('/') + 1);
     return name.startsWith('r') ? null : `n${name.slice(1)}`;
   },
-  machines: (_world, cluster) => {
-    const { nodes } = labOf({ cluster });
+  getHosts: (_world, cluster) => {
+    const { nodes } = getLabSpec({ cluster });
     return { names: nodes, voters: nodes };
   },
-  *view(look) {
-    for (const lane of lanesAt(look)) yield [lane.id, lane];
+  *view(snapshot) {
+    for (const lane of getLaneViews(snapshot)) yield [lane.id, lane];
   },
-  outcome: (look) => ({
-    lab: Object.fromEntries(lanesAt(look).map((lane) => [lane.name, laneOutcome(lane)])),
+  outcome: (snapshot) => ({
+    lab: Object.fromEntries(
+      getLaneViews(snapshot).map((lane) => [lane.name, getLaneOutcome(lane)]),
+    ),
   }),
-  actors: ({ world, at, watched }, entity) => actorsIn(world, labOf(watched), entity, at),
-  transitions: () => new ChartTurns(),
-  looksEvery: LOOK_EVERY,
+  actors: ({ world, at, runContext }, entity) =>
+    getEntityActors(world, getLabSpec(runContext), entity, at),
+  transitions: () => new TransitionLog(),
+  sampleInterval: CHECK_INTERVAL_MICROS,
 };
 
-/** Its lanes at an instant, in their order. */
-function lanesAt({ world, at, watched }: Parameters<SimPart['view']>[0]): readonly LaneView[] {
-  return viewLanes(world, labOf(watched), at, watched.cuts);
+/** Returns the lanes at an instant, in scenario order. */
+function getLaneViews({
+  world,
+  at,
+  runContext,
+}: Parameters<ComponentModule['view']>[0]): readonly LaneView[] {
+  return viewLanes(world, getLabSpec(runContext), at, runContext.cuts);
 }
 
-function labOf({ cluster }: Pick<Watched, 'cluster'>): LabSpec {
+function getLabSpec({ cluster }: Pick<RunContext, 'cluster'>): LabSpec {
   assert(cluster.lab !== null, 'only runs with a laboratory have this part');
   return cluster.lab;
 }

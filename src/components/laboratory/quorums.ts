@@ -1,9 +1,12 @@
 import { assert, unreachable } from '../../kernel/assert';
-import { drawFraction, drawInteger } from '../../kernel/draw';
+import { randomFraction, randomInteger } from '../../kernel/draw';
 
-/** What a partial quorum promises without any network: two closed formulas. */
+/**
+ * Analysis of partial quorums without a simulated network: two closed formulas and a Monte Carlo
+ * model.
+ */
 
-/** How many replicas a key has, and how many a write and a read must hear from. */
+/** Number of replicas of a key, and the number of responses that a read and a write need. */
 interface QuorumSize {
   readonly replicas: number;
   readonly read: number;
@@ -11,16 +14,17 @@ interface QuorumSize {
 }
 
 /**
- * Chance that a read misses all of the last `versions` writes when every quorum is drawn evenly and
- * writes reach nobody outside their quorum: (C(N−W, R) / C(N, R))^k, Bailis et al. 2012, equations 1 and 2.
+ * Probability that a read misses all of the last `versions` writes, if quorums are chosen uniformly
+ * at random and writes reach no replica outside their quorum: (C(N−W, R) / C(N, R))^k, Bailis et
+ * al. 2012, equations 1 and 2.
  */
-export function missProbability(size: QuorumSize, versions: number): number {
-  const missed = choose(size.replicas - size.write, size.read);
-  return (missed / choose(size.replicas, size.read)) ** versions;
+export function getMissProbability(size: QuorumSize, versions: number): number {
+  const missed = binomial(size.replicas - size.write, size.read);
+  return (missed / binomial(size.replicas, size.read)) ** versions;
 }
 
 // Every step divides evenly, so the count is exact as long as it fits a double (up to 56 replicas).
-function choose(n: number, k: number): number {
+function binomial(n: number, k: number): number {
   if (k < 0 || k > n) return 0;
   let count = 1;
   for (let i = 1; i <= k; i += 1) count = (count * (n - k + i)) / i;
@@ -28,16 +32,20 @@ function choose(n: number, k: number): number {
 }
 
 /**
- * Time until a node holds `acks` acknowledgements of which its own is free: the (acks − 1)-th smallest
- * round trip to its peers, in the unit of `roundTrips`; infinite when there are not enough peers.
+ * Time until a node has `acks` acknowledgments, of which its own is immediate: the (acks − 1)-th
+ * smallest round trip to its peers, in the unit of `roundTrips`. Infinite if there are too few
+ * peers.
  */
-export function ackLatency(roundTrips: readonly number[], acks: number): number {
+export function getAckLatency(roundTrips: readonly number[], acks: number): number {
   if (acks <= 1) return 0;
   return [...roundTrips].sort((a, b) => a - b)[acks - 2] ?? Number.POSITIVE_INFINITY;
 }
 
-/** How long one of the four messages of a quorum operation takes, in milliseconds as in the paper. */
-export type Leg =
+/**
+ * Delay distribution of one of the four messages of a quorum operation, in milliseconds as in the
+ * paper.
+ */
+export type LegDistribution =
   | { readonly kind: 'constant'; readonly ms: number }
   /** Rate `lambda` per millisecond; the mean is 1 / lambda. */
   | { readonly kind: 'exponential'; readonly lambda: number }
@@ -46,14 +54,14 @@ export type Leg =
   /** Shares that sum to 1. */
   | {
       readonly kind: 'mix';
-      readonly parts: readonly { readonly share: number; readonly leg: Leg }[];
+      readonly parts: readonly { readonly share: number; readonly leg: LegDistribution }[];
     };
 
 /** Turns a uniform number in [0, 1) into a duration in milliseconds. */
 type LegSampler = (fraction: number) => number;
 
 /** The inverse of a leg's distribution function, prepared once because it runs millions of times. */
-export function legSampler(leg: Leg): LegSampler {
+export function createLegSampler(leg: LegDistribution): LegSampler {
   switch (leg.kind) {
     case 'constant':
       return () => leg.ms;
@@ -64,15 +72,18 @@ export function legSampler(leg: Leg): LegSampler {
       return (fraction) => leg.xm * (1 - fraction) ** power;
     }
     case 'mix':
-      return mixSampler(leg.parts);
+      return createMixSampler(leg.parts);
     default:
       return unreachable(leg);
   }
 }
 
-// Where in its share the fraction fell is itself uniform, so one draw picks the part and its value.
-function mixSampler(parts: readonly { readonly share: number; readonly leg: Leg }[]): LegSampler {
-  const prepared = parts.map(({ share, leg }) => ({ share, sample: legSampler(leg) }));
+// The fraction's position within a share is itself uniform, so one random number picks both the
+// part and its value.
+function createMixSampler(
+  parts: readonly { readonly share: number; readonly leg: LegDistribution }[],
+): LegSampler {
+  const prepared = parts.map(({ share, leg }) => ({ share, sample: createLegSampler(leg) }));
   const last = prepared.at(-1);
   assert(last !== undefined, 'a mix has parts');
   return (fraction) => {
@@ -81,7 +92,7 @@ function mixSampler(parts: readonly { readonly share: number; readonly leg: Leg 
       if (rest < share) return sample(rest / share);
       rest -= share;
     }
-    // Only the rounding of shares that sum to 1 leads here.
+    // Reached only through rounding, since the shares sum to 1.
     return last.sample(0);
   };
 }
@@ -92,25 +103,39 @@ function mixSampler(parts: readonly { readonly share: number; readonly leg: Leg 
  * Durations in milliseconds.
  */
 export interface PbsSetting extends QuorumSize {
-  /** A write on its way out, its ack, a read on its way out, its answer. */
-  readonly legs: { readonly W: Leg; readonly A: Leg; readonly R: Leg; readonly S: Leg };
-  /** Added to each leg to a replica elsewhere: writer and reader are each beside one replica, drawn evenly. null = all are alike. */
+  /**
+   * Delays of the write request (W), its acknowledgment (A), the read request (R) and its response
+   * (S).
+   */
+  readonly legs: {
+    readonly W: LegDistribution;
+    readonly A: LegDistribution;
+    readonly R: LegDistribution;
+    readonly S: LegDistribution;
+  };
+  /**
+   * One-way delay added to each message to a remote replica. The writer and the reader are each
+   * next to one uniformly chosen replica. Null if all replicas are equally near.
+   */
   readonly wanOneWay: number | null;
 }
 
-/** One value for each trial, in ascending order, so that every question is a search. */
+/** One value per trial, sorted ascending so that queries are binary searches. */
 interface PbsSample {
   /** Time from sending a write to its commit. */
   readonly writes: ArrayLike<number>;
-  /** Time from sending a read to its answer. */
+  /** Time from sending a read to its response. */
   readonly reads: ArrayLike<number>;
-  /** Wait after the commit from which on a read would have seen the write; below zero: even earlier. */
+  /**
+   * Minimum wait after the commit for a read to see the write; negative if an even earlier read
+   * would.
+   */
   readonly waits: ArrayLike<number>;
 }
 
 /**
- * Plays `trials` writes, each followed by a read. The same seed draws the same messages for every
- * quorum size, so a moved slider shows the quorum's effect and not the dice's.
+ * Simulates `trials` writes, each followed by a read. A seed gives the same delays for every quorum
+ * size, so moving a slider shows the effect of the quorum and not of randomness.
  */
 export function samplePbs(setting: PbsSetting, seed: number, trials: number): PbsSample {
   const { replicas, read, write } = setting;
@@ -119,36 +144,36 @@ export function samplePbs(setting: PbsSetting, seed: number, trials: number): Pb
   const writes = new Float64Array(trials);
   const reads = new Float64Array(trials);
   const waits = new Float64Array(trials);
-  const draws = messagesOf(setting, seed);
-  // Written anew in each trial: millions of short lists would cost more than the draws.
+  const samplers = createDelaySamplers(setting, seed);
+  // Reused in every trial, because millions of short arrays would cost more than the sampling.
   const acked = new Float64Array(replicas);
   const answered = new Float64Array(replicas);
   const order = new Uint8Array(replicas);
   for (let n = 0; n < trials; n += 1) {
-    const writer = regionOf('writer', setting, seed, n);
-    const reader = regionOf('reader', setting, seed, n);
-    const out = draws.W(n, writer);
-    const ask = draws.R(n, reader);
-    addInto(acked, out, draws.A(n, writer));
-    addInto(answered, ask, draws.S(n, reader));
-    rank(order, acked);
-    const committed = at(acked, at(order, write - 1));
-    rank(order, answered);
+    const writer = pickRegion('writer', setting, seed, n);
+    const reader = pickRegion('reader', setting, seed, n);
+    const writeDelays = samplers.W(n, writer);
+    const readDelays = samplers.R(n, reader);
+    addInto(acked, writeDelays, samplers.A(n, writer));
+    addInto(answered, readDelays, samplers.S(n, reader));
+    sortReplicasByTime(order, acked);
+    const committed = getAt(acked, getAt(order, write - 1));
+    sortReplicasByTime(order, answered);
     // A replica that the read uses shows the write iff its W ≤ committed + t + R.
     let wait = Number.POSITIVE_INFINITY;
     for (let i = 0; i < read; i += 1) {
-      const used = at(order, i);
-      wait = Math.min(wait, at(out, used) - committed - at(ask, used));
+      const used = getAt(order, i);
+      wait = Math.min(wait, getAt(writeDelays, used) - committed - getAt(readDelays, used));
     }
     writes[n] = committed;
-    reads[n] = at(answered, at(order, read - 1));
+    reads[n] = getAt(answered, getAt(order, read - 1));
     waits[n] = wait;
   }
   return { writes: writes.sort(), reads: reads.sort(), waits: waits.sort() };
 }
 
 /** The share of an ascending list that is at most `limit`: P(consistent at t), or a latency's distribution function. */
-export function shareUpTo(ascending: ArrayLike<number>, limit: number): number {
+export function getFractionAtMost(ascending: ArrayLike<number>, limit: number): number {
   let low = 0;
   let high = ascending.length;
   while (low < high) {
@@ -160,48 +185,66 @@ export function shareUpTo(ascending: ArrayLike<number>, limit: number): number {
 }
 
 type LegName = keyof PbsSetting['legs'];
-/** One leg's durations to all replicas in trial `n`, for a client beside replica `home`; valid until the next call. */
-type Messages = (n: number, home: number) => Float64Array;
+/**
+ * Returns one leg's delays to all replicas in trial `n`, for a client next to replica `home`. The
+ * array is valid until the next call.
+ */
+type DelaySampler = (n: number, home: number) => Float64Array;
 
-function messagesOf(setting: PbsSetting, seed: number): Readonly<Record<LegName, Messages>> {
-  const of = (name: LegName): Messages => {
-    const sample = legSampler(setting.legs[name]);
-    const far = setting.wanOneWay ?? 0;
+function createDelaySamplers(
+  setting: PbsSetting,
+  seed: number,
+): Readonly<Record<LegName, DelaySampler>> {
+  const createSampler = (name: LegName): DelaySampler => {
+    const sample = createLegSampler(setting.legs[name]);
+    const wanDelay = setting.wanOneWay ?? 0;
     const durations = new Float64Array(setting.replicas);
-    // A stream for each replica: a further replica does not shift the others' luck.
+    // One random stream per replica, so that adding a replica does not change the others' delays.
     const streams = Array.from(durations, (_, i) => `pbs/${name}/${i}`);
     return (n, home) => {
       streams.forEach((stream, i) => {
-        durations[i] = sample(drawFraction(seed, stream, n)) + (i === home ? 0 : far);
+        durations[i] = sample(randomFraction(seed, stream, n)) + (i === home ? 0 : wanDelay);
       });
       return durations;
     };
   };
-  return { W: of('W'), A: of('A'), R: of('R'), S: of('S') };
+  return {
+    W: createSampler('W'),
+    A: createSampler('A'),
+    R: createSampler('R'),
+    S: createSampler('S'),
+  };
 }
 
-function regionOf(who: 'writer' | 'reader', setting: PbsSetting, seed: number, n: number): number {
+function pickRegion(
+  role: 'writer' | 'reader',
+  setting: PbsSetting,
+  seed: number,
+  n: number,
+): number {
   if (setting.wanOneWay === null) return 0;
-  return drawInteger(seed, `pbs/${who}`, n, { min: 0, max: setting.replicas - 1 });
+  return randomInteger(seed, `pbs/${role}`, n, { min: 0, max: setting.replicas - 1 });
 }
 
-function addInto(sums: Float64Array, out: Float64Array, back: Float64Array): void {
-  for (let i = 0; i < sums.length; i += 1) sums[i] = at(out, i) + at(back, i);
+function addInto(sums: Float64Array, outbound: Float64Array, back: Float64Array): void {
+  for (let i = 0; i < sums.length; i += 1) sums[i] = getAt(outbound, i) + getAt(back, i);
 }
 
-/** Fills `order` with the replicas from the earliest time to the latest; insertion is the fastest for so few. */
-function rank(order: Uint8Array, times: Float64Array): void {
+/**
+ * Fills `order` with the replicas from earliest to latest. Insertion sort is fastest for so few.
+ */
+function sortReplicasByTime(order: Uint8Array, times: Float64Array): void {
   for (let i = 0; i < order.length; i += 1) {
-    let place = i;
-    while (place > 0 && at(times, at(order, place - 1)) > at(times, i)) {
-      order[place] = at(order, place - 1);
-      place -= 1;
+    let position = i;
+    while (position > 0 && getAt(times, getAt(order, position - 1)) > getAt(times, i)) {
+      order[position] = getAt(order, position - 1);
+      position -= 1;
     }
-    order[place] = i;
+    order[position] = i;
   }
 }
 
-// Every index is below the number of replicas, which the types cannot see.
-function at(list: ArrayLike<number>, index: number): number {
+// Every index is below the number of replicas, which the types cannot express.
+function getAt(list: ArrayLike<number>, index: number): number {
   return list[index] ?? Number.NaN;
 }

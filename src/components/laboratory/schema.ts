@@ -3,23 +3,23 @@ import * as v from 'valibot';
 import {
   bilingual,
   duration,
+  durationOrNone,
   integer,
   latency,
-  limit,
   name,
-  offset,
   parseDuration,
+  positiveDuration,
   probability,
-  span,
+  signedDuration,
 } from '../values';
-import { PRESETS } from './presets';
+import { STORE_PRESETS } from './presets';
 import type { LabSpec, LaneSpec, ProtocolSpec } from './types';
 
-/** The `cluster.lab` section as people write it: several protocols on the same machines. */
+/** Scenario schema of `cluster.lab`: several protocols on the same hosts. */
 
 const lane = v.strictObject({
   name,
-  /** Id of a preset; `set` changes single values of its protocol. */
+  /** ID of a preset. `set` overrides individual values of its protocol. */
   preset: v.string('write the id of a preset, such as etcd-linearizable'),
   title: v.optional(bilingual),
   set: v.optional(
@@ -28,13 +28,15 @@ const lane = v.strictObject({
   ),
 });
 
-/** A real quartz clock drifts by some tens; a stopped and throttled machine looks like far more. */
+/**
+ * A real quartz clock drifts by tens of ppm; a paused or throttled host appears to drift far more.
+ */
 const ppm = integer(-500_000, 500_000);
 
 const workload = v.strictObject({
-  every: v.optional(span, '20ms'),
+  every: v.optional(positiveDuration, '20ms'),
   reads: v.optional(probability, 0.5),
-  /** Machines whose clients only read; the set workload is not meant. */
+  /** Hosts whose clients only read. This does not apply to the set workload. */
   readers: v.optional(v.array(name), []),
   keys: v.optional(
     v.pipe(
@@ -44,11 +46,13 @@ const workload = v.strictObject({
     ),
     ['x'],
   ),
-  timeout: v.optional(span, '1s'),
+  timeout: v.optional(positiveDuration, '1s'),
   start: v.optional(duration, '500ms'),
   stop: v.optional(v.nullable(duration), null),
-  adds: v.optional(limit, 'none'),
-  /** A client that goes from node to node: what it has seen at one, it may miss at the next. */
+  adds: v.optional(durationOrNone, 'none'),
+  /**
+   * A client that moves from node to node, so it may miss at one node what it has seen at another.
+   */
   roam: v.optional(
     v.nullable(
       v.strictObject({
@@ -57,7 +61,7 @@ const workload = v.strictObject({
           v.minLength(2, 'a client that roams has two nodes to go to'),
           v.maxLength(16),
         ),
-        stay: v.optional(span, '1s'),
+        stay: v.optional(positiveDuration, '1s'),
       }),
     ),
     null,
@@ -65,11 +69,11 @@ const workload = v.strictObject({
 });
 
 export const lab = v.strictObject({
-  /** Machines n1, n2, …; each has a node of every lane, and a client beside it. */
+  /** Number of hosts n1, n2, …. Each has a node and a client of every lane. */
   nodes: v.optional(integer(1, 7), 5),
-  /** Machines that are near each other; absent = all of them. */
+  /** Groups of hosts that are near each other; by default all are. */
   regions: v.optional(v.pipe(v.array(v.pipe(v.array(name), v.minLength(1))), v.minLength(1))),
-  /** One-way delays within a region and between two. */
+  /** One-way delays within a region and between regions. */
   near: v.optional(latency, '500us'),
   far: v.optional(latency, '40ms'),
   jitter: v.optional(duration, '0s'),
@@ -81,22 +85,22 @@ export const lab = v.strictObject({
     v.maxLength(4, 'at most four lanes stand side by side'),
   ),
   workload: v.optional(workload, {}),
-  /** What a machine's wall clock is ahead by. */
-  clocks: v.optional(v.record(name, offset), {}),
-  /** How much a machine's clock gains on true time; leases and timers go by it. */
+  /** Offset by which each host's wall clock is ahead. */
+  clocks: v.optional(v.record(name, signedDuration), {}),
+  /** Rate at which each host's clock gains on true time. Leases and timers use this clock. */
   drift: v.optional(v.record(name, ppm), {}),
   fsync: v.optional(duration, '1ms'),
 });
 
 export type RawLab = InferOutput<typeof lab>;
 
-/** Fills in the machines, and the protocols that presets stand for. Unknown presets are found by `checkLab`. */
-export function labOf(raw: RawLab): LabSpec {
+/** Fills in the hosts and resolves the presets. `checkLab` reports unknown presets. */
+export function toLabSpec(raw: RawLab): LabSpec {
   const nodes = Array.from({ length: raw.nodes }, (_, i) => `n${i + 1}`);
   return {
     nodes,
     regions: raw.regions ?? [nodes],
-    lanes: raw.lanes.flatMap(laneOf),
+    lanes: raw.lanes.flatMap(toLaneSpec),
     workload: raw.workload,
     clocks: raw.clocks,
     drift: raw.drift,
@@ -104,25 +108,27 @@ export function labOf(raw: RawLab): LabSpec {
   };
 }
 
-function laneOf({ name, preset, title, set }: RawLab['lanes'][number]): LaneSpec[] {
-  const found = PRESETS.find(({ id }) => id === preset);
-  if (found === undefined) return [];
+function toLaneSpec({ name, preset, title, set }: RawLab['lanes'][number]): LaneSpec[] {
+  const definition = STORE_PRESETS.find(({ id }) => id === preset);
+  if (definition === undefined) return [];
   return [
     {
       name,
-      title: title ?? { en: found.title, ko: found.title },
+      title: title ?? { en: definition.title, ko: definition.title },
       preset,
-      protocol: changed(found.protocol, set),
+      protocol: applyOverrides(definition.protocol, set),
     },
   ];
 }
 
-/** Durations may be written as such: `election: 2s`. Names and kinds of values are checked by `checkLab`. */
-function changed(spec: ProtocolSpec, set: RawLab['lanes'][number]['set']): ProtocolSpec {
+/**
+ * Parses duration strings such as `election: 2s`. `checkLab` checks field names and value types.
+ */
+function applyOverrides(spec: ProtocolSpec, set: RawLab['lanes'][number]['set']): ProtocolSpec {
   const values = Object.entries(set).map(([field, value]) => {
     const micros = typeof value === 'string' ? parseDuration(value) : Number.NaN;
     return [field, Number.isNaN(micros) ? value : micros] as const;
   });
-  // The fields are the protocol's own, as `checkLab` has seen.
+  // `checkLab` has verified that the fields belong to the protocol.
   return { ...spec, ...Object.fromEntries(values) } as ProtocolSpec;
 }

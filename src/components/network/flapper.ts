@@ -1,8 +1,8 @@
 /**
- * The hand that pulls a cable out and plugs it in again: cuts a member off and lets it back, for half a
- * round each. Every change is an event of the run, so that one sees what it causes.
+ * The flapper isolates a member and reconnects it, for half a period each. Every change is an
+ * event, so its effects can be traced.
  */
-export const FLAPPER = 'you/flapper';
+export const FLAPPER_ID = 'you/flapper';
 
 export type FlapperBody =
   | {

@@ -1,8 +1,13 @@
-import type { Names } from '../contract';
+/** The network's event types and palette entry. */
+
+import type { ComponentMetadata } from '../contract';
 import type { NetworkAction } from './types';
 
-/** It notes what is done to it under the verb's own name, and when a connection breaks or is open again. */
-const NOTES: Readonly<Record<NetworkAction['do'] | 'connection', true>> = {
+/**
+ * The network records a note for each action, under the action's name, and when a connection breaks
+ * or reopens.
+ */
+const NOTE_KINDS: Readonly<Record<NetworkAction['do'] | 'connection', true>> = {
   partition: true,
   heal: true,
   cut: true,
@@ -13,6 +18,6 @@ const NOTES: Readonly<Record<NetworkAction['do'] | 'connection', true>> = {
   connection: true,
 };
 
-export const networkNames: Names = {
-  happenings: Object.keys(NOTES),
+export const networkMetadata: ComponentMetadata = {
+  eventTypes: Object.keys(NOTE_KINDS),
 };

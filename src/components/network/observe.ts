@@ -1,18 +1,20 @@
+/** Builds the network view and describes network events for the timeline. */
+
 import type { SimEvent, WakeBody } from '../../kernel/types';
-import type { Described, Seen } from '../contract';
-import { majority } from '../etcd/raft/commit';
-import { sidesOf } from './sim/faults';
-import { endsOf, linkKey, machineId } from './sim/links';
-import { isCutBetween, type NetworkState, ruleBetween } from './sim/state';
+import type { ComponentObserver, EventDescription } from '../contract';
+import { getQuorumSize } from '../etcd/raft/commit';
+import { getPartitionSides } from './sim/faults';
+import { getLinkKey, parseLinkKey, toHostId } from './sim/links';
+import { getRuleBetweenHosts, isCutBetween, type NetworkState } from './sim/state';
 import type { LinkView, NetworkAction, NetworkView, Zones } from './types';
 
 const cache = new WeakMap<NetworkState, { readonly names: string; readonly view: NetworkView }>();
 
 /**
- * The network as a bystander sees it: its cuts, its sides and what it has carried. `names` = all machines,
- * `voters` = those of which a side needs a majority.
+ * Builds the view of the network: its partitions and traffic. `names` are all hosts, and `voters`
+ * those that count toward a majority.
  */
-export function viewNetwork(
+export function toNetworkView(
   net: NetworkState,
   names: readonly string[],
   voters: readonly string[],
@@ -20,10 +22,10 @@ export function viewNetwork(
   zones?: Zones,
 ): NetworkView {
   const key = `${names.join()}|${voters.join()}|${flapping.join()}`;
-  const known = cache.get(net);
-  if (known?.names === key) return known.view;
-  const sides = sidesOf(net, names);
-  const carried = carriedBy(net);
+  const cached = cache.get(net);
+  if (cached?.names === key) return cached.view;
+  const sides = getPartitionSides(net, names);
+  const traffic = sumTrafficByLink(net);
   const view: NetworkView = {
     kind: 'network',
     sides:
@@ -33,15 +35,15 @@ export function viewNetwork(
             letter: String.fromCharCode(65 + position),
             members: side,
             majority:
-              side.filter((name) => voters.includes(name)).length >= majority(voters.length),
+              side.filter((name) => voters.includes(name)).length >= getQuorumSize(voters.length),
             ...(!side.some((name) => voters.includes(name)) && { isVoteless: true }),
           })),
-    cuts: Object.keys(net.cuts).map(endsOf),
+    cuts: Object.keys(net.cuts).map(parseLinkKey),
     cutSince: net.cutSince,
-    sent: [...carried.values()].reduce((sum, { sent }) => sum + sent, 0),
-    dropped: [...carried.values()].reduce((sum, { dropped }) => sum + dropped, 0),
+    sent: [...traffic.values()].reduce((sum, { sent }) => sum + sent, 0),
+    dropped: [...traffic.values()].reduce((sum, { dropped }) => sum + dropped, 0),
     links: names.flatMap((from) =>
-      names.filter((to) => to !== from).map((to) => viewLink(net, from, to, carried)),
+      names.filter((to) => to !== from).map((to) => toLinkView(net, from, to, traffic)),
     ),
     flapping,
     isRaw: net.spec.raw,
@@ -56,47 +58,49 @@ interface Traffic {
   dropped: number;
 }
 
-/** What went from machine to machine; all that stand on one share its wires. */
-function carriedBy(net: NetworkState): Map<string, Traffic> {
-  const carried = new Map<string, Traffic>();
+/** Sums traffic per pair of hosts; all entities on a host share its links. */
+function sumTrafficByLink(net: NetworkState): Map<string, Traffic> {
+  const traffic = new Map<string, Traffic>();
   for (const { from, to, sent, dropped } of net.uses) {
-    const { machines: key, isOutside } = net.linkBetween(from, to);
+    const { hostKey: key, isOutside } = net.linkBetween(from, to);
     if (isOutside) continue;
-    const sum = carried.get(key);
-    if (sum === undefined) carried.set(key, { sent, dropped });
+    const sum = traffic.get(key);
+    if (sum === undefined) traffic.set(key, { sent, dropped });
     else {
       sum.sent += sent;
       sum.dropped += dropped;
     }
   }
-  return carried;
+  return traffic;
 }
 
-function viewLink(
+function toLinkView(
   net: NetworkState,
   from: string,
   to: string,
-  carried: ReadonlyMap<string, Traffic>,
+  traffic: ReadonlyMap<string, Traffic>,
 ): LinkView {
-  const { latency, jitter, loss, duplicate, reorder } = ruleBetween(net, from, to);
-  const { sent = 0, dropped = 0 } = carried.get(linkKey(machineId(from), machineId(to))) ?? {};
+  const { latency, jitter, loss, duplicate, reorder } = getRuleBetweenHosts(net, from, to);
+  const { sent = 0, dropped = 0 } = traffic.get(getLinkKey(toHostId(from), toHostId(to))) ?? {};
   const cut = isCutBetween(net, from, to);
   return { from, to, latency, jitter, loss, duplicate, reorder, cut, sent, dropped };
 }
 
-/** What happens to the wires. */
-export const networkSeen: Seen = { kinds: ['network', 'you'], describe };
+export const networkObserver: ComponentObserver = {
+  kinds: ['network', 'you'],
+  describe: describeEvent,
+};
 
-function describe({ body, kind, notes, to }: SimEvent): Described {
+function describeEvent({ body, kind, notes, to }: SimEvent): EventDescription {
   if (to !== 'network')
     return { lane: 'you', shape: 'timer', label: `${to} ${body.type}`, visible: false };
-  // Its own timers are the connections'.
+  // The network's only timers belong to connections.
   if (kind === 'timer') {
     const ends = (body as WakeBody).key.split('~').map((id) => id.slice(id.indexOf('/') + 1));
     const label = `${ends.join('–')} connection ${notes[0]?.data.state ?? 'tries again'}`;
     return { lane: 'net', shape: 'timer', label, visible: false };
   }
-  // Otherwise it hears nothing but actions.
+  // Every other event at the network is an action.
   const action = body as NetworkAction;
   const label =
     action.do === 'isolate'

@@ -1,32 +1,36 @@
-import { broken } from '../../kernel/assert';
+import { failInvariant } from '../../kernel/assert';
 import type { Component } from '../../kernel/types';
-import type { ClusterWorld, SimPart } from '../contract';
-import { machinesOf } from '../machines';
-import { FLAPPER } from './flapper';
-import { viewNetwork } from './observe';
-import { type FlapperState, flapper, restingFlapper } from './sim/faults';
+import type { ClusterWorld, ComponentModule } from '../contract';
+import { getVisibleHosts } from '../machines';
+import { FLAPPER_ID } from './flapper';
+import { toNetworkView } from './observe';
+import { type FlapperState, flapper, IDLE_FLAPPER_STATE } from './sim/faults';
 
-/** The wires between the machines of a run, and the hand that pulls them by itself. */
-export const network: SimPart = {
+/**
+ * The network component module: the links between a run's hosts, and the flapper that cuts and
+ * restores them on a timer.
+ */
+export const network: ComponentModule = {
   kinds: ['network', 'you'],
-  reacting: () => (id) => {
-    if (id !== FLAPPER) broken(`${id} is the flapper`);
-    // It is founded below.
+  createResolver: () => (id) => {
+    if (id !== FLAPPER_ID) failInvariant(`${id} is the flapper`);
+    // The cast is safe: the flapper's state is created below.
     return flapper as unknown as Component;
   },
-  found: (_cluster, _seed, later) =>
-    later.map(() => ({ id: FLAPPER, state: restingFlapper, starts: false })),
-  joining: (_cluster, done) => (done.some((deed) => deed.do === 'flap') ? ['flapper'] : []),
-  *view({ world, watched }) {
-    const { names, voters } = machinesOf(world, watched);
-    const zones = watched.cluster.kube?.zones;
-    yield ['network', viewNetwork(world.network, names, voters, flapping(world), zones)];
+  bootstrap: (_cluster, _seed, lateJoiners) =>
+    lateJoiners.map(() => ({ id: FLAPPER_ID, state: IDLE_FLAPPER_STATE, autoStart: false })),
+  getLateJoiners: (_cluster, actions) =>
+    actions.some((action) => action.do === 'flap') ? ['flapper'] : [],
+  *view({ world, runContext }) {
+    const { names, voters } = getVisibleHosts(world, runContext);
+    const zones = runContext.cluster.kube?.zones;
+    yield ['network', toNetworkView(world.network, names, voters, getFlappingHosts(world), zones)];
   },
 };
 
-const NOBODY: readonly string[] = [];
+const NO_HOSTS: readonly string[] = [];
 
-function flapping(world: ClusterWorld): readonly string[] {
-  const slot = world.entities.get(FLAPPER);
-  return slot === undefined ? NOBODY : Object.keys((slot.state as FlapperState).flaps);
+function getFlappingHosts(world: ClusterWorld): readonly string[] {
+  const slot = world.entities.get(FLAPPER_ID);
+  return slot === undefined ? NO_HOSTS : Object.keys((slot.state as FlapperState).flaps);
 }

@@ -1,9 +1,11 @@
+/** Schema of a scenario's network settings. */
+
 import * as v from 'valibot';
 import { duration, latency, linkFields, probability } from '../values';
 
-const link = v.strictObject(linkFields);
+const linkSchema = v.strictObject(linkFields);
 
-export const network = v.strictObject({
+export const networkSchema = v.strictObject({
   latency: v.optional(latency, { min: '1ms', max: '5ms' }),
   clientLatency: v.optional(latency, '1ms'),
   jitter: v.optional(duration, '0s'),
@@ -11,5 +13,5 @@ export const network = v.strictObject({
   duplicate: v.optional(probability, 0),
   reorder: v.optional(v.boolean('write true or false'), false),
   raw: v.optional(v.boolean('write true or false'), false),
-  links: v.optional(v.pipe(v.array(link), v.maxLength(200)), []),
+  links: v.optional(v.pipe(v.array(linkSchema), v.maxLength(200)), []),
 });

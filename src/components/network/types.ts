@@ -1,6 +1,6 @@
 import type { EntityId, Micros } from '../../kernel/types';
 
-/** Vocabulary of the simulated network. Times in microseconds. */
+/** Types of the simulated network. Times are in microseconds. */
 
 /** How long a message takes on a directed link, in microseconds. */
 export type LatencyModel =
@@ -21,21 +21,24 @@ export type LatencyModel =
       readonly scale: number;
       readonly shape: number;
     }
-  /** Recorded values in order, from the start again at the end. */
+  /** Recorded values, replayed in a loop. */
   | { readonly kind: 'trace'; readonly values: readonly number[] };
 
-/** Short names of the machines that stand in each zone. */
+/** Short names of the hosts in each zone. */
 export type Zones = Readonly<Record<string, readonly string[]>>;
 
 export interface NetworkSpec {
   readonly latency: LatencyModel;
   readonly clientLatency: LatencyModel;
-  /** Up to this much is added to each latency, evenly drawn. */
+  /** A uniformly random delay of up to this much is added to each latency. */
   readonly jitter: Micros;
   readonly loss: number;
   readonly duplicate: number;
   readonly reorder: boolean;
-  /** Messages travel as bare packets instead of on connections: what is lost is lost. */
+  /**
+   * Messages travel as bare packets instead of over connections, so lost ones are not
+   * retransmitted.
+   */
   readonly raw: boolean;
   readonly links: readonly LinkSpec[];
 }
@@ -52,27 +55,33 @@ export interface LinkQuality {
   readonly reorder?: boolean | undefined;
 }
 
-/** A message between two entities, drawn on its way; panels place it by (now − sentAt) / (dueAt − sentAt). */
+/**
+ * An in-flight message between two entities. Panels position it by (now − sentAt) / (dueAt −
+ * sentAt).
+ */
 export interface FlightView {
   readonly kind: 'flight';
   readonly id: string;
   /** Entity ids. */
   readonly from: string;
   readonly to: string;
-  /** As its protocol calls it: `VoteResp`, `Request`. `tests/components` finds those that no component names. */
+  /**
+   * The protocol's name for the message: `VoteResp`, `Request`. A test finds types that no
+   * component declares.
+   */
   readonly type: string;
   readonly term: number;
   readonly sentAt: number;
   readonly dueAt: number;
   /** Short and verbatim: `heartbeat`, `x=1`, `commit=106`, `ack 105`, `vote T4`; may be empty. */
   readonly label: string;
-  /** Where it tells of a pod: the node that is written on it, '' = none. */
+  /** For a message about a pod, the pod's node; '' if it is unscheduled. */
   readonly node?: string;
-  /** Answers that say no. */
+  /** Whether the message is a rejection. */
   readonly reject: boolean;
-  /** Event in which it was sent. */
+  /** The event in which the message was sent. */
   readonly cause: number;
-  /** Set when it ended on the way; stays in view for 120 ms of model time. */
+  /** Set if the message was dropped. It stays visible for 120 ms of virtual time. */
   readonly dropped: {
     readonly at: number;
     readonly reason: 'cut' | 'loss' | 'stopped';
@@ -82,26 +91,29 @@ export interface FlightView {
 
 export interface NetworkView {
   readonly kind: 'network';
-  /** Sides of the present cut when it splits the members; letters A, B, … in the order of their first member. */
+  /**
+   * The sides of the current partition, if it splits the members. They are lettered A, B, … in the
+   * order of their first member.
+   */
   readonly sides: readonly {
     readonly letter: string;
     readonly members: readonly string[];
     readonly majority: boolean;
-    /** Nobody here has a vote, so no leader is missing. */
+    /** The side has no voters, so it is not expected to have a leader. */
     readonly isVoteless?: true;
   }[];
-  /** Directed member links that are cut now, short names. */
+  /** The directed links that are currently cut, by short name. */
   readonly cuts: readonly { readonly from: string; readonly to: string }[];
   readonly cutSince: number | null;
   readonly sent: number;
   readonly dropped: number;
   /** Every directed link between members, ordered by sender, then receiver. */
   readonly links: readonly LinkView[];
-  /** Members that flap by themselves, short names. */
+  /** Short names of the members that are flapping. */
   readonly flapping: readonly string[];
-  /** Messages travel as bare packets, so that they may come twice or overtake each other. */
+  /** Messages travel as bare packets, so they may be duplicated or reordered. */
   readonly isRaw: boolean;
-  /** Absent = no machine stands in one. */
+  /** Absent if no host is in a zone. */
   readonly zones?: Zones;
 }
 
@@ -122,20 +134,20 @@ export interface LinkView {
   readonly dropped: number;
 }
 
-/** What members of etcd learn when packets get through again: their transport never stops dialling. */
+/** Tells an etcd member that a peer is reachable again; etcd's transport redials continuously. */
 export interface ReachableBody {
   readonly type: 'REACHABLE';
   readonly peer: EntityId;
 }
 
-/** What both ends of a connection learn that has broken. */
+/** Tells both ends that their connection broke. */
 export interface UnreachableBody {
   readonly type: 'UNREACHABLE';
   /** The other end. */
   readonly peer: EntityId;
 }
 
-/** What the network hears: a verb with the names of all machines of that moment. */
+/** An action sent to the network, with the names of all hosts at that moment. */
 export type NetworkAction = { readonly type: 'network'; readonly members: readonly string[] } & (
   | { readonly do: 'partition'; readonly groups: readonly (readonly string[])[] }
   | { readonly do: 'heal' }

@@ -1,93 +1,112 @@
+/** Query handlers of the scheduling board. */
+
 import type { Micros } from '../../kernel/types';
-import { keyOf } from '../../kube/api';
+import { getObjectKey } from '../../kube/api';
 import { isLeading } from '../../kube/client/leaderElection';
-import { microTime } from '../../kube/time';
+import { formatMicroTime } from '../../kube/time';
 import type { KubeEvent, KubeObject, Node, Pod } from '../../kube/types';
-import { storedObjects } from '../apiserver/objects';
-import type { Moment } from '../contract';
-import { membersIn, newestStore } from '../etcd/members';
-import { runIndex } from '../noted';
-import { type MatrixView, matrixOf, ZONE } from './matrixView';
-import { type Case, packingOf, profilesOf, topologyOf } from './nodeViews';
-import { reviewAt, reviewOf, schedulersIn, searcherAt, snapshotFrom } from './review';
-import { expressionOf, schedulerNameOf, type WrittenProfile } from './schedulerConfig';
+import { listStoredObjects } from '../apiserver/objects';
+import type { QueryContext } from '../contract';
+import { getNewestStore, listMembers } from '../etcd/members';
+import { createRunIndex } from '../noted';
+import { buildMatrixView, type MatrixView, ZONE_LABEL } from './matrixView';
+import {
+  buildPackingView,
+  buildProfilesView,
+  buildTopologyView,
+  type SchedulingInput,
+} from './nodeViews';
+import {
+  buildSnapshotFromObjects,
+  getSchedulerBeforeEvent,
+  getSchedulerStates,
+  reviewAttemptAtEvent,
+  reviewScheduling,
+} from './review';
+import { getSchedulerName, getScoreExpression, type ProfileConfig } from './schedulerConfig';
 import { ALL_EVENTS } from './sim/framework';
-import { priorityOf } from './sim/nodeCache';
-import { fetchCel } from './sim/plugins/expression';
-import { allocatableOf, plus, requestsOf } from './sim/podRequests';
-import { isResponsible, profileFor, profileOf } from './sim/profile';
-import { flushedAt } from './sim/schedulingQueue';
-import type { Amounts, PluginRefusal, QueuedPod, SchedulerState } from './types';
+import { getPodPriority } from './sim/nodeCache';
+import { loadCel } from './sim/plugins/expression';
+import { addAmounts, getNodeAllocatable, getPodRequests } from './sim/podRequests';
+import { buildProfile, getProfileForPod, isResponsibleForPod } from './sim/profile';
+import { getUnschedulableFlushTime } from './sim/schedulingQueue';
+import type { PluginRefusal, QueuedPod, ResourceAmounts, SchedulerState } from './types';
 
-/** What the board asks of a run. Pods go by their keys, `default/web`. */
+/** The board's overview of a run. Pods are identified by key, such as `default/web`. */
 
-export interface Board {
-  /** The one that was asked for if it exists, else one that was refused, else the last that was placed; null = none. */
+export interface SchedulingBoard {
+  /** The requested pod if it exists, else a rejected pod, else the last one placed, or null. */
   readonly pod: Pod | null;
   readonly hasScheduler: boolean;
-  /** The oldest first. */
-  readonly attempts: readonly Tried[];
-  /** Those without a node first. */
-  readonly choices: Some<{ readonly key: string; readonly node: string }>;
+  /** Oldest first. */
+  readonly attempts: readonly AttemptRef[];
+  /** Unscheduled pods first. */
+  readonly choices: TruncatedList<{ readonly key: string; readonly node: string }>;
   readonly pods: number;
-  readonly queues: readonly Queue[];
-  /** They ask for a scheduler that there is not. */
-  readonly unowned: Some<{ readonly key: string; readonly schedulerName: string }>;
+  readonly queues: readonly QueueView[];
+  /** Pods that request a scheduler that does not exist. */
+  readonly unowned: TruncatedList<{ readonly key: string; readonly schedulerName: string }>;
 }
-export interface Some<T> {
+export interface TruncatedList<T> {
   readonly first: readonly T[];
   readonly count: number;
 }
-export interface Tried {
-  /** In which the search ended. */
+export interface AttemptRef {
+  /** The event in which the search ended. */
   readonly event: number;
   readonly at: Micros;
 }
-export type Lane = 'inFlight' | 'active' | 'backoff' | 'unschedulable' | 'gated';
-export interface Queue {
+export type QueueLane = 'inFlight' | 'active' | 'backoff' | 'unschedulable' | 'gated';
+export interface QueueView {
   readonly scheduler: string;
   readonly isWorking: boolean;
-  readonly lanes: Readonly<Record<Lane, Some<Waiting>>>;
+  readonly lanes: Readonly<Record<QueueLane, TruncatedList<WaitingPod>>>;
 }
-export interface Waiting extends Pick<QueuedPod, 'attempts' | 'since'> {
+export interface WaitingPod extends Pick<QueuedPod, 'attempts' | 'since'> {
   readonly key: string;
   readonly priority: number;
-  /** Where its search or its binding is; '' = it is in the queue. */
+  /** Phase of the pod's scheduling or binding cycle, or '' while it is queued. */
   readonly phase: string;
-  /** When time alone moves it on; null = never. */
+  /** When a timer will move the pod on, or null for never. */
   readonly until: Micros | null;
   readonly gate: PluginRefusal | null;
-  /** What the plugins that refused it have registered: actions by resources. */
+  /** Events registered by the plugins that rejected the pod: actions by resource. */
   readonly wokenBy: Readonly<Record<string, readonly string[]>>;
 }
 
-export const CHOICES = 50;
-const IN_A_LANE = 6;
+export const MAX_POD_CHOICES = 50;
+const MAX_PODS_PER_LANE = 6;
 
-/** `search`: a part of the keys that are offered. */
-export function board(
-  moment: Moment,
-  ask: { readonly pod: string; readonly search: string },
-): Board {
+/** `search` filters the offered pod keys by substring. */
+export function queryBoard(
+  moment: QueryContext,
+  query: { readonly pod: string; readonly search: string },
+): SchedulingBoard {
   const { history, step, world } = moment;
-  const index = triesOf(history);
-  const tries = (pod: Pod) => (index.get(keyOf(pod)) ?? []).filter(({ event }) => event < step);
-  const last = (pod: Pod) => tries(pod).at(-1)?.event ?? -1;
-  const found = boardOf(storedAt(moment).filter(isPod), schedulersIn(world), last, ask);
-  const all = found.pod === null ? [] : tries(found.pod);
+  const index = getAttemptIndex(history);
+  const getAttempts = (pod: Pod) =>
+    (index.get(getObjectKey(pod)) ?? []).filter(({ event }) => event < step);
+  const getLastAttemptEvent = (pod: Pod) => getAttempts(pod).at(-1)?.event ?? -1;
+  const view = buildBoard(
+    getStoredObjects(moment).filter(isPod),
+    getSchedulerStates(world),
+    getLastAttemptEvent,
+    query,
+  );
+  const podAttempts = view.pod === null ? [] : getAttempts(view.pod);
   // An earlier pod may have had the same name.
-  const first = all.findIndex((one) => {
-    one.uid ??= searcherAt(history, one.event)?.cycle?.queued.pod.metadata.uid ?? '';
-    return one.uid === found.pod?.metadata.uid;
+  const first = podAttempts.findIndex((item) => {
+    item.uid ??= getSchedulerBeforeEvent(history, item.event)?.cycle?.queued.pod.metadata.uid ?? '';
+    return item.uid === view.pod?.metadata.uid;
   });
   return {
-    ...found,
-    attempts: first < 0 ? [] : all.slice(first).map(({ event, at }) => ({ event, at })),
+    ...view,
+    attempts: first < 0 ? [] : podAttempts.slice(first).map(({ event, at }) => ({ event, at })),
   };
 }
 
-const triesOf = runIndex(
-  () => new Map<string, (Tried & { uid?: string })[]>(),
+const getAttemptIndex = createRunIndex(
+  () => new Map<string, (AttemptRef & { uid?: string })[]>(),
   (index, { id, at, notes }) => {
     for (const { reason, data } of notes)
       if (reason === 'scheduled' || reason === 'unschedulable')
@@ -95,184 +114,221 @@ const triesOf = runIndex(
   },
 );
 
-/** `lastTry`: the event in which a pod was tried last; -1 = never. */
-export function boardOf(
+/** `getLastAttemptEvent` returns the event of a pod's last attempt, or -1. */
+export function buildBoard(
   pods: readonly Pod[],
   schedulers: readonly SchedulerState[],
-  lastTry: (pod: Pod) => number,
-  ask: Parameters<typeof board>[1],
-): Omit<Board, 'attempts'> {
-  const all = pods.map((pod) => ({
+  getLastAttemptEvent: (pod: Pod) => number,
+  query: Parameters<typeof queryBoard>[1],
+): Omit<SchedulingBoard, 'attempts'> {
+  const entries = pods.map((pod) => ({
     pod,
-    key: keyOf(pod),
+    key: getObjectKey(pod),
     node: pod.spec.nodeName ?? '',
-    last: lastTry(pod),
+    last: getLastAttemptEvent(pod),
   }));
-  const waiting = all.filter(({ node }) => node === '');
+  const waiting = entries.filter(({ node }) => node === '');
   const sorted = [
     ...waiting,
-    ...all.filter(({ node }) => node !== '').sort((a, b) => b.last - a.last),
+    ...entries.filter(({ node }) => node !== '').sort((a, b) => b.last - a.last),
   ];
   const shown =
-    all.find(({ key }) => key === ask.pod) ?? sorted.find(({ last }) => last >= 0) ?? sorted[0];
-  const offered = sorted.filter(({ key }) => key.includes(ask.search));
-  const isOwned = (pod: Pod) => schedulers.some((one) => isResponsible(one, pod));
+    entries.find(({ key }) => key === query.pod) ??
+    sorted.find(({ last }) => last >= 0) ??
+    sorted[0];
+  const matching = sorted.filter(({ key }) => key.includes(query.search));
+  const isOwned = (pod: Pod) => schedulers.some((item) => isResponsibleForPod(item, pod));
   const unowned = waiting.filter(({ pod }) => !isOwned(pod));
   return {
     pod: shown?.pod ?? null,
     hasScheduler: shown !== undefined && isOwned(shown.pod),
-    choices: some(offered, CHOICES, ({ key, node }) => ({ key, node })),
+    choices: truncateList(matching, MAX_POD_CHOICES, ({ key, node }) => ({ key, node })),
     pods: pods.length,
-    queues: inCharge(schedulers).map(queueOf),
-    unowned: some(unowned, IN_A_LANE, ({ key, pod }) => ({
+    queues: getActiveSchedulers(schedulers).map(buildQueueView),
+    unowned: truncateList(unowned, MAX_PODS_PER_LANE, ({ key, pod }) => ({
       key,
-      schedulerName: schedulerNameOf(pod.spec),
+      schedulerName: getSchedulerName(pod.spec),
     })),
   };
 }
 
-function some<T, U>(all: readonly T[], most: number, view: (one: T) => U): Some<U> {
-  return { first: all.slice(0, most).map(view), count: all.length };
+function truncateList<T, U>(
+  items: readonly T[],
+  max: number,
+  view: (item: T) => U,
+): TruncatedList<U> {
+  return { first: items.slice(0, max).map(view), count: items.length };
 }
 
 function isWorking(state: SchedulerState): boolean {
   return state.status === 'running' && isLeading(state);
 }
 
-/** All that work; and of copies of which none does, one. */
-function inCharge(schedulers: readonly SchedulerState[]): readonly SchedulerState[] {
-  const duty = ({ configuration }: SchedulerState) =>
-    configuration.profiles.map(schedulerNameOf).join();
-  return schedulers.filter((one) => {
-    const copies = schedulers.filter((other) => duty(other) === duty(one));
-    return copies.some(isWorking) ? isWorking(one) : one === copies[0];
+/** Returns all working schedulers, plus one replica of each group in which none is working. */
+function getActiveSchedulers(schedulers: readonly SchedulerState[]): readonly SchedulerState[] {
+  const getProfileNames = ({ configuration }: SchedulerState) =>
+    configuration.profiles.map(getSchedulerName).join();
+  return schedulers.filter((item) => {
+    const replicas = schedulers.filter((other) => getProfileNames(other) === getProfileNames(item));
+    return replicas.some(isWorking) ? isWorking(item) : item === replicas[0];
   });
 }
 
-function queueOf(state: SchedulerState): Queue {
+function buildQueueView(state: SchedulerState): QueueView {
   const { queue, cycle, bindings } = state;
-  const inPart = (part: QueuedPod['part']) =>
+  const listSubQueue = (part: QueuedPod['part']) =>
     [...queue.order[part].values()].flatMap((key) => queue.pods.get(key) ?? []);
   const phases = new Map([...bindings.values()].map(({ queued, node }) => [queued, `→ ${node}`]));
   if (cycle !== null) phases.set(cycle.queued, String(cycle.chart.value));
-  const lane = (pods: readonly QueuedPod[], until: (one: QueuedPod) => Micros | null) =>
-    some(pods, IN_A_LANE, (one) => ({
-      key: keyOf(one.pod),
-      priority: priorityOf(one.pod),
-      attempts: one.attempts,
-      since: one.since,
-      phase: phases.get(one) ?? '',
-      until: isWorking(state) ? until(one) : null,
-      gate: one.gate,
-      wokenBy: wakingsOf(state, one),
+  const buildLane = (pods: readonly QueuedPod[], getUntil: (item: QueuedPod) => Micros | null) =>
+    truncateList(pods, MAX_PODS_PER_LANE, (item) => ({
+      key: getObjectKey(item.pod),
+      priority: getPodPriority(item.pod),
+      attempts: item.attempts,
+      since: item.since,
+      phase: phases.get(item) ?? '',
+      until: isWorking(state) ? getUntil(item) : null,
+      gate: item.gate,
+      wokenBy: getRequeueEvents(state, item),
     }));
-  const parked = inPart('unschedulablePods');
+  const unschedulablePods = listSubQueue('unschedulablePods');
   return {
     scheduler: state.name,
     isWorking: isWorking(state),
     lanes: {
-      inFlight: lane([...phases.keys()], () => null),
-      active: lane(inPart('activeQ'), () => null),
-      backoff: lane([...inPart('backoffQ'), ...inPart('errorBackoffQ')], (one) => one.backoffEnd),
-      unschedulable: lane(
-        parked.filter(({ gate }) => gate === null),
-        (one) => flushedAt(one, state.worksSince ?? 0),
+      inFlight: buildLane([...phases.keys()], () => null),
+      active: buildLane(listSubQueue('activeQ'), () => null),
+      backoff: buildLane(
+        [...listSubQueue('backoffQ'), ...listSubQueue('errorBackoffQ')],
+        (item) => item.backoffEnd,
       ),
-      gated: lane(
-        parked.filter(({ gate }) => gate !== null),
+      unschedulable: buildLane(
+        unschedulablePods.filter(({ gate }) => gate === null),
+        (item) => getUnschedulableFlushTime(item, state.worksSince ?? 0),
+      ),
+      gated: buildLane(
+        unschedulablePods.filter(({ gate }) => gate !== null),
         () => null,
       ),
     },
   };
 }
 
-function wakingsOf(state: SchedulerState, { pod, gate, refusedBy }: QueuedPod): Waiting['wokenBy'] {
-  const asked = gate === null ? refusedBy : [gate.plugin];
-  const found: Record<string, readonly string[]> = {};
-  for (const { plugin } of profileFor(state, pod).filter((one) => asked.includes(one.plugin.name)))
+function getRequeueEvents(
+  state: SchedulerState,
+  { pod, gate, refusedBy }: QueuedPod,
+): WaitingPod['wokenBy'] {
+  const pluginNames = gate === null ? refusedBy : [gate.plugin];
+  const actionsByResource: Record<string, readonly string[]> = {};
+  for (const { plugin } of getProfileForPod(state, pod).filter((item) =>
+    pluginNames.includes(item.plugin.name),
+  ))
     for (const { resource, actions } of plugin.wokenBy ?? ALL_EVENTS)
-      found[resource] = [...new Set([...(found[resource] ?? []), ...actions])];
-  return found;
+      actionsByResource[resource] = [
+        ...new Set([...(actionsByResource[resource] ?? []), ...actions]),
+      ];
+  return actionsByResource;
 }
 
-interface About {
+interface PodQuery {
   readonly pod: string;
-  /** Of an attempt; absent = on what is stored now. */
+  /** The event of an attempt. If absent, the currently stored objects are used. */
   readonly event?: number | undefined;
 }
 
-/** `before`: the attempt that it is compared with; `was` is the pod as that one saw it. */
-export function matrix(
-  moment: Moment,
-  ask: About & { readonly before?: number | undefined },
-): (MatrixView & { readonly was: Pod | null; readonly isTried: boolean }) | null {
+/** `before` is the attempt to compare with, and `previousPod` is the pod as that attempt saw it. */
+export function queryMatrix(
+  moment: QueryContext,
+  query: PodQuery & { readonly before?: number | undefined },
+): (MatrixView & { readonly previousPod: Pod | null; readonly isAttempt: boolean }) | null {
   const { history } = moment;
   const review =
-    ask.event === undefined
-      ? onCase(moment, ask, ({ scheduler, pod, snapshot }) =>
-          reviewOf(profileFor(scheduler, pod), pod, snapshot),
+    query.event === undefined
+      ? withSchedulingInput(moment, query, ({ scheduler, pod, snapshot }) =>
+          reviewScheduling(getProfileForPod(scheduler, pod), pod, snapshot),
         )
-      : reviewAt(history, ask.event);
-  const before = ask.before === undefined ? null : reviewAt(history, ask.before);
+      : reviewAttemptAtEvent(history, query.event);
+  const before = query.before === undefined ? null : reviewAttemptAtEvent(history, query.before);
   return (
     review && {
-      ...matrixOf(review, before),
-      was: before?.pod ?? null,
-      isTried: ask.event !== undefined,
+      ...buildMatrixView(review, before),
+      previousPod: before?.pod ?? null,
+      isAttempt: query.event !== undefined,
     }
   );
 }
 
-/** The same search under a profile that no scheduler has yet. */
-export async function trial(moment: Moment, ask: About & { readonly profile: WrittenProfile }) {
-  const found = onCase(moment, ask, (one) => one);
-  if (found === null) return null;
-  if (expressionOf(ask.profile) !== undefined) await fetchCel();
-  return matrixOf(
-    reviewOf(profileOf(found.scheduler.release, ask.profile), found.pod, found.snapshot),
+/** Repeats the search with a profile that no scheduler has yet. */
+export async function queryTrialProfile(
+  moment: QueryContext,
+  query: PodQuery & { readonly profile: ProfileConfig },
+) {
+  const input = withSchedulingInput(moment, query, (item) => item);
+  if (input === null) return null;
+  if (getScoreExpression(query.profile) !== undefined) await loadCel();
+  return buildMatrixView(
+    reviewScheduling(
+      buildProfile(input.scheduler.release, query.profile),
+      input.pod,
+      input.snapshot,
+    ),
   );
 }
 
-export function packing(moment: Moment, ask: About) {
-  return onCase(moment, ask, packingOf);
+export function queryPacking(moment: QueryContext, query: PodQuery) {
+  return withSchedulingInput(moment, query, buildPackingView);
 }
 
-export function topology(moment: Moment, ask: About & Parameters<typeof topologyOf>[1]) {
-  return onCase(moment, ask, (found) => topologyOf(found, ask));
+export function queryTopology(
+  moment: QueryContext,
+  query: PodQuery & Parameters<typeof buildTopologyView>[1],
+) {
+  return withSchedulingInput(moment, query, (input) => buildTopologyView(input, query));
 }
 
-export function profiles(moment: Moment, ask: About & { readonly sides: readonly string[] }) {
-  const written = inCharge(schedulersIn(moment.world)).flatMap((one) => one.configuration.profiles);
-  return onCase(moment, ask, (found) => profilesOf(found, written, ask.sides));
+export function queryProfiles(
+  moment: QueryContext,
+  query: PodQuery & { readonly sides: readonly string[] },
+) {
+  const configured = getActiveSchedulers(getSchedulerStates(moment.world)).flatMap(
+    (item) => item.configuration.profiles,
+  );
+  return withSchedulingInput(moment, query, (input) =>
+    buildProfilesView(input, configured, query.sides),
+  );
 }
 
-/** All events, pods and nodes as rows of a spreadsheet, with what a placement is calculated from. */
-export function sheets(moment: Moment, _: object) {
-  const objects = storedAt(moment);
+/** Returns all Events, pods and nodes as spreadsheet rows, with the inputs of a placement. */
+export function querySheets(moment: QueryContext, _: object) {
+  const objects = getStoredObjects(moment);
   const pods = objects.filter(isPod);
-  const amounts = <T>(what: string, of: (thing: T) => Amounts) => ({
-    [`cpu ${what} (cores)`]: (thing: T) => (of(thing).cpu ?? 0) / 1_000,
-    [`memory ${what} (MiB)`]: (thing: T) => (of(thing).memory ?? 0) / 2 ** 20,
+  const buildAmountColumns = <T>(label: string, getAmounts: (item: T) => ResourceAmounts) => ({
+    [`cpu ${label} (cores)`]: (item: T) => (getAmounts(item).cpu ?? 0) / 1_000,
+    [`memory ${label} (MiB)`]: (item: T) => (getAmounts(item).memory ?? 0) / 2 ** 20,
   });
-  const written = (labels = {}) =>
+  const formatLabels = (labels = {}) =>
     Object.entries(labels)
       .map((pair) => pair.join('='))
       .join(' ');
   const isReady = ({ status }: Pod | Node) =>
-    status.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') === true;
-  const podsOn = ({ metadata }: Node) =>
+    status.conditions?.some((item) => item.type === 'Ready' && item.status === 'True') === true;
+  const getPodsOnNode = ({ metadata }: Node) =>
     pods.filter(
       ({ spec, status }) =>
         spec.nodeName === metadata.name && !/^(Succeeded|Failed)$/.test(status.phase ?? ''),
     );
   const events = objects
-    .filter((one): one is KubeEvent => one.kind === 'Event')
-    // The store has them by name.
-    .sort((a, b) => Number(firstSeen(a) > firstSeen(b)) - Number(firstSeen(a) < firstSeen(b)));
-  const nodes = objects.filter((one): one is Node => one.kind === 'Node');
+    .filter((item): item is KubeEvent => item.kind === 'Event')
+    // The store sorts them by name.
+    .sort(
+      (a, b) =>
+        Number(formatFirstSeen(a) > formatFirstSeen(b)) -
+        Number(formatFirstSeen(a) < formatFirstSeen(b)),
+    );
+  const nodes = objects.filter((item): item is Node => item.kind === 'Node');
   return {
-    events: sheet(events, {
-      time: firstSeen,
+    events: buildSheet(events, {
+      time: formatFirstSeen,
       from: (event) => event.source.component ?? event.reportingComponent,
       object: ({ involvedObject: { kind, name } }) => `${kind?.toLowerCase()}/${name}`,
       type: (event) => event.type,
@@ -280,76 +336,83 @@ export function sheets(moment: Moment, _: object) {
       count: (event) => event.series?.count ?? event.count ?? 1,
       message: (event) => event.message,
     }),
-    pods: sheet(pods, {
+    pods: buildSheet(pods, {
       namespace: (pod) => pod.metadata.namespace,
       pod: (pod) => pod.metadata.name,
       node: (pod) => pod.spec.nodeName,
       phase: (pod) => pod.status.phase,
       ready: isReady,
-      ...amounts('requested', (pod: Pod) => requestsOf(pod).requests),
-      priority: priorityOf,
+      ...buildAmountColumns('requested', (pod: Pod) => getPodRequests(pod).requests),
+      priority: getPodPriority,
       image: (pod) => pod.spec.containers[0]?.image,
-      labels: (pod) => written(pod.metadata.labels),
+      labels: (pod) => formatLabels(pod.metadata.labels),
     }),
-    nodes: sheet(nodes, {
+    nodes: buildSheet(nodes, {
       node: (node) => node.metadata.name,
-      zone: (node) => node.metadata.labels?.[ZONE],
+      zone: (node) => node.metadata.labels?.[ZONE_LABEL],
       ready: isReady,
-      pods: (node) => podsOn(node).length,
-      ...amounts('requested', (node: Node) =>
-        podsOn(node).reduce((sum, pod) => plus(sum, requestsOf(pod).requests), {}),
+      pods: (node) => getPodsOnNode(node).length,
+      ...buildAmountColumns('requested', (node: Node) =>
+        getPodsOnNode(node).reduce((sum, pod) => addAmounts(sum, getPodRequests(pod).requests), {}),
       ),
-      ...amounts('allocatable', allocatableOf),
+      ...buildAmountColumns('allocatable', getNodeAllocatable),
       taints: (node) =>
         node.spec.taints
           ?.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`)
           .join(' '),
-      labels: (node) => written(node.metadata.labels),
+      labels: (node) => formatLabels(node.metadata.labels),
     }),
   };
 }
 
-/** The names of the columns, also where there is nothing, then a row for each thing. */
-function sheet<T>(
-  things: readonly T[],
-  columns: Record<string, (thing: T) => unknown>,
+/** Returns a header row, even if there are no items, followed by one row per item. */
+function buildSheet<T>(
+  items: readonly T[],
+  columns: Record<string, (item: T) => unknown>,
 ): string[][] {
-  const row = (thing: T) => Object.values(columns).map((cell) => String(cell(thing) ?? ''));
-  return [Object.keys(columns), ...things.map(row)];
+  const row = (item: T) => Object.values(columns).map((cell) => String(cell(item) ?? ''));
+  return [Object.keys(columns), ...items.map(row)];
 }
 
-/** null = there is no such pod, or no scheduler at all. */
-function onCase<T>(moment: Moment, { pod: key, event }: About, view: (found: Case) => T): T | null {
+/** Returns null if there is no such pod or no scheduler. */
+function withSchedulingInput<T>(
+  moment: QueryContext,
+  { pod: key, event }: PodQuery,
+  view: (input: SchedulingInput) => T,
+): T | null {
   if (event !== undefined) {
-    const scheduler = searcherAt(moment.history, event);
+    const scheduler = getSchedulerBeforeEvent(moment.history, event);
     if (scheduler?.cycle == null) return null;
     const { queued, snapshot } = scheduler.cycle;
-    return view({ scheduler, pod: queued.pod, snapshot, home: '' });
+    return view({ scheduler, pod: queued.pod, snapshot, currentNode: '' });
   }
-  const objects = storedAt(moment);
-  const stored = objects.filter(isPod).find((one) => keyOf(one) === key);
+  const objects = getStoredObjects(moment);
+  const stored = objects.filter(isPod).find((item) => getObjectKey(item) === key);
   if (stored === undefined) return null;
-  const all = inCharge(schedulersIn(moment.world));
-  const scheduler = all.find((one) => isResponsible(one, stored)) ?? all[0];
+  const schedulers = getActiveSchedulers(getSchedulerStates(moment.world));
+  const scheduler = schedulers.find((item) => isResponsibleForPod(item, stored)) ?? schedulers[0];
   if (scheduler === undefined) return null;
-  // A pod that has its node is lifted off it: it would be in its own way.
-  const { nodeName: home = '', ...spec } = stored.spec;
-  const snapshot = snapshotFrom(objects.filter((one) => one !== stored));
-  return view({ scheduler, pod: { ...stored, spec }, snapshot, home });
+  // A bound pod is removed from its node first, or it would compete with itself.
+  const { nodeName: currentNode = '', ...spec } = stored.spec;
+  const snapshot = buildSnapshotFromObjects(objects.filter((item) => item !== stored));
+  return view({ scheduler, pod: { ...stored, spec }, snapshot, currentNode });
 }
 
-/** `2026-01-01 09:00:05.120`. Most events have their time in whole seconds, but the nanoseconds in their names. */
-function firstSeen({ metadata, eventTime, firstTimestamp }: KubeEvent): string {
+/**
+ * Returns a time such as `2026-01-01 09:00:05.120`. Most Events have timestamps in whole seconds,
+ * but nanoseconds in their names.
+ */
+function formatFirstSeen({ metadata, eventTime, firstTimestamp }: KubeEvent): string {
   const nanos = /\.([\da-f]{16})$/.exec(metadata.name)?.[1];
   const time =
     nanos === undefined
       ? (eventTime ?? firstTimestamp ?? '')
-      : microTime(0, Number(BigInt(`0x${nanos}`) / 1_000n));
+      : formatMicroTime(0, Number(BigInt(`0x${nanos}`) / 1_000n));
   return time.replace('T', ' ').replace('Z', '').slice(0, 23);
 }
 
-function storedAt({ world }: Moment): readonly KubeObject[] {
-  return storedObjects(newestStore(membersIn(world)));
+function getStoredObjects({ world }: QueryContext): readonly KubeObject[] {
+  return listStoredObjects(getNewestStore(listMembers(world)));
 }
 
 function isPod(object: KubeObject): object is Pod {

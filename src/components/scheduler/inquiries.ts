@@ -1,22 +1,36 @@
-import { shapeOf } from '../../kernel/shape';
+/**
+ * Query handlers of the scheduler, and explanations of why a pod is on its node or still
+ * unscheduled.
+ */
+
+import { getChartShape } from '../../kernel/shape';
 import type { Note, SimEvent } from '../../kernel/types';
 import { isLeading } from '../../kube/client/leaderElection';
 import type { Pod } from '../../kube/types';
-import { storedObjects } from '../apiserver/objects';
-import type { Actor, Answers, ClusterWorld, Moment, Past } from '../contract';
-import { membersIn, newestStore } from '../etcd/members';
-import { type Explanation, explanation, type Reason as ReasonOf } from '../explanation';
-import { lastNoted, lastTransition } from '../noted';
-import { distinctRefusals } from './distinctRefusals';
-import { placementAt } from './placement';
-import { reviewAt, schedulersIn } from './review';
+import { listStoredObjects } from '../apiserver/objects';
+import type {
+  ClusterWorld,
+  QueryContext,
+  QueryHandlers,
+  RunHistory,
+  StatechartActor,
+} from '../contract';
+import { getNewestStore, listMembers } from '../etcd/members';
+import {
+  createExplanation,
+  type Explanation,
+  type ExplanationReason as ReasonOf,
+} from '../explanation';
+import { findLastNotedEvent, findLastTransition } from '../noted';
+import { withoutCordonTaint } from './distinctRefusals';
+import { buildPlacementView } from './placement';
+import { getSchedulerStates, reviewAttemptAtEvent } from './review';
 import { DEFAULT_SCHEDULER } from './schedulerConfig';
 import { schedulingChart } from './sim/cycle';
-import { isResponsible } from './sim/profile';
-import type { Attempt, NodeScore, PluginRefusal, Review } from './types';
+import { isResponsibleForPod } from './sim/profile';
+import type { NodeScore, PluginRefusal, SchedulingAttempt, SchedulingReview } from './types';
 
-/** Why a pod is where it is, or why it is nowhere yet. */
-type Sentence =
+type SchedulingSentence =
   | 'podPlaced'
   | 'podDrawn'
   | 'podOnlyNode'
@@ -34,208 +48,232 @@ type Sentence =
   | 'noScheduler';
 type ReasonCode = 'total' | 'failsNext' | 'filteredOut';
 
-type Why = Explanation<Sentence, ReasonCode>;
+type SchedulingExplanation = Explanation<SchedulingSentence, ReasonCode>;
 type Reason = ReasonOf<ReasonCode>;
 
 export const answers = {
   kinds: ['scheduler'],
-  questions: {
-    /** Everything that the newest search for a pod's node has found out; null = there was none. */
+  queries: {
+    /** Returns the result of a pod's latest scheduling attempt, or null. */
     schedulingAttempt: ({ history, world, step }, { pod }: { readonly pod: string }) =>
-      newestAttempt(history, world, step, keyIn(pod) ?? pod),
-    /** The newest search for a pod's node, with every filter's verdict on every node; null = there was none. */
+      findLatestAttempt(history, world, step, parsePodKey(pod) ?? pod),
+    /** Returns a pod's latest attempt with every filter's result for every node, or null. */
     schedulingReview: ({ history, world, step }, { pod }: { readonly pod: string }) => {
       const ends = (['scheduled', 'unschedulable'] as const).flatMap(
-        (reason) => decisionOf(history, world, step, keyIn(pod) ?? pod, reason) ?? [],
+        (reason) => findDecisionEvent(history, world, step, parsePodKey(pod) ?? pod, reason) ?? [],
       );
-      return ends.length === 0 ? null : reviewAt(history, Math.max(...ends));
+      return ends.length === 0 ? null : reviewAttemptAtEvent(history, Math.max(...ends));
     },
-    schedulingBoard: ofBoard(({ board }) => board),
-    schedulingMatrix: ofBoard(({ matrix }) => matrix),
-    schedulingTrial: ofBoard(({ trial }) => trial),
-    schedulingPacking: ofBoard(({ packing }) => packing),
-    schedulingSheets: ofBoard(({ sheets }) => sheets),
-    schedulingTopology: ofBoard(({ topology }) => topology),
-    schedulingProfiles: ofBoard(({ profiles }) => profiles),
+    schedulingBoard: lazyBoardQuery(({ queryBoard }) => queryBoard),
+    schedulingMatrix: lazyBoardQuery(({ queryMatrix }) => queryMatrix),
+    schedulingTrial: lazyBoardQuery(({ queryTrialProfile }) => queryTrialProfile),
+    schedulingPacking: lazyBoardQuery(({ queryPacking }) => queryPacking),
+    schedulingSheets: lazyBoardQuery(({ querySheets }) => querySheets),
+    schedulingTopology: lazyBoardQuery(({ queryTopology }) => queryTopology),
+    schedulingProfiles: lazyBoardQuery(({ queryProfiles }) => queryProfiles),
   },
   explain({ history, world, step }, selection) {
-    const key = keyIn(selection);
+    const key = parsePodKey(selection);
     return key === null ? null : explainPod(history, world, step, key);
   },
   explainEvent(history, event) {
-    // What has come of it is noted last.
+    // The outcome is the last note.
     for (const note of event.notes.toReversed()) {
-      const said = explainNote(history, event, note);
-      if (said !== null) return said;
+      const explained = explainNote(history, event, note);
+      if (explained !== null) return explained;
     }
     return null;
   },
-  scenery(moment, { figure, since }) {
+  buildFigureViews(moment, { figure, since }) {
     if (figure !== 'placement') return [];
-    const epoch = schedulersIn(moment.world)[0]?.epoch ?? 0;
-    const known = reviews.get(moment.history) ?? new Map<number, Review | null>();
-    reviews.set(moment.history, known);
-    const kept = (event: number) => {
-      if (!known.has(event)) known.set(event, reviewAt(moment.history, event));
-      return known.get(event) ?? null;
+    const epoch = getSchedulerStates(moment.world)[0]?.epoch ?? 0;
+    const cache = reviewCache.get(moment.history) ?? new Map<number, SchedulingReview | null>();
+    reviewCache.set(moment.history, cache);
+    const getCachedReview = (event: number) => {
+      if (!cache.has(event)) cache.set(event, reviewAttemptAtEvent(moment.history, event));
+      return cache.get(event) ?? null;
     };
-    return [[figure, placementAt(moment, { since, epoch, reviewAt: kept })]];
+    return [[figure, buildPlacementView(moment, { since, epoch, reviewAt: getCachedReview })]];
   },
-  actor: schedulingActor,
-} satisfies Answers;
+  actor: getSchedulerActor,
+} satisfies QueryHandlers;
 
-/** By the events that they ended in: every instant of a lesson shows them again, and each costs a way back in time. */
-const reviews = new WeakMap<Past, Map<number, Review | null>>();
+/**
+ * Reviews by the event in which they ended. Every instant of a lesson shows them again, and each
+ * needs a rewind to compute.
+ */
+const reviewCache = new WeakMap<RunHistory, Map<number, SchedulingReview | null>>();
 
-/** No lesson waits for what only the board asks. */
-function ofBoard<A, R>(pick: (all: typeof import('./board')) => (moment: Moment, ask: A) => R) {
-  return async (moment: Moment, ask: A) => pick(await import('./board'))(moment, ask);
+/** Loads the board's code lazily, so that no lesson waits for it. */
+function lazyBoardQuery<A, R>(
+  pick: (queries: typeof import('./board')) => (moment: QueryContext, query: A) => R,
+) {
+  return async (moment: QueryContext, query: A) => pick(await import('./board'))(moment, query);
 }
 
-/** `default/web` of `pod/default/web`. */
-function keyIn(selection: string): string | null {
+/** Returns `default/web` for `pod/default/web`. */
+function parsePodKey(selection: string): string | null {
   return /^pod\/([^/]+\/[^/]+)$/.exec(selection)?.[1] ?? null;
 }
 
-const SHAPE = shapeOf(schedulingChart.machine);
+const CHART_SHAPE = getChartShape(schedulingChart.machine);
 
-function schedulingActor({ history, world, step }: Moment, address: string): Actor | null {
+function getSchedulerActor(
+  { history, world, step }: QueryContext,
+  address: string,
+): StatechartActor | null {
   const name = /^scheduler\/([^/]+)$/.exec(address)?.[1];
   const state =
-    name === undefined ? undefined : schedulersIn(world).find((one) => one.name === name);
+    name === undefined ? undefined : getSchedulerStates(world).find((item) => item.name === name);
   if (name === undefined || state === undefined) return null;
   const chart = state.cycle?.chart ?? { value: 'idle', context: {} };
   return {
-    shape: SHAPE,
+    shape: CHART_SHAPE,
     value: String(chart.value),
     context: chart.context,
-    holds: (guard) => schedulingChart.holds(guard, chart),
+    evaluateGuard: (guard) => schedulingChart.evaluateGuard(guard, chart),
     isRunning: state.status === 'running',
-    hand: Object.fromEntries(schedulingChart.machine.events.map((type) => [type, 'work'])),
-    last: () => lastTransition(history, step, name),
+    triggers: Object.fromEntries(schedulingChart.machine.events.map((type) => [type, 'work'])),
+    last: () => findLastTransition(history, step, name),
   };
 }
 
-/** What a scheduler has found out about a pod, as far as it still knows. */
-function attemptIn(world: ClusterWorld, key: string): Attempt | null {
-  for (const { queue, bindings, cycle } of schedulersIn(world)) {
+/** Returns a pod's last attempt if a scheduler's state still has it. */
+function findAttemptInState(world: ClusterWorld, key: string): SchedulingAttempt | null {
+  for (const { queue, bindings, cycle } of getSchedulerStates(world)) {
     const queued =
       bindings.get(key)?.queued ??
       queue.pods.get(key) ??
-      [cycle?.queued].find((one) => one !== undefined && keyOfPod(one.pod) === key);
+      [cycle?.queued].find((item) => item !== undefined && getPodKey(item.pod) === key);
     if (queued?.last != null) return queued.last;
   }
   return null;
 }
 
-function keyOfPod({ metadata }: Pod): string {
+function getPodKey({ metadata }: Pod): string {
   return `${metadata.namespace}/${metadata.name}`;
 }
 
-/** It forgets a pod that has its node: then the moment of the decision is looked at again. */
-function newestAttempt(
-  history: Past,
+/**
+ * The scheduler forgets a bound pod, so this falls back to the state at the time of the decision.
+ */
+function findLatestAttempt(
+  history: RunHistory,
   world: ClusterWorld,
   step: number,
   key: string,
-): Attempt | null {
-  const known = attemptIn(world, key);
-  const decided = known === null ? decisionOf(history, world, step, key) : null;
-  return decided === null ? known : attemptIn(history.worldAt(decided + 1), key);
+): SchedulingAttempt | null {
+  const known = findAttemptInState(world, key);
+  const decisionEvent = known === null ? findDecisionEvent(history, world, step, key) : null;
+  return decisionEvent === null
+    ? known
+    : findAttemptInState(history.worldAt(decisionEvent + 1), key);
 }
 
-/** The event in which a pod got its node, or was refused by all. */
-function decisionOf(
-  history: Past,
+/** Returns the event in which a pod was scheduled or found unschedulable. */
+function findDecisionEvent(
+  history: RunHistory,
   world: ClusterWorld,
   step: number,
   key: string,
   reason: 'scheduled' | 'unschedulable' = 'scheduled',
 ): number | null {
-  const events = schedulersIn(world).flatMap(
-    ({ name }) => lastNoted(history, step, reason, name, ({ data }) => data.pod === key) ?? [],
+  const events = getSchedulerStates(world).flatMap(
+    ({ name }) =>
+      findLastNotedEvent(history, step, reason, name, ({ data }) => data.pod === key) ?? [],
   );
   return events.length === 0 ? null : Math.max(...events);
 }
 
-function explainPod(history: Past, world: ClusterWorld, step: number, key: string): Why | null {
-  const stored = storedObjects(newestStore(membersIn(world)));
-  const pod = stored.find((one): one is Pod => one.kind === 'Pod' && keyOfPod(one as Pod) === key);
+function explainPod(
+  history: RunHistory,
+  world: ClusterWorld,
+  step: number,
+  key: string,
+): SchedulingExplanation | null {
+  const stored = listStoredObjects(getNewestStore(listMembers(world)));
+  const pod = stored.find(
+    (item): item is Pod => item.kind === 'Pod' && getPodKey(item as Pod) === key,
+  );
   if (pod === undefined) return null;
   const values = { pod: pod.metadata.name };
   const { nodeName = '', schedulerName = DEFAULT_SCHEDULER } = pod.spec;
   if (nodeName !== '') {
-    const attempt = newestAttempt(history, world, step, key);
+    const attempt = findLatestAttempt(history, world, step, key);
     const isHere = attempt?.node === nodeName;
-    return isHere ? explainAttempt(attempt, values, decisionOf(history, world, step, key)) : null;
+    return isHere
+      ? explainAttempt(attempt, values, findDecisionEvent(history, world, step, key))
+      : null;
   }
-  const responsible = schedulersIn(world).filter((one) => isResponsible(one, pod));
+  const responsible = getSchedulerStates(world).filter((item) => isResponsibleForPod(item, pod));
   if (responsible.length === 0)
-    return explanation('podOfNobody', { ...values, scheduler: schedulerName });
-  const working = responsible.find((one) => one.status === 'running' && isLeading(one));
+    return createExplanation('podOfNobody', { ...values, scheduler: schedulerName });
+  const working = responsible.find((item) => item.status === 'running' && isLeading(item));
   if (working === undefined)
-    return explanation('noScheduler', { ...values, scheduler: schedulerName });
+    return createExplanation('noScheduler', { ...values, scheduler: schedulerName });
   const { cycle, bindings, queue } = working;
   const binding = bindings.get(key);
   if (binding !== undefined)
-    return explanation(binding.phase === 'PreBind' ? 'podPreBinding' : 'podBinding', {
+    return createExplanation(binding.phase === 'PreBind' ? 'podPreBinding' : 'podBinding', {
       ...values,
       node: binding.node,
     });
-  if (cycle !== null && keyOfPod(cycle.queued.pod) === key)
-    return explanation(
+  if (cycle !== null && getPodKey(cycle.queued.pod) === key)
+    return createExplanation(
       'podSought',
       { ...values, scheduler: schedulerName },
       String(cycle.chart.value),
     );
   const queued = queue.pods.get(key);
-  if (queued?.gate != null) return explanation('podGated', values, queued.gate.reasons.join(', '));
+  if (queued?.gate != null)
+    return createExplanation('podGated', values, queued.gate.reasons.join(', '));
   if (queued?.last != null) {
-    const refused = decisionOf(history, world, step, key, 'unschedulable');
+    const refused = findDecisionEvent(history, world, step, key, 'unschedulable');
     const at = refused === null ? undefined : history.event(refused)?.at;
     const dated = { ...values, ...(at !== undefined && { tried: (at / 1e6).toFixed(1) }) };
     return explainAttempt(
       queued.last,
       dated,
       refused,
-      refused === null ? null : reviewAt(history, refused),
+      refused === null ? null : reviewAttemptAtEvent(history, refused),
     );
   }
   const condition = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');
   return condition?.reason === 'SchedulerError'
-    ? explanation('podRejected', values, condition.message)
-    : explanation('podQueued', { ...values, scheduler: schedulerName });
+    ? createExplanation('podRejected', values, condition.message)
+    : createExplanation('podQueued', { ...values, scheduler: schedulerName });
 }
 
-/** What a search has decided, and what spoke for and against each node. */
+/** Explains an attempt's result, with the reasons for and against each node. */
 function explainAttempt(
-  { node, nodes, tied, scores, feasible, refusals, message }: Attempt,
+  { node, nodes, tied, scores, feasible, refusals, message }: SchedulingAttempt,
   values: { readonly pod: string },
   event: number | null = null,
-  review: Review | null = null,
-): Why {
-  // The scheduler stops at a node's first refusal, and whoever mends that meets the next.
-  const all = new Map(review?.nodes.map((one) => [one.name, one.refusals]));
+  review: SchedulingReview | null = null,
+): SchedulingExplanation {
+  // The scheduler stops at a node's first rejection. Later ones are listed because fixing the first
+  // would expose them.
+  const refusalsByNode = new Map(review?.nodes.map((item) => [item.name, item.refusals]));
   const reasons = [
-    ...scores.map((score) => ofScore(score, node, event)),
+    ...scores.map((score) => createScoreReason(score, node, event)),
     ...refusals.flatMap((refusal) => [
-      ofRefusal('filteredOut', refusal.node, refusal, event),
-      ...distinctRefusals(all.get(refusal.node) ?? [])
+      createRefusalReason('filteredOut', refusal.node, refusal, event),
+      ...withoutCordonTaint(refusalsByNode.get(refusal.node) ?? [])
         .filter(({ plugin }) => plugin !== refusal.plugin)
-        .map((one) => ofRefusal('failsNext', refusal.node, one, null)),
+        .map((item) => createRefusalReason('failsNext', refusal.node, item, null)),
     ]),
   ];
-  if (node === '' && feasible.length > 0) return explanation('podUnscored', values, message);
-  if (node === '') return explanation('podNowhere', { ...values, nodes }, message, reasons);
-  const place = { ...values, node, nodes };
-  if (feasible.length === 1) return explanation('podOnlyNode', place, '', reasons);
+  if (node === '' && feasible.length > 0) return createExplanation('podUnscored', values, message);
+  if (node === '') return createExplanation('podNowhere', { ...values, nodes }, message, reasons);
+  const placementValues = { ...values, node, nodes };
+  if (feasible.length === 1) return createExplanation('podOnlyNode', placementValues, '', reasons);
   const total = scores[0]?.total ?? 0;
   return tied.length > 1
-    ? explanation('podDrawn', { ...place, total, count: tied.length }, '', reasons)
-    : explanation('podPlaced', { ...place, total }, '', reasons);
+    ? createExplanation('podDrawn', { ...placementValues, total, count: tied.length }, '', reasons)
+    : createExplanation('podPlaced', { ...placementValues, total }, '', reasons);
 }
 
-function ofScore(
+function createScoreReason(
   { node, total, plugins }: NodeScore,
   chosen: string,
   event: number | null,
@@ -243,14 +281,19 @@ function ofScore(
   const parts = plugins
     .map(({ plugin, weight, score }) => `${plugin} ${weight === 1 ? '' : `${weight}×`}${score}`)
     .join(', ');
-  return reason('total', { member: node, total, parts }, event, node === chosen);
+  return createReason('total', { member: node, total, parts }, event, node === chosen);
 }
 
-function ofRefusal(code: ReasonCode, node: string, refusal: PluginRefusal, event: number | null) {
-  return { ...reason(code, { member: node }, event), refusal };
+function createRefusalReason(
+  code: ReasonCode,
+  node: string,
+  refusal: PluginRefusal,
+  event: number | null,
+) {
+  return { ...createReason(code, { member: node }, event), refusal };
 }
 
-function reason(
+function createReason(
   code: ReasonCode,
   values: Reason['values'],
   event: number | null,
@@ -259,24 +302,32 @@ function reason(
   return { code, values, holds, event, at: null };
 }
 
-function explainNote(history: Past, event: SimEvent, { reason, data }: Note): Why | null {
+function explainNote(
+  history: RunHistory,
+  event: SimEvent,
+  { reason, data }: Note,
+): SchedulingExplanation | null {
   const key = String(data.pod);
   const pod = key.slice(key.indexOf('/') + 1);
   const node = String(data.node);
   switch (reason) {
     case 'scheduled':
     case 'unschedulable': {
-      const attempt = attemptIn(history.worldAt(event.id + 1), key);
+      const attempt = findAttemptInState(history.worldAt(event.id + 1), key);
       return attempt === null ? null : explainAttempt(attempt, { pod });
     }
     case 'preempted': {
       const victims = data.victims as readonly string[];
-      return explanation('podPreempts', { pod, node, count: victims.length }, victims.join(', '));
+      return createExplanation(
+        'podPreempts',
+        { pod, node, count: victims.length },
+        victims.join(', '),
+      );
     }
     case 'bound':
-      return explanation('podBound', { pod, node });
+      return createExplanation('podBound', { pod, node });
     case 'bindingRejected':
-      return explanation('podRejected', { pod }, String(data.error));
+      return createExplanation('podRejected', { pod }, String(data.error));
     default:
       return null;
   }

@@ -1,12 +1,17 @@
-import type { Names } from '../contract';
+/**
+ * Entity names, event types and lane labels that the scheduler contributes to scenarios and search.
+ */
 
-const names: NonNullable<Names['entities']>[string] = ({ kube }) => kube?.scheduler.names ?? [];
+import type { ComponentMetadata } from '../contract';
 
-export const schedulerNames: Names = {
-  entities: { scheduler: names },
-  processes: { scheduler: names },
-  machines: names,
-  happenings: [
+const getSchedulerNames: NonNullable<ComponentMetadata['entities']>[string] = ({ kube }) =>
+  kube?.scheduler.names ?? [];
+
+export const schedulerNames: ComponentMetadata = {
+  entities: { scheduler: getSchedulerNames },
+  processes: { scheduler: getSchedulerNames },
+  hosts: getSchedulerNames,
+  eventTypes: [
     'scheduled',
     'unschedulable',
     'reserved',

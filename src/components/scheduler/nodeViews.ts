@@ -1,93 +1,118 @@
-import { keyOf } from '../../kube/api';
-import { milliValueOf, unitsOf } from '../../kube/quantity';
+/**
+ * Views of the nodes for one pod: by free resources, by topology domain, and under two profiles.
+ * The real plugins do the evaluation.
+ */
+
+import { getObjectKey } from '../../kube/api';
+import { toMilliValue, toWholeUnits } from '../../kube/quantity';
 import type { Pod } from '../../kube/types';
-import { distinctRefusals } from './distinctRefusals';
-import { longestOf, type Named, ranked, type Shelf, sharedBy, shelve, ZONE } from './matrixView';
-import { tuned } from './profileConfig';
-import { reviewOf } from './review';
-import { schedulerNameOf, strategyOf, type WrittenProfile } from './schedulerConfig';
-import type { Spread } from './sim/framework';
-import { labelOf } from './sim/nodeCache';
-import { requestsOf } from './sim/podRequests';
-import { type Configured, profileFor, profileOf } from './sim/profile';
+import { withoutCordonTaint } from './distinctRefusals';
+import {
+  findUniformScorePlugins,
+  getMaxNameLength,
+  type PackedList,
+  type PackedNames,
+  packList,
+  rankNodes,
+  ZONE_LABEL,
+} from './matrixView';
+import { applyProfileChanges } from './profileConfig';
+import { reviewScheduling } from './review';
+import { getSchedulerName, getScoringStrategy, type ProfileConfig } from './schedulerConfig';
+import type { SpreadConstraintInfo } from './sim/framework';
+import { getNodeLabel } from './sim/nodeCache';
+import { getPodRequests } from './sim/podRequests';
+import { buildProfile, type ConfiguredScheduler, getProfileForPod } from './sim/profile';
 import type { NodeInfo, NodeReview, PluginRefusal, Snapshot } from './types';
 
-/** The nodes as one pod meets them: by their room, by their domains, under two profiles. The plugins do the judging. */
+/** A pod and the scheduler and snapshot to evaluate it with. */
 
-export interface Case {
-  readonly scheduler: Configured;
+export interface SchedulingInput {
+  readonly scheduler: ConfiguredScheduler;
   readonly pod: Pod;
-  /** Without the pod. */
+  /** The snapshot without the pod. */
   readonly snapshot: Snapshot;
-  /** The node that it was lifted off; '' = it has none. */
-  readonly home: string;
+  /** The node that the pod is bound to, or ''. */
+  readonly currentNode: string;
 }
 
-/** Thousandths of a processor, and bytes. */
-export type Extent = readonly [cpu: number, memory: number];
-export type Tile = readonly [key: string, requests: Extent, limits: Extent];
+/** CPU in millicores and memory in bytes. */
+export type CpuAndMemory = readonly [cpu: number, memory: number];
+export type PodTile = readonly [key: string, requests: CpuAndMemory, limits: CpuAndMemory];
 
-export interface PackingView extends Named {
-  readonly tile: Tile;
-  readonly home: string;
+export interface PackingView extends PackedNames {
+  readonly tile: PodTile;
+  readonly currentNode: string;
   /** In the order of `names`. */
-  readonly boxes: Shelf<Box>;
-  /** Of the largest nodes. */
-  readonly most: Extent;
-  /** The pod requests no memory, so that of others is nothing to it. */
+  readonly boxes: PackedList<NodeBox>;
+  /** The largest allocatable CPU and memory of any node. */
+  readonly maxAllocatable: CpuAndMemory;
+  /** The pod requests no memory, so other pods' memory does not affect it. */
   readonly isFlat: boolean;
   readonly pods: number;
   readonly feasible: number;
 }
-export interface Box {
+export interface NodeBox {
   readonly name: string;
-  readonly allocatable: Extent;
-  /** The oldest first. */
-  readonly tiles: readonly Tile[];
+  readonly allocatable: CpuAndMemory;
+  /** Oldest first. */
+  readonly tiles: readonly PodTile[];
   readonly refusals: readonly PluginRefusal[];
 }
 
-export function packingOf(found: Case): PackingView {
-  const age = ({ metadata }: Pod) => metadata.creationTimestamp ?? '';
-  const boxes = judged(found).map(
-    ({ name, allocatable, pods, refusals }): Box => ({
+export function buildPackingView(input: SchedulingInput): PackingView {
+  const getCreationTime = ({ metadata }: Pod) => metadata.creationTimestamp ?? '';
+  const boxes = filterNodes(input).map(
+    ({ name, allocatable, pods, refusals }): NodeBox => ({
       name,
       allocatable: [allocatable.cpu ?? 0, allocatable.memory ?? 0],
-      tiles: pods.toSorted((a, b) => Number(age(a) > age(b)) - Number(age(a) < age(b))).map(tileOf),
+      tiles: pods
+        .toSorted(
+          (a, b) =>
+            Number(getCreationTime(a) > getCreationTime(b)) -
+            Number(getCreationTime(a) < getCreationTime(b)),
+        )
+        .map(toPodTile),
       refusals,
     }),
   );
-  const most = (axis: 0 | 1) => Math.max(1, ...boxes.map(({ allocatable }) => allocatable[axis]));
+  const getMax = (axis: 0 | 1) => Math.max(1, ...boxes.map(({ allocatable }) => allocatable[axis]));
   return {
-    tile: tileOf(found.pod),
-    home: found.home,
+    tile: toPodTile(input.pod),
+    currentNode: input.currentNode,
     names: boxes.map(({ name }) => name).join('\n'),
-    boxes: shelve(boxes),
-    most: [most(0), most(1)],
-    isFlat: !requestsOf(found.pod).requests.memory,
-    pods: sumOf(boxes, ({ tiles }) => tiles.length),
+    boxes: packList(boxes),
+    maxAllocatable: [getMax(0), getMax(1)],
+    isFlat: !getPodRequests(input.pod).requests.memory,
+    pods: sumBy(boxes, ({ tiles }) => tiles.length),
     feasible: boxes.filter(isFeasible).length,
   };
 }
 
-function tileOf(pod: Pod): Tile {
-  const { cpu = 0, memory = 0 } = requestsOf(pod).requests;
-  // One container without a limit leaves the pod without one.
-  const limit = (resource: string, read: typeof unitsOf) => {
-    const each = pod.spec.containers.map(({ resources }) => read(resources?.limits?.[resource]));
-    return each.includes(0) ? 0 : sumOf(each, (one) => one);
+function toPodTile(pod: Pod): PodTile {
+  const { cpu = 0, memory = 0 } = getPodRequests(pod).requests;
+  // If any container has no limit, the pod has none.
+  const sumLimits = (resource: string, parse: typeof toWholeUnits) => {
+    const limits = pod.spec.containers.map(({ resources }) => parse(resources?.limits?.[resource]));
+    return limits.includes(0) ? 0 : sumBy(limits, (item) => item);
   };
-  return [keyOf(pod), [cpu, memory], [limit('cpu', milliValueOf), limit('memory', unitsOf)]];
+  return [
+    getObjectKey(pod),
+    [cpu, memory],
+    [sumLimits('cpu', toMilliValue), sumLimits('memory', toWholeUnits)],
+  ];
 }
 
-type Judged = NodeInfo & Pick<NodeReview, 'refusals'>;
+type FilteredNode = NodeInfo & Pick<NodeReview, 'refusals'>;
 
-/** By their names. */
-function judged({ scheduler, pod, snapshot }: Case): readonly Judged[] {
-  const { nodes } = reviewOf(profileFor(scheduler, pod), pod, snapshot);
-  const said = new Map(nodes.map(({ name, refusals }) => [name, distinctRefusals(refusals)]));
+/** Returns the nodes with their rejections, sorted by name. */
+function filterNodes({ scheduler, pod, snapshot }: SchedulingInput): readonly FilteredNode[] {
+  const { nodes } = reviewScheduling(getProfileForPod(scheduler, pod), pod, snapshot);
+  const refusalsByNode = new Map(
+    nodes.map(({ name, refusals }) => [name, withoutCordonTaint(refusals)]),
+  );
   return [...snapshot.nodes.values()].flatMap((info) => {
-    const refusals = said.get(info.name);
+    const refusals = refusalsByNode.get(info.name);
     return refusals === undefined ? [] : { ...info, refusals };
   });
 }
@@ -96,101 +121,121 @@ function isFeasible({ refusals }: Pick<NodeReview, 'refusals'>): boolean {
   return refusals.length === 0;
 }
 
-function sumOf<T>(all: readonly T[], value: (one: T) => number): number {
-  return all.reduce((sum, one) => sum + value(one), 0);
+function sumBy<T>(items: readonly T[], value: (item: T) => number): number {
+  return items.reduce((sum, item) => sum + value(item), 0);
 }
 
-/** Zones, racks and nodes, with the pods that one constraint counts in them; all pods where there is none. */
+/**
+ * Zones, racks and nodes, with the pods that one spread constraint counts in each, or all pods if
+ * there is no constraint.
+ */
 export interface TopologyView {
-  readonly constraints: readonly Pick<Spread, 'topologyKey' | 'maxSkew' | 'isHard' | 'isDefault'>[];
-  /** Which of them counts. */
+  readonly constraints: readonly Pick<
+    SpreadConstraintInfo,
+    'topologyKey' | 'maxSkew' | 'isHard' | 'isDefault'
+  >[];
+  /** Index of the constraint that is counted. */
   readonly shown: number;
-  /** In its emptiest domain; 0 while there are fewer than `minDomains`. */
-  readonly least: number;
-  /** Between its fullest domain and that, with the pod where it is. */
+  /** Count of the emptiest domain, or 0 if there are fewer than `minDomains` domains. */
+  readonly minCount: number;
+  /** Difference between the fullest and the emptiest domain, with the pod on its current node. */
   readonly skew: number;
-  readonly branches: Shelf<Branch>;
-  /** The highest count of any branch. */
-  readonly most: number;
-  readonly longest: number;
+  readonly branches: PackedList<TopologyBranch>;
+  readonly maxCount: number;
+  readonly maxNameLength: number;
 }
-export interface Branch {
+export interface TopologyBranch {
   readonly path: string;
   readonly depth: number;
-  /** The label that its nodes share, and its value ('' = they lack it); a node has no key. */
+  /** The label that its nodes share, and its value ('' if they lack it). A node has no key. */
   readonly key: string;
   readonly name: string;
-  /** null = a node. */
+  /** Null for a node. */
   readonly isOpen: boolean | null;
-  /** Without the pod itself. */
+  /** Excludes the pod itself. */
   readonly count: number;
-  readonly isHome: boolean;
-  /** If the pod came here; null = this is no domain of the constraint. */
+  readonly hasPod: boolean;
+  /** The skew if the pod were placed here, or null if this is not a domain of the constraint. */
   readonly skew: number | null;
   readonly nodes: number;
   readonly feasible: number;
-  /** Of a node. */
+  /** Set only for a node. */
   readonly refusals: readonly PluginRefusal[];
 }
 
-const HOSTNAME = 'kubernetes.io/hostname';
-/** With more nodes than this, domains begin folded. */
-const UNFOLDED = 24;
+const HOSTNAME_LABEL = 'kubernetes.io/hostname';
+/** With more nodes than this, domains start collapsed. */
+const MAX_EXPANDED_NODES = 24;
 
-/** `toggled`: paths that are not folded as at first. */
-export function topologyOf(
-  found: Case,
-  ask: { readonly constraint: number; readonly toggled: readonly string[] },
+/** `toggled` lists the paths whose expansion differs from the default. */
+export function buildTopologyView(
+  input: SchedulingInput,
+  query: { readonly constraint: number; readonly toggled: readonly string[] },
 ): TopologyView {
-  const { scheduler, pod, snapshot, home } = found;
-  const nodes = judged(found);
-  const spreads = profileFor(scheduler, pod).flatMap(
+  const { scheduler, pod, snapshot, currentNode } = input;
+  const nodes = filterNodes(input);
+  const spreads = getProfileForPod(scheduler, pod).flatMap(
     ({ plugin }) => plugin.spreads?.(pod, snapshot) ?? [],
   );
-  const shown = ask.constraint < spreads.length ? ask.constraint : 0;
+  const shown = query.constraint < spreads.length ? query.constraint : 0;
   const spread = spreads[shown];
-  const countOn = (node: NodeInfo) =>
-    spread === undefined ? node.pods.length : spread.countOn(node);
-  const own = Number(spread?.countsItself ?? true);
-  const counted = nodes.filter((node) => countOn(node) !== null);
-  const domains = [...grouped(counted, spread?.topologyKey ?? '')].filter(([name]) => name !== '');
-  const countIn = (part: readonly NodeInfo[]) => sumOf(part, (node) => countOn(node) ?? 0);
-  const isHome = (part: readonly NodeInfo[]) => part.some(({ name }) => name === home);
-  const counts = new Map(domains.map(([name, part]) => [name, countIn(part)]));
-  const leastOf = (all: readonly number[]) =>
-    all.length < (spread?.minDomains ?? 1) ? 0 : Math.min(...all);
-  const least = leastOf([...counts.values()]);
-  const levels = levelsOf(nodes, spreads);
+  const countOnNode = (node: NodeInfo) =>
+    spread === undefined ? node.pods.length : spread.countOnNode(node);
+  const selfCount = Number(spread?.countsItself ?? true);
+  const countedNodes = nodes.filter((node) => countOnNode(node) !== null);
+  const domains = [...groupByLabel(countedNodes, spread?.topologyKey ?? '')].filter(
+    ([name]) => name !== '',
+  );
+  const countInGroup = (group: readonly NodeInfo[]) =>
+    sumBy(group, (node) => countOnNode(node) ?? 0);
+  const containsPod = (group: readonly NodeInfo[]) =>
+    group.some(({ name }) => name === currentNode);
+  const counts = new Map(domains.map(([name, group]) => [name, countInGroup(group)]));
+  const getMinCount = (domainCounts: readonly number[]) =>
+    domainCounts.length < (spread?.minDomains ?? 1) ? 0 : Math.min(...domainCounts);
+  const minCount = getMinCount([...counts.values()]);
+  const levels = getTopologyLevels(nodes, spreads);
 
-  function branchesOf(part: readonly Judged[], depth: number, above: string): Branch[] {
+  function buildBranches(
+    group: readonly FilteredNode[],
+    depth: number,
+    parentPath: string,
+  ): TopologyBranch[] {
     const key = levels[depth] ?? '';
     const groups =
-      key === '' ? part.map((one) => [one.name, [one]] as const) : [...grouped(part, key)];
-    return groups.flatMap(([name, inside]) => {
-      const path = `${above}/${name}`;
-      const [first] = inside;
-      const isLevel = first !== undefined && (key || HOSTNAME) === spread?.topologyKey;
-      const there = isLevel ? counts.get(labelOf(first, spread.topologyKey) ?? '') : undefined;
-      const isOpen = key === '' ? null : nodes.length <= UNFOLDED !== ask.toggled.includes(path);
-      const branch: Branch = {
+      key === ''
+        ? group.map((item) => [item.name, [item]] as const)
+        : [...groupByLabel(group, key)];
+    return groups.flatMap(([name, members]) => {
+      const path = `${parentPath}/${name}`;
+      const [first] = members;
+      const isLevel = first !== undefined && (key || HOSTNAME_LABEL) === spread?.topologyKey;
+      const domainCount = isLevel
+        ? counts.get(getNodeLabel(first, spread.topologyKey) ?? '')
+        : undefined;
+      const isOpen =
+        key === '' ? null : nodes.length <= MAX_EXPANDED_NODES !== query.toggled.includes(path);
+      const branch: TopologyBranch = {
         path,
         depth,
         key,
         name,
         isOpen,
-        count: there ?? countIn(inside),
-        isHome: own === 1 && isHome(inside),
-        skew: there === undefined ? null : there + own - least,
-        nodes: inside.length,
-        feasible: inside.filter(isFeasible).length,
+        count: domainCount ?? countInGroup(members),
+        hasPod: selfCount === 1 && containsPod(members),
+        skew: domainCount === undefined ? null : domainCount + selfCount - minCount,
+        nodes: members.length,
+        feasible: members.filter(isFeasible).length,
         refusals: key === '' ? (first?.refusals ?? []) : [],
       };
-      return [branch, ...(isOpen ? branchesOf(inside, depth + 1, path) : [])];
+      return [branch, ...(isOpen ? buildBranches(members, depth + 1, path) : [])];
     });
   }
 
-  const branches = branchesOf(nodes, 0, '');
-  const now = domains.map(([, part]) => countIn(part) + (isHome(part) ? own : 0));
+  const branches = buildBranches(nodes, 0, '');
+  const currentCounts = domains.map(
+    ([, group]) => countInGroup(group) + (containsPod(group) ? selfCount : 0),
+  );
   return {
     constraints: spreads.map(({ topologyKey, maxSkew, isHard, isDefault }) => ({
       topologyKey,
@@ -199,86 +244,107 @@ export function topologyOf(
       isDefault,
     })),
     shown,
-    least,
-    skew: Math.max(0, ...now) - leastOf(now),
-    branches: shelve(branches),
-    most: Math.max(0, ...branches.map(({ count }) => count)),
-    longest: longestOf(branches),
+    minCount,
+    skew: Math.max(0, ...currentCounts) - getMinCount(currentCounts),
+    branches: packList(branches),
+    maxCount: Math.max(0, ...branches.map(({ count }) => count)),
+    maxNameLength: getMaxNameLength(branches),
   };
 }
 
-/** Labels that part the nodes, the coarsest first. Kubernetes has no label for racks; whatever is called so is taken. */
-function levelsOf(nodes: readonly Judged[], spreads: readonly Spread[]): readonly string[] {
+/**
+ * Returns the labels that group the nodes, coarsest first. Kubernetes has no standard rack label,
+ * so any label named `rack` is used.
+ */
+function getTopologyLevels(
+  nodes: readonly FilteredNode[],
+  spreads: readonly SpreadConstraintInfo[],
+): readonly string[] {
   const keys = new Set(nodes.flatMap(({ node }) => Object.keys(node?.metadata.labels ?? {})));
   const isLevel = (key: string) =>
-    key === ZONE || /(^|\/)rack$/.test(key) || spreads.some((one) => one.topologyKey === key);
+    key === ZONE_LABEL ||
+    /(^|\/)rack$/.test(key) ||
+    spreads.some((item) => item.topologyKey === key);
   return [...keys]
-    .filter((key) => key !== HOSTNAME && isLevel(key))
-    .sort((a, b) => grouped(nodes, a).size - grouped(nodes, b).size);
+    .filter((key) => key !== HOSTNAME_LABEL && isLevel(key))
+    .sort((a, b) => groupByLabel(nodes, a).size - groupByLabel(nodes, b).size);
 }
 
-function grouped(nodes: readonly Judged[], key: string): ReadonlyMap<string, readonly Judged[]> {
-  const valueAt = (node: Judged) => labelOf(node, key) ?? '';
+function groupByLabel(
+  nodes: readonly FilteredNode[],
+  key: string,
+): ReadonlyMap<string, readonly FilteredNode[]> {
+  const getValue = (node: FilteredNode) => getNodeLabel(node, key) ?? '';
   const groups = new Map(
-    [...new Set(nodes.map(valueAt))].sort().map((value) => [value, [] as Judged[]]),
+    [...new Set(nodes.map(getValue))].sort().map((value) => [value, [] as FilteredNode[]]),
   );
-  for (const node of nodes) groups.get(valueAt(node))?.push(node);
+  for (const node of nodes) groups.get(getValue(node))?.push(node);
   return groups;
 }
 
 /** One pod and one snapshot under two profiles. */
 export interface ProfilesView {
-  /** The pod's own profile, the others of the run, and its own with another strategy of NodeResourcesFit. */
+  /**
+   * The pod's profile, the run's other profiles, and the pod's profile with another
+   * NodeResourcesFit strategy.
+   */
   readonly choices: readonly string[];
   readonly sides: readonly {
     readonly name: string;
     readonly tied: readonly string[];
-    readonly shared: readonly string[];
+    readonly uniformPlugins: readonly string[];
     readonly error: string | undefined;
     readonly best: NodeReview['score'];
   }[];
-  readonly rows: Shelf<{
+  readonly rows: PackedList<{
     readonly name: string;
     readonly sides: readonly Pick<NodeReview, 'wasAsked' | 'refusals' | 'score'>[];
   }>;
-  readonly longest: number;
+  readonly maxNameLength: number;
 }
 
-/** `wanted`: two of the choices; what is none of them stands for the first, or the second. */
-export function profilesOf(
-  { scheduler, pod, snapshot }: Case,
-  profiles: readonly WrittenProfile[],
-  wanted: readonly string[],
+/**
+ * `selectedNames` picks two of the choices. An unknown name falls back to the first or second
+ * choice.
+ */
+export function buildProfilesView(
+  { scheduler, pod, snapshot }: SchedulingInput,
+  profiles: readonly ProfileConfig[],
+  selectedNames: readonly string[],
 ): ProfilesView {
-  const own =
+  const podProfile =
     scheduler.configuration.profiles.find(
-      (one) => schedulerNameOf(one) === schedulerNameOf(pod.spec),
+      (item) => getSchedulerName(item) === getSchedulerName(pod.spec),
     ) ??
     profiles[0] ??
     {};
-  // The third strategy is nothing without a shape.
+  // RequestedToCapacityRatio is omitted because it needs a shape.
   const variants = (['LeastAllocated', 'MostAllocated'] as const).map((strategy) =>
-    tuned(own, { strategy }),
+    applyProfileChanges(podProfile, { strategy }),
   );
-  const written = new Map<string, WrittenProfile>();
-  for (const one of [own, ...profiles, ...variants]) {
-    const name = `${schedulerNameOf(one)}, ${strategyOf(one).type ?? 'LeastAllocated'}`;
-    if (!written.has(name)) written.set(name, one);
+  const profilesByName = new Map<string, ProfileConfig>();
+  for (const item of [podProfile, ...profiles, ...variants]) {
+    const name = `${getSchedulerName(item)}, ${getScoringStrategy(item).type ?? 'LeastAllocated'}`;
+    if (!profilesByName.has(name)) profilesByName.set(name, item);
   }
-  const choices = [...written.keys()];
-  const sides = choices.slice(0, 2).map((otherwise, i) => {
-    const name = choices.find((one) => one === wanted[i]) ?? otherwise;
-    const review = reviewOf(profileOf(scheduler.release, written.get(name)), pod, snapshot);
-    const nodes = ranked(review);
+  const choices = [...profilesByName.keys()];
+  const sides = choices.slice(0, 2).map((fallback, i) => {
+    const name = choices.find((item) => item === selectedNames[i]) ?? fallback;
+    const review = reviewScheduling(
+      buildProfile(scheduler.release, profilesByName.get(name)),
+      pod,
+      snapshot,
+    );
+    const nodes = rankNodes(review);
     return {
       name,
       tied: review.tied,
       error: review.error,
       nodes,
-      byName: new Map(nodes.map((one) => [one.name, one])),
+      byName: new Map(nodes.map((item) => [item.name, item])),
     };
   });
-  // Both winners are in view, however many nodes there are.
+  // Both winners come first, so they are visible however many nodes there are.
   const order = [...sides.flatMap(({ nodes }) => nodes.slice(0, 1)), ...(sides[0]?.nodes ?? [])];
   const rows = [...new Set(order.map(({ name }) => name))].map((name) => ({
     name,
@@ -296,10 +362,10 @@ export function profilesOf(
       name,
       tied,
       error,
-      shared: sharedBy(nodes),
+      uniformPlugins: findUniformScorePlugins(nodes),
       best: nodes[0]?.score ?? null,
     })),
-    rows: shelve(rows),
-    longest: longestOf(rows),
+    rows: packList(rows),
+    maxNameLength: getMaxNameLength(rows),
   };
 }

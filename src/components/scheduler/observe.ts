@@ -1,33 +1,40 @@
-import type { Note, SimEvent } from '../../kernel/types';
-import type { Described, Seen } from '../contract';
-import { describeApi, flightOfApi } from '../kubeTalk';
+/** Describes the scheduler's events for the timeline. */
 
-export const schedulerSeen: Seen = {
+import type { Note, SimEvent } from '../../kernel/types';
+import type { ComponentObserver, EventDescription } from '../contract';
+import { describeApiEvent, describeApiMessage } from '../kubeTalk';
+
+export const schedulerObserver: ComponentObserver = {
   kinds: ['scheduler'],
-  describe: (event) => describeNotes(event) ?? describeApi(event, 'scheduler'),
-  flight: flightOfApi,
+  describe: (event) => describeNotes(event) ?? describeApiEvent(event, 'scheduler'),
+  describeMessage: describeApiMessage,
 };
 
-/** What it has decided matters more than what it heard; the first of these wins. */
-const TELLING: readonly (readonly [string, Described['shape'], (data: Note['data']) => string])[] =
-  [
-    ['preempted', 'decision', ({ pod, node, victims }) => `${pod} preempts ${victims} on ${node}`],
-    ['scheduled', 'decision', ({ pod, node }) => `${pod} → ${node}`],
-    ['unschedulable', 'error', ({ pod }) => `FailedScheduling ${pod}`],
-    ['bindingRejected', 'error', ({ pod, node }) => `${pod} not bound to ${node}`],
-    ['bound', 'commit', ({ pod, node }) => `${pod} bound to ${node}`],
-    ['elected', 'role', ({ identity }) => `${identity} leads`],
-    ['leaseReleased', 'role', ({ identity }) => `${identity} releases its lease`],
-    ['leaseLost', 'error', ({ identity }) => `${identity} has lost its lease`],
-  ];
+/**
+ * Timeline labels by note reason. The first match wins, so decisions come before received messages.
+ */
+const NOTE_LABELS: readonly (readonly [
+  string,
+  EventDescription['shape'],
+  (data: Note['data']) => string,
+])[] = [
+  ['preempted', 'decision', ({ pod, node, victims }) => `${pod} preempts ${victims} on ${node}`],
+  ['scheduled', 'decision', ({ pod, node }) => `${pod} → ${node}`],
+  ['unschedulable', 'error', ({ pod }) => `FailedScheduling ${pod}`],
+  ['bindingRejected', 'error', ({ pod, node }) => `${pod} not bound to ${node}`],
+  ['bound', 'commit', ({ pod, node }) => `${pod} bound to ${node}`],
+  ['elected', 'role', ({ identity }) => `${identity} leads`],
+  ['leaseReleased', 'role', ({ identity }) => `${identity} releases its lease`],
+  ['leaseLost', 'error', ({ identity }) => `${identity} has lost its lease`],
+];
 
-function describeNotes({ kind, notes }: SimEvent): Described | null {
-  for (const [reason, shape, label] of TELLING) {
-    const note = notes.find((one) => one.reason === reason);
+function describeNotes({ kind, notes }: SimEvent): EventDescription | null {
+  for (const [reason, shape, label] of NOTE_LABELS) {
+    const note = notes.find((candidate) => candidate.reason === reason);
     if (note !== undefined)
       return { lane: 'scheduler', shape, label: label(note.data), visible: true };
   }
-  // Phases of a search: 2/3 nodes are feasible.
+  // Phases of a scheduling cycle, such as "2/3 nodes are feasible".
   const phase = kind === 'timer' ? notes.find(({ reason }) => reason === 'transition') : undefined;
   if (phase === undefined) return null;
   const { pod, because } = phase.data;

@@ -1,16 +1,25 @@
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Component } from '../../kernel/types';
-import { keyOf } from '../../kube/api';
-import { connect } from '../../kube/client/apiClient';
-import { candidate, isLeading } from '../../kube/client/leaderElection';
-import { recorder } from '../../kube/client/recorder';
-import type { Refused, SimPart } from '../contract';
-import { apiServersOf, certificate, type KubeSpec, nearestServer } from '../spec';
-import { type Configuration, schedulerNameOf, strategyOf } from './schedulerConfig';
-import { NO_NODES } from './sim/nodeCache';
-import { compiled, fetchCel } from './sim/plugins/expression';
+import { getObjectKey } from '../../kube/api';
+import { createConnection } from '../../kube/client/apiClient';
+import { createElection, isLeading } from '../../kube/client/leaderElection';
+import { createRecorder } from '../../kube/client/recorder';
+import type { ComponentModule, RefusedInput } from '../contract';
+import {
+  createClientCertificate,
+  getApiServerIds,
+  getNearestApiServerIndex,
+  type KubeSpec,
+} from '../spec';
+import {
+  getSchedulerName,
+  getScoringStrategy,
+  type SchedulerConfiguration,
+} from './schedulerConfig';
+import { EMPTY_NODE_CACHE } from './sim/nodeCache';
+import { compileExpression, loadCel } from './sim/plugins/expression';
 import { schedulerProcess } from './sim/scheduler';
-import { NO_PODS } from './sim/schedulingQueue';
+import { EMPTY_QUEUE } from './sim/schedulingQueue';
 import type {
   NodeScore,
   PluginScore,
@@ -20,29 +29,29 @@ import type {
   SchedulerView,
 } from './types';
 
-/** kube-scheduler, as the simulation knows it. */
-export const scheduler: SimPart = {
+/** Component module of kube-scheduler. */
+export const scheduler: ComponentModule = {
   kinds: ['scheduler'],
-  // Whoever is founded here has this process's state.
-  reacting: () => () => schedulerProcess as unknown as Component,
-  found: ({ kube }, seed) =>
+  // The cast is safe because every entity bootstrapped here has this process's state.
+  createResolver: () => () => schedulerProcess as unknown as Component,
+  bootstrap: ({ kube }, seed) =>
     (kube?.scheduler.names ?? []).map((name) => ({
       id: `scheduler/${name}`,
-      state: stateOf(name, kube as KubeSpec, seed), // there are names only then
-      starts: true,
+      state: createInitialState(name, kube as KubeSpec, seed), // names exist only when kube is defined
+      autoStart: true,
     })),
-  // Settings and the verb have it under the same name.
-  prepare: async (written) => {
-    if (JSON.stringify(written).includes('"expression":')) await fetchCel();
+  // The settings and the action both use the key `expression`.
+  prepare: async (source) => {
+    if (JSON.stringify(source).includes('"expression":')) await loadCel();
   },
-  refused: (_world, timeline, { kube }) => [
+  getRefusedInputs: (_world, timeline, { kube }) => [
     ...(kube?.scheduler.expressions ?? []).flatMap(({ path, source }) =>
-      mistakesIn(source, ['cluster', 'scheduler', ...path]),
+      validateExpression(source, ['cluster', 'scheduler', ...path]),
     ),
-    ...timeline.flatMap(({ expression }, i) => mistakesIn(expression, ['timeline', i])),
+    ...timeline.flatMap(({ expression }, i) => validateExpression(expression, ['timeline', i])),
   ],
-  machineOf: (id) => id.slice(id.indexOf('/') + 1),
-  outcomeFrom: 'scheduler',
+  getHost: (id) => id.slice(id.indexOf('/') + 1),
+  outcomeSourceKind: 'scheduler',
   outcome: ({ world }) => ({
     get scores() {
       const states = [...world.entities].filter(([id]) => id.startsWith('scheduler/'));
@@ -50,40 +59,46 @@ export const scheduler: SimPart = {
         ...(state as SchedulerState).bindings.values(),
       ]);
       return Object.fromEntries(
-        bindings.map(({ queued }) => [keyOf(queued.pod), pointsOf(queued.last?.scores ?? [])]),
+        bindings.map(({ queued }) => [
+          getObjectKey(queued.pod),
+          getPointsByNode(queued.last?.scores ?? []),
+        ]),
       );
     },
   }),
   *view({ world }) {
     for (const [id, slot] of world.entities)
-      if (id.startsWith('scheduler/')) yield [id, viewScheduler(id, slot.state as SchedulerState)];
+      if (id.startsWith('scheduler/'))
+        yield [id, buildSchedulerView(id, slot.state as SchedulerState)];
   },
 };
 
-/** By node. `deciding` leaves out the plugins that give all nodes the same. */
-function pointsOf(scores: readonly NodeScore[]) {
-  const decides = ({ score }: PluginScore, i: number) =>
+/**
+ * Returns weighted points by node. `deciding` omits the plugins that give all nodes the same score.
+ */
+function getPointsByNode(scores: readonly NodeScore[]) {
+  const isDeciding = ({ score }: PluginScore, i: number) =>
     scores.some(({ plugins }) => plugins[i]?.score !== score);
   return Object.fromEntries(
     scores.map(({ node, total, plugins }) => {
-      const each = plugins.map(({ plugin, score, weight }) => [plugin, score * weight]);
+      const pointsByPlugin = plugins.map(({ plugin, score, weight }) => [plugin, score * weight]);
       const deciding = plugins
-        .filter(decides)
-        .reduce((sum, one) => sum + one.score * one.weight, 0);
-      return [node, { total, deciding, ...Object.fromEntries(each) }];
+        .filter(isDeciding)
+        .reduce((sum, item) => sum + item.score * item.weight, 0);
+      return [node, { total, deciding, ...Object.fromEntries(pointsByPlugin) }];
     }),
   );
 }
 
-function mistakesIn(source: unknown, path: Refused['path']): Refused[] {
-  const made = typeof source === 'string' ? compiled(source) : null;
-  if (made === null || typeof made === 'function') return [];
+function validateExpression(source: unknown, path: RefusedInput['path']): RefusedInput[] {
+  const result = typeof source === 'string' ? compileExpression(source) : null;
+  if (result === null || typeof result === 'function') return [];
   const remedy = 'mend the expression: until then each pod that it should score stays Pending';
-  return [{ path: [...path, 'expression'], message: made.message, remedy }];
+  return [{ path: [...path, 'expression'], message: result.message, remedy }];
 }
 
-function stateOf(name: string, kube: KubeSpec, seed: number): SchedulerState {
-  const configuration = kube.scheduler.configurations[name] as Configuration; // each name has one
+function createInitialState(name: string, kube: KubeSpec, seed: number): SchedulerState {
+  const configuration = kube.scheduler.configurations[name] as SchedulerConfiguration; // every name has a configuration
   return {
     status: 'stopped',
     starts: 0,
@@ -95,16 +110,16 @@ function stateOf(name: string, kube: KubeSpec, seed: number): SchedulerState {
     configuration,
     file: configuration,
     ending: null,
-    connection: connect(
-      certificate('system:kube-scheduler'),
-      apiServersOf(kube),
-      nearestServer(kube, name),
+    connection: createConnection(
+      createClientCertificate('system:kube-scheduler'),
+      getApiServerIds(kube),
+      getNearestApiServerIndex(kube, name),
     ),
-    election: candidate(name, configuration.leaderElection.resourceName),
-    recorder: recorder({ component: schedulerNameOf(configuration.profiles[0] ?? {}) }),
+    election: createElection(name, configuration.leaderElection.resourceName),
+    recorder: createRecorder({ component: getSchedulerName(configuration.profiles[0] ?? {}) }),
     told: SortedMap.of(),
-    cache: NO_NODES,
-    queue: NO_PODS,
+    cache: EMPTY_NODE_CACHE,
+    queue: EMPTY_QUEUE,
     cycle: null,
     bindings: SortedMap.of(),
     nextStart: 0,
@@ -114,11 +129,11 @@ function stateOf(name: string, kube: KubeSpec, seed: number): SchedulerState {
   };
 }
 
-const views = new WeakMap<SchedulerState, SchedulerView>();
+const viewCache = new WeakMap<SchedulerState, SchedulerView>();
 
-function viewScheduler(id: string, state: SchedulerState): SchedulerView {
-  const known = views.get(state);
-  if (known !== undefined) return known;
+function buildSchedulerView(id: string, state: SchedulerState): SchedulerView {
+  const cached = viewCache.get(state);
+  if (cached !== undefined) return cached;
   const { name, status, cycle, queue, bindings } = state;
   const view: SchedulerView = {
     kind: 'scheduler',
@@ -128,38 +143,41 @@ function viewScheduler(id: string, state: SchedulerState): SchedulerView {
     isLeading: isLeading(state),
     configuration: state.file,
     strategies: Object.fromEntries(
-      state.file.profiles.map((one) => [
-        schedulerNameOf(one),
-        strategyOf(one).type ?? 'LeastAllocated',
+      state.file.profiles.map((item) => [
+        getSchedulerName(item),
+        getScoringStrategy(item).type ?? 'LeastAllocated',
       ]),
     ),
     cycle:
       cycle === null
         ? null
         : {
-            pod: idOf(cycle.queued),
+            pod: getPodViewId(cycle.queued),
             phase: String(cycle.chart.value),
             since: cycle.startedAt,
           },
     queue: Object.values(queue.order).flatMap((order) =>
-      // The order names nobody else.
-      [...order.values()].map((key) => viewQueued(queue.pods.get(key) as QueuedPod)),
+      // The order contains only queued pods.
+      [...order.values()].map((key) => buildQueuedPodView(queue.pods.get(key) as QueuedPod)),
     ),
-    bindings: [...bindings.values()].map(({ queued, node }) => ({ pod: idOf(queued), node })),
+    bindings: [...bindings.values()].map(({ queued, node }) => ({
+      pod: getPodViewId(queued),
+      node,
+    })),
   };
-  views.set(state, view);
+  viewCache.set(state, view);
   return view;
 }
 
-function idOf({ pod: { metadata } }: Pick<QueuedPod, 'pod'>): string {
+function getPodViewId({ pod: { metadata } }: Pick<QueuedPod, 'pod'>): string {
   return `pod/${metadata.namespace}/${metadata.name}`;
 }
 
-function viewQueued(queued: QueuedPod): QueuedPodView {
+function buildQueuedPodView(queued: QueuedPod): QueuedPodView {
   const { part, attempts, last, gate, backoffEnd } = queued;
   const isTimed = part === 'backoffQ' || part === 'errorBackoffQ';
   return {
-    pod: idOf(queued),
+    pod: getPodViewId(queued),
     part,
     attempts,
     until: isTimed ? backoffEnd : null,

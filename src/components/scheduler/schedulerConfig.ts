@@ -1,23 +1,34 @@
+/**
+ * KubeSchedulerConfiguration: resolves a profile's plugins at each extension point, and reports why
+ * kube-scheduler would reject it. It works on names only, because a document is validated before
+ * any plugin is loaded.
+ */
+
 /** KubeSchedulerConfiguration: its types, defaults and accessors. `profileConfig.ts` has what depends on the registered plugins. */
 
-export interface Configuration {
-  readonly profiles: readonly WrittenProfile[];
+export interface SchedulerConfiguration {
+  readonly profiles: readonly ProfileConfig[];
   readonly podInitialBackoffSeconds: number;
   readonly podMaxBackoffSeconds: number;
   readonly leaderElection: { readonly leaderElect: boolean; readonly resourceName: string };
 }
-export interface WrittenProfile {
+export interface ProfileConfig {
   readonly schedulerName?: string | undefined;
-  /** Its own, else that of the whole configuration; 0 = the more nodes, the smaller a part of them. */
+  /**
+   * The profile's own value, or else the configuration's. 0 means adaptive: the more nodes, the
+   * smaller the share.
+   */
   readonly percentageOfNodesToScore?: number | undefined;
-  readonly plugins?: { readonly [P in Point | 'multiPoint']?: PluginSet | undefined } | undefined;
+  readonly plugins?:
+    | { readonly [P in ExtensionPoint | 'multiPoint']?: PluginSet | undefined }
+    | undefined;
   readonly pluginConfig?: readonly { readonly name: string; readonly args: object }[] | undefined;
 }
 export interface PluginSet {
-  readonly enabled?: readonly Named[] | undefined;
-  readonly disabled?: readonly Named[] | undefined;
+  readonly enabled?: readonly PluginRef[] | undefined;
+  readonly disabled?: readonly PluginRef[] | undefined;
 }
-export interface Named {
+export interface PluginRef {
   readonly name: string;
   readonly weight?: number | undefined;
 }
@@ -25,14 +36,14 @@ export interface Named {
 export const DEFAULT_SCHEDULER = 'default-scheduler';
 
 /** apis/config/v1/defaults.go. */
-export const DEFAULT_CONFIGURATION: Configuration = {
+export const DEFAULT_CONFIGURATION: SchedulerConfiguration = {
   profiles: [{ schedulerName: DEFAULT_SCHEDULER }],
   podInitialBackoffSeconds: 1,
   podMaxBackoffSeconds: 10,
   leaderElection: { leaderElect: true, resourceName: 'kube-scheduler' },
 };
 
-export const POINTS = [
+export const EXTENSION_POINTS = [
   'preEnqueue',
   'queueSort',
   'preFilter',
@@ -46,55 +57,68 @@ export const POINTS = [
   'bind',
   'postBind',
 ] as const;
-export type Point = (typeof POINTS)[number];
+export type ExtensionPoint = (typeof EXTENSION_POINTS)[number];
 
-/** A viewer's own score plugin; kube-scheduler has none like it. */
-export const EXPRESSION = 'Expression';
-export const STRATEGIES = ['LeastAllocated', 'MostAllocated', 'RequestedToCapacityRatio'] as const;
+/** A user-defined score plugin. The real kube-scheduler has no equivalent. */
+export const EXPRESSION_PLUGIN = 'Expression';
+export const SCORING_STRATEGIES = [
+  'LeastAllocated',
+  'MostAllocated',
+  'RequestedToCapacityRatio',
+] as const;
 
-export function schedulerNameOf(one: Pick<WrittenProfile, 'schedulerName'>): string {
-  return one.schedulerName ?? DEFAULT_SCHEDULER;
+export function getSchedulerName(owner: Pick<ProfileConfig, 'schedulerName'>): string {
+  return owner.schedulerName ?? DEFAULT_SCHEDULER;
 }
 
-export function argsOf({ pluginConfig }: WrittenProfile, plugin: string): object | undefined {
+export function getPluginArgs({ pluginConfig }: ProfileConfig, plugin: string): object | undefined {
   return pluginConfig?.find(({ name }) => name === plugin)?.args;
 }
 
-/** What the verb `reconfigure` changes in a profile; what it leaves out stays. */
-export interface Tuning {
+/** Changes that the `reconfigure` action makes to a profile. Omitted fields stay unchanged. */
+export interface ProfileChanges {
   readonly weights?: Readonly<Record<string, number | undefined>> | undefined;
-  readonly strategy?: (typeof STRATEGIES)[number] | undefined;
+  readonly strategy?: (typeof SCORING_STRATEGIES)[number] | undefined;
   readonly expression?: string | undefined;
 }
 
 interface FitArgs {
   readonly scoringStrategy?: {
-    readonly type?: Tuning['strategy'];
+    readonly type?: ProfileChanges['strategy'];
     readonly requestedToCapacityRatio?: object;
   };
 }
 
-/** The schema has let nothing else through under these names. */
-export function strategyOf(profile: WrittenProfile): NonNullable<FitArgs['scoringStrategy']> {
-  return (argsOf(profile, 'NodeResourcesFit') as FitArgs | undefined)?.scoringStrategy ?? {};
+/** The cast is safe because the schema validated the args. */
+export function getScoringStrategy(
+  profile: ProfileConfig,
+): NonNullable<FitArgs['scoringStrategy']> {
+  return (getPluginArgs(profile, 'NodeResourcesFit') as FitArgs | undefined)?.scoringStrategy ?? {};
 }
 
-export function expressionOf(profile: WrittenProfile): string | undefined {
-  return (argsOf(profile, EXPRESSION) as Tuning | undefined)?.expression;
+export function getScoreExpression(profile: ProfileConfig): string | undefined {
+  return (getPluginArgs(profile, EXPRESSION_PLUGIN) as ProfileChanges | undefined)?.expression;
 }
 
-export interface Fault {
+export interface ConfigError {
   readonly path: readonly (string | number)[];
   readonly message: string;
   readonly remedy: string;
 }
 
-export function under(path: Fault['path'], faults: readonly Fault[]): Fault[] {
-  return faults.map((fault) => ({ ...fault, path: [...path, ...fault.path] }));
+export function prefixErrorPaths(
+  path: ConfigError['path'],
+  errors: readonly ConfigError[],
+): ConfigError[] {
+  return errors.map((error) => ({ ...error, path: [...path, ...error.path] }));
 }
 
-/** Each name that has stood in the list before. */
-export function repeated(names: readonly string[], field: string, remedy: string): Fault[] {
+/** Returns an error for each name that appears earlier in the list. */
+export function findDuplicates(
+  names: readonly string[],
+  field: string,
+  remedy: string,
+): ConfigError[] {
   return names.flatMap((name, i) =>
     names.indexOf(name) === i
       ? []

@@ -1,23 +1,26 @@
 import * as v from 'valibot';
-import { copiesOf } from '../spec';
+import { getReplicaNames } from '../spec';
 import { integer, name } from '../values';
-import { extending, faultsOfProfile } from './profileConfig';
+import { getPluginNamesForPoint, validateProfile } from './profileConfig';
 import {
+  type ConfigError,
   DEFAULT_CONFIGURATION,
   DEFAULT_SCHEDULER,
-  EXPRESSION,
-  type Fault,
-  POINTS,
-  repeated,
-  schedulerNameOf,
-  under,
+  EXPRESSION_PLUGIN,
+  EXTENSION_POINTS,
+  findDuplicates,
+  getSchedulerName,
+  prefixErrorPaths,
 } from './schedulerConfig';
-import { HEAVIEST } from './scoringLimits';
-import { API_VERSION, percentage, word } from './sim/pluginArgs';
+import { MAX_PLUGIN_WEIGHT } from './scoringLimits';
+import { API_VERSION, nonEmptyName, percentage } from './sim/pluginArgs';
 import { type PluginName, REGISTERED } from './sim/plugins';
 import type { SchedulerSpec } from './types';
 
-/** The fields of KubeSchedulerConfiguration v1, within the bounds of apis/config/validation. */
+/**
+ * Scenario schema of the scheduler: the fields of KubeSchedulerConfiguration v1, with the bounds of
+ * apis/config/validation.
+ */
 
 /** Keeps the order of the published JSON Schema and of error messages stable. Plugins that are not listed follow in registry order. */
 const PUBLISHED_ARGS_ORDER: readonly PluginName[] = [
@@ -29,7 +32,7 @@ const PUBLISHED_ARGS_ORDER: readonly PluginName[] = [
   'DefaultPreemption',
   'VolumeBinding',
   'DynamicResources',
-  EXPRESSION,
+  EXPRESSION_PLUGIN,
 ];
 
 const pluginConfig = v.variant(
@@ -44,22 +47,22 @@ const pluginConfig = v.variant(
   ].flatMap((definition) => ('args' in definition ? [definition.args] : [])),
 );
 
-function pluginList(names: readonly string[]) {
-  const weight = v.optional(integer(0, HEAVIEST));
+function createPluginListSchema(names: readonly string[]) {
+  const weight = v.optional(integer(0, MAX_PLUGIN_WEIGHT));
   return v.optional(v.array(v.strictObject({ name: v.picklist(names), weight })));
 }
 
 const pluginSet = v.optional(
   v.strictObject({
-    enabled: pluginList(extending('multiPoint')),
-    disabled: pluginList([...extending('multiPoint'), '*']),
+    enabled: createPluginListSchema(getPluginNamesForPoint('multiPoint')),
+    disabled: createPluginListSchema([...getPluginNamesForPoint('multiPoint'), '*']),
   }),
 );
 
 const profile = v.strictObject({
-  schedulerName: v.optional(word),
+  schedulerName: v.optional(nonEmptyName),
   percentageOfNodesToScore: v.optional(percentage),
-  plugins: v.optional(v.record(v.picklist(['multiPoint', ...POINTS]), pluginSet)),
+  plugins: v.optional(v.record(v.picklist(['multiPoint', ...EXTENSION_POINTS]), pluginSet)),
   pluginConfig: v.optional(v.array(pluginConfig)),
 });
 
@@ -81,7 +84,7 @@ const configuration = {
 
 export const scheduler = v.strictObject({
   ...configuration,
-  /** Further processes. Lease and profile of each have its name, unless it says otherwise. */
+  /** Additional scheduler processes. Each one's lease and profile are named after it by default. */
   others: v.optional(
     v.pipe(v.array(v.strictObject({ name, ...configuration })), v.maxLength(4)),
     [],
@@ -90,80 +93,89 @@ export const scheduler = v.strictObject({
 type RawScheduler = v.InferOutput<typeof scheduler>;
 type RawProcess = RawScheduler['others'][number];
 
-const FIRST = 'scheduler';
+const PRIMARY_SCHEDULER = 'scheduler';
 
-export function schedulerOf(raw: RawScheduler): SchedulerSpec {
-  const copies = [{ ...raw, name: FIRST }, ...raw.others].flatMap((one) =>
-    copiesOf(one.name, one.replicas).map((copy) => [copy, configurationOf(one)] as const),
+export function compileSchedulerSpec(raw: RawScheduler): SchedulerSpec {
+  const replicas = [{ ...raw, name: PRIMARY_SCHEDULER }, ...raw.others].flatMap((item) =>
+    getReplicaNames(item.name, item.replicas).map(
+      (replicaName) => [replicaName, compileConfiguration(item)] as const,
+    ),
   );
   const expressions = [raw, ...raw.others].flatMap(({ profiles }, n) =>
     profiles.flatMap(({ pluginConfig = [] }, i) =>
-      pluginConfig.flatMap((one, k) => {
-        if (one.name !== EXPRESSION) return [];
+      pluginConfig.flatMap((item, k) => {
+        if (item.name !== EXPRESSION_PLUGIN) return [];
         const path = ['profiles', i, 'pluginConfig', k, 'args'];
-        return { path: n === 0 ? path : ['others', n - 1, ...path], source: one.args.expression };
+        return { path: n === 0 ? path : ['others', n - 1, ...path], source: item.args.expression };
       }),
     ),
   );
   return {
     expressions,
-    names: copies.map(([copy]) => copy),
-    configurations: Object.fromEntries(copies),
+    names: replicas.map(([replicaName]) => replicaName),
+    configurations: Object.fromEntries(replicas),
   };
 }
 
-function configurationOf(raw: RawProcess) {
+function compileConfiguration(raw: RawProcess) {
   const { podInitialBackoffSeconds, podMaxBackoffSeconds, percentageOfNodesToScore } = raw;
   const [schedulerName, lease] =
-    raw.name === FIRST
+    raw.name === PRIMARY_SCHEDULER
       ? [DEFAULT_SCHEDULER, DEFAULT_CONFIGURATION.leaderElection.resourceName]
       : [raw.name, raw.name];
   const { leaderElect, resourceName = lease } = raw.leaderElection;
   const profiles = raw.profiles.length === 0 ? [{}] : raw.profiles;
   return {
-    profiles: profiles.map((one) => ({ schedulerName, percentageOfNodesToScore, ...one })),
+    profiles: profiles.map((item) => ({ schedulerName, percentageOfNodesToScore, ...item })),
     podInitialBackoffSeconds,
     podMaxBackoffSeconds,
     leaderElection: { leaderElect, resourceName },
   };
 }
 
-/** Why a scheduler would not start; `processes` = the names of all in the cluster, with repetitions. */
-export function faultsOfScheduler(raw: RawScheduler, processes: readonly string[]): Fault[] {
-  const isTaken = (copy: string) => processes.indexOf(copy) !== processes.lastIndexOf(copy);
-  const ofOthers = raw.others.flatMap((one, i) => {
-    const faults = faultsOf(one);
-    if (one.name === FIRST || copiesOf(one.name, one.replicas).some(isTaken)) {
+/**
+ * Returns the errors that would keep a scheduler from starting. `processes` lists all process names
+ * in the cluster, including duplicates.
+ */
+export function validateSchedulers(raw: RawScheduler, processes: readonly string[]): ConfigError[] {
+  const isTaken = (replicaName: string) =>
+    processes.indexOf(replicaName) !== processes.lastIndexOf(replicaName);
+  const otherErrors = raw.others.flatMap((item, i) => {
+    const errors = validateProcess(item);
+    if (
+      item.name === PRIMARY_SCHEDULER ||
+      getReplicaNames(item.name, item.replicas).some(isTaken)
+    ) {
       const remedy = 'give it a name of its own, such as my-scheduler';
-      faults.push({ path: ['name'], message: `the name ${one.name} is taken`, remedy });
+      errors.push({ path: ['name'], message: `the name ${item.name} is taken`, remedy });
     }
-    return under(['others', i], faults);
+    return prefixErrorPaths(['others', i], errors);
   });
-  return [...faultsOf({ ...raw, name: FIRST }), ...ofOthers];
+  return [...validateProcess({ ...raw, name: PRIMARY_SCHEDULER }), ...otherErrors];
 }
 
-function faultsOf(raw: RawProcess): Fault[] {
-  const { profiles } = configurationOf(raw);
-  const own = 'give each profile a schedulerName of its own';
+function validateProcess(raw: RawProcess): ConfigError[] {
+  const { profiles } = compileConfiguration(raw);
+  const nameRemedy = 'give each profile a schedulerName of its own';
   const nameless = raw.profiles.flatMap(({ schedulerName }, i) =>
     schedulerName === undefined && profiles.length > 1
-      ? { path: [i], message: '"schedulerName" is missing', remedy: own }
+      ? { path: [i], message: '"schedulerName" is missing', remedy: nameRemedy }
       : [],
   );
-  const faults = under(
+  const errors = prefixErrorPaths(
     ['profiles'],
     [
       ...(nameless.length > 0
         ? nameless
-        : repeated(profiles.map(schedulerNameOf), 'schedulerName', own)),
-      ...profiles.flatMap((one, i) => under([i], faultsOfProfile(one))),
+        : findDuplicates(profiles.map(getSchedulerName), 'schedulerName', nameRemedy)),
+      ...profiles.flatMap((item, i) => prefixErrorPaths([i], validateProfile(item))),
     ],
   );
   if (raw.podMaxBackoffSeconds < raw.podInitialBackoffSeconds)
-    faults.push({
+    errors.push({
       path: ['podInitialBackoffSeconds'],
       message: `this is more than podMaxBackoffSeconds, ${raw.podMaxBackoffSeconds}`,
       remedy: 'write less here, or more there',
     });
-  return faults;
+  return errors;
 }

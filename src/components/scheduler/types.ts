@@ -1,23 +1,31 @@
+/** Spec, state and view types of the simulated kube-scheduler. */
+
 import type { ChartState } from '../../kernel/machine';
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { EventId, Micros } from '../../kernel/types';
-import type { Connection } from '../../kube/client/apiClient';
+import type { ApiConnection } from '../../kube/client/apiClient';
 import type { Election } from '../../kube/client/leaderElection';
-import type { Recorder } from '../../kube/client/recorder';
+import type { EventRecorder } from '../../kube/client/recorder';
 import type { ProcessState } from '../../kube/daemon';
 import type { Release } from '../../kube/release';
 import type { KubeObject, Node, Pod } from '../../kube/types';
-import type { Values } from '../explanation';
-import type { Configuration, strategyOf } from './schedulerConfig';
+import type { ExplanationValues } from '../explanation';
+import type { getScoringStrategy, SchedulerConfiguration } from './schedulerConfig';
 
-/** kube-scheduler: it finds a node for each pod that has none. */
+/** Configuration of kube-scheduler, which assigns a node to each unscheduled pod. */
 
 export interface SchedulerSpec {
-  /** Short names of all processes; of those that share a lease one works, the others stand by. */
+  /**
+   * Short names of all scheduler processes. Among those that share a lease, one leads and the
+   * others are on standby.
+   */
   readonly names: readonly string[];
-  /** By those names. */
-  readonly configurations: Readonly<Record<string, Configuration>>;
-  /** With their places under `scheduler`: only a run has the library that can judge them. */
+  /** Configurations by process name. */
+  readonly configurations: Readonly<Record<string, SchedulerConfiguration>>;
+  /**
+   * CEL expressions with their paths under `scheduler`. They are validated later, because only a
+   * run loads the CEL library.
+   */
   readonly expressions: readonly {
     readonly path: readonly (string | number)[];
     readonly source: string;
@@ -27,56 +35,59 @@ export interface SchedulerSpec {
 export interface SchedulerState extends ProcessState {
   readonly name: string;
   readonly release: Release;
-  /** What it has read at its start, and what its file says now. */
-  readonly configuration: Configuration;
-  readonly file: Configuration;
-  /** It releases its lease; then it stays stopped, or is started again. null = it was not told to end. */
+  /** `configuration` was read at startup; `file` is the file's current content. */
+  readonly configuration: SchedulerConfiguration;
+  readonly file: SchedulerConfiguration;
+  /**
+   * Set while the process releases its lease: after `STOP` it stays stopped, after `EXIT` it
+   * restarts. Otherwise null.
+   */
   readonly ending: 'STOP' | 'EXIT' | null;
-  readonly connection: Connection;
+  readonly connection: ApiConnection;
   readonly election: Election;
-  /** Of what it says about its lease. */
-  readonly recorder: Recorder;
-  /** What it has said about pods lately. */
-  readonly told: SortedMap<ToldEvent>;
+  /** Records the leader election Events. */
+  readonly recorder: EventRecorder;
+  /** Recently recorded Events about pods. */
+  readonly told: SortedMap<RecordedEventSeries>;
   readonly cache: NodeCache;
   readonly queue: SchedulingQueue;
-  /** The one pod that it looks for a node for; null = none. */
+  /** The current scheduling cycle, or null. */
   readonly cycle: SchedulingCycle | null;
-  /** Pods on their way to their nodes, by their keys. */
+  /** Bindings in progress, by pod key. */
   readonly bindings: SortedMap<Binding>;
-  /** Where the next search begins: each node gets its turn. */
+  /** Index where the next search starts, so that all nodes are considered in rotation. */
   readonly nextStart: number;
-  /** Choices that were left to chance: the counter of those draws. */
+  /** Number of random numbers used so far. */
   readonly draws: number;
-  /** When it began to work, as the leader; null = it stands by, or its caches are not filled yet. */
+  /** When it began scheduling as the leader, or null while on standby or waiting for its caches. */
   readonly worksSince: Micros | null;
-  /** When the queue is looked at next, be it that nothing happens; null = nobody waits for a time. */
+  /** Time of the next timed queue flush, or null if no pod waits for one. */
   readonly flushAt: Micros | null;
 }
 
-/** An Event that may come again. */
-export interface ToldEvent {
+/** An Event that may repeat as a series. */
+export interface RecordedEventSeries {
   readonly name: string;
   readonly namespace: string;
   readonly count: number;
-  /** The last time. */
+  /** Time of the last occurrence. */
   readonly at: Micros;
 }
 
-/** Quantities by the names of resources: `cpu` in thousandths, everything else in whole units. */
-export type Amounts = Readonly<Record<string, number>>;
+/** Amounts by resource name: `cpu` in millicores, everything else in whole units. */
+export type ResourceAmounts = Readonly<Record<string, number>>;
 
-/** What its informers have told it, counted up for each node (scheduler backend/cache). */
+/** Informer data aggregated per node (scheduler backend/cache). */
 export interface NodeCache {
-  /** By name. */
+  /** Nodes by name. */
   readonly nodes: SortedMap<NodeInfo>;
-  /** Volumes and claims as they will be when what is reserved has been written. */
+  /** Volumes and claims as they will be once the reservations are written. */
   readonly assumed: readonly KubeObject[];
-  /** Names of nodes by their zones, both in the order in which they came. */
+  /** Node names grouped by zone, both in order of arrival. */
   readonly zones: readonly Zone[];
-  /** Where each pod that has a node counts, by its key. */
+  /** Every pod that has a node, by pod key. */
   readonly placed: SortedMap<PlacedPod>;
-  /** Those of them that seek or shun other pods. */
+  /** The placed pods that have pod affinity or anti-affinity. */
   readonly withAffinity: SortedMap<PlacedPod>;
 }
 export interface Zone {
@@ -86,67 +97,70 @@ export interface Zone {
 export interface PlacedPod {
   readonly pod: Pod;
   readonly node: string;
-  /** Decided here, and not heard of from the API server yet. */
+  /** Assigned by this scheduler, but not yet confirmed by the API server. */
   readonly isAssumed: boolean;
 }
 export interface NodeInfo {
   readonly name: string;
-  /** null = pods say that they are there, and nobody has heard of it. */
+  /** Null if pods reference a node that the cache has not seen. */
   readonly node: Node | null;
-  /** Running there, or about to. */
+  /** Pods that are bound or assumed on the node. */
   readonly pods: readonly Pod[];
-  readonly allocatable: Amounts;
-  /** Sum of what its pods request. */
-  readonly requested: Amounts;
-  /** The same, where a container that says nothing counts as a small one. */
-  readonly nonZeroRequested: Amounts;
+  readonly allocatable: ResourceAmounts;
+  /** Sum of the pods' requests. */
+  readonly requested: ResourceAmounts;
+  /** The same sum, with a small default for each container that has no request. */
+  readonly nonZeroRequested: ResourceAmounts;
 }
 
-/** Pods without a node (scheduler backend/queue). */
+/** The queue of unscheduled pods (scheduler backend/queue). */
 export interface SchedulingQueue {
   readonly pods: SortedMap<QueuedPod>;
-  /** Keys of pods in the order in which each part gives them back. */
+  /** Pod keys in the pop order of each sub-queue. */
   readonly order: Readonly<Record<QueuePart, SortedMap<string>>>;
-  /** Entries so far: what comes at one instant keeps its order. */
+  /** Number of entries so far. It keeps pods that arrive at the same instant in order. */
   readonly entries: number;
   readonly nominated: readonly NominatedPod[];
 }
-/** A pod for which others leave a node; it does not have to take it. */
+/** A pod that has preempted others on a node. It may still be scheduled elsewhere. */
 export interface NominatedPod {
   readonly pod: Pod;
   readonly node: string;
 }
-/** `errorBackoffQ`: something has gone wrong, and nobody takes them before their time. */
+/**
+ * `errorBackoffQ` holds pods whose attempt ended in an error. They are never popped before their
+ * backoff ends.
+ */
 export type QueuePart = 'activeQ' | 'backoffQ' | 'errorBackoffQ' | 'unschedulablePods';
 
 export interface QueuedPod {
   readonly pod: Pod;
   readonly part: QueuePart;
-  /** Its place in the order of that part. */
+  /** Sort key within its sub-queue. */
   readonly rank: string;
-  /** When it came into the queue, or came back. */
+  /** When the pod entered or re-entered the queue. */
   readonly since: Micros;
   readonly entry: number;
   readonly attempts: number;
-  /** Of those, how many found no node. */
+  /** Number of attempts that found no node. */
   readonly refusals: number;
-  /** Errors in a row. */
+  /** Number of consecutive errors. */
   readonly errors: number;
-  /** Plugins that have refused it: only what they wait for wakes it. */
+  /** Plugins that rejected the pod. Only their registered events requeue it. */
   readonly refusedBy: readonly string[];
-  /** Why it is not tried at all; null = it may be. */
+  /** Why the pod is gated, or null if it may be scheduled. */
   readonly gate: PluginRefusal | null;
-  /** End of its back-off, if it has one. */
+  /** End of the pod's backoff, if it has one. */
   readonly backoffEnd: Micros;
-  /** What came of the last attempt; null = there was none. */
-  readonly last: Attempt | null;
-  /** The event that has given it its chance: it may have to wait for its turn. */
+  /** Result of the last attempt, or null. */
+  readonly last: SchedulingAttempt | null;
+  /** The event that made the pod eligible. It may still have to wait behind other pods. */
   readonly because: EventId;
 }
 
-/** Something has happened that may help a pod (scheduler framework, ClusterEvent). */
+/** A change that may make a pod schedulable (scheduler framework, ClusterEvent). */
 export interface ClusterEvent {
-  /** `TargetPod`: the waiting pod itself. */
+  /** `TargetPod` is the waiting pod itself. */
   readonly resource:
     | 'Node'
     | 'AssignedPod'
@@ -173,27 +187,27 @@ export type ActionType =
   | 'UpdatePodToleration'
   | 'Update';
 
-/** The search for one pod's node. It works on what was known when it began. */
+/** The search for one pod's node. It uses a snapshot from its start. */
 export interface SchedulingCycle {
   readonly queued: QueuedPod;
   readonly chart: ChartState<unknown>;
   readonly startedAt: Micros;
   readonly snapshot: Snapshot;
-  /** Worked out at once, and told when the time of Filter is over. */
-  readonly found: Filtered;
-  /** What has happened meanwhile: it counts when the pod goes back to the queue. */
+  /** Computed at the start, and reported when the Filter phase's time has passed. */
+  readonly found: FilterResult;
+  /** Cluster events during the cycle. They apply if the pod returns to the queue. */
   readonly events: readonly ClusterEvent[];
 }
-/** What came of asking the nodes. */
-export interface Filtered
-  extends Pick<Attempt, 'refused' | 'refusals' | 'narrowedBy' | 'feasible'> {
-  /** Of the feasible nodes in the snapshot's order, where the search has come by them. */
+/** Result of filtering the nodes. */
+export interface FilterResult
+  extends Pick<SchedulingAttempt, 'refused' | 'refusals' | 'narrowedBy' | 'feasible'> {
+  /** Indexes of the feasible nodes in the snapshot's order. */
   readonly places?: readonly number[];
-  /** Where the next search begins. */
+  /** Index where the next search starts. */
   readonly next: number;
 }
 export interface Snapshot extends Pick<NodeCache, 'nodes' | 'withAffinity'> {
-  /** What plugins look up beside nodes and pods, by resource and key. */
+  /** Objects other than nodes and pods that plugins look up, by resource and key. */
   readonly objects: Readonly<
     Record<
       | 'namespaces'
@@ -209,42 +223,56 @@ export interface Snapshot extends Pick<NodeCache, 'nodes' | 'withAffinity'> {
       SortedMap<KubeObject>
     >
   >;
-  /** Names in the order in which they are asked; one of each zone in turn. */
+  /** Node names in filtering order, round robin across zones. */
   readonly order: readonly string[];
-  /** Position of the first one. */
+  /** Index of the first node to filter. */
   readonly start: number;
-  /** A draw from 0 to 1: where preemption begins among the nodes that it may try. Absent = with the first. */
+  /**
+   * Random number from 0 to 1 that picks where preemption starts among the eligible nodes. If
+   * absent, it starts with the first.
+   */
   readonly chance?: number;
   readonly nominated: readonly NominatedPod[];
 }
 
-/** A node is found: the API server writes it on the pod, and the pod counts there until that is heard of. */
+/**
+ * The binding of a pod to its chosen node. The pod is assumed on the node until the API server
+ * confirms it.
+ */
 export interface Binding {
   readonly queued: QueuedPod;
   readonly node: string;
   /** State of `bindingChart`. */
   readonly phase: 'PreBind' | 'Bind' | 'PostBind';
   readonly since: Micros;
-  /** What PreBind writes, how many of them it has, and how long it has waited after that. */
-  readonly reserved: readonly Reserved[];
+  /**
+   * The objects that PreBind writes, how many of them are written, and how long it has waited
+   * since.
+   */
+  readonly reserved: readonly ReservedObject[];
   readonly written: number;
   readonly waited: Micros;
 }
-export interface Reserved {
+export interface ReservedObject {
   readonly plugin: string;
   readonly object: KubeObject;
 }
 
-/** `Unschedulable`: fewer pods there would help. `UnschedulableAndUnresolvable`: nothing that leaves would. */
+/**
+ * `Unschedulable`: removing pods from the node could help. `UnschedulableAndUnresolvable`: it could
+ * not.
+ */
 export type RefusalCode = 'Unschedulable' | 'UnschedulableAndUnresolvable';
 
-/** Why a plugin refuses a pod, or a node for it, with what it looked at. */
+/** Why a plugin rejects a pod or a node, with the values that it compared. */
 export interface Refusal {
   readonly code: RefusalCode;
-  /** Verbatim, as the event of the pod counts them. */
+  /** The reasons verbatim, as the pod's Event counts them. */
   readonly reasons: readonly string[];
-  /** What was compared: `{resource: 'cpu', request: 500, free: 200, allocatable: 4000}`. */
-  readonly operands: readonly Values[];
+  /**
+   * The compared values, such as `{resource: 'cpu', request: 500, free: 200, allocatable: 4000}`.
+   */
+  readonly operands: readonly ExplanationValues[];
 }
 export interface PluginRefusal extends Refusal {
   readonly plugin: string;
@@ -253,140 +281,156 @@ export interface NodeRefusal extends PluginRefusal {
   readonly node: string;
 }
 
-/** What a plugin thinks of a node: 0 to 100. */
+/** One plugin's score for a node, from 0 to 100. */
 export interface PluginScore {
   readonly plugin: string;
   readonly weight: number;
-  /** Before it is brought into the range. */
+  /** The score before normalization. */
   readonly raw: number;
   readonly score: number;
-  /** What the raw score was made of: `{resource: 'cpu', requested: 1500, allocatable: 4000}`. In a `Review` only. */
-  readonly operands?: readonly Values[];
+  /**
+   * Inputs of the raw score, such as `{resource: 'cpu', requested: 1500, allocatable: 4000}`. Set
+   * only in a `SchedulingReview`.
+   */
+  readonly operands?: readonly ExplanationValues[];
 }
 export interface NodeScore {
   readonly node: string;
   readonly plugins: readonly PluginScore[];
-  /** Sum of scores by their weights. */
+  /** Weighted sum of the scores. */
   readonly total: number;
 }
 
-/** Everything that one search has found out: whoever asks why reads it here. */
-export interface Attempt {
+/** The full result of one search, from which explanations are built. */
+export interface SchedulingAttempt {
   readonly at: Micros;
-  /** Nodes that there were. */
+  /** Number of nodes in the snapshot. */
   readonly nodes: number;
-  /** null = the pod itself is not refused before any node is asked. */
+  /** A rejection of the pod itself before any node was filtered, or null. */
   readonly refused: PluginRefusal | null;
-  /** Nodes that were asked and refused, in their order. */
+  /** The nodes that were filtered out, in order. */
   readonly refusals: readonly NodeRefusal[];
-  /** Plugins that named the only nodes worth asking. */
+  /** Plugins that restricted the search to named nodes. */
   readonly narrowedBy: readonly string[];
   readonly feasible: readonly string[];
-  /** The best 25, best first (a `Review` has all); empty where one node or none is feasible. */
+  /**
+   * The top 25 scores, best first (a `SchedulingReview` has all). Empty if at most one node is
+   * feasible.
+   */
   readonly scores: readonly NodeScore[];
-  /** All that share the highest total; chance decides among them. */
+  /** All nodes with the highest total. One is chosen at random. */
   readonly tied: readonly string[];
-  /** '' = there is none. */
+  /** The chosen node, or ''. */
   readonly node: string;
-  /** Pods that leave for this one, and from where; null = it would not help, or was not needed. */
+  /** The victims and their node, or null if preemption would not help or was not needed. */
   readonly preemption: Preemption | null;
-  /** The node that others leave for it, now or since an earlier attempt; '' = none. */
+  /** The node nominated in this or an earlier attempt, or ''. */
   readonly nominated: string;
-  /** Verbatim text of `FailedScheduling`; '' = it has found one. */
+  /** The `FailedScheduling` message verbatim, or '' if a node was found. */
   readonly message: string;
 }
-export interface Preemption extends Candidate {
-  /** All nodes where it would help, as far as they were tried; the chosen one is among them. */
-  readonly candidates: readonly (Candidate & { readonly lostBy: TieRule | null })[];
-  /** The rule that has left one of them; null = there was only one. */
-  readonly decidedBy: TieRule | null;
+export interface Preemption extends PreemptionCandidate {
+  /** All evaluated nodes where preemption would help, including the chosen one. */
+  readonly candidates: readonly (PreemptionCandidate & {
+    readonly lostBy: PreemptionTieBreaker | null;
+  })[];
+  /** The rule that picked the winner, or null if there was only one candidate. */
+  readonly decidedBy: PreemptionTieBreaker | null;
 }
-/** In their order. `first`: they are equal by all others. */
-export type TieRule =
+/** Tie-breaking rules in order. `first` means that the candidates are equal by all other rules. */
+export type PreemptionTieBreaker =
   | 'violations'
   | 'highestPriority'
   | 'prioritySum'
   | 'victims'
   | 'startTime'
   | 'first';
-export interface Candidate {
-  /** How many of the victims a PodDisruptionBudget does not allow to go. */
+export interface PreemptionCandidate {
+  /** Number of victims whose eviction violates a PodDisruptionBudget. */
   readonly violations: number;
   readonly node: string;
-  /** The most important first. */
+  /** Most important pod first. */
   readonly victims: readonly Pod[];
 }
 
-/** A message, cut where it counts nodes. Its pieces, one after the other, are its text. */
-export type Wording = readonly (string | Fragment)[];
-export interface Fragment {
-  /** Which half of the message it stands in. */
+/** A message split at the parts that count nodes. Joining the parts gives its text. */
+export type MessageParts = readonly (string | MessageFragment)[];
+export interface MessageFragment {
+  /** Which half of the message the fragment is in. */
   readonly of: 'filter' | 'preemption';
-  /** `2 Insufficient cpu`; without a number where the pod is refused before any node is asked. */
+  /**
+   * For example `2 Insufficient cpu`. It has no number if the pod was rejected before any node was
+   * filtered.
+   */
   readonly text: string;
-  /** `Insufficient cpu`. */
+  /** For example `Insufficient cpu`. */
   readonly reason: string;
-  /** Those that it counts. */
+  /** The nodes that the fragment counts. */
   readonly nodes: readonly string[];
 }
 
-/** A search with all that boards, figures and remedies need; plain data. */
-export interface Review
-  extends Pick<Attempt, 'refused' | 'narrowedBy' | 'tied' | 'node' | 'preemption'> {
+/** A search with all details that the board, figures and remedies need, as plain data. */
+export interface SchedulingReview
+  extends Pick<SchedulingAttempt, 'refused' | 'narrowedBy' | 'tied' | 'node' | 'preemption'> {
   readonly pod: Pod;
-  /** Of the profile that has judged it. */
+  /** Name of the profile that evaluated the pod. */
   readonly schedulerName: string;
-  readonly requests: Amounts;
-  /** Why it is not tried at all; the rest says what would happen without that. */
+  readonly requests: ResourceAmounts;
+  /** Why the pod is gated. The other fields describe what would happen without the gate. */
   readonly gate: PluginRefusal | null;
-  /** In the order in which they are asked. `isSkipped`: it has nothing to say about this pod. */
+  /** Filters in execution order. `isSkipped` means that the filter does not apply to this pod. */
   readonly filters: readonly { readonly plugin: string; readonly isSkipped: boolean }[];
   readonly nodes: readonly NodeReview[];
-  /** Of `FailedScheduling`; empty = a node is feasible. */
-  readonly wording: Wording;
-  /** A score plugin has failed, and no node is chosen: the text of `FailedScheduling`. */
+  /** Parts of the `FailedScheduling` message. Empty if a node is feasible. */
+  readonly wording: MessageParts;
+  /** The `FailedScheduling` message if a score plugin failed, in which case no node is chosen. */
   readonly error?: string;
 }
 export interface NodeReview extends Pick<NodeInfo, 'name' | 'allocatable' | 'requested'> {
   readonly labels: Readonly<Record<string, string>>;
-  /** false = the search had enough nodes before, or knew which ones are worth asking. */
+  /** False if the search had already found enough nodes or was restricted to others. */
   readonly wasAsked: boolean;
-  /** Of all filters, in their order; the scheduler hears only the first. Empty = feasible. */
+  /**
+   * Rejections by all filters, in order. The real scheduler stops at the first. Empty if the node
+   * is feasible.
+   */
   readonly refusals: readonly PluginRefusal[];
-  /** null = it was not scored. */
+  /** Null if the node was not scored. */
   readonly score: NodeScore | null;
 }
 
-/** As a bystander sees it. Pods have the ids of their own views: `pod/default/web`. */
+/** View model of a scheduler. Pods are identified by their view IDs, such as `pod/default/web`. */
 export interface SchedulerView {
   readonly kind: 'scheduler';
-  /** `scheduler/scheduler`. */
+  /** Entity ID, such as `scheduler/scheduler`. */
   readonly id: string;
   readonly name: string;
   readonly status: 'running' | 'stopped' | 'paused';
   readonly isLeading: boolean;
-  /** As its file says. */
-  readonly configuration: Configuration;
-  /** How NodeResourcesFit scores, by the names of its profiles. */
-  readonly strategies: Readonly<Record<string, NonNullable<ReturnType<typeof strategyOf>['type']>>>;
-  /** The pod that it looks for a node for; null = none. */
+  /** The current content of its configuration file. */
+  readonly configuration: SchedulerConfiguration;
+  /** NodeResourcesFit's scoring strategy, by profile name. */
+  readonly strategies: Readonly<
+    Record<string, NonNullable<ReturnType<typeof getScoringStrategy>['type']>>
+  >;
+  /** The current scheduling cycle, or null. */
   readonly cycle: {
     readonly pod: string;
-    /** `Filter`, `Score` or `PostFilter`: the others take no time. */
+    /** `Filter`, `Score` or `PostFilter`. The other phases take no time. */
     readonly phase: string;
     readonly since: number;
   } | null;
-  /** Next first; then those that wait for their time, and those that wait for something to happen. */
+  /** Active pods in pop order, then pods in backoff, then unschedulable pods. */
   readonly queue: readonly QueuedPodView[];
-  /** Pods that are written on their nodes. */
+  /** Bindings in progress. */
   readonly bindings: readonly { readonly pod: string; readonly node: string }[];
 }
 export interface QueuedPodView {
   readonly pod: string;
   readonly part: QueuePart;
   readonly attempts: number;
-  /** End of its back-off; null = it does not wait for a time. */
+  /** End of the pod's backoff, or null if it is not in backoff. */
   readonly until: number | null;
-  /** Verbatim, of its last attempt, or why it is not tried; '' = nothing is said yet. */
+  /** The message of the last attempt or of the gate, verbatim, or '' if there is none yet. */
   readonly message: string;
 }

@@ -1,89 +1,102 @@
-import { keyOf } from '../../kube/api';
+import { getObjectKey } from '../../kube/api';
 import {
   type PersistentVolumeClaim as Claim,
-  claimsOf,
-  classOf,
-  diskNameOf,
-  driverOf,
-  isMeantFor,
-  mismatchOf,
-  PROTECTIONS,
-  SELECTED_NODE,
+  findVolumeMismatch,
+  getCsiDriverName,
+  getPodClaims,
+  getStorageClassName,
+  getUniqueVolumeName,
+  getVolumeRejection,
+  isVolumeBoundToClaim,
+  PROTECTION_FINALIZERS,
+  SELECTED_NODE_ANNOTATION,
   type StorageClass,
-  type Unfit,
-  unfitOf,
   type PersistentVolume as Volume,
   type VolumeAttachment,
+  type VolumeRejection,
 } from '../../kube/storage';
-import { sinceStart } from '../../kube/time';
+import { toRunMicros } from '../../kube/time';
 import type { KubeEvent, KubeObject, Node, Pod, StatefulSet } from '../../kube/types';
-import type { Moment } from '../contract';
-import { hasEnded, isReady } from '../controllers/sim/machinery/pods';
-import { idOf, ordinalsOf, plainly } from '../controllers/views/ownerChain';
-import { gistOf } from '../controllers/views/shortfall';
-import { isLeftOut, type Run, runAt } from '../controllers/views/workloads';
+import type { QueryContext } from '../contract';
+import { isPodTerminal, isReady } from '../controllers/sim/machinery/pods';
+import {
+  getObjectId,
+  getPlainEventMessage,
+  getStatefulPodNames,
+} from '../controllers/views/ownerChain';
+import { getStatusSummary } from '../controllers/views/shortfall';
+import {
+  getRunSnapshot,
+  isControllerDisabled,
+  type RunSnapshot,
+} from '../controllers/views/workloads';
 import type { Manifest } from '../kubectl/types';
 import type { KubeletState } from '../kubelet/types';
 
-/** What the figure `disks` draws and the cards of its things begin with, as it stands in etcd. */
+/** View model of the `disks` figure and of the storage section on object cards, built from etcd. */
 export interface DisksView {
   readonly kind: 'disks';
-  /** The first StatefulSet that makes claims. */
-  readonly set: Thing | null;
+  /** The first StatefulSet that has claim templates. */
+  readonly set: DiskItem | null;
   readonly rows: readonly DiskRow[];
 }
 
-/** One for each claim that exists or is named, and for each volume that has none. */
+/** There is one row per claim that exists or is referenced, and one per volume without a claim. */
 export interface DiskRow {
   readonly key: string;
-  readonly pods: readonly Thing[];
-  readonly claims: readonly Thing[];
-  readonly volumes: readonly Thing[];
-  /** Attachments, named as their nodes; the nodes themselves where a volume needs none. */
-  readonly nodes: readonly Thing[];
-  /** A volume that its claim would take. */
+  readonly pods: readonly DiskItem[];
+  readonly claims: readonly DiskItem[];
+  readonly volumes: readonly DiskItem[];
+  /**
+   * Attachments, named after their nodes, or the nodes themselves if a volume needs no attachment.
+   */
+  readonly nodes: readonly DiskItem[];
+  /** A volume that the row's claim would bind to. */
   readonly remedy?: Manifest;
 }
 
-export interface Thing extends Finding {
+export interface DiskItem extends DiskDiagnosis {
   readonly id: string;
   readonly name: string;
-  /** As kubectl prints it; '' = the object does not exist. */
+  /** The status as kubectl prints it; '' = the object does not exist. */
   readonly status: string;
   readonly isReady?: boolean;
-  /** Of a node: its machine has no power or is gone, or only its kubelet is not heard. Of a volume: see `isFresh`. */
+  /**
+   * For a node: `off` if its machine is powered off or gone, `silent` if only its kubelet is
+   * unreachable. For a volume, see `isFresh`.
+   */
   readonly news?: 'off' | 'silent' | 'fresh';
-  /** Whole seconds since it was made, and since it was deleted. */
+  /** Whole seconds since creation, and since deletion. */
   readonly age: number;
   readonly deletedFor?: number;
-  readonly holds: readonly Hold[];
+  readonly holds: readonly FinalizerHold[];
 }
 
-interface Finding {
-  readonly cause: (typeof CALM)[number] | Trouble;
-  /** Whom the cause names. */
+interface DiskDiagnosis {
+  readonly cause: (typeof NORMAL_CAUSES)[number] | TroubleCause;
+  /** The object or component that the cause refers to. */
   readonly by?: string | undefined;
-  /** Verbatim. */
-  readonly said?: string | undefined;
-  /** Whose turn it is, if that one does not run. */
-  readonly absent?: string;
-  /** How many volumes a claim passes by, for each reason. */
-  readonly passed?: Partial<Record<Unfit, number>>;
-  /** It is worth a line under its row. */
+  /** The related Event or error message. */
+  readonly verbatimMessage?: string | undefined;
+  /** The component that must act next, if it is not running. */
+  readonly stoppedComponent?: string;
+  /** The number of volumes that a claim rejects, by reason. */
+  readonly rejectedVolumes?: Partial<Record<VolumeRejection, number>>;
+  /** True if the cause is shown as a note under the row. */
   readonly isTrouble?: boolean;
 }
 
-export interface Hold {
+export interface FinalizerHold {
   readonly finalizer: string;
   readonly until: 'unused' | 'unbound' | 'unattached' | 'detached' | 'destroyed' | 'removed';
-  /** Who is still in the way. */
+  /** Names of the objects that still block the release. */
   readonly by: string;
-  /** The controller that would let go, if that does not run. */
-  readonly absent: string;
+  /** The controller that would remove the finalizer, if it is not running. */
+  readonly stoppedComponent: string;
 }
 
-/** In order, about to be, or the mere consequence of a neighbour's trouble. */
-const CALM = [
+/** Causes that are healthy, transient, or just the consequence of a neighbor's trouble. */
+const NORMAL_CAUSES = [
   'set',
   'unborn',
   'uses',
@@ -106,7 +119,7 @@ const CALM = [
   'listed',
 ] as const;
 
-type Trouble =
+type TroubleCause =
   | 'unplaced'
   | 'elsewhere'
   | 'unmounted'
@@ -127,71 +140,84 @@ type Trouble =
   | 'detachFails'
   | 'stranded';
 
-/** Of the pods that a StatefulSet has yet to make. */
-const FORESEEN = 3;
-/** Seconds for which a disk is called new. */
-const FRESH = 300;
+/** Limits the rows for pods that a StatefulSet has not created yet. */
+const MAX_FUTURE_PODS = 3;
+/** How long a disk is labeled as new. */
+const FRESH_DISK_SECONDS = 300;
 
-export function disksAt(moment: Moment): DisksView | null {
-  const run = runAt(moment);
-  const all = <O extends KubeObject>(kind: O['kind']) =>
-    run.objects.filter((one): one is O => one.kind === kind);
-  const volumes = all<Volume>('PersistentVolume');
-  const attachments = all<VolumeAttachment>('VolumeAttachment');
-  const users = new Map(all('PersistentVolumeClaim').map((one) => [keyOf(one), [] as Pod[]]));
-  for (const pod of all<Pod>('Pod'))
-    for (const key of new Set(claimsOf(pod).map((use) => use.key)))
+export function buildDisksView(moment: QueryContext): DisksView | null {
+  const run = getRunSnapshot(moment);
+  const listByKind = <O extends KubeObject>(kind: O['kind']) =>
+    run.objects.filter((item): item is O => item.kind === kind);
+  const volumes = listByKind<Volume>('PersistentVolume');
+  const attachments = listByKind<VolumeAttachment>('VolumeAttachment');
+  const users = new Map(
+    listByKind('PersistentVolumeClaim').map((item) => [getObjectKey(item), [] as Pod[]]),
+  );
+  for (const pod of listByKind<Pod>('Pod'))
+    for (const key of new Set(getPodClaims(pod).map((use) => use.key)))
       users.set(key, [...(users.get(key) ?? []), pod]);
-  const spare = new Set(volumes);
-  const stock = { run, volumes, attachments, nodes: all<Node>('Node') };
-  const claimed = [...users].map(([key, pods]) => {
+  const unclaimedVolumes = new Set(volumes);
+  const sharedObjects = { run, volumes, attachments, nodes: listByKind<Node>('Node') };
+  const claimRows = [...users].map(([key, pods]) => {
     const claim = run.get<Claim>(`persistentvolumeclaim/${key}`);
     const volume = volumes.find(
-      (one) =>
-        claim && isMeantFor(one, claim) && (claim.spec.volumeName || keyOf(one)) === keyOf(one),
+      (item) =>
+        claim &&
+        isVolumeBoundToClaim(item, claim) &&
+        (claim.spec.volumeName || getObjectKey(item)) === getObjectKey(item),
     );
-    if (volume) spare.delete(volume);
-    return rowOf({ ...stock, key, pods, claim, volume });
+    if (volume) unclaimedVolumes.delete(volume);
+    return buildRow({ ...sharedObjects, key, pods, claim, volume });
   });
-  const sets = all<StatefulSet>('StatefulSet').filter(({ spec }) => spec.volumeClaimTemplates?.[0]);
-  const foreseen = sets.flatMap((set) =>
-    placesOf(set)
+  const sets = listByKind<StatefulSet>('StatefulSet').filter(
+    ({ spec }) => spec.volumeClaimTemplates?.[0],
+  );
+  const futureRows = sets.flatMap((set) =>
+    buildFutureRows(set)
       .filter(({ key }) => !users.has(key))
-      .slice(0, FORESEEN),
+      .slice(0, MAX_FUTURE_PODS),
   );
   const rows = [
-    ...inOrder([...claimed, ...foreseen]),
-    ...inOrder(
-      [...spare].map((volume) =>
-        rowOf({ ...stock, key: keyOf(volume), pods: [], claim: undefined, volume }),
+    ...sortRows([...claimRows, ...futureRows]),
+    ...sortRows(
+      [...unclaimedVolumes].map((volume) =>
+        buildRow({
+          ...sharedObjects,
+          key: getObjectKey(volume),
+          pods: [],
+          claim: undefined,
+          volume,
+        }),
       ),
     ),
   ];
-  const set = sets[0] ? thingOf(run, sets[0], { cause: 'set' }) : null;
+  const set = sets[0] ? toDiskItem(run, sets[0], { cause: 'set' }) : null;
   return rows.length === 0 ? null : { kind: 'disks', set, rows };
 }
 
-/** The rows that its pods will have. */
-function placesOf(set: StatefulSet): DiskRow[] {
+/** Returns the rows that a StatefulSet's pods will have. */
+function buildFutureRows(set: StatefulSet): DiskRow[] {
   const { namespace, name: by } = set.metadata;
-  return ordinalsOf(set).map((name) => ({
+  return getStatefulPodNames(set).map((name) => ({
     key: `${namespace}/${set.spec.volumeClaimTemplates?.[0]?.metadata.name}-${name}`,
-    pods: [absent(`pod/${namespace}/${name}`, { cause: 'unborn', by })],
+    pods: [createMissingItem(`pod/${namespace}/${name}`, { cause: 'unborn', by })],
     claims: [],
     volumes: [],
     nodes: [],
   }));
 }
 
-/** db-2 before db-10. */
-function inOrder(rows: DiskRow[]): DiskRow[] {
-  const place = ({ key }: DiskRow) => key.replace(/\d+$/, (digits) => digits.padStart(12, '0'));
-  return rows.sort((a, b) => (place(a) < place(b) ? -1 : 1));
+/** Sorts db-2 before db-10. */
+function sortRows(rows: DiskRow[]): DiskRow[] {
+  const getSortKey = ({ key }: DiskRow) =>
+    key.replace(/\d+$/, (digits) => digits.padStart(12, '0'));
+  return rows.sort((a, b) => (getSortKey(a) < getSortKey(b) ? -1 : 1));
 }
 
-/** The objects of a row, among all others. */
-interface Chain {
-  readonly run: Run;
+/** The objects of one row, and the cluster's objects for lookups. */
+interface RowContext {
+  readonly run: RunSnapshot;
   readonly volumes: readonly Volume[];
   readonly attachments: readonly VolumeAttachment[];
   readonly nodes: readonly Node[];
@@ -201,60 +227,66 @@ interface Chain {
   readonly volume: Volume | undefined;
 }
 
-function rowOf(chain: Chain): DiskRow {
-  const { run, key, pods, claim, volume } = chain;
-  const held = (object: KubeObject, finding: Finding): Thing => ({
-    ...thingOf(run, object, finding),
-    holds: (object.metadata.finalizers ?? []).map((one) => holdOf(chain, object, one)),
+function buildRow(context: RowContext): DiskRow {
+  const { run, key, pods, claim, volume } = context;
+  const toItemWithHolds = (object: KubeObject, diagnosis: DiskDiagnosis): DiskItem => ({
+    ...toDiskItem(run, object, diagnosis),
+    holds: (object.metadata.finalizers ?? []).map((item) => describeHold(context, object, item)),
   });
   const claims = claim
-    ? [held(claim, ofClaim(chain, claim))]
+    ? [toItemWithHolds(claim, diagnoseClaim(context, claim))]
     : volume
       ? []
-      : [absent(`persistentvolumeclaim/${key}`, { cause: 'missing', isTrouble: true })];
-  const attached = attachmentsOf(chain).map((one) => {
-    const finding = ofAttachment(chain, one);
-    const isThere = one.status?.attached === true;
-    const status = isGoing(one) ? 'detaching' : isThere ? 'attached' : 'attaching';
-    return { ...held(one, finding), name: one.spec.nodeName, status };
+      : [createMissingItem(`persistentvolumeclaim/${key}`, { cause: 'missing', isTrouble: true })];
+  const attached = getVolumeAttachments(context).map((item) => {
+    const diagnosis = diagnoseAttachment(context, item);
+    const isAttached = item.status?.attached === true;
+    const status = isTerminating(item) ? 'detaching' : isAttached ? 'attached' : 'attaching';
+    return { ...toItemWithHolds(item, diagnosis), name: item.spec.nodeName, status };
   });
-  const hosts = pods.filter(({ status }) => status.phase === 'Running').map(nodeOf);
-  const listed = listersOf(chain).map((node) => ({
-    ...absent(idOf(node), { cause: 'listed' }),
+  const hosts = pods.filter(({ status }) => status.phase === 'Running').map(getNodeName);
+  const listed = getNodesListingDisk(context).map((node) => ({
+    ...createMissingItem(getObjectId(node), { cause: 'listed' }),
     status: 'attached',
   }));
   const mounted = [...new Set(volume ? hosts : [])].map((name) => ({
-    ...absent(`node/${name}`, { cause: 'direct' }),
+    ...createMissingItem(`node/${name}`, { cause: 'direct' }),
     status: 'mounted',
   }));
-  const isWanting = ['named', 'noClass', 'noVolume', 'ordered', 'declined'].includes(
+  const needsVolume = ['named', 'noClass', 'noVolume', 'ordered', 'declined'].includes(
     claims[0]?.cause ?? '',
   );
-  const remedy = claim && isWanting && volumeFor(run, claim);
+  const remedy = claim && needsVolume && buildVolumeForClaim(run, claim);
   return {
     key,
-    pods: pods.map((pod) => ({ ...thingOf(run, pod, ofPod(chain, pod)), isReady: isReady(pod) })),
+    pods: pods.map((pod) => ({
+      ...toDiskItem(run, pod, diagnosePod(context, pod)),
+      isReady: isReady(pod),
+    })),
     claims,
-    volumes: (volume ? [held(volume, ofVolume(run, volume))] : []).map((one) =>
-      isFresh(chain, one) ? { ...one, news: 'fresh' } : one,
+    volumes: (volume ? [toItemWithHolds(volume, diagnoseVolume(run, volume))] : []).map((item) =>
+      isFresh(context, item) ? { ...item, news: 'fresh' } : item,
     ),
-    nodes: ([attached, listed].find(({ length }) => length > 0) ?? mounted).map((one) => ({
-      ...one,
-      ...silenceOf(run, one.name),
+    nodes: ([attached, listed].find(({ length }) => length > 0) ?? mounted).map((item) => ({
+      ...item,
+      ...getNodeNews(run, item.name),
     })),
     ...(remedy && { remedy }),
   };
 }
 
-/** It has just been made for a claim whose namesake had another one. */
-function isFresh({ run, claim }: Chain, { name, age }: Thing): boolean {
-  if (!claim || name !== `pvc-${claim.metadata.uid}` || age >= FRESH) return false;
+/**
+ * True if the volume was just provisioned for a claim whose predecessor of the same name had
+ * another volume.
+ */
+function isFresh({ run, claim }: RowContext, { name, age }: DiskItem): boolean {
+  if (!claim || name !== `pvc-${claim.metadata.uid}` || age >= FRESH_DISK_SECONDS) return false;
   return run
-    .versionsOf(idOf(claim))
+    .getVersions(getObjectId(claim))
     .some(({ object }) => ((object as Claim | null)?.spec.volumeName || name) !== name);
 }
 
-function silenceOf(run: Run, name: string): Pick<Thing, 'news'> {
+function getNodeNews(run: RunSnapshot, name: string): Pick<DiskItem, 'news'> {
   const kubelet = run.moment.world.entities.get(`kubelet/${name}`)?.state as
     | KubeletState
     | undefined;
@@ -262,101 +294,148 @@ function silenceOf(run: Run, name: string): Pick<Thing, 'news'> {
   const ready = run
     .get<Node>(`node/${name}`)
     ?.status?.conditions?.find(({ type }) => type === 'Ready');
-  return !run.isTended(name) || ready?.status === 'Unknown' ? { news: 'silent' } : {};
+  return !run.isKubeletRunning(name) || ready?.status === 'Unknown' ? { news: 'silent' } : {};
 }
 
-function thingOf({ epoch, now }: Run, object: KubeObject, finding: Finding): Thing {
+function toDiskItem(
+  { epoch, now }: RunSnapshot,
+  object: KubeObject,
+  diagnosis: DiskDiagnosis,
+): DiskItem {
   const { name, creationTimestamp, deletionTimestamp } = object.metadata;
-  const since = (time: string) => Math.max(0, Math.floor((now - sinceStart(epoch, time)) / 1e6));
+  const secondsSince = (time: string) =>
+    Math.max(0, Math.floor((now - toRunMicros(epoch, time)) / 1e6));
   return {
-    ...finding,
-    isTrouble: Boolean(finding.absent) || !CALM.some((one) => one === finding.cause),
-    id: idOf(object),
+    ...diagnosis,
+    isTrouble:
+      Boolean(diagnosis.stoppedComponent) ||
+      !NORMAL_CAUSES.some((item) => item === diagnosis.cause),
+    id: getObjectId(object),
     name,
-    status: deletionTimestamp ? 'Terminating' : gistOf(object),
-    age: since(creationTimestamp),
-    ...(deletionTimestamp && { deletedFor: since(deletionTimestamp) }),
+    status: deletionTimestamp ? 'Terminating' : getStatusSummary(object),
+    age: secondsSince(creationTimestamp),
+    ...(deletionTimestamp && { deletedFor: secondsSince(deletionTimestamp) }),
     holds: [],
   };
 }
 
-function absent(id: string, finding: Finding): Thing {
-  return { ...finding, id, name: id.slice(id.lastIndexOf('/') + 1), status: '', age: 0, holds: [] };
-}
-
-function ofPod(chain: Chain, pod: Pod): Finding {
-  const { run, claim, volume } = chain;
-  const by = chain.key.split('/')[1];
-  if (isGoing(pod)) return { cause: 'ending', by };
-  if (hasEnded(pod)) return { cause: 'ended', by };
-  if (pod.status.phase === 'Running') return { cause: 'uses', by };
-  const refusal = pod.status.conditions?.find(({ type }) => type === 'PodScheduled')?.message;
-  // A claim that waits for its pod's node is not what the pod waits for.
-  if (!claim || (claim.status?.phase !== 'Bound' && ofClaim(chain, claim).cause !== 'consumer'))
-    return { cause: 'awaitsClaim', by };
-  if (nodeOf(pod) === '') return { cause: refusal ? 'unplaced' : 'awaitsNode', said: refusal };
-  const attachments = attachmentsOf(chain);
-  const own = attachments.find(({ spec }) => spec.nodeName === nodeOf(pod));
-  const last = run.eventsOf(pod).at(-1);
-  const said = /^Failed(Mount|Attach)/.test(last?.reason ?? '') ? quoted(last) : undefined;
-  const isShared = volume?.spec.accessModes?.some((mode) => mode.endsWith('Many'));
-  const hosts = [...attachments.map(({ spec }) => spec.nodeName), ...listersOf(chain).map(keyOf)];
-  const attacher = 'persistentvolume-attach-detach-controller';
-  const off = volume && diskNameOf(volume) && isLeftOut(run, attacher) ? attacher : '';
-  if (hosts.length > 0 && !hosts.includes(nodeOf(pod)) && !isShared)
-    return { cause: 'elsewhere', by: hosts[0], said, ...(off && { absent: off }) };
-  if (off && !hosts.includes(nodeOf(pod)))
-    return { cause: 'awaitsDisk', by: nodeOf(pod), said, absent: off };
-  if (own && (!own.status?.attached || isGoing(own)))
-    return { cause: 'awaitsDisk', by: nodeOf(pod), said };
-  return { cause: said ? 'unmounted' : 'starting', by: nodeOf(pod), said };
-}
-
-/** In the order in which the binder asks. */
-function ofClaim({ run, pods, volumes }: Chain, claim: Claim): Finding {
-  const { volumeName } = claim.spec;
-  const events = run.eventsOf(claim);
-  const said = quoted(events.findLast(({ type }) => type === 'Warning') ?? events.at(-1));
-  if (claim.status?.phase === 'Bound') return { cause: pods.length > 0 ? 'bound' : 'kept' };
-  if (claim.status?.phase === 'Lost') return { cause: 'lost', by: volumeName, said };
-  const binder = ifAbsent(run, 'persistentvolume-binder-controller');
-  if (binder !== '') return { cause: 'off', by: binder };
-  if (volumeName) {
-    const one = run.get<Volume>(`persistentvolume/${volumeName}`);
-    return one && (isMeantFor(one, claim) || !(one.spec.claimRef || mismatchOf(one, claim)))
-      ? { cause: 'found', by: volumeName }
-      : { cause: 'named', by: volumeName, said };
-  }
-  const passed: Partial<Record<Unfit, number>> = {};
-  const fitting = volumes.filter((one) => {
-    const why = unfitOf(one, claim);
-    if (why !== null) passed[why] = (passed[why] ?? 0) + 1;
-    return why === null;
-  });
-  const kind = run.get<StorageClass>(`storageclass/${classOf(claim)}`);
-  const isDelayed = kind?.volumeBindingMode === 'WaitForFirstConsumer';
-  if (fitting.some((one) => !isDelayed || isMeantFor(one, claim))) return { cause: 'found' };
-  const isMade = kind !== undefined && !driverOf(kind).startsWith('kubernetes.io/');
-  const maker = claim.metadata.annotations?.['volume.beta.kubernetes.io/storage-provisioner'];
-  if (isDelayed && !claim.metadata.annotations?.[SELECTED_NODE] && (isMade || fitting.length > 0))
-    return { cause: 'consumer', by: classOf(claim), said };
-  const hasFailed = events.some(({ message }) => message?.startsWith('failed to provision'));
-  if (isMade)
-    return {
-      cause: hasFailed ? 'declined' : 'ordered',
-      by: maker ?? kind.provisioner,
-      said,
-      absent: ifStopped(run, 'provisioner'),
-    };
+function createMissingItem(id: string, diagnosis: DiskDiagnosis): DiskItem {
   return {
-    cause: classOf(claim) && !kind ? 'noClass' : 'noVolume',
-    by: classOf(claim),
-    said,
-    passed,
+    ...diagnosis,
+    id,
+    name: id.slice(id.lastIndexOf('/') + 1),
+    status: '',
+    age: 0,
+    holds: [],
   };
 }
 
-function ofVolume(run: Run, volume: Volume): Finding {
+function diagnosePod(context: RowContext, pod: Pod): DiskDiagnosis {
+  const { run, claim, volume } = context;
+  const by = context.key.split('/')[1];
+  if (isTerminating(pod)) return { cause: 'ending', by };
+  if (isPodTerminal(pod)) return { cause: 'ended', by };
+  if (pod.status.phase === 'Running') return { cause: 'uses', by };
+  const schedulingMessage = pod.status.conditions?.find(
+    ({ type }) => type === 'PodScheduled',
+  )?.message;
+  // If the claim is waiting for the pod's node, the pod is not waiting for the claim.
+  if (
+    !claim ||
+    (claim.status?.phase !== 'Bound' && diagnoseClaim(context, claim).cause !== 'consumer')
+  )
+    return { cause: 'awaitsClaim', by };
+  if (getNodeName(pod) === '')
+    return {
+      cause: schedulingMessage ? 'unplaced' : 'awaitsNode',
+      verbatimMessage: schedulingMessage,
+    };
+  const attachments = getVolumeAttachments(context);
+  const localAttachment = attachments.find(({ spec }) => spec.nodeName === getNodeName(pod));
+  const last = run.getEvents(pod).at(-1);
+  const said = /^Failed(Mount|Attach)/.test(last?.reason ?? '') ? formatEvent(last) : undefined;
+  const isShared = volume?.spec.accessModes?.some((mode) => mode.endsWith('Many'));
+  const hosts = [
+    ...attachments.map(({ spec }) => spec.nodeName),
+    ...getNodesListingDisk(context).map(getObjectKey),
+  ];
+  const attacher = 'persistentvolume-attach-detach-controller';
+  const stoppedName =
+    volume && getUniqueVolumeName(volume) && isControllerDisabled(run, attacher) ? attacher : '';
+  if (hosts.length > 0 && !hosts.includes(getNodeName(pod)) && !isShared)
+    return {
+      cause: 'elsewhere',
+      by: hosts[0],
+      verbatimMessage: said,
+      ...(stoppedName && { stoppedComponent: stoppedName }),
+    };
+  if (stoppedName && !hosts.includes(getNodeName(pod)))
+    return {
+      cause: 'awaitsDisk',
+      by: getNodeName(pod),
+      verbatimMessage: said,
+      stoppedComponent: stoppedName,
+    };
+  if (localAttachment && (!localAttachment.status?.attached || isTerminating(localAttachment)))
+    return { cause: 'awaitsDisk', by: getNodeName(pod), verbatimMessage: said };
+  return { cause: said ? 'unmounted' : 'starting', by: getNodeName(pod), verbatimMessage: said };
+}
+
+/** The checks are in the order of the binder's. */
+function diagnoseClaim({ run, pods, volumes }: RowContext, claim: Claim): DiskDiagnosis {
+  const { volumeName } = claim.spec;
+  const events = run.getEvents(claim);
+  const said = formatEvent(events.findLast(({ type }) => type === 'Warning') ?? events.at(-1));
+  if (claim.status?.phase === 'Bound') return { cause: pods.length > 0 ? 'bound' : 'kept' };
+  if (claim.status?.phase === 'Lost')
+    return { cause: 'lost', by: volumeName, verbatimMessage: said };
+  const binder = nameIfControllerOff(run, 'persistentvolume-binder-controller');
+  if (binder !== '') return { cause: 'off', by: binder };
+  if (volumeName) {
+    const item = run.get<Volume>(`persistentvolume/${volumeName}`);
+    return item &&
+      (isVolumeBoundToClaim(item, claim) ||
+        !(item.spec.claimRef || findVolumeMismatch(item, claim)))
+      ? { cause: 'found', by: volumeName }
+      : { cause: 'named', by: volumeName, verbatimMessage: said };
+  }
+  const passed: Partial<Record<VolumeRejection, number>> = {};
+  const fitting = volumes.filter((item) => {
+    const unfitReason = getVolumeRejection(item, claim);
+    if (unfitReason !== null) passed[unfitReason] = (passed[unfitReason] ?? 0) + 1;
+    return unfitReason === null;
+  });
+  const storageClass = run.get<StorageClass>(`storageclass/${getStorageClassName(claim)}`);
+  const isDelayed = storageClass?.volumeBindingMode === 'WaitForFirstConsumer';
+  if (fitting.some((item) => !isDelayed || isVolumeBoundToClaim(item, claim)))
+    return { cause: 'found' };
+  const isProvisioned =
+    storageClass !== undefined && !getCsiDriverName(storageClass).startsWith('kubernetes.io/');
+  const provisionerName =
+    claim.metadata.annotations?.['volume.beta.kubernetes.io/storage-provisioner'];
+  if (
+    isDelayed &&
+    !claim.metadata.annotations?.[SELECTED_NODE_ANNOTATION] &&
+    (isProvisioned || fitting.length > 0)
+  )
+    return { cause: 'consumer', by: getStorageClassName(claim), verbatimMessage: said };
+  const hasFailed = events.some(({ message }) => message?.startsWith('failed to provision'));
+  if (isProvisioned)
+    return {
+      cause: hasFailed ? 'declined' : 'ordered',
+      by: provisionerName ?? storageClass.provisioner,
+      verbatimMessage: said,
+      stoppedComponent: nameIfSidecarStopped(run, 'provisioner'),
+    };
+  return {
+    cause: getStorageClassName(claim) && !storageClass ? 'noClass' : 'noVolume',
+    by: getStorageClassName(claim),
+    verbatimMessage: said,
+    rejectedVolumes: passed,
+  };
+}
+
+function diagnoseVolume(run: RunSnapshot, volume: Volume): DiskDiagnosis {
   const { spec, status } = volume;
   const by = spec.claimRef?.name;
   const deletes = spec.persistentVolumeReclaimPolicy === 'Delete';
@@ -367,69 +446,87 @@ function ofVolume(run: Run, volume: Volume): Finding {
       return {
         cause: deletes ? 'doomed' : 'released',
         by,
-        said: quoted(run.eventsOf(volume).at(-1)),
+        verbatimMessage: formatEvent(run.getEvents(volume).at(-1)),
       };
     case 'Failed':
-      return { cause: 'failed', by, said: status.message };
+      return { cause: 'failed', by, verbatimMessage: status.message };
     default:
       return { cause: by ? 'reserved' : 'free', by };
   }
 }
 
-function ofAttachment({ run }: Chain, attachment: VolumeAttachment): Finding {
+function diagnoseAttachment({ run }: RowContext, attachment: VolumeAttachment): DiskDiagnosis {
   const { spec, status } = attachment;
   const by = spec.attacher;
-  const off = ifStopped(run, 'attacher');
-  const said = (isGoing(attachment) ? status?.detachError : status?.attachError)?.message;
-  if (isGoing(attachment))
-    return { cause: said ? 'detachFails' : 'detaching', by, said, absent: off };
+  const stoppedName = nameIfSidecarStopped(run, 'attacher');
+  const said = (isTerminating(attachment) ? status?.detachError : status?.attachError)?.message;
+  if (isTerminating(attachment))
+    return {
+      cause: said ? 'detachFails' : 'detaching',
+      by,
+      verbatimMessage: said,
+      stoppedComponent: stoppedName,
+    };
   if (!status?.attached)
-    return { cause: said ? 'attachFails' : 'attaching', by, said, absent: off };
-  return { cause: run.isTended(spec.nodeName) ? 'attached' : 'stranded', by };
+    return {
+      cause: said ? 'attachFails' : 'attaching',
+      by,
+      verbatimMessage: said,
+      stoppedComponent: stoppedName,
+    };
+  return { cause: run.isKubeletRunning(spec.nodeName) ? 'attached' : 'stranded', by };
 }
 
-function holdOf(chain: Chain, { kind }: KubeObject, finalizer: string): Hold {
-  const { run, pods, volume } = chain;
-  const hold = (until: Hold['until'], names: readonly string[] = [], off = '') => ({
+function describeHold(context: RowContext, { kind }: KubeObject, finalizer: string): FinalizerHold {
+  const { run, pods, volume } = context;
+  const createHold = (
+    until: FinalizerHold['until'],
+    names: readonly string[] = [],
+    stoppedName = '',
+  ) => ({
     finalizer,
     until,
     by: names.slice(0, 3).join(', ') + (names.length > 3 ? ` +${names.length - 3}` : ''),
-    absent: off,
+    stoppedComponent: stoppedName,
   });
-  const protector = ifAbsent(run, `${kind.toLowerCase()}-protection-controller`);
-  if (finalizer === PROTECTIONS.PersistentVolumeClaim)
-    return hold(
+  const protector = nameIfControllerOff(run, `${kind.toLowerCase()}-protection-controller`);
+  if (finalizer === PROTECTION_FINALIZERS.PersistentVolumeClaim)
+    return createHold(
       'unused',
-      pods.filter(nodeOf).map(({ metadata }) => metadata.name),
+      pods.filter(getNodeName).map(({ metadata }) => metadata.name),
       protector,
     );
-  if (finalizer === PROTECTIONS.PersistentVolume)
-    return hold(
+  if (finalizer === PROTECTION_FINALIZERS.PersistentVolume)
+    return createHold(
       'unbound',
       volume?.status?.phase === 'Bound' ? [volume.spec.claimRef?.name ?? ''] : [],
       protector,
     );
   if (finalizer.startsWith('external-attacher/'))
     return kind === 'VolumeAttachment'
-      ? hold('detached', [], ifStopped(run, 'attacher'))
-      : hold(
+      ? createHold('detached', [], nameIfSidecarStopped(run, 'attacher'))
+      : createHold(
           'unattached',
-          attachmentsOf(chain).map(({ spec }) => spec.nodeName),
-          ifStopped(run, 'attacher'),
+          getVolumeAttachments(context).map(({ spec }) => spec.nodeName),
+          nameIfSidecarStopped(run, 'attacher'),
         );
   return finalizer.startsWith('external-provisioner.')
-    ? hold('destroyed', [], ifStopped(run, 'provisioner'))
-    : hold('removed');
+    ? createHold('destroyed', [], nameIfSidecarStopped(run, 'provisioner'))
+    : createHold('removed');
 }
 
-/** A folder of the node, reserved for the claim: else the binder might give it to another one. */
-function volumeFor(run: Run, claim: Claim): Manifest | null {
-  const { namespace, name: own } = claim.metadata;
+/**
+ * Builds a hostPath volume that is reserved for the claim, so that the binder cannot give it to
+ * another.
+ */
+function buildVolumeForClaim(run: RunSnapshot, claim: Claim): Manifest | null {
+  const { namespace, name: claimName } = claim.metadata;
   const { volumeName, volumeMode, accessModes, resources, volumeAttributesClassName } = claim.spec;
   const isTaken = (name: string) => run.get(`persistentvolume/${name}`) !== undefined;
-  if (volumeMode === 'Block' || isGoing(claim) || (volumeName && isTaken(volumeName))) return null;
-  let name = volumeName || `pv-${own}`;
-  for (let i = 2; isTaken(name); i += 1) name = `pv${i}-${own}`;
+  if (volumeMode === 'Block' || isTerminating(claim) || (volumeName && isTaken(volumeName)))
+    return null;
+  let name = volumeName || `pv-${claimName}`;
+  for (let i = 2; isTaken(name); i += 1) name = `pv${i}-${claimName}`;
   return {
     apiVersion: 'v1',
     kind: 'PersistentVolume',
@@ -437,45 +534,45 @@ function volumeFor(run: Run, claim: Claim): Manifest | null {
     spec: {
       accessModes,
       capacity: { storage: resources?.requests?.storage },
-      storageClassName: classOf(claim),
+      storageClassName: getStorageClassName(claim),
       ...(volumeAttributesClassName && { volumeAttributesClassName }),
-      claimRef: { namespace, name: own },
+      claimRef: { namespace, name: claimName },
       hostPath: { path: `/mnt/${name}`, type: 'DirectoryOrCreate' },
     },
   };
 }
 
-function attachmentsOf({ attachments, volume }: Chain): VolumeAttachment[] {
+function getVolumeAttachments({ attachments, volume }: RowContext): VolumeAttachment[] {
   return attachments.filter(
     ({ spec }) => volume && spec.source.persistentVolumeName === volume.metadata.name,
   );
 }
 
-/** An in-tree disk is attached without an object of its own. */
-function listersOf({ nodes, volume }: Chain): Node[] {
-  const disk = volume && !volume.spec.csi && diskNameOf(volume);
+/** An in-tree disk has no VolumeAttachment. Only the node's status lists it. */
+function getNodesListingDisk({ nodes, volume }: RowContext): Node[] {
+  const disk = volume && !volume.spec.csi && getUniqueVolumeName(volume);
   return disk
     ? nodes.filter(({ status }) => status?.volumesAttached?.some(({ name }) => name === disk))
     : [];
 }
 
-function ifAbsent({ leader }: Run, controller: string): string {
+function nameIfControllerOff({ leader }: RunSnapshot, controller: string): string {
   return leader?.controllers[controller] === undefined ? controller : '';
 }
 
-function ifStopped({ moment: { world } }: Run, sidecar: string): string {
+function nameIfSidecarStopped({ moment: { world } }: RunSnapshot, sidecar: string): string {
   const { status = 'running' } = Object(world.entities.get(`storage/${sidecar}`)?.state);
   return status === 'running' ? '' : sidecar;
 }
 
-function nodeOf({ spec }: Pod): string {
+function getNodeName({ spec }: Pod): string {
   return spec.nodeName ?? '';
 }
 
-function isGoing({ metadata }: KubeObject): boolean {
+function isTerminating({ metadata }: KubeObject): boolean {
   return metadata.deletionTimestamp !== undefined;
 }
 
-function quoted(event: KubeEvent | undefined): string | undefined {
-  return event && `${event.reason}: ${plainly(event)}`;
+function formatEvent(event: KubeEvent | undefined): string | undefined {
+  return event && `${event.reason}: ${getPlainEventMessage(event)}`;
 }

@@ -1,17 +1,23 @@
-import type { Names } from '../contract';
+/** Declares the storage driver's entity names, event types and search results. */
+
+import type { ComponentMetadata } from '../contract';
 import type { ClusterSpec } from '../spec';
 
-const SIDECARS = { local: ['provisioner'], csi: ['provisioner', 'attacher'], 'in-tree': [] };
+const SIDECARS_BY_DRIVER = {
+  local: ['provisioner'],
+  csi: ['provisioner', 'attacher'],
+  'in-tree': [],
+};
 
-export function sidecarsOf({ kube }: ClusterSpec): readonly string[] {
-  return kube?.storage ? SIDECARS[kube.storage.driver] : [];
+export function getSidecarNames({ kube }: ClusterSpec): readonly string[] {
+  return kube?.storage ? SIDECARS_BY_DRIVER[kube.storage.driver] : [];
 }
 
-export const storageNames: Names = {
-  entities: { storage: sidecarsOf },
-  processes: { storage: sidecarsOf },
-  machines: sidecarsOf,
-  happenings: [
+export const storageNames: ComponentMetadata = {
+  entities: { storage: getSidecarNames },
+  processes: { storage: getSidecarNames },
+  hosts: getSidecarNames,
+  eventTypes: [
     'provisioned',
     'reclaimed',
     'attaching',

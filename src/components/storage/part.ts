@@ -1,120 +1,136 @@
+/** The component module of the storage driver. */
+
 import type { Component } from '../../kernel/types';
 import type { Addon } from '../../kube/api';
-import { RBAC } from '../../kube/rbac';
-import { flagsOf } from '../controllers/managerFlags';
-import { managerOf, newManager } from '../controllers/sim/machinery/managing';
-import type { Lender } from '../controllers/sim/manager';
-import { binderWith, volumeBinder } from '../controllers/sim/persistentvolume';
+import { RBAC_GROUP } from '../../kube/rbac';
+import { parseManagerFlags } from '../controllers/managerFlags';
+import { createManagerProcess, createManagerState } from '../controllers/sim/machinery/managing';
+import type { ControllerProvider } from '../controllers/sim/manager';
+import { createBinderWithPlugin, volumeBinder } from '../controllers/sim/persistentvolume';
 import type { ControllersState } from '../controllers/types';
 import type { ClusterSpec, KubeSpec } from '../spec';
-import { sidecarsOf } from './names';
-import { attachDetachOf } from './sim/attachDetach';
-import { attacher } from './sim/attacher';
-import { inTreePlugin, provisionerOf } from './sim/provisioning';
+import { getSidecarNames } from './names';
+import { createAttachDetachController } from './sim/attachDetach';
+import { attacherController } from './sim/attacher';
+import { createProvisioner, inTreePlugin } from './sim/provisioning';
 import type { StorageSpec, StorageView } from './types';
 import { PROVISIONERS } from './types';
 
-/** The sidecars' own defaults. */
-const LINE = { 'leader-elect': 'false', 'kube-api-qps': '5', 'kube-api-burst': '10' };
-const ACCOUNT = 'storage-driver';
+/** The real sidecars' defaults. */
+const SIDECAR_FLAGS = { 'leader-elect': 'false', 'kube-api-qps': '5', 'kube-api-burst': '10' };
+const DRIVER_ACCOUNT = 'storage-driver';
 
-/** Provisioner and attacher, and what kube-controller-manager needs only where there are disks. */
-export const storage: Lender = {
+/**
+ * The provisioner and attacher, plus the kube-controller-manager controllers that only clusters
+ * with disks need.
+ */
+export const storage: ControllerProvider = {
   kinds: ['storage'],
-  reacting: (cluster) => (id) => {
-    const own =
+  createResolver: (cluster) => (id) => {
+    const sidecarController =
       id === 'storage/attacher'
-        ? attacher
-        : provisionerOf(specOf(cluster).driver === 'csi' ? 'csi' : 'local');
-    // Whoever is founded here has this process's state.
-    return managerOf({
-      controllers: [own],
-      flagsOf,
-      isSwitchedOn: () => true,
+        ? attacherController
+        : createProvisioner(getStorageSpec(cluster).driver === 'csi' ? 'csi' : 'local');
+    // Every entity that this module creates has this process's state.
+    return createManagerProcess({
+      controllers: [sidecarController],
+      parseFlags: parseManagerFlags,
+      isEnabled: () => true,
     }) as unknown as Component;
   },
-  found: (cluster, seed) =>
-    sidecarsOf(cluster).map((name) => ({
+  bootstrap: (cluster, seed) =>
+    getSidecarNames(cluster).map((name) => ({
       id: `storage/${name}`,
-      state: newManager(
-        { name, line: LINE, lease: name, credentials: { account: ACCOUNT } },
+      state: createManagerState(
+        { name, line: SIDECAR_FLAGS, lease: name, credentials: { account: DRIVER_ACCOUNT } },
         cluster.kube as KubeSpec,
         seed,
       ),
-      starts: true,
+      autoStart: true,
     })),
-  controllers(cluster, usual) {
-    const { driver } = specOf(cluster);
-    if (driver === 'local') return usual;
-    const isOld = driver === 'in-tree';
+  controllers(cluster, defaultControllers) {
+    const { driver } = getStorageSpec(cluster);
+    if (driver === 'local') return defaultControllers;
+    const isInTree = driver === 'in-tree';
     return [
-      ...usual.map((one) => (isOld && one === volumeBinder ? binderWith(inTreePlugin) : one)),
-      attachDetachOf(isOld),
+      ...defaultControllers.map((definition) =>
+        isInTree && definition === volumeBinder ? createBinderWithPlugin(inTreePlugin) : definition,
+      ),
+      createAttachDetachController(isInTree),
     ];
   },
-  addons: (kube) => addonsOf(specOf({ kube })),
-  machineOf: (id) => id.slice(id.indexOf('/') + 1),
-  *view({ world, watched: { cluster } }) {
-    for (const name of sidecarsOf(cluster)) {
+  addons: (kube) => buildAddons(getStorageSpec({ kube })),
+  getHost: (id) => id.slice(id.indexOf('/') + 1),
+  *view({ world, runContext: { cluster } }) {
+    for (const name of getSidecarNames(cluster)) {
       const id = `storage/${name}`;
       const state = world.entities.get(id)?.state as ControllersState;
-      const driver = PROVISIONERS[specOf(cluster).driver];
-      const view = views.get(state) ?? { kind: 'storage', id, name, status: state.status, driver };
-      views.set(state, view);
+      const driver = PROVISIONERS[getStorageSpec(cluster).driver];
+      const view = viewCache.get(state) ?? {
+        kind: 'storage',
+        id,
+        name,
+        status: state.status,
+        driver,
+      };
+      viewCache.set(state, view);
       yield [id, view];
     }
   },
 };
 
-const views = new WeakMap<ControllersState, StorageView>();
+const viewCache = new WeakMap<ControllersState, StorageView>();
 
-/** Only runs that have it fetch this part. */
-function specOf({ kube }: Pick<ClusterSpec, 'kube'>): StorageSpec {
+/** This module is only loaded for runs that have a storage spec. */
+function getStorageSpec({ kube }: Pick<ClusterSpec, 'kube'>): StorageSpec {
   return kube?.storage as StorageSpec;
 }
 
-const STORAGE = 'storage.k8s.io';
-/** Group, resources, and what it may do beside reading them. */
-const RIGHTS = [
+const STORAGE_GROUP = 'storage.k8s.io';
+/** API group, resources, and the verbs allowed besides get, list and watch. */
+const DRIVER_PERMISSIONS = [
   ['', ['persistentvolumes'], ['create', 'patch', 'delete']],
   ['', ['persistentvolumeclaims'], ['update']],
   ['', ['events'], ['create', 'update', 'patch']],
   ['', ['nodes'], []],
-  [STORAGE, ['storageclasses', 'csinodes'], []],
-  [STORAGE, ['volumeattachments', 'volumeattachments/status'], ['patch']],
+  [STORAGE_GROUP, ['storageclasses', 'csinodes'], []],
+  [STORAGE_GROUP, ['volumeattachments', 'volumeattachments/status'], ['patch']],
 ] as const;
 
-function addonsOf({ driver, ...terms }: StorageSpec): Addon[] {
+function buildAddons({ driver, ...classSettings }: StorageSpec): Addon[] {
   const provisioner = PROVISIONERS[driver];
-  const addon = (group: string, resource: string, kind: string, rest: object): Addon => ({
+  const createAddon = (group: string, resource: string, kind: string, rest: object): Addon => ({
     resource,
-    object: { apiVersion: `${group}/v1`, kind, metadata: { name: ACCOUNT }, ...rest },
+    object: { apiVersion: `${group}/v1`, kind, metadata: { name: DRIVER_ACCOUNT }, ...rest },
   });
   const annotations = { 'storageclass.kubernetes.io/is-default-class': 'true' };
-  const all = [
-    addon(STORAGE, 'storageclasses', 'StorageClass', {
+  const addons = [
+    createAddon(STORAGE_GROUP, 'storageclasses', 'StorageClass', {
       metadata: { name: 'standard', annotations },
       provisioner,
-      ...terms,
+      ...classSettings,
     }),
   ];
   if (driver === 'csi')
-    all.push(
-      addon(STORAGE, 'csidrivers', 'CSIDriver', { metadata: { name: provisioner }, spec: {} }),
+    addons.push(
+      createAddon(STORAGE_GROUP, 'csidrivers', 'CSIDriver', {
+        metadata: { name: provisioner },
+        spec: {},
+      }),
     );
   if (driver !== 'in-tree')
-    all.push(
-      addon(RBAC, 'clusterroles', 'ClusterRole', {
-        rules: RIGHTS.map(([group, resources, verbs]) => ({
+    addons.push(
+      createAddon(RBAC_GROUP, 'clusterroles', 'ClusterRole', {
+        rules: DRIVER_PERMISSIONS.map(([group, resources, verbs]) => ({
           apiGroups: [group],
           resources,
           verbs: ['get', 'list', 'watch', ...verbs],
         })),
       }),
-      addon(RBAC, 'clusterrolebindings', 'ClusterRoleBinding', {
-        roleRef: { apiGroup: RBAC, kind: 'ClusterRole', name: ACCOUNT },
-        subjects: [{ kind: 'ServiceAccount', name: ACCOUNT, namespace: 'kube-system' }],
+      createAddon(RBAC_GROUP, 'clusterrolebindings', 'ClusterRoleBinding', {
+        roleRef: { apiGroup: RBAC_GROUP, kind: 'ClusterRole', name: DRIVER_ACCOUNT },
+        subjects: [{ kind: 'ServiceAccount', name: DRIVER_ACCOUNT, namespace: 'kube-system' }],
       }),
     );
-  return all;
+  return addons;
 }

@@ -1,16 +1,16 @@
 import * as v from 'valibot';
-import { oneOf } from '../cloud/schema';
+import { choiceSchema } from '../cloud/schema';
 
-/** `storage: csi` is short for `{ driver: csi }`. */
-export const storage = v.pipe(
+/** Schema of a scenario's `storage` section. `storage: csi` is short for `{ driver: csi }`. */
+export const storageSchema = v.pipe(
   v.unknown(),
-  v.transform((said) => (typeof said === 'object' ? said : { driver: said }) as unknown),
+  v.transform((input) => (typeof input === 'object' ? input : { driver: input }) as unknown),
   v.strictObject({
-    driver: oneOf(['local', 'csi', 'in-tree']),
+    driver: choiceSchema(['local', 'csi', 'in-tree']),
     volumeBindingMode: v.optional(
-      oneOf(['WaitForFirstConsumer', 'Immediate']),
+      choiceSchema(['WaitForFirstConsumer', 'Immediate']),
       'WaitForFirstConsumer',
     ),
-    reclaimPolicy: v.optional(oneOf(['Delete', 'Retain']), 'Delete'),
+    reclaimPolicy: v.optional(choiceSchema(['Delete', 'Retain']), 'Delete'),
   }),
 );

@@ -1,46 +1,57 @@
+/** Types of the storage component. */
+
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { Micros } from '../../kernel/types';
 import type { PersistentVolume } from '../../kube/storage';
 
-/** Who makes a cluster's volumes: a provisioner of folders, a CSI driver of the cloud, or the controller-manager itself. */
+/**
+ * Provisioner names by driver: local folders, the cloud's CSI driver, or the controller manager
+ * itself.
+ */
 export const PROVISIONERS = {
   local: 'orrery.example/local-path',
   csi: 'disk.csi.orrery.example',
   'in-tree': 'kubernetes.io/gce-pd',
 } as const;
 
-/** One of those, and what the default class `standard` says. */
+/** The driver, and the settings of the default class `standard`. */
 export interface StorageSpec {
   readonly driver: keyof typeof PROVISIONERS;
   readonly volumeBindingMode: 'Immediate' | 'WaitForFirstConsumer';
   readonly reclaimPolicy: 'Delete' | 'Retain';
 }
 
-/** `storage/provisioner` or `storage/attacher`. */
+/** View model of `storage/provisioner` or `storage/attacher`. */
 export interface StorageView {
   readonly kind: 'storage';
   readonly id: string;
   readonly name: string;
   readonly status: 'running' | 'stopped' | 'paused';
-  /** As classes name it. */
+  /** The provisioner name that storage classes use. */
   readonly driver: string;
 }
 
-/** What the attach/detach controller believes, by `diskNameOf`. It keeps the volume, which may go before its disk is detached. */
-export type Places = SortedMap<{
+/**
+ * The attach/detach controller's actual state, by `getUniqueVolumeName`. It keeps the volume, which
+ * may be deleted before its disk is detached.
+ */
+export type AttachmentStates = SortedMap<{
   readonly volume: PersistentVolume;
-  readonly nodes: SortedMap<Place>;
+  readonly nodes: SortedMap<AttachmentState>;
 }>;
 
-/** Of one disk on one node. */
-export interface Place {
-  /** After a failure nobody knows. */
+/** The state of one disk on one node. */
+export interface AttachmentState {
+  /** The attachment status; `uncertain` after a failed operation. */
   readonly is: 'absent' | 'uncertain' | 'attached';
   readonly doing: 'attach' | 'detach' | null;
-  /** When it gives up what it is doing, or tries again what has failed. */
+  /**
+   * When the current operation times out, or when the failed one is retried. `failed` holds that
+   * operation and its backoff.
+   */
   readonly until: Micros;
   readonly failed: { readonly operation: 'attach' | 'detach'; readonly wait: Micros } | null;
-  /** Since when no pod there needs it; null = one does. */
+  /** Since when no pod on the node has needed the disk; null = one does. */
   readonly unwantedSince: Micros | null;
   readonly isMounted: boolean;
   readonly isRefusalTold: boolean;

@@ -1,100 +1,122 @@
-import type { Values } from '../../components/explanation';
-import { filterFor } from '../../components/scheduler/sim/algorithm';
-import { untolerated } from '../../components/scheduler/sim/plugins/taintToleration';
-import type { NodeInfo, NodeReview, PluginRefusal, Review } from '../../components/scheduler/types';
-import { nearest } from '../../components/suggest';
-import { requirementsOf, selects } from '../../kube/labelSelectors';
-import { milliValueOf } from '../../kube/quantity';
+/** Finds a cause that affects all nodes alike. */
+
+import type { ExplanationValues } from '../../components/explanation';
+import { createNodeFilter } from '../../components/scheduler/sim/algorithm';
+import { findUntoleratedTaint } from '../../components/scheduler/sim/plugins/taintToleration';
+import type {
+  NodeInfo,
+  NodeReview,
+  PluginRefusal,
+  SchedulingReview,
+} from '../../components/scheduler/types';
+import { findClosestMatch } from '../../components/suggest';
+import { selectorMatches, toRequirements } from '../../kube/labelSelectors';
+import { toMilliValue } from '../../kube/quantity';
 import {
-  classOf,
-  defaultClassIn,
-  namedClassOf,
+  findDefaultClassName,
+  getExplicitStorageClass,
+  getStorageClassName,
   type PersistentVolume,
   type PersistentVolumeClaim,
   type StorageClass,
 } from '../../kube/storage';
 import type { Pod } from '../../kube/types';
-import { printAmount, shortKey } from '../refusalWords';
-import { allOf, type Dump, isListed } from './dump';
-import { yamlLines } from './dumpText';
-import { diffOf, editOf, kubectl } from './edits';
-import { recognise } from './failedLine';
-import { HURDLES, REASONS, type Recognised } from './knownReasons';
+import { formatResourceAmount, shortenLabelKey } from '../refusalWords';
+import { type Dump, filterByKind, isKindComplete } from './dump';
+import { toYamlLines } from './dumpText';
+import { createEdit, formatEditsAsDiff, formatKubectlCommand } from './edits';
+import { recognizeReason } from './failedLine';
+import { FILTER_STAGES, KNOWN_REASONS, type RecognizedReason } from './knownReasons';
 import {
-  absentLabels,
-  containersOf,
-  isNotMeantFor,
-  ownNodeOf,
-  printRule,
-  sortOfTaint,
+  classifyTaint,
+  findAbsentLabels,
+  formatRequirement,
+  getContainersWithPaths,
+  getDaemonPodNode,
+  isNodeReservedForOthers,
 } from './menders';
-import type { Search } from './remedies';
+import type { SchedulingSearch } from './remedies';
 
 /**
- * What is wrong whichever node one looks at. The smallest change for a node would only get around it: by giving up
- * the volume, the zone or the neighbour that the pod was meant to have.
+ * A problem that applies to every node. The smallest per-node change would only work around it, by
+ * giving up the volume, zone or neighbor that the pod was meant to have.
  */
-export interface Cause {
+export interface CommonCause {
   // biome-ignore format: a row
   readonly type: 'noClaim' | 'noClass' | 'unbound' | 'noVolume' | 'unfit' | 'excluded' | 'unoffered' | 'tooLarge' | 'unit' | 'nobody' | 'closed' | 'classless' | 'noLabel' | 'platform' | 'podLimit' | 'nodeGone';
-  /** What its sentences name. */
-  readonly values: Values;
-  /** To copy: a diff, a manifest or commands. */
+  /** Values for the cause's sentences. */
+  readonly values: ExplanationValues;
+  /** Text to copy: a diff, a manifest or commands. */
   readonly lines: readonly string[];
-  /** Their changes mend it, and so come first. */
+  /** Nodes whose remedies fix this cause, and so are listed first. */
   readonly nodes: readonly string[];
 }
 
-type Verdict = Pick<NodeReview, 'name' | 'refusals'>;
+type NodeRefusals = Pick<NodeReview, 'name' | 'refusals'>;
 
-/** Of a pod that all nodes refuse; null = each has its own reasons. */
-export function causeOf(dump: Dump, search: Search, review: Review): Cause | null {
+/**
+ * Returns the common cause for a pod that all nodes reject, or null if each node has its own
+ * reasons.
+ */
+export function findCommonCause(
+  dump: Dump,
+  search: SchedulingSearch,
+  review: SchedulingReview,
+): CommonCause | null {
   const { nodes } = review;
-  if (review.refused !== null) return ofClaim(dump, search.pod, review.refused);
-  if (nodes.every((one) => says(one, 'enforced'))) return cause('excluded', {});
-  const own = ownNodeOf(search.pod);
-  if (own !== '') return ofOwnNode(own, nodes);
+  if (review.refused !== null) return findClaimCause(dump, search.pod, review.refused);
+  if (nodes.every((item) => hasReason(item, 'enforced'))) return createCause('excluded', {});
+  const pinnedNode = getDaemonPodNode(search.pod);
+  if (pinnedNode !== '') return findPinnedNodeCause(pinnedNode, nodes);
   return (
-    ofVolume(dump, review) ??
-    ofSize(review) ??
-    ofLabel(search) ??
-    ofCompany(search, nodes) ??
-    ofClosed(search, nodes)
+    findVolumeCause(dump, review) ??
+    findSizeCause(review) ??
+    findLabelCause(search) ??
+    findPodAffinityCause(search, nodes) ??
+    findUnavailableNodesCause(search, nodes)
   );
 }
 
-function cause(type: Cause['type'], values: Values, lines: readonly string[] = []): Cause {
+function createCause(
+  type: CommonCause['type'],
+  values: ExplanationValues,
+  lines: readonly string[] = [],
+): CommonCause {
   return { type, values, lines, nodes: [] };
 }
 
-function says({ refusals }: Verdict, id: Recognised['id']): boolean {
-  return refusals.some(({ reasons }) => reasons.some((one) => recognise(one).id === id));
+function hasReason({ refusals }: NodeRefusals, id: RecognizedReason['id']): boolean {
+  return refusals.some(({ reasons }) => reasons.some((item) => recognizeReason(item).id === id));
 }
 
-function operandsOf({ refusals }: Verdict, plugin: string): readonly Values[] {
-  return refusals.find((one) => one.plugin === plugin)?.operands ?? [];
+function getOperands({ refusals }: NodeRefusals, plugin: string): readonly ExplanationValues[] {
+  return refusals.find((item) => item.plugin === plugin)?.operands ?? [];
 }
 
-/** A headline has room for three. */
-export function few(names: readonly string[]): string {
+/** A headline fits three names. */
+export function formatFirstFew(names: readonly string[]): string {
   return [...names.slice(0, 3), ...(names.length > 3 ? ['…'] : [])].join(', ');
 }
 
-function describing({ metadata }: Pod, claim: unknown): string {
-  return kubectl('describe', 'pvc', '-n', metadata.namespace ?? '', String(claim));
+function buildDescribeClaimCommand({ metadata }: Pod, claim: unknown): string {
+  return formatKubectlCommand('describe', 'pvc', '-n', metadata.namespace ?? '', String(claim));
 }
 
-function ofClaim(dump: Dump, pod: Pod, { reasons, operands }: PluginRefusal): Cause | null {
-  const { id, name } = recognise(reasons.join());
-  const classes = allOf<StorageClass>(dump.objects, 'StorageClass');
+function findClaimCause(
+  dump: Dump,
+  pod: Pod,
+  { reasons, operands }: PluginRefusal,
+): CommonCause | null {
+  const { id, name } = recognizeReason(reasons.join());
+  const classes = filterByKind<StorageClass>(dump.objects, 'StorageClass');
   const names = classes.map(({ metadata }) => metadata.name);
-  const usual = defaultClassIn(classes) ?? (names.length === 1 ? names[0] : undefined);
+  const defaultClass = findDefaultClassName(classes) ?? (names.length === 1 ? names[0] : undefined);
   const { namespace = '' } = pod.metadata;
   if (id === 'noClaim') {
     const spec = {
       accessModes: ['ReadWriteOnce'],
       resources: { requests: { storage: '1Gi' } },
-      ...(usual && { storageClassName: usual }),
+      ...(defaultClass && { storageClassName: defaultClass }),
     };
     const manifest = {
       apiVersion: 'v1',
@@ -102,227 +124,278 @@ function ofClaim(dump: Dump, pod: Pod, { reasons, operands }: PluginRefusal): Ca
       metadata: { name, namespace },
       spec,
     };
-    return cause('noClaim', { claim: name, namespace }, yamlLines(manifest));
+    return createCause('noClaim', { claim: name, namespace }, toYamlLines(manifest));
   }
   if (id !== 'unbound') return null;
   const values = operands.find(({ why }) => why === 'noClass') ?? operands[0] ?? {};
-  const look = [describing(pod, values.claim)];
-  const claim = allOf<PersistentVolumeClaim>(dump.objects, 'PersistentVolumeClaim').find(
+  const describeCommands = [buildDescribeClaimCommand(pod, values.claim)];
+  const claim = filterByKind<PersistentVolumeClaim>(dump.objects, 'PersistentVolumeClaim').find(
     ({ metadata }) => metadata.name === values.claim && metadata.namespace === namespace,
   );
-  // A default class would have been written into the claim, since 1.26 also afterwards.
+  // A default class would have been written into the claim, since 1.26 even retroactively.
   if (
     claim &&
     !claim.spec.volumeName &&
-    namedClassOf(claim) === undefined &&
-    !defaultClassIn(classes)
+    getExplicitStorageClass(claim) === undefined &&
+    !findDefaultClassName(classes)
   )
-    return cause(
+    return createCause(
       'classless',
-      { ...values, others: few(names) },
-      usual
-        ? diffOf([editOf(claim, ['spec', 'storageClassName'], usual)])
-        : [kubectl('get', 'sc'), ...look],
+      { ...values, others: formatFirstFew(names) },
+      defaultClass
+        ? formatEditsAsDiff([createEdit(claim, ['spec', 'storageClassName'], defaultClass)])
+        : [formatKubectlCommand('get', 'sc'), ...describeCommands],
     );
-  // Volumes that are made by hand may share a class that is only a name.
+  // Manually created volumes may share a class name that has no StorageClass.
   if (
     values.why !== 'noClass' ||
-    !isListed(dump, 'StorageClass') ||
-    hasVolumeOf(dump, values.class)
+    !isKindComplete(dump, 'StorageClass') ||
+    hasVolumeOfClass(dump, values.class)
   )
-    return cause('unbound', values, look);
-  const to = nearest(String(values.class), names) ?? usual;
+    return createCause('unbound', values, describeCommands);
+  const suggestedClass = findClosestMatch(String(values.class), names) ?? defaultClass;
   const edit = {
     kind: 'PersistentVolumeClaim',
     key: `${namespace}/${values.claim}`,
     path: ['spec', 'storageClassName'],
     from: values.class,
-    to,
+    to: suggestedClass,
   };
-  return cause('noClass', { ...values, others: few(names) }, to ? diffOf([edit]) : look);
+  return createCause(
+    'noClass',
+    { ...values, others: formatFirstFew(names) },
+    suggestedClass ? formatEditsAsDiff([edit]) : describeCommands,
+  );
 }
 
-function hasVolumeOf({ objects }: Dump, name: unknown): boolean {
-  return allOf<PersistentVolume>(objects, 'PersistentVolume').some((one) => classOf(one) === name);
+function hasVolumeOfClass({ objects }: Dump, name: unknown): boolean {
+  return filterByKind<PersistentVolume>(objects, 'PersistentVolume').some(
+    (item) => getStorageClassName(item) === name,
+  );
 }
 
-/** An operand whose `field` each node has among its own. */
-function shared(lists: readonly (readonly Values[])[], field: string): Values | undefined {
+/** Returns an operand whose `field` value appears in every node's list. */
+function findSharedOperand(
+  lists: readonly (readonly ExplanationValues[])[],
+  field: string,
+): ExplanationValues | undefined {
   return lists[0]?.find((first) =>
-    lists.every((list) => list.some((one) => one[field] === first[field])),
+    lists.every((list) => list.some((item) => item[field] === first[field])),
   );
 }
 
-function ofVolume(dump: Dump, { pod, nodes }: Review): Cause | null {
-  const unmet = nodes.map((one) =>
-    operandsOf(one, 'VolumeBinding').filter(({ why }) => why === 'noVolume' || why === 'unfit'),
+function findVolumeCause(dump: Dump, { pod, nodes }: SchedulingReview): CommonCause | null {
+  const unmet = nodes.map((item) =>
+    getOperands(item, 'VolumeBinding').filter(({ why }) => why === 'noVolume' || why === 'unfit'),
   );
-  const values = shared(unmet, 'claim');
+  const values = findSharedOperand(unmet, 'claim');
   if (values === undefined) return null;
-  const size = printAmount('memory', Number(values.request));
-  const lines = [kubectl('get', 'pv'), describing(pod, values.claim)];
-  return cause(hasVolumeOf(dump, values.class) ? 'unfit' : 'noVolume', { ...values, size }, lines);
+  const size = formatResourceAmount('memory', Number(values.request));
+  const lines = [formatKubectlCommand('get', 'pv'), buildDescribeClaimCommand(pod, values.claim)];
+  return createCause(
+    hasVolumeOfClass(dump, values.class) ? 'unfit' : 'noVolume',
+    { ...values, size },
+    lines,
+  );
 }
 
-function ofOwnNode(node: string, nodes: readonly Verdict[]): Cause | null {
-  const own = nodes.find(({ name }) => name === node);
-  if (own === undefined) return cause('nodeGone', { node });
-  const full = operandsOf(own, 'NodeResourcesFit').find(({ resource }) => resource === 'pods');
-  return full ? cause('podLimit', { node, most: Number(full.allocatable) }) : null;
+function findPinnedNodeCause(node: string, nodes: readonly NodeRefusals[]): CommonCause | null {
+  const pinned = nodes.find(({ name }) => name === node);
+  if (pinned === undefined) return createCause('nodeGone', { node });
+  const full = getOperands(pinned, 'NodeResourcesFit').find(({ resource }) => resource === 'pods');
+  return full ? createCause('podLimit', { node, most: Number(full.allocatable) }) : null;
 }
 
-function ofLabel({ pod, snapshot }: Search): Cause | null {
-  const [absent] = absentLabels(pod, snapshot);
+function findLabelCause({ pod, snapshot }: SchedulingSearch): CommonCause | null {
+  const [absent] = findAbsentLabels(pod, snapshot);
   if (absent === undefined) return null;
-  const { key, values, there, isPlatform, near } = absent;
-  const said = {
-    key: shortKey(key),
+  const { key, values, existingValues, isPlatform, near: nearValue } = absent;
+  const causeValues = {
+    key: shortenLabelKey(key),
     value: values.join('|'),
-    others: few(there),
-    near: near ?? '',
+    others: formatFirstFew(existingValues),
+    near: nearValue ?? '',
   };
   return {
-    ...cause(isPlatform && there.length > 0 ? 'platform' : 'noLabel', said),
+    ...createCause(isPlatform && existingValues.length > 0 ? 'platform' : 'noLabel', causeValues),
     nodes: snapshot.order.filter(
-      (name) => near && snapshot.nodes.get(name)?.node?.metadata.labels?.[key] === near,
+      (name) => nearValue && snapshot.nodes.get(name)?.node?.metadata.labels?.[key] === nearValue,
     ),
   };
 }
 
-/** A request that none of them could meet even when empty. */
-function beyondAll(nodes: readonly Verdict[]): Values | undefined {
-  const beyond = nodes.map((one) =>
-    operandsOf(one, 'NodeResourcesFit').filter(
+/** Returns a request that no node could satisfy even when empty. */
+function findOversizedRequest(nodes: readonly NodeRefusals[]): ExplanationValues | undefined {
+  const oversized = nodes.map((item) =>
+    getOperands(item, 'NodeResourcesFit').filter(
       ({ request, allocatable }) => Number(request) > Number(allocatable),
     ),
   );
-  const short = shared(beyond, 'resource');
-  return short?.resource === 'pods' ? undefined : short;
+  const shortage = findSharedOperand(oversized, 'resource');
+  return shortage?.resource === 'pods' ? undefined : shortage;
 }
 
-function ofSize({ pod, nodes }: Review): Cause | null {
-  const short = beyondAll(nodes);
-  if (short === undefined) return null;
-  const resource = String(short.resource);
-  const most = Math.max(...nodes.map(({ allocatable }) => allocatable[resource] ?? 0));
+function findSizeCause({ pod, nodes }: SchedulingReview): CommonCause | null {
+  const shortage = findOversizedRequest(nodes);
+  if (shortage === undefined) return null;
+  const resource = String(shortage.resource);
+  const maxAllocatable = Math.max(...nodes.map(({ allocatable }) => allocatable[resource] ?? 0));
   const values = {
     resource: resource === 'cpu' ? 'CPU' : resource,
-    request: printAmount(resource, Number(short.request)),
-    most: printAmount(resource, most),
+    request: formatResourceAmount(resource, Number(shortage.request)),
+    most: formatResourceAmount(resource, maxAllocatable),
   };
-  if (most === 0) return cause('unoffered', values);
-  const edits = containersOf(pod).flatMap(({ container, path }) => {
-    const cores = milliValueOf(container.resources?.requests?.cpu) / 1_000;
-    // 8 or 64 cores may well be meant; 50, 250 and 500 are how thousandths are written.
-    const isSlip = resource === 'cpu' && cores % 50 === 0 && cores <= most && cores * 1_000 > most;
-    return isSlip ? editOf(pod, [...path, 'resources', 'requests', 'cpu'], `${cores}m`) : [];
+  if (maxAllocatable === 0) return createCause('unoffered', values);
+  const edits = getContainersWithPaths(pod).flatMap(({ container, path }) => {
+    const cores = toMilliValue(container.resources?.requests?.cpu) / 1_000;
+    // 8 or 64 cores may be intended, but 50, 250 and 500 are typical millicore values.
+    const isMissingUnit =
+      resource === 'cpu' &&
+      cores % 50 === 0 &&
+      cores <= maxAllocatable &&
+      cores * 1_000 > maxAllocatable;
+    return isMissingUnit
+      ? createEdit(pod, [...path, 'resources', 'requests', 'cpu'], `${cores}m`)
+      : [];
   });
   return edits[0]
-    ? cause('unit', { ...values, meant: String(edits[0].to) }, diffOf(edits))
-    : cause('tooLarge', values);
+    ? createCause('unit', { ...values, meant: String(edits[0].to) }, formatEditsAsDiff(edits))
+    : createCause('tooLarge', values);
 }
 
-function ofCompany({ pod, snapshot }: Search, nodes: readonly Verdict[]): Cause | null {
-  if (!nodes.every((one) => says(one, 'seeks'))) return null;
+function findPodAffinityCause(
+  { pod, snapshot }: SchedulingSearch,
+  nodes: readonly NodeRefusals[],
+): CommonCause | null {
+  if (!nodes.every((item) => hasReason(item, 'seeks'))) return null;
   const placed = [...snapshot.nodes.values()].flatMap(({ pods }) => pods);
   const terms =
     pod.spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
   for (const { labelSelector, namespaces = [], namespaceSelector } of terms) {
-    // A pod that seeks its own sort may be the first: then something else is amiss.
-    if (labelSelector === undefined || selects(labelSelector, pod.metadata.labels)) continue;
-    const within = namespaces.length > 0 ? namespaces : [pod.metadata.namespace ?? ''];
-    const found = placed.filter(({ metadata }) => selects(labelSelector, metadata.labels));
+    // A pod whose affinity matches itself may be the first of its kind, so something else is wrong.
+    if (labelSelector === undefined || selectorMatches(labelSelector, pod.metadata.labels))
+      continue;
+    const searchedNamespaces = namespaces.length > 0 ? namespaces : [pod.metadata.namespace ?? ''];
+    const matching = placed.filter(({ metadata }) =>
+      selectorMatches(labelSelector, metadata.labels),
+    );
     if (
-      found.some(({ metadata }) => namespaceSelector || within.includes(metadata.namespace ?? ''))
+      matching.some(
+        ({ metadata }) =>
+          namespaceSelector || searchedNamespaces.includes(metadata.namespace ?? ''),
+      )
     )
       continue;
-    const label = requirementsOf(labelSelector).map((rule) =>
+    const label = toRequirements(labelSelector).map((rule) =>
       rule.operator === 'In' && rule.values?.length === 1
         ? `${rule.key}=${rule.values[0]}`
-        : printRule(rule),
+        : formatRequirement(rule),
     );
     if (label.length > 0)
-      return cause('nobody', { label: few(label), namespace: found.length > 0 ? few(within) : '' });
+      return createCause('nobody', {
+        label: formatFirstFew(label),
+        namespace: matching.length > 0 ? formatFirstFew(searchedNamespaces) : '',
+      });
   }
   return null;
 }
 
-function taintAgainst({ pod, snapshot }: Search, { name, refusals }: Verdict) {
+function findBlockingTaint({ pod, snapshot }: SchedulingSearch, { name, refusals }: NodeRefusals) {
   const info = snapshot.nodes.get(name);
   const taint =
     refusals.some(({ plugin }) => plugin === 'TaintToleration') &&
     info?.node &&
-    untolerated(pod, info.node);
+    findUntoleratedTaint(pod, info.node);
   return taint
-    ? { key: taint.key, sort: sortOfTaint(taint), isForOthers: isNotMeantFor(pod, taint, info) }
+    ? {
+        key: taint.key,
+        reason: classifyTaint(taint),
+        isForOthers: isNodeReservedForOthers(pod, taint, info),
+      }
     : null;
 }
 
-/** All nodes that its selector and its volumes leave are out of service. */
-function ofClosed(search: Search, nodes: readonly Verdict[]): Cause | null {
+/** Checks whether all nodes that the pod's selector and volumes allow are out of service. */
+function findUnavailableNodesCause(
+  search: SchedulingSearch,
+  nodes: readonly NodeRefusals[],
+): CommonCause | null {
   const accepted = nodes.filter(
     ({ refusals }) =>
       !refusals.some(({ plugin }) => /^(NodeAffinity|VolumeBinding|VolumeZone)$/.test(plugin)),
   );
-  const told: string[] = [];
-  for (const one of accepted) {
-    const taint = taintAgainst(search, one);
-    if (taint?.sort.id === 'unwell') told.push(`${one.name} (${shortKey(taint.key)})`);
-    else if (says(one, 'cordoned')) told.push(`${one.name} (cordoned)`);
+  const descriptions: string[] = [];
+  for (const item of accepted) {
+    const taint = findBlockingTaint(search, item);
+    if (taint?.reason.id === 'unwell')
+      descriptions.push(`${item.name} (${shortenLabelKey(taint.key)})`);
+    else if (hasReason(item, 'cordoned')) descriptions.push(`${item.name} (cordoned)`);
     else return null;
   }
-  if (told.length === 0) return null;
+  if (descriptions.length === 0) return null;
   return {
-    ...cause('closed', { count: told.length, nodes: few(told) }),
+    ...createCause('closed', { count: descriptions.length, nodes: formatFirstFew(descriptions) }),
     nodes: accepted.map(({ name }) => name),
   };
 }
 
-/** What the nodes say that come nearest to taking it. For a list of pods: remedies would take too long. */
-export function glance(search: Search): { reason: Recognised | null; isTooLarge: boolean } {
+/**
+ * Returns the reason given by the nodes closest to accepting the pod. Used for pod lists, where
+ * computing remedies would take too long.
+ */
+export function getQuickDiagnosis(search: SchedulingSearch): {
+  reason: RecognizedReason | null;
+  isTooLarge: boolean;
+} {
   const { profile, pod, snapshot } = search;
   const filters = profile
     .filter(({ plugin }) => plugin.preFilter ?? plugin.filter)
-    .map((one) => filterFor([one], pod, snapshot));
+    .map((item) => createNodeFilter([item], pod, snapshot));
   const nodes = snapshot.order.map((name) => ({
     name,
-    refusals: filters.flatMap((ask) => ask(snapshot.nodes.get(name) as NodeInfo) ?? []), // the order names no others
+    refusals: filters.flatMap((runFilter) => runFilter(snapshot.nodes.get(name) as NodeInfo) ?? []), // the order contains only known nodes
   }));
-  const own = ownNodeOf(pod);
+  const pinnedNode = getDaemonPodNode(pod);
   return {
-    reason: nearestReason(
+    reason: findNearestNodeReason(
       search,
-      nodes.filter(({ name }) => own === '' || name === own),
+      nodes.filter(({ name }) => pinnedNode === '' || name === pinnedNode),
     ),
-    isTooLarge: Number(beyondAll(nodes)?.allocatable) > 0,
+    isTooLarge: Number(findOversizedRequest(nodes)?.allocatable) > 0,
   };
 }
 
-function nearestReason(search: Search, nodes: readonly Verdict[]): Recognised | null {
-  const closed = ofClosed(search, nodes)?.nodes;
-  const distances = nodes.map((one) => {
-    if (closed?.includes(one.name)) return 0;
-    const hasNone = operandsOf(one, 'NodeResourcesFit').some(
+function findNearestNodeReason(
+  search: SchedulingSearch,
+  nodes: readonly NodeRefusals[],
+): RecognizedReason | null {
+  const unavailable = findUnavailableNodesCause(search, nodes)?.nodes;
+  const distances = nodes.map((item) => {
+    if (unavailable?.includes(item.name)) return 0;
+    const hasNone = getOperands(item, 'NodeResourcesFit').some(
       ({ allocatable }) => allocatable === 0,
     );
-    const losesData = one.refusals.some(({ plugin }) => /^Volume(Binding|Zone)$/.test(plugin));
-    const resorts = [hasNone, losesData, taintAgainst(search, one)?.isForOthers].filter(Boolean);
-    return resorts.length * search.profile.length + one.refusals.length;
+    const losesData = item.refusals.some(({ plugin }) => /^Volume(Binding|Zone)$/.test(plugin));
+    const drawbacks = [hasNone, losesData, findBlockingTaint(search, item)?.isForOthers].filter(
+      Boolean,
+    );
+    return drawbacks.length * search.profile.length + item.refusals.length;
   });
-  const least = Math.min(...distances);
-  const near = nodes.filter((_, i) => distances[i] === least);
-  const all = near.flatMap(({ refusals }) => refusals[0]?.reasons ?? []);
-  // Of nodes that are as near: what is said most often by those of the right kind, else by those that come furthest.
-  const weight = (text: string) => {
-    const { hurdle, yields } = REASONS[recognise(text).id];
-    return yields
-      ? HURDLES.length + all.filter((one) => one === text).length
-      : HURDLES.indexOf(hurdle ?? 'pod');
+  const minDistance = Math.min(...distances);
+  const nearestNodes = nodes.filter((_, i) => distances[i] === minDistance);
+  const reasonTexts = nearestNodes.flatMap(({ refusals }) => refusals[0]?.reasons ?? []);
+  // Among equally close nodes, prefer the most frequent reason from nodes of the right kind, or
+  // else the reason from the latest filter.
+  const getWeight = (text: string) => {
+    const { hurdle, isFixedByEviction } = KNOWN_REASONS[recognizeReason(text).id];
+    return isFixedByEviction
+      ? FILTER_STAGES.length + reasonTexts.filter((item) => item === text).length
+      : FILTER_STAGES.indexOf(hurdle ?? 'pod');
   };
-  const [text] = [...new Set(all)].sort((a, b) => weight(b) - weight(a));
-  const speaker = near.find(({ refusals }) => refusals[0]?.reasons[0] === text);
-  const taint = speaker && taintAgainst(search, speaker);
-  // Newer releases do not say which taint it is.
-  if (taint && taint.sort.id !== 'taint') return taint.sort;
-  return text === undefined ? null : recognise(text);
+  const [text] = [...new Set(reasonTexts)].sort((a, b) => getWeight(b) - getWeight(a));
+  const rejectingNode = nearestNodes.find(({ refusals }) => refusals[0]?.reasons[0] === text);
+  const taint = rejectingNode && findBlockingTaint(search, rejectingNode);
+  // Newer releases do not name the taint in the message.
+  if (taint && taint.reason.id !== 'taint') return taint.reason;
+  return text === undefined ? null : recognizeReason(text);
 }

@@ -1,88 +1,127 @@
-import { reviewOf, snapshotFrom } from '../../components/scheduler/review';
-import { DEFAULT_SCHEDULER, schedulerNameOf } from '../../components/scheduler/schedulerConfig';
+/** Diagnoses why a pod in a cluster dump is pending. */
+
+import { buildSnapshotFromObjects, reviewScheduling } from '../../components/scheduler/review';
+import { DEFAULT_SCHEDULER, getSchedulerName } from '../../components/scheduler/schedulerConfig';
 import { findFeasibleNodes } from '../../components/scheduler/sim/algorithm';
-import { textOf } from '../../components/scheduler/sim/fitError';
-import { priorityOf } from '../../components/scheduler/sim/nodeCache';
-import { profileOf } from '../../components/scheduler/sim/profile';
-import type { Review, Snapshot } from '../../components/scheduler/types';
-import { nearest } from '../../components/suggest';
-import { keyOf } from '../../kube/api';
+import { joinMessageParts } from '../../components/scheduler/sim/fitError';
+import { getPodPriority } from '../../components/scheduler/sim/nodeCache';
+import { buildProfile } from '../../components/scheduler/sim/profile';
+import type { SchedulingReview, Snapshot } from '../../components/scheduler/types';
+import { findClosestMatch } from '../../components/suggest';
+import { getObjectKey } from '../../kube/api';
 import type { Release } from '../../kube/release';
 import {
-  claimsOf,
-  classOf,
+  getPodClaims,
+  getStorageClassName,
   type PersistentVolumeClaim,
-  SELECTED_NODE,
+  SELECTED_NODE_ANNOTATION,
   type StorageClass,
 } from '../../kube/storage';
 import { parseTime } from '../../kube/time';
 import type { Node, Pod } from '../../kube/types';
-import { type Cause, causeOf, few, glance } from './commonCause';
-import { allOf, type Dump, finished, hasLostObjects, isByHand, isListed, type Work } from './dump';
-import { readLine, recognise } from './failedLine';
-import { type Hurdle, REASONS, type Recognised } from './knownReasons';
-import { claimNameOf, ownNodeOf } from './menders';
-import { type Remedy, remediesFor, rowsOf, type Search } from './remedies';
+import {
+  type CommonCause,
+  findCommonCause,
+  formatFirstFew,
+  getQuickDiagnosis,
+} from './commonCause';
+import {
+  type Dump,
+  filterByKind,
+  hasUnreadableObjects,
+  isHandwritten,
+  isKindComplete,
+  type ProgressTask,
+  runToCompletion,
+} from './dump';
+import { parseFailedMessage, recognizeReason } from './failedLine';
+import { type FilterStage, KNOWN_REASONS, type RecognizedReason } from './knownReasons';
+import { getDaemonPodNode, getVolumeClaimName } from './menders';
+import {
+  findRemedies,
+  groupIdenticalRemedies,
+  type Remedy,
+  type SchedulingSearch,
+} from './remedies';
 
-/** Why one pod of a dump waits, or that it does not; plain data. */
+/** Why one pod of a dump is pending, or that it is not, as plain data. */
 export interface Diagnosis {
-  /** `default/web`. */
+  /** Pod key, such as `default/web`. */
   readonly key: string;
-  readonly state: PodState;
-  /** The node that it has, that is kept for it, or that it would get; '' = none, or chance decides. */
+  readonly state: DiagnosedState;
+  /**
+   * The node that the pod is bound to, is nominated for, or would get. '' if there is none or the
+   * choice is random.
+   */
   readonly node: string;
-  /** What the state is about: the gates, the scheduler's name, what the kubelet says, who leaves, the recorded reason. */
+  /**
+   * Detail of the state: the gates, the scheduler name, the kubelet's reason, the victims, or the
+   * recorded reason.
+   */
   readonly detail: string;
-  /** Of a pod that has a node: as if it came anew. */
-  readonly review: Review;
+  /** A bound pod is reviewed as if it were being scheduled again. */
+  readonly review: SchedulingReview;
   readonly feasible: readonly string[];
   readonly message: string;
-  /** Its own condition PodScheduled; null = it has none that says no. */
+  /**
+   * The message of the pod's own PodScheduled condition, or null unless that condition is False.
+   */
   readonly recorded: {
     readonly message: string;
     readonly differs: 'no' | 'inWords' | 'yes';
   } | null;
-  readonly cause: Cause | null;
-  /** Of a DaemonSet's pod, which is of use on no other; else ''. */
+  readonly cause: CommonCause | null;
+  /** The only node that a DaemonSet's pod can use, otherwise ''. */
   readonly ownNode: string;
-  /** Its recorded reason could not be checked: any change or winner would be a guess. */
+  /** The recorded reason could not be checked, so any remedy or winning node would be a guess. */
   readonly isWithheld: boolean;
-  /** It is in the cluster, and no scheduler has written a word on it. */
+  /** The pod exists in the cluster, but no scheduler has written to it. */
   readonly isUnseen: boolean;
-  /** The dump has the kinds that only the long command brings: asking for that again would add nothing. */
+  /**
+   * The dump has the kinds that only the long command fetches, so suggesting that command would add
+   * nothing.
+   */
   readonly isFullDump: boolean;
-  /** The smallest first; nodes that need the same share a row. */
+  /** Smallest first. Nodes that need the same remedy share a row. */
   readonly remedies: readonly (readonly Remedy[])[];
-  readonly gaps: readonly Gap[];
-  /** None of them can hide a refusal. */
+  readonly gaps: readonly DumpGap[];
+  /** Whether no gap can hide a rejection. */
   readonly isCertain: boolean;
-  /** Replicas that its manifest asks for; null = it is no such manifest. */
+  /**
+   * Replicas that the pod's workload manifest requests, or null if it is not from such a manifest.
+   */
   readonly wanted: number | null;
 }
 
-export type PodState =
+export type DiagnosedState =
   | 'unschedulable'
   | 'fits'
-  /** Nothing here refuses it, but its own condition does, for a reason that could not be checked. */
+  /**
+   * No filter rejects the pod here, but its own condition does, for a reason that could not be
+   * checked.
+   */
   | 'refused'
-  /** It has waited, and no scheduler has looked at it. */
+  /** The pod has waited, and no scheduler has looked at it. */
   | 'unseen'
-  /** Others would have to leave for it, or were told to. */
+  /** Other pods would have to be preempted for it, or already are. */
   | 'preempts'
   | 'nominated'
   | 'gated'
-  /** It names a scheduler of which the dump shows no trace, or one that is at work by rules of its own. */
+  /**
+   * The pod names a scheduler that the dump shows no trace of, or one that is active with unknown
+   * rules.
+   */
   | 'noScheduler'
   | 'otherScheduler'
   | 'noNodes'
-  /** Pending, although it has a node. */
+  /** Pending although it has a node. */
   | 'starting'
   | 'placed'
   | 'ended'
   | 'deleted';
 
-/** What could not be checked. */
-export type Gap =
+/** Something that the dump does not allow checking. */
+export type DumpGap =
   | 'volumes'
   | 'ownClaims'
   | 'attach'
@@ -96,191 +135,227 @@ export type Gap =
   | 'budgets'
   | 'owners'
   | 'release';
-/** These change which node is taken or who leaves it, or the words; the others may hide a refusal. */
-const HARMLESS: readonly Gap[] = ['budgets', 'owners', 'release'];
+/**
+ * These gaps affect only the chosen node, the victims or the wording. All others may hide a
+ * rejection.
+ */
+const HARMLESS_GAPS: readonly DumpGap[] = ['budgets', 'owners', 'release'];
 
-const USUAL_RELEASE: Release = { minor: 34, patch: 9, featureGates: {} };
+const DEFAULT_RELEASE: Release = { minor: 34, patch: 9, featureGates: {} };
 
-export function releaseIn(dump: Dump): Release {
-  return dump.release ?? USUAL_RELEASE;
+export function getDumpRelease(dump: Dump): Release {
+  return dump.release ?? DEFAULT_RELEASE;
 }
 
-/** Its pods, and those that its workloads would make. */
-export function podsIn({ objects, templates }: Dump): readonly Pod[] {
-  return [...allOf<Pod>(objects, 'Pod'), ...templates.map(({ pod }) => pod)];
+/** Returns the dump's pods, and those that its workloads would create. */
+export function getDumpPods({ objects, templates }: Dump): readonly Pod[] {
+  return [...filterByKind<Pod>(objects, 'Pod'), ...templates.map(({ pod }) => pod)];
 }
 
-/** By `web`, `shop/web`, `pod/web` or `deployment/web`; else the keys of those that may be meant. */
-export function findPod(dump: Dump, written: string): Pod | string[] {
-  const pods = podsIn(dump);
-  const name = written
-    .replace(/(^|\/)(pods?|po)\//, '$1')
-    .replace(/(^|\/)deploy\//, '$1deployment/');
-  const bare = ({ metadata }: Pod) => metadata.name.replace(/.*\//, '');
-  const ways: readonly ((pod: Pod) => boolean)[] = [
-    (pod) => keyOf(pod) === written || keyOf(pod) === name,
+/**
+ * Finds a pod by `web`, `shop/web`, `pod/web` or `deployment/web`. Without a unique match, returns
+ * the keys of likely candidates.
+ */
+export function findPod(dump: Dump, query: string): Pod | string[] {
+  const pods = getDumpPods(dump);
+  const name = query.replace(/(^|\/)(pods?|po)\//, '$1').replace(/(^|\/)deploy\//, '$1deployment/');
+  const getBareName = ({ metadata }: Pod) => metadata.name.replace(/.*\//, '');
+  const matchers: readonly ((pod: Pod) => boolean)[] = [
+    (pod) => getObjectKey(pod) === query || getObjectKey(pod) === name,
     (pod) => pod.metadata.name === name,
-    (pod) => bare(pod) === name || `${pod.metadata.namespace}/${bare(pod)}` === name,
+    (pod) => getBareName(pod) === name || `${pod.metadata.namespace}/${getBareName(pod)}` === name,
   ];
-  for (const way of ways) {
-    const [first, ...others] = pods.filter(way);
-    if (first !== undefined) return others.length === 0 ? first : [first, ...others].map(keyOf);
+  for (const matcher of matchers) {
+    const [preferredNodes, ...others] = pods.filter(matcher);
+    if (preferredNodes !== undefined)
+      return others.length === 0 ? preferredNodes : [preferredNodes, ...others].map(getObjectKey);
   }
   const last = name.replace(/.*\//, '');
-  const near = nearest(last, pods.map(bare));
-  return pods.filter((pod) => bare(pod) === near || bare(pod).includes(last)).map(keyOf);
+  const suggestion = findClosestMatch(last, pods.map(getBareName));
+  return pods
+    .filter((pod) => getBareName(pod) === suggestion || getBareName(pod).includes(last))
+    .map(getObjectKey);
 }
 
-export function diagnose(dump: Dump, pod: Pod, release = releaseIn(dump)): Diagnosis {
-  const search = searchFor(dump, pod, release);
-  return finished(withRemedies(examine(dump, pod, search), search));
+export function diagnose(dump: Dump, pod: Pod, release = getDumpRelease(dump)): Diagnosis {
+  const search = buildSearch(dump, pod, release);
+  return runToCompletion(withRemedies(diagnoseWithoutRemedies(dump, pod, search), search));
 }
 
-export function* withRemedies(found: Diagnosis, search: Search): Work<Diagnosis> {
-  if (found.isWithheld) return found;
-  const remedies = yield* remediesFor(search, found.review);
-  const first = new Set(found.cause?.nodes);
-  const rank = ({ node, stuck }: Remedy) => Number(stuck !== null || !first.has(node));
-  return { ...found, remedies: rowsOf(remedies.toSorted((a, b) => rank(a) - rank(b))) };
+export function* withRemedies(
+  diagnosis: Diagnosis,
+  search: SchedulingSearch,
+): ProgressTask<Diagnosis> {
+  if (diagnosis.isWithheld) return diagnosis;
+  const remedies = yield* findRemedies(search, diagnosis.review);
+  const preferredNodes = new Set(diagnosis.cause?.nodes);
+  const rank = ({ node, stuck }: Remedy) => Number(stuck !== null || !preferredNodes.has(node));
+  return {
+    ...diagnosis,
+    remedies: groupIdenticalRemedies(remedies.toSorted((a, b) => rank(a) - rank(b))),
+  };
 }
 
-/** All but the remedies, which take many times as long. */
-export function examine(dump: Dump, pod: Pod, search: Search): Diagnosis {
-  const review = reviewOf(search.profile, search.pod, search.snapshot);
+/** Computes everything except the remedies, which take many times longer. */
+export function diagnoseWithoutRemedies(dump: Dump, pod: Pod, search: SchedulingSearch): Diagnosis {
+  const review = reviewScheduling(search.profile, search.pod, search.snapshot);
   const feasible = review.nodes
     .filter(({ refusals }) => refusals.length === 0)
     .map(({ name }) => name);
-  const gaps = gapsOf(dump, pod, search, review);
-  const unchecked = feasible.length > 0 ? uncheckedReason(dump, pod, gaps) : undefined;
-  const state = evidentState(dump, pod) ?? (unchecked ? 'refused' : searchedState(pod, review));
-  // Nodes that were not dumped are no nodes that do not exist.
-  const message = review.nodes.length === 0 ? '' : textOf(review.wording);
-  const said = recordedOf(pod);
-  const promised = state === 'nominated' ? pod.status.nominatedNodeName : review.preemption?.node;
+  const gaps = findGaps(dump, pod, search, review);
+  const unchecked = feasible.length > 0 ? findUncheckedReason(dump, pod, gaps) : undefined;
+  const state =
+    getStateWithoutSearch(dump, pod) ?? (unchecked ? 'refused' : getStateFromReview(pod, review));
+  // A dump without nodes does not mean that the cluster has none.
+  const message = review.nodes.length === 0 ? '' : joinMessageParts(review.wording);
+  const recordedMessage = getRecordedMessage(pod);
+  const nominatedNode =
+    state === 'nominated' ? pod.status.nominatedNodeName : review.preemption?.node;
   const isWithheld =
     state === 'refused' ||
     (state === 'unschedulable' &&
       gaps.includes('volumes') &&
-      recordedReasons(pod).some(({ id }) =>
-        HIDDEN.volumes?.some((one) => one === REASONS[id].hurdle),
+      getRecordedReasons(pod).some(({ id }) =>
+        STAGES_HIDDEN_BY_GAP.volumes?.some((item) => item === KNOWN_REASONS[id].hurdle),
       ));
   return {
-    key: keyOf(pod),
+    key: getObjectKey(pod),
     state,
-    node: state === 'refused' ? '' : pod.spec.nodeName || promised || review.node,
-    detail: unchecked && state === 'refused' ? unchecked.reason : detailOf(dump, pod, state),
+    node: state === 'refused' ? '' : pod.spec.nodeName || nominatedNode || review.node,
+    detail: unchecked && state === 'refused' ? unchecked.reason : getStateDetail(dump, pod, state),
     review: isWithheld
       ? {
           ...review,
           node: '',
           tied: [],
-          nodes: review.nodes.map((one) => ({ ...one, score: null })),
+          nodes: review.nodes.map((item) => ({ ...item, score: null })),
         }
       : review,
-    ownNode: ownNodeOf(pod),
+    ownNode: getDaemonPodNode(pod),
     isWithheld,
     feasible,
     message,
     recorded:
-      said === '' || state === 'gated' ? null : { message: said, differs: compared(said, message) },
-    cause: state === 'unschedulable' ? causeOf(dump, search, review) : null,
+      recordedMessage === '' || state === 'gated'
+        ? null
+        : { message: recordedMessage, differs: compareMessages(recordedMessage, message) },
+    cause: state === 'unschedulable' ? findCommonCause(dump, search, review) : null,
     isUnseen:
       ['unseen', 'fits', 'unschedulable', 'preempts'].includes(state) && isUnseen(dump, pod),
-    // Every cluster has some of these.
+    // Every cluster has objects of these kinds.
     isFullDump: ['Namespace', 'PriorityClass', 'Service'].every((kind) => dump.kinds.has(kind)),
     remedies: [],
     gaps,
-    isCertain: gaps.every((gap) => HARMLESS.includes(gap)),
-    wanted: dump.templates.find((one) => one.pod === pod)?.wanted ?? null,
+    isCertain: gaps.every((gap) => HARMLESS_GAPS.includes(gap)),
+    wanted: dump.templates.find((item) => item.pod === pod)?.wanted ?? null,
   };
 }
 
-const snapshots = new WeakMap<Dump, Snapshot>();
+const snapshotCache = new WeakMap<Dump, Snapshot>();
 
-/** The pod as the scheduler would get it now, without the volumes of which the dump knows too little. */
-export function searchFor(dump: Dump, given: Pod, release = releaseIn(dump)): Search {
-  const { nodeName, ...spec } = checkable(dump, given).spec;
-  const profile = profileOf(release, writtenFor(dump, given));
+/**
+ * Prepares the pod as the scheduler would get it now, without the volumes that the dump cannot
+ * check.
+ */
+export function buildSearch(
+  dump: Dump,
+  original: Pod,
+  release = getDumpRelease(dump),
+): SchedulingSearch {
+  const { nodeName, ...spec } = withoutUncheckableVolumes(dump, original).spec;
+  const profile = buildProfile(release, findProfile(dump, original));
   if (nodeName) {
-    const snapshot = snapshotFrom(dump.objects.filter((one) => one !== given));
-    return { profile, release, pod: { ...given, spec, status: {} }, snapshot };
+    const snapshot = buildSnapshotFromObjects(dump.objects.filter((item) => item !== original));
+    return { profile, release, pod: { ...original, spec, status: {} }, snapshot };
   }
-  const snapshot = snapshots.get(dump) ?? snapshotFrom(dump.objects);
-  snapshots.set(dump, snapshot);
-  return { profile, release, pod: { ...given, spec }, snapshot };
+  const snapshot = snapshotCache.get(dump) ?? buildSnapshotFromObjects(dump.objects);
+  snapshotCache.set(dump, snapshot);
+  return { profile, release, pod: { ...original, spec }, snapshot };
 }
 
-function writtenFor({ profiles }: Dump, { spec }: Pod) {
-  return profiles.find((one) => schedulerNameOf(one) === spec.schedulerName);
+function findProfile({ profiles }: Dump, { spec }: Pod) {
+  return profiles.find((item) => getSchedulerName(item) === spec.schedulerName);
 }
 
-/** A claim that was not dumped is not a claim that is missing. The same pod where all can be checked. */
-export function checkable(dump: Dump, pod: Pod): Pod {
+/**
+ * A claim missing from the dump is not necessarily missing from the cluster. Returns the same pod
+ * if all volumes can be checked.
+ */
+export function withoutUncheckableVolumes(dump: Dump, pod: Pod): Pod {
   const { objects, kinds } = dump;
-  const isRecorded = (id: Recognised['id'], name = '') =>
-    recordedReasons(pod).some((one) => one.id === id && one.name === name);
+  const isRecorded = (id: RecognizedReason['id'], name = '') =>
+    getRecordedReasons(pod).some((item) => item.id === id && item.name === name);
   const isKnown = (volume: Readonly<Record<string, unknown>>) => {
-    const name = claimNameOf(pod, volume);
+    const name = getVolumeClaimName(pod, volume);
     if (name === undefined) return true;
-    const claims = allOf<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim');
-    const claim = claims.find((one) => keyOf(one) === `${pod.metadata.namespace}/${name}`);
+    const claims = filterByKind<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim');
+    const claim = claims.find((item) => getObjectKey(item) === `${pod.metadata.namespace}/${name}`);
     if (claim === undefined)
       return (
         isRecorded('noClaim', name) ||
-        (isListed(dump, 'PersistentVolumeClaim') && !('ephemeral' in volume && isByHand(pod)))
+        (isKindComplete(dump, 'PersistentVolumeClaim') &&
+          !('ephemeral' in volume && isHandwritten(pod)))
       );
-    const named = (kind: string, own: string) =>
-      objects.find((one) => one.kind === kind && one.metadata.name === own);
+    const findNamed = (kind: string, objectName: string) =>
+      objects.find((item) => item.kind === kind && item.metadata.name === objectName);
     const { volumeName } = claim.spec;
     if (volumeName)
       return (
-        isListed(dump, 'PersistentVolume') || named('PersistentVolume', volumeName) !== undefined
+        isKindComplete(dump, 'PersistentVolume') ||
+        findNamed('PersistentVolume', volumeName) !== undefined
       );
-    const own = named('StorageClass', classOf(claim)) as StorageClass | undefined;
-    // No controller has had its chance with a claim that was written by hand.
-    if (own?.volumeBindingMode !== 'WaitForFirstConsumer')
+    const storageClass = findNamed('StorageClass', getStorageClassName(claim)) as
+      | StorageClass
+      | undefined;
+    // No controller has processed a handwritten claim yet.
+    if (storageClass?.volumeBindingMode !== 'WaitForFirstConsumer')
       return (
-        !isByHand(claim) &&
-        (own !== undefined ||
-          classOf(claim) === '' ||
-          isListed(dump, 'StorageClass') ||
+        !isHandwritten(claim) &&
+        (storageClass !== undefined ||
+          getStorageClassName(claim) === '' ||
+          isKindComplete(dump, 'StorageClass') ||
           isRecorded('unbound'))
       );
-    if (own.provisioner !== 'kubernetes.io/no-provisioner' || kinds.has('PersistentVolume'))
+    if (
+      storageClass.provisioner !== 'kubernetes.io/no-provisioner' ||
+      kinds.has('PersistentVolume')
+    )
       return true;
-    // kubectl prints nothing of a kind that has no objects. Who dumps claims and classes has asked for volumes too,
-    // unless a bound claim shows that there are some.
-    if (hasLostObjects(dump) || claims.some(({ status }) => status?.phase === 'Bound'))
+    // kubectl prints nothing for a kind without objects. A dump with claims and classes is assumed
+    // to include volumes, unless a bound claim shows that some are missing.
+    if (hasUnreadableObjects(dump) || claims.some(({ status }) => status?.phase === 'Bound'))
       return false;
-    return isRecorded('noVolume') || !(isByHand(claim) || isByHand(own));
+    return isRecorded('noVolume') || !(isHandwritten(claim) || isHandwritten(storageClass));
   };
   const { volumes = [] } = pod.spec;
   if (volumes.every(isKnown)) return pod;
-  const known = volumes.map((one) => (isKnown(one) ? one : { name: one.name, emptyDir: {} }));
-  return { ...pod, spec: { ...pod.spec, volumes: known } };
+  const checkedVolumes = volumes.map((item) =>
+    isKnown(item) ? item : { name: item.name, emptyDir: {} },
+  );
+  return { ...pod, spec: { ...pod.spec, volumes: checkedVolumes } };
 }
 
-function isForeign(dump: Dump, pod: Pod): boolean {
+function usesUnknownScheduler(dump: Dump, pod: Pod): boolean {
   return (
     (pod.spec.schedulerName || DEFAULT_SCHEDULER) !== DEFAULT_SCHEDULER &&
-    writtenFor(dump, pod) === undefined
+    findProfile(dump, pod) === undefined
   );
 }
 
-/** What can be told without asking a node. */
-function evidentState(dump: Dump, pod: Pod): PodState | null {
+/** Returns the state if it is evident without filtering nodes. */
+function getStateWithoutSearch(dump: Dump, pod: Pod): DiagnosedState | null {
   const { metadata, spec, status } = pod;
   if (status.phase === 'Succeeded' || status.phase === 'Failed') return 'ended';
   if (spec.nodeName) return status.phase === 'Pending' ? 'starting' : 'placed';
   if (metadata.deletionTimestamp !== undefined) return 'deleted';
   if (spec.schedulingGates !== undefined) return 'gated';
-  if (isForeign(dump, pod)) {
-    const isAtWork = allOf<Pod>(dump.objects, 'Pod').some(
-      (one) =>
-        one.spec.schedulerName === spec.schedulerName &&
-        (one.spec.nodeName || (!one.spec.schedulingGates && recordedOf(one))),
+  if (usesUnknownScheduler(dump, pod)) {
+    const isActive = filterByKind<Pod>(dump.objects, 'Pod').some(
+      (item) =>
+        item.spec.schedulerName === spec.schedulerName &&
+        (item.spec.nodeName || (!item.spec.schedulingGates && getRecordedMessage(item))),
     );
-    return isAtWork ? 'otherScheduler' : 'noScheduler';
+    return isActive ? 'otherScheduler' : 'noScheduler';
   }
   if (isUnseen(dump, pod) && hasWaited(dump, pod)) return 'unseen';
   return dump.objects.some(({ kind }) => kind === 'Node') ? null : 'noNodes';
@@ -288,41 +363,46 @@ function evidentState(dump: Dump, pod: Pod): PodState | null {
 
 function isUnseen({ objects }: Dump, pod: Pod): boolean {
   const { phase, conditions, nominatedNodeName } = pod.status;
-  if (isByHand(pod) || phase !== 'Pending' || nominatedNodeName) return false;
+  if (isHandwritten(pod) || phase !== 'Pending' || nominatedNodeName) return false;
   if (conditions?.some(({ type }) => type === 'PodScheduled')) return false;
-  // While a volume is made for it, the scheduler has written on the claim alone.
-  return !claimsOf(pod).some(({ key }) =>
-    allOf<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim').some(
-      (one) =>
-        keyOf(one) === key && !one.spec.volumeName && one.metadata.annotations?.[SELECTED_NODE],
+  // While a volume is being provisioned for the pod, the scheduler has written only to the claim.
+  return !getPodClaims(pod).some(({ key }) =>
+    filterByKind<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim').some(
+      (item) =>
+        getObjectKey(item) === key &&
+        !item.spec.volumeName &&
+        item.metadata.annotations?.[SELECTED_NODE_ANNOTATION],
     ),
   );
 }
 
-/** Our choice: twice the 15 s of the lease, after which another copy of the scheduler takes over. */
-const PATIENCE_MICROS = 30_000_000;
+/** Chosen as twice the 15 s lease duration, after which another scheduler replica takes over. */
+const UNSEEN_AFTER_MICROS = 30_000_000;
 const newestTimes = new WeakMap<Dump, number>();
 
-/** A dump does not say when it was made: not before its newest time. A deletionTimestamp may lie ahead. */
+/**
+ * A dump has no timestamp, so its latest time serves as a lower bound. deletionTimestamp is ignored
+ * because it may be in the future.
+ */
 function hasWaited(dump: Dump, pod: Pod): boolean {
   const { objects } = dump;
   const newest =
     newestTimes.get(dump) ??
     [
       ...objects.map(({ metadata }) => metadata.creationTimestamp),
-      ...allOf<Node>(objects, 'Node').flatMap(({ status }) =>
-        status.conditions?.map((one) => one.lastHeartbeatTime),
+      ...filterByKind<Node>(objects, 'Node').flatMap(({ status }) =>
+        status.conditions?.map((item) => item.lastHeartbeatTime),
       ),
-      ...allOf<Pod>(objects, 'Pod').flatMap(({ status }) =>
-        status.conditions?.map((one) => one.lastTransitionTime),
+      ...filterByKind<Pod>(objects, 'Pod').flatMap(({ status }) =>
+        status.conditions?.map((item) => item.lastTransitionTime),
       ),
-    ].reduce((most, time) => Math.max(most, parseTime(time ?? '') || 0), 0);
+    ].reduce((max, time) => Math.max(max, parseTime(time ?? '') || 0), 0);
   newestTimes.set(dump, newest);
-  return newest - parseTime(pod.metadata.creationTimestamp) >= PATIENCE_MICROS;
+  return newest - parseTime(pod.metadata.creationTimestamp) >= UNSEEN_AFTER_MICROS;
 }
 
-/** Where a gap may hide a refusal. */
-const HIDDEN: Partial<Record<Gap, readonly Hurdle[]>> = {
+/** The filter stages in which each gap may hide a rejection. */
+const STAGES_HIDDEN_BY_GAP: Partial<Record<DumpGap, readonly FilterStage[]>> = {
   volumes: ['pod', 'disks', 'attach', 'volumes', 'zone'],
   namespaces: ['company'],
   devices: ['pod', 'devices'],
@@ -330,84 +410,104 @@ const HIDDEN: Partial<Record<Gap, readonly Hurdle[]>> = {
   broken: ['ports', 'room', 'disks', 'attach', 'spread', 'company'],
 };
 
-/** A reason in the pod's own condition that this dump can neither confirm nor call past. */
-function uncheckedReason(dump: Dump, pod: Pod, gaps: readonly Gap[]) {
-  return recordedReasons(pod).find(({ id }) => {
+/** Returns a reason in the pod's own condition that this dump can neither confirm nor rule out. */
+function findUncheckedReason(dump: Dump, pod: Pod, gaps: readonly DumpGap[]) {
+  return getRecordedReasons(pod).find(({ id }) => {
     if (id === 'gated' || id === 'noNodes') return false;
     if (id === 'unknown' || id === 'storage') return true;
-    if (id === 'enforced') return writtenFor(dump, pod) === undefined;
+    if (id === 'enforced') return findProfile(dump, pod) === undefined;
     if (id === 'attach' && !dump.kinds.has('CSINode')) return true;
-    return gaps.some((gap) => HIDDEN[gap]?.some((hurdle) => hurdle === REASONS[id].hurdle));
+    return gaps.some((gap) =>
+      STAGES_HIDDEN_BY_GAP[gap]?.some((hurdle) => hurdle === KNOWN_REASONS[id].hurdle),
+    );
   });
 }
 
-/** What is no list of reasons, such as an error of binding, is one unknown reason. */
-function recordedReasons(pod: Pod): readonly (Recognised & { readonly reason: string })[] {
-  const reason = recordedOf(pod);
+/**
+ * A message that is not a list of reasons, such as a binding error, counts as one unknown reason.
+ */
+function getRecordedReasons(pod: Pod): readonly (RecognizedReason & { readonly reason: string })[] {
+  const reason = getRecordedMessage(pod);
   return reason === ''
     ? []
-    : (readLine(reason)?.fragments ?? [{ id: 'unknown', name: '', reason }]);
+    : (parseFailedMessage(reason)?.fragments ?? [{ id: 'unknown', name: '', reason }]);
 }
 
-function searchedState({ status }: Pod, { wording, preemption }: Review): PodState {
+function getStateFromReview(
+  { status }: Pod,
+  { wording, preemption }: SchedulingReview,
+): DiagnosedState {
   if (wording.length === 0) return 'fits';
   const { nominatedNodeName } = status;
-  const waits = readLine(textOf(wording))?.tail.some(({ id }) => id === 'waits');
-  if (nominatedNodeName && (waits || preemption?.node === nominatedNodeName)) return 'nominated';
+  const waitsForVictims = parseFailedMessage(joinMessageParts(wording))?.tail.some(
+    ({ id }) => id === 'waits',
+  );
+  if (nominatedNodeName && (waitsForVictims || preemption?.node === nominatedNodeName))
+    return 'nominated';
   return preemption === null ? 'unschedulable' : 'preempts';
 }
 
-function detailOf(dump: Dump, pod: Pod, state: PodState): string {
+function getStateDetail(dump: Dump, pod: Pod, state: DiagnosedState): string {
   const { spec, status } = pod;
   if (state === 'nominated') {
-    const leaving = allOf<Pod>(dump.objects, 'Pod').filter(
-      (one) =>
-        one.spec.nodeName === status.nominatedNodeName &&
-        one.metadata.deletionTimestamp !== undefined &&
-        priorityOf(one) < priorityOf(pod),
+    const terminatingVictims = filterByKind<Pod>(dump.objects, 'Pod').filter(
+      (item) =>
+        item.spec.nodeName === status.nominatedNodeName &&
+        item.metadata.deletionTimestamp !== undefined &&
+        getPodPriority(item) < getPodPriority(pod),
     );
-    return few(leaving.map(({ metadata }) => metadata.name));
+    return formatFirstFew(terminatingVictims.map(({ metadata }) => metadata.name));
   }
   if (state === 'gated') return (spec.schedulingGates ?? []).map(({ name }) => name).join(', ');
   if (state === 'noScheduler' || state === 'otherScheduler') return spec.schedulerName ?? '';
   if (state === 'ended') return status.reason ?? status.phase ?? '';
   if (state !== 'starting') return '';
-  const nodes = allOf<Node>(dump.objects, 'Node');
+  const nodes = filterByKind<Node>(dump.objects, 'Node');
   const node = nodes.find(({ metadata }) => metadata.name === spec.nodeName);
   if (node === undefined && nodes.length > 0) return `nodes "${spec.nodeName}" not found`;
-  if (node?.status.conditions?.some((one) => one.type === 'Ready' && one.status !== 'True'))
+  if (node?.status.conditions?.some((item) => item.type === 'Ready' && item.status !== 'True'))
     return 'NodeNotReady';
   const containers = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
-  return containers.find((one) => one.state.waiting?.reason)?.state.waiting?.reason ?? '';
+  return containers.find((item) => item.state.waiting?.reason)?.state.waiting?.reason ?? '';
 }
 
-function recordedOf({ status }: Pod): string {
+function getRecordedMessage({ status }: Pod): string {
   const condition = status.conditions?.find(({ type }) => type === 'PodScheduled');
   return condition?.status === 'False' ? (condition.message ?? '') : '';
 }
 
-/** Releases differ in their words: what counts is how many nodes were refused for what. */
-function compared(recorded: string, ours: string): 'no' | 'inWords' | 'yes' {
-  const gist = (message: string) => {
-    const line = readLine(message);
+/** Wording differs between releases, so compare how many nodes were rejected for each reason. */
+function compareMessages(recorded: string, computed: string): 'no' | 'inWords' | 'yes' {
+  const summarize = (message: string) => {
+    const line = parseFailedMessage(message);
     const counts = new Map<string, number>();
     for (const { id, name, count } of line?.fragments ?? []) {
-      const key = REASONS[id].hurdle === 'taints' ? 'taints' : `${id} ${name}`;
+      const key = KNOWN_REASONS[id].hurdle === 'taints' ? 'taints' : `${id} ${name}`;
       if (id !== 'company') counts.set(key, (counts.get(key) ?? 0) + (count ?? line?.nodes ?? 0));
     }
     return line === null ? message : JSON.stringify([line.nodes, [...counts].sort()]);
   };
-  return recorded === ours ? 'no' : gist(recorded) === gist(ours) ? 'inWords' : 'yes';
+  return recorded === computed
+    ? 'no'
+    : summarize(recorded) === summarize(computed)
+      ? 'inWords'
+      : 'yes';
 }
 
-function gapsOf(dump: Dump, pod: Pod, { release }: Search, review?: Review): Gap[] {
+function findGaps(
+  dump: Dump,
+  pod: Pod,
+  { release }: SchedulingSearch,
+  review?: SchedulingReview,
+): DumpGap[] {
   const { kinds, objects } = dump;
   const { spec, metadata } = pod;
-  const pods = allOf<Pod>(objects, 'Pod');
-  const isReal = allOf<Node>(objects, 'Node').some(({ status }) => status.nodeInfo?.bootID);
-  const isChecked = checkable(dump, pod) === pod;
-  const hasClaims = spec.volumes?.some((one) => claimNameOf(pod, one) !== undefined) === true;
-  const asksNamespaces = ({ spec: { affinity } }: Pod) =>
+  const pods = filterByKind<Pod>(objects, 'Pod');
+  const isReal = filterByKind<Node>(objects, 'Node').some(({ status }) => status.nodeInfo?.bootID);
+  const isChecked = withoutUncheckableVolumes(dump, pod) === pod;
+  const hasClaims =
+    spec.volumes?.some((item) => getVolumeClaimName(pod, item) !== undefined) === true;
+  const usesNamespaceLabels = ({ spec: { affinity } }: Pod) =>
     [affinity?.podAffinity, affinity?.podAntiAffinity]
       .flatMap((rules) => rules?.requiredDuringSchedulingIgnoredDuringExecution ?? [])
       .flatMap(({ namespaceSelector: { matchLabels = {}, matchExpressions = [] } = {} }) => [
@@ -415,21 +515,21 @@ function gapsOf(dump: Dump, pod: Pod, { release }: Search, review?: Review): Gap
         ...matchExpressions.map(({ key }) => key),
       ])
       .some((key) => key !== 'kubernetes.io/metadata.name');
-  const found: Readonly<Record<Gap, boolean>> = {
+  const hasGap: Readonly<Record<DumpGap, boolean>> = {
     volumes: !isChecked,
-    ownClaims: dump.templates.some((one) => one.pod === pod && one.hasOwnClaims),
+    ownClaims: dump.templates.some((item) => item.pod === pod && item.hasOwnClaims),
     attach: isChecked && hasClaims && isReal && !kinds.has('CSINode'),
-    namespaces: !kinds.has('Namespace') && [pod, ...pods].some(asksNamespaces),
+    namespaces: !kinds.has('Namespace') && [pod, ...pods].some(usesNamespaceLabels),
     devices: 'resourceClaims' in spec,
     admission:
-      isByHand(pod) &&
+      isHandwritten(pod) &&
       (Boolean(spec.runtimeClassName) ||
         (Boolean(spec.priorityClassName) && spec.priority === undefined)),
-    // A machine that was really booted has pods of kube-system, too.
-    pods: isReal && new Set(pods.map((one) => one.metadata.namespace)).size < 2,
-    broken: hasLostObjects(dump),
-    configuration: dump.configurationFaults > 0 && writtenFor(dump, pod) === undefined,
-    rules: isForeign(dump, pod),
+    // A real node also runs kube-system pods, so a single namespace means that pods are missing.
+    pods: isReal && new Set(pods.map((item) => item.metadata.namespace)).size < 2,
+    broken: hasUnreadableObjects(dump),
+    configuration: dump.configurationFaults > 0 && findProfile(dump, pod) === undefined,
+    rules: usesUnknownScheduler(dump, pod),
     budgets: review?.preemption != null && !kinds.has('PodDisruptionBudget'),
     owners:
       review?.nodes.some(({ score }) => score !== null) === true &&
@@ -438,53 +538,64 @@ function gapsOf(dump: Dump, pod: Pod, { release }: Search, review?: Review): Gap
       !(kinds.has('ReplicaSet') && kinds.has('Service')),
     release: release.minor < 32 || release.minor > 34,
   };
-  return (Object.keys(found) as Gap[]).filter((gap) => found[gap]);
+  return (Object.keys(hasGap) as DumpGap[]).filter((gap) => hasGap[gap]);
 }
 
-/** One line of the list of pods. */
-export interface Listed {
+/** One row of the pod list. */
+export interface PodListEntry {
   readonly key: string;
   readonly name: string;
   readonly isWaiting: boolean;
-  /** null = not looked into yet. */
-  readonly state: PodState | null;
-  /** What refuses it on the nearest nodes, or in its own condition. */
-  readonly reason: Recognised | null;
-  /** No node would have room even when empty. */
+  /** Null if the pod has not been diagnosed yet. */
+  readonly state: DiagnosedState | null;
+  /** The reason from the closest nodes, or from the pod's own condition. */
+  readonly reason: RecognizedReason | null;
+  /** No node could fit the pod even when empty. */
   readonly isTooLarge?: boolean;
 }
 
-/** Each costs a search; the others are looked into when they are picked. */
-const GLANCED_MOST = 40;
+/** Each quick diagnosis costs a search. Other pods are diagnosed when selected. */
+const MAX_QUICK_DIAGNOSES = 40;
 
-/** Those that wait come first, and of them those without a node. */
-export function listPods(dump: Dump): readonly Listed[] {
+/** Lists pending pods first, and among them those without a node. */
+export function listPods(dump: Dump): readonly PodListEntry[] {
   const idle = new Set(dump.templates.filter(({ wanted }) => !wanted).map(({ pod }) => pod));
-  let glanced = 0;
-  const listed = podsIn(dump).map((pod): Listed => {
-    const state = evidentState(dump, pod);
+  let diagnosedCount = 0;
+  const entries = getDumpPods(dump).map((pod): PodListEntry => {
+    const state = getStateWithoutSearch(dump, pod);
     const isWaiting =
       !idle.has(pod) && state !== 'placed' && state !== 'ended' && state !== 'deleted';
-    const line = { key: keyOf(pod), name: pod.metadata.name, isWaiting, state, reason: null };
-    if (state !== null || !isWaiting || glanced === GLANCED_MOST) return line;
-    glanced += 1;
-    const search = searchFor(dump, pod);
+    const entry = {
+      key: getObjectKey(pod),
+      name: pod.metadata.name,
+      isWaiting,
+      state,
+      reason: null,
+    };
+    if (state !== null || !isWaiting || diagnosedCount === MAX_QUICK_DIAGNOSES) return entry;
+    diagnosedCount += 1;
+    const search = buildSearch(dump, pod);
     const { feasible, refused } = findFeasibleNodes(search.profile, search.pod, search.snapshot);
     if (feasible.length > 0) {
-      const reason = uncheckedReason(dump, pod, gapsOf(dump, pod, search));
-      if (reason) return { ...line, state: 'refused', reason };
-      return { ...line, state: checkable(dump, pod) === pod ? 'fits' : null };
+      const reason = findUncheckedReason(dump, pod, findGaps(dump, pod, search));
+      if (reason) return { ...entry, state: 'refused', reason };
+      return { ...entry, state: withoutUncheckableVolumes(dump, pod) === pod ? 'fits' : null };
     }
-    if (pod.status.nominatedNodeName && examine(dump, pod, search).state === 'nominated')
-      return { ...line, state: 'nominated' };
-    const why = refused ? { reason: recognise(refused.reasons.join(', ')) } : glance(search);
-    return { ...line, state: 'unschedulable', ...why };
+    if (
+      pod.status.nominatedNodeName &&
+      diagnoseWithoutRemedies(dump, pod, search).state === 'nominated'
+    )
+      return { ...entry, state: 'nominated' };
+    const quickDiagnosis = refused
+      ? { reason: recognizeReason(refused.reasons.join(', ')) }
+      : getQuickDiagnosis(search);
+    return { ...entry, state: 'unschedulable', ...quickDiagnosis };
   });
-  const rank = ({ isWaiting, state }: Listed) =>
+  const rank = ({ isWaiting, state }: PodListEntry) =>
     isWaiting
       ? state === 'starting'
         ? 2
         : Number(state !== 'unschedulable' && state !== 'refused' && state !== 'unseen')
       : 3;
-  return listed.sort((a, b) => rank(a) - rank(b));
+  return entries.sort((a, b) => rank(a) - rank(b));
 }

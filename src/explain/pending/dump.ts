@@ -1,38 +1,62 @@
+/** Reads a cluster dump from a user's files. */
+
 import * as v from 'valibot';
 import { KINDS } from '../../components/apiserver/kinds';
 import { podKind } from '../../components/apiserver/kinds/podKind';
-import { SYSTEM_CLASSES } from '../../components/apiserver/kinds/priorityClassKind';
+import { SYSTEM_PRIORITY_CLASSES } from '../../components/apiserver/kinds/priorityClassKind';
 import { decodeAs } from '../../components/apiserver/sim/decoding';
 import {
-  EXPRESSION,
-  expressionOf,
-  type WrittenProfile,
+  EXPRESSION_PLUGIN,
+  getScoreExpression,
+  type ProfileConfig,
 } from '../../components/scheduler/schedulerConfig';
-import { faultsOfScheduler, scheduler, schedulerOf } from '../../components/scheduler/schema';
-import { keyOf } from '../../kube/api';
+import {
+  compileSchedulerSpec,
+  scheduler,
+  validateSchedulers,
+} from '../../components/scheduler/schema';
+import { getObjectKey } from '../../kube/api';
 import type { Release } from '../../kube/release';
-import { defaultClassIn, namedClassOf, type PersistentVolumeClaim } from '../../kube/storage';
+import {
+  findDefaultClassName,
+  getExplicitStorageClass,
+  type PersistentVolumeClaim,
+} from '../../kube/storage';
 import type { KubeObject, Node, Pod, PodTemplate, PriorityClass } from '../../kube/types';
-import { piecesOf, plainText } from './dumpText';
+import { normalizePastedText, splitDump } from './dumpText';
 
-/** Somebody's cluster, as far as their files tell. Objects are read by the API server's own rules. */
+/**
+ * A user's cluster, as far as their files describe it. Objects are decoded by the API server's own
+ * rules.
+ */
 export interface Dump {
   readonly objects: readonly KubeObject[];
-  /** A pod as each workload would make it, named `deployment/web`. They take no room. */
-  readonly templates: readonly Template[];
-  /** Kinds of which there is an object, or an empty list: of others nothing can be said to be missing. */
+  /**
+   * One pod per workload as it would be created, named like `deployment/web`. These pods use no
+   * resources.
+   */
+  readonly templates: readonly WorkloadTemplate[];
+  /**
+   * Kinds with at least one object or an empty list. Nothing can be said to be missing for other
+   * kinds.
+   */
   readonly kinds: ReadonlySet<string>;
-  /** Of every KubeSchedulerConfiguration. */
-  readonly profiles: readonly WrittenProfile[];
-  /** So many of the problems are those of configurations, which were dropped for them. */
+  /** Profiles of every KubeSchedulerConfiguration. */
+  readonly profiles: readonly ProfileConfig[];
+  /** How many of the problems come from configurations, which were dropped because of them. */
   readonly configurationFaults: number;
-  /** Of the newest kubelet, since none may be newer than the control plane; null = no node says it. */
+  /**
+   * Release of the newest kubelet, since none may be newer than the control plane. Null if no node
+   * reports one.
+   */
   readonly release: Release | null;
   readonly problems: readonly DumpProblem[];
 }
-export interface Template {
+export interface WorkloadTemplate {
   readonly pod: Pod;
-  /** Replicas that are still to be made; null = the workload is in the cluster already. */
+  /**
+   * Replicas that are still to be created, or null if the workload already exists in the cluster.
+   */
   readonly wanted: number | null;
   readonly hasOwnClaims: boolean;
 }
@@ -40,7 +64,7 @@ export interface DumpProblem {
   readonly file: string;
   readonly line: number;
   readonly message: string;
-  /** What stands there. */
+  /** The text at that position. */
   readonly text: string;
 }
 export interface DumpFile {
@@ -48,27 +72,30 @@ export interface DumpFile {
   readonly text: string;
 }
 
-/** Work that pauses often and says how much of it is done, from 0 to 1. */
-export type Work<T> = Generator<number, T>;
+/** A task that pauses often and yields its progress from 0 to 1. */
+export type ProgressTask<T> = Generator<number, T>;
 
-export function finished<T>(work: Work<T>): T {
+export function runToCompletion<T>(task: ProgressTask<T>): T {
   for (;;) {
-    const step = work.next();
+    const step = task.next();
     if (step.done) return step.value;
   }
 }
 
-interface Pile {
-  /** Of two with one name the later counts, so a changed manifest can be put behind a dump. */
+interface DumpAccumulator {
+  /**
+   * Of two objects with the same name the later one wins, so an edited manifest can be appended to
+   * a dump.
+   */
   readonly objects: Map<string, KubeObject>;
-  readonly templates: Map<string, Template>;
+  readonly templates: Map<string, WorkloadTemplate>;
   readonly kinds: Set<string>;
-  readonly profiles: WrittenProfile[];
+  readonly profiles: ProfileConfig[];
   configurationFaults: number;
 }
 
-export function* readDump(files: readonly DumpFile[]): Work<Dump> {
-  const pile: Pile = {
+export function* readDump(files: readonly DumpFile[]): ProgressTask<Dump> {
+  const acc: DumpAccumulator = {
     objects: new Map(),
     templates: new Map(),
     kinds: new Set(),
@@ -77,52 +104,60 @@ export function* readDump(files: readonly DumpFile[]): Work<Dump> {
   };
   const problems: DumpProblem[] = [];
   const size = files.reduce((sum, { text }) => sum + text.length, 0);
-  let before = 0;
+  let charsDone = 0;
   for (const file of files) {
-    const text = plainText(file.text);
-    const placeOf = lineCounter(text);
-    for (const piece of piecesOf(text)) {
-      const faults = 'error' in piece ? [piece.error] : take(pile, piece.value, piece.listed);
-      for (const message of faults)
-        problems.push({ file: file.name, message, ...placeOf(piece.at) });
-      yield (before + piece.at) / size;
+    const text = normalizePastedText(file.text);
+    const locate = createLineLocator(text);
+    for (const chunk of splitDump(text)) {
+      const errors = 'error' in chunk ? [chunk.error] : addValue(acc, chunk.value, chunk.listKind);
+      for (const message of errors)
+        problems.push({ file: file.name, message, ...locate(chunk.at) });
+      yield (charsDone + chunk.at) / size;
     }
-    before += file.text.length;
+    charsDone += file.text.length;
   }
-  const objects = [...pile.objects.values()];
-  const admit = admission(objects);
-  const templates = [...pile.templates.values()].map((one) => ({ ...one, pod: admit(one.pod) }));
-  const [release = null] = allOf<Node>(objects, 'Node')
-    .flatMap(({ status }) => releaseOf(status.nodeInfo?.kubeletVersion ?? '') ?? [])
+  const objects = [...acc.objects.values()];
+  const admit = createAdmitter(objects);
+  const templates = [...acc.templates.values()].map((item) => ({ ...item, pod: admit(item.pod) }));
+  const [release = null] = filterByKind<Node>(objects, 'Node')
+    .flatMap(({ status }) => parseRelease(status.nodeInfo?.kubeletVersion ?? '') ?? [])
     .sort((a, b) => b.minor - a.minor || b.patch - a.patch);
-  const named = [...objects, ...templates.map(({ pod }) => pod)];
-  const all = [...objects.map(admit), ...missingNamespaces(named, pile)];
-  return { ...pile, objects: all, templates, release, problems };
+  const namespaced = [...objects, ...templates.map(({ pod }) => pod)];
+  const admitted = [...objects.map(admit), ...createMissingNamespaces(namespaced, acc)];
+  return { ...acc, objects: admitted, templates, release, problems };
 }
 
-export function allOf<O extends KubeObject>(objects: readonly KubeObject[], kind: O['kind']): O[] {
-  return objects.filter((one): one is O => one.kind === kind);
+export function filterByKind<O extends KubeObject>(
+  objects: readonly KubeObject[],
+  kind: O['kind'],
+): O[] {
+  return objects.filter((item): item is O => item.kind === kind);
 }
 
-export function hasLostObjects({ problems, configurationFaults }: Dump): boolean {
+export function hasUnreadableObjects({ problems, configurationFaults }: Dump): boolean {
   return problems.length > configurationFaults;
 }
 
-/** Whether one that is absent does not exist. What is sought may also be what could not be read. */
-export function isListed(dump: Dump, kind: string): boolean {
-  return dump.kinds.has(kind) && !hasLostObjects(dump);
+/**
+ * Whether an absent object of this kind really does not exist. It could also be one that failed to
+ * parse.
+ */
+export function isKindComplete(dump: Dump, kind: string): boolean {
+  return dump.kinds.has(kind) && !hasUnreadableObjects(dump);
 }
 
-/** `v1.29.3-eks-ae9a62a`; without a patch, a late one. */
-export function releaseOf(version: string): Release | null {
+/**
+ * Parses a version such as `v1.29.3-eks-ae9a62a`. A missing patch number defaults to a late one.
+ */
+export function parseRelease(version: string): Release | null {
   const [, minor, patch = 9] = /^v?1\.(\d\d)(?:\.(\d\d?))?(?:$|[-+])/.exec(version) ?? [];
   return minor === undefined
     ? null
     : { minor: Number(minor), patch: Number(patch), featureGates: {} };
 }
 
-/** Problems come in the order of the text, nearly always: lines are counted once. */
-function lineCounter(text: string) {
+/** Problems nearly always arrive in text order, so lines are counted incrementally. */
+function createLineLocator(text: string) {
   let [line, start] = [1, 0];
   return (at: number) => {
     if (at < start) [line, start] = [1, 0];
@@ -135,12 +170,12 @@ function lineCounter(text: string) {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-function fieldsOf(value: unknown): Fields {
-  // Any object has fields of unknown types.
+function asRecord(value: unknown): Fields {
+  // Any object can be read as a record of unknown values.
   return typeof value === 'object' && value !== null ? (value as Fields) : {};
 }
 
-const WORKLOADS = [
+const WORKLOAD_KINDS = [
   'Deployment',
   'StatefulSet',
   'ReplicaSet',
@@ -148,8 +183,8 @@ const WORKLOADS = [
   'Job',
   'CronJob',
 ];
-/** What scheduling reads. All else that is pasted, such as a Secret, is dropped. */
-const ASKED = [
+/** Kinds that scheduling reads. Anything else that is pasted, such as a Secret, is dropped. */
+const RELEVANT_KINDS = [
   'Namespace',
   'Node',
   'PersistentVolumeClaim',
@@ -163,72 +198,77 @@ const ASKED = [
   'PriorityClass',
 ];
 
-/** Returns what is wrong with it. `listed`: the API's own lists name the kind once for all items. */
-function take(pile: Pile, value: unknown, listed: string, depth = 0): string[] {
+/**
+ * Adds a parsed value and returns its errors. `listKind` is needed because the API's own lists name
+ * the kind once for all items.
+ */
+function addValue(acc: DumpAccumulator, value: unknown, listKind: string, depth = 0): string[] {
   if (value == null) return [];
-  const given = fieldsOf(value);
-  const kind = typeof given.kind === 'string' ? given.kind : listed;
-  const items = Array.isArray(value) ? value : given.items;
+  const fields = asRecord(value);
+  const kind = typeof fields.kind === 'string' ? fields.kind : listKind;
+  const items = Array.isArray(value) ? value : fields.items;
   if (Array.isArray(items) && depth < 4) {
     const inner = kind.replace(/List$/, '');
-    pile.kinds.add(inner);
-    return items.flatMap((one) => take(pile, one, inner, depth + 1));
+    acc.kinds.add(inner);
+    return items.flatMap((item) => addValue(acc, item, inner, depth + 1));
   }
   if (kind === '') return ['no Kubernetes object: it has no kind'];
   if (kind === 'KubeSchedulerConfiguration') {
-    const faults = takeConfiguration(pile, given);
-    pile.configurationFaults += faults.length;
-    return faults.map((fault) => `${kind}: ${fault}`);
+    const errors = addConfiguration(acc, fields);
+    acc.configurationFaults += errors.length;
+    return errors.map((error) => `${kind}: ${error}`);
   }
-  const { managedFields: _, ...metadata } = fieldsOf(given.metadata);
+  const { managedFields: _, ...metadata } = asRecord(fields.metadata);
   const name = metadata.name ?? metadata.generateName;
-  const isWorkload = WORKLOADS.includes(kind) && metadata.ownerReferences === undefined;
-  const isAsked = ASKED.includes(kind);
-  if (!isWorkload && !isAsked) return [];
+  const isWorkload = WORKLOAD_KINDS.includes(kind) && metadata.ownerReferences === undefined;
+  const isRelevant = RELEVANT_KINDS.includes(kind);
+  if (!isWorkload && !isRelevant) return [];
   if (typeof name !== 'string' || name === '') return [`${kind}: metadata.name is missing`];
-  const whole = { ...given, metadata: { ...metadata, name } };
-  const template = isWorkload ? templateOf(kind, whole) : null;
+  const manifest = { ...fields, metadata: { ...metadata, name } };
+  const template = isWorkload ? buildTemplate(kind, manifest) : null;
   if (typeof template === 'string') return [`${kind} ${name}: ${template}`];
-  const object = isAsked ? decoded(kind, whole) : null;
+  const object = isRelevant ? decodeObject(kind, manifest) : null;
   if (typeof object === 'string') return [`${kind} ${name}: ${object}`];
-  if (template !== null) pile.templates.set(keyOf(template.pod), template);
-  if (object !== null) pile.objects.set(`${kind}/${keyOf(object)}`, object);
-  pile.kinds.add(kind);
+  if (template !== null) acc.templates.set(getObjectKey(template.pod), template);
+  if (object !== null) acc.objects.set(`${kind}/${getObjectKey(object)}`, object);
+  acc.kinds.add(kind);
   return [];
 }
 
-/** A text says why it cannot be read. */
-function decoded(name: string, given: Fields): KubeObject | string {
-  const kind = KINDS.find((one) => one.kind === name) ?? podKind;
-  const { namespace, ...rest } = fieldsOf(given.metadata);
+/** Returns the object, or an error message. */
+function decodeObject(name: string, fields: Fields): KubeObject | string {
+  const kind = KINDS.find((item) => item.kind === name) ?? podKind;
+  const { namespace, ...rest } = asRecord(fields.metadata);
   const metadata = kind.isNamespaced ? { ...rest, namespace: namespace || 'default' } : rest;
   const { apiVersion } = kind;
-  const whole = {
-    ...given,
+  const manifest = {
+    ...fields,
     apiVersion,
     kind: name,
     metadata,
-    spec: given.spec ?? {},
-    status: given.status ?? {},
+    spec: fields.spec ?? {},
+    status: fields.status ?? {},
   };
   try {
-    const { value, error } = decodeAs(name, whole);
+    const { value, error } = decodeAs(name, manifest);
     if (error !== '') return error;
-    // It was read as one, of this kind.
-    const object = kind.defaulted(value as KubeObject);
-    if (name === 'Node') return withRoom(object as Node);
+    // It was decoded as an object of this kind.
+    const object = kind.applyDefaults(value as KubeObject);
+    if (name === 'Node') return withNodeDefaults(object as Node);
     return name === 'Pod' && (object as Pod).spec.containers.length === 0
       ? 'spec.containers: Required value'
       : object;
   } catch (error) {
-    // Such as a quantity that is an object with a field `toString`.
+    // For example, a quantity given as an object with a `toString` field.
     return String(error);
   }
 }
 
-/** What the API server (SetDefaults_NodeStatus) and a kubelet would add to a node that was written by hand. */
-function withRoom(node: Node): Node {
-  if (!isByHand(node)) return node;
+/**
+ * Adds what the API server (SetDefaults_NodeStatus) and a kubelet would add to a handwritten node.
+ */
+function withNodeDefaults(node: Node): Node {
+  if (!isHandwritten(node)) return node;
   const { metadata, status } = node;
   return {
     ...node,
@@ -240,99 +280,111 @@ function withRoom(node: Node): Node {
   };
 }
 
-export function isByHand({ metadata }: KubeObject): boolean {
+export function isHandwritten({ metadata }: KubeObject): boolean {
   return metadata.uid === undefined;
 }
 
-function templateOf(kind: string, given: Fields): Template | string {
-  const { name, namespace, uid } = fieldsOf(given.metadata);
-  const outer = fieldsOf(given.spec);
-  const spec = kind === 'CronJob' ? fieldsOf(fieldsOf(outer.jobTemplate).spec) : outer;
-  const template: Partial<PodTemplate> = fieldsOf(spec.template);
+function buildTemplate(kind: string, fields: Fields): WorkloadTemplate | string {
+  const { name, namespace, uid } = asRecord(fields.metadata);
+  const outer = asRecord(fields.spec);
+  const spec = kind === 'CronJob' ? asRecord(asRecord(outer.jobTemplate).spec) : outer;
+  const template: Partial<PodTemplate> = asRecord(spec.template);
   const metadata = {
     name: `${kind.toLowerCase()}/${name}`,
     namespace,
     labels: template.metadata?.labels,
   };
-  const pod = decoded('Pod', { metadata, spec: template.spec });
+  const pod = decodeObject('Pod', { metadata, spec: template.spec });
   if (typeof pod === 'string') return pod;
   const count = spec.replicas ?? spec.parallelism;
   const wanted = uid !== undefined ? null : typeof count === 'number' ? count : 1;
   return { pod: pod as Pod, wanted, hasOwnClaims: spec.volumeClaimTemplates != null };
 }
 
-/** Of KubeSchedulerConfiguration v1 (kube-scheduler/config/v1/types.go), which is decoded strictly. */
+/**
+ * Fields of KubeSchedulerConfiguration v1 (kube-scheduler/config/v1/types.go), which is decoded
+ * strictly.
+ */
 // biome-ignore format: a row
-const SETTINGS = ['apiVersion', 'kind', 'parallelism', 'leaderElection', 'clientConnection', 'enableProfiling', 'enableContentionProfiling', 'percentageOfNodesToScore', 'podInitialBackoffSeconds', 'podMaxBackoffSeconds', 'profiles', 'extenders', 'delayCacheUntilActive'];
-const NO_START = 'kube-scheduler 1.34 would not start';
+const CONFIGURATION_FIELDS = ['apiVersion', 'kind', 'parallelism', 'leaderElection', 'clientConnection', 'enableProfiling', 'enableContentionProfiling', 'percentageOfNodesToScore', 'podInitialBackoffSeconds', 'podMaxBackoffSeconds', 'profiles', 'extenders', 'delayCacheUntilActive'];
+const WOULD_NOT_START = 'kube-scheduler 1.34 would not start';
 
-function sayIssue(issue: v.BaseIssue<unknown>): string {
+function formatIssue(issue: v.BaseIssue<unknown>): string {
   const path = v.getDotPath(issue) ?? '';
   if (issue.expected === 'never')
-    // These two are fields of the real one.
+    // These two fields exist in the real configuration.
     return /\.(args\.shape|matchLabelKeys)$/.test(path)
       ? `${path}: not modelled`
-      : `unknown field "${path}"; ${NO_START}`;
+      : `unknown field "${path}"; ${WOULD_NOT_START}`;
   const isPlugin = /(abled|pluginConfig)\.\d+\.name$/.test(path) && typeof issue.input === 'string';
   return `${path}: ${isPlugin ? `${issue.received} is not known here` : issue.message}`;
 }
 
-function takeConfiguration(pile: Pile, given: Fields): string[] {
-  const { apiVersion, profiles, percentageOfNodesToScore } = given;
+function addConfiguration(acc: DumpAccumulator, fields: Fields): string[] {
+  const { apiVersion, profiles, percentageOfNodesToScore } = fields;
   if (typeof apiVersion === 'string' && apiVersion !== 'kubescheduler.config.k8s.io/v1')
     return [
-      `no kind "KubeSchedulerConfiguration" is registered for version "${apiVersion}"; ${NO_START}`,
+      `no kind "KubeSchedulerConfiguration" is registered for version "${apiVersion}"; ${WOULD_NOT_START}`,
     ];
-  const unknown = Object.keys(given).filter((field) => !SETTINGS.includes(field));
-  if (unknown.length > 0) return unknown.map((field) => `unknown field "${field}"; ${NO_START}`);
-  const say = (path: string, message: string) => `${path}: ${message}`;
-  const read = v.safeParse(scheduler, { profiles, percentageOfNodesToScore });
-  if (!read.success) return read.issues.map(sayIssue);
-  const faults = faultsOfScheduler(read.output, []);
-  const [first] = Object.values(schedulerOf(read.output).configurations);
-  if (first?.profiles.some((one) => expressionOf(one) !== undefined))
-    return [say('profiles', `kube-scheduler has no plugin ${EXPRESSION}`)];
-  if (faults.length === 0) pile.profiles.unshift(...(first?.profiles ?? []));
-  return faults.map(({ path, message }) => say(path.join('.'), message));
+  const unknown = Object.keys(fields).filter((field) => !CONFIGURATION_FIELDS.includes(field));
+  if (unknown.length > 0)
+    return unknown.map((field) => `unknown field "${field}"; ${WOULD_NOT_START}`);
+  const formatError = (path: string, message: string) => `${path}: ${message}`;
+  const result = v.safeParse(scheduler, { profiles, percentageOfNodesToScore });
+  if (!result.success) return result.issues.map(formatIssue);
+  const errors = validateSchedulers(result.output, []);
+  const [first] = Object.values(compileSchedulerSpec(result.output).configurations);
+  if (first?.profiles.some((item) => getScoreExpression(item) !== undefined))
+    return [formatError('profiles', `kube-scheduler has no plugin ${EXPRESSION_PLUGIN}`)];
+  if (errors.length === 0) acc.profiles.unshift(...(first?.profiles ?? []));
+  return errors.map(({ path, message }) => formatError(path.join('.'), message));
 }
 
-/** What creation would make of manifests that have never met an API server. */
-function admission(objects: readonly KubeObject[]) {
-  const classes = allOf<PriorityClass>(objects, 'PriorityClass');
-  const storageClassName = defaultClassIn(allOf(objects, 'StorageClass'));
-  const ofPod = (pod: Pod): Pod => {
-    const { spec } = podKind.created(pod) as Pod;
+/**
+ * Returns a function that applies admission defaults to manifests that never passed through an API
+ * server.
+ */
+function createAdmitter(objects: readonly KubeObject[]) {
+  const classes = filterByKind<PriorityClass>(objects, 'PriorityClass');
+  const storageClassName = findDefaultClassName(filterByKind(objects, 'StorageClass'));
+  const admitPod = (pod: Pod): Pod => {
+    const { spec } = podKind.prepareForCreate(pod) as Pod;
     const name = spec.priorityClassName;
-    const found: Pick<PriorityClass, 'value' | 'preemptionPolicy'> | undefined =
-      classes.find((one) => (name ? one.metadata.name === name : one.globalDefault)) ??
-      SYSTEM_CLASSES.find((one) => one.name === name);
-    if (found === undefined) return { ...pod, spec };
-    const { value: priority, preemptionPolicy = 'PreemptLowerPriority' } = found;
+    const priorityClass: Pick<PriorityClass, 'value' | 'preemptionPolicy'> | undefined =
+      classes.find((item) => (name ? item.metadata.name === name : item.globalDefault)) ??
+      SYSTEM_PRIORITY_CLASSES.find((item) => item.name === name);
+    if (priorityClass === undefined) return { ...pod, spec };
+    const { value: priority, preemptionPolicy = 'PreemptLowerPriority' } = priorityClass;
     return { ...pod, spec: { priority, preemptionPolicy, ...spec } };
   };
-  const ofClaim = (claim: PersistentVolumeClaim): PersistentVolumeClaim => {
+  const admitClaim = (claim: PersistentVolumeClaim): PersistentVolumeClaim => {
     const { metadata, spec } = claim;
     const annotations = { 'pv.kubernetes.io/bind-completed': 'yes', ...metadata.annotations };
     if (spec.volumeName) return { ...claim, metadata: { ...metadata, annotations } };
-    return storageClassName === undefined || namedClassOf(claim) !== undefined
+    return storageClassName === undefined || getExplicitStorageClass(claim) !== undefined
       ? claim
       : { ...claim, spec: { ...spec, storageClassName } };
   };
   const byKind: Readonly<Record<string, (object: never) => KubeObject>> = {
-    Pod: ofPod,
-    PersistentVolumeClaim: ofClaim,
+    Pod: admitPod,
+    PersistentVolumeClaim: admitClaim,
   };
-  // Each is given its own kind, and gives the same back.
+  // Each function receives and returns its own kind.
   return <O extends KubeObject>(object: O) =>
-    ((isByHand(object) && byKind[object.kind]?.(object as never)) || object) as O;
+    ((isHandwritten(object) && byKind[object.kind]?.(object as never)) || object) as O;
 }
 
-/** Of a namespace that was not dumped one label is known all the same: that of its name. */
-function missingNamespaces(objects: readonly KubeObject[], pile: Pile): KubeObject[] {
+/** Even for a namespace that was not dumped, the label with its name is known. */
+function createMissingNamespaces(
+  objects: readonly KubeObject[],
+  acc: DumpAccumulator,
+): KubeObject[] {
   return [...new Set(objects.flatMap(({ metadata }) => metadata.namespace ?? []))]
-    .filter((name) => !pile.objects.has(`Namespace/${name}`))
+    .filter((name) => !acc.objects.has(`Namespace/${name}`))
     .map((name) =>
-      decoded('Namespace', { metadata: { name, labels: { 'kubernetes.io/metadata.name': name } } }),
+      decodeObject('Namespace', {
+        metadata: { name, labels: { 'kubernetes.io/metadata.name': name } },
+      }),
     )
-    .filter((one) => typeof one !== 'string');
+    .filter((item) => typeof item !== 'string');
 }

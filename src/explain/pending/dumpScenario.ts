@@ -1,9 +1,15 @@
-import { SYSTEM_CLASSES } from '../../components/apiserver/kinds/priorityClassKind';
-import { DEFAULT_SCHEDULER, schedulerNameOf } from '../../components/scheduler/schedulerConfig';
-import { UNSCHEDULABLE } from '../../components/scheduler/sim/plugins/nodeUnschedulable';
-import { keyOf } from '../../kube/api';
-import { unitsOf } from '../../kube/quantity';
-import { type Release, versionOf } from '../../kube/release';
+/**
+ * Converts a dump to a scenario: its nodes, the pods on them, and then the selected pod. A scenario
+ * is shared in a URL, so it gets only what the scheduler reads: no environment variable, command,
+ * image or annotation.
+ */
+
+import { SYSTEM_PRIORITY_CLASSES } from '../../components/apiserver/kinds/priorityClassKind';
+import { DEFAULT_SCHEDULER, getSchedulerName } from '../../components/scheduler/schedulerConfig';
+import { UNSCHEDULABLE_TAINT } from '../../components/scheduler/sim/plugins/nodeUnschedulable';
+import { getObjectKey } from '../../kube/api';
+import { toWholeUnits } from '../../kube/quantity';
+import { formatReleaseVersion, type Release } from '../../kube/release';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../kube/storage';
 import type {
   Container,
@@ -13,61 +19,65 @@ import type {
   PodDisruptionBudget,
   Taint,
 } from '../../kube/types';
-import { checkable } from './diagnosis';
-import { allOf, type Dump } from './dump';
-import { claimNameOf } from './menders';
+import { withoutUncheckableVolumes } from './diagnosis';
+import { type Dump, filterByKind } from './dump';
+import { getVolumeClaimName } from './menders';
+
+/** The scenario document, or the sizes if the dump is too large to run. */
+export type DumpScenarioResult =
+  | { readonly document: object; readonly renamed: number }
+  | { readonly tooLarge: DumpSize; readonly most: DumpSize };
+type DumpSize = Readonly<Record<'nodes' | 'objects', number>>;
 
 /**
- * A dump as a scenario: its nodes, the pods on them, and then the one pod that was picked. A scenario travels in an
- * address, so it gets what the scheduler reads and nothing else: no variable, command, image or annotation.
+ * Each node is a simulated kubelet with API server and etcd traffic, and a document allows no more
+ * objects than this.
  */
-export type Runnable =
-  | { readonly document: object; readonly renamed: number }
-  | { readonly tooLarge: Size; readonly most: Size };
-type Size = Readonly<Record<'nodes' | 'objects', number>>;
+export const SCENARIO_LIMITS = { nodes: 100, objects: 500 } as const;
+/** By this time the nodes have joined and their pods exist. */
+export const POD_ARRIVAL_SECONDS = 20;
 
-/** Each node is a kubelet that talks to an API server, which writes to an etcd; a document takes no more objects. */
-export const RUN_MOST = { nodes: 100, objects: 500 } as const;
-/** Seconds: the nodes have joined by then, and their pods are there. */
-export const POD_COMES = 20;
-
-export function scenarioOf(dump: Dump, picked: Pod, release: Release): Runnable {
-  const nodes = allOf<Node>(dump.objects, 'Node');
-  const names = new Map(nodes.map(({ metadata: { name } }, i) => [name, machineName(name, i)]));
-  const placed = allOf<Pod>(dump.objects, 'Pod').filter(
-    (one) =>
-      one !== picked &&
-      names.has(one.spec.nodeName ?? '') &&
-      !/Succeeded|Failed/.test(one.status.phase ?? ''),
+export function buildScenarioFromDump(
+  dump: Dump,
+  selectedPod: Pod,
+  release: Release,
+): DumpScenarioResult {
+  const nodes = filterByKind<Node>(dump.objects, 'Node');
+  const names = new Map(nodes.map(({ metadata: { name } }, i) => [name, toHostName(name, i)]));
+  const placed = filterByKind<Pod>(dump.objects, 'Pod').filter(
+    (item) =>
+      item !== selectedPod &&
+      names.has(item.spec.nodeName ?? '') &&
+      !/Succeeded|Failed/.test(item.status.phase ?? ''),
   );
-  const pod = checkable(dump, picked);
-  const claims = (pod.spec.volumes ?? []).flatMap((one) => claimNameOf(pod, one) ?? []);
+  const pod = withoutUncheckableVolumes(dump, selectedPod);
+  const claims = (pod.spec.volumes ?? []).flatMap((item) => getVolumeClaimName(pod, item) ?? []);
   const classes = new Map(
-    [pod, ...placed].flatMap(classFor).map((one) => [one.metadata.name, one]),
+    [pod, ...placed].flatMap(getPriorityClasses).map((item) => [item.metadata.name, item]),
   );
   const objects = [
-    ...allOf(dump.objects, 'Namespace').map(headOf),
+    ...filterByKind(dump.objects, 'Namespace').map(toObjectHeader),
     ...[...classes.values()].filter(({ metadata }) => !metadata.name.startsWith('system-')),
-    ...storageFor(
+    ...getStorageObjects(
       dump,
       claims.map((name) => `${pod.metadata.namespace}/${name}`),
     ),
-    ...allOf<PodDisruptionBudget>(dump.objects, 'PodDisruptionBudget').map((one) => ({
-      ...headOf(one),
-      spec: one.spec,
+    ...filterByKind<PodDisruptionBudget>(dump.objects, 'PodDisruptionBudget').map((item) => ({
+      ...toObjectHeader(item),
+      spec: item.spec,
     })),
-    ...placed.map((one) => {
-      const { nodeAffinity: _, ...affinity } = one.spec.affinity ?? {};
-      // It is there, whatever has become of the node's labels and taints since.
-      return manifestOf(one, {
-        nodeName: names.get(one.spec.nodeName ?? ''),
+    ...placed.map((item) => {
+      const { nodeAffinity: _, ...affinity } = item.spec.affinity ?? {};
+      // The pod stays on its node, however the node's labels and taints have changed since.
+      return toPodManifest(item, {
+        nodeName: names.get(item.spec.nodeName ?? ''),
         affinity,
         tolerations: [{ operator: 'Exists' }],
       });
     }),
   ];
-  if (nodes.length > RUN_MOST.nodes || objects.length > RUN_MOST.objects)
-    return { tooLarge: { nodes: nodes.length, objects: objects.length }, most: RUN_MOST };
+  if (nodes.length > SCENARIO_LIMITS.nodes || objects.length > SCENARIO_LIMITS.objects)
+    return { tooLarge: { nodes: nodes.length, objects: objects.length }, most: SCENARIO_LIMITS };
   const {
     nodeSelector,
     affinity,
@@ -76,21 +86,24 @@ export function scenarioOf(dump: Dump, picked: Pod, release: Release): Runnable 
     schedulerName,
     schedulingGates,
   } = pod.spec;
-  const newcomer = manifestOf(pod, {
+  const pendingManifest = toPodManifest(pod, {
     ...{ nodeSelector, affinity, topologySpreadConstraints, schedulerName, schedulingGates },
-    tolerations: tolerations?.map((one) => ({ ...one, key: one.key && lastingKey(one.key) })),
+    tolerations: tolerations?.map((item) => ({
+      ...item,
+      key: item.key && toPersistentTaintKey(item.key),
+    })),
     volumes: claims.map((claimName, i) => ({
       name: `claim-${i}`,
       persistentVolumeClaim: { claimName },
     })),
   });
   const profiles = new Map(
-    [{ schedulerName: DEFAULT_SCHEDULER }, ...dump.profiles.toReversed()].map((one) => [
-      schedulerNameOf(one),
-      one,
+    [{ schedulerName: DEFAULT_SCHEDULER }, ...dump.profiles.toReversed()].map((item) => [
+      getSchedulerName(item),
+      item,
     ]),
   );
-  const { name } = newcomer.metadata;
+  const { name } = pendingManifest.metadata;
   const scenario = {
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
@@ -98,13 +111,16 @@ export function scenarioOf(dump: Dump, picked: Pod, release: Release): Runnable 
       name: 'why-pending',
       title: { en: `A node for ${name}`, ko: `${name}의 노드 찾기` },
     },
-    kubeVersion: versionOf({ ...release, minor: Math.min(35, Math.max(18, release.minor)) }),
-    until: `${POD_COMES + 40}s`,
-    poster: `${POD_COMES + 1}s`,
+    kubeVersion: formatReleaseVersion({
+      ...release,
+      minor: Math.min(35, Math.max(18, release.minor)),
+    }),
+    until: `${POD_ARRIVAL_SECONDS + 40}s`,
+    poster: `${POD_ARRIVAL_SECONDS + 1}s`,
     panels: ['scheduler'],
     cluster: {
-      nodes: nodes.map((node) => machineOf(node, names.get(node.metadata.name))),
-      // Namespaces keep their labels, but pods come without their security contexts.
+      nodes: nodes.map((node) => toScenarioNode(node, names.get(node.metadata.name))),
+      // Namespaces keep their labels, but pods lose their security contexts.
       apiserver: { flags: { 'disable-admission-plugins': 'PodSecurity' } },
       scheduler: { profiles: [...profiles.values()] },
     },
@@ -113,27 +129,27 @@ export function scenarioOf(dump: Dump, picked: Pod, release: Release): Runnable 
       ...nodes
         .filter(({ spec }) => spec.unschedulable)
         .map(({ metadata }) => ({
-          at: `${POD_COMES - 3}s`,
+          at: `${POD_ARRIVAL_SECONDS - 3}s`,
           do: 'cordon',
           node: names.get(metadata.name),
         })),
-      { at: `${POD_COMES}s`, do: 'apply', objects: [newcomer] },
+      { at: `${POD_ARRIVAL_SECONDS}s`, do: 'apply', objects: [pendingManifest] },
     ],
   };
-  // Selectors that name nodes follow their new names, and what is undefined goes.
-  const written = JSON.stringify(scenario, (_key, value) =>
+  // Rewrites selectors that name nodes to the new names, and drops undefined fields.
+  const serialized = JSON.stringify(scenario, (_key, value) =>
     value?.key === 'metadata.name'
-      ? { ...value, values: value.values?.map((one: string) => names.get(one) ?? one) }
+      ? { ...value, values: value.values?.map((item: string) => names.get(item) ?? item) }
       : value,
   );
   return {
-    document: JSON.parse(written),
+    document: JSON.parse(serialized),
     renamed: [...names].filter(([from, to]) => from !== to).length,
   };
 }
 
-/** Machines of a run have short names, and some names are those of others. */
-function machineName(name: string, i: number): string {
+/** Simulated hosts need short names, and some names are reserved. */
+function toHostName(name: string, i: number): string {
   const isTaken =
     /^(e\d|c\d|you|leader|kubectl|(apiserver|scheduler|controller-manager)(-\d)?)$/.test(name);
   if (/^[a-z][a-z0-9-]{0,31}$/.test(name) && !isTaken) return name;
@@ -143,66 +159,70 @@ function machineName(name: string, i: number): string {
     .slice(-26)}`.replace(/-+$/, '');
 }
 
-/** The run's nodes are well, and a controller would take these taints away. */
-function lastingKey(key: string): string {
-  return key === UNSCHEDULABLE.key ? key : key.replace(/^node\.kubernetes\.io\//, 'as-dumped/');
+/**
+ * The simulated nodes are healthy, so a controller would remove these taints under their real keys.
+ */
+function toPersistentTaintKey(key: string): string {
+  return key === UNSCHEDULABLE_TAINT.key
+    ? key
+    : key.replace(/^node\.kubernetes\.io\//, 'as-dumped/');
 }
 
-function machineOf({ metadata, spec, status }: Node, name: string | undefined) {
+function toScenarioNode({ metadata, spec, status }: Node, name: string | undefined) {
   const { cpu = 0, memory = 0, pods, ...resources } = status.allocatable ?? {};
   const taints = (spec.taints ?? [])
-    .filter(({ key }) => key !== UNSCHEDULABLE.key)
-    .map(({ key, value, effect }: Taint) => ({ key: lastingKey(key), value, effect }));
-  const others = { 'ephemeral-storage': 0, ...resources };
+    .filter(({ key }) => key !== UNSCHEDULABLE_TAINT.key)
+    .map(({ key, value, effect }: Taint) => ({ key: toPersistentTaintKey(key), value, effect }));
+  const otherResources = { 'ephemeral-storage': 0, ...resources };
   return {
     name,
     cpu,
     memory,
-    pods: Math.min(250, unitsOf(pods)),
-    resources: others,
-    // What a dump calls allocatable has the threshold taken off already.
-    ...(unitsOf(`${memory}`) < unitsOf('100Mi') && { eviction: { hard: {} } }),
+    pods: Math.min(250, toWholeUnits(pods)),
+    resources: otherResources,
+    // A dump's allocatable already has the eviction threshold subtracted.
+    ...(toWholeUnits(`${memory}`) < toWholeUnits('100Mi') && { eviction: { hard: {} } }),
     labels: metadata.labels,
     taints,
   };
 }
 
-function headOf({ apiVersion, kind, metadata: { name, namespace, labels } }: KubeObject) {
+function toObjectHeader({ apiVersion, kind, metadata: { name, namespace, labels } }: KubeObject) {
   return { apiVersion, kind, metadata: { name: name.replace(/.*\/|-$/g, ''), namespace, labels } };
 }
 
-function manifestOf(pod: Pod, more: object) {
+function toPodManifest(pod: Pod, extraSpec: object) {
   const { containers, initContainers, resources, overhead } = pod.spec;
-  const slim = ({ name, resources, ports, restartPolicy }: Container, i: number) => ({
+  const stripContainer = ({ name, resources, ports, restartPolicy }: Container, i: number) => ({
     name: name || `c${i}`,
     image: 'registry.k8s.io/pause:3.10',
     ...{ resources: { requests: resources?.requests, limits: resources?.limits }, restartPolicy },
     ports: ports?.filter(({ hostPort }) => hostPort),
   });
-  // Only a RuntimeClass may write an overhead. A sidecar that starts first weighs the same.
-  const extra = overhead
+  // Only a RuntimeClass may set an overhead. A sidecar that starts first adds the same request.
+  const overheadSidecar = overhead
     ? [{ name: 'pod-overhead', restartPolicy: 'Always', resources: { requests: overhead } }]
     : [];
   const spec = {
-    containers: containers.map(slim),
-    initContainers: [...extra, ...(initContainers ?? [])].map((one: Container, i) => ({
-      ...slim(one, containers.length + i),
-      ...(one.restartPolicy === undefined && { image: 'busybox', command: ['true'] }),
+    containers: containers.map(stripContainer),
+    initContainers: [...overheadSidecar, ...(initContainers ?? [])].map((item: Container, i) => ({
+      ...stripContainer(item, containers.length + i),
+      ...(item.restartPolicy === undefined && { image: 'busybox', command: ['true'] }),
     })),
     resources,
-    priorityClassName: classFor(pod)[0]?.metadata.name,
-    ...more,
+    priorityClassName: getPriorityClasses(pod)[0]?.metadata.name,
+    ...extraSpec,
   };
-  return { ...headOf(pod), spec };
+  return { ...toObjectHeader(pod), spec };
 }
 
-/** A pod cannot be given a number, only a class. */
-function classFor({ spec: { priority: value = 0, preemptionPolicy } }: Pod) {
-  const isMeek = preemptionPolicy === 'Never';
-  if (value === 0 && !isMeek) return [];
+/** A pod's priority can be set only through a PriorityClass. */
+function getPriorityClasses({ spec: { priority: value = 0, preemptionPolicy } }: Pod) {
+  const neverPreempts = preemptionPolicy === 'Never';
+  if (value === 0 && !neverPreempts) return [];
   const name =
-    SYSTEM_CLASSES.find((one) => one.value === value)?.name ??
-    `priority-${value}${isMeek ? '-never' : ''}`;
+    SYSTEM_PRIORITY_CLASSES.find((item) => item.value === value)?.name ??
+    `priority-${value}${neverPreempts ? '-never' : ''}`;
   return [
     {
       apiVersion: 'scheduling.k8s.io/v1',
@@ -214,27 +234,30 @@ function classFor({ spec: { priority: value = 0, preemptionPolicy } }: Pod) {
   ];
 }
 
-/** These claims, with the volumes that they have or may get. Where the data lies is nobody's business. */
-function storageFor({ objects }: Dump, keys: readonly string[]): object[] {
-  const claims = allOf<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim').filter((one) =>
-    keys.includes(keyOf(one)),
+/**
+ * Returns these claims with the volumes that they have or could get. The real storage locations are
+ * omitted for privacy.
+ */
+function getStorageObjects({ objects }: Dump, keys: readonly string[]): object[] {
+  const claims = filterByKind<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim').filter(
+    (item) => keys.includes(getObjectKey(item)),
   );
   if (claims.length === 0) return [];
-  const volumes = allOf<PersistentVolume>(objects, 'PersistentVolume').filter(
+  const volumes = filterByKind<PersistentVolume>(objects, 'PersistentVolume').filter(
     ({ metadata, spec }) =>
       claims.some(({ spec: { volumeName } }) =>
         volumeName ? volumeName === metadata.name : spec.claimRef === undefined,
       ),
   );
   return [
-    ...allOf<StorageClass>(objects, 'StorageClass').map((one) => {
-      const { provisioner, volumeBindingMode, allowedTopologies } = one;
-      return { ...headOf(one), provisioner, volumeBindingMode, allowedTopologies };
+    ...filterByKind<StorageClass>(objects, 'StorageClass').map((item) => {
+      const { provisioner, volumeBindingMode, allowedTopologies } = item;
+      return { ...toObjectHeader(item), provisioner, volumeBindingMode, allowedTopologies };
     }),
-    ...volumes.map((one) => {
-      const { accessModes, capacity, storageClassName, volumeMode, nodeAffinity } = one.spec;
+    ...volumes.map((item) => {
+      const { accessModes, capacity, storageClassName, volumeMode, nodeAffinity } = item.spec;
       return {
-        ...headOf(one),
+        ...toObjectHeader(item),
         spec: {
           accessModes,
           capacity,
@@ -245,6 +268,6 @@ function storageFor({ objects }: Dump, keys: readonly string[]): object[] {
         },
       };
     }),
-    ...claims.map((one) => ({ ...headOf(one), spec: one.spec })),
+    ...claims.map((item) => ({ ...toObjectHeader(item), spec: item.spec })),
   ];
 }

@@ -1,44 +1,59 @@
-import { keyOf } from '../../kube/api';
-import type { KubeObject } from '../../kube/types';
-import { yamlLines } from './dumpText';
+/** Edits to Kubernetes objects that can be displayed and applied. */
 
-/** A change to one field of one object, as data: it can be shown, and it can be applied. */
-export interface Edit {
+import { getObjectKey } from '../../kube/api';
+import type { KubeObject } from '../../kube/types';
+import { toYamlLines } from './dumpText';
+
+/** A change to one field of one object. */
+export interface FieldEdit {
   readonly kind: string;
-  /** `default/web`. */
+  /** Object key, such as `default/web`. */
   readonly key: string;
-  /** Empty = the object is deleted. */
-  readonly path: Path;
-  /** Absent = there was no such field, or there is none afterwards. */
+  /** An empty path deletes the object. */
+  readonly path: FieldPath;
+  /** `from` is absent if the field did not exist, and `to` is absent if it is removed. */
   readonly from?: unknown;
   readonly to?: unknown;
 }
-export type Path = readonly (string | number)[];
+export type FieldPath = readonly (string | number)[];
 
 type Fields = Readonly<Record<string | number, unknown>> | undefined;
 
-export function editOf(object: KubeObject, path: Path, to?: unknown): Edit {
+export function createEdit(object: KubeObject, path: FieldPath, to?: unknown): FieldEdit {
   const from = path.reduce<unknown>((value, step) => (value as Fields)?.[step], object);
-  return { kind: object.kind, key: keyOf(object), path, ...(path.length > 0 && { from, to }) };
+  return {
+    kind: object.kind,
+    key: getObjectKey(object),
+    path,
+    ...(path.length > 0 && { from, to }),
+  };
 }
 
-/** The objects as they are after these edits, one after the other. */
-export function applied(objects: readonly KubeObject[], edits: readonly Edit[]): KubeObject[] {
-  return objects.flatMap((object) => edited<KubeObject>(object, edits) ?? []);
+/** Applies the edits in order. */
+export function applyEdits(
+  objects: readonly KubeObject[],
+  edits: readonly FieldEdit[],
+): KubeObject[] {
+  return objects.flatMap((object) => applyEditsToObject<KubeObject>(object, edits) ?? []);
 }
 
-/** Edits of other objects are passed over; undefined = it is deleted. */
-export function edited<O extends KubeObject>(object: O, edits: readonly Edit[]): O | undefined {
-  const own = edits.filter(({ kind, key }) => kind === object.kind && key === keyOf(object));
-  if (own.some(({ path }) => path.length === 0)) return undefined;
-  // Whoever makes an edit keeps to the object's type.
-  return own.reduce<unknown>((value, { path, to }) => put(value, path, to), object) as O;
+/** Ignores edits of other objects. Returns undefined if the object is deleted. */
+export function applyEditsToObject<O extends KubeObject>(
+  object: O,
+  edits: readonly FieldEdit[],
+): O | undefined {
+  const ownEdits = edits.filter(
+    ({ kind, key }) => kind === object.kind && key === getObjectKey(object),
+  );
+  if (ownEdits.some(({ path }) => path.length === 0)) return undefined;
+  // Edits preserve the object's type.
+  return ownEdits.reduce<unknown>((value, { path, to }) => setAtPath(value, path, to), object) as O;
 }
 
-/** What a removal leaves empty goes with it. */
-function put(value: unknown, [step, ...rest]: Path, to: unknown): unknown {
+/** A removal also removes any container that it leaves empty. */
+function setAtPath(value: unknown, [step, ...rest]: FieldPath, to: unknown): unknown {
   if (step === undefined) return to;
-  const inner = put((value as Fields)?.[step], rest, to);
+  const inner = setAtPath((value as Fields)?.[step], rest, to);
   if (typeof step === 'number') {
     const list = Array.isArray(value) ? value : [];
     const next = inner === undefined ? list.toSpliced(step, 1) : list.toSpliced(step, 1, inner);
@@ -50,26 +65,26 @@ function put(value: unknown, [step, ...rest]: Path, to: unknown): unknown {
   return Object.keys(others).length === 0 ? undefined : others;
 }
 
-/** Where, then `-` and `+` lines of YAML. */
-export function diffOf(edits: readonly Edit[]): readonly string[] {
+/** Formats each edit as its path, followed by `-` and `+` lines of YAML. */
+export function formatEditsAsDiff(edits: readonly FieldEdit[]): readonly string[] {
   return edits.flatMap(({ path, from, to }) => {
     const last = path.at(-1) ?? '';
-    const lines = (sign: string, value: unknown) =>
+    const toDiffLines = (sign: string, value: unknown) =>
       value === undefined
         ? []
-        : yamlLines(typeof last === 'number' ? [value] : { [last]: value }).map(
+        : toYamlLines(typeof last === 'number' ? [value] : { [last]: value }).map(
             (line) => `${sign} ${line}`,
           );
     const steps = path
       .slice(0, -1)
       .map((step) => (typeof step === 'number' ? `[${step}]` : `.${step}`));
-    return [`# ${steps.join('').slice(1)}`, ...lines('-', from), ...lines('+', to)];
+    return [`# ${steps.join('').slice(1)}`, ...toDiffLines('-', from), ...toDiffLines('+', to)];
   });
 }
 
-/** A dump is a stranger's text, and this line is pasted into a shell. */
-export function kubectl(...words: readonly string[]): string {
-  const quoted = (word: string) =>
-    /^[\w./=:-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
-  return ['kubectl', ...words.map(quoted)].join(' ');
+/** Arguments are quoted because a dump is untrusted text and this line is pasted into a shell. */
+export function formatKubectlCommand(...args: readonly string[]): string {
+  const shellQuote = (arg: string) =>
+    /^[\w./=:-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`;
+  return ['kubectl', ...args.map(shellQuote)].join(' ');
 }

@@ -1,34 +1,39 @@
-/** A shop's cluster, for whoever has none at hand: 25 nodes, and four pods that wait, each for a reason of its own. */
-export function exampleDump(): string {
+/**
+ * An example cluster for users without a dump: 25 nodes, and four pods that are pending for
+ * different reasons.
+ */
+export function createExampleDump(): string {
   const nodes = [
-    ...pool('cp', 3).map((name) =>
+    ...getPoolNames('cp', 3).map((name) =>
       node(name, 'ssd', { taints: [taint('node-role.kubernetes.io/control-plane')] }),
     ),
-    ...pool('gpu', 4).map((name) =>
+    ...getPoolNames('gpu', 4).map((name) =>
       node(name, 'ssd', { taints: [taint(GPU, 'present')] }, { [GPU]: 1 }),
     ),
-    ...[...pool('a', 6), 'c-3', 'c-4', 'c-5'].map((name) => node(name, 'ssd')),
-    ...[...pool('b', 6), ...pool('c', 2)].map((name) => node(name, 'hdd')),
+    ...[...getPoolNames('a', 6), 'c-3', 'c-4', 'c-5'].map((name) => node(name, 'ssd')),
+    ...[...getPoolNames('b', 6), ...getPoolNames('c', 2)].map((name) => node(name, 'hdd')),
     node('c-6', 'ssd', {
       unschedulable: true,
       taints: [taint('node.kubernetes.io/unschedulable')],
     }),
   ];
-  const apart = {
+  const antiAffinityTerm = {
     topologyKey: 'kubernetes.io/hostname',
     labelSelector: { matchLabels: { app: 'search' } },
   };
-  const search = (i: number, nodeName?: string) =>
+  const searchPod = (i: number, nodeName?: string) =>
     pod(
       `search-${i}`,
       { cpu: 4, memory: '16Gi' },
       {
         nodeName,
         nodeSelector: { disk: 'ssd' },
-        affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [apart] } },
+        affinity: {
+          podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [antiAffinityTerm] },
+        },
       },
     );
-  const learner = (name: string, nodeName?: string) =>
+  const gpuPod = (name: string, nodeName?: string) =>
     pod(
       name,
       { cpu: 2, memory: '8Gi', [GPU]: 1 },
@@ -36,14 +41,14 @@ export function exampleDump(): string {
     );
   const small = { cpu: '500m', memory: '1Gi' };
   const pods = [
-    search(2),
-    learner('trainer-0'),
+    searchPod(2),
+    gpuPod('trainer-0'),
     pod('build-88', small, { schedulingGates: [{ name: 'example.com/quota' }] }),
     pod('mailer-0', small, { schedulerName: 'night-scheduler' }),
-    search(0, 'a-5'),
-    search(1, 'a-6'),
-    ...pool('gpu', 4).map((name, i) => learner(`ranker-${i}`, name)),
-    ...BUSY.flatMap(([nodeName, cpu, memory], i) => [
+    searchPod(0, 'a-5'),
+    searchPod(1, 'a-6'),
+    ...getPoolNames('gpu', 4).map((name, i) => gpuPod(`ranker-${i}`, name)),
+    ...BUSY_NODES.flatMap(([nodeName, cpu, memory], i) => [
       pod(`orders-${i}`, { cpu, memory }, { nodeName }),
       pod(`web-${i}`, { cpu: 4, memory: '8Gi' }, { nodeName }),
     ]),
@@ -51,12 +56,12 @@ export function exampleDump(): string {
   return JSON.stringify({ apiVersion: 'v1', items: [...nodes, ...pods], kind: 'List' });
 }
 
-/** What its pod `search-2` hears. */
-export const EXAMPLE_LINE =
+/** The FailedScheduling message of the pod `search-2`. */
+export const EXAMPLE_FAILED_MESSAGE =
   "0/25 nodes are available: 1 node(s) were unschedulable, 2 Insufficient memory, 2 node(s) didn't match pod anti-affinity rules, 3 node(s) had untolerated taint {node-role.kubernetes.io/control-plane: }, 4 node(s) had untolerated taint {nvidia.com/gpu: present}, 6 Insufficient cpu, 8 node(s) didn't match Pod's node affinity/selector. preemption: 0/25 nodes are available: 16 Preemption is not helpful for scheduling, 9 No preemption victims found for incoming pod.";
 
 const GPU = 'nvidia.com/gpu';
-const BUSY = [
+const BUSY_NODES = [
   ['a-1', '8300m', '20Gi'],
   ['a-2', '10', '46Gi'],
   ['a-3', '4', '42Gi'],
@@ -66,7 +71,7 @@ const BUSY = [
   ['c-5', '10', '28Gi'],
 ] as const;
 
-function pool(name: string, count: number): string[] {
+function getPoolNames(name: string, count: number): string[] {
   return Array.from({ length: count }, (_, i) => `${name}-${i + 1}`);
 }
 
@@ -74,9 +79,9 @@ function taint(key: string, value?: string) {
   return { key, value, effect: 'NoSchedule' };
 }
 
-function node(name: string, disk: string, spec = {}, more = {}) {
+function node(name: string, disk: string, spec = {}, extraResources = {}) {
   const status = {
-    allocatable: { cpu: 16, memory: '64Gi', ...more },
+    allocatable: { cpu: 16, memory: '64Gi', ...extraResources },
     nodeInfo: { kubeletVersion: 'v1.33.5' },
   };
   return { apiVersion: 'v1', kind: 'Node', metadata: { name, labels: { disk } }, spec, status };

@@ -1,113 +1,125 @@
+/** Parses a pasted FailedScheduling message. */
+
 import {
-  EARLY_HURDLES,
-  HURDLES,
-  type Hurdle,
-  REASONS,
+  EARLY_FILTER_STAGES,
+  FILTER_STAGES,
+  type FilterStage,
+  KNOWN_REASONS,
   type ReasonId,
-  type Recognised,
+  type RecognizedReason,
 } from './knownReasons';
 
-/** What `0/25 nodes are available: …` tells by itself, wherever it was copied from. */
-export interface FailedLine {
-  /** null = the text does not say how many there are. */
+/**
+ * What can be derived from a `0/25 nodes are available: …` message alone, wherever it was copied
+ * from.
+ */
+export interface ParsedFailedMessage {
+  /** Null if the text does not give the node count. */
   readonly nodes: number | null;
-  readonly fragments: readonly LineFragment[];
-  /** What stands behind them, about preemption. */
-  readonly tail: readonly LineFragment[];
+  readonly fragments: readonly ParsedFragment[];
+  /** The fragments about preemption that follow. */
+  readonly tail: readonly ParsedFragment[];
   readonly isCut: boolean;
-  /** Other messages in the same text; the last one is explained. */
+  /** Number of earlier messages in the same text. Only the last one is explained. */
   readonly earlier: number;
-  /** The sum of the fragments' numbers. */
+  /** Sum of the fragments' counts. */
   readonly counted: number;
-  /** Nodes of which no fragment speaks, at least. */
+  /** Minimum number of nodes that no fragment accounts for. */
   readonly silent: number;
-  /** Nodes that are left behind each filter that has refused some. */
-  readonly funnel: readonly (Between & { readonly hurdle: Hurdle })[];
-  /** Of the filters. `unsure`: the words are those of releases with either order, and the present one is taken. */
+  /** Nodes remaining after each filter stage (`hurdle`) that rejected some. */
+  readonly funnel: readonly (CountRange & { readonly hurdle: FilterStage })[];
+  /**
+   * Order of the filters. `unsure`: the wording fits releases with either order, and the present
+   * order is assumed.
+   */
   readonly order: 'present' | 'early' | 'unsure';
 }
-export interface LineFragment extends Recognised {
-  /** null = it is said of the pod, not of some nodes. */
+export interface ParsedFragment extends RecognizedReason {
+  /** Null if the reason is about the pod rather than about nodes. */
   readonly count: number | null;
-  /** Verbatim, without the breaks of lines. */
+  /** The reason verbatim, without line breaks. */
   readonly reason: string;
-  /** What stands before it: `preemption: 0/3 nodes are available: `. */
+  /** The text before the fragment, such as `preemption: 0/3 nodes are available: `. */
   readonly lead?: string;
 }
-export interface Between {
+export interface CountRange {
   readonly least: number;
   readonly most: number;
 }
 
-/** A terminal may break a line anywhere, in a word too. */
-function loose(words: string): string {
-  return [...words.replaceAll(' ', '')]
+/** A terminal may break a line anywhere, even inside a word. */
+function toLoosePattern(text: string): string {
+  return [...text.replaceAll(' ', '')]
     .map((letter) => letter.replace(/[.()[\]{}]/, '\\$&'))
     .join('\\s*');
 }
 
-/** Names have full stops in them, but none at their end. */
-const NAME = '\\s*((?:[\\w/-]|\\.(?=\\w|\\n[\\w.-]+/)|\\n(?=[\\w./-]*[,.]))+)';
-const ENCLOSED = '([^"{}[\\]]{0,400}?)';
-const FORMS = Object.entries(REASONS).flatMap(([id, { forms }]) =>
+/** Names may contain periods but do not end with one. */
+const NAME_PATTERN = '\\s*((?:[\\w/-]|\\.(?=\\w|\\n[\\w.-]+/)|\\n(?=[\\w./-]*[,.]))+)';
+const ENCLOSED_PATTERN = '([^"{}[\\]]{0,400}?)';
+const REASON_PATTERNS = Object.entries(KNOWN_REASONS).flatMap(([id, { forms }]) =>
   forms.map((form) => {
     const source = form
       .split('*')
-      .map(loose)
-      .join(form.endsWith('*') ? `${NAME}\\s*?` : ENCLOSED);
+      .map(toLoosePattern)
+      .join(form.endsWith('*') ? `${NAME_PATTERN}\\s*?` : ENCLOSED_PATTERN);
     const pattern = new RegExp(`${source}(?= *(?:[,.;"'\`…\\n]|$)|  )`, 'y');
-    return { id: id as ReasonId, form, pattern }; // the keys of the table
+    return { id: id as ReasonId, form, pattern }; // these are the table's keys
   }),
 );
-const HEAD = `0\\s*/\\s*(\\d[\\d\\n]{0,8})\\s*${loose('nodes are available')}\\s*:?`;
-const PREEMPTION = loose('preemption:');
-/** Where words that nobody knows end: before the next number, with their sentence, or with their row of a table. */
+const HEAD_PATTERN = `0\\s*/\\s*(\\d[\\d\\n]{0,8})\\s*${toLoosePattern('nodes are available')}\\s*:?`;
+const PREEMPTION_PATTERN = toLoosePattern('preemption:');
+/**
+ * An unknown reason ends before the next count, at the end of its sentence, or at the end of its
+ * table row.
+ */
 const UNKNOWN_END = /,\s+\d+\s|\.+(?:[\s"']|$)|…|\n\s*(?:\n|(?:\S+ +){0,2}(?:Warning|Normal) )|$/;
 
-/** null = there is no such message in the text. */
-export function readLine(given: string): FailedLine | null {
-  const text = unquoted(given);
-  const heads = [...text.matchAll(new RegExp(`(${PREEMPTION}\\s*)?${HEAD}`, 'g'))];
-  const own = heads.filter(([, before]) => before === undefined);
-  const head = own.at(-1);
+/** Returns null if the text contains no such message. */
+export function parseFailedMessage(raw: string): ParsedFailedMessage | null {
+  const text = unescapePastedText(raw);
+  const heads = [...text.matchAll(new RegExp(`(${PREEMPTION_PATTERN}\\s*)?${HEAD_PATTERN}`, 'g'))];
+  const filterHeads = heads.filter(([, before]) => before === undefined);
+  const head = filterHeads.at(-1);
   const start =
     head === undefined
-      ? (bareStart(text.slice(0, heads[0]?.index)) ?? heads[0]?.index)
+      ? (findHeadlessStart(text.slice(0, heads[0]?.index)) ?? heads[0]?.index)
       : head.index + head[0].length;
   if (start === undefined) return null;
   const cursor = { rest: text.slice(start), isCut: false };
-  const fragments = listAt(cursor);
-  const tail = tailAt(cursor);
+  const fragments = parseFragments(cursor);
+  const tail = parsePreemptionTail(cursor);
   const total = (head ?? heads[0])?.[2];
   const nodes = total === undefined ? null : Number(total.replaceAll('\n', ''));
-  const says = (words: string) => fragments.some(({ reason }) => reason.includes(words));
-  const isOld = says("pod didn't tolerate") && !says("Pod's node affinity") && tail.length === 0;
-  const order = says('match node selector') ? 'early' : isOld ? 'unsure' : 'present';
+  const mentions = (phrase: string) => fragments.some(({ reason }) => reason.includes(phrase));
+  const isOld =
+    mentions("pod didn't tolerate") && !mentions("Pod's node affinity") && tail.length === 0;
+  const order = mentions('match node selector') ? 'early' : isOld ? 'unsure' : 'present';
   return {
     nodes,
     fragments,
     tail,
     isCut: cursor.isCut,
-    earlier: Math.max(0, own.length - 1),
+    earlier: Math.max(0, filterHeads.length - 1),
     counted: sum(fragments.map(({ count }) => count ?? 0)),
     order,
-    ...funnelOf(
+    ...computeFunnel(
       nodes,
       fragments,
-      order === 'early' ? EARLY_HURDLES : HURDLES,
+      order === 'early' ? EARLY_FILTER_STAGES : FILTER_STAGES,
       cursor.isCut && tail.length === 0,
     ),
   };
 }
 
-/** One reason, as a plugin gives it. */
-export function recognise(reason: string): Recognised {
-  const { id, name } = knownAt(reason) ?? { id: 'unknown' as const, name: '' };
+/** Identifies a single reason as a plugin reports it. */
+export function recognizeReason(reason: string): RecognizedReason {
+  const { id, name } = matchKnownReason(reason) ?? { id: 'unknown' as const, name: '' };
   return { id, name };
 }
 
-/** Out of JSON, YAML, a page, a mail or the frame of a terminal's dashboard. */
-function unquoted(text: string): string {
+/** Removes the escaping and framing of JSON, YAML, HTML, email or a terminal dashboard. */
+function unescapePastedText(text: string): string {
   return text
     .replace(/\r\n?|\\n/g, '\n')
     .replace(/\\\n\s*\\?/g, '')
@@ -119,12 +131,12 @@ function unquoted(text: string): string {
     .join('\n');
 }
 
-/** Some messages count no nodes, and some people copy one fragment alone. */
-function bareStart(text: string): number | undefined {
+/** Some messages have no node count, and some users copy only one fragment. */
+function findHeadlessStart(text: string): number | undefined {
   const from = Math.max(0, text.length - 20_000);
   for (const { index, 0: count } of text.slice(from).matchAll(/\b(?:\d+ )?(?=[A-Za-z])/g)) {
-    const found = knownAt(text.slice(from + index + count.length));
-    if (found !== undefined && REASONS[found.id].hurdle !== null) return from + index;
+    const found = matchKnownReason(text.slice(from + index + count.length));
+    if (found !== undefined && KNOWN_REASONS[found.id].hurdle !== null) return from + index;
   }
   return undefined;
 }
@@ -134,124 +146,133 @@ interface Cursor {
   isCut: boolean;
 }
 
-function take(cursor: Cursor, source: string): string | undefined {
+function consume(cursor: Cursor, source: string): string | undefined {
   const taken = new RegExp(`^\\s*(?:${source})\\s*`).exec(cursor.rest)?.[0];
   cursor.rest = cursor.rest.slice(taken?.length ?? 0);
   return taken;
 }
 
-function listAt(cursor: Cursor): LineFragment[] {
-  const found: LineFragment[] = [];
-  if (new RegExp(`^\\s*${PREEMPTION}`).test(cursor.rest)) return found;
+function parseFragments(cursor: Cursor): ParsedFragment[] {
+  const found: ParsedFragment[] = [];
+  if (new RegExp(`^\\s*${PREEMPTION_PATTERN}`).test(cursor.rest)) return found;
   do {
-    const number = take(cursor, '\\d[\\d\\n]{0,8}(?=\\s|$)');
+    const number = consume(cursor, '\\d[\\d\\n]{0,8}(?=\\s|$)');
     const count = number === undefined ? null : Number(number.replace(/\s/g, ''));
     const text = cursor.rest.trimStart();
-    const { length, ...reason } = reasonAt(text);
+    const { length, ...reason } = matchReason(text);
     cursor.rest = text.slice(length);
     cursor.isCut ||= reason.id === 'cut';
     if (length > 0) found.push({ count, ...reason });
-  } while (take(cursor, ',') !== undefined);
-  if (take(cursor, '\\.{3}|…') !== undefined) cursor.isCut = true;
-  take(cursor, '\\.*');
+  } while (consume(cursor, ',') !== undefined);
+  if (consume(cursor, '\\.{3}|…') !== undefined) cursor.isCut = true;
+  consume(cursor, '\\.*');
   return found;
 }
 
-function tailAt(cursor: Cursor): LineFragment[] {
-  const found: LineFragment[] = [];
-  const aside = () => {
-    take(cursor, ',?');
-    const known = knownAt(cursor.rest);
-    if (known === undefined || REASONS[known.id].hurdle !== null) return;
+function parsePreemptionTail(cursor: Cursor): ParsedFragment[] {
+  const found: ParsedFragment[] = [];
+  const parseAside = () => {
+    consume(cursor, ',?');
+    const known = matchKnownReason(cursor.rest);
+    if (known === undefined || KNOWN_REASONS[known.id].hurdle !== null) return;
     const { length, ...reason } = known;
     found.push({ count: null, ...reason });
     cursor.rest = cursor.rest.slice(length);
   };
-  aside();
-  // A plugin that nobody knows may have had its say before.
-  const other = take(cursor, `,? ?[^\\n]{1,200}?,(?=\\s*${PREEMPTION})`)?.replace(
+  parseAside();
+  // An unknown plugin's message may precede the preemption part.
+  const other = consume(cursor, `,? ?[^\\n]{1,200}?,(?=\\s*${PREEMPTION_PATTERN})`)?.replace(
     /^[,\s]+|[,\s]+$/g,
     '',
   );
   if (other) found.push({ count: null, id: 'unknown', name: '', reason: other });
-  const head = take(cursor, `,?\\s*${PREEMPTION}\\s*(?:${HEAD})?`)?.replace(/[^\d/]/g, '');
+  const head = consume(cursor, `,?\\s*${PREEMPTION_PATTERN}\\s*(?:${HEAD_PATTERN})?`)?.replace(
+    /[^\d/]/g,
+    '',
+  );
   const lead = `preemption: ${head && `${head} nodes are available: `}`;
   if (head !== undefined)
-    found.push(...listAt(cursor).map((one, i) => (i === 0 ? { ...one, lead } : one)));
-  aside();
+    found.push(...parseFragments(cursor).map((item, i) => (i === 0 ? { ...item, lead } : item)));
+  parseAside();
   return found;
 }
 
-type Found = Omit<LineFragment, 'count'> & { readonly length: number };
+type ReasonMatch = Omit<ParsedFragment, 'count'> & { readonly length: number };
 
-function reasonAt(text: string): Found {
-  const known = knownAt(text);
+function matchReason(text: string): ReasonMatch {
+  const known = matchKnownReason(text);
   const length = known?.length ?? text.search(UNKNOWN_END);
   const reason = known?.reason ?? text.slice(0, length).replace(/\s+/g, ' ').trim();
-  const behind = text.slice(length);
-  const hasDots = /^\.?\s*(?:\.{3}|…)/.test(behind);
-  const isBegun = ({ form }: { readonly form: string }) =>
+  const remainder = text.slice(length);
+  const hasDots = /^\.?\s*(?:\.{3}|…)/.test(remainder);
+  const isPrefixOfForm = ({ form }: { readonly form: string }) =>
     (form !== reason && form.startsWith(reason)) ||
     (known === undefined && form.includes('*') && reason.startsWith(form.split('*')[0] ?? ''));
-  // `Insufficient mem…` names no resource.
+  // `Insufficient mem…` is truncated, not a resource name.
   const isWhole = known !== undefined && known.id !== 'resource';
-  const isCut = !isWhole && (hasDots || (behind.trim() === '' && FORMS.some(isBegun)));
+  const isCut =
+    !isWhole && (hasDots || (remainder.trim() === '' && REASON_PATTERNS.some(isPrefixOfForm)));
   if (isCut) return { id: 'cut', name: '', reason, length };
   return known ?? { id: 'unknown', name: '', reason, length };
 }
 
-/** The longest wording that the text begins with. */
-function knownAt(text: string): Found | undefined {
-  let best: Found | undefined;
-  for (const { id, form, pattern } of FORMS) {
+/** Returns the longest known reason that the text starts with. */
+function matchKnownReason(text: string): ReasonMatch | undefined {
+  let best: ReasonMatch | undefined;
+  for (const { id, form, pattern } of REASON_PATTERNS) {
     pattern.lastIndex = 0;
-    const [whole = '', ...holes] = pattern.exec(text) ?? [];
+    const [whole = '', ...captures] = pattern.exec(text) ?? [];
     const { length } = whole.trimEnd();
     if (length <= (best?.length ?? 0)) continue;
-    const names = holes.map((name) => name.replaceAll('\n', '').trim());
+    const names = captures.map((name) => name.replaceAll('\n', '').trim());
     const [name = ''] = names;
     best = { id, name, length, reason: form.replaceAll('*', () => names.shift() ?? '') };
   }
   return best;
 }
 
-/** Filters that may give several reasons for one node. */
-const SEVERAL: readonly Hurdle[] = ['room', 'volumes', 'other'];
+/** Filter stages that may report several reasons for one node. */
+const MULTI_REASON_STAGES: readonly FilterStage[] = ['room', 'volumes', 'other'];
 
 /**
- * A node is counted by the first filter that refuses it, and by no other. So those behind a filter are all but the
- * refused so far, and they are the refused from there on: two bounds, which mostly meet.
+ * A node is counted only by the first filter that rejects it. So the nodes that pass a filter are
+ * all nodes minus those rejected so far, and also those rejected later. That gives two bounds,
+ * which usually coincide.
  */
-function funnelOf(
+function computeFunnel(
   nodes: number | null,
-  fragments: readonly LineFragment[],
-  order: readonly Hurdle[],
+  fragments: readonly ParsedFragment[],
+  order: readonly FilterStage[],
   isCut: boolean,
-): Pick<FailedLine, 'funnel' | 'silent'> {
+): Pick<ParsedFailedMessage, 'funnel' | 'silent'> {
   if (nodes === null) return { funnel: [], silent: 0 };
   const refused = order.flatMap((hurdle) => {
-    const own = fragments.filter(({ id }) => id !== 'cut' && REASONS[id].hurdle === hurdle);
-    const all = own.find(({ id }) => id === 'company');
-    const counts = (all === undefined ? own : [all]).map(({ count }) => count ?? nodes);
+    const stageFragments = fragments.filter(
+      ({ id }) => id !== 'cut' && KNOWN_REASONS[id].hurdle === hurdle,
+    );
+    const summaryFragment = stageFragments.find(({ id }) => id === 'company');
+    const counts = (summaryFragment === undefined ? stageFragments : [summaryFragment]).map(
+      ({ count }) => count ?? nodes,
+    );
     const most = sum(counts);
-    return own.length === 0
+    return stageFragments.length === 0
       ? []
-      : { hurdle, most, least: SEVERAL.includes(hurdle) ? Math.max(...counts) : most };
+      : { hurdle, most, least: MULTI_REASON_STAGES.includes(hurdle) ? Math.max(...counts) : most };
   });
-  const total = (bound: keyof Between, from: number, to?: number) =>
-    sum(refused.slice(from, to).map((one) => one[bound]));
+  const total = (bound: keyof CountRange, from: number, to?: number) =>
+    sum(refused.slice(from, to).map((item) => item[bound]));
   const silent = Math.max(0, nodes - total('most', 0));
-  // No scheduler that stops at a node's first refusal has written this.
+  // A scheduler that stops at a node's first rejection cannot have written these counts.
   if (total('least', 0) > nodes) return { funnel: [], silent };
-  const open = isCut || silent > 0 ? nodes : 0;
+  const slack = isCut || silent > 0 ? nodes : 0;
   const funnel = refused.map(({ hurdle }, i) => ({
     hurdle,
-    least: Math.max(total('least', i + 1), nodes - total('most', 0, i + 1) - open),
-    most: Math.min(total('most', i + 1) + open, nodes - total('least', 0, i + 1)),
+    least: Math.max(total('least', i + 1), nodes - total('most', 0, i + 1) - slack),
+    most: Math.min(total('most', i + 1) + slack, nodes - total('least', 0, i + 1)),
   }));
   return { funnel, silent };
 }
 
 function sum(numbers: readonly number[]): number {
-  return numbers.reduce((all, one) => all + one, 0);
+  return numbers.reduce((total, item) => total + item, 0);
 }

@@ -1,17 +1,23 @@
-import { requestsOf } from '../../components/scheduler/sim/podRequests';
+import { getPodRequests } from '../../components/scheduler/sim/podRequests';
 import type { Container, Pod } from '../../kube/types';
 
 /**
- * The init container that decides what the pod requests of a resource, with that request and what it would be
- * without init containers (millicores, bytes or pieces); null = none does. A sidecar counts as a container.
+ * Returns the init container that determines the pod's request for a resource, with that request
+ * and the request without init containers (millicores, bytes or units), or null if there is none. A
+ * sidecar counts as a regular container.
  */
-export function decidingInit(pod: Pod, resource: string) {
-  const all = pod.spec.initContainers ?? [];
-  const withOnly = (kept?: Container) => {
-    const initContainers = all.filter((one) => one === kept || one.restartPolicy === 'Always');
-    return requestsOf({ ...pod, spec: { ...pod.spec, initContainers } }).requests[resource] ?? 0;
+export function findDominantInitContainer(pod: Pod, resource: string) {
+  const allInit = pod.spec.initContainers ?? [];
+  const getRequestWithOnly = (included?: Container) => {
+    const initContainers = allInit.filter(
+      (item) => item === included || item.restartPolicy === 'Always',
+    );
+    return (
+      getPodRequests({ ...pod, spec: { ...pod.spec, initContainers } }).requests[resource] ?? 0
+    );
   };
-  const [request, running] = [requestsOf(pod).requests[resource] ?? 0, withOnly()];
-  const init = request > running ? all.find((one) => withOnly(one) === request) : undefined;
+  const [request, running] = [getPodRequests(pod).requests[resource] ?? 0, getRequestWithOnly()];
+  const init =
+    request > running ? allInit.find((item) => getRequestWithOnly(item) === request) : undefined;
   return init ? { name: init.name, request, running } : null;
 }

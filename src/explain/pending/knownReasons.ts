@@ -1,12 +1,13 @@
-import { extending } from '../../components/scheduler/profileConfig';
-import type { ByPlugin } from '../../components/scheduler/sim/plugins';
-
 /**
- * Every reason that kube-scheduler has given since 1.18, and what it means (the ErrReason constants of
- * pkg/scheduler/framework/plugins; those of 1.34 are read from its binary). `*` stands for a name.
+ * Every reason that kube-scheduler has reported since 1.18, with its meaning (the ErrReason
+ * constants of pkg/scheduler/framework/plugins; those of 1.34 are read from its binary). `*` is a
+ * placeholder for a name.
  */
 
-const HURDLE_OF = {
+import { getPluginNamesForPoint } from '../../components/scheduler/profileConfig';
+import type { ByPlugin } from '../../components/scheduler/sim/plugins';
+
+const STAGE_BY_PLUGIN = {
   NodeUnschedulable: 'open',
   NodeName: 'name',
   TaintToleration: 'taints',
@@ -21,46 +22,55 @@ const HURDLE_OF = {
   InterPodAffinity: 'company',
   DynamicResources: 'devices',
 } as const;
-export type Hurdle = 'pod' | 'named' | (typeof HURDLE_OF)[keyof typeof HURDLE_OF] | 'other';
-const hurdles: ByPlugin<'filter', Hurdle> = HURDLE_OF;
+export type FilterStage =
+  | 'pod'
+  | 'named'
+  | (typeof STAGE_BY_PLUGIN)[keyof typeof STAGE_BY_PLUGIN]
+  | 'other';
+const stagesByPlugin: ByPlugin<'filter', FilterStage> = STAGE_BY_PLUGIN;
 
 /** Whether this file has texts for the reasons of a filter plugin. */
 export function isKnownFilter(plugin: string): boolean {
-  return Object.hasOwn(HURDLE_OF, plugin);
+  return Object.hasOwn(STAGE_BY_PLUGIN, plugin);
 }
 
-/** The filters, in the order in which a node meets them; `pod` and `named` come before any node is asked. */
-export const HURDLES: readonly Hurdle[] = [
+/** Filter stages in execution order. `pod` and `named` come before any node is evaluated. */
+export const FILTER_STAGES: readonly FilterStage[] = [
   'pod',
   'named',
-  ...extending('filter').flatMap((name) => hurdles[name as keyof typeof hurdles] ?? []),
+  ...getPluginNamesForPoint('filter').flatMap(
+    (name) => stagesByPlugin[name as keyof typeof stagesByPlugin] ?? [],
+  ),
   'other',
 ];
-/** Up to 1.19 room was asked for early and taints late (scheduler algorithmprovider/registry.go). */
+/**
+ * Up to 1.19, resources (`room`) were checked early and taints late (scheduler
+ * algorithmprovider/registry.go).
+ */
 // biome-ignore format: a row
-export const EARLY_HURDLES: readonly Hurdle[] = ['pod', 'named', 'open', 'room', 'name', 'ports', 'labels', 'disks', 'taints', 'attach', 'volumes', 'zone', 'spread', 'company', 'devices', 'other'];
+export const EARLY_FILTER_STAGES: readonly FilterStage[] = ['pod', 'named', 'open', 'room', 'name', 'ports', 'labels', 'disks', 'taints', 'attach', 'volumes', 'zone', 'spread', 'company', 'devices', 'other'];
 
-type Meaning = readonly [title: string, advice: string];
+type ReasonExplanation = readonly [title: string, advice: string];
 interface KnownReason {
-  /** null = it speaks of preemption. */
-  readonly hurdle: Hurdle | null;
+  /** The filter stage that reports the reason, or null if it is about preemption. */
+  readonly hurdle: FilterStage | null;
   readonly forms: readonly string[];
-  /** Pods that leave the node can mend it. */
-  readonly yields?: true;
-  readonly en: Meaning;
-  readonly ko: Meaning;
+  /** Removing pods from the node can fix it. */
+  readonly isFixedByEviction?: true;
+  readonly en: ReasonExplanation;
+  readonly ko: ReasonExplanation;
 }
 
-const tainted = (...keys: string[]) =>
+const buildTaintForms = (...keys: string[]) =>
   keys.flatMap((key) => [
     `node(s) had untolerated taint {${key}: *}`,
     `node(s) had taint {${key}: *}, that the pod didn't tolerate`,
   ]);
 
-/** Of two that fit alike, the first counts. */
+/** If two entries match equally, the first wins. */
 // biome-ignore format: a table, three lines for each reason
-const TABLE = {
-  cordoned: { hurdle: 'open', forms: ['node(s) were unschedulable', ...tainted('node.kubernetes.io/unschedulable')],
+const REASON_TABLE = {
+  cordoned: { hurdle: 'open', forms: ['node(s) were unschedulable', ...buildTaintForms('node.kubernetes.io/unschedulable')],
     en: ['Cordoned', 'Ends with kubectl uncordon.'],
     ko: ['cordon 상태', 'kubectl uncordon으로 풀어요.'] },
   unknownConditions: { hurdle: 'open', forms: ['node(s) had unknown conditions'],
@@ -69,16 +79,16 @@ const TABLE = {
   name: { hurdle: 'name', forms: ["node(s) didn't match the requested node name", "node(s) didn't match the requested hostname"],
     en: ['Not the node it names', 'Look at spec.nodeName.'],
     ko: ['지정한 노드가 아님', 'spec.nodeName을 확인하세요.'] },
-  controlPlane: { hurdle: 'taints', forms: tainted(...['control-plane', 'controlplane', 'master', 'etcd'].map((role) => `node-role.kubernetes.io/${role}`)),
+  controlPlane: { hurdle: 'taints', forms: buildTaintForms(...['control-plane', 'controlplane', 'master', 'etcd'].map((role) => `node-role.kubernetes.io/${role}`)),
     en: ['Control plane', 'Leave these alone, unless there are no others.'],
     ko: ['컨트롤 플레인', '다른 노드가 있다면 그대로 두세요.'] },
-  unwell: { hurdle: 'taints', forms: tainted('node.kubernetes.io/*', 'node.cloudprovider.kubernetes.io/*'),
+  unwell: { hurdle: 'taints', forms: buildTaintForms('node.kubernetes.io/*', 'node.cloudprovider.kubernetes.io/*'),
     en: ['The node is unwell: *', 'Mend the node; the taint then goes by itself.'],
     ko: ['노드 이상: *', '노드를 고치면 테인트는 저절로 사라져요.'] },
-  leaving: { hurdle: 'taints', forms: tainted('ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted', 'karpenter.sh/disruption'),
+  leaving: { hurdle: 'taints', forms: buildTaintForms('ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted', 'karpenter.sh/disruption'),
     en: ['About to be removed', 'An autoscaler is taking these away.'],
     ko: ['곧 제거될 노드', '오토스케일러가 없애는 중이에요.'] },
-  taint: { hurdle: 'taints', forms: tainted('*'),
+  taint: { hurdle: 'taints', forms: buildTaintForms('*'),
     en: ['Kept for other work', 'A toleration for * would open them.'],
     ko: ['다른 용도의 노드', '* 톨러레이션이 있으면 열려요.'] },
   taints: { hurdle: 'taints', forms: ['node(s) had untolerated taint(s)', "node(s) had taints that the pod didn't tolerate"],
@@ -96,28 +106,28 @@ const TABLE = {
   conflict: { hurdle: 'pod', forms: ['pod affinity terms conflict', "node(s) didn't satisfy plugin(s) [*] simultaneously", "node(s) didn't satisfy plugin *"],
     en: ['Its wishes contradict each other', 'No node has all the names that it and its volumes ask for.'],
     ko: ['조건이 서로 어긋남', '파드와 볼륨이 지정한 노드 이름이 겹치지 않아요.'] },
-  ports: { hurdle: 'ports', yields: true, forms: ["node(s) didn't have free ports for the requested pod ports"],
+  ports: { hurdle: 'ports', isFixedByEviction: true, forms: ["node(s) didn't have free ports for the requested pod ports"],
     en: ['Its host port is taken', 'Use a Service instead, or end the pod that has it.'],
     ko: ['호스트 포트 사용 중', '서비스를 쓰거나 그 포트를 쓰는 파드를 끝내세요.'] },
-  pods: { hurdle: 'room', yields: true, forms: ['Too many pods', 'Insufficient pods'],
+  pods: { hurdle: 'room', isFixedByEviction: true, forms: ['Too many pods', 'Insufficient pods'],
     en: ['No place for one more pod', "End others, or raise the kubelet's maxPods."],
     ko: ['파드 수가 가득 참', '다른 파드를 끝내거나 kubelet의 maxPods를 늘리세요.'] },
-  cpu: { hurdle: 'room', yields: true, forms: ['Insufficient cpu'],
+  cpu: { hurdle: 'room', isFixedByEviction: true, forms: ['Insufficient cpu'],
     en: ['Too little CPU free', 'Requests count, not use. Ask for less, or end others.'],
     ko: ['남은 CPU 부족', '사용량이 아니라 요청량 기준이에요. 요청을 줄여 보세요.'] },
-  memory: { hurdle: 'room', yields: true, forms: ['Insufficient memory'],
+  memory: { hurdle: 'room', isFixedByEviction: true, forms: ['Insufficient memory'],
     en: ['Too little memory free', 'Requests count, not use. Ask for less, or end others.'],
     ko: ['남은 메모리 부족', '사용량이 아니라 요청량 기준이에요. 요청을 줄여 보세요.'] },
-  resource: { hurdle: 'room', yields: true, forms: ['Insufficient *'],
+  resource: { hurdle: 'room', isFixedByEviction: true, forms: ['Insufficient *'],
     en: ['Too little * free', 'Others have it, or the node offers none.'],
     ko: ['남은 * 부족', '다른 파드가 쓰고 있거나 노드에 아예 없어요.'] },
-  disk: { hurdle: 'disks', yields: true, forms: ['node(s) had no available disk'],
+  disk: { hurdle: 'disks', isFixedByEviction: true, forms: ['node(s) had no available disk'],
     en: ['Its disk is in use there', 'Another pod on the node has mounted the same disk.'],
     ko: ['디스크 사용 중', '그 노드의 다른 파드가 같은 디스크를 쓰고 있어요.'] },
-  once: { hurdle: 'disks', yields: true, forms: ['node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod', 'node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode'],
+  once: { hurdle: 'disks', isFixedByEviction: true, forms: ['node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod', 'node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode'],
     en: ['Its claim is for one pod only', 'The pod that has it must end first.'],
     ko: ['파드 하나만 쓰는 클레임', '쓰고 있는 파드가 먼저 끝나야 해요.'] },
-  attach: { hurdle: 'attach', yields: true, forms: ['node(s) exceed max volume count'],
+  attach: { hurdle: 'attach', isFixedByEviction: true, forms: ['node(s) exceed max volume count'],
     en: ['No more volumes can be attached', 'Move pods with volumes away, or add a node.'],
     ko: ['볼륨을 더 붙일 수 없음', '볼륨을 쓰는 파드를 옮기거나 노드를 늘리세요.'] },
   volumeElsewhere: { hurdle: 'volumes', forms: ["node(s) didn't match PersistentVolume's node affinity", 'node(s) had volume node affinity conflict'],
@@ -150,16 +160,16 @@ const TABLE = {
   spreadLabel: { hurdle: 'spread', forms: ["node(s) didn't match pod topology spread constraints (missing required label)"],
     en: ['No label to spread by', 'Give the nodes its topologyKey, or use another.'],
     ko: ['분산 기준 라벨 없음', '노드에 topologyKey 라벨을 붙이거나 키를 바꾸세요.'] },
-  spread: { hurdle: 'spread', yields: true, forms: ["node(s) didn't match pod topology spread constraints"],
+  spread: { hurdle: 'spread', isFixedByEviction: true, forms: ["node(s) didn't match pod topology spread constraints"],
     en: ['It would be spread unevenly', 'The emptiest domain counts, even if tainted or full.'],
     ko: ['분산이 치우치게 됨', '테인트가 있거나 가득 찬 도메인도 기준에 들어가요.'] },
   seeks: { hurdle: 'company', forms: ["node(s) didn't match pod affinity rules"],
     en: ['A pod it needs is not there', 'Start that one first, or only prefer it.'],
     ko: ['함께할 파드가 없음', '그 파드를 먼저 띄우거나 선호 조건으로 바꾸세요.'] },
-  shuns: { hurdle: 'company', yields: true, forms: ["node(s) didn't match pod anti-affinity rules"],
+  shuns: { hurdle: 'company', isFixedByEviction: true, forms: ["node(s) didn't match pod anti-affinity rules"],
     en: ['A pod it avoids is there', 'All else fits. Add a node, or only prefer to be apart.'],
     ko: ['피하는 파드가 있음', '나머지는 다 맞아요. 노드를 늘리거나 선호 조건으로 바꾸세요.'] },
-  shunned: { hurdle: 'company', yields: true, forms: ["node(s) didn't satisfy existing pods anti-affinity rules"],
+  shunned: { hurdle: 'company', isFixedByEviction: true, forms: ["node(s) didn't satisfy existing pods anti-affinity rules"],
     en: ['A pod there avoids it', "The rule stands in the other pod's manifest."],
     ko: ['그곳의 파드가 이 파드를 피함', '규칙은 상대 파드의 매니페스트에 있어요.'] },
   company: { hurdle: 'company', forms: ["node(s) didn't match pod affinity/anti-affinity"],
@@ -203,16 +213,18 @@ const TABLE = {
     ko: ['아직 모르는 문구', '클러스터의 플러그인이나 익스텐더가 쓴 것일 수 있어요.'] },
 } as const satisfies Record<string, KnownReason>;
 
-export type ReasonId = keyof typeof TABLE;
-export const REASONS: Readonly<Record<ReasonId, KnownReason>> = TABLE;
+export type ReasonId = keyof typeof REASON_TABLE;
+export const KNOWN_REASONS: Readonly<Record<ReasonId, KnownReason>> = REASON_TABLE;
 
-export interface Recognised {
+export interface RecognizedReason {
   readonly id: ReasonId;
-  /** What stood for the first `*`. */
+  /** The text that matched the first `*`. */
   readonly name: string;
 }
 
-export function meaningOf({ id, name }: Recognised, lang: 'en' | 'ko') {
-  const [title = '', advice = ''] = REASONS[id][lang].map((text) => text.replace('*', () => name));
+export function explainReason({ id, name }: RecognizedReason, lang: 'en' | 'ko') {
+  const [title = '', advice = ''] = KNOWN_REASONS[id][lang].map((text) =>
+    text.replace('*', () => name),
+  );
   return { title, advice };
 }

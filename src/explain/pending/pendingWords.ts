@@ -1,33 +1,51 @@
-import type { FilterRefusal, Values } from '../../components/explanation';
-import { keyOf } from '../../kube/api';
-import { printAmount } from '../refusalWords';
-import type { Cause } from './commonCause';
-import type { Diagnosis, Gap } from './diagnosis';
-import { type Between, type FailedLine, type LineFragment, recognise } from './failedLine';
-import { decidingInit } from './initRequests';
-import { type Hurdle, isKnownFilter, meaningOf, REASONS } from './knownReasons';
-import type { Change } from './menders';
-import type { Remedy, Replicas } from './remedies';
+/** Sentences that describe a pending pod's diagnosis, shared by the page and the command line. */
 
-/** What was found, in sentences: the page and the command line say the same. */
+import type { ExplanationValues, FilterRefusal } from '../../components/explanation';
+import { getObjectKey } from '../../kube/api';
+import { formatResourceAmount } from '../refusalWords';
+import type { CommonCause } from './commonCause';
+import type { Diagnosis, DumpGap } from './diagnosis';
+import {
+  type CountRange,
+  type ParsedFailedMessage,
+  type ParsedFragment,
+  recognizeReason,
+} from './failedLine';
+import { findDominantInitContainer } from './initRequests';
+import { explainReason, type FilterStage, isKnownFilter, KNOWN_REASONS } from './knownReasons';
+import type { SuggestedFix } from './menders';
+import type { Remedy, ReplicaFit } from './remedies';
 
 type Lang = 'en' | 'ko';
-/** What is so, and what matters about it. */
+/** A plain statement, followed by its key point. */
 export type Headline = readonly [plain: string, point: string];
 
-export const SHORT_DUMP = 'kubectl get nodes,pods -A -o yaml';
-export const FULL_DUMP = 'kubectl get nodes,pods,ns,pvc,pv,sc,csinodes,pdb,pc,rs,svc -A -o json';
-const DUMPABLE: readonly Gap[] = ['volumes', 'attach', 'namespaces', 'pods', 'budgets', 'owners'];
+export const SHORT_DUMP_COMMAND = 'kubectl get nodes,pods -A -o yaml';
+export const FULL_DUMP_COMMAND =
+  'kubectl get nodes,pods,ns,pvc,pv,sc,csinodes,pdb,pc,rs,svc -A -o json';
+const GAPS_FIXED_BY_FULL_DUMP: readonly DumpGap[] = [
+  'volumes',
+  'attach',
+  'namespaces',
+  'pods',
+  'budgets',
+  'owners',
+];
 
-export function wantsFullDump({ gaps, state, isFullDump }: Diagnosis): boolean {
-  // A cluster may have no budgets, owners or CSINodes; these it cannot lack.
-  const lacking: readonly Gap[] = isFullDump ? ['volumes', 'pods'] : DUMPABLE;
+export function needsFullDump({ gaps, state, isFullDump }: Diagnosis): boolean {
+  // A cluster may really have no budgets, owners or CSINodes, so only these gaps still call for
+  // another dump.
+  const lacking: readonly DumpGap[] = isFullDump ? ['volumes', 'pods'] : GAPS_FIXED_BY_FULL_DUMP;
   return state === 'noNodes' || gaps.some((gap) => lacking.includes(gap));
 }
 
-export function sayDiagnosis(found: Diagnosis, replicas: Replicas | null, lang: Lang): Headline {
-  const words = answerTexts[lang];
-  const { state, review, node, detail, feasible, wanted } = found;
+export function formatDiagnosisHeadline(
+  diagnosis: Diagnosis,
+  replicas: ReplicaFit | null,
+  lang: Lang,
+): Headline {
+  const texts = pendingTexts[lang];
+  const { state, review, node, detail, feasible, wanted } = diagnosis;
   const victims = review.preemption?.victims.length ?? 0;
   const v = {
     pod: review.pod.metadata.name,
@@ -39,55 +57,62 @@ export function sayDiagnosis(found: Diagnosis, replicas: Replicas | null, lang: 
   };
   if (state === 'fits') {
     if (wanted !== null && replicas?.next && replicas.count < wanted)
-      return [words.fits(v), words.only(replicas.count, wanted)];
-    if (found.isUnseen) return [words.fits(v), words.notYet];
-    if (found.gaps.includes('configuration')) return [words.fits(v), words.byDefault];
-    if (!found.isCertain) return [words.fits(v), words.unchecked];
+      return [texts.fits(v), texts.onlySomeReplicas(replicas.count, wanted)];
+    if (diagnosis.isUnseen) return [texts.fits(v), texts.notYet];
+    if (diagnosis.gaps.includes('configuration')) return [texts.fits(v), texts.byDefault];
+    if (!diagnosis.isCertain) return [texts.fits(v), texts.unchecked];
     return [
-      words.fits(v),
-      found.recorded ? words.byNow : node === '' ? words.tied(review.tied.length) : words.goes(v),
+      texts.fits(v),
+      diagnosis.recorded
+        ? texts.reasonGone
+        : node === ''
+          ? texts.tied(review.tied.length)
+          : texts.wouldGoTo(v),
     ];
   }
   if (state === 'refused') {
-    const reason = recognise(detail);
-    return words.states.refused({
+    const reason = recognizeReason(detail);
+    return texts.states.refused({
       ...v,
-      detail: reason.id === 'unknown' ? '' : meaningOf(reason, lang).title,
+      detail: reason.id === 'unknown' ? '' : explainReason(reason, lang).title,
     });
   }
-  if (state !== 'unschedulable') return words.states[state](v);
-  const none = found.ownNode ? words.daemon(v.pod, found.ownNode) : words.none(v);
-  if (found.cause) return [none, words.causes[found.cause.type](found.cause.values)[0]];
-  const best = found.remedies[0]?.[0];
+  if (state !== 'unschedulable') return texts.states[state](v);
+  const noFitText = diagnosis.ownNode
+    ? texts.daemon(v.pod, diagnosis.ownNode)
+    : texts.fitsNowhere(v);
+  if (diagnosis.cause)
+    return [noFitText, texts.causes[diagnosis.cause.type](diagnosis.cause.values)[0]];
+  const best = diagnosis.remedies[0]?.[0];
   if (review.refused !== null)
     return [
-      none,
-      `${formatUnknownRefusal(review.refused) ?? meaningOf(recognise(review.refused.reasons.join(', ')), lang).title}.`,
+      noFitText,
+      `${formatUnknownRefusal(review.refused) ?? explainReason(recognizeReason(review.refused.reasons.join(', ')), lang).title}.`,
     ];
-  if (best === undefined) return [none, found.isWithheld ? words.unchecked : ''];
-  const titleOf = (reason = '') => meaningOf(recognise(reason), lang).title;
+  if (best === undefined) return [noFitText, diagnosis.isWithheld ? texts.unchecked : ''];
+  const getReasonTitle = (reason = '') => explainReason(recognizeReason(reason), lang).title;
   if (best.stuck !== null)
     return [
-      none,
-      `${formatUnknownRefusal(best.stuck) ?? titleOf(best.stuck.reasons[0])}. ${words.hopeless}`,
+      noFitText,
+      `${formatUnknownRefusal(best.stuck) ?? getReasonTitle(best.stuck.reasons[0])}. ${texts.hopeless}`,
     ];
   const [first, second] = best.changes;
   const refusals = review.nodes.find(({ name }) => name === best.node)?.refusals ?? [];
-  // To run without its data is never the headline.
+  // Running without the pod's data is never the headline.
   if (best.changes.some(({ type }) => type === 'volume'))
     return [
-      none,
-      `${titleOf(refusals.find(({ plugin }) => plugin.includes('Volume'))?.reasons[0])}.`,
+      noFitText,
+      `${getReasonTitle(refusals.find(({ plugin }) => plugin.includes('Volume'))?.reasons[0])}.`,
     ];
-  if (second !== undefined && !found.ownNode)
-    return [none, words.several(best.node, best.changes.length)];
+  if (second !== undefined && !diagnosis.ownNode)
+    return [noFitText, texts.severalChanges(best.node, best.changes.length)];
   if (first?.type === 'less' && second === undefined) {
-    const init = decidingInit(review.pod, String(first.values.resource));
-    return [none, words.missing(best.node, printed(first), init?.name)];
+    const init = findDominantInitContainer(review.pod, String(first.values.resource));
+    return [noFitText, texts.lacksResource(best.node, formatChangeValues(first), init?.name)];
   }
-  const change = words.one(best.node, sayRemedy(best, lang));
+  const change = texts.singleChange(best.node, describeRemedy(best, lang));
   const namesCause = first && ['uncordon', 'tolerate', 'recover', 'label'].includes(first.type);
-  return [none, namesCause ? change : `${titleOf(refusals[0]?.reasons[0])}. ${change}`];
+  return [noFitText, namesCause ? change : `${getReasonTitle(refusals[0]?.reasons[0])}. ${change}`];
 }
 
 /** The plugin's name and its own message, for a filter that has no texts in `knownReasons.ts`; otherwise null. */
@@ -98,243 +123,264 @@ function formatUnknownRefusal({
   return isKnownFilter(plugin) ? null : `${plugin}: ${reasons.join(', ')}`;
 }
 
-/** What to do before any change for a single node; null = those changes say it all. */
-export function sayFirstStep({ cause, isUnseen, state }: Diagnosis, lang: Lang) {
-  const words = answerTexts[lang];
+/** Returns what to do before any per-node change, or null if those changes cover everything. */
+export function getFirstStep({ cause, isUnseen, state }: Diagnosis, lang: Lang) {
+  const texts = pendingTexts[lang];
   if (isUnseen && (state === 'unseen' || state === 'fits')) {
     const lines = [
       'kubectl get pods -n kube-system -l component=kube-scheduler',
       'kubectl get lease -n kube-system kube-scheduler -o yaml',
     ];
     return {
-      title: words.checkScheduler,
-      about: state === 'fits' ? `${words.mayBeNew} ${words.lease}` : words.lease,
+      title: texts.checkScheduler,
+      about: state === 'fits' ? `${texts.mayBeNew} ${texts.lease}` : texts.lease,
       lines,
     };
   }
   if (cause === null) return null;
-  const [, title, about = ''] = words.causes[cause.type](cause.values);
+  const [, title, about = ''] = texts.causes[cause.type](cause.values);
   return title === undefined ? null : { title, about, lines: cause.lines };
 }
 
-/** Not against the scheduler's own word, nor while no scheduler would place them; a DaemonSet has none. */
-export function countsReplicas({ review, state, isWithheld, ownNode }: Diagnosis): boolean {
+/**
+ * Replicas are not counted if that would contradict the recorded reason, if no scheduler is
+ * running, or for a DaemonSet.
+ */
+export function shouldCountReplicas({ review, state, isWithheld, ownNode }: Diagnosis): boolean {
   return review.nodes.length > 0 && !isWithheld && state !== 'unseen' && ownNode === '';
 }
 
-/** Why nodes that refuse it are given no change; '' = all get one. */
-export function sayUnadvised({ isWithheld, ownNode }: Diagnosis, lang: Lang): string {
-  return isWithheld ? answerTexts[lang].withheld : ownNode && answerTexts[lang].onlyOwn(ownNode);
+/** Returns why some rejecting nodes get no remedy, or '' if all get one. */
+export function explainMissingRemedies({ isWithheld, ownNode }: Diagnosis, lang: Lang): string {
+  return isWithheld
+    ? pendingTexts[lang].withheld
+    : ownNode && pendingTexts[lang].onlyDaemonNode(ownNode);
 }
 
-function printed({ values }: Change): Values {
+function formatChangeValues({ values }: SuggestedFix): ExplanationValues {
   const { resource, less, request, used, allocatable } = values;
   if (typeof resource !== 'string') return values;
   const amounts = [allocatable, used, Number(allocatable) - Number(used), request].map(Number);
-  // A sum is followed most easily in one unit.
+  // The arithmetic is easiest to follow in a single unit.
   const isBytes = /memory|storage|^hugepages-/.test(resource);
   const [unit, size] =
     resource === 'cpu'
       ? ['m', 1]
-      : (isBytes && UNITS.find(([, one]) => amounts.every((amount) => amount % one === 0))) || [
-          '',
-          1,
-        ];
-  const [all, taken, free, wants] = amounts.map((amount) => `${amount / size}${unit}`);
+      : (isBytes &&
+          BYTE_UNITS.find(([, unitSize]) =>
+            amounts.every((amount) => amount % unitSize === 0),
+          )) || ['', 1];
+  const [allocatableText, taken, free, wants] = amounts.map((amount) => `${amount / size}${unit}`);
   return {
     resource: resource === 'cpu' ? 'CPU' : resource,
-    less: printAmount(resource, Number(less)),
-    sum: `${all} − ${taken} = ${free} < ${wants}`,
+    less: formatResourceAmount(resource, Number(less)),
+    sum: `${allocatableText} − ${taken} = ${free} < ${wants}`,
   };
 }
 
-const UNITS = [
+const BYTE_UNITS = [
   ['Gi', 2 ** 30],
   ['Mi', 2 ** 20],
   ['Ki', 2 ** 10],
 ] as const;
 
-/** What to do, and what to know about it. */
-export function sayChange(change: Change, lang: Lang): Headline {
-  const words = answerTexts[lang];
-  const [title, about] = words.changes[change.type](printed(change));
-  return [title, change.values.platform ? words.otherPlatform(change.values) : about];
+/** Returns what to do, and what to know about it. */
+export function describeFix(change: SuggestedFix, lang: Lang): Headline {
+  const texts = pendingTexts[lang];
+  const [title, about] = texts.changes[change.type](formatChangeValues(change));
+  return [title, change.values.platform ? texts.otherPlatform(change.values) : about];
 }
 
-export function sayRemedy({ changes, stuck }: Remedy, lang: Lang): string {
+export function describeRemedy({ changes, stuck }: Remedy, lang: Lang): string {
   return stuck === null
-    ? changes.map((one) => sayChange(one, lang)[0]).join(', ')
+    ? changes.map((change) => describeFix(change, lang)[0]).join(', ')
     : stuck.plugin === 'NodeResourcesFit'
-      ? answerTexts[lang].immovable
-      : answerTexts[lang].stuck(stuck.plugin);
+      ? pendingTexts[lang].immovable
+      : pendingTexts[lang].stuck(stuck.plugin);
 }
 
-export function sayReplicas({ count, next, mended }: Replicas, lang: Lang): string {
-  if (mended) return answerTexts[lang].mended(`${mended.count}${mended.next ? '' : '+'}`);
+export function describeReplicaFit({ count, next, mended }: ReplicaFit, lang: Lang): string {
+  if (mended)
+    return pendingTexts[lang].replicasAfterFix(`${mended.count}${mended.next ? '' : '+'}`);
   return next === null
-    ? answerTexts[lang].replicasAtLeast(count)
-    : answerTexts[lang].replicas(count);
+    ? pendingTexts[lang].replicasAtLeast(count)
+    : pendingTexts[lang].replicas(count);
 }
 
-/** What else belongs to the answer. */
-export function sayNotes(
+/** Returns additional notes on the diagnosis. */
+export function getDiagnosisNotes(
   { review, state, gaps, cause, isUnseen }: Diagnosis,
   lang: Lang,
 ): string[] {
-  const words = answerTexts[lang];
+  const texts = pendingTexts[lang];
   const { refused, preemption } = review;
   const lacking = review.nodes
     .flatMap(({ refusals }) => refusals.filter(({ plugin }) => plugin === 'NodeResourcesFit'))
     .flatMap(({ operands }) => operands.map(({ resource }) => String(resource)));
   return [
     ...[...new Set(state === 'unschedulable' ? lacking : [])].flatMap((resource) => {
-      const init = decidingInit(review.pod, resource);
+      const init = findDominantInitContainer(review.pod, resource);
       if (init === null) return [];
-      return words.byInit({
+      return texts.initContainerNote({
         name: init.name,
         resource: resource === 'cpu' ? 'CPU' : resource,
-        request: printAmount(resource, init.request),
-        running: printAmount(resource, init.running),
+        request: formatResourceAmount(resource, init.request),
+        running: formatResourceAmount(resource, init.running),
       });
     }),
-    ...(state === 'starting' ? [words.kubelet] : []),
+    ...(state === 'starting' ? [texts.kubelet] : []),
     ...(isUnseen && state !== 'fits' && state !== 'unseen'
-      ? [`${words.mayBeNew} ${words.lease}`]
+      ? [`${texts.mayBeNew} ${texts.lease}`]
       : []),
-    ...(refused && !cause ? [meaningOf(recognise(refused.reasons.join(', ')), lang).advice] : []),
+    ...(refused && !cause
+      ? [explainReason(recognizeReason(refused.reasons.join(', ')), lang).advice]
+      : []),
     ...(preemption
-      ? [words.victims(preemption.node, preemption.victims.map(keyOf).join(', '))]
+      ? [texts.victims(preemption.node, preemption.victims.map(getObjectKey).join(', '))]
       : []),
-    ...gaps.map((gap) => words.gaps[gap]),
+    ...gaps.map((gap) => texts.gaps[gap]),
   ];
 }
 
-export function printBetween({ least, most }: Between): string {
+export function formatCountRange({ least, most }: CountRange): string {
   return least === most ? String(least) : `${least}–${most}`;
 }
 
-export function sayLine(
-  { nodes, fragments, tail, funnel, isCut, order }: FailedLine,
+export function formatMessageHeadline(
+  { nodes, fragments, tail, funnel, isCut, order }: ParsedFailedMessage,
   lang: Lang,
 ): Headline {
-  const words = answerTexts[lang];
+  const texts = pendingTexts[lang];
   const last = funnel.at(-1);
   const furthest = fragments
-    .filter(({ id }) => id !== 'cut' && id !== 'company' && REASONS[id].hurdle === last?.hurdle)
+    .filter(
+      ({ id }) => id !== 'cut' && id !== 'company' && KNOWN_REASONS[id].hurdle === last?.hurdle,
+    )
     .sort((a, b) => (b.count ?? 0) - (a.count ?? 0));
   const [main = { id: 'cut', name: '' } as const] = [...furthest, ...fragments, ...tail];
-  const { title } = meaningOf(main, lang);
-  if (REASONS[main.id].hurdle === 'pod') return [words.unasked, `${title}.`];
-  if (nodes === null) return [words.part, `${title}.`];
+  const { title } = explainReason(main, lang);
+  if (KNOWN_REASONS[main.id].hurdle === 'pod') return [texts.unasked, `${title}.`];
+  if (nodes === null) return [texts.partialMessage, `${title}.`];
   const before = funnel.at(-2);
-  if (isCut && tail.length === 0) return [words.refuse(nodes), words.cutShort];
-  if (before === undefined) return [words.refuse(nodes), `${title}.`];
-  const room = funnel.findIndex(({ hurdle }) => hurdle === 'room');
-  const [right, roomy] = [funnel[room - 1], funnel[room]];
+  if (isCut && tail.length === 0) return [texts.nodesRefuse(nodes), texts.cutShort];
+  if (before === undefined) return [texts.nodesRefuse(nodes), `${title}.`];
+  const resourcesIndex = funnel.findIndex(({ hurdle }) => hurdle === 'room');
+  const [beforeResources, afterResources] = [funnel[resourcesIndex - 1], funnel[resourcesIndex]];
   return [
-    words.refuse(nodes),
-    right && roomy && order !== 'early'
-      ? words.rightKind(printBetween(right), printBetween(roomy))
-      : words.furthest(printBetween(before), title),
+    texts.nodesRefuse(nodes),
+    beforeResources && afterResources && order !== 'early'
+      ? texts.rightKind(formatCountRange(beforeResources), formatCountRange(afterResources))
+      : texts.furthest(formatCountRange(before), title),
   ];
 }
 
-/** Behind `preemption:` a filter's reason means that it still holds when all of lower priority are gone. */
-export function sayTail(
-  fragment: LineFragment,
+/**
+ * After `preemption:`, a filter's reason means that it still applies with all lower-priority pods
+ * removed.
+ */
+export function explainPreemptionFragment(
+  fragment: ParsedFragment,
   lang: Lang,
 ): { readonly title: string; readonly advice: string } {
-  const meaning = meaningOf(fragment, lang);
-  const { hurdle } = REASONS[fragment.id];
+  const meaning = explainReason(fragment, lang);
+  const { hurdle } = KNOWN_REASONS[fragment.id];
   return hurdle === null || hurdle === 'other'
     ? meaning
-    : { ...meaning, advice: answerTexts[lang].still };
+    : { ...meaning, advice: pendingTexts[lang].evenAfterPreemption };
 }
 
-/** null = the words do not tell. */
+/** Returns null if the message does not say. */
 export function canEvictionHelp(
-  { nodes, tail }: FailedLine,
-  id: LineFragment['id'],
+  { nodes, tail }: ParsedFailedMessage,
+  id: ParsedFragment['id'],
 ): boolean | null {
-  const { hurdle, yields = false } = REASONS[id];
+  const { hurdle, isFixedByEviction = false } = KNOWN_REASONS[id];
   if (hurdle === 'other' || id === 'company') return null;
-  return yields && !tail.some((one) => one.id === 'hopeless' && one.count === nodes);
+  return (
+    isFixedByEviction &&
+    !tail.some((fragment) => fragment.id === 'hopeless' && fragment.count === nodes)
+  );
 }
 
-export function sayEviction(line: FailedLine, lang: Lang): string[] {
+export function describeEvictionOptions(line: ParsedFailedMessage, lang: Lang): string[] {
   const { fragments, tail, silent } = line;
-  // Since 1.34 a node that is smaller than the request counts among the hopeless ones.
+  // Since 1.34, a node that is smaller than the request is counted among those where preemption
+  // does not help.
   const hopeless = tail.find(({ id }) => id === 'hopeless')?.count ?? 0;
-  const otherwise = fragments.reduce(
-    (sum, { id, count }) => sum + (REASONS[id].yields ? 0 : (count ?? 0)),
+  const hopelessByOtherReasons = fragments.reduce(
+    (sum, { id, count }) => sum + (KNOWN_REASONS[id].isFixedByEviction ? 0 : (count ?? 0)),
     silent,
   );
-  const tooSmall = fragments.some(({ id }) => REASONS[id].hurdle === 'room')
-    ? hopeless - otherwise
+  const tooSmall = fragments.some(({ id }) => KNOWN_REASONS[id].hurdle === 'room')
+    ? hopeless - hopelessByOtherReasons
     : 0;
-  const said = [true, false].flatMap((yields) => {
-    const own = fragments.filter(({ id }) => canEvictionHelp(line, id) === yields);
-    const titles = [...new Set(own.map((one) => lower(meaningOf(one, lang).title)))].join('; ');
-    return titles === '' ? [] : answerTexts[lang][yields ? 'canEvict' : 'cannotEvict'](titles);
+  const sentences = [true, false].flatMap((yields) => {
+    const matching = fragments.filter(({ id }) => canEvictionHelp(line, id) === yields);
+    const titles = [
+      ...new Set(matching.map((fragment) => lowerFirst(explainReason(fragment, lang).title))),
+    ].join('; ');
+    return titles === '' ? [] : pendingTexts[lang][yields ? 'canEvict' : 'cannotEvict'](titles);
   });
-  return tooSmall > 0 ? [answerTexts[lang].tooSmall(tooSmall), ...said] : said;
+  return tooSmall > 0 ? [pendingTexts[lang].tooSmall(tooSmall), ...sentences] : sentences;
 }
 
-/** How to read its numbers. */
-export function sayLineNotes(line: FailedLine, lang: Lang): string[] {
-  const words = answerTexts[lang];
+/** Returns notes on how to read the message's counts. */
+export function getMessageNotes(line: ParsedFailedMessage, lang: Lang): string[] {
+  const texts = pendingTexts[lang];
   const { nodes, counted, silent, isCut, earlier, order, fragments } = line;
   return [
-    nodes !== null && counted > nodes && words.overlap(counted, nodes),
-    fragments.some(({ id }) => REASONS[id].hurdle !== 'pod') && words.firstOnly,
-    silent > 0 && (isCut ? words.cut(silent) : words.silent(silent)),
-    order !== 'present' && words[order],
-    earlier > 0 && words.earlier(earlier + 1),
+    nodes !== null && counted > nodes && texts.overlap(counted, nodes),
+    fragments.some(({ id }) => KNOWN_REASONS[id].hurdle !== 'pod') && texts.firstOnly,
+    silent > 0 && (isCut ? texts.cut(silent) : texts.silent(silent)),
+    order !== 'present' && texts[order],
+    earlier > 0 && texts.earlier(earlier + 1),
   ].flatMap((note) => note || []);
 }
 
-function lower(text: string): string {
+function lowerFirst(text: string): string {
   return text.charAt(0).toLowerCase() + text.slice(1);
 }
 
-const counted = (count: unknown, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
-type Pairs<K extends string> = Record<K, (v: Values) => Headline>;
-const states = (table: Pairs<Exclude<Diagnosis['state'], 'fits' | 'unschedulable'>>) => table;
-const causes = (
+const pluralize = (count: unknown, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+type HeadlineTable<K extends string> = Record<K, (v: ExplanationValues) => Headline>;
+const defineStateTexts = (
+  table: HeadlineTable<Exclude<Diagnosis['state'], 'fits' | 'unschedulable'>>,
+) => table;
+const defineCauseTexts = (
   table: Record<
-    Cause['type'],
-    (v: Values) => readonly [headline: string, step?: string, about?: string]
+    CommonCause['type'],
+    (v: ExplanationValues) => readonly [headline: string, step?: string, about?: string]
   >,
 ) => table;
-const changes = (table: Pairs<Change['type']>) => table;
+const defineChangeTexts = (table: HeadlineTable<SuggestedFix['type']>) => table;
 
 // biome-ignore format: a table, one line for each sentence
 const en = {
-  none: (v: Values): string => (v.nodes === 1 ? `${v.pod} does not fit on the only node.` : `${v.pod} fits on none of ${v.nodes} nodes.`),
-  missing: (node: string, v: Values, init?: string) => `On ${node} it lacks ${v.less} ${v.resource}${init ? ` for its init container “${init}”` : ''}.`,
-  byInit: (v: Values) => `The pod requests ${v.request} ${v.resource} while its init container “${v.name}” runs, and ${v.running} afterwards. The scheduler counts the larger amount.`,
-  one: (node: string, change: string) => `For ${node}, ${change}.`,
-  several: (node: string, count: number) => `The nearest, ${node}, needs ${count} changes.`,
+  fitsNowhere: (v: ExplanationValues): string => (v.nodes === 1 ? `${v.pod} does not fit on the only node.` : `${v.pod} fits on none of ${v.nodes} nodes.`),
+  lacksResource: (node: string, v: ExplanationValues, init?: string) => `On ${node} it lacks ${v.less} ${v.resource}${init ? ` for its init container “${init}”` : ''}.`,
+  initContainerNote: (v: ExplanationValues) => `The pod requests ${v.request} ${v.resource} while its init container “${v.name}” runs, and ${v.running} afterwards. The scheduler counts the larger amount.`,
+  singleChange: (node: string, change: string) => `For ${node}, ${change}.`,
+  severalChanges: (node: string, count: number) => `The nearest, ${node}, needs ${count} changes.`,
   daemon: (pod: string, node: string) => `${pod} is a DaemonSet's pod for ${node}.`,
-  onlyOwn: (node: string) => `Its DaemonSet has made it for ${node}: no other node would help.`,
+  onlyDaemonNode: (node: string) => `Its DaemonSet has made it for ${node}: no other node would help.`,
   withheld: 'No change is offered: the reason in its own condition could not be checked.',
   withoutVolumes: 'The volume filters were not checked: a node that passes here may still refuse it.',
   immovable: 'no room, and no pod to move that would make it',
   larger: 'Larger than any node',
-  otherPlatform: (v: Values) => `A last resort: the node is ${v.platform}. Unless its images are built for that too, the pod is placed and never runs.`,
+  otherPlatform: (v: ExplanationValues) => `A last resort: the node is ${v.platform}. Unless its images are built for that too, the pod is placed and never runs.`,
   hopeless: 'No change to the pod would do.',
-  fits: (v: Values) => `${v.pod} fits on ${v.fit} of ${counted(v.nodes, 'node')}.`,
-  goes: (v: Values) => `It would go to ${v.node}.`,
+  fits: (v: ExplanationValues) => `${v.pod} fits on ${v.fit} of ${pluralize(v.nodes, 'node')}.`,
+  wouldGoTo: (v: ExplanationValues) => `It would go to ${v.node}.`,
   tied: (count: number) => `Chance decides among the best ${count}.`,
-  byNow: 'What refused it earlier is not in this dump.',
+  reasonGone: 'What refused it earlier is not in this dump.',
   unchecked: 'But not everything could be checked.',
-  only: (count: number, wanted: number) => `Only ${count} of its ${wanted} replicas would.`,
+  onlySomeReplicas: (count: number, wanted: number) => `Only ${count} of its ${wanted} replicas would.`,
   notYet: 'But no scheduler has looked at it yet.',
   byDefault: 'Judged with the default profile, not with yours.',
   checkScheduler: 'check kube-scheduler and its lease',
   mayBeNew: 'The pod has no condition PodScheduled; the dump does not show for how long.',
   lease: 'A scheduler that works answers a new pod within seconds, and keeps the renewTime of its lease fresh.',
-  causes: causes({
+  causes: defineCauseTexts({
     noClaim: (v) => [`The claim “${v.claim}” does not exist.`, `create the claim “${v.claim}”`, `It must be in the namespace ${v.namespace}; choose its size and class. Or correct claimName in the pod.`],
     noClass: (v) => [`The storage class “${v.class}” does not exist${v.others ? ` (there is: ${v.others})` : ''}.`, `give the claim “${v.claim}” a class that exists`, `A claim's class cannot be changed: make the claim anew. Or create the class “${v.class}”.`],
     unbound: (v) => [`The claim “${v.claim}” has no volume yet.`, `see why the claim “${v.claim}” is not bound`, 'No node is at fault. Its events say what it waits for.'],
@@ -343,7 +389,7 @@ const en = {
     classless: (v) => [`The claim “${v.claim}” names no class, and there is no default.`, `give the claim “${v.claim}” a class`, `${v.others ? `There is: ${v.others}. Name one in the claim, or make one the default.` : 'The dump has no StorageClass: create one, as the default.'} Without a class only a PersistentVolume that has none can be bound.`],
     noLabel: (v) => [`No node has ${v.key}=${v.value}${v.others ? ` (there is: ${v.others})` : `, or any label ${v.key}`}${v.near ? `; did you mean ${v.near}?` : '.'}`],
     platform: (v) => [`There is no ${v.value} node, only ${v.others}.`, `add a node that is ${v.value}`, 'The label says what the machine is. Writing it onto another node makes no image run there.'],
-    podLimit: (v) => [`That node is at its limit of ${counted(v.most, 'pod')}.`, `raise maxPods on ${v.node}`, "It is a setting of the node's kubelet. The node's network must have an address for each pod."],
+    podLimit: (v) => [`That node is at its limit of ${pluralize(v.most, 'pod')}.`, `raise maxPods on ${v.node}`, "It is a setting of the node's kubelet. The node's network must have an address for each pod."],
     nodeGone: () => ['That node is not in the dump.'],
     excluded: () => ["The scheduler's profile excludes these nodes (addedAffinity)."],
     unoffered: (v) => [`No node offers ${v.resource}.`, `add a node with ${v.resource}`, 'If one has the hardware, look at its device plugin, and at the spelling.'],
@@ -352,10 +398,10 @@ const en = {
     nobody: (v) => [`No running pod${v.namespace ? ` in ${v.namespace}` : ''} has the label ${v.label}, which it seeks.`, `start a pod with ${v.label} first`, v.namespace ? 'Another namespace has one. It counts if the podAffinity names that namespace.' : 'Or correct the label in its podAffinity.'],
     closed: (v) => [`${v.count === 1 ? 'The only node it accepts is' : `The ${v.count} nodes it accepts are`} out of service: ${v.nodes}.`],
   }),
-  states: states({
+  states: defineStateTexts({
     refused: (v) => [`${v.pod} was refused for what cannot be checked here.`, v.detail ? `${v.detail}.` : 'Its own condition says why.'],
     unseen: (v) => [`No scheduler has looked at ${v.pod}.`, 'Check kube-scheduler and its lease.'],
-    preempts: (v) => [`${v.pod} fits on no node as it is.`, `It would evict ${counted(v.victims, 'pod')} from ${v.node}.`],
+    preempts: (v) => [`${v.pod} fits on no node as it is.`, `It would evict ${pluralize(v.victims, 'pod')} from ${v.node}.`],
     nominated: (v) => [`${v.node} is kept for ${v.pod}.`, v.detail ? `It waits for ${v.detail} to finish terminating.` : 'It waits for others to leave.'],
     gated: (v) => [`${v.pod} is not tried at all.`, `It is held by the gate ${v.detail}.`],
     noScheduler: (v) => [`${v.pod} waits for ${v.detail}.`, 'Nothing here shows that such a scheduler runs.'],
@@ -366,7 +412,7 @@ const en = {
     ended: (v) => [`${v.pod} has ended: ${v.detail}.`, 'It waits for nothing.'],
     deleted: (v) => [`${v.pod} is being deleted.`, 'The scheduler passes it over.'],
   }),
-  changes: changes({
+  changes: defineChangeTexts({
     uncordon: () => ['open it again (uncordon)', 'Somebody has closed it, perhaps to drain it.'],
     tolerate: (v) => [`tolerate ${v.taint}`, 'The taint keeps the node for pods that name it.'],
     recover: (v) => [`mend the node (${v.taint})`, 'The taint goes by itself when the node is well. This says what ails it.'],
@@ -383,14 +429,14 @@ const en = {
     skew: (v) => [`allow a skew of ${v.skew}`, `By ${v.key}, this domain would be so far ahead of the emptiest.`],
     anyway: (v) => [`only prefer to spread by ${v.key}`, 'The node has no such label.'],
     near: (v) => ['only prefer to be near', `No pod that it seeks has this node's ${v.key}.`],
-    apart: (v) => ['only prefer to be apart', `A pod that it avoids has this node's ${v.key}.${v.others ? ` The rule must also go from ${counted(v.others, 'running pod')}.` : ''}${v.older ? ' This is a rollout: with maxUnavailable: 1 an old pod leaves first, and the rule can stay.' : ''}`],
-    theirs: (v) => [`soften the rule of ${v.pod}`, `It avoids this pod. The rule stands in ${counted(v.others, 'running pod')}, to be made anew.`],
+    apart: (v) => ['only prefer to be apart', `A pod that it avoids has this node's ${v.key}.${v.others ? ` The rule must also go from ${pluralize(v.others, 'running pod')}.` : ''}${v.older ? ' This is a rollout: with maxUnavailable: 1 an old pod leaves first, and the rule can stay.' : ''}`],
+    theirs: (v) => [`soften the rule of ${v.pod}`, `It avoids this pod. The rule stands in ${pluralize(v.others, 'running pod')}, to be made anew.`],
     volume: (v) => [`run without the volume ${v.claim}`, 'A last resort: an emptyDir starts empty, and its data goes with the pod.'],
   }),
   stuck: (plugin: string) => `no change found for ${plugin}`,
-  replicas: (count: number): string => (count === 0 ? 'No replica fits as it is.' : `${counted(count, 'replica')} would fit, this one included.`),
+  replicas: (count: number): string => (count === 0 ? 'No replica fits as it is.' : `${pluralize(count, 'replica')} would fit, this one included.`),
   replicasAtLeast: (count: number) => `At least ${count} replicas would fit.`,
-  mended: (count: string) => `No replica fits as it is; ${count} would after the smallest change.`,
+  replicasAfterFix: (count: string) => `No replica fits as it is; ${count} would after the smallest change.`,
   next: 'The next would hear:',
   kubelet: 'The scheduler has done its part. The events of kubectl describe pod tell the rest.',
   victims: (node: string, pods: string) => `To leave ${node} for it: ${pods}.`,
@@ -413,38 +459,38 @@ const en = {
     budgets: 'The dump has no disruption budgets; with them other pods might be evicted.',
     owners: 'Without ReplicaSets and Services the scores lack the spreading of replicas.',
     release: 'The rules are those of 1.32 to 1.34; of other releases only some differences are known.',
-  } satisfies Record<Gap, string>,
-  fuller: 'This has everything:',
-  refuse: (nodes: number): string => (nodes === 1 ? 'The only node refuses.' : `${nodes} nodes refuse.`),
+  } satisfies Record<DumpGap, string>,
+  fullDumpHint: 'This has everything:',
+  nodesRefuse: (nodes: number): string => (nodes === 1 ? 'The only node refuses.' : `${nodes} nodes refuse.`),
   unasked: 'No node was asked.',
-  part: 'This is a part of a message.',
+  partialMessage: 'This is a part of a message.',
   cutShort: 'The message is cut off.',
   rightKind: (right: string, roomy: string) => `${right} ${right === '1' ? 'is' : 'are'} of the right kind, ${roomy === '0' ? 'but without room' : `and ${roomy} of these ${roomy === '1' ? 'has' : 'have'} room`}.`,
-  furthest: (count: string, title: string) => `${count} came furthest: ${lower(title)}.`,
-  still: 'Even with all pods of lower priority gone.',
-  overlap: (reasons: number, nodes: number) => `${reasons} reasons for ${counted(nodes, 'node')}: one filter may give several, such as CPU and memory, and the node counts in each.`,
+  furthest: (count: string, title: string) => `${count} came furthest: ${lowerFirst(title)}.`,
+  evenAfterPreemption: 'Even with all pods of lower priority gone.',
+  overlap: (reasons: number, nodes: number) => `${reasons} reasons for ${pluralize(nodes, 'node')}: one filter may give several, such as CPU and memory, and the node counts in each.`,
   firstOnly: 'A node is counted by the first filter that refuses it. Mend that, and the next may speak.',
-  cut: (nodes: number) => `The text is cut off, with the reasons of at least ${counted(nodes, 'node')}.`,
-  silent: (nodes: number) => `No reason is given for ${counted(nodes, 'node')}. Some releases leave out those that were not asked.`,
+  cut: (nodes: number) => `The text is cut off, with the reasons of at least ${pluralize(nodes, 'node')}.`,
+  silent: (nodes: number) => `No reason is given for ${pluralize(nodes, 'node')}. Some releases leave out those that were not asked.`,
   canEvict: (titles: string) => `Eviction can mend, if pods of lower priority are the cause: ${titles}.`,
   cannotEvict: (titles: string) => `Eviction cannot mend: ${titles}.`,
-  tooSmall: (nodes: number) => `${counted(nodes, 'node')} would be too small for it even when empty.`,
+  tooSmall: (nodes: number) => `${pluralize(nodes, 'node')} would be too small for it even when empty.`,
   early: 'These are the words of 1.19 or before, which asked for room first and for taints late.',
   unsure: 'The order is that of 1.20 and later. Before, room came first and taints late.',
   earlier: (count: number) => `The text has ${count} messages. This is the last.`,
   nodes: 'nodes',
-  hurdles: { pod: 'asked', named: 'worth asking', open: 'open', name: 'of that name', taints: 'with taints it tolerates', labels: 'with the right labels', ports: 'with its ports free', room: 'with room', disks: 'with its disks free', attach: 'able to attach more', volumes: 'in reach of its volumes', zone: "in its volumes' zone", spread: 'that keep the spread', company: 'in the right company', devices: 'with its devices', other: 'past the other filters' } satisfies Record<Hurdle, string>,
+  stages: { pod: 'asked', named: 'worth asking', open: 'open', name: 'of that name', taints: 'with taints it tolerates', labels: 'with the right labels', ports: 'with its ports free', room: 'with room', disks: 'with its disks free', attach: 'able to attach more', volumes: 'in reach of its volumes', zone: "in its volumes' zone", spread: 'that keep the spread', company: 'in the right company', devices: 'with its devices', other: 'past the other filters' } satisfies Record<FilterStage, string>,
 };
 
 // biome-ignore format: a table, one line for each sentence
 const ko: typeof en = {
-  none: (v) => `${v.pod} 파드는 노드 ${v.nodes}개 어디에도 맞지 않아요.`,
-  missing: (node, v, init) => `${init ? `초기화 컨테이너 ${init} 때문에 ` : ''}${node}에는 ${v.resource} ${v.less}만큼 모자라요.`,
-  byInit: (v) => `파드의 ${v.resource} 요청량은 초기화 컨테이너(${v.name})가 실행되는 동안 ${v.request}, 그 뒤에는 ${v.running}만큼이에요. 스케줄러는 둘 중 큰 쪽으로 계산해요.`,
-  one: (node, change) => `${node}에 두려면: ${change}.`,
-  several: (node, count) => `가장 가까운 ${node}도 ${count}가지를 바꿔야 해요.`,
+  fitsNowhere: (v) => `${v.pod} 파드는 노드 ${v.nodes}개 어디에도 맞지 않아요.`,
+  lacksResource: (node, v, init) => `${init ? `초기화 컨테이너 ${init} 때문에 ` : ''}${node}에는 ${v.resource} ${v.less}만큼 모자라요.`,
+  initContainerNote: (v) => `파드의 ${v.resource} 요청량은 초기화 컨테이너(${v.name})가 실행되는 동안 ${v.request}, 그 뒤에는 ${v.running}만큼이에요. 스케줄러는 둘 중 큰 쪽으로 계산해요.`,
+  singleChange: (node, change) => `${node}에 두려면: ${change}.`,
+  severalChanges: (node, count) => `가장 가까운 ${node}도 ${count}가지를 바꿔야 해요.`,
   daemon: (pod, node) => `${pod} 파드는 ${node} 노드용 데몬셋 파드예요.`,
-  onlyOwn: (node) => `데몬셋이 ${node} 노드용으로 만든 파드라 다른 노드는 도움이 안 돼요.`,
+  onlyDaemonNode: (node) => `데몬셋이 ${node} 노드용으로 만든 파드라 다른 노드는 도움이 안 돼요.`,
   withheld: '컨디션에 기록된 이유를 확인할 수 없어서 변경을 제안하지 않아요.',
   withoutVolumes: '볼륨 필터는 확인하지 못했어요. 여기서 통과한 노드도 거절할 수 있어요.',
   immovable: '자리가 없고, 옮겨서 자리를 낼 파드도 없음',
@@ -452,11 +498,11 @@ const ko: typeof en = {
   otherPlatform: (v) => `마지막 수단이에요. ${v.platform} 노드라서, 이미지가 이를 지원하지 않으면 배치되어도 실행되지 않아요.`,
   hopeless: '파드를 바꿔서는 해결되지 않아요.',
   fits: (v) => `${v.pod} 파드는 노드 ${v.nodes}개 중 ${v.fit}개에 맞아요.`,
-  goes: (v) => `${v.node}에 배치될 거예요.`,
+  wouldGoTo: (v) => `${v.node}에 배치될 거예요.`,
   tied: (count) => `최고점 ${count}개 중에서 무작위로 정해요.`,
-  byNow: '전에 거절된 원인은 이 덤프에 없어요.',
+  reasonGone: '전에 거절된 원인은 이 덤프에 없어요.',
   unchecked: '다만 확인하지 못한 것이 있어요.',
-  only: (count, wanted) => `레플리카 ${wanted}개 중 ${count}개만 들어가요.`,
+  onlySomeReplicas: (count, wanted) => `레플리카 ${wanted}개 중 ${count}개만 들어가요.`,
   notYet: '다만 아직 어떤 스케줄러도 이 파드를 보지 않았어요.',
   byDefault: '넣은 설정이 아니라 기본 프로파일로 판정했어요.',
   checkScheduler: 'kube-scheduler와 리스 확인하기',
@@ -518,7 +564,7 @@ const ko: typeof en = {
   stuck: (plugin) => `${plugin}에 맞는 변경을 찾지 못함`,
   replicas: (count) => (count === 0 ? '이대로는 레플리카가 하나도 들어가지 않아요.' : `이 파드를 포함해 레플리카 ${count}개가 들어가요.`),
   replicasAtLeast: (count) => `레플리카가 적어도 ${count}개 들어가요.`,
-  mended: (count) => `이대로는 레플리카가 들어가지 않고, 가장 작은 변경 뒤에는 ${count}개가 들어가요.`,
+  replicasAfterFix: (count) => `이대로는 레플리카가 들어가지 않고, 가장 작은 변경 뒤에는 ${count}개가 들어가요.`,
   next: '그다음 파드가 받을 메시지:',
   kubelet: '스케줄러의 일은 끝났어요. 나머지는 kubectl describe pod의 이벤트에 있어요.',
   victims: (node, pods) => `${node}에서 비켜 줄 파드: ${pods}.`,
@@ -542,14 +588,14 @@ const ko: typeof en = {
     owners: '레플리카셋과 서비스가 없어서 점수에 레플리카 분산이 빠져 있어요.',
     release: '규칙은 1.32~1.34 기준이에요. 다른 버전은 일부 차이만 반영해요.',
   },
-  fuller: '이 명령은 전부 담아요:',
-  refuse: (nodes) => `노드 ${nodes}개가 거절해요.`,
+  fullDumpHint: '이 명령은 전부 담아요:',
+  nodesRefuse: (nodes) => `노드 ${nodes}개가 거절해요.`,
   unasked: '어느 노드도 확인하지 않았어요.',
-  part: '메시지의 일부예요.',
+  partialMessage: '메시지의 일부예요.',
   cutShort: '메시지가 잘려 있어요.',
   rightKind: (right, roomy) => (roomy === '0' ? `${right}개는 조건이 맞지만 자리가 없어요.` : `${right}개는 조건이 맞고, 그중 ${roomy}개에 자리가 있어요.`),
   furthest: (count, title) => `가장 멀리 간 ${count}개: ${title}.`,
-  still: '우선순위가 낮은 파드가 모두 떠나도 마찬가지예요.',
+  evenAfterPreemption: '우선순위가 낮은 파드가 모두 떠나도 마찬가지예요.',
   overlap: (reasons, nodes) => `노드는 ${nodes}개, 이유는 ${reasons}개예요. 한 필터가 CPU와 메모리처럼 여러 이유를 대면 그 노드는 각각에 들어가요.`,
   firstOnly: '노드는 처음 거절한 필터에서만 세요. 그것을 고치면 다음 필터가 거절할 수 있어요.',
   cut: (nodes) => `글이 잘려서 적어도 노드 ${nodes}개의 이유가 빠졌어요.`,
@@ -561,7 +607,7 @@ const ko: typeof en = {
   unsure: '1.20 이후의 순서예요. 그 전에는 자리를 먼저, 테인트를 나중에 확인했어요.',
   earlier: (count) => `메시지 ${count}개 중 마지막 것이에요.`,
   nodes: '노드',
-  hurdles: { pod: '확인함', named: '확인 대상', open: '열려 있음', name: '이름이 맞음', taints: '테인트 통과', labels: '라벨이 맞음', ports: '포트가 비어 있음', room: '자리가 있음', disks: '디스크 사용 가능', attach: '볼륨 연결 가능', volumes: '볼륨에 닿음', zone: '볼륨과 같은 존', spread: '분산 유지', company: '파드 간 규칙 통과', devices: '장치 있음', other: '그 밖의 필터 통과' },
+  stages: { pod: '확인함', named: '확인 대상', open: '열려 있음', name: '이름이 맞음', taints: '테인트 통과', labels: '라벨이 맞음', ports: '포트가 비어 있음', room: '자리가 있음', disks: '디스크 사용 가능', attach: '볼륨 연결 가능', volumes: '볼륨에 닿음', zone: '볼륨과 같은 존', spread: '분산 유지', company: '파드 간 규칙 통과', devices: '장치 있음', other: '그 밖의 필터 통과' },
 };
 
-export const answerTexts = { en, ko };
+export const pendingTexts = { en, ko };

@@ -1,31 +1,40 @@
-import { reviewOf } from '../../components/scheduler/review';
-import { filterFor, type Profile, preFilter } from '../../components/scheduler/sim/algorithm';
-import { textOf } from '../../components/scheduler/sim/fitError';
+/**
+ * What-if analysis with the real filters: small changes to the pod or the cluster, and more
+ * replicas of the pod.
+ */
+
+import { reviewScheduling } from '../../components/scheduler/review';
 import {
+  createNodeFilter as filterFor,
+  type Profile,
+  runPreFilterPlugins,
+} from '../../components/scheduler/sim/algorithm';
+import { joinMessageParts } from '../../components/scheduler/sim/fitError';
+import {
+  createSnapshot,
   dropPod,
-  NO_NODES,
+  EMPTY_NODE_CACHE,
   placePod,
   putNode,
-  snapshotOf,
   withoutPod,
 } from '../../components/scheduler/sim/nodeCache';
 import type {
   NodeCache,
   NodeInfo,
   PluginRefusal,
-  Review,
+  SchedulingReview,
   Snapshot,
 } from '../../components/scheduler/types';
-import { keyOf } from '../../kube/api';
+import { getObjectKey } from '../../kube/api';
 import type { Release } from '../../kube/release';
 import type { Pod } from '../../kube/types';
-import type { Work } from './dump';
-import { type Edit, edited } from './edits';
-import { type Change, MENDERS, ownNodeOf } from './menders';
+import type { ProgressTask } from './dump';
+import { applyEditsToObject, type FieldEdit } from './edits';
+import { FIX_SUGGESTERS, getDaemonPodNode, type SuggestedFix } from './menders';
 
-/** What if: the pod or the cluster were a little different, or there were more such pods. The filters answer both. */
+/** The inputs of one scheduling search. */
 
-export interface Search {
+export interface SchedulingSearch {
   readonly profile: Profile;
   readonly release: Release;
   readonly pod: Pod;
@@ -34,49 +43,66 @@ export interface Search {
 
 export interface Remedy {
   readonly node: string;
-  /** All of them, in this order, make the node feasible. */
-  readonly changes: readonly Change[];
-  /** As few others that do it too: a label on the node for a change to the selector, or the reverse. */
-  readonly instead: readonly Change[];
-  /** What no change answers; null = nothing is left. */
+  /** Changes that, applied in this order, make the node feasible. */
+  readonly changes: readonly SuggestedFix[];
+  /**
+   * An alternative that is no longer: a node label instead of a selector change, or the reverse.
+   */
+  readonly instead: readonly SuggestedFix[];
+  /** The rejection that no change resolves, or null. */
   readonly stuck: PluginRefusal | null;
 }
 
-/** So many of the nearest nodes get a second way, which cannot be shared between nodes. */
-const WITH_SECOND_WAY = 24;
-/** Two selectors that want different values of one label would take turns for ever. */
-const CHANGES_MOST = 40;
+/**
+ * Only this many of the closest nodes get an alternative, because that work cannot be shared
+ * between nodes.
+ */
+const MAX_NODES_WITH_ALTERNATIVE = 24;
+/**
+ * Without a limit, two selectors that need different values of one label would alternate forever.
+ */
+const MAX_CHANGES_PER_REMEDY = 40;
 
-/** One for each node that refuses the pod, the smallest first. */
-export function* remediesFor(search: Search, { nodes }: Review): Work<readonly Remedy[]> {
-  const own = ownNodeOf(search.pod);
+/** Returns one remedy per rejecting node, smallest first. */
+export function* findRemedies(
+  search: SchedulingSearch,
+  { nodes }: SchedulingReview,
+): ProgressTask<readonly Remedy[]> {
+  const pinnedNode = getDaemonPodNode(search.pod);
   const refusing = nodes.filter(
-    ({ name, refusals }) => refusals.length > 0 && (own === '' || name === own),
+    ({ name, refusals }) => refusals.length > 0 && (pinnedNode === '' || name === pinnedNode),
   );
   if (refusing.length === 0) return [];
-  const root = new Trial(search, cacheOf(search.snapshot));
-  const atVolume = nodes.filter(
+  const root = new WhatIfSearch(search, getNodeCache(search.snapshot));
+  const nodesWithVolumes = nodes.filter(
     ({ refusals }) => !refusals.some(({ plugin }) => /^Volume(Binding|Zone)$/.test(plugin)),
   );
-  // Where its data lies on one node, that node was meant to have the label.
-  const home = atVolume.length === 1 && nodes.length > 1 ? atVolume[0]?.name : undefined;
+  // If the pod's data is on exactly one node, that node was meant to have the label.
+  const volumeNode =
+    nodesWithVolumes.length === 1 && nodes.length > 1 ? nodesWithVolumes[0]?.name : undefined;
   const remedies: Remedy[] = [];
   for (const { name } of refusing)
-    yield remedies.push(remedyOn(root, name, name === home)) / refusing.length;
-  for (const [rank, remedy] of remedies.sort(bySize).slice(0, WITH_SECOND_WAY).entries()) {
+    yield remedies.push(findRemedyForNode(root, name, name === volumeNode)) / refusing.length;
+  for (const [rank, remedy] of remedies
+    .sort(compareBySize)
+    .slice(0, MAX_NODES_WITH_ALTERNATIVE)
+    .entries()) {
     const { node, changes } = remedy;
     if (!changes.some(({ type }) => /label|unselect|accept/.test(type))) continue;
-    const other = remedyOn(root, node, node !== home);
+    const other = findRemedyForNode(root, node, node !== volumeNode);
     const isAsSmall = other.stuck === null && other.changes.length <= changes.length;
-    if (isAsSmall && likenessOf(other) !== likenessOf(remedy))
+    if (isAsSmall && getRemedySignature(other) !== getRemedySignature(remedy))
       remedies[rank] = { ...remedy, instead: other.changes };
     yield 1;
   }
   return remedies;
 }
 
-/** Fewest changes, then those to the pod before those to the cluster, then the smaller amount; last resorts last. */
-const SIZES: readonly ((remedy: Remedy) => number)[] = [
+/**
+ * Sorts by fewest changes, then pod changes before cluster changes, then the smaller amount. Last
+ * resorts go last.
+ */
+const SIZE_CRITERIA: readonly ((remedy: Remedy) => number)[] = [
   ({ stuck }) => Number(stuck !== null),
   ({ changes }) => changes.filter(({ isLastResort }) => isLastResort).length,
   ({ changes }) => changes.length,
@@ -84,13 +110,14 @@ const SIZES: readonly ((remedy: Remedy) => number)[] = [
   ({ changes }) => changes.reduce((sum, { amount }) => sum + amount, 0),
 ];
 
-function bySize(a: Remedy, b: Remedy): number {
-  for (const size of SIZES) if (size(a) !== size(b)) return size(a) - size(b);
+function compareBySize(a: Remedy, b: Remedy): number {
+  for (const criterion of SIZE_CRITERIA)
+    if (criterion(a) !== criterion(b)) return criterion(a) - criterion(b);
   return a.node < b.node ? -1 : 1;
 }
 
-function likenessOf({ changes, stuck }: Remedy): string {
-  const alike = changes.map(
+function getRemedySignature({ changes, stuck }: Remedy): string {
+  const comparable = changes.map(
     ({
       type,
       diff,
@@ -98,184 +125,206 @@ function likenessOf({ changes, stuck }: Remedy): string {
       values: { used: _used, allocatable: _all, holder: _holder, ...rest },
     }) => [type, rest, type === 'move' ? commands : diff],
   );
-  return JSON.stringify([alike, stuck?.reasons]);
+  return JSON.stringify([comparable, stuck?.reasons]);
 }
 
-/** Nodes that need the same diff, or the same done to each of them, stand together; the order stays. */
-export function rowsOf(remedies: readonly Remedy[]): Remedy[][] {
+/** Groups nodes that need the same diff or the same per-node action, preserving the order. */
+export function groupIdenticalRemedies(remedies: readonly Remedy[]): Remedy[][] {
   const rows = new Map<string, Remedy[]>();
-  for (const remedy of remedies) kept(rows, likenessOf(remedy), () => []).push(remedy);
+  for (const remedy of remedies)
+    getOrCreate(rows, getRemedySignature(remedy), () => []).push(remedy);
   return [...rows.values()];
 }
 
-function remedyOn(root: Trial, name: string, prefersLabel: boolean): Remedy {
+function findRemedyForNode(root: WhatIfSearch, name: string, prefersLabel: boolean): Remedy {
   const { profile, release } = root.search;
-  // Room comes last. What it changes differs from node to node, and no other filter looks at requests: all before it
-  // is counted once for all nodes that need the same.
-  const isRoom = ({ plugin }: Profile[number]) => Number(plugin.name === 'NodeResourcesFit');
-  const filters = profile.toSorted((a, b) => isRoom(a) - isRoom(b));
-  const changes: Change[] = [];
-  const gone = new Set<string>();
-  const infoIn = ({ search }: Trial) => {
+  // Resources are checked last. That fix differs per node and no other filter reads requests, so
+  // all earlier work is shared by nodes that need the same changes.
+  const isResourcesFit = ({ plugin }: Profile[number]) =>
+    Number(plugin.name === 'NodeResourcesFit');
+  const filters = profile.toSorted((a, b) => isResourcesFit(a) - isResourcesFit(b));
+  const changes: SuggestedFix[] = [];
+  const removedPods = new Set<string>();
+  const getNodeInfo = ({ search }: WhatIfSearch) => {
     const info = search.snapshot.nodes.get(name) as NodeInfo; // no edit deletes a node
-    return gone.size === 0
+    return removedPods.size === 0
       ? info
-      : info.pods.filter((one) => gone.has(keyOf(one))).reduce(withoutPod, info);
+      : info.pods.filter((item) => removedPods.has(getObjectKey(item))).reduce(withoutPod, info);
   };
-  let trial = root;
-  let open = filters;
+  let whatIf = root;
+  let filtersToCheck = filters;
   for (;;) {
-    const [now, info] = [trial, infoIn(trial)];
-    const filter = open.find((one) => now.ask(one, info) !== null);
-    const refusal = filter && now.ask(filter, info);
+    const [current, info] = [whatIf, getNodeInfo(whatIf)];
+    const filter = filtersToCheck.find((item) => current.runFilter(item, info) !== null);
+    const refusal = filter && current.runFilter(filter, info);
     if (!filter || !refusal || info.node === null)
       return { node: name, changes, instead: [], stuck: null };
-    const change = MENDERS[refusal.plugin as keyof typeof MENDERS]?.({
-      ...now.search,
+    const change = FIX_SUGGESTERS[refusal.plugin as keyof typeof FIX_SUGGESTERS]?.({
+      ...current.search,
       release,
       node: info.node,
       info,
       refusal,
       prefersLabel,
-      ask: (edits, other) => now.after(edits).ask(filter, other ?? infoIn(now.after(edits))),
-      once: (key, make) => kept(now.changes, key, make),
+      recheck: (edits, other) =>
+        current.withEdits(edits).runFilter(filter, other ?? getNodeInfo(current.withEdits(edits))),
+      memoize: (key, create) => getOrCreate(current.fixCache, key, create),
     });
-    if (!change || changes.length === CHANGES_MOST)
+    if (!change || changes.length === MAX_CHANGES_PER_REMEDY)
       return { node: name, changes: [], instead: [], stuck: refusal };
     changes.push(change);
-    // Filters can be asked about a node with fewer pods, as preemption does, without counting anew.
-    const isHere = ({ key }: Edit) => info.pods.some((one) => keyOf(one) === key);
+    // Filters can evaluate a node with fewer pods without rerunning PreFilter, as in preemption.
+    const isHere = ({ key }: FieldEdit) => info.pods.some((item) => getObjectKey(item) === key);
     if (change.type === 'move' && change.edits.every(isHere))
-      for (const { key } of change.edits) gone.add(key);
-    else trial = now.after(change.edits);
-    open = change.type === 'less' || change.type === 'without' ? [filter] : filters;
+      for (const { key } of change.edits) removedPods.add(key);
+    else whatIf = current.withEdits(change.edits);
+    filtersToCheck = change.type === 'less' || change.type === 'without' ? [filter] : filters;
   }
 }
 
-/** The search after some edits. It remembers what its filters have counted, and what further edits lead to. */
-class Trial {
-  readonly search: Search;
-  readonly changes = new Map<string, Change>();
+/**
+ * The search after some edits. It caches its PreFilter results and the searches that further edits
+ * lead to.
+ */
+class WhatIfSearch {
+  readonly search: SchedulingSearch;
+  readonly fixCache = new Map<string, SuggestedFix>();
   private readonly cache: NodeCache;
   private readonly filters = new Map<Profile[number], (node: NodeInfo) => PluginRefusal | null>();
-  private readonly next = new Map<string | readonly Edit[], Trial>();
+  private readonly childCache = new Map<string | readonly FieldEdit[], WhatIfSearch>();
 
-  constructor(search: Search, cache: NodeCache) {
+  constructor(search: SchedulingSearch, cache: NodeCache) {
     this.search = search;
     this.cache = cache;
   }
 
-  ask(filter: Profile[number], node: NodeInfo): PluginRefusal | null {
-    return kept(this.filters, filter, () => askerOf({ ...this.search, profile: [filter] }))(node);
+  runFilter(filter: Profile[number], node: NodeInfo): PluginRefusal | null {
+    return getOrCreate(this.filters, filter, () =>
+      createNodeFilter({ ...this.search, profile: [filter] }),
+    )(node);
   }
 
-  after(edits: readonly Edit[]): Trial {
+  withEdits(edits: readonly FieldEdit[]): WhatIfSearch {
     if (edits.length === 0) return this;
-    return kept(this.next, edits, () =>
-      kept(this.next, JSON.stringify(edits), () => this.edit(edits)),
+    return getOrCreate(this.childCache, edits, () =>
+      getOrCreate(this.childCache, JSON.stringify(edits), () => this.applyEdits(edits)),
     );
   }
 
-  private edit(edits: readonly Edit[]): Trial {
+  private applyEdits(edits: readonly FieldEdit[]): WhatIfSearch {
     let { cache } = this;
     for (const edit of edits) {
       const node = edit.kind === 'Node' ? cache.nodes.get(edit.key)?.node : null;
-      if (node) cache = putNode(cache, edited(node, [edit]) ?? node);
+      if (node) cache = putNode(cache, applyEditsToObject(node, [edit]) ?? node);
       const placed = edit.kind === 'Pod' ? cache.placed.get(edit.key) : undefined;
       if (placed === undefined) continue;
-      const pod = edited(placed.pod, [edit]);
+      const pod = applyEditsToObject(placed.pod, [edit]);
       cache = pod === undefined ? dropPod(cache, edit.key) : placePod(cache, pod, placed.node);
     }
     const { pod, snapshot } = this.search;
     const search = {
       ...this.search,
-      pod: edited(pod, edits) ?? pod,
+      pod: applyEditsToObject(pod, edits) ?? pod,
       snapshot: cache === this.cache ? snapshot : withCache(snapshot, cache),
     };
-    return new Trial(search, cache);
+    return new WhatIfSearch(search, cache);
   }
 }
 
-function askerOf({ profile, pod, snapshot }: Search): (node: NodeInfo) => PluginRefusal | null {
-  const { refused } = preFilter(profile, pod, snapshot);
+function createNodeFilter({
+  profile,
+  pod,
+  snapshot,
+}: SchedulingSearch): (node: NodeInfo) => PluginRefusal | null {
+  const { refused } = runPreFilterPlugins(profile, pod, snapshot);
   return refused === null ? filterFor(profile, pod, snapshot) : () => refused;
 }
 
-function kept<K, V>(map: Map<K, V>, key: K, make: () => NoInfer<V>): V {
-  const value = map.get(key) ?? make();
+function getOrCreate<K, V>(map: Map<K, V>, key: K, create: () => NoInfer<V>): V {
+  const value = map.get(key) ?? create();
   map.set(key, value);
   return value;
 }
 
-const caches = new WeakMap<Snapshot, NodeCache>();
+const nodeCaches = new WeakMap<Snapshot, NodeCache>();
 
-function cacheOf(snapshot: Snapshot): NodeCache {
-  const known = caches.get(snapshot);
-  if (known !== undefined) return known;
+function getNodeCache(snapshot: Snapshot): NodeCache {
+  const cached = nodeCaches.get(snapshot);
+  if (cached !== undefined) return cached;
   const { order, nodes } = snapshot;
-  let cache = order.flatMap((name) => nodes.get(name)?.node ?? []).reduce(putNode, NO_NODES);
+  let cache = order
+    .flatMap((name) => nodes.get(name)?.node ?? [])
+    .reduce(putNode, EMPTY_NODE_CACHE);
   for (const { name, pods } of nodes.values())
     for (const pod of pods) cache = placePod(cache, pod, name);
-  caches.set(snapshot, cache);
+  nodeCaches.set(snapshot, cache);
   return cache;
 }
 
 function withCache({ nominated, objects }: Snapshot, cache: NodeCache): Snapshot {
-  return { ...snapshotOf(cache, 0, nominated), objects };
+  return { ...createSnapshot(cache, 0, nominated), objects };
 }
 
-export interface Replicas {
-  /** Such pods that find a node without evicting any, this one included. */
+export interface ReplicaFit {
+  /** Number of such pods that fit without preemption, including this one. */
   readonly count: number;
-  /** Where none does: how many would after the smallest change. */
-  readonly mended?: Replicas;
-  /** What the scheduler would say of the next; null = the counting has ended before. */
+  /** If none fits: the result after the smallest fix is applied. */
+  readonly mended?: ReplicaFit;
+  /** The scheduler's message for the next replica, or null if counting stopped at the limit. */
   readonly next: { readonly message: string; readonly remedy: Remedy | null } | null;
 }
 
-const REPLICAS_MOST = 1_000;
+const MAX_COUNTED_REPLICAS = 1_000;
 
-export function* replicasOf(
-  search: Search,
+export function* computeReplicaFit(
+  search: SchedulingSearch,
   {
     review,
     remedies,
-  }: { readonly review: Review; readonly remedies: readonly (readonly Remedy[])[] },
-): Work<Replicas> {
-  const replicas = yield* copies(search, review.tied[0]);
+  }: { readonly review: SchedulingReview; readonly remedies: readonly (readonly Remedy[])[] },
+): ProgressTask<ReplicaFit> {
+  const replicas = yield* placeReplicas(search, review.tied[0]);
   const best = remedies[0]?.[0];
   if (replicas.count > 0 || best === undefined || best.stuck !== null) return replicas;
-  // Replicas without their data or their GPU, or on the control plane, are not what was asked for.
+  // Replicas without their data or GPU, or on the control plane, are not what the user asked for.
   if (best.changes.some(({ isLastResort }) => isLastResort)) return replicas;
-  const trial = new Trial(search, cacheOf(search.snapshot)).after(
+  const whatIf = new WhatIfSearch(search, getNodeCache(search.snapshot)).withEdits(
     best.changes.flatMap(({ edits }) => edits),
   );
-  return { ...replicas, mended: yield* copies(trial.search, best.node, false) };
+  return { ...replicas, mended: yield* placeReplicas(whatIf.search, best.node, false) };
 }
 
-/** Copies take the nodes in turn, from the pod's own best on; each is judged with all before it in their places. */
-function* copies(search: Search, first = '', seeksRemedy = true): Work<Replicas> {
+/**
+ * Places replicas round robin, starting at the pod's best node. Each is filtered with all earlier
+ * ones in place.
+ */
+function* placeReplicas(
+  search: SchedulingSearch,
+  first = '',
+  seeksRemedy = true,
+): ProgressTask<ReplicaFit> {
   const { profile, snapshot } = search;
   const { order } = snapshot;
   const pod = { ...search.pod, status: {} };
-  let cache = cacheOf(snapshot);
-  let at = Math.max(0, order.indexOf(first));
-  for (let count = 0; count < REPLICAS_MOST; count += 1) {
-    const now = { ...search, pod, snapshot: withCache(snapshot, cache) };
-    const ask = askerOf(now);
-    // The order names no others.
-    const node = [...order.slice(at), ...order.slice(0, at)].find(
-      (name) => ask(cache.nodes.get(name) as NodeInfo) === null,
+  let cache = getNodeCache(snapshot);
+  let startIndex = Math.max(0, order.indexOf(first));
+  for (let count = 0; count < MAX_COUNTED_REPLICAS; count += 1) {
+    const current = { ...search, pod, snapshot: withCache(snapshot, cache) };
+    const filterNode = createNodeFilter(current);
+    // The order contains only known nodes.
+    const node = [...order.slice(startIndex), ...order.slice(0, startIndex)].find(
+      (name) => filterNode(cache.nodes.get(name) as NodeInfo) === null,
     );
     if (node === undefined) {
-      const review = reviewOf(profile, pod, now.snapshot);
-      const [remedy = null] = count === 0 || !seeksRemedy ? [] : yield* remediesFor(now, review);
-      return { count, next: { message: textOf(review.wording), remedy } };
+      const review = reviewScheduling(profile, pod, current.snapshot);
+      const [remedy = null] =
+        count === 0 || !seeksRemedy ? [] : yield* findRemedies(current, review);
+      return { count, next: { message: joinMessageParts(review.wording), remedy } };
     }
     const metadata = { ...pod.metadata, name: `${pod.metadata.name}#${count + 1}` };
     cache = placePod(cache, { ...pod, metadata, spec: { ...pod.spec, nodeName: node } }, node);
-    at = order.indexOf(node) + 1;
-    yield count / REPLICAS_MOST;
+    startIndex = order.indexOf(node) + 1;
+    yield count / MAX_COUNTED_REPLICAS;
   }
-  return { count: REPLICAS_MOST, next: null };
+  return { count: MAX_COUNTED_REPLICAS, next: null };
 }

@@ -1,8 +1,10 @@
+/** The API client of a simulated process: connections, requests, timeouts and retries. */
+
 import type { ChartState } from '../../kernel/machine';
 import type { SortedMap } from '../../kernel/sortedMap';
 import type { Body, EntityId, EventId, Micros } from '../../kernel/types';
 import type {
-  ApiClientHears,
+  ApiClientMessage,
   ApiHangUp,
   ApiRequest,
   ApiResponse,
@@ -10,53 +12,53 @@ import type {
   Method,
   Resource,
 } from '../api';
-import type { ProcessState, Turn } from '../daemon';
-import { wake } from '../daemon';
+import type { ProcessState, StepContext } from '../daemon';
+import { setTimer } from '../daemon';
 import type { KubeObject, Status } from '../types';
 
-/** A process's connection to the API server (client-go rest), with the requests that wait on it. */
+/** A process's connection to the API server (client-go rest), with its pending requests. */
 
-export interface Connection {
+export interface ApiConnection {
   readonly credentials: Credentials;
-  /** API servers that it may talk to; behind a load balancer all of them. */
+  /** The API servers that the process may use; behind a load balancer, all of them. */
   readonly servers: readonly EntityId[];
-  /** Position of the one that it talks to. */
+  /** Index of the server in use. */
   readonly at: number;
-  /** Servers that have accepted its connection. */
+  /** Servers that have accepted the connection. */
   readonly open: readonly EntityId[];
-  /** Requests sent so far, by this process and those before it. */
+  /** Number of requests sent so far, including those before a restart. */
   readonly sent: number;
-  readonly calls: readonly Call[];
+  readonly calls: readonly PendingRequest[];
   readonly informers: Readonly<Record<string, Informer>>;
 }
 
-/** What an answer is for, in the words of whoever asked. */
-export type Purpose = Body;
+/** The caller's tag for a request, returned with the result. */
+export type RequestPurpose = Body;
 
-/** A request on its way. */
-export interface Call {
+/** A request that has no response yet. */
+export interface PendingRequest {
   readonly request: ApiRequest;
   readonly to: EntityId;
-  readonly what: Purpose;
-  /** It goes out as soon as there is a connection. */
+  readonly what: RequestPurpose;
+  /** True if the request is waiting for a connection. */
   readonly isWaiting: boolean;
-  /** The event in which it was asked. */
+  /** The event in which the request was made. */
   readonly because: EventId;
-  /** How often it may still be sent again. */
+  /** Remaining retries. */
   readonly retries: number;
 }
 
-/** What a request needs to say; the connection adds the rest. */
-export interface Ask extends Pick<ApiRequest, 'standsIn'> {
+/** The parts of a request that the caller specifies. The connection adds the rest. */
+export interface RequestOptions extends Pick<ApiRequest, 'standsIn'> {
   readonly method: Method;
   readonly path: string;
   readonly body?: unknown;
   readonly headers?: Readonly<Record<string, string>>;
-  /** In place of the connection's own. */
+  /** Overrides the connection's credentials. */
   readonly credentials?: Credentials;
-  /** It gives up after so long; absent = it waits as long as the connection stands. In microseconds. */
+  /** In microseconds; absent = wait as long as the connection lasts. */
   readonly timeout?: number;
-  /** How often it is sent again when the server says Retry-After; absent = 10 (rest/request.go, maxRetries). */
+  /** Maximum retries after a Retry-After response; absent = 10 (rest/request.go, maxRetries). */
   readonly retries?: number;
 }
 
@@ -64,99 +66,112 @@ interface TimeoutBody extends Body {
   readonly id: string;
 }
 
-/** How a request went. Without an answer `code` is 0 and `error` says why, in Go's words. */
-export interface Answer {
-  readonly what: Purpose;
+/** The result of a request. Without a response, `code` is 0 and `error` has Go's message. */
+export interface ApiResult {
+  readonly what: RequestPurpose;
   readonly request: ApiRequest;
   readonly code: number;
   readonly body: unknown;
-  /** '' = it went well; else the message of the Status, or what became of the connection. */
+  /** '' = success; otherwise the Status message or the connection error. */
   readonly error: string;
-  /** Texts of its `Warning` headers. */
+  /** The texts of the `Warning` headers. */
   readonly warnings: readonly string[];
 }
 
-/** A cache of one kind of object that follows the API server; `informer.ts` keeps it. What it holds may be old. */
-export interface Informer extends Wanted {
-  /** Of its reflector. */
+/** A cache of one kind of object that follows the API server. Its contents can be stale. */
+export interface Informer extends InformerOptions {
+  /** The reflector's state. */
   readonly chart: ChartState<unknown>;
-  /** By `keyOf`. */
+  /** Objects by `keyOf`. */
   readonly objects: SortedMap<KubeObject>;
-  /** The newest resourceVersion that it has heard of; '' = none. */
+  /** The newest resourceVersion seen; '' = none. */
   readonly version: string;
-  /** When it heard something last. */
+  /** When the informer last received data. */
   readonly heardAt: Micros;
-  /** It has listed once: whoever decides by it waits for that. */
+  /** True after the first list. Consumers wait for this before acting. */
   readonly hasSynced: boolean;
-  /** Failures in a row. */
+  /** Number of consecutive failures. */
   readonly failures: number;
-  /** Id of the request whose stream it reads; '' = none. */
+  /** ID of the watch request; '' = none. */
   readonly stream: string;
 }
-export interface Wanted extends Resource, Pick<Ask, 'credentials' | 'standsIn'> {
-  /** All namespaces without one. */
+export interface InformerOptions
+  extends Resource,
+    Pick<RequestOptions, 'credentials' | 'standsIn'> {
+  /** Absent = all namespaces. */
   readonly namespace?: string;
-  /** `fieldSelector=spec.nodeName%3Dnode-a`; '' = all. */
+  /** For example `fieldSelector=spec.nodeName%3Dnode-a`; '' = all objects. */
   readonly query: string;
 }
 
-export type Connected = ProcessState & { readonly connection: Connection };
+export type ConnectedState = ProcessState & { readonly connection: ApiConnection };
 
-export function connect(
+export function createConnection(
   credentials: Credentials,
   servers: readonly EntityId[],
   at = 0,
-): Connection {
-  const none = { sent: 0, open: [], calls: [], informers: {} };
-  return { credentials, servers, at: at % servers.length, ...none };
+): ApiConnection {
+  const initial = { sent: 0, open: [], calls: [], informers: {} };
+  return { credentials, servers, at: at % servers.length, ...initial };
 }
 
-/** A process that starts again knows its servers and nothing else; its requests have new numbers. */
-export function reconnected({ credentials, servers, at, sent }: Connection): Connection {
+/**
+ * A restarted process keeps only its servers and credentials. Request numbers continue, so that IDs
+ * stay unique.
+ */
+export function resetConnection({ credentials, servers, at, sent }: ApiConnection): ApiConnection {
   return { credentials, servers, at, sent, open: [], calls: [], informers: {} };
 }
 
-const PROGRAMS: Readonly<Record<string, string>> = {
+const USER_AGENTS: Readonly<Record<string, string>> = {
   controllers: 'kube-controller-manager',
   cloud: 'cloud-controller-manager',
   scheduler: 'kube-scheduler',
 };
 
-/** client-go calls itself by the file that was started (rest.DefaultKubernetesUserAgent). */
-function programOf(entity: EntityId): string {
+/** client-go names itself after the executable (rest.DefaultKubernetesUserAgent). */
+function getUserAgent(entity: EntityId): string {
   const kind = entity.slice(0, entity.indexOf('/'));
-  return PROGRAMS[kind] ?? kind;
+  return USER_AGENTS[kind] ?? kind;
 }
 
-/** Sends a request; its answer comes out of `listen` with `what`. Returns the request's id. */
-export function call<S extends Connected>(turn: Turn<S>, ask: Ask, what: Purpose): string {
-  const { connection } = turn.state;
+/** Sends a request and returns its ID. `listen` later returns the result, tagged with `what`. */
+export function sendRequest<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  options: RequestOptions,
+  what: RequestPurpose,
+): string {
+  const { connection } = ctx.state;
   const { credentials, servers, at, sent, open, calls } = connection;
-  const to = servers[at] as EntityId; // `connect` keeps it within the list
-  const id = `${turn.self}#${sent + 1}`;
-  const { timeout, retries = 10, ...asked } = ask;
+  const to = servers[at] as EntityId; // `createConnection` keeps the index in range
+  const id = `${ctx.self}#${sent + 1}`;
+  const { timeout, retries = 10, ...requestFields } = options;
   const request: ApiRequest = {
     type: 'ApiRequest',
     id,
-    client: turn.self,
-    agent: programOf(turn.self),
+    client: ctx.self,
+    agent: getUserAgent(ctx.self),
     credentials,
-    ...asked,
+    ...requestFields,
   };
   const isWaiting = !open.includes(to);
-  const own = { request, to, what, isWaiting, retries, because: turn.event.id };
-  setConnection(turn, { ...connection, sent: sent + 1, calls: [...calls, own] });
-  if (!isWaiting) turn.effects.push({ kind: 'send', to, body: request });
-  else if (!calls.some((one) => one.isWaiting && one.to === to)) dial(turn, to, DIAL.first);
+  const pending = { request, to, what, isWaiting, retries, because: ctx.event.id };
+  setConnection(ctx, { ...connection, sent: sent + 1, calls: [...calls, pending] });
+  if (!isWaiting) ctx.effects.push({ kind: 'send', to, body: request });
+  else if (!calls.some((entry) => entry.isWaiting && entry.to === to))
+    dial(ctx, to, DIAL_BACKOFF_MICROS.initial);
   if (timeout !== undefined) {
-    const late: TimeoutBody = { type: 'API_TIMEOUT', id };
-    wake(turn, `timeout/${id}`, timeout, late);
+    const timeoutBody: TimeoutBody = { type: 'API_TIMEOUT', id };
+    setTimer(ctx, `timeout/${id}`, timeout, timeoutBody);
   }
   return id;
 }
 
-/** Linux sends the first packet of a connection again after 1, 2, 4 … s; Go gives up after 30 s (net/http, Dialer). */
-const DIAL = { first: 1_000_000, most: 16_000_000 };
+/**
+ * Linux retransmits a connection's first packet after 1, 2, 4 … s, and Go gives up after 30 s
+ * (net/http, Dialer).
+ */
+const DIAL_BACKOFF_MICROS = { initial: 1_000_000, max: 16_000_000 };
 
 interface DialBody extends Body {
   readonly type: 'API_DIAL';
@@ -164,198 +179,216 @@ interface DialBody extends Body {
   readonly wait: Micros;
 }
 
-function dial<S extends Connected>(turn: Turn<S>, to: EntityId, wait: Micros): void {
-  turn.effects.push({ kind: 'send', to, body: { type: 'ApiDial' } });
+function dial<S extends ConnectedState>(ctx: StepContext<S>, to: EntityId, wait: Micros): void {
+  ctx.effects.push({ kind: 'send', to, body: { type: 'ApiDial' } });
   const body: DialBody = { type: 'API_DIAL', to, wait };
-  wake(turn, `dial/${to}`, wait, body);
+  setTimer(ctx, `dial/${to}`, wait, body);
 }
 
-/** There is a connection: what has waited for it goes out. */
-function accepted<S extends Connected>(turn: Turn<S>, from: EntityId): void {
-  close(turn, from);
-  const { connection } = turn.state;
-  const calls = connection.calls.map((one) => {
-    if (!one.isWaiting || one.to !== from) return one;
-    turn.effects.push({ kind: 'send', to: from, body: one.request, causes: [one.because] });
-    return { ...one, isWaiting: false };
+/** Marks the connection as open and sends the requests that were waiting for it. */
+function onConnectionAccepted<S extends ConnectedState>(ctx: StepContext<S>, from: EntityId): void {
+  markDisconnected(ctx, from);
+  const { connection } = ctx.state;
+  const calls = connection.calls.map((entry) => {
+    if (!entry.isWaiting || entry.to !== from) return entry;
+    ctx.effects.push({ kind: 'send', to: from, body: entry.request, causes: [entry.because] });
+    return { ...entry, isWaiting: false };
   });
-  setConnection(turn, { ...connection, open: [...connection.open, from], calls });
+  setConnection(ctx, { ...connection, open: [...connection.open, from], calls });
 }
 
-/** There is none, and nobody tries to open one. */
-function close<S extends Connected>(turn: Turn<S>, server: EntityId): void {
-  const { connection } = turn.state;
-  const open = connection.open.filter((one) => one !== server);
-  setConnection(turn, { ...connection, open });
-  turn.effects.push({ kind: 'cancel', key: `dial/${server}` });
+/** Marks the connection as closed and stops dialing. */
+function markDisconnected<S extends ConnectedState>(ctx: StepContext<S>, server: EntityId): void {
+  const { connection } = ctx.state;
+  const open = connection.open.filter((entry) => entry !== server);
+  setConnection(ctx, { ...connection, open });
+  ctx.effects.push({ kind: 'cancel', key: `dial/${server}` });
 }
 
-export interface CallBody extends Body {
+export interface DelayedRequestBody extends Body {
   readonly type: 'API_CALL';
-  readonly ask: Ask;
-  readonly what: Purpose;
+  readonly ask: RequestOptions;
+  readonly what: RequestPurpose;
 }
 
-/** Sends a request in a while: the client is throttled, or tries once more. `listen` does it. */
-export function callAfter<S extends Connected>(
-  turn: Turn<S>,
+/** Sends a request after a delay, for throttling or a retry. `listen` handles the timer. */
+export function sendRequestAfter<S extends ConnectedState>(
+  ctx: StepContext<S>,
   after: Micros,
-  ask: Ask,
-  what: Purpose,
+  options: RequestOptions,
+  what: RequestPurpose,
 ): void {
-  const { connection } = turn.state;
+  const { connection } = ctx.state;
   const sent = connection.sent + 1;
-  const body: CallBody = { type: 'API_CALL', ask, what };
-  setConnection(turn, { ...connection, sent });
-  wake(turn, `call/${sent}`, after, body);
+  const body: DelayedRequestBody = { type: 'API_CALL', ask: options, what };
+  setConnection(ctx, { ...connection, sent });
+  setTimer(ctx, `call/${sent}`, after, body);
 }
 
-/** Closes a request that is not wanted any more, such as a watch. */
-export function hangUp<S extends Connected>(turn: Turn<S>, id: string): void {
-  const found = turn.state.connection.calls.find(({ request }) => request.id === id);
-  if (found === undefined) return;
+/** Cancels a request that is not needed any more, such as a watch. */
+export function cancelRequest<S extends ConnectedState>(ctx: StepContext<S>, id: string): void {
+  const pending = ctx.state.connection.calls.find(({ request }) => request.id === id);
+  if (pending === undefined) return;
   const body: ApiHangUp = { type: 'ApiHangUp', id };
-  turn.effects.push({ kind: 'send', to: found.to, body });
-  forget(turn, [found]);
+  ctx.effects.push({ kind: 'send', to: pending.to, body });
+  removePendingRequests(ctx, [pending]);
 }
 
-/** The machine closes what was open when the process ends: the server hears it. */
-export function closeConnection<S extends Connected>(turn: Turn<S>): void {
-  for (const { request } of turn.state.connection.calls) hangUp(turn, request.id);
+/** When a process exits, its host closes the open requests, which the server notices. */
+export function closeConnection<S extends ConnectedState>(ctx: StepContext<S>): void {
+  for (const { request } of ctx.state.connection.calls) cancelRequest(ctx, request.id);
 }
 
-export function setConnection<S extends Connected>(turn: Turn<S>, connection: Connection): void {
-  turn.state = { ...turn.state, connection };
+export function setConnection<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  connection: ApiConnection,
+): void {
+  ctx.state = { ...ctx.state, connection };
 }
 
-export function forget<S extends Connected>(turn: Turn<S>, done: readonly Call[]): void {
-  const { connection } = turn.state;
-  const calls = connection.calls.filter((one) => !done.includes(one));
-  setConnection(turn, { ...connection, calls });
+export function removePendingRequests<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  done: readonly PendingRequest[],
+): void {
+  const { connection } = ctx.state;
+  const calls = connection.calls.filter((entry) => !done.includes(entry));
+  setConnection(ctx, { ...connection, calls });
   for (const { request } of done)
-    turn.effects.push({ kind: 'cancel', key: `timeout/${request.id}` });
+    ctx.effects.push({ kind: 'cancel', key: `timeout/${request.id}` });
 }
 
-/** Requests that this input ends, with how they went. A watch that has begun goes on. */
-export function settled<S extends Connected>(
-  turn: Turn<S>,
-  body: ApiClientHears | { readonly type: string },
-): readonly Answer[] {
-  const { calls } = turn.state.connection;
+/**
+ * Returns the results of the requests that this input ends. A watch that has started stays pending.
+ */
+export function settleRequests<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  body: ApiClientMessage | { readonly type: string },
+): readonly ApiResult[] {
+  const { calls } = ctx.state.connection;
   if (body.type === 'ApiResponse') {
     const response = body as ApiResponse;
-    const found = calls.find(({ request }) => request.id === response.id);
-    if (found === undefined || triesAgain(turn, found, response)) return [];
-    if (!isWatch(found.request) || response.code >= 400) forget(turn, [found]);
-    return [answerOf(found, response)];
+    const pending = calls.find(({ request }) => request.id === response.id);
+    if (pending === undefined || scheduleRetry(ctx, pending, response)) return [];
+    if (!isWatch(pending.request) || response.code >= 400) removePendingRequests(ctx, [pending]);
+    return [toApiResult(pending, response)];
   }
   if (body.type === 'API_RETRY') {
     for (const { request, to } of calls.filter(
-      (one) => one.request.id === (body as TimeoutBody).id,
+      (entry) => entry.request.id === (body as TimeoutBody).id,
     ))
-      turn.effects.push({ kind: 'send', to, body: request });
+      ctx.effects.push({ kind: 'send', to, body: request });
     return [];
   }
   if (body.type === 'ApiAccepted') {
-    accepted(turn, turn.event.from);
+    onConnectionAccepted(ctx, ctx.event.from);
     return [];
   }
-  const ended = endedBy(turn, body);
-  if (body.type === 'API_DIAL' && (body as DialBody).wait < DIAL.most) {
+  const ended = findFailedRequests(ctx, body);
+  if (body.type === 'API_DIAL' && (body as DialBody).wait < DIAL_BACKOFF_MICROS.max) {
     const { to, wait } = body as DialBody;
-    if (ended.calls.length > 0) dial(turn, to, wait * 2);
+    if (ended.calls.length > 0) dial(ctx, to, wait * 2);
     return [];
   }
-  if (body.type === 'ApiRefused') close(turn, turn.event.from);
-  if (body.type === 'UNREACHABLE') close(turn, turn.event.from);
+  if (body.type === 'ApiRefused') markDisconnected(ctx, ctx.event.from);
+  if (body.type === 'UNREACHABLE') markDisconnected(ctx, ctx.event.from);
   if (ended.calls.length === 0) return [];
-  forget(turn, ended.calls);
-  if (ended.isLost) nextServer(turn);
-  return ended.calls.map((one) => ({
-    ...answerOf(one, { code: 0, body: null }),
-    error: ended.error(one),
+  removePendingRequests(ctx, ended.calls);
+  if (ended.isLost) switchToNextServer(ctx);
+  return ended.calls.map((entry) => ({
+    ...toApiResult(entry, { code: 0, body: null }),
+    error: ended.error(entry),
   }));
 }
 
-/** Whoever has asked hears nothing of it, and its timeout runs on (rest/with_retry.go). */
-function triesAgain<S extends Connected>(
-  turn: Turn<S>,
-  found: Call,
+/**
+ * Retries after Retry-After without notifying the caller. The request's timeout keeps running
+ * (rest/with_retry.go).
+ */
+function scheduleRetry<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  pending: PendingRequest,
   { id, code, headers }: ApiResponse,
 ): boolean {
   const seconds = code === 429 || code >= 500 ? headers?.['retry-after'] : undefined;
-  if (seconds === undefined || found.retries === 0) return false;
-  const { connection } = turn.state;
-  const calls = connection.calls.map((one) =>
-    one === found ? { ...one, retries: one.retries - 1 } : one,
+  if (seconds === undefined || pending.retries === 0) return false;
+  const { connection } = ctx.state;
+  const calls = connection.calls.map((entry) =>
+    entry === pending ? { ...entry, retries: entry.retries - 1 } : entry,
   );
-  setConnection(turn, { ...connection, calls });
-  const again: TimeoutBody = { type: 'API_RETRY', id };
-  wake(turn, `again/${id}`, Number(seconds) * 1_000_000, again);
+  setConnection(ctx, { ...connection, calls });
+  const retryBody: TimeoutBody = { type: 'API_RETRY', id };
+  setTimer(ctx, `again/${id}`, Number(seconds) * 1_000_000, retryBody);
   return true;
 }
 
-/** Which requests have come to nothing, and why in the words of Go's net/http. */
-function endedBy<S extends Connected>(turn: Turn<S>, body: { readonly type: string }) {
-  const { calls } = turn.state.connection;
+/** Returns the requests that an input fails, with the error in the wording of Go's net/http. */
+function findFailedRequests<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  body: { readonly type: string },
+) {
+  const { calls } = ctx.state.connection;
   const { id, peer, why } = body as {
     readonly id?: string;
     readonly why?: string;
     readonly peer?: string;
   };
-  const said = (why: string) => (one: Call) =>
-    `${verbOf(one.request.method)} "${one.request.path}": ${why}`;
+  const formatError = (why: string) => (entry: PendingRequest) =>
+    `${formatGoMethod(entry.request.method)} "${entry.request.path}": ${why}`;
   switch (body.type) {
     case 'API_TIMEOUT':
       return {
         calls: calls.filter(({ request }) => request.id === id),
         isLost: false,
-        error: said('context deadline exceeded'),
+        error: formatError('context deadline exceeded'),
       };
     case 'ApiRefused':
       return {
         calls: calls.filter(({ request, to }) =>
-          id === '' ? to === turn.event.from : request.id === id,
+          id === '' ? to === ctx.event.from : request.id === id,
         ),
         isLost: true,
-        error: (one: Call) =>
-          said(
-            why ?? (id === '' && !one.isWaiting ? 'EOF' : 'dial tcp: connect: connection refused'),
-          )(one),
+        error: (entry: PendingRequest) =>
+          formatError(
+            why ??
+              (id === '' && !entry.isWaiting ? 'EOF' : 'dial tcp: connect: connection refused'),
+          )(entry),
       };
     case 'UNREACHABLE':
       return {
         calls: calls.filter(({ to }) => to === peer),
         isLost: true,
-        error: said('http2: client connection lost'),
+        error: formatError('http2: client connection lost'),
       };
     case 'API_DIAL':
       return {
         calls: calls.filter(({ isWaiting, to }) => isWaiting && to === (body as DialBody).to),
         isLost: true,
-        error: said('dial tcp: i/o timeout'),
+        error: formatError('dial tcp: i/o timeout'),
       };
     default:
       return { calls: [], isLost: false, error: () => '' };
   }
 }
 
-/** `POST` as Go writes it: `Post`. */
-function verbOf(method: Method): string {
+/** Formats `POST` as Go does: `DaemonNodeEntry`. */
+function formatGoMethod(method: Method): string {
   return method.charAt(0) + method.slice(1).toLowerCase();
 }
 
-function nextServer<S extends Connected>(turn: Turn<S>): void {
-  const { connection } = turn.state;
-  setConnection(turn, { ...connection, at: (connection.at + 1) % connection.servers.length });
+function switchToNextServer<S extends ConnectedState>(ctx: StepContext<S>): void {
+  const { connection } = ctx.state;
+  setConnection(ctx, { ...connection, at: (connection.at + 1) % connection.servers.length });
 }
 
 export function isWatch({ path }: ApiRequest): boolean {
   return /[?&]watch=(true|1)(&|$)/.test(path);
 }
 
-/** The server says it in plain text, and the client makes a Status of it (NewGenericServerResponse). */
-const GENERIC: Readonly<Record<number, Pick<Status, 'reason' | 'message'>>> = {
+/**
+ * The server sends these errors as plain text, and the client turns them into a Status
+ * (NewGenericServerResponse).
+ */
+const GENERIC_STATUSES: Readonly<Record<number, Pick<Status, 'reason' | 'message'>>> = {
   429: {
     reason: 'TooManyRequests',
     message: 'the server has received too many requests and has asked us to try again later',
@@ -366,12 +399,14 @@ const GENERIC: Readonly<Record<number, Pick<Status, 'reason' | 'message'>>> = {
   },
 };
 
-function answerOf(
-  { what, request }: Call,
-  { code, body: said, warnings = [] }: Pick<ApiResponse, 'code' | 'body' | 'warnings'>,
-): Answer {
+function toApiResult(
+  { what, request }: PendingRequest,
+  { code, body: rawBody, warnings = [] }: Pick<ApiResponse, 'code' | 'body' | 'warnings'>,
+): ApiResult {
   const body =
-    typeof said === 'string' && code in GENERIC ? { kind: 'Status', ...GENERIC[code], code } : said;
+    typeof rawBody === 'string' && code in GENERIC_STATUSES
+      ? { kind: 'Status', ...GENERIC_STATUSES[code], code }
+      : rawBody;
   const error = code < 400 ? '' : ((body as Status | null)?.message ?? String(body));
   return { what, request, code, body, error, warnings };
 }

@@ -1,37 +1,39 @@
-import { drawFraction } from '../../kernel/draw';
-import { chart, setup } from '../../kernel/machine';
+/** Informers: caches that list and watch the API server, as client-go's reflector does. */
+
+import { randomFraction } from '../../kernel/draw';
+import { createChart, setup } from '../../kernel/machine';
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Body } from '../../kernel/types';
-import { type ApiWatch, keyOf, pathOf, type WatchedChange } from '../api';
-import type { Turn } from '../daemon';
-import { note, wake } from '../daemon';
+import { type ApiWatch, buildApiPath, getObjectKey, type WatchedChange } from '../api';
+import type { StepContext } from '../daemon';
+import { addNote, setTimer } from '../daemon';
 import type { KubeList, KubeObject, Status } from '../types';
 import {
-  type Answer,
-  type CallBody,
-  type Connected,
-  call,
-  forget,
-  hangUp,
+  type ApiResult,
+  type ConnectedState,
+  cancelRequest,
+  type DelayedRequestBody,
   type Informer,
+  type InformerOptions,
+  removePendingRequests,
+  sendRequest,
   setConnection,
-  settled,
-  type Wanted,
+  settleRequests,
 } from './apiClient';
 
-/** What an informer hands on, one object at a time. */
-export interface Change<O extends KubeObject = KubeObject> {
+/** A change that an informer reports for one object. */
+export interface InformerChange<O extends KubeObject = KubeObject> {
   readonly informer: string;
   readonly type: 'added' | 'updated' | 'deleted';
   readonly object: O;
-  /** What the cache held before; null = nothing. */
+  /** The previously cached object; null = none. */
   readonly before: O | null;
 }
 
 type ReflectorEvent = { readonly type: 'LISTED' | 'EXPIRED' | 'ENDED' | 'FAILED' | 'RETRIED' };
 
-/** Where a reflector stands. */
-export const reflectorChart = chart<unknown, ReflectorEvent>(
+/** The statechart of a reflector. */
+export const reflectorChart = createChart<unknown, ReflectorEvent>(
   setup({ types: { context: {}, events: {} as ReflectorEvent } }).createMachine({
     id: 'reflector',
     context: {},
@@ -40,9 +42,10 @@ export const reflectorChart = chart<unknown, ReflectorEvent>(
       listing: { on: { LISTED: 'watching', FAILED: 'waiting' } },
       watching: {
         on: {
-          // Too old a version: everything has to be listed anew, after the usual pause.
+          // The version is too old, so everything is listed again after the usual backoff.
           EXPIRED: 'waiting',
-          // The server closes each watch after some minutes: it goes on from the version that was heard last.
+          // The server closes each watch after a few minutes, and it resumes from the last version
+          // seen.
           ENDED: { target: 'watching', reenter: true },
           FAILED: 'waiting',
         },
@@ -52,73 +55,82 @@ export const reflectorChart = chart<unknown, ReflectorEvent>(
   }),
 );
 
-/** client-go waits between failed tries: 0.8 s, doubled up to 30 s, each up to twice as long by luck. */
-const BACKOFF = { first: 800_000, most: 30_000_000 };
+/**
+ * client-go's backoff between failed attempts: 0.8 s, doubling up to 30 s, with jitter of up to
+ * 100%.
+ */
+const BACKOFF_MICROS = { initial: 800_000, max: 30_000_000 };
 
-/** Answers to what the process has asked itself, and changes in its caches, in their order. */
-export interface News {
-  readonly answers: readonly Answer[];
-  readonly changes: readonly Change[];
+/** The results of the process's own requests and the changes to its caches, in order. */
+export interface ClientUpdates {
+  readonly results: readonly ApiResult[];
+  readonly changes: readonly InformerChange[];
 }
-const NOTHING: News = { answers: [], changes: [] };
+const NO_UPDATES: ClientUpdates = { results: [], changes: [] };
 
-/** Starts a cache; it begins to list at once. */
-export function follow<S extends Connected>(turn: Turn<S>, name: string, wanted: Wanted): void {
+/** Starts an informer, which lists immediately. */
+export function startInformer<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  name: string,
+  options: InformerOptions,
+): void {
   const [started] = reflectorChart.start({});
-  setInformer(turn, name, {
-    ...wanted,
+  setInformer(ctx, name, {
+    ...options,
     chart: started,
     objects: SortedMap.of(),
     version: '',
-    heardAt: turn.now,
+    heardAt: ctx.now,
     hasSynced: false,
     failures: 0,
     stream: '',
   });
-  list(turn, name, FROM_CACHE);
+  startList(ctx, name, ANY_VERSION_QUERY);
 }
 
-/** Ends a cache, with whatever it has asked or would ask again. */
-export function unfollow<S extends Connected>(turn: Turn<S>, name: string): void {
-  for (const { request, what } of turn.state.connection.calls)
-    if ((what as ListingPurpose).informer === name) hangUp(turn, request.id);
-  turn.effects.push({ kind: 'cancel', key: `relist/${name}` });
-  const { [name]: _ended, ...informers } = turn.state.connection.informers;
-  setConnection(turn, { ...turn.state.connection, informers });
+/** Stops an informer, canceling its requests and retries. */
+export function stopInformer<S extends ConnectedState>(ctx: StepContext<S>, name: string): void {
+  for (const { request, what } of ctx.state.connection.calls)
+    if ((what as ListingPurpose).informer === name) cancelRequest(ctx, request.id);
+  ctx.effects.push({ kind: 'cancel', key: `relist/${name}` });
+  const { [name]: _ended, ...informers } = ctx.state.connection.informers;
+  setConnection(ctx, { ...ctx.state.connection, informers });
 }
 
-/** Whether all of its caches have listed once. */
-export function hasSynced({ connection }: Connected): boolean {
+/** True once all of the process's informers have listed. */
+export function hasSynced({ connection }: ConnectedState): boolean {
   return Object.values(connection.informers).every((informer) => informer.hasSynced);
 }
 
-/** Objects of a cache in the order of their keys. */
-export function cached<O extends KubeObject>(state: Connected, name: string): O[] {
-  // Whoever asks names a cache of that kind.
+/** Returns an informer's objects in key order. */
+export function listCached<O extends KubeObject>(state: ConnectedState, name: string): O[] {
+  // The caller names an informer of this kind.
   return [...(state.connection.informers[name]?.objects.values() ?? [])] as O[];
 }
 
-export function cachedOne<O extends KubeObject>(
-  state: Connected,
+export function getCached<O extends KubeObject>(
+  state: ConnectedState,
   name: string,
   key: string,
 ): O | null {
   return (state.connection.informers[name]?.objects.get(key) as O | undefined) ?? null;
 }
 
-/** Takes what comes over the connection; null = this input is none of its business. */
-export function listen<S extends Connected>(turn: Turn<S>): News | null {
-  const { body } = turn.event;
+/** Handles an event for the API client. Returns null if the event is not for the client. */
+export function handleClientEvent<S extends ConnectedState>(
+  ctx: StepContext<S>,
+): ClientUpdates | null {
+  const { body } = ctx.event;
   switch (body.type) {
     case 'ApiWatch':
-      return { answers: [], changes: hearStream(turn, body as ApiWatch) };
+      return { results: [], changes: onWatchEvents(ctx, body as ApiWatch) };
     case 'RELIST':
-      retry(turn, (body as RelistBody).informer);
-      return NOTHING;
+      relist(ctx, (body as RelistBody).informer);
+      return NO_UPDATES;
     case 'API_CALL': {
-      const { ask, what } = body as CallBody;
-      call(turn, ask, what);
-      return NOTHING;
+      const { ask, what } = body as DelayedRequestBody;
+      sendRequest(ctx, ask, what);
+      return NO_UPDATES;
     }
     case 'ApiResponse':
     case 'ApiRefused':
@@ -127,13 +139,13 @@ export function listen<S extends Connected>(turn: Turn<S>): News | null {
     case 'API_RETRY':
     case 'API_TIMEOUT':
     case 'UNREACHABLE': {
-      const answers: Answer[] = [];
-      const changes: Change[] = [];
-      for (const answer of settled(turn, body)) {
-        if (answer.what.type === 'LISTING') changes.push(...hearListing(turn, answer));
-        else answers.push(answer);
+      const results: ApiResult[] = [];
+      const changes: InformerChange[] = [];
+      for (const result of settleRequests(ctx, body)) {
+        if (result.what.type === 'LISTING') changes.push(...onListOrWatchResult(ctx, result));
+        else results.push(result);
       }
-      return { answers, changes };
+      return { results, changes };
     }
     default:
       return null;
@@ -144,95 +156,121 @@ interface RelistBody extends Body {
   readonly informer: string;
 }
 
-/** The client's own requests: an informer lists or watches. */
+/** Tags the list and watch requests of informers. */
 interface ListingPurpose extends Body {
   readonly type: 'LISTING';
   readonly informer: string;
 }
-function listing(informer: string): ListingPurpose {
+function createListingPurpose(informer: string): ListingPurpose {
   return { type: 'LISTING', informer };
 }
 
-/** Whatever the server's cache holds. */
-const FROM_CACHE = 'resourceVersion=0';
-/** Nothing but the newest will do. */
-const NEWEST = '';
+/** Accepts whatever the server's cache holds. */
+const ANY_VERSION_QUERY = 'resourceVersion=0';
+/** Requires the newest state. */
+const CONSISTENT_READ_QUERY = '';
 
-function list<S extends Connected>(turn: Turn<S>, name: string, since: string): void {
-  call(turn, reading(turn, name, since), listing(name));
+function startList<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  name: string,
+  versionQuery: string,
+): void {
+  sendRequest(ctx, buildReadRequest(ctx, name, versionQuery), createListingPurpose(name));
 }
 
-function reading<S extends Connected>(turn: Turn<S>, name: string, query: string) {
-  const { credentials, standsIn } = informerOf(turn, name);
+function buildReadRequest<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  name: string,
+  query: string,
+) {
+  const { credentials, standsIn } = getInformer(ctx, name);
   return {
     method: 'GET',
-    path: pathTo(turn, name, query),
+    path: buildInformerPath(ctx, name, query),
     ...(credentials && { credentials }),
     ...(standsIn && { standsIn }),
   } as const;
 }
 
-/** client-go lets the server end a watch after 5 to 10 minutes (reflector.go, minWatchTimeout). */
-const WATCH_TIMEOUT = 300;
+/**
+ * client-go asks the server to end a watch after 5 to 10 minutes (reflector.go, minWatchTimeout).
+ */
+const MIN_WATCH_TIMEOUT_SECONDS = 300;
 
-function watch<S extends Connected>(turn: Turn<S>, name: string): void {
-  const informer = informerOf(turn, name);
-  const longer = Math.floor(WATCH_TIMEOUT * luck(turn, name));
-  const query = `allowWatchBookmarks=true&resourceVersion=${informer.version}&timeoutSeconds=${WATCH_TIMEOUT + longer}&watch=true`;
-  const stream = call(turn, reading(turn, name, query), listing(name));
-  setInformer(turn, name, { ...informerOf(turn, name), stream });
+function startWatch<S extends ConnectedState>(ctx: StepContext<S>, name: string): void {
+  const informer = getInformer(ctx, name);
+  const jitter = Math.floor(MIN_WATCH_TIMEOUT_SECONDS * randomJitter(ctx, name));
+  const query = `allowWatchBookmarks=true&resourceVersion=${informer.version}&timeoutSeconds=${MIN_WATCH_TIMEOUT_SECONDS + jitter}&watch=true`;
+  const stream = sendRequest(ctx, buildReadRequest(ctx, name, query), createListingPurpose(name));
+  setInformer(ctx, name, { ...getInformer(ctx, name), stream });
 }
 
-function pathTo<S extends Connected>(turn: Turn<S>, name: string, query: string): string {
-  const informer = informerOf(turn, name);
-  const all = [informer.query, query].filter((part) => part !== '').join('&');
-  return `${pathOf(informer, informer)}${all === '' ? '' : `?${all}`}`;
+function buildInformerPath<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  name: string,
+  query: string,
+): string {
+  const informer = getInformer(ctx, name);
+  const fullQuery = [informer.query, query].filter((part) => part !== '').join('&');
+  return `${buildApiPath(informer, informer)}${fullQuery === '' ? '' : `?${fullQuery}`}`;
 }
 
-/** Drawn by the process, its cache and the number of its requests: deterministic, and different each time. */
-function luck<S extends Connected>({ self, state }: Turn<S>, name: string): number {
-  return drawFraction(state.seed, `${self}/${name}`, state.connection.sent);
+/**
+ * Derived from the process, the informer and the request count, so it is deterministic but
+ * different each time.
+ */
+function randomJitter<S extends ConnectedState>(
+  { self, state }: StepContext<S>,
+  name: string,
+): number {
+  return randomFraction(state.seed, `${self}/${name}`, state.connection.sent);
 }
 
-function hearListing<S extends Connected>(turn: Turn<S>, answer: Answer): readonly Change[] {
-  const name = (answer.what as ListingPurpose).informer;
-  const informer = informerOf(turn, name);
+function onListOrWatchResult<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  result: ApiResult,
+): readonly InformerChange[] {
+  const name = (result.what as ListingPurpose).informer;
+  const informer = getInformer(ctx, name);
   const isWatching = informer.chart.value === 'watching';
-  if (answer.error !== '') {
-    // The server has not got that version any more, or not yet (isExpiredError, isTooLargeResourceVersionError).
+  if (result.error !== '') {
+    // The server no longer has that version, or does not have it yet (isExpiredError,
+    // isTooLargeResourceVersionError).
     const isUnavailable =
-      answer.code === 410 || answer.error.includes('Too large resource version');
-    if (!isWatching && isUnavailable && answer.request.path.includes('resourceVersion='))
-      list(turn, name, NEWEST);
-    else if (isWatching && answer.code === 410) expire(turn, name);
-    else fail(turn, name, answer.error);
+      result.code === 410 || result.error.includes('Too large resource version');
+    if (!isWatching && isUnavailable && result.request.path.includes('resourceVersion='))
+      startList(ctx, name, CONSISTENT_READ_QUERY);
+    else if (isWatching && result.code === 410) onWatchExpired(ctx, name);
+    else onInformerFailure(ctx, name, result.error);
     return [];
   }
-  // A watch has begun; what it tells comes by itself.
+  // A watch has started. Its events arrive separately.
   if (isWatching) return [];
-  const found = answer.body as KubeList;
-  const objects = SortedMap.of(found.items.map((object) => [keyOf(object), object] as const));
-  const changes = differences(name, informer.objects, objects);
-  setInformer(turn, name, {
+  const objectList = result.body as KubeList;
+  const objects = SortedMap.of(
+    objectList.items.map((object) => [getObjectKey(object), object] as const),
+  );
+  const changes = diffCaches(name, informer.objects, objects);
+  setInformer(ctx, name, {
     ...informer,
     objects,
-    version: found.metadata.resourceVersion,
-    heardAt: turn.now,
+    version: objectList.metadata.resourceVersion,
+    heardAt: ctx.now,
     hasSynced: true,
     failures: 0,
   });
-  tell(turn, name, 'LISTED');
-  watch(turn, name);
+  transitionReflector(ctx, name, 'LISTED');
+  startWatch(ctx, name);
   return changes;
 }
 
-/** What a new list says that the cache did not know; what has gone unseen comes as deleted too. */
-function differences(
+/** Returns the changes between the cache and a new list, including deletions that were missed. */
+function diffCaches(
   informer: string,
   before: SortedMap<KubeObject>,
   after: SortedMap<KubeObject>,
-): Change[] {
-  const changes: Change[] = [];
+): InformerChange[] {
+  const changes: InformerChange[] = [];
   for (const [key, object] of after) {
     const old = before.get(key) ?? null;
     if (old === null) changes.push({ informer, type: 'added', object, before: null });
@@ -244,120 +282,128 @@ function differences(
   return changes;
 }
 
-function hearStream<S extends Connected>(
-  turn: Turn<S>,
+function onWatchEvents<S extends ConnectedState>(
+  ctx: StepContext<S>,
   { id, events, ends }: ApiWatch,
-): readonly Change[] {
-  const found = Object.entries(turn.state.connection.informers).find(
+): readonly InformerChange[] {
+  const entry = Object.entries(ctx.state.connection.informers).find(
     ([, { stream }]) => stream === id,
   );
-  if (found === undefined) {
-    // Somebody else reads it; it is over all the same.
-    if (ends === true) forgetStream(turn, id);
+  if (entry === undefined) {
+    // The stream is not an informer's, but it has ended all the same.
+    if (ends === true) removeWatchRequest(ctx, id);
     return [];
   }
-  const [name, informer] = found;
-  const changes: Change[] = [];
+  const [name, informer] = entry;
+  const changes: InformerChange[] = [];
   let { objects, version } = informer;
   for (const event of events) {
     if (event.type === 'ERROR') {
-      hangUp(turn, id);
-      setInformer(turn, name, { ...informer, objects, version });
-      // `object` is a Status then; 410 is the one that every client must expect.
+      cancelRequest(ctx, id);
+      setInformer(ctx, name, { ...informer, objects, version });
+      // For an ERROR, `object` is a Status. Every client must expect 410.
       const status = event.object as unknown as Status;
-      if (status.code === 410) expire(turn, name);
-      else fail(turn, name, status.message ?? '');
+      if (status.code === 410) onWatchExpired(ctx, name);
+      else onInformerFailure(ctx, name, status.message ?? '');
       return changes;
     }
-    const seen = event.object.metadata.resourceVersion;
-    // Heard twice, or older than what the cache holds.
-    if (version !== '' && Number(seen) <= Number(version)) continue;
-    version = seen;
+    const eventVersion = event.object.metadata.resourceVersion;
+    // A duplicate, or older than the cache.
+    if (version !== '' && Number(eventVersion) <= Number(version)) continue;
+    version = eventVersion;
     if (event.type === 'BOOKMARK') continue;
-    const [next, change] = applied(name, objects, event);
+    const [next, change] = applyWatchEvent(name, objects, event);
     objects = next;
     if (change !== null) changes.push(change);
   }
-  setInformer(turn, name, { ...informer, objects, version, heardAt: turn.now, failures: 0 });
+  setInformer(ctx, name, { ...informer, objects, version, heardAt: ctx.now, failures: 0 });
   if (ends === true) {
-    forgetStream(turn, id);
-    tell(turn, name, 'ENDED');
-    watch(turn, name);
+    removeWatchRequest(ctx, id);
+    transitionReflector(ctx, name, 'ENDED');
+    startWatch(ctx, name);
   }
   return changes;
 }
 
-function forgetStream<S extends Connected>(turn: Turn<S>, id: string): void {
-  forget(
-    turn,
-    turn.state.connection.calls.filter(({ request }) => request.id === id),
+function removeWatchRequest<S extends ConnectedState>(ctx: StepContext<S>, id: string): void {
+  removePendingRequests(
+    ctx,
+    ctx.state.connection.calls.filter(({ request }) => request.id === id),
   );
 }
 
-function applied(
+function applyWatchEvent(
   informer: string,
   objects: SortedMap<KubeObject>,
   { type, object }: WatchedChange,
-): readonly [SortedMap<KubeObject>, Change | null] {
-  const key = keyOf(object);
+): readonly [SortedMap<KubeObject>, InformerChange | null] {
+  const key = getObjectKey(object);
   const before = objects.get(key) ?? null;
   if (type === 'DELETED')
     return before === null
       ? [objects, null]
       : [objects.without(key), { informer, type: 'deleted', object, before }];
-  const changed = before === null ? 'added' : 'updated';
-  return [objects.with(key, object), { informer, type: changed, object, before }];
+  const changeType = before === null ? 'added' : 'updated';
+  return [objects.with(key, object), { informer, type: changeType, object, before }];
 }
 
-function expire<S extends Connected>(turn: Turn<S>, name: string): void {
-  note(turn, 'relist', { informer: name, version: informerOf(turn, name).version });
-  backOff(turn, name, 'EXPIRED');
+function onWatchExpired<S extends ConnectedState>(ctx: StepContext<S>, name: string): void {
+  addNote(ctx, 'relist', { informer: name, version: getInformer(ctx, name).version });
+  backOff(ctx, name, 'EXPIRED');
 }
 
-function fail<S extends Connected>(turn: Turn<S>, name: string, error: string): void {
-  note(turn, 'listFailed', { informer: name, error, after: backOff(turn, name, 'FAILED') });
-}
-
-/** Gives the pause before the next list. */
-function backOff<S extends Connected>(
-  turn: Turn<S>,
+function onInformerFailure<S extends ConnectedState>(
+  ctx: StepContext<S>,
   name: string,
-  why: 'EXPIRED' | 'FAILED',
+  error: string,
+): void {
+  addNote(ctx, 'listFailed', { informer: name, error, after: backOff(ctx, name, 'FAILED') });
+}
+
+/** Schedules the next list and returns the delay. */
+function backOff<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  name: string,
+  reason: 'EXPIRED' | 'FAILED',
 ): number {
-  const informer = informerOf(turn, name);
-  setInformer(turn, name, { ...informer, failures: informer.failures + 1, stream: '' });
-  tell(turn, name, why);
-  const wait = Math.min(BACKOFF.first * 2 ** informer.failures, BACKOFF.most);
-  const after = Math.round(wait * (1 + luck(turn, name)));
+  const informer = getInformer(ctx, name);
+  setInformer(ctx, name, { ...informer, failures: informer.failures + 1, stream: '' });
+  transitionReflector(ctx, name, reason);
+  const wait = Math.min(BACKOFF_MICROS.initial * 2 ** informer.failures, BACKOFF_MICROS.max);
+  const after = Math.round(wait * (1 + randomJitter(ctx, name)));
   const body: RelistBody = { type: 'RELIST', informer: name };
-  wake(turn, `relist/${name}`, after, body);
+  setTimer(ctx, `relist/${name}`, after, body);
   return after;
 }
 
-function retry<S extends Connected>(turn: Turn<S>, name: string): void {
-  tell(turn, name, 'RETRIED');
-  // Never older than what it has seen already (reflector.go, relistResourceVersion).
-  const { version } = informerOf(turn, name);
-  list(turn, name, version === '' ? FROM_CACHE : `resourceVersion=${version}`);
+function relist<S extends ConnectedState>(ctx: StepContext<S>, name: string): void {
+  transitionReflector(ctx, name, 'RETRIED');
+  // Never list a version older than one already seen (reflector.go, relistResourceVersion).
+  const { version } = getInformer(ctx, name);
+  startList(ctx, name, version === '' ? ANY_VERSION_QUERY : `resourceVersion=${version}`);
 }
 
-function tell<S extends Connected>(
-  turn: Turn<S>,
+function transitionReflector<S extends ConnectedState>(
+  ctx: StepContext<S>,
   name: string,
   type: ReflectorEvent['type'],
 ): void {
-  const informer = informerOf(turn, name);
+  const informer = getInformer(ctx, name);
   const [next] = reflectorChart.transition(informer.chart, { type });
-  setInformer(turn, name, { ...informer, chart: next });
+  setInformer(ctx, name, { ...informer, chart: next });
 }
 
-function informerOf<S extends Connected>({ state }: Turn<S>, name: string): Informer {
+function getInformer<S extends ConnectedState>({ state }: StepContext<S>, name: string): Informer {
   const informer = state.connection.informers[name];
   if (informer === undefined) throw new Error(`${name} is followed`);
   return informer;
 }
 
-function setInformer<S extends Connected>(turn: Turn<S>, name: string, informer: Informer): void {
-  const { connection } = turn.state;
-  setConnection(turn, { ...connection, informers: { ...connection.informers, [name]: informer } });
+function setInformer<S extends ConnectedState>(
+  ctx: StepContext<S>,
+  name: string,
+  informer: Informer,
+): void {
+  const { connection } = ctx.state;
+  setConnection(ctx, { ...connection, informers: { ...connection.informers, [name]: informer } });
 }

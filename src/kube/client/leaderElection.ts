@@ -1,31 +1,35 @@
-import { draw, drawFraction } from '../../kernel/draw';
-import { type ChartState, chart, setup } from '../../kernel/machine';
+import { randomFraction, randomUint32 } from '../../kernel/draw';
+import { type ChartState, createChart, setup } from '../../kernel/machine';
 import type { Body, Micros } from '../../kernel/types';
-import { pathOf } from '../api';
-import type { Turn } from '../daemon';
-import { exit, note, wake } from '../daemon';
-import { microTime } from '../time';
+import { buildApiPath } from '../api';
+import type { StepContext } from '../daemon';
+import { addNote, exitProcess, setTimer } from '../daemon';
+import { formatMicroTime } from '../time';
 import type { Lease } from '../types';
-import { type Answer, call } from './apiClient';
-import { type Reporting, report } from './recorder';
+import { type ApiResult, sendRequest } from './apiClient';
+import { type RecordingState, recordEvent } from './recorder';
 
 /**
- * Of several copies of a process one works: the one that holds a Lease (client-go tools/leaderelection). A challenger
- * trusts its own clock alone: it measures from the moment at which it saw the record change.
+ * Leader election: of several replicas of a process, only the holder of a Lease works (client-go
+ * tools/leaderelection). A candidate trusts only its own clock, and measures from the time at which
+ * it saw the record change.
  */
 export interface Election {
-  /** Of its machine. */
+  /** The host's name. */
   readonly identity: string;
-  /** How it signs the lease: `controller-manager_` and a number that it draws at each start; '' = it has not begun. */
+  /**
+   * The holder identity, such as `controller-manager_` plus a random ID generated at each start; ''
+   * = not started.
+   */
   readonly holder: string;
   /** Name of the Lease in `kube-system`. */
   readonly name: string;
   readonly times: LeaseTimes;
   readonly chart: ChartState<unknown>;
-  /** The record as it was seen last. */
+  /** The last observed record. */
   readonly seen: Lease | null;
   readonly seenAt: Micros;
-  /** When the leader began to renew it: it tries until that has taken too long. */
+  /** When the leader began its current renewal. It retries until the renew deadline. */
   readonly since: Micros;
   readonly tries: number;
 }
@@ -35,19 +39,22 @@ export interface LeaseTimes {
   readonly renewDeadline: Micros;
   readonly retryPeriod: Micros;
 }
-export const LEASE_TIMES: LeaseTimes = {
+export const DEFAULT_LEASE_TIMES: LeaseTimes = {
   duration: 15_000_000,
   renewDeadline: 10_000_000,
   retryPeriod: 2_000_000,
 };
-/** A challenger waits up to so many periods more between two tries (leaderelection.go, JitterFactor). */
-const JITTER = 1.2;
+/**
+ * A candidate waits up to this many extra periods between attempts (leaderelection.go,
+ * JitterFactor).
+ */
+const JITTER_FACTOR = 1.2;
 
-export type Standing = Reporting & { readonly election: Election };
+export type CandidateState = RecordingState & { readonly election: Election };
 
 type ElectionEvent = { readonly type: 'ACQUIRED' | 'LOST' };
 
-const electionChart = chart<unknown, ElectionEvent>(
+const electionChart = createChart<unknown, ElectionEvent>(
   setup({ types: { context: {}, events: {} as ElectionEvent } }).createMachine({
     id: 'lease',
     context: {},
@@ -55,26 +62,33 @@ const electionChart = chart<unknown, ElectionEvent>(
     states: {
       standby: { on: { ACQUIRED: 'leading' } },
       leading: { on: { LOST: 'lost' } },
-      // There is no way back but a new start: nobody knows what it has left half done.
+      // Only a restart leaves this state, because the process's half-finished work is unknown.
       lost: { type: 'final' },
     },
   }),
 );
 
-export function candidate(identity: string, name: string, times = LEASE_TIMES): Election {
+export function createElection(
+  identity: string,
+  name: string,
+  times = DEFAULT_LEASE_TIMES,
+): Election {
   const [start] = electionChart.start({});
-  const before = { seen: null, seenAt: 0, since: 0, tries: 0 };
-  return { identity, holder: '', name, times, chart: start, ...before };
+  const initial = { seen: null, seenAt: 0, since: 0, tries: 0 };
+  return { identity, holder: '', name, times, chart: start, ...initial };
 }
 
-export function isLeading({ election }: Pick<Standing, 'election'>): boolean {
+export function isLeading({ election }: Pick<CandidateState, 'election'>): boolean {
   return election.chart.value === 'leading';
 }
 
-type Claim = Lease['spec'];
+type LeaseRecord = Lease['spec'];
 
-/** What a candidate writes into the record now; null = somebody else holds it. `seenAt` = when it saw the record change. */
-export function claim(
+/**
+ * Returns the record that a candidate would write now, or null if another holds the lease. `seenAt`
+ * is when it saw the record change.
+ */
+export function buildLeaseRecord(
   lease: Lease | null,
   {
     holder,
@@ -89,208 +103,240 @@ export function claim(
     readonly now: Micros;
     readonly seenAt: Micros;
   },
-): Claim | null {
-  const renewTime = microTime(epoch, now);
+): LeaseRecord | null {
+  const renewTime = formatMicroTime(epoch, now);
   const leaseDurationSeconds = Math.floor(times.duration / 1_000_000);
   const fresh = { holderIdentity: holder, leaseDurationSeconds };
   if (lease === null) return { ...fresh, acquireTime: renewTime, renewTime, leaseTransitions: 0 };
   const { holderIdentity = '', acquireTime = renewTime, leaseTransitions = 0 } = lease.spec;
   if (holderIdentity === holder) return { ...fresh, acquireTime, renewTime, leaseTransitions };
-  if (holderIdentity !== '' && isValid(lease, seenAt, now)) return null;
+  if (holderIdentity !== '' && isLeaseValid(lease, seenAt, now)) return null;
   return { ...fresh, acquireTime: renewTime, renewTime, leaseTransitions: leaseTransitions + 1 };
 }
 
-/** The record itself says how long it holds. */
-function isValid({ spec }: Lease, seenAt: Micros, now: Micros): boolean {
+/** The duration comes from the record itself. */
+function isLeaseValid({ spec }: Lease, seenAt: Micros, now: Micros): boolean {
   return seenAt + (spec.leaseDurationSeconds ?? 0) * 1_000_000 > now;
 }
 
-/** One request that hangs must not cost the lease (resourcelock, NewFromKubeconfig). */
-function patienceOf({ renewDeadline }: LeaseTimes): Micros {
+/** A single hung request must not cost the lease (resourcelock, NewFromKubeconfig). */
+function getRequestTimeout({ renewDeadline }: LeaseTimes): Micros {
   return Math.max(Math.floor(renewDeadline / 2), 1_000_000);
 }
 
-const LEASES = { apiVersion: 'coordination.k8s.io/v1', resource: 'leases' };
-const NAMESPACE = 'kube-system';
+const LEASE_RESOURCE = { apiVersion: 'coordination.k8s.io/v1', resource: 'leases' };
+const LEASE_NAMESPACE = 'kube-system';
 
-/** Tries to get the lease, now and from then on. */
-export function campaign<S extends Standing>(turn: Turn<S>): void {
-  const { seed, starts, election } = turn.state;
+/** Starts trying to acquire the lease, and keeps retrying. */
+export function startCampaign<S extends CandidateState>(ctx: StepContext<S>): void {
+  const { seed, starts, election } = ctx.state;
   const digits = [0, 1, 2, 3].map((n) =>
-    draw(seed, `${turn.self}/identity`, starts * 4 + n)
+    randomUint32(seed, `${ctx.self}/identity`, starts * 4 + n)
       .toString(16)
       .padStart(8, '0'),
   );
   const uuid = digits.join('').replace(/^(.{8})(.{4}).(.{3}).(.{3})/, '$1-$2-4$3-a$4-');
-  set(turn, { holder: `${election.identity}_${uuid}` });
-  attempt(turn);
+  updateElection(ctx, { holder: `${election.identity}_${uuid}` });
+  tryAcquireOrRenew(ctx);
 }
 
-/** `leaderElect: false`: it works without a lease, whoever else does. */
-export function leadUnopposed<S extends Standing>(turn: Turn<S>): void {
-  set(turn, {
-    chart: electionChart.transition(turn.state.election.chart, { type: 'ACQUIRED' })[0],
+/** With `leaderElect: false`, the process works without a lease, even if others do too. */
+export function leadWithoutElection<S extends CandidateState>(ctx: StepContext<S>): void {
+  updateElection(ctx, {
+    chart: electionChart.transition(ctx.state.election.chart, { type: 'ACQUIRED' })[0],
   });
 }
 
-/** Begins to give the lease up (leaderelection.go, release); false = it holds none. */
-export function resign<S extends Standing>(turn: Turn<S>): boolean {
-  if (!isLeading(turn.state) || turn.state.election.seen === null) return false;
-  look(turn, 'LEASE_SEEN_LAST');
+/**
+ * Starts releasing the lease (leaderelection.go, release). Returns false if the process holds none.
+ */
+export function startLeaseRelease<S extends CandidateState>(ctx: StepContext<S>): boolean {
+  if (!isLeading(ctx.state) || ctx.state.election.seen === null) return false;
+  getLease(ctx, 'LEASE_SEEN_LAST');
   return true;
 }
 
-/** An answer while it resigns; true = that is over. What fails is not tried again: the lease then runs out. */
-export function hasResigned<S extends Standing>(turn: Turn<S>, answer: Answer): boolean {
-  const { name, holder, times } = turn.state.election;
-  const { what, error } = answer;
+/**
+ * Handles a result during the release, and returns true when the release is over. A failure is not
+ * retried, so the lease just expires.
+ */
+export function handleReleaseResult<S extends CandidateState>(
+  ctx: StepContext<S>,
+  result: ApiResult,
+): boolean {
+  const { name, holder, times } = ctx.state.election;
+  const { what, error } = result;
   if (what.type === 'LEASE_RELEASED') {
-    if (error === '') note(turn, 'leaseReleased', { lease: name, identity: holder });
+    if (error === '') addNote(ctx, 'leaseReleased', { lease: name, identity: holder });
     return true;
   }
   if (what.type !== 'LEASE_SEEN_LAST') return false;
-  const lease = answer.body as Lease; // what was asked for
+  const lease = result.body as Lease; // the request was for a Lease
   if (error !== '' || lease.spec.holderIdentity !== holder) return true;
-  const now = microTime(turn.state.epoch, turn.now);
-  const free = { holderIdentity: '', leaseDurationSeconds: 1, acquireTime: now, renewTime: now };
-  const body = { ...lease, spec: { ...lease.spec, ...free } };
-  const path = pathOf(LEASES, { namespace: NAMESPACE, name });
-  const timeout = patienceOf(times);
-  call(turn, { method: 'PUT', path, body, timeout }, { type: 'LEASE_RELEASED' });
+  const now = formatMicroTime(ctx.state.epoch, ctx.now);
+  const releasedSpec = {
+    holderIdentity: '',
+    leaseDurationSeconds: 1,
+    acquireTime: now,
+    renewTime: now,
+  };
+  const body = { ...lease, spec: { ...lease.spec, ...releasedSpec } };
+  const path = buildApiPath(LEASE_RESOURCE, { namespace: LEASE_NAMESPACE, name });
+  const timeout = getRequestTimeout(times);
+  sendRequest(ctx, { method: 'PUT', path, body, timeout }, { type: 'LEASE_RELEASED' });
   return false;
 }
 
-/** Whoever has written the record last writes over it at once; everybody else looks first. */
-function attempt<S extends Standing>(turn: Turn<S>): void {
-  const { seen, seenAt, holder, tries } = turn.state.election;
-  set(turn, { tries: tries + 1 });
-  const isOwn = seen !== null && seen.spec.holderIdentity === holder;
-  if (isOwn && isValid(seen, seenAt, turn.now)) write(turn, seen, true);
-  else look(turn);
+/** The current holder updates the record directly. Every other candidate reads it first. */
+function tryAcquireOrRenew<S extends CandidateState>(ctx: StepContext<S>): void {
+  const { seen, seenAt, holder, tries } = ctx.state.election;
+  updateElection(ctx, { tries: tries + 1 });
+  const isHolder = seen !== null && seen.spec.holderIdentity === holder;
+  if (isHolder && isLeaseValid(seen, seenAt, ctx.now)) writeLease(ctx, seen, true);
+  else getLease(ctx);
 }
 
-function look<S extends Standing>(turn: Turn<S>, type = 'LEASE_SEEN'): void {
-  const { name, times } = turn.state.election;
-  const path = pathOf(LEASES, { namespace: NAMESPACE, name });
-  call(turn, { method: 'GET', path, timeout: patienceOf(times) }, { type });
+function getLease<S extends CandidateState>(ctx: StepContext<S>, type = 'LEASE_SEEN'): void {
+  const { name, times } = ctx.state.election;
+  const path = buildApiPath(LEASE_RESOURCE, { namespace: LEASE_NAMESPACE, name });
+  sendRequest(ctx, { method: 'GET', path, timeout: getRequestTimeout(times) }, { type });
 }
 
-interface WrittenPurpose extends Body {
+interface LeaseWritePurpose extends Body {
   readonly type: 'LEASE_WRITTEN';
-  /** It was written without a look before. */
+  /** True if the write was not preceded by a read. */
   readonly isBlind: boolean;
 }
 
-/** `over` = the record that it replaces: whoever has changed it meanwhile wins. */
-function write<S extends Standing>(turn: Turn<S>, over: Lease | null, isBlind = false): void {
-  const { election, epoch } = turn.state;
+/** `current` is the record to replace. A concurrent update makes this write fail. */
+function writeLease<S extends CandidateState>(
+  ctx: StepContext<S>,
+  current: Lease | null,
+  isBlind = false,
+): void {
+  const { election, epoch } = ctx.state;
   const { holder, times, seenAt, name } = election;
-  const spec = claim(over, { holder, times, epoch, now: turn.now, seenAt });
+  const spec = buildLeaseRecord(current, { holder, times, epoch, now: ctx.now, seenAt });
   if (spec === null) {
-    tryAgain(turn);
+    scheduleRetry(ctx);
     return;
   }
-  const timeout = patienceOf(times);
-  const what: WrittenPurpose = { type: 'LEASE_WRITTEN', isBlind };
-  if (over === null) {
-    const metadata = { name, namespace: NAMESPACE };
-    const body = { apiVersion: LEASES.apiVersion, kind: 'Lease', metadata, spec };
-    const path = pathOf(LEASES, { namespace: NAMESPACE });
-    call(turn, { method: 'POST', path, body, timeout }, what);
+  const timeout = getRequestTimeout(times);
+  const what: LeaseWritePurpose = { type: 'LEASE_WRITTEN', isBlind };
+  if (current === null) {
+    const metadata = { name, namespace: LEASE_NAMESPACE };
+    const body = { apiVersion: LEASE_RESOURCE.apiVersion, kind: 'Lease', metadata, spec };
+    const path = buildApiPath(LEASE_RESOURCE, { namespace: LEASE_NAMESPACE });
+    sendRequest(ctx, { method: 'POST', path, body, timeout }, what);
     return;
   }
-  const path = pathOf(LEASES, { namespace: NAMESPACE, name });
-  call(turn, { method: 'PUT', path, body: { ...over, spec }, timeout }, what);
+  const path = buildApiPath(LEASE_RESOURCE, { namespace: LEASE_NAMESPACE, name });
+  sendRequest(ctx, { method: 'PUT', path, body: { ...current, spec }, timeout }, what);
 }
 
-/** It has not worked, or it is not our turn. */
-function tryAgain<S extends Standing>(turn: Turn<S>): void {
-  const { self, now, state } = turn;
+/** Called when an attempt failed or another candidate holds the lease. */
+function scheduleRetry<S extends CandidateState>(ctx: StepContext<S>): void {
+  const { self, now, state } = ctx;
   const { times, tries, since } = state.election;
   const { retryPeriod } = times;
   if (!isLeading(state)) {
-    const luck = drawFraction(state.seed, `${self}/election`, tries);
-    tryAfter(turn, Math.round(retryPeriod * (1 + JITTER * luck)));
+    const jitter = randomFraction(state.seed, `${self}/election`, tries);
+    scheduleAttempt(ctx, Math.round(retryPeriod * (1 + JITTER_FACTOR * jitter)));
     return;
   }
-  // A leader's tries follow the beat of its renewal; one that took longer is followed at once (wait.PollUntil…).
-  const beat = now - since;
-  tryAfter(turn, beat >= retryPeriod * tries ? 0 : retryPeriod * tries - beat);
+  // A leader retries at fixed intervals from the start of its renewal, and immediately after a slow
+  // attempt (wait.PollUntil…).
+  const elapsed = now - since;
+  scheduleAttempt(ctx, elapsed >= retryPeriod * tries ? 0 : retryPeriod * tries - elapsed);
 }
 
-function tryAfter<S extends Standing>(turn: Turn<S>, after: Micros): void {
-  wake(turn, 'election', after, { type: 'ELECTION' });
+function scheduleAttempt<S extends CandidateState>(ctx: StepContext<S>, after: Micros): void {
+  setTimer(ctx, 'election', after, { type: 'ELECTION' });
 }
 
-/** `elected` and `lost` are news; `heard` = it was an input of the election's, and nothing has changed. */
-export type ElectionNews = 'elected' | 'lost' | 'heard' | null;
+/**
+ * `elected` and `lost` report a change. `heard` = the election handled the input and nothing
+ * changed; null = the input was not for the election.
+ */
+export type ElectionOutcome = 'elected' | 'lost' | 'heard' | null;
 
-/** The election's own timers. Who has lost the lease exits by itself, with this very instant. */
-export function tickElection<S extends Standing>(turn: Turn<S>): ElectionNews {
-  const { type } = turn.event.body;
+/** Handles the election's timers. A leader that loses the lease exits at the same instant. */
+export function handleElectionTimer<S extends CandidateState>(
+  ctx: StepContext<S>,
+): ElectionOutcome {
+  const { type } = ctx.event.body;
   if (type === 'RENEW_DEADLINE') {
-    tell(turn, 'LOST');
-    exit(turn, 'leaderelection lost');
+    transitionElection(ctx, 'LOST');
+    exitProcess(ctx, 'leaderelection lost');
     return 'lost';
   }
   if (type !== 'ELECTION') return null;
-  attempt(turn);
+  tryAcquireOrRenew(ctx);
   return 'heard';
 }
 
-/** An answer to one of the election's own requests. */
-export function hearElection<S extends Standing>(turn: Turn<S>, answer: Answer): ElectionNews {
-  const { what, code, error } = answer;
+/** Handles the result of one of the election's requests. */
+export function handleElectionResult<S extends CandidateState>(
+  ctx: StepContext<S>,
+  result: ApiResult,
+): ElectionOutcome {
+  const { what, code, error } = result;
   if (what.type === 'LEASE_SEEN') {
-    if (code === 404) write(turn, null);
+    if (code === 404) writeLease(ctx, null);
     else if (error === '') {
-      // The server answers what was asked for.
-      const lease = answer.body as Lease;
-      observe(turn, lease);
-      write(turn, lease);
-    } else tryAgain(turn);
+      // The request was for a Lease.
+      const lease = result.body as Lease;
+      setObservedRecord(ctx, lease);
+      writeLease(ctx, lease);
+    } else scheduleRetry(ctx);
     return 'heard';
   }
   if (what.type !== 'LEASE_WRITTEN') return null;
   if (error !== '') {
-    if ((what as WrittenPurpose).isBlind) look(turn);
-    else tryAgain(turn);
+    if ((what as LeaseWritePurpose).isBlind) getLease(ctx);
+    else scheduleRetry(ctx);
     return 'heard';
   }
-  observe(turn, answer.body as Lease);
-  const wasLeading = isLeading(turn.state);
-  if (!wasLeading) begin(turn);
-  // The next renewal, and until when it must have worked.
-  const { retryPeriod, renewDeadline } = turn.state.election.times;
-  set(turn, { since: turn.now + retryPeriod, tries: 0 });
-  tryAfter(turn, retryPeriod);
-  wake(turn, 'renewDeadline', retryPeriod + renewDeadline, { type: 'RENEW_DEADLINE' });
+  setObservedRecord(ctx, result.body as Lease);
+  const wasLeading = isLeading(ctx.state);
+  if (!wasLeading) becomeLeader(ctx);
+  // Schedule the next renewal and its deadline.
+  const { retryPeriod, renewDeadline } = ctx.state.election.times;
+  updateElection(ctx, { since: ctx.now + retryPeriod, tries: 0 });
+  scheduleAttempt(ctx, retryPeriod);
+  setTimer(ctx, 'renewDeadline', retryPeriod + renewDeadline, { type: 'RENEW_DEADLINE' });
   return wasLeading ? 'heard' : 'elected';
 }
 
-function begin<S extends Standing>(turn: Turn<S>): void {
-  const { holder, seen } = turn.state.election;
-  tell(turn, 'ACQUIRED');
-  // It has just been written.
-  report(turn, seen as Lease, 'Normal', 'LeaderElection', `${holder} became leader`);
+function becomeLeader<S extends CandidateState>(ctx: StepContext<S>): void {
+  const { holder, seen } = ctx.state.election;
+  transitionElection(ctx, 'ACQUIRED');
+  // The lease has just been written, so `seen` is set.
+  recordEvent(ctx, seen as Lease, 'Normal', 'LeaderElection', `${holder} became leader`);
 }
 
-function observe<S extends Standing>(turn: Turn<S>, lease: Lease): void {
-  const { seen } = turn.state.election;
+function setObservedRecord<S extends CandidateState>(ctx: StepContext<S>, lease: Lease): void {
+  const { seen } = ctx.state.election;
   const isNew = seen?.metadata.resourceVersion !== lease.metadata.resourceVersion;
-  if (isNew) set(turn, { seen: lease, seenAt: turn.now });
+  if (isNew) updateElection(ctx, { seen: lease, seenAt: ctx.now });
 }
 
-function tell<S extends Standing>(turn: Turn<S>, type: ElectionEvent['type']): void {
-  const { election } = turn.state;
+function transitionElection<S extends CandidateState>(
+  ctx: StepContext<S>,
+  type: ElectionEvent['type'],
+): void {
+  const { election } = ctx.state;
   const [next] = electionChart.transition(election.chart, { type });
-  set(turn, { chart: next });
-  note(turn, type === 'ACQUIRED' ? 'elected' : 'leaseLost', {
+  updateElection(ctx, { chart: next });
+  addNote(ctx, type === 'ACQUIRED' ? 'elected' : 'leaseLost', {
     lease: election.name,
     identity: election.holder,
   });
 }
 
-function set<S extends Standing>(turn: Turn<S>, change: Partial<Election>): void {
-  turn.state = { ...turn.state, election: { ...turn.state.election, ...change } };
+function updateElection<S extends CandidateState>(
+  ctx: StepContext<S>,
+  change: Partial<Election>,
+): void {
+  ctx.state = { ...ctx.state, election: { ...ctx.state.election, ...change } };
 }

@@ -1,209 +1,244 @@
-import { drawFraction } from '../../kernel/draw';
+import { randomFraction } from '../../kernel/draw';
 import { SortedMap } from '../../kernel/sortedMap';
 import type { Body, Micros } from '../../kernel/types';
-import { pathOf } from '../api';
-import type { Turn } from '../daemon';
-import { timestamp } from '../time';
+import { buildApiPath } from '../api';
+import type { StepContext } from '../daemon';
+import { formatTimestamp } from '../time';
 import type { KubeEvent, KubeObject, ObjectReference } from '../types';
-import { type Answer, type Ask, type Connected, call, callAfter } from './apiClient';
-import { type Bucket, type Rate, reserve } from './workqueue';
+import {
+  type ApiResult,
+  type ConnectedState,
+  type RequestOptions,
+  sendRequest,
+  sendRequestAfter,
+} from './apiClient';
+import { type BucketRate, reserveToken, type TokenBucket } from './workqueue';
 
-/** Says what happens to an object, as Events (client-go tools/record: event.go, events_cache.go). */
-export interface Recorder {
-  readonly source: Source;
-  /** What was said before, by its key: the same once more only counts. */
-  readonly said: SortedMap<Said>;
-  /** Similar ones with other messages, by their key. */
-  readonly similar: SortedMap<Similar>;
-  /** How much may still be said about each object. */
-  readonly budgets: SortedMap<Bucket>;
-  /** Each component writes its own one after the other; its first is on its way. */
-  readonly queue: readonly Writing[];
+/** Records Kubernetes Events about objects (client-go tools/record: event.go, events_cache.go). */
+export interface EventRecorder {
+  readonly source: EventSourceInfo;
+  /** Events recorded before, by key. A repeat only increments the count. */
+  readonly said: SortedMap<EventLogEntry>;
+  /** Messages of similar Events, by aggregation key. */
+  readonly similar: SortedMap<AggregateRecord>;
+  /** The spam filter's token bucket for each object. */
+  readonly budgets: SortedMap<TokenBucket>;
+  /**
+   * Pending writes. Each component writes its Events one at a time, and its first entry is in
+   * flight.
+   */
+  readonly queue: readonly EventWrite[];
 }
-interface Source {
+interface EventSourceInfo {
   readonly component: string;
   readonly host?: string;
 }
-interface Said {
+interface EventLogEntry {
   readonly name: string;
   readonly count: number;
   readonly first: string;
 }
-interface Similar {
+interface AggregateRecord {
   readonly messages: readonly string[];
   readonly at: Micros;
 }
-interface Writing {
+interface EventWrite {
   readonly event: KubeEvent;
   readonly isNew: boolean;
-  /** How often it was tried in vain. */
+  /** Number of failed attempts. */
   readonly tries: number;
 }
 
-export type Reporting = Connected & { readonly recorder: Recorder };
+export type RecordingState = ConnectedState & { readonly recorder: EventRecorder };
 
-/** Of one source about one object: 25 at once, then one in 5 minutes (events_cache.go, defaultSpamBurst and Qps). */
-const BUDGET: Rate = { burst: 25, every: 300_000_000 };
-/** From the tenth message on, within 10 minutes of the one before, similar ones are told as one (defaultAggregate…). */
-const SIMILAR_MOST = 10;
-const SIMILAR_WITHIN = 600_000_000;
-const COMBINED = '(combined from similar events): ';
-/** A server that cannot be reached is tried again, the first time after a part of it (event.go, defaultSleepDuration). */
-const RETRY = 10_000_000;
-const TRIES = 12;
+/**
+ * Per source and object: a burst of 25, then one every 5 minutes (events_cache.go, defaultSpamBurst
+ * and Qps).
+ */
+const SPAM_FILTER_RATE: BucketRate = { burst: 25, every: 300_000_000 };
+/**
+ * From the tenth distinct message on, each within 10 minutes of the last, similar Events are
+ * combined (defaultAggregate…).
+ */
+const AGGREGATE_MAX_EVENTS = 10;
+const AGGREGATE_INTERVAL_MICROS = 600_000_000;
+const COMBINED_PREFIX = '(combined from similar events): ';
+/**
+ * The delay before retrying an unreachable server. The first retry uses a random fraction of it
+ * (event.go, defaultSleepDuration).
+ */
+const RETRY_DELAY_MICROS = 10_000_000;
+const MAX_ATTEMPTS = 12;
 
-const EVENTS = { apiVersion: 'v1', resource: 'events' };
+const EVENT_RESOURCE = { apiVersion: 'v1', resource: 'events' };
 
-export function recorder(source: Source): Recorder {
-  const none = SortedMap.of<never>();
-  return { source, said: none, similar: none, budgets: none, queue: [] };
+export function createRecorder(source: EventSourceInfo): EventRecorder {
+  const empty = SortedMap.of<never>();
+  return { source, said: empty, similar: empty, budgets: empty, queue: [] };
 }
 
 /**
- * What a component says about an object. `message` verbatim; an ObjectReference may have a `fieldPath` such as
- * `spec.containers{app}`. `component` = who says it, where a process has several.
+ * Records an Event with a verbatim `message`. An ObjectReference may have a `fieldPath` such as
+ * `spec.containers{app}`. `component` names the source if a process has several.
  */
-export function report<S extends Reporting>(
-  turn: Turn<S>,
-  about: KubeObject | ObjectReference,
+export function recordEvent<S extends RecordingState>(
+  ctx: StepContext<S>,
+  subject: KubeObject | ObjectReference,
   type: KubeEvent['type'],
   reason: string,
   message: string,
-  component = turn.state.recorder.source.component,
+  component = ctx.state.recorder.source.component,
 ): void {
-  const involvedObject = referenceTo(about);
-  const { recorder, epoch } = turn.state;
+  const involvedObject = toObjectReference(subject);
+  const { recorder, epoch } = ctx.state;
   const { kind, namespace = 'default', name = '', uid, fieldPath = '' } = involvedObject;
-  const object = `${component}/${kind}/${namespace}/${name}/${uid}`;
-  const group = `${object}/${type}/${reason}`;
-  const alike = joined(recorder.similar.get(group), message, turn.now);
-  const isCombined = alike.messages.length >= SIMILAR_MOST;
-  const key = isCombined ? group : `${group}/${fieldPath}/${message}`;
+  const spamKey = `${component}/${kind}/${namespace}/${name}/${uid}`;
+  const aggregateKey = `${spamKey}/${type}/${reason}`;
+  const aggregate = addToAggregate(recorder.similar.get(aggregateKey), message, ctx.now);
+  const isCombined = aggregate.messages.length >= AGGREGATE_MAX_EVENTS;
+  const key = isCombined ? aggregateKey : `${aggregateKey}/${fieldPath}/${message}`;
   const before = recorder.said.get(key);
-  const now = timestamp(epoch, turn.now);
-  const said: Said =
+  const now = formatTimestamp(epoch, ctx.now);
+  const logEntry: EventLogEntry =
     before === undefined
-      ? { name: nameOf(turn, name), count: 1, first: now }
+      ? { name: generateEventName(ctx, name), count: 1, first: now }
       : { ...before, count: before.count + 1 };
-  // What is too much is counted, but not written.
-  const budget = recorder.budgets.get(object) ?? 0;
-  const [wait, spent] = reserve(budget, BUDGET, turn.now);
-  set(turn, {
-    said: recorder.said.with(key, said),
-    // The oldest message makes room: the next new one is the tenth again.
+  // An Event over the rate limit is counted but not written.
+  const budget = recorder.budgets.get(spamKey) ?? 0;
+  const [wait, spent] = reserveToken(budget, SPAM_FILTER_RATE, ctx.now);
+  updateRecorder(ctx, {
+    said: recorder.said.with(key, logEntry),
+    // Drop the oldest message, so that the next new one is the tenth again.
     similar: recorder.similar.with(
-      group,
-      isCombined ? { ...alike, messages: alike.messages.slice(1) } : alike,
+      aggregateKey,
+      isCombined ? { ...aggregate, messages: aggregate.messages.slice(1) } : aggregate,
     ),
-    budgets: recorder.budgets.with(object, wait > 0 ? budget : spent),
+    budgets: recorder.budgets.with(spamKey, wait > 0 ? budget : spent),
   });
   if (wait > 0) return;
   const { host = '' } = recorder.source;
   const event: KubeEvent = {
     apiVersion: 'v1',
     kind: 'Event',
-    metadata: { name: said.name, namespace } as KubeEvent['metadata'], // the server adds the rest
+    metadata: { name: logEntry.name, namespace } as KubeEvent['metadata'], // the server adds the rest
     involvedObject,
     reason,
-    message: isCombined ? COMBINED + message : message,
+    message: isCombined ? COMBINED_PREFIX + message : message,
     source: { component, ...(host !== '' && { host }) },
-    firstTimestamp: said.first,
+    firstTimestamp: logEntry.first,
     lastTimestamp: now,
-    count: said.count,
+    count: logEntry.count,
     type,
     eventTime: null,
     reportingComponent: component,
     reportingInstance: host,
   };
-  const writing = { event, isNew: before === undefined, tries: 0 };
-  const isFirst = writingOf(turn, component) === undefined;
-  set(turn, { queue: [...turn.state.recorder.queue, writing] });
-  if (isFirst) send(turn, writing);
+  const eventWrite = { event, isNew: before === undefined, tries: 0 };
+  const isFirst = getCurrentWrite(ctx, component) === undefined;
+  updateRecorder(ctx, { queue: [...ctx.state.recorder.queue, eventWrite] });
+  if (isFirst) sendWrite(ctx, eventWrite);
 }
 
-interface WrittenPurpose extends Body {
+interface EventWritePurpose extends Body {
   readonly type: 'EVENT_WRITTEN';
   readonly component: string;
 }
 
-/** An answer to an event that was written; false = it was for somebody else. */
-export function hearRecorder<S extends Reporting>(turn: Turn<S>, { what, code }: Answer): boolean {
+/** Handles the result of an Event write. Returns false if the result is for another request. */
+export function handleRecorderResult<S extends RecordingState>(
+  ctx: StepContext<S>,
+  { what, code }: ApiResult,
+): boolean {
   if (what.type !== 'EVENT_WRITTEN') return false;
-  const { component } = what as WrittenPurpose;
-  const done = writingOf(turn, component);
-  if (done === undefined) return true;
-  const { event, isNew, tries } = done;
-  // Its hour is over and the server has forgotten it: it is told anew.
+  const { component } = what as EventWritePurpose;
+  const current = getCurrentWrite(ctx, component);
+  if (current === undefined) return true;
+  const { event, isNew, tries } = current;
+  // The Event expired on the server after its hour, so create it again.
   if (!isNew && code === 404) {
-    replace(turn, done, { event, isNew: true, tries });
+    retryWrite(ctx, current, { event, isNew: true, tries });
     return true;
   }
-  // No answer at all: whatever a server says is final.
-  if (code === 0 && tries + 1 < TRIES) {
-    const luck = drawFraction(turn.state.seed, `${turn.self}/events`, turn.state.connection.sent);
-    const after = tries === 0 ? Math.round(RETRY * luck) : RETRY;
-    replace(turn, done, { event, isNew, tries: tries + 1 }, after);
+  // Retry only if there was no response. Any response from a server is final.
+  if (code === 0 && tries + 1 < MAX_ATTEMPTS) {
+    const jitter = randomFraction(ctx.state.seed, `${ctx.self}/events`, ctx.state.connection.sent);
+    const after = tries === 0 ? Math.round(RETRY_DELAY_MICROS * jitter) : RETRY_DELAY_MICROS;
+    retryWrite(ctx, current, { event, isNew, tries: tries + 1 }, after);
     return true;
   }
-  set(turn, { queue: turn.state.recorder.queue.filter((one) => one !== done) });
-  const next = writingOf(turn, component);
-  if (next !== undefined) send(turn, next);
+  updateRecorder(ctx, { queue: ctx.state.recorder.queue.filter((entry) => entry !== current) });
+  const next = getCurrentWrite(ctx, component);
+  if (next !== undefined) sendWrite(ctx, next);
   return true;
 }
 
-/** What a component is writing now. */
-function writingOf<S extends Reporting>(
-  { state }: Turn<S>,
+/** Returns the write that a component has in flight. */
+function getCurrentWrite<S extends RecordingState>(
+  { state }: StepContext<S>,
   component: string,
-): Writing | undefined {
+): EventWrite | undefined {
   return state.recorder.queue.find(({ event }) => event.source.component === component);
 }
 
-function replace<S extends Reporting>(
-  turn: Turn<S>,
-  before: Writing,
-  writing: Writing,
+function retryWrite<S extends RecordingState>(
+  ctx: StepContext<S>,
+  before: EventWrite,
+  eventWrite: EventWrite,
   after = 0,
 ): void {
-  const { queue } = turn.state.recorder;
-  set(turn, { queue: queue.map((one) => (one === before ? writing : one)) });
-  send(turn, writing, after);
+  const { queue } = ctx.state.recorder;
+  updateRecorder(ctx, { queue: queue.map((entry) => (entry === before ? eventWrite : entry)) });
+  sendWrite(ctx, eventWrite, after);
 }
 
-function send<S extends Reporting>(turn: Turn<S>, { event, isNew }: Writing, after = 0): void {
+function sendWrite<S extends RecordingState>(
+  ctx: StepContext<S>,
+  { event, isNew }: EventWrite,
+  after = 0,
+): void {
   const { component = '' } = event.source;
-  const what: WrittenPurpose = { type: 'EVENT_WRITTEN', component };
+  const what: EventWritePurpose = { type: 'EVENT_WRITTEN', component };
   const { namespace, name } = event.metadata;
   const { count, lastTimestamp, message } = event;
-  const ask: Ask = isNew
-    ? { method: 'POST', path: pathOf(EVENTS, { namespace }), body: event }
+  const request: RequestOptions = isNew
+    ? { method: 'POST', path: buildApiPath(EVENT_RESOURCE, { namespace }), body: event }
     : {
         method: 'PATCH',
-        path: pathOf(EVENTS, { namespace, name }),
+        path: buildApiPath(EVENT_RESOURCE, { namespace, name }),
         headers: { 'content-type': 'application/strategic-merge-patch+json' },
         body: { count, lastTimestamp, message },
       };
-  if (after > 0) callAfter(turn, after, ask, what);
-  else call(turn, ask, what);
+  if (after > 0) sendRequestAfter(ctx, after, request, what);
+  else sendRequest(ctx, request, what);
 }
 
-/** `web-x.18b1f2a3c4d5e6f7`: the object's name and the time in nanoseconds, as hexadecimal digits. */
-function nameOf<S extends Reporting>({ state, now }: Turn<S>, name: string): string {
-  // Several of one instant differ in their last digits, as nanoseconds would.
+/**
+ * Returns a name such as `web-x.18b1f2a3c4d5e6f7`: the object's name and the time in nanoseconds,
+ * in hexadecimal.
+ */
+function generateEventName<S extends RecordingState>(
+  { state, now }: StepContext<S>,
+  name: string,
+): string {
+  // Events of the same instant differ in their last digits, as real nanoseconds would.
   const nanos = BigInt(state.epoch + now) * 1000n + BigInt(state.recorder.said.size % 1000);
   return `${name}.${nanos.toString(16)}`;
 }
 
-function joined(before: Similar | undefined, message: string, now: Micros): Similar {
-  if (before === undefined || now - before.at > SIMILAR_WITHIN)
+function addToAggregate(
+  before: AggregateRecord | undefined,
+  message: string,
+  now: Micros,
+): AggregateRecord {
+  if (before === undefined || now - before.at > AGGREGATE_INTERVAL_MICROS)
     return { messages: [message], at: now };
   const { messages } = before;
   return { messages: messages.includes(message) ? messages : [...messages, message], at: now };
 }
 
-export function referenceTo(about: KubeObject | ObjectReference): ObjectReference {
-  if (!('metadata' in about)) return about;
-  const { apiVersion, kind, metadata } = about;
+export function toObjectReference(subject: KubeObject | ObjectReference): ObjectReference {
+  if (!('metadata' in subject)) return subject;
+  const { apiVersion, kind, metadata } = subject;
   const { namespace, name, uid, resourceVersion } = metadata;
   return {
     kind,
@@ -215,6 +250,9 @@ export function referenceTo(about: KubeObject | ObjectReference): ObjectReferenc
   };
 }
 
-function set<S extends Reporting>(turn: Turn<S>, change: Partial<Recorder>): void {
-  turn.state = { ...turn.state, recorder: { ...turn.state.recorder, ...change } };
+function updateRecorder<S extends RecordingState>(
+  ctx: StepContext<S>,
+  change: Partial<EventRecorder>,
+): void {
+  ctx.state = { ...ctx.state, recorder: { ...ctx.state.recorder, ...change } };
 }

@@ -2,30 +2,31 @@ import { SortedMap } from '../../kernel/sortedMap';
 import type { Micros } from '../../kernel/types';
 
 /**
- * Keys of objects that somebody has to look at (client-go util/workqueue). However often a key is added, it waits once;
- * one that is being looked at waits until that is over, so nobody ever looks at the same object twice at a time.
+ * A queue of object keys to sync (client-go util/workqueue). A key is queued at most once, however
+ * often it is added. A key that is being processed waits until that is done, so no object is ever
+ * synced twice at the same time.
  */
 export interface WorkQueue {
-  /** Ready, in the order in which they came. */
+  /** Keys that are ready, in order of arrival. */
   readonly waiting: readonly string[];
   readonly processing: readonly string[];
-  /** Added again while they are processed: they wait again as soon as that is done. */
+  /** Keys that were added while being processed. They are queued again when they are done. */
   readonly again: readonly string[];
-  /** They join the others at their time; earliest first. */
-  readonly delayed: readonly Delayed[];
-  /** How often in a row a key has failed. */
+  /** Keys that are added at a later time, earliest first. */
+  readonly delayed: readonly DelayedKey[];
+  /** Number of consecutive failures by key. */
   readonly failures: SortedMap<number>;
-  readonly limiter: Limiter;
-  /** Of the bucket that all keys share. */
-  readonly bucket: Bucket;
+  readonly limiter: RateLimiter;
+  /** The token bucket that all keys share. */
+  readonly bucket: TokenBucket;
 }
-interface Delayed {
+interface DelayedKey {
   readonly key: string;
   readonly at: Micros;
 }
 
-/** How long a key that has failed waits (default_rate_limiters.go). Times in microseconds. */
-export type Limiter =
+/** Determines how long a failed key waits (default_rate_limiters.go). Times are in microseconds. */
+export type RateLimiter =
   | { readonly type: 'itemExponential'; readonly base: Micros; readonly max: Micros }
   | {
       readonly type: 'fastSlow';
@@ -33,20 +34,26 @@ export type Limiter =
       readonly slow: Micros;
       readonly maxFast: number;
     }
-  | ({ readonly type: 'bucket' } & Rate)
-  /** The longest of several. */
-  | { readonly type: 'maxOf'; readonly of: readonly Limiter[] };
+  | ({ readonly type: 'bucket' } & BucketRate)
+  /** Uses the longest delay of several limiters. */
+  | { readonly type: 'maxOf'; readonly of: readonly RateLimiter[] };
 
-/** So many at once, and one more each `every` microseconds. */
-export interface Rate {
+/** Allows `burst` tokens at once, and adds one every `every` microseconds. */
+export interface BucketRate {
   readonly burst: number;
   readonly every: Micros;
 }
-/** When it will be full again if nobody takes anything: all that a bucket has to remember. */
-export type Bucket = Micros;
+/**
+ * The time at which the bucket will be full again if no token is taken, which is all the state that
+ * it needs.
+ */
+export type TokenBucket = Micros;
 
-/** DefaultTypedControllerRateLimiter: 5 ms, doubled up to 1000 s; all keys together 10 in a second. */
-export const CONTROLLER_LIMITER: Limiter = {
+/**
+ * DefaultTypedControllerRateLimiter: 5 ms, doubling up to 1000 s, and 10 per second for all keys
+ * together.
+ */
+export const DEFAULT_CONTROLLER_RATE_LIMITER: RateLimiter = {
   type: 'maxOf',
   of: [
     { type: 'itemExponential', base: 5_000, max: 1_000_000_000 },
@@ -54,7 +61,7 @@ export const CONTROLLER_LIMITER: Limiter = {
   ],
 };
 
-export function workQueue(limiter = CONTROLLER_LIMITER): WorkQueue {
+export function createWorkQueue(limiter = DEFAULT_CONTROLLER_RATE_LIMITER): WorkQueue {
   return {
     waiting: [],
     processing: [],
@@ -66,83 +73,91 @@ export function workQueue(limiter = CONTROLLER_LIMITER): WorkQueue {
   };
 }
 
-export function add(queue: WorkQueue, key: string): WorkQueue {
+export function addKey(queue: WorkQueue, key: string): WorkQueue {
   const { waiting, processing, again } = queue;
   if (!processing.includes(key))
     return waiting.includes(key) ? queue : { ...queue, waiting: [...waiting, key] };
   return again.includes(key) ? queue : { ...queue, again: [...again, key] };
 }
 
-/** The next key, which is processed from now on until `done`; null = there is none. */
-export function take(queue: WorkQueue): readonly [WorkQueue, string] | null {
+/**
+ * Returns the next key, which counts as processing until `markKeyDone`; null = the queue is empty.
+ */
+export function takeKey(queue: WorkQueue): readonly [WorkQueue, string] | null {
   const [key, ...waiting] = queue.waiting;
   if (key === undefined) return null;
   return [{ ...queue, waiting, processing: [...queue.processing, key] }, key];
 }
 
-export function done(queue: WorkQueue, key: string): WorkQueue {
-  const not = (other: string) => other !== key;
-  const rest = { ...queue, processing: queue.processing.filter(not) };
-  return queue.again.includes(key) ? add({ ...rest, again: queue.again.filter(not) }, key) : rest;
+export function markKeyDone(queue: WorkQueue, key: string): WorkQueue {
+  const isOtherKey = (other: string) => other !== key;
+  const rest = { ...queue, processing: queue.processing.filter(isOtherKey) };
+  return queue.again.includes(key)
+    ? addKey({ ...rest, again: queue.again.filter(isOtherKey) }, key)
+    : rest;
 }
 
-/** Adds a key at an instant; of two instants the earlier one counts. */
-export function addAt(queue: WorkQueue, key: string, at: Micros): WorkQueue {
-  const known = queue.delayed.find((one) => one.key === key);
-  if (known !== undefined && known.at <= at) return queue;
-  const others = queue.delayed.filter((one) => one !== known);
-  const later = others.findIndex((one) => one.at > at);
-  const delayed = others.toSpliced(later < 0 ? others.length : later, 0, { key, at });
+/** Adds a key at a given time. If the key is already delayed, the earlier time wins. */
+export function addKeyAt(queue: WorkQueue, key: string, at: Micros): WorkQueue {
+  const existing = queue.delayed.find((entry) => entry.key === key);
+  if (existing !== undefined && existing.at <= at) return queue;
+  const others = queue.delayed.filter((entry) => entry !== existing);
+  const insertIndex = others.findIndex((entry) => entry.at > at);
+  const delayed = others.toSpliced(insertIndex < 0 ? others.length : insertIndex, 0, { key, at });
   return { ...queue, delayed };
 }
 
-/** Those whose time has come wait with the others now. */
-export function ripen(queue: WorkQueue, now: Micros): WorkQueue {
-  const ripe = queue.delayed.filter(({ at }) => at <= now);
-  if (ripe.length === 0) return queue;
-  let next: WorkQueue = { ...queue, delayed: queue.delayed.slice(ripe.length) };
-  for (const { key } of ripe) next = add(next, key);
+/** Queues the delayed keys that are due. */
+export function promoteDueKeys(queue: WorkQueue, now: Micros): WorkQueue {
+  const due = queue.delayed.filter(({ at }) => at <= now);
+  if (due.length === 0) return queue;
+  let next: WorkQueue = { ...queue, delayed: queue.delayed.slice(due.length) };
+  for (const { key } of due) next = addKey(next, key);
   return next;
 }
 
-/** A key has failed: it comes again, later each time until `forget`. */
+/** Requeues a failed key, with a delay that grows until `forgetFailures`. */
 export function addRateLimited(queue: WorkQueue, key: string, now: Micros): WorkQueue {
-  const [next, wait] = limit(queue, key, now);
-  return wait <= 0 ? add(next, key) : addAt(next, key, now + wait);
+  const [next, wait] = recordFailure(queue, key, now);
+  return wait <= 0 ? addKey(next, key) : addKeyAt(next, key, now + wait);
 }
 
-/** How long a key has to wait that has failed once more. */
-export function limit(queue: WorkQueue, key: string, now: Micros): readonly [WorkQueue, Micros] {
-  const failed = requeues(queue, key);
-  const [wait, bucket] = waitOf(queue.limiter, failed, queue.bucket, now);
-  return [{ ...queue, bucket, failures: queue.failures.with(key, failed + 1) }, wait];
+/** Counts another failure of a key and returns how long it must wait. */
+export function recordFailure(
+  queue: WorkQueue,
+  key: string,
+  now: Micros,
+): readonly [WorkQueue, Micros] {
+  const failureCount = countRequeues(queue, key);
+  const [wait, bucket] = computeDelay(queue.limiter, failureCount, queue.bucket, now);
+  return [{ ...queue, bucket, failures: queue.failures.with(key, failureCount + 1) }, wait];
 }
 
-export function requeues({ failures }: WorkQueue, key: string): number {
+export function countRequeues({ failures }: WorkQueue, key: string): number {
   return failures.get(key) ?? 0;
 }
 
-export function forget(queue: WorkQueue, key: string): WorkQueue {
+export function forgetFailures(queue: WorkQueue, key: string): WorkQueue {
   return queue.failures.has(key) ? { ...queue, failures: queue.failures.without(key) } : queue;
 }
 
-function waitOf(
-  limiter: Limiter,
-  failed: number,
-  bucket: Bucket,
+function computeDelay(
+  limiter: RateLimiter,
+  failureCount: number,
+  bucket: TokenBucket,
   now: Micros,
-): readonly [Micros, Bucket] {
+): readonly [Micros, TokenBucket] {
   switch (limiter.type) {
     case 'itemExponential':
-      return [Math.min(limiter.base * 2 ** failed, limiter.max), bucket];
+      return [Math.min(limiter.base * 2 ** failureCount, limiter.max), bucket];
     case 'fastSlow':
-      return [failed < limiter.maxFast ? limiter.fast : limiter.slow, bucket];
+      return [failureCount < limiter.maxFast ? limiter.fast : limiter.slow, bucket];
     case 'bucket':
-      return reserve(bucket, limiter, now);
+      return reserveToken(bucket, limiter, now);
     case 'maxOf': {
       let [longest, next] = [0, bucket];
-      for (const one of limiter.of) {
-        const [wait, after] = waitOf(one, failed, next, now);
+      for (const entry of limiter.of) {
+        const [wait, after] = computeDelay(entry, failureCount, next, now);
         longest = Math.max(longest, wait);
         next = after;
       }
@@ -151,12 +166,15 @@ function waitOf(
   }
 }
 
-/** Takes one out of a bucket, now or in advance: how long one has to wait for it (golang.org/x/time/rate, Reserve). */
-export function reserve(
-  bucket: Bucket,
-  { burst, every }: Rate,
+/**
+ * Takes a token, in advance if necessary, and returns how long to wait for it
+ * (golang.org/x/time/rate, Reserve).
+ */
+export function reserveToken(
+  bucket: TokenBucket,
+  { burst, every }: BucketRate,
   now: Micros,
-): readonly [Micros, Bucket] {
+): readonly [Micros, TokenBucket] {
   const next = Math.max(bucket, now) + every;
   return [Math.max(0, next - now - burst * every), next];
 }

@@ -1,31 +1,31 @@
 import type { Link } from '../../link/link';
 import type { View } from '../view';
 
-export interface Address {
-  /** Opens what the address bar says and follows it from then on. */
+export interface AddressBar {
+  /** Opens the current URL and follows later changes. Returns a function that stops following. */
   start(): () => void;
-  /** Resolves when what the address bar says has been opened. */
-  arrived(): Promise<void>;
-  /** Opens a fragment that somebody else has chosen, in place of this entry of the history. */
-  open(hash: string, besides: Besides): Promise<void>;
-  /** The same scenario with another seed, as a new entry of the history. */
+  /** Resolves when the current URL has been opened. */
+  waitUntilOpened(): Promise<void>;
+  /** Opens a fragment, replacing the current history entry. */
+  open(hash: string, extras: OpenExtras): Promise<void>;
+  /** Opens the same scenario with another seed, as a new history entry. */
   reseed(seed: number): void;
-  /** The link of what is on the stage now, with its proof. A run that plays is paused for it. */
-  linkOfMoment(): Promise<Link>;
-  /** A link as a whole address. */
-  urlOf(link: Link): Promise<string>;
-  /** Remembers this moment as an entry of its own: Back returns to it. */
-  keepMoment(): void;
-  /** Whether it says what is on the stage. */
-  isWritten(): boolean;
+  /** Returns a link to the current moment, with its fingerprint. Pauses the run. */
+  getMomentLink(): Promise<Link>;
+  /** Converts a link to an absolute URL. */
+  toUrl(link: Link): Promise<string>;
+  /** Adds the current moment as a history entry, so that Back returns to it. */
+  pushMoment(): void;
+  /** Whether the URL matches what is shown. */
+  isUpToDate(): boolean;
   dismissNotice(): void;
-  /** Opens the address once more, after something in it could not be fetched; whether it worked. */
-  followAgain(): Promise<boolean>;
+  /** Opens the current URL again after a fetch failed. Resolves to whether it worked. */
+  retryOpen(): Promise<boolean>;
 }
 
-/** What a link does not say. */
-export interface Besides {
+/** State to apply that links do not contain. */
+export interface OpenExtras {
   readonly view?: Partial<View>;
-  /** The lesson's step from which Explore was entered. */
+  /** The lesson step from which Explore was entered. */
   readonly cameFrom?: number | undefined;
 }

@@ -1,58 +1,64 @@
-import type { Appearance } from '../../components/etcd/types';
+import type { MemberAppearance } from '../../components/etcd/types';
 import type { Lang } from '../../i18n/text';
 import type { Bilingual, Scenario } from '../../scenario/types';
 
-/** The shipped scenarios: a list of what there is, in the order of the catalogue, and each one by its id. */
+/** Access to the bundled scenarios: a sorted list, and each scenario by id. */
 
 export interface Library {
-  /** One entry for each; read once. */
-  list(): Promise<readonly CatalogueEntry[]>;
-  /** The scenario itself; null = there is none of this name. */
+  /** One entry per scenario; loaded once. */
+  list(): Promise<readonly CatalogEntry[]>;
+  /** Returns null for an unknown id. */
   find(id: string): Promise<Scenario | null>;
-  /** Its first picture; null = there is none of this name. */
-  picture(id: string): Promise<Picture | null>;
-  /** Its file as it is written. */
+  /** Returns the preview picture, or null for an unknown id. */
+  picture(id: string): Promise<PreviewPicture | null>;
+  /** Returns the scenario's source text. */
   text(id: string): Promise<string | null>;
 }
 
-/** What lists of scenarios show of one, so that no list needs the scenarios themselves. */
-export interface CatalogueEntry extends Pick<Scenario, 'id' | 'title' | 'summary' | 'minutes'> {
-  /** What its lesson asks first; null = nothing. */
+/** A scenario's summary, so that lists do not need to load the scenarios. */
+export interface CatalogEntry extends Pick<Scenario, 'id' | 'title' | 'summary' | 'minutes'> {
+  /** The lesson's first question, or null. */
   readonly question: Bilingual | null;
-  /** Of the path's first lesson: what is typed first in its run. */
+  /** Only for the first lesson: the first command typed in its run. */
   readonly command?: string;
-  /** Codes of the study note's claims that its lesson shows, each with the first such step, counted from 1. */
+  /** The study note claims that the lesson demonstrates, each with its first step (1-based). */
   readonly notes: Readonly<Record<string, number>>;
-  /** A cluster to play with: it has no lesson and is on no path. */
+  /** An example cluster, which has no lesson and is not on the path. */
   readonly isExample?: boolean;
 }
 
-/** What somebody sees of a lesson before it begins: a real instant of its own run, drawn while the page is built. */
-export type Picture =
-  /** The lesson's figure as its first step leaves it, as SVG in each language and room. */
+/** A lesson's preview: a real instant of its run, rendered at build time. */
+export type PreviewPicture =
+  /** The lesson's figure at the end of its first step, as SVG for each language and size. */
   | {
       readonly kind: 'figure';
-      readonly drawn: Readonly<Record<Lang, Drawn>>;
-      /** Of a lesson with a `command`: the whole cluster as that finds it. */
-      readonly overview?: Readonly<Record<Lang, Drawn>>;
+      readonly drawn: Readonly<Record<Lang, MarkupBySize>>;
+      /** For a lesson with a `command`: the whole cluster just before that command. */
+      readonly overview?: Readonly<Record<Lang, MarkupBySize>>;
     }
-  /** A lesson that is told beside the panels has its poster, small and without words. */
+  /** A lesson without a figure has a small poster without labels. */
   | { readonly kind: 'mini'; readonly layout: MiniLayout };
 
-type Drawn = Readonly<Record<PictureRoom, string>>;
+type MarkupBySize = Readonly<Record<PictureSizeName, string>>;
 
-/** What it is drawn for, on a desk and on a phone, so that its letters keep their size. CSS pixels. */
-export const PICTURE_ROOMS = {
+/**
+ * Picture sizes for desktop and phone, in CSS pixels. Each is rendered separately so that text
+ * keeps its size.
+ */
+export const PICTURE_SIZES = {
   wide: { width: 800, height: 408 },
   narrow: { width: 390, height: 556 },
 } as const;
-export const OVERVIEW_ROOMS = {
+export const OVERVIEW_SIZES = {
   wide: { width: 856, height: 360 },
   narrow: { width: 358, height: 312 },
 } as const;
-export type PictureRoom = keyof typeof PICTURE_ROOMS;
+export type PictureSizeName = keyof typeof PICTURE_SIZES;
 
-/** The marks of a poster: a ring of members and the last entries of their logs, or the nodes of a laboratory. */
+/**
+ * The types below describe a poster: a ring of members with their last log entries, or the nodes of
+ * a consistency lab.
+ */
 export interface Point {
   readonly x: number;
   readonly y: number;
@@ -60,8 +66,8 @@ export interface Point {
 export interface MiniMember extends Point {
   readonly key: string;
   readonly name: string;
-  readonly appearance: Appearance;
-  /** Its term; '' = it has none. */
+  readonly appearance: MemberAppearance;
+  /** The member's term, or '' if it has none. */
   readonly text: string;
 }
 export interface MiniCell {
@@ -72,10 +78,10 @@ export interface MiniCell {
   readonly isCommitted: boolean;
 }
 export interface MiniLayout {
-  readonly ground: number;
+  readonly backgroundWidth: number;
   readonly members: readonly MiniMember[];
   readonly links: readonly { readonly key: string; readonly from: Point; readonly to: Point }[];
-  /** The cut as a line across the ground, and the ground on the first side of it. */
+  /** The network partition: a line across the background, and the polygon on its first side. */
   readonly cut: {
     readonly from: Point;
     readonly to: Point;
@@ -83,9 +89,9 @@ export interface MiniLayout {
   } | null;
   readonly cells: readonly MiniCell[];
   readonly cellSize: { readonly width: number; readonly height: number };
-  /** The commit stair as an SVG path; '' = nothing is committed in view. */
+  /** The commit index staircase as an SVG path; '' if nothing in view is committed. */
   readonly stair: string;
 }
 
 /** All posters have the same size. */
-export const miniSize = { width: 288, height: 162 } as const;
+export const POSTER_SIZE = { width: 288, height: 162 } as const;

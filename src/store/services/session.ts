@@ -1,52 +1,52 @@
 import type { Action } from '../../actions/registry';
-import type { Deed } from '../../components/dispatch';
+import type { AnyAction } from '../../components/dispatch';
 import type { BreakSpec, Player, ProofClaim, SeekTarget } from '../../player/types';
 import type { RunInput, UserAction } from '../../scenario/types';
-import type { Forest } from '../branches';
+import type { BranchSet } from '../branches';
 import type { Bookmark } from '../marks';
 import type { Selection } from '../selection';
 
 export interface Session extends LessonSteps, Branching {
-  open(opening: Opening): Promise<void>;
-  /** The same run anew after it broke, at the moment last shown. */
+  open(openPromise: OpenRunOptions): Promise<void>;
+  /** Reopens a crashed run at the moment last shown. */
   restore(): Promise<void>;
   play(): void;
-  /** Plays up to a time, or jumps there where motion is reduced. */
+  /** Plays up to a time, or jumps there if motion is reduced. */
   playTo(at: number): void;
   pause(): void;
   toggle(): void;
   seek(target: SeekTarget): void;
-  /** A seek by hand that stops playing: whoever steps wants to look. */
+  /** A manual seek, which also pauses. */
   step(target: SeekTarget): void;
-  /** Gives up a seek that waits for the run to be computed so far. */
+  /** Cancels a seek that is waiting for the run to be computed. */
   cancelSeek(): void;
   scrubStart(): void;
   scrubEnd(): void;
-  /** The run on the stage goes on elsewhere: what has been done to it since, and how far it has come. */
-  follow(done: readonly UserAction[], now: number): void;
+  /** Updates a live run with the actions performed since the last call and its current time. */
+  follow(newActions: readonly UserAction[], now: number): void;
   readonly query: Player['query'];
-  /** Resolves when no frame is on its way. */
+  /** Resolves when no frame is pending. */
   settled(): Promise<void>;
   /** Resolves when the run has been computed to its end. */
   computed(): Promise<void>;
   close(): void;
 }
 
-export interface Opening {
-  /** The one that is drawn; absent = the selection says it. */
+export interface OpenRunOptions {
+  /** The workload to draw. If absent, the selection determines it. */
   readonly workload?: string | undefined;
   readonly input: RunInput;
-  readonly forest: Forest;
+  readonly forest: BranchSet;
   readonly bookmarks: readonly Bookmark[];
-  /** Letter of the branch beside the one on the stage. */
+  /** The letter of the branch to compare with. */
   readonly beside: string | null;
-  /** What the link says that the moment looks like; null = it says nothing. */
-  readonly proof: Proof | null;
+  /** The fingerprint that the link expects for the moment, or null if it has none. */
+  readonly proof: ExpectedFingerprint | null;
   readonly moment: SeekTarget;
   readonly selection: Selection;
 }
 
-export interface Proof extends ProofClaim {
+export interface ExpectedFingerprint extends ProofClaim {
   readonly engine: string;
 }
 
@@ -58,24 +58,26 @@ export interface LessonSteps {
 
 export interface Branching {
   /**
-   * Does something now, at the instant on screen; nothing where `obstacleToActing` names an obstacle. `carriesOn`: what has
-   * been seen beyond it is no future to be kept.
+   * Performs actions at the current instant, unless `getActionObstacle` reports an obstacle. With
+   * `continuesBranch`, no fork is made to preserve what was already viewed after that instant.
    */
-  act(actions: readonly (Action | Deed)[], carriesOn?: boolean): Promise<void>;
-  /** Does something at the beginning of the run and stays at the instant on screen. */
+  act(actions: readonly (Action | AnyAction)[], continuesBranch?: boolean): Promise<void>;
+  /** Performs actions at the start of the run, and stays at the current instant. */
   actAtStart(actions: readonly Action[]): Promise<void>;
   undo(): Promise<void>;
   redo(): Promise<void>;
   switchBranch(name: string): Promise<void>;
-  /** Back to the run itself, where the viewer left it. The branch stays. */
-  leaveOwnRun(): Promise<void>;
+  /**
+   * Switches to the original run at the point where the user left it. The user's branch is kept.
+   */
+  returnToOriginalRun(): Promise<void>;
   dropBranch(name: string): Promise<void>;
   renameBranch(name: string, label: string): void;
-  /** Shows a branch beside the one on the stage; null = only one. */
+  /** Shows a branch next to the current one; null ends the comparison. */
   compareWith(name: string | null): Promise<void>;
-  /** Brings the branch beside to the instant on screen. */
-  followBeside(): Promise<void>;
+  /** Moves the compared branch to the current instant. */
+  syncComparedBranch(): Promise<void>;
   toggleBreak(spec: BreakSpec): Promise<void>;
-  /** Resolves when nothing is being done to the run any more. */
-  done(): Promise<void>;
+  /** Resolves when all queued operations have finished. */
+  waitForEdits(): Promise<void>;
 }

@@ -1,3 +1,5 @@
+/** The interactive statechart figure, with its layout cache and keyboard handling. */
+
 import './chart.css';
 import ELK from 'elkjs/lib/elk-api';
 import ElkWorker from 'elkjs/lib/elk-worker.min.js?worker';
@@ -12,71 +14,84 @@ import {
   useState,
 } from 'react';
 import type { ChartView } from '../../components/contract';
-import { makeTabStop, neighbour, stepOf } from '../arrows';
+import { findNearestMark, getArrowDirection, makeTabStop } from '../arrows';
 import { formatTime } from '../axis';
-import { later } from '../later';
-import { type ChartMarks, type Layouter, layoutChart, layoutKey } from './chartLayout';
-import { drawChart, spokesman } from './drawChart';
-import { guardHolds, nowOf } from './model';
-import { type ChartTexts, texts } from './texts';
+import { lazyImport } from '../later';
+import { type ChartMarks, getLayoutKey, type LayoutEngine, layoutChart } from './chartLayout';
+import { drawChart, findEdgeTransition } from './drawChart';
+import { getChartStatus, guardHolds } from './model';
+import { type ChartTexts, chartTexts } from './texts';
 
 interface StatechartProps {
   readonly chart: ChartView;
   readonly lang: 'en' | 'ko';
-  /** While the run plays only states are true: nobody asks the guards. */
-  readonly isStill: boolean;
-  /** For a machine that is one long way: its states mean little without their order. */
-  readonly opensWhole?: boolean;
-  /** Sets an event of the machine off. Only for what is enabled and may be set off by hand. */
+  /** Guards are evaluated only while paused. During playback only the states are up to date. */
+  readonly isPaused: boolean;
+  /**
+   * Starts with the whole machine shown. For linear machines, whose states mean little without
+   * their order.
+   */
+  readonly startsExpanded?: boolean;
+  /**
+   * Sends an event to the machine. Called only for enabled transitions that may be fired manually.
+   */
   onFire(event: string): void;
 }
 
 /**
- * The machine that runs, drawn: how it came to where it is, what could happen next and what forbids the rest.
- * The whole machine, with every transition written out, is one button away.
+ * Draws a running state machine: how it reached its current state, what can happen next, and which
+ * guards block the rest. A button switches to the whole machine with every transition.
  */
 export default function StatechartFigure({
   chart,
   lang,
-  isStill,
+  isPaused,
   onFire,
-  opensWhole = false,
+  startsExpanded = false,
 }: StatechartProps) {
-  const say = texts[lang];
+  const labels = chartTexts[lang];
   const figure = useRef<HTMLElement>(null);
   const svg = useRef<SVGSVGElement>(null);
-  const width = useRoom(figure);
-  const [isWhole, setWhole] = useState(opensWhole);
+  const width = useAvailableWidth(figure);
+  const [isExpanded, setExpanded] = useState(startsExpanded);
   const [selected, setSelected] = useState<string | null>(null);
-  const { marks, isFailed, retry } = useMarks(chart, width, isWhole);
-  const now = useMemo(() => nowOf(chart, selected, isStill, say), [chart, selected, isStill, say]);
+  const { marks, isFailed, retry } = useChartLayout(chart, width, isExpanded);
+  const status = useMemo(
+    () => getChartStatus(chart, selected, isPaused, labels),
+    [chart, selected, isPaused, labels],
+  );
   useLayoutEffect(() => {
-    if (svg.current !== null && marks !== null) drawChart(svg.current, marks, now, say.anyState);
-  }, [marks, now, say]);
+    if (svg.current !== null && marks !== null)
+      drawChart(svg.current, marks, status, labels.anyState);
+  }, [marks, status, labels]);
   const fire = useCallback(
     (id: string) => {
-      const transition = now.transitions.get(id);
+      const transition = status.transitions.get(id);
       if (transition?.isFireable) onFire(transition.event);
     },
-    [now, onFire],
+    [status, onFire],
   );
   const ofEdge = useCallback(
-    (edge: string) => (marks === null ? null : spokesman(marks, now, edge)),
-    [marks, now],
+    (edge: string) => (marks === null ? null : findEdgeTransition(marks, status, edge)),
+    [marks, status],
   );
-  const acts = useChartKeys(svg, { onSelect: setSelected, onFire: fire, ofEdge });
+  const handlers = useChartInteraction(svg, {
+    onSelect: setSelected,
+    onFire: fire,
+    getEdgeTransition: ofEdge,
+  });
   return (
     <figure
       ref={figure}
-      className={isStill ? 'chart' : 'chart moving'}
+      className={isPaused ? 'chart' : 'chart moving'}
       data-figure="statechart"
       data-machine={chart.id}
     >
       {isFailed && (
         <p>
-          {say.noDrawing}{' '}
+          {labels.layoutFailed}{' '}
           <button type="button" className="quiet" onClick={retry}>
-            {say.again}
+            {labels.retry}
           </button>
         </p>
       )}
@@ -86,153 +101,174 @@ export default function StatechartFigure({
         <svg
           ref={svg}
           role="group"
-          aria-label={say.chart(chart.id)}
+          aria-label={labels.chart(chart.id)}
           viewBox={`0 0 ${marks.width} ${marks.height}`}
           style={{ width: `calc(${marks.width} * var(--t-label) / 12)` }}
-          {...acts}
+          {...handlers}
         />
       )}
-      <Details
+      <TransitionDetails
         chart={chart}
         selected={selected}
         lang={lang}
-        isStill={isStill}
+        isPaused={isPaused}
         onFire={fire}
-        isWhole={isWhole}
-        onWhole={setWhole}
+        isExpanded={isExpanded}
+        onExpandedChange={setExpanded}
       />
     </figure>
   );
 }
 
-/** Drawings of the machines seen last: what takes no transition changes no drawing. */
-const known = new Map<string, ChartMarks>();
-const KEPT = 64;
+/** LRU cache of recent layouts. A layout changes only when the machine takes a transition. */
+const layoutCache = new Map<string, ChartMarks>();
+const MAX_CACHED_LAYOUTS = 64;
 
 /**
- * The drawing for a machine as it is; null until there is a first one. While another is made the one before stays, of
- * this member or of the one looked at before, and says what is true now: so nothing blinks or jumps.
+ * Returns the layout for the machine's current state, or null until the first one is ready. While a
+ * new layout is computed, the previous one (possibly of another member) stays on screen with
+ * up-to-date status, so nothing flickers or jumps.
  */
-function useMarks(chart: ChartView, width: number | null, isWhole: boolean) {
-  const key = width === null ? null : layoutKey(chart, width, isWhole);
-  const machine = `${isWhole} ${chart.states.map(({ path }) => path)}`;
-  const [failed, setFailed] = useState<string | null>(null);
-  const [, setArrived] = useState<string | null>(null);
-  const isFailed = failed !== null && failed === key;
-  const asked = useRef(chart);
-  asked.current = chart;
+function useChartLayout(chart: ChartView, width: number | null, isExpanded: boolean) {
+  const key = width === null ? null : getLayoutKey(chart, width, isExpanded);
+  const machineKey = `${isExpanded} ${chart.states.map(({ path }) => path)}`;
+  const [failedKey, setFailedKey] = useState<string | null>(null);
+  const [, setLoadedKey] = useState<string | null>(null);
+  const isFailed = failedKey !== null && failedKey === key;
+  const latestChart = useRef(chart);
+  latestChart.current = chart;
   useEffect(() => {
-    if (key === null || width === null || known.has(key) || isFailed) return;
+    if (key === null || width === null || layoutCache.has(key) || isFailed) return;
     let isCurrent = true;
-    layoutChart(layouter(), asked.current, width, isWhole).then(
+    layoutChart(getLayoutEngine(), latestChart.current, width, isExpanded).then(
       (marks) => {
-        keep(key, marks);
-        if (isCurrent) setArrived(key);
+        cacheLayout(key, marks);
+        if (isCurrent) setLoadedKey(key);
       },
-      () => isCurrent && setFailed(key),
+      () => isCurrent && setFailedKey(key),
     );
     return () => {
       isCurrent = false;
     };
-  }, [key, width, isWhole, isFailed]);
-  const marks = key === null ? undefined : known.get(key);
+  }, [key, width, isExpanded, isFailed]);
+  const marks = key === null ? undefined : layoutCache.get(key);
   if (key !== null && marks !== undefined) {
-    keep(key, marks);
-    latest.set(machine, marks);
+    cacheLayout(key, marks);
+    lastLayoutByMachine.set(machineKey, marks);
   }
-  return { marks: latest.get(machine) ?? null, isFailed, retry: () => setFailed(null) };
+  return {
+    marks: lastLayoutByMachine.get(machineKey) ?? null,
+    isFailed,
+    retry: () => setFailedKey(null),
+  };
 }
 
-/** What each machine looked like last. */
-const latest = new Map<string, ChartMarks>();
+/** The most recently shown layout of each machine. */
+const lastLayoutByMachine = new Map<string, ChartMarks>();
 
-/** Whatever is used moves to the end, so that the first is the one to forget. */
-function keep(key: string, marks: ChartMarks): void {
-  known.delete(key);
-  known.set(key, marks);
-  const [oldest] = known.keys();
-  if (known.size > KEPT && oldest !== undefined) known.delete(oldest);
+/** Moves the entry to the end of the map, so that the first entry is the least recently used. */
+function cacheLayout(key: string, marks: ChartMarks): void {
+  layoutCache.delete(key);
+  layoutCache.set(key, marks);
+  const [oldest] = layoutCache.keys();
+  if (layoutCache.size > MAX_CACHED_LAYOUTS && oldest !== undefined) layoutCache.delete(oldest);
 }
 
-let open: Layouter | null = null;
+let layoutEngine: LayoutEngine | null = null;
 
-/** ELK in a thread of its own, from the first chart on; one that broke is replaced when somebody asks again. */
-function layouter(): Layouter {
-  if (open !== null) return open;
+/**
+ * Returns ELK running in a worker, started on first use. A failed worker is replaced on the next
+ * call.
+ */
+function getLayoutEngine(): LayoutEngine {
+  if (layoutEngine !== null) return layoutEngine;
   const worker = new ElkWorker({ name: 'elk' });
   const elk = new ELK({ algorithms: ['layered'], workerFactory: () => worker });
-  const broken = new Promise<never>((_resolve, reject) => {
+  const workerFailure = new Promise<never>((_resolve, reject) => {
     worker.addEventListener('error', () => {
-      open = null;
+      layoutEngine = null;
       reject(new Error('the layout library cannot run'));
     });
   });
-  // Whoever waits hears of it; nobody may be waiting.
-  broken.catch(() => undefined);
-  open = { layout: (graph) => Promise.race([elk.layout(graph), broken]) };
-  return open;
+  // Avoid an unhandled rejection if no layout is pending. Pending layouts still receive the error.
+  workerFailure.catch(() => undefined);
+  layoutEngine = { layout: (graph) => Promise.race([elk.layout(graph), workerFailure]) };
+  return layoutEngine;
 }
 
-// A thread's code is fetched by starting it.
-later(async () => layouter());
+// Starting the worker is how its code gets prefetched.
+lazyImport(async () => getLayoutEngine());
 
-/** The letters that a chart is measured with, in CSS pixels. */
-const LETTERS = 12;
+/** The font size at which charts are measured. */
+const REFERENCE_FONT_SIZE_PX = 12;
 
-/** How wide an element is, in letters of 12 px: where letters are larger there is less room. Null before the first look. */
-function useRoom(element: RefObject<HTMLElement | null>): number | null {
-  const [room, setRoom] = useState<number | null>(null);
+/**
+ * Returns an element's width scaled to the 12 px reference font, so a larger font leaves less
+ * width. Null before the first measurement.
+ */
+function useAvailableWidth(element: RefObject<HTMLElement | null>): number | null {
+  const [width, setWidth] = useState<number | null>(null);
   useLayoutEffect(() => {
     const { current } = element;
     if (current === null) return;
-    const look = () => {
-      const letters = Number.parseFloat(getComputedStyle(current).fontSize);
-      setRoom(Math.floor((current.clientWidth * LETTERS) / (letters || LETTERS)));
+    const measure = () => {
+      const fontSize = Number.parseFloat(getComputedStyle(current).fontSize);
+      setWidth(
+        Math.floor(
+          (current.clientWidth * REFERENCE_FONT_SIZE_PX) / (fontSize || REFERENCE_FONT_SIZE_PX),
+        ),
+      );
     };
-    look();
-    const observer = new ResizeObserver(look);
+    measure();
+    const observer = new ResizeObserver(measure);
     observer.observe(current);
     return () => observer.disconnect();
   }, [element]);
-  return room;
+  return width;
 }
 
-interface Acts {
-  /** The mark is a transition's id. */
+interface ChartCallbacks {
+  /** `id` is a transition ID. */
   readonly onSelect: (id: string | null) => void;
   readonly onFire: (id: string) => void;
-  /** Which transition an edge stands for. */
-  readonly ofEdge: (edge: string) => string | null;
+  /** Returns the transition that an edge represents. */
+  readonly getEdgeTransition: (edge: string) => string | null;
 }
 
 /**
- * One Tab stop: arrows move to the nearest state or transition in that direction, Enter or Space selects,
- * Shift+Enter fires, Escape gives the selection up. Pointers select with a click and fire with two.
+ * The chart is one Tab stop. Arrows move to the nearest state or transition in that direction,
+ * Enter or Space selects, Shift+Enter fires, and Escape clears the selection. A click selects and a
+ * double click fires.
  */
-function useChartKeys(svg: RefObject<SVGSVGElement | null>, acts: Acts) {
-  const { onSelect, onFire, ofEdge } = acts;
-  const current = useRef<string | null>(null);
+function useChartInteraction(svg: RefObject<SVGSVGElement | null>, callbacks: ChartCallbacks) {
+  const { onSelect, onFire, getEdgeTransition } = callbacks;
+  const focusedMarkId = useRef<string | null>(null);
 
-  // After every drawing exactly one mark can be reached with Tab.
+  // After every render, exactly one mark is reachable with Tab.
   useEffect(() => {
-    const marks = reachable(svg.current);
-    const stop =
-      marks.find((mark) => nameOf(mark) === current.current) ??
+    const marks = queryFocusableMarks(svg.current);
+    const tabStop =
+      marks.find((mark) => getMarkId(mark) === focusedMarkId.current) ??
       marks.find((mark) => mark.dataset.active === 'true') ??
       marks[0];
-    makeTabStop(marks, stop);
+    makeTabStop(marks, tabStop);
   });
 
   const onKeyDown = useCallback(
     (event: KeyboardEvent<SVGSVGElement>) => {
-      const mark = closest(event.target, MARKS);
+      const mark = findClosest(event.target, MARK_SELECTOR);
       if (mark === null || event.altKey || event.ctrlKey || event.metaKey) return;
-      const step = stepOf(event.key);
+      const step = getArrowDirection(event.key);
       const id = mark.dataset.transition;
       if (step !== undefined && !event.shiftKey) {
-        const next = neighbour(reachable(svg.current), mark, step, REACH);
+        const next = findNearestMark(
+          queryFocusableMarks(svg.current),
+          mark,
+          step,
+          NAVIGATION_METRIC,
+        );
         if (next !== null) {
-          current.current = nameOf(next);
+          focusedMarkId.current = getMarkId(next);
           mark.setAttribute('tabindex', '-1');
           next.setAttribute('tabindex', '0');
           next.focus();
@@ -249,119 +285,125 @@ function useChartKeys(svg: RefObject<SVGSVGElement | null>, acts: Acts) {
     [svg, onSelect, onFire],
   );
 
-  const meant = useCallback(
+  const resolveTransitionId = useCallback(
     (target: EventTarget): string | null => {
-      const line = closest(target, '[data-transition]');
-      if (line !== null) current.current = nameOf(line);
-      const edge = closest(target, '[data-edge]')?.dataset.edge;
-      return line?.dataset.transition ?? (edge === undefined ? null : ofEdge(edge));
+      const line = findClosest(target, '[data-transition]');
+      if (line !== null) focusedMarkId.current = getMarkId(line);
+      const edge = findClosest(target, '[data-edge]')?.dataset.edge;
+      return line?.dataset.transition ?? (edge === undefined ? null : getEdgeTransition(edge));
     },
-    [ofEdge],
+    [getEdgeTransition],
   );
   const onClick = useCallback(
-    ({ target }: { target: EventTarget }) => onSelect(meant(target)),
-    [meant, onSelect],
+    ({ target }: { target: EventTarget }) => onSelect(resolveTransitionId(target)),
+    [resolveTransitionId, onSelect],
   );
   const onDoubleClick = useCallback(
     ({ target }: { target: EventTarget }) => {
-      const id = meant(target);
+      const id = resolveTransitionId(target);
       if (id !== null) onFire(id);
     },
-    [meant, onFire],
+    [resolveTransitionId, onFire],
   );
   return { onKeyDown, onClick, onDoubleClick };
 }
 
-const MARKS = '[data-state-path], [data-transition]';
+const MARK_SELECTOR = '[data-state-path], [data-transition]';
 
-/** What lies off the axis counts half: a transition rarely lies straight beside its state. */
-const REACH = { body: '.body', aside: 0.5 };
+/** Off-axis distance counts half, because a transition is rarely aligned with its state. */
+const NAVIGATION_METRIC = { bodySelector: '.body', offAxisWeight: 0.5 };
 
-function reachable(svg: SVGSVGElement | null): SVGGElement[] {
-  return svg === null ? [] : [...svg.querySelectorAll<SVGGElement>(MARKS)];
+function queryFocusableMarks(svg: SVGSVGElement | null): SVGGElement[] {
+  return svg === null ? [] : [...svg.querySelectorAll<SVGGElement>(MARK_SELECTOR)];
 }
 
-function nameOf({ dataset }: SVGGElement): string {
+function getMarkId({ dataset }: SVGGElement): string {
   return dataset.transition ?? `state ${dataset.statePath ?? ''}`;
 }
 
-function closest(target: EventTarget, selector: string): SVGGElement | null {
+function findClosest(target: EventTarget, selector: string): SVGGElement | null {
   return target instanceof Element ? target.closest<SVGGElement>(selector) : null;
 }
 
-interface DetailsProps {
+interface TransitionDetailsProps {
   readonly chart: ChartView;
   readonly selected: string | null;
   readonly lang: 'en' | 'ko';
-  readonly isStill: boolean;
+  readonly isPaused: boolean;
   readonly onFire: (id: string) => void;
-  readonly isWhole: boolean;
-  readonly onWhole: (isWhole: boolean) => void;
+  readonly isExpanded: boolean;
+  readonly onExpandedChange: (isExpanded: boolean) => void;
 }
 
-/** The selected transition in words, else the one taken last, and what can be done with it. */
-function Details(props: DetailsProps) {
-  const { chart, selected, lang, isStill, onFire, isWhole, onWhole } = props;
-  const say = texts[lang];
-  const byId = (id: string | undefined) => chart.transitions.find((other) => other.id === id);
-  const chosen = byId(selected ?? undefined);
-  const told = chosen ?? byId(chart.last?.transition);
+/** Describes the selected transition, or else the last one taken, and offers its controls. */
+function TransitionDetails(props: TransitionDetailsProps) {
+  const { chart, selected, lang, isPaused, onFire, isExpanded, onExpandedChange } = props;
+  const labels = chartTexts[lang];
+  const findTransition = (id: string | undefined) =>
+    chart.transitions.find((other) => other.id === id);
+  const selectedTransition = findTransition(selected ?? undefined);
+  const shownTransition = selectedTransition ?? findTransition(chart.last?.transition);
   return (
-    <figcaption className="chart-details" data-details={told?.id ?? ''}>
-      {told === undefined ? <p>{say.nothingYet}</p> : <Told {...{ chart, told, isStill, say }} />}
+    <figcaption className="chart-details" data-details={shownTransition?.id ?? ''}>
+      {shownTransition === undefined ? (
+        <p>{labels.noTransitionYet}</p>
+      ) : (
+        <TransitionSummary {...{ chart, transition: shownTransition, isPaused, labels }} />
+      )}
       <div className="chart-act">
-        {chosen !== undefined && isStill && (
-          <Deed chosen={chosen} say={say}>
-            <button type="button" className="btn" onClick={() => onFire(chosen.id)}>
-              {say.fire(chosen.event)}
+        {selectedTransition !== undefined && isPaused && (
+          <FireControl transition={selectedTransition} labels={labels}>
+            <button type="button" className="btn" onClick={() => onFire(selectedTransition.id)}>
+              {labels.fire(selectedTransition.event)}
             </button>
-          </Deed>
+          </FireControl>
         )}
         <button
           type="button"
           className="quiet"
-          aria-pressed={isWhole}
-          onClick={() => onWhole(!isWhole)}
+          aria-pressed={isExpanded}
+          onClick={() => onExpandedChange(!isExpanded)}
         >
-          {isWhole ? say.near : say.whole}
+          {isExpanded ? labels.showRelevant : labels.showAll}
         </button>
       </div>
     </figcaption>
   );
 }
 
-interface ToldProps {
+interface TransitionSummaryProps {
   readonly chart: ChartView;
-  readonly told: ChartView['transitions'][number];
-  readonly isStill: boolean;
-  readonly say: ChartTexts;
+  readonly transition: ChartView['transitions'][number];
+  readonly isPaused: boolean;
+  readonly labels: ChartTexts;
 }
 
-function Told({ chart, told, isStill, say }: ToldProps) {
-  const { id, event, source, target, guard } = told;
+function TransitionSummary({ chart, transition, isPaused, labels }: TransitionSummaryProps) {
+  const { id, event, source, target, guard } = transition;
   const { last } = chart;
-  const isGuardTold = guard !== null && (isStill || last?.transition === id);
+  const showsGuard = guard !== null && (isPaused || last?.transition === id);
   return (
     <p>
-      <b>{event}</b> {source === '' ? say.anyState : <code>{source}</code>} → <code>{target}</code>
-      {isGuardTold && `, ${say.guardNow(guard.name, guardHolds(told, chart))}`}
+      <b>{event}</b> {source === '' ? labels.anyState : <code>{source}</code>} →{' '}
+      <code>{target}</code>
+      {showsGuard && `, ${labels.guardResult(guard.name, guardHolds(transition, chart))}`}
       {last?.transition === id && (
         <>
-          , {say.takenAt(formatTime(last.at))} <code lang="en">{last.because}</code>
+          , {labels.takenAt(formatTime(last.at))} <code lang="en">{last.because}</code>
         </>
       )}
     </p>
   );
 }
 
-/** The button where there is something to do, else the reason why there is none. */
-function Deed(props: {
-  readonly chosen: ChartView['transitions'][number];
-  readonly say: ChartTexts;
+/** Renders the fire button if the transition can be fired, otherwise the reason why it cannot. */
+function FireControl(props: {
+  readonly transition: ChartView['transitions'][number];
+  readonly labels: ChartTexts;
   readonly children: React.ReactNode;
 }) {
-  const { chosen, say, children } = props;
-  const { enabled, fireable, needs = 'message' } = chosen;
+  const { transition, labels, children } = props;
+  const { enabled, fireable, needs = 'message' } = transition;
   if (enabled && fireable) return children;
-  return <span>{enabled ? say.only[needs] : say.notNow}</span>;
+  return <span>{enabled ? labels.notFireable[needs] : labels.notEnabled}</span>;
 }

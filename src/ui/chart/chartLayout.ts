@@ -1,25 +1,30 @@
+/** Lays out a statechart with ELK, trying several configurations and keeping the best fit. */
+
 import type { ElkExtendedEdge, ElkNode, LayoutOptions } from 'elkjs/lib/elk-api';
 import type { ChartView } from '../../components/contract';
-import { nearby } from './model';
+import { filterRelevantTransitions } from './model';
 import {
-  type Bundle,
-  CHAR,
-  DOT,
-  LINE,
-  LOOP,
-  rowCount,
-  type Shape,
+  CHAR_WIDTH,
+  type ChartArrangement,
+  type ChartShape,
+  countLabelRows,
+  INITIAL_ARROW_LENGTH,
+  LABEL_LINE_HEIGHT,
+  LOOP_WIDTH,
+  measureAnyStateEdge,
+  measureChart,
+  measureMonoText,
+  measureStateSides,
+  measureStateWidth,
   STATE_HEIGHT,
-  type State,
-  shapeOf,
-  sidesOf,
-  stateWidth,
-  stubWidth,
-  type Telling,
-  textWidth,
+  type StateShape,
+  type TransitionBundle,
 } from './stateShape';
 
-/** What is drawn, in reference units of one CSS pixel at the smallest text. Plain data: no DOM, no state of the run. */
+/**
+ * A chart's geometry, in units of one CSS pixel at the smallest font size. Plain data, independent
+ * of the DOM and of the run's state.
+ */
 export interface ChartMarks {
   readonly width: number;
   readonly height: number;
@@ -30,32 +35,32 @@ export interface ChartMarks {
 export interface StateMark extends Box {
   readonly path: string;
   readonly name: string;
-  /** A frame around other states. */
+  /** True for a compound state, drawn as a frame around its children. */
   readonly isFrame: boolean;
-  /** From the dot to the state that one begins in; empty for every other. */
-  readonly initial: readonly Point[];
+  /** The arrow from the dot to an initial state. Empty for other states. */
+  readonly initialArrow: readonly Point[];
 }
 
 /** All transitions between the same two states. */
 export interface EdgeMark {
   readonly id: string;
-  /** From the source to the target. */
-  readonly way: readonly Point[];
-  /** Where the words "any state" stand; null unless the edge starts at the root. */
-  readonly any: Point | null;
-  readonly lines: readonly LineMark[];
+  /** From source to target. */
+  readonly points: readonly Point[];
+  /** Position of the "any state" label. Null unless the edge starts at the root. */
+  readonly anyStateLabel: Point | null;
+  readonly lines: readonly TransitionMark[];
 }
 
 /** One transition in the label of its edge. */
-export interface LineMark {
+export interface TransitionMark {
   readonly id: string;
-  /** Where it is hit. */
+  /** The hit area. */
   readonly box: Box;
-  /** Where its letters stand, from the left and on their base line. */
+  /** Left end of the event text's baseline. */
   readonly event: Point;
   readonly guard: Point | null;
-  /** Rows for the reason, if it is the last one taken. */
-  readonly because: readonly Point[];
+  /** Positions of the rows that give the reason, if this is the last transition taken. */
+  readonly reasonRows: readonly Point[];
 }
 
 interface Box extends Point {
@@ -68,120 +73,123 @@ export interface Point {
   readonly y: number;
 }
 
-/** Whatever lays out graphs as ELK does: a worker on the page, the same code without one in tests. */
-export interface Layouter {
+/** ELK's layout interface: a worker in the browser, and the same code in-process in tests. */
+export interface LayoutEngine {
   layout(graph: ElkNode): Promise<ElkNode>;
 }
 
-/** As high as the chart may be in a column, when it shows what is near. */
-export const FIT = 240;
+/** Maximum height of the compact chart, which shows only the relevant transitions. */
+export const MAX_COMPACT_CHART_HEIGHT = 240;
 
 /**
- * The drawing of a machine, whatever its guards say at the moment: the same machine and width give the same marks.
- * ELK knows no greatest width, so it is asked for several drawings, and the calmest of those that fit is taken.
- * Where none fits, the reason of the last transition goes; it stands below the chart as well.
+ * Lays out a machine. The result depends only on the machine and the width, not on guard results.
+ * ELK has no maximum width, so several layouts are computed and the cheapest one that fits is used.
+ * If none fits, the last transition's reason is omitted; it is also shown below the chart.
  */
 export async function layoutChart(
-  elk: Layouter,
+  elk: LayoutEngine,
   chart: ChartView,
   width: number,
-  isWhole: boolean,
+  isExpanded: boolean,
 ): Promise<ChartMarks> {
-  const part = isWhole ? chart : nearby(chart);
-  const limit = isWhole ? Number.POSITIVE_INFINITY : FIT;
-  // What is cut off at the side is worse than what is too high.
-  const excess = ({ marks }: Drawing) =>
-    10 * Math.max(0, marks.width - width) + Math.max(0, marks.height - limit);
-  const drawings: Drawing[] = [];
-  for (const { attempts, isReasonTold } of isWhole ? WHOLE : NEAR) {
-    const tried = attempts.map(async (attempt) => {
-      const shape = shapeOf(part, attempt, isReasonTold);
-      return drawingOf(shape, await elk.layout(graphOf(shape, attempt)), width);
+  const visibleChart = isExpanded ? chart : filterRelevantTransitions(chart);
+  const maxHeight = isExpanded ? Number.POSITIVE_INFINITY : MAX_COMPACT_CHART_HEIGHT;
+  // Horizontal overflow is clipped, so it counts ten times as much as vertical overflow.
+  const getOverflow = ({ marks }: LayoutCandidate) =>
+    10 * Math.max(0, marks.width - width) + Math.max(0, marks.height - maxHeight);
+  const candidates: LayoutCandidate[] = [];
+  for (const { attempts, showsReason } of isExpanded ? EXPANDED_ROUNDS : COMPACT_ROUNDS) {
+    const pending = attempts.map(async (attempt) => {
+      const shape = measureChart(visibleChart, attempt, showsReason);
+      return readElkLayout(shape, await elk.layout(buildElkGraph(shape, attempt)), width);
     });
-    drawings.push(...(await Promise.all(tried)));
-    if (drawings.some((drawing) => excess(drawing) === 0)) break;
+    candidates.push(...(await Promise.all(pending)));
+    if (candidates.some((candidate) => getOverflow(candidate) === 0)) break;
   }
-  const { marks } = drawings.reduce((a, b) => {
-    const more = excess(b) - excess(a);
-    return more < 0 || (more === 0 && b.unrest < a.unrest) ? b : a;
+  const { marks } = candidates.reduce((a, b) => {
+    const overflowDelta = getOverflow(b) - getOverflow(a);
+    return overflowDelta < 0 || (overflowDelta === 0 && b.cost < a.cost) ? b : a;
   });
   return { ...marks, width: Math.max(width, marks.width) };
 }
 
-/** Same key, same drawing: guards may say something else. */
-export function layoutKey(chart: ChartView, width: number, isWhole: boolean): string {
-  const part = isWhole ? chart : nearby(chart);
-  const active = isWhole ? [] : chart.states.filter((state) => state.active);
-  const shape = shapeOf(part, { top: 'initial', isCrowdedWide: false }, true);
-  return JSON.stringify([width, isWhole, active.map(({ path }) => path), shape]);
+/** Equal keys produce equal layouts. Guard results are not part of the key. */
+export function getLayoutKey(chart: ChartView, width: number, isExpanded: boolean): string {
+  const visibleChart = isExpanded ? chart : filterRelevantTransitions(chart);
+  const active = isExpanded ? [] : chart.states.filter((state) => state.active);
+  const shape = measureChart(visibleChart, { top: 'initial', inlinesGuards: false }, true);
+  return JSON.stringify([width, isExpanded, active.map(({ path }) => path), shape]);
 }
 
-interface Drawing {
+interface LayoutCandidate {
   readonly marks: ChartMarks;
-  /** Bends and height in one number: a bend costs as much as half a line of text. */
-  readonly unrest: number;
+  /** Height plus a penalty of half a line of text per bend. */
+  readonly cost: number;
 }
 
-interface Attempt extends Telling {
-  /** ELK's ways to fill rows, with at most so many things in each, and to choose places in them. */
+interface LayoutAttempt extends ChartArrangement {
+  /**
+   * ELK's layering strategy, the maximum number of nodes per layer, and the node placement
+   * strategy.
+   */
   readonly layering: 'NETWORK_SIMPLEX' | 'STRETCH_WIDTH' | 'COFFMAN_GRAHAM';
-  readonly bound?: number;
+  readonly layerBound?: number;
   readonly placement: 'BRANDES_KOEPF' | 'LINEAR_SEGMENTS' | 'NETWORK_SIMPLEX' | 'SIMPLE';
 }
 
 /**
- * Of 48 combinations these five give, over all machines and widths of columns that we have, nearly the drawings that
- * all of them would.
+ * Across all our machines and column widths, these five of the 48 combinations give nearly the same
+ * results as trying them all.
  */
-const STORIES: readonly Attempt[] = (
+const HISTORY_FIRST_ATTEMPTS: readonly LayoutAttempt[] = (
   [
-    { isCrowdedWide: false, layering: 'COFFMAN_GRAHAM', bound: 2, placement: 'SIMPLE' },
-    { isCrowdedWide: false, layering: 'COFFMAN_GRAHAM', bound: 3, placement: 'BRANDES_KOEPF' },
-    { isCrowdedWide: false, layering: 'STRETCH_WIDTH', placement: 'NETWORK_SIMPLEX' },
-    { isCrowdedWide: true, layering: 'STRETCH_WIDTH', placement: 'SIMPLE' },
-    { isCrowdedWide: true, layering: 'NETWORK_SIMPLEX', placement: 'SIMPLE' },
+    { inlinesGuards: false, layering: 'COFFMAN_GRAHAM', layerBound: 2, placement: 'SIMPLE' },
+    { inlinesGuards: false, layering: 'COFFMAN_GRAHAM', layerBound: 3, placement: 'BRANDES_KOEPF' },
+    { inlinesGuards: false, layering: 'STRETCH_WIDTH', placement: 'NETWORK_SIMPLEX' },
+    { inlinesGuards: true, layering: 'STRETCH_WIDTH', placement: 'SIMPLE' },
+    { inlinesGuards: true, layering: 'NETWORK_SIMPLEX', placement: 'SIMPLE' },
   ] as const
 ).map((attempt) => ({ top: 'past', ...attempt }));
 
-const MACHINES: readonly Attempt[] = (
+const INITIAL_FIRST_ATTEMPTS: readonly LayoutAttempt[] = (
   [
     { layering: 'NETWORK_SIMPLEX', placement: 'BRANDES_KOEPF' },
     { layering: 'NETWORK_SIMPLEX', placement: 'NETWORK_SIMPLEX' },
     { layering: 'STRETCH_WIDTH', placement: 'LINEAR_SEGMENTS' },
     { layering: 'STRETCH_WIDTH', placement: 'SIMPLE' },
-    { layering: 'COFFMAN_GRAHAM', bound: 3, placement: 'NETWORK_SIMPLEX' },
-    { layering: 'COFFMAN_GRAHAM', bound: 2, placement: 'SIMPLE' },
-    // One thing in each row: as narrow as can be.
-    { layering: 'COFFMAN_GRAHAM', bound: 1, placement: 'SIMPLE' },
+    { layering: 'COFFMAN_GRAHAM', layerBound: 3, placement: 'NETWORK_SIMPLEX' },
+    { layering: 'COFFMAN_GRAHAM', layerBound: 2, placement: 'SIMPLE' },
+    // One node per layer: the narrowest possible layout.
+    { layering: 'COFFMAN_GRAHAM', layerBound: 1, placement: 'SIMPLE' },
   ] as const
-).map((attempt) => ({ top: 'initial', isCrowdedWide: false, ...attempt }));
+).map((attempt) => ({ top: 'initial', inlinesGuards: false, ...attempt }));
 
-interface Round {
-  readonly attempts: readonly Attempt[];
-  /** The reason of the last transition is written. */
-  readonly isReasonTold: boolean;
+interface LayoutRound {
+  readonly attempts: readonly LayoutAttempt[];
+  /** Whether the reason for the last transition is shown. */
+  readonly showsReason: boolean;
 }
 
-const WHOLE: readonly Round[] = [{ attempts: MACHINES, isReasonTold: true }];
-const NEAR: readonly Round[] = [
-  { attempts: STORIES, isReasonTold: true },
-  { attempts: STORIES, isReasonTold: false },
-  { attempts: MACHINES, isReasonTold: false },
+const EXPANDED_ROUNDS: readonly LayoutRound[] = [
+  { attempts: INITIAL_FIRST_ATTEMPTS, showsReason: true },
+];
+const COMPACT_ROUNDS: readonly LayoutRound[] = [
+  { attempts: HISTORY_FIRST_ATTEMPTS, showsReason: true },
+  { attempts: HISTORY_FIRST_ATTEMPTS, showsReason: false },
+  { attempts: INITIAL_FIRST_ATTEMPTS, showsReason: false },
 ];
 
-/** From the top of a line to the base of its letters. */
-const BASE = 10.5;
-/** Lines have some air of their own above and below their letters. */
-const LEADING = 2;
-/** Between neighbours. */
-const GAP = 9;
+/** Distance from the top of a line to its baseline. */
+const BASELINE_OFFSET = 10.5;
+/** Space that a line already includes above and below its text. */
+const LINE_PADDING = 2;
+const NODE_GAP = 9;
 /** Between an edge and its label. */
 const LABEL_GAP = 6;
-/** The line with the name of a frame. */
-const FRAME_TITLE = 20;
+const FRAME_TITLE_HEIGHT = 20;
 const MARGIN = 2;
 
-const OPTIONS: LayoutOptions = {
+const ELK_OPTIONS: LayoutOptions = {
   'elk.algorithm': 'layered',
   'elk.direction': 'DOWN',
   'elk.hierarchyHandling': 'INCLUDE_CHILDREN',
@@ -189,32 +197,34 @@ const OPTIONS: LayoutOptions = {
   'elk.json.edgeCoords': 'ROOT',
   'elk.separateConnectedComponents': 'false',
   'elk.padding': `[top=${MARGIN},left=${MARGIN},bottom=${MARGIN},right=${MARGIN}]`,
-  'elk.spacing.nodeNode': `${GAP}`,
+  'elk.spacing.nodeNode': `${NODE_GAP}`,
   'elk.spacing.edgeNode': '7',
   'elk.spacing.edgeEdge': '6',
   'elk.spacing.portPort': '9',
   'elk.spacing.labelNode': '0',
   'elk.layered.spacing.nodeNodeBetweenLayers': '9',
-  // An arrow head needs a straight piece in front of a state.
+  // An arrowhead needs a straight segment before the state.
   'elk.layered.spacing.edgeNodeBetweenLayers': '5',
   'elk.layered.spacing.edgeEdgeBetweenLayers': '6',
 };
 
 /**
- * The machine as ELK wants it. The label of an edge is a node that the edge runs through, along its left side:
- * so labels stand in rows like states, and never on anything. What stands at the sides of a state is a label
- * outside of it.
+ * Builds ELK's input graph. Each edge label is a node, and the edge runs along its left side, so
+ * labels are placed in layers like states and never overlap anything. Decorations beside a state
+ * become outside labels.
  */
-function graphOf({ linked, routed }: Shape, attempt: Attempt): ElkNode {
-  const parentOf = (path: string) => linked.find((state) => state.path === path)?.parent ?? '';
-  const nodesIn = (frame: string): ElkNode[] => [
-    ...linked.filter(({ parent }) => parent === frame).map((state) => stateNode(state, nodesIn)),
+function buildElkGraph({ linked, routed }: ChartShape, attempt: LayoutAttempt): ElkNode {
+  const getParentPath = (path: string) => linked.find((state) => state.path === path)?.parent ?? '';
+  const buildChildNodes = (frame: string): ElkNode[] => [
+    ...linked
+      .filter(({ parent }) => parent === frame)
+      .map((state) => buildStateNode(state, buildChildNodes)),
     ...routed
       .filter(({ source, target }) => {
-        const isInside = parentOf(source) === frame && parentOf(target) === frame;
-        return isInside || (frame === '' && parentOf(source) !== parentOf(target));
+        const isInside = getParentPath(source) === frame && getParentPath(target) === frame;
+        return isInside || (frame === '' && getParentPath(source) !== getParentPath(target));
       })
-      .map(labelNode),
+      .map(buildLabelNode),
   ];
   const edges = routed.flatMap(({ id, source, target, isDown }): ElkExtendedEdge[] => {
     const [upper, lower] = isDown ? [source, target] : [target, source];
@@ -224,45 +234,45 @@ function graphOf({ linked, routed }: Shape, attempt: Attempt): ElkNode {
     ];
   });
   const layoutOptions = {
-    ...OPTIONS,
+    ...ELK_OPTIONS,
     'elk.layered.layering.strategy': attempt.layering,
-    'elk.layered.layering.coffmanGraham.layerBound': `${attempt.bound ?? 1}`,
+    'elk.layered.layering.coffmanGraham.layerBound': `${attempt.layerBound ?? 1}`,
     'elk.layered.nodePlacement.strategy': attempt.placement,
   };
-  return { id: '', layoutOptions, children: nodesIn(''), edges };
+  return { id: '', layoutOptions, children: buildChildNodes(''), edges };
 }
 
-function stateNode(state: State, nodesIn: (frame: string) => ElkNode[]): ElkNode {
+function buildStateNode(state: StateShape, buildChildNodes: (frame: string) => ElkNode[]): ElkNode {
   const { path, isFrame } = state;
-  const { left, right, height } = sidesOf(state);
-  const side = (width: number, place: string) =>
+  const { left, right, height } = measureStateSides(state);
+  const buildSideLabels = (width: number, placement: string) =>
     width === 0
       ? []
       : [
           {
-            text: place,
+            text: placement,
             width,
             height,
-            layoutOptions: { 'elk.nodeLabels.placement': `[${place}, V_CENTER, OUTSIDE]` },
+            layoutOptions: { 'elk.nodeLabels.placement': `[${placement}, V_CENTER, OUTSIDE]` },
           },
         ];
-  const width = stateWidth(state);
+  const width = measureStateWidth(state);
   return {
     id: path,
     width,
     height: STATE_HEIGHT,
-    labels: [...side(left, 'H_LEFT'), ...side(right, 'H_RIGHT')],
-    children: nodesIn(path),
+    labels: [...buildSideLabels(left, 'H_LEFT'), ...buildSideLabels(right, 'H_RIGHT')],
+    children: buildChildNodes(path),
     layoutOptions: {
       'elk.nodeSize.constraints': '[PORTS, MINIMUM_SIZE]',
       'elk.nodeSize.minimum': `(${width}, ${STATE_HEIGHT})`,
-      ...(isFrame && { 'elk.padding': `[top=${FRAME_TITLE + 6},left=9,bottom=9,right=9]` }),
+      ...(isFrame && { 'elk.padding': `[top=${FRAME_TITLE_HEIGHT + 6},left=9,bottom=9,right=9]` }),
     },
   };
 }
 
-function labelNode({ id, width, height }: Bundle): ElkNode {
-  const port = (name: string, side: string, y: number) => ({
+function buildLabelNode({ id, width, height }: TransitionBundle): ElkNode {
+  const buildPort = (name: string, side: string, y: number) => ({
     id: `${id} ${name}`,
     x: 0,
     y,
@@ -271,99 +281,106 @@ function labelNode({ id, width, height }: Bundle): ElkNode {
   return {
     id,
     width: LABEL_GAP + width,
-    height: height - 2 * LEADING,
-    ports: [port('in', 'NORTH', 0), port('out', 'SOUTH', height - 2 * LEADING)],
+    height: height - 2 * LINE_PADDING,
+    ports: [buildPort('in', 'NORTH', 0), buildPort('out', 'SOUTH', height - 2 * LINE_PADDING)],
     layoutOptions: { 'elk.portConstraints': 'FIXED_POS' },
   };
 }
 
-/** Reads ELK's answer, and finds room for the states that ELK was not told of. */
-function drawingOf({ linked, routed, loners }: Shape, graph: ElkNode, width: number): Drawing {
-  const nodes = new Map(below(graph).map((node) => [node.id, node]));
-  const ways = new Map((graph.edges ?? []).map((edge) => [edge.id, pointsOf(edge)]));
-  const boxOf = (id: string): Box => {
+/** Converts ELK's result to marks, and places the isolated states that were not in its input. */
+function readElkLayout(
+  { linked, routed, isolated }: ChartShape,
+  graph: ElkNode,
+  width: number,
+): LayoutCandidate {
+  const nodes = new Map(listDescendants(graph).map((node) => [node.id, node]));
+  const pointsByEdge = new Map((graph.edges ?? []).map((edge) => [edge.id, getEdgePoints(edge)]));
+  const getNodeBox = (id: string): Box => {
     const { x = 0, y = 0, width = 0, height = 0 } = nodes.get(id) ?? {};
     return { x, y, width, height };
   };
   const edges = routed.map((bundle): EdgeMark => {
     const { id, isDown } = bundle;
-    const way = [...(ways.get(`${id} above`) ?? []), ...(ways.get(`${id} below`) ?? [])];
-    const { x, y } = boxOf(id);
-    const lines = linesOf(bundle, x + LABEL_GAP, y - LEADING);
-    return { id, way: isDown ? way : way.reverse(), any: null, lines };
+    const points = [
+      ...(pointsByEdge.get(`${id} above`) ?? []),
+      ...(pointsByEdge.get(`${id} below`) ?? []),
+    ];
+    const { x, y } = getNodeBox(id);
+    const lines = layoutLabelLines(bundle, x + LABEL_GAP, y - LINE_PADDING);
+    return { id, points: isDown ? points : points.reverse(), anyStateLabel: null, lines };
   });
-  const placed = linked.map((state) => ({ state, box: boxOf(state.path) }));
-  const taken = [
-    ...placed.map(({ state, box }) => around(state, box)),
-    ...edges.flatMap(({ way, lines }) => [
-      ...way.slice(1).map(pieceAfter(way)),
+  const placed = linked.map((state) => ({ state, box: getNodeBox(state.path) }));
+  const occupied = [
+    ...placed.map(({ state, box }) => getOuterBox(state, box)),
+    ...edges.flatMap(({ points, lines }) => [
+      ...points.slice(1).map(createSegmentBoxMapper(points)),
       ...lines.map(({ box }) => box),
     ]),
   ];
-  for (const state of loners) {
-    const box = freePlace(
+  for (const state of isolated) {
+    const box = findFreePosition(
       state,
       placed.map((other) => other.box),
-      taken,
+      occupied,
       width,
     );
     placed.push({ state, box });
-    taken.push(around(state, box));
+    occupied.push(getOuterBox(state, box));
   }
-  const height = Math.max(...taken.map((box) => box.y + box.height)) + MARGIN;
-  const bends = [...ways.values()].reduce((sum, way) => sum + way.length - 2, 0);
+  const height = Math.max(...occupied.map((box) => box.y + box.height)) + MARGIN;
+  const bends = [...pointsByEdge.values()].reduce((sum, points) => sum + points.length - 2, 0);
   return {
     marks: {
-      width: Math.ceil(Math.max(...taken.map((box) => box.x + box.width)) + MARGIN),
+      width: Math.ceil(Math.max(...occupied.map((box) => box.x + box.width)) + MARGIN),
       height: Math.ceil(height),
       states: placed.map(({ state, box }) => {
         const { path, name, isFrame } = state;
-        return { ...box, path, name, isFrame, initial: initialWay(state, box) };
+        return { ...box, path, name, isFrame, initialArrow: buildInitialArrow(state, box) };
       }),
-      edges: [...placed.flatMap(({ state, box }) => besides(state, box)), ...edges],
+      edges: [...placed.flatMap(({ state, box }) => buildSideEdges(state, box)), ...edges],
     },
-    unrest: bends * (LINE / 2) + height,
+    cost: bends * (LABEL_LINE_HEIGHT / 2) + height,
   };
 }
 
 /**
- * Where a state without an edge stands: behind other states, as far down as there is room, so that nobody takes it
- * for the place where things begin; else in a row of its own.
+ * Places a state without edges to the right of other states, in the lowest row with space, so that
+ * it is not mistaken for the initial state. Otherwise it gets its own row.
  */
-function freePlace(
-  state: State,
-  others: readonly Box[],
-  taken: readonly Box[],
+function findFreePosition(
+  state: StateShape,
+  stateBoxes: readonly Box[],
+  occupied: readonly Box[],
   width: number,
 ): Box {
-  const size = { width: stateWidth(state), height: STATE_HEIGHT };
-  const { x, y, ...room } = around(state, { x: 0, y: 0, ...size });
-  for (const top of [...new Set(others.map((box) => box.y + y))].sort((a, b) => b - a)) {
-    const beside = taken.filter(
-      (box) => box.y < top + room.height + GAP && top < box.y + box.height + GAP,
+  const size = { width: measureStateWidth(state), height: STATE_HEIGHT };
+  const { x, y, ...outerSize } = getOuterBox(state, { x: 0, y: 0, ...size });
+  for (const top of [...new Set(stateBoxes.map((box) => box.y + y))].sort((a, b) => b - a)) {
+    const sameRow = occupied.filter(
+      (box) => box.y < top + outerSize.height + NODE_GAP && top < box.y + box.height + NODE_GAP,
     );
-    const left = Math.max(...beside.map((box) => box.x + box.width)) + GAP;
-    if (left + room.width + MARGIN <= width) return { x: left - x, y: top - y, ...size };
+    const left = Math.max(...sameRow.map((box) => box.x + box.width)) + NODE_GAP;
+    if (left + outerSize.width + MARGIN <= width) return { x: left - x, y: top - y, ...size };
   }
-  const bottom = Math.max(MARGIN - GAP, ...taken.map((box) => box.y + box.height));
-  return { x: MARGIN - x, y: bottom + GAP - y, ...size };
+  const bottom = Math.max(MARGIN - NODE_GAP, ...occupied.map((box) => box.y + box.height));
+  return { x: MARGIN - x, y: bottom + NODE_GAP - y, ...size };
 }
 
-/** A state with everything at its sides. */
-function around(state: State, { x, y, width, height }: Box): Box {
-  const sides = sidesOf(state);
-  const more = Math.max(0, sides.height - height);
+/** Returns a state's box including the decorations at its sides. */
+function getOuterBox(state: StateShape, { x, y, width, height }: Box): Box {
+  const sides = measureStateSides(state);
+  const extraHeight = Math.max(0, sides.height - height);
   return {
     x: x - sides.left,
-    y: y - more / 2,
+    y: y - extraHeight / 2,
     width: sides.left + width + sides.right,
-    height: height + more,
+    height: height + extraHeight,
   };
 }
 
-function pieceAfter(way: readonly Point[]) {
+function createSegmentBoxMapper(points: readonly Point[]) {
   return (end: Point, i: number): Box => {
-    const start = way[i] ?? end;
+    const start = points[i] ?? end;
     return {
       x: Math.min(start.x, end.x),
       y: Math.min(start.y, end.y),
@@ -373,11 +390,11 @@ function pieceAfter(way: readonly Point[]) {
   };
 }
 
-function below({ children = [] }: ElkNode): readonly ElkNode[] {
-  return children.flatMap((child) => [child, ...below(child)]);
+function listDescendants({ children = [] }: ElkNode): readonly ElkNode[] {
+  return children.flatMap((child) => [child, ...listDescendants(child)]);
 }
 
-function pointsOf({ sections = [] }: ElkExtendedEdge): readonly Point[] {
+function getEdgePoints({ sections = [] }: ElkExtendedEdge): readonly Point[] {
   return sections.flatMap(({ startPoint, bendPoints = [], endPoint }) => [
     startPoint,
     ...bendPoints,
@@ -385,72 +402,86 @@ function pointsOf({ sections = [] }: ElkExtendedEdge): readonly Point[] {
   ]);
 }
 
-function besides({ stub, loop }: State, box: Box): readonly EdgeMark[] {
+function buildSideEdges({ anyStateEdge, loop }: StateShape, box: Box): readonly EdgeMark[] {
   return [
-    ...(stub === null ? [] : [stubEdge(stub, box)]),
-    ...(loop === null ? [] : [loopEdge(loop, box)]),
+    ...(anyStateEdge === null ? [] : [buildAnyStateEdge(anyStateEdge, box)]),
+    ...(loop === null ? [] : [buildLoopEdge(loop, box)]),
   ];
 }
 
-function loopEdge(loop: Bundle, box: Box): EdgeMark {
+function buildLoopEdge(loop: TransitionBundle, box: Box): EdgeMark {
   const right = box.x + box.width;
   const middle = box.y + box.height / 2;
-  const out = right + LOOP - 3;
+  const loopX = right + LOOP_WIDTH - 3;
   return {
     id: loop.id,
-    way: [
+    points: [
       { x: right, y: middle - 6 },
-      { x: out, y: middle - 6 },
-      { x: out, y: middle + 6 },
+      { x: loopX, y: middle - 6 },
+      { x: loopX, y: middle + 6 },
       { x: right, y: middle + 6 },
     ],
-    any: null,
-    lines: linesOf(loop, right + LOOP, middle - loop.height / 2),
+    anyStateLabel: null,
+    lines: layoutLabelLines(loop, right + LOOP_WIDTH, middle - loop.height / 2),
   };
 }
 
-/** Words above the line say what happens, words below it where: anywhere. */
-function stubEdge(stub: Bundle, box: Box): EdgeMark {
+/** The transitions are listed above the arrow, and "any state" below it. */
+function buildAnyStateEdge(stub: TransitionBundle, box: Box): EdgeMark {
   const y = box.y + box.height / 2;
-  const x = box.x - stubWidth(stub);
+  const x = box.x - measureAnyStateEdge(stub);
   return {
     id: stub.id,
-    way: [
+    points: [
       { x, y },
       { x: box.x, y },
     ],
-    any: { x, y: y + LINE - 2 },
-    lines: linesOf(stub, x, y - 3 - stub.height),
+    anyStateLabel: { x, y: y + LABEL_LINE_HEIGHT - 2 },
+    lines: layoutLabelLines(stub, x, y - 3 - stub.height),
   };
 }
 
-function initialWay({ dot, stub }: State, box: Box): readonly Point[] {
+function buildInitialArrow({ dot, anyStateEdge }: StateShape, box: Box): readonly Point[] {
   if (dot === null) return [];
-  const [edge, out] = dot === 'right' ? [box.x + box.width, DOT] : [box.x, -DOT];
-  // On the left the stub of "any state" may already use the middle.
-  const y = box.y + box.height / 2 + (dot === 'right' || stub === null ? 0 : 7);
+  const [edge, dotOffset] =
+    dot === 'right' ? [box.x + box.width, INITIAL_ARROW_LENGTH] : [box.x, -INITIAL_ARROW_LENGTH];
+  // On the left, the "any state" arrow may already occupy the middle.
+  const y = box.y + box.height / 2 + (dot === 'right' || anyStateEdge === null ? 0 : 7);
   return [
-    { x: edge + out, y },
+    { x: edge + dotOffset, y },
     { x: edge, y },
   ];
 }
 
-/** The lines of a label from top to bottom: event and guard, and why it was taken last. */
-function linesOf({ lines, width, isWide }: Bundle, x: number, y: number): readonly LineMark[] {
+/**
+ * Positions a label's lines from top to bottom: event, guard, and the reason if it was taken last.
+ */
+function layoutLabelLines(
+  { lines, width, hasInlineGuards }: TransitionBundle,
+  x: number,
+  y: number,
+): readonly TransitionMark[] {
   let top = y;
   return lines.map((line) => {
-    const { id, event, guard, because } = line;
-    const rows = rowCount(line, isWide);
-    const at = (row: number, left = x) => ({ x: left, y: top + row * LINE + BASE });
-    const behind = isWide ? at(0, x + textWidth(event) + CHAR) : at(1);
-    const mark: LineMark = {
+    const { id, event, guard, reasonRowWidths } = line;
+    const rows = countLabelRows(line, hasInlineGuards);
+    const getRowPosition = (row: number, left = x) => ({
+      x: left,
+      y: top + row * LABEL_LINE_HEIGHT + BASELINE_OFFSET,
+    });
+    const guardPosition = hasInlineGuards
+      ? getRowPosition(0, x + measureMonoText(event) + CHAR_WIDTH)
+      : getRowPosition(1);
+    const mark: TransitionMark = {
       id,
-      box: { x, y: top, width, height: rows * LINE },
-      event: at(0),
-      guard: guard === '' ? null : behind,
-      because: because.map((_width, i) => at(rows - because.length + i)),
+      box: { x, y: top, width, height: rows * LABEL_LINE_HEIGHT },
+      event: getRowPosition(0),
+      guard: guard === '' ? null : guardPosition,
+      reasonRows: reasonRowWidths.map((_width, i) =>
+        getRowPosition(rows - reasonRowWidths.length + i),
+      ),
     };
-    top += rows * LINE;
+    top += rows * LABEL_LINE_HEIGHT;
     return mark;
   });
 }

@@ -1,45 +1,50 @@
+/** Renders a laid-out statechart to SVG with D3. */
+
 import { type BaseType, type Selection, select } from 'd3-selection';
-import { arcPath, attrs, say } from '../svg';
-import type { ChartMarks, EdgeMark, LineMark, Point, StateMark } from './chartLayout';
-import type { Now } from './model';
-import { SIGN } from './stateShape';
+import { buildArcPath, setAttrs, setTexts } from '../svg';
+import type { ChartMarks, EdgeMark, Point, StateMark, TransitionMark } from './chartLayout';
+import type { ChartStatus } from './model';
+import { GUARD_SIGN_WIDTH } from './stateShape';
 
 type Layer = Selection<SVGGElement, unknown, BaseType, unknown>;
 
-/** Joins the marks to SVG: from one instant to the next only classes and words differ. */
+/** Joins the marks to the SVG. Between instants only classes and text change. */
 export function drawChart(
   svg: SVGSVGElement,
   { states, edges }: ChartMarks,
-  now: Now,
-  anyState: string,
+  status: ChartStatus,
+  anyStateText: string,
 ): void {
   const root = select(svg);
-  const [frames, ways, boxes, labels] = ['frames', 'edges', 'states', 'labels'].map((name) =>
-    layer(root, name),
-  ) as [Layer, Layer, Layer, Layer]; // As many as names.
+  const [frameLayer, edgeLayer, stateLayer, labelLayer] = [
+    'frames',
+    'edges',
+    'states',
+    'labels',
+  ].map((name) => joinLayer(root, name)) as [Layer, Layer, Layer, Layer]; // There is one layer per name.
   drawStates(
-    frames,
+    frameLayer,
     states.filter(({ isFrame }) => isFrame),
-    now,
+    status,
   );
-  drawEdges(ways, edges, now, anyState);
+  drawEdges(edgeLayer, edges, status, anyStateText);
   drawStates(
-    boxes,
+    stateLayer,
     states.filter(({ isFrame }) => !isFrame),
-    now,
+    status,
   );
-  drawLabels(labels, edges, now);
+  drawLabels(labelLayer, edges, status);
 }
 
-function layer(root: Selection<SVGSVGElement, unknown, null, undefined>, name: string): Layer {
+function joinLayer(root: Selection<SVGSVGElement, unknown, null, undefined>, name: string): Layer {
   return root
     .selectAll<SVGGElement, string>(`g.${name}`)
     .data([name])
     .join('g')
-    .call(attrs, { class: name }) as unknown as Layer; // The joined group carries no data of its own.
+    .call(setAttrs, { class: name }) as unknown as Layer; // The joined group has no data of its own.
 }
 
-function drawStates(root: Layer, states: readonly StateMark[], now: Now): void {
+function drawStates(root: Layer, states: readonly StateMark[], status: ChartStatus): void {
   const groups = root
     .selectAll<SVGGElement, StateMark>('g.state')
     .data(states, ({ path }) => path)
@@ -51,14 +56,14 @@ function drawStates(root: Layer, states: readonly StateMark[], now: Now): void {
       return group;
     })
     .attr('class', ({ path, isFrame }) => {
-      const isActive = now.states.get(path)?.isActive ?? false;
+      const isActive = status.states.get(path)?.isActive ?? false;
       return `state${isFrame ? ' frame' : ''}${isActive ? ' active' : ''}`;
     })
     .attr('role', 'img')
-    .attr('aria-label', ({ path }) => now.states.get(path)?.label ?? path)
+    .attr('aria-label', ({ path }) => status.states.get(path)?.label ?? path)
     .attr('data-state-path', ({ path }) => path)
-    .attr('data-active', ({ path }) => String(now.states.get(path)?.isActive ?? false));
-  groups.select('.initial').attr('d', ({ initial }) => initialPath(initial));
+    .attr('data-active', ({ path }) => String(status.states.get(path)?.isActive ?? false));
+  groups.select('.initial').attr('d', ({ initialArrow }) => buildInitialPath(initialArrow));
   groups
     .select('.body')
     .attr('x', ({ x }) => x)
@@ -67,14 +72,19 @@ function drawStates(root: Layer, states: readonly StateMark[], now: Now): void {
     .attr('height', ({ height }) => height);
   groups
     .select('text')
-    .call(attrs, {
+    .call(setAttrs, {
       x: ({ x, width, isFrame }) => (isFrame ? x + 8 : x + width / 2),
       y: ({ y, height, isFrame }) => (isFrame ? y + 14 : y + height / 2 + 4),
     })
-    .call(say, ({ name }) => name);
+    .call(setTexts, ({ name }) => name);
 }
 
-function drawEdges(root: Layer, edges: readonly EdgeMark[], now: Now, anyState: string): void {
+function drawEdges(
+  root: Layer,
+  edges: readonly EdgeMark[],
+  status: ChartStatus,
+  anyStateText: string,
+): void {
   const groups = root
     .selectAll<SVGGElement, EdgeMark>('g.edge')
     .data(edges, ({ id }) => id)
@@ -86,23 +96,26 @@ function drawEdges(root: Layer, edges: readonly EdgeMark[], now: Now, anyState: 
       group.append('text').attr('class', 'any');
       return group;
     })
-    .attr('class', (edge) => `edge ${classesOfEdge(edge, now)}`)
+    .attr('class', (edge) => `edge ${getEdgeClasses(edge, status)}`)
     .attr('data-edge', ({ id }) => id)
     .attr('aria-hidden', 'true');
-  groups.select('.hit').attr('d', ({ way }) => linePath(way));
-  groups.select('.way').attr('d', ({ way }) => linePath(way));
-  groups.select('.head').attr('d', ({ way }) => headPath(way));
+  groups.select('.hit').attr('d', ({ points }) => buildLinePath(points));
+  groups.select('.way').attr('d', ({ points }) => buildLinePath(points));
+  groups.select('.head').attr('d', ({ points }) => buildArrowheadPath(points));
   groups
     .select('.any')
-    .call(attrs, { x: ({ any }) => any?.x ?? 0, y: ({ any }) => any?.y ?? 0 })
-    .call(say, ({ any }) => (any === null ? '' : anyState));
+    .call(setAttrs, {
+      x: ({ anyStateLabel }) => anyStateLabel?.x ?? 0,
+      y: ({ anyStateLabel }) => anyStateLabel?.y ?? 0,
+    })
+    .call(setTexts, ({ anyStateLabel }) => (anyStateLabel === null ? '' : anyStateText));
 }
 
-function drawLabels(root: Layer, edges: readonly EdgeMark[], now: Now): void {
+function drawLabels(root: Layer, edges: readonly EdgeMark[], status: ChartStatus): void {
   const lines = edges.flatMap((edge) => edge.lines);
-  const said = ({ id }: LineMark) => now.transitions.get(id);
+  const getTransitionStatus = ({ id }: TransitionMark) => status.transitions.get(id);
   const groups = root
-    .selectAll<SVGGElement, LineMark>('g.transition')
+    .selectAll<SVGGElement, TransitionMark>('g.transition')
     .data(lines, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g');
@@ -110,11 +123,11 @@ function drawLabels(root: Layer, edges: readonly EdgeMark[], now: Now): void {
       for (const name of ['event', 'sign', 'guard']) group.append('text').attr('class', name);
       return group;
     })
-    .attr('class', (line) => `transition ${said(line)?.classes ?? ''}`)
+    .attr('class', (line) => `transition ${getTransitionStatus(line)?.classes ?? ''}`)
     .attr('role', 'button')
     .attr('data-transition', ({ id }) => id)
-    .attr('aria-label', (line) => said(line)?.label ?? '')
-    .attr('aria-pressed', (line) => String(said(line)?.isSelected ?? false));
+    .attr('aria-label', (line) => getTransitionStatus(line)?.label ?? '')
+    .attr('aria-pressed', (line) => String(getTransitionStatus(line)?.isSelected ?? false));
   groups
     .select('.body')
     .attr('x', ({ box }) => box.x - 3)
@@ -125,88 +138,102 @@ function drawLabels(root: Layer, edges: readonly EdgeMark[], now: Now): void {
     .select('.event')
     .attr('x', ({ event }) => event.x)
     .attr('y', ({ event }) => event.y)
-    .text((line) => said(line)?.event ?? '');
+    .text((line) => getTransitionStatus(line)?.event ?? '');
   groups
     .select('.sign')
     .attr('x', ({ guard }) => guard?.x ?? 0)
     .attr('y', ({ guard }) => guard?.y ?? 0)
-    .text((line) => said(line)?.guard?.sign ?? '');
+    .text((line) => getTransitionStatus(line)?.guard?.sign ?? '');
   groups
     .select('.guard')
-    .attr('x', ({ guard }) => (guard?.x ?? 0) + SIGN)
+    .attr('x', ({ guard }) => (guard?.x ?? 0) + GUARD_SIGN_WIDTH)
     .attr('y', ({ guard }) => guard?.y ?? 0)
-    .text((line) => said(line)?.guard?.name ?? '');
+    .text((line) => getTransitionStatus(line)?.guard?.name ?? '');
   groups
     .selectAll<SVGTextElement, Point & { readonly text: string }>('text.because')
     .data((line) => {
-      const rows = said(line)?.because ?? [];
-      return line.because.map((place, i) => ({ ...place, text: rows[i] ?? '' }));
+      const rows = getTransitionStatus(line)?.reasonRows ?? [];
+      return line.reasonRows.map((position, i) => ({ ...position, text: rows[i] ?? '' }));
     })
     .join('text')
-    .call(attrs, { class: 'because', x: ({ x }) => x, y: ({ y }) => y })
-    .call(say, ({ text }) => text);
+    .call(setAttrs, { class: 'because', x: ({ x }) => x, y: ({ y }) => y })
+    .call(setTexts, ({ text }) => text);
 }
 
-/** An edge looks like the most telling of its transitions. */
-function classesOfEdge({ lines }: EdgeMark, now: Now): string {
-  const all = lines.flatMap(({ id }) => now.transitions.get(id)?.classes.split(' ') ?? []);
-  return [...new Set(all)].sort().join(' ');
+/** An edge gets the classes of all its transitions, so it is styled like the most prominent one. */
+function getEdgeClasses({ lines }: EdgeMark, status: ChartStatus): string {
+  const classNames = lines.flatMap(
+    ({ id }) => status.transitions.get(id)?.classes.split(' ') ?? [],
+  );
+  return [...new Set(classNames)].sort().join(' ');
 }
 
-/** The transition that a click on the edge itself means. */
-export function spokesman(marks: ChartMarks, now: Now, edge: string): string | null {
+/**
+ * Returns the transition that a click on an edge selects: an enabled one, else the last one taken,
+ * else the first.
+ */
+export function findEdgeTransition(
+  marks: ChartMarks,
+  status: ChartStatus,
+  edge: string,
+): string | null {
   const lines = marks.edges.find(({ id }) => id === edge)?.lines ?? [];
-  const has = (word: string) =>
-    lines.find(({ id }) => now.transitions.get(id)?.classes.split(' ').includes(word));
-  return (has('enabled') ?? has('last') ?? lines[0])?.id ?? null;
+  const findByClass = (className: string) =>
+    lines.find(({ id }) => status.transitions.get(id)?.classes.split(' ').includes(className));
+  return (findByClass('enabled') ?? findByClass('last') ?? lines[0])?.id ?? null;
 }
 
-const HEAD = 6;
-const CORNER = 5;
-const DOT = 3.5;
+const ARROWHEAD_LENGTH = 6;
+const CORNER_RADIUS = 5;
+const DOT_RADIUS = 3.5;
 
-/** A dot with an arrow into the state; '' where nothing begins. */
-function initialPath(way: readonly Point[]): string {
-  const [dot] = way;
+/** Builds a dot with an arrow into the initial state. Returns '' for other states. */
+function buildInitialPath(points: readonly Point[]): string {
+  const [dot] = points;
   if (dot === undefined) return '';
-  return `${arcPath(dot, DOT)}${headPath(way)}${linePath(way)}`;
+  return `${buildArcPath(dot, DOT_RADIUS)}${buildArrowheadPath(points)}${buildLinePath(points)}`;
 }
 
-/** Straight pieces with rounded corners, up to the inside of the head. */
-function linePath(way: readonly Point[]): string {
-  const [first, ...others] = way;
-  const end = way.at(-1);
-  const before = way.at(-2);
-  if (first === undefined || end === undefined || before === undefined) return '';
-  const corners = others.slice(0, -1).map((corner, i) => {
-    // A corner has a point on both sides.
-    const [last, next] = [way[i], way[i + 2]] as [Point, Point];
-    const radius = Math.min(CORNER, distance(last, corner) / 2, distance(corner, next) / 2);
-    return `L${at(towards(corner, last, radius))}Q${at(corner)} ${at(towards(corner, next, radius))}`;
+/** Builds a polyline with rounded corners that ends inside the arrowhead. */
+function buildLinePath(points: readonly Point[]): string {
+  const [first, ...rest] = points;
+  const end = points.at(-1);
+  const beforeEnd = points.at(-2);
+  if (first === undefined || end === undefined || beforeEnd === undefined) return '';
+  const corners = rest.slice(0, -1).map((corner, i) => {
+    // Every corner has a point before and after it.
+    const [previous, next] = [points[i], points[i + 2]] as [Point, Point];
+    const radius = Math.min(
+      CORNER_RADIUS,
+      distance(previous, corner) / 2,
+      distance(corner, next) / 2,
+    );
+    return `L${formatPoint(moveToward(corner, previous, radius))}Q${formatPoint(corner)} ${formatPoint(moveToward(corner, next, radius))}`;
   });
-  return `M${at(first)}${corners.join('')}L${at(towards(end, before, HEAD - 1))}`;
+  return `M${formatPoint(first)}${corners.join('')}L${formatPoint(moveToward(end, beforeEnd, ARROWHEAD_LENGTH - 1))}`;
 }
 
-/** A filled head whose tip lies at the end of the way. */
-function headPath(way: readonly Point[]): string {
-  const tip = way.at(-1);
-  const before = way.at(-2);
-  if (tip === undefined || before === undefined) return '';
-  const base = towards(tip, before, HEAD);
+/** Builds a filled arrowhead whose tip is the last point. */
+function buildArrowheadPath(points: readonly Point[]): string {
+  const tip = points.at(-1);
+  const beforeEnd = points.at(-2);
+  if (tip === undefined || beforeEnd === undefined) return '';
+  const base = moveToward(tip, beforeEnd, ARROWHEAD_LENGTH);
   const half = { x: (tip.y - base.y) / 2, y: (base.x - tip.x) / 2 };
-  const side = (sign: number) => at({ x: base.x + sign * half.x, y: base.y + sign * half.y });
-  return `M${at(tip)}L${side(1)}L${side(-1)}Z`;
+  const formatBaseCorner = (sign: number) =>
+    formatPoint({ x: base.x + sign * half.x, y: base.y + sign * half.y });
+  return `M${formatPoint(tip)}L${formatBaseCorner(1)}L${formatBaseCorner(-1)}Z`;
 }
 
-function towards(from: Point, to: Point, length: number): Point {
-  const share = length / (distance(from, to) || 1);
-  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+function moveToward(from: Point, to: Point, length: number): Point {
+  const fraction = length / (distance(from, to) || 1);
+  return { x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction };
 }
 
 function distance(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y);
 }
 
-function at({ x, y }: Point): string {
+function formatPoint({ x, y }: Point): string {
   return `${Math.round(x * 10) / 10} ${Math.round(y * 10) / 10}`;
 }

@@ -1,11 +1,13 @@
+/** Derives the classes and labels of a statechart's states and transitions at one instant. */
+
 import type { ChartStateView, ChartTransitionView, ChartView } from '../../components/contract';
 import type { ChartTexts } from './texts';
 
 /**
- * The part of a machine that matters now: what leads away from its active states, and how it came here.
- * Every state stays; of the transitions only those that can be read about at this instant.
+ * Keeps all states, but only the transitions that leave an active state or any state, plus the last
+ * one taken.
  */
-export function nearby(chart: ChartView): ChartView {
+export function filterRelevantTransitions(chart: ChartView): ChartView {
   const active = new Set(chart.states.filter((state) => state.active).map(({ path }) => path));
   return {
     ...chart,
@@ -15,69 +17,75 @@ export function nearby(chart: ChartView): ChartView {
   };
 }
 
-/** How the machine's parts look at this instant: classes and words, no geometry. */
-export interface Now {
-  readonly states: ReadonlyMap<string, StateNow>;
-  readonly transitions: ReadonlyMap<string, TransitionNow>;
+/** The classes and labels of the machine's parts at this instant, without geometry. */
+export interface ChartStatus {
+  readonly states: ReadonlyMap<string, StateStatus>;
+  readonly transitions: ReadonlyMap<string, TransitionStatus>;
 }
 
-interface StateNow {
+interface StateStatus {
   readonly isActive: boolean;
   readonly label: string;
 }
 
-interface TransitionNow {
+interface TransitionStatus {
   readonly event: string;
-  /** What the guard says, '' while nobody asks it. */
+  /** The guard and its result. `sign` is '' while the guard is not evaluated. */
   readonly guard: { readonly sign: '✓' | '✕' | ''; readonly name: string } | null;
-  /** Why it was taken, in rows as short as the names of events; empty unless it is the last. */
-  readonly because: readonly string[];
+  /**
+   * Why the transition was taken, wrapped to the length of event names. Empty unless it was taken
+   * last.
+   */
+  readonly reasonRows: readonly string[];
   readonly classes: string;
   readonly isSelected: boolean;
   readonly isFireable: boolean;
   readonly label: string;
 }
 
-/** While the run plays (`isStill` is false) nobody asks the guards, so nothing is said about them. */
-export function nowOf(
+/**
+ * Guards are not evaluated during playback (`isPaused` is false), so their results are omitted
+ * then.
+ */
+export function getChartStatus(
   chart: ChartView,
   selected: string | null,
-  isStill: boolean,
-  say: ChartTexts,
-): Now {
+  isPaused: boolean,
+  labels: ChartTexts,
+): ChartStatus {
   const active = new Set(chart.states.filter((state) => state.active).map(({ path }) => path));
   return {
     states: new Map(
       chart.states.map((state) => [
         state.path,
-        { isActive: state.active, label: nameOfState(state, say) },
+        { isActive: state.active, label: describeState(state, labels) },
       ]),
     ),
     transitions: new Map(
       chart.transitions.map((transition) => {
         const { id, source, event, guard, fireable } = transition;
-        const enabled = transition.enabled && isStill;
+        const enabled = transition.enabled && isPaused;
         const isLast = chart.last?.transition === id;
         const isSelected = selected === id;
         const isLive = source === '' || active.has(source);
         const holds = guardHolds(transition, chart);
-        const isTold = isLast || (isStill && (isLive || isSelected));
+        const showsGuardResult = isLast || (isPaused && (isLive || isSelected));
         return [
           id,
           {
             event,
-            guard: guard && { sign: isTold ? (holds ? '✓' : '✕') : '', name: guard.name },
-            because: isLast ? rowsOfWords(chart.last?.because ?? '') : [],
-            classes: namesOf({
+            guard: guard && { sign: showsGuardResult ? (holds ? '✓' : '✕') : '', name: guard.name },
+            reasonRows: isLast ? wrapReason(chart.last?.because ?? '') : [],
+            classes: joinClassNames({
               enabled,
               live: isLive,
-              refused: isStill && isLive && guard !== null && !guard.holds,
+              refused: isPaused && isLive && guard !== null && !guard.holds,
               last: isLast,
               selected: isSelected,
             }),
             isSelected,
             isFireable: enabled && fireable,
-            label: nameOfTransition(transition, { isLast, holds, enabled, say }),
+            label: describeTransition(transition, { isLast, holds, enabled, labels }),
           },
         ];
       }),
@@ -85,7 +93,10 @@ export function nowOf(
   };
 }
 
-/** What was taken had its guard's consent, whatever the guard would say by now. */
+/**
+ * The guard of the last transition counts as passed once its source state has been left, whatever
+ * it would return now.
+ */
 export function guardHolds(
   { id, source, guard }: ChartTransitionView,
   { states, last }: ChartView,
@@ -94,45 +105,48 @@ export function guardHolds(
   return guard !== null && (guard.holds || (last?.transition === id && !isLive));
 }
 
-/** As many letters in a row as the longest events have. */
-const ROW = 17;
+/** The length of the longest event names. */
+const MAX_ROW_CHARS = 17;
 
-export function rowsOfWords(text: string): readonly string[] {
+export function wrapReason(text: string): readonly string[] {
   const rows: string[] = [];
   for (const word of text.split(' ')) {
     const last = rows.at(-1);
-    if (last === undefined || last.length + 1 + word.length > ROW) rows.push(word);
+    if (last === undefined || last.length + 1 + word.length > MAX_ROW_CHARS) rows.push(word);
     else rows[rows.length - 1] = `${last} ${word}`;
   }
   return rows;
 }
 
-function nameOfState({ path, active, initial }: ChartStateView, say: ChartTexts): string {
-  return [path, active && say.active, initial && say.initial].filter(Boolean).join(', ');
+function describeState({ path, active, initial }: ChartStateView, labels: ChartTexts): string {
+  return [path, active && labels.active, initial && labels.initial].filter(Boolean).join(', ');
 }
 
-/** `follower, TIMER_FIRED to precandidate, guard mayPreVote holds, enabled` */
-function nameOfTransition(
+/**
+ * Builds the accessible label, such as `follower, TIMER_FIRED to precandidate, guard mayPreVote
+ * holds, enabled`.
+ */
+function describeTransition(
   { source, target, event, guard }: ChartTransitionView,
-  is: {
+  options: {
     readonly isLast: boolean;
     readonly holds: boolean;
     readonly enabled: boolean;
-    readonly say: ChartTexts;
+    readonly labels: ChartTexts;
   },
 ): string {
-  const { isLast, holds, enabled, say } = is;
+  const { isLast, holds, enabled, labels } = options;
   return [
-    say.to(source === '' ? say.anyState : source, event, target),
-    guard !== null && say.guard(guard.name, holds),
-    enabled ? say.enabled : say.disabled,
-    isLast && say.takenLast,
+    labels.transition(source === '' ? labels.anyState : source, event, target),
+    guard !== null && labels.guard(guard.name, holds),
+    enabled ? labels.enabled : labels.disabled,
+    isLast && labels.takenLast,
   ]
     .filter(Boolean)
     .join(', ');
 }
 
-function namesOf(flags: Readonly<Record<string, boolean>>): string {
+function joinClassNames(flags: Readonly<Record<string, boolean>>): string {
   return Object.keys(flags)
     .filter((name) => flags[name])
     .join(' ');

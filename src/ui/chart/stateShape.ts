@@ -1,174 +1,207 @@
-import type { ChartStateView, ChartView } from '../../components/contract';
-import { rowsOfWords } from './model';
+/**
+ * Groups a statechart's transitions into edges and measures its states and labels, as input for the
+ * layout.
+ */
 
-/** How a machine is told. */
-export interface Telling {
+import type { ChartStateView, ChartView } from '../../components/contract';
+import { wrapReason } from './model';
+
+/** Options for arranging a machine. */
+export interface ChartArrangement {
   /**
-   * Machines name their states in the order in which one goes through them, with the initial one on top. What
-   * matters now is told as a story instead: where the machine came from, where it is, where it may go.
+   * 'initial' keeps the declared order of states, with the initial one on top. 'past' orders them
+   * by history: the previous state, the active states, then the rest.
    */
   readonly top: 'initial' | 'past';
-  /** In labels with several guards they stand behind their events instead of below them: lower, but wider. */
-  readonly isCrowdedWide: boolean;
+  /**
+   * In labels with several guards, puts each guard after its event instead of below it, which is
+   * shorter but wider.
+   */
+  readonly inlinesGuards: boolean;
 }
 
-/** What a machine is made of, in words of a certain length. */
-export interface Shape {
-  /** What edges lead to or from, and whatever lies in a frame. */
-  readonly linked: readonly State[];
-  /** Without an edge at this instant: ELK has nothing to say about them. */
-  readonly loners: readonly State[];
-  /** From one state to another, each with a label. */
-  readonly routed: readonly Bundle[];
+/** A machine's states and edges with their measured sizes. */
+export interface ChartShape {
+  /** States that have edges, and compound states with their children. */
+  readonly linked: readonly StateShape[];
+  /** States without edges at this instant. They are placed without ELK. */
+  readonly isolated: readonly StateShape[];
+  /** Edges between two different states, each with a label. */
+  readonly routed: readonly TransitionBundle[];
 }
 
-/** A state with what stands at its sides: "any state" on the left, its loop or its dot on the right. */
-export interface State {
+/**
+ * A state with its side decorations: the "any state" edge on the left, and its self-loop or initial
+ * dot on the right.
+ */
+export interface StateShape {
   readonly path: string;
   readonly name: string;
   readonly parent: string;
   readonly isFrame: boolean;
-  readonly stub: Bundle | null;
-  readonly loop: Bundle | null;
+  readonly anyStateEdge: TransitionBundle | null;
+  readonly loop: TransitionBundle | null;
   readonly dot: 'left' | 'right' | null;
 }
 
-/** Transitions with the same two ends. */
-export interface Bundle {
+/** The transitions that share a source and a target. */
+export interface TransitionBundle {
   readonly id: string;
   readonly source: string;
   readonly target: string;
   readonly isDown: boolean;
-  readonly lines: readonly Line[];
-  readonly isWide: boolean;
-  /** Of the label. */
+  readonly lines: readonly LabelLine[];
+  readonly hasInlineGuards: boolean;
+  /** Size of the label. */
   readonly width: number;
   readonly height: number;
 }
 
-/** One transition in a label: its event, its guard, and how wide the rows are that tell why it was taken. */
-interface Line {
+/**
+ * One transition in a label: its event, its guard, and the widths of the rows that give the reason
+ * it was taken.
+ */
+interface LabelLine {
   readonly id: string;
   readonly event: string;
   readonly guard: string;
-  readonly because: readonly number[];
+  readonly reasonRowWidths: readonly number[];
 }
 
-/** The machine with its words measured. */
-export function shapeOf(
+export function measureChart(
   chart: ChartView,
-  { top, isCrowdedWide }: Telling,
-  isReasonTold: boolean,
-): Shape {
+  { top, inlinesGuards }: ChartArrangement,
+  showsReason: boolean,
+): ChartShape {
   const { states, transitions } = chart;
-  // Machines name their states in the order in which one goes through them, so most edges run down. What matters
-  // now is told as a story instead: where the machine came from, where it is, where it may go.
+  // States are declared in the order in which they are visited, so most edges point down. With
+  // `top: 'past'` they are ordered by history instead: previous, active, then the rest.
   const last = chart.transitions.find(({ id }) => id === chart.last?.transition);
-  const rankOf = ({ path, active }: ChartStateView) => (active ? 1 : path === last?.source ? 0 : 2);
-  const order = (top === 'past' ? [...states].sort((a, b) => rankOf(a) - rankOf(b)) : states).map(
+  const getRank = ({ path, active }: ChartStateView) =>
+    active ? 1 : path === last?.source ? 0 : 2;
+  const order = (top === 'past' ? [...states].sort((a, b) => getRank(a) - getRank(b)) : states).map(
     ({ path }) => path,
   );
-  const idOf = ({ source, target }: { source: string; target: string }) => `${source}>${target}`;
-  const bundles = [...new Set(transitions.map(idOf))].map((id): Bundle => {
-    const group = transitions.filter((transition) => idOf(transition) === id);
-    const lines = group.map((transition): Line => {
-      const isTold = isReasonTold && transition === last;
-      const because = isTold ? rowsOfWords(chart.last?.because ?? '').map(roomForWords) : [];
+  const getBundleId = ({ source, target }: { source: string; target: string }) =>
+    `${source}>${target}`;
+  const bundles = [...new Set(transitions.map(getBundleId))].map((id): TransitionBundle => {
+    const group = transitions.filter((transition) => getBundleId(transition) === id);
+    const lines = group.map((transition): LabelLine => {
+      const hasReason = showsReason && transition === last;
+      const because = hasReason
+        ? wrapReason(chart.last?.because ?? '').map(measureReasonWidth)
+        : [];
       const { event, guard } = transition;
-      return { id: transition.id, event, guard: guard?.name ?? '', because };
+      return { id: transition.id, event, guard: guard?.name ?? '', reasonRowWidths: because };
     });
     const { source = '', target = '' } = group[0] ?? {};
-    const isWide = isCrowdedWide && lines.filter(({ guard }) => guard !== '').length > 1;
+    const hasInlineGuards = inlinesGuards && lines.filter(({ guard }) => guard !== '').length > 1;
     return {
       id,
       source,
       target,
       isDown: order.indexOf(source) < order.indexOf(target),
       lines,
-      isWide,
-      width: Math.max(...lines.map((line) => widthOf(line, isWide))),
-      height: lines.reduce((sum, line) => sum + rowCount(line, isWide) * LINE, 0),
+      hasInlineGuards,
+      width: Math.max(...lines.map((line) => measureLineWidth(line, hasInlineGuards))),
+      height: lines.reduce(
+        (sum, line) => sum + countLabelRows(line, hasInlineGuards) * LABEL_LINE_HEIGHT,
+        0,
+      ),
     };
   });
-  const between = (source: string, target: string) =>
+  const findBundle = (source: string, target: string) =>
     bundles.find((bundle) => bundle.source === source && bundle.target === target) ?? null;
   const routed = bundles.filter(({ source, target }) => source !== '' && source !== target);
-  const all = states.map(({ path, parent, initial }): State => {
-    const loop = between(path, path);
+  const stateShapes = states.map(({ path, parent, initial }): StateShape => {
+    const loop = findBundle(path, path);
     return {
       path,
       name: path.slice(path.lastIndexOf('.') + 1),
       parent,
       isFrame: states.some((other) => other.parent === path),
-      stub: between('', path),
+      anyStateEdge: findBundle('', path),
       loop,
       dot: !initial ? null : loop === null ? 'right' : 'left',
     };
   });
-  const isLinked = ({ path, parent, isFrame }: State) =>
+  const isLinked = ({ path, parent, isFrame }: StateShape) =>
     isFrame ||
     parent !== '' ||
     routed.some(({ source, target }) => source === path || target === path);
   return {
-    linked: all.filter(isLinked),
-    loners: all.filter((state) => !isLinked(state)),
+    linked: stateShapes.filter(isLinked),
+    isolated: stateShapes.filter((state) => !isLinked(state)),
     routed,
   };
 }
 
-export function rowCount({ guard, because }: Line, isWide: boolean): number {
-  return (guard === '' || isWide ? 1 : 2) + because.length;
+export function countLabelRows(
+  { guard, reasonRowWidths }: LabelLine,
+  hasInlineGuards: boolean,
+): number {
+  return (guard === '' || hasInlineGuards ? 1 : 2) + reasonRowWidths.length;
 }
 
-/** A guard stands behind a sign. */
-function widthOf({ event, guard, because }: Line, isWide: boolean): number {
-  const check = guard === '' ? 0 : SIGN + textWidth(guard);
-  const first = isWide && check > 0 ? textWidth(event) + CHAR + check : 0;
-  return Math.max(first, textWidth(event), check, ...because);
+/** A guard's name is preceded by its ✓ or ✕ sign. */
+function measureLineWidth(
+  { event, guard, reasonRowWidths }: LabelLine,
+  hasInlineGuards: boolean,
+): number {
+  const guardWidth = guard === '' ? 0 : GUARD_SIGN_WIDTH + measureMonoText(guard);
+  const inlineWidth =
+    hasInlineGuards && guardWidth > 0 ? measureMonoText(event) + CHAR_WIDTH + guardWidth : 0;
+  return Math.max(inlineWidth, measureMonoText(event), guardWidth, ...reasonRowWidths);
 }
 
-/** In steps of four letters, so that another number in the same words moves nothing. */
-function roomForWords({ length }: string): number {
-  return Math.ceil(4 * Math.ceil(length / 4) * CHAR);
+/**
+ * Rounds up to a multiple of four characters, so that a different number in the same message does
+ * not change the layout.
+ */
+function measureReasonWidth({ length }: string): number {
+  return Math.ceil(4 * Math.ceil(length / 4) * CHAR_WIDTH);
 }
 
-export function textWidth(text: string): number {
-  return Math.ceil(text.length * CHAR);
+export function measureMonoText(text: string): number {
+  return Math.ceil(text.length * CHAR_WIDTH);
 }
 
-/** Room that a state needs at its sides. */
-export function sidesOf({ stub, loop, dot }: State) {
+/** Returns the space that a state needs at its sides. */
+export function measureStateSides({ anyStateEdge, loop, dot }: StateShape) {
   return {
-    left: (stub === null ? 0 : stubWidth(stub)) + (dot === 'left' ? DOT + 4 : 0),
-    right: (loop === null ? 0 : LOOP + loop.width) + (dot === 'right' ? DOT + 4 : 0),
-    // The words of the stub stand above and below its arrow, which meets the state in the middle.
+    left:
+      (anyStateEdge === null ? 0 : measureAnyStateEdge(anyStateEdge)) +
+      (dot === 'left' ? INITIAL_ARROW_LENGTH + 4 : 0),
+    right:
+      (loop === null ? 0 : LOOP_WIDTH + loop.width) +
+      (dot === 'right' ? INITIAL_ARROW_LENGTH + 4 : 0),
+    // The "any state" edge has text above and below its arrow, which meets the state at mid-height.
     height: Math.max(
       STATE_HEIGHT,
       loop?.height ?? 0,
-      stub === null ? 0 : 2 * (Math.max(stub.height, LINE) + 2),
+      anyStateEdge === null ? 0 : 2 * (Math.max(anyStateEdge.height, LABEL_LINE_HEIGHT) + 2),
     ),
   };
 }
 
-export function stateWidth({ name }: State): number {
-  return textWidth(name) + 2 * STATE_PADDING;
+export function measureStateWidth({ name }: StateShape): number {
+  return measureMonoText(name) + 2 * STATE_PADDING;
 }
 
-export function stubWidth({ width }: Bundle): number {
-  return Math.max(STUB, width) + STUB_HEAD;
+export function measureAnyStateEdge({ width }: TransitionBundle): number {
+  return Math.max(MIN_ANY_STATE_EDGE_LENGTH, width) + ANY_STATE_ARROWHEAD_LENGTH;
 }
 
-/* Measures. Text is monospaced, so that its width is known without a screen. */
-export const CHAR = 7.2;
-/** Room of the sign in front of a guard. */
-export const SIGN = 2 * CHAR;
-/** Pitch of the lines of a label. */
-export const LINE = 14;
+/* The font is monospaced, so text can be measured without a DOM. */
+export const CHAR_WIDTH = 7.2;
+/** Space for the sign in front of a guard. */
+export const GUARD_SIGN_WIDTH = 2 * CHAR_WIDTH;
+export const LABEL_LINE_HEIGHT = 14;
 export const STATE_HEIGHT = 22;
 const STATE_PADDING = 9;
-/** How far a loop stands out from its state, and how long the way from the initial dot is. */
-export const LOOP = 15;
-export const DOT = 16;
-/** The least length of the arrow from any state: its words stand below it. */
-const STUB = 62;
-const STUB_HEAD = 10;
+/** How far a self-loop extends from its state. */
+export const LOOP_WIDTH = 15;
+export const INITIAL_ARROW_LENGTH = 16;
+/** The arrow must be long enough for the "any state" text below it. */
+const MIN_ANY_STATE_EDGE_LENGTH = 62;
+const ANY_STATE_ARROWHEAD_LENGTH = 10;

@@ -1,25 +1,28 @@
-/** The chart's own words. Names of states, events and guards are the machine's and stay as they are. */
+/**
+ * UI texts for the statechart. Names of states, events and guards come from the machine and are not
+ * translated.
+ */
 export interface ChartTexts {
   readonly chart: (machine: string) => string;
   readonly anyState: string;
   readonly active: string;
   readonly initial: string;
-  readonly to: (source: string, event: string, target: string) => string;
+  readonly transition: (source: string, event: string, target: string) => string;
   readonly guard: (name: string, holds: boolean) => string;
-  readonly guardNow: (name: string, holds: boolean) => string;
+  readonly guardResult: (name: string, holds: boolean) => string;
   readonly enabled: string;
   readonly disabled: string;
   readonly takenLast: string;
   readonly takenAt: (time: string) => string;
   readonly fire: (event: string) => string;
-  readonly whole: string;
-  readonly near: string;
+  readonly showAll: string;
+  readonly showRelevant: string;
   /** Why an enabled transition cannot be fired. */
-  readonly only: Readonly<Record<'message' | 'clock' | 'start' | 'work', string>>;
-  readonly notNow: string;
-  readonly nothingYet: string;
-  readonly noDrawing: string;
-  readonly again: string;
+  readonly notFireable: Readonly<Record<'message' | 'clock' | 'start' | 'work', string>>;
+  readonly notEnabled: string;
+  readonly noTransitionYet: string;
+  readonly layoutFailed: string;
+  readonly retry: string;
 }
 
 const en: ChartTexts = {
@@ -27,26 +30,26 @@ const en: ChartTexts = {
   anyState: 'any state',
   active: 'active',
   initial: 'initial',
-  to: (source, event, target) => `${source}, ${event} to ${target}`,
+  transition: (source, event, target) => `${source}, ${event} to ${target}`,
   guard: (name, holds) => `guard ${name} ${holds ? 'holds' : 'refuses'}`,
-  guardNow: (name, holds) => `guard ${name} ${holds ? '✓' : 'refuses ✕'}`,
+  guardResult: (name, holds) => `guard ${name} ${holds ? '✓' : 'refuses ✕'}`,
   enabled: 'enabled',
   disabled: 'not enabled',
   takenLast: 'taken last',
   takenAt: (time) => `taken at ${time}:`,
   fire: (event) => `Fire ${event}`,
-  whole: 'Whole machine',
-  near: 'Only what matters now',
-  only: {
+  showAll: 'Whole machine',
+  showRelevant: 'Only what matters now',
+  notFireable: {
     message: 'comes only with a message',
     work: 'comes of its own work',
     clock: 'comes only when its time is up: the rule compares clocks',
     start: 'comes only when the process starts',
   },
-  notNow: 'cannot happen now',
-  nothingYet: 'No transition has been taken yet. Select one to read what it does.',
-  noDrawing: 'The chart could not be drawn.',
-  again: 'Try again',
+  notEnabled: 'cannot happen now',
+  noTransitionYet: 'No transition has been taken yet. Select one to read what it does.',
+  layoutFailed: 'The chart could not be drawn.',
+  retry: 'Try again',
 };
 
 const ko: ChartTexts = {
@@ -54,26 +57,26 @@ const ko: ChartTexts = {
   anyState: '모든 상태',
   active: '활성',
   initial: '초기 상태',
-  to: (source, event, target) => `${source}, ${event} → ${target}`,
+  transition: (source, event, target) => `${source}, ${event} → ${target}`,
   guard: (name, holds) => `가드 ${name} ${holds ? '통과' : '불통과'}`,
-  guardNow: (name, holds) => `가드 ${name} ${holds ? '✓' : '불통과 ✕'}`,
+  guardResult: (name, holds) => `가드 ${name} ${holds ? '✓' : '불통과 ✕'}`,
   enabled: '가능',
   disabled: '불가능',
   takenLast: '마지막 전이',
   takenAt: (time) => `마지막 전이 ${time}:`,
   fire: (event) => `${event} 일으키기`,
-  whole: '전체 상태 기계',
-  near: '지금 중요한 것만',
-  only: {
+  showAll: '전체 상태 기계',
+  showRelevant: '지금 중요한 것만',
+  notFireable: {
     message: '메시지와 함께만 와요',
     work: '하던 일의 결과로만 와요',
     clock: '때가 되어야만 와요. 규칙이 시각을 비교하거든요',
     start: '프로세스가 시작할 때만 와요',
   },
-  notNow: '지금은 일어날 수 없어요',
-  nothingYet: '아직 일어난 전이가 없어요. 하나를 고르면 설명이 나와요.',
-  noDrawing: '상태도를 그리지 못했어요.',
-  again: '다시 시도',
+  notEnabled: '지금은 일어날 수 없어요',
+  noTransitionYet: '아직 일어난 전이가 없어요. 하나를 고르면 설명이 나와요.',
+  layoutFailed: '상태도를 그리지 못했어요.',
+  retry: '다시 시도',
 };
 
-export const texts: Readonly<Record<'en' | 'ko', ChartTexts>> = { en, ko };
+export const chartTexts: Readonly<Record<'en' | 'ko', ChartTexts>> = { en, ko };

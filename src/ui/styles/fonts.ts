@@ -1,4 +1,7 @@
 import 'pretendard/dist/web/variable/pretendardvariable-dynamic-subset.css';
 import '@fontsource-variable/jetbrains-mono/wght.css';
 
-/** Loaded after the first paint: the sheets only name slices, and the browser fetches those in use. */
+/**
+ * Web fonts, loaded after the first paint. The stylesheets only declare subsets, and the browser
+ * fetches those in use.
+ */

@@ -1,4 +1,7 @@
-/** The page's own words in English. Kubernetes' and etcd's own messages never pass through here. */
+/**
+ * The app's English UI texts. Messages from Kubernetes and etcd are never translated and are not
+ * listed here.
+ */
 export const en = {
   'bar.back': 'Back',
   'bar.gallery': 'Lessons',
@@ -91,5 +94,5 @@ export const en = {
 } as const;
 
 export type TextKey = keyof typeof en;
-/** A language is complete or it does not compile. */
-export type Texts = Readonly<Record<TextKey, string>>;
+/** A translation with a missing key does not compile. */
+export type AppTexts = Readonly<Record<TextKey, string>>;

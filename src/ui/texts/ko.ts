@@ -1,7 +1,7 @@
-import type { Texts } from './en';
+import type { AppTexts } from './en';
 
-/** 화면의 기본 문구. 버튼은 명사형, 설명은 해요체. */
-export const ko: Texts = {
+/** The app's Korean UI texts. Buttons use noun forms, and explanations use the polite 해요 style. */
+export const ko: AppTexts = {
   'bar.back': '돌아가기',
   'bar.gallery': '레슨',
   'page.black': '화면을 껐어요. 마침표(.)를 누르거나 클릭하면 이어져요.',

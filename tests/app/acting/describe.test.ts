@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { type Action, tellAction, tellActions } from '../../../src/actions/registry';
-import { deedWords, wordsOf } from '../../../src/app/acting/branchTexts';
-import { original } from '../../../src/store/branches';
+import { type Action, describeAction, describeActions } from '../../../src/actions/registry';
+import { describeBranch, describeBranchEdit } from '../../../src/app/acting/branchTexts';
+import { ORIGINAL_BRANCH } from '../../../src/store/branches';
 
 const put: Action = {
   do: 'put',
@@ -13,7 +13,7 @@ const put: Action = {
 };
 const stop: Action = { do: 'crash', target: 'e4', signal: 'KILL' };
 
-/** One of each, beside what `door.test.ts` asks of every verb. */
+/** One sample of each action, in addition to the checks that run over every action definition. */
 const ACTIONS: readonly Action[] = [
   { do: 'partition', groups: [['e1', 'e2'], ['e3']] },
   { do: 'heal' },
@@ -43,9 +43,9 @@ const ACTIONS: readonly Action[] = [
   { do: 'quit', client: 'c1', signal: 'KILL' },
 ];
 
-describe('a deed in words', () => {
+describe('the description of an action', () => {
   it('is short and says what happens', () => {
-    expect(ACTIONS.map((action) => tellAction(action, 'en'))).toEqual([
+    expect(ACTIONS.map((action) => describeAction(action, 'en'))).toEqual([
       'cut e1 e2 | e3',
       'heal the network',
       'cut e1 → e2',
@@ -73,19 +73,19 @@ describe('a deed in words', () => {
       'ask etcd for serializable reads',
       'end the processes of c1',
     ]);
-    expect(tellAction(put, 'ko')).toBe('리더에 x=1 쓰기');
-    expect(tellAction(stop, 'ko')).toBe('e4 정지');
+    expect(describeAction(put, 'ko')).toBe('리더에 x=1 쓰기');
+    expect(describeAction(stop, 'ko')).toBe('e4 정지');
   });
 
-  it('counts what does not fit', () => {
-    expect(tellActions([stop, put, put, put], 'en')).toBe(
+  it('counts the actions that do not fit', () => {
+    expect(describeActions([stop, put, put, put], 'en')).toBe(
       'stop e4, write x=1 at the leader, 2 more',
     );
-    expect(tellActions([stop, put, put], 'ko')).toBe('e4 정지, 리더에 x=1 쓰기, 외 1건');
+    expect(describeActions([stop, put, put], 'ko')).toBe('e4 정지, 리더에 x=1 쓰기, 외 1건');
   });
 });
 
-describe('a branch in words', () => {
+describe('the description of a branch', () => {
   const b = {
     name: 'B',
     label: '',
@@ -94,21 +94,21 @@ describe('a branch in words', () => {
     from: 5,
   };
   const c = { ...b, name: 'C', actions: [...b.actions, { at: 9, action: put }], parent: 'B' };
-  const list = [original, b, c];
+  const list = [ORIGINAL_BRANCH, b, c];
 
-  it('tells what was done since it left its parent, unless it has a name', () => {
-    expect(wordsOf(original, list, 'en')).toBe('original run');
-    expect(wordsOf(b, list, 'en')).toBe('stop e4');
-    expect(wordsOf(c, list, 'en')).toBe('write x=1 at the leader');
-    expect(wordsOf({ ...c, label: 'late write' }, list, 'ko')).toBe('late write');
+  it('lists the actions since it left its parent, unless it has a name', () => {
+    expect(describeBranch(ORIGINAL_BRANCH, list, 'en')).toBe('original run');
+    expect(describeBranch(b, list, 'en')).toBe('stop e4');
+    expect(describeBranch(c, list, 'en')).toBe('write x=1 at the leader');
+    expect(describeBranch({ ...c, label: 'late write' }, list, 'ko')).toBe('late write');
   });
 
-  it('tells what undo takes back', () => {
-    expect(deedWords({ kind: 'act', actions: b.actions, gaveWay: null }, list, 'en')).toBe(
+  it('says what undo reverts', () => {
+    expect(describeBranchEdit({ kind: 'act', actions: b.actions, evicted: null }, list, 'en')).toBe(
       'stop e4',
     );
-    expect(deedWords({ kind: 'drop', branch: b }, list, 'en')).toBe('drop B stop e4');
-    expect(deedWords({ kind: 'rename', name: 'B', label: 'quiet' }, list, 'en')).toBe(
+    expect(describeBranchEdit({ kind: 'drop', branch: b }, list, 'en')).toBe('drop B stop e4');
+    expect(describeBranchEdit({ kind: 'rename', name: 'B', label: 'quiet' }, list, 'en')).toBe(
       'name B “quiet”',
     );
   });

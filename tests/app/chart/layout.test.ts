@@ -4,16 +4,24 @@ import type { ChartView } from '../../../src/components/contract';
 import * as leaderless from '../../../src/components/laboratory/protocols/leaderless/rules';
 import { operationChart } from '../../../src/components/laboratory/protocols/leaderless/rules';
 import { multiMasterChart } from '../../../src/components/laboratory/protocols/multiMaster/node';
-import { moodChart, roleChart } from '../../../src/components/laboratory/protocols/primary/rules';
+import {
+  replicaChart,
+  sentinelChart,
+} from '../../../src/components/laboratory/protocols/primary/rules';
 import * as twoPhase from '../../../src/components/laboratory/protocols/primary2pc/rules';
 import { timelineChart } from '../../../src/components/laboratory/protocols/recordTimeline';
 import { singleChart } from '../../../src/components/laboratory/protocols/single';
 import { clientChart } from '../../../src/components/laboratory/sim/workload';
-import { shapeOf } from '../../../src/kernel/shape';
-import { type ChartMarks, FIT, layoutChart, layoutKey } from '../../../src/ui/chart/chartLayout';
-import { nestedChart, raftChart } from './raftChart';
+import { getChartShape } from '../../../src/kernel/shape';
+import {
+  type ChartMarks,
+  getLayoutKey,
+  layoutChart,
+  MAX_COMPACT_CHART_HEIGHT,
+} from '../../../src/ui/chart/chartLayout';
+import { createNestedChart, createRaftChart } from './raftChart';
 
-const CAME: Readonly<Record<string, readonly (readonly [string, string])[]>> = {
+const TRANSITIONS_INTO: Readonly<Record<string, readonly (readonly [string, string])[]>> = {
   follower: [
     ['leader:QUORUM_CHECKED:0', 'active 2 of 5'],
     [':HIGHER_TERM:0', 'Heartbeat of e3 is of term 4'],
@@ -33,18 +41,18 @@ const CAME: Readonly<Record<string, readonly (readonly [string, string])[]>> = {
 /** Inner widths of columns of 264, 320 and 358 px, and the widths themselves. */
 const WIDTHS = [239, 264, 295, 320, 358];
 
-/** ELK is never told a width: what it has laid out for one column serves the others. */
-const answers = new Map<string, Promise<ElkNode>>();
+/** Caches ELK results. ELK never receives a width, so one layout serves every column. */
+const layoutCache = new Map<string, Promise<ElkNode>>();
 const elk = new ELK();
 const layouter = {
   layout(graph: ElkNode): Promise<ElkNode> {
     const key = JSON.stringify(graph);
-    const answer = answers.get(key) ?? elk.layout(graph);
-    answers.set(key, answer);
+    const answer = layoutCache.get(key) ?? elk.layout(graph);
+    layoutCache.set(key, answer);
     return answer;
   },
 };
-const marksOf = (chart: ChartView, width: number, isWhole: boolean) =>
+const layoutAtWidth = (chart: ChartView, width: number, isWhole: boolean) =>
   layoutChart(layouter, chart, width, isWhole);
 
 interface Rect {
@@ -55,7 +63,7 @@ interface Rect {
   readonly height: number;
 }
 
-function overlaps(marks: ChartMarks): string[] {
+function findOverlaps(marks: ChartMarks): string[] {
   const rects: Rect[] = [
     ...marks.states.filter(({ isFrame }) => !isFrame).map((s) => ({ ...s, name: s.path })),
     ...marks.edges.flatMap(({ lines }) => lines.map(({ id, box }) => ({ ...box, name: id }))),
@@ -74,7 +82,7 @@ function overlaps(marks: ChartMarks): string[] {
   );
 }
 
-function outside(marks: ChartMarks, width: number): string[] {
+function findOutside(marks: ChartMarks, width: number): string[] {
   return [
     ...marks.states.map((s) => ({ ...s, name: s.path })),
     ...marks.edges.flatMap(({ lines }) => lines.map(({ id, box }) => ({ ...box, name: id }))),
@@ -83,53 +91,53 @@ function outside(marks: ChartMarks, width: number): string[] {
     .map(({ name }) => name);
 }
 
-const CASES = Object.entries(CAME).flatMap(([role, ways]) =>
-  [null, ...ways].map((way): [string, ChartView] => [
-    `${role} after ${way?.[0] ?? 'nothing'}`,
-    raftChart(
+const CASES = Object.entries(TRANSITIONS_INTO).flatMap(([role, incoming]) =>
+  [null, ...incoming].map((entry): [string, ChartView] => [
+    `${role} after ${entry?.[0] ?? 'nothing'}`,
+    createRaftChart(
       role,
       [],
-      way === null ? null : { transition: way[0], event: 3, at: 4, because: way[1] },
+      entry === null ? null : { transition: entry[0], event: 3, at: 4, because: entry[1] },
     ),
   ]),
 );
 
 describe.each(WIDTHS)('the roles of Raft in %i px', (width) => {
   it.each(CASES)('%s: nothing overlaps, nothing is cut off', async (_name, chart) => {
-    const marks = await marksOf(chart, width, false);
-    expect(overlaps(marks)).toEqual([]);
-    expect(outside(marks, width)).toEqual([]);
+    const marks = await layoutAtWidth(chart, width, false);
+    expect(findOverlaps(marks)).toEqual([]);
+    expect(findOutside(marks, width)).toEqual([]);
     expect(marks.width).toBe(width);
-    expect(marks.height).toBeLessThanOrEqual(FIT);
+    expect(marks.height).toBeLessThanOrEqual(MAX_COMPACT_CHART_HEIGHT);
   });
 
   it('the whole machine: nothing overlaps, nothing is cut off', async () => {
-    const marks = await marksOf(raftChart('leader', []), width, true);
-    expect(overlaps(marks)).toEqual([]);
-    expect(outside(marks, width)).toEqual([]);
+    const marks = await layoutAtWidth(createRaftChart('leader', []), width, true);
+    expect(findOverlaps(marks)).toEqual([]);
+    expect(findOutside(marks, width)).toEqual([]);
   });
 });
 
-const LABORATORY = {
+const LAB_CHARTS = {
   client: clientChart,
   relay: operationChart,
   single: singleChart,
   'leaderless node': leaderless.nodeChart,
   'leaderless request': leaderless.operationChart,
-  primary: roleChart,
-  watcher: moodChart,
+  primary: replicaChart,
+  watcher: sentinelChart,
   timeline: timelineChart,
   participant: twoPhase.participantChart,
   coordinator: twoPhase.coordinatorChart,
   'multi-master': multiMasterChart,
 };
 
-/** A machine in each of its states, after each transition that leads there. */
-function momentsOf({ machine }: (typeof LABORATORY)[keyof typeof LABORATORY]): ChartView[] {
-  const { id, states, transitions } = shapeOf(machine);
+/** Lists a view of the machine for each state and each transition into it. */
+function listChartViews({ machine }: (typeof LAB_CHARTS)[keyof typeof LAB_CHARTS]): ChartView[] {
+  const { id, states, transitions } = getChartShape(machine);
   return states.flatMap(({ path }) => {
-    const ways = transitions.filter(({ target }) => target === path);
-    return [null, ...ways].map((way) => ({
+    const incoming = transitions.filter(({ target }) => target === path);
+    return [null, ...incoming].map((entry) => ({
       id,
       states: states.map((state) => ({ ...state, active: state.path === path })),
       transitions: transitions.map(({ guard, ...transition }) => ({
@@ -138,35 +146,35 @@ function momentsOf({ machine }: (typeof LABORATORY)[keyof typeof LABORATORY]): C
         enabled: false,
         fireable: false,
       })),
-      last: way && { transition: way.id, event: 3, at: 4, because: 'n3→n1 Request' },
+      last: entry && { transition: entry.id, event: 3, at: 4, because: 'n3→n1 Request' },
     }));
   });
 }
 
-it.each(Object.entries(LABORATORY))(
-  'the %s of a laboratory stands in a column of 320 px, whatever it does',
+it.each(Object.entries(LAB_CHARTS))(
+  "the lab's %s chart fits a 320 px column in every state",
   async (_name, machine) => {
-    const moments = momentsOf(machine);
-    for (const chart of moments) {
-      const marks = await marksOf(chart, 295, false);
-      const told = JSON.stringify([chart.last, chart.states.find(({ active }) => active)]);
-      expect(overlaps(marks), told).toEqual([]);
-      expect(outside(marks, 295), told).toEqual([]);
-      expect(marks.height, told).toBeLessThanOrEqual(FIT);
+    const charts = listChartViews(machine);
+    for (const chart of charts) {
+      const marks = await layoutAtWidth(chart, 295, false);
+      const description = JSON.stringify([chart.last, chart.states.find(({ active }) => active)]);
+      expect(findOverlaps(marks), description).toEqual([]);
+      expect(findOutside(marks, 295), description).toEqual([]);
+      expect(marks.height, description).toBeLessThanOrEqual(MAX_COMPACT_CHART_HEIGHT);
     }
-    const [first] = moments;
+    const [first] = charts;
     if (first === undefined) throw new Error('a machine has states');
-    const whole = await marksOf(first, 295, true);
-    expect(overlaps(whole)).toEqual([]);
-    expect(outside(whole, 295)).toEqual([]);
+    const whole = await layoutAtWidth(first, 295, true);
+    expect(findOverlaps(whole)).toEqual([]);
+    expect(findOutside(whole, 295)).toEqual([]);
   },
   30_000,
 );
 
-describe('a machine with states inside of a state', () => {
-  it.each([true, false])('keeps them in their frame, whole: %s', async (isWhole) => {
-    const marks = await marksOf(nestedChart(), 358, isWhole);
-    expect(overlaps(marks)).toEqual([]);
+describe('a machine with nested states', () => {
+  it.each([true, false])('keeps them inside their parent, whole: %s', async (isWhole) => {
+    const marks = await layoutAtWidth(createNestedChart(), 358, isWhole);
+    expect(findOverlaps(marks)).toEqual([]);
     const box = (path: string) => marks.states.find((state) => state.path === path);
     const frame = box('running');
     for (const path of ['running.idle', 'running.syncing']) {
@@ -180,12 +188,12 @@ describe('a machine with states inside of a state', () => {
   });
 });
 
-it('the same machine gives the same drawing, whoever asks and when', async () => {
-  const chart = raftChart('candidate', []);
+it('the same machine always gets the same layout', async () => {
+  const chart = createRaftChart('candidate', []);
   const again = await layoutChart(new ELK(), chart, 295, false);
-  expect(again).toEqual(await marksOf(chart, 295, false));
-  // Guards say something else from moment to moment; nothing may move for that.
-  const holding = raftChart('candidate', ['hasWon', 'mayCampaign']);
-  expect(await marksOf(holding, 295, false)).toEqual(again);
-  expect(layoutKey(holding, 295, false)).toBe(layoutKey(chart, 295, false));
+  expect(again).toEqual(await layoutAtWidth(chart, 295, false));
+  // Guard results change from instant to instant and must not move anything.
+  const holding = createRaftChart('candidate', ['hasWon', 'mayCampaign']);
+  expect(await layoutAtWidth(holding, 295, false)).toEqual(again);
+  expect(getLayoutKey(holding, 295, false)).toBe(getLayoutKey(chart, 295, false));
 });

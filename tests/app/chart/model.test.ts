@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { nearby, nowOf } from '../../../src/ui/chart/model';
-import { texts } from '../../../src/ui/chart/texts';
-import { raftChart } from './raftChart';
+import { filterRelevantTransitions, getChartStatus } from '../../../src/ui/chart/model';
+import { chartTexts } from '../../../src/ui/chart/texts';
+import { createRaftChart } from './raftChart';
 
 const elected = {
   transition: 'candidate:VOTES_COUNTED:0',
@@ -9,8 +9,8 @@ const elected = {
   at: 286_000,
   because: '3 of 5 granted',
 };
-const leader = raftChart('leader', ['lacksQuorum'], elected);
-const now = nowOf(leader, null, true, texts.en);
+const leader = createRaftChart('leader', ['lacksQuorum'], elected);
+const now = getChartStatus(leader, null, true, chartTexts.en);
 const classes = (id: string) => now.transitions.get(id)?.classes.split(' ') ?? [];
 
 describe('a chart at an instant', () => {
@@ -20,7 +20,7 @@ describe('a chart at an instant', () => {
     ]);
   });
 
-  it('inks the last transition, with the consent that its guard gave then', () => {
+  it('highlights the last transition, with the result that its guard had then', () => {
     expect(classes(elected.transition)).toEqual(['last']);
     expect(now.transitions.get(elected.transition)).toMatchObject({
       guard: { sign: '✓', name: 'hasWon' },
@@ -28,7 +28,7 @@ describe('a chart at an instant', () => {
     });
   });
 
-  it('tells what is enabled from what a guard refuses, by sign and by word', () => {
+  it('distinguishes enabled from guard-refused transitions by symbol and by label', () => {
     expect(classes('leader:QUORUM_CHECKED:0')).toContain('enabled');
     expect(classes('leader:REMOVED:0')).toContain('refused');
     expect(now.transitions.get('leader:REMOVED:0')).toMatchObject({
@@ -39,13 +39,13 @@ describe('a chart at an instant', () => {
     expect(now.transitions.get('leader:QUORUM_CHECKED:0')?.isFireable).toBe(true);
   });
 
-  it('says nothing about guards of states that are not active', () => {
+  it('shows no guard results for inactive states', () => {
     expect(now.transitions.get('follower:TIMER_FIRED:0')?.guard?.sign).toBe('');
     expect(classes('follower:TIMER_FIRED:0')).toEqual(['']);
   });
 
-  it('says nothing about guards while the run plays, and offers nothing to set off', () => {
-    const playing = nowOf(leader, null, false, texts.en);
+  it('shows no guard results while the run plays, and no transition can be fired', () => {
+    const playing = getChartStatus(leader, null, false, chartTexts.en);
     expect(playing.transitions.get('leader:QUORUM_CHECKED:0')).toMatchObject({
       guard: { sign: '', name: 'lacksQuorum' },
       isFireable: false,
@@ -53,8 +53,8 @@ describe('a chart at an instant', () => {
     expect(playing.states.get('leader')?.isActive).toBe(true);
   });
 
-  it('is near to what it can do and to how it came here', () => {
-    const { states, transitions } = nearby(leader);
+  it('in the nearby view has the outgoing transitions and the last one taken', () => {
+    const { states, transitions } = filterRelevantTransitions(leader);
     expect(states).toHaveLength(4);
     expect(transitions.map(({ id }) => id)).toEqual([
       ':HIGHER_TERM:0',

@@ -1,6 +1,8 @@
+/** Statechart fixtures for the chart tests. */
+
 import type { ChartTransitionView, ChartView } from '../../../src/components/contract';
 
-/** source, event, guard, target, fireable: the roles of a Raft node as `src/sim/raft/machine.ts` has them. */
+/** The transitions of the Raft role machine: source, event, guard, target, fireable. */
 const RULES: readonly (readonly [string, string, string, string, boolean])[] = [
   ['', 'HIGHER_TERM', '', 'follower', false],
   ['follower', 'TIMER_FIRED', 'mayPreVote', 'precandidate', true],
@@ -20,8 +22,8 @@ const RULES: readonly (readonly [string, string, string, string, boolean])[] = [
   ['leader', 'REMOVED', 'stepsDown', 'follower', false],
 ];
 
-/** The chart of a node in a role, with the guards that hold now. */
-export function raftChart(
+/** Builds the chart of a node in a role. `holding` lists the guards that are true. */
+export function createRaftChart(
   role: string,
   holding: readonly string[],
   last: ChartView['last'] = null,
@@ -47,8 +49,8 @@ export function raftChart(
   return { id: 'raft', states, transitions, last };
 }
 
-/** A machine with a state inside of a state. */
-export function nestedChart(): ChartView {
+/** Builds a chart with nested states. */
+export function createNestedChart(): ChartView {
   const state = (path: string, initial = false, active = false) => ({
     path,
     parent: path.includes('.') ? path.slice(0, path.lastIndexOf('.')) : '',

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { createMoves } from '../../../src/app/lesson/moves';
-import { createScreening } from '../../../src/app/lesson/screening';
-import { segmentAt, segmentsOf } from '../../../src/app/lesson/segments';
-import type { Scene } from '../../../src/player/types';
+import { createLessonNavigation } from '../../../src/app/lesson/moves';
+import { createLessonPlayback } from '../../../src/app/lesson/screening';
+import { buildSegments, findSegmentIndex } from '../../../src/app/lesson/segments';
+import type { LessonScene } from '../../../src/player/types';
 import type { LessonStep } from '../../../src/scenario/types';
-import type { Run } from '../../../src/store/shownRun';
+import type { LoadedRun } from '../../../src/store/shownRun';
 import { changeView, createOrreryStore } from '../../../src/store/store';
 import type { Orrery } from '../../../src/ui/orrery';
-import { sceneBy } from '../../support/scene';
+import { createScene } from '../../support/scene';
 
 /** A lesson of four steps: the second asks, the third answers. */
 const lesson = [
@@ -17,16 +17,16 @@ const lesson = [
   { ask: null, scene: { isAnswer: false } },
 ] as unknown as readonly LessonStep[];
 
-const moving = sceneBy({ points: [0, 1], flights: [{ start: 0, end: 1 }], clauses: [0, 1] });
-const still = sceneBy({ points: [0] });
+const moving = createScene({ points: [0, 1], flights: [{ start: 0, end: 1 }], clauses: [0, 1] });
+const still = createScene({ points: [0] });
 
-function watched(
-  scenes: readonly (Scene | null)[] = [still, moving, moving, moving],
-  closing: object | null = {},
+function openLesson(
+  scenes: readonly (LessonScene | null)[] = [still, moving, moving, moving],
+  summary: object | null = {},
   steps = lesson,
 ) {
   const store = createOrreryStore();
-  const scenario = { id: 'mine', lesson: steps, closing };
+  const scenario = { id: 'mine', lesson: steps, closing: summary };
   store.setState({
     place: {
       page: 'lesson',
@@ -35,11 +35,11 @@ function watched(
       step: 0,
       notice: null,
     },
-    run: { input: { scenario, seed: 1, actions: [] } } as unknown as Run,
+    run: { input: { scenario, seed: 1, actions: [] } } as unknown as LoadedRun,
   });
   let due: ((millis: number) => void) | null = null;
   let now = 0;
-  const screening = createScreening({
+  const playback = createLessonPlayback({
     store,
     scene: async (step) => scenes[step] ?? null,
     clock: {
@@ -56,28 +56,28 @@ function watched(
   const waiting: ((answer: object | null) => void)[] = [];
   const session = { query: () => new Promise((resolve) => waiting.push(resolve)) };
   const orrery = { store, session } as unknown as Orrery;
-  const moves = createMoves(orrery, screening, () => {
+  const moves = createLessonNavigation(orrery, playback, () => {
     ended += 1;
   });
   const settle = () => new Promise((resolve) => setTimeout(resolve, 0));
-  /** As the page does it: the place says which step is to be seen. */
+  /** Does what the page does: shows the step that the store's `place` names. */
   async function arrive() {
     const { place } = store.getState();
     if (place.page !== 'lesson') throw new Error('the lesson was left');
     moves.arrive(place.step);
-    screening.go(place.step, place.isReturn ? 'ended' : 'playing');
+    playback.showStep(place.step, place.isReturn ? 'ended' : 'playing');
     await settle();
   }
   return {
     store,
-    screening,
+    screening: playback,
     moves,
     arrive,
     judge(answer: object | null) {
-      for (const tell of waiting) tell(answer);
+      for (const resolveQuery of waiting) resolveQuery(answer);
       return settle();
     },
-    shown: () => screening.screen.getState(),
+    shown: () => playback.playbackStore.getState(),
     isTicking: () => due !== null,
     hasEnded: () => ended,
     run(millis: number) {
@@ -92,15 +92,15 @@ function watched(
 }
 
 describe('a lesson', () => {
-  test('does not go on before its first step has appeared', async () => {
-    const { moves, arrive, shown } = watched();
+  test('does not advance before its first step has appeared', async () => {
+    const { moves, arrive, shown } = openLesson();
     moves.next();
     await arrive();
     expect(shown().step).toBe(0);
   });
 
-  test('plays a step when one comes to it, asks for no frame afterwards, and plays it again', async () => {
-    const page = watched();
+  test('plays a step on arrival, requests no frames afterwards, and can replay it', async () => {
+    const page = openLesson();
     await page.arrive();
     expect(page.shown()).toMatchObject({ step: 0, state: 'over' });
     expect(page.isTicking()).toBe(false);
@@ -108,14 +108,14 @@ describe('a lesson', () => {
     await page.arrive();
     expect(page.shown()).toMatchObject({ step: 1, state: 'playing' });
     page.run(10_000);
-    expect(page.shown()).toMatchObject({ state: 'over', shot: { told: 2 } });
+    expect(page.shown()).toMatchObject({ state: 'over', shot: { shownClauses: 2 } });
     expect(page.isTicking()).toBe(false);
-    page.screening.again();
-    expect(page.shown()).toMatchObject({ state: 'playing', millis: 0, shot: { told: 0 } });
+    page.screening.replay();
+    expect(page.shown()).toMatchObject({ state: 'playing', millis: 0, shot: { shownClauses: 0 } });
   });
 
-  test('is not left before its closing has appeared', async () => {
-    const page = watched([still, moving, moving, moving, still]);
+  test('cannot be left before its summary has appeared', async () => {
+    const page = openLesson([still, moving, moving, moving, still]);
     page.moves.goTo(3);
     await page.arrive();
     page.moves.next();
@@ -126,16 +126,16 @@ describe('a lesson', () => {
     expect(page.hasEnded()).toBe(1);
   });
 
-  test('keeps one press while a step is on its way, and drops the others', async () => {
-    const page = watched(undefined, {}, [lesson[0], lesson[0], lesson[0], lesson[0]] as never);
+  test('queues one key press while a step is loading, and drops the others', async () => {
+    const page = openLesson(undefined, {}, [lesson[0], lesson[0], lesson[0], lesson[0]] as never);
     await page.arrive();
     for (let i = 0; i < 9; i += 1) page.moves.next();
     await page.arrive();
     expect(page.shown()).toMatchObject({ step: 1, state: 'playing' });
   });
 
-  test('takes one guess while its answer is on its way, and does not run into the next lesson', async () => {
-    const page = watched();
+  test('accepts one guess while the answer is loading, and does not skip to the next lesson', async () => {
+    const page = openLesson();
     page.moves.goTo(1);
     await page.arrive();
     for (let option = 0; option < 9; option += 1) page.moves.answer({ kind: 'choice', option });
@@ -144,8 +144,8 @@ describe('a lesson', () => {
     expect(Object.values(page.store.getState().guesses)).toMatchObject([{ guess: { option: 0 } }]);
   });
 
-  test('pauses, and goes on from there', async () => {
-    const page = watched();
+  test('pauses and resumes at the same point', async () => {
+    const page = openLesson();
     page.moves.goTo(3);
     await page.arrive();
     page.run(500);
@@ -157,8 +157,8 @@ describe('a lesson', () => {
     expect(page.shown()).toMatchObject({ state: 'playing', millis });
   });
 
-  test('does not run past a question: it is the next thing, then "Show me" skips it', async () => {
-    const page = watched();
+  test('stops at a question first, and "Show me" then skips it', async () => {
+    const page = openLesson();
     page.moves.goTo(1);
     await page.arrive();
     page.moves.next();
@@ -173,7 +173,7 @@ describe('a lesson', () => {
   test.each([true, false])(
     'finishes an answer before it leaves it (begun: %s)',
     async (hasBegun) => {
-      const page = watched();
+      const page = openLesson();
       page.moves.goTo(1);
       await page.arrive();
       page.screening.finish();
@@ -189,8 +189,8 @@ describe('a lesson', () => {
     },
   );
 
-  test('a guess plays on; Back opens the question again, with the guess in it', async () => {
-    const page = watched();
+  test('continues after a guess; Back reopens the question with the guess in it', async () => {
+    const page = openLesson();
     page.moves.goTo(1);
     await page.arrive();
     page.screening.finish();
@@ -206,9 +206,9 @@ describe('a lesson', () => {
   });
 
   test.each([{ kind: 'choice' }, null])(
-    'stays with a guess until the run has answered %j',
+    'waits after a guess until the run has answered %j',
     async (answer) => {
-      const page = watched();
+      const page = openLesson();
       page.moves.goTo(1);
       await page.arrive();
       page.moves.answer({ kind: 'choice', option: 1 });
@@ -218,25 +218,25 @@ describe('a lesson', () => {
         expect(page.store.getState().place).toMatchObject({ step: 2 });
         expect(page.shown()).toMatchObject({ step: 2, state: 'over' });
       }
-      expect(page.shown().unmarked).toBe(2);
+      expect(page.shown().awaitingVerdictAt).toBe(2);
       await page.judge(answer);
-      expect(page.shown().unmarked).toBeNull();
+      expect(page.shown().awaitingVerdictAt).toBeNull();
       page.moves.next();
       await page.arrive();
       expect(page.shown().step).toBe(3);
     },
   );
 
-  test('without a closing stays on its last step', async () => {
-    const page = watched(undefined, null);
+  test('without a summary stays on its last step', async () => {
+    const page = openLesson(undefined, null);
     page.moves.goTo(3);
     await page.arrive();
     page.moves.next();
     expect([page.shown().step, page.hasEnded()]).toEqual([3, 0]);
   });
 
-  test('ends on its last picture, and then leads on', async () => {
-    const page = watched();
+  test('ends on its last figure, and then continues to the next lesson', async () => {
+    const page = openLesson();
     page.moves.goTo(3);
     await page.arrive();
     page.moves.next();
@@ -246,22 +246,22 @@ describe('a lesson', () => {
     expect(page.hasEnded()).toBe(1);
   });
 
-  test('with less motion stands still, and shows one picture for each clause when asked', async () => {
-    const page = watched();
+  test('with reduced motion does not animate, and replays as one still per clause', async () => {
+    const page = openLesson();
     changeView(page.store, { reducedMotion: true });
     page.moves.goTo(3);
     await page.arrive();
-    expect(page.shown()).toMatchObject({ state: 'over', shot: { told: 2 } });
-    page.screening.again();
-    // Its question waits for the last of them.
-    expect(page.shown()).toMatchObject({ state: 'paused', shot: { told: 1 } });
+    expect(page.shown()).toMatchObject({ state: 'over', shot: { shownClauses: 2 } });
+    page.screening.replay();
+    // The question waits for the last still.
+    expect(page.shown()).toMatchObject({ state: 'paused', shot: { shownClauses: 1 } });
     page.screening.toggle();
     expect(page.isTicking()).toBe(false);
-    expect(page.shown()).toMatchObject({ state: 'over', shot: { told: 2 } });
+    expect(page.shown()).toMatchObject({ state: 'over', shot: { shownClauses: 2 } });
   });
 
-  test('tells its words also where the run has no such scene', async () => {
-    const page = watched([still, null, moving, moving]);
+  test('shows its narration even when the run has no such scene', async () => {
+    const page = openLesson([still, null, moving, moving]);
     page.moves.goTo(1);
     await page.arrive();
     expect(page.shown()).toMatchObject({ step: 1, film: null, state: 'over' });
@@ -269,15 +269,17 @@ describe('a lesson', () => {
 });
 
 describe('the track', () => {
-  const segments = segmentsOf(lesson, true);
+  const segments = buildSegments(lesson, true);
 
-  test('has one piece for a question and its answer, and one for the end', () => {
+  test('has one segment for a question and its answer, and one for the summary', () => {
     expect(segments).toEqual([
-      { step: 0, asks: false },
-      { step: 1, asks: true },
-      { step: 3, asks: false },
-      { step: 4, asks: false },
+      { step: 0, hasQuestion: false },
+      { step: 1, hasQuestion: true },
+      { step: 3, hasQuestion: false },
+      { step: 4, hasQuestion: false },
     ]);
-    expect([0, 1, 2, 3, 4].map((step) => segmentAt(segments, step))).toEqual([0, 1, 1, 2, 3]);
+    expect([0, 1, 2, 3, 4].map((step) => findSegmentIndex(segments, step))).toEqual([
+      0, 1, 1, 2, 3,
+    ]);
   });
 });

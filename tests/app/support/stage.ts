@@ -1,56 +1,56 @@
 import { readFileSync } from 'node:fs';
 import { createLibrary } from '../../../src/app/gallery/library';
-import { entryOf } from '../../../src/app/gallery/poster';
+import { toCatalogEntry } from '../../../src/app/gallery/poster';
 import { createSession } from '../../../src/app/playback/session';
-import { createAddress } from '../../../src/app/sharing/address';
-import { resolve } from '../../../src/app/sharing/resolve';
+import { createAddressBar } from '../../../src/app/sharing/address';
+import { resolveLink } from '../../../src/app/sharing/resolve';
 import { parseLink } from '../../../src/link/link';
 import { InProcessPlayer } from '../../../src/player/inProcess';
 import { parseScenario } from '../../../src/scenario/yaml';
-import type { Address } from '../../../src/store/services/address';
+import type { AddressBar } from '../../../src/store/services/address';
 import type { Library } from '../../../src/store/services/library';
 import type { Session } from '../../../src/store/services/session';
 import { createOrreryStore, type Store } from '../../../src/store/store';
 
-/** The page without a browser: real scenarios, the real player, the real session. */
-export interface TestStage {
+/** The app without a browser: real scenarios, the real player and the real session. */
+export interface TestApp {
   readonly store: Store;
   readonly session: Session;
-  readonly address: Address;
+  readonly address: AddressBar;
   readonly library: Library;
 }
 
-/** `older/ID` = that lesson in its older form. */
-export function fileOf(id: string): string {
+/** Reads a scenario's YAML. `older/ID` names the older form of that lesson. */
+export function readScenarioFile(id: string): string {
   if (id.startsWith('older/')) return readFileSync(`tests/scenario/${id}.yaml`, 'utf8');
   return readFileSync(`public/scenarios/${id}.yaml`, 'utf8');
 }
 
-export function libraryOf(...ids: readonly string[]): Library {
+export function createTestLibrary(...ids: readonly string[]): Library {
   const scenarios = ids.map((id) => {
-    const parsed = parseScenario(fileOf(id));
+    const parsed = parseScenario(readScenarioFile(id));
     if (!('scenario' in parsed)) throw new Error(`${id} cannot be read`);
     return parsed.scenario;
   });
   return createLibrary({
-    entries: async () => scenarios.map(entryOf),
+    entries: async () => scenarios.map(toCatalogEntry),
     picture: async () => null,
-    read: async (id) => scenarios.find((one) => one.id === id) ?? null,
-    text: async (id) => fileOf(id),
+    read: async (id) => scenarios.find((scenario) => scenario.id === id) ?? null,
+    text: async (id) => readScenarioFile(id),
   });
 }
 
-export async function stage(hash: string, ...more: readonly string[]): Promise<TestStage> {
-  const opened = await openStage(hash, ...more);
+export async function openApp(hash: string, ...extraIds: readonly string[]): Promise<TestApp> {
+  const opened = await startApp(hash, ...extraIds);
   await opened.session.computed();
   await opened.session.settled();
   return opened;
 }
 
-/** The same while its run is still being computed. */
-export async function openStage(hash: string, ...more: readonly string[]): Promise<TestStage> {
-  const library = libraryOf('minority-leader', 'first-election', ...more);
-  const { place, opening, view } = await resolve(await parseLink(hash), hash, library);
+/** Like `openApp`, but returns while the run is still being computed. */
+export async function startApp(hash: string, ...extraIds: readonly string[]): Promise<TestApp> {
+  const library = createTestLibrary('minority-leader', 'first-election', ...extraIds);
+  const { place, opening, view } = await resolveLink(await parseLink(hash), hash, library);
   const store = createOrreryStore(view);
   const session = createSession({
     store,
@@ -66,5 +66,5 @@ export async function openStage(hash: string, ...more: readonly string[]): Promi
   };
   store.setState({ place });
   if (opening !== null) await session.open(opening);
-  return { store, session, library, address: createAddress({ bar, store, session, library }) };
+  return { store, session, library, address: createAddressBar({ bar, store, session, library }) };
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { emphasise } from '../../../src/app/timeline/emphasis';
-import { type LayoutInput, layout } from '../../../src/app/timeline/layout';
+import { computeEmphasis } from '../../../src/app/timeline/emphasis';
+import { layoutTimeline, type TimelineLayoutInput } from '../../../src/app/timeline/layout';
 import { zoomAround } from '../../../src/app/timeline/zoom';
 import type { EventView, TimelineView } from '../../../src/components/contract';
 
@@ -15,10 +15,10 @@ const event = (id: number, at: number, more: Partial<EventView> = {}): EventView
   causes: [],
   ...more,
 });
-/** 0 → 1 (bookkeeping, not drawn) → 2 → 3 (the chosen one) → 4 → 5; 6 has nothing to do with it. */
+/** The chain is 0 → 1 (bookkeeping, not drawn) → 2 → 3 (selected) → 4 → 5. Event 6 is unrelated. */
 const timeline: TimelineView = {
   start: 0,
-  end: 1e6,
+  endTerm: 1e6,
   events: [
     event(0, 0, { lane: 'client', shape: 'request' }),
     event(1, 100_000, { lane: 'you', shape: 'timer', visible: false, causes: [0] }),
@@ -31,8 +31,8 @@ const timeline: TimelineView = {
   bands: [],
   cuts: [],
 };
-const drawn = (more: Partial<LayoutInput> = {}) =>
-  layout({
+const layoutFixture = (more: Partial<TimelineLayoutInput> = {}) =>
+  layoutTimeline({
     timeline,
     lanes: ['you', 'client', 'raft', 'log', 'net'],
     width: 1000,
@@ -45,9 +45,9 @@ const drawn = (more: Partial<LayoutInput> = {}) =>
 const chain = { event: 3, upstream: [0, 1, 2], downstream: [4, 5] };
 
 describe('a causal chain', () => {
-  it('gives causes and effects their roles, and lets the rest recede', () => {
-    const { roles, recedes } = emphasise(drawn(), timeline.events, chain, null);
-    expect(recedes).toBe(true);
+  it('marks causes and effects, and dims the rest', () => {
+    const { roles, dimsOthers } = computeEmphasis(layoutFixture(), timeline.events, chain, null);
+    expect(dimsOthers).toBe(true);
     expect(Object.fromEntries(roles)).toEqual({
       e0: 'cause',
       e2: 'cause',
@@ -57,15 +57,15 @@ describe('a causal chain', () => {
     });
   });
 
-  it('is accounted for mark by mark, what is not drawn by the mark that it led to', () => {
-    const { members } = emphasise(drawn(), timeline.events, chain, null);
-    expect(members.get('e2')).toEqual([1, 2]);
-    const all = [...members.values()].flat().sort((one, other) => one - other);
+  it('assigns each event to a mark, and a hidden event to the mark that it caused', () => {
+    const { eventsByMark } = computeEmphasis(layoutFixture(), timeline.events, chain, null);
+    expect(eventsByMark.get('e2')).toEqual([1, 2]);
+    const all = [...eventsByMark.values()].flat().sort((a, b) => a - b);
     expect(all).toEqual([0, 1, 2, 3, 4, 5]);
   });
 
-  it('is joined solid towards the chosen event and dashed away from it, over what is not drawn', () => {
-    const { links, rings } = emphasise(drawn(), timeline.events, chain, null);
+  it('is linked by solid lines up to the selected event and dashed lines after it, skipping hidden events', () => {
+    const { links, rings } = computeEmphasis(layoutFixture(), timeline.events, chain, null);
     expect(links.map(({ key }) => key)).toEqual([
       'cause/e0-e2',
       'cause/e2-e3',
@@ -76,43 +76,53 @@ describe('a causal chain', () => {
   });
 
   it('ends at an open question', () => {
-    const hidden = drawn({ hiddenFrom: 500_000 });
-    const { links, members } = emphasise(hidden, timeline.events, chain, null);
+    const hidden = layoutFixture({ hiddenFrom: 500_000 });
+    const { links, eventsByMark } = computeEmphasis(hidden, timeline.events, chain, null);
     expect(links.every(({ kind }) => kind === 'cause')).toBe(true);
-    expect([...members.values()].flat()).not.toContain(4);
+    expect([...eventsByMark.values()].flat()).not.toContain(4);
   });
 
-  it('does not let anything recede when the chosen event itself is hidden', () => {
-    const hidden = drawn({ hiddenFrom: 300_000 });
-    const { recedes, roles } = emphasise(hidden, timeline.events, chain, null);
-    expect([recedes, roles.size]).toEqual([false, 0]);
+  it('dims nothing when the selected event itself is hidden', () => {
+    const hidden = layoutFixture({ hiddenFrom: 300_000 });
+    const { dimsOthers, roles } = computeEmphasis(hidden, timeline.events, chain, null);
+    expect([dimsOthers, roles.size]).toEqual([false, 0]);
   });
 
   it('runs to the edge when it leaves the view', () => {
-    const fit = drawn();
+    const fit = layoutFixture();
     const view = { base: fit.base, width: fit.plotWidth };
     const zoom = zoomAround(view, { scale: 1, left: Number.NEGATIVE_INFINITY }, 4, 400);
-    const { links, members } = emphasise(drawn({ zoom }), timeline.events, chain, null);
+    const { links, eventsByMark } = computeEmphasis(
+      layoutFixture({ zoom }),
+      timeline.events,
+      chain,
+      null,
+    );
     expect(links.some(({ x2 }) => x2 === 1000)).toBe(true);
-    expect([...members.values()].flat()).not.toContain(5);
+    expect([...eventsByMark.values()].flat()).not.toContain(5);
   });
 });
 
 describe('a search', () => {
-  it('rings what it has found and lets the rest recede', () => {
-    const { roles, rings, recedes } = emphasise(drawn(), timeline.events, null, [2, 6]);
+  it('circles its matches and dims the rest', () => {
+    const { roles, rings, dimsOthers } = computeEmphasis(
+      layoutFixture(),
+      timeline.events,
+      null,
+      [2, 6],
+    );
     expect([...roles.values()]).toEqual(['found', 'found']);
     expect(rings.map(({ kind }) => kind)).toEqual(['found', 'found']);
-    expect(recedes).toBe(true);
+    expect(dimsOthers).toBe(true);
   });
 
-  it('finds nothing behind an open question, and nothing recedes for it', () => {
-    const { rings, recedes } = emphasise(
-      drawn({ hiddenFrom: 500_000 }),
+  it('matches nothing after an open question, and then dims nothing', () => {
+    const { rings, dimsOthers } = computeEmphasis(
+      layoutFixture({ hiddenFrom: 500_000 }),
       timeline.events,
       null,
       [6],
     );
-    expect([rings.length, recedes]).toEqual([0, false]);
+    expect([rings.length, dimsOthers]).toEqual([0, false]);
   });
 });

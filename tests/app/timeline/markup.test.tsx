@@ -2,13 +2,13 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { Timeline, type TimelineProps } from '../../../src/app/timeline/Timeline';
-import { formatDuration, texts } from '../../../src/app/timeline/texts';
+import { formatDuration, timelineTexts } from '../../../src/app/timeline/texts';
 import { formatTime } from '../../../src/ui/axis';
-import { story } from './story';
+import { createMinorityTimeline } from './story';
 
-const nothing = () => undefined;
+const noop = () => undefined;
 const props: TimelineProps = {
-  timeline: story(),
+  timeline: createMinorityTimeline(),
   at: 4_106_900,
   step: 413,
   end: { at: 12_000_000, step: 900 },
@@ -21,20 +21,20 @@ const props: TimelineProps = {
   variant: 'study',
   reducedMotion: false,
   selection: null,
-  onSeek: nothing,
-  onScrub: nothing,
-  onPlay: nothing,
-  onPause: nothing,
-  onRate: nothing,
-  onCompress: nothing,
-  onSelect: nothing,
+  onSeek: noop,
+  onScrub: noop,
+  onPlay: noop,
+  onPause: noop,
+  onRate: noop,
+  onCompress: noop,
+  onSelect: noop,
 };
-const markup = (more: Partial<TimelineProps> = {}) =>
+const render = (more: Partial<TimelineProps> = {}) =>
   renderToStaticMarkup(createElement(Timeline, { ...props, ...more }));
 
 describe('the timeline on the page', () => {
-  it('can be found, and says both clocks', () => {
-    const html = markup();
+  it('has its data attributes and shows the time and the event number', () => {
+    const html = render();
     expect(html).toContain('data-panel="timeline"');
     expect(html).toContain('data-time="4106900"');
     expect(html).toContain('4.106\u00a0s');
@@ -42,58 +42,59 @@ describe('the timeline on the page', () => {
   });
 
   it('numbers the newest event as its card and its link do', () => {
-    expect(markup({ step: 1 })).toContain('event 0');
-    expect(markup({ step: 0 })).toContain('before the first event');
+    expect(render({ step: 1 })).toContain('event 0');
+    expect(render({ step: 0 })).toContain('before the first event');
   });
 
-  it('describes the playhead in words of the language', () => {
-    expect(markup()).toContain('aria-valuetext="4.106 seconds, event 412"');
-    expect(markup({ lang: 'ko' })).toContain('aria-valuetext="4.106초, 이벤트 412"');
+  it('describes the playhead in the current language', () => {
+    expect(render()).toContain('aria-valuetext="4.106 seconds, event 412"');
+    expect(render({ lang: 'ko' })).toContain('aria-valuetext="4.106초, 이벤트 412"');
   });
 
   it('names every button in both languages', () => {
     for (const lang of ['en', 'ko'] as const) {
-      const { toStart, previous, play, next, toEnd } = texts[lang];
-      const html = markup({ lang });
+      const { toStart, previous, play, next, toEnd } = timelineTexts[lang];
+      const html = render({ lang });
       for (const name of [toStart, previous, play, next, toEnd]) {
         expect(html).toContain(`aria-label="${name}"`);
       }
     }
-    expect(markup({ playing: true })).toContain('aria-label="Pause"');
+    expect(render({ playing: true })).toContain('aria-label="Pause"');
   });
 
   it('waits for the answer while a question is open', () => {
-    const html = markup({ at: 4_106_000, hiddenFrom: 4_106_000 });
+    const html = render({ at: 4_106_000, hiddenFrom: 4_106_000 });
     expect(html).toContain('The run waits for your answer');
     expect(html).toContain('Not shown until you answer');
     expect(html).toContain('aria-valuemax="4106000"');
   });
 
   it('says which part of the run is still being computed, in every variant', () => {
-    const said = (more: Partial<TimelineProps>) => markup({ at: 0, computedUntil: 4e6, ...more });
-    expect(said({})).toContain('Still being computed');
-    expect(said({ lang: 'ko' })).toContain('계산하는 중');
-    expect(said({ variant: 'projector' })).toContain('Still being computed');
-    expect(said({ variant: 'article' })).toContain('tl-bar-computing');
-    expect(markup()).not.toContain('computed');
-    expect(markup({ variant: 'article' })).not.toContain('computing');
+    const renderComputing = (more: Partial<TimelineProps>) =>
+      render({ at: 0, computedUntil: 4e6, ...more });
+    expect(renderComputing({})).toContain('Still being computed');
+    expect(renderComputing({ lang: 'ko' })).toContain('계산하는 중');
+    expect(renderComputing({ variant: 'projector' })).toContain('Still being computed');
+    expect(renderComputing({ variant: 'article' })).toContain('tl-bar-computing');
+    expect(render()).not.toContain('computed');
+    expect(render({ variant: 'article' })).not.toContain('computing');
   });
 
-  it('stands before a run is loaded, in every variant', () => {
+  it('renders before a run is loaded, in every variant', () => {
     for (const variant of ['study', 'projector', 'article'] as const) {
-      expect(markup({ timeline: null, at: 0, step: 0, variant })).toContain('role="slider"');
+      expect(render({ timeline: null, at: 0, step: 0, variant })).toContain('role="slider"');
     }
   });
 
-  it('says what speed the machine reaches when that is less', () => {
-    expect(markup({ rate: 100, realRate: 38.2 })).toContain('reaches 38×');
-    expect(markup({ rate: 100, realRate: 99 })).not.toContain('reaches');
+  it('shows the achieved rate when it is below the requested one', () => {
+    expect(render({ rate: 100, realRate: 38.2 })).toContain('reaches 38×');
+    expect(render({ rate: 100, realRate: 99 })).not.toContain('reaches');
   });
 });
 
-describe('words', () => {
+describe('timeline texts', () => {
   it('exist in both languages', () => {
-    expect(Object.keys(texts.ko).sort()).toEqual(Object.keys(texts.en).sort());
+    expect(Object.keys(timelineTexts.ko).sort()).toEqual(Object.keys(timelineTexts.en).sort());
   });
 
   it('keep units and group thousands', () => {

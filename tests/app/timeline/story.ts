@@ -1,8 +1,10 @@
+/** Timeline fixtures. */
+
 import type { EventShape, EventView, TimelineView } from '../../../src/components/contract';
 
 type Row = readonly [millis: number, lane: EventView['lane'], shape: EventShape, label: string];
 
-const CUT: TimelineView['cuts'][number] = {
+const PARTITION: TimelineView['cuts'][number] = {
   from: 2_480_000,
   to: 9_000_000,
   sides: [
@@ -11,7 +13,7 @@ const CUT: TimelineView['cuts'][number] = {
   ],
 };
 
-const TOLD: readonly Row[] = [
+const KEY_EVENTS: readonly Row[] = [
   [60, 'raft', 'role', 'e1 leader, term 3'],
   [2480, 'you', 'user', 'cut e1 e2 | e3 e4 e5'],
   [2900, 'client', 'request', 'PUT x=1'],
@@ -25,30 +27,30 @@ const TOLD: readonly Row[] = [
   [9000, 'you', 'user', 'heal'],
 ];
 
-/** The minority leader as in the mock: cut at 2.480 s, second leader at 3.500 s, healed at 9 s. */
-export function story(): TimelineView {
-  const beats: Row[] = [];
+/** A minority-leader run: partitioned at 2.480 s, second leader at 3.500 s, healed at 9 s. */
+export function createMinorityTimeline(): TimelineView {
+  const heartbeats: Row[] = [];
   for (let at = 100; at < 12_000; at += 100)
-    beats.push([at + 12, 'net', 'heartbeat', 'MsgHeartbeat']);
+    heartbeats.push([at + 12, 'net', 'heartbeat', 'MsgHeartbeat']);
   for (let at = 2500; at < 4300; at += 100)
-    beats.push([at + 6, 'net', 'error', 'ended at the cut']);
-  const rows = [...TOLD, ...beats].sort(([one], [other]) => one - other);
+    heartbeats.push([at + 6, 'net', 'error', 'ended at the cut']);
+  const rows = [...KEY_EVENTS, ...heartbeats].sort(([a], [b]) => a - b);
   return {
     start: 0,
-    end: 12_000_000,
+    endTerm: 12_000_000,
     events: rows.map(([millis, lane, shape, label], id) =>
-      event(id, millis * 1000, lane, shape, label),
+      createEvent(id, millis * 1000, lane, shape, label),
     ),
     bands: [
       { member: 'e1', term: 3, from: 60_000, to: 4_300_000, side: 'A' },
       { member: 'e3', term: 4, from: 3_500_000, to: null, side: 'B' },
     ],
-    cuts: [CUT],
+    cuts: [PARTITION],
   };
 }
 
-/** `count` events, evenly over a minute, each with another shape. */
-export function crowd(count: number): TimelineView {
+/** `count` events of varying shapes, spread evenly over a minute. */
+export function createDenseTimeline(count: number): TimelineView {
   const shapes: readonly EventShape[] = [
     'write',
     'request',
@@ -61,12 +63,12 @@ export function crowd(count: number): TimelineView {
   const events = Array.from({ length: count }, (_, id) => {
     const shape = shapes[(id * 7) % shapes.length] ?? 'write';
     const lane = shape === 'heartbeat' ? 'net' : (lanes[(id * 3) % lanes.length] ?? 'net');
-    return event(id, Math.round((id * 60e6) / count), lane, shape, `event ${id}`);
+    return createEvent(id, Math.round((id * 60e6) / count), lane, shape, `event ${id}`);
   });
-  return { start: 0, end: 60e6, events, bands: [], cuts: [] };
+  return { start: 0, endTerm: 60e6, events, bands: [], cuts: [] };
 }
 
-function event(
+function createEvent(
   id: number,
   at: number,
   lane: EventView['lane'],

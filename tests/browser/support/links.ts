@@ -1,15 +1,19 @@
+/** Links and link payloads that several browser tests share. */
+
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { encodePayload } from '../../../src/link/link';
 
-interface Document {
+interface LessonDocument {
   lesson: { ask?: unknown }[];
 }
 
-/** The minority leader with a question at its fourth stop, as a document of one's own. */
-export async function askingLink(): Promise<string> {
-  const document: Document = parse(readFileSync('public/scenarios/minority-leader.yaml', 'utf8'));
-  for (const one of document.lesson) delete one.ask;
+/** Links to a custom copy of minority-leader whose only question is at its fourth step. */
+export async function createQuestionLink(): Promise<string> {
+  const document: LessonDocument = parse(
+    readFileSync('public/scenarios/minority-leader.yaml', 'utf8'),
+  );
+  for (const lessonStep of document.lesson) delete lessonStep.ask;
   const step = document.lesson[3];
   if (step === undefined) throw new Error('the scenario has no fourth step');
   step.ask = {
@@ -24,14 +28,14 @@ export async function askingLink(): Promise<string> {
   return `#/x/${await encodePayload(document)}`;
 }
 
-/** A lesson of the older form, as a document of one's own. */
-export async function olderLink(id: string): Promise<string> {
+/** Links to a lesson in the older format, as a custom document. */
+export async function createOlderLessonLink(id: string): Promise<string> {
   const document = parse(readFileSync(`tests/scenario/older/${id}.yaml`, 'utf8'));
   return `#/x/${await encodePayload(document)}`;
 }
 
-/** What a viewer did, 1.5 s apart, as links carry it. */
-export function deeds(from = 2_000_000): Promise<string> {
+/** Encodes a partition and, 1.5 s later, a heal, as a link carries them. */
+export function encodeSampleActions(from = 2_000_000): Promise<string> {
   return encodePayload([
     [
       from,
@@ -47,8 +51,11 @@ export function deeds(from = 2_000_000): Promise<string> {
   ]);
 }
 
-/** The two stores side by side, until just before their lesson's cut: each deed computes all the rest of a run anew. */
-export async function shortLaboratory(): Promise<string> {
+/**
+ * Links to cap-side-by-side, ending just before its partition. It is short because each action
+ * recomputes the rest of the run.
+ */
+export async function createShortLabLink(): Promise<string> {
   const { apiVersion, kind, metadata, seed, panels, cluster } = parse(
     readFileSync('public/scenarios/cap-side-by-side.yaml', 'utf8'),
   );

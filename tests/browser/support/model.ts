@@ -1,8 +1,11 @@
-/** What tests ask the model in Node, to compare the page with it. They get it from `inNode()`. */
+/**
+ * The parts of the model that tests run in Node to compare with the page. Tests load them with
+ * `loadNodeModel`.
+ */
 export { formatLink } from '../../../src/link/link';
-export { historyOf } from '../../../src/player/history';
+export { createHistory } from '../../../src/player/history';
 export { readDocument } from '../../../src/scenario/read';
 export { parseScenario } from '../../../src/scenario/yaml';
-export { explore } from '../../../src/search/expedition';
-export { linkOfShown } from '../../../src/search/finds';
-export { searchOf } from '../../../src/search/question';
+export { runBatch } from '../../../src/search/expedition';
+export { createResultLink } from '../../../src/search/finds';
+export { resolveSearch } from '../../../src/search/question';

@@ -1,3 +1,5 @@
+/** Playwright fixtures and helpers for all browser tests. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import {
@@ -9,16 +11,16 @@ import {
 } from '@playwright/test';
 import type Axe from 'axe-core';
 
-interface Pages {
-  /** A page that is warm already, and knows nothing of the tests before: see `WarmPage`. */
+interface PageFixtures {
+  /** A page that is already loaded and has been reset since the previous test. See `WarmPage`. */
   readonly page: Page;
-  /** The same for a test that loads its page anew, which would leave `page` cold for the next ones. */
+  /** The same for a test that reloads its page, which would leave `page` cold for later tests. */
   readonly reloading: Page;
-  /** A first visit: nothing is fetched, compiled or remembered. Costs as much as ten warm ones. */
+  /** A first visit: nothing is fetched, compiled or stored. It costs as much as ten warm pages. */
   readonly cold: Page;
 }
 
-export const test = base.extend<Pages, { warm: WarmPage }>({
+export const test = base.extend<PageFixtures, { warm: WarmPage }>({
   warm: [
     async ({ browser }, use) => {
       const warm = new WarmPage(browser);
@@ -33,24 +35,27 @@ export const test = base.extend<Pages, { warm: WarmPage }>({
       viewport ?? SIZES[0],
       hasTouch ? 'fingers' : 'pointer',
     );
-    await keepQuiet(page, baseURL ?? '', () => use(page));
+    await expectNoErrors(page, baseURL ?? '', () => use(page));
   },
   reloading: async ({ warm, viewport, baseURL }, use) => {
     const page = await warm.reset(baseURL ?? '', viewport ?? SIZES[0], 'reloading');
-    await keepQuiet(page, baseURL ?? '', () => use(page));
+    await expectNoErrors(page, baseURL ?? '', () => use(page));
   },
   cold: async ({ context, baseURL }, use) => {
     const page = await context.newPage();
-    await keepQuiet(page, baseURL ?? '', () => use(page));
+    await expectNoErrors(page, baseURL ?? '', () => use(page));
   },
 });
 export { expect };
 
-/** Of a test that only `npm run test:full` plays: a long journey, or one more case of what another test shows every day. */
+/**
+ * Tags a test that only `npm run test:full` runs: a long flow, or one more case of what a quick
+ * test covers.
+ */
 export const FULL_RUN = { tag: '@full' };
 
-/** As a visitor who saves data: a page that lives for a moment does not fetch all the rest for a hall. */
-export async function saveData(context: BrowserContext): Promise<void> {
+/** Emulates the Save-Data setting, so that a short-lived page does not prefetch the whole build. */
+export async function enableSaveData(context: BrowserContext): Promise<void> {
   await context.addInitScript(() => {
     Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
   });
@@ -58,41 +63,45 @@ export async function saveData(context: BrowserContext): Promise<void> {
 
 let model: Promise<typeof import('./model')> | undefined;
 
-/** A test that imported the simulation would have every process of Playwright translate it. */
-export async function inNode(): Promise<typeof import('./model')> {
-  const { bundled } = await import('../../../scripts/bundled');
-  model ??= bundled('tests/browser/support/model.ts');
+/**
+ * Bundles and loads the model. Importing it directly would make every Playwright process transpile
+ * the simulation.
+ */
+export async function loadNodeModel(): Promise<typeof import('./model')> {
+  const { importBundled } = await import('../../../scripts/bundled');
+  model ??= importBundled('tests/browser/support/model.ts');
   return model;
 }
 
-type Purpose = 'pointer' | 'fingers' | 'reloading';
+type PagePurpose = 'pointer' | 'fingers' | 'reloading';
 
 /**
- * The one page of a worker that all its tests share, and one more for each other purpose. Opening a page costs more than
- * most tests do on it, so `window.orrery.reset()` makes it as good as new instead. After a failure Playwright
- * starts another worker, with another page.
+ * The page that all tests of a worker share, one for each purpose. Opening a page costs more than
+ * most tests, so `window.orrery.reset()` resets it instead. After a failure Playwright starts a new
+ * worker with a new page.
  */
 class WarmPage {
-  private readonly pages = new Map<Purpose, Page>();
+  private readonly pages = new Map<PagePurpose, Page>();
 
   constructor(private readonly browser: Browser) {}
 
   async reset(
     baseURL: string,
     { width, height }: { width: number; height: number },
-    purpose: Purpose,
+    purpose: PagePurpose,
   ): Promise<Page> {
     const page = this.pages.get(purpose) ?? (await this.open(baseURL, purpose));
     await page.emulateMedia({ reducedMotion: 'no-preference' });
-    // The pointer must hover over nothing.
+    // The pointer must not hover over anything.
     await page.mouse.move(0, 0);
     if (!page.url().startsWith(baseURL)) {
       await page.goto('/#/');
-      await begun(page);
+      await waitForHooks(page);
     }
     await page.evaluate(async () => {
       await window.orrery?.reset();
-      // Media change with a frame. Without one the page would not hear that the next test reduces motion again.
+      // Media queries update on a frame. Without one, the page would miss that the next test
+      // reduces motion again.
       await new Promise(requestAnimationFrame);
     });
     await page.setViewportSize({ width, height });
@@ -103,35 +112,37 @@ class WarmPage {
     for (const page of this.pages.values()) await page.context().close();
   }
 
-  private async open(baseURL: string, purpose: Purpose): Promise<Page> {
+  private async open(baseURL: string, purpose: PagePurpose): Promise<Page> {
     const context = await this.browser.newContext({
       baseURL,
       hasTouch: purpose === 'fingers',
       serviceWorkers: 'block',
     });
-    if (purpose === 'reloading') await saveData(context);
+    if (purpose === 'reloading') await enableSaveData(context);
     const page = await context.newPage();
     this.pages.set(purpose, page);
     return page;
   }
 }
 
-/** Every test fails when the console speaks or a request leaves the origin. */
-async function keepQuiet(page: Page, origin: string, run: () => Promise<void>): Promise<void> {
-  const heard: string[] = [];
+/**
+ * Fails the test on a console error or warning, a page error, or a request that leaves the origin.
+ */
+async function expectNoErrors(page: Page, origin: string, run: () => Promise<void>): Promise<void> {
+  const problems: string[] = [];
   page.on('console', (message) => {
     if (message.text() === 'Service Worker registration blocked by Playwright') return;
-    if (message.type() === 'error' || message.type() === 'warning') heard.push(message.text());
+    if (message.type() === 'error' || message.type() === 'warning') problems.push(message.text());
   });
-  page.on('pageerror', (error) => heard.push(error.message));
+  page.on('pageerror', (error) => problems.push(error.message));
   page.on('request', (request) => {
     const inside = request.url().startsWith(origin) || /^(data|blob):/.test(request.url());
-    if (!inside) heard.push(`left the origin: ${request.url()}`);
+    if (!inside) problems.push(`left the origin: ${request.url()}`);
   });
   await run();
-  // The next test listens for itself.
+  // The next test adds its own listeners.
   for (const event of ['console', 'pageerror', 'request'] as const) page.removeAllListeners(event);
-  expect(heard).toEqual([]);
+  expect(problems).toEqual([]);
 }
 
 export const SIZES = [
@@ -140,33 +151,36 @@ export const SIZES = [
   { name: 'phone', width: 390, height: 844 },
 ] as const;
 
-/** The page's code comes after its document, so a page that was loaded just now may have no hooks yet. */
-export async function begun(page: Page): Promise<void> {
+/**
+ * Waits for the test hooks. Scripts load after the document, so a freshly loaded page may not have
+ * them yet.
+ */
+export async function waitForHooks(page: Page): Promise<void> {
   await page.evaluate(async () => {
     while (window.orrery === undefined) await new Promise((resolve) => setTimeout(resolve, 10));
     await window.orrery.ready;
   });
 }
 
-/** Everything is shown, and the run has been computed to its end. */
-export async function ready(page: Page): Promise<void> {
-  await begun(page);
+/** Waits until everything is shown and the run has been computed to its end. */
+export async function waitUntilReady(page: Page): Promise<void> {
+  await waitForHooks(page);
   await page.evaluate(async () => {
     await window.orrery?.settled();
-    // A lesson's page comes after its run, and then asks for its scene.
-    const isComing = () =>
+    // A lesson's page loads after its run, and then queries its scene.
+    const isLoading = () =>
       document.documentElement.dataset.page === 'lesson' &&
       document.querySelector('.lesson-stage svg, [data-part="failed"]') === null;
-    while (isComing()) await new Promise((resolve) => setTimeout(resolve, 10));
+    while (isLoading()) await new Promise((resolve) => setTimeout(resolve, 10));
   });
 }
 
 export async function open(page: Page, hash: string): Promise<void> {
   await page.goto(`/${hash}`);
-  await ready(page);
+  await waitUntilReady(page);
 }
 
-export function fingerprint(page: Page): Promise<string> {
+export function getFingerprint(page: Page): Promise<string> {
   return page.evaluate(() => window.orrery?.fingerprint() ?? Promise.reject(new Error('no hooks')));
 }
 
@@ -185,7 +199,7 @@ export function snapshot(
 }
 
 /** One lesson for each figure. */
-export function lessonsByFigure(): readonly string[] {
+export function pickLessonPerFigure(): readonly string[] {
   const pairs = readdirSync('public/scenarios').flatMap((name) => {
     const figure = /^figure: (.+)/m.exec(readFileSync(`public/scenarios/${name}`, 'utf8'))?.[1];
     return figure === undefined ? [] : [[figure, name.replace('.yaml', '')] as const];
@@ -193,26 +207,28 @@ export function lessonsByFigure(): readonly string[] {
   return [...new Map(pairs).values()];
 }
 
-/** At how many moments a drawing is compared with the machine behind it. */
-export const EVENTS = process.env.ORRERY_FULL === '1' ? 30 : 10;
+/** The number of events at which a chart is compared with its state machine. */
+export const SAMPLED_EVENTS = process.env.ORRERY_FULL === '1' ? 30 : 10;
 
-const TAGS = ['wcag2a', 'wcag2aa', 'wcag21aa', 'wcag22aa'];
+const WCAG_TAGS = ['wcag2a', 'wcag2aa', 'wcag21aa', 'wcag22aa'];
 
 /**
- * No violation of WCAG 2.2 AA that a machine can see. It takes longer than most tests, and colours depend on the
- * theme, structure on the surface: each surface is looked at once in each theme, not at each size again. The page has no frames of other origins, so the rules run
- * in it at once, and only what is violated is described: with a thousand marks that is most of the time.
+ * Expects no WCAG 2.2 AA violation that axe can detect. This is slower than most tests, so each
+ * surface is checked once per theme and not at each size. The page has no cross-origin frames, so
+ * axe runs directly in it. Only violations are described, because describing a thousand passing
+ * marks would take most of the time.
  */
 export async function expectAccessible(page: Page): Promise<void> {
-  // It stays in a warm page, compiled.
+  // A warm page keeps the compiled script.
   if (!(await page.evaluate(() => 'axe' in window)))
     await page.evaluate(
       readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'),
     );
   const violations = await page.evaluate(async (values) => {
     const { axe } = window as unknown as { axe: typeof Axe };
-    // What arrives or moves while it is measured would be missed, or seen on another thing's ground.
-    for (let looks = 1; ; looks += 1) {
+    // Content that appears or moves during the check would be missed or measured against the wrong
+    // background.
+    for (let attempt = 1; ; attempt += 1) {
       await new Promise((resolve) => setTimeout(resolve, 150));
       await Promise.allSettled(document.getAnimations().map(({ finished }) => finished));
       let hasChanged = false;
@@ -225,9 +241,9 @@ export async function expectAccessible(page: Page): Promise<void> {
         resultTypes: ['violations'],
       });
       observer.disconnect();
-      if (!hasChanged || looks === 3) return found.violations;
+      if (!hasChanged || attempt === 3) return found.violations;
     }
-  }, TAGS);
+  }, WCAG_TAGS);
   expect(
     violations.map(
       ({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 120)).join(' | ')}`,

@@ -3,34 +3,37 @@ import type { Player } from '../../../src/player/types';
 import { createPlayer } from '../../../src/player/workerPlayer';
 import { readDocument } from '../../../src/scenario/read';
 
-/** Bundled by the determinism test for a page without the app: the trace that a scenario leaves there. */
-export interface TraceOf {
+/**
+ * Asks for a scenario's trace hash. The determinism test bundles this file for a page without the
+ * app.
+ */
+export interface TraceRequest {
   readonly document: unknown;
   readonly seed: number;
-  /** A = the run itself, B and later = the scenario's own branches. */
+  /** A is the original run; B and later are the scenario's own branches. */
   readonly branch: string;
-  /** Address of the worker that plays it; null = the page plays it itself. */
+  /** The URL of the worker that runs it, or null to run it in the page. */
   readonly worker: string | null;
 }
 
-async function traceHash({ document, seed, branch, worker }: TraceOf): Promise<string> {
+async function traceHash({ document, seed, branch, worker }: TraceRequest): Promise<string> {
   const read = readDocument(document);
   if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
   const { scenario } = read;
   const actions = scenario.branches[branch.charCodeAt(0) - 'B'.charCodeAt(0)]?.actions ?? [];
-  const player = worker === null ? new InProcessPlayer() : inWorker(worker);
+  const player = worker === null ? new InProcessPlayer() : getWorkerPlayer(worker);
   const input = { scenario, seed, actions };
-  await player.open(input, OPENING, { onGrown: () => {}, onRestarted: () => {} });
+  await player.open(input, OPENING, { onProgress: () => {}, onRestarted: () => {} });
   return (await player.query('traceHash', {})).hash;
 }
 
-const OPENING = { at: 'start', branch: 'A', others: {}, breaks: [] } as const;
+const OPENING = { at: 'start', branch: 'A', otherBranches: {}, breaks: [] } as const;
 
-let kept: Player | null = null;
-/** One worker plays them all, as on a page where one scenario is opened after the other. */
-function inWorker(address: string): Player {
-  kept ??= createPlayer(() => new Worker(address, { type: 'module' }));
-  return kept;
+let sharedPlayer: Player | null = null;
+/** One worker runs all scenarios, as in a page that opens one scenario after another. */
+function getWorkerPlayer(address: string): Player {
+  sharedPlayer ??= createPlayer(() => new Worker(address, { type: 'module' }));
+  return sharedPlayer;
 }
 
 Object.assign(globalThis, { traceHash });

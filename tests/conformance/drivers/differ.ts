@@ -1,8 +1,12 @@
+/** Comparisons of expected and actual values, shared by the conformance drivers. */
+
 import { canonicalJson } from '../../../src/kernel/json';
 import type { CaseFailure } from './types';
 
-/** Compares by canonical JSON, so the order of fields does not matter; null = equal. */
-export function differExactly(
+/**
+ * Compares by canonical JSON, so field order does not matter. Returns null if the values are equal.
+ */
+export function compareExactly(
   message: string,
   expected: unknown,
   actual: unknown,
@@ -10,22 +14,26 @@ export function differExactly(
   return canonicalJson(expected) === canonicalJson(actual) ? null : { message, expected, actual };
 }
 
-/** The same, but a field that is empty is as good as one that is absent: Go writes either. */
-export function differ(message: string, expected: unknown, actual: unknown): CaseFailure | null {
-  return differExactly(message, without(expected, isEmpty), without(actual, isEmpty));
+/** Like `compareExactly`, but treats an empty field as absent, because Go may write either. */
+export function compareLoosely(
+  message: string,
+  expected: unknown,
+  actual: unknown,
+): CaseFailure | null {
+  return compareExactly(message, omitFields(expected, isEmpty), omitFields(actual, isEmpty));
 }
 
 const isEmpty = (value: unknown) =>
   value === '' || value === undefined || (Array.isArray(value) && value.length === 0);
 
-/** What protobuf would send of it: there zero and false are absent too. */
-export function asSent(value: unknown): unknown {
-  return without(value, (field) => !field || isEmpty(field));
+/** Omits the fields that protobuf would not send: empty values, zero and false. */
+export function omitZeroValues(value: unknown): unknown {
+  return omitFields(value, (field) => !field || isEmpty(field));
 }
 
-function without(value: unknown, isAbsent: (field: unknown) => boolean): unknown {
-  if (Array.isArray(value)) return value.map((one) => without(one, isAbsent));
+function omitFields(value: unknown, isAbsent: (field: unknown) => boolean): unknown {
+  if (Array.isArray(value)) return value.map((item) => omitFields(item, isAbsent));
   if (typeof value !== 'object' || value === null) return value;
   const fields = Object.entries(value).filter(([, field]) => !isAbsent(field));
-  return Object.fromEntries(fields.map(([name, field]) => [name, without(field, isAbsent)]));
+  return Object.fromEntries(fields.map(([name, field]) => [name, omitFields(field, isAbsent)]));
 }

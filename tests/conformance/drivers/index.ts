@@ -10,8 +10,11 @@ import type { Driver } from './types';
 
 const raft = raftDriver();
 
-/** How an area's files are played; the area is the name of the vectors' folder. Files of one area may differ in format. */
-const AREAS: Readonly<Record<string, (file: unknown) => Driver | undefined>> = {
+/**
+ * Driver factories by area (the name of the vectors' folder). Files in one area may differ in
+ * format.
+ */
+const DRIVERS_BY_AREA: Readonly<Record<string, (file: unknown) => Driver | undefined>> = {
   apiserver: apiserverDriver,
   consistency: consistencyDriver,
   controllers: controllersDriver,
@@ -21,13 +24,13 @@ const AREAS: Readonly<Record<string, (file: unknown) => Driver | undefined>> = {
   scheduler: () => schedulerDriver,
 };
 
-/** The driver for one file of an area; undefined = there is none yet. */
-export function driverFor(
+/** Returns the driver for one file of an area, or undefined if there is none. */
+export function findDriver(
   area: string,
   file: unknown,
   by?: 'kubectl' | 'console',
 ): Driver | undefined {
-  // Recordings are known by their form, whatever their folder is called.
+  // Recorded kubectl sessions are recognized by their shape, whatever their folder is called.
   if (isRecording(file)) return kubectlDriver(file, by);
-  return Object.hasOwn(AREAS, area) ? AREAS[area]?.(file) : undefined;
+  return Object.hasOwn(DRIVERS_BY_AREA, area) ? DRIVERS_BY_AREA[area]?.(file) : undefined;
 }

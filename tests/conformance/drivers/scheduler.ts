@@ -1,42 +1,44 @@
+/** Conformance driver for the scheduler's plugins, preemption and scheduling cycle. */
+
 import {
-  feasibleNodesToFind,
-  filterFor,
+  createNodeFilter,
   findFeasibleNodes,
-  gateOf,
+  numFeasibleNodesToFind,
   runPostFilter,
+  runPreEnqueuePlugins,
   scoreNodes,
 } from '../../../src/components/scheduler/sim/algorithm';
-import { textOf } from '../../../src/components/scheduler/sim/fitError';
+import { joinMessageParts } from '../../../src/components/scheduler/sim/fitError';
 import type { PluginFactory } from '../../../src/components/scheduler/sim/framework';
 import {
-  NO_NODES,
+  createSnapshot,
+  EMPTY_NODE_CACHE,
   placePod,
   putNode,
-  snapshotOf,
 } from '../../../src/components/scheduler/sim/nodeCache';
 import { REGISTRY } from '../../../src/components/scheduler/sim/plugins';
 import {
   defaultPreemption,
   findCandidates,
-  leastHarmful,
-  whyNotEligible,
+  getIneligibilityReason,
+  pickOneNodeForPreemption,
 } from '../../../src/components/scheduler/sim/plugins/defaultPreemption';
-import { type Enabled, profileOf } from '../../../src/components/scheduler/sim/profile';
+import { buildProfile, type EnabledPlugin } from '../../../src/components/scheduler/sim/profile';
 import type {
-  Attempt,
-  Candidate,
   NodeInfo,
   NodeRefusal,
+  PreemptionCandidate,
+  SchedulingAttempt,
   Snapshot,
 } from '../../../src/components/scheduler/types';
 import { SortedMap } from '../../../src/kernel/sortedMap';
-import { keyOf } from '../../../src/kube/api';
+import { getObjectKey } from '../../../src/kube/api';
 import type { Release } from '../../../src/kube/release';
 import type { KubeObject, LabelSelector, Node, Pod } from '../../../src/kube/types';
-import { differ } from './differ';
+import { compareLoosely } from './differ';
 import type { CaseFailure, Driver } from './types';
 
-/** The release whose wording the vectors have. */
+/** The Kubernetes release whose messages the vectors contain. */
 const RELEASE: Release = {
   minor: 34,
   patch: 1,
@@ -45,7 +47,7 @@ const RELEASE: Release = {
 
 type Status = { readonly code: string; readonly reasons: readonly string[] } | null;
 
-interface Case {
+interface SchedulerCase {
   readonly kind?: 'filter' | 'score' | 'preEnqueue' | 'preemption' | 'eligibility' | 'cycle';
   readonly plugin: string;
   readonly args?: unknown;
@@ -64,34 +66,37 @@ interface Case {
   readonly expect: Readonly<Record<string, unknown>>;
 }
 
-/** Each vector is one call of the scheduler's own rules. */
+/** Runs each vector as one direct call into the scheduler's algorithm. */
 export const schedulerDriver: Driver = Object.assign(
   (testCase: Record<string, unknown>): CaseFailure | null => {
     // The files follow the README's format.
-    const given = withOwner(testCase as unknown as Case);
-    switch (given.kind) {
+    const vector = withOwner(testCase as unknown as SchedulerCase);
+    switch (vector.kind) {
       case 'filter':
-        return differ('filter', given.expect.filter, filtered(given));
+        return compareLoosely('filter', vector.expect.filter, runFilterCase(vector));
       case 'score':
-        return differ('scores', given.expect, scored(given));
+        return compareLoosely('scores', vector.expect, runScoreCase(vector));
       case 'preEnqueue': {
-        const gate = gateOf(profileOf(RELEASE), given.pod);
-        return differ('preEnqueue', given.expect.preEnqueue, statusOf(gate));
+        const gate = runPreEnqueuePlugins(buildProfile(RELEASE), vector.pod);
+        return compareLoosely('preEnqueue', vector.expect.preEnqueue, toStatus(gate));
       }
       case 'preemption':
-        return preempted(given);
+        return checkPreemptionCase(vector);
       case 'eligibility':
-        return eligible(given);
+        return checkEligibilityCase(vector);
       case 'cycle':
-        return cycled(given);
+        return checkCycleCase(vector);
       default: {
         const { nodes, percentageOfNodesToScore, expect } = testCase;
-        const found = feasibleNodesToFind(Number(nodes), Number(percentageOfNodesToScore));
-        return differ('nodes to find', expect, found);
+        const found = numFeasibleNodesToFind(Number(nodes), Number(percentageOfNodesToScore));
+        return compareLoosely('nodes to find', expect, found);
       }
     }
   },
-  { lacks: (testCase: Record<string, unknown>) => lackOf(testCase as unknown as Case) },
+  {
+    lacks: (testCase: Record<string, unknown>) =>
+      findMissingPlugin(testCase as unknown as SchedulerCase),
+  },
 );
 
 const factories = new Map(
@@ -100,8 +105,11 @@ const factories = new Map(
   ),
 );
 
-/** Plugins that do not exist yet and would have something to say; none of the others changes what these decide. */
-function lackOf({ kind, plugin, filters = [] }: Case): string {
+/**
+ * Returns the first plugin that the case names and that is not implemented, or ''. Other plugins do
+ * not affect the result.
+ */
+function findMissingPlugin({ kind, plugin, filters = [] }: SchedulerCase): string {
   if (kind === undefined || kind === 'cycle') return '';
   const missing = [plugin, ...filters].find((name) => !factories.has(name));
   return missing ?? '';
@@ -115,74 +123,77 @@ const OWNER = {
   controller: true,
 };
 
-/** A default selector is that of the pod's ReplicaSet. */
-function withOwner(given: Case): Case {
-  const { pod, defaultSelector } = given;
-  if (defaultSelector === undefined) return given;
-  return { ...given, pod: { ...pod, metadata: { ...pod.metadata, ownerReferences: [OWNER] } } };
+/** Gives the pod a ReplicaSet owner, which is where the scheduler gets a default selector from. */
+function withOwner(vector: SchedulerCase): SchedulerCase {
+  const { pod, defaultSelector } = vector;
+  if (defaultSelector === undefined) return vector;
+  return { ...vector, pod: { ...pod, metadata: { ...pod.metadata, ownerReferences: [OWNER] } } };
 }
 
-function cacheOf(objects: readonly KubeObject[]) {
+function createCache(objects: readonly KubeObject[]) {
   return {
-    objects: objects.reduce((all, one) => all.with(keyOf(one), one), SortedMap.of<KubeObject>()),
+    objects: objects.reduce(
+      (all, item) => all.with(getObjectKey(item), item),
+      SortedMap.of<KubeObject>(),
+    ),
   };
 }
 
-function snapshotIn({
+function buildSnapshot({
   nodes = [],
   pods = [],
   namespaces = [],
   pdbs = [],
   pod,
   defaultSelector,
-}: Case): Snapshot {
+}: SchedulerCase): Snapshot {
   const owner = {
     ...OWNER,
     metadata: { ...pod.metadata, name: OWNER.name },
     spec: { selector: defaultSelector },
   };
   const informers = {
-    namespaces: cacheOf(namespaces),
-    replicasets: cacheOf([owner]),
-    poddisruptionbudgets: cacheOf(pdbs),
+    namespaces: createCache(namespaces),
+    replicasets: createCache([owner]),
+    poddisruptionbudgets: createCache(pdbs),
   };
   const running = pods.filter(
     ({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed',
   );
   const cache = running.reduce(
     (all, pod) => placePod(all, pod, pod.spec.nodeName ?? ''),
-    nodes.reduce(putNode, NO_NODES),
+    nodes.reduce(putNode, EMPTY_NODE_CACHE),
   );
-  // Nodes stand in the order of the vector, whatever their zones.
+  // Keep the vector's node order, regardless of zones.
   return {
-    ...snapshotOf(cache, 0, [], informers),
+    ...createSnapshot(cache, 0, [], informers),
     order: nodes.map(({ metadata }) => metadata.name),
   };
 }
 
-/** The plugin alone. */
-function aloneIn({ plugin, args }: Case): readonly [Enabled] {
-  const create = factories.get(plugin) as PluginFactory<unknown>; // others are skipped
+/** Builds a profile with only the case's plugin. */
+function createSinglePluginProfile({ plugin, args }: SchedulerCase): readonly [EnabledPlugin] {
+  const create = factories.get(plugin) as PluginFactory<unknown>; // Cases for unknown plugins are skipped.
   return [{ plugin: create(RELEASE, args), weight: 1 }];
 }
 
-function statusOf(refusal: Pick<NodeRefusal, 'code' | 'reasons'> | null): Status {
+function toStatus(refusal: Pick<NodeRefusal, 'code' | 'reasons'> | null): Status {
   return refusal === null ? null : { code: refusal.code, reasons: refusal.reasons };
 }
 
-function filtered(given: Case): Readonly<Record<string, Status>> {
-  const { pod } = given;
-  const snapshot = snapshotIn(given);
+function runFilterCase(vector: SchedulerCase): Readonly<Record<string, Status>> {
+  const { pod } = vector;
+  const snapshot = buildSnapshot(vector);
   const { order, nodes } = snapshot;
-  const { refused } = findFeasibleNodes(aloneIn(given), pod, snapshot);
-  const filter = filterFor(aloneIn(given), pod, snapshot);
-  const verdict = (name: string) => refused ?? filter(nodes.get(name) as NodeInfo); // listed
-  return Object.fromEntries(order.map((name) => [name, statusOf(verdict(name))] as const));
+  const { refused } = findFeasibleNodes(createSinglePluginProfile(vector), pod, snapshot);
+  const filter = createNodeFilter(createSinglePluginProfile(vector), pod, snapshot);
+  const verdict = (name: string) => refused ?? filter(nodes.get(name) as NodeInfo); // Every name in `order` is in `nodes`.
+  return Object.fromEntries(order.map((name) => [name, toStatus(verdict(name))] as const));
 }
 
-/** Why a node is out, be it that nobody needed to ask it. */
-function refusalOf(
-  found: Pick<Attempt, 'refused' | 'refusals' | 'narrowedBy' | 'feasible'>,
+/** Returns why a node is infeasible, even if PreFilter excluded it before any Filter ran. */
+function findRefusal(
+  found: Pick<SchedulingAttempt, 'refused' | 'refusals' | 'narrowedBy' | 'feasible'>,
   node: string,
 ): Omit<NodeRefusal, 'node' | 'operands'> | null {
   if (found.feasible.includes(node)) return null;
@@ -190,7 +201,7 @@ function refusalOf(
   const reasons = [`node(s) didn't satisfy plugin(s) [${plugin}]`];
   return (
     found.refused ??
-    found.refusals.find((one) => one.node === node) ?? {
+    found.refusals.find((item) => item.node === node) ?? {
       plugin,
       code: 'UnschedulableAndUnresolvable',
       reasons,
@@ -198,23 +209,23 @@ function refusalOf(
   );
 }
 
-function scored(given: Case): object {
-  const snapshot = snapshotIn(given);
-  const feasible = snapshot.order.filter((node) => !given.infeasibleNodes?.includes(node));
+function runScoreCase(vector: SchedulerCase): object {
+  const snapshot = buildSnapshot(vector);
+  const feasible = snapshot.order.filter((node) => !vector.infeasibleNodes?.includes(node));
   const { scores } = scoreNodes(
-    aloneIn(given),
-    given.pod,
+    createSinglePluginProfile(vector),
+    vector.pod,
     { feasible },
-    { snapshot, isWatched: true },
+    { snapshot, isDetailed: true },
   );
   if (scores.every(({ plugins }) => plugins.length === 0)) return { skip: true };
   return { scores: Object.fromEntries(scores.map(({ node, total }) => [node, total])) };
 }
 
-function failureIn(given: Case) {
-  const { pod, filters = [], nodeStatuses = {} } = given;
-  const snapshot = snapshotIn(given);
-  const profile = profileOf(RELEASE).filter(({ plugin }) => filters.includes(plugin.name));
+function buildPostFilterInput(vector: SchedulerCase) {
+  const { pod, filters = [], nodeStatuses = {} } = vector;
+  const snapshot = buildSnapshot(vector);
+  const profile = buildProfile(RELEASE).filter(({ plugin }) => filters.includes(plugin.name));
   const refusals = snapshot.order.map((node) => ({
     node,
     plugin: '',
@@ -227,30 +238,30 @@ function failureIn(given: Case) {
     snapshot,
     refusals,
     isBeforeFilter: false,
-    filter: filterFor(profile, pod, snapshot),
+    filter: createNodeFilter(profile, pod, snapshot),
   };
 }
 
-function differInCandidates(expected: unknown, candidates: readonly Candidate[] = []) {
+function compareCandidates(expected: unknown, candidates: readonly PreemptionCandidate[] = []) {
   const sorted = (all: readonly { node: string; victims: readonly string[] }[]) =>
     all
-      .map((one) => ({ ...one, victims: one.victims.toSorted() }))
+      .map((item) => ({ ...item, victims: item.victims.toSorted() }))
       .sort((a, b) => (a.node < b.node ? -1 : 1));
   const found = candidates.map(({ node, victims, violations }) => ({
     node,
     victims: victims.map(({ metadata }) => metadata.name),
     numPDBViolations: violations,
   }));
-  return differ('candidates', sorted(expected as never), sorted(found));
+  return compareLoosely('candidates', sorted(expected as never), sorted(found));
 }
 
-function preempted(given: Case): CaseFailure | null {
-  const failure = failureIn(given);
-  const { candidates } = findCandidates(failure, given.args as never);
-  const best = leastHarmful(candidates);
-  const { expect } = given;
+function checkPreemptionCase(vector: SchedulerCase): CaseFailure | null {
+  const failure = buildPostFilterInput(vector);
+  const { candidates } = findCandidates(failure, vector.args as never);
+  const best = pickOneNodeForPreemption(candidates);
+  const { expect } = vector;
   if (expect.candidates !== undefined) {
-    const failed = differInCandidates(expect.candidates, candidates);
+    const failed = compareCandidates(expect.candidates, candidates);
     if (failed !== null) return failed;
   }
   if (
@@ -259,37 +270,40 @@ function preempted(given: Case): CaseFailure | null {
   )
     return { message: 'best node', expected: expect.bestNodeAnyOf, actual: best?.node };
   if (expect.message !== undefined) {
-    const said = defaultPreemption(RELEASE, given.args as never).postFilter?.(failure);
-    const failed = differ(
+    const result = defaultPreemption(RELEASE, vector.args as never).postFilter?.(failure);
+    const failed = compareLoosely(
       'message',
       expect.message,
-      said && 'reason' in said && textOf(said.reason),
+      result && 'reason' in result && joinMessageParts(result.reason),
     );
     if (failed !== null) return failed;
   }
   if (expect.nominatedNode !== undefined)
-    return differ('nominated node', expect.nominatedNode, best?.node ?? null);
+    return compareLoosely('nominated node', expect.nominatedNode, best?.node ?? null);
   return null;
 }
 
-function eligible(given: Case): CaseFailure | null {
-  const { nominatedNodeStatus: code, pod, expect } = given;
+function checkEligibilityCase(vector: SchedulerCase): CaseFailure | null {
+  const { nominatedNodeStatus: code, pod, expect } = vector;
   const node = pod.status?.nominatedNodeName ?? '';
   const refusals =
     code === undefined ? [] : [{ node, plugin: '', code, reasons: [], operands: [] }];
-  const cache = (given.pods ?? []).reduce(
-    (all, one) => placePod(all, one, one.spec.nodeName ?? ''),
-    NO_NODES,
+  const cache = (vector.pods ?? []).reduce(
+    (all, item) => placePod(all, item, item.spec.nodeName ?? ''),
+    EMPTY_NODE_CACHE,
   );
-  const failure = { ...failureIn(given), snapshot: snapshotOf(cache, 0), refusals };
-  return differ('eligible', expect.eligible, whyNotEligible(failure) === null);
+  const failure = { ...buildPostFilterInput(vector), snapshot: createSnapshot(cache, 0), refusals };
+  return compareLoosely('eligible', expect.eligible, getIneligibilityReason(failure) === null);
 }
 
-/** A whole cycle of the default profile. What an older release has recorded counts where it says something. */
-function cycled(given: Case): CaseFailure | null {
-  const { pod, expect, recorded } = given;
-  const profile = profileOf(RELEASE);
-  const snapshot = snapshotIn(given);
+/**
+ * Checks a whole cycle of the default profile. For a recording of an older release, only the
+ * recorded keys are compared.
+ */
+function checkCycleCase(vector: SchedulerCase): CaseFailure | null {
+  const { pod, expect, recorded } = vector;
+  const profile = buildProfile(RELEASE);
+  const snapshot = buildSnapshot(vector);
   const found = findFeasibleNodes(profile, pod, snapshot);
   const isFound = found.feasible.length > 0;
   const several = found.feasible.length > 1 ? found.feasible : [];
@@ -297,7 +311,7 @@ function cycled(given: Case): CaseFailure | null {
     profile,
     pod,
     { feasible: several },
-    { snapshot, isWatched: true },
+    { snapshot, isDetailed: true },
   );
   const { wording, preemption } = isFound
     ? { wording: undefined, preemption: null }
@@ -309,12 +323,12 @@ function cycled(given: Case): CaseFailure | null {
   const actual: Readonly<Record<string, unknown>> = {
     filter: Object.fromEntries(
       snapshot.order.map((node) => {
-        const refusal = refusalOf(found, node);
-        return [node, refusal === null ? null : { plugin: refusal.plugin, ...statusOf(refusal) }];
+        const refusal = findRefusal(found, node);
+        return [node, refusal === null ? null : { plugin: refusal.plugin, ...toStatus(refusal) }];
       }),
     ),
     feasible: snapshot.order.filter((node) => found.feasible.includes(node)),
-    message: wording && textOf(wording),
+    message: wording && joinMessageParts(wording),
     pluginScores: perPlugin,
     totals: Object.fromEntries(scores.map(({ node, total }) => [node, total])),
     selectedAnyOf: scores.length > 0 ? inOrder(tied) : found.feasible,
@@ -329,7 +343,7 @@ function cycled(given: Case): CaseFailure | null {
         nominatedAnyOf: string[];
         candidates: unknown;
       };
-      const failed = differInCandidates(candidates, preemption?.candidates);
+      const failed = compareCandidates(candidates, preemption?.candidates);
       if (failed !== null) return failed;
       if (!nominatedAnyOf.includes(preemption?.node ?? ''))
         return { message: field, expected: nominatedAnyOf, actual: preemption?.node };
@@ -337,16 +351,16 @@ function cycled(given: Case): CaseFailure | null {
     }
     const own = actual[field];
     const isPartial = isOlder && (field === 'filter' || field === 'pluginScores');
-    const failed = differ(
+    const failed = compareLoosely(
       field,
       expected,
-      isPartial ? listedIn(expected as object, own as object) : own,
+      isPartial ? pickExpectedKeys(expected as object, own as object) : own,
     );
     if (failed !== null) return failed;
   }
   return null;
 }
 
-function listedIn(expected: object, own: object): object {
+function pickExpectedKeys(expected: object, own: object): object {
   return Object.fromEntries(Object.entries(own).filter(([key]) => key in expected));
 }

@@ -1,18 +1,25 @@
-/** What a driver says of one case; `null` = it passed. */
+/** The interface that every conformance driver implements. */
+
+/** A driver's report of a failed case. Drivers return `null` for a pass. */
 export interface CaseFailure {
   readonly expected: unknown;
   readonly actual: unknown;
   readonly message: string;
 }
 
-/** Plays one case of a vector file. Throws only for a case that does not follow its README. */
+/**
+ * Runs one case of a vector file. Throws only if the case does not follow the format in its README.
+ */
 export interface Driver {
   (
     testCase: Record<string, unknown>,
     file: Record<string, unknown>,
   ): CaseFailure | null | Promise<CaseFailure | null>;
-  /** What a case is about that is not modelled yet, by its name; '' = nothing. Such a case is skipped. */
+  /**
+   * Names the unmodeled feature that the case needs, or returns '' if there is none. A case that
+   * needs one is skipped.
+   */
   lacks?(testCase: Record<string, unknown>): string;
-  /** Behind the last case of a file: frees what its cases have shared. */
+  /** Called after the last case of a file, to release what its cases shared. */
   close?(): Promise<void>;
 }

@@ -1,18 +1,24 @@
 import { describe, expect, test } from 'vitest';
 import type { LaneView } from '../../../src/components/laboratory/laneView';
-import { layoutClients, sharedSpan } from '../../../src/components/laboratory/page/clientsLayout';
-import { arrange, GAP } from '../../../src/components/laboratory/page/LaboratoryPanel';
-import { layoutNote, noteTexts } from '../../../src/components/laboratory/page/noteLayout';
-import { layoutPlane, missingWords } from '../../../src/components/laboratory/page/planeLayout';
+import {
+  getSharedSpan,
+  layoutClients,
+} from '../../../src/components/laboratory/page/clientsLayout';
+import { arrangeLanes, LANE_GAP } from '../../../src/components/laboratory/page/LaboratoryPanel';
+import { capIndexTexts, layoutCapIndex } from '../../../src/components/laboratory/page/noteLayout';
+import {
+  getMissingPointMessages,
+  layoutPlane,
+} from '../../../src/components/laboratory/page/planeLayout';
 import { layoutStrip } from '../../../src/components/laboratory/page/stripLayout';
-import { texts } from '../../../src/components/laboratory/page/texts';
-import { timeTicks } from '../../../src/ui/axis';
-import { ALWAYS, CALM, ETCD, NETWORK } from './worlds';
+import { labTexts } from '../../../src/components/laboratory/page/texts';
+import { getTimeTicks } from '../../../src/ui/axis';
+import { AVAILABLE_LANE, ETCD_LANE, HEALTHY_LANE, NETWORK } from './worlds';
 
-const clients = (lane: typeof ETCD, width = 392) =>
-  layoutClients({ lane, span: lane.recent, width, selection: null, texts: texts.en });
+const clients = (lane: typeof ETCD_LANE, width = 392) =>
+  layoutClients({ lane, span: lane.recent, width, selection: null, texts: labTexts.en });
 
-describe('who stands where', () => {
+describe('the panel arrangement', () => {
   test.each([
     [1128, 2, 'beside', 2, 392],
     [712, 2, 'below', 2, 341],
@@ -21,28 +27,35 @@ describe('who stands where', () => {
     [1128, 4, 'beside', 2, 392],
     [712, 1, 'beside', 1, 398],
   ] as const)('%i px with %i lanes', (width, lanes, plane, columns, laneWidth) => {
-    const found = arrange(width, lanes, 1);
+    const found = arrangeLanes(width, lanes, 1);
     expect(found).toMatchObject({ plane, columns });
     expect(found.laneWidth).toBe(laneWidth);
   });
 
-  test('never needs more than there is', () => {
+  test('never exceeds the available width', () => {
     for (const scale of [1, 1.5])
       for (const lanes of [1, 2, 3, 4])
         for (let width = 330; width < 2000; width += 37) {
-          const found = arrange(width, lanes, scale);
-          const row = found.columns * found.laneWidth + (found.columns - 1) * GAP * scale;
-          const beside = found.plane === 'beside' ? found.planeWidth + GAP * scale : 0;
+          const found = arrangeLanes(width, lanes, scale);
+          const row = found.columns * found.laneWidth + (found.columns - 1) * LANE_GAP * scale;
+          const beside = found.plane === 'beside' ? found.planeWidth + LANE_GAP * scale : 0;
           expect(row + beside).toBeLessThanOrEqual(width + 0.001);
         }
   });
 });
 
 describe('the node strip', () => {
-  const strip = (lane = ETCD, width = 392) =>
-    layoutStrip({ lane, network: NETWORK, width, selection: null, register: 'x', texts: texts.en });
+  const strip = (lane = ETCD_LANE, width = 392) =>
+    layoutStrip({
+      lane,
+      network: NETWORK,
+      width,
+      selection: null,
+      register: 'x',
+      texts: labTexts.en,
+    });
 
-  test('parts the sides by a gap and ends what is sent at both of its edges', () => {
+  test('separates the sides by a gap, with a cross for dropped messages at both edges', () => {
     const { grounds, cuts, crosses } = strip();
     const [a, b] = grounds;
     expect(grounds.map(({ letter }) => letter)).toEqual(['A', 'B']);
@@ -51,31 +64,31 @@ describe('the node strip', () => {
     expect(crosses.map(({ x }) => x < (cuts[0]?.x ?? 0))).toEqual([true, false]);
   });
 
-  const said = (lane: LaneView) =>
+  const getSideLabels = (lane: LaneView) =>
     strip(lane).grounds.map(({ words }) => words.join(' ').replaceAll('\u00a0', ' '));
 
-  test('says of a side only what its nodes show', () => {
-    expect(said(ETCD)).toEqual(['leader, majority', 'no leader']);
-    expect(said(ALWAYS)).toEqual(['3 up, 1 needed', '2 up, 1 needed']);
+  test('labels a side only with what its nodes show', () => {
+    expect(getSideLabels(ETCD_LANE)).toEqual(['leader, majority', 'no leader']);
+    expect(getSideLabels(AVAILABLE_LANE)).toEqual(['3 up, 1 needed', '2 up, 1 needed']);
     const alone = {
-      ...ETCD,
-      nodes: ETCD.nodes.map((n, i) => ({ ...n, side: i === 0 ? 'A' : 'B' })),
+      ...ETCD_LANE,
+      nodes: ETCD_LANE.nodes.map((n, i) => ({ ...n, side: i === 0 ? 'A' : 'B' })),
     };
-    expect(said(alone)).toEqual(['leader, no majority', 'majority, no leader']);
+    expect(getSideLabels(alone)).toEqual(['leader, no majority', 'majority, no leader']);
   });
 
   test('names each node with its side, state and value', () => {
     const { nodes } = strip();
     expect(nodes[0]?.label).toBe('node n1, side A, leader, term 2, x=549');
     expect(nodes[3]).toMatchObject({ look: 'asks', isBehind: true, value: 'x=249' });
-    const calm = strip(CALM).nodes;
+    const calm = strip(HEALTHY_LANE).nodes;
     expect(calm.map(({ look }) => look)).toEqual(['leads', 'plain', 'plain', 'paused', 'stopped']);
     expect(calm[4]?.label).toBe('node n5, stopped, term 1, never written');
   });
 
   test('keeps nodes, crosses and edges apart at every width', () => {
     for (const width of [300, 341, 392, 560]) {
-      const { nodes, crosses } = strip(ETCD, width);
+      const { nodes, crosses } = strip(ETCD_LANE, width);
       nodes.forEach((node, i) => {
         expect(node.x - node.r).toBeGreaterThanOrEqual(0);
         expect(node.x + node.r).toBeLessThanOrEqual(width);
@@ -89,28 +102,34 @@ describe('the node strip', () => {
 
 describe('the clients', () => {
   test('share one axis, whatever each lane has seen', () => {
-    const later = { ...ALWAYS, recent: { ...ALWAYS.recent, to: ALWAYS.recent.to + 500 } };
-    expect(sharedSpan([ETCD, later])).toEqual({ from: ETCD.recent.from, to: later.recent.to });
-    expect(sharedSpan([])).toBeNull();
+    const later = {
+      ...AVAILABLE_LANE,
+      recent: { ...AVAILABLE_LANE.recent, to: AVAILABLE_LANE.recent.to + 500 },
+    };
+    expect(getSharedSpan([ETCD_LANE, later])).toEqual({
+      from: ETCD_LANE.recent.from,
+      to: later.recent.to,
+    });
+    expect(getSharedSpan([])).toBeNull();
   });
 
-  test('are drawn true to scale, but never thinner than can be seen', () => {
-    const { bars } = clients(CALM, 560);
-    const scale = (560 - 32) / (CALM.recent.to - CALM.recent.from);
+  test('are drawn to scale, but never too thin to see', () => {
+    const { bars } = clients(HEALTHY_LANE, 560);
+    const scale = (560 - 32) / (HEALTHY_LANE.recent.to - HEALTHY_LANE.recent.from);
     const write = bars.find(({ look }) => look === 'write');
     expect(write?.width).toBeCloseTo(40_000 * scale);
-    for (const { width } of clients(ALWAYS).bars) expect(width).toBeGreaterThanOrEqual(5);
+    for (const { width } of clients(AVAILABLE_LANE).bars) expect(width).toBeGreaterThanOrEqual(5);
   });
 
-  test('stand in rows by side with an edge between the sides', () => {
-    const { rows, edges, height } = clients(ETCD);
+  test('are in rows by side, with a line between the sides', () => {
+    const { rows, edges, height } = clients(ETCD_LANE);
     expect(rows.map(({ y }) => y)).toEqual([22, 55, 88, 150, 183]);
     expect(edges).toHaveLength(1);
     expect(height).toBe(218);
   });
 
-  test('whose call nobody answered are drawn on to the right edge', () => {
-    const { bars, width, origin } = clients(ETCD);
+  test('with an unanswered call are drawn to the right edge', () => {
+    const { bars, width, origin } = clients(ETCD_LANE);
     const open = bars.filter(({ tail }) => tail !== null);
     expect(open).toHaveLength(2);
     for (const { tail } of open)
@@ -118,15 +137,15 @@ describe('the clients', () => {
     expect(open[0]?.words.text).toBe('w 419, called 16.620\u00a0s, no answer');
   });
 
-  test('that gave up are drawn as unanswered, and on and on thinly once they have called again', () => {
-    const [first, ...others] = ETCD.recent.clients;
+  test('that timed out are drawn as unanswered, and continue as a thin line after their next call', () => {
+    const [first, ...others] = ETCD_LANE.recent.clients;
     if (first === undefined) throw new Error('the fixture has clients');
     const [gaveUp, ...later] = first.operations;
     if (gaveUp === undefined) throw new Error('the client has operations');
     const operations = [{ ...gaveUp, outcome: 'info' as const }, ...later];
     const lane = {
-      ...ETCD,
-      recent: { ...ETCD.recent, clients: [{ ...first, operations }, ...others] },
+      ...ETCD_LANE,
+      recent: { ...ETCD_LANE.recent, clients: [{ ...first, operations }, ...others] },
     };
     const [bar, next] = clients(lane).bars;
     expect(bar?.tail?.faint).toBeGreaterThan(0);
@@ -134,23 +153,23 @@ describe('the clients', () => {
     expect(bar?.label).toContain('timed out, effect unknown');
   });
 
-  test('box the pair that proves it, and measure the time between them', () => {
-    const { proof, bars } = clients(ALWAYS);
+  test('box the pair of operations that proves a violation, and show the time between them', () => {
+    const { proof, bars } = clients(AVAILABLE_LANE);
     const read = bars.find(({ operation }) => operation === 'c4#1');
     expect(proof?.boxes).toHaveLength(2);
     expect(proof?.gap).toBe('19\u00a0ms');
     expect(proof?.to).toBe(read?.x);
-    expect(clients(ETCD).proof).toBeNull();
+    expect(clients(ETCD_LANE).proof).toBeNull();
   });
 
-  test('leave words out rather than lay them over the next bar, but never the sign of a stale read', () => {
+  test('omit labels that would cover the next bar, but never the sign of a stale read', () => {
     for (const width of [150, 300, 341, 392]) {
-      const { bars } = clients(ALWAYS, width);
+      const { bars } = clients(AVAILABLE_LANE, width);
       for (const bar of bars) {
         const next = bars.find(({ y, x }) => y === bar.y && x > bar.x);
         if (next !== undefined && bar.words.anchor === 'start')
           expect(bar.words.x + bar.words.text.length * 6.5).toBeLessThan(next.x);
-        // The read of the proof is boxed instead.
+        // The read that proves the violation is boxed instead.
         if (bar.look === 'suspect' && bar.operation !== 'c4#1')
           expect(bar.words.text).toContain('?');
         if (bar.operation === 'c1#1') expect(bar.words.text).toBe('w 435');
@@ -158,8 +177,8 @@ describe('the clients', () => {
     }
   });
 
-  test('have ids that no two bars share, and say what happened', () => {
-    const bars = [...clients(ETCD).bars, ...clients(ALWAYS).bars];
+  test('have unique bar ids, and labels that say what happened', () => {
+    const bars = [...clients(ETCD_LANE).bars, ...clients(AVAILABLE_LANE).bars];
     expect(new Set(bars.map(({ id }) => id)).size).toBe(bars.length);
     expect(
       bars.find(({ operation, look }) => operation === 'c4#1' && look === 'suspect')?.label,
@@ -167,13 +186,13 @@ describe('the clients', () => {
   });
 });
 
-test('ticks are round, a word apart, and the first has the unit', () => {
+test('ticks are round numbers, one label width apart, and the first has the unit', () => {
   for (const [from, to] of [
     [17_092_000, 17_540_000],
     [0, 8_000],
     [9_999_000, 45_000_000],
   ] as const) {
-    const ticks = timeTicks(from, to, (72 * (to - from)) / 366);
+    const ticks = getTimeTicks(from, to, (72 * (to - from)) / 366);
     expect(ticks.length).toBeGreaterThan(0);
     expect(ticks[0]?.text).toMatch(/s$/);
     ticks.slice(1).forEach(({ at, text }, i) => {
@@ -183,8 +202,11 @@ test('ticks are round, a word apart, and the first has the unit', () => {
   }
 });
 
-describe('the plane', () => {
-  const plane = (view: 'pacelc' | 'partition' | 'healthy', lanes = [ETCD, ALWAYS, CALM]) =>
+describe('the PACELC plane', () => {
+  const plane = (
+    view: 'pacelc' | 'partition' | 'healthy',
+    lanes = [ETCD_LANE, AVAILABLE_LANE, HEALTHY_LANE],
+  ) =>
     layoutPlane({
       lanes,
       view,
@@ -192,22 +214,22 @@ describe('the plane', () => {
       height: 322,
       selection: null,
       lang: 'en',
-      texts: texts.en.plane,
+      texts: labTexts.en.plane,
     });
 
-  test('shows measured points only and lists the others in words', () => {
+  test('shows only measured points and lists the others as text', () => {
     expect(plane('pacelc').points.map(({ id }) => id)).toEqual(['lab/etcd', 'lab/always']);
-    expect(missingWords([ETCD, CALM], 'pacelc', 'en', texts.en.plane)).toEqual([
-      'MongoDB-like, w 1, reads at any member: no cut yet',
-    ]);
+    expect(
+      getMissingPointMessages([ETCD_LANE, HEALTHY_LANE], 'pacelc', 'en', labTexts.en.plane),
+    ).toEqual(['MongoDB-like, w 1, reads at any member: no cut yet']);
   });
 
   test('gives each store a shape of its own, also when another one is missing', () => {
-    const { points } = plane('pacelc', [CALM, ETCD, ALWAYS]);
+    const { points } = plane('pacelc', [HEALTHY_LANE, ETCD_LANE, AVAILABLE_LANE]);
     expect(points.map(({ shape }) => shape)).toEqual(['square', 'diamond']);
   });
 
-  test('stands true: latency in decades, answers upwards', () => {
+  test('plots latency on a log scale, and the answered share upward', () => {
     const { points, plot } = plane('pacelc');
     const [etcd, always] = points;
     const height = plot.bottom - plot.top;
@@ -219,17 +241,20 @@ describe('the plane', () => {
     expect(etcd?.trail).toHaveLength(5);
   });
 
-  test('a store slower than the axis stretches it instead of leaving', () => {
-    const slow = { ...ETCD, point: { ...ETCD.point, latency: 9_000_000 } };
+  test('extends its axis for a store that is slower than the axis', () => {
+    const slow = { ...ETCD_LANE, point: { ...ETCD_LANE.point, latency: 9_000_000 } };
     const { points, plot, xTicks } = plane('pacelc', [slow]);
     expect(points[0]?.x).toBeLessThanOrEqual(plot.right);
     expect(xTicks.at(-1)?.text).toBe('10\u202f000\u00a0ms');
   });
 
-  test('names lie over no point and over no other name, and stay on the plane', () => {
-    const third = { ...CALM, point: { latency: 900, answered: 0.7, stale: 0.1, trail: [] } };
+  test('keeps names clear of points and other names, and inside the plane', () => {
+    const third = {
+      ...HEALTHY_LANE,
+      point: { latency: 900, answered: 0.7, stale: 0.1, trail: [] },
+    };
     for (const view of ['pacelc', 'partition', 'healthy'] as const) {
-      const { points, width } = plane(view, [ETCD, ALWAYS, third]);
+      const { points, width } = plane(view, [ETCD_LANE, AVAILABLE_LANE, third]);
       expect(points).toHaveLength(3);
       const boxes = points.map(({ title }) => {
         const wide = Math.max(...title.lines.map((line) => line.length)) * 5.6;
@@ -254,9 +279,9 @@ describe('the plane', () => {
   });
 });
 
-test('every corner of the note stands inside its paper and apart from the others', () => {
+test('every circle of the CAP index is inside the drawing and clear of the others', () => {
   for (const isNarrow of [true, false]) {
-    const { places, width, height } = layoutNote(isNarrow, noteTexts.en);
+    const { places, width, height } = layoutCapIndex(isNarrow, capIndexTexts.en);
     places.forEach((a, i) => {
       expect(a.x - a.r).toBeGreaterThanOrEqual(0);
       expect(a.x + a.r).toBeLessThanOrEqual(width);

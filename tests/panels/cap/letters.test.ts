@@ -2,16 +2,16 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { LabLetters } from '../../../src/components/laboratory/laneView';
 import {
-  type Chip,
-  lettersOf,
-  printShare,
+  formatPercent,
+  getLetterRows,
+  type LetterChip,
 } from '../../../src/components/laboratory/page/sentences';
-import { texts } from '../../../src/components/laboratory/page/texts';
-import { ALWAYS, ETCD } from './worlds';
+import { labTexts } from '../../../src/components/laboratory/page/texts';
+import { AVAILABLE_LANE, ETCD_LANE } from './worlds';
 
-const en = texts.en.letters;
-const chipOf = (letters: LabLetters, row: 'P' | 'E', letter: Chip['letter']) =>
-  lettersOf(letters, en)
+const en = labTexts.en.letters;
+const findChip = (letters: LabLetters, row: 'P' | 'E', letter: LetterChip['letter']) =>
+  getLetterRows(letters, en)
     .find((found) => found.letter === row)
     ?.chips.find((found) => found.letter === letter);
 
@@ -34,7 +34,7 @@ const anyLetters: fc.Arbitrary<LabLetters> = fc.record({
       available: fc.boolean(),
       sides: fc
         .array(side, { maxLength: 3 })
-        .map((sides) => sides.map((one, i) => ({ ...one, side: 'ABC'.charAt(i) }))),
+        .map((sides) => sides.map((counts, i) => ({ ...counts, side: 'ABC'.charAt(i) }))),
     }),
   ),
   healthy: fc.option(
@@ -48,14 +48,14 @@ const anyLetters: fc.Arbitrary<LabLetters> = fc.record({
 });
 
 describe('a letter chip never contradicts its numbers:', () => {
-  test('consistent is said of no window with a violation, and not of an undecided one', () => {
+  test('C is not claimed for a window with a violation or without a verdict', () => {
     fc.assert(
       fc.property(anyLetters, (letters) => {
         for (const [row, part] of [
           ['P', letters.partition],
           ['E', letters.healthy],
         ] as const) {
-          const chip = chipOf(letters, row, 'C');
+          const chip = findChip(letters, row, 'C');
           if (part === null) expect(chip).toBeUndefined();
           else if (part.violations > 0) expect(chip?.state).toBe('no');
           else if (part.consistent !== true) expect(chip?.state).not.toBe('yes');
@@ -64,15 +64,15 @@ describe('a letter chip never contradicts its numbers:', () => {
     );
   });
 
-  test('available is said only when every side that was asked has 99 % or more', () => {
+  test('A is claimed only when every side with requests answered 99 % or more', () => {
     fc.assert(
       fc.property(anyLetters, (letters) => {
-        const chip = chipOf(letters, 'P', 'A');
+        const chip = findChip(letters, 'P', 'A');
         if (letters.partition === null) return;
         const asked = letters.partition.sides.filter(({ offered }) => offered > 0);
         const short = asked.some(({ ok, offered }) => ok / offered < 0.99);
         if (short || asked.length === 0) expect(chip?.state).not.toBe('yes');
-        // What is printed beside it says so as well.
+        // The evidence printed beside it agrees.
         const percents = [...(chip?.evidence ?? '').matchAll(/([\d.]+)\u00a0%/g)].map(Number);
         if (chip?.state === 'yes')
           for (const percent of percents) expect(percent).not.toBeLessThan(99);
@@ -80,10 +80,10 @@ describe('a letter chip never contradicts its numbers:', () => {
     );
   });
 
-  test('quick is said only below half of the round trip to a majority, in numbers that differ', () => {
+  test('L is claimed only below half the majority round trip, and the two numbers print differently', () => {
     fc.assert(
       fc.property(anyLetters, (letters) => {
-        const chip = chipOf(letters, 'E', 'L');
+        const chip = findChip(letters, 'E', 'L');
         if (letters.healthy === null) return;
         const { p50, majorityRoundTrip } = letters.healthy;
         if (p50 === null || p50 >= majorityRoundTrip / 2) expect(chip?.state).not.toBe('yes');
@@ -95,14 +95,14 @@ describe('a letter chip never contradicts its numbers:', () => {
     );
   });
 
-  test('every chip has evidence, and says its letter', () => {
+  test('every chip has evidence and shows its letter', () => {
     fc.assert(
       fc.property(anyLetters, fc.constantFrom('en' as const, 'ko' as const), (letters, lang) => {
-        for (const { chips, missing } of lettersOf(letters, texts[lang].letters)) {
+        for (const { chips, missing } of getLetterRows(letters, labTexts[lang].letters)) {
           expect(chips.length === 0).toBe(missing !== null);
-          for (const { letter, says, evidence, state } of chips) {
-            expect(says).toContain(letter);
-            expect(says === letter).toBe(state === 'yes');
+          for (const { letter, label, evidence, state } of chips) {
+            expect(label).toContain(letter);
+            expect(label === letter).toBe(state === 'yes');
             if (state !== 'unknown') expect(evidence).toMatch(/\d/);
           }
         }
@@ -111,25 +111,25 @@ describe('a letter chip never contradicts its numbers:', () => {
   });
 });
 
-test('a share near the bar is cut, not rounded up to it', () => {
-  expect(printShare(0.9896)).toBe('98.9\u00a0%');
-  expect(printShare(0.99)).toBe('99\u00a0%');
-  expect(printShare(0.9999)).toBe('99.9\u00a0%');
-  expect(printShare(1)).toBe('100\u00a0%');
-  expect(printShare(0.001)).toBe('<1\u00a0%');
-  expect(printShare(0)).toBe('0\u00a0%');
+test('a share near the threshold is truncated, not rounded up to it', () => {
+  expect(formatPercent(0.9896)).toBe('98.9\u00a0%');
+  expect(formatPercent(0.99)).toBe('99\u00a0%');
+  expect(formatPercent(0.9999)).toBe('99.9\u00a0%');
+  expect(formatPercent(1)).toBe('100\u00a0%');
+  expect(formatPercent(0.001)).toBe('<1\u00a0%');
+  expect(formatPercent(0)).toBe('0\u00a0%');
 });
 
-test('the mock reads: etcd C and not A, the other A and not C', () => {
+test('in the fixture etcd is C and not A, and the other store is A and not C', () => {
   const words = (letters: LabLetters) =>
-    lettersOf(letters, en).map(({ chips }) =>
-      chips.map(({ says, evidence }) => `${says}: ${evidence}`),
+    getLetterRows(letters, en).map(({ chips }) =>
+      chips.map(({ label, evidence }) => `${label}: ${evidence}`),
     );
-  expect(words(ETCD.letters)[0]).toEqual([
+  expect(words(ETCD_LANE.letters)[0]).toEqual([
     'C: 0 violations in 149 reads',
     'not A: 100\u00a0% of 300 on A, 0\u00a0% of 200 on B',
   ]);
-  expect(words(ALWAYS.letters)).toEqual([
+  expect(words(AVAILABLE_LANE.letters)).toEqual([
     ['not C: 135 violations in 252 reads', 'A: 100\u00a0% of 300 on A, 100\u00a0% of 200 on B'],
     ['C: 0 violations in 248 reads', 'L: p50 0.5\u00a0ms < 1.0\u00a0ms'],
   ]);

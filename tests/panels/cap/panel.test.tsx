@@ -7,13 +7,13 @@ import {
   CapPanel,
   type CapPanelProps,
 } from '../../../src/components/laboratory/page/LaboratoryPanel';
-import { ALWAYS, CALM, ETCD, NETWORK } from './worlds';
+import { AVAILABLE_LANE, ETCD_LANE, HEALTHY_LANE, NETWORK } from './worlds';
 
 // @vitest-environment happy-dom
 
-const props = (
-  given: Partial<CapPanelProps> = {},
-  lanes: readonly LaneView[] = [ETCD, ALWAYS],
+const createProps = (
+  overrides: Partial<CapPanelProps> = {},
+  lanes: readonly LaneView[] = [ETCD_LANE, AVAILABLE_LANE],
 ) => ({
   objects: { values: () => [...lanes, NETWORK] },
   selection: null,
@@ -24,16 +24,16 @@ const props = (
   tableView: false,
   onTableView: () => {},
   width: 1128,
-  ...given,
+  ...overrides,
 });
-const markup = (given: Partial<CapPanelProps> = {}, lanes?: readonly LaneView[]) =>
-  renderToStaticMarkup(<CapPanel {...props(given, lanes)} />);
-/** What a reader sees of it. */
-const words = (html: string) => html.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ');
+const render = (overrides: Partial<CapPanelProps> = {}, lanes?: readonly LaneView[]) =>
+  renderToStaticMarkup(<CapPanel {...createProps(overrides, lanes)} />);
+/** Strips the tags, leaving the visible text. */
+const toText = (html: string) => html.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ');
 
-describe('the panel in words', () => {
+describe("the panel's text", () => {
   test('says what each store is, what its clients got and what the checker found', () => {
-    const text = words(markup());
+    const text = toText(render());
     expect(text).toContain('raft, 5 nodes, linearizable reads');
     expect(text).toContain('leaderless, N=5 R=1 W=1, lww');
     expect(text).toContain('20 × context deadline exceeded on B, after 1 000 ms (median)');
@@ -43,15 +43,15 @@ describe('the panel in words', () => {
   });
 
   test('says the same in Korean, and leaves errors and settings as they are', () => {
-    const text = words(markup({ lang: 'ko' }));
+    const text = toText(render({ lang: 'ko' }));
     expect(text).toContain('선형화 불가 w 435 완료 19 ms 뒤에 r 434 시작');
     expect(text).toContain('20 × context deadline exceeded B쪽, 1 000 ms 뒤(중앙값)');
     expect(text).toContain('raft, 5 nodes, linearizable reads');
     expect(text).not.toMatch(/timed out|refused|offered/);
   });
 
-  test('offers every count of the table, refused and timed out in columns of their own', () => {
-    const heads = [...markup().matchAll(/<th scope="col" class="(\w+)"/g)].map(([, name]) => name);
+  test('has a column for every count, with refused and timed out separate', () => {
+    const heads = [...render().matchAll(/<th scope="col" class="(\w+)"/g)].map(([, name]) => name);
     expect(heads.slice(0, 8)).toEqual([
       'offered',
       'sent',
@@ -64,24 +64,28 @@ describe('the panel in words', () => {
     ]);
   });
 
-  test('never puts a letter on the panel without the counts beside it', () => {
-    const chips = [...markup({}, [ETCD, ALWAYS, CALM]).matchAll(/<dd data-letter.*?<\/dd>/g)];
+  test('never shows a letter without its counts', () => {
+    const chips = [
+      ...render({}, [ETCD_LANE, AVAILABLE_LANE, HEALTHY_LANE]).matchAll(
+        /<dd data-letter.*?<\/dd>/g,
+      ),
+    ];
     expect(chips).toHaveLength(10);
     for (const [chip] of chips)
-      expect(words(chip.replace(/<span role="tooltip".*?<\/span>/, ''))).toMatch(/\d/);
+      expect(toText(chip.replace(/<span role="tooltip".*?<\/span>/, ''))).toMatch(/\d/);
   });
 
-  test('says so when there is no laboratory', () => {
-    expect(words(markup({}, []))).toContain('There is no laboratory in this run.');
+  test('says so when the run has no consistency lab', () => {
+    expect(toText(render({}, []))).toContain('There is no laboratory in this run.');
   });
 
-  test('opens nothing that nobody answers', () => {
-    expect(markup()).not.toContain('cap-section');
-    expect(markup({ onOpen: () => {} }).match(/cap-section/g)).toHaveLength(1);
+  test('hides a section whose handler is missing', () => {
+    expect(render()).not.toContain('cap-section');
+    expect(render({ onOpen: () => {} }).match(/cap-section/g)).toHaveLength(1);
   });
 });
 
-describe('the panel in use', () => {
+describe('the mounted panel', () => {
   let root: Root;
   let host: HTMLElement;
   beforeEach(() => {
@@ -94,8 +98,8 @@ describe('the panel in use', () => {
     host.remove();
     vi.unstubAllGlobals();
   });
-  const mount = (given: Partial<CapPanelProps>) =>
-    act(() => root.render(<CapPanel {...props(given)} />));
+  const mount = (overrides: Partial<CapPanelProps>) =>
+    act(() => root.render(<CapPanel {...createProps(overrides)} />));
   const find = (selector: string) => {
     const found = host.querySelector<HTMLElement>(selector);
     if (found === null) throw new Error(`nothing matches ${selector}`);
@@ -122,7 +126,7 @@ describe('the panel in use', () => {
   test('has every node and every operation in the table view', async () => {
     mount({ tableView: true });
     const rows = (selector: string) => host.querySelectorAll(`tr${selector}`);
-    // The tables are fetched with the first one that is asked for.
+    // The tables are loaded lazily on first use.
     await vi.waitFor(async () => {
       await act(async () => {});
       expect(rows('[data-event]')).toHaveLength(14 + 20);
@@ -148,7 +152,7 @@ describe('the panel in use', () => {
     expect(host.querySelectorAll('.cap-scatter')).toHaveLength(2);
   });
 
-  test('a letter says what it means when it has the focus, and Escape closes that', () => {
+  test('a focused letter shows its definition, and Escape closes it', () => {
     mount({});
     const button = find('.cap-letters dd .cap-term button');
     const meaning = find('.cap-letters dd .cap-definition');
@@ -162,11 +166,11 @@ describe('the panel in use', () => {
     expect(meaning.hidden).toBe(true);
   });
 
-  test('corners of the note open their scenarios', async () => {
+  test('the circles of the CAP index open their scenarios', async () => {
     const onOpen = vi.fn();
     mount({ onOpen });
     click('.cap-section > button');
-    // Fetched when it is opened.
+    // The index is loaded lazily when it is opened.
     await act(async () => void (await import('../../../src/components/laboratory/page/NoteIndex')));
     for (const corner of ['C', 'A', 'CA', 'EL', 'etcd']) click(`g[data-entity="${corner}"] .body`);
     expect(onOpen.mock.calls.map(([id]) => id)).toEqual([

@@ -2,29 +2,29 @@ import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import {
-  askOf,
-  type Estimate,
-  fitted,
-  LEGS,
+  clampQuorum,
+  createQuorumQuery,
+  type EstimateQuorum,
+  LEG_PRESETS,
   layoutCurve,
-  overlaps,
+  quorumsOverlap,
 } from '../../../src/components/laboratory/page/estimate';
 import PbsExplorer from '../../../src/components/laboratory/page/PbsExplorer';
-import { samplePbs, shareUpTo } from '../../../src/components/laboratory/quorums';
+import { getFractionAtMost, samplePbs } from '../../../src/components/laboratory/quorums';
 
 // @vitest-environment happy-dom
 
-/** The estimate as the app makes it: the simulation's own Monte Carlo. */
-const estimate: Estimate = async ({ setting, waits, latencies }) => {
+/** The estimate that the app uses: the simulation's own Monte Carlo. */
+const estimate: EstimateQuorum = async ({ setting, waits, latencies }) => {
   const { writes, reads, waits: from } = samplePbs(setting, 1, 4_000);
   return {
-    consistent: waits.map((ms) => shareUpTo(from, ms)),
-    reads: latencies.map((ms) => shareUpTo(reads, ms)),
-    writes: latencies.map((ms) => shareUpTo(writes, ms)),
+    consistent: waits.map((ms) => getFractionAtMost(from, ms)),
+    reads: latencies.map((ms) => getFractionAtMost(reads, ms)),
+    writes: latencies.map((ms) => getFractionAtMost(writes, ms)),
   };
 };
 
-test('quorums that overlap are consistent at once, others only in time', async () => {
+test('overlapping quorums are consistent at once, and others only eventually', async () => {
   for (const name of ['ssd', 'disk', 'exponential', 'wan'] as const)
     for (const [r, w] of [
       [1, 1],
@@ -32,20 +32,20 @@ test('quorums that overlap are consistent at once, others only in time', async (
       [2, 2],
       [1, 3],
     ] as const) {
-      const { consistent } = await estimate(askOf({ n: 3, r, w }, name));
-      if (overlaps({ n: 3, r, w })) expect(consistent[0]).toBe(1);
+      const { consistent } = await estimate(createQuorumQuery({ n: 3, r, w }, name));
+      if (quorumsOverlap({ n: 3, r, w })) expect(consistent[0]).toBe(1);
       else expect(consistent[0]).toBeLessThan(1);
       expect(consistent.at(-1)).toBeGreaterThan(0.98);
     }
 });
 
-test('the paper: LinkedIn on disks with N 3, R 1, W 1 is consistent at once in 43.7 % of cases', async () => {
-  const { consistent } = await estimate(askOf({ n: 3, r: 1, w: 1 }, 'disk'));
+test('as in the PBS paper, LinkedIn on disks with N 3, R 1, W 1 is consistent at once in 43.7 % of cases', async () => {
+  const { consistent } = await estimate(createQuorumQuery({ n: 3, r: 1, w: 1 }, 'disk'));
   expect(consistent[0]).toBeCloseTo(0.437, 1);
 });
 
 test('with fewer replicas the quorums shrink with them', () => {
-  expect(fitted({ n: 2, r: 3, w: 1 })).toEqual({ n: 2, r: 2, w: 1 });
+  expect(clampQuorum({ n: 2, r: 3, w: 1 })).toEqual({ n: 2, r: 2, w: 1 });
 });
 
 test('a curve starts and ends at the edges of its plot', () => {
@@ -71,12 +71,14 @@ describe('the explorer', () => {
   beforeEach(() => void vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true));
   afterEach(() => void vi.unstubAllGlobals());
 
-  test('draws what it was told, shades what overlaps, and asks again when a slider moves', async () => {
+  test('draws the estimate, shades overlapping quorums, and estimates again when a slider moves', async () => {
     const host = document.body.appendChild(document.createElement('div'));
     const root = createRoot(host);
-    const asked = vi.fn(estimate);
+    const estimateSpy = vi.fn(estimate);
     await act(async () =>
-      root.render(<PbsExplorer estimate={asked} measured={null} lang="en" scale={1} width={340} />),
+      root.render(
+        <PbsExplorer estimate={estimateSpy} measured={null} lang="en" scale={1} width={340} />,
+      ),
     );
     expect(host.textContent).toContain('R + W = 2 ≤ N = 3: a read can miss the newest write');
     expect(host.querySelectorAll('.pbs-chart .curves path')).toHaveLength(3);
@@ -85,7 +87,8 @@ describe('the explorer', () => {
       await act(async () => {
         const slider = host.querySelectorAll<HTMLInputElement>('input[type=range]')[index];
         if (slider === undefined) throw new Error('there are three sliders');
-        // React listens to what the element's own setter does not announce.
+        // React tracks the element's own value setter, so the prototype's setter is needed to
+        // trigger a change.
         Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set?.call(
           slider,
           '2',
@@ -95,11 +98,16 @@ describe('the explorer', () => {
     expect(host.textContent).toContain('R + W = 4 > N = 3');
     expect(host.textContent).toContain('100\u00a0% after 0\u00a0ms');
     expect(host.querySelector('.pbs-chart .hatch')).not.toBeNull();
-    expect(asked.mock.lastCall?.[0].setting).toMatchObject({ replicas: 3, read: 2, write: 2 });
+    expect(estimateSpy.mock.lastCall?.[0].setting).toMatchObject({
+      replicas: 3,
+      read: 2,
+      write: 2,
+    });
     act(() => root.unmount());
   });
 });
 
-test('every set of legs has axes', () => {
-  for (const { reach, latency } of Object.values(LEGS)) expect(reach * latency).toBeGreaterThan(0);
+test('every latency preset has axis ranges', () => {
+  for (const { reach, latency } of Object.values(LEG_PRESETS))
+    expect(reach * latency).toBeGreaterThan(0);
 });

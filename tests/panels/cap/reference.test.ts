@@ -1,20 +1,26 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { layoutClients, sharedSpan } from '../../../src/components/laboratory/page/clientsLayout';
+import {
+  getSharedSpan,
+  layoutClients,
+} from '../../../src/components/laboratory/page/clientsLayout';
 import { drawClients } from '../../../src/components/laboratory/page/drawClients';
 import { drawPlane } from '../../../src/components/laboratory/page/drawPlane';
 import { drawStrip } from '../../../src/components/laboratory/page/drawStrip';
-import { drawNote } from '../../../src/components/laboratory/page/NoteIndex';
-import { layoutNote, noteTexts } from '../../../src/components/laboratory/page/noteLayout';
+import { drawCapIndex } from '../../../src/components/laboratory/page/NoteIndex';
+import { capIndexTexts, layoutCapIndex } from '../../../src/components/laboratory/page/noteLayout';
 import { layoutPlane } from '../../../src/components/laboratory/page/planeLayout';
 import { layoutStrip } from '../../../src/components/laboratory/page/stripLayout';
-import { texts } from '../../../src/components/laboratory/page/texts';
+import { labTexts } from '../../../src/components/laboratory/page/texts';
 import { expectReference } from '../reference';
 import { NETWORK, WORLDS } from './worlds';
 
 // @vitest-environment happy-dom
 
-/** Pictures of fixed worlds, committed and compared. UPDATE=1 draws them anew; look at them before committing. */
+/**
+ * Compares pictures of fixed worlds with committed references. UPDATE=1 rewrites them; review them
+ * before committing.
+ */
 const FOLDER = 'tests/panels/cap/reference';
 const WIDTH = 392;
 const css = [
@@ -33,8 +39,8 @@ interface Sized {
   readonly height: number;
 }
 
-/** One drawing as a picture inside the picture. */
-function drawn<M extends Sized>(
+/** Renders one drawing as a nested SVG. */
+function renderNested<M extends Sized>(
   at: { readonly className: string; readonly x: number; readonly y: number },
   marks: M,
   draw: (svg: SVGSVGElement, marks: M) => void,
@@ -48,9 +54,9 @@ function drawn<M extends Sized>(
   return `<svg class="${at.className}" x="${at.x}" y="${at.y}" width="${marks.width}" height="${marks.height}">${inner}</svg>`;
 }
 
-function picture(name: string, theme: 'light' | 'dark'): string {
+function renderWorld(name: string, theme: 'light' | 'dark'): string {
   const lanes = WORLDS[name] ?? [];
-  const span = sharedSpan(lanes) ?? { from: 0, to: 1 };
+  const span = getSharedSpan(lanes) ?? { from: 0, to: 1 };
   const parts = lanes.flatMap((lane, position) => {
     const x = position * (WIDTH + 30);
     const strip = layoutStrip({
@@ -59,19 +65,19 @@ function picture(name: string, theme: 'light' | 'dark'): string {
       width: WIDTH,
       selection: `${lane.id}/n2`,
       register: 'x',
-      texts: texts.en,
+      texts: labTexts.en,
     });
     const clients = layoutClients({
       lane,
       span,
       width: WIDTH,
       selection: 'event/5010',
-      texts: texts.en,
+      texts: labTexts.en,
     });
     return [
       `<g class="lane-${position}">`,
-      drawn({ className: 'cap-strip', x, y: 0 }, strip, drawStrip),
-      drawn({ className: 'cap-clients', x, y: 174 }, clients, drawClients),
+      renderNested({ className: 'cap-strip', x, y: 0 }, strip, drawStrip),
+      renderNested({ className: 'cap-clients', x, y: 174 }, clients, drawClients),
       '</g>',
     ];
   });
@@ -82,43 +88,40 @@ function picture(name: string, theme: 'light' | 'dark'): string {
     height: 322,
     selection: null,
     lang: 'en',
-    texts: texts.en.plane,
+    texts: labTexts.en.plane,
   });
   const width = lanes.length * (WIDTH + 30) + 284;
   return `<svg xmlns="http://www.w3.org/2000/svg" class="cap" data-theme="${theme}" width="${width + 48}" height="460" viewBox="-24 -24 ${width + 48} 460">
 <style>${tokens}${css}</style><defs>${HATCH}</defs><rect x="-24" y="-24" width="100%" height="100%" fill="var(--bg)"/>
 ${parts.join('\n')}
-${drawn({ className: 'cap-scatter', x: lanes.length * (WIDTH + 30), y: 0 }, plane, drawPlane)}
+${renderNested({ className: 'cap-scatter', x: lanes.length * (WIDTH + 30), y: 0 }, plane, drawPlane)}
 </svg>
 `;
 }
 
 describe.each(Object.keys(WORLDS))('the world %s', (name) => {
-  test.each(['light', 'dark'] as const)('looks as its reference, %s', (theme) => {
-    expectReference(`${FOLDER}/${name}-${theme}.svg`, picture(name, theme));
+  test.each(['light', 'dark'] as const)('matches its reference, %s', (theme) => {
+    expectReference(`${FOLDER}/${name}-${theme}.svg`, renderWorld(name, theme));
   });
 });
 
-test.each(['light', 'dark'] as const)(
-  'the index from the note looks as its reference, %s',
-  (theme) => {
-    const marks = layoutNote(false, noteTexts.en);
-    expectReference(
-      `${FOLDER}/note-${theme}.svg`,
-      `<svg xmlns="http://www.w3.org/2000/svg" class="cap" data-theme="${theme}" width="668" height="268" viewBox="-24 -24 668 268">
+test.each(['light', 'dark'] as const)('the CAP index matches its reference, %s', (theme) => {
+  const marks = layoutCapIndex(false, capIndexTexts.en);
+  expectReference(
+    `${FOLDER}/note-${theme}.svg`,
+    `<svg xmlns="http://www.w3.org/2000/svg" class="cap" data-theme="${theme}" width="668" height="268" viewBox="-24 -24 668 268">
 <style>${tokens}${css}</style><rect x="-24" y="-24" width="100%" height="100%" fill="var(--bg)"/>
-${drawn({ className: 'cap-index', x: 0, y: 0 }, marks, drawNote)}
+${renderNested({ className: 'cap-index', x: 0, y: 0 }, marks, drawCapIndex)}
 </svg>
 `,
-    );
-  },
-);
+  );
+});
 
 test('drawing the same instant twice changes nothing', () => {
   const [lane] = WORLDS['cut-in-two'] ?? [];
   if (lane === undefined) throw new Error('the world has a lane');
-  const span = sharedSpan([lane]) ?? { from: 0, to: 1 };
-  const marks = layoutClients({ lane, span, width: WIDTH, selection: null, texts: texts.en });
+  const span = getSharedSpan([lane]) ?? { from: 0, to: 1 };
+  const marks = layoutClients({ lane, span, width: WIDTH, selection: null, texts: labTexts.en });
   const svg = document.createElementNS(
     'http://www.w3.org/2000/svg',
     'svg',

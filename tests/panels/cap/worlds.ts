@@ -7,38 +7,42 @@ import type {
 } from '../../../src/components/laboratory/laneView';
 import type { NetworkView } from '../../../src/components/network/types';
 
-/** The instant of the design mock: etcd and a store that always answers, twelve seconds into one cut. */
+/**
+ * Fixtures for the CAP panel: etcd and an always-available store, twelve seconds into a partition.
+ */
 
 const SECOND = 1_000_000;
 const MILLI = 1_000;
 const NAMES = ['n1', 'n2', 'n3', 'n4', 'n5'];
-const sideOf = (index: number) => (index < 3 ? 'A' : 'B');
+const getSide = (index: number) => (index < 3 ? 'A' : 'B');
 
-function nodes(
+function createNodes(
   lane: string,
   of: (index: number) => Pick<LabNodeView, 'role' | 'leads' | 'term' | 'values'>,
 ): LabNodeView[] {
   return NAMES.map((name, index) => ({
     id: `lab/${lane}/${name}`,
     name,
-    side: sideOf(index),
+    side: getSide(index),
     status: 'running',
     ...of(index),
   }));
 }
 
-export function row(given: Partial<LabRow> & Pick<LabRow, 'side' | 'f' | 'offered'>): LabRow {
-  const { offered } = given;
+export function createRow(
+  overrides: Partial<LabRow> & Pick<LabRow, 'side' | 'f' | 'offered'>,
+): LabRow {
+  const { offered } = overrides;
   const [sent, ok] = [offered, offered];
-  const stale = given.f === 'read' ? 0 : null;
-  return { sent, ok, refused: 0, timedOut: 0, p50: null, p99: null, stale, ...given };
+  const stale = overrides.f === 'read' ? 0 : null;
+  return { sent, ok, refused: 0, timedOut: 0, p50: null, p99: null, stale, ...overrides };
 }
 
-/** `w435@200` = a write of 435 called 200 ms after 17 s; a `?` at the end marks it stale. */
-function operations(
+/** `w435@200` is a write of 435 called 200 ms after 17 s. A trailing `?` marks it stale. */
+function parseOperations(
   client: string,
   words: string,
-  took: Readonly<Record<'w' | 'r', number>>,
+  durations: Readonly<Record<'w' | 'r', number>>,
   firstEvent: number,
 ): LabOperationView[] {
   return words.split(' ').map((word, i) => {
@@ -52,7 +56,7 @@ function operations(
       f: letter === 'w' ? 'write' : 'read',
       value: value === '' ? null : value,
       call,
-      ret: isOpen ? null : call + (letter === 'w' ? took.w : took.r),
+      ret: isOpen ? null : call + (letter === 'w' ? durations.w : durations.r),
       outcome: isOpen ? 'open' : 'ok',
       mark: mark === '?' ? 'stale' : null,
       event: firstEvent + i,
@@ -60,21 +64,21 @@ function operations(
   });
 }
 
-function clients(
+function createClients(
   words: readonly string[],
-  took: Readonly<Record<'w' | 'r', number>>,
+  durations: Readonly<Record<'w' | 'r', number>>,
   firstEvent: number,
 ): LabClientView[] {
   return words.map((line, i) => ({
     name: `c${i + 1}`,
-    side: sideOf(i),
-    operations: operations(`c${i + 1}`, line, took, firstEvent + i * 10),
+    side: getSide(i),
+    operations: parseOperations(`c${i + 1}`, line, durations, firstEvent + i * 10),
   }));
 }
 
 const RECENT = { from: 17_092 * MILLI, to: 17_540 * MILLI };
 const WINDOW = { from: 12 * SECOND, to: 22 * SECOND };
-const NO_FAULT = {
+const NO_ANOMALIES = {
   inversion: 0,
   phantom: 0,
   readYourWrites: 0,
@@ -88,9 +92,9 @@ const SIDE_A = [
   'r433@160 w436@260 r437@360 r439@460',
 ];
 
-const MAJORITY = 80 * MILLI;
+const MAJORITY_ROUND_TRIP = 80 * MILLI;
 
-export const ETCD: LaneView = {
+export const ETCD_LANE: LaneView = {
   alone: 0,
   kind: 'lane',
   id: 'lab/etcd',
@@ -110,7 +114,7 @@ export const ETCD: LaneView = {
     sessionReads: false,
     commitWait: 0,
   },
-  nodes: nodes('etcd', (index) => ({
+  nodes: createNodes('etcd', (index) => ({
     role: index === 0 ? 'leader' : index < 3 ? 'follower' : 'precandidate',
     leads: index === 0,
     term: 2,
@@ -118,14 +122,14 @@ export const ETCD: LaneView = {
   })),
   window: WINDOW,
   rows: [
-    row({ side: 'A', f: 'write', offered: 151, p50: 2_900, p99: 4_100 }),
-    row({ side: 'A', f: 'read', offered: 149, p50: 2_000, p99: 2_800 }),
-    row({ side: 'B', f: 'write', offered: 97, sent: 9, ok: 0, timedOut: 9 }),
-    row({ side: 'B', f: 'read', offered: 103, sent: 11, ok: 0, timedOut: 11, stale: null }),
+    createRow({ side: 'A', f: 'write', offered: 151, p50: 2_900, p99: 4_100 }),
+    createRow({ side: 'A', f: 'read', offered: 149, p50: 2_000, p99: 2_800 }),
+    createRow({ side: 'B', f: 'write', offered: 97, sent: 9, ok: 0, timedOut: 9 }),
+    createRow({ side: 'B', f: 'read', offered: 103, sent: 11, ok: 0, timedOut: 11, stale: null }),
   ],
   errors: [{ side: 'B', text: 'context deadline exceeded', count: 20, after: SECOND }],
   verdict: {
-    ...NO_FAULT,
+    ...NO_ANOMALIES,
     linearizable: true,
     open: 2,
     stale: 0,
@@ -165,11 +169,11 @@ export const ETCD: LaneView = {
   },
   recent: {
     ...RECENT,
-    clients: clients([...SIDE_A, 'w419@-380', 'r@-120'], { w: 2_900, r: 2_000 }, 5_000),
+    clients: createClients([...SIDE_A, 'w419@-380', 'r@-120'], { w: 2_900, r: 2_000 }, 5_000),
   },
 };
 
-const ALWAYS_CLIENTS = clients(
+const AVAILABLE_CLIENTS = createClients(
   [
     'r431@100 w435@200 r436@300 w439@400',
     'w433@130 r435@230 w437@330 r439@430?',
@@ -181,14 +185,16 @@ const ALWAYS_CLIENTS = clients(
   6_000,
 );
 
-function operation(id: string): LabOperationView {
-  const found = ALWAYS_CLIENTS.flatMap((client) => client.operations).find((one) => one.id === id);
+function findOperation(id: string): LabOperationView {
+  const found = AVAILABLE_CLIENTS.flatMap((client) => client.operations).find(
+    (item) => item.id === id,
+  );
   if (found === undefined) throw new Error(`the fixture has no ${id}`);
   return found;
 }
 
-export const ALWAYS: LaneView = {
-  ...ETCD,
+export const AVAILABLE_LANE: LaneView = {
+  ...ETCD_LANE,
   id: 'lab/always',
   order: 1,
   name: 'always',
@@ -207,21 +213,21 @@ export const ALWAYS: LaneView = {
     resolve: 'lww',
     detector: SECOND,
   },
-  nodes: nodes('always', (index) => ({
+  nodes: createNodes('always', (index) => ({
     role: 'replica',
     leads: false,
     term: null,
     values: [index < 3 ? '549' : '551'],
   })),
   rows: [
-    row({ side: 'A', f: 'write', offered: 151, p50: 1_000, p99: 1_300 }),
-    row({ side: 'A', f: 'read', offered: 149, p50: 100, p99: 120, stale: 58 }),
-    row({ side: 'B', f: 'write', offered: 97, p50: 1_000, p99: 1_300 }),
-    row({ side: 'B', f: 'read', offered: 103, p50: 100, p99: 120, stale: 77 }),
+    createRow({ side: 'A', f: 'write', offered: 151, p50: 1_000, p99: 1_300 }),
+    createRow({ side: 'A', f: 'read', offered: 149, p50: 100, p99: 120, stale: 58 }),
+    createRow({ side: 'B', f: 'write', offered: 97, p50: 1_000, p99: 1_300 }),
+    createRow({ side: 'B', f: 'read', offered: 103, p50: 100, p99: 120, stale: 77 }),
   ],
   errors: [],
   verdict: {
-    ...ETCD.verdict,
+    ...ETCD_LANE.verdict,
     linearizable: false,
     open: 0,
     stale: 135,
@@ -229,7 +235,7 @@ export const ALWAYS: LaneView = {
     staleForP99: 8_200 * MILLI,
     versionsBehindMax: 118,
     reads: 252,
-    proof: { read: operation('c4#1'), against: operation('c1#1'), gap: 19 * MILLI },
+    proof: { read: findOperation('c4#1'), against: findOperation('c1#1'), gap: 19 * MILLI },
   },
   durability: { acknowledged: 412, lost: 0 },
   letters: {
@@ -253,12 +259,12 @@ export const ALWAYS: LaneView = {
     },
   },
   point: { latency: 500, answered: 1, stale: 0.27, trail: [] },
-  recent: { ...RECENT, clients: ALWAYS_CLIENTS },
+  recent: { ...RECENT, clients: AVAILABLE_CLIENTS },
 };
 
-/** Two regions, nothing cut yet: half of everything is not measured. */
-export const CALM: LaneView = {
-  ...ETCD,
+/** Two regions and no partition yet, so the partition metrics are not measured. */
+export const HEALTHY_LANE: LaneView = {
+  ...ETCD_LANE,
   id: 'lab/calm',
   order: 2,
   name: 'calm',
@@ -278,7 +284,7 @@ export const CALM: LaneView = {
     maxLag: 10 * SECOND,
     session: null,
   },
-  nodes: nodes('calm', (index) => ({
+  nodes: createNodes('calm', (index) => ({
     role: index === 0 ? 'primary' : 'replica',
     leads: index === 0,
     term: 1,
@@ -289,13 +295,21 @@ export const CALM: LaneView = {
     status: index === 3 ? 'paused' : index === 4 ? 'stopped' : 'running',
   })),
   rows: [
-    row({ side: '', f: 'write', offered: 251, ok: 240, refused: 11, p50: MAJORITY, p99: 92_000 }),
-    row({ side: '', f: 'read', offered: 249, p50: 0, p99: 1_300, stale: 21 }),
+    createRow({
+      side: '',
+      f: 'write',
+      offered: 251,
+      ok: 240,
+      refused: 11,
+      p50: MAJORITY_ROUND_TRIP,
+      p99: 92_000,
+    }),
+    createRow({ side: '', f: 'read', offered: 249, p50: 0, p99: 1_300, stale: 21 }),
   ],
   errors: [
     { side: '', text: 'NOREPLICAS Not enough good replicas to write.', count: 11, after: 400 },
   ],
-  verdict: { ...ETCD.verdict, linearizable: 'unknown', stale: 21, reads: 249, inversion: 3 },
+  verdict: { ...ETCD_LANE.verdict, linearizable: 'unknown', stale: 21, reads: 249, inversion: 3 },
   durability: { acknowledged: 90, lost: 7 },
   divergence: 3,
   letters: {
@@ -306,17 +320,17 @@ export const CALM: LaneView = {
       violations: 0,
       reads: 249,
       p50: 80,
-      majorityRoundTrip: MAJORITY,
+      majorityRoundTrip: MAJORITY_ROUND_TRIP,
     },
   },
   point: { latency: 80, answered: null, stale: 0.084, trail: [] },
   recent: {
     ...RECENT,
-    clients: clients(SIDE_A, { w: 40_000, r: 9_000 }, 7_000).map((client) => ({
+    clients: createClients(SIDE_A, { w: 40_000, r: 9_000 }, 7_000).map((client) => ({
       ...client,
       side: '',
-      operations: client.operations.map((one, i) =>
-        i === 1 ? { ...one, outcome: 'fail' as const } : one,
+      operations: client.operations.map((item, i) =>
+        i === 1 ? { ...item, outcome: 'fail' as const } : item,
       ),
     })),
   },
@@ -328,10 +342,10 @@ export const NETWORK: NetworkView = {
     { letter: 'A', members: ['n1', 'n2', 'n3'], majority: true },
     { letter: 'B', members: ['n4', 'n5'], majority: false },
   ],
-  cuts: ['n1', 'n2', 'n3'].flatMap((one) =>
+  cuts: ['n1', 'n2', 'n3'].flatMap((item) =>
     ['n4', 'n5'].flatMap((other) => [
-      { from: one, to: other },
-      { from: other, to: one },
+      { from: item, to: other },
+      { from: other, to: item },
     ]),
   ),
   cutSince: 10 * SECOND,
@@ -343,6 +357,6 @@ export const NETWORK: NetworkView = {
 };
 
 export const WORLDS: Readonly<Record<string, readonly LaneView[]>> = {
-  'cut-in-two': [ETCD, ALWAYS],
-  calm: [CALM],
+  'cut-in-two': [ETCD_LANE, AVAILABLE_LANE],
+  calm: [HEALTHY_LANE],
 };

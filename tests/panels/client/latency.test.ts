@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { drawLatency } from '../../../src/components/client/page/LatencyPanel';
 import {
-  knownAt,
+  getRequestsAt,
   type LatencyMarks,
   layoutLatency,
 } from '../../../src/components/client/page/latencyLayout';
 import { latencyTexts } from '../../../src/components/client/page/latencyTexts';
-import type { Answer, ClientView } from '../../../src/components/client/types';
+import type { ClientView, CompletedRequest } from '../../../src/components/client/types';
 import { expectReference } from '../reference';
 
 // @vitest-environment happy-dom
@@ -15,7 +15,12 @@ import { expectReference } from '../reference';
 const MS = 1_000;
 const END = 20_000 * MS;
 
-function answer(event: number, at: number, took: number, more: Partial<Answer> = {}): Answer {
+function createAnswer(
+  event: number,
+  at: number,
+  took: number,
+  more: Partial<CompletedRequest> = {},
+): CompletedRequest {
   return {
     event,
     at: at * MS,
@@ -29,12 +34,12 @@ function answer(event: number, at: number, took: number, more: Partial<Answer> =
   };
 }
 
-/** Quick ones, a slow one, one that timed out, one that failed at once. */
-const ANSWERS: readonly Answer[] = [
-  ...[8, 12, 9, 30, 11, 11, 14, 9].map((took, i) => answer(10 + i, 1_000 * (i + 1), took)),
-  answer(40, 9_000, 900, { client: 'c2', label: 'get x' }),
-  answer(50, 14_500, 5_000, { outcome: 'unknown', text: 'context deadline exceeded' }),
-  answer(60, 15_000, 2, {
+/** Fast responses, a slow one, one that timed out, and one that failed at once. */
+const ANSWERS: readonly CompletedRequest[] = [
+  ...[8, 12, 9, 30, 11, 11, 14, 9].map((took, i) => createAnswer(10 + i, 1_000 * (i + 1), took)),
+  createAnswer(40, 9_000, 900, { client: 'c2', label: 'get x' }),
+  createAnswer(50, 14_500, 5_000, { outcome: 'unknown', text: 'context deadline exceeded' }),
+  createAnswer(60, 15_000, 2, {
     client: 'c2',
     label: 'get x',
     outcome: 'failed',
@@ -42,7 +47,7 @@ const ANSWERS: readonly Answer[] = [
   }),
 ];
 
-/** A client whose last request nobody ever answers. */
+/** A client whose last request is never answered. */
 const STUCK: ClientView = {
   kind: 'client',
   id: 'client/c1',
@@ -65,9 +70,9 @@ const STUCK: ClientView = {
 function marksAt(millis: number, selection: string | null = null, width = 480): LatencyMarks {
   const now = millis * MS;
   const clients = now >= 15_500 * MS ? [STUCK] : [];
-  const known = knownAt(now, ANSWERS, clients);
+  const known = getRequestsAt(now, ANSWERS, clients);
   return layoutLatency({
-    known,
+    requests: known,
     now,
     end: END,
     width,
@@ -78,9 +83,9 @@ function marksAt(millis: number, selection: string | null = null, width = 480): 
 }
 
 function only<T>(found: readonly T[]): T {
-  const [one] = found;
-  if (one === undefined || found.length > 1) throw new Error(`there is one, not ${found.length}`);
-  return one;
+  const [first] = found;
+  if (first === undefined || found.length > 1) throw new Error(`there is one, not ${found.length}`);
+  return first;
 }
 
 describe('requests over time', () => {
@@ -90,7 +95,7 @@ describe('requests over time', () => {
     expect(requests.every(({ x }) => x <= now)).toBe(true);
   });
 
-  test('a request that waits grows until its answer stands in its place', () => {
+  test('a pending request grows until its response replaces it', () => {
     const waits = [10_000, 12_000].map((at) =>
       only(marksAt(at).requests.filter(({ outcome }) => outcome === 'waiting')),
     );
@@ -103,12 +108,12 @@ describe('requests over time', () => {
     expect(ended.tail).toBeGreaterThan(late?.tail ?? 0);
   });
 
-  test('what the run never answers waits to its end', () => {
+  test('a request that is never answered is pending until the end of the run', () => {
     const mark = only(marksAt(20_000).requests.filter(({ outcome }) => outcome === 'waiting'));
     expect(mark.label).toBe('c1: put x=99 at e2, waiting for 4.5\u00a0s');
   });
 
-  test('ten times as long is always as much higher, and the cursor stands where its time is', () => {
+  test('the duration axis is logarithmic, and the cursor is at its time', () => {
     const { durations, now, left, right } = marksAt(10_000);
     const steps = durations.slice(1).map(({ y }, i) => (durations[i]?.y ?? 0) - y);
     for (const step of steps) expect(step).toBeCloseTo(steps[0] ?? 0);
@@ -122,15 +127,22 @@ describe('requests over time', () => {
     expect(now).toBeCloseTo((left + right) / 2);
   });
 
-  test('the median comes with many requests', () => {
+  test('the median appears once there are enough requests', () => {
     expect(marksAt(7_500).median).toBeNull();
     expect(marksAt(8_500).median?.text).toBe('median 11\u00a0ms');
   });
 
-  test('those at the same place are one mark, and the selected one stays its name', () => {
-    const many = Array.from({ length: 3_000 }, (_, i) => answer(i, 5_000 + i / 100, 10));
-    const known = knownAt(END, many, []);
-    const input = { known, now: END, end: END, width: 480, height: 240, texts: latencyTexts.en };
+  test("requests at the same position merge into one mark, which takes the selected one's id", () => {
+    const many = Array.from({ length: 3_000 }, (_, i) => createAnswer(i, 5_000 + i / 100, 10));
+    const known = getRequestsAt(END, many, []);
+    const input = {
+      requests: known,
+      now: END,
+      end: END,
+      width: 480,
+      height: 240,
+      texts: latencyTexts.en,
+    };
     const mark = only(layoutLatency({ ...input, selection: null }).requests);
     expect(mark.label).toContain('and 2999 more like it');
     const selected = only(layoutLatency({ ...input, selection: 'event/7' }).requests);
@@ -141,11 +153,11 @@ describe('requests over time', () => {
 const css = readFileSync('src/components/client/page/latency.css', 'utf8');
 const tokens = readFileSync('src/ui/styles/tokens.css', 'utf8');
 
-test.each(['light', 'dark'])('it looks as its reference, %s', (theme) => {
+test.each(['light', 'dark'])('the latency drawing matches its reference, %s', (theme) => {
   const marks = marksAt(18_000, 'event/50');
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   drawLatency(svg as unknown as SVGSVGElement, marks);
-  // HTML's name for the space that does not break is unknown to a picture.
+  // SVG does not define the `&nbsp;` entity.
   const inner = svg.innerHTML
     .replaceAll('&nbsp;', '\u00a0')
     .replaceAll('><g', '>\n<g')

@@ -1,108 +1,121 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { openingOf } from '../../../src/app/gallery/poster';
-import { besideEnd, sharesOf } from '../../../src/app/lesson/room';
+import { findLessonOpening } from '../../../src/app/gallery/poster';
+import { layoutLessonAreas, layoutSummaryAreas } from '../../../src/app/lesson/room';
 import { layoutCluster } from '../../../src/components/apiserver/page/clusterLayout';
 import {
   type Area,
   type ClusterMarks,
-  readCluster,
-  type Word,
-  widthOf,
+  collectClusterViews,
+  estimateLabelWidth,
+  type MapLabel,
 } from '../../../src/components/apiserver/page/clusterMarks';
-import { texts } from '../../../src/components/apiserver/page/clusterTexts';
-import { layoutJourney } from '../../../src/components/apiserver/page/journeyLayout';
-import { exploreTexts } from '../../../src/components/apiserver/page/objectTexts';
-import { observe } from '../../../src/components/observe';
+import { clusterTexts } from '../../../src/components/apiserver/page/clusterTexts';
+import { layoutPodJourney } from '../../../src/components/apiserver/page/journeyLayout';
+import { clusterPanelTexts } from '../../../src/components/apiserver/page/objectTexts';
+import { observeWorld } from '../../../src/components/observe';
 import type { Lang } from '../../../src/i18n/text';
 import { InProcessPlayer } from '../../../src/player/inProcess';
-import { Film } from '../../../src/player/paced';
+import { ScenePlayback } from '../../../src/player/paced';
 import { SHIPPED } from '../../scenario/shipped';
-import { KubeCluster, web } from '../../support/kubeCluster';
-import { partsFor } from '../../support/parts';
+import { KubeCluster, webDeployment } from '../../support/kubeCluster';
+import { getComponentModules } from '../../support/parts';
 
 const LANGS = ['en', 'ko'] as const;
-const PLAIN = { landed: [], still: false, selection: null };
-const shipped = (id: string) => SHIPPED.find((one) => one.id === id) ?? expect.fail(`no ${id}`);
+const PLAIN = { arrivedMessages: [], reducedMotion: false, selection: null };
+const getShipped = (id: string) =>
+  SHIPPED.find((item) => item.id === id) ?? expect.fail(`no ${id}`);
 
-const marked = ({ things, capsules }: ClusterMarks, look: string) =>
-  [...things, ...capsules].filter((one) => one.look.includes(look));
-const read = (marks: ClusterMarks, look: string) =>
-  marked(marks, look).map(({ words }) => words.map(({ text }) => text).join(' | '));
+const findMarks = ({ shapes, capsules }: ClusterMarks, look: string) =>
+  [...shapes, ...capsules].filter((item) => item.className.includes(look));
+const readLabels = (marks: ClusterMarks, look: string) =>
+  findMarks(marks, look).map(({ textLabels }) => textLabels.map(({ text }) => text).join(' | '));
 
-function areaOf({ x, y, text, size, anchor }: Word): Area {
-  const width = widthOf(text, size);
+function getTextArea({ x, y, text, size, anchor }: MapLabel): Area {
+  const width = estimateLabelWidth(text, size);
   const before = anchor === undefined ? 0 : anchor === 'end' ? width : width / 2;
   return { x: x - before, y: y - size * 0.8, width, height: size };
 }
-const meets = (a: Area, b: Area) =>
+const intersects = (a: Area, b: Area) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
-const holds = (a: Area, b: Area) =>
+const contains = (a: Area, b: Area) =>
   a.x <= b.x && a.y <= b.y && a.x + a.width >= b.x + b.width && a.y + a.height >= b.y + b.height;
 
-/** What leaves the paper or touches something else. Only words and pods may stand in a thing. */
-function clashesOf({ things, words, width, height }: ClusterMarks): string[] {
+/**
+ * Lists what leaves the drawing or overlaps something else. Only text and pods may be inside
+ * another mark.
+ */
+function findClashes({ shapes, textLabels, width, height }: ClusterMarks): string[] {
   const all = [
-    ...things.map((one) => ({ ...one, name: one.id, isInner: one.look.startsWith('pod') })),
-    ...[...words, ...things.flatMap((one) => one.words)].map((one) => ({
-      ...areaOf(one),
-      name: one.text,
+    ...shapes.map((item) => ({
+      ...item,
+      name: item.id,
+      isInner: item.className.startsWith('pod'),
+    })),
+    ...[...textLabels, ...shapes.flatMap((item) => item.textLabels)].map((item) => ({
+      ...getTextArea(item),
+      name: item.text,
       isInner: true,
     })),
   ];
-  return all.flatMap((one, i) => [
-    ...(holds({ x: 0, y: 0, width, height }, one) ? [] : [`${one.name} is outside`]),
+  return all.flatMap((item, i) => [
+    ...(contains({ x: 0, y: 0, width, height }, item) ? [] : [`${item.name} is outside`]),
     ...all
       .slice(0, i)
-      .filter((other) => meets(one, other) && !(one.isInner && holds(other, one)))
-      .map((other) => `${one.name} touches ${other.name}`),
+      .filter((other) => intersects(item, other) && !(item.isInner && contains(other, item)))
+      .map((other) => `${item.name} touches ${other.name}`),
   ]);
 }
 
 describe('the map of apply-journey', () => {
-  const scenario = shipped('apply-journey');
-  const films: Film[] = [];
+  const scenario = getShipped('apply-journey');
+  const films: ScenePlayback[] = [];
   beforeAll(async () => {
     const player = new InProcessPlayer();
     await player.load({ scenario, seed: scenario.seed, actions: [] });
     for (const step of scenario.lesson.keys())
-      films.push(new Film((await player.query('scene', { step })) ?? expect.fail('no scene'), 0));
+      films.push(
+        new ScenePlayback((await player.query('scene', { step })) ?? expect.fail('no scene'), 0),
+      );
   }, 60_000);
-  const stageOf = (width: number, height: number) => ({
+  const createFigureSize = (width: number, height: number) => ({
     size: { width, height },
-    room: sharesOf({ width, height }, 'below').room,
+    bounds: layoutLessonAreas({ width, height }, 'below').bounds,
   });
-  const endOf = (step: number, stage = stageOf(1366, 526), lang: Lang = 'en') => {
+  const layoutStepEnd = (step: number, stage = createFigureSize(1366, 526), lang: Lang = 'en') => {
     const { objects, at } =
-      films[step - 1]?.shot(Number.POSITIVE_INFINITY) ?? expect.fail('no step');
+      films[step - 1]?.getFrame(Number.POSITIVE_INFINITY) ?? expect.fail('no step');
     const show = new Set(scenario.lesson[step - 1]?.scene?.show);
-    return layoutJourney({
+    return layoutPodJourney({
       ...PLAIN,
       ...stage,
-      world: readCluster(objects),
+      world: collectClusterViews(objects),
       now: at,
       show,
-      texts: texts[lang],
+      texts: clusterTexts[lang],
     });
   };
 
-  test('a request stands in the gate until it is answered', () => {
-    expect(read(endOf(1), 'held')).toEqual(['Deployment']);
-    expect(read(endOf(3), 'held')).toEqual([]);
+  test('a request stays in the API server until it is answered', () => {
+    expect(readLabels(layoutStepEnd(1), 'held')).toEqual(['Deployment']);
+    expect(readLabels(layoutStepEnd(3), 'held')).toEqual([]);
   });
 
-  test('what is stored stands by etcd, and the container on its node only when it is there', () => {
-    expect(read(endOf(2), 'record')).toEqual(['Deployment | web']);
-    expect(read(endOf(3), 'record')).toEqual(['Deployment | web', 'no pod yet']);
-    expect(read(endOf(4), 'record').slice(1)).toEqual([
+  test('stored objects appear beside etcd, and the container on its node only once it runs', () => {
+    expect(readLabels(layoutStepEnd(2), 'record')).toEqual(['Deployment | web']);
+    expect(readLabels(layoutStepEnd(3), 'record')).toEqual(['Deployment | web', 'no pod yet']);
+    expect(readLabels(layoutStepEnd(4), 'record').slice(1)).toEqual([
       expect.stringMatching(/^ReplicaSet \| web-/),
       'pod | Pending',
     ]);
-    expect(read(endOf(6), 'record')[2]).toMatch(/^pod \| node-/);
-    expect([6, 7].map((step) => read(endOf(step), 'pod ready'))).toEqual([[], ['container']]);
+    expect(readLabels(layoutStepEnd(6), 'record')[2]).toMatch(/^pod \| node-/);
+    expect([6, 7].map((step) => readLabels(layoutStepEnd(step), 'pod ready'))).toEqual([
+      [],
+      ['container'],
+    ]);
   });
 
-  test('all but kubectl are seen to watch', () => {
-    const looks = endOf(8).wires.map(({ look }) => look);
+  test('every component but kubectl is shown with a watch', () => {
+    const looks = layoutStepEnd(8).wires.map(({ className }) => className);
     expect(looks.filter((look) => look.startsWith('watch'))).toEqual([
       'watch of-controllers',
       'watch of-scheduler',
@@ -116,11 +129,15 @@ describe('the map of apply-journey', () => {
     [1280, 480],
     [1024, 500],
     [390, 556],
-  ])('nothing clashes on a stage of %i×%i, nor beside the end', (width, height) => {
+  ])('nothing overlaps in a figure of %i×%i, or beside the summary', (width, height) => {
     for (const lang of LANGS) {
       for (const step of films.keys())
-        expect(clashesOf(endOf(step + 1, stageOf(width, height), lang))).toEqual([]);
-      expect(clashesOf(endOf(8, besideEnd({ width, height }, 'below'), lang))).toEqual([]);
+        expect(findClashes(layoutStepEnd(step + 1, createFigureSize(width, height), lang))).toEqual(
+          [],
+        );
+      expect(
+        findClashes(layoutStepEnd(8, layoutSummaryAreas({ width, height }, 'below'), lang)),
+      ).toEqual([]);
     }
   });
 });
@@ -129,59 +146,61 @@ describe('the map in Explore', () => {
   const containers = [{ name: 'web', image: 'nginx:1', resources: { requests: { cpu: '1500m' } } }];
   const full = new KubeCluster({
     cluster: { nodes: 3 },
-    objects: [web(7, '', { containers })],
+    objects: [webDeployment(7, '', { containers })],
     ready: 12,
   });
-  const mapOf = (
+  const layoutMap = (
     { world, spec }: KubeCluster,
     size = { width: 752, height: 640 },
     lang: Lang = 'en',
   ) => {
-    const seen = observe(world, world.at, () => undefined, {
+    const objects = observeWorld(world, world.at, () => undefined, {
       cluster: spec,
-      parts: partsFor(spec),
+      modules: getComponentModules(spec),
       cuts: [],
     });
     return layoutCluster({
       ...PLAIN,
-      world: readCluster(seen),
+      world: collectClusterViews(objects),
       now: world.at,
       size,
-      texts: texts[lang],
-      said: exploreTexts[lang],
+      texts: clusterTexts[lang],
+      panelTexts: clusterPanelTexts[lang],
     });
   };
 
-  test('everybody says how things stand', () => {
-    const map = mapOf(full);
-    expect(read(map, 'box')).toEqual([
+  test('every component shows its status', () => {
+    const map = layoutMap(full);
+    expect(readLabels(map, 'box')).toEqual([
       'kubectl',
       'controllers | web: 7 wanted, 6 ready',
       'scheduler | 1 pod Pending',
     ]);
-    expect(read(map, 'machine')[0]).toBe('node-a | 1 CPU free');
-    expect(map.words[1]?.text).toContain(`${read(map, 'leads')} leads, revision `);
+    expect(readLabels(map, 'machine')[0]).toBe('node-a | 1 CPU free');
+    expect(map.textLabels[1]?.text).toContain(`${readLabels(map, 'leads')} leads, revision `);
   });
 
-  test('a taint is seen, and so are waiting pods that find no room', () => {
+  test('a taint is shown, and so is the count of pending pods that are not drawn', () => {
     const cluster = full.fork();
-    cluster.ask('PATCH', '/api/v1/nodes/node-a', {
+    cluster.request('PATCH', '/api/v1/nodes/node-a', {
       spec: { taints: [{ key: 'team', effect: 'NoSchedule' }] },
     });
-    cluster.act({ do: 'apply', objects: [web(12, '', { containers })] } as never);
-    cluster.for(2);
+    cluster.runAction({ do: 'apply', objects: [webDeployment(12, '', { containers })] } as never);
+    cluster.runFor(2);
     for (const width of [752, 480, 358]) {
-      const map = mapOf(cluster, { width, height: 500 });
-      expect(read(map, 'tainted')).toEqual(['node-a | tainted']);
-      expect(map.words.map(({ text }) => text)).toContain(`+${12 - marked(map, 'pod').length}`);
-      expect(clashesOf(map)).toEqual([]);
+      const map = layoutMap(cluster, { width, height: 500 });
+      expect(readLabels(map, 'tainted')).toEqual(['node-a | tainted']);
+      expect(map.textLabels.map(({ text }) => text)).toContain(
+        `+${12 - findMarks(map, 'pod').length}`,
+      );
+      expect(findClashes(map)).toEqual([]);
     }
   });
 
   test('a pod is as wide as its request, also while it waits', () => {
-    const map = mapOf(full);
-    const shares = marked(map, 'pod').map(
-      ({ width }) => width / (marked(map, 'machine')[0]?.width ?? 0),
+    const map = layoutMap(full);
+    const shares = findMarks(map, 'pod').map(
+      ({ width }) => width / (findMarks(map, 'machine')[0]?.width ?? 0),
     );
     expect(shares).toEqual(Array(7).fill(expect.closeTo(1.5 / 4, 1)));
   });
@@ -193,51 +212,55 @@ describe('the map in Explore', () => {
     [560, 316],
     [480, 316],
     [358, 500],
-  ])('nothing clashes in %i×%i', (width, height) => {
-    for (const lang of LANGS) expect(clashesOf(mapOf(full, { width, height }, lang))).toEqual([]);
+  ])('nothing overlaps in %i×%i', (width, height) => {
+    for (const lang of LANGS)
+      expect(findClashes(layoutMap(full, { width, height }, lang))).toEqual([]);
   });
 
   test.each(['node-b', 'scheduler', 'e2'])(
-    'it is seen that %s is cut off, and nobody else',
+    'only %s is shown as cut off when it is isolated',
     (target) => {
       const cluster = full.fork();
-      cluster.act({ do: 'isolate', target } as never);
-      cluster.for(3);
-      expect(marked(mapOf(cluster), 'severed').map(({ label }) => label)).toEqual([
+      cluster.runAction({ do: 'isolate', target } as never);
+      cluster.runFor(3);
+      expect(findMarks(layoutMap(cluster), 'severed').map(({ label }) => label)).toEqual([
         `${target} is cut off`,
       ]);
     },
   );
 
-  test('what the scheduler is told of a pod names the node as soon as it has one', () => {
+  test("the scheduler's watch event for a pod names the node as soon as it has one", () => {
     const cluster = new KubeCluster({ ready: 8 });
-    cluster.act({ do: 'apply', objects: [web(1)] } as never);
-    const told = new Set<string>();
-    cluster.untilTrue(() => {
-      for (const text of read(mapOf(cluster), 'capsule of-scheduler'))
-        if (text.startsWith('pod')) told.add(text);
-      return told.size === 2;
+    cluster.runAction({ do: 'apply', objects: [webDeployment(1)] } as never);
+    const labels = new Set<string>();
+    cluster.runUntilTrue(() => {
+      for (const text of readLabels(layoutMap(cluster), 'capsule of-scheduler'))
+        if (text.startsWith('pod')) labels.add(text);
+      return labels.size === 2;
     }, 2);
-    expect([...told]).toEqual(['pod, no node', 'pod, node-a']);
+    expect([...labels]).toEqual(['pod, no node', 'pod, node-a']);
   });
 
-  test('the lesson’s challenge: without a scheduler a new pod is made, and gets no node', () => {
-    const cluster = new KubeCluster({ objects: [web(1)], ready: 8 });
-    cluster.act({ do: 'crash', target: 'scheduler', signal: 'KILL' } as never);
-    cluster.ask(
+  test("the lesson's challenge: without a scheduler a new pod is created but gets no node", () => {
+    const cluster = new KubeCluster({ objects: [webDeployment(1)], ready: 8 });
+    cluster.runAction({ do: 'crash', target: 'scheduler', signal: 'KILL' } as never);
+    cluster.request(
       'DELETE',
-      `/api/v1/namespaces/default/pods/${cluster.stored('/registry/pods/')[0]?.metadata.name}`,
+      `/api/v1/namespaces/default/pods/${cluster.listStored('/registry/pods/')[0]?.metadata.name}`,
     );
-    cluster.for(8);
-    expect(marked(mapOf(cluster), 'pod').map(({ look }) => look)).toEqual(['pod pending']);
-    expect(read(mapOf(cluster), 'box of-scheduler')).toEqual(['scheduler | stopped']);
+    cluster.runFor(8);
+    expect(findMarks(layoutMap(cluster), 'pod').map(({ className }) => className)).toEqual([
+      'pod pending',
+    ]);
+    expect(readLabels(layoutMap(cluster), 'box of-scheduler')).toEqual(['scheduler | stopped']);
   });
 });
 
-test('home’s command names a pod that is there, with another seed too', () => {
-  const scenario = { ...shipped('replicas-heal'), seed: 7 };
+test("the home page's command names an existing pod, with another seed too", () => {
+  const scenario = { ...getShipped('replicas-heal'), seed: 7 };
   const { command, objects } =
-    openingOf(scenario, partsFor(scenario.cluster)) ?? expect.fail('nothing is typed');
-  const pods = readCluster(objects).pods.filter(({ isEnding }) => !isEnding);
+    findLessonOpening(scenario, getComponentModules(scenario.cluster)) ??
+    expect.fail('nothing is typed');
+  const pods = collectClusterViews(objects).pods.filter(({ isTerminating }) => !isTerminating);
   expect(pods.map(({ name }) => `kubectl delete pod ${name}`)).toContain(command);
 });

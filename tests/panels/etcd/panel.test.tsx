@@ -2,18 +2,18 @@ import { act } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { EtcdPanel, type EtcdPanelProps } from '../../../src/components/etcd/page/StorePanel';
-import { BEHIND, UNTOUCHED, VIEW } from './worlds';
+import { StorePanel, type StorePanelProps } from '../../../src/components/etcd/page/StorePanel';
+import { EMPTY_VIEW, ETCD_VIEW, LAGGING_VIEW } from './worlds';
 
 // @vitest-environment happy-dom
 
-const props = (given: Partial<EtcdPanelProps> = {}): EtcdPanelProps => ({
-  view: VIEW,
-  place: { member: null, revision: null },
-  onPlace: () => {},
+const createProps = (overrides: Partial<StorePanelProps> = {}): StorePanelProps => ({
+  view: ETCD_VIEW,
+  position: { member: null, revision: null },
+  onPositionChange: () => {},
   run: 'A',
-  askKey: async () => ({
-    now: {
+  queryKey: async () => ({
+    current: {
       key: '/config/mode',
       value: 'black',
       size: 5,
@@ -39,84 +39,90 @@ const props = (given: Partial<EtcdPanelProps> = {}): EtcdPanelProps => ({
   tableView: false,
   onTableView: () => {},
   width: 720,
-  ...given,
+  ...overrides,
 });
-const markup = (given: Partial<EtcdPanelProps> = {}) =>
-  renderToStaticMarkup(<EtcdPanel {...props(given)} />);
-/** What a reader sees of it. */
-const words = (html: string) => html.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ');
+const render = (overrides: Partial<StorePanelProps> = {}) =>
+  renderToStaticMarkup(<StorePanel {...createProps(overrides)} />);
+/** Strips the tags, leaving the visible text. */
+const optionalNames = (html: string) => html.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ');
 
-describe('the panel in words', () => {
-  test('says whose store it is, how far each member is, and what the database takes', () => {
-    const text = words(markup());
+describe("the panel's text", () => {
+  test("names the member, each member's revision, and the database size", () => {
+    const text = optionalNames(render());
     expect(text).toContain('e2 at revision 12');
     expect(text).toContain('e3 Revision 9 3 behind');
     expect(text).toContain('21 kB of 8.4 MB (0.3 %)');
     expect(text).toContain('7b 60 s 60 s (e2) /leases/scheduler');
   });
 
-  test('says the same in Korean, and leaves what etcd says as it is', () => {
+  test("says the same in Korean, and leaves etcd's errors untranslated", () => {
     const view = {
-      ...VIEW,
+      ...ETCD_VIEW,
       revision: 3,
       keys: [],
       error: 'etcdserver: mvcc: required revision has been compacted',
     };
-    const text = words(markup({ lang: 'ko', view }));
+    const text = optionalNames(render({ lang: 'ko', view }));
     expect(text).toContain('etcdserver: mvcc: required revision has been compacted');
     expect(text).toContain('리비전 5 앞은 압축되어');
     expect(text).not.toMatch(/behind|Leases|Transactions|newest/);
   });
 
-  test('inks the branch that was taken and lets the other recede', () => {
-    const html = markup();
+  test('highlights the transaction branch that was taken and dims the other', () => {
+    const html = render();
     expect(html).toMatch(/class="etcd-box taken" data-branch="success" data-taken="true"/);
     expect(html).toMatch(/class="etcd-box receded" data-branch="failure" data-taken="false"/);
   });
 
   test('says what raises the alarm and what it means', () => {
-    const stores = VIEW.stores.map((one) => ({ ...one, alarms: ['e1'], size: one.quota }));
-    const text = words(markup({ view: { ...VIEW, stores } }));
+    const stores = ETCD_VIEW.stores.map((store) => ({
+      ...store,
+      alarms: ['e1'],
+      size: store.quota,
+    }));
+    const text = optionalNames(render({ view: { ...ETCD_VIEW, stores } }));
     expect(text).toContain('alarm:NOSPACE raised by e1');
     expect(text).toContain('etcdserver: mvcc: database space exceeded');
     expect(text).toContain('(100 %)');
   });
 
-  test('says what a lagging member answers to a revision that it has not', () => {
+  test("shows a lagging member's error for a revision that it does not have", () => {
     const error = 'etcdserver: mvcc: required revision is a future revision';
-    const text = words(markup({ view: { ...BEHIND, revision: 12, keys: [], error } }));
+    const text = optionalNames(
+      render({ view: { ...LAGGING_VIEW, revision: 12, keys: [], error } }),
+    );
     expect(text).toContain(error);
     expect(text).toContain('e3 has applied up to revision 9');
   });
 
-  test('a run without etcd says so, and one that was not heard yet that it is being read', () => {
-    expect(words(markup({ view: null }))).toContain('This run has no etcd.');
-    expect(words(markup({ view: undefined }))).toContain('Reading the store');
+  test('says when the run has no etcd, and when the store is still loading', () => {
+    expect(optionalNames(render({ view: null }))).toContain('This run has no etcd.');
+    expect(optionalNames(render({ view: undefined }))).toContain('Reading the store');
   });
 
-  test('an empty store says what would put a key, with a button where one can', () => {
-    const text = words(markup({ view: UNTOUCHED, onWrite: () => {} }));
+  test('explains an empty store, with a write button when writing is possible', () => {
+    const text = optionalNames(render({ view: EMPTY_VIEW, onWrite: () => {} }));
     expect(text).toContain('No key yet.');
     expect(text).toContain('Write a key');
-    expect(words(markup({ view: UNTOUCHED }))).not.toContain('Write a key');
+    expect(optionalNames(render({ view: EMPTY_VIEW }))).not.toContain('Write a key');
   });
 });
 
-describe('the panel in use', () => {
+describe('the mounted panel', () => {
   let root: Root;
-  let box: HTMLElement;
+  let container: HTMLElement;
   beforeEach(() => {
     vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
-    box = document.createElement('div');
-    document.body.append(box);
-    root = createRoot(box);
+    container = document.createElement('div');
+    document.body.append(container);
+    root = createRoot(container);
   });
   afterEach(() => {
     act(() => root.unmount());
-    box.remove();
+    container.remove();
   });
-  const show = (given: Partial<EtcdPanelProps> = {}) =>
-    act(async () => root.render(<EtcdPanel {...props(given)} />));
+  const show = (overrides: Partial<StorePanelProps> = {}) =>
+    act(async () => root.render(<StorePanel {...createProps(overrides)} />));
   const press = (element: Element | null, key: string) =>
     act(async () => {
       element?.dispatchEvent(
@@ -130,24 +136,24 @@ describe('the panel in use', () => {
     ['Home', 1],
   ])('%s moves the slider to revision %i', async (key, revision) => {
     const onPlace = vi.fn();
-    await show({ onPlace });
-    await press(box.querySelector('input[type="range"]'), key);
+    await show({ onPositionChange: onPlace });
+    await press(container.querySelector('input[type="range"]'), key);
     expect(onPlace).toHaveBeenCalledWith({ member: 'e2', revision });
   });
 
   test('End goes to the newest revision and follows it', async () => {
     const onPlace = vi.fn();
-    await show({ onPlace, view: { ...VIEW, revision: 7 } });
-    await press(box.querySelector('input[type="range"]'), 'End');
+    await show({ onPositionChange: onPlace, view: { ...ETCD_VIEW, revision: 7 } });
+    await press(container.querySelector('input[type="range"]'), 'End');
     expect(onPlace).toHaveBeenCalledWith({ member: 'e2', revision: null });
   });
 
-  test('a revision on the axis is gone to, a watch selects where it heard something', async () => {
+  test('clicking a revision goes to it, and clicking a watch selects its event', async () => {
     const [onPlace, onSelect] = [vi.fn(), vi.fn()];
-    await show({ onPlace, onSelect });
+    await show({ onPositionChange: onPlace, onSelect });
     const click = (id: string) =>
       act(async () => {
-        box
+        container
           .querySelector(`[data-entity="${id}"] .reach`)
           ?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
       });
@@ -157,20 +163,20 @@ describe('the panel in use', () => {
     expect(onSelect).toHaveBeenCalledWith('event/380');
   });
 
-  test('the tree has one Tab stop, and its arrows open, close and walk', async () => {
+  test('the tree has one Tab stop, and arrow keys open, close and move', async () => {
     await show();
-    const stops = () => [...box.querySelectorAll('[role="treeitem"][tabindex="0"]')];
+    const stops = () => [...container.querySelectorAll('[role="treeitem"][tabindex="0"]')];
     expect(stops()).toHaveLength(1);
-    const folder = box.querySelector('[data-path="/registry/pods/default/"]');
+    const folder = container.querySelector('[data-path="/registry/pods/default/"]');
     await act(async () => (folder as HTMLElement).focus());
     await press(folder, 'ArrowLeft');
     expect(folder?.getAttribute('aria-expanded')).toBe('false');
-    expect(box.querySelector('[data-path="/registry/pods/default/db"]')).toBeNull();
+    expect(container.querySelector('[data-path="/registry/pods/default/db"]')).toBeNull();
     await press(folder, 'ArrowRight');
     await press(folder, 'ArrowDown');
     expect(document.activeElement?.getAttribute('data-path')).toBe('/registry/pods/default/db');
     await press(document.activeElement, 'Enter');
-    expect(box.querySelector('.etcd-key')?.getAttribute('data-key')).toBe(
+    expect(container.querySelector('.etcd-key')?.getAttribute('data-key')).toBe(
       '/registry/pods/default/db',
     );
     await press(document.activeElement, 'ArrowLeft');
@@ -179,21 +185,21 @@ describe('the panel in use', () => {
 
   test('the value comes with its revisions, and with its bytes on demand', async () => {
     await show();
-    const text = words(box.querySelector('.etcd-key')?.innerHTML ?? '');
+    const text = optionalNames(container.querySelector('.etcd-key')?.innerHTML ?? '');
     expect(text).toContain('create_revision 6 mod_revision 12 version 3 lease 0');
-    const hex = [...box.querySelectorAll('.etcd-forms button')].find(
+    const hex = [...container.querySelectorAll('.etcd-forms button')].find(
       ({ textContent }) => textContent === 'hex',
     );
     await act(async () => (hex as HTMLElement).click());
-    expect(box.querySelector('.etcd-value pre')?.textContent).toContain('62 6c 61 63 6b');
+    expect(container.querySelector('.etcd-value pre')?.textContent).toContain('62 6c 61 63 6b');
   });
 
   test('where a revision has no event, it says so', async () => {
     await show({ onGoTo: async () => false });
-    const goTo = [...box.querySelectorAll('button')].find(
+    const goTo = [...container.querySelectorAll('button')].find(
       ({ textContent }) => textContent === 'go to its event',
     );
     await act(async () => goTo?.click());
-    expect(box.querySelector('.etcd-where')?.textContent).toContain('no event of this run');
+    expect(container.querySelector('.etcd-where')?.textContent).toContain('no event of this run');
   });
 });

@@ -1,14 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { layoutAxis } from '../../../src/components/etcd/page/axisLayout';
-import { drawAxis } from '../../../src/components/etcd/page/RevisionAxis';
-import { texts } from '../../../src/components/etcd/page/storeTexts';
+import { layoutRevisionAxis } from '../../../src/components/etcd/page/axisLayout';
+import { drawRevisionAxis } from '../../../src/components/etcd/page/RevisionAxis';
+import { storeTexts } from '../../../src/components/etcd/page/storeTexts';
 import { expectReference } from '../reference';
-import { BEHIND, storeNamed, VIEW } from './worlds';
+import { ETCD_VIEW, findStore, LAGGING_VIEW } from './worlds';
 
 // @vitest-environment happy-dom
 
-/** Pictures of fixed worlds, committed and compared. UPDATE=1 draws them anew; look at them before committing. */
+/**
+ * Compares pictures of fixed worlds with committed references. UPDATE=1 rewrites them; review them
+ * before committing.
+ */
 const FOLDER = 'tests/panels/etcd/reference';
 const WIDTH = 660;
 const css = ['ui/drawing', 'components/etcd/page/store']
@@ -17,17 +20,23 @@ const css = ['ui/drawing', 'components/etcd/page/store']
 const tokens = readFileSync('src/ui/styles/tokens.css', 'utf8');
 const HATCH =
   '<pattern id="etcd-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><line class="hatch-line" x2="0" y2="6"/></pattern>';
-const WORLDS = { compacted: { ...VIEW, revision: 8 }, behind: BEHIND };
+const WORLDS = { compacted: { ...ETCD_VIEW, revision: 8 }, behind: LAGGING_VIEW };
 
 test.each(
   Object.entries(WORLDS).flatMap(([name, view]) =>
     (['light', 'dark'] as const).map((theme) => ({ name, view, theme })),
   ),
-)('the axis $name looks as its reference, $theme', ({ name, view, theme }) => {
-  const store = storeNamed(view, view.member);
-  const marks = layoutAxis({ view, store, width: WIDTH, selection: 'event/380', texts: texts.en });
+)('the axis $name matches its reference, $theme', ({ name, view, theme }) => {
+  const store = findStore(view, view.member);
+  const marks = layoutRevisionAxis({
+    view,
+    store,
+    width: WIDTH,
+    selection: 'event/380',
+    texts: storeTexts.en,
+  });
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
-  drawAxis(svg as unknown as SVGSVGElement, marks);
+  drawRevisionAxis(svg as unknown as SVGSVGElement, marks);
   const inner = svg.innerHTML.replaceAll('><g', '>\n<g').replaceAll(/(\d+\.\d{3})\d+/g, '$1');
   expect(inner).not.toContain('NaN');
   expectReference(

@@ -1,17 +1,28 @@
+/** Fixtures for the etcd browser. */
+
 import type { EtcdView, KeyView, StoreView } from '../../../src/components/etcd/browse';
 
-export function key(name: string, mod: number, value = 'v', more: Partial<KeyView> = {}): KeyView {
+export function createKeyView(
+  name: string,
+  mod: number,
+  value = 'v',
+  more: Partial<KeyView> = {},
+): KeyView {
   return { key: name, value, size: value.length, create: mod, mod, version: 1, lease: 0, ...more };
 }
 
-const store = (name: string, revision: number, more: Partial<StoreView> = {}): StoreView => ({
+const createStoreView = (
+  name: string,
+  revision: number,
+  more: Partial<StoreView> = {},
+): StoreView => ({
   name,
   status: 'running',
-  leads: false,
+  isLeader: false,
   revision,
   compacted: 0,
   keys: 3,
-  behind: 12 - revision,
+  revisionsBehind: 12 - revision,
   size: 21_000,
   inUse: 20_500,
   quota: 8_388_608,
@@ -20,22 +31,22 @@ const store = (name: string, revision: number, more: Partial<StoreView> = {}): S
   ...more,
 });
 
-/** Compacted up to 5, with e3 three revisions behind, a watch that goes on and one that was cancelled. */
-export const VIEW: EtcdView = {
+/** Compacted up to 5, with e3 three revisions behind, an open watch and a canceled one. */
+export const ETCD_VIEW: EtcdView = {
   step: 400,
   stores: [
-    store('e1', 12, { compacted: 5 }),
-    store('e2', 12, { compacted: 5, leads: true }),
-    store('e3', 9),
+    createStoreView('e1', 12, { compacted: 5 }),
+    createStoreView('e2', 12, { compacted: 5, isLeader: true }),
+    createStoreView('e3', 9),
   ],
   member: 'e2',
   newest: 12,
   revision: 12,
   error: '',
   keys: [
-    key('/config/mode', 12, 'black', { create: 6, version: 3 }),
-    key('/registry/pods/default/db', 10, 'v3', { create: 3, version: 3 }),
-    key('/registry/pods/default/web', 2, '{"kind":"Pod"}'),
+    createKeyView('/config/mode', 12, 'black', { create: 6, version: 3 }),
+    createKeyView('/registry/pods/default/db', 10, 'v3', { create: 3, version: 3 }),
+    createKeyView('/registry/pods/default/web', 2, '{"kind":"Pod"}'),
   ],
   moreKeys: 0,
   writes: [
@@ -50,22 +61,22 @@ export const VIEW: EtcdView = {
       id: 0x7b,
       ttl: 60,
       keys: ['/leases/scheduler'],
-      counts: [{ member: 'e2', endsAt: 70_400_000 }],
+      expiries: [{ member: 'e2', endsAt: 70_400_000 }],
     },
   ],
   watches: [
     {
       id: 'client/c2#1',
       client: 'client/c2',
-      words: 'watch /registry/pods/ --prefix --rev=2',
+      command: 'watch /registry/pods/ --prefix --rev=2',
       member: 'e2',
       state: 'open',
       isServed: true,
-      since: 2,
+      startRevision: 2,
       delivered: 10,
-      heard: [2, 10],
+      receivedRevisions: [2, 10],
       values: [],
-      told: 12,
+      reportedRevision: 12,
       count: 2,
       error: '',
       event: 380,
@@ -73,15 +84,15 @@ export const VIEW: EtcdView = {
     {
       id: 'client/c2#3',
       client: 'client/c2',
-      words: 'watch /config/ --prefix --rev=4',
+      command: 'watch /config/ --prefix --rev=4',
       member: 'e1',
       state: 'canceled',
       isServed: false,
-      since: 4,
+      startRevision: 4,
       delivered: 0,
-      heard: [],
+      receivedRevisions: [],
       values: [],
-      told: 12,
+      reportedRevision: 12,
       count: 0,
       error: 'etcdserver: mvcc: required revision has been compacted',
       event: 390,
@@ -92,12 +103,12 @@ export const VIEW: EtcdView = {
       id: 'client/c1#4',
       client: 'client/c1',
       member: 'e1',
-      askedAt: 5_801_000,
-      asked: 340,
+      requestedAt: 5_801_000,
+      requestEvent: 340,
       compare: [{ text: 'value("/config/mode") = "green"', holds: true }],
       success: ['put /config/mode black', 'del /config/tried'],
       failure: ['get /config/mode'],
-      took: 'success',
+      branch: 'success',
       revision: 12,
       wrote: true,
       event: 350,
@@ -107,18 +118,21 @@ export const VIEW: EtcdView = {
   ],
 };
 
-/** The same cluster looked at through the member that lags. */
-export const BEHIND: EtcdView = {
-  ...VIEW,
+/** The same cluster, viewed through the lagging member. */
+export const LAGGING_VIEW: EtcdView = {
+  ...ETCD_VIEW,
   member: 'e3',
   revision: 9,
-  keys: [key('/config/mode', 6, 'blue')],
-  writes: VIEW.writes.filter(({ revision }) => revision <= 9),
+  keys: [createKeyView('/config/mode', 6, 'blue')],
+  writes: ETCD_VIEW.writes.filter(({ revision }) => revision <= 9),
 };
 
-export const UNTOUCHED: EtcdView = {
-  ...VIEW,
-  stores: [store('e1', 1, { behind: 0 }), store('e2', 1, { behind: 0 })],
+export const EMPTY_VIEW: EtcdView = {
+  ...ETCD_VIEW,
+  stores: [
+    createStoreView('e1', 1, { revisionsBehind: 0 }),
+    createStoreView('e2', 1, { revisionsBehind: 0 }),
+  ],
   newest: 1,
   revision: 1,
   keys: [],
@@ -128,8 +142,8 @@ export const UNTOUCHED: EtcdView = {
   txns: [],
 };
 
-export function storeNamed({ stores }: EtcdView, name: string): StoreView {
-  const found = stores.find((one) => one.name === name);
+export function findStore({ stores }: EtcdView, name: string): StoreView {
+  const found = stores.find((candidate) => candidate.name === name);
   if (found === undefined) throw new Error(`there is ${name}`);
   return found;
 }

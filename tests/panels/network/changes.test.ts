@@ -1,33 +1,33 @@
 import { describe, expect, test } from 'vitest';
 import {
-  commonFields,
-  type Edits,
-  fieldsOf,
-  readEdits,
+  getCommonFields,
+  type LinkEdits,
+  parseEdits,
+  toLinkFields,
 } from '../../../src/components/network/page/changes';
 import type { LinkView } from '../../../src/components/network/types';
-import { linksAmong } from './links';
+import { createLinkViews } from './links';
 
 const NAMES = ['e1', 'e2', 'e3'];
 
-function links(given: Readonly<Record<string, Partial<LinkView>>> = {}): LinkView[] {
-  return linksAmong(NAMES, given);
+function createLinks(current: Readonly<Record<string, Partial<LinkView>>> = {}): LinkView[] {
+  return createLinkViews(NAMES, current);
 }
 
-function actions(edits: Edits, given = links()) {
-  const read = readEdits(given, edits);
-  return 'actions' in read ? read.actions : read.faults;
+function applyEdits(edits: LinkEdits, current = createLinks()) {
+  const read = parseEdits(current, edits);
+  return 'actions' in read ? read.actions : read.errors;
 }
 
 describe('the link table', () => {
   test('does nothing when nothing differs from what is there', () => {
-    expect(actions({})).toEqual([]);
-    expect(actions({ 'e1>e2': { loss: '0', from: ' 10 ', cut: false } })).toEqual([]);
+    expect(applyEdits({})).toEqual([]);
+    expect(applyEdits({ 'e1>e2': { loss: '0', from: ' 10 ', cut: false } })).toEqual([]);
   });
 
-  test('changes one direction only, and keeps what else the link has', () => {
-    const given = links({ 'e1>e2': { jitter: 4_000, reorder: true } });
-    expect(actions({ 'e1>e2': { loss: '12.5' } }, given)).toEqual([
+  test("changes one direction only, and keeps the link's other settings", () => {
+    const current = createLinks({ 'e1>e2': { jitter: 4_000, reorder: true } });
+    expect(applyEdits({ 'e1>e2': { loss: '12.5' } }, current)).toEqual([
       {
         do: 'link',
         from: 'e1',
@@ -42,9 +42,9 @@ describe('the link table', () => {
     ]);
   });
 
-  test('makes one action of two directions that change alike', () => {
+  test('merges the same change in both directions into one action', () => {
     const change = { from: '40', to: '40' };
-    expect(actions({ 'e1>e3': change, 'e3>e1': change })).toMatchObject([
+    expect(applyEdits({ 'e1>e3': change, 'e3>e1': change })).toMatchObject([
       {
         do: 'link',
         from: 'e1',
@@ -53,32 +53,32 @@ describe('the link table', () => {
         latency: { kind: 'constant', value: 40_000 },
       },
     ]);
-    expect(actions({ 'e1>e3': { cut: true }, 'e3>e1': { cut: true } })).toEqual([
+    expect(applyEdits({ 'e1>e3': { cut: true }, 'e3>e1': { cut: true } })).toEqual([
       { do: 'cut', from: 'e1', to: 'e3', oneWay: false },
     ]);
   });
 
-  test('cuts and mends one way', () => {
-    expect(actions({ 'e2>e1': { cut: true } })).toEqual([
+  test('cuts and restores one direction', () => {
+    expect(applyEdits({ 'e2>e1': { cut: true } })).toEqual([
       { do: 'cut', from: 'e2', to: 'e1', oneWay: true },
     ]);
-    const given = links({ 'e2>e1': { cut: true } });
-    expect(actions({ 'e2>e1': { cut: false } }, given)).toEqual([
+    const current = createLinks({ 'e2>e1': { cut: true } });
+    expect(applyEdits({ 'e2>e1': { cut: false } }, current)).toEqual([
       { do: 'mend', from: 'e2', to: 'e1', oneWay: true },
     ]);
   });
 
   test('sets all links first, then those that differ from them', () => {
-    const made = actions({ all: { loss: '5', jitter: '2' }, 'e1>e2': { loss: '50' } });
-    expect(made).toMatchObject([
+    const result = applyEdits({ all: { loss: '5', jitter: '2' }, 'e1>e2': { loss: '50' } });
+    expect(result).toMatchObject([
       { do: 'network', loss: 0.05, jitter: 2_000 },
       { do: 'link', from: 'e1', to: 'e2', loss: 0.5, jitter: 2_000 },
     ]);
-    expect(made[0]).not.toHaveProperty('latency');
+    expect(result[0]).not.toHaveProperty('latency');
   });
 
-  test('reads a comma as a point', () => {
-    expect(actions({ all: { jitter: '1,5' } })).toEqual([{ do: 'network', jitter: 1_500 }]);
+  test('accepts a decimal comma', () => {
+    expect(applyEdits({ all: { jitter: '1,5' } })).toEqual([{ do: 'network', jitter: 1_500 }]);
   });
 
   test.each([
@@ -89,21 +89,24 @@ describe('the link table', () => {
     [{ 'e1>e2': { to: '700000' } }, 'e1>e2', 'to', 'number'],
     [{ 'e1>e2': { from: '20' } }, 'e1>e2', 'from', 'order'],
     [{ all: { to: '' } }, 'all', 'to', 'pair'],
-  ] as const)('names the place of %j', (edits, row, column, kind) => {
-    expect(readEdits(links(), edits)).toEqual({ faults: [{ row, column, kind }] });
+  ] as const)('reports the row and column of the error in %j', (edits, row, column, kind) => {
+    expect(parseEdits(createLinks(), edits)).toEqual({ errors: [{ row, column, kind }] });
   });
 
-  test('leaves a delay that is no range as it is, unless both ends are written', () => {
+  test('keeps a latency that is not a range, unless both ends are entered', () => {
     const trace = { latency: { kind: 'trace', values: [1, 2] } } as const;
-    const given = links({ 'e1>e2': trace });
-    expect(fieldsOf(given[0] as LinkView)).toMatchObject({ from: '', to: '' });
-    expect(actions({ 'e1>e2': { loss: '1' } }, given)).toMatchObject([trace]);
-    expect(actions({ 'e1>e2': { from: '3' } }, given)).toMatchObject([
+    const current = createLinks({ 'e1>e2': trace });
+    expect(toLinkFields(current[0] as LinkView)).toMatchObject({ from: '', to: '' });
+    expect(applyEdits({ 'e1>e2': { loss: '1' } }, current)).toMatchObject([trace]);
+    expect(applyEdits({ 'e1>e2': { from: '3' } }, current)).toMatchObject([
       { column: 'to', kind: 'pair' },
     ]);
   });
 
   test('shows for all links only what they have in common', () => {
-    expect(commonFields(links({ 'e1>e2': { loss: 0.5 } }))).toMatchObject({ loss: '', from: '10' });
+    expect(getCommonFields(createLinks({ 'e1>e2': { loss: 0.5 } }))).toMatchObject({
+      loss: '',
+      from: '10',
+    });
   });
 });

@@ -1,22 +1,22 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
-  continued,
-  groupsOf,
-  insideOf,
+  extendStroke,
+  findMembersInsideCurve,
+  findMembersRightOfLine,
+  findTappedMember,
+  getSeparatedMembers,
+  getSideLetter,
   isTap,
   layoutDraft,
-  letterOf,
-  type Placed,
-  partedBy,
-  rightOf,
+  type PlacedMember,
   type Stroke,
-  tapped,
-  toggled,
+  splitIntoGroups,
+  toggleMember,
 } from '../../../src/components/network/page/cutting';
 
 /** Five members in a ring of radius 70 around (140, 95): e1 at the top, then clockwise. */
-const MEMBERS: readonly Placed[] = ['e1', 'e2', 'e3', 'e4', 'e5'].map((name, i) => ({
+const MEMBERS: readonly PlacedMember[] = ['e1', 'e2', 'e3', 'e4', 'e5'].map((name, i) => ({
   name,
   x: 140 + 70 * Math.sin((2 * Math.PI * i) / 5),
   y: 95 - 70 * Math.cos((2 * Math.PI * i) / 5),
@@ -31,23 +31,26 @@ const point = fc.record({
   y: fc.integer({ min: 0, max: 190 }),
 });
 
-function drawn(shape: Stroke['shape'], ...points: readonly (readonly [number, number])[]): Stroke {
+function createStroke(
+  shape: Stroke['shape'],
+  ...points: readonly (readonly [number, number])[]
+): Stroke {
   const [first, ...rest] = points.map(([x, y]) => ({ x, y }));
-  return rest.reduce<Stroke>(continued, { shape, points: first === undefined ? [] : [first] });
+  return rest.reduce<Stroke>(extendStroke, { shape, points: first === undefined ? [] : [first] });
 }
 
 describe('a line across the members', () => {
-  test('parts those on its two sides', () => {
-    const stroke = drawn('line', [70, 10], [150, 80], [270, 160]);
-    expect(groupsOf(NAMES, partedBy(stroke, MEMBERS))).toEqual(TWO_AND_THREE);
+  test('separates the members on its two sides', () => {
+    const stroke = createStroke('line', [70, 10], [150, 80], [270, 160]);
+    expect(splitIntoGroups(NAMES, getSeparatedMembers(stroke, MEMBERS))).toEqual(TWO_AND_THREE);
   });
 
-  test('is the same cut when it is drawn the other way round', () => {
+  test('gives the same partition when drawn in reverse', () => {
     fc.assert(
       fc.property(point, point, (a, b) => {
-        const there = groupsOf(NAMES, rightOf(MEMBERS, a, b));
-        const back = groupsOf(NAMES, rightOf(MEMBERS, b, a));
-        // A member on the line itself stands on neither right-hand side.
+        const there = splitIntoGroups(NAMES, findMembersRightOfLine(MEMBERS, a, b));
+        const back = splitIntoGroups(NAMES, findMembersRightOfLine(MEMBERS, b, a));
+        // A member exactly on the line is on the right-hand side of neither direction.
         const isOnLine = MEMBERS.some(
           ({ x, y }) => Math.abs((b.x - a.x) * (y - a.y) - (b.y - a.y) * (x - a.x)) < 1e-6,
         );
@@ -56,59 +59,61 @@ describe('a line across the members', () => {
     );
   });
 
-  test('that leaves everybody on one side parts nobody', () => {
-    expect(groupsOf(NAMES, partedBy(drawn('line', [0, 0], [280, 2]), MEMBERS))).toBeNull();
+  test('that leaves all members on one side creates no partition', () => {
+    expect(
+      splitIntoGroups(NAMES, getSeparatedMembers(createStroke('line', [0, 0], [280, 2]), MEMBERS)),
+    ).toBeNull();
   });
 
   test('that hardly moves is a tap', () => {
-    expect(isTap(drawn('line', [50, 50], [53, 52]))).toBe(true);
-    expect(isTap(drawn('line', [50, 50], [90, 52]))).toBe(false);
-    expect(tapped(MEMBERS, { x: 150, y: 30 })?.name).toBe('e1');
-    expect(tapped(MEMBERS, { x: 140, y: 95 })).toBeNull();
+    expect(isTap(createStroke('line', [50, 50], [53, 52]))).toBe(true);
+    expect(isTap(createStroke('line', [50, 50], [90, 52]))).toBe(false);
+    expect(findTappedMember(MEMBERS, { x: 150, y: 30 })?.name).toBe('e1');
+    expect(findTappedMember(MEMBERS, { x: 140, y: 95 })).toBeNull();
   });
 });
 
 describe('a lasso', () => {
-  test('parts those inside from the rest, like the line and like the taps', () => {
-    const around = drawn('lasso', [110, 5], [240, 5], [240, 95], [190, 110], [110, 40]);
-    expect(insideOf(MEMBERS, around.points)).toEqual(['e1', 'e2']);
-    expect(groupsOf(NAMES, partedBy(around, MEMBERS))).toEqual(TWO_AND_THREE);
+  test('separates the members inside from the rest, like the line and the taps', () => {
+    const around = createStroke('lasso', [110, 5], [240, 5], [240, 95], [190, 110], [110, 40]);
+    expect(findMembersInsideCurve(MEMBERS, around.points)).toEqual(['e1', 'e2']);
+    expect(splitIntoGroups(NAMES, getSeparatedMembers(around, MEMBERS))).toEqual(TWO_AND_THREE);
     const taps = ['e2', 'e1'].reduce<readonly string[]>(
-      (group, name) => toggled(NAMES, group, name),
+      (group, name) => toggleMember(NAMES, group, name),
       [],
     );
-    expect(groupsOf(NAMES, taps)).toEqual(TWO_AND_THREE);
+    expect(splitIntoGroups(NAMES, taps)).toEqual(TWO_AND_THREE);
     const others = ['e5', 'e3', 'e4'].reduce<readonly string[]>(
-      (group, name) => toggled(NAMES, group, name),
+      (group, name) => toggleMember(NAMES, group, name),
       [],
     );
-    expect(groupsOf(NAMES, others)).toEqual(TWO_AND_THREE);
+    expect(splitIntoGroups(NAMES, others)).toEqual(TWO_AND_THREE);
   });
 
-  test('around nobody or everybody parts nobody', () => {
-    expect(groupsOf(NAMES, [])).toBeNull();
-    expect(groupsOf(NAMES, NAMES)).toBeNull();
+  test('around no member or all members creates no partition', () => {
+    expect(splitIntoGroups(NAMES, [])).toBeNull();
+    expect(splitIntoGroups(NAMES, NAMES)).toBeNull();
   });
 });
 
-test('two groups hold every member once, and the first member stands on side A', () => {
+test('the two groups hold every member once, and the first member is on side A', () => {
   fc.assert(
     fc.property(fc.subarray(NAMES), (parted) => {
-      const groups = groupsOf(NAMES, parted);
+      const groups = splitIntoGroups(NAMES, parted);
       if (groups === null) return;
       expect(groups.flat().sort()).toEqual(NAMES);
-      expect(letterOf(groups, 'e1')).toBe('A');
+      expect(getSideLetter(groups, 'e1')).toBe('A');
     }),
   );
 });
 
 describe('the preview', () => {
-  const given = { width: 280, height: 190, members: MEMBERS, r: 13 };
+  const base = { width: 280, height: 190, members: MEMBERS, r: 13 };
 
   test('names the sides and hatches the one without a majority', () => {
-    const stroke = drawn('line', [70, 10], [270, 160]);
-    const cutting = { tool: 'line', group: partedBy(stroke, MEMBERS) } as const;
-    const marks = layoutDraft({ ...given, cutting, stroke });
+    const stroke = createStroke('line', [70, 10], [270, 160]);
+    const cutting = { tool: 'line', group: getSeparatedMembers(stroke, MEMBERS) } as const;
+    const marks = layoutDraft({ ...base, cutting, stroke });
     expect(marks.letters.map(({ name, letter }) => name + letter)).toEqual([
       'e1A',
       'e2A',
@@ -120,19 +125,19 @@ describe('the preview', () => {
     expect(marks.gap).not.toBe('');
   });
 
-  test('parts the ground between neighbours however they were chosen', () => {
+  test('draws a gap when the chosen members are neighbors, however they were chosen', () => {
     const cutting = { tool: 'tap', group: ['e3', 'e4', 'e5'] } as const;
-    const marks = layoutDraft({ ...given, cutting, stroke: null });
+    const marks = layoutDraft({ ...base, cutting, stroke: null });
     expect(marks.gap).not.toBe('');
     expect(marks.trail).toBe('');
     const apart = { tool: 'tap', group: ['e1', 'e3'] } as const;
-    const scattered = layoutDraft({ ...given, cutting: apart, stroke: null });
+    const scattered = layoutDraft({ ...base, cutting: apart, stroke: null });
     expect(scattered.gap).toBe('');
     expect(scattered.hatches).toHaveLength(2);
   });
 
-  test('is nothing while nothing is cut', () => {
-    const marks = layoutDraft({ ...given, cutting: null, stroke: null });
+  test('is empty while the cut tool is closed', () => {
+    const marks = layoutDraft({ ...base, cutting: null, stroke: null });
     expect([marks.hatches, marks.letters, marks.gap, marks.trail]).toEqual([[], [], '', '']);
   });
 });

@@ -1,9 +1,12 @@
 import type { LinkView } from '../../../src/components/network/types';
 
-/** Every directed link among members, healthy but for what is given for `from>to`. */
-export function linksAmong(
+/**
+ * Creates every directed link among the members. Links are healthy except for the overrides, keyed
+ * by `from>to`.
+ */
+export function createLinkViews(
   names: readonly string[],
-  given: Readonly<Record<string, Partial<LinkView>>> = {},
+  overrides: Readonly<Record<string, Partial<LinkView>>> = {},
 ): LinkView[] {
   return names.flatMap((from) =>
     names
@@ -20,7 +23,7 @@ export function linksAmong(
           cut: false,
           sent: 35,
           dropped: 0,
-          ...given[`${from}>${to}`],
+          ...overrides[`${from}>${to}`],
         }),
       ),
   );

@@ -1,17 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Action } from '../../../src/actions/registry';
-import { canHeal, networkLook } from '../../../src/components/network/page/NetworkPanel';
+import { canHeal, formatNetworkStatus } from '../../../src/components/network/page/NetworkPanel';
 import {
-  FAR,
-  NEAR,
+  FLAP_PERIOD_US,
+  getPresetActions,
+  LOCAL_LATENCY,
   PRESETS,
-  presetActions,
-  ROUND,
-  WIFI,
-  WIFI_RAW,
+  REMOTE_LATENCY,
+  WIFI_QUALITY,
+  WIFI_RAW_QUALITY,
 } from '../../../src/components/network/page/presets';
-import { rowsOf } from '../../../src/components/network/page/printLink';
+import { buildSummaryRows } from '../../../src/components/network/page/printLink';
 import { type PresetName, texts } from '../../../src/components/network/page/texts';
 import type { NetworkView } from '../../../src/components/network/types';
 import { InProcessPlayer } from '../../../src/player/inProcess';
@@ -25,8 +25,11 @@ const MEMBERS = ['e1', 'e2', 'e3', 'e4', 'e5'];
 const TARGET = 'e2';
 const AT = 2_000_000;
 
-/** The network at some times of a run in which something is done at two seconds, and later. */
-async function networks(
+/**
+ * Gets the network at the given times of a run with `actions` at two seconds and `later` actions
+ * after that.
+ */
+async function getNetworkViews(
   actions: readonly Action[],
   times: readonly number[],
   later: readonly UserAction[] = [],
@@ -44,22 +47,27 @@ async function networks(
 }
 
 function preset(name: PresetName, isBroken = false, isRaw = false): readonly Action[] {
-  return presetActions(name, { members: MEMBERS, target: TARGET, isBroken, isRaw });
+  return getPresetActions(name, {
+    members: MEMBERS,
+    target: TARGET,
+    needsHealing: isBroken,
+    isRaw,
+  });
 }
 
 describe('every preset', () => {
   test.each(PRESETS)(
-    '%s is a handful of actions that leads to a network that runs on',
+    '%s takes at most eight actions and leaves a working network',
     async (name) => {
       expect(preset(name).length).toBeLessThanOrEqual(8);
-      const [at, end] = await networks(preset(name), [AT + 1, scenario.until]);
+      const [at, end] = await getNetworkViews(preset(name), [AT + 1, scenario.until]);
       expect(at?.links).toHaveLength(20);
       expect(end?.sent).toBeGreaterThan(at?.sent ?? 0);
     },
   );
 });
 
-test('a clean network is near, loses nothing, and takes an earlier cut back', async () => {
+test('a clean network has low latency and no loss, and undoes an earlier partition', async () => {
   const cut: Action = {
     do: 'partition',
     groups: [
@@ -67,49 +75,58 @@ test('a clean network is near, loses nothing, and takes an earlier cut back', as
       ['e3', 'e4', 'e5'],
     ],
   };
-  const [network] = await networks([cut, ...preset('clean', true)], [AT + 1]);
+  const [network] = await getNetworkViews([cut, ...preset('clean', true)], [AT + 1]);
   expect(network?.cuts).toEqual([]);
   for (const link of network?.links ?? [])
-    expect(link).toMatchObject({ latency: NEAR, loss: 0, duplicate: 0, jitter: 0, cut: false });
+    expect(link).toMatchObject({
+      latency: LOCAL_LATENCY,
+      loss: 0,
+      duplicate: 0,
+      jitter: 0,
+      cut: false,
+    });
 });
 
 test('a lossy network loses about as much as it says', async () => {
-  const [before, after] = await networks(preset('lossy'), [AT + 1, scenario.until]);
-  for (const link of after?.links ?? []) expect(link).toMatchObject(WIFI);
+  const [before, after] = await getNetworkViews(preset('lossy'), [AT + 1, scenario.until]);
+  for (const link of after?.links ?? []) expect(link).toMatchObject(WIFI_QUALITY);
   const sent = (after?.sent ?? 0) - (before?.sent ?? 0);
   const dropped = (after?.dropped ?? 0) - (before?.dropped ?? 0);
   expect(sent).toBeGreaterThan(100);
-  expect(dropped / sent).toBeGreaterThan(WIFI.loss / 2);
-  expect(dropped / sent).toBeLessThan(WIFI.loss * 2);
-  expect(after === undefined ? '' : networkLook(after, texts.en)).toContain('8');
+  expect(dropped / sent).toBeGreaterThan(WIFI_QUALITY.loss / 2);
+  expect(dropped / sent).toBeLessThan(WIFI_QUALITY.loss * 2);
+  expect(after === undefined ? '' : formatNetworkStatus(after, texts.en)).toContain('8');
 });
 
-test('only bare packets are told to come twice or overtake each other', () => {
-  expect(preset('lossy')).toEqual([{ do: 'network', ...WIFI }]);
-  expect(preset('lossy', false, true)).toEqual([{ do: 'network', ...WIFI, ...WIFI_RAW }]);
-});
-
-test('two data centres are far from each other and near inside', async () => {
-  const [network] = await networks(preset('twoCentres'), [AT + 1]);
-  const near = new Set(['e1', 'e2', 'e3']);
-  for (const { from, to, latency } of network?.links ?? [])
-    expect(latency, `${from} to ${to}`).toEqual(near.has(from) === near.has(to) ? NEAR : FAR);
-  expect(network === undefined ? [] : rowsOf(network, texts.en).map(({ name }) => name)).toEqual([
-    '8 directions',
-    '12 directions',
+test('duplication and reordering apply only to raw packets', () => {
+  expect(preset('lossy')).toEqual([{ do: 'network', ...WIFI_QUALITY }]);
+  expect(preset('lossy', false, true)).toEqual([
+    { do: 'network', ...WIFI_QUALITY, ...WIFI_RAW_QUALITY },
   ]);
 });
 
-test('in an asymmetric network nobody hears the one that hears everybody', async () => {
-  const [network] = await networks(preset('asymmetric'), [AT + 1]);
+test('two data centers have high latency between them and low latency inside', async () => {
+  const [network] = await getNetworkViews(preset('twoCentres'), [AT + 1]);
+  const near = new Set(['e1', 'e2', 'e3']);
+  for (const { from, to, latency } of network?.links ?? [])
+    expect(latency, `${from} to ${to}`).toEqual(
+      near.has(from) === near.has(to) ? LOCAL_LATENCY : REMOTE_LATENCY,
+    );
+  expect(
+    network === undefined ? [] : buildSummaryRows(network, texts.en).map(({ name }) => name),
+  ).toEqual(['8 directions', '12 directions']);
+});
+
+test('in an asymmetric network one member receives from all but reaches none', async () => {
+  const [network] = await getNetworkViews(preset('asymmetric'), [AT + 1]);
   expect(network?.cuts).toEqual(['e1', 'e3', 'e4', 'e5'].map((to) => ({ from: TARGET, to })));
   expect(network?.sides).toEqual([]);
 });
 
-test('a flapping member goes and comes again, until the network is healed', async () => {
-  const half = ROUND / 2;
+test('a flapping member disconnects and reconnects until the network is healed', async () => {
+  const half = FLAP_PERIOD_US / 2;
   const times = [AT + 1, AT + half - 1, AT + half + 1];
-  const [out, still, back] = await networks(preset('flapping'), times);
+  const [out, still, back] = await getNetworkViews(preset('flapping'), times);
   expect(out?.sides.map(({ members }) => members)).toEqual([['e1', 'e3', 'e4', 'e5'], [TARGET]]);
   expect(out?.flapping).toEqual([TARGET]);
   expect(still?.sides).toHaveLength(2);
@@ -118,7 +135,11 @@ test('a flapping member goes and comes again, until the network is healed', asyn
   expect(back === undefined ? false : canHeal(back)).toBe(true);
 
   const heal: UserAction = { at: AT + 100_000, action: { do: 'heal' } };
-  const healed = await networks(preset('flapping'), [AT + 200_000, AT + ROUND - 1], [heal]);
+  const healed = await getNetworkViews(
+    preset('flapping'),
+    [AT + 200_000, AT + FLAP_PERIOD_US - 1],
+    [heal],
+  );
   for (const network of healed) {
     expect(network.flapping).toEqual([]);
     expect(network.cuts).toEqual([]);

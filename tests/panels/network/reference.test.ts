@@ -3,15 +3,18 @@ import { describe, expect, test } from 'vitest';
 import { layoutDraft } from '../../../src/components/network/page/cutting';
 import { drawDraft, drawNetwork } from '../../../src/components/network/page/draw';
 import { layoutNetwork } from '../../../src/components/network/page/layout';
-import { networkLook } from '../../../src/components/network/page/NetworkPanel';
-import { rowsOf } from '../../../src/components/network/page/printLink';
+import { formatNetworkStatus } from '../../../src/components/network/page/NetworkPanel';
+import { buildSummaryRows } from '../../../src/components/network/page/printLink';
 import { texts } from '../../../src/components/network/page/texts';
 import { expectReference } from '../reference';
 import { PICTURES } from './worlds';
 
 // @vitest-environment happy-dom
 
-/** Pictures of fixed networks, committed and compared. UPDATE=1 draws them anew; look at them before committing. */
+/**
+ * Compares pictures of fixed networks with committed references. UPDATE=1 rewrites them; review
+ * them before committing.
+ */
 const FOLDER = 'tests/panels/network/reference';
 const SIZE = { width: 280, height: 182, r: 13 };
 const css = ['ui/drawing', 'components/network/page/network', 'components/network/page/draft']
@@ -19,7 +22,7 @@ const css = ['ui/drawing', 'components/network/page/network', 'components/networ
   .join('');
 const tokens = readFileSync('src/ui/styles/tokens.css', 'utf8');
 
-function marksOf(name: string) {
+function layoutPicture(name: string) {
   const { world, selection, cutting } = PICTURES[name] ?? PICTURES.whole ?? missing();
   return layoutNetwork({ ...SIZE, world, selection, cutting, texts: texts.en, lang: 'en' });
 }
@@ -28,13 +31,13 @@ function missing(): never {
   throw new Error('there is no such picture');
 }
 
-function picture(name: string, theme: 'light' | 'dark'): string {
+function renderPicture(name: string, theme: 'light' | 'dark'): string {
   const { cutting, stroke } = PICTURES[name] ?? missing();
   const svg = document.createElementNS(
     'http://www.w3.org/2000/svg',
     'svg',
   ) as unknown as SVGSVGElement;
-  const marks = marksOf(name);
+  const marks = layoutPicture(name);
   drawNetwork(svg, marks);
   drawDraft(svg, layoutDraft({ ...SIZE, members: marks.members, cutting, stroke }));
   const hatch =
@@ -55,12 +58,12 @@ function tidy(markup: string): string {
 }
 
 describe.each(Object.keys(PICTURES))('the network %s', (name) => {
-  test.each(['light', 'dark'] as const)('looks as its reference, %s', (theme) => {
-    expectReference(`${FOLDER}/${name}-${theme}.svg`, picture(name, theme));
+  test.each(['light', 'dark'] as const)('matches its reference, %s', (theme) => {
+    expectReference(`${FOLDER}/${name}-${theme}.svg`, renderPicture(name, theme));
   });
 
-  test('keeps members apart, inside, and names each mark', () => {
-    const { members, links } = marksOf(name);
+  test('keeps members apart and in bounds, and labels each mark', () => {
+    const { members, links } = layoutPicture(name);
     expect(links).toHaveLength(10);
     for (const link of links) expect(link.label).toContain('link e');
     members.forEach((a, i) => {
@@ -74,25 +77,30 @@ describe.each(Object.keys(PICTURES))('the network %s', (name) => {
   });
 });
 
-test('the table sums the links up by side while the network is split', () => {
+test('the table sums links by side during a partition', () => {
   const network = PICTURES.cut?.world.network ?? missing();
   expect(
-    rowsOf(network, texts.en).map(({ name, delay, sent, dropped }) => [name, delay, sent, dropped]),
+    buildSummaryRows(network, texts.en).map(({ name, delay, sent, dropped }) => [
+      name,
+      delay,
+      sent,
+      dropped,
+    ]),
   ).toEqual([
     ['inside A', '10–15\u00a0ms', 70, 0],
     ['inside B', '10–15\u00a0ms', 210, 0],
     ['A to B', 'cut', 54, 54],
     ['B to A', 'cut', 54, 54],
   ]);
-  expect(networkLook(network, texts.en)).toBe('Cut at 2.480\u00a0s');
+  expect(formatNetworkStatus(network, texts.en)).toBe('Cut at 2.480\u00a0s');
 });
 
-test('a link is open, cut one way, or cut, and the odd ones are told apart', () => {
-  const { links } = marksOf('uneven');
+test('a link is open, cut one way, or cut, and unusual links are marked', () => {
+  const { links } = layoutPicture('uneven');
   const of = (id: string) => links.find((link) => link.id === `link/${id}`);
   expect(of('e1-e2')).toMatchObject({ state: 'oneWay' });
   expect(of('e1-e2')?.bar).not.toBeNull();
   expect(of('e3-e4')).toMatchObject({ state: 'open', unusual: true });
-  expect(of('e3-e4')?.words?.text).toBe('30–36\u00a0ms');
+  expect(of('e3-e4')?.caption?.text).toBe('30–36\u00a0ms');
   expect(of('e2-e3')).toMatchObject({ selected: true, unusual: false });
 });

@@ -1,23 +1,23 @@
-import { readWorld } from '../../../src/components/etcd/page/world';
-import type { Cutting, Stroke } from '../../../src/components/network/page/cutting';
+import { readRaftWorld } from '../../../src/components/etcd/page/world';
+import type { CutDraft, Stroke } from '../../../src/components/network/page/cutting';
 import type { LinkView, NetworkView } from '../../../src/components/network/types';
 import { WORLDS as RAFT } from '../raft/worlds';
-import { linksAmong } from './links';
+import { createLinkViews } from './links';
 
 /** Small fixed networks for the reference pictures. */
 interface Picture {
-  readonly world: ReturnType<typeof readWorld>;
+  readonly world: ReturnType<typeof readRaftWorld>;
   readonly selection: string | null;
-  readonly cutting: Cutting | null;
+  readonly cutting: CutDraft | null;
   readonly stroke: Stroke | null;
 }
 const NAMES = ['e1', 'e2', 'e3', 'e4', 'e5'];
 
-function network(
+function createNetwork(
   links: Readonly<Record<string, Partial<LinkView>>>,
-  given: Partial<NetworkView> = {},
+  overrides: Partial<NetworkView> = {},
 ): NetworkView {
-  const all = linksAmong(NAMES, links);
+  const all = createLinkViews(NAMES, links);
   return {
     kind: 'network',
     sides: [],
@@ -28,13 +28,13 @@ function network(
     links: all,
     flapping: [],
     isRaw: false,
-    ...given,
+    ...overrides,
   };
 }
 
-function picture(view: NetworkView, rest: Partial<Picture> = {}): Picture {
+function createPicture(view: NetworkView, rest: Partial<Picture> = {}): Picture {
   const members = (RAFT['two-leaders'] ?? []).filter(({ kind }) => kind === 'member');
-  const world = readWorld({ values: () => [...members, view] });
+  const world = readRaftWorld({ values: () => [...members, view] });
   return { world, selection: null, cutting: null, stroke: null, ...rest };
 }
 
@@ -54,17 +54,19 @@ const across = Object.fromEntries(
 const far = { latency: { kind: 'uniform', min: 30_000, max: 36_000 } } as const;
 
 export const PICTURES: Readonly<Record<string, Picture>> = {
-  whole: picture(network({})),
-  cut: picture(network(across, { sides: SIDES, cutSince: 2_480_000 }), { selection: 'etcd/e1' }),
-  /** One direction cut, one link selected, one link far, one member that comes and goes. */
-  uneven: picture(
-    network(
+  whole: createPicture(createNetwork({})),
+  cut: createPicture(createNetwork(across, { sides: SIDES, cutSince: 2_480_000 }), {
+    selection: 'etcd/e1',
+  }),
+  /** One direction is cut, one link is selected, one link is slow, and one member is flapping. */
+  uneven: createPicture(
+    createNetwork(
       { 'e1>e2': { cut: true }, 'e3>e4': far, 'e4>e3': far, 'e4>e5': { loss: 0.3 } },
       { flapping: ['e5'] },
     ),
     { selection: 'link/e2-e3' },
   ),
-  cutting: picture(network({}), {
+  cutting: createPicture(createNetwork({}), {
     cutting: { tool: 'line', group: ['e3', 'e4', 'e5'] },
     stroke: {
       shape: 'line',
@@ -74,5 +76,5 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
       ],
     },
   }),
-  choosing: picture(network({}), { cutting: { tool: 'tap', group: ['e1', 'e3'] } }),
+  choosing: createPicture(createNetwork({}), { cutting: { tool: 'tap', group: ['e1', 'e3'] } }),
 };

@@ -1,10 +1,10 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { logLook } from '../../../src/components/etcd/page/LogPanel';
-import { Lamp, ringLook } from '../../../src/components/etcd/page/RaftPanel';
-import { texts } from '../../../src/components/etcd/page/raftTexts';
-import { readWorld } from '../../../src/components/etcd/page/world';
-import type { LampView } from '../../../src/components/etcd/types';
+import { summarizeLogs } from '../../../src/components/etcd/page/LogPanel';
+import { InvariantLamp, summarizeRing } from '../../../src/components/etcd/page/RaftPanel';
+import { raftTexts } from '../../../src/components/etcd/page/raftTexts';
+import { readRaftWorld } from '../../../src/components/etcd/page/world';
+import type { InvariantLampView } from '../../../src/components/etcd/types';
 import { WORLDS } from './worlds';
 
 const RULES = {
@@ -15,25 +15,25 @@ const RULES = {
   oneVotePerTerm: true,
 };
 
-const lamp = (given: Partial<LampView>): string =>
+const renderLamp = (overrides: Partial<InvariantLampView>): string =>
   renderToStaticMarkup(
-    <Lamp
-      lamp={{ kind: 'lamp', violations: [], switchedOff: [], rules: RULES, ...given }}
-      texts={texts.en}
+    <InvariantLamp
+      lamp={{ kind: 'lamp', violations: [], switchedOff: [], rules: RULES, ...overrides }}
+      texts={raftTexts.en}
       onSelect={() => {}}
     />,
   );
 
-test('the lamp is dark while every promise is kept', () => {
-  expect(lamp({})).toBe('');
+test('the indicator is empty while no invariant is violated', () => {
+  expect(renderLamp({})).toBe('');
 });
 
 test('a rule that is switched off is named', () => {
-  expect(lamp({ switchedOff: ['ownTermCommit'] })).toContain('switched off: ownTermCommit');
+  expect(renderLamp({ switchedOff: ['ownTermCommit'] })).toContain('switched off: ownTermCommit');
 });
 
-test('a broken promise is named with the events that contradict each other', () => {
-  const markup = lamp({
+test('a violated invariant is named with the conflicting events', () => {
+  const markup = renderLamp({
     violations: [
       {
         invariant: 'Election Safety',
@@ -47,16 +47,16 @@ test('a broken promise is named with the events that contradict each other', () 
   expect(markup).toContain('title="e1 and e3 both lead term 1"');
 });
 
-test('the line above says what to look at', () => {
-  const look = (name: string) => {
-    const world = readWorld({ values: () => WORLDS[name] ?? [] });
-    return [ringLook(world, texts.en), logLook(world, texts.en)];
+test('the caption says what to look at', () => {
+  const getCaptions = (name: string) => {
+    const world = readRaftWorld({ values: () => WORLDS[name] ?? [] });
+    return [summarizeRing(world, raftTexts.en), summarizeLogs(world, raftTexts.en)];
   };
-  expect(look('two-leaders')).toEqual([
+  expect(getCaptions('two-leaders')).toEqual([
     'Two filled circles: two leaders, in different terms',
     'One index, two entries: 105 is not the same everywhere',
   ]);
-  expect(look('three-followers')[0]).toBe('Nobody leads: the timers are running');
-  expect(look('candidate')[0]).toBe('e1 asks for votes');
-  expect(look('stopped-paused-learner')[0]).toBe('e1 leads term 3');
+  expect(getCaptions('three-followers')[0]).toBe('Nobody leads: the timers are running');
+  expect(getCaptions('candidate')[0]).toBe('e1 asks for votes');
+  expect(getCaptions('stopped-paused-learner')[0]).toBe('e1 leads term 3');
 });

@@ -3,25 +3,28 @@ import { describe, expect, test } from 'vitest';
 import { drawLog } from '../../../src/components/etcd/page/drawLog';
 import { drawRing } from '../../../src/components/etcd/page/drawRing';
 import { layoutLog } from '../../../src/components/etcd/page/logLayout';
-import { texts } from '../../../src/components/etcd/page/raftTexts';
+import { raftTexts } from '../../../src/components/etcd/page/raftTexts';
 import { layoutRing } from '../../../src/components/etcd/page/ringLayout';
-import { readWorld } from '../../../src/components/etcd/page/world';
+import { readRaftWorld } from '../../../src/components/etcd/page/world';
 import { expectReference } from '../reference';
 import { NOW, WORLDS } from './worlds';
 
 // @vitest-environment happy-dom
 
-/** Pictures of fixed worlds, committed and compared. UPDATE=1 draws them anew; look at them before committing. */
+/**
+ * Compares pictures of fixed worlds with committed references. UPDATE=1 rewrites them; review them
+ * before committing.
+ */
 const FOLDER = 'tests/panels/raft/reference';
 const WIDTH = 752;
-// In a picture of its own the drawing is the root.
+// In a standalone picture the drawing is the root element, so the selectors are adjusted.
 const css = ['ui/drawing', 'components/etcd/page/raft']
   .map((name) => readFileSync(`src/${name}.css`, 'utf8').replaceAll('.raft svg ', '.raft '))
   .join('');
 const tokens = readFileSync('src/ui/styles/tokens.css', 'utf8');
 
-function picture(name: string, theme: 'light' | 'dark'): string {
-  const world = readWorld({ values: () => WORLDS[name] ?? [] });
+function renderWorld(name: string, theme: 'light' | 'dark'): string {
+  const world = readRaftWorld({ values: () => WORLDS[name] ?? [] });
   const ring = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   const marks = layoutRing({
     world,
@@ -30,7 +33,7 @@ function picture(name: string, theme: 'light' | 'dark'): string {
     height: null,
     selection: 'etcd/e1',
     differing: new Set(),
-    texts: texts.en,
+    texts: raftTexts.en,
     still: false,
   });
   drawRing(ring as unknown as SVGSVGElement, marks);
@@ -40,7 +43,7 @@ function picture(name: string, theme: 'light' | 'dark'): string {
     width: WIDTH,
     selection: 'etcd/e1/104',
     differing: new Set(),
-    texts: texts.en,
+    texts: raftTexts.en,
     form: 'full',
   });
   drawLog(log as unknown as SVGSVGElement, rows);
@@ -60,12 +63,12 @@ function tidy(markup: string): string {
 }
 
 describe.each(Object.keys(WORLDS))('the world %s', (name) => {
-  test.each(['light', 'dark'] as const)('looks as its reference, %s', (theme) => {
-    expectReference(`${FOLDER}/${name}-${theme}.svg`, picture(name, theme));
+  test.each(['light', 'dark'] as const)('matches its reference, %s', (theme) => {
+    expectReference(`${FOLDER}/${name}-${theme}.svg`, renderWorld(name, theme));
   });
 
-  test('keeps members apart, inside, and names each of them', () => {
-    const world = readWorld({ values: () => WORLDS[name] ?? [] });
+  test('keeps members apart and in bounds, and labels each of them', () => {
+    const world = readRaftWorld({ values: () => WORLDS[name] ?? [] });
     for (const width of [752, 434, 350]) {
       const {
         members,
@@ -78,7 +81,7 @@ describe.each(Object.keys(WORLDS))('the world %s', (name) => {
         height: null,
         selection: null,
         differing: new Set(),
-        texts: texts.ko,
+        texts: raftTexts.ko,
         still: true,
       });
       members.forEach((a, i) => {
@@ -94,39 +97,43 @@ describe.each(Object.keys(WORLDS))('the world %s', (name) => {
 });
 
 test('the commit line passes through every row', () => {
-  const world = readWorld({ values: () => WORLDS['two-leaders'] ?? [] });
-  const { stair, rows } = layoutLog({
+  const world = readRaftWorld({ values: () => WORLDS['two-leaders'] ?? [] });
+  const { commitLine, rows } = layoutLog({
     world,
     width: WIDTH,
     selection: null,
     differing: new Set(),
-    texts: texts.en,
+    texts: raftTexts.en,
     form: 'full',
   });
-  expect(stair.match(/V/g)).toHaveLength(rows.length);
-  expect(stair.startsWith('M')).toBe(true);
-  expect(stair.match(/M/g)).toHaveLength(1);
+  expect(commitLine.match(/V/g)).toHaveLength(rows.length);
+  expect(commitLine.startsWith('M')).toBe(true);
+  expect(commitLine.match(/M/g)).toHaveLength(1);
 });
 
-test('after a far jump the same elements are other cells, each where it belongs', () => {
-  const world = readWorld({ values: () => WORLDS['two-leaders'] ?? [] });
+test('after a far jump the same elements are reused for other cells, at the right positions', () => {
+  const world = readRaftWorld({ values: () => WORLDS['two-leaders'] ?? [] });
   const given = { world, width: WIDTH, selection: null, differing: new Set<string>() };
-  const marks = layoutLog({ ...given, texts: texts.en, form: 'full' });
+  const marks = layoutLog({ ...given, texts: raftTexts.en, form: 'full' });
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
-  const seen = (further: number) => {
-    const cells = marks.cells.map((one) => ({ ...one, id: one.id + further, x: one.x + further }));
+  const drawShifted = (further: number) => {
+    const cells = marks.cells.map((item) => ({
+      ...item,
+      id: item.id + further,
+      x: item.x + further,
+    }));
     drawLog(svg, { ...marks, origin: marks.origin - further, cells });
     const strip = svg.querySelector('.cells')?.getAttribute('transform') ?? '';
     const origin = Number.parseFloat(strip.slice('translate('.length));
     const plates = [...svg.querySelectorAll('.cell .plate')];
     expect(
-      plates.map((one) => [
-        one.parentElement?.dataset.entity,
-        origin + Number(one.getAttribute('x')),
+      plates.map((item) => [
+        item.parentElement?.dataset.entity,
+        origin + Number(item.getAttribute('x')),
       ]),
     ).toEqual(marks.cells.map(({ id, x }) => [id + further, marks.origin + x]));
     return plates[0];
   };
-  const first = seen(0);
-  for (const further of [5_000, 5_040, 80]) expect(seen(further)).toBe(first);
+  const first = drawShifted(0);
+  for (const further of [5_000, 5_040, 80]) expect(drawShifted(further)).toBe(first);
 });

@@ -2,16 +2,16 @@ import type { ClientView } from '../../../src/components/client/types';
 import type { LogCell, MemberView } from '../../../src/components/etcd/types';
 import type { FlightView, NetworkView } from '../../../src/components/network/types';
 import type { ViewObject } from '../../../src/components/viewObject';
-import { member as shared } from '../../support/member';
+import { createMemberView as shared } from '../../support/member';
 
 /** Small fixed worlds for the reference pictures. Times in microseconds; now = 4.106 s. */
 export const NOW = 4_106_000;
 
-function member(
+function createMember(
   name: string,
-  given: Partial<MemberView> & { terms: readonly number[] },
+  overrides: Partial<MemberView> & { terms: readonly number[] },
 ): MemberView {
-  const { terms, ...rest } = given;
+  const { terms, ...rest } = overrides;
   const first = 97;
   const log = terms.map(
     (term, i): LogCell => ({ index: first + i, term, kind: 'write', label: `k=${first + i}` }),
@@ -40,14 +40,14 @@ function member(
   });
 }
 
-const LEADS = {
+const LEADER_FIELDS = {
   role: 'leader',
   timer: null,
   heartbeatDueAt: NOW + 94_000,
   leaderSince: NOW - 606_000,
 } as const;
 
-function network(sides: NetworkView['sides'] = []): NetworkView {
+function createNetwork(sides: NetworkView['sides'] = []): NetworkView {
   const cuts = sides.flatMap((a) =>
     sides
       .filter((b) => b !== a)
@@ -66,7 +66,12 @@ function network(sides: NetworkView['sides'] = []): NetworkView {
   };
 }
 
-function flight(id: number, from: string, to: string, given: Partial<FlightView>): FlightView {
+function createFlight(
+  id: number,
+  from: string,
+  to: string,
+  overrides: Partial<FlightView>,
+): FlightView {
   return {
     kind: 'flight',
     id: `flight/${id}`,
@@ -80,11 +85,11 @@ function flight(id: number, from: string, to: string, given: Partial<FlightView>
     reject: false,
     cause: 1,
     dropped: null,
-    ...given,
+    ...overrides,
   };
 }
 
-const cut = (members: readonly string[], letter: string, majority: boolean) => ({
+const createSide = (members: readonly string[], letter: string, majority: boolean) => ({
   letter,
   members,
   majority,
@@ -93,7 +98,7 @@ const dropped = {
   dropped: { at: NOW - 3_000, reason: 'cut', fraction: 0.5 },
   type: 'Heartbeat',
 } as const;
-const past = [2, 2, 2, 2, 2, 3, 3, 3];
+const PAST_TERMS = [2, 2, 2, 2, 2, 3, 3, 3];
 
 const client: ClientView = {
   kind: 'client',
@@ -115,11 +120,11 @@ const client: ClientView = {
 };
 
 export const WORLDS: Readonly<Record<string, readonly ViewObject[]>> = {
-  /** The instant of the design mock: two leaders on two sides of a cut. */
+  /** Two leaders, one on each side of a partition. */
   'two-leaders': [
-    member('e1', {
-      ...LEADS,
-      terms: [...past, 3],
+    createMember('e1', {
+      ...LEADER_FIELDS,
+      terms: [...PAST_TERMS, 3],
       commit: 104,
       applied: 104,
       quorumCheck: {
@@ -130,27 +135,30 @@ export const WORLDS: Readonly<Record<string, readonly ViewObject[]>> = {
         passing: false,
       },
     }),
-    member('e2', { terms: [...past, 3], commit: 104, applied: 104 }),
-    member('e3', { ...LEADS, terms: [...past, 4, 4] }),
-    member('e4', { terms: [...past, 4, 4], commit: 105, applied: 105 }),
-    member('e5', { terms: [...past, 4, 4], commit: 105, applied: 105 }),
-    network([cut(['e1', 'e2'], 'A', false), cut(['e3', 'e4', 'e5'], 'B', true)]),
-    flight(1, 'e1', 'e3', dropped),
-    flight(2, 'e1', 'e4', dropped),
-    flight(3, 'e1', 'e2', { type: 'Heartbeat', label: 'heartbeat', term: 3 }),
-    flight(4, 'e3', 'e4', { label: 'commit=106' }),
-    flight(5, 'e3', 'e5', { label: 'commit=106' }),
+    createMember('e2', { terms: [...PAST_TERMS, 3], commit: 104, applied: 104 }),
+    createMember('e3', { ...LEADER_FIELDS, terms: [...PAST_TERMS, 4, 4] }),
+    createMember('e4', { terms: [...PAST_TERMS, 4, 4], commit: 105, applied: 105 }),
+    createMember('e5', { terms: [...PAST_TERMS, 4, 4], commit: 105, applied: 105 }),
+    createNetwork([
+      createSide(['e1', 'e2'], 'A', false),
+      createSide(['e3', 'e4', 'e5'], 'B', true),
+    ]),
+    createFlight(1, 'e1', 'e3', dropped),
+    createFlight(2, 'e1', 'e4', dropped),
+    createFlight(3, 'e1', 'e2', { type: 'Heartbeat', label: 'heartbeat', term: 3 }),
+    createFlight(4, 'e3', 'e4', { label: 'commit=106' }),
+    createFlight(5, 'e3', 'e5', { label: 'commit=106' }),
     client,
   ],
   'three-followers': [
-    member('e1', { terms: [] }),
-    member('e2', { terms: [] }),
-    member('e3', { terms: [] }),
-    network(),
+    createMember('e1', { terms: [] }),
+    createMember('e2', { terms: [] }),
+    createMember('e3', { terms: [] }),
+    createNetwork(),
   ],
   candidate: [
-    member('e1', {
-      terms: past,
+    createMember('e1', {
+      terms: PAST_TERMS,
       role: 'candidate',
       term: 4,
       ballots: [
@@ -158,20 +166,23 @@ export const WORLDS: Readonly<Record<string, readonly ViewObject[]>> = {
         { from: 'e2', granted: false, because: 'its log is behind' },
       ],
     }),
-    member('e2', { terms: [...past, 3] }),
-    member('e3', { terms: past }),
-    network(),
-    flight(1, 'e1', 'e3', { type: 'Vote', label: 'vote T4' }),
-    flight(2, 'e2', 'e1', { type: 'VoteResp', label: 'no', reject: true }),
+    createMember('e2', { terms: [...PAST_TERMS, 3] }),
+    createMember('e3', { terms: PAST_TERMS }),
+    createNetwork(),
+    createFlight(1, 'e1', 'e3', { type: 'Vote', label: 'vote T4' }),
+    createFlight(2, 'e2', 'e1', { type: 'VoteResp', label: 'no', reject: true }),
   ],
   'seven-members': ['e1', 'e2', 'e3', 'e4', 'e5', 'e6', 'e7'].map((name, i) =>
-    member(name, { terms: past, ...(i === 2 ? { role: 'precandidate' as const } : {}) }),
+    createMember(name, {
+      terms: PAST_TERMS,
+      ...(i === 2 ? { role: 'precandidate' as const } : {}),
+    }),
   ),
   'stopped-paused-learner': [
-    member('e1', { ...LEADS, terms: past }),
-    member('e2', { terms: past, status: 'stopped', timer: null }),
-    member('e3', { terms: past, status: 'paused', timer: null }),
-    member('e4', { terms: past.slice(0, 5), membership: 'learner', timer: null }),
-    { ...network(), cuts: [{ from: 'e1', to: 'e4' }] },
+    createMember('e1', { ...LEADER_FIELDS, terms: PAST_TERMS }),
+    createMember('e2', { terms: PAST_TERMS, status: 'stopped', timer: null }),
+    createMember('e3', { terms: PAST_TERMS, status: 'paused', timer: null }),
+    createMember('e4', { terms: PAST_TERMS.slice(0, 5), membership: 'learner', timer: null }),
+    { ...createNetwork(), cuts: [{ from: 'e1', to: 'e4' }] },
   ],
 };

@@ -1,18 +1,24 @@
 import { describe, expect, test } from 'vitest';
-import { besideEnd, sharesOf } from '../../../src/app/lesson/room';
+import { layoutLessonAreas, layoutSummaryAreas } from '../../../src/app/lesson/room';
 import { answers } from '../../../src/components/scheduler/inquiries';
 import type { PlacementInput } from '../../../src/components/scheduler/page/placement/placementFrame';
 import { layoutPlacement } from '../../../src/components/scheduler/page/placement/placementLayout';
-import { numbersOf } from '../../../src/components/scheduler/page/placement/placementWords';
-import { answerOf } from '../../../src/player/lesson';
-import { Film } from '../../../src/player/paced';
-import { Runs } from '../../../src/player/runs';
-import { sceneOf } from '../../../src/player/scene';
-import { lookUp, outcomeOf } from '../../../src/scenario/outcome';
-import { type Area, blend, enlarged, type Mark, widthOf } from '../../../src/ui/marks';
+import { buildPlacementTable } from '../../../src/components/scheduler/page/placement/placementWords';
+import { resolveAnswer } from '../../../src/player/lesson';
+import { ScenePlayback } from '../../../src/player/paced';
+import { BranchCache } from '../../../src/player/runs';
+import { buildScene } from '../../../src/player/scene';
+import { getByPath, getOutcome } from '../../../src/scenario/outcome';
+import {
+  type Area,
+  enlargeSmallText,
+  estimateMarkTextWidth,
+  interpolateMarks,
+  type Mark,
+} from '../../../src/ui/marks';
 import { SHIPPED } from '../../scenario/shipped';
-import { partsFor } from '../../support/parts';
-import { taskPicture } from '../../support/taskPicture';
+import { getComponentModules } from '../../support/parts';
+import { getPlacementText } from '../../support/taskPicture';
 
 const IDS = [
   'feasible',
@@ -23,9 +29,9 @@ const IDS = [
   'affinity',
   'preemption',
 ];
-const DESK = { width: 1_440, height: 660 };
-const STAGES = [
-  DESK,
+const DESKTOP = { width: 1_440, height: 660 };
+const FIGURE_SIZES = [
+  DESKTOP,
   { width: 1_366, height: 528 },
   { width: 1_024, height: 520 },
   { width: 390, height: 556 },
@@ -33,8 +39,8 @@ const STAGES = [
 
 const LESSONS = IDS.map((id) => {
   const scenario = SHIPPED.find((one) => one.id === id) ?? expect.fail(`there is no ${id}`);
-  const runs = new Runs(scenario, scenario.seed, partsFor(scenario.cluster));
-  const history = runs.open([]);
+  const runs = new BranchCache(scenario, scenario.seed, getComponentModules(scenario.cluster));
+  const history = runs.getComplete([]);
   const place = {
     history,
     branchOf: () => null,
@@ -45,10 +51,13 @@ const LESSONS = IDS.map((id) => {
   };
   const ever = new Set(scenario.lesson.flatMap(({ scene }) => scene?.show ?? []));
   const steps = scenario.lesson.map(({ scene }, i) => {
-    const film = new Film(sceneOf(place, i, [answers]) ?? expect.fail(`${id} lacks a scene`), 0);
+    const film = new ScenePlayback(
+      buildScene(place, i, [answers]) ?? expect.fail(`${id} lacks a scene`),
+      0,
+    );
     const input: PlacementInput = {
-      instant: film.shot(Number.POSITIVE_INFINITY),
-      room: sharesOf(DESK, 'below').room,
+      instant: film.getFrame(Number.POSITIVE_INFINITY),
+      bounds: layoutLessonAreas(DESKTOP, 'below').bounds,
       show: new Set(scene?.show),
       ever,
       selection: null,
@@ -63,19 +72,23 @@ const LESSONS = IDS.map((id) => {
   return { id, scenario, runs, history, steps };
 });
 
-const lessonOf = (id: string) => LESSONS[IDS.indexOf(id)] ?? expect.fail(id);
-/** Counted from 1. */
-const stepOf = (id: string, number: number) => lessonOf(id).steps[number - 1] ?? expect.fail(id);
-const thing = (marks: readonly Mark[], id: string) =>
-  marks.find(({ is }) => is?.entity === id) ?? expect.fail(`${id} is not drawn`);
+const getLesson = (id: string) => LESSONS[IDS.indexOf(id)] ?? expect.fail(id);
+/** Steps are counted from 1. */
+const getStep = (id: string, number: number) => getLesson(id).steps[number - 1] ?? expect.fail(id);
+const findMark = (marks: readonly Mark[], id: string) =>
+  marks.find(({ target }) => target?.entity === id) ?? expect.fail(`${id} is not drawn`);
 const right = ({ x, width }: Area) => x + width;
 const bottom = ({ y, height }: Area) => y + height;
 
-function wordsOf(marks: readonly Mark[]) {
+function getTextAreas(marks: readonly Mark[]) {
   return marks.flatMap((mark) =>
-    (mark.words ?? []).map(({ text, x, y, size, look }) => {
-      const width = widthOf(text, size, look);
-      const before = look.includes('middle') ? width / 2 : look.includes('right') ? width : 0;
+    (mark.texts ?? []).map(({ text, x, y, size, className }) => {
+      const width = estimateMarkTextWidth(text, size, className);
+      const before = className.includes('middle')
+        ? width / 2
+        : className.includes('right')
+          ? width
+          : 0;
       return {
         text,
         x: mark.x + x - before,
@@ -88,19 +101,24 @@ function wordsOf(marks: readonly Mark[]) {
 }
 
 describe.each(LESSONS)('$id', ({ scenario, history, steps }) => {
-  test('has no word that leaves the room or lies on another, at any size and in either language', () => {
-    const faults = STAGES.flatMap((stage) =>
+  test('has no text that leaves its bounds or overlaps, at any size and in either language', () => {
+    const faults = FIGURE_SIZES.flatMap((stage) =>
       [...steps, ...steps.slice(-1)].flatMap(({ marks }, i) => {
-        const { room } = (i < steps.length ? sharesOf : besideEnd)(stage, 'below');
+        const { bounds } = (i < steps.length ? layoutLessonAreas : layoutSummaryAreas)(
+          stage,
+          'below',
+        );
         return (['en', 'ko'] as const).flatMap((lang) =>
-          wordsOf(
-            stage.width === 1_024 ? enlarged(marks({ room, lang }), room) : marks({ room, lang }),
+          getTextAreas(
+            stage.width === 1_024
+              ? enlargeSmallText(marks({ bounds, lang }), bounds)
+              : marks({ bounds, lang }),
           )
             .filter(
               (a, j, all) =>
-                a.x < room.x ||
-                right(a) > right(room) ||
-                bottom(a) > bottom(room) ||
+                a.x < bounds.x ||
+                right(a) > right(bounds) ||
+                bottom(a) > bottom(bounds) ||
                 all
                   .slice(0, j)
                   .some(
@@ -114,25 +132,25 @@ describe.each(LESSONS)('$id', ({ scenario, history, steps }) => {
     expect(faults).toEqual([]);
   });
 
-  test('shows something new at every step, and the answer where one is asked to click it', () => {
+  test('shows something new at every step, and draws the answer of each click question', () => {
     scenario.lesson.forEach(({ ask }, i) => {
       const marks = steps[i]?.marks() ?? [];
       expect(marks).not.toEqual(steps[i - 1]?.marks());
       expect(new Set(marks.map(({ key }) => key)).size).toBe(marks.length);
-      const answer = answerOf(history, () => null, scenario.lesson, i);
+      const answer = resolveAnswer(history, () => null, scenario.lesson, i);
       if (ask?.kind === 'entity' && answer?.kind === 'entity')
-        expect(thing(marks, answer.entity).layer).toBe(`${ask.among}s`);
+        expect(findMark(marks, answer.entity).layer).toBe(`${ask.among}s`);
     });
   });
 });
 
-test('each part of the message lights as many nodes as it counts', () => {
-  const { marks } = stepOf('feasible', 6);
-  const parts = marks().filter(({ is }) => is?.entity.startsWith('fragment-'));
-  const counts = parts.map(({ is, words }) => [
-    Number.parseInt(words?.[0]?.text ?? '', 10),
-    marks({ selection: is?.entity ?? null }).filter(
-      ({ layer, look }) => layer === 'nodes' && look.endsWith(' lit'),
+test('each fragment of the message highlights as many nodes as it counts', () => {
+  const { marks } = getStep('feasible', 6);
+  const parts = marks().filter(({ target }) => target?.entity.startsWith('fragment-'));
+  const counts = parts.map(({ target, texts }) => [
+    Number.parseInt(texts?.[0]?.text ?? '', 10),
+    marks({ selection: target?.entity ?? null }).filter(
+      ({ layer, className }) => layer === 'nodes' && className.endsWith(' lit'),
     ).length,
   ]);
   expect(counts).toEqual([
@@ -142,13 +160,13 @@ test('each part of the message lights as many nodes as it counts', () => {
   ]);
 });
 
-test('a pod sticks out of a node that has no room for it, and of no other', () => {
-  const marks = stepOf('taints', 3).marks();
+test('a pod overflows only a node that lacks capacity for it', () => {
+  const marks = getStep('taints', 3).marks();
   const tried = marks
     .filter(({ key }) => key.startsWith('trial '))
     .map((mark) => {
       const node = mark.key.slice('trial '.length);
-      return [node, right(mark) > right(thing(marks, node))];
+      return [node, right(mark) > right(findMark(marks, node))];
     });
   expect(tried).toEqual([
     ['node/node-1', true],
@@ -156,8 +174,8 @@ test('a pod sticks out of a node that has no room for it, and of no other', () =
   ]);
 });
 
-test('the words of a small node beside a large one follow each other', () => {
-  const { marks, input } = stepOf('node-selector', 3);
+test('the labels of a small node beside a large one do not overlap', () => {
+  const { marks, input } = getStep('node-selector', 3);
   const view = input.instant.objects.get('placement');
   if (view?.kind !== 'placement') expect.fail('there is no scenery');
   const nodes = view.nodes.map((one, i) => ({
@@ -168,44 +186,46 @@ test('the words of a small node beside a large one follow each other', () => {
   const own = marks({ instant: { at: 0, objects } }).filter(({ key }) =>
     key.startsWith('node/node-3'),
   );
-  const words = wordsOf(own).sort((a, b) => a.x - b.x);
+  const words = getTextAreas(own).sort((a, b) => a.x - b.x);
   expect(words.map(({ text }) => text)).toEqual(['node-3', 'disk=ssd', '1 CPU', '✓', 'fits']);
   expect(words.filter((one, i) => words.slice(i + 1).some(({ x }) => x < right(one)))).toEqual([]);
 });
 
-test('small words grow for the projector', () => {
-  const { marks, input } = stepOf('feasible', 1);
-  expect(thing(enlarged(marks(), input.room), 'node/node-c1').words?.[0]?.size).toBe(20);
+test('small text is enlarged for the projector', () => {
+  const { marks, input } = getStep('feasible', 1);
+  expect(findMark(enlargeSmallText(marks(), input.bounds), 'node/node-c1').texts?.[0]?.size).toBe(
+    20,
+  );
 });
 
-test('a pod that is sent away says by whom', () => {
-  expect(thing(stepOf('taints', 6).marks(), 'pod/default/a').is?.label).toContain(
+test('an evicted pod says what evicted it', () => {
+  expect(findMark(getStep('taints', 6).marks(), 'pod/default/a').target?.label).toContain(
     'Taint manager: deleting due to NoExecute taint',
   );
 });
 
-test('a pod is seen on its way to its node', () => {
-  const { film, marks } = stepOf('feasible', 4);
-  const [from = 0, to = 0] = film.paced.times.slice(-2);
-  const instant = film.shot((from + to) / 2);
-  const { objects, share } = instant.glide ?? expect.fail('nothing glides');
+test('a pod is animated on its way to its node', () => {
+  const { film, marks } = getStep('feasible', 4);
+  const [from = 0, to = 0] = film.timing.times.slice(-2);
+  const instant = film.getFrame((from + to) / 2);
+  const { objects, share } = instant.transition ?? expect.fail('nothing glides');
   const ends = [marks({ instant }), marks({ instant: { at: instant.at, objects } })] as const;
-  const [start = 0, end = 0, now] = [...ends, blend(...ends, share)].map(
-    (all) => thing(all, 'pod/default/checkout').x,
+  const [start = 0, end = 0, now] = [...ends, interpolateMarks(...ends, share)].map(
+    (all) => findMark(all, 'pod/default/checkout').x,
   );
-  expect(end).toBeGreaterThan(thing(ends[1], 'node/node-c2').x);
+  expect(end).toBeGreaterThan(findMark(ends[1], 'node/node-c2').x);
   expect(now).toBeCloseTo((start + end) / 2);
   expect(start).toBeLessThan(end);
 });
 
-test('the sums under the rope differ by as much as the scheduler’s totals', () => {
-  const { marks, input } = stepOf('score', 6);
-  expect(thing(marks(), 'points-sums').words?.map(({ text }) => text)).toEqual([
+test("the score sums differ by as much as the scheduler's totals", () => {
+  const { marks, input } = getStep('score', 6);
+  expect(findMark(marks(), 'points-sums').texts?.map(({ text }) => text)).toEqual([
     'sum',
     '186',
     '136',
   ]);
-  const [, one, two] = numbersOf(input).rows.at(-1) ?? [];
+  const [, one, two] = buildPlacementTable(input).rows.at(-1) ?? [];
   expect(Number(one) - Number(two)).toBe(50);
 });
 
@@ -217,12 +237,16 @@ test.each([
   ['score', 0, 'objects.pods.default/model.spec.nodeName', 'node-2', /sum 62 112/],
   ['affinity', 0, 'pods.labels.app=must.scheduled', 0, /(no disk=ssd.*){2}Pending/],
   ['preemption', 0, 'events.reasons.Preempted.count', 1, /Event of pay-never/],
-])('the challenge of %s, by button %i, ends with %s = %s', (id, button, path, value, seen) => {
-  const { scenario, runs, steps } = lessonOf(id);
-  const deed = scenario.closing?.deeds[button] ?? expect.fail('there is no such button');
-  const at = deed.at ?? (steps.at(-1)?.input.instant.at ?? 0) + 1;
-  const run = runs.open(deed.actions.map((action) => ({ at, action })));
-  const outcome = outcomeOf(run.worldAt(run.length), run.watched);
-  expect([lookUp(outcome, path), lookUp(outcome, 'kubectl.failed')]).toEqual([value, 0]);
-  expect(taskPicture(run)).toMatch(seen);
-});
+])(
+  'the challenge of %s, by button %i, ends with %s = %s',
+  (id, button, path, value, expectedText) => {
+    const { scenario, runs, steps } = getLesson(id);
+    const challengeButton =
+      scenario.closing?.deeds[button] ?? expect.fail('there is no such button');
+    const at = challengeButton.at ?? (steps.at(-1)?.input.instant.at ?? 0) + 1;
+    const run = runs.getComplete(challengeButton.actions.map((action) => ({ at, action })));
+    const outcome = getOutcome(run.worldAt(run.length), run.runContext);
+    expect([getByPath(outcome, path), getByPath(outcome, 'kubectl.failed')]).toEqual([value, 0]);
+    expect(getPlacementText(run)).toMatch(expectedText);
+  },
+);

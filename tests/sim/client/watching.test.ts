@@ -4,18 +4,18 @@ import { client } from '../../../src/components/client/sim/client';
 import type { ClientBody, ClientState, ClientWatch } from '../../../src/components/client/types';
 import type { WatchResponseBody } from '../../../src/components/etcd/kv/types';
 import type { RequestBody } from '../../../src/components/etcd/types';
-import type { Effect, Occurrence } from '../../../src/kernel/types';
+import type { CurrentEvent, Effect } from '../../../src/kernel/types';
 
 const ID = 'client/c1';
 const KV = { op: 'watch', key: 'a', end: '', startRev: 2, prevKv: false, filters: [] } as const;
 
-const hear = (state: ClientState, body: ClientBody) =>
-  client.react(state, { id: 1, at: 0, to: ID, from: 'etcd/e1', body } as unknown as Occurrence);
+const receive = (state: ClientState, body: ClientBody) =>
+  client.react(state, { id: 1, at: 0, to: ID, from: 'etcd/e1', body } as unknown as CurrentEvent);
 const ping = (state: ClientState, number: number, sent: boolean) =>
-  hear(state, { type: 'PING', number, sent });
+  receive(state, { type: 'PING', number, sent });
 
-/** A client with one watch open at e1, from a revision on. */
-function opened(startRev = 2): ClientState {
+/** Creates a client with one watch open on e1, starting at `startRev`. */
+function createWatchingClient(startRev = 2): ClientState {
   const idle = {
     spec: { name: 'c1' },
     members: ['e1', 'e2', 'e3'],
@@ -28,7 +28,7 @@ function opened(startRev = 2): ClientState {
     commands: [],
     counts: { ok: 0, failed: 0, unknown: 0 },
   } as unknown as ClientState;
-  return hear(idle, {
+  return receive(idle, {
     type: 'SEND',
     operation: { op: 'kv', kv: { ...KV, startRev } },
     to: 'etcd/e1',
@@ -36,14 +36,14 @@ function opened(startRev = 2): ClientState {
   })[0];
 }
 
-function watchOf(state: ClientState): ClientWatch {
+function getWatch(state: ClientState): ClientWatch {
   const [watch] = state.watches;
   if (watch === undefined) throw new Error('no watch');
   return watch;
 }
 
-/** What the member says next on the watch's present stream, or on another one. */
-function message(
+/** Builds the member's next message on the watch's current stream. */
+function createWatchResponse(
   state: ClientState,
   seq: number,
   revisions: readonly number[],
@@ -55,11 +55,11 @@ function message(
     prevKv: null,
   }));
   const revision = revisions.at(-1) ?? 1;
-  return { type: 'Watch', id: watchOf(state).stream, seq, revision, events, ...more };
+  return { type: 'Watch', id: getWatch(state).stream, seq, revision, events, ...more };
 }
 
-/** What it asks for, when it asks for a stream. */
-function asked(effects: readonly Effect[]): { to: string; from: number } | null {
+/** Returns the target and start revision of the watch request among the effects, if any. */
+function findWatchRequest(effects: readonly Effect[]): { to: string; from: number } | null {
   for (const effect of effects) {
     if (effect.kind !== 'send') continue;
     const { operation } = effect.body as RequestBody;
@@ -69,131 +69,146 @@ function asked(effects: readonly Effect[]): { to: string; from: number } | null 
   return null;
 }
 
-const heardOf = (state: ClientState) => watchOf(state).events.map(({ kv }) => kv.mod);
+const getReceivedRevisions = (state: ClientState) => getWatch(state).events.map(({ kv }) => kv.mod);
 
 describe('a watch', () => {
-  it('hears what comes in order, and knows what comes next', () => {
-    let state = opened();
-    [state] = hear(state, message(state, 1, [], { created: true }));
-    [state] = hear(state, message(state, 2, [2, 3]));
-    expect(heardOf(state)).toEqual([2, 3]);
-    expect(watchOf(state)).toMatchObject({ next: 4, delivered: 3, count: 2, state: 'open' });
+  it('receives events in order and tracks the next revision', () => {
+    let state = createWatchingClient();
+    [state] = receive(state, createWatchResponse(state, 1, [], { created: true }));
+    [state] = receive(state, createWatchResponse(state, 2, [2, 3]));
+    expect(getReceivedRevisions(state)).toEqual([2, 3]);
+    expect(getWatch(state)).toMatchObject({ next: 4, delivered: 3, count: 2, state: 'open' });
   });
 
-  it('hears nothing twice when the network repeats a message', () => {
-    let state = opened();
-    const first = message(state, 1, [2, 3]);
-    [state] = hear(state, first);
-    const [again, effects] = hear(state, first);
+  it('ignores a duplicated message', () => {
+    let state = createWatchingClient();
+    const first = createWatchResponse(state, 1, [2, 3]);
+    [state] = receive(state, first);
+    const [again, effects] = receive(state, first);
     expect(again).toEqual(state);
     expect(effects).toEqual([]);
   });
 
-  it('asks anew for what is missing when a message was lost', () => {
-    let state = opened();
-    [state] = hear(state, message(state, 1, [2]));
-    const [next, effects] = hear(state, message(state, 3, [5]));
-    expect(heardOf(next)).toEqual([2]);
-    expect(asked(effects)).toEqual({ to: 'etcd/e2', from: 3 });
+  it('reopens from the missing revision when a message is lost', () => {
+    let state = createWatchingClient();
+    [state] = receive(state, createWatchResponse(state, 1, [2]));
+    const [next, effects] = receive(state, createWatchResponse(state, 3, [5]));
+    expect(getReceivedRevisions(next)).toEqual([2]);
+    expect(findWatchRequest(effects)).toEqual({ to: 'etcd/e2', from: 3 });
   });
 
-  it('does not listen to a stream that it has left, however late it speaks', () => {
-    let state = opened();
-    [state] = hear(state, message(state, 1, [2]));
-    const late = message(state, 2, [3, 4]);
-    [state] = hear(state, message(state, 3, [5]));
-    const [after] = hear(state, late);
+  it('ignores late messages from a stream it has abandoned', () => {
+    let state = createWatchingClient();
+    [state] = receive(state, createWatchResponse(state, 1, [2]));
+    const late = createWatchResponse(state, 2, [3, 4]);
+    [state] = receive(state, createWatchResponse(state, 3, [5]));
+    const [after] = receive(state, late);
     expect(after).toEqual(state);
-    [state] = hear(after, message(after, 1, [3, 4, 5]));
-    expect(heardOf(state)).toEqual([2, 3, 4, 5]);
+    [state] = receive(after, createWatchResponse(after, 1, [3, 4, 5]));
+    expect(getReceivedRevisions(state)).toEqual([2, 3, 4, 5]);
   });
 
-  it('goes on at the next member, behind what it has heard, when the process has gone', () => {
-    let state = opened();
-    [state] = hear(state, message(state, 1, [2, 3]));
-    [state] = hear(state, message(state, 2, [], { closed: true }));
-    const [next, effects] = ping(state, watchOf(state).number, true);
-    expect(asked(effects)).toEqual({ to: 'etcd/e2', from: 4 });
+  it('resumes on the next member after its last revision when the stream closes', () => {
+    let state = createWatchingClient();
+    [state] = receive(state, createWatchResponse(state, 1, [2, 3]));
+    [state] = receive(state, createWatchResponse(state, 2, [], { closed: true }));
+    const [next, effects] = ping(state, getWatch(state).number, true);
+    expect(findWatchRequest(effects)).toEqual({ to: 'etcd/e2', from: 4 });
     expect(effects).toContainEqual(
       expect.objectContaining({ reason: 'rewatched', data: expect.objectContaining({ from: 4 }) }),
     );
-    expect(watchOf(next).stream).not.toBe(watchOf(state).stream);
+    expect(getWatch(next).stream).not.toBe(getWatch(state).stream);
   });
 
-  it('asks whether anybody is there after silence, and leaves only when nobody is', () => {
-    let state = opened();
-    const { number } = watchOf(state);
+  it('pings after silence and switches member only if the ping goes unanswered', () => {
+    let state = createWatchingClient();
+    const { number } = getWatch(state);
     let effects: readonly Effect[];
     [state, effects] = ping(state, number, false);
-    expect(asked(effects)).toBeNull();
+    expect(findWatchRequest(effects)).toBeNull();
     expect(effects).toContainEqual(expect.objectContaining({ kind: 'timer', after: 6_000_000 }));
-    [, effects] = hear(state, message(state, 1, []));
+    [, effects] = receive(state, createWatchResponse(state, 1, []));
     expect(effects).toContainEqual(expect.objectContaining({ kind: 'timer', after: 10_000_000 }));
     [, effects] = ping(state, number, true);
-    expect(asked(effects)?.to).toBe('etcd/e2');
+    expect(findWatchRequest(effects)?.to).toBe('etcd/e2');
   });
 
-  it('without a wish begins behind what was newest, and keeps that place before it has heard anything', () => {
-    let state = opened(0);
-    [state] = hear(state, message(state, 1, [], { created: true, revision: 7 }));
-    [state] = hear(state, message(state, 2, [], { closed: true }));
-    const [, effects] = ping(state, watchOf(state).number, true);
-    expect(asked(effects)?.from).toBe(8);
+  it('without a start revision resumes after the revision it was created at, even before any event', () => {
+    let state = createWatchingClient(0);
+    [state] = receive(state, createWatchResponse(state, 1, [], { created: true, revision: 7 }));
+    [state] = receive(state, createWatchResponse(state, 2, [], { closed: true }));
+    const [, effects] = ping(state, getWatch(state).number, true);
+    expect(findWatchRequest(effects)?.from).toBe(8);
   });
 
-  it('ends with the error when its revision is compacted, and asks nobody any more', () => {
-    let state = opened();
-    [state] = hear(state, message(state, 1, [], { canceled: { compactRevision: 9 } }));
-    expect(watchOf(state)).toMatchObject({
+  it('ends with an error when its revision is compacted and does not retry', () => {
+    let state = createWatchingClient();
+    [state] = receive(
+      state,
+      createWatchResponse(state, 1, [], { canceled: { compactRevision: 9 } }),
+    );
+    expect(getWatch(state)).toMatchObject({
       state: 'canceled',
       error: 'etcdserver: mvcc: required revision has been compacted',
     });
-    const [after, effects] = ping(state, watchOf(state).number, true);
+    const [after, effects] = ping(state, getWatch(state).number, true);
     expect([after, effects]).toEqual([state, []]);
   });
 });
 
-/** What happens to a stream: a message comes, is lost, comes again, a late one of an old stream, or the end. */
-const fate = fc.constantFrom('comes', 'comes', 'lost', 'twice', 'late', 'closed', 'silence');
+/**
+ * What happens to the next message: delivered, lost, duplicated, preceded by a late one from an old
+ * stream, or the stream closes or goes silent.
+ */
+const messageOutcome = fc.constantFrom(
+  'comes',
+  'comes',
+  'lost',
+  'twice',
+  'late',
+  'closed',
+  'silence',
+);
 
-it('whatever becomes of messages, each change is heard once and in order', () => {
+it('a watch receives each change once and in order despite lost, duplicated and late messages', () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 2, max: 5 }),
-      fc.array(fc.tuple(fate, fc.integer({ min: 1, max: 3 })), { maxLength: 20 }),
-      (start, fates) => {
-        let state = opened(start);
-        // The member: what it has told on the present stream.
-        let [stream, seq, told] = [watchOf(state).stream, 0, start - 1];
+      fc.array(fc.tuple(messageOutcome, fc.integer({ min: 1, max: 3 })), { maxLength: 20 }),
+      (start, outcomes) => {
+        let state = createWatchingClient(start);
+        // The member's side: what it has sent on the current stream.
+        let [stream, seq, lastSent] = [getWatch(state).stream, 0, start - 1];
         const old: WatchResponseBody[] = [];
         const take = ([next]: readonly [ClientState, readonly Effect[]]) => {
           state = next;
-          if (watchOf(state).stream === stream) return;
-          ({ stream } = watchOf(state));
-          [seq, told] = [0, watchOf(state).next - 1];
+          if (getWatch(state).stream === stream) return;
+          ({ stream } = getWatch(state));
+          [seq, lastSent] = [0, getWatch(state).next - 1];
         };
-        for (const [what, size] of fates) {
-          const { number } = watchOf(state);
-          if (what === 'closed') take(hear(state, message(state, seq + 1, [], { closed: true })));
+        for (const [what, size] of outcomes) {
+          const { number } = getWatch(state);
+          if (what === 'closed')
+            take(receive(state, createWatchResponse(state, seq + 1, [], { closed: true })));
           if (what === 'closed' || what === 'silence') {
             take(ping(state, number, true));
             continue;
           }
-          const revisions = Array.from({ length: size }, (_, i) => told + 1 + i);
-          const body = message(state, seq + 1, revisions);
-          [seq, told] = [seq + 1, told + size];
+          const revisions = Array.from({ length: size }, (_, i) => lastSent + 1 + i);
+          const body = createWatchResponse(state, seq + 1, revisions);
+          [seq, lastSent] = [seq + 1, lastSent + size];
           old.push(body);
           if (what === 'late') {
             const late = old[size % old.length];
-            // A connection keeps its order, so only those of streams that it has left come late.
-            if (late !== undefined && late.id !== stream) take(hear(state, late));
+            // A connection preserves order, so only messages from abandoned streams arrive late.
+            if (late !== undefined && late.id !== stream) take(receive(state, late));
           }
-          if (what !== 'lost') take(hear(state, body));
-          if (what === 'twice') take(hear(state, body));
+          if (what !== 'lost') take(receive(state, body));
+          if (what === 'twice') take(receive(state, body));
         }
-        const heard = heardOf(state);
-        expect(heard).toEqual(Array.from({ length: heard.length }, (_, i) => start + i));
-        expect(watchOf(state).next).toBe(start + heard.length);
+        const received = getReceivedRevisions(state);
+        expect(received).toEqual(Array.from({ length: received.length }, (_, i) => start + i));
+        expect(getWatch(state).next).toBe(start + received.length);
       },
     ),
   );

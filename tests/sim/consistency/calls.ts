@@ -1,5 +1,5 @@
 import type { ClusterSystem, ClusterWorld } from '../../../src/components/contract';
-import type { LifeBody } from '../../../src/components/laboratory/sim/life';
+import type { LifecycleBody } from '../../../src/components/laboratory/sim/life';
 import type {
   LabOperation,
   LabRequest,
@@ -7,30 +7,33 @@ import type {
 } from '../../../src/components/laboratory/sim/replication';
 import { step } from '../../../src/kernel/step';
 import type { Body, Micros } from '../../../src/kernel/types';
-import { type Given, S, started } from './lab';
+import { type LabOptions, S, startLab } from './lab';
 
-/** Single requests at chosen times and nodes, for histories that the workload's dice would not make. */
+/**
+ * Sends single requests at chosen times to chosen nodes, to build histories that the random
+ * workload would not produce.
+ */
 
-/** Whose clients never begin by themselves. */
-const SILENT = { start: 1_000_000 * S };
+/** A workload that starts so late that its clients never send anything. */
+const IDLE_WORKLOAD = { start: 1_000_000 * S };
 
-/** A laboratory, driven by hand. */
-export class Calls {
+/** A consistency lab whose requests are sent by the test. */
+export class ManualLab {
   readonly #lane: string;
   readonly #system: ClusterSystem;
   #world: ClusterWorld;
   #number = 0;
 
-  constructor(given: Given) {
-    this.#lane = Object.keys(given.protocols)[0] ?? '';
-    [this.#system, this.#world] = started({ ...given, workload: SILENT });
+  constructor(options: LabOptions) {
+    this.#lane = Object.keys(options.protocols)[0] ?? '';
+    [this.#system, this.#world] = startLab({ ...options, workload: IDLE_WORKLOAD });
   }
 
   get world(): ClusterWorld {
     return this.#world;
   }
 
-  /** Sends a request to a node at a time; its answer is known to `answerOf`. */
+  /** Schedules a request to a node. Pass the returned ID to `waitForResponse`. */
   send(at: Micros, node: string, operation: LabOperation): string {
     this.#number += 1;
     const client = `lab/${this.#lane}/c${node.slice(1)}`;
@@ -40,8 +43,8 @@ export class Calls {
     return id;
   }
 
-  /** Stops, starts, freezes or thaws a node's process. */
-  tell(at: Micros, node: string, body: LifeBody): void {
+  /** Stops, starts, pauses or resumes a node's process. */
+  signal(at: Micros, node: string, body: LifecycleBody): void {
     this.#post(at, 'you', node, body);
   }
 
@@ -65,8 +68,8 @@ export class Calls {
     };
   }
 
-  /** Runs until the answer has come: what it says, and when. */
-  answerOf(id: string): LabResponse & { readonly at: Micros } {
+  /** Runs until the response arrives, and returns it with its arrival time. */
+  waitForResponse(id: string): LabResponse & { readonly at: Micros } {
     for (;;) {
       const next = step(this.#system, this.#world);
       if (next === null) throw new Error(`no answer to ${id}`);

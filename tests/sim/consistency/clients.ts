@@ -1,25 +1,27 @@
-import { PRESETS } from '../../../src/components/laboratory/presets';
+import { STORE_PRESETS } from '../../../src/components/laboratory/presets';
 import type { LabClientState } from '../../../src/components/laboratory/sim/workloadTypes';
-import { lab, MS } from './lab';
+import { MS, runLab } from './lab';
 
-/** Seconds of the run. */
-export const SECONDS = 8;
+/** Duration of the run. */
+export const RUN_SECONDS = 8;
 
-/** What the clients of each of these configurations have heard in a run with a cut, lane after lane. */
-export function heardClients(names: readonly string[]): LabClientState[][] {
+/**
+ * Runs the named presets through a network partition and returns the client states of each lane.
+ */
+export function runPresetsWithPartition(names: readonly string[]): LabClientState[][] {
   const protocols = Object.fromEntries(
-    PRESETS.filter(({ id }) => names.includes(id)).map(({ id, protocol }) => [id, protocol]),
+    STORE_PRESETS.filter(({ id }) => names.includes(id)).map(({ id, protocol }) => [id, protocol]),
   );
   const groups = [
     ['n1', 'n2'],
     ['n3', 'n4', 'n5'],
   ];
-  const world = lab({
+  const world = runLab({
     protocols,
-    until: SECONDS,
+    until: RUN_SECONDS,
     jitter: 300,
     workload: { every: 60 * MS, keys: ['x', 'y'] },
-    deeds: [
+    actions: [
       [2, { do: 'partition', groups }],
       [5, { do: 'heal' }],
     ],
@@ -28,11 +30,11 @@ export function heardClients(names: readonly string[]): LabClientState[][] {
     (lane) =>
       [...world.entities]
         .filter(([id]) => id.startsWith(`lab/${lane}/c`))
-        .map(([, { state }]) => state as LabClientState), // Founded as clients.
+        .map(([, { state }]) => state as LabClientState), // Entities with these IDs are clients.
   );
 }
 
-/** All of them together. */
-export function clientsOf(names: readonly string[]): LabClientState[] {
-  return heardClients(names).flat();
+/** Like `runPresetsWithPartition`, with the clients of all lanes in one list. */
+export function getPresetClients(names: readonly string[]): LabClientState[] {
+  return runPresetsWithPartition(names).flat();
 }

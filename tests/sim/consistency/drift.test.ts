@@ -1,83 +1,97 @@
 import { describe, expect, test } from 'vitest';
-import { judge } from '../../../src/components/laboratory/measure/judged';
-import { clientsOf } from '../../../src/components/laboratory/measure/ledger';
-import { clockAt } from '../../../src/components/laboratory/sim/lanes';
-import { cut, type Given, lab, labSpec, records, S } from './lab';
+import { checkLane } from '../../../src/components/laboratory/measure/judged';
+import { getLaneClients } from '../../../src/components/laboratory/measure/ledger';
+import { getDriftedTime } from '../../../src/components/laboratory/sim/lanes';
+import {
+  createLabSpec,
+  getClientRecords,
+  type LabOptions,
+  partitionAction,
+  runLab,
+  S,
+} from './lab';
 import { etcd } from './specs';
 
 const REST = ['n2', 'n3', 'n4', 'n5'];
-const CUT = 3;
+const PARTITION_SECOND = 3;
 
-function leased(drift: Given['drift'], seed: number): Given {
+function createLeaseReadOptions(drift: LabOptions['drift'], seed: number): LabOptions {
   return {
     protocols: { etcd: { ...etcd, reads: 'lease' } },
     seed,
     until: 12,
     ...(drift !== undefined && { drift }),
-    // Short of patience, so that a write that nobody answers keeps no client from reading.
+    // A short timeout, so that an unanswered write does not block a client's reads.
     workload: { every: 20_000, reads: 0.8, timeout: 60_000 },
-    deeds: [[CUT, cut(['n1'], REST)]],
+    actions: [[PARTITION_SECOND, partitionAction(['n1'], REST)]],
   };
 }
 
-/** When n1 last answered a read after it was cut off, in seconds after the cut; and the stale reads there. */
-function overlap(given: Given): { served: number; stale: number } {
-  const world = lab(given);
-  const ok = records(world, 'etcd').filter(
+/**
+ * Returns how many seconds after the partition n1 last served a read, and the number of stale
+ * reads.
+ */
+function measureIsolatedReads(options: LabOptions): { served: number; stale: number } {
+  const world = runLab(options);
+  const ok = getClientRecords(world, 'etcd').filter(
     ({ client, operation, outcome, ret }) =>
-      client === 'c1' && operation.op === 'get' && outcome === 'ok' && ret > CUT * S,
+      client === 'c1' && operation.op === 'get' && outcome === 'ok' && ret > PARTITION_SECOND * S,
   );
-  const spec = labSpec(given);
+  const spec = createLabSpec(options);
   const [lane] = spec.lanes;
   if (lane === undefined) throw new Error('there is a lane');
-  const { labels } = judge(clientsOf(world, spec, lane, 'c'), 12 * S);
-  return { served: Math.max(0, ...ok.map(({ ret }) => ret / S - CUT)), stale: labels?.stale ?? 0 };
+  const { labels } = checkLane(getLaneClients(world, spec, lane, 'c'), 12 * S);
+  return {
+    served: Math.max(0, ...ok.map(({ ret }) => ret / S - PARTITION_SECOND)),
+    stale: labels?.stale ?? 0,
+  };
 }
 
-describe('a clock that drifts', () => {
-  test('shows what it has gained', () => {
-    expect(clockAt(200, 10 * S)).toBe(10 * S + 2_000);
-    expect(clockAt(-500_000, 10 * S)).toBe(5 * S);
-    expect(clockAt(0, 123)).toBe(123);
+describe('a drifting clock', () => {
+  test('reads the true time plus its accumulated drift', () => {
+    expect(getDriftedTime(200, 10 * S)).toBe(10 * S + 2_000);
+    expect(getDriftedTime(-500_000, 10 * S)).toBe(5 * S);
+    expect(getDriftedTime(0, 123)).toBe(123);
   });
 
-  test('stretches a lease: its holder goes on serving after the others have elected, and answers stale', () => {
+  test('extends a lease, so the old leader serves stale reads after a new election', () => {
     const seeds = [1, 2, 3, 4];
-    // An election timeout of 1 s: a leader without a quorum steps down after one to two of its own.
+    // The election timeout is 1 s. A leader without a quorum steps down after one to two timeouts
+    // on its own clock.
     for (const seed of seeds) {
-      const honest = overlap(leased(undefined, seed));
-      const slow = overlap(leased({ n1: -500_000 }, seed));
-      expect(honest.served, `seed ${seed}`).toBeGreaterThan(0.9);
-      expect(honest.served, `seed ${seed}`).toBeLessThan(2.1);
+      const accurate = measureIsolatedReads(createLeaseReadOptions(undefined, seed));
+      const slow = measureIsolatedReads(createLeaseReadOptions({ n1: -500_000 }, seed));
+      expect(accurate.served, `seed ${seed}`).toBeGreaterThan(0.9);
+      expect(accurate.served, `seed ${seed}`).toBeLessThan(2.1);
       expect(slow.served, `seed ${seed}`).toBeGreaterThan(1.9);
       expect(slow.served, `seed ${seed}`).toBeLessThan(4.1);
-      expect(slow.stale, `seed ${seed}`).toBeGreaterThan(honest.stale);
+      expect(slow.stale, `seed ${seed}`).toBeGreaterThan(accurate.stale);
     }
   });
 
-  test('does no harm to reads that ask a quorum', () => {
-    const given = leased({ n1: -500_000, n3: 300_000 }, 1);
-    expect(overlap({ ...given, protocols: { etcd } }).stale).toBe(0);
+  test('does not make quorum reads stale', () => {
+    const options = createLeaseReadOptions({ n1: -500_000, n3: 300_000 }, 1);
+    expect(measureIsolatedReads({ ...options, protocols: { etcd } }).stale).toBe(0);
   });
 
-  test('moves the timers of its machine and nothing else', () => {
-    const seen = (drift: Given['drift']) => {
+  test('affects only the timers of its own host', () => {
+    const measureHeartbeatInterval = (drift: LabOptions['drift']) => {
       const beats: number[] = [];
-      lab({
+      runLab({
         protocols: { etcd },
         until: 3,
-        // Reads would ask for heartbeats of their own.
+        // Delay the workload, because reads would trigger extra heartbeats.
         workload: { start: 10 * S },
         ...(drift !== undefined && { drift }),
-        see: ({ from, to, body, sentAt }) => {
+        onEvent: ({ from, to, body, sentAt }) => {
           if (from === 'lab/etcd/n1' && to === 'lab/etcd/n2' && body.type === 'Heartbeat')
             beats.push(sentAt);
         },
       });
       return ((beats.at(-1) ?? 0) - (beats[0] ?? 0)) / (beats.length - 1);
     };
-    expect(seen(undefined)).toBeCloseTo(100_000, -3);
-    expect(seen({ n1: -500_000 })).toBeCloseTo(200_000, -3);
-    expect(seen({ n2: -500_000 })).toBeCloseTo(100_000, -3);
+    expect(measureHeartbeatInterval(undefined)).toBeCloseTo(100_000, -3);
+    expect(measureHeartbeatInterval({ n1: -500_000 })).toBeCloseTo(200_000, -3);
+    expect(measureHeartbeatInterval({ n2: -500_000 })).toBeCloseTo(100_000, -3);
   });
 });

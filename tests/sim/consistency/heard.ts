@@ -1,87 +1,103 @@
 import type { ClusterWorld } from '../../../src/components/contract';
-import { judgeHistory, type Verdict } from '../../../src/components/laboratory/checker/judge';
-import type { History } from '../../../src/components/laboratory/checker/types';
-import { heardSince } from '../../../src/components/laboratory/measure/historyFile';
-import { protocolOf } from '../../../src/components/laboratory/protocols';
-import type { Living } from '../../../src/components/laboratory/sim/life';
+import {
+  checkHistory,
+  type HistoryVerdict,
+} from '../../../src/components/laboratory/checker/judge';
+import type { OperationHistory } from '../../../src/components/laboratory/checker/types';
+import { getHistorySince } from '../../../src/components/laboratory/measure/historyFile';
+import { getProtocol } from '../../../src/components/laboratory/protocols';
+import type { ProcessState } from '../../../src/components/laboratory/sim/life';
 import type { LabClientState } from '../../../src/components/laboratory/sim/workloadTypes';
 import type { ProtocolSpec } from '../../../src/components/laboratory/types';
-import { MS, records, S } from './lab';
+import { getClientRecords, MS, S } from './lab';
 
-/** What clients of a small laboratory have heard, and what its nodes hold. */
+/** Helpers that inspect a lab run: its clients' results and its nodes' data. */
 
-type Heard = ReturnType<typeof records>[number];
+type ClientRecord = ReturnType<typeof getClientRecords>[number];
 
-/** Of what was called within these seconds. */
-export const between = (from: number, to: number) => (one: Heard) =>
-  one.call >= from * S && one.call < to * S;
+/** Returns a filter for operations called between two times, in seconds. */
+export const calledBetween = (from: number, to: number) => (record: ClientRecord) =>
+  record.call >= from * S && record.call < to * S;
 
-/** Median latency in milliseconds of a client's successful operations; null = it had none. */
-export function median(found: readonly Heard[], client: string, op: string): number | null {
-  const times = found
-    .filter((one) => one.outcome === 'ok' && one.client === client && one.operation.op === op)
+/** Median latency in milliseconds of a client's successful operations, or null if it had none. */
+export function getMedianLatency(
+  clientRecords: readonly ClientRecord[],
+  client: string,
+  op: string,
+): number | null {
+  const times = clientRecords
+    .filter(
+      (record) => record.outcome === 'ok' && record.client === client && record.operation.op === op,
+    )
     .map(({ call, ret }) => (ret - call) / MS)
     .sort((a, b) => a - b);
   return times[times.length >> 1] ?? null;
 }
 
-/** Share of successful operations of some clients; `op` null = of any kind. */
-export function share(found: readonly Heard[], clients: readonly string[], op: string | null) {
-  const of = found.filter(
-    (one) => clients.includes(one.client) && (op === null || one.operation.op === op),
+/** Fraction of the given clients' operations that succeeded. A null `op` matches all operations. */
+export function getSuccessRate(
+  clientRecords: readonly ClientRecord[],
+  clients: readonly string[],
+  op: string | null,
+) {
+  const matching = clientRecords.filter(
+    (record) => clients.includes(record.client) && (op === null || record.operation.op === op),
   );
-  return of.filter(({ outcome }) => outcome === 'ok').length / of.length;
+  return matching.filter(({ outcome }) => outcome === 'ok').length / matching.length;
 }
 
-/** Reads that missed a write which was over before they began and came after the one they saw. */
-export function stale(found: readonly Heard[]): Heard[] {
-  const writes = found.filter(({ operation }) => operation.op === 'put');
+/**
+ * Returns the reads that missed a write which started after the write they saw and completed before
+ * they began.
+ */
+export function findStaleReads(clientRecords: readonly ClientRecord[]): ClientRecord[] {
+  const writes = clientRecords.filter(({ operation }) => operation.op === 'put');
   const returned = new Map(
     writes.map(({ operation, outcome, ret }) => [
       operation.op === 'put' ? operation.value : '',
       outcome === 'ok' ? ret : Number.POSITIVE_INFINITY,
     ]),
   );
-  const over = writes.filter(({ outcome }) => outcome === 'ok');
-  return found.filter(({ operation, outcome, value, call }) => {
+  const completed = writes.filter(({ outcome }) => outcome === 'ok');
+  return clientRecords.filter(({ operation, outcome, value, call }) => {
     if (operation.op !== 'get' || outcome !== 'ok') return false;
-    // A value whose write nobody has heard the end of may have been written at any time since.
+    // A write with an unknown outcome may take effect at any later time.
     const since =
       value === null ? Number.NEGATIVE_INFINITY : (returned.get(value) ?? Number.POSITIVE_INFINITY);
-    return over.some((one) => one.ret < call && one.call > since);
+    return completed.some((record) => record.ret < call && record.call > since);
   });
 }
 
-/** What the lane's clients have called and heard, as the checker takes it. */
-export function historyOf(world: ClusterWorld, lane: string): History {
+/** Returns the lane's history in the checker's format. */
+export function getLaneHistory(world: ClusterWorld, lane: string): OperationHistory {
   const clients = [...world.entities]
     .filter(([id]) => id.startsWith(`lab/${lane}/c`))
     // Entities of these names are clients.
     .map(([, { state }]) => state as LabClientState);
-  const { ended, open } = heardSince(clients, [], world.at);
+  const { ended, open } = getHistorySince(clients, [], world.at);
   return { initial: null, ops: [...ended, ...open].sort((a, b) => a.call - b.call) };
 }
 
-/** What the checker says of it. */
-export function judgedLane(world: ClusterWorld, lane: string): Verdict {
-  return judgeHistory(historyOf(world, lane));
+/** Returns the checker's verdict on the lane's history. */
+export function checkLaneHistory(world: ClusterWorld, lane: string): HistoryVerdict {
+  return checkHistory(getLaneHistory(world, lane));
 }
 
-/** A node's own state; the caller knows its protocol. */
-export function innerOf<S>(world: ClusterWorld, id: string): S {
+/** Returns a node's protocol state. The caller supplies its type. */
+export function getInnerState<S>(world: ClusterWorld, id: string): S {
   const slot = world.entities.get(id);
   if (slot === undefined) throw new Error(`${id} is an entity`);
-  return (slot.state as Living<S>).inner;
+  return (slot.state as ProcessState<S>).inner;
 }
 
-/** What a node holds, as its protocol's bystander sees it. */
-export function replicaOf(
+/** Returns a node's data as its protocol's view reports it. */
+export function getReplicaView(
   world: ClusterWorld,
   kind: ProtocolSpec['kind'],
   id: string,
   key: string,
 ) {
-  const protocol = protocolOf(kind);
+  const protocol = getProtocol(kind);
   const slot = world.entities.get(id);
   if (slot === undefined) throw new Error(`${id} is no node of ${kind}`);
   return {
@@ -91,14 +107,14 @@ export function replicaOf(
 }
 
 /** Acknowledged elements that a node does not hold. */
-export function missing(
+export function findMissingElements(
   world: ClusterWorld,
   kind: ProtocolSpec['kind'],
   lane: string,
   node: string,
 ): string[] {
-  const held = new Set(replicaOf(world, kind, `lab/${lane}/${node}`, 'x').elements);
-  return records(world, lane, 's')
+  const held = new Set(getReplicaView(world, kind, `lab/${lane}/${node}`, 'x').elements);
+  return getClientRecords(world, lane, 's')
     .filter(({ outcome }) => outcome === 'ok')
     .map(({ operation }) => (operation.op === 'add' ? operation.value : ''))
     .filter((element) => !held.has(element));

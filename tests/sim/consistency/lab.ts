@@ -1,8 +1,8 @@
 import type { Action } from '../../../src/actions/registry';
 import { dispatchAction } from '../../../src/actions/registry';
-import { clusterSystem, startCluster } from '../../../src/components/cluster';
+import { createClusterSystem, createInitialWorld } from '../../../src/components/cluster';
 import type { ClusterSystem, ClusterWorld } from '../../../src/components/contract';
-import { labNetwork } from '../../../src/components/laboratory/sim/network';
+import { createLabNetwork } from '../../../src/components/laboratory/sim/network';
 import type {
   LabClientState,
   LabRecord,
@@ -11,14 +11,14 @@ import type { LabSpec, ProtocolSpec, WorkloadSpec } from '../../../src/component
 import type { NetworkSpec } from '../../../src/components/network/types';
 import { runUntil } from '../../../src/kernel/run';
 import type { SimEvent } from '../../../src/kernel/types';
-import { EMPTY, partsFor } from '../../support/parts';
+import { EMPTY_CLUSTER_SPEC, getComponentModules } from '../../support/parts';
 
-/** Small laboratories for tests: one spec, some faults, and what the clients heard. */
+/** Builds and runs small consistency labs for tests. */
 
 export const MS = 1_000;
 export const S = 1_000_000;
 
-export interface Given {
+export interface LabOptions {
   readonly protocols: Readonly<Record<string, ProtocolSpec>>;
   readonly seed?: number;
   /** Seconds. */
@@ -31,28 +31,28 @@ export interface Given {
   readonly drift?: LabSpec['drift'];
   readonly fsync?: number;
   readonly jitter?: number;
-  /** What is unlike the layout's network. */
+  /** Overrides for the layout's network. */
   readonly network?: Partial<NetworkSpec>;
-  /** What is done, at which second. */
-  readonly deeds?: readonly (readonly [number, Action])[];
-  /** Gets every event as it happens. */
-  readonly see?: (event: SimEvent) => void;
+  /** Actions, each with the second at which it runs. */
+  readonly actions?: readonly (readonly [number, Action])[];
+  /** Called with every event of the run. */
+  readonly onEvent?: (event: SimEvent) => void;
 }
 
-export const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
-export const CROSS = [['n1', 'n2'], ['n3', 'n4'], ['n5']];
+export const FIVE_NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
+export const THREE_REGIONS = [['n1', 'n2'], ['n3', 'n4'], ['n5']];
 
-export function lab(given: Given): ClusterWorld {
-  const [system, world] = started(given);
-  return runUntil(system, world, { at: (given.until ?? 10) * S }, given.see);
+export function runLab(options: LabOptions): ClusterWorld {
+  const [system, world] = startLab(options);
+  return runUntil(system, world, { at: (options.until ?? 10) * S }, options.onEvent);
 }
 
-/** What is built: lanes, clients, clocks. */
-export function labSpec(given: Given): LabSpec {
-  const { protocols, nodes = FIVE, layout = 'same' } = given;
+/** Builds the lab spec: lanes, workload and clocks. */
+export function createLabSpec(options: LabOptions): LabSpec {
+  const { protocols, nodes = FIVE_NODES, layout = 'same' } = options;
   return {
     nodes,
-    regions: layout === 'cross' ? CROSS : [nodes],
+    regions: layout === 'cross' ? THREE_REGIONS : [nodes],
     lanes: Object.entries(protocols).map(([name, protocol]) => ({
       name,
       title: { en: name, ko: name },
@@ -69,27 +69,27 @@ export function labSpec(given: Given): LabSpec {
       adds: null,
       roam: null,
       readers: [],
-      ...given.workload,
+      ...options.workload,
     },
-    clocks: given.clocks ?? {},
-    drift: given.drift ?? {},
-    fsync: given.fsync ?? 0,
+    clocks: options.clocks ?? {},
+    drift: options.drift ?? {},
+    fsync: options.fsync ?? 0,
   };
 }
 
-/** The laboratory before its first event. */
-export function started(given: Given): readonly [ClusterSystem, ClusterWorld] {
-  const { seed = 1, deeds = [] } = given;
-  const spec = labSpec(given);
+/** Returns the system and its world before the first event. */
+export function startLab(options: LabOptions): readonly [ClusterSystem, ClusterWorld] {
+  const { seed = 1, actions = [] } = options;
+  const spec = createLabSpec(options);
   const distances = {
     near: { kind: 'constant', value: 500 },
     far: { kind: 'constant', value: 40 * MS },
-    jitter: given.jitter ?? 0,
+    jitter: options.jitter ?? 0,
   } as const;
-  const network = { ...labNetwork(spec, distances), ...given.network };
-  const cluster = { ...EMPTY, network, lab: spec };
+  const network = { ...createLabNetwork(spec, distances), ...options.network };
+  const cluster = { ...EMPTY_CLUSTER_SPEC, network, lab: spec };
   const script = {
-    timed: deeds.map(([at, action]) => ({
+    timed: actions.map(([at, action]) => ({
       name: '',
       at: at * S,
       when: null,
@@ -98,12 +98,12 @@ export function started(given: Given): readonly [ClusterSystem, ClusterWorld] {
     })),
     conditional: [],
   };
-  const system = clusterSystem(script, cluster, partsFor(cluster), dispatchAction);
-  return [system, startCluster(system, cluster, partsFor(cluster), seed, [])];
+  const system = createClusterSystem(script, cluster, getComponentModules(cluster), dispatchAction);
+  return [system, createInitialWorld(system, cluster, getComponentModules(cluster), seed, [])];
 }
 
-/** Everything that the clients of a lane have heard, in the order of the calls. */
-export function records(
+/** Returns the finished operations of a lane's clients, in call order. */
+export function getClientRecords(
   world: ClusterWorld,
   lane: string,
   kind = 'c',
@@ -112,31 +112,33 @@ export function records(
   for (const [id, slot] of world.entities) {
     if (!id.startsWith(`lab/${lane}/${kind}`)) continue;
     const { done } = slot.state as LabClientState;
-    for (const one of done) found.push({ ...one, client: id.slice(id.lastIndexOf('/') + 1) });
+    for (const record of done) found.push({ ...record, client: id.slice(id.lastIndexOf('/') + 1) });
   }
   return found.sort((a, b) => a.call - b.call);
 }
 
-export const cut = (...groups: string[][]): Action => ({ do: 'partition', groups });
-export const heal: Action = { do: 'heal' };
+export const partitionAction = (...groups: string[][]): Action => ({ do: 'partition', groups });
+export const healAction: Action = { do: 'heal' };
 
-/** Median times of ok answers in ms: a write at n1, a write at n5, a read at n5. */
-export function medians(world: ClusterWorld, lane: string): (number | undefined)[] {
-  const ok = records(world, lane).filter((one) => one.outcome === 'ok' && one.call > S);
+/** Median latencies in ms of successful operations: a write at n1, a write at n5, a read at n5. */
+export function getMedianLatencies(world: ClusterWorld, lane: string): (number | undefined)[] {
+  const ok = getClientRecords(world, lane).filter(
+    (record) => record.outcome === 'ok' && record.call > S,
+  );
   return [
     ['c1', 'put'],
     ['c5', 'put'],
     ['c5', 'get'],
   ].map(([client, op]) => {
     const times = ok
-      .filter((one) => one.client === client && one.operation.op === op)
+      .filter((record) => record.client === client && record.operation.op === op)
       .map(({ call, ret }) => (ret - call) / MS)
       .sort((a, b) => a - b);
     return times[times.length >> 1];
   });
 }
 
-interface Which {
+interface RecordFilter {
   readonly clients: readonly string[];
   readonly op?: 'put' | 'get' | 'add';
   /** Seconds. */
@@ -144,21 +146,27 @@ interface Which {
   readonly to: number;
 }
 
-/** Per cent of the calls that were answered with ok. */
-export function share(world: ClusterWorld, lane: string, which: Which): number {
-  const of = records(world, lane).filter(
+/** Percentage of the matching calls that succeeded. */
+export function getSuccessPercent(world: ClusterWorld, lane: string, which: RecordFilter): number {
+  const matching = getClientRecords(world, lane).filter(
     ({ client, call, operation }) =>
       which.clients.includes(client) &&
       (which.op === undefined || operation.op === which.op) &&
       call >= which.from * S &&
       call < which.to * S,
   );
-  return (100 * of.filter(({ outcome }) => outcome === 'ok').length) / of.length;
+  return (100 * matching.filter(({ outcome }) => outcome === 'ok').length) / matching.length;
 }
 
-/** 1.5 s cut, 1.5 s whole, again and again, from one second to another. */
-export function flap(a: string[], b: string[], from: number, to: number): [number, Action][] {
-  const deeds: [number, Action][] = [];
-  for (let at = from; at < to; at += 3) deeds.push([at, cut(a, b)], [at + 1.5, heal]);
-  return deeds;
+/** Alternates 1.5 s partitioned and 1.5 s healed, between two times in seconds. */
+export function createFlappingActions(
+  a: string[],
+  b: string[],
+  from: number,
+  to: number,
+): [number, Action][] {
+  const actions: [number, Action][] = [];
+  for (let at = from; at < to; at += 3)
+    actions.push([at, partitionAction(a, b)], [at + 1.5, healAction]);
+  return actions;
 }

@@ -1,10 +1,13 @@
 import type { ClusterWorld } from '../../../src/components/contract';
-import { judgeHistory, type Verdict } from '../../../src/components/laboratory/checker/judge';
-import { leaderless } from '../../../src/components/laboratory/protocols/leaderless';
+import {
+  checkHistory,
+  type HistoryVerdict,
+} from '../../../src/components/laboratory/checker/judge';
+import { leaderlessProtocol } from '../../../src/components/laboratory/protocols/leaderless';
 import type { LeaderlessSpec } from '../../../src/components/laboratory/types';
-import { records, S } from './lab';
+import { getClientRecords, S } from './lab';
 
-/** What the tests of the leaderless store look at. */
+/** Shared spec and helpers for the leaderless store's tests. */
 
 export const R3W3: LeaderlessSpec = {
   kind: 'leaderless',
@@ -20,24 +23,24 @@ export const R3W3: LeaderlessSpec = {
   detector: 1 * S,
 };
 
-type Heard = ReturnType<typeof records>;
+type ClientRecords = ReturnType<typeof getClientRecords>;
 
-/** Per cent of the answers within some seconds that were ok, for the clients of a side. */
-export function okPercent(
-  heard: Heard,
+/** Percentage of successful operations by the given clients between two times, in seconds. */
+export function getOkPercent(
+  clientRecords: ClientRecords,
   { clients, from, to }: { clients: readonly string[]; from: number; to: number },
 ): number {
-  const of = heard.filter(
+  const matching = clientRecords.filter(
     ({ client, call }) => clients.includes(client) && call >= from * S && call < to * S,
   );
-  return (100 * of.filter(({ outcome }) => outcome === 'ok').length) / of.length;
+  return (100 * matching.filter(({ outcome }) => outcome === 'ok').length) / matching.length;
 }
 
-/** What the checker says of what some clients have heard. Values of the workload are unique. */
-export function judged(heard: Heard): Verdict {
-  const ops = heard.map(({ operation, client, outcome, call, ret, value }, id) => ({
+/** Returns the checker's verdict on these records. The workload's values are unique. */
+export function checkRecords(clientRecords: ClientRecords): HistoryVerdict {
+  const ops = clientRecords.map(({ operation, client, outcome, call, ret, value }, id) => ({
     id,
-    // Whoever does not know what became of its write is a new client afterwards.
+    // After a write with an unknown outcome, the client counts as a new one.
     client: outcome === 'info' ? `${client}/${id}` : client,
     key: operation.key,
     f: operation.op === 'get' ? ('read' as const) : ('write' as const),
@@ -46,41 +49,41 @@ export function judged(heard: Heard): Verdict {
     ret: outcome === 'info' ? null : ret,
     outcome,
   }));
-  return judgeHistory({ initial: null, ops });
+  return checkHistory({ initial: null, ops });
 }
 
 /** How many reads returned something older than a write that was acknowledged before they began. */
-export function staleReads(heard: Heard): number {
-  return judged(heard).anomalies?.stale.length ?? Number.NaN;
+export function countStaleReads(clientRecords: ClientRecords): number {
+  return checkRecords(clientRecords).anomalies?.stale.length ?? Number.NaN;
 }
 
-type Node = ReturnType<typeof leaderless.found>;
+type LeaderlessNodeState = ReturnType<typeof leaderlessProtocol.found>;
 
-function nodeOf(world: ClusterWorld, lane: string, node: string): Node {
+function getNodeState(world: ClusterWorld, lane: string, node: string): LeaderlessNodeState {
   // Every node of these lanes is a leaderless one.
-  return world.entities.get(`lab/${lane}/${node}`)?.state as Node;
+  return world.entities.get(`lab/${lane}/${node}`)?.state as LeaderlessNodeState;
 }
 
-/** The word of a node's chart. */
-export function roleOf(world: ClusterWorld, lane: string, node: string): string {
-  return leaderless.replica(nodeOf(world, lane, node), 'x', world.at).role;
+/** Returns the current state name of a node's statechart. */
+export function getNodeRole(world: ClusterWorld, lane: string, node: string): string {
+  return leaderlessProtocol.replica(getNodeState(world, lane, node), 'x', world.at).role;
 }
 
-/** What the copies of several nodes hold: the register's values and the set's elements, in order. */
-export function copiesOf(world: ClusterWorld, lane: string, nodes: readonly string[]) {
+/** Returns each node's register values and sorted set elements. */
+export function getReplicaCopies(world: ClusterWorld, lane: string, nodes: readonly string[]) {
   return nodes.map((name) => {
-    const state = nodeOf(world, lane, name);
+    const state = getNodeState(world, lane, name);
     return {
-      x: leaderless.replica(state, 'x', world.at).values,
-      set: [...leaderless.elements(state, 'set')].sort(),
+      x: leaderlessProtocol.replica(state, 'x', world.at).values,
+      set: [...leaderlessProtocol.elements(state, 'set')].sort(),
     };
   });
 }
 
 /** Acknowledged elements that a node's copy of the set lacks. */
-export function lostElements(world: ClusterWorld, lane: string, node: string): string[] {
-  const held = new Set(leaderless.elements(nodeOf(world, lane, node), 'set'));
-  return records(world, lane, 's').flatMap(({ operation, outcome }) =>
+export function findLostElements(world: ClusterWorld, lane: string, node: string): string[] {
+  const held = new Set(leaderlessProtocol.elements(getNodeState(world, lane, node), 'set'));
+  return getClientRecords(world, lane, 's').flatMap(({ operation, outcome }) =>
     operation.op === 'add' && outcome === 'ok' && !held.has(operation.value)
       ? [operation.value]
       : [],

@@ -1,14 +1,17 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Labels, labelReads } from '../../../src/components/laboratory/checker/anomalies';
+import { labelReads, type ReadLabels } from '../../../src/components/laboratory/checker/anomalies';
 import {
-  type LabelledRead,
-  labelMore,
-  startLabels,
+  createIncrementalLabels,
+  type LabeledRead,
+  labelNewReads,
 } from '../../../src/components/laboratory/checker/liveLabels';
-import type { Operation } from '../../../src/components/laboratory/checker/types';
+import type { HistoryOperation } from '../../../src/components/laboratory/checker/types';
 
-/** Short histories of three clients, one call at a time each, of values that are mostly, not always, written once. */
+/**
+ * Generates short histories of three clients, each with one call at a time. Most values, but not
+ * all, are written only once.
+ */
 const histories = fc
   .array(
     fc.record({
@@ -21,13 +24,13 @@ const histories = fc
     }),
     { maxLength: 30 },
   )
-  .map((given) => {
+  .map((drafts) => {
     const free = [0, 0, 0];
-    return given.map(({ client, pause, length, f, age, outcome }, id): Operation => {
+    return drafts.map(({ client, pause, length, f, age, outcome }, id): HistoryOperation => {
       const call = (free[client] ?? 0) + pause;
       const ret = call + length;
       free[client] = ret;
-      const written = given.slice(0, id + 1).flatMap((one, i) => (one.f === 'write' ? [i] : []));
+      const written = drafts.slice(0, id + 1).flatMap((item, i) => (item.f === 'write' ? [i] : []));
       const value = f === 'write' ? (age === 4 && id % 7 === 0 ? 0 : id) : written.at(-1 - age);
       const common = { id, client: `c${client}`, key: 'x', call } as const;
       return outcome === 'ok' || f === 'write'
@@ -36,8 +39,8 @@ const histories = fc
     });
   });
 
-/** What is known at `now`: what has ended since, and what is open. */
-function heard(ops: readonly Operation[], since: number, now: number) {
+/** Returns the operations that ended between `since` and `now`, and those still open at `now`. */
+function observeAt(ops: readonly HistoryOperation[], since: number, now: number) {
   const ended = byClient(ops)
     .filter(({ ret }) => ret !== null && ret > since && ret <= now)
     .sort((a, b) => (a.ret ?? 0) - (b.ret ?? 0));
@@ -47,13 +50,13 @@ function heard(ops: readonly Operation[], since: number, now: number) {
   return { ended: ended.map((op) => (op.outcome === 'info' ? asOpen(op) : op)), open };
 }
 
-function asOpen({ id, client, key, f, value, call }: Operation): Operation {
+function asOpen({ id, client, key, f, value, call }: HistoryOperation): HistoryOperation {
   const common = { id, client, key, f, call, ret: null, outcome: 'info' } as const;
   return f === 'write' ? { ...common, value: value ?? null } : common;
 }
 
-function asLabels(found: readonly LabelledRead[]): Labels {
-  const ids = (holds: (one: LabelledRead) => boolean) =>
+function asLabels(found: readonly LabeledRead[]): ReadLabels {
+  const ids = (holds: (item: LabeledRead) => boolean) =>
     found
       .filter(holds)
       .map(({ read }) => read.id)
@@ -75,25 +78,28 @@ function asLabels(found: readonly LabelledRead[]): Labels {
   };
 }
 
-test('labels that grow with a history are those of the whole history at every instant', () => {
+test('incremental labels equal those computed from the whole history at every instant', () => {
   fc.assert(
     fc.property(histories, fc.integer({ min: 1, max: 12 }), (ops, every) => {
       const last = Math.max(0, ...ops.map(({ ret }) => ret ?? 0));
       let since = 0;
-      let labels: ReturnType<typeof startLabels> | null = startLabels(null);
-      let found: readonly LabelledRead[] = [];
+      let labels: ReturnType<typeof createIncrementalLabels> | null = createIncrementalLabels(null);
+      let found: readonly LabeledRead[] = [];
       for (let now = every; now <= last + every; now += every) {
-        const more = heard(ops, since, now);
-        const step: ReturnType<typeof labelMore> =
-          labels && labelMore(labels, more.ended, more.open);
-        const all = heard(ops, 0, now);
+        const more = observeAt(ops, since, now);
+        const step: ReturnType<typeof labelNewReads> =
+          labels && labelNewReads(labels, more.ended, more.open);
+        const all = observeAt(ops, 0, now);
         if (step !== null) found = [...found, ...step[1]];
-        const again: ReturnType<typeof labelMore> =
-          step ?? labelMore(startLabels(null), all.ended, all.open);
+        const again: ReturnType<typeof labelNewReads> =
+          step ?? labelNewReads(createIncrementalLabels(null), all.ended, all.open);
         if (step === null) found = again?.[1] ?? [];
         labels = again?.[0] ?? null;
-        const whole = labelReads({ initial: null, ops: byClient([...all.ended, ...all.open]) });
-        expect(again === null ? null : asLabels(found)).toEqual(whole);
+        const batchLabels = labelReads({
+          initial: null,
+          ops: byClient([...all.ended, ...all.open]),
+        });
+        expect(again === null ? null : asLabels(found)).toEqual(batchLabels);
         since = now;
       }
     }),
@@ -101,8 +107,8 @@ test('labels that grow with a history are those of the whole history at every in
   );
 });
 
-/** As a lane gives them: client after client. */
-function byClient(ops: readonly Operation[]): Operation[] {
+/** Sorts operations by client, which is the order a lane reports them in. */
+function byClient(ops: readonly HistoryOperation[]): HistoryOperation[] {
   return [...ops].sort((a, b) =>
     a.client < b.client ? -1 : a.client > b.client ? 1 : a.id - b.id,
   );

@@ -1,34 +1,35 @@
 import { expect, test } from 'vitest';
-import { judgeHistory } from '../../../src/components/laboratory/checker/judge';
-import { heardSince } from '../../../src/components/laboratory/measure/historyFile';
-import { judge } from '../../../src/components/laboratory/measure/judged';
-import { markOf } from '../../../src/components/laboratory/measure/ledger';
-import { heardClients, SECONDS } from './clients';
+import { checkHistory } from '../../../src/components/laboratory/checker/judge';
+import { getHistorySince } from '../../../src/components/laboratory/measure/historyFile';
+import { checkLane } from '../../../src/components/laboratory/measure/judged';
+import { findAnomalyMark } from '../../../src/components/laboratory/measure/ledger';
+import { RUN_SECONDS, runPresetsWithPartition } from './clients';
 import { MS, S } from './lab';
 
 const NAMES = ['cassandra-one', 'mongodb-4', 'etcd-linearizable'];
 const EVERY = 250 * MS;
 
-test('a look is the judgement of the whole history until then, in whatever order looks are made', () => {
-  const looks = (SECONDS * S) / EVERY;
+test('the verdict at a time equals the verdict on the whole history up to then, in any query order', () => {
+  const snapshotCount = (RUN_SECONDS * S) / EVERY;
   let marked = 0;
-  for (const clients of heardClients(NAMES)) {
-    for (let i = 0; i < looks; i += 1) {
-      // 13 and the number of looks have no common divisor: to and fro through the run, each once.
-      const until = ((i * 13) % looks) * EVERY;
-      const { labels, ...look } = judge(clients, until + 17);
-      const { ended, open } = heardSince(clients, [], until);
+  for (const clients of runPresetsWithPartition(NAMES)) {
+    for (let i = 0; i < snapshotCount; i += 1) {
+      // 13 and the snapshot count are coprime, so this visits each time once, jumping back and
+      // forth.
+      const until = ((i * 13) % snapshotCount) * EVERY;
+      const { labels, ...snapshot } = checkLane(clients, until + 17);
+      const { ended, open } = getHistorySince(clients, [], until);
       const ops = [...ended, ...open].sort((a, b) =>
         a.client < b.client ? -1 : a.client > b.client ? 1 : a.id - b.id,
       );
-      const whole = judgeHistory({ initial: null, ops });
-      expect(look).toMatchObject({
+      const fullVerdict = checkHistory({ initial: null, ops });
+      expect(snapshot).toMatchObject({
         until,
-        linearizable: whole.linearizable,
+        linearizable: fullVerdict.linearizable,
         open: ops.filter(({ f, outcome }) => f === 'write' && outcome === 'info').length,
         reads: ops.filter(({ f, outcome }) => f === 'read' && outcome === 'ok').length,
       });
-      const { anomalies, staleness, culprits } = whole;
+      const { anomalies, staleness, culprits } = fullVerdict;
       expect({
         stale: labels?.stale,
         inversion: labels?.inversion,
@@ -52,7 +53,7 @@ test('a look is the judgement of the whole history until then, in whatever order
         const isMarked = [...(anomalies?.stale ?? []), ...(anomalies?.inversion ?? [])].includes(
           id,
         );
-        expect(labels && markOf(labels.marks, client, id) !== null).toBe(isMarked);
+        expect(labels && findAnomalyMark(labels.marks, client, id) !== null).toBe(isMarked);
         if (isMarked) marked += 1;
       }
     }

@@ -1,15 +1,15 @@
 import type { ClusterWorld } from '../../../src/components/contract';
-import type { primary } from '../../../src/components/laboratory/protocols/primary';
-import { records } from './lab';
+import type { primaryProtocol } from '../../../src/components/laboratory/protocols/primary';
+import { getClientRecords } from './lab';
 
-/** What the tests of a replaced primary look at. */
+/** Finds the writes that a primary failover lost. */
 
-/** The newest primary's log, as values. */
-function survivors(world: ClusterWorld, lane: string): Set<string> {
+/** Returns the values in the log of the primary with the highest term. */
+function getPrimaryLogValues(world: ClusterWorld, lane: string): Set<string> {
   let best: { term: number; values: Set<string> } | null = null;
   for (const [id, { state }] of world.entities) {
     if (!/\/n\d+$/.test(id) || !id.startsWith(`lab/${lane}/`)) continue;
-    const { inner } = state as ReturnType<typeof primary.found>;
+    const { inner } = state as ReturnType<typeof primaryProtocol.found>;
     if (inner.what !== 'node' || inner.role !== 'primary') continue;
     const values = new Set([...inner.log.entries].map(({ value }) => value));
     if (best === null || inner.term > best.term) best = { term: inner.term, values };
@@ -18,10 +18,10 @@ function survivors(world: ClusterWorld, lane: string): Set<string> {
 }
 
 /** Acknowledged writes that the newest primary does not have. */
-export function lost(world: ClusterWorld, lane: string) {
-  const kept = survivors(world, lane);
-  return records(world, lane).filter(
+export function findLostWrites(world: ClusterWorld, lane: string) {
+  const surviving = getPrimaryLogValues(world, lane);
+  return getClientRecords(world, lane).filter(
     ({ operation, outcome }) =>
-      operation.op === 'put' && outcome === 'ok' && !kept.has(operation.value),
+      operation.op === 'put' && outcome === 'ok' && !surviving.has(operation.value),
   );
 }

@@ -1,45 +1,53 @@
 import { describe, expect, it } from 'vitest';
-import { judgeHistory } from '../../../src/components/laboratory/checker/judge';
+import { checkHistory } from '../../../src/components/laboratory/checker/judge';
 import { parseHistories } from '../../../src/components/laboratory/checker/parseHistory';
 import {
-  historyText,
-  recordedOperations,
+  formatHistoryFile,
+  getRecordedOperations,
 } from '../../../src/components/laboratory/measure/historyFile';
 import { viewLanes } from '../../../src/components/laboratory/measure/lane';
-import { clientsOf } from '../../../src/components/laboratory/measure/ledger';
+import { getLaneClients } from '../../../src/components/laboratory/measure/ledger';
 import { reportLanes } from '../../../src/components/laboratory/measure/report';
-import type { Given } from './lab';
-import { cut, FIVE, heal, lab, labSpec, records, S } from './lab';
+import type { LabOptions } from './lab';
+import {
+  createLabSpec,
+  FIVE_NODES,
+  getClientRecords,
+  healAction,
+  partitionAction,
+  runLab,
+  S,
+} from './lab';
 import { etcd, mongo } from './specs';
 
-const CUT: Given['deeds'] = [
-  [3, cut(['n1'], FIVE.slice(1))],
-  [8, heal],
+const PARTITION_ACTIONS: LabOptions['actions'] = [
+  [3, partitionAction(['n1'], FIVE_NODES.slice(1))],
+  [8, healAction],
 ];
-const given: Given = { protocols: { etcd, mongo }, until: 10, deeds: CUT };
-const world = lab(given);
-const spec = labSpec(given);
+const options: LabOptions = { protocols: { etcd, mongo }, until: 10, actions: PARTITION_ACTIONS };
+const world = runLab(options);
+const spec = createLabSpec(options);
 
-function textOf(name: string): string {
+function exportHistory(name: string): string {
   const lane = spec.lanes.find((one) => one.name === name);
   if (lane === undefined) throw new Error(`there is a lane ${name}`);
-  return historyText(
+  return formatHistoryFile(
     { scenario: 'test', seed: 1, engine: '2', lane: name, title: name, at: 10 * S },
-    recordedOperations(clientsOf(world, spec, lane, 'c')),
+    getRecordedOperations(getLaneClients(world, spec, lane, 'c')),
   );
 }
 
-describe('the history of a lane as a file', () => {
-  it.each(['etcd', 'mongo'])('is one that the checker reads without a complaint: %s', (name) => {
-    const parsed = parseHistories(JSON.parse(textOf(name)));
+describe("a lane's exported history file", () => {
+  it.each(['etcd', 'mongo'])('parses without errors: %s', (name) => {
+    const parsed = parseHistories(JSON.parse(exportHistory(name)));
     expect('problems' in parsed ? parsed.problems : []).toEqual([]);
   });
 
-  it('holds every operation once, in the order of the calls, and what is unknown as such', () => {
-    const [history] = JSON.parse(textOf('etcd')).histories;
-    const all = records(world, 'etcd');
+  it('contains every operation once, in call order, with unknown outcomes marked', () => {
+    const [history] = JSON.parse(exportHistory('etcd')).histories;
+    const all = getClientRecords(world, 'etcd');
     expect(history.ops.length).toBeGreaterThanOrEqual(all.length);
-    expect(history.ops.length).toBeLessThanOrEqual(all.length + FIVE.length);
+    expect(history.ops.length).toBeLessThanOrEqual(all.length + FIVE_NODES.length);
     expect(history.ops.map(({ id }: { id: number }) => id)).toEqual([...history.ops.keys()]);
     const calls = history.ops.map(({ call }: { call: number }) => call);
     expect(calls).toEqual([...calls].sort((a: number, b: number) => a - b));
@@ -49,11 +57,11 @@ describe('the history of a lane as a file', () => {
     expect(history.source).toMatchObject({ lane: 'etcd', seed: 1, until: 10_000 });
   });
 
-  it.each(['etcd', 'mongo'])('is judged as the page judges the run: %s', (name) => {
-    const parsed = parseHistories(JSON.parse(textOf(name)));
+  it.each(['etcd', 'mongo'])('gets the same verdict as the page shows for the run: %s', (name) => {
+    const parsed = parseHistories(JSON.parse(exportHistory(name)));
     const [history] = 'histories' in parsed ? parsed.histories : [];
     if (history === undefined) throw new Error('there is a history');
-    const verdict = judgeHistory(history);
+    const verdict = checkHistory(history);
     const shown = viewLanes(world, spec, 10 * S, [])[
       spec.lanes.findIndex((lane) => lane.name === name)
     ];
@@ -63,10 +71,10 @@ describe('the history of a lane as a file', () => {
   });
 });
 
-describe('the report of a lane', () => {
+describe("a lane's report", () => {
   const sides = [
     { letter: 'A', members: ['n1'] },
-    { letter: 'B', members: FIVE.slice(1) },
+    { letter: 'B', members: FIVE_NODES.slice(1) },
   ];
   const cuts = [{ from: 3 * S, to: 8 * S, sides }] as never;
   const report = reportLanes(world, spec, 10 * S, cuts);
@@ -78,11 +86,11 @@ describe('the report of a lane', () => {
       const sent = availability
         .flatMap((table) => Object.values(table))
         .reduce((all, { write, read }) => all + write.sent + read.sent, 0);
-      expect(sent).toBe(records(world, name).length);
+      expect(sent).toBe(getClientRecords(world, name).length);
     }
   });
 
-  it('tells the pause of an election from the side that never recovers', () => {
+  it('distinguishes an election pause from a side that never recovers', () => {
     const [recovery] = report.etcd?.recovery ?? [];
     expect(recovery?.from).toBe(3_000);
     expect(recovery?.firstWrite.A).toBeNull();
@@ -91,7 +99,7 @@ describe('the report of a lane', () => {
     expect(report.etcd?.violations).toMatchObject({ linearizable: true, stale: 0 });
   });
 
-  it('spreads the ages of stale reads over the histogram', () => {
+  it('counts every stale read in the staleness histogram', () => {
     const { violations, staleness } = report.mongo ?? {};
     const counted = staleness?.histogram.reduce((all, { reads }) => all + reads, 0);
     expect(counted).toBe(violations?.stale);

@@ -5,7 +5,7 @@ import type {
 } from '../../../src/components/laboratory/types';
 import { MS, S } from './lab';
 
-/** Configurations that several tests of the laboratory share. */
+/** Protocol specs shared by the consistency lab's tests. */
 
 export const etcd: RaftSpec = {
   kind: 'raft',

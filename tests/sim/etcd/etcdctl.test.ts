@@ -1,9 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { parseCtl } from '../../../src/components/etcd/ctl/parseCtl';
-import { operate } from '../../support/operate';
+import { runEtcdScenario } from '../../support/operate';
 
-/** A run in which clients type behind etcdctl; the rest of the timeline as it stands in a document. */
-function play(lines: readonly (readonly [string, string, string])[], more: object[] = []) {
+/**
+ * Runs etcdctl commands given as [time, client, command]. `more` holds other timeline entries in
+ * scenario syntax.
+ */
+function runCommands(lines: readonly (readonly [string, string, string])[], more: object[] = []) {
   const typed = lines.map(([at, client, command]) => ({
     at,
     do: 'etcdctl',
@@ -12,8 +15,8 @@ function play(lines: readonly (readonly [string, string, string])[], more: objec
     command,
   }));
   const timeline = [{ when: { leader: 'any' }, do: 'transfer', to: 'e1' }, ...typed, ...more];
-  const run = operate({ until: '24s', timeline });
-  return { ...run, told: run.told.map(({ text }) => text), labels: run.labels() };
+  const run = runEtcdScenario({ until: '24s', timeline });
+  return { ...run, outputs: run.outputs.map(({ text }) => text), labels: run.labels() };
 }
 
 const AUTH = [
@@ -44,23 +47,23 @@ describe('--user', () => {
     ['too few rights', '--user ann:pass:word put /app/x 1', 'etcdserver: permission denied'],
     ['no name at all', 'put /app/x 1', 'etcdserver: user name is empty'],
   ])('with %s', (_what, line, text) => {
-    const { told, outcome } = play([...AUTH, ['6s', 'c2', line]]);
-    expect(told.at(-1)).toBe(text);
+    const { outputs, outcome } = runCommands([...AUTH, ['6s', 'c2', line]]);
+    expect(outputs.at(-1)).toBe(text);
     expect(outcome.clients.c2).toMatchObject(
       text === 'OK' || text === '' ? { ok: 1, failed: 0 } : { ok: 0, failed: 1 },
     );
     expect(outcome.etcd.members.e3?.keys).toEqual(text === 'OK' ? { '/app/x': '1' } : {});
   });
 
-  test('is not asked for where authentication is not enabled', () => {
-    expect(play([['3s', 'c1', '--user ann:pw put x 1']]).told).toEqual(['OK']);
+  test('is ignored when authentication is not enabled', () => {
+    expect(runCommands([['3s', 'c1', '--user ann:pw put x 1']]).outputs).toEqual(['OK']);
   });
 
-  test('goes with a whole transaction, and the password itself is nowhere in the run', () => {
+  test('applies to a whole transaction, and the password never enters the Raft log', () => {
     const line = 'txn --user root:secret\nmod("x") = "0"\n\nput x 1\n\nget x';
-    const { told, noted } = play([...AUTH, ['6s', 'c2', line]]);
-    expect(told.at(-1)).toBe('SUCCESS\n\nOK');
-    expect(JSON.stringify(noted('append'))).not.toContain('secret');
+    const { outputs, findNotes } = runCommands([...AUTH, ['6s', 'c2', line]]);
+    expect(outputs.at(-1)).toBe('SUCCESS\n\nOK');
+    expect(JSON.stringify(findNotes('append'))).not.toContain('secret');
   });
 
   test.each([
@@ -81,23 +84,23 @@ const LEASE = [
 ] as const;
 
 describe('a client that is killed', () => {
-  test('renews no lease any more, so that its keys go', () => {
+  test('stops renewing its lease, so its keys are deleted', () => {
     const quit = { at: '9s', do: 'quit', client: 'c1' };
-    const { noted, outcome } = play(LEASE, [quit]);
-    const last = noted('renewed').at(-1)?.at ?? 0;
+    const { findNotes, outcome } = runCommands(LEASE, [quit]);
+    const last = findNotes('renewed').at(-1)?.at ?? 0;
     expect(last).toBeGreaterThan(6_900_000);
     expect(last).toBeLessThan(9_100_000);
-    const gone = noted('leaseEnded').find(({ about }) => about === 'e1');
+    const gone = findNotes('leaseEnded').find(({ about }) => about === 'e1');
     expect(gone?.data).toEqual({ lease: '7b', because: 'expired', revision: 3, keys: 1 });
     expect(gone?.at).toBeGreaterThan(last + 6_000_000);
     expect(gone?.at).toBeLessThan(last + 6_700_000);
     expect(outcome.etcd.members.e3?.keys).toEqual({});
-    expect(play(LEASE).outcome.etcd.members.e3?.keys).toEqual({ '/app/x': '1' });
+    expect(runCommands(LEASE).outcome.etcd.members.e3?.keys).toEqual({ '/app/x': '1' });
   });
 
-  test('hears no answer, and its watch is closed at the member', () => {
+  test('receives no responses, and its watch is closed at the member', () => {
     const cut = { at: '4s', do: 'partition', groups: [['e2'], ['e1', 'e3']] };
-    const { outcome, labels } = play(
+    const { outcome, labels } = runCommands(
       [
         ['3s', 'c1', 'watch /app --prefix'],
         ['4100ms', 'c1', 'put /app/x 1'],
@@ -112,8 +115,8 @@ describe('a client that is killed', () => {
   });
 });
 
-test('what the store does is told in words on the timeline', () => {
-  const { labels, noted } = play(
+test('store operations get readable labels on the timeline', () => {
+  const { labels, findNotes } = runCommands(
     [
       ...LEASE,
       ['4s', 'c2', 'watch /app --prefix --rev=2'],
@@ -132,7 +135,7 @@ test('what the store does is told in words on the timeline', () => {
       { at: '11s', do: 'crash', target: 'e1' },
     ],
   );
-  for (const words of [
+  for (const expectedLabel of [
     'etcdctl lease grant 6 --id=7b',
     /^e1 commit \d+, lease 7b for 6 s$/,
     /^e1 commit \d+, revision 2$/,
@@ -150,18 +153,20 @@ test('what the store does is told in words on the timeline', () => {
     /^e[23] commit \d+, lease 7b expired, 1 key deleted, revision 4$/,
     'c2 hears DELETE /app/x at 4',
   ])
-    expect(labels).toContainEqual(typeof words === 'string' ? words : expect.stringMatching(words));
+    expect(labels).toContainEqual(
+      typeof expectedLabel === 'string' ? expectedLabel : expect.stringMatching(expectedLabel),
+    );
   expect(labels.join('\n')).not.toMatch(/Msg(Watch|Lease)|undefined|\[object/);
-  expect(noted('stored').filter(({ about }) => about === 'e3')).toHaveLength(4);
+  expect(findNotes('stored').filter(({ about }) => about === 'e3')).toHaveLength(4);
 });
 
-test('takes no sign of a shell for an argument', () => {
+test('etcdctl rejects unquoted shell syntax in an argument', () => {
   for (const line of ['del /foo >/dev/null', 'watch a &', 'get a | wc -l', 'put a $(date)'])
     expect(parseCtl(line)).toMatchObject({ problem: expect.stringContaining("a shell's") });
   expect(parseCtl("put a '>b'")).toMatchObject({ kv: { value: '>b' } });
 });
 
-test('reaches nobody at another port, or with TLS', () => {
+test('etcdctl rejects an endpoint with another port or with TLS', () => {
   for (const endpoint of ['e1:2380', 'http://e1:23790', 'https://e1:2379'])
     expect(parseCtl(`get a --endpoints=e2:2379,${endpoint}`)).toMatchObject({
       problem: `no member listens at ${endpoint}`,

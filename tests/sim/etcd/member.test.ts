@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import type { ClientState } from '../../../src/components/client/types';
 import type { MemberState } from '../../../src/components/etcd/types';
 import { runUntil } from '../../../src/kernel/run';
-import { outcomeOf } from '../../../src/scenario/outcome';
+import { getOutcome } from '../../../src/scenario/outcome';
 import { readDocument } from '../../../src/scenario/read';
-import { compiled, watchedOf } from '../../support/parts';
+import { compileRun, createWatched } from '../../support/parts';
 
-/** Worlds are arranged in the scenario language. */
-function play(
+/** Runs an etcd scenario written in the scenario language. */
+function runScenario(
   document: {
     etcd?: object;
     network?: object;
@@ -33,13 +33,13 @@ function play(
     timeline,
   });
   if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
-  const { system, world: start } = compiled({ scenario: read.scenario, seed, actions: [] });
+  const { system, world: start } = compileRun({ scenario: read.scenario, seed, actions: [] });
   const notes: { at: number; reason: string; about: string; data: Record<string, unknown> }[] = [];
   const world = runUntil(system, start, { at: read.scenario.until }, (event) => {
     for (const note of event.notes) notes.push({ at: event.at, ...note });
   });
   return {
-    outcome: outcomeOf(world, watchedOf(read.scenario)),
+    outcome: getOutcome(world, createWatched(read.scenario)),
     notes,
     answers: notes
       .filter(({ reason }) => reason === 'answer')
@@ -72,20 +72,20 @@ const get = (at: string, more: object = {}) => ({
   key: 'x',
   ...more,
 });
-const majorityGone = (at: string) => [
+const crashMajority = (at: string) => [
   { at, do: 'crash', target: 'e2' },
   { at, do: 'crash', target: 'e3' },
 ];
 
 describe('a client without quorum', () => {
-  test('gives up after 5 s, and does not know what became of its write', () => {
-    const { answers } = play({ timeline: [...majorityGone('5s'), put('5.1s')] });
+  test('times out after 5 s with an unknown outcome for its write', () => {
+    const { answers } = runScenario({ timeline: [...crashMajority('5s'), put('5.1s')] });
     expect(answers).toMatchObject([{ outcome: 'unknown', text: 'context deadline exceeded' }]);
     expect((answers[0]?.at ?? 0) - (answers[0]?.sentAt ?? 0)).toBe(5_000_000);
   });
 
-  test("hears the server's own text after 7 s when it is patient", () => {
-    const { answers } = play({
+  test("gets the server's timeout error after 7 s if it has no timeout of its own", () => {
+    const { answers } = runScenario({
       timeline: [
         { at: '4s', do: 'transfer', to: 'e1' },
         { at: '5s', do: 'isolate', target: 'e1' },
@@ -96,8 +96,8 @@ describe('a client without quorum', () => {
     expect(((answers[0]?.at ?? 0) - (answers[0]?.sentAt ?? 0)) / 1_000_000).toBeCloseTo(7, 1);
   });
 
-  test('hears of a lost connection when the cut-off leader does not check its quorum', () => {
-    const { answers } = play({
+  test('gets a connection-lost error from an isolated leader without CheckQuorum', () => {
+    const { answers } = runScenario({
       etcd: { checkQuorum: false },
       timeline: [
         { at: '4s', do: 'transfer', to: 'e1' },
@@ -110,10 +110,10 @@ describe('a client without quorum', () => {
     ]);
   });
 
-  test('hears of the previous leader when its member was elected meanwhile', () => {
+  test('gets a previous-leader-failure error if its member was elected meanwhile', () => {
     const texts = new Set<string>();
     for (let seed = 1; seed <= 12; seed += 1) {
-      const { answers } = play(
+      const { answers } = runScenario(
         {
           clients: [{ name: 'c1' }, { name: 'c2' }, { name: 'c3' }],
           timeline: [
@@ -139,16 +139,18 @@ describe('a client without quorum', () => {
     expect(texts).toContain('etcdserver: request timed out');
   });
 
-  test('that proposes where no leader is known waits in vain for one', () => {
-    const { answers } = play({ timeline: [...majorityGone('5s'), put('9s', { timeout: 'none' })] });
+  test('gets a deadline error from a member that knows no leader', () => {
+    const { answers } = runScenario({
+      timeline: [...crashMajority('5s'), put('9s', { timeout: 'none' })],
+    });
     expect(answers).toMatchObject([{ text: 'context deadline exceeded' }]);
   });
 
-  test('still reads, when it asks for the local state only', () => {
-    const { answers } = play({
+  test('can still read with serializable consistency', () => {
+    const { answers } = runScenario({
       timeline: [
         put('4s'),
-        ...majorityGone('5s'),
+        ...crashMajority('5s'),
         get('9s', { consistency: 'serializable' }),
         get('9.5s', { timeout: 'none' }),
         get('9.6s', { consistency: 'leader-local' }),
@@ -165,7 +167,7 @@ describe('a client without quorum', () => {
 
 describe('reads', () => {
   test('are linearizable at any member', () => {
-    const { answers } = play({
+    const { answers } = runScenario({
       timeline: [
         put('4s', { value: '7' }),
         ...['e1', 'e2', 'e3'].map((member, i) => get(`${5 + i}s`, { member })),
@@ -174,25 +176,25 @@ describe('reads', () => {
     expect(answers.map(({ text }) => text)).toEqual(['OK', '7', '7', '7']);
   });
 
-  test('end when the leader changes, in 3.4 as well (situation 16)', () => {
+  test('fail when the leader changes, also in etcd 3.4', () => {
     const timeline = [
       ...['e1', 'e2', 'e3'].map((member) => get('5s', { member, timeout: 'none' })),
       { at: '5.0005s', do: 'crash', target: 'leader' },
     ];
-    expect(play({ timeline }).answers.map(({ text }) => text)).toContain(
+    expect(runScenario({ timeline }).answers.map(({ text }) => text)).toContain(
       'etcdserver: leader changed',
     );
     expect(
-      play({ timeline, etcd: { preset: 'etcd-3.4' } }).answers.map(({ text }) => text),
+      runScenario({ timeline, etcd: { preset: 'etcd-3.4' } }).answers.map(({ text }) => text),
     ).toContain('etcdserver: leader changed');
   });
 });
 
 describe('a crash', () => {
-  test('loses what was not synced, and nothing that was', () => {
-    // Slow disks: at the crash the write is on its way to every disk, but on none.
+  test('loses unsynced writes and keeps synced ones', () => {
+    // With slow disks, the write is pending on every disk at the crash but complete on none.
     const slow = { fsync: '400ms', members: 3 };
-    const lost = play({
+    const lost = runScenario({
       etcd: slow,
       timeline: [
         put('8s'),
@@ -201,7 +203,7 @@ describe('a crash', () => {
       ],
     });
     expect(lost.outcome.etcd.members.e1?.keys).toEqual({});
-    const kept = play({
+    const kept = runScenario({
       etcd: slow,
       timeline: [
         put('8s'),
@@ -213,8 +215,8 @@ describe('a crash', () => {
     expect(kept.outcome.etcd.leaderCount).toBe(1);
   });
 
-  test('of a paused process is as final as any, and a resumed one catches up', () => {
-    const { outcome } = play({
+  test('is not a pause: a paused member catches up when it resumes', () => {
+    const { outcome } = runScenario({
       timeline: [
         { at: '4s', do: 'pause', target: 'follower' },
         put('5s', { member: 'leader' }),
@@ -229,7 +231,7 @@ describe('a crash', () => {
 
 describe('membership', () => {
   test('a learner joins, catches up and is promoted', () => {
-    const { outcome, member } = play({
+    const { outcome, member } = runScenario({
       timeline: [
         put('4s'),
         { at: '5s', do: 'addMember', member: 'e4', learner: true },
@@ -241,7 +243,7 @@ describe('membership', () => {
   });
 
   test('a learner that is not in sync is not promoted', () => {
-    const { notes } = play({
+    const { notes } = runScenario({
       etcd: { history: [{ term: 1, entries: 50 }] },
       timeline: [
         { at: '6s', do: 'addMember', member: 'e4', learner: true },
@@ -255,15 +257,15 @@ describe('membership', () => {
   });
 
   test('a removed member stops', () => {
-    const { member } = play({ timeline: [{ at: '5s', do: 'removeMember', member: 'e3' }] });
+    const { member } = runScenario({ timeline: [{ at: '5s', do: 'removeMember', member: 'e3' }] });
     expect(member('e3').status).toBe('stopped');
     expect(member('e1').raft.config.voters).toEqual(['e1', 'e2']);
   });
 });
 
 describe('snapshots', () => {
-  test('bring a member back that has missed more than the log still has', () => {
-    const { outcome, notes } = play({
+  test('catch up a member that is behind the compacted log', () => {
+    const { outcome, notes } = runScenario({
       etcd: { snapshotCount: 10, snapshotCatchUp: 2 },
       clients: [
         {
@@ -291,8 +293,8 @@ describe('snapshots', () => {
 });
 
 describe('rule switches', () => {
-  test('work on a running cluster, and name themselves', () => {
-    const { member } = play({
+  test('take effect on a running cluster, for all members or one target', () => {
+    const { member } = runScenario({
       timeline: [
         { at: '3s', do: 'set', rule: 'preVote', to: false },
         { at: '3s', do: 'set', rule: 'ownTermCommit', to: false, target: 'e1' },
@@ -305,8 +307,8 @@ describe('rule switches', () => {
 });
 
 describe('a slow disk', () => {
-  const leadsAfter = (disk: string | undefined, seed: number) => {
-    const { notes } = play(
+  const findElections = (disk: string | undefined, seed: number) => {
+    const { notes } = runScenario(
       {
         timeline: [
           { at: '5s', do: 'slow', target: 'leader', ...(disk !== undefined && { disk }) },
@@ -320,24 +322,24 @@ describe('a slow disk', () => {
     );
   };
 
-  // A leader whose disk is busy takes nothing further from Raft, heartbeats included (etcdserver raft.go, start);
-  // followers wait one to two seconds for one.
+  // A leader whose disk is busy processes no further Raft output, including heartbeats (etcdserver
+  // raft.go, start). Followers wait one to two seconds for a heartbeat.
   test.each([3, 7, 42])(
-    'of 3 s costs the leader its lead, one of 300 ms does not (seed %i)',
+    'causes a leader change at 3 s per sync but not at 300 ms (seed %i)',
     (seed) => {
-      expect(leadsAfter('3s', seed).length).toBeGreaterThan(0);
-      expect(leadsAfter('300ms', seed)).toEqual([]);
+      expect(findElections('3s', seed).length).toBeGreaterThan(0);
+      expect(findElections('300ms', seed)).toEqual([]);
     },
   );
 
-  test('stays slow over a restart, until it is as usual again', () => {
+  test('stays slow across a restart until it is reset', () => {
     const slowed = { at: '4s', do: 'slow', target: 'e1', disk: '200ms' };
     const again = [
       { at: '5s', do: 'crash', target: 'e1' },
       { at: '6s', do: 'restart', target: 'e1' },
     ];
-    expect(play({ timeline: [slowed, ...again] }).member('e1').slowDisk).toBe(200_000);
+    expect(runScenario({ timeline: [slowed, ...again] }).member('e1').slowDisk).toBe(200_000);
     const healed = { at: '7s', do: 'slow', target: 'e1' };
-    expect(play({ timeline: [slowed, ...again, healed] }).member('e1').slowDisk).toBeNull();
+    expect(runScenario({ timeline: [slowed, ...again, healed] }).member('e1').slowDisk).toBeNull();
   });
 });

@@ -1,15 +1,15 @@
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { ApiServerState } from '../../../src/components/apiserver/types';
 import { CONTROLLERS } from '../../../src/components/controllers/sim/manager';
-import type { Speaker } from '../../../src/components/kubectl/types';
+import type { ClientIdentity } from '../../../src/components/kubectl/types';
 import type { ApiResponse } from '../../../src/kube/api';
 import type { PolicyRule } from '../../../src/kube/rbac';
 import type { Pod, Status } from '../../../src/kube/types';
-import { KubeCluster, web } from '../../support/kubeCluster';
+import { KubeCluster, webDeployment } from '../../support/kubeCluster';
 
-const HOME = '/api/v1/namespaces/default';
+const DEFAULT_NAMESPACE_PATH = '/api/v1/namespaces/default';
 const RBAC = '/apis/rbac.authorization.k8s.io/v1';
-const WHO = '/apis/authentication.k8s.io/v1';
+const AUTHENTICATION = '/apis/authentication.k8s.io/v1';
 const MERGE = { 'content-type': 'application/merge-patch+json' };
 const ALICE = { user: 'alice' };
 const SMALL = { etcd: { members: 1 }, nodes: 1 };
@@ -23,24 +23,26 @@ beforeEach(() => {
   cluster = booted.fork();
 });
 
-const server = () => cluster.entities(/^apiserver\//)[0] ?? '';
-const told = ({ code, body }: ApiResponse) => `${code} ${(body as Status).message ?? ''}`.trim();
-const get = (path: string, by?: Speaker) => told(cluster.ask('GET', path, undefined, {}, by));
-const pods = () => cluster.stored<Pod>('/registry/pods/');
+const server = () => cluster.findEntityIds(/^apiserver\//)[0] ?? '';
+const formatResponse = ({ code, body }: ApiResponse) =>
+  `${code} ${(body as Status).message ?? ''}`.trim();
+const get = (path: string, by?: ClientIdentity) =>
+  formatResponse(cluster.request('GET', path, undefined, {}, by));
+const pods = () => cluster.listStored<Pod>('/registry/pods/');
 
-function make(path: string, name: string, fields: object = {}, by?: Speaker): string {
-  const answer = cluster.ask('POST', path, { metadata: { name }, ...fields }, {}, by);
-  cluster.for(0.05);
-  return told(answer);
+function make(path: string, name: string, fields: object = {}, by?: ClientIdentity): string {
+  const answer = cluster.request('POST', path, { metadata: { name }, ...fields }, {}, by);
+  cluster.runFor(0.05);
+  return formatResponse(answer);
 }
 
 function remove(path: string): void {
-  expect(cluster.ask('DELETE', path).code).toBe(200);
-  cluster.for(0.05);
+  expect(cluster.request('DELETE', path).code).toBe(200);
+  cluster.runFor(0.05);
 }
 
-function statusOf(path: string, body: object, by?: Speaker) {
-  return (cluster.ask('POST', path, body, {}, by).body as { status: Record<string, string> })
+function postAndGetStatus(path: string, body: object, by?: ClientIdentity) {
+  return (cluster.request('POST', path, body, {}, by).body as { status: Record<string, string> })
     .status;
 }
 
@@ -61,26 +63,26 @@ function grant(name: string, ...rules: PolicyRule[]): void {
 }
 
 function restart(): void {
-  for (const type of ['STOP', 'START']) cluster.tell(server(), { type });
-  cluster.for(3);
+  for (const type of ['STOP', 'START']) cluster.send(server(), { type });
+  cluster.runFor(3);
 }
 
-describe('the components', () => {
+describe('control plane components', () => {
   const deploy = () => {
-    cluster.create('/apis/apps/v1/namespaces/default/deployments', web(1));
-    cluster.for(2);
+    cluster.create('/apis/apps/v1/namespaces/default/deployments', webDeployment(1));
+    cluster.runFor(2);
   };
-  const denials = (of: KubeCluster) =>
-    of.events
+  const getDenials = (source: KubeCluster) =>
+    source.events
       .flatMap(({ notes }) => notes)
       .filter(({ data }) => data.stage === 'authorization')
       .map(({ data }) => data.message);
 
-  test('have the rights that they need, each controller by a binding of its own', () => {
+  test('have the permissions they need, with one binding for each controller', () => {
     deploy();
     remove('/apis/apps/v1/namespaces/default/deployments/web');
-    cluster.for(3);
-    expect([...denials(booted), ...denials(cluster), ...pods()]).toEqual([]);
+    cluster.runFor(3);
+    expect([...getDenials(booted), ...getDenials(cluster), ...pods()]).toEqual([]);
     for (const { name, account = name, rules } of CONTROLLERS)
       expect(
         get(`${RBAC}/clusterrolebindings/system:${rules ? '' : 'controller:'}${account}`),
@@ -93,49 +95,55 @@ describe('the components', () => {
       'kube-system:replicaset-controller" cannot create resource "pods"',
     ],
     ['system:kube-scheduler', '"system:kube-scheduler" cannot create resource "pods/binding"'],
-  ])('stop without %s, until a server starts', (name, said) => {
+  ])('stop working without %s until an API server restart recreates it', (name, expectedDenial) => {
     remove(`${RBAC}/clusterrolebindings/${name}`);
     deploy();
-    expect(denials(cluster).join()).toContain(said);
+    expect(getDenials(cluster).join()).toContain(expectedDenial);
     expect(pods().filter(({ spec }) => spec.nodeName)).toEqual([]);
     restart();
-    cluster.untilTrue(() => pods()[0]?.spec.nodeName === 'node-a');
+    cluster.runUntilTrue(() => pods()[0]?.spec.nodeName === 'node-a');
   });
 
   test.each([
     ['true', /^200/],
     ['false', /^403/],
-  ])('mend a role by its annotation: autoupdate=%s', (value, answer) => {
-    const metadata = { annotations: { 'rbac.authorization.kubernetes.io/autoupdate': value } };
-    cluster.ask(
-      'PATCH',
-      `${RBAC}/clusterroles/system:discovery`,
-      { metadata, rules: [rule('list', 'pods')] },
-      MERGE,
-    );
-    restart();
-    expect(get('/api', ALICE)).toMatch(answer);
-    expect(get(`${HOME}/pods`, ALICE), 'what was added stays').toBe('200');
-  });
+  ])(
+    'reconcile a bootstrap role on restart according to its annotation: autoupdate=%s',
+    (value, answer) => {
+      const metadata = { annotations: { 'rbac.authorization.kubernetes.io/autoupdate': value } };
+      cluster.request(
+        'PATCH',
+        `${RBAC}/clusterroles/system:discovery`,
+        { metadata, rules: [rule('list', 'pods')] },
+        MERGE,
+      );
+      restart();
+      expect(get('/api', ALICE)).toMatch(answer);
+      expect(get(`${DEFAULT_NAMESPACE_PATH}/pods`, ALICE), 'what was added stays').toBe('200');
+    },
+  );
 
-  test('keep an account and the root certificate in each namespace', () => {
-    for (const path of [`${HOME}/serviceaccounts/default`, `${HOME}/configmaps/kube-root-ca.crt`]) {
+  test('recreate the default service account and the root CA ConfigMap in each namespace', () => {
+    for (const path of [
+      `${DEFAULT_NAMESPACE_PATH}/serviceaccounts/default`,
+      `${DEFAULT_NAMESPACE_PATH}/configmaps/kube-root-ca.crt`,
+    ]) {
       remove(path);
       expect(get(path)).toBe('200');
     }
   });
 
-  test('gather rules from view through edit into admin, and take them back', () => {
+  test('aggregate rules from view through edit into admin, and remove them again', () => {
     make(`${RBAC}/clusterrolebindings`, 'a', binding('admin'));
     const metadata = {
       name: 'n',
       labels: { 'rbac.authorization.k8s.io/aggregate-to-view': 'true' },
     };
     make(`${RBAC}/clusterroles`, 'n', { metadata, rules: [rule('list', 'nodes')] });
-    cluster.for(0.2);
+    cluster.runFor(0.2);
     expect(get('/api/v1/nodes', ALICE)).toBe('200');
     remove(`${RBAC}/clusterroles/n`);
-    cluster.for(0.2);
+    cluster.runFor(0.2);
     expect(get('/api/v1/nodes', ALICE)).toMatch(/^403/);
   });
 });
@@ -144,7 +152,7 @@ test.each([
   ['AlwaysDeny', /^403 .*: Everything is forbidden\.$/],
   ['AlwaysDeny,AlwaysAllow', /^200/],
   ['RBAC', /^403 .* at the cluster scope$/],
-])('a node under the modes %s', (modes, answer) => {
+])("a node's access under the authorization modes %s", (modes, answer) => {
   cluster = new KubeCluster({
     cluster: { ...SMALL, apiserver: { flags: { 'authorization-mode': modes } } },
   });
@@ -156,21 +164,21 @@ test.each([
   );
 });
 
-test('a node reads a secret as long as one of its pods names it', () => {
+test('a node can read a Secret only while one of its pods references it', () => {
   const read = (node: string) =>
-    get(`${HOME}/secrets?fieldSelector=metadata.name=s`, {
+    get(`${DEFAULT_NAMESPACE_PATH}/secrets?fieldSelector=metadata.name=s`, {
       user: `system:node:${node}`,
       groups: ['system:nodes'],
     });
   const containers = [{ name: 'c', image: 'x', envFrom: [{ secretRef: { name: 's' } }] }];
-  make(`${HOME}/pods`, 'p', { spec: { nodeName: 'n1', containers } });
+  make(`${DEFAULT_NAMESPACE_PATH}/pods`, 'p', { spec: { nodeName: 'n1', containers } });
   expect(read('n1')).toBe('200');
   expect(read('n2')).toContain("no relationship found between node 'n2' and this object");
-  remove(`${HOME}/pods/p?gracePeriodSeconds=0`);
+  remove(`${DEFAULT_NAMESPACE_PATH}/pods/p?gracePeriodSeconds=0`);
   expect(read('n1')).toMatch(/^403/);
 });
 
-test('nobody grants what he does not hold, unless he may escalate or bind', () => {
+test('a user cannot grant permissions they lack without the escalate or bind verb', () => {
   grant('writer', rule('create', '*'), rule('get', 'pods', 'p'));
   const role = (name: string, fields: object) => make(`${RBAC}/clusterroles`, name, fields, ALICE);
   const bind = (name: string) => make(`${RBAC}/clusterrolebindings`, 'b', binding(name), ALICE);
@@ -187,42 +195,47 @@ test('nobody grants what he does not hold, unless he may escalate or bind', () =
   expect([bind('edit').slice(0, 3), bind('view')]).toEqual(['403', '201']);
 });
 
-test('an update that creates needs the right to create', () => {
+test('an update that creates an object needs the create permission', () => {
   const put = () =>
-    told(cluster.ask('PUT', `${RBAC}/clusterroles/r`, { metadata: { name: 'r' } }, {}, ALICE));
+    formatResponse(
+      cluster.request('PUT', `${RBAC}/clusterroles/r`, { metadata: { name: 'r' } }, {}, ALICE),
+    );
   grant('u', rule('update', '*'));
   expect(put()).toContain('User "alice" cannot create resource');
   grant('c', rule('create', '*'));
   expect(put()).toBe('201');
 });
 
-test('each part of another identity needs its own right, and every request of a command carries it', () => {
+test('impersonating a user or a group needs its own permission, and applies to every request of a command', () => {
   grant('as', rule('impersonate', 'users', 'bob'));
   const by = { ...ALICE, as: 'bob' };
-  expect(statusOf(`${WHO}/selfsubjectreviews`, {}, by).userInfo).toEqual({
+  expect(postAndGetStatus(`${AUTHENTICATION}/selfsubjectreviews`, {}, by).userInfo).toEqual({
     username: 'bob',
     groups: ['system:authenticated'],
   });
   expect(get('/api', { ...by, asGroups: ['system:masters'] })).toContain(
     'cannot impersonate resource "groups"',
   );
-  const { line, output } = cluster.type({ do: 'cordon', node: 'node-a', by });
+  const { line, output } = cluster.runCommand({ do: 'cordon', node: 'node-a', by });
   expect(line).toBe('kubectl cordon node-a --user=alice --as=bob');
   expect(output.join()).toContain('User "bob" cannot get resource "nodes"');
 });
 
-describe('the token of a service account', () => {
+describe('a service account token', () => {
   const issue = (spec = {}) =>
-    statusOf(`${HOME}/serviceaccounts/default/token`, { spec }).token ?? '';
+    postAndGetStatus(`${DEFAULT_NAMESPACE_PATH}/serviceaccounts/default/token`, { spec }).token ??
+    '';
   const expectRefused = (token: string, why: string) => {
     expect(get('/api', { token })).toBe('401 Unauthorized');
-    expect(statusOf(`${WHO}/tokenreviews`, { spec: { token } }).error).toContain(why);
+    expect(postAndGetStatus(`${AUTHENTICATION}/tokenreviews`, { spec: { token } }).error).toContain(
+      why,
+    );
   };
 
-  test('expires, with a minute of leeway', () => {
+  test('expires after a grace period of one minute', () => {
     const token = issue({ expirationSeconds: 600 });
     const setClockOn = (seconds: number) =>
-      cluster.alter<ApiServerState>(server(), (state) => ({
+      cluster.updateState<ApiServerState>(server(), (state) => ({
         ...state,
         epoch: state.epoch + seconds * 1e6,
       }));
@@ -232,23 +245,23 @@ describe('the token of a service account', () => {
     expectRefused(token, 'has expired');
   });
 
-  test('ends with what it is bound to, even if another takes the name', () => {
-    make(`${HOME}/secrets`, 's');
+  test('is invalidated with its bound object, even if another object takes the name', () => {
+    make(`${DEFAULT_NAMESPACE_PATH}/secrets`, 's');
     const [token, bound] = [issue(), issue({ boundObjectRef: { kind: 'Secret', name: 's' } })];
     expect(get('/api', { token: bound })).toBe('200');
-    remove(`${HOME}/secrets/s`);
+    remove(`${DEFAULT_NAMESPACE_PATH}/secrets/s`);
     expectRefused(bound, 'has been invalidated');
-    remove(`${HOME}/serviceaccounts/default`);
+    remove(`${DEFAULT_NAMESPACE_PATH}/serviceaccounts/default`);
     expectRefused(token, 'does not match claim');
   });
 
-  test('is no good when changed, or meant for somebody else', () => {
+  test('is rejected if it is modified or has another audience', () => {
     expectRefused(issue().replace('.eyJ', '.eyK'), 'cryptographic primitive');
     expectRefused(issue({ audiences: ['금고'] }), 'token audiences ["금고"] is invalid');
   });
 });
 
-test('roles and bindings are refused in the words of a real server', () => {
+test("invalid roles and bindings are rejected with the real server's messages", () => {
   expect(
     make(`${RBAC}/namespaces/default/roles`, 'r', { rules: [{ nonResourceURLs: ['/a'] }] }),
   ).toContain(

@@ -1,8 +1,8 @@
 import { describe, expect, it, test } from 'vitest';
-import { strategicPatched } from '../../../src/components/apiserver/sim/patching';
+import { applyStrategicMergePatch } from '../../../src/components/apiserver/sim/patching';
 import type { ApiWatch } from '../../../src/kube/api';
-import { parseSelector, readSelector } from '../../../src/kube/labelSelectors';
-import { canonicalQuantity, quantityError } from '../../../src/kube/quantity';
+import { parseSelectorOrError, tryParseSelector } from '../../../src/kube/labelSelectors';
+import { canonicalizeQuantity, getQuantityError } from '../../../src/kube/quantity';
 import type { Deployment, KubeList, KubeObject, Status } from '../../../src/kube/types';
 import { KubeCluster } from '../../support/kubeCluster';
 import podUpdates from './recorded/podUpdates.json';
@@ -24,14 +24,14 @@ const web = {
 };
 
 const booted = new KubeCluster({ ready: 0 });
-for (const id of booted.entities(/^(scheduler|controllers|kubelet)\//))
-  booted.tell(id, { type: 'STOP' });
-booted.until(4);
+for (const id of booted.findEntityIds(/^(scheduler|controllers|kubelet)\//))
+  booted.send(id, { type: 'STOP' });
+booted.runUntil(4);
 booted.create('/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
 
 describe('a strategic merge patch', () => {
   const patched = (type: string, before: object, patch: object) =>
-    strategicPatched(type, before, patch).value;
+    applyStrategicMergePatch(type, before, patch).value;
   const containers = (...names: string[]) => names.map((name) => ({ name, image: `${name}:1` }));
 
   it('merges containers by name, in the order that the patch gives them', () => {
@@ -48,7 +48,7 @@ describe('a strategic merge patch', () => {
     });
   });
 
-  it('deletes and replaces where it says so', () => {
+  it('follows $patch: delete and $patch: replace', () => {
     const before = { containers: containers('a', 'b'), nodeSelector: { disk: 'ssd', zone: 'x' } };
     const patch = {
       containers: [{ $patch: 'delete', name: 'a' }],
@@ -60,7 +60,7 @@ describe('a strategic merge patch', () => {
     });
   });
 
-  it('keeps of a map only what it retains, and takes single values out of a set', () => {
+  it('follows $retainKeys and $deleteFromPrimitiveList', () => {
     const strategy = { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1 } };
     const recreated = { strategy: { $retainKeys: ['type'], type: 'Recreate' } };
     expect(patched('DeploymentSpec', { strategy }, recreated)).toEqual({
@@ -79,7 +79,7 @@ describe('a strategic merge patch', () => {
     });
   });
 
-  it('makes one port of two that differ only in their protocol, as the real one does', () => {
+  it('merges two ports that differ only in protocol, as the real server does', () => {
     const live = { ports: [{ name: 'a', port: 31337, protocol: 'UDP' }] };
     const ports = [
       { name: 'b', port: 31337 },
@@ -105,27 +105,27 @@ describe('quantities', () => {
     ['0', '0'],
     ['-1', '-1'],
     ['1500000u', '1500m'],
-  ])('%s is written as %s', (given, written) => {
-    expect(canonicalQuantity(given)).toBe(written);
+  ])('%s is written as %s', (input, written) => {
+    expect(canonicalizeQuantity(input)).toBe(written);
   });
 
-  it('are refused in the words of the real parser', () => {
-    expect(quantityError('64MB')).toContain('quantities must match the regular expression');
-    expect(quantityError('1mm')).toBe("unable to parse quantity's suffix");
-    expect(quantityError('64Mi')).toBe('');
+  it("are rejected with the real parser's messages", () => {
+    expect(getQuantityError('64MB')).toContain('quantities must match the regular expression');
+    expect(getQuantityError('1mm')).toBe("unable to parse quantity's suffix");
+    expect(getQuantityError('64Mi')).toBe('');
   });
 });
 
 describe('label selectors', () => {
-  it('are read as requirements', () => {
-    expect(parseSelector('app=web, tier in (a,b),!old,new,x!=y')).toEqual([
+  it('are parsed into requirements', () => {
+    expect(tryParseSelector('app=web, tier in (a,b),!old,new,x!=y')).toEqual([
       { key: 'app', operator: 'In', values: ['web'] },
       { key: 'tier', operator: 'In', values: ['a', 'b'] },
       { key: 'old', operator: 'DoesNotExist' },
       { key: 'new', operator: 'Exists' },
       { key: 'x', operator: 'NotIn', values: ['y'] },
     ]);
-    expect(parseSelector('')).toEqual([]);
+    expect(tryParseSelector('')).toEqual([]);
   });
 
   test.each([
@@ -133,66 +133,68 @@ describe('label selectors', () => {
     ['a in b', "unable to parse requirement: found 'b' expected: '('"],
     ['a b', "unable to parse requirement: found 'b', expected: in, notin, =, ==, !=, gt, lt"],
     ['a,', "found '', expected: identifier after ','"],
-  ])('%s is refused as the real server does', (text, message) => {
-    expect(readSelector(text)).toBe(message);
+  ])("%s is rejected with the real server's message", (text, message) => {
+    expect(parseSelectorOrError(text)).toBe(message);
   });
 });
 
 describe('the API server', () => {
-  it('tells an unknown field, refuses it when asked to, or says nothing', () => {
+  it('warns about, rejects or ignores an unknown field according to fieldValidation', () => {
     const cluster = booted.fork();
     const typo = { ...map('m'), dat: { a: '1' } };
-    const strict = cluster.ask('POST', `${maps}?fieldValidation=Strict`, typo);
+    const strict = cluster.request('POST', `${maps}?fieldValidation=Strict`, typo);
     expect((strict.body as Status).message).toBe(
       'ConfigMap in version "v1" cannot be handled as a ConfigMap: strict decoding error: unknown field "dat"',
     );
-    expect(cluster.ask('POST', `${maps}?fieldValidation=Ignore`, typo).warnings).toBeUndefined();
-    const { warnings, body } = cluster.ask('POST', maps, { ...typo, metadata: { name: 'n' } });
+    expect(
+      cluster.request('POST', `${maps}?fieldValidation=Ignore`, typo).warnings,
+    ).toBeUndefined();
+    const { warnings, body } = cluster.request('POST', maps, { ...typo, metadata: { name: 'n' } });
     expect([warnings, 'dat' in (body as object)]).toEqual([['unknown field "dat"'], false]);
   });
 
   it('writes nothing in a dry run', () => {
     const cluster = booted.fork();
-    const { code, body } = cluster.ask('POST', `${deployments}?dryRun=All`, web);
+    const { code, body } = cluster.request('POST', `${deployments}?dryRun=All`, web);
     expect([code, (body as Deployment).spec.strategy.type]).toEqual([201, 'RollingUpdate']);
-    expect(cluster.stored('/registry/deployments/')).toEqual([]);
+    expect(cluster.listStored('/registry/deployments/')).toEqual([]);
     cluster.create(deployments, web);
-    cluster.ask('DELETE', `${deployments}/web?dryRun=All`);
-    expect(cluster.stored('/registry/deployments/')).toHaveLength(1);
+    cluster.request('DELETE', `${deployments}/web?dryRun=All`);
+    expect(cluster.listStored('/registry/deployments/')).toHaveLength(1);
   });
 
   it('writes nothing when nothing would change', () => {
     const cluster = booted.fork();
     const created = cluster.create<Deployment>(deployments, web);
-    const { body } = cluster.ask('PUT', `${deployments}/web`, web);
+    const { body } = cluster.request('PUT', `${deployments}/web`, web);
     expect((body as KubeObject).metadata.resourceVersion).toBe(created.metadata.resourceVersion);
   });
 
-  it('deletes what a selector chooses', () => {
+  it('deletes a collection by label selector', () => {
     const cluster = booted.fork();
     for (const name of ['a', 'b', 'c'])
       cluster.create(maps, {
         ...map(name),
         metadata: { name, labels: { odd: String(name !== 'b') } },
       });
-    const { code, body } = cluster.ask('DELETE', `${maps}?labelSelector=odd%3Dtrue`);
+    const { code, body } = cluster.request('DELETE', `${maps}?labelSelector=odd%3Dtrue`);
     expect([code, (body as KubeList).kind]).toEqual([200, 'ConfigMapList']);
     const left = cluster
-      .stored('/registry/configmaps/default/')
+      .listStored('/registry/configmaps/default/')
       .map(({ metadata }) => metadata.name);
     expect(left).toEqual(['b']);
-    expect(cluster.ask('DELETE', `${maps}?labelSelector=odd%3Dtrue`).code).toBe(200);
+    expect(cluster.request('DELETE', `${maps}?labelSelector=odd%3Dtrue`).code).toBe(200);
   });
 
-  it('evicts a pod like one that is deleted, and says so on it', () => {
+  it('deletes an evicted pod gracefully and adds a DisruptionTarget condition', () => {
     const cluster = booted.fork();
     const pods = '/api/v1/namespaces/default/pods';
     const spec = { nodeName: 'n1', containers: [{ name: 'a', image: 'nginx' }] };
     cluster.create(pods, { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'p' }, spec });
     const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: 'p' } };
-    const { code, body } = cluster.ask('POST', `${pods}/p/eviction`, eviction);
+    const { code, body } = cluster.request('POST', `${pods}/p/eviction`, eviction);
     expect([code, (body as Status).status]).toEqual([201, 'Success']);
-    expect(cluster.stored('/registry/pods/')).toMatchObject([
+    expect(cluster.listStored('/registry/pods/')).toMatchObject([
       {
         metadata: { deletionGracePeriodSeconds: 30 },
         status: { conditions: [{ type: 'DisruptionTarget', reason: 'EvictionByEvictionAPI' }] },
@@ -200,23 +202,23 @@ describe('the API server', () => {
     ]);
   });
 
-  it('refuses a patch that would give an object another name', () => {
+  it('rejects a patch that renames an object', () => {
     const cluster = booted.fork();
     cluster.create(maps, map('a'));
-    const { code, body } = cluster.ask('PATCH', `${maps}/a`, { metadata: { name: 'b' } });
+    const { code, body } = cluster.request('PATCH', `${maps}/a`, { metadata: { name: 'b' } });
     expect([code, (body as Status).message]).toEqual([
       400,
       'the name of the object (b) does not match the name on the URL (a)',
     ]);
   });
 
-  it('lets a namespace go when its finalizers are gone', () => {
+  it('removes a namespace once its finalizers are gone', () => {
     const cluster = booted.fork();
     const path = '/api/v1/namespaces';
     cluster.create(path, { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'team' } });
-    const { body } = cluster.ask('DELETE', `${path}/team`);
+    const { body } = cluster.request('DELETE', `${path}/team`);
     expect(body).toMatchObject({ status: { phase: 'Terminating' } });
-    const refused = cluster.ask('POST', path, {
+    const refused = cluster.request('POST', path, {
       apiVersion: 'v1',
       kind: 'Namespace',
       metadata: { name: 'team' },
@@ -225,39 +227,39 @@ describe('the API server', () => {
       'object is being deleted: namespaces "team" already exists',
     );
     const emptied = { ...(body as object), spec: { finalizers: [] } };
-    expect(cluster.ask('PUT', `${path}/team/finalize`, emptied).code).toBe(200);
-    expect(cluster.ask('GET', `${path}/team`).code).toBe(404);
+    expect(cluster.request('PUT', `${path}/team/finalize`, emptied).code).toBe(200);
+    expect(cluster.request('GET', `${path}/team`).code).toBe(404);
   });
 
-  it('says where the initial events of a watch end', () => {
+  it("marks the end of a watch's initial events with a bookmark", () => {
     const cluster = booted.fork();
     cluster.create(maps, map('a'));
     const query = 'watch=true&sendInitialEvents=true&allowWatchBookmarks=true';
-    const refused = cluster.ask('GET', `${maps}?${query}`);
+    const refused = cluster.request('GET', `${maps}?${query}`);
     expect((refused.body as Status).message).toContain(
       'sendInitialEvents requires setting resourceVersionMatch to NotOlderThan',
     );
-    const { id } = cluster.ask('GET', `${maps}?${query}&resourceVersionMatch=NotOlderThan`);
-    cluster.for(1);
-    const said = cluster.events
+    const { id } = cluster.request('GET', `${maps}?${query}&resourceVersionMatch=NotOlderThan`);
+    cluster.runFor(1);
+    const reported = cluster.events
       .map(({ body }) => body as ApiWatch)
-      .find((one) => one.type === 'ApiWatch' && one.id === id);
-    expect(said?.events.map(({ type }) => type)).toEqual(['ADDED', 'BOOKMARK']);
-    expect(said?.events[1]?.object.metadata.annotations).toEqual({
+      .find((item) => item.type === 'ApiWatch' && item.id === id);
+    expect(reported?.events.map(({ type }) => type)).toEqual(['ADDED', 'BOOKMARK']);
+    expect(reported?.events[1]?.object.metadata.annotations).toEqual({
       'k8s.io/initial-events-end': 'true',
     });
   });
 
-  it('wants to know who applies', () => {
+  it('requires a field manager for server-side apply', () => {
     const type = { 'content-type': 'application/apply-patch+yaml' };
-    const { code, body } = booted.fork().ask('PATCH', `${maps}/m`, map('m'), type);
+    const { code, body } = booted.fork().request('PATCH', `${maps}/m`, map('m'), type);
     expect([code, (body as Status).message]).toEqual([
       422,
       'PatchOptions.meta.k8s.io "" is invalid: fieldManager: Required value: is required for apply patch',
     ]);
   });
 
-  it('gives a service an address of its own, and ports where nodes listen', () => {
+  it('allocates a unique cluster IP and node ports for a Service', () => {
     const cluster = booted.fork();
     const service = (name: string) => ({
       apiVersion: 'v1',
@@ -267,16 +269,19 @@ describe('the API server', () => {
     });
     const path = '/api/v1/namespaces/default/services';
     const created = ['a', 'b'].map((name) => cluster.create(path, service(name)));
-    const specs = created.map((one) => (one as unknown as { spec: Record<string, unknown> }).spec);
+    const specs = created.map(
+      (item) => (item as unknown as { spec: Record<string, unknown> }).spec,
+    );
     expect(new Set(specs.map(({ clusterIP }) => clusterIP)).size).toBe(2);
     expect(specs[0]?.clusterIP).toMatch(/^10\.96\.[1-9]\d*\.\d+$/);
     expect(specs[0]?.ports).toMatchObject([{ nodePort: expect.any(Number), targetPort: 80 }]);
   });
 });
 
-// Recorded from kube-apiserver 1.34.3, the first line of each cause. What it finds twice is said once here.
+// Recorded from kube-apiserver 1.34.3: the first line of each cause. Causes that it reports twice
+// are reported once here.
 it.each(podUpdates)(
-  'a pod is changed or not as by the real server: %#',
+  'a pod update is accepted or rejected as by the real server: %#',
   ({ spec, patch, causes }) => {
     const cluster = booted.fork();
     const pods = '/api/v1/namespaces/default/pods';
@@ -289,9 +294,9 @@ it.each(podUpdates)(
     };
     cluster.create(pods, pod);
     const type = { 'content-type': 'application/merge-patch+json' };
-    const { code, body } = cluster.ask('PATCH', `${pods}/p`, { spec: patch }, type);
-    const said = (body as Status).details?.causes ?? [];
-    expect(said.map(({ field, message }) => `${field}: ${message?.split('\n')[0]}`)).toEqual([
+    const { code, body } = cluster.request('PATCH', `${pods}/p`, { spec: patch }, type);
+    const reported = (body as Status).details?.causes ?? [];
+    expect(reported.map(({ field, message }) => `${field}: ${message?.split('\n')[0]}`)).toEqual([
       ...new Set(causes),
     ]);
     expect(code).toBe(causes.length === 0 ? 200 : 422);

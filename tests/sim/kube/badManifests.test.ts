@@ -2,69 +2,82 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { KINDS } from '../../../src/components/apiserver/kinds';
 import { decodeAs } from '../../../src/components/apiserver/sim/decoding';
-import { observe } from '../../../src/components/observe';
+import { observeWorld } from '../../../src/components/observe';
 import { canonicalJson } from '../../../src/kernel/json';
-import { pathOf } from '../../../src/kube/api';
+import { buildApiPath } from '../../../src/kube/api';
 import type { Pod, Service, Status } from '../../../src/kube/types';
 import { KubeCluster } from '../../support/kubeCluster';
-import { MORE, RICH } from '../../support/manifests';
-import { partsFor } from '../../support/parts';
+import { MORE_RICH_MANIFESTS, RICH_MANIFESTS } from '../../support/manifests';
+import { getComponentModules } from '../../support/parts';
 
-/** Of the kinds in MORE every so many damages are tried each day. */
+/**
+ * For the kinds in `MORE_RICH_MANIFESTS`, a normal run tries only every STRIDE-th damaged manifest.
+ */
 const STRIDE = process.env.ORRERY_FULL === '1' ? 1 : 31;
 
-/** The value with each of its fields in turn removed, null, and empty. */
-function* damaged(value: unknown): Generator<[string, unknown]> {
+/** Yields copies of the value with each field in turn removed, set to null, and emptied. */
+function* generateDamagedCopies(value: unknown): Generator<[string, unknown]> {
   if (typeof value !== 'object' || value === null) return;
   for (const [key, field] of Object.entries(value)) {
-    const having = (other: unknown) =>
+    const withField = (other: unknown) =>
       Array.isArray(value)
-        ? value.with(Number(key), other).filter((one) => one !== undefined)
+        ? value.with(Number(key), other).filter((item) => item !== undefined)
         : { ...value, [key]: other };
     for (const other of [undefined, null, field.constructor()])
-      yield [`${key} = ${JSON.stringify(other)}`, having(other)];
-    for (const [how, other] of damaged(field)) yield [`${key}.${how}`, having(other)];
+      yield [`${key} = ${JSON.stringify(other)}`, withField(other)];
+    for (const [how, other] of generateDamagedCopies(field))
+      yield [`${key}.${how}`, withField(other)];
   }
 }
 
 const empty = new KubeCluster({ cluster: { nodes: 2, etcd: { members: 1 } }, ready: 4 });
-const watched = { cluster: empty.spec, parts: partsFor(empty.spec), cuts: [] };
+const watched = { cluster: empty.spec, modules: getComponentModules(empty.spec), cuts: [] };
 const TABLE = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' };
 
 test.each(KINDS.filter(({ isQuestion }) => !isQuestion))(
-  'no damaged $kind makes anybody throw, new or as a change',
+  'no damaged $kind makes a component throw, on create or on update',
   (kind) => {
     const rich = {
       metadata: { name: 'x' },
-      ...(RICH[kind.kind] ?? MORE[kind.kind] ?? expect.fail('no manifest')),
+      ...(RICH_MANIFESTS[kind.kind] ??
+        MORE_RICH_MANIFESTS[kind.kind] ??
+        expect.fail('no manifest')),
     };
-    const all = pathOf(kind, kind.isNamespaced ? { namespace: 'default' } : {});
-    const holding = empty.fork();
-    holding.create(all, rich);
-    holding.for(4);
+    const all = buildApiPath(kind, kind.isNamespaced ? { namespace: 'default' } : {});
+    const clusterWithObject = empty.fork();
+    clusterWithObject.create(all, rich);
+    clusterWithObject.runFor(4);
 
-    /** What is accepted is printed, drawn, worked on and ended. */
-    function live(cluster: KubeCluster, method: 'POST' | 'PUT', path: string, body: unknown): void {
-      if (cluster.ask(method, path, body).code >= 400) return;
-      expect(cluster.ask('GET', all, undefined, TABLE).code).toBe(200);
-      observe(cluster.world, cluster.world.at, () => undefined, watched);
-      cluster.for(kind.kind === 'Pod' ? 4 : 0.2);
-      cluster.ask('DELETE', `${all}/${rich.metadata.name}`);
-      cluster.for(0.1);
+    /**
+     * If the object is accepted, also print it, observe it, let the controllers run, and delete it.
+     */
+    function exercise(
+      cluster: KubeCluster,
+      method: 'POST' | 'PUT',
+      path: string,
+      body: unknown,
+    ): void {
+      if (cluster.request(method, path, body).code >= 400) return;
+      expect(cluster.request('GET', all, undefined, TABLE).code).toBe(200);
+      observeWorld(cluster.world, cluster.world.at, () => undefined, watched);
+      cluster.runFor(kind.kind === 'Pod' ? 4 : 0.2);
+      cluster.request('DELETE', `${all}/${rich.metadata.name}`);
+      cluster.runFor(0.1);
     }
 
     const seen = new Set<string>();
     const thrown: string[] = [];
-    for (const [how, body] of damaged(rich)) {
-      // Most are read as another one was; only the metadata is also looked at as it was sent.
+    for (const [how, body] of generateDamagedCopies(rich)) {
+      // Skip bodies that decode the same as an earlier one, except for metadata, which is also read
+      // undecoded.
       const read = canonicalJson(decodeAs(kind.kind, body));
       if (seen.has(read) && !how.startsWith('metadata')) continue;
       seen.add(read);
-      if (kind.kind in MORE && seen.size % STRIDE !== 0) continue;
+      if (kind.kind in MORE_RICH_MANIFESTS && seen.size % STRIDE !== 0) continue;
       try {
-        live(empty.fork(), 'POST', all, body);
-        live(
-          holding.fork(),
+        exercise(empty.fork(), 'POST', all, body);
+        exercise(
+          clusterWithObject.fork(),
           'PUT',
           `${all}/${rich.metadata.name}${how.startsWith('status') ? '/status' : ''}`,
           body,
@@ -89,7 +102,7 @@ const spread = (more: string) =>
     `topologySpreadConstraints: [{maxSkew: 1, topologyKey: a, whenUnsatisfiable: ScheduleAnyway, ${more}}]`,
   );
 
-// As a kube-apiserver 1.34.3 has answered.
+// The expected messages come from kube-apiserver 1.34.3.
 test.each([
   [
     'services',
@@ -132,16 +145,16 @@ test.each([
       'affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: a, labelSelector: {matchExpressions: [{key: a, operator: In}]}}]}}',
     ),
   ],
-])('%s are refused: %s', (resource, words, body) => {
-  expect((empty.fork().ask('POST', `${HERE}/${resource}`, body).body as Status).message).toContain(
-    words,
-  );
+])('invalid %s are rejected: %s', (resource, message, body) => {
+  expect(
+    (empty.fork().request('POST', `${HERE}/${resource}`, body).body as Status).message,
+  ).toContain(message);
 });
 
-test('a pod is warned of thousandths of bytes, and a gated one says that it is', () => {
+test('a pod gets a warning for fractional bytes, and a SchedulingGated condition if it is gated', () => {
   const { warnings, body } = empty
     .fork()
-    .ask(
+    .request(
       'POST',
       `${HERE}/pods`,
       pod('schedulingGates: [{name: a}]', 'resources: {requests: {memory: 128m}}'),
@@ -152,13 +165,13 @@ test('a pod is warned of thousandths of bytes, and a gated one says that it is',
   expect((body as Pod).status.conditions).toMatchObject([{ reason: 'SchedulingGated' }]);
 });
 
-test('a service that is no NodePort any more gives its port back', () => {
+test('a Service releases its node port when its type changes to ClusterIP', () => {
   const cluster = empty.fork();
   const made = cluster.create<Service>(
     `${HERE}/services`,
     service('type: NodePort, ports: [{port: 80}]'),
   );
-  const { body } = cluster.ask('PUT', `${HERE}/services/x`, {
+  const { body } = cluster.request('PUT', `${HERE}/services/x`, {
     ...made,
     spec: { ...made.spec, type: 'ClusterIP' },
   });

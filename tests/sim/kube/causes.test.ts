@@ -1,20 +1,22 @@
 import { describe, expect, it } from 'vitest';
-import { membersIn } from '../../../src/components/etcd/members';
+import { listMembers } from '../../../src/components/etcd/members';
 import type { SimEvent } from '../../../src/kernel/types';
 import type { ApiRequest, ApiResponse, ApiWatch } from '../../../src/kube/api';
 import type { Deployment, Pod } from '../../../src/kube/types';
-import { KubeCluster, upstream, web } from '../../support/kubeCluster';
+import { getCausalAncestors, KubeCluster, webDeployment } from '../../support/kubeCluster';
 
-/** One Deployment on its way through the whole control plane, and what becomes of it when etcd is in trouble. */
+/** Follows one Deployment through the whole control plane, with and without etcd failures. */
 
-const pods = (cluster: KubeCluster) => cluster.stored<Pod>('/registry/pods/');
+const pods = (cluster: KubeCluster) => cluster.listStored<Pod>('/registry/pods/');
 const isBound = ({ spec }: Pod) => spec.nodeName !== undefined;
 const isReady = ({ status }: Pod) =>
-  status.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') === true;
+  status.conditions?.some(
+    (condition) => condition.type === 'Ready' && condition.status === 'True',
+  ) === true;
 
-/** What lies between two events: it was needed for the later one, and would not have happened without the earlier. */
-function between(events: readonly SimEvent[], from: SimEvent, to: SimEvent): SimEvent[] {
-  const needed = upstream(events, to);
+/** Returns the events that descend from `from` and are causes of `to`. */
+function getCausalPath(events: readonly SimEvent[], from: SimEvent, to: SimEvent): SimEvent[] {
+  const needed = getCausalAncestors(events, to);
   const led = new Set([from.id]);
   return events.filter(({ id, causes }) => {
     if (needed.has(id) && causes.some((cause) => led.has(cause))) led.add(id);
@@ -22,11 +24,11 @@ function between(events: readonly SimEvent[], from: SimEvent, to: SimEvent): Sim
   });
 }
 
-const asks = (method: string, path: string) => (event: SimEvent) => {
+const matchRequest = (method: string, path: string) => (event: SimEvent) => {
   const request = event.body as ApiRequest;
   return request.type === 'ApiRequest' && request.method === method && request.path.includes(path);
 };
-const notes =
+const matchNote =
   (what: string, data: object = {}) =>
   (event: SimEvent) =>
     event.notes.some(
@@ -34,57 +36,57 @@ const notes =
         note.reason === what &&
         Object.entries(data).every(([field, value]) => note.data[field] === value),
     );
-const writes = (key: string) => (event: SimEvent) =>
+const matchEtcdWrite = (key: string) => (event: SimEvent) =>
   event.body.type === 'Request' && JSON.stringify(event.body).includes(`"key":"${key}"`);
-const syncs = (controller: string) => (event: SimEvent) =>
-  event.body.type === 'SYNC' && nameOf(event) === controller;
+const matchSync = (controller: string) => (event: SimEvent) =>
+  event.body.type === 'SYNC' && getControllerName(event) === controller;
 
 describe('a Deployment', () => {
-  it('leads by causes alone from the command that was typed to every pod that is ready', () => {
+  it('has a causal chain from the kubectl command to every ready pod', () => {
     const cluster = new KubeCluster({ cluster: { nodes: 2 }, ready: 6 });
-    cluster.act({ do: 'apply', objects: [web(8)] });
-    cluster.untilTrue(() => pods(cluster).filter(isReady).length === 8, 20);
-    cluster.for(0.1);
+    cluster.runAction({ do: 'apply', objects: [webDeployment(8)] });
+    cluster.runUntilTrue(() => pods(cluster).filter(isReady).length === 8, 20);
+    cluster.runFor(0.1);
     const { events } = cluster;
-    const typed = events.find(notes('typed')) as SimEvent;
-    const leader = `etcd/${leaderOf(cluster)}`;
+    const typed = events.find(matchNote('typed')) as SimEvent;
+    const leader = `etcd/${getEtcdLeader(cluster)}`;
     for (const pod of pods(cluster)) {
       const { name, uid } = pod.metadata;
       const path = `/namespaces/default/pods/${name}`;
-      const tells = (fits: (seen: Pod) => boolean) => (event: SimEvent) =>
+      const matchWatchEvent = (fits: (seen: Pod) => boolean) => (event: SimEvent) =>
         event.body.type === 'ApiWatch' &&
         (event.body as ApiWatch).events.some(
           ({ object }) => object.metadata.uid === uid && fits(object as Pod),
         );
-      // From its end to its beginning: each of them was needed for the one before it in this list.
-      const way: readonly (readonly [who: string, what: (event: SimEvent) => boolean])[] = [
-        ['apiserver/apiserver', asks('PATCH', `${path}/status`)],
-        [`kubelet/${pod.spec.nodeName}`, tells(isBound)],
-        ['apiserver/apiserver', asks('POST', `${path}/binding`)],
-        ['scheduler/scheduler', notes('scheduled', { pod: `default/${name}` })],
-        ['scheduler/scheduler', tells((seen) => !isBound(seen))],
-        ['etcd/', writes(`/registry/pods/default/${name}`)],
-        ['apiserver/apiserver', asks('POST', '/namespaces/default/pods')],
-        ['controllers/controller-manager', syncs('replicaset-controller')],
-        ['apiserver/apiserver', asks('POST', '/replicasets')],
-        ['controllers/controller-manager', syncs('deployment-controller')],
-        ['apiserver/apiserver', asks('POST', '/deployments?')],
+      // The chain in reverse: each entry is a cause of the one before it in this list.
+      const chain: readonly (readonly [who: string, what: (event: SimEvent) => boolean])[] = [
+        ['apiserver/apiserver', matchRequest('PATCH', `${path}/status`)],
+        [`kubelet/${pod.spec.nodeName}`, matchWatchEvent(isBound)],
+        ['apiserver/apiserver', matchRequest('POST', `${path}/binding`)],
+        ['scheduler/scheduler', matchNote('scheduled', { pod: `default/${name}` })],
+        ['scheduler/scheduler', matchWatchEvent((seen) => !isBound(seen))],
+        ['etcd/', matchEtcdWrite(`/registry/pods/default/${name}`)],
+        ['apiserver/apiserver', matchRequest('POST', '/namespaces/default/pods')],
+        ['controllers/controller-manager', matchSync('replicaset-controller')],
+        ['apiserver/apiserver', matchRequest('POST', '/replicasets')],
+        ['controllers/controller-manager', matchSync('deployment-controller')],
+        ['apiserver/apiserver', matchRequest('POST', '/deployments?')],
         ['kubectl/kubectl', ({ id }) => id === typed.id],
       ];
       let at = events.find(
-        (event) => event.to.startsWith('controllers/') && tells(isReady)(event),
+        (event) => event.to.startsWith('controllers/') && matchWatchEvent(isReady)(event),
       ) as SimEvent;
       const actors = new Set<string>();
-      for (const [who, what] of way) {
-        const led = between(events, typed, at);
+      for (const [who, what] of chain) {
+        const led = getCausalPath(events, typed, at);
         const last = led.findLast(
           (event) => event !== at && event.to.startsWith(who) && what(event),
         );
         if (last === undefined) throw new Error(`no ${who} led to ${at.body.type} at ${at.to}`);
-        actors.add(last.body.type === 'SYNC' ? nameOf(last) : last.to);
-        // What the API server was asked to write is on the disks of a majority before anybody hears of it.
+        actors.add(last.body.type === 'SYNC' ? getControllerName(last) : last.to);
+        // A write is on a majority of disks before any watcher sees it.
         if (at.body.type === 'ApiWatch') {
-          const disks = between(events, last, at).filter(({ body }) => body.type === 'DISK');
+          const disks = getCausalPath(events, last, at).filter(({ body }) => body.type === 'DISK');
           expect(new Set(disks.map(({ to }) => to)).size).toBeGreaterThanOrEqual(2);
           for (const { to } of disks) actors.add(to);
         }
@@ -96,60 +98,67 @@ describe('a Deployment', () => {
   });
 
   it.each([1, 2, 3])(
-    'is bound later by as long as etcd has no leader when that dies on the way, seed %i',
+    'has its pod bound later by the length of the election when the etcd leader dies, seed %i',
     (seed) => {
-      const calm = new KubeCluster({ cluster: { nodes: 1 }, ready: 6, seed });
-      const struck = calm.fork();
-      const from = calm.now;
-      for (const cluster of [calm, struck]) cluster.act({ do: 'apply', objects: [web(1)] });
-      const dead = leaderOf(struck);
-      struck.act({ do: 'crash', target: 'leader', signal: 'KILL' });
-      struck.untilTrue(() => ![dead, undefined].includes(leaderOf(struck)));
-      const election = struck.now - from;
-      for (const cluster of [calm, struck]) cluster.untilTrue(() => pods(cluster).some(isBound));
+      const baseline = new KubeCluster({ cluster: { nodes: 1 }, ready: 6, seed });
+      const faulty = baseline.fork();
+      const from = baseline.now;
+      for (const cluster of [baseline, faulty])
+        cluster.runAction({ do: 'apply', objects: [webDeployment(1)] });
+      const dead = getEtcdLeader(faulty);
+      faulty.runAction({ do: 'crash', target: 'leader', signal: 'KILL' });
+      faulty.runUntilTrue(() => ![dead, undefined].includes(getEtcdLeader(faulty)));
+      const election = faulty.now - from;
+      for (const cluster of [baseline, faulty])
+        cluster.runUntilTrue(() => pods(cluster).some(isBound));
       expect(election).toBeGreaterThan(0.5);
-      expect(Math.abs(struck.now - calm.now - election)).toBeLessThan(0.1);
-      expect(struck.commands).toMatchObject([{ output: ['deployment.apps/web created'] }]);
+      expect(Math.abs(faulty.now - baseline.now - election)).toBeLessThan(0.1);
+      expect(faulty.commands).toMatchObject([{ output: ['deployment.apps/web created'] }]);
     },
   );
 
-  it('is bound at the second try when the first one goes to a leader that is dead', () => {
+  it('has its pod bound on the second try when the first write goes to a dead etcd leader', () => {
     const cluster = new KubeCluster({ cluster: { nodes: 1 }, ready: 6 });
-    cluster.act({ do: 'apply', objects: [web(1)] });
-    cluster.untilTrue(() => pods(cluster).length === 1);
+    cluster.runAction({ do: 'apply', objects: [webDeployment(1)] });
+    cluster.runUntilTrue(() => pods(cluster).length === 1);
     const from = cluster.now;
-    cluster.act({ do: 'crash', target: 'leader', signal: 'KILL' });
-    cluster.untilTrue(() => pods(cluster).some(isBound));
+    cluster.runAction({ do: 'crash', target: 'leader', signal: 'KILL' });
+    cluster.runUntilTrue(() => pods(cluster).some(isBound));
     const refused = cluster.events
       .map(({ to, body }) => ({ to, ...(body as ApiResponse) }))
       .find(({ to, code }) => to === 'scheduler/scheduler' && code === 500);
     expect(refused?.body).toMatchObject({
       message: expect.stringMatching(/^etcdserver: request timed out/),
     });
-    // Etcd gives a write up after 7 s, and the scheduler a pod a second.
+    // etcd times out the write after 7 s, and the scheduler backs off for 1 s.
     expect(cluster.now - from).toBeGreaterThan(8);
     expect(cluster.now - from).toBeLessThan(10);
   });
 
-  it('runs on while etcd has no majority, which writes are told; then all becomes as it was wanted', () => {
+  it('keeps running while etcd has no quorum and writes fail, then converges to the desired state', () => {
     const cluster = new KubeCluster({ cluster: { nodes: 2 }, ready: 6 });
     const chosen = { selector: '', first: null, namespace: 'default' };
-    cluster.type({ do: 'apply', objects: [web(2)] });
-    cluster.untilTrue(() => pods(cluster).filter(isReady).length === 2);
+    cluster.runCommand({ do: 'apply', objects: [webDeployment(2)] });
+    cluster.runUntilTrue(() => pods(cluster).filter(isReady).length === 2);
     const names = pods(cluster).map(({ metadata }) => metadata.name);
-    cluster.type({ do: 'scale', object: 'deployment/web', ...chosen, replicas: 4 });
-    for (const target of ['e1', 'e2']) cluster.act({ do: 'crash', target, signal: 'KILL' });
+    cluster.runCommand({ do: 'scale', object: 'deployment/web', ...chosen, replicas: 4 });
+    for (const target of ['e1', 'e2']) cluster.runAction({ do: 'crash', target, signal: 'KILL' });
     const since = cluster.events.length;
     const remove = { do: 'delete', object: `pod/${names[0]}`, ...chosen, gracePeriod: null };
-    expect(cluster.type(remove)).toMatchObject({
+    expect(cluster.runCommand(remove)).toMatchObject({
       failed: true,
       output: [
         'Error from server (Timeout): Timeout: request did not complete within requested timeout - context deadline exceeded',
       ],
     });
-    // Nodes need nobody to start a container again.
-    cluster.act({ do: 'kill', target: `pod/${names[1]}`, namespace: 'default', container: null });
-    cluster.for(30);
+    // The kubelet restarts a container without the control plane.
+    cluster.runAction({
+      do: 'kill',
+      target: `pod/${names[1]}`,
+      namespace: 'default',
+      container: null,
+    });
+    cluster.runFor(30);
     const restarts = () =>
       names.map(
         (name) =>
@@ -163,25 +172,25 @@ describe('a Deployment', () => {
       .filter(({ reason, data }) => reason === 'reported' && data.reason === 'Started');
     expect(started).toMatchObject([{ data: { object: `pod/${names[1]}` } }]);
 
-    for (const target of ['e1', 'e2']) cluster.act({ do: 'restart', target });
-    cluster.untilTrue(() => pods(cluster).filter(isReady).length === 4);
-    cluster.for(5);
+    for (const target of ['e1', 'e2']) cluster.runAction({ do: 'restart', target });
+    cluster.runUntilTrue(() => pods(cluster).filter(isReady).length === 4);
+    cluster.runFor(5);
     expect(pods(cluster)).toHaveLength(4);
     expect(restarts()).toEqual([0, 1]);
-    expect(cluster.stored<Deployment>('/registry/deployments/')[0]?.status).toMatchObject({
+    expect(cluster.listStored<Deployment>('/registry/deployments/')[0]?.status).toMatchObject({
       replicas: 4,
       availableReplicas: 4,
     });
   });
 });
 
-function nameOf({ body }: SimEvent): string {
+function getControllerName({ body }: SimEvent): string {
   return 'controller' in body ? String(body.controller) : '';
 }
 
-/** The member that leads the newest term and runs. */
-function leaderOf({ world }: KubeCluster): string | undefined {
-  const leaders = membersIn(world).filter(
+/** Returns the running member that leads the highest term. */
+function getEtcdLeader({ world }: KubeCluster): string | undefined {
+  const leaders = listMembers(world).filter(
     ({ status, raft }) => status === 'running' && raft.role === 'leader',
   );
   return leaders.sort((a, b) => b.raft.term - a.raft.term)[0]?.config.name;

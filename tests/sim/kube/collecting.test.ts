@@ -1,17 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { RESOURCES } from '../../../src/components/controllers/sim/machinery/caches';
-import { referenceOf, STRATEGIC } from '../../../src/components/controllers/sim/machinery/owning';
+import {
+  newControllerRef,
+  STRATEGIC_PATCH_HEADERS,
+} from '../../../src/components/controllers/sim/machinery/owning';
 import type { ControllersState } from '../../../src/components/controllers/types';
 import type { KubeEvent, KubeObject } from '../../../src/kube/types';
 import { KubeCluster } from '../../support/kubeCluster';
 
-/** The garbage collector, with kinds that no controller follows. */
+/** Tests the garbage collector with kinds that no other controller watches. */
 
 const booted = new KubeCluster({ cluster: { nodes: 1, etcd: { members: 1 } } });
-const [MANAGER = ''] = booted.entities(/^controllers\//);
+const [MANAGER = ''] = booted.findEntityIds(/^controllers\//);
 const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 const schema = { openAPIV3Schema: { type: 'object' } };
-// It has the name of a built-in kind, as Knative's has.
+// The custom kind shares its name with a built-in kind, as Knative's Service does.
 booted.create(DEFINITIONS, {
   metadata: { name: 'services.example.com' },
   spec: {
@@ -21,7 +24,7 @@ booted.create(DEFINITIONS, {
     versions: [{ name: 'v1', served: true, storage: true, schema }],
   },
 });
-booted.for(1);
+booted.runFor(1);
 
 const template = { spec: { restartPolicy: 'Never', containers: [{ name: 'c', image: 'a' }] } };
 const KINDS = {
@@ -38,22 +41,22 @@ const KINDS = {
 } as const;
 type Kind = keyof typeof KINDS;
 
-function family(above: Kind, below: Kind, more: object = {}) {
+function createOwnerAndChild(ownerKind: Kind, childKind: Kind, more: object = {}) {
   const cluster = booted.fork();
   const make = (kind: Kind, metadata: object) =>
     cluster.create(KINDS[kind][0], { ...KINDS[kind][1], metadata });
-  make(below, {
+  make(childKind, {
     name: 'child',
-    ownerReferences: [referenceOf(make(above, { name: 'owner' }))],
+    ownerReferences: [newControllerRef(make(ownerKind, { name: 'owner' }))],
     ...more,
   });
-  cluster.for(0.2);
-  const [owner, child] = [`${KINDS[above][0]}/owner`, `${KINDS[below][0]}/child`];
-  const codes = () => [owner, child].map((path) => cluster.ask('GET', path).code);
+  cluster.runFor(0.2);
+  const [owner, child] = [`${KINDS[ownerKind][0]}/owner`, `${KINDS[childKind][0]}/child`];
+  const codes = () => [owner, child].map((path) => cluster.request('GET', path).code);
   return { cluster, owner, child, codes };
 }
 
-function monitors({ world }: KubeCluster): string[] {
+function getMonitoredKinds({ world }: KubeCluster): string[] {
   const state = world.entities.get(MANAGER)?.state as ControllersState;
   return Object.keys(state.connection.informers).filter((name) => !(name in RESOURCES));
 }
@@ -63,70 +66,76 @@ describe.each<[Kind, Kind]>([
   ['map', 'secret'],
   ['custom', 'custom'],
   ['runtime', 'lease'],
-])('a %s that owns a %s', (above, below) => {
+])('a %s that owns a %s', (ownerKind, childKind) => {
   it.each(['Background', 'Foreground', 'Orphan'])('is deleted: %s', (propagationPolicy) => {
-    const { cluster, owner, child, codes } = family(above, below);
+    const { cluster, owner, child, codes } = createOwnerAndChild(ownerKind, childKind);
     expect(codes()).toEqual([200, 200]);
-    cluster.ask('DELETE', owner, { propagationPolicy });
-    cluster.for(0.3);
+    cluster.request('DELETE', owner, { propagationPolicy });
+    cluster.runFor(0.3);
     expect(codes()).toEqual([404, propagationPolicy === 'Orphan' ? 200 : 404]);
-    expect((cluster.ask('GET', child).body as KubeObject).metadata.ownerReferences ?? []).toEqual(
-      [],
-    );
+    expect(
+      (cluster.request('GET', child).body as KubeObject).metadata.ownerReferences ?? [],
+    ).toEqual([]);
   });
 });
 
-it.each<Kind>(['job', 'event'])('a lone %s does not stick on a finalizer', (kind) => {
-  const { cluster, owner, codes } = family(kind, 'map', { ownerReferences: [] });
-  cluster.ask('DELETE', owner, { propagationPolicy: 'Foreground' });
-  cluster.for(0.3);
-  expect(codes()).toEqual([404, 200]);
-});
+it.each<Kind>(['job', 'event'])(
+  'a %s without dependents does not get stuck on the foreground finalizer',
+  (kind) => {
+    const { cluster, owner, codes } = createOwnerAndChild(kind, 'map', { ownerReferences: [] });
+    cluster.request('DELETE', owner, { propagationPolicy: 'Foreground' });
+    cluster.runFor(0.3);
+    expect(codes()).toEqual([404, 200]);
+  },
+);
 
-it('an owner waits until its dependant lets go of it', () => {
-  const { cluster, owner, child, codes } = family('job', 'secret', { finalizers: ['a.b/c'] });
-  cluster.ask('DELETE', owner, { propagationPolicy: 'Foreground' });
-  cluster.for(2);
+it('a foreground deletion waits until the dependent drops its owner reference', () => {
+  const { cluster, owner, child, codes } = createOwnerAndChild('job', 'secret', {
+    finalizers: ['a.b/c'],
+  });
+  cluster.request('DELETE', owner, { propagationPolicy: 'Foreground' });
+  cluster.runFor(2);
   expect(codes()).toEqual([200, 200]);
-  cluster.ask(
+  cluster.request(
     'PATCH',
     child,
     { metadata: { ownerReferences: null } },
     { 'content-type': 'application/merge-patch+json' },
   );
-  cluster.for(0.3);
+  cluster.runFor(0.3);
   expect(codes()).toEqual([404, 200]);
 });
 
-it('a new leader knows all dependants before it lets an orphaning owner go', () => {
-  const { cluster, owner, codes } = family('map', 'secret');
-  cluster.tell(MANAGER, { type: 'STOP' });
-  cluster.ask('DELETE', owner, { propagationPolicy: 'Orphan' });
-  cluster.tell(MANAGER, { type: 'START' });
-  cluster.for(22);
+it('a new leader syncs all dependents before it finishes an orphaning deletion', () => {
+  const { cluster, owner, codes } = createOwnerAndChild('map', 'secret');
+  cluster.send(MANAGER, { type: 'STOP' });
+  cluster.request('DELETE', owner, { propagationPolicy: 'Orphan' });
+  cluster.send(MANAGER, { type: 'START' });
+  cluster.runFor(22);
   expect(codes()).toEqual([404, 200]);
 });
 
-it('an owner of a kind that is not served is not taken for gone', () => {
+it('an owner of a kind that is not served is not treated as deleted', () => {
   const ownerReferences = [{ apiVersion: 'a.b/v1', kind: 'Pod', name: 'a', uid: 'a' }];
-  expect(family('map', 'secret', { ownerReferences }).codes()).toEqual([200, 200]);
+  expect(createOwnerAndChild('map', 'secret', { ownerReferences }).codes()).toEqual([200, 200]);
 });
 
-it('a reference across namespaces costs its own object, and no sibling', () => {
-  const { cluster, owner, child, codes } = family('map', 'map');
-  const [reference] = (cluster.ask('GET', child).body as KubeObject).metadata.ownerReferences ?? [];
+it('a cross-namespace owner reference gets its own object collected but not a sibling', () => {
+  const { cluster, owner, child, codes } = createOwnerAndChild('map', 'map');
+  const [reference] =
+    (cluster.request('GET', child).body as KubeObject).metadata.ownerReferences ?? [];
   const metadata = { name: 'stray', ownerReferences: [reference] };
   const strays = ['/api/v1/namespaces/kube-public/configmaps', KINDS.runtime[0]] as const;
   cluster.create(strays[0], { metadata });
   cluster.create(strays[1], { metadata, handler: 'a' });
-  cluster.for(0.3);
-  // A dangling reference has the collector look at the sibling.
+  cluster.runFor(0.3);
+  // A dangling reference makes the collector examine the sibling.
   const ownerReferences = [{ ...reference, name: 'never', uid: 'never', controller: false }];
-  cluster.ask('PATCH', child, { metadata: { ownerReferences } }, STRATEGIC);
-  cluster.for(0.3);
+  cluster.request('PATCH', child, { metadata: { ownerReferences } }, STRATEGIC_PATCH_HEADERS);
+  cluster.runFor(0.3);
   expect(codes()).toEqual([200, 200]);
   const warnings = cluster
-    .stored<KubeEvent>('/registry/events/')
+    .listStored<KubeEvent>('/registry/events/')
     .filter(({ reason }) => reason === 'OwnerRefInvalidNamespace');
   expect(warnings.map(({ message }) => message)).toEqual(
     ['', 'kube-public'].map(
@@ -134,27 +143,27 @@ it('a reference across namespaces costs its own object, and no sibling', () => {
         `ownerRef [v1/ConfigMap, namespace: ${namespace}, name: owner, uid: ${reference?.uid}] does not exist in namespace "${namespace}"`,
     ),
   );
-  // What lies in no namespace is never collected for such an owner.
-  cluster.ask('DELETE', owner);
-  cluster.for(0.3);
-  expect(strays.map((path) => cluster.ask('GET', `${path}/stray`).code)).toEqual([404, 200]);
+  // A cluster-scoped object is never collected for a namespaced owner.
+  cluster.request('DELETE', owner);
+  cluster.runFor(0.3);
+  expect(strays.map((path) => cluster.request('GET', `${path}/stray`).code)).toEqual([404, 200]);
 });
 
-it('two that own each other do not wait for each other', () => {
-  const { cluster, owner, child, codes } = family('map', 'secret');
-  const ownerReferences = [referenceOf(cluster.ask('GET', child).body as KubeObject)];
-  cluster.ask('PATCH', owner, { metadata: { ownerReferences } }, STRATEGIC);
-  cluster.ask('DELETE', owner, { propagationPolicy: 'Foreground' });
-  cluster.for(0.5);
+it('two objects that own each other do not deadlock in foreground deletion', () => {
+  const { cluster, owner, child, codes } = createOwnerAndChild('map', 'secret');
+  const ownerReferences = [newControllerRef(cluster.request('GET', child).body as KubeObject)];
+  cluster.request('PATCH', owner, { metadata: { ownerReferences } }, STRATEGIC_PATCH_HEADERS);
+  cluster.request('DELETE', owner, { propagationPolicy: 'Foreground' });
+  cluster.runFor(0.5);
   expect(codes()).toEqual([404, 404]);
 });
 
-it('a kind is watched from when it is needed until it is not served', () => {
-  expect(monitors(booted)).toEqual([]);
-  const { cluster, codes } = family('custom', 'map');
-  expect(monitors(cluster)).toEqual(['services.v1.example.com']);
-  cluster.ask('DELETE', `${DEFINITIONS}/services.example.com`);
-  cluster.for(3);
+it('a kind is watched from when it is first needed until it is no longer served', () => {
+  expect(getMonitoredKinds(booted)).toEqual([]);
+  const { cluster, codes } = createOwnerAndChild('custom', 'map');
+  expect(getMonitoredKinds(cluster)).toEqual(['services.v1.example.com']);
+  cluster.request('DELETE', `${DEFINITIONS}/services.example.com`);
+  cluster.runFor(3);
   expect(codes()).toEqual([404, 404]);
-  expect(monitors(cluster)).not.toContain('services.v1.example.com');
+  expect(getMonitoredKinds(cluster)).not.toContain('services.v1.example.com');
 });

@@ -1,21 +1,24 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { parseGoTemplate } from '../../../src/components/kubectl/cli/goTemplate';
-import { goJson, goYaml } from '../../../src/components/kubectl/cli/goValues';
+import { formatGoJson, formatGoYaml } from '../../../src/components/kubectl/cli/goValues';
 import {
-  Flaw,
-  findAll,
-  foundText,
+  evaluateJsonPath,
+  formatJsonPathResults,
   parseJsonPath,
+  TemplateError,
 } from '../../../src/components/kubectl/cli/jsonPath';
-import { fetchConsole } from '../../../src/components/kubectl/sim/kubectl';
-import { typeLine } from '../../support/console';
-import { KubeCluster, web } from '../../support/kubeCluster';
+import { loadConsole } from '../../../src/components/kubectl/sim/kubectl';
+import { runConsoleCommand } from '../../support/console';
+import { KubeCluster, webDeployment } from '../../support/kubeCluster';
 
-/** What the recordings do not show. Texts of YAML are those of a real kubectl 1.34. */
+/**
+ * Tests console read commands that the recordings do not cover. The expected YAML comes from a real
+ * kubectl 1.34.
+ */
 
-const words = (count: number) => Array(count).fill('word').join(' ');
-const THING = {
+const repeatWord = (count: number) => Array(count).fill('word').join(' ');
+const SAMPLE_OBJECT = {
   a: [
     { n: 1, t: 'x' },
     { n: 2, t: 'y' },
@@ -23,20 +26,22 @@ const THING = {
   'b.c': { d: 'aGk=' },
 };
 
-function byPath(template: string): string {
+function renderJsonPath(template: string): string {
   const path = parseJsonPath(template);
-  const found = path instanceof Flaw ? path : findAll(path, THING);
-  return found instanceof Flaw ? `! ${found.text}` : found.map(foundText).join('');
+  const found = path instanceof TemplateError ? path : evaluateJsonPath(path, SAMPLE_OBJECT);
+  return found instanceof TemplateError
+    ? `! ${found.text}`
+    : found.map(formatJsonPathResults).join('');
 }
 
-function byTemplate(template: string): string {
+function renderGoTemplate(template: string): string {
   const fill = parseGoTemplate(template, false);
-  const text = fill instanceof Flaw ? fill : fill(THING);
-  return text instanceof Flaw ? `! ${text.text}` : text;
+  const text = fill instanceof TemplateError ? fill : fill(SAMPLE_OBJECT);
+  return text instanceof TemplateError ? `! ${text.text}` : text;
 }
 
-/** The same texts in every run. */
-function* jumbles(parts: readonly string[], count: number) {
+/** Yields random concatenations of `parts`, the same ones in every run. */
+function* generateRandomTexts(parts: readonly string[], count: number) {
   let state = 1;
   const below = (bound: number) => {
     state = (state * 48_271) % 2_147_483_647;
@@ -46,7 +51,7 @@ function* jumbles(parts: readonly string[], count: number) {
     yield Array.from({ length: 1 + below(9) }, () => parts[below(parts.length)]).join('');
 }
 
-describe('forms of output', () => {
+describe('output formats', () => {
   it.each([
     ['yes', '"yes"'],
     ['12:30', '"12:30"'],
@@ -55,20 +60,20 @@ describe('forms of output', () => {
     ['a\tb', '"a\\tb"'],
     ['a\nb', '|-\n  a\n  b'],
     [' a\n\n', '|2+\n   a\n'],
-    [words(20), `${words(16)}\n  ${words(4)}`],
+    [repeatWord(20), `${repeatWord(16)}\n  ${repeatWord(4)}`],
   ])('writes %j as Go does', (text, written) => {
-    expect(goYaml({ k: text })).toBe(`k: ${written}\n`);
+    expect(formatGoYaml({ k: text })).toBe(`k: ${written}\n`);
   });
 
-  it('sorts keys as numbers in YAML, and as texts in JSON', () => {
-    expect(goYaml({ k10: 1, k9: [2] })).toBe('k9:\n- 2\nk10: 1\n');
-    expect(goJson({ 9: '<', 10: [] })).toBe('{"10":[],"9":"\\u003c"}');
+  it('sorts keys naturally in YAML and lexically in JSON', () => {
+    expect(formatGoYaml({ k10: 1, k9: [2] })).toBe('k9:\n- 2\nk10: 1\n');
+    expect(formatGoJson({ 9: '<', 10: [] })).toBe('{"10":[],"9":"\\u003c"}');
   });
 
-  it('writes YAML that reads as what was written', () => {
-    for (const text of jumbles([...' \n\t:#-\'"\\a1한', words(9)], 400)) {
+  it('writes YAML that parses back to the same value', () => {
+    for (const text of generateRandomTexts([...' \n\t:#-\'"\\a1한', repeatWord(9)], 400)) {
       const value = { k: [`${text}x`, { j: `x${text}` }] };
-      expect(parse(goYaml(value))).toEqual(value);
+      expect(parse(formatGoYaml(value))).toEqual(value);
     }
   });
 
@@ -78,8 +83,8 @@ describe('forms of output', () => {
     ["{.b\\.c} {.a[0]['t','n']}", '{"d":"aGk="} x 1'],
     ['{.a[2]}', '! array index out of bounds: index 2, length 2'],
     ['{.a', '! unclosed action'],
-  ])('follows the path %s', (template, text) => {
-    expect(byPath(template)).toBe(text);
+  ])('evaluates the JSONPath %s', (template, text) => {
+    expect(renderJsonPath(template)).toBe(text);
   });
 
   it.each([
@@ -91,11 +96,11 @@ describe('forms of output', () => {
       `${'{{range $.a}}'.repeat(40)}${'{{end}}'.repeat(40)}`,
       '! Orrery does not follow a template so far',
     ],
-  ])('fills in template %#', (template, text) => {
-    expect(byTemplate(template)).toBe(text);
+  ])('renders Go template %#', (template, text) => {
+    expect(renderGoTemplate(template)).toBe(text);
   });
 
-  it('has an answer to any template', () => {
+  it('never throws on a malformed template', () => {
     const parts = [
       ...'.[]()*?@$\'"\\:,|=<-1 a{}',
       '[?(',
@@ -106,39 +111,44 @@ describe('forms of output', () => {
       'index ',
       '}}{{',
     ];
-    for (const text of jumbles(parts, 2_000))
-      expect(() => byPath(`{${text}}`) + byTemplate(`{{${text}}}`), text).not.toThrow();
+    for (const text of generateRandomTexts(parts, 2_000))
+      expect(
+        () => renderJsonPath(`{${text}}`) + renderGoTemplate(`{{${text}}}`),
+        text,
+      ).not.toThrow();
   });
 });
 
 describe('reading in the console', () => {
-  beforeAll(fetchConsole);
-  const started = () => new KubeCluster({ objects: [web(3)], ready: 8 });
+  beforeAll(loadConsole);
+  const createCluster = () => new KubeCluster({ objects: [webDeployment(3)], ready: 8 });
 
-  it('reads a list in chunks as in one piece', () => {
-    const cluster = started();
-    const { stdout } = typeLine(cluster, 'kubectl get pods -o name');
+  it('gives the same list with and without --chunk-size', () => {
+    const cluster = createCluster();
+    const { stdout } = runConsoleCommand(cluster, 'kubectl get pods -o name');
     expect(stdout.match(/^pod\/web-/gm)).toHaveLength(3);
-    expect(typeLine(cluster, 'kubectl get pods -o name --chunk-size=2').stdout).toBe(stdout);
+    expect(runConsoleCommand(cluster, 'kubectl get pods -o name --chunk-size=2').stdout).toBe(
+      stdout,
+    );
   });
 
   it('keeps the namespace of the context for later commands', () => {
-    const cluster = started();
-    typeLine(cluster, 'kubectl config set-context --current --namespace=kube-public');
-    expect(typeLine(cluster, 'kubectl get pods').stderr).toBe(
+    const cluster = createCluster();
+    runConsoleCommand(cluster, 'kubectl config set-context --current --namespace=kube-public');
+    expect(runConsoleCommand(cluster, 'kubectl get pods').stderr).toBe(
       'No resources found in kube-public namespace.\n',
     );
-    expect(typeLine(cluster, 'kubectl config view --minify -o jsonpath={..namespace}').stdout).toBe(
-      'kube-public',
-    );
+    expect(
+      runConsoleCommand(cluster, 'kubectl config view --minify -o jsonpath={..namespace}').stdout,
+    ).toBe('kube-public');
   });
 
   it.each([
     ['get deploy web -w -o yaml', /^apiVersion: apps\/v1\n(?![\s\S]*---)/],
     ['get --raw "/api/v1/pods?watch=true"', /^(\{"type":"ADDED".*\n){3}/],
     ['events -w --for deploy/web', /^LAST SEEN .*\n.* Deployment\/web +Scaled up .*\n$/],
-  ])('goes on watching: %s', (words, form) => {
-    const { stdout, exit } = typeLine(started(), `kubectl ${words}`, undefined, 1);
+  ])('keeps watching: %s', (words, form) => {
+    const { stdout, exit } = runConsoleCommand(createCluster(), `kubectl ${words}`, undefined, 1);
     expect(stdout).toMatch(form);
     expect(exit).toBeUndefined();
   });

@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import discovery from '../../conformance/vectors/kubectl/discovery.json';
-import { typeLine } from '../../support/console';
+import { runConsoleCommand } from '../../support/console';
 import { KubeCluster } from '../../support/kubeCluster';
 
-/** What the recorded conversations do not show of the commands that write. */
+/** Tests console write commands that the recordings do not cover. */
 
 const map = (name: string, a: string, more = '') =>
   `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}${more}}, data: {a: "${a}"}}\n`;
 
-function withMap() {
+function createClusterWithConfigMap() {
   const cluster = new KubeCluster();
   const run = (line: string, files?: Record<string, string>) =>
-    typeLine(cluster, `kubectl ${line}`, files);
+    runConsoleCommand(cluster, `kubectl ${line}`, files);
   run('apply -f one.yaml', { 'one.yaml': map('one', '1'), 'next.yaml': map('one', '2') });
   return { run, data: () => run('get cm one -o jsonpath={.data}').stdout };
 }
 
 describe('edit', () => {
-  it('sends what the person has changed, and keeps what others have written meanwhile', () => {
-    const { run, data } = withMap();
+  it("sends only the user's changes and keeps concurrent writes", () => {
+    const { run, data } = createClusterWithConfigMap();
     const opened = run('get cm one -o yaml').stdout;
     run(`patch cm one -p '{"data":{"b":"other"}}'`);
     expect(run('edit cm/one < e', { e: opened }).stderr).toBe('Edit cancelled, no changes made.\n');
@@ -28,8 +28,8 @@ describe('edit', () => {
     expect(data()).toBe('{"b":"other","c":"mine"}');
   });
 
-  it('says why it has changed nothing', () => {
-    const { run, data } = withMap();
+  it('explains why an edit was not applied', () => {
+    const { run, data } = createClusterWithConfigMap();
     const opened = run('get cm one -o yaml').stdout;
     const edited = (from: string, to: string) =>
       run('edit cm/one < e', { e: opened.replace(from, to) }).stderr;
@@ -41,8 +41,8 @@ describe('edit', () => {
   });
 });
 
-it('writes nothing in a dry run, or where a flag is wrong', () => {
-  const { run, data } = withMap();
+it('writes nothing in a dry run or with an invalid flag', () => {
+  const { run, data } = createClusterWithConfigMap();
   const lines = [
     'apply -f next.yaml',
     'replace -f next.yaml',
@@ -60,8 +60,8 @@ it('writes nothing in a dry run, or where a flag is wrong', () => {
   expect(run('get cm two').exit).toBe(1);
 });
 
-it('applies the documents that -l chooses, in the namespace of -n', () => {
-  const { run } = withMap();
+it('applies the documents that -l selects, in the namespace given by -n', () => {
+  const { run } = createClusterWithConfigMap();
   const files = { 'two.yaml': `${map('x', '1', ', labels: {a: b}')}---\n${map('z', '1')}` };
   expect(run('apply -f two.yaml -l a=b -n kube-public', files).stdout).toBe(
     'configmap/x created\n',
@@ -70,14 +70,14 @@ it('applies the documents that -l chooses, in the namespace of -n', () => {
 });
 
 it('does not show the values of a Secret in a diff', () => {
-  const { run } = withMap();
+  const { run } = createClusterWithConfigMap();
   run('create secret generic s --from-literal=a=1');
   const s = '{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {a: "2"}}';
   expect(run('diff -f s', { s }).stdout).toContain("-  a: '*** (before)'\n+  a: '*** (after)'\n");
 });
 
-it('answers a malformed document with a message', () => {
-  const { run } = withMap();
+it('prints a message for a malformed document', () => {
+  const { run } = createClusterWithConfigMap();
   const metadata = [
     '7',
     'null',
@@ -100,15 +100,17 @@ it('answers a malformed document with a message', () => {
     'edit cm/one <',
     'delete -f',
   ])
-    for (const one of metadata) {
-      const said = run(`${verb} m`, { m: `{apiVersion: v1, kind: ConfigMap, metadata: ${one}}` });
-      expect(said.exit, `${verb} ${one}`).toBeDefined();
-      expect(said.stdout + said.stderr, `${verb} ${one}`).not.toBe('');
+    for (const badMetadata of metadata) {
+      const result = run(`${verb} m`, {
+        m: `{apiVersion: v1, kind: ConfigMap, metadata: ${badMetadata}}`,
+      });
+      expect(result.exit, `${verb} ${badMetadata}`).toBeDefined();
+      expect(result.stdout + result.stderr, `${verb} ${badMetadata}`).not.toBe('');
     }
 });
 
-it('answers a list with holes with a message', () => {
-  const { run } = withMap();
+it('prints an error for a list with null or malformed items', () => {
+  const { run } = createClusterWithConfigMap();
   const pod = (containers: string) =>
     `{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: ${containers}}}`;
   run('apply -f p', { p: pod('[{name: a, image: nginx}]') });
@@ -117,14 +119,16 @@ it('answers a list with holes with a message', () => {
       expect(run(`${verb} p`, { p: pod(containers) }).stderr, `${verb} ${containers}`).not.toBe('');
 });
 
-it('warns where the model takes what it does not act on', () => {
-  const { stdout, stderr } = withMap().run('create ingress web --rule=a.example/=web:80');
+it('warns when an object is stored but not acted on by the model', () => {
+  const { stdout, stderr } = createClusterWithConfigMap().run(
+    'create ingress web --rule=a.example/=web:80',
+  );
   expect(stdout).toBe('ingress.networking.k8s.io/web created\n');
   expect(stderr).toMatch(/^Warning: Orrery: /);
 });
 
-it('says why kube-system has no pods, and only there', () => {
-  const { run } = withMap();
+it('explains the empty pod list in kube-system, and only there', () => {
+  const { run } = createClusterWithConfigMap();
   expect(run('get po -n kube-system').stderr).toBe(
     'Warning: Orrery: etcd, kube-apiserver, kube-scheduler and kube-controller-manager are part of this cluster, but have no mirror pods here; CoreDNS and kube-proxy are not modelled\nNo resources found in kube-system namespace.\n',
   );
@@ -134,13 +138,13 @@ it('says why kube-system has no pods, and only there', () => {
   expect(run('get po -n kube-system').stderr).toBe('');
 });
 
-it('denies no kind that the recorded server has', () => {
-  const { run } = withMap();
+it('recognizes every resource type that the recorded server has', () => {
+  const { run } = createClusterWithConfigMap();
   const table = discovery.steps.find((step) => step.run === 'kubectl api-resources')?.stdout ?? '';
   const rows = [...table.matchAll(/^([a-z]+) +(?:([a-z]+)\S* +)?(?:(\S+)\/)?v\d +\w+ +(\w+)$/gm)];
   expect(rows).toHaveLength(table.trim().split('\n').length - 1);
   const denied = rows
-    // These are only ever sent: there is nothing to get.
+    // These resources can only be created, so there is nothing to get.
     .filter(([, resource = '']) => !/^bindings$|reviews$/.test(resource))
     .flatMap(([, resource, short, group, kind]) => [
       group ? `${resource}.${group}` : resource,
@@ -154,8 +158,8 @@ it('denies no kind that the recorded server has', () => {
 });
 
 describe('the shell', () => {
-  it('tells standard error from an argument, and knows the last exit code', () => {
-    const { run } = withMap();
+  it('distinguishes stderr redirection from an argument, and expands the last exit code', () => {
+    const { run } = createClusterWithConfigMap();
     expect(run('get cm no 2>/dev/null; echo $? "$?" \'$?\' "a 2>b" 2 >f; cat f')).toEqual({
       stdout: '1 1 $? a 2>b 2\n',
       stderr: '',

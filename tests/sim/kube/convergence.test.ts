@@ -1,89 +1,94 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { decode } from '../../../src/components/apiserver/sim/etcd';
-import { shrinkOld } from '../../../src/components/controllers/sim/deployment/rollout';
-import { hasEnded } from '../../../src/components/controllers/sim/machinery/pods';
-import { membersIn, newestStore } from '../../../src/components/etcd/members';
+import { decodeStoredObject } from '../../../src/components/apiserver/sim/etcd';
+import { planOldReplicaSetsScaleDown } from '../../../src/components/controllers/sim/deployment/rollout';
+import { isPodTerminal } from '../../../src/components/controllers/sim/machinery/pods';
+import { getNewestStore, listMembers } from '../../../src/components/etcd/members';
 import { isRunning } from '../../../src/components/kubelet/sim/containerd';
 import type { KubeletState } from '../../../src/components/kubelet/types';
-import { keyOf } from '../../../src/kube/api';
-import { type BatchJob, endOf } from '../../../src/kube/jobs';
+import { getObjectKey } from '../../../src/kube/api';
+import { type BatchJob, getJobFinishedCondition } from '../../../src/kube/jobs';
 import type { Deployment, KubeObject, Pod, ReplicaSet } from '../../../src/kube/types';
-import { batchJob, KubeCluster, web } from '../../support/kubeCluster';
+import { batchJob, KubeCluster, webDeployment } from '../../support/kubeCluster';
 import {
-  CLUSTER,
+  createFaultRunner,
+  FAULT_TARGETS,
+  FAULT_TEST_CLUSTER,
   FAULTS,
   type Fault,
-  type Kind,
-  MACHINES,
-  MEND,
+  type FaultKind,
   NODES,
-  ordeal,
+  reconnectAction,
 } from '../../support/ordeal';
 
 const REPLICAS = 3;
-const MOST = REPLICAS + 1;
+const MAX_PODS = REPLICAS + 1;
 
-const version = (image: string, replicas = REPLICAS) =>
-  web(replicas, image, { terminationGracePeriodSeconds: 1 });
+const createWorkload = (image: string, replicas = REPLICAS) =>
+  webDeployment(replicas, image, { terminationGracePeriodSeconds: 1 });
 
 const fault: fc.Arbitrary<Fault> = fc.record({
-  kind: fc.constantFrom(...(Object.keys(FAULTS) as Kind[])),
-  target: fc.constantFrom(...MACHINES),
+  kind: fc.constantFrom(...(Object.keys(FAULTS) as FaultKind[])),
+  target: fc.constantFrom(...FAULT_TARGETS),
   after: fc.nat(1_000),
   lasts: fc.nat(9_000),
 });
 
-/** Looks at everything that is written, and at every container that is started. */
-class Witness {
+/** Checks invariants on every etcd write and every kubelet event. */
+class InvariantChecker {
   private revision = 0;
   private readonly sizes = new Map<string, number>();
 
-  see(cluster: KubeCluster): void {
+  onEvent(cluster: KubeCluster): void {
     const event = cluster.events.at(-1);
-    if (event?.to.startsWith('etcd/')) this.judgeWrites(cluster);
-    if (event?.to.startsWith('kubelet/')) judgeContainers(cluster, event.to);
+    if (event?.to.startsWith('etcd/')) this.checkWrites(cluster);
+    if (event?.to.startsWith('kubelet/')) checkContainers(cluster, event.to);
   }
 
-  private judgeWrites({ world }: KubeCluster): void {
-    const store = newestStore(membersIn(world));
+  private checkWrites({ world }: KubeCluster): void {
+    const store = getNewestStore(listMembers(world));
     if (store === null || store.revision <= this.revision) return;
     for (const { type, kv } of store.changes) {
       if (kv.mod <= this.revision || !/^\/registry\/(pods|replicasets)\//.test(kv.key)) continue;
       if (type === 'DELETE') this.sizes.delete(kv.key);
-      else this.judge(kv.key, decode(kv));
+      else this.checkObject(kv.key, decodeStoredObject(kv));
     }
     this.revision = store.revision;
   }
 
-  private judge(key: string, object: KubeObject): void {
+  private checkObject(key: string, object: KubeObject): void {
     const controllers = object.metadata.ownerReferences?.filter((owner) => owner.controller);
     expect(controllers ?? [], `owners of ${key}`).toHaveLength(1);
     if (object.kind !== 'ReplicaSet') return;
     this.sizes.set(key, (object as ReplicaSet).spec.replicas);
     const sum = [...this.sizes.values()].reduce((all, size) => all + size, 0);
-    expect(sum, 'pods wanted at once').toBeLessThanOrEqual(MOST);
+    expect(sum, 'pods wanted at once').toBeLessThanOrEqual(MAX_PODS);
   }
 }
 
-function judgeContainers(cluster: KubeCluster, kubelet: string): void {
-  judgeIdentities(cluster);
-  const { machine } = cluster.stateOf<KubeletState>(kubelet);
+function checkContainers(cluster: KubeCluster, kubelet: string): void {
+  checkUniquePodNames(cluster);
+  const { machine } = cluster.getState<KubeletState>(kubelet);
   for (const { name, containers } of machine.pods.values()) {
-    const running = containers.filter((one) => isRunning(one, cluster.world.at));
-    // After each event: `expect` costs more than the event did.
+    const running = containers.filter((container) => isRunning(container, cluster.world.at));
+    // This runs after each event, and `expect` costs more than the event, so call it only on
+    // failure.
     if (running.length > 1) expect(running.length, `containers of ${name}`).toBeLessThanOrEqual(1);
   }
 }
 
-/** Whatever the API server believes: no name runs twice, on one machine or on two. */
-function judgeIdentities(cluster: KubeCluster): void {
+/**
+ * Checks that no pod name runs twice, on one host or on two, regardless of what the API server
+ * reports.
+ */
+function checkUniquePodNames(cluster: KubeCluster): void {
   const names = NODES.flatMap((node) => {
-    const { machine } = cluster.stateOf<KubeletState>(`kubelet/${node}`);
+    const { machine } = cluster.getState<KubeletState>(`kubelet/${node}`);
     return [...machine.pods.values()]
       .filter(
         ({ containers }) =>
-          machine.offSince === null && containers.some((one) => isRunning(one, cluster.world.at)),
+          machine.offSince === null &&
+          containers.some((container) => isRunning(container, cluster.world.at)),
       )
       .map(({ name }) => name);
   });
@@ -91,12 +96,12 @@ function judgeIdentities(cluster: KubeCluster): void {
 }
 
 function isDone(cluster: KubeCluster, image: string, kind: string): boolean {
-  const [deployment] = cluster.stored<Deployment>(`/registry/${kind.toLowerCase()}s/`);
+  const [deployment] = cluster.listStored<Deployment>(`/registry/${kind.toLowerCase()}s/`);
   const { updatedReplicas, availableReplicas } = deployment?.status ?? {};
   if (updatedReplicas !== REPLICAS || availableReplicas !== REPLICAS) return false;
-  const pods = cluster.stored<Pod>('/registry/pods/');
+  const pods = cluster.listStored<Pod>('/registry/pods/');
   const running = NODES.flatMap((node) => {
-    const { machine } = cluster.stateOf<KubeletState>(`kubelet/${node}`);
+    const { machine } = cluster.getState<KubeletState>(`kubelet/${node}`);
     return [...machine.pods.keys()];
   });
   return (
@@ -107,118 +112,134 @@ function isDone(cluster: KubeCluster, image: string, kind: string): boolean {
   );
 }
 
-/** A rolling update while one thing after the other goes wrong; fails when it does not come to its end all the same. */
-function arrive(seed: number, faults: readonly Fault[], workload = 'Deployment'): void {
-  const cluster = new KubeCluster({ cluster: CLUSTER, seed, ready: 6 });
-  const witness = new Witness();
-  const { until, suffer } = ordeal(cluster, () => witness.see(cluster));
+/** Runs a rolling update under a sequence of faults, and fails if it does not complete. */
+function runRolloutWithFaults(
+  seed: number,
+  faults: readonly Fault[],
+  workload = 'Deployment',
+): void {
+  const cluster = new KubeCluster({ cluster: FAULT_TEST_CLUSTER, seed, ready: 6 });
+  const checker = new InvariantChecker();
+  const { until, injectFaults } = createFaultRunner(cluster, () => checker.onEvent(cluster));
 
-  cluster.type({ do: 'apply', objects: [{ ...version('v1'), kind: workload }] });
-  // The real controller, too, counts only the ReplicaSets that it has seen: an update before that may exceed the bound.
+  cluster.runCommand({ do: 'apply', objects: [{ ...createWorkload('v1'), kind: workload }] });
+  // Like the real controller, this one counts only ReplicaSets it has observed, so an earlier
+  // update could exceed the surge bound.
   until(() => isDone(cluster, 'v1', workload), 20);
-  cluster.act({ do: 'apply', objects: [{ ...version('v2'), kind: workload }] });
-  suffer(faults);
-  // Its first try may have come to nothing.
-  cluster.act({ do: 'apply', objects: [{ ...version('v2'), kind: workload }] });
-  // What was created or deleted and never seen is waited for up to 5 minutes.
+  cluster.runAction({ do: 'apply', objects: [{ ...createWorkload('v2'), kind: workload }] });
+  injectFaults(faults);
+  // Apply again, because the first request may have been lost.
+  cluster.runAction({ do: 'apply', objects: [{ ...createWorkload('v2'), kind: workload }] });
+  // Controllers wait up to 5 minutes for a creation or deletion that they never observed.
   until(() => isDone(cluster, 'v2', workload), 400);
 }
 
 const RUNS = process.env.ORRERY_FULL === '1' ? 500 : 8;
-const PATIENCE = 1_000_000;
+const TEST_TIMEOUT_MS = 1_000_000;
 
 it(
-  'a rolling update arrives whatever dies, freezes, lags, comes twice or is cut off on its way',
+  'a rolling update completes despite crashes, pauses, delays, duplicates and partitions',
   () => {
     const faults = fc.array(fault, { minLength: 1, maxLength: 10 });
     fc.assert(
-      fc.property(fc.nat(1_000), faults, (seed, all) => arrive(seed, all)),
+      fc.property(fc.nat(1_000), faults, (seed, all) => runRolloutWithFaults(seed, all)),
       { numRuns: RUNS },
     );
   },
-  PATIENCE,
+  TEST_TIMEOUT_MS,
 );
 
 it(
-  'a StatefulSet arrives too, and never runs two pods of one identity',
+  'a StatefulSet update completes under faults and never runs two pods with one identity',
   () => {
     const faults = fc.array(fault, { minLength: 4, maxLength: 10 });
-    const holds = fc.property(fc.nat(1_000), faults, (seed, all) =>
-      arrive(seed, all, 'StatefulSet'),
+    const property = fc.property(fc.nat(1_000), faults, (seed, all) =>
+      runRolloutWithFaults(seed, all, 'StatefulSet'),
     );
-    fc.assert(holds, { numRuns: process.env.ORRERY_FULL === '1' ? 60 : 3 });
+    fc.assert(property, { numRuns: process.env.ORRERY_FULL === '1' ? 60 : 3 });
   },
-  PATIENCE,
+  TEST_TIMEOUT_MS,
 );
 
-it('but it does when somebody forces the pod of a node that is cut off', () => {
+it('a StatefulSet runs two pods with one identity if a pod on an isolated node is force-deleted', () => {
   const cluster = new KubeCluster({ cluster: { nodes: 2, etcd: { members: 1 } }, ready: 6 });
-  cluster.type({ do: 'apply', objects: [{ ...version('v1', 1), kind: 'StatefulSet' }] });
-  cluster.for(6);
-  const target = cluster.stored<Pod>('/registry/pods/')[0]?.spec.nodeName;
-  cluster.ask(
+  cluster.runCommand({
+    do: 'apply',
+    objects: [{ ...createWorkload('v1', 1), kind: 'StatefulSet' }],
+  });
+  cluster.runFor(6);
+  const target = cluster.listStored<Pod>('/registry/pods/')[0]?.spec.nodeName;
+  cluster.request(
     'PATCH',
     `/api/v1/nodes/${target}`,
     { spec: { unschedulable: true } },
     { 'content-type': 'application/merge-patch+json' },
   );
-  cluster.act({ do: 'isolate', target });
+  cluster.runAction({ do: 'isolate', target });
   const after = (gracePeriodSeconds: number) => () => {
-    cluster.ask('DELETE', '/api/v1/namespaces/default/pods/web-0', { gracePeriodSeconds });
-    cluster.for(8);
-    judgeIdentities(cluster);
+    cluster.request('DELETE', '/api/v1/namespaces/default/pods/web-0', { gracePeriodSeconds });
+    cluster.runFor(8);
+    checkUniquePodNames(cluster);
   };
   expect(after(1)).not.toThrow();
   expect(after(0)).toThrow('one identity twice');
 });
 
-/** A Job whose first pod on each node fails, and whose pods somebody deletes the moment they end. */
-function count(seed: number, faults: readonly Fault[]): void {
+/**
+ * Runs a Job whose first pod on each node fails and whose pods are deleted as soon as they end, and
+ * checks its counts.
+ */
+function runJobWithFaults(seed: number, faults: readonly Fault[]): void {
   const images = { work: { exits: 1, after: '1s', first: 1 } };
-  const cluster = new KubeCluster({ cluster: { ...CLUSTER, images }, seed, ready: 6 });
+  const cluster = new KubeCluster({ cluster: { ...FAULT_TEST_CLUSTER, images }, seed, ready: 6 });
   const ends = new Map<string, string | undefined>();
   let revision = 0;
   let job: BatchJob | undefined;
-  const { until, suffer } = ordeal(cluster, () => {
+  const { until, injectFaults } = createFaultRunner(cluster, () => {
     const store =
-      cluster.events.at(-1)?.to.startsWith('etcd/') && newestStore(membersIn(cluster.world));
+      cluster.events.at(-1)?.to.startsWith('etcd/') && getNewestStore(listMembers(cluster.world));
     if (!store || store.revision <= revision) return;
     revision = store.revision;
-    [job] = cluster.stored<BatchJob>('/registry/jobs/');
-    // A pod that ends after its Job is nobody's to count.
-    if (job === undefined || endOf(job) !== null) return;
-    for (const pod of cluster.stored<Pod>('/registry/pods/').filter(hasEnded)) {
-      if (ends.has(keyOf(pod))) continue;
-      ends.set(keyOf(pod), pod.status.phase);
+    [job] = cluster.listStored<BatchJob>('/registry/jobs/');
+    // A pod that ends after its Job has finished is not counted.
+    if (job === undefined || getJobFinishedCondition(job) !== null) return;
+    for (const pod of cluster.listStored<Pod>('/registry/pods/').filter(isPodTerminal)) {
+      if (ends.has(getObjectKey(pod))) continue;
+      ends.set(getObjectKey(pod), pod.status.phase);
       const ask = {
         method: 'DELETE',
         path: `/api/v1/namespaces/default/pods/${pod.metadata.name}`,
       };
-      cluster.tell('kubectl/kubectl', { type: 'ASK', ask } as never);
+      cluster.send('kubectl/kubectl', { type: 'ASK', ask } as never);
     }
   });
   const spec = { completions: 5, parallelism: 3, backoffLimit: 99 };
-  cluster.type({
+  cluster.runCommand({
     do: 'apply',
     objects: [batchJob('j', '', spec, { containers: [{ name: 'c', image: 'work' }] })],
   });
-  // Chance seldom hits the milliseconds in which a pod has gone and is not counted yet: every other run aims at them.
+  // Random faults rarely hit the milliseconds between a pod's removal and its being counted, so
+  // every other run targets them.
   if (seed % 2 === 0) {
-    until(() => cluster.stored<Pod>('/registry/pods/').filter(hasEnded).length < ends.size, 30);
-    const managers = MACHINES.filter((name) => name.startsWith('controller'));
-    suffer(managers.map((target) => ({ kind: 'crash', target, after: 0, lasts: 100 })));
+    until(
+      () => cluster.listStored<Pod>('/registry/pods/').filter(isPodTerminal).length < ends.size,
+      30,
+    );
+    const managers = FAULT_TARGETS.filter((name) => name.startsWith('controller'));
+    injectFaults(managers.map((target) => ({ kind: 'crash', target, after: 0, lasts: 100 })));
   }
-  suffer(faults);
-  until(() => job !== undefined && endOf(job) !== null, 1_500);
-  // After a lost answer there may be a pod too many. Whether it counts depends on whether its dismissal got through.
+  injectFaults(faults);
+  until(() => job !== undefined && getJobFinishedCondition(job) !== null, 1_500);
+  // A lost response can cause one extra pod. Whether it is counted depends on whether its deletion
+  // got through.
   const dismissed = cluster.events
     .flatMap(({ notes }) => notes)
     .flatMap(({ reason, data }) => (reason === 'jobPodsDismissed' ? data.pods : []));
   const { succeeded = 0, failed = 0, uncountedTerminatedPods } = job?.status ?? {};
-  for (const [phase, told] of Object.entries({ Succeeded: succeeded, Failed: failed })) {
+  for (const [phase, reported] of Object.entries({ Succeeded: succeeded, Failed: failed })) {
     const pods = [...ends.keys()].filter((key) => ends.get(key) === phase);
-    expect(told, phase).toBeLessThanOrEqual(pods.length);
-    expect(told, phase).toBeGreaterThanOrEqual(
+    expect(reported, phase).toBeLessThanOrEqual(pods.length);
+    expect(reported, phase).toBeGreaterThanOrEqual(
       pods.filter((key) => !dismissed.includes(key)).length,
     );
   }
@@ -226,33 +247,33 @@ function count(seed: number, faults: readonly Fault[]): void {
 }
 
 it(
-  'a Job counts each pod once, whatever goes wrong',
+  'a Job counts each pod exactly once under any faults',
   () => {
     const faults = fc.array(fault, { minLength: 4, maxLength: 10 });
-    fc.assert(fc.property(fc.nat(1_000), faults, count), {
+    fc.assert(fc.property(fc.nat(1_000), faults, runJobWithFaults), {
       numRuns: process.env.ORRERY_FULL === '1' ? 60 : 1,
     });
   },
-  PATIENCE,
+  TEST_TIMEOUT_MS,
 );
 
-it('an API server whose try to connect to etcd was lost tries again', () => {
+it('an API server retries when its connection attempt to etcd is lost', () => {
   const cluster = new KubeCluster({ cluster: { nodes: 0, etcd: { members: 1 } } });
-  cluster.act({ do: 'isolate', target: 'e1' });
-  cluster.for(12);
-  cluster.act(MEND('e1'));
-  expect(cluster.ask('GET', '/api/v1/namespaces/default').code).toBe(200);
+  cluster.runAction({ do: 'isolate', target: 'e1' });
+  cluster.runFor(12);
+  cluster.runAction(reconnectAction('e1'));
+  expect(cluster.request('GET', '/api/v1/namespaces/default').code).toBe(200);
 });
 
-it('four pods are replaced in the steps that were recorded of the real controllers', () => {
+it('a rollout of four pods takes the same steps as recorded from the real controllers', () => {
   const cluster = new KubeCluster({ cluster: { nodes: 3 }, ready: 6 });
-  cluster.type({ do: 'apply', objects: [version('v1', 4)] });
-  cluster.for(10);
+  cluster.runCommand({ do: 'apply', objects: [createWorkload('v1', 4)] });
+  cluster.runFor(10);
   const before = cluster.events.length;
-  cluster.type({ do: 'apply', objects: [version('v2', 4)] });
-  cluster.for(30);
+  cluster.runCommand({ do: 'apply', objects: [createWorkload('v2', 4)] });
+  cluster.runFor(30);
   const [newest] = cluster
-    .stored<ReplicaSet>('/registry/replicasets/')
+    .listStored<ReplicaSet>('/registry/replicasets/')
     .filter(({ spec }) => spec.template.spec.containers[0]?.image === 'v2');
   const steps = cluster.events
     .slice(before)
@@ -262,11 +283,13 @@ it('four pods are replaced in the steps that were recorded of the real controlle
   expect(steps).toEqual(['new 1', 'old 3', 'new 2', 'old 2', 'new 3', 'old 1', 'new 4', 'old 0']);
 });
 
-it('an update does not count on old pods that were told to go and are still reported', () => {
+it('a rollout does not count old pods that are scaled down but still reported as available', () => {
   const strategy = { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 0, maxSurge: 5 } };
   const deployment = { spec: { replicas: 10, strategy } } as Deployment;
   const set = (replicas: number, availableReplicas: number) =>
     ({ spec: { replicas }, status: { availableReplicas } }) as ReplicaSet;
-  expect(shrinkOld(deployment, [set(7, 10)], set(8, 4))).toEqual([]);
-  expect(shrinkOld(deployment, [set(7, 7)], set(8, 4))).toMatchObject([{ to: 6 }]);
+  expect(planOldReplicaSetsScaleDown(deployment, [set(7, 10)], set(8, 4))).toEqual([]);
+  expect(planOldReplicaSetsScaleDown(deployment, [set(7, 7)], set(8, 4))).toMatchObject([
+    { to: 6 },
+  ]);
 });

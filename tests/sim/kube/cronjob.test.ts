@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import {
-  calendarOf,
-  secondsOf,
-  zoned,
+  formatZonedTime,
+  parseCronJobSchedule,
+  parseUnixSeconds,
 } from '../../../src/components/controllers/sim/cronjob/calendar';
 import type { CronJob } from '../../../src/kube/jobs';
 import type { KubeEvent } from '../../../src/kube/types';
@@ -22,20 +22,20 @@ test.each([
   ['0 0 * * 1', 'Australia/Sydney', '09-25', ['09-28T00:00:00+10:00', '10-05T00:00:00+11:00']],
   ['0 0 13 * fri', 'UTC', '01-05', ['01-09T00:00:00Z', '01-13T00:00:00Z']],
   ['@every 90s', 'UTC', '01-05', ['01-05T00:01:30Z', '01-05T00:03:00Z']],
-])('%s in %s follows the clock on the wall', (schedule, timeZone, day, times) => {
-  const next = calendarOf({ schedule, timeZone });
+])('the schedule %s in %s follows local time', (schedule, timeZone, day, times) => {
+  const next = parseCronJobSchedule({ schedule, timeZone });
   if (typeof next === 'string') expect.fail(next);
-  let time = secondsOf(`2026-${day}T00:00:00Z`);
+  let time = parseUnixSeconds(`2026-${day}T00:00:00Z`);
   for (const expected of times) {
     time = next(time);
-    expect(zoned(time, timeZone)).toBe(`2026-${expected}`);
+    expect(formatZonedTime(time, timeZone)).toBe(`2026-${expected}`);
   }
 });
 
 const PATH = '/apis/batch/v1/namespaces/default/cronjobs';
 
-/** Just after 18:00. Without nodes, no Job ends. */
-function evening(spec: object, kubeVersion = '1.34.9'): KubeCluster {
+/** Creates a cluster with a CronJob, just after 18:00. It has no nodes, so no Job finishes. */
+function createEveningCluster(spec: object, kubeVersion = '1.34.9'): KubeCluster {
   const cluster = new KubeCluster({
     cluster: { nodes: 0, etcd: { members: 1 }, controllers: { flags: { 'leader-elect': false } } },
     start: '2026-01-05T17:59:55Z',
@@ -47,17 +47,17 @@ function evening(spec: object, kubeVersion = '1.34.9'): KubeCluster {
     metadata: { name: 'tick' },
     spec: { schedule: '* * * * *', jobTemplate, ...spec },
   });
-  cluster.until(6);
+  cluster.runUntil(6);
   return cluster;
 }
 
-const minutesOf = (cluster: KubeCluster, unit = 60) =>
+const getJobMinutes = (cluster: KubeCluster, unit = 60) =>
   cluster
-    .stored('/registry/jobs/')
-    .map(({ metadata }) => zoned(Number(metadata.name.slice(5)) * unit).slice(11, 16));
-const warningsOf = (cluster: KubeCluster) =>
+    .listStored('/registry/jobs/')
+    .map(({ metadata }) => formatZonedTime(Number(metadata.name.slice(5)) * unit).slice(11, 16));
+const getWarningReasons = (cluster: KubeCluster) =>
   cluster
-    .stored<KubeEvent>('/registry/events/default/tick.')
+    .listStored<KubeEvent>('/registry/events/default/tick.')
     .flatMap(({ type, reason }) => (type === 'Warning' ? reason : []));
 
 test.each([
@@ -66,55 +66,62 @@ test.each([
   ['1.34.9', { startingDeadlineSeconds: 30 }, ['18:00', '08:01'], []],
   ['1.20.2', {}, ['18:00'], ['FailedNeedsStart']],
 ])(
-  'B1-09: a night without a control plane (kubernetes#42649): %s %j',
+  'a CronJob after a night without a control plane (kubernetes#42649): %s %j',
   (release, spec, jobs, warnings) => {
-    const cluster = evening(spec, release);
-    // 1.20 looks every 10 s, and names a Job by its second.
-    cluster.until(11);
+    const cluster = createEveningCluster(spec, release);
+    // 1.20 polls every 10 s and names a Job by its scheduled second.
+    cluster.runUntil(11);
     const unit = release === '1.20.2' ? 1 : 60;
     const needed = ['e1', 'apiserver', 'controller-manager'];
     for (const target of [...needed, 'scheduler'])
-      cluster.act({ do: 'crash', target, signal: 'KILL' });
+      cluster.runAction({ do: 'crash', target, signal: 'KILL' });
     const before = cluster.events.length;
-    cluster.for(14 * 3_600 + 45);
+    cluster.runFor(14 * 3_600 + 45);
     expect(cluster.events.length - before).toBeLessThan(200);
-    for (const target of needed) cluster.act({ do: 'restart', target });
-    cluster.for(10);
-    expect([minutesOf(cluster, unit), warningsOf(cluster)]).toEqual([jobs, warnings]);
+    for (const target of needed) cluster.runAction({ do: 'restart', target });
+    cluster.runFor(10);
+    expect([getJobMinutes(cluster, unit), getWarningReasons(cluster)]).toEqual([jobs, warnings]);
   },
 );
 
-test('a CronJob that is resumed makes up its minute, and not again when that Job is deleted', () => {
-  const cluster = evening({ suspend: true });
-  expect(minutesOf(cluster)).toEqual([]);
-  cluster.ask(
+test('a resumed CronJob runs its missed schedule once, even if that Job is deleted', () => {
+  const cluster = createEveningCluster({ suspend: true });
+  expect(getJobMinutes(cluster)).toEqual([]);
+  cluster.request(
     'PATCH',
     `${PATH}/tick`,
     { spec: { suspend: false } },
     { 'content-type': 'application/merge-patch+json' },
   );
-  cluster.for(1);
-  expect(minutesOf(cluster)).toEqual(['18:00']);
-  cluster.ask('DELETE', PATH.replace('cronjobs', 'jobs'), { propagationPolicy: 'Background' });
-  cluster.for(1);
-  expect(minutesOf(cluster)).toEqual([]);
-  expect(cluster.stored<CronJob>('/registry/cronjobs/')[0]?.status).toEqual({
+  cluster.runFor(1);
+  expect(getJobMinutes(cluster)).toEqual(['18:00']);
+  cluster.request('DELETE', PATH.replace('cronjobs', 'jobs'), { propagationPolicy: 'Background' });
+  cluster.runFor(1);
+  expect(getJobMinutes(cluster)).toEqual([]);
+  expect(cluster.listStored<CronJob>('/registry/cronjobs/')[0]?.status).toEqual({
     lastScheduleTime: '2026-01-05T18:00:00Z',
   });
 });
 
-test('a manager that dies between a Job and the status leaves one Job, which the next one lists', () => {
-  const cluster = evening({ schedule: '@every 5s' });
-  cluster.untilTrue(() => minutesOf(cluster).length > 0);
-  cluster.act({ do: 'crash', target: 'controller-manager', signal: 'KILL' });
-  cluster.for(0.1);
-  cluster.act({ do: 'restart', target: 'controller-manager' });
-  cluster.for(2);
-  expect([minutesOf(cluster), warningsOf(cluster)]).toEqual([['18:00'], ['UnexpectedJob']]);
-  expect(cluster.stored<CronJob>('/registry/cronjobs/')[0]?.status?.active).toHaveLength(1);
+test('a crash between creating a Job and updating the status leaves one Job, which is listed as active after the restart', () => {
+  const cluster = createEveningCluster({ schedule: '@every 5s' });
+  cluster.runUntilTrue(() => getJobMinutes(cluster).length > 0);
+  cluster.runAction({ do: 'crash', target: 'controller-manager', signal: 'KILL' });
+  cluster.runFor(0.1);
+  cluster.runAction({ do: 'restart', target: 'controller-manager' });
+  cluster.runFor(2);
+  expect([getJobMinutes(cluster), getWarningReasons(cluster)]).toEqual([
+    ['18:00'],
+    ['UnexpectedJob'],
+  ]);
+  expect(cluster.listStored<CronJob>('/registry/cronjobs/')[0]?.status?.active).toHaveLength(1);
 });
 
-test('a day that never comes is warned of, a zone that there is not is refused', () => {
-  expect(warningsOf(evening({ schedule: '0 0 31 2 *' }))).toEqual(['InvalidSchedule']);
-  expect(() => evening({ timeZone: 'Asia/Busan' })).toThrow('unknown time zone Asia/Busan');
+test('a schedule that never fires gets a warning, and an unknown time zone is rejected', () => {
+  expect(getWarningReasons(createEveningCluster({ schedule: '0 0 31 2 *' }))).toEqual([
+    'InvalidSchedule',
+  ]);
+  expect(() => createEveningCluster({ timeZone: 'Asia/Busan' })).toThrow(
+    'unknown time zone Asia/Busan',
+  );
 });

@@ -7,92 +7,103 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { KINDS } from '../../../src/components/apiserver/kinds';
-import { dated, laidOut } from '../../../src/components/kubectl/cli/describe/describeLayout';
-import { pathOf } from '../../../src/kube/api';
+import {
+  formatTimestamp,
+  renderLines,
+} from '../../../src/components/kubectl/cli/describe/describeLayout';
+import { buildApiPath } from '../../../src/kube/api';
 import type { KubeObject } from '../../../src/kube/types';
-import { typeLine } from '../../support/console';
+import { runConsoleCommand } from '../../support/console';
 import { KubeCluster } from '../../support/kubeCluster';
 import { findKubectl } from '../../support/kubectl';
 
-let furnished: KubeCluster;
+let populatedCluster: KubeCluster;
 
 beforeAll(() => {
-  furnished = new KubeCluster({ cluster: { nodes: 2 }, ready: 10 });
+  populatedCluster = new KubeCluster({ cluster: { nodes: 2 }, ready: 10 });
   const objects: KubeObject[] = parse(
     readFileSync(join(import.meta.dirname, 'described.yaml'), 'utf8'),
   );
   for (const object of objects) {
     const { apiVersion, kind, metadata } = object;
-    const known = KINDS.find((one) => one.apiVersion === apiVersion && one.kind === kind);
+    const known = KINDS.find(
+      (candidate) => candidate.apiVersion === apiVersion && candidate.kind === kind,
+    );
     const namespace = known?.isNamespaced === false ? undefined : (metadata.namespace ?? 'default');
-    if (known === undefined || kind === 'Pod') furnished.for(1);
-    furnished.create(pathOf(known ?? { apiVersion, resource: 'pods' }, { namespace }), object);
+    if (known === undefined || kind === 'Pod') populatedCluster.runFor(1);
+    populatedCluster.create(
+      buildApiPath(known ?? { apiVersion, resource: 'pods' }, { namespace }),
+      object,
+    );
   }
-  furnished.for(34);
-  furnished.ask('DELETE', '/api/v1/namespaces/default/pods/full');
+  populatedCluster.runFor(34);
+  populatedCluster.request('DELETE', '/api/v1/namespaces/default/pods/full');
 });
 
-const said = (words: string) => typeLine(furnished.fork(), `kubectl describe ${words}`);
-const names = (words: string) => said(words).stdout.match(/(?<=^Name: +)\S+/gm);
+const runDescribe = (args: string) =>
+  runConsoleCommand(populatedCluster.fork(), `kubectl describe ${args}`);
+const getDescribedNames = (args: string) => runDescribe(args).stdout.match(/(?<=^Name: +)\S+/gm);
 
 describe('kubectl describe', () => {
   it('aligns a column only within an unbroken run of lines', () => {
-    expect(laidOut(['a\tb\tc', 'long\td', 'e\tlonger\tf', 'title', '𝑥\ty'])).toBe(
+    expect(renderLines(['a\tb\tc', 'long\td', 'e\tlonger\tf', 'title', '𝑥\ty'])).toBe(
       'a     b  c\nlong  d\ne     longer  f\ntitle\n𝑥  y\n',
     );
-    expect(dated('1969-12-31T23:59:58Z')).toBe('Wed, 31 Dec 1969 23:59:58 +0000');
+    expect(formatTimestamp('1969-12-31T23:59:58Z')).toBe('Wed, 31 Dec 1969 23:59:58 +0000');
   });
 
-  it('takes a name that nothing has for the beginning of names', () => {
-    expect(names('pod web')).toHaveLength(4);
-    expect(names('deploy w')).toEqual(['web']);
-    expect(said('deploy/w')).toEqual({
+  it('treats a name without an exact match as a prefix', () => {
+    expect(getDescribedNames('pod web')).toHaveLength(4);
+    expect(getDescribedNames('deploy w')).toEqual(['web']);
+    expect(runDescribe('deploy/w')).toEqual({
       stdout: '',
       stderr: 'Error from server (NotFound): deployments.apps "w" not found\n',
       exit: 1,
     });
   });
 
-  it('goes on behind an object that is not there, and says when there is none', () => {
-    expect(names('svc away gone headless')).toEqual(['away', 'headless']);
-    expect(said('svc away gone headless').exit).toBe(1);
-    expect(names('quota -A')).toEqual(['budget']);
-    expect(said('quota').stderr).toBe('No resources found in default namespace.\n');
+  it('continues after a missing object, and reports when there are no resources', () => {
+    expect(getDescribedNames('svc away gone headless')).toEqual(['away', 'headless']);
+    expect(runDescribe('svc away gone headless').exit).toBe(1);
+    expect(getDescribedNames('quota -A')).toEqual(['budget']);
+    expect(runDescribe('quota').stderr).toBe('No resources found in default namespace.\n');
   });
 
-  it('counts events that repeat, and leaves all out when asked to', () => {
-    expect(said('pod crashing').stdout).toMatch(/Started +\d+s \(x\d over \d+s\) +kubelet/);
-    expect(said('pod crashing --show-events=false').stdout).not.toContain('Events:');
+  it('shows counts for repeated events, and omits events with --show-events=false', () => {
+    expect(runDescribe('pod crashing').stdout).toMatch(/Started +\d+s \(x\d over \d+s\) +kubelet/);
+    expect(runDescribe('pod crashing --show-events=false').stdout).not.toContain('Events:');
   });
 
   it('shows the size of a secret and never its value', () => {
-    expect(said('secret keys').stdout).toMatch(/====\npassword: {2}7 bytes\nuser: {6}2 bytes\n$/);
+    expect(runDescribe('secret keys').stdout).toMatch(
+      /====\npassword: {2}7 bytes\nuser: {6}2 bytes\n$/,
+    );
   });
 
-  it('does not take a custom kind for the built-in one of its name', () => {
-    expect(said('pods.example.com custom').stdout).toMatch(/^Spec:\n {2}Base URL: +x$/m);
+  it('does not confuse a custom kind with the built-in kind of the same name', () => {
+    expect(runDescribe('pods.example.com custom').stdout).toMatch(/^Spec:\n {2}Base URL: +x$/m);
   });
 });
 
 const kubectl = process.env.ORRERY_FULL === '1' ? findKubectl() : { missing: 'it takes long' };
 
-describe.skipIf('missing' in kubectl)('beside a real kubectl', () => {
+describe.skipIf('missing' in kubectl)('compared with a real kubectl', () => {
   let home = '';
-  let asked: KubeCluster;
+  let servedCluster: KubeCluster;
   const server = createServer(({ url = '', headers }, response) => {
     const as = headers['impersonate-user'] as string | undefined;
     const accept = headers.accept?.includes('apidiscovery') ? headers.accept : 'application/json';
     const {
       code,
       body,
-      headers: told,
+      headers: responseHeaders,
       warnings = [],
-    } = asked.ask('GET', url, undefined, { Accept: accept }, as ? { as } : {});
+    } = servedCluster.request('GET', url, undefined, { Accept: accept }, as ? { as } : {});
     response.setHeader(
       'Warning',
       warnings.map((text) => `299 - ${JSON.stringify(text)}`),
     );
-    response.writeHead(code, { 'Content-Type': 'application/json', ...told });
+    response.writeHead(code, { 'Content-Type': 'application/json', ...responseHeaders });
     response.end(JSON.stringify(body));
   });
   beforeAll(async () => {
@@ -104,23 +115,26 @@ describe.skipIf('missing' in kubectl)('beside a real kubectl', () => {
     rmSync(home, { recursive: true });
   });
 
-  function real(words: string) {
+  function runRealDescribe(args: string) {
     if ('missing' in kubectl) throw new Error(kubectl.missing);
-    asked = furnished.fork();
+    servedCluster = populatedCluster.fork();
     const address = `--server=http://127.0.0.1:${(server.address() as AddressInfo).port}`;
     const env = { HOME: home, TZ: 'UTC' };
-    return new Promise<ReturnType<typeof said>>((done) =>
+    return new Promise<ReturnType<typeof runDescribe>>((done) =>
       execFile(
         kubectl.path,
-        [address, 'describe', ...words.split(' ').filter(Boolean)],
+        [address, 'describe', ...args.split(' ').filter(Boolean)],
         { env },
         (error, stdout, stderr) => done({ stdout, stderr, exit: Number(error?.code ?? 0) }),
       ),
     );
   }
 
-  /** The real one counts ages by this machine's clock; they stand in the tables of events and of a node's pods. */
-  const ageless = ({ stdout, ...rest }: ReturnType<typeof said>) => ({
+  /**
+   * The real kubectl computes ages from the wall clock. They appear in the tables of events and of
+   * a node's pods.
+   */
+  const withoutAges = ({ stdout, ...rest }: ReturnType<typeof runDescribe>) => ({
     ...rest,
     stdout: stdout
       .replace(/^Events:\n( {2}.*\n)+/gm, (table) =>
@@ -152,7 +166,7 @@ describe.skipIf('missing' in kubectl)('beside a real kubectl', () => {
     'pv -l a=b',
     'nothing',
     '',
-  ])('says the same of `%s`', async (words) => {
-    expect(ageless(said(words))).toEqual(ageless(await real(words)));
+  ])('prints the same output for `%s`', async (args) => {
+    expect(withoutAges(runDescribe(args))).toEqual(withoutAges(await runRealDescribe(args)));
   });
 });

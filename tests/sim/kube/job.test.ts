@@ -1,30 +1,42 @@
 import { expect, it } from 'vitest';
-import { indexOf, isTracked } from '../../../src/components/controllers/sim/job/rules';
-import { STRATEGIC } from '../../../src/components/controllers/sim/machinery/owning';
-import { isActive } from '../../../src/components/controllers/sim/machinery/pods';
-import { type BatchJob, endOf } from '../../../src/kube/jobs';
+import {
+  getCompletionIndex,
+  hasTrackingFinalizer,
+} from '../../../src/components/controllers/sim/job/rules';
+import { STRATEGIC_PATCH_HEADERS } from '../../../src/components/controllers/sim/machinery/owning';
+import { isPodActive } from '../../../src/components/controllers/sim/machinery/pods';
+import { type BatchJob, getJobFinishedCondition } from '../../../src/kube/jobs';
 import type { KubeEvent, Pod, Status } from '../../../src/kube/types';
-import { batchJob, KubeCluster, web } from '../../support/kubeCluster';
+import { batchJob, KubeCluster, webDeployment } from '../../support/kubeCluster';
 
 const JOBS = '/apis/batch/v1/namespaces/default/jobs';
 const PODS = '/api/v1/namespaces/default/pods';
 const INDEXED = { completionMode: 'Indexed', completions: 3, parallelism: 3 };
 
-const booted = () => new KubeCluster({ cluster: { nodes: 1, etcd: { members: 1 } }, ready: 4 });
+const createCluster = () =>
+  new KubeCluster({ cluster: { nodes: 1, etcd: { members: 1 } }, ready: 4 });
 
-/** Without a script its pods lie on a node that does not exist, and end when the test says so. */
-function started(spec: object, script = '', pod: object = script ? {} : { nodeName: 'none' }) {
-  const cluster = booted();
+/**
+ * Starts a Job. Without a script, its pods are bound to a node that does not exist and end only
+ * when the test says so.
+ */
+function startJob(spec: object, script = '', pod: object = script ? {} : { nodeName: 'none' }) {
+  const cluster = createCluster();
   cluster.create(JOBS, batchJob('j', script, spec, pod));
-  cluster.for(0.2);
-  const job = () => cluster.stored<BatchJob>('/registry/jobs/')[0] as BatchJob;
-  const pods = () => cluster.stored<Pod>('/registry/pods/');
+  cluster.runFor(0.2);
+  const job = () => cluster.listStored<BatchJob>('/registry/jobs/')[0] as BatchJob;
+  const pods = () => cluster.listStored<Pod>('/registry/pods/');
   const path = (index = 0) =>
-    `${PODS}/${pods().findLast((one) => one.status.phase === 'Pending' && (indexOf(one) || 0) === index)?.metadata.name}`;
+    `${PODS}/${pods().findLast((item) => item.status.phase === 'Pending' && (getCompletionIndex(item) || 0) === index)?.metadata.name}`;
   const ask = (method: 'POST' | 'PATCH' | 'DELETE', to: string, body: object = {}) => {
-    const answer = cluster.ask(method, to, body, method === 'PATCH' ? STRATEGIC : {});
+    const answer = cluster.request(
+      method,
+      to,
+      body,
+      method === 'PATCH' ? STRATEGIC_PATCH_HEADERS : {},
+    );
     expect(answer.code).toBeLessThan(300);
-    cluster.for(1.2);
+    cluster.runFor(1.2);
     return answer;
   };
   return {
@@ -39,11 +51,11 @@ function started(spec: object, script = '', pod: object = script ? {} : { nodeNa
         status: { phase: exitCode ? 'Failed' : 'Succeeded', containerStatuses },
       });
     },
-    change: (wanted: object) => ask('PATCH', `${JOBS}/j`, { spec: wanted }),
-    told: () => job().status.conditions?.map(({ type, reason }) => `${type} ${reason}`),
+    change: (specPatch: object) => ask('PATCH', `${JOBS}/j`, { spec: specPatch }),
+    getConditions: () => job().status.conditions?.map(({ type, reason }) => `${type} ${reason}`),
     events: () =>
       cluster
-        .stored<KubeEvent>('/registry/events/')
+        .listStored<KubeEvent>('/registry/events/')
         .filter(({ involvedObject }) => involvedObject.kind === 'Job')
         .map(({ reason }) => reason),
   };
@@ -54,85 +66,101 @@ it.each([
   ['Never', 2, 2, 'SuccessfulCreate'],
   ['OnFailure', 1, 0, 'SuccessfulDelete'],
 ])(
-  'B1-08: backoffLimit 1 under %s takes %i pods and leaves %i',
+  'backoffLimit 1 with restartPolicy %s counts %i failed pods and leaves %i',
   (restartPolicy, failed, left, second) => {
-    const { cluster, job, pods, told, events } = started({ backoffLimit: 1 }, 'exit 1', {
+    const { cluster, job, pods, getConditions, events } = startJob({ backoffLimit: 1 }, 'exit 1', {
       restartPolicy,
     });
-    cluster.untilTrue(() => told() !== undefined);
+    cluster.runUntilTrue(() => getConditions() !== undefined);
     const restarts = pods().map(({ status }) => status.containerStatuses?.[0]?.restartCount);
     expect(restarts).toEqual(left ? [0, 0] : [1]);
-    cluster.for(5);
+    cluster.runFor(5);
     expect([job().status.failed, pods().length]).toEqual([failed, left]);
-    expect(told()).toEqual(['FailureTarget BackoffLimitExceeded', 'Failed BackoffLimitExceeded']);
-    expect(endOf(job())?.message).toBe('Job has reached the specified backoff limit');
+    expect(getConditions()).toEqual([
+      'FailureTarget BackoffLimitExceeded',
+      'Failed BackoffLimitExceeded',
+    ]);
+    expect(getJobFinishedCondition(job())?.message).toBe(
+      'Job has reached the specified backoff limit',
+    );
     expect(events()).toEqual(['SuccessfulCreate', second, 'BackoffLimitExceeded']);
   },
 );
 
-it('a suspended Job loses its pods without a failure, and its deadline counts anew', () => {
-  const { cluster, job, change, exit, told, events } = started({ activeDeadlineSeconds: 6 });
+it('a suspended Job deletes its pods without counting failures, and its deadline restarts on resume', () => {
+  const { cluster, job, change, exit, getConditions, events } = startJob({
+    activeDeadlineSeconds: 6,
+  });
   change({ suspend: true });
   exit(137);
-  cluster.for(2);
+  cluster.runFor(2);
   change({ suspend: false });
-  expect([told(), job().status.failed]).toEqual([['Suspended JobResumed'], undefined]);
-  cluster.for(3);
-  expect(told()).toHaveLength(1);
-  cluster.for(3);
-  expect(told()?.at(-1)).toBe('FailureTarget DeadlineExceeded');
+  expect([getConditions(), job().status.failed]).toEqual([['Suspended JobResumed'], undefined]);
+  cluster.runFor(3);
+  expect(getConditions()).toHaveLength(1);
+  cluster.runFor(3);
+  expect(getConditions()?.at(-1)).toBe('FailureTarget DeadlineExceeded');
   exit(137);
   expect(job().status.failed).toBe(1);
-  expect(events().filter((one) => !one.startsWith('Successful'))).toEqual([
+  expect(events().filter((item) => !item.startsWith('Successful'))).toEqual([
     'Suspended',
     'Resumed',
     'DeadlineExceeded',
   ]);
 });
 
-// So did kube-controller-manager 1.34.3: it looks at the deadline before it sets the new startTime.
-it('but one that is resumed after its old deadline fails at once', () => {
-  const { change, told } = started({ activeDeadlineSeconds: 1 });
+// kube-controller-manager 1.34.3 does the same: it checks the deadline before it sets the new
+// startTime.
+it('a Job that is resumed after its original deadline fails immediately', () => {
+  const { change, getConditions } = startJob({ activeDeadlineSeconds: 1 });
   change({ suspend: true });
-  expect(told()).toEqual(['Suspended JobSuspended']);
+  expect(getConditions()).toEqual(['Suspended JobSuspended']);
   change({ suspend: false });
-  expect(told()).toEqual(['Suspended JobSuspended', 'FailureTarget DeadlineExceeded']);
+  expect(getConditions()).toEqual(['Suspended JobSuspended', 'FailureTarget DeadlineExceeded']);
 });
 
-it('a pod counts though the manager dies between its finalizer and the number', () => {
-  const { cluster, job, pods, path } = started({}, '', { schedulerName: 'none' });
-  cluster.ask('PATCH', `${path()}/status`, { status: { phase: 'Succeeded' } }, STRATEGIC);
-  cluster.untilTrue(() => !pods().some(isTracked));
-  cluster.act({ do: 'crash', target: 'controller-manager', signal: 'KILL' });
-  cluster.for(1);
+it('a pod is counted even if the manager crashes between removing its finalizer and updating the count', () => {
+  const { cluster, job, pods, path } = startJob({}, '', { schedulerName: 'none' });
+  cluster.request(
+    'PATCH',
+    `${path()}/status`,
+    { status: { phase: 'Succeeded' } },
+    STRATEGIC_PATCH_HEADERS,
+  );
+  cluster.runUntilTrue(() => !pods().some(hasTrackingFinalizer));
+  cluster.runAction({ do: 'crash', target: 'controller-manager', signal: 'KILL' });
+  cluster.runFor(1);
   expect(job().status.succeeded).toBeUndefined();
-  cluster.act({ do: 'restart', target: 'controller-manager' });
-  cluster.for(22);
+  cluster.runAction({ do: 'restart', target: 'controller-manager' });
+  cluster.runFor(22);
   expect([job().status.succeeded, pods().length]).toEqual([1, 1]);
 });
 
 it.each([
   ['TerminatingOrFailed', 1],
   ['Failed', undefined],
-])('podReplacementPolicy %s, while a deleted pod is still there', (podReplacementPolicy, count) => {
-  const { cluster, job, ask, path } = started({ podReplacementPolicy });
-  ask('DELETE', path());
-  cluster.for(10);
-  const { active, failed, terminating } = job().status;
-  expect([active, failed, terminating]).toEqual([count, count, 1]);
-});
+])(
+  'podReplacementPolicy %s decides whether a terminating pod is replaced',
+  (podReplacementPolicy, count) => {
+    const { cluster, job, ask, path } = startJob({ podReplacementPolicy });
+    ask('DELETE', path());
+    cluster.runFor(10);
+    const { active, failed, terminating } = job().status;
+    expect([active, failed, terminating]).toEqual([count, count, 1]);
+  },
+);
 
 const onExit = (action: string, operator: string, code: number) => ({
   action,
   onExitCodes: { operator, values: [code] },
 });
 
-it('the first rule that fits decides what a failure means', () => {
+it('the first matching podFailurePolicy rule decides how a failure is handled', () => {
   const rules = [
     { action: 'Ignore', onPodConditions: [{ type: 'DisruptionTarget' }] },
     onExit('FailJob', 'NotIn', 1),
   ];
-  const { cluster, job, ask, path, exit } = started({
+  const { cluster, job, ask, path, exit } = startJob({
     backoffLimit: 0,
     podFailurePolicy: { rules },
   });
@@ -140,10 +168,10 @@ it('the first rule that fits decides what a failure means', () => {
     status: { conditions: [{ type: 'DisruptionTarget', status: 'True' }] },
   });
   exit(137);
-  cluster.for(9);
+  cluster.runFor(9);
   exit(42);
   expect(job().status.failed).toBe(1);
-  expect(endOf(job())?.message).toMatch(
+  expect(getJobFinishedCondition(job())?.message).toMatch(
     /^Container j for pod default\/j-\w{5} failed with exit code 42 matching FailJob rule at index 1$/,
   );
 });
@@ -151,19 +179,19 @@ it('the first rule that fits decides what a failure means', () => {
 it.each([
   [2, 'Failed FailedIndexes'],
   [1, 'Failed MaxFailedIndexesExceeded'],
-])('each index has tries of its own, and %i may fail', (maxFailedIndexes, end) => {
+])('each index has its own backoff limit, and %i may fail', (maxFailedIndexes, end) => {
   const podFailurePolicy = { rules: [onExit('FailIndex', 'In', 42)] };
-  const { cluster, job, pods, exit, told } = started({
+  const { cluster, job, pods, exit, getConditions } = startJob({
     ...INDEXED,
     backoffLimitPerIndex: 1,
     maxFailedIndexes,
     podFailurePolicy,
   });
   for (const [index, code] of [1, 0, 42].entries()) exit(code, index);
-  expect(pods().map(isTracked)).toEqual([true, false, false]);
-  cluster.for(7);
+  expect(pods().map(hasTrackingFinalizer)).toEqual([true, false, false]);
+  cluster.runFor(7);
   const annotations = { 'batch.kubernetes.io/job-index-failure-count': '1' };
-  expect(pods().filter(isActive)).toMatchObject([
+  expect(pods().filter(isPodActive)).toMatchObject([
     {
       metadata: { generateName: 'j-0-', annotations },
       spec: { hostname: 'j-0', containers: [{ env: [{ name: 'JOB_COMPLETION_INDEX' }] }] },
@@ -176,68 +204,68 @@ it.each([
     succeeded: 1,
     failed: 3,
   });
-  expect(told()?.at(-1)).toBe(end);
+  expect(getConditions()?.at(-1)).toBe(end);
 });
 
-it('a successPolicy ends the other pods, and they have not failed', () => {
-  const { job, exit, told } = started({
+it('a met successPolicy terminates the other pods without counting them as failed', () => {
+  const { job, exit, getConditions } = startJob({
     ...INDEXED,
     successPolicy: { rules: [{ succeededIndexes: '1-2', succeededCount: 1 }] },
   });
   exit(0, 0);
-  expect(told()).toBeUndefined();
+  expect(getConditions()).toBeUndefined();
   exit(0, 2);
-  expect(told()).toEqual(['SuccessCriteriaMet SuccessPolicy']);
+  expect(getConditions()).toEqual(['SuccessCriteriaMet SuccessPolicy']);
   exit(137, 1);
-  expect([endOf(job())?.message, job().status.failed]).toEqual([
+  expect([getJobFinishedCondition(job())?.message, job().status.failed]).toEqual([
     'Matched rules at index 0',
     undefined,
   ]);
 });
 
-// As kube-apiserver 1.34.3 answered.
+// The expected messages come from kube-apiserver 1.34.3.
 it.each([
   [{}, 'at least one of succeededCount or succeededIndexes must be specified'],
   [{ succeededIndexes: '7' }, 'error parsing succeededIndexes: too large index: "7"'],
   [{ succeededIndexes: '2,1' }, 'non-increasing order, previous: 2, current: 1'],
   [{ succeededIndexes: '1-2', succeededCount: 3 }, 'equal to 2 (the number of indexes in'],
-])('the rule of success %j is refused', (rule, words) => {
-  const { body } = booted().ask(
+])('the successPolicy rule %j is rejected', (rule, message) => {
+  const { body } = createCluster().request(
     'POST',
     JOBS,
     batchJob('j', '', { ...INDEXED, successPolicy: { rules: [rule] } }),
   );
-  expect((body as Status).message).toContain(words);
+  expect((body as Status).message).toContain(message);
 });
 
-it('an Indexed Job that shrinks gives up its highest indexes', () => {
-  const { pods, change } = started(INDEXED);
+it('scaling down an Indexed Job deletes the pods with the highest indexes', () => {
+  const { pods, change } = startJob(INDEXED);
   change({ completions: 1, parallelism: 1 });
-  expect(pods().filter(isActive).map(indexOf)).toEqual([0]);
+  expect(pods().filter(isPodActive).map(getCompletionIndex)).toEqual([0]);
 });
 
-it('the finalizer goes with a pod that is released, and comes with one that is adopted', () => {
-  const { pods, ask, path } = started({ parallelism: 1 });
+it('the tracking finalizer is removed from a released pod and added to an adopted one', () => {
+  const { pods, ask, path } = startJob({ parallelism: 1 });
   const [first, labels] = [path(), pods()[0]?.metadata.labels];
   ask('PATCH', first, { metadata: { labels: null } });
-  expect(pods().map(isTracked).sort()).toEqual([false, true]);
+  expect(pods().map(hasTrackingFinalizer).sort()).toEqual([false, true]);
   ask('PATCH', `${first}/status`, { status: { phase: 'Succeeded' } });
   ask('PATCH', first, { metadata: { labels } });
   expect(ask('PATCH', `${JOBS}/j`).body).toMatchObject({ status: { succeeded: 1 } });
 });
 
 it('a Job that another controller manages is left alone', () => {
-  const { job, pods } = started({ managedBy: 'kueue.x-k8s.io/multikueue' });
+  const { job, pods } = startJob({ managedBy: 'kueue.x-k8s.io/multikueue' });
   expect([job().status, pods()]).toEqual([{}, []]);
 });
 
-it('a finished Job goes with its pods when its time, as last said, is over', () => {
-  const { cluster, job, pods, exit, change } = started({ ttlSecondsAfterFinished: 2 });
+it('a finished Job is deleted with its pods when its latest ttlSecondsAfterFinished expires', () => {
+  const { cluster, job, pods, exit, change } = startJob({ ttlSecondsAfterFinished: 2 });
   exit(0);
   change({ ttlSecondsAfterFinished: 5 });
-  cluster.for(3);
+  cluster.runFor(3);
   expect(pods()).toHaveLength(1);
-  cluster.for(1);
+  cluster.runFor(1);
   expect([job(), pods()]).toEqual([undefined, []]);
 });
 
@@ -247,14 +275,17 @@ it.each([
   ['?propagationPolicy=Foreground', [], undefined],
   ['?orphanDependents=false', [], undefined],
 ])('DELETE%s of a Job leaves no finalizer behind', (query, left, warnings) => {
-  const { job, pods, ask } = started({}, '', { schedulerName: 'none' });
+  const { job, pods, ask } = startJob({}, '', { schedulerName: 'none' });
   expect(ask('DELETE', `${JOBS}/j${query}`).warnings).toEqual(warnings);
-  expect([job(), pods().map(isTracked)]).toEqual([undefined, left]);
+  expect([job(), pods().map(hasTrackingFinalizer)]).toEqual([undefined, left]);
 });
 
-it('a ReplicationController, too, leaves its pods, and says nothing', () => {
-  const [cluster, path] = [booted(), '/api/v1/namespaces/default/replicationcontrollers'];
-  cluster.create(path, { metadata: { name: 'r' }, spec: { template: web(1).spec.template } });
-  const { body, warnings } = cluster.ask('DELETE', `${path}/r`);
+it('deleting a ReplicationController orphans its pods by default, without a warning', () => {
+  const [cluster, path] = [createCluster(), '/api/v1/namespaces/default/replicationcontrollers'];
+  cluster.create(path, {
+    metadata: { name: 'r' },
+    spec: { template: webDeployment(1).spec.template },
+  });
+  const { body, warnings } = cluster.request('DELETE', `${path}/r`);
   expect([body, warnings]).toMatchObject([{ metadata: { finalizers: ['orphan'] } }, undefined]);
 });

@@ -3,55 +3,55 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { KINDS } from '../../../src/components/apiserver/kinds';
 import {
-  type Definition,
-  definitionKind,
-  valueAt,
+  type CustomResourceDefinition,
+  crdKind,
+  evaluateJsonPath,
 } from '../../../src/components/apiserver/kinds/definitionKind';
-import { isIdle, viewObjects } from '../../../src/components/apiserver/objects';
-import { unmodelledOf } from '../../../src/components/unmodelled';
-import { type ApiWatch, pathOf } from '../../../src/kube/api';
-import { readSchedule } from '../../../src/kube/cron';
+import { buildObjectViews, isInertKind } from '../../../src/components/apiserver/objects';
+import { findUnmodeledFields } from '../../../src/components/unmodelled';
+import { type ApiWatch, buildApiPath } from '../../../src/kube/api';
+import { parseCronSchedule } from '../../../src/kube/cron';
 import type { KubeEvent, Pod, Status } from '../../../src/kube/types';
 import { parseScenario } from '../../../src/scenario/yaml';
-import { CARDS } from '../../../src/views/cardLoaders';
+import { INSPECTOR_CARDS } from '../../../src/views/cardLoaders';
 import { KubeCluster } from '../../support/kubeCluster';
 
-const read = (name: string) => readFileSync(`tests/sim/kube/${name}`, 'utf8');
-const RICH = parse(read('richKinds.yaml'));
+const readFixture = (name: string) => readFileSync(`tests/sim/kube/${name}`, 'utf8');
+const RICH = parse(readFixture('richKinds.yaml'));
 const SMALL = { nodes: 1, etcd: { members: 1 } };
 const booted = new KubeCluster({ cluster: SMALL, ready: 4 });
 const TABLE = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' };
 const HERE = '/api/v1/namespaces/default';
 
-function placeOf(name: string): string {
-  const kind = KINDS.find((one) => one.kind === name) ?? expect.fail(name);
-  return pathOf(kind, kind.isNamespaced ? { namespace: 'default' } : {});
+function getCollectionPath(name: string): string {
+  const kind = KINDS.find((item) => item.kind === name) ?? expect.fail(name);
+  return buildApiPath(kind, kind.isNamespaced ? { namespace: 'default' } : {});
 }
-const rich = (kind: string) => ({ metadata: { name: 'x' }, ...RICH[kind] });
+const getRichObject = (kind: string) => ({ metadata: { name: 'x' }, ...RICH[kind] });
 
-/** With another value at a path; null = without it. */
-function put(value: unknown, [key, ...rest]: readonly string[], other: unknown): unknown {
+/** Returns a copy with another value at the path. Null removes it. */
+function setAtPath(value: unknown, [key, ...rest]: readonly string[], other: unknown): unknown {
   if (key === undefined) return other;
-  const inner = put(Object(value)[key], rest, other);
+  const inner = setAtPath(Object(value)[key], rest, other);
   return Array.isArray(value)
-    ? value.with(Number(key), inner).filter((one) => one !== null)
+    ? value.with(Number(key), inner).filter((item) => item !== null)
     : { ...Object(value), [key]: inner };
 }
 
-test('damaged objects and forbidden changes are refused in the words of a real 1.34.3', () => {
+test('invalid objects and forbidden updates are rejected with the messages of a real 1.34.3', () => {
   const cases: [string, 'POST' | 'PATCH', string[], unknown, string][] = JSON.parse(
-    read('recorded/refusals.json'),
+    readFixture('recorded/refusals.json'),
   );
   for (const [kind, method, path, value, message] of cases) {
-    const [cluster, all] = [booted.fork(), placeOf(kind)];
-    if (method === 'PATCH') cluster.create(all, rich(kind));
-    cluster.for(0.1);
-    const to = method === 'POST' ? all : `${all}/${rich(kind).metadata.name}`;
+    const [cluster, all] = [booted.fork(), getCollectionPath(kind)];
+    if (method === 'PATCH') cluster.create(all, getRichObject(kind));
+    cluster.runFor(0.1);
+    const to = method === 'POST' ? all : `${all}/${getRichObject(kind).metadata.name}`;
     const sent =
       method === 'POST'
-        ? put(rich(kind), path, value)
+        ? setAtPath(getRichObject(kind), path, value)
         : [{ op: 'replace', path: `/${path.join('/')}`, value }];
-    const { body } = cluster.ask(
+    const { body } = cluster.request(
       method,
       to,
       sent,
@@ -61,15 +61,17 @@ test('damaged objects and forbidden changes are refused in the words of a real 1
   }
 });
 
-test('everyday objects get the defaults, warnings and refusals of a real 1.34.3', () => {
-  const objects = parse(read('everydayKinds.yaml'));
-  const cases: [string, string[], unknown, object][] = JSON.parse(read('recorded/everyday.json'));
+test('common objects get the defaults, warnings and errors of a real 1.34.3', () => {
+  const objects = parse(readFixture('everydayKinds.yaml'));
+  const cases: [string, string[], unknown, object][] = JSON.parse(
+    readFixture('recorded/everyday.json'),
+  );
   for (const [name, path, value, real] of cases) {
-    const sent = put({ metadata: { name: 'x' }, ...objects[name] }, path, value);
+    const sent = setAtPath({ metadata: { name: 'x' }, ...objects[name] }, path, value);
     const { body, warnings = [] } = booted
       .fork()
-      .ask('POST', `${placeOf(name.replace(/-.*/, ''))}?dryRun=All`, sent);
-    // Addresses and ports are drawn.
+      .request('POST', `${getCollectionPath(name.replace(/-.*/, ''))}?dryRun=All`, sent);
+    // Cluster IPs and node ports are random.
     const { spec, message } = JSON.parse(
       JSON.stringify(body).replace(/(clusterIPs?":\[?)"[\d.]+"|(odePort":)\d+/g, '$1$2"drawn"'),
     );
@@ -80,15 +82,15 @@ test('everyday objects get the defaults, warnings and refusals of a real 1.34.3'
 test.each([
   ['', ['a', 'b']],
   ['/b', ['b']],
-])('the old path /watch/…/secrets%s is a watch', (end, names) => {
+])('the legacy path /watch/…/secrets%s opens a watch', (end, names) => {
   const cluster = booted.fork();
-  const { id } = cluster.ask('GET', `/api/v1/watch/namespaces/default/secrets${end}`);
+  const { id } = cluster.request('GET', `/api/v1/watch/namespaces/default/secrets${end}`);
   for (const name of ['a', 'b']) cluster.create(`${HERE}/secrets`, { metadata: { name } });
-  cluster.for(0.1);
+  cluster.runFor(0.1);
   expect(
     cluster.events
       .map(({ body }) => body as ApiWatch)
-      .flatMap((one) => (one.type === 'ApiWatch' && one.id === id ? one.events : [])),
+      .flatMap((item) => (item.type === 'ApiWatch' && item.id === id ? item.events : [])),
   ).toMatchObject(names.map((name) => ({ type: 'ADDED', object: { metadata: { name } } })));
 });
 
@@ -98,26 +100,30 @@ test.each([
   ['HorizontalPodAutoscaler', 'x|Deployment/a|cpu: <unknown>/50%, <unknown>/1 (avg)|2|3|0|0s'],
   ['Endpoints', 'x|10.0.0.1:80,10.0.0.1:81|0s'],
   ['Ingress', 'x|a|*.a.io||80, 443|0s'],
-])('a %s is printed', (kind, row) => {
-  const { body } = booted.fork().ask('POST', placeOf(kind), rich(kind), TABLE);
-  expect((valueAt(body, '.rows[0].cells') as string[]).join('|')).toBe(row);
+])('a %s is printed as a table row', (kind, row) => {
+  const { body } = booted
+    .fork()
+    .request('POST', getCollectionPath(kind), getRichObject(kind), TABLE);
+  expect((evaluateJsonPath(body, '.rows[0].cells') as string[]).join('|')).toBe(row);
 });
 
-test('a schedule is read into its values', () => {
-  expect(readSchedule('5/20 9-11 1 JAN,dec mon')).toEqual({
+test('a cron schedule is parsed into its field values', () => {
+  expect(parseCronSchedule('5/20 9-11 1 JAN,dec mon')).toEqual({
     fields: [[5, 25, 45], [9, 10, 11], [1], [1, 12], [1]],
     isEitherDay: true,
   });
-  expect(readSchedule('@weekly')).toMatchObject({ isEitherDay: false });
-  expect(readSchedule('@every 1h30m')).toEqual({ everySeconds: 5400 });
+  expect(parseCronSchedule('@weekly')).toMatchObject({ isEitherDay: false });
+  expect(parseCronSchedule('@every 1h30m')).toEqual({ everySeconds: 5400 });
 });
 
-test('a change through autoscaling/v1 keeps what only v2 can say', () => {
-  const [cluster, all] = [booted.fork(), placeOf('HorizontalPodAutoscaler')];
-  cluster.create(all, rich('HorizontalPodAutoscaler'));
+test('an update through autoscaling/v1 keeps the fields that only v2 has', () => {
+  const [cluster, all] = [booted.fork(), getCollectionPath('HorizontalPodAutoscaler')];
+  cluster.create(all, getRichObject('HorizontalPodAutoscaler'));
   const change = { spec: { targetCPUUtilizationPercentage: 70 } };
-  expect(cluster.ask('PATCH', `${all.replace('v2', 'v1')}/x`, change).body).toMatchObject(change);
-  expect(cluster.ask('GET', `${all}/x`).body).toMatchObject({
+  expect(cluster.request('PATCH', `${all.replace('v2', 'v1')}/x`, change).body).toMatchObject(
+    change,
+  );
+  expect(cluster.request('GET', `${all}/x`).body).toMatchObject({
     spec: {
       metrics: [{ type: 'External' }, { resource: { target: { averageUtilization: 70 } } }],
       behavior: {},
@@ -125,63 +131,61 @@ test('a change through autoscaling/v1 keeps what only v2 can say', () => {
   });
 });
 
-test('what is only stored is listed as that, and has a card that says so', () => {
+test('kinds that are only stored are listed as such and have a card that says so', () => {
   const cluster = booted.fork();
-  const idle = KINDS.filter(({ kind }) => isIdle(kind));
+  const idle = KINDS.filter(({ kind }) => isInertKind(kind));
   for (const { kind } of idle)
-    expect(unmodelledOf(cluster.create(placeOf(kind), rich(kind)), null)).toMatchObject([
-      { path: ['kind'] },
-    ]);
-  cluster.for(1);
-  const listed = [...viewObjects(cluster.world)].filter(
-    ([id, { kind }]) => kind === 'listed' && id.replace(/\/.*/, '') in CARDS,
+    expect(
+      findUnmodeledFields(cluster.create(getCollectionPath(kind), getRichObject(kind)), null),
+    ).toMatchObject([{ path: ['kind'] }]);
+  cluster.runFor(1);
+  const listed = [...buildObjectViews(cluster.world)].filter(
+    ([id, { kind }]) => kind === 'listed' && id.replace(/\/.*/, '') in INSPECTOR_CARDS,
   );
   expect(listed).toHaveLength(idle.length);
-  expect(cluster.stored('/registry/pods/')).toEqual([]);
+  expect(cluster.listStored('/registry/pods/')).toEqual([]);
 });
 
-test('manifests like the popular ones are accepted, and their pods run', () => {
-  const parsed = parseScenario(read('popular.yaml'));
+test('manifests modeled on popular ones are accepted, and their pods run', () => {
+  const parsed = parseScenario(readFixture('popular.yaml'));
   if ('problems' in parsed) expect.fail(JSON.stringify(parsed));
   const cluster = new KubeCluster({ ...parsed.document, ready: 30 });
   expect(cluster.commands[0], cluster.commands[0]?.output.join('\n')).toMatchObject({
     failed: false,
   });
-  const pods = cluster.stored<Pod>('/registry/pods/');
-  expect(pods.map((pod) => valueAt(pod, '.status.conditions[?(@.type=="Ready")].status'))).toEqual([
-    'True',
-    'True',
-    'True',
-  ]);
-  expect(valueAt(pods[0], '.spec.volumes[0].configMap.defaultMode')).toBe(0o755);
+  const pods = cluster.listStored<Pod>('/registry/pods/');
+  expect(
+    pods.map((pod) => evaluateJsonPath(pod, '.status.conditions[?(@.type=="Ready")].status')),
+  ).toEqual(['True', 'True', 'True']);
+  expect(evaluateJsonPath(pods[0], '.spec.volumes[0].configMap.defaultMode')).toBe(0o755);
   expect(pods[1]?.spec.serviceAccountName).toBe('edge');
 });
 
 test('a pod waits for its Secret, and then for the key', () => {
   const cluster = booted.fork();
-  const hears = (words: string) => {
-    cluster.for(15);
-    expect(cluster.stored<KubeEvent>('/registry/events/').map(({ message }) => message)).toContain(
-      words,
-    );
+  const expectEventMessage = (expectedMessage: string) => {
+    cluster.runFor(15);
+    expect(
+      cluster.listStored<KubeEvent>('/registry/events/').map(({ message }) => message),
+    ).toContain(expectedMessage);
   };
   cluster.create(
     `${HERE}/pods`,
     parse(`{metadata: {name: p}, spec: {volumes: [{name: v, secret: {secretName: s}}], containers: [{name: c, image: "nginx:1",
       volumeMounts: [{name: v, mountPath: /v}], env: [{name: A, valueFrom: {secretKeyRef: {name: s, key: k}}}]}]}}`),
   );
-  hears('MountVolume.SetUp failed for volume "v" : secret "s" not found');
+  expectEventMessage('MountVolume.SetUp failed for volume "v" : secret "s" not found');
   cluster.create(`${HERE}/secrets`, { metadata: { name: 's' } });
-  hears("Error: couldn't find key k in Secret default/s");
-  cluster.ask('PATCH', `${HERE}/secrets/s`, { stringData: { k: 'v' } });
-  hears('Started container c');
+  expectEventMessage("Error: couldn't find key k in Secret default/s");
+  cluster.request('PATCH', `${HERE}/secrets/s`, { stringData: { k: 'v' } });
+  expectEventMessage('Started container c');
 });
 
 describe('a CustomResourceDefinition', () => {
-  const ALL = pathOf(definitionKind);
+  const ALL = buildApiPath(crdKind);
   const CRD = {
-    apiVersion: definitionKind.apiVersion,
-    kind: definitionKind.kind,
+    apiVersion: crdKind.apiVersion,
+    kind: crdKind.kind,
     ...RICH.CustomResourceDefinition,
   };
   const ONE = `${ALL}/${CRD.metadata.name}`;
@@ -194,51 +198,54 @@ describe('a CustomResourceDefinition', () => {
   };
   const reasons = (cluster: KubeCluster) =>
     cluster
-      .stored<Definition>(definitionKind.prefix)
+      .listStored<CustomResourceDefinition>(crdKind.prefix)
       .map(({ status }) => status.conditions?.map(({ reason }) => reason).join(' '));
-  function defining(definition: unknown = CRD, cluster = booted.fork()): KubeCluster {
+  function createDefinition(definition: unknown = CRD, cluster = booted.fork()): KubeCluster {
     cluster.create(ALL, Object(definition));
-    cluster.for(0.5);
+    cluster.runFor(0.5);
     return cluster;
   }
 
-  test('is established later where there are said to be several servers', () => {
-    const cluster = defining(
+  test('is established after a delay when --apiserver-count is above one', () => {
+    const cluster = createDefinition(
       CRD,
       new KubeCluster({ cluster: { ...SMALL, apiserver: { flags: { 'apiserver-count': '2' } } } }),
     );
-    expect([reasons(cluster), cluster.ask('GET', TABS).code]).toEqual([
+    expect([reasons(cluster), cluster.request('GET', TABS).code]).toEqual([
       ['NoConflicts Installing'],
       404,
     ]);
-    cluster.for(5);
-    expect(cluster.ask('GET', TABS).code).toBe(200);
+    cluster.runFor(5);
+    expect(cluster.request('GET', TABS).code).toBe(200);
   });
 
-  test('waits for a name that another one has', () => {
+  test('is not accepted until a conflicting name is released', () => {
     const other = {
       metadata: { name: 'tubs.kinds.example.com' },
       spec: { ...CRD.spec, names: { plural: 'tubs', kind: 'Tub', shortNames: ['tb'] } },
     };
-    const cluster = defining(other, defining());
+    const cluster = createDefinition(other, createDefinition());
     expect(reasons(cluster)[1]).toBe('ShortNamesConflict NotAccepted');
-    cluster.ask('DELETE', ONE);
-    cluster.for(0.5);
+    cluster.request('DELETE', ONE);
+    cluster.runFor(0.5);
     expect(reasons(cluster)).toEqual(['NoConflicts InitialNamesAccepted']);
   });
 
-  test('prunes, defaults, judges, scales and prints its objects', () => {
-    const cluster = defining();
+  test('prunes, defaults, validates, scales and prints its objects', () => {
+    const cluster = createDefinition();
     const patch = (sub: string, body: object, type = 'merge') =>
-      cluster.ask('PATCH', `${TABS}/t${sub}`, body, {
+      cluster.request('PATCH', `${TABS}/t${sub}`, body, {
         'content-type': `application/${type}-patch+json`,
       }).body;
-    const { body, warnings } = cluster.ask('POST', TABS, { ...TAB, spec: { mode: 'a', other: 1 } });
-    expect([valueAt(body, '.spec'), warnings]).toEqual([
+    const { body, warnings } = cluster.request('POST', TABS, {
+      ...TAB,
+      spec: { mode: 'a', other: 1 },
+    });
+    expect([evaluateJsonPath(body, '.spec'), warnings]).toEqual([
       { mode: 'a', size: 1 },
       ['unknown field "spec.other"'],
     ]);
-    expect(valueAt(patch('', { spec: { size: 10 } }), '.message')).toBe(
+    expect(evaluateJsonPath(patch('', { spec: { size: 10 } }), '.message')).toBe(
       'Tab.kinds.example.com "t" is invalid: spec.size: Invalid value: 10: spec.size in body should be less than or equal to 9',
     );
     expect(patch('', {}, 'strategic-merge')).toMatchObject({ code: 415 });
@@ -247,77 +254,77 @@ describe('a CustomResourceDefinition', () => {
       metadata: { generation: 2 },
       status: { size: 2 },
     });
-    expect(cluster.ask('GET', TABS, undefined, TABLE).body).toMatchObject({
+    expect(cluster.request('GET', TABS, undefined, TABLE).body).toMatchObject({
       rows: [{ cells: ['t', 3] }],
     });
   });
 
-  test('serves one object in all its versions, the newest first', () => {
+  test('serves one object in all its versions and lists the versions by priority', () => {
     const [first] = CRD.spec.versions;
-    const cluster = defining(
-      put(
+    const cluster = createDefinition(
+      setAtPath(
         CRD,
         ['spec', 'versions'],
         [first, ...['v3beta1', 'v2'].map((name) => ({ ...first, name, storage: false }))],
       ),
     );
-    expect(cluster.ask('GET', '/apis/kinds.example.com').body).toMatchObject({
+    expect(cluster.request('GET', '/apis/kinds.example.com').body).toMatchObject({
       versions: ['v2', 'v1', 'v3beta1'].map((version) => ({ version })),
     });
     const [path, newer] = [
       TABS.replace('v1', 'v2'),
       { ...TAB, apiVersion: 'kinds.example.com/v2' },
     ];
-    const { id } = cluster.ask('GET', `${path}?watch=true`);
+    const { id } = cluster.request('GET', `${path}?watch=true`);
     expect(cluster.create(path, newer)).toMatchObject(newer);
-    expect(cluster.stored('/registry/kinds.example.com/tabs/default/')).toMatchObject([TAB]);
-    cluster.for(0.1);
+    expect(cluster.listStored('/registry/kinds.example.com/tabs/default/')).toMatchObject([TAB]);
+    cluster.runFor(0.1);
     expect(
       cluster.events
         .map(({ body }) => body as ApiWatch)
-        .find((one) => one.type === 'ApiWatch' && one.id === id)?.events,
+        .find((item) => item.type === 'ApiWatch' && item.id === id)?.events,
     ).toMatchObject([{ object: newer }]);
   });
 
-  test('goes after its objects, and takes no new ones meanwhile', () => {
-    const cluster = defining();
+  test('is deleted after its objects and rejects new ones meanwhile', () => {
+    const cluster = createDefinition();
     cluster.create(TABS, TAB);
     cluster.create(TABS, { ...TAB, metadata: { name: 'held', finalizers: ['plain'] } });
-    cluster.ask('DELETE', ONE);
-    cluster.for(1);
-    expect(cluster.stored('/registry/kinds.')).toHaveLength(1);
-    expect(cluster.ask('POST', TABS, TAB).code).toBe(403);
-    cluster.ask('PATCH', `${TABS}/held`, { metadata: { finalizers: null } });
-    cluster.for(1);
-    expect([reasons(cluster), cluster.ask('GET', TABS).code]).toEqual([[], 404]);
+    cluster.request('DELETE', ONE);
+    cluster.runFor(1);
+    expect(cluster.listStored('/registry/kinds.')).toHaveLength(1);
+    expect(cluster.request('POST', TABS, TAB).code).toBe(403);
+    cluster.request('PATCH', `${TABS}/held`, { metadata: { finalizers: null } });
+    cluster.runFor(1);
+    expect([reasons(cluster), cluster.request('GET', TABS).code]).toEqual([[], 404]);
   });
 
   test.each(['Pod', 'Service', 'Namespace'])(
-    'may call its kind %s; the objects go with their namespace',
+    'may name its kind %s, and its objects are deleted with their namespace',
     (kind) => {
-      const cluster = defining(put(CRD, ['spec', 'names', 'kind'], kind));
+      const cluster = createDefinition(setAtPath(CRD, ['spec', 'names', 'kind'], kind));
       cluster.create('/api/v1/namespaces', { metadata: { name: 'n' } });
       cluster.create('/api/v1/namespaces/n/resourcequotas', {
         metadata: { name: 'q' },
         spec: { hard: { cpu: 0, services: 0, 'count/tabs.kinds.example.com': 1 } },
       });
-      cluster.for(1);
+      cluster.runFor(1);
       cluster.create(TABS.replace('default', 'n'), { ...TAB, kind });
       expect(
-        new Map(viewObjects(cluster.world)).get('custom/kinds.example.com/tabs/n/t'),
+        new Map(buildObjectViews(cluster.world)).get('custom/kinds.example.com/tabs/n/t'),
       ).toMatchObject({ type: 'withoutEffect' });
-      cluster.ask('DELETE', '/api/v1/namespaces/n');
-      cluster.for(7);
-      expect(cluster.stored('/registry/kinds.')).toEqual([]);
+      cluster.request('DELETE', '/api/v1/namespaces/n');
+      cluster.runFor(7);
+      expect(cluster.listStored('/registry/kinds.')).toEqual([]);
     },
   );
 
-  test('comes too late for an object in the same file', () => {
+  test('is not established in time for an object in the same file', () => {
     const cluster = booted.fork();
     const apply = (...objects: unknown[]) =>
-      cluster.type({ do: 'apply', objects }).output.join('\n');
+      cluster.runCommand({ do: 'apply', objects }).output.join('\n');
     expect(apply(CRD, TAB)).toContain('ensure CRDs are installed first');
-    cluster.for(0.5);
+    cluster.runFor(0.5);
     expect(apply(CRD, TAB)).toContain('tab.kinds.example.com/t created');
     expect(apply({ ...TAB, spec: { mode: 'b' } })).toBe('tab.kinds.example.com/t configured');
   });

@@ -1,28 +1,28 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf } from '../../../src/actions/registry';
-import type { Deed } from '../../../src/components/dispatch';
-import { observe } from '../../../src/components/observe';
+import { getAvailableActions } from '../../../src/actions/registry';
+import type { AnyAction } from '../../../src/components/dispatch';
+import { observeWorld } from '../../../src/components/observe';
 import type { Deployment, Pod } from '../../../src/kube/types';
-import { sceneOf } from '../../../src/store/selectors';
-import { KubeCluster, web } from '../../support/kubeCluster';
-import { partsFor } from '../../support/parts';
+import { buildActionScene } from '../../../src/store/selectors';
+import { KubeCluster, webDeployment } from '../../support/kubeCluster';
+import { getComponentModules } from '../../support/parts';
 
 const named = { selector: '', first: null, namespace: 'default' };
 
 describe('kubectl', () => {
-  it('applies a file: it creates, changes nothing, or changes what differs', () => {
+  it('apply creates an object, leaves it unchanged, or updates it', () => {
     const cluster = new KubeCluster();
-    const apply = (...objects: object[]) => cluster.type({ do: 'apply', objects }).output;
-    expect(apply(web(1))).toEqual(['deployment.apps/web created']);
-    expect(apply(web(1))).toEqual(['deployment.apps/web unchanged']);
-    expect(apply(web(2))).toEqual(['deployment.apps/web configured']);
-    const [stored] = cluster.stored<Deployment>('/registry/deployments/');
+    const apply = (...objects: object[]) => cluster.runCommand({ do: 'apply', objects }).output;
+    expect(apply(webDeployment(1))).toEqual(['deployment.apps/web created']);
+    expect(apply(webDeployment(1))).toEqual(['deployment.apps/web unchanged']);
+    expect(apply(webDeployment(2))).toEqual(['deployment.apps/web configured']);
+    const [stored] = cluster.listStored<Deployment>('/registry/deployments/');
     expect(stored?.spec.replicas).toBe(2);
   });
 
-  it('tells of a file with broken parts what is wrong, and applies the others', () => {
+  it('reports the invalid documents of a file and applies the others', () => {
     const cluster = new KubeCluster();
-    const { output, failed } = cluster.type({
+    const { output, failed } = cluster.runCommand({
       do: 'apply',
       objects: [
         { apiVersion: 'v1', metadata: { name: 'a' } },
@@ -44,7 +44,7 @@ describe('kubectl', () => {
     ]);
   });
 
-  it('labels and taints a node, and answers as kubectl 1.34.3 does', () => {
+  it('labels and taints a node with the same output as kubectl 1.34.3', () => {
     const cluster = new KubeCluster({ cluster: { nodes: 1 } });
     for (const [typed = '', ...output] of [
       ['label disk=ssd', 'node/node-a labeled'],
@@ -62,43 +62,45 @@ describe('kubectl', () => {
       ['taint a-', 'node/node-a untainted'],
       ['taint a-', 'error: taint "a" not found'],
     ]) {
-      const [verb = '', ...changes] = typed.split(' ');
-      expect(cluster.type({ do: verb, node: 'node-a', changes }).output, typed).toEqual(output);
+      const [actionName = '', ...changes] = typed.split(' ');
+      expect(cluster.runCommand({ do: actionName, node: 'node-a', changes }).output, typed).toEqual(
+        output,
+      );
     }
   });
 
-  it('returns from a deletion when the object is gone', () => {
+  it('delete returns once the object is gone', () => {
     const cluster = new KubeCluster();
-    cluster.type({ do: 'apply', objects: [web(1)] });
+    cluster.runCommand({ do: 'apply', objects: [webDeployment(1)] });
     const remove = { do: 'delete', object: 'deployment/web', ...named, gracePeriod: null };
-    expect(cluster.type(remove).output).toEqual([
+    expect(cluster.runCommand(remove).output).toEqual([
       'deployment.apps "web" deleted from default namespace',
     ]);
-    expect(cluster.stored('/registry/deployments/')).toEqual([]);
-    expect(cluster.type(remove)).toMatchObject({
+    expect(cluster.listStored('/registry/deployments/')).toEqual([]);
+    expect(cluster.runCommand(remove)).toMatchObject({
       line: 'kubectl delete deployment web',
       output: ['Error from server (NotFound): deployments.apps "web" not found'],
       failed: true,
     });
     const widget = { ...remove, object: 'widget/x' };
-    expect(cluster.type(widget).output).toEqual([
+    expect(cluster.runCommand(widget).output).toEqual([
       'error: the server doesn\'t have a resource type "widget"',
     ]);
   });
 
-  it('waits for a pod that still ends, and deletes only as many as it is told', () => {
+  it('delete waits for terminating pods and deletes only the requested number', () => {
     const cluster = new KubeCluster({ cluster: { nodes: 0 } });
     const pod = (name: string) => ({
       apiVersion: 'v1',
       kind: 'Pod',
       metadata: { name, labels: { app: 'web' } },
-      // It is on a node that nobody runs: it ends when somebody says so.
+      // The pod is on a node without a kubelet, so it ends only when it is force-deleted.
       spec: { nodeName: 'ghost', containers: [{ name: 'web', image: 'nginx' }] },
     });
-    cluster.type({ do: 'apply', objects: ['a', 'b', 'c'].map(pod) });
+    cluster.runCommand({ do: 'apply', objects: ['a', 'b', 'c'].map(pod) });
     const action = { do: 'delete', object: 'pod', ...named, selector: 'app=web', first: 2 };
-    cluster.act({ ...action, gracePeriod: null });
-    cluster.for(5);
+    cluster.runAction({ ...action, gracePeriod: null });
+    cluster.runFor(5);
     const waiting = cluster.commands.at(-1);
     expect(waiting).toMatchObject({
       line: 'kubectl delete $(kubectl get pod -l app=web -o name | head -2)',
@@ -106,24 +108,29 @@ describe('kubectl', () => {
       endedAt: null,
     });
     for (const name of ['a', 'b'])
-      cluster.ask('DELETE', `/api/v1/namespaces/default/pods/${name}`, { gracePeriodSeconds: 0 });
-    cluster.for(1);
+      cluster.request('DELETE', `/api/v1/namespaces/default/pods/${name}`, {
+        gracePeriodSeconds: 0,
+      });
+    cluster.runFor(1);
     expect(cluster.commands.at(-1)?.endedAt).not.toBeNull();
-    expect(cluster.stored('/registry/pods/').map(({ metadata }) => metadata.name)).toEqual(['c']);
+    expect(cluster.listStored('/registry/pods/').map(({ metadata }) => metadata.name)).toEqual([
+      'c',
+    ]);
   });
 
   it('scales and cordons', () => {
     const cluster = new KubeCluster({ cluster: { nodes: 0 } });
-    cluster.type({ do: 'apply', objects: [web(1)] });
+    cluster.runCommand({ do: 'apply', objects: [webDeployment(1)] });
     cluster.create('/api/v1/nodes', { apiVersion: 'v1', kind: 'Node', metadata: { name: 'n1' } });
     const scale = { do: 'scale', object: 'deploy/web', ...named, replicas: 3 };
-    expect(cluster.type(scale).output).toEqual(['deployment.apps/web scaled']);
-    expect(cluster.stored<Deployment>('/registry/deployments/')[0]?.spec.replicas).toBe(3);
-    expect(cluster.type({ ...scale, object: 'deploy/nope' }).output).toEqual([
+    expect(cluster.runCommand(scale).output).toEqual(['deployment.apps/web scaled']);
+    expect(cluster.listStored<Deployment>('/registry/deployments/')[0]?.spec.replicas).toBe(3);
+    expect(cluster.runCommand({ ...scale, object: 'deploy/nope' }).output).toEqual([
       'error: no objects passed to scale deployments.apps "nope" not found',
     ]);
-    const said = (verb: string) => cluster.type({ do: verb, node: 'n1' }).output;
-    expect(['cordon', 'cordon', 'uncordon', 'uncordon'].flatMap(said)).toEqual([
+    const runAndGetOutput = (actionName: string) =>
+      cluster.runCommand({ do: actionName, node: 'n1' }).output;
+    expect(['cordon', 'cordon', 'uncordon', 'uncordon'].flatMap(runAndGetOutput)).toEqual([
       'node/n1 cordoned',
       'node/n1 already cordoned',
       'node/n1 uncordoned',
@@ -131,26 +138,35 @@ describe('kubectl', () => {
     ]);
   });
 
-  it('says when nobody listens, and applies the objects of a document once somebody does', () => {
-    const cluster = new KubeCluster({ objects: [web(2)], ready: 4 });
+  it("applies a scenario's objects once the API server is up, and reports a refused connection", () => {
+    const cluster = new KubeCluster({ objects: [webDeployment(2)], ready: 4 });
     expect(cluster.commands).toMatchObject([
       { line: 'kubectl apply -f objects.yaml', output: ['deployment.apps/web created'] },
     ]);
-    cluster.tell('apiserver/apiserver', { type: 'STOP' });
-    expect(cluster.type({ do: 'cordon', node: 'node-a' }).output).toEqual([
+    cluster.send('apiserver/apiserver', { type: 'STOP' });
+    expect(cluster.runCommand({ do: 'cordon', node: 'node-a' }).output).toEqual([
       'The connection to the server apiserver:6443 was refused - did you specify the right host or port?',
     ]);
   });
 
-  it('does what is offered for the objects in view', () => {
-    const cluster = new KubeCluster({ cluster: { nodes: 1 }, objects: [web(1)] });
-    const pods = () => cluster.stored<Pod>('/registry/pods/');
+  it('runs the available actions for the objects in view', () => {
+    const cluster = new KubeCluster({ cluster: { nodes: 1 }, objects: [webDeployment(1)] });
+    const pods = () => cluster.listStored<Pod>('/registry/pods/');
     const isReady = () => pods()[0]?.status.containerStatuses?.[0]?.ready === true;
-    cluster.untilTrue(isReady);
+    cluster.runUntilTrue(isReady);
     const offers = () => {
-      const watched = { cluster: cluster.spec, parts: partsFor(cluster.spec), cuts: [] };
-      const view = observe(cluster.world, cluster.world.at, () => undefined, watched);
-      return new Map(offersOf(sceneOf(view)).map((offer) => [offer.id, offer.action]));
+      const watched = {
+        cluster: cluster.spec,
+        modules: getComponentModules(cluster.spec),
+        cuts: [],
+      };
+      const view = observeWorld(cluster.world, cluster.world.at, () => undefined, watched);
+      return new Map(
+        getAvailableActions(buildActionScene(view)).map((available) => [
+          available.id,
+          available.action,
+        ]),
+      );
     };
     const names = [...offers().keys()];
     const [pod] = pods();
@@ -158,14 +174,14 @@ describe('kubectl', () => {
     expect(names).toEqual(
       expect.arrayContaining([`delete/${id}`, `stop/${id}`, 'grow/deployment/default/web']),
     );
-    // The Deployment sets the size of its ReplicaSet again.
+    // No action scales the ReplicaSet, because its Deployment would reset the size.
     expect(names.filter((name) => name.startsWith('grow/'))).toHaveLength(1);
 
-    cluster.act(offers().get(`stop/${id}`) as Deed);
-    cluster.untilTrue(() => pods()[0]?.status.containerStatuses?.[0]?.restartCount === 1);
-    cluster.act(offers().get('grow/deployment/default/web') as Deed);
-    cluster.untilTrue(() => pods().length === 2);
-    cluster.act(offers().get('cordon/node/node-a') as Deed);
-    cluster.untilTrue(() => offers().has('uncordon/node/node-a'));
+    cluster.runAction(offers().get(`stop/${id}`) as AnyAction);
+    cluster.runUntilTrue(() => pods()[0]?.status.containerStatuses?.[0]?.restartCount === 1);
+    cluster.runAction(offers().get('grow/deployment/default/web') as AnyAction);
+    cluster.runUntilTrue(() => pods().length === 2);
+    cluster.runAction(offers().get('cordon/node/node-a') as AnyAction);
+    cluster.runUntilTrue(() => offers().has('uncordon/node/node-a'));
   });
 });

@@ -1,57 +1,60 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { type Action, offersOf } from '../../../src/actions/registry';
+import { type Action, getAvailableActions } from '../../../src/actions/registry';
 import type { ViewObject } from '../../../src/components/viewObject';
 import { InProcessPlayer } from '../../../src/player/inProcess';
 import type { Scenario } from '../../../src/scenario/types';
 import { parseScenario } from '../../../src/scenario/yaml';
-import { sceneOf } from '../../../src/store/selectors';
-import { fileOf } from '../../app/support/stage';
+import { buildActionScene } from '../../../src/store/selectors';
+import { readScenarioFile } from '../../app/support/stage';
 
-/** What toolbar, palette and the menu at the pointer offer for a Kubernetes cluster does what it says. */
-const THEN = 20_000_000;
+/**
+ * Checks that the Kubernetes actions in the toolbar, palette and context menu do what their labels
+ * say.
+ */
+const ACTION_TIME = 20_000_000;
 let scenario: Scenario;
-let before: Seen;
+let before: ViewObjects;
 
-type Seen = ReadonlyMap<string, ViewObject>;
+type ViewObjects = ReadonlyMap<string, ViewObject>;
 
-async function seenAt(at: number, action: Action | null): Promise<Seen> {
+async function getObjectsAt(at: number, action: Action | null): Promise<ViewObjects> {
   const player = new InProcessPlayer();
-  const actions = action === null ? [] : [{ at: THEN, action }];
+  const actions = action === null ? [] : [{ at: ACTION_TIME, action }];
   await player.load({ scenario, seed: 42, actions });
   const { changed } = await player.seek({ at });
   return new Map(changed.flatMap(({ key, value }) => (value == null ? [] : [[key, value]])));
 }
 
 beforeAll(async () => {
-  const parsed = parseScenario(fileOf('replicas-heal'));
+  const parsed = parseScenario(readScenarioFile('replicas-heal'));
   if (!('scenario' in parsed)) throw new Error(JSON.stringify(parsed));
   scenario = parsed.scenario;
-  before = await seenAt(THEN, null);
+  before = await getObjectsAt(ACTION_TIME, null);
 });
 
-/** Does what a button for something of a kind offers, and looks ten seconds later. */
-async function press(kind: string, button: string) {
-  const offers = offersOf(sceneOf(before));
-  const offer = offers.find(
+/** Runs a button's action on an object of this kind, and returns the view ten seconds later. */
+async function runButtonAction(kind: string, button: string) {
+  const availableActions = getAvailableActions(buildActionScene(before));
+  const available = availableActions.find(
     ({ tool }) => tool?.name === button && tool.entity.startsWith(`${kind}/`),
   );
-  if (offer?.tool === undefined) throw new Error(`${button} is not offered for a ${kind}`);
-  const after = await seenAt(THEN + 10_000_000, offer.action as Action);
-  const id = offer.tool.entity;
+  if (available?.tool === undefined) throw new Error(`${button} is not offered for a ${kind}`);
+  const after = await getObjectsAt(ACTION_TIME + 10_000_000, available.action as Action);
+  const id = available.tool.entity;
   return { id, after, one: after.get(id) };
 }
 
-const pods = (seen: Seen) => [...seen.values()].filter(({ kind }) => kind === 'pod');
+const pods = (objects: ViewObjects) => [...objects.values()].filter(({ kind }) => kind === 'pod');
 
 describe('a button for', () => {
-  it('a pod deletes it, and another one comes', async () => {
-    const { after, one } = await press('pod', 'delete');
+  it('a pod deletes it, and it is replaced', async () => {
+    const { after, one } = await runButtonAction('pod', 'delete');
     expect(one).toBeUndefined();
     expect(pods(after)).toHaveLength(pods(before).length);
   });
 
-  it('a pod stops its containers, which start again', async () => {
-    const { id, after } = await press('pod', 'stop');
+  it('a pod stops its containers, which restart', async () => {
+    const { id, after } = await runButtonAction('pod', 'stop');
     const restarts = [...after.values()].flatMap((one) =>
       one.kind === 'kubelet'
         ? one.pods.filter((pod) => pod.id === id).flatMap(({ containers }) => containers)
@@ -64,19 +67,19 @@ describe('a button for', () => {
     ['grow', 4],
     ['shrink', 2],
   ])('a ReplicaSet makes it %s', async (button, count) => {
-    const { after, one } = await press('replicaset', button);
+    const { after, one } = await runButtonAction('replicaset', button);
     expect(one).toMatchObject({ wanted: count, ready: count });
     expect(pods(after)).toHaveLength(count);
   });
 
   it('a node cordons it, and its pods stay', async () => {
-    const { after, one } = await press('node', 'cordon');
+    const { after, one } = await runButtonAction('node', 'cordon');
     expect(one).toMatchObject({ isCordoned: true, isReady: true });
     expect(pods(after)).toEqual(pods(before));
   });
 
-  it('a node deletes its object, and the machine runs on', async () => {
-    const { after, one, id } = await press('node', 'delete');
+  it('a node deletes its object, and the host keeps running', async () => {
+    const { after, one, id } = await runButtonAction('node', 'delete');
     expect(one).toBeUndefined();
     expect(after.get(id.replace('node/', 'kubelet/'))).toMatchObject({ status: 'running' });
   });

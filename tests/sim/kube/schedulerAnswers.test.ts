@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { InProcessPlayer } from '../../../src/player/inProcess';
 import { readDocument } from '../../../src/scenario/read';
-import { texts } from '../../../src/ui/whyTexts';
+import { whyTexts } from '../../../src/ui/whyTexts';
 
 const POD = 'pod/default/web';
 
-/** A run in which requests reach the API server, one each tenth of a second from 4 s on. */
-async function runOf(...requests: readonly (readonly [string, string, object])[]) {
+/** Runs a scenario that sends the requests to the API server, 100 ms apart from 4 s on. */
+async function runRequests(...requests: readonly (readonly [string, string, object])[]) {
   const read = readDocument({
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
@@ -25,24 +25,24 @@ async function runOf(...requests: readonly (readonly [string, string, object])[]
   const player = new InProcessPlayer();
   await player.load({ scenario: read.scenario, seed: 1, actions: [] });
   await player.seek('end');
-  /** What is said of the pod, with what speaks for and against each node. */
-  const why = async (selection = POD) => {
-    const said = await player.query('explain', { selection });
-    if (said === null) return null;
-    const tell = (lang: 'en' | 'ko') => [
-      texts[lang].sentence[said.code](said.values),
-      ...said.reasons.map(
+  /** Returns the explanation for the pod, with the reasons for and against each node. */
+  const explain = async (selection = POD) => {
+    const result = await player.query('explain', { selection });
+    if (result === null) return null;
+    const formatLines = (lang: 'en' | 'ko') => [
+      whyTexts[lang].sentence[result.code](result.values),
+      ...result.reasons.map(
         ({ code, values, refusal }) =>
-          `${values.member} ${texts[lang].reason[code](values, refusal)}`,
+          `${values.member} ${whyTexts[lang].reason[code](values, refusal)}`,
       ),
     ];
-    for (const line of tell('ko')) expect(line).not.toMatch(/undefined/);
-    return { code: said.code, because: said.because, told: tell('en') };
+    for (const line of formatLines('ko')) expect(line).not.toMatch(/undefined/);
+    return { code: result.code, because: result.because, lines: formatLines('en') };
   };
-  return { player, why };
+  return { player, explain };
 }
 
-function nodeOf(name: string, cpu: string, spec: object = {}) {
+function createNodeRequests(name: string, cpu: string, spec: object = {}) {
   const status = { allocatable: { cpu, memory: '4Gi', pods: '110' } };
   return [
     ['POST', '/api/v1/nodes', { apiVersion: 'v1', kind: 'Node', metadata: { name }, spec }],
@@ -50,7 +50,7 @@ function nodeOf(name: string, cpu: string, spec: object = {}) {
   ] as const;
 }
 
-function podOf(spec: object = {}) {
+function createPodRequest(spec: object = {}) {
   const resources = { requests: { cpu: '1500m', memory: '1Gi' } };
   const containers = [{ name: 'app', image: 'nginx', resources }];
   const pod = {
@@ -64,44 +64,44 @@ function podOf(spec: object = {}) {
 
 const tainted = { taints: [{ key: 'team', value: 'x', effect: 'NoSchedule' }] };
 
-it('tells why a pod is where it is, with the total of each node', async () => {
-  const { why, player } = await runOf(
-    ...nodeOf('node-a', '4'),
-    ...nodeOf('node-b', '8'),
-    ...nodeOf('node-c', '8', tainted),
-    podOf(),
+it("explains a pod's placement with each node's total score", async () => {
+  const { explain, player } = await runRequests(
+    ...createNodeRequests('node-a', '4'),
+    ...createNodeRequests('node-b', '8'),
+    ...createNodeRequests('node-c', '8', tainted),
+    createPodRequest(),
   );
-  const told = [
+  const lines = [
     'web goes to node-b: its total of 474 is the highest.',
     'node-b 474: TaintToleration 3×100, NodeResourcesFit 78, NodeResourcesBalancedAllocation 96, ImageLocality 0',
     'node-a 461: TaintToleration 3×100, NodeResourcesFit 68, NodeResourcesBalancedAllocation 93, ImageLocality 0',
     'node-c taint team=x:NoSchedule',
   ];
-  expect((await why())?.told).toEqual(told);
-  // The moment of the decision says the same.
+  expect((await explain())?.lines).toEqual(lines);
+  // Selecting the scheduling event gives the same explanation.
   const [decided] = await player.query('notes', { reason: 'scheduled' });
-  expect((await why(`event/${decided?.event}`))?.told).toEqual(told);
+  expect((await explain(`event/${decided?.event}`))?.lines).toEqual(lines);
   const chart = await player.query('chart', { entity: 'scheduler/scheduler' });
   expect(chart?.states.filter(({ active }) => active).map(({ path }) => path)).toEqual(['idle']);
 });
 
-it('tells why a pod is nowhere, in the numbers that were compared', async () => {
-  const { why, player } = await runOf(
-    ...nodeOf('node-a', '1'),
-    ...nodeOf('node-b', '4', tainted),
-    podOf(),
+it('explains an unschedulable pod with the numbers that were compared', async () => {
+  const { explain, player } = await runRequests(
+    ...createNodeRequests('node-a', '1'),
+    ...createNodeRequests('node-b', '4', tainted),
+    createPodRequest(),
   );
-  expect(await why()).toMatchObject({
+  expect(await explain()).toMatchObject({
     because: expect.stringMatching(/^0\/2 nodes are available: 1 Insufficient cpu, /),
-    told: [
+    lines: [
       'No node can take web. It was last tried at 4.4 s.',
       'node-a cpu: wants 1500m, 1 free',
       'node-b taint team=x:NoSchedule',
     ],
   });
-  // Each reason leads to the moment of the refusal.
-  const said = await player.query('explain', { selection: POD });
-  const refused = await player.query('event', { id: said?.reasons[0]?.event ?? -1 });
+  // Each reason links to the FailedScheduling event.
+  const result = await player.query('explain', { selection: POD });
+  const refused = await player.query('event', { id: result?.reasons[0]?.event ?? -1 });
   expect(refused?.event.label).toBe('FailedScheduling default/web');
   const attempt = await player.query('schedulingAttempt', { pod: POD });
   expect(attempt?.refusals).toMatchObject([
@@ -110,40 +110,43 @@ it('tells why a pod is nowhere, in the numbers that were compared', async () => 
   ]);
 });
 
-it('tells of pods that nobody tries', async () => {
-  const other = await runOf(...nodeOf('node-a', '4'), podOf({ schedulerName: 'packer' }));
-  expect((await other.why())?.code).toBe('podOfNobody');
-  const gated = await runOf(podOf({ schedulingGates: [{ name: 'quota' }] }));
-  expect(await gated.why()).toMatchObject({
+it('explains pods that no scheduler tries', async () => {
+  const other = await runRequests(
+    ...createNodeRequests('node-a', '4'),
+    createPodRequest({ schedulerName: 'packer' }),
+  );
+  expect((await other.explain())?.code).toBe('podOfNobody');
+  const gated = await runRequests(createPodRequest({ schedulingGates: [{ name: 'quota' }] }));
+  expect(await gated.explain()).toMatchObject({
     code: 'podGated',
     because: 'waiting for scheduling gates: [quota]',
   });
-  expect(await gated.why('pod/default/ghost')).toBeNull();
+  expect(await gated.explain('pod/default/ghost')).toBeNull();
 });
 
-it('tells what a node would refuse next', async () => {
-  const { why } = await runOf(
-    ...nodeOf('node-a', '1'),
-    ...nodeOf('node-b', '4'),
-    podOf({ nodeSelector: { disk: 'ssd' } }),
+it('lists the next filter that a node would also fail', async () => {
+  const { explain } = await runRequests(
+    ...createNodeRequests('node-a', '1'),
+    ...createNodeRequests('node-b', '4'),
+    createPodRequest({ nodeSelector: { disk: 'ssd' } }),
   );
-  expect((await why())?.told.slice(1)).toEqual([
+  expect((await explain())?.lines.slice(1)).toEqual([
     expect.stringContaining('node-a no label'),
     'node-a besides, cpu: wants 1500m, 1 free',
     expect.stringContaining('node-b no label'),
   ]);
 });
 
-it('tells of every filter that refuses, and of a cordon once', async () => {
+it('lists every failing filter, and a cordon only once', async () => {
   const taints = [
     { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' },
     ...tainted.taints,
   ];
-  const { why } = await runOf(
-    ...nodeOf('node-a', '1', { unschedulable: true, taints }),
-    podOf({ nodeSelector: { disk: 'ssd' } }),
+  const { explain } = await runRequests(
+    ...createNodeRequests('node-a', '1', { unschedulable: true, taints }),
+    createPodRequest({ nodeSelector: { disk: 'ssd' } }),
   );
-  expect((await why())?.told.slice(1)).toEqual(
+  expect((await explain())?.lines.slice(1)).toEqual(
     ['cordoned', 'team=x', 'disk', 'cpu: wants 1500m'].map((part) => expect.stringContaining(part)),
   );
 });
@@ -151,7 +154,10 @@ it('tells of every filter that refuses, and of a cordon once', async () => {
 it.each([
   ['ghost', 'podOnNoNode'],
   ['node-a', 'podOnBareNode'],
-])('blames no kubelet where there is none: %s', async (nodeName, code) => {
-  const { why } = await runOf(...nodeOf('node-a', '4'), podOf({ nodeName }));
-  expect((await why(`ready/${POD}`))?.code).toBe(code);
+])('does not blame a kubelet when there is none: %s', async (nodeName, code) => {
+  const { explain } = await runRequests(
+    ...createNodeRequests('node-a', '4'),
+    createPodRequest({ nodeName }),
+  );
+  expect((await explain(`ready/${POD}`))?.code).toBe(code);
 });

@@ -1,88 +1,99 @@
 import { expect, it } from 'vitest';
-import { extending, pluginsAt } from '../../../src/components/scheduler/profileConfig';
-import type { WrittenProfile } from '../../../src/components/scheduler/schedulerConfig';
-import { profileOf } from '../../../src/components/scheduler/sim/profile';
+import {
+  getEnabledPlugins,
+  getPluginNamesForPoint,
+} from '../../../src/components/scheduler/profileConfig';
+import type { ProfileConfig } from '../../../src/components/scheduler/schedulerConfig';
+import { buildProfile } from '../../../src/components/scheduler/sim/profile';
 import type { KubeEvent, Lease, Pod } from '../../../src/kube/types';
-import { pathText, readDocument } from '../../../src/scenario/read';
+import { formatPath, readDocument } from '../../../src/scenario/read';
 import { KubeCluster } from '../../support/kubeCluster';
 
 const RELEASE = { minor: 34, patch: 9, featureGates: {} };
 const ALL = [{ name: '*' }];
 const PACKING = { name: 'NodeResourcesFit', args: { scoringStrategy: { type: 'MostAllocated' } } };
 
-function create(cluster: KubeCluster, name: string, spec: object = {}, cpu = '1') {
+function sendPod(cluster: KubeCluster, name: string, spec: object = {}, cpu = '1') {
   const containers = [
     { name: 'app', image: name, resources: { requests: { cpu, memory: '2Gi' } } },
   ];
   const metadata = { name, labels: { app: name } };
   const body = { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers, ...spec } };
   const ask = { method: 'POST', path: '/api/v1/namespaces/default/pods', body };
-  cluster.tell('kubectl/kubectl', { type: 'ASK', ask } as never);
+  cluster.send('kubectl/kubectl', { type: 'ASK', ask } as never);
 }
 
-/** The node that a new pod gets. */
-function place(cluster: KubeCluster, name: string, spec: object = {}) {
-  create(cluster, name, spec);
-  cluster.for(0.5);
-  return cluster.stored<Pod>(`/registry/pods/default/${name}`)[0]?.spec.nodeName;
+/** Creates a pod and returns the node it is bound to. */
+function schedulePod(cluster: KubeCluster, name: string, spec: object = {}) {
+  sendPod(cluster, name, spec);
+  cluster.runFor(0.5);
+  return cluster.listStored<Pod>(`/registry/pods/default/${name}`)[0]?.spec.nodeName;
 }
 
-function eventsOf(cluster: KubeCluster, pod: string) {
-  return cluster.stored<KubeEvent>(`/registry/events/default/${pod}.`);
+function getPodEvents(cluster: KubeCluster, pod: string) {
+  return cluster.listStored<KubeEvent>(`/registry/events/default/${pod}.`);
 }
 
 const profiles = [
   { schedulerName: 'default-scheduler' },
   { schedulerName: 'packer', pluginConfig: [PACKING] },
 ];
-const two = new KubeCluster({
+const twoNodeCluster = new KubeCluster({
   cluster: { nodes: 2, scheduler: { profiles, others: [{ name: 'mine' }] } },
   ready: 8,
 });
-place(two, 'db', { nodeName: 'node-a' });
+schedulePod(twoNodeCluster, 'db', { nodeName: 'node-a' });
 
 it.each([
   ['default-scheduler', 'node-b'],
   ['packer', 'node-a'],
   ['mine', 'node-b'],
   ['nobody', undefined],
-])('a pod that asks for %s gets %s, and events of that name alone', (schedulerName, node) => {
-  const cluster = two.fork();
-  expect(place(cluster, 'web', { schedulerName })).toBe(node);
-  const told = eventsOf(cluster, 'web').filter(({ reason }) => reason.includes('Schedul'));
-  expect(told.map((one) => one.reportingComponent)).toEqual(node ? [schedulerName] : []);
-});
+])(
+  'a pod with schedulerName %s gets %s, and events only from that scheduler',
+  (schedulerName, node) => {
+    const cluster = twoNodeCluster.fork();
+    expect(schedulePod(cluster, 'web', { schedulerName })).toBe(node);
+    const recorded = getPodEvents(cluster, 'web').filter(({ reason }) =>
+      reason.includes('Schedul'),
+    );
+    expect(recorded.map((event) => event.reportingComponent)).toEqual(node ? [schedulerName] : []);
+  },
+);
 
 it.each([
   ['mine', 1],
   ['packer', 0],
-])('the same room is given away twice only by two processes: %s', (schedulerName, rejected) => {
-  const cluster = two.fork();
-  create(cluster, 'one', {}, '3500m');
-  create(cluster, 'other', { schedulerName }, '3500m');
-  cluster.for(1);
-  const pods = cluster.stored<Pod>('/registry/pods/');
-  expect(pods.filter(({ status }) => status?.reason === 'OutOfcpu')).toHaveLength(rejected);
-});
+])(
+  'the same capacity is assigned twice only by separate scheduler processes: %s',
+  (schedulerName, rejected) => {
+    const cluster = twoNodeCluster.fork();
+    sendPod(cluster, 'one', {}, '3500m');
+    sendPod(cluster, 'other', { schedulerName }, '3500m');
+    cluster.runFor(1);
+    const pods = cluster.listStored<Pod>('/registry/pods/');
+    expect(pods.filter(({ status }) => status?.reason === 'OutOfcpu')).toHaveLength(rejected);
+  },
+);
 
-it('a victim hears of it from the profile of the pod that takes its place', () => {
-  const cluster = two.fork();
+it("a preemption victim's event and condition name the preemptor's profile", () => {
+  const cluster = twoNodeCluster.fork();
   const spec = { priorityClassName: 'system-cluster-critical', schedulerName: 'packer' };
-  create(cluster, 'vital', { ...spec, nodeSelector: { 'kubernetes.io/hostname': 'node-a' } }, '4');
+  sendPod(cluster, 'vital', { ...spec, nodeSelector: { 'kubernetes.io/hostname': 'node-a' } }, '4');
   const mark = () =>
     cluster
-      .stored<Pod>('/registry/pods/default/db')[0]
+      .listStored<Pod>('/registry/pods/default/db')[0]
       ?.status.conditions?.find(({ type }) => type === 'DisruptionTarget');
-  cluster.untilTrue(() => mark() !== undefined, 2);
+  cluster.runUntilTrue(() => mark() !== undefined, 2);
   expect(mark()?.message).toBe('packer: preempting to accommodate a higher priority pod');
-  cluster.for(0.5);
-  const told = eventsOf(cluster, 'db').find(({ reason }) => reason === 'Preempted');
-  expect(told?.reportingComponent).toBe('packer');
+  cluster.runFor(0.5);
+  const recorded = getPodEvents(cluster, 'db').find(({ reason }) => reason === 'Preempted');
+  expect(recorded?.reportingComponent).toBe('packer');
 });
 
-it('a pod passes the extension points in their order, in three events', () => {
-  const cluster = two.fork();
-  place(cluster, 'web');
+it('a pod passes the extension points in order, in three events', () => {
+  const cluster = twoNodeCluster.fork();
+  schedulePod(cluster, 'web');
   const notes = cluster.events.flatMap((event) => event.notes).filter(({ data }) => data.through);
   expect(notes.map(({ data }) => String(data.through))).toEqual([
     'PreFilter,Filter',
@@ -91,37 +102,37 @@ it('a pod passes the extension points in their order, in three events', () => {
   ]);
 });
 
-it('a reconfigured scheduler releases its lease, and works by the new rules without waiting for it', () => {
-  const cluster = two.fork();
-  cluster.act({ do: 'reconfigure', target: 'scheduler', strategy: 'MostAllocated' });
-  cluster.for(0.5);
-  const [lease] = cluster.stored<Lease>('/registry/leases/kube-system/kube-scheduler');
+it('a reconfigured scheduler releases its lease and uses the new configuration without waiting for it to expire', () => {
+  const cluster = twoNodeCluster.fork();
+  cluster.runAction({ do: 'reconfigure', target: 'scheduler', strategy: 'MostAllocated' });
+  cluster.runFor(0.5);
+  const [lease] = cluster.listStored<Lease>('/registry/leases/kube-system/kube-scheduler');
   expect(lease?.spec.holderIdentity ?? '').toBe('');
-  cluster.for(1);
-  expect(place(cluster, 'web')).toBe('node-a');
+  cluster.runFor(1);
+  expect(schedulePod(cluster, 'web')).toBe('node-a');
 });
 
-it('one that was shut down stays so, and reads its changed file when it is started', () => {
-  const cluster = two.fork();
-  cluster.act({ do: 'crash', target: 'scheduler', signal: 'TERM' });
-  cluster.for(0.5);
-  cluster.act({ do: 'reconfigure', target: 'scheduler', strategy: 'MostAllocated' });
-  cluster.for(2);
-  expect(place(cluster, 'early')).toBeUndefined();
-  cluster.act({ do: 'restart', target: 'scheduler' });
-  cluster.for(0.5);
-  expect(place(cluster, 'web')).toBe('node-a');
+it('a stopped scheduler stays stopped when reconfigured, and reads the new configuration when started', () => {
+  const cluster = twoNodeCluster.fork();
+  cluster.runAction({ do: 'crash', target: 'scheduler', signal: 'TERM' });
+  cluster.runFor(0.5);
+  cluster.runAction({ do: 'reconfigure', target: 'scheduler', strategy: 'MostAllocated' });
+  cluster.runFor(2);
+  expect(schedulePod(cluster, 'early')).toBeUndefined();
+  cluster.runAction({ do: 'restart', target: 'scheduler' });
+  cluster.runFor(0.5);
+  expect(schedulePod(cluster, 'web')).toBe('node-a');
 });
 
-it('without leader election it works and has no lease', () => {
+it('a scheduler without leader election schedules pods and has no lease', () => {
   const scheduler = { leaderElection: { leaderElect: false } };
   const cluster = new KubeCluster({ cluster: { nodes: 1, scheduler }, ready: 8 });
-  expect(place(cluster, 'web')).toBe('node-a');
-  expect(cluster.stored('/registry/leases/kube-system/kube-scheduler')).toEqual([]);
+  expect(schedulePod(cluster, 'web')).toBe('node-a');
+  expect(cluster.listStored('/registry/leases/kube-system/kube-scheduler')).toEqual([]);
 });
 
-it('a point goes before multiPoint, and that before the defaults', () => {
-  const written: WrittenProfile = {
+it("an extension point's plugins take precedence over multiPoint, and multiPoint over the defaults", () => {
+  const written: ProfileConfig = {
     plugins: {
       multiPoint: { enabled: [{ name: 'TaintToleration' }, { name: 'ImageLocality', weight: 4 }] },
       filter: {
@@ -131,12 +142,12 @@ it('a point goes before multiPoint, and that before the defaults', () => {
       score: { enabled: [{ name: 'ImageLocality', weight: 7 }] },
     },
   };
-  expect(pluginsAt(written, 'score').slice(0, 3)).toEqual([
+  expect(getEnabledPlugins(written, 'score').slice(0, 3)).toEqual([
     { name: 'ImageLocality', weight: 7 },
     { name: 'TaintToleration', weight: 1 },
     { name: 'NodeAffinity', weight: 2 },
   ]);
-  const filters = profileOf(RELEASE, written).flatMap(({ plugin }) =>
+  const filters = buildProfile(RELEASE, written).flatMap(({ plugin }) =>
     plugin.filter ? plugin.name : [],
   );
   expect(filters.slice(0, 2)).toEqual(['NodeResourcesFit', 'NodeName']);
@@ -157,17 +168,17 @@ it.each([
   [
     { profiles: [{ plugins: { score: { enabled: [{ name: 'NodePorts' }] } } }] },
     'profiles[0].plugins.score.enabled[0].name',
-    extending('score').join(', '),
+    getPluginNamesForPoint('score').join(', '),
   ],
   [
     { profiles: [{ pluginConfig: [{ ...PACKING, args: { resources: [] } }] }] },
     'profiles[0].pluginConfig[0].args.resources',
     /scoringStrategy/,
   ],
-])('%j is refused at %s', (scheduler, path, remedy) => {
+])('the scheduler configuration %j is rejected at %s', (scheduler, path, remedy) => {
   const head = { apiVersion: 'orrery/v1', kind: 'Scenario', metadata: { name: 't', title: 'T' } };
   const read = readDocument({ ...head, until: '1s', cluster: { nodes: 1, scheduler } });
   const [first] = 'findings' in read ? read.findings : [];
-  expect(pathText(first?.path ?? [])).toBe(`cluster.scheduler.${path}`);
+  expect(formatPath(first?.path ?? [])).toBe(`cluster.scheduler.${path}`);
   expect(first?.remedy).toMatch(remedy);
 });

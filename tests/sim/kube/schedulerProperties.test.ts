@@ -1,136 +1,153 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { reviewOf, snapshotFrom } from '../../../src/components/scheduler/review';
-import { filterFor } from '../../../src/components/scheduler/sim/algorithm';
 import {
-  cacheOf,
+  buildSnapshotFromObjects,
+  reviewScheduling,
+} from '../../../src/components/scheduler/review';
+import { createNodeFilter } from '../../../src/components/scheduler/sim/algorithm';
+import {
+  buildNodeCache,
+  createSnapshot,
   dropPod,
-  NO_NODES,
+  EMPTY_NODE_CACHE,
+  getPodPriority,
   placePod,
-  priorityOf,
   putNode,
-  snapshotOf,
 } from '../../../src/components/scheduler/sim/nodeCache';
-import { profileOf } from '../../../src/components/scheduler/sim/profile';
-import type { NodeInfo, Review, Snapshot } from '../../../src/components/scheduler/types';
+import { buildProfile } from '../../../src/components/scheduler/sim/profile';
+import type { NodeInfo, SchedulingReview, Snapshot } from '../../../src/components/scheduler/types';
 import { SortedMap } from '../../../src/kernel/sortedMap';
-import { keyOf } from '../../../src/kube/api';
-import { selects } from '../../../src/kube/labelSelectors';
+import { getObjectKey } from '../../../src/kube/api';
+import { selectorMatches } from '../../../src/kube/labelSelectors';
 import type { Pod, PodDisruptionBudget } from '../../../src/kube/types';
 import { type SchedulerWorld, schedulerWorlds } from '../../support/schedulerWorlds';
 
-const PROFILE = profileOf({ minor: 34, patch: 9, featureGates: {} });
+const PROFILE = buildProfile({ minor: 34, patch: 9, featureGates: {} });
 
 interface Step {
-  readonly review: Review;
+  readonly review: SchedulingReview;
   readonly snapshot: Snapshot;
-  /** '' = none. */
+  /** The chosen node, or '' if there is none. */
   readonly node: string;
-  /** Those that ran before, and those of them that are no victims. */
+  /** The pods that ran before this step, and those of them that are not victims. */
   readonly before: readonly Pod[];
   readonly staying: readonly Pod[];
 }
 
-/** One pod after the other, on one cache; victims are gone at once. */
-function play({ nodes, pods, budgets }: SchedulerWorld): Step[] {
-  const { objects } = snapshotFrom(budgets);
-  let cache = nodes.reduce(putNode, NO_NODES);
+/** Schedules the pods in order against one cache. Victims are removed immediately. */
+function scheduleAll({ nodes, pods, budgets }: SchedulerWorld): Step[] {
+  const { objects } = buildSnapshotFromObjects(budgets);
+  let cache = nodes.reduce(putNode, EMPTY_NODE_CACHE);
   let running: readonly Pod[] = [];
   return pods.map((pod) => {
-    const snapshot = { ...snapshotOf(cache, 0), objects };
-    const review = reviewOf(PROFILE, pod, snapshot);
+    const snapshot = { ...createSnapshot(cache, 0), objects };
+    const review = reviewScheduling(PROFILE, pod, snapshot);
     const { node = review.tied[0] ?? '', victims = [] } = review.preemption ?? {};
-    const [before, staying] = [running, running.filter((one) => !victims.includes(one))];
+    const [before, staying] = [running, running.filter((item) => !victims.includes(item))];
     if (node !== '') {
       const bound = { ...pod, spec: { ...pod.spec, nodeName: node } };
-      cache = placePod(victims.map(keyOf).reduce(dropPod, cache), bound, node);
+      cache = placePod(victims.map(getObjectKey).reduce(dropPod, cache), bound, node);
       running = [...staying, bound];
     }
     return { review, snapshot, node, before, staying };
   });
 }
 
-function always(check: (step: Step, world: SchedulerWorld) => void, worlds = schedulerWorlds) {
+function assertEveryStep(
+  check: (step: Step, world: SchedulerWorld) => void,
+  worlds = schedulerWorlds,
+) {
   fc.assert(
     fc.property(worlds, (world) => {
-      for (const step of play(world)) check(step, world);
+      for (const step of scheduleAll(world)) check(step, world);
     }),
   );
 }
 
-/** Each filter by itself, in a cluster that is counted anew. */
-function refusalsOf(pod: Pod, node: string, { nodes }: SchedulerWorld, running: readonly Pod[]) {
-  const snapshot = snapshotOf(cacheOf(nodes, running), 0);
+/** Runs each filter separately against a freshly built cache. */
+function getFilterRefusals(
+  pod: Pod,
+  node: string,
+  { nodes }: SchedulerWorld,
+  running: readonly Pod[],
+) {
+  const snapshot = createSnapshot(buildNodeCache(nodes, running), 0);
   const info = snapshot.nodes.get(node) as NodeInfo;
-  return PROFILE.flatMap((one) => filterFor([one], pod, snapshot)(info) ?? []);
+  return PROFILE.flatMap((item) => createNodeFilter([item], pod, snapshot)(info) ?? []);
 }
 
-it('no pod gets a node that a filter refuses, or more than a node has', () => {
-  always(({ review: { pod }, node, staying }, world) => {
+it("no pod gets a node that a filter rejects, or more than the node's allocatable", () => {
+  assertEveryStep(({ review: { pod }, node, staying }, world) => {
     if (node === '') return;
-    expect(refusalsOf(pod, node, world, staying)).toEqual([]);
-    const there = [pod, ...staying.filter(({ spec }) => spec.nodeName === node)];
-    const has = world.nodes.find(({ metadata }) => metadata.name === node)?.status?.allocatable;
-    // In the units that the worlds are written in.
+    expect(getFilterRefusals(pod, node, world, staying)).toEqual([]);
+    const podsOnNode = [pod, ...staying.filter(({ spec }) => spec.nodeName === node)];
+    const allocatable = world.nodes.find(({ metadata }) => metadata.name === node)?.status
+      ?.allocatable;
+    // Parses in the units that the generated clusters use.
     const number = (quantity: unknown) => Number.parseInt(String(quantity), 10);
     const sum = (name: string) =>
-      there.reduce(
+      podsOnNode.reduce(
         (all, { spec }) => all + number(spec.containers[0]?.resources?.requests?.[name]),
         0,
       );
-    expect(sum('cpu')).toBeLessThanOrEqual(number(has?.cpu) * 1000);
-    expect(sum('memory')).toBeLessThanOrEqual(number(has?.memory));
-    expect(there.length).toBeLessThanOrEqual(number(has?.pods));
+    expect(sum('cpu')).toBeLessThanOrEqual(number(allocatable?.cpu) * 1000);
+    expect(sum('memory')).toBeLessThanOrEqual(number(allocatable?.memory));
+    expect(podsOnNode.length).toBeLessThanOrEqual(number(allocatable?.pods));
   });
 });
 
-it('preemption removes only less important pods, and breaks no budget if others could go', () => {
-  const met = { preemptions: 0, breaches: 0 };
+it('preemption removes only lower-priority pods, and violates no budget if other victims would do', () => {
+  const covered = { preemptions: 0, breaches: 0 };
   const rising = schedulerWorlds.map((world) => ({
     ...world,
-    pods: world.pods.toSorted((a, b) => priorityOf(a) - priorityOf(b)),
+    pods: world.pods.toSorted((a, b) => getPodPriority(a) - getPodPriority(b)),
   }));
-  always(({ review: { pod, preemption }, before }, world) => {
+  assertEveryStep(({ review: { pod, preemption }, before }, world) => {
     if (preemption === null) return;
-    met.preemptions += 1;
-    const isLower = (one: Pod) => priorityOf(one) < priorityOf(pod);
+    covered.preemptions += 1;
+    const isLower = (item: Pod) => getPodPriority(item) < getPodPriority(pod);
     expect(preemption.victims.every(isLower)).toBe(true);
     const budgets = world.budgets as PodDisruptionBudget[];
-    const covers = ({ spec }: PodDisruptionBudget, one: Pod) =>
-      selects(spec.selector, one.metadata.labels);
+    const covers = ({ spec }: PodDisruptionBudget, item: Pod) =>
+      selectorMatches(spec.selector, item.metadata.labels);
     const isBroken = budgets.some(
       (budget) =>
-        preemption.victims.filter((one) => covers(budget, one)).length >
+        preemption.victims.filter((item) => covers(budget, item)).length >
         (budget.status?.disruptionsAllowed ?? 0),
     );
-    // A pod that seeks less important ones fits nowhere once all of those have left, as in the real dry run.
+    // A pod with affinity to lower-priority pods fits nowhere once all of them are removed, as in
+    // the real dry run.
     if (!isBroken || pod.spec.affinity?.podAffinity !== undefined) return;
-    met.breaches += 1;
+    covered.breaches += 1;
     for (const { name } of world.nodes.map(({ metadata }) => metadata)) {
       const rest = before.filter(
-        (one) =>
-          one.spec.nodeName !== name ||
-          !isLower(one) ||
-          budgets.some((budget) => covers(budget, one)),
+        (item) =>
+          item.spec.nodeName !== name ||
+          !isLower(item) ||
+          budgets.some((budget) => covers(budget, item)),
       );
-      expect(refusalsOf(pod, name, world, rest)).not.toEqual([]);
+      expect(getFilterRefusals(pod, name, world, rest)).not.toEqual([]);
     }
   }, rising);
-  expect(met.breaches).toBeGreaterThan(0);
-  expect(met.preemptions).toBeGreaterThan(met.breaches);
+  expect(covered.breaches).toBeGreaterThan(0);
+  expect(covered.preemptions).toBeGreaterThan(covered.breaches);
 });
 
-it('what is summed up pod by pod equals a recount, also on the way back in time', () => {
-  always(({ review, snapshot, before }, { nodes, budgets }) => {
-    const anew = JSON.stringify(
-      reviewOf(PROFILE, review.pod, snapshotFrom([...nodes, ...before, ...budgets])),
+it('incrementally maintained totals equal a full recount, also for earlier snapshots', () => {
+  assertEveryStep(({ review, snapshot, before }, { nodes, budgets }) => {
+    const recomputed = JSON.stringify(
+      reviewScheduling(
+        PROFILE,
+        review.pod,
+        buildSnapshotFromObjects([...nodes, ...before, ...budgets]),
+      ),
     );
-    expect(JSON.stringify(review)).toBe(anew);
-    expect(JSON.stringify(reviewOf(PROFILE, review.pod, snapshot))).toBe(anew);
+    expect(JSON.stringify(review)).toBe(recomputed);
+    expect(JSON.stringify(reviewScheduling(PROFILE, review.pod, snapshot))).toBe(recomputed);
   });
 });
 
-it('two versions of a map differ by exactly what one has and the other has not', () => {
+it('changesSince returns exactly the difference between two versions of a map', () => {
   const base = SortedMap.of(Array.from({ length: 200 }, (_, i) => [String(i * 5), -i - 1]));
   const changes = fc.array(fc.tuple(fc.nat(300), fc.boolean()), { maxLength: 150, size: 'max' });
   const only = (a: SortedMap<number>, b: SortedMap<number>) =>
@@ -140,7 +157,10 @@ it('two versions of a map differ by exactly what one has and the other has not',
       const next = base
         .withAll(all.map(([key, stays], i) => [String(key), stays ? i : null]))
         .with('900', 900);
-      expect(next.changesSince(base)).toEqual({ gone: only(base, next), come: only(next, base) });
+      expect(next.changesSince(base)).toEqual({
+        removed: only(base, next),
+        added: only(next, base),
+      });
     }),
   );
 });

@@ -1,66 +1,70 @@
 import { describe, expect, it } from 'vitest';
 import type { FlagChanges, Flags } from '../../../src/components/apiserver/commandLine';
-import { viewApiServer } from '../../../src/components/apiserver/observe';
-import { handOf } from '../../../src/components/apiserver/sim/fairness';
-import { optionsOf } from '../../../src/components/apiserver/sim/options';
+import { buildApiServerView } from '../../../src/components/apiserver/observe';
+import { dealHand } from '../../../src/components/apiserver/sim/fairness';
+import { parseServerOptions } from '../../../src/components/apiserver/sim/options';
 import type { ApiResponse } from '../../../src/kube/api';
 import type { KubeObject, Status } from '../../../src/kube/types';
-import { viewEvent } from '../../../src/player/viewEvent';
-import { KubeCluster, web } from '../../support/kubeCluster';
+import { toEventView } from '../../../src/player/viewEvent';
+import { KubeCluster, webDeployment } from '../../support/kubeCluster';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const MAPS = '/api/v1/namespaces/default/configmaps';
 const FLOW = '/apis/flowcontrol.apiserver.k8s.io/v1';
 
-/** API servers over one member of etcd, and nobody who would talk in between. */
+/**
+ * Creates API servers on one etcd member, with the scheduler and controllers stopped so that they
+ * send no requests.
+ */
 function boot(apiserver: object = {}): KubeCluster {
   const cluster = new KubeCluster({
     ready: 0,
     cluster: { nodes: 0, etcd: { members: 1 }, apiserver },
   });
-  for (const id of cluster.entities(/^(scheduler|controllers)\//))
-    cluster.tell(id, { type: 'STOP' });
-  cluster.until(3);
+  for (const id of cluster.findEntityIds(/^(scheduler|controllers)\//))
+    cluster.send(id, { type: 'STOP' });
+  cluster.runUntil(3);
   return cluster;
 }
 
-let usual: KubeCluster | undefined;
+let defaultCluster: KubeCluster | undefined;
 
-function started(set?: FlagChanges, more = {}): KubeCluster {
-  usual ??= boot({ tokens: 'old,alice,1' });
-  const cluster = usual.fork();
+function startWithFlags(set?: FlagChanges, more = {}): KubeCluster {
+  defaultCluster ??= boot({ tokens: 'old,alice,1' });
+  const cluster = defaultCluster.fork();
   if (set !== undefined) restart(cluster, set, more);
   return cluster;
 }
 
 function restart(cluster: KubeCluster, set: FlagChanges, more = {}): void {
-  cluster.act({ do: 'flags', set, ...more });
-  cluster.for(1.5);
+  cluster.runAction({ do: 'flags', set, ...more });
+  cluster.runFor(1.5);
 }
 
-const viewOf = (cluster: KubeCluster) => viewApiServer('', cluster.stateOf('apiserver/apiserver'));
-const said = ({ body }: ApiResponse) => (body as Status).message;
-const noted = ({ events }: KubeCluster, wanted: string) =>
+const getServerView = (cluster: KubeCluster) =>
+  buildApiServerView('', cluster.getState('apiserver/apiserver'));
+const getStatusMessage = ({ body }: ApiResponse) => (body as Status).message;
+const findNotes = ({ events }: KubeCluster, wantedReason: string) =>
   events.flatMap(({ at, notes }) =>
     notes
-      .filter(({ reason }) => reason === wanted)
+      .filter(({ reason }) => reason === wantedReason)
       .map(({ data }): typeof data => ({ at, ...data })),
   );
 
-function codeFor(cluster: KubeCluster, by: object, path = '/version') {
-  cluster.act({ do: 'request', method: 'GET', path, headers: {}, by });
-  cluster.for(0.1);
-  return noted(cluster, 'replied').findLast((one) => one.path === path)?.code;
+function getResponseCode(cluster: KubeCluster, by: object, path = '/version') {
+  cluster.runAction({ do: 'request', method: 'GET', path, headers: {}, by });
+  cluster.runFor(0.1);
+  return findNotes(cluster, 'replied').findLast((item) => item.path === path)?.code;
 }
 
-function addresses(cluster: KubeCluster) {
+function getEndpointAddresses(cluster: KubeCluster) {
   type Endpoints = KubeObject & { subsets: { addresses: { ip: string }[] }[] };
-  const [found] = cluster.stored<Endpoints>('/registry/services/endpoints/default/kubernetes');
+  const [found] = cluster.listStored<Endpoints>('/registry/services/endpoints/default/kubernetes');
   return found?.subsets[0]?.addresses.map(({ ip }) => ip.replace('192.168.0', ''));
 }
 
 describe('a server with bad flags', () => {
-  // The words of kube-apiserver 1.34.3.
+  // The expected messages come from kube-apiserver 1.34.3.
   it.each<[Flags, string]>([
     [
       { 'allow-privileged': 'x' },
@@ -88,36 +92,36 @@ describe('a server with bad flags', () => {
     [{ 'audit-policy-file': '/x' }, 'loading audit policy file: failed to read file path "/x"'],
     [{ 'endpoint-reconciler-type': 'x' }, 'Reconciler not implemented: x'],
     [{ 'service-cluster-ip-range': '10.0.0.0/30' }, 'must be at least 8 IP addresses'],
-  ])('says of %j', (flags, words) => {
-    expect(optionsOf({ address: '192.168.0.11', flags, tokens: 'a,b', audit: null })).toContain(
-      words,
-    );
+  ])('reports the error for %j', (flags, message) => {
+    expect(
+      parseServerOptions({ address: '192.168.0.11', flags, tokens: 'a,b', audit: null }),
+    ).toContain(message);
   });
 
-  it('ends again and again, says why, and starts when they are mended', () => {
-    const cluster = started({ 'enable-admission-plugins': 'No' });
+  it('crash-loops with the reason, and starts once the flags are fixed', () => {
+    const cluster = startWithFlags({ 'enable-admission-plugins': 'No' });
     const failure = 'enable-admission-plugins plugin "No" is unknown';
-    expect(viewOf(cluster)).toMatchObject({ status: 'stopped', failure });
-    expect(cluster.events.map((one) => viewEvent(one).label)).toContain(
+    expect(getServerView(cluster)).toMatchObject({ status: 'stopped', failure });
+    expect(cluster.events.map((item) => toEventView(item).label)).toContain(
       `apiserver does not start: ${failure}`,
     );
-    cluster.for(30);
-    expect(noted(cluster, 'exited').map(({ at }) => at)).toEqual([4e6, 14e6, 34e6]);
+    cluster.runFor(30);
+    expect(findNotes(cluster, 'exited').map(({ at }) => at)).toEqual([4e6, 14e6, 34e6]);
     restart(cluster, { 'enable-admission-plugins': null });
-    expect(viewOf(cluster)).toMatchObject({ isReady: true, failure: '' });
+    expect(getServerView(cluster)).toMatchObject({ isReady: true, failure: '' });
   });
 });
 
-const PRIVILEGED = web(0, '', {
+const PRIVILEGED = webDeployment(0, '', {
   containers: [{ name: 'c', image: 'i', securityContext: { privileged: true } }],
 });
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
 
 describe('flags', () => {
-  it('token-auth-file is read at the start alone', () => {
-    const cluster = started();
-    const codes = () => ['old', 'new'].map((token) => codeFor(cluster, { token }));
-    cluster.act({ do: 'tokens', file: 'new,bob,2,"dev,ops"' });
+  it('token-auth-file is read only at startup', () => {
+    const cluster = startWithFlags();
+    const codes = () => ['old', 'new'].map((token) => getResponseCode(cluster, { token }));
+    cluster.runAction({ do: 'tokens', file: 'new,bob,2,"dev,ops"' });
     expect(codes()).toEqual([200, 401]);
     restart(cluster, {});
     expect(codes()).toEqual([401, 200]);
@@ -127,37 +131,43 @@ describe('flags', () => {
     [{}, 200, 403],
     [{ 'anonymous-auth': 'false' }, 401, 403],
     [{ 'anonymous-auth': 'true', 'authorization-mode': null }, 401, 200],
-  ])('%j: nobody gets %i, a user without rights %i', (set, nobody, alice) => {
-    const cluster = started(set);
-    expect(codeFor(cluster, { anonymous: true })).toBe(nobody);
-    expect(codeFor(cluster, { user: 'alice' }, PODS)).toBe(alice);
-  });
+  ])(
+    '%j: an anonymous request gets %i, a user without permissions %i',
+    (set, anonymousCode, userCode) => {
+      const cluster = startWithFlags(set);
+      expect(getResponseCode(cluster, { anonymous: true })).toBe(anonymousCode);
+      expect(getResponseCode(cluster, { user: 'alice' }, PODS)).toBe(userCode);
+    },
+  );
 
-  it('admission plugins are switched on and off', () => {
-    const cluster = started({
+  it('admission plugins can be enabled and disabled', () => {
+    const cluster = startWithFlags({
       'enable-admission-plugins': 'AlwaysPullImages',
       'disable-admission-plugins': 'ServiceAccount',
     });
-    const pod = cluster.create(PODS, { ...web(0).spec.template, metadata: { name: 'p' } });
+    const pod = cluster.create(PODS, {
+      ...webDeployment(0).spec.template,
+      metadata: { name: 'p' },
+    });
     expect(pod).toHaveProperty('spec.containers.0.imagePullPolicy', 'Always');
     expect(pod).not.toHaveProperty('spec.serviceAccountName');
   });
 
-  it('cors-allowed-origins answers a preflight before anybody is asked who he is', () => {
-    const cluster = started({
+  it('cors-allowed-origins answers a preflight before authentication', () => {
+    const cluster = startWithFlags({
       'cors-allowed-origins': '//a\\.example$',
       'anonymous-auth': 'false',
     });
     for (const origin of ['https://a.example', 'https://b.example'])
-      cluster.act({
+      cluster.runAction({
         do: 'request',
         method: 'OPTIONS',
         path: PODS,
         headers: { origin },
         by: { anonymous: true },
       });
-    cluster.for(0.1);
-    expect(noted(cluster, 'replied').map(({ code }) => code)).toEqual([204, 401]);
+    cluster.runFor(0.1);
+    expect(findNotes(cluster, 'replied').map(({ code }) => code)).toEqual([204, 401]);
   });
 
   const NO_PAIR = { 'tls-cert-file': null, 'tls-private-key-file': null };
@@ -170,25 +180,27 @@ describe('flags', () => {
       { 'allow-privileged': null },
       'spec.template.spec.containers[0].securityContext.privileged: Forbidden: disallowed by cluster policy',
     ],
-  ])('%j: kubectl prints %s', (set, words) => {
+  ])('%j: kubectl prints %s', (set, message) => {
     expect(
-      started(set)
-        .type({ do: 'apply', objects: [PRIVILEGED] })
+      startWithFlags(set)
+        .runCommand({ do: 'apply', objects: [PRIVILEGED] })
         .output.join(),
-    ).toContain(words);
+    ).toContain(message);
   });
 
-  it('service-cluster-ip-range gives each address once, until none is left', () => {
-    const cluster = started({ 'service-cluster-ip-range': '172.20.0.8/29' });
+  it('service-cluster-ip-range allocates each address once, until the range is full', () => {
+    const cluster = startWithFlags({ 'service-cluster-ip-range': '172.20.0.8/29' });
     const service = { metadata: { generateName: 's' }, spec: { ports: [{ port: 80 }] } };
     const path = '/api/v1/namespaces/default/services';
-    const given = Array.from(
+    const clusterIPs = Array.from(
       { length: 6 },
       () =>
         cluster.create<KubeObject & { spec: { clusterIP: string } }>(path, service).spec.clusterIP,
     );
-    expect(new Set(given)).toEqual(new Set([9, 10, 11, 12, 13, 14].map((n) => `172.20.0.${n}`)));
-    expect(said(cluster.ask('POST', path, service))).toContain('range is full');
+    expect(new Set(clusterIPs)).toEqual(
+      new Set([9, 10, 11, 12, 13, 14].map((n) => `172.20.0.${n}`)),
+    );
+    expect(getStatusMessage(cluster.request('POST', path, service))).toContain('range is full');
   });
 
   it.each([
@@ -196,97 +208,99 @@ describe('flags', () => {
     ['?timeout=1s', 1],
     ['?timeout=1m30s', 3],
   ])('request-timeout=3s ends "%s" after %i s', (query, seconds) => {
-    const cluster = started({ 'request-timeout': '3s' });
-    cluster.tell('etcd/e1', { type: 'PAUSE' });
+    const cluster = startWithFlags({ 'request-timeout': '3s' });
+    cluster.send('etcd/e1', { type: 'PAUSE' });
     const { now } = cluster;
-    expect(cluster.ask('GET', PODS + query).code).toBe(504);
+    expect(cluster.request('GET', PODS + query).code).toBe(504);
     expect(cluster.now - now).toBeCloseTo(seconds, 1);
   });
 });
 
-it('is neither ready nor alive without etcd, unless that check is excluded', () => {
-  const cluster = started();
-  expect(cluster.ask('GET', '/readyz').body).toBe('ok');
-  expect(cluster.ask('GET', '/livez?verbose').body).toMatch(
+it('an API server fails readyz and livez without etcd, unless that check is excluded', () => {
+  const cluster = startWithFlags();
+  expect(cluster.request('GET', '/readyz').body).toBe('ok');
+  expect(cluster.request('GET', '/livez?verbose').body).toMatch(
     /\[\+\]etcd ok\n.*livez check passed\n$/s,
   );
-  cluster.tell('etcd/e1', { type: 'PAUSE' });
-  expect(cluster.ask('GET', '/readyz')).toMatchObject({
+  cluster.send('etcd/e1', { type: 'PAUSE' });
+  expect(cluster.request('GET', '/readyz')).toMatchObject({
     code: 500,
     body: expect.stringContaining('[-]etcd failed: reason withheld'),
   });
-  expect(cluster.ask('GET', '/livez/etcd').code).toBe(500);
-  expect(cluster.ask('GET', '/livez?exclude=etcd').body).toBe('ok');
+  expect(cluster.request('GET', '/livez/etcd').code).toBe(500);
+  expect(cluster.request('GET', '/livez?exclude=etcd').body).toBe('ok');
 });
 
-describe('several servers over one etcd', () => {
+describe('several API servers on one etcd', () => {
   let booted: KubeCluster | undefined;
-  const three = () => {
+  const createThreeServerCluster = () => {
     if (booted === undefined) {
       const flagsOf = {
         'apiserver-1': { 'allow-privileged': false },
         'apiserver-3': { 'advertise-address': '203.0.113.9' },
       };
       booted = boot({ replicas: 3, flagsOf });
-      booted.for(20);
+      booted.runFor(20);
     }
     return booted.fork();
   };
   const ALL = ['.11', '.12', '203.0.113.9'];
 
-  it('judge each by its own flags', () => {
-    const cluster = three();
-    expect(cluster.ask('POST', DEPLOYMENTS, PRIVILEGED).code).toBe(422);
-    cluster.tell('apiserver/apiserver-1', { type: 'STOP' });
-    // This one finds nobody, and the balancer moves on.
-    codeFor(cluster, {});
-    expect(cluster.ask('POST', DEPLOYMENTS, PRIVILEGED).code).toBe(201);
+  it('each validate requests by their own flags', () => {
+    const cluster = createThreeServerCluster();
+    expect(cluster.request('POST', DEPLOYMENTS, PRIVILEGED).code).toBe(422);
+    cluster.send('apiserver/apiserver-1', { type: 'STOP' });
+    // This request hits the stopped server, and the load balancer moves on to the next.
+    getResponseCode(cluster, {});
+    expect(cluster.request('POST', DEPLOYMENTS, PRIVILEGED).code).toBe(201);
   });
 
   it.each([
     ['lease', ['.11', '203.0.113.9']],
     ['master-count', ALL],
     ['none', ALL],
-  ])('%s: of a dead one, leave %j', (type, left) => {
-    const cluster = three();
-    // Whatever --apiserver-count says.
-    expect(addresses(cluster)).toEqual(ALL);
+  ])('with the %s endpoint reconciler list %j after one server dies', (type, left) => {
+    const cluster = createThreeServerCluster();
+    // The default reconciler lists all servers, regardless of --apiserver-count.
+    expect(getEndpointAddresses(cluster)).toEqual(ALL);
     restart(cluster, { 'endpoint-reconciler-type': type, 'apiserver-count': '3' });
-    cluster.tell('apiserver/apiserver-2', { type: 'STOP' });
-    cluster.for(21);
-    expect(addresses(cluster)).toEqual(left);
-    expect(cluster.stored('/registry/masterleases/')).toHaveLength(type === 'lease' ? 2 : 0);
+    cluster.send('apiserver/apiserver-2', { type: 'STOP' });
+    cluster.runFor(21);
+    expect(getEndpointAddresses(cluster)).toEqual(left);
+    expect(cluster.listStored('/registry/masterleases/')).toHaveLength(type === 'lease' ? 2 : 0);
   });
 
-  it('push each other out for ever when the count is too small', () => {
-    const cluster = three();
+  it("keep replacing each other's endpoints when --apiserver-count is too small", () => {
+    const cluster = createThreeServerCluster();
     restart(cluster, { 'endpoint-reconciler-type': 'master-count', 'apiserver-count': '2' });
-    const before = addresses(cluster);
-    cluster.for(10);
+    const before = getEndpointAddresses(cluster);
+    cluster.runFor(10);
     expect(before).toHaveLength(2);
-    expect(addresses(cluster)).toHaveLength(2);
-    expect(addresses(cluster)).not.toEqual(before);
+    expect(getEndpointAddresses(cluster)).toHaveLength(2);
+    expect(getEndpointAddresses(cluster)).not.toEqual(before);
   });
 });
 
 describe('the audit log', () => {
-  const logOf = (cluster: KubeCluster) => noted(cluster, 'audited');
-  const audited = (rules: object[], path: string | null = '-') =>
-    started({ 'audit-policy-file': 'p', 'audit-log-path': path }, { audit: { rules } });
+  const getAuditLog = (cluster: KubeCluster) => findNotes(cluster, 'audited');
+  const startWithAuditPolicy = (rules: object[], path: string | null = '-') =>
+    startWithFlags({ 'audit-policy-file': 'p', 'audit-log-path': path }, { audit: { rules } });
 
   it.each([
     ['Metadata', false, false],
     ['Request', true, false],
     ['RequestResponse', true, true],
-  ])('at the level %s', (level, asked, answered) => {
-    const cluster = audited([
+  ])('records the expected bodies at level %s', (level, hasRequestObject, hasResponseObject) => {
+    const cluster = startWithAuditPolicy([
       { level: 'None', verbs: ['list'] },
       { level, resources: [{ resources: ['configmaps'] }] },
     ]);
-    cluster.ask('GET', MAPS);
-    cluster.ask('GET', `${PODS}/p`);
-    const auditID = cluster.ask('POST', MAPS, { metadata: { name: 'm' } }).headers?.['audit-id'];
-    expect(logOf(cluster)).toMatchObject([
+    cluster.request('GET', MAPS);
+    cluster.request('GET', `${PODS}/p`);
+    const auditID = cluster.request('POST', MAPS, { metadata: { name: 'm' } }).headers?.[
+      'audit-id'
+    ];
+    expect(getAuditLog(cluster)).toMatchObject([
       { auditID, stage: 'RequestReceived', verb: 'create', user: { username: 'kubernetes-admin' } },
       {
         auditID,
@@ -295,17 +309,20 @@ describe('the audit log', () => {
         responseStatus: { code: 201 },
       },
     ]);
-    const [, last = {}] = logOf(cluster);
-    expect(['requestObject' in last, 'responseObject' in last]).toEqual([asked, answered]);
+    const [, last = {}] = getAuditLog(cluster);
+    expect(['requestObject' in last, 'responseObject' in last]).toEqual([
+      hasRequestObject,
+      hasResponseObject,
+    ]);
   });
 
-  it('tells of wrong tokens, impersonation, and both ends of a watch', () => {
-    const cluster = audited([{ level: 'Metadata', omitStages: ['RequestReceived'] }]);
-    codeFor(cluster, { token: 'wrong' });
-    codeFor(cluster, { as: 'bob' }, PODS);
-    cluster.ask('GET', `${PODS}?watch=true&timeoutSeconds=1`);
-    cluster.for(2);
-    expect(logOf(cluster)).toMatchObject([
+  it('records invalid tokens, impersonation, and the start and end of a watch', () => {
+    const cluster = startWithAuditPolicy([{ level: 'Metadata', omitStages: ['RequestReceived'] }]);
+    getResponseCode(cluster, { token: 'wrong' });
+    getResponseCode(cluster, { as: 'bob' }, PODS);
+    cluster.request('GET', `${PODS}?watch=true&timeoutSeconds=1`);
+    cluster.runFor(2);
+    expect(getAuditLog(cluster)).toMatchObject([
       { stage: 'ResponseStarted', responseStatus: { code: 401 } },
       {
         user: { username: 'kubernetes-admin' },
@@ -317,10 +334,10 @@ describe('the audit log', () => {
     ]);
   });
 
-  it('is empty without a place to write to', () => {
-    const cluster = audited([{ level: 'Metadata' }], null);
-    cluster.ask('GET', MAPS);
-    expect(logOf(cluster)).toEqual([]);
+  it('is empty without --audit-log-path', () => {
+    const cluster = startWithAuditPolicy([{ level: 'Metadata' }], null);
+    cluster.request('GET', MAPS);
+    expect(getAuditLog(cluster)).toEqual([]);
   });
 });
 
@@ -331,30 +348,30 @@ describe('priority and fairness', () => {
     'max-mutating-requests-inflight': '1',
   };
   const flood = (cluster: KubeCluster, user: string, callers: number) =>
-    cluster.act({ do: 'flood', callers, rounds: 1, path: `${PODS}?${user}`, by: { user } });
+    cluster.runAction({ do: 'flood', callers, rounds: 1, path: `${PODS}?${user}`, by: { user } });
   const served = (cluster: KubeCluster) =>
-    noted(cluster, 'replied').flatMap(({ code, path }) =>
+    findNotes(cluster, 'replied').flatMap(({ code, path }) =>
       code === 200 ? (String(path).split('?')[1] ?? []) : [],
     );
-  const levelOf = (cluster: KubeCluster, name: string) =>
-    viewOf(cluster).levels.find((one) => one.name === name);
+  const getPriorityLevel = (cluster: KubeCluster, name: string) =>
+    getServerView(cluster).levels.find((item) => item.name === name);
 
-  /** One seat, and 2 × 3 places for each user. */
-  function narrow(): KubeCluster {
-    const cluster = started(TIGHT);
+  /** Configures the default level with one seat and 2 queues of 3 requests for each user. */
+  function createNarrowLevelCluster(): KubeCluster {
+    const cluster = startWithFlags(TIGHT);
     const limited = { limitResponse: { queuing: { handSize: 2, queueLengthLimit: 3 } } };
-    cluster.ask(
+    cluster.request(
       'PATCH',
       `${FLOW}/prioritylevelconfigurations/global-default`,
       { spec: { limited } },
       { 'content-type': 'application/merge-patch+json' },
     );
-    cluster.for(0.1);
+    cluster.runFor(0.1);
     return cluster;
   }
 
-  it('shares 600 seats as apiserver_flowcontrol_nominal_limit_seats of a real server', () => {
-    expect(viewOf(started()).levels.map(({ seats }) => seats)).toEqual([
+  it('divides 600 seats as in apiserver_flowcontrol_nominal_limit_seats of a real server', () => {
+    expect(getServerView(startWithFlags()).levels.map(({ seats }) => seats)).toEqual([
       13,
       null,
       49,
@@ -366,73 +383,73 @@ describe('priority and fairness', () => {
     ]);
   });
 
-  it('deals no queue twice', () => {
-    const hand = handOf(
+  it('never deals the same queue twice in a hand', () => {
+    const hand = dealHand(
       { schema: 's', distinguisher: 'd' },
       { queues: 8, handSize: 8, queueLengthLimit: 1 },
     );
     expect(hand.sort()).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
   });
 
-  it('lets a mouse pass an elephant, who comes back when it was told to', () => {
-    const cluster = narrow();
-    cluster.tell('etcd/e1', { type: 'PAUSE' });
+  it('serves a light user ahead of a heavy one, who retries after Retry-After', () => {
+    const cluster = createNarrowLevelCluster();
+    cluster.send('etcd/e1', { type: 'PAUSE' });
     flood(cluster, 'elephant', 10);
     flood(cluster, 'mouse', 1);
     flood(cluster, 'system:kube-scheduler', 1);
-    cluster.for(0.1);
-    expect(levelOf(cluster, 'global-default')).toMatchObject({
+    cluster.runFor(0.1);
+    expect(getPriorityLevel(cluster, 'global-default')).toMatchObject({
       seated: 1,
       waiting: 7,
       rejected: 3,
     });
-    expect(levelOf(cluster, 'workload-high')).toMatchObject({ seated: 1, waiting: 0 });
-    cluster.tell('etcd/e1', { type: 'RESUME' });
-    cluster.for(0.8);
+    expect(getPriorityLevel(cluster, 'workload-high')).toMatchObject({ seated: 1, waiting: 0 });
+    cluster.send('etcd/e1', { type: 'RESUME' });
+    cluster.runFor(0.8);
     expect(served(cluster)).toHaveLength(9);
     expect(served(cluster).slice(0, 5)).toContain('mouse');
-    cluster.for(0.4);
+    cluster.runFor(0.4);
     expect(served(cluster)).toHaveLength(12);
-    expect(levelOf(cluster, 'global-default')).toMatchObject({ seated: 0, waiting: 0 });
+    expect(getPriorityLevel(cluster, 'global-default')).toMatchObject({ seated: 0, waiting: 0 });
   });
 
-  it('lets nobody wait more than 15 s, and asks for longer pauses while it lasts', () => {
-    const cluster = narrow();
-    cluster.tell('etcd/e1', { type: 'PAUSE' });
+  it('rejects requests after 15 s in the queue, and raises Retry-After while the overload lasts', () => {
+    const cluster = createNarrowLevelCluster();
+    cluster.send('etcd/e1', { type: 'PAUSE' });
     const { now } = cluster;
     flood(cluster, 'elephant', 14);
-    cluster.for(16);
-    const away = noted(cluster, 'turnedAway');
+    cluster.runFor(16);
+    const away = findNotes(cluster, 'turnedAway');
     expect(Number(away.find(({ why }) => why === 'time-out')?.at) / 1e6 - now).toBeCloseTo(15, 1);
     expect([...new Set(away.map(({ retryAfter }) => retryAfter))]).toEqual([1, 2, 4]);
   });
 
-  it('puts a changed level back within a minute', () => {
-    const cluster = narrow();
-    cluster.for(60);
-    const [level] = cluster.stored('/registry/prioritylevelconfigurations/global-default');
+  it('restores a modified built-in level within a minute', () => {
+    const cluster = createNarrowLevelCluster();
+    cluster.runFor(60);
+    const [level] = cluster.listStored('/registry/prioritylevelconfigurations/global-default');
     expect(level).toMatchObject({
       metadata: { generation: 3 },
       spec: { limited: { limitResponse: { queuing: { handSize: 6 } } } },
     });
   });
 
-  it('follows a new FlowSchema as soon as its level exists', () => {
-    const cluster = started({ 'authorization-mode': null });
+  it('applies a new FlowSchema as soon as its level exists', () => {
+    const cluster = startWithFlags({ 'authorization-mode': null });
     const metadata = { name: 'jail' };
     const resourceRules = [
       { verbs: ['list'], apiGroups: [''], resources: ['pods'], namespaces: ['default'] },
     ];
     const rules = [{ subjects: [{ kind: 'User', user: { name: 'eve' } }], resourceRules }];
     const outcome = () => {
-      cluster.tell('etcd/e1', { type: 'PAUSE' });
+      cluster.send('etcd/e1', { type: 'PAUSE' });
       flood(cluster, 'eve', 2);
-      cluster.for(0.1);
-      cluster.tell('etcd/e1', { type: 'RESUME' });
-      cluster.for(0.1);
+      cluster.runFor(0.1);
+      cluster.send('etcd/e1', { type: 'RESUME' });
+      cluster.runFor(0.1);
       return {
-        ...cluster.stored('/registry/flowschemas/jail')[0],
-        away: noted(cluster, 'turnedAway'),
+        ...cluster.listStored('/registry/flowschemas/jail')[0],
+        away: findNotes(cluster, 'turnedAway'),
       };
     };
     cluster.create(`${FLOW}/flowschemas`, {
@@ -451,14 +468,14 @@ describe('priority and fairness', () => {
     });
   });
 
-  it('refuses a hand that is larger than the deck', () => {
+  it('rejects a handSize larger than the number of queues', () => {
     const spec = {
       type: 'Limited',
       limited: { limitResponse: { type: 'Queue', queuing: { queues: 2 } } },
     };
     expect(
-      said(
-        started().ask('POST', `${FLOW}/prioritylevelconfigurations`, {
+      getStatusMessage(
+        startWithFlags().request('POST', `${FLOW}/prioritylevelconfigurations`, {
           metadata: { name: 'x' },
           spec,
         }),
@@ -466,19 +483,25 @@ describe('priority and fairness', () => {
     ).toContain('handSize: Invalid value: 8: should not be greater than queues (2)');
   });
 
-  it('switched off, one user takes the seats of all but the administrator', () => {
-    const cluster = started({ ...TIGHT, 'enable-priority-and-fairness': 'false' });
-    cluster.tell('etcd/e1', { type: 'PAUSE' });
+  it('when disabled, lets one user starve everyone but the administrator', () => {
+    const cluster = startWithFlags({ ...TIGHT, 'enable-priority-and-fairness': 'false' });
+    cluster.send('etcd/e1', { type: 'PAUSE' });
     flood(cluster, 'elephant', 2);
     const by = { user: 'mouse' };
     for (const name of ['a', 'b'])
-      cluster.act({ do: 'request', method: 'POST', path: MAPS, body: { metadata: { name } }, by });
-    expect(codeFor(cluster, {})).toBe(200);
-    expect(cluster.type({ do: 'cordon', node: 'n', by }).output.join()).toContain(
+      cluster.runAction({
+        do: 'request',
+        method: 'POST',
+        path: MAPS,
+        body: { metadata: { name } },
+        by,
+      });
+    expect(getResponseCode(cluster, {})).toBe(200);
+    expect(cluster.runCommand({ do: 'cordon', node: 'n', by }).output.join()).toContain(
       'Error from server (TooManyRequests)',
     );
-    // Once, and ten times more.
-    expect(viewOf(cluster).levels).toMatchObject([
+    // One try and ten retries.
+    expect(getServerView(cluster).levels).toMatchObject([
       { seated: 2, rejected: 11 },
       { seated: 1, rejected: 1 },
     ]);

@@ -1,16 +1,19 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { storedObjects } from '../../../src/components/apiserver/objects';
+import { listStoredObjects } from '../../../src/components/apiserver/objects';
 import { layoutService } from '../../../src/components/controllers/page/services/serviceLayout';
 import { texts } from '../../../src/components/controllers/page/services/serviceTexts';
-import { namespaceAt, servicesAt } from '../../../src/components/controllers/views/serviceViews';
-import { membersIn, newestStore } from '../../../src/components/etcd/members';
-import { Runs } from '../../../src/player/runs';
+import {
+  buildNamespaceView,
+  buildServicesView,
+} from '../../../src/components/controllers/views/serviceViews';
+import { getNewestStore, listMembers } from '../../../src/components/etcd/members';
+import { BranchCache } from '../../../src/player/runs';
 import { parseScenario } from '../../../src/scenario/yaml';
 import { area } from '../../../src/ui/marks';
-import { partsFor } from '../../support/parts';
+import { getComponentModules } from '../../support/parts';
 
-/** The shipped example, and more that goes wrong in it. */
+/** The shipped services example, extended with more failures. */
 const parsed = parseScenario(`${readFileSync('public/examples/services.yaml', 'utf8')}
   - at: 20s
     do: apply
@@ -33,14 +36,16 @@ const parsed = parseScenario(`${readFileSync('public/examples/services.yaml', 'u
   - { at: 43s, do: delete, object: pod, selector: app=shop, first: 1, gracePeriod: 0 }
 `);
 const { scenario } = 'problems' in parsed ? expect.fail(JSON.stringify(parsed.problems)) : parsed;
-const history = new Runs(scenario, 42, partsFor(scenario.cluster)).open([]);
+const history = new BranchCache(scenario, 42, getComponentModules(scenario.cluster)).getComplete(
+  [],
+);
 
-function moment(seconds: number) {
+function getMoment(seconds: number) {
   const step = history.stepAt(seconds * 1e6);
   return { history, at: seconds * 1e6, step, world: history.worldAt(step) };
 }
-const service = (key: string, seconds: number) =>
-  servicesAt(moment(seconds), { id: `service/${key}` }).service ?? expect.fail(key);
+const getServiceView = (key: string, seconds: number) =>
+  buildServicesView(getMoment(seconds), { id: `service/${key}` }).service ?? expect.fail(key);
 
 test.each([
   [
@@ -55,26 +60,26 @@ test.each([
   ],
   ['default/typo', 24, { cause: 'nearMiss', misses: [{ wanted: 'app=shops', has: 'app=shop' }] }],
   ['default/wrong-port', 24, { cause: 'noPort', detail: 'web' }],
-  ['default/dns', 24, { cause: 'noAddress', rows: [{ endpoint: null, lags: false }] }],
+  ['default/dns', 24, { cause: 'noAddress', rows: [{ endpoint: null, isStale: false }] }],
   ['default/kubernetes', 24, { cause: 'manual' }],
   ['a/shop', 22, { cause: 'elsewhere', detail: 'default' }],
   ['default/shop', 44, { cause: 'noLeader', ready: 3 }],
-])('the Service %s says why at %i s', (key, seconds, why) => {
-  expect(service(key, seconds)).toMatchObject(why);
+])('the view of Service %s gives the cause at %i s', (key, seconds, why) => {
+  expect(getServiceView(key, seconds)).toMatchObject(why);
 });
 
-test('an ending pod still serves, and a list that nobody keeps names one that has gone', () => {
-  expect(service('default/shop', 31).rows.map(({ endpoint }) => endpoint)).toContainEqual(
+test('a terminating pod is still serving, and without a controller the endpoints list a deleted pod', () => {
+  expect(getServiceView('default/shop', 31).rows.map(({ endpoint }) => endpoint)).toContainEqual(
     expect.objectContaining({ ready: false, serving: true, terminating: true }),
   );
-  expect(service('default/shop', 44).rows.filter(({ lags }) => lags)).toMatchObject([
+  expect(getServiceView('default/shop', 44).rows.filter(({ isStale }) => isStale)).toMatchObject([
     { pod: null, endpoint: { ready: true } },
   ]);
 });
 
-test('a deleted namespace says what it waits for, one thing after the other', () => {
+test('a terminating namespace reports each thing it waits for in turn', () => {
   expect(
-    [22, 24, 29.5, 31, 41].map((at) => namespaceAt(moment(at), { id: 'namespace/a' })),
+    [22, 24, 29.5, 31, 41].map((at) => buildNamespaceView(getMoment(at), { id: 'namespace/a' })),
   ).toMatchObject([
     { cause: 'active' },
     { cause: 'content' },
@@ -84,10 +89,10 @@ test('a deleted namespace says what it waits for, one thing after the other', ()
   ]);
 });
 
-test('expose names ports and refuses as kubectl 1.34.3 did', () => {
-  const { world } = moment(22);
+test('expose names ports and reports errors as kubectl 1.34.3 does', () => {
+  const { world } = getMoment(22);
   expect(
-    storedObjects(newestStore(membersIn(world))).find(
+    listStoredObjects(getNewestStore(listMembers(world))).find(
       ({ kind, metadata }) => kind === 'Service' && metadata.name === 'dns',
     ),
   ).toMatchObject({
@@ -105,18 +110,23 @@ test('expose names ports and refuses as kubectl 1.34.3 did', () => {
   );
 });
 
-test.each([354, 700])('hundreds of pods and a refusal fit a drawing %i wide', (width) => {
-  const few = service('default/shop-2', 41);
-  const many = { ...few, total: 300, ready: 299, rows: Array(8).fill(few.rows).flat() };
-  const marks = layoutService(many, area(0, 0, width, 440), {
-    say: texts.en,
-    type: 14,
-    small: 12,
-    isNarrow: width < 600,
-  });
-  expect(marks.filter((one) => one.x + one.width > width || one.y + one.height > 440)).toEqual([]);
-  expect(marks.flatMap(({ words = [] }) => words.map(({ text }) => text))).toContain(
-    '299 of 300 ready',
-  );
-  expect(marks.at(-1)?.words?.[2]?.text).toMatch(/^quota exceeded/);
-});
+test.each([354, 700])(
+  'hundreds of pods and a load balancer error fit a figure of width %i',
+  (width) => {
+    const few = getServiceView('default/shop-2', 41);
+    const many = { ...few, total: 300, ready: 299, rows: Array(8).fill(few.rows).flat() };
+    const marks = layoutService(many, area(0, 0, width, 440), {
+      labels: texts.en,
+      type: 14,
+      small: 12,
+      isNarrow: width < 600,
+    });
+    expect(
+      marks.filter((mark) => mark.x + mark.width > width || mark.y + mark.height > 440),
+    ).toEqual([]);
+    expect(marks.flatMap(({ texts = [] }) => texts.map(({ text }) => text))).toContain(
+      '299 of 300 ready',
+    );
+    expect(marks.at(-1)?.texts?.[2]?.text).toMatch(/^quota exceeded/);
+  },
+);

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { knownImage, pullErrorOf } from '../../../src/components/kubelet/sim/registry';
-import { findingOf, programOf } from '../../../src/components/kubelet/sim/software';
-import { unmodelledOf } from '../../../src/components/unmodelled';
+import { findImageSpec, getPullError } from '../../../src/components/kubelet/sim/registry';
+import { inferProgram, simulateProbe } from '../../../src/components/kubelet/sim/software';
+import { findUnmodeledFields } from '../../../src/components/unmodelled';
 import type { Container, Probe } from '../../../src/kube/types';
 
 const program = (container: Partial<Container>) =>
-  programOf({ name: 'app', image: 'busybox:1.37', ...container }, null);
+  inferProgram({ name: 'app', image: 'busybox:1.37', ...container }, null);
 const sh = (script: string) => program({ command: ['sh', '-c', script] });
 
-describe('what a container does is told by its command, or by its image', () => {
+describe("a container's behavior is derived from its command or image", () => {
   test.each([
     ['sleep 5', 5, 0],
     ['sleep 1m; exit 4', 60, 4],
@@ -28,15 +28,15 @@ describe('what a container does is told by its command, or by its image', () => 
     'sleep infinity',
     './server --port 80',
     'exec nginx',
-  ])('%s runs on', (script) => expect(sh(script).ends).toBeNull());
+  ])('%s keeps running', (script) => expect(sh(script).ends).toBeNull());
 
-  test('a shell without anybody who types ends at once, a server does not', () => {
+  test('a shell without input exits immediately, and a server does not', () => {
     expect(program({}).ends).toEqual({ after: 0, exitCode: 0 });
     expect(program({ image: 'nginx' }).ends).toBeNull();
     expect(program({ image: 'registry.example/shop/web:3' }).ends).toBeNull();
   });
 
-  test('only who listens for SIGTERM ends by it', () => {
+  test('only a program that handles SIGTERM exits on it', () => {
     expect(program({ image: 'nginx' }).stops).toBe(1e6);
     expect(program({ command: ['sleep', '60'] }).stops).toBeNull();
     expect(sh('./prepare; ./server').stops).toBeNull();
@@ -46,45 +46,45 @@ describe('what a container does is told by its command, or by its image', () => 
   });
 });
 
-describe('probes find', () => {
-  const ask = (container: Partial<Container>, probe: Probe, age = 0) =>
-    findingOf(program(container), probe, {
+describe('probes', () => {
+  const runProbe = (container: Partial<Container>, probe: Probe, age = 0) =>
+    simulateProbe(program(container), probe, {
       address: '10.244.1.2',
       age: age * 1e6,
       ports: container.ports,
     });
 
-  test('the file of the documentation for half a minute', () => {
+  test("find the file of the Kubernetes docs' liveness example for 30 seconds", () => {
     const args = ['/bin/sh', '-c', 'touch /tmp/healthy; sleep 30; rm -f /tmp/healthy; sleep 600'];
     const probe = { exec: { command: ['cat', '/tmp/healthy'] } };
-    expect(ask({ args }, probe, 29)).toBeNull();
-    expect(ask({ args }, probe, 31)).toBe(
+    expect(runProbe({ args }, probe, 29)).toBeNull();
+    expect(runProbe({ args }, probe, 31)).toBe(
       "cat: can't open '/tmp/healthy': No such file or directory",
     );
   });
 
-  test('nobody behind a containerPort, unless the program may have been told of it', () => {
+  test('are refused on a containerPort, unless the program may be configured to listen there', () => {
     const nginx = { image: 'nginx', ports: [{ containerPort: 8080 }] };
     const probe = { tcpSocket: { port: 8080 } };
-    expect(ask(nginx, probe)).toContain('connection refused');
+    expect(runProbe(nginx, probe)).toContain('connection refused');
     const volumeMounts = [{ name: 'conf', mountPath: '/etc/nginx' }];
     for (const other of [{ volumeMounts }, { args: ['-c', 'x'] }, { image: 'bitnami/nginx' }])
-      expect(ask({ ...nginx, ...other }, probe)).toBeNull();
+      expect(runProbe({ ...nginx, ...other }, probe)).toBeNull();
   });
 
-  test('nobody behind a port that no one serves, and only what a web server has', () => {
+  test('are refused on a port without a listener, and get 404 for a path the web server lacks', () => {
     const nginx = { image: 'nginx', ports: [{ name: 'http', containerPort: 80 }] };
-    expect(ask(nginx, { httpGet: { port: 'http' } })).toBeNull();
-    expect(ask(nginx, { httpGet: { port: 80, path: '/healthz' } })).toBe(
+    expect(runProbe(nginx, { httpGet: { port: 'http' } })).toBeNull();
+    expect(runProbe(nginx, { httpGet: { port: 80, path: '/healthz' } })).toBe(
       'HTTP probe failed with statuscode: 404',
     );
-    expect(ask(nginx, { httpGet: { port: 8080 } })).toBe(
+    expect(runProbe(nginx, { httpGet: { port: 8080 } })).toBe(
       'Get "http://10.244.1.2:8080/": dial tcp 10.244.1.2:8080: connect: connection refused',
     );
   });
 });
 
-test('registries have every image but those that a scenario, the tag or the host rules out', () => {
+test('every image can be pulled unless the scenario, its tag or its registry host rules it out', () => {
   const none = {
     bytes: 1,
     missing: true,
@@ -95,7 +95,7 @@ test('registries have every image but those that a scenario, the tag or the host
     asks: null,
   };
   const table = { 'docker.io/library/shop': { ...none, missing: false }, 'docker.io/a/b:2': none };
-  const error = (image: string) => pullErrorOf(image, knownImage(table, image));
+  const error = (image: string) => getPullError(image, findImageSpec(table, image));
   for (const image of ['nginx', 'nginx:1.27-alpine', 'shop:broken', 'a/b:1', 'localhost:5000/x'])
     expect(error(image)).toBeNull();
   expect(error('a/b:2')).toContain('docker.io/a/b:2: not found');
@@ -118,8 +118,8 @@ test.each([
       ['uses no CPU', 'stress --vm 1', 'true'],
       ['uses no CPU', 'while :; do :; done', 'while :; do sleep 1; done'],
     ] as const
-  ).map(([said, a, b]): [string, object, object] => [
-    said,
+  ).map(([expectedText, a, b]): [string, object, object] => [
+    expectedText,
     { args: ['sh', '-c', a] },
     { args: ['sh', '-c', b] },
   ]),
@@ -144,11 +144,11 @@ test.each([
     { lifecycle: { postStart: { exec: { command: ['false'] } } } },
     { lifecycle: null },
   ],
-])('a guess is called one: %s', (said, broken, mended) => {
-  const told = (container: object) => {
+])('guessed behavior gets a warning: %s', (expectedText, broken, fixed) => {
+  const getWarnings = (container: object) => {
     const pod = { kind: 'Pod', spec: { containers: [{ image: 'busybox', ...container }] } };
-    return unmodelledOf(pod, null).map(({ message }) => message);
+    return findUnmodeledFields(pod, null).map(({ message }) => message);
   };
-  expect(told(broken)).toEqual([expect.stringContaining(said)]);
-  expect(told({ ...broken, ...mended })).toEqual([]);
+  expect(getWarnings(broken)).toEqual([expect.stringContaining(expectedText)]);
+  expect(getWarnings({ ...broken, ...fixed })).toEqual([]);
 });

@@ -1,15 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import { CONTROLLERS } from '../../../src/components/controllers/sim/manager';
-import { lanesAt } from '../../../src/components/controllers/views/laneViews';
-import { namespaceAt, servicesAt } from '../../../src/components/controllers/views/serviceViews';
-import { whyShort } from '../../../src/components/controllers/views/workloads';
-import { disksAt } from '../../../src/components/storage/diskScenery';
-import { lookUp } from '../../../src/scenario/outcome';
+import { buildLanesView } from '../../../src/components/controllers/views/laneViews';
+import {
+  buildNamespaceView,
+  buildServicesView,
+} from '../../../src/components/controllers/views/serviceViews';
+import { explainShortfall } from '../../../src/components/controllers/views/workloads';
+import { buildDisksView } from '../../../src/components/storage/diskScenery';
+import { getByPath } from '../../../src/scenario/outcome';
 import { readDocument } from '../../../src/scenario/read';
-import { told } from '../../scenario/shipped';
-import { autoscaler, batchJob, KubeCluster, web } from '../../support/kubeCluster';
+import { getCachedRun } from '../../scenario/shipped';
+import { batchJob, KubeCluster, webAutoscaler, webDeployment } from '../../support/kubeCluster';
 
-/** Each controller heals one thing that no other does; and whoever has switched it off is told so. */
+/**
+ * Checks that each controller reconciles something no other one does, and that the explanations
+ * name a disabled controller.
+ */
 
 const etcd = { members: 1, heartbeat: '500ms', election: '2500ms' };
 const object = (apiVersion: string, kind: string, metadata: object, rest: object = {}) => ({
@@ -22,45 +28,52 @@ const core = (kind: string, spec?: object, metadata = {}) =>
   object('v1', kind, metadata, spec && { spec });
 const containers = [{ name: 'c', image: 'nginx:1' }];
 const pod = (name: string, spec = {}) => core('Pod', { containers, ...spec }, { name });
-const workload = (kind: string, more = {}) => ({ ...web(1, 'nginx:1', more), kind });
+const workload = (kind: string, more = {}) => ({ ...webDeployment(1, 'nginx:1', more), kind });
 const service = core('Service', { selector: { app: 'web' }, ports: [{ port: 80 }] });
 const size = { storage: '1Gi' };
-const wish = { accessModes: ['ReadWriteOnce'], resources: { requests: size } };
-const claim = core('PersistentVolumeClaim', wish);
+const claimSpec = { accessModes: ['ReadWriteOnce'], resources: { requests: size } };
+const claim = core('PersistentVolumeClaim', claimSpec);
 const volume = core('PersistentVolume', {
-  accessModes: wish.accessModes,
+  accessModes: claimSpec.accessModes,
   capacity: size,
   hostPath: { path: '/mnt' },
 });
 const namespace = core('Namespace');
 const quota = core('ResourceQuota', { hard: { pods: '1' } });
-const ephemeral = { volumes: [{ name: 'v', ephemeral: { volumeClaimTemplate: { spec: wish } } }] };
+const ephemeral = {
+  volumes: [{ name: 'v', ephemeral: { volumeClaimTemplate: { spec: claimSpec } } }],
+};
 const role = (name: string, rest: object) =>
   object('rbac.authorization.k8s.io/v1', 'ClusterRole', { name, labels: { part: name } }, rest);
-const { template } = web(1).spec;
+const { template } = webDeployment(1).spec;
 
-interface Ailment {
+interface ControllerCase {
   readonly objects: readonly object[];
-  /** A path that is deleted then. */
+  /** An API path to delete after the objects are applied. */
   readonly deleted?: string;
-  /** When it is healed, something lies below this key, with something at that path … */
+  /** Once reconciled, an object exists under this key and has a value at this path. */
   readonly has?: readonly [key: string, path?: string];
-  /** … or nothing does any more. */
+  /** Once reconciled, no object exists under this key. */
   readonly lacks?: string;
-  /** Seconds; 1 if absent. */
+  /** Seconds to wait; defaults to 1. */
   readonly within?: number;
 }
 
 const HERE = '/api/v1/namespaces/default';
-const POD: Ailment['has'] = ['pods/'];
-const AILMENTS: Readonly<Record<string, Ailment>> = {
-  deployment: { objects: [web(1)], has: ['replicasets/'] },
-  replicaset: { objects: [web(1)], has: POD },
+const POD: ControllerCase['has'] = ['pods/'];
+const CONTROLLER_CASES: Readonly<Record<string, ControllerCase>> = {
+  deployment: { objects: [webDeployment(1)], has: ['replicasets/'] },
+  replicaset: { objects: [webDeployment(1)], has: POD },
   replicationcontroller: { objects: [core('ReplicationController', { template })], has: POD },
   statefulset: { objects: [workload('StatefulSet')], has: POD },
   daemonset: {
     objects: [
-      object('apps/v1', 'DaemonSet', {}, { spec: { selector: web(1).spec.selector, template } }),
+      object(
+        'apps/v1',
+        'DaemonSet',
+        {},
+        { spec: { selector: webDeployment(1).spec.selector, template } },
+      ),
     ],
     has: POD,
   },
@@ -97,7 +110,7 @@ const AILMENTS: Readonly<Record<string, Ailment>> = {
   },
   'node-ipam': { objects: [core('Node')], has: ['minions/web', 'spec.podCIDR'] },
   'garbage-collector': {
-    objects: [web(0)],
+    objects: [webDeployment(0)],
     deleted: '/apis/apps/v1/namespaces/default/deployments/web',
     lacks: 'replicasets/',
   },
@@ -132,7 +145,7 @@ const AILMENTS: Readonly<Record<string, Ailment>> = {
     has: ['poddisruptionbudgets/', 'status.observedGeneration=1'],
   },
   'horizontal-pod-autoscaler': {
-    objects: [web(1), autoscaler(2, 3)],
+    objects: [webDeployment(1), webAutoscaler(2, 3)],
     has: ['deployments/', 'spec.replicas=2'],
     within: 16,
   },
@@ -177,34 +190,44 @@ const flags = {
 };
 const healthy = new KubeCluster({ cluster: { nodes: 1, etcd, controllers: { flags } }, ready: 10 });
 
-function heals(cluster: KubeCluster, { objects, deleted, has, lacks, within = 1 }: Ailment) {
-  expect(cluster.type({ do: 'apply', objects }).failed).toBe(false);
-  cluster.for(0.2);
-  if (deleted) expect(cluster.ask('DELETE', deleted).code).toBe(200);
-  cluster.for(within);
+function isReconciled(
+  cluster: KubeCluster,
+  { objects, deleted, has, lacks, within = 1 }: ControllerCase,
+) {
+  expect(cluster.runCommand({ do: 'apply', objects }).failed).toBe(false);
+  cluster.runFor(0.2);
+  if (deleted) expect(cluster.request('DELETE', deleted).code).toBe(200);
+  cluster.runFor(within);
   const [key = lacks, [path = 'kind', value] = []] = [has?.[0], has?.[1]?.split('=')];
-  const found = cluster.stored(`/registry/${key}`).map((one) => lookUp(one, path));
+  const found = cluster.listStored(`/registry/${key}`).map((stored) => getByPath(stored, path));
   return lacks
     ? found.length === 0
-    : found.some((one) => (value ? String(one) === value : one !== undefined));
+    : found.some((stored) => (value ? String(stored) === value : stored !== undefined));
 }
 
 test.each(CONTROLLERS.map(({ name }) => name))(
-  'without the %s something stays as it is',
+  'without the %s something is not reconciled',
   (name) => {
-    const ailment =
-      AILMENTS[name.replace(/-controller$/, '')] ?? expect.fail('say in AILMENTS what it heals');
+    const controllerCase =
+      CONTROLLER_CASES[name.replace(/-controller$/, '')] ??
+      expect.fail('say in AILMENTS what it heals');
     const without = healthy.fork();
-    without.act({ do: 'flags', target: 'controller-manager', set: { controllers: `-${name},*` } });
-    without.for(1.5);
-    expect([healthy.fork(), without].map((cluster) => heals(cluster, ailment))).toEqual([
-      true,
-      false,
-    ]);
+    without.runAction({
+      do: 'flags',
+      target: 'controller-manager',
+      set: { controllers: `-${name},*` },
+    });
+    without.runFor(1.5);
+    expect(
+      [healthy.fork(), without].map((cluster) => isReconciled(cluster, controllerCase)),
+    ).toEqual([true, false]);
   },
 );
 
-/** A run in which somebody restarts the manager without some controllers, as the lanes' button does. */
+/**
+ * Runs a scenario that restarts the manager with some controllers disabled, as the button in the
+ * controller lanes does.
+ */
 function runWithout(names: readonly string[], cluster: object, timeline: object[], until: number) {
   const controllers = [...names.map((name) => `-${name}-controller`), '*'].join();
   const read = readDocument({
@@ -219,22 +242,22 @@ function runWithout(names: readonly string[], cluster: object, timeline: object[
     ],
   });
   if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
-  const { history } = told(read.scenario, 1);
+  const { history } = getCachedRun(read.scenario, 1);
   const step = history.stepAt(until * 1e6);
   return { history, step, at: until * 1e6, world: history.worldAt(step) };
 }
 
-describe('whoever has switched one off is told', () => {
-  const named = (name: string, more = {}, place = 'default') => ({
-    ...web(1, 'nginx:1', more),
-    metadata: { name, namespace: place },
+describe('a disabled controller is named', () => {
+  const createDeployment = (name: string, more = {}, namespaceName = 'default') => ({
+    ...webDeployment(1, 'nginx:1', more),
+    metadata: { name, namespace: namespaceName },
   });
   const uses = {
     containers: [{ ...containers[0], volumeMounts: [{ name: 'v', mountPath: '/v' }] }],
     volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'web' } }],
   };
-  const blamed = (moment: ReturnType<typeof runWithout>, key: string) => {
-    const { cause, values, links } = whyShort(moment, { id: `deployment/${key}` }) ?? {};
+  const getBlamedController = (moment: ReturnType<typeof runWithout>, key: string) => {
+    const { cause, values, links } = explainShortfall(moment, { id: `deployment/${key}` }) ?? {};
     expect(cause).toBe('switchedOff');
     expect(links?.at(-1)?.lines.join()).toContain(`-${values?.controller}`);
     return `${values?.controller} ${values?.kind}`;
@@ -260,7 +283,7 @@ describe('whoever has switched one off is told', () => {
         objects: [
           full,
           gone,
-          named('doomed'),
+          createDeployment('doomed'),
           { ...quota, metadata: { name: 'q', namespace: 'full' } },
         ],
       },
@@ -269,15 +292,15 @@ describe('whoever has switched one off is told', () => {
         do: 'apply',
         objects: [
           ...[namespace, service, volume, claim],
-          ...[named('stored', uses), named('scratch', ephemeral)],
-          ...[named('new', {}, 'web'), named('counted', {}, 'full')],
+          ...[createDeployment('stored', uses), createDeployment('scratch', ephemeral)],
+          ...[createDeployment('new', {}, 'web'), createDeployment('counted', {}, 'full')],
         ],
       },
       { at: '13s', do: 'delete', object: 'namespace/gone' },
       { at: '13s', do: 'delete', object: 'deployment/doomed', cascade: 'foreground' },
       { at: '13s', do: 'delete', object: 'pod', namespace: 'full' },
       { at: '18s', do: 'crash', target: 'node-a' },
-      { at: '18s', do: 'apply', objects: [named('plain')] },
+      { at: '18s', do: 'apply', objects: [createDeployment('plain')] },
     ],
     20,
   );
@@ -289,30 +312,36 @@ describe('whoever has switched one off is told', () => {
     ['default/plain', 'node-lifecycle-controller Node'],
     ['web/new', 'serviceaccount-controller ServiceAccount'],
     ['full/counted', 'resourcequota-controller ResourceQuota'],
-  ])('by "Why 0/1?" of %s', (key, whom) => {
-    expect(blamed(moment, key)).toBe(whom);
+  ])('by "Why 0/1?" of %s', (key, expected) => {
+    expect(getBlamedController(moment, key)).toBe(expected);
   });
 
   test('by the lanes, the Service, the namespace and the claim', () => {
-    expect(lanesAt(moment).copies[0]?.off.toSorted()).toEqual(
+    expect(buildLanesView(moment).replicas[0]?.disabled.toSorted()).toEqual(
       OFF.map((name) => `${name}-controller`).sort(),
     );
-    expect(servicesAt(moment, { id: 'service/default/web' }).service?.cause).toBe('switchedOff');
-    expect(namespaceAt(moment, { id: 'namespace/gone' })?.cause).toBe('switchedOff');
-    expect(disksAt(moment)?.rows.find(({ key }) => key === 'default/web')?.claims).toMatchObject([
-      { cause: 'off', by: 'persistentvolume-binder-controller' },
-    ]);
+    expect(buildServicesView(moment, { id: 'service/default/web' }).service?.cause).toBe(
+      'switchedOff',
+    );
+    expect(buildNamespaceView(moment, { id: 'namespace/gone' })?.cause).toBe('switchedOff');
+    expect(
+      buildDisksView(moment)?.rows.find(({ key }) => key === 'default/web')?.claims,
+    ).toMatchObject([{ cause: 'off', by: 'persistentvolume-binder-controller' }]);
   });
 
-  test('by a pod whose disk nobody attaches', () => {
+  test('by a pod whose disk is not attached', () => {
     const name = 'persistentvolume-attach-detach';
     const waiting = runWithout(
       [name],
       { storage: { driver: 'csi' }, cloud: { flags: { 'leader-elect': false } } },
-      [{ at: '12s', do: 'apply', objects: [claim, named('stored', uses)] }],
+      [{ at: '12s', do: 'apply', objects: [claim, createDeployment('stored', uses)] }],
       25,
     );
-    expect(blamed(waiting, 'default/stored')).toBe(`${name}-controller PersistentVolumeClaim`);
-    expect(disksAt(waiting)?.rows[0]?.pods).toMatchObject([{ absent: `${name}-controller` }]);
+    expect(getBlamedController(waiting, 'default/stored')).toBe(
+      `${name}-controller PersistentVolumeClaim`,
+    );
+    expect(buildDisksView(waiting)?.rows[0]?.pods).toMatchObject([
+      { stoppedComponent: `${name}-controller` },
+    ]);
   });
 });

@@ -1,7 +1,7 @@
 import { expect, it, test } from 'vitest';
 import { podKind } from '../../../src/components/apiserver/kinds/podKind';
 import type { Table } from '../../../src/components/apiserver/sim/table';
-import { ageOf } from '../../../src/kube/time';
+import { formatHumanDuration } from '../../../src/kube/time';
 import type { ContainerState, KubeObject, Pod, PodStatus } from '../../../src/kube/types';
 import { KubeCluster } from '../../support/kubeCluster';
 
@@ -21,12 +21,15 @@ test.each([
   [729 * DAY, '729d'],
   [(3 * 365 + 20) * DAY, '3y20d'],
   [9 * 365 * DAY, '9y'],
-])('%i s ago is %s', (seconds, text) => {
-  expect(ageOf(seconds * SECOND)).toBe(text);
+])('an age of %i s is printed as %s', (seconds, text) => {
+  expect(formatHumanDuration(seconds * SECOND)).toBe(text);
 });
 
-/** A pod whose containers are as they say; `true` behind a state = it is ready. */
-function podWith(states: readonly (readonly [ContainerState, boolean])[], more: object = {}): Pod {
+/** Builds a pod from [container state, ready] pairs. */
+function createPod(
+  states: readonly (readonly [ContainerState, boolean])[],
+  more: object = {},
+): Pod {
   const containerStatuses = states.map(([state, ready], i) => ({
     name: `c${i}`,
     ready,
@@ -52,7 +55,7 @@ const waiting = (reason: string): ContainerState => ({ waiting: { reason } });
 const ended = (exitCode: number, reason?: string): ContainerState => ({
   terminated: { exitCode, ...(reason !== undefined && { reason }) },
 });
-const initialising = (state: ContainerState) => ({
+const withInitContainer = (state: ContainerState) => ({
   spec: { containers: [{ name: 'c0' }], initContainers: [{ name: 'i0' }, { name: 'i1' }] },
   status: {
     phase: 'Pending',
@@ -61,21 +64,22 @@ const initialising = (state: ContainerState) => ({
 });
 
 test.each<[string, Pod]>([
-  ['1/1 Running 0', podWith([[up, true]])],
-  ['0/1 CrashLoopBackOff 0', podWith([[waiting('CrashLoopBackOff'), false]])],
-  ['0/1 Error 0', podWith([[ended(1, 'Error'), false]])],
-  ['0/1 ExitCode:3 0', podWith([[ended(3), false]])],
-  // The first container that has something to say wins; one that is done is no news while another runs.
+  ['1/1 Running 0', createPod([[up, true]])],
+  ['0/1 CrashLoopBackOff 0', createPod([[waiting('CrashLoopBackOff'), false]])],
+  ['0/1 Error 0', createPod([[ended(1, 'Error'), false]])],
+  ['0/1 ExitCode:3 0', createPod([[ended(3), false]])],
+  // The first container with a reason decides the status. A completed container does not count
+  // while another one runs.
   [
     '1/2 NotReady 0',
-    podWith([
+    createPod([
       [up, true],
       [ended(0, 'Completed'), false],
     ]),
   ],
   [
     '1/2 Running 0',
-    podWith(
+    createPod(
       [
         [up, true],
         [ended(0, 'Completed'), false],
@@ -85,29 +89,29 @@ test.each<[string, Pod]>([
       },
     ),
   ],
-  ['0/0 Evicted 0', podWith([], { status: { phase: 'Failed', reason: 'Evicted' } })],
+  ['0/0 Evicted 0', createPod([], { status: { phase: 'Failed', reason: 'Evicted' } })],
   [
     '1/1 Terminating 0',
-    podWith([[up, true]], { metadata: { name: 'p', deletionTimestamp: '2026-01-05T09:00:30Z' } }),
+    createPod([[up, true]], { metadata: { name: 'p', deletionTimestamp: '2026-01-05T09:00:30Z' } }),
   ],
-  ['0/1 Init:0/2 2', podWith([[waiting('PodInitializing'), false]], initialising(up))],
+  ['0/1 Init:0/2 2', createPod([[waiting('PodInitializing'), false]], withInitContainer(up))],
   [
     '0/1 Init:ErrImagePull 2',
-    podWith([[waiting('PodInitializing'), false]], initialising(waiting('ErrImagePull'))),
+    createPod([[waiting('PodInitializing'), false]], withInitContainer(waiting('ErrImagePull'))),
   ],
   [
     '0/1 Init:Error 2',
-    podWith([[waiting('PodInitializing'), false]], initialising(ended(1, 'Error'))),
+    createPod([[waiting('PodInitializing'), false]], withInitContainer(ended(1, 'Error'))),
   ],
-])('a pod is told as %s', (told, pod) => {
+])('a pod is printed as %s', (printed, pod) => {
   const cells = podKind.columns.map(({ cell }) => cell(pod, () => '5s'));
-  expect(cells.slice(1, 4).join(' ')).toBe(told);
+  expect(cells.slice(1, 4).join(' ')).toBe(printed);
 });
 
-it('prints lists and watches as tables for whoever asks for them', () => {
+it('returns lists and watches as tables when the Accept header asks for them', () => {
   const cluster = new KubeCluster({ cluster: { nodes: 1 }, ready: 12 });
   const accept = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json';
-  const { body } = cluster.ask('GET', '/api/v1/nodes?limit=500', undefined, { accept });
+  const { body } = cluster.request('GET', '/api/v1/nodes?limit=500', undefined, { accept });
   const { columnDefinitions, rows } = body as Table;
   const shown = columnDefinitions.filter(({ priority }) => priority === 0);
   expect(shown.map(({ name }) => name)).toEqual(['Name', 'Status', 'Roles', 'Age', 'Version']);
@@ -116,15 +120,17 @@ it('prints lists and watches as tables for whoever asks for them', () => {
   expect(rows[0]?.object).toMatchObject({ kind: 'PartialObjectMetadata' });
   const since = (body as Table).metadata.resourceVersion;
   const path = `/api/v1/configmaps?watch=true&resourceVersion=${since}`;
-  cluster.ask('GET', path, undefined, { accept });
+  cluster.request('GET', path, undefined, { accept });
   cluster.create<KubeObject>('/api/v1/namespaces/default/configmaps', {
     metadata: { name: 'colours' },
     data: { sky: 'blue' },
   });
-  cluster.for(1);
-  const told = cluster.events.flatMap(({ body: said }) =>
-    said.type === 'ApiWatch' ? (said as unknown as { events: { object: Table }[] }).events : [],
+  cluster.runFor(1);
+  const printed = cluster.events.flatMap(({ body: message }) =>
+    message.type === 'ApiWatch'
+      ? (message as unknown as { events: { object: Table }[] }).events
+      : [],
   );
-  const table = told.map(({ object }) => object).find(({ kind }) => kind === 'Table');
+  const table = printed.map(({ object }) => object).find(({ kind }) => kind === 'Table');
   expect(table?.rows[0]?.cells.slice(0, 2)).toEqual(['colours', 1]);
 });

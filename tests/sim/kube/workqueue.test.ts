@@ -1,63 +1,67 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
-  add,
-  addAt,
+  addKey,
+  addKeyAt,
   addRateLimited,
-  done,
-  reserve,
-  ripen,
-  take,
+  createWorkQueue,
+  markKeyDone,
+  promoteDueKeys,
+  reserveToken,
+  takeKey,
   type WorkQueue,
-  workQueue,
 } from '../../../src/kube/client/workqueue';
 
 const SECOND = 1_000_000;
 
-it('lets a delayed key join at its time, and at the earlier one of two', () => {
-  const both = addAt(addAt(addAt(workQueue(), 'a', 3 * SECOND), 'b', SECOND), 'a', 2 * SECOND);
+it('adds a delayed key at its time, using the earlier of two times', () => {
+  const both = addKeyAt(
+    addKeyAt(addKeyAt(createWorkQueue(), 'a', 3 * SECOND), 'b', SECOND),
+    'a',
+    2 * SECOND,
+  );
   expect(both.delayed).toEqual([
     { key: 'b', at: SECOND },
     { key: 'a', at: 2 * SECOND },
   ]);
-  expect(addAt(both, 'b', 5 * SECOND)).toBe(both);
-  expect(ripen(both, SECOND).waiting).toEqual(['b']);
-  expect(ripen(both, 2 * SECOND)).toMatchObject({ waiting: ['b', 'a'], delayed: [] });
+  expect(addKeyAt(both, 'b', 5 * SECOND)).toBe(both);
+  expect(promoteDueKeys(both, SECOND).waiting).toEqual(['b']);
+  expect(promoteDueKeys(both, 2 * SECOND)).toMatchObject({ waiting: ['b', 'a'], delayed: [] });
 });
 
-it('lets 100 failures through at once, and then ten in a second', () => {
-  let queue = workQueue();
+it('retries a burst of 100 failures without extra delay, then ten a second', () => {
+  let queue = createWorkQueue();
   for (let i = 0; i < 120; i += 1) queue = addRateLimited(queue, `key-${i}`, 0);
   const times = queue.delayed.map(({ at }) => at);
   expect(times.filter((at) => at === 5_000)).toHaveLength(100);
   expect(times.slice(100)).toEqual(Array.from({ length: 20 }, (_, i) => (i + 1) * 100_000));
 });
 
-it('fills a bucket up again, but never above its brim', () => {
+it('refills a token bucket, but never above its burst size', () => {
   const rate = { burst: 2, every: SECOND };
   let bucket = 0;
   const waits = [0, 0, 0, 10 * SECOND, 10 * SECOND, 10 * SECOND].map((now) => {
-    const [wait, next] = reserve(bucket, rate, now);
+    const [wait, next] = reserveToken(bucket, rate, now);
     bucket = next;
     return wait;
   });
   expect(waits).toEqual([0, 0, SECOND, 0, 0, SECOND]);
 });
 
-it('never gives a key to two workers, and forgets none', () => {
+it('never gives a key to two workers, and loses no key', () => {
   const op = fc.tuple(fc.constantFrom('add', 'take', 'done'), fc.constantFrom('a', 'b', 'c'));
   const property = fc.property(fc.array(op, { maxLength: 60 }), (ops) => {
-    let queue: WorkQueue = workQueue();
-    // Who was added and not begun since then has to be begun later.
+    let queue: WorkQueue = createWorkQueue();
+    // Keys that were added and not taken since. They must still be queued at the end.
     const owed = new Set<string>();
     const busy = new Set<string>();
     for (const [what, key] of ops) {
       if (what === 'add') {
-        queue = add(queue, key);
+        queue = addKey(queue, key);
         owed.add(key);
-      } else if (what === 'done' && busy.delete(key)) queue = done(queue, key);
+      } else if (what === 'done' && busy.delete(key)) queue = markKeyDone(queue, key);
       else if (what === 'take') {
-        const taken = take(queue);
+        const taken = takeKey(queue);
         if (taken === null) continue;
         queue = taken[0];
         expect(busy.has(taken[1])).toBe(false);
@@ -65,7 +69,7 @@ it('never gives a key to two workers, and forgets none', () => {
         owed.delete(taken[1]);
       }
     }
-    for (const key of busy) queue = done(queue, key);
+    for (const key of busy) queue = markKeyDone(queue, key);
     expect([...queue.waiting].sort()).toEqual([...owed].sort());
   });
   fc.assert(property);

@@ -1,10 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { memberName } from '../../../src/components/etcd/members';
-import { route } from '../../../src/components/network/sim/connections';
-import { act, sidesOf } from '../../../src/components/network/sim/faults';
-import { drawLatency } from '../../../src/components/network/sim/latency';
-import { isCut, type NetworkState, startNetwork } from '../../../src/components/network/sim/state';
+import { parseMemberName } from '../../../src/components/etcd/members';
+import { routeMessage } from '../../../src/components/network/sim/connections';
+import { getPartitionSides, handleNetworkEvent } from '../../../src/components/network/sim/faults';
+import { sampleLatency } from '../../../src/components/network/sim/latency';
+import {
+  createNetworkState,
+  isCut,
+  type NetworkState,
+} from '../../../src/components/network/sim/state';
 import type { NetworkSpec } from '../../../src/components/network/types';
 
 const SPEC: NetworkSpec = {
@@ -18,12 +22,13 @@ const SPEC: NetworkSpec = {
   links: [],
 };
 const MEMBERS = ['e1', 'e2', 'e3', 'e4', 'e5'];
-const begin = (spec: NetworkSpec, seed: number) => startNetwork(spec, seed, memberName);
+const createNetwork = (spec: NetworkSpec, seed: number) =>
+  createNetworkState(spec, seed, parseMemberName);
 
-function arrivals(spec: NetworkSpec, sends: readonly number[]): number[][] {
-  let net = begin(spec, 1);
+function getArrivalTimes(spec: NetworkSpec, sends: readonly number[]): number[][] {
+  let net = createNetwork(spec, 1);
   return sends.map((now) => {
-    const [next, deliveries] = route(net, {
+    const [next, deliveries] = routeMessage(net, {
       now,
       from: 'etcd/e1',
       to: 'etcd/e2',
@@ -31,13 +36,13 @@ function arrivals(spec: NetworkSpec, sends: readonly number[]): number[][] {
       causes: [],
     });
     net = next;
-    return deliveries.map((one) => now + ('after' in one ? one.after : 0));
+    return deliveries.map((delivery) => now + ('after' in delivery ? delivery.after : 0));
   });
 }
 
-function acted(net: NetworkState, action: object): NetworkState {
+function applyAction(net: NetworkState, action: object): NetworkState {
   const body = { ...action, type: 'network', members: MEMBERS };
-  return act(net, {
+  return handleNetworkEvent(net, {
     id: 0,
     kind: 'action',
     at: 5,
@@ -50,29 +55,29 @@ function acted(net: NetworkState, action: object): NetworkState {
 }
 
 describe('a link', () => {
-  test('lets nothing overtake, unless reordering is allowed', () => {
+  test('preserves message order unless reordering is allowed', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(100_000), { minLength: 2, maxLength: 30 }), (times) => {
         const sends = [...times].sort((a, b) => a - b);
-        const got = arrivals(SPEC, sends).flat();
+        const got = getArrivalTimes(SPEC, sends).flat();
         expect(got).toEqual([...got].sort((a, b) => a - b));
       }),
     );
-    const free = arrivals(
+    const free = getArrivalTimes(
       { ...SPEC, reorder: true },
       Array.from({ length: 50 }, (_, i) => i),
     ).flat();
     expect(free).not.toEqual([...free].sort((a, b) => a - b));
   });
 
-  test('adds an even jitter', () => {
+  test('adds uniform jitter', () => {
     const steady = {
       ...SPEC,
       latency: { kind: 'constant', value: 10_000 },
       jitter: 4_000,
       reorder: true,
     } as const;
-    const delays = arrivals(
+    const delays = getArrivalTimes(
       steady,
       Array.from({ length: 2_000 }, () => 0),
     ).flat();
@@ -81,12 +86,12 @@ describe('a link', () => {
     expect(delays.reduce((a, b) => a + b, 0) / delays.length).toBeCloseTo(12_000, -3);
   });
 
-  test('loses and doubles the share it is told to', () => {
+  test('loses and duplicates the configured share of messages', () => {
     const sends = Array.from({ length: 4_000 }, (_, i) => i * 10);
     let lost = 0;
-    let net = begin({ ...SPEC, loss: 0.1 }, 3);
+    let net = createNetwork({ ...SPEC, loss: 0.1 }, 3);
     for (const now of sends) {
-      const [next, [one]] = route(net, {
+      const [next, [delivery]] = routeMessage(net, {
         now,
         from: 'etcd/e1',
         to: 'etcd/e2',
@@ -94,17 +99,17 @@ describe('a link', () => {
         causes: [],
       });
       net = next;
-      if (one?.fate === 'dropped') lost += 1;
+      if (delivery?.fate === 'dropped') lost += 1;
     }
     expect(lost / sends.length).toBeCloseTo(0.1, 1);
-    expect(arrivals({ ...SPEC, duplicate: 1 }, [0]).flat()).toHaveLength(2);
+    expect(getArrivalTimes({ ...SPEC, duplicate: 1 }, [0]).flat()).toHaveLength(2);
   });
 });
 
 describe('latency', () => {
-  const mean = (model: Parameters<typeof drawLatency>[0]) => {
+  const mean = (model: Parameters<typeof sampleLatency>[0]) => {
     let sum = 0;
-    for (let n = 0; n < 20_000; n += 1) sum += drawLatency(model, 5, 'l', n);
+    for (let n = 0; n < 20_000; n += 1) sum += sampleLatency(model, 5, 'l', n);
     return sum / 20_000;
   };
 
@@ -117,17 +122,17 @@ describe('latency', () => {
     expect(
       mean({ kind: 'pareto', min: 0, max: 0, weight: 1, scale: 10_000, shape: 3 }),
     ).toBeCloseTo(15_000, -3);
-    expect([0, 1, 2].map((n) => drawLatency({ kind: 'trace', values: [5, 9] }, 1, 'l', n))).toEqual(
-      [5, 9, 5],
-    );
+    expect(
+      [0, 1, 2].map((n) => sampleLatency({ kind: 'trace', values: [5, 9] }, 1, 'l', n)),
+    ).toEqual([5, 9, 5]);
   });
 });
 
-describe('a cut', () => {
-  const whole = begin(SPEC, 1);
+describe('a network partition', () => {
+  const healthy = createNetwork(SPEC, 1);
 
-  test('into groups separates them; a member of both is a bridge', () => {
-    const cut = acted(whole, {
+  test('separates its groups, and a member of both groups bridges them', () => {
+    const cut = applyAction(healthy, {
       do: 'partition',
       groups: [
         ['e1', 'e2'],
@@ -136,11 +141,11 @@ describe('a cut', () => {
     });
     expect(isCut(cut, 'etcd/e1', 'etcd/e3')).toBe(true);
     expect(isCut(cut, 'etcd/e1', 'etcd/e2')).toBe(false);
-    expect(sidesOf(cut, MEMBERS)).toEqual([
+    expect(getPartitionSides(cut, MEMBERS)).toEqual([
       ['e1', 'e2'],
       ['e3', 'e4', 'e5'],
     ]);
-    const bridge = acted(whole, {
+    const bridge = applyAction(healthy, {
       do: 'partition',
       groups: [
         ['e1', 'e2', 'e3'],
@@ -149,27 +154,30 @@ describe('a cut', () => {
     });
     expect(isCut(bridge, 'etcd/e3', 'etcd/e5')).toBe(false);
     expect(isCut(bridge, 'etcd/e1', 'etcd/e5')).toBe(true);
-    expect(sidesOf(bridge, MEMBERS)).toEqual([MEMBERS]);
+    expect(getPartitionSides(bridge, MEMBERS)).toEqual([MEMBERS]);
   });
 
-  test('may be one-way, a link, or one member; healing removes all', () => {
-    const oneWay = acted(whole, { do: 'cut', from: 'e1', to: 'e2', oneWay: true });
+  test('can affect one direction, one link or one member, and heal removes all of them', () => {
+    const oneWay = applyAction(healthy, { do: 'cut', from: 'e1', to: 'e2', oneWay: true });
     expect([isCut(oneWay, 'etcd/e1', 'etcd/e2'), isCut(oneWay, 'etcd/e2', 'etcd/e1')]).toEqual([
       true,
       false,
     ]);
-    const alone = acted(oneWay, { do: 'isolate', target: 'e5' });
+    const alone = applyAction(oneWay, { do: 'isolate', target: 'e5' });
     expect(isCut(alone, 'etcd/e5', 'etcd/e1')).toBe(true);
     expect(isCut(alone, 'etcd/e1', 'etcd/e2')).toBe(true);
-    expect(Object.keys(acted(alone, { do: 'heal' }).cuts)).toEqual([]);
+    expect(Object.keys(applyAction(alone, { do: 'heal' }).cuts)).toEqual([]);
   });
 
-  test('ends a message in the middle of its way', () => {
-    const cut = acted(begin({ ...SPEC, latency: { kind: 'constant', value: 10_000 } }, 1), {
-      do: 'isolate',
-      target: 'e2',
-    });
-    const [, deliveries] = route(cut, {
+  test('drops a message halfway along the link', () => {
+    const cut = applyAction(
+      createNetwork({ ...SPEC, latency: { kind: 'constant', value: 10_000 } }, 1),
+      {
+        do: 'isolate',
+        target: 'e2',
+      },
+    );
+    const [, deliveries] = routeMessage(cut, {
       now: 0,
       from: 'etcd/e1',
       to: 'etcd/e2',

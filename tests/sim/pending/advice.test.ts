@@ -1,17 +1,23 @@
+/** Tests the headline and advice that `explain` prints for a pending pod. */
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { explain } from '../../../src/cli/explain';
+import { runExplainCommand } from '../../../src/cli/explain';
 import { listPods } from '../../../src/explain/pending/diagnosis';
-import { ask, dumpOf, node, pod } from './dumps';
+import { createDump, diagnosePod, node, pod } from './dumps';
 
-function told(objects: readonly object[], more = '') {
-  const said = { out: '', err: '' };
-  const hear = (to: keyof typeof said) => (text: string) => {
-    said[to] += text;
+function runExplain(objects: readonly object[], more = '') {
+  const output = { out: '', err: '' };
+  const appendTo = (to: keyof typeof output) => (text: string) => {
+    output[to] += text;
   };
   const input = () => `${JSON.stringify([...nodes, ...objects])}\n${more}`;
-  const status = explain(['web', '--cluster', '-'], { out: hear('out'), err: hear('err'), input });
-  return { ...said, status, headline: said.out.split('\n')[0] };
+  const status = runExplainCommand(['web', '--cluster', '-'], {
+    out: appendTo('out'),
+    err: appendTo('err'),
+    input,
+  });
+  return { ...output, status, headline: output.out.split('\n')[0] };
 }
 
 const GPU = 'nvidia.com/gpu';
@@ -22,46 +28,47 @@ const nodes = [
   node('shut', { unschedulable: true }, { zone: 'c' }),
   node('dead', tainted('node.kubernetes.io/unreachable'), { zone: 'c' }),
 ];
-const at = (second: number) => `2025-01-01T00:00:${second}Z`;
-const dumped = (kind: string, name: string, rest = {}, metadata = {}) => ({
+const timestampAt = (second: number) => `2025-01-01T00:00:${second}Z`;
+const dumpObject = (kind: string, name: string, rest = {}, metadata = {}) => ({
   ...rest,
   kind,
-  metadata: { name, uid: name, creationTimestamp: at(10), ...metadata },
+  metadata: { name, uid: name, creationTimestamp: timestampAt(10), ...metadata },
 });
-const local = dumped('StorageClass', 'local', {
+const local = dumpObject('StorageClass', 'local', {
   provisioner: 'kubernetes.io/no-provisioner',
   volumeBindingMode: 'WaitForFirstConsumer',
 });
 const claim = (storageClassName: string, metadata = {}) =>
-  dumped(
+  dumpObject(
     'PersistentVolumeClaim',
     'data',
     { spec: { storageClassName, resources: { requests: { storage: '1Gi' } } } },
     metadata,
   );
-const bound = dumped('PersistentVolumeClaim', 'other', { status: { phase: 'Bound' } });
+const bound = dumpObject('PersistentVolumeClaim', 'other', { status: { phase: 'Bound' } });
 const mounts = { volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'data' } }] };
-const user = pod('web', '1', mounts);
-const heard = (reason: string) =>
+const podWithClaim = pod('web', '1', mounts);
+const podWithRecordedReason = (reason: string) =>
   pod('web', '1', mounts, {
     conditions: [
       { type: 'PodScheduled', status: 'False', message: `0/4 nodes are available: ${reason}.` },
     ],
   });
-const fresh = (spec = {}) => dumped('Pod', 'web', pod('web', '1', spec, { phase: 'Pending' }));
-const later = dumped('Namespace', 'later', {}, { creationTimestamp: at(40) });
-const leaving = dumped(
+const unscheduledPod = (spec = {}) =>
+  dumpObject('Pod', 'web', pod('web', '1', spec, { phase: 'Pending' }));
+const later = dumpObject('Namespace', 'later', {}, { creationTimestamp: timestampAt(40) });
+const terminatingPod = dumpObject(
   'Pod',
   'old',
   pod('old', '', {
     nodeName: 'w1',
     containers: [{ name: 'c', resources: { requests: { cpu: 4 } } }],
   }),
-  { deletionTimestamp: at(59) },
+  { deletionTimestamp: timestampAt(59) },
 );
-const rule = (sort: string, app: string) => ({
+const rule = (affinityType: string, app: string) => ({
   affinity: {
-    [sort]: {
+    [affinityType]: {
       requiredDuringSchedulingIgnoredDuringExecution: [
         { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app } } },
       ],
@@ -70,48 +77,52 @@ const rule = (sort: string, app: string) => ({
 });
 const port = { containers: [{ name: 'c', ports: [{ containerPort: 80, hostPort: 80 }] }] };
 const running = pod('r', '', { ...port, nodeName: 'w1' });
-const learner = pod('web', '', {
+const gpuPod = pod('web', '', {
   containers: [{ name: 'c', resources: { limits: { [GPU]: 1 } } }],
 });
 const zoned = pod('web', '1', { nodeSelector: { zone: 'c' } });
 
 // biome-ignore format: a table
 test.each([
-  ['No PersistentVolume exists for the claim “data”', 1, [user, claim('local'), local]],
-  ['not everything could be checked', 3, [user, claim('local'), local, bound]],
-  ['class “typo” does not exist (there is: local)', 1, [user, claim('typo'), local]],
-  ['claim “data” has no volume yet', 1, [heard('pod has unbound immediate PersistentVolumeClaims'), claim('typo')]],
-  ['claim “data” does not exist', 1, [heard('persistentvolumeclaim "data" not found')]],
-  ['cannot be checked here. No volume for its claim', 1, [heard("1 node(s) didn't find available persistent volumes to bind")]],
-  ['Its own condition says why', 1, [heard('4 too hot')]],
-  ['web fits', 3, [heard('4 Insufficient cpu')]],
-  ['No scheduler has looked at web', 1, [fresh(), later]],
-  ['But no scheduler has looked at it yet', 3, [fresh(), leaving, node('w2')]],
+  ['No PersistentVolume exists for the claim “data”', 1, [podWithClaim, claim('local'), local]],
+  ['not everything could be checked', 3, [podWithClaim, claim('local'), local, bound]],
+  ['class “typo” does not exist (there is: local)', 1, [podWithClaim, claim('typo'), local]],
+  ['claim “data” has no volume yet', 1, [podWithRecordedReason('pod has unbound immediate PersistentVolumeClaims'), claim('typo')]],
+  ['claim “data” does not exist', 1, [podWithRecordedReason('persistentvolumeclaim "data" not found')]],
+  ['cannot be checked here. No volume for its claim', 1, [podWithRecordedReason("1 node(s) didn't find available persistent volumes to bind")]],
+  ['Its own condition says why', 1, [podWithRecordedReason('4 too hot')]],
+  ['web fits', 3, [podWithRecordedReason('4 Insufficient cpu')]],
+  ['No scheduler has looked at web', 1, [unscheduledPod(), later]],
+  ['But no scheduler has looked at it yet', 3, [unscheduledPod(), terminatingPod, node('w2')]],
   ['It would go to w1', 0, [pod('web', '1'), later]],
-  ['It would go to w1', 0, [fresh(mounts), later, { ...local, provisioner: 'csi' }, claim('local', { annotations: { 'volume.kubernetes.io/selected-node': 'w1' } })]],
+  ['It would go to w1', 0, [unscheduledPod(mounts), later, { ...local, provisioner: 'csi' }, claim('local', { annotations: { 'volume.kubernetes.io/selected-node': 'w1' } })]],
   ['Its host port is taken. For w1', 1, [pod('web', '', port), running]],
   ['A pod it avoids is there. For w1', 1, [pod('web', '1', rule('podAntiAffinity', 'web')), running]],
-  ['For gpu, tolerate', 1, [learner]],
+  ['For gpu, tolerate', 1, [gpuPod]],
   ['The 2 nodes it accepts are out of service', 1, [zoned]],
   ['did you mean 500m?', 1, [pod('web', '500')]],
   ['8 CPU, where the largest has 4', 1, [pod('web', '8')]],
   ['No running pod has the label app=x', 1, [pod('web', '1', rule('podAffinity', 'x')), running]],
-  ['waits for old to', 1, [pod('web', '1', { priority: 9 }, { nominatedNodeName: 'w1' }), leaving]],
-])('the headline says: %s (%#)', (words, status, objects) => {
-  expect(told(objects)).toMatchObject({ headline: expect.stringContaining(words), status, err: '' });
+  ['waits for old to', 1, [pod('web', '1', { priority: 9 }, { nominatedNodeName: 'w1' }), terminatingPod]],
+])('the headline says: %s (%#)', (expected, status, objects) => {
+  expect(runExplain(objects)).toMatchObject({ headline: expect.stringContaining(expected), status, err: '' });
 });
 
-test('the claim comes before emptyDir, which is warned of and counts no replicas', () => {
-  expect(told([user, bound]).out).toMatch(
+test('creating the claim is suggested before emptyDir, which gets a warning and no replica count', () => {
+  expect(runExplain([podWithClaim, bound]).out).toMatch(
     /create the claim “data”.*data goes with the pod.*\+ +emptyDir.*No replica fits as it is\./s,
   );
 });
 
-test('the list gives the reason of the nearest node', () => {
-  const reasons = [learner, zoned].map((one) => listPods(dumpOf([...nodes, one]))[0]?.reason?.id);
+test('the pod list gives the reason of the node that is closest to fitting', () => {
+  const reasons = [gpuPod, zoned].map(
+    (item) => listPods(createDump([...nodes, item]))[0]?.reason?.id,
+  );
   expect(reasons).toEqual(['taints', 'unwell']);
-  const heir = pod('web', '1', { priority: 9 }, { nominatedNodeName: 'w1' });
-  expect(listPods(dumpOf([...nodes, heir, leaving]))[0]?.state).toBe('nominated');
+  const nominatedPod = pod('web', '1', { priority: 9 }, { nominatedNodeName: 'w1' });
+  expect(listPods(createDump([...nodes, nominatedPod, terminatingPod]))[0]?.state).toBe(
+    'nominated',
+  );
 });
 
 const single = { ...node('one'), status: { capacity: { cpu: 4, pods: 1 } } };
@@ -120,7 +131,7 @@ const nodeSelectorTerms = [
   { matchFields: [{ key: 'metadata.name', operator: 'In', values: ['one'] }] },
 ];
 const nodeAffinity = { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } };
-const daemon = dumped(
+const daemon = dumpObject(
   'Pod',
   'web',
   pod('web', '1', { affinity: { nodeAffinity } }),
@@ -133,14 +144,14 @@ test.each([
   ['no pod to move', {}, ownedBy('DaemonSet')],
   ['Its owner makes', {}, ownedBy('ReplicaSet')],
   ['gone for good', {}, {}],
-])("a DaemonSet's pod hears of its own node alone: %s (%#)", (words, spec, metadata) => {
-  const { out, headline } = told([
+])("a DaemonSet's pod gets advice only for its own node: %s (%#)", (expected, spec, metadata) => {
+  const { out, headline } = runExplain([
     single,
     daemon,
-    dumped('Pod', 'r', pod('r', '1', { ...spec, nodeName: 'one' }), metadata),
+    dumpObject('Pod', 'r', pod('r', '1', { ...spec, nodeName: 'one' }), metadata),
   ]);
   expect(headline).toContain('limit of 1 pod');
-  expect(out).toContain(words);
+  expect(out).toContain(expected);
   expect(out).not.toMatch(/do without|replica/);
 });
 
@@ -153,26 +164,26 @@ test.each([
   [/uncordon shut\s+kubectl uncordon w1/, [pod('web', '1'), node('w1', { unschedulable: true })]],
   [/No node has pool=genral \(there is: general\); did you mean general/, [labelled, pod('web', '1', { nodeSelector: { pool: 'genral' } })]],
   [/no arm64 node.*last resort: the node is amd64.*fits as it is\./s, [labelled, pod('web', '1', { nodeSelector: { [ARCH]: 'arm64' } })]],
-  [/names no class, and there is no default(?!(.*emptyDir: ){2})/s, [user, dumped('PersistentVolumeClaim', 'data')]],
-])('the advice reads %s', (words, objects) => {
-  expect(told(objects).out).toMatch(words);
+  [/names no class, and there is no default(?!(.*emptyDir: ){2})/s, [podWithClaim, dumpObject('PersistentVolumeClaim', 'data')]],
+])("the advice matches %s", (expected, objects) => {
+  expect(runExplain(objects).out).toMatch(expected);
 });
 
-test('a recorded reason that cannot be checked leaves no change and no winner', () => {
-  const waiting = heard('1 node(s) had volume node affinity conflict');
+test('a recorded reason that cannot be checked yields no suggested fix and no winning node', () => {
+  const waiting = podWithRecordedReason('1 node(s) had volume node affinity conflict');
   for (const some of [[...nodes, node('w2')], nodes.slice(1)])
-    expect(ask([...some, waiting])).toMatchObject({ remedies: [], review: { tied: [] } });
+    expect(diagnosePod([...some, waiting])).toMatchObject({ remedies: [], review: { tied: [] } });
 });
 
-test('the list tells too large from too full', () => {
-  const listed = listPods(dumpOf([node('w1'), leaving, pod('a', '500'), pod('b', '1')]));
+test('the pod list distinguishes a pod that is too large from a cluster that is too full', () => {
+  const listed = listPods(createDump([node('w1'), terminatingPod, pod('a', '500'), pod('b', '1')]));
   expect(listed.slice(0, 2).map(({ isTooLarge }) => isTooLarge)).toEqual([true, false]);
 });
 
-const written = readFileSync(new URL('writtenConfig.yaml', import.meta.url), 'utf8');
+const schedulerConfigYaml = readFileSync(new URL('writtenConfig.yaml', import.meta.url), 'utf8');
 
-test("the real scheduler's own configuration is read and followed", () => {
-  expect(told([pod('web', '1')], written)).toMatchObject({
+test('a configuration written by the real scheduler is parsed and applied', () => {
+  expect(runExplain([pod('web', '1')], schedulerConfigYaml)).toMatchObject({
     err: '',
     headline: expect.stringContaining('profile excludes these nodes'),
   });
@@ -182,8 +193,11 @@ test.each([
   ['io/v1', 'io/v1beta2', /registered for version.*would not start/],
   ['scoringStrategy', 'scoring', /unknown field ".*args.scoring".*would not start/],
   ['profiles', 'profile', /unknown field "profile"/],
-])('a configuration with %s as %s is dropped aloud', (right, wrong, fault) => {
-  const { err, headline } = told([pod('web', '1')], written.replace(right, wrong));
+])('a configuration with %s miswritten as %s is ignored with a warning', (right, wrong, fault) => {
+  const { err, headline } = runExplain(
+    [pod('web', '1')],
+    schedulerConfigYaml.replace(right, wrong),
+  );
   expect(err).toMatch(fault);
   expect(headline).toContain('Judged with the default profile');
 });

@@ -1,60 +1,71 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { specCauses } from '../../../src/components/apiserver/kinds/podRules';
-import { reviewOf } from '../../../src/components/scheduler/review';
+import { validatePodSpec } from '../../../src/components/apiserver/kinds/podRules';
+import { reviewScheduling } from '../../../src/components/scheduler/review';
 import {
+  buildSearch,
   type Diagnosis,
   diagnose,
-  releaseIn,
-  searchFor,
+  getDumpRelease,
 } from '../../../src/explain/pending/diagnosis';
-import { type Dump, finished } from '../../../src/explain/pending/dump';
-import { POD_COMES, scenarioOf } from '../../../src/explain/pending/dumpScenario';
-import { applied, kubectl } from '../../../src/explain/pending/edits';
-import { EXAMPLE_LINE, exampleDump } from '../../../src/explain/pending/exampleDump';
+import { type Dump, runToCompletion } from '../../../src/explain/pending/dump';
 import {
-  sayChange,
-  sayDiagnosis,
-  sayNotes,
-  sayRemedy,
+  buildScenarioFromDump,
+  POD_ARRIVAL_SECONDS,
+} from '../../../src/explain/pending/dumpScenario';
+import { applyEdits, formatKubectlCommand } from '../../../src/explain/pending/edits';
+import {
+  createExampleDump,
+  EXAMPLE_FAILED_MESSAGE,
+} from '../../../src/explain/pending/exampleDump';
+import {
+  describeFix,
+  describeRemedy,
+  formatDiagnosisHeadline,
+  getDiagnosisNotes,
 } from '../../../src/explain/pending/pendingWords';
-import { replicasOf } from '../../../src/explain/pending/remedies';
-import { KubeCluster, web } from '../../support/kubeCluster';
+import { computeReplicaFit } from '../../../src/explain/pending/remedies';
+import { KubeCluster, webDeployment } from '../../support/kubeCluster';
 import { type SchedulerWorld, schedulerWorlds } from '../../support/schedulerWorlds';
-import { ask, dumpOf, node, pod, podIn, read } from './dumps';
+import { createDump, diagnosePod, getDumpPod, node, parseDumpText, pod } from './dumps';
 
 const HOST = 'kubernetes.io/hostname';
-const own = { topologyKey: HOST, labelSelector: { matchLabels: { app: 'web' } } };
-const rows = ({ remedies }: Diagnosis) =>
-  remedies.map((row) => `${row.map((one) => one.node)}: ${row[0] && sayRemedy(row[0], 'en')}`);
-const notes = ({ remedies }: Diagnosis) =>
-  remedies[0]?.[0]?.changes.map((one) => sayChange(one, 'en')[1]).join();
+const selfTerm = { topologyKey: HOST, labelSelector: { matchLabels: { app: 'web' } } };
+const formatRemedies = ({ remedies }: Diagnosis) =>
+  remedies.map(
+    (row) => `${row.map((item) => item.node)}: ${row[0] && describeRemedy(row[0], 'en')}`,
+  );
+const formatFirstRemedyNotes = ({ remedies }: Diagnosis) =>
+  remedies[0]?.[0]?.changes.map((item) => describeFix(item, 'en')[1]).join();
 
-function reviewIn(dump: Dump, name: string) {
-  const { profile, pod, snapshot } = searchFor(dump, podIn(dump, name));
-  return reviewOf(profile, pod, snapshot);
+function reviewPodInDump(dump: Dump, name: string) {
+  const { profile, pod, snapshot } = buildSearch(dump, getDumpPod(dump, name));
+  return reviewScheduling(profile, pod, snapshot);
 }
 
-/** Each way is applied to the objects themselves, and judged from the beginning. */
-function mended(objects: readonly unknown[], name = 'web'): Diagnosis {
-  const dump = dumpOf(objects);
-  const found = diagnose(dump, podIn(dump, name));
+/**
+ * Diagnoses a pod, then applies each suggested fix to the objects and checks from scratch that its
+ * node becomes feasible.
+ */
+function diagnoseAndVerifyFixes(objects: readonly unknown[], name = 'web'): Diagnosis {
+  const dump = createDump(objects);
+  const found = diagnose(dump, getDumpPod(dump, name));
   expect(dump.problems).toEqual([]);
   expect(found.remedies.flat().length + found.feasible.length).toBe(found.review.nodes.length);
   for (const { node, changes, instead } of found.remedies.flat())
-    for (const way of instead.length > 0 ? [changes, instead] : [changes]) {
-      const after = reviewIn(
+    for (const fix of instead.length > 0 ? [changes, instead] : [changes]) {
+      const after = reviewPodInDump(
         {
           ...dump,
-          objects: applied(
+          objects: applyEdits(
             dump.objects,
-            way.flatMap(({ edits }) => edits),
+            fix.flatMap(({ edits }) => edits),
           ),
         },
         name,
       );
-      expect(after.nodes.find((one) => one.name === node)?.refusals).toEqual([]);
-      expect(specCauses(after.pod.spec, 'spec')).toEqual([]);
+      expect(after.nodes.find((item) => item.name === node)?.refusals).toEqual([]);
+      expect(validatePodSpec(after.pod.spec, 'spec')).toEqual([]);
     }
   return found;
 }
@@ -88,121 +99,131 @@ const pinned = [
   },
 ];
 
-describe('the smallest change', () => {
-  test('applied, makes its node feasible', () => {
+describe('the smallest suggested change', () => {
+  test('makes its node feasible when applied', () => {
     fc.assert(
       fc.property(schedulerWorlds, ({ nodes, pods: [first, ...others] }) => {
-        const placed = others.map((one, i) => ({
-          ...one,
-          spec: { ...one.spec, nodeName: `n${i % nodes.length}` },
+        const placed = others.map((item, i) => ({
+          ...item,
+          spec: { ...item.spec, nodeName: `n${i % nodes.length}` },
         }));
-        mended([...nodes, first, ...placed], first?.metadata.name);
+        diagnoseAndVerifyFixes([...nodes, first, ...placed], first?.metadata.name);
       }),
     );
   });
 
-  test('is ordered by number, then pod before cluster, then amount', () => {
-    const found = mended(JSON.parse(exampleDump()).items, 'search-2');
-    expect(found.message).toBe(EXAMPLE_LINE);
+  test('is ordered by number of changes, then pod changes before cluster changes, then amount', () => {
+    const found = diagnoseAndVerifyFixes(JSON.parse(createExampleDump()).items, 'search-2');
+    expect(found.message).toBe(EXAMPLE_FAILED_MESSAGE);
     expect(found.remedies.map(([first]) => first?.node).join(' ')).toBe(
       'a-1 a-3 c-3 a-4 a-5 b-1 c-6 a-2 gpu-1 cp-1',
     );
   });
 
-  test('B1-01: two of six replicas fit, until the spread honours taints', () => {
+  test('is nodeTaintsPolicy: Honor when a tainted node lets only two of six replicas fit', () => {
     const nodes = [
       node('n1'),
       node('n2'),
       node('n3', { taints: [{ key: 'node_group', value: 'special', effect: 'NoSchedule' }] }),
     ];
     const spread = {
-      topologySpreadConstraints: [{ ...own, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' }],
+      topologySpreadConstraints: [{ ...selfTerm, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' }],
     };
     const running = ['n1', 'n2'].map((nodeName) => pod(nodeName, '1', { nodeName }));
-    expect(rows(mended([...nodes, ...running, pod('web', '1', spread)]))).toEqual([
-      'n1,n2: set nodeTaintsPolicy: Honor',
-      'n3: tolerate node_group=special',
-    ]);
-    const dump = dumpOf([...nodes, web(6, 'nginx', spread)]);
-    const template = podIn(dump, 'deploy/web');
-    expect(finished(replicasOf(searchFor(dump, template), diagnose(dump, template)))).toMatchObject(
-      {
-        count: 2,
-        next: {
-          message: expect.stringContaining('2 node(s) didn'),
-          remedy: { changes: [{ type: 'honor' }] },
-        },
+    expect(
+      formatRemedies(diagnoseAndVerifyFixes([...nodes, ...running, pod('web', '1', spread)])),
+    ).toEqual(['n1,n2: set nodeTaintsPolicy: Honor', 'n3: tolerate node_group=special']);
+    const dump = createDump([...nodes, webDeployment(6, 'nginx', spread)]);
+    const template = getDumpPod(dump, 'deploy/web');
+    expect(
+      runToCompletion(computeReplicaFit(buildSearch(dump, template), diagnose(dump, template))),
+    ).toMatchObject({
+      count: 2,
+      next: {
+        message: expect.stringContaining('2 node(s) didn'),
+        remedy: { changes: [{ type: 'honor' }] },
       },
-    );
+    });
   });
 
-  test('B1-02: a rollout that avoids itself is told of maxUnavailable', () => {
-    const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [own] } };
+  test('mentions maxUnavailable for a rollout blocked by its own anti-affinity', () => {
+    const affinity = {
+      podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [selfTerm] },
+    };
     const next = {
       ...pod('web', '1', { affinity }),
       metadata: { name: 'web', labels: { app: 'web', 'pod-template-hash': '2' } },
     };
     expect(
-      notes(mended([node('n1'), pod('old', '1', { affinity, nodeName: 'n1' }), next])),
+      formatFirstRemedyNotes(
+        diagnoseAndVerifyFixes([node('n1'), pod('old', '1', { affinity, nodeName: 'n1' }), next]),
+      ),
     ).toContain('maxUnavailable: 1');
   });
 
-  test('B1-03: requests count, and those of ended pods do not', () => {
+  test('counts requests, except those of finished pods', () => {
     const others = [
       pod('a', '3880m', { nodeName: 'n1' }),
       pod('b', '1', { nodeName: 'n1' }, { phase: 'Succeeded' }),
     ];
-    expect(notes(mended([node('n1'), ...others, pod('web', '1')]))).toContain(
-      '4000m − 3880m = 120m < 1000m',
-    );
+    expect(
+      formatFirstRemedyNotes(diagnoseAndVerifyFixes([node('n1'), ...others, pod('web', '1')])),
+    ).toContain('4000m − 3880m = 120m < 1000m');
   });
 
-  test("B1-06: the label belongs on the volume's node", () => {
-    expect(rows(mended(pinned)).slice(0, 2)).toEqual([
+  test("puts the missing label on the volume's node", () => {
+    expect(formatRemedies(diagnoseAndVerifyFixes(pinned)).slice(0, 2)).toEqual([
       'node4: label the node app=db',
       'node2: run without the volume data',
     ]);
   });
 
-  test('cuts no container more than it must', () => {
-    const asking = (name: string, cpu: number) => ({
+  test("reduces no container's request more than necessary", () => {
+    const containerWithCpu = (name: string, cpu: number) => ({
       name,
       image: 'a',
       resources: { requests: { cpu } },
     });
-    const spec = { containers: [asking('a', 4), asking('b', 1)], initContainers: [asking('c', 6)] };
-    const [change] = mended([node('n1'), pod('web', '1', spec)]).remedies[0]?.[0]?.changes ?? [];
+    const spec = {
+      containers: [containerWithCpu('a', 4), containerWithCpu('b', 1)],
+      initContainers: [containerWithCpu('c', 6)],
+    };
+    const [change] =
+      diagnoseAndVerifyFixes([node('n1'), pod('web', '1', spec)]).remedies[0]?.[0]?.changes ?? [];
     expect(change?.edits.map(({ from, to }) => `${from}→${to}`)).toEqual(['4→3', '6→4']);
   });
 
-  test('names the init container that decides the amount, and no other', () => {
+  test('names the init container that determines the request, and no other', () => {
     const init = (name: string, cpu: string, more = {}) => ({
       name,
       image: 'a',
       resources: { requests: { cpu } },
       ...more,
     });
-    const said = (cpu: string, initContainers: unknown[], lang: 'en' | 'ko' = 'en') => {
-      const found = ask([
+    const result = (cpu: string, initContainers: unknown[], lang: 'en' | 'ko' = 'en') => {
+      const found = diagnosePod([
         node('n1'),
         pod('old', '2500m', { nodeName: 'n1' }),
         pod('web', cpu, { initContainers }),
       ]);
-      return [sayDiagnosis(found, null, lang)[1], ...sayNotes(found, lang)].join('\n');
+      return [
+        formatDiagnosisHeadline(found, null, lang)[1],
+        ...getDiagnosisNotes(found, lang),
+      ].join('\n');
     };
     const two = [init('wait', '1200m'), init('migrate', '2')];
-    expect(said('1', two)).toContain(
+    expect(result('1', two)).toContain(
       'On n1 it lacks 500m CPU for its init container “migrate”.\nThe pod requests 2 CPU while its init container “migrate” runs, and 1 afterwards.',
     );
-    expect(said('1', two, 'ko')).toMatch(/migrate 때문에.*\n.*migrate/);
-    expect(said('1', [init('huge', '9')])).toContain('9 CPU while its init container “huge”');
-    expect(said('2', two)).not.toContain('init container');
-    expect(said('1', [init('side', '1', { restartPolicy: 'Always' })])).not.toContain(
+    expect(result('1', two, 'ko')).toMatch(/migrate 때문에.*\n.*migrate/);
+    expect(result('1', [init('huge', '9')])).toContain('9 CPU while its init container “huge”');
+    expect(result('2', two)).not.toContain('init container');
+    expect(result('1', [init('side', '1', { restartPolicy: 'Always' })])).not.toContain(
       'init container',
     );
   });
 
-  test('widens the nearest term, and tolerates no dead node', () => {
+  test('widens the closest affinity term, and never suggests tolerating a dead node', () => {
     const matchExpressions = [{ key: 'disk', operator: 'In', values: ['ssd'] }];
     const affinity = {
       nodeAffinity: {
@@ -220,29 +241,33 @@ describe('the smallest change', () => {
       node('n2'),
       node('n3', { taints }, { disk: 'ssd' }),
     ];
-    expect(rows(mended([...nodes, pod('web', '1', { affinity })]))).toEqual([
+    expect(
+      formatRemedies(diagnoseAndVerifyFixes([...nodes, pod('web', '1', { affinity })])),
+    ).toEqual([
       'n3: mend the node (unreachable)',
       'n1: accept disk=hdd too',
       'n2: do without disk In ssd',
     ]);
   });
 
-  test('corrects a slip in a selector or a term', () => {
+  test('corrects a typo in a node selector or an affinity term', () => {
     const nodeSelectorTerms = [
       { matchExpressions: [{ key: 'pool', operator: 'In', values: ['genral'] }] },
     ];
     const nodeAffinity = { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } };
     const nodes = [node('n1'), node('n2', {}, { pool: 'general' })];
     for (const spec of [{ nodeSelector: { pool: 'genral' } }, { affinity: { nodeAffinity } }])
-      expect(rows(mended([...nodes, pod('web', '1', spec)]))[0]).toBe('n2: write pool=general');
+      expect(formatRemedies(diagnoseAndVerifyFixes([...nodes, pod('web', '1', spec)]))[0]).toBe(
+        'n2: write pool=general',
+      );
   });
 
-  test('lets no name run in a shell', () => {
-    expect(kubectl('uncordon', "a';$(b)")).toBe("kubectl uncordon 'a'\\'';$(b)'");
+  test('quotes names so that a shell cannot execute them', () => {
+    expect(formatKubectlCommand('uncordon', "a';$(b)")).toBe("kubectl uncordon 'a'\\'';$(b)'");
   });
 });
 
-describe('a pod of a dump', () => {
+describe('a pod in a dump', () => {
   const full = pod('low', '4', { nodeName: 'n1' });
   const mine = { schedulerName: 'mine' };
   const lenient = {
@@ -279,11 +304,11 @@ describe('a pod of a dump', () => {
       [pod('web', '1', { nodeName: 'n1' }, pulling)],
     ],
     [{ state: 'placed', feasible: ['n1'] }, [pod('web', '4', { nodeName: 'n1' })]],
-  ])('is %o', (expected, objects) => {
-    expect(ask([node('n1'), ...objects])).toMatchObject(expected);
+  ])('is diagnosed as %o', (expected, objects) => {
+    expect(diagnosePod([node('n1'), ...objects])).toMatchObject(expected);
   });
 
-  test('is compared with its own condition', () => {
+  test('is compared with its recorded PodScheduled condition', () => {
     const status = {
       conditions: [
         {
@@ -294,55 +319,63 @@ describe('a pod of a dump', () => {
       ],
     };
     expect(
-      ['9', '1'].map((cpu) => ask([node('n1'), pod('web', cpu, {}, status)]).recorded?.differs),
+      ['9', '1'].map(
+        (cpu) => diagnosePod([node('n1'), pod('web', cpu, {}, status)]).recorded?.differs,
+      ),
     ).toEqual(['inWords', 'yes']);
-    expect(ask([pod('web', '1', {}, status)])).toMatchObject({ state: 'noNodes', message: '' });
+    expect(diagnosePod([pod('web', '1', {}, status)])).toMatchObject({
+      state: 'noNodes',
+      message: '',
+    });
   });
 
-  test('misses no claim and no volume of a kind that was not dumped', () => {
+  test('is not blamed for a missing claim or volume whose kind was not dumped', () => {
     for (const end of [-1, -2])
-      expect(ask(pinned.slice(0, end))).toMatchObject({
+      expect(diagnosePod(pinned.slice(0, end))).toMatchObject({
         state: 'fits',
         gaps: ['volumes'],
         isCertain: false,
       });
     const other = { kind: 'PersistentVolumeClaim', metadata: { name: 'other' } };
-    expect(ask([...pinned.slice(0, -2), other]).message).toContain(
+    expect(diagnosePod([...pinned.slice(0, -2), other]).message).toContain(
       'persistentvolumeclaim "data" not found',
     );
   });
 });
 
-describe('the whole simulation decides what was explained', () => {
+describe('the full simulation agrees with the diagnosis', () => {
   function expectSame(dump: Dump, name: string): void {
-    const { message, review } = diagnose(dump, podIn(dump, name));
-    const runnable = scenarioOf(dump, podIn(dump, name), releaseIn(dump));
+    const { message, review } = diagnose(dump, getDumpPod(dump, name));
+    const runnable = buildScenarioFromDump(dump, getDumpPod(dump, name), getDumpRelease(dump));
     if (!('document' in runnable)) throw new Error('too large');
-    const cluster = new KubeCluster({ ...runnable.document, ready: POD_COMES + 1 });
-    const said = cluster.events
+    const cluster = new KubeCluster({ ...runnable.document, ready: POD_ARRIVAL_SECONDS + 1 });
+    const result = cluster.events
       .flatMap((event) => event.notes)
       .find(({ reason }) => reason === 'scheduled' || reason === 'unschedulable');
-    if (message === '') expect(review.tied).toContain(said?.data.node);
-    else expect(said?.data.message).toBe(message);
+    if (message === '') expect(review.tied).toContain(result?.data.node);
+    else expect(result?.data.message).toBe(message);
   }
 
-  /** No kubelet takes more than it has; images and the counts of budgets are the run's own. */
-  function settled({ nodes, pods: [first, ...others] }: SchedulerWorld): Dump {
-    const objects: unknown[] = nodes.map((one) => ({
-      ...one,
-      status: { ...one.status, images: [] },
+  /**
+   * Places pods only where they fit, because a kubelet would reject the rest. Omits images and
+   * budgets, which the simulation computes itself.
+   */
+  function buildSettledDump({ nodes, pods: [first, ...others] }: SchedulerWorld): Dump {
+    const objects: unknown[] = nodes.map((item) => ({
+      ...item,
+      status: { ...item.status, images: [] },
     }));
-    for (const one of others.slice(0, 10)) {
-      const [nodeName] = reviewIn(dumpOf([...objects, one]), one.metadata.name).tied;
-      if (nodeName) objects.push({ ...one, spec: { ...one.spec, nodeName } });
+    for (const item of others.slice(0, 10)) {
+      const [nodeName] = reviewPodInDump(createDump([...objects, item]), item.metadata.name).tied;
+      if (nodeName) objects.push({ ...item, spec: { ...item.spec, nodeName } });
     }
-    return dumpOf([...objects, first]);
+    return createDump([...objects, first]);
   }
 
   const isFull = process.env.ORRERY_FULL === '1';
   test('in random worlds', () => {
     const property = fc.property(schedulerWorlds, (world) =>
-      expectSame(settled(world), world.pods[0]?.metadata.name ?? ''),
+      expectSame(buildSettledDump(world), world.pods[0]?.metadata.name ?? ''),
     );
     fc.assert(property, { numRuns: isFull ? 100 : 4, endOnFailure: true });
   });
@@ -351,11 +384,11 @@ describe('the whole simulation decides what was explained', () => {
     const down = node('ip-10-0-0-1.ec2.internal', {
       taints: [{ key: 'node.kubernetes.io/unreachable', effect: 'NoSchedule' }],
     });
-    expectSame(dumpOf([down, ...pinned]), 'web');
-    if (isFull) expectSame(read(exampleDump()), 'search-2');
+    expectSame(createDump([down, ...pinned]), 'web');
+    if (isFull) expectSame(parseDumpText(createExampleDump()), 'search-2');
     const limits = { 'nvidia.com/gpu': 1 };
     expectSame(
-      dumpOf([
+      createDump([
         { ...node('n1'), status: { capacity: limits } },
         pod('web', '', { containers: [{ name: 'c', resources: { limits } }] }),
       ]),
@@ -366,19 +399,19 @@ describe('the whole simulation decides what was explained', () => {
   test('in a namespace that enforces Pod Security', () => {
     const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
     const strict = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'default', labels } };
-    expectSame(dumpOf([strict, node('n1'), pod('web', '1')]), 'web');
+    expectSame(createDump([strict, node('n1'), pod('web', '1')]), 'web');
   });
 
-  test('and gets no secret', () => {
+  test('and its scenario contains no secrets from the dump', () => {
     const containers = [
       { name: 'c', image: 'hush', args: ['hush'], env: [{ name: 'A', value: 'hush' }] },
     ];
-    const dump = dumpOf([
+    const dump = createDump([
       node('n1'),
       { ...pod('web', '', { containers }), metadata: { name: 'web', annotations: { a: 'hush' } } },
     ]);
-    expect(JSON.stringify(scenarioOf(dump, podIn(dump, 'web'), releaseIn(dump)))).not.toContain(
-      'hush',
-    );
+    expect(
+      JSON.stringify(buildScenarioFromDump(dump, getDumpPod(dump, 'web'), getDumpRelease(dump))),
+    ).not.toContain('hush');
   });
 });

@@ -1,14 +1,16 @@
+/** Builds cluster dumps for the pending pod tests. */
+
 import { diagnose, findPod } from '../../../src/explain/pending/diagnosis';
-import { type Dump, finished, readDump } from '../../../src/explain/pending/dump';
+import { type Dump, readDump, runToCompletion } from '../../../src/explain/pending/dump';
 import type { Pod } from '../../../src/kube/types';
 
-export const read = (text: string) => finished(readDump([{ name: 'dump', text }]));
-export const dumpOf = (objects: readonly unknown[]) => read(JSON.stringify(objects));
-export const podIn = (dump: Dump, name: string) => findPod(dump, name) as Pod;
+export const parseDumpText = (text: string) => runToCompletion(readDump([{ name: 'dump', text }]));
+export const createDump = (objects: readonly unknown[]) => parseDumpText(JSON.stringify(objects));
+export const getDumpPod = (dump: Dump, name: string) => findPod(dump, name) as Pod;
 
-export function ask(objects: readonly unknown[], name = 'web') {
-  const dump = dumpOf(objects);
-  return diagnose(dump, podIn(dump, name));
+export function diagnosePod(objects: readonly unknown[], name = 'web') {
+  const dump = createDump(objects);
+  return diagnose(dump, getDumpPod(dump, name));
 }
 
 export function node(name: string, spec = {}, labels = {}) {

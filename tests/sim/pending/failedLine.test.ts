@@ -1,77 +1,90 @@
+/** Tests the parsing of FailedScheduling messages. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { EXAMPLE_LINE } from '../../../src/explain/pending/exampleDump';
-import { type FailedLine, readLine, recognise } from '../../../src/explain/pending/failedLine';
+import { EXAMPLE_FAILED_MESSAGE } from '../../../src/explain/pending/exampleDump';
 import {
-  printBetween,
-  sayEviction,
-  sayLine,
-  sayLineNotes,
+  type ParsedFailedMessage,
+  parseFailedMessage,
+  recognizeReason,
+} from '../../../src/explain/pending/failedLine';
+import {
+  describeEvictionOptions,
+  formatCountRange,
+  formatMessageHeadline,
+  getMessageNotes,
 } from '../../../src/explain/pending/pendingWords';
 
-const read = (text: string) => readLine(text) as FailedLine;
-const gist = ({ fragments, tail }: FailedLine) =>
+const parseLine = (text: string) => parseFailedMessage(text) as ParsedFailedMessage;
+const summarizeReasons = ({ fragments, tail }: ParsedFailedMessage) =>
   [...fragments, ...tail].map(({ count, id }) => `${count ?? ''}${id}`).join(' ');
-const funnel = (text: string) =>
-  read(text)
-    .funnel.map((one) => `${printBetween(one)} ${one.hurdle}`)
+const formatFunnel = (text: string) =>
+  parseLine(text)
+    .funnel.map((item) => `${formatCountRange(item)} ${item.hurdle}`)
     .join(', ');
 
-test('26 reasons for 25 nodes say how far the nodes came, and what eviction can mend', () => {
-  expect(funnel(EXAMPLE_LINE)).toBe('24 open, 17 taints, 9 labels, 2 room, 0 company');
-  expect(sayLine(read(EXAMPLE_LINE), 'en')[1]).toBe(
+test('26 reasons for 25 nodes show how far the nodes got and what eviction can fix', () => {
+  expect(formatFunnel(EXAMPLE_FAILED_MESSAGE)).toBe(
+    '24 open, 17 taints, 9 labels, 2 room, 0 company',
+  );
+  expect(formatMessageHeadline(parseLine(EXAMPLE_FAILED_MESSAGE), 'en')[1]).toBe(
     '9 are of the right kind, and 2 of these have room.',
   );
   expect(
-    [sayLineNotes, sayEviction].flatMap((say) => say(read(EXAMPLE_LINE), 'en')).join('\n'),
+    [getMessageNotes, describeEvictionOptions]
+      .flatMap((say) => say(parseLine(EXAMPLE_FAILED_MESSAGE), 'en'))
+      .join('\n'),
   ).toMatch(/^26 reasons for 25 nodes[\s\S]*can mend.*CPU.*\n.*cannot mend: cordoned/);
 });
 
 test.each([
   [
     'an event',
-    `Events:\n  Warning  FailedScheduling  4s (x3 over 2m)  default-scheduler  ${EXAMPLE_LINE}\n  Normal  NotTriggerScaleUp  3s  cluster-autoscaler  pod didn't trigger scale-up: 1 Insufficient cpu`,
+    `Events:\n  Warning  FailedScheduling  4s (x3 over 2m)  default-scheduler  ${EXAMPLE_FAILED_MESSAGE}\n  Normal  NotTriggerScaleUp  3s  cluster-autoscaler  pod didn't trigger scale-up: 1 Insufficient cpu`,
   ],
   [
     'YAML',
-    `    message: '${EXAMPLE_LINE.replaceAll("'", "''").replace(/(.{60,}?) /g, '$1\r\n      ')}'\n    reason: Unschedulable`,
+    `    message: '${EXAMPLE_FAILED_MESSAGE.replaceAll("'", "''").replace(/(.{60,}?) /g, '$1\r\n      ')}'\n    reason: Unschedulable`,
   ],
-  ['JSON', `{"message":"${EXAMPLE_LINE.replaceAll("'", '\\u0027')}","reason":"Unschedulable"}`],
-  ['a mail', `> “${EXAMPLE_LINE.replaceAll("'", '’').replace(/(.{60,}?) /g, '$1\n> ')}”`],
-  ['1.26', `${EXAMPLE_LINE}.`],
-])('it is the same message in %s', (_, text) => {
-  expect(read(text)).toEqual(read(EXAMPLE_LINE));
+  [
+    'JSON',
+    `{"message":"${EXAMPLE_FAILED_MESSAGE.replaceAll("'", '\\u0027')}","reason":"Unschedulable"}`,
+  ],
+  ['a mail', `> “${EXAMPLE_FAILED_MESSAGE.replaceAll("'", '’').replace(/(.{60,}?) /g, '$1\n> ')}”`],
+  ['1.26', `${EXAMPLE_FAILED_MESSAGE}.`],
+])('the same message is recognized in %s', (_, text) => {
+  expect(parseLine(text)).toEqual(parseLine(EXAMPLE_FAILED_MESSAGE));
 });
 
-test('too little room where eviction is hopeless is a node that is too small', () => {
-  const line = read(
+test('insufficient resources where preemption cannot help mean that the node is too small', () => {
+  const line = parseLine(
     '0/2 nodes are available: 2 Insufficient cpu. preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling.',
   );
-  expect(sayEviction(line, 'en')).toEqual([
+  expect(describeEvictionOptions(line, 'en')).toEqual([
     '2 nodes would be too small for it even when empty.',
     'Eviction cannot mend: too little CPU free.',
   ]);
 });
 
-test('a terminal may break it anywhere', () => {
-  const line = EXAMPLE_LINE.replace('memory', 'nvidia.com/gpu');
+test('a message is parsed the same wherever a terminal wraps it', () => {
+  const line = EXAMPLE_FAILED_MESSAGE.replace('memory', 'nvidia.com/gpu');
   for (let width = 30; width < 130; width += 1)
-    expect(read(line.replace(new RegExp(`.{${width}}`, 'g'), '$&\n')), `${width}`).toEqual(
-      read(line),
+    expect(parseLine(line.replace(new RegExp(`.{${width}}`, 'g'), '$&\n')), `${width}`).toEqual(
+      parseLine(line),
     );
 });
 
-test('cut off anywhere, it says so and invents nothing', () => {
-  const whole = read(EXAMPLE_LINE);
-  for (let end = 26; end < EXAMPLE_LINE.indexOf('. preemption'); end += 1) {
-    const line = read(`${EXAMPLE_LINE.slice(0, end)} ...`);
+test('a truncated message is flagged and yields only reasons that it contains', () => {
+  const complete = parseLine(EXAMPLE_FAILED_MESSAGE);
+  for (let end = 26; end < EXAMPLE_FAILED_MESSAGE.indexOf('. preemption'); end += 1) {
+    const line = parseLine(`${EXAMPLE_FAILED_MESSAGE.slice(0, end)} ...`);
     const known = line.fragments.filter(({ id }) => id !== 'cut');
     expect([line.isCut, known.map(({ id }) => id)], `${end}`).toEqual([
       true,
-      whole.fragments.slice(0, known.length).map(({ id }) => id),
+      complete.fragments.slice(0, known.length).map(({ id }) => id),
     ]);
     for (const { hurdle, least, most } of line.funnel)
-      expect(whole.funnel.find((one) => one.hurdle === hurdle)?.most).toSatisfy(
+      expect(complete.funnel.find((item) => item.hurdle === hurdle)?.most).toSatisfy(
         (real) => least <= real && real <= most,
       );
   }
@@ -91,21 +104,21 @@ test.each([
   ['0/9 nodes are available: 1 Insufficient cpu.', '1cpu', '0–8 room'],
   ['no nodes available to schedule pods', 'noNodes', ''],
 ])('%s', (text, ids, steps) => {
-  expect([gist(read(text)), funnel(text)]).toEqual([ids, steps]);
+  expect([summarizeReasons(parseLine(text)), formatFunnel(text)]).toEqual([ids, steps]);
 });
 
-test('what is not known is kept as it stands; of several messages the last counts; other text is none', () => {
-  const line = read(
-    `${EXAMPLE_LINE}\n0/3 nodes are available: 1 no card of v1.2, or too hot, 2 Too many pods.`,
+test('unknown reasons are kept verbatim, the last of several messages is used, and other text is rejected', () => {
+  const line = parseLine(
+    `${EXAMPLE_FAILED_MESSAGE}\n0/3 nodes are available: 1 no card of v1.2, or too hot, 2 Too many pods.`,
   );
   expect(line).toMatchObject({
     earlier: 1,
     fragments: [{ id: 'unknown', reason: 'no card of v1.2, or too hot' }, { id: 'pods' }],
   });
-  expect(readLine('Error: pods "web" not found')).toBeNull();
+  expect(parseFailedMessage('Error: pods "web" not found')).toBeNull();
 });
 
-test('every message and every reason of the vectors is known', () => {
+test('every message and reason in the conformance vectors is recognized', () => {
   const text = ['scheduler', 'kubectl', 'controllers']
     .map((area) => `tests/conformance/vectors/${area}`)
     .flatMap((folder) =>
@@ -119,10 +132,10 @@ test('every message and every reason of the vectors is known', () => {
   expect(Math.min(messages.length, reasons.length)).toBeGreaterThan(15);
   expect(
     messages.filter(
-      (one) =>
-        /unknown|cut/.test(gist(read(one))) ||
-        (one.includes('preemption') && read(one).tail.length === 0),
+      (item) =>
+        /unknown|cut/.test(summarizeReasons(parseLine(item))) ||
+        (item.includes('preemption') && parseLine(item).tail.length === 0),
     ),
   ).toEqual([]);
-  expect(reasons.filter((one) => recognise(one).id === 'unknown')).toEqual([]);
+  expect(reasons.filter((item) => recognizeReason(item).id === 'unknown')).toEqual([]);
 });

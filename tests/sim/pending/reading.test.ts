@@ -1,10 +1,15 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { largeDump } from '../../../src/cli/bench/largeDump';
-import { diagnose, listPods, podsIn, releaseIn } from '../../../src/explain/pending/diagnosis';
-import { scenarioOf } from '../../../src/explain/pending/dumpScenario';
-import { textOfBytes, yamlLines } from '../../../src/explain/pending/dumpText';
-import { dumpOf, node, pod, read } from './dumps';
+import { createLargeDump } from '../../../src/cli/bench/largeDump';
+import {
+  diagnose,
+  getDumpPods,
+  getDumpRelease,
+  listPods,
+} from '../../../src/explain/pending/diagnosis';
+import { buildScenarioFromDump } from '../../../src/explain/pending/dumpScenario';
+import { decodeDumpBytes, toYamlLines } from '../../../src/explain/pending/dumpText';
+import { createDump, node, parseDumpText, pod } from './dumps';
 
 const all = [node('n1'), pod('a', '1'), pod('b', '2'), pod('c', '3')];
 const list = (items: readonly object[]) => ({
@@ -13,7 +18,7 @@ const list = (items: readonly object[]) => ({
   kind: 'List',
   metadata: {},
 });
-const yaml = (value: unknown) => `${yamlLines(value).join('\n')}\n`;
+const yaml = (value: unknown) => `${toYamlLines(value).join('\n')}\n`;
 const json = (value: unknown) => JSON.stringify(value, null, 4);
 const halves = [list(all.slice(0, 1)), list(all.slice(1))];
 const utf16 = Buffer.from(`\ufeff${yaml(list(all)).replaceAll('\n', '\r\n')}`, 'utf16le');
@@ -24,14 +29,14 @@ test.each([
   ['lists appended', halves.map(yaml).join('')],
   ['JSON appended', halves.map(json).join('')],
   ['JSON without indentation', json(list(all)).replace(/^ +/gm, '')],
-  ['lines of JSON', all.map((one) => JSON.stringify(one)).join('\n')],
+  ['lines of JSON', all.map((item) => JSON.stringify(item)).join('\n')],
   [
     'a session',
     `[me@box ~]$ kubectl get no -o yaml\n${yaml(halves[0])}PS C:\\> k get po -o json\n${json(halves[1])}\nme@box:~$ `,
   ],
   ['a chat', `\`\`\`yaml\n${yaml(list(all))}\`\`\``.replace(/^/gm, '    ')],
-  ['UTF-16', textOfBytes(utf16)],
-  ['UTF-16, big end first, unmarked', textOfBytes(Buffer.from(utf16.subarray(2)).swap16())],
+  ['UTF-16', decodeDumpBytes(utf16)],
+  ['UTF-16, big end first, unmarked', decodeDumpBytes(Buffer.from(utf16.subarray(2)).swap16())],
   [
     "the API's list",
     json(all[0]) +
@@ -45,9 +50,9 @@ test.each([
     'managed fields',
     yaml(
       list(
-        all.map((one) => ({
-          ...one,
-          metadata: { ...one.metadata, managedFields: [{ fieldsV1: { 'k:{"a":1}': {} } }] },
+        all.map((item) => ({
+          ...item,
+          metadata: { ...item.metadata, managedFields: [{ fieldsV1: { 'k:{"a":1}': {} } }] },
         })),
       ),
     ),
@@ -57,9 +62,9 @@ test.each([
     yaml(list(all)).replace('app: web', 'app: &app web').replace('app: web', 'app: *app'),
   ],
 ])('the same cluster is read from %s', (_, text) => {
-  const { objects, problems } = read(text);
+  const { objects, problems } = parseDumpText(text);
   expect(problems).toEqual([]);
-  expect(objects).toEqual(dumpOf(all).objects);
+  expect(objects).toEqual(createDump(all).objects);
   expect(objects).toHaveLength(5);
 });
 
@@ -69,13 +74,16 @@ test.each([
   ['JSON', json(list(all)), '"b",', '"b" {'],
   ['JSON that closes early', json(list(all)), '"b",', '"b" ]]]'],
   ['compact JSON', JSON.stringify(list(all)), '"b",', '"b {'],
-])('what is broken in %s is told with its line, and the rest is used', (_, text, right, wrong) => {
-  const dump = read(text.replace(right, wrong));
-  expect(dump.problems.map(({ line }) => line)).toEqual([
-    text.slice(0, text.indexOf(right)).split('\n').length,
-  ]);
-  expect(podsIn(dump).map(({ metadata }) => metadata.name)).toEqual(['a', 'c']);
-});
+])(
+  'a syntax error in %s is reported with its line, and the rest is used',
+  (_, text, right, wrong) => {
+    const dump = parseDumpText(text.replace(right, wrong));
+    expect(dump.problems.map(({ line }) => line)).toEqual([
+      text.slice(0, text.indexOf(right)).split('\n').length,
+    ]);
+    expect(getDumpPods(dump).map(({ metadata }) => metadata.name)).toEqual(['a', 'c']);
+  },
+);
 
 test.each([
   [yaml(list(all)).split('kind: List')[0] ?? '', 'cut off'],
@@ -85,9 +93,9 @@ test.each([
   ['NAME READY STATUS\nweb 0/1 Pending', 'no kind'],
   ['kind: List\nitems: &a [*a]', 'aliases'],
   ['kind: KubeSchedulerConfiguration\nprofiles: 3', 'profiles'],
-])('what is amiss is said (%#)', (text, words) => {
-  expect(read(text).problems.map(({ message }) => message)).toEqual([
-    expect.stringContaining(words),
+])('a problem with the dump is reported (%#)', (text, expected) => {
+  expect(parseDumpText(text).problems.map(({ message }) => message)).toEqual([
+    expect.stringContaining(expected),
   ]);
 });
 
@@ -96,12 +104,12 @@ test('the release is that of the newest kubelet', () => {
     ...node(kubeletVersion),
     status: { nodeInfo: { kubeletVersion } },
   }));
-  expect(dumpOf(nodes).release).toMatchObject({ minor: 30, patch: 2 });
+  expect(createDump(nodes).release).toMatchObject({ minor: 30, patch: 2 });
 });
 
-test('nothing throws, whatever stands in whichever field', () => {
-  const items = largeDump(1, true).items.toSpliced(2, 7);
-  const odd = fc.constantFrom<unknown>(
+test('nothing throws, whatever value any field has', () => {
+  const items = createLargeDump(1, true).items.toSpliced(2, 7);
+  const oddValue = fc.constantFrom<unknown>(
     undefined,
     null,
     '',
@@ -115,15 +123,15 @@ test('nothing throws, whatever stands in whichever field', () => {
     { toString: 1 },
   );
   fc.assert(
-    fc.property(fc.nat(140), odd, (place, value) => {
+    fc.property(fc.nat(140), oddValue, (fieldIndex, value) => {
       let seen = 0;
-      const dump = read(
-        JSON.stringify(items, (key, own) => (key !== '' && seen++ === place ? value : own)),
+      const dump = parseDumpText(
+        JSON.stringify(items, (key, own) => (key !== '' && seen++ === fieldIndex ? value : own)),
       );
       listPods(dump);
-      for (const one of podsIn(dump)) {
-        diagnose(dump, one);
-        scenarioOf(dump, one, releaseIn(dump));
+      for (const item of getDumpPods(dump)) {
+        diagnose(dump, item);
+        buildScenarioFromDump(dump, item, getDumpRelease(dump));
       }
     }),
   );

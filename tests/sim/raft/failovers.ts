@@ -3,19 +3,23 @@ import type { MemberState } from '../../../src/components/etcd/types';
 import { runUntil } from '../../../src/kernel/run';
 import { readDocument } from '../../../src/scenario/read';
 import type { Scenario } from '../../../src/scenario/types';
-import { compiled } from '../../support/parts';
+import { compileRun } from '../../support/parts';
 
-/** Seeded experiments behind raft-behaviour.md §13: delay up to 5 ms, etcd's defaults. */
+/** The result of one seeded failover experiment, with up to 5 ms of latency and etcd's defaults. */
 export interface Failover {
-  /** Seconds from the leader's end until all survivors know the new one. */
+  /** Seconds from the leader's exit until all survivors know the new leader. */
   readonly seconds: number;
-  /** How far the term has risen. */
+  /** How much the term increased. */
   readonly terms: number;
 }
 
-const CALM = 6_000_000;
+const STEADY_STATE_AT = 6_000_000;
 
-export function scenarioWith(etcd: object, timeline: readonly object[], until = '20s'): Scenario {
+export function createEtcdScenario(
+  etcd: object,
+  timeline: readonly object[],
+  until = '20s',
+): Scenario {
   const read = readDocument({
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
@@ -28,46 +32,48 @@ export function scenarioWith(etcd: object, timeline: readonly object[], until = 
   throw new Error(JSON.stringify(read.findings));
 }
 
-export function members(world: ClusterWorld): MemberState[] {
+export function getMembers(world: ClusterWorld): MemberState[] {
   return [...world.entities]
     .filter(([id]) => id.startsWith('etcd/'))
     .map(([, { state }]) => state as MemberState);
 }
 
-export function leaderOf(world: ClusterWorld): MemberState | undefined {
-  return members(world)
+export function findLeader(world: ClusterWorld): MemberState | undefined {
+  return getMembers(world)
     .filter(({ raft, status }) => raft.role === 'leader' && status === 'running')
     .sort((a, b) => b.raft.term - a.raft.term)[0];
 }
 
-/** Ends the leader at 6 s plus a seeded offset, so that no phase is special. */
-export function failover(size: number, seed: number, signal: 'KILL' | 'TERM'): Failover {
-  const at = CALM + (seed % 1_000) * 997;
-  const scenario = scenarioWith({ members: size }, [
+/** Stops the leader at 6 s plus a seeded offset, so that no timer phase is favored. */
+export function measureFailover(size: number, seed: number, signal: 'KILL' | 'TERM'): Failover {
+  const at = STEADY_STATE_AT + (seed % 1_000) * 997;
+  const scenario = createEtcdScenario({ members: size }, [
     { at: `${at}us`, do: 'crash', target: 'leader', signal },
   ]);
-  const { system, world: start } = compiled({ scenario, seed, actions: [] });
+  const { system, world: start } = compileRun({ scenario, seed, actions: [] });
   let world = runUntil(system, start, { at: at - 1 });
-  const before = leaderOf(world);
+  const before = findLeader(world);
   if (before === undefined) throw new Error(`seed ${seed}: nobody leads after ${at} µs`);
-  let known = 0;
+  let agreedAt = 0;
   world = runUntil(
     system,
     world,
-    { at: at + 10_000_000, when: () => known > 0 },
+    { at: at + 10_000_000, when: () => agreedAt > 0 },
     (event, after) => {
-      const survivors = members(after).filter(({ config }) => config.name !== before.config.name);
+      const survivors = getMembers(after).filter(
+        ({ config }) => config.name !== before.config.name,
+      );
       const lead = survivors[0]?.raft.lead ?? null;
       const agreed =
         lead !== null &&
         lead !== before.config.name &&
         survivors.every(({ raft }) => raft.lead === lead);
-      if (agreed && known === 0) known = event.at;
+      if (agreed && agreedAt === 0) agreedAt = event.at;
     },
   );
   return {
-    seconds: (known - at) / 1_000_000,
-    terms: Math.max(...members(world).map(({ raft }) => raft.term)) - before.raft.term,
+    seconds: (agreedAt - at) / 1_000_000,
+    terms: Math.max(...getMembers(world).map(({ raft }) => raft.term)) - before.raft.term,
   };
 }
 

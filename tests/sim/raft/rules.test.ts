@@ -1,12 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { elapse, ticksToDeadline } from '../../../src/components/etcd/raft/campaign';
-import { whyNotCommitted } from '../../../src/components/etcd/raft/commit';
-import { judgeVote } from '../../../src/components/etcd/raft/follower';
-import { startWitness, witness } from '../../../src/components/etcd/raft/invariants';
-import { entriesBetween } from '../../../src/components/etcd/raft/log';
+import { getTicksToDeadline, skipTicks } from '../../../src/components/etcd/raft/campaign';
+import { findCommitBlockers } from '../../../src/components/etcd/raft/commit';
+import { decideVote } from '../../../src/components/etcd/raft/follower';
+import {
+  checkInvariants,
+  createInvariantState,
+} from '../../../src/components/etcd/raft/invariants';
+import { sliceEntries } from '../../../src/components/etcd/raft/log';
 import { createRaft, step, takeReady } from '../../../src/components/etcd/raft/raft';
-import { draftOf } from '../../../src/components/etcd/raft/turn';
+import { createRaftDraft } from '../../../src/components/etcd/raft/turn';
 import type {
   Entry,
   RaftInput,
@@ -29,10 +32,10 @@ const OPTIONS: RaftOptions = {
   rules: { ownTermCommit: true, oneVotePerTerm: true, persistBeforeAnswer: true },
 };
 
-function node(
+function createNode(
   id: string,
   terms: readonly number[] = [],
-  given: { term?: number; vote?: string } = {},
+  hardState: { term?: number; vote?: string } = {},
 ): RaftState {
   const config = {
     voters: ['e1', 'e2', 'e3'],
@@ -47,7 +50,11 @@ function node(
   return createRaft({
     id,
     options: OPTIONS,
-    hardState: { term: given.term ?? terms.at(-1) ?? 0, vote: given.vote ?? null, commit: 0 },
+    hardState: {
+      term: hardState.term ?? terms.at(-1) ?? 0,
+      vote: hardState.vote ?? null,
+      commit: 0,
+    },
     log: {
       snapshot: { index: 0, term: 0, config, data: null },
       entries: AppendList.of(entries),
@@ -58,9 +65,9 @@ function node(
   });
 }
 
-/** Makes e1 leader of three by handing it the votes. */
-function leader(terms: readonly number[] = []): RaftState {
-  let state = node('e1', terms);
+/** Makes e1 the leader of three by delivering the votes to it. */
+function createLeader(terms: readonly number[] = []): RaftState {
+  let state = createNode('e1', terms);
   const inputs: RaftInput[] = [{ type: 'campaign' }];
   for (const input of inputs) state = step(state, input, 0).state;
   for (const type of ['PreVoteResp', 'VoteResp'] as const) {
@@ -72,8 +79,8 @@ function leader(terms: readonly number[] = []): RaftState {
 }
 
 describe('a vote', () => {
-  test('is refused to a log that is behind, with both ends named', () => {
-    const verdict = judgeVote(node('e1', [1, 1, 2]), {
+  test('is refused to a candidate whose log is behind, naming both last entries', () => {
+    const verdict = decideVote(createNode('e1', [1, 1, 2]), {
       type: 'Vote',
       from: 'e2',
       to: 'e1',
@@ -87,8 +94,8 @@ describe('a vote', () => {
     });
   });
 
-  test('is refused to a second candidate of the same term', () => {
-    const verdict = judgeVote(node('e1', [], { term: 3, vote: 'e3' }), {
+  test('is refused to a second candidate in the same term', () => {
+    const verdict = decideVote(createNode('e1', [], { term: 3, vote: 'e3' }), {
       type: 'Vote',
       from: 'e2',
       to: 'e1',
@@ -101,66 +108,66 @@ describe('a vote', () => {
 
   test('is granted to the second candidate when the rule is off', () => {
     const state = {
-      ...node('e1', [], { term: 3, vote: 'e3' }),
+      ...createNode('e1', [], { term: 3, vote: 'e3' }),
       options: { ...OPTIONS, rules: { ...OPTIONS.rules, oneVotePerTerm: false } },
     };
     expect(
-      judgeVote(state, { type: 'Vote', from: 'e2', to: 'e1', term: 3, index: 0, logTerm: 0 })
+      decideVote(state, { type: 'Vote', from: 'e2', to: 'e1', term: 3, index: 0, logTerm: 0 })
         .granted,
     ).toBe(true);
   });
 });
 
 describe('a leader', () => {
-  test('sends one entry at a time where a message has no room, even entries without data', () => {
+  test('sends one entry at a time when the message size limit is zero, even for empty entries', () => {
     const empty = [1, 2].map((index): Entry => ({ term: index, index, data: null, size: 0 }));
-    const log = { ...node('e1').log, entries: AppendList.of(empty) };
-    expect([0, 100].map((room) => entriesBetween(log, 1, 2, room).length)).toEqual([1, 2]);
+    const log = { ...createNode('e1').log, entries: AppendList.of(empty) };
+    expect([0, 100].map((maxSize) => sliceEntries(log, 1, 2, maxSize).length)).toEqual([1, 2]);
   });
 
-  test('says which acknowledgements an entry lacks', () => {
-    const state = step(leader(), { type: 'propose', data: 'x', size: 1 }, 2).state;
+  test('reports which acknowledgments an entry lacks', () => {
+    const state = step(createLeader(), { type: 'propose', data: 'x', size: 1 }, 2).state;
     expect(state.role).toBe('leader');
-    expect(whyNotCommitted(state, 2)).toEqual({
+    expect(findCommitBlockers(state, 2)).toEqual({
       index: 2,
-      held: [],
+      replicated: [],
       missing: ['e1', 'e2', 'e3'],
       needed: 2,
       blockedByOwnTermRule: false,
     });
   });
 
-  test('does not commit an entry of an older term by counting', () => {
-    let state = leader([1, 2]);
+  test('does not commit an entry from an older term by counting replicas', () => {
+    let state = createLeader([1, 2]);
     const ack = (from: string, index: number): RaftInput => ({
       type: 'message',
       message: { type: 'AppResp', from, to: 'e1', term: state.term, index },
     });
     for (const from of ['e1', 'e2']) state = step(state, ack(from, 2), 5).state;
     expect(state.commit).toBe(0);
-    expect(whyNotCommitted(state, 2)?.blockedByOwnTermRule).toBe(true);
+    expect(findCommitBlockers(state, 2)?.blockedByOwnTermRule).toBe(true);
     for (const from of ['e1', 'e2']) state = step(state, ack(from, 3), 6).state;
     expect(state.commit).toBe(3);
-    expect(whyNotCommitted(state, 2)).toBeNull();
+    expect(findCommitBlockers(state, 2)).toBeNull();
   });
 });
 
-test('ticks in between may be left out', () => {
+test('skipping idle ticks gives the same state as ticking through them', () => {
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 30 }), fc.boolean(), (ticks, leads) => {
-      const state = leads ? leader() : node('e2');
-      const idle = Math.min(ticks, ticksToDeadline(state) - 1);
+      const state = leads ? createLeader() : createNode('e2');
+      const idle = Math.min(ticks, getTicksToDeadline(state) - 1);
       let ticked = state;
       for (let i = 0; i < idle; i += 1) ticked = step(ticked, { type: 'tick' }, 0).state;
-      const elapsed = draftOf(state);
-      elapse(elapsed, idle);
+      const elapsed = createRaftDraft(state);
+      skipTicks(elapsed, idle);
       expect(ticked).toEqual(elapsed);
     }),
   );
 });
 
-test('a step never changes the state it is given', () => {
-  const state = leader([1, 1]);
+test('a step never mutates its input state', () => {
+  const state = createLeader([1, 1]);
   const before = JSON.stringify(state);
   freeze(state);
   for (const input of [
@@ -206,16 +213,17 @@ function freeze(value: unknown): void {
   for (const inner of Object.values(value)) freeze(inner);
 }
 
-describe('the witness', () => {
-  const seen = (states: readonly (readonly [string, RaftState | null, RaftState])[]) =>
+describe('the Raft invariant checker', () => {
+  const getViolations = (states: readonly (readonly [string, RaftState | null, RaftState])[]) =>
     states.reduce(
-      (w, [id, before, after], event) => witness(w, { id, before, after, restarted: false, event }),
-      startWitness(),
+      (w, [id, before, after], event) =>
+        checkInvariants(w, { id, before, after, restarted: false, event }),
+      createInvariantState(),
     ).violations;
 
   test('reports two leaders of one term with both events', () => {
-    const a = leader();
-    const violations = seen([
+    const a = createLeader();
+    const violations = getViolations([
       ['e1', null, a],
       ['e2', null, { ...a, id: 'e2' }],
     ]);
@@ -226,19 +234,19 @@ describe('the witness', () => {
     });
   });
 
-  test('reports an index that is committed twice', () => {
-    const first = { ...node('e1', [1]), commit: 1 };
-    const second = { ...node('e2', [2]), commit: 1 };
+  test('reports two different entries committed at one index', () => {
+    const first = { ...createNode('e1', [1]), commit: 1 };
+    const second = { ...createNode('e2', [2]), commit: 1 };
     expect(
-      seen([
+      getViolations([
         ['e1', null, first],
         ['e2', null, second],
       ]).map(({ invariant }) => invariant),
     ).toContain('State Machine Safety');
   });
 
-  test('reports two entries under one index and term', () => {
-    const other = node('e2', [1]);
+  test('reports two different entries with the same index and term', () => {
+    const other = createNode('e2', [1]);
     const changed = {
       ...other,
       log: {
@@ -247,33 +255,33 @@ describe('the witness', () => {
       },
     };
     expect(
-      seen([
-        ['e1', null, node('e1', [1])],
+      getViolations([
+        ['e1', null, createNode('e1', [1])],
         ['e2', null, changed],
       ]).map(({ invariant }) => invariant),
     ).toContain('Log Matching');
   });
 
-  test('reports a term that goes back, a leader that lacks what is committed, and one that cuts its log', () => {
-    const high = node('e1', [], { term: 5 });
+  test('reports a decreasing term, a leader that lacks a committed entry, and a leader that truncates its log', () => {
+    const high = createNode('e1', [], { term: 5 });
     expect(
-      seen([
+      getViolations([
         ['e1', null, high],
         ['e1', high, { ...high, term: 4 }],
       ]).map(({ invariant }) => invariant),
     ).toEqual(['Monotonic Term']);
-    const committed = { ...node('e2', [1, 1]), commit: 2 };
-    const poor = { ...leader(), term: 9 };
+    const committed = { ...createNode('e2', [1, 1]), commit: 2 };
+    const poor = { ...createLeader(), term: 9 };
     expect(
-      seen([
+      getViolations([
         ['e2', null, committed],
         ['e1', null, poor],
       ]).map(({ invariant }) => invariant),
     ).toContain('Leader Completeness');
-    const rich = leader([1, 1]);
+    const rich = createLeader([1, 1]);
     const cut = { ...rich, log: { ...rich.log, entries: rich.log.entries.truncate(1) } };
     expect(
-      seen([
+      getViolations([
         ['e1', null, rich],
         ['e1', rich, cut],
       ]).map(({ invariant }) => invariant),

@@ -1,17 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { unmodelledIn } from '../../../src/components/unmodelled';
+import { findUnmodeledSettings } from '../../../src/components/unmodelled';
 import { GAP_TRANSLATIONS } from '../../../src/explain/unmodelledTexts';
-import { gapsOf } from '../../../src/player/gaps';
-import { allAnswers, resolveStep } from '../../../src/player/lesson';
-import { lessonDoubts } from '../../../src/player/lessonDoubts';
-import { doubtsOf } from '../../../src/scenario/doubts';
+import { findLessonGaps } from '../../../src/player/gaps';
+import { resolveAllAnswers, resolveStep } from '../../../src/player/lesson';
+import { findLessonWarnings } from '../../../src/player/lessonDoubts';
+import { findScenarioWarnings } from '../../../src/scenario/doubts';
 import type { Scenario } from '../../../src/scenario/types';
-import { parseScenario, placeFindings } from '../../../src/scenario/yaml';
-import { SHIPPED, told } from '../../scenario/shipped';
+import { locateFindings, parseScenario } from '../../../src/scenario/yaml';
+import { getCachedRun, SHIPPED } from '../../scenario/shipped';
 
-/** Documents that people wrote, as they wrote them, and what they are told. */
-const fileOf = (name: string) => readFileSync(`tests/situations/page/${name}.yaml`, 'utf8');
+/** Tests the messages for scenario files with typical authoring mistakes. */
+const readFixture = (name: string) => readFileSync(`tests/situations/page/${name}.yaml`, 'utf8');
 
 const HEAD = `apiVersion: orrery/v1
 kind: Scenario
@@ -20,7 +20,7 @@ metadata:
   title: T
 `;
 
-function saidTo(text: string): string[] {
+function getProblems(text: string): string[] {
   const parsed = parseScenario(text);
   return 'problems' in parsed
     ? parsed.problems.map(
@@ -29,16 +29,16 @@ function saidTo(text: string): string[] {
     : [];
 }
 
-function read(text: string): Scenario {
+function parseOrThrow(text: string): Scenario {
   const parsed = parseScenario(text);
-  if ('problems' in parsed) throw new Error(saidTo(text).join('\n'));
+  if ('problems' in parsed) throw new Error(getProblems(text).join('\n'));
   return parsed.scenario;
 }
 
 describe('a text', () => {
-  test('may be plain, and one language stands for the other', () => {
+  test('may be a plain string, and one language is the fallback for the other', () => {
     const { title, lesson, branches } =
-      read(`${HEAD}timeline: [{ at: 1s, name: cut, do: isolate, target: e1 }]
+      parseOrThrow(`${HEAD}timeline: [{ at: 1s, name: cut, do: isolate, target: e1 }]
 branches: [{ label: Healed, actions: [{ at: 2s, do: heal }] }]
 lesson:
   - stop: 2s
@@ -58,13 +58,13 @@ lesson:
     });
   });
 
-  test('of options-as-strings.yaml is fine; what is wrong names its entry', () => {
-    const text = fileOf('options-as-strings');
-    expect(saidTo(text)).toEqual([
+  test('may be a plain option in options-as-strings.yaml, whose real errors name their entries', () => {
+    const text = readFixture('options-as-strings');
+    expect(getProblems(text)).toEqual([
       '30:42 unknown field "client"; write it as where: { client: … }',
     ]);
     const next = text.replace('client: alice } } }', 'where: { client: alice } } } }');
-    expect(saidTo(next)).toEqual([
+    expect(getProblems(next)).toEqual([
       '31:40 there is no moment or action called heal; add "name: heal" to timeline[2]',
       '42:11 the options after this one can never be right; give it an "if", or put it last',
       '47:10 the text of variant 1 needs a fact {wait}; add it under facts',
@@ -72,9 +72,9 @@ lesson:
   });
 });
 
-describe('what is no YAML is told as somebody needs it who did not mean to write YAML:', () => {
+describe('invalid YAML is explained for authors who do not know YAML:', () => {
   test('colon-title.yaml', () => {
-    expect(saidTo(fileOf('colon-title'))).toEqual([
+    expect(getProblems(readFixture('colon-title'))).toEqual([
       '5:10 this text has a colon in it; put it in quotation marks: title: "Raft: the basics"',
     ]);
   });
@@ -136,20 +136,20 @@ describe('what is no YAML is told as somebody needs it who did not mean to write
       '1:1',
       'begin with "apiVersion: orrery/v1"',
     ],
-  ])('%s', (_what, text, place, remedy) => {
-    const said = saidTo(text);
-    expect(said.join('\n')).toContain(remedy);
-    expect(said.find((one) => one.includes(remedy))).toMatch(new RegExp(`^${place} `));
+  ])('%s', (_what, text, position, remedy) => {
+    const texts = getProblems(text);
+    expect(texts.join('\n')).toContain(remedy);
+    expect(texts.find((line) => line.includes(remedy))).toMatch(new RegExp(`^${position} `));
   });
 
-  test('lines of Windows and a byte order mark are no fault', () => {
-    expect(saidTo(`\ufeff${HEAD}seed: 7\n`.replaceAll('\n', '\r\n'))).toEqual([]);
+  test('Windows line endings and a byte order mark are accepted', () => {
+    expect(getProblems(`\ufeff${HEAD}seed: 7\n`.replaceAll('\n', '\r\n'))).toEqual([]);
   });
 });
 
-describe('what a document says and no run does is told with its line:', () => {
+describe('parts of a scenario that can have no effect are reported with their lines:', () => {
   test('contradict.yaml', () => {
-    expect(saidTo(fileOf('contradict'))).toEqual([
+    expect(getProblems(readFixture('contradict'))).toEqual([
       '6:34 e1 is stopped by then; restart it before, or remove this entry',
       '7:34 e1 is stopped by then; restart it before, or remove this entry',
       '8:35 e2 is running by then; pause it before, or remove this entry',
@@ -159,24 +159,24 @@ describe('what a document says and no run does is told with its line:', () => {
     ]);
   });
 
-  test('a step at 5 s and then one at 2 s, in a document that opens all the same', () => {
+  test('a step at 5 s followed by one at 2 s, in a scenario that still opens', () => {
     const text = `${HEAD}lesson:\n  - { stop: 5s, say: One }\n  - { stop: 2s, say: Two }\n`;
-    expect(placeFindings(text, doubtsOf(read(text)))).toMatchObject([
+    expect(locateFindings(text, findScenarioWarnings(parseOrThrow(text)))).toMatchObject([
       { line: 8, column: 13, path: 'lesson[1].stop', remedy: 'sort the steps by their times' },
     ]);
   });
 
-  test('moment-never.yaml, which only its run can tell', async () => {
-    const text = fileOf('moment-never');
-    const { scenario, history, branchOf } = told(read(text), 1);
+  test('moment-never.yaml, which only a run can detect', async () => {
+    const text = readFixture('moment-never');
+    const { scenario, history, branchOf } = getCachedRun(parseOrThrow(text), 1);
     const steps = scenario.lesson.map((step) => resolveStep(history, branchOf, step));
-    const [gap, ...more] = placeFindings(text, gapsOf(scenario, steps));
+    const [gap, ...more] = locateFindings(text, findLessonGaps(scenario, steps));
     expect(more).toEqual([]);
     expect(gap).toMatchObject({ line: 6, column: 11, message: 'step 1 never comes' });
     expect(gap?.remedy).toContain('the moment a does not happen');
   });
 
-  test('an option whose path is misspelt', () => {
+  test('an option whose path is misspelled', () => {
     const text = `${HEAD.replace('name: t', 'name: misspelt')}until: 3s
 lesson:
   - stop: 2s
@@ -189,13 +189,13 @@ lesson:
         - { text: One, if: { path: etcd.leaderCont, equals: 1 } }
         - None
 `;
-    const { history, branchOf } = told(read(text), 1);
-    expect(placeFindings(text, lessonDoubts(history, branchOf))).toMatchObject([
+    const { history, branchOf } = getCachedRun(parseOrThrow(text), 1);
+    expect(locateFindings(text, findLessonWarnings(history, branchOf))).toMatchObject([
       { line: 15, message: expect.stringContaining('no etcd.leaderCont when option 2') },
     ]);
   });
 
-  test('nothing where a role or a condition may mean anybody', () => {
+  test('nothing is reported when a role or a condition could refer to any member', () => {
     const text = `${HEAD}timeline:
   - { at: 1s, do: crash, target: leader }
   - { at: 2s, do: restart, target: e1 }
@@ -204,34 +204,37 @@ lesson:
   - { at: 4s, do: crash, target: e2 }
   - { at: 5s, do: crash, target: e2 }
 `;
-    expect(doubtsOf(read(text))).toEqual([]);
+    expect(findScenarioWarnings(parseOrThrow(text))).toEqual([]);
   });
 });
 
-test('wrong-answer-marked-right.yaml: an option is judged when the class is shown the answer', () => {
-  const { scenario, history, branchOf } = told(read(fileOf('wrong-answer-marked-right')), 7);
-  const [asked] = allAnswers(history, branchOf, scenario);
+test('wrong-answer-marked-right.yaml: options are evaluated at the time the answer is revealed', () => {
+  const { scenario, history, branchOf } = getCachedRun(
+    parseOrThrow(readFixture('wrong-answer-marked-right')),
+    7,
+  );
+  const [question] = resolveAllAnswers(history, branchOf, scenario);
   const [, step] = scenario.lesson;
   const options = step?.ask?.kind === 'choice' ? step.ask.options : [];
-  const right = asked?.answer?.kind === 'choice' ? options[asked.answer.option] : undefined;
+  const right = question?.answer?.kind === 'choice' ? options[question.answer.option] : undefined;
   expect(right?.text.en).toBe('Nobody can commit it');
 });
 
-test('shipped scenarios give no reason to doubt, and speak both languages', () => {
+test('shipped scenarios have no warnings and are written in both languages', () => {
   for (const scenario of SHIPPED) {
-    expect(doubtsOf(scenario), scenario.id).toEqual([]);
-    expect(unmodelledIn(scenario), scenario.id).toEqual([]);
+    expect(findScenarioWarnings(scenario), scenario.id).toEqual([]);
+    expect(findUnmodeledSettings(scenario), scenario.id).toEqual([]);
     const { title, summary, lesson } = scenario;
-    const said = lesson.flatMap(({ say, ask }) => [
+    const texts = lesson.flatMap(({ say, ask }) => [
       ...say.map(({ text }) => text),
       ...(ask === null ? [] : [ask.question, ...ask.explain.map(({ text }) => text)]),
     ]);
-    for (const { ko } of [title, summary, ...said]) expect(ko, scenario.id).toMatch(/[가-힣]/);
+    for (const { ko } of [title, summary, ...texts]) expect(ko, scenario.id).toMatch(/[가-힣]/);
   }
 });
 
-test('what is not modelled is told once, at its field, and nothing of what is ordinary', () => {
-  const scenario = read(`apiVersion: orrery/v1
+test('unmodeled features are reported once, at their field, and ordinary ones are not reported', () => {
+  const scenario = parseOrThrow(`apiVersion: orrery/v1
 kind: Scenario
 metadata: {name: gaps, title: Gaps}
 cluster: {nodes: 1, images: {shop: {missing: false}}}
@@ -249,20 +252,20 @@ timeline:
           volumes: [null, {secret: {secretName: s}}, {persistentVolumeClaim: {claimName: c}}],
           containers: [{image: "nginx:1.27"}, {image: "shop:1"}, {image: "a:broken"}, {image: "nginx:1.161"}]}}}}
 `);
-  expect(unmodelledIn(scenario, GAP_TRANSLATIONS.ko)[0]?.message).toMatch(/[가-힣]/);
-  expect(unmodelledIn(scenario).map(({ path }) => path.join('.'))).toEqual([
+  expect(findUnmodeledSettings(scenario, GAP_TRANSLATIONS.ko)[0]?.message).toMatch(/[가-힣]/);
+  expect(findUnmodeledSettings(scenario).map(({ path }) => path.join('.'))).toEqual([
     'objects.2.provisioner',
     'timeline.0.objects.0.spec.template.spec.containers.3.image',
   ]);
 });
 
-test('a removed flag and --feature-gates are not just called unmodelled', () => {
-  const scenario = read(`apiVersion: orrery/v1
+test('a removed flag and --feature-gates get specific messages instead of "not modeled"', () => {
+  const scenario = parseOrThrow(`apiVersion: orrery/v1
 kind: Scenario
 metadata: {name: gaps, title: Gaps}
 cluster: {nodes: 1, controllers: {flags: --pod-eviction-timeout=30s --feature-gates=A=true}}
 `);
-  expect(unmodelledIn(scenario)).toMatchObject([
+  expect(findUnmodeledSettings(scenario)).toMatchObject([
     { message: expect.stringContaining('unknown flag') },
     { remedy: expect.stringContaining('featureGates:') },
   ]);

@@ -1,41 +1,46 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { stepAt } from '../../../src/app/building/draftText';
+import { findStepAtOffset } from '../../../src/app/building/draftText';
 import { LESSON_TEMPLATE } from '../../../src/app/building/lessonTemplate';
-import { gapsOf } from '../../../src/player/gaps';
-import { allAnswers, resolveStep } from '../../../src/player/lesson';
-import { lessonDoubts } from '../../../src/player/lessonDoubts';
-import { sceneOf } from '../../../src/player/scene';
-import { doubtsOf } from '../../../src/scenario/doubts';
+import { findLessonGaps } from '../../../src/player/gaps';
+import { resolveAllAnswers, resolveStep } from '../../../src/player/lesson';
+import { findLessonWarnings } from '../../../src/player/lessonDoubts';
+import { buildScene } from '../../../src/player/scene';
+import { findScenarioWarnings } from '../../../src/scenario/doubts';
 import { FIGURES } from '../../../src/scenario/figures';
-import { parseScenario, placeFindings } from '../../../src/scenario/yaml';
+import { locateFindings, parseScenario } from '../../../src/scenario/yaml';
 import { hasScenes } from '../../../src/store/steps';
-import { told } from '../../scenario/shipped';
+import { getCachedRun } from '../../scenario/shipped';
 
-/** A lecturer's own lesson: the guide, the template, and what is told of a lesson that does not do what it says. */
+/**
+ * Tests lesson authoring: the guide, the template, and the warnings for a lesson that does not
+ * match its run.
+ */
 
 let runs = 0;
 
-function read(text: string) {
+function parseOrThrow(text: string) {
   const parsed = parseScenario(text);
   if ('problems' in parsed) throw new Error(JSON.stringify(parsed.problems));
-  // Runs are kept by their names.
+  // Runs are cached by scenario ID, so give each one its own.
   return { ...parsed.scenario, id: `own-${++runs}` };
 }
 
-function played(text: string) {
-  const { scenario, history, branchOf } = told(read(text), 1);
+function runLesson(text: string) {
+  const { scenario, history, branchOf } = getCachedRun(parseOrThrow(text), 1);
   const steps = scenario.lesson.map((step) => resolveStep(history, branchOf, step));
   const found = [
-    ...doubtsOf(scenario),
-    ...gapsOf(scenario, steps),
-    ...lessonDoubts(history, branchOf),
+    ...findScenarioWarnings(scenario),
+    ...findLessonGaps(scenario, steps),
+    ...findLessonWarnings(history, branchOf),
   ];
-  const place = { history, branchOf } as Parameters<typeof sceneOf>[0];
+  const sceneSource = { history, branchOf } as Parameters<typeof buildScene>[0];
   return {
-    doubts: placeFindings(text, found).map((one) => `${one.line} ${one.message}; ${one.remedy}`),
-    answers: allAnswers(history, branchOf, scenario).map(({ answer }) => answer),
-    plays: hasScenes(scenario) && steps.every((_, i) => sceneOf(place, i, []) !== null),
+    warnings: locateFindings(text, found).map(
+      (item) => `${item.line} ${item.message}; ${item.remedy}`,
+    ),
+    answers: resolveAllAnswers(history, branchOf, scenario).map(({ answer }) => answer),
+    plays: hasScenes(scenario) && steps.every((_, i) => buildScene(sceneSource, i, []) !== null),
   };
 }
 
@@ -46,27 +51,27 @@ describe.each([
   const guide = readFileSync(file, 'utf8');
   const examples = [...guide.matchAll(/```yaml\n(.*?)```/gs)].map(([, text = '']) => text);
 
-  test('begins with the template, and every example plays without a doubt', () => {
+  test('starts with the template, and every example plays without warnings', () => {
     expect(examples[0]).toBe(LESSON_TEMPLATE[lang]);
-    expect(examples.map(played)).toMatchObject(
+    expect(examples.map(runLesson)).toMatchObject(
       [{ option: 0 }, { option: 1 }, { kind: 'entity' }].map((answer) => ({
-        doubts: [],
+        warnings: [],
         answers: [answer],
         plays: true,
       })),
     );
   });
 
-  test('names only deeds, paths and layers that there are', () => {
-    const all = (pattern: RegExp) => [...guide.matchAll(pattern)].map(([, one]) => one);
-    const [deeds, paths] = [all(/\| `(do: .*?)`/g), all(/^\| `(\w+\.[\w.]+)`/gm)];
+  test('mentions only actions, paths and layers that exist', () => {
+    const all = (pattern: RegExp) => [...guide.matchAll(pattern)].map(([, item]) => item);
+    const [actions, paths] = [all(/\| `(do: .*?)`/g), all(/^\| `(\w+\.[\w.]+)`/gm)];
     const [layers = ''] = all(/: (`members`, .*?`values`)/g);
-    expect([deeds.length, paths.length]).toEqual([6, 5]);
-    const { doubts } = played(`apiVersion: orrery/v1
+    expect([actions.length, paths.length]).toEqual([6, 5]);
+    const { warnings } = runLesson(`apiVersion: orrery/v1
 kind: Scenario
 metadata: { name: all, title: All }
 cluster: { ${all(/`(clients: .*?)`/g)[0]} }
-timeline: [${deeds.map((deed, i) => `{ at: ${2 * i + 3}s, ${deed} }`)}]
+timeline: [${actions.map((action, i) => `{ at: ${2 * i + 3}s, ${action} }`)}]
 figure: ring
 lesson:
   - stop: 1s
@@ -77,23 +82,23 @@ lesson:
       options: [${paths.map((path) => `{ text: It, if: { path: ${path}, equals: never } }`)}, None]
   - { stop: 19s, say: Two }
 `);
-    expect(doubts).toEqual([]);
+    expect(warnings).toEqual([]);
   });
 });
 
 const TEMPLATE = LESSON_TEMPLATE.en;
 
-test('four members that split two and two are two lines away from the template', () => {
+test('changing two lines of the template gives four members that split two and two', () => {
   const text = TEMPLATE.replace('members: 3', 'members: 4').replace(
     'crash, target: leader',
     'partition, groups: [[e1, e2], [e3, e4]]',
   );
-  expect(played(text)).toMatchObject({ doubts: [], answers: [{ option: 1 }], plays: true });
+  expect(runLesson(text)).toMatchObject({ warnings: [], answers: [{ option: 1 }], plays: true });
 });
 
-test('every figure draws something before a step says what', () => {
+test('every figure has default layers for steps that list none', () => {
   for (const { name } of FIGURES) {
-    const { lesson } = read(TEMPLATE.replace('figure: ring', `figure: ${name}`));
+    const { lesson } = parseOrThrow(TEMPLATE.replace('figure: ring', `figure: ${name}`));
     expect(lesson[2]?.scene?.show.length, name).toBeGreaterThan(0);
   }
 });
@@ -121,9 +126,9 @@ test.each([
     '      kind: entity\n      answer: { memberOf: never }\n',
     '19 this run has no answer',
   ],
-])('a lesson with %s as %j is told at its line', (before, after, said) => {
-  expect(played(TEMPLATE.replace(before, after) + NEVER).doubts).toEqual([
-    expect.stringContaining(said),
+])('a lesson with %s changed to %j gets a warning at its line', (before, after, expected) => {
+  expect(runLesson(TEMPLATE.replace(before, after) + NEVER).warnings).toEqual([
+    expect.stringContaining(expected),
   ]);
 });
 
@@ -138,21 +143,21 @@ test.each([
     '      kind: choice\n      unit: s\n      options:',
     '22 unknown field "unit"',
   ],
-])('%s miswritten as %j is refused with its remedy', (before, after, said) => {
+])('%s miswritten as %j is rejected with a remedy', (before, after, expected) => {
   const parsed = parseScenario(TEMPLATE.replace(before, after));
   const problems = 'problems' in parsed ? parsed.problems : [];
-  expect(problems.map((one) => `${one.line} ${one.message}; ${one.remedy}`)).toEqual([
-    expect.stringMatching(`^${said}`),
+  expect(problems.map((item) => `${item.line} ${item.message}; ${item.remedy}`)).toEqual([
+    expect.stringMatching(`^${expected}`),
   ]);
 });
 
-test('the cursor is in a step from the beginning of its first line to the end of its last', () => {
+test('the cursor is in a step from the start of its first line to the end of its last', () => {
   const manifest = 'apiVersion: v1\nkind: Secret\n---\n';
   for (const text of [TEMPLATE, manifest + TEMPLATE]) {
-    const at = (words: string, more = 0) => stepAt(text, text.indexOf(words) + more);
+    const at = (needle: string, more = 0) => findStepAtOffset(text, text.indexOf(needle) + more);
     expect([at('title'), at('  - stop: 3s'), at('  - stop: 4.1s', -1)]).toEqual([null, 0, 0]);
     expect([at('  - stop: 4.1s'), at('because'), at('closing', -1)]).toEqual([1, 1, 2]);
-    expect([at('closing'), stepAt(text, text.length)]).toEqual([3, 3]);
+    expect([at('closing'), findStepAtOffset(text, text.length)]).toEqual([3, 3]);
   }
-  expect(stepAt(`${TEMPLATE}a: [`, TEMPLATE.indexOf('because'))).toBeNull();
+  expect(findStepAtOffset(`${TEMPLATE}a: [`, TEMPLATE.indexOf('because'))).toBeNull();
 });

@@ -1,47 +1,53 @@
-import { nanosOf, quantityError } from '../../../kube/quantity';
-import { meteredEnvironment, Optional, spend } from '../../meteredCel';
-import { urlParts } from '../kinds/matchRules';
+import { getQuantityError, parseQuantityNanos } from '../../../kube/quantity';
+import { chargeCost, createMeteredEnvironment, Optional } from '../../meteredCel';
+import { splitUrl } from '../kinds/matchRules';
 import {
-  dnsLabel,
-  labelValue,
+  checkDns1035Label,
+  checkDnsLabel,
+  checkDnsSubdomain,
+  checkLabelValue,
+  checkQualifiedName,
   type NameRule,
-  qualifiedName,
-  serviceName,
-  subdomain,
 } from '../kinds/metadataRules';
 import { CelError, findAll } from './re2';
 
-/** What Kubernetes adds to CEL (apiserver pkg/cel/library, and the extensions of cel-go in pkg/cel/environment/base.go). */
+/**
+ * The libraries that Kubernetes adds to CEL (apiserver pkg/cel/library, and the cel-go extensions
+ * in pkg/cel/environment/base.go).
+ */
 
-type Functions = Readonly<Record<string, (...operands: never[]) => unknown>>;
+type FunctionTable = Readonly<Record<string, (...operands: never[]) => unknown>>;
 type List = readonly unknown[];
 
-export function raise(message: string): never {
+export function throwCelError(message: string): never {
   throw new CelError(message);
 }
 
-/** null = it is no map. Those that an expression writes are plain objects. */
-export function entriesOf(value: unknown): [unknown, unknown][] | null {
+/**
+ * Returns a map's entries, or null for any other value. Map literals in expressions are plain
+ * objects.
+ */
+export function getMapEntries(value: unknown): [unknown, unknown][] | null {
   if (value instanceof Map) return [...value];
   return value?.constructor === Object ? Object.entries(value) : null;
 }
 
-/** CEL's `==`: numbers by their value, and whatever is of two types is simply not the same. */
-export function isSame(a: unknown, b: unknown): boolean {
-  spend(1);
+/** CEL's `==`: numbers compare by value, and values of different types are unequal. */
+export function celEquals(a: unknown, b: unknown): boolean {
+  chargeCost(1);
   if (a instanceof Optional && b instanceof Optional)
-    return isSame(a.orValue(undefined), b.orValue(undefined));
+    return celEquals(a.orValue(undefined), b.orValue(undefined));
   const [x, y] = [a?.valueOf() ?? a, b?.valueOf() ?? b];
-  if (isNumber(x) && isNumber(y)) return order(x, y) === 0n;
+  if (isNumber(x) && isNumber(y)) return compareValues(x, y) === 0n;
   if (x === y || typeof x !== 'object' || typeof y !== 'object' || !x || !y) return x === y;
-  const [own, other] = [entriesOf(x), entriesOf(y)];
-  if ((own === null || other === null) && (x.constructor !== y.constructor || 'name' in x))
+  const [entriesA, entriesB] = [getMapEntries(x), getMapEntries(y)];
+  if ((entriesA === null || entriesB === null) && (x.constructor !== y.constructor || 'name' in x))
     return false;
-  const parts = own ?? Object.entries(x);
-  const others = new Map(other ?? Object.entries(y));
-  spend(parts.length + others.size);
+  const parts = entriesA ?? Object.entries(x);
+  const others = new Map(entriesB ?? Object.entries(y));
+  chargeCost(parts.length + others.size);
   return (
-    parts.length === others.size && parts.every(([key, part]) => isSame(part, others.get(key)))
+    parts.length === others.size && parts.every(([key, part]) => celEquals(part, others.get(key)))
   );
 }
 
@@ -49,29 +55,29 @@ function isNumber(value: unknown): value is number | bigint {
   return typeof value === 'number' || typeof value === 'bigint';
 }
 
-function order<T>(a: T, b: T): bigint {
-  spend(1);
+function compareValues<T>(a: T, b: T): bigint {
+  chargeCost(1);
   if (typeof a?.valueOf() === 'object' || typeof b?.valueOf() === 'object')
-    raise('no such overload');
+    throwCelError('no such overload');
   return a < b ? -1n : a > b ? 1n : 0n;
 }
 
-/** Steps for taking a text apart, and again for finding that it cannot be. */
-const READING = 50;
+/** Cost of parsing a string, charged again if parsing fails. */
+const PARSE_COST = 50;
 
-/** Whether it can be read. */
-function succeeds<A extends unknown[]>(read: (...given: A) => unknown) {
-  return (...given: A) => {
+/** Turns a parser into a predicate. */
+function canParse<A extends unknown[]>(parse: (...args: A) => unknown) {
+  return (...args: A) => {
     try {
-      return read(...given) !== undefined;
+      return parse(...args) !== undefined;
     } catch {
-      spend(READING);
+      chargeCost(PARSE_COST);
       return false;
     }
   };
 }
 
-function comparable<T>(type: string, compare: (a: T, b: T) => bigint): Functions {
+function createComparisonMethods<T>(type: string, compare: (a: T, b: T) => bigint): FunctionTable {
   return {
     [`${type}.compareTo(${type}): int`]: compare,
     [`${type}.isGreaterThan(${type}): bool`]: (a: T, b: T) => compare(a, b) > 0n,
@@ -79,13 +85,15 @@ function comparable<T>(type: string, compare: (a: T, b: T) => bigint): Functions
   };
 }
 
-/** Paid for before it is made. */
-function join(parts: List, between = ''): string {
+/** Joins strings, charging the cost before the result is allocated. */
+function join(parts: List, separator = ''): string {
   for (const part of parts)
-    spend(
-      typeof part === 'string' ? 1 + (part.length + between.length) / 8 : raise('no such overload'),
+    chargeCost(
+      typeof part === 'string'
+        ? 1 + (part.length + separator.length) / 8
+        : throwCelError('no such overload'),
     );
-  return parts.join(between);
+  return parts.join(separator);
 }
 
 function replace(text: string, old: string, by: string, times = -1n): string {
@@ -94,13 +102,15 @@ function replace(text: string, old: string, by: string, times = -1n): string {
   return join([join(parts.slice(0, count), by), ...parts.slice(count)], old);
 }
 
-function printed(value: unknown): string {
-  const entries = entriesOf(value)?.map(([key, one]) => `${printed(key)}:${printed(one)}`);
+function formatValue(value: unknown): string {
+  const entries = getMapEntries(value)?.map(
+    ([key, item]) => `${formatValue(key)}:${formatValue(item)}`,
+  );
   if (entries !== undefined) return `{${join(entries.sort(), ', ')}}`;
-  if (Array.isArray(value)) return `[${join(value.map(printed), ', ')}]`;
+  if (Array.isArray(value)) return `[${join(value.map(formatValue), ', ')}]`;
   if (typeof value === 'number') return value.toFixed(6);
   const text = typeof value === 'bigint' ? String(value) : JSON.stringify(value);
-  spend(text.length / 8);
+  chargeCost(text.length / 8);
   return text;
 }
 
@@ -110,19 +120,22 @@ function format(text: string, values: List): string {
   let used = 0;
   return text.replace(/%(?:\.(\d\d?))?(.?)/g, (_, digits = '6', verb: string) => {
     if (verb === '%') return verb;
-    if (used >= values.length) raise(`index ${used} out of range`);
+    if (used >= values.length) throwCelError(`index ${used} out of range`);
     const value = values[used++];
-    if (verb === 's') return join([typeof value === 'object' ? printed(value) : String(value)]);
+    if (verb === 's') return join([typeof value === 'object' ? formatValue(value) : String(value)]);
     if (verb === 'f' && typeof value === 'number') return value.toFixed(Number(digits));
-    if (!(verb in RADIX) || typeof value !== 'bigint') raise('error during formatting');
+    if (!(verb in RADIX) || typeof value !== 'bigint') throwCelError('error during formatting');
     return verb === 'X' ? value.toString(16).toUpperCase() : value.toString(RADIX[verb]);
   });
 }
 
 const matches = (text: string, pattern: string) => findAll(text, pattern, 1).length > 0;
 
-/** The library's own `matches` and `join` have no bound: calls are led to those with a `_`. */
-const STRINGS: Functions = {
+/**
+ * The library's own `matches` and `join` are unbounded, so calls are redirected to the versions
+ * ending in `_`.
+ */
+const STRING_FUNCTIONS: FunctionTable = {
   'matches_(string, string): bool': matches,
   'string.matches_(string): bool': matches,
   'string.find(string): string': (text, pattern) => findAll(text, pattern, 1)[0] ?? '',
@@ -134,94 +147,101 @@ const STRINGS: Functions = {
   'string.replace(string, string): string': replace,
   'string.replace(string, string, int): string': replace,
   'string.charAt(int): string': (text: string, at: bigint) =>
-    [...text, ''][Number(at)] ?? raise(`index out of range: ${at}`),
+    [...text, ''][Number(at)] ?? throwCelError(`index out of range: ${at}`),
   'string.format(list): string': format,
-  'Library.quote(string): string': (_, text) => printed(text),
+  'Library.quote(string): string': (_, text) => formatValue(text),
 };
 
-const extreme = (name: string, side: bigint) => (list: List) =>
+const createMinMax = (name: string, side: bigint) => (list: List) =>
   list.length === 0
-    ? raise(`${name} called on empty list`)
-    : list.reduce((best, one) => (order(one, best) === side ? one : best));
-export const isIn = (list: List) => (one: unknown) => list.some((other) => isSame(one, other));
+    ? throwCelError(`${name} called on empty list`)
+    : list.reduce((best, item) => (compareValues(item, best) === side ? item : best));
+export const isMemberOf = (list: List) => (item: unknown) =>
+  list.some((other) => celEquals(item, other));
 
-const LISTS: Functions = {
+const LIST_FUNCTIONS: FunctionTable = {
   'list.isSorted(): bool': (list: List) =>
-    list.every((one, i) => i === 0 || order(list[i - 1], one) <= 0n),
-  'list<A>.min(): A': extreme('min', -1n),
-  'list<A>.max(): A': extreme('max', 1n),
+    list.every((item, i) => i === 0 || compareValues(list[i - 1], item) <= 0n),
+  'list<A>.min(): A': createMinMax('min', -1n),
+  'list<A>.max(): A': createMinMax('max', 1n),
   'list<A>.sum(): A': (list: readonly bigint[]) => {
-    spend(list.length);
-    if (!list.every(isNumber)) raise('no such overload');
-    return list.length === 0 ? 0n : list.reduce((sum, one) => sum + one);
+    chargeCost(list.length);
+    if (!list.every(isNumber)) throwCelError('no such overload');
+    return list.length === 0 ? 0n : list.reduce((sum, item) => sum + item);
   },
-  'list.indexOf(dyn): int': (list: List, one) => BigInt(list.findIndex(isIn([one]))),
-  'list.lastIndexOf(dyn): int': (list: List, one) => BigInt(list.findLastIndex(isIn([one]))),
-  'Library.contains(list, list): bool': (_, a: List, b: List) => b.every(isIn(a)),
-  'Library.intersects(list, list): bool': (_, a: List, b: List) => a.length > 0 && b.some(isIn(a)),
+  'list.indexOf(dyn): int': (list: List, item) => BigInt(list.findIndex(isMemberOf([item]))),
+  'list.lastIndexOf(dyn): int': (list: List, item) =>
+    BigInt(list.findLastIndex(isMemberOf([item]))),
+  'Library.contains(list, list): bool': (_, a: List, b: List) => b.every(isMemberOf(a)),
+  'Library.intersects(list, list): bool': (_, a: List, b: List) =>
+    a.length > 0 && b.some(isMemberOf(a)),
   'Library.equivalent(list, list): bool': (_, a: List, b: List) =>
-    b.every(isIn(a)) && a.every(isIn(b)),
+    b.every(isMemberOf(a)) && a.every(isMemberOf(b)),
 };
 
 class Quantity {
   constructor(readonly nanos: bigint) {}
 }
-const UNIT = 1_000_000_000n;
-const quantity = (text: string) => new Quantity(nanosOf(text) ?? raise(quantityError(text)));
-const isWhole = ({ nanos }: Quantity) => BigInt.asIntN(64, nanos / UNIT) * UNIT === nanos;
-const adding = (sign: bigint) => (a: Quantity, b: Quantity | bigint) =>
-  new Quantity(a.nanos + sign * (typeof b === 'bigint' ? b * UNIT : b.nanos));
+const NANOS_PER_UNIT = 1_000_000_000n;
+const parseCelQuantity = (text: string) =>
+  new Quantity(parseQuantityNanos(text) ?? throwCelError(getQuantityError(text)));
+const isInteger = ({ nanos }: Quantity) =>
+  BigInt.asIntN(64, nanos / NANOS_PER_UNIT) * NANOS_PER_UNIT === nanos;
+const createAdder = (sign: bigint) => (a: Quantity, b: Quantity | bigint) =>
+  new Quantity(a.nanos + sign * (typeof b === 'bigint' ? b * NANOS_PER_UNIT : b.nanos));
 
-const QUANTITIES: Functions = {
-  'quantity(string): Quantity': quantity,
-  'isQuantity(string): bool': succeeds(quantity),
-  'sign(Quantity): int': ({ nanos }: Quantity) => order(nanos, 0n),
-  'Quantity.isInteger(): bool': isWhole,
-  'Quantity.asInteger(): int': (one: Quantity) =>
-    isWhole(one) ? one.nanos / UNIT : raise('cannot convert value to integer'),
+const QUANTITY_FUNCTIONS: FunctionTable = {
+  'quantity(string): Quantity': parseCelQuantity,
+  'isQuantity(string): bool': canParse(parseCelQuantity),
+  'sign(Quantity): int': ({ nanos }: Quantity) => compareValues(nanos, 0n),
+  'Quantity.isInteger(): bool': isInteger,
+  'Quantity.asInteger(): int': (value: Quantity) =>
+    isInteger(value)
+      ? value.nanos / NANOS_PER_UNIT
+      : throwCelError('cannot convert value to integer'),
   'Quantity.asApproximateFloat(): double': ({ nanos }: Quantity) => Number(nanos) / 1e9,
-  'Quantity.add(Quantity): Quantity': adding(1n),
-  'Quantity.add(int): Quantity': adding(1n),
-  'Quantity.sub(Quantity): Quantity': adding(-1n),
-  'Quantity.sub(int): Quantity': adding(-1n),
-  ...comparable<Quantity>('Quantity', (a, b) => order(a.nanos, b.nanos)),
+  'Quantity.add(Quantity): Quantity': createAdder(1n),
+  'Quantity.add(int): Quantity': createAdder(1n),
+  'Quantity.sub(Quantity): Quantity': createAdder(-1n),
+  'Quantity.sub(int): Quantity': createAdder(-1n),
+  ...createComparisonMethods<Quantity>('Quantity', (a, b) => compareValues(a.nanos, b.nanos)),
 };
 
 class Url {
-  constructor(readonly parts: ReturnType<typeof urlParts>) {}
+  constructor(readonly parts: ReturnType<typeof splitUrl>) {}
 }
 
-function url(text: string): Url {
-  const parts = urlParts(text);
+function parseUrl(text: string): Url {
+  const parts = splitUrl(text);
   if (parts.scheme !== '' || text.startsWith('/')) return new Url(parts);
-  return raise(
+  return throwCelError(
     `URL parse error during conversion from string: parse "${text}": invalid URI for request`,
   );
 }
 
-const URLS: Functions = {
-  'url(string): Url': url,
-  'isURL(string): bool': succeeds(url),
+const URL_FUNCTIONS: FunctionTable = {
+  'url(string): Url': parseUrl,
+  'isURL(string): bool': canParse(parseUrl),
   'Url.getScheme(): string': ({ parts }: Url) => parts.scheme,
   'Url.getHost(): string': ({ parts }: Url) => parts.host,
   'Url.getHostname(): string': ({ parts }: Url) => parts.hostname,
   'Url.getPort(): string': ({ parts }: Url) => parts.port,
   'Url.getEscapedPath(): string': ({ parts }: Url) => encodeURI(parts.path).replaceAll('%25', '%'),
   'Url.getQuery(): map<string, list<string>>': ({ parts }: Url) => {
-    spend(parts.query.length);
-    const all = new Map<string, string[]>();
+    chargeCost(parts.query.length);
+    const params = new Map<string, string[]>();
     for (const [, ...pair] of parts.query.replaceAll('+', ' ').matchAll(/([^&=]+)=?([^&]*)/g)) {
       const [key = '', value = ''] = pair.map(decodeURIComponent);
-      all
-        .set(key, all.get(key) ?? [])
+      params
+        .set(key, params.get(key) ?? [])
         .get(key)
         ?.push(value);
     }
-    return all;
+    return params;
   },
 };
 
-/** 32 or 128 times `0` or `1`: a network is what its addresses begin with. */
+/** An address as 32 or 128 binary digits, so that a network is a string prefix. */
 class IP {
   constructor(readonly bits: string) {}
 }
@@ -232,141 +252,163 @@ class CIDR {
   ) {}
 }
 
-function ip(text: string): IP {
-  spend(READING + text.length);
+function parseIp(text: string): IP {
+  chargeCost(PARSE_COST + text.length);
   const isV6 = text.includes(':');
-  const [head = [], tail, more] = text
+  const [head = [], tail, extra] = text
     .split('::')
     .map((half) => (half ? half.split(isV6 ? ':' : '.') : []));
   const gap = tail === undefined ? 0 : Math.max(1, 8 - head.length - tail.length);
   const parts = [...head, ...'0'.repeat(gap), ...(tail ?? [])];
-  const [form, radix, count] = isV6 ? [/^[\da-f]{1,4}$/i, 16, 8] : [/^(0|[1-9]\d{0,2})$/, 10, 4];
+  const [pattern, radix, count] = isV6 ? [/^[\da-f]{1,4}$/i, 16, 8] : [/^(0|[1-9]\d{0,2})$/, 10, 4];
   const bits = parts
-    .map((one) =>
-      Number.parseInt(one, radix)
+    .map((part) =>
+      Number.parseInt(part, radix)
         .toString(2)
         .padStart(2 * count, '0'),
     )
     .join('');
-  if (!more && bits.length === 2 * count * count && parts.every((one) => form.test(one)))
+  if (!extra && bits.length === 2 * count * count && parts.every((part) => pattern.test(part)))
     return new IP(bits);
-  return raise(
+  return throwCelError(
     `IP Address "${text}" parse error during conversion from string: ParseAddr("${text}"): unable to parse IP`,
   );
 }
 
-function cidr(text: string): CIDR {
+function parseCidr(text: string): CIDR {
   const [, address = '', length] = /^([^/]*)\/(0|[1-9]\d*)$/.exec(text) ?? [];
-  const bits = succeeds(ip)(address) ? ip(address).bits : '';
+  const bits = canParse(parseIp)(address) ? parseIp(address).bits : '';
   if (bits !== '' && Number(length) <= bits.length)
     return new CIDR(bits, bits.slice(0, Number(length)));
-  return raise(
+  return throwCelError(
     `network address parse error during conversion from string: netip.ParsePrefix("${text}")`,
   );
 }
 
-function ipText({ bits }: IP): string {
-  const numbers = (form: RegExp) => (bits.match(form) ?? []).map((one) => Number.parseInt(one, 2));
+function formatIp({ bits }: IP): string {
+  const numbers = (pattern: RegExp) =>
+    (bits.match(pattern) ?? []).map((group) => Number.parseInt(group, 2));
   if (bits.length === 32) return numbers(/.{8}/g).join('.');
   const text = numbers(/.{16}/g)
-    .map((one) => one.toString(16))
+    .map((group) => group.toString(16))
     .join(':');
   const [zeros] = (text.match(/\b0(:0)+\b/g) ?? []).sort((a, b) => b.length - a.length);
   return zeros === undefined ? text : text.replace(new RegExp(`:?\\b${zeros}\\b:?`), '::');
 }
 
-const holds = ({ bits, prefix }: CIDR, other: IP | CIDR) =>
+const cidrContains = ({ bits, prefix }: CIDR, other: IP | CIDR) =>
   bits.length === other.bits.length &&
   ('prefix' in other ? other.prefix : other.bits).startsWith(prefix);
-const among = (networks: string) => (one: IP) =>
-  networks.split(' ').some((net) => holds(cidr(net), one));
+const isInNetworks = (networks: string) => (address: IP) =>
+  networks.split(' ').some((net) => cidrContains(parseCidr(net), address));
 
-const ADDRESSES: Functions = {
-  'ip(string): IP': ip,
-  'isIP(string): bool': succeeds(ip),
-  'string(IP): string': ipText,
-  'Library.isCanonical(string): bool': (_, text: string) => ipText(ip(text)) === text,
+const IP_FUNCTIONS: FunctionTable = {
+  'ip(string): IP': parseIp,
+  'isIP(string): bool': canParse(parseIp),
+  'string(IP): string': formatIp,
+  'Library.isCanonical(string): bool': (_, text: string) => formatIp(parseIp(text)) === text,
   'IP.family(): int': ({ bits }: IP) => (bits.length === 32 ? 4n : 6n),
-  'IP.isUnspecified(): bool': among('0.0.0.0/32 ::/128'),
-  'IP.isLoopback(): bool': among('127.0.0.0/8 ::1/128'),
-  'IP.isLinkLocalUnicast(): bool': among('169.254.0.0/16 fe80::/10'),
-  'IP.isLinkLocalMulticast(): bool': among('224.0.0.0/24 ff02::/16'),
-  'IP.isGlobalUnicast(): bool': (one: IP) =>
-    !among(
+  'IP.isUnspecified(): bool': isInNetworks('0.0.0.0/32 ::/128'),
+  'IP.isLoopback(): bool': isInNetworks('127.0.0.0/8 ::1/128'),
+  'IP.isLinkLocalUnicast(): bool': isInNetworks('169.254.0.0/16 fe80::/10'),
+  'IP.isLinkLocalMulticast(): bool': isInNetworks('224.0.0.0/24 ff02::/16'),
+  'IP.isGlobalUnicast(): bool': (address: IP) =>
+    !isInNetworks(
       '0.0.0.0/32 255.255.255.255/32 127.0.0.0/8 169.254.0.0/16 224.0.0.0/4 ::/127 fe80::/10 ff00::/8',
-    )(one),
-  'cidr(string): CIDR': cidr,
-  'isCIDR(string): bool': succeeds(cidr),
-  'string(CIDR): string': (net: CIDR) => `${ipText(net)}/${net.prefix.length}`,
-  'CIDR.containsIP(IP): bool': holds,
-  'CIDR.containsIP(string): bool': (net, text) => holds(net, ip(text)),
-  'CIDR.containsCIDR(CIDR): bool': holds,
-  'CIDR.containsCIDR(string): bool': (net, text) => holds(net, cidr(text)),
+    )(address),
+  'cidr(string): CIDR': parseCidr,
+  'isCIDR(string): bool': canParse(parseCidr),
+  'string(CIDR): string': (net: CIDR) => `${formatIp(net)}/${net.prefix.length}`,
+  'CIDR.containsIP(IP): bool': cidrContains,
+  'CIDR.containsIP(string): bool': (net, text) => cidrContains(net, parseIp(text)),
+  'CIDR.containsCIDR(CIDR): bool': cidrContains,
+  'CIDR.containsCIDR(string): bool': (net, text) => cidrContains(net, parseCidr(text)),
   'CIDR.ip(): IP': ({ bits }: CIDR) => new IP(bits),
   'CIDR.masked(): CIDR': ({ bits, prefix }: CIDR) =>
     new CIDR(prefix.padEnd(bits.length, '0'), prefix),
   'CIDR.prefixLength(): int': ({ prefix }: CIDR) => BigInt(prefix.length),
 };
 
-/** Major, minor, patch, and what marks a prerelease. */
+/** The parts are major, minor, patch and the prerelease identifiers. */
 class Semver {
   constructor(readonly parts: readonly (bigint | string)[]) {}
 }
 
-function semver(text: string, isLoose = false): Semver {
-  const [, core = '', early] = /^([^-+]*)(?:-([a-z\d.-]+))?(?:\+[a-z\d.-]+)?$/i.exec(text) ?? [];
-  const form = isLoose ? /^v?\d+(\.\d+){0,2}$/ : /^(0|[1-9]\d*)(\.(0|[1-9]\d*)){2}$/;
-  if (!form.test(core)) raise('No Major.Minor.Patch elements found');
-  const parts = [...`${core.replace('v', '')}.0.0`.split('.', 3), ...(early?.split('.') ?? [])];
-  return new Semver(parts.map((one) => (/^\d+$/.test(one) ? BigInt(one) : one)));
+function parseSemver(text: string, isLoose = false): Semver {
+  const [, core = '', prerelease] =
+    /^([^-+]*)(?:-([a-z\d.-]+))?(?:\+[a-z\d.-]+)?$/i.exec(text) ?? [];
+  const pattern = isLoose ? /^v?\d+(\.\d+){0,2}$/ : /^(0|[1-9]\d*)(\.(0|[1-9]\d*)){2}$/;
+  if (!pattern.test(core)) throwCelError('No Major.Minor.Patch elements found');
+  const parts = [
+    ...`${core.replace('v', '')}.0.0`.split('.', 3),
+    ...(prerelease?.split('.') ?? []),
+  ];
+  return new Semver(parts.map((part) => (/^\d+$/.test(part) ? BigInt(part) : part)));
 }
 
-/** Numbers come before words, and a release after all its prereleases. */
-function bySemver({ parts: a }: Semver, { parts: b }: Semver): bigint {
+/** Numeric identifiers sort before text, and a release sorts after its prereleases. */
+function compareSemver({ parts: a }: Semver, { parts: b }: Semver): bigint {
   const shared = Math.min(a.length, b.length);
   for (let i = 0; i < shared; i += 1) {
-    const side = order(typeof a[i], typeof b[i]) || order(a[i], b[i]);
+    const side = compareValues(typeof a[i], typeof b[i]) || compareValues(a[i], b[i]);
     if (side !== 0n) return side;
   }
-  return shared === 3 ? order(b.length, a.length) : order(a.length, b.length);
+  return shared === 3 ? compareValues(b.length, a.length) : compareValues(a.length, b.length);
 }
 
-const VERSIONS: Functions = {
-  'semver(string): Semver': semver,
-  'semver(string, bool): Semver': semver,
-  'isSemver(string): bool': succeeds(semver),
-  'isSemver(string, bool): bool': succeeds(semver),
+const SEMVER_FUNCTIONS: FunctionTable = {
+  'semver(string): Semver': parseSemver,
+  'semver(string, bool): Semver': parseSemver,
+  'isSemver(string): bool': canParse(parseSemver),
+  'isSemver(string, bool): bool': canParse(parseSemver),
   'Semver.major(): int': ({ parts }: Semver) => parts[0],
   'Semver.minor(): int': ({ parts }: Semver) => parts[1],
   'Semver.patch(): int': ({ parts }: Semver) => parts[2],
-  ...comparable('Semver', bySemver),
+  ...createComparisonMethods('Semver', compareSemver),
 };
 
 class Format {
   constructor(readonly rule: NameRule) {}
 }
-const NAMED = new Map(
+const NAMED_FORMATS = new Map(
   Object.entries({
-    dns1123Label: dnsLabel,
-    dns1123Subdomain: subdomain,
-    dns1035Label: serviceName,
-    qualifiedName,
-    labelValue,
+    dns1123Label: checkDnsLabel,
+    dns1123Subdomain: checkDnsSubdomain,
+    dns1035Label: checkDns1035Label,
+    qualifiedName: checkQualifiedName,
+    labelValue: checkLabelValue,
   }).map(([name, rule]) => [name, new Format(rule)]),
 );
 
-const FORMATS: Functions = {
-  ...Object.fromEntries([...NAMED].map(([name, one]) => [`Library.${name}(): Format`, () => one])),
-  'Library.named(string): optional<Format>': (_, name) => Optional.of(NAMED.get(name)),
+const FORMAT_FUNCTIONS: FunctionTable = {
+  ...Object.fromEntries(
+    [...NAMED_FORMATS].map(([name, namedFormat]) => [
+      `Library.${name}(): Format`,
+      () => namedFormat,
+    ]),
+  ),
+  'Library.named(string): optional<Format>': (_, name) => Optional.of(NAMED_FORMATS.get(name)),
   'Format.validate(string): optional<list<string>>': ({ rule }: Format, text) =>
     rule(text).length === 0 ? Optional.none() : Optional.of(rule(text)),
 };
 
-const ASKED = ['group', 'resource', 'subresource', 'namespace', 'name', 'path'] as const;
+const AUTHORIZER_FIELDS = [
+  'group',
+  'resource',
+  'subresource',
+  'namespace',
+  'name',
+  'path',
+] as const;
 
-/** What an expression asks the authorizers. `account` = `NAMESPACE:NAME`, in place of who has sent the request. */
-export type Question = Partial<Record<(typeof ASKED)[number] | 'verb' | 'account', string>>;
-export type Authorize = (question: Question) => {
+/**
+ * An authorization check made by an expression. `account` (`NAMESPACE:NAME`) replaces the
+ * requesting user.
+ */
+export type AuthorizerCheck = Partial<
+  Record<(typeof AUTHORIZER_FIELDS)[number] | 'verb' | 'account', string>
+>;
+export type Authorize = (question: AuthorizerCheck) => {
   readonly isAllowed: boolean;
   readonly reason: string;
 };
@@ -374,45 +416,54 @@ export type Authorize = (question: Question) => {
 export class Authorizer {
   constructor(
     readonly authorize: Authorize,
-    readonly question: Question,
+    readonly question: AuthorizerCheck,
     readonly requestResource?: Authorizer,
   ) {}
 }
 class Decision {
   constructor(readonly said: ReturnType<Authorize>) {}
 }
-const asking = ({ authorize, question }: Authorizer, more: Question) =>
-  new Authorizer(authorize, { ...question, ...more });
+const extendCheck = ({ authorize, question }: Authorizer, extra: AuthorizerCheck) =>
+  new Authorizer(authorize, { ...question, ...extra });
 
-const RIGHTS: Functions = {
+const AUTHORIZER_FUNCTIONS: FunctionTable = {
   ...Object.fromEntries(
-    ASKED.map((part) => [
+    AUTHORIZER_FIELDS.map((part) => [
       `Authorizer.${part}(string): Authorizer`,
-      (one: Authorizer, value: string) => asking(one, { [part]: value }),
+      (authorizer: Authorizer, value: string) => extendCheck(authorizer, { [part]: value }),
     ]),
   ),
-  'Authorizer.serviceAccount(string, string): Authorizer': (one, namespace, name) =>
-    asking(one, { account: `${namespace}:${name}` }),
+  'Authorizer.serviceAccount(string, string): Authorizer': (authorizer, namespace, name) =>
+    extendCheck(authorizer, { account: `${namespace}:${name}` }),
   'Authorizer.check(string): Decision': ({ authorize, question }: Authorizer, verb) => {
-    // So that one expression can ask twice (library/cost.go).
-    spend(350_000);
+    // Priced so that one expression can make two checks (library/cost.go).
+    chargeCost(350_000);
     return new Decision(authorize({ ...question, verb }));
   },
   'Decision.allowed(): bool': ({ said }: Decision) => said.isAllowed,
   'Decision.reason(): string': ({ said }: Decision) => said.reason,
 };
 
-/** What stands before the dot in `sets.contains`. */
+/** The type of namespace receivers, such as `sets` in `sets.contains`. */
 class Library {}
 
-export function kubernetesEnvironment() {
-  const environment = meteredEnvironment(true);
+export function createKubernetesEnvironment() {
+  const environment = createMeteredEnvironment(true);
   const types = { Library, Quantity, Url, IP, CIDR, Semver, Format, Authorizer, Decision };
   for (const [name, type] of Object.entries(types)) environment.registerType(name, type);
   for (const name of ['sets', 'strings', 'format', 'ip'])
     environment.registerConstant(name, 'Library', new Library());
-  for (const library of [STRINGS, LISTS, QUANTITIES, URLS, ADDRESSES, VERSIONS, FORMATS, RIGHTS])
-    for (const [signature, does] of Object.entries(library))
-      environment.registerFunction(signature, does as () => unknown);
+  for (const library of [
+    STRING_FUNCTIONS,
+    LIST_FUNCTIONS,
+    QUANTITY_FUNCTIONS,
+    URL_FUNCTIONS,
+    IP_FUNCTIONS,
+    SEMVER_FUNCTIONS,
+    FORMAT_FUNCTIONS,
+    AUTHORIZER_FUNCTIONS,
+  ])
+    for (const [signature, implementation] of Object.entries(library))
+      environment.registerFunction(signature, implementation as () => unknown);
   return environment;
 }

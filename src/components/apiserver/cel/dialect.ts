@@ -1,51 +1,60 @@
 import {
   type ASTNode,
   type CelType,
-  type Meaning,
+  chargeCost,
+  createCelError,
+  type NodeOverride,
   Optional,
   type Scope,
-  spend,
-  wrong,
 } from '../../meteredCel';
-import { entriesOf, isIn, isSame, raise } from './celLibraries';
+import { celEquals, getMapEntries, isMemberOf, throwCelError } from './celLibraries';
 
-/** Where cel-go, which Kubernetes uses, takes more than our library does, or means something else by it. */
-export function meaningOf(node: ASTNode): Meaning | null {
+/**
+ * Overrides for syntax that cel-go, which Kubernetes uses, accepts more widely or evaluates
+ * differently than our CEL library.
+ */
+export function getSemanticsOverride(node: ASTNode): NodeOverride | null {
   switch (node.op) {
     case '==':
     case '!=':
-      return equality(node.args, node.op === '==');
-    // The library takes a list to be of the type of its first field, and then finds containers unlike each other.
+      return overrideEquality(node.args, node.op === '==');
+    // The library infers a list's type from its first field, and would then treat containers as
+    // different types.
     case '+':
     case 'in':
       return {
-        evaluate: (evaluator, scope, usual) => {
-          const [a, b] = node.args.map((one) => evaluator.run(one, scope));
-          if (Array.isArray(b) && node.op === 'in') return isIn(b)(a);
-          return Array.isArray(a) && Array.isArray(b) ? [...a, ...b] : usual(a, b);
+        evaluate: (evaluator, scope, fallback) => {
+          const [a, b] = node.args.map((operand) => evaluator.run(operand, scope));
+          if (Array.isArray(b) && node.op === 'in') return isMemberOf(b)(a);
+          return Array.isArray(a) && Array.isArray(b) ? [...a, ...b] : fallback(a, b);
         },
       };
-    // The type of `{a: a}` is twice as long as that of `a`, and is worked out before any step is counted.
+    // The type of `{a: a}` is twice as long as that of `a`, and is computed before any cost is
+    // counted.
     case 'map':
       return node.args.every(([key]) => key.op === 'value')
         ? null
-        : { check: (checker, _, usual) => usual() && checker.getType('map') };
+        : { check: (checker, _, fallback) => fallback() && checker.getType('map') };
     case 'call': {
       const [name, [field, more]] = node.args;
       if (field === undefined || more !== undefined) return null;
-      return name === 'has' ? presence(field) : name === 'duration' ? duration(field) : null;
+      return name === 'has'
+        ? overrideHas(field)
+        : name === 'duration'
+          ? overrideDuration(field)
+          : null;
     }
     case 'rcall': {
       const [name, receiver, operands] = node.args;
       if (operands.length === 2 && /^opt(Flat)?Map$/.test(name))
-        return optionalMap(name, receiver, operands);
-      // The library would ask the machine for its own zone, and runs would differ.
+        return overrideOptionalMap(name, receiver, operands);
+      // The library would use the host's time zone, which would make runs nondeterministic.
       if (name === 'getDayOfYear' || (/^get[DFHMS]/.test(name) && operands.length > 0))
-        throw wrong('Orrery: time zones and getDayOfYear are not modelled', node);
+        throw createCelError('Orrery: time zones and getDayOfYear are not modelled', node);
       const fold = FOLDS.get(name);
-      const most = name.startsWith('transform') ? 4 : 3;
-      return fold && operands.length >= 3 && operands.length <= most
-        ? comprehension(fold, receiver, operands)
+      const maxOperands = name.startsWith('transform') ? 4 : 3;
+      return fold && operands.length >= 3 && operands.length <= maxOperands
+        ? overrideComprehension(fold, receiver, operands)
         : null;
     }
     default:
@@ -53,22 +62,22 @@ export function meaningOf(node: ASTNode): Meaning | null {
   }
 }
 
-function equality(sides: readonly ASTNode[], isWanted: boolean): Meaning {
+function overrideEquality(sides: readonly ASTNode[], expectEqual: boolean): NodeOverride {
   return {
-    check: (checker, scope, usual) => {
-      const [a, b] = sides.map((one) => checker.check(one, scope)) as [CelType, CelType];
-      return a.matches(b) ? checker.getType('bool') : usual();
+    check: (checker, scope, fallback) => {
+      const [a, b] = sides.map((side) => checker.check(side, scope)) as [CelType, CelType];
+      return a.matches(b) ? checker.getType('bool') : fallback();
     },
     evaluate: (evaluator, scope) => {
-      const [a, b] = sides.map((one) => evaluator.run(one, scope));
-      return isSame(a, b) === isWanted;
+      const [a, b] = sides.map((side) => evaluator.run(side, scope));
+      return celEquals(a, b) === expectEqual;
     },
   };
 }
 
-/** Anything may stand before the last dot: `has(containers[0].image)`. */
-function presence(field: ASTNode): Meaning {
-  if (field.op !== '.') throw wrong('invalid argument to has() macro', field);
+/** Allows any expression before the last dot, as in `has(containers[0].image)`. */
+function overrideHas(field: ASTNode): NodeOverride {
+  if (field.op !== '.') throw createCelError('invalid argument to has() macro', field);
   const [holder, name] = field.args;
   return {
     check: (checker, scope) => checker.check(field, scope) && checker.getType('bool'),
@@ -82,45 +91,49 @@ function presence(field: ASTNode): Meaning {
   };
 }
 
-/** The library's time for reading one grows with the cube of its length. */
-function duration(operand: ASTNode): Meaning {
+/** The library's time to parse a duration grows with the cube of its length. */
+function overrideDuration(operand: ASTNode): NodeOverride {
   return {
-    evaluate: (evaluator, scope, usual) => {
+    evaluate: (evaluator, scope, fallback) => {
       const text = evaluator.run(operand, scope);
-      if (typeof text === 'string') spend(text.length ** 3 / 64);
-      return usual([text]);
+      if (typeof text === 'string') chargeCost(text.length ** 3 / 64);
+      return fallback([text]);
     },
   };
 }
 
-function bound(scope: Scope, variable: ASTNode, type: CelType, value?: unknown): Scope {
-  if (variable.op !== 'id') throw wrong('argument must be a simple name', variable);
+function bindVariable(scope: Scope, variable: ASTNode, type: CelType, value?: unknown): Scope {
+  if (variable.op !== 'id') throw createCelError('argument must be a simple name', variable);
   return Object.assign(scope.forkWithVariable(variable.args, type), { iterValue: value });
 }
 
-function optionalMap(name: string, receiver: ASTNode, operands: readonly ASTNode[]): Meaning {
+function overrideOptionalMap(
+  name: string,
+  receiver: ASTNode,
+  operands: readonly ASTNode[],
+): NodeOverride {
   const [variable, body] = operands as [ASTNode, ASTNode];
-  let held: CelType;
+  let valueType: CelType;
   return {
     check: (checker, scope) => {
-      held = checker.check(receiver, scope).valueType ?? checker.getType('dyn');
-      const type = checker.check(body, bound(scope, variable, held));
+      valueType = checker.check(receiver, scope).valueType ?? checker.getType('dyn');
+      const type = checker.check(body, bindVariable(scope, variable, valueType));
       return name === 'optMap' ? checker.getType(`optional<${type.name}>`) : type;
     },
     evaluate: (evaluator, scope) => {
-      const given = evaluator.run(receiver, scope) as Optional;
-      if (!given.hasValue()) return given;
-      const value = evaluator.run(body, bound(scope, variable, held, given.value()));
+      const optional = evaluator.run(receiver, scope) as Optional;
+      if (!optional.hasValue()) return optional;
+      const value = evaluator.run(body, bindVariable(scope, variable, valueType, optional.value()));
       return name === 'optMap' ? Optional.of(value) : value;
     },
   };
 }
 
-/** The type of the result, and how it comes of each key with its value, which is worked out when it is asked for. */
+/** A comprehension's result type, and its reducer over keys and lazily evaluated values. */
 type Fold = readonly [string, (items: readonly (readonly [unknown, () => unknown])[]) => unknown];
 
-/** An error counts only if no other item decides. */
-const decidedBy = (decisive: boolean): Fold => [
+/** An error is thrown only if no other item decides the result. */
+const shortCircuitOn = (decisive: boolean): Fold => [
   'bool',
   (items) => {
     let failed: unknown;
@@ -134,45 +147,56 @@ const decidedBy = (decisive: boolean): Fold => [
     return !decisive;
   },
 ];
-const ONE: Fold = ['bool', (items) => items.filter(([, value]) => value() === true).length === 1];
+const EXISTS_ONE: Fold = [
+  'bool',
+  (items) => items.filter(([, value]) => value() === true).length === 1,
+];
 
 const FOLDS = new Map<string, Fold>([
-  ['all', decidedBy(false)],
-  ['exists', decidedBy(true)],
-  ['existsOne', ONE],
-  ['exists_one', ONE],
+  ['all', shortCircuitOn(false)],
+  ['exists', shortCircuitOn(true)],
+  ['existsOne', EXISTS_ONE],
+  ['exists_one', EXISTS_ONE],
   ['transformList', ['list', (items) => items.map(([, value]) => value())]],
   ['transformMap', ['map', (items) => new Map(items.map(([key, value]) => [key, value()]))]],
 ]);
 
-/** With two variables: `labels.all(key, value, …)`; a transformation may have a filter before it. */
-function comprehension(
+/**
+ * Two-variable comprehensions, such as `labels.all(key, value, …)`. A transform may be preceded by
+ * a filter.
+ */
+function overrideComprehension(
   [result, fold]: Fold,
   range: ASTNode,
   operands: readonly ASTNode[],
-): Meaning {
+): NodeOverride {
   const [first, second, ...bodies] = operands as [ASTNode, ASTNode, ...ASTNode[]];
   const [body, filter] = bodies.toReversed() as [ASTNode, ASTNode?];
-  let any: CelType;
-  const inner = (scope: Scope, key?: unknown, value?: unknown) =>
-    bound(bound(scope, first, any, key), second, any, value);
+  let dynType: CelType;
+  const bindVariables = (scope: Scope, key?: unknown, value?: unknown) =>
+    bindVariable(bindVariable(scope, first, dynType, key), second, dynType, value);
   return {
     check: (checker, scope) => {
-      any = checker.getType('dyn');
+      dynType = checker.getType('dyn');
       checker.check(range, scope);
-      for (const one of bodies) checker.check(one, inner(scope));
+      for (const item of bodies) checker.check(item, bindVariables(scope));
       return checker.getType(result);
     },
     evaluate: (evaluator, scope) => {
-      const all = evaluator.run(range, scope);
-      const entries = Array.isArray(all)
-        ? all.map((one, i) => [BigInt(i), one])
-        : (entriesOf(all) ?? raise('no such overload'));
-      spend(entries.length);
+      const collection = evaluator.run(range, scope);
+      const entries = Array.isArray(collection)
+        ? collection.map((item, i) => [BigInt(i), item])
+        : (getMapEntries(collection) ?? throwCelError('no such overload'));
+      chargeCost(entries.length);
       return fold(
         entries
-          .filter(([key, value]) => !filter || evaluator.run(filter, inner(scope, key, value)))
-          .map(([key, value]) => [key, () => evaluator.run(body, inner(scope, key, value))]),
+          .filter(
+            ([key, value]) => !filter || evaluator.run(filter, bindVariables(scope, key, value)),
+          )
+          .map(([key, value]) => [
+            key,
+            () => evaluator.run(body, bindVariables(scope, key, value)),
+          ]),
       );
     },
   };

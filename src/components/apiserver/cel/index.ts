@@ -1,69 +1,76 @@
 import { assert } from '../../../kernel/assert';
-import type { Named, Policy } from '../kinds/matchRules';
-import type { Declared, Program } from './programs';
+import type { AdmissionPolicy, NamedExpression } from '../kinds/matchRules';
+import type { CelDeclarations, Program } from './programs';
 
-/** The door to CEL, which most runs never fetch. Each expression of an object is compiled once. */
+/**
+ * Entry point to CEL, which is loaded lazily because most runs do not need it. Each expression of
+ * an object is compiled once.
+ */
 
 let library: typeof import('./programs') | undefined;
 
-/** Before a run that has an expression: a request cannot wait for it. */
-export async function fetchAdmissionCel(): Promise<void> {
+/** Must be awaited before a run that uses CEL, because a request cannot wait for the import. */
+export async function loadAdmissionCel(): Promise<void> {
   library ??= await import('./programs');
 }
 
-export function cel() {
+export function getCelLibrary() {
   assert(library !== undefined, 'CEL is fetched before a run that has an expression');
   return library;
 }
 
-/** An object without any expression is refused without the library. */
-function compiled(source: string | undefined, declared: Declared): Program {
-  return source?.trim() ? cel().compile(source, declared) : '';
+/** An empty expression is rejected without loading the library. */
+function compileExpression(source: string | undefined, declarations: CelDeclarations): Program {
+  return source?.trim() ? getCelLibrary().compile(source, declarations) : '';
 }
 
-const conditions = new WeakMap<Named, Program>();
+const conditionCache = new WeakMap<NamedExpression, Program>();
 
-export function conditionOf(condition: Named, params: boolean): Program {
-  // Only what compiles without params is the same for all who may come to hold it.
-  const declared = { types: ['bool'], params, authorizer: true, variables: false } as const;
+export function compileMatchCondition(condition: NamedExpression, params: boolean): Program {
+  // Only a program that compiles without params can be cached for every holder of the condition.
+  const declarations = { types: ['bool'], params, authorizer: true, variables: false } as const;
   if (!params && condition.expression?.includes('params'))
-    return compiled(condition.expression, declared);
-  const program = conditions.get(condition) ?? compiled(condition.expression, declared);
-  conditions.set(condition, program);
+    return compileExpression(condition.expression, declarations);
+  const program =
+    conditionCache.get(condition) ?? compileExpression(condition.expression, declarations);
+  conditionCache.set(condition, program);
   return program;
 }
 
-const policies = new WeakMap<Policy['spec'], ReturnType<typeof compilePolicy>>();
+const policyCache = new WeakMap<AdmissionPolicy['spec'], ReturnType<typeof compilePolicy>>();
 
-export function programsOf({ spec }: Policy) {
-  const programs = policies.get(spec) ?? compilePolicy(spec);
-  policies.set(spec, programs);
+export function getPolicyPrograms({ spec }: AdmissionPolicy) {
+  const programs = policyCache.get(spec) ?? compilePolicy(spec);
+  policyCache.set(spec, programs);
   return programs;
 }
 
-function compilePolicy(spec: Policy['spec']) {
+function compilePolicy(spec: AdmissionPolicy['spec']) {
   const named = new Map<string, Program>();
-  const declared = { params: spec.paramKind !== undefined, authorizer: true, variables: named };
+  const declarations = { params: spec.paramKind !== undefined, authorizer: true, variables: named };
   return {
     named,
-    // Each sees those before it.
-    variables: (spec.variables ?? []).map((one) => {
-      const program = compiled(one.expression, declared);
-      named.set(one.name ?? '', program);
-      return { ...one, program };
+    // Each variable can use the earlier ones.
+    variables: (spec.variables ?? []).map((entry) => {
+      const program = compileExpression(entry.expression, declarations);
+      named.set(entry.name ?? '', program);
+      return { ...entry, program };
     }),
-    validations: (spec.validations ?? []).map((one) => ({
-      ...one,
-      program: compiled(one.expression, { ...declared, types: ['bool'] }),
-      wording: compiled(one.messageExpression, {
-        ...declared,
+    validations: (spec.validations ?? []).map((entry) => ({
+      ...entry,
+      program: compileExpression(entry.expression, { ...declarations, types: ['bool'] }),
+      messageProgram: compileExpression(entry.messageExpression, {
+        ...declarations,
         types: ['string'],
         authorizer: false,
       }),
     })),
-    annotations: (spec.auditAnnotations ?? []).map((one) => ({
-      ...one,
-      program: compiled(one.valueExpression, { ...declared, types: ['string', 'null_type'] }),
+    annotations: (spec.auditAnnotations ?? []).map((entry) => ({
+      ...entry,
+      program: compileExpression(entry.valueExpression, {
+        ...declarations,
+        types: ['string', 'null_type'],
+      }),
     })),
   };
 }

@@ -1,49 +1,55 @@
 import {
   type ASTNode,
   type CelType,
-  calledBy,
-  EXCEEDED,
-  evaluated,
-  nodesOf,
+  COST_LIMIT_ERROR,
+  createCelError,
+  evaluateWithBudget,
+  getCalledFunctionName,
+  overrideNode,
   type ParseResult,
-  PER_CALL,
-  redefine,
-  wrong,
+  PER_CALL_COST_LIMIT,
+  walkNodes,
 } from '../../meteredCel';
 import {
   type Authorize,
   Authorizer,
-  kubernetesEnvironment,
-  type Question,
-  raise,
+  type AuthorizerCheck,
+  createKubernetesEnvironment,
+  throwCelError,
 } from './celLibraries';
-import { meaningOf } from './dialect';
-import { CelError, stepsOf } from './re2';
+import { getSemanticsOverride } from './dialect';
+import { CelError, compileRegexp } from './re2';
 
-/** Expressions of policies and webhooks: what they see, and cel-go's words for what is wrong (apiserver admission/plugin/cel). */
+/**
+ * Compiles and evaluates the CEL expressions of policies and webhooks, with cel-go's error messages
+ * (apiserver admission/plugin/cel).
+ */
 
-/** A text = why it does not compile. */
+/** A compiled expression, or its compile error as a string. */
 export type Program = { readonly run: ParseResult; readonly type: string } | string;
 
-export interface Declared {
-  /** What it must evaluate to; absent = anything. */
+export interface CelDeclarations {
+  /** Allowed result types; absent = any. */
   readonly types?: readonly string[];
   readonly params: boolean;
   readonly authorizer: boolean;
   readonly variables: ReadonlyMap<string, Program> | false;
 }
 
-const environment = kubernetesEnvironment();
+const environment = createKubernetesEnvironment();
 for (const name of ['object', 'oldObject', 'request', 'namespaceObject', 'params', 'variables'])
   environment.registerVariable(name, 'dyn');
 environment.registerVariable('authorizer', 'Authorizer');
 
-const FUNCTIONS = new Set(environment.getDefinitions().functions.map(({ name }) => name));
-// Kubernetes has none of these.
-for (const name of ['meter', 'bind', 'json', 'hex', 'base64', 'at']) FUNCTIONS.delete(name);
+const FUNCTION_NAMES = new Set(environment.getDefinitions().functions.map(({ name }) => name));
+// Kubernetes does not have these functions.
+for (const name of ['meter', 'bind', 'json', 'hex', 'base64', 'at']) FUNCTION_NAMES.delete(name);
 
-/** Types of the fields of what has a type (BuildRequestType, BuildNamespaceType); all of `object` is dyn. */
-const FIELDS = new Map(
+/**
+ * Field types of the typed variables (BuildRequestType, BuildNamespaceType). Everything in `object`
+ * is dyn.
+ */
+const FIELD_TYPES = new Map(
   Object.entries({
     request: {
       dyn: 'kind resource requestKind requestResource userInfo options',
@@ -66,110 +72,118 @@ const FIELDS = new Map(
   }),
 );
 
-export function compile(source: string, declared: Declared): Program {
+export function compile(source: string, declarations: CelDeclarations): Program {
   try {
     const run = environment.parse(source);
-    for (const node of nodesOf(run.ast)) adapt(node, declared);
-    const { error, type: found = '' } = run.check();
+    for (const node of walkNodes(run.ast)) adaptNode(node, declarations);
+    const { error, type: checkedType = '' } = run.check();
     if (error !== undefined) throw error;
-    const type = found.replace(/\b[A-Z]\b/g, 'dyn');
-    const { types } = declared;
-    if (types === undefined || types.includes(goType(type))) return { run, type };
-    const wanted = types.length === 1 ? types[0] : `one of [${types.join(' ')}]`;
-    return `must evaluate to ${wanted} but got ${goType(type)}`;
+    const type = checkedType.replace(/\b[A-Z]\b/g, 'dyn');
+    const { types } = declarations;
+    if (types === undefined || types.includes(toGoTypeName(type))) return { run, type };
+    const expected = types.length === 1 ? types[0] : `one of [${types.join(' ')}]`;
+    return `must evaluate to ${expected} but got ${toGoTypeName(type)}`;
   } catch (error) {
-    const [at, words] = complaintOf(source, error as Thrown);
+    const [at, message] = formatCompileError(source, error as CelLibraryError);
     const lines = source.slice(0, at).split('\n');
     const column = lines.at(-1)?.length ?? 0;
-    const shown = `${source.split('\n')[lines.length - 1]}\n | ${'.'.repeat(column)}^`;
-    return `compilation failed: ERROR: <input>:${lines.length}:${column + 1}: ${words}\n | ${shown}`;
+    const excerpt = `${source.split('\n')[lines.length - 1]}\n | ${'.'.repeat(column)}^`;
+    return `compilation failed: ERROR: <input>:${lines.length}:${column + 1}: ${message}\n | ${excerpt}`;
   }
 }
 
-function goType(name: string): string {
+function toGoTypeName(name: string): string {
   return name.replace('null', 'null_type').replaceAll('<', '(').replaceAll('>', ')');
 }
 
-function undeclared(name: unknown): string {
+function formatUndeclared(name: unknown): string {
   return `undeclared reference to '${name}' (in container '')`;
 }
 
-/** cel-go points at the sign, dot or bracket, not at where a node begins. */
-function signOf(node: ASTNode) {
+/** cel-go reports the position of the operator, dot or bracket, not the start of the node. */
+function getOperatorRange(node: ASTNode) {
   const { op, args, input } = node;
-  const [first] = [args].flat().filter((one) => typeof one === 'object') as ASTNode[];
+  const [first] = [args].flat().filter((arg) => typeof arg === 'object') as ASTNode[];
   const from = op === 'call' || !Array.isArray(args) ? node.start : (first?.end ?? node.start);
-  const start = from + Math.max(0, input.slice(from).search(calledBy(node) ? /\(/ : /[^\s)]/));
+  const start =
+    from + Math.max(0, input.slice(from).search(getCalledFunctionName(node) ? /\(/ : /[^\s)]/));
   return { start, end: node.end };
 }
 
-function pathOf(node: ASTNode): string {
-  if (node.op === '.') return `${pathOf(node.args[0])}.${node.args[1]}`;
+function getSelectPath(node: ASTNode): string {
+  if (node.op === '.') return `${getSelectPath(node.args[0])}.${node.args[1]}`;
   return node.op === 'id' ? node.args : '';
 }
 
-/** null = nobody knows before it runs; undefined = there is no such field. */
-function typeOfField(holder: string, name: string, { variables }: Declared) {
+/** Returns null if the type is only known at run time, and undefined if there is no such field. */
+function getFieldType(holder: string, name: string, { variables }: CelDeclarations) {
   if (holder === 'variables' && variables) {
     const program = variables.get(name);
     return typeof program === 'string' ? null : program?.type;
   }
-  const fields = FIELDS.get(holder);
+  const fields = FIELD_TYPES.get(holder);
   return fields
-    ? Object.entries(fields).find(([, all]) => all.split(' ').includes(name))?.[0]
+    ? Object.entries(fields).find(([, names]) => names.split(' ').includes(name))?.[0]
     : null;
 }
 
-function adapt(node: ASTNode, declared: Declared): void {
-  const meaning = meaningOf(node);
-  if (meaning !== null) redefine(node, meaning);
+function adaptNode(node: ASTNode, declarations: CelDeclarations): void {
+  const override = getSemanticsOverride(node);
+  if (override !== null) overrideNode(node, override);
   else if (node.op === 'id') {
-    if (declared[node.args as keyof Declared] === false) throw wrong(undeclared(node.args), node);
+    if (declarations[node.args as keyof CelDeclarations] === false)
+      throw createCelError(formatUndeclared(node.args), node);
   } else if (node.op === '.') {
-    const type = typeOfField(pathOf(node.args[0]), node.args[1], declared);
-    if (type === undefined) throw wrong(`undefined field '${node.args[1]}'`, signOf(node));
+    const type = getFieldType(getSelectPath(node.args[0]), node.args[1], declarations);
+    if (type === undefined)
+      throw createCelError(`undefined field '${node.args[1]}'`, getOperatorRange(node));
     if (type !== null)
-      redefine(node, { check: (checker, _, usual) => usual() && checker.getType(type) });
+      overrideNode(node, { check: (checker, _, usual) => usual() && checker.getType(type) });
   } else if (node.op === 'call' || node.op === 'rcall') {
     const [name] = node.args;
-    if (!FUNCTIONS.has(name)) throw wrong(undeclared(name), signOf(node));
+    if (!FUNCTION_NAMES.has(name))
+      throw createCelError(formatUndeclared(name), getOperatorRange(node));
     if (name === 'matches' || name === 'join') node.args[0] = `${name}_`;
     const pattern = name === 'matches' ? node.args[2]?.[0] : undefined;
     try {
-      if (pattern?.op === 'value') stepsOf(String(pattern.args));
+      if (pattern?.op === 'value') compileRegexp(String(pattern.args));
     } catch {
-      throw wrong('invalid matches argument', pattern ?? node);
+      throw createCelError('invalid matches argument', pattern ?? node);
     }
   }
 }
 
-/** What the library throws; errors of the engine have none of it. */
-interface Thrown extends Error {
+/** An error from the CEL library. Errors from the JavaScript engine have none of these fields. */
+interface CelLibraryError extends Error {
   readonly code?: string;
   readonly summary?: string;
   readonly node?: ASTNode;
   readonly range?: Pick<ASTNode, 'start' | 'end'>;
 }
 
-const OPERAND =
+const EXPECTED_OPERAND_TOKENS =
   "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}";
 
-function complaintOf(source: string, error: Thrown): [number, string] {
+function formatCompileError(source: string, error: CelLibraryError): [number, string] {
   const { code = '', summary = 'expression recursion limit exceeded', node, range } = error;
   const at = range?.start ?? 0;
-  if (code === 'unknown_variable') return [at, undeclared(node?.args)];
+  if (code === 'unknown_variable') return [at, formatUndeclared(node?.args)];
   if (code.endsWith('_overload') && node !== undefined) {
     const operands = [node.args].flat(2) as { readonly checkedType?: CelType }[];
-    const types = operands.flatMap((one) => one.checkedType?.name ?? []).map(goType);
+    const types = operands.flatMap((operand) => operand.checkedType?.name ?? []).map(toGoTypeName);
     const name =
-      calledBy(node).replace(/_$/, '') || (types.length === 1 ? node.op : `_${node.op}_`);
+      getCalledFunctionName(node).replace(/_$/, '') ||
+      (types.length === 1 ? node.op : `_${node.op}_`);
     const applied = `${node.op === 'rcall' ? `${types.shift()}.` : ''}(${types.join(', ')})`;
-    return [signOf(node).start, `found no matching overload for '${name}' applied to '${applied}'`];
+    return [
+      getOperatorRange(node).start,
+      `found no matching overload for '${name}' applied to '${applied}'`,
+    ];
   }
   if (error.name !== 'ParseError') return [at, summary];
   const token = source.slice(at, range?.end) || '<EOF>';
-  const forms = [
-    ['Unexpected token', `mismatched input '${token}' expecting ${OPERAND}`],
+  const translations = [
+    ['Unexpected token', `mismatched input '${token}' expecting ${EXPECTED_OPERAND_TOKENS}`],
     ['Expected RPAREN', `missing ')' at '${token}'`],
     ["Unexpected character: '", `extraneous input '${token}' expecting <EOF>`],
     [
@@ -178,12 +192,15 @@ function complaintOf(source: string, error: Thrown): [number, string] {
     ],
     ['Unterminated', `token recognition error at: '${source.slice(at)}'`],
   ] as const;
-  return [at, `Syntax error: ${forms.find(([ours]) => summary.startsWith(ours))?.[1] ?? summary}`];
+  return [
+    at,
+    `Syntax error: ${translations.find(([prefix]) => summary.startsWith(prefix))?.[1] ?? summary}`,
+  ];
 }
 
-function failureOf(error: Thrown): string {
+function formatRuntimeError(error: CelLibraryError): string {
   const { message, code = '', summary } = error;
-  if (error === EXCEEDED || error instanceof CelError) return message;
+  if (error === COST_LIMIT_ERROR || error instanceof CelError) return message;
   if (summary === undefined || /overload|operand|condition/.test(code)) return 'no such overload';
   return summary
     .replace(/^No such key: index out of bounds, index (\S+).*/, 'index out of bounds: $1')
@@ -192,63 +209,76 @@ function failureOf(error: Thrown): string {
     .replace(/^No such/, 'no such');
 }
 
-const values = new WeakMap<object, unknown>();
+const celValueCache = new WeakMap<object, unknown>();
 
-/** JSON as the library wants it. */
-function celValueOf(json: unknown): unknown {
+/** Converts JSON to the library's representation, with Maps and bigints. */
+function toCelValue(json: unknown): unknown {
   if (typeof json !== 'object' || json === null)
     return Number.isInteger(json) ? BigInt(json as number) : json;
   const value =
-    values.get(json) ??
+    celValueCache.get(json) ??
     (Array.isArray(json)
-      ? json.map(celValueOf)
+      ? json.map(toCelValue)
       : new Map(
-          Object.entries(json).flatMap(([key, one]) =>
-            one === undefined ? [] : [[key, celValueOf(one)]],
+          Object.entries(json).flatMap(([key, item]) =>
+            item === undefined ? [] : [[key, toCelValue(item)]],
           ),
         ));
-  values.set(json, value);
+  celValueCache.set(json, value);
   return value;
 }
 
-export interface Seen {
+export interface CelActivation {
   readonly objects: Record<
     'object' | 'oldObject' | 'request' | 'namespaceObject' | 'params',
     unknown
   >;
   readonly authorize: Authorize;
-  /** What the request itself is about. */
-  readonly resource: Question;
+  /** The resource that the request refers to. */
+  readonly resource: AuthorizerCheck;
 }
 
-/** Evaluates expressions about one request, from one budget of steps. Each variable is worked out when it is first needed. */
-export function evaluatorFor(seen: Seen, named: ReadonlyMap<string, Program>, budget: number) {
-  const { objects, authorize, resource } = seen;
-  const context = new Map(celValueOf(objects) as Map<string, unknown>);
-  let left = budget;
+/**
+ * Creates an evaluator for one request, whose expressions share a cost budget. Variables are
+ * evaluated lazily.
+ */
+export function createEvaluator(
+  activation: CelActivation,
+  named: ReadonlyMap<string, Program>,
+  budget: number,
+) {
+  const { objects, authorize, resource } = activation;
+  const context = new Map(toCelValue(objects) as Map<string, unknown>);
+  let remainingBudget = budget;
   const evaluate = (program: Program): { readonly value?: unknown; readonly error?: string } => {
     if (typeof program === 'string') return { error: program };
-    const { value, error, spent } = evaluated(program.run, context, Math.min(left, PER_CALL));
-    left -= spent;
-    return error === undefined ? { value } : { error: failureOf(error as Thrown) };
+    const { value, error, spent } = evaluateWithBudget(
+      program.run,
+      context,
+      Math.min(remainingBudget, PER_CALL_COST_LIMIT),
+    );
+    remainingBudget -= spent;
+    return error === undefined
+      ? { value }
+      : { error: formatRuntimeError(error as CelLibraryError) };
   };
   const variables = {};
   for (const [name, program] of named) {
     let result: ReturnType<typeof evaluate> | undefined;
     const get = () => {
       if (result === undefined) {
-        // `variables['a']` can name itself.
+        // Guard against `variables['a']` referring to itself.
         result = { error: `no such key: ${name}` };
         result = evaluate(program);
       }
       const { value, error } = result;
       return error === undefined
         ? value
-        : raise(`composited variable "${name}" fails to evaluate: ${error}`);
+        : throwCelError(`composited variable "${name}" fails to evaluate: ${error}`);
     };
     Object.defineProperty(variables, name, { get });
   }
   context.set('variables', variables);
   context.set('authorizer', new Authorizer(authorize, {}, new Authorizer(authorize, resource)));
-  return { evaluate, isSpent: () => left < 0 };
+  return { evaluate, isBudgetExhausted: () => remainingBudget < 0 };
 }

@@ -1,20 +1,27 @@
-import { spend } from '../../meteredCel';
+import { chargeCost } from '../../meteredCel';
 
 /**
- * Regular expressions as Go has them. Those of JavaScript cannot be stopped, and `(a+)+$` keeps one busy for years: here
- * no step of a pattern is tried twice at the same place of a text, and each is paid for.
+ * Regular expressions with Go's syntax and running time. JavaScript's cannot be interrupted, and
+ * `(a+)+$` can run for years. Here no instruction is tried twice at the same text position, and
+ * each one is charged to the cost budget.
  */
 
-/** A single character or an anchor, which the engine may test; or where to go on, the preferred way first. */
-type Step = RegExp | readonly number[];
+/**
+ * Either a single character or anchor, tested with a native RegExp, or a list of relative jumps in
+ * order of preference.
+ */
+type Instruction = RegExp | readonly number[];
 
-/** An error in a library's own words, as against those that each engine words differently. */
+/**
+ * An error with a CEL library's own message, unlike errors whose wording depends on the JavaScript
+ * engine.
+ */
 export class CelError extends Error {}
 
-const TOKEN =
+const TOKEN_PATTERN =
   /\\Q.*?(?:\\E|$)|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\\[]|\[(?!:\w+:\]))*\]?|\\[pPx]\{\w+\}|\\[pP].|\\x..|\\.|\(\?(?:P?<\w+>|[ims]*(?:-[ims]+)?[:)]|.?)|(?:[*+?]|\{\d+(?:,\d*)?\})\??|./gsu;
-const REPEAT = /^(?:([*+?])|\{(\d+)(,?)(\d*)\})(\??)$/;
-const POSIX: Readonly<Record<string, string>> = {
+const REPEAT_PATTERN = /^(?:([*+?])|\{(\d+)(,?)(\d*)\})(\??)$/;
+const POSIX_CLASSES: Readonly<Record<string, string>> = {
   '[:alnum:]': '0-9A-Za-z',
   '[:alpha:]': 'A-Za-z',
   '[:ascii:]': '\\x00-\\x7f',
@@ -30,30 +37,31 @@ const POSIX: Readonly<Record<string, string>> = {
   '[:word:]': '\\w',
   '[:xdigit:]': '0-9A-Fa-f',
 };
-/** Go allows 1000 repetitions, and more steps than these. */
-const MOST = { times: 1000, steps: 20_000, depth: 100 };
+/** Go also allows 1000 repetitions, but more instructions than this. */
+const LIMITS = { times: 1000, steps: 20_000, depth: 100 };
 
-function refuse(why: string, part: string): never {
-  throw new CelError(`error parsing regexp: ${why}: \`${part}\``);
+function throwSyntaxError(reason: string, part: string): never {
+  throw new CelError(`error parsing regexp: ${reason}: \`${part}\``);
 }
 
-function literal(letter: string): string {
+function escapeCodePoint(letter: string): string {
   return `\\u{${letter.codePointAt(0)?.toString(16)}}`;
 }
 
-function atomOf(token: string, flags: string): Step[] {
+function compileAtom(token: string, flags: string): Instruction[] {
   if (token.startsWith('\\Q'))
     return [...token.replace(/^\\Q|\\E$/g, '')].map(
-      (one) => new RegExp(literal(one), `uy${flags}`),
+      (character) => new RegExp(escapeCodePoint(character), `uy${flags}`),
     );
   if (token === '\\A' || token === '\\z') return [token === '\\A' ? /^/y : /$/y];
   const isClass = token.startsWith('[');
-  if (isClass && !token.endsWith(']')) refuse('missing closing ]', token);
+  if (isClass && !token.endsWith(']')) throwSyntaxError('missing closing ]', token);
   const source = token
     .replace(/^(\[\^?)?([\]{}])(?<!\[\^?[{}])/, '$1\\$2')
     .replace(/\[:\w+:\]|\\[dswDSW]-|\\[pP]\w|\\x\{|\\./gsu, (part) => {
-      if (part.startsWith('[')) return POSIX[part] ?? refuse('invalid character class range', part);
-      if (/^\\[\W_]/.test(part)) return literal(part.slice(1));
+      if (part.startsWith('['))
+        return POSIX_CLASSES[part] ?? throwSyntaxError('invalid character class range', part);
+      if (/^\\[\W_]/.test(part)) return escapeCodePoint(part.slice(1));
       return part
         .replace('-', '\\-')
         .replace('x{', 'u{')
@@ -62,47 +70,56 @@ function atomOf(token: string, flags: string): Step[] {
   try {
     return [new RegExp(source, `uy${flags}`)];
   } catch {
-    return refuse(isClass ? 'invalid character class range' : 'invalid escape sequence', token);
+    return throwSyntaxError(
+      isClass ? 'invalid character class range' : 'invalid escape sequence',
+      token,
+    );
   }
 }
 
-function repeated(steps: readonly Step[], [token, sign, from, comma, to, lazy]: RegExpExecArray) {
-  const least = Number(from ?? sign === '+');
-  const isOpen = sign === undefined ? comma === ',' && to === '' : sign !== '?';
-  const most = sign === '?' ? 1 : Number(to || least);
-  if (most < least || most > MOST.times || most * steps.length > MOST.steps)
-    refuse('invalid repeat count', token);
+function compileRepeat(
+  steps: readonly Instruction[],
+  [token, sign, from, comma, to, lazy]: RegExpExecArray,
+) {
+  const min = Number(from ?? sign === '+');
+  const isUnbounded = sign === undefined ? comma === ',' && to === '' : sign !== '?';
+  const max = sign === '?' ? 1 : Number(to || min);
+  if (max < min || max > LIMITS.times || max * steps.length > LIMITS.steps)
+    throwSyntaxError('invalid repeat count', token);
   const size = steps.length + 1;
-  const fork = (past: number): Step => (lazy === '' ? [1, past] : [past, 1]);
-  const all = Array.from({ length: most }, (_, i) =>
-    i < least ? steps : [fork((most - i) * size), ...steps],
+  const fork = (past: number): Instruction => (lazy === '' ? [1, past] : [past, 1]);
+  const expanded = Array.from({ length: max }, (_, i) =>
+    i < min ? steps : [fork((max - i) * size), ...steps],
   ).flat();
-  return isOpen ? [...all, fork(size + 1), ...steps, [-size]] : all;
+  return isUnbounded ? [...expanded, fork(size + 1), ...steps, [-size]] : expanded;
 }
 
-/** `(?i-s:` */
-function flagsAfter(flags: string, token: string): string {
+/** Applies a group opener such as `(?i-s:` to the current flags. */
+function applyFlagGroup(flags: string, token: string): string {
   if (token === '(' || token.endsWith('>')) return flags;
-  if (!/[:)]$/.test(token)) refuse('invalid or unsupported Perl syntax', token);
+  if (!/[:)]$/.test(token)) throwSyntaxError('invalid or unsupported Perl syntax', token);
   const [on, off = ''] = token.split('-');
-  return [...'ims'].filter((one) => (flags + on).includes(one) && !off.includes(one)).join('');
+  return [...'ims'].filter((flag) => (flags + on).includes(flag) && !off.includes(flag)).join('');
 }
 
-export function stepsOf(pattern: string): Step[] {
-  const tokens = (pattern.match(TOKEN) ?? []).reverse();
-  const group = (outer: string, depth: number): Step[] => {
+export function compileRegexp(pattern: string): Instruction[] {
+  const tokens = (pattern.match(TOKEN_PATTERN) ?? []).reverse();
+  const compileGroup = (outer: string, depth: number): Instruction[] => {
     let flags = outer;
-    const earlier: Step[] = [];
-    /** Behind each alternative but the last: the step that leads past all others. */
+    const earlier: Instruction[] = [];
+    /**
+     * Positions of the jumps that follow each alternative but the last and skip the remaining ones.
+     */
     const exits: number[] = [];
-    let steps: Step[] = [];
+    let steps: Instruction[] = [];
     for (;;) {
-      if (steps.length + earlier.length > MOST.steps || depth > MOST.depth)
-        refuse('expression too large', pattern);
+      if (steps.length + earlier.length > LIMITS.steps || depth > LIMITS.depth)
+        throwSyntaxError('expression too large', pattern);
       const token = tokens.pop() ?? '';
-      if (token === '' && depth > 0) refuse('missing closing )', pattern);
-      if (token === ')' && depth === 0) refuse('unexpected )', pattern);
-      if (REPEAT.test(token)) refuse('missing argument to repetition operator', token);
+      if (token === '' && depth > 0) throwSyntaxError('missing closing )', pattern);
+      if (token === ')' && depth === 0) throwSyntaxError('unexpected )', pattern);
+      if (REPEAT_PATTERN.test(token))
+        throwSyntaxError('missing argument to repetition operator', token);
       if (token === '' || token === ')') {
         for (const at of exits) earlier[at] = [earlier.length + steps.length - at];
         return [...earlier, ...steps];
@@ -110,56 +127,62 @@ export function stepsOf(pattern: string): Step[] {
       if (token === '|') {
         exits.push(earlier.push([1, steps.length + 2], ...steps, []) - 1);
         steps = [];
-      } else if (/^\(.+\)$/.test(token)) flags = flagsAfter(flags, token);
+      } else if (/^\(.+\)$/.test(token)) flags = applyFlagGroup(flags, token);
       else {
-        const own = token.startsWith('(')
-          ? group(flagsAfter(flags, token), depth + 1)
-          : atomOf(token, flags);
-        const times = REPEAT.exec(tokens.at(-1) ?? '');
+        const atom = token.startsWith('(')
+          ? compileGroup(applyFlagGroup(flags, token), depth + 1)
+          : compileAtom(token, flags);
+        const times = REPEAT_PATTERN.exec(tokens.at(-1) ?? '');
         if (times !== null) tokens.pop();
-        for (const step of times === null ? own : repeated(own, times)) steps.push(step);
+        for (const step of times === null ? atom : compileRepeat(atom, times)) steps.push(step);
       }
     }
   };
-  return group('', 0);
+  return compileGroup('', 0);
 }
 
-/** From left to right; `most` below 0 = all. */
-export function findAll(text: string, pattern: string, most: number): string[] {
-  // One that is refused may have come to its full size; what another has not needed it gets back.
-  spend(8 * pattern.length + MOST.steps);
-  const steps = stepsOf(pattern);
-  spend(steps.length - MOST.steps);
-  const found: string[] = [];
-  const tried = new Set<number>();
+/** Returns up to `max` matches from left to right; a negative `max` returns all. */
+export function findAll(text: string, pattern: string, max: number): string[] {
+  // Charge for the maximum size first, since a rejected pattern may have reached it, then refund
+  // the unused part.
+  chargeCost(8 * pattern.length + LIMITS.steps);
+  const steps = compileRegexp(pattern);
+  chargeCost(steps.length - LIMITS.steps);
+  const matches: string[] = [];
+  const visited = new Set<number>();
   let last = -1;
-  for (let from = 0; from <= text.length && found.length !== most; ) {
-    const end = endOf(steps, text, from, tried);
-    // Nothing empty counts right behind a match.
+  for (let from = 0; from <= text.length && matches.length !== max; ) {
+    const end = findMatchEnd(steps, text, from, visited);
+    // An empty match directly after another match does not count.
     if (end > last) {
-      found.push(text.slice(from, end));
+      matches.push(text.slice(from, end));
       last = end;
     }
-    if (end >= 0) tried.clear();
+    if (end >= 0) visited.clear();
     from = Math.max(end, from + ((text.codePointAt(from) ?? 0) > 0xffff ? 2 : 1));
   }
-  return found;
+  return matches;
 }
 
-/** -1 = no match begins here. */
-function endOf(steps: readonly Step[], text: string, from: number, tried: Set<number>): number {
+/** Returns the end of the match that starts at `from`, or -1 if there is none. */
+function findMatchEnd(
+  steps: readonly Instruction[],
+  text: string,
+  from: number,
+  visited: Set<number>,
+): number {
   const width = steps.length + 1;
-  const open = [from * width];
-  for (let place = open.pop(); place !== undefined; place = open.pop()) {
-    if (tried.has(place)) continue;
-    tried.add(place);
-    spend(1);
-    const [at, step] = [Math.floor(place / width), steps[place % width]];
+  const stack = [from * width];
+  for (let thread = stack.pop(); thread !== undefined; thread = stack.pop()) {
+    if (visited.has(thread)) continue;
+    visited.add(thread);
+    chargeCost(1);
+    const [at, step] = [Math.floor(thread / width), steps[thread % width]];
     if (step === undefined) return at;
     if (step instanceof RegExp) {
       step.lastIndex = at;
-      if (step.test(text)) open.push(place + (step.lastIndex - at) * width + 1);
-    } else for (const ahead of step.toReversed()) open.push(place + ahead);
+      if (step.test(text)) stack.push(thread + (step.lastIndex - at) * width + 1);
+    } else for (const offset of step.toReversed()) stack.push(thread + offset);
   }
   return -1;
 }

@@ -1,62 +1,67 @@
 import type { NameRule } from './metadataRules';
 
-/** Addresses, networks and names of ports (apimachinery util/validation, ip.go). */
+/** Validation of IP addresses, CIDRs and port names (apimachinery util/validation, ip.go). */
 
-/** An address as 32 or 128 binary digits, so that a network is a prefix of its addresses; '' = it is none. */
-export function bitsOf(address: string): string {
+/**
+ * Returns an address as 32 or 128 binary digits, so that a network is a string prefix; '' =
+ * invalid.
+ */
+export function ipToBits(address: string): string {
   if (!address.includes(':')) {
     const parts = address.split('.');
-    const isOne =
-      parts.length === 4 && parts.every((one) => /^\d+$/.test(one) && Number(one) < 256);
-    return isOne ? parts.map((one) => Number(one).toString(2).padStart(8, '0')).join('') : '';
+    const isValid =
+      parts.length === 4 && parts.every((octet) => /^\d+$/.test(octet) && Number(octet) < 256);
+    return isValid ? parts.map((octet) => Number(octet).toString(2).padStart(8, '0')).join('') : '';
   }
-  const [head = '', tail, more] = address
+  const [head = '', tail, extra] = address
     .split('::')
-    .map((half) => (half === '' ? '' : half.split(':').map(groupBits).join('')));
+    .map((half) => (half === '' ? '' : half.split(':').map(ipv6GroupToBits).join('')));
   const bits = tail === undefined ? head : `${head}0`.padEnd(128 - tail.length, '0') + tail;
-  return more === undefined && /^[01]{128}$/.test(bits) ? bits : '';
+  return extra === undefined && /^[01]{128}$/.test(bits) ? bits : '';
 }
 
-function groupBits(group: string): string {
+function ipv6GroupToBits(group: string): string {
   return /^[\da-f]{1,4}$/i.test(group)
     ? Number.parseInt(group, 16).toString(2).padStart(16, '0')
-    : bitsOf(group) || '?';
+    : ipToBits(group) || '?';
 }
 
-/** What the addresses of `10.0.0.0/8` begin with, behind their length; '' = it is no network. */
-export function networkOf(cidr: string): string {
+/** Returns a CIDR as `<address length>:<prefix bits>`; '' = invalid. */
+export function cidrToPrefix(cidr: string): string {
   const [, address = '', size] = /^(.*)\/(\d+)$/.exec(cidr) ?? [];
-  const bits = bitsOf(address);
+  const bits = ipToBits(address);
   return bits !== '' && Number(size) <= bits.length
     ? `${bits.length}:${bits.slice(0, Number(size))}`
     : '';
 }
 
-export const ipAddress: NameRule = (text) =>
-  bitsOf(text) === '' ? ['must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)'] : [];
+export const checkIpAddress: NameRule = (text) =>
+  ipToBits(text) === '' ? ['must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)'] : [];
 
-export const network: NameRule = (text) =>
-  networkOf(text) === '' ? ['must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)'] : [];
+export const checkCidr: NameRule = (text) =>
+  cidrToPrefix(text) === ''
+    ? ['must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)']
+    : [];
 
-const LOCAL = {
+const LOCAL_RANGES = {
   loopback: ['127.0.0.0/8', '::1/128'],
   'link-local': ['169.254.0.0/16', 'fe80::/10'],
   'link-local multicast': ['224.0.0.0/24', 'ff02::/10'],
 };
 
-/** One that means the same machine from everywhere (ValidateEndpointIP). */
-export const reachable: NameRule = (text) => {
-  const bits = bitsOf(text);
+/** Requires an address that refers to the same host from everywhere (ValidateEndpointIP). */
+export const checkEndpointIp: NameRule = (text) => {
+  const bits = ipToBits(text);
   if (bits === '') return ['must be a valid IP address'];
   if (!bits.includes('1')) return [`may not be unspecified (${text})`];
-  return Object.entries(LOCAL)
+  return Object.entries(LOCAL_RANGES)
     .filter(([, ranges]) =>
-      ranges.some((one) => `${bits.length}:${bits}`.startsWith(networkOf(one))),
+      ranges.some((range) => `${bits.length}:${bits}`.startsWith(cidrToPrefix(range))),
     )
     .map(([name, ranges]) => `may not be in the ${name} range (${ranges.join(', ')})`);
 };
 
-const NO_PORT_NAME = [
+const PORT_NAME_VIOLATIONS = [
   [/.{16}/, 'must be no more than 15 characters'],
   [/^$|[^-a-z0-9]/, 'must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)'],
   [/^[^a-z]*$/, 'must contain at least one letter (a-z)'],
@@ -64,5 +69,5 @@ const NO_PORT_NAME = [
   [/^-|-$/, 'must not begin or end with a hyphen'],
 ] as const;
 
-export const portName: NameRule = (name) =>
-  NO_PORT_NAME.filter(([form]) => form.test(name)).map(([, why]) => why);
+export const checkPortName: NameRule = (name) =>
+  PORT_NAME_VIOLATIONS.filter(([pattern]) => pattern.test(name)).map(([, message]) => message);

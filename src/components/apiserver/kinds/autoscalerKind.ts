@@ -1,77 +1,86 @@
 import {
   type Autoscaler,
+  getMetricSourceName,
+  METRIC_SOURCE_FIELDS,
   type Metric,
-  type Reference,
-  type Rules,
-  SOURCES,
-  type Source,
-  type SourceName,
-  sourceOf,
+  type MetricSource,
+  type MetricSourceName,
+  type ScaleTargetReference,
+  type ScalingRules,
 } from '../../../kube/autoscalers';
-import { nanosOf } from '../../../kube/quantity';
+import { parseQuantityNanos } from '../../../kube/quantity';
 import {
-  type Causes,
-  each,
-  FINE,
+  errorsIf,
+  type FieldErrors,
   forbiddenField,
   invalidValue,
-  oneOf,
+  NO_ERRORS,
   required,
-  when,
+  validateEach,
+  validateEnum,
 } from './causes';
-import { AGE, column, firstOf, NAME } from './columns';
-import { type Kind, typedKind, withField } from './kind';
-import { dnsLabel, needed, pathSegment } from './metadataRules';
-import { completed, filled } from './podDefaults';
+import { AGE_COLUMN, column, joinTruncated, NAME_COLUMN } from './columns';
+import { defineTypedKind, type Kind, withField } from './kind';
+import { checkDnsLabel, checkPathSegment, validateRequired } from './metadataRules';
+import { applyDeepDefaults, fillMissing } from './podDefaults';
 
-/** pkg/apis/autoscaling, v2/defaults.go and validation. */
+/** The HorizontalPodAutoscaler kind (pkg/apis/autoscaling, v2/defaults.go and validation). */
 
-/** DefaultCPUUtilization. */
-const SHARE = 80;
+/** In percent (DefaultCPUUtilization). */
+const DEFAULT_CPU_UTILIZATION = 80;
 
-function cpuAt(averageUtilization: number): Metric {
+function createCpuMetric(averageUtilization: number): Metric {
   return {
     type: 'Resource',
     resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization } },
   };
 }
-const ALL = { type: 'Percent', value: 100, periodSeconds: 15 };
-const UP = {
+const FULL_PERCENT_POLICY = { type: 'Percent', value: 100, periodSeconds: 15 };
+const DEFAULT_SCALE_UP = {
   stabilizationWindowSeconds: 0,
   selectPolicy: 'Max',
-  policies: [{ type: 'Pods', value: 4, periodSeconds: 15 }, ALL],
+  policies: [{ type: 'Pods', value: 4, periodSeconds: 15 }, FULL_PERCENT_POLICY],
 };
-/** Its window is a flag of the controller. */
-const DOWN = { selectPolicy: 'Max', policies: [ALL] };
+/** The default scale-down window is a controller flag. */
+const DEFAULT_SCALE_DOWN = { selectPolicy: 'Max', policies: [FULL_PERCENT_POLICY] };
 
-export const autoscalerKind = typedKind<Autoscaler>({
+export const autoscalerKind = defineTypedKind<Autoscaler>({
   apiVersion: 'autoscaling/v2',
   kind: 'HorizontalPodAutoscaler',
   resource: 'horizontalpodautoscalers',
   isNamespaced: true,
   shortNames: ['hpa'],
   categories: ['all'],
-  defaulted: (object) =>
-    completed(object, {
+  applyDefaults: (object) =>
+    applyDeepDefaults(object, {
       spec: (spec: object) =>
-        completed(filled(spec, { minReplicas: 1, metrics: [cpuAt(SHARE)] }), {
-          behavior: ({ scaleUp = {}, scaleDown = {} }) => ({
-            scaleUp: filled(scaleUp, UP),
-            scaleDown: filled(scaleDown, DOWN),
+        applyDeepDefaults(
+          fillMissing(spec, {
+            minReplicas: 1,
+            metrics: [createCpuMetric(DEFAULT_CPU_UTILIZATION)],
           }),
-        }),
+          {
+            behavior: ({ scaleUp = {}, scaleDown = {} }) => ({
+              scaleUp: fillMissing(scaleUp, DEFAULT_SCALE_UP),
+              scaleDown: fillMissing(scaleDown, DEFAULT_SCALE_DOWN),
+            }),
+          },
+        ),
     }),
-  created: (object) => ({ ...object, status: { desiredReplicas: 0, currentMetrics: null } }),
-  refused: ({ spec: { minReplicas, maxReplicas, scaleTargetRef, metrics, behavior } }) => [
-    ...when(
+  prepareForCreate: (object) => ({
+    ...object,
+    status: { desiredReplicas: 0, currentMetrics: null },
+  }),
+  validate: ({ spec: { minReplicas, maxReplicas, scaleTargetRef, metrics, behavior } }) => [
+    ...errorsIf(
       minReplicas < 1,
       invalidValue('spec.minReplicas', minReplicas, 'must be greater than or equal to 1'),
     ),
-    ...when(
+    ...errorsIf(
       maxReplicas < 1,
       invalidValue('spec.maxReplicas', maxReplicas, 'must be greater than 0'),
     ),
-    ...when(
+    ...errorsIf(
       maxReplicas < minReplicas,
       invalidValue(
         'spec.maxReplicas',
@@ -79,8 +88,8 @@ export const autoscalerKind = typedKind<Autoscaler>({
         'must be greater than or equal to `minReplicas`',
       ),
     ),
-    ...referenceCauses(scaleTargetRef, 'spec.scaleTargetRef'),
-    ...when(
+    ...validateObjectReference(scaleTargetRef, 'spec.scaleTargetRef'),
+    ...errorsIf(
       scaleTargetRef.kind !== 'ReplicationController' && !scaleTargetRef.apiVersion?.includes('/'),
       invalidValue(
         'spec.scaleTargetRef.apiVersion',
@@ -88,24 +97,24 @@ export const autoscalerKind = typedKind<Autoscaler>({
         'apiVersion must specify API group',
       ),
     ),
-    ...each(metrics, 'spec.metrics', metricCauses),
-    ...when(
+    ...validateEach(metrics, 'spec.metrics', validateMetric),
+    ...errorsIf(
       minReplicas === 0 && !metrics.some(({ type }) => type === 'Object' || type === 'External'),
       forbiddenField(
         'spec.metrics',
         'must specify at least one Object or External metric to support scaling to zero replicas',
       ),
     ),
-    ...Object.entries(behavior ?? {}).flatMap(([way, rules]) =>
-      rulesCauses(rules, `spec.behavior.${way}`),
+    ...Object.entries(behavior ?? {}).flatMap(([direction, rules]) =>
+      validateScalingRules(rules, `spec.behavior.${direction}`),
     ),
   ],
   columns: [
-    NAME,
+    NAME_COLUMN,
     column<Autoscaler>('Reference', ({ spec: { scaleTargetRef: to } }) => `${to.kind}/${to.name}`),
     column<Autoscaler>('Targets', ({ spec, status }) =>
-      firstOf(
-        spec.metrics.map((one, i) => targetText(one, status.currentMetrics?.[i])),
+      joinTruncated(
+        spec.metrics.map((metric, i) => formatMetricTarget(metric, status.currentMetrics?.[i])),
         2,
         ', ',
       ),
@@ -113,34 +122,41 @@ export const autoscalerKind = typedKind<Autoscaler>({
     column<Autoscaler>('MinPods', ({ spec }) => String(spec.minReplicas)),
     column<Autoscaler>('MaxPods', ({ spec }) => spec.maxReplicas),
     column<Autoscaler>('Replicas', ({ status }) => status.currentReplicas ?? 0),
-    AGE,
+    AGE_COLUMN,
   ],
 });
 
-/** `autoscaling/v1` knows one metric, the share of cpu. What it cannot say stays as it is stored. */
-export const firstAutoscalerKind: Kind = {
+/**
+ * `autoscaling/v1` has only the CPU utilization metric. Fields that it cannot express keep their
+ * stored values.
+ */
+export const autoscalerV1Kind: Kind = {
   ...autoscalerKind,
   apiVersion: 'autoscaling/v1',
   type: 'V1HorizontalPodAutoscaler',
   subresources: [],
-  defaulted: (object) => {
-    const { spec: given = { scaleTargetRef: { kind: '', name: '' }, maxReplicas: 0 } } = object as {
-      readonly spec?: Readonly<Record<string, unknown>>;
-    };
-    const { targetCPUUtilizationPercentage: share, ...rest } = given;
-    const spec = typeof share === 'number' ? { ...rest, metrics: [cpuAt(share)] } : rest;
-    return autoscalerKind.defaulted({
+  applyDefaults: (object) => {
+    const { spec: inputSpec = { scaleTargetRef: { kind: '', name: '' }, maxReplicas: 0 } } =
+      object as {
+        readonly spec?: Readonly<Record<string, unknown>>;
+      };
+    const { targetCPUUtilizationPercentage: utilization, ...rest } = inputSpec;
+    const spec =
+      typeof utilization === 'number' ? { ...rest, metrics: [createCpuMetric(utilization)] } : rest;
+    return autoscalerKind.applyDefaults({
       ...withField(object, 'spec', spec),
       apiVersion: autoscalerKind.apiVersion,
     });
   },
-  updated: (object, before) => {
+  prepareForUpdate: (object, before) => {
     const [{ spec }, { spec: old, status }] = [object as Autoscaler, before as Autoscaler];
-    // The default is nobody's wish where other metrics stand alone.
-    const isUnsaid = !old.metrics.some(shareIn) && spec.metrics.map(shareIn)[0] === SHARE;
+    // Do not add the default CPU metric to an object that has only other metrics.
+    const isOnlyDefault =
+      !old.metrics.some(getCpuUtilization) &&
+      spec.metrics.map(getCpuUtilization)[0] === DEFAULT_CPU_UTILIZATION;
     const metrics = [
-      ...old.metrics.filter((one) => !shareIn(one)),
-      ...(isUnsaid ? [] : spec.metrics),
+      ...old.metrics.filter((metric) => !getCpuUtilization(metric)),
+      ...(isOnlyDefault ? [] : spec.metrics),
     ];
     return { ...object, spec: { ...old, ...spec, metrics }, status };
   },
@@ -152,13 +168,13 @@ export const firstAutoscalerKind: Kind = {
       lastScaleTime,
       currentMetrics,
     } = (object as Partial<Autoscaler>).status ?? {};
-    const share = metrics.map(shareIn).find(Boolean);
+    const utilization = metrics.map(getCpuUtilization).find(Boolean);
     const used = currentMetrics?.find(({ resource }) => resource?.name === 'cpu')?.resource?.current
       ?.averageUtilization;
     return {
       ...object,
       apiVersion: 'autoscaling/v1',
-      spec: { ...spec, ...(share && { targetCPUUtilizationPercentage: share }) },
+      spec: { ...spec, ...(utilization && { targetCPUUtilizationPercentage: utilization }) },
       status: {
         ...(lastScaleTime && { lastScaleTime }),
         currentReplicas,
@@ -169,49 +185,52 @@ export const firstAutoscalerKind: Kind = {
   },
 };
 
-function shareIn({ resource }: Metric): number | undefined {
+function getCpuUtilization({ resource }: Metric): number | undefined {
   return resource?.name === 'cpu' ? resource.target.averageUtilization : undefined;
 }
 
-function referenceCauses({ kind, name }: Reference, field: string): Causes {
+function validateObjectReference({ kind, name }: ScaleTargetReference, field: string): FieldErrors {
   return [
-    ...needed(`${field}.kind`, kind, pathSegment),
-    ...needed(`${field}.name`, name, pathSegment),
+    ...validateRequired(`${field}.kind`, kind, checkPathSegment),
+    ...validateRequired(`${field}.name`, name, checkPathSegment),
   ];
 }
 
-const TYPES = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource'];
+const METRIC_SOURCE_TYPES = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource'];
 
-function metricCauses(metric: Metric, field: string): Causes {
-  const given = SOURCES.filter((name) => name in metric);
-  const [[first = 'object'], meant] = [given, sourceOf(metric)];
+function validateMetric(metric: Metric, field: string): FieldErrors {
+  const populated = METRIC_SOURCE_FIELDS.filter((name) => name in metric);
+  const [[first = 'object'], expected] = [populated, getMetricSourceName(metric)];
   const source = metric[first];
-  const unknown = oneOf(`${field}.type`, metric.type, TYPES);
+  const typeErrors = validateEnum(`${field}.type`, metric.type, METRIC_SOURCE_TYPES);
   return [
-    ...when(metric.type === '', required(`${field}.type`, 'must specify a metric source type')),
-    ...unknown,
-    ...(source ? sourceCauses(source, `${field}.${first}`, first) : FINE),
-    ...(meant === undefined
-      ? unknown
-      : when(
-          !given.includes(meant),
-          required(`${field}.${meant}`, 'must populate information for the given metric source'),
+    ...errorsIf(metric.type === '', required(`${field}.type`, 'must specify a metric source type')),
+    ...typeErrors,
+    ...(source ? validateMetricSource(source, `${field}.${first}`, first) : NO_ERRORS),
+    ...(expected === undefined
+      ? typeErrors
+      : errorsIf(
+          !populated.includes(expected),
+          required(`${field}.${expected}`, 'must populate information for the given metric source'),
         )),
-    ...given
-      .filter((name) => given.length > 1 && name !== meant)
+    ...populated
+      .filter((name) => populated.length > 1 && name !== expected)
       .map((name) =>
         forbiddenField(`${field}.${name}`, 'must populate the given metric source only'),
       ),
   ];
 }
 
-/** Of each source: what it takes in place of `averageValue`, and what is said of neither and of both. */
-const OF_RESOURCES = [
+/**
+ * For each metric source: the alternative to `averageValue`, and the errors for setting neither and
+ * both.
+ */
+const RESOURCE_TARGET_RULE = [
   'averageUtilization',
   'must set either a target raw value or a target utilization',
   'may not set both a target raw value and a target utilization',
 ] as const;
-const TARGETS = {
+const TARGET_RULES = {
   object: ['value', 'must set either a target value or averageValue', ''],
   external: [
     'value',
@@ -219,60 +238,80 @@ const TARGETS = {
     'may not set both a target value for metric and a per-pod target',
   ],
   pods: ['averageValue', 'must specify a positive target averageValue', ''],
-  resource: OF_RESOURCES,
-  containerResource: OF_RESOURCES,
+  resource: RESOURCE_TARGET_RULE,
+  containerResource: RESOURCE_TARGET_RULE,
 } as const;
 
-function sourceCauses(
-  { name, container, metric, describedObject, target }: Source,
+function validateMetricSource(
+  { name, container, metric, describedObject, target }: MetricSource,
   field: string,
-  source: SourceName,
-): Causes {
-  const [other, neither, both] = TARGETS[source];
-  const given = [target.averageValue, target[other]].filter((one) => one !== undefined).length;
-  const { type = '', averageUtilization: share = 1 } = target;
+  source: MetricSourceName,
+): FieldErrors {
+  const [other, neither, both] = TARGET_RULES[source];
+  const targetCount = [target.averageValue, target[other]].filter(
+    (entry) => entry !== undefined,
+  ).length;
+  const { type = '', averageUtilization: utilization = 1 } = target;
   const at = `${field}.target`;
   return [
-    ...(describedObject ? referenceCauses(describedObject, `${field}.describedObject`) : FINE),
+    ...(describedObject
+      ? validateObjectReference(describedObject, `${field}.describedObject`)
+      : NO_ERRORS),
     ...(metric
-      ? needed(`${field}.metric.name`, metric.name, pathSegment, 'must specify a metric name')
-      : FINE),
-    ...when(name === '', required(`${field}.name`, 'must specify a resource name')),
+      ? validateRequired(
+          `${field}.metric.name`,
+          metric.name,
+          checkPathSegment,
+          'must specify a metric name',
+        )
+      : NO_ERRORS),
+    ...errorsIf(name === '', required(`${field}.name`, 'must specify a resource name')),
     ...(container === undefined
-      ? FINE
-      : needed(`${field}.container`, container, dnsLabel, 'must specify a container')),
-    ...when(type === '', required(`${at}.type`, 'must specify a metric target type')),
-    ...when(
+      ? NO_ERRORS
+      : validateRequired(
+          `${field}.container`,
+          container,
+          checkDnsLabel,
+          'must specify a container',
+        )),
+    ...errorsIf(type === '', required(`${at}.type`, 'must specify a metric target type')),
+    ...errorsIf(
       !['Utilization', 'Value', 'AverageValue'].includes(type),
       invalidValue(`${at}.type`, type, 'must be either Utilization, Value, or AverageValue'),
     ),
     ...(['value', 'averageValue'] as const)
-      .filter((one) => (nanosOf(target[one] ?? '1') ?? 0n) <= 0n)
-      .map((one) => invalidValue(`${at}.${one}`, target[one], 'must be positive')),
-    ...when(share < 1, invalidValue(`${at}.averageUtilization`, share, 'must be greater than 0')),
-    ...when(given === 0, required(`${at}.${metric ? 'averageValue' : other}`, neither)),
-    ...when(
-      given === 2 && both !== '',
+      .filter((entry) => (parseQuantityNanos(target[entry] ?? '1') ?? 0n) <= 0n)
+      .map((entry) => invalidValue(`${at}.${entry}`, target[entry], 'must be positive')),
+    ...errorsIf(
+      utilization < 1,
+      invalidValue(`${at}.averageUtilization`, utilization, 'must be greater than 0'),
+    ),
+    ...errorsIf(targetCount === 0, required(`${at}.${metric ? 'averageValue' : other}`, neither)),
+    ...errorsIf(
+      targetCount === 2 && both !== '',
       forbiddenField(`${at}.${metric ? other : 'averageValue'}`, both),
     ),
   ];
 }
 
-function rulesCauses(
-  { stabilizationWindowSeconds: seconds = 0, selectPolicy, policies }: Rules,
+function validateScalingRules(
+  { stabilizationWindowSeconds: seconds = 0, selectPolicy, policies }: ScalingRules,
   field: string,
-): Causes {
-  const atMost = (at: string, value: number, most: number) =>
-    when(value > most, invalidValue(at, value, `must be less than or equal to ${most}`));
+): FieldErrors {
+  const atMost = (at: string, value: number, max: number) =>
+    errorsIf(value > max, invalidValue(at, value, `must be less than or equal to ${max}`));
   const positive = (at: string, value: number) =>
-    when(value <= 0, invalidValue(at, value, 'must be greater than zero'));
-  const steady = `${field}.stabilizationWindowSeconds`;
+    errorsIf(value <= 0, invalidValue(at, value, 'must be greater than zero'));
+  const windowField = `${field}.stabilizationWindowSeconds`;
   return [
-    ...when(seconds < 0, invalidValue(steady, seconds, 'must be greater than or equal to zero')),
-    ...atMost(steady, seconds, 3600),
-    ...oneOf(`${field}.selectPolicy`, selectPolicy, ['Disabled', 'Max', 'Min']),
-    ...each(policies, `${field}.policies`, ({ type, value, periodSeconds }, at) => [
-      ...oneOf(`${at}.type`, type, ['Percent', 'Pods']),
+    ...errorsIf(
+      seconds < 0,
+      invalidValue(windowField, seconds, 'must be greater than or equal to zero'),
+    ),
+    ...atMost(windowField, seconds, 3600),
+    ...validateEnum(`${field}.selectPolicy`, selectPolicy, ['Disabled', 'Max', 'Min']),
+    ...validateEach(policies, `${field}.policies`, ({ type, value, periodSeconds }, at) => [
+      ...validateEnum(`${at}.type`, type, ['Percent', 'Pods']),
       ...positive(`${at}.value`, value),
       ...positive(`${at}.periodSeconds`, periodSeconds),
       ...atMost(`${at}.periodSeconds`, periodSeconds, 1800),
@@ -280,15 +319,15 @@ function rulesCauses(
   ];
 }
 
-/** `cpu: <unknown>/50%` (formatHPAMetrics). */
-function targetText(metric: Metric, measured: Metric | undefined): string {
-  const source = sourceOf(metric) ?? 'resource';
+/** Formats a target such as `cpu: <unknown>/50%` (formatHPAMetrics). */
+function formatMetricTarget(metric: Metric, measured: Metric | undefined): string {
+  const source = getMetricSourceName(metric) ?? 'resource';
   const { name, target } = metric[source] ?? {};
-  const [other] = TARGETS[source];
-  const by = target?.averageValue === undefined ? other : 'averageValue';
-  const pair = [measured?.[source]?.current?.[by], target?.[by]]
-    .map((one) => (typeof one === 'number' ? `${one}%` : (one ?? '<unknown>')))
+  const [other] = TARGET_RULES[source];
+  const targetField = target?.averageValue === undefined ? other : 'averageValue';
+  const pair = [measured?.[source]?.current?.[targetField], target?.[targetField]]
+    .map((value) => (typeof value === 'number' ? `${value}%` : (value ?? '<unknown>')))
     .join('/');
   if (name !== undefined) return `${name}: ${pair}`;
-  return by === other ? pair : `${pair} (avg)`;
+  return targetField === other ? pair : `${pair} (avg)`;
 }

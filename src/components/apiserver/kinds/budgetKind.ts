@@ -1,30 +1,30 @@
-import { UNCOUNTED } from '../../../kube/budgets';
+import { INITIAL_BUDGET_STATUS } from '../../../kube/budgets';
 import type { PodDisruptionBudget as Budget } from '../../../kube/types';
-import { FINE, invalidValue, oneOf } from './causes';
-import { AGE, column, NAME } from './columns';
-import { notMoreThanAll, shareCauses } from './deploymentKind';
-import { hasOtherSpec, kind, withField } from './kind';
-import { labelSelectorCauses } from './placementRules';
-import { filled } from './podDefaults';
+import { invalidValue, NO_ERRORS, validateEnum } from './causes';
+import { AGE_COLUMN, column, NAME_COLUMN } from './columns';
+import { validateIntOrPercent, validateMax100Percent } from './deploymentKind';
+import { defineKind, hasSpecChanged, withField } from './kind';
+import { validateLabelSelector } from './placementRules';
+import { fillMissing } from './podDefaults';
 
-/** pkg/apis/policy/validation. */
-export const budgetKind = kind({
+/** The PodDisruptionBudget kind (pkg/apis/policy/validation). */
+export const budgetKind = defineKind({
   apiVersion: 'policy/v1',
   kind: 'PodDisruptionBudget',
   resource: 'poddisruptionbudgets',
   isNamespaced: true,
   shortNames: ['pdb'],
-  // Whatever can stand in a path.
+  // Any valid path segment is a valid name.
   name: () => [],
   isUnconditional: false,
-  defaulted: (object) => filled(object, { spec: {} }),
-  created: (object) => withField(object, 'status', UNCOUNTED),
-  renewed: hasOtherSpec,
-  refused: (object) => {
+  applyDefaults: (object) => fillMissing(object, { spec: {} }),
+  prepareForCreate: (object) => withField(object, 'status', INITIAL_BUDGET_STATUS),
+  renewed: hasSpecChanged,
+  validate: (object) => {
     const { spec } = object as Budget;
     const { minAvailable, maxUnavailable, selector, unhealthyPodEvictionPolicy: policy } = spec;
-    // The server shows its own struct.
-    const shown = {
+    // The real server prints its internal struct.
+    const goStruct = {
       MinAvailable: minAvailable,
       Selector: selector ?? null,
       MaxUnavailable: maxUnavailable,
@@ -32,24 +32,27 @@ export const budgetKind = kind({
     };
     return [
       ...(minAvailable === undefined || maxUnavailable === undefined
-        ? FINE
-        : [invalidValue('spec', shown, 'minAvailable and maxUnavailable cannot be both set')]),
+        ? NO_ERRORS
+        : [invalidValue('spec', goStruct, 'minAvailable and maxUnavailable cannot be both set')]),
       ...(['minAvailable', 'maxUnavailable'] as const).flatMap((name) => [
-        ...shareCauses(`spec.${name}`, spec[name] ?? 0),
-        ...notMoreThanAll(`spec.${name}`, spec[name] ?? 0),
+        ...validateIntOrPercent(`spec.${name}`, spec[name] ?? 0),
+        ...validateMax100Percent(`spec.${name}`, spec[name] ?? 0),
       ]),
-      ...labelSelectorCauses(selector, 'spec.selector'),
-      ...oneOf('spec.unhealthyPodEvictionPolicy', policy, ['AlwaysAllow', 'IfHealthyBudget']),
+      ...validateLabelSelector(selector, 'spec.selector'),
+      ...validateEnum('spec.unhealthyPodEvictionPolicy', policy, [
+        'AlwaysAllow',
+        'IfHealthyBudget',
+      ]),
     ];
   },
   columns: [
-    NAME,
+    NAME_COLUMN,
     column<Budget>('Min Available', ({ spec }) => String(spec.minAvailable ?? 'N/A')),
     column<Budget>('Max Unavailable', ({ spec }) => String(spec.maxUnavailable ?? 'N/A')),
     {
       ...column<Budget>('Allowed Disruptions', ({ status }) => status?.disruptionsAllowed ?? 0),
       type: 'integer',
     },
-    AGE,
+    AGE_COLUMN,
   ],
 });

@@ -1,102 +1,117 @@
 import { isSameJson } from '../../../kernel/json';
 import type { StatusCause } from '../../../kube/types';
 
-/** What is wrong with a field, in the API server's own words (apimachinery util/validation/field/errors.go). */
+/**
+ * Field validation errors in the API server's wording (apimachinery
+ * util/validation/field/errors.go).
+ */
 
-export type Causes = readonly StatusCause[];
-export const FINE: Causes = [];
+export type FieldErrors = readonly StatusCause[];
+export const NO_ERRORS: FieldErrors = [];
 
-/** Causes where something is the case. */
-export function when(isSo: unknown, ...causes: Causes): Causes {
-  return isSo ? causes : FINE;
+/** Returns the errors only if the condition is truthy. */
+export function errorsIf(condition: unknown, ...causes: FieldErrors): FieldErrors {
+  return condition ? causes : NO_ERRORS;
 }
 
-/** What a rule says of each item of a list, at `field[0]` and so on. */
-export function each<T>(
+/** Validates each item of a list, with paths such as `field[0]`. */
+export function validateEach<T>(
   list: readonly T[] | undefined,
   field: string,
-  rule: (item: T, field: string, position: number) => Causes,
-): Causes {
-  return list?.flatMap((item, i) => rule(item, `${field}[${i}]`, i)) ?? FINE;
+  rule: (item: T, field: string, position: number) => FieldErrors,
+): FieldErrors {
+  return list?.flatMap((item, i) => rule(item, `${field}[${i}]`, i)) ?? NO_ERRORS;
 }
 
-export function overlong(field: string, most: number): StatusCause {
-  return cause(
+export function tooLongError(field: string, max: number): StatusCause {
+  return createCause(
     'FieldValueTooLong',
     field,
-    `Too long: may not be more than ${most} byte${most === 1 ? '' : 's'}`,
+    `Too long: may not be more than ${max} byte${max === 1 ? '' : 's'}`,
   );
 }
 
-export function overfull(field: string, { length }: readonly unknown[], most: number): Causes {
-  return when(
-    length > most,
-    cause(
+export function validateMaxItems(
+  field: string,
+  { length }: readonly unknown[],
+  max: number,
+): FieldErrors {
+  return errorsIf(
+    length > max,
+    createCause(
       'FieldValueTooMany',
       field,
-      `Too many: ${length}: must have at most ${most} item${most === 1 ? '' : 's'}`,
+      `Too many: ${length}: must have at most ${max} item${max === 1 ? '' : 's'}`,
     ),
   );
 }
 
 export function required(field: string, detail = ''): StatusCause {
-  return cause('FieldValueRequired', field, detailed('Required value', detail));
+  return createCause('FieldValueRequired', field, appendDetail('Required value', detail));
 }
 
 export function invalidValue(field: string, value: unknown, detail: string): StatusCause {
-  return cause('FieldValueInvalid', field, detailed(`Invalid value: ${shown(value)}`, detail));
+  return createCause(
+    'FieldValueInvalid',
+    field,
+    appendDetail(`Invalid value: ${formatValue(value)}`, detail),
+  );
 }
 
 export function duplicate(field: string, value: unknown): StatusCause {
-  return cause('FieldValueDuplicate', field, `Duplicate value: ${shown(value)}`);
+  return createCause('FieldValueDuplicate', field, `Duplicate value: ${formatValue(value)}`);
 }
 
 export function forbiddenField(field: string, detail: string): StatusCause {
-  return cause('FieldValueForbidden', field, detailed('Forbidden', detail));
+  return createCause('FieldValueForbidden', field, appendDetail('Forbidden', detail));
 }
 
-/** `supported` in the order in which the server names them. */
+/** `supported` must be in the order in which the real server lists the values. */
 export function unsupported(
   field: string,
   value: unknown,
   supported: readonly string[],
 ): StatusCause {
-  const known = supported.map((one) => JSON.stringify(one)).join(', ');
-  return cause(
+  const supportedList = supported.map((option) => JSON.stringify(option)).join(', ');
+  return createCause(
     'FieldValueNotSupported',
     field,
-    `Unsupported value: ${shown(value)}: supported values: ${known}`,
+    `Unsupported value: ${formatValue(value)}: supported values: ${supportedList}`,
   );
 }
 
-/** One of a few values, where there is one at all. */
-export function oneOf(field: string, value: unknown, supported: readonly string[]): Causes {
+/** Requires one of the supported values, unless the value is undefined. */
+export function validateEnum(
+  field: string,
+  value: unknown,
+  supported: readonly string[],
+): FieldErrors {
   return value === undefined || supported.includes(value as string)
-    ? FINE
+    ? NO_ERRORS
     : [unsupported(field, value, supported)];
 }
 
-/** Zero or more (apimachinery api/validation, ValidateNonnegativeField). */
-export function atLeastZero(field: string, value: number | undefined): Causes {
+/** Matches ValidateNonnegativeField (apimachinery api/validation). */
+export function validateNonNegative(field: string, value: number | undefined): FieldErrors {
   return value !== undefined && value < 0
     ? [invalidValue(field, value, 'must be greater than or equal to 0')]
-    : FINE;
+    : NO_ERRORS;
 }
 
-/** ValidateImmutableField. */
-export function unchanged(field: string, value: unknown, before: unknown): Causes {
-  return isSameJson(value, before) ? FINE : [invalidValue(field, value, 'field is immutable')];
+/** Matches ValidateImmutableField. */
+export function validateImmutable(field: string, value: unknown, before: unknown): FieldErrors {
+  return isSameJson(value, before) ? NO_ERRORS : [invalidValue(field, value, 'field is immutable')];
 }
 
-function cause(reason: string, field: string, message: string): StatusCause {
+function createCause(reason: string, field: string, message: string): StatusCause {
   return { reason, message, field };
 }
 
-function detailed(what: string, detail: string): string {
-  return detail === '' ? what : `${what}: ${detail}`;
+function appendDetail(message: string, detail: string): string {
+  return detail === '' ? message : `${message}: ${detail}`;
 }
 
-/** Since 1.34 whatever is no text is shown as JSON. */
-function shown(value: unknown): string {
+/** Since 1.34, values other than strings are also printed as JSON. */
+function formatValue(value: unknown): string {
   return value === undefined ? 'null' : JSON.stringify(value);
 }

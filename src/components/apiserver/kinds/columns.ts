@@ -1,94 +1,104 @@
+/** Column definitions and formatting helpers for server-side table output. */
+
 import type { KubeObject, LabelSelector, Labels, PodTemplate } from '../../../kube/types';
 
 /**
- * Columns of the tables that the server prints and kubectl only lines up (pkg/printers/internalversion/printers.go). A
- * cell is a pure function of the object and of how long ago things were.
+ * A table column. The server computes the cells and kubectl only aligns them
+ * (pkg/printers/internalversion/printers.go). A cell is a pure function of the object and an age
+ * formatter.
  */
 export interface Column {
-  /** The header is this in capitals. */
+  /** The header is this name in upper case. */
   readonly name: string;
-  /** Only `-o wide` shows it. */
+  /** Shown only with `-o wide`. */
   readonly isWide?: true;
-  /** Absent = text. */
+  /** Absent = string. */
   readonly type?: 'integer' | 'number' | 'boolean' | 'date';
-  readonly cell: (object: KubeObject, since: Since) => string | number | boolean | null;
+  readonly cell: (object: KubeObject, since: AgeFormatter) => string | number | boolean | null;
 }
 
-/** An age such as `5m3s`; without a time `<unknown>`. */
-export type Since = (time: string | null | undefined) => string;
+/** Formats a timestamp as an age such as `5m3s`, or `<unknown>` if it is missing. */
+export type AgeFormatter = (time: string | null | undefined) => string;
 
-/** A column of one kind, whose objects alone it gets. */
+/** Defines a column that only receives objects of type `O`. */
 export function column<O extends KubeObject>(
   name: string,
-  cell: (object: O, since: Since) => ReturnType<Column['cell']>,
+  cell: (object: O, since: AgeFormatter) => ReturnType<Column['cell']>,
 ): Column {
   return { name, cell: cell as Column['cell'] };
 }
 
-/** A column that only `-o wide` shows. */
-export function wide<O extends KubeObject>(
+/** Defines a column that only `-o wide` shows. */
+export function wideColumn<O extends KubeObject>(
   name: string,
-  cell: (object: O, since: Since) => string | number,
+  cell: (object: O, since: AgeFormatter) => string | number,
 ): Column {
   return { ...column(name, cell), isWide: true };
 }
 
-/** A column of numbers, of which Go leaves out zero. */
-export function counted<O extends KubeObject>(
+/** Defines an integer column. A missing value prints as 0, because Go omits zeros. */
+export function integerColumn<O extends KubeObject>(
   name: string,
   cell: (object: O) => number | undefined,
 ): Column {
   return { ...column<O>(name, (object) => cell(object) ?? 0), type: 'integer' };
 }
 
-/** `a,b,c + 2 more...`. */
-export function firstOf(all: readonly string[], most = 3, between = ','): string {
-  const shown = all.slice(0, most).join(between);
-  return all.length > most ? `${shown} + ${all.length - most} more...` : shown;
+/** Formats a list as `a,b,c + 2 more...`. */
+export function joinTruncated(items: readonly string[], max = 3, separator = ','): string {
+  const shown = items.slice(0, max).join(separator);
+  return items.length > max ? `${shown} + ${items.length - max} more...` : shown;
 }
 
-export const NAME = column('Name', ({ metadata }) => metadata.name);
-export const AGE = column('Age', ({ metadata }, since) => since(metadata.creationTimestamp));
-/** What stands beside the name of a kind that has no printer of its own. */
-export const CREATED_AT: Column = {
+export const NAME_COLUMN = column('Name', ({ metadata }) => metadata.name);
+export const AGE_COLUMN = column('Age', ({ metadata }, since) => since(metadata.creationTimestamp));
+/** The default column for kinds without their own printer. */
+export const CREATED_AT_COLUMN: Column = {
   ...column('Created At', ({ metadata }) => metadata.creationTimestamp ?? ''),
   type: 'date',
 };
 
-export const NONE = '<none>';
+export const NONE_CELL = '<none>';
 
-/** What a workload's pods are made of. */
-export const TEMPLATE = [
-  wide<Workload>('Containers', ({ spec }) => listed(spec.template.spec.containers, 'name')),
-  wide<Workload>('Images', ({ spec }) => listed(spec.template.spec.containers, 'image')),
-  wide<Workload>('Selector', ({ spec }) => selectorText(spec.selector)),
+/** The containers, images and selector of a workload. */
+export const TEMPLATE_COLUMNS = [
+  wideColumn<Workload>('Containers', ({ spec }) =>
+    joinContainerField(spec.template.spec.containers, 'name'),
+  ),
+  wideColumn<Workload>('Images', ({ spec }) =>
+    joinContainerField(spec.template.spec.containers, 'image'),
+  ),
+  wideColumn<Workload>('Selector', ({ spec }) => formatLabelSelector(spec.selector)),
 ] as const;
 type Workload = KubeObject & {
   readonly spec: { readonly template: PodTemplate; readonly selector: LabelSelector };
 };
 
-function listed(
+function joinContainerField(
   containers: readonly { readonly name: string; readonly image?: string }[],
   field: 'name' | 'image',
 ): string {
-  return containers.map((one) => one[field] ?? '').join(',');
+  return containers.map((container) => container[field] ?? '').join(',');
 }
 
-/** `app=web,tier in (a,b)`, as meta/v1 FormatLabelSelector writes it: sorted by key. */
-export function selectorText({ matchLabels, matchExpressions = [] }: LabelSelector = {}): string {
+/** Formats a selector as `app=web,tier in (a,b)`, sorted by key (meta/v1 FormatLabelSelector). */
+export function formatLabelSelector({
+  matchLabels,
+  matchExpressions = [],
+}: LabelSelector = {}): string {
   const parts = [
     ...Object.entries(matchLabels ?? {}).map(([key, value]) => ({ key, text: `${key}=${value}` })),
     ...matchExpressions.map(({ key, operator, values = [] }) => {
       if (operator === 'Exists') return { key, text: key };
       if (operator === 'DoesNotExist') return { key, text: `!${key}` };
-      const many = [...values].sort().join(',');
-      return { key, text: `${key} ${operator === 'In' ? 'in' : 'notin'} (${many})` };
+      const joinedValues = [...values].sort().join(',');
+      return { key, text: `${key} ${operator === 'In' ? 'in' : 'notin'} (${joinedValues})` };
     }),
   ].sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0));
-  return parts.length === 0 ? NONE : parts.map(({ text }) => text).join(',');
+  return parts.length === 0 ? NONE_CELL : parts.map(({ text }) => text).join(',');
 }
 
-/** `app=web,tier=front`, sorted by key. */
-export function labelsText(labels: Labels | undefined): string {
-  return selectorText({ matchLabels: labels ?? {} });
+/** Formats labels as `app=web,tier=front`, sorted by key. */
+export function formatLabels(labels: Labels | undefined): string {
+  return formatLabelSelector({ matchLabels: labels ?? {} });
 }

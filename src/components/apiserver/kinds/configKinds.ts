@@ -1,68 +1,71 @@
 import { isSameJson } from '../../../kernel/json';
 import type { ConfigMap, KubeObject, Labels } from '../../../kube/types';
 import {
-  type Causes,
-  FINE,
+  errorsIf,
+  type FieldErrors,
   forbiddenField,
   invalidValue,
-  overlong,
+  NO_ERRORS,
   required,
-  unchanged,
-  when,
+  tooLongError,
+  validateImmutable,
 } from './causes';
-import { AGE, column, NAME } from './columns';
-import { fieldOf, typedKind } from './kind';
-import { configKey, judged } from './metadataRules';
+import { AGE_COLUMN, column, NAME_COLUMN } from './columns';
+import { defineTypedKind, getField } from './kind';
+import { checkConfigKey, validateWith } from './metadataRules';
 
-/** What pods are given to read, and as whom they speak (pkg/apis/core/validation, ValidateConfigMap, ValidateSecret). */
+/**
+ * The ConfigMap, Secret and ServiceAccount kinds (pkg/apis/core/validation, ValidateConfigMap,
+ * ValidateSecret).
+ */
 
-/** MaxSecretSize, which holds for both. */
-const BYTES_MOST = 1024 * 1024;
+/** MaxSecretSize, which applies to ConfigMaps too. */
+const MAX_DATA_BYTES = 1024 * 1024;
 const UTF8 = new TextEncoder();
 
-export const configMapKind = typedKind<ConfigMap>({
+export const configMapKind = defineTypedKind<ConfigMap>({
   apiVersion: 'v1',
   kind: 'ConfigMap',
   resource: 'configmaps',
   isNamespaced: true,
   shortNames: ['cm'],
   subresources: [],
-  refused: (object, before) => {
+  validate: (object, before) => {
     const { data = {}, binaryData = {} } = object;
-    const size = UTF8.encode(Object.values(data).join('')).length + bytesIn(binaryData);
+    const size = UTF8.encode(Object.values(data).join('')).length + countDecodedBytes(binaryData);
     return [
-      ...fixedCauses(object, before),
-      ...keyCauses('data', data),
+      ...validateImmutableData(object, before),
+      ...validateDataKeys('data', data),
       ...Object.keys(data)
         .filter((key) => Object.hasOwn(binaryData, key))
         .map((key) => invalidValue(`data[${key}]`, key, 'duplicate of key present in binaryData')),
-      ...keyCauses('binaryData', binaryData),
-      ...when(size > BYTES_MOST, overlong('[]', BYTES_MOST)),
+      ...validateDataKeys('binaryData', binaryData),
+      ...errorsIf(size > MAX_DATA_BYTES, tooLongError('[]', MAX_DATA_BYTES)),
     ];
   },
   columns: [
-    NAME,
-    column<ConfigMap>('Data', ({ data, binaryData }) => sizeOf(data) + sizeOf(binaryData)),
-    AGE,
+    NAME_COLUMN,
+    column<ConfigMap>('Data', ({ data, binaryData }) => countKeys(data) + countKeys(binaryData)),
+    AGE_COLUMN,
   ],
 });
 
 interface Secret extends KubeObject {
   readonly type?: string;
-  /** In base64. */
+  /** Values are base64-encoded. */
   readonly data?: Labels;
-  /** Only ever written: it becomes part of `data`. */
+  /** Write-only; merged into `data`. */
   readonly stringData?: Labels;
 }
 
-export const secretKind = typedKind<Secret>({
+export const secretKind = defineTypedKind<Secret>({
   apiVersion: 'v1',
   kind: 'Secret',
   resource: 'secrets',
   isNamespaced: true,
   subresources: [],
-  defaulted: (given) => {
-    const secret = given.type ? given : { ...given, type: 'Opaque' };
+  applyDefaults: (input) => {
+    const secret = input.type ? input : { ...input, type: 'Opaque' };
     const { stringData, ...rest } = secret;
     if (stringData === undefined) return secret;
     const encoded = Object.entries(stringData).map(([key, text]) => [
@@ -71,15 +74,18 @@ export const secretKind = typedKind<Secret>({
     ]);
     return { ...rest, data: { ...rest.data, ...Object.fromEntries(encoded) } };
   },
-  refused: (secret, before) => [
-    ...unchanged('type', secret.type, (before ?? secret).type),
-    ...fixedCauses(secret, before),
-    ...keyCauses('data', secret.data),
-    ...when(bytesIn(secret.data) > BYTES_MOST, overlong('data', BYTES_MOST)),
-    ...typeCauses(secret),
+  validate: (secret, before) => [
+    ...validateImmutable('type', secret.type, (before ?? secret).type),
+    ...validateImmutableData(secret, before),
+    ...validateDataKeys('data', secret.data),
+    ...errorsIf(
+      countDecodedBytes(secret.data) > MAX_DATA_BYTES,
+      tooLongError('data', MAX_DATA_BYTES),
+    ),
+    ...validateSecretType(secret),
   ],
-  warned: ({ type, data = {} }) =>
-    type !== TLS
+  getWarnings: ({ type, data = {} }) =>
+    type !== TLS_SECRET_TYPE
       ? []
       : Object.entries({ certificate: data['tls.crt'], key: data['tls.key'] })
           .filter(([, bytes = '']) => !atob(bytes).includes('-----BEGIN '))
@@ -87,43 +93,51 @@ export const secretKind = typedKind<Secret>({
           .map(([what]) => `tls: failed to find any PEM data in ${what} input`),
   fields: ({ type = '' }) => ({ type }),
   columns: [
-    NAME,
+    NAME_COLUMN,
     column<Secret>('Type', ({ type = '' }) => type),
-    column<Secret>('Data', ({ data }) => sizeOf(data)),
-    AGE,
+    column<Secret>('Data', ({ data }) => countKeys(data)),
+    AGE_COLUMN,
   ],
 });
 
-const TLS = 'kubernetes.io/tls';
-const ACCOUNT = 'kubernetes.io/service-account.name';
+const TLS_SECRET_TYPE = 'kubernetes.io/tls';
+const ACCOUNT_NAME_ANNOTATION = 'kubernetes.io/service-account.name';
 
-function typeCauses({ type, data = {}, metadata }: Secret): Causes {
-  const missing = (...keys: string[]) =>
-    keys.flatMap((key) => when(!(key in data), required(`data[${key}]`)));
+function validateSecretType({ type, data = {}, metadata }: Secret): FieldErrors {
+  const requireKeys = (...keys: string[]) =>
+    keys.flatMap((key) => errorsIf(!(key in data), required(`data[${key}]`)));
   switch (type) {
     case 'kubernetes.io/service-account-token':
-      return when(!metadata.annotations?.[ACCOUNT], required(`metadata.annotations[${ACCOUNT}]`));
+      return errorsIf(
+        !metadata.annotations?.[ACCOUNT_NAME_ANNOTATION],
+        required(`metadata.annotations[${ACCOUNT_NAME_ANNOTATION}]`),
+      );
     case 'kubernetes.io/dockercfg':
     case 'kubernetes.io/dockerconfigjson': {
       const key = type.replace(/^.*\//, '.');
-      const why = key in data ? jsonError(atob(data[key] ?? '')) : '';
-      return why === ''
-        ? missing(key)
-        : [invalidValue(`data[${key}]`, '<secret contents redacted>', why)];
+      const detail = key in data ? getJsonSyntaxError(atob(data[key] ?? '')) : '';
+      return detail === ''
+        ? requireKeys(key)
+        : [invalidValue(`data[${key}]`, '<secret contents redacted>', detail)];
     }
     case 'kubernetes.io/basic-auth':
-      return 'username' in data || 'password' in data ? FINE : missing('username', 'password');
+      return 'username' in data || 'password' in data
+        ? NO_ERRORS
+        : requireKeys('username', 'password');
     case 'kubernetes.io/ssh-auth':
-      return when(!data['ssh-privatekey'], required('data[ssh-privatekey]'));
-    case TLS:
-      return missing('tls.crt', 'tls.key');
+      return errorsIf(!data['ssh-privatekey'], required('data[ssh-privatekey]'));
+    case TLS_SECRET_TYPE:
+      return requireKeys('tls.crt', 'tls.key');
     default:
-      return FINE;
+      return NO_ERRORS;
   }
 }
 
-/** In Go's words for a wrong beginning; whatever is wrong further in is told as an early end. */
-function jsonError(text: string): string {
+/**
+ * Uses Go's message for an invalid first character. Any later error is reported as an unexpected
+ * end of input.
+ */
+function getJsonSyntaxError(text: string): string {
   const first = /^\s*([^\s{])/.exec(text)?.[1];
   if (first !== undefined) return `invalid character '${first}' looking for beginning of value`;
   try {
@@ -134,22 +148,22 @@ function jsonError(text: string): string {
   }
 }
 
-function fixedCauses(object: KubeObject, before: KubeObject | null): Causes {
-  if (before === null || fieldOf(before, 'immutable') !== true) return FINE;
+function validateImmutableData(object: KubeObject, before: KubeObject | null): FieldErrors {
+  if (before === null || getField(before, 'immutable') !== true) return NO_ERRORS;
   return ['immutable', 'data', 'binaryData']
-    .filter((name) => !isSameJson(fieldOf(object, name), fieldOf(before, name)))
+    .filter((name) => !isSameJson(getField(object, name), getField(before, name)))
     .map((name) => forbiddenField(name, 'field is immutable when `immutable` is set'));
 }
 
-function keyCauses(field: string, data: Labels = {}): Causes {
-  return Object.keys(data).flatMap((key) => judged(`${field}[${key}]`, key, configKey));
+function validateDataKeys(field: string, data: Labels = {}): FieldErrors {
+  return Object.keys(data).flatMap((key) => validateWith(`${field}[${key}]`, key, checkConfigKey));
 }
 
-function bytesIn(data: Labels = {}): number {
-  return Object.values(data).reduce((sum, one) => sum + atob(one).length, 0);
+function countDecodedBytes(data: Labels = {}): number {
+  return Object.values(data).reduce((sum, encoded) => sum + atob(encoded).length, 0);
 }
 
-function sizeOf(map: object | undefined): number {
+function countKeys(map: object | undefined): number {
   return Object.keys(map ?? {}).length;
 }
 
@@ -157,7 +171,7 @@ interface ServiceAccount extends KubeObject {
   readonly secrets?: readonly { readonly name?: string }[];
 }
 
-export const serviceAccountKind = typedKind<ServiceAccount>({
+export const serviceAccountKind = defineTypedKind<ServiceAccount>({
   apiVersion: 'v1',
   kind: 'ServiceAccount',
   resource: 'serviceaccounts',
@@ -165,13 +179,17 @@ export const serviceAccountKind = typedKind<ServiceAccount>({
   shortNames: ['sa'],
   subresources: ['token'],
   returnsDeleted: true,
-  created: withPlainSecrets,
-  updated: withPlainSecrets,
-  columns: [NAME, column<ServiceAccount>('Secrets', ({ secrets }) => sizeOf(secrets)), AGE],
+  prepareForCreate: cleanSecretReferences,
+  prepareForUpdate: cleanSecretReferences,
+  columns: [
+    NAME_COLUMN,
+    column<ServiceAccount>('Secrets', ({ secrets }) => countKeys(secrets)),
+    AGE_COLUMN,
+  ],
 });
 
-/** Of a reference only the name is kept (serviceaccount/strategy.go, cleanSecretReferences). */
-function withPlainSecrets(account: ServiceAccount): ServiceAccount {
+/** Keeps only the name of each secret reference (serviceaccount/strategy.go). */
+function cleanSecretReferences(account: ServiceAccount): ServiceAccount {
   const secrets = account.secrets?.map(({ name }) => (name ? { name } : {}));
   return secrets === undefined ? account : { ...account, secrets };
 }

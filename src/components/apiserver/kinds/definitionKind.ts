@@ -1,29 +1,46 @@
 import { isSameJson } from '../../../kernel/json';
 import type { Condition, KubeObject } from '../../../kube/types';
-import { type Causes, each, FINE, invalidValue, oneOf, required, unchanged, when } from './causes';
-import { AGE, type Column, CREATED_AT, NAME } from './columns';
-import { hasOtherSpec, type Kind, kind, type ScalePaths, typedKind } from './kind';
-import { finalizerWarnings, serviceName, subdomain } from './metadataRules';
-import { completed } from './podDefaults';
-import { type Schema, schemaCauses, valueCauses, withDefaults } from './schemaRules';
+import {
+  errorsIf,
+  type FieldErrors,
+  invalidValue,
+  NO_ERRORS,
+  required,
+  validateEach,
+  validateEnum,
+  validateImmutable,
+} from './causes';
+import { AGE_COLUMN, type Column, CREATED_AT_COLUMN, NAME_COLUMN } from './columns';
+import { defineKind, defineTypedKind, hasSpecChanged, type Kind, type ScalePaths } from './kind';
+import { checkDns1035Label, checkDnsSubdomain, getFinalizerWarnings } from './metadataRules';
+import { applyDeepDefaults } from './podDefaults';
+import {
+  applySchemaDefaults,
+  type CrdSchema,
+  validateAgainstSchema,
+  validateStructuralSchema,
+} from './schemaRules';
 
-/** CustomResourceDefinitions, and the kinds that they define (apiextensions-apiserver pkg/apis/apiextensions, pkg/registry). */
-export interface Definition extends KubeObject {
+/**
+ * The CustomResourceDefinition kind, and the custom kinds that it defines (apiextensions-apiserver
+ * pkg/apis/apiextensions, pkg/registry).
+ */
+export interface CustomResourceDefinition extends KubeObject {
   readonly spec: {
     readonly group: string;
     readonly scope: string;
-    readonly names: Names;
-    readonly versions: readonly Version[];
+    readonly names: CrdNames;
+    readonly versions: readonly CrdVersion[];
     readonly preserveUnknownFields?: boolean;
     readonly conversion: { readonly strategy: string };
   };
   readonly status: {
-    readonly acceptedNames?: Names;
+    readonly acceptedNames?: CrdNames;
     readonly conditions?: readonly Condition[] | null;
     readonly storedVersions?: readonly string[];
   };
 }
-export interface Names {
+export interface CrdNames {
   readonly plural: string;
   readonly singular?: string;
   readonly kind: string;
@@ -31,27 +48,27 @@ export interface Names {
   readonly shortNames?: readonly string[];
   readonly categories?: readonly string[];
 }
-interface Version {
+interface CrdVersion {
   readonly name: string;
   readonly served: boolean;
   readonly storage: boolean;
   readonly deprecated?: boolean;
   readonly deprecationWarning?: string;
-  readonly schema?: { readonly openAPIV3Schema?: Schema };
+  readonly schema?: { readonly openAPIV3Schema?: CrdSchema };
   readonly subresources?: { readonly status?: object; readonly scale?: ScalePaths };
-  readonly additionalPrinterColumns?: readonly Printed[];
+  readonly additionalPrinterColumns?: readonly PrinterColumn[];
   readonly selectableFields?: readonly { readonly jsonPath: string }[];
 }
-interface Printed {
+interface PrinterColumn {
   readonly name: string;
   readonly type: NonNullable<Column['type']> | 'string';
   readonly jsonPath: string;
   readonly priority?: number;
 }
 
-export const NO_NAMES: Names = { plural: '', kind: '' };
+export const EMPTY_CRD_NAMES: CrdNames = { plural: '', kind: '' };
 
-export const definitionKind = typedKind<Definition>({
+export const crdKind = defineTypedKind<CustomResourceDefinition>({
   apiVersion: 'apiextensions.k8s.io/v1',
   kind: 'CustomResourceDefinition',
   resource: 'customresourcedefinitions',
@@ -60,10 +77,10 @@ export const definitionKind = typedKind<Definition>({
   categories: ['api-extensions'],
   prefix: '/registry/apiextensions.k8s.io/customresourcedefinitions/',
   isUnconditional: false,
-  defaulted: (definition) => {
+  applyDefaults: (definition) => {
     const { kind } = definition.spec.names;
     const names = { singular: kind.toLowerCase(), listKind: kind && `${kind}List` };
-    return completed(definition, {
+    return applyDeepDefaults(definition, {
       spec: {
         names,
         conversion: { strategy: 'None' },
@@ -71,29 +88,30 @@ export const definitionKind = typedKind<Definition>({
       },
     });
   },
-  created: (definition) => withStored(definition, { conditions: null, acceptedNames: NO_NAMES }),
-  updated: (definition, before) => withStored(definition, before.status),
-  renewed: hasOtherSpec,
-  refused: (definition, before) => {
+  prepareForCreate: (definition) =>
+    withStoredVersions(definition, { conditions: null, acceptedNames: EMPTY_CRD_NAMES }),
+  prepareForUpdate: (definition, before) => withStoredVersions(definition, before.status),
+  renewed: hasSpecChanged,
+  validate: (definition, before) => {
     const { group, scope, names, versions, conversion, preserveUnknownFields } = definition.spec;
     const { name } = definition.metadata;
     return [
-      ...when(
+      ...errorsIf(
         before === null && name !== `${names.plural}.${group}`,
         invalidValue('metadata.name', name, 'must be spec.names.plural+"."+spec.group'),
       ),
-      ...groupCauses(group),
+      ...validateGroup(group),
       ...(scope === ''
         ? [required('spec.scope')]
-        : oneOf('spec.scope', scope, ['Cluster', 'Namespaced'])),
-      ...versionCauses(versions),
-      ...nameCauses(names),
-      ...partCauses(versions),
-      ...oneOf('spec.conversion.strategy', conversion.strategy, ['None', 'Webhook']),
-      ...(before === null ? FINE : changeCauses(definition, before)),
-      ...storedCauses(definition),
-      ...approvalCauses(definition),
-      ...when(
+        : validateEnum('spec.scope', scope, ['Cluster', 'Namespaced'])),
+      ...validateVersions(versions),
+      ...validateNames(names),
+      ...validatePerVersionFields(versions),
+      ...validateEnum('spec.conversion.strategy', conversion.strategy, ['None', 'Webhook']),
+      ...(before === null ? NO_ERRORS : validateCrdUpdate(definition, before)),
+      ...validateStoredVersions(definition),
+      ...validateApiApproval(definition),
+      ...errorsIf(
         preserveUnknownFields === true,
         invalidValue(
           'spec.preserveUnknownFields',
@@ -103,15 +121,25 @@ export const definitionKind = typedKind<Definition>({
       ),
     ];
   },
-  columns: [NAME, CREATED_AT],
+  columns: [NAME_COLUMN, CREATED_AT_COLUMN],
 });
 
-export function holds({ status }: Definition, type: string): boolean {
-  return status.conditions?.some((one) => one.type === type && one.status === 'True') ?? false;
+export function isCrdConditionTrue({ status }: CustomResourceDefinition, type: string): boolean {
+  return (
+    status.conditions?.some(
+      (condition) => condition.type === type && condition.status === 'True',
+    ) ?? false
+  );
 }
 
-/** Objects may lie in etcd in every version that has ever been the stored one. */
-function withStored(definition: Definition, status: Definition['status']): Definition {
+/**
+ * Records the storage version. etcd may hold objects in any version that was ever the storage
+ * version.
+ */
+function withStoredVersions(
+  definition: CustomResourceDefinition,
+  status: CustomResourceDefinition['status'],
+): CustomResourceDefinition {
   const stored = definition.spec.versions.find(({ storage }) => storage)?.name ?? [];
   return {
     ...definition,
@@ -122,48 +150,59 @@ function withStored(definition: Definition, status: Definition['status']): Defin
   };
 }
 
-/** Here all that is wrong with a name is one cause. */
-function joined(field: string, value: string, wrong = serviceName(value), lead = ''): Causes {
-  return when(wrong.length > 0, invalidValue(field, value, lead + wrong.join(',')));
+/** CRD validation joins all problems with a name into one error. */
+function validateCrdName(
+  field: string,
+  value: string,
+  problems = checkDns1035Label(value),
+  prefix = '',
+): FieldErrors {
+  return errorsIf(problems.length > 0, invalidValue(field, value, prefix + problems.join(',')));
 }
 
-function groupCauses(group: string): Causes {
+function validateGroup(group: string): FieldErrors {
   if (group === '') return [required('spec.group')];
-  const wrong = subdomain(group);
-  return joined(
+  const problems = checkDnsSubdomain(group);
+  return validateCrdName(
     'spec.group',
     group,
-    wrong.length > 0 || group.includes('.') ? wrong : ['should be a domain with at least one dot'],
+    problems.length > 0 || group.includes('.')
+      ? problems
+      : ['should be a domain with at least one dot'],
   );
 }
 
-function nameCauses(names: Names): Causes {
-  const given = (['plural', 'singular', 'kind', 'listKind'] as const).flatMap((which) => {
-    const [field, name] = [`spec.names.${which}`, names[which]];
+function validateNames(names: CrdNames): FieldErrors {
+  const nameErrors = (['plural', 'singular', 'kind', 'listKind'] as const).flatMap((nameField) => {
+    const [field, name] = [`spec.names.${nameField}`, names[nameField]];
     if (!name) return [required(field)];
-    return /kind/i.test(which)
-      ? joined(
+    return /kind/i.test(nameField)
+      ? validateCrdName(
           field,
           name,
-          serviceName(name.toLowerCase()),
+          checkDns1035Label(name.toLowerCase()),
           'may have mixed case, but should otherwise match: ',
         )
-      : joined(field, name);
+      : validateCrdName(field, name);
   });
   return [
-    ...given,
-    ...each(names.shortNames, 'spec.names.shortNames', (name, at) => joined(at, name)),
-    ...when(
+    ...nameErrors,
+    ...validateEach(names.shortNames, 'spec.names.shortNames', (name, at) =>
+      validateCrdName(at, name),
+    ),
+    ...errorsIf(
       names.kind !== '' && names.kind === names.listKind,
       invalidValue('spec.names.listKind', names.kind, 'kind and listKind may not be the same'),
     ),
-    ...each(names.categories, 'spec.names.categories', (name, at) => joined(at, name)),
+    ...validateEach(names.categories, 'spec.names.categories', (name, at) =>
+      validateCrdName(at, name),
+    ),
   ];
 }
 
-function versionCauses(versions: readonly Version[]): Causes {
+function validateVersions(versions: readonly CrdVersion[]): FieldErrors {
   const field = 'spec.versions';
-  const shown = versions.map(({ name, served, storage }) => ({
+  const goStructs = versions.map(({ name, served, storage }) => ({
     Name: name,
     Served: served,
     Storage: storage,
@@ -175,92 +214,102 @@ function versionCauses(versions: readonly Version[]): Causes {
     SelectableFields: null,
   }));
   return [
-    ...each(versions, field, ({ schema }, at) =>
-      when(!schema?.openAPIV3Schema, required(`${at}.schema.openAPIV3Schema`)),
+    ...validateEach(versions, field, ({ schema }, at) =>
+      errorsIf(!schema?.openAPIV3Schema, required(`${at}.schema.openAPIV3Schema`)),
     ),
-    ...each(versions, field, ({ name }, at) => joined(`${at}.name`, name)),
-    ...when(
+    ...validateEach(versions, field, ({ name }, at) => validateCrdName(`${at}.name`, name)),
+    ...errorsIf(
       new Set(versions.map(({ name }) => name)).size < versions.length,
-      invalidValue(field, shown, 'must contain unique version names'),
+      invalidValue(field, goStructs, 'must contain unique version names'),
     ),
-    ...when(
+    ...errorsIf(
       versions.filter(({ storage }) => storage).length !== 1,
       invalidValue(
         field,
-        shown.length > 0 ? shown : null,
+        goStructs.length > 0 ? goStructs : null,
         'must have exactly one version marked as storage version',
       ),
     ),
-    ...(versions[0]?.name ? joined('spec.version', versions[0].name) : FINE),
+    ...(versions[0]?.name ? validateCrdName('spec.version', versions[0].name) : NO_ERRORS),
   ];
 }
 
-/** What all versions have in common is judged once, under the name that it had in v1beta1. */
-function partCauses(versions: readonly Version[]): Causes {
-  const part = <P extends keyof Version>(
+/** A field that is equal in all versions is validated once, under its v1beta1 path. */
+function validatePerVersionFields(versions: readonly CrdVersion[]): FieldErrors {
+  const part = <P extends keyof CrdVersion>(
     name: P,
-    rule: (part: Version[P] | undefined, field: string) => Causes,
+    rule: (part: CrdVersion[P] | undefined, field: string) => FieldErrors,
   ) =>
-    versions.every((one) => isSameJson(one[name], versions[0]?.[name]))
+    versions.every((version) => isSameJson(version[name], versions[0]?.[name]))
       ? rule(versions[0]?.[name], `spec.${name === 'schema' ? 'validation' : name}`)
-      : each(versions, 'spec.versions', (one, at) => rule(one[name], `${at}.${name}`));
+      : validateEach(versions, 'spec.versions', (version, at) =>
+          rule(version[name], `${at}.${name}`),
+        );
   return [
     ...part('schema', (schema, at) =>
       schema?.openAPIV3Schema
-        ? schemaCauses(schema.openAPIV3Schema, `${at}.openAPIV3Schema`)
-        : FINE,
+        ? validateStructuralSchema(schema.openAPIV3Schema, `${at}.openAPIV3Schema`)
+        : NO_ERRORS,
     ),
     ...part<'subresources'>('subresources', ({ scale } = {}, at) =>
-      (['spec', 'status'] as const).flatMap((under) =>
+      (['spec', 'status'] as const).flatMap((root) =>
         scale
-          ? pathCauses(
-              `${at}.scale.${under}ReplicasPath`,
-              scale[`${under}ReplicasPath`],
-              `.${under}`,
+          ? validateJsonPath(
+              `${at}.scale.${root}ReplicasPath`,
+              scale[`${root}ReplicasPath`],
+              `.${root}`,
             )
-          : FINE,
+          : NO_ERRORS,
       ),
     ),
-    ...part('additionalPrinterColumns', (columns, field) => each(columns, field, columnCauses)),
-  ];
-}
-
-function pathCauses(field: string, path: string, under = ''): Causes {
-  if (path === '') return [required(field)];
-  const why = path.startsWith('.')
-    ? `should be a json path under ${under}`
-    : 'must be a simple json path starting with .';
-  return when(!path.startsWith(`${under}.`), invalidValue(field, path, why));
-}
-
-const CELLS = ['boolean', 'date', 'integer', 'number', 'string'];
-
-function columnCauses({ name, type, jsonPath }: Printed, field: string): Causes {
-  const why = `must be one of ${CELLS.join(',')}`;
-  return [
-    ...when(name === '', required(`${field}.name`)),
-    ...when(
-      !CELLS.includes(type),
-      type ? invalidValue(`${field}.type`, type, why) : required(`${field}.type`, why),
+    ...part('additionalPrinterColumns', (columns, field) =>
+      validateEach(columns, field, validatePrinterColumn),
     ),
-    ...pathCauses(`${field}.JSONPath`, jsonPath),
   ];
 }
 
-function changeCauses({ spec }: Definition, before: Definition): Causes {
-  const served = holds(before, 'Established') ? before.spec : spec;
+function validateJsonPath(field: string, path: string, root = ''): FieldErrors {
+  if (path === '') return [required(field)];
+  const detail = path.startsWith('.')
+    ? `should be a json path under ${root}`
+    : 'must be a simple json path starting with .';
+  return errorsIf(!path.startsWith(`${root}.`), invalidValue(field, path, detail));
+}
+
+const COLUMN_TYPES = ['boolean', 'date', 'integer', 'number', 'string'];
+
+function validatePrinterColumn(
+  { name, type, jsonPath }: PrinterColumn,
+  field: string,
+): FieldErrors {
+  const detail = `must be one of ${COLUMN_TYPES.join(',')}`;
   return [
-    ...unchanged('spec.scope', spec.scope, served.scope),
-    ...unchanged('spec.names.kind', spec.names.kind, served.names.kind),
-    ...unchanged('spec.group', spec.group, before.spec.group),
-    ...unchanged('spec.names.plural', spec.names.plural, before.spec.names.plural),
+    ...errorsIf(name === '', required(`${field}.name`)),
+    ...errorsIf(
+      !COLUMN_TYPES.includes(type),
+      type ? invalidValue(`${field}.type`, type, detail) : required(`${field}.type`, detail),
+    ),
+    ...validateJsonPath(`${field}.JSONPath`, jsonPath),
   ];
 }
 
-function storedCauses({
+function validateCrdUpdate(
+  { spec }: CustomResourceDefinition,
+  before: CustomResourceDefinition,
+): FieldErrors {
+  const served = isCrdConditionTrue(before, 'Established') ? before.spec : spec;
+  return [
+    ...validateImmutable('spec.scope', spec.scope, served.scope),
+    ...validateImmutable('spec.names.kind', spec.names.kind, served.names.kind),
+    ...validateImmutable('spec.group', spec.group, before.spec.group),
+    ...validateImmutable('spec.names.plural', spec.names.plural, before.spec.names.plural),
+  ];
+}
+
+function validateStoredVersions({
   spec: { versions },
   status: { storedVersions: stored = [] },
-}: Definition): Causes {
+}: CustomResourceDefinition): FieldErrors {
   const field = 'status.storedVersions';
   if (stored.length === 0)
     return [invalidValue(field, null, 'must have at least one stored version')];
@@ -268,9 +317,9 @@ function storedCauses({
     ...versions
       .filter(({ name, storage }) => storage && !stored.includes(name))
       .map(({ name }) => invalidValue(field, stored, `must have the storage version ${name}`)),
-    ...each(stored, field, (name, at) =>
-      when(
-        !versions.some((one) => one.name === name),
+    ...validateEach(stored, field, (name, at) =>
+      errorsIf(
+        !versions.some((version) => version.name === name),
         invalidValue(
           at,
           name,
@@ -281,38 +330,42 @@ function storedCauses({
   ];
 }
 
-const APPROVAL = 'api-approved.kubernetes.io';
+const APPROVAL_ANNOTATION = 'api-approved.kubernetes.io';
 
-function approvalCauses({ metadata, spec }: Definition): Causes {
-  const given = metadata.annotations?.[APPROVAL] ?? '';
-  if (!/(^|\.)(k8s|kubernetes)\.io$/.test(spec.group) || /^(unapproved|\w+:\/\/.)/.test(given))
-    return FINE;
-  const field = `metadata.annotations[${APPROVAL}]`;
-  const why = (how: string) =>
-    `protected groups must have approval annotation "${APPROVAL}"${how}, see https://github.com/kubernetes/enhancements/pull/1111`;
+function validateApiApproval({ metadata, spec }: CustomResourceDefinition): FieldErrors {
+  const approval = metadata.annotations?.[APPROVAL_ANNOTATION] ?? '';
+  if (!/(^|\.)(k8s|kubernetes)\.io$/.test(spec.group) || /^(unapproved|\w+:\/\/.)/.test(approval))
+    return NO_ERRORS;
+  const field = `metadata.annotations[${APPROVAL_ANNOTATION}]`;
+  const formatDetail = (how: string) =>
+    `protected groups must have approval annotation "${APPROVAL_ANNOTATION}"${how}, see https://github.com/kubernetes/enhancements/pull/1111`;
   return [
-    given === ''
-      ? required(field, why(''))
+    approval === ''
+      ? required(field, formatDetail(''))
       : invalidValue(
           field,
-          given,
-          why(' with either a URL or a reason starting with "unapproved"'),
+          approval,
+          formatDetail(' with either a URL or a reason starting with "unapproved"'),
         ),
   ];
 }
 
-const defined = new WeakMap<Definition, readonly Kind[]>();
+const customKindCache = new WeakMap<CustomResourceDefinition, readonly Kind[]>();
 
-/** One kind for each of its versions, served or not; none before it is established. */
-export function definedBy(definition: Definition | undefined): readonly Kind[] {
-  if (definition === undefined || !holds(definition, 'Established')) return [];
+/** Returns one kind per version, served or not, and none until the definition is established. */
+export function getCustomKinds(definition: CustomResourceDefinition | undefined): readonly Kind[] {
+  if (definition === undefined || !isCrdConditionTrue(definition, 'Established')) return [];
   const kinds =
-    defined.get(definition) ?? definition.spec.versions.map((one) => customKind(definition, one));
-  defined.set(definition, kinds);
+    customKindCache.get(definition) ??
+    definition.spec.versions.map((version) => createCustomKind(definition, version));
+  customKindCache.set(definition, kinds);
   return kinds;
 }
 
-function customKind({ metadata, spec, status }: Definition, version: Version): Kind {
+function createCustomKind(
+  { metadata, spec, status }: CustomResourceDefinition,
+  version: CrdVersion,
+): Kind {
   const {
     group,
     versions,
@@ -325,16 +378,21 @@ function customKind({ metadata, spec, status }: Definition, version: Version): K
     shortNames = [],
     categories = [],
   } = status.acceptedNames ?? spec.names;
-  const { subresources = {}, selectableFields = [], additionalPrinterColumns: printed } = version;
+  const {
+    subresources = {},
+    selectableFields = [],
+    additionalPrinterColumns: printerColumns,
+  } = version;
   const schema = version.schema?.openAPIV3Schema ?? {};
   const apiVersion = `${group}/${version.name}`;
-  // Without a webhook versions differ in nothing but their names.
-  const inVersion = (wanted: string) => (object: KubeObject) => ({
-    ...(withDefaults(schema, object) as KubeObject),
-    apiVersion: wanted,
+  // Without a conversion webhook, versions differ only in name.
+  const convertTo = (targetVersion: string) => (object: KubeObject) => ({
+    ...(applySchemaDefaults(schema, object) as KubeObject),
+    apiVersion: targetVersion,
   });
-  const content = ({ apiVersion, metadata, ...rest }: KubeObject) => withDefaults(schema, rest);
-  return kind({
+  const content = ({ apiVersion, metadata, ...rest }: KubeObject) =>
+    applySchemaDefaults(schema, rest);
+  return defineKind({
     apiVersion,
     kind: name,
     type: 'CustomResource',
@@ -344,7 +402,9 @@ function customKind({ metadata, spec, status }: Definition, version: Version): K
     categories,
     isNamespaced: spec.scope === 'Namespaced',
     prefix: `/registry/${group}/${plural}/`,
-    subresources: (['status', 'scale'] as const).filter((one) => one in subresources),
+    subresources: (['status', 'scale'] as const).filter(
+      (subresource) => subresource in subresources,
+    ),
     custom: {
       schema,
       listKind,
@@ -356,46 +416,52 @@ function customKind({ metadata, spec, status }: Definition, version: Version): K
     deprecation: version.deprecated
       ? (version.deprecationWarning ?? `${apiVersion} ${name} is deprecated`)
       : '',
-    defaulted: inVersion(`${group}/${versions.find(({ storage }) => storage)?.name}`),
-    warned: finalizerWarnings,
-    shown: inVersion(apiVersion),
-    ...(!subresources.status && { created: (object) => object, updated: (object) => object }),
+    applyDefaults: convertTo(`${group}/${versions.find(({ storage }) => storage)?.name}`),
+    getWarnings: getFinalizerWarnings,
+    shown: convertTo(apiVersion),
+    ...(!subresources.status && {
+      prepareForCreate: (object) => object,
+      prepareForUpdate: (object) => object,
+    }),
     renewed: (object, before) => !isSameJson(content(object), content(before)),
-    refused: (object, before) => [
-      ...valueCauses(schema, object, '', before),
-      ...replicaCauses(object, subresources.scale),
+    validate: (object, before) => [
+      ...validateAgainstSchema(schema, object, '', before),
+      ...validateScaleReplicas(object, subresources.scale),
     ],
     fields: (object) =>
       Object.fromEntries(
         selectableFields.map(({ jsonPath }) => [
           jsonPath.slice(1),
-          textOf(valueAt(object, jsonPath) ?? ''),
+          stringifyValue(evaluateJsonPath(object, jsonPath) ?? ''),
         ]),
       ),
-    columns: [NAME, ...(printed?.map(columnOf) ?? [{ ...AGE, type: 'date' } as const])],
+    columns: [
+      NAME_COLUMN,
+      ...(printerColumns?.map(toColumn) ?? [{ ...AGE_COLUMN, type: 'date' } as const]),
+    ],
   });
 }
 
-function replicaCauses(object: KubeObject, scale: ScalePaths | undefined): Causes {
+function validateScaleReplicas(object: KubeObject, scale: ScalePaths | undefined): FieldErrors {
   return (scale ? [scale.specReplicasPath, scale.statusReplicasPath] : []).flatMap((path) => {
-    const count = Number(valueAt(object, path));
-    return when(count < 0, invalidValue(path, count, 'should be a non-negative integer'));
+    const count = Number(evaluateJsonPath(object, path));
+    return errorsIf(count < 0, invalidValue(path, count, 'should be a non-negative integer'));
   });
 }
 
-function textOf(value: unknown): string {
+function stringifyValue(value: unknown): string {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }
 
-function columnOf({ name, type, jsonPath, priority = 0 }: Printed): Column {
+function toColumn({ name, type, jsonPath, priority = 0 }: PrinterColumn): Column {
   return {
     name,
     ...(type !== 'string' && { type }),
     ...(priority > 0 && { isWide: true }),
     cell: (object, since) => {
-      const value = valueAt(object, jsonPath);
+      const value = evaluateJsonPath(object, jsonPath);
       if (value == null) return null;
-      if (type === 'string') return textOf(value);
+      if (type === 'string') return stringifyValue(value);
       if (type === 'date') return typeof value === 'string' ? since(value) : null;
       if (type === 'boolean') return typeof value === 'boolean' ? value : null;
       return typeof value === 'number' ? value : null;
@@ -403,21 +469,28 @@ function columnOf({ name, type, jsonPath, priority = 0 }: Printed): Column {
   };
 }
 
-const STEP =
+const JSON_PATH_SEGMENT =
   /\.((?:\\.|[^.[])+)|\['([^']*)'\]|\[(-?\d+|\*)\]|\[\?\(@(\S+?) *([=!])= *["']?(.*?)["']?\)\]/g;
 
-/** The first match of a JSONPath of fields, positions, `[*]` and `[?(@.type=="Ready")]`. */
-export function valueAt(object: unknown, path: string): unknown {
-  let found = [object];
-  for (const [, plain, quoted, position, key = '', sign, wanted] of path.matchAll(STEP)) {
+/**
+ * Returns the first match of a JSONPath made of fields, indexes, `[*]` and filters such as
+ * `[?(@.type=="Ready")]`.
+ */
+export function evaluateJsonPath(object: unknown, path: string): unknown {
+  let matches = [object];
+  for (const [, plain, quoted, position, key = '', sign, expected] of path.matchAll(
+    JSON_PATH_SEGMENT,
+  )) {
     const name = (plain ?? quoted)?.replaceAll('\\', '');
-    found = found.flatMap((value) => {
+    matches = matches.flatMap((value) => {
       if (name !== undefined)
         return Object.hasOwn(Object(value), name) ? [Object(value)[name]] : [];
       if (!Array.isArray(value)) return [];
       if (position !== undefined) return position === '*' ? value : [value.at(Number(position))];
-      return value.filter((one) => (textOf(valueAt(one, key)) === wanted) === (sign === '='));
+      return value.filter(
+        (item) => (stringifyValue(evaluateJsonPath(item, key)) === expected) === (sign === '='),
+      );
     });
   }
-  return found[0];
+  return matches[0];
 }

@@ -1,16 +1,25 @@
+/** The Deployment kind: defaults, validation and table columns. */
+
 import { isSameJson } from '../../../kernel/json';
 import type { Deployment } from '../../../kube/types';
-import { atLeastZero, type Causes, FINE, forbiddenField, invalidValue, oneOf } from './causes';
-import { AGE, column, NAME, TEMPLATE } from './columns';
-import { hasOtherSpec, kind } from './kind';
-import { filled, replaced, templateDefaults } from './podDefaults';
-import { selectorChange } from './replicaSetKind';
-import { workloadCauses, workloadWarnings } from './workloadRules';
+import {
+  type FieldErrors,
+  forbiddenField,
+  invalidValue,
+  NO_ERRORS,
+  validateEnum,
+  validateNonNegative,
+} from './causes';
+import { AGE_COLUMN, column, NAME_COLUMN, TEMPLATE_COLUMNS } from './columns';
+import { defineKind, hasSpecChanged } from './kind';
+import { applyTemplateDefaults, fillMissing, replaceIfChanged } from './podDefaults';
+import { validateSelectorUnchanged } from './replicaSetKind';
+import { getWorkloadWarnings, validateWorkloadSpec } from './workloadRules';
 
 type Spec = Deployment['spec'];
 type Strategy = Spec['strategy'];
 
-export const deploymentKind = kind({
+export const deploymentKind = defineKind({
   apiVersion: 'apps/v1',
   kind: 'Deployment',
   resource: 'deployments',
@@ -18,108 +27,111 @@ export const deploymentKind = kind({
   shortNames: ['deploy'],
   categories: ['all'],
   subresources: ['scale', 'status'],
-  defaulted: (object) => {
-    const whole = filled((object as Deployment).spec, SPEC) as Spec;
-    const { template, strategy } = whole;
-    return replaced(object as Deployment, {
-      spec: replaced(whole, {
-        strategy: strategyDefaults(strategy),
-        template: templateDefaults(template),
+  applyDefaults: (object) => {
+    const defaultedSpec = fillMissing((object as Deployment).spec, SPEC_DEFAULTS) as Spec;
+    const { template, strategy } = defaultedSpec;
+    return replaceIfChanged(object as Deployment, {
+      spec: replaceIfChanged(defaultedSpec, {
+        strategy: applyStrategyDefaults(strategy),
+        template: applyTemplateDefaults(template),
       }),
     });
   },
-  created: (object) => ({ ...object, status: {} }) as Deployment,
-  // Its annotations are copied to its ReplicaSets: the controller has to see them, too (deployment/strategy.go).
+  prepareForCreate: (object) => ({ ...object, status: {} }) as Deployment,
+  // Annotations are copied to the ReplicaSets, so the controller must see their changes too
+  // (deployment/strategy.go).
   renewed: (object, before) =>
-    hasOtherSpec(object, before) ||
+    hasSpecChanged(object, before) ||
     !isSameJson(object.metadata.annotations ?? {}, before.metadata.annotations ?? {}),
-  warned: workloadWarnings,
-  refused: (object, before) => {
+  getWarnings: getWorkloadWarnings,
+  validate: (object, before) => {
     const { spec } = object as Deployment;
     const old = (before as Deployment | null)?.spec;
-    if (spec === old) return FINE;
+    if (spec === old) return NO_ERRORS;
     const { minReadySeconds = 0, revisionHistoryLimit, progressDeadlineSeconds } = spec;
-    const tooSoon = 'must be greater than minReadySeconds';
+    const deadlineMessage = 'must be greater than minReadySeconds';
     return [
-      ...workloadCauses(spec),
-      ...strategyCauses(spec.strategy),
-      ...atLeastZero('spec.revisionHistoryLimit', revisionHistoryLimit),
-      ...atLeastZero('spec.progressDeadlineSeconds', progressDeadlineSeconds),
+      ...validateWorkloadSpec(spec),
+      ...validateStrategy(spec.strategy),
+      ...validateNonNegative('spec.revisionHistoryLimit', revisionHistoryLimit),
+      ...validateNonNegative('spec.progressDeadlineSeconds', progressDeadlineSeconds),
       ...(progressDeadlineSeconds !== undefined && progressDeadlineSeconds <= minReadySeconds
-        ? [invalidValue('spec.progressDeadlineSeconds', progressDeadlineSeconds, tooSoon)]
-        : FINE),
-      ...selectorChange(spec, old),
+        ? [invalidValue('spec.progressDeadlineSeconds', progressDeadlineSeconds, deadlineMessage)]
+        : NO_ERRORS),
+      ...validateSelectorUnchanged(spec, old),
     ];
   },
   columns: [
-    NAME,
+    NAME_COLUMN,
     column<Deployment>(
       'Ready',
       ({ spec, status }) => `${status.readyReplicas ?? 0}/${spec.replicas}`,
     ),
     column<Deployment>('Up-to-date', ({ status }) => status.updatedReplicas ?? 0),
     column<Deployment>('Available', ({ status }) => status.availableReplicas ?? 0),
-    AGE,
-    ...TEMPLATE,
+    AGE_COLUMN,
+    ...TEMPLATE_COLUMNS,
   ],
 });
 
 /** pkg/apis/apps/v1/defaults.go, SetDefaults_Deployment. */
-const SPEC = {
+const SPEC_DEFAULTS = {
   replicas: 1,
   strategy: { type: 'RollingUpdate' },
   revisionHistoryLimit: 10,
   progressDeadlineSeconds: 600,
 };
 
-function strategyDefaults(given: Strategy): Strategy {
-  const strategy = filled(given, { type: 'RollingUpdate' });
+function applyStrategyDefaults(input: Strategy): Strategy {
+  const strategy = fillMissing(input, { type: 'RollingUpdate' });
   if (strategy.type !== 'RollingUpdate') return strategy;
   const rolling = strategy.rollingUpdate ?? {};
-  return replaced(strategy, {
-    rollingUpdate: filled(rolling, { maxUnavailable: '25%', maxSurge: '25%' }),
+  return replaceIfChanged(strategy, {
+    rollingUpdate: fillMissing(rolling, { maxUnavailable: '25%', maxSurge: '25%' }),
   });
 }
 
-function strategyCauses({ type, rollingUpdate }: Strategy): Causes {
+function validateStrategy({ type, rollingUpdate }: Strategy): FieldErrors {
   const field = 'spec.strategy';
   if (type === 'Recreate') {
-    const why = "may not be specified when strategy `type` is 'Recreate'";
-    return rollingUpdate === undefined ? FINE : [forbiddenField(`${field}.rollingUpdate`, why)];
+    const detail = "may not be specified when strategy `type` is 'Recreate'";
+    return rollingUpdate === undefined
+      ? NO_ERRORS
+      : [forbiddenField(`${field}.rollingUpdate`, detail)];
   }
   const { maxUnavailable = 0, maxSurge = 0 } = rollingUpdate ?? {};
   if (type !== 'RollingUpdate') {
     const RollingUpdate = rollingUpdate
       ? { MaxUnavailable: maxUnavailable, MaxSurge: maxSurge }
       : null;
-    return oneOf(field, { Type: type, RollingUpdate }, ['Recreate', 'RollingUpdate']);
+    return validateEnum(field, { Type: type, RollingUpdate }, ['Recreate', 'RollingUpdate']);
   }
-  const [missing, more] = [
+  const [unavailableField, surgeField] = [
     `${field}.rollingUpdate.maxUnavailable`,
     `${field}.rollingUpdate.maxSurge`,
   ];
   return [
-    ...shareCauses(missing, maxUnavailable),
-    ...shareCauses(more, maxSurge),
+    ...validateIntOrPercent(unavailableField, maxUnavailable),
+    ...validateIntOrPercent(surgeField, maxSurge),
     ...(Number.parseInt(String(maxUnavailable), 10) === 0 &&
     Number.parseInt(String(maxSurge), 10) === 0
-      ? [invalidValue(missing, maxUnavailable, 'may not be 0 when `maxSurge` is 0')]
-      : FINE),
-    ...notMoreThanAll(missing, maxUnavailable),
+      ? [invalidValue(unavailableField, maxUnavailable, 'may not be 0 when `maxSurge` is 0')]
+      : NO_ERRORS),
+    ...validateMax100Percent(unavailableField, maxUnavailable),
   ];
 }
 
-const NOT_PERCENT =
+const INVALID_PERCENT_MESSAGE =
   "a valid percent string must be a numeric string followed by an ending '%' (e.g. '1%',  or '93%', regex used for validation is '[0-9]+%')";
 
-/** A number, or a percentage of all. */
-export function shareCauses(field: string, share: number | string): Causes {
-  if (typeof share === 'number') return atLeastZero(field, share);
-  return /^\d+%$/.test(share) ? FINE : [invalidValue(field, share, NOT_PERCENT)];
+/** Requires a non-negative number or a percentage. */
+export function validateIntOrPercent(field: string, value: number | string): FieldErrors {
+  if (typeof value === 'number') return validateNonNegative(field, value);
+  return /^\d+%$/.test(value) ? NO_ERRORS : [invalidValue(field, value, INVALID_PERCENT_MESSAGE)];
 }
 
-export function notMoreThanAll(field: string, share: number | string): Causes {
+export function validateMax100Percent(field: string, value: number | string): FieldErrors {
   const isTooMuch =
-    typeof share === 'string' && share.endsWith('%') && Number.parseInt(share, 10) > 100;
-  return isTooMuch ? [invalidValue(field, share, 'must not be greater than 100%')] : FINE;
+    typeof value === 'string' && value.endsWith('%') && Number.parseInt(value, 10) > 100;
+  return isTooMuch ? [invalidValue(field, value, 'must not be greater than 100%')] : NO_ERRORS;
 }

@@ -1,31 +1,31 @@
 import { isSameJson } from '../../../kernel/json';
 import type { KubeObject } from '../../../kube/types';
-import { bitsOf, ipAddress, reachable } from './addressRules';
+import { checkEndpointIp, checkIpAddress, ipToBits } from './addressRules';
 import {
-  type Causes,
   duplicate,
-  each,
-  FINE,
-  oneOf,
-  overfull,
+  errorsIf,
+  type FieldErrors,
+  NO_ERRORS,
   required,
-  unchanged,
-  when,
+  validateEach,
+  validateEnum,
+  validateImmutable,
+  validateMaxItems,
 } from './causes';
-import { AGE, column, firstOf, NAME, NONE } from './columns';
-import { typedKind } from './kind';
+import { AGE_COLUMN, column, joinTruncated, NAME_COLUMN, NONE_CELL } from './columns';
+import { defineTypedKind } from './kind';
 import {
-  dnsLabel,
-  judged,
+  checkDnsLabel,
+  checkDnsSubdomain,
+  checkQualifiedName,
   type NameRule,
-  optional,
-  qualifiedName,
-  subdomain,
+  validateOptional,
+  validateWith,
 } from './metadataRules';
-import { completed, filled } from './podDefaults';
-import { portCauses } from './podRules';
+import { applyDeepDefaults, fillMissing } from './podDefaults';
+import { validatePortNumOrName } from './podRules';
 
-/** Where the pods behind a Service are, in the old form and the new (pkg/apis/core and discovery, validation). */
+/** The Endpoints and EndpointSlice kinds (pkg/apis/core and discovery, validation). */
 
 interface Port {
   readonly name?: string;
@@ -46,7 +46,7 @@ interface Endpoints extends KubeObject {
   }[];
 }
 
-export const endpointsKind = typedKind<Endpoints>({
+export const endpointsKind = defineTypedKind<Endpoints>({
   apiVersion: 'v1',
   kind: 'Endpoints',
   resource: 'endpoints',
@@ -56,136 +56,144 @@ export const endpointsKind = typedKind<Endpoints>({
   prefix: '/registry/services/endpoints/',
   isCreatedByUpdate: true,
   deprecation: 'v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice',
-  defaulted: (object) => completed(object, { subsets: [{ ports: [{ protocol: 'TCP' }] }] }),
-  refused: ({ subsets }) =>
-    each(subsets, 'subsets', ({ addresses, notReadyAddresses, ports = [] }, field) => [
-      ...when(
+  applyDefaults: (object) =>
+    applyDeepDefaults(object, { subsets: [{ ports: [{ protocol: 'TCP' }] }] }),
+  validate: ({ subsets }) =>
+    validateEach(subsets, 'subsets', ({ addresses, notReadyAddresses, ports = [] }, field) => [
+      ...errorsIf(
         !addresses && !notReadyAddresses,
         required(field, 'must specify `addresses` or `notReadyAddresses`'),
       ),
-      ...each(addresses, `${field}.addresses`, addressCauses),
-      ...each(notReadyAddresses, `${field}.notReadyAddresses`, addressCauses),
-      ...each(ports, `${field}.ports`, (port, at) => [
-        ...when(ports.length > 1 && !port.name, required(`${at}.name`)),
-        ...optional(`${at}.name`, port.name, dnsLabel),
-        ...portCauses(port.port, `${at}.port`),
-        ...protocolCauses(port, at),
+      ...validateEach(addresses, `${field}.addresses`, validateAddress),
+      ...validateEach(notReadyAddresses, `${field}.notReadyAddresses`, validateAddress),
+      ...validateEach(ports, `${field}.ports`, (port, at) => [
+        ...errorsIf(ports.length > 1 && !port.name, required(`${at}.name`)),
+        ...validateOptional(`${at}.name`, port.name, checkDnsLabel),
+        ...validatePortNumOrName(port.port, `${at}.port`),
+        ...validateProtocol(port, at),
       ]),
     ]),
   columns: [
-    NAME,
+    NAME_COLUMN,
     column<Endpoints>('Endpoints', ({ subsets }) => {
-      const all = subsets?.flatMap(
+      const targets = subsets?.flatMap(
         ({ addresses = [], ports }) =>
           ports?.flatMap(({ port }) =>
             addresses.map(({ ip }) => `${ip.includes(':') ? `[${ip}]` : ip}:${port}`),
           ) ?? addresses.map(({ ip }) => ip),
       );
-      return all === undefined ? NONE : firstOf(all);
+      return targets === undefined ? NONE_CELL : joinTruncated(targets);
     }),
-    AGE,
+    AGE_COLUMN,
   ],
 });
 
-function addressCauses({ ip, hostname, nodeName }: Address, field: string): Causes {
+function validateAddress({ ip, hostname, nodeName }: Address, field: string): FieldErrors {
   return [
-    ...judged(`${field}.ip`, ip, ipAddress),
-    ...optional(`${field}.hostname`, hostname, dnsLabel),
-    ...optional(`${field}.nodeName`, nodeName, subdomain),
-    ...judged(`${field}.ip`, ip, reachable),
+    ...validateWith(`${field}.ip`, ip, checkIpAddress),
+    ...validateOptional(`${field}.hostname`, hostname, checkDnsLabel),
+    ...validateOptional(`${field}.nodeName`, nodeName, checkDnsSubdomain),
+    ...validateWith(`${field}.ip`, ip, checkEndpointIp),
   ];
 }
 
-function protocolCauses({ protocol, appProtocol }: Port, field: string): Causes {
+function validateProtocol({ protocol, appProtocol }: Port, field: string): FieldErrors {
   return [
-    ...oneOf(`${field}.protocol`, protocol, ['SCTP', 'TCP', 'UDP']),
-    ...optional(`${field}.appProtocol`, appProtocol, qualifiedName),
+    ...validateEnum(`${field}.protocol`, protocol, ['SCTP', 'TCP', 'UDP']),
+    ...validateOptional(`${field}.appProtocol`, appProtocol, checkQualifiedName),
   ];
 }
 
-interface Slice extends KubeObject {
+interface EndpointSlice extends KubeObject {
   readonly addressType: string;
   readonly endpoints: readonly (Host & { readonly addresses: readonly string[] })[];
   readonly ports?: readonly Port[] | null;
 }
 
-export const endpointSliceKind = typedKind<Slice>({
+export const endpointSliceKind = defineTypedKind<EndpointSlice>({
   apiVersion: 'discovery.k8s.io/v1',
   kind: 'EndpointSlice',
   resource: 'endpointslices',
   isNamespaced: true,
   subresources: [],
-  defaulted: (slice) =>
-    filled(
-      completed(slice, { endpoints: [{ conditions: {} }], ports: [{ name: '', protocol: 'TCP' }] }),
+  applyDefaults: (slice) =>
+    fillMissing(
+      applyDeepDefaults(slice, {
+        endpoints: [{ conditions: {} }],
+        ports: [{ name: '', protocol: 'TCP' }],
+      }),
       { ports: null },
     ),
-  // Its labels say whose it is.
+  // Label changes count too, because labels identify the slice's Service.
   renewed: (slice, before) =>
     !isSameJson(
       { ...slice, metadata: slice.metadata.labels },
       { ...before, metadata: before.metadata.labels },
     ),
-  refused: ({ addressType, endpoints, ports }, before) => [
+  validate: ({ addressType, endpoints, ports }, before) => [
     ...(addressType === ''
       ? [required('addressType')]
-      : oneOf('addressType', addressType, ['FQDN', 'IPv4', 'IPv6'])),
-    ...overfull('endpoints', endpoints, 1000),
-    ...each(endpoints, 'endpoints', ({ addresses, nodeName, hostname }, field) => [
-      ...when(
+      : validateEnum('addressType', addressType, ['FQDN', 'IPv4', 'IPv6'])),
+    ...validateMaxItems('endpoints', endpoints, 1000),
+    ...validateEach(endpoints, 'endpoints', ({ addresses, nodeName, hostname }, field) => [
+      ...errorsIf(
         addresses.length === 0,
         required(`${field}.addresses`, 'must contain at least 1 address'),
       ),
-      ...overfull(`${field}.addresses`, addresses, 100),
-      ...each(addresses, `${field}.addresses`, (one, at) => [
-        ...judged(`${field}.addresses`, one, ofFamily(addressType)),
-        ...judged(at, one, ofType(addressType)),
+      ...validateMaxItems(`${field}.addresses`, addresses, 100),
+      ...validateEach(addresses, `${field}.addresses`, (address, at) => [
+        ...validateWith(`${field}.addresses`, address, createFamilyRule(addressType)),
+        ...validateWith(at, address, createAddressTypeRule(addressType)),
       ]),
-      ...optional(`${field}.nodeName`, nodeName, subdomain),
-      ...optional(`${field}.hostname`, hostname, dnsLabel),
+      ...validateOptional(`${field}.nodeName`, nodeName, checkDnsSubdomain),
+      ...validateOptional(`${field}.hostname`, hostname, checkDnsLabel),
     ]),
-    ...each(ports ?? [], 'ports', (port, at, i) => [
-      ...optional(`${at}.name`, port.name, dnsLabel),
-      ...when(
+    ...validateEach(ports ?? [], 'ports', (port, at, i) => [
+      ...validateOptional(`${at}.name`, port.name, checkDnsLabel),
+      ...errorsIf(
         ports?.findIndex(({ name }) => name === port.name) !== i,
         duplicate(`${at}.name`, port.name),
       ),
-      ...protocolCauses(port, at),
+      ...validateProtocol(port, at),
     ]),
-    ...(before === null ? FINE : unchanged('addressType', addressType, before.addressType)),
+    ...(before === null
+      ? NO_ERRORS
+      : validateImmutable('addressType', addressType, before.addressType)),
   ],
-  warned: ({ addressType }, before) =>
+  getWarnings: ({ addressType }, before) =>
     addressType === 'FQDN' && before === null
       ? ['spec.addressType: FQDN endpoints are deprecated']
       : [],
   columns: [
-    NAME,
-    column<Slice>('AddressType', ({ addressType }) => addressType),
-    column<Slice>(
+    NAME_COLUMN,
+    column<EndpointSlice>('AddressType', ({ addressType }) => addressType),
+    column<EndpointSlice>(
       'Ports',
       ({ ports }) =>
-        firstOf((ports ?? []).map(({ port, name }) => String(port ?? name))) || '<unset>',
+        joinTruncated((ports ?? []).map(({ port, name }) => String(port ?? name))) || '<unset>',
     ),
-    column<Slice>(
+    column<EndpointSlice>(
       'Endpoints',
-      ({ endpoints }) => firstOf(endpoints.flatMap(({ addresses }) => addresses)) || '<unset>',
+      ({ endpoints }) =>
+        joinTruncated(endpoints.flatMap(({ addresses }) => addresses)) || '<unset>',
     ),
-    AGE,
+    AGE_COLUMN,
   ],
 });
 
-function ofFamily(type: string): NameRule {
-  const other = type === 'IPv4' ? 128 : type === 'IPv6' ? 32 : null;
-  return (address) => (bitsOf(address).length === other ? [`must be an ${type} address`] : []);
+function createFamilyRule(type: string): NameRule {
+  const wrongBitLength = type === 'IPv4' ? 128 : type === 'IPv6' ? 32 : null;
+  return (address) =>
+    ipToBits(address).length === wrongBitLength ? [`must be an ${type} address`] : [];
 }
 
-function ofType(type: string): NameRule {
+function createAddressTypeRule(type: string): NameRule {
   return (address) => {
     if (type === 'FQDN')
       return address.includes('.')
-        ? subdomain(address.replace(/\.$/, ''))
+        ? checkDnsSubdomain(address.replace(/\.$/, ''))
         : ['should be a domain with at least two segments separated by dots'];
     if (type !== 'IPv4' && type !== 'IPv6') return [];
-    return (bitsOf(address) === '' ? ipAddress : reachable)(address);
+    return (ipToBits(address) === '' ? checkIpAddress : checkEndpointIp)(address);
   };
 }

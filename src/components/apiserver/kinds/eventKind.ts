@@ -1,9 +1,11 @@
-import type { KubeEvent } from '../../../kube/types';
-import { FINE, invalidValue } from './causes';
-import { column, NAME, type Since, wide } from './columns';
-import { kind } from './kind';
+/** The Event kind: validation, field selectors and table columns. */
 
-export const eventKind = kind({
+import type { KubeEvent } from '../../../kube/types';
+import { invalidValue, NO_ERRORS } from './causes';
+import { type AgeFormatter, column, NAME_COLUMN, wideColumn } from './columns';
+import { defineKind } from './kind';
+
+export const eventKind = defineKind({
   apiVersion: 'v1',
   kind: 'Event',
   resource: 'events',
@@ -11,20 +13,24 @@ export const eventKind = kind({
   shortNames: ['ev'],
   subresources: [],
   isCreatedByUpdate: true,
-  created: (object) => object,
-  updated: (object) => object,
-  // It lies beside what it tells of (pkg/apis/core/validation/events.go, legacyValidateEvent).
-  refused: (object) => {
+  prepareForCreate: (object) => object,
+  prepareForUpdate: (object) => object,
+  // An Event must be in the namespace of its involved object (pkg/apis/core/validation/events.go,
+  // legacyValidateEvent).
+  validate: (object) => {
     const { involvedObject, metadata } = object as KubeEvent;
     const { namespace = 'default' } = involvedObject ?? {};
-    if (metadata.namespace === (namespace === '' ? 'default' : namespace)) return FINE;
+    if (metadata.namespace === (namespace === '' ? 'default' : namespace)) return NO_ERRORS;
     return [invalidValue('involvedObject.namespace', namespace, 'does not match event.namespace')];
   },
   fields: (object) => {
     const { involvedObject = {}, reason, type, source, reportingComponent } = object as KubeEvent;
-    const about = Object.entries(ABOUT).map(([field, name]) => [field, involvedObject[name] ?? '']);
+    const involvedFields = Object.entries(INVOLVED_OBJECT_FIELDS).map(([field, name]) => [
+      field,
+      involvedObject[name] ?? '',
+    ]);
     return {
-      ...(Object.fromEntries(about) as Record<string, string>),
+      ...(Object.fromEntries(involvedFields) as Record<string, string>),
       reason,
       type,
       reportingComponent,
@@ -32,22 +38,22 @@ export const eventKind = kind({
     };
   },
   columns: [
-    column<KubeEvent>('Last Seen', lastSeen),
+    column<KubeEvent>('Last Seen', formatLastSeen),
     column<KubeEvent>('Type', ({ type = '' }) => type),
     column<KubeEvent>('Reason', ({ reason = '' }) => reason),
     column<KubeEvent>('Object', ({ involvedObject: { kind = '', name = '' } }) =>
       [kind.toLowerCase(), name].filter((part) => part !== '').join('/'),
     ),
-    wide<KubeEvent>('Subobject', ({ involvedObject }) => involvedObject.fieldPath ?? ''),
-    wide<KubeEvent>('Source', sourceOf),
+    wideColumn<KubeEvent>('Subobject', ({ involvedObject }) => involvedObject.fieldPath ?? ''),
+    wideColumn<KubeEvent>('Source', formatEventSource),
     column<KubeEvent>('Message', ({ message = '' }) => message.trim()),
-    wide<KubeEvent>('First Seen', firstSeen),
-    wide<KubeEvent>('Count', ({ series, count = 0 }) => series?.count ?? Math.max(1, count)),
-    { ...NAME, isWide: true },
+    wideColumn<KubeEvent>('First Seen', formatFirstSeen),
+    wideColumn<KubeEvent>('Count', ({ series, count = 0 }) => series?.count ?? Math.max(1, count)),
+    { ...NAME_COLUMN, isWide: true },
   ],
 });
 
-const ABOUT = {
+const INVOLVED_OBJECT_FIELDS = {
   'involvedObject.kind': 'kind',
   'involvedObject.namespace': 'namespace',
   'involvedObject.name': 'name',
@@ -57,17 +63,17 @@ const ABOUT = {
   'involvedObject.fieldPath': 'fieldPath',
 } as const;
 
-function firstSeen({ firstTimestamp, eventTime }: KubeEvent, since: Since): string {
+function formatFirstSeen({ firstTimestamp, eventTime }: KubeEvent, since: AgeFormatter): string {
   return since(firstTimestamp ?? eventTime);
 }
 
-function lastSeen(event: KubeEvent, since: Since): string {
+function formatLastSeen(event: KubeEvent, since: AgeFormatter): string {
   const last = event.series?.lastObservedTime ?? event.lastTimestamp;
-  return last == null ? firstSeen(event, since) : since(last);
+  return last == null ? formatFirstSeen(event, since) : since(last);
 }
 
-/** `kubelet, node-a`; newer clients say it in fields of their own. */
-function sourceOf({ source, reportingComponent, reportingInstance }: KubeEvent): string {
+/** For example `kubelet, node-a`. Newer clients use the `reporting*` fields instead of `source`. */
+function formatEventSource({ source, reportingComponent, reportingInstance }: KubeEvent): string {
   const parts = [source?.component || reportingComponent, source?.host || reportingInstance];
   return parts.filter((part) => (part ?? '') !== '').join(', ');
 }

@@ -1,61 +1,70 @@
 import { isSameJson } from '../../../kernel/json';
 import type { KubeObject, StatusCause } from '../../../kube/types';
-import { type Causes, forbiddenField, invalidValue, required, unsupported } from './causes';
-import { AGE, column, NAME, NONE } from './columns';
+import { type FieldErrors, forbiddenField, invalidValue, required, unsupported } from './causes';
+import { AGE_COLUMN, column, NAME_COLUMN, NONE_CELL } from './columns';
 import {
   type FlowRule,
   type FlowSchema,
   type FlowSubject,
-  MANDATORY,
+  MANDATORY_FLOW_OBJECTS,
   type PriorityLevel,
   type Queuing,
 } from './flowObjects';
-import { fieldOf, hasOtherSpec, kind, withEmptyStatus, withField } from './kind';
+import { defineKind, getField, hasSpecChanged, withEmptyStatus, withField } from './kind';
 
-/** Defaults and refusals as 1.34.3 has answered them (pkg/apis/flowcontrol). */
+/**
+ * The FlowSchema and PriorityLevelConfiguration kinds, with the defaults and errors observed on
+ * 1.34.3 (pkg/apis/flowcontrol).
+ */
 
-const COMMON = {
+const COMMON_KIND_FIELDS = {
   apiVersion: 'flowcontrol.apiserver.k8s.io/v1',
   isNamespaced: false,
   isUnconditional: false,
-  renewed: hasOtherSpec,
-  created: withEmptyStatus,
+  renewed: hasSpecChanged,
+  prepareForCreate: withEmptyStatus,
 };
 
-/** Those of the rules that are broken. */
-function broken(...causes: readonly (StatusCause | false | undefined)[]): Causes {
-  return causes.filter((one) => typeof one === 'object');
+/** Drops the falsy results of the checks that passed. */
+function collectErrors(...causes: readonly (StatusCause | false | undefined)[]): FieldErrors {
+  return causes.filter((cause) => typeof cause === 'object');
 }
 
-function among(field: string, value: string, known: readonly string[]) {
-  return !known.includes(value) && unsupported(field, value, known);
+function checkSupported(field: string, value: string, supported: readonly string[]) {
+  return !supported.includes(value) && unsupported(field, value, supported);
 }
 
-function fixed({ kind, metadata: { name }, spec }: FlowSchema | PriorityLevel) {
-  const own = MANDATORY.find((one) => one.kind === kind && one.metadata.name === name);
-  if (own === undefined || 'exempt' in own.spec || isSameJson(own.spec, spec)) return false;
+function checkMandatorySpec({ kind, metadata: { name }, spec }: FlowSchema | PriorityLevel) {
+  const mandatory = MANDATORY_FLOW_OBJECTS.find(
+    (object) => object.kind === kind && object.metadata.name === name,
+  );
+  if (mandatory === undefined || 'exempt' in mandatory.spec || isSameJson(mandatory.spec, spec))
+    return false;
   return invalidValue('spec', spec, `spec of '${name}' must equal the fixed value`);
 }
 
-export const flowSchemaKind = kind({
-  ...COMMON,
+export const flowSchemaKind = defineKind({
+  ...COMMON_KIND_FIELDS,
   kind: 'FlowSchema',
   resource: 'flowschemas',
-  defaulted: (object) => {
-    const spec = fieldOf(object, 'spec') as Partial<FlowSchema['spec']> | undefined;
+  applyDefaults: (object) => {
+    const spec = getField(object, 'spec') as Partial<FlowSchema['spec']> | undefined;
     return withField(object, 'spec', {
       ...spec,
       priorityLevelConfiguration: { name: spec?.priorityLevelConfiguration?.name ?? '' },
       matchingPrecedence: spec?.matchingPrecedence || 1000,
     });
   },
-  refused: (object) => schemaCauses(object as FlowSchema),
+  validate: (object) => validateFlowSchema(object as FlowSchema),
   columns: [
-    NAME,
+    NAME_COLUMN,
     column<FlowSchema>('PriorityLevel', ({ spec }) => spec.priorityLevelConfiguration.name),
     column<FlowSchema>('MatchingPrecedence', ({ spec }) => spec.matchingPrecedence),
-    column<FlowSchema>('DistinguisherMethod', ({ spec }) => spec.distinguisherMethod?.type ?? NONE),
-    AGE,
+    column<FlowSchema>(
+      'DistinguisherMethod',
+      ({ spec }) => spec.distinguisherMethod?.type ?? NONE_CELL,
+    ),
+    AGE_COLUMN,
     column<FlowSchema>(
       'MissingPL',
       ({ status }) => status?.conditions?.find(({ type }) => type === 'Dangling')?.status ?? '?',
@@ -63,145 +72,164 @@ export const flowSchemaKind = kind({
   ],
 });
 
-function schemaCauses(schema: FlowSchema): Causes {
+function validateFlowSchema(schema: FlowSchema): FieldErrors {
   const {
-    matchingPrecedence: rank,
-    distinguisherMethod: by,
+    matchingPrecedence: precedence,
+    distinguisherMethod: distinguisher,
     priorityLevelConfiguration,
     rules = [],
   } = schema.spec;
-  const wrongRank = (why: string) => invalidValue('spec.matchingPrecedence', rank, why);
+  const precedenceError = (detail: string) =>
+    invalidValue('spec.matchingPrecedence', precedence, detail);
   const methods = ['ByNamespace', 'ByUser'];
-  return broken(
-    rank < 0 && wrongRank('must be a positive value'),
-    rank > 10_000 && wrongRank('must not be greater than 10000'),
-    rank === 1 &&
+  return collectErrors(
+    precedence < 0 && precedenceError('must be a positive value'),
+    precedence > 10_000 && precedenceError('must not be greater than 10000'),
+    precedence === 1 &&
       schema.metadata.name !== 'exempt' &&
-      wrongRank("only the schema named 'exempt' may have matchingPrecedence 1"),
-    by &&
-      !methods.includes(by.type) &&
-      unsupported('spec.distinguisherMethod.type', { Type: by.type }, methods),
+      precedenceError("only the schema named 'exempt' may have matchingPrecedence 1"),
+    distinguisher &&
+      !methods.includes(distinguisher.type) &&
+      unsupported('spec.distinguisherMethod.type', { Type: distinguisher.type }, methods),
     priorityLevelConfiguration.name === '' &&
       required('spec.priorityLevelConfiguration.name', 'must reference a priority level'),
-    ...rules.flatMap((rule, i) => ruleCauses(rule, `spec.rules[${i}]`)),
-    fixed(schema),
+    ...rules.flatMap((rule, i) => validateRule(rule, `spec.rules[${i}]`)),
+    checkMandatorySpec(schema),
   );
 }
 
-function ruleCauses(
+function validateRule(
   { subjects = [], resourceRules = [], nonResourceRules = [] }: FlowRule,
   at: string,
-): Causes {
-  return broken(
+): FieldErrors {
+  return collectErrors(
     subjects.length === 0 && required(`${at}.subjects`, 'subjects must contain at least one value'),
-    ...subjects.flatMap((one, i) => subjectCauses(one, `${at}.subjects[${i}]`)),
+    ...subjects.flatMap((item, i) => validateSubject(item, `${at}.subjects[${i}]`)),
     resourceRules.length + nonResourceRules.length === 0 &&
       required(at, 'at least one of resourceRules and nonResourceRules has to be non-empty'),
-    ...resourceRules.flatMap((one, i) => {
+    ...resourceRules.flatMap((item, i) => {
       const field = `${at}.resourceRules[${i}]`;
       const supply = 'must supply at least one';
-      const scoped = one.clusterScope
+      const namespaceMessage = item.clusterScope
         ? ''
         : `resource rules that are not cluster scoped ${supply} namespace`;
       return [
-        verbsCause(field, one.verbs),
-        listCause(
+        checkVerbs(field, item.verbs),
+        checkList(
           `${field}.apiGroups`,
           'api groups',
           `resource rules ${supply} api group`,
-          one.apiGroups,
+          item.apiGroups,
         ),
-        listCause(
+        checkList(
           `${field}.resources`,
           'resources',
           `resource rules ${supply} resource`,
-          one.resources,
+          item.resources,
         ),
-        listCause(`${field}.namespaces`, 'namespaces', scoped, one.namespaces),
+        checkList(`${field}.namespaces`, 'namespaces', namespaceMessage, item.namespaces),
       ];
     }),
     ...nonResourceRules.flatMap(({ verbs, nonResourceURLs }, i) => {
       const field = `${at}.nonResourceRules[${i}]`;
-      const empty = 'nonResourceURLs must contain at least one value';
+      const emptyMessage = 'nonResourceURLs must contain at least one value';
       return [
-        verbsCause(field, verbs),
-        listCause(`${field}.nonResourceURLs`, 'non-resource URLs', empty, nonResourceURLs),
+        checkVerbs(field, verbs),
+        checkList(`${field}.nonResourceURLs`, 'non-resource URLs', emptyMessage, nonResourceURLs),
       ];
     }),
   );
 }
 
-/** `empty` = what is said of an empty one; '' = it may be. */
-function listCause(field: string, what: string, empty: string, names: readonly string[] = []) {
-  if (names.length === 0) return empty !== '' && required(field, empty);
+/** `emptyMessage` is the error for an empty list; '' = an empty list is allowed. */
+function checkList(
+  field: string,
+  what: string,
+  emptyMessage: string,
+  names: readonly string[] = [],
+) {
+  if (names.length === 0) return emptyMessage !== '' && required(field, emptyMessage);
   const isMixed = names.length > 1 && names.includes('*');
   return isMixed && invalidValue(field, names, `if '*' is present, must not specify other ${what}`);
 }
 
-const VERBS = 'create delete deletecollection get list patch proxy update watch'.split(' ');
+const SUPPORTED_VERBS = 'create delete deletecollection get list patch proxy update watch'.split(
+  ' ',
+);
 
-function verbsCause(at: string, verbs: readonly string[] = []) {
+function checkVerbs(at: string, verbs: readonly string[] = []) {
   return (
-    listCause(`${at}.verbs`, 'verbs', 'verbs must contain at least one value', verbs) ||
-    (verbs.some((one) => one !== '*' && !VERBS.includes(one)) &&
-      unsupported(`${at}.verbs`, verbs, VERBS))
+    checkList(`${at}.verbs`, 'verbs', 'verbs must contain at least one value', verbs) ||
+    (verbs.some((verb) => verb !== '*' && !SUPPORTED_VERBS.includes(verb)) &&
+      unsupported(`${at}.verbs`, verbs, SUPPORTED_VERBS))
   );
 }
 
-const SUBJECTS = [
+const SUBJECT_FIELDS = [
   ['ServiceAccount', 'serviceAccount'],
   ['User', 'user'],
   ['Group', 'group'],
 ] as const;
 
-function subjectCauses(subject: FlowSubject, at: string): Causes {
-  const [, own] = SUBJECTS.find(([kind]) => kind === subject.kind) ?? [];
-  if (own === undefined)
+function validateSubject(subject: FlowSubject, at: string): FieldErrors {
+  const [, kindField] = SUBJECT_FIELDS.find(([kind]) => kind === subject.kind) ?? [];
+  if (kindField === undefined)
     return [unsupported(`${at}.kind`, subject.kind ?? '', ['Group', 'ServiceAccount', 'User'])];
-  const named = subject[own];
-  return broken(
-    !named && required(`${at}.${own}`, `${own} is required when subject kind is '${subject.kind}'`),
-    named && !named.name && required(`${at}.${own}.name`),
+  const named = subject[kindField];
+  return collectErrors(
+    !named &&
+      required(
+        `${at}.${kindField}`,
+        `${kindField} is required when subject kind is '${subject.kind}'`,
+      ),
+    named && !named.name && required(`${at}.${kindField}.name`),
     named &&
-      own === 'serviceAccount' &&
-      !subject[own]?.namespace &&
-      required(`${at}.${own}.namespace`, 'must specify namespace for service account'),
-    ...SUBJECTS.filter(([, field]) => field !== own && subject[field]).map(([kind, field]) =>
-      forbiddenField(`${at}.${field}`, `${field} is forbidden when subject kind is not '${kind}'`),
+      kindField === 'serviceAccount' &&
+      !subject[kindField]?.namespace &&
+      required(`${at}.${kindField}.namespace`, 'must specify namespace for service account'),
+    ...SUBJECT_FIELDS.filter(([, field]) => field !== kindField && subject[field]).map(
+      ([kind, field]) =>
+        forbiddenField(
+          `${at}.${field}`,
+          `${field} is forbidden when subject kind is not '${kind}'`,
+        ),
     ),
   );
 }
 
-const ofQueues = (name: string, field: keyof Queuing) =>
-  column<PriorityLevel>(name, ({ spec }) => spec.limited?.limitResponse?.queuing?.[field] ?? NONE);
+const queuingColumn = (name: string, field: keyof Queuing) =>
+  column<PriorityLevel>(
+    name,
+    ({ spec }) => spec.limited?.limitResponse?.queuing?.[field] ?? NONE_CELL,
+  );
 
-export const priorityLevelKind = kind({
-  ...COMMON,
+export const priorityLevelKind = defineKind({
+  ...COMMON_KIND_FIELDS,
   kind: 'PriorityLevelConfiguration',
   resource: 'prioritylevelconfigurations',
-  defaulted: levelDefaults,
-  refused: (object) => levelCauses(object as PriorityLevel),
+  applyDefaults: applyLevelDefaults,
+  validate: (object) => validatePriorityLevel(object as PriorityLevel),
   columns: [
-    NAME,
+    NAME_COLUMN,
     column<PriorityLevel>('Type', ({ spec }) => spec.type),
     column<PriorityLevel>(
       'NominalConcurrencyShares',
-      ({ spec }) => spec.limited?.nominalConcurrencyShares ?? NONE,
+      ({ spec }) => spec.limited?.nominalConcurrencyShares ?? NONE_CELL,
     ),
-    ofQueues('Queues', 'queues'),
-    ofQueues('HandSize', 'handSize'),
-    ofQueues('QueueLengthLimit', 'queueLengthLimit'),
-    AGE,
+    queuingColumn('Queues', 'queues'),
+    queuingColumn('HandSize', 'handSize'),
+    queuingColumn('QueueLengthLimit', 'queueLengthLimit'),
+    AGE_COLUMN,
   ],
 });
 
-function levelDefaults(object: KubeObject): KubeObject {
+function applyLevelDefaults(object: KubeObject): KubeObject {
   const { type = '', limited, exempt } = (object as Partial<PriorityLevel>).spec ?? {};
-  const given = limited?.limitResponse?.queuing;
-  const queuing = given && {
-    queues: given.queues || 64,
-    handSize: given.handSize || 8,
-    queueLengthLimit: given.queueLengthLimit || 50,
+  const input = limited?.limitResponse?.queuing;
+  const queuing = input && {
+    queues: input.queues || 64,
+    handSize: input.handSize || 8,
+    queueLengthLimit: input.queueLengthLimit || 50,
   };
   const limitResponse = { type: limited?.limitResponse?.type ?? '', ...(queuing && { queuing }) };
   return withField(object, 'spec', {
@@ -213,16 +241,16 @@ function levelDefaults(object: KubeObject): KubeObject {
   });
 }
 
-function levelCauses(level: PriorityLevel): Causes {
+function validatePriorityLevel(level: PriorityLevel): FieldErrors {
   const { type, limited, exempt } = level.spec;
   const at = limited ? 'spec.limited' : 'spec.exempt';
   const { nominalConcurrencyShares: shares = 0, lendablePercent: lent = 0 } =
     limited ?? exempt ?? {};
   const { borrowingLimitPercent: borrowed = 0, limitResponse } = limited ?? {};
-  return broken(
+  return collectErrors(
     (type === 'Exempt') !== (level.metadata.name === 'exempt') &&
       invalidValue('spec.type', type, "must be 'Exempt' if and only if `name` is 'exempt'"),
-    among('spec.type', type, ['Exempt', 'Limited']),
+    checkSupported('spec.type', type, ['Exempt', 'Limited']),
     type === 'Exempt' && limited && forbiddenField(at, 'must be nil if the type is not Limited'),
     type === 'Limited' &&
       exempt &&
@@ -233,7 +261,7 @@ function levelCauses(level: PriorityLevel): Causes {
     shares < 0 &&
       invalidValue(`${at}.nominalConcurrencyShares`, shares, 'must be a non-negative integer'),
     ...(type === 'Limited' && limitResponse
-      ? responseCauses(limitResponse.type, limitResponse.queuing)
+      ? validateLimitResponse(limitResponse.type, limitResponse.queuing)
       : []),
     (lent < 0 || lent > 100) &&
       invalidValue(`${at}.lendablePercent`, lent, 'must be between 0 and 100, inclusive'),
@@ -243,33 +271,35 @@ function levelCauses(level: PriorityLevel): Causes {
         borrowed,
         'if specified, must be a non-negative integer',
       ),
-    fixed(level),
+    checkMandatorySpec(level),
   );
 }
 
-function responseCauses(type: string, queuing: Queuing | undefined): Causes {
+function validateLimitResponse(type: string, queuing: Queuing | undefined): FieldErrors {
   const at = 'spec.limited.limitResponse';
-  // Both say "Limited" where they mean "Queue".
+  // Both upstream messages say "Limited" where they mean "Queue".
   if (type === 'Reject' && queuing)
     return [
       forbiddenField(`${at}.queuing`, 'must be nil if limited.limitResponse.type is not Limited'),
     ];
-  if (type !== 'Queue') return broken(among(`${at}.type`, type, ['Queue', 'Reject']));
+  if (type !== 'Queue')
+    return collectErrors(checkSupported(`${at}.type`, type, ['Queue', 'Reject']));
   if (!queuing)
     return [
       required(`${at}.queuing`, 'must not be empty if limited.limitResponse.type is Limited'),
     ];
   const { queues, handSize, queueLengthLimit } = queuing;
-  const wrong = (field: keyof Queuing, why: string) =>
-    invalidValue(`${at}.queuing.${field}`, queuing[field], why);
-  return broken(
-    queueLengthLimit < 0 && wrong('queueLengthLimit', 'must be positive'),
-    queues < 0 && wrong('queues', 'must be positive'),
-    queues > 10_000_000 && wrong('queues', 'must not be greater than 10000000'),
-    (handSize < 0 && wrong('handSize', 'must be positive')) ||
-      (handSize > queues && wrong('handSize', `should not be greater than queues (${queues})`)) ||
+  const queuingError = (field: keyof Queuing, detail: string) =>
+    invalidValue(`${at}.queuing.${field}`, queuing[field], detail);
+  return collectErrors(
+    queueLengthLimit < 0 && queuingError('queueLengthLimit', 'must be positive'),
+    queues < 0 && queuingError('queues', 'must be positive'),
+    queues > 10_000_000 && queuingError('queues', 'must not be greater than 10000000'),
+    (handSize < 0 && queuingError('handSize', 'must be positive')) ||
+      (handSize > queues &&
+        queuingError('handSize', `should not be greater than queues (${queues})`)) ||
       ((handSize > 60 || BigInt(queues) ** BigInt(handSize) > 1n << 60n) &&
-        wrong(
+        queuingError(
           'handSize',
           `required entropy bits of deckSize ${queues} and handSize ${handSize} should not be greater than 60`,
         )),

@@ -1,14 +1,17 @@
 import { isSameJson } from '../../../kernel/json';
 import type { Condition, KubeObject } from '../../../kube/types';
 
-/** The objects of priority and fairness, and those that every server brings along (read from 1.34.3). */
+/**
+ * Types of the API Priority and Fairness objects, and the bootstrap objects that every server
+ * creates (read from 1.34.3).
+ */
 
 type Names = readonly string[];
 
 export interface FlowSchema extends KubeObject {
   readonly spec: {
     readonly priorityLevelConfiguration: { readonly name: string };
-    /** The lowest that matches holds. */
+    /** The matching schema with the lowest value wins. */
     readonly matchingPrecedence: number;
     readonly distinguisherMethod?: { readonly type: string };
     readonly rules?: readonly FlowRule[];
@@ -56,34 +59,49 @@ export interface Queuing {
   readonly queueLengthLimit: number;
 }
 
-const AUTO_UPDATE = 'apf.kubernetes.io/autoupdate-spec';
+const AUTO_UPDATE_ANNOTATION = 'apf.kubernetes.io/autoupdate-spec';
 
-function own<S>(kind: string, name: string, spec: S, status = {}) {
-  return { kind, metadata: { name, annotations: { [AUTO_UPDATE]: 'true' } }, spec, status };
+function createBootstrapObject<S>(kind: string, name: string, spec: S, status = {}) {
+  return {
+    kind,
+    metadata: { name, annotations: { [AUTO_UPDATE_ANNOTATION]: 'true' } },
+    spec,
+    status,
+  };
 }
 
-/** A changed one is put back, unless its annotation says that somebody has taken it over (registry/flowcontrol/ensurer). */
-export function keptUp(found: KubeObject, wanted: object): KubeObject {
-  const { spec } = wanted as PriorityLevel; // or a FlowSchema
-  const { annotations, generation = 1 } = found.metadata;
-  // The shares of the exempt level are anybody's to set.
-  if (annotations?.[AUTO_UPDATE] !== 'true' || spec.exempt !== undefined) return found;
-  if (isSameJson((found as PriorityLevel).spec, spec)) return found;
-  const metadata = { ...found.metadata, generation: generation + 1 };
-  return { ...found, metadata, spec } as KubeObject;
+/**
+ * Resets a changed bootstrap object unless its annotation turns off automatic updates
+ * (registry/flowcontrol/ensurer).
+ */
+export function reconcileFlowObject(existing: KubeObject, desired: object): KubeObject {
+  const { spec } = desired as PriorityLevel; // or a FlowSchema
+  const { annotations, generation = 1 } = existing.metadata;
+  // Users may change the shares of the exempt level.
+  if (annotations?.[AUTO_UPDATE_ANNOTATION] !== 'true' || spec.exempt !== undefined)
+    return existing;
+  if (isSameJson((existing as PriorityLevel).spec, spec)) return existing;
+  const metadata = { ...existing.metadata, generation: generation + 1 };
+  return { ...existing, metadata, spec } as KubeObject;
 }
 
-function level(name: string, shares: number, lendablePercent: number, queues = 0, handSize = 6) {
+function createPriorityLevel(
+  name: string,
+  shares: number,
+  lendablePercent: number,
+  queues = 0,
+  handSize = 6,
+) {
   const limitResponse =
     queues === 0
       ? { type: 'Reject' }
       : { type: 'Queue', queuing: { queues, handSize, queueLengthLimit: 50 } };
   const limited = { nominalConcurrencyShares: shares, limitResponse, lendablePercent };
-  return own('PriorityLevelConfiguration', name, { type: 'Limited', limited });
+  return createBootstrapObject('PriorityLevelConfiguration', name, { type: 'Limited', limited });
 }
 
-/** The condition of a FlowSchema (util/flowcontrol/apf_controller.go). */
-export function dangling(level: string, isMissing: boolean) {
+/** Builds a FlowSchema's Dangling condition (util/flowcontrol/apf_controller.go). */
+export function createDanglingCondition(level: string, isMissing: boolean) {
   return {
     type: 'Dangling',
     status: isMissing ? 'True' : 'False',
@@ -93,25 +111,25 @@ export function dangling(level: string, isMissing: boolean) {
 }
 
 const ANY = ['*'];
-const RESOURCES = {
+const ALL_RESOURCES = {
   verbs: ANY,
   apiGroups: ANY,
   resources: ANY,
   clusterScope: true,
   namespaces: ANY,
 };
-const LEASES = {
+const LEASE_RULE = {
   verbs: ANY,
   apiGroups: ['coordination.k8s.io'],
   resources: ['leases'],
   namespaces: ANY,
 };
-const EVERYTHING = {
-  resourceRules: [RESOURCES],
+const ALL_RULES = {
+  resourceRules: [ALL_RESOURCES],
   nonResourceRules: [{ verbs: ANY, nonResourceURLs: ANY }],
 };
 
-function schema(
+function createFlowSchema(
   matchingPrecedence: number,
   [name, level = name]: readonly [string, string?],
   type: string,
@@ -123,54 +141,84 @@ function schema(
     ...(type !== '' && { distinguisherMethod: { type } }),
     rules: [rule],
   };
-  return own('FlowSchema', name, spec, { conditions: [dangling(level, false)] });
+  return createBootstrapObject('FlowSchema', name, spec, {
+    conditions: [createDanglingCondition(level, false)],
+  });
 }
 
-const allOf = (...subjects: FlowSubject[]) => ({ subjects, ...EVERYTHING });
-const group = (name: string) => ({ kind: 'Group', group: { name: `system:${name}` } });
-const EVERYBODY = [group('unauthenticated'), group('authenticated')];
-const MANAGER = { kind: 'User', user: { name: 'system:kube-controller-manager' } };
-const SCHEDULER = { kind: 'User', user: { name: 'system:kube-scheduler' } };
-const SYSTEM = { kind: 'ServiceAccount', serviceAccount: { namespace: 'kube-system', name: '*' } };
+const matchAllRequests = (...subjects: FlowSubject[]) => ({ subjects, ...ALL_RULES });
+const systemGroup = (name: string) => ({ kind: 'Group', group: { name: `system:${name}` } });
+const ALL_USERS = [systemGroup('unauthenticated'), systemGroup('authenticated')];
+const CONTROLLER_MANAGER_USER = { kind: 'User', user: { name: 'system:kube-controller-manager' } };
+const SCHEDULER_USER = { kind: 'User', user: { name: 'system:kube-scheduler' } };
+const SYSTEM_ACCOUNTS = {
+  kind: 'ServiceAccount',
+  serviceAccount: { namespace: 'kube-system', name: '*' },
+};
 
 export const FLOW_OBJECTS = [
-  own('PriorityLevelConfiguration', 'exempt', {
+  createBootstrapObject('PriorityLevelConfiguration', 'exempt', {
     type: 'Exempt',
     exempt: { nominalConcurrencyShares: 0, lendablePercent: 0 },
   }),
-  level('leader-election', 10, 0, 16, 4),
-  level('node-high', 40, 25, 64),
-  level('system', 30, 33, 64),
-  level('workload-high', 40, 50, 128),
-  level('workload-low', 100, 90, 128),
-  level('global-default', 20, 50, 128),
-  level('catch-all', 5, 0),
-  schema(1, ['exempt'], '', allOf(group('masters'))),
-  schema(2, ['probes', 'exempt'], '', {
-    subjects: EVERYBODY,
+  createPriorityLevel('leader-election', 10, 0, 16, 4),
+  createPriorityLevel('node-high', 40, 25, 64),
+  createPriorityLevel('system', 30, 33, 64),
+  createPriorityLevel('workload-high', 40, 50, 128),
+  createPriorityLevel('workload-low', 100, 90, 128),
+  createPriorityLevel('global-default', 20, 50, 128),
+  createPriorityLevel('catch-all', 5, 0),
+  createFlowSchema(1, ['exempt'], '', matchAllRequests(systemGroup('masters'))),
+  createFlowSchema(2, ['probes', 'exempt'], '', {
+    subjects: ALL_USERS,
     nonResourceRules: [{ verbs: ['get'], nonResourceURLs: ['/healthz', '/readyz', '/livez'] }],
   }),
-  schema(100, ['system-leader-election', 'leader-election'], 'ByUser', {
-    subjects: [MANAGER, SCHEDULER, SYSTEM],
-    resourceRules: [{ ...LEASES, verbs: ['get', 'create', 'update'] }],
+  createFlowSchema(100, ['system-leader-election', 'leader-election'], 'ByUser', {
+    subjects: [CONTROLLER_MANAGER_USER, SCHEDULER_USER, SYSTEM_ACCOUNTS],
+    resourceRules: [{ ...LEASE_RULE, verbs: ['get', 'create', 'update'] }],
   }),
-  schema(400, ['system-node-high', 'node-high'], 'ByUser', {
-    subjects: [group('nodes')],
+  createFlowSchema(400, ['system-node-high', 'node-high'], 'ByUser', {
+    subjects: [systemGroup('nodes')],
     resourceRules: [
-      { ...RESOURCES, apiGroups: [''], resources: ['nodes', 'nodes/status'] },
-      LEASES,
+      { ...ALL_RESOURCES, apiGroups: [''], resources: ['nodes', 'nodes/status'] },
+      LEASE_RULE,
     ],
   }),
-  schema(500, ['system-nodes', 'system'], 'ByUser', allOf(group('nodes'))),
-  schema(800, ['kube-controller-manager', 'workload-high'], 'ByNamespace', allOf(MANAGER)),
-  schema(800, ['kube-scheduler', 'workload-high'], 'ByNamespace', allOf(SCHEDULER)),
-  schema(900, ['kube-system-service-accounts', 'workload-high'], 'ByNamespace', allOf(SYSTEM)),
-  schema(9000, ['service-accounts', 'workload-low'], 'ByUser', allOf(group('serviceaccounts'))),
-  schema(9900, ['global-default'], 'ByUser', allOf(...EVERYBODY)),
-  schema(10000, ['catch-all'], 'ByUser', allOf(...EVERYBODY)),
+  createFlowSchema(
+    500,
+    ['system-nodes', 'system'],
+    'ByUser',
+    matchAllRequests(systemGroup('nodes')),
+  ),
+  createFlowSchema(
+    800,
+    ['kube-controller-manager', 'workload-high'],
+    'ByNamespace',
+    matchAllRequests(CONTROLLER_MANAGER_USER),
+  ),
+  createFlowSchema(
+    800,
+    ['kube-scheduler', 'workload-high'],
+    'ByNamespace',
+    matchAllRequests(SCHEDULER_USER),
+  ),
+  createFlowSchema(
+    900,
+    ['kube-system-service-accounts', 'workload-high'],
+    'ByNamespace',
+    matchAllRequests(SYSTEM_ACCOUNTS),
+  ),
+  createFlowSchema(
+    9000,
+    ['service-accounts', 'workload-low'],
+    'ByUser',
+    matchAllRequests(systemGroup('serviceaccounts')),
+  ),
+  createFlowSchema(9900, ['global-default'], 'ByUser', matchAllRequests(...ALL_USERS)),
+  createFlowSchema(10000, ['catch-all'], 'ByUser', matchAllRequests(...ALL_USERS)),
 ];
 
-/** Nobody can change these, or be without them. */
-export const MANDATORY = FLOW_OBJECTS.filter(({ metadata }) =>
+/** These objects always exist, and their specs cannot be changed. */
+export const MANDATORY_FLOW_OBJECTS = FLOW_OBJECTS.filter(({ metadata }) =>
   ['exempt', 'catch-all'].includes(metadata.name),
 );

@@ -1,7 +1,7 @@
-import { autoscalerKind, firstAutoscalerKind } from './autoscalerKind';
+import { autoscalerKind, autoscalerV1Kind } from './autoscalerKind';
 import { budgetKind } from './budgetKind';
 import { configMapKind, secretKind, serviceAccountKind } from './configKinds';
-import { definitionKind } from './definitionKind';
+import { crdKind } from './definitionKind';
 import { deploymentKind } from './deploymentKind';
 import { endpointSliceKind, endpointsKind } from './endpointKinds';
 import { eventKind } from './eventKind';
@@ -47,7 +47,7 @@ import {
   validatingWebhookKind,
 } from './webhookKinds';
 
-/** Everything that this API server serves, in the order in which discovery names it. */
+/** All built-in kinds that the API server serves, in discovery order. */
 export const KINDS: readonly Kind[] = [
   configMapKind,
   endpointsKind,
@@ -89,7 +89,7 @@ export const KINDS: readonly Kind[] = [
   policyKind,
   policyBindingKind,
   validatingWebhookKind,
-  definitionKind,
+  crdKind,
   priorityClassKind,
   leaseKind,
   runtimeClassKind,
@@ -98,25 +98,27 @@ export const KINDS: readonly Kind[] = [
   priorityLevelKind,
 ];
 
-/** With those that are only other versions of them. */
-export const VERSIONS: readonly Kind[] = [...KINDS, firstAutoscalerKind];
+/** The built-in kinds plus their additional API versions. */
+export const KIND_VERSIONS: readonly Kind[] = [...KINDS, autoscalerV1Kind];
 
-const byPath = new Map(VERSIONS.map((one) => [`${one.apiVersion}/${one.resource}`, one]));
+const kindsByPath = new Map(
+  KIND_VERSIONS.map((kind) => [`${kind.apiVersion}/${kind.resource}`, kind]),
+);
 
-/** By `apps/v1` and `deployments`; null = it is not served. */
-export function kindAt(apiVersion: string, resource: string): Kind | null {
-  return byPath.get(`${apiVersion}/${resource}`) ?? null;
+/** Looks up a kind by, for example, `apps/v1` and `deployments`; null = not served. */
+export function findKindByResource(apiVersion: string, resource: string): Kind | null {
+  return kindsByPath.get(`${apiVersion}/${resource}`) ?? null;
 }
 
-const byPrefix = new Map(KINDS.map((one) => [one.prefix, one]));
+const kindsByPrefix = new Map(KINDS.map((kind) => [kind.prefix, kind]));
 
-/** Whose object lies under a key of etcd; null = none that is served. */
-export function kindOfKey(key: string): Kind | null {
-  // A prefix has one part behind `/registry/`, or two.
+/** Returns the built-in kind stored under an etcd key, or null. */
+export function findKindByEtcdKey(key: string): Kind | null {
+  // A prefix has one or two segments after `/registry/`.
   const first = key.indexOf('/', '/registry/'.length) + 1;
   return (
-    byPrefix.get(key.slice(0, first)) ??
-    byPrefix.get(key.slice(0, key.indexOf('/', first) + 1)) ??
+    kindsByPrefix.get(key.slice(0, first)) ??
+    kindsByPrefix.get(key.slice(0, key.indexOf('/', first) + 1)) ??
     null
   );
 }

@@ -1,34 +1,52 @@
 import { canonicalJson, isSameJson } from '../../../kernel/json';
-import { readSchedule, ruleOfZone } from '../../../kube/cron';
+import { getTimeZoneRule, parseCronSchedule } from '../../../kube/cron';
 import type { CronJob, FailureRule, BatchJob as Job, JobSpec } from '../../../kube/jobs';
-import { selects } from '../../../kube/labelSelectors';
-import { ageOf, sinceStart } from '../../../kube/time';
+import { selectorMatches } from '../../../kube/labelSelectors';
+import { formatHumanDuration, toRunMicros } from '../../../kube/time';
 import type { PodTemplate } from '../../../kube/types';
 import {
-  atLeastZero,
-  type Causes,
   duplicate,
-  each,
-  FINE,
+  errorsIf,
+  type FieldErrors,
   invalidValue,
-  oneOf,
-  overlong,
+  NO_ERRORS,
   required,
-  unchanged,
-  when,
+  tooLongError,
+  validateEach,
+  validateEnum,
+  validateImmutable,
+  validateNonNegative,
 } from './causes';
-import { AGE, column, counted, NAME, NONE, TEMPLATE } from './columns';
-import { hasOtherSpec, typedKind, withEmptyStatus, withField } from './kind';
-import { dnsLabel, domainPathCauses, judged, qualifiedName } from './metadataRules';
-import { labelSelectorCauses } from './placementRules';
-import { completed, templateDefaults } from './podDefaults';
-import { templateCauses } from './podRules';
-import { nameWarnings, podWarnings } from './podWarnings';
-import { mismatchCauses, withTemplateLabels, workloadWarnings } from './workloadRules';
+import {
+  AGE_COLUMN,
+  column,
+  integerColumn,
+  NAME_COLUMN,
+  NONE_CELL,
+  TEMPLATE_COLUMNS,
+} from './columns';
+import { defineTypedKind, hasSpecChanged, withEmptyStatus, withField } from './kind';
+import {
+  checkDnsLabel,
+  checkQualifiedName,
+  validateDomainPrefixedPath,
+  validateWith,
+} from './metadataRules';
+import { validateLabelSelector } from './placementRules';
+import { applyDeepDefaults, applyTemplateDefaults } from './podDefaults';
+import { validatePodTemplate } from './podRules';
+import { getNameWarnings, getPodWarnings } from './podWarnings';
+import {
+  getWorkloadWarnings,
+  validateSelectorMatchesTemplate,
+  withTemplateLabels,
+} from './workloadRules';
 
-/** Work that ends (pkg/apis/batch, v1/defaults.go and validation; pkg/registry/batch). */
+/**
+ * The Job and CronJob kinds (pkg/apis/batch, v1/defaults.go and validation; pkg/registry/batch).
+ */
 
-const COUNTS = [
+const NON_NEGATIVE_FIELDS = [
   'parallelism',
   'completions',
   'activeDeadlineSeconds',
@@ -38,21 +56,21 @@ const COUNTS = [
   'maxFailedIndexes',
 ] as const;
 
-const ALSO_IN_TEMPLATES = {
-  template: templateDefaults,
+const JOB_TEMPLATE_DEFAULTS = {
+  template: applyTemplateDefaults,
   podFailurePolicy: (policy: object) =>
-    completed(policy, { rules: [{ onPodConditions: [{ status: 'True' }] }] }),
+    applyDeepDefaults(policy, { rules: [{ onPodConditions: [{ status: 'True' }] }] }),
 };
 
-export const jobKind = typedKind<Job>({
+export const jobKind = defineTypedKind<Job>({
   apiVersion: 'batch/v1',
   kind: 'Job',
   resource: 'jobs',
   isNamespaced: true,
   categories: ['all'],
-  defaulted: (job) => {
+  applyDefaults: (job) => {
     const { parallelism, backoffLimitPerIndex, podFailurePolicy } = job.spec;
-    return completed(withTemplateLabels(job), {
+    return applyDeepDefaults(withTemplateLabels(job), {
       spec: {
         parallelism: 1,
         ...(parallelism === undefined && { completions: 1 }),
@@ -61,41 +79,46 @@ export const jobKind = typedKind<Job>({
         suspend: false,
         manualSelector: false,
         podReplacementPolicy: podFailurePolicy ? 'Failed' : 'TerminatingOrFailed',
-        ...ALSO_IN_TEMPLATES,
+        ...JOB_TEMPLATE_DEFAULTS,
       },
     });
   },
-  created: (job) => ({ ...(job.spec.manualSelector ? job : withSelector(job)), status: {} }),
-  renewed: hasOtherSpec,
-  warned: workloadWarnings,
-  refused: (job, before) => {
+  prepareForCreate: (job) => ({
+    ...(job.spec.manualSelector ? job : generateSelector(job)),
+    status: {},
+  }),
+  renewed: hasSpecChanged,
+  getWarnings: getWorkloadWarnings,
+  validate: (job, before) => {
     const { selector, template, manualSelector, completionMode, completions = 0 } = job.spec;
     const { name } = job.metadata;
-    const last = `${name}-${completions - 1}`;
+    const lastPodName = `${name}-${completions - 1}`;
     return [
-      ...(manualSelector || selector === undefined ? FINE : generatedCauses(job)),
-      ...specCauses(job.spec, 'spec'),
-      ...when(selector === undefined, required('spec.selector')),
-      ...labelSelectorCauses(selector, 'spec.selector'),
-      ...mismatchCauses(selector, template),
-      ...when(
-        completionMode === 'Indexed' && completions > 0 && dnsLabel(last).length > 0,
+      ...(manualSelector || selector === undefined ? NO_ERRORS : validateGeneratedSelector(job)),
+      ...validateJobSpec(job.spec, 'spec'),
+      ...errorsIf(selector === undefined, required('spec.selector')),
+      ...validateLabelSelector(selector, 'spec.selector'),
+      ...validateSelectorMatchesTemplate(selector, template),
+      ...errorsIf(
+        completionMode === 'Indexed' && completions > 0 && checkDnsLabel(lastPodName).length > 0,
         invalidValue(
           'metadata.name',
           name,
-          `will not able to create pod with invalid DNS label: ${last}`,
+          `will not able to create pod with invalid DNS label: ${lastPodName}`,
         ),
       ),
-      ...(before === null ? FINE : changeCauses(job.spec, before)),
+      ...(before === null ? NO_ERRORS : validateJobUpdate(job.spec, before)),
     ];
   },
   fields: ({ status }) => ({ 'status.successful': String(status?.succeeded ?? 0) }),
   columns: [
-    NAME,
+    NAME_COLUMN,
     column<Job>('Status', ({ metadata, status: { conditions = [] } }) => {
-      const held = conditions.filter(({ status }) => status === 'True').map(({ type }) => type);
-      if (metadata.deletionTimestamp !== undefined) held.push('Terminating');
-      return PRINTED.find((one) => held.includes(one)) ?? 'Running';
+      const trueConditions = conditions
+        .filter(({ status }) => status === 'True')
+        .map(({ type }) => type);
+      if (metadata.deletionTimestamp !== undefined) trueConditions.push('Terminating');
+      return STATUS_PRECEDENCE.find((candidate) => trueConditions.includes(candidate)) ?? 'Running';
     }),
     column<Job>(
       'Completions',
@@ -105,15 +128,15 @@ export const jobKind = typedKind<Job>({
     column<Job>('Duration', ({ status: { startTime, completionTime } }, since) => {
       if (!startTime) return '';
       return completionTime
-        ? ageOf(sinceStart(0, completionTime) - sinceStart(0, startTime))
+        ? formatHumanDuration(toRunMicros(0, completionTime) - toRunMicros(0, startTime))
         : since(startTime);
     }),
-    AGE,
-    ...TEMPLATE,
+    AGE_COLUMN,
+    ...TEMPLATE_COLUMNS,
   ],
 });
 
-const PRINTED = [
+const STATUS_PRECEDENCE = [
   'Complete',
   'Failed',
   'Terminating',
@@ -121,79 +144,82 @@ const PRINTED = [
   'FailureTarget',
   'SuccessCriteriaMet',
 ];
-const UID = 'batch.kubernetes.io/controller-uid';
+const CONTROLLER_UID_LABEL = 'batch.kubernetes.io/controller-uid';
 
-function ownLabels({ metadata: { name, uid } }: Job) {
+function getGeneratedLabels({ metadata: { name, uid } }: Job) {
   return {
     'controller-uid': uid,
     'job-name': name,
-    [UID]: uid,
+    [CONTROLLER_UID_LABEL]: uid,
     'batch.kubernetes.io/job-name': name,
   };
 }
 
-/** By its uid no two jobs can count the same pod (strategy.go, generateSelector). */
-function withSelector(job: Job): Job {
+/** Selecting by UID ensures that no two Jobs count the same pod (strategy.go). */
+function generateSelector(job: Job): Job {
   const { metadata, spec } = job;
-  const made = completed(job, {
+  const generated = applyDeepDefaults(job, {
     spec: {
-      selector: { matchLabels: { [UID]: metadata.uid } },
-      template: { metadata: { labels: ownLabels(job) } },
+      selector: { matchLabels: { [CONTROLLER_UID_LABEL]: metadata.uid } },
+      template: { metadata: { labels: getGeneratedLabels(job) } },
     },
   });
-  // Labels that it has from its template are the same map in Go, and grow with it.
-  const { labels, ...bare } = metadata;
+  // In Go, labels defaulted from the template are the same map, so they gain the generated labels
+  // too.
+  const { labels, ...unlabeled } = metadata;
   return labels === spec.template.metadata?.labels
-    ? withTemplateLabels({ ...made, metadata: bare })
-    : made;
+    ? withTemplateLabels({ ...generated, metadata: unlabeled })
+    : generated;
 }
 
-function generatedCauses(job: Job): Causes {
+function validateGeneratedSelector(job: Job): FieldErrors {
   const { selector, template } = job.spec;
   const labels = template.metadata?.labels ?? {};
   return [
-    ...Object.entries(ownLabels(job))
+    ...Object.entries(getGeneratedLabels(job))
       .filter(([key, value]) => labels[key] !== value)
       .map(([key, value]) => {
-        const [field, why] = [`spec.template.metadata.labels[${key}]`, `must be '${value}'`];
-        return key in labels ? invalidValue(field, labels, why) : required(field, why);
+        const [field, detail] = [`spec.template.metadata.labels[${key}]`, `must be '${value}'`];
+        return key in labels ? invalidValue(field, labels, detail) : required(field, detail);
       }),
-    ...when(
-      !selects(selector, ownLabels(job)),
+    ...errorsIf(
+      !selectorMatches(selector, getGeneratedLabels(job)),
       invalidValue('spec.selector', selector, '`selector` not auto-generated'),
     ),
   ];
 }
 
-function specCauses(spec: JobSpec, field: string): Causes {
+function validateJobSpec(spec: JobSpec, field: string): FieldErrors {
   const { podFailurePolicy, managedBy, template } = spec;
   const { restartPolicy } = template.spec;
   const restart = `${field}.template.spec.restartPolicy`;
   return [
-    ...COUNTS.flatMap((name) => atLeastZero(`${field}.${name}`, spec[name])),
-    ...when(
+    ...NON_NEGATIVE_FIELDS.flatMap((name) => validateNonNegative(`${field}.${name}`, spec[name])),
+    ...errorsIf(
       spec.maxFailedIndexes !== undefined && spec.backoffLimitPerIndex === undefined,
       required(`${field}.backoffLimitPerIndex`, 'when maxFailedIndexes is specified'),
     ),
-    ...(managedBy === undefined ? FINE : domainPathCauses(`${field}.managedBy`, managedBy)),
-    ...when((managedBy ?? '').length > 63, overlong(`${field}.managedBy`, 63)),
-    ...oneOf(`${field}.completionMode`, spec.completionMode, ['NonIndexed', 'Indexed']),
-    ...indexCauses(spec, field),
-    ...each(podFailurePolicy?.rules, `${field}.podFailurePolicy.rules`, (rule, at) =>
-      ruleCauses(rule, at, spec),
+    ...(managedBy === undefined
+      ? NO_ERRORS
+      : validateDomainPrefixedPath(`${field}.managedBy`, managedBy)),
+    ...errorsIf((managedBy ?? '').length > 63, tooLongError(`${field}.managedBy`, 63)),
+    ...validateEnum(`${field}.completionMode`, spec.completionMode, ['NonIndexed', 'Indexed']),
+    ...validateIndexedFields(spec, field),
+    ...validateEach(podFailurePolicy?.rules, `${field}.podFailurePolicy.rules`, (rule, at) =>
+      validateFailureRule(rule, at, spec),
     ),
-    ...successCauses(spec, `${field}.successPolicy.rules`),
-    ...oneOf(
+    ...validateSuccessPolicy(spec, `${field}.successPolicy.rules`),
+    ...validateEnum(
       `${field}.podReplacementPolicy`,
       spec.podReplacementPolicy,
       podFailurePolicy ? ['Failed'] : ['Failed', 'TerminatingOrFailed'],
     ),
-    ...templateCauses(template, `${field}.template`),
-    // `Always` is what the default has made of nothing.
+    ...validatePodTemplate(template, `${field}.template`),
+    // `Always` is the default, so it is reported as a missing value.
     ...(restartPolicy === 'Always'
       ? [required(restart, 'valid values: "OnFailure", "Never"')]
-      : oneOf(restart, restartPolicy, ['OnFailure', 'Never'])),
-    ...when(
+      : validateEnum(restart, restartPolicy, ['OnFailure', 'Never'])),
+    ...errorsIf(
       podFailurePolicy !== undefined && restartPolicy === 'OnFailure',
       invalidValue(
         restart,
@@ -205,9 +231,9 @@ function specCauses(spec: JobSpec, field: string): Causes {
 }
 
 /** maxParallelismForIndexedJob. */
-const INDEXED_MOST = 100_000;
+const MAX_INDEXED_PARALLELISM = 100_000;
 
-function indexCauses(spec: JobSpec, field: string): Causes {
+function validateIndexedFields(spec: JobSpec, field: string): FieldErrors {
   const { completionMode, completions, parallelism = 0, maxFailedIndexes } = spec;
   if (completionMode !== 'Indexed')
     return (['backoffLimitPerIndex', 'maxFailedIndexes', 'successPolicy'] as const)
@@ -217,16 +243,16 @@ function indexCauses(spec: JobSpec, field: string): Causes {
       );
   const mode = 'when completion mode is Indexed';
   return [
-    ...when(completions === undefined, required(`${field}.completions`, mode)),
-    ...when(
-      parallelism > INDEXED_MOST,
+    ...errorsIf(completions === undefined, required(`${field}.completions`, mode)),
+    ...errorsIf(
+      parallelism > MAX_INDEXED_PARALLELISM,
       invalidValue(
         `${field}.parallelism`,
         parallelism,
-        `must be less than or equal to ${INDEXED_MOST} ${mode}`,
+        `must be less than or equal to ${MAX_INDEXED_PARALLELISM} ${mode}`,
       ),
     ),
-    ...when(
+    ...errorsIf(
       Number(maxFailedIndexes) > Number(completions),
       invalidValue(
         `${field}.maxFailedIndexes`,
@@ -237,49 +263,53 @@ function indexCauses(spec: JobSpec, field: string): Causes {
   ];
 }
 
-function successCauses(
+function validateSuccessPolicy(
   { successPolicy, completionMode, completions = 0 }: JobSpec,
   field: string,
-): Causes {
-  if (successPolicy === undefined || completionMode !== 'Indexed') return FINE;
+): FieldErrors {
+  if (successPolicy === undefined || completionMode !== 'Indexed') return NO_ERRORS;
   if (!successPolicy.rules?.length)
     return [
       required(field, 'at least one rules must be specified when the successPolicy is specified'),
     ];
-  return each(
+  return validateEach(
     successPolicy.rules,
     field,
     ({ succeededCount: count, succeededIndexes: text }, at) => {
-      const named = text ? countIndexes(text, completions) : 0;
-      const atMost = (most: number, what: string) =>
-        when(
-          Number(count) > most,
+      const indexCount = text ? countIndexes(text, completions) : 0;
+      const atMost = (max: number, what: string) =>
+        errorsIf(
+          Number(count) > max,
           invalidValue(
             `${at}.succeededCount`,
             count,
-            `must be less than or equal to ${most} (the number of ${what})`,
+            `must be less than or equal to ${max} (the number of ${what})`,
           ),
         );
       return [
-        ...when(
+        ...errorsIf(
           (count ?? text) === undefined,
           required(at, 'at least one of succeededCount or succeededIndexes must be specified'),
         ),
-        ...when(
-          typeof named === 'string',
-          invalidValue(`${at}.succeededIndexes`, text, `error parsing succeededIndexes: ${named}`),
+        ...errorsIf(
+          typeof indexCount === 'string',
+          invalidValue(
+            `${at}.succeededIndexes`,
+            text,
+            `error parsing succeededIndexes: ${indexCount}`,
+          ),
         ),
-        ...atLeastZero(`${at}.succeededCount`, count),
+        ...validateNonNegative(`${at}.succeededCount`, count),
         ...atMost(completions, 'specified completions'),
         ...(text === undefined
-          ? FINE
-          : atMost(Number(named) || 0, 'indexes in the specified succeededIndexes field')),
+          ? NO_ERRORS
+          : atMost(Number(indexCount) || 0, 'indexes in the specified succeededIndexes field')),
       ];
     },
   );
 }
 
-/** How many `0,2-5` names, or what is wrong with it. */
+/** Returns the number of indexes in a list such as `0,2-5`, or an error message. */
 function countIndexes(text: string, completions: number): number | string {
   let [count, last] = [0, -1];
   for (const part of text.split(',')) {
@@ -298,50 +328,56 @@ function countIndexes(text: string, completions: number): number | string {
   return count;
 }
 
-/** One of a few values, which are named also where there is none. */
-function chosen(field: string, value: string, known: readonly string[]): Causes {
+/** Requires one of the supported values, and lists them for an empty value too. */
+function validateRequiredEnum(
+  field: string,
+  value: string,
+  supported: readonly string[],
+): FieldErrors {
   return value === ''
-    ? [required(field, `valid values: ["${known.join('" "')}"]`)]
-    : oneOf(field, value, known);
+    ? [required(field, `valid values: ["${supported.join('" "')}"]`)]
+    : validateEnum(field, value, supported);
 }
 
-function ruleCauses(
+function validateFailureRule(
   { action, onExitCodes, onPodConditions }: FailureRule,
   field: string,
   spec: JobSpec,
-): Causes {
-  const why = onExitCodes
+): FieldErrors {
+  const detail = onExitCodes
     ? 'specifying both OnExitCodes and OnPodConditions is not supported'
     : 'specifying one of OnExitCodes and OnPodConditions is required';
   return [
-    ...chosen(`${field}.action`, action, ['Count', 'FailIndex', 'FailJob', 'Ignore']),
-    ...when(
+    ...validateRequiredEnum(`${field}.action`, action, ['Count', 'FailIndex', 'FailJob', 'Ignore']),
+    ...errorsIf(
       action === 'FailIndex' && spec.backoffLimitPerIndex === undefined,
       invalidValue(`${field}.action`, action, 'requires the backoffLimitPerIndex to be set'),
     ),
-    ...(onExitCodes ? exitCauses(onExitCodes, `${field}.onExitCodes`, spec.template) : FINE),
-    ...each(onPodConditions, `${field}.onPodConditions`, ({ type, status }, at) => [
-      ...judged(`${at}.type`, type, qualifiedName),
-      ...chosen(`${at}.status`, status, ['False', 'True', 'Unknown']),
+    ...(onExitCodes
+      ? validateOnExitCodes(onExitCodes, `${field}.onExitCodes`, spec.template)
+      : NO_ERRORS),
+    ...validateEach(onPodConditions, `${field}.onPodConditions`, ({ type, status }, at) => [
+      ...validateWith(`${at}.type`, type, checkQualifiedName),
+      ...validateRequiredEnum(`${at}.status`, status, ['False', 'True', 'Unknown']),
     ]),
-    ...when(!onExitCodes === !onPodConditions, {
+    ...errorsIf(!onExitCodes === !onPodConditions, {
       reason: 'FieldValueInvalid',
-      message: `Invalid value: ${why}`,
+      message: `Invalid value: ${detail}`,
       field,
     }),
   ];
 }
 
-function exitCauses(
+function validateOnExitCodes(
   { containerName, operator, values }: NonNullable<FailureRule['onExitCodes']>,
   field: string,
   { spec }: PodTemplate,
-): Causes {
+): FieldErrors {
   const names = [...spec.containers, ...(spec.initContainers ?? [])].map(({ name }) => name);
   const list = `${field}.values`;
   return [
-    ...chosen(`${field}.operator`, operator, ['In', 'NotIn']),
-    ...when(
+    ...validateRequiredEnum(`${field}.operator`, operator, ['In', 'NotIn']),
+    ...errorsIf(
       containerName !== undefined && !names.includes(containerName),
       invalidValue(
         `${field}.containerName`,
@@ -349,22 +385,22 @@ function exitCauses(
         'must be one of the container or initContainer names in the pod template',
       ),
     ),
-    ...when(values.length === 0, invalidValue(list, values, 'at least one value is required')),
-    ...each(values, list, (code, at, i) => [
-      ...when(
+    ...errorsIf(values.length === 0, invalidValue(list, values, 'at least one value is required')),
+    ...validateEach(values, list, (code, at, i) => [
+      ...errorsIf(
         operator === 'In' && code === 0,
         invalidValue(at, code, 'must not be 0 for the In operator'),
       ),
-      ...when(values.indexOf(code) < i, duplicate(at, code)),
+      ...errorsIf(values.indexOf(code) < i, duplicate(at, code)),
     ]),
-    ...when(
+    ...errorsIf(
       values.some((code, i) => code < (values[i - 1] ?? code)),
       invalidValue(list, values, 'must be ordered'),
     ),
   ];
 }
 
-const FIXED = [
+const IMMUTABLE_FIELDS = [
   'completionMode',
   'podFailurePolicy',
   'backoffLimitPerIndex',
@@ -372,13 +408,14 @@ const FIXED = [
   'successPolicy',
 ] as const;
 
-function changeCauses(spec: JobSpec, { spec: old, status }: Job): Causes {
+function validateJobUpdate(spec: JobSpec, { spec: old, status }: Job): FieldErrors {
   const { completions } = spec;
-  // A queue may still say where a job shall run that has never started.
-  const fixed = old.suspend && !status.startTime ? unplaced : (template: PodTemplate) => template;
+  // A queue controller may still change the placement of a suspended Job that has never started.
+  const getImmutablePart =
+    old.suspend && !status.startTime ? omitSchedulingFields : (template: PodTemplate) => template;
   return [
     ...(spec.completionMode === 'Indexed'
-      ? when(
+      ? errorsIf(
           completions !== undefined &&
             completions !== old.completions &&
             completions !== spec.parallelism,
@@ -388,29 +425,30 @@ function changeCauses(spec: JobSpec, { spec: old, status }: Job): Causes {
             'can only be modified in tandem with spec.parallelism',
           ),
         )
-      : unchanged('spec.completions', completions, old.completions)),
-    ...unchanged('spec.selector', spec.selector, old.selector),
-    ...(isSameJson(fixed(spec.template), fixed(old.template))
-      ? FINE
-      : [invalidValue('spec.template', inGo(spec.template), 'field is immutable')]),
-    ...FIXED.flatMap((name) => unchanged(`spec.${name}`, spec[name], old[name])),
+      : validateImmutable('spec.completions', completions, old.completions)),
+    ...validateImmutable('spec.selector', spec.selector, old.selector),
+    ...(isSameJson(getImmutablePart(spec.template), getImmutablePart(old.template))
+      ? NO_ERRORS
+      : [invalidValue('spec.template', toGoTemplate(spec.template), 'field is immutable')]),
+    ...IMMUTABLE_FIELDS.flatMap((name) => validateImmutable(`spec.${name}`, spec[name], old[name])),
   ];
 }
 
-function unplaced({ spec }: PodTemplate): PodTemplate {
+function omitSchedulingFields({ spec }: PodTemplate): PodTemplate {
   const { nodeSelector, tolerations, schedulingGates, ...rest } = spec;
   const { nodeAffinity, ...affinity } = spec.affinity ?? {};
   return { spec: { ...rest, affinity } };
 }
 
 /**
- * The server prints a template as it holds it (pkg/apis/core/types.go): fields in their order, each with its zero
- * value unless that is null. By the field that holds them; of other structs only what is given is shown here.
+ * The real server prints a template as its internal struct (pkg/apis/core/types.go): fields in
+ * order, each with its zero value (null unless given here). Structs are keyed by the field that
+ * holds them. For other structs, only the fields that are set are printed.
  */
-const CONTAINER = `Name="" Image="" Command Args WorkingDir="" Ports EnvFrom Env Resources ResizePolicy RestartPolicy
+const CONTAINER_STRUCT = `Name="" Image="" Command Args WorkingDir="" Ports EnvFrom Env Resources ResizePolicy RestartPolicy
   RestartPolicyRules VolumeMounts VolumeDevices LivenessProbe ReadinessProbe StartupProbe Lifecycle TerminationMessagePath
   TerminationMessagePolicy ImagePullPolicy SecurityContext Stdin=false StdinOnce=false TTY=false`;
-const STRUCTS: Readonly<Record<string, string>> = {
+const GO_STRUCTS: Readonly<Record<string, string>> = {
   Spec: `Volumes InitContainers Containers EphemeralContainers RestartPolicy TerminationGracePeriodSeconds
     ActiveDeadlineSeconds DNSPolicy NodeSelector ServiceAccountName="" AutomountServiceAccountToken NodeName=""
     SecurityContext ImagePullSecrets Hostname="" Subdomain="" SetHostnameAsFQDN Affinity SchedulerName Tolerations
@@ -419,118 +457,140 @@ const STRUCTS: Readonly<Record<string, string>> = {
   'Spec.SecurityContext': `HostNetwork=false HostPID=false HostIPC=false ShareProcessNamespace HostUsers SELinuxOptions
     WindowsOptions RunAsUser RunAsGroup RunAsNonRoot SupplementalGroups SupplementalGroupsPolicy FSGroup
     FSGroupChangePolicy Sysctls SeccompProfile AppArmorProfile SELinuxChangePolicy`,
-  Containers: CONTAINER,
-  InitContainers: CONTAINER,
+  Containers: CONTAINER_STRUCT,
+  InitContainers: CONTAINER_STRUCT,
   Resources: 'Limits Requests Claims',
   Env: 'Name Value="" ValueFrom',
   Ports: 'Name="" HostPort=0 ContainerPort Protocol HostIP=""',
 };
 
-function inGo({ metadata = {}, spec }: PodTemplate): object {
-  // The host's namespaces belong to the security context there.
+function toGoTemplate({ metadata = {}, spec }: PodTemplate): object {
+  // In the internal type, the host namespace fields belong to the security context.
   const securityContext = {
     ...spec,
     ...(spec as { readonly securityContext?: object }).securityContext,
   };
   return {
     ...JSON.parse(canonicalJson(metadata)),
-    Spec: struct({ ...spec, securityContext }, 'Spec'),
+    Spec: toGoStruct({ ...spec, securityContext }, 'Spec'),
   };
 }
 
-function struct(value: unknown, name: string, within = ''): unknown {
-  const fields = STRUCTS[`${within}.${name}`] ?? STRUCTS[name];
+function toGoStruct(value: unknown, name: string, parent = ''): unknown {
+  const fields = GO_STRUCTS[`${parent}.${name}`] ?? GO_STRUCTS[name];
   if (fields === undefined || !value) return value;
-  if (Array.isArray(value)) return value.map((one) => struct(one, name));
-  const given = new Map(Object.entries(value).map(([key, one]) => [key.toLowerCase(), one]));
+  if (Array.isArray(value)) return value.map((item) => toGoStruct(item, name));
+  const valuesByName = new Map(
+    Object.entries(value).map(([key, item]) => [key.toLowerCase(), item]),
+  );
   return Object.fromEntries(
     fields.split(/\s+/).map((text) => {
       const [field = '', zero = 'null'] = text.split('=');
-      return [field, struct(given.get(field.toLowerCase()), field, name) ?? JSON.parse(zero)];
+      return [
+        field,
+        toGoStruct(valuesByName.get(field.toLowerCase()), field, name) ?? JSON.parse(zero),
+      ];
     }),
   );
 }
 
-const JOB = 'spec.jobTemplate.spec';
-/** Its jobs' names are 11 characters longer, and have to fit a label. */
-const NAME_MOST = 52;
+const JOB_SPEC_PATH = 'spec.jobTemplate.spec';
+/** Job names are 11 characters longer and must fit in a label. */
+const MAX_CRON_JOB_NAME_CHARS = 52;
 
-export const cronJobKind = typedKind<CronJob>({
+export const cronJobKind = defineTypedKind<CronJob>({
   apiVersion: 'batch/v1',
   kind: 'CronJob',
   resource: 'cronjobs',
   isNamespaced: true,
   shortNames: ['cj'],
   categories: ['all'],
-  defaulted: (cron) =>
-    completed(cron, {
+  applyDefaults: (cron) =>
+    applyDeepDefaults(cron, {
       spec: {
         concurrencyPolicy: 'Allow',
         suspend: false,
         successfulJobsHistoryLimit: 3,
         failedJobsHistoryLimit: 1,
-        jobTemplate: { metadata: {}, spec: ALSO_IN_TEMPLATES },
+        jobTemplate: { metadata: {}, spec: JOB_TEMPLATE_DEFAULTS },
       },
     }),
-  created: withEmptyStatus,
-  renewed: hasOtherSpec,
-  warned: (cron, before) =>
+  prepareForCreate: withEmptyStatus,
+  renewed: hasSpecChanged,
+  getWarnings: (cron, before) =>
     cron.metadata.generation === before?.metadata.generation
       ? []
       : [
-          ...(before ? [] : nameWarnings(cron)),
-          ...podWarnings(cron.spec.jobTemplate.spec.template, `${JOB}.template.`),
+          ...(before ? [] : getNameWarnings(cron)),
+          ...getPodWarnings(cron.spec.jobTemplate.spec.template, `${JOB_SPEC_PATH}.template.`),
         ],
-  refused: ({ metadata: { name }, spec }) => {
+  validate: ({ metadata: { name }, spec }) => {
     const job = spec.jobTemplate.spec;
     return [
-      ...scheduleCauses(spec.schedule),
-      ...atLeastZero('spec.startingDeadlineSeconds', spec.startingDeadlineSeconds),
-      ...(spec.timeZone === undefined ? FINE : judged('spec.timeZone', spec.timeZone, timeZone)),
-      ...oneOf('spec.concurrencyPolicy', spec.concurrencyPolicy, ['Allow', 'Forbid', 'Replace']),
-      ...specCauses(job, JOB),
-      ...when(
+      ...validateSchedule(spec.schedule),
+      ...validateNonNegative('spec.startingDeadlineSeconds', spec.startingDeadlineSeconds),
+      ...(spec.timeZone === undefined
+        ? NO_ERRORS
+        : validateWith('spec.timeZone', spec.timeZone, checkTimeZone)),
+      ...validateEnum('spec.concurrencyPolicy', spec.concurrencyPolicy, [
+        'Allow',
+        'Forbid',
+        'Replace',
+      ]),
+      ...validateJobSpec(job, JOB_SPEC_PATH),
+      ...errorsIf(
         job.selector !== undefined,
-        invalidValue(`${JOB}.selector`, job.selector, '`selector` will be auto-generated'),
+        invalidValue(
+          `${JOB_SPEC_PATH}.selector`,
+          job.selector,
+          '`selector` will be auto-generated',
+        ),
       ),
-      ...oneOf(`${JOB}.manualSelector`, job.manualSelector || undefined, ['nil', 'false']),
-      ...atLeastZero('spec.successfulJobsHistoryLimit', spec.successfulJobsHistoryLimit),
-      ...atLeastZero('spec.failedJobsHistoryLimit', spec.failedJobsHistoryLimit),
-      ...when(
-        name.length > NAME_MOST,
-        invalidValue('metadata.name', name, `must be no more than ${NAME_MOST} characters`),
+      ...validateEnum(`${JOB_SPEC_PATH}.manualSelector`, job.manualSelector || undefined, [
+        'nil',
+        'false',
+      ]),
+      ...validateNonNegative('spec.successfulJobsHistoryLimit', spec.successfulJobsHistoryLimit),
+      ...validateNonNegative('spec.failedJobsHistoryLimit', spec.failedJobsHistoryLimit),
+      ...errorsIf(
+        name.length > MAX_CRON_JOB_NAME_CHARS,
+        invalidValue(
+          'metadata.name',
+          name,
+          `must be no more than ${MAX_CRON_JOB_NAME_CHARS} characters`,
+        ),
       ),
     ];
   },
   columns: [
-    NAME,
+    NAME_COLUMN,
     column<CronJob>('Schedule', ({ spec }) => spec.schedule),
-    column<CronJob>('Timezone', ({ spec }) => spec.timeZone ?? NONE),
+    column<CronJob>('Timezone', ({ spec }) => spec.timeZone ?? NONE_CELL),
     {
       ...column<CronJob>('Suspend', ({ spec }) => (spec.suspend ? 'True' : 'False')),
       type: 'boolean',
     },
-    counted<CronJob>('Active', ({ status }) => status.active?.length),
+    integerColumn<CronJob>('Active', ({ status }) => status.active?.length),
     column<CronJob>('Last Schedule', ({ status }, since) =>
-      status.lastScheduleTime ? since(status.lastScheduleTime) : NONE,
+      status.lastScheduleTime ? since(status.lastScheduleTime) : NONE_CELL,
     ),
-    AGE,
-    ...TEMPLATE.map((one) => ({
-      ...one,
-      ...column<CronJob>(one.name, (cron, since) =>
-        one.cell(withField(cron, 'spec', cron.spec.jobTemplate.spec), since),
+    AGE_COLUMN,
+    ...TEMPLATE_COLUMNS.map((templateColumn) => ({
+      ...templateColumn,
+      ...column<CronJob>(templateColumn.name, (cron, since) =>
+        templateColumn.cell(withField(cron, 'spec', cron.spec.jobTemplate.spec), since),
       ),
     })),
   ],
 });
 
-function scheduleCauses(schedule: string): Causes {
+function validateSchedule(schedule: string): FieldErrors {
   const field = 'spec.schedule';
   if (schedule === '') return [required(field)];
-  const read = readSchedule(schedule.replace(/^(CRON_)?TZ=\S* +/, ''));
+  const parsed = parseCronSchedule(schedule.replace(/^(CRON_)?TZ=\S* +/, ''));
   return [
-    ...(typeof read === 'string' ? [invalidValue(field, schedule, read)] : FINE),
-    ...when(
+    ...(typeof parsed === 'string' ? [invalidValue(field, schedule, parsed)] : NO_ERRORS),
+    ...errorsIf(
       schedule.includes('TZ'),
       invalidValue(
         field,
@@ -541,9 +601,9 @@ function scheduleCauses(schedule: string): Causes {
   ];
 }
 
-function timeZone(name: string): string[] {
+function checkTimeZone(name: string): string[] {
   if (name === '') return ['timeZone must be nil or non-empty string'];
   if (name === 'Local')
     return ['timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones'];
-  return ruleOfZone(name) !== undefined ? [] : [`unknown time zone ${name}`];
+  return getTimeZoneRule(name) !== undefined ? [] : [`unknown time zone ${name}`];
 }

@@ -1,31 +1,42 @@
+/**
+ * The `Kind` interface, which describes how the API server handles one kind of object, and helpers
+ * to define one.
+ */
+
 import { isSameJson } from '../../../kernel/json';
 import type { Resource } from '../../../kube/api';
 import type { Release } from '../../../kube/release';
 import type { KubeObject } from '../../../kube/types';
-import { type Causes, FINE } from './causes';
-import { AGE, type Column, NAME } from './columns';
-import { type NameRule, subdomain } from './metadataRules';
-import type { Schema } from './schemaRules';
+import { type FieldErrors, NO_ERRORS } from './causes';
+import { AGE_COLUMN, type Column, NAME_COLUMN } from './columns';
+import { checkDnsSubdomain, type NameRule } from './metadataRules';
+import type { CrdSchema } from './schemaRules';
 
 /**
- * One kind of object as the API server knows it: names, place in etcd, and its rules, all pure (pkg/registry/*\/strategy.go,
- * pkg/apis/*\/v1/defaults.go, validation/validation.go). A new kind is a file here and a line in `index.ts`; its fields
- * come with `npx tsx scripts/apiFields.ts`. Rules give back the same object where they change nothing.
+ * A kind's names, etcd prefix and strategy functions (pkg/registry/<kind>/strategy.go,
+ * pkg/apis/<group>/v1/defaults.go, validation/validation.go). The functions are pure and return the
+ * same object when they change nothing. To add a kind, add a file here and a line to `index.ts`,
+ * then generate its fields with `npx tsx scripts/apiFields.ts`.
  */
 export interface Kind extends Resource {
   readonly kind: string;
-  /** Its name in `fields.json`. A rule for one built-in kind asks for this: anybody can define another `Node`. */
+  /**
+   * The type name in `fields.json`. Test this to recognize a built-in kind, since a CRD can also
+   * define a `Node`.
+   */
   readonly type: string;
-  /** What its definition says; null = it is built in. */
-  readonly custom: Custom | null;
-  /** What is stored, in this version; `defaulted` leads back. null = as it is. */
+  /** Details from the CRD; null = built-in. */
+  readonly custom: CustomKindInfo | null;
+  /**
+   * Converts a stored object to this version (`applyDefaults` converts back); null = no conversion.
+   */
   readonly shown: ((object: KubeObject) => KubeObject) | null;
   readonly singular: string;
   readonly shortNames: readonly string[];
-  /** `all`: what `kubectl get all` asks for. */
+  /** For example `all`, which `kubectl get all` requests. */
   readonly categories: readonly string[];
   readonly isNamespaced: boolean;
-  /** `/registry/pods/`; the namespace and the name follow. */
+  /** The etcd key prefix, such as `/registry/pods/`. The namespace and name follow it. */
   readonly prefix: string;
   readonly subresources: readonly (
     | 'status'
@@ -35,52 +46,61 @@ export interface Kind extends Resource {
     | 'finalize'
     | 'token'
   )[];
-  /** It can only be created, and is then answered, not stored. */
+  /** True for review kinds, which can only be created and are answered instead of stored. */
   readonly isQuestion?: true;
   readonly name: NameRule;
   /** Fills in what a manifest leaves out. */
-  readonly defaulted: (object: KubeObject, release?: Release) => KubeObject;
-  /** The same for what is written to its `status`. */
-  readonly statusDefaulted?: (object: KubeObject) => KubeObject;
-  /** What may not be set at creation goes, and what only the server knows comes. */
-  readonly created: (object: KubeObject) => KubeObject;
-  /** The same at an update: what is not this endpoint's stays as it was. */
-  readonly updated: (object: KubeObject, before: KubeObject) => KubeObject;
-  /** All that is wrong with it beside its metadata, in the order of its fields; `before` null = it is created. */
-  readonly refused: (object: KubeObject, before: KubeObject | null) => Causes;
-  /** What its writer is told although it is taken. */
-  readonly warned: (object: KubeObject, before: KubeObject | null) => readonly string[];
-  /** Whether a change makes a new generation of it; null = it counts none. */
+  readonly applyDefaults: (object: KubeObject, release?: Release) => KubeObject;
+  /** Fills in defaults for a write to the `status` subresource. */
+  readonly applyStatusDefaults?: (object: KubeObject) => KubeObject;
+  /** Clears the fields that a client may not set on create, and sets the server's own. */
+  readonly prepareForCreate: (object: KubeObject) => KubeObject;
+  /** Restores the fields that an update through the main endpoint may not change. */
+  readonly prepareForUpdate: (object: KubeObject, before: KubeObject) => KubeObject;
+  /** Validates everything but the metadata, in field order. `before` is null on create. */
+  readonly validate: (object: KubeObject, before: KubeObject | null) => FieldErrors;
+  /** Returns the warnings for an accepted write. */
+  readonly getWarnings: (object: KubeObject, before: KubeObject | null) => readonly string[];
+  /** Tests whether a change increments the generation; null = the kind has no generation. */
   readonly renewed: ((object: KubeObject, before: KubeObject) => boolean) | null;
-  /** What field selectors can name beside `metadata.name` and `metadata.namespace`. */
+  /** Returns the selectable fields besides `metadata.name` and `metadata.namespace`. */
   readonly fields: (object: KubeObject) => Readonly<Record<string, string>>;
-  /** The field by which most watchers choose: a change is told to those of its values alone; '' = none. */
+  /**
+   * The field that most watchers select by. A change is only sent to the watchers of its value; ''
+   * = none.
+   */
   readonly trigger: string;
-  /** Seconds that it gets to end by itself, of those that were asked for; null = it goes at once. */
-  readonly grace: ((object: KubeObject, asked: number | undefined) => number) | null;
-  /** Gives it what may be given only once, such as an address; null = it needs nothing. `draw` = a number below a bound; a text = nothing is left. */
+  /**
+   * Returns the grace period in seconds, given the requested one; null = the kind is deleted
+   * immediately.
+   */
+  readonly grace: ((object: KubeObject, requested: number | undefined) => number) | null;
+  /**
+   * Allocates unique values such as IP addresses; null = none needed. `draw` returns a random
+   * number below a bound. A string result means that the range is exhausted.
+   */
   readonly allocated:
     | ((
         object: KubeObject,
         others: readonly KubeObject[],
         draw: (below: number) => number,
         range: AddressRange,
-      ) => KubeObject | Causes | string)
+      ) => KubeObject | FieldErrors | string)
     | null;
-  /** PUT creates what does not exist. */
+  /** True if PUT creates a missing object. */
   readonly isCreatedByUpdate: boolean;
-  /** Without a resourceVersion an update wins over everybody else's. */
+  /** True if an update without a resourceVersion overwrites unconditionally. */
   readonly isUnconditional: boolean;
-  /** DELETE answers with the object, where others say that it went well. */
+  /** True if DELETE responds with the object instead of a success Status. */
   readonly returnsDeleted: boolean;
-  /** Whoever asks for it is warned so; '' = nobody. */
+  /** The deprecation warning for every request; '' = none. */
   readonly deprecation: string;
-  /** Of its tables, from left to right. */
+  /** Table columns, from left to right. */
   readonly columns: readonly Column[];
 }
 
-interface Custom {
-  readonly schema: Schema;
+interface CustomKindInfo {
+  readonly schema: CrdSchema;
   readonly listKind: string;
   readonly scale: ScalePaths | undefined;
   readonly isServed: boolean;
@@ -92,32 +112,32 @@ export interface ScalePaths {
   readonly labelSelectorPath?: string;
 }
 
-/** Of --service-cluster-ip-range, as numbers. */
+/** The range of --service-cluster-ip-range, as numbers. */
 export interface AddressRange {
   readonly base: number;
   readonly size: number;
 }
 
-type Given = Pick<Kind, 'apiVersion' | 'kind' | 'resource' | 'isNamespaced'> & Partial<Kind>;
+type KindOptions = Pick<Kind, 'apiVersion' | 'kind' | 'resource' | 'isNamespaced'> & Partial<Kind>;
 
-/** What a kind does not say: it has a status of its own, no defaults, and nothing is refused. */
-export function kind(given: Given): Kind {
-  const { resource } = given;
+/** Defines a kind. By default it has a status subresource, no defaults and no validation. */
+export function defineKind(options: KindOptions): Kind {
+  const { resource } = options;
   return {
-    singular: given.kind.toLowerCase(),
-    type: given.kind,
+    singular: options.kind.toLowerCase(),
+    type: options.kind,
     custom: null,
     shown: null,
     shortNames: [],
     categories: [],
     prefix: `/registry/${resource}/`,
     subresources: ['status'],
-    name: subdomain,
-    defaulted: (object) => object,
-    created: (object) => without(object, 'status'),
-    updated: withStatusOf,
-    refused: () => FINE,
-    warned: () => [],
+    name: checkDnsSubdomain,
+    applyDefaults: (object) => object,
+    prepareForCreate: (object) => omitField(object, 'status'),
+    prepareForUpdate: preserveStatus,
+    validate: () => NO_ERRORS,
+    getWarnings: () => [],
     renewed: null,
     fields: () => ({}),
     trigger: '',
@@ -127,58 +147,58 @@ export function kind(given: Given): Kind {
     isUnconditional: true,
     returnsDeleted: false,
     deprecation: '',
-    columns: [NAME, AGE],
-    ...given,
+    columns: [NAME_COLUMN, AGE_COLUMN],
+    ...options,
   };
 }
 
-interface Rules<O> {
-  readonly defaulted?: (object: O, release?: Release) => O;
-  readonly created?: (object: O) => O | KubeObject;
-  readonly updated?: (object: O, before: O) => O;
-  readonly refused?: (object: O, before: O | null) => Causes;
-  readonly warned?: (object: O, before: O | null) => readonly string[];
+interface TypedStrategy<O> {
+  readonly applyDefaults?: (object: O, release?: Release) => O;
+  readonly prepareForCreate?: (object: O) => O | KubeObject;
+  readonly prepareForUpdate?: (object: O, before: O) => O;
+  readonly validate?: (object: O, before: O | null) => FieldErrors;
+  readonly getWarnings?: (object: O, before: O | null) => readonly string[];
   readonly renewed?: (object: O, before: O) => boolean;
   readonly fields?: (object: O) => Readonly<Record<string, string>>;
 }
 
-/** The same with rules that know the type of their objects. */
-export function typedKind<O extends KubeObject>(
-  given: Omit<Given, keyof Rules<O>> & Rules<O>,
+/** Like `defineKind`, with strategy functions that are typed for the kind's objects. */
+export function defineTypedKind<O extends KubeObject>(
+  options: Omit<KindOptions, keyof TypedStrategy<O>> & TypedStrategy<O>,
 ): Kind {
-  return kind(given as unknown as Given); // they get only what was decoded as this kind
+  return defineKind(options as unknown as KindOptions); // the functions only receive objects decoded as this kind
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** A field of an object that its type here does not name. */
-export function fieldOf(object: KubeObject, name: string): unknown {
+/** Reads a field that the object's type does not declare. */
+export function getField(object: KubeObject, name: string): unknown {
   return (object as unknown as Fields)[name];
 }
 
-/** An object with another value in a field; undefined = without it. */
+/** Returns the object with a field set, or removed if the value is undefined. */
 export function withField(object: KubeObject, name: string, value: unknown): KubeObject {
-  if (value === undefined) return without(object, name);
-  return fieldOf(object, name) === value ? object : ({ ...object, [name]: value } as KubeObject);
+  if (value === undefined) return omitField(object, name);
+  return getField(object, name) === value ? object : ({ ...object, [name]: value } as KubeObject);
 }
 
-function without(object: KubeObject, field: string): KubeObject {
+function omitField(object: KubeObject, field: string): KubeObject {
   if (!(field in object)) return object;
   const rest: Record<string, unknown> = { ...object };
   delete rest[field];
-  return rest as unknown as KubeObject; // all but that field
+  return rest as unknown as KubeObject; // only that field is missing
 }
 
-/** Its status is written through an endpoint of its own. */
-export function withStatusOf(object: KubeObject, before: KubeObject): KubeObject {
-  return withField(object, 'status', fieldOf(before, 'status'));
+/** Keeps the old status, which is written through its own subresource. */
+export function preserveStatus(object: KubeObject, before: KubeObject): KubeObject {
+  return withField(object, 'status', getField(before, 'status'));
 }
 
-export function hasOtherSpec(object: KubeObject, before: KubeObject): boolean {
-  return !isSameJson(fieldOf(object, 'spec'), fieldOf(before, 'spec'));
+export function hasSpecChanged(object: KubeObject, before: KubeObject): boolean {
+  return !isSameJson(getField(object, 'spec'), getField(before, 'spec'));
 }
 
-/** No status can be given at creation, and Go cannot leave it out. */
+/** Resets the status to `{}`: it cannot be set on create, and Go never omits it. */
 export function withEmptyStatus(object: KubeObject): KubeObject {
   return withField(object, 'status', {});
 }

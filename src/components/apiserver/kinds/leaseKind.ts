@@ -1,24 +1,26 @@
-import type { Lease } from '../../../kube/types';
-import { FINE, invalidValue } from './causes';
-import { AGE, column, NAME } from './columns';
-import { kind } from './kind';
+/** The Lease kind (coordination.k8s.io). */
 
-export const leaseKind = kind({
+import type { Lease } from '../../../kube/types';
+import { invalidValue, NO_ERRORS } from './causes';
+import { AGE_COLUMN, column, NAME_COLUMN } from './columns';
+import { defineKind } from './kind';
+
+export const leaseKind = defineKind({
   apiVersion: 'coordination.k8s.io/v1',
   kind: 'Lease',
   resource: 'leases',
   isNamespaced: true,
   subresources: [],
   isCreatedByUpdate: true,
-  // Whoever renews it must know the last record: that is how one leader remains.
+  // Renewals must carry the latest resourceVersion, which guarantees a single leader.
   isUnconditional: false,
-  created: (object) => object,
-  updated: (object) => object,
-  refused: (object) => {
+  prepareForCreate: (object) => object,
+  prepareForUpdate: (object) => object,
+  validate: (object) => {
     const { leaseDurationSeconds = 1, leaseTransitions = 0 } = (object as Lease).spec ?? {};
     return [
       ...(leaseDurationSeconds > 0
-        ? FINE
+        ? NO_ERRORS
         : [
             invalidValue(
               'spec.leaseDurationSeconds',
@@ -27,7 +29,7 @@ export const leaseKind = kind({
             ),
           ]),
       ...(leaseTransitions >= 0
-        ? FINE
+        ? NO_ERRORS
         : [
             invalidValue(
               'spec.leaseTransitions',
@@ -37,5 +39,9 @@ export const leaseKind = kind({
           ]),
     ];
   },
-  columns: [NAME, column<Lease>('Holder', ({ spec }) => spec?.holderIdentity ?? ''), AGE],
+  columns: [
+    NAME_COLUMN,
+    column<Lease>('Holder', ({ spec }) => spec?.holderIdentity ?? ''),
+    AGE_COLUMN,
+  ],
 });

@@ -1,11 +1,22 @@
 import type { Condition, KubeObject, LabelSelector } from '../../../kube/types';
-import { type Causes, duplicate, each, invalidValue, oneOf, required, when } from './causes';
-import { judged, pathSegment, subdomain } from './metadataRules';
-import { labelSelectorCauses } from './placementRules';
+import {
+  duplicate,
+  errorsIf,
+  type FieldErrors,
+  invalidValue,
+  required,
+  validateEach,
+  validateEnum,
+} from './causes';
+import { checkDnsSubdomain, checkPathSegment, validateWith } from './metadataRules';
+import { validateLabelSelector } from './placementRules';
 
-/** What webhooks, policies and APIServices are made of: which requests they want, and whom the server calls. */
+/**
+ * Types and validation shared by webhooks, admission policies and APIServices: match rules and
+ * client configuration.
+ */
 
-export interface Rule {
+export interface MatchRule {
   readonly operations?: readonly string[];
   readonly apiGroups?: readonly string[];
   readonly apiVersions?: readonly string[];
@@ -13,14 +24,14 @@ export interface Rule {
   readonly resourceNames?: readonly string[];
   readonly scope?: string;
 }
-export interface Matching {
+export interface MatchResources {
   readonly matchPolicy?: string;
   readonly namespaceSelector?: LabelSelector;
   readonly objectSelector?: LabelSelector;
-  readonly resourceRules?: readonly Rule[];
-  readonly excludeResourceRules?: readonly Rule[];
+  readonly resourceRules?: readonly MatchRule[];
+  readonly excludeResourceRules?: readonly MatchRule[];
 }
-export interface Named {
+export interface NamedExpression {
   readonly name?: string;
   readonly expression?: string;
 }
@@ -31,15 +42,15 @@ export interface ServiceReference {
   readonly port: number;
 }
 
-export interface Webhook extends Matching {
+export interface Webhook extends MatchResources {
   readonly name: string;
   readonly clientConfig: {
     readonly url?: string;
     readonly caBundle?: string;
     readonly service?: ServiceReference;
   };
-  readonly rules?: readonly Rule[];
-  readonly matchConditions?: readonly Named[];
+  readonly rules?: readonly MatchRule[];
+  readonly matchConditions?: readonly NamedExpression[];
   readonly failurePolicy: string;
   readonly sideEffects?: string;
   readonly timeoutSeconds: number;
@@ -50,23 +61,23 @@ export interface WebhookConfiguration extends KubeObject {
   readonly webhooks?: readonly Webhook[];
 }
 
-export interface Policy extends KubeObject {
+export interface AdmissionPolicy extends KubeObject {
   readonly spec: {
     readonly failurePolicy: string;
     readonly paramKind?: { readonly apiVersion?: string; readonly kind?: string };
-    readonly matchConstraints?: Matching;
-    readonly matchConditions?: readonly Named[];
-    readonly variables?: readonly Named[];
+    readonly matchConstraints?: MatchResources;
+    readonly matchConditions?: readonly NamedExpression[];
+    readonly variables?: readonly NamedExpression[];
     readonly validations?: readonly Partial<
       Record<'expression' | 'message' | 'messageExpression' | 'reason', string>
     >[];
     readonly auditAnnotations?: readonly Partial<Record<'key' | 'valueExpression', string>>[];
   };
 }
-export interface PolicyBinding extends KubeObject {
+export interface AdmissionPolicyBinding extends KubeObject {
   readonly spec: {
     readonly policyName?: string;
-    readonly matchResources?: Matching;
+    readonly matchResources?: MatchResources;
     readonly validationActions?: readonly string[];
     readonly paramRef?: {
       readonly name?: string;
@@ -91,87 +102,105 @@ export interface ApiService extends KubeObject {
   readonly status?: { readonly conditions?: readonly Condition[] };
 }
 
-/** The causes of each item of a list, which also learns of those before it. */
-export function inTurn<T>(
+/** Validates each item of a list, passing the preceding items too. */
+export function validateEachWithEarlier<T>(
   field: string,
   list: readonly T[] | undefined,
-  rule: (one: T, at: string, earlier: readonly T[]) => Causes,
-): Causes {
-  return each(list, field, (one, at, i) => rule(one, at, list?.slice(0, i) ?? []));
+  rule: (item: T, at: string, earlier: readonly T[]) => FieldErrors,
+): FieldErrors {
+  return validateEach(list, field, (item, at, i) => rule(item, at, list?.slice(0, i) ?? []));
 }
 
-function starred(field: string, list: readonly string[] | undefined, what: string): Causes {
+function validateWildcardList(
+  field: string,
+  list: readonly string[] | undefined,
+  what: string,
+): FieldErrors {
   if (!list?.length) return [required(field)];
-  const words = `if '*' is present, must not specify other ${what}`;
-  return when(list.length > 1 && list.includes('*'), invalidValue(field, list, words));
+  const detail = `if '*' is present, must not specify other ${what}`;
+  return errorsIf(list.length > 1 && list.includes('*'), invalidValue(field, list, detail));
 }
 
 /** pkg/apis/admissionregistration/validation. */
-export function ruleCauses(rule: Rule, field: string): Causes {
+export function validateMatchRule(rule: MatchRule, field: string): FieldErrors {
   return [
-    ...inTurn(`${field}.resourceNames`, rule.resourceNames, (name, at, earlier) => [
-      ...judged(at, name, pathSegment),
-      ...when(earlier.includes(name), duplicate(at, name)),
-    ]),
-    ...starred(`${field}.operations`, rule.operations, 'operations'),
-    ...inTurn(`${field}.operations`, rule.operations, (one, at) =>
-      oneOf(at, one, ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE']),
+    ...validateEachWithEarlier(
+      `${field}.resourceNames`,
+      rule.resourceNames,
+      (name, at, earlier) => [
+        ...validateWith(at, name, checkPathSegment),
+        ...errorsIf(earlier.includes(name), duplicate(at, name)),
+      ],
     ),
-    ...starred(`${field}.apiGroups`, rule.apiGroups, 'API groups'),
-    ...starred(`${field}.apiVersions`, rule.apiVersions, 'API versions'),
-    ...inTurn(`${field}.apiVersions`, rule.apiVersions, (one, at) => when(!one, required(at))),
-    ...resourceCauses(`${field}.resources`, rule.resources ?? []),
-    ...oneOf(`${field}.scope`, rule.scope, ['*', 'Cluster', 'Namespaced']),
+    ...validateWildcardList(`${field}.operations`, rule.operations, 'operations'),
+    ...validateEachWithEarlier(`${field}.operations`, rule.operations, (item, at) =>
+      validateEnum(at, item, ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE']),
+    ),
+    ...validateWildcardList(`${field}.apiGroups`, rule.apiGroups, 'API groups'),
+    ...validateWildcardList(`${field}.apiVersions`, rule.apiVersions, 'API versions'),
+    ...validateEachWithEarlier(`${field}.apiVersions`, rule.apiVersions, (item, at) =>
+      errorsIf(!item, required(at)),
+    ),
+    ...validateResourceList(`${field}.resources`, rule.resources ?? []),
+    ...validateEnum(`${field}.scope`, rule.scope, ['*', 'Cluster', 'Namespaced']),
   ];
 }
 
-function resourceCauses(field: string, all: readonly string[]): Causes {
-  const beside = (star: string, what: string) =>
-    `if '${star}' is present, must not specify ${what}`;
+function validateResourceList(field: string, resources: readonly string[]): FieldErrors {
+  const formatWildcardError = (wildcard: string, what: string) =>
+    `if '${wildcard}' is present, must not specify ${what}`;
   return [
-    ...when(all.length === 0, required(field)),
-    ...inTurn(field, all, (one, at, earlier) => {
-      if (!one) return [required(at)];
-      const [resource, sub] = one.split('/');
+    ...errorsIf(resources.length === 0, required(field)),
+    ...validateEachWithEarlier(field, resources, (item, at, earlier) => {
+      if (!item) return [required(at)];
+      const [resource, sub] = item.split('/');
       return (sub === undefined ? [] : [`${resource}/*`, `*/${sub}`])
-        .filter((star) => earlier.includes(star))
-        .map((star) => invalidValue(at, one, beside(star, one)));
+        .filter((wildcard) => earlier.includes(wildcard))
+        .map((wildcard) => invalidValue(at, item, formatWildcardError(wildcard, item)));
     }),
-    ...when(
-      all.length > 1 && all.includes('*/*'),
-      invalidValue(field, all, beside('*/*', 'other resources')),
+    ...errorsIf(
+      resources.length > 1 && resources.includes('*/*'),
+      invalidValue(field, resources, formatWildcardError('*/*', 'other resources')),
     ),
-    // The original looks at the last one alone.
-    ...when(
-      all.includes('*') && all.findLast((one) => one && !one.includes('/')) !== '*',
-      invalidValue(field, all, beside('*', 'other resources without subresources')),
+    // Upstream checks only the last one.
+    ...errorsIf(
+      resources.includes('*') && resources.findLast((item) => item && !item.includes('/')) !== '*',
+      invalidValue(
+        field,
+        resources,
+        formatWildcardError('*', 'other resources without subresources'),
+      ),
     ),
   ];
 }
 
-export function selectorsCauses(
-  { namespaceSelector, objectSelector }: Matching,
+export function validateMatchSelectors(
+  { namespaceSelector, objectSelector }: MatchResources,
   field: string,
-): Causes {
+): FieldErrors {
   return [
-    ...labelSelectorCauses(namespaceSelector, `${field}.namespaceSelector`),
-    ...labelSelectorCauses(objectSelector, `${field}.objectSelector`),
+    ...validateLabelSelector(namespaceSelector, `${field}.namespaceSelector`),
+    ...validateLabelSelector(objectSelector, `${field}.objectSelector`),
   ];
 }
 
-export const MATCHING = { matchPolicy: 'Equivalent', namespaceSelector: {}, objectSelector: {} };
+export const MATCH_DEFAULTS = {
+  matchPolicy: 'Equivalent',
+  namespaceSelector: {},
+  objectSelector: {},
+};
 
-export function scoped(rules: readonly Rule[]): Rule[] {
+export function applyScopeDefault(rules: readonly MatchRule[]): MatchRule[] {
   return rules.map((rule) => ({ scope: '*', ...rule }));
 }
 
-export function portCauses({ port }: ServiceReference, field: string): Causes {
-  const words = 'port is not valid: must be between 1 and 65535, inclusive';
-  return when(port < 1 || port > 65535, invalidValue(`${field}.port`, port, words));
+export function validateServiceRefPort({ port }: ServiceReference, field: string): FieldErrors {
+  const detail = 'port is not valid: must be between 1 and 65535, inclusive';
+  return errorsIf(port < 1 || port > 65535, invalidValue(`${field}.port`, port, detail));
 }
 
-/** As Go's net/url takes one apart; `URL` would mend and lower what it is given. */
-export function urlParts(text: string) {
+/** Splits a URL as Go's net/url does. JavaScript's `URL` would normalize and lowercase it. */
+export function splitUrl(text: string) {
   const [, scheme = '', user, host = '', path = '', query = '', fragment = ''] =
     /^(?:([a-z][a-z\d+.-]*):)?(?:\/\/(?:([^/?#]*)@)?([^/?#]*))?([^?#]*)\??([^#]*)#?(.*)$/is.exec(
       text,
@@ -182,38 +211,41 @@ export function urlParts(text: string) {
 }
 
 /** apiserver pkg/util/webhook/validation.go. */
-export function clientCauses({ url, service }: Webhook['clientConfig'], field: string): Causes {
+export function validateClientConfig(
+  { url, service }: Webhook['clientConfig'],
+  field: string,
+): FieldErrors {
   if ((url === undefined) === (service === undefined))
     return [required(field, 'exactly one of url or service is required')];
-  if (service !== undefined) return serviceCauses(service, `${field}.service`);
-  const { scheme, user, host, query, fragment } = urlParts(url ?? '');
-  const [at, form] = [`${field}.url`, '; desired format: https://host[/path]'];
+  if (service !== undefined) return validateServiceReference(service, `${field}.service`);
+  const { scheme, user, host, query, fragment } = splitUrl(url ?? '');
+  const [at, formatHint] = [`${field}.url`, '; desired format: https://host[/path]'];
   return [
-    ...when(
+    ...errorsIf(
       scheme !== 'https',
-      invalidValue(at, scheme, `'https' is the only allowed URL scheme${form}`),
+      invalidValue(at, scheme, `'https' is the only allowed URL scheme${formatHint}`),
     ),
-    ...when(!host, invalidValue(at, host, `host must be specified${form}`)),
-    ...when(user, invalidValue(at, user, 'user information is not permitted in the URL')),
-    ...when(fragment, invalidValue(at, fragment, 'fragments are not permitted in the URL')),
-    ...when(query, invalidValue(at, query, 'query parameters are not permitted in the URL')),
+    ...errorsIf(!host, invalidValue(at, host, `host must be specified${formatHint}`)),
+    ...errorsIf(user, invalidValue(at, user, 'user information is not permitted in the URL')),
+    ...errorsIf(fragment, invalidValue(at, fragment, 'fragments are not permitted in the URL')),
+    ...errorsIf(query, invalidValue(at, query, 'query parameters are not permitted in the URL')),
   ];
 }
 
-function serviceCauses(service: ServiceReference, field: string): Causes {
+function validateServiceReference(service: ServiceReference, field: string): FieldErrors {
   const { name, namespace, path = '' } = service;
   const segments = path === '' || path === '/' ? [] : path.slice(1).replace(/\/$/, '').split('/');
   return [
-    // The original mixes the two up.
-    ...when(!namespace, required(`${field}.name`)),
-    ...when(!name, required(`${field}.namespace`)),
-    ...portCauses(service, field),
-    ...judged(`${field}.path`, path, () => [
+    // Upstream swaps these two field names.
+    ...errorsIf(!namespace, required(`${field}.name`)),
+    ...errorsIf(!name, required(`${field}.namespace`)),
+    ...validateServiceRefPort(service, field),
+    ...validateWith(`${field}.path`, path, () => [
       ...(/^[^/]/.test(path) ? ["must start with a '/'"] : []),
-      ...segments.flatMap((one, i) =>
-        one === ''
+      ...segments.flatMap((item, i) =>
+        item === ''
           ? `segment[${i}] may not be empty`
-          : subdomain(one).map((why) => `segment[${i}]: ${why}`),
+          : checkDnsSubdomain(item).map((problem) => `segment[${i}]: ${problem}`),
       ),
     ]),
   ];

@@ -1,223 +1,262 @@
 import type { KubeObject, Labels, ObjectMeta, OwnerReference } from '../../../kube/types';
-import { type Causes, FINE, forbiddenField, invalidValue, overlong, required } from './causes';
+import {
+  type FieldErrors,
+  forbiddenField,
+  invalidValue,
+  NO_ERRORS,
+  required,
+  tooLongError,
+} from './causes';
 
-/** Names, labels and the rest of an object's metadata (apimachinery util/validation and api/validation). */
+/**
+ * Validation of names, labels and other object metadata (apimachinery util/validation and
+ * api/validation).
+ */
 
-/** What is wrong with a name; nothing = it can be used. */
+/** Returns the problems with a name; an empty list means that it is valid. */
 export type NameRule = (name: string) => readonly string[];
 
-const LABEL = '[a-z0-9]([-a-z0-9]*[a-z0-9])?';
-const SUBDOMAIN = `${LABEL}(\\.${LABEL})*`;
-const SERVICE = '[a-z]([-a-z0-9]*[a-z0-9])?';
-const QUALIFIED = '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]';
-const VALUE = `(${QUALIFIED})?`;
+const DNS_LABEL_FORMAT = '[a-z0-9]([-a-z0-9]*[a-z0-9])?';
+const SUBDOMAIN_FORMAT = `${DNS_LABEL_FORMAT}(\\.${DNS_LABEL_FORMAT})*`;
+const DNS_1035_FORMAT = '[a-z]([-a-z0-9]*[a-z0-9])?';
+const QUALIFIED_NAME_FORMAT = '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]';
+const LABEL_VALUE_FORMAT = `(${QUALIFIED_NAME_FORMAT})?`;
 
-const whole = (pattern: string) => new RegExp(`^${pattern}$`);
-const IS_LABEL = whole(LABEL);
-const IS_SUBDOMAIN = whole(SUBDOMAIN);
-const IS_SERVICE = whole(SERVICE);
-const IS_QUALIFIED = whole(QUALIFIED);
-const IS_VALUE = whole(VALUE);
+const toAnchoredRegExp = (pattern: string) => new RegExp(`^${pattern}$`);
+const DNS_LABEL_PATTERN = toAnchoredRegExp(DNS_LABEL_FORMAT);
+const SUBDOMAIN_PATTERN = toAnchoredRegExp(SUBDOMAIN_FORMAT);
+const DNS_1035_PATTERN = toAnchoredRegExp(DNS_1035_FORMAT);
+const QUALIFIED_NAME_PATTERN = toAnchoredRegExp(QUALIFIED_NAME_FORMAT);
+const LABEL_VALUE_PATTERN = toAnchoredRegExp(LABEL_VALUE_FORMAT);
 
-/** `'example.com'` first, the others behind two spaces, as the server writes it. */
-function format(message: string, pattern: string, ...examples: readonly string[]): string {
-  const shown = examples.map((one) => `'${one}'`).join(',  or ');
+/** The real server puts two spaces before each `or`. */
+function formatRegexError(
+  message: string,
+  pattern: string,
+  ...examples: readonly string[]
+): string {
+  const shown = examples.map((example) => `'${example}'`).join(',  or ');
   return `${message} (e.g. ${shown}, regex used for validation is '${pattern}')`;
 }
 
-const NOT_SUBDOMAIN = format(
+const SUBDOMAIN_ERROR = formatRegexError(
   "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character",
-  SUBDOMAIN,
+  SUBDOMAIN_FORMAT,
   'example.com',
 );
-const NOT_LABEL = format(
+const DNS_LABEL_ERROR = formatRegexError(
   "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character",
-  LABEL,
+  DNS_LABEL_FORMAT,
   'my-name',
   '123-abc',
 );
-const NOT_SERVICE = format(
+const DNS_1035_ERROR = formatRegexError(
   "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character",
-  SERVICE,
+  DNS_1035_FORMAT,
   'my-name',
   'abc-123',
 );
-const NOT_NAME_PART = format(
+const NAME_PART_ERROR = formatRegexError(
   "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character",
-  QUALIFIED,
+  QUALIFIED_NAME_FORMAT,
   'MyName',
   'my.name',
   '123-abc',
 );
-const NOT_VALUE = format(
+const LABEL_VALUE_ERROR = formatRegexError(
   "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character",
-  VALUE,
+  LABEL_VALUE_FORMAT,
   'MyValue',
   'my_value',
   '12345',
 );
 
-function tooLong(text: string, most: number): readonly string[] {
-  return text.length > most ? [`must be no more than ${most} characters`] : [];
+function checkMaxLength(text: string, max: number): readonly string[] {
+  return text.length > max ? [`must be no more than ${max} characters`] : [];
 }
 
-export const subdomain: NameRule = (name) => [
-  ...tooLong(name, 253),
-  ...(IS_SUBDOMAIN.test(name) ? [] : [NOT_SUBDOMAIN]),
+export const checkDnsSubdomain: NameRule = (name) => [
+  ...checkMaxLength(name, 253),
+  ...(SUBDOMAIN_PATTERN.test(name) ? [] : [SUBDOMAIN_ERROR]),
 ];
-export const dnsLabel: NameRule = (name) => [
-  ...tooLong(name, 63),
-  ...(IS_LABEL.test(name) ? [] : [IS_SUBDOMAIN.test(name) ? 'must not contain dots' : NOT_LABEL]),
+export const checkDnsLabel: NameRule = (name) => [
+  ...checkMaxLength(name, 63),
+  ...(DNS_LABEL_PATTERN.test(name)
+    ? []
+    : [SUBDOMAIN_PATTERN.test(name) ? 'must not contain dots' : DNS_LABEL_ERROR]),
 ];
-export const serviceName: NameRule = (name) => [
-  ...tooLong(name, 63),
-  ...(IS_SERVICE.test(name) ? [] : [NOT_SERVICE]),
+export const checkDns1035Label: NameRule = (name) => [
+  ...checkMaxLength(name, 63),
+  ...(DNS_1035_PATTERN.test(name) ? [] : [DNS_1035_ERROR]),
 ];
 
-/** Anything that can stand in a path, such as `system:node` (api/validation/path). */
-export const pathSegment: NameRule = (name) =>
+/** Accepts any valid path segment, such as `system:node` (api/validation/path). */
+export const checkPathSegment: NameRule = (name) =>
   name === '.' || name === '..'
     ? [`may not be '${name}'`]
-    : ['/', '%'].filter((one) => name.includes(one)).map((one) => `may not contain '${one}'`);
+    : ['/', '%']
+        .filter((character) => name.includes(character))
+        .map((character) => `may not contain '${character}'`);
 
-/** `example.com/name`, the part before the slash may be missing: keys of labels, annotations and taints. */
-export const qualifiedName: NameRule = (text) => {
+/**
+ * Accepts `example.com/name` with an optional prefix, as used for label, annotation and taint keys.
+ */
+export const checkQualifiedName: NameRule = (text) => {
   const parts = text.split('/');
   if (parts.length > 2)
     return [
-      `a qualified name ${NOT_NAME_PART} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`,
+      `a qualified name ${NAME_PART_ERROR} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`,
     ];
   const name = parts.at(-1) ?? '';
   const prefix = parts.length === 2 ? parts[0] : undefined;
-  const wrong: string[] = [];
-  if (prefix === '') wrong.push('prefix part must be non-empty');
+  const problems: string[] = [];
+  if (prefix === '') problems.push('prefix part must be non-empty');
   else if (prefix !== undefined)
-    wrong.push(...subdomain(prefix).map((one) => `prefix part ${one}`));
-  if (name === '') wrong.push('name part must be non-empty');
-  else wrong.push(...tooLong(name, 63).map((one) => `name part ${one}`));
-  if (!IS_QUALIFIED.test(name)) wrong.push(`name part ${NOT_NAME_PART}`);
-  return wrong;
+    problems.push(...checkDnsSubdomain(prefix).map((problem) => `prefix part ${problem}`));
+  if (name === '') problems.push('name part must be non-empty');
+  else problems.push(...checkMaxLength(name, 63).map((problem) => `name part ${problem}`));
+  if (!QUALIFIED_NAME_PATTERN.test(name)) problems.push(`name part ${NAME_PART_ERROR}`);
+  return problems;
 };
 
-export const labelValue: NameRule = (text) => [
-  ...tooLong(text, 63),
-  ...(IS_VALUE.test(text) ? [] : [NOT_VALUE]),
+export const checkLabelValue: NameRule = (text) => [
+  ...checkMaxLength(text, 63),
+  ...(LABEL_VALUE_PATTERN.test(text) ? [] : [LABEL_VALUE_ERROR]),
 ];
 
-/** All that a rule says of one value. */
-export function judged(field: string, value: string, rule: NameRule): Causes {
-  return rule(value).map((wrong) => invalidValue(field, value, wrong));
+/** Applies a rule to a value and returns its problems as field errors. */
+export function validateWith(field: string, value: string, rule: NameRule): FieldErrors {
+  return rule(value).map((problem) => invalidValue(field, value, problem));
 }
 
-/** The same of a value that may be missing. */
-export function optional(field: string, value: string | undefined, rule: NameRule): Causes {
-  return value ? judged(field, value, rule) : FINE;
+/** Like `validateWith`, but accepts a missing value. */
+export function validateOptional(
+  field: string,
+  value: string | undefined,
+  rule: NameRule,
+): FieldErrors {
+  return value ? validateWith(field, value, rule) : NO_ERRORS;
 }
 
-/** The same of one that may not. */
-export function needed(field: string, value: string | undefined, rule: NameRule, why = ''): Causes {
-  return value ? judged(field, value, rule) : [required(field, why)];
+/** Like `validateWith`, but reports a missing value. */
+export function validateRequired(
+  field: string,
+  value: string | undefined,
+  rule: NameRule,
+  detail = '',
+): FieldErrors {
+  return value ? validateWith(field, value, rule) : [required(field, detail)];
 }
 
-const KEY = '[-._a-zA-Z0-9]+';
-const IS_KEY = whole(KEY);
-const NOT_KEY = format(
+const CONFIG_KEY_FORMAT = '[-._a-zA-Z0-9]+';
+const CONFIG_KEY_PATTERN = toAnchoredRegExp(CONFIG_KEY_FORMAT);
+const CONFIG_KEY_ERROR = formatRegexError(
   "a valid config key must consist of alphanumeric characters, '-', '_' or '.'",
-  KEY,
+  CONFIG_KEY_FORMAT,
   'key.name',
   'KEY_NAME',
   'key-name',
 );
 
-/** Of ConfigMaps and Secrets: it becomes the name of a file. */
-export const configKey: NameRule = (key) => [
-  ...tooLong(key, 253),
-  ...(IS_KEY.test(key) ? [] : [NOT_KEY]),
+/** ConfigMap and Secret keys become file names. */
+export const checkConfigKey: NameRule = (key) => [
+  ...checkMaxLength(key, 253),
+  ...(CONFIG_KEY_PATTERN.test(key) ? [] : [CONFIG_KEY_ERROR]),
   ...(/^\.\.?$/.test(key) ? [`must not be '${key}'`] : []),
   ...(/^\.\../.test(key) ? ["must not start with '..'"] : []),
 ];
 
-const WILDCARD = `\\*\\.${SUBDOMAIN}`;
-const NOT_WILDCARD = format(
+const WILDCARD_FORMAT = `\\*\\.${SUBDOMAIN_FORMAT}`;
+const WILDCARD_ERROR = formatRegexError(
   "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character",
-  WILDCARD,
+  WILDCARD_FORMAT,
   '*.example.com',
 );
 
-export const wildcardHost: NameRule = (host) => {
-  if (!host.includes('*')) return subdomain(host);
-  return whole(WILDCARD).test(host) ? tooLong(host, 253) : [NOT_WILDCARD];
+export const checkWildcardHost: NameRule = (host) => {
+  if (!host.includes('*')) return checkDnsSubdomain(host);
+  return toAnchoredRegExp(WILDCARD_FORMAT).test(host)
+    ? checkMaxLength(host, 253)
+    : [WILDCARD_ERROR];
 };
 
-/** The name of somebody's controller (IsDomainPrefixedPath). */
-export function domainPathCauses(field: string, text: string): Causes {
+/** Validates a controller name such as `acme.io/foo` (IsDomainPrefixedPath). */
+export function validateDomainPrefixedPath(field: string, text: string): FieldErrors {
   const domain = /^([^/]+)\/./.exec(text)?.[1];
   return domain === undefined
-    ? needed(field, text, () => ['must be a domain-prefixed path (such as "acme.io/foo")'])
-    : judged(field, domain, subdomain);
+    ? validateRequired(field, text, () => [
+        'must be a domain-prefixed path (such as "acme.io/foo")',
+      ])
+    : validateWith(field, domain, checkDnsSubdomain);
 }
 
-export function labelCauses(field: string, labels: Labels = {}): Causes {
+export function validateLabels(field: string, labels: Labels = {}): FieldErrors {
   return Object.entries(labels).flatMap(([key, value]) => [
-    ...judged(field, key, qualifiedName),
-    ...judged(field, value, labelValue),
+    ...validateWith(field, key, checkQualifiedName),
+    ...validateWith(field, value, checkLabelValue),
   ]);
 }
 
-/** All annotations of an object together, in bytes. */
-const ANNOTATIONS_MOST = 256 * 1024;
+/** The limit applies to all annotations of an object together. */
+const MAX_ANNOTATION_BYTES = 256 * 1024;
 
-export function annotationCauses(field: string, annotations: Labels = {}): Causes {
+export function validateAnnotations(field: string, annotations: Labels = {}): FieldErrors {
   const entries = Object.entries(annotations);
   const size = entries.reduce((sum, [key, value]) => sum + key.length + value.length, 0);
   const keys = entries.flatMap(([key]) =>
-    qualifiedName(key.toLowerCase()).map((wrong) => invalidValue(field, key, wrong)),
+    checkQualifiedName(key.toLowerCase()).map((problem) => invalidValue(field, key, problem)),
   );
-  return size <= ANNOTATIONS_MOST ? keys : [...keys, overlong(field, ANNOTATIONS_MOST)];
+  return size <= MAX_ANNOTATION_BYTES ? keys : [...keys, tooLongError(field, MAX_ANNOTATION_BYTES)];
 }
 
-/** Of an object that is created, or changed from `before`; what has not changed was judged before. */
-export function metadataCauses(
+/**
+ * Validates metadata on create, or on update from `before`. Unchanged fields are not validated
+ * again.
+ */
+export function validateObjectMeta(
   { metadata }: KubeObject,
   before: KubeObject | null,
   rule: NameRule,
   isCustom = false,
-): Causes {
+): FieldErrors {
   const old = before?.metadata;
-  const causes = old === undefined ? nameCauses(metadata, rule) : changeCauses(metadata, old);
+  const causes =
+    old === undefined ? validateName(metadata, rule) : validateNoNewFinalizers(metadata, old);
   const { labels, annotations, ownerReferences, finalizers } = metadata;
   return [
     ...causes,
-    ...(old !== undefined && labels === old.labels ? FINE : labelCauses('metadata.labels', labels)),
+    ...(old !== undefined && labels === old.labels
+      ? NO_ERRORS
+      : validateLabels('metadata.labels', labels)),
     ...(old !== undefined && annotations === old.annotations
-      ? FINE
-      : annotationCauses('metadata.annotations', annotations)),
-    ...ownerCauses(ownerReferences),
+      ? NO_ERRORS
+      : validateAnnotations('metadata.annotations', annotations)),
+    ...validateOwnerReferences(ownerReferences),
     ...(old !== undefined && finalizers === old.finalizers
-      ? FINE
-      : finalizerCauses(isCustom, finalizers)),
+      ? NO_ERRORS
+      : validateFinalizers(isCustom, finalizers)),
   ];
 }
 
-function nameCauses({ name, generateName = '' }: ObjectMeta, rule: NameRule): Causes {
+function validateName({ name, generateName = '' }: ObjectMeta, rule: NameRule): FieldErrors {
   if (name === '') return [required('metadata.name', 'name or generateName is required')];
   const prefix = generateName.replace(/-$/, 'a');
   return [
-    ...(prefix === '' ? FINE : judged('metadata.generateName', prefix, rule)),
-    ...judged('metadata.name', name, rule),
+    ...(prefix === '' ? NO_ERRORS : validateWith('metadata.generateName', prefix, rule)),
+    ...validateWith('metadata.name', name, rule),
   ];
 }
 
-function changeCauses({ finalizers = [] }: ObjectMeta, old: ObjectMeta): Causes {
-  if (old.deletionTimestamp === undefined) return FINE;
-  const added = finalizers.filter((one) => old.finalizers?.includes(one) !== true);
-  if (added.length === 0) return FINE;
-  const shown = added.map((one) => JSON.stringify(one)).join(', ');
-  const why = `no new finalizers can be added if the object is being deleted, found new finalizers []string{${shown}}`;
-  return [forbiddenField('metadata.finalizers', why)];
+function validateNoNewFinalizers({ finalizers = [] }: ObjectMeta, old: ObjectMeta): FieldErrors {
+  if (old.deletionTimestamp === undefined) return NO_ERRORS;
+  const added = finalizers.filter((finalizer) => old.finalizers?.includes(finalizer) !== true);
+  if (added.length === 0) return NO_ERRORS;
+  const shown = added.map((finalizer) => JSON.stringify(finalizer)).join(', ');
+  const detail = `no new finalizers can be added if the object is being deleted, found new finalizers []string{${shown}}`;
+  return [forbiddenField('metadata.finalizers', detail)];
 }
 
-function ownerCauses(owners: readonly OwnerReference[] = []): Causes {
+function validateOwnerReferences(owners: readonly OwnerReference[] = []): FieldErrors {
   const field = 'metadata.ownerReferences';
   const empty = owners
     .flatMap((owner) =>
@@ -233,32 +272,43 @@ function ownerCauses(owners: readonly OwnerReference[] = []): Causes {
   const [first, second] = owners.filter(({ controller }) => controller === true);
   if (first === undefined || second === undefined) return empty;
   const [a, b] = [first, second].map(({ kind, name }) => `${kind}/${name}`);
-  const why = `Only one reference can have Controller set to true. Found "true" in references for ${a} and ${b}`;
-  return [...empty, invalidValue(field, owners, why)];
+  const detail = `Only one reference can have Controller set to true. Found "true" in references for ${a} and ${b}`;
+  return [...empty, invalidValue(field, owners, detail)];
 }
 
-/** Finalizers that belong to nobody's domain (pkg/apis/core/helper, standardFinalizers). */
-const STANDARD = new Set(['kubernetes', 'orphan', 'foregroundDeletion']);
+/** Finalizers that need no domain prefix (pkg/apis/core/helper, standardFinalizers). */
+const STANDARD_FINALIZERS = new Set(['kubernetes', 'orphan', 'foregroundDeletion']);
 
-/** What is refused of built-in kinds, custom ones are warned of. */
-export function finalizerWarnings({ metadata }: KubeObject, before: KubeObject | null): string[] {
+/** Unqualified finalizers are errors on built-in kinds, but only warnings on custom resources. */
+export function getFinalizerWarnings(
+  { metadata }: KubeObject,
+  before: KubeObject | null,
+): string[] {
   return (metadata.finalizers ?? [])
     .filter(
-      (one) =>
-        !one.includes('/') && !STANDARD.has(one) && !before?.metadata.finalizers?.includes(one),
+      (finalizer) =>
+        !finalizer.includes('/') &&
+        !STANDARD_FINALIZERS.has(finalizer) &&
+        !before?.metadata.finalizers?.includes(finalizer),
     )
     .map(
-      (one) =>
-        `metadata.finalizers: "${one}": prefer a domain-qualified finalizer name ${one.includes('.') ? 'including a path (/) ' : ''}to avoid accidental conflicts with other finalizer writers`,
+      (finalizer) =>
+        `metadata.finalizers: "${finalizer}": prefer a domain-qualified finalizer name ${finalizer.includes('.') ? 'including a path (/) ' : ''}to avoid accidental conflicts with other finalizer writers`,
     );
 }
 
-function finalizerCauses(isCustom: boolean, finalizers: readonly string[] = []): Causes {
-  return finalizers.flatMap((one, i) => {
+function validateFinalizers(isCustom: boolean, finalizers: readonly string[] = []): FieldErrors {
+  return finalizers.flatMap((finalizer, i) => {
     const field = `metadata.finalizers[${i}]`;
-    const wrong = judged(field, one, qualifiedName);
-    if (isCustom || wrong.length > 0 || one.includes('/') || STANDARD.has(one)) return wrong;
-    const why = 'name is neither a standard finalizer name nor is it fully qualified';
-    return [invalidValue(field, one, why)];
+    const nameErrors = validateWith(field, finalizer, checkQualifiedName);
+    if (
+      isCustom ||
+      nameErrors.length > 0 ||
+      finalizer.includes('/') ||
+      STANDARD_FINALIZERS.has(finalizer)
+    )
+      return nameErrors;
+    const detail = 'name is neither a standard finalizer name nor is it fully qualified';
+    return [invalidValue(field, finalizer, detail)];
   });
 }

@@ -1,37 +1,47 @@
 import type { KubeObject, LabelSelector, Service } from '../../../kube/types';
-import { bitsOf, network, networkOf, portName } from './addressRules';
+import { checkCidr, checkPortName, cidrToPrefix, ipToBits } from './addressRules';
 import {
-  type Causes,
-  each,
-  FINE,
+  errorsIf,
+  type FieldErrors,
   forbiddenField,
   invalidValue,
-  oneOf,
-  overlong,
+  NO_ERRORS,
   required,
-  unchanged,
-  when,
+  tooLongError,
+  validateEach,
+  validateEnum,
+  validateImmutable,
 } from './causes';
-import { AGE, column, firstOf, NAME, NONE, selectorText } from './columns';
-import { hasOtherSpec, typedKind } from './kind';
 import {
-  dnsLabel,
-  domainPathCauses,
-  judged,
-  needed,
-  optional,
-  pathSegment,
-  serviceName,
-  subdomain,
-  wildcardHost,
+  AGE_COLUMN,
+  column,
+  formatLabelSelector,
+  joinTruncated,
+  NAME_COLUMN,
+  NONE_CELL,
+} from './columns';
+import { defineTypedKind, hasSpecChanged } from './kind';
+import {
+  checkDns1035Label,
+  checkDnsLabel,
+  checkDnsSubdomain,
+  checkPathSegment,
+  checkWildcardHost,
+  validateDomainPrefixedPath,
+  validateOptional,
+  validateRequired,
+  validateWith,
 } from './metadataRules';
-import { labelSelectorCauses } from './placementRules';
-import { completed, filled } from './podDefaults';
-import { portCauses } from './podRules';
+import { validateLabelSelector } from './placementRules';
+import { applyDeepDefaults, fillMissing } from './podDefaults';
+import { validatePortNumOrName } from './podRules';
 
-/** Wishes for traffic, which no part of Kubernetes itself carries out (pkg/apis/networking). */
+/**
+ * Ingress, IngressClass and NetworkPolicy are validated and stored, but no built-in controller acts
+ * on them (pkg/apis/networking).
+ */
 
-const NETWORKING = { apiVersion: 'networking.k8s.io/v1', renewed: hasOtherSpec };
+const COMMON_KIND_FIELDS = { apiVersion: 'networking.k8s.io/v1', renewed: hasSpecChanged };
 
 export interface Ingress extends KubeObject, Pick<Service, 'status'> {
   readonly spec: {
@@ -40,11 +50,11 @@ export interface Ingress extends KubeObject, Pick<Service, 'status'> {
     readonly tls?: readonly { readonly hosts?: readonly string[]; readonly secretName?: string }[];
     readonly rules?: readonly {
       readonly host?: string;
-      readonly http?: { readonly paths: readonly Path[] };
+      readonly http?: { readonly paths: readonly IngressPath[] };
     }[];
   };
 }
-interface Path {
+interface IngressPath {
   readonly path?: string;
   readonly pathType: string;
   readonly backend: Backend;
@@ -64,63 +74,69 @@ interface Reference {
   readonly namespace?: string;
 }
 
-const CLASS = 'kubernetes.io/ingress.class';
+const INGRESS_CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
 
-export const ingressKind = typedKind<Ingress>({
-  ...NETWORKING,
+export const ingressKind = defineTypedKind<Ingress>({
+  ...COMMON_KIND_FIELDS,
   kind: 'Ingress',
   resource: 'ingresses',
   isNamespaced: true,
   shortNames: ['ing'],
   prefix: '/registry/ingress/',
-  created: (ingress) => ({ ...ingress, status: { loadBalancer: {} } }),
-  refused: (
-    { metadata, spec: { ingressClassName: named, defaultBackend, tls, rules } },
+  prepareForCreate: (ingress) => ({ ...ingress, status: { loadBalancer: {} } }),
+  validate: (
+    { metadata, spec: { ingressClassName: className, defaultBackend, tls, rules } },
     before,
   ) => {
-    const noted = metadata.annotations?.[CLASS] ?? named;
+    const annotatedClass = metadata.annotations?.[INGRESS_CLASS_ANNOTATION] ?? className;
     return [
-      ...when(
+      ...errorsIf(
         !rules && !defaultBackend,
         invalidValue('spec', null, 'either `defaultBackend` or `rules` must be specified'),
       ),
-      ...(defaultBackend ? backendCauses(defaultBackend, 'spec.defaultBackend') : FINE),
-      ...each(rules, 'spec.rules', ({ host = '', http }, at) => [
-        ...when(
-          bitsOf(host) !== '',
+      ...(defaultBackend ? validateBackend(defaultBackend, 'spec.defaultBackend') : NO_ERRORS),
+      ...validateEach(rules, 'spec.rules', ({ host = '', http }, at) => [
+        ...errorsIf(
+          ipToBits(host) !== '',
           invalidValue(`${at}.host`, host, 'must be a DNS name, not an IP address'),
         ),
-        ...optional(`${at}.host`, host, wildcardHost),
-        ...when(http?.paths.length === 0, required(`${at}.http.paths`)),
-        ...each(http?.paths, `${at}.http.paths`, pathCauses),
+        ...validateOptional(`${at}.host`, host, checkWildcardHost),
+        ...errorsIf(http?.paths.length === 0, required(`${at}.http.paths`)),
+        ...validateEach(http?.paths, `${at}.http.paths`, validateIngressPath),
       ]),
-      ...each(tls, 'spec.tls', ({ hosts, secretName }, field) => [
-        ...each(hosts, `${field}.hosts`, (host, at) => judged(at, host, wildcardHost)),
-        ...optional(`${field}.secretName`, secretName, subdomain),
+      ...validateEach(tls, 'spec.tls', ({ hosts, secretName }, field) => [
+        ...validateEach(hosts, `${field}.hosts`, (host, at) =>
+          validateWith(at, host, checkWildcardHost),
+        ),
+        ...validateOptional(`${field}.secretName`, secretName, checkDnsSubdomain),
       ]),
-      ...(named === undefined ? FINE : judged('spec.ingressClassName', named, subdomain)),
-      ...when(
-        before === null && named !== undefined && noted !== named,
+      ...(className === undefined
+        ? NO_ERRORS
+        : validateWith('spec.ingressClassName', className, checkDnsSubdomain)),
+      ...errorsIf(
+        before === null && className !== undefined && annotatedClass !== className,
         invalidValue(
-          `annotations.${CLASS}`,
-          noted,
+          `annotations.${INGRESS_CLASS_ANNOTATION}`,
+          annotatedClass,
           'must match `ingressClassName` when both are specified',
         ),
       ),
     ];
   },
-  warned: ({ metadata, spec }, before) =>
+  getWarnings: ({ metadata, spec }, before) =>
     before === null &&
-    metadata.annotations?.[CLASS] !== undefined &&
+    metadata.annotations?.[INGRESS_CLASS_ANNOTATION] !== undefined &&
     spec.ingressClassName === undefined
-      ? [`annotation "${CLASS}" is deprecated, please use 'spec.ingressClassName' instead`]
+      ? [
+          `annotation "${INGRESS_CLASS_ANNOTATION}" is deprecated, please use 'spec.ingressClassName' instead`,
+        ]
       : [],
   columns: [
-    NAME,
-    column<Ingress>('Class', ({ spec }) => spec.ingressClassName ?? NONE),
+    NAME_COLUMN,
+    column<Ingress>('Class', ({ spec }) => spec.ingressClassName ?? NONE_CELL),
     column<Ingress>(
       'Hosts',
-      ({ spec: { rules = [] } }) => firstOf(rules.flatMap(({ host }) => host || [])) || '*',
+      ({ spec: { rules = [] } }) => joinTruncated(rules.flatMap(({ host }) => host || [])) || '*',
     ),
     column<Ingress>('Address', ({ status }) =>
       [
@@ -132,53 +148,58 @@ export const ingressKind = typedKind<Ingress>({
         .join(','),
     ),
     column<Ingress>('Ports', ({ spec }) => (spec.tls ? '80, 443' : '80')),
-    AGE,
+    AGE_COLUMN,
   ],
 });
 
-function pathCauses({ path = '', pathType, backend }: Path, field: string): Causes {
+function validateIngressPath(
+  { path = '', pathType, backend }: IngressPath,
+  field: string,
+): FieldErrors {
   if (pathType === '') return [required(`${field}.pathType`, 'pathType must be specified')];
   const isPlain = pathType === 'Exact' || pathType === 'Prefix';
-  const isJudged = isPlain || (pathType === 'ImplementationSpecific' && path !== '');
-  const wrong = [
-    ...(isJudged && !path.startsWith('/') ? ['must be an absolute path'] : []),
+  const mustBeAbsolute = isPlain || (pathType === 'ImplementationSpecific' && path !== '');
+  const problems = [
+    ...(mustBeAbsolute && !path.startsWith('/') ? ['must be an absolute path'] : []),
     ...['//', '/./', '/../', '%2f', '%2F']
-      .filter((one) => isPlain && path.includes(one))
-      .map((one) => `must not contain '${one}'`),
+      .filter((sequence) => isPlain && path.includes(sequence))
+      .map((sequence) => `must not contain '${sequence}'`),
     ...['/..', '/.']
-      .filter((one) => isPlain && path.endsWith(one))
-      .map((one) => `cannot end with '${one}'`),
+      .filter((sequence) => isPlain && path.endsWith(sequence))
+      .map((sequence) => `cannot end with '${sequence}'`),
   ];
   return [
-    ...wrong.map((why) => invalidValue(`${field}.path`, path, why)),
-    ...oneOf(`${field}.pathType`, pathType, ['Exact', 'ImplementationSpecific', 'Prefix']),
-    ...backendCauses(backend, `${field}.backend`),
+    ...problems.map((detail) => invalidValue(`${field}.path`, path, detail)),
+    ...validateEnum(`${field}.pathType`, pathType, ['Exact', 'ImplementationSpecific', 'Prefix']),
+    ...validateBackend(backend, `${field}.backend`),
   ];
 }
 
-function backendCauses({ service, resource }: Backend, field: string): Causes {
+function validateBackend({ service, resource }: Backend, field: string): FieldErrors {
   if (service && resource)
     return [invalidValue(field, '', 'cannot set both resource and service backends')];
-  if (resource) return referenceCauses(resource, `${field}.resource`);
+  if (resource) return validateTypedReference(resource, `${field}.resource`);
   if (!service) return [invalidValue(field, '', 'resource or service backend is required')];
   const { name, number } = service.port ?? {};
   return [
-    ...needed(`${field}.service.name`, service.name, serviceName),
-    ...when(!name && !number, required(field, 'port name or number is required')),
+    ...validateRequired(`${field}.service.name`, service.name, checkDns1035Label),
+    ...errorsIf(!name && !number, required(field, 'port name or number is required')),
     ...(name && number
       ? [invalidValue(field, '', 'cannot set both port name & port number')]
       : [
-          ...optional(`${field}.service.port.name`, name, portName),
-          ...portCauses(number || undefined, `${field}.service.port.number`),
+          ...validateOptional(`${field}.service.port.name`, name, checkPortName),
+          ...validatePortNumOrName(number || undefined, `${field}.service.port.number`),
         ]),
   ];
 }
 
-function referenceCauses({ apiGroup, kind, name }: Reference, field: string): Causes {
+function validateTypedReference({ apiGroup, kind, name }: Reference, field: string): FieldErrors {
   return [
-    ...(apiGroup === undefined ? FINE : judged(`${field}.apiGroup`, apiGroup, subdomain)),
-    ...needed(`${field}.kind`, kind, pathSegment),
-    ...needed(`${field}.name`, name, pathSegment),
+    ...(apiGroup === undefined
+      ? NO_ERRORS
+      : validateWith(`${field}.apiGroup`, apiGroup, checkDnsSubdomain)),
+    ...validateRequired(`${field}.kind`, kind, checkPathSegment),
+    ...validateRequired(`${field}.name`, name, checkPathSegment),
   ];
 }
 
@@ -186,52 +207,59 @@ export interface IngressClass extends KubeObject {
   readonly spec: { readonly controller?: string; readonly parameters?: Reference };
 }
 
-export const ingressClassKind = typedKind<IngressClass>({
-  ...NETWORKING,
+export const ingressClassKind = defineTypedKind<IngressClass>({
+  ...COMMON_KIND_FIELDS,
   kind: 'IngressClass',
   resource: 'ingressclasses',
   isNamespaced: false,
   subresources: [],
-  defaulted: (object) =>
-    completed(object, {
-      spec: { parameters: (given: object) => filled(given, { scope: 'Cluster' }) },
+  applyDefaults: (object) =>
+    applyDeepDefaults(object, {
+      spec: { parameters: (input: object) => fillMissing(input, { scope: 'Cluster' }) },
     }),
-  refused: ({ spec: { controller = '', parameters } }, before) => [
-    ...(before === null ? FINE : unchanged('spec.controller', controller, before.spec.controller)),
-    ...when(controller.length > 250, overlong('spec.controller', 250)),
-    ...domainPathCauses('spec.controller', controller),
-    ...(parameters ? parameterCauses(parameters) : FINE),
+  validate: ({ spec: { controller = '', parameters } }, before) => [
+    ...(before === null
+      ? NO_ERRORS
+      : validateImmutable('spec.controller', controller, before.spec.controller)),
+    ...errorsIf(controller.length > 250, tooLongError('spec.controller', 250)),
+    ...validateDomainPrefixedPath('spec.controller', controller),
+    ...(parameters ? validateClassParameters(parameters) : NO_ERRORS),
   ],
   columns: [
-    NAME,
+    NAME_COLUMN,
     column<IngressClass>('Controller', ({ spec }) => spec.controller ?? ''),
     column<IngressClass>('Parameters', ({ spec: { parameters: to } }) =>
-      to ? `${[to.kind, to.apiGroup].filter(Boolean).join('.')}/${to.name}` : NONE,
+      to ? `${[to.kind, to.apiGroup].filter(Boolean).join('.')}/${to.name}` : NONE_CELL,
     ),
-    AGE,
+    AGE_COLUMN,
   ],
 });
 
-function parameterCauses(parameters: Reference): Causes {
+function validateClassParameters(parameters: Reference): FieldErrors {
   const { scope, namespace } = parameters;
-  const [field, why] = ['spec.parameters.namespace', `\`parameters.scope\` is set to '${scope}'`];
+  const [field, detail] = [
+    'spec.parameters.namespace',
+    `\`parameters.scope\` is set to '${scope}'`,
+  ];
   return [
-    ...referenceCauses(parameters, 'spec.parameters'),
-    ...oneOf('spec.parameters.scope', scope, ['Cluster', 'Namespace']),
-    ...(scope === 'Namespace' ? needed(field, namespace, dnsLabel, why) : FINE),
-    ...when(scope === 'Cluster' && namespace !== undefined, forbiddenField(field, why)),
+    ...validateTypedReference(parameters, 'spec.parameters'),
+    ...validateEnum('spec.parameters.scope', scope, ['Cluster', 'Namespace']),
+    ...(scope === 'Namespace'
+      ? validateRequired(field, namespace, checkDnsLabel, detail)
+      : NO_ERRORS),
+    ...errorsIf(scope === 'Cluster' && namespace !== undefined, forbiddenField(field, detail)),
   ];
 }
 
-export interface Policy extends KubeObject {
+export interface NetworkPolicy extends KubeObject {
   readonly spec: {
     readonly podSelector: LabelSelector;
     readonly policyTypes: readonly string[];
-    readonly ingress?: readonly Rule[];
-    readonly egress?: readonly Rule[];
+    readonly ingress?: readonly NetworkPolicyRule[];
+    readonly egress?: readonly NetworkPolicyRule[];
   };
 }
-interface Rule {
+interface NetworkPolicyRule {
   readonly ports?: readonly {
     readonly protocol: string;
     readonly port?: number | string;
@@ -246,52 +274,61 @@ interface Peer {
   readonly ipBlock?: { readonly cidr: string; readonly except?: readonly string[] };
 }
 
-const RULES = [{ ports: [{ protocol: 'TCP' }] }];
-const WAYS = ['Ingress', 'Egress'];
+const RULE_DEFAULTS = [{ ports: [{ protocol: 'TCP' }] }];
+const POLICY_TYPES = ['Ingress', 'Egress'];
 
-export const networkPolicyKind = typedKind<Policy>({
-  ...NETWORKING,
+export const networkPolicyKind = defineTypedKind<NetworkPolicy>({
+  ...COMMON_KIND_FIELDS,
   kind: 'NetworkPolicy',
   resource: 'networkpolicies',
   isNamespaced: true,
   shortNames: ['netpol'],
   subresources: [],
-  defaulted: (policy) =>
-    completed(policy, {
-      spec: (spec: Policy['spec']) =>
-        completed(
-          filled(spec, { podSelector: {}, policyTypes: spec.egress ? WAYS : ['Ingress'] }),
-          { ingress: RULES, egress: RULES },
+  applyDefaults: (policy) =>
+    applyDeepDefaults(policy, {
+      spec: (spec: NetworkPolicy['spec']) =>
+        applyDeepDefaults(
+          fillMissing(spec, {
+            podSelector: {},
+            policyTypes: spec.egress ? POLICY_TYPES : ['Ingress'],
+          }),
+          { ingress: RULE_DEFAULTS, egress: RULE_DEFAULTS },
         ),
     }),
-  refused: ({ spec: { podSelector, ingress, egress, policyTypes } }) => [
-    ...labelSelectorCauses(podSelector, 'spec.podSelector'),
-    ...each(ingress, 'spec.ingress', ruleCauses),
-    ...each(egress, 'spec.egress', ruleCauses),
+  validate: ({ spec: { podSelector, ingress, egress, policyTypes } }) => [
+    ...validateLabelSelector(podSelector, 'spec.podSelector'),
+    ...validateEach(ingress, 'spec.ingress', validatePolicyRule),
+    ...validateEach(egress, 'spec.egress', validatePolicyRule),
     ...(policyTypes.length > 2
       ? [invalidValue('spec.policyTypes', policyTypes, 'may not specify more than two policyTypes')]
-      : each(policyTypes, 'spec.policyTypes', (type, at) => oneOf(at, type, WAYS))),
+      : validateEach(policyTypes, 'spec.policyTypes', (type, at) =>
+          validateEnum(at, type, POLICY_TYPES),
+        )),
   ],
   columns: [
-    NAME,
-    column<Policy>('Pod-Selector', ({ spec }) => selectorText(spec.podSelector)),
-    AGE,
+    NAME_COLUMN,
+    column<NetworkPolicy>('Pod-Selector', ({ spec }) => formatLabelSelector(spec.podSelector)),
+    AGE_COLUMN,
   ],
 });
 
-function ruleCauses({ ports, from, to }: Rule, field: string): Causes {
+function validatePolicyRule({ ports, from, to }: NetworkPolicyRule, field: string): FieldErrors {
   return [
-    ...each(ports, `${field}.ports`, ({ protocol, port, endPort }, at) => [
-      ...oneOf(`${at}.protocol`, protocol, ['TCP', 'UDP', 'SCTP']),
-      ...portCauses(port, `${at}.port`),
-      ...(endPort === undefined ? FINE : rangeCauses(port, endPort, `${at}.endPort`)),
+    ...validateEach(ports, `${field}.ports`, ({ protocol, port, endPort }, at) => [
+      ...validateEnum(`${at}.protocol`, protocol, ['TCP', 'UDP', 'SCTP']),
+      ...validatePortNumOrName(port, `${at}.port`),
+      ...(endPort === undefined ? NO_ERRORS : validateEndPort(port, endPort, `${at}.endPort`)),
     ]),
-    ...each(from, `${field}.from`, peerCauses),
-    ...each(to, `${field}.to`, peerCauses),
+    ...validateEach(from, `${field}.from`, validatePeer),
+    ...validateEach(to, `${field}.to`, validatePeer),
   ];
 }
 
-function rangeCauses(port: number | string | undefined, end: number, field: string): Causes {
+function validateEndPort(
+  port: number | string | undefined,
+  end: number,
+  field: string,
+): FieldErrors {
   if (typeof port !== 'number')
     return [
       invalidValue(
@@ -301,35 +338,38 @@ function rangeCauses(port: number | string | undefined, end: number, field: stri
       ),
     ];
   return [
-    ...when(end < port, invalidValue(field, port, 'must be greater than or equal to `port`')),
-    ...portCauses(end, field),
+    ...errorsIf(end < port, invalidValue(field, port, 'must be greater than or equal to `port`')),
+    ...validatePortNumOrName(end, field),
   ];
 }
 
-function peerCauses(peer: Peer, field: string): Causes {
+function validatePeer(peer: Peer, field: string): FieldErrors {
   const { podSelector, namespaceSelector, ipBlock } = peer;
-  const given = Object.keys(peer).length;
+  const fieldCount = Object.keys(peer).length;
   return [
-    ...labelSelectorCauses(podSelector, `${field}.podSelector`),
-    ...labelSelectorCauses(namespaceSelector, `${field}.namespaceSelector`),
-    ...(ipBlock ? blockCauses(ipBlock, `${field}.ipBlock`) : FINE),
-    ...when(given === 0, required(field, 'must specify a peer')),
-    ...when(
-      given > 1 && ipBlock !== undefined,
+    ...validateLabelSelector(podSelector, `${field}.podSelector`),
+    ...validateLabelSelector(namespaceSelector, `${field}.namespaceSelector`),
+    ...(ipBlock ? validateIpBlock(ipBlock, `${field}.ipBlock`) : NO_ERRORS),
+    ...errorsIf(fieldCount === 0, required(field, 'must specify a peer')),
+    ...errorsIf(
+      fieldCount > 1 && ipBlock !== undefined,
       forbiddenField(field, 'may not specify both ipBlock and another peer'),
     ),
   ];
 }
 
-function blockCauses({ cidr, except }: NonNullable<Peer['ipBlock']>, field: string): Causes {
-  const whole = networkOf(cidr);
-  if (whole === '') return needed(`${field}.cidr`, cidr, network);
-  return each(except, `${field}.except`, (text, at) => {
-    const part = networkOf(text);
-    return part === ''
-      ? judged(at, text, network)
-      : when(
-          part === whole || !part.startsWith(whole),
+function validateIpBlock(
+  { cidr, except }: NonNullable<Peer['ipBlock']>,
+  field: string,
+): FieldErrors {
+  const blockPrefix = cidrToPrefix(cidr);
+  if (blockPrefix === '') return validateRequired(`${field}.cidr`, cidr, checkCidr);
+  return validateEach(except, `${field}.except`, (text, at) => {
+    const exceptPrefix = cidrToPrefix(text);
+    return exceptPrefix === ''
+      ? validateWith(at, text, checkCidr)
+      : errorsIf(
+          exceptPrefix === blockPrefix || !exceptPrefix.startsWith(blockPrefix),
           invalidValue(at, text, 'must be a strict subset of `cidr`'),
         );
   });

@@ -1,103 +1,117 @@
-import type { Labels, Node } from '../../../kube/types';
-import { network } from './addressRules';
-import { type Causes, FINE, forbiddenField, invalidValue, required } from './causes';
-import { AGE, column, NAME, NONE, wide } from './columns';
-import { kind } from './kind';
-import { judged } from './metadataRules';
-import { taintCauses } from './podRules';
+/** The Node kind: defaults, validation and table columns. */
 
-export const nodeKind = kind({
+import type { Labels, Node } from '../../../kube/types';
+import { checkCidr } from './addressRules';
+import { type FieldErrors, forbiddenField, invalidValue, NO_ERRORS, required } from './causes';
+import { AGE_COLUMN, column, NAME_COLUMN, NONE_CELL, wideColumn } from './columns';
+import { defineKind } from './kind';
+import { validateWith } from './metadataRules';
+import { validateTaint } from './podRules';
+
+export const nodeKind = defineKind({
   apiVersion: 'v1',
   kind: 'Node',
   resource: 'nodes',
   isNamespaced: false,
   prefix: '/registry/minions/',
   shortNames: ['no'],
-  defaulted: (object) => {
+  applyDefaults: (object) => {
     const { spec, status } = object as Partial<Node>;
-    const ranged = withRanges(spec ?? {});
-    const node = ranged === spec ? object : ({ ...object, spec: ranged } as Node);
+    const syncedSpec = syncPodCidrs(spec ?? {});
+    const node = syncedSpec === spec ? object : ({ ...object, spec: syncedSpec } as Node);
     // SetDefaults_NodeStatus
     return status?.capacity !== undefined && status.allocatable === undefined
       ? ({ ...node, status: { ...status, allocatable: status.capacity } } as Node)
       : node;
   },
-  // A kubelet registers its node together with how it is.
-  created: (object) =>
+  // A kubelet registers its node with a status, so the status is kept on create.
+  prepareForCreate: (object) =>
     (object as Partial<Node>).status === undefined ? ({ ...object, status: {} } as Node) : object,
-  refused: (object, before) => {
+  validate: (object, before) => {
     const [{ spec }, old] = [object as Node, (before as Node | null)?.spec];
-    if (spec === old) return FINE;
+    if (spec === old) return NO_ERRORS;
     return [
-      ...(spec.taints === old?.taints ? FINE : taintListCauses(spec.taints)),
-      ...givenCauses(spec, old),
+      ...(spec.taints === old?.taints ? NO_ERRORS : validateNodeTaints(spec.taints)),
+      ...validateWriteOnceFields(spec, old),
     ];
   },
   fields: (object) => ({
     'spec.unschedulable': String((object as Node).spec.unschedulable === true),
   }),
   columns: [
-    NAME,
-    column<Node>('Status', statusOf),
-    column<Node>('Roles', ({ metadata }) => rolesOf(metadata.labels ?? {}).join(',') || NONE),
-    AGE,
+    NAME_COLUMN,
+    column<Node>('Status', formatNodeStatus),
+    column<Node>(
+      'Roles',
+      ({ metadata }) => getNodeRoles(metadata.labels ?? {}).join(',') || NONE_CELL,
+    ),
+    AGE_COLUMN,
     column<Node>('Version', ({ status }) => status.nodeInfo?.kubeletVersion ?? ''),
-    wide<Node>('Internal-IP', (node) => addressOf(node, 'InternalIP')),
-    wide<Node>('External-IP', (node) => addressOf(node, 'ExternalIP')),
-    wide<Node>('OS-Image', ({ status }) => status.nodeInfo?.osImage || UNKNOWN),
-    wide<Node>('Kernel-Version', ({ status }) => status.nodeInfo?.kernelVersion || UNKNOWN),
-    wide<Node>(
+    wideColumn<Node>('Internal-IP', (node) => getNodeAddress(node, 'InternalIP')),
+    wideColumn<Node>('External-IP', (node) => getNodeAddress(node, 'ExternalIP')),
+    wideColumn<Node>('OS-Image', ({ status }) => status.nodeInfo?.osImage || UNKNOWN),
+    wideColumn<Node>('Kernel-Version', ({ status }) => status.nodeInfo?.kernelVersion || UNKNOWN),
+    wideColumn<Node>(
       'Container-Runtime',
       ({ status }) => status.nodeInfo?.containerRuntimeVersion || UNKNOWN,
     ),
   ],
 });
 
-function taintListCauses(taints: Node['spec']['taints'] = []): Causes {
+function validateNodeTaints(taints: Node['spec']['taints'] = []): FieldErrors {
   return taints.flatMap((taint, i) => {
-    // The server says metadata here, wherever they stand.
+    // The real server reports taints under `metadata`, although they are in `spec`.
     const field = `metadata.taints[${i}]`;
-    return taint.key === '' ? [required(`${field}.key`)] : taintCauses(taint, field);
+    return taint.key === '' ? [required(`${field}.key`)] : validateTaint(taint, field);
   });
 }
 
 const UNKNOWN = '<unknown>';
 
-/** Who does not answer is as little ready as who says so. */
-function statusOf({ spec, status }: Node): string {
+/** An Unknown Ready condition prints as NotReady, like a False one. */
+function formatNodeStatus({ spec, status }: Node): string {
   const ready = status.conditions?.find(({ type }) => type === 'Ready');
-  const said = ready === undefined ? 'Unknown' : ready.status === 'True' ? 'Ready' : 'NotReady';
-  return spec.unschedulable === true ? `${said},SchedulingDisabled` : said;
+  const readiness =
+    ready === undefined ? 'Unknown' : ready.status === 'True' ? 'Ready' : 'NotReady';
+  return spec.unschedulable === true ? `${readiness},SchedulingDisabled` : readiness;
 }
 
-const ROLE = 'node-role.kubernetes.io/';
+const ROLE_LABEL_PREFIX = 'node-role.kubernetes.io/';
 
-export function rolesOf(labels: Labels): readonly string[] {
+export function getNodeRoles(labels: Labels): readonly string[] {
   const roles = Object.entries(labels).flatMap(([key, value]) => {
-    if (key.startsWith(ROLE)) return key.length > ROLE.length ? [key.slice(ROLE.length)] : [];
+    if (key.startsWith(ROLE_LABEL_PREFIX))
+      return key.length > ROLE_LABEL_PREFIX.length ? [key.slice(ROLE_LABEL_PREFIX.length)] : [];
     return key === 'kubernetes.io/role' && value !== '' ? [value] : [];
   });
   return [...new Set(roles)].sort();
 }
 
-function addressOf({ status }: Node, kind: string): string {
-  return status.addresses?.find(({ type }) => type === kind)?.address ?? NONE;
+function getNodeAddress({ status }: Node, kind: string): string {
+  return status.addresses?.find(({ type }) => type === kind)?.address ?? NONE_CELL;
 }
 
-/** Where the two fields disagree the older one holds (Convert_v1_NodeSpec_To_core_NodeSpec). */
-function withRanges(spec: Node['spec']): Node['spec'] {
+/**
+ * If podCIDR and podCIDRs disagree, the older podCIDR wins (Convert_v1_NodeSpec_To_core_NodeSpec).
+ */
+function syncPodCidrs(spec: Node['spec']): Node['spec'] {
   const { podCIDR, podCIDRs: [first] = [] } = spec;
   if (podCIDR) return podCIDR === first ? spec : { ...spec, podCIDRs: [podCIDR] };
   return first ? { ...spec, podCIDR: first } : spec;
 }
 
-type Given = Node['spec'] & { readonly providerID?: string };
+type NodeSpecWithProvider = Node['spec'] & { readonly providerID?: string };
 
-/** What a node is given once and for all. */
-function givenCauses(spec: Given, old: Given = {}): Causes {
+/** Validates podCIDRs and providerID, which cannot change once set. */
+function validateWriteOnceFields(
+  spec: NodeSpecWithProvider,
+  old: NodeSpecWithProvider = {},
+): FieldErrors {
   const { podCIDRs = [] } = spec;
-  const causes = podCIDRs.flatMap((one, i) => judged(`spec.podCIDRs[${i}]`, one, network));
-  if (new Set(podCIDRs.map((one) => one.includes(':'))).size < podCIDRs.length)
+  const causes = podCIDRs.flatMap((cidr, i) =>
+    validateWith(`spec.podCIDRs[${i}]`, cidr, checkCidr),
+  );
+  if (new Set(podCIDRs.map((cidr) => cidr.includes(':'))).size < podCIDRs.length)
     causes.push(
       invalidValue(
         'spec.podCIDRs',
@@ -105,7 +119,7 @@ function givenCauses(spec: Given, old: Given = {}): Causes {
         'may specify no more than one CIDR for each IP family',
       ),
     );
-  for (const [field, word] of [
+  for (const [field, displayName] of [
     ['podCIDRs', 'podCIDR'],
     ['providerID', 'providerID'],
   ] as const)
@@ -113,7 +127,7 @@ function givenCauses(spec: Given, old: Given = {}): Causes {
       causes.push(
         forbiddenField(
           `spec.${field}`,
-          `node updates may not change ${word} except from "" to valid`,
+          `node updates may not change ${displayName} except from "" to valid`,
         ),
       );
   return causes;

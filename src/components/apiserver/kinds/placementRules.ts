@@ -8,182 +8,205 @@ import type {
   TopologySpreadConstraint,
 } from '../../../kube/types';
 import {
-  type Causes,
   duplicate,
-  FINE,
+  type FieldErrors,
   forbiddenField,
   invalidValue,
-  oneOf,
+  NO_ERRORS,
   required,
+  validateEnum,
 } from './causes';
-import { dnsLabel, judged, labelCauses, labelValue, qualifiedName } from './metadataRules';
+import {
+  checkDnsLabel,
+  checkLabelValue,
+  checkQualifiedName,
+  validateLabels,
+  validateWith,
+} from './metadataRules';
 
-/** What is wrong with selectors, and with where a pod wants to be (pkg/apis/core/validation/validation.go). */
+/**
+ * Validation of selectors, affinity and topology spread constraints
+ * (pkg/apis/core/validation/validation.go).
+ */
 
-export function affinityCauses(
+export function validateAffinity(
   { nodeAffinity, podAffinity, podAntiAffinity }: Affinity = {},
   field: string,
-): Causes {
+): FieldErrors {
   const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
   const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
-  const among = (given: PodAffinity | undefined, name: string): Causes => {
-    const { [REQUIRED]: musts = [], [PREFERRED]: wishes = [] } = given ?? {};
+  const validatePodAffinity = (affinity: PodAffinity | undefined, name: string): FieldErrors => {
+    const { [REQUIRED]: requiredTerms = [], [PREFERRED]: preferredTerms = [] } = affinity ?? {};
     const at = `${field}.${name}`;
     return [
-      ...musts.flatMap((term, i) => podTermCauses(term, `${at}.${REQUIRED}[${i}]`)),
-      ...wishes.flatMap(({ weight, podAffinityTerm }, i) => [
-        ...weightCauses(weight, `${at}.${PREFERRED}[${i}].weight`),
-        ...podTermCauses(podAffinityTerm, `${at}.${PREFERRED}[${i}].podAffinityTerm`),
+      ...requiredTerms.flatMap((term, i) =>
+        validatePodAffinityTerm(term, `${at}.${REQUIRED}[${i}]`),
+      ),
+      ...preferredTerms.flatMap(({ weight, podAffinityTerm }, i) => [
+        ...validateWeight(weight, `${at}.${PREFERRED}[${i}].weight`),
+        ...validatePodAffinityTerm(podAffinityTerm, `${at}.${PREFERRED}[${i}].podAffinityTerm`),
       ]),
     ];
   };
   return [
-    ...nodeSelectorCauses(nodeAffinity?.[REQUIRED], `${field}.nodeAffinity.${REQUIRED}`),
+    ...validateNodeSelector(nodeAffinity?.[REQUIRED], `${field}.nodeAffinity.${REQUIRED}`),
     ...(nodeAffinity?.[PREFERRED] ?? []).flatMap(({ weight, preference }, i) => {
       const at = `${field}.nodeAffinity.${PREFERRED}[${i}]`;
       return [
-        ...weightCauses(weight, `${at}.weight`),
-        ...termCauses(preference, `${at}.preference`),
+        ...validateWeight(weight, `${at}.weight`),
+        ...validateNodeSelectorTerm(preference, `${at}.preference`),
       ];
     }),
-    ...among(podAffinity, 'podAffinity'),
-    ...among(podAntiAffinity, 'podAntiAffinity'),
+    ...validatePodAffinity(podAffinity, 'podAffinity'),
+    ...validatePodAffinity(podAntiAffinity, 'podAntiAffinity'),
   ];
 }
 
-export function nodeSelectorCauses(
+export function validateNodeSelector(
   selector: { readonly nodeSelectorTerms: readonly NodeSelectorTerm[] } | undefined,
   field: string,
-): Causes {
+): FieldErrors {
   const [terms, at] = [selector?.nodeSelectorTerms, `${field}.nodeSelectorTerms`];
   if (terms?.length === 0) return [required(at, 'must have at least one node selector term')];
-  return (terms ?? []).flatMap((term, i) => termCauses(term, `${at}[${i}]`));
+  return (terms ?? []).flatMap((term, i) => validateNodeSelectorTerm(term, `${at}[${i}]`));
 }
 
-function weightCauses(weight: number, field: string): Causes {
+function validateWeight(weight: number, field: string): FieldErrors {
   return weight >= 1 && weight <= 100
-    ? FINE
+    ? NO_ERRORS
     : [invalidValue(field, weight, 'must be in the range 1-100')];
 }
 
-function podTermCauses(term: PodAffinityTerm, field: string): Causes {
+function validatePodAffinityTerm(term: PodAffinityTerm, field: string): FieldErrors {
   const { topologyKey, namespaces = [] } = term;
   const at = `${field}.topologyKey`;
   return [
-    ...labelSelectorCauses(term.labelSelector, `${field}.labelSelector`),
-    ...labelSelectorCauses(term.namespaceSelector, `${field}.namespaceSelector`),
-    ...namespaces.flatMap((name) => judged(`${field}.namespace`, name, dnsLabel)),
-    ...labelKeyCauses(term, field),
-    ...(topologyKey === '' ? [required(at, 'can not be empty')] : FINE),
-    ...judged(at, topologyKey, qualifiedName),
+    ...validateLabelSelector(term.labelSelector, `${field}.labelSelector`),
+    ...validateLabelSelector(term.namespaceSelector, `${field}.namespaceSelector`),
+    ...namespaces.flatMap((name) => validateWith(`${field}.namespace`, name, checkDnsLabel)),
+    ...validateMatchLabelKeys(term, field),
+    ...(topologyKey === '' ? [required(at, 'can not be empty')] : NO_ERRORS),
+    ...validateWith(at, topologyKey, checkQualifiedName),
   ];
 }
 
-function labelKeyCauses(term: PodAffinityTerm, field: string): Causes {
+function validateMatchLabelKeys(term: PodAffinityTerm, field: string): FieldErrors {
   return (['matchLabelKeys', 'mismatchLabelKeys'] as const).flatMap((name) =>
     term[name] !== undefined && term.labelSelector === undefined
       ? [forbiddenField(`${field}.${name}`, 'must not be specified when labelSelector is not set')]
       : (term[name] ?? []).flatMap((key, i) =>
-          judged(`${field}.${name}[${i}]`, key, qualifiedName),
+          validateWith(`${field}.${name}[${i}]`, key, checkQualifiedName),
         ),
   );
 }
 
 /** apimachinery apis/meta/v1/validation, ValidateLabelSelector. */
-export function labelSelectorCauses(
+export function validateLabelSelector(
   { matchLabels, matchExpressions = [] }: LabelSelector = {},
   field: string,
-): Causes {
+): FieldErrors {
   return [
-    ...labelCauses(`${field}.matchLabels`, matchLabels),
-    ...matchExpressions.flatMap((one, i) => {
+    ...validateLabels(`${field}.matchLabels`, matchLabels),
+    ...matchExpressions.flatMap((requirement, i) => {
       const at = `${field}.matchExpressions[${i}]`;
-      const { operator, values = [] } = one;
+      const { operator, values = [] } = requirement;
       return [
-        // Only nodes are chosen by numbers.
+        // Only node selectors support numeric operators.
         ...(operator === 'Gt' || operator === 'Lt'
-          ? noOperator(operator, at)
-          : requirementCauses(one, at)),
-        ...values.flatMap((value, j) => judged(`${at}.values[${j}]`, value, labelValue)),
+          ? invalidOperator(operator, at)
+          : validateRequirement(requirement, at)),
+        ...values.flatMap((value, j) => validateWith(`${at}.values[${j}]`, value, checkLabelValue)),
       ];
     }),
   ];
 }
 
-function termCauses(
+function validateNodeSelectorTerm(
   { matchExpressions = [], matchFields = [] }: NodeSelectorTerm,
   field: string,
-): Causes {
+): FieldErrors {
   return [
-    ...matchExpressions.flatMap((one, i) =>
-      requirementCauses(one, `${field}.matchExpressions[${i}]`),
+    ...matchExpressions.flatMap((requirement, i) =>
+      validateRequirement(requirement, `${field}.matchExpressions[${i}]`),
     ),
-    ...matchFields.flatMap((one, i) => nodeFieldCauses(one, `${field}.matchFields[${i}]`)),
+    ...matchFields.flatMap((requirement, i) =>
+      validateNodeFieldRequirement(requirement, `${field}.matchFields[${i}]`),
+    ),
   ];
 }
 
-function nodeFieldCauses({ key, operator, values = [] }: Requirement, field: string): Causes {
-  const why = "must be only one value when `operator` is 'In' or 'NotIn' for node field selector";
-  const counted = values.length === 1 ? FINE : [required(`${field}.values`, why)];
+function validateNodeFieldRequirement(
+  { key, operator, values = [] }: Requirement,
+  field: string,
+): FieldErrors {
+  const detail =
+    "must be only one value when `operator` is 'In' or 'NotIn' for node field selector";
+  const countErrors = values.length === 1 ? NO_ERRORS : [required(`${field}.values`, detail)];
   return [
-    ...(operator === 'In' || operator === 'NotIn' ? counted : noOperator(operator, field)),
+    ...(operator === 'In' || operator === 'NotIn' ? countErrors : invalidOperator(operator, field)),
     ...(key === 'metadata.name'
-      ? FINE
+      ? NO_ERRORS
       : [invalidValue(`${field}.key`, key, 'not a valid field selector key')]),
   ];
 }
 
-function noOperator(operator: string, field: string): Causes {
+function invalidOperator(operator: string, field: string): FieldErrors {
   return [invalidValue(`${field}.operator`, operator, 'not a valid selector operator')];
 }
 
-function requirementCauses({ key, operator, values = [] }: Requirement, field: string): Causes {
+function validateRequirement(
+  { key, operator, values = [] }: Requirement,
+  field: string,
+): FieldErrors {
   return [
-    ...operandCauses(operator, values.length, field),
-    ...judged(`${field}.key`, key, qualifiedName),
+    ...validateValueCount(operator, values.length, field),
+    ...validateWith(`${field}.key`, key, checkQualifiedName),
   ];
 }
 
-function operandCauses(operator: string, count: number, field: string): Causes {
+function validateValueCount(operator: string, count: number, field: string): FieldErrors {
   switch (operator) {
     case 'In':
     case 'NotIn':
       return count > 0
-        ? FINE
+        ? NO_ERRORS
         : [required(`${field}.values`, "must be specified when `operator` is 'In' or 'NotIn'")];
     case 'Exists':
     case 'DoesNotExist': {
-      const why = "may not be specified when `operator` is 'Exists' or 'DoesNotExist'";
-      return count === 0 ? FINE : [forbiddenField(`${field}.values`, why)];
+      const detail = "may not be specified when `operator` is 'Exists' or 'DoesNotExist'";
+      return count === 0 ? NO_ERRORS : [forbiddenField(`${field}.values`, detail)];
     }
     case 'Gt':
     case 'Lt': {
-      const why = "must be specified single value when `operator` is 'Lt' or 'Gt'";
-      return count === 1 ? FINE : [required(`${field}.values`, why)];
+      const detail = "must be specified single value when `operator` is 'Lt' or 'Gt'";
+      return count === 1 ? NO_ERRORS : [required(`${field}.values`, detail)];
     }
     default:
-      return noOperator(operator, field);
+      return invalidOperator(operator, field);
   }
 }
 
-/** Of two that say the same, the first is blamed. */
-export function spreadCauses(
+/** Of two duplicate constraints, the first one is reported. */
+export function validateSpreadConstraint(
   spread: TopologySpreadConstraint,
   later: readonly TopologySpreadConstraint[],
   field: string,
-): Causes {
+): FieldErrors {
   const { topologyKey, whenUnsatisfiable, minDomains } = spread;
   const positive = (name: 'maxSkew' | 'minDomains') =>
     (spread[name] ?? 1) > 0
-      ? FINE
+      ? NO_ERRORS
       : [invalidValue(`${field}.${name}`, spread[name], 'must be greater than zero')];
-  const onlyHard = `can only use minDomains if whenUnsatisfiable=DoNotSchedule, not ${whenUnsatisfiable}`;
+  const minDomainsMessage = `can only use minDomains if whenUnsatisfiable=DoNotSchedule, not ${whenUnsatisfiable}`;
   return [
     ...positive('maxSkew'),
-    ...(topologyKey === '' ? [required(`${field}.topologyKey`, 'can not be empty')] : FINE),
-    ...oneOf(`${field}.whenUnsatisfiable`, whenUnsatisfiable, ['DoNotSchedule', 'ScheduleAnyway']),
+    ...(topologyKey === '' ? [required(`${field}.topologyKey`, 'can not be empty')] : NO_ERRORS),
+    ...validateEnum(`${field}.whenUnsatisfiable`, whenUnsatisfiable, [
+      'DoNotSchedule',
+      'ScheduleAnyway',
+    ]),
     ...(later.some(
-      (one) => one.topologyKey === topologyKey && one.whenUnsatisfiable === whenUnsatisfiable,
+      (other) => other.topologyKey === topologyKey && other.whenUnsatisfiable === whenUnsatisfiable,
     )
       ? [
           duplicate(
@@ -191,14 +214,14 @@ export function spreadCauses(
             `{${topologyKey}, ${whenUnsatisfiable}}`,
           ),
         ]
-      : FINE),
+      : NO_ERRORS),
     ...positive('minDomains'),
     ...(minDomains === undefined || whenUnsatisfiable === 'DoNotSchedule'
-      ? FINE
-      : [invalidValue(`${field}.minDomains`, minDomains, onlyHard)]),
-    ...oneOf(`${field}.nodeAffinityPolicy`, spread.nodeAffinityPolicy, ['Honor', 'Ignore']),
-    ...oneOf(`${field}.nodeTaintsPolicy`, spread.nodeTaintsPolicy, ['Honor', 'Ignore']),
-    ...labelKeyCauses(spread, field),
-    ...labelSelectorCauses(spread.labelSelector, `${field}.labelSelector`),
+      ? NO_ERRORS
+      : [invalidValue(`${field}.minDomains`, minDomains, minDomainsMessage)]),
+    ...validateEnum(`${field}.nodeAffinityPolicy`, spread.nodeAffinityPolicy, ['Honor', 'Ignore']),
+    ...validateEnum(`${field}.nodeTaintsPolicy`, spread.nodeTaintsPolicy, ['Honor', 'Ignore']),
+    ...validateMatchLabelKeys(spread, field),
+    ...validateLabelSelector(spread.labelSelector, `${field}.labelSelector`),
   ];
 }

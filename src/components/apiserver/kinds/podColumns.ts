@@ -1,56 +1,83 @@
 import type { Container, ContainerStatus, Pod } from '../../../kube/types';
-import { AGE, type Column, column, NAME, NONE, type Since, wide } from './columns';
+import {
+  AGE_COLUMN,
+  type AgeFormatter,
+  type Column,
+  column,
+  NAME_COLUMN,
+  NONE_CELL,
+  wideColumn,
+} from './columns';
 
-/** A pod in one line. What stands under STATUS is no field: it is told from all that its containers say (printPod). */
+/**
+ * Table columns of a pod. STATUS is not a field: it is derived from the container statuses
+ * (printPod).
+ */
 export const podColumns: readonly Column[] = [
-  NAME,
+  NAME_COLUMN,
   column<Pod>('Ready', ({ spec, status }) => {
-    const counted = [...(status.containerStatuses ?? []), ...sidecars(spec.initContainers, status)];
-    const ready = counted.filter(isUp).length;
+    const countedStatuses = [
+      ...(status.containerStatuses ?? []),
+      ...getSidecarStatuses(spec.initContainers, status),
+    ];
+    const ready = countedStatuses.filter(isRunningAndReady).length;
     return `${ready}/${spec.containers.length + (spec.initContainers ?? []).filter(isSidecar).length}`;
   }),
-  column<Pod>('Status', podStatusOf),
-  column<Pod>('Restarts', restartsOf),
-  AGE,
-  wide<Pod>('IP', ({ status }) => status.podIPs?.[0]?.ip || status.podIP || NONE),
-  wide<Pod>('Node', ({ spec }) => spec.nodeName || NONE),
-  wide<Pod>('Nominated Node', ({ status }) => status.nominatedNodeName || NONE),
-  wide<Pod>('Readiness Gates', ({ spec, status }) => {
+  column<Pod>('Status', formatPodStatus),
+  column<Pod>('Restarts', formatRestarts),
+  AGE_COLUMN,
+  wideColumn<Pod>('IP', ({ status }) => status.podIPs?.[0]?.ip || status.podIP || NONE_CELL),
+  wideColumn<Pod>('Node', ({ spec }) => spec.nodeName || NONE_CELL),
+  wideColumn<Pod>('Nominated Node', ({ status }) => status.nominatedNodeName || NONE_CELL),
+  wideColumn<Pod>('Readiness Gates', ({ spec, status }) => {
     const gates = spec.readinessGates ?? [];
     const met = gates.filter(({ conditionType }) => hasCondition(status, conditionType));
-    return gates.length === 0 ? NONE : `${met.length}/${gates.length}`;
+    return gates.length === 0 ? NONE_CELL : `${met.length}/${gates.length}`;
   }),
 ];
 
-/** `Running`, `Init:0/2`, `CrashLoopBackOff`, `Terminating` …: as `kubectl get pods` says it. */
-export function podStatusOf({ metadata, spec, status }: Pod): string {
-  const isOver = status.phase === 'Succeeded' || status.phase === 'Failed';
-  if (metadata.deletionTimestamp !== undefined && !isOver)
+/**
+ * Returns the status that `kubectl get pods` prints, such as `Running`, `Init:0/2`,
+ * `CrashLoopBackOff` or `Terminating`.
+ */
+export function formatPodStatus({ metadata, spec, status }: Pod): string {
+  const isFinished = status.phase === 'Succeeded' || status.phase === 'Failed';
+  if (metadata.deletionTimestamp !== undefined && !isFinished)
     return status.reason === 'NodeLost' ? 'Unknown' : 'Terminating';
   const gated = status.conditions?.some(
     ({ type, reason }) => type === 'PodScheduled' && reason === 'SchedulingGated',
   );
   const phase = gated === true ? 'SchedulingGated' : status.reason || (status.phase ?? '');
-  const starting = initialising(spec.initContainers ?? [], status.initContainerStatuses ?? []);
-  if (starting !== null && !hasCondition(status, 'Initialized')) return starting;
+  const initStatus = formatInitStatus(
+    spec.initContainers ?? [],
+    status.initContainerStatuses ?? [],
+  );
+  if (initStatus !== null && !hasCondition(status, 'Initialized')) return initStatus;
   const statuses = status.containerStatuses ?? [];
-  const said = statuses.map(toldBy).find((text) => text !== null) ?? starting ?? phase;
-  // One container is done, others go on.
-  if (said !== 'Completed' || !statuses.some(isUp)) return said;
+  const printed =
+    statuses.map(getContainerReason).find((text) => text !== null) ?? initStatus ?? phase;
+  // One container has completed while others are still running.
+  if (printed !== 'Completed' || !statuses.some(isRunningAndReady)) return printed;
   return hasCondition(status, 'Ready') ? 'Running' : 'NotReady';
 }
 
-/** Where the first init container stands that is neither done nor a running sidecar; null = there is none. */
-function initialising(
+/**
+ * Describes the first init container that is neither complete nor a started sidecar; null = there
+ * is none.
+ */
+function formatInitStatus(
   containers: readonly Container[],
   statuses: readonly ContainerStatus[],
 ): string | null {
   for (const [position, { name, state, started }] of statuses.entries()) {
     const { terminated, waiting } = state;
-    const own = containers.find((one) => one.name === name);
-    if (terminated?.exitCode === 0 || (own !== undefined && isSidecar(own) && started === true))
+    const container = containers.find((candidate) => candidate.name === name);
+    if (
+      terminated?.exitCode === 0 ||
+      (container !== undefined && isSidecar(container) && started === true)
+    )
       continue;
-    if (terminated !== undefined) return `Init:${endOf(terminated)}`;
+    if (terminated !== undefined) return `Init:${formatTermination(terminated)}`;
     const reason = waiting?.reason ?? '';
     if (reason !== '' && reason !== 'PodInitializing') return `Init:${reason}`;
     return `Init:${position}/${containers.length}`;
@@ -58,13 +85,13 @@ function initialising(
   return null;
 }
 
-/** What a container's own state says of the pod; null = nothing. */
-function toldBy({ state }: ContainerStatus): string | null {
+/** Returns a container's waiting or termination reason, or null. */
+function getContainerReason({ state }: ContainerStatus): string | null {
   if ((state.waiting?.reason ?? '') !== '') return state.waiting?.reason ?? null;
-  return state.terminated === undefined ? null : endOf(state.terminated);
+  return state.terminated === undefined ? null : formatTermination(state.terminated);
 }
 
-function endOf({
+function formatTermination({
   reason = '',
   signal = 0,
   exitCode,
@@ -73,23 +100,26 @@ function endOf({
   return signal !== 0 ? `Signal:${signal}` : `ExitCode:${exitCode}`;
 }
 
-/** While it initialises, those of its init containers count. */
-function restartsOf({ spec, status }: Pod, since: Since): string {
+/** While the pod is initializing, the restarts of its init containers are shown. */
+function formatRestarts({ spec, status }: Pod, since: AgeFormatter): string {
   const inits = status.initContainerStatuses ?? [];
   const isStarting =
-    initialising(spec.initContainers ?? [], inits) !== null && !hasCondition(status, 'Initialized');
-  const counted = isStarting
+    formatInitStatus(spec.initContainers ?? [], inits) !== null &&
+    !hasCondition(status, 'Initialized');
+  const countedStatuses = isStarting
     ? inits
-    : [...(status.containerStatuses ?? []), ...sidecars(spec.initContainers, status)];
-  const restarts = counted.reduce((sum, { restartCount }) => sum + restartCount, 0);
-  const ends = counted.flatMap(({ lastState }) => lastState?.terminated?.finishedAt ?? []).sort();
-  const last = ends.at(-1);
+    : [...(status.containerStatuses ?? []), ...getSidecarStatuses(spec.initContainers, status)];
+  const restarts = countedStatuses.reduce((sum, { restartCount }) => sum + restartCount, 0);
+  const finishTimes = countedStatuses
+    .flatMap(({ lastState }) => lastState?.terminated?.finishedAt ?? [])
+    .sort();
+  const last = finishTimes.at(-1);
   return restarts === 0 || last === undefined
     ? String(restarts)
     : `${restarts} (${since(last)} ago)`;
 }
 
-function isUp({ ready, state }: ContainerStatus): boolean {
+function isRunningAndReady({ ready, state }: ContainerStatus): boolean {
   return ready && state.running !== undefined;
 }
 
@@ -97,7 +127,7 @@ function isSidecar({ restartPolicy }: Container): boolean {
   return restartPolicy === 'Always';
 }
 
-function sidecars(
+function getSidecarStatuses(
   containers: readonly Container[] = [],
   { initContainerStatuses = [] }: Pod['status'],
 ): readonly ContainerStatus[] {
@@ -105,6 +135,6 @@ function sidecars(
   return initContainerStatuses.filter(({ name }) => names.has(name));
 }
 
-function hasCondition({ conditions = [] }: Pod['status'], wanted: string): boolean {
-  return conditions.some(({ type, status }) => type === wanted && status === 'True');
+function hasCondition({ conditions = [] }: Pod['status'], conditionType: string): boolean {
+  return conditions.some(({ type, status }) => type === conditionType && status === 'True');
 }

@@ -1,29 +1,29 @@
 import type { Container, PodSpec, PodStatus, PodTemplate, Probe } from '../../../kube/types';
 
 /**
- * What a pod's specification says where its manifest says nothing (pkg/apis/core/v1/defaults.go). Whatever has all
- * of it comes back as the same object: that tells everybody behind that nothing has changed.
+ * Defaults for pod specs (pkg/apis/core/v1/defaults.go). An object that needs no defaults is
+ * returned as is, so that later stages can detect "no change" by identity.
  */
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** `given` over what is missing in it. */
-export function filled<T extends object>(given: T, defaults: Fields): T {
+/** Fills the undefined top-level fields of `input` from `defaults`. */
+export function fillMissing<T extends object>(input: T, defaults: Fields): T {
   for (const name in defaults)
-    if ((given as Fields)[name] === undefined) return { ...defaults, ...withoutAbsent(given) } as T;
-  return given;
+    if ((input as Fields)[name] === undefined) return { ...defaults, ...omitUndefined(input) } as T;
+  return input;
 }
 
-/** A field that is there without a value would hide its default. */
-function withoutAbsent(given: object): Fields {
-  const entries = Object.entries(given);
+/** A field set to undefined would override its default in a spread. */
+function omitUndefined(input: object): Fields {
+  const entries = Object.entries(input);
   return entries.some(([, value]) => value === undefined)
     ? Object.fromEntries(entries.filter(([, value]) => value !== undefined))
-    : (given as Fields);
+    : (input as Fields);
 }
 
-/** A list whose items went through `change`; the same one where none did. */
-export function mapped<T>(
+/** Maps a list, and returns the original list if no item changed. */
+export function mapIfChanged<T>(
   list: readonly T[] | undefined,
   change: (item: T) => T,
 ): readonly T[] | undefined {
@@ -31,39 +31,42 @@ export function mapped<T>(
   return next?.some((item, i) => item !== list?.[i]) ? next : list;
 }
 
-/** An object with some of its fields replaced; the same one where they are what they were. */
-export function replaced<T extends object>(given: T, fields: Partial<T>): T {
+/** Replaces fields of an object, and returns the original object if none changed. */
+export function replaceIfChanged<T extends object>(input: T, fields: Partial<T>): T {
   for (const name in fields)
-    if (fields[name] !== given[name]) {
-      const next = { ...given, ...fields };
-      for (const one in fields) if (fields[one] === undefined) delete next[one];
+    if (fields[name] !== input[name]) {
+      const next = { ...input, ...fields };
+      for (const key in fields) if (fields[key] === undefined) delete next[key];
       return next;
     }
-  return given;
+  return input;
 }
 
 /**
- * Defaults at any depth, written in the shape of the object: a value stands where there is none or an empty text, an
- * object is made if need be, `[x]` holds for each item of a list, and a function changes what is there.
+ * Applies nested defaults that are written in the shape of the object. A scalar replaces undefined
+ * or '', an object is created if missing, `[x]` applies to each list item, and a function
+ * transforms an existing value.
  */
-export function completed<T>(given: T, defaults: unknown): T {
-  if (typeof defaults === 'function') return given === undefined ? given : defaults(given);
+export function applyDeepDefaults<T>(input: T, defaults: unknown): T {
+  if (typeof defaults === 'function') return input === undefined ? input : defaults(input);
   if (Array.isArray(defaults))
-    return (given && mapped(given as unknown[], (item) => completed(item, defaults[0]))) as T;
+    return (input &&
+      mapIfChanged(input as unknown[], (item) => applyDeepDefaults(item, defaults[0]))) as T;
   if (typeof defaults !== 'object')
-    return given === undefined || given === '' ? (defaults as T) : given;
-  const object = (given ?? {}) as Fields;
+    return input === undefined || input === '' ? (defaults as T) : input;
+  const object = (input ?? {}) as Fields;
   const fields: Record<string, unknown> = {};
-  for (const name in defaults) fields[name] = completed(object[name], (defaults as Fields)[name]);
-  return replaced(object, fields) as T;
+  for (const name in defaults)
+    fields[name] = applyDeepDefaults(object[name], (defaults as Fields)[name]);
+  return replaceIfChanged(object, fields) as T;
 }
 
-/** For `completed`: defaults of an object that is not made where there is none. */
-function ifThere(defaults: Fields) {
-  return (given: object) => completed(given, defaults);
+/** For `applyDeepDefaults`: defaults that apply only if the object exists. */
+function whenPresent(defaults: Fields) {
+  return (input: object) => applyDeepDefaults(input, defaults);
 }
 
-const POD = {
+const POD_SPEC_DEFAULTS = {
   restartPolicy: 'Always',
   terminationGracePeriodSeconds: 30,
   dnsPolicy: 'ClusterFirst',
@@ -71,33 +74,33 @@ const POD = {
   schedulerName: 'default-scheduler',
 };
 
-/** Of a pod and of every template of pods. */
-function specDefaults(spec: PodSpec): PodSpec {
-  const whole = filled(spec, POD);
-  // The older name of the field still counts, and both are written.
+/** Defaults for both pods and pod templates. */
+function applySpecDefaults(spec: PodSpec): PodSpec {
+  const defaulted = fillMissing(spec, POD_SPEC_DEFAULTS);
+  // The deprecated `serviceAccount` field still works, and both fields are written.
   const account = spec.serviceAccountName || spec.serviceAccount || undefined;
-  return replaced(whole, {
+  return replaceIfChanged(defaulted, {
     serviceAccountName: account,
     serviceAccount: account,
-    containers: mapped(whole.containers, containerDefaults),
-    initContainers: mapped(whole.initContainers, containerDefaults),
-    volumes: mapped(whole.volumes, volumeDefaults),
+    containers: mapIfChanged(defaulted.containers, applyContainerDefaults),
+    initContainers: mapIfChanged(defaulted.initContainers, applyContainerDefaults),
+    volumes: mapIfChanged(defaulted.volumes, applyVolumeDefaults),
   } as Partial<PodSpec>);
 }
 
-/** Only of pods themselves. */
-export function podDefaults(spec: PodSpec): PodSpec {
-  const whole = filled(specDefaults(spec), { enableServiceLinks: true });
-  const container = (one: Container) =>
-    requestDefaults(spec.hostNetwork ? completed(one, ON_HOST) : one);
-  return replaced(whole, {
-    containers: mapped(whole.containers, container),
-    initContainers: mapped(whole.initContainers, container),
+/** Defaults for pods, including those that templates do not get. */
+export function applyPodDefaults(spec: PodSpec): PodSpec {
+  const defaulted = fillMissing(applySpecDefaults(spec), { enableServiceLinks: true });
+  const applyPodOnlyDefaults = (item: Container) =>
+    applyRequestDefaults(spec.hostNetwork ? applyDeepDefaults(item, HOST_NETWORK_DEFAULTS) : item);
+  return replaceIfChanged(defaulted, {
+    containers: mapIfChanged(defaulted.containers, applyPodOnlyDefaults),
+    initContainers: mapIfChanged(defaulted.initContainers, applyPodOnlyDefaults),
   } as Partial<PodSpec>);
 }
 
 /** Fields that Go writes even when they are empty. */
-const REPORTED = {
+const CONTAINER_STATUS_DEFAULTS = {
   state: {},
   lastState: {},
   ready: false,
@@ -106,116 +109,144 @@ const REPORTED = {
   imageID: '',
 };
 
-/** Either field of the address makes the other; where they differ the older counts (apis/core/v1/conversion.go). */
-export function statusDefaults(status: PodStatus): PodStatus {
+/**
+ * podIP and podIPs are derived from each other. If they differ, the older podIP wins
+ * (apis/core/v1/conversion.go).
+ */
+export function applyPodStatusDefaults(status: PodStatus): PodStatus {
   const first = status.podIPs?.[0]?.ip;
   const ip = status.podIP || first;
-  return replaced(status, {
+  return replaceIfChanged(status, {
     podIP: ip,
     podIPs: ip === first ? status.podIPs : [{ ip }],
-    containerStatuses: mapped(status.containerStatuses, (one) => filled(one, REPORTED)),
-    initContainerStatuses: mapped(status.initContainerStatuses, (one) => filled(one, REPORTED)),
+    containerStatuses: mapIfChanged(status.containerStatuses, (containerStatus) =>
+      fillMissing(containerStatus, CONTAINER_STATUS_DEFAULTS),
+    ),
+    initContainerStatuses: mapIfChanged(status.initContainerStatuses, (containerStatus) =>
+      fillMissing(containerStatus, CONTAINER_STATUS_DEFAULTS),
+    ),
   } as Partial<PodStatus>);
 }
 
-export function templateDefaults(template: PodTemplate): PodTemplate {
-  return replaced(template, {
+export function applyTemplateDefaults(template: PodTemplate): PodTemplate {
+  return replaceIfChanged(template, {
     metadata: template.metadata ?? {},
-    spec: specDefaults(template.spec),
+    spec: applySpecDefaults(template.spec),
   });
 }
 
-const ON_HOST = { ports: [(port: Fields) => filled(port, { hostPort: port.containerPort })] };
-const PORT = { protocol: 'TCP' };
+const HOST_NETWORK_DEFAULTS = {
+  ports: [(port: Fields) => fillMissing(port, { hostPort: port.containerPort })],
+};
+const PORT_DEFAULTS = { protocol: 'TCP' };
 
-function containerDefaults(container: Container): Container {
-  const whole = filled(container, {
+function applyContainerDefaults(container: Container): Container {
+  const defaulted = fillMissing(container, {
     resources: {},
     terminationMessagePath: '/dev/termination-log',
     terminationMessagePolicy: 'File',
-    imagePullPolicy: pullPolicyOf(container.image ?? ''),
+    imagePullPolicy: getDefaultPullPolicy(container.image ?? ''),
   });
-  return replaced(whole, {
-    ports: mapped(whole.ports, (port) => filled(port, PORT)),
-    env: completed(whole.env, VARIABLES),
-    lifecycle: completed(whole.lifecycle, HOOKS),
-    livenessProbe: probeDefaults(whole.livenessProbe),
-    readinessProbe: probeDefaults(whole.readinessProbe),
-    startupProbe: probeDefaults(whole.startupProbe),
+  return replaceIfChanged(defaulted, {
+    ports: mapIfChanged(defaulted.ports, (port) => fillMissing(port, PORT_DEFAULTS)),
+    env: applyDeepDefaults(defaulted.env, ENV_DEFAULTS),
+    lifecycle: applyDeepDefaults(defaulted.lifecycle, LIFECYCLE_DEFAULTS),
+    livenessProbe: applyProbeDefaults(defaulted.livenessProbe),
+    readinessProbe: applyProbeDefaults(defaulted.readinessProbe),
+    startupProbe: applyProbeDefaults(defaulted.startupProbe),
   } as Partial<Container>);
 }
 
-const REFERENCES = {
-  fieldRef: ifThere({ apiVersion: 'v1' }),
-  resourceFieldRef: ifThere({ divisor: '0' }),
+const FIELD_REF_DEFAULTS = {
+  fieldRef: whenPresent({ apiVersion: 'v1' }),
+  resourceFieldRef: whenPresent({ divisor: '0' }),
 };
-const VARIABLES = [{ valueFrom: ifThere(REFERENCES) }];
+const ENV_DEFAULTS = [{ valueFrom: whenPresent(FIELD_REF_DEFAULTS) }];
 
-/** `latest`, also by not saying so, may mean something else tomorrow; a digest alone never does. */
-function pullPolicyOf(image: string): string {
+/**
+ * The `latest` tag, explicit or implied, can change and is always pulled. A digest alone never
+ * changes.
+ */
+function getDefaultPullPolicy(image: string): string {
   const [name = '', digest] = image.split('@');
-  // What cannot be read as a name has no tag.
+  // An unparsable image name has no tag.
   if (/\s|^[^:.]*[A-Z]/.test(name)) return 'IfNotPresent';
   const last = name.slice(name.lastIndexOf('/') + 1);
   const tag = last.includes(':') ? last.slice(last.indexOf(':') + 1) : (digest ?? 'latest');
   return tag === 'latest' ? 'Always' : 'IfNotPresent';
 }
 
-const PROBE = { timeoutSeconds: 1, periodSeconds: 10, successThreshold: 1, failureThreshold: 3 };
-type Asking = Probe & { readonly httpGet?: object };
+const PROBE_DEFAULTS = {
+  timeoutSeconds: 1,
+  periodSeconds: 10,
+  successThreshold: 1,
+  failureThreshold: 3,
+};
+type HttpProbe = Probe & { readonly httpGet?: object };
 
-function probeDefaults(probe: Asking | undefined): Probe | undefined {
+function applyProbeDefaults(probe: HttpProbe | undefined): Probe | undefined {
   if (probe === undefined) return undefined;
   const { httpGet, grpc } = probe;
-  if (grpc) return filled(replaced(probe, { grpc: filled(grpc, { service: '' }) }), PROBE);
-  const asks = httpGet === undefined ? probe : replaced(probe, { httpGet: filled(httpGet, HTTP) });
-  return filled(asks, PROBE);
+  if (grpc)
+    return fillMissing(
+      replaceIfChanged(probe, { grpc: fillMissing(grpc, { service: '' }) }),
+      PROBE_DEFAULTS,
+    );
+  const withHttpDefaults =
+    httpGet === undefined
+      ? probe
+      : replaceIfChanged(probe, { httpGet: fillMissing(httpGet, HTTP_GET_DEFAULTS) });
+  return fillMissing(withHttpDefaults, PROBE_DEFAULTS);
 }
-const HTTP = { path: '/', scheme: 'HTTP' };
-const HOOK = ifThere({ httpGet: ifThere(HTTP) });
-const HOOKS = ifThere({ postStart: HOOK, preStop: HOOK });
+const HTTP_GET_DEFAULTS = { path: '/', scheme: 'HTTP' };
+const HOOK_DEFAULTS = whenPresent({ httpGet: whenPresent(HTTP_GET_DEFAULTS) });
+const LIFECYCLE_DEFAULTS = whenPresent({ postStart: HOOK_DEFAULTS, preStop: HOOK_DEFAULTS });
 
-/** What is limited and not requested is requested up to its limit. */
-function requestDefaults(container: Container): Container {
+/** A resource with a limit but no request gets the limit as its request. */
+function applyRequestDefaults(container: Container): Container {
   const { limits, requests = {} } = container.resources ?? {};
   if (limits === undefined) return container;
-  const whole = filled(requests, limits);
-  return whole === requests
+  const defaulted = fillMissing(requests, limits);
+  return defaulted === requests
     ? container
-    : { ...container, resources: { ...container.resources, requests: whole } };
+    : { ...container, resources: { ...container.resources, requests: defaulted } };
 }
 
 type Volume = NonNullable<PodSpec['volumes']>[number];
-/** rw-r--r--, in decimal as JSON has it. */
-const MODE = { defaultMode: 420 };
-const SOURCES: Fields = {
-  configMap: MODE,
-  secret: MODE,
-  downwardAPI: { ...MODE, items: [REFERENCES] },
+/** Mode 0644 (rw-r--r--), in decimal as in JSON. */
+const FILE_MODE_DEFAULTS = { defaultMode: 420 };
+const VOLUME_SOURCE_DEFAULTS: Fields = {
+  configMap: FILE_MODE_DEFAULTS,
+  secret: FILE_MODE_DEFAULTS,
+  downwardAPI: { ...FILE_MODE_DEFAULTS, items: [FIELD_REF_DEFAULTS] },
   projected: {
-    ...MODE,
+    ...FILE_MODE_DEFAULTS,
     sources: [
       {
-        downwardAPI: ifThere({ items: [REFERENCES] }),
-        serviceAccountToken: ifThere({ expirationSeconds: 3600 }),
+        downwardAPI: whenPresent({ items: [FIELD_REF_DEFAULTS] }),
+        serviceAccountToken: whenPresent({ expirationSeconds: 3600 }),
       },
     ],
   },
   hostPath: { type: '' },
-  ephemeral: { volumeClaimTemplate: ifThere({ metadata: {}, spec: { volumeMode: 'Filesystem' } }) },
+  ephemeral: {
+    volumeClaimTemplate: whenPresent({ metadata: {}, spec: { volumeMode: 'Filesystem' } }),
+  },
   iscsi: { iscsiInterface: 'default' },
   rbd: { pool: 'rbd', user: 'admin', keyring: '/etc/ceph/keyring' },
   azureDisk: { cachingMode: 'ReadWrite', fsType: 'ext4', readOnly: false, kind: 'Shared' },
   scaleIO: { storageMode: 'ThinProvisioned', fsType: 'xfs' },
 };
 
-/** Of a pod's volume, or of a PersistentVolume's specification. */
-export function sourceDefaults<T extends object>(volume: T): T {
-  const source = Object.keys(volume).find((name) => name in SOURCES);
-  return source ? completed(volume, { [source]: SOURCES[source] }) : volume;
+/** Applies to a pod's volume or a PersistentVolume's spec. */
+export function applySourceDefaults<T extends object>(volume: T): T {
+  const source = Object.keys(volume).find((name) => name in VOLUME_SOURCE_DEFAULTS);
+  return source ? applyDeepDefaults(volume, { [source]: VOLUME_SOURCE_DEFAULTS[source] }) : volume;
 }
 
-/** A volume without a source is an empty folder. */
-function volumeDefaults(volume: Volume): Volume {
-  return Object.keys(volume).length === 1 ? { ...volume, emptyDir: {} } : sourceDefaults(volume);
+/** A volume without a source is an emptyDir. */
+function applyVolumeDefaults(volume: Volume): Volume {
+  return Object.keys(volume).length === 1
+    ? { ...volume, emptyDir: {} }
+    : applySourceDefaults(volume);
 }

@@ -1,5 +1,7 @@
+/** The Pod kind: defaults, validation of creates and updates, and graceful deletion. */
+
 import { isSameJson } from '../../../kernel/json';
-import { withLabelKeys } from '../../../kube/labelSelectors';
+import { resolveMatchLabelKeys } from '../../../kube/labelSelectors';
 import type {
   Container,
   NodeSelectorTerm,
@@ -9,14 +11,14 @@ import type {
   Requirement,
   Toleration,
 } from '../../../kube/types';
-import { type Causes, FINE, forbiddenField, invalidValue } from './causes';
-import { hasOtherSpec, kind, withField, withStatusOf } from './kind';
+import { type FieldErrors, forbiddenField, invalidValue, NO_ERRORS } from './causes';
+import { defineKind, hasSpecChanged, preserveStatus, withField } from './kind';
 import { podColumns } from './podColumns';
-import { podDefaults, statusDefaults } from './podDefaults';
-import { specCauses } from './podRules';
-import { nameWarnings, podWarnings } from './podWarnings';
+import { applyPodDefaults, applyPodStatusDefaults } from './podDefaults';
+import { validatePodSpec } from './podRules';
+import { getNameWarnings, getPodWarnings } from './podWarnings';
 
-export const podKind = kind({
+export const podKind = defineKind({
   apiVersion: 'v1',
   kind: 'Pod',
   resource: 'pods',
@@ -25,8 +27,8 @@ export const podKind = kind({
   categories: ['all'],
   subresources: ['binding', 'eviction', 'status'],
   returnsDeleted: true,
-  defaulted: (object) => {
-    const spec = podDefaults((object as Pod).spec);
+  applyDefaults: (object) => {
+    const spec = applyPodDefaults((object as Pod).spec);
     // apis/core/v1/conversion.go, Convert_v1_Pod_To_core_Pod.
     const isNegative = (spec.terminationGracePeriodSeconds ?? 0) < 0;
     return withField(
@@ -35,29 +37,34 @@ export const podKind = kind({
       isNegative ? { ...spec, terminationGracePeriodSeconds: 1 } : spec,
     );
   },
-  statusDefaulted: (object) =>
-    withField(object, 'status', statusDefaults((object as Pod).status ?? {})),
-  created: (object) => {
-    const spec = withOwnLabels(object as Pod);
+  applyStatusDefaults: (object) =>
+    withField(object, 'status', applyPodStatusDefaults((object as Pod).status ?? {})),
+  prepareForCreate: (object) => {
+    const spec = mutatePodAffinity(object as Pod);
     return withField(withField(object, 'spec', spec), 'status', {
       phase: 'Pending',
       ...(spec.schedulingGates && {
-        conditions: [{ ...GATED, lastTransitionTime: object.metadata.creationTimestamp }],
+        conditions: [
+          { ...SCHEDULING_GATED_CONDITION, lastTransitionTime: object.metadata.creationTimestamp },
+        ],
       }),
-      qosClass: qosOf(spec),
+      qosClass: getPodQos(spec),
     });
   },
-  updated: withStatusOf,
-  renewed: hasOtherSpec,
-  refused: (object, before) => {
+  prepareForUpdate: preserveStatus,
+  renewed: hasSpecChanged,
+  validate: (object, before) => {
     const { spec } = object as Pod;
-    if (before === null) return [...specCauses(spec, 'spec'), ...gateCauses(spec)];
+    if (before === null)
+      return [...validatePodSpec(spec, 'spec'), ...validateGatesWithNodeName(spec)];
     const { spec: old } = before as Pod;
-    return isSameJson(spec, old) ? FINE : [...specCauses(spec, 'spec'), ...changeCauses(spec, old)];
+    return isSameJson(spec, old)
+      ? NO_ERRORS
+      : [...validatePodSpec(spec, 'spec'), ...validatePodUpdate(spec, old)];
   },
-  warned: (object, before) =>
+  getWarnings: (object, before) =>
     before === null
-      ? [...nameWarnings(object, "the Pod's hostname"), ...podWarnings(object as Pod, '')]
+      ? [...getNameWarnings(object, "the Pod's hostname"), ...getPodWarnings(object as Pod, '')]
       : [],
   trigger: 'spec.nodeName',
   fields: (object) => {
@@ -73,74 +80,81 @@ export const podKind = kind({
       'status.nominatedNodeName': status?.nominatedNodeName ?? '',
     };
   },
-  // Where nobody runs it, or it has ended, there is nothing to wait for (core/pod/strategy.go, CheckGracefulDelete).
-  grace: (object, asked) => {
+  // An unscheduled or finished pod has nothing to wait for (core/pod/strategy.go,
+  // CheckGracefulDelete).
+  grace: (object, requested) => {
     const { spec, status } = object as Pod;
-    const isOver = status?.phase === 'Succeeded' || status?.phase === 'Failed';
-    if ((spec.nodeName ?? '') === '' || isOver) return 0;
-    const seconds = asked ?? spec.terminationGracePeriodSeconds ?? 0;
+    const isFinished = status?.phase === 'Succeeded' || status?.phase === 'Failed';
+    if ((spec.nodeName ?? '') === '' || isFinished) return 0;
+    const seconds = requested ?? spec.terminationGracePeriodSeconds ?? 0;
     return seconds < 0 ? 1 : seconds;
   },
   columns: podColumns,
 });
 
-/** The server says it, since no scheduler looks at such a pod (core/pod/strategy.go, applySchedulingGatedCondition). */
-const GATED = {
+/**
+ * The server sets this condition, because the scheduler ignores gated pods (core/pod/strategy.go,
+ * applySchedulingGatedCondition).
+ */
+const SCHEDULING_GATED_CONDITION = {
   type: 'PodScheduled',
   status: 'False',
   reason: 'SchedulingGated',
   message: 'Scheduling is blocked due to non-empty scheduling gates',
 };
 
-function gateCauses({ nodeName, schedulingGates }: PodSpec): Causes {
+function validateGatesWithNodeName({ nodeName, schedulingGates }: PodSpec): FieldErrors {
   return nodeName && schedulingGates
     ? [forbiddenField('spec.nodeName', 'cannot be set until all schedulingGates have been cleared')]
-    : FINE;
+    : NO_ERRORS;
 }
 
-/** `matchLabelKeys` of its affinity are read once, when a pod is created (core/pod/strategy.go, mutatePodAffinity). */
-function withOwnLabels({ metadata: { labels }, spec }: Pod): PodSpec {
+/**
+ * Resolves the `matchLabelKeys` of pod affinity terms once, when the pod is created
+ * (core/pod/strategy.go).
+ */
+function mutatePodAffinity({ metadata: { labels }, spec }: Pod): PodSpec {
   if (spec.affinity === undefined) return spec;
-  const resolved = ({
-    requiredDuringSchedulingIgnoredDuringExecution: needs,
-    preferredDuringSchedulingIgnoredDuringExecution: wishes,
+  const resolveLabelKeys = ({
+    requiredDuringSchedulingIgnoredDuringExecution: requiredTerms,
+    preferredDuringSchedulingIgnoredDuringExecution: preferredTerms,
   }: PodAffinity): PodAffinity => ({
-    ...(needs && {
-      requiredDuringSchedulingIgnoredDuringExecution: needs.map((term) =>
-        withLabelKeys(term, labels),
+    ...(requiredTerms && {
+      requiredDuringSchedulingIgnoredDuringExecution: requiredTerms.map((term) =>
+        resolveMatchLabelKeys(term, labels),
       ),
     }),
-    ...(wishes && {
-      preferredDuringSchedulingIgnoredDuringExecution: wishes.map((wish) => ({
-        ...wish,
-        podAffinityTerm: withLabelKeys(wish.podAffinityTerm, labels),
+    ...(preferredTerms && {
+      preferredDuringSchedulingIgnoredDuringExecution: preferredTerms.map((weighted) => ({
+        ...weighted,
+        podAffinityTerm: resolveMatchLabelKeys(weighted.podAffinityTerm, labels),
       })),
     }),
   });
   const { podAffinity, podAntiAffinity } = spec.affinity;
   const affinity = {
     ...spec.affinity,
-    ...(podAffinity && { podAffinity: resolved(podAffinity) }),
-    ...(podAntiAffinity && { podAntiAffinity: resolved(podAntiAffinity) }),
+    ...(podAffinity && { podAffinity: resolveLabelKeys(podAffinity) }),
+    ...(podAntiAffinity && { podAntiAffinity: resolveLabelKeys(podAntiAffinity) }),
   };
   return { ...spec, affinity };
 }
 
-/** What counts when memory runs out: who has asked for how much (pkg/apis/core/v1/helper/qos). */
-export function qosOf({ containers = [], initContainers = [] }: PodSpec): string {
-  const all = [...containers, ...initContainers].map(({ resources = {} }) => resources);
+/** Derives the QoS class from requests and limits (pkg/apis/core/v1/helper/qos). */
+export function getPodQos({ containers = [], initContainers = [] }: PodSpec): string {
+  const allResources = [...containers, ...initContainers].map(({ resources = {} }) => resources);
   const names = ['cpu', 'memory'];
-  const asks = ({ requests, limits }: (typeof all)[number]) =>
+  const hasRequestOrLimit = ({ requests, limits }: (typeof allResources)[number]) =>
     names.some((name) => (requests?.[name] ?? limits?.[name]) !== undefined);
-  if (!all.some(asks)) return 'BestEffort';
-  const isFixed = all.every(({ requests = {}, limits = {} }) =>
+  if (!allResources.some(hasRequestOrLimit)) return 'BestEffort';
+  const isGuaranteed = allResources.every(({ requests = {}, limits = {} }) =>
     names.every((name) => limits[name] !== undefined && requests[name] === limits[name]),
   );
-  return isFixed ? 'Guaranteed' : 'Burstable';
+  return isGuaranteed ? 'Guaranteed' : 'Burstable';
 }
 
-/** What a pod's specification allows to change (ValidatePodUpdate). */
-const CHANGEABLE = [
+/** The pod spec fields that an update may change (ValidatePodUpdate). */
+const UPDATABLE_FIELDS = [
   '`spec.containers[*].image`',
   '`spec.initContainers[*].image`',
   '`spec.activeDeadlineSeconds`',
@@ -148,59 +162,67 @@ const CHANGEABLE = [
   '`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)',
 ].join(',');
 
-function changeCauses(spec: PodSpec, old: PodSpec): Causes {
+function validatePodUpdate(spec: PodSpec, old: PodSpec): FieldErrors {
   for (const list of ['containers', 'initContainers'] as const)
     if ((spec[list] ?? []).length !== (old[list] ?? []).length)
       return [forbiddenField(`spec.${list}`, 'pod updates may not add or remove containers')];
-  const deadline = deadlineCauses(spec.activeDeadlineSeconds, old.activeDeadlineSeconds);
+  const deadline = validateDeadlineUpdate(spec.activeDeadlineSeconds, old.activeDeadlineSeconds);
   if (deadline.length > 0 && spec.activeDeadlineSeconds !== undefined) return deadline;
-  // No scheduler has looked at it yet, so its choice of nodes may still be narrowed.
+  // The scheduler has not seen a gated pod, so its choice of nodes may still be narrowed.
   const isGated = (old.schedulingGates ?? []).length > 0;
-  const fixed = (one: PodSpec) =>
+  const getImmutablePart = (podSpec: PodSpec) =>
     ({
-      ...one,
-      containers: withoutImages(one.containers),
-      initContainers: withoutImages(one.initContainers),
+      ...podSpec,
+      containers: withoutImages(podSpec.containers),
+      initContainers: withoutImages(podSpec.initContainers),
       activeDeadlineSeconds: undefined,
       tolerations: undefined,
       schedulingGates: undefined,
       ...(isGated && {
         nodeSelector: undefined,
-        affinity: { ...one.affinity, nodeAffinity: undefined },
+        affinity: { ...podSpec.affinity, nodeAffinity: undefined },
       }),
     }) as unknown as PodSpec;
-  const [now, then] = [fixed(spec), fixed(old)];
-  const changed = isSameJson(now, then)
-    ? FINE
+  const [current, previous] = [getImmutablePart(spec), getImmutablePart(old)];
+  const immutableErrors = isSameJson(current, previous)
+    ? NO_ERRORS
     : [
         forbiddenField(
           'spec',
-          `pod updates may not change fields other than ${CHANGEABLE}\n${difference(then, now)}\n`,
+          `pod updates may not change fields other than ${UPDATABLE_FIELDS}\n${formatUnifiedDiff(previous, current)}\n`,
         ),
       ];
   return [
     ...deadline,
-    ...tolerationCauses(spec.tolerations, old.tolerations),
-    ...newGateCauses(spec, old),
-    ...(isGated ? [...selectorCauses(spec, old), ...termCauses(spec, old)] : FINE),
-    ...changed,
+    ...validateTolerationUpdate(spec.tolerations, old.tolerations),
+    ...validateNoNewGates(spec, old),
+    ...(isGated
+      ? [...validateNodeSelectorUpdate(spec, old), ...validateNodeAffinityUpdate(spec, old)]
+      : NO_ERRORS),
+    ...immutableErrors,
   ];
 }
 
-function deadlineCauses(now: number | undefined, then: number | undefined): Causes {
-  const refused = (why: string) => [invalidValue('spec.activeDeadlineSeconds', now, why)];
-  if (now === undefined)
-    return then === undefined
-      ? FINE
-      : refused('must not update from a positive integer to nil value');
-  if (now < 0 || now >= 2 ** 31) return refused('must be between 0 and 2147483647, inclusive');
-  return now > (then ?? now) ? refused('must be less than or equal to previous value') : FINE;
+function validateDeadlineUpdate(
+  current: number | undefined,
+  previous: number | undefined,
+): FieldErrors {
+  const invalid = (detail: string) => [invalidValue('spec.activeDeadlineSeconds', current, detail)];
+  if (current === undefined)
+    return previous === undefined
+      ? NO_ERRORS
+      : invalid('must not update from a positive integer to nil value');
+  if (current < 0 || current >= 2 ** 31)
+    return invalid('must be between 0 and 2147483647, inclusive');
+  return current > (previous ?? current)
+    ? invalid('must be less than or equal to previous value')
+    : NO_ERRORS;
 }
 
-function newGateCauses({ schedulingGates = [] }: PodSpec, old: PodSpec): Causes {
+function validateNoNewGates({ schedulingGates = [] }: PodSpec, old: PodSpec): FieldErrors {
   return schedulingGates.flatMap(({ name }, i) =>
-    old.schedulingGates?.some((one) => one.name === name)
-      ? FINE
+    old.schedulingGates?.some((gate) => gate.name === name)
+      ? NO_ERRORS
       : forbiddenField(
           `spec.schedulingGates[${i}].name`,
           `only deletion is allowed, but found new scheduling gate '${name}'`,
@@ -208,66 +230,79 @@ function newGateCauses({ schedulingGates = [] }: PodSpec, old: PodSpec): Causes 
   );
 }
 
-function selectorCauses({ nodeSelector: now }: PodSpec, { nodeSelector = {} }: PodSpec): Causes {
-  if (Object.entries(nodeSelector).every(([key, value]) => now?.[key] === value)) return FINE;
-  const sorted = now && Object.fromEntries(Object.entries(now).sort());
-  const why = 'only additions to spec.nodeSelector are allowed (no mutations or deletions)';
-  return [invalidValue('spec.nodeSelector', sorted, why)];
+function validateNodeSelectorUpdate(
+  { nodeSelector: current }: PodSpec,
+  { nodeSelector = {} }: PodSpec,
+): FieldErrors {
+  if (Object.entries(nodeSelector).every(([key, value]) => current?.[key] === value))
+    return NO_ERRORS;
+  const sorted = current && Object.fromEntries(Object.entries(current).sort());
+  const detail = 'only additions to spec.nodeSelector are allowed (no mutations or deletions)';
+  return [invalidValue('spec.nodeSelector', sorted, detail)];
 }
 
-/** Terms are alternatives: one more would widen the choice, one more requirement in a term narrows it. */
-function termCauses(spec: PodSpec, old: PodSpec): Causes {
-  const needs = 'requiredDuringSchedulingIgnoredDuringExecution';
-  const field = `spec.affinity.nodeAffinity.${needs}.nodeSelectorTerms`;
-  const [now, then = []] = [spec, old].map(
-    ({ affinity }) => affinity?.nodeAffinity?.[needs]?.nodeSelectorTerms,
+/**
+ * Terms are alternatives: adding a term would widen the choice, while adding a requirement to a
+ * term narrows it.
+ */
+function validateNodeAffinityUpdate(spec: PodSpec, old: PodSpec): FieldErrors {
+  const requiredField = 'requiredDuringSchedulingIgnoredDuringExecution';
+  const field = `spec.affinity.nodeAffinity.${requiredField}.nodeSelectorTerms`;
+  const [current, previous = []] = [spec, old].map(
+    ({ affinity }) => affinity?.nodeAffinity?.[requiredField]?.nodeSelectorTerms,
   );
-  if (then.length === 0) return FINE;
-  if (now?.length !== then.length) {
-    const why = 'no additions/deletions to non-empty NodeSelectorTerms list are allowed';
-    return [invalidValue(field, now?.map(inGo), why)];
+  if (previous.length === 0) return NO_ERRORS;
+  if (current?.length !== previous.length) {
+    const detail = 'no additions/deletions to non-empty NodeSelectorTerms list are allowed';
+    return [invalidValue(field, current?.map(toGoTerm), detail)];
   }
-  const why = 'only additions are allowed (no mutations or deletions)';
-  return now.flatMap((term, i) =>
-    narrows(term, then[i]) ? FINE : invalidValue(`${field}[${i}]`, inGo(term), why),
+  const detail = 'only additions are allowed (no mutations or deletions)';
+  return current.flatMap((term, i) =>
+    isNarrowing(term, previous[i])
+      ? NO_ERRORS
+      : invalidValue(`${field}[${i}]`, toGoTerm(term), detail),
   );
 }
 
-function narrows(now: NodeSelectorTerm, then: NodeSelectorTerm = {}): boolean {
+function isNarrowing(current: NodeSelectorTerm, previous: NodeSelectorTerm = {}): boolean {
   const lists = ['matchExpressions', 'matchFields'] as const;
   const isEmpty = (term: NodeSelectorTerm) => lists.every((list) => !term[list]?.length);
   // An empty term matches no node.
-  if (isEmpty(then)) return isEmpty(now);
+  if (isEmpty(previous)) return isEmpty(current);
   return lists.every((list) =>
-    (then[list] ?? []).every((one, i) => isSameJson(one, now[list]?.[i])),
+    (previous[list] ?? []).every((requirement, i) => isSameJson(requirement, current[list]?.[i])),
   );
 }
 
-/** The server shows its inner type, whose fields have no names for JSON. */
-function inGo({ matchExpressions, matchFields }: NodeSelectorTerm): object {
-  const all = (list?: readonly Requirement[]) =>
-    list?.map((one) => ({ Key: one.key, Operator: one.operator, Values: one.values ?? null })) ??
-    null;
-  return { MatchExpressions: all(matchExpressions), MatchFields: all(matchFields) };
+/** The real server prints its internal type, whose fields have no JSON names. */
+function toGoTerm({ matchExpressions, matchFields }: NodeSelectorTerm): object {
+  const convert = (list?: readonly Requirement[]) =>
+    list?.map((requirement) => ({
+      Key: requirement.key,
+      Operator: requirement.operator,
+      Values: requirement.values ?? null,
+    })) ?? null;
+  return { MatchExpressions: convert(matchExpressions), MatchFields: convert(matchFields) };
 }
 
 function withoutImages(containers: readonly Container[] = []): readonly object[] {
   return containers.map((container) => ({ ...container, image: '' }));
 }
 
-function tolerationCauses(
-  now: readonly Toleration[] = [],
-  then: readonly Toleration[] = [],
-): Causes {
+function validateTolerationUpdate(
+  current: readonly Toleration[] = [],
+  previous: readonly Toleration[] = [],
+): FieldErrors {
   const key = ({ tolerationSeconds: _, ...rest }: Toleration) => rest;
-  const isKept = (old: Toleration) => now.some((one) => isSameJson(key(one), key(old)));
-  const why = 'existing toleration can not be modified except its tolerationSeconds';
-  return then.every(isKept) ? FINE : [forbiddenField('spec.tolerations', why)];
+  const isKept = (old: Toleration) =>
+    current.some((toleration) => isSameJson(key(toleration), key(old)));
+  const detail = 'existing toleration can not be modified except its tolerationSeconds';
+  return previous.every(isKept) ? NO_ERRORS : [forbiddenField('spec.tolerations', detail)];
 }
 
-/** The lines that differ, with three around them, as `diff -u` shows them. */
-function difference(then: object, now: object): string {
-  const [a, b] = [then, now].map((one) => JSON.stringify(one, null, 1).split('\n')) as [
+/** Shows the differing lines with three lines of context, like `diff -u`. */
+function formatUnifiedDiff(previous: object, current: object): string {
+  const [a, b] = [previous, current].map((value) => JSON.stringify(value, null, 1).split('\n')) as [
     string[],
     string[],
   ];
@@ -277,12 +312,13 @@ function difference(then: object, now: object): string {
   while (end < a.length - start && a.at(-1 - end) === b.at(-1 - end)) end += 1;
   const first = Math.max(0, start - 3);
   const rest = Math.max(0, end - 3);
-  const marked = (sign: string, lines: readonly string[]) => lines.map((line) => `${sign}${line}`);
+  const prefixLines = (sign: string, lines: readonly string[]) =>
+    lines.map((line) => `${sign}${line}`);
   return [
     `@@ -${first + 1},${a.length - rest - first} +${first + 1},${b.length - rest - first} @@`,
-    ...marked(' ', a.slice(first, start)),
-    ...marked('-', a.slice(start, a.length - end)),
-    ...marked('+', b.slice(start, b.length - end)),
-    ...marked(' ', a.slice(a.length - end, a.length - rest)),
+    ...prefixLines(' ', a.slice(first, start)),
+    ...prefixLines('-', a.slice(start, a.length - end)),
+    ...prefixLines('+', b.slice(start, b.length - end)),
+    ...prefixLines(' ', a.slice(a.length - end, a.length - rest)),
   ].join('\n');
 }

@@ -1,4 +1,4 @@
-import { milliValueOf, nanosOf } from '../../../kube/quantity';
+import { parseQuantityNanos, toMilliValue } from '../../../kube/quantity';
 import type { PodVolume } from '../../../kube/storage';
 import type {
   Container,
@@ -9,43 +9,45 @@ import type {
   Taint,
   Toleration,
 } from '../../../kube/types';
-import { ipAddress, portName } from './addressRules';
+import { checkIpAddress, checkPortName } from './addressRules';
 import {
-  atLeastZero,
-  type Causes,
   duplicate,
-  each,
-  FINE,
+  errorsIf,
+  type FieldErrors,
   forbiddenField,
   invalidValue,
-  oneOf,
+  NO_ERRORS,
   required,
   unsupported,
-  when,
+  validateEach,
+  validateEnum,
+  validateNonNegative,
 } from './causes';
 import {
-  annotationCauses,
-  dnsLabel,
-  judged,
-  labelCauses,
-  labelValue,
-  optional,
-  qualifiedName,
-  subdomain,
+  checkDnsLabel,
+  checkDnsSubdomain,
+  checkLabelValue,
+  checkQualifiedName,
+  validateAnnotations,
+  validateLabels,
+  validateOptional,
+  validateWith,
 } from './metadataRules';
-import { affinityCauses, spreadCauses } from './placementRules';
-import { securityCauses } from './securityRules';
+import { validateAffinity, validateSpreadConstraint } from './placementRules';
+import { validateSecurityContext } from './securityRules';
 import {
-  envFromCauses,
-  relative,
-  type Sources,
-  sourceCauses,
-  valueFromCauses,
+  checkRelativePath,
+  type VolumeSources,
+  validateEnvFrom,
+  validateEnvValueFrom,
+  validateVolumeSource,
 } from './sourceRules';
-import { claimCauses } from './storageKinds';
+import { validateClaim } from './storageKinds';
 
-/** What is wrong with a pod's specification, in the order of pkg/apis/core/validation/validation.go, ValidatePodSpec. */
-export function specCauses(spec: PodSpec, field: string): Causes {
+/**
+ * Validates a pod spec in the order of ValidatePodSpec (pkg/apis/core/validation/validation.go).
+ */
+export function validatePodSpec(spec: PodSpec, field: string): FieldErrors {
   const at = (name: string) => `${field}.${name}`;
   const { containers = [], activeDeadlineSeconds } = spec;
   const {
@@ -53,63 +55,72 @@ export function specCauses(spec: PodSpec, field: string): Causes {
     dnsConfig,
     hostAliases,
     topologySpreadConstraints = [],
-  } = spec as PodSpec & Checked;
-  const faults = volumeCauses(volumesOf(spec), at('volumes'));
-  // A volume with a fault is not there for those who mount it.
+  } = spec as PodSpec & ValidatedPodFields;
+  const volumeErrors = validateVolumes(getVolumes(spec), at('volumes'));
+  // An invalid volume does not count as existing for volume mounts.
   const volumes = new Set(
-    volumesOf(spec).flatMap(({ name }, i) => (faults[i]?.length ? [] : name)),
+    getVolumes(spec).flatMap(({ name }, i) => (volumeErrors[i]?.length ? [] : name)),
   );
   return [
-    ...faults.flat(),
-    ...(containers.length === 0 ? [required(at('containers'))] : FINE),
-    ...containerListCauses(spec, 'containers', field, volumes),
-    ...hostPortCauses(spec, at('containers')),
-    ...containerListCauses(spec, 'initContainers', field, volumes),
-    ...oneOf(at('restartPolicy'), spec.restartPolicy, ['Always', 'OnFailure', 'Never']),
-    ...oneOf(at('dnsPolicy'), dnsPolicy, DNS_POLICIES),
-    ...labelCauses(at('nodeSelector'), spec.nodeSelector),
-    ...securityCauses(spec, field, spec),
-    ...affinityCauses(spec.affinity, at('affinity')),
+    ...volumeErrors.flat(),
+    ...(containers.length === 0 ? [required(at('containers'))] : NO_ERRORS),
+    ...validateContainers(spec, 'containers', field, volumes),
+    ...validateHostPorts(spec, at('containers')),
+    ...validateContainers(spec, 'initContainers', field, volumes),
+    ...validateEnum(at('restartPolicy'), spec.restartPolicy, ['Always', 'OnFailure', 'Never']),
+    ...validateEnum(at('dnsPolicy'), dnsPolicy, DNS_POLICIES),
+    ...validateLabels(at('nodeSelector'), spec.nodeSelector),
+    ...validateSecurityContext(spec, field, spec),
+    ...validateAffinity(spec.affinity, at('affinity')),
     ...(dnsPolicy === 'None' && dnsConfig === undefined
       ? [required(at('dnsConfig'), 'must provide `dnsConfig` when `dnsPolicy` is None')]
-      : FINE),
-    ...when(
+      : NO_ERRORS),
+    ...errorsIf(
       dnsPolicy === 'None' && dnsConfig && !dnsConfig.nameservers,
       required(
         at('dnsConfig.nameservers'),
         'must provide at least one DNS nameserver when `dnsPolicy` is None',
       ),
     ),
-    ...each(dnsConfig?.nameservers, at('dnsConfig.nameservers'), (one, at) =>
-      judged(at, one, ipAddress),
+    ...validateEach(dnsConfig?.nameservers, at('dnsConfig.nameservers'), (item, at) =>
+      validateWith(at, item, checkIpAddress),
     ),
-    ...topologySpreadConstraints.flatMap((one, i) =>
-      spreadCauses(
-        one,
+    ...topologySpreadConstraints.flatMap((item, i) =>
+      validateSpreadConstraint(
+        item,
         topologySpreadConstraints.slice(i + 1),
         `${at('topologySpreadConstraints')}[${i}]`,
       ),
     ),
-    ...optional(at('serviceAccountName'), spec.serviceAccountName, subdomain),
-    ...optional(at('nodeName'), spec.nodeName, subdomain),
-    ...(activeDeadlineSeconds === undefined || within(activeDeadlineSeconds, MOST_SECONDS)
-      ? FINE
-      : [invalidValue(at('activeDeadlineSeconds'), activeDeadlineSeconds, between(MOST_SECONDS))]),
-    ...optional(at('hostname'), (spec as Checked).hostname, dnsLabel),
-    ...optional(at('subdomain'), (spec as Checked).subdomain, dnsLabel),
-    ...(spec.tolerations ?? []).flatMap((one, i) =>
-      tolerationCauses(one, `${at('tolerations')}[${i}]`),
+    ...validateOptional(at('serviceAccountName'), spec.serviceAccountName, checkDnsSubdomain),
+    ...validateOptional(at('nodeName'), spec.nodeName, checkDnsSubdomain),
+    ...(activeDeadlineSeconds === undefined ||
+    isInRange(activeDeadlineSeconds, MAX_DEADLINE_SECONDS)
+      ? NO_ERRORS
+      : [
+          invalidValue(
+            at('activeDeadlineSeconds'),
+            activeDeadlineSeconds,
+            formatRangeError(MAX_DEADLINE_SECONDS),
+          ),
+        ]),
+    ...validateOptional(at('hostname'), (spec as ValidatedPodFields).hostname, checkDnsLabel),
+    ...validateOptional(at('subdomain'), (spec as ValidatedPodFields).subdomain, checkDnsLabel),
+    ...(spec.tolerations ?? []).flatMap((item, i) =>
+      validateToleration(item, `${at('tolerations')}[${i}]`),
     ),
-    ...each(hostAliases, at('hostAliases'), ({ ip, hostnames }, at) => [
-      ...judged(`${at}.ip`, ip, ipAddress),
-      ...each(hostnames, `${at}.hostnames`, (one, at) => judged(at, one, subdomain)),
+    ...validateEach(hostAliases, at('hostAliases'), ({ ip, hostnames }, at) => [
+      ...validateWith(`${at}.ip`, ip, checkIpAddress),
+      ...validateEach(hostnames, `${at}.hostnames`, (item, at) =>
+        validateWith(at, item, checkDnsSubdomain),
+      ),
     ]),
-    ...optional(at('priorityClassName'), spec.priorityClassName, subdomain),
+    ...validateOptional(at('priorityClassName'), spec.priorityClassName, checkDnsSubdomain),
   ];
 }
 
-/** Fields that are only looked at here. */
-interface Checked {
+/** Pod spec fields that only validation reads. */
+interface ValidatedPodFields {
   readonly hostname?: string;
   readonly subdomain?: string;
   readonly dnsPolicy?: string;
@@ -117,45 +128,47 @@ interface Checked {
   readonly hostAliases?: readonly { readonly ip: string; readonly hostnames?: readonly string[] }[];
 }
 
-/** Of a template that stands in a workload. */
-export function templateCauses({ metadata, spec }: PodTemplate, field: string): Causes {
+/** Validates a workload's pod template. */
+export function validatePodTemplate({ metadata, spec }: PodTemplate, field: string): FieldErrors {
   return [
-    ...labelCauses(`${field}.labels`, metadata?.labels),
-    ...annotationCauses(`${field}.annotations`, metadata?.annotations),
-    ...specCauses(spec, `${field}.spec`),
+    ...validateLabels(`${field}.labels`, metadata?.labels),
+    ...validateAnnotations(`${field}.annotations`, metadata?.annotations),
+    ...validatePodSpec(spec, `${field}.spec`),
   ];
 }
 
 const DNS_POLICIES = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'];
-const MOST_SECONDS = 2_147_483_647;
-const MOST_PORT = 65_535;
+const MAX_DEADLINE_SECONDS = 2_147_483_647;
+const MAX_PORT = 65_535;
 
-function within(value: number, most: number): boolean {
-  return Number.isInteger(value) && value >= 1 && value <= most;
+function isInRange(value: number, max: number): boolean {
+  return Number.isInteger(value) && value >= 1 && value <= max;
 }
 
-function between(most: number): string {
-  return `must be between 1 and ${most}, inclusive`;
+function formatRangeError(max: number): string {
+  return `must be between 1 and ${max}, inclusive`;
 }
 
-/** A port number, or the name of one. */
-export function portCauses(port: number | string | undefined, field: string): Causes {
-  if (typeof port === 'string') return judged(field, port, portName);
-  return typeof port === 'number' && !within(port, MOST_PORT)
-    ? [invalidValue(field, port, between(MOST_PORT))]
-    : FINE;
+export function validatePortNumOrName(
+  port: number | string | undefined,
+  field: string,
+): FieldErrors {
+  if (typeof port === 'string') return validateWith(field, port, checkPortName);
+  return typeof port === 'number' && !isInRange(port, MAX_PORT)
+    ? [invalidValue(field, port, formatRangeError(MAX_PORT))]
+    : NO_ERRORS;
 }
 
-interface Volume extends PodVolume, Sources {
+interface Volume extends PodVolume, VolumeSources {
   readonly name: string;
 }
 
-function volumesOf({ volumes = [] }: PodSpec): readonly Volume[] {
-  return volumes as unknown as readonly Volume[]; // decoding has seen to the name
+function getVolumes({ volumes = [] }: PodSpec): readonly Volume[] {
+  return volumes as unknown as readonly Volume[]; // decoding guarantees a name
 }
 
-/** The usual sources, from the last that the server looks at to the first. */
-const LOOKED_AT = [
+/** The common volume sources, in the reverse of the order in which the server checks them. */
+const SOURCE_CHECK_ORDER = [
   'projected',
   'configMap',
   'downwardAPI',
@@ -166,92 +179,109 @@ const LOOKED_AT = [
   'emptyDir',
 ];
 
-function volumeCauses(volumes: readonly Volume[], field: string): Causes[] {
+function validateVolumes(volumes: readonly Volume[], field: string): FieldErrors[] {
   return volumes.map((volume, i) => {
     const at = `${field}[${i}]`;
     const { name } = volume;
     if (name === '') return [required(`${at}.name`)];
-    const [, ...more] = Object.keys(volume)
+    const [, ...extra] = Object.keys(volume)
       .filter((key) => key !== 'name')
-      .sort((a, b) => LOOKED_AT.indexOf(b) - LOOKED_AT.indexOf(a));
+      .sort((a, b) => SOURCE_CHECK_ORDER.indexOf(b) - SOURCE_CHECK_ORDER.indexOf(a));
     return [
-      ...more.map((key) =>
+      ...extra.map((key) =>
         forbiddenField(`${at}.${key}`, 'may not specify more than 1 volume type'),
       ),
-      ...sourceCauses(volume, at),
-      ...claimedCauses(volume, at),
-      ...judged(`${at}.name`, name, dnsLabel),
-      ...twice(volumes, i, ({ name }) => name, `${at}.name`),
+      ...validateVolumeSource(volume, at),
+      ...validateClaimVolume(volume, at),
+      ...validateWith(`${at}.name`, name, checkDnsLabel),
+      ...validateUniqueKey(volumes, i, ({ name }) => name, `${at}.name`),
     ];
   });
 }
 
-function claimedCauses({ persistentVolumeClaim, ephemeral }: Volume, field: string): Causes {
+function validateClaimVolume(
+  { persistentVolumeClaim, ephemeral }: Volume,
+  field: string,
+): FieldErrors {
   if (persistentVolumeClaim?.claimName === '')
     return [required(`${field}.persistentVolumeClaim.claimName`)];
-  if (ephemeral === undefined) return FINE;
+  if (ephemeral === undefined) return NO_ERRORS;
   const [at, spec] = [
     `${field}.ephemeral.volumeClaimTemplate`,
     ephemeral.volumeClaimTemplate?.spec,
   ];
   if (spec === undefined) return [required(at)];
-  return claimCauses({ spec }).map((cause) => ({ ...cause, field: `${at}.${cause.field}` }));
+  return validateClaim({ spec }).map((cause) => ({ ...cause, field: `${at}.${cause.field}` }));
 }
 
-/** Whether an item has the key of one before it. */
-function twice<T>(
+/** Reports an item whose key duplicates that of an earlier item. */
+function validateUniqueKey<T>(
   items: readonly T[],
   position: number,
-  keyOf: (item: T) => string | undefined,
+  getKey: (item: T) => string | undefined,
   field: string,
-): Causes {
-  const key = keyOf(items[position] as T); // within the list
-  const isNew = key === undefined || items.findIndex((one) => keyOf(one) === key) === position;
-  return isNew ? FINE : [duplicate(field, key)];
+): FieldErrors {
+  const key = getKey(items[position] as T); // the index is in range
+  const isNew = key === undefined || items.findIndex((other) => getKey(other) === key) === position;
+  return isNew ? NO_ERRORS : [duplicate(field, key)];
 }
 
-const WHILE_RUNNING = ['lifecycle', 'livenessProbe', 'readinessProbe', 'startupProbe'] as const;
+const LIFECYCLE_AND_PROBE_FIELDS = [
+  'lifecycle',
+  'livenessProbe',
+  'readinessProbe',
+  'startupProbe',
+] as const;
 
-function containerListCauses(
+function validateContainers(
   spec: PodSpec,
   list: 'containers' | 'initContainers',
   field: string,
   volumes: ReadonlySet<string>,
-): Causes {
+): FieldErrors {
   const isInit = list === 'initContainers';
-  const all = [...(spec.containers ?? []), ...(spec.initContainers ?? [])];
-  return each(spec[list], `${field}.${list}`, (container, at, i) => [
-    ...containerCauses(container, at, volumes, spec),
-    ...twice(all, isInit ? spec.containers.length + i : i, ({ name }) => name, `${at}.name`),
-    ...WHILE_RUNNING.flatMap((name) => {
-      if (!container[name]) return FINE;
+  const allContainers = [...(spec.containers ?? []), ...(spec.initContainers ?? [])];
+  return validateEach(spec[list], `${field}.${list}`, (container, at, i) => [
+    ...validateContainer(container, at, volumes, spec),
+    ...validateUniqueKey(
+      allContainers,
+      isInit ? spec.containers.length + i : i,
+      ({ name }) => name,
+      `${at}.name`,
+    ),
+    ...LIFECYCLE_AND_PROBE_FIELDS.flatMap((name) => {
+      if (!container[name]) return NO_ERRORS;
       if (isInit && container.restartPolicy !== 'Always')
         return forbiddenField(
           `${at}.${name}`,
           'may not be set for init containers without restartPolicy=Always',
         );
       return name === 'lifecycle'
-        ? Object.entries(container[name]).flatMap(([hook, one]) =>
-            typeof one === 'object'
-              ? handlerCauses(one, `${at}.${name}.${hook}`, spec.terminationGracePeriodSeconds)
-              : FINE,
+        ? Object.entries(container[name]).flatMap(([hook, handler]) =>
+            typeof handler === 'object'
+              ? validateHandler(
+                  handler,
+                  `${at}.${name}.${hook}`,
+                  spec.terminationGracePeriodSeconds,
+                )
+              : NO_ERRORS,
           )
-        : probeCauses(container[name], `${at}.${name}`, name !== 'readinessProbe');
+        : validateProbe(container[name], `${at}.${name}`, name !== 'readinessProbe');
     }),
   ]);
 }
 
-function hostPortCauses({ containers, hostNetwork }: PodSpec, field: string): Causes {
+function validateHostPorts({ containers, hostNetwork }: PodSpec, field: string): FieldErrors {
   const taken: string[] = [];
-  return each(containers, field, ({ ports }, at) =>
-    each(ports, `${at}.ports`, ({ hostPort, containerPort, protocol, hostIP = '' }, at) => {
-      if (!hostPort) return FINE;
+  return validateEach(containers, field, ({ ports }, at) =>
+    validateEach(ports, `${at}.ports`, ({ hostPort, containerPort, protocol, hostIP = '' }, at) => {
+      if (!hostPort) return NO_ERRORS;
       const key = `${protocol}/${hostIP}/${hostPort}`;
       const isTaken = taken.includes(key);
       taken.push(key);
       return [
-        ...when(isTaken, duplicate(`${at}.hostPort`, key)),
-        ...when(
+        ...errorsIf(isTaken, duplicate(`${at}.hostPort`, key)),
+        ...errorsIf(
           hostNetwork && hostPort !== containerPort,
           invalidValue(
             `${at}.hostPort`,
@@ -264,40 +294,43 @@ function hostPortCauses({ containers, hostNetwork }: PodSpec, field: string): Ca
   );
 }
 
-const SPACE = 'must not have leading or trailing whitespace';
+const WHITESPACE_ERROR = 'must not have leading or trailing whitespace';
 
-function containerCauses(
+function validateContainer(
   container: Container,
   field: string,
   volumes: ReadonlySet<string>,
   spec: PodSpec,
-): Causes {
+): FieldErrors {
   const { name = '', image = '', ports = [], env = [], imagePullPolicy, resources } = container;
   const { volumeMounts = [] } = container;
   return [
-    ...(name === '' ? [required(`${field}.name`)] : judged(`${field}.name`, name, dnsLabel)),
-    ...(image === '' ? [required(`${field}.image`)] : FINE),
-    // Of a template it is taken, and its pods are refused.
+    ...(name === ''
+      ? [required(`${field}.name`)]
+      : validateWith(`${field}.name`, name, checkDnsLabel)),
+    ...(image === '' ? [required(`${field}.image`)] : NO_ERRORS),
+    // A template with such an image is accepted, but its pods are rejected.
     ...(image !== image.trim() && !field.includes('template')
-      ? [invalidValue(`${field}.image`, image, SPACE)]
-      : FINE),
-    ...oneOf(`${field}.terminationMessagePolicy`, Object(container).terminationMessagePolicy, [
-      'File',
-      'FallbackToLogsOnError',
-    ]),
+      ? [invalidValue(`${field}.image`, image, WHITESPACE_ERROR)]
+      : NO_ERRORS),
+    ...validateEnum(
+      `${field}.terminationMessagePolicy`,
+      Object(container).terminationMessagePolicy,
+      ['File', 'FallbackToLogsOnError'],
+    ),
     ...ports.flatMap((port, i) => [
-      ...twice(ports, i, ({ name }) => name, `${field}.ports[${i}].name`),
-      ...containerPortCauses(port, `${field}.ports[${i}]`),
+      ...validateUniqueKey(ports, i, ({ name }) => name, `${field}.ports[${i}].name`),
+      ...validateContainerPort(port, `${field}.ports[${i}]`),
     ]),
-    ...each(env, `${field}.env`, (one, at) => [
-      ...variableCauses(one.name, `${at}.name`),
-      ...valueFromCauses(one, `${at}.valueFrom`),
+    ...validateEach(env, `${field}.env`, (envVar, at) => [
+      ...validateEnvName(envVar.name, `${at}.name`),
+      ...validateEnvValueFrom(envVar, `${at}.valueFrom`),
     ]),
-    ...envFromCauses(container, `${field}.envFrom`),
+    ...validateEnvFrom(container, `${field}.envFrom`),
     ...volumeMounts.flatMap((mount, i) => [
-      ...mountCauses(mount, `${field}.volumeMounts[${i}]`, volumes),
+      ...validateVolumeMount(mount, `${field}.volumeMounts[${i}]`, volumes),
       ...(volumeMounts.findIndex(({ mountPath }) => mountPath === mount.mountPath) === i
-        ? FINE
+        ? NO_ERRORS
         : [
             invalidValue(
               `${field}.volumeMounts[${i}].mountPath`,
@@ -305,8 +338,12 @@ function containerCauses(
               'must be unique',
             ),
           ]),
-      ...optional(`${field}.volumeMounts.subPath`, (mount as Mount).subPath, relative),
-      ...when(
+      ...validateOptional(
+        `${field}.volumeMounts.subPath`,
+        (mount as Mount).subPath,
+        checkRelativePath,
+      ),
+      ...errorsIf(
         (mount as Mount).mountPropagation === 'Bidirectional' && !isPrivileged(container),
         forbiddenField(
           `${field}.volumeMounts.mountPropagation`,
@@ -314,17 +351,21 @@ function containerCauses(
         ),
       ),
     ]),
-    ...oneOf(`${field}.imagePullPolicy`, imagePullPolicy, ['Always', 'IfNotPresent', 'Never']),
-    ...resourceCauses(resources, `${field}.resources`),
+    ...validateEnum(`${field}.imagePullPolicy`, imagePullPolicy, [
+      'Always',
+      'IfNotPresent',
+      'Never',
+    ]),
+    ...validateResourceRequirements(resources, `${field}.resources`),
     ...(isPrivileged(container)
-      ? [forbiddenField(`${field}.securityContext.privileged`, BY_POLICY)]
-      : FINE),
-    ...securityCauses(container, field, spec),
+      ? [forbiddenField(`${field}.securityContext.privileged`, DISALLOWED_BY_POLICY)]
+      : NO_ERRORS),
+    ...validateSecurityContext(container, field, spec),
   ];
 }
 
-/** A server with --allow-privileged overlooks this cause, in whatever kind it is found. */
-export const BY_POLICY = 'disallowed by cluster policy';
+/** A server with --allow-privileged ignores errors with this message, in any kind. */
+export const DISALLOWED_BY_POLICY = 'disallowed by cluster policy';
 
 function isPrivileged(container: object): boolean {
   return (
@@ -335,26 +376,29 @@ function isPrivileged(container: object): boolean {
 
 const PROTOCOLS = ['SCTP', 'TCP', 'UDP'];
 
-function containerPortCauses(port: NonNullable<Container['ports']>[number], field: string): Causes {
+function validateContainerPort(
+  port: NonNullable<Container['ports']>[number],
+  field: string,
+): FieldErrors {
   const { containerPort = 0, hostPort, protocol } = port;
   return [
-    ...optional(`${field}.name`, port.name, portName),
+    ...validateOptional(`${field}.name`, port.name, checkPortName),
     ...(containerPort === 0
       ? [required(`${field}.containerPort`)]
-      : portCauses(containerPort, `${field}.containerPort`)),
-    ...(hostPort === 0 ? FINE : portCauses(hostPort, `${field}.hostPort`)),
-    ...oneOf(`${field}.protocol`, protocol, PROTOCOLS),
+      : validatePortNumOrName(containerPort, `${field}.containerPort`)),
+    ...(hostPort === 0 ? NO_ERRORS : validatePortNumOrName(hostPort, `${field}.hostPort`)),
+    ...validateEnum(`${field}.protocol`, protocol, PROTOCOLS),
   ];
 }
 
-/** Since 1.32 everything that can be printed, but for the sign between name and value. */
-const VARIABLE = /^[ -<>-~]+$/;
-const NOT_VARIABLE =
+/** Since 1.32, any printable ASCII character except `=`. */
+const ENV_NAME_PATTERN = /^[ -<>-~]+$/;
+const ENV_NAME_ERROR =
   "a valid environment variable name must consist only of printable ASCII characters other than '='";
 
-function variableCauses(name: string, field: string): Causes {
+function validateEnvName(name: string, field: string): FieldErrors {
   if (name === '') return [required(field)];
-  return VARIABLE.test(name) ? FINE : [invalidValue(field, name, NOT_VARIABLE)];
+  return ENV_NAME_PATTERN.test(name) ? NO_ERRORS : [invalidValue(field, name, ENV_NAME_ERROR)];
 }
 
 interface Mount {
@@ -364,16 +408,16 @@ interface Mount {
   readonly mountPropagation?: string;
 }
 
-function mountCauses(
+function validateVolumeMount(
   { name, mountPath }: Mount,
   field: string,
   volumes: ReadonlySet<string>,
-): Causes {
-  const isThere = volumes.has(name);
+): FieldErrors {
+  const volumeExists = volumes.has(name);
   return [
-    ...(name === '' ? [required(`${field}.name`)] : FINE),
-    ...(isThere
-      ? FINE
+    ...(name === '' ? [required(`${field}.name`)] : NO_ERRORS),
+    ...(volumeExists
+      ? NO_ERRORS
       : [
           {
             reason: 'FieldValueNotFound',
@@ -381,69 +425,71 @@ function mountCauses(
             field: `${field}.name`,
           },
         ]),
-    ...(mountPath === '' ? [required(`${field}.mountPath`)] : FINE),
+    ...(mountPath === '' ? [required(`${field}.mountPath`)] : NO_ERRORS),
   ];
 }
 
-/** Requests and limits of a container (ValidateContainerResourceRequirements). */
-export function resourceCauses(
+/** Validates a container's requests and limits (ValidateContainerResourceRequirements). */
+export function validateResourceRequirements(
   { requests = {}, limits = {} }: Resources = {},
   field: string,
-): Causes {
-  const amounts = (given: Readonly<Record<string, string>>, where: string) =>
-    Object.entries(given).flatMap(([name, amount]) =>
-      amountCauses(name, amount, `${field}.${where}[${name}]`),
+): FieldErrors {
+  const validateAmounts = (quantities: Readonly<Record<string, string>>, where: string) =>
+    Object.entries(quantities).flatMap(([name, amount]) =>
+      validateResourceQuantity(name, amount, `${field}.${where}[${name}]`),
     );
   return [
-    ...amounts(limits, 'limits'),
+    ...validateAmounts(limits, 'limits'),
     ...Object.entries(requests).flatMap(([name, amount]) => [
-      ...amountCauses(name, amount, `${field}.requests[${name}]`),
-      ...limitCauses(name, amount, limits[name], field),
+      ...validateResourceQuantity(name, amount, `${field}.requests[${name}]`),
+      ...validateRequestAgainstLimit(name, amount, limits[name], field),
     ]),
   ];
 }
 
-const OF_CONTAINERS = /^(cpu|memory|ephemeral-storage)$|^hugepages-|\//;
-/** Standard too, but of nodes, claims and quotas (pkg/apis/core/helper, standardResources). */
-const OF_OTHERS = /^(pods|storage|services|secrets|configmaps|(requests|limits)\.(cpu|memory))$/;
+const CONTAINER_RESOURCE_PATTERN = /^(cpu|memory|ephemeral-storage)$|^hugepages-|\//;
+/** Standard resources of nodes, claims and quotas (pkg/apis/core/helper, standardResources). */
+const OTHER_RESOURCE_PATTERN =
+  /^(pods|storage|services|secrets|configmaps|(requests|limits)\.(cpu|memory))$/;
 
-function amountCauses(name: string, amount: string, field: string): Causes {
-  if (!OF_CONTAINERS.test(name))
-    return [...(OF_OTHERS.test(name) ? [] : ['type or fully qualified']), 'for containers'].map(
-      (end) => invalidValue(field, name, `must be a standard resource ${end}`),
-    );
-  if ((nanosOf(amount) ?? 0n) < 0n)
+function validateResourceQuantity(name: string, amount: string, field: string): FieldErrors {
+  if (!CONTAINER_RESOURCE_PATTERN.test(name))
+    return [
+      ...(OTHER_RESOURCE_PATTERN.test(name) ? [] : ['type or fully qualified']),
+      'for containers',
+    ].map((end) => invalidValue(field, name, `must be a standard resource ${end}`));
+  if ((parseQuantityNanos(amount) ?? 0n) < 0n)
     return [invalidValue(field, amount, 'must be greater than or equal to 0')];
-  const isWhole = isDivisible(name) || milliValueOf(amount) % 1000 === 0;
-  return isWhole ? FINE : [invalidValue(field, amount, 'must be an integer')];
+  const isValidAmount = isDivisible(name) || toMilliValue(amount) % 1000 === 0;
+  return isValidAmount ? NO_ERRORS : [invalidValue(field, amount, 'must be an integer')];
 }
 
-/** Devices come whole. */
+/** Extended resources such as devices must be whole numbers. */
 function isDivisible(name: string): boolean {
   return !name.includes('/');
 }
 
-/** More may be limited than there is, but not of devices and huge pages. */
+/** Limits may exceed capacity, except for extended resources and huge pages. */
 function canOvercommit(name: string): boolean {
   return !name.includes('/') && !name.startsWith('hugepages-');
 }
 
-function limitCauses(
+function validateRequestAgainstLimit(
   name: string,
   request: string,
   limit: string | undefined,
   field: string,
-): Causes {
+): FieldErrors {
   if (limit === undefined)
     return canOvercommit(name)
-      ? FINE
+      ? NO_ERRORS
       : [required(`${field}.limits`, 'Limit must be set for non overcommitable resources')];
-  const [asked, most] = [nanosOf(request) ?? 0n, nanosOf(limit) ?? 0n];
-  if (asked !== most && !canOvercommit(name))
+  const [requested, max] = [parseQuantityNanos(request) ?? 0n, parseQuantityNanos(limit) ?? 0n];
+  if (requested !== max && !canOvercommit(name))
     return [
       invalidValue(`${field}.requests`, request, `must be equal to ${name} limit of ${limit}`),
     ];
-  return asked > most
+  return requested > max
     ? [
         invalidValue(
           `${field}.requests`,
@@ -451,22 +497,25 @@ function limitCauses(
           `must be less than or equal to ${name} limit of ${limit}`,
         ),
       ]
-    : FINE;
+    : NO_ERRORS;
 }
 
-const HANDLERS = ['exec', 'httpGet', 'tcpSocket', 'grpc', 'sleep'];
+const HANDLER_TYPES = ['exec', 'httpGet', 'tcpSocket', 'grpc', 'sleep'];
 
-/** Of a probe or a hook; `grace` = the seconds that its pod has to end. */
-function handlerCauses(handler: object, field: string, grace = 0): Causes {
-  const [name, ...more] = HANDLERS.filter((one) => one in handler);
+/**
+ * Validates the handler of a probe or hook. `grace` is the pod's termination grace period in
+ * seconds.
+ */
+function validateHandler(handler: object, field: string, grace = 0): FieldErrors {
+  const [name, ...extra] = HANDLER_TYPES.filter((handlerType) => handlerType in handler);
   if (!name) return [required(field, 'must specify a handler type')];
   const { command, port, scheme, seconds } = Object(handler)[name];
   const at = `${field}.${name}`;
   return [
-    ...when(name === 'exec' && !command, required(`${at}.command`)),
-    ...portCauses(port, `${at}.port`),
-    ...oneOf(`${at}.scheme`, scheme, ['HTTP', 'HTTPS']),
-    ...when(
+    ...errorsIf(name === 'exec' && !command, required(`${at}.command`)),
+    ...validatePortNumOrName(port, `${at}.port`),
+    ...validateEnum(`${at}.scheme`, scheme, ['HTTP', 'HTTPS']),
+    ...errorsIf(
       seconds < 0 || seconds > grace,
       invalidValue(
         at,
@@ -474,57 +523,59 @@ function handlerCauses(handler: object, field: string, grace = 0): Causes {
         `must be non-negative and less than terminationGracePeriodSeconds (${grace})`,
       ),
     ),
-    ...more.map((one) =>
-      forbiddenField(`${field}.${one}`, 'may not specify more than 1 handler type'),
+    ...extra.map((handlerType) =>
+      forbiddenField(`${field}.${handlerType}`, 'may not specify more than 1 handler type'),
     ),
   ];
 }
 
-function probeCauses(probe: Probe, field: string, endsContainer: boolean): Causes {
+function validateProbe(probe: Probe, field: string, killsContainer: boolean): FieldErrors {
   const { successThreshold } = probe;
   return [
-    ...handlerCauses(probe, field),
-    ...atLeastZero(`${field}.initialDelaySeconds`, probe.initialDelaySeconds),
-    ...atLeastZero(`${field}.timeoutSeconds`, probe.timeoutSeconds),
-    ...atLeastZero(`${field}.periodSeconds`, probe.periodSeconds),
-    ...atLeastZero(`${field}.successThreshold`, successThreshold),
-    ...atLeastZero(`${field}.failureThreshold`, probe.failureThreshold),
-    ...(endsContainer && successThreshold !== undefined && successThreshold !== 1
+    ...validateHandler(probe, field),
+    ...validateNonNegative(`${field}.initialDelaySeconds`, probe.initialDelaySeconds),
+    ...validateNonNegative(`${field}.timeoutSeconds`, probe.timeoutSeconds),
+    ...validateNonNegative(`${field}.periodSeconds`, probe.periodSeconds),
+    ...validateNonNegative(`${field}.successThreshold`, successThreshold),
+    ...validateNonNegative(`${field}.failureThreshold`, probe.failureThreshold),
+    ...(killsContainer && successThreshold !== undefined && successThreshold !== 1
       ? [invalidValue(`${field}.successThreshold`, successThreshold, 'must be 1')]
-      : FINE),
+      : NO_ERRORS),
   ];
 }
 
-const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
+const TAINT_EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
-export function tolerationCauses(toleration: Toleration, field: string): Causes {
+export function validateToleration(toleration: Toleration, field: string): FieldErrors {
   const { key = '', operator = 'Equal', value = '', effect, tolerationSeconds } = toleration;
   const at = `${field}.operator`;
-  const anyKey =
+  const emptyKeyMessage =
     'operator must be Exists when `key` is empty, which means "match all values and all keys"';
-  const forever = "effect must be 'NoExecute' when `tolerationSeconds` is set";
+  const effectMessage = "effect must be 'NoExecute' when `tolerationSeconds` is set";
   return [
-    ...(key === '' ? FINE : judged(`${field}.key`, key, qualifiedName)),
+    ...(key === '' ? NO_ERRORS : validateWith(`${field}.key`, key, checkQualifiedName)),
     ...(key === '' && operator !== 'Exists'
-      ? [invalidValue(at, toleration.operator ?? '', anyKey)]
-      : FINE),
+      ? [invalidValue(at, toleration.operator ?? '', emptyKeyMessage)]
+      : NO_ERRORS),
     ...(tolerationSeconds !== undefined && effect !== 'NoExecute'
-      ? [invalidValue(`${field}.effect`, effect ?? '', forever)]
-      : FINE),
-    ...(operator === 'Equal' ? judged(at, value, labelValue) : FINE),
+      ? [invalidValue(`${field}.effect`, effect ?? '', effectMessage)]
+      : NO_ERRORS),
+    ...(operator === 'Equal' ? validateWith(at, value, checkLabelValue) : NO_ERRORS),
     ...(operator === 'Exists' && value !== ''
       ? [invalidValue(at, value, "value must be empty when `operator` is 'Exists'")]
-      : FINE),
-    ...oneOf(at, operator, ['Equal', 'Exists']),
-    ...(effect === undefined ? FINE : oneOf(`${field}.effect`, effect, EFFECTS)),
+      : NO_ERRORS),
+    ...validateEnum(at, operator, ['Equal', 'Exists']),
+    ...(effect === undefined ? NO_ERRORS : validateEnum(`${field}.effect`, effect, TAINT_EFFECTS)),
   ];
 }
 
-/** Of a node (ValidateNodeTaints). */
-export function taintCauses({ key, value = '', effect }: Taint, field: string): Causes {
+/** Validates a node's taint (ValidateNodeTaints). */
+export function validateTaint({ key, value = '', effect }: Taint, field: string): FieldErrors {
   return [
-    ...judged(`${field}.key`, key, qualifiedName),
-    ...judged(`${field}.value`, value, labelValue),
-    ...(EFFECTS.includes(effect) ? FINE : [unsupported(`${field}.effect`, effect, EFFECTS)]),
+    ...validateWith(`${field}.key`, key, checkQualifiedName),
+    ...validateWith(`${field}.value`, value, checkLabelValue),
+    ...(TAINT_EFFECTS.includes(effect)
+      ? NO_ERRORS
+      : [unsupported(`${field}.effect`, effect, TAINT_EFFECTS)]),
   ];
 }

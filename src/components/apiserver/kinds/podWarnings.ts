@@ -1,4 +1,4 @@
-import { nanosOf } from '../../../kube/quantity';
+import { parseQuantityNanos } from '../../../kube/quantity';
 import type {
   Container,
   KubeObject,
@@ -6,99 +6,116 @@ import type {
   PodSpec,
   PodTemplate,
 } from '../../../kube/types';
-import { dnsLabel } from './metadataRules';
+import { checkDnsLabel } from './metadataRules';
 
-/** What is allowed and hardly meant, in the order of pkg/api/pod/warnings.go. */
+/**
+ * Warnings about pod specs that are valid but probably unintended, in the order of
+ * pkg/api/pod/warnings.go.
+ */
 
-type Say = (isSo: unknown, field: string, words: string) => void;
+type WarnIf = (condition: unknown, field: string, message: string) => void;
 type Annotations = Readonly<Record<string, string>>;
 
-const NEEDS = 'requiredDuringSchedulingIgnoredDuringExecution';
-const WISHES = 'preferredDuringSchedulingIgnoredDuringExecution';
-const NO_POD = 'a null labelSelector results in matching no pod';
-const SECCOMP = 'seccomp.security.alpha.kubernetes.io';
+const REQUIRED_FIELD = 'requiredDuringSchedulingIgnoredDuringExecution';
+const PREFERRED_FIELD = 'preferredDuringSchedulingIgnoredDuringExecution';
+const NULL_SELECTOR_WARNING = 'a null labelSelector results in matching no pod';
+const SECCOMP_ANNOTATION = 'seccomp.security.alpha.kubernetes.io';
 
-/** `prefix` = the path of a template with its dot; '' for a pod. */
-export function podWarnings({ metadata, spec }: PodTemplate, prefix: string): string[] {
-  const said: string[] = [];
-  const say: Say = (isSo, field, words) => {
-    if (isSo) said.push(`${prefix}spec.${field}: ${words}`);
+/** `prefix` is a template's path with a trailing dot, or '' for a pod. */
+export function getPodWarnings({ metadata, spec }: PodTemplate, prefix: string): string[] {
+  const warnings: string[] = [];
+  const warnIf: WarnIf = (condition, field, message) => {
+    if (condition) warnings.push(`${prefix}spec.${field}: ${message}`);
   };
   const annotations: Annotations = metadata?.annotations ?? {};
-  const outdated = (key: string, since: string, field: string, owner?: object) => {
+  const warnIfDeprecatedAnnotation = (
+    key: string,
+    since: string,
+    field: string,
+    owner?: object,
+  ) => {
     if (key in annotations && !Object(owner).securityContext?.[field])
-      said.push(
+      warnings.push(
         `${prefix}metadata.annotations[${key}]: ${since}; use the "${field}" field instead`,
       );
   };
-  labelWarnings(spec, say);
-  outdated(
+  addNodeLabelWarnings(spec, warnIf);
+  warnIfDeprecatedAnnotation(
     'scheduler.alpha.kubernetes.io/critical-pod',
     'non-functional in v1.16+',
     'priorityClassName',
   );
-  spec.volumes?.forEach((one, i) => {
-    said.push(...sourceWarnings(one, `${prefix}spec.volumes[${i}]`));
+  spec.volumes?.forEach((item, i) => {
+    warnings.push(...getVolumeSourceWarnings(item, `${prefix}spec.volumes[${i}]`));
   });
   for (const [list, key] of [
     ['hostAliases', 'ip'],
     ['imagePullSecrets', 'name'],
   ] as const) {
-    const all: (string | undefined)[] =
-      Object(spec)[list]?.map((one: Annotations) => one[key]) ?? [];
-    all.forEach((one, i) => {
-      say(all.indexOf(one) < i, `${list}[${i}].${key}`, `duplicate ${key} "${one ?? ''}"`);
-      say(!one, `${list}[${i}].${key}`, 'invalid empty name ""');
+    const values: (string | undefined)[] =
+      Object(spec)[list]?.map((item: Annotations) => item[key]) ?? [];
+    values.forEach((item, i) => {
+      warnIf(values.indexOf(item) < i, `${list}[${i}].${key}`, `duplicate ${key} "${item ?? ''}"`);
+      warnIf(!item, `${list}[${i}].${key}`, 'invalid empty name ""');
     });
   }
-  outdated(`${SECCOMP}/pod`, 'non-functional in v1.27+', 'seccompProfile', spec);
+  warnIfDeprecatedAnnotation(
+    `${SECCOMP_ANNOTATION}/pod`,
+    'non-functional in v1.27+',
+    'seccompProfile',
+    spec,
+  );
   for (const list of ['initContainers', 'containers'] as const)
-    spec[list]?.forEach((one, i) => {
-      outdated(
-        `container.${SECCOMP}/${one.name}`,
+    spec[list]?.forEach((item, i) => {
+      warnIfDeprecatedAnnotation(
+        `container.${SECCOMP_ANNOTATION}/${item.name}`,
         'non-functional in v1.27+',
         'seccompProfile',
-        one,
+        item,
       );
       if (prefix)
-        outdated(
-          `container.apparmor.security.beta.kubernetes.io/${one.name}`,
+        warnIfDeprecatedAnnotation(
+          `container.apparmor.security.beta.kubernetes.io/${item.name}`,
           'deprecated since v1.30',
           'appArmorProfile',
-          one,
+          item,
         );
-      containerWarnings(one, `${list}[${i}]`, say);
+      addContainerWarnings(item, `${list}[${i}]`, warnIf);
     });
   for (const name of ['podAffinity', 'podAntiAffinity'] as const) {
     const terms = spec.affinity?.[name];
-    terms?.[NEEDS]?.forEach((one, i) => {
-      say(!one.labelSelector, `affinity.${name}.${NEEDS}[${i}].labelSelector`, NO_POD);
+    terms?.[REQUIRED_FIELD]?.forEach((item, i) => {
+      warnIf(
+        !item.labelSelector,
+        `affinity.${name}.${REQUIRED_FIELD}[${i}].labelSelector`,
+        NULL_SELECTOR_WARNING,
+      );
     });
-    terms?.[WISHES]?.forEach(({ podAffinityTerm: one }, i) => {
-      say(
-        !one.labelSelector,
-        `affinity.${name}.${WISHES}[${i}].podAffinityTerm.labelSelector`,
-        NO_POD,
+    terms?.[PREFERRED_FIELD]?.forEach(({ podAffinityTerm: item }, i) => {
+      warnIf(
+        !item.labelSelector,
+        `affinity.${name}.${PREFERRED_FIELD}[${i}].podAffinityTerm.labelSelector`,
+        NULL_SELECTOR_WARNING,
       );
     });
   }
-  return said;
+  return warnings;
 }
 
-function containerWarnings({ resources, env }: Container, field: string, say: Say): void {
+function addContainerWarnings({ resources, env }: Container, field: string, warnIf: WarnIf): void {
   for (const name of ['memory', 'ephemeral-storage'])
     for (const where of ['limits', 'requests'] as const) {
       const amount = resources?.[where]?.[name];
-      say(
-        amount && (nanosOf(amount) ?? 0n) % 1_000_000_000n,
+      warnIf(
+        amount && (parseQuantityNanos(amount) ?? 0n) % 1_000_000_000n,
         `${field}.resources.${where}[${name}]`,
         `fractional byte value "${amount}" is invalid, must be an integer`,
       );
     }
   env?.forEach(({ name, value }, i) => {
     const isExtended = value?.includes(`$(${name})`) && value !== `$(${name})`;
-    say(
-      !isExtended && env.findIndex((one) => one.name === name) < i,
+    warnIf(
+      !isExtended && env.findIndex((item) => item.name === name) < i,
       `${field}.env[${i}]`,
       `hides previous definition of "${name}", which may be dropped when using apply`,
     );
@@ -106,7 +123,7 @@ function containerWarnings({ resources, env }: Container, field: string, say: Sa
 }
 
 /** pkg/api/node/util.go, deprecatedNodeLabels. */
-const OLD_LABELS = new Map([
+const DEPRECATED_NODE_LABELS = new Map([
   ['beta.kubernetes.io/arch', 'deprecated since v1.14; use "kubernetes.io/arch" instead'],
   ['beta.kubernetes.io/os', 'deprecated since v1.14; use "kubernetes.io/os" instead'],
   [
@@ -124,31 +141,31 @@ const OLD_LABELS = new Map([
   ['node-role.kubernetes.io/master', 'use "node-role.kubernetes.io/control-plane" instead'],
 ]);
 
-function labelWarnings(
+function addNodeLabelWarnings(
   { nodeSelector, affinity, topologySpreadConstraints }: PodSpec,
-  say: Say,
+  warnIf: WarnIf,
 ): void {
-  const label = (key: string, field: string, lead = `${key} is `) =>
-    say(OLD_LABELS.has(key), field, lead + OLD_LABELS.get(key));
-  const term = ({ matchExpressions }: NodeSelectorTerm, field: string) =>
+  const checkLabel = (key: string, field: string, prefix = `${key} is `) =>
+    warnIf(DEPRECATED_NODE_LABELS.has(key), field, prefix + DEPRECATED_NODE_LABELS.get(key));
+  const checkTerm = ({ matchExpressions }: NodeSelectorTerm, field: string) =>
     matchExpressions?.forEach(({ key }, i) => {
-      label(key, `affinity.nodeAffinity.${field}.matchExpressions[${i}].key`);
+      checkLabel(key, `affinity.nodeAffinity.${field}.matchExpressions[${i}].key`);
     });
-  for (const key in nodeSelector) label(key, `nodeSelector[${key}]`, '');
-  affinity?.nodeAffinity?.[NEEDS]?.nodeSelectorTerms.forEach((one, i) => {
-    term(one, `${NEEDS}.nodeSelectorTerms[${i}]`);
+  for (const key in nodeSelector) checkLabel(key, `nodeSelector[${key}]`, '');
+  affinity?.nodeAffinity?.[REQUIRED_FIELD]?.nodeSelectorTerms.forEach((item, i) => {
+    checkTerm(item, `${REQUIRED_FIELD}.nodeSelectorTerms[${i}]`);
   });
-  affinity?.nodeAffinity?.[WISHES]?.forEach((one, i) => {
-    term(one.preference, `${WISHES}[${i}].preference`);
+  affinity?.nodeAffinity?.[PREFERRED_FIELD]?.forEach((item, i) => {
+    checkTerm(item.preference, `${PREFERRED_FIELD}[${i}].preference`);
   });
   topologySpreadConstraints?.forEach(({ topologyKey, labelSelector }, i) => {
-    label(topologyKey, `topologySpreadConstraints[${i}].topologyKey`);
-    say(!labelSelector, `topologySpreadConstraints[${i}].labelSelector`, NO_POD);
+    checkLabel(topologyKey, `topologySpreadConstraints[${i}].topologyKey`);
+    warnIf(!labelSelector, `topologySpreadConstraints[${i}].labelSelector`, NULL_SELECTOR_WARNING);
   });
 }
 
-/** The releases in which a source was deprecated, and removed. */
-const OLD_SOURCES: Readonly<Record<string, readonly number[]>> = {
+/** The minor releases in which each source was deprecated and removed. */
+const DEPRECATED_VOLUME_SOURCES: Readonly<Record<string, readonly number[]>> = {
   photonPersistentDisk: [11, 16],
   gitRepo: [11, 33],
   scaleIO: [16, 22],
@@ -160,9 +177,9 @@ const OLD_SOURCES: Readonly<Record<string, readonly number[]>> = {
   rbd: [28, 31],
 };
 
-export function sourceWarnings(volume: object, field: string): string[] {
+export function getVolumeSourceWarnings(volume: object, field: string): string[] {
   return Object.keys(volume).flatMap((name) => {
-    const [since, until] = OLD_SOURCES[name] ?? [];
+    const [since, until] = DEPRECATED_VOLUME_SOURCES[name] ?? [];
     const end = name === 'gitRepo' ? 'and disabled by default' : 'non-functional';
     return since
       ? `${field}.${name.replace(/os$/, 'OS')}: deprecated in v1.${since}, ${end} in v1.${until}+`
@@ -170,7 +187,7 @@ export function sourceWarnings(volume: object, field: string): string[] {
   });
 }
 
-export function classWarnings({ metadata: { annotations = {} } }: KubeObject): string[] {
+export function getStorageClassWarnings({ metadata: { annotations = {} } }: KubeObject): string[] {
   const key = 'volume.beta.kubernetes.io/storage-class';
   return key in annotations
     ? [
@@ -179,11 +196,14 @@ export function classWarnings({ metadata: { annotations = {} } }: KubeObject): s
     : [];
 }
 
-export function nameWarnings({ metadata }: KubeObject, use = 'Pod names and hostnames'): string[] {
-  const wrong = dnsLabel(metadata.name).join(' ');
-  return wrong
+export function getNameWarnings(
+  { metadata }: KubeObject,
+  use = 'Pod names and hostnames',
+): string[] {
+  const problems = checkDnsLabel(metadata.name).join(' ');
+  return problems
     ? [
-        `metadata.name: this is used in ${use}, which can result in surprising behavior; a DNS label is recommended: [${wrong}]`,
+        `metadata.name: this is used in ${use}, which can result in surprising behavior; a DNS label is recommended: [${problems}]`,
       ]
     : [];
 }

@@ -1,11 +1,19 @@
-import type { PriorityClass } from '../../../kube/types';
-import { type Causes, FINE, forbiddenField, oneOf, unchanged } from './causes';
-import { AGE, column, NAME } from './columns';
-import { kind } from './kind';
-import { filled } from './podDefaults';
+/** The PriorityClass kind and the built-in system classes. */
 
-/** Every cluster has them (pkg/apis/scheduling/v1/helpers.go). */
-export const SYSTEM_CLASSES = [
+import type { PriorityClass } from '../../../kube/types';
+import {
+  type FieldErrors,
+  forbiddenField,
+  NO_ERRORS,
+  validateEnum,
+  validateImmutable,
+} from './causes';
+import { AGE_COLUMN, column, NAME_COLUMN } from './columns';
+import { defineKind } from './kind';
+import { fillMissing } from './podDefaults';
+
+/** The priority classes that every cluster has (pkg/apis/scheduling/v1/helpers.go). */
+export const SYSTEM_PRIORITY_CLASSES = [
   {
     name: 'system-node-critical',
     value: 2_000_001_000,
@@ -19,58 +27,73 @@ export const SYSTEM_CLASSES = [
   },
 ];
 /** HighestUserDefinablePriority. */
-const HIGHEST = 1_000_000_000;
+const MAX_USER_PRIORITY = 1_000_000_000;
 
 /** pkg/apis/scheduling/validation. */
-export const priorityClassKind = kind({
+export const priorityClassKind = defineKind({
   apiVersion: 'scheduling.k8s.io/v1',
   kind: 'PriorityClass',
   resource: 'priorityclasses',
   isNamespaced: false,
   shortNames: ['pc'],
   subresources: [],
-  defaulted: (object) => filled(object, { preemptionPolicy: 'PreemptLowerPriority' }),
+  applyDefaults: (object) => fillMissing(object, { preemptionPolicy: 'PreemptLowerPriority' }),
   renewed: () => false,
-  refused: (object, before) =>
+  validate: (object, before) =>
     before === null
-      ? classCauses(object as PriorityClass)
-      : changeCauses(object as PriorityClass, before as PriorityClass),
+      ? validatePriorityClass(object as PriorityClass)
+      : validateClassUpdate(object as PriorityClass, before as PriorityClass),
   columns: [
-    NAME,
+    NAME_COLUMN,
     { ...column<PriorityClass>('Value', ({ value }) => value), type: 'integer' },
     {
       ...column<PriorityClass>('Global-Default', ({ globalDefault = false }) => globalDefault),
       type: 'boolean',
     },
-    AGE,
+    AGE_COLUMN,
     column<PriorityClass>('PreemptionPolicy', ({ preemptionPolicy = '' }) => preemptionPolicy),
   ],
 });
 
-function classCauses(given: PriorityClass): Causes {
-  const tooHigh = `maximum allowed value of a user defined priority is ${HIGHEST}`;
-  const own = given.value > HIGHEST ? [forbiddenField('value', tooHigh)] : FINE;
+function validatePriorityClass(priorityClass: PriorityClass): FieldErrors {
+  const tooHigh = `maximum allowed value of a user defined priority is ${MAX_USER_PRIORITY}`;
+  const valueErrors =
+    priorityClass.value > MAX_USER_PRIORITY ? [forbiddenField('value', tooHigh)] : NO_ERRORS;
   return [
-    ...(given.metadata.name.startsWith('system-') ? systemCauses(given) : own),
-    ...oneOf('preemptionPolicy', given.preemptionPolicy, ['PreemptLowerPriority', 'Never']),
+    ...(priorityClass.metadata.name.startsWith('system-')
+      ? validateSystemClass(priorityClass)
+      : valueErrors),
+    ...validateEnum('preemptionPolicy', priorityClass.preemptionPolicy, [
+      'PreemptLowerPriority',
+      'Never',
+    ]),
   ];
 }
 
-function systemCauses({ metadata: { name }, value, globalDefault }: PriorityClass): Causes {
+function validateSystemClass({
+  metadata: { name },
+  value,
+  globalDefault,
+}: PriorityClass): FieldErrors {
   const reserved = "priority class names with 'system-' prefix are reserved for system use only";
-  const refused = (why: string) => [forbiddenField('metadata.name', `${reserved}. error: ${why}`)];
-  const known = SYSTEM_CLASSES.find((one) => one.name === name);
-  if (known === undefined) return refused(`${name} is not a known system priority class`);
-  if (known.value !== value)
-    return refused(`value of ${name} PriorityClass must be ${known.value}`);
-  return globalDefault ? refused(`globalDefault of ${name} PriorityClass must be false`) : FINE;
+  const forbid = (detail: string) => [
+    forbiddenField('metadata.name', `${reserved}. error: ${detail}`),
+  ];
+  const systemClass = SYSTEM_PRIORITY_CLASSES.find((candidate) => candidate.name === name);
+  if (systemClass === undefined) return forbid(`${name} is not a known system priority class`);
+  if (systemClass.value !== value)
+    return forbid(`value of ${name} PriorityClass must be ${systemClass.value}`);
+  return globalDefault ? forbid(`globalDefault of ${name} PriorityClass must be false`) : NO_ERRORS;
 }
 
-function changeCauses({ value, preemptionPolicy }: PriorityClass, before: PriorityClass): Causes {
+function validateClassUpdate(
+  { value, preemptionPolicy }: PriorityClass,
+  before: PriorityClass,
+): FieldErrors {
   return [
     ...(value === before.value
-      ? FINE
+      ? NO_ERRORS
       : [forbiddenField('value', 'may not be changed in an update.')]),
-    ...unchanged('preemptionPolicy', preemptionPolicy, before.preemptionPolicy),
+    ...validateImmutable('preemptionPolicy', preemptionPolicy, before.preemptionPolicy),
   ];
 }

@@ -1,18 +1,28 @@
-import { compareQuantities, milliValueOf } from '../../../kube/quantity';
-import { isExtended, type ResourceQuota } from '../../../kube/quotas';
+import { compareQuantities, toMilliValue } from '../../../kube/quantity';
+import { isExtendedResource, type ResourceQuota } from '../../../kube/quotas';
 import type { KubeObject, ResourceList } from '../../../kube/types';
-import { type Causes, duplicate, FINE, forbiddenField, invalidValue, required } from './causes';
-import { AGE, CREATED_AT, column, NAME } from './columns';
-import { kind, withEmptyStatus, withField } from './kind';
-import { judged, qualifiedName } from './metadataRules';
-import { filled, mapped } from './podDefaults';
+import {
+  duplicate,
+  type FieldErrors,
+  forbiddenField,
+  invalidValue,
+  NO_ERRORS,
+  required,
+} from './causes';
+import { AGE_COLUMN, CREATED_AT_COLUMN, column, NAME_COLUMN } from './columns';
+import { defineKind, withEmptyStatus, withField } from './kind';
+import { checkQualifiedName, validateWith } from './metadataRules';
+import { fillMissing, mapIfChanged } from './podDefaults';
 
-/** What a namespace may use: each of its objects, and all of them together (pkg/apis/core/validation). */
+/**
+ * The LimitRange and ResourceQuota kinds, which limit a namespace's objects individually and in
+ * total (pkg/apis/core/validation).
+ */
 
 export interface LimitRange extends KubeObject {
-  readonly spec: { readonly limits?: readonly Limit[] };
+  readonly spec: { readonly limits?: readonly LimitRangeItem[] };
 }
-export interface Limit {
+export interface LimitRangeItem {
   readonly type: string;
   readonly max?: ResourceList;
   readonly min?: ResourceList;
@@ -21,7 +31,7 @@ export interface Limit {
   readonly maxLimitRequestRatio?: ResourceList;
 }
 
-export const limitRangeKind = kind({
+export const limitRangeKind = defineKind({
   apiVersion: 'v1',
   kind: 'LimitRange',
   resource: 'limitranges',
@@ -29,28 +39,36 @@ export const limitRangeKind = kind({
   shortNames: ['limits'],
   subresources: [],
   isCreatedByUpdate: true,
-  defaulted: (given) => {
-    const range = filled(given, { spec: {} }) as LimitRange;
-    const limits = range.spec.limits && mapped(range.spec.limits, limitDefaults);
+  applyDefaults: (input) => {
+    const range = fillMissing(input, { spec: {} }) as LimitRange;
+    const limits = range.spec.limits && mapIfChanged(range.spec.limits, applyLimitDefaults);
     return limits === range.spec.limits ? range : withField(range, 'spec', { limits });
   },
-  refused: (object) =>
+  validate: (object) =>
     ((object as LimitRange).spec.limits ?? []).flatMap((limit, i, all) => {
       const { type = '' } = limit;
       const field = `spec.limits[${i}]`;
       return [
-        ...nameCauses(`${field}.type`, type, /^(Pod|Container|PersistentVolumeClaim)$/, 'limit'),
-        ...(all.findIndex((one) => one.type === limit.type) < i
+        ...validateResourceName(
+          `${field}.type`,
+          type,
+          /^(Pod|Container|PersistentVolumeClaim)$/,
+          'limit',
+        ),
+        ...(all.findIndex((other) => other.type === limit.type) < i
           ? [duplicate(`${field}.type`, type)]
-          : FINE),
-        ...limitCauses(limit, field),
+          : NO_ERRORS),
+        ...validateLimitRangeItem(limit, field),
       ];
     }),
-  columns: [NAME, CREATED_AT],
+  columns: [NAME_COLUMN, CREATED_AT_COLUMN],
 });
 
-/** A maximum alone becomes every container's limit, and that its request (SetDefaults_LimitRangeItem). */
-function limitDefaults(limit: Limit): Limit {
+/**
+ * The default limit falls back to the maximum, and the default request to the default limit
+ * (SetDefaults_LimitRangeItem).
+ */
+function applyLimitDefaults(limit: LimitRangeItem): LimitRangeItem {
   if (limit.type !== 'Container') return limit;
   const limits = { ...limit.max, ...limit.default };
   const requests = { ...limit.min, ...limits, ...limit.defaultRequest };
@@ -61,45 +79,55 @@ function limitDefaults(limit: Limit): Limit {
   };
 }
 
-const COUNTS =
+const COUNT_RESOURCE_PATTERN =
   /^(pods|services(\.nodeports|\.loadbalancers)?|replicationcontrollers|resourcequotas|secrets|configmaps|persistentvolumeclaims)$/;
-const OF_CONTAINERS = /^(cpu|memory|ephemeral-storage)$|^hugepages-/;
-const OF_QUOTAS = new RegExp(
-  `${COUNTS.source}|^(requests\\.|limits\\.)?(cpu|memory|ephemeral-storage)$|^requests\\.storage$|^(requests\\.)?hugepages-`,
+const CONTAINER_RESOURCE_PATTERN = /^(cpu|memory|ephemeral-storage)$|^hugepages-/;
+const QUOTA_RESOURCE_PATTERN = new RegExp(
+  `${COUNT_RESOURCE_PATTERN.source}|^(requests\\.|limits\\.)?(cpu|memory|ephemeral-storage)$|^requests\\.storage$|^(requests\\.)?hugepages-`,
 );
-const STANDARD = new RegExp(`${OF_QUOTAS.source}|^storage$`);
+const STANDARD_RESOURCE_PATTERN = new RegExp(`${QUOTA_RESOURCE_PATTERN.source}|^storage$`);
 
-/** Names without a domain are Kubernetes' own. */
-function nameCauses(field: string, name: string, known = STANDARD, what = 'resource'): Causes {
-  const causes = judged(field, name, qualifiedName);
+/** Names without a domain must be standard Kubernetes names. */
+function validateResourceName(
+  field: string,
+  name: string,
+  pattern = STANDARD_RESOURCE_PATTERN,
+  what = 'resource',
+): FieldErrors {
+  const causes = validateWith(field, name, checkQualifiedName);
   return causes.length > 0
     ? causes
-    : standardCauses(field, name, known, `${what} type or fully qualified`);
+    : validateStandardName(field, name, pattern, `${what} type or fully qualified`);
 }
 
-function standardCauses(field: string, name: string, known: RegExp, what: string): Causes {
-  return name.includes('/') || known.test(name)
-    ? FINE
+function validateStandardName(
+  field: string,
+  name: string,
+  pattern: RegExp,
+  what: string,
+): FieldErrors {
+  return name.includes('/') || pattern.test(name)
+    ? NO_ERRORS
     : [invalidValue(field, name, `must be a standard ${what}`)];
 }
 
 const BOUNDS = ['max', 'min', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const;
 
-function limitCauses(limit: Limit, field: string): Causes {
+function validateLimitRangeItem(limit: LimitRangeItem, field: string): FieldErrors {
   const { type } = limit;
   const names = new Set<string>();
   const causes = BOUNDS.flatMap((bound) => {
-    const given = Object.keys(limit[bound] ?? {});
-    if (type === 'Pod' && bound.startsWith('default') && given.length > 0)
+    const resourceNames = Object.keys(limit[bound] ?? {});
+    if (type === 'Pod' && bound.startsWith('default') && resourceNames.length > 0)
       return [forbiddenField(`${field}.${bound}`, "may not be specified when `type` is 'Pod'")];
-    return given.flatMap((name) => {
+    return resourceNames.flatMap((name) => {
       const at = `${field}.${bound}[${name}]`;
       names.add(name);
       return [
-        ...nameCauses(at, name),
+        ...validateResourceName(at, name),
         ...(type === 'Pod' || type === 'Container'
-          ? standardCauses(at, name, OF_CONTAINERS, 'resource for containers')
-          : FINE),
+          ? validateStandardName(at, name, CONTAINER_RESOURCE_PATTERN, 'resource for containers')
+          : NO_ERRORS),
       ];
     });
   });
@@ -110,12 +138,15 @@ function limitCauses(limit: Limit, field: string): Causes {
         'either minimum or maximum storage value is required, but neither was provided',
       ),
     );
-  const counted = type === 'Pod' ? { ...limit, default: {}, defaultRequest: {} } : limit;
-  return [...causes, ...[...names].flatMap((name) => orderCauses(counted, name, field))];
+  const effective = type === 'Pod' ? { ...limit, default: {}, defaultRequest: {} } : limit;
+  return [...causes, ...[...names].flatMap((name) => validateBoundOrder(effective, name, field))];
 }
 
-/** The lower and the higher bound with their words, the field that is blamed, and the value that is shown. */
-const ORDER = [
+/**
+ * Each rule lists the lower bound and its label, the upper bound and its label, the field to report
+ * and the value to show.
+ */
+const BOUND_ORDER_RULES = [
   ['min', 'min', 'max', 'max', 'min', 'min'],
   ['min', 'min', 'defaultRequest', 'default request', 'defaultRequest', 'defaultRequest'],
   ['defaultRequest', 'default request', 'max', 'max', 'defaultRequest', 'defaultRequest'],
@@ -131,153 +162,173 @@ const ORDER = [
   ['default', 'default', 'max', 'max', 'default', 'max'],
 ] as const;
 
-function orderCauses(limit: Limit, name: string, field: string): Causes {
+function validateBoundOrder(limit: LimitRangeItem, name: string, field: string): FieldErrors {
   type Bound = (typeof BOUNDS)[number];
   const at = (bound: Bound) => limit[bound]?.[name];
-  const wrong = (blamed: Bound, why: string, shown = blamed) =>
-    invalidValue(`${field}.${blamed}[${name}]`, at(shown), why);
-  const causes = ORDER.flatMap(([low, lowWords, high, highWords, blamed, shown]) => {
+  const boundError = (blamed: Bound, detail: string, shown = blamed) =>
+    invalidValue(`${field}.${blamed}[${name}]`, at(shown), detail);
+  const causes = BOUND_ORDER_RULES.flatMap(([low, lowLabel, high, highLabel, blamed, shown]) => {
     const [a, b] = [at(low), at(high)];
     return a && b && compareQuantities(a, b) > 0
-      ? [wrong(blamed, `${lowWords} value ${a} is greater than ${highWords} value ${b}`, shown)]
+      ? [
+          boundError(
+            blamed,
+            `${lowLabel} value ${a} is greater than ${highLabel} value ${b}`,
+            shown,
+          ),
+        ]
       : [];
   });
-  const [max, min, usual, request, ratio] = BOUNDS.map(at);
-  if (ratio && milliValueOf(ratio) < 1000)
-    causes.push(wrong('maxLimitRequestRatio', `ratio ${ratio} is less than 1`));
-  const widest = milliValueOf(max) / milliValueOf(min);
-  if (ratio && min && max && milliValueOf(ratio) / 1000 > widest)
+  const [max, min, defaultLimit, request, ratio] = BOUNDS.map(at);
+  if (ratio && toMilliValue(ratio) < 1000)
+    causes.push(boundError('maxLimitRequestRatio', `ratio ${ratio} is less than 1`));
+  const maxRatio = toMilliValue(max) / toMilliValue(min);
+  if (ratio && min && max && toMilliValue(ratio) / 1000 > maxRatio)
     causes.push(
-      wrong(
+      boundError(
         'maxLimitRequestRatio',
-        `ratio ${ratio} is greater than max/min = ${widest.toFixed(6)}`,
+        `ratio ${ratio} is greater than max/min = ${maxRatio.toFixed(6)}`,
       ),
     );
-  const isExact = isExtended(name) || name.startsWith('hugepages-');
-  if (isExact && usual && request && compareQuantities(usual, request) !== 0)
+  const isExact = isExtendedResource(name) || name.startsWith('hugepages-');
+  if (isExact && defaultLimit && request && compareQuantities(defaultLimit, request) !== 0)
     causes.push(
-      wrong(
+      boundError(
         'defaultRequest',
-        `default value ${usual} must equal to defaultRequest value ${request} in ${name}`,
+        `default value ${defaultLimit} must equal to defaultRequest value ${request} in ${name}`,
       ),
     );
   return causes;
 }
 
-export const resourceQuotaKind = kind({
+export const resourceQuotaKind = defineKind({
   apiVersion: 'v1',
   kind: 'ResourceQuota',
   resource: 'resourcequotas',
   isNamespaced: true,
   shortNames: ['quota'],
   returnsDeleted: true,
-  defaulted: (object) => filled(object, { spec: {} }),
-  created: withEmptyStatus,
-  refused: (object, before) => {
+  applyDefaults: (object) => fillMissing(object, { spec: {} }),
+  prepareForCreate: withEmptyStatus,
+  validate: (object, before) => {
     const { spec } = object as ResourceQuota;
-    const scopesOf = (one: KubeObject) =>
-      [...new Set((one as ResourceQuota).spec.scopes)].sort().join();
+    const getScopeKey = (quotaObject: KubeObject) =>
+      [...new Set((quotaObject as ResourceQuota).spec.scopes)].sort().join();
     return [
-      ...Object.entries(spec.hard ?? {}).flatMap(([name, amount]) => hardCauses(name, amount)),
-      ...scopeCauses(spec),
-      ...(before === null || scopesOf(before) === scopesOf(object)
-        ? FINE
+      ...Object.entries(spec.hard ?? {}).flatMap(([name, amount]) =>
+        validateHardLimit(name, amount),
+      ),
+      ...validateScopes(spec),
+      ...(before === null || getScopeKey(before) === getScopeKey(object)
+        ? NO_ERRORS
         : [invalidValue('spec.scopes', spec.scopes, 'field is immutable')]),
     ];
   },
   columns: [
-    NAME,
-    column<ResourceQuota>('Request', (quota) => shares(quota, false)),
-    column<ResourceQuota>('Limit', (quota) => shares(quota, true)),
-    AGE,
+    NAME_COLUMN,
+    column<ResourceQuota>('Request', (quota) => formatQuotaUsage(quota, false)),
+    column<ResourceQuota>('Limit', (quota) => formatQuotaUsage(quota, true)),
+    AGE_COLUMN,
   ],
 });
 
-function shares(
+function formatQuotaUsage(
   { status: { hard = {}, used = {} } = {} }: ResourceQuota,
-  ofLimits: boolean,
+  showLimits: boolean,
 ): string {
   return Object.keys(hard)
-    .filter((name) => name.startsWith('limits.') === ofLimits)
+    .filter((name) => name.startsWith('limits.') === showLimits)
     .sort()
     .map((name) => `${name}: ${used[name] ?? 0}/${hard[name]}`)
     .join(', ');
 }
 
-function hardCauses(name: string, amount: string): Causes {
+function validateHardLimit(name: string, amount: string): FieldErrors {
   const field = `spec.hard[${name}]`;
-  const isBroken = (COUNTS.test(name) || isExtended(name)) && milliValueOf(amount) % 1000 !== 0;
+  const isFractionalCount =
+    (COUNT_RESOURCE_PATTERN.test(name) || isExtendedResource(name)) &&
+    toMilliValue(amount) % 1000 !== 0;
   return [
-    ...nameCauses(field, name),
-    ...standardCauses(field, name, OF_QUOTAS, 'resource for quota'),
+    ...validateResourceName(field, name),
+    ...validateStandardName(field, name, QUOTA_RESOURCE_PATTERN, 'resource for quota'),
     ...(compareQuantities(amount, '0') < 0
       ? [invalidValue(field, amount, 'must be greater than or equal to 0')]
-      : FINE),
-    ...(isBroken ? [invalidValue(field, amount, 'must be an integer')] : FINE),
+      : NO_ERRORS),
+    ...(isFractionalCount ? [invalidValue(field, amount, 'must be an integer')] : NO_ERRORS),
   ];
 }
 
-const COMPUTE = /^pods$|^(requests\.|limits\.)?(cpu|memory)$/;
-/** Which of the standard names each scope can limit. */
-const SCOPES = new Map([
-  ['Terminating', COMPUTE],
-  ['NotTerminating', COMPUTE],
+const COMPUTE_RESOURCE_PATTERN = /^pods$|^(requests\.|limits\.)?(cpu|memory)$/;
+/** The standard resource names that each scope can limit. */
+const SCOPE_RESOURCE_PATTERNS = new Map([
+  ['Terminating', COMPUTE_RESOURCE_PATTERN],
+  ['NotTerminating', COMPUTE_RESOURCE_PATTERN],
   ['BestEffort', /^pods$/],
-  ['NotBestEffort', COMPUTE],
-  ['PriorityClass', COMPUTE],
-  ['CrossNamespacePodAffinity', COMPUTE],
+  ['NotBestEffort', COMPUTE_RESOURCE_PATTERN],
+  ['PriorityClass', COMPUTE_RESOURCE_PATTERN],
+  ['CrossNamespacePodAffinity', COMPUTE_RESOURCE_PATTERN],
   ['VolumeAttributesClass', /^(persistentvolumeclaims|requests\.storage)$/],
 ]);
 
-function scopeCauses({ hard = {}, scopes, scopeSelector }: ResourceQuota['spec']): Causes {
+function validateScopes({ hard = {}, scopes, scopeSelector }: ResourceQuota['spec']): FieldErrors {
   const terms = scopeSelector?.matchExpressions ?? [];
   const field = 'spec.scopeSelector.matchExpressions';
-  const unfit = (scope: string, at: string, shown: unknown) =>
+  const validateScopeResources = (scope: string, at: string, shown: unknown) =>
     Object.keys(hard)
-      .filter((name) => OF_QUOTAS.test(name) && SCOPES.get(scope)?.test(name) === false)
+      .filter(
+        (name) =>
+          QUOTA_RESOURCE_PATTERN.test(name) &&
+          SCOPE_RESOURCE_PATTERNS.get(scope)?.test(name) === false,
+      )
       .map(() => invalidValue(at, shown, 'unsupported scope applied to resource'));
-  const opposed = (all: readonly string[], at: string) =>
+  const validateNoConflicts = (scopeNames: readonly string[], at: string) =>
     ['BestEffort', 'Terminating']
-      .filter((one) => all.includes(one) && all.includes(`Not${one}`))
+      .filter((entry) => scopeNames.includes(entry) && scopeNames.includes(`Not${entry}`))
       .map(() => invalidValue(at, scopes, 'conflicting scopes'));
-  // The server shows its own struct.
+  // The real server prints its internal struct.
   const shown = {
-    MatchExpressions: terms.map((one) => ({
-      ScopeName: one.scopeName,
-      Operator: one.operator,
-      Values: one.values ?? null,
+    MatchExpressions: terms.map((entry) => ({
+      ScopeName: entry.scopeName,
+      Operator: entry.operator,
+      Values: entry.values ?? null,
     })),
   };
   return [
     ...(scopes ?? []).flatMap((scope) =>
-      SCOPES.has(scope)
-        ? unfit(scope, 'spec.scopes', scopes)
+      SCOPE_RESOURCE_PATTERNS.has(scope)
+        ? validateScopeResources(scope, 'spec.scopes', scopes)
         : [invalidValue('spec.scopes', scopes, 'unsupported scope')],
     ),
-    ...opposed(scopes ?? [], 'spec.scopes'),
+    ...validateNoConflicts(scopes ?? [], 'spec.scopes'),
     ...terms.flatMap(({ scopeName, operator, values }) => [
-      ...(SCOPES.has(scopeName)
-        ? unfit(scopeName, field, shown)
+      ...(SCOPE_RESOURCE_PATTERNS.has(scopeName)
+        ? validateScopeResources(scopeName, field, shown)
         : [invalidValue(`${field}.scopeName`, scopeName, 'unsupported scope')]),
-      ...(SCOPES.has(scopeName) && !scopeName.endsWith('Class') && operator !== 'Exists'
-        ? [invalidValue(`${field}.operator`, operator, ONLY_EXISTS)]
-        : FINE),
-      ...operandCauses(field, operator, values),
+      ...(SCOPE_RESOURCE_PATTERNS.has(scopeName) &&
+      !scopeName.endsWith('Class') &&
+      operator !== 'Exists'
+        ? [invalidValue(`${field}.operator`, operator, ONLY_EXISTS_ERROR)]
+        : NO_ERRORS),
+      ...validateScopeOperator(field, operator, values),
     ]),
-    ...opposed(
+    ...validateNoConflicts(
       terms.map(({ scopeName }) => scopeName),
       field,
     ),
   ];
 }
 
-const ONLY_EXISTS =
+const ONLY_EXISTS_ERROR =
   "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity";
 
-function operandCauses(field: string, operator: string, values: readonly string[] = []): Causes {
+function validateScopeOperator(
+  field: string,
+  operator: string,
+  values: readonly string[] = [],
+): FieldErrors {
   if (operator === 'In' || operator === 'NotIn')
     return values.length > 0
-      ? FINE
+      ? NO_ERRORS
       : [
           required(
             `${field}.values`,
@@ -287,7 +338,7 @@ function operandCauses(field: string, operator: string, values: readonly string[
   if (operator !== 'Exists' && operator !== 'DoesNotExist')
     return [invalidValue(`${field}.operator`, operator, 'not a valid selector operator')];
   return values.length === 0
-    ? FINE
+    ? NO_ERRORS
     : [
         invalidValue(
           `${field}.values`,

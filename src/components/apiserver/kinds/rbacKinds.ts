@@ -1,38 +1,42 @@
 import { isSameJson } from '../../../kernel/json';
 import {
   type PolicyRule,
-  RBAC,
+  RBAC_GROUP,
   type Role,
   type RoleBinding,
   type Subject,
 } from '../../../kube/rbac';
 import type { KubeObject } from '../../../kube/types';
-import { type Causes, FINE, invalidValue, oneOf, required } from './causes';
-import { AGE, CREATED_AT, column, NAME, wide } from './columns';
-import { type Kind, kind, withField } from './kind';
-import { judged, pathSegment, subdomain } from './metadataRules';
-import { labelSelectorCauses } from './placementRules';
+import { type FieldErrors, invalidValue, NO_ERRORS, required, validateEnum } from './causes';
+import { AGE_COLUMN, CREATED_AT_COLUMN, column, NAME_COLUMN, wideColumn } from './columns';
+import { defineKind, type Kind, withField } from './kind';
+import { checkDnsSubdomain, checkPathSegment, validateWith } from './metadataRules';
+import { validateLabelSelector } from './placementRules';
 
-/** Roles and their bindings (pkg/apis/rbac). What they allow is decided in `sim/access`. */
+/**
+ * The RBAC role and binding kinds (pkg/apis/rbac), and the review kinds. The authorizers decide
+ * what the roles allow.
+ */
 
-const ROLES: Partial<Kind> = {
-  // Go writes the rules even where there are none.
-  defaulted: (role: Role) => (role.rules?.length ? role : withField(role, 'rules', null)),
-  refused: roleCauses,
-  columns: [NAME, CREATED_AT],
+const ROLE_STRATEGY: Partial<Kind> = {
+  // Go writes `rules: null` when there are none.
+  applyDefaults: (role: Role) => (role.rules?.length ? role : withField(role, 'rules', null)),
+  validate: validateRole,
+  columns: [NAME_COLUMN, CREATED_AT_COLUMN],
 };
 
-const BINDINGS: Partial<Kind> = {
-  defaulted: withGroups,
-  refused: (binding, before) => bindingCauses(binding as RoleBinding, before as RoleBinding | null),
+const BINDING_STRATEGY: Partial<Kind> = {
+  applyDefaults: applyApiGroupDefaults,
+  validate: (binding, before) =>
+    validateBinding(binding as RoleBinding, before as RoleBinding | null),
   columns: [
-    NAME,
+    NAME_COLUMN,
     column<RoleBinding>('Role', ({ roleRef }) => `${roleRef.kind}/${roleRef.name}`),
-    AGE,
+    AGE_COLUMN,
     ...['User', 'Group', 'ServiceAccount'].map((type) =>
-      wide<RoleBinding>(`${type}s`, ({ subjects = [] }) =>
+      wideColumn<RoleBinding>(`${type}s`, ({ subjects = [] }) =>
         subjects
-          .filter((one) => one.kind === type)
+          .filter((subject) => subject.kind === type)
           .map(({ name, namespace = '' }) =>
             type === 'ServiceAccount' ? `${namespace}/${name}` : name,
           )
@@ -42,18 +46,18 @@ const BINDINGS: Partial<Kind> = {
   ],
 };
 
-export const clusterRoleBindingKind = rbacKind('ClusterRoleBinding', BINDINGS);
-export const clusterRoleKind = rbacKind('ClusterRole', ROLES);
-export const roleBindingKind = rbacKind('RoleBinding', BINDINGS);
-export const roleKind = rbacKind('Role', ROLES);
+export const clusterRoleBindingKind = defineRbacKind('ClusterRoleBinding', BINDING_STRATEGY);
+export const clusterRoleKind = defineRbacKind('ClusterRole', ROLE_STRATEGY);
+export const roleBindingKind = defineRbacKind('RoleBinding', BINDING_STRATEGY);
+export const roleKind = defineRbacKind('Role', ROLE_STRATEGY);
 
-/** Who am I, and may I? `sim/access/reviews.ts` answers them. */
+/** The authentication and authorization review kinds, which are answered instead of stored. */
 export const reviewKinds = Object.entries({
   authentication: ['SelfSubject', 'Token'],
   authorization: ['LocalSubjectAccess', 'SelfSubjectAccess', 'SelfSubjectRules', 'SubjectAccess'],
 }).flatMap(([group, names]) =>
   names.map((name) =>
-    kind({
+    defineKind({
       apiVersion: `${group}.k8s.io/v1`,
       kind: `${name}Review`,
       resource: `${name.toLowerCase()}reviews`,
@@ -64,25 +68,25 @@ export const reviewKinds = Object.entries({
   ),
 );
 
-/** What the subresource `token` of a service account takes and gives. */
+/** The request and response type of a service account's `token` subresource. */
 export const TOKEN_REQUEST = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest' };
 
-function rbacKind(name: string, rules: Partial<Kind>): Kind {
-  return kind({
-    apiVersion: `${RBAC}/v1`,
+function defineRbacKind(name: string, rules: Partial<Kind>): Kind {
+  return defineKind({
+    apiVersion: `${RBAC_GROUP}/v1`,
     kind: name,
     resource: `${name.toLowerCase()}s`,
     isNamespaced: !name.startsWith('Cluster'),
     subresources: [],
-    name: pathSegment,
+    name: checkPathSegment,
     isCreatedByUpdate: true,
     ...rules,
   });
 }
 
-function roleCauses({ kind: type, rules, aggregationRule }: Role): Causes {
+function validateRole({ kind: type, rules, aggregationRule }: Role): FieldErrors {
   const causes = (rules ?? []).flatMap((rule, i) =>
-    ruleCauses(`rules[${i}]`, rule, type === 'Role'),
+    validatePolicyRule(`rules[${i}]`, rule, type === 'Role'),
   );
   if (aggregationRule === undefined) return causes;
   const field = 'aggregationRule.clusterRoleSelectors';
@@ -92,80 +96,87 @@ function roleCauses({ kind: type, rules, aggregationRule }: Role): Causes {
       required(field, 'at least one clusterRoleSelector required if aggregationRule is non-nil'),
     );
   for (const [i, selector] of selectors.entries()) {
-    const wrong = labelSelectorCauses(selector, `${field}[${i}]`);
-    if (wrong.length > 0)
-      causes.push(...wrong, invalidValue(`${field}[${i}]`, null, 'invalid label selector.'));
+    const selectorErrors = validateLabelSelector(selector, `${field}[${i}]`);
+    if (selectorErrors.length > 0)
+      causes.push(
+        ...selectorErrors,
+        invalidValue(`${field}[${i}]`, null, 'invalid label selector.'),
+      );
   }
   return causes;
 }
 
-function ruleCauses(at: string, rule: PolicyRule, isNamespaced: boolean): Causes {
+function validatePolicyRule(at: string, rule: PolicyRule, isNamespaced: boolean): FieldErrors {
   const { apiGroups, resources, resourceNames, nonResourceURLs: paths = [] } = rule;
-  const needs = (field: keyof PolicyRule, why: string) =>
-    rule[field]?.length ? FINE : [required(`${at}.${field}`, why)];
-  const verbs = needs('verbs', 'verbs must contain at least one value');
+  const requireField = (field: keyof PolicyRule, detail: string) =>
+    rule[field]?.length ? NO_ERRORS : [required(`${at}.${field}`, detail)];
+  const verbs = requireField('verbs', 'verbs must contain at least one value');
   if (paths.length === 0)
     return [
       ...verbs,
-      ...needs('apiGroups', 'resource rules must supply at least one api group'),
-      ...needs('resources', 'resource rules must supply at least one resource'),
+      ...requireField('apiGroups', 'resource rules must supply at least one api group'),
+      ...requireField('resources', 'resource rules must supply at least one resource'),
     ];
-  const wrong = (why: string) => [invalidValue(`${at}.nonResourceURLs`, paths, why)];
+  const urlError = (detail: string) => [invalidValue(`${at}.nonResourceURLs`, paths, detail)];
   const isBoth = [apiGroups, resources, resourceNames].some((list) => list?.length);
   return [
     ...verbs,
-    ...(isNamespaced ? wrong('namespaced rules cannot apply to non-resource URLs') : FINE),
+    ...(isNamespaced ? urlError('namespaced rules cannot apply to non-resource URLs') : NO_ERRORS),
     ...(isBoth
-      ? wrong('rules cannot apply to both regular resources and non-resource URLs')
-      : FINE),
+      ? urlError('rules cannot apply to both regular resources and non-resource URLs')
+      : NO_ERRORS),
   ];
 }
 
-function withGroups(object: KubeObject): KubeObject {
+function applyApiGroupDefaults(object: KubeObject): KubeObject {
   const { roleRef, subjects = [], ...rest } = object as KubeObject & Partial<RoleBinding>;
-  const named = subjects.map(({ apiGroup, ...one }) => {
-    const group = apiGroup || (one.kind === 'User' || one.kind === 'Group' ? RBAC : '');
-    return group === '' ? one : { ...one, apiGroup: group };
+  const defaultedSubjects = subjects.map(({ apiGroup, ...subject }) => {
+    const group =
+      apiGroup || (subject.kind === 'User' || subject.kind === 'Group' ? RBAC_GROUP : '');
+    return group === '' ? subject : { ...subject, apiGroup: group };
   });
-  const filled = {
+  const defaulted = {
     ...rest,
-    ...(named.length > 0 && { subjects: named }),
-    roleRef: { kind: '', name: '', ...roleRef, apiGroup: roleRef?.apiGroup || RBAC },
+    ...(defaultedSubjects.length > 0 && { subjects: defaultedSubjects }),
+    roleRef: { kind: '', name: '', ...roleRef, apiGroup: roleRef?.apiGroup || RBAC_GROUP },
   };
-  return isSameJson(filled, object) ? object : filled;
+  return isSameJson(defaulted, object) ? object : defaulted;
 }
 
-function bindingCauses(binding: RoleBinding, before: RoleBinding | null): Causes {
+function validateBinding(binding: RoleBinding, before: RoleBinding | null): FieldErrors {
   const { roleRef, subjects = [] } = binding;
   const isNamespaced = binding.kind === 'RoleBinding';
-  const shown = { APIGroup: roleRef.apiGroup, Kind: roleRef.kind, Name: roleRef.name };
+  const goStruct = { APIGroup: roleRef.apiGroup, Kind: roleRef.kind, Name: roleRef.name };
   return [
-    ...oneOf('roleRef.apiGroup', roleRef.apiGroup, [RBAC]),
-    ...oneOf(
+    ...validateEnum('roleRef.apiGroup', roleRef.apiGroup, [RBAC_GROUP]),
+    ...validateEnum(
       'roleRef.kind',
       roleRef.kind,
       isNamespaced ? ['Role', 'ClusterRole'] : ['ClusterRole'],
     ),
     ...(roleRef.name === ''
       ? [required('roleRef.name')]
-      : judged('roleRef.name', roleRef.name, pathSegment)),
-    ...subjects.flatMap((one, i) => subjectCauses(`subjects[${i}]`, one, isNamespaced)),
+      : validateWith('roleRef.name', roleRef.name, checkPathSegment)),
+    ...subjects.flatMap((subject, i) => validateSubject(`subjects[${i}]`, subject, isNamespaced)),
     ...(before === null || isSameJson(roleRef, before.roleRef)
-      ? FINE
-      : [invalidValue('roleRef', shown, 'cannot change roleRef')]),
+      ? NO_ERRORS
+      : [invalidValue('roleRef', goStruct, 'cannot change roleRef')]),
   ];
 }
 
-function subjectCauses(at: string, subject: Subject, isNamespaced: boolean): Causes {
+function validateSubject(at: string, subject: Subject, isNamespaced: boolean): FieldErrors {
   const { kind: type = '', name = '', apiGroup, namespace } = subject;
-  const unnamed = name === '' ? [required(`${at}.name`)] : FINE;
+  const nameErrors = name === '' ? [required(`${at}.name`)] : NO_ERRORS;
   if (type === 'User' || type === 'Group')
-    return [...unnamed, ...oneOf(`${at}.apiGroup`, apiGroup, [RBAC])];
+    return [...nameErrors, ...validateEnum(`${at}.apiGroup`, apiGroup, [RBAC_GROUP])];
   if (type !== 'ServiceAccount')
-    return [...unnamed, ...oneOf(`${at}.kind`, type, ['ServiceAccount', 'User', 'Group'])];
+    return [
+      ...nameErrors,
+      ...validateEnum(`${at}.kind`, type, ['ServiceAccount', 'User', 'Group']),
+    ];
   return [
-    ...(name === '' ? unnamed : judged(`${at}.name`, name, subdomain)),
-    ...oneOf(`${at}.apiGroup`, apiGroup, ['']),
-    ...(isNamespaced || namespace ? FINE : [required(`${at}.namespace`)]),
+    ...(name === '' ? nameErrors : validateWith(`${at}.name`, name, checkDnsSubdomain)),
+    ...validateEnum(`${at}.apiGroup`, apiGroup, ['']),
+    ...(isNamespaced || namespace ? NO_ERRORS : [required(`${at}.namespace`)]),
   ];
 }

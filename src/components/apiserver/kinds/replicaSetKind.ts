@@ -1,12 +1,14 @@
+/** The ReplicaSet kind: defaults, validation and table columns. */
+
 import { isSameJson } from '../../../kernel/json';
 import type { ReplicaSet } from '../../../kube/types';
-import { type Causes, FINE, invalidValue } from './causes';
-import { AGE, column, NAME, TEMPLATE } from './columns';
-import { hasOtherSpec, kind } from './kind';
-import { filled, replaced, templateDefaults } from './podDefaults';
-import { workloadCauses, workloadWarnings } from './workloadRules';
+import { type FieldErrors, invalidValue, NO_ERRORS } from './causes';
+import { AGE_COLUMN, column, NAME_COLUMN, TEMPLATE_COLUMNS } from './columns';
+import { defineKind, hasSpecChanged } from './kind';
+import { applyTemplateDefaults, fillMissing, replaceIfChanged } from './podDefaults';
+import { getWorkloadWarnings, validateWorkloadSpec } from './workloadRules';
 
-export const replicaSetKind = kind({
+export const replicaSetKind = defineKind({
   apiVersion: 'apps/v1',
   kind: 'ReplicaSet',
   resource: 'replicasets',
@@ -14,40 +16,40 @@ export const replicaSetKind = kind({
   shortNames: ['rs'],
   categories: ['all'],
   subresources: ['scale', 'status'],
-  defaulted: (object) => {
+  applyDefaults: (object) => {
     const { spec } = object as ReplicaSet;
-    const whole = filled(spec, { replicas: 1 }) as ReplicaSet['spec'];
-    const { template } = whole;
-    return replaced(object as ReplicaSet, {
-      spec: replaced(whole, { template: templateDefaults(template) }),
+    const defaultedSpec = fillMissing(spec, { replicas: 1 }) as ReplicaSet['spec'];
+    const { template } = defaultedSpec;
+    return replaceIfChanged(object as ReplicaSet, {
+      spec: replaceIfChanged(defaultedSpec, { template: applyTemplateDefaults(template) }),
     });
   },
-  created: (object) => ({ ...object, status: { replicas: 0 } }) as ReplicaSet,
-  renewed: hasOtherSpec,
-  warned: workloadWarnings,
-  refused: (object, before) => {
+  prepareForCreate: (object) => ({ ...object, status: { replicas: 0 } }) as ReplicaSet,
+  renewed: hasSpecChanged,
+  getWarnings: getWorkloadWarnings,
+  validate: (object, before) => {
     const { spec } = object as ReplicaSet;
     const old = (before as ReplicaSet | null)?.spec;
-    if (spec === old) return FINE;
-    return [...workloadCauses(spec), ...selectorChange(spec, old)];
+    if (spec === old) return NO_ERRORS;
+    return [...validateWorkloadSpec(spec), ...validateSelectorUnchanged(spec, old)];
   },
   fields: (object) => ({ 'status.replicas': String((object as ReplicaSet).status?.replicas ?? 0) }),
   columns: [
-    NAME,
+    NAME_COLUMN,
     { ...column<ReplicaSet>('Desired', ({ spec }) => spec.replicas), type: 'integer' },
     { ...column<ReplicaSet>('Current', ({ status }) => status.replicas), type: 'integer' },
     { ...column<ReplicaSet>('Ready', ({ status }) => status.readyReplicas ?? 0), type: 'integer' },
-    AGE,
-    ...TEMPLATE,
+    AGE_COLUMN,
+    ...TEMPLATE_COLUMNS,
   ],
 });
 
-/** Whose pods they are is decided once (apps/v1). */
-export function selectorChange(
+/** Selectors are immutable in apps/v1. */
+export function validateSelectorUnchanged(
   { selector }: Pick<ReplicaSet['spec'], 'selector'>,
   before: Pick<ReplicaSet['spec'], 'selector'> | undefined,
-): Causes {
+): FieldErrors {
   return before === undefined || isSameJson(selector, before.selector)
-    ? FINE
+    ? NO_ERRORS
     : [invalidValue('spec.selector', selector, 'field is immutable')];
 }

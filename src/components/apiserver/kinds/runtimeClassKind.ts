@@ -1,9 +1,9 @@
 import type { KubeObject, PodSpec, ResourceList } from '../../../kube/types';
-import { each, unchanged } from './causes';
-import { AGE, column, NAME } from './columns';
-import { typedKind } from './kind';
-import { dnsLabel, judged, labelCauses } from './metadataRules';
-import { resourceCauses, tolerationCauses } from './podRules';
+import { validateEach, validateImmutable } from './causes';
+import { AGE_COLUMN, column, NAME_COLUMN } from './columns';
+import { defineTypedKind } from './kind';
+import { checkDnsLabel, validateLabels, validateWith } from './metadataRules';
+import { validateResourceRequirements, validateToleration } from './podRules';
 
 export interface RuntimeClass extends KubeObject {
   readonly handler: string;
@@ -11,8 +11,8 @@ export interface RuntimeClass extends KubeObject {
   readonly scheduling?: Pick<PodSpec, 'nodeSelector' | 'tolerations'>;
 }
 
-/** pkg/apis/node/validation. */
-export const runtimeClassKind = typedKind<RuntimeClass>({
+/** The RuntimeClass kind (pkg/apis/node/validation). */
+export const runtimeClassKind = defineTypedKind<RuntimeClass>({
   apiVersion: 'node.k8s.io/v1',
   kind: 'RuntimeClass',
   resource: 'runtimeclasses',
@@ -20,12 +20,16 @@ export const runtimeClassKind = typedKind<RuntimeClass>({
   subresources: [],
   isCreatedByUpdate: true,
   isUnconditional: false,
-  refused: ({ handler, overhead, scheduling }, before) => [
-    ...judged('handler', handler, dnsLabel),
-    ...resourceCauses({ limits: overhead?.podFixed ?? {} }, 'overhead'),
-    ...labelCauses('scheduling.nodeSelector', scheduling?.nodeSelector),
-    ...each(scheduling?.tolerations, 'scheduling.tolerations.tolerations', tolerationCauses),
-    ...unchanged('handler', handler, before?.handler ?? handler),
+  validate: ({ handler, overhead, scheduling }, before) => [
+    ...validateWith('handler', handler, checkDnsLabel),
+    ...validateResourceRequirements({ limits: overhead?.podFixed ?? {} }, 'overhead'),
+    ...validateLabels('scheduling.nodeSelector', scheduling?.nodeSelector),
+    ...validateEach(
+      scheduling?.tolerations,
+      'scheduling.tolerations.tolerations',
+      validateToleration,
+    ),
+    ...validateImmutable('handler', handler, before?.handler ?? handler),
   ],
-  columns: [NAME, column<RuntimeClass>('Handler', ({ handler }) => handler), AGE],
+  columns: [NAME_COLUMN, column<RuntimeClass>('Handler', ({ handler }) => handler), AGE_COLUMN],
 });

@@ -1,25 +1,28 @@
 import { canonicalJson, isSameJson } from '../../../kernel/json';
 import {
-  type Causes,
   duplicate,
-  each,
-  FINE,
+  errorsIf,
+  type FieldErrors,
   forbiddenField,
   invalidValue,
-  oneOf,
-  overfull,
-  overlong,
+  NO_ERRORS,
   required,
+  tooLongError,
   unsupported,
-  when,
+  validateEach,
+  validateEnum,
+  validateMaxItems,
 } from './causes';
 
-/** What the schema of a definition does to custom objects (apiextensions-apiserver pkg/apiserver/schema, kube-openapi validate). */
-export interface Schema extends Readonly<Partial<Record<Bound, number>>> {
+/**
+ * Pruning, defaulting and validation of custom resources by their CRD's schema
+ * (apiextensions-apiserver pkg/apiserver/schema, kube-openapi validate).
+ */
+export interface CrdSchema extends Readonly<Partial<Record<Bound, number>>> {
   readonly type?: string;
-  readonly properties?: Readonly<Record<string, Schema>>;
-  readonly additionalProperties?: Schema | boolean;
-  readonly items?: Schema;
+  readonly properties?: Readonly<Record<string, CrdSchema>>;
+  readonly additionalProperties?: CrdSchema | boolean;
+  readonly items?: CrdSchema;
   readonly required?: readonly string[];
   readonly enum?: readonly unknown[];
   readonly pattern?: string;
@@ -38,119 +41,141 @@ export interface Schema extends Readonly<Partial<Record<Bound, number>>> {
 type Bound = `${'min' | 'max'}${'imum' | 'Length' | 'Items' | 'Properties'}`;
 type Fields = Readonly<Record<string, unknown>>;
 
-function typeOf(value: unknown): string {
+function getJsonType(value: unknown): string {
   if (value === null) return 'null';
   if (Array.isArray(value)) return 'array';
   return Number.isInteger(value) ? 'integer' : typeof value;
 }
 
 function isMap(value: unknown): value is Fields {
-  return typeOf(value) === 'object';
+  return getJsonType(value) === 'object';
 }
 
-export function schemaOf(
-  { properties = {}, additionalProperties: others }: Schema,
+export function getPropertySchema(
+  { properties = {}, additionalProperties: additional }: CrdSchema,
   name: string,
-): Schema | undefined {
+): CrdSchema | undefined {
   if (Object.hasOwn(properties, name)) return properties[name];
-  return others === true ? {} : others || undefined;
+  return additional === true ? {} : additional || undefined;
 }
 
-function below(field: string, name: string): string {
+function joinPath(field: string, name: string): string {
   return field === '' ? name : `${field}.${name}`;
 }
 
-const OF_EVERY_OBJECT = ['apiVersion', 'kind', 'metadata'];
+const META_FIELDS = ['apiVersion', 'kind', 'metadata'];
 
-/** Without what the schema does not know, whose paths are added to `unknown`, and without nulls that it does not allow. */
-export function pruned(schema: Schema, value: unknown, unknown: string[], field = ''): unknown {
-  const { items, 'x-kubernetes-preserve-unknown-fields': keeps } = schema;
+/**
+ * Removes the fields that the schema does not declare, adding their paths to `unknown`, and the
+ * nulls that it does not allow.
+ */
+export function pruneUnknownFields(
+  schema: CrdSchema,
+  value: unknown,
+  unknown: string[],
+  field = '',
+): unknown {
+  const { items, 'x-kubernetes-preserve-unknown-fields': preservesUnknown } = schema;
   if (Array.isArray(value))
-    return items ? value.map((one, i) => pruned(items, one, unknown, `${field}[${i}]`)) : value;
+    return items
+      ? value.map((item, i) => pruneUnknownFields(items, item, unknown, `${field}[${i}]`))
+      : value;
   if (!isMap(value)) return value;
   const isObject = field === '' || schema['x-kubernetes-embedded-resource'];
   return Object.fromEntries(
-    Object.entries(value).flatMap(([name, one]) => {
-      const own = schemaOf(schema, name);
-      if ((isObject && OF_EVERY_OBJECT.includes(name)) || (keeps && !own)) return [[name, one]];
-      if (!own) unknown.push(below(field, name));
-      return !own || (one === null && !own.nullable)
+    Object.entries(value).flatMap(([name, item]) => {
+      const propertySchema = getPropertySchema(schema, name);
+      if ((isObject && META_FIELDS.includes(name)) || (preservesUnknown && !propertySchema))
+        return [[name, item]];
+      if (!propertySchema) unknown.push(joinPath(field, name));
+      return !propertySchema || (item === null && !propertySchema.nullable)
         ? []
-        : [[name, pruned(own, one, unknown, below(field, name))]];
+        : [[name, pruneUnknownFields(propertySchema, item, unknown, joinPath(field, name))]];
     }),
   );
 }
 
-/** A default holds only where the object around it is there. */
-export function withDefaults(schema: Schema | undefined, value: unknown): unknown {
+/** A default applies only if its parent object exists. */
+export function applySchemaDefaults(schema: CrdSchema | undefined, value: unknown): unknown {
   if (schema === undefined) return value;
   if (value === null && !schema.nullable && schema.default != null)
-    return withDefaults(schema, schema.default);
-  if (Array.isArray(value)) return value.map((one) => withDefaults(schema.items, one));
+    return applySchemaDefaults(schema, schema.default);
+  if (Array.isArray(value)) return value.map((item) => applySchemaDefaults(schema.items, item));
   if (!isMap(value)) return value;
   const missing = Object.entries(schema.properties ?? {})
-    .filter(([name, own]) => own.default !== undefined && !Object.hasOwn(value, name))
-    .map(([name, own]) => [name, own.default] as const);
+    .filter(
+      ([name, propertySchema]) =>
+        propertySchema.default !== undefined && !Object.hasOwn(value, name),
+    )
+    .map(([name, propertySchema]) => [name, propertySchema.default] as const);
   return Object.fromEntries(
-    [...Object.entries(value), ...missing].map(([name, one]) => [
+    [...Object.entries(value), ...missing].map(([name, item]) => [
       name,
-      withDefaults(schemaOf(schema, name), one),
+      applySchemaDefaults(getPropertySchema(schema, name), item),
     ]),
   );
 }
 
-/** What has not changed since `before` may stay as wrong as it is (CRDValidationRatcheting). */
-export function valueCauses(
-  schema: Schema | undefined,
+/** Values that are unchanged since `before` may stay invalid (CRDValidationRatcheting). */
+export function validateAgainstSchema(
+  schema: CrdSchema | undefined,
   value: unknown,
   field = '',
   before?: unknown,
-): Causes {
+): FieldErrors {
   if (schema === undefined || (value === null && schema.nullable) || isSameJson(value, before))
-    return FINE;
-  const found = typeOf(value);
-  const wanted = schema['x-kubernetes-int-or-string'] ? 'integer,string' : schema.type || found;
-  const isOfType = wanted.includes(found) || (wanted === 'number' && found === 'integer');
-  const choices = schema.enum?.some((one) => isSameJson(one, value)) ? undefined : schema.enum;
+    return NO_ERRORS;
+  const actualType = getJsonType(value);
+  const expectedType = schema['x-kubernetes-int-or-string']
+    ? 'integer,string'
+    : schema.type || actualType;
+  const isOfType =
+    expectedType.includes(actualType) || (expectedType === 'number' && actualType === 'integer');
+  const choices = schema.enum?.some((item) => isSameJson(item, value)) ? undefined : schema.enum;
   return [
-    ...when(!isOfType, {
-      ...inBody(field, found, `must be of type ${wanted}: "${found}"`),
+    ...errorsIf(!isOfType, {
+      ...invalidInBody(field, actualType, `must be of type ${expectedType}: "${actualType}"`),
       reason: 'FieldValueTypeInvalid',
     }),
-    ...(typeof value === 'string' ? textCauses(schema, value, field) : FINE),
-    ...(typeof value === 'number' ? numberCauses(schema, value, field) : FINE),
-    ...(Array.isArray(value) ? listCauses(schema, value, field) : FINE),
+    ...(typeof value === 'string' ? validateString(schema, value, field) : NO_ERRORS),
+    ...(typeof value === 'number' ? validateNumber(schema, value, field) : NO_ERRORS),
+    ...(Array.isArray(value) ? validateArray(schema, value, field) : NO_ERRORS),
     ...(choices
       ? [
           unsupported(
             field,
             value,
-            choices.map((one) => (typeof one === 'string' ? one : JSON.stringify(one))),
+            choices.map((item) => (typeof item === 'string' ? item : JSON.stringify(item))),
           ),
         ]
-      : FINE),
-    ...(isMap(value) ? mapCauses(schema, value, field, isMap(before) ? before : {}) : FINE),
+      : NO_ERRORS),
+    ...(isMap(value)
+      ? validateObject(schema, value, field, isMap(before) ? before : {})
+      : NO_ERRORS),
   ];
 }
 
-function inBody(field: string, value: unknown, why: string) {
-  return invalidValue(field, value, `${field} in body ${why}`);
+function invalidInBody(field: string, value: unknown, detail: string) {
+  return invalidValue(field, value, `${field} in body ${detail}`);
 }
 
-function textCauses(
-  { minLength = 0, maxLength = Infinity, pattern = '' }: Schema,
+function validateString(
+  { minLength = 0, maxLength = Infinity, pattern = '' }: CrdSchema,
   text: string,
   field: string,
-): Causes {
+): FieldErrors {
   const { length } = [...text];
-  if (length > maxLength) return [overlong(field, maxLength)];
+  if (length > maxLength) return [tooLongError(field, maxLength)];
   if (length < minLength)
-    return [inBody(field, text, `should be at least ${minLength} chars long`)];
-  return when(!fits(pattern, text), inBody(field, text, `should match '${pattern}'`));
+    return [invalidInBody(field, text, `should be at least ${minLength} chars long`)];
+  return errorsIf(
+    !matchesPattern(pattern, text),
+    invalidInBody(field, text, `should match '${pattern}'`),
+  );
 }
 
-/** A pattern that only Go can read refuses nothing. */
-function fits(pattern: string, text: string): boolean {
+/** A pattern that only Go can parse matches everything. */
+function matchesPattern(pattern: string, text: string): boolean {
   const flags = `${pattern.includes('(?i)') ? 'i' : ''}${pattern.includes('\\p{') ? 'u' : ''}`;
   try {
     return (
@@ -162,26 +187,34 @@ function fits(pattern: string, text: string): boolean {
   }
 }
 
-function numberCauses(schema: Schema, value: number, field: string): Causes {
+function validateNumber(schema: CrdSchema, value: number, field: string): FieldErrors {
   const {
     minimum = -Infinity,
     maximum = Infinity,
-    exclusiveMinimum: above,
-    exclusiveMaximum: under,
+    exclusiveMinimum: isMinExclusive,
+    exclusiveMaximum: isMaxExclusive,
   } = schema;
   return [
-    ...when(
-      above ? value <= minimum : value < minimum,
-      inBody(field, value, `should be greater than ${above ? '' : 'or equal to '}${minimum}`),
+    ...errorsIf(
+      isMinExclusive ? value <= minimum : value < minimum,
+      invalidInBody(
+        field,
+        value,
+        `should be greater than ${isMinExclusive ? '' : 'or equal to '}${minimum}`,
+      ),
     ),
-    ...when(
-      under ? value >= maximum : value > maximum,
-      inBody(field, value, `should be less than ${under ? '' : 'or equal to '}${maximum}`),
+    ...errorsIf(
+      isMaxExclusive ? value >= maximum : value > maximum,
+      invalidInBody(
+        field,
+        value,
+        `should be less than ${isMaxExclusive ? '' : 'or equal to '}${maximum}`,
+      ),
     ),
   ];
 }
 
-function listCauses(schema: Schema, list: readonly unknown[], field: string): Causes {
+function validateArray(schema: CrdSchema, list: readonly unknown[], field: string): FieldErrors {
   const {
     minItems = 0,
     maxItems = Infinity,
@@ -191,94 +224,113 @@ function listCauses(schema: Schema, list: readonly unknown[], field: string): Ca
   const keys =
     type === 'atomic'
       ? []
-      : list.map((one) =>
-          names && isMap(one) ? Object.fromEntries(names.map((name) => [name, one[name]])) : one,
+      : list.map((item) =>
+          names && isMap(item) ? Object.fromEntries(names.map((name) => [name, item[name]])) : item,
         );
   const texts = keys.map((key) => canonicalJson(key));
   return [
-    ...each(list, field, (one, at) => valueCauses(schema.items, one, at)),
-    ...when(
+    ...validateEach(list, field, (item, at) => validateAgainstSchema(schema.items, item, at)),
+    ...errorsIf(
       list.length < minItems,
-      inBody(field, list.length, `should have at least ${minItems} items`),
+      invalidInBody(field, list.length, `should have at least ${minItems} items`),
     ),
-    ...overfull(field, list, maxItems),
-    ...each(texts, field, (text, at, i) => when(texts.indexOf(text) < i, duplicate(at, keys[i]))),
+    ...validateMaxItems(field, list, maxItems),
+    ...validateEach(texts, field, (text, at, i) =>
+      errorsIf(texts.indexOf(text) < i, duplicate(at, keys[i])),
+    ),
   ];
 }
 
-function mapCauses(schema: Schema, map: Fields, field: string, before: Fields): Causes {
+function validateObject(
+  schema: CrdSchema,
+  map: Fields,
+  field: string,
+  before: Fields,
+): FieldErrors {
   const { minProperties = 0, maxProperties = Infinity } = schema;
   const names = Object.keys(map);
   return [
-    ...when(
+    ...errorsIf(
       names.length < minProperties,
-      inBody(field, names.length, `should have at least ${minProperties} properties`),
+      invalidInBody(field, names.length, `should have at least ${minProperties} properties`),
     ),
-    ...overfull(field, names, maxProperties),
+    ...validateMaxItems(field, names, maxProperties),
     ...names.flatMap((name) =>
-      valueCauses(schemaOf(schema, name), map[name], below(field, name), before[name]),
+      validateAgainstSchema(
+        getPropertySchema(schema, name),
+        map[name],
+        joinPath(field, name),
+        before[name],
+      ),
     ),
     ...(schema.required ?? [])
       .filter((name) => !names.includes(name))
-      .map((name) => required(below(field, name))),
+      .map((name) => required(joinPath(field, name))),
   ];
 }
 
-const TYPES = ['array', 'boolean', 'integer', 'number', 'object', 'string'];
+const SCHEMA_TYPES = ['array', 'boolean', 'integer', 'number', 'object', 'string'];
 
-/** What is wrong with a schema itself. It has to be structural: every field says its type. */
-export function schemaCauses(root: Schema, field: string): Causes {
-  const parts = [...partsOf(root, field, 'at the root')];
-  const forbidden = parts.flatMap(([one, at]) => [
-    ...oneOf(`${at}.type`, one.type || undefined, TYPES),
-    ...when(one.$ref !== undefined, forbiddenField(`${at}.$ref`, '$ref is not supported')),
-    ...when(
-      one.uniqueItems === true,
+/** Validates the schema itself. It must be structural: every field declares its type. */
+export function validateStructuralSchema(root: CrdSchema, field: string): FieldErrors {
+  const parts = [...walkSchema(root, field, 'at the root')];
+  const forbidden = parts.flatMap(([subschema, at]) => [
+    ...validateEnum(`${at}.type`, subschema.type || undefined, SCHEMA_TYPES),
+    ...errorsIf(
+      subschema.$ref !== undefined,
+      forbiddenField(`${at}.$ref`, '$ref is not supported'),
+    ),
+    ...errorsIf(
+      subschema.uniqueItems === true,
       forbiddenField(
         `${at}.uniqueItems`,
         'uniqueItems cannot be set to true since the runtime complexity becomes quadratic',
       ),
     ),
-    ...when(
-      one.properties !== undefined && (one.additionalProperties ?? true) !== true,
+    ...errorsIf(
+      subschema.properties !== undefined && (subschema.additionalProperties ?? true) !== true,
       forbiddenField(
         `${at}.additionalProperties`,
         'additionalProperties and properties are mutual exclusive',
       ),
     ),
   ]);
-  const shapeless = parts.flatMap(([one, at, where]) => [
-    ...when(one.type === 'array' && !one.items, required(`${at}.items`, 'must be specified')),
-    ...when(
-      !one.type &&
-        !one['x-kubernetes-int-or-string'] &&
-        !one['x-kubernetes-preserve-unknown-fields'],
+  const structuralErrors = parts.flatMap(([subschema, at, where]) => [
+    ...errorsIf(
+      subschema.type === 'array' && !subschema.items,
+      required(`${at}.items`, 'must be specified'),
+    ),
+    ...errorsIf(
+      !subschema.type &&
+        !subschema['x-kubernetes-int-or-string'] &&
+        !subschema['x-kubernetes-preserve-unknown-fields'],
       required(`${at}.type`, `must not be empty ${where}`),
     ),
-    ...when(
-      at === field && (one.type || 'object') !== 'object',
-      invalidValue(`${at}.type`, one.type, 'must be object at the root'),
+    ...errorsIf(
+      at === field && (subschema.type || 'object') !== 'object',
+      invalidValue(`${at}.type`, subschema.type, 'must be object at the root'),
     ),
   ]);
-  const defaults = parts.flatMap(([one, at]) =>
-    valueCauses(one, one.default).map((cause) => ({
+  const defaults = parts.flatMap(([subschema, at]) =>
+    validateAgainstSchema(subschema, subschema.default).map((cause) => ({
       ...cause,
       field: [at, 'default', cause.field].filter(Boolean).join('.'),
     })),
   );
-  return [...(shapeless.length > 0 ? shapeless : defaults), ...forbidden];
+  return [...(structuralErrors.length > 0 ? structuralErrors : defaults), ...forbidden];
 }
 
-function* partsOf(
-  schema: Schema,
+function* walkSchema(
+  schema: CrdSchema,
   field: string,
   where: string,
-): Generator<readonly [Schema, string, string]> {
-  const { items, properties = {}, additionalProperties: others } = schema;
+): Generator<readonly [CrdSchema, string, string]> {
+  const { items, properties = {}, additionalProperties: additional } = schema;
   const inside = 'for specified object fields';
-  if (typeof others === 'object') yield* partsOf(others, `${field}.additionalProperties`, inside);
-  if (items) yield* partsOf(items, `${field}.items`, 'for specified array items');
-  for (const [name, one] of Object.entries(properties))
-    yield* partsOf(one, `${field}.properties[${name}]`, inside);
+  if (typeof additional === 'object')
+    yield* walkSchema(additional, `${field}.additionalProperties`, inside);
+  if (items) yield* walkSchema(items, `${field}.items`, 'for specified array items');
+  for (const [name, item] of Object.entries(properties))
+    yield* walkSchema(item, `${field}.properties[${name}]`, inside);
   yield [schema, field, where];
 }

@@ -1,15 +1,27 @@
-import { type Causes, duplicate, each, FINE, invalidValue, oneOf, required, when } from './causes';
-import { judged } from './metadataRules';
-import { relative } from './sourceRules';
+import {
+  duplicate,
+  errorsIf,
+  type FieldErrors,
+  invalidValue,
+  NO_ERRORS,
+  required,
+  validateEach,
+  validateEnum,
+} from './causes';
+import { validateWith } from './metadataRules';
+import { checkRelativePath } from './sourceRules';
 
-/** pkg/apis/core/validation: validatePodSpecSecurityContext and ValidateSecurityContext. */
+/**
+ * Validation of security contexts (pkg/apis/core/validation, validatePodSpecSecurityContext and
+ * ValidateSecurityContext).
+ */
 
 interface Profile {
   readonly type: string;
   readonly localhostProfile?: string;
 }
 
-interface Security extends Partial<Record<'fsGroup' | 'runAsUser' | 'runAsGroup', number>> {
+interface SecurityContext extends Partial<Record<'fsGroup' | 'runAsUser' | 'runAsGroup', number>> {
   readonly supplementalGroups?: readonly number[];
   readonly sysctls?: readonly { readonly name: string }[];
   readonly capabilities?: { readonly add?: readonly string[] };
@@ -18,36 +30,41 @@ interface Security extends Partial<Record<'fsGroup' | 'runAsUser' | 'runAsGroup'
   readonly [other: string]: unknown;
 }
 
-interface Owner
+interface SecurityContextOwner
   extends Partial<Record<'hostPID' | 'hostUsers' | 'shareProcessNamespace', boolean>> {
-  readonly securityContext?: Security;
+  readonly securityContext?: SecurityContext;
 }
 
-const SEGMENT = '[a-z0-9]([-_a-z0-9]*[a-z0-9])?';
-const SYSCTL = `^(${SEGMENT}[\\./])*${SEGMENT}$`;
+const SYSCTL_SEGMENT_FORMAT = '[a-z0-9]([-_a-z0-9]*[a-z0-9])?';
+const SYSCTL_FORMAT = `^(${SYSCTL_SEGMENT_FORMAT}[\\./])*${SYSCTL_SEGMENT_FORMAT}$`;
 
-/** Of a pod or one of its containers: decoding has left to each only its own fields. */
-export function securityCauses(owner: object, field: string, pod: object): Causes {
-  const { securityContext: given, hostPID, shareProcessNamespace } = owner as Owner;
-  if (!given) return FINE;
+/** Works for a pod or a container, because decoding has left each with only its own fields. */
+export function validateSecurityContext(owner: object, field: string, pod: object): FieldErrors {
+  const {
+    securityContext: context,
+    hostPID,
+    shareProcessNamespace,
+  } = owner as SecurityContextOwner;
+  if (!context) return NO_ERRORS;
   const at = `${field}.securityContext`;
-  const among = (name: string, ...known: string[]) => oneOf(`${at}.${name}`, given[name], known);
-  const escalates = (isSo: unknown, how: string) =>
-    isSo && given.allowPrivilegeEscalation === false
+  const validateChoice = (name: string, ...supported: string[]) =>
+    validateEnum(`${at}.${name}`, context[name], supported);
+  const validateNoEscalation = (condition: unknown, conflict: string) =>
+    condition && context.allowPrivilegeEscalation === false
       ? [
           invalidValue(
             at,
-            inGo(given, 'SecurityContext'),
-            `cannot set \`allowPrivilegeEscalation\` to false and ${how}`,
+            toGoStruct(context, 'SecurityContext'),
+            `cannot set \`allowPrivilegeEscalation\` to false and ${conflict}`,
           ),
         ]
-      : FINE;
+      : NO_ERRORS;
   return [
     ...(['fsGroup', 'runAsUser', 'runAsGroup'] as const).flatMap((name) =>
-      idCauses(given[name], `${at}.${name}`),
+      validateUnixId(context[name], `${at}.${name}`),
     ),
-    ...each(given.supplementalGroups, `${at}.supplementalGroups`, idCauses),
-    ...when(
+    ...validateEach(context.supplementalGroups, `${at}.supplementalGroups`, validateUnixId),
+    ...errorsIf(
       hostPID && shareProcessNamespace,
       invalidValue(
         `${at}.shareProcessNamespace`,
@@ -55,73 +72,77 @@ export function securityCauses(owner: object, field: string, pod: object): Cause
         'ShareProcessNamespace and HostPID cannot both be enabled',
       ),
     ),
-    ...each(given.sysctls, `${at}.sysctls`, ({ name }, at, i) => {
+    ...validateEach(context.sysctls, `${at}.sysctls`, ({ name }, at, i) => {
       if (!name) return [required(`${at}.name`)];
-      return name.length > 253 || !name.match(SYSCTL)
+      return name.length > 253 || !name.match(SYSCTL_FORMAT)
         ? [
             invalidValue(
               `${at}.name`,
               name,
-              `must have at most 253 characters and match regex ${SYSCTL}`,
+              `must have at most 253 characters and match regex ${SYSCTL_FORMAT}`,
             ),
           ]
-        : when(
-            given.sysctls?.findIndex((one) => one.name === name) !== i,
+        : errorsIf(
+            context.sysctls?.findIndex((sysctl) => sysctl.name === name) !== i,
             duplicate(`${at}.name`, name),
           );
     }),
-    ...among('fsGroupChangePolicy', 'Always', 'OnRootMismatch'),
-    ...among('procMount', 'Default', 'Unmasked'),
-    ...when(
-      given.procMount === 'Unmasked' && (pod as Owner).hostUsers !== false,
+    ...validateChoice('fsGroupChangePolicy', 'Always', 'OnRootMismatch'),
+    ...validateChoice('procMount', 'Default', 'Unmasked'),
+    ...errorsIf(
+      context.procMount === 'Unmasked' && (pod as SecurityContextOwner).hostUsers !== false,
       invalidValue(`${at}.procMount`, 'Unmasked', '`hostUsers` must be false to use `Unmasked`'),
     ),
-    ...profileCauses(given, 'seccompProfile', at),
-    ...escalates(given.privileged, '`privileged` to true'),
-    ...escalates(
-      given.capabilities?.add?.includes('CAP_SYS_ADMIN'),
+    ...validateProfile(context, 'seccompProfile', at),
+    ...validateNoEscalation(context.privileged, '`privileged` to true'),
+    ...validateNoEscalation(
+      context.capabilities?.add?.includes('CAP_SYS_ADMIN'),
       '`capabilities.Add` CAP_SYS_ADMIN',
     ),
-    ...profileCauses(given, 'appArmorProfile', at),
-    ...among('supplementalGroupsPolicy', 'Merge', 'Strict'),
-    ...among('seLinuxChangePolicy', 'Recursive'),
+    ...validateProfile(context, 'appArmorProfile', at),
+    ...validateChoice('supplementalGroupsPolicy', 'Merge', 'Strict'),
+    ...validateChoice('seLinuxChangePolicy', 'Recursive'),
   ];
 }
 
-function idCauses(id: number | undefined, field: string): Causes {
+function validateUnixId(id: number | undefined, field: string): FieldErrors {
   return id && (id < 0 || id > 2_147_483_647)
     ? [invalidValue(field, id, 'must be between 0 and 2147483647, inclusive')]
-    : FINE;
+    : NO_ERRORS;
 }
 
-function profileCauses(
-  given: Security,
+function validateProfile(
+  context: SecurityContext,
   name: 'seccompProfile' | 'appArmorProfile',
   field: string,
-): Causes {
-  const profile = given[name];
-  if (!profile) return FINE;
+): FieldErrors {
+  const profile = context[name];
+  if (!profile) return NO_ERRORS;
   const { type, localhostProfile: file } = profile;
   const isSeccomp = name === 'seccompProfile';
-  const [ofType, at] = [`${field}.${name}.type`, `${field}.${name}.localhostProfile`];
-  const only = `be set when ${isSeccomp ? 'seccomp' : 'AppArmor'} type is Localhost`;
+  const [typeField, at] = [`${field}.${name}.type`, `${field}.${name}.localhostProfile`];
+  const requirement = `be set when ${isSeccomp ? 'seccomp' : 'AppArmor'} type is Localhost`;
   if (type !== 'Localhost')
     return [
       ...(type
-        ? oneOf(ofType, type, ['Localhost', 'RuntimeDefault', 'Unconfined'])
-        : [required(ofType, `type is required when ${name} is set`)]),
-      ...when(
+        ? validateEnum(typeField, type, ['Localhost', 'RuntimeDefault', 'Unconfined'])
+        : [required(typeField, `type is required when ${name} is set`)]),
+      ...errorsIf(
         file,
-        invalidValue(at, isSeccomp ? inGo(profile, 'SeccompProfile') : file, `can only ${only}`),
+        invalidValue(
+          at,
+          isSeccomp ? toGoStruct(profile, 'SeccompProfile') : file,
+          `can only ${requirement}`,
+        ),
       ),
     ];
-  if (file === undefined) return [required(at, `must ${only}`)];
+  if (file === undefined) return [required(at, `must ${requirement}`)];
   return isSeccomp
-    ? judged(at, file, relative)
-    : when(file !== file.trim(), invalidValue(at, file, 'must not be padded with whitespace'));
+    ? validateWith(at, file, checkRelativePath)
+    : errorsIf(file !== file.trim(), invalidValue(at, file, 'must not be padded with whitespace'));
 }
 
-const STRUCTS: Readonly<Record<string, string>> = {
+const GO_STRUCTS: Readonly<Record<string, string>> = {
   SecurityContext:
     'Capabilities Privileged SELinuxOptions WindowsOptions RunAsUser RunAsGroup RunAsNonRoot ReadOnlyRootFilesystem AllowPrivilegeEscalation ProcMount SeccompProfile AppArmorProfile',
   Capabilities: 'Add Drop',
@@ -129,14 +150,14 @@ const STRUCTS: Readonly<Record<string, string>> = {
   AppArmorProfile: 'Type LocalhostProfile',
 };
 
-/** A refusal quotes the server's inner type, with all its fields. */
-function inGo(value: unknown, type: string): unknown {
-  const names = STRUCTS[type]?.split(' ');
+/** Error messages print the server's internal type, with all its fields. */
+function toGoStruct(value: unknown, type: string): unknown {
+  const names = GO_STRUCTS[type]?.split(' ');
   if (!value || !names) return value ?? null;
   return Object.fromEntries(
     names.map((name) => [
       name,
-      inGo(Object(value)[name.replace(/^SE|^./, (first) => first.toLowerCase())], name),
+      toGoStruct(Object(value)[name.replace(/^SE|^./, (first) => first.toLowerCase())], name),
     ]),
   );
 }

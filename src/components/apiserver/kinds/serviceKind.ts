@@ -1,26 +1,35 @@
+/** The Service kind: defaults, validation, and allocation of cluster IPs and node ports. */
+
 import { isSameJson } from '../../../kernel/json';
 import type { KubeObject, Service } from '../../../kube/types';
-import { ipAddress, network } from './addressRules';
+import { checkCidr, checkIpAddress } from './addressRules';
 import {
-  type Causes,
   duplicate,
-  each,
-  FINE,
+  errorsIf,
+  type FieldErrors,
   forbiddenField,
   invalidValue,
-  oneOf,
+  NO_ERRORS,
   required,
-  when,
+  validateEach,
+  validateEnum,
 } from './causes';
-import { AGE, column, labelsText, NAME, NONE, wide } from './columns';
+import { AGE_COLUMN, column, formatLabels, NAME_COLUMN, NONE_CELL, wideColumn } from './columns';
 import type { AddressRange } from './kind';
-import { kind, withField } from './kind';
-import { dnsLabel, judged, labelCauses, optional, serviceName, subdomain } from './metadataRules';
-import { completed, filled, mapped, replaced } from './podDefaults';
-import { portCauses } from './podRules';
+import { defineKind, withField } from './kind';
+import {
+  checkDns1035Label,
+  checkDnsLabel,
+  checkDnsSubdomain,
+  validateLabels,
+  validateOptional,
+  validateWith,
+} from './metadataRules';
+import { applyDeepDefaults, fillMissing, mapIfChanged, replaceIfChanged } from './podDefaults';
+import { validatePortNumOrName } from './podRules';
 
-/** With those fields that the server fills in. */
-type Spec = Service['spec'] & {
+/** A Service spec including the fields that the server fills in. */
+type DefaultedServiceSpec = Service['spec'] & {
   readonly clusterIPs?: readonly string[];
   readonly sessionAffinity?: string;
   readonly sessionAffinityConfig?: object;
@@ -31,9 +40,9 @@ type Spec = Service['spec'] & {
   readonly loadBalancerSourceRanges?: readonly string[];
   readonly ipFamilyPolicy?: string;
 };
-type Port = NonNullable<Spec['ports']>[number];
+type Port = NonNullable<DefaultedServiceSpec['ports']>[number];
 
-export const serviceKind = kind({
+export const serviceKind = defineKind({
   apiVersion: 'v1',
   kind: 'Service',
   resource: 'services',
@@ -41,98 +50,108 @@ export const serviceKind = kind({
   prefix: '/registry/services/specs/',
   shortNames: ['svc'],
   categories: ['all'],
-  name: serviceName,
+  name: checkDns1035Label,
   returnsDeleted: true,
-  defaulted: (object) => {
-    const given = ((object as Service).spec ?? {}) as Spec;
-    const whole = filled(given, { type: 'ClusterIP', sessionAffinity: 'None' });
-    const { type } = whole;
-    const spec = filled(whole, {
+  applyDefaults: (object) => {
+    const input = ((object as Service).spec ?? {}) as DefaultedServiceSpec;
+    const defaulted = fillMissing(input, { type: 'ClusterIP', sessionAffinity: 'None' });
+    const { type } = defaulted;
+    const spec = fillMissing(defaulted, {
       ...(type !== 'ExternalName' && { internalTrafficPolicy: 'Cluster' }),
-      ...(isOutside(whole) && { externalTrafficPolicy: 'Cluster' }),
+      ...(isExternallyAccessible(defaulted) && { externalTrafficPolicy: 'Cluster' }),
       ...(type === 'LoadBalancer' && { allocateLoadBalancerNodePorts: true }),
     });
-    const ports = mapped(spec.ports, (port: Port) =>
-      replaced(filled(port, { protocol: 'TCP' }), { targetPort: port.targetPort || port.port }),
+    const ports = mapIfChanged(spec.ports, (port: Port) =>
+      replaceIfChanged(fillMissing(port, { protocol: 'TCP' }), {
+        targetPort: port.targetPort || port.port,
+      }),
     );
     const sessionAffinityConfig =
       spec.sessionAffinity === 'ClientIP'
-        ? completed(spec.sessionAffinityConfig, { clientIP: { timeoutSeconds: 10_800 } })
+        ? applyDeepDefaults(spec.sessionAffinityConfig, { clientIP: { timeoutSeconds: 10_800 } })
         : undefined;
     return withField(
       object,
       'spec',
-      replaced(spec, { ports, sessionAffinityConfig } as Partial<Spec>),
+      replaceIfChanged(spec, { ports, sessionAffinityConfig } as Partial<DefaultedServiceSpec>),
     );
   },
-  statusDefaulted: (object) => {
+  applyStatusDefaults: (object) => {
     const { status } = object as Service;
-    const ingress = status?.loadBalancer?.ingress?.map((one) =>
-      one.ip ? filled(one as object, { ipMode: 'VIP' }) : one,
+    const ingress = status?.loadBalancer?.ingress?.map((item) =>
+      item.ip ? fillMissing(item as object, { ipMode: 'VIP' }) : item,
     );
     return ingress ? withField(object, 'status', { ...status, loadBalancer: { ingress } }) : object;
   },
-  created: (object) => withField(object, 'status', { loadBalancer: {} }),
-  // What was given to it stays with it, also when a manifest does not know it (core/service/storage, patchAllocatedValues).
-  updated: (object, before) => {
-    const old = specOf(before);
-    const spec = withoutLeftovers(specOf(object), old);
+  prepareForCreate: (object) => withField(object, 'status', { loadBalancer: {} }),
+  // Allocated values are kept even if the new manifest omits them (core/service/storage,
+  // patchAllocatedValues).
+  prepareForUpdate: (object, before) => {
+    const old = getSpec(before);
+    const spec = dropTypeDependentFields(getSpec(object), old);
     const { status } = before as Service;
-    const kept = withField(
+    const withOldStatus = withField(
       object,
       'status',
       spec.type === old.type ? status : { ...status, loadBalancer: {} },
     );
     if (spec.type === 'ExternalName' || old.type === 'ExternalName')
-      return withField(kept, 'spec', spec);
+      return withField(withOldStatus, 'spec', spec);
     const clusterIP = spec.clusterIP || old.clusterIP;
-    const isMoved = clusterIP !== old.clusterIP && isSameJson(spec.clusterIPs, old.clusterIPs);
-    const ports = mapped(spec.ports, (port: Port) => {
-      const known = old.ports?.find(
-        (one) => one.port === port.port && one.protocol === port.protocol,
+    const isIpChanged = clusterIP !== old.clusterIP && isSameJson(spec.clusterIPs, old.clusterIPs);
+    const ports = mapIfChanged(spec.ports, (port: Port) => {
+      const oldPort = old.ports?.find(
+        (item) => item.port === port.port && item.protocol === port.protocol,
       );
       return port.nodePort === undefined &&
-        known?.nodePort !== undefined &&
+        oldPort?.nodePort !== undefined &&
         spec.type !== 'ClusterIP'
-        ? { ...port, nodePort: known.nodePort }
+        ? { ...port, nodePort: oldPort.nodePort }
         : port;
     });
-    const clusterIPs = isMoved ? [clusterIP] : (spec.clusterIPs ?? old.clusterIPs);
+    const clusterIPs = isIpChanged ? [clusterIP] : (spec.clusterIPs ?? old.clusterIPs);
     return withField(
-      kept,
+      withOldStatus,
       'spec',
-      replaced(spec, {
+      replaceIfChanged(spec, {
         clusterIP,
         clusterIPs,
         ports,
         ipFamilyPolicy: spec.ipFamilyPolicy ?? old.ipFamilyPolicy,
-        healthCheckNodePort: isChecked(spec)
+        healthCheckNodePort: needsHealthCheckNodePort(spec)
           ? (spec.healthCheckNodePort ?? old.healthCheckNodePort)
           : undefined,
-      } as Partial<Spec>),
+      } as Partial<DefaultedServiceSpec>),
     );
   },
-  refused: (object, before) => {
-    const spec = specOf(object);
-    const old = before === null ? undefined : specOf(before);
+  validate: (object, before) => {
+    const spec = getSpec(object);
+    const old = before === null ? undefined : getSpec(before);
     return spec === old
-      ? FINE
-      : [...specCauses(spec), ...addressChange(spec, old), ...classCauses(spec, old)];
+      ? NO_ERRORS
+      : [
+          ...validateServiceSpec(spec),
+          ...validateClusterIpUnchanged(spec, old),
+          ...validateLoadBalancerClass(spec, old),
+        ];
   },
-  allocated,
+  allocated: allocateAddressAndPorts,
   columns: [
-    NAME,
+    NAME_COLUMN,
     column<Service>('Type', ({ spec }) => spec.type ?? 'ClusterIP'),
-    column<Service>('Cluster-IP', ({ spec }) => spec.clusterIP || NONE),
-    column<Service>('External-IP', externalIp),
-    column<Service>('Port(s)', portsOf),
-    AGE,
-    wide<Service>('Selector', ({ spec }) => labelsText(spec.selector)),
+    column<Service>('Cluster-IP', ({ spec }) => spec.clusterIP || NONE_CELL),
+    column<Service>('External-IP', formatExternalIps),
+    column<Service>('Port(s)', formatPorts),
+    AGE_COLUMN,
+    wideColumn<Service>('Selector', ({ spec }) => formatLabels(spec.selector)),
   ],
 });
 
-/** Two controllers would each believe the load balancer theirs. */
-function classCauses({ type, loadBalancerClass: name }: Spec, old?: Spec) {
+/** The class cannot change, or two controllers would each claim the load balancer. */
+function validateLoadBalancerClass(
+  { type, loadBalancerClass: name }: DefaultedServiceSpec,
+  old?: DefaultedServiceSpec,
+) {
   const at = 'spec.loadBalancerClass';
   if (type !== 'LoadBalancer')
     return name === undefined
@@ -143,49 +162,62 @@ function classCauses({ type, loadBalancerClass: name }: Spec, old?: Spec) {
     : [];
 }
 
-function specOf(object: KubeObject): Spec {
-  return (object as Service).spec; // defaulted before
+function getSpec(object: KubeObject): DefaultedServiceSpec {
+  return (object as Service).spec; // defaulting guarantees a spec
 }
 
-function isOutside({ type, externalIPs }: Spec): boolean {
+function isExternallyAccessible({ type, externalIPs }: DefaultedServiceSpec): boolean {
   return type === 'NodePort' || type === 'LoadBalancer' || (type === 'ClusterIP' && !!externalIPs);
 }
 
-/** Its balancer asks each node, at a port of its own, whether it has pods. */
-function isChecked({ type, externalTrafficPolicy }: Spec): boolean {
+/**
+ * With the Local policy, the load balancer probes a dedicated port on each node to see whether it
+ * has pods.
+ */
+function needsHealthCheckNodePort({ type, externalTrafficPolicy }: DefaultedServiceSpec): boolean {
   return type === 'LoadBalancer' && externalTrafficPolicy === 'Local';
 }
 
-/** What only its former type needed goes, unless the same change sets it (core/service/strategy.go, dropTypeDependentFields). */
-function withoutLeftovers(spec: Spec, old: Spec): Spec {
+/**
+ * Drops the fields that only the previous type needed, unless the same update changes them
+ * (core/service/strategy.go).
+ */
+function dropTypeDependentFields(
+  spec: DefaultedServiceSpec,
+  old: DefaultedServiceSpec,
+): DefaultedServiceSpec {
   const { type, ports } = spec;
-  if (type === old.type && isOutside(spec) === isOutside(old)) return spec;
-  const isInside = type === 'ClusterIP' || type === 'ExternalName';
-  const needless = [
+  if (type === old.type && isExternallyAccessible(spec) === isExternallyAccessible(old))
+    return spec;
+  const isInternal = type === 'ClusterIP' || type === 'ExternalName';
+  const obsoleteFields = [
     'allocateLoadBalancerNodePorts',
     'loadBalancerClass',
-    ...(isOutside(spec) ? [] : ['externalTrafficPolicy', 'healthCheckNodePort']),
+    ...(isExternallyAccessible(spec) ? [] : ['externalTrafficPolicy', 'healthCheckNodePort']),
     ...(type === 'ExternalName'
       ? ['clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy', 'internalTrafficPolicy']
       : []),
-  ] as (keyof Spec)[];
+  ] as (keyof DefaultedServiceSpec)[];
   const rest = { ...spec };
-  for (const name of needless) if (isSameJson(spec[name], old[name])) delete rest[name];
-  const isOld = ({ nodePort }: Port) =>
-    !nodePort || old.ports?.some((one) => one.nodePort === nodePort);
-  if (isInside && ports?.every(isOld)) rest.ports = ports.map(({ nodePort: _, ...port }) => port);
+  for (const name of obsoleteFields) if (isSameJson(spec[name], old[name])) delete rest[name];
+  const hasOldNodePort = ({ nodePort }: Port) =>
+    !nodePort || old.ports?.some((item) => item.nodePort === nodePort);
+  if (isInternal && ports?.every(hasOldNodePort))
+    rest.ports = ports.map(({ nodePort: _, ...port }) => port);
   return rest;
 }
 
-const TYPES = ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort'];
+const SERVICE_TYPES = ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort'];
 
 /** pkg/apis/core/validation/validation.go, ValidateService. */
-function specCauses(spec: Spec): Causes {
+function validateServiceSpec(spec: DefaultedServiceSpec): FieldErrors {
   const { type, ports = [], clusterIP, externalName = '', selector, sessionAffinity } = spec;
-  const isNamed = type === 'ExternalName';
+  const isExternalName = type === 'ExternalName';
   return [
-    ...(ports.length === 0 && clusterIP !== 'None' && !isNamed ? [required('spec.ports')] : FINE),
-    ...when(
+    ...(ports.length === 0 && clusterIP !== 'None' && !isExternalName
+      ? [required('spec.ports')]
+      : NO_ERRORS),
+    ...errorsIf(
       clusterIP === 'None' && (type === 'NodePort' || type === 'LoadBalancer'),
       invalidValue(
         'spec.clusterIPs[0]',
@@ -193,25 +225,27 @@ function specCauses(spec: Spec): Causes {
         `may not be set to 'None' for ${type} services`,
       ),
     ),
-    ...when(
-      isNamed && clusterIP,
+    ...errorsIf(
+      isExternalName && clusterIP,
       forbiddenField('spec.clusterIPs', 'may not be set for ExternalName services'),
     ),
-    ...(isNamed && externalName === '' ? [required('spec.externalName')] : FINE),
-    ...(isNamed && externalName !== ''
-      ? judged('spec.externalName', externalName.replace(/\.$/, ''), subdomain)
-      : FINE),
-    ...ports.flatMap((port, i) => servicePortCauses(port, i, ports)),
-    ...labelCauses('spec.selector', selector),
-    ...oneOf('spec.sessionAffinity', sessionAffinity, ['ClientIP', 'None']),
-    ...addressCauses(clusterIP),
-    ...oneOf('spec.ipFamilyPolicy', spec.ipFamilyPolicy, [
+    ...(isExternalName && externalName === '' ? [required('spec.externalName')] : NO_ERRORS),
+    ...(isExternalName && externalName !== ''
+      ? validateWith('spec.externalName', externalName.replace(/\.$/, ''), checkDnsSubdomain)
+      : NO_ERRORS),
+    ...ports.flatMap((port, i) => validateServicePort(port, i, ports)),
+    ...validateLabels('spec.selector', selector),
+    ...validateEnum('spec.sessionAffinity', sessionAffinity, ['ClientIP', 'None']),
+    ...validateClusterIp(clusterIP),
+    ...validateEnum('spec.ipFamilyPolicy', spec.ipFamilyPolicy, [
       'PreferDualStack',
       'RequireDualStack',
       'SingleStack',
     ]),
-    ...each(spec.externalIPs, 'spec.externalIPs', (one, at) => judged(at, one, ipAddress)),
-    ...oneOf('spec.type', type, TYPES),
+    ...validateEach(spec.externalIPs, 'spec.externalIPs', (item, at) =>
+      validateWith(at, item, checkIpAddress),
+    ),
+    ...validateEnum('spec.type', type, SERVICE_TYPES),
     ...ports.flatMap(({ nodePort }, i) =>
       nodePort && type === 'ClusterIP'
         ? [
@@ -220,14 +254,17 @@ function specCauses(spec: Spec): Causes {
               "may not be used when `type` is 'ClusterIP'",
             ),
           ]
-        : FINE,
+        : NO_ERRORS,
     ),
-    ...each(ports, 'spec.ports', ({ nodePort }, at, i) =>
-      when(nodePort && isRepeated(ports, i, 'nodePort'), duplicate(`${at}.nodePort`, nodePort)),
+    ...validateEach(ports, 'spec.ports', ({ nodePort }, at, i) =>
+      errorsIf(
+        nodePort && isDuplicatePort(ports, i, 'nodePort'),
+        duplicate(`${at}.nodePort`, nodePort),
+      ),
     ),
-    ...each(ports, 'spec.ports', ({ port, protocol }, at, i) =>
-      when(
-        isRepeated(ports, i, 'port'),
+    ...validateEach(ports, 'spec.ports', ({ port, protocol }, at, i) =>
+      errorsIf(
+        isDuplicatePort(ports, i, 'port'),
         duplicate(at, {
           Name: '',
           Protocol: protocol,
@@ -238,105 +275,112 @@ function specCauses(spec: Spec): Causes {
         }),
       ),
     ),
-    ...trafficCauses(spec),
+    ...validateTrafficFields(spec),
   ];
 }
 
-function isRepeated(ports: readonly Port[], i: number, key: 'port' | 'nodePort'): boolean {
+function isDuplicatePort(ports: readonly Port[], i: number, key: 'port' | 'nodePort'): boolean {
   return ports
     .slice(0, i)
-    .some((one) => one[key] === ports[i]?.[key] && one.protocol === ports[i]?.protocol);
+    .some((item) => item[key] === ports[i]?.[key] && item.protocol === ports[i]?.protocol);
 }
 
-function trafficCauses(spec: Spec): Causes {
+function validateTrafficFields(spec: DefaultedServiceSpec): FieldErrors {
   const { loadBalancerSourceRanges: ranges, externalTrafficPolicy: policy } = spec;
-  // The capital is the original's.
-  const [from, outer] = ['spec.LoadBalancerSourceRanges', 'spec.externalTrafficPolicy'];
+  // Upstream capitalizes this field name.
+  const [rangesField, policyField] = [
+    'spec.LoadBalancerSourceRanges',
+    'spec.externalTrafficPolicy',
+  ];
   return [
-    ...when(
+    ...errorsIf(
       ranges && spec.type !== 'LoadBalancer',
-      forbiddenField(from, "may only be used when `type` is 'LoadBalancer'"),
+      forbiddenField(rangesField, "may only be used when `type` is 'LoadBalancer'"),
     ),
-    ...each(ranges, from, (one, at) => judged(at, one.trim(), network)),
-    ...(isOutside(spec)
-      ? oneOf(outer, policy, ['Cluster', 'Local'])
-      : when(
+    ...validateEach(ranges, rangesField, (item, at) => validateWith(at, item.trim(), checkCidr)),
+    ...(isExternallyAccessible(spec)
+      ? validateEnum(policyField, policy, ['Cluster', 'Local'])
+      : errorsIf(
           policy,
-          invalidValue(outer, policy, 'may only be set for externally-accessible services'),
+          invalidValue(policyField, policy, 'may only be set for externally-accessible services'),
         )),
-    ...oneOf('spec.internalTrafficPolicy', spec.internalTrafficPolicy, ['Cluster', 'Local']),
+    ...validateEnum('spec.internalTrafficPolicy', spec.internalTrafficPolicy, ['Cluster', 'Local']),
   ];
 }
 
-function servicePortCauses(port: Port, position: number, all: readonly Port[]): Causes {
+function validateServicePort(port: Port, position: number, allPorts: readonly Port[]): FieldErrors {
   const field = `spec.ports[${position}]`;
   const { name = '' } = port;
-  const isTaken = name !== '' && all.findIndex((one) => one.name === name) !== position;
+  const isTaken = name !== '' && allPorts.findIndex((item) => item.name === name) !== position;
   return [
-    ...(name === '' && all.length > 1 ? [required(`${field}.name`)] : FINE),
-    ...optional(`${field}.name`, name, dnsLabel),
-    ...(isTaken ? [duplicate(`${field}.name`, name)] : FINE),
-    ...portCauses(port.port, `${field}.port`),
-    ...oneOf(`${field}.protocol`, port.protocol, ['SCTP', 'TCP', 'UDP']),
-    ...portCauses(port.targetPort, `${field}.targetPort`),
+    ...(name === '' && allPorts.length > 1 ? [required(`${field}.name`)] : NO_ERRORS),
+    ...validateOptional(`${field}.name`, name, checkDnsLabel),
+    ...(isTaken ? [duplicate(`${field}.name`, name)] : NO_ERRORS),
+    ...validatePortNumOrName(port.port, `${field}.port`),
+    ...validateEnum(`${field}.protocol`, port.protocol, ['SCTP', 'TCP', 'UDP']),
+    ...validatePortNumOrName(port.targetPort, `${field}.targetPort`),
   ];
 }
 
-function addressCauses(address: string | undefined): Causes {
-  if (address === undefined || address === 'None' || address === '') return FINE;
+function validateClusterIp(address: string | undefined): FieldErrors {
+  if (address === undefined || address === 'None' || address === '') return NO_ERRORS;
   const bytes = address.split('.');
   const isAddress =
     bytes.length === 4 &&
     bytes.every((byte) => /^(0|[1-9]\d{0,2})$/.test(byte) && Number(byte) < 256);
-  const why = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
-  return isAddress ? FINE : [invalidValue('spec.clusterIPs[0]', address, why)];
+  const detail = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
+  return isAddress ? NO_ERRORS : [invalidValue('spec.clusterIPs[0]', address, detail)];
 }
 
-function addressChange({ clusterIPs = [] }: Spec, old: Spec | undefined): Causes {
+function validateClusterIpUnchanged(
+  { clusterIPs = [] }: DefaultedServiceSpec,
+  old: DefaultedServiceSpec | undefined,
+): FieldErrors {
   const before = old?.clusterIPs?.[0];
   return before === undefined || clusterIPs[0] === undefined || clusterIPs[0] === before
-    ? FINE
+    ? NO_ERRORS
     : [invalidValue('spec.clusterIPs[0]', clusterIPs, 'may not change once set')];
 }
 
-/** --service-node-port-range. */
-const NODE_PORTS = { first: 30_000, last: 32_767 };
-export function numberOfAddress(address: string): number {
+/** The default of --service-node-port-range. */
+const NODE_PORT_RANGE = { first: 30_000, last: 32_767 };
+export function ipv4ToNumber(address: string): number {
   return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
 }
 
-export function addressAt({ base }: AddressRange, offset: number): string {
+export function getAddressAtOffset({ base }: AddressRange, offset: number): string {
   return [24, 16, 8, 0].map((bits) => ((base + offset) >>> bits) & 255).join('.');
 }
 
-/** Without the addresses of the network itself and of its broadcast. */
-function isWithin({ base, size }: AddressRange, address: string): boolean {
-  const offset = numberOfAddress(address) - base;
+/** Excludes the network and broadcast addresses. */
+function isInServiceRange({ base, size }: AddressRange, address: string): boolean {
+  const offset = ipv4ToNumber(address) - base;
   return address === 'None' || (offset > 0 && offset < size - 1);
 }
 
-function portRefusal(port: number, taken: ReadonlySet<number | undefined>): string {
-  const { first, last } = NODE_PORTS;
+function getNodePortError(port: number, taken: ReadonlySet<number | undefined>): string {
+  const { first, last } = NODE_PORT_RANGE;
   if (port < first || port > last)
     return `provided port is not in the valid range. The range of valid ports is ${first}-${last}`;
   return taken.has(port) ? 'provided port is already allocated' : '';
 }
 
 /**
- * Gives a service its address and ports; `others` = all services, `draw` = a number from 0 on below a bound.
+ * Allocates a Service's cluster IP and node ports. `others` holds all Services, and `randomBelow`
+ * returns an integer from 0 up to its bound.
  */
-function allocated(
+function allocateAddressAndPorts(
   object: KubeObject,
   others: readonly KubeObject[],
-  draw: (below: number) => number,
+  randomBelow: (below: number) => number,
   range: AddressRange,
-): KubeObject | Causes | string {
-  const spec = specOf(object);
+): KubeObject | FieldErrors | string {
+  const spec = getSpec(object);
   if (spec.type === 'ExternalName') return object;
-  // Without an address and without pods of its own, it may stand for any family.
-  const isFree = spec.clusterIP === 'None' && !spec.selector;
-  const { ipFamilyPolicy = isFree ? 'RequireDualStack' : 'SingleStack' } = spec;
-  if (ipFamilyPolicy === 'RequireDualStack' && !isFree)
+  // A headless Service without a selector can have any IP family.
+  const isHeadlessWithoutSelector = spec.clusterIP === 'None' && !spec.selector;
+  const { ipFamilyPolicy = isHeadlessWithoutSelector ? 'RequireDualStack' : 'SingleStack' } = spec;
+  if (ipFamilyPolicy === 'RequireDualStack' && !isHeadlessWithoutSelector)
     return [
       invalidValue(
         'spec.ipFamilyPolicy',
@@ -344,103 +388,119 @@ function allocated(
         'this cluster is not configured for dual-stack services',
       ),
     ];
-  const rest = others.filter(({ metadata }) => metadata.uid !== object.metadata.uid).map(specOf);
-  const address = addressFor(spec, new Set(rest.map(({ clusterIP }) => clusterIP)), draw, range);
-  if (address === '') return 'failed to allocate a serviceIP: range is full';
-  // It keeps what it has, though the server may have another range by now.
-  const isKept = others.some(
-    (one) => one.metadata.uid === object.metadata.uid && specOf(one).clusterIP === address,
+  const rest = others.filter(({ metadata }) => metadata.uid !== object.metadata.uid).map(getSpec);
+  const address = allocateClusterIp(
+    spec,
+    new Set(rest.map(({ clusterIP }) => clusterIP)),
+    randomBelow,
+    range,
   );
-  if (address === null || !(isKept || isWithin(range, address))) {
-    const why = `failed to allocate IP ${spec.clusterIP}: ${address === null ? 'provided IP is already allocated' : 'the provided network does not match the current range'}`;
-    return [invalidValue('spec.clusterIPs', [spec.clusterIP], why)];
+  if (address === '') return 'failed to allocate a serviceIP: range is full';
+  // A Service keeps its address even if the server's range has changed.
+  const isKept = others.some(
+    (item) => item.metadata.uid === object.metadata.uid && getSpec(item).clusterIP === address,
+  );
+  if (address === null || !(isKept || isInServiceRange(range, address))) {
+    const detail = `failed to allocate IP ${spec.clusterIP}: ${address === null ? 'provided IP is already allocated' : 'the provided network does not match the current range'}`;
+    return [invalidValue('spec.clusterIPs', [spec.clusterIP], detail)];
   }
-  const opened = nodePortsFor(spec, rest, draw);
-  if ('length' in opened) return opened;
-  const given = {
+  const portFields = allocateNodePorts(spec, rest, randomBelow);
+  if ('length' in portFields) return portFields;
+  const allocation = {
     clusterIP: address,
     clusterIPs: [address],
-    ipFamilies: isFree && ipFamilyPolicy !== 'SingleStack' ? ['IPv4', 'IPv6'] : ['IPv4'],
+    ipFamilies:
+      isHeadlessWithoutSelector && ipFamilyPolicy !== 'SingleStack' ? ['IPv4', 'IPv6'] : ['IPv4'],
     ipFamilyPolicy,
-    ...opened,
+    ...portFields,
   };
-  return isSameJson({ ...spec, ...given }, spec)
+  return isSameJson({ ...spec, ...allocation }, spec)
     ? object
-    : withField(object, 'spec', { ...spec, ...given });
+    : withField(object, 'spec', { ...spec, ...allocation });
 }
 
-function nodePortsFor(
-  spec: Spec,
-  others: readonly Spec[],
-  draw: (below: number) => number,
-): Partial<Spec> | Causes {
+function allocateNodePorts(
+  spec: DefaultedServiceSpec,
+  others: readonly DefaultedServiceSpec[],
+  randomBelow: (below: number) => number,
+): Partial<DefaultedServiceSpec> | FieldErrors {
   const taken = new Set(
-    others.flatMap((one) => [
-      one.healthCheckNodePort,
-      ...(one.ports ?? []).map(({ nodePort }) => nodePort),
+    others.flatMap((item) => [
+      item.healthCheckNodePort,
+      ...(item.ports ?? []).map(({ nodePort }) => nodePort),
     ]),
   );
-  const draws = spec.type !== 'ClusterIP' && spec.allocateLoadBalancerNodePorts !== false;
+  const allocatesPorts = spec.type !== 'ClusterIP' && spec.allocateLoadBalancerNodePorts !== false;
   const ports: Port[] = [];
   for (const [i, port] of (spec.ports ?? []).entries()) {
-    // TCP and UDP of one port share their node port.
-    const twin = (all: readonly Port[] = []) =>
-      all.find((one) => one.port === port.port && one.nodePort)?.nodePort;
-    const asked = port.nodePort ?? twin(ports) ?? twin(spec.ports);
-    const why = asked && asked !== twin(ports) && portRefusal(asked, taken);
-    if (why) return [invalidValue(`spec.ports[${i}].nodePort`, asked, why)];
-    const nodePort = asked ?? (draws ? freePort(taken, draw) : undefined);
+    // TCP and UDP on the same port share a node port.
+    const findSharedNodePort = (allPorts: readonly Port[] = []) =>
+      allPorts.find((item) => item.port === port.port && item.nodePort)?.nodePort;
+    const requested = port.nodePort ?? findSharedNodePort(ports) ?? findSharedNodePort(spec.ports);
+    const detail =
+      requested && requested !== findSharedNodePort(ports) && getNodePortError(requested, taken);
+    if (detail) return [invalidValue(`spec.ports[${i}].nodePort`, requested, detail)];
+    const nodePort = requested ?? (allocatesPorts ? pickFreePort(taken, randomBelow) : undefined);
     taken.add(nodePort);
-    ports.push(nodePort ? replaced(port, { nodePort }) : port);
+    ports.push(nodePort ? replaceIfChanged(port, { nodePort }) : port);
   }
   return {
     ...(ports.length > 0 && { ports }),
-    ...(isChecked(spec) && {
-      healthCheckNodePort: spec.healthCheckNodePort ?? freePort(taken, draw),
+    ...(needsHealthCheckNodePort(spec) && {
+      healthCheckNodePort: spec.healthCheckNodePort ?? pickFreePort(taken, randomBelow),
     }),
   };
 }
 
-/** null = it is somebody else's; '' = none is left. */
-function addressFor(
-  { clusterIP = '' }: Spec,
+/** Returns null if the requested address is taken, and '' if the range is full. */
+function allocateClusterIp(
+  { clusterIP = '' }: DefaultedServiceSpec,
   taken: ReadonlySet<string | undefined>,
-  draw: (below: number) => number,
+  randomBelow: (below: number) => number,
   range: AddressRange,
 ): string | null {
   if (clusterIP === 'None') return clusterIP;
   if (clusterIP !== '') return taken.has(clusterIP) ? null : clusterIP;
-  // The lowest are left to those who choose by hand, while there are others (core/service/ipallocator).
+  // The lowest addresses are reserved for static assignment until the others run out
+  // (core/service/ipallocator).
   const low = range.size <= 32 ? 0 : Math.min(Math.max(16, range.size / 16), 256);
   const high = range.size - 2 - low;
-  const first = draw(high);
+  const first = randomBelow(high);
   for (let i = 0; i < high + low; i += 1) {
-    const address = addressAt(range, 1 + (i < high ? low + ((first + i) % high) : i - high));
+    const address = getAddressAtOffset(
+      range,
+      1 + (i < high ? low + ((first + i) % high) : i - high),
+    );
     if (!taken.has(address)) return address;
   }
   return '';
 }
 
-function freePort(taken: ReadonlySet<number | undefined>, draw: (below: number) => number): number {
+function pickFreePort(
+  taken: ReadonlySet<number | undefined>,
+  randomBelow: (below: number) => number,
+): number {
   let port: number;
-  do port = NODE_PORTS.first + draw(NODE_PORTS.last - NODE_PORTS.first + 1);
+  do port = NODE_PORT_RANGE.first + randomBelow(NODE_PORT_RANGE.last - NODE_PORT_RANGE.first + 1);
   while (taken.has(port));
   return port;
 }
 
-function externalIp({ spec, status }: Service): string {
-  const given = spec.externalIPs ?? [];
+function formatExternalIps({ spec, status }: Service): string {
+  const externalIps = spec.externalIPs ?? [];
   if (spec.type === 'ExternalName') return spec.externalName ?? '';
-  if (spec.type !== 'LoadBalancer') return given.join(',') || NONE;
-  const found = (status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip || hostname);
-  const own = found.filter((one) => one !== undefined).sort();
-  return [...own, ...given].join(',') || '<pending>';
+  if (spec.type !== 'LoadBalancer') return externalIps.join(',') || NONE_CELL;
+  const ingressAddresses = (status?.loadBalancer?.ingress ?? []).map(
+    ({ ip, hostname }) => ip || hostname,
+  );
+  const balancerAddresses = ingressAddresses.filter((item) => item !== undefined).sort();
+  return [...balancerAddresses, ...externalIps].join(',') || '<pending>';
 }
 
-/** `80/TCP,443:30443/TCP`. */
-function portsOf({ spec }: Service): string {
-  const written = (spec.ports ?? []).map(({ port, nodePort = 0, protocol = 'TCP' }) =>
+/** For example `80/TCP,443:30443/TCP`. */
+function formatPorts({ spec }: Service): string {
+  const formatted = (spec.ports ?? []).map(({ port, nodePort = 0, protocol = 'TCP' }) =>
     nodePort > 0 ? `${port}:${nodePort}/${protocol}` : `${port}/${protocol}`,
   );
-  return written.join(',') || NONE;
+  return formatted.join(',') || NONE_CELL;
 }

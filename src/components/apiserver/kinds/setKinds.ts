@@ -1,38 +1,50 @@
 import { isSameJson } from '../../../kernel/json';
-import { isEnabled } from '../../../kube/release';
+import { isFeatureEnabled } from '../../../kube/release';
 import type { PersistentVolumeClaim } from '../../../kube/storage';
 import type { KubeObject, LabelSelector, Labels, PodTemplate } from '../../../kube/types';
 import {
-  atLeastZero,
-  type Causes,
-  each,
-  FINE,
+  errorsIf,
+  type FieldErrors,
   forbiddenField,
   invalidValue,
-  oneOf,
+  NO_ERRORS,
   required,
-  unchanged,
   unsupported,
-  when,
+  validateEach,
+  validateEnum,
+  validateImmutable,
+  validateNonNegative,
 } from './causes';
-import { AGE, column, counted, labelsText, NAME, NONE, TEMPLATE, wide } from './columns';
-import { notMoreThanAll, shareCauses } from './deploymentKind';
-import { hasOtherSpec, typedKind } from './kind';
-import { dnsLabel, judged } from './metadataRules';
-import { labelSelectorCauses } from './placementRules';
-import { completed, templateDefaults } from './podDefaults';
-import { templateCauses } from './podRules';
-import { claimCauses } from './storageKinds';
 import {
-  endlessCauses,
+  AGE_COLUMN,
+  column,
+  formatLabels,
+  integerColumn,
+  NAME_COLUMN,
+  NONE_CELL,
+  TEMPLATE_COLUMNS,
+  wideColumn,
+} from './columns';
+import { validateIntOrPercent, validateMax100Percent } from './deploymentKind';
+import { defineTypedKind, hasSpecChanged } from './kind';
+import { checkDnsLabel, validateWith } from './metadataRules';
+import { validateLabelSelector } from './placementRules';
+import { applyDeepDefaults, applyTemplateDefaults } from './podDefaults';
+import { validatePodTemplate } from './podRules';
+import { validateClaim } from './storageKinds';
+import {
+  getWorkloadWarnings,
   isEmptySelector,
-  mismatchCauses,
-  selectorCauses,
+  validateLongRunningTemplate,
+  validateSelectorMatchesTemplate,
+  validateWorkloadSelector,
   withTemplateLabels,
-  workloadWarnings,
 } from './workloadRules';
 
-/** Sets of pods beside the ReplicaSet (pkg/apis/apps, v1/defaults.go and validation). */
+/**
+ * The StatefulSet, DaemonSet, ControllerRevision and ReplicationController kinds (pkg/apis/apps,
+ * v1/defaults.go and validation).
+ */
 
 interface PodSet<Spec> extends KubeObject {
   readonly spec: Spec & {
@@ -42,7 +54,7 @@ interface PodSet<Spec> extends KubeObject {
   };
   readonly status: Readonly<Record<string, number>>;
 }
-interface Strategy {
+interface UpdateStrategy {
   readonly type?: string;
   readonly rollingUpdate?: {
     readonly partition?: number;
@@ -51,16 +63,16 @@ interface Strategy {
   };
 }
 
-const WORKLOAD = {
+const COMMON_KIND_FIELDS = {
   isNamespaced: true,
   categories: ['all'],
-  renewed: hasOtherSpec,
-  warned: workloadWarnings,
+  renewed: hasSpecChanged,
+  getWarnings: getWorkloadWarnings,
 };
-const STRATEGY = 'spec.updateStrategy';
+const STRATEGY_PATH = 'spec.updateStrategy';
 
 function statusColumn(name: string, field: string) {
-  return counted<PodSet<unknown>>(name, ({ status }) => status[field]);
+  return integerColumn<PodSet<unknown>>(name, ({ status }) => status[field]);
 }
 
 type StatefulSet = PodSet<{
@@ -68,13 +80,13 @@ type StatefulSet = PodSet<{
   readonly selector?: LabelSelector;
   readonly serviceName: string;
   readonly podManagementPolicy: string;
-  readonly updateStrategy?: Strategy;
+  readonly updateStrategy?: UpdateStrategy;
   readonly ordinals?: { readonly start?: number };
   readonly volumeClaimTemplates?: readonly PersistentVolumeClaim[];
   readonly persistentVolumeClaimRetentionPolicy: Labels;
 }>;
 
-const CLAIM = {
+const CLAIM_TEMPLATE_DEFAULTS = {
   apiVersion: 'v1',
   kind: 'PersistentVolumeClaim',
   metadata: {},
@@ -82,21 +94,21 @@ const CLAIM = {
   status: { phase: 'Pending' },
 };
 
-export const statefulSetKind = typedKind<StatefulSet>({
-  ...WORKLOAD,
+export const statefulSetKind = defineTypedKind<StatefulSet>({
+  ...COMMON_KIND_FIELDS,
   apiVersion: 'apps/v1',
   kind: 'StatefulSet',
   resource: 'statefulsets',
   shortNames: ['sts'],
   subresources: ['scale', 'status'],
-  // Its pods' host names are made of it.
-  name: dnsLabel,
-  defaulted: (set, release) => {
-    const isOff = release && !isEnabled(release, 'MaxUnavailableStatefulSet');
-    const gated = release && { maxUnavailable: isOff ? () => undefined : 1 };
+  // The name becomes part of the pods' hostnames.
+  name: checkDnsLabel,
+  applyDefaults: (set, release) => {
+    const isGateOff = release && !isFeatureEnabled(release, 'MaxUnavailableStatefulSet');
+    const gated = release && { maxUnavailable: isGateOff ? () => undefined : 1 };
     const { type, rollingUpdate } = set.spec.updateStrategy ?? {};
-    const isParted = !type || (type === 'RollingUpdate' && rollingUpdate !== undefined);
-    return completed(set, {
+    const needsPartition = !type || (type === 'RollingUpdate' && rollingUpdate !== undefined);
+    return applyDeepDefaults(set, {
       spec: {
         replicas: 1,
         serviceName: '',
@@ -104,47 +116,49 @@ export const statefulSetKind = typedKind<StatefulSet>({
         revisionHistoryLimit: 10,
         updateStrategy: {
           type: 'RollingUpdate',
-          ...(isParted && { rollingUpdate: { partition: 0, ...gated } }),
+          ...(needsPartition && { rollingUpdate: { partition: 0, ...gated } }),
         },
         persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Retain', whenScaled: 'Retain' },
-        template: templateDefaults,
-        volumeClaimTemplates: [CLAIM],
+        template: applyTemplateDefaults,
+        volumeClaimTemplates: [CLAIM_TEMPLATE_DEFAULTS],
       },
     });
   },
-  created: (set) => ({ ...set, status: { replicas: 0, availableReplicas: 0 } }),
-  refused: ({ spec }, before) => {
+  prepareForCreate: (set) => ({ ...set, status: { replicas: 0, availableReplicas: 0 } }),
+  validate: ({ spec }, before) => {
     const { podManagementPolicy: policy, selector, serviceName } = spec;
     return [
-      ...when(
+      ...errorsIf(
         policy !== 'OrderedReady' && policy !== 'Parallel',
         invalidValue('spec.podManagementPolicy', policy, "must be 'OrderedReady' or 'Parallel'"),
       ),
-      ...partitionCauses(spec.updateStrategy),
+      ...validateStatefulSetStrategy(spec.updateStrategy),
       ...['whenDeleted', 'whenScaled'].flatMap((name) =>
-        oneOf(
+        validateEnum(
           `spec.persistentVolumeClaimRetentionPolicy.${name}`,
           spec.persistentVolumeClaimRetentionPolicy[name],
           ['Retain', 'Delete'],
         ),
       ),
-      ...each(
+      ...validateEach(
         before === null ? spec.volumeClaimTemplates : [],
         'spec.volumeClaimTemplates',
-        (claim, at) => claimCauses(claim).map((one) => ({ ...one, field: `${at}.${one.field}` })),
+        (claim, at) =>
+          validateClaim(claim).map((cause) => ({ ...cause, field: `${at}.${cause.field}` })),
       ),
-      ...atLeastZero('spec.replicas', spec.replicas),
-      ...atLeastZero('spec.minReadySeconds', spec.minReadySeconds),
-      ...atLeastZero('spec.ordinals.start', spec.ordinals?.start),
+      ...validateNonNegative('spec.replicas', spec.replicas),
+      ...validateNonNegative('spec.minReadySeconds', spec.minReadySeconds),
+      ...validateNonNegative('spec.ordinals.start', spec.ordinals?.start),
       ...(serviceName && before === null
-        ? judged('spec.serviceName', serviceName, dnsLabel)
-        : FINE),
-      ...selectorCauses(selector, 'statefulset'),
-      ...mismatchCauses(selector, spec.template),
-      ...templateCauses(withClaims(spec), 'spec.template'),
-      ...endlessCauses(spec.template, 'StatefulSet'),
-      ...when(
-        before !== null && FIXED.some((name) => !isSameJson(spec[name], before.spec[name])),
+        ? validateWith('spec.serviceName', serviceName, checkDnsLabel)
+        : NO_ERRORS),
+      ...validateWorkloadSelector(selector, 'statefulset'),
+      ...validateSelectorMatchesTemplate(selector, spec.template),
+      ...validatePodTemplate(addClaimVolumes(spec), 'spec.template'),
+      ...validateLongRunningTemplate(spec.template, 'StatefulSet'),
+      ...errorsIf(
+        before !== null &&
+          IMMUTABLE_FIELDS.some((name) => !isSameJson(spec[name], before.spec[name])),
         forbiddenField(
           'spec',
           "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden",
@@ -153,20 +167,28 @@ export const statefulSetKind = typedKind<StatefulSet>({
     ];
   },
   columns: [
-    NAME,
+    NAME_COLUMN,
     column<StatefulSet>(
       'Ready',
       ({ spec, status }) => `${status.readyReplicas ?? 0}/${spec.replicas}`,
     ),
-    AGE,
-    ...TEMPLATE.slice(0, 2),
+    AGE_COLUMN,
+    ...TEMPLATE_COLUMNS.slice(0, 2),
   ],
 });
 
-const FIXED = ['selector', 'serviceName', 'podManagementPolicy', 'volumeClaimTemplates'] as const;
+const IMMUTABLE_FIELDS = [
+  'selector',
+  'serviceName',
+  'podManagementPolicy',
+  'volumeClaimTemplates',
+] as const;
 
-/** Containers may mount what only the controller will add. */
-function withClaims({ template, volumeClaimTemplates = [] }: StatefulSet['spec']): PodTemplate {
+/** Containers may mount claim volumes that the controller adds later. */
+function addClaimVolumes({
+  template,
+  volumeClaimTemplates = [],
+}: StatefulSet['spec']): PodTemplate {
   const names = new Set<unknown>(volumeClaimTemplates.map(({ metadata }) => metadata.name ?? ''));
   const volumes = [
     ...[...names].map((name) => ({ name, persistentVolumeClaim: { claimName: name } })),
@@ -175,60 +197,66 @@ function withClaims({ template, volumeClaimTemplates = [] }: StatefulSet['spec']
   return { ...template, spec: { ...template.spec, volumes } };
 }
 
-function partitionCauses({ type, rollingUpdate }: Strategy = {}): Causes {
-  const { partition, maxUnavailable: most = 1 } = rollingUpdate ?? {};
-  const at = `${STRATEGY}.rollingUpdate.maxUnavailable`;
+function validateStatefulSetStrategy({ type, rollingUpdate }: UpdateStrategy = {}): FieldErrors {
+  const { partition, maxUnavailable = 1 } = rollingUpdate ?? {};
+  const at = `${STRATEGY_PATH}.rollingUpdate.maxUnavailable`;
   if (type === 'RollingUpdate')
     return [
-      ...atLeastZero(`${STRATEGY}.rollingUpdate.partition`, partition),
-      ...shareCauses(at, most),
-      ...when(most === 0 || most === '0%', invalidValue(at, most, 'cannot be 0')),
-      ...notMoreThanAll(at, most),
+      ...validateNonNegative(`${STRATEGY_PATH}.rollingUpdate.partition`, partition),
+      ...validateIntOrPercent(at, maxUnavailable),
+      ...errorsIf(
+        maxUnavailable === 0 || maxUnavailable === '0%',
+        invalidValue(at, maxUnavailable, 'cannot be 0'),
+      ),
+      ...validateMax100Percent(at, maxUnavailable),
     ];
   const rolling = rollingUpdate
     ? { Partition: rollingUpdate.partition ?? 0, MaxUnavailable: null }
     : null;
   return type === 'OnDelete'
-    ? when(
+    ? errorsIf(
         rolling !== null,
         invalidValue(
-          `${STRATEGY}.rollingUpdate`,
+          `${STRATEGY_PATH}.rollingUpdate`,
           rolling,
           "only allowed for updateStrategy 'RollingUpdate'",
         ),
       )
     : [
         invalidValue(
-          STRATEGY,
+          STRATEGY_PATH,
           { Type: type, RollingUpdate: rolling },
           "must be 'RollingUpdate' or 'OnDelete'",
         ),
       ];
 }
 
-type DaemonSet = PodSet<{ readonly selector?: LabelSelector; readonly updateStrategy?: Strategy }>;
+type DaemonSet = PodSet<{
+  readonly selector?: LabelSelector;
+  readonly updateStrategy?: UpdateStrategy;
+}>;
 
-/** A field of older versions, which v1 carries as an annotation. */
-const GENERATION = 'deprecated.daemonset.template.generation';
+/** A field of older API versions, which v1 stores as an annotation. */
+const TEMPLATE_GENERATION_ANNOTATION = 'deprecated.daemonset.template.generation';
 
-export const daemonSetKind = typedKind<DaemonSet>({
-  ...WORKLOAD,
+export const daemonSetKind = defineTypedKind<DaemonSet>({
+  ...COMMON_KIND_FIELDS,
   apiVersion: 'apps/v1',
   kind: 'DaemonSet',
   resource: 'daemonsets',
   shortNames: ['ds'],
-  defaulted: (set) => {
+  applyDefaults: (set) => {
     const type = set.spec.updateStrategy?.type || 'RollingUpdate';
     const updateStrategy = {
       type,
       ...(type === 'RollingUpdate' && { rollingUpdate: { maxUnavailable: 1, maxSurge: 0 } }),
     };
-    return completed(set, {
-      spec: { updateStrategy, revisionHistoryLimit: 10, template: templateDefaults },
+    return applyDeepDefaults(set, {
+      spec: { updateStrategy, revisionHistoryLimit: 10, template: applyTemplateDefaults },
     });
   },
-  created: (set) => ({
-    ...ofGeneration(set, Math.max(1, generationOf(set))),
+  prepareForCreate: (set) => ({
+    ...withTemplateGeneration(set, Math.max(1, getTemplateGeneration(set))),
     status: {
       currentNumberScheduled: 0,
       numberMisscheduled: 0,
@@ -236,136 +264,149 @@ export const daemonSetKind = typedKind<DaemonSet>({
       numberReady: 0,
     },
   }),
-  updated: (set, before) => ({
-    ...ofGeneration(
+  prepareForUpdate: (set, before) => ({
+    ...withTemplateGeneration(
       set,
-      generationOf(before) + (isSameJson(set.spec.template, before.spec.template) ? 0 : 1),
+      getTemplateGeneration(before) + (isSameJson(set.spec.template, before.spec.template) ? 0 : 1),
     ),
     status: before.status,
   }),
-  refused: ({ spec }, before) => [
-    ...unchanged('spec.selector', spec.selector, (before?.spec ?? spec).selector),
-    ...labelSelectorCauses(spec.selector, 'spec.selector'),
-    ...mismatchCauses(spec.selector, spec.template),
-    ...(isEmptySelector(spec.selector) ? selectorCauses(spec.selector, 'daemonset') : FINE),
-    ...templateCauses(spec.template, 'spec.template'),
-    ...endlessCauses(spec.template, 'DaemonSet'),
-    ...atLeastZero('spec.minReadySeconds', spec.minReadySeconds),
-    ...surgeCauses(spec.updateStrategy),
-    ...atLeastZero('spec.revisionHistoryLimit', spec.revisionHistoryLimit),
+  validate: ({ spec }, before) => [
+    ...validateImmutable('spec.selector', spec.selector, (before?.spec ?? spec).selector),
+    ...validateLabelSelector(spec.selector, 'spec.selector'),
+    ...validateSelectorMatchesTemplate(spec.selector, spec.template),
+    ...(isEmptySelector(spec.selector)
+      ? validateWorkloadSelector(spec.selector, 'daemonset')
+      : NO_ERRORS),
+    ...validatePodTemplate(spec.template, 'spec.template'),
+    ...validateLongRunningTemplate(spec.template, 'DaemonSet'),
+    ...validateNonNegative('spec.minReadySeconds', spec.minReadySeconds),
+    ...validateDaemonSetStrategy(spec.updateStrategy),
+    ...validateNonNegative('spec.revisionHistoryLimit', spec.revisionHistoryLimit),
   ],
   columns: [
-    NAME,
+    NAME_COLUMN,
     statusColumn('Desired', 'desiredNumberScheduled'),
     statusColumn('Current', 'currentNumberScheduled'),
     statusColumn('Ready', 'numberReady'),
     statusColumn('Up-to-date', 'updatedNumberScheduled'),
     statusColumn('Available', 'numberAvailable'),
-    column<DaemonSet>('Node Selector', ({ spec }) => labelsText(spec.template.spec.nodeSelector)),
-    AGE,
-    ...TEMPLATE,
+    column<DaemonSet>('Node Selector', ({ spec }) => formatLabels(spec.template.spec.nodeSelector)),
+    AGE_COLUMN,
+    ...TEMPLATE_COLUMNS,
   ],
 });
 
-function generationOf({ metadata }: DaemonSet): number {
-  return Number(metadata.annotations?.[GENERATION]) || 0;
+function getTemplateGeneration({ metadata }: DaemonSet): number {
+  return Number(metadata.annotations?.[TEMPLATE_GENERATION_ANNOTATION]) || 0;
 }
 
-function ofGeneration(set: DaemonSet, generation: number): DaemonSet {
-  const annotations = { ...set.metadata.annotations, [GENERATION]: String(generation) };
+function withTemplateGeneration(set: DaemonSet, generation: number): DaemonSet {
+  const annotations = {
+    ...set.metadata.annotations,
+    [TEMPLATE_GENERATION_ANNOTATION]: String(generation),
+  };
   return { ...set, metadata: { ...set.metadata, annotations } };
 }
 
-function surgeCauses({ type, rollingUpdate }: Strategy = {}): Causes {
-  if (type === 'OnDelete') return FINE;
+function validateDaemonSetStrategy({ type, rollingUpdate }: UpdateStrategy = {}): FieldErrors {
+  if (type === 'OnDelete') return NO_ERRORS;
   const { maxUnavailable = 0, maxSurge = 0 } = rollingUpdate ?? {};
   if (type !== 'RollingUpdate') {
     const rolling = rollingUpdate ? { MaxUnavailable: maxUnavailable, MaxSurge: maxSurge } : null;
     return [
-      unsupported(STRATEGY, { Type: type, RollingUpdate: rolling }, ['RollingUpdate', 'OnDelete']),
+      unsupported(STRATEGY_PATH, { Type: type, RollingUpdate: rolling }, [
+        'RollingUpdate',
+        'OnDelete',
+      ]),
     ];
   }
-  const missing = `${STRATEGY}.rollingUpdate.maxUnavailable`;
-  const more = `${STRATEGY}.rollingUpdate.maxSurge`;
-  const given = [maxUnavailable, maxSurge].filter((one) => Number.parseInt(String(one), 10)).length;
+  const unavailableField = `${STRATEGY_PATH}.rollingUpdate.maxUnavailable`;
+  const surgeField = `${STRATEGY_PATH}.rollingUpdate.maxSurge`;
+  const nonZeroCount = [maxUnavailable, maxSurge].filter((value) =>
+    Number.parseInt(String(value), 10),
+  ).length;
   return [
-    ...shareCauses(missing, maxUnavailable),
-    ...shareCauses(more, maxSurge),
-    ...notMoreThanAll(missing, maxUnavailable),
-    ...notMoreThanAll(more, maxSurge),
-    ...when(
-      given === 2,
-      invalidValue(more, maxSurge, 'may not be set when maxUnavailable is non-zero'),
+    ...validateIntOrPercent(unavailableField, maxUnavailable),
+    ...validateIntOrPercent(surgeField, maxSurge),
+    ...validateMax100Percent(unavailableField, maxUnavailable),
+    ...validateMax100Percent(surgeField, maxSurge),
+    ...errorsIf(
+      nonZeroCount === 2,
+      invalidValue(surgeField, maxSurge, 'may not be set when maxUnavailable is non-zero'),
     ),
-    ...when(given === 0, required(missing, 'cannot be 0 when maxSurge is 0')),
+    ...errorsIf(nonZeroCount === 0, required(unavailableField, 'cannot be 0 when maxSurge is 0')),
   ];
 }
 
-interface Revision extends KubeObject {
+interface ControllerRevision extends KubeObject {
   readonly data?: unknown;
   readonly revision: number;
 }
 
-export const controllerRevisionKind = typedKind<Revision>({
+export const controllerRevisionKind = defineTypedKind<ControllerRevision>({
   apiVersion: 'apps/v1',
   kind: 'ControllerRevision',
   resource: 'controllerrevisions',
   isNamespaced: true,
   subresources: [],
-  refused: ({ data, revision }, before) => [
-    ...atLeastZero('revision', revision),
+  validate: ({ data, revision }, before) => [
+    ...validateNonNegative('revision', revision),
     ...(before === null
-      ? when(data === undefined, required('data', 'data is mandatory'))
-      : unchanged('data', data, before.data)),
+      ? errorsIf(data === undefined, required('data', 'data is mandatory'))
+      : validateImmutable('data', data, before.data)),
   ],
   columns: [
-    NAME,
+    NAME_COLUMN,
     column('Controller', ({ metadata }) => {
       const owner = metadata.ownerReferences?.find(({ controller }) => controller);
-      if (owner === undefined) return NONE;
+      if (owner === undefined) return NONE_CELL;
       return `${[owner.kind.toLowerCase(), ...owner.apiVersion.split('/').slice(0, -1)].join('.')}/${owner.name}`;
     }),
-    column<Revision>('Revision', ({ revision }) => revision),
-    AGE,
+    column<ControllerRevision>('Revision', ({ revision }) => revision),
+    AGE_COLUMN,
   ],
 });
 
-type Replication = PodSet<{ readonly replicas: number; readonly selector?: Labels }>;
+type ReplicationController = PodSet<{ readonly replicas: number; readonly selector?: Labels }>;
 
-/** The ReplicaSet's ancestor: its selector is plain labels, and may change (pkg/apis/core/validation). */
-export const replicationControllerKind = typedKind<Replication>({
-  ...WORKLOAD,
+/**
+ * The predecessor of ReplicaSet. Its selector is a plain label map and can change
+ * (pkg/apis/core/validation).
+ */
+export const replicationControllerKind = defineTypedKind<ReplicationController>({
+  ...COMMON_KIND_FIELDS,
   apiVersion: 'v1',
   kind: 'ReplicationController',
   resource: 'replicationcontrollers',
   shortNames: ['rc'],
   subresources: ['scale', 'status'],
   prefix: '/registry/controllers/',
-  defaulted: (set) => {
+  applyDefaults: (set) => {
     const { template, selector = template.metadata?.labels } = set.spec;
     const spec =
       selector === set.spec.selector ? set.spec : { ...set.spec, ...(selector && { selector }) };
-    return completed(withTemplateLabels({ ...set, spec }), {
-      spec: { replicas: 1, template: templateDefaults },
+    return applyDeepDefaults(withTemplateLabels({ ...set, spec }), {
+      spec: { replicas: 1, template: applyTemplateDefaults },
     });
   },
-  created: (set) => ({ ...set, status: { replicas: 0 } }),
-  refused: ({ spec: { minReadySeconds, selector, replicas, template } }) => [
-    ...atLeastZero('spec.minReadySeconds', minReadySeconds),
-    ...when(selector === undefined, required('spec.selector')),
-    ...atLeastZero('spec.replicas', replicas),
-    ...mismatchCauses({ matchLabels: selector ?? {} }, template),
-    ...templateCauses(template, 'spec.template'),
-    ...endlessCauses(template, 'ReplicationController'),
+  prepareForCreate: (set) => ({ ...set, status: { replicas: 0 } }),
+  validate: ({ spec: { minReadySeconds, selector, replicas, template } }) => [
+    ...validateNonNegative('spec.minReadySeconds', minReadySeconds),
+    ...errorsIf(selector === undefined, required('spec.selector')),
+    ...validateNonNegative('spec.replicas', replicas),
+    ...validateSelectorMatchesTemplate({ matchLabels: selector ?? {} }, template),
+    ...validatePodTemplate(template, 'spec.template'),
+    ...validateLongRunningTemplate(template, 'ReplicationController'),
   ],
   fields: ({ status }) => ({ 'status.replicas': String(status?.replicas ?? 0) }),
   columns: [
-    NAME,
-    counted<Replication>('Desired', ({ spec }) => spec.replicas),
+    NAME_COLUMN,
+    integerColumn<ReplicationController>('Desired', ({ spec }) => spec.replicas),
     statusColumn('Current', 'replicas'),
     statusColumn('Ready', 'readyReplicas'),
-    AGE,
-    ...TEMPLATE.slice(0, 2),
-    wide<Replication>('Selector', ({ spec }) => labelsText(spec.selector)),
+    AGE_COLUMN,
+    ...TEMPLATE_COLUMNS.slice(0, 2),
+    wideColumn<ReplicationController>('Selector', ({ spec }) => formatLabels(spec.selector)),
   ],
 });

@@ -1,14 +1,31 @@
 import type { ConfigMapReference, Container } from '../../../kube/types';
-import { type Causes, each, FINE, invalidValue, oneOf, required, when } from './causes';
-import { configKey, judged, type NameRule, needed, subdomain } from './metadataRules';
+import {
+  errorsIf,
+  type FieldErrors,
+  invalidValue,
+  NO_ERRORS,
+  required,
+  validateEach,
+  validateEnum,
+} from './causes';
+import {
+  checkConfigKey,
+  checkDnsSubdomain,
+  type NameRule,
+  validateRequired,
+  validateWith,
+} from './metadataRules';
 
-/** Where a container's files and variables come from (pkg/apis/core/validation, validateVolumeSource, ValidateEnv). */
+/**
+ * Validation of volume sources and environment variable sources (pkg/apis/core/validation,
+ * validateVolumeSource, ValidateEnv).
+ */
 
-interface Files {
+interface FileSource {
   readonly name?: string;
   readonly secretName?: string;
   readonly defaultMode?: number;
-  readonly sources?: readonly Sources[];
+  readonly sources?: readonly VolumeSources[];
   readonly items?: readonly {
     readonly key?: string;
     readonly path: string;
@@ -20,13 +37,15 @@ interface Files {
 interface FieldRef {
   readonly fieldPath: string;
 }
-export interface Sources
-  extends Readonly<Partial<Record<'configMap' | 'secret' | 'downwardAPI' | 'projected', Files>>> {
+export interface VolumeSources
+  extends Readonly<
+    Partial<Record<'configMap' | 'secret' | 'downwardAPI' | 'projected', FileSource>>
+  > {
   readonly nfs?: { readonly server: string; readonly path: string };
   readonly hostPath?: { readonly path: string; readonly type?: string };
 }
 
-const HOST_TYPES = [
+const HOST_PATH_TYPES = [
   '',
   'BlockDevice',
   'CharDevice',
@@ -37,78 +56,84 @@ const HOST_TYPES = [
   'Socket',
 ];
 
-export function sourceCauses(
-  { configMap, secret, downwardAPI, projected, hostPath, nfs }: Sources,
+export function validateVolumeSource(
+  { configMap, secret, downwardAPI, projected, hostPath, nfs }: VolumeSources,
   field: string,
-): Causes {
-  if (configMap) return fileCauses(configMap, `${field}.configMap`, 'name');
-  if (secret) return fileCauses(secret, `${field}.secret`, 'secretName');
+): FieldErrors {
+  if (configMap) return validateFileSource(configMap, `${field}.configMap`, 'name');
+  if (secret) return validateFileSource(secret, `${field}.secret`, 'secretName');
   if (hostPath)
     return [
-      ...needed(`${field}.hostPath.path`, hostPath.path, descending),
-      ...oneOf(`${field}.hostPath.type`, hostPath.type, HOST_TYPES),
+      ...validateRequired(`${field}.hostPath.path`, hostPath.path, checkNoBacksteps),
+      ...validateEnum(`${field}.hostPath.type`, hostPath.type, HOST_PATH_TYPES),
     ];
   if (nfs)
     return [
-      ...when(!nfs.server, required(`${field}.nfs.server`)),
-      ...when(!nfs.path, required(`${field}.nfs.path`)),
-      ...when(
+      ...errorsIf(!nfs.server, required(`${field}.nfs.server`)),
+      ...errorsIf(!nfs.path, required(`${field}.nfs.path`)),
+      ...errorsIf(
         nfs.path[0] !== '/',
         invalidValue(`${field}.nfs.path`, nfs.path, 'must be an absolute path'),
       ),
     ];
   if (!downwardAPI)
     return [
-      ...modeCauses(`${field}.projected.defaultMode`, projected?.defaultMode),
-      ...each(projected?.sources, `${field}.projected.sources`, (one, at) =>
-        one.secret ? fileCauses(one.secret, `${at}.secret`, 'name') : sourceCauses(one, at),
+      ...validateFileMode(`${field}.projected.defaultMode`, projected?.defaultMode),
+      ...validateEach(projected?.sources, `${field}.projected.sources`, (source, at) =>
+        source.secret
+          ? validateFileSource(source.secret, `${at}.secret`, 'name')
+          : validateVolumeSource(source, at),
       ),
     ];
   const at = `${field}.downwardAPI`;
   return [
-    ...modeCauses(`${at}.defaultMode`, downwardAPI.defaultMode),
+    ...validateFileMode(`${at}.defaultMode`, downwardAPI.defaultMode),
     ...(downwardAPI.items ?? []).flatMap(({ path, fieldRef, resourceFieldRef, mode }) => [
-      ...needed(`${at}.path`, path, relative),
-      ...fieldCauses(fieldRef, at, IN_FILES),
-      ...when(
+      ...validateRequired(`${at}.path`, path, checkRelativePath),
+      ...validateFieldRef(fieldRef, at, VOLUME_FIELD_PATHS),
+      ...errorsIf(
         !fieldRef && !resourceFieldRef,
         required(at, 'one of fieldRef and resourceFieldRef is required'),
       ),
-      ...modeCauses(`${at}.mode`, mode),
+      ...validateFileMode(`${at}.mode`, mode),
     ]),
   ];
 }
 
-function fileCauses(files: Files, field: string, name: 'name' | 'secretName'): Causes {
+function validateFileSource(
+  files: FileSource,
+  field: string,
+  name: 'name' | 'secretName',
+): FieldErrors {
   return [
-    ...when(!files[name], required(`${field}.${name}`)),
-    ...modeCauses(`${field}.defaultMode`, files.defaultMode),
-    ...each(files.items, `${field}.items`, ({ key, path, mode }, at) => [
-      ...when(!key, required(`${at}.key`)),
-      ...needed(`${at}.path`, path, relative),
-      ...modeCauses(`${at}.mode`, mode),
+    ...errorsIf(!files[name], required(`${field}.${name}`)),
+    ...validateFileMode(`${field}.defaultMode`, files.defaultMode),
+    ...validateEach(files.items, `${field}.items`, ({ key, path, mode }, at) => [
+      ...errorsIf(!key, required(`${at}.key`)),
+      ...validateRequired(`${at}.path`, path, checkRelativePath),
+      ...validateFileMode(`${at}.mode`, mode),
     ]),
   ];
 }
 
-/** `755` without its leading zero ends here. */
-function modeCauses(field: string, mode = 0): Causes {
+/** Catches `755` written without its leading zero. */
+function validateFileMode(field: string, mode = 0): FieldErrors {
   return mode < 0 || mode > 0o777
     ? [invalidValue(field, mode, 'must be a number between 0 and 0777 (octal), both inclusive')]
-    : FINE;
+    : NO_ERRORS;
 }
 
-const descending: NameRule = (path) =>
+const checkNoBacksteps: NameRule = (path) =>
   path.split('/').includes('..') ? ["must not contain '..'"] : [];
-export const relative: NameRule = (path) => [
+export const checkRelativePath: NameRule = (path) => [
   ...(path.startsWith('/') ? ['must be a relative path'] : []),
-  ...descending(path),
+  ...checkNoBacksteps(path),
 ];
 
-const IDENTITY = ['metadata.name', 'metadata.namespace', 'metadata.uid'];
-const IN_FILES = ['metadata.annotations', 'metadata.labels', ...IDENTITY];
-const IN_VARIABLES = [
-  ...IDENTITY,
+const IDENTITY_FIELD_PATHS = ['metadata.name', 'metadata.namespace', 'metadata.uid'];
+const VOLUME_FIELD_PATHS = ['metadata.annotations', 'metadata.labels', ...IDENTITY_FIELD_PATHS];
+const ENV_FIELD_PATHS = [
+  ...IDENTITY_FIELD_PATHS,
   'spec.nodeName',
   'spec.serviceAccountName',
   'status.hostIP',
@@ -116,80 +141,90 @@ const IN_VARIABLES = [
   'status.podIP',
   'status.podIPs',
 ];
-const OF_PODS = [
-  ...IN_FILES,
-  ...IN_VARIABLES,
+const POD_FIELD_PATHS = [
+  ...VOLUME_FIELD_PATHS,
+  ...ENV_FIELD_PATHS,
   'spec.restartPolicy',
   'spec.schedulerName',
   'status.phase',
 ];
 
-function fieldCauses(
+function validateFieldRef(
   reference: FieldRef | undefined,
   field: string,
   supported: readonly string[],
-): Causes {
+): FieldErrors {
   const path = reference?.fieldPath;
-  if (path === undefined || /^metadata\.(labels|annotations)\['.+'\]$/.test(path)) return FINE;
+  if (path === undefined || /^metadata\.(labels|annotations)\['.+'\]$/.test(path)) return NO_ERRORS;
   const at = `${field}.fieldRef.fieldPath`;
-  return OF_PODS.includes(path)
-    ? oneOf(at, path, supported)
-    : needed(at, path, () => [`error converting fieldPath: field label not supported: ${path}`]);
+  return POD_FIELD_PATHS.includes(path)
+    ? validateEnum(at, path, supported)
+    : validateRequired(at, path, () => [
+        `error converting fieldPath: field label not supported: ${path}`,
+      ]);
 }
 
-const AMOUNTS = ['limits', 'requests'].flatMap((one) =>
-  ['cpu', 'ephemeral-storage', 'memory'].map((name) => `${one}.${name}`),
+const RESOURCE_FIELD_PATHS = ['limits', 'requests'].flatMap((prefix) =>
+  ['cpu', 'ephemeral-storage', 'memory'].map((name) => `${prefix}.${name}`),
 );
-const SEVERAL = 'may not have more than one field specified at a time';
+const MULTIPLE_FIELDS_ERROR = 'may not have more than one field specified at a time';
 
-export function valueFromCauses(
+export function validateEnvValueFrom(
   { value, valueFrom }: NonNullable<Container['env']>[number],
   field: string,
-): Causes {
-  if (valueFrom === undefined) return FINE;
+): FieldErrors {
+  if (valueFrom === undefined) return NO_ERRORS;
   const resource: string | undefined = Object(valueFrom).resourceFieldRef?.resource;
-  const given = Object.keys(valueFrom).length;
+  const sourceCount = Object.keys(valueFrom).length;
   return [
-    ...fieldCauses(valueFrom.fieldRef, field, IN_VARIABLES),
+    ...validateFieldRef(valueFrom.fieldRef, field, ENV_FIELD_PATHS),
     ...(resource?.includes('.hugepages-')
-      ? FINE
-      : oneOf(`${field}.resourceFieldRef.resource`, resource, AMOUNTS)),
-    ...keyCauses(valueFrom.configMapKeyRef, `${field}.configMapKeyRef`),
-    ...keyCauses(valueFrom.secretKeyRef, `${field}.secretKeyRef`),
-    ...when(
-      given === 0,
+      ? NO_ERRORS
+      : validateEnum(`${field}.resourceFieldRef.resource`, resource, RESOURCE_FIELD_PATHS)),
+    ...validateKeyRef(valueFrom.configMapKeyRef, `${field}.configMapKeyRef`),
+    ...validateKeyRef(valueFrom.secretKeyRef, `${field}.secretKeyRef`),
+    ...errorsIf(
+      sourceCount === 0,
       invalidValue(
         field,
         '',
         'must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`',
       ),
     ),
-    ...when(
-      given > (value ? 0 : 1),
-      invalidValue(field, '', value ? 'may not be specified when `value` is not empty' : SEVERAL),
+    ...errorsIf(
+      sourceCount > (value ? 0 : 1),
+      invalidValue(
+        field,
+        '',
+        value ? 'may not be specified when `value` is not empty' : MULTIPLE_FIELDS_ERROR,
+      ),
     ),
   ];
 }
 
-function keyCauses(reference: ConfigMapReference | undefined, field: string): Causes {
-  if (reference === undefined) return FINE;
+function validateKeyRef(reference: ConfigMapReference | undefined, field: string): FieldErrors {
+  if (reference === undefined) return NO_ERRORS;
   return [
-    ...judged(`${field}.name`, reference.name ?? '', subdomain),
-    ...needed(`${field}.key`, reference.key, configKey),
+    ...validateWith(`${field}.name`, reference.name ?? '', checkDnsSubdomain),
+    ...validateRequired(`${field}.key`, reference.key, checkConfigKey),
   ];
 }
 
-export function envFromCauses({ envFrom }: Container, field: string): Causes {
-  return each(envFrom, field, (source, at) => {
-    const given = (['configMapRef', 'secretRef'] as const).filter((name) => source[name]);
+export function validateEnvFrom({ envFrom }: Container, field: string): FieldErrors {
+  return validateEach(envFrom, field, (source, at) => {
+    const refFields = (['configMapRef', 'secretRef'] as const).filter((name) => source[name]);
     return [
-      ...given.flatMap((name) => needed(`${at}.${name}.name`, source[name]?.name, subdomain)),
-      ...when(
-        given.length !== 1,
+      ...refFields.flatMap((name) =>
+        validateRequired(`${at}.${name}.name`, source[name]?.name, checkDnsSubdomain),
+      ),
+      ...errorsIf(
+        refFields.length !== 1,
         invalidValue(
           field,
           '',
-          given.length > 1 ? SEVERAL : 'must specify one of: `configMapRef` or `secretRef`',
+          refFields.length > 1
+            ? MULTIPLE_FIELDS_ERROR
+            : 'must specify one of: `configMapRef` or `secretRef`',
         ),
       ),
     ];

@@ -1,10 +1,10 @@
 import { isSameJson } from '../../../kernel/json';
-import { nanosOf, unitsOf } from '../../../kube/quantity';
+import { parseQuantityNanos, toWholeUnits } from '../../../kube/quantity';
 import {
   type PersistentVolumeClaim as Claim,
   type CSIDriver,
   type CSINode,
-  classOf,
+  getStorageClassName,
   isDefaultClass,
   type StorageClass,
   type PersistentVolume as Volume,
@@ -12,126 +12,136 @@ import {
 } from '../../../kube/storage';
 import type { Requirement } from '../../../kube/types';
 import {
-  atLeastZero,
-  type Causes,
   duplicate,
-  FINE,
+  errorsIf,
+  type FieldErrors,
   forbiddenField,
   invalidValue,
-  oneOf,
+  NO_ERRORS,
   required,
-  unchanged,
   unsupported,
-  when,
+  validateEnum,
+  validateImmutable,
+  validateNonNegative,
 } from './causes';
-import { AGE, column, NAME, wide } from './columns';
-import { hasOtherSpec, kind, typedKind, withField } from './kind';
-import { judged, qualifiedName, subdomain } from './metadataRules';
-import { labelSelectorCauses, nodeSelectorCauses } from './placementRules';
-import { filled, sourceDefaults } from './podDefaults';
-import { classWarnings, sourceWarnings } from './podWarnings';
+import { AGE_COLUMN, column, NAME_COLUMN, wideColumn } from './columns';
+import { defineKind, defineTypedKind, hasSpecChanged, withField } from './kind';
+import { checkDnsSubdomain, checkQualifiedName, validateWith } from './metadataRules';
+import { validateLabelSelector, validateNodeSelector } from './placementRules';
+import { applySourceDefaults, fillMissing } from './podDefaults';
+import { getStorageClassWarnings, getVolumeSourceWarnings } from './podWarnings';
 
-/** Volumes, claims, their classes, drivers and attachments (pkg/apis/core/validation, pkg/apis/storage/validation). */
+/**
+ * The PersistentVolume, PersistentVolumeClaim, StorageClass and CSI kinds
+ * (pkg/apis/core/validation, pkg/apis/storage/validation).
+ */
 
-const MODES = {
+const ACCESS_MODE_ABBREVIATIONS = {
   ReadWriteOnce: 'RWO',
   ReadOnlyMany: 'ROX',
   ReadWriteMany: 'RWX',
   ReadWriteOncePod: 'RWOP',
 };
-const STATUS = column<Volume | Claim>('Status', ({ metadata, status }) =>
+const STATUS_COLUMN = column<Volume | Claim>('Status', ({ metadata, status }) =>
   metadata.deletionTimestamp === undefined ? (status?.phase ?? '') : 'Terminating',
 );
-const CLASSES = [
-  column<Volume | Claim>('StorageClass', classOf),
+const CLASS_COLUMNS = [
+  column<Volume | Claim>('StorageClass', getStorageClassName),
   column<Volume | Claim>(
     'VolumeAttributesClass',
     ({ spec }) => spec.volumeAttributesClassName ?? '<unset>',
   ),
 ];
-const VOLUME_MODE = wide<Volume | Claim>('VolumeMode', ({ spec }) => spec.volumeMode ?? '<unset>');
+const VOLUME_MODE_COLUMN = wideColumn<Volume | Claim>(
+  'VolumeMode',
+  ({ spec }) => spec.volumeMode ?? '<unset>',
+);
 
-export const volumeKind = kind({
+export const volumeKind = defineKind({
   apiVersion: 'v1',
   kind: 'PersistentVolume',
   resource: 'persistentvolumes',
   isNamespaced: false,
   shortNames: ['pv'],
   returnsDeleted: true,
-  defaulted: (object) => {
+  applyDefaults: (object) => {
     const { spec = {} } = object as Partial<Volume>;
-    const whole = filled(spec, {
+    const defaultedSpec = fillMissing(spec, {
       persistentVolumeReclaimPolicy: 'Retain',
       volumeMode: 'Filesystem',
     });
-    return withField(object, 'spec', sourceDefaults(whole));
+    return withField(object, 'spec', applySourceDefaults(defaultedSpec));
   },
-  created: (object) =>
+  prepareForCreate: (object) =>
     withField(object, 'status', {
       phase: 'Pending',
       lastPhaseTransitionTime: object.metadata.creationTimestamp,
     }),
-  refused: (object, before) => [
-    ...volumeCauses(object as Volume),
-    ...(before === null ? FINE : volumeChanges(object as Volume, before as Volume)),
+  validate: (object, before) => [
+    ...validatePersistentVolume(object as Volume),
+    ...(before === null ? NO_ERRORS : validateVolumeUpdate(object as Volume, before as Volume)),
   ],
-  warned: (object) => [
-    ...classWarnings(object),
+  getWarnings: (object) => [
+    ...getStorageClassWarnings(object),
     ...((object as Volume).spec.persistentVolumeReclaimPolicy === 'Recycle'
       ? [
           'spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning.',
         ]
       : []),
-    ...sourceWarnings((object as Volume).spec, 'spec'),
+    ...getVolumeSourceWarnings((object as Volume).spec, 'spec'),
   ],
   columns: [
-    NAME,
+    NAME_COLUMN,
     column<Volume>('Capacity', ({ spec }) => spec.capacity?.storage ?? '0'),
-    column<Volume>('Access Modes', ({ spec }) => modesText(spec.accessModes)),
+    column<Volume>('Access Modes', ({ spec }) => formatAccessModes(spec.accessModes)),
     column<Volume>('Reclaim Policy', ({ spec }) => spec.persistentVolumeReclaimPolicy ?? ''),
-    STATUS,
+    STATUS_COLUMN,
     column<Volume>('Claim', ({ spec: { claimRef } }) =>
       claimRef === undefined ? '' : `${claimRef.namespace ?? ''}/${claimRef.name ?? ''}`,
     ),
-    ...CLASSES,
+    ...CLASS_COLUMNS,
     column<Volume>('Reason', ({ status }) => status?.reason ?? ''),
-    AGE,
-    VOLUME_MODE,
+    AGE_COLUMN,
+    VOLUME_MODE_COLUMN,
   ],
 });
 
-export const claimKind = kind({
+export const claimKind = defineKind({
   apiVersion: 'v1',
   kind: 'PersistentVolumeClaim',
   resource: 'persistentvolumeclaims',
   isNamespaced: true,
   shortNames: ['pvc'],
   returnsDeleted: true,
-  defaulted: (object) =>
-    withField(object, 'spec', filled((object as Claim).spec ?? {}, { volumeMode: 'Filesystem' })),
-  created: (object) => withField(object, 'status', { phase: 'Pending' }),
-  warned: classWarnings,
-  refused: (object, before) => [
-    ...claimCauses(object as Claim),
-    ...(before === null ? FINE : claimChanges(object as Claim, before as Claim)),
+  applyDefaults: (object) =>
+    withField(
+      object,
+      'spec',
+      fillMissing((object as Claim).spec ?? {}, { volumeMode: 'Filesystem' }),
+    ),
+  prepareForCreate: (object) => withField(object, 'status', { phase: 'Pending' }),
+  getWarnings: getStorageClassWarnings,
+  validate: (object, before) => [
+    ...validateClaim(object as Claim),
+    ...(before === null ? NO_ERRORS : validateClaimUpdate(object as Claim, before as Claim)),
   ],
   columns: [
-    NAME,
-    STATUS,
+    NAME_COLUMN,
+    STATUS_COLUMN,
     column<Claim>('Volume', ({ spec }) => spec.volumeName ?? ''),
     column<Claim>('Capacity', ({ spec, status }) =>
       spec.volumeName ? (status?.capacity?.storage ?? '0') : '',
     ),
     column<Claim>('Access Modes', ({ spec, status }) =>
-      spec.volumeName ? modesText(status?.accessModes) : '',
+      spec.volumeName ? formatAccessModes(status?.accessModes) : '',
     ),
-    ...CLASSES,
-    AGE,
-    VOLUME_MODE,
+    ...CLASS_COLUMNS,
+    AGE_COLUMN,
+    VOLUME_MODE_COLUMN,
   ],
 });
 
-export const storageClassKind = kind({
+export const storageClassKind = defineKind({
   apiVersion: 'storage.k8s.io/v1',
   kind: 'StorageClass',
   resource: 'storageclasses',
@@ -139,61 +149,76 @@ export const storageClassKind = kind({
   shortNames: ['sc'],
   subresources: [],
   returnsDeleted: true,
-  defaulted: (object) =>
-    filled(object, { reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate' }),
-  refused: (object, before) => [
-    ...classCauses(object as StorageClass),
-    ...(before === null ? FINE : classChanges(object as StorageClass, before as StorageClass)),
+  applyDefaults: (object) =>
+    fillMissing(object, { reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate' }),
+  validate: (object, before) => [
+    ...validateStorageClass(object as StorageClass),
+    ...(before === null
+      ? NO_ERRORS
+      : validateStorageClassUpdate(object as StorageClass, before as StorageClass)),
   ],
   columns: [
-    column('Name', (one) => `${one.metadata.name}${isDefaultClass(one) ? ' (default)' : ''}`),
+    column(
+      'Name',
+      (storageClass) =>
+        `${storageClass.metadata.name}${isDefaultClass(storageClass) ? ' (default)' : ''}`,
+    ),
     column<StorageClass>('Provisioner', ({ provisioner }) => provisioner),
     column<StorageClass>('ReclaimPolicy', ({ reclaimPolicy = '' }) => reclaimPolicy),
-    column<StorageClass>('VolumeBindingMode', (one) => one.volumeBindingMode ?? ''),
-    column<StorageClass>('AllowVolumeExpansion', (one) => one.allowVolumeExpansion ?? false),
-    AGE,
+    column<StorageClass>(
+      'VolumeBindingMode',
+      (storageClass) => storageClass.volumeBindingMode ?? '',
+    ),
+    column<StorageClass>(
+      'AllowVolumeExpansion',
+      (storageClass) => storageClass.allowVolumeExpansion ?? false,
+    ),
+    AGE_COLUMN,
   ],
 });
 
-const OF_CSI = {
+const COMMON_CSI_FIELDS = {
   apiVersion: 'storage.k8s.io/v1',
   isNamespaced: false,
   returnsDeleted: true,
   isUnconditional: false,
 };
 
-export const csiNodeKind = kind({
-  ...OF_CSI,
+export const csiNodeKind = defineKind({
+  ...COMMON_CSI_FIELDS,
   kind: 'CSINode',
   resource: 'csinodes',
   subresources: [],
-  // Go writes both lists even when there are none.
-  defaulted: (object) => {
-    const drivers = (object as CSINode).spec?.drivers?.map((one) =>
-      filled(one, { topologyKeys: null }),
+  // Go writes both lists as null when they are empty.
+  applyDefaults: (object) => {
+    const drivers = (object as CSINode).spec?.drivers?.map((item) =>
+      fillMissing(item, { topologyKeys: null }),
     );
     return withField(object, 'spec', { drivers: drivers ?? null });
   },
-  refused: (object, before) => driverCauses(object as CSINode, before as CSINode | null),
+  validate: (object, before) => validateCsiNodeDrivers(object as CSINode, before as CSINode | null),
   columns: [
-    NAME,
+    NAME_COLUMN,
     { ...column<CSINode>('Drivers', ({ spec }) => spec.drivers?.length ?? 0), type: 'integer' },
-    AGE,
+    AGE_COLUMN,
   ],
 });
 
-function truth<O extends CSIDriver | VolumeAttachment>(name: string, of: (object: O) => unknown) {
-  return { ...column<O>(name, (object) => of(object) === true), type: 'boolean' } as const;
+function booleanColumn<O extends CSIDriver | VolumeAttachment>(
+  name: string,
+  getValue: (object: O) => unknown,
+) {
+  return { ...column<O>(name, (object) => getValue(object) === true), type: 'boolean' } as const;
 }
 
-export const csiDriverKind = typedKind<CSIDriver>({
-  ...OF_CSI,
+export const csiDriverKind = defineTypedKind<CSIDriver>({
+  ...COMMON_CSI_FIELDS,
   kind: 'CSIDriver',
   resource: 'csidrivers',
   subresources: [],
-  defaulted: (object) => ({
+  applyDefaults: (object) => ({
     ...object,
-    spec: filled(object.spec ?? {}, {
+    spec: fillMissing(object.spec ?? {}, {
       attachRequired: true,
       podInfoOnMount: false,
       volumeLifecycleModes: ['Persistent'],
@@ -203,27 +228,27 @@ export const csiDriverKind = typedKind<CSIDriver>({
       seLinuxMount: false,
     }),
   }),
-  // It is born without a generation, and still counts its changes.
-  updated: (object, before) =>
-    hasOtherSpec(object, before)
+  // A CSIDriver is created without a generation, but spec changes still increment it.
+  prepareForUpdate: (object, before) =>
+    hasSpecChanged(object, before)
       ? {
           ...object,
           metadata: { ...object.metadata, generation: (before.metadata.generation ?? 0) + 1 },
         }
       : object,
-  refused: ({ spec }, before) => {
+  validate: ({ spec }, before) => {
     const { tokenRequests = [], volumeLifecycleModes: modes = [] } = spec;
     const old = before?.spec ?? spec;
     return [
-      ...oneOf('spec.fsGroupPolicy', spec.fsGroupPolicy, [
+      ...validateEnum('spec.fsGroupPolicy', spec.fsGroupPolicy, [
         'File',
         'None',
         'ReadWriteOnceWithFSType',
       ]),
       ...tokenRequests.flatMap(({ audience, expirationSeconds: seconds = 600 }, i) =>
-        tokenRequests.findIndex((one) => one.audience === audience) < i
+        tokenRequests.findIndex((item) => item.audience === audience) < i
           ? [duplicate(`spec.tokenRequests[${i}].audience`, audience)]
-          : when(
+          : errorsIf(
               seconds < 600,
               invalidValue(
                 `spec.tokenRequests[${i}].expirationSeconds`,
@@ -233,62 +258,64 @@ export const csiDriverKind = typedKind<CSIDriver>({
             ),
       ),
       ...modes.flatMap((mode) =>
-        oneOf('spec.volumeLifecycleModes', mode, ['Persistent', 'Ephemeral']),
+        validateEnum('spec.volumeLifecycleModes', mode, ['Persistent', 'Ephemeral']),
       ),
-      // So it is spelt there.
-      ...unchanged('spec.attachedRequired', spec.attachRequired, old.attachRequired),
-      ...unchanged('spec.volumeLifecycleModes', modes, old.volumeLifecycleModes),
+      // Upstream misspells this field name.
+      ...validateImmutable('spec.attachedRequired', spec.attachRequired, old.attachRequired),
+      ...validateImmutable('spec.volumeLifecycleModes', modes, old.volumeLifecycleModes),
     ];
   },
   columns: [
-    NAME,
-    truth<CSIDriver>('AttachRequired', ({ spec }) => spec.attachRequired),
-    truth<CSIDriver>('PodInfoOnMount', ({ spec }) => spec.podInfoOnMount),
-    truth<CSIDriver>('StorageCapacity', ({ spec }) => spec.storageCapacity),
+    NAME_COLUMN,
+    booleanColumn<CSIDriver>('AttachRequired', ({ spec }) => spec.attachRequired),
+    booleanColumn<CSIDriver>('PodInfoOnMount', ({ spec }) => spec.podInfoOnMount),
+    booleanColumn<CSIDriver>('StorageCapacity', ({ spec }) => spec.storageCapacity),
     column<CSIDriver>(
       'TokenRequests',
       ({ spec }) => spec.tokenRequests?.map(({ audience }) => audience).join() ?? '<unset>',
     ),
-    truth<CSIDriver>('RequiresRepublish', ({ spec }) => spec.requiresRepublish),
+    booleanColumn<CSIDriver>('RequiresRepublish', ({ spec }) => spec.requiresRepublish),
     column<CSIDriver>('Modes', ({ spec }) => spec.volumeLifecycleModes?.join() ?? '<none>'),
-    AGE,
+    AGE_COLUMN,
   ],
 });
 
-export const attachmentKind = typedKind<VolumeAttachment>({
-  ...OF_CSI,
+export const attachmentKind = defineTypedKind<VolumeAttachment>({
+  ...COMMON_CSI_FIELDS,
   kind: 'VolumeAttachment',
   resource: 'volumeattachments',
-  created: (object) => withField(object, 'status', { attached: false }),
-  refused: (object, before) => {
-    const shown = shownAttachment(object);
-    const { PersistentVolumeName: name, InlineVolumeSpec: inline } = shown.Source;
+  prepareForCreate: (object) => withField(object, 'status', { attached: false }),
+  validate: (object, before) => {
+    const goSpec = toGoAttachmentSpec(object);
+    const { PersistentVolumeName: name, InlineVolumeSpec: inline } = goSpec.Source;
     const field = 'spec.source.persistentVolumeName';
-    const one = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
+    const sourceMessage = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
     return [
-      ...when(shown.Attacher === '', required('spec.attacher')),
-      ...when(
+      ...errorsIf(goSpec.Attacher === '', required('spec.attacher')),
+      ...errorsIf(
         (name === null) === (inline === null),
-        (inline ? forbiddenField : required)('spec.source', one),
+        (inline ? forbiddenField : required)('spec.source', sourceMessage),
       ),
-      ...when(name === '', required(field, 'must specify non empty persistentVolumeName')),
-      ...judged('spec.nodeName', shown.NodeName, subdomain),
-      ...judged('spec.attacher', shown.Attacher, (text) => subdomain(text.toLowerCase())),
-      ...(name === null ? FINE : judged(field, name, subdomain)),
-      ...unchanged('spec', shown, shownAttachment(before ?? object)),
+      ...errorsIf(name === '', required(field, 'must specify non empty persistentVolumeName')),
+      ...validateWith('spec.nodeName', goSpec.NodeName, checkDnsSubdomain),
+      ...validateWith('spec.attacher', goSpec.Attacher, (text) =>
+        checkDnsSubdomain(text.toLowerCase()),
+      ),
+      ...(name === null ? NO_ERRORS : validateWith(field, name, checkDnsSubdomain)),
+      ...validateImmutable('spec', goSpec, toGoAttachmentSpec(before ?? object)),
     ];
   },
   columns: [
-    NAME,
+    NAME_COLUMN,
     column<VolumeAttachment>('Attacher', ({ spec }) => spec.attacher),
     column<VolumeAttachment>('PV', ({ spec }) => spec.source.persistentVolumeName ?? ''),
     column<VolumeAttachment>('Node', ({ spec }) => spec.nodeName),
-    truth<VolumeAttachment>('Attached', ({ status }) => status?.attached),
-    AGE,
+    booleanColumn<VolumeAttachment>('Attached', ({ status }) => status?.attached),
+    AGE_COLUMN,
   ],
 });
 
-function shownAttachment({ spec }: Partial<VolumeAttachment>) {
+function toGoAttachmentSpec({ spec }: Partial<VolumeAttachment>) {
   const { persistentVolumeName = null, inlineVolumeSpec = null } = spec?.source ?? {};
   return {
     Attacher: spec?.attacher ?? '',
@@ -297,248 +324,266 @@ function shownAttachment({ spec }: Partial<VolumeAttachment>) {
   };
 }
 
-export function modesText(modes: readonly string[] = []): string {
-  return Object.entries(MODES)
+export function formatAccessModes(modes: readonly string[] = []): string {
+  return Object.entries(ACCESS_MODE_ABBREVIATIONS)
     .flatMap(([mode, short]) => (modes.includes(mode) ? [short] : []))
     .join(',');
 }
 
-function modeCauses(modes: readonly string[]): Causes {
-  const known = Object.keys(MODES).sort();
-  const others = modes.filter((mode) => mode !== 'ReadWriteOncePod' && known.includes(mode));
+function validateAccessModes(modes: readonly string[]): FieldErrors {
+  const supported = Object.keys(ACCESS_MODE_ABBREVIATIONS).sort();
+  const others = modes.filter((mode) => mode !== 'ReadWriteOncePod' && supported.includes(mode));
   return [
-    ...modes.flatMap((mode) => oneOf('spec.accessModes', mode, known)),
-    ...when(
+    ...modes.flatMap((mode) => validateEnum('spec.accessModes', mode, supported)),
+    ...errorsIf(
       modes.includes('ReadWriteOncePod') && others.length > 0,
       forbiddenField('spec.accessModes', 'may not use ReadWriteOncePod with other access modes'),
     ),
   ];
 }
 
-function sizeCauses(field: string, size: string): Causes {
-  return when((nanosOf(size) ?? 0n) <= 0n, invalidValue(field, size, 'must be greater than zero'));
+function validatePositiveSize(field: string, size: string): FieldErrors {
+  return errorsIf(
+    (parseQuantityNanos(size) ?? 0n) <= 0n,
+    invalidValue(field, size, 'must be greater than zero'),
+  );
 }
 
-function offerCauses({ storageClassName: name, volumeMode }: (Volume | Claim)['spec']): Causes {
+function validateClassAndVolumeMode({
+  storageClassName: name,
+  volumeMode,
+}: (Volume | Claim)['spec']): FieldErrors {
   return [
-    ...(name ? judged('spec.storageClassName', name, subdomain) : FINE),
-    ...oneOf('spec.volumeMode', volumeMode, ['Block', 'Filesystem']),
+    ...(name ? validateWith('spec.storageClassName', name, checkDnsSubdomain) : NO_ERRORS),
+    ...validateEnum('spec.volumeMode', volumeMode, ['Block', 'Filesystem']),
   ];
 }
 
-/** Where the data lies, in the order in which the server looks. */
-const SOURCES =
+/** Volume sources, in the order in which the server checks them. */
+const VOLUME_SOURCES =
   'hostPath gcePersistentDisk awsElasticBlockStore glusterfs flocker nfs rbd quobyte cephfs iscsi cinder fc flexVolume azureFile vsphereVolume photonPersistentDisk portworxVolume azureDisk scaleIO local storageos csi'.split(
     ' ',
   );
-const NEEDED: Readonly<Record<string, readonly string[]>> = {
+const REQUIRED_SOURCE_FIELDS: Readonly<Record<string, readonly string[]>> = {
   hostPath: ['path'],
   local: ['path'],
   nfs: ['server', 'path'],
   csi: ['driver', 'volumeHandle'],
 };
 
-function sourcesOf({ spec }: Volume) {
+function getVolumeSources({ spec }: Volume) {
   const fields = spec as Readonly<Record<string, Readonly<Record<string, unknown>> | undefined>>;
-  return SOURCES.flatMap((name) => {
+  return VOLUME_SOURCES.flatMap((name) => {
     const source = fields[name];
     return source === undefined ? [] : [{ name, source }];
   });
 }
 
-function volumeCauses(volume: Volume): Causes {
+function validatePersistentVolume(volume: Volume): FieldErrors {
   const { spec } = volume;
   const { accessModes = [], capacity = {}, nodeAffinity } = spec;
   const sizes = Object.entries(capacity);
-  const [first, ...more] = sourcesOf(volume);
+  const [first, ...extra] = getVolumeSources(volume);
   return [
-    ...when(accessModes.length === 0, required('spec.accessModes')),
-    ...modeCauses(accessModes),
-    ...when(sizes.length === 0, required('spec.capacity')),
-    ...when(
+    ...errorsIf(accessModes.length === 0, required('spec.accessModes')),
+    ...validateAccessModes(accessModes),
+    ...errorsIf(sizes.length === 0, required('spec.capacity')),
+    ...errorsIf(
       capacity.storage === undefined || sizes.length > 1,
       unsupported('spec.capacity', spec.capacity, ['storage']),
     ),
     ...sizes.flatMap(([name, size]) => [
-      ...when(
+      ...errorsIf(
         size.startsWith('-'),
-        invalidValue(`spec.capacity[${name}]`, unitsOf(size), 'must be a valid resource quantity'),
+        invalidValue(
+          `spec.capacity[${name}]`,
+          toWholeUnits(size),
+          'must be a valid resource quantity',
+        ),
       ),
-      ...sizeCauses(`spec.capacity[${name}]`, size),
+      ...validatePositiveSize(`spec.capacity[${name}]`, size),
     ]),
-    ...oneOf('spec.persistentVolumeReclaimPolicy', spec.persistentVolumeReclaimPolicy, [
+    ...validateEnum('spec.persistentVolumeReclaimPolicy', spec.persistentVolumeReclaimPolicy, [
       'Delete',
       'Recycle',
       'Retain',
     ]),
-    ...when(
+    ...errorsIf(
       nodeAffinity !== undefined && nodeAffinity.required === undefined,
       required('spec.nodeAffinity.required', 'must specify required node constraints'),
     ),
-    ...nodeSelectorCauses(nodeAffinity?.required, 'spec.nodeAffinity.required'),
+    ...validateNodeSelector(nodeAffinity?.required, 'spec.nodeAffinity.required'),
     ...(first === undefined
       ? [required('spec', 'must specify a volume type')]
-      : (NEEDED[first.name] ?? []).flatMap((field) =>
-          when(!first.source[field], required(`spec.${first.name}.${field}`)),
+      : (REQUIRED_SOURCE_FIELDS[first.name] ?? []).flatMap((field) =>
+          errorsIf(!first.source[field], required(`spec.${first.name}.${field}`)),
         )),
-    ...pathCauses(first?.name, String(first?.source.path ?? '')),
-    ...when(
+    ...validateSourcePath(first?.name, String(first?.source.path ?? '')),
+    ...errorsIf(
       first?.name === 'local' && nodeAffinity === undefined,
       required('spec.nodeAffinity', 'Local volume requires node affinity'),
     ),
-    ...more.map(({ name }) =>
+    ...extra.map(({ name }) =>
       forbiddenField(`spec.${name}`, 'may not specify more than 1 volume type'),
     ),
-    ...offerCauses(spec),
+    ...validateClassAndVolumeMode(spec),
   ];
 }
 
-function pathCauses(source: string | undefined, path: string): Causes {
-  const wrong = (why: string) => invalidValue(`spec.${source}.path`, path, why);
-  if (source === 'nfs') return when(!path.startsWith('/'), wrong('must be an absolute path'));
+function validateSourcePath(source: string | undefined, path: string): FieldErrors {
+  const pathError = (detail: string) => invalidValue(`spec.${source}.path`, path, detail);
+  if (source === 'nfs')
+    return errorsIf(!path.startsWith('/'), pathError('must be an absolute path'));
   const isOnNode = source === 'hostPath' || source === 'local';
-  return when(isOnNode && path.split('/').includes('..'), wrong("must not contain '..'"));
+  return errorsIf(isOnNode && path.split('/').includes('..'), pathError("must not contain '..'"));
 }
 
-/** As the server shows a struct of its own: all fields, with capitals. */
-function shownAffinity({ spec }: Volume) {
-  const shown = (all: readonly Requirement[] | undefined) =>
-    all?.map(({ key, operator, values = null }) => ({
+/** The real server prints its internal struct, with all fields and capitalized names. */
+function toGoNodeAffinity({ spec }: Volume) {
+  const toGoRequirements = (requirements: readonly Requirement[] | undefined) =>
+    requirements?.map(({ key, operator, values = null }) => ({
       Key: key,
       Operator: operator,
       Values: values,
     })) ?? null;
   const terms = spec.nodeAffinity?.required?.nodeSelectorTerms.map((term) => ({
-    MatchExpressions: shown(term.matchExpressions),
-    MatchFields: shown(term.matchFields),
+    MatchExpressions: toGoRequirements(term.matchExpressions),
+    MatchFields: toGoRequirements(term.matchFields),
   }));
   return terms === undefined ? null : { Required: { NodeSelectorTerms: terms } };
 }
 
-function withStableLabels(volume: Volume): string {
-  return JSON.stringify(shownAffinity(volume))
+function normalizeAffinityLabels(volume: Volume): string {
+  return JSON.stringify(toGoNodeAffinity(volume))
     .replaceAll('failure-domain.beta.', 'topology.')
     .replaceAll('beta.kubernetes.io/instance-type', 'node.kubernetes.io/instance-type')
     .replaceAll('beta.kubernetes.io/', 'kubernetes.io/');
 }
 
-function volumeChanges(volume: Volume, before: Volume): Causes {
+function validateVolumeUpdate(volume: Volume, before: Volume): FieldErrors {
   const source = 'spec.persistentvolumesource';
   const { volumeMode } = volume.spec;
   return [
-    ...when(
-      !isSameJson(sourcesOf(volume), sourcesOf(before)),
+    ...errorsIf(
+      !isSameJson(getVolumeSources(volume), getVolumeSources(before)),
       forbiddenField(source, `${source} is immutable after creation`),
     ),
-    ...unchanged('volumeMode', volumeMode, before.spec.volumeMode),
-    ...when(
+    ...validateImmutable('volumeMode', volumeMode, before.spec.volumeMode),
+    ...errorsIf(
       before.spec.nodeAffinity !== undefined &&
-        withStableLabels(volume) !== withStableLabels(before),
+        normalizeAffinityLabels(volume) !== normalizeAffinityLabels(before),
       invalidValue(
         'nodeAffinity',
-        shownAffinity(volume),
+        toGoNodeAffinity(volume),
         'field is immutable, except for updating from beta label to GA',
       ),
     ),
   ];
 }
 
-export function claimCauses({ spec }: Pick<Claim, 'spec'>): Causes {
+export function validateClaim({ spec }: Pick<Claim, 'spec'>): FieldErrors {
   const { accessModes = [] } = spec;
   const [field, size] = ['spec.resources[storage]', spec.resources?.requests?.storage];
   return [
-    ...when(
+    ...errorsIf(
       accessModes.length === 0,
       required('spec.accessModes', 'at least 1 access mode is required'),
     ),
-    ...labelSelectorCauses(spec.selector, 'spec.selector'),
-    ...modeCauses(accessModes),
-    ...(size === undefined ? [required(field)] : sizeCauses(field, size)),
-    ...offerCauses(spec),
+    ...validateLabelSelector(spec.selector, 'spec.selector'),
+    ...validateAccessModes(accessModes),
+    ...(size === undefined ? [required(field)] : validatePositiveSize(field, size)),
+    ...validateClassAndVolumeMode(spec),
   ];
 }
 
-/** It may get a volume and a class once; when it is bound, another size. */
-function claimChanges({ spec }: Claim, { spec: old, status }: Claim): Causes {
-  const fixed = (one: Claim['spec']) => ({
-    ...one,
+/** A claim's volume and class can be set once. A bound claim can also change its size. */
+function validateClaimUpdate({ spec }: Claim, { spec: old, status }: Claim): FieldErrors {
+  const getImmutablePart = (claimSpec: Claim['spec']) => ({
+    ...claimSpec,
     ...(!old.volumeName && { volumeName: '' }),
     ...(old.storageClassName === undefined && { storageClassName: '' }),
     ...(status?.phase === 'Bound' && {
-      resources: one.resources?.limits ?? {},
+      resources: claimSpec.resources?.limits ?? {},
       volumeAttributesClassName: '',
     }),
   });
-  const size = unitsOf(spec.resources?.requests?.storage);
+  const size = toWholeUnits(spec.resources?.requests?.storage);
   return [
-    ...when(
-      !isSameJson(fixed(spec), fixed(old)),
+    ...errorsIf(
+      !isSameJson(getImmutablePart(spec), getImmutablePart(old)),
       forbiddenField(
         'spec',
         'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims',
       ),
     ),
-    ...when(
-      size < unitsOf(old.resources?.requests?.storage) &&
-        size <= unitsOf(status?.capacity?.storage),
+    ...errorsIf(
+      size < toWholeUnits(old.resources?.requests?.storage) &&
+        size <= toWholeUnits(status?.capacity?.storage),
       forbiddenField(
         'spec.resources.requests.storage',
         'field can not be less than status.capacity',
       ),
     ),
-    ...unchanged('volumeMode', spec.volumeMode, old.volumeMode),
+    ...validateImmutable('volumeMode', spec.volumeMode, old.volumeMode),
   ];
 }
 
-function classCauses(given: StorageClass): Causes {
-  const { provisioner, allowedTopologies = [] } = given;
+function validateStorageClass(storageClass: StorageClass): FieldErrors {
+  const { provisioner, allowedTopologies = [] } = storageClass;
   return [
     ...(provisioner === ''
       ? [required('provisioner')]
-      : judged('provisioner', provisioner.toLowerCase(), qualifiedName)),
-    ...oneOf('reclaimPolicy', given.reclaimPolicy, ['Delete', 'Retain']),
-    ...oneOf('volumeBindingMode', given.volumeBindingMode, ['Immediate', 'WaitForFirstConsumer']),
+      : validateWith('provisioner', provisioner.toLowerCase(), checkQualifiedName)),
+    ...validateEnum('reclaimPolicy', storageClass.reclaimPolicy, ['Delete', 'Retain']),
+    ...validateEnum('volumeBindingMode', storageClass.volumeBindingMode, [
+      'Immediate',
+      'WaitForFirstConsumer',
+    ]),
     ...allowedTopologies.flatMap(({ matchLabelExpressions = [] }, i) =>
       matchLabelExpressions.flatMap(({ key, values }, j) => {
         const at = `allowedTopologies[${i}].matchLabelExpressions[${j}]`;
         return [
-          ...when(values.length === 0, required(`${at}.values`)),
-          ...judged(`${at}.key`, key, qualifiedName),
+          ...errorsIf(values.length === 0, required(`${at}.values`)),
+          ...validateWith(`${at}.key`, key, checkQualifiedName),
         ];
       }),
     ),
   ];
 }
 
-function classChanges(given: StorageClass, before: StorageClass): Causes {
+function validateStorageClassUpdate(storageClass: StorageClass, before: StorageClass): FieldErrors {
   return [
     ...(['parameters', 'provisioner', 'reclaimPolicy'] as const).flatMap((field) =>
-      when(
-        !isSameJson(given[field] ?? {}, before[field] ?? {}),
+      errorsIf(
+        !isSameJson(storageClass[field] ?? {}, before[field] ?? {}),
         forbiddenField(field, `updates to ${field} are forbidden.`),
       ),
     ),
-    ...unchanged('volumeBindingMode', given.volumeBindingMode, before.volumeBindingMode),
+    ...validateImmutable(
+      'volumeBindingMode',
+      storageClass.volumeBindingMode,
+      before.volumeBindingMode,
+    ),
   ];
 }
 
-function driverCauses({ spec }: CSINode, before: CSINode | null): Causes {
+function validateCsiNodeDrivers({ spec }: CSINode, before: CSINode | null): FieldErrors {
   return (spec.drivers ?? []).flatMap((driver, i, all) => {
     const { name, nodeID, allocatable } = driver;
     const at = `spec.drivers[${i}]`;
-    const old = before?.spec.drivers?.find((one) => one.name === name);
+    const old = before?.spec.drivers?.find((item) => item.name === name);
     return [
-      ...when(name === '', required(`${at}.name`)),
-      ...judged(`${at}.name`, name, (text) => subdomain(text.toLowerCase())),
-      ...when(nodeID === '', required(`${at}.nodeID`)),
-      ...atLeastZero(`${at}.allocatable.count`, allocatable?.count),
-      ...when(all.findIndex((one) => one.name === name) < i, duplicate(`${at}.name`, name)),
-      ...unchanged('spec.drivers', shownDriver(driver), shownDriver(old ?? driver)),
+      ...errorsIf(name === '', required(`${at}.name`)),
+      ...validateWith(`${at}.name`, name, (text) => checkDnsSubdomain(text.toLowerCase())),
+      ...errorsIf(nodeID === '', required(`${at}.nodeID`)),
+      ...validateNonNegative(`${at}.allocatable.count`, allocatable?.count),
+      ...errorsIf(all.findIndex((item) => item.name === name) < i, duplicate(`${at}.name`, name)),
+      ...validateImmutable('spec.drivers', toGoDriver(driver), toGoDriver(old ?? driver)),
     ];
   });
 }
 
-function shownDriver({
+function toGoDriver({
   name,
   nodeID,
   topologyKeys = null,

@@ -1,43 +1,59 @@
 import { isSameJson } from '../../../kernel/json';
 import type { Condition, KubeObject } from '../../../kube/types';
-import { conditionOf, programsOf } from '../cel';
+import { compileMatchCondition, getPolicyPrograms } from '../cel';
 import type { Program } from '../cel/programs';
 import {
-  type Causes,
   duplicate,
-  FINE,
+  errorsIf,
+  type FieldErrors,
   forbiddenField,
   invalidValue,
-  oneOf,
-  overfull,
+  NO_ERRORS,
   required,
-  when,
+  validateEnum,
+  validateMaxItems,
 } from './causes';
-import { AGE, type Column, column, NAME, selectorText } from './columns';
-import { fieldOf, hasOtherSpec, type Kind, kind, withEmptyStatus, withField } from './kind';
+import { AGE_COLUMN, type Column, column, formatLabelSelector, NAME_COLUMN } from './columns';
 import {
+  defineKind,
+  getField,
+  hasSpecChanged,
+  type Kind,
+  withEmptyStatus,
+  withField,
+} from './kind';
+import {
+  type AdmissionPolicy,
+  type AdmissionPolicyBinding,
   type ApiService,
-  clientCauses,
-  inTurn,
-  MATCHING,
-  type Matching,
-  type Named,
-  type Policy,
-  type PolicyBinding,
-  portCauses,
-  ruleCauses,
-  scoped,
-  selectorsCauses,
+  applyScopeDefault,
+  MATCH_DEFAULTS,
+  type MatchResources,
+  type NamedExpression,
+  validateClientConfig,
+  validateEachWithEarlier,
+  validateMatchRule,
+  validateMatchSelectors,
+  validateServiceRefPort,
   type Webhook,
   type WebhookConfiguration,
 } from './matchRules';
-import { judged, pathSegment, qualifiedName, serviceName, subdomain } from './metadataRules';
-import { labelSelectorCauses } from './placementRules';
-import { filled } from './podDefaults';
+import {
+  checkDns1035Label,
+  checkDnsSubdomain,
+  checkPathSegment,
+  checkQualifiedName,
+  validateWith,
+} from './metadataRules';
+import { validateLabelSelector } from './placementRules';
+import { fillMissing } from './podDefaults';
 
-/** Objects that extend the API server itself (pkg/apis/admissionregistration; kube-aggregator pkg/apis/apiregistration). */
+/**
+ * The webhook configuration, admission policy and APIService kinds (pkg/apis/admissionregistration;
+ * kube-aggregator pkg/apis/apiregistration).
+ */
 
-const EXTENSION = {
+const COMMON_KIND_FIELDS = {
   apiVersion: 'admissionregistration.k8s.io/v1',
   isNamespaced: false,
   isUnconditional: false,
@@ -47,68 +63,84 @@ const FAILURE_POLICIES = ['Fail', 'Ignore'];
 const MATCH_POLICIES = ['Equivalent', 'Exact'];
 const UNSET = '<unset>';
 
-/** The same object where no default was missing. */
-function completed(object: KubeObject, field: string, value: unknown): KubeObject {
-  return isSameJson(fieldOf(object, field), value) ? object : withField(object, field, value);
+/** Returns the same object if the field already has an equal value. */
+function setFieldIfChanged(object: KubeObject, field: string, value: unknown): KubeObject {
+  return isSameJson(getField(object, field), value) ? object : withField(object, field, value);
 }
 
-function counting<O extends KubeObject>(
+function lengthColumn<O extends KubeObject>(
   name: string,
   list: (object: O) => readonly unknown[] | undefined,
 ): Column {
   return { ...column<O>(name, (object) => list(object)?.length ?? 0), type: 'integer' };
 }
 
-function withPort<T extends { readonly service?: object }>(holder: T | undefined) {
-  return { ...holder, ...(holder?.service && { service: filled(holder.service, { port: 443 }) }) };
+function applyPortDefault<T extends { readonly service?: object }>(holder: T | undefined) {
+  return {
+    ...holder,
+    ...(holder?.service && { service: fillMissing(holder.service, { port: 443 }) }),
+  };
 }
 
-function configurationKind(name: string, defaults: object): Kind {
-  return kind({
-    ...EXTENSION,
+function defineWebhookConfigurationKind(name: string, defaults: object): Kind {
+  return defineKind({
+    ...COMMON_KIND_FIELDS,
     kind: name,
     resource: `${name.toLowerCase()}s`,
     subresources: [],
-    defaulted: (object: WebhookConfiguration) =>
-      completed(
+    applyDefaults: (object: WebhookConfiguration) =>
+      setFieldIfChanged(
         object,
         'webhooks',
         object.webhooks?.map((hook) => ({
-          ...filled(hook, { ...MATCHING, ...defaults, failurePolicy: 'Fail', timeoutSeconds: 10 }),
-          ...(hook.rules && { rules: scoped(hook.rules) }),
-          clientConfig: withPort(hook.clientConfig),
+          ...fillMissing(hook, {
+            ...MATCH_DEFAULTS,
+            ...defaults,
+            failurePolicy: 'Fail',
+            timeoutSeconds: 10,
+          }),
+          ...(hook.rules && { rules: applyScopeDefault(hook.rules) }),
+          clientConfig: applyPortDefault(hook.clientConfig),
         })),
       ),
     renewed: (object: WebhookConfiguration, before: WebhookConfiguration) =>
       !isSameJson(object.webhooks, before.webhooks),
-    refused: ({ webhooks }: WebhookConfiguration) => inTurn('webhooks', webhooks, webhookCauses),
-    columns: [NAME, counting<WebhookConfiguration>('Webhooks', ({ webhooks }) => webhooks), AGE],
+    validate: ({ webhooks }: WebhookConfiguration) =>
+      validateEachWithEarlier('webhooks', webhooks, validateWebhook),
+    columns: [
+      NAME_COLUMN,
+      lengthColumn<WebhookConfiguration>('Webhooks', ({ webhooks }) => webhooks),
+      AGE_COLUMN,
+    ],
   });
 }
 
-export const mutatingWebhookKind = configurationKind('MutatingWebhookConfiguration', {
+export const mutatingWebhookKind = defineWebhookConfigurationKind('MutatingWebhookConfiguration', {
   reinvocationPolicy: 'Never',
 });
-export const validatingWebhookKind = configurationKind('ValidatingWebhookConfiguration', {});
+export const validatingWebhookKind = defineWebhookConfigurationKind(
+  'ValidatingWebhookConfiguration',
+  {},
+);
 
-function domain(name: string): readonly string[] {
-  if (subdomain(name).length > 0) return [subdomain(name).join()];
+function checkWebhookName(name: string): readonly string[] {
+  if (checkDnsSubdomain(name).length > 0) return [checkDnsSubdomain(name).join()];
   return name.split('.').length < 3
     ? ['should be a domain with at least three segments separated by dots']
     : [];
 }
 
-function webhookCauses(hook: Webhook, at: string, earlier: readonly Webhook[]): Causes {
+function validateWebhook(hook: Webhook, at: string, earlier: readonly Webhook[]): FieldErrors {
   const { name, sideEffects, timeoutSeconds: seconds } = hook;
   return [
-    ...(name ? judged(`${at}.name`, name, domain) : [required(`${at}.name`)]),
-    ...inTurn(`${at}.rules`, hook.rules, ruleCauses),
-    ...oneOf(`${at}.failurePolicy`, hook.failurePolicy, FAILURE_POLICIES),
-    ...oneOf(`${at}.matchPolicy`, hook.matchPolicy, MATCH_POLICIES),
+    ...(name ? validateWith(`${at}.name`, name, checkWebhookName) : [required(`${at}.name`)]),
+    ...validateEachWithEarlier(`${at}.rules`, hook.rules, validateMatchRule),
+    ...validateEnum(`${at}.failurePolicy`, hook.failurePolicy, FAILURE_POLICIES),
+    ...validateEnum(`${at}.matchPolicy`, hook.matchPolicy, MATCH_POLICIES),
     ...(sideEffects
-      ? oneOf(`${at}.sideEffects`, sideEffects, ['None', 'NoneOnDryRun'])
+      ? validateEnum(`${at}.sideEffects`, sideEffects, ['None', 'NoneOnDryRun'])
       : [required(`${at}.sideEffects`, 'must specify one of None, NoneOnDryRun')]),
-    ...when(
+    ...errorsIf(
       seconds < 1 || seconds > 30,
       invalidValue(
         `${at}.timeoutSeconds`,
@@ -116,132 +148,157 @@ function webhookCauses(hook: Webhook, at: string, earlier: readonly Webhook[]): 
         'the timeout value must be between 1 and 30 seconds',
       ),
     ),
-    ...selectorsCauses(hook, at),
-    ...oneOf(`${at}.reinvocationPolicy`, hook.reinvocationPolicy, ['IfNeeded', 'Never']),
-    ...clientCauses(hook.clientConfig, `${at}.clientConfig`),
-    ...conditionCauses(`${at}.matchConditions`, hook.matchConditions ?? [], false),
-    ...versionCauses(`${at}.admissionReviewVersions`, hook.admissionReviewVersions ?? []),
-    ...when(name && earlier.some((one) => one.name === name), duplicate(`${at}.name`, name)),
+    ...validateMatchSelectors(hook, at),
+    ...validateEnum(`${at}.reinvocationPolicy`, hook.reinvocationPolicy, ['IfNeeded', 'Never']),
+    ...validateClientConfig(hook.clientConfig, `${at}.clientConfig`),
+    ...validateMatchConditions(`${at}.matchConditions`, hook.matchConditions ?? [], false),
+    ...validateReviewVersions(`${at}.admissionReviewVersions`, hook.admissionReviewVersions ?? []),
+    ...errorsIf(name && earlier.some((item) => item.name === name), duplicate(`${at}.name`, name)),
   ];
 }
 
-function versionCauses(field: string, versions: readonly string[]): Causes {
+function validateReviewVersions(field: string, versions: readonly string[]): FieldErrors {
   if (versions.length === 0) return [required(field, 'must specify one of v1, v1beta1')];
   return [
-    ...inTurn(field, versions, (one, at, earlier) =>
-      judged(at, one, earlier.includes(one) ? () => ['duplicate version'] : serviceName),
+    ...validateEachWithEarlier(field, versions, (item, at, earlier) =>
+      validateWith(
+        at,
+        item,
+        earlier.includes(item) ? () => ['duplicate version'] : checkDns1035Label,
+      ),
     ),
-    ...when(
+    ...errorsIf(
       !versions.includes('v1') && !versions.includes('v1beta1'),
       invalidValue(field, versions, 'must include at least one of v1, v1beta1'),
     ),
   ];
 }
 
-function expressionCauses(
+function validateExpression(
   field: string,
   source: string | undefined,
   program: Program,
-  missing: string,
-): Causes {
-  if (typeof program !== 'string') return FINE;
-  return [program === '' ? required(field, missing) : invalidValue(field, source, program)];
+  missingMessage: string,
+): FieldErrors {
+  if (typeof program !== 'string') return NO_ERRORS;
+  return [program === '' ? required(field, missingMessage) : invalidValue(field, source, program)];
 }
 
-function conditionCauses(field: string, all: readonly Named[], hasParams: boolean): Causes {
+function validateMatchConditions(
+  field: string,
+  conditions: readonly NamedExpression[],
+  hasParams: boolean,
+): FieldErrors {
   return [
-    ...overfull(field, all, 64),
-    ...inTurn(field, all, (one, at, earlier) => [
-      ...expressionCauses(`${at}.expression`, one.expression, conditionOf(one, hasParams), ''),
-      ...(one.name ? judged(`${at}.name`, one.name, qualifiedName) : [required(`${at}.name`)]),
-      ...when(
-        one.name && earlier.some(({ name }) => name === one.name),
-        duplicate(`${at}.name`, one.name),
+    ...validateMaxItems(field, conditions, 64),
+    ...validateEachWithEarlier(field, conditions, (item, at, earlier) => [
+      ...validateExpression(
+        `${at}.expression`,
+        item.expression,
+        compileMatchCondition(item, hasParams),
+        '',
+      ),
+      ...(item.name
+        ? validateWith(`${at}.name`, item.name, checkQualifiedName)
+        : [required(`${at}.name`)]),
+      ...errorsIf(
+        item.name && earlier.some(({ name }) => name === item.name),
+        duplicate(`${at}.name`, item.name),
       ),
     ]),
   ];
 }
 
-function withMatching(object: KubeObject, field: string, defaults: object): KubeObject {
-  const spec: Record<string, Matching> = { ...defaults, ...(fieldOf(object, 'spec') as object) };
-  const given = spec[field];
-  if (given !== undefined)
+function applyMatchDefaults(object: KubeObject, field: string, defaults: object): KubeObject {
+  const spec: Record<string, MatchResources> = {
+    ...defaults,
+    ...(getField(object, 'spec') as object),
+  };
+  const matchResources = spec[field];
+  if (matchResources !== undefined)
     spec[field] = {
-      ...MATCHING,
-      ...given,
-      ...(given.resourceRules && { resourceRules: scoped(given.resourceRules) }),
-      ...(given.excludeResourceRules && {
-        excludeResourceRules: scoped(given.excludeResourceRules),
+      ...MATCH_DEFAULTS,
+      ...matchResources,
+      ...(matchResources.resourceRules && {
+        resourceRules: applyScopeDefault(matchResources.resourceRules),
+      }),
+      ...(matchResources.excludeResourceRules && {
+        excludeResourceRules: applyScopeDefault(matchResources.excludeResourceRules),
       }),
     };
-  return completed(object, 'spec', spec);
+  return setFieldIfChanged(object, 'spec', spec);
 }
 
-function matchingCauses(field: string, matching: Matching = {}): Causes {
+function validateMatchResources(field: string, matching: MatchResources = {}): FieldErrors {
   return [
-    ...oneOf(`${field}.matchPolicy`, matching.matchPolicy, MATCH_POLICIES),
-    ...selectorsCauses(matching, field),
-    ...inTurn(`${field}.resourceRules`, matching.resourceRules, ruleCauses),
-    ...inTurn(`${field}.excludeResourceRules`, matching.excludeResourceRules, ruleCauses),
+    ...validateEnum(`${field}.matchPolicy`, matching.matchPolicy, MATCH_POLICIES),
+    ...validateMatchSelectors(matching, field),
+    ...validateEachWithEarlier(`${field}.resourceRules`, matching.resourceRules, validateMatchRule),
+    ...validateEachWithEarlier(
+      `${field}.excludeResourceRules`,
+      matching.excludeResourceRules,
+      validateMatchRule,
+    ),
   ];
 }
 
-export const policyKind = kind({
-  ...EXTENSION,
+export const policyKind = defineKind({
+  ...COMMON_KIND_FIELDS,
   kind: 'ValidatingAdmissionPolicy',
   resource: 'validatingadmissionpolicies',
-  renewed: hasOtherSpec,
-  created: withEmptyStatus,
-  defaulted: (object) => withMatching(object, 'matchConstraints', { failurePolicy: 'Fail' }),
-  refused: (object) => policyCauses(object as Policy),
+  renewed: hasSpecChanged,
+  prepareForCreate: withEmptyStatus,
+  applyDefaults: (object) =>
+    applyMatchDefaults(object, 'matchConstraints', { failurePolicy: 'Fail' }),
+  validate: (object) => validatePolicy(object as AdmissionPolicy),
   columns: [
-    NAME,
-    counting<Policy>('Validations', ({ spec }) => spec.validations),
-    column<Policy>('ParamKind', ({ spec: { paramKind } }) =>
+    NAME_COLUMN,
+    lengthColumn<AdmissionPolicy>('Validations', ({ spec }) => spec.validations),
+    column<AdmissionPolicy>('ParamKind', ({ spec: { paramKind } }) =>
       paramKind ? `${paramKind.apiVersion}/${paramKind.kind}` : UNSET,
     ),
-    AGE,
+    AGE_COLUMN,
   ],
 });
 
-const IDENTIFIER =
+const CEL_IDENTIFIER_PATTERN =
   /^(?!(true|false|null|in|as|break|const|continue|else|for|function|if|import|let|loop|package|namespace|return|var|void|while)$)[_a-zA-Z]\w*$/;
-const UNSPECIFIED = 'expression is not specified';
+const MISSING_EXPRESSION_ERROR = 'expression is not specified';
 
-function policyCauses(policy: Policy): Causes {
+function validatePolicy(policy: AdmissionPolicy): FieldErrors {
   const {
     failurePolicy,
     paramKind,
     matchConstraints: matching,
     matchConditions = [],
   } = policy.spec;
-  const { variables, validations, annotations } = programsOf(policy);
-  const neither = 'validations or auditAnnotations must contain at least one item';
+  const { variables, validations, annotations } = getPolicyPrograms(policy);
+  const emptyMessage = 'validations or auditAnnotations must contain at least one item';
   return [
-    ...oneOf('spec.failurePolicy', failurePolicy, FAILURE_POLICIES),
-    ...(paramKind ? paramKindCauses(paramKind) : FINE),
-    ...matchingCauses('spec.matchConstraints', matching),
-    ...when(
+    ...validateEnum('spec.failurePolicy', failurePolicy, FAILURE_POLICIES),
+    ...(paramKind ? validateParamKind(paramKind) : NO_ERRORS),
+    ...validateMatchResources('spec.matchConstraints', matching),
+    ...errorsIf(
       !matching?.resourceRules?.length,
       required(`spec.matchConstraints${matching ? '.resourceRules' : ''}`),
     ),
-    ...conditionCauses('spec.matchConditions', matchConditions, paramKind !== undefined),
-    ...inTurn('spec.variables', variables, ({ name, expression, program }, at) => [
+    ...validateMatchConditions('spec.matchConditions', matchConditions, paramKind !== undefined),
+    ...validateEachWithEarlier('spec.variables', variables, ({ name, expression, program }, at) => [
       ...(name?.trim()
-        ? when(
-            !IDENTIFIER.test(name),
+        ? errorsIf(
+            !CEL_IDENTIFIER_PATTERN.test(name),
             invalidValue(`${at}.name`, name, 'must be a valid CEL identifier'),
           )
         : [required(`${at}.name`, 'name is not specified')]),
-      ...expressionCauses(`${at}.expression`, expression, program, UNSPECIFIED),
+      ...validateExpression(`${at}.expression`, expression, program, MISSING_EXPRESSION_ERROR),
     ]),
-    ...when(
+    ...errorsIf(
       validations.length + annotations.length === 0,
-      required('spec.validations', neither),
-      required('spec.auditAnnotations', neither),
+      required('spec.validations', emptyMessage),
+      required('spec.auditAnnotations', emptyMessage),
     ),
-    ...inTurn('spec.validations', validations, validationCauses),
-    ...when(
+    ...validateEachWithEarlier('spec.validations', validations, validatePolicyValidation),
+    ...errorsIf(
       annotations.length > 20,
       invalidValue(
         'spec.auditAnnotations',
@@ -249,19 +306,19 @@ function policyCauses(policy: Policy): Causes {
         'must not have more than 20 auditAnnotations',
       ),
     ),
-    ...inTurn(
+    ...validateEachWithEarlier(
       'spec.auditAnnotations',
       annotations,
       ({ key = '', valueExpression, program }, at, earlier) => [
-        ...judged(`${at}.key`, `${policy.metadata.name}/${key}`, qualifiedName),
-        ...expressionCauses(
+        ...validateWith(`${at}.key`, `${policy.metadata.name}/${key}`, checkQualifiedName),
+        ...validateExpression(
           `${at}.valueExpression`,
           valueExpression,
           program,
           'valueExpression is not specified',
         ),
-        ...when(
-          earlier.some((one) => one.key === key),
+        ...errorsIf(
+          earlier.some((item) => item.key === key),
           duplicate(`${at}.key`, key),
         ),
       ],
@@ -269,78 +326,92 @@ function policyCauses(policy: Policy): Causes {
   ];
 }
 
-function validationCauses(
-  one: ReturnType<typeof programsOf>['validations'][number],
+function validatePolicyValidation(
+  validation: ReturnType<typeof getPolicyPrograms>['validations'][number],
   at: string,
-): Causes {
-  const { message = '', messageExpression, wording } = one;
-  const blank = 'must be non-empty if specified';
+): FieldErrors {
+  const { message = '', messageExpression, messageProgram } = validation;
+  const blankMessage = 'must be non-empty if specified';
   return [
-    ...expressionCauses(`${at}.expression`, one.expression, one.program, UNSPECIFIED),
-    ...when(
-      messageExpression,
-      ...expressionCauses(`${at}.messageExpression`, messageExpression, wording || blank, ''),
+    ...validateExpression(
+      `${at}.expression`,
+      validation.expression,
+      validation.program,
+      MISSING_EXPRESSION_ERROR,
     ),
-    ...when(message && !message.trim(), invalidValue(`${at}.message`, message, blank)),
-    ...when(
+    ...errorsIf(
+      messageExpression,
+      ...validateExpression(
+        `${at}.messageExpression`,
+        messageExpression,
+        messageProgram || blankMessage,
+        '',
+      ),
+    ),
+    ...errorsIf(message && !message.trim(), invalidValue(`${at}.message`, message, blankMessage)),
+    ...errorsIf(
       /[\r\n]/.test(message.trim()),
       invalidValue(`${at}.message`, message, 'must not contain line breaks'),
     ),
-    ...oneOf(`${at}.reason`, one.reason, ['Forbidden', 'Invalid', 'RequestEntityTooLarge']),
+    ...validateEnum(`${at}.reason`, validation.reason, [
+      'Forbidden',
+      'Invalid',
+      'RequestEntityTooLarge',
+    ]),
   ];
 }
 
-function paramKindCauses({ apiVersion = '', kind: name = '' }): Causes {
-  const [version = '', group, more] = apiVersion.split('/').reverse();
+function validateParamKind({ apiVersion = '', kind: name = '' }): FieldErrors {
+  const [version = '', group, extra] = apiVersion.split('/').reverse();
   const at = 'spec.paramKind.apiVersion';
-  const named = name
-    ? judged('spec.paramKind.kind', name, () =>
-        serviceName(name.toLowerCase()).map(
-          (why) => `may have mixed case, but should otherwise match: ${why}`,
+  const kindErrors = name
+    ? validateWith('spec.paramKind.kind', name, () =>
+        checkDns1035Label(name.toLowerCase()).map(
+          (detail) => `may have mixed case, but should otherwise match: ${detail}`,
         ),
       )
     : [required('spec.paramKind.kind')];
-  if (apiVersion === '') return [required(at), ...named];
-  if (more !== undefined)
+  if (apiVersion === '') return [required(at), ...kindErrors];
+  if (extra !== undefined)
     return [
       invalidValue(at, apiVersion, `unexpected GroupVersion string: ${apiVersion}`),
-      ...named,
+      ...kindErrors,
     ];
   return [
-    ...(group ? judged(at, group, subdomain) : FINE),
+    ...(group ? validateWith(at, group, checkDnsSubdomain) : NO_ERRORS),
     ...(version
-      ? judged(at, version, serviceName)
+      ? validateWith(at, version, checkDns1035Label)
       : [invalidValue(at, apiVersion, 'version must be specified')]),
-    ...named,
+    ...kindErrors,
   ];
 }
 
-export const policyBindingKind = kind({
-  ...EXTENSION,
+export const policyBindingKind = defineKind({
+  ...COMMON_KIND_FIELDS,
   kind: 'ValidatingAdmissionPolicyBinding',
   resource: 'validatingadmissionpolicybindings',
   subresources: [],
-  renewed: hasOtherSpec,
-  defaulted: (object) => withMatching(object, 'matchResources', {}),
-  refused: (object) => {
+  renewed: hasSpecChanged,
+  applyDefaults: (object) => applyMatchDefaults(object, 'matchResources', {}),
+  validate: (object) => {
     const {
       policyName,
       paramRef,
       matchResources,
       validationActions: actions = [],
-    } = (object as PolicyBinding).spec;
+    } = (object as AdmissionPolicyBinding).spec;
     const field = 'spec.validationActions';
     return [
       ...(policyName
-        ? judged('spec.policyName', policyName, subdomain)
+        ? validateWith('spec.policyName', policyName, checkDnsSubdomain)
         : [required('spec.policyName')]),
-      ...(paramRef ? paramRefCauses(paramRef, 'spec.paramRef') : FINE),
-      ...matchingCauses('spec.matchResources', matchResources),
-      ...inTurn(field, actions, (one, at, earlier) => [
-        ...oneOf(at, one, ['Audit', 'Deny', 'Warn']),
-        ...when(earlier.includes(one), duplicate(at, one)),
+      ...(paramRef ? validateParamRef(paramRef, 'spec.paramRef') : NO_ERRORS),
+      ...validateMatchResources('spec.matchResources', matchResources),
+      ...validateEachWithEarlier(field, actions, (item, at, earlier) => [
+        ...validateEnum(at, item, ['Audit', 'Deny', 'Warn']),
+        ...errorsIf(earlier.includes(item), duplicate(at, item)),
       ]),
-      ...when(
+      ...errorsIf(
         actions.includes('Deny') && actions.includes('Warn'),
         invalidValue(
           field,
@@ -348,94 +419,106 @@ export const policyBindingKind = kind({
           'must not contain both Deny and Warn (repeating the same validation failure information in the API response and headers serves no purpose)',
         ),
       ),
-      ...when(actions.length === 0, required(field, 'at least one validation action is required')),
+      ...errorsIf(
+        actions.length === 0,
+        required(field, 'at least one validation action is required'),
+      ),
     ];
   },
   columns: [
-    NAME,
-    column<PolicyBinding>('PolicyName', ({ spec }) => spec.policyName ?? ''),
-    column<PolicyBinding>(
+    NAME_COLUMN,
+    column<AdmissionPolicyBinding>('PolicyName', ({ spec }) => spec.policyName ?? ''),
+    column<AdmissionPolicyBinding>(
       'ParamRef',
       ({ spec: { paramRef: { name, namespace, selector } = {} } }) =>
-        name ? `${namespace || '*'}/${name}` : selector ? selectorText(selector) : UNSET,
+        name ? `${namespace || '*'}/${name}` : selector ? formatLabelSelector(selector) : UNSET,
     ),
-    AGE,
+    AGE_COLUMN,
   ],
 });
 
-function paramRefCauses(
-  reference: NonNullable<PolicyBinding['spec']['paramRef']>,
+function validateParamRef(
+  reference: NonNullable<AdmissionPolicyBinding['spec']['paramRef']>,
   at: string,
-): Causes {
+): FieldErrors {
   const { name = '', selector, parameterNotFoundAction: action } = reference;
-  const both = (field: string) =>
-    when(
+  const validateExclusive = (field: string) =>
+    errorsIf(
       name && selector,
       forbiddenField(`${at}.${field}`, 'name and selector are mutually exclusive'),
     );
   return [
-    ...judged(`${at}.name`, name, pathSegment),
-    ...both('name'),
-    ...labelSelectorCauses(selector, `${at}.selector`),
-    ...both('selector'),
-    ...when(!name && !selector, required(at, 'one of name or selector must be specified')),
+    ...validateWith(`${at}.name`, name, checkPathSegment),
+    ...validateExclusive('name'),
+    ...validateLabelSelector(selector, `${at}.selector`),
+    ...validateExclusive('selector'),
+    ...errorsIf(!name && !selector, required(at, 'one of name or selector must be specified')),
     ...(action
-      ? oneOf(`${at}.parameterNotFoundAction`, action, ['Deny', 'Allow'])
+      ? validateEnum(`${at}.parameterNotFoundAction`, action, ['Deny', 'Allow'])
       : [required(`${at}.parameterNotFoundAction`)]),
   ];
 }
 
-export const LOCAL: Condition = {
+export const LOCAL_AVAILABLE_CONDITION: Condition = {
   type: 'Available',
   status: 'True',
   reason: 'Local',
   message: 'Local APIServices are always available',
 };
 
-export function availabilityOf({ status }: ApiService): Condition | undefined {
+export function getAvailableCondition({ status }: ApiService): Condition | undefined {
   return status?.conditions?.find(({ type }) => type === 'Available');
 }
 
-export const apiServiceKind = kind({
-  ...EXTENSION,
+export const apiServiceKind = defineKind({
+  ...COMMON_KIND_FIELDS,
   apiVersion: 'apiregistration.k8s.io/v1',
   kind: 'APIService',
   resource: 'apiservices',
-  name: pathSegment,
+  name: checkPathSegment,
   prefix: '/registry/apiregistration.k8s.io/apiservices/',
-  defaulted: (object) => completed(object, 'spec', withPort((object as ApiService).spec)),
-  created: (object) => {
-    const conditions = [{ ...LOCAL, lastTransitionTime: object.metadata.creationTimestamp }];
+  applyDefaults: (object) =>
+    setFieldIfChanged(object, 'spec', applyPortDefault((object as ApiService).spec)),
+  prepareForCreate: (object) => {
+    const conditions = [
+      { ...LOCAL_AVAILABLE_CONDITION, lastTransitionTime: object.metadata.creationTimestamp },
+    ];
     return withField(object, 'status', (object as ApiService).spec.service ? {} : { conditions });
   },
-  refused: (object) => apiServiceCauses(object as ApiService),
+  validate: (object) => validateApiService(object as ApiService),
   columns: [
-    NAME,
+    NAME_COLUMN,
     column<ApiService>('Service', ({ spec: { service } }) =>
       service ? `${service.namespace}/${service.name}` : 'Local',
     ),
     column<ApiService>('Available', (object) => {
-      const { status = 'Unknown', reason } = availabilityOf(object) ?? {};
+      const { status = 'Unknown', reason } = getAvailableCondition(object) ?? {};
       return status === 'True' || !reason ? status : `${status} (${reason})`;
     }),
-    AGE,
+    AGE_COLUMN,
   ],
 });
 
-function apiServiceCauses({ metadata: { name }, spec }: ApiService): Causes {
-  const { group = '', version = '', service, caBundle = '', insecureSkipTLSVerify: skips } = spec;
-  const priority = (field: 'groupPriorityMinimum' | 'versionPriority', most: number) => {
+function validateApiService({ metadata: { name }, spec }: ApiService): FieldErrors {
+  const {
+    group = '',
+    version = '',
+    service,
+    caBundle = '',
+    insecureSkipTLSVerify: skipsVerify,
+  } = spec;
+  const validatePriority = (field: 'groupPriorityMinimum' | 'versionPriority', max: number) => {
     const value = spec[field] ?? 0;
-    return when(
-      value <= 0 || value > most,
-      invalidValue(`spec.${field}`, value, `must be positive and less than ${most}`),
+    return errorsIf(
+      value <= 0 || value > max,
+      invalidValue(`spec.${field}`, value, `must be positive and less than ${max}`),
     );
   };
-  const skipping = (why: string) =>
-    when(skips, invalidValue('spec.insecureSkipTLSVerify', true, why));
+  const forbidSkipVerify = (detail: string) =>
+    errorsIf(skipsVerify, invalidValue('spec.insecureSkipTLSVerify', true, detail));
   const bytes = `${Math.floor(caBundle.replaceAll('=', '').length * 0.75)} bytes`;
   return [
-    ...when(
+    ...errorsIf(
       name && name !== `${version}.${group}`,
       invalidValue(
         'metadata.name',
@@ -444,27 +527,27 @@ function apiServiceCauses({ metadata: { name }, spec }: ApiService): Causes {
       ),
     ),
     ...(group
-      ? judged('spec.group', group, subdomain)
-      : when(
+      ? validateWith('spec.group', group, checkDnsSubdomain)
+      : errorsIf(
           version !== 'v1',
           required('spec.group', 'only v1 may have an empty group and it better be legacy kube'),
         )),
-    ...judged('spec.version', version, serviceName),
-    ...priority('groupPriorityMinimum', 20000),
-    ...priority('versionPriority', 1000),
+    ...validateWith('spec.version', version, checkDns1035Label),
+    ...validatePriority('groupPriorityMinimum', 20000),
+    ...validatePriority('versionPriority', 1000),
     ...(service === undefined
       ? [
-          ...when(
+          ...errorsIf(
             caBundle,
             invalidValue('spec.caBundle', bytes, 'local APIServices may not have a caBundle'),
           ),
-          ...skipping('local APIServices may not have insecureSkipTLSVerify'),
+          ...forbidSkipVerify('local APIServices may not have insecureSkipTLSVerify'),
         ]
       : [
-          ...when(!service.namespace, required('spec.service.namespace')),
-          ...when(!service.name, required('spec.service.name')),
-          ...portCauses(service, 'spec.service'),
-          ...when(caBundle, ...skipping('may not be true if caBundle is present')),
+          ...errorsIf(!service.namespace, required('spec.service.namespace')),
+          ...errorsIf(!service.name, required('spec.service.name')),
+          ...validateServiceRefPort(service, 'spec.service'),
+          ...errorsIf(caBundle, ...forbidSkipVerify('may not be true if caBundle is present')),
         ]),
   ];
 }

@@ -1,81 +1,89 @@
-import { requirementsOf, selects } from '../../../kube/labelSelectors';
+import { selectorMatches, toRequirements } from '../../../kube/labelSelectors';
 import type { KubeObject, LabelSelector, PodTemplate, ReplicaSet } from '../../../kube/types';
 import {
-  atLeastZero,
-  type Causes,
-  FINE,
+  errorsIf,
+  type FieldErrors,
   forbiddenField,
   invalidValue,
-  oneOf,
+  NO_ERRORS,
   required,
-  when,
+  validateEnum,
+  validateNonNegative,
 } from './causes';
-import { labelSelectorCauses } from './placementRules';
-import { templateCauses } from './podRules';
-import { nameWarnings, podWarnings } from './podWarnings';
+import { validateLabelSelector } from './placementRules';
+import { validatePodTemplate } from './podRules';
+import { getNameWarnings, getPodWarnings } from './podWarnings';
 
-/** What workloads have in common (pkg/apis/apps/validation/validation.go). */
-interface Workload {
+/** Validation and defaults shared by workload kinds (pkg/apis/apps/validation/validation.go). */
+interface WorkloadSpec {
   readonly replicas: number;
   readonly minReadySeconds?: number;
   readonly selector: LabelSelector;
   readonly template: PodTemplate;
 }
 
-export function workloadCauses({
+export function validateWorkloadSpec({
   replicas,
   minReadySeconds,
   selector,
   template,
-}: Workload): Causes {
+}: WorkloadSpec): FieldErrors {
   return [
-    ...atLeastZero('spec.replicas', replicas),
-    ...selectorCauses(selector, 'deployment'),
-    ...mismatchCauses(selector, template),
-    ...templateCauses(template, 'spec.template'),
-    ...endlessCauses(template, 'ReplicaSet'),
-    ...atLeastZero('spec.minReadySeconds', minReadySeconds),
+    ...validateNonNegative('spec.replicas', replicas),
+    ...validateWorkloadSelector(selector, 'deployment'),
+    ...validateSelectorMatchesTemplate(selector, template),
+    ...validatePodTemplate(template, 'spec.template'),
+    ...validateLongRunningTemplate(template, 'ReplicaSet'),
+    ...validateNonNegative('spec.minReadySeconds', minReadySeconds),
   ];
 }
 
-/** Said again with each new generation (apps/deployment/strategy.go, WarningsOnUpdate). */
-export function workloadWarnings(object: KubeObject, before: KubeObject | null): readonly string[] {
+/**
+ * Warnings are repeated for each new generation (apps/deployment/strategy.go, WarningsOnUpdate).
+ */
+export function getWorkloadWarnings(
+  object: KubeObject,
+  before: KubeObject | null,
+): readonly string[] {
   return object.metadata.generation === before?.metadata.generation
     ? []
     : [
-        ...(before || object.kind === 'DaemonSet' ? [] : nameWarnings(object)),
-        ...podWarnings((object as ReplicaSet).spec.template, 'spec.template.'),
+        ...(before || object.kind === 'DaemonSet' ? [] : getNameWarnings(object)),
+        ...getPodWarnings((object as ReplicaSet).spec.template, 'spec.template.'),
       ];
 }
 
 export function isEmptySelector(selector: LabelSelector | undefined): boolean {
-  return selector !== undefined && requirementsOf(selector).length === 0;
+  return selector !== undefined && toRequirements(selector).length === 0;
 }
 
-export function selectorCauses(selector: LabelSelector | undefined, whose: string): Causes {
+export function validateWorkloadSelector(
+  selector: LabelSelector | undefined,
+  workloadName: string,
+): FieldErrors {
   const field = 'spec.selector';
   if (selector === undefined) return [required(field)];
   return isEmptySelector(selector)
-    ? [invalidValue(field, selector, `empty selector is invalid for ${whose}`)]
-    : labelSelectorCauses(selector, field);
+    ? [invalidValue(field, selector, `empty selector is invalid for ${workloadName}`)]
+    : validateLabelSelector(selector, field);
 }
 
-export function mismatchCauses(
+export function validateSelectorMatchesTemplate(
   selector: LabelSelector | undefined,
   { metadata }: PodTemplate,
-): Causes {
-  const why = '`selector` does not match template `labels`';
-  return selects(selector, metadata?.labels)
-    ? FINE
-    : [invalidValue('spec.template.metadata.labels', metadata?.labels, why)];
+): FieldErrors {
+  const detail = '`selector` does not match template `labels`';
+  return selectorMatches(selector, metadata?.labels)
+    ? NO_ERRORS
+    : [invalidValue('spec.template.metadata.labels', metadata?.labels, detail)];
 }
 
-/** Pods that are kept in being may not end by themselves. */
-export function endlessCauses({ spec }: PodTemplate, kind: string): Causes {
+/** Pods that a controller keeps running must always restart and have no deadline. */
+export function validateLongRunningTemplate({ spec }: PodTemplate, kind: string): FieldErrors {
   const field = 'spec.template.spec';
   return [
-    ...oneOf(`${field}.restartPolicy`, spec.restartPolicy, ['Always']),
-    ...when(
+    ...validateEnum(`${field}.restartPolicy`, spec.restartPolicy, ['Always']),
+    ...errorsIf(
       spec.activeDeadlineSeconds !== undefined,
       forbiddenField(
         `${field}.activeDeadlineSeconds`,
@@ -85,9 +93,9 @@ export function endlessCauses({ spec }: PodTemplate, kind: string): Causes {
   ];
 }
 
-/** Jobs and ReplicationControllers without labels have those of their pods. */
+/** Jobs and ReplicationControllers without labels take those of their pod template. */
 export function withTemplateLabels<
-  O extends KubeObject & { readonly spec: Pick<Workload, 'template'> },
+  O extends KubeObject & { readonly spec: Pick<WorkloadSpec, 'template'> },
 >(object: O): O {
   const { metadata, spec } = object;
   const labels = spec.template.metadata?.labels;

@@ -1,70 +1,72 @@
+/** The inspector card of an API server. */
+
 import { select } from '../../../store/store';
-import { useAnswer, useIsStill, useMoment } from '../../../ui/asking';
+import { useIsPaused, useMomentKey, usePlayerQuery } from '../../../ui/asking';
 import { EntityLink, Fields, ProcessCard } from '../../../ui/card';
-import { printTime } from '../../../ui/narration';
+import { formatRunTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import { short } from '../../explanation';
+import { getShortName } from '../../explanation';
 import type { ApiServerView } from '../types';
-import { AuditLog, Failure, Options, Seats, TokenFile } from './ServerSettings';
+import { AuditLog, PriorityLevels, ServerFlags, StartupFailure, TokenFile } from './ServerSettings';
 
-/** A flood brings hundreds. */
-const LISTED = 8;
+/** A flood can put hundreds of requests in flight. */
+const MAX_LISTED_REQUESTS = 8;
 
-/** What a kube-apiserver is asked now, and who watches what. Its newest answers follow with their codes. */
+/** Shows a kube-apiserver's settings, in-flight requests, latest responses and watches. */
 export default function ApiServerCard({ id }: { id: string }) {
-  const words = apiServerTexts[useOrreryState(({ view }) => view.lang)];
+  const texts = apiServerTexts[useOrreryState(({ view }) => view.lang)];
   return (
     <ProcessCard
       id={id}
       kind="apiserver"
-      sentence={({ isReady, barred }) => words[barred ?? (isReady ? 'ready' : 'filling')]}
+      sentence={({ isReady, barred }) => texts[barred ?? (isReady ? 'ready' : 'filling')]}
     >
       {(server) => (
         <>
-          <Failure why={server.failure} />
+          <StartupFailure message={server.failure} />
           <section>
             <Fields
               isWide
               rows={[
                 { name: 'etcd', value: server.endpoint, to: `etcd/${server.endpoint}` },
-                { name: words.revision, value: String(server.revision) },
+                { name: texts.revision, value: String(server.revision) },
               ]}
             />
           </section>
           <div key={id} className="server-settings">
-            <Options server={server} />
+            <ServerFlags server={server} />
             <TokenFile server={server} />
-            <Seats server={server} />
+            <PriorityLevels server={server} />
             <AuditLog server={server} />
           </div>
           {server.requests.length > 0 && (
             <section>
-              <h3>{words.requests}</h3>
+              <h3>{texts.requests}</h3>
               <ul className="times">
                 {server.requests
-                  .slice(0, LISTED)
+                  .slice(0, MAX_LISTED_REQUESTS)
                   .map(({ id: request, since, label, from, stage }) => (
                     <li key={request}>
-                      <time>{printTime(since)}</time>
+                      <time>{formatRunTime(since)}</time>
                       <span className="mono">
                         {label}
                         <span className="answer">
-                          <EntityLink id={from}>{short(from)}</EntityLink>, {stage}
+                          <EntityLink id={from}>{getShortName(from)}</EntityLink>, {stage}
                         </span>
                       </span>
                     </li>
                   ))}
               </ul>
-              {server.requests.length > LISTED && (
-                <p>{words.more(server.requests.length - LISTED)}</p>
+              {server.requests.length > MAX_LISTED_REQUESTS && (
+                <p>{texts.more(server.requests.length - MAX_LISTED_REQUESTS)}</p>
               )}
             </section>
           )}
-          <Answers id={id} />
+          <RecentResponses id={id} />
           {server.watches.length > 0 && (
             <section>
-              <h3>{words.watches}</h3>
-              <Fields isWide rows={watchersOf(server)} />
+              <h3>{texts.watches}</h3>
+              <Fields isWide rows={groupWatchersByResource(server)} />
             </section>
           )}
         </>
@@ -73,27 +75,28 @@ export default function ApiServerCard({ id }: { id: string }) {
   );
 }
 
-/** Its last answers with their codes; each leads to its event. */
-function Answers({ id }: { id: string }) {
+/** Lists the server's latest responses with their status codes. Each links to its event. */
+function RecentResponses({ id }: { id: string }) {
   const { store } = useOrrery();
-  const words = apiServerTexts[useOrreryState(({ view }) => view.lang)];
-  const isStill = useIsStill();
-  const answers = useAnswer('apiAnswers', isStill ? { id } : null, `${useMoment()} ${id}`) ?? [];
-  if (answers.length === 0) return null;
+  const texts = apiServerTexts[useOrreryState(({ view }) => view.lang)];
+  const isStill = useIsPaused();
+  const responses =
+    usePlayerQuery('apiAnswers', isStill ? { id } : null, `${useMomentKey()} ${id}`) ?? [];
+  if (responses.length === 0) return null;
   return (
     <section>
-      <h3>{words.answers}</h3>
+      <h3>{texts.lastResponses}</h3>
       <ul className="times">
-        {answers.map(({ event, at, client, label, code }) => (
+        {responses.map(({ event, at, client, label, code }) => (
           <li key={`${event} ${label}`}>
-            <time>{printTime(at)}</time>
+            <time>{formatRunTime(at)}</time>
             <button
               type="button"
               className="row mono"
               onClick={() => select(store, { kind: 'event', id: event })}
             >
               <b className={code >= 400 ? 'no' : 'yes'}>{code}</b> {label}
-              <span className="answer">{short(client)}</span>
+              <span className="answer">{getShortName(client)}</span>
             </button>
           </li>
         ))}
@@ -102,13 +105,14 @@ function Answers({ id }: { id: string }) {
   );
 }
 
-/** By what they watch. */
-function watchersOf({ watches }: ApiServerView): { name: string; value: string }[] {
+function groupWatchersByResource({ watches }: ApiServerView): { name: string; value: string }[] {
   const resources = [...new Set(watches.map(({ resource }) => resource))].sort();
   return resources.map((name) => ({
     name,
     value: [
-      ...new Set(watches.flatMap((one) => (one.resource === name ? short(one.client) : []))),
+      ...new Set(
+        watches.flatMap((watch) => (watch.resource === name ? getShortName(watch.client) : [])),
+      ),
     ].join(', '),
   }));
 }
@@ -122,7 +126,7 @@ export const apiServerTexts = {
     more: (count: number) => `and ${count} more`,
     revision: 'revision',
     requests: 'Requests that it works on',
-    answers: 'Last answers',
+    lastResponses: 'Last answers',
     watches: 'Who watches what',
   },
   ko: {
@@ -133,7 +137,7 @@ export const apiServerTexts = {
     more: (count: number) => `외 ${count}개`,
     revision: '리비전',
     requests: '처리 중인 요청',
-    answers: '마지막 응답',
+    lastResponses: '마지막 응답',
     watches: '누가 무엇을 워치하나',
   },
 };

@@ -2,20 +2,41 @@ import './cluster.css';
 import { useMemo } from 'react';
 import { Drawing } from '../../../ui/Drawing';
 import type { FigureProps } from '../../../ui/viewProps';
-import { readCluster } from './clusterMarks';
-import { texts as allTexts } from './clusterTexts';
+import { collectClusterViews } from './clusterMarks';
+import { clusterTexts as allTexts } from './clusterTexts';
 import { drawCluster } from './drawCluster';
-import { layoutJourney } from './journeyLayout';
+import { layoutPodJourney } from './journeyLayout';
 
-/** The control plane as a lesson's picture. */
+/** The control plane map as a lesson figure. */
 export default function ClusterFigure(props: FigureProps) {
-  const { instant, size, room, variant, show, landed, lang, still, selection, onSelect } = props;
+  const {
+    instant,
+    size,
+    bounds,
+    variant,
+    show,
+    arrivedMessages,
+    lang,
+    reducedMotion,
+    selection,
+    onSelect,
+  } = props;
   const texts = allTexts[lang];
-  const world = useMemo(() => readCluster(instant.objects), [instant.objects]);
+  const world = useMemo(() => collectClusterViews(instant.objects), [instant.objects]);
   const marks = useMemo(
     () =>
-      layoutJourney({ world, now: instant.at, size, room, show, landed, still, selection, texts }),
-    [world, instant.at, size, room, show, landed, still, selection, texts],
+      layoutPodJourney({
+        world,
+        now: instant.at,
+        size,
+        bounds,
+        show,
+        arrivedMessages,
+        reducedMotion,
+        selection,
+        texts,
+      }),
+    [world, instant.at, size, bounds, show, arrivedMessages, reducedMotion, selection, texts],
   );
   return (
     <div className={`cluster-map story ${variant}`}>

@@ -1,41 +1,42 @@
+/** The control plane map as a panel of the Explore page. */
+
 import './cluster.css';
 import { useMemo } from 'react';
 import { Drawing } from '../../../ui/Drawing';
 import { useOrreryState } from '../../../ui/orrery';
 import { TableHead } from '../../../ui/TableHead';
-import { usePicking } from '../../../ui/usePicking';
+import { usePanelSelection } from '../../../ui/usePicking';
 import type { PanelProps } from '../../../ui/viewProps';
 import { layoutCluster } from './clusterLayout';
-import { readCluster, type Thing } from './clusterMarks';
-import { texts as allTexts } from './clusterTexts';
+import { collectClusterViews, type MapShape } from './clusterMarks';
+import { clusterTexts as allTexts } from './clusterTexts';
 import { drawCluster } from './drawCluster';
-import { exploreTexts } from './objectTexts';
+import { clusterPanelTexts } from './objectTexts';
 
-/** Everything is half as large again on a projector. */
-const PROJECTOR = 1.5;
-const HEAD = 24;
-/** On a phone the page is as tall as it needs to be. */
-const TALL = 500;
+const PROJECTOR_SCALE = 1.5;
+const HEADER_HEIGHT = 24;
+/** Map height on phones, where the page scrolls. */
+const ARTICLE_HEIGHT = 500;
 
-/** The control plane as Explore shows it: every layer, and every node. */
+/** Shows every layer of the control plane and every node. */
 export default function ClusterPanel({ instant, size, variant, side }: PanelProps) {
   const { lang, reducedMotion, tableView } = useOrreryState(({ view }) => view);
-  const { selection, onSelect } = usePicking(side);
+  const { selection, onSelect } = usePanelSelection(side);
   const texts = allTexts[lang];
-  const said = exploreTexts[lang];
-  const world = useMemo(() => readCluster(instant.objects), [instant.objects]);
-  const scale = variant === 'projector' ? PROJECTOR : 1;
-  const paper = {
+  const panelTexts = clusterPanelTexts[lang];
+  const world = useMemo(() => collectClusterViews(instant.objects), [instant.objects]);
+  const scale = variant === 'projector' ? PROJECTOR_SCALE : 1;
+  const canvasSize = {
     width: size.width / scale,
-    height: (variant === 'article' ? TALL : size.height - HEAD) / scale,
+    height: (variant === 'article' ? ARTICLE_HEIGHT : size.height - HEADER_HEIGHT) / scale,
   };
   const marks = layoutCluster({
     world,
     now: instant.at,
-    size: paper,
-    said,
-    landed: [],
-    still: reducedMotion,
+    size: canvasSize,
+    panelTexts,
+    arrivedMessages: [],
+    reducedMotion,
     selection,
     texts,
   });
@@ -43,11 +44,16 @@ export default function ClusterPanel({ instant, size, variant, side }: PanelProp
   return (
     <figure className={`cluster-map ${variant}`} data-figure="cluster">
       <figcaption className="cluster-map-head">
-        <span className="label">{said.map}</span>
-        <span className="look">{world.pods.length === 0 ? said.empty : ''}</span>
+        <span className="label">{panelTexts.map}</span>
+        <span className="look">{world.pods.length === 0 ? panelTexts.empty : ''}</span>
       </figcaption>
       {tableView ? (
-        <Twin things={marks.things} caption={caption} columns={said.columns} onSelect={onSelect} />
+        <ClusterTable
+          shapes={marks.shapes}
+          caption={caption}
+          columns={panelTexts.columns}
+          onSelect={onSelect}
+        />
       ) : (
         <Drawing
           className="cluster-drawing"
@@ -62,9 +68,9 @@ export default function ClusterPanel({ instant, size, variant, side }: PanelProp
   );
 }
 
-/** The things that the map draws, one a row. */
-function Twin(props: {
-  readonly things: readonly Thing[];
+/** The map's table view, with one row per shape. */
+function ClusterTable(props: {
+  readonly shapes: readonly MapShape[];
   readonly caption: string;
   readonly columns: readonly string[];
   readonly onSelect: (id: string) => void;
@@ -74,16 +80,16 @@ function Twin(props: {
       <caption className="unseen">{props.caption}</caption>
       <TableHead columns={props.columns} />
       <tbody>
-        {props.things
+        {props.shapes
           .filter(({ id }) => id !== '')
-          .map(({ id, layer, label, words }) => (
+          .map(({ id, layer, label, textLabels }) => (
             <tr key={`${layer} ${id}`}>
               <th scope="row">
                 <button type="button" className="link" onClick={() => props.onSelect(id)}>
                   {id}
                 </button>
               </th>
-              <td>{label ?? words.map(({ text }) => text).join(' ')}</td>
+              <td>{label ?? textLabels.map(({ text }) => text).join(' ')}</td>
             </tr>
           ))}
       </tbody>

@@ -1,5 +1,7 @@
+/** The inspector card of a Kubernetes object. */
+
 import { GAP_TRANSLATIONS } from '../../../explain/unmodelledTexts';
-import { claimsOf } from '../../../kube/storage';
+import { getPodClaims } from '../../../kube/storage';
 import type {
   Condition,
   ContainerStatus,
@@ -8,33 +10,33 @@ import type {
   Pod,
   PodDisruptionBudget,
 } from '../../../kube/types';
-import { openEditorFor } from '../../../store/editing';
+import { tryOpenKubectlEdit } from '../../../store/editing';
 import { changeView, select } from '../../../store/store';
-import { useIsStill, useObject } from '../../../ui/asking';
-import { CardHead, EntityLinks, Fields, Recent, Why } from '../../../ui/card';
-import { useCardSay } from '../../../ui/cardWords';
-import { part } from '../../../ui/later';
-import { printTime } from '../../../ui/narration';
+import { useIsPaused, useKubeObject } from '../../../ui/asking';
+import { CardHead, EntityLinks, Fields, LazyWhyCard, RecentEvents } from '../../../ui/card';
+import { useCardTranslate } from '../../../ui/cardWords';
+import { lazyComponent } from '../../../ui/later';
+import { formatRunTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import { Troubles } from '../../kubelet/page/Troubles';
+import { FaultButtons } from '../../kubelet/page/Troubles';
 import type { KubeletView } from '../../kubelet/types';
-import { unmodelledOf } from '../../unmodelled';
+import { findUnmodeledFields } from '../../unmodelled';
 import type { ViewObject } from '../../viewObject';
-import type { ObjectAnswer, SaidEvent } from '../inquiries';
-import { WORKLOAD } from '../names';
+import type { ObjectDetails, RecordedEvent } from '../inquiries';
+import { WORKLOAD_ID_PATTERN } from '../names';
 import type { PodView, WorkloadView } from '../objects';
-import { type ObjectTexts, texts } from './objectTexts';
+import { type ObjectTexts, objectCardTexts } from './objectTexts';
 
-const WhyShort = part(() => import('../../controllers/page/WhyShort'));
-const WhyDisk = part(async () => ({
-  default: (await import('../../storage/page/DisksPanel')).WhyDisk,
+const WhyShort = lazyComponent(() => import('../../controllers/page/WhyShort'));
+const WhyDisk = lazyComponent(async () => ({
+  default: (await import('../../storage/page/DisksPanel')).DiskExplanation,
 }));
-const WhyWaiting = part(() => import('../../controllers/page/services/WhyWaiting'));
+const WhyWaiting = lazyComponent(() => import('../../controllers/page/services/WhyWaiting'));
 
-/** What stands in a column and says nothing. */
-const NOTHING = ['', '<none>', '<unset>', 'N/A'];
-/** As one types kinds that would fill the heading by themselves. */
-const SHORT: Readonly<Record<string, string>> = {
+/** Cell values that carry no information. */
+const EMPTY_CELL_VALUES = ['', '<none>', '<unset>', 'N/A'];
+/** kubectl's short names for kinds that are too long for the heading. */
+const KIND_ABBREVIATIONS: Readonly<Record<string, string>> = {
   persistentvolume: 'pv',
   persistentvolumeclaim: 'pvc',
   poddisruptionbudget: 'pdb',
@@ -42,81 +44,102 @@ const SHORT: Readonly<Record<string, string>> = {
   horizontalpodautoscaler: 'hpa',
   replicationcontroller: 'rc',
 };
-/** Columns that name another object, with its kind. */
-const NAMING: Readonly<Record<string, string>> = {
+/** Columns that name another object, with that object's kind. */
+const LINKED_COLUMN_KINDS: Readonly<Record<string, string>> = {
   Node: 'node',
   Volume: 'persistentvolume',
   Claim: 'persistentvolumeclaim',
   StorageClass: 'storageclass',
 };
 
-/** A Kubernetes object: first why it is as it is, then what `kubectl describe` would tell first. */
+/** Explains an object's state first, then shows the main facts of `kubectl describe`. */
 export default function ObjectCard({ id }: { id: string }) {
-  const say = useCardSay();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const answer = useObject(id);
-  if (answer === undefined) return <p aria-busy="true">{words.looking}</p>;
-  if (answer === null) return <p className="hint">{say('inspector.gone')}</p>;
-  const { object, facts, conditions, events } = answer;
+  const translate = useCardTranslate();
+  const cardTexts = objectCardTexts[useOrreryState(({ view }) => view.lang)];
+  const details = useKubeObject(id);
+  if (details === undefined) return <p aria-busy="true">{cardTexts.loading}</p>;
+  if (details === null) return <p className="hint">{translate('inspector.gone')}</p>;
+  const { object, facts, conditions, events } = details;
   const status = facts.find(({ name }) => name === 'Status')?.value ?? '';
   return (
     <article data-entity={id}>
       <CardHead
         glyph={null}
-        name={id.replace(/^custom\/[^/]+\//, '').replace(/^\w+/, (kind) => SHORT[kind] ?? kind)}
-        sentence={object === null ? words.absent : [object.kind, status].join(' ').trim()}
+        name={id
+          .replace(/^custom\/[^/]+\//, '')
+          .replace(/^\w+/, (kind) => KIND_ABBREVIATIONS[kind] ?? kind)}
+        sentence={object === null ? cardTexts.absent : [object.kind, status].join(' ').trim()}
       />
-      {object !== null && <AsText id={id} object={object} words={words} />}
-      {WORKLOAD.test(id) && <WhyShort id={id} />}
+      {object !== null && <ManifestButtons id={id} object={object} cardTexts={cardTexts} />}
+      {WORKLOAD_ID_PATTERN.test(id) && <WhyShort id={id} />}
       {hasDisk(object) && <WhyDisk id={id} />}
       {/^(service|namespace)\//.test(id) && <WhyWaiting id={id} />}
-      <Verdict answer={answer} words={words} />
-      <Whys id={id} object={object} words={words} />
-      {object !== null && <Unmodelled object={object} />}
-      {object !== null && <Facts answer={answer} words={words} />}
-      {isPod(object) && <Containers pod={object} words={words} />}
-      {isPod(object) && <Troubles node={object.spec.nodeName ?? ''} pod={id} />}
-      {object?.kind === 'Node' && <Troubles node={object.metadata.name} />}
+      <HealthSummary details={details} cardTexts={cardTexts} />
+      <Explanations id={id} object={object} cardTexts={cardTexts} />
+      {object !== null && <UnmodeledNotice object={object} />}
+      {object !== null && <ObjectFacts details={details} cardTexts={cardTexts} />}
+      {isPod(object) && <Containers pod={object} cardTexts={cardTexts} />}
+      {isPod(object) && <FaultButtons node={object.spec.nodeName ?? ''} pod={id} />}
+      {object?.kind === 'Node' && <FaultButtons node={object.metadata.name} />}
       {conditions.length > 0 && (
         <section>
-          <h3>{words.conditions}</h3>
+          <h3>{cardTexts.conditions}</h3>
           <Fields
             isWide
-            rows={conditions.map(({ type, status: holds, reason = '', message = '' }) => ({
-              name: type,
-              // Of the one that all wait for, one wants to know the whole.
-              value: [holds, reason, type === 'Ready' && holds !== 'True' ? message : '']
-                .join(' ')
-                .trim(),
-            }))}
+            rows={conditions.map(
+              ({ type, status: conditionStatus, reason = '', message = '' }) => ({
+                name: type,
+                // Show the full message for a Ready condition that is not True.
+                value: [
+                  conditionStatus,
+                  reason,
+                  type === 'Ready' && conditionStatus !== 'True' ? message : '',
+                ]
+                  .join(' ')
+                  .trim(),
+              }),
+            )}
           />
         </section>
       )}
       {events.length > 0 && (
         <section>
-          <h3>{words.events}</h3>
+          <h3>{cardTexts.events}</h3>
           <ul className="times">
-            {events.map((said) => (
-              <Said key={said.name} said={said} />
+            {events.map((kubeEvent) => (
+              <EventRow key={kubeEvent.name} kubeEvent={kubeEvent} />
             ))}
           </ul>
         </section>
       )}
-      <Recent entity={id} />
+      <RecentEvents entity={id} />
     </article>
   );
 }
 
-/** The ways to the object's own text. */
-function AsText({ id, object, words }: { id: string; object: KubeObject; words: ObjectTexts }) {
+/** Buttons to edit the object and to view its YAML. */
+function ManifestButtons({
+  id,
+  object,
+  cardTexts,
+}: {
+  id: string;
+  object: KubeObject;
+  cardTexts: ObjectTexts;
+}) {
   const { store } = useOrrery();
   const { name, namespace = 'default' } = object.metadata;
   const [first, group, resource] = id.split('/');
   const line = `kubectl edit ${first === 'custom' ? `${resource}.${group}` : first}/${name}${namespace === 'default' ? '' : ` -n ${namespace}`}`;
   return (
     <p className="buttons">
-      <button type="button" className="btn" title={line} onClick={() => openEditorFor(store, line)}>
-        {words.edit}
+      <button
+        type="button"
+        className="btn"
+        title={line}
+        onClick={() => tryOpenKubectlEdit(store, line)}
+      >
+        {cardTexts.edit}
       </button>
       <button
         type="button"
@@ -135,56 +158,62 @@ function isPod(object: KubeObject | null): object is Pod {
 
 function hasDisk(object: KubeObject | null): boolean {
   return isPod(object)
-    ? claimsOf(object).length > 0
+    ? getPodClaims(object).length > 0
     : /^(Persistent)?Volume/.test(object?.kind ?? '');
 }
 
-/** What an object holds up or endangers, with its own words for it. */
-function Verdict({ answer, words }: { answer: ObjectAnswer; words: ObjectTexts }) {
-  const [sentence, said] = verdictOn(answer, words.verdicts);
+/**
+ * Describes what the object is blocking or endangering, with the message of the relevant condition.
+ */
+function HealthSummary({ details, cardTexts }: { details: ObjectDetails; cardTexts: ObjectTexts }) {
+  const [sentence, condition] = summarizeHealth(details, cardTexts.health);
   return (
     sentence !== undefined && (
       <section data-verdict>
         <p>{sentence}</p>
-        {said?.message && <code lang="en">{said.message}</code>}
+        {condition?.message && <code lang="en">{condition.message}</code>}
       </section>
     )
   );
 }
 
-export function verdictOn(
-  { object, conditions, rivals }: ObjectAnswer,
-  say: ObjectTexts['verdicts'],
+export function summarizeHealth(
+  { object, conditions, conflicts }: ObjectDetails,
+  messages: ObjectTexts['health'],
 ): readonly [sentence?: string, said?: Condition] {
-  const when = (type: string, status: string, sentence: string) => {
-    const said = conditions.find((one) => one.type === type && one.status === status);
-    return said && ([sentence, said] as const);
+  const matchCondition = (type: string, status: string, sentence: string) => {
+    const condition = conditions.find(
+      (candidate) => candidate.type === type && candidate.status === status,
+    );
+    return condition && ([sentence, condition] as const);
   };
   switch (object?.kind) {
     case 'Pod':
-      return rivals.length > 0 ? [say.twin(rivals.join(', '))] : [];
+      return conflicts.length > 0 ? [messages.duplicatePod(conflicts.join(', '))] : [];
     case 'PodDisruptionBudget': {
       const { status } = object as PodDisruptionBudget;
       const failed = conditions.find(({ reason }) => reason === 'SyncFailed');
-      if (rivals.length > 0) return [say.overlaps(rivals.join(', '))];
-      if (failed) return [say.uncounted, failed];
-      if (!status?.expectedPods) return [say.empty];
+      if (conflicts.length > 0) return [messages.overlaps(conflicts.join(', '))];
+      if (failed) return [messages.uncounted, failed];
+      if (!status?.expectedPods) return [messages.empty];
       const { disruptionsAllowed, currentHealthy, desiredHealthy } = status;
-      return [`${say.healthy(currentHealthy, desiredHealthy)} ${say.allows(disruptionsAllowed)}`];
+      return [
+        `${messages.healthy(currentHealthy, desiredHealthy)} ${messages.allows(disruptionsAllowed)}`,
+      ];
     }
     case 'HorizontalPodAutoscaler':
       return (
-        when('AbleToScale', 'False', say.idle) ??
-        when('ScalingActive', 'False', say.idle) ??
-        when('ScalingLimited', 'True', say.limited) ??
+        matchCondition('AbleToScale', 'False', messages.idle) ??
+        matchCondition('ScalingActive', 'False', messages.idle) ??
+        matchCondition('ScalingLimited', 'True', messages.limited) ??
         []
       );
     case 'Node': {
       const isOff = (object as Node).spec?.taints?.some(({ key }) => key.endsWith('/shutdown'));
       return (
-        when('Ready', 'Unknown', isOff ? say.off : say.silent) ??
-        when('Ready', 'False', say.unready) ??
-        when('NetworkUnavailable', 'True', say.routeless) ??
+        matchCondition('Ready', 'Unknown', isOff ? messages.off : messages.unreachable) ??
+        matchCondition('Ready', 'False', messages.unready) ??
+        matchCondition('NetworkUnavailable', 'True', messages.noRoute) ??
         []
       );
     }
@@ -193,42 +222,48 @@ export function verdictOn(
   }
 }
 
-/** Each of them is there only where it has something to tell. */
-function Whys(props: { id: string; object: KubeObject | null; words: ObjectTexts }) {
-  const { id, object, words } = props;
-  const isStill = useIsStill();
+/** Each explanation renders only if it applies. */
+function Explanations(props: { id: string; object: KubeObject | null; cardTexts: ObjectTexts }) {
+  const { id, object, cardTexts } = props;
+  const isStill = useIsPaused();
   if (!isStill)
     return (
       <section>
-        <p className="hint">{words.pauseForWhy}</p>
+        <p className="hint">{cardTexts.pauseForWhy}</p>
       </section>
     );
-  const isGoing = object?.metadata.deletionTimestamp !== undefined;
+  const isTerminating = object?.metadata.deletionTimestamp !== undefined;
   const node = isPod(object) ? (object.spec.nodeName ?? '') : '';
   return (
     <>
-      <Why selection={`ended/${id}`} title={isGoing ? words.whyEnds : words.whyGone} />
+      <LazyWhyCard
+        selection={`ended/${id}`}
+        title={isTerminating ? cardTexts.whyEnds : cardTexts.whyGone}
+      />
       {isPod(object) && (
         <>
-          <Why selection={`ready/${id}`} title={words.whyNotReady} />
-          <Why selection={id} title={node === '' ? words.whyNoNode : words.whyNode(node)} />
+          <LazyWhyCard selection={`ready/${id}`} title={cardTexts.whyNotReady} />
+          <LazyWhyCard
+            selection={id}
+            title={node === '' ? cardTexts.whyNoNode : cardTexts.whyNode(node)}
+          />
         </>
       )}
-      {object !== null && <Why selection={`made/${id}`} title={words.whyThere} />}
+      {object !== null && <LazyWhyCard selection={`made/${id}`} title={cardTexts.whyThere} />}
     </>
   );
 }
 
-/** Where a real cluster would treat it differently. */
-function Unmodelled({ object }: { object: KubeObject }) {
+/** Lists how a real cluster would treat the object differently. */
+function UnmodeledNotice({ object }: { object: KubeObject }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const kube = useOrreryState(({ run }) => run?.input.scenario.cluster.kube ?? null);
-  const found = unmodelledOf(object, kube, GAP_TRANSLATIONS[lang]);
-  if (found.length === 0) return null;
+  const notices = findUnmodeledFields(object, kube, GAP_TRANSLATIONS[lang]);
+  if (notices.length === 0) return null;
   return (
     <section data-unmodelled>
-      <h3>{texts[lang].unmodelled}</h3>
-      {found.map(({ message, remedy }) => (
+      <h3>{objectCardTexts[lang].unmodeled}</h3>
+      {notices.map(({ message, remedy }) => (
         <p key={message}>
           {message}
           {lang === 'ko' ? '. ' : '; '}
@@ -239,19 +274,23 @@ function Unmodelled({ object }: { object: KubeObject }) {
   );
 }
 
-/** Its line of `kubectl get`, and whom it belongs together with. */
-function Facts({ answer, words }: { answer: ObjectAnswer; words: ObjectTexts }) {
-  const { id, object, facts } = answer;
+/** Shows the object's `kubectl get` columns and links to related objects. */
+function ObjectFacts({ details, cardTexts }: { details: ObjectDetails; cardTexts: ObjectTexts }) {
+  const { id, object, facts } = details;
   const objects = useOrreryState(({ instant }) => instant.objects);
   const { ownerReferences = [], namespace = '' } = object?.metadata ?? {};
   const owner = ownerReferences.find(({ controller }) => controller === true);
-  const own = [...objects.values()].filter((one) => belongsTo(one, id)).map((one) => one.id);
+  const relatedIds = [...objects.values()]
+    .filter((view) => belongsTo(view, id))
+    .map((view) => view.id);
   const rows = facts
-    .filter(({ name, value }) => name !== 'Status' && !NOTHING.includes(value))
+    .filter(({ name, value }) => name !== 'Status' && !EMPTY_CELL_VALUES.includes(value))
     .map((fact) =>
-      fact.name in NAMING ? { ...fact, to: `${NAMING[fact.name]}/${fact.value}` } : fact,
+      fact.name in LINKED_COLUMN_KINDS
+        ? { ...fact, to: `${LINKED_COLUMN_KINDS[fact.name]}/${fact.value}` }
+        : fact,
     );
-  const claims = (isPod(object) ? claimsOf(object) : []).map(({ volume, name, key }) => ({
+  const claims = (isPod(object) ? getPodClaims(object) : []).map(({ volume, name, key }) => ({
     name: `Volume ${volume}`,
     value: name,
     to: `persistentvolumeclaim/${key}`,
@@ -268,52 +307,60 @@ function Facts({ answer, words }: { answer: ObjectAnswer; words: ObjectTexts }) 
         ];
   return (
     <section>
-      <h3>{words.facts}</h3>
+      <h3>{cardTexts.facts}</h3>
       <Fields isWide rows={[...rows, ...claims, ...controlledBy]} />
-      {own.length > 0 && <EntityLinks ids={own} />}
+      {relatedIds.length > 0 && <EntityLinks ids={relatedIds} />}
     </section>
   );
 }
 
-/** Pods of a ReplicaSet, ReplicaSets of a Deployment; of a node its kubelet and its pods. */
-function belongsTo(one: ViewObject, id: string): one is PodView | WorkloadView | KubeletView {
-  if (one.kind === 'kubelet') return id === `node/${one.name}`;
-  if (one.kind === 'workload') return one.owner === id;
-  return one.kind === 'pod' && (one.owner === id || id === `node/${one.node}`);
+/** Matches a ReplicaSet's pods, a Deployment's ReplicaSets, and a node's kubelet and pods. */
+function belongsTo(view: ViewObject, id: string): view is PodView | WorkloadView | KubeletView {
+  if (view.kind === 'kubelet') return id === `node/${view.name}`;
+  if (view.kind === 'workload') return view.owner === id;
+  return view.kind === 'pod' && (view.owner === id || id === `node/${view.node}`);
 }
 
-function Containers({ pod, words }: { pod: Pod; words: ObjectTexts }) {
+function Containers({ pod, cardTexts }: { pod: Pod; cardTexts: ObjectTexts }) {
   const statuses = pod.status.containerStatuses ?? [];
   return (
     <section>
-      <h3>{words.containers}</h3>
+      <h3>{cardTexts.containers}</h3>
       <Fields
         isWide
         rows={pod.spec.containers.map(({ name, image = '' }) => {
-          const status = statuses.find((one) => one.name === name);
-          return { name, value: [image, ...(status === undefined ? [] : told(status))].join(', ') };
+          const status = statuses.find((candidate) => candidate.name === name);
+          return {
+            name,
+            value: [image, ...(status === undefined ? [] : formatContainerState(status))].join(
+              ', ',
+            ),
+          };
         })}
       />
     </section>
   );
 }
 
-/** `Running`, `Waiting ContainerCreating`, `Terminated Error`: as `kubectl describe` has it. */
-function told({ state, restartCount }: ContainerStatus): string[] {
+/**
+ * Formats a state as `kubectl describe` does: `Running`, `Waiting ContainerCreating`, `Terminated
+ * Error`.
+ */
+function formatContainerState({ state, restartCount }: ContainerStatus): string[] {
   const { waiting, terminated } = state;
-  const now =
+  const stateText =
     waiting !== undefined
       ? `Waiting ${waiting.reason ?? ''}`
       : terminated !== undefined
         ? `Terminated ${terminated.reason ?? ''}, Exit Code ${terminated.exitCode}`
         : 'Running';
-  return [now.trim(), ...(restartCount > 0 ? [`Restart Count ${restartCount}`] : [])];
+  return [stateText.trim(), ...(restartCount > 0 ? [`Restart Count ${restartCount}`] : [])];
 }
 
-/** An Event, verbatim, and the way to what happened. */
-function Said({ said }: { said: SaidEvent }) {
+/** A Kubernetes Event, verbatim, linked to the simulation event that recorded it. */
+function EventRow({ kubeEvent }: { kubeEvent: RecordedEvent }) {
   const { store } = useOrrery();
-  const { at, event, type, reason, message, count } = said;
+  const { at, event, type, reason, message, count } = kubeEvent;
   const text = (
     <>
       <b className={type === 'Warning' ? 'no' : ''}>{reason}</b>
@@ -323,7 +370,7 @@ function Said({ said }: { said: SaidEvent }) {
   );
   return (
     <li data-event={event ?? undefined}>
-      <time>{printTime(at)}</time>
+      <time>{formatRunTime(at)}</time>
       {event === null ? (
         <span>{text}</span>
       ) : (

@@ -1,55 +1,59 @@
+/** The inspector's list of all objects in the cluster. */
+
 import { select } from '../../../store/store';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import { readCluster } from './clusterMarks';
-import { exploreTexts } from './objectTexts';
+import { collectClusterViews } from './clusterMarks';
+import { clusterPanelTexts } from './objectTexts';
 
-/** Rows of one kind; where there are more, those in trouble come first. */
-const MOST = 24;
+/** If a kind has more rows, the unhealthy ones are listed first. */
+const MAX_ROWS_PER_KIND = 24;
 
-/** What lies in etcd, while nothing is selected. Each row leads to its object's card. */
+/** Lists the objects in etcd while nothing is selected. Each row opens the object's card. */
 export default function ObjectList() {
   const { store } = useOrrery();
-  const said = exploreTexts[useOrreryState(({ view }) => view.lang)];
+  const texts = clusterPanelTexts[useOrreryState(({ view }) => view.lang)];
   const objects = useOrreryState(({ instant }) => instant.objects);
-  const { workloads, pods, nodes } = readCluster(objects);
-  const sets = workloads.map((one) => ({
-    ...one,
-    status: said.ready(one.ready, one.wanted),
-    isReady: one.ready === one.wanted,
+  const { workloads, pods, nodes } = collectClusterViews(objects);
+  const workloadRows = workloads.map((view) => ({
+    ...view,
+    status: texts.ready(view.ready, view.wanted),
+    isReady: view.ready === view.wanted,
   }));
-  const machines = nodes.map((one) => ({
-    ...one,
+  const nodeRows = nodes.map((view) => ({
+    ...view,
     namespace: 'default',
-    status: `${one.isReady ? 'Ready' : 'NotReady'}${one.isCordoned ? ',SchedulingDisabled' : ''}`,
+    status: `${view.isReady ? 'Ready' : 'NotReady'}${view.isCordoned ? ',SchedulingDisabled' : ''}`,
   }));
-  const listed = [...objects.values()]
-    .filter((one) => one.kind === 'listed')
+  const otherRows = [...objects.values()]
+    .filter((view) => view.kind === 'listed')
     .sort((a, b) => (a.id < b.id ? -1 : 1))
-    .map((one) => ({
-      ...one,
-      namespace: one.namespace || 'default',
-      status: one.type === 'PodDisruptionBudget' ? said.allowed(one.gist) : one.gist,
-      isReady: !one.isInTheWay,
+    .map((view) => ({
+      ...view,
+      namespace: view.namespace || 'default',
+      status: view.type === 'PodDisruptionBudget' ? texts.allowed(view.summary) : view.summary,
+      isReady: !view.isBlocking,
     }));
   const groups = [
-    { title: said.deployments, rows: sets.filter(({ type }) => type === 'Deployment') },
-    { title: said.replicaSets, rows: sets.filter(({ type }) => type === 'ReplicaSet') },
-    { title: said.pods, rows: pods.map((pod) => ({ ...pod, status: pod.printedStatus })) },
-    { title: said.nodes, rows: machines },
-    ...Object.entries(said.listed).map(([kind, title]) => ({
+    { title: texts.deployments, rows: workloadRows.filter(({ type }) => type === 'Deployment') },
+    { title: texts.replicaSets, rows: workloadRows.filter(({ type }) => type === 'ReplicaSet') },
+    { title: texts.pods, rows: pods.map((pod) => ({ ...pod, status: pod.printedStatus })) },
+    { title: texts.nodes, rows: nodeRows },
+    ...Object.entries(texts.listed).map(([kind, title]) => ({
       title,
-      rows: listed.filter(({ type }) => type === kind),
+      rows: otherRows.filter(({ type }) => type === kind),
     })),
   ].filter(({ rows }) => rows.length > 0);
   return (
     <div className="object-list">
-      <h2>{said.objects}</h2>
+      <h2>{texts.objects}</h2>
       {groups.map(({ title, rows }) => (
         <section key={title}>
           <h3>{title}</h3>
           {rows
-            .toSorted((a, b) => (rows.length > MOST ? Number(a.isReady) - Number(b.isReady) : 0))
-            .slice(0, MOST)
+            .toSorted((a, b) =>
+              rows.length > MAX_ROWS_PER_KIND ? Number(a.isReady) - Number(b.isReady) : 0,
+            )
+            .slice(0, MAX_ROWS_PER_KIND)
             .map(({ id, namespace, name, status, isReady }) => (
               <button
                 key={id}
@@ -63,7 +67,7 @@ export default function ObjectList() {
                 {isReady ? <span>{status}</span> : <b>{status}</b>}
               </button>
             ))}
-          {rows.length > MOST && <p>{said.more(rows.length - MOST)}</p>}
+          {rows.length > MAX_ROWS_PER_KIND && <p>{texts.more(rows.length - MAX_ROWS_PER_KIND)}</p>}
         </section>
       ))}
     </div>

@@ -1,62 +1,65 @@
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import type { Action } from '../../../actions/registry';
-import { obstacleToActing } from '../../../store/acting';
-import { useAnswer, useIsStill, useMoment } from '../../../ui/asking';
-import { printTime } from '../../../ui/narration';
+import { getActionObstacle } from '../../../store/acting';
+import { useIsPaused, useMomentKey, usePlayerQuery } from '../../../ui/asking';
+import { formatRunTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import { TableHead } from '../../../ui/TableHead';
 import {
+  AUDIT_FILE_FLAGS,
   AUDIT_LEVELS,
-  changed,
+  applyFlagChanges,
   FLAG_NAMES,
   type FlagChanges,
   type Flags,
-  READ_POLICY,
-  READ_TOKENS,
+  TOKEN_FILE_FLAGS,
 } from '../commandLine';
 import type { ApiServerView } from '../types';
-import { type Described, flagOf } from './flagTexts';
+import { type FlagDescription, getFlagDefinition } from './flagTexts';
 import './serverSettings.css';
 
-/** What one can set on an API server's card. Each part is folded away, and costs nothing until it is opened. */
+/**
+ * The settings on an API server's card. Each section is collapsed and renders nothing until it is
+ * opened.
+ */
 
 interface Props {
   readonly server: ApiServerView;
 }
 
-function useWords() {
+function useSettingsTexts() {
   return settingsTexts[useOrreryState(({ view }) => view.lang)];
 }
 
-function Fold({
+function CollapsibleSection({
   name,
   children,
 }: {
   name: 'options' | 'tokens' | 'seats' | 'audit';
   children: ReactNode;
 }) {
-  const words = useWords();
+  const texts = useSettingsTexts();
   const [isOpen, setOpen] = useState(false);
-  const isAsked = useOrreryState(({ view }) => view.setting === name);
-  const isOver = useOrreryState(obstacleToActing) !== 'none';
+  const isRequested = useOrreryState(({ view }) => view.setting === name);
+  const cannotAct = useOrreryState(getActionObstacle) !== 'none';
   return (
     <details
       className="raw"
       data-fold={name}
-      open={isAsked}
+      open={isRequested}
       onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
     >
-      <summary>{words[name]}</summary>
+      <summary>{texts[name]}</summary>
       {isOpen && children}
-      {isOpen && isOver && <p>{words.over}</p>}
+      {isOpen && cannotAct && <p>{texts.runEnded}</p>}
     </details>
   );
 }
 
-/** `action` null = there is nothing to do yet. */
-function Deed(props: {
+/** A form that performs an action on submit. `action` is null while there is nothing to submit. */
+function ActionForm(props: {
   action: Action | null;
-  /** Of its button; absent = the children have one. */
+  /** Label of the submit button; absent = the children provide the button. */
   label?: string;
   onDone?: () => void;
   children?: ReactNode;
@@ -71,134 +74,148 @@ function Deed(props: {
       }}
     >
       {children}
-      {label !== undefined && <Submit label={label} isIdle={action === null} />}
+      {label !== undefined && <SubmitButton label={label} isDisabled={action === null} />}
     </form>
   );
 }
 
-function Submit({ label, isIdle = false }: { label: string; isIdle?: boolean }) {
-  const obstacle = useOrreryState(obstacleToActing);
+function SubmitButton({ label, isDisabled = false }: { label: string; isDisabled?: boolean }) {
+  const obstacle = useOrreryState(getActionObstacle);
   return (
     <footer>
-      <button type="submit" className="btn" disabled={isIdle || obstacle !== 'none'}>
+      <button type="submit" className="btn" disabled={isDisabled || obstacle !== 'none'}>
         {label}
       </button>
     </footer>
   );
 }
 
-/** A program's command line, and the flags of it that are modelled. */
-interface Program<N extends string> {
+/** A program's command line and the flags of it that are modeled. */
+interface FlagFormProps<N extends string> {
   readonly target: string;
-  readonly line: Flags<string>;
+  readonly commandLine: Flags<string>;
   readonly names: readonly N[];
-  readonly about: (name: N) => Described;
+  readonly describeFlag: (name: N) => FlagDescription;
 }
 
-export function Options({ server: { name, machine } }: Props) {
-  return <FlagOptions target={name} line={machine.flags} names={FLAG_NAMES} about={flagOf} />;
+export function ServerFlags({ server: { name, machine } }: Props) {
+  return (
+    <FlagSettings
+      target={name}
+      commandLine={machine.flags}
+      names={FLAG_NAMES}
+      describeFlag={getFlagDefinition}
+    />
+  );
 }
 
-/** A flag that was asked for, in the picture or the palette, stands open above the others. */
-export function FlagOptions<N extends string>({ names, ...program }: Program<N>) {
-  const asked = useOrreryState(({ view }) => names.find((name) => name === view.setting));
+/** A flag that was picked in a figure or the command palette is shown expanded above the others. */
+export function FlagSettings<N extends string>({ names, ...program }: FlagFormProps<N>) {
+  const requestedFlag = useOrreryState(({ view }) => names.find((name) => name === view.setting));
   return (
     <>
-      {asked !== undefined && <FlagForm key={asked} {...program} names={[asked]} />}
-      <Fold name="options">
-        <FlagForm {...program} names={names.filter((name) => name !== asked)} />
-      </Fold>
+      {requestedFlag !== undefined && (
+        <FlagForm key={requestedFlag} {...program} names={[requestedFlag]} />
+      )}
+      <CollapsibleSection name="options">
+        <FlagForm {...program} names={names.filter((name) => name !== requestedFlag)} />
+      </CollapsibleSection>
     </>
   );
 }
 
-export function Failure({ why }: { why: string }) {
-  const words = useWords();
-  if (why === '') return null;
+export function StartupFailure({ message }: { message: string }) {
+  const texts = useSettingsTexts();
+  if (message === '') return null;
   return (
     <section className="server-failure">
-      <h3>{words.failed}</h3>
-      <pre lang="en">{why}</pre>
+      <h3>{texts.failed}</h3>
+      <pre lang="en">{message}</pre>
     </section>
   );
 }
 
-/** By then a restarted server serves, or has said why not; in microseconds. */
-const RESTARTED = 3_000_000;
+/** By this time a restarted server is serving or has reported why it cannot. */
+const RESTART_WAIT_MICROS = 3_000_000;
 
-/** The list is long, so the button comes to each flag that is changed. */
-function FlagForm<N extends string>({ target, line, names, about }: Program<N>) {
+/** The list is long, so each edited flag gets its own submit button. */
+function FlagForm<N extends string>({
+  target,
+  commandLine,
+  names,
+  describeFlag,
+}: FlagFormProps<N>) {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const words = settingsTexts[lang];
+  const texts = settingsTexts[lang];
   const id = useId();
-  const [typed, setTyped] = useState<FlagChanges>({});
-  const draft = changed(line, typed);
-  const edited = names.filter((name) => draft[name] !== line[name]);
+  const [edits, setEdits] = useState<FlagChanges>({});
+  const draft = applyFlagChanges(commandLine, edits);
+  const edited = names.filter((name) => draft[name] !== commandLine[name]);
   const set = Object.fromEntries(edited.map((name) => [name, draft[name] ?? null]));
-  const isAlone = names.length === 1;
+  const isSingleFlag = names.length === 1;
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
     field.current?.form?.scrollIntoView({ block: 'nearest' });
   }, []);
   async function onDone(): Promise<void> {
-    if (isAlone) {
-      // Whoever turns one switch wants to see what comes of it.
+    if (isSingleFlag) {
+      // After a single flag changes, advance time so that the user sees the effect.
       await session.settled();
-      session.step({ at: store.getState().instant.at + RESTARTED });
+      session.step({ at: store.getState().instant.at + RESTART_WAIT_MICROS });
     }
-    setTyped({});
+    setEdits({});
   }
   return (
-    <Deed action={edited.length === 0 ? null : { do: 'flags', target, set }} onDone={onDone}>
-      {!isAlone && <p>{words.empty}</p>}
+    <ActionForm action={edited.length === 0 ? null : { do: 'flags', target, set }} onDone={onDone}>
+      {!isSingleFlag && <p>{texts.empty}</p>}
       {names.map((name) => {
-        const { usual, does, ignored } = about(name);
+        const { defaultValue, description, ignored } = describeFlag(name);
         return (
           <div key={name} className={edited.includes(name) ? 'setting edited' : 'setting'}>
             <label className="mono" lang="en">
               --{name}
               <input
-                ref={isAlone ? field : null}
+                ref={isSingleFlag ? field : null}
                 value={draft[name] ?? ''}
-                placeholder={usual}
+                placeholder={defaultValue}
                 maxLength={2_000}
                 spellCheck={false}
                 autoCapitalize="off"
                 aria-describedby={id + name}
-                onChange={(event) => setTyped({ ...typed, [name]: event.target.value || null })}
+                onChange={(event) => setEdits({ ...edits, [name]: event.target.value || null })}
               />
             </label>
             <p id={id + name}>
-              {does[lang]} {ignored?.is(draft) && <em>{ignored[lang]}</em>}
+              {description[lang]} {ignored?.appliesTo(draft) && <em>{ignored[lang]}</em>}
             </p>
-            {isAlone ? (
-              <Submit label={words.restartWithOne} isIdle={edited.length === 0} />
+            {isSingleFlag ? (
+              <SubmitButton label={texts.restartWithOne} isDisabled={edited.length === 0} />
             ) : (
-              edited.includes(name) && <Submit label={words.restartWith} />
+              edited.includes(name) && <SubmitButton label={texts.restartWith} />
             )}
           </div>
         );
       })}
-    </Deed>
+    </ActionForm>
   );
 }
 
-/** Saving and restarting are two deeds, so that one can see that the first alone changes nothing. */
+/** Saving and restarting are separate actions, to show that saving alone changes nothing. */
 export function TokenFile({ server: { name: target, machine, tokenUsers, status } }: Props) {
-  const words = useWords();
+  const texts = useSettingsTexts();
   const [file, setFile] = useState<string | null>(null);
-  const set = machine.flags['token-auth-file'] ? {} : READ_TOKENS;
+  const set = machine.flags['token-auth-file'] ? {} : TOKEN_FILE_FLAGS;
   return (
-    <Fold name="tokens">
-      <Deed
+    <CollapsibleSection name="tokens">
+      <ActionForm
         action={file === null ? null : { do: 'tokens', target, file }}
-        label={words.save}
+        label={texts.save}
         onDone={() => setFile(null)}
       >
         <textarea
           className="mono"
-          aria-label={words.tokens}
+          aria-label={texts.tokens}
           rows={3}
           maxLength={20_000}
           spellCheck={false}
@@ -207,26 +224,29 @@ export function TokenFile({ server: { name: target, machine, tokenUsers, status 
           value={file ?? machine.tokens ?? ''}
           onChange={(event) => setFile(event.target.value)}
         />
-      </Deed>
-      <Deed
+      </ActionForm>
+      <ActionForm
         action={machine.tokens === null ? null : { do: 'flags', target, set }}
-        label={words.reread}
+        label={texts.reread}
       >
-        {status !== 'stopped' && <p>{words.knows(tokenUsers.join(', '))}</p>}
-      </Deed>
-    </Fold>
+        {status !== 'stopped' && <p>{texts.knownUsers(tokenUsers.join(', '))}</p>}
+      </ActionForm>
+    </CollapsibleSection>
   );
 }
 
-/** More than the 98 seats of workload-high and the 6 × 50 places of one flow, and more than 400 plain reads. */
-const FLOOD = { do: 'flood', callers: 450, rounds: 1, path: '/api/v1/pods' } as const;
+/**
+ * Exceeds the 98 seats of workload-high plus the 6 × 50 queue slots of one flow, and also the limit
+ * of 400 reads.
+ */
+const FLOOD_ACTION = { do: 'flood', callers: 450, rounds: 1, path: '/api/v1/pods' } as const;
 
-export function Seats({ server: { levels } }: Props) {
-  const words = useWords();
+export function PriorityLevels({ server: { levels } }: Props) {
+  const texts = useSettingsTexts();
   return (
-    <Fold name="seats">
+    <CollapsibleSection name="seats">
       <table className="small">
-        <TableHead columns={words.columns} />
+        <TableHead columns={texts.columns} />
         <tbody className="mono">
           {levels.map(({ name, seats, seated, waiting, rejected }) => (
             <tr key={name}>
@@ -238,15 +258,15 @@ export function Seats({ server: { levels } }: Props) {
           ))}
         </tbody>
       </table>
-      <Deed action={FLOOD} label={words.flood(FLOOD.callers)}>
-        <p>{words.flooding}</p>
-      </Deed>
-    </Fold>
+      <ActionForm action={FLOOD_ACTION} label={texts.flood(FLOOD_ACTION.callers)}>
+        <p>{texts.flooding}</p>
+      </ActionForm>
+    </CollapsibleSection>
   );
 }
 
 export function AuditLog({ server: { id, name: target, machine } }: Props) {
-  const words = useWords();
+  const texts = useSettingsTexts();
   const [level, setLevel] = useState<(typeof AUDIT_LEVELS)[number]>('Metadata');
   const rules = [
     { level: 'None', resources: [{ group: 'coordination.k8s.io' }] },
@@ -254,50 +274,53 @@ export function AuditLog({ server: { id, name: target, machine } }: Props) {
   ] as const;
   const audit = { omitStages: ['RequestReceived'], rules } as const;
   return (
-    <Fold name="audit">
-      {machine.audit === null ? <p>{words.unaudited}</p> : <AuditLines id={id} />}
-      <Deed action={{ do: 'flags', target, set: READ_POLICY, audit }} label={words.restartAudited}>
+    <CollapsibleSection name="audit">
+      {machine.audit === null ? <p>{texts.unaudited}</p> : <AuditLines id={id} />}
+      <ActionForm
+        action={{ do: 'flags', target, set: AUDIT_FILE_FLAGS, audit }}
+        label={texts.restartAudited}
+      >
         <label className="setting">
-          {words.level}
-          {/* It has no other options. */}
+          {texts.level}
+          {/* The select has no other options. */}
           <select value={level} onChange={(event) => setLevel(event.target.value as typeof level)}>
-            {AUDIT_LEVELS.map((one) => (
-              <option key={one}>{one}</option>
+            {AUDIT_LEVELS.map((option) => (
+              <option key={option}>{option}</option>
             ))}
           </select>
         </label>
-      </Deed>
-    </Fold>
+      </ActionForm>
+    </CollapsibleSection>
   );
 }
 
 function AuditLines({ id }: { id: string }) {
-  const words = useWords();
+  const texts = useSettingsTexts();
   const [word, setWord] = useState('');
-  const isStill = useIsStill();
-  const lines = useAnswer(
+  const isStill = useIsPaused();
+  const lines = usePlayerQuery(
     'auditLog',
     isStill ? { id, word } : null,
-    `${useMoment()} ${id} ${word}`,
+    `${useMomentKey()} ${id} ${word}`,
   );
-  if (!isStill) return <p>{words.pause}</p>;
+  if (!isStill) return <p>{texts.pause}</p>;
   return (
     <>
       <input
         type="search"
-        aria-label={words.find}
-        placeholder={words.find}
+        aria-label={texts.find}
+        placeholder={texts.find}
         value={word}
         onChange={(event) => setWord(event.target.value)}
       />
-      {lines?.length === 0 && <p>{words.noLines}</p>}
+      {lines?.length === 0 && <p>{texts.noLines}</p>}
       {lines?.map(({ at, line }) => (
         <details key={line.auditID + line.stage} className="audit-line mono" lang="en">
           <summary>
             <span>
               <b>{line.responseStatus?.code}</b> {line.verb} {line.requestURI.split('?')[0]}
               <span className="answer">
-                {printTime(at)} {line.user.username}
+                {formatRunTime(at)} {line.user.username}
               </span>
             </span>
           </summary>
@@ -315,13 +338,13 @@ export const settingsTexts = {
     tokens: 'Token file',
     seats: 'Seats',
     audit: 'Audit log',
-    over: 'The run ends here. Go back, then act.',
+    runEnded: 'The run ends here. Go back, then act.',
     empty: 'An empty field leaves its flag out: the grey default holds.',
     restartWith: 'Restart with these',
     restartWithOne: 'Restart with this',
     save: 'Save the file',
     reread: 'Restart and read it',
-    knows: (users: string) => `Known since its start: ${users || 'nobody'}.`,
+    knownUsers: (users: string) => `Known since its start: ${users || 'nobody'}.`,
     columns: ['level', 'taken', 'wait', '429'],
     flood: (count: number) => `Send ${count} requests`,
     flooding: 'A controller gone wild lists all pods, many times at once. Who else has to wait?',
@@ -338,13 +361,13 @@ export const settingsTexts = {
     tokens: '토큰 파일',
     seats: '좌석',
     audit: '감사 로그',
-    over: '실행이 여기서 끝나요. 뒤로 간 다음에 해 보세요.',
+    runEnded: '실행이 여기서 끝나요. 뒤로 간 다음에 해 보세요.',
     empty: '칸을 비우면 그 플래그를 빼고 회색 기본값을 써요.',
     restartWith: '이 값들로 재시작',
     restartWithOne: '이 값으로 재시작',
     save: '파일 저장',
     reread: '재시작해서 읽기',
-    knows: (users: string) => `시작할 때 읽은 사용자: ${users || '없음'}`,
+    knownUsers: (users: string) => `시작할 때 읽은 사용자: ${users || '없음'}`,
     columns: ['레벨', '사용', '대기', '429'],
     flood: (count: number) => `요청 ${count}개 보내기`,
     flooding: '폭주한 컨트롤러가 파드 목록을 한꺼번에 여러 번 요청해요. 또 누가 기다리게 될까요?',

@@ -1,86 +1,103 @@
-import { milliValueOf } from '../../../kube/quantity';
+import { toMilliValue } from '../../../kube/quantity';
 import type { Size } from '../../../scenario/panel';
-import { leaderOf } from '../../../store/selectors';
+import { findLeader } from '../../../store/selectors';
 import type { PodView } from '../objects';
 import {
-  AIR,
   type Area,
-  boxOf,
   type ClusterMarks,
-  type ClusterWorld,
-  cylindersOf,
-  gateOf,
-  linesOf,
-  middleOf,
+  type ClusterViews,
+  estimateLabelWidth,
+  getCenter,
+  getPodStateClass,
+  getStripePath,
+  layoutApiServer,
+  layoutEtcdMembers,
+  layoutLabelLines,
+  layoutProcessBox,
+  layoutRecord,
+  layoutRecordFrame,
+  type MapLabel,
+  type MapShape,
   type Point,
-  pathOf,
-  recordOf,
-  SMALL,
-  STRIPE,
-  shelfOf,
-  shortened,
-  stateOf,
-  stripeOf,
-  type Thing,
+  pickActiveInstance,
+  RECORD_GAP,
+  routeToApiServer,
+  SMALL_TYPOGRAPHY,
+  STRIPE_WIDTH,
+  toPolylinePath,
+  truncateMiddle,
   type Wire,
-  type Word,
-  wayTo,
-  widthOf,
   withSelection,
-  workingOf,
 } from './clusterMarks';
-import { type ClusterInput, heldOf, messagesOf, wireOf } from './clusterMessages';
-import type { ExploreTexts } from './objectTexts';
+import {
+  type ClusterLayoutInput,
+  layoutHeldRequests,
+  layoutMessages,
+  layoutWire,
+} from './clusterMessages';
+import type { ClusterPanelTexts } from './objectTexts';
 
-/** The map in Explore: everybody says how things stand. A node is as wide as its CPU, a pod as its request. */
+/**
+ * Layout of the control plane map on the Explore page. Each component shows its status. A node's
+ * width is proportional to its CPU, and a pod's to its request.
+ */
 
-interface ExploreInput extends ClusterInput {
-  readonly said: ExploreTexts;
+interface ExploreLayoutInput extends ClusterLayoutInput {
+  readonly panelTexts: ClusterPanelTexts;
 }
-type Plan = ReturnType<typeof planOf>;
-/** What a part of the map adds to it. */
-interface Part {
-  readonly things: Thing[];
-  readonly words: Word[];
+type ClusterGeometry = ReturnType<typeof computeGeometry>;
+/** The marks that one section contributes to the map. */
+interface MapSection {
+  readonly shapes: MapShape[];
+  readonly textLabels: MapLabel[];
   readonly wires: Wire[];
-  readonly ways: [string, Point[]][];
+  readonly routes: [string, Point[]][];
 }
 
-export function layoutCluster(input: ExploreInput): ClusterMarks {
+export function layoutCluster(input: ExploreLayoutInput): ClusterMarks {
   const { world, size, selection, texts } = input;
-  const plan = planOf(size, world);
-  const parts = [boxesOf, etcdOf, nodesOf].map((part) => part(input, plan));
-  const roads = { gate: plan.gate, ways: new Map(parts.flatMap(({ ways }) => ways)), type: SMALL };
-  const { trails, capsules } = messagesOf(input, roads);
-  const gate = gateOf(world, plan.gate, [texts.gate], SMALL);
+  const geometry = computeGeometry(size, world);
+  const sections = [layoutComponentBoxes, layoutEtcd, layoutNodes].map((layoutSection) =>
+    layoutSection(input, geometry),
+  );
+  const routeMap = {
+    gate: geometry.gate,
+    routes: new Map(sections.flatMap(({ routes }) => routes)),
+    type: SMALL_TYPOGRAPHY,
+  };
+  const { trails, capsules } = layoutMessages(input, routeMap);
+  const gate = layoutApiServer(world, geometry.gate, [texts.gate], SMALL_TYPOGRAPHY);
   return {
     ...size,
-    things: withSelection([gate, ...parts.flatMap(({ things }) => things)], selection),
-    words: parts.flatMap(({ words }) => words),
-    wires: [...parts.flatMap(({ wires }) => wires), ...trails],
-    capsules: [...heldOf(input, roads), ...capsules],
+    shapes: withSelection([gate, ...sections.flatMap(({ shapes }) => shapes)], selection),
+    textLabels: sections.flatMap(({ textLabels }) => textLabels),
+    wires: [...sections.flatMap(({ wires }) => wires), ...trails],
+    capsules: [...layoutHeldRequests(input, routeMap), ...capsules],
   };
 }
 
-/** In less width the nodes stand under the other boxes; in less height the records stand beside etcd. */
-const NARROW = 470;
-const LOW = 400;
-/** Least and greatest height of a node with its name. */
-const ROW = { least: 44, most: 108 };
-const RECORD = { width: 116, height: 42 };
-/** From a node to the line that all nodes share. */
-const STUB = 20;
+/**
+ * Below this width the nodes go under the other boxes. Below the height that follows, the records
+ * go beside etcd.
+ */
+const NARROW_WIDTH = 470;
+const SHORT_HEIGHT = 400;
+/** Height of a node's row, including its name. */
+const NODE_ROW_HEIGHT = { min: 44, max: 108 };
+const RECORD_SIZE = { width: 116, height: 42 };
+/** Distance from a node to the wire that all nodes share. */
+const STUB_LENGTH = 20;
 
-function planOf({ width, height }: Size, { kubelets, nodes, members }: ClusterWorld) {
-  const isNarrow = width < NARROW;
-  const isLow = height < LOW;
+function computeGeometry({ width, height }: Size, { kubelets, nodes, members }: ClusterViews) {
+  const isNarrow = width < NARROW_WIDTH;
+  const isLow = height < SHORT_HEIGHT;
   const gap = Math.max(24, Math.min(72, (width - 480) / 7));
-  const wanted = Math.max(348, kubelets.length * 56) + (isNarrow ? 160 : 0);
+  const preferredHeight = Math.max(348, kubelets.length * 56) + (isNarrow ? 160 : 0);
   const gate = {
     x: 72 + gap,
-    y: 32 + Math.max(0, Math.round((height - wanted - 164) / 3)),
+    y: 32 + Math.max(0, Math.round((height - preferredHeight - 164) / 3)),
     width: 44,
-    height: Math.min(wanted, height - (isLow ? 104 : 164)),
+    height: Math.min(preferredHeight, height - (isLow ? 104 : 164)),
   };
   const x = gate.x + gate.width + gap;
   const box = {
@@ -89,12 +106,12 @@ function planOf({ width, height }: Size, { kubelets, nodes, members }: ClusterWo
     height: isLow || isNarrow ? 46 : 56,
   };
   const controllers = { ...box, y: gate.y + (isLow || isNarrow ? 0 : 20) };
-  const scheduler = { ...box, y: controllers.y + (isLow || isNarrow ? 56 : ROW.most) };
-  const left = isNarrow ? x : x + box.width + STUB + gap / 2;
+  const scheduler = { ...box, y: controllers.y + (isLow || isNarrow ? 56 : NODE_ROW_HEIGHT.max) };
+  const left = isNarrow ? x : x + box.width + STUB_LENGTH + gap / 2;
   const top = isNarrow ? scheduler.y + box.height + 36 : gate.y - (isLow ? 20 : 0);
-  const foot = gate.y + gate.height;
-  const store = Math.min(200, 40 * Math.max(3, members.length));
-  const cpus = new Map(nodes.map(({ name, allocatable }) => [name, milliValueOf(allocatable.cpu)]));
+  const bottom = gate.y + gate.height;
+  const etcdWidth = Math.min(200, 40 * Math.max(3, members.length));
+  const cpus = new Map(nodes.map(({ name, allocatable }) => [name, toMilliValue(allocatable.cpu)]));
   return {
     isNarrow,
     isLow,
@@ -102,265 +119,337 @@ function planOf({ width, height }: Size, { kubelets, nodes, members }: ClusterWo
     controllers,
     scheduler,
     kubectl: { ...box, x: 0, y: (controllers.y + scheduler.y) / 2, width: 72 },
-    nodes: { x: left, y: top, width: width - left - 1, height: foot - top },
-    etcd: { x: middleOf(gate).x - store / 2, y: foot + 24, width: store, height: 38 },
+    nodes: { x: left, y: top, width: width - left - 1, height: bottom - top },
+    etcd: { x: getCenter(gate).x - etcdWidth / 2, y: bottom + 24, width: etcdWidth, height: 38 },
     cpus,
-    /** Pixels for a thousandth of a CPU, the same everywhere. */
-    scale: (width - left - 1 - STRIPE) / Math.max(1_000, ...cpus.values()),
+    /** Pixels per millicore, the same for all nodes and pods. */
+    scale: (width - left - 1 - STRIPE_WIDTH) / Math.max(1_000, ...cpus.values()),
   };
 }
 
-function detailAt(at: Point & Pick<Word, 'anchor'>, text: string): Word {
-  return { ...at, text, size: SMALL.detail, tone: 'detail' };
+function createDetailLabel(at: Point & Pick<MapLabel, 'anchor'>, text: string): MapLabel {
+  return { ...at, text, size: SMALL_TYPOGRAPHY.detail, tone: 'detail' };
 }
 
-/** Whatever asks for pods; a Job or a DaemonSet wants those that it has. */
-function makersOf({ workloads, listed, pods }: ClusterWorld) {
+/**
+ * Lists everything that creates pods. For a Job or DaemonSet, the desired count is its current
+ * number of pods.
+ */
+function listWorkloads({ workloads, listed, pods }: ClusterViews) {
   const others = listed.flatMap(({ id, type, name, owner, wanted }) => {
-    const own = pods.filter((pod) => pod.owner === id && !/^(Succeeded|Failed)$/.test(pod.phase));
-    const ready = own.filter(({ isReady }) => isReady).length;
+    const activePods = pods.filter(
+      (pod) => pod.owner === id && !/^(Succeeded|Failed)$/.test(pod.phase),
+    );
+    const ready = activePods.filter(({ isReady }) => isReady).length;
     return owner === undefined
       ? []
-      : { id, type, name, owner, ready, wanted: wanted ?? own.length };
+      : { id, type, name, owner, ready, wanted: wanted ?? activePods.length };
   });
   return [...workloads, ...others];
 }
 
-function boxesOf(input: ExploreInput, plan: Plan): Part {
-  const { world, texts, said } = input;
-  const part: Part = { things: [], words: [], wires: [], ways: [] };
+function layoutComponentBoxes(input: ExploreLayoutInput, geometry: ClusterGeometry): MapSection {
+  const { world, texts, panelTexts } = input;
+  const section: MapSection = { shapes: [], textLabels: [], wires: [], routes: [] };
   const waiting = world.pods.filter(({ node }) => node === '');
-  const tops = makersOf(world).filter(({ owner }) => owner === '');
-  const top = tops.find(({ wanted, ready }) => wanted !== ready) ?? tops[0];
+  const topLevelWorkloads = listWorkloads(world).filter(({ owner }) => owner === '');
+  const featured =
+    topLevelWorkloads.find(({ wanted, ready }) => wanted !== ready) ?? topLevelWorkloads[0];
   const details = {
-    controllers: top === undefined ? said.idle : said.wanted(top.name, top.wanted, top.ready),
-    scheduler: said.waiting(waiting.length),
+    controllers:
+      featured === undefined
+        ? panelTexts.idle
+        : panelTexts.wanted(featured.name, featured.wanted, featured.ready),
+    scheduler: panelTexts.waiting(waiting.length),
   };
   for (const kind of ['kubectl', 'controllers', 'scheduler'] as const) {
-    const one = workingOf<ClusterWorld[typeof kind][number]>(world[kind]);
-    if (one === undefined) continue;
-    const way = wayTo(plan.gate, plan[kind]);
-    for (const { id } of world[kind]) part.ways.push([id, way]);
-    if (one.kind === 'kubectl') part.things.push(boxOf(one, plan.kubectl, ['kubectl'], SMALL));
+    const instance = pickActiveInstance<ClusterViews[typeof kind][number]>(world[kind]);
+    if (instance === undefined) continue;
+    const route = routeToApiServer(geometry.gate, geometry[kind]);
+    for (const { id } of world[kind]) section.routes.push([id, route]);
+    if (instance.kind === 'kubectl')
+      section.shapes.push(
+        layoutProcessBox(instance, geometry.kubectl, ['kubectl'], SMALL_TYPOGRAPHY),
+      );
     else {
-      const working = one.isLeading ? details[one.kind] : said.standby;
-      const detail = one.status === 'running' ? working : said[one.status];
-      part.things.push(boxOf(one, plan[kind], [texts[one.kind], detail], SMALL));
+      const working = instance.isLeading ? details[instance.kind] : panelTexts.standby;
+      const detail = instance.status === 'running' ? working : panelTexts[instance.status];
+      section.shapes.push(
+        layoutProcessBox(
+          instance,
+          geometry[kind],
+          [texts[instance.kind], detail],
+          SMALL_TYPOGRAPHY,
+        ),
+      );
     }
-    connect(part, input, one, way);
+    addConnection(section, input, instance, route);
   }
-  // As many as find room wait under the scheduler, and the others are a number.
-  const { x: left, y, width: whole, height } = plan.scheduler;
-  const needed = waiting.reduce((sum, pod) => sum + (pod.milliCpu * plan.scale || WEIGHTLESS), 0);
-  const room = waiting.length > 1 && needed > whole ? whole - 32 : whole;
+  // Pending pods are drawn under the scheduler as far as they fit, followed by a count of the rest.
+  const { x: left, y, width: boxWidth, height } = geometry.scheduler;
+  const needed = waiting.reduce(
+    (sum, pod) => sum + (pod.milliCpu * geometry.scale || ZERO_CPU_POD_WIDTH),
+    0,
+  );
+  const available = waiting.length > 1 && needed > boxWidth ? boxWidth - 32 : boxWidth;
   let x = left;
   for (const [i, pod] of waiting.entries()) {
-    const width = Math.min(room, pod.milliCpu * plan.scale || WEIGHTLESS);
-    if (x + width > left + room) {
-      part.words.push(detailAt({ x: x + 2, y: y + height + 23 }, `+${waiting.length - i}`));
+    const width = Math.min(available, pod.milliCpu * geometry.scale || ZERO_CPU_POD_WIDTH);
+    if (x + width > left + available) {
+      section.textLabels.push(
+        createDetailLabel({ x: x + 2, y: y + height + 23 }, `+${waiting.length - i}`),
+      );
       break;
     }
-    part.things.push(podOf(pod, { x, y: y + height + 6, width, height: 26 }));
+    section.shapes.push(layoutPod(pod, { x, y: y + height + 6, width, height: 26 }));
     x += width;
   }
-  return part;
+  return section;
 }
 
-/** A line to the gate, or the same with a gap and a cross. */
-function connect(
-  { things, wires }: Part,
-  input: ExploreInput,
+/**
+ * Adds a wire to the API server, with a gap and a cross if the component is partitioned from it.
+ */
+function addConnection(
+  { shapes, wires }: MapSection,
+  input: ExploreLayoutInput,
   { id, name }: { readonly id: string; readonly name: string },
-  way: readonly Point[],
+  route: readonly Point[],
 ): void {
-  const [start = { x: 0, y: 0 }, ...rest] = way;
-  const cross = crossOf(input, name, input.world.servers, { ...start, x: start.x - STUB / 2 });
-  things.push(...cross);
-  if (cross.length === 0) wires.push(wireOf(input.world, id, way.toReversed()));
-  else wires.push({ look: '', path: pathOf([{ ...start, x: start.x - STUB }, ...rest]) });
+  const [start = { x: 0, y: 0 }, ...rest] = route;
+  const cross = layoutPartitionMark(input, name, input.world.servers, {
+    ...start,
+    x: start.x - STUB_LENGTH / 2,
+  });
+  shapes.push(...cross);
+  if (cross.length === 0) wires.push(layoutWire(input.world, id, route.toReversed()));
+  else
+    wires.push({
+      className: '',
+      path: toPolylinePath([{ ...start, x: start.x - STUB_LENGTH }, ...rest]),
+    });
 }
 
-/** It stands where somebody is cut off from all of these others, one way or both, and leads to such a link. */
-function crossOf(
-  { world, said }: ExploreInput,
+/**
+ * Returns a cross if the component is partitioned from all of `others`, in either direction. The
+ * cross selects one of those links.
+ */
+function layoutPartitionMark(
+  { world, panelTexts }: ExploreLayoutInput,
   name: string,
   others: readonly { readonly name: string }[],
   { x, y }: Point,
-): Thing[] {
-  const own = world.network?.cuts.filter(({ from, to }) => from === name || to === name) ?? [];
-  const cuts = others.map((one) =>
-    own.find(({ from, to }) => from === one.name || to === one.name),
+): MapShape[] {
+  const ownPartitions =
+    world.network?.cuts.filter(({ from, to }) => from === name || to === name) ?? [];
+  const partitions = others.map((other) =>
+    ownPartitions.find(({ from, to }) => from === other.name || to === other.name),
   );
-  const [cut] = cuts;
-  if (cut === undefined || cuts.includes(undefined)) return [];
+  const [partition] = partitions;
+  if (partition === undefined || partitions.includes(undefined)) return [];
   return [
     {
       ...{ x: x - 8, y: y - 8, width: 16, height: 16 },
-      id: `link/${cut.from}-${cut.to}`,
-      look: 'severed',
-      label: said.cut(name),
-      trim: `M${x - 5} ${y - 5}l10 10m0 -10l-10 10`,
-      words: [],
+      id: `link/${partition.from}-${partition.to}`,
+      className: 'severed',
+      label: panelTexts.cut(name),
+      accentPath: `M${x - 5} ${y - 5}l10 10m0 -10l-10 10`,
+      textLabels: [],
     },
   ];
 }
 
-function etcdOf(input: ExploreInput, { gate, etcd, isLow }: Plan): Part {
-  const { world, said, size, texts } = input;
-  const leader = leaderOf(world.members);
-  const members = cylindersOf(world, etcd).flatMap((one): Thing[] => {
-    const name = one.id.slice('etcd/'.length);
-    const above = { x: middleOf(one).x, y: one.y - 10 };
-    const leaders = leader === null || one.id === leader.id ? [] : [leader];
-    const crosses = [world.servers, leaders].flatMap((to) => crossOf(input, name, to, above));
-    const words = [detailAt({ ...middleOf(one), y: one.y + 27 }, name)];
-    const look = one.id === leader?.id ? `${one.look} leads` : one.look;
-    return [{ ...one, look, words }, ...crosses.slice(0, 1)];
+function layoutEtcd(input: ExploreLayoutInput, { gate, etcd, isLow }: ClusterGeometry): MapSection {
+  const { world, panelTexts, size, texts } = input;
+  const leader = findLeader(world.members);
+  const members = layoutEtcdMembers(world, etcd).flatMap((item): MapShape[] => {
+    const name = item.id.slice('etcd/'.length);
+    const above = { x: getCenter(item).x, y: item.y - 10 };
+    const leaders = leader === null || item.id === leader.id ? [] : [leader];
+    const crosses = [world.servers, leaders].flatMap((to) =>
+      layoutPartitionMark(input, name, to, above),
+    );
+    const words = [createDetailLabel({ ...getCenter(item), y: item.y + 27 }, name)];
+    const className = item.id === leader?.id ? `${item.className} leads` : item.className;
+    return [{ ...item, className, textLabels: words }, ...crosses.slice(0, 1)];
   });
-  // As API servers have heard of it; while none runs it is left unsaid.
+  // The highest revision known to a running API server; omitted while none is running.
   const revision = Math.max(
     0,
-    ...world.servers.map((one) => (one.status === 'running' ? one.revision : 0)),
+    ...world.servers.map((item) => (item.status === 'running' ? item.revision : 0)),
   );
   const x = etcd.x + etcd.width + 8;
-  const state = shortened(said.store(leader?.name ?? '', revision), size.width - x, SMALL.detail);
+  const state = truncateMiddle(
+    panelTexts.store(leader?.name ?? '', revision),
+    size.width - x,
+    SMALL_TYPOGRAPHY.detail,
+  );
   const first = isLow
     ? { x: x + 156, y: etcd.y - 2 }
-    : { x: AIR + 1, y: etcd.y + etcd.height + 20 };
-  const pitch = RECORD.width + AIR;
-  const room = size.width - first.x;
-  const makers = makersOf(world);
-  const { length } = makers;
-  const count = length * pitch <= room ? length : Math.max(0, Math.floor((room - 28) / pitch));
-  const records = makers
-    // ReplicaSets that a rollout has left empty give way first.
+    : { x: RECORD_GAP + 1, y: etcd.y + etcd.height + 20 };
+  const pitch = RECORD_SIZE.width + RECORD_GAP;
+  const available = size.width - first.x;
+  const workloads = listWorkloads(world);
+  const { length } = workloads;
+  const count =
+    length * pitch <= available ? length : Math.max(0, Math.floor((available - 28) / pitch));
+  const records = workloads
+    // When space is short, drop the ReplicaSets that a rollout has scaled to zero first.
     .toSorted((a, b) => (count < length ? Number(a.wanted === 0) - Number(b.wanted === 0) : 0))
     .slice(0, count)
-    .map((one, i) => {
-      const type = texts.kinds[`${one.type.toLowerCase()}s`] ?? one.type;
-      return recordOf({ ...one, type }, { ...RECORD, ...first, x: first.x + i * pitch }, SMALL);
+    .map((item, i) => {
+      const type = texts.kinds[`${item.type.toLowerCase()}s`] ?? item.type;
+      return layoutRecord(
+        { ...item, type },
+        { ...RECORD_SIZE, ...first, x: first.x + i * pitch },
+        SMALL_TYPOGRAPHY,
+      );
     });
-  const words = linesOf({ x, y: middleOf(etcd).y }, ['etcd', state], SMALL);
+  const words = layoutLabelLines({ x, y: getCenter(etcd).y }, ['etcd', state], SMALL_TYPOGRAPHY);
   if (count > 0 && count < length)
-    words.push(detailAt({ x: first.x + count * pitch + 4, y: first.y + 25 }, `+${length - count}`));
-  const way = wayTo(gate, etcd);
-  const holder = isLow ? { ...etcd, width: first.x - AIR - etcd.x } : etcd;
+    words.push(
+      createDetailLabel({ x: first.x + count * pitch + 4, y: first.y + 25 }, `+${length - count}`),
+    );
+  const route = routeToApiServer(gate, etcd);
+  const holder = isLow ? { ...etcd, width: first.x - RECORD_GAP - etcd.x } : etcd;
   return {
-    things: [...members, ...records],
-    words,
-    wires: [{ look: '', path: pathOf(way) }, ...shelfOf(records, holder)],
-    ways: world.members.map(({ id }) => [id, way]),
+    shapes: [...members, ...records],
+    textLabels: words,
+    wires: [{ className: '', path: toPolylinePath(route) }, ...layoutRecordFrame(records, holder)],
+    routes: world.members.map(({ id }) => [id, route]),
   };
 }
 
-/** A row for each node; those that find no room any more are a number. */
-function nodesOf(input: ExploreInput, { nodes: area, gate, cpus, scale, isNarrow }: Plan): Part {
-  const { world, said } = input;
-  const part: Part = { things: [], words: [], wires: [], ways: [] };
-  const room = area.height - 24;
-  const shown = world.kubelets.slice(0, Math.max(1, Math.floor(room / ROW.least)));
-  const pitch = Math.min(ROW.most, room / shown.length);
+/** Lays out one row per node, followed by a count of those that do not fit. */
+function layoutNodes(
+  input: ExploreLayoutInput,
+  { nodes: area, gate, cpus, scale, isNarrow }: ClusterGeometry,
+): MapSection {
+  const { world, panelTexts } = input;
+  const section: MapSection = { shapes: [], textLabels: [], wires: [], routes: [] };
+  const available = area.height - 24;
+  const shown = world.kubelets.slice(0, Math.max(1, Math.floor(available / NODE_ROW_HEIGHT.min)));
+  const pitch = Math.min(NODE_ROW_HEIGHT.max, available / shown.length);
   for (const [i, kubelet] of shown.entries()) {
     const { id, name, status } = kubelet;
-    const node = world.nodes.find((one) => one.name === name);
+    const node = world.nodes.find((candidate) => candidate.name === name);
     const pods = world.pods.filter((pod) => pod.node === name);
     const cpu = cpus.get(name) ?? 0;
     const bar = {
       x: area.x,
       y: area.y + i * pitch + 20,
-      width: cpu === 0 ? area.width : STRIPE + cpu * scale,
+      width: cpu === 0 ? area.width : STRIPE_WIDTH + cpu * scale,
       height: Math.min(56, pitch - 22),
     };
     const free = pods.reduce((rest, { milliCpu }) => rest - milliCpu, cpu);
-    const closed = node?.isCordoned ? 'cordoned' : node?.isTainted ? 'tainted' : '';
-    const own = node?.isReady === true ? closed : 'notReady';
-    const state = status === 'running' ? own : status;
-    const why = state === 'notReady' && !node ? 'unregistered' : state;
-    const detail = why === '' ? said.free(free / 1_000) : said[why];
-    const text = shortened(name, area.width - widthOf(detail, 12) - 8, 12);
+    const restriction = node?.isCordoned ? 'cordoned' : node?.isTainted ? 'tainted' : '';
+    const nodeState = node?.isReady === true ? restriction : 'notReady';
+    const state = status === 'running' ? nodeState : status;
+    const statusKey = state === 'notReady' && !node ? 'unregistered' : state;
+    const detail = statusKey === '' ? panelTexts.free(free / 1_000) : panelTexts[statusKey];
+    const text = truncateMiddle(name, area.width - estimateLabelWidth(detail, 12) - 8, 12);
     const y = bar.y - 6;
-    const words: Word[] = [
+    const words: MapLabel[] = [
       { x: bar.x, y, text, size: 12, tone: 'name' },
-      detailAt({ x: area.x + area.width, y, anchor: 'end' }, detail),
+      createDetailLabel({ x: area.x + area.width, y, anchor: 'end' }, detail),
     ];
-    const drawn = podsOn(bar, pods, scale);
-    part.things.push(
-      { ...bar, id, look: `machine of-kubelet ${state}`, trim: stripeOf(bar), words },
-      ...drawn,
+    const podShapes = layoutPodsOnNode(bar, pods, scale);
+    section.shapes.push(
+      {
+        ...bar,
+        id,
+        className: `machine of-kubelet ${state}`,
+        accentPath: getStripePath(bar),
+        textLabels: words,
+      },
+      ...podShapes,
     );
-    part.words.push(...namesBeside(bar, drawn));
-    const way = isNarrow ? wayTo(gate, bar) : wayAround(gate, bar);
-    part.ways.push([id, way]);
-    connect(part, input, kubelet, way);
+    section.textLabels.push(...layoutOverflowNames(bar, podShapes));
+    const route = isNarrow ? routeToApiServer(gate, bar) : routeAroundBoxes(gate, bar);
+    section.routes.push([id, route]);
+    addConnection(section, input, kubelet, route);
   }
   const at = { x: area.x, y: area.y + area.height - 6 };
   const others = world.kubelets.length - shown.length;
-  if (others > 0) part.words.push(detailAt(at, said.more(others)));
+  if (others > 0) section.textLabels.push(createDetailLabel(at, panelTexts.more(others)));
   else if (world.pods.some(({ milliCpu }) => milliCpu === 0))
-    part.words.push(detailAt(at, said.weightless));
+    section.textLabels.push(createDetailLabel(at, panelTexts.noCpuRequest));
   else if (world.pods.length > 0) {
-    part.wires.push({ look: '', path: `M${at.x + STRIPE} ${at.y}v5h${scale * 1_000}v-5` });
-    part.words.push(detailAt({ ...at, x: at.x + STRIPE + 4 }, '1 CPU'));
+    section.wires.push({
+      className: '',
+      path: `M${at.x + STRIPE_WIDTH} ${at.y}v5h${scale * 1_000}v-5`,
+    });
+    section.textLabels.push(createDetailLabel({ ...at, x: at.x + STRIPE_WIDTH + 4 }, '1 CPU'));
   }
-  return part;
+  return section;
 }
 
-/** Around the other boxes to the gate's foot. */
-function wayAround(gate: Area, bar: Area): Point[] {
-  const [x, { y }, foot] = [bar.x - STUB, middleOf(bar), gate.y + gate.height - 14];
+/** Routes around the other boxes to the bottom of the API server. */
+function routeAroundBoxes(gate: Area, bar: Area): Point[] {
+  const [x, { y }, bottom] = [bar.x - STUB_LENGTH, getCenter(bar), gate.y + gate.height - 14];
   return [
     { x: bar.x, y },
     { x, y },
-    { x, y: foot },
-    { x: gate.x + gate.width, y: foot },
+    { x, y: bottom },
+    { x: gate.x + gate.width, y: bottom },
   ];
 }
 
-/** A pod that holds no CPU would have no width. It is round, at most this wide, and has a row of its own. */
-const WEIGHTLESS = 56;
+/**
+ * A pod without a CPU request would have no width. It is drawn rounded, at most this wide, in a
+ * separate row.
+ */
+const ZERO_CPU_POD_WIDTH = 56;
 
-function podsOn(bar: Area, pods: readonly PodView[], scale: number): Thing[] {
+function layoutPodsOnNode(bar: Area, pods: readonly PodView[], scale: number): MapShape[] {
   const rows = [true, false]
-    .map((holds) => pods.filter(({ milliCpu }) => milliCpu > 0 === holds))
+    .map((hasRequest) => pods.filter(({ milliCpu }) => milliCpu > 0 === hasRequest))
     .filter(({ length }) => length > 0);
   const pitch = (bar.height - 2) / rows.length;
   return rows.flatMap((row, i) => {
-    let x = bar.x + STRIPE;
+    let x = bar.x + STRIPE_WIDTH;
     return row.map((pod) => {
-      const width = pod.milliCpu * scale || Math.min(WEIGHTLESS, (bar.width - STRIPE) / row.length);
+      const width =
+        pod.milliCpu * scale ||
+        Math.min(ZERO_CPU_POD_WIDTH, (bar.width - STRIPE_WIDTH) / row.length);
       const height = Math.min(pitch - 2, pod.milliCpu > 0 ? pitch : 26);
       const area = { x, y: bar.y + 1 + (i + 0.5) * pitch - height / 2, width, height };
       x += width;
-      return podOf(pod, area);
+      return layoutPod(pod, area);
     });
   });
 }
 
-/** Pods that are too narrow for their names are named in the node's free room, from left to right. */
-function namesBeside(bar: Area, pods: readonly Thing[]): Word[] {
+/** Names the pods that are too narrow for a label in the node's free space, from left to right. */
+function layoutOverflowNames(bar: Area, pods: readonly MapShape[]): MapLabel[] {
   const x = Math.max(...pods.map((pod) => pod.x + pod.width)) + 8;
-  const names = pods.flatMap(({ id, words }) => (words.length > 0 ? [] : id.replace(/.*\//, '')));
-  const room = bar.x + bar.width - x - 4;
+  const names = pods.flatMap(({ id, textLabels }) =>
+    textLabels.length > 0 ? [] : id.replace(/.*\//, ''),
+  );
+  const available = bar.x + bar.width - x - 4;
   const [text] = [names, names.map((name) => name.replace(/-.*-/, '-…-'))]
-    .map((all) => all.join(', '))
-    .filter((all) => all !== '' && widthOf(all, SMALL.detail) <= room);
-  return text === undefined ? [] : [detailAt({ x, y: middleOf(bar).y + 4 }, text)];
+    .map((candidate) => candidate.join(', '))
+    .filter(
+      (candidate) =>
+        candidate !== '' && estimateLabelWidth(candidate, SMALL_TYPOGRAPHY.detail) <= available,
+    );
+  return text === undefined ? [] : [createDetailLabel({ x, y: getCenter(bar).y + 4 }, text)];
 }
 
-function podOf(pod: PodView, place: Area): Thing {
-  const gap = Math.min(2, place.width / 4);
-  const area = { ...place, x: place.x + gap, width: place.width - 2 * gap };
-  // The end of a name tells it from its siblings.
+function layoutPod(pod: PodView, slot: Area): MapShape {
+  const gap = Math.min(2, slot.width / 4);
+  const area = { ...slot, x: slot.x + gap, width: slot.width - 2 * gap };
+  // The suffix distinguishes a pod from its siblings.
   const text = [pod.name, pod.name.replace(/-.*-/, '-…-'), pod.name.replace(/.*-/, '')].find(
     ({ length }) => length * 7.25 + 4 <= area.width && area.height >= 14,
   );
-  const at = middleOf(area);
+  const at = getCenter(area);
   return {
     ...area,
     id: pod.id,
-    look: `pod ${stateOf(pod)}`,
+    className: `pod ${getPodStateClass(pod)}`,
     label: `${pod.name}, ${pod.printedStatus}`,
     radius: pod.milliCpu > 0 ? 3 : area.height / 2,
-    words: text ? [{ ...at, y: at.y + 4, text, size: 12, tone: 'said' }] : [],
+    textLabels: text ? [{ ...at, y: at.y + 4, text, size: 12, tone: 'said' }] : [],
   };
 }

@@ -2,162 +2,193 @@ import type { FigureProps } from '../../../ui/viewProps';
 import type { FlightView } from '../../network/types';
 import {
   type Area,
-  type ClusterWorld,
-  linesOf,
-  middleOf,
+  type ClusterViews,
+  estimateLabelWidth,
+  getCenter,
+  getColorClass,
+  layoutLabelLines,
+  type MapShape,
   type Point,
-  pathOf,
-  type Thing,
-  type Type,
-  toneOf,
+  type Typography,
+  toPolylinePath,
   type Wire,
-  widthOf,
 } from './clusterMarks';
 import type { ClusterTexts } from './clusterTexts';
 
-/** What travels on the control-plane map: everything between somebody and the gate, and what stands in it. */
+/**
+ * Lays out the messages on the control plane map: those traveling to or from the API server, and
+ * the requests that it holds.
+ */
 
-export interface ClusterInput extends Pick<FigureProps, 'size' | 'selection' | 'landed' | 'still'> {
-  readonly world: ClusterWorld;
+export interface ClusterLayoutInput
+  extends Pick<FigureProps, 'size' | 'selection' | 'arrivedMessages' | 'reducedMotion'> {
+  readonly world: ClusterViews;
   readonly now: number;
   readonly texts: ClusterTexts;
 }
-interface Roads {
+interface RouteMap {
   readonly gate: Area;
-  /** From everybody who is on the map to the gate, by id. */
-  readonly ways: ReadonlyMap<string, readonly Point[]>;
-  readonly type: Type;
+  /** The route from each component on the map to the API server, by entity ID. */
+  readonly routes: ReadonlyMap<string, readonly Point[]>;
+  readonly type: Typography;
 }
 
-/** A message carries its words, and what has none is a dot. What has arrived leaves its trail. */
-export function messagesOf({ world, landed, now, still, texts }: ClusterInput, roads: Roads) {
+/**
+ * A message is a labeled capsule, or a dot if it has no label. A delivered message leaves only its
+ * trail.
+ */
+export function layoutMessages(
+  { world, arrivedMessages, now, reducedMotion, texts }: ClusterLayoutInput,
+  routeMap: RouteMap,
+) {
   const trails: Wire[] = [];
-  const capsules: Thing[] = [];
-  for (const flight of [...landed, ...world.flights]) {
-    const way = wayOf(flight, roads);
-    if (way === null) continue;
-    const { id, type, label, reject, dropped, cause } = flight;
-    const isOver = landed.includes(flight);
-    const share = isOver || still ? 1 : progress(flight, now);
-    const at = along(way.points, share);
-    const tone = reject || dropped !== null ? 'refused' : way.tone;
-    const from = still || isOver ? 0 : Math.max(0, share - 0.6);
-    trails.push({ look: `trail ${tone}`, path: trailOf(way.points, from, at) });
-    const capsule = capsuleAt(isOver || still ? way.rest : at, saying(flight, texts), roads.type);
-    // The last thing that a watch has told stays readable, where its line has room for it.
-    const isLast = flight === landed.at(-1) && world.flights.length === 0;
-    const stays = isLast && type === 'ApiWatch' && capsule.x > roads.gate.x + roads.gate.width;
-    if (isOver && !stays) continue;
+  const capsules: MapShape[] = [];
+  for (const message of [...arrivedMessages, ...world.flights]) {
+    const route = getMessageRoute(message, routeMap);
+    if (route === null) continue;
+    const { id, type, label, reject, dropped, cause } = message;
+    const hasLanded = arrivedMessages.includes(message);
+    const fraction = hasLanded || reducedMotion ? 1 : getProgress(message, now);
+    const at = getPointAlong(route.points, fraction);
+    const tone = reject || dropped !== null ? 'refused' : route.tone;
+    const from = reducedMotion || hasLanded ? 0 : Math.max(0, fraction - 0.6);
+    trails.push({ className: `trail ${tone}`, path: getTrailPath(route.points, from, at) });
+    const capsule = layoutCapsule(
+      hasLanded || reducedMotion ? route.rest : at,
+      describeMessage(message, texts),
+      routeMap.type,
+    );
+    // The last watch event stays visible if its wire has room for it.
+    const isLast = message === arrivedMessages.at(-1) && world.flights.length === 0;
+    const stays =
+      isLast && type === 'ApiWatch' && capsule.x > routeMap.gate.x + routeMap.gate.width;
+    if (hasLanded && !stays) continue;
     capsules.push({
       ...capsule,
       id: `event/${dropped === null ? cause : id.slice('flight/d'.length)}`,
-      look: `capsule ${tone}`,
+      className: `capsule ${tone}`,
       label: `${type} ${label}`.trim(),
     });
   }
   return { trails, capsules };
 }
 
-/** Writes that the server works on stand in the gate, the oldest of each line. They lead to its card, which lists all. */
-export function heldOf(
-  { world, texts }: ClusterInput,
-  { gate, ways, type }: Roads,
+/**
+ * Shows the oldest pending write of each wire inside the API server. Clicking one opens the
+ * server's card, which lists them all.
+ */
+export function layoutHeldRequests(
+  { world, texts }: ClusterLayoutInput,
+  { gate, routes, type }: RouteMap,
   isShown: (label: string) => boolean = () => true,
-): Thing[] {
-  const held = new Map<number, Thing>();
+): MapShape[] {
+  const held = new Map<number, MapShape>();
   for (const { id, requests } of world.servers)
     for (const { from, label, stage } of requests) {
-      const y = ways.get(from)?.at(-1)?.y;
-      const text = asking(label, texts);
+      const y = routes.get(from)?.at(-1)?.y;
+      const text = describeWrite(label, texts);
       if (y === undefined || text === '' || held.has(y) || !isShown(label)) continue;
       held.set(y, {
-        ...capsuleAt({ x: middleOf(gate).x, y }, text, type),
+        ...layoutCapsule({ x: getCenter(gate).x, y }, text, type),
         id,
-        look: `capsule held ${toneOf(from)}`,
+        className: `capsule held ${getColorClass(from)}`,
         label: `${label}: ${stage}`,
       });
     }
   return [...held.values()];
 }
 
-/** Somebody's line to the gate; a watch that is open shows on it. */
-export function wireOf({ servers }: ClusterWorld, id: string, way: readonly Point[]): Wire {
+/** Lays out a component's wire to the API server, highlighted if it has an open watch. */
+export function layoutWire({ servers }: ClusterViews, id: string, route: readonly Point[]): Wire {
   const isWatch = servers.some(({ watches }) => watches.some(({ client }) => client === id));
-  return { look: isWatch ? `watch ${toneOf(id)}` : '', path: pathOf(way) };
+  return { className: isWatch ? `watch ${getColorClass(id)}` : '', path: toPolylinePath(route) };
 }
 
-function capsuleAt({ x, y }: Point, text: string, type: Type) {
+function layoutCapsule({ x, y }: Point, text: string, type: Typography) {
   const height = text === '' ? 12 : type.detail * 2;
-  const width = text === '' ? 12 : widthOf(text, type.detail) + type.inset;
+  const width = text === '' ? 12 : estimateLabelWidth(text, type.detail) + type.inset;
   const area = { x: x - width / 2, y: y - height / 2, width, height };
-  const words = linesOf(middleOf(area), [text], { ...type, name: type.detail });
-  return { ...area, radius: height / 2, words };
+  const words = layoutLabelLines(getCenter(area), [text], { ...type, name: type.detail });
+  return { ...area, radius: height / 2, textLabels: words };
 }
 
-function progress({ sentAt, dueAt, dropped }: FlightView, now: number): number {
-  const share = Math.min(1, Math.max(0, (now - sentAt) / Math.max(1, dueAt - sentAt)));
-  return Math.min(share, dropped?.fraction ?? 1);
+function getProgress({ sentAt, dueAt, dropped }: FlightView, now: number): number {
+  const fraction = Math.min(1, Math.max(0, (now - sentAt) / Math.max(1, dueAt - sentAt)));
+  return Math.min(fraction, dropped?.fraction ?? 1);
 }
 
-/** Between somebody and the gate; null = not on this map, as what etcd's members say to each other. */
-function wayOf({ from, to, type }: FlightView, { gate, ways }: Roads) {
-  const isIn = to.startsWith('apiserver/');
-  if (!isIn && !from.startsWith('apiserver/')) return null;
-  const other = isIn ? from : to;
-  const points = [...(ways.get(other) ?? [])];
+/** Returns null for messages that this map does not show, such as those between etcd members. */
+function getMessageRoute({ from, to, type }: FlightView, { gate, routes }: RouteMap) {
+  const isInbound = to.startsWith('apiserver/');
+  if (!isInbound && !from.startsWith('apiserver/')) return null;
+  const other = isInbound ? from : to;
+  const points = [...(routes.get(other) ?? [])];
   const end = points.at(-1);
   if (end === undefined) return null;
-  const { x } = middleOf(gate);
-  const rest = along(points, 0.5);
+  const { x } = getCenter(gate);
+  const rest = getPointAlong(points, 0.5);
   if (type !== 'ApiResponse') points.push({ x, y: end.y });
-  // What a watch tells has come up from etcd.
+  // A watch event comes up from etcd.
   if (type === 'ApiWatch') points.push({ x, y: gate.y + gate.height });
-  return { points: isIn ? points : points.toReversed(), rest, tone: toneOf(other) };
+  return { points: isInbound ? points : points.toReversed(), rest, tone: getColorClass(other) };
 }
 
-/** The place after a share of the way, and the corner that was passed last. */
-function along(points: readonly Point[], share: number): Point & { readonly passed: number } {
-  const lengths = points.slice(1).map((point, i) => distance(points[i] ?? point, point));
-  let rest = share * lengths.reduce((sum, length) => sum + length, 0);
+/** Returns the point at a fraction of the route, and the index of the last corner passed. */
+function getPointAlong(
+  points: readonly Point[],
+  fraction: number,
+): Point & { readonly passed: number } {
+  const lengths = points.slice(1).map((point, i) => getDistance(points[i] ?? point, point));
+  let remaining = fraction * lengths.reduce((sum, length) => sum + length, 0);
   for (const [i, length] of lengths.entries()) {
     const [from, to] = [points[i], points[i + 1]];
     if (from === undefined || to === undefined) break;
-    if (rest <= length || i === lengths.length - 1) {
-      const part = length === 0 ? 0 : Math.min(1, rest / length);
-      return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part, passed: i };
+    if (remaining <= length || i === lengths.length - 1) {
+      const segmentFraction = length === 0 ? 0 : Math.min(1, remaining / length);
+      return {
+        x: from.x + (to.x - from.x) * segmentFraction,
+        y: from.y + (to.y - from.y) * segmentFraction,
+        passed: i,
+      };
     }
-    rest -= length;
+    remaining -= length;
   }
   return { x: points[0]?.x ?? 0, y: points[0]?.y ?? 0, passed: 0 };
 }
 
-function distance(one: Point, other: Point): number {
-  return Math.hypot(other.x - one.x, other.y - one.y);
+function getDistance(point: Point, other: Point): number {
+  return Math.hypot(other.x - point.x, other.y - point.y);
 }
 
-/** The end of the way that lies behind it, around the corners. */
-function trailOf(points: readonly Point[], from: number, to: ReturnType<typeof along>): string {
-  const start = along(points, from);
-  return pathOf([start, ...points.slice(start.passed + 1, to.passed + 1), to]);
+/** Returns the part of the route behind a message, following its corners. */
+function getTrailPath(
+  points: readonly Point[],
+  from: number,
+  to: ReturnType<typeof getPointAlong>,
+): string {
+  const start = getPointAlong(points, from);
+  return toPolylinePath([start, ...points.slice(start.passed + 1, to.passed + 1), to]);
 }
 
-/** What a message is about, in a word or three: by what it carries, never by whom it goes to. */
-function saying({ type, label, to, node }: FlightView, texts: ClusterTexts): string {
-  if (type === 'ApiRequest') return asking(label, texts);
+/** Labels a message in up to three words, based on its content rather than its recipient. */
+function describeMessage({ type, label, to, node }: FlightView, texts: ClusterTexts): string {
+  if (type === 'ApiRequest') return describeWrite(label, texts);
   if (type === 'ApiResponse') return label === '201' && to.startsWith('kubectl/') ? 'created' : '';
   const [, change, kind] = /^(ADDED|MODIFIED|DELETED) (\w+)/.exec(label) ?? [];
   if (type !== 'ApiWatch' || kind === undefined) return '';
   const name = texts.kinds[`${kind.toLowerCase()}s`] ?? kind;
   if (change === 'DELETED') return `${name}, ${texts.gone}`;
-  return node === undefined ? name : `${name}, ${node || texts.without}`;
+  return node === undefined ? name : `${name}, ${node || texts.noNode}`;
 }
 
-/** What a request writes; '' = it only reads, or is routine. */
-function asking(label: string, texts: ClusterTexts): string {
+/** Labels a write request; '' for reads and routine writes. */
+function describeWrite(label: string, texts: ClusterTexts): string {
   const [method, path = ''] = label.split(' ');
-  const [resource = '', , part] = path.replace(/^.*?\/v1\/(namespaces\/[^/]+\/)?/, '').split('/');
+  const [resource = '', , subresource] = path
+    .replace(/^.*?\/v1\/(namespaces\/[^/]+\/)?/, '')
+    .split('/');
   if (method === 'GET') return '';
-  if (part === 'binding' || part === 'status') return texts[part];
+  if (subresource === 'binding' || subresource === 'status') return texts[subresource];
   const name = Object.hasOwn(texts.kinds, resource) ? (texts.kinds[resource] ?? '') : '';
   return method === 'DELETE' && name !== '' ? texts.remove(name) : name;
 }

@@ -1,23 +1,25 @@
 type Names = Readonly<Record<string, string>>;
 
-/** What stands on the control-plane map wherever it is shown: one name for each thing, the one that lessons say. */
-export const texts = {
+/**
+ * Labels of the control plane map. Each thing has one name everywhere, the one that lessons use.
+ */
+export const clusterTexts = {
   en: {
     caption: (pods: number, nodes: number) =>
       `Control plane with ${nodes} ${nodes === 1 ? 'node' : 'nodes'} and ${pods} ${pods === 1 ? 'pod' : 'pods'}`,
     gate: 'API server',
     scheduler: 'scheduler',
     controllers: 'controllers',
-    // Asked for by any resource that a message names.
+    // Looked up by whichever resource a message names.
     kinds: { deployments: 'Deployment', replicasets: 'ReplicaSet', pods: 'pod' } as Names,
     container: 'container',
     watch: 'watch',
-    without: 'no node',
+    noNode: 'no node',
     gone: 'gone',
     remove: (kind: string) => `delete ${kind}`,
     binding: 'node’s name',
     status: 'status',
-    place: 'no pod yet',
+    noPodYet: 'no pod yet',
   },
   ko: {
     caption: (pods: number, nodes: number) =>
@@ -28,12 +30,12 @@ export const texts = {
     kinds: { deployments: '디플로이먼트', replicasets: '레플리카셋', pods: '파드' },
     container: '컨테이너',
     watch: '지켜봄',
-    without: '노드 없음',
+    noNode: '노드 없음',
     gone: '사라짐',
     remove: (kind: string) => `${kind} 삭제`,
     binding: '노드 이름',
     status: '상태',
-    place: '아직 파드 없음',
+    noPodYet: '아직 파드 없음',
   },
 };
-export type ClusterTexts = (typeof texts)['en'];
+export type ClusterTexts = (typeof clusterTexts)['en'];

@@ -1,67 +1,68 @@
 import { type BaseType, type Selection, select } from 'd3-selection';
-import { attrs, changed, type Layer, layer, say } from '../../../ui/svg';
-import type { ClusterMarks, Thing, Wire, Word } from './clusterMarks';
+import { filterChanged, getOrCreateLayer, type Layer, setAttrs, setTexts } from '../../../ui/svg';
+import type { ClusterMarks, MapLabel, MapShape, Wire } from './clusterMarks';
 
-/** Draws the control-plane map: what lies under everything first. */
+/** Draws the control plane map, from back to front. */
 export function drawCluster(svg: SVGSVGElement, marks: ClusterMarks): void {
   const root = select(svg);
-  drawThings(layer(root, 'things'), marks.things, true);
-  layer(root, 'wires')
+  drawShapes(getOrCreateLayer(root, 'things'), marks.shapes, true);
+  getOrCreateLayer(root, 'wires')
     .selectAll<SVGPathElement, Wire>('path')
     .data(marks.wires)
     .join('path')
-    .call(attrs, { class: ({ look }) => `wire ${look}`, d: ({ path }) => path });
-  drawWords(layer(root, 'words'), () => marks.words);
-  drawThings(layer(root, 'capsules'), marks.capsules, false);
+    .call(setAttrs, { class: ({ className }) => `wire ${className}`, d: ({ path }) => path });
+  drawLabels(getOrCreateLayer(root, 'words'), () => marks.textLabels);
+  drawShapes(getOrCreateLayer(root, 'capsules'), marks.capsules, false);
 }
 
-/** What stands still is a button; what moves is for the pointer only. */
-function drawThings(root: Layer, things: readonly Thing[], isStanding: boolean): void {
-  const isButton = ({ id }: Thing) => isStanding && id !== '';
-  const labelOf = ({ label, words }: Thing) => label ?? words.map(({ text }) => text).join(' ');
-  const all = root
-    .selectAll<SVGGElement, Thing>('g')
-    .data(things, (one, i) => (isStanding ? `${one.layer} ${one.id}` : i))
+/** Static shapes are buttons. Moving shapes respond to the pointer only. */
+function drawShapes(root: Layer, shapes: readonly MapShape[], isStatic: boolean): void {
+  const isButton = ({ id }: MapShape) => isStatic && id !== '';
+  const getLabel = ({ label, textLabels }: MapShape) =>
+    label ?? textLabels.map(({ text }) => text).join(' ');
+  const joined = root
+    .selectAll<SVGGElement, MapShape>('g')
+    .data(shapes, (shape, i) => (isStatic ? `${shape.layer} ${shape.id}` : i))
     .join((enter) => {
-      const group = enter.append('g').attr('tabindex', (one) => (isButton(one) ? -1 : null));
+      const group = enter.append('g').attr('tabindex', (shape) => (isButton(shape) ? -1 : null));
       group.append('title');
       group.append('rect').attr('class', 'body');
       group.append('path').attr('class', 'trim');
       return group;
     });
-  const groups = changed(all).call(attrs, {
-    class: ({ look }) => look,
-    role: (one) => (isButton(one) ? 'button' : null),
-    'aria-label': (one) => (isButton(one) ? labelOf(one) : null),
+  const groups = filterChanged(joined).call(setAttrs, {
+    class: ({ className }) => className,
+    role: (shape) => (isButton(shape) ? 'button' : null),
+    'aria-label': (shape) => (isButton(shape) ? getLabel(shape) : null),
     'data-entity': ({ id }) => id || null,
-    'data-layer': (one) => one.layer,
+    'data-layer': (shape) => shape.layer,
   });
-  groups.select('title').call(say, labelOf);
-  groups.select('.body').call(attrs, {
+  groups.select('title').call(setTexts, getLabel);
+  groups.select('.body').call(setAttrs, {
     x: ({ x }) => x,
     y: ({ y }) => y,
     width: ({ width }) => width,
     height: ({ height }) => height,
     rx: ({ radius }) => radius,
   });
-  groups.select('.trim').call(attrs, { d: ({ trim = '' }) => trim });
-  drawWords(groups, ({ words }) => words);
+  groups.select('.trim').call(setAttrs, { d: ({ accentPath = '' }) => accentPath });
+  drawLabels(groups, ({ textLabels }) => textLabels);
 }
 
-function drawWords<D>(
+function drawLabels<D>(
   groups: Selection<SVGGElement, D, BaseType, unknown>,
-  wordsOf: (datum: D) => readonly Word[],
+  getLabels: (datum: D) => readonly MapLabel[],
 ): void {
   groups
-    .selectAll<SVGTextElement, Word>('text')
-    .data(wordsOf)
+    .selectAll<SVGTextElement, MapLabel>('text')
+    .data(getLabels)
     .join('text')
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ tone }) => tone,
       x: ({ x }) => x,
       y: ({ y }) => y,
       'font-size': ({ size }) => size,
       'text-anchor': ({ anchor }) => anchor,
     })
-    .call(say, ({ text }) => text);
+    .call(setTexts, ({ text }) => text);
 }

@@ -1,100 +1,115 @@
 import type { FigureProps } from '../../../ui/viewProps';
 import {
-  AIR,
   type Area,
-  boxOf,
   type ClusterMarks,
-  cylindersOf,
-  gateOf,
-  LARGE,
-  linesOf,
-  middleOf,
+  getCenter,
+  LARGE_TYPOGRAPHY,
+  layoutApiServer,
+  layoutEtcdMembers,
+  layoutLabelLines,
+  layoutProcessBox,
+  layoutRecord,
+  layoutRecordFrame,
+  type MapLabel,
+  type MapShape,
   type Point,
-  pathOf,
-  recordOf,
-  SMALL,
-  shelfOf,
-  type Thing,
+  pickActiveInstance,
+  RECORD_GAP,
+  routeToApiServer,
+  SMALL_TYPOGRAPHY,
+  toPolylinePath,
   type Wire,
-  type Word,
-  wayTo,
   withSelection,
-  workingOf,
 } from './clusterMarks';
-import { type ClusterInput, heldOf, messagesOf, wireOf } from './clusterMessages';
+import {
+  type ClusterLayoutInput,
+  layoutHeldRequests,
+  layoutMessages,
+  layoutWire,
+} from './clusterMessages';
 
 /**
- * The map in a lesson, which follows one pod. The pod is a record in etcd, beside those that led to it; what runs on a
- * node is its container. Each layer has a place that it keeps.
+ * Layout of the lesson map that follows one pod. The pod is a record in etcd, next to the objects
+ * that led to it, and its container runs on a node. Each layer has a fixed position.
  */
 
-type JourneyInput = ClusterInput & Pick<FigureProps, 'room' | 'show'>;
-type Plan = ReturnType<typeof planOf>;
+type JourneyInput = ClusterLayoutInput & Pick<FigureProps, 'bounds' | 'show'>;
+type JourneyGeometry = ReturnType<typeof computeGeometry>;
 
-export function layoutJourney(input: JourneyInput): ClusterMarks {
+export function layoutPodJourney(input: JourneyInput): ClusterMarks {
   const { world, size, show, selection, texts } = input;
-  const plan = planOf(input.room);
-  const { gate, etcd, type } = plan;
-  const things: Thing[] = [gateOf(world, gate, [texts.gate], type), ...cylindersOf(world, etcd)];
+  const geometry = computeGeometry(input.bounds);
+  const { gate, etcd, type } = geometry;
+  const shapes: MapShape[] = [
+    layoutApiServer(world, gate, [texts.gate], type),
+    ...layoutEtcdMembers(world, etcd),
+  ];
   const wires: Wire[] = [];
-  const words = saidOf(input, plan);
-  const ways = new Map<string, Point[]>();
-  const own = world.kubelets.filter(({ name }) => name === world.pods[0]?.node);
-  for (const [layer, copies, lines] of [
+  const words = layoutKubectlOutput(input, geometry);
+  const routes = new Map<string, Point[]>();
+  const podKubelets = world.kubelets.filter(({ name }) => name === world.pods[0]?.node);
+  for (const [layer, instances, lines] of [
     ['kubectl', world.kubectl, ['kubectl']],
     ['controllers', world.controllers, [texts.controllers]],
     ['scheduler', world.scheduler, [texts.scheduler]],
-    ['nodes', own, [own[0]?.name ?? '', 'kubelet']],
+    ['nodes', podKubelets, [podKubelets[0]?.name ?? '', 'kubelet']],
   ] as const) {
-    const one = workingOf<(typeof copies)[number]>(copies);
-    if (one === undefined || !show.has(layer)) continue;
-    const area = plan[layer];
-    things.push({ ...boxOf(one, area, lines, type), layer });
+    const instance = pickActiveInstance<(typeof instances)[number]>(instances);
+    if (instance === undefined || !show.has(layer)) continue;
+    const area = geometry[layer];
+    shapes.push({ ...layoutProcessBox(instance, area, lines, type), layer });
     if (!show.has('apiserver')) continue;
-    const way = wayTo(gate, area);
-    for (const { id } of copies) ways.set(id, way);
-    const wire = wireOf(world, one.id, way);
+    const route = routeToApiServer(gate, area);
+    for (const { id } of instances) routes.set(id, route);
+    const wire = layoutWire(world, instance.id, route);
     wires.push(wire);
-    const at = { x: (gate.x + gate.width + area.x) / 2, y: middleOf(area).y + type.detail * 2 };
-    if (wire.look !== '')
+    const at = { x: (gate.x + gate.width + area.x) / 2, y: getCenter(area).y + type.detail * 2 };
+    if (wire.className !== '')
       words.push({ ...at, anchor: 'middle', text: texts.watch, size: type.detail, tone: 'detail' });
   }
-  const records = recordsOf(input, plan).filter(({ layer = '' }) => show.has(layer));
+  const records = layoutRecords(input, geometry).filter(({ layer = '' }) => show.has(layer));
   if (show.has('etcd')) {
-    const way = wayTo(gate, etcd);
-    for (const { id } of world.members) ways.set(id, way);
-    wires.push({ look: '', path: pathOf(way) }, ...shelfOf(records, etcd));
-    words.push(...linesOf({ x: etcd.x - 12, y: middleOf(etcd).y, anchor: 'end' }, ['etcd'], type));
+    const route = routeToApiServer(gate, etcd);
+    for (const { id } of world.members) routes.set(id, route);
+    wires.push({ className: '', path: toPolylinePath(route) }, ...layoutRecordFrame(records, etcd));
+    words.push(
+      ...layoutLabelLines({ x: etcd.x - 12, y: getCenter(etcd).y, anchor: 'end' }, ['etcd'], type),
+    );
   }
-  things.push(...records, ...containerOf(input, plan));
-  const roads = { gate, ways, type };
-  const { trails, capsules } = messagesOf(input, roads);
+  shapes.push(...records, ...layoutContainer(input, geometry));
+  const routeMap = { gate, routes, type };
+  const { trails, capsules } = layoutMessages(input, routeMap);
   return {
     ...size,
-    things: withSelection(things, selection).filter(({ layer = '' }) => show.has(layer)),
-    words,
+    shapes: withSelection(shapes, selection).filter(({ layer = '' }) => show.has(layer)),
+    textLabels: words,
     wires: [...wires, ...trails],
-    // Statuses are written all the time; the story is about what is new.
-    capsules: [...heldOf(input, roads, (label) => label.startsWith('POST')), ...capsules],
+    // Show only creates, because status updates are constant and the lesson is about new objects.
+    capsules: [
+      ...layoutHeldRequests(input, routeMap, (label) => label.startsWith('POST')),
+      ...capsules,
+    ],
   };
 }
 
-/** In less room than this letters are small, and the records lie under etcd instead of beside it. */
-const NARROW = 680;
+/** Below this width the text is small, and the records go under etcd instead of beside it. */
+const NARROW_WIDTH = 680;
 
-function planOf({ x, y, width, height }: Area) {
-  const isSmall = width < NARROW;
-  const part = (share: number) => Math.round(width * share);
-  const [head, foot, across, store] = isSmall ? [32, 108, 48, 90] : [52, 104, 128, 156];
-  const middle = x + (isSmall ? part(0.34) : Math.min(part(0.44), width - 452));
+function computeGeometry({ x, y, width, height }: Area) {
+  const isSmall = width < NARROW_WIDTH;
+  const widthFraction = (share: number) => Math.round(width * share);
+  const [topMargin, bottomMargin, gateWidth, etcdWidth] = isSmall
+    ? [32, 108, 48, 90]
+    : [52, 104, 128, 156];
+  const middle = x + (isSmall ? widthFraction(0.34) : Math.min(widthFraction(0.44), width - 452));
   const gate = {
-    x: middle - across / 2,
-    y: y + head,
-    width: across,
-    height: Math.min(height - head - foot, isSmall ? 280 : 400),
+    x: middle - gateWidth / 2,
+    y: y + topMargin,
+    width: gateWidth,
+    height: Math.min(height - topMargin - bottomMargin, isSmall ? 280 : 400),
   };
   const box = {
-    width: isSmall ? 148 : Math.max(232, part(0.25)),
+    width: isSmall ? 148 : Math.max(232, widthFraction(0.25)),
     height: Math.min(isSmall ? 52 : 80, (gate.height - 24) / 3),
   };
   const row = (i: number) => ({
@@ -103,66 +118,80 @@ function planOf({ x, y, width, height }: Area) {
     y: gate.y + (i * (gate.height - box.height)) / 2,
   });
   const etcd = {
-    x: middle - store / 2,
+    x: middle - etcdWidth / 2,
     y: gate.y + gate.height + (isSmall ? 16 : 36),
-    width: store,
+    width: etcdWidth,
     height: isSmall ? 28 : 52,
   };
-  const left = (isSmall ? x : etcd.x + store + 16) + AIR;
+  const left = (isSmall ? x : etcd.x + etcdWidth + 16) + RECORD_GAP;
   const pitch = Math.min(200, (x + width - left) / 3);
   return {
-    type: isSmall ? SMALL : LARGE,
+    type: isSmall ? SMALL_TYPOGRAPHY : LARGE_TYPOGRAPHY,
     gate,
     etcd,
-    kubectl: { ...row(0.5), x, width: isSmall ? 72 : Math.max(112, part(0.16)) },
-    // From top to bottom as they come to work.
+    kubectl: { ...row(0.5), x, width: isSmall ? 72 : Math.max(112, widthFraction(0.16)) },
+    // From top to bottom in the order in which they act.
     controllers: row(0),
     scheduler: row(1),
     nodes: row(2),
     record: (i: number): Area => ({
       x: left + i * pitch,
       y: etcd.y + (isSmall ? 42 : 0),
-      width: pitch - AIR,
+      width: pitch - RECORD_GAP,
       height: isSmall ? 42 : 52,
     }),
   };
 }
 
-/** The pod's place is there before it. */
-function recordsOf({ world, texts }: JourneyInput, { record, type }: Plan): Thing[] {
+/** A placeholder marks the pod's position before the pod exists. */
+function layoutRecords(
+  { world, texts }: JourneyInput,
+  { record, type }: JourneyGeometry,
+): MapShape[] {
   const workloads = ['Deployment', 'ReplicaSet'].flatMap((kind, i) => {
-    const one = world.workloads.find((workload) => workload.type === kind);
-    if (one === undefined) return [];
-    const named = { ...one, type: texts.kinds[`${kind.toLowerCase()}s`] ?? kind };
-    return [{ ...recordOf(named, record(i), type), layer: 'etcd' }];
+    const match = world.workloads.find((workload) => workload.type === kind);
+    if (match === undefined) return [];
+    const named = { ...match, type: texts.kinds[`${kind.toLowerCase()}s`] ?? kind };
+    return [{ ...layoutRecord(named, record(i), type), layer: 'etcd' }];
   });
   const [pod] = world.pods;
   const lines =
     pod === undefined
-      ? { id: '', type: texts.place, name: '' }
+      ? { id: '', type: texts.noPodYet, name: '' }
       : { id: pod.id, type: texts.kinds.pods ?? '', name: pod.node || 'Pending' };
-  const look = pod === undefined ? 'record vacant' : 'record';
-  return [...workloads, { ...recordOf(lines, record(2), type), look, layer: 'place' }];
+  const className = pod === undefined ? 'record vacant' : 'record';
+  return [...workloads, { ...layoutRecord(lines, record(2), type), className, layer: 'place' }];
 }
 
-/** As it is on the machine, whatever etcd has heard of it. */
-function containerOf({ world, texts }: JourneyInput, { nodes: box, type }: Plan): Thing[] {
+/** Shows the container's actual state on the node, whatever etcd says. */
+function layoutContainer(
+  { world, texts }: JourneyInput,
+  { nodes: box, type }: JourneyGeometry,
+): MapShape[] {
   const pod = world.kubelets.flatMap(({ pods }) => pods).find(({ id }) => id === world.pods[0]?.id);
   if (pod === undefined) return [];
-  const [width, pad] = type === SMALL ? [68, 6] : [96, 12];
+  const [width, pad] = type === SMALL_TYPOGRAPHY ? [68, 6] : [96, 12];
   const area = {
     x: box.x + box.width - width - pad,
     y: box.y + pad,
     width,
     height: box.height - 2 * pad,
   };
-  const look = pod.containers.some(({ isRunning }) => isRunning) ? 'pod ready' : 'pod starting';
-  const words = linesOf(middleOf(area), [texts.container], { ...type, name: type.detail });
-  return [{ ...area, id: pod.id, layer: 'nodes', look, radius: 4, words }];
+  const className = pod.containers.some(({ isRunning }) => isRunning)
+    ? 'pod ready'
+    : 'pod starting';
+  const words = layoutLabelLines(getCenter(area), [texts.container], {
+    ...type,
+    name: type.detail,
+  });
+  return [{ ...area, id: pod.id, layer: 'nodes', className, radius: 4, textLabels: words }];
 }
 
-/** What kubectl has printed last; where the gate is near, its last word. */
-function saidOf({ world, show }: JourneyInput, { kubectl: box, gate, type }: Plan): Word[] {
+/** Shows kubectl's last output line, or only its last word if the line does not fit. */
+function layoutKubectlOutput(
+  { world, show }: JourneyInput,
+  { kubectl: box, gate, type }: JourneyGeometry,
+): MapLabel[] {
   const line = world.kubectl[0]?.commands.at(-1)?.output.at(-1);
   if (line === undefined || !show.has('kubectl')) return [];
   const fits = line.length * type.detail * 0.6 < gate.x - box.x - 8;

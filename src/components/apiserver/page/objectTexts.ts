@@ -1,7 +1,7 @@
-/** Words of the cards of objects. Names of fields, reasons and messages stay as Kubernetes has them. */
-export const texts = {
+/** Texts of the object cards. Field names, reasons and messages keep Kubernetes' wording. */
+export const objectCardTexts = {
   en: {
-    looking: 'Reading the object',
+    loading: 'Reading the object',
     edit: 'Edit',
     absent: 'Not there at this moment.',
     whyGone: 'Why is it gone?',
@@ -11,7 +11,7 @@ export const texts = {
     whyNode: (node: string) => `Why on ${node}?`,
     whyThere: 'Why is it there?',
     pauseForWhy: 'Pause to see why it is as it is.',
-    verdicts: {
+    health: {
       healthy: (have: number, need: number) => `Healthy pods: ${have}. It insists on ${need}.`,
       allows: (count: number): string =>
         count === 0
@@ -20,25 +20,25 @@ export const texts = {
       empty: 'It expects no pod, so it protects none. Does its selector fit?',
       overlaps: (others: string) =>
         `${others} selects some of the same pods. Their eviction fails, whatever either budget allows.`,
-      twin: (nodes: string) =>
+      duplicatePod: (nodes: string) =>
         `An older pod of this name still runs on ${nodes}, whose kubelet has not heard of its deletion.`,
       limited: 'It would choose another size, but is held back:',
       off: 'The provider reports its machine as shut down. So the taint out-of-service can safely free its pods and disks.',
-      routeless: 'No route leads to its pods, so it gets no new ones.',
+      noRoute: 'No route leads to its pods, so it gets no new ones.',
       uncounted: 'It cannot tell how many pods there should be, so it allows no eviction.',
       idle: 'It does not scale now, and says why:',
-      silent:
+      unreachable:
         'Its kubelet is not heard: the machine may be dead, or only cut off. It gets no new pods, and the view “Heartbeats” shows when the old ones are evicted.',
       unready: 'Its kubelet says that it is not ready, so it gets no new pods.',
     },
-    unmodelled: 'Not modelled yet',
+    unmodeled: 'Not modelled yet',
     facts: 'As kubectl get prints it',
     containers: 'Containers',
     conditions: 'Conditions',
     events: 'Events',
   },
   ko: {
-    looking: '오브젝트를 읽고 있어요',
+    loading: '오브젝트를 읽고 있어요',
     edit: '편집',
     absent: '이 순간에는 없어요.',
     whyGone: '왜 사라졌을까요?',
@@ -48,7 +48,7 @@ export const texts = {
     whyNode: (node: string) => `왜 ${node}일까요?`,
     whyThere: '왜 있을까요?',
     pauseForWhy: '일시 정지하면 왜 이런 상태인지 볼 수 있어요.',
-    verdicts: {
+    health: {
       healthy: (have: number, need: number) =>
         `정상인 파드는 ${have}개이고, 적어도 ${need}개를 요구해요.`,
       allows: (count: number) =>
@@ -58,28 +58,28 @@ export const texts = {
       empty: '기대하는 파드가 없어서 아무것도 지키지 않아요. 셀렉터가 맞나요?',
       overlaps: (others: string) =>
         `${others} 예산도 같은 파드를 골라요. 어느 쪽이 허용하든 그 파드의 축출은 실패해요.`,
-      twin: (nodes: string) =>
+      duplicatePod: (nodes: string) =>
         `같은 이름의 옛 파드가 ${nodes}에서 아직 돌아요. 그 kubelet은 삭제 소식을 못 들었어요.`,
       limited: '다른 크기를 원하지만 한도에 걸려 있어요.',
       off: '업체에 따르면 머신이 꺼져 있어요. 그러니 out-of-service 테인트로 파드와 디스크를 풀어도 안전해요.',
-      routeless: '파드로 가는 경로가 없어서 새 파드가 오지 않아요.',
+      noRoute: '파드로 가는 경로가 없어서 새 파드가 오지 않아요.',
       uncounted: '파드가 몇 개여야 하는지 알 수 없어서 축출을 허용하지 않아요.',
       idle: '지금은 크기를 조절하지 않아요. 이유는 이래요.',
-      silent:
+      unreachable:
         'kubelet의 소식이 없어요. 머신이 죽었을 수도, 끊겼을 뿐일 수도 있어요. 새 파드는 오지 않고, 있던 파드가 언제 축출되는지는 “생존 신호” 보기에 나와요.',
       unready: 'kubelet이 준비되지 않았다고 알려서 새 파드가 오지 않아요.',
     },
-    unmodelled: '아직 모델에 없는 것',
+    unmodeled: '아직 모델에 없는 것',
     facts: 'kubectl get이 보여 주는 대로',
     containers: '컨테이너',
     conditions: '컨디션',
     events: '이벤트',
   },
 };
-export type ObjectTexts = (typeof texts)['en'];
+export type ObjectTexts = (typeof objectCardTexts)['en'];
 
-/** What Explore's map and its list of objects say of how things stand. */
-export const exploreTexts = {
+/** Status texts of the Explore page's cluster map and object list. */
+export const clusterPanelTexts = {
   en: {
     map: 'Control plane',
     columns: ['Name', 'On the map'],
@@ -100,7 +100,7 @@ export const exploreTexts = {
     notReady: 'not ready',
     unregistered: 'no Node object',
     free: (cpu: number) => `${cpu} CPU free`,
-    weightless: 'round: reserves no CPU',
+    noCpuRequest: 'round: reserves no CPU',
     more: (count: number) => `${count} more`,
     objects: 'Objects',
     deployments: 'Deployments',
@@ -148,7 +148,7 @@ export const exploreTexts = {
     notReady: '준비되지 않음',
     unregistered: 'Node 오브젝트 없음',
     free: (cpu: number) => `CPU ${cpu} 남음`,
-    weightless: '둥근 파드: CPU 예약 없음',
+    noCpuRequest: '둥근 파드: CPU 예약 없음',
     more: (count: number) => `${count}개 더`,
     objects: '오브젝트',
     deployments: '디플로이먼트',
@@ -178,4 +178,4 @@ export const exploreTexts = {
     ready: (ready: number, wanted: number) => `${wanted}개 중 ${ready}개 준비`,
   },
 };
-export type ExploreTexts = (typeof exploreTexts)['en'];
+export type ClusterPanelTexts = (typeof clusterPanelTexts)['en'];

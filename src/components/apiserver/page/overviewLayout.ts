@@ -1,22 +1,25 @@
 import type { Size } from '../../../scenario/panel';
 import {
   type Area,
-  boxOf,
   type ClusterMarks,
-  type ClusterWorld,
-  cylindersOf,
-  gateOf,
-  LARGE,
-  linesOf,
-  middleOf,
-  pathOf,
-  SMALL,
-  type Thing,
-  wayTo,
+  type ClusterViews,
+  getCenter,
+  LARGE_TYPOGRAPHY,
+  layoutApiServer,
+  layoutEtcdMembers,
+  layoutLabelLines,
+  layoutProcessBox,
+  type MapShape,
+  routeToApiServer,
+  SMALL_TYPOGRAPHY,
+  toPolylinePath,
 } from './clusterMarks';
-import { texts as allNames } from './clusterTexts';
+import { clusterTexts as allNames } from './clusterTexts';
 
-/** The map on home, for whoever has never seen a cluster: everything says what it is for. Drawn while the page is built. */
+/**
+ * Layout of the home page's cluster map, for newcomers: each component is labeled with its purpose.
+ * It is drawn at build time.
+ */
 
 export const overviewTexts = {
   en: {
@@ -37,9 +40,9 @@ export const overviewTexts = {
   },
 };
 
-/** The line from the typed command comes in at half the height, on a phone from above. */
-const WIDE = {
-  type: LARGE,
+/** The wire from the typed command enters at half height, or from above on phones. */
+const WIDE_GEOMETRY = {
+  type: LARGE_TYPOGRAPHY,
   gate: { x: 80, y: 60, width: 96, height: 224 },
   box: (i: number) => ({ x: 264, y: 60 + i * 88, width: 248, height: 72 }),
   node: (i: number) => ({ x: 600, y: 60 + i * 80, width: 255, height: 64 }),
@@ -47,8 +50,8 @@ const WIDE = {
   lines: 'M0 180H80M176 252H556V92',
   bus: 556,
 };
-const NARROW = {
-  type: SMALL,
+const NARROW_GEOMETRY = {
+  type: SMALL_TYPOGRAPHY,
   gate: { x: 52, y: 52, width: 48, height: 208 },
   box: (i: number) => ({ x: 148, y: 52 + i * 52, width: 209, height: 46 }),
   node: (i: number) => ({ x: 148, y: 158 + i * 36, width: 209, height: 30 }),
@@ -57,61 +60,70 @@ const NARROW = {
   bus: 100,
 };
 
-/** The pod that `command` names is inked. There is room for three nodes. */
+/** Highlights the pod that `command` names. At most three nodes are shown. */
 export function layoutOverview(
-  world: ClusterWorld,
+  world: ClusterViews,
   size: Size,
   lang: 'en' | 'ko',
   command: string,
 ): ClusterMarks {
-  const [names, said] = [allNames[lang], overviewTexts[lang]];
-  const { type, gate, box, node, etcd, lines, bus } = size.width < 640 ? NARROW : WIDE;
+  const [names, descriptions] = [allNames[lang], overviewTexts[lang]];
+  const { type, gate, box, node, etcd, lines, bus } =
+    size.width < 640 ? NARROW_GEOMETRY : WIDE_GEOMETRY;
   const boxes = (['controllers', 'scheduler'] as const).flatMap((kind, i) =>
-    world[kind].slice(0, 1).map((one) => boxOf(one, box(i), [names[kind], said[kind]], type)),
+    world[kind]
+      .slice(0, 1)
+      .map((view) => layoutProcessBox(view, box(i), [names[kind], descriptions[kind]], type)),
   );
   const small = { ...type, name: type.detail };
-  const podsIn = (area: Area, name: string) =>
+  const layoutPods = (area: Area, name: string) =>
     world.pods
       .filter((pod) => pod.node === name)
-      .map((pod, i, { length }): Thing => {
+      .map((pod, i, { length }): MapShape => {
         const pitch = Math.min(112, (area.width - 88) / length);
         const x = area.x + area.width - (i + 1) * pitch;
-        const place = {
+        const podArea = {
           x,
           y: area.y + area.height * 0.18,
           width: pitch - 10,
           height: area.height * 0.64,
         };
-        const look = command.includes(pod.name) ? 'pod ready' : 'pod bystander';
-        const words = linesOf(middleOf(place), [pitch < 100 ? '' : pod.name], small);
+        const className = command.includes(pod.name) ? 'pod ready' : 'pod bystander';
+        const words = layoutLabelLines(getCenter(podArea), [pitch < 100 ? '' : pod.name], small);
         return {
-          ...place,
+          ...podArea,
           id: pod.id,
-          look,
+          className,
           radius: 4,
-          words: words.map((word) => ({ ...word, tone: 'said' })),
+          textLabels: words.map((word) => ({ ...word, tone: 'said' })),
         };
       });
   const kubelets = world.kubelets.slice(0, 3);
   return {
     ...size,
-    things: [
-      gateOf(world, gate, [names.gate, said.gate], type),
-      ...cylindersOf(world, etcd),
+    shapes: [
+      layoutApiServer(world, gate, [names.gate, descriptions.gate], type),
+      ...layoutEtcdMembers(world, etcd),
       ...boxes,
-      ...kubelets.flatMap((one, i) => [
-        boxOf(one, node(i), [one.name], small),
-        ...podsIn(node(i), one.name),
+      ...kubelets.flatMap((view, i) => [
+        layoutProcessBox(view, node(i), [view.name], small),
+        ...layoutPods(node(i), view.name),
       ]),
     ],
     wires: [
       lines,
-      ...[...boxes, etcd].map((one) => pathOf(wayTo(gate, one))),
-      ...kubelets.map((_, i) => `M${bus} ${middleOf(node(i)).y}H${node(i).x}`),
-    ].map((path) => ({ look: '', path })),
-    words: [
-      ...linesOf({ x: etcd.x + etcd.width + 22, y: middleOf(etcd).y }, ['etcd', said.etcd], type),
-      ...(type === LARGE ? linesOf({ x: node(0).x, y: 28 }, [said.nodes, said.run], type) : []),
+      ...[...boxes, etcd].map((view) => toPolylinePath(routeToApiServer(gate, view))),
+      ...kubelets.map((_, i) => `M${bus} ${getCenter(node(i)).y}H${node(i).x}`),
+    ].map((path) => ({ className: '', path })),
+    textLabels: [
+      ...layoutLabelLines(
+        { x: etcd.x + etcd.width + 22, y: getCenter(etcd).y },
+        ['etcd', descriptions.etcd],
+        type,
+      ),
+      ...(type === LARGE_TYPOGRAPHY
+        ? layoutLabelLines({ x: node(0).x, y: 28 }, [descriptions.nodes, descriptions.run], type)
+        : []),
     ],
     capsules: [],
   };

@@ -1,99 +1,124 @@
 import { isSameJson } from '../../../kernel/json';
-import { type ApiRequest, pathOf } from '../../../kube/api';
-import { wake } from '../../../kube/daemon';
+import { type ApiRequest, buildApiPath } from '../../../kube/api';
+import { setTimer } from '../../../kube/daemon';
 import type { KubeObject } from '../../../kube/types';
 import type { ResponseBody } from '../../etcd/types';
 import { endpointSliceKind, endpointsKind } from '../kinds/endpointKinds';
-import { fieldOf, type Kind } from '../kinds/kind';
+import { getField, type Kind } from '../kinds/kind';
 import { serviceKind } from '../kinds/serviceKind';
-import { objectsUnder } from './cache';
-import { askEtcd, MASTER_LEASES, type ServerTurn, writing } from './etcd';
-import { isFounded } from './housekeeping';
-import { ownRequest } from './loopback';
+import { listCachedByPrefix } from './cache';
+import { type ApiServerContext, buildOptimisticTxn, callEtcd, MASTER_LEASES_PREFIX } from './etcd';
+import { isBootstrapped } from './housekeeping';
+import { createLoopbackRequest } from './loopback';
 
-/** How pods find the API servers: each sees to the Endpoints `kubernetes` (pkg/controlplane/reconcilers). */
+/**
+ * Each API server maintains the `kubernetes` Endpoints, through which pods find the servers
+ * (pkg/controlplane/reconcilers).
+ */
 
-/** DefaultEndpointReconcilerInterval, and DefaultEndpointReconcilerTTL in seconds (pkg/controlplane/instance.go). */
-const INTERVAL = 10_000_000;
-const TTL = 15;
+/**
+ * DefaultEndpointReconcilerInterval and DefaultEndpointReconcilerTTL
+ * (pkg/controlplane/instance.go).
+ */
+const RECONCILE_INTERVAL_MICROS = 10_000_000;
+const LEASE_TTL_SECONDS = 15;
 
 interface Endpoints extends KubeObject {
   readonly subsets?: readonly { readonly addresses?: readonly { readonly ip: string }[] }[];
 }
 
-/** One round. Returns what the server asks itself for it. */
-export function advertise(turn: ServerTurn): ApiRequest[] {
-  const { options, etcd, cache, masterLease } = turn.state;
-  const { 'endpoint-reconciler-type': type, 'advertise-address': own } = options;
+/** Runs one reconcile and returns the loopback requests to send. */
+export function reconcileEndpoints(ctx: ApiServerContext): ApiRequest[] {
+  const { options, etcd, cache, masterLease } = ctx.state;
+  const { 'endpoint-reconciler-type': type, 'advertise-address': ownAddress } = options;
   if (type === 'none') return [];
-  wake(turn, 'advertise', INTERVAL, { type: 'ADVERTISE' });
-  // The same round sees to the Service (CreateOrUpdateMasterServiceIfNeeded).
-  if (isFounded(turn) && storedOf(turn, serviceKind) === undefined)
-    turn.state = { ...turn.state, founded: 0 };
+  setTimer(ctx, 'advertise', RECONCILE_INTERVAL_MICROS, { type: 'ADVERTISE' });
+  // The same reconcile ensures the Service (CreateOrUpdateMasterServiceIfNeeded).
+  if (isBootstrapped(ctx) && getKubernetesObject(ctx, serviceKind) === undefined)
+    ctx.state = { ...ctx.state, founded: 0 };
   if (type === 'master-count') {
-    const found = addressesOf(storedOf(turn, endpointsKind));
-    return publish(turn, counted(found, own, options['apiserver-count']));
+    const published = getAddresses(getKubernetesObject(ctx, endpointsKind));
+    return publishEndpoints(
+      ctx,
+      limitToMasterCount(published, ownAddress, options['apiserver-count']),
+    );
   }
   if (etcd.calls.some(({ what }) => what === 'masterLease')) return [];
-  // The real one takes a new lease each time: three writes where this has none.
-  if (masterLease !== 0 && cache.objects.has(MASTER_LEASES + own))
-    askEtcd(turn, { op: 'leaseKeepAlive', id: masterLease }, 'masterLease');
-  else askEtcd(turn, { op: 'leaseGrant', id: 0, ttl: TTL }, 'masterLease');
+  // The real server takes a new lease each time, which costs three writes where this costs none.
+  if (masterLease !== 0 && cache.objects.has(MASTER_LEASES_PREFIX + ownAddress))
+    callEtcd(ctx, { op: 'leaseKeepAlive', id: masterLease }, 'masterLease');
+  else callEtcd(ctx, { op: 'leaseGrant', id: 0, ttl: LEASE_TTL_SECONDS }, 'masterLease');
   return [];
 }
 
-/** Whoever has renewed its own key publishes all that are there. */
-export function advertised(turn: ServerTurn, { response }: ResponseBody): ApiRequest[] {
-  const ip = turn.state.options['advertise-address'];
+/** After renewing its own key, a server publishes the addresses of all live keys. */
+export function onMasterLeaseResponse(
+  ctx: ApiServerContext,
+  { response }: ResponseBody,
+): ApiRequest[] {
+  const ip = ctx.state.options['advertise-address'];
   if (response?.op === 'leaseGrant') {
-    turn.state = { ...turn.state, masterLease: response.id };
+    ctx.state = { ...ctx.state, masterLease: response.id };
     const value = {
       apiVersion: 'v1',
       kind: 'Endpoints',
       metadata: { name: ip },
       subsets: [{ addresses: [{ ip }] }],
     };
-    // No client ever reads it, so it needs no more of an object than this.
-    const { success } = writing(MASTER_LEASES + ip, value as unknown as Endpoints, 0, response.id);
-    askEtcd(turn, { op: 'txn', compare: [], success, failure: [] }, 'masterLease');
+    // No client reads this key, so a minimal object is enough.
+    const { success } = buildOptimisticTxn(
+      MASTER_LEASES_PREFIX + ip,
+      value as unknown as Endpoints,
+      0,
+      response.id,
+    );
+    callEtcd(ctx, { op: 'txn', compare: [], success, failure: [] }, 'masterLease');
     return [];
   }
   if (response === undefined || (response.op === 'leaseKeepAlive' && response.ttl <= 0)) {
-    turn.state = { ...turn.state, masterLease: 0 };
+    ctx.state = { ...ctx.state, masterLease: 0 };
     return [];
   }
-  const alive = objectsUnder(turn, MASTER_LEASES).flatMap(addressesOf);
-  return publish(turn, [...new Set([ip, ...alive])].sort());
+  const alive = listCachedByPrefix(ctx, MASTER_LEASES_PREFIX).flatMap(getAddresses);
+  return publishEndpoints(ctx, [...new Set([ip, ...alive])].sort());
 }
 
-/** Nobody knows who is dead: of too many, those go that follow one's own, round the corner (instancecount.go). */
-function counted(found: readonly string[], own: string, count: number): string[] {
-  const all = [...new Set([own, ...found])].sort();
-  while (all.length > count) all.splice((all.indexOf(own) + 1) % all.length, 1);
-  return all;
+/**
+ * Dead servers cannot be identified, so the surplus addresses after the server's own are dropped,
+ * wrapping around (instancecount.go).
+ */
+function limitToMasterCount(
+  published: readonly string[],
+  ownAddress: string,
+  count: number,
+): string[] {
+  const addresses = [...new Set([ownAddress, ...published])].sort();
+  while (addresses.length > count)
+    addresses.splice((addresses.indexOf(ownAddress) + 1) % addresses.length, 1);
+  return addresses;
 }
 
-function addressesOf(endpoints: Endpoints | undefined): string[] {
+function getAddresses(endpoints: Endpoints | undefined): string[] {
   return endpoints?.subsets?.[0]?.addresses?.map(({ ip }) => ip) ?? [];
 }
 
-function storedOf({ state }: ServerTurn, { prefix }: Kind) {
+function getKubernetesObject({ state }: ApiServerContext, { prefix }: Kind) {
   return state.cache.objects.get(`${prefix}default/kubernetes`);
 }
 
-function publish(turn: ServerTurn, addresses: readonly string[]): ApiRequest[] {
+function publishEndpoints(ctx: ApiServerContext, addresses: readonly string[]): ApiRequest[] {
   const ports = [{ name: 'https', port: 6443, protocol: 'TCP' }];
   const subsets = [{ addresses: addresses.map((ip) => ({ ip })), ports }];
   const endpoints = addresses.map((ip) => ({ addresses: [ip], conditions: { ready: true } }));
   return [
-    ...ensure(
-      turn,
+    ...ensureObject(
+      ctx,
       endpointsKind,
       { 'endpointslice.kubernetes.io/skip-mirror': 'true' },
       { subsets },
     ),
-    ...ensure(
-      turn,
+    ...ensureObject(
+      ctx,
       endpointSliceKind,
       { 'kubernetes.io/service-name': 'kubernetes' },
       { addressType: 'IPv4', endpoints, ports },
@@ -101,20 +126,25 @@ function publish(turn: ServerTurn, addresses: readonly string[]): ApiRequest[] {
   ];
 }
 
-/** After a conflict with another server, the next round tries again. */
-function ensure(turn: ServerTurn, kind: Kind, labels: object, fields: object): ApiRequest[] {
-  const found = storedOf(turn, kind);
+/** After a conflict with another server, the next reconcile retries. */
+function ensureObject(
+  ctx: ApiServerContext,
+  kind: Kind,
+  labels: object,
+  fields: object,
+): ApiRequest[] {
+  const existing = getKubernetesObject(ctx, kind);
   if (
-    found &&
-    Object.entries(fields).every(([name, value]) => isSameJson(fieldOf(found, name), value))
+    existing &&
+    Object.entries(fields).every(([name, value]) => isSameJson(getField(existing, name), value))
   )
     return [];
   const name = 'kubernetes';
   return [
-    ownRequest(turn, `${turn.self}#${kind.resource}@${turn.now}`, {
-      method: found ? 'PUT' : 'POST',
-      path: pathOf(kind, { namespace: 'default', ...(found && { name }) }),
-      body: { metadata: { name, labels }, ...found, ...fields },
+    createLoopbackRequest(ctx, `${ctx.self}#${kind.resource}@${ctx.now}`, {
+      method: existing ? 'PUT' : 'POST',
+      path: buildApiPath(kind, { namespace: 'default', ...(existing && { name }) }),
+      body: { metadata: { name, labels }, ...existing, ...fields },
     }),
   ];
 }

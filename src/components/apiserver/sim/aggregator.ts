@@ -1,37 +1,44 @@
 import { isSameJson } from '../../../kernel/json';
 import type { Micros } from '../../../kernel/types';
-import { type ApiRequest, pathOf } from '../../../kube/api';
-import { METRICS } from '../../../kube/autoscalers';
-import { wake } from '../../../kube/daemon';
-import { SERVICE_NAME } from '../../../kube/endpoints';
-import { timestamp } from '../../../kube/time';
+import { type ApiRequest, buildApiPath } from '../../../kube/api';
+import { METRICS_API_VERSION } from '../../../kube/autoscalers';
+import { setTimer } from '../../../kube/daemon';
+import { SERVICE_NAME_LABEL } from '../../../kube/endpoints';
+import { formatTimestamp } from '../../../kube/time';
 import type { Condition, KubeObject } from '../../../kube/types';
-import { VERSIONS } from '../kinds';
-import { definitionKind } from '../kinds/definitionKind';
+import { KIND_VERSIONS } from '../kinds';
+import { crdKind } from '../kinds/definitionKind';
 import type { ApiService, ServiceReference } from '../kinds/matchRules';
-import { apiServiceKind, availabilityOf, LOCAL } from '../kinds/webhookKinds';
-import type { CacheChange, InFlight, Reply, Verdict } from '../types';
 import {
-  backendOf,
-  type CallOver,
+  apiServiceKind,
+  getAvailableCondition,
+  LOCAL_AVAILABLE_CONDITION,
+} from '../kinds/webhookKinds';
+import type { CacheChange, InFlightRequest, Reply, StageResult } from '../types';
+import {
+  type CallEnded,
   callPods,
-  conductOf,
-  SERVICES,
-  SLICES,
-  unknownHost,
+  ENDPOINT_SLICES_PREFIX,
+  formatUnknownHostError,
+  getScriptedBehavior,
+  resolveBackend,
+  SERVICES_PREFIX,
 } from './backends';
-import { objectsUnder } from './cache';
-import type { ServerTurn } from './etcd';
-import { type Ask, ownRequest } from './loopback';
+import { listCachedByPrefix } from './cache';
+import type { ApiServerContext } from './etcd';
+import { createLoopbackRequest, type LoopbackRequest } from './loopback';
 import { serveMetrics } from './metrics';
 
-/** kube-aggregator: an APIService says who serves a group version, the server itself or pods behind a Service. */
+/**
+ * kube-aggregator. An APIService declares whether a group version is served by the server itself or
+ * by pods behind a Service.
+ */
 
-const { prefix: PREFIX } = apiServiceKind;
-const MANAGED = 'kube-aggregator.kubernetes.io/automanaged';
+const { prefix: API_SERVICE_PREFIX } = apiServiceKind;
+const AUTOMANAGED_LABEL = 'kube-aggregator.kubernetes.io/automanaged';
 
-/** groupPriorityMinimum and, where it is not 15, versionPriority; as 1.34.3 has them. */
-const PRIORITIES: Readonly<Record<string, readonly number[]>> = {
+/** groupPriorityMinimum and, if it is not 15, versionPriority, as in 1.34.3. */
+const GROUP_PRIORITIES: Readonly<Record<string, readonly number[]>> = {
   v1: [18000, 1],
   'apps/v1': [17800],
   'events.k8s.io/v1': [17750],
@@ -55,43 +62,52 @@ const PRIORITIES: Readonly<Record<string, readonly number[]>> = {
   'flowcontrol.apiserver.k8s.io/v1': [16100, 21],
 };
 
-function localOne(apiVersion: string, managed: 'onstart' | 'true') {
+function createLocalApiService(apiVersion: string, managed: 'onstart' | 'true') {
   const [version, group = ''] = apiVersion.split('/').reverse();
-  const [groupPriorityMinimum, versionPriority = 15] = PRIORITIES[apiVersion] ?? [1000, 100];
+  const [groupPriorityMinimum, versionPriority = 15] = GROUP_PRIORITIES[apiVersion] ?? [1000, 100];
   return {
     apiVersion: apiServiceKind.apiVersion,
     kind: apiServiceKind.kind,
-    metadata: { name: `${version}.${group}`, labels: { [MANAGED]: managed } },
+    metadata: { name: `${version}.${group}`, labels: { [AUTOMANAGED_LABEL]: managed } },
     spec: { ...(group !== '' && { group }), version, groupPriorityMinimum, versionPriority },
   };
 }
 
-/** Those of the built-in groups are seen to at a start, and never again. */
-export function builtInApiServices(epoch: Micros) {
-  const status = { conditions: [{ ...LOCAL, lastTransitionTime: timestamp(epoch, 0) }] };
-  return Object.keys(PRIORITIES)
-    .filter((served) => VERSIONS.some(({ apiVersion }) => apiVersion === served))
-    .map((served) => ({ ...localOne(served, 'onstart'), status }));
+/** The APIServices of built-in groups are ensured only at startup. */
+export function createBuiltInApiServices(epoch: Micros) {
+  const status = {
+    conditions: [{ ...LOCAL_AVAILABLE_CONDITION, lastTransitionTime: formatTimestamp(epoch, 0) }],
+  };
+  return Object.keys(GROUP_PRIORITIES)
+    .filter((served) => KIND_VERSIONS.some(({ apiVersion }) => apiVersion === served))
+    .map((served) => ({ ...createLocalApiService(served, 'onstart'), status }));
 }
 
-function remoteOnes(turn: ServerTurn): ApiService[] {
-  return (objectsUnder(turn, PREFIX) as ApiService[]).filter(({ spec }) => spec.service);
+function listRemoteApiServices(ctx: ApiServerContext): ApiService[] {
+  return (listCachedByPrefix(ctx, API_SERVICE_PREFIX) as ApiService[]).filter(
+    ({ spec }) => spec.service,
+  );
 }
 
-function named({ state }: ServerTurn, name: string) {
-  return state.cache.objects.get(PREFIX + name) as ApiService | undefined;
+function getApiService({ state }: ApiServerContext, name: string) {
+  return state.cache.objects.get(API_SERVICE_PREFIX + name) as ApiService | undefined;
 }
 
-function isAvailable(one: ApiService): boolean {
-  return availabilityOf(one)?.status === 'True';
+function isAvailable(apiService: ApiService): boolean {
+  return getAvailableCondition(apiService)?.status === 'True';
 }
 
-/** It stands before the server's own routing (handler_proxy.go, handler_apis.go). The pods that it leads to serve no resources. */
-export function aggregating(route: (turn: ServerTurn, flight: InFlight) => Verdict) {
-  return (turn: ServerTurn, flight: InFlight): Verdict => {
-    const { path, group, version, isResource } = flight.info;
-    const one = group === '' ? undefined : named(turn, `${version}.${group}`);
-    if (one?.spec.service !== undefined && path.startsWith('/apis/')) {
+/**
+ * Wraps the server's own routing (handler_proxy.go, handler_apis.go). The simulated backend pods
+ * serve no resources.
+ */
+export function withAggregation(
+  route: (ctx: ApiServerContext, inFlight: InFlightRequest) => StageResult,
+) {
+  return (ctx: ApiServerContext, inFlight: InFlightRequest): StageResult => {
+    const { path, group, version, isResource } = inFlight.info;
+    const apiService = group === '' ? undefined : getApiService(ctx, `${version}.${group}`);
+    if (apiService?.spec.service !== undefined && path.startsWith('/apis/')) {
       const body = {
         kind: 'APIResourceList',
         apiVersion: 'v1',
@@ -101,72 +117,82 @@ export function aggregating(route: (turn: ServerTurn, flight: InFlight) => Verdi
       const reply = isResource ? { code: 404, body: '404 page not found\n' } : { code: 200, body };
       return {
         event: 'ANSWERED',
-        reply: isAvailable(one) ? reply : { code: 503, body: 'service unavailable\n' },
+        reply: isAvailable(apiService) ? reply : { code: 503, body: 'service unavailable\n' },
       };
     }
-    const measured = serveMetrics(turn, flight.info);
-    if (measured !== null) return { event: 'ANSWERED', reply: measured };
-    const verdict = route(turn, flight);
-    if (verdict.event !== 'ANSWERED' || !/^\/apis(\/[^/]*)?\/?$/.test(path)) return verdict;
-    const own = turn.state.metrics
+    const metricsReply = serveMetrics(ctx, inFlight.info);
+    if (metricsReply !== null) return { event: 'ANSWERED', reply: metricsReply };
+    const result = route(ctx, inFlight);
+    if (result.event !== 'ANSWERED' || !/^\/apis(\/[^/]*)?\/?$/.test(path)) return result;
+    const metricsServices = ctx.state.metrics
       ? [
           {
-            ...localOne(METRICS, 'onstart'),
-            status: { conditions: [LOCAL] },
+            ...createLocalApiService(METRICS_API_VERSION, 'onstart'),
+            status: { conditions: [LOCAL_AVAILABLE_CONDITION] },
           } as unknown as ApiService,
         ]
       : [];
-    const others = [...own, ...remoteOnes(turn)].filter(
+    const others = [...metricsServices, ...listRemoteApiServices(ctx)].filter(
       ({ spec }) => group === '' || spec.group === group,
     );
     const rank = ({ spec }: ApiService) =>
       (spec.groupPriorityMinimum ?? 0) * 1001 + (spec.versionPriority ?? 0);
     return {
-      ...verdict,
-      reply: others.sort((a, b) => rank(b) - rank(a)).reduce(discovering, verdict.reply),
+      ...result,
+      reply: others.sort((a, b) => rank(b) - rank(a)).reduce(addToDiscovery, result.reply),
     };
   };
 }
 
-interface Group {
+interface DiscoveryGroup {
   readonly name?: string;
   readonly metadata?: { readonly name?: string };
   readonly versions?: readonly { readonly version: string }[];
 }
 
-/** Any of the three answers about groups, with one more version behind the others. */
-function discovering(reply: Reply, one: ApiService): Reply {
-  const { group: name = '', version = '' } = one.spec;
-  const body: Group & Partial<Record<'items' | 'groups', Group[]>> =
+/** Appends a version to any of the three kinds of group discovery response. */
+function addToDiscovery(reply: Reply, apiService: ApiService): Reply {
+  const { group: name = '', version = '' } = apiService.spec;
+  const body: DiscoveryGroup & Partial<Record<'items' | 'groups', DiscoveryGroup[]>> =
     reply.code === 200 ? (reply.body as object) : {};
-  const joined = (group: Group = {}) => {
+  const withVersion = (group: DiscoveryGroup = {}) => {
     const others = group.versions?.filter((other) => other.version !== version) ?? [];
-    const freshness = isAvailable(one) ? 'Current' : 'Stale';
+    const freshness = isAvailable(apiService) ? 'Current' : 'Stale';
     if (body.items) return { metadata: { name }, versions: [...others, { version, freshness }] };
     const versions = [...others, { groupVersion: `${name}/${version}`, version }];
     return { name, versions, preferredVersion: versions[0] };
   };
-  const all = body.items ?? body.groups;
-  if (all === undefined)
-    return { code: 200, body: { kind: 'APIGroup', apiVersion: 'v1', ...joined(body) } };
-  const at = all.findIndex((group) => (group.metadata ?? group).name === name);
-  const groups = at < 0 ? [...all, joined()] : all.with(at, joined(all[at]));
+  const existingGroups = body.items ?? body.groups;
+  if (existingGroups === undefined)
+    return { code: 200, body: { kind: 'APIGroup', apiVersion: 'v1', ...withVersion(body) } };
+  const at = existingGroups.findIndex((group) => (group.metadata ?? group).name === name);
+  const groups =
+    at < 0
+      ? [...existingGroups, withVersion()]
+      : existingGroups.with(at, withVersion(existingGroups[at]));
   return { ...reply, body: { ...body, [body.items ? 'items' : 'groups']: groups } };
 }
 
-/** It is time to look at the APIService `waiter`, whose pods have failed `index` times in a row. */
-type Check = Omit<CallOver, 'type'> & { readonly type: 'CHECK_API' | CallOver['type'] };
+/**
+ * A timer to check the APIService named `waiter`, whose pods have failed `index` times in a row.
+ */
+type AvailabilityCheck = Omit<CallEnded, 'type'> & {
+  readonly type: 'CHECK_API' | CallEnded['type'];
+};
 
-/** controllers/status/remote: its informer's resync, its client's timeout, its first pause after a failure. */
-const [RESYNC, PATIENCE, PAUSE] = [30_000_000, 5_000_000, 5_000];
+/**
+ * From controllers/status/remote: the informer's resync period, the client's timeout and the first
+ * backoff after a failure.
+ */
+const [RESYNC_MICROS, PROBE_TIMEOUT_MICROS, BASE_BACKOFF_MICROS] = [30_000_000, 5_000_000, 5_000];
 
-function checkLater(turn: ServerTurn, waiter: string, after = 0, index = 0): void {
-  const check: Check = { type: 'CHECK_API', waiter, index, error: '' };
-  wake(turn, `available/${waiter}`, after, check);
+function scheduleCheck(ctx: ApiServerContext, waiter: string, after = 0, index = 0): void {
+  const check: AvailabilityCheck = { type: 'CHECK_API', waiter, index, error: '' };
+  setTimer(ctx, `available/${waiter}`, after, check);
 }
 
-/** The group versions of a CustomResourceDefinition, by the names of their APIServices. */
-function definedBy(definition: KubeObject | null): string[] {
+/** Returns the APIService names of a CRD's served versions. */
+function getCrdApiServiceNames(definition: KubeObject | null): string[] {
   const { spec } = (definition ?? {}) as {
     readonly spec?: {
       readonly group: string;
@@ -178,119 +204,145 @@ function definedBy(definition: KubeObject | null): string[] {
   );
 }
 
-/** The cache is filled. */
-export function checkAll(turn: ServerTurn): void {
-  for (const key of [PREFIX, definitionKind.prefix])
-    checkChanged(
-      turn,
-      objectsUnder(turn, key).map((object) => ({ key, object, before: null })),
+/** Called when the watch cache has been filled. */
+export function enqueueAllApiServices(ctx: ApiServerContext): void {
+  for (const key of [API_SERVICE_PREFIX, crdKind.prefix])
+    enqueueChangedApiServices(
+      ctx,
+      listCachedByPrefix(ctx, key).map((object) => ({ key, object, before: null })),
     );
 }
 
-export function checkChanged(
-  turn: ServerTurn,
+export function enqueueChangedApiServices(
+  ctx: ApiServerContext,
   changes: readonly Omit<CacheChange, 'revision'>[],
 ): void {
   for (const { key, object, before } of changes) {
     const changed = object ?? before;
     if (changed === null) continue;
-    if (key.startsWith(PREFIX)) {
+    if (key.startsWith(API_SERVICE_PREFIX)) {
       const { metadata, spec } = changed as ApiService;
-      if (metadata.labels?.[MANAGED] !== 'onstart' || before !== null || spec.service)
-        checkLater(turn, metadata.name);
-    } else if (key.startsWith(definitionKind.prefix))
-      for (const name of [object, before].flatMap(definedBy)) checkLater(turn, name);
-    else if (key.startsWith(SERVICES) || key.startsWith(SLICES)) {
+      if (metadata.labels?.[AUTOMANAGED_LABEL] !== 'onstart' || before !== null || spec.service)
+        scheduleCheck(ctx, metadata.name);
+    } else if (key.startsWith(crdKind.prefix))
+      for (const name of [object, before].flatMap(getCrdApiServiceNames)) scheduleCheck(ctx, name);
+    else if (key.startsWith(SERVICES_PREFIX) || key.startsWith(ENDPOINT_SLICES_PREFIX)) {
       const { namespace, name, labels } = changed.metadata;
-      const own = key.startsWith(SLICES) ? labels?.[SERVICE_NAME] : name;
-      for (const { metadata, spec } of remoteOnes(turn))
-        if (spec.service?.namespace === namespace && spec.service?.name === own)
-          checkLater(turn, metadata.name);
+      const serviceName = key.startsWith(ENDPOINT_SLICES_PREFIX)
+        ? labels?.[SERVICE_NAME_LABEL]
+        : name;
+      for (const { metadata, spec } of listRemoteApiServices(ctx))
+        if (spec.service?.namespace === namespace && spec.service?.name === serviceName)
+          scheduleCheck(ctx, metadata.name);
     }
   }
 }
 
-/** One of its timers. Gives what the server has to ask itself; if that fails, the next look makes up for it. */
-export function check(turn: ServerTurn): ApiRequest[] {
-  const due = turn.event.body as Check;
-  const ask = turn.state.cache.isReady
-    ? (registering(turn, due.waiter) ?? reporting(turn, due))
+/**
+ * Handles an APIService timer and returns the loopback requests to send. If one fails, the next
+ * resync makes up for it.
+ */
+export function syncApiService(ctx: ApiServerContext): ApiRequest[] {
+  const due = ctx.event.body as AvailabilityCheck;
+  const request = ctx.state.cache.isReady
+    ? (syncAutoRegistration(ctx, due.waiter) ?? syncAvailability(ctx, due))
     : null;
-  if (ask === null) return [];
-  checkLater(turn, due.waiter, RESYNC);
-  return [ownRequest(turn, `${turn.self}#${due.waiter}@${turn.event.id}`, ask)];
+  if (request === null) return [];
+  scheduleCheck(ctx, due.waiter, RESYNC_MICROS);
+  return [createLoopbackRequest(ctx, `${ctx.self}#${due.waiter}@${ctx.event.id}`, request)];
 }
 
-/** Each version that is defined has a local one, for so long (controllers/autoregister). */
-function registering(turn: ServerTurn, name: string): Ask | null {
-  const found = named(turn, name);
-  const isDefined = objectsUnder(turn, definitionKind.prefix).flatMap(definedBy).includes(name);
-  if (isDefined && found === undefined) {
-    const body = localOne(name.replace(/^([^.]*)\.(.*)/, '$2/$1'), 'true');
-    return { method: 'POST', path: pathOf(apiServiceKind, {}), body };
+/**
+ * Keeps a local APIService for each version that a CRD serves, for as long as it does
+ * (controllers/autoregister).
+ */
+function syncAutoRegistration(ctx: ApiServerContext, name: string): LoopbackRequest | null {
+  const existing = getApiService(ctx, name);
+  const isDefined = listCachedByPrefix(ctx, crdKind.prefix)
+    .flatMap(getCrdApiServiceNames)
+    .includes(name);
+  if (isDefined && existing === undefined) {
+    const body = createLocalApiService(name.replace(/^([^.]*)\.(.*)/, '$2/$1'), 'true');
+    return { method: 'POST', path: buildApiPath(apiServiceKind, {}), body };
   }
-  const isLeft = !isDefined && found?.metadata.labels?.[MANAGED] === 'true';
-  return isLeft ? { method: 'DELETE', path: pathOf(apiServiceKind, { name }) } : null;
+  const isOrphaned = !isDefined && existing?.metadata.labels?.[AUTOMANAGED_LABEL] === 'true';
+  return isOrphaned ? { method: 'DELETE', path: buildApiPath(apiServiceKind, { name }) } : null;
 }
 
-function reporting(turn: ServerTurn, due: Check): Ask | null {
-  const one = named(turn, due.waiter);
-  if (one === undefined) return null;
-  const now = one.spec.service === undefined ? LOCAL : probed(turn, one, one.spec.service, due);
-  const { lastTransitionTime: since, ...old } = availabilityOf(one) ?? { status: '' };
-  if (now === null || isSameJson(now, old)) return null;
+function syncAvailability(ctx: ApiServerContext, due: AvailabilityCheck): LoopbackRequest | null {
+  const apiService = getApiService(ctx, due.waiter);
+  if (apiService === undefined) return null;
+  const condition =
+    apiService.spec.service === undefined
+      ? LOCAL_AVAILABLE_CONDITION
+      : probeAvailability(ctx, apiService, apiService.spec.service, due);
+  const { lastTransitionTime: since, ...old } = getAvailableCondition(apiService) ?? { status: '' };
+  if (condition === null || isSameJson(condition, old)) return null;
   const lastTransitionTime =
-    old.status === now.status ? since : timestamp(turn.state.epoch, turn.now);
-  const body = { ...one, status: { conditions: [{ ...now, lastTransitionTime }] } };
-  return { method: 'PUT', path: pathOf(apiServiceKind, { name: due.waiter, sub: 'status' }), body };
+    old.status === condition.status ? since : formatTimestamp(ctx.state.epoch, ctx.now);
+  const body = { ...apiService, status: { conditions: [{ ...condition, lastTransitionTime }] } };
+  return {
+    method: 'PUT',
+    path: buildApiPath(apiServiceKind, { name: due.waiter, sub: 'status' }),
+    body,
+  };
 }
 
-/** null = its pods have been called; one answer is enough. */
-function probed(
-  turn: ServerTurn,
+/** Returns null if the pods have just been called. One response is enough. */
+function probeAvailability(
+  ctx: ApiServerContext,
   { spec }: ApiService,
   reference: ServiceReference,
-  due: Check,
+  due: AvailabilityCheck,
 ): Condition | null {
-  const { service, portName, slices, addresses } = backendOf(turn, reference);
-  const who = `service/${reference.name} in "${reference.namespace}"`;
-  const no = (reason: string, message: string) =>
+  const { service, portName, slices, addresses } = resolveBackend(ctx, reference);
+  const serviceLabel = `service/${reference.name} in "${reference.namespace}"`;
+  const unavailable = (reason: string, message: string) =>
     ({ type: 'Available', status: 'False', reason, message }) as const;
-  const failing = (host: string, error: string) => {
+  const discoveryFailure = (host: string, error: string) => {
     const url = `https://${host}/apis/${spec.group}/${spec.version}`;
-    return no(
+    return unavailable(
       'FailedDiscoveryCheck',
       `failing or missing response from ${url}: Get "${url}": ${error}`,
     );
   };
   const [first] = addresses;
-  if (service === undefined) return no('ServiceNotFound', `${who} is not present`);
-  const { externalName: outside } = service.spec;
-  if (outside) return failing(`${outside}:${reference.port}`, unknownHost(outside));
+  if (service === undefined)
+    return unavailable('ServiceNotFound', `${serviceLabel} is not present`);
+  const { externalName } = service.spec;
+  if (externalName)
+    return discoveryFailure(
+      `${externalName}:${reference.port}`,
+      formatUnknownHostError(externalName),
+    );
   if (portName === undefined)
-    return no('ServicePortError', `${who} is not listening on port ${reference.port}`);
-  if (slices.length === 0) return no('EndpointsNotFound', `cannot find endpointslices for ${who}`);
+    return unavailable(
+      'ServicePortError',
+      `${serviceLabel} is not listening on port ${reference.port}`,
+    );
+  if (slices.length === 0)
+    return unavailable('EndpointsNotFound', `cannot find endpointslices for ${serviceLabel}`);
   if (first === undefined)
-    return no(
+    return unavailable(
       'MissingEndpoints',
-      `endpointslices for ${who} have no addresses with port name "${portName}"`,
+      `endpointslices for ${serviceLabel} have no addresses with port name "${portName}"`,
     );
   const { type, waiter, index, error } = due;
   if (type === 'CHECK_API') {
     const over = { type: 'PROBE_OVER', waiter, index } as const;
-    const { delay } = conductOf(service);
-    callPods(turn, addresses.slice(0, 5), {
+    const { delay } = getScriptedBehavior(service);
+    callPods(ctx, addresses.slice(0, 5), {
       name: waiter,
       over,
-      until: turn.now + PATIENCE,
+      until: ctx.now + PROBE_TIMEOUT_MICROS,
       delay,
     });
     return null;
   }
   if (error === '') {
-    checkLater(turn, waiter, RESYNC);
+    scheduleCheck(ctx, waiter, RESYNC_MICROS);
     return { type: 'Available', status: 'True', reason: 'Passed', message: 'all checks passed' };
   }
-  checkLater(turn, waiter, Math.min(PAUSE * 2 ** index, RESYNC), index + 1);
-  return failing(`${first.ip}:${first.port}`, error);
+  scheduleCheck(ctx, waiter, Math.min(BASE_BACKOFF_MICROS * 2 ** index, RESYNC_MICROS), index + 1);
+  return discoveryFailure(`${first.ip}:${first.port}`, error);
 }

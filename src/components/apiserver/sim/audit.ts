@@ -1,68 +1,79 @@
 import { sha256Hex } from '../../../kernel/sha256';
-import { note } from '../../../kube/daemon';
-import { microTime } from '../../../kube/time';
+import { addNote } from '../../../kube/daemon';
+import { formatMicroTime } from '../../../kube/time';
 import type { Status } from '../../../kube/types';
 import type { AuditRule } from '../commandLine';
-import type { AuditEvent, InFlight, Reply, RequestInfo, Verdict } from '../types';
-import type { ServerTurn } from './etcd';
+import type { AuditEvent, InFlightRequest, Reply, RequestInfo, StageResult } from '../types';
+import type { ApiServerContext } from './etcd';
 
 /**
- * The audit log (apiserver pkg/endpoints/filters/audit.go, pkg/audit/policy). Its lines are notes of the run, so they
- * outlast the process as a file does.
+ * The audit log (apiserver pkg/endpoints/filters/audit.go, pkg/audit/policy). Its entries are notes
+ * of the run, so they outlive the process like a file.
  */
 
-/** The stage refuses nobody. */
-export function audit(turn: ServerTurn, from: InFlight): Verdict {
-  if (turn.state.options.audit === null) return { event: 'PASSED' };
-  record(turn, from, 'RequestReceived');
-  const headers = { ...from.headers, 'audit-id': idOf(turn, from) };
-  return { event: 'PASSED', flight: { ...from, headers } };
+/** This stage never rejects a request. */
+export function runAuditStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+  if (ctx.state.options.audit === null) return { event: 'PASSED' };
+  recordAuditEvent(ctx, inFlight, 'RequestReceived');
+  const headers = { ...inFlight.headers, 'audit-id': getAuditId(ctx, inFlight) };
+  return { event: 'PASSED', flight: { ...inFlight, headers } };
 }
 
-/** Whoever is not authenticated never reaches the stage, and has one line all the same (filters/authn_audit.go). */
-export function recordAnswer(turn: ServerTurn, flight: InFlight, reply: Reply): void {
-  if (flight.identity == null) return;
-  if (flight.user === null || flight.info.verb === 'watch')
-    record(turn, flight, 'ResponseStarted', reply);
-  if (flight.user !== null) record(turn, flight, 'ResponseComplete', reply);
+/**
+ * An unauthenticated request never reaches the audit stage, but still gets one entry
+ * (filters/authn_audit.go).
+ */
+export function auditResponse(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  reply: Reply,
+): void {
+  if (inFlight.identity == null) return;
+  if (inFlight.user === null || inFlight.info.verb === 'watch')
+    recordAuditEvent(ctx, inFlight, 'ResponseStarted', reply);
+  if (inFlight.user !== null) recordAuditEvent(ctx, inFlight, 'ResponseComplete', reply);
 }
 
-export function record(
-  turn: ServerTurn,
-  flight: InFlight,
+export function recordAuditEvent(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
   stage: AuditEvent['stage'],
   reply?: Reply,
 ): void {
-  const { options, epoch } = turn.state;
+  const { options, epoch } = ctx.state;
   if (options.audit === null) return;
-  const rule = options.audit.rules.find((one) => holds(one, flight));
+  const rule = options.audit.rules.find((candidate) => ruleMatches(candidate, inFlight));
   if (rule === undefined || rule.level === 'None') return;
   if ([options.audit, rule].some(({ omitStages }) => omitStages?.includes(stage))) return;
-  const { request, info, user, identity } = flight;
-  const annotations = annotationsOf(flight);
+  const { request, info, user, identity } = inFlight;
+  const annotations = getAuditAnnotations(inFlight);
   const userAgent = request.headers?.['user-agent'] ?? request.agent;
   const event: AuditEvent = {
     kind: 'Event',
     apiVersion: 'audit.k8s.io/v1',
     level: rule.level,
-    auditID: idOf(turn, flight),
+    auditID: getAuditId(ctx, inFlight),
     stage,
     requestURI: request.path,
-    verb: verbOf(flight),
-    user: userInfo(identity?.user ?? null),
-    ...(user !== identity?.user && { impersonatedUser: userInfo(user) }),
+    verb: getAuditVerb(inFlight),
+    user: toAuditUser(identity?.user ?? null),
+    ...(user !== identity?.user && { impersonatedUser: toAuditUser(user) }),
     ...(userAgent !== undefined && { userAgent }),
-    ...(info.isResource && { objectRef: referenceOf(flight) }),
-    ...(reply !== undefined && outcomeOf(rule, flight, reply)),
-    requestReceivedTimestamp: microTime(epoch, flight.since),
-    stageTimestamp: microTime(epoch, turn.now),
+    ...(info.isResource && { objectRef: buildObjectRef(inFlight) }),
+    ...(reply !== undefined && buildResponseFields(rule, inFlight, reply)),
+    requestReceivedTimestamp: formatMicroTime(epoch, inFlight.since),
+    stageTimestamp: formatMicroTime(epoch, ctx.now),
     ...(Object.keys(annotations).length > 0 && { annotations }),
   };
-  note(turn, 'audited', { ...event });
+  addNote(ctx, 'audited', { ...event });
 }
 
-/** endpoints/filters/authorization.go; a refused impersonation has not come so far. */
-function annotationsOf({ annotations, decisions, stage }: InFlight): InFlight['annotations'] {
+/** See endpoints/filters/authorization.go. A denied impersonation never reaches that filter. */
+function getAuditAnnotations({
+  annotations,
+  decisions,
+  stage,
+}: InFlightRequest): InFlightRequest['annotations'] {
   if (decisions === undefined || stage === 'impersonation') return annotations;
   const allowed = decisions.find(({ isAllowed }) => isAllowed);
   return {
@@ -73,8 +84,11 @@ function annotationsOf({ annotations, decisions, stage }: InFlight): InFlight['a
   };
 }
 
-/** Not drawn: switching the log on shall change no name in the run. */
-function idOf({ state }: ServerTurn, { request, since }: InFlight): string {
+/**
+ * The ID is a hash, not a random number, so that enabling the log changes no generated name in the
+ * run.
+ */
+function getAuditId({ state }: ApiServerContext, { request, since }: InFlightRequest): string {
   const hash = sha256Hex(`${state.seed} ${request.id} ${since}`);
   return (
     request.headers?.['audit-id'] ??
@@ -82,29 +96,29 @@ function idOf({ state }: ServerTurn, { request, since }: InFlight): string {
   );
 }
 
-function verbOf({ info, request }: InFlight): string {
+function getAuditVerb({ info, request }: InFlightRequest): string {
   if (!info.isResource) return request.method.toLowerCase();
-  // An eviction has become a deletion on its way.
+  // An eviction has been turned into a delete by this point.
   return request.method === 'POST' ? 'create' : info.verb;
 }
 
-function userInfo(user: InFlight['user']): AuditEvent['user'] {
+function toAuditUser(user: InFlightRequest['user']): AuditEvent['user'] {
   if (user === null) return {};
   const { name, ...rest } = user;
   return { username: name, ...rest };
 }
 
-function referenceOf({ info, sent }: InFlight) {
+function buildObjectRef({ info, sent }: InFlightRequest) {
   const { resource, namespace, group: apiGroup, version: apiVersion, subresource } = info;
   const name = info.name || (sent?.metadata.name ?? '');
-  const all = { resource, namespace, name, apiGroup, apiVersion, subresource };
-  return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== ''));
+  const fields = { resource, namespace, name, apiGroup, apiVersion, subresource };
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== ''));
 }
 
-/** A body that was never decoded is not recorded, whatever the level. */
-function outcomeOf(
+/** A body that was never decoded is not recorded at any level. */
+function buildResponseFields(
   { level }: AuditRule,
-  { sent, kind, info, request }: InFlight,
+  { sent, kind, info, request }: InFlightRequest,
   { code, body }: Reply,
 ) {
   const {
@@ -122,17 +136,21 @@ function outcomeOf(
   };
 }
 
-/** What a rule leaves out fits everything. It judges by who has authenticated, whomever that one impersonates. */
-function holds(rule: AuditRule, flight: InFlight): boolean {
-  const { info, identity } = flight;
+/**
+ * An omitted field matches everything. Rules match the authenticated user, not the impersonated
+ * one.
+ */
+function ruleMatches(rule: AuditRule, inFlight: InFlightRequest): boolean {
+  const { info, identity } = inFlight;
   const { namespaces = [], resources = [], nonResourceURLs = [] } = rule;
-  const isMeant =
-    fits(rule.users, (name) => name === identity?.user?.name) &&
-    fits(rule.userGroups, (name) => identity?.user?.groups.includes(name) === true) &&
-    fits(rule.verbs, (verb) => verb === verbOf(flight));
-  if (!isMeant) return false;
-  if (namespaces.length + resources.length > 0) return info.isResource && isAbout(rule, info);
-  return fits(
+  const matchesUserAndVerb =
+    matchesAnyOrEmpty(rule.users, (name) => name === identity?.user?.name) &&
+    matchesAnyOrEmpty(rule.userGroups, (name) => identity?.user?.groups.includes(name) === true) &&
+    matchesAnyOrEmpty(rule.verbs, (verb) => verb === getAuditVerb(inFlight));
+  if (!matchesUserAndVerb) return false;
+  if (namespaces.length + resources.length > 0)
+    return info.isResource && ruleMatchesResource(rule, info);
+  return matchesAnyOrEmpty(
     nonResourceURLs,
     (url) =>
       !info.isResource &&
@@ -140,21 +158,27 @@ function holds(rule: AuditRule, flight: InFlight): boolean {
   );
 }
 
-function isAbout({ namespaces, resources }: AuditRule, info: RequestInfo): boolean {
+function ruleMatchesResource({ namespaces, resources }: AuditRule, info: RequestInfo): boolean {
   const { resource, subresource } = info;
-  const own = subresource === '' ? [resource] : [`${resource}/${subresource}`, `*/${subresource}`];
+  const resourceForms =
+    subresource === '' ? [resource] : [`${resource}/${subresource}`, `*/${subresource}`];
   return (
-    fits(namespaces, (name) => name === info.namespace) &&
-    fits(
+    matchesAnyOrEmpty(namespaces, (name) => name === info.namespace) &&
+    matchesAnyOrEmpty(
       resources,
-      (one) =>
-        (one.group ?? '') === info.group &&
-        fits(one.resources, (name) => ['*', `${resource}/*`, ...own].includes(name)) &&
-        fits(one.resourceNames, (name) => name === info.name),
+      (candidate) =>
+        (candidate.group ?? '') === info.group &&
+        matchesAnyOrEmpty(candidate.resources, (name) =>
+          ['*', `${resource}/*`, ...resourceForms].includes(name),
+        ) &&
+        matchesAnyOrEmpty(candidate.resourceNames, (name) => name === info.name),
     )
   );
 }
 
-function fits<T>(listed: readonly T[] | undefined, is: (one: T) => boolean): boolean {
-  return listed === undefined || listed.length === 0 || listed.some(is);
+function matchesAnyOrEmpty<T>(
+  listed: readonly T[] | undefined,
+  predicate: (candidate: T) => boolean,
+): boolean {
+  return listed === undefined || listed.length === 0 || listed.some(predicate);
 }

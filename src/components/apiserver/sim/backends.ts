@@ -1,38 +1,42 @@
 import type { Micros } from '../../../kernel/types';
-import { wake } from '../../../kube/daemon';
-import { type EndpointSlice, type PodCall, SERVICE_NAME } from '../../../kube/endpoints';
+import { setTimer } from '../../../kube/daemon';
+import { type EndpointSlice, type PodCall, SERVICE_NAME_LABEL } from '../../../kube/endpoints';
 import type { Service } from '../../../kube/types';
-import { goDuration } from '../flags';
+import { parseGoDuration } from '../flags';
 import type { ServiceReference } from '../kinds/matchRules';
-import { objectsUnder } from './cache';
-import { REGISTRY, type ServerTurn } from './etcd';
+import { listCachedByPrefix } from './cache';
+import { type ApiServerContext, REGISTRY_PREFIX } from './etcd';
 
 /**
- * How the server calls pods behind a Service: it looks for their addresses itself, as with --enable-aggregator-routing
- * (apiserver pkg/util/proxy). The call crosses the network, so a pod that counts as ready on a dead node keeps it waiting.
+ * Calls from the API server to pods behind a Service. The server resolves the addresses itself, as
+ * with --enable-aggregator-routing (apiserver pkg/util/proxy). Calls cross the network, so a pod
+ * that still counts as ready on a dead node makes the server wait.
  */
 
-export const SERVICES = `${REGISTRY}services/specs/`;
-export const SLICES = `${REGISTRY}endpointslices/`;
+export const SERVICES_PREFIX = `${REGISTRY_PREFIX}services/specs/`;
+export const ENDPOINT_SLICES_PREFIX = `${REGISTRY_PREFIX}endpointslices/`;
 
-export interface Address {
+export interface BackendAddress {
   readonly ip: string;
   readonly port: number;
   readonly node: string;
 }
 
-/** All that the cache knows on the way from a reference to those who are ready behind it. */
-export function backendOf(turn: ServerTurn, { namespace, name, port }: ServiceReference) {
-  const service = turn.state.cache.objects.get(`${SERVICES}${namespace}/${name}`) as
+/**
+ * Resolves a service reference to its Service, port, EndpointSlices and ready addresses, using the
+ * watch cache.
+ */
+export function resolveBackend(ctx: ApiServerContext, { namespace, name, port }: ServiceReference) {
+  const service = ctx.state.cache.objects.get(`${SERVICES_PREFIX}${namespace}/${name}`) as
     | Service
     | undefined;
-  const served = service?.spec.ports?.find((one) => one.port === port);
-  const portName = served && (served.name ?? '');
-  const slices = objectsUnder(turn, `${SLICES}${namespace}/`).filter(
-    ({ metadata }) => metadata.labels?.[SERVICE_NAME] === name,
+  const servicePort = service?.spec.ports?.find((candidate) => candidate.port === port);
+  const portName = servicePort && (servicePort.name ?? '');
+  const slices = listCachedByPrefix(ctx, `${ENDPOINT_SLICES_PREFIX}${namespace}/`).filter(
+    ({ metadata }) => metadata.labels?.[SERVICE_NAME_LABEL] === name,
   ) as EndpointSlice[];
-  const addresses = slices.flatMap(({ ports, endpoints }): Address[] => {
-    const target = ports?.find((one) => (one.name ?? '') === portName)?.port;
+  const addresses = slices.flatMap(({ ports, endpoints }): BackendAddress[] => {
+    const target = ports?.find((candidate) => (candidate.name ?? '') === portName)?.port;
     return (endpoints ?? []).flatMap(({ addresses: [ip = ''], conditions, nodeName: node = '' }) =>
       target === undefined || conditions?.ready === false ? [] : { ip, port: target, node },
     );
@@ -40,25 +44,28 @@ export function backendOf(turn: ServerTurn, { namespace, name, port }: ServiceRe
   return { service, portName, slices, addresses };
 }
 
-/** No program really runs, so annotations of the Service say what its pods answer. These are Orrery's own. */
-export function conductOf(service: Service | undefined) {
-  const told = (name: string) => service?.metadata.annotations?.[`orrery/${name}`];
-  const delay = goDuration(told('delay') ?? '0');
-  const labels = (told('label')?.split(',') ?? []).map((pair) => {
+/**
+ * No real program runs in the pods, so Orrery-specific annotations on the Service script their
+ * responses.
+ */
+export function getScriptedBehavior(service: Service | undefined) {
+  const getAnnotation = (name: string) => service?.metadata.annotations?.[`orrery/${name}`];
+  const delay = parseGoDuration(getAnnotation('delay') ?? '0');
+  const labels = (getAnnotation('label')?.split(',') ?? []).map((pair) => {
     const [key = '', value = ''] = pair.trim().split('=');
     return [key, value] as const;
   });
   return {
     labels,
-    deny: told('deny'),
-    warn: told('warn'),
+    deny: getAnnotation('deny'),
+    warn: getAnnotation('warn'),
     distrust:
-      told('untrusted') === 'true'
+      getAnnotation('untrusted') === 'true'
         ? 'tls: failed to verify certificate: x509: certificate signed by unknown authority'
         : '',
-    /** null = for ever. */
+    /** null = never responds. */
     delay:
-      told('silent') === 'true'
+      getAnnotation('silent') === 'true'
         ? null
         : delay instanceof Error
           ? 0
@@ -66,58 +73,62 @@ export function conductOf(service: Service | undefined) {
   };
 }
 
-/** There is no name server here. */
-export function unknownHost(host: string): string {
+/** The simulation has no DNS, so every host name fails. */
+export function formatUnknownHostError(host: string): string {
   return `dial tcp: lookup ${host}: no such host`;
 }
 
-/** A call has ended: the timer that was set for its deadline, or one that its answer has put in that one's place. */
-export interface CallOver {
+/**
+ * The timer that ends a call: first set for the deadline, then replaced when a response arrives.
+ */
+export interface CallEnded {
   readonly type: 'WEBHOOK_OVER' | 'PROBE_OVER';
-  /** Who waits for it, and for which of its calls. */
+  /** The request or APIService that is waiting, and the index of its call. */
   readonly waiter: string;
   readonly index: number;
-  /** '' = it was answered. */
+  /** '' = the call succeeded. */
   readonly error: string;
 }
 
-interface Call extends PodCall {
-  readonly over: CallOver;
+interface BackendCall extends PodCall {
+  readonly over: CallEnded;
   readonly until: Micros;
   readonly delay: Micros | null;
-  /** The error where nobody listens; '' = others were called too, who may still answer. */
+  /**
+   * The error if the connection is refused; '' = other pods were called too and may still respond.
+   */
   readonly refusal: string;
-  /** The error of the handshake, where somebody listens. */
+  /** The TLS handshake error, if the pod accepts the connection. */
   readonly distrust?: string;
 }
 
 export function callPods(
-  turn: ServerTurn,
-  addresses: readonly Address[],
-  call: Pick<Call, 'name' | 'until' | 'delay' | 'distrust'> & {
-    readonly over: Omit<CallOver, 'error'>;
+  ctx: ApiServerContext,
+  addresses: readonly BackendAddress[],
+  call: Pick<BackendCall, 'name' | 'until' | 'delay' | 'distrust'> & {
+    readonly over: Omit<CallEnded, 'error'>;
   },
 ): void {
   const over = { ...call.over, error: 'context deadline exceeded' };
-  endCall(turn, call.until - turn.now, over);
+  scheduleCallEnd(ctx, call.until - ctx.now, over);
   for (const { ip, port, node } of addresses) {
     const refusal =
       addresses.length > 1 ? '' : `dial tcp ${ip}:${port}: connect: connection refused`;
-    const body: Call = { ...call, type: 'PodCall', ip, port, over, refusal };
-    if (turn.state.nodes.includes(node))
-      turn.effects.push({ kind: 'send', to: `kubelet/${node}`, body });
+    const body: BackendCall = { ...call, type: 'PodCall', ip, port, over, refusal };
+    if (ctx.state.nodes.includes(node))
+      ctx.effects.push({ kind: 'send', to: `kubelet/${node}`, body });
   }
 }
 
-export function hearPod(turn: ServerTurn): void {
-  const { over, until, delay, isRefused, refusal, distrust = '' } = turn.event.body as Call; // as it was sent
+export function onPodReply(ctx: ApiServerContext): void {
+  const { over, until, delay, isRefused, refusal, distrust = '' } = ctx.event.body as BackendCall; // the reply echoes the call
   const after = isRefused ? (refusal === '' ? null : 0) : distrust ? 0 : delay;
-  if (after !== null && turn.now + after < until)
-    endCall(turn, after, { ...over, error: isRefused ? refusal : distrust });
+  if (after !== null && ctx.now + after < until)
+    scheduleCallEnd(ctx, after, { ...over, error: isRefused ? refusal : distrust });
 }
 
-export function endCall(turn: ServerTurn, after: Micros, over: CallOver): void {
-  // A new look at an APIService takes the place of the one before.
-  const own = over.type === 'PROBE_OVER' ? '' : over.index;
-  wake(turn, `call/${over.waiter}/${own}`, after, over);
+export function scheduleCallEnd(ctx: ApiServerContext, after: Micros, over: CallEnded): void {
+  // A new probe of an APIService replaces the previous one.
+  const keySuffix = over.type === 'PROBE_OVER' ? '' : over.index;
+  setTimer(ctx, `call/${over.waiter}/${keySuffix}`, after, over);
 }

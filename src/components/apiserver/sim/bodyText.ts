@@ -1,66 +1,75 @@
 import type * as Yaml from 'js-yaml';
 import type { ParsedBody } from '../types';
 
-/** Bodies that come as text. Only these can be broken, or say a field twice; then the last one counts. */
+/**
+ * Parses request bodies that arrive as text. Only these can be malformed or repeat a field, in
+ * which case the last value wins.
+ */
 
 let yaml: typeof Yaml | null = null;
 
-/** A parser is large, and hardly a run has such a body: it is fetched before those that do. */
-export async function fetchYaml(): Promise<void> {
+/** The parser is large and few runs have YAML bodies, so it is loaded only before those that do. */
+export async function loadYamlParser(): Promise<void> {
   yaml ??= await import('js-yaml');
 }
 
-/** A text = why it cannot be read, in the words of this parser and not of Go's. */
+/** A string result is the parse error, in this parser's wording rather than Go's. */
 export function parseBody(text: string, isYaml: boolean): ParsedBody | string {
   try {
-    return isYaml ? parseYaml(text) : { value: JSON.parse(text), doubts: doubtsIn(text) };
+    return isYaml ? parseYaml(text) : { value: JSON.parse(text), doubts: findStrictErrors(text) };
   } catch (error) {
     if (isYaml) return `yaml: ${(error as Error).message}`;
-    // Engines word it differently, and a run is the same in all of them.
-    const bare = text.replace(STRINGS, '');
-    const [odd] = /[^\s\d{}[\],:".+-]/.exec(bare.replace(/true|false|null|\d[eE]/g, '')) ?? [];
-    const isCut = text.trim() === '' || bare.split(/[{[]/).length > bare.split(/[}\]]/).length;
-    if (odd !== undefined) return `invalid character '${odd}'`;
-    return isCut ? 'unexpected end of JSON input' : 'invalid character';
+    // JavaScript engines word their errors differently, and a run must be identical in all of them.
+    const withoutStrings = text.replace(JSON_STRING_PATTERN, '');
+    const [unexpected] =
+      /[^\s\d{}[\],:".+-]/.exec(withoutStrings.replace(/true|false|null|\d[eE]/g, '')) ?? [];
+    const isTruncated =
+      text.trim() === '' ||
+      withoutStrings.split(/[{[]/).length > withoutStrings.split(/[}\]]/).length;
+    if (unexpected !== undefined) return `invalid character '${unexpected}'`;
+    return isTruncated ? 'unexpected end of JSON input' : 'invalid character';
   }
 }
 
-const STRINGS = /"[^"\\]*(?:\\.[^"\\]*)*"/g;
-const TOKENS = new RegExp(`(${STRINGS.source})\\s*(:)?|[{}[\\],]`, 'g');
+const JSON_STRING_PATTERN = /"[^"\\]*(?:\\.[^"\\]*)*"/g;
+const JSON_TOKEN_PATTERN = new RegExp(`(${JSON_STRING_PATTERN.source})\\s*(:)?|[{}[\\],]`, 'g');
 
-/** Of JSON that is known to be whole, in the order of the text (sigs.k8s.io/json); `unknown` = paths that its type has not. */
-export function doubtsIn(text: string, unknown: readonly string[] = []): string[] {
-  const found = new Set<string>();
-  const open: { at: string | number; readonly seen: Set<string> }[] = [];
-  for (const [token, quoted = '', colon] of text.matchAll(TOKENS)) {
-    const inner = open.at(-1);
-    if (token === '{' || token === '[') open.push({ at: token === '[' ? 0 : '', seen: new Set() });
-    else if (token === '}' || token === ']') open.pop();
+/**
+ * Lists the unknown and duplicate fields of valid JSON in text order (sigs.k8s.io/json). `unknown`
+ * holds the paths that the type lacks.
+ */
+export function findStrictErrors(text: string, unknown: readonly string[] = []): string[] {
+  const errors = new Set<string>();
+  const stack: { at: string | number; readonly seen: Set<string> }[] = [];
+  for (const [token, quoted = '', colon] of text.matchAll(JSON_TOKEN_PATTERN)) {
+    const inner = stack.at(-1);
+    if (token === '{' || token === '[') stack.push({ at: token === '[' ? 0 : '', seen: new Set() });
+    else if (token === '}' || token === ']') stack.pop();
     else if (token === ',' && typeof inner?.at === 'number') inner.at += 1;
     else if (colon !== undefined && inner !== undefined) {
       const name: string = JSON.parse(quoted);
       inner.at = name;
       if (inner.seen.has(name) || unknown.length > 0) {
-        const steps = open.map(({ at }) => (typeof at === 'number' ? `[${at}]` : `.${at}`));
+        const steps = stack.map(({ at }) => (typeof at === 'number' ? `[${at}]` : `.${at}`));
         const path = steps.join('').replace(/^\./, '');
-        if (unknown.includes(path)) found.add(`unknown field "${path}"`);
-        else if (inner.seen.has(name)) found.add(`duplicate field "${path}"`);
+        if (unknown.includes(path)) errors.add(`unknown field "${path}"`);
+        else if (inner.seen.has(name)) errors.add(`duplicate field "${path}"`);
       }
       inner.seen.add(name);
     }
   }
-  return [...found];
+  return [...errors];
 }
 
-/** sigs.k8s.io/json tells of no more either. */
-const DOUBTS_MOST = 100;
+/** sigs.k8s.io/json has the same limit. */
+const MAX_STRICT_ERRORS = 100;
 
 function parseYaml(text: string): ParsedBody {
   if (yaml === null) throw new Error('its parser has not been fetched');
-  const schema = schemaOf(yaml);
-  const doubts: string[] = [];
-  // The parser stops at the first key that it has had: under another name, it shows the next.
-  for (let rest = text; doubts.length < DOUBTS_MOST; )
+  const schema = createYamlSchema(yaml);
+  const strictErrors: string[] = [];
+  // The parser stops at the first duplicate key, so that key is renamed to find the next.
+  for (let rest = text; strictErrors.length < MAX_STRICT_ERRORS; )
     try {
       yaml.loadAll(rest, null, { schema });
       break;
@@ -69,42 +78,42 @@ function parseYaml(text: string): ParsedBody {
       const { line, position } = error.mark;
       if (error.reason !== 'duplicated mapping key')
         throw new Error(`line ${line + 1}: ${error.reason}`);
-      const [written = '', , key] = /^(["']?)(.*?)\1(?=\s*:)/.exec(rest.slice(position)) ?? [];
-      doubts.push(`line ${line + 1}: key "${key}" already set in map`);
-      rest = `${rest.slice(0, position)}"\\0${doubts.length}"${rest.slice(position + written.length)}`;
+      const [keyText = '', , key] = /^(["']?)(.*?)\1(?=\s*:)/.exec(rest.slice(position)) ?? [];
+      strictErrors.push(`line ${line + 1}: key "${key}" already set in map`);
+      rest = `${rest.slice(0, position)}"\\0${strictErrors.length}"${rest.slice(position + keyText.length)}`;
     }
   const [first = null] = yaml.loadAll(text, null, { schema, json: true });
-  // Aliases of aliases make much of little.
-  let room = 100 * text.length + 1;
-  const counted = (_: string, value: unknown) => {
-    if (--room < 0) throw new Error('document contains excessive aliasing');
+  // Nested aliases can expand a small document exponentially.
+  let remainingNodes = 100 * text.length + 1;
+  const countNode = (_: string, value: unknown) => {
+    if (--remainingNodes < 0) throw new Error('document contains excessive aliasing');
     return value;
   };
-  return { value: JSON.parse(JSON.stringify(first, counted)), doubts };
+  return { value: JSON.parse(JSON.stringify(first, countNode)), doubts: strictErrors };
 }
 
-/** As sigs.k8s.io/yaml reads: `0755` is octal and `yes` is true, but times stay texts. */
-function schemaOf({ CORE_SCHEMA, Type }: typeof Yaml): Yaml.Schema {
-  const scalar = (name: string, form: RegExp, construct: (text: string) => unknown) =>
+/** Matches sigs.k8s.io/yaml: `0755` is octal and `yes` is true, but timestamps stay strings. */
+function createYamlSchema({ CORE_SCHEMA, Type }: typeof Yaml): Yaml.Schema {
+  const defineScalar = (name: string, pattern: RegExp, construct: (text: string) => unknown) =>
     new Type(`tag:yaml.org,2002:${name}`, {
       kind: 'scalar',
-      resolve: (text) => form.test(text),
+      resolve: (text) => pattern.test(text),
       construct,
     });
-  const whole = (text: string) =>
+  const parseYamlInt = (text: string) =>
     Number(text.replace(/[-+_]/g, '').replace(/^0(?=[0-7]+$)/, '0o')) * (text[0] === '-' ? -1 : 1);
   return CORE_SCHEMA.extend({
     implicit: [
-      scalar('bool', /^(y|yes|true|on|n|no|false|off)$/i, (text) => /^(y|t|on)/i.test(text)),
-      scalar('int', /^[-+]?(\d[\d_]*|0x[\da-fA-F]+|0o[0-7]+|0b[01]+)$/, whole),
-      scalar('merge', /^<<$/, String),
+      defineScalar('bool', /^(y|yes|true|on|n|no|false|off)$/i, (text) => /^(y|t|on)/i.test(text)),
+      defineScalar('int', /^[-+]?(\d[\d_]*|0x[\da-fA-F]+|0o[0-7]+|0b[01]+)$/, parseYamlInt),
+      defineScalar('merge', /^<<$/, String),
     ],
   });
 }
 
-/** Doubts in one message: those of YAML stand on lines of their own. */
-export function strictText(doubts: readonly string[]): string {
-  const lines = doubts.filter((one) => one.startsWith('line '));
-  const ofYaml = lines.length > 0 ? [['yaml: unmarshal errors:', ...lines].join('\n  ')] : [];
-  return [...ofYaml, ...doubts.slice(lines.length)].join(', ');
+/** Joins strict decoding errors into one message, with YAML errors on separate lines. */
+export function formatStrictErrors(strictErrors: readonly string[]): string {
+  const lines = strictErrors.filter((message) => message.startsWith('line '));
+  const yamlErrors = lines.length > 0 ? [['yaml: unmarshal errors:', ...lines].join('\n  ')] : [];
+  return [...yamlErrors, ...strictErrors.slice(lines.length)].join(', ');
 }

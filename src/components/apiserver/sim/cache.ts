@@ -2,18 +2,24 @@ import { AppendList } from '../../../kernel/appendList';
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { KubeObject } from '../../../kube/types';
 import type { WatchResponseBody } from '../../etcd/kv/types';
-import { plainRange, prefixInterval } from '../../etcd/mvcc/keys';
+import { createRangeRequest, toPrefixInterval } from '../../etcd/mvcc/keys';
 import type { RangeResponse } from '../../etcd/mvcc/types';
 import type { CacheChange, WatchCache } from '../types';
-import { relationsOf, withRelations } from './access/relations';
-import { askEtcd, decode, openStream, REGISTRY, type ServerTurn } from './etcd';
+import { getRelationEntries, updateRelations } from './access/relations';
+import {
+  type ApiServerContext,
+  callEtcd,
+  decodeStoredObject,
+  openStream,
+  REGISTRY_PREFIX,
+} from './etcd';
 
 /**
- * The watch cache: one read of everything, then one watch at etcd; whoever watches an API server is told from here
- * (apiserver storage/cacher). The real one has a cache and a watch for each resource.
+ * The watch cache: one initial list, then one etcd watch, from which all client watches are served
+ * (apiserver storage/cacher). The real server has a cache and a watch per resource.
  */
 
-export const NO_CACHE: WatchCache = {
+export const EMPTY_WATCH_CACHE: WatchCache = {
   isReady: false,
   revision: 0,
   objects: SortedMap.of(),
@@ -23,95 +29,104 @@ export const NO_CACHE: WatchCache = {
   stream: '',
 };
 
-/** Changes that can be watched from; the real window grows from 100 to 102,400 with what it sees. */
-const WINDOW = 10_000;
+/**
+ * Number of changes that a watch can resume from. The real window grows with load from 100 to
+ * 102,400.
+ */
+const WINDOW_SIZE = 10_000;
 
 /**
- * Watches at the member that it is connected to now: from what was heard last, so that nothing is missed on the way
- * from one member to the next. That the watch is open shows that somebody is there.
+ * Watches the current etcd member from the last revision seen, so that a failover loses nothing. An
+ * established watch also shows that the member is reachable.
  */
-export function watchEtcd(turn: ServerTurn): void {
-  const { isReady, revision } = turn.state.cache;
-  const stream = openStream(turn, {
+export function watchEtcd(ctx: ApiServerContext): void {
+  const { isReady, revision } = ctx.state.cache;
+  const stream = openStream(ctx, {
     op: 'watch',
-    ...prefixInterval(REGISTRY),
+    ...toPrefixInterval(REGISTRY_PREFIX),
     startRev: isReady ? revision + 1 : 0,
     filters: [],
     prevKv: false,
   });
-  setCache(turn, { stream });
+  setCache(ctx, { stream });
 }
 
-/** What it was told last is compacted, so that nobody can say what has happened since: it begins anew. */
-export function forgetCache(turn: ServerTurn): void {
-  setCache(turn, NO_CACHE);
-  watchEtcd(turn);
+/**
+ * Starts over after the last seen revision has been compacted, since the changes after it are lost.
+ */
+export function resetCache(ctx: ApiServerContext): void {
+  setCache(ctx, EMPTY_WATCH_CACHE);
+  watchEtcd(ctx);
 }
 
-/** Reads everything, as soon as it watches: what happens meanwhile is part of it. */
-export function fillCache(turn: ServerTurn): void {
-  askEtcd(turn, plainRange(prefixInterval(REGISTRY)), 'fill');
+/** Lists everything once the watch is open, so that no concurrent change is missed. */
+export function fillCache(ctx: ApiServerContext): void {
+  callEtcd(ctx, createRangeRequest(toPrefixInterval(REGISTRY_PREFIX)), 'fill');
 }
 
-export function filled(turn: ServerTurn, { kvs, rev }: RangeResponse): void {
-  setCache(turn, {
+export function onCacheFilled(ctx: ApiServerContext, { kvs, rev }: RangeResponse): void {
+  setCache(ctx, {
     isReady: true,
     revision: rev,
-    objects: SortedMap.of(kvs.map((kv) => [kv.key, decode(kv)] as const)),
-    relations: SortedMap.of(kvs.flatMap((kv) => relationsOf(kv.key, decode(kv)))),
+    objects: SortedMap.of(kvs.map((kv) => [kv.key, decodeStoredObject(kv)] as const)),
+    relations: SortedMap.of(
+      kvs.flatMap((kv) => getRelationEntries(kv.key, decodeStoredObject(kv))),
+    ),
     window: AppendList.of(),
     oldest: rev,
   });
 }
 
-/** The watch says something. Returns what has changed. */
-export function hearCache(
-  turn: ServerTurn,
+/** Applies an etcd watch response to the cache and returns the changes. */
+export function applyWatchResponse(
+  ctx: ApiServerContext,
   { events, revision }: WatchResponseBody,
 ): readonly CacheChange[] {
-  const { cache } = turn.state;
+  const { cache } = ctx.state;
   if (!cache.isReady) return [];
   const changes: CacheChange[] = [];
   let { relations, objects } = cache;
   for (const { type, kv } of events) {
-    // It is part of what was read.
+    // Already included in the initial list.
     if (kv.mod <= cache.revision) continue;
     const before = objects.get(kv.key) ?? null;
-    const object = type === 'PUT' ? decode(kv) : null;
+    const object = type === 'PUT' ? decodeStoredObject(kv) : null;
     objects = object === null ? objects.without(kv.key) : objects.with(kv.key, object);
-    relations = withRelations(relations, kv.key, object, before);
+    relations = updateRelations(relations, kv.key, object, before);
     changes.push({ key: kv.key, revision: kv.mod, object, before });
   }
   const grown = cache.window.append(...changes);
-  const over = grown.length - WINDOW;
-  // Dropping copies: a tenth at a time.
-  const isFull = over > WINDOW / 10;
-  setCache(turn, {
+  const excess = grown.length - WINDOW_SIZE;
+  // Dropping entries copies the list, so drop a tenth of the window at a time.
+  const isFull = excess > WINDOW_SIZE / 10;
+  setCache(ctx, {
     objects,
     relations,
     revision: Math.max(cache.revision, revision),
-    window: isFull ? grown.drop(over) : grown,
-    oldest: isFull ? (grown.at(over - 1)?.revision ?? cache.oldest) : cache.oldest,
+    window: isFull ? grown.drop(excess) : grown,
+    oldest: isFull ? (grown.at(excess - 1)?.revision ?? cache.oldest) : cache.oldest,
   });
   return changes;
 }
 
-/** Asks etcd how far it is, so that a reader who wants the newest can be served from here. */
-export function askProgress(turn: ServerTurn): void {
-  const { stream } = turn.state.cache;
-  if (turn.state.etcd.isOpen) openStream(turn, { op: 'watchProgress', id: stream });
+/** Asks etcd for its current revision, so that a consistent read can be served from the cache. */
+export function requestWatchProgress(ctx: ApiServerContext): void {
+  const { stream } = ctx.state.cache;
+  if (ctx.state.etcd.isOpen) openStream(ctx, { op: 'watchProgress', id: stream });
 }
 
-export function objectsUnder({ state }: ServerTurn, prefix: string): KubeObject[] {
-  return state.cache.objects.range(prefix, prefixInterval(prefix).end).map(([, object]) => object);
+export function listCachedByPrefix({ state }: ApiServerContext, prefix: string): KubeObject[] {
+  return state.cache.objects
+    .range(prefix, toPrefixInterval(prefix).end)
+    .map(([, object]) => object);
 }
 
-export function unseenBy({ state }: ServerTurn): KubeObject[] {
+export function getUncachedWrites({ state }: ApiServerContext): KubeObject[] {
   return state.unseen.filter(
     ({ metadata }) => Number(metadata.resourceVersion) > state.cache.revision,
   );
 }
 
-function setCache(turn: ServerTurn, change: Partial<WatchCache>): void {
-  turn.state = { ...turn.state, cache: { ...turn.state.cache, ...change } };
+function setCache(ctx: ApiServerContext, change: Partial<WatchCache>): void {
+  ctx.state = { ...ctx.state, cache: { ...ctx.state.cache, ...change } };
 }

@@ -1,9 +1,15 @@
-import type { InFlight, Options, Verdict } from '../types';
+import type { InFlightRequest, ServerOptions, StageResult } from '../types';
 
-/** The server only says whom a browser may show the answer (apiserver pkg/server/filters/cors.go). */
-export function cors(options: Options, flight: InFlight): Verdict {
-  const { method, headers: { origin = '' } = {} } = flight.request;
-  if (origin === '' || !options['cors-allowed-origins'].some((one) => new RegExp(one).test(origin)))
+/**
+ * The CORS stage only tells browsers which origins may read the response (apiserver
+ * pkg/server/filters/cors.go).
+ */
+export function runCorsStage(options: ServerOptions, inFlight: InFlightRequest): StageResult {
+  const { method, headers: { origin = '' } = {} } = inFlight.request;
+  if (
+    origin === '' ||
+    !options['cors-allowed-origins'].some((pattern) => new RegExp(pattern).test(origin))
+  )
     return { event: 'PASSED' };
   const headers = {
     'access-control-allow-origin': origin,
@@ -13,29 +19,32 @@ export function cors(options: Options, flight: InFlight): Verdict {
     'access-control-expose-headers': 'Date',
     'access-control-allow-credentials': 'true',
   };
-  // A browser's preflight has no credentials, so it ends before authentication.
+  // A preflight request has no credentials, so it is answered before authentication.
   if (method === 'OPTIONS') return { event: 'ANSWERED', reply: { code: 204, body: '', headers } };
-  return { event: 'PASSED', flight: { ...flight, headers } };
+  return { event: 'PASSED', flight: { ...inFlight, headers } };
 }
 
-const HELP = String.raw`help: List of allowed origins for CORS, comma separated. An allowed origin can be a regular expression to support subdomain matching. If this list is empty CORS will not be enabled. Please ensure each expression matches the entire hostname by anchoring to the start with '^' or including the '//' prefix, and by anchoring to the end with '$' or including the ':' port separator suffix. Examples of valid expressions are '//example\.com(:|$)' and '^https://example\.com(:|$)'`;
+const CORS_HELP = String.raw`help: List of allowed origins for CORS, comma separated. An allowed origin can be a regular expression to support subdomain matching. If this list is empty CORS will not be enabled. Please ensure each expression matches the entire hostname by anchoring to the start with '^' or including the '//' prefix, and by anchoring to the end with '$' or including the ':' port separator suffix. Examples of valid expressions are '//example\.com(:|$)' and '^https://example\.com(:|$)'`;
 
-/** Why a server does not start with these patterns; '' = it does (server/options/server_run_options.go). */
-export function faultOfOrigins(patterns: readonly string[]): string {
+/**
+ * Returns the startup error for these patterns, or '' if they are valid
+ * (server/options/server_run_options.go).
+ */
+export function validateCorsOrigins(patterns: readonly string[]): string {
   for (const pattern of patterns) {
-    if (pattern === '') return `empty value in --cors-allowed-origins, ${HELP}`;
-    const why = faultOfPattern(pattern);
-    if (why !== '')
-      return `--cors-allowed-origins has an invalid regular expression: ${why}, ${HELP}`;
+    if (pattern === '') return `empty value in --cors-allowed-origins, ${CORS_HELP}`;
+    const problem = validateOriginPattern(pattern);
+    if (problem !== '')
+      return `--cors-allowed-origins has an invalid regular expression: ${problem}, ${CORS_HELP}`;
   }
   return '';
 }
 
-function faultOfPattern(pattern: string): string {
+function validateOriginPattern(pattern: string): string {
   try {
     new RegExp(pattern);
   } catch {
-    return `error parsing regexp: ${inWordsOfGo(pattern)}`;
+    return `error parsing regexp: ${describeRegexpError(pattern)}`;
   }
   const isPinned = /\^|\/\//.test(pattern) && /[$:]/.test(pattern);
   return isPinned
@@ -43,8 +52,11 @@ function faultOfPattern(pattern: string): string {
     : 'regular expression does not pin to start/end of host in the origin header';
 }
 
-/** Each browser has words of its own, and a run must be the same in all. */
-function inWordsOfGo(pattern: string): string {
+/**
+ * Uses Go's wording, because browsers word their errors differently and a run must be identical in
+ * all of them.
+ */
+function describeRegexpError(pattern: string): string {
   const count = (sign: string) => pattern.replace(/\\./g, '').split(sign).length;
   if (/^[*+?]/.test(pattern)) return `missing argument to repetition operator: \`${pattern[0]}\``;
   if (count('[') > count(']'))

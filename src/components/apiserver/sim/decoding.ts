@@ -1,218 +1,247 @@
-import { canonicalQuantity, quantityError } from '../../../kube/quantity';
+/**
+ * Decodes JSON into API types as Go does: unknown fields are dropped and wrong types are rejected
+ * (apimachinery runtime/serializer/json, sigs.k8s.io/json).
+ */
+
+import { canonicalizeQuantity, getQuantityError } from '../../../kube/quantity';
 import { parseTime } from '../../../kube/time';
 import table from '../fields.json' with { type: 'json' };
 import type { Kind } from '../kinds/kind';
-import { pruned } from '../kinds/schemaRules';
+import { pruneUnknownFields } from '../kinds/schemaRules';
 import marks from '../merging.json' with { type: 'json' };
 
 /**
- * Reads JSON as an object of its type, as Go does: fields that the type does not have go, wrong types are refused
- * (apimachinery runtime/serializer/json, sigs.k8s.io/json). Quantities come out in their canonical form, and what Go
- * cannot leave out is there with its zero value: no rule behind this has to ask whether it is. What needs no
- * change comes back as the same object.
+ * A decoded value. Quantities are in canonical form, and fields that Go cannot omit are present
+ * with their zero values, so later rules need not check for them. A value that needs no change is
+ * returned as is.
  */
-export interface Decoded {
+export interface DecodeResult {
   readonly value: unknown;
-  /** Paths of fields that its type does not have: `spec.containers[0].imagee`. */
+  /** Paths of the fields that the type does not have, such as `spec.containers[0].imagee`. */
   readonly unknown: readonly string[];
-  /** Verbatim; '' = it can be read. */
+  /** Go's verbatim error; '' = none. */
   readonly error: string;
 }
 
-/** Types by their names in Go: the fields of an object with their types, or the values of an enumeration. */
-export const TYPES = table as unknown as Readonly<
+/** API types by Go name: a struct's fields with their types, or an enum's values. */
+export const API_TYPES = table as unknown as Readonly<
   Record<string, Readonly<Record<string, string>> | readonly string[]>
 >;
 
-export function decodeAs(type: string, value: unknown): Decoded {
-  const reading: Reading = { unknown: [], error: '' };
-  const read = readerOf(type)(value, { struct: type, path: '', place: '' }, reading);
-  return { value: read, ...reading };
+export function decodeAs(type: string, value: unknown): DecodeResult {
+  const state: DecodeState = { unknown: [], error: '' };
+  const decoded = getDecoder(type)(value, { struct: type, path: '', indexedPath: '' }, state);
+  return { value: decoded, ...state };
 }
 
-/** The same for an object of any kind: a custom one is read by its schema. */
+/** Decodes an object of any kind. A custom resource is pruned by its schema. */
 export function decodeKind(
   { kind, type = kind, custom }: Pick<Kind, 'kind'> & Partial<Kind>,
   body: unknown,
-): Decoded {
+): DecodeResult {
   if (!custom || !isObject(body)) return decodeAs(type, body);
-  const { apiVersion, kind: said, metadata, ...rest } = body;
-  const head = decodeAs(type, { apiVersion, kind: said, metadata });
+  const { apiVersion, kind: kindName, metadata, ...rest } = body;
+  const head = decodeAs(type, { apiVersion, kind: kindName, metadata });
   const unknown = [...head.unknown];
-  const value = Object.assign({}, head.value, pruned(custom.schema, rest, unknown));
+  const value = Object.assign({}, head.value, pruneUnknownFields(custom.schema, rest, unknown));
   return { value, unknown: unknown.sort(), error: head.error };
 }
 
-interface Reading {
+interface DecodeState {
   readonly unknown: string[];
   error: string;
 }
-/** Where a value stands: in which struct, with and without the positions in lists. */
-interface Place {
+/** A value's enclosing struct and its path, without and with list indexes. */
+interface FieldLocation {
   readonly struct: string;
   readonly path: string;
-  readonly place: string;
+  readonly indexedPath: string;
 }
-type Reader = (value: unknown, at: Place, reading: Reading) => unknown;
+type Decoder = (value: unknown, location: FieldLocation, state: DecodeState) => unknown;
 
-const readers = new Map<string, Reader>();
+const decoderCache = new Map<string, Decoder>();
 
-/** By a type as `fields.json` writes it. */
-function readerOf(written: string): Reader {
-  const type = written.replace(/!$/, '');
-  let reader = readers.get(type);
-  if (reader === undefined) {
-    reader = newReader(type);
-    readers.set(type, reader);
+/** Takes a type as written in `fields.json`. */
+function getDecoder(typeName: string): Decoder {
+  const type = typeName.replace(/!$/, '');
+  let decoder = decoderCache.get(type);
+  if (decoder === undefined) {
+    decoder = createDecoder(type);
+    decoderCache.set(type, decoder);
   }
-  return reader;
+  return decoder;
 }
 
-const SCALARS: Readonly<Record<string, Reader>> = {
+const SCALAR_DECODERS: Readonly<Record<string, Decoder>> = {
   any: (value) => value,
-  string: scalar('string', (value) => typeof value === 'string'),
-  boolean: scalar('bool', (value) => typeof value === 'boolean'),
-  int32: scalar('int32', (value) => Number.isInteger(value)),
-  int64: scalar('int64', (value) => Number.isInteger(value)),
-  float64: scalar('float64', (value) => typeof value === 'number'),
-  IntOrString: scalar('int32', (value) => typeof value === 'string' || Number.isInteger(value)),
-  bytes: readBytes,
-  Quantity: readQuantity,
-  Time: readTime,
-  MicroTime: readTime,
+  string: createScalarDecoder('string', (value) => typeof value === 'string'),
+  boolean: createScalarDecoder('bool', (value) => typeof value === 'boolean'),
+  int32: createScalarDecoder('int32', (value) => Number.isInteger(value)),
+  int64: createScalarDecoder('int64', (value) => Number.isInteger(value)),
+  float64: createScalarDecoder('float64', (value) => typeof value === 'number'),
+  IntOrString: createScalarDecoder(
+    'int32',
+    (value) => typeof value === 'string' || Number.isInteger(value),
+  ),
+  bytes: decodeBytes,
+  Quantity: decodeQuantity,
+  Time: decodeTime,
+  MicroTime: decodeTime,
 };
 
-/** Fields of which the generated client knows nothing, because they hold one type or another. */
-const UNIONS: Readonly<Record<string, Reader>> = {
-  'JSONSchemaProps.items': (...given) => readerOf('JSONSchemaProps')(...given),
+/** Union-typed fields, which the generated client does not describe. */
+const UNION_DECODERS: Readonly<Record<string, Decoder>> = {
+  'JSONSchemaProps.items': (...args) => getDecoder('JSONSchemaProps')(...args),
   'JSONSchemaProps.additionalProperties': (value, ...rest) =>
-    typeof value === 'boolean' ? value : readerOf('JSONSchemaProps')(value, ...rest),
+    typeof value === 'boolean' ? value : getDecoder('JSONSchemaProps')(value, ...rest),
 };
 
-function newReader(type: string): Reader {
-  const known = SCALARS[type];
-  if (known !== undefined) return known;
-  if (type.startsWith('[]')) return listReader(type);
-  if (type.startsWith('map[string]')) return mapReader(type);
-  const fields = TYPES[type];
+function createDecoder(type: string): Decoder {
+  const scalarDecoder = SCALAR_DECODERS[type];
+  if (scalarDecoder !== undefined) return scalarDecoder;
+  if (type.startsWith('[]')) return createListDecoder(type);
+  if (type.startsWith('map[string]')) return createMapDecoder(type);
+  const fields = API_TYPES[type];
   if (fields === undefined) throw new Error(`fields.json has no ${type}`);
   return Array.isArray(fields)
-    ? scalar('string', (value) => typeof value === 'string')
-    : objectReader(type, fields as Readonly<Record<string, string>>);
+    ? createScalarDecoder('string', (value) => typeof value === 'string')
+    : createObjectDecoder(type, fields as Readonly<Record<string, string>>);
 }
 
-function scalar(go: string, isOne: (value: unknown) => boolean): Reader {
-  return (value, at, reading) => (isOne(value) ? value : mismatch(value, go, at, reading));
+function createScalarDecoder(goTypeName: string, isValid: (value: unknown) => boolean): Decoder {
+  return (value, location, state) =>
+    isValid(value) ? value : recordMismatch(value, goTypeName, location, state);
 }
 
-/** The first mismatch is the one that is told. */
-function mismatch(value: unknown, go: string, at: Place, reading: Reading): undefined {
-  if (reading.error !== '') return undefined;
-  const isNumber = typeof value === 'number' && go.startsWith('int');
-  const found = isNumber ? `number ${value}` : jsonTypeOf(value);
-  reading.error = `json: cannot unmarshal ${found} into Go struct field ${at.struct}.${at.path} of type ${go}`;
+/** Only the first mismatch is reported. */
+function recordMismatch(
+  value: unknown,
+  goTypeName: string,
+  location: FieldLocation,
+  state: DecodeState,
+): undefined {
+  if (state.error !== '') return undefined;
+  const isNumber = typeof value === 'number' && goTypeName.startsWith('int');
+  const actual = isNumber ? `number ${value}` : getGoJsonTypeName(value);
+  state.error = `json: cannot unmarshal ${actual} into Go struct field ${location.struct}.${location.path} of type ${goTypeName}`;
   return undefined;
 }
 
-/** As Go's decoder calls what it has found. */
-export function jsonTypeOf(value: unknown): string {
+/** Returns the name that Go's decoder uses for a JSON value's type. */
+export function getGoJsonTypeName(value: unknown): string {
   if (Array.isArray(value)) return 'array';
   return typeof value === 'boolean' ? 'bool' : typeof value;
 }
 
-/** As Go writes a type of the API: `[]v1.Container`. */
-function goType(type: string): string {
+/** Formats an API type as Go does, such as `[]v1.Container`. */
+function formatGoType(type: string): string {
   const [, prefix = '', name = ''] = /^((?:\[\]|map\[string\])*)(.*)$/.exec(type) ?? [];
-  return `${prefix}${Object.hasOwn(TYPES, name) ? `v1.${name}` : name === 'boolean' ? 'bool' : name}`;
+  return `${prefix}${Object.hasOwn(API_TYPES, name) ? `v1.${name}` : name === 'boolean' ? 'bool' : name}`;
 }
 
-function listReader(type: string): Reader {
-  const item = readerOf(type.slice(2));
-  return (value, at, reading) => {
-    if (!Array.isArray(value)) return mismatch(value, goType(type), at, reading);
+function createListDecoder(type: string): Decoder {
+  const decodeItem = getDecoder(type.slice(2));
+  return (value, location, state) => {
+    if (!Array.isArray(value)) return recordMismatch(value, formatGoType(type), location, state);
     let isSame = true;
-    const read = value.map((one, i) => {
-      const next = item(
-        one ?? zeroOf(type.slice(2)),
-        { ...at, place: `${at.place}[${i}]` },
-        reading,
+    const decoded = value.map((element, i) => {
+      const next = decodeItem(
+        element ?? getZeroValue(type.slice(2)),
+        { ...location, indexedPath: `${location.indexedPath}[${i}]` },
+        state,
       );
-      if (next !== one) isSame = false;
+      if (next !== element) isSame = false;
       return next;
     });
-    return isSame ? value : read;
+    return isSame ? value : decoded;
   };
 }
 
-function mapReader(type: string): Reader {
+function createMapDecoder(type: string): Decoder {
   const inner = type.slice('map[string]'.length);
-  const item = readerOf(inner);
-  return (value, at, reading) => {
-    if (!isObject(value)) return mismatch(value, goType(type), at, reading);
-    return changed(value, (one, key) =>
-      item(one === null ? zeroOf(inner) : one, { ...at, place: `${at.place}.${key}` }, reading),
+  const decodeItem = getDecoder(inner);
+  return (value, location, state) => {
+    if (!isObject(value)) return recordMismatch(value, formatGoType(type), location, state);
+    return mapValuesIfChanged(value, (element, key) =>
+      decodeItem(
+        element === null ? getZeroValue(inner) : element,
+        { ...location, indexedPath: `${location.indexedPath}.${key}` },
+        state,
+      ),
     );
   };
 }
 
-/** What Go has where JSON says null, or nothing; undefined = nil. */
-function zeroOf(type: string): unknown {
+/** Returns Go's value for a null or missing field; undefined = nil. */
+function getZeroValue(type: string): unknown {
   if (/^(int|Int|Quantity)/.test(type)) return 0;
   if (type.startsWith('[]')) return [];
   if (type === 'any') return null;
-  if (type === 'string' || type === 'bytes' || Array.isArray(TYPES[type])) return '';
-  return type in TYPES && type !== 'LabelSelector' ? {} : undefined;
+  if (type === 'string' || type === 'bytes' || Array.isArray(API_TYPES[type])) return '';
+  return type in API_TYPES && type !== 'LabelSelector' ? {} : undefined;
 }
 
-/** Required fields, and those structs that are optional to a client and no pointers in Go. */
-const ALWAYS_THERE =
+/**
+ * Matches required fields, and structs that are optional for clients but are not pointers in Go.
+ */
+const ALWAYS_PRESENT_PATTERN =
   /!$|^(Pod|PodTemplate|Deployment|(Replica|Stateful|Daemon)Set|ReplicationController|(Cron)?Job|HorizontalPodAutoscaler|Ingress(Class)?|NetworkPolicy|LimitRange|ResourceQuota|APIService|ValidatingAdmissionPolicy(Binding)?|FlowSchema|PriorityLevelConfiguration)Spec$/;
 
-/** Objects that have been read as a type before: writers send back most of what they were given. */
-const fine = new WeakMap<object, string>();
+/**
+ * Objects that have already been decoded, with their type. Writers send back most of what they
+ * received.
+ */
+const decodedTypeCache = new WeakMap<object, string>();
 
-function objectReader(type: string, fields: Readonly<Record<string, string>>): Reader {
-  const inside = new Map<string, Reader>();
+function createObjectDecoder(type: string, fields: Readonly<Record<string, string>>): Decoder {
+  const fieldDecoders = new Map<string, Decoder>();
   const zeros: [string, unknown][] = [];
-  const plain = plainFields(type, fields);
-  for (const [name, own] of Object.entries(fields)) {
-    if (ALWAYS_THERE.test(own) || (name === 'state' && type === 'ContainerStatus'))
-      zeros.push([name, zeroOf(own.replace('!', ''))]);
-    let reader: Reader | null = null;
-    // Types may hold themselves.
-    inside.set(name, (...given) => {
-      reader ??= UNIONS[`${type}.${name}`] ?? readerOf(own);
-      return reader(...given);
+  const zeroOmitted = getZeroOmittedFields(type, fields);
+  for (const [name, fieldType] of Object.entries(fields)) {
+    if (ALWAYS_PRESENT_PATTERN.test(fieldType) || (name === 'state' && type === 'ContainerStatus'))
+      zeros.push([name, getZeroValue(fieldType.replace('!', ''))]);
+    let decoder: Decoder | null = null;
+    // Resolved lazily, because types can be recursive.
+    fieldDecoders.set(name, (...args) => {
+      decoder ??= UNION_DECODERS[`${type}.${name}`] ?? getDecoder(fieldType);
+      return decoder(...args);
     });
   }
-  return (value, at, reading) => {
-    if (!isObject(value)) return mismatch(value, goType(type), at, reading);
-    if (fine.get(value) === type) return value;
-    const seen = reading.unknown.length;
-    let whole = value;
-    for (const [name, zero] of zeros) if (whole[name] == null) whole = { ...whole, [name]: zero };
-    const read = changed(whole, (one, name) => {
-      const place = at.place === '' ? name : `${at.place}.${name}`;
-      const reader = inside.get(name);
-      if (reader === undefined) {
-        if (one !== undefined) reading.unknown.push(place);
+  return (value, location, state) => {
+    if (!isObject(value)) return recordMismatch(value, formatGoType(type), location, state);
+    if (decodedTypeCache.get(value) === type) return value;
+    const unknownCountBefore = state.unknown.length;
+    let withZeros = value;
+    for (const [name, zero] of zeros)
+      if (withZeros[name] == null) withZeros = { ...withZeros, [name]: zero };
+    const decoded = mapValuesIfChanged(withZeros, (element, name) => {
+      const indexedPath = location.indexedPath === '' ? name : `${location.indexedPath}.${name}`;
+      const decoder = fieldDecoders.get(name);
+      if (decoder === undefined) {
+        if (element !== undefined) state.unknown.push(indexedPath);
         return undefined;
       }
-      // An absent time is written as null, but for those of the metadata.
-      if (one === null && /^(Micro)?Time/.test(fields[name] ?? '') && type !== 'ObjectMeta')
-        return one;
-      if (one == null) return undefined;
-      const path = at.path === '' ? name : `${at.path}.${name}`;
-      const read = reader(one, { struct: type, path, place }, reading);
-      return (!read && plain.has(name)) || isOmitted(fields[name] ?? '', read) ? undefined : read;
+      // A missing time is written as null, except in metadata.
+      if (element === null && /^(Micro)?Time/.test(fields[name] ?? '') && type !== 'ObjectMeta')
+        return element;
+      if (element == null) return undefined;
+      const path = location.path === '' ? name : `${location.path}.${name}`;
+      const decoded = decoder(element, { struct: type, path, indexedPath }, state);
+      return (!decoded && zeroOmitted.has(name)) || isOmitted(fields[name] ?? '', decoded)
+        ? undefined
+        : decoded;
     });
-    if (reading.unknown.length === seen && reading.error === '') fine.set(read, type);
-    return read;
+    if (state.unknown.length === unknownCountBefore && state.error === '')
+      decodedTypeCache.set(decoded, type);
+    return decoded;
   };
 }
 
-/** Those whose zero Go cannot tell from nothing, so that it gets their default. Statuses stay as their writers compare them. */
-function plainFields(type: string, fields: Readonly<Record<string, string>>): Set<string> {
+/**
+ * Returns the fields whose zero value Go cannot tell from unset, so that they get their defaults.
+ * Status types are left as their writers compare them.
+ */
+function getZeroOmittedFields(type: string, fields: Readonly<Record<string, string>>): Set<string> {
   const { written = [], pointers = [] }: Record<string, string[]> = Object(marks)[type] ?? {};
   const names = /Status|State$|ContainerState|Condition$/.test(type) ? [] : Object.keys(fields);
   return new Set(
@@ -225,9 +254,9 @@ function plainFields(type: string, fields: Readonly<Record<string, string>>): Se
   );
 }
 
-/** Go writes no empty lists, maps and choices, but for those that are required (omitempty). */
+/** Go omits empty lists, maps and enums unless they are required (omitempty). */
 function isOmitted(type: string, value: unknown): boolean {
-  if (value === '') return Array.isArray(TYPES[type]);
+  if (value === '') return Array.isArray(API_TYPES[type]);
   if (!/^(\[\]|map).*[^!]$/.test(type) || typeof value !== 'object' || value === null) return false;
   for (const _ in value) return false;
   return true;
@@ -237,49 +266,52 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** An object whose values went through `read`; undefined removes one. */
-function changed(
+/**
+ * Maps an object's values, removing those that become undefined. Returns the original object if
+ * nothing changed.
+ */
+function mapValuesIfChanged(
   value: Readonly<Record<string, unknown>>,
-  read: (value: unknown, key: string) => unknown,
+  transform: (value: unknown, key: string) => unknown,
 ): Readonly<Record<string, unknown>> {
   let next: Record<string, unknown> | null = null;
   for (const key of Object.keys(value)) {
-    const one = read(value[key], key);
-    if (one === value[key] && one !== undefined) continue;
+    const element = transform(value[key], key);
+    if (element === value[key] && element !== undefined) continue;
     next ??= { ...value };
-    if (one === undefined) delete next[key];
-    else next[key] = one;
+    if (element === undefined) delete next[key];
+    else next[key] = element;
   }
   return next ?? value;
 }
 
-function readQuantity(value: unknown, _at: Place, reading: Reading): unknown {
+function decodeQuantity(value: unknown, _location: FieldLocation, state: DecodeState): unknown {
   const text = String(value);
-  const error = quantityError(text);
-  if (error === '') return canonicalQuantity(text);
-  if (reading.error === '') reading.error = error;
+  const error = getQuantityError(text);
+  if (error === '') return canonicalizeQuantity(text);
+  if (state.error === '') state.error = error;
   return undefined;
 }
 
-/** Base64 with its padding; breaks of lines mean nothing. */
-function readBytes(value: unknown, at: Place, reading: Reading): unknown {
-  if (typeof value !== 'string') return mismatch(value, '[]uint8', at, reading);
+/** Requires padded base64. Line breaks are ignored. */
+function decodeBytes(value: unknown, location: FieldLocation, state: DecodeState): unknown {
+  if (typeof value !== 'string') return recordMismatch(value, '[]uint8', location, state);
   const text = value.replace(/[\r\n]/g, '');
   const digits = text.search(/[^A-Za-z0-9+/]|$/);
-  const odd = digits % 4;
-  const padding = odd < 2 ? '' : '='.repeat(4 - odd);
+  const remainder = digits % 4;
+  const padding = remainder < 2 ? '' : '='.repeat(4 - remainder);
   const rest = text.slice(digits);
-  if (odd !== 1 && rest === padding) return text;
+  if (remainder !== 1 && rest === padding) return text;
   const padded = rest.startsWith(padding) ? padding.length : Number(rest === '=');
-  reading.error ||= `illegal base64 data at input byte ${digits + (rest === '' ? -odd : padded)}`;
+  state.error ||= `illegal base64 data at input byte ${digits + (rest === '' ? -remainder : padded)}`;
   return undefined;
 }
 
-function readTime(value: unknown, at: Place, reading: Reading): unknown {
-  if (typeof value !== 'string') return mismatch(value, 'string', at, reading);
+function decodeTime(value: unknown, location: FieldLocation, state: DecodeState): unknown {
+  if (typeof value !== 'string') return recordMismatch(value, 'string', location, state);
   if (!Number.isNaN(parseTime(value))) return value;
   const [layout, first] = ['2006-01-02T15:04:05Z07:00', '2006'];
-  if (reading.error === '')
-    reading.error = `parsing time "${value}" as "${layout}": cannot parse "${value}" as "${first}"`;
+  if (state.error === '')
+    state.error = `parsing time "${value}" as "${layout}": cannot parse "${value}" as "${first}"`;
   return undefined;
 }

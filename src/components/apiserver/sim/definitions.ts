@@ -1,51 +1,54 @@
 import { isSameJson } from '../../../kernel/json';
-import { type ApiRequest, pathOf } from '../../../kube/api';
-import { wake } from '../../../kube/daemon';
-import { sinceStart, timestamp } from '../../../kube/time';
+import { type ApiRequest, buildApiPath } from '../../../kube/api';
+import { setTimer } from '../../../kube/daemon';
+import { formatTimestamp, toRunMicros } from '../../../kube/time';
 import type { Condition } from '../../../kube/types';
-import { kindOfKey } from '../kinds';
+import { findKindByEtcdKey } from '../kinds';
 import {
-  type Definition,
-  definedBy,
-  definitionKind,
-  holds,
-  type Names,
-  NO_NAMES,
+  type CrdNames,
+  type CustomResourceDefinition,
+  crdKind,
+  EMPTY_CRD_NAMES,
+  getCustomKinds,
+  isCrdConditionTrue,
 } from '../kinds/definitionKind';
 import type { Kind } from '../kinds/kind';
 import type { CacheChange, RequestInfo } from '../types';
-import { objectsUnder } from './cache';
-import type { ServerTurn } from './etcd';
+import { listCachedByPrefix } from './cache';
+import type { ApiServerContext } from './etcd';
 import { closeWatchers } from './fanout';
-import { ownRequest } from './loopback';
+import { createLoopbackRequest } from './loopback';
 
 /**
- * The life of CustomResourceDefinitions. Their controllers run inside every API server (apiextensions-apiserver
- * pkg/controller: status, establish, finalizer), and each server serves what its own cache knows as established.
+ * The CustomResourceDefinition controllers, which run inside every API server
+ * (apiextensions-apiserver pkg/controller: status, establish, finalizer). Each server serves the
+ * definitions that its own cache shows as established.
  */
 
-function definitionsIn(turn: ServerTurn): Definition[] {
-  return objectsUnder(turn, definitionKind.prefix) as Definition[]; // nothing else lies there
+function listCrds(ctx: ApiServerContext): CustomResourceDefinition[] {
+  return listCachedByPrefix(ctx, crdKind.prefix) as CustomResourceDefinition[]; // the prefix holds only CRDs
 }
 
-function kindsNamed({ state }: ServerTurn, resource = '', group = ''): readonly Kind[] {
-  return definedBy(
-    state.cache.objects.get(`${definitionKind.prefix}${resource}.${group}`) as
-      | Definition
+function getCrdKinds({ state }: ApiServerContext, resource = '', group = ''): readonly Kind[] {
+  return getCustomKinds(
+    state.cache.objects.get(`${crdKind.prefix}${resource}.${group}`) as
+      | CustomResourceDefinition
       | undefined,
   );
 }
 
-/** In the order of discovery: by groups, the preferred version first. */
-export function customKinds(turn: ServerTurn): Kind[] {
-  const served = definitionsIn(turn)
-    .flatMap(definedBy)
+/** In discovery order: by group, with the preferred version first. */
+export function listServedCustomKinds(ctx: ApiServerContext): Kind[] {
+  const served = listCrds(ctx)
+    .flatMap(getCustomKinds)
     .filter(({ custom }) => custom?.isServed);
-  return served.sort((a, b) => (rankOf(a) < rankOf(b) ? -1 : 1));
+  return served.sort((a, b) => (getDiscoverySortKey(a) < getDiscoverySortKey(b) ? -1 : 1));
 }
 
-/** v2, v1, v1beta2, v1beta1, v1alpha1, and then all others (CompareKubeAwareVersionStrings). */
-function rankOf({ apiVersion, resource }: Kind): string {
+/**
+ * Sorts as v2, v1, v1beta2, v1beta1, v1alpha1, then all others (CompareKubeAwareVersionStrings).
+ */
+function getDiscoverySortKey({ apiVersion, resource }: Kind): string {
   const rank = apiVersion.replace(
     /\/v(\d+)(?:(beta|alpha)(\d+))?$/,
     (_, major, stage = '', minor = 0) => `/${stage.length}${9e9 - major}${9e9 - minor}`,
@@ -53,74 +56,80 @@ function rankOf({ apiVersion, resource }: Kind): string {
   return `${rank} ${resource}`;
 }
 
-/** The server itself also reaches versions that are not served: their objects have to be deleted. */
-export function customKindAt(
-  turn: ServerTurn,
+/**
+ * The server's own requests also reach versions that are not served, because their objects must be
+ * deleted.
+ */
+export function findCustomKindForRequest(
+  ctx: ApiServerContext,
   { group, version, resource }: RequestInfo,
   { client }: ApiRequest,
 ): Kind | null {
-  const kind = kindsNamed(turn, resource, group).find(
-    (one) => one.apiVersion === `${group}/${version}` && one.resource === resource,
+  const kind = getCrdKinds(ctx, resource, group).find(
+    (item) => item.apiVersion === `${group}/${version}` && item.resource === resource,
   );
-  return kind && (kind.custom?.isServed || client === turn.self) ? kind : null;
+  return kind && (kind.custom?.isServed || client === ctx.self) ? kind : null;
 }
 
-export function anyKindOfKey(turn: ServerTurn, key: string): Kind | null {
-  const known = kindOfKey(key);
-  if (known !== null) return known;
+export function findAnyKindByEtcdKey(ctx: ApiServerContext, key: string): Kind | null {
+  const builtIn = findKindByEtcdKey(key);
+  if (builtIn !== null) return builtIn;
   const [, , group, resource] = key.split('/');
-  const versions = kindsNamed(turn, resource, group);
+  const versions = getCrdKinds(ctx, resource, group);
   return versions.find(({ custom }) => custom?.isServed) ?? versions[0] ?? null;
 }
 
-/** Ends the watches of kinds that are no longer what they were. Returns whether the controllers may have work. */
-export function noticeDefinitions(turn: ServerTurn, changes: readonly CacheChange[]): boolean {
-  let isDue = false;
+/**
+ * Closes the watches of kinds whose definition changed. Returns whether the controllers may have
+ * work.
+ */
+export function handleCrdChanges(ctx: ApiServerContext, changes: readonly CacheChange[]): boolean {
+  let needsSync = false;
   for (const { key, object, before } of changes) {
-    const isDefinition = key.startsWith(definitionKind.prefix);
-    isDue ||= isDefinition || anyKindOfKey(turn, key)?.custom?.isEnding === true;
+    const isDefinition = key.startsWith(crdKind.prefix);
+    needsSync ||= isDefinition || findAnyKindByEtcdKey(ctx, key)?.custom?.isEnding === true;
     if (!isDefinition || !before || object?.metadata.generation === before.metadata.generation)
       continue;
-    const [old] = definedBy(before as Definition);
-    closeWatchers(turn, ({ kind }) => kind.prefix === old?.prefix, true);
+    const [old] = getCustomKinds(before as CustomResourceDefinition);
+    closeWatchers(ctx, ({ kind }) => kind.prefix === old?.prefix, true);
   }
-  return isDue;
+  return needsSync;
 }
 
-/** What the controllers ask for now, and have not asked for yet. */
-export function definitionRequests(turn: ServerTurn): ApiRequest[] {
-  const all = definitionsIn(turn).sort(
+/** Returns the requests that the controllers need and that are not already in flight. */
+export function syncCrds(ctx: ApiServerContext): ApiRequest[] {
+  const definitions = listCrds(ctx).sort(
     (a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion),
   );
-  const naming = new Set<string>();
-  const requests = all.flatMap((definition) => {
+  const groupsBeingNamed = new Set<string>();
+  const requests = definitions.flatMap((definition) => {
     const { metadata, spec } = definition;
-    if (metadata.deletionTimestamp !== undefined) return cleaning(turn, definition);
-    const next = named(
-      turn,
+    if (metadata.deletionTimestamp !== undefined) return finalizeCrd(ctx, definition);
+    const next = acceptNames(
+      ctx,
       definition,
-      all.filter((one) => one.spec.group === spec.group),
+      definitions.filter((item) => item.spec.group === spec.group),
     );
-    if (isSameJson(next, definition)) return establishing(turn, definition);
-    // One of a group at a time, or two would be given the same name.
-    if (naming.has(spec.group)) return [];
-    naming.add(spec.group);
-    return [writing(turn, next)];
+    if (isSameJson(next, definition)) return syncEstablished(ctx, definition);
+    // Handle one definition per group at a time, or two could get the same name.
+    if (groupsBeingNamed.has(spec.group)) return [];
+    groupsBeingNamed.add(spec.group);
+    return [createStatusUpdate(ctx, next)];
   });
-  return requests.filter(({ id }) => !turn.state.inFlight.some(({ request }) => request.id === id));
+  return requests.filter(({ id }) => !ctx.state.inFlight.some(({ request }) => request.id === id));
 }
 
-function writing(turn: ServerTurn, body: Definition): ApiRequest {
+function createStatusUpdate(ctx: ApiServerContext, body: CustomResourceDefinition): ApiRequest {
   const { name, resourceVersion } = body.metadata;
-  return ownRequest(turn, `${turn.self}#${name}@${resourceVersion}`, {
+  return createLoopbackRequest(ctx, `${ctx.self}#${name}@${resourceVersion}`, {
     method: 'PUT',
-    path: pathOf(definitionKind, { name, sub: 'status' }),
+    path: buildApiPath(crdKind, { name, sub: 'status' }),
     body,
   });
 }
 
-/** Type, status and message of conditions, by their reasons. */
-const SAID = {
+/** The type, status and message of each condition. */
+const CONDITIONS_BY_REASON = {
   NoConflicts: ['NamesAccepted', 'True', 'no conflicts found'],
   NotAccepted: ['Established', 'False', 'not all names are accepted'],
   Installing: ['Established', 'False', 'the initial names have been accepted'],
@@ -134,25 +143,29 @@ const SAID = {
   InstanceDeletionCompleted: ['Terminating', 'False', 'removed all instances'],
 } as const;
 
-function said(reason: keyof typeof SAID): Condition {
-  const [type, status, message] = SAID[reason];
+function createCondition(reason: keyof typeof CONDITIONS_BY_REASON): Condition {
+  const [type, status, message] = CONDITIONS_BY_REASON[reason];
   return { type, status, reason, message };
 }
 
-function saying(
-  { state, now }: ServerTurn,
-  definition: Definition,
+function setCondition(
+  { state, now }: ApiServerContext,
+  definition: CustomResourceDefinition,
   condition: Condition,
-): Definition {
-  const all = new Map(definition.status.conditions?.map((one) => [one.type, one]));
-  const old = all.get(condition.type);
+): CustomResourceDefinition {
+  const conditionsByType = new Map(definition.status.conditions?.map((item) => [item.type, item]));
+  const old = conditionsByType.get(condition.type);
   const lastTransitionTime =
-    (old?.status === condition.status && old.lastTransitionTime) || timestamp(state.epoch, now);
-  all.set(condition.type, { ...condition, lastTransitionTime });
-  return { ...definition, status: { ...definition.status, conditions: [...all.values()] } };
+    (old?.status === condition.status && old.lastTransitionTime) ||
+    formatTimestamp(state.epoch, now);
+  conditionsByType.set(condition.type, { ...condition, lastTransitionTime });
+  return {
+    ...definition,
+    status: { ...definition.status, conditions: [...conditionsByType.values()] },
+  };
 }
 
-const CONFLICTS = [
+const NAME_CONFLICT_REASONS = [
   ['plural', 'PluralConflict'],
   ['singular', 'SingularConflict'],
   ['shortNames', 'ShortNamesConflict'],
@@ -160,86 +173,125 @@ const CONFLICTS = [
   ['listKind', 'ListKindConflict'],
 ] as const;
 
-/** It gets each of its names that no other one of its group has; of several conflicts the last is told. */
-function named(turn: ServerTurn, definition: Definition, group: readonly Definition[]): Definition {
+/**
+ * Accepts each name that no other definition in the group has. Of several conflicts, the last is
+ * reported.
+ */
+function acceptNames(
+  ctx: ApiServerContext,
+  definition: CustomResourceDefinition,
+  group: readonly CustomResourceDefinition[],
+): CustomResourceDefinition {
   const { spec, status } = definition;
   const taken = group
-    .filter((one) => one !== definition)
-    .flatMap((one) => CONFLICTS.flatMap(([which]) => one.status.acceptedNames?.[which] ?? []));
+    .filter((item) => item !== definition)
+    .flatMap((item) =>
+      NAME_CONFLICT_REASONS.flatMap(([nameField]) => item.status.acceptedNames?.[nameField] ?? []),
+    );
   const names = new Map<string, unknown>(Object.entries(spec.names));
-  let verdict = said('NoConflicts');
-  for (const [which, reason] of CONFLICTS) {
-    const had = (status.acceptedNames ?? NO_NAMES)[which];
-    const used = [spec.names[which] ?? []]
+  let namesCondition = createCondition('NoConflicts');
+  for (const [nameField, reason] of NAME_CONFLICT_REASONS) {
+    const previous = (status.acceptedNames ?? EMPTY_CRD_NAMES)[nameField];
+    const used = [spec.names[nameField] ?? []]
       .flat()
       .filter((name) => taken.includes(name))
       .map((name) => `"${name}" is already in use`);
     if (used.length === 0) continue;
-    if (had === undefined) names.delete(which);
-    else names.set(which, had);
-    verdict = {
-      ...verdict,
+    if (previous === undefined) names.delete(nameField);
+    else names.set(nameField, previous);
+    namesCondition = {
+      ...namesCondition,
       status: 'False',
       reason,
       message: used.length === 1 ? used.join() : `[${used.join(', ')}]`,
     };
   }
-  const acceptedNames = Object.fromEntries(names) as unknown as Names; // each from one or the other
-  const next = saying(turn, { ...definition, status: { ...status, acceptedNames } }, verdict);
-  return holds(next, 'Established')
+  const acceptedNames = Object.fromEntries(names) as unknown as CrdNames; // each name comes from the spec or from the accepted names
+  const next = setCondition(
+    ctx,
+    { ...definition, status: { ...status, acceptedNames } },
+    namesCondition,
+  );
+  return isCrdConditionTrue(next, 'Established')
     ? next
-    : saying(turn, next, said(verdict.status === 'True' ? 'Installing' : 'NotAccepted'));
+    : setCondition(
+        ctx,
+        next,
+        createCondition(namesCondition.status === 'True' ? 'Installing' : 'NotAccepted'),
+      );
 }
 
-/** So that the other servers have heard of it before a client is told that it can be used (customresource_handler.go). */
-const FOR_OTHERS = 5_000_000;
+/**
+ * Gives the other servers time to see a definition before clients are told that it is usable
+ * (customresource_handler.go).
+ */
+const ESTABLISH_DELAY_MICROS = 5_000_000;
 
-function establishing(turn: ServerTurn, definition: Definition): ApiRequest[] {
+function syncEstablished(
+  ctx: ApiServerContext,
+  definition: CustomResourceDefinition,
+): ApiRequest[] {
   const accepted = definition.status.conditions?.find(({ type }) => type === 'NamesAccepted');
-  if (accepted?.status !== 'True' || holds(definition, 'Established')) return [];
-  const { epoch, options } = turn.state;
-  const left = sinceStart(epoch, accepted.lastTransitionTime ?? '') + FOR_OTHERS - turn.now;
-  if (options['apiserver-count'] <= 1 || left <= 0)
-    return [writing(turn, saying(turn, definition, said('InitialNamesAccepted')))];
-  wake(turn, `establish/${definition.metadata.name}`, left, { type: 'ESTABLISH' });
+  if (accepted?.status !== 'True' || isCrdConditionTrue(definition, 'Established')) return [];
+  const { epoch, options } = ctx.state;
+  const remaining =
+    toRunMicros(epoch, accepted.lastTransitionTime ?? '') + ESTABLISH_DELAY_MICROS - ctx.now;
+  if (options['apiserver-count'] <= 1 || remaining <= 0)
+    return [
+      createStatusUpdate(
+        ctx,
+        setCondition(ctx, definition, createCondition('InitialNamesAccepted')),
+      ),
+    ];
+  setTimer(ctx, `establish/${definition.metadata.name}`, remaining, { type: 'ESTABLISH' });
   return [];
 }
 
-const CLEANUP = 'customresourcecleanup.apiextensions.k8s.io';
+const CLEANUP_FINALIZER = 'customresourcecleanup.apiextensions.k8s.io';
 
-/** It stays until its objects have gone (registry/customresourcedefinition/etcd.go, Delete). */
-export function endingDefinition(turn: ServerTurn, before: Definition): Definition {
-  const finalizers = [...new Set([...(before.metadata.finalizers ?? []), CLEANUP])];
+/**
+ * A deleted definition stays until its objects are gone (registry/customresourcedefinition/etcd.go,
+ * Delete).
+ */
+export function markCrdTerminating(
+  ctx: ApiServerContext,
+  before: CustomResourceDefinition,
+): CustomResourceDefinition {
+  const finalizers = [...new Set([...(before.metadata.finalizers ?? []), CLEANUP_FINALIZER])];
   const metadata = {
     ...before.metadata,
     finalizers,
-    deletionTimestamp: timestamp(turn.state.epoch, turn.now),
+    deletionTimestamp: formatTimestamp(ctx.state.epoch, ctx.now),
   };
-  return saying(turn, { ...before, metadata }, said('InstanceDeletionPending'));
+  return setCondition(ctx, { ...before, metadata }, createCondition('InstanceDeletionPending'));
 }
 
-function cleaning(turn: ServerTurn, definition: Definition): ApiRequest[] {
+function finalizeCrd(ctx: ApiServerContext, definition: CustomResourceDefinition): ApiRequest[] {
   const { finalizers = [] } = definition.metadata;
-  if (!finalizers.includes(CLEANUP)) return [];
-  const begun = saying(turn, definition, said('InstanceDeletionInProgress'));
-  if (!isSameJson(begun, definition)) return [writing(turn, begun)];
-  const [kind] = definedBy(definition);
-  // What a built-in kind keeps under the same key is not its own.
-  const left = kind && kindOfKey(kind.prefix) === null ? objectsUnder(turn, kind.prefix) : [];
-  if (kind && left.length > 0)
-    return left
+  if (!finalizers.includes(CLEANUP_FINALIZER)) return [];
+  const inProgress = setCondition(ctx, definition, createCondition('InstanceDeletionInProgress'));
+  if (!isSameJson(inProgress, definition)) return [createStatusUpdate(ctx, inProgress)];
+  const [kind] = getCustomKinds(definition);
+  // Objects of a built-in kind with the same prefix do not belong to the definition.
+  const remaining =
+    kind && findKindByEtcdKey(kind.prefix) === null ? listCachedByPrefix(ctx, kind.prefix) : [];
+  if (kind && remaining.length > 0)
+    return remaining
       .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
       .map(({ metadata }) =>
-        ownRequest(turn, `${turn.self}#${metadata.uid}`, {
+        createLoopbackRequest(ctx, `${ctx.self}#${metadata.uid}`, {
           method: 'DELETE',
-          path: pathOf(kind, metadata),
+          path: buildApiPath(kind, metadata),
         }),
       );
   const metadata = {
     ...definition.metadata,
-    finalizers: finalizers.filter((one) => one !== CLEANUP),
+    finalizers: finalizers.filter((item) => item !== CLEANUP_FINALIZER),
   };
   return [
-    writing(turn, saying(turn, { ...definition, metadata }, said('InstanceDeletionCompleted'))),
+    createStatusUpdate(
+      ctx,
+      setCondition(ctx, { ...definition, metadata }, createCondition('InstanceDeletionCompleted')),
+    ),
   ];
 }

@@ -1,6 +1,6 @@
 import type { ApiRequest } from '../../../kube/api';
-import { pathOf } from '../../../kube/api';
-import { sinceStart, timestamp } from '../../../kube/time';
+import { buildApiPath } from '../../../kube/api';
+import { formatTimestamp, toRunMicros } from '../../../kube/time';
 import type {
   Condition,
   KubeList,
@@ -10,17 +10,20 @@ import type {
   Pod,
   Status,
 } from '../../../kube/types';
-import { type Definition, definitionKind } from '../kinds/definitionKind';
+import { type CustomResourceDefinition, crdKind } from '../kinds/definitionKind';
 import { type Kind, withField } from '../kinds/kind';
-import { isEmptied } from '../kinds/namespaceKind';
-import { SYSTEM_CLASSES } from '../kinds/priorityClassKind';
-import type { InFlight, Reply, Verdict } from '../types';
+import { isNamespaceFinalized } from '../kinds/namespaceKind';
+import { SYSTEM_PRIORITY_CLASSES } from '../kinds/priorityClassKind';
+import type { InFlightRequest, Reply, StageResult } from '../types';
 import { decodeAs } from './decoding';
-import { endingDefinition } from './definitions';
-import type { ServerTurn } from './etcd';
-import { conflict, forbidden } from './status';
+import { markCrdTerminating } from './definitions';
+import type { ApiServerContext } from './etcd';
+import { conflictStatus, forbiddenStatus } from './status';
 
-/** How objects end: at once, after a grace period, or when the last finalizer has gone (registry/rest/delete.go, store.go). */
+/**
+ * Object deletion: immediately, after a grace period, or once the last finalizer is removed
+ * (registry/rest/delete.go, store.go).
+ */
 
 interface DeleteOptions {
   readonly dryRun?: readonly string[];
@@ -30,7 +33,7 @@ interface DeleteOptions {
   readonly preconditions?: { readonly uid?: string; readonly resourceVersion?: string };
 }
 
-function optionsOf({ request, info }: InFlight): DeleteOptions {
+function getDeleteOptions({ request, info }: InFlightRequest): DeleteOptions {
   const { gracePeriodSeconds, propagationPolicy, orphanDependents } = info.query;
   if (info.subresource === 'eviction')
     return (request.body as { readonly deleteOptions?: DeleteOptions }).deleteOptions ?? {};
@@ -44,102 +47,137 @@ function optionsOf({ request, info }: InFlight): DeleteOptions {
   };
 }
 
-export function isDryRun(flight: InFlight): boolean {
-  const { query, verb } = flight.info;
-  return query.dryRun === 'All' || (verb === 'delete' && optionsOf(flight).dryRun?.[0] === 'All');
+export function isDryRun(inFlight: InFlightRequest): boolean {
+  const { query, verb } = inFlight.info;
+  return (
+    query.dryRun === 'All' ||
+    (verb === 'delete' && getDeleteOptions(inFlight).dryRun?.[0] === 'All')
+  );
 }
 
-/** What becomes of an object that is deleted: it as it is marked, null = it goes, or why it may not. */
-export function ending(
-  turn: ServerTurn,
-  flight: InFlight,
+/**
+ * Returns the object marked for deletion, null to remove it now, or a Status that rejects the
+ * request.
+ */
+export function prepareDeletion(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
   kind: Kind,
   before: KubeObject,
 ): KubeObject | Status | null {
   const { name } = before.metadata;
-  if (kind.type === 'PriorityClass' && SYSTEM_CLASSES.some((one) => one.name === name))
-    return forbidden(kind, name, 'this is a system priority class and cannot be deleted');
-  const options = optionsOf(flight);
-  const refused = unmet(kind, before, options);
-  if (refused !== null) return refused;
-  if (kind === definitionKind && before.metadata.deletionTimestamp === undefined)
-    return endingDefinition(turn, before as Definition);
-  if (kind.type === 'Namespace') return endingNamespace(turn, before as Namespace);
-  const finalizers = finalizersFor(kind, before.metadata.finalizers ?? [], options);
-  const told = flight.info.subresource === 'eviction' ? evicted(turn, before as Pod) : before;
-  const marked = kind.grace === null ? null : gracefully(turn, told, kind.grace, options);
-  if (marked === before) return before;
-  if (marked !== null) return withFinalizers(marked, finalizers);
+  if (kind.type === 'PriorityClass' && SYSTEM_PRIORITY_CLASSES.some((item) => item.name === name))
+    return forbiddenStatus(kind, name, 'this is a system priority class and cannot be deleted');
+  const options = getDeleteOptions(inFlight);
+  const preconditionError = checkPreconditions(kind, before, options);
+  if (preconditionError !== null) return preconditionError;
+  if (kind === crdKind && before.metadata.deletionTimestamp === undefined)
+    return markCrdTerminating(ctx, before as CustomResourceDefinition);
+  if (kind.type === 'Namespace') return markNamespaceTerminating(ctx, before as Namespace);
+  const finalizers = getGcFinalizers(kind, before.metadata.finalizers ?? [], options);
+  const target =
+    inFlight.info.subresource === 'eviction' ? addEvictionCondition(ctx, before as Pod) : before;
+  const graceful = kind.grace === null ? null : applyGracePeriod(ctx, target, kind.grace, options);
+  if (graceful === before) return before;
+  if (graceful !== null) return withFinalizers(graceful, finalizers);
   if (finalizers.length === 0) return null;
-  return withFinalizers(markedNow(turn, before), finalizers);
+  return withFinalizers(markDeletedNow(ctx, before), finalizers);
 }
 
-/** Its pod says why it ends (core/pod/storage/eviction.go, addConditionAndDeletePod). */
-function evicted({ state, now }: ServerTurn, pod: Pod): KubeObject {
+/**
+ * Records on the pod why it is terminating (core/pod/storage/eviction.go,
+ * addConditionAndDeletePod).
+ */
+function addEvictionCondition({ state, now }: ApiServerContext, pod: Pod): KubeObject {
   if (pod.metadata.deletionTimestamp !== undefined) return pod;
-  const why: Condition = {
+  const condition: Condition = {
     type: 'DisruptionTarget',
     status: 'True',
     reason: 'EvictionByEvictionAPI',
     message: 'Eviction API: evicting',
-    lastTransitionTime: timestamp(state.epoch, now),
+    lastTransitionTime: formatTimestamp(state.epoch, now),
   };
-  const others = (pod.status.conditions ?? []).filter(({ type }) => type !== why.type);
-  return withField(pod, 'status', { ...pod.status, conditions: [...others, why] });
+  const others = (pod.status.conditions ?? []).filter(({ type }) => type !== condition.type);
+  return withField(pod, 'status', { ...pod.status, conditions: [...others, condition] });
 }
 
-/** What the client has taken for granted. */
-function unmet(kind: Kind, { metadata }: KubeObject, { preconditions = {} }: DeleteOptions) {
+/** Returns a conflict if a precondition is not met, otherwise null. */
+function checkPreconditions(
+  kind: Kind,
+  { metadata }: KubeObject,
+  { preconditions = {} }: DeleteOptions,
+) {
   const { uid, resourceVersion } = preconditions;
   const { name } = metadata;
-  // Here the server names the kind, not the resource.
+  // These messages name the kind, not the resource.
   if (uid !== undefined && uid !== metadata.uid) {
-    const why = `the UID in the precondition (${uid}) does not match the UID in record (${metadata.uid}). The object might have been deleted and then recreated`;
-    return conflict(kind, name, why, kind.kind);
+    const detail = `the UID in the precondition (${uid}) does not match the UID in record (${metadata.uid}). The object might have been deleted and then recreated`;
+    return conflictStatus(kind, name, detail, kind.kind);
   }
   if (resourceVersion !== undefined && resourceVersion !== metadata.resourceVersion) {
-    const why = `the ResourceVersion in the precondition (${resourceVersion}) does not match the ResourceVersion in record (${metadata.resourceVersion}). The object might have been modified`;
-    return conflict(kind, name, why, kind.kind);
+    const detail = `the ResourceVersion in the precondition (${resourceVersion}) does not match the ResourceVersion in record (${metadata.resourceVersion}). The object might have been modified`;
+    return conflictStatus(kind, name, detail, kind.kind);
   }
   return null;
 }
 
-/** It stays until a controller has emptied it (core/namespace/storage, Delete). */
-function endingNamespace({ state, now }: ServerTurn, before: Namespace): KubeObject | null {
-  if (before.metadata.deletionTimestamp !== undefined) return isEmptied(before) ? null : before;
-  const metadata = { ...before.metadata, deletionTimestamp: timestamp(state.epoch, now) };
+/**
+ * A deleted namespace stays until its controller has emptied it (core/namespace/storage, Delete).
+ */
+function markNamespaceTerminating(
+  { state, now }: ApiServerContext,
+  before: Namespace,
+): KubeObject | null {
+  if (before.metadata.deletionTimestamp !== undefined)
+    return isNamespaceFinalized(before) ? null : before;
+  const metadata = { ...before.metadata, deletionTimestamp: formatTimestamp(state.epoch, now) };
   return { ...before, metadata, status: { ...before.status, phase: 'Terminating' } } as Namespace;
 }
 
-const ORPHAN = 'orphan';
-const FOREGROUND = 'foregroundDeletion';
-/** Their API is older than the garbage collector, so their pods stay (DefaultGarbageCollectionPolicy). */
-const ORPHANING = new Set(['Job', 'ReplicationController']);
+const ORPHAN_FINALIZER = 'orphan';
+const FOREGROUND_FINALIZER = 'foregroundDeletion';
+/**
+ * These APIs predate the garbage collector, so their pods are orphaned by default
+ * (DefaultGarbageCollectionPolicy).
+ */
+const ORPHAN_BY_DEFAULT_KINDS = new Set(['Job', 'ReplicationController']);
 
-/** Only Jobs say so, and before anything is looked up (batch/job/storage, deleteOptionWarnings). */
-export function deletionWarning(flight: InFlight, { type }: Kind): string {
-  if (type !== 'Job' || flight.request.method !== 'DELETE') return '';
-  const { propagationPolicy, orphanDependents } = optionsOf(flight);
+/**
+ * Only Jobs have this warning, and it is issued before the lookup (batch/job/storage,
+ * deleteOptionWarnings).
+ */
+export function getDeletionWarning(inFlight: InFlightRequest, { type }: Kind): string {
+  if (type !== 'Job' || inFlight.request.method !== 'DELETE') return '';
+  const { propagationPolicy, orphanDependents } = getDeleteOptions(inFlight);
   return (propagationPolicy ?? orphanDependents) === undefined
     ? 'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning'
     : '';
 }
 
-/** Whether its dependants stay or go first is told to the garbage collector by finalizers (deletionFinalizersForGarbageCollection). */
-function finalizersFor(
+/**
+ * Finalizers tell the garbage collector whether to orphan the dependents or delete them first
+ * (deletionFinalizersForGarbageCollection).
+ */
+function getGcFinalizers(
   { type }: Kind,
   before: readonly string[],
   { propagationPolicy, orphanDependents }: DeleteOptions,
 ): readonly string[] {
-  // Nobody would take them off again (core/event/strategy.go, DefaultGarbageCollectionPolicy).
+  // Nothing would ever remove a finalizer from an Event (core/event/strategy.go,
+  // DefaultGarbageCollectionPolicy).
   if (type === 'Event') return before;
   const policy = propagationPolicy ?? (orphanDependents === true ? 'Orphan' : '');
-  const wanted = policy === 'Orphan' ? ORPHAN : policy === 'Foreground' ? FOREGROUND : '';
-  // Without a policy what stands there counts, or else the kind's own.
-  const others = before.filter((one) => one !== ORPHAN && one !== FOREGROUND);
+  const policyFinalizer =
+    policy === 'Orphan' ? ORPHAN_FINALIZER : policy === 'Foreground' ? FOREGROUND_FINALIZER : '';
+  // Without a policy, the existing finalizers apply, or else the kind's default.
+  const others = before.filter(
+    (item) => item !== ORPHAN_FINALIZER && item !== FOREGROUND_FINALIZER,
+  );
   if (policy === '' && orphanDependents === undefined)
-    return ORPHANING.has(type) && others.length === before.length ? [...before, ORPHAN] : before;
-  return wanted === '' ? others : [...others, wanted];
+    return ORPHAN_BY_DEFAULT_KINDS.has(type) && others.length === before.length
+      ? [...before, ORPHAN_FINALIZER]
+      : before;
+  return policyFinalizer === '' ? others : [...others, policyFinalizer];
 }
 
 function withFinalizers(object: KubeObject, finalizers: readonly string[]): KubeObject {
@@ -148,31 +186,39 @@ function withFinalizers(object: KubeObject, finalizers: readonly string[]): Kube
   return { ...object, metadata: finalizers.length === 0 ? metadata : { ...metadata, finalizers } };
 }
 
-/** It gets time to end by itself; a second time it can only get less. null = its time is over. */
-function gracefully(
-  { state, now }: ServerTurn,
+/**
+ * Starts the grace period. A repeated delete can only shorten it. Returns null if the period is
+ * already zero.
+ */
+function applyGracePeriod(
+  { state, now }: ApiServerContext,
   before: KubeObject,
   grace: NonNullable<Kind['grace']>,
-  { gracePeriodSeconds: asked }: DeleteOptions,
+  { gracePeriodSeconds: requested }: DeleteOptions,
 ): KubeObject | null {
   const { deletionTimestamp, deletionGracePeriodSeconds = 0 } = before.metadata;
   const { epoch } = state;
   if (deletionTimestamp === undefined)
-    return marked(before, grace(before, asked), (seconds) => now + seconds * SECOND, epoch);
+    return markDeleted(
+      before,
+      grace(before, requested),
+      (seconds) => now + seconds * SECOND,
+      epoch,
+    );
   if (deletionGracePeriodSeconds === 0) return null;
-  if (asked === undefined || asked >= deletionGracePeriodSeconds) return before;
-  const since = sinceStart(epoch, deletionTimestamp) - deletionGracePeriodSeconds * SECOND;
-  return marked(before, asked, (seconds) => since + seconds * SECOND, epoch);
+  if (requested === undefined || requested >= deletionGracePeriodSeconds) return before;
+  const since = toRunMicros(epoch, deletionTimestamp) - deletionGracePeriodSeconds * SECOND;
+  return markDeleted(before, requested, (seconds) => since + seconds * SECOND, epoch);
 }
 const SECOND = 1_000_000;
 
-function markedNow({ state, now }: ServerTurn, before: KubeObject): KubeObject {
+function markDeletedNow({ state, now }: ApiServerContext, before: KubeObject): KubeObject {
   return before.metadata.deletionTimestamp === undefined
-    ? marked(before, 0, () => now, state.epoch)
+    ? markDeleted(before, 0, () => now, state.epoch)
     : before;
 }
 
-function marked(
+function markDeleted(
   before: KubeObject,
   seconds: number,
   end: (seconds: number) => number,
@@ -183,51 +229,66 @@ function marked(
   const metadata: ObjectMeta = {
     ...before.metadata,
     ...(isNew && { generation: generation + 1 }),
-    deletionTimestamp: timestamp(epoch, end(seconds)),
+    deletionTimestamp: formatTimestamp(epoch, end(seconds)),
     deletionGracePeriodSeconds: seconds,
   };
   return { ...before, metadata };
 }
 
-/** Whether an object that was marked has nothing left to wait for (ShouldDeleteDuringUpdate). */
-export function isOver(object: KubeObject): boolean {
+/**
+ * True if an object marked for deletion has no grace period or finalizers left
+ * (ShouldDeleteDuringUpdate).
+ */
+export function isReadyForRemoval(object: KubeObject): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds = 0, finalizers = [] } = object.metadata;
   if (deletionTimestamp === undefined || deletionGracePeriodSeconds > 0) return false;
-  return finalizers.length === 0 && (object.kind !== 'Namespace' || isEmptied(object as Namespace));
+  return (
+    finalizers.length === 0 &&
+    (object.kind !== 'Namespace' || isNamespaceFinalized(object as Namespace))
+  );
 }
 
-/** What of a query each of them gets. */
-const OPTIONS = ['dryRun', 'gracePeriodSeconds', 'propagationPolicy', 'orphanDependents'];
+/** The query parameters that a collection delete passes on to each object. */
+const FORWARDED_DELETE_PARAMS = [
+  'dryRun',
+  'gracePeriodSeconds',
+  'propagationPolicy',
+  'orphanDependents',
+];
 
-/** DELETE of a collection: each object of the list that etcd gave, by a request of the server's own. */
-export function deleteCollection(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
-  const { request, info } = flight;
-  const list = flight.object as unknown as KubeList; // `intend` has waited for it
+/** Deletes a collection by sending one loopback request per object in the list from etcd. */
+export function deleteCollection(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  kind: Kind,
+): StageResult {
+  const { request, info } = inFlight;
+  const list = inFlight.object as unknown as KubeList; // `intend` has waited for the list
   const { items } = list;
   if (items.length === 0) return { event: 'ANSWERED', reply: { code: 200, body: list } };
-  const options = OPTIONS.filter((name) => info.query[name] !== undefined);
+  const options = FORWARDED_DELETE_PARAMS.filter((name) => info.query[name] !== undefined);
   const query = options.map((name) => `${name}=${info.query[name]}`).join('&');
   const requests = items.map(
     ({ metadata: { name, namespace } }, i): ApiRequest => ({
       ...request,
       id: `${request.id}/${i}`,
-      client: turn.self,
-      path: `${pathOf(kind, { namespace, name })}?${query}`,
+      client: ctx.self,
+      path: `${buildApiPath(kind, { namespace, name })}?${query}`,
     }),
   );
-  // The list is the answer: it leaves with the last of them.
+  // The list is the response, and is sent when the last delete finishes.
   return { event: 'WAITS', requests };
 }
 
-/** One of a collection is done; null = others are not, or it belongs to none. */
-export function collectionDone(
-  { state }: ServerTurn,
-  { request }: InFlight,
-): { readonly flight: InFlight; readonly reply: Reply } | null {
+/** Returns the collection request and its response if this was its last delete; otherwise null. */
+export function finishCollectionItem(
+  { state }: ApiServerContext,
+  { request }: InFlightRequest,
+): { readonly inFlight: InFlightRequest; readonly reply: Reply } | null {
   const id = request.id.slice(0, request.id.lastIndexOf('/'));
-  const flight = state.inFlight.find((one) => one.request.id === id);
-  const isLast = !state.inFlight.some((one) => one.request.id.startsWith(`${id}/`));
-  return flight === undefined || !isLast
+  const inFlight = state.inFlight.find((item) => item.request.id === id);
+  const isLast = !state.inFlight.some((item) => item.request.id.startsWith(`${id}/`));
+  return inFlight === undefined || !isLast
     ? null
-    : { flight, reply: { code: 200, body: flight.object ?? {} } };
+    : { inFlight, reply: { code: 200, body: inFlight.object ?? {} } };
 }

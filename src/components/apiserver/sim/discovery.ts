@@ -1,17 +1,17 @@
 import type { Release } from '../../../kube/release';
-import { versionOf } from '../../../kube/release';
+import { formatReleaseVersion } from '../../../kube/release';
 import type { Kind } from '../kinds/kind';
 import { TOKEN_REQUEST } from '../kinds/rbacKinds';
 import type { Reply } from '../types';
-import { groupOf } from './status';
+import { getApiGroup } from './status';
 
 /**
- * What a server says of itself: its release, its groups and their resources (apiserver pkg/endpoints/discovery). Made
- * of the list of kinds alone, so a new kind is found by every client.
+ * Discovery: the server's version, groups and resources (apiserver pkg/endpoints/discovery). It is
+ * derived from the list of kinds, so every client finds a new kind.
  */
 
-/** The answer to a path that names no resource; null = nothing is served there. */
-export function describeServer(
+/** Responds to a non-resource path; null = nothing is served there. */
+export function serveDiscovery(
   kinds: Kinds,
   path: string,
   accept: string,
@@ -19,20 +19,20 @@ export function describeServer(
 ): Reply | null {
   const parts = path.split('/').filter((part) => part !== '');
   const [root, ...rest] = parts;
-  if (path === '/version') return { code: 200, body: versionInfo(release) };
-  if (root === 'api' && rest.length === 0) return coreVersions(kinds, accept);
-  if (root === 'apis' && rest.length === 0) return groups(kinds, accept);
-  if (root === 'api' && rest.length === 1) return resources(kinds, rest[0] ?? '');
+  if (path === '/version') return { code: 200, body: buildVersionInfo(release) };
+  if (root === 'api' && rest.length === 0) return serveCoreVersions(kinds, accept);
+  if (root === 'apis' && rest.length === 0) return serveGroupList(kinds, accept);
+  if (root === 'api' && rest.length === 1) return serveResourceList(kinds, rest[0] ?? '');
   if (root !== 'apis') return null;
-  if (rest.length === 2) return resources(kinds, rest.join('/'));
-  const group = groupsOf(kinds, true).find(({ name }) => name === rest[0]);
+  if (rest.length === 2) return serveResourceList(kinds, rest.join('/'));
+  const group = listGroups(kinds, true).find(({ name }) => name === rest[0]);
   return group === undefined || rest.length > 1
     ? null
     : { code: 200, body: { kind: 'APIGroup', apiVersion: 'v1', ...group } };
 }
 
-/** Of a binary; the real one also says from which commit and when it was built (component-base pkg/version). */
-function versionInfo(release: Release) {
+/** The real server also reports its commit and build date (component-base pkg/version). */
+function buildVersionInfo(release: Release) {
   const { minor } = release;
   return {
     major: '1',
@@ -41,18 +41,20 @@ function versionInfo(release: Release) {
     emulationMinor: String(minor),
     minCompatibilityMajor: '1',
     minCompatibilityMinor: String(minor - 1),
-    gitVersion: versionOf(release),
+    gitVersion: formatReleaseVersion(release),
     platform: 'linux/amd64',
   };
 }
 
-/** Everything in two answers, where a client knows how to read that (KEP 3352). */
-const AGGREGATED =
+/**
+ * Aggregated discovery returns everything in two responses to clients that accept it (KEP 3352).
+ */
+const AGGREGATED_ACCEPT_PATTERN =
   /application\/json;g=apidiscovery\.k8s\.io;v=(v2|v2beta1);as=APIGroupDiscoveryList/;
 
-function coreVersions(kinds: Kinds, accept: string): Reply {
-  const version = AGGREGATED.exec(accept)?.[1];
-  if (version !== undefined) return aggregated(kinds, version, ['']);
+function serveCoreVersions(kinds: Kinds, accept: string): Reply {
+  const version = AGGREGATED_ACCEPT_PATTERN.exec(accept)?.[1];
+  if (version !== undefined) return serveAggregatedDiscovery(kinds, version, ['']);
   const body = {
     kind: 'APIVersions',
     versions: ['v1'],
@@ -61,56 +63,56 @@ function coreVersions(kinds: Kinds, accept: string): Reply {
   return { code: 200, body };
 }
 
-function groups(kinds: Kinds, accept: string): Reply {
-  const named = groupsOf(kinds, true);
-  const version = AGGREGATED.exec(accept)?.[1];
+function serveGroupList(kinds: Kinds, accept: string): Reply {
+  const namedGroups = listGroups(kinds, true);
+  const version = AGGREGATED_ACCEPT_PATTERN.exec(accept)?.[1];
   if (version !== undefined)
-    return aggregated(
+    return serveAggregatedDiscovery(
       kinds,
       version,
-      named.map(({ name }) => name),
+      namedGroups.map(({ name }) => name),
     );
-  return { code: 200, body: { kind: 'APIGroupList', apiVersion: 'v1', groups: named } };
+  return { code: 200, body: { kind: 'APIGroupList', apiVersion: 'v1', groups: namedGroups } };
 }
 
 type Kinds = readonly Kind[];
 
-function allVersions(kinds: Kinds): string[] {
+function listApiVersions(kinds: Kinds): string[] {
   return [...new Set(kinds.map(({ apiVersion }) => apiVersion))];
 }
 
-function groupsOf(kinds: Kinds, isNamed: boolean) {
-  const names = [...new Set(allVersions(kinds).map(groupOf))];
+function listGroups(kinds: Kinds, isNamed: boolean) {
+  const names = [...new Set(listApiVersions(kinds).map(getApiGroup))];
   return names
     .filter((name) => (name !== '') === isNamed)
     .map((name) => {
-      const versions = versionsOf(kinds, name).map((groupVersion) => ({
+      const versions = listGroupVersions(kinds, name).map((groupVersion) => ({
         groupVersion,
-        version: versionIn(groupVersion),
+        version: getVersionPart(groupVersion),
       }));
       return { name, versions, preferredVersion: versions[0] };
     });
 }
 
-function versionsOf(kinds: Kinds, group: string): readonly string[] {
-  return allVersions(kinds).filter((apiVersion) => groupOf(apiVersion) === group);
+function listGroupVersions(kinds: Kinds, group: string): readonly string[] {
+  return listApiVersions(kinds).filter((apiVersion) => getApiGroup(apiVersion) === group);
 }
 
-function versionIn(apiVersion: string): string {
+function getVersionPart(apiVersion: string): string {
   return apiVersion.slice(apiVersion.indexOf('/') + 1);
 }
 
-function aggregated(kinds: Kinds, version: string, names: readonly string[]): Reply {
+function serveAggregatedDiscovery(kinds: Kinds, version: string, names: readonly string[]): Reply {
   const body = {
     kind: 'APIGroupDiscoveryList',
     apiVersion: `apidiscovery.k8s.io/${version}`,
     metadata: {},
     items: names.map((name) => ({
       metadata: { name, creationTimestamp: null },
-      versions: versionsOf(kinds, name).map((apiVersion) => ({
-        version: versionIn(apiVersion),
+      versions: listGroupVersions(kinds, name).map((apiVersion) => ({
+        version: getVersionPart(apiVersion),
         freshness: 'Current',
-        resources: kindsOf(kinds, apiVersion).map(discovered),
+        resources: listKindsInVersion(kinds, apiVersion).map(toResourceDiscovery),
       })),
     })),
   };
@@ -118,45 +120,60 @@ function aggregated(kinds: Kinds, version: string, names: readonly string[]): Re
   return { code: 200, body, headers: { 'content-type': type } };
 }
 
-/** By name, as the real server has them. */
-function kindsOf(kinds: Kinds, apiVersion: string): readonly Kind[] {
-  const own = kinds.filter((one) => one.apiVersion === apiVersion);
-  return own.sort((a, b) => (a.resource < b.resource ? -1 : 1));
+/** Sorted by resource name, as on the real server. */
+function listKindsInVersion(kinds: Kinds, apiVersion: string): readonly Kind[] {
+  const versionKinds = kinds.filter((kind) => kind.apiVersion === apiVersion);
+  return versionKinds.sort((a, b) => (a.resource < b.resource ? -1 : 1));
 }
 
-function discovered(kind: Kind) {
+function toResourceDiscovery(kind: Kind) {
   const { shortNames, categories, subresources } = kind;
   return {
     resource: kind.resource,
-    responseKind: splitKind(kind.apiVersion, kind.kind),
+    responseKind: toGroupVersionKind(kind.apiVersion, kind.kind),
     scope: kind.isNamespaced ? 'Namespaced' : 'Cluster',
     singularResource: kind.singular,
-    verbs: verbsOf(kind),
+    verbs: getSupportedVerbs(kind),
     ...(shortNames.length > 0 && { shortNames }),
     ...(categories.length > 0 && { categories }),
     ...(subresources.length > 0 && {
       subresources: subresources.map((name) => {
-        const { apiVersion, kind: own, verbs } = partOf(kind, name);
-        return { subresource: name, responseKind: splitKind(apiVersion, own), verbs };
+        const { apiVersion, kind: responseKind, verbs } = describeSubresource(kind, name);
+        return {
+          subresource: name,
+          responseKind: toGroupVersionKind(apiVersion, responseKind),
+          verbs,
+        };
       }),
     }),
   };
 }
 
-function splitKind(apiVersion: string, kind: string) {
-  return { group: groupOf(apiVersion), version: versionIn(apiVersion), kind };
+function toGroupVersionKind(apiVersion: string, kind: string) {
+  return { group: getApiGroup(apiVersion), version: getVersionPart(apiVersion), kind };
 }
 
-const VERBS = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'];
+const STANDARD_VERBS = [
+  'create',
+  'delete',
+  'deletecollection',
+  'get',
+  'list',
+  'patch',
+  'update',
+  'watch',
+];
 
-/** Nobody deletes all namespaces at once (registry/core/namespace/storage). */
-function verbsOf({ kind, isQuestion }: Kind): readonly string[] {
+/** Namespaces cannot be deleted as a collection (registry/core/namespace/storage). */
+function getSupportedVerbs({ kind, isQuestion }: Kind): readonly string[] {
   if (isQuestion) return ['create'];
-  return kind === 'Namespace' ? VERBS.filter((verb) => verb !== 'deletecollection') : VERBS;
+  return kind === 'Namespace'
+    ? STANDARD_VERBS.filter((verb) => verb !== 'deletecollection')
+    : STANDARD_VERBS;
 }
 
-/** What a subresource takes and gives: most speak of the object itself. */
-function partOf({ apiVersion, kind }: Kind, name: Kind['subresources'][number]) {
+/** Returns a subresource's type and verbs. Most use the parent object's type. */
+function describeSubresource({ apiVersion, kind }: Kind, name: Kind['subresources'][number]) {
   const verbs = ['get', 'patch', 'update'];
   switch (name) {
     case 'binding':
@@ -174,30 +191,32 @@ function partOf({ apiVersion, kind }: Kind, name: Kind['subresources'][number]) 
   }
 }
 
-/** One group version in the older form, with its subresources as resources of their own. */
-function resources(kinds: Kinds, apiVersion: string): Reply | null {
-  if (!allVersions(kinds).includes(apiVersion)) return null;
-  const own = kindsOf(kinds, apiVersion);
-  const listed = own.flatMap((kind) => [
+/**
+ * Serves one group version in the legacy format, which lists subresources as separate resources.
+ */
+function serveResourceList(kinds: Kinds, apiVersion: string): Reply | null {
+  if (!listApiVersions(kinds).includes(apiVersion)) return null;
+  const own = listKindsInVersion(kinds, apiVersion);
+  const entries = own.flatMap((kind) => [
     {
       name: kind.resource,
       singularName: kind.singular,
       namespaced: kind.isNamespaced,
       kind: kind.kind,
-      verbs: verbsOf(kind),
+      verbs: getSupportedVerbs(kind),
       ...(kind.shortNames.length > 0 && { shortNames: kind.shortNames }),
       ...(kind.categories.length > 0 && { categories: kind.categories }),
     },
     ...kind.subresources.map((name) => {
-      const part = partOf(kind, name);
-      const own = splitKind(part.apiVersion, part.kind);
+      const subresource = describeSubresource(kind, name);
+      const own = toGroupVersionKind(subresource.apiVersion, subresource.kind);
       return {
         name: `${kind.resource}/${name}`,
         singularName: '',
         namespaced: kind.isNamespaced,
-        ...(part.apiVersion !== apiVersion && { group: own.group, version: own.version }),
-        kind: part.kind,
-        verbs: part.verbs,
+        ...(subresource.apiVersion !== apiVersion && { group: own.group, version: own.version }),
+        kind: subresource.kind,
+        verbs: subresource.verbs,
       };
     }),
   ]);
@@ -205,7 +224,7 @@ function resources(kinds: Kinds, apiVersion: string): Reply | null {
     kind: 'APIResourceList',
     apiVersion: 'v1',
     groupVersion: apiVersion,
-    resources: listed,
+    resources: entries,
   };
   return { code: 200, body };
 }

@@ -1,200 +1,221 @@
-import type { Turn } from '../../../kube/daemon';
-import { wake } from '../../../kube/daemon';
+import type { StepContext } from '../../../kube/daemon';
+import { setTimer } from '../../../kube/daemon';
 import type { KubeObject } from '../../../kube/types';
 import type { KvRequest, LocalRequest } from '../../etcd/kv/types';
-import { plainRange } from '../../etcd/mvcc/keys';
+import { createRangeRequest } from '../../etcd/mvcc/keys';
 import type { KeyValue, TxnRequest } from '../../etcd/mvcc/types';
-import { isRead } from '../../etcd/sim/answers';
+import { isReadOperation } from '../../etcd/sim/answers';
 import { DEADLINE_EXCEEDED, LEADER_CHANGED, NO_LEADER, TIMEOUT } from '../../etcd/sim/errors';
 import type { RequestBody, ResponseBody } from '../../etcd/types';
 import type { ApiServerState, EtcdCall, EtcdConnection, EtcdPurpose } from '../types';
 import { packEntry, unpackEntry } from './fields/sets';
 
-/** The API server as a client of etcd (etcd client/v3): a connection, what is asked over it, and objects as values. */
+/**
+ * The API server's etcd client (etcd client/v3): the connection, calls over it, and the encoding of
+ * objects as values.
+ */
 
-export type ServerTurn = Turn<ApiServerState>;
+export type ApiServerContext = StepContext<ApiServerState>;
 
-export const REGISTRY = '/registry/';
-/** What lies here is no object of the API: see `advertising.ts`. */
-export const MASTER_LEASES = `${REGISTRY}masterleases/`;
+export const REGISTRY_PREFIX = '/registry/';
+/** Keys under this prefix are not API objects. The endpoint reconciler writes them. */
+export const MASTER_LEASES_PREFIX = `${REGISTRY_PREFIX}masterleases/`;
 
-/** Asks etcd; `purpose` = the request in flight that needs the answer, '' = the server itself. */
-export function askEtcd(
-  turn: ServerTurn,
+/**
+ * Sends a call to etcd. `toRequestId` is the in-flight request that needs the result; '' = the
+ * server itself.
+ */
+export function callEtcd(
+  ctx: ApiServerContext,
   kv: KvRequest | LocalRequest,
   what: EtcdPurpose,
-  purpose = '',
+  requestId = '',
 ): void {
-  const { etcd } = turn.state;
-  const id = nextId(turn);
-  const to = etcd.isOpen ? endpointOf(etcd) : '';
-  if (to !== '') send(turn, id, to, kv);
-  setEtcd(turn, { calls: [...etcd.calls, { id, to, kv, for: purpose, what, since: turn.now }] });
+  const { etcd } = ctx.state;
+  const id = nextCallId(ctx);
+  const to = etcd.isOpen ? getCurrentEndpoint(etcd) : '';
+  if (to !== '') sendToMember(ctx, id, to, kv);
+  setEtcd(ctx, { calls: [...etcd.calls, { id, to, kv, for: requestId, what, since: ctx.now }] });
 }
 
-/** Something that is not answered, but speaks for itself: a watch, or a question about one. Returns its id. */
-export function openStream(turn: ServerTurn, kv: LocalRequest): string {
-  const id = nextId(turn);
-  const { etcd } = turn.state;
-  const unreachable = { type: 'UNREACHABLE', peer: endpointOf(etcd) };
-  send(turn, id, unreachable.peer, kv);
-  // On a connection that has broken before, nobody else would ever say that this was lost.
-  if (!etcd.isOpen && kv.op === 'watch') wake(turn, 'dial', DIALING, unreachable);
+/**
+ * Sends a request that has no direct response, such as a watch or a progress request. Returns its
+ * ID.
+ */
+export function openStream(ctx: ApiServerContext, kv: LocalRequest): string {
+  const id = nextCallId(ctx);
+  const { etcd } = ctx.state;
+  const unreachable = { type: 'UNREACHABLE', peer: getCurrentEndpoint(etcd) };
+  sendToMember(ctx, id, unreachable.peer, kv);
+  // If the connection is already broken, only this timer would report the request as lost.
+  if (!etcd.isOpen && kv.op === 'watch') setTimer(ctx, 'dial', CONNECT_TIMEOUT_MICROS, unreachable);
   return id;
 }
 
-/** Nobody listens to a watch any more: its member may forget it. */
-export function closeStream(turn: ServerTurn, member: string, id: string): void {
-  send(turn, nextId(turn), member, { op: 'watchCancel', id });
+/** Cancels a watch that is not needed any more, so that its member can drop it. */
+export function closeStream(ctx: ApiServerContext, member: string, id: string): void {
+  sendToMember(ctx, nextCallId(ctx), member, { op: 'watchCancel', id });
 }
 
-function nextId(turn: ServerTurn): string {
-  const sent = turn.state.etcd.sent + 1;
-  setEtcd(turn, { sent });
-  return `${turn.self}#etcd${sent}`;
+function nextCallId(ctx: ApiServerContext): string {
+  const sent = ctx.state.etcd.sent + 1;
+  setEtcd(ctx, { sent });
+  return `${ctx.self}#etcd${sent}`;
 }
 
-function send(turn: ServerTurn, id: string, to: string, kv: EtcdCall['kv']): void {
-  const body: RequestBody = { type: 'Request', id, client: turn.self, operation: { op: 'kv', kv } };
-  turn.effects.push({ kind: 'send', to, body });
+function sendToMember(ctx: ApiServerContext, id: string, to: string, kv: EtcdCall['kv']): void {
+  const body: RequestBody = { type: 'Request', id, client: ctx.self, operation: { op: 'kv', kv } };
+  ctx.effects.push({ kind: 'send', to, body });
 }
 
-export function endpointOf({ endpoints, at }: EtcdConnection): string {
-  return endpoints[at] as string; // kept within the list
+export function getCurrentEndpoint({ endpoints, at }: EtcdConnection): string {
+  return endpoints[at] as string; // the index is kept in range
 }
 
-function setEtcd(turn: ServerTurn, change: Partial<EtcdConnection>): void {
-  turn.state = { ...turn.state, etcd: { ...turn.state.etcd, ...change } };
+function setEtcd(ctx: ApiServerContext, change: Partial<EtcdConnection>): void {
+  ctx.state = { ...ctx.state, etcd: { ...ctx.state.etcd, ...change } };
 }
 
-/** The member answers: what has waited leaves now. */
-export function opened(turn: ServerTurn): void {
-  const { etcd } = turn.state;
+/** Marks the connection as open and sends the waiting calls. */
+export function onEtcdConnected(ctx: ApiServerContext): void {
+  const { etcd } = ctx.state;
   if (etcd.isOpen) return;
-  turn.effects.push({ kind: 'cancel', key: 'dial' });
-  const to = endpointOf(etcd);
-  const calls = etcd.calls.map((call) =>
-    call.to === '' ? { ...call, to, since: turn.now } : call,
-  );
+  ctx.effects.push({ kind: 'cancel', key: 'dial' });
+  const to = getCurrentEndpoint(etcd);
+  const calls = etcd.calls.map((call) => (call.to === '' ? { ...call, to, since: ctx.now } : call));
   for (const [i, { id, kv }] of calls.entries())
-    if (etcd.calls[i]?.to === '') send(turn, id, to, kv);
-  setEtcd(turn, { isOpen: true, failures: 0, calls });
+    if (etcd.calls[i]?.to === '') sendToMember(ctx, id, to, kv);
+  setEtcd(ctx, { isOpen: true, failures: 0, calls });
 }
 
-/** Reads are repeated on a connection that was lost; of writes nobody knows whether they have happened (client/v3/retry.go). */
-const LOST = 'rpc error: code = Unavailable desc = error reading from server: EOF';
-const REFUSED =
+/**
+ * Reads are retried after a lost connection. The outcome of a write is unknown
+ * (client/v3/retry.go).
+ */
+const CONNECTION_LOST_ERROR = 'rpc error: code = Unavailable desc = error reading from server: EOF';
+const CONNECTION_REFUSED_ERROR =
   'rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial tcp: connect: connection refused"';
 
-/** A call that has come to nothing, with the error in Go's words. */
-export interface LostCall {
+/** A failed call, with Go's error message. */
+export interface FailedEtcdCall {
   readonly call: EtcdCall;
   readonly error: string;
 }
 
-/** A member is gone; where it was the one that is talked to, the next one is tried. Returns what has come to nothing. */
-export function lost(turn: ServerTurn, member: string): readonly LostCall[] {
-  const { etcd } = turn.state;
-  const isOwn = endpointOf(etcd) === member;
-  const failures = etcd.failures + (isOwn ? 1 : 0);
-  // Once around: nobody is there.
-  const isRound = isOwn && failures % etcd.endpoints.length === 0;
-  const failed: LostCall[] = [];
-  const kept: EtcdCall[] = [];
+/**
+ * Handles the loss of a member, and fails over if it was the current one. Returns the calls that
+ * failed.
+ */
+export function onEtcdMemberLost(ctx: ApiServerContext, member: string): readonly FailedEtcdCall[] {
+  const { etcd } = ctx.state;
+  const isCurrent = getCurrentEndpoint(etcd) === member;
+  const failures = etcd.failures + (isCurrent ? 1 : 0);
+  // Every endpoint has been tried without success.
+  const hasTriedAll = isCurrent && failures % etcd.endpoints.length === 0;
+  const failed: FailedEtcdCall[] = [];
+  const pending: EtcdCall[] = [];
   for (const call of etcd.calls) {
     const isSent = call.to === member;
-    if (!isSent && !(isRound && call.to === '')) kept.push(call);
-    else if (isRepeatable(call)) kept.push({ ...call, to: '' });
-    else failed.push({ call, error: isSent ? LOST : REFUSED });
+    if (!isSent && !(hasTriedAll && call.to === '')) pending.push(call);
+    else if (isRetryable(call)) pending.push({ ...call, to: '' });
+    else failed.push({ call, error: isSent ? CONNECTION_LOST_ERROR : CONNECTION_REFUSED_ERROR });
   }
-  setEtcd(turn, { calls: kept, failures });
-  if (isOwn) moveOn(turn, isRound ? REDIAL : 0);
+  setEtcd(ctx, { calls: pending, failures });
+  if (isCurrent) failOver(ctx, hasTriedAll ? REDIAL_DELAY_MICROS : 0);
   return failed;
 }
 
 /**
- * The next member is asked from now on. What the old watch still says does not count any more: between that and what
- * was heard before, something may be missing.
+ * Switches to the next member. Further responses on the old watch are ignored, because there may be
+ * a gap before them.
  */
-function moveOn(turn: ServerTurn, after: number): void {
-  const { endpoints, at } = turn.state.etcd;
-  turn.state = { ...turn.state, cache: { ...turn.state.cache, stream: '' } };
-  setEtcd(turn, { at: (at + 1) % endpoints.length, isOpen: false });
-  wake(turn, 'connect', after, { type: 'CONNECT' });
+function failOver(ctx: ApiServerContext, after: number): void {
+  const { endpoints, at } = ctx.state.etcd;
+  ctx.state = { ...ctx.state, cache: { ...ctx.state.cache, stream: '' } };
+  setEtcd(ctx, { at: (at + 1) % endpoints.length, isOpen: false });
+  setTimer(ctx, 'connect', after, { type: 'CONNECT' });
 }
 
-/** gRPC waits a second before it tries the same addresses again (backoff, BaseDelay). */
-const REDIAL = 1_000_000;
-/** It gives a try to connect so long (minConnectTimeout). */
-const DIALING = 20_000_000;
+/** gRPC waits one second before it retries the same addresses (backoff, BaseDelay). */
+const REDIAL_DELAY_MICROS = 1_000_000;
+/** gRPC's limit for one connection attempt (minConnectTimeout). */
+const CONNECT_TIMEOUT_MICROS = 20_000_000;
 
-function isRepeatable({ kv }: EtcdCall): boolean {
+function isRetryable({ kv }: EtcdCall): boolean {
   return (
-    kv.op === 'leaseGrant' || ((kv.op === 'range' || kv.op === 'txn') && isRead({ op: 'kv', kv }))
+    kv.op === 'leaseGrant' ||
+    ((kv.op === 'range' || kv.op === 'txn') && isReadOperation({ op: 'kv', kv }))
   );
 }
 
-/** Errors after which another member may know better: codes.Unavailable. */
-const UNAVAILABLE = [TIMEOUT, LEADER_CHANGED, NO_LEADER];
+/** Errors with codes.Unavailable, after which another member may succeed. */
+const UNAVAILABLE_ERRORS = [TIMEOUT, LEADER_CHANGED, NO_LEADER];
 
 /**
- * Takes a call that is answered off the list; null = nobody waits for it, or it is asked once more. The client
- * repeats reads while a member has no leader, and whatever timed out at the server's own limit. The real one asks
- * another member with each request: here it does so as soon as this one cannot help.
+ * Removes an answered call from the list. Returns null if nothing is waiting for it or it is being
+ * retried. The client retries reads while a member has no leader, and any call that hit the
+ * server's own deadline. The real client rotates members on every request; this one switches as
+ * soon as its member cannot help.
  */
-export function answeredCall(turn: ServerTurn, answer: ResponseBody): EtcdCall | null {
-  const { etcd, cache } = turn.state;
-  const found = etcd.calls.find(({ id }) => id === answer.id);
-  if (found === undefined) return null;
-  setEtcd(turn, { calls: etcd.calls.filter((call) => call !== found) });
-  const isUnavailable = UNAVAILABLE.some((text) => answer.error.startsWith(text));
-  const isLate = answer.error === DEADLINE_EXCEEDED;
-  if (!isUnavailable && !isLate) return found;
-  // With a new leader the same member can help again.
-  const isStuck = answer.error !== LEADER_CHANGED;
-  if (isStuck && etcd.isOpen && endpointOf(etcd) === found.to) {
-    closeStream(turn, found.to, cache.stream);
-    moveOn(turn, 0);
+export function completeEtcdCall(ctx: ApiServerContext, response: ResponseBody): EtcdCall | null {
+  const { etcd, cache } = ctx.state;
+  const pendingCall = etcd.calls.find(({ id }) => id === response.id);
+  if (pendingCall === undefined) return null;
+  setEtcd(ctx, { calls: etcd.calls.filter((call) => call !== pendingCall) });
+  const isUnavailable = UNAVAILABLE_ERRORS.some((text) => response.error.startsWith(text));
+  const isTimedOut = response.error === DEADLINE_EXCEEDED;
+  if (!isUnavailable && !isTimedOut) return pendingCall;
+  // After a leader change, the same member can serve again.
+  const needsFailover = response.error !== LEADER_CHANGED;
+  if (needsFailover && etcd.isOpen && getCurrentEndpoint(etcd) === pendingCall.to) {
+    closeStream(ctx, pendingCall.to, cache.stream);
+    failOver(ctx, 0);
   }
-  if (isUnavailable && !isRepeatable(found)) return found;
-  askEtcd(turn, found.kv, found.what, found.for);
+  if (isUnavailable && !isRetryable(pendingCall)) return pendingCall;
+  callEtcd(ctx, pendingCall.kv, pendingCall.what, pendingCall.for);
   return null;
 }
 
-/** etcd answers within 7 s, be it with an error: behind so much silence nobody is there (DialKeepAliveTimeout). */
-const SILENCE = 10_000_000;
+/**
+ * etcd responds within 7 s, if only with an error, so a longer silence means that the member is
+ * gone (DialKeepAliveTimeout).
+ */
+const KEEPALIVE_TIMEOUT_MICROS = 10_000_000;
 
-/** A member that does not answer any more; '' = none. */
-export function silentMember({ state, now }: ServerTurn): string {
+/** Returns '' if there is none. */
+export function findUnresponsiveMember({ state, now }: ApiServerContext): string {
   const { calls } = state.etcd;
-  return calls.find(({ to, since }) => to !== '' && since + SILENCE <= now)?.to ?? '';
+  return (
+    calls.find(({ to, since }) => to !== '' && since + KEEPALIVE_TIMEOUT_MICROS <= now)?.to ?? ''
+  );
 }
 
-/** Whoever had asked does not wait any more. */
-export function dropCalls(turn: ServerTurn, purpose: string): void {
-  const { calls } = turn.state.etcd;
-  const left = calls.filter((call) => call.for !== purpose);
-  if (left.length < calls.length) setEtcd(turn, { calls: left });
+/** Drops the calls of a request that has ended. */
+export function cancelEtcdCalls(ctx: ApiServerContext, requestId: string): void {
+  const { calls } = ctx.state.etcd;
+  const remaining = calls.filter((call) => call.for !== requestId);
+  if (remaining.length < calls.length) setEtcd(ctx, { calls: remaining });
 }
 
 /**
- * Writes a key, or deletes it (`object` null), provided that nobody has written it since `revision`; 0 = that it does
- * not exist. Otherwise it reads what is there (apiserver storage/etcd3/store.go, OptimisticPut and OptimisticDelete).
+ * Builds a transaction that writes a key, or deletes it if `object` is null, provided that it is
+ * unchanged since `revision` (0 = it does not exist). Otherwise the transaction reads the current
+ * value (apiserver storage/etcd3/store.go, OptimisticPut and OptimisticDelete).
  */
-export function writing(
+export function buildOptimisticTxn(
   key: string,
   object: KubeObject | null,
   revision: number,
   lease = 0,
 ): TxnRequest {
-  const range = plainRange({ key, end: '' });
+  const range = createRangeRequest({ key, end: '' });
   const success =
     object === null
       ? ({ op: 'delete', key, end: '', prevKv: true } as const)
       : ({
           op: 'put',
           key,
-          value: encode(object),
+          value: encodeStoredObject(object),
           lease,
           prevKv: false,
           ignoreValue: false,
@@ -208,46 +229,52 @@ export function writing(
   };
 }
 
-/** Objects by the values that were made of them last: what comes back from etcd need not be read again. */
-const encoded = new Map<string, KubeObject>();
-const ENCODED_MOST = 256;
+/**
+ * Recently encoded objects by their encoded value, so that values coming back from etcd need no
+ * parsing.
+ */
+const encodedCache = new Map<string, KubeObject>();
+const MAX_ENCODED_CACHE_SIZE = 256;
 
-/** What stands in etcd: JSON here, protobuf there. The revision is not part of it, and its owners are written short. */
-function encode(object: KubeObject): string {
+/**
+ * Encodes an object as JSON (the real server uses protobuf), without its resourceVersion and with
+ * packed managedFields.
+ */
+function encodeStoredObject(object: KubeObject): string {
   const { resourceVersion: _, ...metadata } = object.metadata;
   const stored = { ...object, metadata } as KubeObject;
   const managedFields = metadata.managedFields?.map(packEntry);
   const value = JSON.stringify({ ...object, metadata: { ...metadata, managedFields } });
-  encoded.set(value, stored);
-  if (encoded.size > ENCODED_MOST) {
-    const [oldest] = encoded.keys();
-    if (oldest !== undefined) encoded.delete(oldest);
+  encodedCache.set(value, stored);
+  if (encodedCache.size > MAX_ENCODED_CACHE_SIZE) {
+    const [oldest] = encodedCache.keys();
+    if (oldest !== undefined) encodedCache.delete(oldest);
   }
   return value;
 }
 
-/** Several servers read the same values, and a run that is played again reads them again. */
-const decodedValues = new WeakMap<KeyValue, KubeObject>();
+/** Several servers decode the same values, and a replay decodes them again. */
+const decodedCache = new WeakMap<KeyValue, KubeObject>();
 
-export function decode(kv: KeyValue): KubeObject {
-  const known = decodedValues.get(kv);
-  if (known !== undefined) return known;
-  // Nobody but API servers writes there.
-  const object = encoded.get(kv.value) ?? parse(kv.value);
-  const read = withVersion(object, kv.mod);
-  decodedValues.set(kv, read);
-  return read;
+export function decodeStoredObject(kv: KeyValue): KubeObject {
+  const cached = decodedCache.get(kv);
+  if (cached !== undefined) return cached;
+  // Only API servers write under this prefix.
+  const object = encodedCache.get(kv.value) ?? parseStoredValue(kv.value);
+  const versioned = withResourceVersion(object, kv.mod);
+  decodedCache.set(kv, versioned);
+  return versioned;
 }
 
-function parse(value: string): KubeObject {
+function parseStoredValue(value: string): KubeObject {
   const object = JSON.parse(value);
-  const owners: unknown = object.metadata?.managedFields;
-  // Whoever puts an object there past the server writes them in full.
-  if (Array.isArray(owners) && typeof owners[0] === 'string')
-    object.metadata.managedFields = owners.map(unpackEntry);
+  const managedFields: unknown = object.metadata?.managedFields;
+  // An object written directly to etcd has unpacked managedFields.
+  if (Array.isArray(managedFields) && typeof managedFields[0] === 'string')
+    object.metadata.managedFields = managedFields.map(unpackEntry);
   return object;
 }
 
-export function withVersion(object: KubeObject, revision: number): KubeObject {
+export function withResourceVersion(object: KubeObject, revision: number): KubeObject {
   return { ...object, metadata: { ...object.metadata, resourceVersion: String(revision) } };
 }

@@ -1,65 +1,89 @@
-import { pathOf } from '../../../kube/api';
-import { UNCOUNTED, withAllowance } from '../../../kube/budgets';
-import { selects } from '../../../kube/labelSelectors';
-import { timestamp } from '../../../kube/time';
+/** Checks and updates the PodDisruptionBudget when a pod is evicted. */
+
+import { buildApiPath } from '../../../kube/api';
+import { INITIAL_BUDGET_STATUS, withDisruptionsAllowed } from '../../../kube/budgets';
+import { selectorMatches } from '../../../kube/labelSelectors';
+import { formatTimestamp } from '../../../kube/time';
 import type { KubeList, Pod, PodDisruptionBudget, Status } from '../../../kube/types';
 import { budgetKind } from '../kinds/budgetKind';
-import { ALLOWED, type Attributes, type Decision, type Plugin } from './admission/plugin';
-import { failure, forbidden, unknownError } from './status';
+import {
+  type AdmissionAttributes,
+  type AdmissionDecision,
+  type AdmissionPlugin,
+  ALLOWED,
+} from './admission/plugin';
+import { createFailureStatus, forbiddenStatus, internalErrorStatus } from './status';
 
 /** MaxDisruptedPodSize. */
-const DISRUPTED_MOST = 2000;
+const MAX_DISRUPTED_PODS = 2000;
 
 /**
- * An eviction reads the pod's budget and takes one off it before it deletes, so that of two at once only one gets the
- * last (registry/core/pod/storage/eviction.go). It is no plugin that a flag could name, but is asked after them, in their way.
+ * An eviction reads the pod's budget and decrements it before deleting, so that only one of two
+ * concurrent evictions gets the last disruption (registry/core/pod/storage/eviction.go). This is
+ * not a plugin that a flag could name, but it runs after the plugins through the same interface.
  */
-export const disruptionBudget: Plugin = {
+export const disruptionBudgetCheck: AdmissionPlugin = {
   name: 'PodDisruptionBudget',
   handles: ['CREATE pods/eviction'],
-  validate: askBudget,
+  validate: checkAndDecrementBudget,
 };
 
-function askBudget({ turn, flight, heard, isDryRun }: Attributes): Decision {
-  // A try that came as far as etcd has had its share.
-  if (flight.tries > 0) return ALLOWED;
-  const pod = flight.existing as Pod; // mutation has found it
+function checkAndDecrementBudget({
+  ctx,
+  inFlight,
+  response,
+  isDryRun,
+}: AdmissionAttributes): AdmissionDecision {
+  // An earlier attempt that reached etcd has already decremented the budget.
+  if (inFlight.tries > 0) return ALLOWED;
+  const pod = inFlight.existing as Pod; // the mutation stage has loaded it
   const { namespace, name, labels, deletionTimestamp } = pod.metadata;
   const { phase = '' } = pod.status;
   if (deletionTimestamp !== undefined || ['Pending', 'Succeeded', 'Failed'].includes(phase))
     return ALLOWED;
-  if (heard === undefined || heard.code === 409)
-    return { waits: { method: 'GET', path: pathOf(budgetKind, { namespace }) } };
-  if (heard.code >= 400) return { refused: heard.body as Status };
-  const { items } = heard.body as Partial<KubeList<PodDisruptionBudget>>;
-  // No list, but the budget as it was written.
+  if (response === undefined || response.code === 409)
+    return { waits: { method: 'GET', path: buildApiPath(budgetKind, { namespace }) } };
+  if (response.code >= 400) return { refused: response.body as Status };
+  const { items } = response.body as Partial<KubeList<PodDisruptionBudget>>;
+  // The response is not a list, so it is the updated budget.
   if (items === undefined) return ALLOWED;
-  const [budget, second] = items.filter(({ spec }) => selects(spec.selector, labels));
+  const [budget, second] = items.filter(({ spec }) => selectorMatches(spec.selector, labels));
   if (second !== undefined)
     return {
-      refused: unknownError(
+      refused: internalErrorStatus(
         'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.',
       ),
     };
-  if (budget === undefined || isNoLoss(pod, budget)) return ALLOWED;
-  const refused = refusalOf(budget);
+  if (budget === undefined || canEvictUnhealthyPod(pod, budget)) return ALLOWED;
+  const refused = getBudgetRejection(budget);
   if (refused !== null) return { refused };
   if (isDryRun) return ALLOWED;
-  const { status = UNCOUNTED } = budget;
-  const time = timestamp(turn.state.epoch, turn.now);
-  const noted = { ...status, disruptedPods: { ...status.disruptedPods, [name]: time } };
+  const { status = INITIAL_BUDGET_STATUS } = budget;
+  const time = formatTimestamp(ctx.state.epoch, ctx.now);
+  const updatedStatus = { ...status, disruptedPods: { ...status.disruptedPods, [name]: time } };
   return {
     waits: {
       method: 'PUT',
-      path: pathOf(budgetKind, { ...budget.metadata, sub: 'status' }),
-      body: withAllowance({ ...budget, status: noted }, status.disruptionsAllowed - 1, time),
+      path: buildApiPath(budgetKind, { ...budget.metadata, sub: 'status' }),
+      body: withDisruptionsAllowed(
+        { ...budget, status: updatedStatus },
+        status.disruptionsAllowed - 1,
+        time,
+      ),
     },
   };
 }
 
-/** A pod that is not ready was not counted. */
-function isNoLoss(pod: Pod, { spec, status = UNCOUNTED }: PodDisruptionBudget): boolean {
-  if (pod.status.conditions?.some((one) => one.type === 'Ready' && one.status === 'True'))
+/** A pod that is not ready does not count toward the budget. */
+function canEvictUnhealthyPod(
+  pod: Pod,
+  { spec, status = INITIAL_BUDGET_STATUS }: PodDisruptionBudget,
+): boolean {
+  if (
+    pod.status.conditions?.some(
+      (condition) => condition.type === 'Ready' && condition.status === 'True',
+    )
+  )
     return false;
   const { currentHealthy, desiredHealthy } = status;
   return (
@@ -68,29 +92,34 @@ function isNoLoss(pod: Pod, { spec, status = UNCOUNTED }: PodDisruptionBudget): 
   );
 }
 
-function refusalOf({ metadata, status = UNCOUNTED }: PodDisruptionBudget): Status | null {
+function getBudgetRejection({
+  metadata,
+  status = INITIAL_BUDGET_STATUS,
+}: PodDisruptionBudget): Status | null {
   const { name, generation = 0 } = metadata;
   const { observedGeneration = 0, disruptionsAllowed, disruptedPods = {} } = status;
-  const later = (why: string, more = {}) =>
-    failure(
+  const retryLater = (detail: string, extraDetails = {}) =>
+    createFailureStatus(
       429,
       'TooManyRequests',
       "Cannot evict pod as it would violate the pod's disruption budget.",
       {
-        causes: [{ reason: 'DisruptionBudget', message: `The disruption budget ${name} ${why}` }],
-        ...more,
+        causes: [
+          { reason: 'DisruptionBudget', message: `The disruption budget ${name} ${detail}` },
+        ],
+        ...extraDetails,
       },
     );
-  const never = (why: string) =>
-    forbidden({ ...budgetKind, resource: budgetKind.singular }, name, why);
+  const forbid = (detail: string) =>
+    forbiddenStatus({ ...budgetKind, resource: budgetKind.singular }, name, detail);
   if (observedGeneration < generation)
-    return later('is still being processed by the server.', { retryAfterSeconds: 10 });
-  if (disruptionsAllowed < 0) return never('pdb disruptions allowed is negative');
-  if (Object.keys(disruptedPods).length > DISRUPTED_MOST)
-    return never('DisruptedPods map too big - too many evictions not confirmed by PDB controller');
+    return retryLater('is still being processed by the server.', { retryAfterSeconds: 10 });
+  if (disruptionsAllowed < 0) return forbid('pdb disruptions allowed is negative');
+  if (Object.keys(disruptedPods).length > MAX_DISRUPTED_PODS)
+    return forbid('DisruptedPods map too big - too many evictions not confirmed by PDB controller');
   return disruptionsAllowed > 0
     ? null
-    : later(
+    : retryLater(
         `needs ${status.desiredHealthy} healthy pods and has ${status.currentHealthy} currently`,
       );
 }

@@ -1,344 +1,422 @@
 import { sha256Hex } from '../../../kernel/sha256';
-import { type ApiRequest, pathOf } from '../../../kube/api';
-import { note, wake } from '../../../kube/daemon';
-import { timestamp } from '../../../kube/time';
+import { type ApiRequest, buildApiPath } from '../../../kube/api';
+import { addNote, setTimer } from '../../../kube/daemon';
+import { formatTimestamp } from '../../../kube/time';
 import { flowSchemaKind, priorityLevelKind } from '../kinds/flowKinds';
 import {
-  dangling,
+  createDanglingCondition,
   type FlowRule,
   type FlowSchema,
   type FlowSubject,
-  MANDATORY,
+  MANDATORY_FLOW_OBJECTS,
   type PriorityLevel,
   type Queuing,
 } from '../kinds/flowObjects';
 import type {
   CacheChange,
-  Fairness,
-  Flow,
-  InFlight,
-  Level,
+  FairnessState,
+  InFlightRequest,
+  LevelOccupancy,
+  PriorityLevelState,
   Reply,
+  RequestFlow,
   RequestInfo,
-  Seating,
-  User,
-  Verdict,
+  StageResult,
+  UserInfo,
 } from '../types';
-import { objectsUnder } from './cache';
-import type { ServerTurn } from './etcd';
-import { ownRequest } from './loopback';
-import { patienceOf } from './options';
+import { listCachedByPrefix } from './cache';
+import type { ApiServerContext } from './etcd';
+import { createLoopbackRequest } from './loopback';
+import { getRequestTimeout } from './options';
 
 /**
- * Priority and fairness (apiserver pkg/util/flowcontrol): a FlowSchema names the level of a request, a level has seats
- * and queues. Who sits and who waits is read off the requests in flight, so no way to end can keep a seat.
+ * API Priority and Fairness (apiserver pkg/util/flowcontrol). A FlowSchema assigns a request to a
+ * priority level, which has seats and queues. Occupancy is derived from the in-flight requests, so
+ * no way of ending a request can leak a seat.
  */
 
-export const NO_FAIRNESS: Fairness = { schemas: [], levels: [], isQueuing: false };
+export const EMPTY_FAIRNESS_STATE: FairnessState = { schemas: [], levels: [], isQueuing: false };
 
-export function concernsFairness({ key }: CacheChange): boolean {
+export function isFlowControlChange({ key }: CacheChange): boolean {
   return key.startsWith(flowSchemaKind.prefix) || key.startsWith(priorityLevelKind.prefix);
 }
 
-/** Reads the objects anew. Returns the requests that tell FlowSchemas whether their level exists. */
-export function shareSeats(turn: ServerTurn): ApiRequest[] {
-  const { options, fairness } = turn.state;
+/**
+ * Rebuilds the schemas and levels from the stored objects. Returns the requests that update each
+ * FlowSchema's Dangling condition.
+ */
+export function syncFlowControl(ctx: ApiServerContext): ApiRequest[] {
+  const { options, fairness } = ctx.state;
   const [reads, writes] = [
     options['max-requests-inflight'],
     options['max-mutating-requests-inflight'],
   ];
-  const level = (name: string, seats: number | null, queuing: Queuing | null = null): Level => ({
-    ...(fairness.levels.find((one) => one.name === name) ?? UNUSED),
+  const buildLevel = (
+    name: string,
+    seats: number | null,
+    queuing: Queuing | null = null,
+  ): PriorityLevelState => ({
+    ...(fairness.levels.find((item) => item.name === name) ?? INITIAL_LEVEL_STATS),
     name,
     seats,
     queuing,
   });
   if (!options['enable-priority-and-fairness']) {
-    setFairness(turn, {
-      levels: [level('readOnly', reads || null), level('mutating', writes || null)],
+    setFairness(ctx, {
+      levels: [buildLevel('readOnly', reads || null), buildLevel('mutating', writes || null)],
     });
     return [];
   }
-  const stored = withMandatory<PriorityLevel>(turn, priorityLevelKind);
-  const sharesOf = ({ spec }: PriorityLevel) =>
+  const stored = withMandatory<PriorityLevel>(ctx, priorityLevelKind);
+  const getShares = ({ spec }: PriorityLevel) =>
     (spec.limited ?? spec.exempt)?.nominalConcurrencyShares ?? 0;
-  const sum = stored.reduce((all, one) => all + sharesOf(one), 0);
-  const levels = stored.map((one) => {
-    const { limited } = one.spec;
-    // Even without a share it serves one at a time (queueset.go, canAccommodateSeatsLocked).
-    const seats = Math.max(1, Math.ceil(((reads + writes) * sharesOf(one)) / sum));
-    return level(one.metadata.name, limited ? seats : null, limited?.limitResponse?.queuing);
+  const sum = stored.reduce((all, item) => all + getShares(item), 0);
+  const levels = stored.map((item) => {
+    const { limited: classifyByMethod } = item.spec;
+    // A level with no shares still serves one request at a time (queueset.go,
+    // canAccommodateSeatsLocked).
+    const seats = Math.max(1, Math.ceil(((reads + writes) * getShares(item)) / sum));
+    return buildLevel(
+      item.metadata.name,
+      classifyByMethod ? seats : null,
+      classifyByMethod?.limitResponse?.queuing,
+    );
   });
-  const levelOf = ({ spec }: FlowSchema) =>
+  const findLevel = ({ spec }: FlowSchema) =>
     stored.find(({ metadata }) => metadata.name === spec.priorityLevelConfiguration.name);
-  const all = withMandatory<FlowSchema>(turn, flowSchemaKind);
+  const all = withMandatory<FlowSchema>(ctx, flowSchemaKind);
   const schemas = all
-    .filter(levelOf)
-    // Equals stay in the order of their names.
+    .filter(findLevel)
+    // Schemas with equal precedence stay in name order.
     .sort((a, b) => a.spec.matchingPrecedence - b.spec.matchingPrecedence)
-    .map((one) => ({
-      name: one.metadata.name,
-      spec: one.spec,
+    .map((item) => ({
+      name: item.metadata.name,
+      spec: item.spec,
       headers: {
-        'x-kubernetes-pf-flowschema-uid': one.metadata.uid ?? '',
-        'x-kubernetes-pf-prioritylevel-uid': levelOf(one)?.metadata.uid ?? '',
+        'x-kubernetes-pf-flowschema-uid': item.metadata.uid ?? '',
+        'x-kubernetes-pf-prioritylevel-uid': findLevel(item)?.metadata.uid ?? '',
       },
     }));
-  setFairness(turn, { schemas, levels });
-  return all.flatMap((one) => statusFor(turn, one, levelOf(one) === undefined));
+  setFairness(ctx, { schemas, levels });
+  return all.flatMap((item) => syncDanglingCondition(ctx, item, findLevel(item) === undefined));
 }
 
-const UNUSED = { served: -1, rejected: 0, retryAfter: 1, raisedAt: -1, drops: [] };
+const INITIAL_LEVEL_STATS = { served: -1, rejected: 0, retryAfter: 1, raisedAt: -1, drops: [] };
 
-/** `exempt` and `catch-all` hold even while they are not stored. */
-function withMandatory<O>(turn: ServerTurn, { kind, prefix }: typeof flowSchemaKind): O[] {
-  const lacking = MANDATORY.filter(
-    (one) => one.kind === kind && !turn.state.cache.objects.has(prefix + one.metadata.name),
+/** `exempt` and `catch-all` apply even while they are not stored. */
+function withMandatory<O>(ctx: ApiServerContext, { kind, prefix }: typeof flowSchemaKind): O[] {
+  const missing = MANDATORY_FLOW_OBJECTS.filter(
+    (item) => item.kind === kind && !ctx.state.cache.objects.has(prefix + item.metadata.name),
   );
-  return [...objectsUnder(turn, prefix), ...lacking] as O[]; // all are of that kind
+  return [...listCachedByPrefix(ctx, prefix), ...missing] as O[]; // all have the given kind
 }
 
-function statusFor(turn: ServerTurn, { metadata, spec, status }: FlowSchema, isMissing: boolean) {
-  const wanted = dangling(spec.priorityLevelConfiguration.name, isMissing);
-  if (status?.conditions?.some(({ message }) => message === wanted.message)) return [];
-  const { cache, epoch } = turn.state;
-  return ownRequest(turn, `${turn.self}#${metadata.name}@${cache.revision}`, {
+function syncDanglingCondition(
+  ctx: ApiServerContext,
+  { metadata, spec, status }: FlowSchema,
+  isMissing: boolean,
+) {
+  const desired = createDanglingCondition(spec.priorityLevelConfiguration.name, isMissing);
+  if (status?.conditions?.some(({ message }) => message === desired.message)) return [];
+  const { cache, epoch } = ctx.state;
+  return createLoopbackRequest(ctx, `${ctx.self}#${metadata.name}@${cache.revision}`, {
     method: 'PATCH',
-    path: pathOf(flowSchemaKind, { name: metadata.name, sub: 'status' }),
+    path: buildApiPath(flowSchemaKind, { name: metadata.name, sub: 'status' }),
     headers: { 'content-type': 'application/merge-patch+json' },
     body: {
-      status: { conditions: [{ ...wanted, lastTransitionTime: timestamp(epoch, turn.now) }] },
+      status: { conditions: [{ ...desired, lastTransitionTime: formatTimestamp(epoch, ctx.now) }] },
     },
   });
 }
 
-/** The stage: a seat, a place in a queue, or 429. */
-export function seat(turn: ServerTurn, from: InFlight): Verdict {
-  if (from.flow !== undefined) return { event: 'PASSED' };
-  const user = from.user as User; // authentication has found one
-  const isFair = turn.state.options['enable-priority-and-fairness'];
-  const flight = isFair ? classified(turn, from, user) : limited(from);
-  const { flow } = flight;
-  const level = turn.state.fairness.levels.find(({ name }) => name === flow?.level);
-  if (flow === undefined || level === undefined || hasRoom(turn, level))
-    return { event: 'PASSED', flight };
-  // The plain limit lets administrators pass, so that somebody can mend things (server/filters/maxinflight.go).
-  if (!isFair && user.groups.includes('system:masters')) return { event: 'PASSED' };
+/** Gives the request a seat, queues it, or rejects it with 429. */
+export function runFairnessStage(ctx: ApiServerContext, incoming: InFlightRequest): StageResult {
+  if (incoming.flow !== undefined) return { event: 'PASSED' };
+  const user = incoming.user as UserInfo; // authentication has set the user
+  const isFairnessEnabled = ctx.state.options['enable-priority-and-fairness'];
+  const inFlight = isFairnessEnabled
+    ? classifyByFlowSchema(ctx, incoming, user)
+    : classifyByMethod(incoming);
+  const { flow } = inFlight;
+  const level = ctx.state.fairness.levels.find(({ name }) => name === flow?.level);
+  if (flow === undefined || level === undefined || hasFreeSeat(ctx, level))
+    return { event: 'PASSED', flight: inFlight };
+  // The plain limit exempts administrators, so that they can fix an overload
+  // (server/filters/maxinflight.go).
+  if (!isFairnessEnabled && user.groups.includes('system:masters')) return { event: 'PASSED' };
   if (level.queuing === null)
-    return { event: 'ANSWERED', flight, reply: turnAway(turn, flow, 'concurrency-limit') };
-  const { queues } = seatingAt(turn.state.seating, level.name);
-  const hand = handOf(flow, level.queuing);
+    return {
+      event: 'ANSWERED',
+      flight: inFlight,
+      reply: rejectTooManyRequests(ctx, flow, 'concurrency-limit'),
+    };
+  const { queues } = getOccupancy(ctx.state.seating, level.name);
+  const hand = dealHand(flow, level.queuing);
   const lengths = hand.map((queue) => queues[queue]?.length ?? 0);
   const shortest = Math.min(...lengths);
   if (shortest >= level.queuing.queueLengthLimit)
-    return { event: 'ANSWERED', flight, reply: turnAway(turn, flow, 'queue-full') };
+    return {
+      event: 'ANSWERED',
+      flight: inFlight,
+      reply: rejectTooManyRequests(ctx, flow, 'queue-full'),
+    };
   const queued = { ...flow, queue: hand[lengths.indexOf(shortest)] ?? 0 };
-  const over: QueueOver = { type: 'QUEUE_OVER', id: flight.request.id };
-  // A quarter of its time, and a minute at most (filters/priority-and-fairness.go, getRequestWaitContext).
-  const after = Math.min(Math.floor(patienceOf(turn.state.options, flight.info) / 4), 60_000_000);
-  wake(turn, `queue/${over.id}`, after, over);
-  note(turn, 'enqueued', { request: over.id, ...queued });
-  setFairness(turn, { isQueuing: true });
-  return { event: 'WAITS', flight: { ...flight, flow: queued } };
+  const timeoutTimer: QueueTimeout = { type: 'QUEUE_OVER', id: inFlight.request.id };
+  // A request waits for a quarter of its timeout, and at most a minute
+  // (filters/priority-and-fairness.go, getRequestWaitContext).
+  const after = Math.min(
+    Math.floor(getRequestTimeout(ctx.state.options, inFlight.info) / 4),
+    60_000_000,
+  );
+  setTimer(ctx, `queue/${timeoutTimer.id}`, after, timeoutTimer);
+  addNote(ctx, 'enqueued', { request: timeoutTimer.id, ...queued });
+  setFairness(ctx, { isQueuing: true });
+  return { event: 'WAITS', flight: { ...inFlight, flow: queued } };
 }
 
-export interface QueueOver {
+export interface QueueTimeout {
   readonly type: 'QUEUE_OVER';
   readonly id: string;
 }
 
-function limited(flight: InFlight): InFlight {
-  if (flight.info.verb === 'watch') return flight;
-  const level = flight.request.method === 'GET' ? 'readOnly' : 'mutating';
-  return { ...flight, flow: { schema: '', level, distinguisher: '', queue: -1 } };
+function classifyByMethod(inFlight: InFlightRequest): InFlightRequest {
+  if (inFlight.info.verb === 'watch') return inFlight;
+  const level = inFlight.request.method === 'GET' ? 'readOnly' : 'mutating';
+  return { ...inFlight, flow: { schema: '', level, distinguisher: '', queue: -1 } };
 }
 
-function classified({ state }: ServerTurn, flight: InFlight, user: User): InFlight {
-  const { info, request } = flight;
+function classifyByFlowSchema(
+  { state }: ApiServerContext,
+  inFlight: InFlightRequest,
+  user: UserInfo,
+): InFlightRequest {
+  const { info, request } = inFlight;
   const schema = state.fairness.schemas.find(({ spec }) =>
     spec.rules?.some(
-      (rule) => rule.subjects?.some((one) => isSubject(one, user)) && covers(rule, info, request),
+      (rule) =>
+        rule.subjects?.some((item) => matchesSubject(item, user)) &&
+        matchesRule(rule, info, request),
     ),
   );
-  if (schema === undefined) return flight;
-  const { distinguisherMethod: by, priorityLevelConfiguration } = schema.spec;
-  const distinguisher = by === undefined ? '' : by.type === 'ByUser' ? user.name : info.namespace;
+  if (schema === undefined) return inFlight;
+  const { distinguisherMethod, priorityLevelConfiguration } = schema.spec;
+  const distinguisher =
+    distinguisherMethod === undefined
+      ? ''
+      : distinguisherMethod.type === 'ByUser'
+        ? user.name
+        : info.namespace;
   return {
-    ...flight,
+    ...inFlight,
     flow: { schema: schema.name, level: priorityLevelConfiguration.name, distinguisher, queue: -1 },
-    headers: flight.headers ? { ...flight.headers, ...schema.headers } : schema.headers,
+    headers: inFlight.headers ? { ...inFlight.headers, ...schema.headers } : schema.headers,
   };
 }
 
-function isSubject({ user, group, serviceAccount }: FlowSubject, { name, groups }: User): boolean {
+function matchesSubject(
+  { user, group, serviceAccount }: FlowSubject,
+  { name, groups }: UserInfo,
+): boolean {
   if (user !== undefined) return user.name === '*' || user.name === name;
   if (group !== undefined) return group.name === '*' || groups.includes(group.name);
-  const within = `system:serviceaccount:${serviceAccount?.namespace}:`;
+  const accountPrefix = `system:serviceaccount:${serviceAccount?.namespace}:`;
   return serviceAccount?.name === '*'
-    ? name.startsWith(within)
-    : name === within + serviceAccount?.name;
+    ? name.startsWith(accountPrefix)
+    : name === accountPrefix + serviceAccount?.name;
 }
 
-function has(names: readonly string[] | undefined, name: string): boolean {
+function includesOrWildcard(names: readonly string[] | undefined, name: string): boolean {
   return names !== undefined && (names[0] === '*' || names.includes(name));
 }
 
 /** util/flowcontrol/rule.go. */
-function covers(rule: FlowRule, info: RequestInfo, { method }: ApiRequest) {
+function matchesRule(rule: FlowRule, info: RequestInfo, { method }: ApiRequest) {
   const { verb, group, resource, subresource, namespace, path } = info;
   if (!info.isResource)
     return rule.nonResourceRules?.some(
       ({ verbs, nonResourceURLs: urls }) =>
-        has(verbs, method.toLowerCase()) &&
-        (has(urls, path) || urls?.some((url) => path.startsWith(url.replace(/\/?\*?$/, '/')))),
+        includesOrWildcard(verbs, method.toLowerCase()) &&
+        (includesOrWildcard(urls, path) ||
+          urls?.some((url) => path.startsWith(url.replace(/\/?\*?$/, '/')))),
     );
   return rule.resourceRules?.some(
-    (one) =>
-      has(one.verbs, verb) &&
-      has(one.apiGroups, group) &&
-      has(one.resources, subresource === '' ? resource : `${resource}/${subresource}`) &&
-      (namespace === '' ? one.clusterScope : has(one.namespaces, namespace)),
+    (item) =>
+      includesOrWildcard(item.verbs, verb) &&
+      includesOrWildcard(item.apiGroups, group) &&
+      includesOrWildcard(
+        item.resources,
+        subresource === '' ? resource : `${resource}/${subresource}`,
+      ) &&
+      (namespace === '' ? item.clusterScope : includesOrWildcard(item.namespaces, namespace)),
   );
 }
 
-function hasRoom({ state }: ServerTurn, { name, seats }: Level): boolean {
-  // Whoever asks is in flight too.
+function hasFreeSeat({ state }: ApiServerContext, { name, seats }: PriorityLevelState): boolean {
+  // The current request is counted as in flight too.
   if (seats === null || state.inFlight.length <= seats) return true;
-  return seatingAt(state.seating, name).taken < seats;
+  return getOccupancy(state.seating, name).taken < seats;
 }
 
-const NOBODY: Seating = { taken: 0, queues: {} };
+const EMPTY_OCCUPANCY: LevelOccupancy = { taken: 0, queues: {} };
 
-/** A level may be called `constructor`. */
-function seatingAt(all: Readonly<Record<string, Seating>>, level: string): Seating {
-  return (Object.hasOwn(all, level) && all[level]) || NOBODY;
+/** Uses hasOwn, because a level can be named `constructor`. */
+function getOccupancy(
+  byLevel: Readonly<Record<string, LevelOccupancy>>,
+  level: string,
+): LevelOccupancy {
+  return (Object.hasOwn(byLevel, level) && byLevel[level]) || EMPTY_OCCUPANCY;
 }
 
-/** What has become of a request in flight; null = it is over. */
-export function setFlight(turn: ServerTurn, request: ApiRequest, next: InFlight | null): void {
-  const { inFlight, seating } = turn.state;
-  // Mostly it has just come, or is among the oldest.
+/** Updates an in-flight request and the occupancy; null removes the request. */
+export function setInFlight(
+  ctx: ApiServerContext,
+  request: ApiRequest,
+  next: InFlightRequest | null,
+): void {
+  const { inFlight, seating } = ctx.state;
+  // The request is usually the newest or one of the oldest.
   const at =
     inFlight.at(-1)?.request === request
       ? inFlight.length - 1
-      : inFlight.findIndex((one) => one.request === request);
+      : inFlight.findIndex((item) => item.request === request);
   const before = inFlight[at];
   if (before === undefined) return;
-  turn.state = {
-    ...turn.state,
+  ctx.state = {
+    ...ctx.state,
     inFlight: next === null ? inFlight.toSpliced(at, 1) : inFlight.with(at, next),
-    seating: counted(counted(seating, before, -1), next, 1),
+    seating: updateOccupancy(updateOccupancy(seating, before, -1), next, 1),
   };
 }
 
-function counted(all: Readonly<Record<string, Seating>>, flight: InFlight | null, by: 1 | -1) {
-  if (flight?.flow === undefined) return all;
-  const { level, queue } = flight.flow;
-  const { taken, queues } = seatingAt(all, level);
-  if (flight.stage !== 'fairness') return { ...all, [level]: { taken: taken + by, queues } };
+function updateOccupancy(
+  byLevel: Readonly<Record<string, LevelOccupancy>>,
+  inFlight: InFlightRequest | null,
+  delta: 1 | -1,
+) {
+  if (inFlight?.flow === undefined) return byLevel;
+  const { level, queue } = inFlight.flow;
+  const { taken, queues } = getOccupancy(byLevel, level);
+  if (inFlight.stage !== 'fairness')
+    return { ...byLevel, [level]: { taken: taken + delta, queues } };
   const before = queues[queue] ?? [];
-  const after = by > 0 ? [...before, flight] : before.filter((one) => one !== flight);
+  const after = delta > 0 ? [...before, inFlight] : before.filter((item) => item !== inFlight);
   const next = { ...queues, [queue]: after };
   if (after.length === 0) delete next[queue];
-  return { ...all, [level]: { taken, queues: next } };
+  return { ...byLevel, [level]: { taken, queues: next } };
 }
 
 /**
- * Shuffle sharding: a flow is always dealt the same few queues, so that one that fills its own leaves nearly every
- * other flow an empty one (util/shufflesharding). The hash is read as digits that each pick one of the cards left.
+ * Shuffle sharding: a flow is always dealt the same few queues, so a flow that fills its own leaves
+ * almost every other flow an empty one (util/shufflesharding). The hash is read as digits that each
+ * pick one of the remaining cards.
  */
-export function handOf(
-  flow: Pick<Flow, 'schema' | 'distinguisher'>,
+export function dealHand(
+  flow: Pick<RequestFlow, 'schema' | 'distinguisher'>,
   { queues, handSize }: Queuing,
 ): number[] {
   const bytes = sha256Hex(`${flow.schema}\0${flow.distinguisher}`).slice(0, 16).match(/../g) ?? [];
   let hash = BigInt(`0x${bytes.toReversed().join('')}`);
   const hand: number[] = [];
   while (hand.length < handSize) {
-    const left = BigInt(queues - hand.length);
-    let card = Number(hash % left);
-    hash /= left;
+    const remaining = BigInt(queues - hand.length);
+    let card = Number(hash % remaining);
+    hash /= remaining;
     for (const taken of hand.toSorted((a, b) => a - b)) if (card >= taken) card += 1;
     hand.push(card);
   }
   return hand;
 }
 
-/** Who gets a seat that has become free: the queues of a level take turns. null = nobody. */
-export function nextSeated(turn: ServerTurn): InFlight | null {
-  const { fairness, inFlight, seating } = turn.state;
+/** Picks the request that gets a free seat, serving a level's queues round-robin; null = none. */
+export function dequeueNextRequest(ctx: ApiServerContext): InFlightRequest | null {
+  const { fairness, inFlight, seating } = ctx.state;
   if (!fairness.isQueuing) return null;
-  const crowded = Object.entries(seating).filter(
+  const levelsWithQueues = Object.entries(seating).filter(
     ([, { queues }]) => Object.values(queues).length > 0,
   );
-  if (crowded.length === 0) setFairness(turn, { isQueuing: false });
-  const levelOf = (name?: string) => fairness.levels.find((one) => one.name === name);
-  const open = crowded
+  if (levelsWithQueues.length === 0) setFairness(ctx, { isQueuing: false });
+  const findLevel = (name?: string) => fairness.levels.find((item) => item.name === name);
+  const dispatchable = levelsWithQueues
     .map(([name]) => name)
     .filter((name) => {
-      const level = levelOf(name);
-      // A level that has been deleted holds nobody back.
-      return level === undefined || hasRoom(turn, level);
+      const level = findLevel(name);
+      // A deleted level has no limit.
+      return level === undefined || hasFreeSeat(ctx, level);
     });
-  // Of several levels, that which has been waited for longest.
+  // Of several levels, pick the one with the oldest waiting request.
   const name =
-    open.length > 1
-      ? inFlight.find(({ stage, flow }) => stage === 'fairness' && open.includes(flow?.level ?? ''))
-          ?.flow?.level
-      : open[0];
+    dispatchable.length > 1
+      ? inFlight.find(
+          ({ stage, flow }) => stage === 'fairness' && dispatchable.includes(flow?.level ?? ''),
+        )?.flow?.level
+      : dispatchable[0];
   if (name === undefined) return null;
-  const { queues } = seatingAt(seating, name);
+  const { queues } = getOccupancy(seating, name);
   const numbers = Object.keys(queues).map(Number);
-  const last = levelOf(name)?.served ?? -1;
-  const served = numbers.find((one) => one > last) ?? numbers[0] ?? 0;
-  const next = queues[served]?.[0] as InFlight; // no queue is empty
-  setLevel(turn, name, (one) => ({ ...one, served }));
-  turn.effects.push({ kind: 'cancel', key: `queue/${next.request.id}` });
+  const last = findLevel(name)?.served ?? -1;
+  const served = numbers.find((item) => item > last) ?? numbers[0] ?? 0;
+  const next = queues[served]?.[0] as InFlightRequest; // empty queues are omitted
+  setLevel(ctx, name, (item) => ({ ...item, served }));
+  ctx.effects.push({ kind: 'cancel', key: `queue/${next.request.id}` });
   return next;
 }
 
-/** `why` as the metric apiserver_flowcontrol_rejected_requests_total names it. */
-export function turnAway(
-  turn: ServerTurn,
-  flow: Flow,
+/** `why` is the reason as the apiserver_flowcontrol_rejected_requests_total metric names it. */
+export function rejectTooManyRequests(
+  ctx: ApiServerContext,
+  flow: RequestFlow,
   why: 'concurrency-limit' | 'queue-full' | 'time-out',
 ): Reply {
-  const second = Math.floor(turn.now / 1_000_000);
-  setLevel(turn, flow.level, (one) => ({
-    ...(flow.schema === '' ? one : dropped(one, second)),
-    rejected: one.rejected + 1,
+  const second = Math.floor(ctx.now / 1_000_000);
+  setLevel(ctx, flow.level, (item) => ({
+    ...(flow.schema === '' ? item : recordDrop(item, second)),
+    rejected: item.rejected + 1,
   }));
   const retryAfter =
-    turn.state.fairness.levels.find(({ name }) => name === flow.level)?.retryAfter ?? 1;
-  note(turn, 'turnedAway', { ...flow, why, retryAfter });
+    ctx.state.fairness.levels.find(({ name }) => name === flow.level)?.retryAfter ?? 1;
+  addNote(ctx, 'turnedAway', { ...flow, why, retryAfter });
   const headers = { 'retry-after': String(retryAfter) };
   return { code: 429, body: 'Too many requests, please try again later.\n', headers };
 }
 
-const LONGEST_RETRY = 32;
+const MAX_RETRY_AFTER_SECONDS = 32;
 
-/** Retry-After doubles while three or more a second are turned away, and sinks by one (dropped_requests_tracker.go). */
-function dropped(level: Level, second: number): Level {
+/**
+ * Retry-After doubles while three or more requests per second are rejected, and then decreases by
+ * one (dropped_requests_tracker.go).
+ */
+function recordDrop(level: PriorityLevelState, second: number): PriorityLevelState {
   const { drops, retryAfter, raisedAt } = level;
   const last = drops.at(-1);
   if (last?.second === second)
     return { ...level, drops: drops.with(-1, { second, count: last.count + 1 }) };
-  const lately = drops.reduce(
-    (sum, one) => sum + (second - one.second <= retryAfter ? one.count : 0),
+  const recentDrops = drops.reduce(
+    (sum, item) => sum + (second - item.second <= retryAfter ? item.count : 0),
     0,
   );
-  const next = { ...level, drops: [...drops.slice(-LONGEST_RETRY), { second, count: 1 }] };
-  if (lately >= 3 * retryAfter && second - raisedAt >= retryAfter)
-    return { ...next, retryAfter: Math.min(2 * retryAfter, LONGEST_RETRY), raisedAt: second };
-  return lately < retryAfter ? { ...next, retryAfter: Math.max(1, retryAfter - 1) } : next;
+  const next = {
+    ...level,
+    drops: [...drops.slice(-MAX_RETRY_AFTER_SECONDS), { second, count: 1 }],
+  };
+  if (recentDrops >= 3 * retryAfter && second - raisedAt >= retryAfter)
+    return {
+      ...next,
+      retryAfter: Math.min(2 * retryAfter, MAX_RETRY_AFTER_SECONDS),
+      raisedAt: second,
+    };
+  return recentDrops < retryAfter ? { ...next, retryAfter: Math.max(1, retryAfter - 1) } : next;
 }
 
-function setLevel(turn: ServerTurn, name: string, change: (level: Level) => Level): void {
-  setFairness(turn, {
-    levels: turn.state.fairness.levels.map((one) => (one.name === name ? change(one) : one)),
+function setLevel(
+  ctx: ApiServerContext,
+  name: string,
+  change: (level: PriorityLevelState) => PriorityLevelState,
+): void {
+  setFairness(ctx, {
+    levels: ctx.state.fairness.levels.map((item) => (item.name === name ? change(item) : item)),
   });
 }
 
-function setFairness(turn: ServerTurn, change: Partial<Fairness>): void {
-  turn.state = { ...turn.state, fairness: { ...turn.state.fairness, ...change } };
+function setFairness(ctx: ApiServerContext, change: Partial<FairnessState>): void {
+  ctx.state = { ...ctx.state, fairness: { ...ctx.state.fairness, ...change } };
 }

@@ -1,233 +1,275 @@
 import type { SortedMap } from '../../../kernel/sortedMap';
 import type { ApiWatch, Resource, WatchedChange } from '../../../kube/api';
-import { wake } from '../../../kube/daemon';
-import { isMet, parseSelector } from '../../../kube/labelSelectors';
+import { setTimer } from '../../../kube/daemon';
+import { isRequirementMet, tryParseSelector } from '../../../kube/labelSelectors';
 import type { KubeObject, Requirement } from '../../../kube/types';
 import type { Kind } from '../kinds/kind';
 import type { ApiServerState, CacheChange, RequestInfo, Watcher } from '../types';
-import { record } from './audit';
-import { objectsUnder } from './cache';
-import { REGISTRY, type ServerTurn, withVersion } from './etcd';
-import { expired } from './status';
-import { changeInForm } from './table';
+import { recordAuditEvent } from './audit';
+import { listCachedByPrefix } from './cache';
+import { type ApiServerContext, REGISTRY_PREFIX, withResourceVersion } from './etcd';
+import { expiredStatus } from './status';
+import { convertWatchEvent } from './table';
 
-/** Who watches what, and what each is told (apiserver storage/cacher/cache_watcher.go). */
+/**
+ * Client watches: registration, filtering and the delivery of changes (apiserver
+ * storage/cacher/cache_watcher.go).
+ */
 
-/** Which objects a list or a watch wants, by its namespace and selectors. */
-export type Filter = (object: KubeObject) => boolean;
+/** Tests an object against the namespace, name and selectors of a list or watch. */
+export type ObjectFilter = (object: KubeObject) => boolean;
 
-const filters = new WeakMap<RequestInfo, Filter>();
+const filterCache = new WeakMap<RequestInfo, ObjectFilter>();
 
-/** An unreadable selector is refused before. */
-export function filterOf(kind: Kind, info: RequestInfo): Filter {
-  const known = filters.get(info);
-  if (known !== undefined) return known;
-  const filter = newFilter(kind, info);
-  filters.set(info, filter);
+/** Invalid selectors have been rejected earlier. */
+export function getObjectFilter(kind: Kind, info: RequestInfo): ObjectFilter {
+  const cached = filterCache.get(info);
+  if (cached !== undefined) return cached;
+  const filter = createFilter(kind, info);
+  filterCache.set(info, filter);
   return filter;
 }
 
-function newFilter(kind: Kind, { namespace, name, query }: RequestInfo): Filter {
-  const labels = parseSelector(query.labelSelector ?? '') ?? [];
-  const fields = parseSelector(query.fieldSelector ?? '') ?? [];
+function createFilter(kind: Kind, { namespace, name, query }: RequestInfo): ObjectFilter {
+  const labels = tryParseSelector(query.labelSelector ?? '') ?? [];
+  const fields = tryParseSelector(query.fieldSelector ?? '') ?? [];
   return (object) => {
     const { metadata } = object;
     if (kind.isNamespaced && namespace !== '' && metadata.namespace !== namespace) return false;
     if (name !== '' && metadata.name !== name) return false;
     return (
-      labels.every((one) => isMet(one, metadata.labels?.[one.key])) &&
-      (fields.length === 0 || hasFields(kind, object, fields))
+      labels.every((item) => isRequirementMet(item, metadata.labels?.[item.key])) &&
+      (fields.length === 0 || matchesFields(kind, object, fields))
     );
   };
 }
 
-function hasFields(kind: Kind, object: KubeObject, wanted: readonly Requirement[]): boolean {
-  const own = fieldsOf(kind, object);
-  return wanted.every((one) => isMet(one, own[one.key]));
+function matchesFields(
+  kind: Kind,
+  object: KubeObject,
+  requirements: readonly Requirement[],
+): boolean {
+  const values = getSelectableFields(kind, object);
+  return requirements.every((item) => isRequirementMet(item, values[item.key]));
 }
 
-export function fieldsOf(kind: Kind, object: KubeObject): Readonly<Record<string, string>> {
+export function getSelectableFields(
+  kind: Kind,
+  object: KubeObject,
+): Readonly<Record<string, string>> {
   const { name, namespace = '' } = object.metadata;
   return { 'metadata.name': name, 'metadata.namespace': namespace, ...kind.fields(object) };
 }
 
-const NAME = 'metadata.name';
+const NAME_FIELD = 'metadata.name';
 
-/** Under what a watcher is kept: its kind, and the one name or node that it wants, if it says so (cacher.go, triggers). */
-function topicOf({ kind, info }: Pick<Watcher, 'kind' | 'info'>): string {
-  const name = info.name === '' ? wantedBy(info, NAME) : info.name;
-  if (name !== undefined) return topic(kind, NAME, name);
-  const value = kind.trigger === '' ? undefined : wantedBy(info, kind.trigger);
-  return value === undefined ? kind.prefix : topic(kind, kind.trigger, value);
+/**
+ * Returns the key that a watcher is indexed under: its kind, plus the single name or node that it
+ * selects, if any (cacher.go, triggers).
+ */
+function getWatcherTopic({ kind, info }: Pick<Watcher, 'kind' | 'info'>): string {
+  const name = info.name === '' ? getExactFieldMatch(info, NAME_FIELD) : info.name;
+  if (name !== undefined) return formatTopic(kind, NAME_FIELD, name);
+  const value = kind.trigger === '' ? undefined : getExactFieldMatch(info, kind.trigger);
+  return value === undefined ? kind.prefix : formatTopic(kind, kind.trigger, value);
 }
 
-function wantedBy({ query }: RequestInfo, field: string): string | undefined {
-  const fields = parseSelector(query.fieldSelector ?? '') ?? [];
-  return fields.find((one) => one.key === field && one.operator === 'In')?.values?.[0];
+function getExactFieldMatch({ query }: RequestInfo, field: string): string | undefined {
+  const fields = tryParseSelector(query.fieldSelector ?? '') ?? [];
+  return fields.find((item) => item.key === field && item.operator === 'In')?.values?.[0];
 }
 
-function topic({ prefix }: Kind, field: string, value: string): string {
+function formatTopic({ prefix }: Kind, field: string, value: string): string {
   return `${prefix}?${field}=${value}`;
 }
 
-/** Under what a change may have watchers. */
-function topicsOf(kind: Kind, { object, before }: CacheChange): readonly string[] {
+/** Returns the topics whose watchers a change can match. */
+function getChangeTopics(kind: Kind, { object, before }: CacheChange): readonly string[] {
   const either = object ?? before;
   if (either === null) return [];
-  const topics = [kind.prefix, topic(kind, NAME, either.metadata.name)];
+  const topics = [kind.prefix, formatTopic(kind, NAME_FIELD, either.metadata.name)];
   if (kind.trigger === '') return topics;
-  const values = [object, before].map((one) =>
-    one === null ? undefined : kind.fields(one)[kind.trigger],
+  const values = [object, before].map((item) =>
+    item === null ? undefined : kind.fields(item)[kind.trigger],
   );
-  const own = [...new Set(values)].filter((value) => value !== undefined);
-  return [...topics, ...own.map((value) => topic(kind, kind.trigger, value))];
+  const triggerValues = [...new Set(values)].filter((value) => value !== undefined);
+  return [...topics, ...triggerValues.map((value) => formatTopic(kind, kind.trigger, value))];
 }
 
-/** Opens a stream; `past` = what comes first: everything that there is, or what has happened since its revision. */
-export function openWatcher(turn: ServerTurn, watcher: Watcher, until: number): void {
-  const { cache, watchers } = turn.state;
+/** Opens a watch. It starts with all existing objects, or with the changes since its revision. */
+export function openWatcher(ctx: ApiServerContext, watcher: Watcher, until: number): void {
+  const { cache, watchers } = ctx.state;
   const { from, kind, info, id } = watcher;
   if (from > 0 && from < cache.oldest) {
-    const gone = expired(`too old resource version: ${from} (${cache.oldest})`);
-    tell(turn, watcher, [{ type: 'ERROR', object: gone as unknown as KubeObject }], true);
+    const gone = expiredStatus(`too old resource version: ${from} (${cache.oldest})`);
+    sendWatchEvents(ctx, watcher, [{ type: 'ERROR', object: gone as unknown as KubeObject }], true);
     return;
   }
-  const filter = filterOf(kind, info);
-  const past = from > 0 ? since(turn, watcher) : existing(turn, watcher, filter);
-  if (past.length > 0) tell(turn, watcher, past);
-  const place = topicOf(watcher);
-  const heard = { ...watcher, from: Math.max(from, cache.revision) };
-  setWatchers(turn, watchers.with(place, [...(watchers.get(place) ?? []), heard]));
-  const over: WatchOver = { type: 'WATCH_OVER', id };
-  wake(turn, `watch/${id}`, until, over);
+  const filter = getObjectFilter(kind, info);
+  const initialEvents =
+    from > 0 ? getEventsSinceRevision(ctx, watcher) : getInitialEvents(ctx, watcher, filter);
+  if (initialEvents.length > 0) sendWatchEvents(ctx, watcher, initialEvents);
+  const topicKey = getWatcherTopic(watcher);
+  const registered = { ...watcher, from: Math.max(from, cache.revision) };
+  setWatchers(ctx, watchers.with(topicKey, [...(watchers.get(topicKey) ?? []), registered]));
+  const timeoutTimer: WatchTimeout = { type: 'WATCH_OVER', id };
+  setTimer(ctx, `watch/${id}`, until, timeoutTimer);
 }
 
-/** The time that a watch was given has passed. */
-export interface WatchOver {
+/** The timer for a watch's timeout. */
+export interface WatchTimeout {
   readonly type: 'WATCH_OVER';
   readonly id: string;
 }
 
-function since({ state }: ServerTurn, { from, kind, info }: Watcher): readonly WatchedChange[] {
+function getEventsSinceRevision(
+  { state }: ApiServerContext,
+  { from, kind, info }: Watcher,
+): readonly WatchedChange[] {
   const { window } = state.cache;
   let first = window.length;
   while (first > 0 && (window.at(first - 1)?.revision ?? 0) > from) first -= 1;
-  const filter = filterOf(kind, info);
-  // Each kubelet asks for its own node, among the changes of all.
-  const name = wantedBy(info, NAME);
+  const filter = getObjectFilter(kind, info);
+  // Check the key first, because each kubelet watches only its own node among the changes of all.
+  const name = getExactFieldMatch(info, NAME_FIELD);
   return window
     .slice(first)
     .filter(({ key }) => (name === undefined || key.endsWith(name)) && key.startsWith(kind.prefix))
-    .flatMap((change) => seenBy(filter, change) ?? []);
+    .flatMap((change) => toWatchEvent(filter, change) ?? []);
 }
 
-/** Without a revision a watch begins with all that there is; who wants to know where that ends gets a bookmark. */
-function existing(turn: ServerTurn, watcher: Watcher, filter: Filter): readonly WatchedChange[] {
+/**
+ * A watch without a revision starts with all existing objects, followed by a bookmark if it allows
+ * bookmarks.
+ */
+function getInitialEvents(
+  ctx: ApiServerContext,
+  watcher: Watcher,
+  filter: ObjectFilter,
+): readonly WatchedChange[] {
   const { kind, wantsBookmarks } = watcher;
-  const added = objectsUnder(turn, kind.prefix)
+  const added = listCachedByPrefix(ctx, kind.prefix)
     .filter(filter)
     .map((object): WatchedChange => ({ type: 'ADDED', object }));
-  const end = bookmark(kind, turn.state.cache.revision, { 'k8s.io/initial-events-end': 'true' });
+  const end = createBookmark(kind, ctx.state.cache.revision, {
+    'k8s.io/initial-events-end': 'true',
+  });
   return wantsBookmarks ? [...added, end] : added;
 }
 
-/** Tells everybody who watches what has changed, each in one message. */
-export function tellWatchers(
-  turn: ServerTurn,
+/** Sends the changes to all matching watchers, in one message per watcher. */
+export function dispatchChanges(
+  ctx: ApiServerContext,
   changes: readonly CacheChange[],
-  kindOf: KindOf,
+  findKind: KindLookup,
 ): void {
-  const tied = changes.flatMap(({ key, object, before }) =>
-    object !== null && isTied(object) && !(before && isTied(before))
+  const gcCandidates = changes.flatMap(({ key, object, before }) =>
+    object !== null &&
+    concernsGarbageCollector(object) &&
+    !(before && concernsGarbageCollector(before))
       ? [[key, object] as const]
       : [],
   );
-  if (tied.length > 0)
-    for (const watcher of turn.state.watchers.get(`${REGISTRY}namespaces/`) ?? [])
-      tellNeeded(turn, watcher, tied, kindOf);
-  const news = new Map<Watcher, WatchedChange[]>();
+  if (gcCandidates.length > 0)
+    for (const watcher of ctx.state.watchers.get(`${REGISTRY_PREFIX}namespaces/`) ?? [])
+      notifyUnwatchedResources(ctx, watcher, gcCandidates, findKind);
+  const eventsByWatcher = new Map<Watcher, WatchedChange[]>();
   for (const change of changes) {
-    const kind = kindOf(change.key);
+    const kind = findKind(change.key);
     if (kind === null) continue;
-    for (const place of topicsOf(kind, change))
-      for (const watcher of turn.state.watchers.get(place) ?? []) {
+    for (const topicKey of getChangeTopics(kind, change))
+      for (const watcher of ctx.state.watchers.get(topicKey) ?? []) {
         if (change.revision <= watcher.from) continue;
-        const seen = seenBy(filterOf(kind, watcher.info), change);
-        if (seen === null) continue;
-        const own = news.get(watcher);
-        if (own === undefined) news.set(watcher, [seen]);
-        else own.push(seen);
+        const watchEvent = toWatchEvent(getObjectFilter(kind, watcher.info), change);
+        if (watchEvent === null) continue;
+        const pending = eventsByWatcher.get(watcher);
+        if (pending === undefined) eventsByWatcher.set(watcher, [watchEvent]);
+        else pending.push(watchEvent);
       }
   }
-  for (const [watcher, events] of news) tell(turn, watcher, events);
+  for (const [watcher, events] of eventsByWatcher) sendWatchEvents(ctx, watcher, events);
 }
 
-/** Whether the garbage collector may have to do something about it; it ignores events (DefaultIgnoredResources). */
-function isTied({ kind, metadata }: KubeObject): boolean {
+/**
+ * True if the object has owners or is being deleted. The garbage collector ignores Events
+ * (DefaultIgnoredResources).
+ */
+function concernsGarbageCollector({ kind, metadata }: KubeObject): boolean {
   const { ownerReferences, deletionTimestamp } = metadata;
   return (ownerReferences !== undefined || deletionTimestamp !== undefined) && kind !== 'Event';
 }
 
-type KindOf = (key: string) => Kind | null;
-type Stored = Iterable<readonly [key: string, object: KubeObject]>;
+type KindLookup = (key: string) => Kind | null;
+type StoredEntries = Iterable<readonly [key: string, object: KubeObject]>;
 
-/** Kinds among these objects for which a stand-in will not do any more. */
-export function neededBy(
+/**
+ * Returns the resources of these objects that the garbage collector must watch, because its
+ * stand-in watch is not enough for them.
+ */
+export function findUnwatchedResources(
   { standsIn }: Pick<Watcher, 'standsIn'>,
-  objects: Stored,
-  kindOf: KindOf,
+  objects: StoredEntries,
+  findKind: KindLookup,
 ): Resource[] {
   if (standsIn === undefined) return [];
   const kinds = new Set<Kind>();
   for (const [key, object] of objects) {
-    const kind = isTied(object) ? kindOf(key) : null;
+    const kind = concernsGarbageCollector(object) ? findKind(key) : null;
     if (kind === null) continue;
     const { namespace } = object.metadata;
-    const isFollowed = standsIn.some(
-      (one) =>
-        one.resource === kind.resource &&
-        one.apiVersion === kind.apiVersion &&
-        (one.namespace ?? namespace) === namespace,
+    const isWatched = standsIn.some(
+      (item) =>
+        item.resource === kind.resource &&
+        item.apiVersion === kind.apiVersion &&
+        (item.namespace ?? namespace) === namespace,
     );
-    if (!isFollowed) kinds.add(kind);
+    if (!isWatched) kinds.add(kind);
   }
   return [...kinds].map(({ apiVersion, resource }) => ({ apiVersion, resource }));
 }
 
-export function tellNeeded(
-  turn: ServerTurn,
+export function notifyUnwatchedResources(
+  ctx: ApiServerContext,
   watcher: Watcher,
-  objects: Stored,
-  kindOf: KindOf,
+  objects: StoredEntries,
+  findKind: KindLookup,
 ): void {
-  const needed = neededBy(watcher, objects, kindOf);
+  const needed = findUnwatchedResources(watcher, objects, findKind);
   const body: ApiWatch = { type: 'ApiWatch', id: watcher.id, events: [], needed };
-  if (needed.length > 0) turn.effects.push({ kind: 'send', to: watcher.client, body });
+  if (needed.length > 0) ctx.effects.push({ kind: 'send', to: watcher.client, body });
 }
 
-/** An object that comes into what is watched is new there, and one that leaves it is gone. */
-function seenBy(filter: Filter, { object, before, revision }: CacheChange): WatchedChange | null {
-  const isIn = object !== null && filter(object);
-  const wasIn = before !== null && filter(before);
-  if (isIn) return { type: wasIn ? 'MODIFIED' : 'ADDED', object };
-  // As it was, with the revision of its end.
-  return wasIn ? { type: 'DELETED', object: withVersion(before, revision) } : null;
+/** An object that starts to match a filter is ADDED, and one that stops matching is DELETED. */
+function toWatchEvent(
+  filter: ObjectFilter,
+  { object, before, revision }: CacheChange,
+): WatchedChange | null {
+  const matchesNow = object !== null && filter(object);
+  const matchedBefore = before !== null && filter(before);
+  if (matchesNow) return { type: matchedBefore ? 'MODIFIED' : 'ADDED', object };
+  // The previous object, with the revision of the change.
+  return matchedBefore ? { type: 'DELETED', object: withResourceVersion(before, revision) } : null;
 }
 
-function tell(
-  turn: ServerTurn,
+function sendWatchEvents(
+  ctx: ApiServerContext,
   watcher: Watcher,
   changes: readonly WatchedChange[],
   ends = false,
 ): void {
   const { id, client, form, kind } = watcher;
   const events =
-    form === '' ? inVersion(kind, changes) : changes.map((one) => changeInForm(turn, watcher, one));
+    form === ''
+      ? convertEvents(kind, changes)
+      : changes.map((item) => convertWatchEvent(ctx, watcher, item));
   const body: ApiWatch = { type: 'ApiWatch', id, events, ...(ends && { ends }) };
-  turn.effects.push({ kind: 'send', to: client, body });
+  ctx.effects.push({ kind: 'send', to: client, body });
 }
 
-function inVersion({ shown }: Kind, changes: readonly WatchedChange[]): readonly WatchedChange[] {
+function convertEvents(
+  { shown }: Kind,
+  changes: readonly WatchedChange[],
+): readonly WatchedChange[] {
   if (shown === null) return changes;
   return changes.map(({ type, object }) => ({
     type,
@@ -235,14 +277,15 @@ function inVersion({ shown }: Kind, changes: readonly WatchedChange[]): readonly
   }));
 }
 
-/** Says how far the server is to whoever wants to know: so they can go on from there later. */
-export function sendBookmarks(turn: ServerTurn): void {
-  const { revision } = turn.state.cache;
-  for (const watcher of allWatchers(turn.state))
-    if (watcher.wantsBookmarks) tell(turn, watcher, [bookmark(watcher.kind, revision)]);
+/** Sends the current revision to watchers that allow bookmarks, so that they can resume from it. */
+export function sendBookmarks(ctx: ApiServerContext): void {
+  const { revision } = ctx.state.cache;
+  for (const watcher of iterateWatchers(ctx.state))
+    if (watcher.wantsBookmarks)
+      sendWatchEvents(ctx, watcher, [createBookmark(watcher.kind, revision)]);
 }
 
-function bookmark(
+function createBookmark(
   { apiVersion, kind }: Kind,
   revision: number,
   annotations?: Readonly<Record<string, string>>,
@@ -254,37 +297,41 @@ function bookmark(
   return { type: 'BOOKMARK', object: { apiVersion, kind, metadata } as KubeObject };
 }
 
-export function* allWatchers({
+export function* iterateWatchers({
   watchers,
 }: Pick<ApiServerState, 'watchers'>): IterableIterator<Watcher> {
-  for (const some of watchers.values()) yield* some;
+  for (const topicWatchers of watchers.values()) yield* topicWatchers;
 }
 
-/** Ends streams: the server says so, with its last bookmark; `isHeard` false = nobody listens any more. */
+/**
+ * Closes the matching watches with a final bookmark. `notifyClient` is false if the client has
+ * already gone.
+ */
 export function closeWatchers(
-  turn: ServerTurn,
-  isOne: (watcher: Watcher) => boolean,
-  isHeard: boolean,
+  ctx: ApiServerContext,
+  shouldClose: (watcher: Watcher) => boolean,
+  notifyClient: boolean,
 ): void {
-  let { watchers } = turn.state;
-  for (const [place, some] of watchers) {
-    const left = some.filter((one) => !isOne(one));
-    if (left.length === some.length) continue;
-    watchers = left.length === 0 ? watchers.without(place) : watchers.with(place, left);
-    for (const watcher of some) {
-      if (left.includes(watcher)) continue;
-      turn.effects.push({ kind: 'cancel', key: `watch/${watcher.id}` });
+  let { watchers } = ctx.state;
+  for (const [topicKey, topicWatchers] of watchers) {
+    const remaining = topicWatchers.filter((item) => !shouldClose(item));
+    if (remaining.length === topicWatchers.length) continue;
+    watchers =
+      remaining.length === 0 ? watchers.without(topicKey) : watchers.with(topicKey, remaining);
+    for (const watcher of topicWatchers) {
+      if (remaining.includes(watcher)) continue;
+      ctx.effects.push({ kind: 'cancel', key: `watch/${watcher.id}` });
       if (watcher.audited)
-        record(turn, watcher.audited, 'ResponseComplete', { code: 200, body: '' });
+        recordAuditEvent(ctx, watcher.audited, 'ResponseComplete', { code: 200, body: '' });
       const last = watcher.wantsBookmarks
-        ? [bookmark(watcher.kind, turn.state.cache.revision)]
+        ? [createBookmark(watcher.kind, ctx.state.cache.revision)]
         : [];
-      if (isHeard) tell(turn, watcher, last, true);
+      if (notifyClient) sendWatchEvents(ctx, watcher, last, true);
     }
   }
-  setWatchers(turn, watchers);
+  setWatchers(ctx, watchers);
 }
 
-function setWatchers(turn: ServerTurn, watchers: SortedMap<readonly Watcher[]>): void {
-  turn.state = { ...turn.state, watchers };
+function setWatchers(ctx: ApiServerContext, watchers: SortedMap<readonly Watcher[]>): void {
+  ctx.state = { ...ctx.state, watchers };
 }

@@ -1,67 +1,81 @@
-import { plainRange } from '../../etcd/mvcc/keys';
-import type { ApiServerState, InFlight, Reply, Verdict } from '../types';
-import { askEtcd, dropCalls, REGISTRY, type ServerTurn } from './etcd';
-import { sleep } from './loopback';
+import { createRangeRequest } from '../../etcd/mvcc/keys';
+import type { ApiServerState, InFlightRequest, Reply, StageResult } from '../types';
+import { type ApiServerContext, callEtcd, cancelEtcdCalls, REGISTRY_PREFIX } from './etcd';
+import { awaitDelay } from './loopback';
 
-/** /livez, /readyz and /healthz with those of their checks that can fail here (apiserver pkg/server/healthz). */
+/**
+ * Serves /livez, /readyz and /healthz, with the checks that can fail in the simulation (apiserver
+ * pkg/server/healthz).
+ */
 
-export const HEALTH = /^\/(healthz|livez|readyz)(?:\/(.+))?$/;
+export const HEALTH_PATH_PATTERN = /^\/(healthz|livez|readyz)(?:\/(.+))?$/;
 
-interface Check {
+interface HealthCheck {
   readonly name: string;
-  readonly isOfReadiness?: true;
-  /** '' = it passes. */
-  fault(state: ApiServerState, flight: InFlight): string;
+  readonly isReadinessOnly?: true;
+  /** Returns the check's error; '' = it passes. */
+  fault(state: ApiServerState, inFlight: InFlightRequest): string;
 }
 
-const ofEtcd: Check['fault'] = (_state, { revision }) =>
+const checkEtcd: HealthCheck['fault'] = (_state, { revision }) =>
   revision === null ? 'error getting data from etcd: context deadline exceeded' : '';
-const ofStart: Check['fault'] = ({ isServing }) => (isServing ? '' : 'not finished');
+const checkPostStartHook: HealthCheck['fault'] = ({ isServing }) =>
+  isServing ? '' : 'not finished';
 
-const CHECKS: readonly Check[] = [
+const CHECKS: readonly HealthCheck[] = [
   { name: 'ping', fault: () => '' },
-  { name: 'etcd', fault: ofEtcd },
-  { name: 'etcd-readiness', isOfReadiness: true, fault: ofEtcd },
-  { name: 'poststarthook/rbac/bootstrap-roles', fault: ofStart },
-  { name: 'poststarthook/scheduling/bootstrap-system-priority-classes', fault: ofStart },
-  { name: 'poststarthook/priority-and-fairness-config-producer', fault: ofStart },
+  { name: 'etcd', fault: checkEtcd },
+  { name: 'etcd-readiness', isReadinessOnly: true, fault: checkEtcd },
+  { name: 'poststarthook/rbac/bootstrap-roles', fault: checkPostStartHook },
+  { name: 'poststarthook/scheduling/bootstrap-system-priority-classes', fault: checkPostStartHook },
+  { name: 'poststarthook/priority-and-fairness-config-producer', fault: checkPostStartHook },
 ];
 
-/** --etcd-healthcheck-timeout, --etcd-readycheck-timeout. */
-const PATIENCE = 2_000_000;
+/** The default of --etcd-healthcheck-timeout and --etcd-readycheck-timeout. */
+const ETCD_CHECK_TIMEOUT_MICROS = 2_000_000;
 
-/** null = the path is none of these. */
-export function health(turn: ServerTurn, flight: InFlight): Verdict | null {
-  const { info, request } = flight;
-  const [, probe, only] = HEALTH.exec(info.path) ?? [];
+/** Returns null if the path is not a health endpoint. */
+export function serveHealth(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult | null {
+  const { info, request } = inFlight;
+  const [, probe, singleCheck] = HEALTH_PATH_PATTERN.exec(info.path) ?? [];
   const checks = CHECKS.filter(
-    ({ name, isOfReadiness }) => (probe === 'readyz' || !isOfReadiness) && (only ?? name) === name,
+    ({ name, isReadinessOnly }) =>
+      (probe === 'readyz' || !isReadinessOnly) && (singleCheck ?? name) === name,
   );
   if (probe === undefined || checks.length === 0) return null;
   const excluded = [...request.path.matchAll(/[?&]exclude=([^&]*)/g)].map(([, name = '']) => name);
-  const asked = checks.filter(({ name }) => only !== undefined || !excluded.includes(name));
-  if (flight.waits === 0 && asked.some(({ fault }) => fault === ofEtcd)) {
-    askEtcd(turn, plainRange({ key: `${REGISTRY}health`, end: '' }), 'revision', request.id);
-    return sleep(turn, flight, PATIENCE);
+  const activeChecks = checks.filter(
+    ({ name }) => singleCheck !== undefined || !excluded.includes(name),
+  );
+  if (inFlight.waits === 0 && activeChecks.some(({ fault }) => fault === checkEtcd)) {
+    callEtcd(
+      ctx,
+      createRangeRequest({ key: `${REGISTRY_PREFIX}health`, end: '' }),
+      'revision',
+      request.id,
+    );
+    return awaitDelay(ctx, inFlight, ETCD_CHECK_TIMEOUT_MICROS);
   }
-  dropCalls(turn, request.id);
-  const failed = asked.filter(({ fault }) => fault(turn.state, flight) !== '');
-  const answer = (body: Reply['body']): Verdict => ({
+  cancelEtcdCalls(ctx, request.id);
+  const failed = activeChecks.filter(({ fault }) => fault(ctx.state, inFlight) !== '');
+  const respond = (body: Reply['body']): StageResult => ({
     event: 'ANSWERED',
     reply: { code: failed.length > 0 ? 500 : 200, body },
   });
-  if (failed.length === 0 && (only !== undefined || !('verbose' in info.query)))
-    return answer('ok');
-  if (only !== undefined)
-    return answer(`internal server error: ${failed[0]?.fault(turn.state, flight)}\n`);
-  const lines = checks.map((one) => {
-    if (failed.includes(one)) return `[-]${one.name} failed: reason withheld`;
-    return `[+]${one.name} ${asked.includes(one) ? 'ok' : 'excluded: ok'}`;
+  if (failed.length === 0 && (singleCheck !== undefined || !('verbose' in info.query)))
+    return respond('ok');
+  if (singleCheck !== undefined)
+    return respond(`internal server error: ${failed[0]?.fault(ctx.state, inFlight)}\n`);
+  const lines = checks.map((check) => {
+    if (failed.includes(check)) return `[-]${check.name} failed: reason withheld`;
+    return `[+]${check.name} ${activeChecks.includes(check) ? 'ok' : 'excluded: ok'}`;
   });
-  const unknown = excluded.filter((name) => !checks.some((one) => one.name === name)).sort();
+  const unknown = excluded.filter((name) => !checks.some((check) => check.name === name)).sort();
   if (unknown.length > 0)
     lines.push(
       `warn: some health checks cannot be excluded: no matches for "${unknown.join('","')}"`,
     );
-  return answer(`${lines.join('\n')}\n${probe} check ${failed.length > 0 ? 'failed' : 'passed'}\n`);
+  return respond(
+    `${lines.join('\n')}\n${probe} check ${failed.length > 0 ? 'failed' : 'passed'}\n`,
+  );
 }

@@ -1,55 +1,69 @@
 import type { ApiRequest } from '../../../kube/api';
-import { pathOf } from '../../../kube/api';
-import { wake } from '../../../kube/daemon';
+import { buildApiPath } from '../../../kube/api';
+import { setTimer } from '../../../kube/daemon';
 import type { KvResponse } from '../../etcd/kv/types';
-import { plainRange } from '../../etcd/mvcc/keys';
-import { kindAt } from '../kinds';
-import { SYSTEM_CLASSES } from '../kinds/priorityClassKind';
-import { addressAt } from '../kinds/serviceKind';
-import type { Compactor } from '../types';
-import { askEtcd, type ServerTurn } from './etcd';
-import { registryKey } from './reading';
+import { createRangeRequest } from '../../etcd/mvcc/keys';
+import { findKindByResource } from '../kinds';
+import { SYSTEM_PRIORITY_CLASSES } from '../kinds/priorityClassKind';
+import { getAddressAtOffset } from '../kinds/serviceKind';
+import type { CompactorState } from '../types';
+import { type ApiServerContext, callEtcd } from './etcd';
+import { getRegistryKey } from './reading';
 
-/** What an API server does by itself. */
+/** The API server's background work: Event leases, etcd compaction and bootstrap objects. */
 
-/** --event-ttl, in seconds. */
-const EVENT_TTL = 3600;
-/** A lease is used for so many seconds, and for so many objects (etcd3/lease_manager.go). */
-const REUSED = 60;
-const OBJECTS_MOST = 1000;
+/** The default of --event-ttl. */
+const EVENT_TTL_SECONDS = 3600;
+/**
+ * A lease is reused for this long, and for at most MAX_OBJECTS_PER_LEASE objects
+ * (etcd3/lease_manager.go).
+ */
+const LEASE_REUSE_SECONDS = 60;
+const MAX_OBJECTS_PER_LEASE = 1000;
 
-/** The lease for an event that is written now; null = etcd is asked for one first. */
-export function leaseFor(turn: ServerTurn): number | null {
-  const { eventLease, etcd } = turn.state;
-  const until = turn.now + EVENT_TTL * 1_000_000;
-  if (eventLease !== null && eventLease.until > until && eventLease.used < OBJECTS_MOST) {
-    turn.state = { ...turn.state, eventLease: { ...eventLease, used: eventLease.used + 1 } };
+/**
+ * Returns the lease for an Event that is written now; null = one must be requested from etcd first.
+ */
+export function acquireEventLease(ctx: ApiServerContext): number | null {
+  const { eventLease, etcd } = ctx.state;
+  const until = ctx.now + EVENT_TTL_SECONDS * 1_000_000;
+  if (eventLease !== null && eventLease.until > until && eventLease.used < MAX_OBJECTS_PER_LEASE) {
+    ctx.state = { ...ctx.state, eventLease: { ...eventLease, used: eventLease.used + 1 } };
     return eventLease.id;
   }
   if (!etcd.calls.some(({ what }) => what === 'lease'))
-    askEtcd(turn, { op: 'leaseGrant', id: 0, ttl: EVENT_TTL + REUSED }, 'lease');
+    callEtcd(
+      ctx,
+      { op: 'leaseGrant', id: 0, ttl: EVENT_TTL_SECONDS + LEASE_REUSE_SECONDS },
+      'lease',
+    );
   return null;
 }
 
-export function leased(turn: ServerTurn, granted: Extract<KvResponse, { op: 'leaseGrant' }>): void {
-  const until = turn.now + granted.ttl * 1_000_000;
-  turn.state = { ...turn.state, eventLease: { id: granted.id, until, used: 0 } };
+export function onEventLeaseGranted(
+  ctx: ApiServerContext,
+  granted: Extract<KvResponse, { op: 'leaseGrant' }>,
+): void {
+  const until = ctx.now + granted.ttl * 1_000_000;
+  ctx.state = { ...ctx.state, eventLease: { id: granted.id, until, used: 0 } };
 }
 
-/** --etcd-compaction-interval. */
-const INTERVAL = 300_000_000;
-const COMPACTOR = 'compact_rev_key';
+/** The default of --etcd-compaction-interval. */
+const COMPACTION_INTERVAL_MICROS = 300_000_000;
+const COMPACT_REV_KEY = 'compact_rev_key';
 
-export function compactLater(turn: ServerTurn): void {
-  wake(turn, 'compact', INTERVAL, { type: 'COMPACT' });
+export function scheduleCompaction(ctx: ApiServerContext): void {
+  setTimer(ctx, 'compact', COMPACTION_INTERVAL_MICROS, { type: 'COMPACT' });
 }
 
-/** Of several servers the one compacts that is the first to write this key (storage/etcd3/compact.go). */
-export function claimCompaction(turn: ServerTurn): void {
-  const { time, revision } = turn.state.compactor;
+/**
+ * Of several servers, the first to write the compaction key compacts (storage/etcd3/compact.go).
+ */
+export function claimCompaction(ctx: ApiServerContext): void {
+  const { time, revision } = ctx.state.compactor;
   const put = {
     op: 'put',
-    key: COMPACTOR,
+    key: COMPACT_REV_KEY,
     value: String(revision),
     lease: 0,
     prevKv: false,
@@ -57,36 +71,49 @@ export function claimCompaction(turn: ServerTurn): void {
     ignoreLease: false,
   } as const;
   const compare = {
-    key: COMPACTOR,
+    key: COMPACT_REV_KEY,
     end: '',
     target: 'VERSION',
     result: 'EQUAL',
     value: time,
   } as const;
-  const failure = [plainRange({ key: COMPACTOR, end: '' })];
-  askEtcd(turn, { op: 'txn', compare: [compare], success: [put], failure }, 'compactor');
-  compactLater(turn);
+  const failure = [createRangeRequest({ key: COMPACT_REV_KEY, end: '' })];
+  callEtcd(ctx, { op: 'txn', compare: [compare], success: [put], failure }, 'compactor');
+  scheduleCompaction(ctx);
 }
 
-/** Whoever was first forgets what is older than one interval; everybody notes how far the store is now. */
-export function claimed(turn: ServerTurn, response: Extract<KvResponse, { op: 'txn' }>): void {
-  const { time, revision } = turn.state.compactor;
+/**
+ * The winner compacts the history older than one interval. Every server records the current
+ * revision.
+ */
+export function onCompactionClaimed(
+  ctx: ApiServerContext,
+  response: Extract<KvResponse, { op: 'txn' }>,
+): void {
+  const { time, revision } = ctx.state.compactor;
   const { succeeded, rev, responses } = response;
   const [first] = responses;
-  const known = first?.op === 'range' ? (first.kvs[0]?.version ?? 0) : 0;
-  const compactor: Compactor = { time: succeeded ? time + 1 : known, revision: rev };
-  turn.state = { ...turn.state, compactor };
-  if (succeeded && revision > 0) askEtcd(turn, { op: 'compact', rev: revision }, 'compaction');
+  const currentVersion = first?.op === 'range' ? (first.kvs[0]?.version ?? 0) : 0;
+  const compactor: CompactorState = { time: succeeded ? time + 1 : currentVersion, revision: rev };
+  ctx.state = { ...ctx.state, compactor };
+  if (succeeded && revision > 0) callEtcd(ctx, { op: 'compact', rev: revision }, 'compaction');
 }
 
-const namespace = (name: string) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } });
+const createNamespace = (name: string) => ({
+  apiVersion: 'v1',
+  kind: 'Namespace',
+  metadata: { name },
+});
 
-/** The server itself sees to it that these are there (pkg/controlplane/controller/systemnamespaces, kubernetesservice). */
-const FOUNDED = [
-  { resource: 'namespaces', object: namespace('kube-system') },
-  { resource: 'namespaces', object: namespace('kube-public') },
-  { resource: 'namespaces', object: namespace('kube-node-lease') },
-  { resource: 'namespaces', object: namespace('default') },
+/**
+ * Objects that the server itself ensures (pkg/controlplane/controller/systemnamespaces,
+ * kubernetesservice).
+ */
+const BOOTSTRAP_OBJECTS = [
+  { resource: 'namespaces', object: createNamespace('kube-system') },
+  { resource: 'namespaces', object: createNamespace('kube-public') },
+  { resource: 'namespaces', object: createNamespace('kube-node-lease') },
+  { resource: 'namespaces', object: createNamespace('default') },
   {
     resource: 'services',
     object: {
@@ -102,7 +129,7 @@ const FOUNDED = [
       },
     },
   },
-  ...SYSTEM_CLASSES.map(({ name, ...rest }) => ({
+  ...SYSTEM_PRIORITY_CLASSES.map(({ name, ...rest }) => ({
     resource: 'priorityclasses',
     object: {
       apiVersion: 'scheduling.k8s.io/v1',
@@ -113,49 +140,56 @@ const FOUNDED = [
   })),
 ];
 
-function dueOf({ addons }: ServerTurn['state']): number {
-  return FOUNDED.length + (addons?.length ?? 0);
+function countBootstrapObjects({ addons }: ApiServerContext['state']): number {
+  return BOOTSTRAP_OBJECTS.length + (addons?.length ?? 0);
 }
 
-/** Whether everything that every cluster has is there, or was tried for. */
-export function isFounded({ state, self }: ServerTurn): boolean {
+/** True once every bootstrap object exists or its creation has been attempted. */
+export function isBootstrapped({ state, self }: ApiServerContext): boolean {
   const { cache, founded, inFlight } = state;
-  if (!cache.isReady || founded < dueOf(state) || state.stocking !== 'done') return false;
+  if (!cache.isReady || founded < countBootstrapObjects(state) || state.stocking !== 'done')
+    return false;
   return !inFlight.some(({ request }) => request.client === self);
 }
 
-/** The next request that creates something that is missing; null = all is there, or one is on its way. */
-export function founding(turn: ServerTurn): ApiRequest | null {
-  const { state, self } = turn;
+/**
+ * Returns the request that creates the next missing bootstrap object; null = none is missing, or a
+ * request is in flight.
+ */
+export function nextBootstrapRequest(ctx: ApiServerContext): ApiRequest | null {
+  const { state, self } = ctx;
   const { cache, inFlight } = state;
-  if (!cache.isReady || state.founded >= dueOf(state)) return null;
+  if (!cache.isReady || state.founded >= countBootstrapObjects(state)) return null;
   if (inFlight.some(({ request }) => request.client === self)) return null;
-  for (let next = state.founded; next < dueOf(state); next += 1) {
-    const { resource, object } = [...FOUNDED, ...(state.addons ?? [])][
+  for (let next = state.founded; next < countBootstrapObjects(state); next += 1) {
+    const { resource, object } = [...BOOTSTRAP_OBJECTS, ...(state.addons ?? [])][
       next
-    ] as (typeof FOUNDED)[number]; // within the list
+    ] as (typeof BOOTSTRAP_OBJECTS)[number]; // the index is in range
     const { metadata } = object as {
       readonly metadata: { readonly name: string; readonly namespace?: string };
     };
-    const kind = kindAt(object.apiVersion, resource);
-    turn.state = { ...turn.state, founded: next + 1 };
+    const kind = findKindByResource(object.apiVersion, resource);
+    ctx.state = { ...ctx.state, founded: next + 1 };
     if (
       kind === null ||
-      cache.objects.has(registryKey(kind, metadata.namespace ?? '', metadata.name))
+      cache.objects.has(getRegistryKey(kind, metadata.namespace ?? '', metadata.name))
     )
       continue;
     return {
       type: 'ApiRequest',
-      id: `${self}#${next < FOUNDED.length ? metadata.name : resource}`,
+      id: `${self}#${next < BOOTSTRAP_OBJECTS.length ? metadata.name : resource}`,
       client: self,
       credentials: {
         certificate: { commonName: 'system:apiserver', organizations: ['system:masters'] },
       },
       method: 'POST',
-      path: pathOf(kind, { namespace: metadata.namespace }),
+      path: buildApiPath(kind, { namespace: metadata.namespace }),
       body:
         resource === 'services' && 'spec' in object
-          ? { ...object, spec: { ...object.spec, clusterIP: addressAt(state.options.services, 1) } }
+          ? {
+              ...object,
+              spec: { ...object.spec, clusterIP: getAddressAtOffset(state.options.services, 1) },
+            }
           : object,
     };
   }

@@ -1,37 +1,61 @@
+/**
+ * Lets a pipeline stage wait for a loopback request or a timer. The stage then runs again, with the
+ * response in the request's `heard` field.
+ */
+
 import type { Micros } from '../../../kernel/types';
 import type { ApiRequest } from '../../../kube/api';
-import { wake } from '../../../kube/daemon';
-import type { InFlight, Verdict } from '../types';
-import type { ServerTurn } from './etcd';
+import { setTimer } from '../../../kube/daemon';
+import type { InFlightRequest, StageResult } from '../types';
+import type { ApiServerContext } from './etcd';
 
-/** How a stage waits for the server itself. Its rule is run again afterwards, with the answer as `flight.heard`. */
+/** The parts of a loopback request that its caller specifies. */
 
-export type Ask = Pick<ApiRequest, 'method' | 'path' | 'body' | 'headers'>;
+export type LoopbackRequest = Pick<ApiRequest, 'method' | 'path' | 'body' | 'headers'>;
 
-/** It passes all stages like anybody's, but no network (apiserver pkg/server/config_selfclient.go). */
-export function ownRequest({ self }: ServerTurn, id: string, ask: Ask): ApiRequest {
+/**
+ * A loopback request passes through all stages like any other, but not over the network (apiserver
+ * pkg/server/config_selfclient.go).
+ */
+export function createLoopbackRequest(
+  { self }: ApiServerContext,
+  id: string,
+  request: LoopbackRequest,
+): ApiRequest {
   const certificate = { commonName: 'system:apiserver', organizations: ['system:masters'] };
-  return { type: 'ApiRequest', id, client: self, credentials: { certificate }, ...ask };
+  return { type: 'ApiRequest', id, client: self, credentials: { certificate }, ...request };
 }
 
-export function askSelf(turn: ServerTurn, from: InFlight, ask: Ask): Verdict {
-  const flight = awaiting(from);
-  return { event: 'WAITS', flight, requests: [ownRequest(turn, flight.awaits, ask)] };
+export function awaitLoopback(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  request: LoopbackRequest,
+): StageResult {
+  const waiting = beginWait(inFlight);
+  return {
+    event: 'WAITS',
+    flight: waiting,
+    requests: [createLoopbackRequest(ctx, waiting.awaits, request)],
+  };
 }
 
-export interface WaitOver {
+export interface WaitElapsed {
   readonly type: 'WAIT_OVER';
   readonly id: string;
 }
 
-export function sleep(turn: ServerTurn, from: InFlight, after: Micros): Verdict {
-  const flight = awaiting(from);
-  const over: WaitOver = { type: 'WAIT_OVER', id: flight.awaits };
-  wake(turn, `wait/${over.id}`, after, over);
-  return { event: 'WAITS', flight };
+export function awaitDelay(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  after: Micros,
+): StageResult {
+  const waiting = beginWait(inFlight);
+  const timer: WaitElapsed = { type: 'WAIT_OVER', id: waiting.awaits };
+  setTimer(ctx, `wait/${timer.id}`, after, timer);
+  return { event: 'WAITS', flight: waiting };
 }
 
-function awaiting(flight: InFlight): InFlight {
-  const waits = flight.waits + 1;
-  return { ...flight, waits, awaits: `${flight.request.id}+${waits}` };
+function beginWait(inFlight: InFlightRequest): InFlightRequest {
+  const waits = inFlight.waits + 1;
+  return { ...inFlight, waits, awaits: `${inFlight.request.id}+${waits}` };
 }

@@ -1,37 +1,45 @@
-import { METRICS, type PodMetrics, RESOLUTION, type Scraped } from '../../../kube/autoscalers';
-import { wake } from '../../../kube/daemon';
-import { matches, readSelector } from '../../../kube/labelSelectors';
-import { sinceStart } from '../../../kube/time';
+import {
+  METRIC_RESOLUTION_SECONDS,
+  METRICS_API_VERSION,
+  type PodMetrics,
+  type ScrapeResponse,
+} from '../../../kube/autoscalers';
+import { setTimer } from '../../../kube/daemon';
+import { matchesRequirements, parseSelectorOrError } from '../../../kube/labelSelectors';
+import { toRunMicros } from '../../../kube/time';
 import type { Reply, RequestInfo } from '../types';
-import { objectsUnder } from './cache';
-import { REGISTRY, type ServerTurn } from './etcd';
-import { badRequest } from './status';
+import { listCachedByPrefix } from './cache';
+import { type ApiServerContext, REGISTRY_PREFIX } from './etcd';
+import { badRequestStatus } from './status';
 
 /**
- * What metrics-server does, where a scenario has `metrics`: it asks all kubelets, and serves what they said last. The
- * real one is a pod behind an APIService; here each API server does it itself.
+ * Models metrics-server for scenarios with `metrics`: it scrapes all kubelets and serves their
+ * latest samples. The real one is a pod behind an APIService; here each API server does the work
+ * itself.
  */
 
-const EVERY = RESOLUTION * 1_000_000;
+const SCRAPE_INTERVAL_MICROS = METRIC_RESOLUTION_SECONDS * 1_000_000;
 
-export function scrape(turn: ServerTurn): void {
-  const { metrics, nodes } = turn.state;
+export function scrapeKubelets(ctx: ApiServerContext): void {
+  const { metrics, nodes } = ctx.state;
   if (metrics === undefined) return;
   for (const node of nodes)
-    turn.effects.push({ kind: 'send', to: `kubelet/${node}`, body: { type: 'Scrape' } });
-  wake(turn, 'scrape', EVERY, { type: 'SCRAPE' });
+    ctx.effects.push({ kind: 'send', to: `kubelet/${node}`, body: { type: 'Scrape' } });
+  setTimer(ctx, 'scrape', SCRAPE_INTERVAL_MICROS, { type: 'SCRAPE' });
 }
 
-export function hearScraped(turn: ServerTurn): void {
-  const { from, body } = turn.event;
-  const metrics = { ...turn.state.metrics, [from.slice('kubelet/'.length)]: body as Scraped };
-  turn.state = { ...turn.state, metrics };
+export function onScrapeResponse(ctx: ApiServerContext): void {
+  const { from, body } = ctx.event;
+  const metrics = { ...ctx.state.metrics, [from.slice('kubelet/'.length)]: body as ScrapeResponse };
+  ctx.state = { ...ctx.state, metrics };
 }
 
-/** Who has not answered the next scrape within --kubelet-request-timeout is forgotten. */
-const KEPT = EVERY + 10_000_000;
+/**
+ * A node's samples expire if it does not answer the next scrape within --kubelet-request-timeout.
+ */
+const SAMPLE_TTL_MICROS = SCRAPE_INTERVAL_MICROS + 10_000_000;
 
-const RESOURCES = [
+const METRICS_RESOURCES = [
   {
     name: 'nodes',
     singularName: '',
@@ -42,38 +50,40 @@ const RESOURCES = [
   { name: 'pods', singularName: '', namespaced: true, kind: 'PodMetrics', verbs: ['get', 'list'] },
 ];
 
-/** null = it serves no such thing. */
-export function serveMetrics(turn: ServerTurn, info: RequestInfo): Reply | null {
-  const { metrics, epoch } = turn.state;
-  if (metrics === undefined || `${info.group}/${info.version}` !== METRICS) return null;
+/** Returns null if the request is not for something that the metrics API serves. */
+export function serveMetrics(ctx: ApiServerContext, info: RequestInfo): Reply | null {
+  const { metrics, epoch } = ctx.state;
+  if (metrics === undefined || `${info.group}/${info.version}` !== METRICS_API_VERSION) return null;
   if (!info.isResource)
     return {
       code: 200,
       body: {
         kind: 'APIResourceList',
         apiVersion: 'v1',
-        groupVersion: METRICS,
-        resources: RESOURCES,
+        groupVersion: METRICS_API_VERSION,
+        resources: METRICS_RESOURCES,
       },
     };
-  const served = RESOURCES.find(
+  const resource = METRICS_RESOURCES.find(
     ({ name, verbs }) => name === info.resource && verbs.includes(info.verb),
   );
-  if (served === undefined) return null;
-  const selector = readSelector(info.query.labelSelector ?? '');
-  if (typeof selector === 'string') return { code: 400, body: badRequest(selector) };
-  const samples = new Map<string, PodMetrics | Scraped['node']>();
+  if (resource === undefined) return null;
+  const selector = parseSelectorOrError(info.query.labelSelector ?? '');
+  if (typeof selector === 'string') return { code: 400, body: badRequestStatus(selector) };
+  const samples = new Map<string, PodMetrics | ScrapeResponse['node']>();
   for (const [name, { node, pods }] of Object.entries(metrics)) {
-    if (turn.now - sinceStart(epoch, node.timestamp) > KEPT) continue;
+    if (ctx.now - toRunMicros(epoch, node.timestamp) > SAMPLE_TTL_MICROS) continue;
     samples.set(`/${name}`, node);
     for (const pod of pods) samples.set(`${pod.metadata.namespace}/${pod.metadata.name}`, pod);
   }
-  const place = served.namespaced ? `pods/${info.namespace && `${info.namespace}/`}` : 'minions/';
-  const items = objectsUnder(turn, REGISTRY + place).flatMap(
+  const keyPrefix = resource.namespaced
+    ? `pods/${info.namespace && `${info.namespace}/`}`
+    : 'minions/';
+  const items = listCachedByPrefix(ctx, REGISTRY_PREFIX + keyPrefix).flatMap(
     ({ metadata: { name, namespace = '', labels = {} } }) => {
       const sample = samples.get(`${namespace}/${name}`);
-      const isAsked = name === (info.name || name) && matches(selector, labels);
-      return sample && isAsked
+      const isSelected = name === (info.name || name) && matchesRequirements(selector, labels);
+      return sample && isSelected
         ? { ...sample, metadata: { name, ...(namespace && { namespace }), labels } }
         : [];
     },
@@ -81,9 +91,9 @@ export function serveMetrics(turn: ServerTurn, info: RequestInfo): Reply | null 
   if (info.name === '')
     return {
       code: 200,
-      body: { kind: `${served.kind}List`, apiVersion: METRICS, metadata: {}, items },
+      body: { kind: `${resource.kind}List`, apiVersion: METRICS_API_VERSION, metadata: {}, items },
     };
   return items[0]
-    ? { code: 200, body: { kind: served.kind, apiVersion: METRICS, ...items[0] } }
+    ? { code: 200, body: { kind: resource.kind, apiVersion: METRICS_API_VERSION, ...items[0] } }
     : null;
 }

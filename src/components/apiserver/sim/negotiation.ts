@@ -1,57 +1,73 @@
 import type { Status, StatusCause } from '../../../kube/types';
 import { forbiddenField, invalidValue, required, unsupported } from '../kinds/causes';
-import type { InFlight } from '../types';
+import type { InFlightRequest } from '../types';
 import { decodeAs } from './decoding';
-import { isFields } from './patching';
-import { badRequest, failure, invalid, unknownError } from './status';
+import { isJsonObject } from './patching';
+import {
+  badRequestStatus,
+  createFailureStatus,
+  internalErrorStatus,
+  invalidStatus,
+} from './status';
 
-/** Formats and options of a request: what a client may send, and what it wants back (endpoints/handlers/negotiation). */
+/** Content negotiation and validation of request options (endpoints/handlers/negotiation). */
 
-const MERGE_TYPES = [
+const PATCH_TYPES = [
   'application/json-patch+json',
   'application/merge-patch+json',
   'application/strategic-merge-patch+json',
 ];
-const APPLY = 'application/apply-patch+yaml';
+const APPLY_PATCH_TYPE = 'application/apply-patch+yaml';
 const BODY_TYPES = ['application/json', 'application/yaml', 'application/vnd.kubernetes.protobuf'];
-const ANSWERS = [
+const RESPONSE_TYPES = [
   ...BODY_TYPES,
   'application/json;stream=watch',
   'application/vnd.kubernetes.protobuf;stream=watch',
 ];
 
-/** The type of a body without its parameters; absent = JSON, and for a patch a merge patch. */
-export function contentTypeOf({ request, info }: Pick<InFlight, 'request' | 'info'>): string {
-  const given = request.headers?.['content-type'];
-  if (given !== undefined) return (given.split(';')[0] ?? '').trim();
+/**
+ * Returns the body's media type without parameters. The default is JSON, or a merge patch for
+ * PATCH.
+ */
+export function getContentType({
+  request,
+  info,
+}: Pick<InFlightRequest, 'request' | 'info'>): string {
+  const header = request.headers?.['content-type'];
+  if (header !== undefined) return (header.split(';')[0] ?? '').trim();
   return info.verb === 'patch' ? 'application/merge-patch+json' : 'application/json';
 }
 
-export function isApply(flight: Pick<InFlight, 'request' | 'info'>): boolean {
-  return flight.info.verb === 'patch' && contentTypeOf(flight) === APPLY;
+export function isApply(inFlight: Pick<InFlightRequest, 'request' | 'info'>): boolean {
+  return inFlight.info.verb === 'patch' && getContentType(inFlight) === APPLY_PATCH_TYPE;
 }
 
-/** null = both sides understand each other. */
-export function negotiate(flight: InFlight): Status | null {
-  const { request, info } = flight;
+/** Returns null if both the body's type and an accepted type are supported. */
+export function negotiateMediaTypes(inFlight: InFlightRequest): Status | null {
+  const { request, info } = inFlight;
   const accept = request.headers?.accept ?? '*/*';
-  const wanted = accept.split(',').map((one) => (one.split(';')[0] ?? '').trim());
-  if (!wanted.some((one) => one === '*/*' || one === 'application/*' || BODY_TYPES.includes(one)))
-    return failure(
+  const acceptedTypes = accept.split(',').map((item) => (item.split(';')[0] ?? '').trim());
+  if (
+    !acceptedTypes.some(
+      (item) => item === '*/*' || item === 'application/*' || BODY_TYPES.includes(item),
+    )
+  )
+    return createFailureStatus(
       406,
       'NotAcceptable',
-      `406: Not Acceptable\n\nAvailable representations: ${ANSWERS.join(', ')}`,
+      `406: Not Acceptable\n\nAvailable representations: ${RESPONSE_TYPES.join(', ')}`,
       {},
     );
-  const type = contentTypeOf(flight);
+  const type = getContentType(inFlight);
   if (info.verb === 'patch') {
-    // Only Go types say how their lists are merged.
-    if (flight.kind?.custom && type.includes('strategic'))
+    // Only Go types declare how their lists merge, so custom resources have no strategic merge
+    // patch.
+    if (inFlight.kind?.custom && type.includes('strategic'))
       return unsupportedType(
-        `the body of the request was in an unknown format - accepted media types include: ${[...MERGE_TYPES.slice(0, 2), APPLY].join(', ')}`,
+        `the body of the request was in an unknown format - accepted media types include: ${[...PATCH_TYPES.slice(0, 2), APPLY_PATCH_TYPE].join(', ')}`,
       );
-    if (type === APPLY) return null;
-    return MERGE_TYPES.includes(type) ? null : unsupportedType('415: Unsupported Media Type');
+    if (type === APPLY_PATCH_TYPE) return null;
+    return PATCH_TYPES.includes(type) ? null : unsupportedType('415: Unsupported Media Type');
   }
   const hasBody = info.verb === 'create' || info.verb === 'update';
   return !hasBody || BODY_TYPES.includes(type)
@@ -62,10 +78,10 @@ export function negotiate(flight: InFlight): Status | null {
 }
 
 function unsupportedType(message: string): Status {
-  return failure(415, 'UnsupportedMediaType', message, {});
+  return createFailureStatus(415, 'UnsupportedMediaType', message, {});
 }
 
-const OPTIONS: Readonly<Record<string, string>> = {
+const OPTIONS_KIND_BY_VERB: Readonly<Record<string, string>> = {
   create: 'CreateOptions',
   update: 'UpdateOptions',
   patch: 'PatchOptions',
@@ -75,40 +91,45 @@ const OPTIONS: Readonly<Record<string, string>> = {
   watch: 'ListOptions',
 };
 
-/** What is wrong with the query (meta/v1/validation, meta/internalversion/validation). */
-export function checkOptions(flight: InFlight): Status | null {
-  const { verb, query } = flight.info;
-  const kind = OPTIONS[verb];
+/** Validates the query parameters (meta/v1/validation, meta/internalversion/validation). */
+export function validateRequestOptions(inFlight: InFlightRequest): Status | null {
+  const { verb, query } = inFlight.info;
+  const kind = OPTIONS_KIND_BY_VERB[verb];
   if (kind === undefined) return null;
-  const { body } = flight.request;
+  const { body } = inFlight.request;
   for (const name of kind === 'DeleteOptions'
     ? ['gracePeriodSeconds']
     : kind === 'ListOptions'
       ? ['limit', 'timeoutSeconds']
       : [])
     if (!/^[-+]?\d+$/.test(query[name] ?? '0'))
-      return badRequest(`strconv.ParseInt: parsing ${JSON.stringify(query[name])}: invalid syntax`);
-  const unread = kind === 'DeleteOptions' && isFields(body) ? decodeAs(kind, body).error : '';
-  if (unread !== '') return unknownError(unread);
-  const causes = ['create', 'update', 'patch'].includes(verb) ? managerCauses(flight) : [];
-  const told = kind === 'DeleteOptions' && isFields(body) ? body.dryRun : undefined;
-  const dryRun = Array.isArray(told) ? told : [query.dryRun ?? 'All'];
-  if (kind !== 'ListOptions' && dryRun.some((one) => one !== 'All'))
+      return badRequestStatus(
+        `strconv.ParseInt: parsing ${JSON.stringify(query[name])}: invalid syntax`,
+      );
+  const decodeError =
+    kind === 'DeleteOptions' && isJsonObject(body) ? decodeAs(kind, body).error : '';
+  if (decodeError !== '') return internalErrorStatus(decodeError);
+  const causes = ['create', 'update', 'patch'].includes(verb) ? validateFieldManager(inFlight) : [];
+  const bodyDryRun = kind === 'DeleteOptions' && isJsonObject(body) ? body.dryRun : undefined;
+  const dryRun = Array.isArray(bodyDryRun) ? bodyDryRun : [query.dryRun ?? 'All'];
+  if (kind !== 'ListOptions' && dryRun.some((item) => item !== 'All'))
     causes.push(unsupported('dryRun', dryRun, ['All']));
   const validation = query.fieldValidation ?? '';
   if (!['', 'Ignore', 'Warn', 'Strict'].includes(validation))
     causes.push(unsupported('fieldValidation', validation, ['', 'Ignore', 'Strict', 'Warn']));
-  if (verb === 'watch') causes.push(...watchCauses(query));
-  if (verb === 'list') causes.push(...listCauses(query));
-  return causes.length === 0 ? null : invalid({ apiVersion: 'meta.k8s.io/v1', kind }, '', causes);
+  if (verb === 'watch') causes.push(...validateWatchOptions(query));
+  if (verb === 'list') causes.push(...validateListOptions(query));
+  return causes.length === 0
+    ? null
+    : invalidStatus({ apiVersion: 'meta.k8s.io/v1', kind }, '', causes);
 }
 
-function managerCauses(flight: InFlight): StatusCause[] {
-  const { fieldManager: name = '', force } = flight.info.query;
+function validateFieldManager(inFlight: InFlightRequest): StatusCause[] {
+  const { fieldManager: name = '', force } = inFlight.info.query;
   const causes: StatusCause[] = [];
-  if (isApply(flight)) {
+  if (isApply(inFlight)) {
     if (name === '') causes.push(required('fieldManager', 'is required for apply patch'));
-  } else if (force !== undefined && flight.info.verb === 'patch')
+  } else if (force !== undefined && inFlight.info.verb === 'patch')
     causes.push(forbiddenField('force', 'may not be specified for non-apply patch'));
   if (name === '') return causes;
   if (name.length > 128)
@@ -126,36 +147,51 @@ function managerCauses(flight: InFlight): StatusCause[] {
   return causes;
 }
 
-type Query = InFlight['info']['query'];
-const MATCH = 'resourceVersionMatch';
-const NEWER = 'NotOlderThan';
+type Query = InFlightRequest['info']['query'];
+const MATCH_PARAM = 'resourceVersionMatch';
+const NOT_OLDER_THAN = 'NotOlderThan';
 
-function watchCauses({
+function validateWatchOptions({
   resourceVersionMatch: match = '',
   sendInitialEvents,
 }: Query): StatusCause[] {
   const causes: StatusCause[] = [];
-  if (sendInitialEvents !== undefined && match !== NEWER)
-    causes.push(forbiddenField(MATCH, `sendInitialEvents requires setting ${MATCH} to ${NEWER}`));
+  if (sendInitialEvents !== undefined && match !== NOT_OLDER_THAN)
+    causes.push(
+      forbiddenField(
+        MATCH_PARAM,
+        `sendInitialEvents requires setting ${MATCH_PARAM} to ${NOT_OLDER_THAN}`,
+      ),
+    );
   if (match !== '' && sendInitialEvents === undefined)
     causes.push(
-      forbiddenField(MATCH, `${MATCH} is forbidden for watch unless sendInitialEvents is provided`),
+      forbiddenField(
+        MATCH_PARAM,
+        `${MATCH_PARAM} is forbidden for watch unless sendInitialEvents is provided`,
+      ),
     );
-  if (match !== '' && match !== NEWER) causes.push(unsupported(MATCH, match, [NEWER]));
+  if (match !== '' && match !== NOT_OLDER_THAN)
+    causes.push(unsupported(MATCH_PARAM, match, [NOT_OLDER_THAN]));
   return causes;
 }
 
-function listCauses(query: Query): StatusCause[] {
+function validateListOptions(query: Query): StatusCause[] {
   const { resourceVersionMatch: match = '', resourceVersion = '', sendInitialEvents } = query;
   const causes: StatusCause[] = [];
   if (match !== '' && resourceVersion === '')
-    causes.push(forbiddenField(MATCH, `${MATCH} is forbidden unless resourceVersion is provided`));
+    causes.push(
+      forbiddenField(MATCH_PARAM, `${MATCH_PARAM} is forbidden unless resourceVersion is provided`),
+    );
   if (match !== '' && query.continue !== undefined)
-    causes.push(forbiddenField(MATCH, `${MATCH} is forbidden when continue is provided`));
-  if (match !== '' && match !== 'Exact' && match !== NEWER)
-    causes.push(unsupported(MATCH, match, ['Exact', NEWER, '']));
+    causes.push(
+      forbiddenField(MATCH_PARAM, `${MATCH_PARAM} is forbidden when continue is provided`),
+    );
+  if (match !== '' && match !== 'Exact' && match !== NOT_OLDER_THAN)
+    causes.push(unsupported(MATCH_PARAM, match, ['Exact', NOT_OLDER_THAN, '']));
   if (match === 'Exact' && resourceVersion === '0')
-    causes.push(forbiddenField(MATCH, `${MATCH} "exact" is forbidden for resourceVersion "0"`));
+    causes.push(
+      forbiddenField(MATCH_PARAM, `${MATCH_PARAM} "exact" is forbidden for resourceVersion "0"`),
+    );
   if (sendInitialEvents !== undefined)
     causes.push(forbiddenField('sendInitialEvents', 'sendInitialEvents is forbidden for list'));
   return causes;

@@ -2,97 +2,111 @@ import { sha256Hex } from '../../../kernel/sha256';
 import fields from '../fields.json' with { type: 'json' };
 import type { Kind } from '../kinds/kind';
 import type { Reply } from '../types';
-import { groupOf } from './status';
+import { getApiGroup } from './status';
 
 /**
- * What objects look like, as OpenAPI v3: an index, and one document for each group version (kube-openapi pkg/handler3).
- * kubectl asks for it before it applies something, and explains fields by it. Made of the same field table that
- * requests are read by; descriptions are prose, which no rule here reads.
+ * Serves OpenAPI v3: an index and one document per group version (kube-openapi pkg/handler3).
+ * kubectl fetches it before applying and uses it to explain fields. It is built from the field
+ * table that decodes requests, and has no descriptions.
  */
 
-interface Document {
+interface OpenApiDocument {
   readonly openapi: '3.0.0';
   readonly info: { readonly title: string; readonly version: string };
   readonly paths: Readonly<Record<string, object>>;
   readonly components: { readonly schemas: Readonly<Record<string, object>> };
 }
 
-/** The answer to a path under `/openapi/v3`; null = nothing is served there. */
-export function describeObjects(kinds: readonly Kind[], path: string): Reply | null {
-  // Of a kind that it does not find, kubectl asks the older document. If that fails, it blames validation and advises
-  // to turn that off; if it is empty, it names the kind.
+/** Responds to a path under `/openapi/v3`; null = nothing is served there. */
+export function serveOpenApi(kinds: readonly Kind[], path: string): Reply | null {
+  // kubectl falls back to the v2 document for a kind that it cannot find. If that request fails, it
+  // blames validation and advises turning it off. If the document is empty, it names the missing
+  // kind.
   if (path === '/openapi/v2') return { code: 200, body: '' };
   const served = [...new Set(kinds.map(({ apiVersion }) => apiVersion))];
   if (path === '/openapi/v3') {
     const paths = served.map((apiVersion) => {
-      const root = rootOf(apiVersion);
-      const { hash } = documentOf(kinds, apiVersion);
+      const root = getApiRoot(apiVersion);
+      const { hash } = getDocument(kinds, apiVersion);
       return [root, { serverRelativeURL: `/openapi/v3/${root}?hash=${hash}` }] as const;
     });
     return { code: 200, body: { paths: Object.fromEntries(paths) } };
   }
-  const found = served.find((apiVersion) => path === `/openapi/v3/${rootOf(apiVersion)}`);
-  return found === undefined ? null : { code: 200, body: documentOf(kinds, found).document };
+  const requestedVersion = served.find(
+    (apiVersion) => path === `/openapi/v3/${getApiRoot(apiVersion)}`,
+  );
+  return requestedVersion === undefined
+    ? null
+    : { code: 200, body: getDocument(kinds, requestedVersion).document };
 }
 
-/** `api/v1`, `apis/apps/v1`. */
-function rootOf(apiVersion: string): string {
-  return groupOf(apiVersion) === '' ? `api/${apiVersion}` : `apis/${apiVersion}`;
+/** For example `api/v1` or `apis/apps/v1`. */
+function getApiRoot(apiVersion: string): string {
+  return getApiGroup(apiVersion) === '' ? `api/${apiVersion}` : `apis/${apiVersion}`;
 }
 
-/** By its first kind: a definition that has changed gives other kinds. */
-const documents = new WeakMap<Kind, { kinds: readonly Kind[]; document: Document; hash: string }>();
+/** Keyed by the version's first kind. A changed CRD produces new kind objects. */
+const documentCache = new WeakMap<
+  Kind,
+  { kinds: readonly Kind[]; document: OpenApiDocument; hash: string }
+>();
 
-function documentOf(all: readonly Kind[], apiVersion: string) {
-  const kinds = all.filter((one) => one.apiVersion === apiVersion);
-  const first = kinds[0] as Kind; // the version is served
-  const known = documents.get(first);
-  if (known?.kinds.length === kinds.length && known.kinds.every((one, i) => one === kinds[i]))
-    return known;
-  const document = newDocument(kinds);
-  const made = { kinds, document, hash: sha256Hex(JSON.stringify(document)).toUpperCase() };
-  documents.set(first, made);
-  return made;
+function getDocument(allKinds: readonly Kind[], apiVersion: string) {
+  const kinds = allKinds.filter((kind) => kind.apiVersion === apiVersion);
+  const first = kinds[0] as Kind; // a served version has at least one kind
+  const cached = documentCache.get(first);
+  if (cached?.kinds.length === kinds.length && cached.kinds.every((kind, i) => kind === kinds[i]))
+    return cached;
+  const document = buildDocument(kinds);
+  const entry = { kinds, document, hash: sha256Hex(JSON.stringify(document)).toUpperCase() };
+  documentCache.set(first, entry);
+  return entry;
 }
 
-function newDocument(kinds: readonly Kind[]): Document {
-  const schemas: Record<string, { readonly properties?: object; readonly [GVK]?: object }> = {};
+function buildDocument(kinds: readonly Kind[]): OpenApiDocument {
+  const schemas: Record<
+    string,
+    { readonly properties?: object; readonly [GVK_EXTENSION]?: object }
+  > = {};
   for (const kind of kinds) {
     const { type, custom } = kind;
-    const gvk = gvkOf(kind);
+    const gvk = getGroupVersionKind(kind);
     addSchema(schemas, type);
-    const own = schemas[qualifiedName(type)];
+    const baseSchema = schemas[getSchemaName(type)];
     const name = custom
       ? [...gvk.group.split('.').reverse(), gvk.version, gvk.kind].join('.')
-      : qualifiedName(type);
-    const properties = { ...custom?.schema.properties, ...own?.properties };
-    schemas[name] = { ...own, ...custom?.schema, properties, [GVK]: [gvk] };
+      : getSchemaName(type);
+    const properties = { ...custom?.schema.properties, ...baseSchema?.properties };
+    schemas[name] = { ...baseSchema, ...custom?.schema, properties, [GVK_EXTENSION]: [gvk] };
   }
   return {
     openapi: '3.0.0',
     info: { title: 'Kubernetes', version: 'unversioned' },
-    paths: Object.fromEntries(kinds.flatMap(pathsOf)),
+    paths: Object.fromEntries(kinds.flatMap(buildPaths)),
     components: { schemas },
   };
 }
 
-const GVK = 'x-kubernetes-group-version-kind';
+const GVK_EXTENSION = 'x-kubernetes-group-version-kind';
 
-function gvkOf({ apiVersion, kind }: Kind) {
+function getGroupVersionKind({ apiVersion, kind }: Kind) {
   const version = apiVersion.slice(apiVersion.indexOf('/') + 1);
-  return { group: groupOf(apiVersion), kind, version };
+  return { group: getApiGroup(apiVersion), kind, version };
 }
 
-/** By its PATCH a client sees that the server checks fields itself, so that it need not. */
-function pathsOf(kind: Kind): [string, object][] {
-  const within = kind.isNamespaced ? '/namespaces/{namespace}' : '';
-  const path = `/${rootOf(kind.apiVersion)}${within}/${kind.resource}`;
-  const gvk = { [GVK]: gvkOf(kind) };
-  const checked = { ...gvk, parameters: [FIELD_VALIDATION] };
-  if (kind.isQuestion) return [[path, { post: checked }]];
+/** The PATCH operation tells clients that the server validates fields, so they need not. */
+function buildPaths(kind: Kind): [string, object][] {
+  const namespacePath = kind.isNamespaced ? '/namespaces/{namespace}' : '';
+  const path = `/${getApiRoot(kind.apiVersion)}${namespacePath}/${kind.resource}`;
+  const gvk = { [GVK_EXTENSION]: getGroupVersionKind(kind) };
+  const validatedOperation = { ...gvk, parameters: [FIELD_VALIDATION] };
+  if (kind.isQuestion) return [[path, { post: validatedOperation }]];
   return [
-    [path, { get: gvk, post: checked }],
-    [`${path}/{name}`, { get: gvk, put: checked, patch: checked, delete: gvk }],
+    [path, { get: gvk, post: validatedOperation }],
+    [
+      `${path}/{name}`,
+      { get: gvk, put: validatedOperation, patch: validatedOperation, delete: gvk },
+    ],
   ];
 }
 
@@ -102,45 +116,51 @@ const FIELD_VALIDATION = {
   schema: { type: 'string', uniqueItems: true },
 };
 
-/** `fields.json`: fields and their types, or the values of an enumeration. */
+/** From `fields.json`: a struct's fields with their types, or an enum's values. */
 const TYPES: Readonly<Record<string, Readonly<Record<string, string>> | readonly string[]>> =
   fields;
 
-/** The type and all that it is made of. */
+/** Adds the schema of a type and of all types that it references. */
 function addSchema(schemas: Record<string, object>, type: string): void {
-  const name = qualifiedName(type);
+  const name = getSchemaName(type);
   if (name in schemas) return;
-  const scalar = SCALARS[type];
+  const scalar = SCALAR_SCHEMAS[type];
   if (scalar !== undefined) {
     schemas[name] = scalar;
     return;
   }
-  const own = TYPES[type] as Readonly<Record<string, string>>; // lists are written where they are used
+  const typeFields = TYPES[type] as Readonly<Record<string, string>>; // enums are inlined where they are used
   const schema: Record<string, unknown> = { type: 'object' };
   schemas[name] = schema;
-  const written = Object.entries(own).map(([field, text]) => [field, typeOf(schemas, text)]);
-  const required = Object.keys(own).filter((field) => own[field]?.endsWith('!'));
-  schema.properties = Object.fromEntries(written);
+  const properties = Object.entries(typeFields).map(([field, text]) => [
+    field,
+    toFieldSchema(schemas, text),
+  ]);
+  const required = Object.keys(typeFields).filter((field) => typeFields[field]?.endsWith('!'));
+  schema.properties = Object.fromEntries(properties);
   if (required.length > 0) schema.required = required;
 }
 
-/** `[]Container!`, `map[string]Quantity`, `int32` as a schema. */
-function typeOf(schemas: Record<string, object>, text: string): object {
+/** Converts a type such as `[]Container!`, `map[string]Quantity` or `int32` to a schema. */
+function toFieldSchema(schemas: Record<string, object>, text: string): object {
   const type = text.replace(/!$/, '');
-  if (type.startsWith('[]')) return { type: 'array', items: typeOf(schemas, type.slice(2)) };
-  if (type.startsWith(MAP))
-    return { type: 'object', additionalProperties: typeOf(schemas, type.slice(MAP.length)) };
-  const simple = SIMPLE[type];
+  if (type.startsWith('[]')) return { type: 'array', items: toFieldSchema(schemas, type.slice(2)) };
+  if (type.startsWith(MAP_PREFIX))
+    return {
+      type: 'object',
+      additionalProperties: toFieldSchema(schemas, type.slice(MAP_PREFIX.length)),
+    };
+  const simple = PRIMITIVE_SCHEMAS[type];
   if (simple !== undefined) return simple;
-  const known = TYPES[type];
-  if (Array.isArray(known)) return { type: 'string', enum: known };
+  const definition = TYPES[type];
+  if (Array.isArray(definition)) return { type: 'string', enum: definition };
   addSchema(schemas, type);
-  return { allOf: [{ $ref: `#/components/schemas/${qualifiedName(type)}` }] };
+  return { allOf: [{ $ref: `#/components/schemas/${getSchemaName(type)}` }] };
 }
 
-const MAP = 'map[string]';
+const MAP_PREFIX = 'map[string]';
 
-const SIMPLE: Readonly<Record<string, object>> = {
+const PRIMITIVE_SCHEMAS: Readonly<Record<string, object>> = {
   any: { type: 'object' },
   boolean: { type: 'boolean' },
   bytes: { type: 'string', format: 'byte' },
@@ -150,17 +170,17 @@ const SIMPLE: Readonly<Record<string, object>> = {
   string: { type: 'string' },
 };
 
-/** Types with a form of their own in JSON. */
-const SCALARS: Readonly<Record<string, object>> = {
+/** Types with a custom JSON form. */
+const SCALAR_SCHEMAS: Readonly<Record<string, object>> = {
   IntOrString: { format: 'int-or-string', oneOf: [{ type: 'integer' }, { type: 'string' }] },
   MicroTime: { type: 'string', format: 'date-time' },
   Quantity: { oneOf: [{ type: 'string' }, { type: 'number' }] },
   Time: { type: 'string', format: 'date-time' },
 };
 
-const META = 'io.k8s.apimachinery.pkg.apis.meta.v1';
-/** Packages of Go by what their types are called; the core group has the rest. */
-const PACKAGES: readonly (readonly [RegExp, string])[] = [
+const META_PACKAGE = 'io.k8s.apimachinery.pkg.apis.meta.v1';
+/** Go packages by type name pattern. All other types are in the core group. */
+const GO_PACKAGES: readonly (readonly [RegExp, string])[] = [
   [
     /^(Deployment|(Replica|Stateful|Daemon)Set|RollingUpdate|ControllerRevision)/,
     'io.k8s.api.apps.v1',
@@ -168,14 +188,15 @@ const PACKAGES: readonly (readonly [RegExp, string])[] = [
   [/^((Cron)?Job|PodFailurePolicy|SuccessPolicy)/, 'io.k8s.api.batch.v1'],
   [/^((HTTP)?Ingress|NetworkPolicy|IPBlock)/, 'io.k8s.api.networking.v1'],
   [/^Lease/, 'io.k8s.api.coordination.v1'],
-  [/^(Time|MicroTime|Condition|DeleteOptions|Preconditions|OwnerReference)$/, META],
-  [/^(ObjectMeta|ManagedFieldsEntry|LabelSelector|LabelSelectorRequirement)$/, META],
+  [/^(Time|MicroTime|Condition|DeleteOptions|Preconditions|OwnerReference)$/, META_PACKAGE],
+  [/^(ObjectMeta|ManagedFieldsEntry|LabelSelector|LabelSelectorRequirement)$/, META_PACKAGE],
   [/^Quantity$/, 'io.k8s.apimachinery.pkg.api.resource'],
   [/^IntOrString$/, 'io.k8s.apimachinery.pkg.util.intstr'],
 ];
 
-/** `io.k8s.api.core.v1.PodSpec`. */
-function qualifiedName(type: string): string {
-  const [, place = 'io.k8s.api.core.v1'] = PACKAGES.find(([form]) => form.test(type)) ?? [];
-  return `${place}.${type}`;
+/** For example `io.k8s.api.core.v1.PodSpec`. */
+function getSchemaName(type: string): string {
+  const [, goPackage = 'io.k8s.api.core.v1'] =
+    GO_PACKAGES.find(([pattern]) => pattern.test(type)) ?? [];
+  return `${goPackage}.${type}`;
 }

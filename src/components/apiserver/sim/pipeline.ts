@@ -1,108 +1,139 @@
+/**
+ * Moves requests through the API server's stages, resumes them after waits, and sends their
+ * responses.
+ */
+
 import { assert } from '../../../kernel/assert';
 import type { ApiRequest, ApiResponse } from '../../../kube/api';
-import { note, wake } from '../../../kube/daemon';
+import { addNote, setTimer } from '../../../kube/daemon';
 import type { KubeList, KubeObject, Status } from '../../../kube/types';
-import { plainRange } from '../../etcd/mvcc/keys';
+import { createRangeRequest } from '../../etcd/mvcc/keys';
 import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
-import { goDuration } from '../flags';
-import { KINDS, kindAt, VERSIONS } from '../kinds';
-import type { EtcdCall, InFlight, Reply, Stage, Verdict } from '../types';
+import { parseGoDuration } from '../flags';
+import { findKindByResource, KIND_VERSIONS, KINDS } from '../kinds';
+import type { EtcdCall, InFlightRequest, Reply, RequestStage, StageResult } from '../types';
 import { authenticate } from './access/authentication';
-import { authorize, impersonate, overreach } from './access/authorization';
-import { questionRule } from './access/reviews';
-import { admit } from './admission/chain';
-import { aggregating } from './aggregator';
-import { audit, recordAnswer } from './audit';
-import { unseenBy } from './cache';
-import { cors } from './cors';
-import { customKindAt, customKinds } from './definitions';
-import { collectionDone, deletionWarning } from './deleting';
-import { describeServer } from './discovery';
-import { askEtcd, decode, dropCalls, type ServerTurn, withVersion } from './etcd';
-import { seat, setFlight } from './fairness';
-import { HEALTH, health } from './health';
-import { checkOptions, negotiate } from './negotiation';
-import { describeObjects } from './openapi';
-import { patienceOf } from './options';
-import { page, read, registryKey } from './reading';
-import { nextStage, type StageEvent } from './requestChart';
-import { infoOf } from './requestInfo';
+import { authorize, checkWritePrivileges, impersonate } from './access/authorization';
+import { getReviewStageHandler } from './access/reviews';
+import { runValidatingAdmission } from './admission/chain';
+import { withAggregation } from './aggregator';
+import { auditResponse, runAuditStage } from './audit';
+import { getUncachedWrites } from './cache';
+import { runCorsStage } from './cors';
+import { findCustomKindForRequest, listServedCustomKinds } from './definitions';
+import { finishCollectionItem, getDeletionWarning } from './deleting';
+import { serveDiscovery } from './discovery';
 import {
-  badRequest,
-  NO_METHOD,
-  NO_RESOURCE,
-  qualified,
-  refusal,
-  refuse,
-  timeout,
-  unknownError,
+  type ApiServerContext,
+  callEtcd,
+  cancelEtcdCalls,
+  decodeStoredObject,
+  withResourceVersion,
+} from './etcd';
+import { runFairnessStage, setInFlight } from './fairness';
+import { HEALTH_PATH_PATTERN, serveHealth } from './health';
+import { negotiateMediaTypes, validateRequestOptions } from './negotiation';
+import { serveOpenApi } from './openapi';
+import { getRequestTimeout } from './options';
+import { buildPageReply, getRegistryKey, runReadStage } from './reading';
+import { getNextStage, type StageEvent } from './requestChart';
+import { parseRequestInfo } from './requestInfo';
+import {
+  badRequestStatus,
+  formatGroupResource,
+  internalErrorStatus,
+  METHOD_NOT_ALLOWED_STATUS,
+  NOT_SERVED_STATUS,
+  rejectWith,
+  timeoutStatus,
+  toErrorReply,
 } from './status';
-import { withoutHost } from './subresources';
-import { formOf, partialOf, tableOf } from './table';
-import { conclude, decodeBody, intend, matchNames, store, validate } from './writing';
+import { serveUnscheduledPodStream } from './subresources';
+import { parseResponseFormat, toPartialMetadataReply, toTable } from './table';
+import {
+  completeWrite,
+  runDecodingStage,
+  runMutationStage,
+  runNamingStage,
+  runStorageStage,
+  runValidationStage,
+} from './writing';
 
-type Rule = (turn: ServerTurn, flight: InFlight) => Verdict;
+type StageHandler = (ctx: ApiServerContext, inFlight: InFlightRequest) => StageResult;
 
-const PASSED: Verdict = { event: 'PASSED' };
+const PASSED: StageResult = { event: 'PASSED' };
 
-/** One rule for each stage. */
-const RULES: Readonly<Record<Exclude<Stage, 'answered'>, Rule>> = {
-  cors: ({ state }, flight) => badTimeout(flight) ?? cors(state.options, flight),
-  // A balancer sends nobody to a server that is not ready yet: here they wait.
-  authentication: (turn, flight) =>
-    turn.state.isServing || flight.request.client === turn.self || HEALTH.test(flight.info.path)
-      ? authenticate(turn, flight)
+const STAGE_HANDLERS: Readonly<Record<Exclude<RequestStage, 'answered'>, StageHandler>> = {
+  cors: ({ state }, inFlight) =>
+    rejectInvalidTimeout(inFlight) ?? runCorsStage(state.options, inFlight),
+  // A load balancer would send no clients to a server that is not ready. Here they wait instead.
+  authentication: (ctx, inFlight) =>
+    ctx.state.isServing ||
+    inFlight.request.client === ctx.self ||
+    HEALTH_PATH_PATTERN.test(inFlight.info.path)
+      ? authenticate(ctx, inFlight)
       : { event: 'WAITS' },
-  audit,
+  audit: runAuditStage,
   impersonation: impersonate,
-  fairness: seat,
+  fairness: runFairnessStage,
   authorization: authorize,
-  routing: aggregating(route),
-  negotiation: (_turn, flight) => {
-    const refused = negotiate(flight) ?? checkOptions(flight);
-    if (refused !== null) return refuse(refused);
-    return ['get', 'list', 'watch'].includes(flight.info.verb) ? { event: 'READS' } : PASSED;
+  routing: withAggregation(runRoutingStage),
+  negotiation: (_ctx, inFlight) => {
+    const rejection = negotiateMediaTypes(inFlight) ?? validateRequestOptions(inFlight);
+    if (rejection !== null) return rejectWith(rejection);
+    return ['get', 'list', 'watch'].includes(inFlight.info.verb) ? { event: 'READS' } : PASSED;
   },
-  decoding: decodeBody,
-  naming: matchNames,
-  mutation: intend,
-  validation: (turn, flight) => {
-    const refused = overreach(turn, flight);
-    return refused === null ? validate(turn, flight) : refuse(refused);
+  decoding: runDecodingStage,
+  naming: runNamingStage,
+  mutation: runMutationStage,
+  validation: (ctx, inFlight) => {
+    const rejection = checkWritePrivileges(ctx, inFlight);
+    return rejection === null ? runValidationStage(ctx, inFlight) : rejectWith(rejection);
   },
-  admission: admit,
-  storage: store,
-  reading: read,
+  admission: runValidatingAdmission,
+  storage: runStorageStage,
+  reading: runReadStage,
 };
 
-/** Handlers of writes give up before the server does (endpoints/handlers/create.go, requestTimeoutUpperBound). */
-const WRITE_MOST = 34_000_000;
+/**
+ * Write handlers time out before the server does (endpoints/handlers/create.go,
+ * requestTimeoutUpperBound).
+ */
+const MAX_WRITE_TIMEOUT_MICROS = 34_000_000;
 
-function timeFor({ state }: ServerTurn, { info, stage }: InFlight): number {
-  const patience = patienceOf(state.options, info);
-  return stage === 'reading' || stage === 'fairness' ? patience : Math.min(patience, WRITE_MOST);
+function getEffectiveTimeout(
+  { state }: ApiServerContext,
+  { info, stage }: InFlightRequest,
+): number {
+  const requestTimeout = getRequestTimeout(state.options, info);
+  return stage === 'reading' || stage === 'fairness'
+    ? requestTimeout
+    : Math.min(requestTimeout, MAX_WRITE_TIMEOUT_MICROS);
 }
 
-/** One timer serves all requests: it rings no later than one that comes now could be due. */
-function watchDeadlines(turn: ServerTurn, due: readonly number[] = []): void {
-  const after = Math.min(turn.state.options['request-timeout'], WRITE_MOST, ...due);
-  wake(turn, 'deadline', Math.max(0, after), { type: 'DEADLINE' });
+/**
+ * One timer serves all requests. It fires no later than the deadline of a request that arrives now.
+ */
+function scheduleDeadlineCheck(ctx: ApiServerContext, due: readonly number[] = []): void {
+  const after = Math.min(ctx.state.options['request-timeout'], MAX_WRITE_TIMEOUT_MICROS, ...due);
+  setTimer(ctx, 'deadline', Math.max(0, after), { type: 'DEADLINE' });
 }
 
-function badTimeout({ info: { query, verb } }: InFlight): Verdict | null {
-  const asked = query.timeout && verb !== 'watch' ? goDuration(query.timeout) : 0;
-  if (typeof asked === 'number') return null;
-  return refuse(badRequest(`invalid timeout specified in the request URL - ${asked.message}`));
+function rejectInvalidTimeout({ info: { query, verb } }: InFlightRequest): StageResult | null {
+  const requested = query.timeout && verb !== 'watch' ? parseGoDuration(query.timeout) : 0;
+  if (typeof requested === 'number') return null;
+  return rejectWith(
+    badRequestStatus(`invalid timeout specified in the request URL - ${requested.message}`),
+  );
 }
 
-/** A request arrives. */
-export function receive(turn: ServerTurn, request: ApiRequest): void {
-  const flight: InFlight = {
+export function receiveRequest(ctx: ApiServerContext, request: ApiRequest): void {
+  const incoming: InFlightRequest = {
     request,
-    since: turn.now,
+    since: ctx.now,
     stage: 'cors',
-    info: infoOf(request),
+    info: parseRequestInfo(request),
     user: null,
     kind: null,
     object: null,
@@ -122,61 +153,79 @@ export function receive(turn: ServerTurn, request: ApiRequest): void {
     tries: 0,
     warnings: [],
   };
-  const { inFlight } = turn.state;
-  if (inFlight.length === 0) watchDeadlines(turn);
-  if (flight.info.query.timeout)
-    wake(turn, `deadline/${request.id}`, timeFor(turn, flight), { type: 'DEADLINE' });
-  turn.state = { ...turn.state, inFlight: [...inFlight, flight] };
-  advance(turn, flight);
+  const { inFlight } = ctx.state;
+  if (inFlight.length === 0) scheduleDeadlineCheck(ctx);
+  if (incoming.info.query.timeout)
+    setTimer(ctx, `deadline/${request.id}`, getEffectiveTimeout(ctx, incoming), {
+      type: 'DEADLINE',
+    });
+  ctx.state = { ...ctx.state, inFlight: [...inFlight, incoming] };
+  advanceRequest(ctx, incoming);
 }
 
-/** Stages whose answers depend on what is stored. */
-const JUDGING = new Set<Stage>(['mutation', 'validation', 'admission', 'storage']);
+/** Stages whose responses depend on the stored object. */
+const STATE_DEPENDENT_STAGES = new Set<RequestStage>([
+  'mutation',
+  'validation',
+  'admission',
+  'storage',
+]);
 
-/** Leads a request from stage to stage until it has its answer or has to wait. */
-export function advance(turn: ServerTurn, from: InFlight): void {
-  let flight = from;
-  while (flight.stage !== 'answered') {
-    const verdict = (questionRule(flight) ?? RULES[flight.stage])(turn, flight);
-    flight = ('flight' in verdict ? verdict.flight : undefined) ?? flight;
-    if (verdict.event === 'WAITS') {
-      keep(turn, flight);
-      for (const request of verdict.requests ?? []) receive(turn, request);
+/** Runs a request's stages until it has a response or must wait. */
+export function advanceRequest(ctx: ApiServerContext, start: InFlightRequest): void {
+  let inFlight = start;
+  while (inFlight.stage !== 'answered') {
+    const result = (getReviewStageHandler(inFlight) ?? STAGE_HANDLERS[inFlight.stage])(
+      ctx,
+      inFlight,
+    );
+    inFlight = ('flight' in result ? result.flight : undefined) ?? inFlight;
+    if (result.event === 'WAITS') {
+      saveInFlight(ctx, inFlight);
+      for (const request of result.requests ?? []) receiveRequest(ctx, request);
       return;
     }
-    if (verdict.event !== 'ANSWERED') flight = moved(flight, verdict.event);
-    // What the cache says means nothing until etcd has confirmed it (storage/etcd3/store.go, GuaranteedUpdate).
-    else if (JUDGING.has(flight.stage) && flight.existing !== null && !flight.isCurrent) {
-      keep(turn, { ...flight, unconfirmed: verdict.reply });
-      askObject(turn, flight);
+    if (result.event !== 'ANSWERED') inFlight = moveToNextStage(inFlight, result.event);
+    // A response based on the cache counts only after etcd has confirmed the object
+    // (storage/etcd3/store.go, GuaranteedUpdate).
+    else if (
+      STATE_DEPENDENT_STAGES.has(inFlight.stage) &&
+      inFlight.existing !== null &&
+      !inFlight.isCurrent
+    ) {
+      saveInFlight(ctx, { ...inFlight, unconfirmed: result.reply });
+      fetchStoredObject(ctx, inFlight);
       return;
     } else {
-      reply(turn, flight, verdict.reply);
+      sendReply(ctx, inFlight, result.reply);
       return;
     }
   }
 }
 
-/** Reads what lies in etcd under the key of a request. */
-export function askObject(turn: ServerTurn, { kind, info, request }: InFlight): void {
+/** Reads the request's object from etcd. */
+export function fetchStoredObject(
+  ctx: ApiServerContext,
+  { kind, info, request }: InFlightRequest,
+): void {
   assert(kind !== null, 'a request for an object has a kind');
-  const key = registryKey(kind, info.namespace, info.name);
-  askEtcd(turn, plainRange({ key, end: '' }), 'object', request.id);
+  const key = getRegistryKey(kind, info.namespace, info.name);
+  callEtcd(ctx, createRangeRequest({ key, end: '' }), 'object', request.id);
 }
 
-function moved(flight: InFlight, event: StageEvent['type']): InFlight {
-  return { ...flight, stage: nextStage(flight.stage, event) };
+function moveToNextStage(inFlight: InFlightRequest, event: StageEvent['type']): InFlightRequest {
+  return { ...inFlight, stage: getNextStage(inFlight.stage, event) };
 }
 
-function keep(turn: ServerTurn, flight: InFlight): void {
-  setFlight(turn, flight.request, flight);
+function saveInFlight(ctx: ApiServerContext, inFlight: InFlightRequest): void {
+  setInFlight(ctx, inFlight.request, inFlight);
 }
 
-type Listener = (flight: InFlight, answer: Reply) => void;
-let listener: Listener | null = null;
+type ReplyListener = (inFlight: InFlightRequest, outcome: Reply) => void;
+let listener: ReplyListener | null = null;
 
-/** Tells of each request that is answered during `play`. No world and no event depends on it. */
-export function overhear(listen: Listener, play: () => void): void {
+/** Calls `listen` for each response sent during `play`. This affects no world or event. */
+export function observeReplies(listen: ReplyListener, play: () => void): void {
   listener = listen;
   try {
     play();
@@ -185,32 +234,32 @@ export function overhear(listen: Listener, play: () => void): void {
   }
 }
 
-/** The answer leaves, and the request is over. */
-export function reply(turn: ServerTurn, flight: InFlight, answer: Reply): void {
-  const { request, stage, warnings } = flight;
-  const { code, body, headers } = presented(turn, flight, answer);
-  setFlight(turn, request, null);
-  listener?.(flight, answer);
-  const why =
+/** Sends the response and ends the request. */
+export function sendReply(ctx: ApiServerContext, inFlight: InFlightRequest, outcome: Reply): void {
+  const { request, stage, warnings } = inFlight;
+  const { code, body, headers } = formatReply(ctx, inFlight, outcome);
+  setInFlight(ctx, request, null);
+  listener?.(inFlight, outcome);
+  const errorDetails =
     code >= 400
       ? {
           stage,
           message: typeof body === 'string' ? body.trim() : ((body as Status).message ?? ''),
         }
       : {};
-  note(turn, 'replied', {
+  addNote(ctx, 'replied', {
     request: request.id,
     method: request.method,
     path: request.path,
     code,
-    ...why,
+    ...errorDetails,
   });
-  recordAnswer(turn, flight, answer);
-  // What it has asked itself it does not send over the network.
-  if (request.client === turn.self) {
-    if (resumeWaiting(turn, request.id, answer)) return;
-    const collection = collectionDone(turn, flight);
-    if (collection !== null) reply(turn, collection.flight, collection.reply);
+  auditResponse(ctx, inFlight, outcome);
+  // Responses to loopback requests do not cross the network.
+  if (request.client === ctx.self) {
+    if (resumeWaiting(ctx, request.id, outcome)) return;
+    const collection = finishCollectionItem(ctx, inFlight);
+    if (collection !== null) sendReply(ctx, collection.inFlight, collection.reply);
     return;
   }
   const response: ApiResponse = {
@@ -218,170 +267,206 @@ export function reply(turn: ServerTurn, flight: InFlight, answer: Reply): void {
     id: request.id,
     code,
     body,
-    ...((headers ?? flight.headers) && { headers: { ...flight.headers, ...headers } }),
+    ...((headers ?? inFlight.headers) && { headers: { ...inFlight.headers, ...headers } }),
     ...(warnings.length > 0 && { warnings }),
   };
-  turn.effects.push({ kind: 'send', to: request.client, body: response });
+  ctx.effects.push({ kind: 'send', to: request.client, body: response });
 }
 
-/** A request of the server's own is answered, or a time is over. Returns whether anybody has waited for that. */
-export function resumeWaiting(turn: ServerTurn, id: string, heard?: Reply): boolean {
-  const waiting = turn.state.inFlight.filter(({ awaits }) => awaits === id);
-  for (const flight of waiting) advance(turn, { ...flight, awaits: '', heard });
+/**
+ * Resumes the requests that wait for a loopback response or timer. Returns whether there were any.
+ */
+export function resumeWaiting(ctx: ApiServerContext, id: string, response?: Reply): boolean {
+  const waiting = ctx.state.inFlight.filter(({ awaits }) => awaits === id);
+  for (const inFlight of waiting) advanceRequest(ctx, { ...inFlight, awaits: '', heard: response });
   return waiting.length > 0;
 }
 
-/** In the form that the client has asked for. */
-function presented(turn: ServerTurn, { kind, info, request }: InFlight, reply: Reply): Reply {
+/** Converts a response to the version and format that the client asked for. */
+function formatReply(
+  ctx: ApiServerContext,
+  { kind, info, request }: InFlightRequest,
+  reply: Reply,
+): Reply {
   if (kind === null || reply.code >= 400) return reply;
   const { shown, custom } = kind;
-  const form = formOf(request.headers?.accept);
+  const form = parseResponseFormat(request.headers?.accept);
   if (form === '' && shown === null) return reply;
-  // Whatever else is answered to a resource's path is a Status.
+  // Any other response on a resource path is a Status.
   const body = reply.body as KubeObject & KubeList;
   const isList = body.kind === (custom?.listKind ?? `${kind.kind}List`);
   if (body.kind !== kind.kind && !isList) return reply;
   if (form === '' && shown !== null)
     return { ...reply, body: isList ? { ...body, items: body.items.map(shown) } : shown(body) };
-  if (form === 'Table') return { ...reply, body: tableOf(turn, kind, info, body) };
-  const partial = partialOf(form, kind, body);
+  if (form === 'Table') return { ...reply, body: toTable(ctx, kind, info, body) };
+  const partial = toPartialMetadataReply(form, kind, body);
   return partial.code < 400 ? { ...reply, body: partial.body } : partial;
 }
 
-/** etcd has answered what a request needed. */
-export function resume(turn: ServerTurn, call: EtcdCall, answer: ResponseBody): void {
-  const flight = turn.state.inFlight.find(({ request }) => request.id === call.for);
-  if (flight === undefined) return;
-  const { response, error } = answer;
+/** Resumes a request with the etcd response that it was waiting for. */
+export function onEtcdResponse(
+  ctx: ApiServerContext,
+  call: EtcdCall,
+  etcdResponse: ResponseBody,
+): void {
+  const inFlight = ctx.state.inFlight.find(({ request }) => request.id === call.for);
+  if (inFlight === undefined) return;
+  const { response, error } = etcdResponse;
   if (call.what === 'page') {
-    const found = page(flight, error, response as RangeResponse | undefined);
-    if (flight.info.verb !== 'deletecollection' || found.code >= 400) reply(turn, flight, found);
-    else advance(turn, { ...flight, object: found.body as KubeObject, isCurrent: true });
+    const found = buildPageReply(inFlight, error, response as RangeResponse | undefined);
+    if (inFlight.info.verb !== 'deletecollection' || found.code >= 400)
+      sendReply(ctx, inFlight, found);
+    else advanceRequest(ctx, { ...inFlight, object: found.body as KubeObject, isCurrent: true });
     return;
   }
-  if (!answer.ok) {
-    reply(turn, flight, refusal(unknownError(error)));
+  if (!etcdResponse.ok) {
+    sendReply(ctx, inFlight, toErrorReply(internalErrorStatus(error)));
     return;
   }
   if (call.what === 'write') {
-    written(turn, flight, response as TxnResponse); // requests send nothing else
+    onWriteResponse(ctx, inFlight, response as TxnResponse); // a request's writes are always transactions
     return;
   }
   const { kvs, rev } = response as RangeResponse;
-  const found = kvs[0] === undefined ? null : decode(kvs[0]);
-  if (call.what === 'namespace') advance(turn, { ...flight, namespace: { found } });
-  else if (call.what === 'revision') advance(turn, { ...flight, revision: rev });
-  else confirm(turn, flight, found);
+  const found = kvs[0] === undefined ? null : decodeStoredObject(kvs[0]);
+  if (call.what === 'namespace') advanceRequest(ctx, { ...inFlight, namespace: { found } });
+  else if (call.what === 'revision') advanceRequest(ctx, { ...inFlight, revision: rev });
+  else onObjectConfirmed(ctx, inFlight, found);
 }
 
-/** Nobody is asked twice about the same object: a webhook that does not answer would take its time again. */
-function confirm(turn: ServerTurn, flight: InFlight, found: KubeObject | null): void {
-  const { unconfirmed, existing, stage } = flight;
-  const current = { ...flight, existing: found, isCurrent: true, unconfirmed: null };
-  if (unconfirmed === null) advance(turn, current);
+/**
+ * If the object is unchanged, reuse the response. Running admission again would wait for an
+ * unresponsive webhook twice.
+ */
+function onObjectConfirmed(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  found: KubeObject | null,
+): void {
+  const { unconfirmed, existing, stage } = inFlight;
+  const current = { ...inFlight, existing: found, isCurrent: true, unconfirmed: null };
+  if (unconfirmed === null) advanceRequest(ctx, current);
   else if (found?.metadata.resourceVersion === existing?.metadata.resourceVersion)
-    reply(turn, current, unconfirmed);
-  else advance(turn, { ...current, refusedBy: '', stage: nextStage(stage, 'CONFLICTED') });
+    sendReply(ctx, current, unconfirmed);
+  else advanceRequest(ctx, { ...current, refusedBy: '', stage: getNextStage(stage, 'CONFLICTED') });
 }
 
-function written(turn: ServerTurn, flight: InFlight, { succeeded, responses, rev }: TxnResponse) {
+function onWriteResponse(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  { succeeded, responses, rev }: TxnResponse,
+) {
   if (succeeded) {
-    if (flight.kind?.allocated && flight.object !== null)
-      turn.state = { ...turn.state, unseen: [...unseenBy(turn), withVersion(flight.object, rev)] };
-    const done = conclude(turn, flight, rev);
-    if ('code' in done) reply(turn, flight, done);
-    else advance(turn, done);
+    if (inFlight.kind?.allocated && inFlight.object !== null)
+      ctx.state = {
+        ...ctx.state,
+        unseen: [...getUncachedWrites(ctx), withResourceVersion(inFlight.object, rev)],
+      };
+    const done = completeWrite(ctx, inFlight, rev);
+    if ('code' in done) sendReply(ctx, inFlight, done);
+    else advanceRequest(ctx, done);
     return;
   }
   const [first] = responses;
-  const there = first?.op === 'range' ? first.kvs[0] : undefined;
-  const existing = there === undefined ? null : decode(there);
-  const again = { ...flight, existing, isCurrent: true, tries: flight.tries + 1 };
-  advance(turn, moved(again, 'CONFLICTED'));
+  const stored = first?.op === 'range' ? first.kvs[0] : undefined;
+  const existing = stored === undefined ? null : decodeStoredObject(stored);
+  const retry = { ...inFlight, existing, isCurrent: true, tries: inFlight.tries + 1 };
+  advanceRequest(ctx, moveToNextStage(retry, 'CONFLICTED'));
 }
 
-/** The cache has gone on: whoever waited for that is answered. */
-export function resumeReaders(turn: ServerTurn): void {
-  const { inFlight, etcd } = turn.state;
+/** Resumes the reads that were waiting for the cache to advance. */
+export function resumeReaders(ctx: ApiServerContext): void {
+  const { inFlight, etcd } = ctx.state;
   const readers = inFlight.filter(({ stage }) => stage === 'reading');
   if (readers.length === 0) return;
-  const asking = new Set(etcd.calls.map((call) => call.for));
-  for (const flight of readers) if (!asking.has(flight.request.id)) advance(turn, flight);
+  const waitingForEtcd = new Set(etcd.calls.map((call) => call.for));
+  for (const reader of readers)
+    if (!waitingForEtcd.has(reader.request.id)) advanceRequest(ctx, reader);
 }
 
-/** Nobody waits for ever. */
-export function expire(turn: ServerTurn): void {
-  for (const flight of turn.state.inFlight) {
-    const time = timeFor(turn, flight);
-    // An answer to the server itself may have ended another one of these.
-    if (flight.since + time > turn.now || !turn.state.inFlight.includes(flight)) continue;
-    dropCalls(turn, flight.request.id);
+/** Times out the requests that are past their deadline. */
+export function expireRequests(ctx: ApiServerContext): void {
+  for (const inFlight of ctx.state.inFlight) {
+    const time = getEffectiveTimeout(ctx, inFlight);
+    // A loopback response may have ended another request in this list.
+    if (inFlight.since + time > ctx.now || !ctx.state.inFlight.includes(inFlight)) continue;
+    cancelEtcdCalls(ctx, inFlight.request.id);
     const message =
-      time !== WRITE_MOST
+      time !== MAX_WRITE_TIMEOUT_MICROS
         ? 'Timeout: request did not complete within the allotted timeout'
         : 'Timeout: request did not complete within requested timeout - context deadline exceeded';
-    reply(turn, flight, refusal(timeout(message)));
+    sendReply(ctx, inFlight, toErrorReply(timeoutStatus(message)));
   }
-  const due = turn.state.inFlight.map((one) => one.since + timeFor(turn, one) - turn.now);
-  if (due.length > 0) watchDeadlines(turn, due);
+  const due = ctx.state.inFlight.map(
+    (item) => item.since + getEffectiveTimeout(ctx, item) - ctx.now,
+  );
+  if (due.length > 0) scheduleDeadlineCheck(ctx, due);
 }
 
-function route(turn: ServerTurn, flight: InFlight): Verdict {
-  const { info } = flight;
+function runRoutingStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+  const { info } = inFlight;
   if (!info.isResource)
-    return health(turn, flight) ?? { event: 'ANSWERED', reply: answerPath(turn, flight) };
+    return (
+      serveHealth(ctx, inFlight) ?? {
+        event: 'ANSWERED',
+        reply: serveNonResourcePath(ctx, inFlight),
+      }
+    );
   const apiVersion = info.group === '' ? info.version : `${info.group}/${info.version}`;
-  const kind = kindAt(apiVersion, info.resource) ?? customKindAt(turn, info, flight.request);
+  const kind =
+    findKindByResource(apiVersion, info.resource) ??
+    findCustomKindForRequest(ctx, info, inFlight.request);
   const { subresource, verb, namespace, name } = info;
-  // Nobody can write them; reading them is not modelled.
+  // Component statuses are read-only, and reading them is not modeled.
   if (
     apiVersion === 'v1' &&
     info.resource === 'componentstatuses' &&
     verb !== 'get' &&
     verb !== 'list'
   )
-    return refuse(NO_METHOD);
+    return rejectWith(METHOD_NOT_ALLOWED_STATUS);
   const isServed =
     kind !== null &&
-    (subresource === '' || kind.subresources.some((one) => one === subresource)) &&
-    // Pods lie in a namespace, nodes in none.
+    (subresource === '' || kind.subresources.some((item) => item === subresource)) &&
+    // Pods are namespaced, and nodes are not.
     (kind.isNamespaced
       ? namespace !== '' || name === ''
       : namespace === '' || info.resource === 'namespaces');
-  if (!isServed) return withoutHost(turn, flight, kind) ?? refuse(NO_RESOURCE);
-  const isMany = name === '';
-  if (kind.isQuestion && (!isMany || verb !== 'create'))
-    return refuse(isMany ? NO_METHOD : NO_RESOURCE);
-  const isCreated = ['binding', 'eviction', 'token'].includes(subresource);
-  const isKnown = isMany
+  if (!isServed)
+    return serveUnscheduledPodStream(ctx, inFlight, kind) ?? rejectWith(NOT_SERVED_STATUS);
+  const isCollection = name === '';
+  if (kind.isQuestion && (!isCollection || verb !== 'create'))
+    return rejectWith(isCollection ? METHOD_NOT_ALLOWED_STATUS : NOT_SERVED_STATUS);
+  const isCreateOnly = ['binding', 'eviction', 'token'].includes(subresource);
+  const isMethodAllowed = isCollection
     ? !['update', 'patch'].includes(verb) &&
       (verb !== 'create' || !kind.isNamespaced || namespace !== '')
     : subresource === ''
       ? verb !== 'create'
-      : isCreated === (verb === 'create') && verb !== 'delete';
-  if (!isKnown) return refuse(NO_METHOD);
-  const warning = kind.deprecation || deletionWarning(flight, kind);
-  const warnings = warning ? [...flight.warnings, warning] : flight.warnings;
-  return { event: 'PASSED', flight: { ...flight, kind, warnings } };
+      : isCreateOnly === (verb === 'create') && verb !== 'delete';
+  if (!isMethodAllowed) return rejectWith(METHOD_NOT_ALLOWED_STATUS);
+  const warning = kind.deprecation || getDeletionWarning(inFlight, kind);
+  const warnings = warning ? [...inFlight.warnings, warning] : inFlight.warnings;
+  return { event: 'PASSED', flight: { ...inFlight, kind, warnings } };
 }
 
-/** Paths that name no resource (pkg/server/mux: what nobody serves is told in plain text). */
-function answerPath(turn: ServerTurn, { info, request }: InFlight): Reply {
-  if (info.path === '/metrics') return { code: 200, body: metricsOf(turn.state) };
+/** Unserved paths get a plain-text 404 (pkg/server/mux). */
+function serveNonResourcePath(ctx: ApiServerContext, { info, request }: InFlightRequest): Reply {
+  if (info.path === '/metrics') return { code: 200, body: formatMetrics(ctx.state) };
   const accept = request.headers?.accept ?? '';
-  const kinds = [...VERSIONS, ...customKinds(turn)];
+  const kinds = [...KIND_VERSIONS, ...listServedCustomKinds(ctx)];
   return (
-    describeServer(kinds, info.path, accept, turn.state.release) ??
-    describeObjects(kinds, info.path) ?? { code: 404, body: '404 page not found\n' }
+    serveDiscovery(kinds, info.path, accept, ctx.state.release) ??
+    serveOpenApi(kinds, info.path) ?? { code: 404, body: '404 page not found\n' }
   );
 }
 
-/** Of the real server's hundreds of metrics, one. */
-function metricsOf({ cache }: ServerTurn['state']): string {
+/** Serves one of the real server's hundreds of metrics. */
+function formatMetrics({ cache }: ApiServerContext['state']): string {
   const name = 'apiserver_storage_objects';
   const lines = KINDS.filter((kind) => !kind.isQuestion).map((kind) => {
     const { length } = cache.objects.range(kind.prefix, `${kind.prefix.slice(0, -1)}0`);
-    return `${name}{resource="${qualified(kind)}"} ${length}\n`;
+    return `${name}{resource="${formatGroupResource(kind)}"} ${length}\n`;
   });
   return `# TYPE ${name} gauge\n${lines.sort().join('')}`;
 }

@@ -1,38 +1,55 @@
-import { drawInteger } from '../../../kernel/draw';
+import { randomInteger } from '../../../kernel/draw';
 import type { ApiResponse } from '../../../kube/api';
-import { wake } from '../../../kube/daemon';
-import { readSelector } from '../../../kube/labelSelectors';
+import { setTimer } from '../../../kube/daemon';
+import { parseSelectorOrError } from '../../../kube/labelSelectors';
 import type { KubeList, KubeObject, Status } from '../../../kube/types';
-import { plainRange, prefixInterval } from '../../etcd/mvcc/keys';
+import { createRangeRequest, toPrefixInterval } from '../../etcd/mvcc/keys';
 import type { RangeResponse } from '../../etcd/mvcc/types';
 import { COMPACTED } from '../../etcd/sim/errors';
 import type { Kind } from '../kinds/kind';
-import type { InFlight, Reply, RequestInfo, Verdict, Watcher } from '../types';
-import { record } from './audit';
-import { askProgress, objectsUnder } from './cache';
-import { anyKindOfKey } from './definitions';
-import { askEtcd, decode, type ServerTurn } from './etcd';
-import { setFlight } from './fairness';
-import { fieldsOf, filterOf, neededBy, openWatcher, tellNeeded } from './fanout';
-import { badRequest, expired, notFound, refusal, refuse, timeout, unknownError } from './status';
-import { scaleOf } from './subresources';
-import { formOf } from './table';
+import type { InFlightRequest, Reply, RequestInfo, StageResult, Watcher } from '../types';
+import { recordAuditEvent } from './audit';
+import { listCachedByPrefix, requestWatchProgress } from './cache';
+import { findAnyKindByEtcdKey } from './definitions';
+import { type ApiServerContext, callEtcd, decodeStoredObject } from './etcd';
+import { setInFlight } from './fairness';
+import {
+  findUnwatchedResources,
+  getObjectFilter,
+  getSelectableFields,
+  notifyUnwatchedResources,
+  openWatcher,
+} from './fanout';
+import {
+  badRequestStatus,
+  expiredStatus,
+  internalErrorStatus,
+  notFoundStatus,
+  rejectWith,
+  timeoutStatus,
+  toErrorReply,
+} from './status';
+import { toScale } from './subresources';
+import { parseResponseFormat } from './table';
 
-/** Gets, lists and watches: the newest by way of etcd, or whatever the cache holds for who is content with that. */
+/**
+ * Serves get, list and watch: from etcd when the newest state is required, otherwise from the watch
+ * cache.
+ */
 
-const WAITS: Verdict = { event: 'WAITS' };
+const WAITS: StageResult = { event: 'WAITS' };
 
-export function read(turn: ServerTurn, flight: InFlight): Verdict {
-  const { info } = flight;
-  const kind = flight.kind as Kind; // routing has found it
-  if (info.verb === 'get') return readOne(turn, flight, kind);
-  const refused = optionError(kind, info);
-  if (refused !== null) return refuse(refused);
-  if (!turn.state.cache.isReady) return WAITS;
-  return info.verb === 'watch' ? watch(turn, flight, kind) : list(turn, flight, kind);
+export function runReadStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+  const { info } = inFlight;
+  const kind = inFlight.kind as Kind; // routing has set the kind
+  if (info.verb === 'get') return serveGet(ctx, inFlight, kind);
+  const rejection = validateListQuery(kind, info);
+  if (rejection !== null) return rejectWith(rejection);
+  if (!ctx.state.cache.isReady) return WAITS;
+  return info.verb === 'watch' ? serveWatch(ctx, inFlight, kind) : serveList(ctx, inFlight, kind);
 }
 
-export function registryKey(
+export function getRegistryKey(
   { prefix, isNamespaced }: Kind,
   namespace: string,
   name: string,
@@ -40,262 +57,316 @@ export function registryKey(
   return isNamespaced ? `${prefix}${namespace}/${name}` : `${prefix}${name}`;
 }
 
-function optionError(kind: Kind, { query }: RequestInfo): Status | null {
+function validateListQuery(kind: Kind, { query }: RequestInfo): Status | null {
   const { resourceVersion = '', labelSelector = '', fieldSelector = '' } = query;
-  const labels = readSelector(labelSelector);
-  if (typeof labels === 'string') return badRequest(labels);
-  const fields = readSelector(fieldSelector);
+  const labels = parseSelectorOrError(labelSelector);
+  if (typeof labels === 'string') return badRequestStatus(labels);
+  const fields = parseSelectorOrError(fieldSelector);
   if (typeof fields === 'string')
-    return badRequest(`invalid selector: '${fieldSelector}'; can't understand '${fieldSelector}'`);
-  const unknown = fields.find(({ key }) => !(key in fieldsOf(kind, EMPTY)));
-  if (unknown !== undefined) return badRequest(fieldError(kind, unknown.key));
+    return badRequestStatus(
+      `invalid selector: '${fieldSelector}'; can't understand '${fieldSelector}'`,
+    );
+  const unknown = fields.find(({ key }) => !(key in getSelectableFields(kind, EMPTY_OBJECT)));
+  if (unknown !== undefined) return badRequestStatus(formatFieldSelectorError(kind, unknown.key));
   if (query.continue !== undefined && resourceVersion !== '' && resourceVersion !== '0')
-    return badRequest('specifying resource version is not allowed when using continue');
+    return badRequestStatus('specifying resource version is not allowed when using continue');
   return /^\d*$/.test(resourceVersion)
     ? null
-    : badRequest(
+    : badRequestStatus(
         `invalid resource version: strconv.ParseUint: parsing "${resourceVersion}": invalid syntax`,
       );
 }
 
-/** Any object has the fields that its kind can be chosen by. */
-const EMPTY = { metadata: { name: '' }, spec: {}, status: {} } as unknown as KubeObject;
+/** Any object yields the names of its kind's selectable fields. */
+const EMPTY_OBJECT = { metadata: { name: '' }, spec: {}, status: {} } as unknown as KubeObject;
 
-/** Kinds with fields of their own say it shorter (pkg/apis/core/v1/conversion.go). */
-function fieldError(kind: Kind, field: string): string {
+/**
+ * Kinds with their own selectable fields use a shorter message (pkg/apis/core/v1/conversion.go).
+ */
+function formatFieldSelectorError(kind: Kind, field: string): string {
   if (kind.type === 'Job') return `field label "${field}" not supported for Job`;
-  return kind.custom || Object.keys(kind.fields(EMPTY)).length > 0
+  return kind.custom || Object.keys(kind.fields(EMPTY_OBJECT)).length > 0
     ? `field label not supported: ${field}`
     : `"${field}" is not a known field selector: only "metadata.name", "metadata.namespace"`;
 }
 
-function readOne(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
-  const { namespace, name, query, subresource } = flight.info;
-  const { cache } = turn.state;
+function serveGet(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind): StageResult {
+  const { namespace, name, query, subresource } = inFlight.info;
+  const { cache } = ctx.state;
   const { resourceVersion = '' } = query;
-  const key = registryKey(kind, namespace, name);
+  const key = getRegistryKey(kind, namespace, name);
   const isFromCache =
     resourceVersion !== '' && cache.isReady && cache.revision >= Number(resourceVersion);
-  if (!isFromCache && !flight.isCurrent) {
-    askEtcd(turn, plainRange({ key, end: '' }), 'object', flight.request.id);
+  if (!isFromCache && !inFlight.isCurrent) {
+    callEtcd(ctx, createRangeRequest({ key, end: '' }), 'object', inFlight.request.id);
     return WAITS;
   }
-  const found = isFromCache ? (cache.objects.get(key) ?? null) : flight.existing;
-  if (found === null) return refuse(notFound(kind, name));
-  const body = subresource === 'scale' ? scaleOf(found, kind) : found;
+  const stored = isFromCache ? (cache.objects.get(key) ?? null) : inFlight.existing;
+  if (stored === null) return rejectWith(notFoundStatus(kind, name));
+  const body = subresource === 'scale' ? toScale(stored, kind) : stored;
   return { event: 'ANSWERED', reply: { code: 200, body } };
 }
 
-/** Without a version a list must be as new as etcd: the cache proves that it is (KEP 2340, since 1.31). */
-function list(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
-  const { info, request } = flight;
+/**
+ * A list without a resourceVersion must be as new as etcd. It is served from the cache once that
+ * has caught up (KEP 2340, since 1.31).
+ */
+function serveList(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind): StageResult {
+  const { info, request } = inFlight;
   const { resourceVersion = '', resourceVersionMatch = '', limit = '0' } = info.query;
-  const { cache } = turn.state;
-  const asked = Number(resourceVersion);
-  const isExact = resourceVersionMatch === 'Exact' || (Number(limit) > 0 && asked > 0);
+  const { cache } = ctx.state;
+  const requested = Number(resourceVersion);
+  const isExact = resourceVersionMatch === 'Exact' || (Number(limit) > 0 && requested > 0);
   if (info.query.continue !== undefined || (isExact && resourceVersionMatch !== 'NotOlderThan'))
-    return askPage(turn, flight, kind, asked);
-  if (resourceVersion === '' && flight.revision === null) {
-    const { key, end } = prefixInterval(kind.prefix);
-    askEtcd(turn, { ...plainRange({ key, end }), countOnly: true }, 'revision', request.id);
+    return fetchPage(ctx, inFlight, kind, requested);
+  if (resourceVersion === '' && inFlight.revision === null) {
+    const { key, end } = toPrefixInterval(kind.prefix);
+    callEtcd(ctx, { ...createRangeRequest({ key, end }), countOnly: true }, 'revision', request.id);
     return WAITS;
   }
-  const least = resourceVersion === '' ? (flight.revision ?? 0) : asked;
-  if (cache.revision < least) return waitFor(turn, flight, least);
-  const items = objectsUnder(turn, kind.prefix).filter(filterOf(kind, info));
-  const body = listOf(kind, info, items, { revision: cache.revision, count: items.length });
-  const needed = neededBy(request, cache.objects, (key) => anyKindOfKey(turn, key));
+  const minRevision = resourceVersion === '' ? (inFlight.revision ?? 0) : requested;
+  if (cache.revision < minRevision) return waitForCache(ctx, inFlight, minRevision);
+  const items = listCachedByPrefix(ctx, kind.prefix).filter(getObjectFilter(kind, info));
+  const body = buildList(kind, info, items, { revision: cache.revision, count: items.length });
+  const needed = findUnwatchedResources(request, cache.objects, (key) =>
+    findAnyKindByEtcdKey(ctx, key),
+  );
   return {
     event: 'ANSWERED',
     reply: { code: 200, body: needed.length > 0 ? { ...body, needed } : body },
   };
 }
 
-/** A reader waits so long for the cache, and asks how far it is each 100 ms (cacher/watch_cache.go, blockTimeout; progress.go). */
-const PATIENCE = 3_000_000;
-const PROGRESS = 100_000;
+/**
+ * A read waits this long for the cache, and requests progress every 100 ms (cacher/watch_cache.go,
+ * blockTimeout; progress.go).
+ */
+const CACHE_WAIT_TIMEOUT_MICROS = 3_000_000;
+const PROGRESS_INTERVAL_MICROS = 100_000;
 
-function waitFor(turn: ServerTurn, flight: InFlight, revision: number): Verdict {
-  const { id } = flight.request;
-  const late: LateBody = { type: 'TOO_LATE', id };
-  // Whoever waits already is looked at again with every change.
-  if (flight.revision !== revision || flight.tries === 0) {
-    wake(turn, `late/${id}`, PATIENCE, late);
-    wake(turn, 'progress', PROGRESS, { type: 'PROGRESS' });
-    askProgress(turn);
+function waitForCache(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  revision: number,
+): StageResult {
+  const { id } = inFlight.request;
+  const timeoutTimer: CacheWaitTimeout = { type: 'TOO_LATE', id };
+  // A read that is already waiting is checked again on every change.
+  if (inFlight.revision !== revision || inFlight.tries === 0) {
+    setTimer(ctx, `late/${id}`, CACHE_WAIT_TIMEOUT_MICROS, timeoutTimer);
+    setTimer(ctx, 'progress', PROGRESS_INTERVAL_MICROS, { type: 'PROGRESS' });
+    requestWatchProgress(ctx);
   }
-  return { event: 'WAITS', flight: { ...flight, revision, tries: 1 } };
+  return { event: 'WAITS', flight: { ...inFlight, revision, tries: 1 } };
 }
 
-/** A reader has waited long enough for the cache. */
-export interface LateBody {
+/** The timer that ends a read's wait for the cache. */
+export interface CacheWaitTimeout {
   readonly type: 'TOO_LATE';
-  /** Of its request. */
+  /** ID of the request. */
   readonly id: string;
 }
 
-/** The cache is asked for again, as long as somebody waits for it. */
-export function checkProgress(turn: ServerTurn): void {
-  if (!turn.state.inFlight.some(isWaiting)) return;
-  askProgress(turn);
-  wake(turn, 'progress', PROGRESS, { type: 'PROGRESS' });
+/** Requests watch progress again while a read is waiting for the cache. */
+export function checkProgress(ctx: ApiServerContext): void {
+  if (!ctx.state.inFlight.some(isWaitingForCache)) return;
+  requestWatchProgress(ctx);
+  setTimer(ctx, 'progress', PROGRESS_INTERVAL_MICROS, { type: 'PROGRESS' });
 }
 
-function isWaiting({ stage, revision, tries }: InFlight): boolean {
+function isWaitingForCache({ stage, revision, tries }: InFlightRequest): boolean {
   return stage === 'reading' && revision !== null && tries > 0;
 }
 
-/** The cache has not come so far in time. Who wanted the newest gets it from etcd, others an error; null = it goes on. */
-export function tooLate(turn: ServerTurn, flight: InFlight): Reply | null {
-  if (!isWaiting(flight)) return null;
-  const kind = flight.kind as Kind; // it reads
-  const { resourceVersion = '' } = flight.info.query;
+/**
+ * Handles a cache that did not catch up in time. A consistent read falls back to etcd, and others
+ * get an error. Returns null if the request continues.
+ */
+export function onCacheWaitTimeout(ctx: ApiServerContext, inFlight: InFlightRequest): Reply | null {
+  if (!isWaitingForCache(inFlight)) return null;
+  const kind = inFlight.kind as Kind; // routing has set the kind
+  const { resourceVersion = '' } = inFlight.info.query;
   if (resourceVersion === '') {
-    askPage(turn, flight, kind, 0);
+    fetchPage(ctx, inFlight, kind, 0);
     return null;
   }
-  const message = `Too large resource version: ${resourceVersion}, current: ${turn.state.cache.revision}`;
+  const message = `Too large resource version: ${resourceVersion}, current: ${ctx.state.cache.revision}`;
   const causes = [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }];
-  return refusal(timeout(`Timeout: ${message}`, { causes, retryAfterSeconds: 1 }));
+  return toErrorReply(timeoutStatus(`Timeout: ${message}`, { causes, retryAfterSeconds: 1 }));
 }
 
-interface Page {
-  /** Of how many objects these are the first; the others come with the next request. */
+interface PageInfo {
+  /** Total number of objects, including those on later pages. */
   readonly count: number;
   readonly revision: number;
 }
 
-function listOf(
+function buildList(
   { apiVersion, kind, isNamespaced, custom }: Kind,
   { query }: RequestInfo,
   items: readonly KubeObject[],
-  { count, revision }: Page,
+  { count, revision }: PageInfo,
 ): KubeList {
   const limit = Number(query.limit ?? 0);
-  const isCut = limit > 0 && items.length > limit;
-  const shown = isCut ? items.slice(0, limit) : items;
-  const last = shown.at(-1);
-  const selects = (query.labelSelector ?? '') !== '' || (query.fieldSelector ?? '') !== '';
-  const next = isCut && last !== undefined;
+  const isTruncated = limit > 0 && items.length > limit;
+  const pageItems = isTruncated ? items.slice(0, limit) : items;
+  const last = pageItems.at(-1);
+  const hasSelector = (query.labelSelector ?? '') !== '' || (query.fieldSelector ?? '') !== '';
+  const hasNextPage = isTruncated && last !== undefined;
   return {
     apiVersion,
     kind: custom?.listKind ?? `${kind}List`,
     metadata: {
       resourceVersion: String(revision),
-      ...(next && { continue: tokenFor(revision, keyWithin(last, isNamespaced)) }),
-      // With a selector nobody has counted them.
-      ...(next && !selects && { remainingItemCount: count - limit }),
+      ...(hasNextPage && {
+        continue: encodeContinueToken(revision, getRelativeKey(last, isNamespaced)),
+      }),
+      // With a selector, the remaining count is unknown.
+      ...(hasNextPage && !hasSelector && { remainingItemCount: count - limit }),
     },
-    items: shown,
+    items: pageItems,
   };
 }
 
-function keyWithin({ metadata }: KubeObject, isNamespaced: boolean): string {
+function getRelativeKey({ metadata }: KubeObject, isNamespaced: boolean): string {
   return isNamespaced ? `${metadata.namespace}/${metadata.name}` : metadata.name;
 }
 
-/** Where a list goes on: behind a key, at the revision of its first page; -1 = at the newest (apiserver storage/continue.go). */
-interface Token {
+/**
+ * A list continues after `start`, at the revision of its first page; -1 = the newest (apiserver
+ * storage/continue.go).
+ */
+interface ContinueToken {
   readonly v: 'meta.k8s.io/v1';
   readonly rv: number;
   readonly start: string;
 }
 
-function tokenFor(rv: number, last: string): string {
-  const token: Token = { v: 'meta.k8s.io/v1', rv, start: `${last}\0` };
+function encodeContinueToken(rv: number, last: string): string {
+  const token: ContinueToken = { v: 'meta.k8s.io/v1', rv, start: `${last}\0` };
   return btoa(JSON.stringify(token)).replace(/=+$/, '');
 }
 
-function readToken(text: string): Token | null {
+function decodeContinueToken(text: string): ContinueToken | null {
   try {
-    const token = JSON.parse(atob(text)) as Token;
+    const token = JSON.parse(atob(text)) as ContinueToken;
     return token.v === 'meta.k8s.io/v1' && token.start !== undefined ? token : null;
   } catch {
     return null;
   }
 }
 
-/** Further pages are read from etcd, at the revision of the first; so is what shall be deleted together. */
-export function askPage(turn: ServerTurn, flight: InFlight, kind: Kind, revision: number): Verdict {
-  const { info, request } = flight;
-  const given = info.query.continue;
-  const token = given === undefined ? null : readToken(given);
-  if (given !== undefined && token === null)
-    return refuse(badRequest('invalid continue token: illegal base64 data at input byte 0'));
-  const { key, end } = prefixInterval(
+/**
+ * Reads from etcd: later pages, at the revision of the first, and the objects of a collection
+ * delete.
+ */
+export function fetchPage(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  kind: Kind,
+  revision: number,
+): StageResult {
+  const { info, request } = inFlight;
+  const encodedToken = info.query.continue;
+  const token = encodedToken === undefined ? null : decodeContinueToken(encodedToken);
+  if (encodedToken !== undefined && token === null)
+    return rejectWith(
+      badRequestStatus('invalid continue token: illegal base64 data at input byte 0'),
+    );
+  const { key, end } = toPrefixInterval(
     `${kind.prefix}${info.namespace === '' ? '' : `${info.namespace}/`}`,
   );
   const rev = token === null ? revision : Math.max(0, token.rv);
   const start = token === null ? key : `${kind.prefix}${token.start}`;
-  askEtcd(turn, { ...plainRange({ key: start, end }), rev }, 'page', request.id);
+  callEtcd(ctx, { ...createRangeRequest({ key: start, end }), rev }, 'page', request.id);
   return WAITS;
 }
 
-const TOO_OLD =
+const CONTINUE_TOO_OLD_MESSAGE =
   'The provided continue parameter is too old to display a consistent list result. You can start a new list without the continue parameter, or use the continue token in this response to retrieve the remainder of the results. Continuing with the provided token results in an inconsistent list - objects that were created, modified, or deleted between the time the first chunk was returned and now may show up in the list.';
 
-/** etcd has read a page, or has forgotten that revision. */
-export function page(flight: InFlight, error: string, found: RangeResponse | undefined): Reply {
-  const { info } = flight;
-  const kind = flight.kind as Kind; // it reads
-  const token = readToken(info.query.continue ?? '');
-  if (found === undefined) {
-    if (error !== COMPACTED.message) return refusal(unknownError(error));
+/**
+ * Builds the response from a page that etcd returned, or from its error if the revision was
+ * compacted.
+ */
+export function buildPageReply(
+  inFlight: InFlightRequest,
+  error: string,
+  range: RangeResponse | undefined,
+): Reply {
+  const { info } = inFlight;
+  const kind = inFlight.kind as Kind; // routing has set the kind
+  const token = decodeContinueToken(info.query.continue ?? '');
+  if (range === undefined) {
+    if (error !== COMPACTED.message) return toErrorReply(internalErrorStatus(error));
     if (token === null)
-      return refusal(expired('The resourceVersion for the provided list is too old.'));
-    const next = tokenFor(-1, token.start.slice(0, -1));
-    return refusal({ ...expired(TOO_OLD), metadata: { continue: next } });
+      return toErrorReply(expiredStatus('The resourceVersion for the provided list is too old.'));
+    const next = encodeContinueToken(-1, token.start.slice(0, -1));
+    return toErrorReply({
+      ...expiredStatus(CONTINUE_TOO_OLD_MESSAGE),
+      metadata: { continue: next },
+    });
   }
-  const items = found.kvs.map(decode).filter(filterOf(kind, info));
-  const asked = Number(info.query.resourceVersion ?? 0);
-  const revision = token !== null && token.rv > 0 ? token.rv : asked > 0 ? asked : found.rev;
-  return { code: 200, body: listOf(kind, info, items, { revision, count: found.count }) };
+  const items = range.kvs.map(decodeStoredObject).filter(getObjectFilter(kind, info));
+  const requested = Number(info.query.resourceVersion ?? 0);
+  const revision =
+    token !== null && token.rv > 0 ? token.rv : requested > 0 ? requested : range.rev;
+  return { code: 200, body: buildList(kind, info, items, { revision, count: range.count }) };
 }
 
-/** The stream's head goes out at once, before anything has changed: clients wait for it. */
-function watch(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
-  const { request, info } = flight;
+/** The response headers are sent immediately, before any change, because clients wait for them. */
+function serveWatch(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind): StageResult {
+  const { request, info } = inFlight;
   const {
     resourceVersion = '',
     timeoutSeconds,
     allowWatchBookmarks,
     sendInitialEvents,
   } = info.query;
-  const asked = Number(resourceVersion);
-  const startsWhole = sendInitialEvents === 'true' || asked === 0;
-  if (startsWhole && turn.state.cache.revision < asked) return waitFor(turn, flight, asked);
+  const requested = Number(resourceVersion);
+  const sendsInitialEvents = sendInitialEvents === 'true' || requested === 0;
+  if (sendsInitialEvents && ctx.state.cache.revision < requested)
+    return waitForCache(ctx, inFlight, requested);
   const watcher: Watcher = {
     id: request.id,
     client: request.client,
     kind,
     info,
-    from: startsWhole ? 0 : asked,
-    ...(turn.state.options.audit !== null && { audited: flight }),
+    from: sendsInitialEvents ? 0 : requested,
+    ...(ctx.state.options.audit !== null && { audited: inFlight }),
     ...(request.standsIn && { standsIn: request.standsIn }),
     wantsBookmarks: allowWatchBookmarks === 'true',
-    form: formOf(request.headers?.accept),
+    form: parseResponseFormat(request.headers?.accept),
   };
   const head: ApiResponse = {
     type: 'ApiResponse',
     id: request.id,
     code: 200,
     body: null,
-    ...(flight.headers && { headers: flight.headers }),
+    ...(inFlight.headers && { headers: inFlight.headers }),
   };
-  record(turn, flight, 'ResponseStarted', { code: 200, body: '' });
-  turn.effects.push({ kind: 'send', to: request.client, body: head });
-  setFlight(turn, request, null);
+  recordAuditEvent(ctx, inFlight, 'ResponseStarted', { code: 200, body: '' });
+  ctx.effects.push({ kind: 'send', to: request.client, body: head });
+  setInFlight(ctx, request, null);
   const seconds = Number(timeoutSeconds ?? 0);
-  openWatcher(turn, watcher, seconds > 0 ? seconds * 1_000_000 : longWatch(turn));
-  tellNeeded(turn, watcher, turn.state.cache.objects, (key) => anyKindOfKey(turn, key));
+  openWatcher(ctx, watcher, seconds > 0 ? seconds * 1_000_000 : randomWatchTimeout(ctx));
+  notifyUnwatchedResources(ctx, watcher, ctx.state.cache.objects, (key) =>
+    findAnyKindByEtcdKey(ctx, key),
+  );
   return WAITS;
 }
 
-/** --min-request-timeout, or up to twice as long, so that not all come back at once (endpoints/handlers/get.go). */
-const LEAST = 1_800_000_000;
+/**
+ * Watches last between --min-request-timeout and twice that, so that they do not all reconnect at
+ * once (endpoints/handlers/get.go).
+ */
+const MIN_WATCH_TIMEOUT_MICROS = 1_800_000_000;
 
-function longWatch(turn: ServerTurn): number {
-  const { seed, draws } = turn.state;
-  turn.state = { ...turn.state, draws: draws + 1 };
-  return drawInteger(seed, turn.self, draws, { min: LEAST, max: 2 * LEAST });
+function randomWatchTimeout(ctx: ApiServerContext): number {
+  const { seed, draws } = ctx.state;
+  ctx.state = { ...ctx.state, draws: draws + 1 };
+  return randomInteger(seed, ctx.self, draws, {
+    min: MIN_WATCH_TIMEOUT_MICROS,
+    max: 2 * MIN_WATCH_TIMEOUT_MICROS,
+  });
 }

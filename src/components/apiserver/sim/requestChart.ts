@@ -1,26 +1,28 @@
-import { type Chart, chart, setup } from '../../../kernel/machine';
-import type { Stage } from '../types';
+/** The statechart of the API server's request pipeline. */
 
-/** What becomes of a request at a stage. */
+import { type Chart, createChart, setup } from '../../../kernel/machine';
+import type { RequestStage } from '../types';
+
+/** The outcome of a stage. */
 export type StageEvent = {
   readonly type:
     | 'PASSED'
-    /** It only reads: nothing is decoded, admitted or written. */
+    /** The request only reads, so nothing is decoded, admitted or written. */
     | 'READS'
-    /** Somebody else was quicker, or the cache was behind: the change is made again on what is there now. */
+    /** A concurrent write or a stale cache: the change is retried on the current object. */
     | 'CONFLICTED'
-    /** It has its answer, be it a refusal. */
+    /** The request has a response, which may be an error. */
     | 'ANSWERED';
 };
 
-const answered = { ANSWERED: 'answered' } as const;
-const passing = (next: Stage) => ({ on: { PASSED: next, ...answered } });
-const changing = (next: Stage) => ({
-  on: { PASSED: next, CONFLICTED: 'mutation' as const, ...answered },
+const ON_ANSWERED = { ANSWERED: 'answered' } as const;
+const simpleStage = (next: RequestStage) => ({ on: { PASSED: next, ...ON_ANSWERED } });
+const retryableStage = (next: RequestStage) => ({
+  on: { PASSED: next, CONFLICTED: 'mutation' as const, ...ON_ANSWERED },
 });
 
 /**
- * The way of a request through an API server, in the order of its handlers (apiserver pkg/server/config.go,
+ * The stages are in the order of the real handlers (apiserver pkg/server/config.go,
  * DefaultBuildHandlerChain; pkg/endpoints/handlers; registry/generic/registry/store.go).
  */
 const machine = setup({ types: { context: {}, events: {} as StageEvent } }).createMachine({
@@ -28,37 +30,37 @@ const machine = setup({ types: { context: {}, events: {} as StageEvent } }).crea
   context: {},
   initial: 'cors',
   states: {
-    cors: passing('authentication'),
-    authentication: passing('audit'),
-    audit: passing('impersonation'),
-    impersonation: passing('fairness'),
-    fairness: passing('authorization'),
-    authorization: passing('routing'),
-    routing: passing('negotiation'),
-    negotiation: { on: { PASSED: 'decoding', READS: 'reading', ...answered } },
-    decoding: passing('naming'),
-    naming: passing('mutation'),
-    mutation: changing('validation'),
-    validation: changing('admission'),
-    admission: changing('storage'),
-    storage: { on: { CONFLICTED: 'mutation', ...answered } },
-    reading: { on: answered },
+    cors: simpleStage('authentication'),
+    authentication: simpleStage('audit'),
+    audit: simpleStage('impersonation'),
+    impersonation: simpleStage('fairness'),
+    fairness: simpleStage('authorization'),
+    authorization: simpleStage('routing'),
+    routing: simpleStage('negotiation'),
+    negotiation: { on: { PASSED: 'decoding', READS: 'reading', ...ON_ANSWERED } },
+    decoding: simpleStage('naming'),
+    naming: simpleStage('mutation'),
+    mutation: retryableStage('validation'),
+    validation: retryableStage('admission'),
+    admission: retryableStage('storage'),
+    storage: { on: { CONFLICTED: 'mutation', ...ON_ANSWERED } },
+    reading: { on: ON_ANSWERED },
     answered: { type: 'final' },
   },
 });
 
-export const requestChart: Chart<unknown, StageEvent> = chart(machine);
+export const requestChart: Chart<unknown, StageEvent> = createChart(machine);
 
-const ways = new Map<string, Stage>();
+const transitionCache = new Map<string, RequestStage>();
 
-/** The next stage as the chart has it; it has no data, so each way is asked for once. */
-export function nextStage(stage: Stage, type: StageEvent['type']): Stage {
+/** The chart has no context, so each transition is computed once and cached. */
+export function getNextStage(stage: RequestStage, type: StageEvent['type']): RequestStage {
   const key = `${stage}/${type}`;
-  let next = ways.get(key);
+  let next = transitionCache.get(key);
   if (next === undefined) {
     const [state] = requestChart.transition({ value: stage, context: {} }, { type });
-    next = state.value as Stage; // the chart's states are the stages
-    ways.set(key, next);
+    next = state.value as RequestStage; // the chart's states are the stages
+    transitionCache.set(key, next);
   }
   return next;
 }

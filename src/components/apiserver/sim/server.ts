@@ -1,84 +1,116 @@
+/** The kube-apiserver process: startup, shutdown and event dispatch. */
+
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { Component } from '../../../kernel/types';
 import type { ApiHangUp, ApiRefused, ApiRequest } from '../../../kube/api';
-import { failToStart, processOf, wake } from '../../../kube/daemon';
+import { createProcess, failToStart, setTimer } from '../../../kube/daemon';
 import type { KvResponse, WatchResponseBody } from '../../etcd/kv/types';
 import type { RangeResponse, TxnResponse } from '../../etcd/mvcc/types';
 import type { ResponseBody } from '../../etcd/types';
 import type { UnreachableBody } from '../../network/types';
-import { type AuditPolicy, changed, type FlagChanges, unknownFlag } from '../commandLine';
-import type { ApiServerState, EtcdCall } from '../types';
-import { advertise, advertised } from './advertising';
-import { check, checkAll, checkChanged } from './aggregator';
-import { type CallOver, hearPod } from './backends';
-import { fillCache, filled, forgetCache, hearCache, NO_CACHE, watchEtcd } from './cache';
-import { anyKindOfKey, definitionRequests, noticeDefinitions } from './definitions';
 import {
-  answeredCall,
+  type AuditPolicy,
+  applyFlagChanges,
+  type FlagChanges,
+  getUnknownFlagError,
+} from '../commandLine';
+import type { ApiServerState, EtcdCall } from '../types';
+import { onMasterLeaseResponse, reconcileEndpoints } from './advertising';
+import { enqueueAllApiServices, enqueueChangedApiServices, syncApiService } from './aggregator';
+import { type CallEnded, onPodReply } from './backends';
+import {
+  applyWatchResponse,
+  EMPTY_WATCH_CACHE,
+  fillCache,
+  onCacheFilled,
+  resetCache,
+  watchEtcd,
+} from './cache';
+import { findAnyKindByEtcdKey, handleCrdChanges, syncCrds } from './definitions';
+import {
+  type ApiServerContext,
+  cancelEtcdCalls,
   closeStream,
-  dropCalls,
-  lost,
-  opened,
-  type ServerTurn,
-  silentMember,
+  completeEtcdCall,
+  findUnresponsiveMember,
+  onEtcdConnected,
+  onEtcdMemberLost,
 } from './etcd';
 import {
-  concernsFairness,
-  NO_FAIRNESS,
-  nextSeated,
-  type QueueOver,
-  setFlight,
-  shareSeats,
-  turnAway,
+  dequeueNextRequest,
+  EMPTY_FAIRNESS_STATE,
+  isFlowControlChange,
+  type QueueTimeout,
+  rejectTooManyRequests,
+  setInFlight,
+  syncFlowControl,
 } from './fairness';
-import { allWatchers, closeWatchers, sendBookmarks, tellWatchers, type WatchOver } from './fanout';
+import {
+  closeWatchers,
+  dispatchChanges,
+  iterateWatchers,
+  sendBookmarks,
+  type WatchTimeout,
+} from './fanout';
 import {
   claimCompaction,
-  claimed,
-  compactLater,
-  founding,
-  isFounded,
-  leased,
+  isBootstrapped,
+  nextBootstrapRequest,
+  onCompactionClaimed,
+  onEventLeaseGranted,
+  scheduleCompaction,
 } from './housekeeping';
-import type { WaitOver } from './loopback';
-import { hearScraped, scrape } from './metrics';
-import { optionsOf } from './options';
-import { advance, expire, receive, reply, resume, resumeReaders, resumeWaiting } from './pipeline';
-import { checkProgress, type LateBody, tooLate } from './reading';
-import { refusal, unknownError } from './status';
-import { stocked, stockUp } from './stock';
+import type { WaitElapsed } from './loopback';
+import { onScrapeResponse, scrapeKubelets } from './metrics';
+import { parseServerOptions } from './options';
+import {
+  advanceRequest,
+  expireRequests,
+  onEtcdResponse,
+  receiveRequest,
+  resumeReaders,
+  resumeWaiting,
+  sendReply,
+} from './pipeline';
+import { type CacheWaitTimeout, checkProgress, onCacheWaitTimeout } from './reading';
+import { internalErrorStatus, toErrorReply } from './status';
+import { ensureDefaultObjects, onDefaultObjectsWritten } from './stock';
 
 /** Bookmarks are sent about once a minute (cacher.go, defaultBookmarkFrequency). */
-const TENDING = 60_000_000;
+const MAINTENANCE_INTERVAL_MICROS = 60_000_000;
 
-/** kube-apiserver: it serves everybody, keeps nothing, and everything that it stores lies in etcd. */
+/**
+ * kube-apiserver serves all other components and is stateless: everything that it stores is in
+ * etcd.
+ */
 export const apiServer: Component<ApiServerState> = {
   react(state, event) {
-    const body = event.body as Edit;
-    // Files change whether or not the process runs.
+    const body = event.body as ConfigEdit;
+    // Files can be edited whether or not the process is running.
     if (body.type === 'TOKENS')
       return [{ ...state, machine: { ...state.machine, tokens: body.file } }, []];
-    if (body.type !== 'FLAGS') return living.react(state, event);
+    if (body.type !== 'FLAGS') return apiServerProcess.react(state, event);
     const machine = {
       ...state.machine,
-      flags: changed(state.machine.flags, body.set),
+      flags: applyFlagChanges(state.machine.flags, body.set),
       audit: body.audit ?? state.machine.audit,
     };
-    // A changed manifest is a new pod to the kubelet, whatever has become of the old one.
+    // The kubelet treats a changed static pod manifest as a new pod, whatever the state of the old
+    // one.
     const replaced = { ...state, machine, failure: null, status: 'running' } as const;
-    return living.react(replaced, { ...event, body: { type: 'EXIT' } });
+    return apiServerProcess.react(replaced, { ...event, body: { type: 'EXIT' } });
   },
 };
 
-type Edit =
+type ConfigEdit =
   | { readonly type: 'TOKENS'; readonly file: string }
   | { readonly type: 'FLAGS'; readonly set: FlagChanges; readonly audit?: AuditPolicy };
 
-const living = processOf<ApiServerState>({
-  fresh: (state) => ({
+const apiServerProcess = createProcess<ApiServerState>({
+  resetState: (state) => ({
     ...state,
     etcd: { ...state.etcd, isOpen: false, failures: 0, calls: [] },
-    cache: NO_CACHE,
+    cache: EMPTY_WATCH_CACHE,
     inFlight: [],
     seating: {},
     watchers: SortedMap.of(),
@@ -88,258 +120,267 @@ const living = processOf<ApiServerState>({
     stocking: 0,
     masterLease: 0,
     unseen: [],
-    fairness: NO_FAIRNESS,
+    fairness: EMPTY_FAIRNESS_STATE,
     isServing: false,
   }),
-  start: (turn) => {
-    const { release, machine } = turn.state;
-    const options = unknownFlag(release, 'apiserver', machine.flags) ?? optionsOf(machine);
+  start: (ctx) => {
+    const { release, machine } = ctx.state;
+    const options =
+      getUnknownFlagError(release, 'apiserver', machine.flags) ?? parseServerOptions(machine);
     if (typeof options === 'string') {
-      failToStart(turn, options);
+      failToStart(ctx, options);
       return;
     }
-    turn.state = { ...turn.state, options, failure: null };
-    watchEtcd(turn);
-    wake(turn, 'tend', TENDING, { type: 'TEND' });
-    compactLater(turn);
-    scrape(turn);
+    ctx.state = { ...ctx.state, options, failure: null };
+    watchEtcd(ctx);
+    setTimer(ctx, 'tend', MAINTENANCE_INTERVAL_MICROS, { type: 'TEND' });
+    scheduleCompaction(ctx);
+    scrapeKubelets(ctx);
   },
-  hear: (turn) => {
-    if (isBarred(turn)) return;
-    hear(turn);
-    for (let next = nextSeated(turn); next !== null; next = nextSeated(turn)) advance(turn, next);
-    stockUp(turn);
-    const own = founding(turn);
-    if (own !== null) receive(turn, own);
-    else if (!turn.state.isServing && isFounded(turn)) letIn(turn);
+  handleEvent: (ctx) => {
+    if (refuseIfUnreachable(ctx)) return;
+    handleEvent(ctx);
+    for (let next = dequeueNextRequest(ctx); next !== null; next = dequeueNextRequest(ctx))
+      advanceRequest(ctx, next);
+    ensureDefaultObjects(ctx);
+    const bootstrapRequest = nextBootstrapRequest(ctx);
+    if (bootstrapRequest !== null) receiveRequest(ctx, bootstrapRequest);
+    else if (!ctx.state.isServing && isBootstrapped(ctx)) startServing(ctx);
   },
-  close: (turn) => {
+  close: (ctx) => {
     const body: ApiRefused = { type: 'ApiRefused', id: '' };
     const clients = new Set([
-      ...[...allWatchers(turn.state)].map(({ client }) => client),
-      ...turn.state.inFlight.map(({ request }) => request.client),
+      ...[...iterateWatchers(ctx.state)].map(({ client }) => client),
+      ...ctx.state.inFlight.map(({ request }) => request.client),
     ]);
-    clients.delete(turn.self);
-    for (const to of clients) turn.effects.push({ kind: 'send', to, body });
+    clients.delete(ctx.self);
+    for (const to of clients) ctx.effects.push({ kind: 'send', to, body });
   },
 });
 
-/** It is ready (/readyz): whoever came before is served now. */
-function letIn(turn: ServerTurn): void {
-  turn.state = { ...turn.state, isServing: true };
-  tendDefinitions(turn);
-  for (const flight of turn.state.inFlight)
-    if (flight.stage === 'authentication') advance(turn, flight);
-  askItself(turn, advertise(turn));
+/** Marks the server as ready (/readyz) and resumes the requests that arrived earlier. */
+function startServing(ctx: ApiServerContext): void {
+  ctx.state = { ...ctx.state, isServing: true };
+  runCrdControllers(ctx);
+  for (const inFlight of ctx.state.inFlight)
+    if (inFlight.stage === 'authentication') advanceRequest(ctx, inFlight);
+  sendLoopbackRequests(ctx, reconcileEndpoints(ctx));
 }
 
-function askItself(turn: ServerTurn, requests: readonly ApiRequest[]): void {
-  for (const request of requests) receive(turn, request);
+function sendLoopbackRequests(ctx: ApiServerContext, requests: readonly ApiRequest[]): void {
+  for (const request of requests) receiveRequest(ctx, request);
 }
 
-const UNTRUSTED =
+const UNTRUSTED_CERT_ERROR =
   'tls: failed to verify certificate: x509: certificate signed by unknown authority';
 
-/** It runs, but nothing listens where the client calls, or the client does not believe who answers. */
-function isBarred({ state, event, effects }: ServerTurn): boolean {
+/**
+ * Refuses a connection if the server listens only on loopback or has an untrusted certificate.
+ * Returns whether it did.
+ */
+function refuseIfUnreachable({ state, event, effects }: ApiServerContext): boolean {
   const { barred } = state.options;
   if (barred === null || !['ApiRequest', 'ApiDial'].includes(event.body.type)) return false;
   const { id = '' } = event.body as Partial<ApiRequest>;
   const body: ApiRefused = {
     type: 'ApiRefused',
     id,
-    ...(barred === 'self-signed' && { why: UNTRUSTED }),
+    ...(barred === 'self-signed' && { why: UNTRUSTED_CERT_ERROR }),
   };
   effects.push({ kind: 'send', to: event.from, body });
   return true;
 }
 
-function tendDefinitions(turn: ServerTurn): void {
-  if (turn.state.isServing) for (const request of definitionRequests(turn)) receive(turn, request);
+function runCrdControllers(ctx: ApiServerContext): void {
+  if (ctx.state.isServing) for (const request of syncCrds(ctx)) receiveRequest(ctx, request);
 }
 
-function hear(turn: ServerTurn): void {
-  const { body, from } = turn.event;
+function handleEvent(ctx: ApiServerContext): void {
+  const { body, from } = ctx.event;
   switch (body.type) {
     case 'ApiRequest':
-      receive(turn, body as ApiRequest);
+      receiveRequest(ctx, body as ApiRequest);
       return;
     case 'ApiDial':
-      turn.effects.push({ kind: 'send', to: from, body: { type: 'ApiAccepted' } });
+      ctx.effects.push({ kind: 'send', to: from, body: { type: 'ApiAccepted' } });
       return;
     case 'ApiHangUp':
-      hangUp(turn, (body as ApiHangUp).id);
+      onClientHangUp(ctx, (body as ApiHangUp).id);
       return;
     case 'Response':
-      hearEtcd(turn, body as ResponseBody);
+      handleEtcdResponse(ctx, body as ResponseBody);
       return;
     case 'Watch':
-      hearStream(turn, body as WatchResponseBody);
+      handleWatchResponse(ctx, body as WatchResponseBody);
       return;
     case 'UNREACHABLE':
-      lose(turn, (body as UnreachableBody).peer);
+      onPeerLost(ctx, (body as UnreachableBody).peer);
       return;
     case 'CONNECT':
-      watchEtcd(turn);
+      watchEtcd(ctx);
       return;
     case 'WATCH_OVER':
-      closeWatchers(turn, ({ id }) => id === (body as WatchOver).id, true);
+      closeWatchers(ctx, ({ id }) => id === (body as WatchTimeout).id, true);
       return;
     case 'ESTABLISH':
-      tendDefinitions(turn);
+      runCrdControllers(ctx);
       return;
     case 'TEND':
-      tendDefinitions(turn);
-      sendBookmarks(turn);
-      turn.state = { ...turn.state, founded: 0, stocking: 0 };
-      wake(turn, 'tend', TENDING, { type: 'TEND' });
+      runCrdControllers(ctx);
+      sendBookmarks(ctx);
+      ctx.state = { ...ctx.state, founded: 0, stocking: 0 };
+      setTimer(ctx, 'tend', MAINTENANCE_INTERVAL_MICROS, { type: 'TEND' });
       return;
     case 'ADVERTISE':
-      askItself(turn, advertise(turn));
+      sendLoopbackRequests(ctx, reconcileEndpoints(ctx));
       return;
     case 'QUEUE_OVER': {
-      const flight = turn.state.inFlight.find(
-        ({ request }) => request.id === (body as QueueOver).id,
+      const inFlight = ctx.state.inFlight.find(
+        ({ request }) => request.id === (body as QueueTimeout).id,
       );
-      if (flight?.flow) reply(turn, flight, turnAway(turn, flight.flow, 'time-out'));
+      if (inFlight?.flow)
+        sendReply(ctx, inFlight, rejectTooManyRequests(ctx, inFlight.flow, 'time-out'));
       return;
     }
     case 'STOCK':
-      turn.state = { ...turn.state, stocking: 0 };
+      ctx.state = { ...ctx.state, stocking: 0 };
       return;
     case 'COMPACT':
-      claimCompaction(turn);
+      claimCompaction(ctx);
       return;
     case 'PROGRESS':
-      checkProgress(turn);
+      checkProgress(ctx);
       return;
     case 'WAIT_OVER':
-      resumeWaiting(turn, (body as WaitOver).id);
+      resumeWaiting(ctx, (body as WaitElapsed).id);
       return;
     case 'SCRAPE':
-      scrape(turn);
+      scrapeKubelets(ctx);
       return;
     case 'Scraped':
-      hearScraped(turn);
+      onScrapeResponse(ctx);
       return;
     case 'PodReply':
-      hearPod(turn);
+      onPodReply(ctx);
       return;
     case 'WEBHOOK_OVER':
-      resumeWaiting(turn, (body as CallOver).waiter, { code: 200, body });
+      resumeWaiting(ctx, (body as CallEnded).waiter, { code: 200, body });
       return;
     case 'CHECK_API':
     case 'PROBE_OVER':
-      for (const request of check(turn)) receive(turn, request);
+      for (const request of syncApiService(ctx)) receiveRequest(ctx, request);
       return;
     case 'TOO_LATE':
-      giveUp(turn, (body as LateBody).id);
+      handleCacheWaitTimeout(ctx, (body as CacheWaitTimeout).id);
       return;
     case 'DEADLINE': {
-      const silent = silentMember(turn);
-      expire(turn);
-      if (silent !== '') lose(turn, silent);
+      const unresponsive = findUnresponsiveMember(ctx);
+      expireRequests(ctx);
+      if (unresponsive !== '') onPeerLost(ctx, unresponsive);
       return;
     }
     default:
-      throw new Error(`${turn.self} hears ${body.type} from ${from}`);
+      throw new Error(`${ctx.self} hears ${body.type} from ${from}`);
   }
 }
 
-function hearEtcd(turn: ServerTurn, answer: ResponseBody): void {
-  const call = answeredCall(turn, answer);
+function handleEtcdResponse(ctx: ApiServerContext, etcdResponse: ResponseBody): void {
+  const call = completeEtcdCall(ctx, etcdResponse);
   if (call === null) return;
   if (call.for !== '') {
-    resume(turn, call, answer);
+    onEtcdResponse(ctx, call, etcdResponse);
     return;
   }
-  const { response } = answer;
-  if (call.what === 'masterLease') askItself(turn, advertised(turn, answer));
-  if (call.what === 'stock') stocked(turn, response as TxnResponse | undefined);
-  // What the server does by itself it tries again at its own time, but for a lease and for the cache: others wait for them.
+  const { response } = etcdResponse;
+  if (call.what === 'masterLease')
+    sendLoopbackRequests(ctx, onMasterLeaseResponse(ctx, etcdResponse));
+  if (call.what === 'stock') onDefaultObjectsWritten(ctx, response as TxnResponse | undefined);
+  // Background calls are retried on their own schedule, except for the cache fill and the Event
+  // lease, which requests wait for.
   if (response === undefined) {
-    if (call.what === 'fill') fillCache(turn);
-    if (call.what === 'lease') failEvents(turn, answer.error);
+    if (call.what === 'fill') fillCache(ctx);
+    if (call.what === 'lease') failWritesAwaitingLease(ctx, etcdResponse.error);
     return;
   }
   if (call.what === 'fill') {
-    filled(turn, response as RangeResponse);
-    checkAll(turn);
-    askItself(turn, shareSeats(turn));
-    resumeReaders(turn);
+    onCacheFilled(ctx, response as RangeResponse);
+    enqueueAllApiServices(ctx);
+    sendLoopbackRequests(ctx, syncFlowControl(ctx));
+    resumeReaders(ctx);
   } else if (call.what === 'lease') {
-    leased(turn, response as Extract<KvResponse, { op: 'leaseGrant' }>);
-    for (const flight of waitingEvents(turn)) advance(turn, flight);
+    onEventLeaseGranted(ctx, response as Extract<KvResponse, { op: 'leaseGrant' }>);
+    for (const inFlight of getWritesAwaitingLease(ctx)) advanceRequest(ctx, inFlight);
   } else if (call.what === 'compactor')
-    claimed(turn, response as Extract<KvResponse, { op: 'txn' }>);
+    onCompactionClaimed(ctx, response as Extract<KvResponse, { op: 'txn' }>);
 }
 
-/** Events that wait for a lease. */
-function waitingEvents({ state }: ServerTurn) {
-  const asks = new Set(state.etcd.calls.map((call) => call.for));
+/** Returns the Event writes that are waiting for an etcd lease. */
+function getWritesAwaitingLease({ state }: ApiServerContext) {
+  const waitingForEtcd = new Set(state.etcd.calls.map((call) => call.for));
   return state.inFlight.filter(
-    ({ stage, request }) => stage === 'storage' && !asks.has(request.id),
+    ({ stage, request }) => stage === 'storage' && !waitingForEtcd.has(request.id),
   );
 }
 
-function failEvents(turn: ServerTurn, error: string): void {
-  for (const flight of waitingEvents(turn)) reply(turn, flight, refusal(unknownError(error)));
+function failWritesAwaitingLease(ctx: ApiServerContext, error: string): void {
+  for (const inFlight of getWritesAwaitingLease(ctx))
+    sendReply(ctx, inFlight, toErrorReply(internalErrorStatus(error)));
 }
 
-function hearStream(turn: ServerTurn, said: WatchResponseBody): void {
-  const { cache } = turn.state;
-  if (said.id !== cache.stream) {
-    // A member that was silent too long speaks again.
-    if (said.closed !== true) closeStream(turn, turn.event.from, said.id);
+function handleWatchResponse(ctx: ApiServerContext, watchResponse: WatchResponseBody): void {
+  const { cache } = ctx.state;
+  if (watchResponse.id !== cache.stream) {
+    // A member that was given up on has responded after all.
+    if (watchResponse.closed !== true) closeStream(ctx, ctx.event.from, watchResponse.id);
     return;
   }
-  if (said.closed === true) {
-    lose(turn, turn.event.from);
+  if (watchResponse.closed === true) {
+    onPeerLost(ctx, ctx.event.from);
     return;
   }
-  if (said.created === true) {
-    opened(turn);
-    const isFilling = turn.state.etcd.calls.some(({ what }) => what === 'fill');
-    if (!cache.isReady && !isFilling) fillCache(turn);
+  if (watchResponse.created === true) {
+    onEtcdConnected(ctx);
+    const isFilling = ctx.state.etcd.calls.some(({ what }) => what === 'fill');
+    if (!cache.isReady && !isFilling) fillCache(ctx);
     return;
   }
-  if (said.canceled !== undefined) {
-    closeWatchers(turn, () => true, true);
-    forgetCache(turn);
+  if (watchResponse.canceled !== undefined) {
+    closeWatchers(ctx, () => true, true);
+    resetCache(ctx);
     return;
   }
-  const changes = hearCache(turn, said);
-  checkChanged(turn, changes);
-  tellWatchers(turn, changes, (key) => anyKindOfKey(turn, key));
-  if (changes.some(concernsFairness)) askItself(turn, shareSeats(turn));
-  if (noticeDefinitions(turn, changes)) tendDefinitions(turn);
-  resumeReaders(turn);
+  const changes = applyWatchResponse(ctx, watchResponse);
+  enqueueChangedApiServices(ctx, changes);
+  dispatchChanges(ctx, changes, (key) => findAnyKindByEtcdKey(ctx, key));
+  if (changes.some(isFlowControlChange)) sendLoopbackRequests(ctx, syncFlowControl(ctx));
+  if (handleCrdChanges(ctx, changes)) runCrdControllers(ctx);
+  resumeReaders(ctx);
 }
 
-/** A client or the member of etcd is out of reach. */
-function lose(turn: ServerTurn, peer: string): void {
-  const { etcd } = turn.state;
+/** Handles an unreachable client or etcd member. */
+function onPeerLost(ctx: ApiServerContext, peer: string): void {
+  const { etcd } = ctx.state;
   if (!etcd.endpoints.includes(peer)) {
-    closeWatchers(turn, ({ client }) => client === peer, false);
+    closeWatchers(ctx, ({ client }) => client === peer, false);
     return;
   }
-  for (const { call, error } of lost(turn, peer)) fail(turn, call, error);
+  for (const { call, error } of onEtcdMemberLost(ctx, peer)) failRequest(ctx, call, error);
 }
 
-function fail(turn: ServerTurn, { for: id }: EtcdCall, error: string): void {
-  const flight = turn.state.inFlight.find(({ request }) => request.id === id);
-  if (flight !== undefined) reply(turn, flight, refusal(unknownError(error)));
+function failRequest(ctx: ApiServerContext, { for: id }: EtcdCall, error: string): void {
+  const inFlight = ctx.state.inFlight.find(({ request }) => request.id === id);
+  if (inFlight !== undefined) sendReply(ctx, inFlight, toErrorReply(internalErrorStatus(error)));
 }
 
-function giveUp(turn: ServerTurn, id: string): void {
-  const flight = turn.state.inFlight.find(({ request }) => request.id === id);
-  const late = flight === undefined ? null : tooLate(turn, flight);
-  if (flight !== undefined && late !== null) reply(turn, flight, late);
+function handleCacheWaitTimeout(ctx: ApiServerContext, id: string): void {
+  const inFlight = ctx.state.inFlight.find(({ request }) => request.id === id);
+  const timeoutReply = inFlight === undefined ? null : onCacheWaitTimeout(ctx, inFlight);
+  if (inFlight !== undefined && timeoutReply !== null) sendReply(ctx, inFlight, timeoutReply);
 }
 
-function hangUp(turn: ServerTurn, id: string): void {
-  closeWatchers(turn, (one) => one.id === id, false);
-  dropCalls(turn, id);
-  for (const { request } of turn.state.inFlight)
-    if (request.id === id) setFlight(turn, request, null);
+function onClientHangUp(ctx: ApiServerContext, id: string): void {
+  closeWatchers(ctx, (watcher) => watcher.id === id, false);
+  cancelEtcdCalls(ctx, id);
+  for (const { request } of ctx.state.inFlight)
+    if (request.id === id) setInFlight(ctx, request, null);
 }

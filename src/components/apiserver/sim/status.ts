@@ -1,12 +1,20 @@
 import type { Status, StatusCause } from '../../../kube/types';
 import type { Kind } from '../kinds/kind';
-import type { Reply, Verdict } from '../types';
+import type { Reply, StageResult } from '../types';
 
-/** Refusals in the server's own words (apimachinery pkg/api/errors/errors.go). */
+/**
+ * Constructors for Status responses in the API server's wording (apimachinery
+ * pkg/api/errors/errors.go).
+ */
 
 type Details = NonNullable<Status['details']>;
 
-export function failure(code: number, reason: string, message: string, details?: Details): Status {
+export function createFailureStatus(
+  code: number,
+  reason: string,
+  message: string,
+  details?: Details,
+): Status {
   return {
     kind: 'Status',
     apiVersion: 'v1',
@@ -19,125 +27,144 @@ export function failure(code: number, reason: string, message: string, details?:
   };
 }
 
-export function refusal(status: Status): Reply {
+export function toErrorReply(status: Status): Reply {
   return { code: status.code ?? 500, body: status };
 }
 
-export function refuse(status: Status): Verdict {
-  return { event: 'ANSWERED', reply: refusal(status) };
+export function rejectWith(status: Status): StageResult {
+  return { event: 'ANSWERED', reply: toErrorReply(status) };
 }
 
-type Named = Pick<Kind, 'apiVersion' | 'resource' | 'kind'>;
+type KindNames = Pick<Kind, 'apiVersion' | 'resource' | 'kind'>;
 
-/** `deployments.apps`; the core group is not named. */
-export function qualified({ apiVersion, resource }: Pick<Kind, 'apiVersion' | 'resource'>): string {
-  const group = groupOf(apiVersion);
+/** For example `deployments.apps`. The core group is omitted. */
+export function formatGroupResource({
+  apiVersion,
+  resource,
+}: Pick<Kind, 'apiVersion' | 'resource'>): string {
+  const group = getApiGroup(apiVersion);
   return group === '' ? resource : `${resource}.${group}`;
 }
 
-export function groupOf(apiVersion: string): string {
+export function getApiGroup(apiVersion: string): string {
   return apiVersion.includes('/') ? apiVersion.slice(0, apiVersion.indexOf('/')) : '';
 }
 
-function detailsOf(
-  kind: Pick<Named, 'apiVersion'> & Partial<Named>,
+function buildDetails(
+  kind: Pick<KindNames, 'apiVersion'> & Partial<KindNames>,
   name: string,
-  what = kind.resource ?? '',
+  resourceName = kind.resource ?? '',
 ): Details {
-  const group = groupOf(kind.apiVersion);
+  const group = getApiGroup(kind.apiVersion);
   return {
     ...(name !== '' && { name }),
     ...(group !== '' && { group }),
-    ...(what !== '' && { kind: what }),
+    ...(resourceName !== '' && { kind: resourceName }),
   };
 }
 
-export function notFound(kind: Named, name: string): Status {
-  const message = `${qualified(kind)} "${name}" not found`;
-  return failure(404, 'NotFound', message, detailsOf(kind, name));
+export function notFoundStatus(kind: KindNames, name: string): Status {
+  const message = `${formatGroupResource(kind)} "${name}" not found`;
+  return createFailureStatus(404, 'NotFound', message, buildDetails(kind, name));
 }
 
-export function alreadyExists(kind: Named, name: string): Status {
-  const message = `${qualified(kind)} "${name}" already exists`;
-  return failure(409, 'AlreadyExists', message, detailsOf(kind, name));
+export function alreadyExistsStatus(kind: KindNames, name: string): Status {
+  const message = `${formatGroupResource(kind)} "${name}" already exists`;
+  return createFailureStatus(409, 'AlreadyExists', message, buildDetails(kind, name));
 }
 
-/** `what` = the resource as the server names it here: some conflicts are told of the kind or of a subresource. */
-export function conflict(kind: Named, name: string, why: string, what = qualified(kind)): Status {
-  const message = `Operation cannot be fulfilled on ${what} "${name}": ${why}`;
-  return failure(409, 'Conflict', message, detailsOf(kind, name));
+/**
+ * `resourceName` overrides the name in the message, since some conflicts name the kind or a
+ * subresource.
+ */
+export function conflictStatus(
+  kind: KindNames,
+  name: string,
+  detail: string,
+  resourceName = formatGroupResource(kind),
+): Status {
+  const message = `Operation cannot be fulfilled on ${resourceName} "${name}": ${detail}`;
+  return createFailureStatus(409, 'Conflict', message, buildDetails(kind, name));
 }
 
 /** registry.OptimisticLockErrorMsg. */
-export const MODIFIED =
+export const OBJECT_MODIFIED_MESSAGE =
   'the object has been modified; please apply your changes to the latest version and try again';
 
-export function badRequest(message: string): Status {
-  return failure(400, 'BadRequest', message);
+export function badRequestStatus(message: string): Status {
+  return createFailureStatus(400, 'BadRequest', message);
 }
 
-export function forbidden(kind: Named, name: string, why: string): Status {
-  const message = `${qualified(kind)} "${name}" is forbidden: ${why}`;
-  return failure(403, 'Forbidden', message, detailsOf(kind, name));
+export function forbiddenStatus(kind: KindNames, name: string, detail: string): Status {
+  const message = `${formatGroupResource(kind)} "${name}" is forbidden: ${detail}`;
+  return createFailureStatus(403, 'Forbidden', message, buildDetails(kind, name));
 }
 
-/** All causes in one message, in their order. */
-export function invalid(
-  kind: Pick<Named, 'apiVersion' | 'kind'>,
+/** Joins all causes into one message, in order. */
+export function invalidStatus(
+  kind: Pick<KindNames, 'apiVersion' | 'kind'>,
   name: string,
   causes: readonly StatusCause[],
 ): Status {
-  const said = [...new Set(causes.map(({ field, message }) => `${field}: ${message}`))];
-  const all = said.length === 1 ? said[0] : `[${said.join(', ')}]`;
-  const message = `${kind.kind}${suffix(kind)} "${name}" is invalid: ${all}`;
-  return failure(422, 'Invalid', message, { ...detailsOf(kind, name, kind.kind), causes });
+  const messages = [...new Set(causes.map(({ field, message }) => `${field}: ${message}`))];
+  const joined = messages.length === 1 ? messages[0] : `[${messages.join(', ')}]`;
+  const message = `${kind.kind}${getGroupSuffix(kind)} "${name}" is invalid: ${joined}`;
+  return createFailureStatus(422, 'Invalid', message, {
+    ...buildDetails(kind, name, kind.kind),
+    causes,
+  });
 }
 
-/** `Deployment.apps`. */
-function suffix({ apiVersion }: Pick<Named, 'apiVersion'>): string {
-  const group = groupOf(apiVersion);
+/** Returns the `.apps` of `Deployment.apps`. */
+function getGroupSuffix({ apiVersion }: Pick<KindNames, 'apiVersion'>): string {
+  const group = getApiGroup(apiVersion);
   return group === '' ? '' : `.${group}`;
 }
 
-export function expired(message: string): Status {
-  return failure(410, 'Expired', message);
+export function expiredStatus(message: string): Status {
+  return createFailureStatus(410, 'Expired', message);
 }
 
-/** NewGenericServerResponse for what is not served. */
-export const NO_RESOURCE = failure(
+/** The response for a path that is not served (NewGenericServerResponse). */
+export const NOT_SERVED_STATUS = createFailureStatus(
   404,
   'NotFound',
   'the server could not find the requested resource',
   {},
 );
-export const NO_METHOD = failure(
+export const METHOD_NOT_ALLOWED_STATUS = createFailureStatus(
   405,
   'MethodNotAllowed',
   'the server does not allow this method on the requested resource',
   {},
 );
 
-/** What a generic answer says of a body that makes no sense (NewGenericServerResponse, 422). */
-export const REJECTED = failure(
+/** The generic response for an unprocessable body (NewGenericServerResponse, 422). */
+export const REJECTED_STATUS = createFailureStatus(
   422,
   'Invalid',
   'the server rejected our request due to an error in our request',
   {},
 );
 
-/** The request has taken too long (NewTimeoutError). */
-export function timeout(message: string, details: Details = {}): Status {
-  return failure(504, 'Timeout', message, details);
+/** Matches NewTimeoutError. */
+export function timeoutStatus(message: string, details: Details = {}): Status {
+  return createFailureStatus(504, 'Timeout', message, details);
 }
 
-/** An error that is no Status of its own: 500 without a reason (responsewriters/status.go). */
-export function unknownError(message: string): Status {
-  return failure(500, '', message);
+/** An error without its own Status becomes a 500 with no reason (responsewriters/status.go). */
+export function internalErrorStatus(message: string): Status {
+  return createFailureStatus(500, '', message);
 }
 
-export const DONE: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success' };
+export const SUCCESS_STATUS: Status = {
+  kind: 'Status',
+  apiVersion: 'v1',
+  metadata: {},
+  status: 'Success',
+};
 
-/** An object has gone. */
-export function success(kind: Named, name: string, uid: string): Status {
-  return { ...DONE, details: { ...detailsOf(kind, name), uid } };
+/** The success Status for a deleted object. */
+export function deletedStatus(kind: KindNames, name: string, uid: string): Status {
+  return { ...SUCCESS_STATUS, details: { ...buildDetails(kind, name), uid } };
 }

@@ -1,56 +1,68 @@
-import { wake } from '../../../kube/daemon';
-import { isSince } from '../../../kube/release';
-import { timestamp } from '../../../kube/time';
+import { setTimer } from '../../../kube/daemon';
+import { isAtLeastRelease } from '../../../kube/release';
+import { formatTimestamp } from '../../../kube/time';
 import type { KubeObject } from '../../../kube/types';
 import type { TxnResponse } from '../../etcd/mvcc/types';
 import { KINDS } from '../kinds';
-import { FLOW_OBJECTS, keptUp } from '../kinds/flowObjects';
+import { FLOW_OBJECTS, reconcileFlowObject } from '../kinds/flowObjects';
 import type { Kind } from '../kinds/kind';
-import { addOnPolicy, BOOTSTRAP_POLICY, reconciled } from './access/bootstrapRoles';
-import { builtInApiServices } from './aggregator';
-import { drawUid } from './draws';
-import { askEtcd, type ServerTurn, writing } from './etcd';
-import { registryKey } from './reading';
+import { BOOTSTRAP_POLICY, createAddOnPolicy, reconcileRbacObject } from './access/bootstrapRoles';
+import { createBuiltInApiServices } from './aggregator';
+import { generateUid } from './draws';
+import { type ApiServerContext, buildOptimisticTxn, callEtcd } from './etcd';
+import { getRegistryKey } from './reading';
 
 /**
- * The many objects that every cluster begins with. The real server asks itself for each; here they go to etcd together,
- * as they are written, past all stages: a start stays cheap, and the timeline empty.
+ * The many default objects that every cluster starts with. The real server creates each with a
+ * loopback request. Here they are written to etcd in batches, bypassing the pipeline, which keeps
+ * startup cheap and the timeline clear.
  */
 
-interface Stock {
-  /** Complete, but for uid, time and generation. */
-  readonly objects: readonly Wanted[];
-  /** Its uid comes from a stream of its own, so the names that lessons and links hold do not depend on it. */
-  readonly drawsApart?: boolean;
-  /** What becomes of one that somebody has changed; the same object = it stays. */
-  mended?(found: KubeObject, wanted: Wanted): KubeObject;
+interface DefaultObjectSet {
+  /** Complete except for the UID, creation time and generation. */
+  readonly objects: readonly DesiredObject[];
+  /**
+   * UIDs come from a separate random stream, so that the names in lessons and links do not depend
+   * on these objects.
+   */
+  readonly usesOwnRandomStream?: boolean;
+  /** Reconciles an object that was modified. Returning the same object leaves it as is. */
+  reconcile?(existing: KubeObject, desired: DesiredObject): KubeObject;
 }
-interface Wanted {
+interface DesiredObject {
   readonly kind: string;
   readonly metadata: { readonly name: string; readonly namespace?: string };
 }
 
-/** Asked at each start, and each minute while `isServing`. */
-function stocksOf({
+/** Called at each start, and every minute while the server is serving. */
+function listDefaultObjectSets({
   state: { options, isServing, epoch, release, addOns = {} },
   now,
-}: ServerTurn): readonly Stock[] {
-  // Roles are seen to only at a start: a binding that is deleted stays away until the next.
+}: ApiServerContext): readonly DefaultObjectSet[] {
+  // Roles are reconciled only at startup, so a deleted binding stays deleted until the next start.
   const hasRoles = !isServing && options['authorization-mode'].includes('RBAC');
   return [
-    { objects: hasRoles ? BOOTSTRAP_POLICY : [], mended: reconciled },
-    { objects: hasRoles ? Object.entries(addOns).flatMap(addOnPolicy) : [], drawsApart: true },
-    { objects: FLOW_OBJECTS, mended: keptUp },
-    { objects: isServing ? [] : builtInApiServices(epoch) },
+    { objects: hasRoles ? BOOTSTRAP_POLICY : [], reconcile: reconcileRbacObject },
     {
-      objects: isSince(release, 27) ? [tokenTracking(timestamp(epoch, now))] : [],
-      drawsApart: true,
+      objects: hasRoles ? Object.entries(addOns).flatMap(createAddOnPolicy) : [],
+      usesOwnRandomStream: true,
+    },
+    { objects: FLOW_OBJECTS, reconcile: reconcileFlowObject },
+    { objects: isServing ? [] : createBuiltInApiServices(epoch) },
+    {
+      objects: isAtLeastRelease(release, 27)
+        ? [createTokenTrackingConfigMap(formatTimestamp(epoch, now))]
+        : [],
+      usesOwnRandomStream: true,
     },
   ];
 }
 
-/** Since when the use of old token Secrets is noted (pkg/controlplane/controller/legacytokentracking). */
-function tokenTracking(now: string) {
+/**
+ * Records since when the use of legacy token Secrets has been tracked
+ * (pkg/controlplane/controller/legacytokentracking).
+ */
+function createTokenTrackingConfigMap(now: string) {
   const metadata = {
     name: 'kube-apiserver-legacy-service-account-token-tracking',
     namespace: 'kube-system',
@@ -58,49 +70,60 @@ function tokenTracking(now: string) {
   return { kind: 'ConfigMap', metadata, data: { since: now.slice(0, 10) } };
 }
 
-/** etcd's --max-txn-ops. */
-const AT_ONCE = 128;
+/** The default of etcd's --max-txn-ops. */
+const MAX_TXN_OPS = 128;
 
-/** Writes what is missing, until its own cache shows that nothing is. */
-export function stockUp(turn: ServerTurn): void {
-  const { stocking, cache, etcd } = turn.state;
+/** Writes the missing objects, until the server's own cache shows that none is missing. */
+export function ensureDefaultObjects(ctx: ApiServerContext): void {
+  const { stocking, cache, etcd } = ctx.state;
   if (typeof stocking !== 'number' || !cache.isReady || cache.revision < stocking) return;
   if (etcd.calls.some(({ what }) => what === 'stock')) return;
-  const writes = stocksOf(turn).flatMap((stock) => writesFor(turn, stock));
-  if (writes.length === 0) turn.state = { ...turn.state, stocking: 'done' };
+  const writes = listDefaultObjectSets(ctx).flatMap((objectSet) => buildWrites(ctx, objectSet));
+  if (writes.length === 0) ctx.state = { ...ctx.state, stocking: 'done' };
   while (writes.length > 0) {
-    const some = writes.splice(0, AT_ONCE);
-    const compare = some.flatMap((one) => one.compare);
-    const success = some.flatMap((one) => one.success);
-    askEtcd(turn, { op: 'txn', compare, success, failure: [] }, 'stock');
+    const batch = writes.splice(0, MAX_TXN_OPS);
+    const compare = batch.flatMap((item) => item.compare);
+    const success = batch.flatMap((item) => item.success);
+    callEtcd(ctx, { op: 'txn', compare, success, failure: [] }, 'stock');
   }
 }
 
-function writesFor(turn: ServerTurn, { objects, mended, drawsApart }: Stock) {
-  const creationTimestamp = timestamp(turn.state.epoch, turn.now);
-  return objects.flatMap((wanted) => {
-    const kind = KINDS.find((one) => one.kind === wanted.kind) as Kind; // it stocks what it serves
-    const key = registryKey(kind, wanted.metadata.namespace ?? '', wanted.metadata.name);
-    const found = turn.state.cache.objects.get(key);
-    if (found !== undefined) {
-      const object = mended?.(found, wanted) ?? found;
-      return object === found ? [] : writing(key, object, Number(found.metadata.resourceVersion));
+function buildWrites(
+  ctx: ApiServerContext,
+  { objects, reconcile, usesOwnRandomStream }: DefaultObjectSet,
+) {
+  const creationTimestamp = formatTimestamp(ctx.state.epoch, ctx.now);
+  return objects.flatMap((desired) => {
+    const kind = KINDS.find((item) => item.kind === desired.kind) as Kind; // every default object has a served kind
+    const key = getRegistryKey(kind, desired.metadata.namespace ?? '', desired.metadata.name);
+    const existing = ctx.state.cache.objects.get(key);
+    if (existing !== undefined) {
+      const object = reconcile?.(existing, desired) ?? existing;
+      return object === existing
+        ? []
+        : buildOptimisticTxn(key, object, Number(existing.metadata.resourceVersion));
     }
     const metadata = {
-      ...wanted.metadata,
-      uid: drawUid(drawsApart ? { ...turn, self: key } : turn),
+      ...desired.metadata,
+      uid: generateUid(usesOwnRandomStream ? { ...ctx, self: key } : ctx),
       creationTimestamp,
       resourceVersion: '',
       ...(kind.renewed !== null && { generation: 1 }),
     };
-    return writing(key, { apiVersion: kind.apiVersion, ...wanted, metadata }, 0);
+    return buildOptimisticTxn(key, { apiVersion: kind.apiVersion, ...desired, metadata }, 0);
   });
 }
 
-/** Where another server was quicker, the cache will soon tell; after an error etcd is left alone for a second. */
-export function stocked(turn: ServerTurn, response: TxnResponse | undefined): void {
+/**
+ * If another server wrote first, the cache will soon show it. After an error, wait one second
+ * before retrying.
+ */
+export function onDefaultObjectsWritten(
+  ctx: ApiServerContext,
+  response: TxnResponse | undefined,
+): void {
   const stocking = response?.succeeded === true ? response.rev : 'paused';
-  turn.state = { ...turn.state, stocking };
+  ctx.state = { ...ctx.state, stocking };
   if (stocking === 'paused')
-    wake(turn, 'stock', response === undefined ? 1_000_000 : 10_000, { type: 'STOCK' });
+    setTimer(ctx, 'stock', response === undefined ? 1_000_000 : 10_000, { type: 'STOCK' });
 }

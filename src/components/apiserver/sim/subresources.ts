@@ -1,5 +1,5 @@
 import type { PersistentVolume } from '../../../kube/storage';
-import { timestamp } from '../../../kube/time';
+import { formatTimestamp } from '../../../kube/time';
 import type {
   Condition,
   KubeObject,
@@ -8,42 +8,48 @@ import type {
   Pod,
   Status,
 } from '../../../kube/types';
-import { atLeastZero } from '../kinds/causes';
-import { labelsText, selectorText } from '../kinds/columns';
-import { valueAt } from '../kinds/definitionKind';
+import { validateNonNegative } from '../kinds/causes';
+import { formatLabelSelector, formatLabels } from '../kinds/columns';
+import { evaluateJsonPath } from '../kinds/definitionKind';
 import type { Kind } from '../kinds/kind';
-import { fieldOf, withField } from '../kinds/kind';
-import type { InFlight, Verdict } from '../types';
+import { getField, withField } from '../kinds/kind';
+import type { InFlightRequest, StageResult } from '../types';
 import { decodeAs } from './decoding';
-import type { ServerTurn } from './etcd';
-import { mergePatched } from './patching';
-import { badRequest, conflict, invalid, refuse, unknownError } from './status';
+import type { ApiServerContext } from './etcd';
+import { applyMergePatch } from './patching';
+import {
+  badRequestStatus,
+  conflictStatus,
+  internalErrorStatus,
+  invalidStatus,
+  rejectWith,
+} from './status';
 
-/** Endpoints beside an object: each writes only its part of it. */
+/** Subresources, each of which writes only its own part of an object. */
 
-/** `autoscaling/v1` Scale: how many copies a workload has and wants. */
+/** An `autoscaling/v1` Scale: a workload's desired and current replicas. */
 interface Scale extends KubeObject {
   readonly spec: { readonly replicas?: number };
   readonly status: { readonly replicas: number; readonly selector?: string };
 }
 
-export const SCALE = { apiVersion: 'autoscaling/v1', kind: 'Scale' } as const;
+export const SCALE_KIND = { apiVersion: 'autoscaling/v1', kind: 'Scale' } as const;
 
-const WORKLOAD = {
+const DEFAULT_SCALE_PATHS = {
   specReplicasPath: '.spec.replicas',
   statusReplicasPath: '.status.replicas',
   labelSelectorPath: '.spec.selector',
 };
 
-/** A workload as its scale endpoint shows it. */
-export function scaleOf(object: KubeObject, kind: Kind | null): Scale {
+/** Returns a workload as its scale subresource shows it. */
+export function toScale(object: KubeObject, kind: Kind | null): Scale {
   const { metadata } = object;
   const { specReplicasPath, statusReplicasPath, labelSelectorPath } =
-    kind?.custom?.scale ?? WORKLOAD;
-  const selector = labelSelectorPath && valueAt(object, labelSelectorPath);
+    kind?.custom?.scale ?? DEFAULT_SCALE_PATHS;
+  const selector = labelSelectorPath && evaluateJsonPath(object, labelSelectorPath);
   const { name, namespace, uid, resourceVersion, creationTimestamp } = metadata;
   return {
-    ...SCALE,
+    ...SCALE_KIND,
     metadata: {
       name,
       ...(namespace !== undefined && { namespace }),
@@ -51,73 +57,85 @@ export function scaleOf(object: KubeObject, kind: Kind | null): Scale {
       resourceVersion,
       creationTimestamp,
     },
-    spec: { replicas: Number(valueAt(object, specReplicasPath)) || 0 },
+    spec: { replicas: Number(evaluateJsonPath(object, specReplicasPath)) || 0 },
     status: {
-      replicas: Number(valueAt(object, statusReplicasPath)) || 0,
+      replicas: Number(evaluateJsonPath(object, statusReplicasPath)) || 0,
       ...(Boolean(selector) && {
-        selector: kind?.custom ? String(selector) : written(object, selector as LabelSelector),
+        selector: kind?.custom
+          ? String(selector)
+          : formatScaleSelector(object, selector as LabelSelector),
       }),
     },
   };
 }
 
-/** That of a ReplicationController is plain labels. */
-function written({ kind }: KubeObject, selector: LabelSelector): string {
-  return kind === 'ReplicationController' ? labelsText(selector as Labels) : selectorText(selector);
+/** A ReplicationController's selector is a plain label map. */
+function formatScaleSelector({ kind }: KubeObject, selector: LabelSelector): string {
+  return kind === 'ReplicationController'
+    ? formatLabels(selector as Labels)
+    : formatLabelSelector(selector);
 }
 
-/** What a Scale asks of its workload (registry/apps/deployment/storage, scaleUpdatedObjectInfo). */
-export function scaled(
-  wanted: KubeObject,
+/** Applies a Scale to its workload (registry/apps/deployment/storage, scaleUpdatedObjectInfo). */
+export function applyScale(
+  requested: KubeObject,
   before: KubeObject,
   { custom }: Kind,
 ): KubeObject | Status {
-  const { spec = {}, metadata } = decodeAs('Scale', wanted).value as Partial<Scale>;
+  const { spec = {}, metadata } = decodeAs('Scale', requested).value as Partial<Scale>;
   const { replicas = 0 } = spec;
-  const causes = atLeastZero('spec.replicas', replicas);
-  if (causes.length > 0) return invalid(SCALE, before.metadata.name, causes);
+  const causes = validateNonNegative('spec.replicas', replicas);
+  if (causes.length > 0) return invalidStatus(SCALE_KIND, before.metadata.name, causes);
   const { resourceVersion = '' } = metadata ?? {};
-  const path = (custom?.scale ?? WORKLOAD).specReplicasPath.split('.').slice(1);
+  const path = (custom?.scale ?? DEFAULT_SCALE_PATHS).specReplicasPath.split('.').slice(1);
   const patch = path.reduceRight<unknown>((inner, name) => ({ [name]: inner }), replicas);
   return {
-    ...(mergePatched(before, patch) as KubeObject),
+    ...(applyMergePatch(before, patch) as KubeObject),
     metadata: { ...before.metadata, resourceVersion },
   };
 }
 
-/** Younger kinds let no metadata at all come with a status. */
-export function writesStatusAlone({ apiVersion }: Kind): boolean {
+/** Newer kinds ignore all metadata in a status update. */
+export function ignoresMetadataOnStatus({ apiVersion }: Kind): boolean {
   return apiVersion.includes('.') && !/^(networking|apiextensions)\.k8s\.io\//.test(apiVersion);
 }
 
-/** Nothing but the status, and what of the metadata its writers need. */
-export function withStatus(kind: Kind, wanted: KubeObject, before: KubeObject): KubeObject {
-  if (kind.custom) return withField(before, 'status', fieldOf(wanted, 'status') ?? undefined);
-  // Old kubelets corrupt owners; a controller never means to change labels (pod/strategy.go, deployment/strategy.go).
-  const fixed = kind.type === 'Pod' ? 'ownerReferences' : 'labels';
-  const { [fixed]: asked, ...metadata } = wanted.metadata;
-  const old = before.metadata[fixed];
-  const kept = writesStatusAlone(kind)
+/** Takes only the status, and the metadata that status writers need. */
+export function applyStatusUpdate(
+  kind: Kind,
+  requested: KubeObject,
+  before: KubeObject,
+): KubeObject {
+  if (kind.custom) return withField(before, 'status', getField(requested, 'status') ?? undefined);
+  // Old kubelets corrupt owner references, and a controller never intends to change labels
+  // (pod/strategy.go, deployment/strategy.go).
+  const protectedField = kind.type === 'Pod' ? 'ownerReferences' : 'labels';
+  const { [protectedField]: requestedValue, ...metadata } = requested.metadata;
+  const old = before.metadata[protectedField];
+  const nextMetadata = ignoresMetadataOnStatus(kind)
     ? before.metadata
-    : asked === old || !['Pod', 'Deployment'].includes(kind.type)
-      ? wanted.metadata
-      : { ...metadata, ...(old !== undefined && { [fixed]: old }) };
-  const status = fieldOf(wanted, 'status') ?? {};
-  const { qosClass } = (fieldOf(before, 'status') ?? {}) as Pod['status'];
+    : requestedValue === old || !['Pod', 'Deployment'].includes(kind.type)
+      ? requested.metadata
+      : { ...metadata, ...(old !== undefined && { [protectedField]: old }) };
+  const status = getField(requested, 'status') ?? {};
+  const { qosClass } = (getField(before, 'status') ?? {}) as Pod['status'];
   return {
     ...withField(
       before,
       'status',
-      // It is decided when a pod is made, whoever writes its status.
+      // The QoS class is set on create and survives status updates that omit it.
       qosClass === undefined ? status : { qosClass, ...(status as object) },
     ),
-    metadata: kept,
+    metadata: nextMetadata,
   };
 }
 
-/** The server notes when a volume's phase has changed, unless its writer does (persistentvolume/strategy.go). */
-export function withPhaseTime(
-  turn: ServerTurn,
+/**
+ * The server records when a volume's phase changes, unless the writer does
+ * (persistentvolume/strategy.go).
+ */
+export function stampPhaseTransitionTime(
+  ctx: ApiServerContext,
   object: KubeObject,
   before: KubeObject,
 ): KubeObject {
@@ -126,9 +144,9 @@ export function withPhaseTime(
     object as PersistentVolume,
     before as PersistentVolume,
   ];
-  const { lastPhaseTransitionTime: given = old.lastPhaseTransitionTime } = status;
-  const isDue = status.phase !== old.phase && given === old.lastPhaseTransitionTime;
-  const time = isDue ? timestamp(turn.state.epoch, turn.now) : given;
+  const { lastPhaseTransitionTime: requestedTime = old.lastPhaseTransitionTime } = status;
+  const needsNewTime = status.phase !== old.phase && requestedTime === old.lastPhaseTransitionTime;
+  const time = needsNewTime ? formatTimestamp(ctx.state.epoch, ctx.now) : requestedTime;
   return time === undefined
     ? object
     : withField(object, 'status', { ...status, lastPhaseTransitionTime: time });
@@ -139,30 +157,33 @@ interface Binding {
   readonly target?: { readonly kind?: string; readonly name?: string };
 }
 
-/** POST pods/NAME/binding (registry/core/pod/storage, assignPod). */
-export function bound(
-  turn: ServerTurn,
-  { request, info, kind }: InFlight,
+/** Handles POST pods/NAME/binding (registry/core/pod/storage, assignPod). */
+export function bindPod(
+  ctx: ApiServerContext,
+  { request, info, kind }: InFlightRequest,
   pod: Pod,
 ): KubeObject | Status {
   const { target = {}, metadata = {} } = request.body as Binding;
-  const { name: node = '', kind: where = 'Node' } = target;
-  const known = 'supported values: "Node", "<empty>"';
-  if (where !== 'Node')
-    return unknownError(`target.kind: Unsupported value: ${JSON.stringify(where)}: ${known}`);
-  if (node === '') return unknownError('target.name: Required value');
-  const refused = (why: string) => conflict(kind as Kind, info.name, why, 'pods/binding');
+  const { name: node = '', kind: targetKind = 'Node' } = target;
+  const supportedValues = 'supported values: "Node", "<empty>"';
+  if (targetKind !== 'Node')
+    return internalErrorStatus(
+      `target.kind: Unsupported value: ${JSON.stringify(targetKind)}: ${supportedValues}`,
+    );
+  if (node === '') return internalErrorStatus('target.name: Required value');
+  const bindingConflict = (detail: string) =>
+    conflictStatus(kind as Kind, info.name, detail, 'pods/binding');
   if (pod.metadata.deletionTimestamp !== undefined)
-    return refused(`pod ${info.name} is being deleted, cannot be assigned to a host`);
+    return bindingConflict(`pod ${info.name} is being deleted, cannot be assigned to a host`);
   if ((pod.spec.nodeName ?? '') !== '')
-    return refused(`pod ${info.name} is already assigned to node "${pod.spec.nodeName}"`);
+    return bindingConflict(`pod ${info.name} is already assigned to node "${pod.spec.nodeName}"`);
   if ((pod.spec.schedulingGates ?? []).length > 0)
-    return refused(`pod ${info.name} has non-empty .spec.schedulingGates`);
+    return bindingConflict(`pod ${info.name} has non-empty .spec.schedulingGates`);
   const scheduled = {
     type: 'PodScheduled',
     status: 'True',
     lastProbeTime: null,
-    lastTransitionTime: timestamp(turn.state.epoch, turn.now),
+    lastTransitionTime: formatTimestamp(ctx.state.epoch, ctx.now),
   } as Condition;
   const others = (pod.status.conditions ?? []).filter(({ type }) => type !== scheduled.type);
   const { annotations = {}, labels = {} } = metadata;
@@ -170,27 +191,34 @@ export function bound(
     ...pod,
     metadata: {
       ...pod.metadata,
-      ...merged('annotations', pod, annotations),
-      ...merged('labels', pod, labels),
+      ...mergeMetadataField('annotations', pod, annotations),
+      ...mergeMetadataField('labels', pod, labels),
     },
     spec: { ...pod.spec, nodeName: node },
     status: { ...pod.status, conditions: [...others, scheduled] },
   } as Pod;
 }
 
-function merged(field: 'annotations' | 'labels', { metadata }: Pod, more: object): object {
-  return Object.keys(more).length === 0 ? {} : { [field]: { ...metadata[field], ...more } };
+function mergeMetadataField(
+  field: 'annotations' | 'labels',
+  { metadata }: Pod,
+  additions: object,
+): object {
+  return Object.keys(additions).length === 0
+    ? {}
+    : { [field]: { ...metadata[field], ...additions } };
 }
 
 /**
- * Logs and streams come from a kubelet, and are not modelled. Of a pod without a node the server answers by itself
- * (registry/core/pod/strategy.go, LogLocation and streamLocation); null = it is not that.
+ * Logs and streams come from a kubelet and are not modeled, but the server itself responds for a
+ * pod without a node (registry/core/pod/strategy.go, LogLocation and streamLocation). Returns null
+ * for any other request.
  */
-export function withoutHost(
-  { state }: ServerTurn,
-  { info }: InFlight,
+export function serveUnscheduledPodStream(
+  { state }: ApiServerContext,
+  { info }: InFlightRequest,
   kind: Kind | null,
-): Verdict | null {
+): StageResult | null {
   const { subresource, namespace, name } = info;
   if (kind?.type !== 'Pod' || !['log', 'exec', 'attach', 'portforward'].includes(subresource))
     return null;
@@ -198,5 +226,5 @@ export function withoutHost(
   if (pod === undefined || pod.spec.nodeName) return null;
   return subresource === 'log'
     ? { event: 'ANSWERED', reply: { code: 204, body: '' } }
-    : refuse(badRequest(`pod ${name} does not have a host assigned`));
+    : rejectWith(badRequestStatus(`pod ${name} does not have a host assigned`));
 }

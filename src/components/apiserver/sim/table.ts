@@ -1,38 +1,46 @@
 import type { Micros } from '../../../kernel/types';
 import type { WatchedChange } from '../../../kube/api';
-import { ageOf, sinceStart } from '../../../kube/time';
+import { formatHumanDuration, toRunMicros } from '../../../kube/time';
 import type { KubeList, KubeObject } from '../../../kube/types';
-import type { Since } from '../kinds/columns';
+import type { AgeFormatter } from '../kinds/columns';
 import type { Kind } from '../kinds/kind';
-import type { Form, Reply, RequestInfo, Watcher } from '../types';
-import type { ServerTurn } from './etcd';
-import { failure, groupOf, refusal } from './status';
+import type { Reply, RequestInfo, ResponseFormat, Watcher } from '../types';
+import type { ApiServerContext } from './etcd';
+import { createFailureStatus, getApiGroup, toErrorReply } from './status';
 
 /**
- * Objects as rows of a table, for whoever prints them (apiserver endpoints/handlers/response.go, asTable). Clients such
- * as kubectl know no columns: they line up what the server says.
+ * Converts objects to Table and PartialObjectMetadata responses (apiserver
+ * endpoints/handlers/response.go, asTable). Clients such as kubectl know no columns and only align
+ * the server's cells.
  */
 
-/** `Accept: application/json;as=Table;v=v1;g=meta.k8s.io,application/json`: the first form that is served counts. */
-export function formOf(accept = ''): Form {
-  return (FORM.exec(accept)?.[1] ?? '') as Form; // it knows no others
+/**
+ * Parses a header such as `Accept: application/json;as=Table;v=v1;g=meta.k8s.io,application/json`.
+ * The first supported format wins.
+ */
+export function parseResponseFormat(accept = ''): ResponseFormat {
+  return (ACCEPT_FORMAT_PATTERN.exec(accept)?.[1] ?? '') as ResponseFormat; // the pattern captures only these formats
 }
-const FORM =
+const ACCEPT_FORMAT_PATTERN =
   /^(?:[^,]*protobuf[^,]*, *)*application\/json(?=[^,]*\bg=meta\.k8s\.io\b)[^,]*\bas=(Table|PartialObjectMetadata(?:List)?)\b/;
 
-/** Nothing but metadata, for those who need no more, as a garbage collector does. */
-export function partialOf(form: Form, kind: Kind, body: KubeObject | KubeList): Reply {
+/** Returns only metadata, for clients such as the garbage collector. */
+export function toPartialMetadataReply(
+  form: ResponseFormat,
+  kind: Kind,
+  body: KubeObject | KubeList,
+): Reply {
   const isList = body.kind !== kind.kind;
   if (isList !== form.endsWith('List')) {
-    const type = `*${groupOf(kind.apiVersion).split('.')[0] || 'core'}.${body.kind}`;
+    const type = `*${getApiGroup(kind.apiVersion).split('.')[0] || 'core'}.${body.kind}`;
     const message = `you requested ${form}, but the requested object is ${isList ? '' : 'not '}a list (${type})`;
-    return refusal(failure(406, 'NotAcceptable', message));
+    return toErrorReply(createFailureStatus(406, 'NotAcceptable', message));
   }
-  const items = isList ? { items: (body as KubeList).items.map(metadataOf) } : {};
-  return { code: 200, body: { ...metadataOf(body as KubeObject), kind: form, ...items } };
+  const items = isList ? { items: (body as KubeList).items.map(toPartialMetadata) } : {};
+  return { code: 200, body: { ...toPartialMetadata(body as KubeObject), kind: form, ...items } };
 }
 
-function metadataOf({ metadata }: KubeObject): KubeObject {
+function toPartialMetadata({ metadata }: KubeObject): KubeObject {
   return { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata };
 }
 
@@ -45,7 +53,7 @@ export interface Table {
     readonly type: string;
     readonly format: '' | 'name';
     readonly description: '';
-    /** 0 = always, 1 = only where there is room. */
+    /** 0 = always shown, 1 = only in wide output. */
     readonly priority: 0 | 1;
   }[];
   readonly rows: readonly {
@@ -54,15 +62,15 @@ export interface Table {
   }[];
 }
 
-/** One object, or those of a list. */
-export function tableOf(
-  turn: Pick<ServerTurn, 'now' | 'state'>,
+/** Converts one object or a list. */
+export function toTable(
+  ctx: Pick<ApiServerContext, 'now' | 'state'>,
   kind: Kind,
   { query }: Pick<RequestInfo, 'query'>,
   body: KubeObject | KubeList,
 ): Table {
-  const since = agesAt(turn);
-  // A custom object may have `items` of its own.
+  const since = createAgeFormatter(ctx);
+  // Compare kinds, because a custom resource can have its own `items` field.
   const isList = body.kind !== kind.kind;
   const items = isList ? (body as KubeList).items : [body as KubeObject];
   return {
@@ -78,40 +86,42 @@ export function tableOf(
     })),
     rows: items.map((object) => ({
       cells: kind.columns.map(({ cell }) => cell(object, since)),
-      ...included(object, query.includeObject),
+      ...getRowObject(object, query.includeObject),
     })),
   };
 }
 
-/** What a table's reader may need beside the cells: labels, for instance. */
-function included(object: KubeObject, wanted = 'Metadata') {
-  if (wanted === 'None') return {};
-  if (wanted === 'Object') return { object };
-  return { object: metadataOf(object) };
+/** Returns the object data that accompanies a row's cells, for example for its labels. */
+function getRowObject(object: KubeObject, includeObject = 'Metadata') {
+  if (includeObject === 'None') return {};
+  if (includeObject === 'Object') return { object };
+  return { object: toPartialMetadata(object) };
 }
 
-/** The same for a watch: each change is a table of one row. */
-export function changeInForm(
-  turn: Pick<ServerTurn, 'now' | 'state'>,
+/** Converts a watch event to the watcher's format. As a table, each event has one row. */
+export function convertWatchEvent(
+  ctx: Pick<ApiServerContext, 'now' | 'state'>,
   { form, kind, info }: Watcher,
   change: WatchedChange,
 ): WatchedChange {
   if (change.type === 'ERROR') return change;
-  if (form !== 'Table') return { ...change, object: metadataOf(change.object) };
+  if (form !== 'Table') return { ...change, object: toPartialMetadata(change.object) };
   if (change.type === 'BOOKMARK') return change;
-  // Whoever has asked for tables reads one here.
-  const object = tableOf(turn, kind, info, change.object) as unknown as KubeObject;
+  // A client that asked for tables expects one here.
+  const object = toTable(ctx, kind, info, change.object) as unknown as KubeObject;
   return { ...change, object };
 }
 
-/** Ages as a table tells them at an instant of the run. */
-export function agesAt({
+/** Returns a function that formats ages as of a given time in the run. */
+export function createAgeFormatter({
   now,
   state,
 }: {
   readonly now: Micros;
-  readonly state: Pick<ServerTurn['state'], 'epoch'>;
-}): Since {
+  readonly state: Pick<ApiServerContext['state'], 'epoch'>;
+}): AgeFormatter {
   return (time) =>
-    time == null || time === '' ? '<unknown>' : ageOf(now - sinceStart(state.epoch, time));
+    time == null || time === ''
+      ? '<unknown>'
+      : formatHumanDuration(now - toRunMicros(state.epoch, time));
 }

@@ -1,169 +1,216 @@
 import { canonicalJson, isSameJson } from '../../../kernel/json';
-import { timestamp } from '../../../kube/time';
+import { formatTimestamp } from '../../../kube/time';
 import type { KubeObject, ObjectMeta, Pod, Status } from '../../../kube/types';
-import { plainRange } from '../../etcd/mvcc/keys';
+import { createRangeRequest } from '../../etcd/mvcc/keys';
 import { KINDS } from '../kinds';
-import { type Causes, invalidValue } from '../kinds/causes';
-import { fieldOf, type Kind, withField } from '../kinds/kind';
-import { metadataCauses } from '../kinds/metadataRules';
-import { BY_POLICY } from '../kinds/podRules';
+import { type FieldErrors, invalidValue } from '../kinds/causes';
+import { getField, type Kind, withField } from '../kinds/kind';
+import { validateObjectMeta } from '../kinds/metadataRules';
+import { DISALLOWED_BY_POLICY } from '../kinds/podRules';
 import { TOKEN_REQUEST } from '../kinds/rbacKinds';
-import type { InFlight, Reply, Verdict } from '../types';
-import { mutate, mutatedBy, shownOf } from './admission/chain';
-import { namespaceOf } from './admission/plugin';
-import { doubtsIn, parseBody, strictText } from './bodyText';
-import { decodeKind, jsonTypeOf } from './decoding';
-import { deleteCollection, ending, isDryRun, isOver } from './deleting';
-import { drawName, drawUid } from './draws';
-import { askEtcd, REGISTRY, type ServerTurn, withVersion, writing } from './etcd';
-import { applied, type Entries, ownersAfter, unconvertible, withOwners } from './fields/managers';
-import { printed } from './fields/merging';
-import { fieldsIn } from './fields/shapes';
-import { leaseFor } from './housekeeping';
-import { contentTypeOf, isApply } from './negotiation';
-import { isFields, jsonPatched, mergePatched, strategicPatched } from './patching';
-import { askPage, registryKey } from './reading';
+import type { InFlightRequest, Reply, StageResult } from '../types';
+import { getAdmissionObjects, recordMutation, runMutatingAdmission } from './admission/chain';
+import { getRequestNamespace } from './admission/plugin';
+import { findStrictErrors, formatStrictErrors, parseBody } from './bodyText';
+import { decodeKind, getGoJsonTypeName } from './decoding';
+import { deleteCollection, isDryRun, isReadyForRemoval, prepareDeletion } from './deleting';
+import { generateRandomName, generateUid } from './draws';
 import {
-  alreadyExists,
-  badRequest,
-  conflict,
-  DONE,
-  forbidden,
-  invalid,
-  MODIFIED,
-  notFound,
-  REJECTED,
-  refuse,
-  success,
-  unknownError,
+  type ApiServerContext,
+  buildOptimisticTxn,
+  callEtcd,
+  REGISTRY_PREFIX,
+  withResourceVersion,
+} from './etcd';
+import {
+  conversionErrorStatus,
+  type ManagedFields,
+  serverSideApply,
+  updateManagedFields,
+  withManagedFields,
+} from './fields/managers';
+import { formatGoValue } from './fields/merging';
+import { asFields } from './fields/shapes';
+import { acquireEventLease } from './housekeeping';
+import { getContentType, isApply } from './negotiation';
+import {
+  applyJsonPatch,
+  applyMergePatch,
+  applyStrategicMergePatch,
+  isJsonObject,
+} from './patching';
+import { fetchPage, getRegistryKey } from './reading';
+import {
+  alreadyExistsStatus,
+  badRequestStatus,
+  conflictStatus,
+  deletedStatus,
+  forbiddenStatus,
+  internalErrorStatus,
+  invalidStatus,
+  notFoundStatus,
+  OBJECT_MODIFIED_MESSAGE,
+  REJECTED_STATUS,
+  rejectWith,
+  SUCCESS_STATUS,
 } from './status';
-import { bound, SCALE, scaled, scaleOf, withPhaseTime, withStatus } from './subresources';
+import {
+  applyScale,
+  applyStatusUpdate,
+  bindPod,
+  SCALE_KIND,
+  stampPhaseTransitionTime,
+  toScale,
+} from './subresources';
 
-/** Creates and changes objects: each is one transaction of etcd, repeated where somebody else was quicker. */
+/**
+ * The write stages of the pipeline. Each write is one etcd transaction, which is retried after a
+ * concurrent update.
+ */
 
-const PASSED: Verdict = { event: 'PASSED' };
-const WAITS: Verdict = { event: 'WAITS' };
+const PASSED: StageResult = { event: 'PASSED' };
+const WAITS: StageResult = { event: 'WAITS' };
 
 function isStatus(value: KubeObject | Status | null): value is Status {
   return value?.kind === 'Status' && value.apiVersion === 'v1';
 }
 
-/** The body as an object of its version. */
-export function decodeBody(_turn: ServerTurn, given: InFlight): Verdict {
-  const { info, request } = given;
+/** Decodes the body as an object of the path's API version. */
+export function runDecodingStage(_ctx: ApiServerContext, incoming: InFlightRequest): StageResult {
+  const { info, request } = incoming;
   if (!['create', 'update', 'patch'].includes(info.verb)) return PASSED;
-  const expected = expectedBy(given);
+  const expected = getExpectedType(incoming);
   const parsed =
     typeof request.body === 'string'
-      ? parseBody(request.body, contentTypeOf(given).endsWith('yaml'))
+      ? parseBody(request.body, getContentType(incoming).endsWith('yaml'))
       : null;
-  if (typeof parsed === 'string') return refuse(badRequest(unreadable(given, expected) + parsed));
-  const flight = parsed === null ? given : { ...given, parsed };
-  if (info.verb === 'patch') return { event: 'PASSED', flight };
-  const body = bodyOf(flight);
-  if (!isFields(body))
-    return refuse(
-      badRequest(`the object provided is unrecognized (must be of type ${expected.kind})`),
+  if (typeof parsed === 'string')
+    return rejectWith(badRequestStatus(getParseErrorPrefix(incoming, expected) + parsed));
+  const inFlight = parsed === null ? incoming : { ...incoming, parsed };
+  if (info.verb === 'patch') return { event: 'PASSED', flight: inFlight };
+  const body = getBody(inFlight);
+  if (!isJsonObject(body))
+    return rejectWith(
+      badRequestStatus(`the object provided is unrecognized (must be of type ${expected.kind})`),
     );
-  const wrong = versionError(body, expected);
-  if (wrong !== '') return refuse(badRequest(wrong));
-  const read = typed(flight, expected, body);
-  if (isStatus(read.object)) return refuse(read.object);
-  // An eviction is a deletion that asks first whether the pod can be missed.
-  const asked = info.subresource === 'eviction' ? ({ ...info, verb: 'delete' } as const) : info;
+  const errorMessage = checkBodyVersion(body, expected);
+  if (errorMessage !== '') return rejectWith(badRequestStatus(errorMessage));
+  const decoded = decodeTyped(inFlight, expected, body);
+  if (isStatus(decoded.object)) return rejectWith(decoded.object);
+  // An eviction is a delete that first checks the pod's disruption budget.
+  const effectiveInfo =
+    info.subresource === 'eviction' ? ({ ...info, verb: 'delete' } as const) : info;
   return {
     event: 'PASSED',
-    flight: { ...flight, ...read, object: read.object, sent: read.object, info: asked },
+    flight: {
+      ...inFlight,
+      ...decoded,
+      object: decoded.object,
+      sent: decoded.object,
+      info: effectiveInfo,
+    },
   };
 }
 
-function bodyOf({ parsed, request }: InFlight): unknown {
+function getBody({ parsed, request }: InFlightRequest): unknown {
   return parsed === undefined ? request.body : parsed.value;
 }
 
-/** What stands before a parser's own words. */
-function unreadable(flight: InFlight, { kind }: Expected): string {
-  const type = contentTypeOf(flight);
-  if (isApply(flight)) return 'error decoding YAML: error converting YAML to JSON: ';
-  if (flight.info.verb === 'patch')
+/** Returns the text that precedes the parser's own message. */
+function getParseErrorPrefix(inFlight: InFlightRequest, { kind }: ExpectedType): string {
+  const type = getContentType(inFlight);
+  if (isApply(inFlight)) return 'error decoding YAML: error converting YAML to JSON: ';
+  if (inFlight.info.verb === 'patch')
     return type.includes('strategic') ? '' : 'error decoding patch: ';
-  const how = type.endsWith('yaml') ? '' : "couldn't get version/kind; json parse error: ";
-  return `the object provided is unrecognized (must be of type ${kind}): ${how}`;
+  const parserPrefix = type.endsWith('yaml') ? '' : "couldn't get version/kind; json parse error: ";
+  return `the object provided is unrecognized (must be of type ${kind}): ${parserPrefix}`;
 }
 
-type Expected = Pick<Kind, 'apiVersion' | 'kind'>;
+type ExpectedType = Pick<Kind, 'apiVersion' | 'kind'>;
 
-/** Subresources have types of their own. */
-function expectedBy({ info, kind }: InFlight): Expected {
-  if (info.subresource === 'scale') return SCALE;
+/** Some subresources have their own types. */
+function getExpectedType({ info, kind }: InFlightRequest): ExpectedType {
+  if (info.subresource === 'scale') return SCALE_KIND;
   if (info.subresource === 'token') return TOKEN_REQUEST;
   if (info.subresource === 'binding') return { apiVersion: 'v1', kind: 'Binding' };
   if (info.subresource === 'eviction') return { apiVersion: 'policy/v1', kind: 'Eviction' };
-  return kind as Kind; // routing has found it
+  return kind as Kind; // routing has set the kind
 }
 
-/** What a body says of itself that does not fit its path; '' = nothing. */
-function versionError(body: Readonly<Record<string, unknown>>, expected: Expected): string {
+/** Returns the error if the body's apiVersion or kind does not match the path, otherwise ''. */
+function checkBodyVersion(body: Readonly<Record<string, unknown>>, expected: ExpectedType): string {
   const { apiVersion = expected.apiVersion, kind = expected.kind } = body;
   if (apiVersion === expected.apiVersion && kind === expected.kind) return '';
   const version = String(apiVersion).replace(/^.*\//, '');
-  const cannot = `${kind} in version "${version}" cannot be handled as a ${expected.kind}`;
-  if (!KINDS.some((one) => one.apiVersion === apiVersion && one.kind === kind))
-    return `${cannot}: no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/api/legacyscheme/scheme.go:30"`;
+  const messagePrefix = `${kind} in version "${version}" cannot be handled as a ${expected.kind}`;
+  if (!KINDS.some((item) => item.apiVersion === apiVersion && item.kind === kind))
+    return `${messagePrefix}: no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/api/legacyscheme/scheme.go:30"`;
   if (apiVersion !== expected.apiVersion)
     return `the API version in the data (${apiVersion}) does not match the expected API version (${expected.apiVersion})`;
-  return `${cannot}: converting (v1.${kind}) to (core.${expected.kind}): unknown conversion`;
+  return `${messagePrefix}: converting (v1.${kind}) to (core.${expected.kind}): unknown conversion`;
 }
 
-interface Typed {
+interface DecodedObject {
   readonly object: KubeObject | Status;
   readonly warnings: readonly string[];
-  /** Of an apply, which settles them itself. */
-  readonly owners?: Entries;
+  /** Set by server-side apply, which computes the managed fields itself. */
+  readonly owners?: ManagedFields;
 }
 
-/** Takes what its type knows; what it does not know is refused, warned of or ignored, as the client wants it. */
-function typed(
-  { info, warnings, parsed, request }: InFlight,
-  expected: Expected,
+/**
+ * Decodes the known fields. Unknown fields are rejected, warned about or ignored according to
+ * `fieldValidation`.
+ */
+function decodeTyped(
+  { info, warnings, parsed, request }: InFlightRequest,
+  expected: ExpectedType,
   body: unknown,
-  refusal = (why: string) => {
+  toStatus = (detail: string) => {
     const { apiVersion, kind } = expected;
     const version = apiVersion.replace(/^.*\//, '');
-    return badRequest(`${kind} in version "${version}" cannot be handled as a ${kind}: ${why}`);
+    return badRequestStatus(
+      `${kind} in version "${version}" cannot be handled as a ${kind}: ${detail}`,
+    );
   },
-  doubts = parsed?.doubts ?? [],
-): Typed {
+  strictErrors = parsed?.doubts ?? [],
+): DecodedObject {
   const { apiVersion, kind } = expected;
-  // An empty list clears the owners as an empty entry does, but would not outlive decoding.
-  const isCleared = isSameJson(fieldsIn(fieldsIn(body).metadata).managedFields, []);
-  const whole = isCleared ? mergePatched(body, { metadata: { managedFields: [{}] } }) : body;
-  const { value, unknown, error } = decodeKind(expected, whole);
-  if (error !== '') return { object: refusal(error), warnings };
-  const isOneText = info.verb !== 'patch' && doubts[0]?.startsWith('duplicate');
-  const said = isOneText
-    ? doubtsIn(String(request.body), unknown)
-    : [...doubts, ...unknown.map((path) => `unknown field "${path}"`)];
+  // An empty managedFields list clears the owners like a single empty entry, but decoding would
+  // drop it.
+  const isCleared = isSameJson(asFields(asFields(body).metadata).managedFields, []);
+  const normalized = isCleared
+    ? applyMergePatch(body, { metadata: { managedFields: [{}] } })
+    : body;
+  const { value, unknown, error } = decodeKind(expected, normalized);
+  if (error !== '') return { object: toStatus(error), warnings };
+  const canRescanText = info.verb !== 'patch' && strictErrors[0]?.startsWith('duplicate');
+  const fieldErrors = canRescanText
+    ? findStrictErrors(String(request.body), unknown)
+    : [...strictErrors, ...unknown.map((path) => `unknown field "${path}"`)];
   const { fieldValidation = 'Warn' } = info.query;
-  if (said.length > 0 && fieldValidation === 'Strict')
-    return { object: refusal(`strict decoding error: ${strictText(said)}`), warnings };
-  const read = value as KubeObject; // of that type
-  const object = read.metadata === undefined ? { ...read, metadata: {} as ObjectMeta } : read;
+  if (fieldErrors.length > 0 && fieldValidation === 'Strict')
+    return {
+      object: toStatus(`strict decoding error: ${formatStrictErrors(fieldErrors)}`),
+      warnings,
+    };
+  const decoded = value as KubeObject; // decoded as the expected type
+  const object =
+    decoded.metadata === undefined ? { ...decoded, metadata: {} as ObjectMeta } : decoded;
   const isNamed = object.apiVersion === apiVersion && object.kind === kind;
   return {
     object: isNamed ? object : { ...object, apiVersion, kind },
-    warnings: fieldValidation === 'Ignore' ? warnings : [...new Set([...warnings, ...said])],
+    warnings: fieldValidation === 'Ignore' ? warnings : [...new Set([...warnings, ...fieldErrors])],
   };
 }
 
-export function matchNames(_turn: ServerTurn, flight: InFlight): Verdict {
-  const { object } = flight;
-  const wrong = object === null ? '' : nameError(flight, object);
-  return wrong === '' ? PASSED : refuse(badRequest(wrong));
+export function runNamingStage(_ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+  const { object } = inFlight;
+  const errorMessage = object === null ? '' : checkNameMatchesPath(inFlight, object);
+  return errorMessage === '' ? PASSED : rejectWith(badRequestStatus(errorMessage));
 }
 
-/** An object that says another name or namespace than its path; '' = it does not. */
-function nameError({ info, kind }: InFlight, { metadata }: KubeObject): string {
+/** Returns the error if the object's name or namespace differs from the path's, otherwise ''. */
+function checkNameMatchesPath({ info, kind }: InFlightRequest, { metadata }: KubeObject): string {
   const { name = '', namespace = '' } = metadata;
   if (info.subresource === 'eviction' && name !== info.name)
     return 'name in URL does not match name in Eviction object';
@@ -174,184 +221,229 @@ function nameError({ info, kind }: InFlight, { metadata }: KubeObject): string {
     : '';
 }
 
-/** What shall be stored: made of the request and of what is there (registry/rest/update.go, GuaranteedUpdate). */
-export function intend(turn: ServerTurn, flight: InFlight): Verdict {
-  const kind = flight.kind as Kind; // routing has found it
-  const { info, isCurrent, request } = flight;
+/**
+ * Computes the object to store from the request and the existing object (registry/rest/update.go,
+ * GuaranteedUpdate).
+ */
+export function runMutationStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+  const kind = inFlight.kind as Kind; // routing has set the kind
+  const { info, isCurrent, request } = inFlight;
   if (info.verb === 'deletecollection')
-    return isCurrent ? deleteCollection(turn, flight, kind) : askPage(turn, flight, kind, 0);
+    return isCurrent ? deleteCollection(ctx, inFlight, kind) : fetchPage(ctx, inFlight, kind, 0);
   const needsNamespace = kind.isNamespaced && request.method !== 'DELETE';
-  if (needsNamespace && flight.namespace === null && namespaceOf(turn, flight) === null) {
-    const key = `${REGISTRY}namespaces/${info.namespace}`;
-    askEtcd(turn, plainRange({ key, end: '' }), 'namespace', request.id);
+  if (
+    needsNamespace &&
+    inFlight.namespace === null &&
+    getRequestNamespace(ctx, inFlight) === null
+  ) {
+    const key = `${REGISTRY_PREFIX}namespaces/${info.namespace}`;
+    callEtcd(ctx, createRangeRequest({ key, end: '' }), 'namespace', request.id);
     return WAITS;
   }
-  if (info.verb === 'create' && info.subresource === '') return create(turn, flight, kind);
-  const key = registryKey(kind, info.namespace, info.name);
-  // Who deletes looks at etcd first (store.go, Delete); who writes trusts the cache until it is refused.
-  const cached = info.verb === 'delete' ? null : (turn.state.cache.objects.get(key) ?? null);
-  const before = isCurrent || flight.paused !== null ? flight.existing : cached;
+  if (info.verb === 'create' && info.subresource === '') return prepareCreate(ctx, inFlight, kind);
+  const key = getRegistryKey(kind, info.namespace, info.name);
+  // A delete reads etcd first (store.go, Delete). An update trusts the cache until it is rejected.
+  const cached = info.verb === 'delete' ? null : (ctx.state.cache.objects.get(key) ?? null);
+  const before = isCurrent || inFlight.paused !== null ? inFlight.existing : cached;
   if (before !== null) {
-    const judged = { ...flight, existing: before };
-    return { flight: judged, ...change(turn, judged, kind, before) };
+    const withExisting = { ...inFlight, existing: before };
+    return { flight: withExisting, ...prepareUpdateOrDelete(ctx, withExisting, kind, before) };
   }
   if (!isCurrent) {
-    askEtcd(turn, plainRange({ key, end: '' }), 'object', request.id);
+    callEtcd(ctx, createRangeRequest({ key, end: '' }), 'object', request.id);
     return WAITS;
   }
-  if (isApply(flight) && info.subresource === '') return createByApply(turn, flight, kind);
+  if (isApply(inFlight) && info.subresource === '') return createByApply(ctx, inFlight, kind);
   if (info.verb !== 'update' || info.subresource !== '' || !kind.isCreatedByUpdate)
-    return refuse(notFound(kind, info.name));
-  // Who names a uid means an object that has gone, and no new one.
-  const wanted = flight.sent as KubeObject; // decoded before
-  const nobody = { ...wanted, metadata: { ...wanted.metadata, uid: '' } };
-  const stale = wanted.metadata.uid ? versionRefusal(kind, flight, wanted, nobody) : null;
-  return stale === null ? create(turn, flight, kind) : refuse(stale);
+    return rejectWith(notFoundStatus(kind, info.name));
+  // An update with a UID refers to a deleted object and must not create a new one.
+  const desired = inFlight.sent as KubeObject; // set by the decoding stage
+  const withoutUid = { ...desired, metadata: { ...desired.metadata, uid: '' } };
+  const conflictError = desired.metadata.uid
+    ? checkUidAndVersion(kind, inFlight, desired, withoutUid)
+    : null;
+  return conflictError === null ? prepareCreate(ctx, inFlight, kind) : rejectWith(conflictError);
 }
 
-function createByApply(turn: ServerTurn, flight: InFlight, kind: Kind): Verdict {
-  const { object, warnings, owners } = appliedTo(turn, flight, null, null);
-  if (isStatus(object)) return refuse(object);
-  const { name } = flight.info;
+function createByApply(ctx: ApiServerContext, inFlight: InFlightRequest, kind: Kind): StageResult {
+  const { object, warnings, owners } = decodeApplyPatch(ctx, inFlight, null, null);
+  if (isStatus(object)) return rejectWith(object);
+  const { name } = inFlight.info;
   const { uid } = object.metadata;
-  const gone = `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`;
-  if (uid) return refuse(conflict(kind, name, gone));
-  const wrong = object.metadata.name
-    ? nameError(flight, object)
+  const uidMismatch = `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`;
+  if (uid) return rejectWith(conflictStatus(kind, name, uidMismatch));
+  const errorMessage = object.metadata.name
+    ? checkNameMatchesPath(inFlight, object)
     : `the name of the object (${name} based on URL) was undeterminable: name must be provided`;
-  if (wrong !== '') return refuse(badRequest(wrong));
-  return create(turn, { ...flight, sent: object, warnings }, kind, owners);
+  if (errorMessage !== '') return rejectWith(badRequestStatus(errorMessage));
+  return prepareCreate(ctx, { ...inFlight, sent: object, warnings }, kind, owners);
 }
 
-/** Names that were drawn are drawn again so often (store.go, maxNameGenerationCreateAttempts). */
-const DRAWN_MOST = 8;
+/**
+ * A generated name that is taken is generated again, up to this many times (store.go,
+ * maxNameGenerationCreateAttempts).
+ */
+const MAX_NAME_GENERATION_ATTEMPTS = 8;
 
-function create(turn: ServerTurn, flight: InFlight, kind: Kind, owners?: Entries): Verdict {
-  const { info, existing, tries } = flight;
-  const given = flight.sent?.metadata;
-  const [generateName, name] = [given?.generateName ?? '', given?.name ?? info.name];
-  const isDrawn = name === '' && generateName !== '';
-  if (existing !== null && (!isDrawn || tries >= DRAWN_MOST)) {
-    const refused = alreadyExists(kind, existing.metadata.name);
-    const isEnding = existing.metadata.deletionTimestamp !== undefined;
-    const prefix = isEnding ? 'object is being deleted: ' : '';
-    // Another try would find the same.
-    return refuse({ ...refused, message: `${prefix}${refused.message}` });
+function prepareCreate(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  kind: Kind,
+  owners?: ManagedFields,
+): StageResult {
+  const { info, existing, tries } = inFlight;
+  const sentMetadata = inFlight.sent?.metadata;
+  const [generateName, name] = [sentMetadata?.generateName ?? '', sentMetadata?.name ?? info.name];
+  const isGeneratedName = name === '' && generateName !== '';
+  if (existing !== null && (!isGeneratedName || tries >= MAX_NAME_GENERATION_ATTEMPTS)) {
+    const existsError = alreadyExistsStatus(kind, existing.metadata.name);
+    const isTerminating = existing.metadata.deletionTimestamp !== undefined;
+    const prefix = isTerminating ? 'object is being deleted: ' : '';
+    // A retry would fail in the same way.
+    return rejectWith({ ...existsError, message: `${prefix}${existsError.message}` });
   }
-  const body = flight.sent as KubeObject; // decoded before
-  // Plugins that mutate see neither a drawn name nor a uid (endpoints/handlers/create.go).
-  const own = {
-    ...(isDrawn && { name: drawName(turn, generateName) }),
-    uid: drawUid(turn),
-    creationTimestamp: timestamp(turn.state.epoch, turn.now),
+  const body = inFlight.sent as KubeObject; // set by the decoding stage
+  // Mutating plugins see neither a generated name nor a UID (endpoints/handlers/create.go).
+  const serverFields = {
+    ...(isGeneratedName && { name: generateRandomName(ctx, generateName) }),
+    uid: generateUid(ctx),
+    creationTimestamp: formatTimestamp(ctx.state.epoch, ctx.now),
     resourceVersion: '',
     ...(kind.renewed !== null && { generation: 1 }),
   };
-  const { deletionTimestamp, deletionGracePeriodSeconds, namespace: _, ...wanted } = body.metadata;
-  const metadata = { ...wanted, name, ...(kind.isNamespaced && { namespace: info.namespace }) };
-  const asked = admitted(turn, { ...flight, existing: null }, { ...body, metadata }, null, owners);
-  if ('event' in asked) return asked;
-  const named = { ...asked.object, metadata: { ...asked.object.metadata, ...own } };
-  // Some defaults are made of the name.
-  return prepared(
-    asked,
-    kind.created(isDrawn && !kind.isNamespaced ? kind.defaulted(named) : named),
+  const { deletionTimestamp, deletionGracePeriodSeconds, namespace: _, ...desired } = body.metadata;
+  const metadata = { ...desired, name, ...(kind.isNamespaced && { namespace: info.namespace }) };
+  const admission = applyDefaultsAndMutate(
+    ctx,
+    { ...inFlight, existing: null },
+    { ...body, metadata },
+    null,
+    owners,
+  );
+  if ('event' in admission) return admission;
+  const named = {
+    ...admission.object,
+    metadata: { ...admission.object.metadata, ...serverFields },
+  };
+  // Some defaults derive from the name.
+  return finishMutation(
+    admission,
+    kind.prepareForCreate(
+      isGeneratedName && !kind.isNamespaced ? kind.applyDefaults(named) : named,
+    ),
   );
 }
 
-/** What defaults and mutating admission make of what was asked for. */
-function admitted(
-  turn: ServerTurn,
-  from: InFlight,
-  asked: KubeObject,
+/** Applies defaults and mutating admission to the requested object. */
+function applyDefaultsAndMutate(
+  ctx: ApiServerContext,
+  incoming: InFlightRequest,
+  requested: KubeObject,
   before: KubeObject | null,
-  settled?: Entries,
+  fixedOwners?: ManagedFields,
 ) {
-  const { kind, info, paused } = from;
+  const { kind, info, paused } = incoming;
   const object =
     info.subresource === ''
-      ? (kind as Kind).defaulted(asked, turn.state.release)
-      : (info.subresource === 'status' && kind?.statusDefaulted?.(asked)) || asked;
-  const mutations = [{ by: 'request', object: asked }];
-  const flight = paused === null ? mutatedBy({ ...from, mutations }, 'defaults', object) : from;
-  const result = mutate(turn, flight, { object, before });
+      ? (kind as Kind).applyDefaults(requested, ctx.state.release)
+      : (info.subresource === 'status' && kind?.applyStatusDefaults?.(requested)) || requested;
+  const mutations = [{ by: 'request', object: requested }];
+  const inFlight =
+    paused === null ? recordMutation({ ...incoming, mutations }, 'defaults', object) : incoming;
+  const result = runMutatingAdmission(ctx, inFlight, { object, before });
   if ('event' in result) return result;
-  // A writer owns his defaults, in his version, but nothing that admission adds.
-  const wanted = object === asked ? asked : (kind?.shown?.(object) ?? object);
+  // The writer owns the defaults, in its own API version, but nothing that admission adds.
+  const desired = object === requested ? requested : (kind?.shown?.(object) ?? object);
   const owners =
-    settled ?? ownersAfter(turn, from, { before: from.existing, live: before, wanted });
+    fixedOwners ??
+    updateManagedFields(ctx, incoming, {
+      before: incoming.existing,
+      live: before,
+      wanted: desired,
+    });
   return { flight: result.flight, object: result.object ?? object, owners };
 }
 
-/** The kind's own rules have had the last word. */
-function prepared(
-  { flight, owners }: { flight: InFlight; owners: Entries },
-  made: KubeObject,
-): Verdict {
-  const object = withOwners(made, owners, flight.existing);
-  return { event: 'PASSED', flight: { ...mutatedBy(flight, 'strategy', made), object } };
+/** Records the object as the kind's strategy has prepared it, with its managed fields. */
+function finishMutation(
+  { flight: inFlight, owners }: { flight: InFlightRequest; owners: ManagedFields },
+  preparedObject: KubeObject,
+): StageResult {
+  const object = withManagedFields(preparedObject, owners, inFlight.existing);
+  return {
+    event: 'PASSED',
+    flight: { ...recordMutation(inFlight, 'strategy', preparedObject), object },
+  };
 }
 
-function change(turn: ServerTurn, from: InFlight, kind: Kind, before: KubeObject): Verdict {
-  const { info } = from;
+function prepareUpdateOrDelete(
+  ctx: ApiServerContext,
+  incoming: InFlightRequest,
+  kind: Kind,
+  before: KubeObject,
+): StageResult {
+  const { info } = incoming;
   if (info.verb === 'delete') {
-    const asked = mutate(turn, from, shownOf(from));
-    if ('event' in asked) return asked;
-    const ended = ending(turn, from, kind, before);
-    return isStatus(ended)
-      ? refuse(ended)
-      : { event: 'PASSED', flight: { ...asked.flight, object: ended } };
+    const requested = runMutatingAdmission(ctx, incoming, getAdmissionObjects(incoming));
+    if ('event' in requested) return requested;
+    const marked = prepareDeletion(ctx, incoming, kind, before);
+    return isStatus(marked)
+      ? rejectWith(marked)
+      : { event: 'PASSED', flight: { ...requested.flight, object: marked } };
   }
-  const wished = wish(turn, from, kind, before);
-  if ('event' in wished) return wished;
-  const { object: wanted, flight } = wished;
-  if (isStatus(wanted)) return { ...refuse(wanted), flight };
-  const stale = versionRefusal(kind, flight, wanted, before);
-  if (stale !== null) return { ...refuse(stale), flight };
-  const asked = { ...wanted, metadata: metadataOf(wanted.metadata, before.metadata) };
-  const object = endpointOf(turn, flight, kind, asked, before);
-  const isRenewed = info.subresource !== 'status' && info.subresource !== 'binding';
+  const resolved = resolveDesiredObject(ctx, incoming, kind, before);
+  if ('event' in resolved) return resolved;
+  const { object: desired, flight: inFlight } = resolved;
+  if (isStatus(desired)) return { ...rejectWith(desired), flight: inFlight };
+  const conflictError = checkUidAndVersion(kind, inFlight, desired, before);
+  if (conflictError !== null) return { ...rejectWith(conflictError), flight: inFlight };
+  const requested = {
+    ...desired,
+    metadata: preserveServerMetadata(desired.metadata, before.metadata),
+  };
+  const object = restrictToEndpoint(ctx, inFlight, kind, requested, before);
+  const canBumpGeneration = info.subresource !== 'status' && info.subresource !== 'binding';
   const { generation = 0 } = before.metadata;
-  const counted =
-    isRenewed && kind.renewed?.(object, before) === true
+  const versioned =
+    canBumpGeneration && kind.renewed?.(object, before) === true
       ? { ...object, metadata: { ...object.metadata, generation: generation + 1 } }
       : object;
-  return prepared(wished, counted);
+  return finishMutation(resolved, versioned);
 }
 
-/** What of a change its endpoint may write. */
-function endpointOf(
-  turn: ServerTurn,
-  { info }: InFlight,
+/** Keeps only the changes that the request's endpoint may write. */
+function restrictToEndpoint(
+  ctx: ApiServerContext,
+  { info }: InFlightRequest,
   kind: Kind,
-  asked: KubeObject,
+  requested: KubeObject,
   before: KubeObject,
 ): KubeObject {
   switch (info.subresource) {
     case 'status':
-      return withPhaseTime(turn, withStatus(kind, asked, before), before);
+      return stampPhaseTransitionTime(ctx, applyStatusUpdate(kind, requested, before), before);
     case 'binding':
     case 'scale':
-      return asked;
+      return requested;
     case 'finalize':
-      return withField(before, 'spec', fieldOf(asked, 'spec'));
+      return withField(before, 'spec', getField(requested, 'spec'));
     default:
-      return kind.updated(asked, before);
+      return kind.prepareForUpdate(requested, before);
   }
 }
 
-/** What only the server writes stays. Metadata that says the same is the same object. */
-function metadataOf(wanted: ObjectMeta, before: ObjectMeta): ObjectMeta {
+/** Keeps the server-managed fields. Returns the previous object if the metadata is equal. */
+function preserveServerMetadata(desired: ObjectMeta, before: ObjectMeta): ObjectMeta {
   const {
     generation,
     deletionTimestamp,
     deletionGracePeriodSeconds,
     namespace: _,
     ...rest
-  } = wanted;
+  } = desired;
   const { name, namespace, uid, creationTimestamp, resourceVersion } = before;
   const metadata: ObjectMeta = {
-    ...withoutEmpty(rest),
+    ...omitEmptyFields(rest),
     name,
     ...(namespace !== undefined && { namespace }),
     uid,
@@ -366,220 +458,280 @@ function metadataOf(wanted: ObjectMeta, before: ObjectMeta): ObjectMeta {
   return isSameJson(metadata, before) ? before : metadata;
 }
 
-const LISTS = ['annotations', 'finalizers', 'labels', 'ownerReferences'] as const;
+const OMIT_EMPTY_FIELDS = ['annotations', 'finalizers', 'labels', 'ownerReferences'] as const;
 
-/** What has lost its last entry is not there any more: Go writes no empty maps and lists. */
-function withoutEmpty<M extends Pick<ObjectMeta, (typeof LISTS)[number]>>(metadata: M): M {
-  const empty = LISTS.filter((name) => Object.keys(metadata[name] ?? { some: '' }).length === 0);
+/** Go omits empty maps and lists, so a field disappears with its last entry. */
+function omitEmptyFields<M extends Pick<ObjectMeta, (typeof OMIT_EMPTY_FIELDS)[number]>>(
+  metadata: M,
+): M {
+  const empty = OMIT_EMPTY_FIELDS.filter(
+    (name) => Object.keys(metadata[name] ?? { some: '' }).length === 0,
+  );
   if (empty.length === 0) return metadata;
   const rest = { ...metadata };
   for (const name of empty) delete rest[name];
   return rest;
 }
 
-/** Whoever says which version or which object he means is held to it; null = it is this one. */
-function versionRefusal(
+/** Enforces the UID and resourceVersion that the client sent; null = they match. */
+function checkUidAndVersion(
   kind: Kind,
-  { info }: InFlight,
-  wanted: KubeObject,
+  { info }: InFlightRequest,
+  desired: KubeObject,
   { metadata }: KubeObject,
 ): Status | null {
-  const { resourceVersion = '', uid = '' } = wanted.metadata;
+  const { resourceVersion = '', uid = '' } = desired.metadata;
   const { name } = metadata;
   if (uid !== '' && uid !== metadata.uid) {
-    // A patch has no preconditions: it is told that it would change the uid.
+    // A patch has no preconditions, so it gets an error about changing the UID.
     if (info.verb === 'patch')
-      return invalid(kind, name, [invalidValue('metadata.uid', uid, 'field is immutable')]);
-    const key = registryKey(kind, info.namespace, info.name);
-    const why = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${metadata.uid}`;
-    return conflict(
+      return invalidStatus(kind, name, [invalidValue('metadata.uid', uid, 'field is immutable')]);
+    const key = getRegistryKey(kind, info.namespace, info.name);
+    const detail = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${metadata.uid}`;
+    return conflictStatus(
       kind,
       name,
-      `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: ${why}`,
+      `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: ${detail}`,
     );
   }
   if (resourceVersion !== '' && resourceVersion !== '0')
-    return resourceVersion === metadata.resourceVersion ? null : conflict(kind, name, MODIFIED);
+    return resourceVersion === metadata.resourceVersion
+      ? null
+      : conflictStatus(kind, name, OBJECT_MODIFIED_MESSAGE);
   const needsVersion = info.subresource === '' || (info.subresource === 'status' && kind.custom);
   if (kind.isUnconditional || !needsVersion) return null;
   const field = 'metadata.resourceVersion';
-  // Here the server names the resource, not the kind.
-  return invalid({ ...kind, kind: kind.resource }, name, [
+  // This message names the resource, not the kind.
+  return invalidStatus({ ...kind, kind: kind.resource }, name, [
     invalidValue(field, 0, 'must be specified for an update'),
   ]);
 }
 
-/** The whole object as its writer wants it, once mutating admission has seen what the endpoint takes. */
-function wish(turn: ServerTurn, flight: InFlight, kind: Kind, before: KubeObject) {
-  const { info, sent } = flight;
+/**
+ * Returns the whole object that the writer wants, after mutating admission has seen the endpoint's
+ * own type.
+ */
+function resolveDesiredObject(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  kind: Kind,
+  before: KubeObject,
+) {
+  const { info, sent } = inFlight;
   const isScale = info.subresource === 'scale';
   const isBinding = info.subresource === 'binding';
-  const shown = isScale ? scaleOf(before, kind) : (kind.shown?.(before) ?? before);
-  const { object, warnings, owners }: Typed = isApply(flight)
-    ? appliedTo(turn, flight, before, shown)
+  const current = isScale ? toScale(before, kind) : (kind.shown?.(before) ?? before);
+  const { object, warnings, owners }: DecodedObject = isApply(inFlight)
+    ? decodeApplyPatch(ctx, inFlight, before, current)
     : info.verb === 'patch'
-      ? patched(flight, isScale ? SCALE : kind, shown)
-      : { object: sent as KubeObject, warnings: flight.warnings }; // decoded before
-  if (isStatus(object)) return refuse(object);
-  const wrong = nameError(flight, object);
-  if (wrong !== '') return refuse(badRequest(wrong));
-  // Nobody owns what a binding writes.
-  const settled = isBinding ? (before.metadata.managedFields ?? []) : owners;
-  const asked = admitted(turn, { ...flight, warnings }, object, isBinding ? null : shown, settled);
-  if ('event' in asked) return asked;
-  if (isBinding) return { ...asked, object: bound(turn, flight, before as Pod) };
-  return isScale ? { ...asked, object: scaled(asked.object, before, kind) } : asked;
+      ? applyRequestPatch(inFlight, isScale ? SCALE_KIND : kind, current)
+      : { object: sent as KubeObject, warnings: inFlight.warnings }; // set by the decoding stage
+  if (isStatus(object)) return rejectWith(object);
+  const errorMessage = checkNameMatchesPath(inFlight, object);
+  if (errorMessage !== '') return rejectWith(badRequestStatus(errorMessage));
+  // No manager owns the fields that a binding writes.
+  const fixedOwners = isBinding ? (before.metadata.managedFields ?? []) : owners;
+  const admission = applyDefaultsAndMutate(
+    ctx,
+    { ...inFlight, warnings },
+    object,
+    isBinding ? null : current,
+    fixedOwners,
+  );
+  if ('event' in admission) return admission;
+  if (isBinding) return { ...admission, object: bindPod(ctx, inFlight, before as Pod) };
+  return isScale ? { ...admission, object: applyScale(admission.object, before, kind) } : admission;
 }
 
-function appliedTo(
-  turn: ServerTurn,
-  flight: InFlight,
+function decodeApplyPatch(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
   before: KubeObject | null,
   live: KubeObject | null,
-): Typed {
-  const { warnings, parsed, info } = flight;
-  const wanted = bodyOf(flight) ?? {};
-  const refused = (why: string): Typed => ({ object: badRequest(why), warnings });
-  if (!isFields(wanted))
-    return refused(
-      `error decoding YAML: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${Array.isArray(wanted) ? 'array' : typeof wanted} into Go value of type map[string]interface {}`,
+): DecodedObject {
+  const { warnings, parsed, info } = inFlight;
+  const desired = getBody(inFlight) ?? {};
+  const fail = (detail: string): DecodedObject => ({ object: badRequestStatus(detail), warnings });
+  if (!isJsonObject(desired))
+    return fail(
+      `error decoding YAML: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${Array.isArray(desired) ? 'array' : typeof desired} into Go value of type map[string]interface {}`,
     );
-  const result = applied(turn, flight, { before, live, wanted });
+  const result = serverSideApply(ctx, inFlight, { before, live, wanted: desired });
   if (!('owners' in result)) return { object: result, warnings };
   if (parsed?.doubts.length && info.query.fieldValidation === 'Strict')
-    return refused(
-      `error strict decoding YAML: error converting YAML to JSON: ${strictText(parsed.doubts)}`,
+    return fail(
+      `error strict decoding YAML: error converting YAML to JSON: ${formatStrictErrors(parsed.doubts)}`,
     );
   const { value, owners } = result;
-  const refusal = (why: string) => unconvertible(value, ofConverter(why));
-  const expected = expectedBy(flight);
-  const read = typed(flight, expected, value, refusal);
-  if (expected !== flight.kind || !flight.kind.custom || isStatus(read.object))
-    return { ...read, owners };
-  // A custom object is not pruned on this way: a null stays, and validation will refuse it.
-  return { ...read, object: { ...(value as KubeObject), metadata: read.object.metadata }, owners };
+  const toStatus = (detail: string) => conversionErrorStatus(value, toConverterError(detail));
+  const expected = getExpectedType(inFlight);
+  const decoded = decodeTyped(inFlight, expected, value, toStatus);
+  if (expected !== inFlight.kind || !inFlight.kind.custom || isStatus(decoded.object))
+    return { ...decoded, owners };
+  // Apply does not prune a custom resource, so a null stays and validation rejects it.
+  return {
+    ...decoded,
+    object: { ...(value as KubeObject), metadata: decoded.object.metadata },
+    owners,
+  };
 }
 
-/** What is merged as maps is converted and not decoded, which has other words for a number (runtime/converter.go). */
-function ofConverter(why: string): string {
+/**
+ * A value merged as maps is converted rather than decoded, which words number errors differently
+ * (runtime/converter.go).
+ */
+function toConverterError(detail: string): string {
   const [, digits, type] =
-    /^json: cannot unmarshal number (\S+ )?into .* of type (string|int\d+)$/.exec(why) ?? [];
-  return type === undefined ? why : `cannot convert ${digits ? 'float64' : 'int64'} to ${type}`;
+    /^json: cannot unmarshal number (\S+ )?into .* of type (string|int\d+)$/.exec(detail) ?? [];
+  return type === undefined ? detail : `cannot convert ${digits ? 'float64' : 'int64'} to ${type}`;
 }
 
 /** endpoints/handlers/patch.go. */
-function patched(flight: InFlight, expected: Expected, before: KubeObject): Typed {
-  const body = bodyOf(flight);
-  const type = contentTypeOf(flight);
-  const refused = (object: Status): Typed => ({ object, warnings: flight.warnings });
-  const wrong = (shown: string, why: string) =>
-    invalid({ apiVersion: '', kind: '' }, '', [invalidValue('patch', shown, why)]);
-  const decoded = (value: unknown, doubts?: readonly string[]) =>
-    typed(flight, expected, value, (why) => wrong(canonicalJson(value), why), doubts);
+function applyRequestPatch(
+  inFlight: InFlightRequest,
+  expected: ExpectedType,
+  before: KubeObject,
+): DecodedObject {
+  const body = getBody(inFlight);
+  const type = getContentType(inFlight);
+  const fail = (object: Status): DecodedObject => ({ object, warnings: inFlight.warnings });
+  const invalidPatch = (shown: string, detail: string) =>
+    invalidStatus({ apiVersion: '', kind: '' }, '', [invalidValue('patch', shown, detail)]);
+  const decodePatched = (value: unknown, strictErrors?: readonly string[]) =>
+    decodeTyped(
+      inFlight,
+      expected,
+      value,
+      (detail) => invalidPatch(canonicalJson(value), detail),
+      strictErrors,
+    );
   if (type === 'application/json-patch+json') {
-    const unread = (value: unknown, go: string) =>
-      refused(
-        badRequest(
-          `error decoding patch: json: cannot unmarshal ${jsonTypeOf(value)} into Go value of type ${go}`,
+    const unmarshalError = (value: unknown, go: string) =>
+      fail(
+        badRequestStatus(
+          `error decoding patch: json: cannot unmarshal ${getGoJsonTypeName(value)} into Go value of type ${go}`,
         ),
       );
-    if (!Array.isArray(body)) return unread(body, '[]handlers.jsonPatchOp');
-    const odd = body.find((one) => !isFields(one));
-    if (odd !== undefined)
-      return odd === null ? refused(REJECTED) : unread(odd, 'handlers.jsonPatchOp');
-    const { value, error } = jsonPatched(before, body);
-    if (error !== '') return refused(REJECTED);
-    const unknown = body.flatMap((one, i) =>
-      Object.keys(fieldsIn(one))
+    if (!Array.isArray(body)) return unmarshalError(body, '[]handlers.jsonPatchOp');
+    const nonObject = body.find((item) => !isJsonObject(item));
+    if (nonObject !== undefined)
+      return nonObject === null
+        ? fail(REJECTED_STATUS)
+        : unmarshalError(nonObject, 'handlers.jsonPatchOp');
+    const { value, error } = applyJsonPatch(before, body);
+    if (error !== '') return fail(REJECTED_STATUS);
+    const unknown = body.flatMap((item, i) =>
+      Object.keys(asFields(item))
         .filter((name) => !['op', 'path', 'from', 'value'].includes(name))
         .map((name) => `unknown field "[${i}].${name}"`),
     );
-    const doubts = [...(flight.parsed?.doubts ?? []), ...unknown].map((one) => `json patch ${one}`);
-    return decoded(value, doubts);
+    const strictErrors = [...(inFlight.parsed?.doubts ?? []), ...unknown].map(
+      (item) => `json patch ${item}`,
+    );
+    return decodePatched(value, strictErrors);
   }
-  if (!isFields(body)) return refused(badRequest('error decoding patch: json: cannot unmarshal'));
-  if (type === 'application/merge-patch+json') return decoded(mergePatched(before, body));
-  const { value, error } = strategicPatched(expected.kind, before, body);
-  if (error !== '') return refused(unknownError(error));
-  return typed(flight, expected, value, (why) => wrong(printed(body), ofConverter(why)));
+  if (!isJsonObject(body))
+    return fail(badRequestStatus('error decoding patch: json: cannot unmarshal'));
+  if (type === 'application/merge-patch+json') return decodePatched(applyMergePatch(before, body));
+  const { value, error } = applyStrategicMergePatch(expected.kind, before, body);
+  if (error !== '') return fail(internalErrorStatus(error));
+  return decodeTyped(inFlight, expected, value, (detail) =>
+    invalidPatch(formatGoValue(body), toConverterError(detail)),
+  );
 }
 
-export function validate(turn: ServerTurn, flight: InFlight): Verdict {
-  const { object, existing, info, kind: found } = flight;
-  const kind = found as Kind; // routing has found it
+export function runValidationStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+  const { object, existing, info, kind: routedKind } = inFlight;
+  const kind = routedKind as Kind; // routing has set the kind
   if (object === null || info.verb === 'delete' || (info.subresource === 'status' && !kind.custom))
     return PASSED;
   if (existing === null && kind.custom?.isEnding)
-    return refuse(
-      forbidden(
+    return rejectWith(
+      forbiddenStatus(
         kind,
         object.metadata.name,
         'create not allowed while custom resource definition is terminating',
       ),
     );
-  const causes: Causes = [
-    ...metadataCauses(
+  const causes: FieldErrors = [
+    ...validateObjectMeta(
       object,
       existing,
       kind.name,
       kind.custom !== null || kind.type === 'CustomResourceDefinition',
     ),
-    ...(info.subresource === 'binding' ? [] : kind.refused(object, existing)),
+    ...(info.subresource === 'binding' ? [] : kind.validate(object, existing)),
   ].filter(
-    ({ message }) => !(turn.state.options['allow-privileged'] && message?.endsWith(BY_POLICY)),
+    ({ message }) =>
+      !(ctx.state.options['allow-privileged'] && message?.endsWith(DISALLOWED_BY_POLICY)),
   );
-  if (causes.length > 0) return refuse(invalid(kind, object.metadata.name, causes));
-  const warnings = [...new Set([...flight.warnings, ...kind.warned(object, existing)])];
-  return { event: 'PASSED', flight: { ...flight, warnings } };
+  if (causes.length > 0) return rejectWith(invalidStatus(kind, object.metadata.name, causes));
+  const warnings = [...new Set([...inFlight.warnings, ...kind.getWarnings(object, existing)])];
+  return { event: 'PASSED', flight: { ...inFlight, warnings } };
 }
 
-export function store(turn: ServerTurn, flight: InFlight): Verdict {
-  const { object, existing, request, info } = flight;
-  const kind = flight.kind as Kind; // routing has found it
+export function runStorageStage(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+  const { object, existing, request, info } = inFlight;
+  const kind = inFlight.kind as Kind; // routing has set the kind
   const isNew = existing === null;
-  const resourceVersion = flight.sent?.metadata.resourceVersion ?? '';
+  const resourceVersion = inFlight.sent?.metadata.resourceVersion ?? '';
   if (info.verb === 'create' && isNew && resourceVersion !== '' && resourceVersion !== '0')
-    return refuse(unknownError('resourceVersion should not be set on objects to be created'));
-  // Nothing to change: nothing is written, and no revision is spent.
-  if (!isNew && object !== null && isSameJson(object, existing) && !isOver(object))
-    return { event: 'ANSWERED', reply: { code: 200, body: answerOf(flight, existing) } };
-  if (isDryRun(flight)) return { event: 'ANSWERED', reply: told(flight, object ?? existing) };
-  const lease = kind.type === 'Event' && object !== null ? leaseFor(turn) : 0;
+    return rejectWith(
+      internalErrorStatus('resourceVersion should not be set on objects to be created'),
+    );
+  // A no-op update writes nothing and uses no revision.
+  if (!isNew && object !== null && isSameJson(object, existing) && !isReadyForRemoval(object))
+    return { event: 'ANSWERED', reply: { code: 200, body: toResponseObject(inFlight, existing) } };
+  if (isDryRun(inFlight))
+    return { event: 'ANSWERED', reply: buildWriteReply(inFlight, object ?? existing) };
+  const lease = kind.type === 'Event' && object !== null ? acquireEventLease(ctx) : 0;
   if (lease === null) return WAITS;
   const { name, namespace = '' } = (object ?? existing)?.metadata ?? {};
-  const key = registryKey(kind, namespace, name ?? '');
+  const key = getRegistryKey(kind, namespace, name ?? '');
   const revision = Number(existing?.metadata.resourceVersion ?? 0);
-  // A pod that nobody has to wait for is marked first, and goes with the next write.
-  const goes = object === null || (info.verb !== 'delete' && isOver(object));
-  askEtcd(turn, writing(key, goes ? null : object, revision, lease), 'write', request.id);
+  // A pod with no grace period is marked first and removed by the next write.
+  const shouldRemove = object === null || (info.verb !== 'delete' && isReadyForRemoval(object));
+  callEtcd(
+    ctx,
+    buildOptimisticTxn(key, shouldRemove ? null : object, revision, lease),
+    'write',
+    request.id,
+  );
   return WAITS;
 }
 
-/** The transaction has succeeded: what the client hears, or what is still to be done. */
-export function conclude(_turn: ServerTurn, flight: InFlight, revision: number): Reply | InFlight {
-  const { object, existing, info } = flight;
-  const stored = withVersion((object ?? existing) as KubeObject, revision); // one of them was written
-  if (info.verb === 'delete' && object !== null && isOver(object))
-    return { ...flight, object: null, existing: stored, isCurrent: true };
-  return told(flight, stored);
+/**
+ * Handles a successful transaction. Returns the response, or the request if it has another write to
+ * make.
+ */
+export function completeWrite(
+  _ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  revision: number,
+): Reply | InFlightRequest {
+  const { object, existing, info } = inFlight;
+  const stored = withResourceVersion((object ?? existing) as KubeObject, revision); // one of the two was written
+  if (info.verb === 'delete' && object !== null && isReadyForRemoval(object))
+    return { ...inFlight, object: null, existing: stored, isCurrent: true };
+  return buildWriteReply(inFlight, stored);
 }
 
-function told(flight: InFlight, object: KubeObject | null): Reply {
-  const { info, existing } = flight;
-  const kind = flight.kind as Kind; // routing has found it
-  const stored = object as KubeObject; // there is one to tell of
+function buildWriteReply(inFlight: InFlightRequest, object: KubeObject | null): Reply {
+  const { info, existing } = inFlight;
+  const kind = inFlight.kind as Kind; // routing has set the kind
+  const stored = object as KubeObject; // there is always an object to report
   const { name, uid } = stored.metadata;
   if (info.subresource === 'binding' || info.subresource === 'eviction')
-    return { code: 201, body: DONE };
-  if (info.verb === 'delete' && flight.object === null && !kind.returnsDeleted)
-    return { code: 200, body: success(kind, name, uid) };
+    return { code: 201, body: SUCCESS_STATUS };
+  if (info.verb === 'delete' && inFlight.object === null && !kind.returnsDeleted)
+    return { code: 200, body: deletedStatus(kind, name, uid) };
   const isNew = existing === null;
-  return { code: isNew ? 201 : 200, body: answerOf(flight, stored) };
+  return { code: isNew ? 201 : 200, body: toResponseObject(inFlight, stored) };
 }
 
-function answerOf({ info, kind }: InFlight, object: KubeObject): KubeObject {
-  if (info.subresource === 'scale') return scaleOf(object, kind);
+function toResponseObject({ info, kind }: InFlightRequest, object: KubeObject): KubeObject {
+  if (info.subresource === 'scale') return toScale(object, kind);
   const { resourceVersion, ...metadata } = object.metadata;
-  // What was only tried has no version, and Go writes no empty text.
+  // A dry run has no resourceVersion, and Go omits empty strings.
   return resourceVersion === '' ? ({ ...object, metadata } as KubeObject) : object;
 }

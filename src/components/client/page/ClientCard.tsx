@@ -1,26 +1,28 @@
 import type { Lang } from '../../../i18n/text';
-import { askedOf, clientOf, membersOf } from '../../../store/selectors';
-import { CardHead, Recent, Why } from '../../../ui/card';
-import { useCardSay } from '../../../ui/cardWords';
-import { printTime } from '../../../ui/narration';
+import { findClient, getLastOperationSelection, getMembers } from '../../../store/selectors';
+import { CardHead, LazyWhyCard, RecentEvents } from '../../../ui/card';
+import { useCardTranslate } from '../../../ui/cardWords';
+import { formatRunTime } from '../../../ui/narration';
 import { useOrreryState } from '../../../ui/orrery';
 import type { ClientView, OperationView, RunningView } from '../types';
 
-/** What one client asked and what it was told. */
+/** Inspector card with a client's requests and responses. */
 export default function ClientCard({ id }: { id: string }) {
-  const say = useCardSay();
-  const client = useOrreryState(({ instant }) => clientOf(instant.objects, id));
+  const t = useCardTranslate();
+  const client = useOrreryState(({ instant }) => findClient(instant.objects, id));
   return client === null ? (
-    <p className="hint">{say('inspector.gone')}</p>
+    <p className="hint">{t('inspector.gone')}</p>
   ) : (
-    <Known client={client} />
+    <ClientDetails client={client} />
   );
 }
 
-function Known({ client }: { client: ClientView }) {
-  const say = useCardSay();
-  const asked = useOrreryState(({ instant, run }) =>
-    run === null ? null : askedOf(client, membersOf(instant.objects), run.timeline, instant.event),
+function ClientDetails({ client }: { client: ClientView }) {
+  const t = useCardTranslate();
+  const whySelection = useOrreryState(({ instant, run }) =>
+    run === null
+      ? null
+      : getLastOperationSelection(client, getMembers(instant.objects), run.timeline, instant.event),
   );
   const { ok, failed, unknown } = client.counts;
   return (
@@ -28,35 +30,35 @@ function Known({ client }: { client: ClientView }) {
       <CardHead
         glyph={null}
         name={client.id}
-        sentence={say('inspector.counts', { ok, failed, unknown })}
+        sentence={t('inspector.counts', { ok, failed, unknown })}
       />
       {client.operations.length > 0 && (
         <section>
-          <h3>{say('inspector.operations')}</h3>
+          <h3>{t('inspector.operations')}</h3>
           <ul className="times">
             {client.operations.toReversed().map((operation) => (
-              <Operation key={operation.id} operation={operation} />
+              <OperationItem key={operation.id} operation={operation} />
             ))}
           </ul>
         </section>
       )}
-      {client.running.length > 0 && <Running running={client.running} />}
-      {asked !== null && <Why selection={asked} />}
-      <Recent entity={client.id} />
+      {client.running.length > 0 && <RunningList running={client.running} />}
+      {whySelection !== null && <LazyWhyCard selection={whySelection} />}
+      <RecentEvents entity={client.id} />
     </article>
   );
 }
 
-const marks = { waiting: '…', ok: '✓', failed: '✕', unknown: '?' } as const;
+const OUTCOME_SYMBOLS = { waiting: '…', ok: '✓', failed: '✕', unknown: '?' } as const;
 
-function Operation({ operation }: { operation: OperationView }) {
+function OperationItem({ operation }: { operation: OperationView }) {
   const isTable = operation.text.endsWith('-+');
   return (
     <li>
-      <time>{printTime(operation.sentAt)}</time>
+      <time>{formatRunTime(operation.sentAt)}</time>
       <span className="mono">
         <span className={operation.outcome === 'ok' ? 'yes' : 'no'}>
-          {marks[operation.outcome]}
+          {OUTCOME_SYMBOLS[operation.outcome]}
         </span>{' '}
         {operation.label} → {operation.member}
         {operation.text !== '' && (
@@ -69,20 +71,24 @@ function Operation({ operation }: { operation: OperationView }) {
   );
 }
 
-/** What a client of etcdctl has running: its watches, and the leases that it keeps alive. */
-function Running({ running }: { running: readonly RunningView[] }) {
-  const words = clientTexts[useOrreryState(({ view }) => view.lang)];
+/** Lists an etcdctl client's watches and lease keep-alives. */
+function RunningList({ running }: { running: readonly RunningView[] }) {
+  const texts = clientTexts[useOrreryState(({ view }) => view.lang)];
   return (
     <section>
-      <h3>{words.running}</h3>
+      <h3>{texts.running}</h3>
       <ul className="times">
-        {running.map((one) => (
-          <li key={one.id}>
-            <span>{words.state[one.state]}</span>
+        {running.map((activity) => (
+          <li key={activity.id}>
+            <span>{texts.state[activity.state]}</span>
             <span className="mono">
-              {one.label} → {one.member}
+              {activity.label} → {activity.member}
               <span className="answer">
-                {one.error !== '' ? one.error : one.heard > 0 ? words.heard(one) : ''}
+                {activity.error !== ''
+                  ? activity.error
+                  : activity.eventCount > 0
+                    ? texts.eventsReceived(activity)
+                    : ''}
               </span>
             </span>
           </li>
@@ -95,21 +101,21 @@ function Running({ running }: { running: readonly RunningView[] }) {
 interface ClientTexts {
   readonly running: string;
   readonly state: Readonly<Record<RunningView['state'], string>>;
-  /** What a watch has heard so far. */
-  readonly heard: (watch: Pick<RunningView, 'heard' | 'revision'>) => string;
+  /** Summary of the events that a watch has received. */
+  readonly eventsReceived: (watch: Pick<RunningView, 'eventCount' | 'revision'>) => string;
 }
 
 const en: ClientTexts = {
   running: 'Running',
   state: { opening: 'connecting', open: 'open', ended: 'ended' },
-  heard: ({ heard, revision }) =>
-    `${heard} ${heard === 1 ? 'change' : 'changes'}, up to revision ${revision}`,
+  eventsReceived: ({ eventCount, revision }) =>
+    `${eventCount} ${eventCount === 1 ? 'change' : 'changes'}, up to revision ${revision}`,
 };
 
 const ko: ClientTexts = {
   running: '실행 중',
   state: { opening: '연결 중', open: '열림', ended: '끝남' },
-  heard: ({ heard, revision }) => `변경 ${heard}개, 리비전 ${revision}까지`,
+  eventsReceived: ({ eventCount, revision }) => `변경 ${eventCount}개, 리비전 ${revision}까지`,
 };
 
 export const clientTexts: Readonly<Record<Lang, ClientTexts>> = { en, ko };

@@ -1,61 +1,68 @@
+/** Panel that plots the latency of client requests over the run. */
+
 import './latency.css';
 import { select } from 'd3-selection';
 import { memo, useMemo } from 'react';
 import type { Queries } from '../../../player/types';
 import { changeView } from '../../../store/store';
-import { useBranch, useLatest } from '../../../ui/asking';
+import { useBranchKey, useLatestQuery } from '../../../ui/asking';
 import { Drawing } from '../../../ui/Drawing';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import { attrs, changed, type Layer, layer, say } from '../../../ui/svg';
+import { filterChanged, getOrCreateLayer, type Layer, setAttrs, setTexts } from '../../../ui/svg';
 import { TableHead } from '../../../ui/TableHead';
-import { usePicking } from '../../../ui/usePicking';
+import { usePanelSelection } from '../../../ui/usePicking';
 import type { PanelProps } from '../../../ui/viewProps';
-import type { Answer, Asked, Outcome, Settled } from '../types';
+import type { CompletedRequest, OperationOutcome, SentRequest, SettledOutcome } from '../types';
 import {
-  type Known,
-  knownAt,
+  getRequestsAt,
   type LatencyMarks,
   layoutLatency,
   type RequestMark,
+  type RequestsAtCursor,
 } from './latencyLayout';
 import { type LatencyTexts, latencyTexts } from './latencyTexts';
 
-/** Everything is half as large again on a projector, so that nothing is smaller than 18 px. */
-const PROJECTOR = 1.5;
-/** Two lines above the drawing, and the least and the most that the drawing has a use for. */
-const HEAD = 48;
-const LOW = 184;
-const HIGH = 344;
-/** Milliseconds between two questions while the run is being computed. */
-const GROWING = 500;
+/** Scale on a projector, so that no text is smaller than 18 px. */
+const PROJECTOR_SCALE = 1.5;
+/** Height of the two lines above the chart, in pixels. */
+const HEADER_HEIGHT = 48;
+const MIN_CHART_HEIGHT = 184;
+const MAX_CHART_HEIGHT = 344;
+/** Time between queries while the run is still being computed. */
+const POLL_INTERVAL_MS = 500;
 
-/** How long clients waited, each request at the time of its answer. Another run begins with nothing. */
+/**
+ * Plots each request's latency at the time of its response. The key resets the panel for each run.
+ */
 export default function LatencyPanel(props: PanelProps) {
   const run = useOrreryState(({ run }) => `${run?.input.scenario.id} ${run?.input.seed}`);
-  return <Latency key={run} {...props} />;
+  return <LatencyFigure key={run} {...props} />;
 }
 
-function Latency({ instant, size, variant, side }: PanelProps) {
+function LatencyFigure({ instant, size, variant, side }: PanelProps) {
   const { store } = useOrrery();
   const { lang, tableView } = useOrreryState(({ view }) => view);
   const end = useOrreryState((state) => state.instant.end.at);
-  const { selection, onSelect } = usePicking(side);
+  const { selection, onSelect } = usePanelSelection(side);
   const texts = latencyTexts[lang];
-  const answers = useAnswers(side);
-  const known = useMemo(() => {
+  const answers = useCompletedRequests(side);
+  const requests = useMemo(() => {
     const clients = [...instant.objects.values()].filter((object) => object.kind === 'client');
-    return knownAt(instant.at, answers, clients);
+    return getRequestsAt(instant.at, answers, clients);
   }, [instant, answers]);
-  const scale = variant === 'projector' ? PROJECTOR : 1;
+  const scale = variant === 'projector' ? PROJECTOR_SCALE : 1;
   const width = size.width / scale;
-  // A phone's page is as long as it needs to be.
-  const room = variant === 'article' ? LOW : (size.height - HEAD * scale) / scale;
-  const height = Math.floor(Math.min(HIGH, Math.max(LOW, room)));
-  const marks = useMemo(
-    () => layoutLatency({ known, now: instant.at, end, width, height, selection, texts }),
-    [known, instant.at, end, width, height, selection, texts],
+  // On a phone the page scrolls, so the chart has a fixed height.
+  const availableHeight =
+    variant === 'article' ? MIN_CHART_HEIGHT : (size.height - HEADER_HEIGHT * scale) / scale;
+  const height = Math.floor(
+    Math.min(MAX_CHART_HEIGHT, Math.max(MIN_CHART_HEIGHT, availableHeight)),
   );
-  const isEmpty = known.ended.length + known.waiting.length === 0;
+  const marks = useMemo(
+    () => layoutLatency({ requests, now: instant.at, end, width, height, selection, texts }),
+    [requests, instant.at, end, width, height, selection, texts],
+  );
+  const isEmpty = requests.ended.length + requests.waiting.length === 0;
   return (
     <figure className={`latency ${variant}`}>
       <figcaption>
@@ -68,28 +75,30 @@ function Latency({ instant, size, variant, side }: PanelProps) {
         >
           {tableView ? texts.drawing : texts.table}
         </button>
-        <p className="look">{isEmpty ? texts.none : <Counts known={known} texts={texts} />}</p>
+        <p className="look">
+          {isEmpty ? texts.none : <OutcomeCounts requests={requests} texts={texts} />}
+        </p>
       </figcaption>
       {tableView ? (
         <div className="latency-table" style={{ height: marks.height * scale }}>
           <table aria-label={texts.title}>
             <TableHead columns={texts.columns} />
             <tbody>
-              {known.waiting.toReversed().map((one) => (
+              {requests.waiting.toReversed().map((request) => (
                 <Row
-                  key={`${one.client} ${one.sentAt} ${one.label}`}
-                  asked={one}
-                  when="–"
-                  took={texts.duration(instant.at - one.sentAt)}
+                  key={`${request.client} ${request.sentAt} ${request.label}`}
+                  request={request}
+                  answeredAt="–"
+                  duration={texts.duration(instant.at - request.sentAt)}
                   outcome={texts.outcomes.waiting}
-                  onSelect={() => onSelect(`client/${one.client}`)}
+                  onSelect={() => onSelect(`client/${request.client}`)}
                 />
               ))}
             </tbody>
-            <EndedRows ended={known.ended} texts={texts} onSelect={onSelect} />
+            <EndedRows ended={requests.ended} texts={texts} onSelect={onSelect} />
           </table>
-          {known.ended.length > ROWS && (
-            <p className="look">{texts.earlier(known.ended.length - ROWS)}</p>
+          {requests.ended.length > MAX_TABLE_ROWS && (
+            <p className="look">{texts.earlier(requests.ended.length - MAX_TABLE_ROWS)}</p>
           )}
         </div>
       ) : (
@@ -106,23 +115,30 @@ function Latency({ instant, size, variant, side }: PanelProps) {
   );
 }
 
-const NOTHING: Queries['notes']['answer'] = [];
+const NO_NOTES: Queries['notes']['answer'] = [];
 
-/** What every client of the branch heard in the whole run, as far as it has been computed. */
-function useAnswers(side: PanelProps['side']): readonly Answer[] {
-  const branch = useBranch();
-  const other = useOrreryState(({ branches, beside }) =>
+/**
+ * Returns the completed requests of all clients in the branch, as far as the run has been computed.
+ */
+function useCompletedRequests(side: PanelProps['side']): readonly CompletedRequest[] {
+  const branch = useBranchKey();
+  const otherBranch = useOrreryState(({ branches, beside }) =>
     side === 'own' ? undefined : branches.list.find(({ name }) => name === beside?.name),
   );
   const length = useOrreryState(({ instant }) => instant.end.step);
-  const key = `${branch} ${length} ${other?.name} ${other?.actions.length}`;
-  const ask = { reason: 'answer', ...(other && { actions: other.actions }) };
-  const notes = useLatest('notes', ask, key, GROWING) ?? NOTHING;
-  return useMemo(() => notes.map(answerOf), [notes]);
+  const key = `${branch} ${length} ${otherBranch?.name} ${otherBranch?.actions.length}`;
+  const query = { reason: 'answer', ...(otherBranch && { actions: otherBranch.actions }) };
+  const notes = useLatestQuery('notes', query, key, POLL_INTERVAL_MS) ?? NO_NOTES;
+  return useMemo(() => notes.map(toCompletedRequest), [notes]);
 }
 
-/** As `sim/client.ts` notes it. */
-function answerOf({ event, at, about, data }: Queries['notes']['answer'][number]): Answer {
+/** Parses the `answer` note that a client emits when an operation finishes. */
+function toCompletedRequest({
+  event,
+  at,
+  about,
+  data,
+}: Queries['notes']['answer'][number]): CompletedRequest {
   return {
     event,
     at,
@@ -130,97 +146,97 @@ function answerOf({ event, at, about, data }: Queries['notes']['answer'][number]
     label: String(data.label),
     member: String(data.member).slice('etcd/'.length),
     sentAt: Number(data.sentAt),
-    outcome: data.outcome as Settled,
+    outcome: data.outcome as SettledOutcome,
     text: String(data.text),
   };
 }
 
-/** How many ended in which way, with the shape that stands for it. */
-function Counts({ known, texts }: { known: Known; texts: LatencyTexts }) {
-  const counts: Record<Outcome, number> = {
+/** Legend with the number of requests and the symbol of each outcome. */
+function OutcomeCounts({ requests, texts }: { requests: RequestsAtCursor; texts: LatencyTexts }) {
+  const counts: Record<OperationOutcome, number> = {
     ok: 0,
     failed: 0,
     unknown: 0,
-    waiting: known.waiting.length,
+    waiting: requests.waiting.length,
   };
-  for (const { outcome } of known.ended) counts[outcome] += 1;
-  return (Object.keys(counts) as Outcome[])
+  for (const { outcome } of requests.ended) counts[outcome] += 1;
+  return (Object.keys(counts) as OperationOutcome[])
     .filter((outcome) => counts[outcome] > 0)
     .map((outcome) => (
       <span key={outcome} className="latency-count">
         <svg className="request" data-outcome={outcome} viewBox="-6 -6 12 12" aria-hidden="true">
-          <path className="body" d={outcome === 'waiting' ? 'M-6 0H6' : SHAPES[outcome]} />
+          <path className="body" d={outcome === 'waiting' ? 'M-6 0H6' : OUTCOME_SHAPES[outcome]} />
         </svg>
         {counts[outcome]} {texts.outcomes[outcome]}
       </span>
     ));
 }
 
-/** Rows of the table; a run can have thousands of requests. */
-const ROWS = 200;
+/** A run can have thousands of requests, so the table shows only the latest. */
+const MAX_TABLE_ROWS = 200;
 
 interface RowProps {
-  readonly asked: Asked;
-  readonly when: string;
-  readonly took: string;
+  readonly request: SentRequest;
+  readonly answeredAt: string;
+  readonly duration: string;
   readonly outcome: string;
   readonly onSelect: () => void;
 }
 
-function Row({ asked, when, took, outcome, onSelect }: RowProps) {
+function Row({ request, answeredAt, duration, outcome, onSelect }: RowProps) {
   return (
     <tr>
       <th scope="row">
         <button type="button" onClick={onSelect}>
-          {asked.label}
+          {request.label}
         </button>
       </th>
-      <td>{asked.client}</td>
-      <td>{asked.member}</td>
-      <td>{when}</td>
-      <td>{took}</td>
+      <td>{request.client}</td>
+      <td>{request.member}</td>
+      <td>{answeredAt}</td>
+      <td>{duration}</td>
       <td>{outcome}</td>
     </tr>
   );
 }
 
-interface EndedProps {
-  readonly ended: readonly Answer[];
+interface EndedRowsProps {
+  readonly ended: readonly CompletedRequest[];
   readonly texts: LatencyTexts;
   readonly onSelect: (id: string) => void;
 }
 
-/** The newest first. */
+/** Rows of completed requests, newest first. */
 const EndedRows = memo(
-  function EndedRows({ ended, texts, onSelect }: EndedProps) {
+  function EndedRows({ ended, texts, onSelect }: EndedRowsProps) {
     return (
       <tbody>
         {ended
-          .slice(-ROWS)
+          .slice(-MAX_TABLE_ROWS)
           .reverse()
-          .map((one) => (
+          .map((request) => (
             <Row
-              key={one.event}
-              asked={one}
-              when={texts.time(one.at)}
-              took={texts.duration(one.at - one.sentAt)}
-              outcome={`${texts.outcomes[one.outcome]}${one.outcome === 'ok' ? '' : `: ${one.text}`}`}
-              onSelect={() => onSelect(`event/${one.event}`)}
+              key={request.event}
+              request={request}
+              answeredAt={texts.time(request.at)}
+              duration={texts.duration(request.at - request.sentAt)}
+              outcome={`${texts.outcomes[request.outcome]}${request.outcome === 'ok' ? '' : `: ${request.text}`}`}
+              onSelect={() => onSelect(`event/${request.event}`)}
             />
           ))}
       </tbody>
     );
   },
-  // While the run plays there is a new list in every frame, mostly with the same answers in it.
-  (one, other) =>
-    one.texts === other.texts &&
-    one.onSelect === other.onSelect &&
-    one.ended.length === other.ended.length &&
-    one.ended.at(-1) === other.ended.at(-1),
+  // During playback every frame has a new array, usually with the same contents.
+  (request, next) =>
+    request.texts === next.texts &&
+    request.onSelect === next.onSelect &&
+    request.ended.length === next.ended.length &&
+    request.ended.at(-1) === next.ended.at(-1),
 );
 
-/** A dot, a cross, an open diamond; what waits has no end yet. */
-const SHAPES: Readonly<Record<Outcome, string>> = {
+/** A dot, a cross and an open diamond. A waiting request has no end marker. */
+const OUTCOME_SHAPES: Readonly<Record<OperationOutcome, string>> = {
   ok: 'M-2.75 0a2.75 2.75 0 1 0 5.5 0a2.75 2.75 0 1 0 -5.5 0',
   failed: 'M-3.5 -3.5l7 7m0 -7l-7 7',
   unknown: 'M0 -4.5L4.5 0L0 4.5L-4.5 0z',
@@ -229,8 +245,8 @@ const SHAPES: Readonly<Record<Outcome, string>> = {
 
 export function drawLatency(svg: SVGSVGElement, marks: LatencyMarks): void {
   const root = select(svg);
-  drawAxes(layer(root, 'axes'), marks);
-  drawRequests(layer(root, 'requests'), marks.requests);
+  drawAxes(getOrCreateLayer(root, 'axes'), marks);
+  drawRequests(getOrCreateLayer(root, 'requests'), marks.requests);
 }
 
 function drawAxes(root: Layer, marks: LatencyMarks): void {
@@ -244,23 +260,23 @@ function drawAxes(root: Layer, marks: LatencyMarks): void {
     .selectAll<SVGPathElement, readonly [string, string]>('path')
     .data(Object.entries(lines), ([name]) => name)
     .join('path')
-    .call(attrs, { class: ([name]) => name, d: ([, d]) => d });
-  const words = [
-    ...durations.map((one) => ({ ...one, y: one.y + 4, name: 'duration', anchor: 'end' })),
-    ...times.map((one) => ({ ...one, name: 'time', anchor: 'middle' })),
+    .call(setAttrs, { class: ([name]) => name, d: ([, d]) => d });
+  const labels = [
+    ...durations.map((tick) => ({ ...tick, y: tick.y + 4, name: 'duration', anchor: 'end' })),
+    ...times.map((tick) => ({ ...tick, name: 'time', anchor: 'middle' })),
     ...(median === null ? [] : [{ ...median, y: median.y - 5, name: 'usual', anchor: 'end' }]),
   ];
   root
-    .selectAll<SVGTextElement, (typeof words)[number]>('text')
-    .data(words)
+    .selectAll<SVGTextElement, (typeof labels)[number]>('text')
+    .data(labels)
     .join('text')
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ name }) => name,
       x: ({ x }) => x,
       y: ({ y }) => y,
       'text-anchor': ({ anchor }) => anchor,
     })
-    .call(say, ({ text }) => text);
+    .call(setTexts, ({ text }) => text);
 }
 
 function drawRequests(root: Layer, requests: readonly RequestMark[]): void {
@@ -275,7 +291,7 @@ function drawRequests(root: Layer, requests: readonly RequestMark[]): void {
       group.append('path').attr('class', 'body');
       return group;
     });
-  const groups = changed(all).call(attrs, {
+  const groups = filterChanged(all).call(setAttrs, {
     class: ({ isSelected, isFaint }) =>
       `request${isSelected ? ' selected' : ''}${isFaint ? ' faint' : ''}`,
     'data-entity': ({ id }) => id,
@@ -284,7 +300,7 @@ function drawRequests(root: Layer, requests: readonly RequestMark[]): void {
     'aria-label': ({ label }) => label,
     transform: ({ x, y }) => `translate(${x} ${y})`,
   });
-  groups.select('title').call(say, ({ label }) => label);
-  groups.select('.tail').call(attrs, { d: ({ tail }) => `M${-tail} 0H0` });
-  groups.select('.body').call(attrs, { d: ({ outcome }) => SHAPES[outcome] });
+  groups.select('title').call(setTexts, ({ label }) => label);
+  groups.select('.tail').call(setAttrs, { d: ({ tail }) => `M${-tail} 0H0` });
+  groups.select('.body').call(setAttrs, { d: ({ outcome }) => OUTCOME_SHAPES[outcome] });
 }

@@ -1,59 +1,62 @@
 import { bisectRight, median } from 'd3-array';
-import { type Tick, timeTicks } from '../../../ui/axis';
-import type { Answer, Asked, ClientView, Outcome } from '../types';
+import { getTimeTicks, type Tick } from '../../../ui/axis';
+import type { ClientView, CompletedRequest, OperationOutcome, SentRequest } from '../types';
 import type { LatencyTexts } from './latencyTexts';
 
-/** Requests of all clients over the run's time: what has ended up to the cursor, and what still waits there. */
+/**
+ * Layout of the latency chart: requests that finished before the cursor, and those still waiting at
+ * it.
+ */
 
-/** What a viewer knows at an instant. */
-export interface Known {
-  /** Ascending by time. */
-  readonly ended: readonly Answer[];
-  readonly waiting: readonly Asked[];
+/** The requests that have been sent up to an instant. */
+export interface RequestsAtCursor {
+  /** Completed requests in ascending time order. */
+  readonly ended: readonly CompletedRequest[];
+  readonly waiting: readonly SentRequest[];
 }
 
 /**
- * `answers` = of the whole run. Whatever it never answers is found among the clients, who keep their newest
- * requests in view.
+ * Splits requests into completed and waiting. `answers` covers the whole run; requests that are
+ * never answered come from the client views, which hold the latest operations.
  */
-export function knownAt(
+export function getRequestsAt(
   now: number,
-  answers: readonly Answer[],
+  answers: readonly CompletedRequest[],
   clients: readonly ClientView[],
-): Known {
+): RequestsAtCursor {
   const count = bisectRight(
     answers.map(({ at }) => at),
     now,
   );
-  const unheard = answers.slice(count).filter(({ sentAt }) => sentAt <= now);
-  const heard = new Set(answers.map(nameOf));
-  const never = clients.flatMap(({ name, operations }) =>
+  const answeredLater = answers.slice(count).filter(({ sentAt }) => sentAt <= now);
+  const answeredKeys = new Set(answers.map(getRequestKey));
+  const neverAnswered = clients.flatMap(({ name, operations }) =>
     operations
       .filter(({ outcome }) => outcome === 'waiting')
-      .map(({ label, member, sentAt }): Asked => ({ client: name, label, member, sentAt }))
-      .filter((one) => !heard.has(nameOf(one))),
+      .map(({ label, member, sentAt }): SentRequest => ({ client: name, label, member, sentAt }))
+      .filter((request) => !answeredKeys.has(getRequestKey(request))),
   );
-  return { ended: answers.slice(0, count), waiting: [...unheard, ...never] };
+  return { ended: answers.slice(0, count), waiting: [...answeredLater, ...neverAnswered] };
 }
 
-const nameOf = ({ client, label, sentAt }: Asked) => `${client} ${sentAt} ${label}`;
+const getRequestKey = ({ client, label, sentAt }: SentRequest) => `${client} ${sentAt} ${label}`;
 
 export interface RequestMark {
   readonly key: string;
-  /** What it selects: the event of its answer, or the client that waits. */
+  /** What a click selects: the response event, or the waiting client. */
   readonly id: string;
-  readonly outcome: Outcome;
+  readonly outcome: OperationOutcome;
   readonly x: number;
   readonly y: number;
-  /** From where it was sent to where it ended. */
+  /** Horizontal distance from the send time to the end time. */
   readonly tail: number;
   readonly isSelected: boolean;
-  /** Another client is selected. */
+  /** True if another client is selected. */
   readonly isFaint: boolean;
   readonly label: string;
 }
 
-interface Placed {
+interface PlacedLabel {
   readonly x: number;
   readonly y: number;
   readonly text: string;
@@ -66,17 +69,17 @@ export interface LatencyMarks {
   readonly right: number;
   readonly top: number;
   readonly bottom: number;
-  readonly durations: readonly Placed[];
-  readonly times: readonly Placed[];
+  readonly durations: readonly PlacedLabel[];
+  readonly times: readonly PlacedLabel[];
   readonly now: number;
-  readonly median: Placed | null;
+  readonly median: PlacedLabel | null;
   readonly requests: readonly RequestMark[];
 }
 
 interface LatencyInput {
-  readonly known: Known;
+  readonly requests: RequestsAtCursor;
   readonly now: number;
-  /** Of the run. */
+  /** End time of the run. */
   readonly end: number;
   readonly width: number;
   readonly height: number;
@@ -85,75 +88,88 @@ interface LatencyInput {
 }
 
 /** In reference pixels. */
-const PLOT = { left: 46, right: 10, top: 12, bottom: 22 };
-const TICK_ROOM = 64;
-/** An answer within a data centre and a patience of seconds are both to be read: each power of ten has the same height. */
-const SHORTEST = 1_000;
-const LONGEST = 10_000_000;
-/** From so many on, one wants to know what is usual. */
-const MANY = 8;
-/** What ended alike within so few pixels is one mark, so that a run with thousands of requests stays quick. */
-const CELL = 4;
+const PLOT_MARGIN = { left: 46, right: 10, top: 12, bottom: 22 };
+const MIN_TICK_SPACING = 64;
+/**
+ * The axis is logarithmic, so that both in-datacenter responses and timeouts of seconds are
+ * readable.
+ */
+const AXIS_MIN_MICROS = 1_000;
+const AXIS_MAX_MICROS = 10_000_000;
+const MIN_SAMPLES_FOR_MEDIAN = 8;
+/**
+ * Requests with the same client and outcome in one cell share a mark, which keeps runs with
+ * thousands of requests fast.
+ */
+const MERGE_CELL_PX = 4;
 
 export function layoutLatency(input: LatencyInput): LatencyMarks {
-  const { known, now, end, width, height, texts } = input;
-  const { ended, waiting } = known;
-  const left = PLOT.left;
-  const right = Math.max(left + 1, width - PLOT.right);
-  const bottom = height - PLOT.bottom;
-  const took = ended.map(({ at, sentAt }) => at - sentAt);
-  const longest = Math.max(LONGEST, ...waiting.map(({ sentAt }) => now - sentAt), maxOf(took));
-  const decades = Math.ceil(Math.log10(longest / SHORTEST) - 1e-9);
+  const { requests, now, end, width, height, texts } = input;
+  const { ended, waiting } = requests;
+  const left = PLOT_MARGIN.left;
+  const right = Math.max(left + 1, width - PLOT_MARGIN.right);
+  const bottom = height - PLOT_MARGIN.bottom;
+  const latencies = ended.map(({ at, sentAt }) => at - sentAt);
+  const longest = Math.max(
+    AXIS_MAX_MICROS,
+    ...waiting.map(({ sentAt }) => now - sentAt),
+    findMax(latencies),
+  );
+  const decades = Math.ceil(Math.log10(longest / AXIS_MIN_MICROS) - 1e-9);
   const x = (at: number) => left + (Math.min(at, end) / Math.max(1, end)) * (right - left);
   const y = (micros: number) => {
-    const share = Math.log10(Math.max(SHORTEST, micros) / SHORTEST) / decades;
-    return bottom - share * (bottom - PLOT.top);
+    const share = Math.log10(Math.max(AXIS_MIN_MICROS, micros) / AXIS_MIN_MICROS) / decades;
+    return bottom - share * (bottom - PLOT_MARGIN.top);
   };
-  const usual = took.length < MANY ? undefined : median(took);
+  const medianLatency = latencies.length < MIN_SAMPLES_FOR_MEDIAN ? undefined : median(latencies);
   return {
     width,
     height,
     left,
     right,
-    top: PLOT.top,
+    top: PLOT_MARGIN.top,
     bottom,
     durations: Array.from({ length: decades + 1 }, (_, i) => {
-      const micros = SHORTEST * 10 ** i;
+      const micros = AXIS_MIN_MICROS * 10 ** i;
       return { x: left - 8, y: y(micros), text: texts.duration(micros) };
     }),
-    times: timeTicks(0, end, (TICK_ROOM * end) / (right - left)).map(({ at, text }: Tick) => ({
-      x: x(at),
-      y: height - 4,
-      text,
-    })),
+    times: getTimeTicks(0, end, (MIN_TICK_SPACING * end) / (right - left)).map(
+      ({ at, text }: Tick) => ({
+        x: x(at),
+        y: height - 4,
+        text,
+      }),
+    ),
     now: x(now),
     median:
-      usual === undefined
+      medianLatency === undefined
         ? null
-        : { x: right, y: y(usual), text: texts.median(texts.duration(usual)) },
-    requests: marksOf(input, x, y),
+        : { x: right, y: y(medianLatency), text: texts.median(texts.duration(medianLatency)) },
+    requests: layoutRequestMarks(input, x, y),
   };
 }
 
-/** Spreading thousands of numbers into a call ends on some stacks. */
-function maxOf(values: readonly number[]): number {
-  return values.reduce((most, value) => Math.max(most, value), 0);
+/** Avoids `Math.max(...values)`, which can overflow the stack with thousands of arguments. */
+function findMax(values: readonly number[]): number {
+  return values.reduce((max, value) => Math.max(max, value), 0);
 }
 
 type Scale = (value: number) => number;
 
-function marksOf({ known, now, selection, texts }: LatencyInput, x: Scale, y: Scale) {
-  const chosen = selection?.startsWith('client/') ? selection.slice('client/'.length) : null;
-  const cells = new Map<string, { readonly newest: Answer; readonly count: number }>();
-  for (const answer of known.ended) {
+function layoutRequestMarks({ requests, now, selection, texts }: LatencyInput, x: Scale, y: Scale) {
+  const selectedClient = selection?.startsWith('client/')
+    ? selection.slice('client/'.length)
+    : null;
+  const cells = new Map<string, { readonly newest: CompletedRequest; readonly count: number }>();
+  for (const answer of requests.ended) {
     const { at, sentAt, client, outcome } = answer;
-    const place = [x(at), y(at - sentAt)].map((pixel) => Math.round(pixel / CELL));
-    const key = `${client} ${outcome} ${place.join(' ')}`;
+    const cell = [x(at), y(at - sentAt)].map((pixel) => Math.round(pixel / MERGE_CELL_PX));
+    const key = `${client} ${outcome} ${cell.join(' ')}`;
     const before = cells.get(key);
-    // What is selected is what its mark stands for.
-    const isKept = before !== undefined && selection === `event/${before.newest.event}`;
+    // A merged mark represents the selected request if it contains it.
+    const keepsSelected = before !== undefined && selection === `event/${before.newest.event}`;
     cells.set(key, {
-      newest: isKept ? before.newest : answer,
+      newest: keepsSelected ? before.newest : answer,
       count: (before?.count ?? 0) + 1,
     });
   }
@@ -167,22 +183,22 @@ function marksOf({ known, now, selection, texts }: LatencyInput, x: Scale, y: Sc
       y: y(at - sentAt),
       tail: x(at) - x(sentAt),
       isSelected: selection === `event/${event}`,
-      isFaint: chosen !== null && chosen !== client,
+      isFaint: selectedClient !== null && selectedClient !== client,
       label: texts.ended(newest, count - 1),
     };
   });
-  const waiting = known.waiting.map((one, i): RequestMark => {
-    const { client, sentAt } = one;
+  const waiting = requests.waiting.map((request, i): RequestMark => {
+    const { client, sentAt } = request;
     return {
-      key: `waiting ${i} ${nameOf(one)}`,
+      key: `waiting ${i} ${getRequestKey(request)}`,
       id: `client/${client}`,
       outcome: 'waiting',
       x: x(now),
       y: y(now - sentAt),
       tail: x(now) - x(sentAt),
-      isSelected: chosen === client,
-      isFaint: chosen !== null && chosen !== client,
-      label: texts.waiting(one, now - sentAt),
+      isSelected: selectedClient === client,
+      isFaint: selectedClient !== null && selectedClient !== client,
+      label: texts.waiting(request, now - sentAt),
     };
   });
   return [...ended, ...waiting];

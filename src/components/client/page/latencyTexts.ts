@@ -1,28 +1,30 @@
+/** English and Korean texts of the latency panel. */
+
 import type { Lang } from '../../../i18n/text';
-import { printDuration, printTime } from '../../../ui/narration';
-import type { Answer, Asked, Outcome } from '../types';
+import { formatFactDuration, formatRunTime } from '../../../ui/narration';
+import type { CompletedRequest, OperationOutcome, SentRequest } from '../types';
 
 export interface LatencyTexts {
   readonly title: string;
   readonly table: string;
   readonly drawing: string;
   readonly none: string;
-  readonly outcomes: Readonly<Record<Outcome, string>>;
+  readonly outcomes: Readonly<Record<OperationOutcome, string>>;
   readonly columns: readonly string[];
-  /** Of requests that a long table leaves out. */
+  /** Note about the requests that a long table omits. */
   readonly earlier: (count: number) => string;
   readonly duration: (micros: number) => string;
   readonly time: (micros: number) => string;
   readonly median: (duration: string) => string;
-  /** `others` = ended alike at the same place. */
-  readonly ended: (answer: Answer, others: number) => string;
-  readonly waiting: (asked: Asked, micros: number) => string;
+  /** `others` is the number of similar requests merged into the same mark. */
+  readonly ended: (answer: CompletedRequest, others: number) => string;
+  readonly waiting: (request: SentRequest, micros: number) => string;
 }
 
-/** `1 ms`, `850 ms`, `5 s`: from a second on nobody counts milliseconds. */
+/** Formats `1 ms`, `850 ms`, `5 s`. Durations of a second or more are shown in seconds. */
 function duration(micros: number): string {
   return micros < 1_000_000
-    ? printDuration(micros)
+    ? formatFactDuration(micros)
     : `${Number((micros / 1_000_000).toFixed(2))}\u00a0s`;
 }
 
@@ -35,10 +37,10 @@ const en: LatencyTexts = {
   columns: ['request', 'client', 'member', 'answered at', 'took', 'outcome'],
   earlier: (count) => `${count} earlier ones are in the drawing.`,
   duration,
-  time: printTime,
-  median: (usual) => `median ${usual}`,
+  time: formatRunTime,
+  median: (value) => `median ${value}`,
   ended: ({ client, label, member, at, sentAt, outcome }, others) =>
-    `${client}: ${label} at ${member}, ${en.outcomes[outcome]} after ${duration(at - sentAt)}, at ${printTime(at)}${others === 0 ? '' : `, and ${others} more like it`}`,
+    `${client}: ${label} at ${member}, ${en.outcomes[outcome]} after ${duration(at - sentAt)}, at ${formatRunTime(at)}${others === 0 ? '' : `, and ${others} more like it`}`,
   waiting: ({ client, label, member }, micros) =>
     `${client}: ${label} at ${member}, waiting for ${duration(micros)}`,
 };
@@ -52,10 +54,10 @@ const ko: LatencyTexts = {
   columns: ['요청', '클라이언트', '멤버', '응답 시각', '걸린 시간', '결과'],
   earlier: (count) => `이전 요청 ${count}개는 그림에 있습니다.`,
   duration,
-  time: printTime,
-  median: (usual) => `중앙값 ${usual}`,
+  time: formatRunTime,
+  median: (value) => `중앙값 ${value}`,
   ended: ({ client, label, member, at, sentAt, outcome }, others) =>
-    `${client}: ${member}에 ${label}, ${duration(at - sentAt)} 뒤 ${ko.outcomes[outcome]}, ${printTime(at)}${others === 0 ? '' : `, 비슷한 요청 ${others}개 더`}`,
+    `${client}: ${member}에 ${label}, ${duration(at - sentAt)} 뒤 ${ko.outcomes[outcome]}, ${formatRunTime(at)}${others === 0 ? '' : `, 비슷한 요청 ${others}개 더`}`,
   waiting: ({ client, label, member }, micros) =>
     `${client}: ${member}에 ${label}, ${duration(micros)}째 대기 중`,
 };

@@ -1,106 +1,113 @@
 import { assert } from '../../../kernel/assert';
-import type { Component, Effect, Occurrence } from '../../../kernel/types';
+import type { Component, CurrentEvent, Effect } from '../../../kernel/types';
 import { DEADLINE_EXCEEDED } from '../../etcd/sim/errors';
 import type { Operation, ResponseBody } from '../../etcd/types';
-import { labelOf } from '../talk';
-import type { ClientBody, ClientOperation, ClientState, ClientTurn } from '../types';
-import { endRunning, hearKeepAlive, hearWatch, openWatch, pingWatch, renew } from './running';
+import { formatOperation } from '../talk';
+import type { ClientBody, ClientContext, ClientOperation, ClientState } from '../types';
 import {
-  BACKOFF,
-  begun,
-  cancel,
-  finish,
-  isRetried,
+  endAllStreams,
+  handleKeepAliveResponse,
+  handleWatchResponse,
+  openWatch,
+  pingWatch,
+  renewLease,
+} from './running';
+import {
+  allocateNumber,
+  cancelTimer,
+  createOperation,
+  finishOperation,
+  getErrorOutcome,
   KILLED,
-  nextNumber,
-  outcomeOfError,
+  RETRY_BACKOFF_MICROS,
   sendRequest,
-  wake,
+  setTimer,
+  shouldRetry,
 } from './waiting';
 
 /**
- * A client in the manner of etcdctl: it sends to one member and waits; after its own timeout it gives up, and what
- * became of a write is then unknown to it.
+ * An etcd client that behaves like etcdctl: it sends a request to one member and waits. After its
+ * own timeout it gives up, and the outcome of a write is then unknown.
  */
 export const client: Component<ClientState> = { react };
 
-/** Absent = no run has used it, so there are no commands. */
+/** The lazily loaded etcdctl module. While it is undefined, no commands exist. */
 let etcdctl: typeof import('./etcdctl') | undefined;
 
-export async function fetchEtcdctl(): Promise<void> {
+export async function loadEtcdctl(): Promise<void> {
   etcdctl ??= await import('./etcdctl');
 }
 
-function react(state: ClientState, event: Occurrence): readonly [ClientState, readonly Effect[]] {
-  const turn: ClientTurn = { event, client: { ...state }, effects: [] };
-  // The cluster addresses clients with these bodies only.
-  handle(turn, event.body as ClientBody);
-  return [turn.client, turn.effects];
+function react(state: ClientState, event: CurrentEvent): readonly [ClientState, readonly Effect[]] {
+  const ctx: ClientContext = { event, client: { ...state }, effects: [] };
+  // The cluster sends clients only these message bodies.
+  handleEvent(ctx, event.body as ClientBody);
+  return [ctx.client, ctx.effects];
 }
 
-function handle(turn: ClientTurn, body: ClientBody): void {
-  const { spec, members } = turn.client;
+function handleEvent(ctx: ClientContext, body: ClientBody): void {
+  const { spec, members } = ctx.client;
   switch (body.type) {
     case 'START':
-      if (spec.loop !== 'none') wake(turn, 'loop', spec.start, { type: 'LOOP' });
+      if (spec.loop !== 'none') setTimer(ctx, 'loop', spec.start, { type: 'LOOP' });
       return;
     case 'SEND': {
       const { operation, to } = body;
       if (operation.op === 'kv' && operation.kv.op === 'watch')
-        openWatch(turn, { request: operation.kv, to, members });
-      else send(turn, body, false);
+        openWatch(ctx, { request: operation.kv, to, members });
+      else sendOperation(ctx, body, false);
       return;
     }
     case 'ETCDCTL':
       assert(etcdctl !== undefined, 'etcdctl is fetched before a run that uses it');
-      etcdctl.runCommand(turn, body);
+      etcdctl.runCommand(ctx, body);
       return;
     case 'LOOP':
-      loop(turn);
+      sendLoopRequest(ctx);
       return;
     case 'GIVE_UP':
-      giveUp(turn, body.number);
+      handleTimeout(ctx, body.number);
       return;
     case 'AGAIN':
-      sendAgain(turn, body.id);
+      retryRequest(ctx, body.id);
       return;
     case 'REFUSED':
-      etcdctl?.refuseCommand(turn, body.id);
+      etcdctl?.handleConnectionRefused(ctx, body.id);
       return;
     case 'Response':
-      hear(turn, body);
+      handleResponse(ctx, body);
       return;
     case 'Watch':
-      wakeCommand(turn, hearWatch(turn, body), 'changed');
+      wakeCommand(ctx, handleWatchResponse(ctx, body), 'changed');
       return;
     case 'PING':
-      pingWatch(turn, body.number, body.sent);
+      pingWatch(ctx, body.number, body.sent);
       return;
     case 'KEEP_ALIVE':
-      wakeCommand(turn, renew(turn, body.lease), 'expired');
+      wakeCommand(ctx, renewLease(ctx, body.lease), 'expired');
       return;
     case 'QUIT':
-      quit(turn, body.signal);
+      quit(ctx, body.signal);
   }
 }
 
-/** The next request of the client's own load. */
-function loop(turn: ClientTurn): void {
-  const { spec, looped, members } = turn.client;
-  if (spec.stop !== null && turn.event.at >= spec.stop) return;
+/** Sends the next request of the client's own load. */
+function sendLoopRequest(ctx: ClientContext): void {
+  const { spec, looped, members } = ctx.client;
+  if (spec.stop !== null && ctx.event.at >= spec.stop) return;
   const operation: Operation =
     spec.op === 'put'
       ? { op: 'put', key: spec.key, value: String(looped + 1) }
       : { op: 'get', key: spec.key, consistency: spec.consistency };
   const member =
     spec.member === 'any' ? (members[looped % members.length] ?? 'leader') : spec.member;
-  turn.client.looped += 1;
-  send(turn, { operation, to: `etcd/${member}`, timeout: spec.timeout }, true);
-  if (spec.loop === 'open') wake(turn, 'loop', spec.every, { type: 'LOOP' });
+  ctx.client.looped += 1;
+  sendOperation(ctx, { operation, to: `etcd/${member}`, timeout: spec.timeout }, true);
+  if (spec.loop === 'open') setTimer(ctx, 'loop', spec.every, { type: 'LOOP' });
 }
 
-function send(
-  turn: ClientTurn,
+function sendOperation(
+  ctx: ClientContext,
   {
     operation,
     to,
@@ -108,77 +115,94 @@ function send(
   }: { readonly operation: Operation; readonly to: string; readonly timeout: number | null },
   looped: boolean,
 ): void {
-  const number = nextNumber(turn);
-  const deadline = timeout === null ? null : turn.event.at + timeout;
-  const one = {
-    ...begun(turn, { number, label: labelOf(operation), to }),
+  const number = allocateNumber(ctx);
+  const deadline = timeout === null ? null : ctx.event.at + timeout;
+  const pending = {
+    ...createOperation(ctx, { number, label: formatOperation(operation), to }),
     operation,
     deadline,
     looped,
   };
-  sendRequest(turn, to, `${turn.event.to}#${number}`, operation, deadline);
-  if (timeout !== null) wake(turn, `giveup/${number}`, timeout, { type: 'GIVE_UP', number });
-  turn.client.waiting = [...turn.client.waiting, one];
+  sendRequest(ctx, to, `${ctx.event.to}#${number}`, operation, deadline);
+  if (timeout !== null) setTimer(ctx, `giveup/${number}`, timeout, { type: 'GIVE_UP', number });
+  ctx.client.waiting = [...ctx.client.waiting, pending];
 }
 
-type Single = ClientOperation & { readonly operation: Operation };
+type SingleRequest = ClientOperation & { readonly operation: Operation };
 
-/** The single request that waits under an id such as `client/c1#4`. */
-function singleOf({ client, event }: ClientTurn, id: string): Single | undefined {
+/** Finds the waiting single request with an ID such as `client/c1#4`. */
+function findSingleRequest(
+  { client, event }: ClientContext,
+  id: string,
+): SingleRequest | undefined {
   const number = Number(id.slice(event.to.length + 1));
   return client.waiting.find(
-    (one): one is Single => one.number === number && one.operation !== null,
+    (pending): pending is SingleRequest => pending.number === number && pending.operation !== null,
   );
 }
 
-/** The client's patience is over. A write may still happen: nobody has said no. */
-function giveUp(turn: ClientTurn, number: number): void {
-  const one = singleOf(turn, `${turn.event.to}#${number}`);
-  if (one === undefined) etcdctl?.giveUpCommand(turn, number);
-  else finish(turn, one, outcomeOfError(one.operation, DEADLINE_EXCEEDED), DEADLINE_EXCEEDED);
+/** Handles the client's timeout. A write may still happen, because no server has rejected it. */
+function handleTimeout(ctx: ClientContext, number: number): void {
+  const pending = findSingleRequest(ctx, `${ctx.event.to}#${number}`);
+  if (pending === undefined) etcdctl?.handleCommandTimeout(ctx, number);
+  else
+    finishOperation(
+      ctx,
+      pending,
+      getErrorOutcome(pending.operation, DEADLINE_EXCEEDED),
+      DEADLINE_EXCEEDED,
+    );
 }
 
-function hear(turn: ClientTurn, body: ResponseBody): void {
-  const one = singleOf(turn, body.id);
-  if (one === undefined) {
-    etcdctl?.hearCommand(turn, body);
-    wakeCommand(turn, hearKeepAlive(turn, body), 'expired');
+function handleResponse(ctx: ClientContext, body: ResponseBody): void {
+  const pending = findSingleRequest(ctx, body.id);
+  if (pending === undefined) {
+    etcdctl?.handleCommandResponse(ctx, body);
+    wakeCommand(ctx, handleKeepAliveResponse(ctx, body), 'expired');
   } else if (body.ok)
-    finish(turn, one, 'ok', one.operation.op === 'get' ? (body.value ?? '') : 'OK');
-  else if (one.deadline !== null && isRetried(one.operation, body, one.retries))
-    wake(turn, `again/${body.id}`, BACKOFF, { type: 'AGAIN', id: body.id });
-  else finish(turn, one, outcomeOfError(one.operation, body.error), body.error, body.grpc);
+    finishOperation(ctx, pending, 'ok', pending.operation.op === 'get' ? (body.value ?? '') : 'OK');
+  else if (pending.deadline !== null && shouldRetry(pending.operation, body, pending.retries))
+    setTimer(ctx, `again/${body.id}`, RETRY_BACKOFF_MICROS, { type: 'AGAIN', id: body.id });
+  else
+    finishOperation(
+      ctx,
+      pending,
+      getErrorOutcome(pending.operation, body.error),
+      body.error,
+      body.grpc,
+    );
 }
 
-function sendAgain(turn: ClientTurn, id: string): void {
-  const one = singleOf(turn, id);
-  if (one === undefined) {
-    etcdctl?.askAgain(turn, id);
+function retryRequest(ctx: ClientContext, id: string): void {
+  const pending = findSingleRequest(ctx, id);
+  if (pending === undefined) {
+    etcdctl?.resendCommandRequest(ctx, id);
     return;
   }
-  turn.client.waiting = turn.client.waiting.map((each) =>
-    each === one ? { ...one, retries: one.retries + 1 } : each,
+  ctx.client.waiting = ctx.client.waiting.map((other) =>
+    other === pending ? { ...pending, retries: pending.retries + 1 } : other,
   );
-  sendRequest(turn, one.to, id, one.operation, one.deadline);
+  sendRequest(ctx, pending.to, id, pending.operation, pending.deadline);
 }
 
 function wakeCommand(
-  turn: ClientTurn,
+  ctx: ClientContext,
   number: number | undefined,
-  told: 'changed' | 'expired',
+  reason: 'changed' | 'expired',
 ): void {
-  if (number !== undefined) etcdctl?.wakeCommand(turn, number, told);
+  if (number !== undefined) etcdctl?.wakeCommand(ctx, number, reason);
 }
 
 /**
- * The client's processes end. Whoever watched for it notices, because the connection closes; a lease that it renewed is
- * renewed no more, and nobody is told. What became of a write under way it cannot know.
+ * Ends the client's processes. Members serving its watches see the connection close; its leases
+ * silently stop being renewed. Writes in flight get an unknown outcome.
  */
-function quit(turn: ClientTurn, signal: 'KILL' | 'INT'): void {
-  endRunning(turn);
-  etcdctl?.endCommands(turn, signal);
-  for (const one of turn.client.waiting)
-    if (one.operation !== null) finish(turn, one, outcomeOfError(one.operation, KILLED), KILLED);
-  // Also what the end of a request of its own load has just set.
-  turn.effects.push(cancel('loop'));
+function quit(ctx: ClientContext, signal: 'KILL' | 'INT'): void {
+  endAllStreams(ctx);
+  etcdctl?.endCommands(ctx, signal);
+  for (const pending of ctx.client.waiting)
+    if (pending.operation !== null)
+      finishOperation(ctx, pending, getErrorOutcome(pending.operation, KILLED), KILLED);
+  // Also cancels the loop timer that finishing a looped request has just set.
+  ctx.effects.push(cancelTimer('loop'));
 }

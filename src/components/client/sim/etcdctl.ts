@@ -1,65 +1,74 @@
 import {
-  type Ask,
-  type Ending,
-  isLasting,
-  labelOfCall,
-  nextOf,
-  type Step,
-  type Told,
+  type CtlExit,
+  type CtlRequest,
+  type CtlStep,
+  type CtlStepResult,
+  formatCtlCall,
+  getNextStep,
+  isLongRunning,
 } from '../../etcd/ctl/dialogues';
 import { parseCtl } from '../../etcd/ctl/parseCtl';
-import { hostOf, isProblem } from '../../etcd/ctl/types';
-import { memberId } from '../../etcd/members';
+import { isCtlProblem, parseEndpointHost } from '../../etcd/ctl/types';
+import { toMemberId } from '../../etcd/members';
 import { DEADLINE_EXCEEDED, NOT_FOR_LEARNER } from '../../etcd/sim/errors';
 import type { Operation, ResponseBody, RestoreBody } from '../../etcd/types';
-import type { ClientBody, ClientTurn, Command, Question, Settled } from '../types';
-import { endOwn, keepAlive, openWatch } from './running';
+import type {
+  ClientBody,
+  ClientContext,
+  CommandRequest,
+  EtcdctlCommand,
+  SettledOutcome,
+} from '../types';
+import { endCommandStreams, openWatch, sendKeepAlive } from './running';
 import {
-  BACKOFF,
-  begun,
-  cancel,
-  finish,
-  isRetried,
+  allocateNumber,
+  cancelTimer,
+  createOperation,
+  finishOperation,
+  getErrorOutcome,
   KILLED,
-  nextNumber,
-  outcomeOfError,
+  RETRY_BACKOFF_MICROS,
   sendLocal,
   sendRequest,
-  wake,
+  setTimer,
+  shouldRetry,
 } from './waiting';
 
-/** Processes of etcdctl: their connections, retries and timeouts (clientv3). What each one asks is `ctl/dialogues.ts`. */
+/**
+ * Runs etcdctl processes: connections, retries and timeouts (clientv3). `getNextStep` decides which
+ * requests each command sends.
+ */
 
-/** gRPC waits a second before it dials the same address again (backoff, BaseDelay). */
-const REDIAL = 1_000_000;
-const CONNECT = '/connect';
+/** gRPC waits one second before it redials an address (backoff, BaseDelay). */
+const REDIAL_DELAY_MICROS = 1_000_000;
+const CONNECT_ID_SUFFIX = '/connect';
 
 export function runCommand(
-  turn: ClientTurn,
-  { command, member, timeout: patience }: Extract<ClientBody, { type: 'ETCDCTL' }>,
+  ctx: ClientContext,
+  { command, member, timeout: defaultTimeout }: Extract<ClientBody, { type: 'ETCDCTL' }>,
 ): void {
   const call = parseCtl(command);
-  // Lines are judged when a document or a link is read.
-  if (isProblem(call)) return;
-  const { client, event } = turn;
+  // Commands are validated when a scenario or link is parsed.
+  if (isCtlProblem(call)) return;
+  const { client, event } = ctx;
   const endpoints = call.endpoints.length > 0 ? call.endpoints : [`${member}:2379`];
-  const hosts = endpoints.map(hostOf);
-  const first = memberId(hosts[0] ?? member);
+  const hosts = endpoints.map(parseEndpointHost);
+  const first = toMemberId(hosts[0] ?? member);
   if (call.does === 'keepAlive') {
-    keepAlive(turn, { lease: call.id, to: first, endpoints: hosts });
+    sendKeepAlive(ctx, { lease: call.id, to: first, endpoints: hosts });
     return;
   }
   if (call.does === 'request' && call.kv.op === 'watch') {
     const isRoaming = call.endpoints.length === 0;
     const request = { ...call.kv, needsLeader: true };
-    openWatch(turn, { request, to: first, members: isRoaming ? client.members : hosts, isRoaming });
+    openWatch(ctx, { request, to: first, members: isRoaming ? client.members : hosts, isRoaming });
     return;
   }
-  const [number, label] = [nextNumber(turn), labelOfCall(call)];
+  const [number, label] = [allocateNumber(ctx), formatCtlCall(call)];
   const file = 'file' in call ? client.files.find(({ name }) => name === call.file) : undefined;
-  const timeout = isLasting(call) ? null : (call.timeout ?? patience);
-  client.waiting = [...client.waiting, begun(turn, { number, label, to: first })];
-  goOn(turn, {
+  const timeout = isLongRunning(call) ? null : (call.timeout ?? defaultTimeout);
+  client.waiting = [...client.waiting, createOperation(ctx, { number, label, to: first })];
+  resumeCommand(ctx, {
     number,
     label,
     call,
@@ -75,35 +84,39 @@ export function runCommand(
   });
 }
 
-function keep({ client }: ClientTurn, command: Command): void {
+function saveCommand({ client }: ClientContext, command: EtcdctlCommand): void {
   client.commands = [...client.commands.filter(({ number }) => number !== command.number), command];
 }
 
-/** Runs a program until it has to wait, or ends. */
-function goOn(turn: ClientTurn, before: Command, ...told: Told[]): void {
-  const command = { ...before, told: [...before.told, ...told], asked: [] };
-  const next = nextOf(command.call, command.shell, command.told);
-  if (next.done) end(turn, command, next.value);
-  else take(turn, command, next.value);
+/** Runs a command's program until it blocks or ends. */
+function resumeCommand(
+  ctx: ClientContext,
+  before: EtcdctlCommand,
+  ...results: CtlStepResult[]
+): void {
+  const command = { ...before, told: [...before.told, ...results], asked: [] };
+  const next = getNextStep(command.call, command.shell, command.told);
+  if (next.done) endCommand(ctx, command, next.value);
+  else performStep(ctx, command, next.value);
 }
 
-function take(turn: ClientTurn, command: Command, step: Step): void {
-  const { client, event } = turn;
+function performStep(ctx: ClientContext, command: EtcdctlCommand, step: CtlStep): void {
+  const { client, event } = ctx;
   const { number, to } = command;
-  const endpoints = command.shell.endpoints.map(hostOf);
+  const endpoints = command.shell.endpoints.map(parseEndpointHost);
   switch (step.step) {
     case 'ask':
-      begin(turn, command, step.asks, step.isAfresh === true);
+      sendStepRequests(ctx, command, step.asks, step.isAfresh === true);
       return;
     case 'restore': {
-      const question = questionOf(turn, command, { kv: { op: 'connect' } });
-      keep(turn, { ...command, step: 'restore', asked: [question] });
-      const body: RestoreBody = { type: 'RESTORE', id: question.id, client: event.to, ...step.how };
-      turn.effects.push({ kind: 'call', to: memberId(step.at), body });
+      const pending = createCommandRequest(ctx, command, { kv: { op: 'connect' } });
+      saveCommand(ctx, { ...command, step: 'restore', asked: [pending] });
+      const body: RestoreBody = { type: 'RESTORE', id: pending.id, client: event.to, ...step.how };
+      ctx.effects.push({ kind: 'call', to: toMemberId(step.at), body });
       return;
     }
     case 'watch': {
-      keep(turn, { ...command, step: 'watch' });
+      saveCommand(ctx, { ...command, step: 'watch' });
       const request = {
         op: 'watch',
         ...step.keys,
@@ -111,20 +124,20 @@ function take(turn: ClientTurn, command: Command, step: Step): void {
         prevKv: false,
         filters: [],
       } as const;
-      openWatch(turn, { request, to, members: endpoints, command: number });
+      openWatch(ctx, { request, to, members: endpoints, command: number });
       return;
     }
     case 'hold':
-      if (command.isExpired) goOn(turn, command, 'expired');
-      else keep(turn, { ...command, step: 'hold' });
+      if (command.isExpired) resumeCommand(ctx, command, 'expired');
+      else saveCommand(ctx, { ...command, step: 'hold' });
       return;
     case 'keepAlive': {
       const session = { command: number, until: event.at + step.ttl * 1_000_000 };
-      keepAlive(turn, { lease: step.lease, to, endpoints, session });
+      sendKeepAlive(ctx, { lease: step.lease, to, endpoints, session });
       break;
     }
     case 'print':
-      say(turn, command, 'ok', step.text);
+      reportOutput(ctx, command, 'ok', step.text);
       break;
     case 'save':
       client.files = [
@@ -132,197 +145,244 @@ function take(turn: ClientTurn, command: Command, step: Step): void {
         { name: step.file, store: step.store },
       ];
   }
-  goOn(turn, command, null);
+  resumeCommand(ctx, command, null);
 }
 
-/** The first word of a command ends its operation; one that goes on has more to say. */
-function say(
-  turn: ClientTurn,
-  { number, label, to }: Command,
-  outcome: Settled,
+/**
+ * The first output of a command finishes its operation. Later output is recorded as a new
+ * operation.
+ */
+function reportOutput(
+  ctx: ClientContext,
+  { number, label, to }: EtcdctlCommand,
+  outcome: SettledOutcome,
   text: string,
   code?: string,
 ): void {
-  const waiting = turn.client.waiting.find((one) => one.number === number);
-  const one = waiting ?? begun(turn, { number: nextNumber(turn), label, to });
-  finish(turn, { ...one, to: to || one.to }, outcome, text, code);
+  const waiting = ctx.client.waiting.find((operation) => operation.number === number);
+  const operation = waiting ?? createOperation(ctx, { number: allocateNumber(ctx), label, to });
+  finishOperation(ctx, { ...operation, to: to || operation.to }, outcome, text, code);
 }
 
-function end(turn: ClientTurn, command: Command, ending: Ending): void {
-  const { client } = turn;
+function endCommand(ctx: ClientContext, command: EtcdctlCommand, ending: CtlExit): void {
+  const { client } = ctx;
   client.commands = client.commands.filter(({ number }) => number !== command.number);
-  endOwn(turn, command.number);
+  endCommandStreams(ctx, command.number);
   if (ending === null && client.waiting.every(({ number }) => number !== command.number)) return;
   const { text = '', isError, answer, kv } = ending ?? {};
-  const failure = kv === undefined ? 'failed' : outcomeOfError({ op: 'kv', kv }, text);
-  say(turn, command, isError ? failure : 'ok', text, answer?.grpc);
+  const failure = kv === undefined ? 'failed' : getErrorOutcome({ op: 'kv', kv }, text);
+  reportOutput(ctx, command, isError ? failure : 'ok', text, answer?.grpc);
 }
 
-function questionOf(
-  { event }: ClientTurn,
-  { number, sent }: Command,
-  ask: Ask,
+function createCommandRequest(
+  { event }: ClientContext,
+  { number, sent }: EtcdctlCommand,
+  ask: CtlRequest,
   position = 0,
-): Question {
+): CommandRequest {
   const count = sent + position;
   const id = `${event.to}#${number}${count === 0 ? '' : `/${count}`}`;
   return { ...ask, id, since: event.at, isDialling: false, retries: 0, heard: null };
 }
 
-function begin(turn: ClientTurn, before: Command, asks: readonly Ask[], isAfresh: boolean): void {
+function sendStepRequests(
+  ctx: ClientContext,
+  before: EtcdctlCommand,
+  asks: readonly CtlRequest[],
+  isAfresh: boolean,
+): void {
   const { number, timeout, sent } = before;
-  const now = turn.event.at;
+  const now = ctx.event.at;
   if (asks.length === 0) {
-    goOn(turn, before, []);
+    resumeCommand(ctx, before, []);
     return;
   }
   const deadline = isAfresh && timeout !== null ? now + timeout : before.deadline;
-  const asked = asks.map((ask, i) => questionOf(turn, before, ask, i));
-  keep(turn, { ...before, step: 'ask', asked, deadline, sent: sent + asks.length });
-  for (const { id } of asked) put(turn, id);
-  const isLogin = asks[0]?.kv.op === 'authLogin' && (timeout !== null || isLasting(before.call));
-  const left = isLogin ? before.call.dialTimeout : deadline && Math.max(0, deadline - now);
-  if (left === null) turn.effects.push(cancel(`giveup/${number}`));
-  else wake(turn, `giveup/${number}`, left, { type: 'GIVE_UP', number });
+  const asked = asks.map((ask, i) => createCommandRequest(ctx, before, ask, i));
+  saveCommand(ctx, { ...before, step: 'ask', asked, deadline, sent: sent + asks.length });
+  for (const { id } of asked) dispatchRequest(ctx, id);
+  const isLogin =
+    asks[0]?.kv.op === 'authLogin' && (timeout !== null || isLongRunning(before.call));
+  const remaining = isLogin ? before.call.dialTimeout : deadline && Math.max(0, deadline - now);
+  if (remaining === null) ctx.effects.push(cancelTimer(`giveup/${number}`));
+  else setTimer(ctx, `giveup/${number}`, remaining, { type: 'GIVE_UP', number });
 }
 
-/** The command with the question of this id, if that is still open. */
-function find({ client }: ClientTurn, id: string): readonly [Command, Question] | null {
+/** Finds the unanswered request with this ID, and its command. */
+function findOpenRequest(
+  { client }: ClientContext,
+  id: string,
+): readonly [EtcdctlCommand, CommandRequest] | null {
   for (const command of client.commands) {
-    const question = command.asked.find((one) => one.id === id && one.heard === null);
-    if (question !== undefined) return [command, question];
+    const pending = command.asked.find(
+      (candidate) => candidate.id === id && candidate.heard === null,
+    );
+    if (pending !== undefined) return [command, pending];
   }
   return null;
 }
 
-function change(
-  turn: ClientTurn,
-  [command, question]: readonly [Command, Question],
-  how: Partial<Question>,
+function updateRequest(
+  ctx: ClientContext,
+  [command, pending]: readonly [EtcdctlCommand, CommandRequest],
+  changes: Partial<CommandRequest>,
   to = command.to,
-): Command {
-  const asked = command.asked.map((one) => (one === question ? { ...one, ...how } : one));
+): EtcdctlCommand {
+  const asked = command.asked.map((other) =>
+    other === pending ? { ...other, ...changes } : other,
+  );
   const next = { ...command, asked, to };
-  keep(turn, next);
+  saveCommand(ctx, next);
   return next;
 }
 
-function operationOf({ kv, token }: Question): Operation {
+function toOperation({ kv, token }: CommandRequest): Operation {
   return { op: 'kv', kv, ...(token !== undefined && { token }) };
 }
 
-/** Sends a question where the command is connected. Where it is not, it dials all endpoints but `failed`, and takes the first that answers. */
-function put(turn: ClientTurn, id: string, failed = ''): void {
-  const found = find(turn, id);
+/**
+ * Sends a request over the command's connection. Without one, dials every endpoint except `failed`
+ * and uses the first that responds.
+ */
+function dispatchRequest(ctx: ClientContext, id: string, failed = ''): void {
+  const found = findOpenRequest(ctx, id);
   if (found === null) return;
-  const [command, question] = found;
-  const to = question.at === undefined ? command.to : memberId(hostOf(question.at));
-  change(turn, found, { isDialling: to === '' });
+  const [command, pending] = found;
+  const to = pending.at === undefined ? command.to : toMemberId(parseEndpointHost(pending.at));
+  updateRequest(ctx, found, { isDialling: to === '' });
   if (to !== '') {
-    sendRequest(turn, to, id, operationOf(question), command.deadline);
+    sendRequest(ctx, to, id, toOperation(pending), command.deadline);
     return;
   }
-  for (const member of new Set(command.shell.endpoints.map((one) => memberId(hostOf(one)))))
-    if (member !== failed) sendLocal(turn, member, `${id}${CONNECT}`, { op: 'connect' });
-  wake(turn, `again/${id}`, REDIAL, { type: 'AGAIN', id });
+  for (const member of new Set(
+    command.shell.endpoints.map((endpoint) => toMemberId(parseEndpointHost(endpoint))),
+  ))
+    if (member !== failed) sendLocal(ctx, member, `${id}${CONNECT_ID_SUFFIX}`, { op: 'connect' });
+  setTimer(ctx, `again/${id}`, REDIAL_DELAY_MICROS, { type: 'AGAIN', id });
 }
 
-export function askAgain(turn: ClientTurn, id: string): void {
-  put(turn, id);
+export function resendCommandRequest(ctx: ClientContext, id: string): void {
+  dispatchRequest(ctx, id);
 }
 
-/** Whether another endpoint may be asked in the place of this one. */
-function hasOthers([{ shell }, { at }]: readonly [Command, Question]): boolean {
+/** Whether the request may fail over to another endpoint. */
+function hasOtherEndpoints([{ shell }, { at }]: readonly [
+  EtcdctlCommand,
+  CommandRequest,
+]): boolean {
   return at === undefined && shell.endpoints.length > 1;
 }
 
-function tryAgain(turn: ClientTurn, found: readonly [Command, Question], after: number): void {
+function retryRequest(
+  ctx: ClientContext,
+  found: readonly [EtcdctlCommand, CommandRequest],
+  after: number,
+): void {
   const [{ to }, { id, retries }] = found;
-  change(turn, found, { retries: retries + 1 }, hasOthers(found) ? '' : to);
-  if (hasOthers(found)) put(turn, id, to);
-  else wake(turn, `again/${id}`, after, { type: 'AGAIN', id });
+  updateRequest(ctx, found, { retries: retries + 1 }, hasOtherEndpoints(found) ? '' : to);
+  if (hasOtherEndpoints(found)) dispatchRequest(ctx, id, to);
+  else setTimer(ctx, `again/${id}`, after, { type: 'AGAIN', id });
 }
 
-/** Nothing has reached a server, so anything may be sent again (WaitForReady). */
-export function refuseCommand(turn: ClientTurn, id: string): void {
-  const found = find(turn, id);
-  if (found !== null) tryAgain(turn, found, REDIAL);
+/** The request never reached a server, so any request may be resent (WaitForReady). */
+export function handleConnectionRefused(ctx: ClientContext, id: string): void {
+  const found = findOpenRequest(ctx, id);
+  if (found !== null) retryRequest(ctx, found, REDIAL_DELAY_MICROS);
 }
 
-export function hearCommand(turn: ClientTurn, answer: ResponseBody): void {
-  const isConnect = answer.id.endsWith(CONNECT);
-  const found = find(turn, isConnect ? answer.id.slice(0, -CONNECT.length) : answer.id);
+export function handleCommandResponse(ctx: ClientContext, answer: ResponseBody): void {
+  const isConnect = answer.id.endsWith(CONNECT_ID_SUFFIX);
+  const found = findOpenRequest(
+    ctx,
+    isConnect ? answer.id.slice(0, -CONNECT_ID_SUFFIX.length) : answer.id,
+  );
   if (found === null) return;
-  const [command, question] = found;
+  const [command, pending] = found;
   if (isConnect) {
-    if (!question.isDialling || !answer.ok) return;
-    turn.effects.push(cancel(`again/${question.id}`));
-    change(turn, found, {}, turn.event.from);
-    put(turn, question.id);
+    if (!pending.isDialling || !answer.ok) return;
+    ctx.effects.push(cancelTimer(`again/${pending.id}`));
+    updateRequest(ctx, found, {}, ctx.event.from);
+    dispatchRequest(ctx, pending.id);
     return;
   }
-  // Whoever waits for the server's own answer wants the first.
-  const isPatient = command.timeout !== null || isLasting(command.call);
-  const isMisplaced =
+  // A command that has no timeout and is not long-running takes the server's first response without
+  // retrying.
+  const mayRetry = command.timeout !== null || isLongRunning(command.call);
+  const wasRejectedByLearner =
     answer.error === NOT_FOR_LEARNER.message &&
-    hasOthers(found) &&
-    question.retries < command.shell.endpoints.length;
+    hasOtherEndpoints(found) &&
+    pending.retries < command.shell.endpoints.length;
   if (
     !answer.ok &&
-    isPatient &&
-    (isMisplaced || isRetried(operationOf(question), answer, question.retries))
+    mayRetry &&
+    (wasRejectedByLearner || shouldRetry(toOperation(pending), answer, pending.retries))
   )
-    tryAgain(turn, found, BACKOFF);
+    retryRequest(ctx, found, RETRY_BACKOFF_MICROS);
   else
-    whenAnswered(
-      turn,
-      change(turn, found, { heard: { answer, took: turn.event.at - question.since } }),
+    resumeIfAnswered(
+      ctx,
+      updateRequest(ctx, found, { heard: { answer, took: ctx.event.at - pending.since } }),
     );
 }
 
-function whenAnswered(turn: ClientTurn, command: Command): void {
-  const heard = command.asked.flatMap((one) => one.heard ?? []);
-  if (heard.length === command.asked.length) goOn(turn, command, heard);
+function resumeIfAnswered(ctx: ClientContext, command: EtcdctlCommand): void {
+  const responses = command.asked.flatMap((pending) => pending.heard ?? []);
+  if (responses.length === command.asked.length) resumeCommand(ctx, command, responses);
 }
 
-/** Whatever is still unanswered ends with an error of the client's own. */
-function abandon(turn: ClientTurn, command: Command, error: string): Command {
-  const asked = command.asked.map((one) => {
+/** Fails all unanswered requests with a client-side error. */
+function failOpenRequests(
+  ctx: ClientContext,
+  command: EtcdctlCommand,
+  error: string,
+): EtcdctlCommand {
+  const asked = command.asked.map((pending) => {
     const answer: ResponseBody = {
       type: 'Response',
-      id: one.id,
+      id: pending.id,
       ok: false,
       value: null,
       revision: 0,
       error,
     };
-    return { ...one, heard: one.heard ?? { answer, took: turn.event.at - one.since } };
+    return { ...pending, heard: pending.heard ?? { answer, took: ctx.event.at - pending.since } };
   });
   return { ...command, asked };
 }
 
-export function giveUpCommand(turn: ClientTurn, number: number): void {
-  const command = turn.client.commands.find((one) => one.number === number);
-  if (command !== undefined) whenAnswered(turn, abandon(turn, command, DEADLINE_EXCEEDED));
+export function handleCommandTimeout(ctx: ClientContext, number: number): void {
+  const command = ctx.client.commands.find((candidate) => candidate.number === number);
+  if (command !== undefined)
+    resumeIfAnswered(ctx, failOpenRequests(ctx, command, DEADLINE_EXCEEDED));
 }
 
-/** What a command has watched has changed, or its lease is gone. */
-export function wakeCommand(turn: ClientTurn, number: number, told: 'changed' | 'expired'): void {
-  const command = turn.client.commands.find((one) => one.number === number);
+/** Resumes a command because its watched key changed or its lease expired. */
+export function wakeCommand(
+  ctx: ClientContext,
+  number: number,
+  reason: 'changed' | 'expired',
+): void {
+  const command = ctx.client.commands.find((candidate) => candidate.number === number);
   if (command === undefined) return;
-  // Who still waits in the queue learns that its key is gone when its turn comes.
-  if (told === 'expired' && command.step !== 'hold') keep(turn, { ...command, isExpired: true });
-  else goOn(turn, command, told);
+  // A command still queued for a lock learns that its key is gone only when its turn comes.
+  if (reason === 'expired' && command.step !== 'hold')
+    saveCommand(ctx, { ...command, isExpired: true });
+  else resumeCommand(ctx, command, reason);
 }
 
-/** Interrupted, a command that waits for a lock or holds one takes its key away. */
-export function endCommands(turn: ClientTurn, signal: 'KILL' | 'INT'): void {
-  for (const command of turn.client.commands) {
+/** Ends all commands. On INT, a command that holds or waits for a lock deletes its key first. */
+export function endCommands(ctx: ClientContext, signal: 'KILL' | 'INT'): void {
+  for (const command of ctx.client.commands) {
     const { step, number, asked } = command;
     const kv = asked[0]?.kv;
-    const hasSpoken = turn.client.waiting.every((one) => one.number !== number);
+    const hasPrinted = ctx.client.waiting.every((operation) => operation.number !== number);
     if (signal === 'INT' && (step === 'watch' || step === 'hold'))
-      goOn(turn, command, 'interrupted');
-    else end(turn, command, hasSpoken ? null : { text: KILLED, isError: true, ...(kv && { kv }) });
+      resumeCommand(ctx, command, 'interrupted');
+    else
+      endCommand(
+        ctx,
+        command,
+        hasPrinted ? null : { text: KILLED, isError: true, ...(kv && { kv }) },
+      );
   }
 }

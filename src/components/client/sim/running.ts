@@ -1,33 +1,42 @@
 import type { WatchResponseBody } from '../../etcd/kv/types';
-import { hex } from '../../etcd/kv/words';
-import { memberId, memberName } from '../../etcd/members';
+import { toLeaseHex } from '../../etcd/kv/words';
+import { parseMemberName, toMemberId } from '../../etcd/members';
 import { COMPACTED, NO_LEADER } from '../../etcd/sim/errors';
 import type { ResponseBody } from '../../etcd/types';
-import type { ClientTurn, ClientWatch, KeepAlive } from '../types';
-import { begun, cancel, finish, nextNumber, sendLocal, wake } from './waiting';
+import type { ClientContext, ClientWatch, KeepAlive } from '../types';
+import {
+  allocateNumber,
+  cancelTimer,
+  createOperation,
+  finishOperation,
+  sendLocal,
+  setTimer,
+} from './waiting';
 
-/** What goes on at a client beside requests that are answered once: watches, and leases that it keeps alive. */
+/** A client's long-lived streams: watches and lease keep-alives. */
 
-/** Events of a watch that stay in view. */
-const KEPT = 64;
-/** A connection on which nothing was heard for so long is asked whether it is there (grpc keepalive, least time). */
-const PING_AFTER = 10_000_000;
-/** Without an answer it counts as broken (etcdctl --keepalive-timeout). */
-const PING_TIMEOUT = 6_000_000;
-/** Between two tries to open a stream (clientv3 watch.go, maxBackoff). */
-const BACKOFF = 100_000;
+/** Number of recent events that a watch keeps for display. */
+const MAX_WATCH_EVENTS = 64;
+/** Idle time after which the client pings a connection (gRPC keepalive, minimum time). */
+const PING_INTERVAL_MICROS = 10_000_000;
+/**
+ * Time after which an unanswered ping marks the connection as broken (etcdctl --keepalive-timeout).
+ */
+const PING_TIMEOUT_MICROS = 6_000_000;
+/** Delay between attempts to open a stream (clientv3 watch.go, maxBackoff). */
+const REOPEN_BACKOFF_MICROS = 100_000;
 
 export function openWatch(
-  turn: ClientTurn,
-  given: Pick<ClientWatch, 'request' | 'to' | 'members' | 'command' | 'isRoaming'>,
+  ctx: ClientContext,
+  options: Pick<ClientWatch, 'request' | 'to' | 'members' | 'command' | 'isRoaming'>,
 ): void {
-  const number = nextNumber(turn);
+  const number = allocateNumber(ctx);
   const watch: ClientWatch = {
-    ...given,
+    ...options,
     number,
-    stream: `${turn.event.to}#${number}`,
+    stream: `${ctx.event.to}#${number}`,
     state: 'opening',
-    next: given.request.startRev,
+    next: options.request.startRev,
     heard: 0,
     revision: 0,
     delivered: 0,
@@ -35,187 +44,223 @@ export function openWatch(
     count: 0,
     error: '',
   };
-  turn.client.watches = [...turn.client.watches, watch];
-  sendLocal(turn, watch.to, watch.stream, watch.request);
-  ping(turn, watch, PING_AFTER);
+  ctx.client.watches = [...ctx.client.watches, watch];
+  sendLocal(ctx, watch.to, watch.stream, watch.request);
+  schedulePing(ctx, watch, PING_INTERVAL_MICROS);
 }
 
 /**
- * A watch says something. Every change is heard once and in order, also over another member. Returns the command that has
- * waited for this.
+ * Handles a watch response. Each change is delivered once and in order, even across members.
+ * Returns the number of the command that was waiting for it.
  */
-export function hearWatch(turn: ClientTurn, body: WatchResponseBody): number | undefined {
-  const watch = turn.client.watches.find(({ stream }) => stream === body.id);
-  // A connection keeps its order; what arrives twice was sent twice by the network.
+export function handleWatchResponse(
+  ctx: ClientContext,
+  body: WatchResponseBody,
+): number | undefined {
+  const watch = ctx.client.watches.find(({ stream }) => stream === body.id);
+  // A stream is ordered, so a repeated sequence number is a network duplicate.
   if (watch === undefined || watch.state === 'canceled' || body.seq <= watch.heard) return;
   const isLeaderless = body.canceled?.compactRevision === 0;
-  // A member that was not named stands in for the one that was, until that is back.
-  const isStandIn = isLeaderless && watch.isRoaming && watch.heard === 0 && watch.revision > 0;
-  if (body.closed === true || isStandIn) {
-    replace(turn, { ...watch, state: 'opening', heard: Number.MAX_SAFE_INTEGER });
-    ping(turn, watch, BACKOFF, true);
-  } else if (body.seq > watch.heard + 1) reopen(turn, watch);
+  // A member that the user did not name is only a fallback until the named one is back, so its lack
+  // of a leader is not fatal.
+  const isFallbackMember =
+    isLeaderless && watch.isRoaming && watch.heard === 0 && watch.revision > 0;
+  if (body.closed === true || isFallbackMember) {
+    updateWatch(ctx, { ...watch, state: 'opening', heard: Number.MAX_SAFE_INTEGER });
+    schedulePing(ctx, watch, REOPEN_BACKOFF_MICROS, true);
+  } else if (body.seq > watch.heard + 1) reopenWatch(ctx, watch);
   else if (watch.command !== undefined && (body.events.length > 0 || body.canceled !== undefined)) {
-    forget(turn, watch);
+    removeWatch(ctx, watch);
     return watch.command;
   } else if (body.canceled !== undefined) {
-    turn.effects.push(cancel(`ping/${watch.number}`));
+    ctx.effects.push(cancelTimer(`ping/${watch.number}`));
     const error = isLeaderless ? NO_LEADER : COMPACTED.message;
-    note(turn, replace(turn, { ...watch, state: 'canceled', error }), body);
-  } else hearChanges(turn, watch, body);
+    emitWatchNote(ctx, updateWatch(ctx, { ...watch, state: 'canceled', error }), body);
+  } else handleWatchEvents(ctx, watch, body);
   return;
 }
 
-function hearChanges(turn: ClientTurn, watch: ClientWatch, body: WatchResponseBody): void {
+function handleWatchEvents(ctx: ClientContext, watch: ClientWatch, body: WatchResponseBody): void {
   const last = body.events.at(-1);
-  const next = replace(turn, {
+  const next = updateWatch(ctx, {
     ...watch,
     state: 'open',
     heard: body.seq,
     revision: body.revision,
-    // Without a wish of its own it watches from what was newest when it was created.
+    // Without a start revision, the watch starts after the revision at which it was created.
     next: last !== undefined ? last.kv.mod + 1 : watch.next > 0 ? watch.next : body.revision + 1,
     delivered: last?.kv.mod ?? watch.delivered,
-    events: [...watch.events, ...body.events].slice(-KEPT),
+    events: [...watch.events, ...body.events].slice(-MAX_WATCH_EVENTS),
     count: watch.count + body.events.length,
   });
-  ping(turn, watch, PING_AFTER);
-  if (last !== undefined) note(turn, next, body);
+  schedulePing(ctx, watch, PING_INTERVAL_MICROS);
+  if (last !== undefined) emitWatchNote(ctx, next, body);
 }
 
-/** Nothing was heard for a while: is anybody there? */
-export function pingWatch(turn: ClientTurn, number: number, sent: boolean): void {
-  const watch = turn.client.watches.find((one) => one.number === number);
+/** Pings an idle watch connection, or reopens the watch if the previous ping went unanswered. */
+export function pingWatch(ctx: ClientContext, number: number, sent: boolean): void {
+  const watch = ctx.client.watches.find((candidate) => candidate.number === number);
   if (watch === undefined || watch.state === 'canceled') return;
   if (sent) {
-    reopen(turn, watch);
+    reopenWatch(ctx, watch);
     return;
   }
-  sendLocal(turn, watch.to, `${watch.stream}/ping`, { op: 'watchProgress', id: watch.stream });
-  ping(turn, watch, PING_TIMEOUT, true);
+  sendLocal(ctx, watch.to, `${watch.stream}/ping`, { op: 'watchProgress', id: watch.stream });
+  schedulePing(ctx, watch, PING_TIMEOUT_MICROS, true);
 }
 
-function after(members: readonly string[], id: string): string {
-  return members[(members.indexOf(memberName(id) ?? '') + 1) % members.length] ?? 'leader';
+function getNextMember(members: readonly string[], id: string): string {
+  return members[(members.indexOf(parseMemberName(id) ?? '') + 1) % members.length] ?? 'leader';
 }
 
-/** Another stream, at the next member, from the first revision that has not been heard (clientv3 watch.go, resume). */
-function reopen(turn: ClientTurn, watch: ClientWatch): void {
-  const member = after(watch.members, watch.to);
-  const [to, stream] = [memberId(member), `${turn.event.to}#${nextNumber(turn)}`];
-  replace(turn, { ...watch, to, stream, state: 'opening', heard: 0 });
-  sendLocal(turn, to, stream, { ...watch.request, startRev: watch.next });
-  ping(turn, watch, PING_AFTER);
-  const { name } = turn.client.spec;
+/**
+ * Opens a new stream on the next member, from the first revision not yet received (clientv3
+ * watch.go, resume).
+ */
+function reopenWatch(ctx: ClientContext, watch: ClientWatch): void {
+  const member = getNextMember(watch.members, watch.to);
+  const [to, stream] = [toMemberId(member), `${ctx.event.to}#${allocateNumber(ctx)}`];
+  updateWatch(ctx, { ...watch, to, stream, state: 'opening', heard: 0 });
+  sendLocal(ctx, to, stream, { ...watch.request, startRev: watch.next });
+  schedulePing(ctx, watch, PING_INTERVAL_MICROS);
+  const { name } = ctx.client.spec;
   const data = { client: name, watch: watch.number, member, from: watch.next };
-  turn.effects.push({ kind: 'note', reason: 'rewatched', about: name, data });
+  ctx.effects.push({ kind: 'note', reason: 'rewatched', about: name, data });
 }
 
-function ping(turn: ClientTurn, { number }: ClientWatch, wait: number, sent = false): void {
-  wake(turn, `ping/${number}`, wait, { type: 'PING', number, sent });
+function schedulePing(
+  ctx: ClientContext,
+  { number }: ClientWatch,
+  delay: number,
+  sent = false,
+): void {
+  setTimer(ctx, `ping/${number}`, delay, { type: 'PING', number, sent });
 }
 
-function note(
-  turn: ClientTurn,
+function emitWatchNote(
+  ctx: ClientContext,
   { number, delivered, error }: ClientWatch,
   body: WatchResponseBody,
 ): void {
-  const { name } = turn.client.spec;
+  const { name } = ctx.client.spec;
   const data = { client: name, watch: number, events: body.events.length, delivered, error };
-  turn.effects.push({ kind: 'note', reason: 'watched', about: name, data });
+  ctx.effects.push({ kind: 'note', reason: 'watched', about: name, data });
 }
 
-function replace({ client }: ClientTurn, next: ClientWatch): ClientWatch {
-  client.watches = client.watches.map((one) => (one.number === next.number ? next : one));
+function updateWatch({ client }: ClientContext, next: ClientWatch): ClientWatch {
+  client.watches = client.watches.map((watch) => (watch.number === next.number ? next : watch));
   return next;
 }
 
-function hangUp(turn: ClientTurn, { number, stream, to }: ClientWatch): void {
-  turn.effects.push(cancel(`ping/${number}`));
-  sendLocal(turn, to, `${stream}/end`, { op: 'watchCancel', id: stream });
+function cancelWatchStream(ctx: ClientContext, { number, stream, to }: ClientWatch): void {
+  ctx.effects.push(cancelTimer(`ping/${number}`));
+  sendLocal(ctx, to, `${stream}/end`, { op: 'watchCancel', id: stream });
 }
 
-/** A command's watch is no part of what the client has to show. */
-function forget(turn: ClientTurn, watch: ClientWatch): void {
-  hangUp(turn, watch);
-  turn.client.watches = turn.client.watches.filter((one) => one !== watch);
+/** Cancels and removes a command's internal watch, which is not kept for display. */
+function removeWatch(ctx: ClientContext, watch: ClientWatch): void {
+  cancelWatchStream(ctx, watch);
+  ctx.client.watches = ctx.client.watches.filter((other) => other !== watch);
 }
 
-/** Without an answer a keep-alive is sent again so much later (clientv3 lease.go, retryConnWait). */
-const RETRY = 500_000;
+/** Delay before an unanswered keep-alive is resent (clientv3 lease.go, retryConnWait). */
+const KEEP_ALIVE_RETRY_MICROS = 500_000;
 
-/** Begins to renew a lease until it is gone. */
-export function keepAlive(turn: ClientTurn, given: Omit<KeepAlive, 'request'>): void {
-  const { lease, to } = given;
-  const request = `${turn.event.to}#${nextNumber(turn)}`;
-  const others = turn.client.keepAlives.filter((one) => one.lease !== lease);
-  turn.client.keepAlives = [...others, { ...given, request }];
-  sendLocal(turn, to, request, { op: 'leaseKeepAlive', id: lease });
-  wake(turn, `keep/${lease}`, RETRY, { type: 'KEEP_ALIVE', lease });
+/**
+ * Sends a keep-alive for a lease and schedules its retry. Renewal continues until the lease is
+ * gone.
+ */
+export function sendKeepAlive(ctx: ClientContext, options: Omit<KeepAlive, 'request'>): void {
+  const { lease, to } = options;
+  const request = `${ctx.event.to}#${allocateNumber(ctx)}`;
+  const others = ctx.client.keepAlives.filter((renewal) => renewal.lease !== lease);
+  ctx.client.keepAlives = [...others, { ...options, request }];
+  sendLocal(ctx, to, request, { op: 'leaseKeepAlive', id: lease });
+  setTimer(ctx, `keep/${lease}`, KEEP_ALIVE_RETRY_MICROS, { type: 'KEEP_ALIVE', lease });
 }
 
-/** The next keep-alive is due. Returns the command whose session has been without an answer for its whole time. */
-export function renew(turn: ClientTurn, lease: number): number | undefined {
-  const one = turn.client.keepAlives.find((each) => each.lease === lease);
-  if (one === undefined) return;
-  if (one.session !== undefined && one.session.until <= turn.event.at) return drop(turn, one);
-  keepAlive(turn, {
-    ...one,
-    to: one.request === '' ? one.to : memberId(after(one.endpoints, one.to)),
+/**
+ * Sends the keep-alive that is due. Returns the number of the command whose session got no response
+ * for a whole TTL.
+ */
+export function renewLease(ctx: ClientContext, lease: number): number | undefined {
+  const renewal = ctx.client.keepAlives.find((other) => other.lease === lease);
+  if (renewal === undefined) return;
+  if (renewal.session !== undefined && renewal.session.until <= ctx.event.at)
+    return stopKeepAlive(ctx, renewal);
+  sendKeepAlive(ctx, {
+    ...renewal,
+    to:
+      renewal.request === ''
+        ? renewal.to
+        : toMemberId(getNextMember(renewal.endpoints, renewal.to)),
   });
   return;
 }
 
 /**
- * The answer: the next one is due when a third of the time has passed (clientv3 lease.go, recvKeepAlive). Returns the
- * command whose lease is gone.
+ * Schedules the next keep-alive after a third of the TTL (clientv3 lease.go, recvKeepAlive).
+ * Returns the number of the command whose lease is gone.
  */
-export function hearKeepAlive(turn: ClientTurn, { response }: ResponseBody): number | undefined {
-  const { client, event } = turn;
+export function handleKeepAliveResponse(
+  ctx: ClientContext,
+  { response }: ResponseBody,
+): number | undefined {
+  const { client, event } = ctx;
   if (response?.op !== 'leaseKeepAlive') return;
-  // On a slow line the answer is to a request that has been repeated meanwhile.
-  const one = client.keepAlives.find(
+  // On a slow link the response may belong to a request that has since been resent, so match by
+  // lease.
+  const renewal = client.keepAlives.find(
     ({ lease, request }) => lease === response.id && request !== '',
   );
-  if (one === undefined) return;
+  if (renewal === undefined) return;
   if (response.ttl <= 0) {
-    if (one.session === undefined) {
-      const said = begun(turn, {
-        number: nextNumber(turn),
-        label: `lease keep-alive ${hex(one.lease)}`,
+    if (renewal.session === undefined) {
+      const operation = createOperation(ctx, {
+        number: allocateNumber(ctx),
+        label: `lease keep-alive ${toLeaseHex(renewal.lease)}`,
         to: event.from,
       });
-      finish(turn, said, 'ok', `lease ${hex(one.lease).padStart(16, '0')} expired or revoked.`);
+      finishOperation(
+        ctx,
+        operation,
+        'ok',
+        `lease ${toLeaseHex(renewal.lease).padStart(16, '0')} expired or revoked.`,
+      );
     }
-    return drop(turn, one);
+    return stopKeepAlive(ctx, renewal);
   }
   const ttl = response.ttl * 1_000_000;
-  const session = one.session && { session: { ...one.session, until: event.at + ttl } };
-  client.keepAlives = client.keepAlives.map((each) =>
-    each === one ? { ...one, to: event.from, request: '', ...session } : each,
+  const session = renewal.session && { session: { ...renewal.session, until: event.at + ttl } };
+  client.keepAlives = client.keepAlives.map((other) =>
+    other === renewal ? { ...renewal, to: event.from, request: '', ...session } : other,
   );
-  wake(turn, `keep/${one.lease}`, Math.floor(ttl / 3), { type: 'KEEP_ALIVE', lease: one.lease });
+  setTimer(ctx, `keep/${renewal.lease}`, Math.floor(ttl / 3), {
+    type: 'KEEP_ALIVE',
+    lease: renewal.lease,
+  });
   return;
 }
 
-function drop({ client, effects }: ClientTurn, one: KeepAlive): number | undefined {
-  client.keepAlives = client.keepAlives.filter((each) => each !== one);
-  effects.push(cancel(`keep/${one.lease}`));
-  return one.session?.command;
+function stopKeepAlive({ client, effects }: ClientContext, renewal: KeepAlive): number | undefined {
+  client.keepAlives = client.keepAlives.filter((other) => other !== renewal);
+  effects.push(cancelTimer(`keep/${renewal.lease}`));
+  return renewal.session?.command;
 }
 
-/** A command has ended, and what it had running with it. */
-export function endOwn(turn: ClientTurn, command: number): void {
-  for (const one of turn.client.keepAlives) if (one.session?.command === command) drop(turn, one);
-  for (const watch of turn.client.watches) if (watch.command === command) forget(turn, watch);
+/** Stops the keep-alives and watches of a command that has ended. */
+export function endCommandStreams(ctx: ClientContext, command: number): void {
+  for (const renewal of ctx.client.keepAlives)
+    if (renewal.session?.command === command) stopKeepAlive(ctx, renewal);
+  for (const watch of ctx.client.watches) if (watch.command === command) removeWatch(ctx, watch);
 }
 
-/** All processes end. */
-export function endRunning(turn: ClientTurn): void {
-  for (const one of turn.client.keepAlives) drop(turn, one);
-  for (const watch of turn.client.watches) {
-    if (watch.command !== undefined) forget(turn, watch);
+/** Stops all keep-alives and watches because the client's processes end. */
+export function endAllStreams(ctx: ClientContext): void {
+  for (const renewal of ctx.client.keepAlives) stopKeepAlive(ctx, renewal);
+  for (const watch of ctx.client.watches) {
+    if (watch.command !== undefined) removeWatch(ctx, watch);
     else if (watch.state !== 'canceled')
-      hangUp(turn, replace(turn, { ...watch, state: 'canceled' }));
+      cancelWatchStream(ctx, updateWatch(ctx, { ...watch, state: 'canceled' }));
   }
 }

@@ -1,27 +1,30 @@
 import type { Body, Effect } from '../../../kernel/types';
 import type { LocalRequest } from '../../etcd/kv/types';
-import { isRead } from '../../etcd/sim/answers';
+import { isReadOperation } from '../../etcd/sim/answers';
 import { CONNECTION_LOST, DEADLINE_EXCEEDED, TIMEOUT } from '../../etcd/sim/errors';
 import type { Operation, RequestBody, ResponseBody } from '../../etcd/types';
-import type { ClientBody, ClientOperation, ClientTurn, Settled } from '../types';
+import type { ClientBody, ClientContext, ClientOperation, SettledOutcome } from '../types';
 
-/** What single requests and commands have in common: they wait, are tried again, and end with a word. */
+/**
+ * Operation lifecycle shared by single requests and etcdctl commands: sending, retrying and
+ * finishing.
+ */
 
-/** Finished operations that stay in view. */
-const KEPT = 16;
+/** Number of finished operations kept for display. */
+const MAX_DONE_OPERATIONS = 16;
 
-export function nextNumber({ client }: ClientTurn): number {
+export function allocateNumber({ client }: ClientContext): number {
   client.sent += 1;
   return client.sent;
 }
 
-/** An operation as it begins now. */
-export function begun(
-  { event }: ClientTurn,
-  given: Pick<ClientOperation, 'number' | 'label' | 'to'>,
+/** Creates a waiting operation that starts at the current time. */
+export function createOperation(
+  { event }: ClientContext,
+  fields: Pick<ClientOperation, 'number' | 'label' | 'to'>,
 ): ClientOperation {
   return {
-    ...given,
+    ...fields,
     operation: null,
     sentAt: event.at,
     deadline: null,
@@ -35,7 +38,7 @@ export function begun(
 }
 
 export function sendRequest(
-  turn: ClientTurn,
+  ctx: ClientContext,
   to: string,
   id: string,
   operation: Operation,
@@ -44,31 +47,36 @@ export function sendRequest(
   const body: RequestBody = {
     type: 'Request',
     id,
-    client: turn.event.to,
+    client: ctx.event.to,
     operation,
     ...(deadline !== null && { deadline }),
   };
-  turn.effects.push({ kind: 'send', to, body });
+  ctx.effects.push({ kind: 'send', to, body });
 }
 
-export function sendLocal(turn: ClientTurn, to: string, id: string, kv: LocalRequest): void {
-  sendRequest(turn, to, id, { op: 'kv', kv });
+export function sendLocal(ctx: ClientContext, to: string, id: string, kv: LocalRequest): void {
+  sendRequest(ctx, to, id, { op: 'kv', kv });
 }
 
-export function wake(turn: ClientTurn, key: string, after: number, body: ClientBody & Body): void {
-  turn.effects.push({ kind: 'timer', key, after, body });
+export function setTimer(
+  ctx: ClientContext,
+  key: string,
+  after: number,
+  body: ClientBody & Body,
+): void {
+  ctx.effects.push({ kind: 'timer', key, after, body });
 }
 
-export function cancel(key: string): Effect {
+export function cancelTimer(key: string): Effect {
   return { kind: 'cancel', key };
 }
 
-/** The Go client tries a hundred times, 25 ms apart (clientv3 options.go). */
-const TRIES = 100;
-export const BACKOFF = 25_000;
+/** The Go client tries 100 times, 25 ms apart (clientv3 options.go). */
+const MAX_ATTEMPTS = 100;
+export const RETRY_BACKOFF_MICROS = 25_000;
 
-/** Besides reads, what does no harm when it is done twice (clientv3 retry.go, repeatable). */
-const REPEATABLE = [
+/** Requests other than range reads that are safe to repeat (clientv3 retry.go, repeatable). */
+const REPEATABLE_OPS = [
   'leaseGrant',
   'leaseRevoke',
   'leaseTTL',
@@ -84,56 +92,65 @@ const REPEATABLE = [
 ];
 
 /**
- * Whether the client sends a request again after this error, by its code (clientv3 retry_interceptor.go): anything after
- * a deadline that was not its own, and after Unavailable what is safe to repeat. So a put is not repeated.
+ * Whether the client retries after this gRPC code (clientv3 retry_interceptor.go): any request
+ * after a server-side DeadlineExceeded, and only repeatable ones after Unavailable, which excludes
+ * a put.
  */
-export function isRetried(operation: Operation, { grpc }: ResponseBody, retries: number): boolean {
-  if (retries + 1 >= TRIES) return false;
+export function shouldRetry(
+  operation: Operation,
+  { grpc }: ResponseBody,
+  retries: number,
+): boolean {
+  if (retries + 1 >= MAX_ATTEMPTS) return false;
   if (grpc !== 'Unavailable') return grpc === 'DeadlineExceeded';
   if (operation.op !== 'kv') return operation.op === 'get';
   const { op } = operation.kv;
-  return op === 'range' || op === 'alarms' || REPEATABLE.includes(op);
+  return op === 'range' || op === 'alarms' || REPEATABLE_OPS.includes(op);
 }
 
-/** What a shell says of a process that SIGKILL has ended. */
+/** What a shell prints for a process ended by SIGKILL. */
 export const KILLED = 'Killed';
-const UNANSWERED = [TIMEOUT, DEADLINE_EXCEEDED, CONNECTION_LOST, KILLED];
+const UNKNOWN_OUTCOME_ERRORS = [TIMEOUT, DEADLINE_EXCEEDED, CONNECTION_LOST, KILLED];
 
-/** A read that failed has failed. A write has when it was refused; one that nobody has answered may still happen. */
-export function outcomeOfError(operation: Operation, error: string): Settled {
-  return !isRead(operation) && UNANSWERED.some((text) => error.startsWith(text))
+/**
+ * A read with an error has failed. A write has failed only if it was rejected; an unanswered write
+ * may still happen.
+ */
+export function getErrorOutcome(operation: Operation, error: string): SettledOutcome {
+  return !isReadOperation(operation) &&
+    UNKNOWN_OUTCOME_ERRORS.some((text) => error.startsWith(text))
     ? 'unknown'
     : 'failed';
 }
 
-/** An operation is over: it moves to the finished ones, and whoever asked hears how it went. */
-export function finish(
-  turn: ClientTurn,
-  one: ClientOperation,
-  outcome: Settled,
+/** Moves an operation to the finished list and emits an `answer` note with its outcome. */
+export function finishOperation(
+  ctx: ClientContext,
+  operation: ClientOperation,
+  outcome: SettledOutcome,
   text: string,
   code = '',
 ): void {
-  const { client, event, effects } = turn;
+  const { client, event, effects } = ctx;
   const { name, loop, every } = client.spec;
   const data = {
     client: name,
-    label: one.label,
-    member: one.to,
+    label: operation.label,
+    member: operation.to,
     outcome,
     text,
-    sentAt: one.sentAt,
+    sentAt: operation.sentAt,
   };
-  effects.push(cancel(`giveup/${one.number}`), {
+  effects.push(cancelTimer(`giveup/${operation.number}`), {
     kind: 'note',
     reason: 'answer',
     about: name,
     data,
   });
-  if (one.looped && loop === 'closed') wake(turn, 'loop', every, { type: 'LOOP' });
-  client.waiting = client.waiting.filter(({ number }) => number !== one.number);
-  client.done = [...client.done, { ...one, outcome, text, code, answeredAt: event.at }].slice(
-    -KEPT,
+  if (operation.looped && loop === 'closed') setTimer(ctx, 'loop', every, { type: 'LOOP' });
+  client.waiting = client.waiting.filter(({ number }) => number !== operation.number);
+  client.done = [...client.done, { ...operation, outcome, text, code, answeredAt: event.at }].slice(
+    -MAX_DONE_OPERATIONS,
   );
   client.counts = { ...client.counts, [outcome]: client.counts[outcome] + 1 };
 }

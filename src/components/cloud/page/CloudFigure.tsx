@@ -1,27 +1,31 @@
-import './cloud.css';
-import { NARROW, SheetFigure, type Sheets, WIDE } from '../../../ui/Sheets';
-import type { FigureProps, NumbersOf } from '../../../ui/viewProps';
-import { WARES } from '../types';
-import { borderLayout, exists } from './cloudLayout';
-import { texts } from './cloudTexts';
+/** The lesson figure that shows the cluster beside its cloud provider. */
 
-export const sheets: Sheets = {
+import './cloud.css';
+import { NARROW_PAPER, SheetFigure, type SheetSpec, WIDE_PAPER } from '../../../ui/Sheets';
+import type { FigureProps, NumbersTableBuilder } from '../../../ui/viewProps';
+import { CLOUD_RESOURCE_TYPES } from '../types';
+import { itemExists, layoutCloud } from './cloudLayout';
+import { cloudTexts } from './cloudTexts';
+
+export const sheets: SheetSpec = {
   name: 'cloud',
-  caption: { en: texts.en.caption, ko: texts.ko.caption },
-  empty: { en: texts.en.empty, ko: texts.ko.empty },
-  live: [...WARES, 'calls', 'event'],
+  caption: { en: cloudTexts.en.caption, ko: cloudTexts.ko.caption },
+  empty: { en: cloudTexts.en.empty, ko: cloudTexts.ko.empty },
+  panelLayers: [...CLOUD_RESOURCE_TYPES, 'calls', 'event'],
   layout({ instant: { objects, at }, show, lang, isNarrow }) {
     const view = objects.get('cloud');
     if (view?.kind !== 'border') return [];
-    const flights = [...objects.values()].filter((one) => one.kind === 'flight');
-    const paper = { ...(isNarrow ? NARROW : WIDE), scrolls: false };
-    // The way to the numbers stands in the upper corner of a wide stage.
-    const air = isNarrow ? 6 : 42;
-    const sight = { view, at, flights, show, say: texts[lang] };
-    return borderLayout(sight, { ...paper, height: paper.height - air }).marks.map((one) => ({
-      ...one,
-      y: one.y + air,
-    }));
+    const messages = [...objects.values()].filter((item) => item.kind === 'flight');
+    const canvas = { ...(isNarrow ? NARROW_PAPER : WIDE_PAPER), scrolls: false };
+    // Leave room for the link to the table in the upper corner of a wide figure.
+    const topMargin = isNarrow ? 6 : 42;
+    const layoutData = { view, at, flights: messages, show, labels: cloudTexts[lang] };
+    return layoutCloud(layoutData, { ...canvas, height: canvas.height - topMargin }).marks.map(
+      (item) => ({
+        ...item,
+        y: item.y + topMargin,
+      }),
+    );
   },
 };
 
@@ -29,19 +33,19 @@ export default function CloudFigure(props: FigureProps) {
   return <SheetFigure {...props} sheets={sheets} />;
 }
 
-export const numbers: NumbersOf = ({ instant, show, lang }) => {
+export const getCloudTable: NumbersTableBuilder = ({ instant, show, lang }) => {
   const view = instant.objects.get('cloud');
-  const say = texts[lang];
+  const labels = cloudTexts[lang];
   const rows = (view?.kind === 'border' ? view.bands : [])
-    .filter(({ ware }) => show.has(ware))
-    .map(({ ware, pairs, calls, refused }) => [
-      say.wares[ware][1]?.[0] ?? ware,
+    .filter(({ resourceType }) => show.has(resourceType))
+    .map(({ resourceType, pairs, calls, refused }) => [
+      labels.resourceTypes[resourceType][1]?.[0] ?? resourceType,
       ...[
-        pairs.filter(([inside]) => exists(inside)).length,
-        pairs.filter(([, outside]) => exists(outside)).length,
+        pairs.filter(([inside]) => itemExists(inside)).length,
+        pairs.filter(([, outside]) => itemExists(outside)).length,
         calls,
         refused,
       ].map(String),
     ]);
-  return { ...say.numbers, rows };
+  return { ...labels.numbers, rows };
 };

@@ -1,9 +1,11 @@
+/** The inspector card of a cloud-controller-manager, with descriptions of its flags. */
+
 import { ManagerCard } from '../../controllers/page/ControllersCard';
-import { OWN } from '../cloudFlags';
+import { CLOUD_FLAG_PARSERS } from '../cloudFlags';
 import { CLOUD_FLAGS } from '../schema';
 import { CLOUD_MANAGER } from '../types';
 
-const DOES = {
+const FLAG_DESCRIPTIONS = {
   'configure-cloud-routes': {
     en: 'Whether the route controller runs. Off where the pods’ network needs no routes of the provider.',
     ko: '라우트 컨트롤러를 돌릴지 정해요. 파드 네트워크에 업체의 라우트가 필요 없으면 꺼요.',
@@ -30,18 +32,21 @@ const DOES = {
   },
 };
 
-const FLAGS = {
+const CARD_FLAGS = {
   names: CLOUD_FLAGS,
-  about: {
+  descriptions: {
     ...Object.fromEntries(
-      (Object.keys(DOES) as (keyof typeof OWN)[]).map((name) => [
+      (Object.keys(FLAG_DESCRIPTIONS) as (keyof typeof CLOUD_FLAG_PARSERS)[]).map((name) => [
         name,
-        { usual: OWN[name].usual, does: DOES[name] },
+        {
+          defaultValue: CLOUD_FLAG_PARSERS[name].defaultValue,
+          description: FLAG_DESCRIPTIONS[name],
+        },
       ]),
     ),
     'node-monitor-period': {
-      usual: '5s',
-      does: {
+      defaultValue: '5s',
+      description: {
         en: 'How often the provider is asked about nodes that are not ready.',
         ko: '준비되지 않은 노드를 업체에 물어보는 주기예요.',
       },
@@ -50,5 +55,5 @@ const FLAGS = {
 };
 
 export default function CloudManagerCard({ id }: { id: string }) {
-  return <ManagerCard id={id} kind="cloud" lease={CLOUD_MANAGER} flags={FLAGS} />;
+  return <ManagerCard id={id} kind="cloud" lease={CLOUD_MANAGER} flags={CARD_FLAGS} />;
 }

@@ -1,56 +1,68 @@
+/** The inspector card of the cloud provider, and its action buttons. */
+
 import './cloud.css';
-import { cloudVerbs } from '../../../actions/cloud';
+import { cloudActions } from '../../../actions/cloud';
 import type { Action } from '../../../actions/registry';
-import { obstacleToActing } from '../../../store/acting';
-import { sceneOf } from '../../../store/selectors';
+import { getActionObstacle } from '../../../store/acting';
+import { buildActionScene } from '../../../store/selectors';
 import { select } from '../../../store/store';
 import { CardHead, Fields } from '../../../ui/card';
-import { printDuration, printTime } from '../../../ui/narration';
+import { formatFactDuration, formatRunTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import { WARES } from '../types';
-import { texts } from './cloudTexts';
+import { CLOUD_RESOURCE_TYPES } from '../types';
+import { cloudTexts } from './cloudTexts';
 
-const MOST_CALLS = 8;
+const MAX_LISTED_CALLS = 8;
 
-/** The provider as no cluster sees it: its terms under the names that documents use, and its own log. */
+/**
+ * Shows what no cluster can see: the provider's settings, under their scenario names, and its call
+ * log.
+ */
 export default function ProviderCard({ id }: { id: string }) {
   const { store } = useOrrery();
-  const say = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = cloudTexts[useOrreryState(({ view }) => view.lang)];
   const provider = useOrreryState(({ instant }) => instant.objects.get(id));
   if (provider?.kind !== 'provider') return null;
   const { terms, region, calls } = provider;
-  const has = { ...provider, machines: provider.machines.filter((one) => one.state !== 'deleted') };
-  const wares = WARES.map((name) => {
+  const resources = {
+    ...provider,
+    machines: provider.machines.filter((item) => item.state !== 'deleted'),
+  };
+  const resourceRows = CLOUD_RESOURCE_TYPES.map((name) => {
     const quota = name === 'machines' ? null : terms.quota[name];
-    const count = has[name].length + (typeof quota === 'number' ? ` / ${quota}` : '');
+    const count = resources[name].length + (typeof quota === 'number' ? ` / ${quota}` : '');
     return { name, value: `${count}, ${terms.rights[name] ?? 'granted'}` };
   });
   const rows = [
     { name: 'region', value: region },
-    { name: 'latency', value: printDuration(terms.latency) },
-    { name: 'provisioning', value: printDuration(terms.provisioning) },
-    ...wares,
+    { name: 'latency', value: formatFactDuration(terms.latency) },
+    { name: 'provisioning', value: formatFactDuration(terms.provisioning) },
+    ...resourceRows,
   ];
   return (
     <article data-entity={id}>
-      <CardHead glyph={null} name={id} sentence={terms.outage ? say.outageWhy : say.card.is} />
+      <CardHead
+        glyph={null}
+        name={id}
+        sentence={terms.outage ? labels.outageExplanation : labels.card.description}
+      />
       <section>
-        <h3>{say.card.terms}</h3>
+        <h3>{labels.card.settings}</h3>
         <Fields isWide rows={rows} />
       </section>
       <section>
-        <h3>{say.card.deeds}</h3>
+        <h3>{labels.card.actions}</h3>
         <div className="provider-deeds">
-          <Deeds />
+          <CloudActionButtons />
         </div>
       </section>
       {calls.length > 0 && (
         <section>
-          <h3>{say.card.calls}</h3>
+          <h3>{labels.card.calls}</h3>
           <ul className="times">
-            {calls.slice(-MOST_CALLS).map(({ event, at, call, about, answer }) => (
+            {calls.slice(-MAX_LISTED_CALLS).map(({ event, at, call, about, answer }) => (
               <li key={event}>
-                <time>{printTime(at)}</time>
+                <time>{formatRunTime(at)}</time>
                 <button
                   type="button"
                   className="row mono"
@@ -67,31 +79,38 @@ export default function ProviderCard({ id }: { id: string }) {
   );
 }
 
-/** What the palette offers for one machine, or else for the provider; a quota is felt only by who orders more. */
-export function Deeds({ machine }: { machine?: string | undefined }) {
+/**
+ * The available actions for one machine, or else for the provider. The order button lets users run
+ * into a quota.
+ */
+export function CloudActionButtons({ machine }: { machine?: string | undefined }) {
   const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const say = texts[lang];
-  const canAct = useOrreryState(obstacleToActing) === 'none';
+  const labels = cloudTexts[lang];
+  const canAct = useOrreryState(getActionObstacle) === 'none';
   const objects = useOrreryState(({ instant }) => instant.objects);
-  const scene = sceneOf(objects);
-  const deeds = cloudVerbs
-    .flatMap((verb) => verb.offers(scene))
-    // A verb offers only its own actions.
-    .map(({ id, line, action }) => ({
-      label: say.deeds[id.replace('cloud/', '')] ?? line[lang],
-      title: line[lang],
+  const scene = buildActionScene(objects);
+  const buttons = cloudActions
+    .flatMap((definition) => definition.getAvailable(scene))
+    // A definition lists only its own actions.
+    .map(({ id, paletteLabel, action }) => ({
+      label: labels.actions[id.replace('cloud/', '')] ?? paletteLabel[lang],
+      title: paletteLabel[lang],
       action: action as Action,
     }))
     .filter(({ action }) => (action.do === 'machine' ? action.target : undefined) === machine);
   let n = 1;
   while (objects.get(`service/default/lb-${n}`)) n += 1;
   if (!machine)
-    deeds.push({ label: say.order, title: `Service lb-${n}`, action: ordering(`lb-${n}`) });
-  return deeds.map(({ label, title, action }, place) => (
+    buttons.push({
+      label: labels.order,
+      title: `Service lb-${n}`,
+      action: createLoadBalancerAction(`lb-${n}`),
+    });
+  return buttons.map(({ label, title, action }, index) => (
     <button
       // biome-ignore lint/suspicious/noArrayIndexKey: a deed gives its place to its undoing, and the focus stays
-      key={place}
+      key={index}
       type="button"
       className="btn"
       title={title}
@@ -103,7 +122,7 @@ export function Deeds({ machine }: { machine?: string | undefined }) {
   ));
 }
 
-function ordering(name: string): Action {
+function createLoadBalancerAction(name: string): Action {
   const spec = { type: 'LoadBalancer', selector: { app: name }, ports: [{ port: 80 }] };
   return {
     do: 'apply',

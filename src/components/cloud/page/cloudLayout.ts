@@ -1,49 +1,57 @@
+/**
+ * Layout of the cloud figure. Each resource type has a band with the objects on the left, their
+ * counterparts on the right, and the calling controller between them.
+ */
+
 import {
   type Area,
   area,
-  fitted,
-  type Line,
+  assignLayer,
+  createTextBox,
+  estimateMarkTextWidth,
+  fitMarkText,
+  layoutMessageText,
   line,
   type Mark,
-  printed,
-  sheet,
-  type Word,
-  widthOf,
-  within,
-  word,
+  type MarkText,
+  markText,
+  type TextBoxLine,
 } from '../../../ui/marks';
 import type { FlightView } from '../../network/types';
-import type { Band, BorderView, State, Thing } from '../inquiries';
-import { type CallName, PROVIDER, wareOf } from '../types';
-import type { Words } from './cloudTexts';
+import type { CloudItem, CloudItemState, CloudView, ResourceBand } from '../inquiries';
+import { type CloudCallName, getCallResourceType, PROVIDER_ID } from '../types';
+import type { CloudTexts } from './cloudTexts';
 
-/** A band for each ware: an object on the left, what stands for it on the right, and between them who asks. */
+/** The size and font size of the drawing. */
 
-interface Paper {
+interface CloudCanvas {
   readonly width: number;
   readonly height: number;
   readonly type: number;
-  /** It grows longer before its rows grow too low. */
+  /** True if the drawing grows taller rather than let its rows get too low. */
   readonly scrolls: boolean;
-  /** Nobody stands between the two sides, so their rows keep their words on little paper. */
-  readonly isBare?: boolean;
+  /**
+   * Omits the controllers between the two sides, so that the rows keep their labels in little
+   * space.
+   */
+  readonly isCompact?: boolean;
 }
 
-interface Sight {
-  readonly view: BorderView;
+interface CloudLayoutData {
+  readonly view: CloudView;
   readonly at: number;
-  /** Messages that a lesson follows. */
+  /** In-flight messages that a lesson follows. */
   readonly flights: readonly FlightView[];
   readonly show: ReadonlySet<string>;
-  readonly say: Words;
+  readonly labels: CloudTexts;
 }
 
-interface Setting extends Paper, Sight, ReturnType<typeof columnsOf> {
+interface LayoutContext extends CloudCanvas, CloudLayoutData, ReturnType<typeof computeColumns> {
   readonly small: number;
 }
 
-/** `absent` and `lost` are places at which there is nothing. */
-const TONES = {
+/** `absent` and `lost` mark slots that hold nothing. */
+const STATE_TONES = {
   ready: 'well',
   uninitialized: 'due',
   notReady: 'ill',
@@ -74,8 +82,8 @@ const TONES = {
   attached: 'well',
   free: 'well',
   noVolume: 'absent',
-} as const satisfies Record<State, string>;
-const LOOKS = {
+} as const satisfies Record<CloudItemState, string>;
+const TONE_CLASSES = {
   well: ['leaf', 'quiet'],
   due: ['leaf due', ''],
   ill: ['leaf ailing', 'strong no'],
@@ -83,134 +91,172 @@ const LOOKS = {
   lost: ['vacant denied', 'strong no'],
 } as const;
 
-export function exists({ state }: Thing): boolean {
-  return TONES[state] !== 'absent' && TONES[state] !== 'lost';
+export function itemExists({ state }: CloudItem): boolean {
+  return STATE_TONES[state] !== 'absent' && STATE_TONES[state] !== 'lost';
 }
 
-/** New marks come when the old ones have made room. */
-const LATE = [0.7, 1] as const;
+/** New marks appear after the old ones have moved aside. */
+const LATE_ENTRY_SPAN = [0.7, 1] as const;
 const SECOND = 1_000_000;
-/** How long an answer is drawn as new, and an answer or an Event counts as news. */
-const [FRESH, NEWS, EVENT] = [2 * SECOND, 6 * SECOND, 20 * SECOND];
+/** How long a response is drawn as new, and how long a response and an Event stay visible. */
+const [FRESH_MICROS, CALL_VISIBLE_MICROS, EVENT_VISIBLE_MICROS] = [
+  2 * SECOND,
+  6 * SECOND,
+  20 * SECOND,
+];
 
-/** On narrow paper a call is written under whoever makes it, not beside. */
-function columnsOf({ width, type, isBare }: Paper) {
+/** On a narrow canvas, a call is drawn under its controller instead of beside it. */
+function computeColumns({ width, type, isCompact }: CloudCanvas) {
   const isNarrow = width < 44 * type;
-  const side = width * (isBare ? 0.485 : isNarrow ? (width < 480 ? 0.268 : 0.29) : 0.255);
+  const side = width * (isCompact ? 0.485 : isNarrow ? (width < 480 ? 0.268 : 0.29) : 0.255);
   const pad = width * (isNarrow ? 0.014 : 0.016);
   const outside = width - 1 - pad - side + (isNarrow ? pad : 0);
   const border = outside - pad;
   const keeper = side + pad;
   const keeperEnd = isNarrow ? border - pad : keeper + width * 0.21;
-  return { isNarrow, side, pad, outside, border, keeper, keeperEnd };
+  return { isNarrow, side, pad, outside, border, controllerX: keeper, controllerEndX: keeperEnd };
 }
 
-export function borderLayout(sight: Sight, paper: Paper) {
-  const { view, show, at } = sight;
-  const { width, type, scrolls, isBare } = paper;
-  const small = Math.max(12, type - (isBare ? 2 : 3));
-  const setting = { ...sight, ...paper, ...columnsOf(paper), small };
-  const bands = view.bands.filter(({ ware }) => show.has(ware));
-  const news = show.has('event') && view.news && at - view.news.at < EVENT ? view.news.text : '';
-  const foot = printed(news, area(0, 0, width, small * 4), small, small * 1.3, 'mono no');
-  const [title, head] = isBare ? [type * 1.6, small * 1.4] : [type * 2.1, small * 1.5];
-  const gap = small * (isBare ? 1.5 : 0.6);
-  const below = news ? foot.height + gap : 0;
-  const free = paper.height - 4 - title - below - bands.length * (head + gap);
-  // A band with more than so many pairs has cells instead of rows.
-  const least = isBare ? 1 : setting.isNarrow || bands.length < 3 ? 2 : 1.5;
-  const slotsOf = (most: number) =>
-    bands.map(({ pairs }) => (pairs.length > most ? 3 : Math.max(least, pairs.length)));
-  const pitchOf = (most: number) => free / slotsOf(most).reduce((sum, one) => sum + one, 0);
-  const most = [8, 6, 4].find((one) => pitchOf(one) >= small * 1.7) ?? (scrolls ? 4 : 3);
+export function layoutCloud(data: CloudLayoutData, canvas: CloudCanvas) {
+  const { view, show, at } = data;
+  const { width, type, scrolls, isCompact } = canvas;
+  const small = Math.max(12, type - (isCompact ? 2 : 3));
+  const ctx = { ...data, ...canvas, ...computeColumns(canvas), small };
+  const bands = view.bands.filter(({ resourceType }) => show.has(resourceType));
+  const eventText =
+    show.has('event') && view.latestEvent && at - view.latestEvent.at < EVENT_VISIBLE_MICROS
+      ? view.latestEvent.text
+      : '';
+  const eventLabel = layoutMessageText(
+    eventText,
+    area(0, 0, width, small * 4),
+    small,
+    small * 1.3,
+    'mono no',
+  );
+  const [title, head] = isCompact ? [type * 1.6, small * 1.4] : [type * 2.1, small * 1.5];
+  const gap = small * (isCompact ? 1.5 : 0.6);
+  const below = eventText ? eventLabel.height + gap : 0;
+  const free = canvas.height - 4 - title - below - bands.length * (head + gap);
+  // A band with more than `maxRows` pairs uses cells instead of rows.
+  const minSlots = isCompact ? 1 : ctx.isNarrow || bands.length < 3 ? 2 : 1.5;
+  const countSlots = (maxRows: number) =>
+    bands.map(({ pairs }) => (pairs.length > maxRows ? 3 : Math.max(minSlots, pairs.length)));
+  const getRowPitch = (maxRows: number) =>
+    free / countSlots(maxRows).reduce((sum, item) => sum + item, 0);
+  const maxRows = [8, 6, 4].find((item) => getRowPitch(item) >= small * 1.7) ?? (scrolls ? 4 : 3);
   const pitch = Math.max(
-    scrolls ? small * (setting.isNarrow && !isBare ? 1.8 : 1.55) : 0,
-    Math.min(type * 4.4, pitchOf(most)),
+    scrolls ? small * (ctx.isNarrow && !isCompact ? 1.8 : 1.55) : 0,
+    Math.min(type * 4.4, getRowPitch(maxRows)),
   );
   let y = title;
-  const lanes = slotsOf(most).map((slots) => {
+  const lanes = countSlots(maxRows).map((slots) => {
     const lane = area(0, y + head, width, slots * pitch);
     y += head + lane.height + gap;
     return lane;
   });
-  const own = lanes[bands.findLastIndex(({ ware }) => ware !== 'volumes')];
+  const lastManagedLane =
+    lanes[bands.findLastIndex(({ resourceType }) => resourceType !== 'volumes')];
   const marks = [
-    ...frames(setting, title, y, own ? own.y + own.height + gap / 2 : title),
+    ...layoutFrames(
+      ctx,
+      title,
+      y,
+      lastManagedLane ? lastManagedLane.y + lastManagedLane.height + gap / 2 : title,
+    ),
     ...bands.flatMap((band, i) => {
       const lane = lanes[i] ?? area(0, 0, 0, 0);
-      const isHeard = show.has('calls') || (show.has('call') && i === bands.length - 1);
-      const talk = isHeard ? talkOf(setting, band) : null;
-      const things = shelves(setting, band, lane, band.pairs.length > most);
-      const meant = band.pairs.find(([, one]) => one.name === talk?.about.replace(/.*\//, ''));
-      const target = things.find(({ key }) => key === meant?.[1].id);
-      return within(band.ware, [
-        ...headings(setting, band, { ...lane, y: lane.y - head, height: head }),
-        ...things.map((one) =>
-          one === target && talk?.isPast === false && talk.out === 1
-            ? { ...one, look: `${one.look} kept` }
-            : one,
+      const showsCall = show.has('calls') || (show.has('call') && i === bands.length - 1);
+      const callState = showsCall ? getCallState(ctx, band) : null;
+      const itemMarks = layoutItems(ctx, band, lane, band.pairs.length > maxRows);
+      const targetPair = band.pairs.find(
+        ([, item]) => item.name === callState?.about.replace(/.*\//, ''),
+      );
+      const target = itemMarks.find(({ key }) => key === targetPair?.[1].id);
+      return assignLayer(band.resourceType, [
+        ...layoutHeadings(ctx, band, { ...lane, y: lane.y - head, height: head }),
+        ...itemMarks.map((item) =>
+          item === target && callState?.isPast === false && callState.out === 1
+            ? { ...item, className: `${item.className} kept` }
+            : item,
         ),
-        ...(isBare ? [] : [keeperOf(setting, band, lane, head)]),
-        ...(talk ? wire(setting, band, talk, levelOf(setting, lane, target)) : []),
+        ...(isCompact ? [] : [layoutController(ctx, band, lane, head)]),
+        ...(callState ? layoutCall(ctx, band, callState, getWireY(ctx, lane, target)) : []),
       ]);
     }),
-    ...(news
+    ...(eventText
       ? [
           {
-            ...sheet('event', 'plain', area(0, y + gap, width, foot.height), sight.say.event, []),
-            words: foot.words,
+            ...createTextBox(
+              'event',
+              'plain',
+              area(0, y + gap, width, eventLabel.height),
+              data.labels.event,
+              [],
+            ),
+            texts: eventLabel.texts,
             layer: 'event',
           },
         ]
       : []),
   ];
-  const top = scrolls ? 2 : (paper.height - y - below) / 2;
+  const top = scrolls ? 2 : (canvas.height - y - below) / 2;
   return {
     width,
     height: y + below + 4,
-    marks: marks.map((one): Mark => ({ span: LATE, ...one, y: one.y + top })),
+    marks: marks.map((item): Mark => ({ timeSpan: LATE_ENTRY_SPAN, ...item, y: item.y + top })),
   };
 }
 
-function frames(setting: Setting, title: number, bottom: number, managerEnd: number): Mark[] {
-  const { view, say, type, small, width, side, border, outside, keeper, keeperEnd } = setting;
+function layoutFrames(
+  ctx: LayoutContext,
+  title: number,
+  bottom: number,
+  managerEnd: number,
+): Mark[] {
+  const { view, labels, type, small, width, side, border, outside, controllerX, controllerEndX } =
+    ctx;
   const { outage, latency } = view.terms;
   const y = title / 2;
-  const fault = outage ? say.outage : latency >= SECOND ? say.slow(latency / SECOND) : [];
-  const heading = (texts: readonly string[], x: number, room: number, look = '') =>
-    fitted(texts, [type, small, small - 2, 12], room, { x, y, look: `strong ${look}` });
-  const span = keeperEnd - keeper;
+  const fault = outage ? labels.outage : latency >= SECOND ? labels.slow(latency / SECOND) : [];
+  const heading = (texts: readonly string[], x: number, available: number, className = '') =>
+    fitMarkText(texts, [type, small, small - 2, 12], available, {
+      x,
+      y,
+      className: `strong ${className}`,
+    });
+  const span = controllerEndX - controllerX;
   const manager = {
-    ...sheet(
+    ...createTextBox(
       view.manager ? `cloud/${view.manager}` : 'no manager',
-      view.isLed ? 'leaf' : 'vacant',
-      area(keeper, 0, span, managerEnd),
-      view.isLed ? say.manager : say.noManager,
+      view.hasLeader ? 'leaf' : 'vacant',
+      area(controllerX, 0, span, managerEnd),
+      view.hasLeader ? labels.manager : labels.noManager,
       [],
     ),
-    words: heading(
+    texts: heading(
       ['cloud-controller-manager', 'cloud-contr.-manager'],
       span / 2,
       span + 4,
-      `middle ${view.isLed ? '' : 'no'}`,
+      `middle ${view.hasLeader ? '' : 'no'}`,
     ),
   };
   return [
     {
-      ...sheet('cluster', 'plain', area(0, 0, side, title), say.cluster[1], []),
-      words: heading([say.cluster[0]], 0, side),
+      ...createTextBox('cluster', 'plain', area(0, 0, side, title), labels.cluster[1], []),
+      texts: heading([labels.cluster[0]], 0, side),
     },
-    ...(setting.isBare ? [] : [manager]),
+    ...(ctx.isCompact ? [] : [manager]),
     {
-      ...sheet(
-        PROVIDER,
+      ...createTextBox(
+        PROVIDER_ID,
         outage ? 'border out' : 'border',
         area(border, 0, width - 1 - border, bottom),
-        outage ? say.outageWhy : say.providerWhy,
+        outage ? labels.outageExplanation : labels.providerExplanation,
         [],
       ),
-      words: heading(
-        fault.length > 0 ? [`${say.provider}: ${fault[0]}`, ...fault] : [say.provider],
+      texts: heading(
+        fault.length > 0 ? [`${labels.provider}: ${fault[0]}`, ...fault] : [labels.provider],
         outside - border,
         side - 4,
         fault.length > 0 ? 'no' : '',
@@ -219,168 +265,226 @@ function frames(setting: Setting, title: number, bottom: number, managerEnd: num
   ];
 }
 
-function shelfOf({ side, outside, isNarrow, pad }: Setting, lane: Area, which: number): Area {
-  return which === 0
+function getSideArea(
+  { side, outside, isNarrow, pad }: LayoutContext,
+  lane: Area,
+  sideIndex: number,
+): Area {
+  return sideIndex === 0
     ? { ...lane, x: 1, width: side - 1 }
     : { ...lane, x: outside, width: side - (isNarrow ? 2 * pad : 0) };
 }
 
-/** The right one also says on what terms the account has that ware. */
-function headings(setting: Setting, { ware, pairs }: Band, lane: Area): Mark[] {
-  const { view, say, small } = setting;
-  const right = view.terms.rights[ware] ?? 'granted';
-  const quota = ware === 'machines' ? null : (view.terms.quota[ware] ?? null);
-  return say.wares[ware].map(([name, why], which) => {
-    const at = shelfOf(setting, lane, which);
-    const count = pairs.filter((pair) => pair[which] && exists(pair[which])).length;
-    const [because = '', ...limits] =
-      which === 0
+/** The right heading also shows the account's permission and quota for the resource type. */
+function layoutHeadings(
+  ctx: LayoutContext,
+  { resourceType, pairs }: ResourceBand,
+  lane: Area,
+): Mark[] {
+  const { view, labels, small } = ctx;
+  const right = view.terms.rights[resourceType] ?? 'granted';
+  const quota = resourceType === 'machines' ? null : (view.terms.quota[resourceType] ?? null);
+  return labels.resourceTypes[resourceType].map(([name, explanation], sideIndex) => {
+    const at = getSideArea(ctx, lane, sideIndex);
+    const count = pairs.filter((pair) => pair[sideIndex] && itemExists(pair[sideIndex])).length;
+    const [limitExplanation = '', ...limits] =
+      sideIndex === 0
         ? []
         : right !== 'granted'
-          ? say[right]
+          ? labels[right]
           : quota === null
             ? []
-            : say.quota(count, quota);
-    const counted = count > 4 ? `${name} · ${count}` : name;
-    const texts = limits.length > 0 ? [...limits.map((one) => `${name}: ${one}`), ...limits] : [];
-    const look = limits.length > 0 ? 'strong no' : 'quiet';
+            : labels.quota(count, quota);
+    const nameWithCount = count > 4 ? `${name} · ${count}` : name;
+    const texts = limits.length > 0 ? [...limits.map((item) => `${name}: ${item}`), ...limits] : [];
+    const className = limits.length > 0 ? 'strong no' : 'quiet';
     return {
-      ...sheet(`${ware} ${which}`, 'plain', at, `${why} ${because}`.trim(), []),
-      words: fitted([...texts, counted, name], [small, Math.max(12, small - 2)], at.width + 4, {
-        x: 0,
-        y: at.height / 2,
-        look,
-      }),
+      ...createTextBox(
+        `${resourceType} ${sideIndex}`,
+        'plain',
+        at,
+        `${explanation} ${limitExplanation}`.trim(),
+        [],
+      ),
+      texts: fitMarkText(
+        [...texts, nameWithCount, name],
+        [small, Math.max(12, small - 2)],
+        at.width + 4,
+        {
+          x: 0,
+          y: at.height / 2,
+          className,
+        },
+      ),
     };
   });
 }
 
-function shelves(setting: Setting, { ware, pairs }: Band, lane: Area, isMany: boolean): Mark[] {
-  const { say, type, small } = setting;
+function layoutItems(
+  ctx: LayoutContext,
+  { resourceType, pairs }: ResourceBand,
+  lane: Area,
+  usesCells: boolean,
+): Mark[] {
+  const { labels, type, small } = ctx;
   if (pairs.length === 0)
-    return [0, 1].map((which) => {
+    return [0, 1].map((sideIndex) => {
       const at = {
-        ...shelfOf(setting, lane, which),
+        ...getSideArea(ctx, lane, sideIndex),
         height: Math.min(lane.height, type * 4.4) - 4,
       };
-      const none: Line = [say.none, small, 'middle quiet'];
-      return sheet(`no ${ware} ${which}`, 'vacant', at, say.noneWhy[ware], [none]);
+      const none: TextBoxLine = [labels.none, small, 'middle quiet'];
+      return createTextBox(
+        `no ${resourceType} ${sideIndex}`,
+        'vacant',
+        at,
+        labels.noneExplanation[resourceType],
+        [none],
+      );
     });
-  const { width } = shelfOf(setting, lane, 1);
-  const room = (size: number) => Math.floor(width / size) * Math.floor(lane.height / size);
-  const cell = [36, 28, 22, 18, 15, 12].find((size) => room(size) >= pairs.length) ?? 10;
+  const { width } = getSideArea(ctx, lane, 1);
+  const getCapacity = (size: number) => Math.floor(width / size) * Math.floor(lane.height / size);
+  const cell = [36, 28, 22, 18, 15, 12].find((size) => getCapacity(size) >= pairs.length) ?? 10;
   const columns = Math.floor(width / cell);
-  // The heading counts them all; where not all have room, those that are well give way.
-  const isWell = (pair: readonly Thing[]) => pair.every(({ state }) => TONES[state] === 'well');
-  const drawn =
-    isMany && pairs.length > room(cell)
-      ? pairs.toSorted((a, b) => Number(isWell(a)) - Number(isWell(b))).slice(0, room(cell))
+  // The heading counts all pairs. If they do not all fit, healthy ones are dropped first.
+  const isHealthy = (pair: readonly CloudItem[]) =>
+    pair.every(({ state }) => STATE_TONES[state] === 'well');
+  const visiblePairs =
+    usesCells && pairs.length > getCapacity(cell)
+      ? pairs
+          .toSorted((a, b) => Number(isHealthy(a)) - Number(isHealthy(b)))
+          .slice(0, getCapacity(cell))
       : pairs;
   const pitch = Math.min(lane.height / pairs.length, type * 4.4);
-  return drawn.flatMap((pair, i) =>
-    pair.map((one, which) => {
-      const shelf = shelfOf(setting, lane, which);
-      const at = isMany
+  return visiblePairs.flatMap((pair, i) =>
+    pair.map((item, sideIndex) => {
+      const sideArea = getSideArea(ctx, lane, sideIndex);
+      const at = usesCells
         ? area(
-            shelf.x + (i % columns) * cell,
+            sideArea.x + (i % columns) * cell,
             lane.y + Math.floor(i / columns) * cell,
             cell - 3,
             cell - 3,
           )
-        : { ...shelf, y: lane.y + i * pitch, height: pitch - Math.max(3, pitch / 8) };
-      const [why = '', ...states] = say.states[one.state](one.name, ...one.facts);
-      const words = isMany ? [] : wordsOf(setting, one, states, at);
-      return { ...sheet(one.id, LOOKS[TONES[one.state]][0], at, why, []), words };
+        : { ...sideArea, y: lane.y + i * pitch, height: pitch - Math.max(3, pitch / 8) };
+      const [explanation = '', ...states] = labels.states[item.state](item.name, ...item.facts);
+      const words = usesCells ? [] : layoutItemLabels(ctx, item, states, at);
+      return {
+        ...createTextBox(item.id, TONE_CLASSES[STATE_TONES[item.state]][0], at, explanation, []),
+        texts: words,
+      };
     }),
   );
 }
 
-/** A provisioner names a volume by its claim's uid, of which a few digits tell it from the others. */
-function shortName(name: string): string {
+/**
+ * A provisioner names a volume after its claim's UID, of which a few digits are enough to identify
+ * it.
+ */
+function shortenName(name: string): string {
   return name.replace(/^default\//, '').replace(/^(pvc-[\da-f]{4})[-\da-f]{32}$/, '$1…');
 }
 
-/** Name and state in two lines, or in one, or whichever of them tells more. All begin at the left, so they can glide. */
-function wordsOf(
-  { type, small }: Setting,
-  one: Thing,
+/**
+ * Shows name and state on two lines or one, or only the more informative of them. All are
+ * left-aligned so that they can animate.
+ */
+function layoutItemLabels(
+  { type, small }: LayoutContext,
+  item: CloudItem,
   states: readonly string[],
   at: Area,
-): Word[] {
-  const tone = TONES[one.state];
-  const ink = LOOKS[tone][1];
-  // An address needs all of a phone's column.
+): MarkText[] {
+  const tone = STATE_TONES[item.state];
+  const textClass = TONE_CLASSES[tone][1];
+  // An address needs the full width of a phone's column.
   const x = at.width < 120 ? 4 : at.width < 13 * type ? 6 : type * 0.6;
-  const [room, y] = [at.width - 2 * x + 2, at.height / 2];
+  const [available, y] = [at.width - 2 * x + 2, at.height / 2];
   const sign = tone === 'lost' ? '✕' : tone === 'ill' ? '!' : '';
-  const state = (left: number, top: number, texts = states) =>
-    fitted(texts, left > 0 ? [small, Math.max(12, small - 2)] : [small, 12, 11], room - left, {
-      x: x + left,
-      y: top,
-      look: ink,
-    });
-  if (tone === 'absent') return state(0, y);
-  const name = shortName(one.state === 'balancer' ? (one.facts[0] ?? '') : one.name);
-  const named = (size: number, top: number) => {
-    const place = { x, y: top, look: tone === 'lost' ? 'mono quiet' : 'mono strong' };
-    const cuts = [name, ...[16, 8, 3].map((n) => `${name.slice(0, n)}…${name.slice(-5)}`)];
+  const layoutState = (left: number, top: number, texts = states) =>
+    fitMarkText(
+      texts,
+      left > 0 ? [small, Math.max(12, small - 2)] : [small, 12, 11],
+      available - left,
+      {
+        x: x + left,
+        y: top,
+        className: textClass,
+      },
+    );
+  if (tone === 'absent') return layoutState(0, y);
+  const name = shortenName(item.state === 'balancer' ? (item.facts[0] ?? '') : item.name);
+  const layoutName = (size: number, top: number) => {
+    const position = { x, y: top, className: tone === 'lost' ? 'mono quiet' : 'mono strong' };
+    const truncations = [name, ...[16, 8, 3].map((n) => `${name.slice(0, n)}…${name.slice(-5)}`)];
     return [
-      ...fitted([name], [size], room, place),
-      ...fitted(cuts, [small, 11], room, { ...place, look: '' }),
+      ...fitMarkText([name], [size], available, position),
+      ...fitMarkText(truncations, [small, 11], available, { ...position, className: '' }),
     ].slice(0, 1);
   };
   if (at.height >= (type + small) * 1.45)
-    return [...named(type, y - small * 0.68), ...state(0, y + type * 0.68)];
-  const after = widthOf(name, small, 'mono') + small * 0.6;
+    return [...layoutName(type, y - small * 0.68), ...layoutState(0, y + type * 0.68)];
+  const after = estimateMarkTextWidth(name, small, 'mono') + small * 0.6;
   const [aside] = [
-    ...state(Math.max(after, room * 0.42), y),
-    ...state(after, y),
-    ...state(after, y, [sign]),
+    ...layoutState(Math.max(after, available * 0.42), y),
+    ...layoutState(after, y),
+    ...layoutState(after, y, [sign]),
   ];
-  if (aside) return [...named(small, y), aside];
-  const isAddress = one.state === 'range' || one.state === 'route';
-  return [...(isAddress ? state(0, y) : []), ...named(small, y)].slice(0, 1);
+  if (aside) return [...layoutName(small, y), aside];
+  const isAddress = item.state === 'range' || item.state === 'route';
+  return [...(isAddress ? layoutState(0, y) : []), ...layoutName(small, y)].slice(0, 1);
 }
 
-/** As high as its band, so that it can call about any row. */
-function keeperOf(setting: Setting, { ware, isKept }: Band, lane: Area, head: number): Mark {
-  const { view, say, type, small, pad, keeper, keeperEnd, isNarrow } = setting;
-  const [name, why] = ware === 'volumes' ? say.drivers[view.driver] : say.keepers[ware];
+/** The controller is as tall as its band, so that a call can start at any row. */
+function layoutController(
+  ctx: LayoutContext,
+  { resourceType, hasController }: ResourceBand,
+  lane: Area,
+  head: number,
+): Mark {
+  const { view, labels, type, small, pad, controllerX, controllerEndX, isNarrow } = ctx;
+  const [name, explanation] =
+    resourceType === 'volumes' ? labels.drivers[view.driver] : labels.controllers[resourceType];
   const inset = isNarrow ? 4 : pad * 0.7;
   const [y, height] = isNarrow ? [lane.y - head, head + 1] : [lane.y, lane.height - 4];
-  const at = area(keeper + inset, y, keeperEnd - keeper - 2 * inset, height);
-  const isMissing = ware === 'volumes' && view.driver === 'nobody';
-  const label = isKept || isMissing ? why : `${why} ${say.idle}`;
+  const at = area(controllerX + inset, y, controllerEndX - controllerX - 2 * inset, height);
+  const isMissing = resourceType === 'volumes' && view.driver === 'nobody';
+  const label = hasController || isMissing ? explanation : `${explanation} ${labels.idle}`;
   return {
-    ...sheet(`keeper ${ware}`, isKept ? 'keeper' : 'vacant', at, label, []),
-    words: fitted(
+    ...createTextBox(`keeper ${resourceType}`, hasController ? 'keeper' : 'vacant', at, label, []),
+    texts: fitMarkText(
       [name],
       [isNarrow || at.width < 10 * type ? small : type, small, 12],
       at.width - 4,
       {
         x: at.width / 2,
         y: height / 2,
-        look: isKept ? 'middle strong' : 'middle quiet',
+        className: hasController ? 'middle strong' : 'middle quiet',
       },
     ),
   };
 }
 
-/** The wire leads to what the call is about, as far as its words stay within the band. */
-function levelOf({ small, isNarrow, isBare }: Setting, lane: Area, target: Area = lane): number {
-  if (isBare) return lane.y + lane.height - small * 0.3;
+/** The wire points at the call's subject, as far as its labels stay within the band. */
+function getWireY(
+  { small, isNarrow, isCompact }: LayoutContext,
+  lane: Area,
+  target: Area = lane,
+): number {
+  if (isCompact) return lane.y + lane.height - small * 0.3;
   const [above, below] = isNarrow ? [small * 1.9, small * 1.7] : [small * 0.2, small * 1.4];
-  const wanted = Math.min(target.y + target.height / 2, lane.y + lane.height - below);
-  return Math.max(lane.y + above, wanted);
+  const preferredY = Math.min(target.y + target.height / 2, lane.y + lane.height - below);
+  return Math.max(lane.y + above, preferredY);
 }
 
-/** What is on the wire, and how far call and answer have come, from 0 to 1. */
-function talkOf({ flights, at, show }: Setting, { ware, last }: Band) {
+/** Returns the call on the wire, with the progress of the call and its response from 0 to 1. */
+function getCallState({ flights, at, show }: LayoutContext, { resourceType, last }: ResourceBand) {
   for (const { type, label, reject, sentAt, dueAt } of flights) {
     const [, call = '', about = '', said = ''] = /^(\w+) ?([^:]*)(?:: (.*))?$/.exec(label) ?? [];
-    if (!type.startsWith('Cloud') || wareOf(call as CallName) !== ware) continue;
-    const way = Math.min(1, Math.max(0, (at - sentAt) / Math.max(1, dueAt - sentAt)));
-    const [out, back] = type === 'CloudCall' ? [way, 0] : [1, way];
+    if (!type.startsWith('Cloud') || getCallResourceType(call as CloudCallName) !== resourceType)
+      continue;
+    const progress = Math.min(1, Math.max(0, (at - sentAt) / Math.max(1, dueAt - sentAt)));
+    const [out, back] = type === 'CloudCall' ? [progress, 0] : [1, progress];
     return {
       call,
       about,
@@ -396,93 +500,115 @@ function talkOf({ flights, at, show }: Setting, { ware, last }: Band) {
   if (last === null) return null;
   const { call, about, answer, isLost } = last;
   const age = at - (answer?.at ?? last.at);
-  if (!show.has('calls') && (age > NEWS || call.startsWith('List'))) return null;
+  if (!show.has('calls') && (age > CALL_VISIBLE_MICROS || call.startsWith('List'))) return null;
   const [said, isRefusal] = [answer?.said ?? '', answer !== null && answer.code !== 200];
   const [out, back] = [isLost ? 0.6 : 1, answer ? 1 : 0];
-  const isPast = show.has('calls') && answer !== null && age > FRESH;
+  const isPast = show.has('calls') && answer !== null && age > FRESH_MICROS;
   return { call, about, said, out, back, isRefusal, age, isLost, isPast };
 }
 
-type Talk = NonNullable<ReturnType<typeof talkOf>>;
+type CallState = NonNullable<ReturnType<typeof getCallState>>;
 
-/** The call goes out above, the answer comes back below. Both stay until the next. */
-function wire(setting: Setting, band: Band, talk: Talk, y: number): Mark[] {
-  const { say, show, type, small, pad, keeper, keeperEnd, border, outside, isNarrow } = setting;
-  const { call, said, out, back, isRefusal, isLost, isPast, age } = talk;
-  const about = shortName(talk.about);
+/** The call is drawn above and its response below. Both stay until the next call. */
+function layoutCall(
+  ctx: LayoutContext,
+  band: ResourceBand,
+  callState: CallState,
+  y: number,
+): Mark[] {
+  const { labels, show, type, small, pad, controllerX, controllerEndX, border, outside, isNarrow } =
+    ctx;
+  const { call, said, out, back, isRefusal, isLost, isPast, age } = callState;
+  const about = shortenName(callState.about);
 
-  const [near, far] = [isNarrow ? keeper + 6 : keeperEnd - pad * 0.7, outside - 1];
+  const [near, far] = [isNarrow ? controllerX + 6 : controllerEndX - pad * 0.7, outside - 1];
   const apart = isNarrow ? 4 : type * 0.35;
-  const start = isNarrow ? keeper : keeperEnd;
-  const room = setting.isBare ? setting.side - pad : (isNarrow ? keeperEnd : border) - start;
-  const gloss = say.glosses[`${call} ${said}`];
+  const start = isNarrow ? controllerX : controllerEndX;
+  const available = ctx.isCompact ? ctx.side - pad : (isNarrow ? controllerEndX : border) - start;
+  const gloss = labels.glosses[`${call} ${said}`];
   const seconds = Math.floor(age / SECOND);
-  const why = [
+  const explanation = [
     `${call} ${about}`.trim() + (back > 0 ? `: ${said}.` : '.'),
-    say.calls[call as CallName],
-    isLost ? say.lost[1] : back === 0 ? say.waiting(seconds)[1] : '',
-    isPast ? say.ago(seconds) : '',
+    labels.calls[call as CloudCallName],
+    isLost ? labels.lost[1] : back === 0 ? labels.waiting(seconds)[1] : '',
+    isPast ? labels.ago(seconds) : '',
   ]
     .filter(Boolean)
     .join(' ');
-  function arrow(key: string, from: number, to: number, level: number, look: string): Mark[] {
+  function layoutArrow(
+    key: string,
+    from: number,
+    to: number,
+    level: number,
+    className: string,
+  ): Mark[] {
     const barb = Math.sign(from - to) * type * 0.45;
     return [
       area(from, level, to - from, 0),
       area(to, level, barb, barb / 2),
       area(to, level, barb, -barb / 2),
     ].map((at, i) => ({
-      ...line(`${key} ${band.ware} ${i}`, at, `crossing ${isPast ? 'past' : look}`),
-      span: [0, 0.01],
+      ...line(`${key} ${band.resourceType} ${i}`, at, `crossing ${isPast ? 'past' : className}`),
+      timeSpan: [0, 0.01],
     }));
   }
-  function label(
+  function layoutLabel(
     key: string,
     texts: readonly string[],
     top: number,
-    look: string,
+    className: string,
     left = start,
   ): Mark {
-    const at = area(left, top, room, small * 1.5);
-    const place = { x: room / 2, y: at.height / 2, look: `middle ${look}` };
+    const at = area(left, top, available, small * 1.5);
+    const position = { x: available / 2, y: at.height / 2, className: `middle ${className}` };
     const sizes = [small, Math.max(12, small - 2)];
-    const [fit] = fitted(texts, sizes, room - 6, place);
-    const cut = `${texts.at(-1)?.slice(0, Math.floor(room / widthOf('n', 12)) - 3)}…`;
+    const [fit] = fitMarkText(texts, sizes, available - 6, position);
+    const truncated = `${texts.at(-1)?.slice(0, Math.floor(available / estimateMarkTextWidth('n', 12)) - 3)}…`;
     return {
-      ...sheet(`${key} ${band.ware}`, 'plain', at, why, []),
-      words: [fit ?? word(cut, place.x, place.y, 12, place.look)],
-      span: [0, 0.01],
+      ...createTextBox(`${key} ${band.resourceType}`, 'plain', at, explanation, []),
+      texts: [fit ?? markText(truncated, position.x, position.y, 12, position.className)],
+      timeSpan: [0, 0.01],
     };
   }
-  const ink = isPast ? 'quiet' : 'strong own';
+  const textClass = isPast ? 'quiet' : 'strong own';
   const answer = isRefusal
     ? [said, said.replace(/[:(].*/, '')]
     : [...(gloss ? [`${said}: ${gloss}`] : []), said];
-  const silence = isLost ? say.lost[0] : show.has('calls') ? say.waiting(seconds)[0] : '';
-  const asked = [`${call} ${about}`.trim(), call];
-  if (setting.isBare) {
-    const [reply, isBad] = back > 0 ? [answer, isRefusal] : [[silence], isLost];
+  const noResponseText = isLost
+    ? labels.lost[0]
+    : show.has('calls')
+      ? labels.waiting(seconds)[0]
+      : '';
+  const callTexts = [`${call} ${about}`.trim(), call];
+  if (ctx.isCompact) {
+    const [reply, isBad] = back > 0 ? [answer, isRefusal] : [[noResponseText], isLost];
     return [
-      label(
+      layoutLabel(
         'call',
-        asked.map((one) => `${one} →`),
+        callTexts.map((item) => `${item} →`),
         y,
-        ink,
+        textClass,
         0,
       ),
-      label('answer', reply, y, isBad ? 'no' : ink, outside - pad / 2),
+      layoutLabel('answer', reply, y, isBad ? 'no' : textClass, outside - pad / 2),
     ];
   }
   return [
-    ...arrow('call', near, near + Math.max(1, (far - near) * out), y - apart, ''),
-    label('call', asked, y - apart - small * 1.6, ink),
+    ...layoutArrow('call', near, near + Math.max(1, (far - near) * out), y - apart, ''),
+    layoutLabel('call', callTexts, y - apart - small * 1.6, textClass),
     ...(back > 0
       ? [
-          ...arrow('answer', far, far - (far - near) * back, y + apart, isRefusal ? 'refusal' : ''),
-          label('answer', answer, y + apart + small * 0.1, isRefusal ? 'no' : ink),
+          ...layoutArrow(
+            'answer',
+            far,
+            far - (far - near) * back,
+            y + apart,
+            isRefusal ? 'refusal' : '',
+          ),
+          layoutLabel('answer', answer, y + apart + small * 0.1, isRefusal ? 'no' : textClass),
         ]
-      : silence
-        ? [label('silence', [silence], y, isLost ? 'no' : 'quiet')]
+      : noResponseText
+        ? [layoutLabel('silence', [noResponseText], y, isLost ? 'no' : 'quiet')]
         : []),
   ];
 }

@@ -1,88 +1,104 @@
-import type { State } from '../inquiries';
-import type { CallName } from '../types';
+/** Texts of the cloud figure, panel and cards. */
 
-/** What stands in the picture, and what it says when it is clicked. */
-function pair(text: string, why: string) {
-  return [text, why] as const;
+import type { CloudItemState } from '../inquiries';
+import type { CloudCallName } from '../types';
+
+/** A label in the figure, with the explanation shown when it is clicked. */
+function labelWithHint(text: string, explanation: string) {
+  return [text, explanation] as const;
 }
 
-/** The why, then what stands beside the name: the longest first. */
-type States = Record<State, (name: string, ...facts: string[]) => readonly string[]>;
+/** For each state: the explanation, then the labels for beside the name, longest first. */
+type StateTexts = Record<CloudItemState, (name: string, ...facts: string[]) => readonly string[]>;
 
 const en = {
   caption: 'The cluster, and its provider behind a border',
-  empty: pair('This cluster has no cloud.', 'A document gives it one with cloud: {}.'),
+  empty: labelWithHint('This cluster has no cloud.', 'A document gives it one with cloud: {}.'),
   hint: 'Click anything to hear why; click a machine to stop or delete it.',
-  cluster: pair(
+  cluster: labelWithHint(
     'cluster',
     'Objects in etcd. They describe things; the things are at the provider.',
   ),
   provider: 'provider',
-  providerWhy: 'Behind this border is what really exists. The cluster knows of it only by asking.',
+  providerExplanation:
+    'Behind this border is what really exists. The cluster knows of it only by asking.',
   outage: ['outage'],
-  outageWhy: 'Every call is answered with 503. What exists goes on working.',
+  outageExplanation: 'Every call is answered with 503. What exists goes on working.',
   slow: (seconds: number) => [`${seconds} s a call`],
   manager:
     'It watches objects through the API server and calls the provider. Each provider keeps the code of its own.',
   noManager: 'No copy of it works: new nodes stay tainted, and no load balancer is ordered.',
-  wares: {
+  resourceTypes: {
     machines: [
-      pair('Nodes', 'A Node is the cluster’s record of a machine.'),
-      pair('machines', 'The provider runs them, whether a Node stands for them or not.'),
+      labelWithHint('Nodes', 'A Node is the cluster’s record of a machine.'),
+      labelWithHint('machines', 'The provider runs them, whether a Node stands for them or not.'),
     ],
     routes: [
-      pair('pod addresses', 'Each node has a range of addresses for its pods: its podCIDR.'),
-      pair('routes', 'The provider’s network sends a range of addresses to one machine.'),
+      labelWithHint(
+        'pod addresses',
+        'Each node has a range of addresses for its pods: its podCIDR.',
+      ),
+      labelWithHint('routes', 'The provider’s network sends a range of addresses to one machine.'),
     ],
     loadBalancers: [
-      pair('Services', 'Only Services of type LoadBalancer stand here.'),
-      pair('load balancers', 'Each has an outside address, and passes requests on to nodes.'),
+      labelWithHint('Services', 'Only Services of type LoadBalancer stand here.'),
+      labelWithHint(
+        'load balancers',
+        'Each has an outside address, and passes requests on to nodes.',
+      ),
     ],
     volumes: [
-      pair('claims', 'A claim asks for a disk.'),
-      pair('disks', 'The provider’s volumes. Each lies in one zone.'),
+      labelWithHint('claims', 'A claim asks for a disk.'),
+      labelWithHint('disks', 'The provider’s volumes. Each lies in one zone.'),
     ],
   },
-  /** The why, then the names. */
+  /** The explanation, then the labels. */
   hidden: ['The account is told that there are none.', 'hidden from the account', 'hidden'],
   denied: ['The account gets the error 403 when it asks about them.', 'denied'],
-  quota: (used: number, most: number) => [
-    `The account’s quota is ${most}; one more is refused with 429.`,
-    `${used} of ${most}`,
+  quota: (used: number, max: number) => [
+    `The account’s quota is ${max}; one more is refused with 429.`,
+    `${used} of ${max}`,
   ],
   none: 'none',
-  noneWhy: {
+  noneExplanation: {
     machines: 'No machine has been started yet.',
     routes: 'No node has a range for its pods yet.',
     loadBalancers: 'No Service of type LoadBalancer asks for one.',
     volumes: 'No claim asks the provider for a disk.',
   },
-  keepers: {
-    machines: pair(
+  controllers: {
+    machines: labelWithHint(
       'node controller',
       'Two loops: cloud-node writes on a new Node which machine it is; cloud-node-lifecycle asks every few seconds about nodes that are not ready.',
     ),
-    routes: pair('route controller', 'Round after round it makes one route for each node’s pods.'),
-    loadBalancers: pair(
+    routes: labelWithHint(
+      'route controller',
+      'Round after round it makes one route for each node’s pods.',
+    ),
+    loadBalancers: labelWithHint(
       'service controller',
       'It makes, updates and deletes a load balancer for each Service of that type.',
     ),
   },
   drivers: {
-    csi: pair(
+    csi: labelWithHint(
       'CSI driver',
       'A program of its own, outside the cloud-controller-manager. It makes disks and attaches them.',
     ),
-    'in-tree': pair(
+    'in-tree': labelWithHint(
       'volume controller',
       'As it once was: the provider’s code is compiled into kube-controller-manager, which makes disks and attaches them.',
     ),
-    nobody: pair('no CSI driver', 'Nobody orders disks here. storage: csi installs a driver.'),
+    nobody: labelWithHint(
+      'no CSI driver',
+      'Nobody orders disks here. storage: csi installs a driver.',
+    ),
   },
   idle: 'It does not run now.',
   event: 'An Event, as kubectl get events prints it.',
-  lost: pair('lost', 'It has not reached the provider.'),
-  waiting: (seconds: number) => pair(`no answer for ${seconds} s`, 'No answer has come back.'),
+  lost: labelWithHint('lost', 'It has not reached the provider.'),
+  waiting: (seconds: number) =>
+    labelWithHint(`no answer for ${seconds} s`, 'No answer has come back.'),
   ago: (seconds: number) => `That was ${seconds} s ago.`,
   glosses: {
     'InstanceExists true': 'it exists',
@@ -107,7 +123,7 @@ const en = {
     ControllerPublishVolume: 'Attach this disk to a machine.',
     ListVolumes: 'Which disks are on which machines? Asked each minute.',
     ControllerUnpublishVolume: 'Take this disk off its machine.',
-  } satisfies Record<CallName, string>,
+  } satisfies Record<CloudCallName, string>,
   states: {
     ready: (name, zone) => [
       `${name} is ready, so nobody asks whether its machine exists. Its zone came from the provider.`,
@@ -169,7 +185,7 @@ const en = {
     ],
     noService: (name) => [`No Service ${name} asks for this load balancer any more.`, 'no Service'],
     balancer: (name, ip, ...hosts) => [
-      `${ip} passes requests for ${name} on to ${some(hosts) || 'no node'}. It knows nodes, not pods.`,
+      `${ip} passes requests for ${name} on to ${formatHostList(hosts) || 'no node'}. It knows nodes, not pods.`,
       `to ${hosts.length} ${hosts.length === 1 ? 'node' : 'nodes'}`,
       `${hosts.length} ${hosts.length === 1 ? 'node' : 'nodes'}`,
     ],
@@ -183,13 +199,13 @@ const en = {
     ],
     free: (name, zone) => [`${name} lies in zone ${zone}, on no machine.`, `zone ${zone}`],
     noVolume: () => ['The provider has made no disk for this claim.', 'none yet'],
-  } satisfies States as States,
+  } satisfies StateTexts as StateTexts,
   numbers: {
     caption: 'On both sides of the border',
     columns: ['what', 'in the cluster', 'at the provider', 'calls', 'errors'],
   },
-  /** By the ids of the palette's offers, whose lines are too long for one row. */
-  deeds: {
+  /** Short button labels by available-action ID. The palette's labels are too long for one row. */
+  actions: {
     outage: 'Outage',
     recover: 'End outage',
     slow: 'Slow',
@@ -202,85 +218,94 @@ const en = {
   } as Readonly<Record<string, string>>,
   order: 'Order a load balancer',
   card: {
-    is: 'Rents out machines, routes, load balancers and disks.',
-    terms: 'What the account has',
-    deeds: 'Make trouble',
+    description: 'Rents out machines, routes, load balancers and disks.',
+    settings: 'What the account has',
+    actions: 'Make trouble',
     calls: 'Its last calls',
   },
 };
 
-function some(names: readonly string[]): string {
+function formatHostList(names: readonly string[]): string {
   return names.slice(0, 4).join(', ') + (names.length > 4 ? ` +${names.length - 4}` : '');
 }
 
-export type Words = typeof en;
+export type CloudTexts = typeof en;
 
-const ko: Words = {
+const ko: CloudTexts = {
   caption: '클러스터와 경계 너머의 클라우드 업체',
-  empty: pair('이 클러스터에는 클라우드가 없어요.', '문서에 cloud: {}를 적으면 생겨요.'),
+  empty: labelWithHint('이 클러스터에는 클라우드가 없어요.', '문서에 cloud: {}를 적으면 생겨요.'),
   hint: '무엇이든 누르면 이유를 알려 줘요. 머신을 누르면 끄거나 지울 수 있어요.',
-  cluster: pair('클러스터', 'etcd에 있는 오브젝트예요. 기록일 뿐이고 실물은 업체에 있어요.'),
+  cluster: labelWithHint(
+    '클러스터',
+    'etcd에 있는 오브젝트예요. 기록일 뿐이고 실물은 업체에 있어요.',
+  ),
   provider: '클라우드 업체',
-  providerWhy: '경계 너머에 실물이 있어요. 클러스터는 물어봐야만 알 수 있어요.',
+  providerExplanation: '경계 너머에 실물이 있어요. 클러스터는 물어봐야만 알 수 있어요.',
   outage: ['장애'],
-  outageWhy: '모든 호출에 503으로 답해요. 이미 있는 것은 계속 돌아요.',
+  outageExplanation: '모든 호출에 503으로 답해요. 이미 있는 것은 계속 돌아요.',
   slow: (seconds) => [`호출마다 ${seconds}초`],
   manager: 'API 서버로 오브젝트를 지켜보고 업체를 호출해요. 코드는 업체마다 직접 관리해요.',
   noManager: '일하는 사본이 없어요. 새 노드의 taint가 풀리지 않고 로드밸런서도 주문되지 않아요.',
-  wares: {
+  resourceTypes: {
     machines: [
-      pair('노드', '노드는 머신에 대한 클러스터의 기록이에요.'),
-      pair('머신', '노드가 있든 없든 업체가 돌려요.'),
+      labelWithHint('노드', '노드는 머신에 대한 클러스터의 기록이에요.'),
+      labelWithHint('머신', '노드가 있든 없든 업체가 돌려요.'),
     ],
     routes: [
-      pair('파드 주소', '노드마다 파드에 줄 주소 범위인 podCIDR이 있어요.'),
-      pair('라우트', '업체의 네트워크가 주소 범위 하나를 머신 하나로 보내요.'),
+      labelWithHint('파드 주소', '노드마다 파드에 줄 주소 범위인 podCIDR이 있어요.'),
+      labelWithHint('라우트', '업체의 네트워크가 주소 범위 하나를 머신 하나로 보내요.'),
     ],
     loadBalancers: [
-      pair('서비스', '타입이 LoadBalancer인 서비스만 여기에 나와요.'),
-      pair('로드밸런서', '바깥 주소로 받은 요청을 노드에 넘겨요.'),
+      labelWithHint('서비스', '타입이 LoadBalancer인 서비스만 여기에 나와요.'),
+      labelWithHint('로드밸런서', '바깥 주소로 받은 요청을 노드에 넘겨요.'),
     ],
     volumes: [
-      pair('클레임', '클레임은 디스크를 요청해요.'),
-      pair('디스크', '업체의 볼륨이에요. 저마다 존 하나에 있어요.'),
+      labelWithHint('클레임', '클레임은 디스크를 요청해요.'),
+      labelWithHint('디스크', '업체의 볼륨이에요. 저마다 존 하나에 있어요.'),
     ],
   },
   hidden: ['이 계정에는 하나도 없다고 답해요.', '계정에 안 보임', '안 보임'],
   denied: ['이 계정이 물으면 403 오류로 답해요.', '거부'],
-  quota: (used, most) => [`할당량은 ${most}개예요. 넘으면 429로 거절해요.`, `${used}/${most}`],
+  quota: (used, max) => [`할당량은 ${max}개예요. 넘으면 429로 거절해요.`, `${used}/${max}`],
   none: '없음',
-  noneWhy: {
+  noneExplanation: {
     machines: '아직 켠 머신이 없어요.',
     routes: '파드 주소 범위를 받은 노드가 아직 없어요.',
     loadBalancers: '타입이 LoadBalancer인 서비스가 없어요.',
     volumes: '업체에 디스크를 요청하는 클레임이 없어요.',
   },
-  keepers: {
-    machines: pair(
+  controllers: {
+    machines: labelWithHint(
       '노드 컨트롤러',
       '루프가 둘이에요. cloud-node는 새 노드에 어느 머신인지 적고, cloud-node-lifecycle은 준비되지 않은 노드를 몇 초마다 물어봐요.',
     ),
-    routes: pair('라우트 컨트롤러', '주기마다 노드별로 파드에 가는 라우트를 하나씩 맞춰요.'),
-    loadBalancers: pair(
+    routes: labelWithHint(
+      '라우트 컨트롤러',
+      '주기마다 노드별로 파드에 가는 라우트를 하나씩 맞춰요.',
+    ),
+    loadBalancers: labelWithHint(
       '서비스 컨트롤러',
       '그 타입의 서비스마다 로드밸런서를 만들고 고치고 지워요.',
     ),
   },
   drivers: {
-    csi: pair(
+    csi: labelWithHint(
       'CSI 드라이버',
       'cloud-controller-manager 밖에 있는 별도 프로그램이에요. 디스크를 만들고 붙여요.',
     ),
-    'in-tree': pair(
+    'in-tree': labelWithHint(
       '볼륨 컨트롤러',
       '예전 방식이에요. 업체의 코드가 kube-controller-manager에 들어 있어서 디스크를 만들고 붙여요.',
     ),
-    nobody: pair('CSI 드라이버 없음', '디스크를 주문할 쪽이 없어요. storage: csi로 설치해요.'),
+    nobody: labelWithHint(
+      'CSI 드라이버 없음',
+      '디스크를 주문할 쪽이 없어요. storage: csi로 설치해요.',
+    ),
   },
   idle: '지금은 돌지 않아요.',
   event: 'kubectl get events에 나오는 이벤트예요.',
-  lost: pair('유실', '업체에 닿지 못했어요.'),
-  waiting: (seconds) => pair(`${seconds}초째 답 없음`, '답이 오지 않았어요.'),
+  lost: labelWithHint('유실', '업체에 닿지 못했어요.'),
+  waiting: (seconds) => labelWithHint(`${seconds}초째 답 없음`, '답이 오지 않았어요.'),
   ago: (seconds) => `${seconds}초 전의 일이에요.`,
   glosses: {
     'InstanceExists true': '있어요',
@@ -357,7 +382,7 @@ const ko: Words = {
     ],
     noService: (name) => [`이 로드밸런서를 원하는 ${name} 서비스가 이제 없어요.`, '서비스 없음'],
     balancer: (name, ip, ...hosts) => [
-      `${ip}: ${name}의 요청을 노드(${some(hosts) || '없음'})에 넘겨요. 파드는 몰라요.`,
+      `${ip}: ${name}의 요청을 노드(${formatHostList(hosts) || '없음'})에 넘겨요. 파드는 몰라요.`,
       `노드 ${hosts.length}개로`,
     ],
     noBalancer: (name) => [`업체가 ${name}의 로드밸런서를 만들지 않았어요.`, '아직 없음'],
@@ -372,7 +397,7 @@ const ko: Words = {
     noVolume: () => ['업체가 이 클레임의 디스크를 만들지 않았어요.', '아직 없음'],
   },
   numbers: { caption: '경계의 양쪽', columns: ['종류', '클러스터에', '업체에', '호출', '오류'] },
-  deeds: {
+  actions: {
     outage: '장애',
     recover: '장애 끝',
     slow: '느리게',
@@ -385,11 +410,11 @@ const ko: Words = {
   },
   order: '로드밸런서 주문',
   card: {
-    is: '머신과 라우트, 로드밸런서, 디스크를 빌려줘요.',
-    terms: '계정이 가진 것',
-    deeds: '문제 일으키기',
+    description: '머신과 라우트, 로드밸런서, 디스크를 빌려줘요.',
+    settings: '계정이 가진 것',
+    actions: '문제 일으키기',
     calls: '최근 호출',
   },
 };
 
-export const texts = { en, ko };
+export const cloudTexts = { en, ko };

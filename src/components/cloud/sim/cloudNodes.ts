@@ -1,96 +1,111 @@
 import { isSameJson } from '../../../kernel/json';
-import { keyOf } from '../../../kube/api';
+import { getObjectKey } from '../../../kube/api';
 import type { Labels, Node } from '../../../kube/types';
-import { isTrue } from '../../apiserver/objects';
-import { allKnown, known } from '../../controllers/sim/machinery/caches';
-import { getting, patching, updating } from '../../controllers/sim/machinery/owning';
+import { isConditionTrue } from '../../apiserver/objects';
+import { getCached, listCached } from '../../controllers/sim/machinery/caches';
 import {
-  ask,
-  controller,
-  fail,
-  ROUND,
-  type Sync,
+  buildGetRequest,
+  buildPatchRequest,
+  buildUpdateRequest,
+} from '../../controllers/sim/machinery/owning';
+import {
+  callApi,
+  defineController,
+  failSync,
+  PERIODIC_KEY,
   type SyncContext,
+  type SyncTask,
 } from '../../controllers/sim/machinery/syncing';
-import { flag } from '../cloudFlags';
-import { type Machine, UNINITIALIZED, ZONAL } from '../types';
-import { askCloud } from './provider';
+import { createCloudFlagGetter } from '../cloudFlags';
+import { type CloudMachine, PROVIDER_NODE_LABELS, UNINITIALIZED_TAINT } from '../types';
+import { callCloud } from './provider';
 
-/** The two controllers that keep Nodes true to their machines (k8s.io/cloud-provider, controllers/node and nodelifecycle). */
+/**
+ * The cloud node and cloud node lifecycle controllers, which keep Nodes in sync with their machines
+ * (k8s.io/cloud-provider, controllers/node and nodelifecycle).
+ */
 
-const SHUTDOWN = { key: 'node.cloudprovider.kubernetes.io/shutdown', effect: 'NoSchedule' };
+const SHUTDOWN_TAINT = { key: 'node.cloudprovider.kubernetes.io/shutdown', effect: 'NoSchedule' };
 
-function has({ spec }: Node, { key }: { readonly key: string }): boolean {
-  return spec?.taints?.some((one) => one.key === key) === true;
+function hasTaint({ spec }: Node, { key }: { readonly key: string }): boolean {
+  return spec?.taints?.some((item) => item.key === key) === true;
 }
 
-function instanceOf({ metadata, spec }: Node) {
+function getInstanceRef({ metadata, spec }: Node) {
   return { name: metadata.name, providerID: spec?.providerID ?? '' };
 }
 
-/** A node takes no pods until this one has written down which machine it is. */
-export const cloudNodeController = controller({
+/** A node takes no pods until this controller has recorded its machine's metadata. */
+export const cloudNodeController = defineController({
   name: 'cloud-node-controller',
   account: 'node-controller',
-  period: flag('node-status-update-frequency'),
-  workers: flag('concurrent-node-syncs'),
+  period: createCloudFlagGetter('node-status-update-frequency'),
+  workers: createCloudFlagGetter('concurrent-node-syncs'),
   retries: Number.POSITIVE_INFINITY,
   memory: null,
-  hears: {
-    nodes({ type, object }, desk) {
-      if (type !== 'deleted' && (has(object, UNINITIALIZED) || strayLabels(object)))
-        desk.queue(keyOf(object));
+  eventHandlers: {
+    nodes({ type, object }, ctx) {
+      if (
+        type !== 'deleted' &&
+        (hasTaint(object, UNINITIALIZED_TAINT) || getLabelsToReconcile(object))
+      )
+        ctx.enqueue(getObjectKey(object));
     },
   },
-  *sync(job) {
-    if (job.key === ROUND) return yield* refreshAddresses(job);
-    const node = known(job.caches, 'nodes', job.key);
+  *sync(ctx) {
+    if (ctx.key === PERIODIC_KEY) return yield* refreshAddresses(ctx);
+    const node = getCached(ctx.caches, 'nodes', ctx.key);
     if (node === null) return;
-    if (has(node, UNINITIALIZED)) return yield* initialize(job, node);
-    const labels = strayLabels(node);
-    const answer = labels && (yield* ask(patching('nodes', node, { metadata: { labels } })));
-    if (answer?.error) yield* fail(answer.error);
+    if (hasTaint(node, UNINITIALIZED_TAINT)) return yield* initializeNode(ctx, node);
+    const labels = getLabelsToReconcile(node);
+    const response =
+      labels && (yield* callApi(buildPatchRequest('nodes', node, { metadata: { labels } })));
+    if (response?.error) yield* failSync(response.error);
   },
 });
 
-/** The beta label is still the one that counts (labelReconcileInfo); null = all agree. */
-function strayLabels({ metadata: { labels = {} } }: Node): Labels | null {
-  const stray = Object.values(ZONAL).flatMap(([stable, beta]) =>
+/** The beta label is still the source of truth (labelReconcileInfo); null = all labels agree. */
+function getLabelsToReconcile({ metadata: { labels = {} } }: Node): Labels | null {
+  const mismatched = Object.values(PROVIDER_NODE_LABELS).flatMap(([stable, beta]) =>
     beta in labels && labels[stable] !== labels[beta] ? [[stable, labels[beta]]] : [],
   );
-  return stray.length > 0 ? Object.fromEntries(stray) : null;
+  return mismatched.length > 0 ? Object.fromEntries(mismatched) : null;
 }
 
 /** UpdateNodeSpecBackoff. */
-const UPDATE_TRIES = 20;
+const MAX_UPDATE_ATTEMPTS = 20;
 
-function* initialize(job: SyncContext<null>, first: Node): Sync {
-  const { name, providerID } = instanceOf(first);
-  const { error, body: machine } = yield* askCloud('InstanceMetadata', { name, providerID });
+function* initializeNode(ctx: SyncContext<null>, initialNode: Node): SyncTask {
+  const { name, providerID } = getInstanceRef(initialNode);
+  const { error, body: machine } = yield* callCloud('InstanceMetadata', { name, providerID });
   if (error !== '' || !(providerID || machine.providerID)) {
-    const why = error || `cloud provider does not set node provider ID for node ${name}`;
-    yield* fail(`failed to get instance metadata for node ${name}: ${why}`);
+    const reason = error || `cloud provider does not set node provider ID for node ${name}`;
+    yield* failSync(`failed to get instance metadata for node ${name}: ${reason}`);
   }
-  if (addressesOf(first, machine) === null)
-    yield* fail(`provided node ip for node "${name}" is not valid`);
+  if (getNodeAddresses(initialNode, machine) === null)
+    yield* failSync(`provided node ip for node "${name}" is not valid`);
   for (let tries = 1; ; tries += 1) {
-    const node = known(job.newest, 'nodes', name) ?? (yield* fail(`node "${name}" not found`));
-    const written = yield* ask(updating('nodes', initialized(node, machine)));
-    if (written.error === '') break;
-    if (written.code !== 409 || tries === UPDATE_TRIES) yield* fail(written.error);
+    const node =
+      getCached(ctx.latestCaches, 'nodes', name) ?? (yield* failSync(`node "${name}" not found`));
+    const updateResponse = yield* callApi(
+      buildUpdateRequest('nodes', withProviderMetadata(node, machine)),
+    );
+    if (updateResponse.error === '') break;
+    if (updateResponse.code !== 409 || tries === MAX_UPDATE_ATTEMPTS)
+      yield* failSync(updateResponse.error);
   }
-  job.note('nodeInitialized', { node: name });
-  yield* writeAddresses(first, machine);
-  job.report(first, 'Normal', 'Synced', 'Node synced successfully');
+  ctx.note('nodeInitialized', { node: name });
+  yield* updateNodeAddresses(initialNode, machine);
+  ctx.recordEvent(initialNode, 'Normal', 'Synced', 'Node synced successfully');
 }
 
-function initialized(node: Node, machine: Machine): Node {
-  const labels = Object.entries(ZONAL).flatMap(([field, keys]) => {
-    const value = machine[field as keyof typeof ZONAL];
+function withProviderMetadata(node: Node, machine: CloudMachine): Node {
+  const labels = Object.entries(PROVIDER_NODE_LABELS).flatMap(([field, keys]) => {
+    const value = machine[field as keyof typeof PROVIDER_NODE_LABELS];
     return value ? keys.map((key) => [key, value]) : [];
   });
   const { taints: all = [], providerID, ...spec } = node.spec;
-  const taints = all.filter(({ key }) => key !== UNINITIALIZED.key);
+  const taints = all.filter(({ key }) => key !== UNINITIALIZED_TAINT.key);
   return {
     ...node,
     metadata: {
@@ -105,84 +120,96 @@ function initialized(node: Node, machine: Machine): Node {
   };
 }
 
-/** A kubelet's --node-ip comes first, in place of others of its type; null = the machine does not have it. */
-function addressesOf(
+/**
+ * The kubelet's --node-ip comes first and replaces other addresses of its type; null = the machine
+ * does not have that address.
+ */
+function getNodeAddresses(
   { metadata, status }: Node,
-  { addresses }: Machine,
-): Machine['addresses'] | null {
-  const isName = ({ type }: { readonly type: string }) => type === 'Hostname';
-  const all = addresses.some(isName)
+  { addresses }: CloudMachine,
+): CloudMachine['addresses'] | null {
+  const isHostname = ({ type }: { readonly type: string }) => type === 'Hostname';
+  const all = addresses.some(isHostname)
     ? addresses
-    : [...addresses, ...(status?.addresses?.filter(isName) ?? [])];
-  const said = metadata.annotations?.['alpha.kubernetes.io/provided-node-ip']?.split(',') ?? [];
-  const chosen = said.map((ip) => all.filter(({ address }) => address === ip));
+    : [...addresses, ...(status?.addresses?.filter(isHostname) ?? [])];
+  const providedIps =
+    metadata.annotations?.['alpha.kubernetes.io/provided-node-ip']?.split(',') ?? [];
+  const chosen = providedIps.map((ip) => all.filter(({ address }) => address === ip));
   if (chosen.some(({ length }) => length === 0)) return null;
-  const first = chosen.flat();
-  return [...first, ...all.filter(({ type }) => first.every((one) => one.type !== type))];
+  const preferred = chosen.flat();
+  return [...preferred, ...all.filter(({ type }) => preferred.every((item) => item.type !== type))];
 }
 
-function* writeAddresses(node: Node, machine: Machine): Sync {
-  const addresses = machine.addresses.length > 0 ? addressesOf(node, machine) : null;
+function* updateNodeAddresses(node: Node, machine: CloudMachine): SyncTask {
+  const addresses = machine.addresses.length > 0 ? getNodeAddresses(node, machine) : null;
   if (addresses === null || isSameJson(addresses, node.status?.addresses)) return;
-  // Merged by their type, two of one type would become one.
+  // Addresses merge by type, which would collapse two of the same type, so the list is replaced.
   const status = { addresses: [...addresses, { $patch: 'replace' }] };
-  yield* ask(patching('nodes', node, { status }, 'status'));
+  yield* callApi(buildPatchRequest('nodes', node, { status }, 'status'));
 }
 
-function* refreshAddresses({ caches }: SyncContext<null>): Sync {
-  for (const node of allKnown(caches, 'nodes').filter((one) => !has(one, UNINITIALIZED))) {
-    const { error, body } = yield* askCloud('InstanceMetadata', instanceOf(node));
-    if (error === '') yield* writeAddresses(node, body);
+function* refreshAddresses({ caches }: SyncContext<null>): SyncTask {
+  for (const node of listCached(caches, 'nodes').filter(
+    (item) => !hasTaint(item, UNINITIALIZED_TAINT),
+  )) {
+    const { error, body } = yield* callCloud('InstanceMetadata', getInstanceRef(node));
+    if (error === '') yield* updateNodeAddresses(node, body);
   }
 }
 
-/** Asks about nodes that are not ready, and only about them. It believes a "no"; after an error it does nothing. */
-export const cloudNodeLifecycleController = controller({
+/**
+ * Checks only nodes that are not ready. It trusts a "does not exist" response, and does nothing
+ * after an error.
+ */
+export const cloudNodeLifecycleController = defineController({
   name: 'cloud-node-lifecycle-controller',
   account: 'node-controller',
   period: 'node-monitor-period',
   workers: 1,
   retries: 0,
   memory: null,
-  hears: {},
-  reads: ['nodes'],
-  *sync(job) {
-    for (const node of allKnown(job.caches, 'nodes'))
-      yield* isTrue(node.status?.conditions, 'Ready')
-        ? markShutDown(node, false)
-        : inquire(job, node);
+  eventHandlers: {},
+  readOnlyCaches: ['nodes'],
+  *sync(ctx) {
+    for (const node of listCached(ctx.caches, 'nodes'))
+      yield* isConditionTrue(node.status?.conditions, 'Ready')
+        ? setShutdownTaint(node, false)
+        : checkInstance(ctx, node);
   },
 });
 
-function* inquire(job: SyncContext<null>, node: Node): Sync {
+function* checkInstance(ctx: SyncContext<null>, node: Node): SyncTask {
   const { name, uid } = node.metadata;
-  const exists = yield* askCloud('InstanceExists', instanceOf(node));
+  const exists = yield* callCloud('InstanceExists', getInstanceRef(node));
   if (exists.error !== '') return;
   if (!exists.body) {
-    job.note('machineMissing', { node: name });
+    ctx.note('machineMissing', { node: name });
     const message = `Deleting node ${name} because it does not exist in the cloud provider`;
-    job.report({ kind: 'Node', name, uid }, 'Normal', 'DeletingNode', message);
-    yield* ask({ ...getting('nodes', name), method: 'DELETE' });
+    ctx.recordEvent({ kind: 'Node', name, uid }, 'Normal', 'DeletingNode', message);
+    yield* callApi({ ...buildGetRequest('nodes', name), method: 'DELETE' });
     return;
   }
-  const isOff = yield* askCloud('InstanceShutdown', instanceOf(node));
-  if (isOff.error !== '' || !isOff.body || has(node, SHUTDOWN)) return;
-  job.note('machineShutDown', { node: name });
-  yield* markShutDown(node, true);
+  const isOff = yield* callCloud('InstanceShutdown', getInstanceRef(node));
+  if (isOff.error !== '' || !isOff.body || hasTaint(node, SHUTDOWN_TAINT)) return;
+  ctx.note('machineShutDown', { node: name });
+  yield* setShutdownTaint(node, true);
 }
 
-/** Others write taints too, so it reads the node anew before each try (node/helpers/taints.go). */
-function* markShutDown(seen: Node, isOff: boolean): Sync {
-  for (let tries = 0; tries < 5 && has(seen, SHUTDOWN) !== isOff; tries += 1) {
-    const { error, body } = yield* ask(getting('nodes', keyOf(seen)));
+/**
+ * Other components write taints too, so the node is read again before each attempt
+ * (node/helpers/taints.go).
+ */
+function* setShutdownTaint(node: Node, isOff: boolean): SyncTask {
+  for (let tries = 0; tries < 5 && hasTaint(node, SHUTDOWN_TAINT) !== isOff; tries += 1) {
+    const { error, body } = yield* callApi(buildGetRequest('nodes', getObjectKey(node)));
     if (error !== '') return;
     const { metadata, spec } = body as Node;
-    const others = spec?.taints?.filter(({ key }) => key !== SHUTDOWN.key) ?? [];
-    const taints = isOff ? [...others, SHUTDOWN] : others;
+    const others = spec?.taints?.filter(({ key }) => key !== SHUTDOWN_TAINT.key) ?? [];
+    const taints = isOff ? [...others, SHUTDOWN_TAINT] : others;
     const patch = {
       metadata: { resourceVersion: metadata.resourceVersion },
       spec: { taints: taints.length > 0 ? taints : null },
     };
-    if ((yield* ask(patching('nodes', seen, patch))).code !== 409) return;
+    if ((yield* callApi(buildPatchRequest('nodes', node, patch))).code !== 409) return;
   }
 }

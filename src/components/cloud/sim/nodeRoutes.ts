@@ -1,65 +1,75 @@
-import { timestamp } from '../../../kube/time';
+import { formatTimestamp } from '../../../kube/time';
 import type { Node } from '../../../kube/types';
-import { networkOf } from '../../apiserver/kinds/addressRules';
-import { allKnown } from '../../controllers/sim/machinery/caches';
-import { patching } from '../../controllers/sim/machinery/owning';
+import { cidrToPrefix } from '../../apiserver/kinds/addressRules';
+import { listCached } from '../../controllers/sim/machinery/caches';
+import { buildPatchRequest } from '../../controllers/sim/machinery/owning';
 import {
-  ask,
-  controller,
-  fail,
-  ROUND,
-  type Sync,
+  callApi,
+  defineController,
+  failSync,
+  PERIODIC_KEY,
+  runConcurrently,
   type SyncContext,
-  together,
+  type SyncTask,
 } from '../../controllers/sim/machinery/syncing';
-import { flag } from '../cloudFlags';
-import type { Route } from '../types';
-import { askCloud } from './provider';
+import { createCloudFlagGetter } from '../cloudFlags';
+import type { CloudRoute } from '../types';
+import { callCloud } from './provider';
 
-const period = flag('route-reconciliation-period');
+const getReconcilePeriod = createCloudFlagGetter('route-reconciliation-period');
 
-/** The cloud's network learns which machine has which range of pods (k8s.io/cloud-provider, controllers/route). */
-export const routeController = controller({
+/**
+ * The route controller tells the cloud network which machine has which pod range
+ * (k8s.io/cloud-provider, controllers/route).
+ */
+export const routeController = defineController({
   name: 'node-route-controller',
   account: 'route-controller',
-  signs: 'route_controller',
-  period,
+  eventSource: 'route_controller',
+  period: getReconcilePeriod,
   workers: 1,
   retries: 0,
   memory: null,
-  hears: {},
-  reads: ['nodes'],
-  *sync(job) {
-    // Its period counts from the beginning of a round (NonSlidingUntil).
-    job.queue(ROUND, period(job.flags));
-    const { error, body: routes } = yield* askCloud('ListRoutes', {});
-    if (error !== '') yield* fail(`error listing routes: ${error}`);
-    const nodes = allKnown(job.newest, 'nodes');
-    const listed = new Map(routes.map((one) => [wayOf(one), one]));
-    const kept = new Set<Route>();
-    const missing: (readonly [Node, Route])[] = [];
+  eventHandlers: {},
+  readOnlyCaches: ['nodes'],
+  *sync(ctx) {
+    // The period counts from the start of a reconcile (NonSlidingUntil).
+    ctx.enqueue(PERIODIC_KEY, getReconcilePeriod(ctx.flags));
+    const { error, body: routes } = yield* callCloud('ListRoutes', {});
+    if (error !== '') yield* failSync(`error listing routes: ${error}`);
+    const nodes = listCached(ctx.latestCaches, 'nodes');
+    const routesByKey = new Map(routes.map((item) => [getRouteKey(item), item]));
+    const validRoutes = new Set<CloudRoute>();
+    const missing: (readonly [Node, CloudRoute])[] = [];
     for (const node of nodes)
-      for (const wanted of routesTo(node)) {
-        const there = listed.get(wayOf(wanted));
-        if (there && hasAddressesOf(there, wanted)) kept.add(there);
-        else missing.push([node, wanted]);
+      for (const desired of getDesiredRoutes(node)) {
+        const existing = routesByKey.get(getRouteKey(desired));
+        if (existing && hasSameAddresses(existing, desired)) validRoutes.add(existing);
+        else missing.push([node, desired]);
       }
-    const wrong = routes.filter((one) => (one.blackhole || !kept.has(one)) && isOwn(job, one));
-    yield* inBatches(wrong.map((one) => askCloud('DeleteRoute', one)));
-    const failed = yield* inBatches(missing.map(([node, route]) => create(job, node, route)));
-    const judged = nodes.filter(
-      (node) => hasRange(node) || routes.some((one) => one.targetNode === node.metadata.name),
+    const staleRoutes = routes.filter(
+      (item) => (item.blackhole || !validRoutes.has(item)) && isResponsibleForRoute(ctx, item),
     );
-    yield* together(
-      judged.map((node) => tellNode(job, node, hasRange(node) && !failed.includes(node))),
+    yield* runInBatches(staleRoutes.map((item) => callCloud('DeleteRoute', item)));
+    const failed = yield* runInBatches(
+      missing.map(([node, route]) => createRoute(ctx, node, route)),
+    );
+    const nodesToUpdate = nodes.filter(
+      (node) => hasPodCidr(node) || routes.some((item) => item.targetNode === node.metadata.name),
+    );
+    yield* runConcurrently(
+      nodesToUpdate.map((node) =>
+        updateNetworkingCondition(ctx, node, hasPodCidr(node) && !failed.includes(node)),
+      ),
     );
   },
 });
 
-const wayOf = ({ targetNode, destinationCIDR }: Route) => `${destinationCIDR} ${targetNode}`;
-const hasRange = ({ spec }: Node) => Boolean(spec?.podCIDRs?.length);
+const getRouteKey = ({ targetNode, destinationCIDR }: CloudRoute) =>
+  `${destinationCIDR} ${targetNode}`;
+const hasPodCidr = ({ spec }: Node) => Boolean(spec?.podCIDRs?.length);
 
-function routesTo({ metadata, spec, status }: Node): Route[] {
+function getDesiredRoutes({ metadata, spec, status }: Node): CloudRoute[] {
   const targetNodeAddresses = status?.addresses?.map(({ address }) => address) ?? [];
   return (spec?.podCIDRs ?? []).map((destinationCIDR) => ({
     targetNode: metadata.name,
@@ -68,42 +78,56 @@ function routesTo({ metadata, spec, status }: Node): Route[] {
   }));
 }
 
-function hasAddressesOf(
-  { targetNodeAddresses: own }: Route,
-  { targetNodeAddresses = [] }: Route,
+function hasSameAddresses(
+  { targetNodeAddresses: currentAddresses }: CloudRoute,
+  { targetNodeAddresses = [] }: CloudRoute,
 ): boolean {
-  return own === undefined || own.toSorted().join() === targetNodeAddresses.toSorted().join();
+  return (
+    currentAddresses === undefined ||
+    currentAddresses.toSorted().join() === targetNodeAddresses.toSorted().join()
+  );
 }
 
-/** Its first or its last address lies in --cluster-cidr; other routes are somebody else's (isResponsibleForRoute). */
-function isOwn({ flags }: SyncContext<null>, { destinationCIDR }: Route): boolean {
-  const route = networkOf(destinationCIDR);
-  return flag('cluster-cidr')(flags)
+/** True if the route's first or last address is in --cluster-cidr. Other routes are left alone. */
+function isResponsibleForRoute(
+  { flags }: SyncContext<null>,
+  { destinationCIDR }: CloudRoute,
+): boolean {
+  const route = cidrToPrefix(destinationCIDR);
+  return createCloudFlagGetter('cluster-cidr')(flags)
     .split(',')
-    .map(networkOf)
+    .map(cidrToPrefix)
     .some((range) => ['0', '1'].some((bit) => route.padEnd(range.length, bit).startsWith(range)));
 }
 
 /** maxConcurrentRouteOperations. */
-const AT_ONCE = 200;
+const MAX_CONCURRENT_OPERATIONS = 200;
 
-function* inBatches<T>(parts: readonly Sync<T>[]): Sync<T[]> {
+function* runInBatches<T>(operations: readonly SyncTask<T>[]): SyncTask<T[]> {
   const results: T[] = [];
-  while (results.length < parts.length)
-    results.push(...(yield* together(parts.slice(results.length, results.length + AT_ONCE))));
+  while (results.length < operations.length)
+    results.push(
+      ...(yield* runConcurrently(
+        operations.slice(results.length, results.length + MAX_CONCURRENT_OPERATIONS),
+      )),
+    );
   return results;
 }
 
-/** Gives the node back if it is still without that route. */
-function* create(job: SyncContext<null>, node: Node, route: Route): Sync<Node | null> {
-  const { now: since } = job;
-  const { error } = yield* askCloud('CreateRoute', route);
+/** Returns the node if the route could not be created. */
+function* createRoute(
+  ctx: SyncContext<null>,
+  node: Node,
+  route: CloudRoute,
+): SyncTask<Node | null> {
+  const { now: since } = ctx;
+  const { error } = yield* callCloud('CreateRoute', route);
   if (error === '') return null;
   const { name, uid } = node.metadata;
-  const took = job.now - since;
+  const took = ctx.now - since;
   const after = took < 1e6 ? `${took / 1e3}ms` : `${took / 1e6}s`;
   const message = `Could not create route ${uid} ${route.destinationCIDR} for node ${name} after ${after}: ${error}`;
-  job.report(
+  ctx.recordEvent(
     { apiVersion: 'v1', kind: 'Node', name, uid },
     'Warning',
     'FailedToCreateRoute',
@@ -112,15 +136,19 @@ function* create(job: SyncContext<null>, node: Node, route: Route): Sync<Node | 
   return node;
 }
 
-function* tellNode(job: SyncContext<null>, node: Node, isRouted: boolean): Sync {
+function* updateNetworkingCondition(
+  ctx: SyncContext<null>,
+  node: Node,
+  isRouted: boolean,
+): SyncTask {
   const type = 'NetworkUnavailable';
   const [status, reason, message] = isRouted
     ? ['False', 'RouteCreated', 'RouteController created a route']
     : ['True', 'NoRouteCreated', 'RouteController failed to create a route'];
-  if (node.status?.conditions?.some((one) => one.type === type && one.status === status)) return;
-  const now = timestamp(job.epoch, job.now);
+  if (node.status?.conditions?.some((item) => item.type === type && item.status === status)) return;
+  const now = formatTimestamp(ctx.epoch, ctx.now);
   const conditions = [
     { type, status, lastHeartbeatTime: now, lastTransitionTime: now, reason, message },
   ];
-  yield* ask(patching('nodes', node, { status: { conditions } }, 'status'));
+  yield* callApi(buildPatchRequest('nodes', node, { status: { conditions } }, 'status'));
 }

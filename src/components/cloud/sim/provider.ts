@@ -1,170 +1,209 @@
-import { broken } from '../../../kernel/assert';
+import { failInvariant } from '../../../kernel/assert';
 import type { Body, Component, EntityId, EventId } from '../../../kernel/types';
-import { note, type Turn, wake } from '../../../kube/daemon';
-import { askParty, type Sync } from '../../controllers/sim/machinery/syncing';
-import type { Reply } from '../../controllers/types';
+import { addNote, type StepContext, setTimer } from '../../../kube/daemon';
+import { callExternalService, type SyncTask } from '../../controllers/sim/machinery/syncing';
+import type { ExternalResponse } from '../../controllers/types';
 import {
-  type CallName,
-  type Calls,
   type CloudCall,
+  type CloudCallName,
+  type CloudCalls,
+  type CloudMachine,
   type CloudReply,
+  getCallResourceType,
   type LoggedCall,
-  type Machine,
-  type Powered,
-  PROVIDER,
+  type PowerChanged,
+  PROVIDER_ID,
+  type ProviderSettings,
   type ProviderState,
-  type Terms,
-  wareOf,
 } from '../types';
 
-/** The provider: nobody's in particular, so its times and the words of its errors are our own. */
+/**
+ * A generic cloud provider. It models no real one, so its timings and error messages are Orrery's
+ * own.
+ */
 
-const PATIENCE = 30_000_000;
-const MOST_CALLS = 24;
+const CALL_TIMEOUT_MICROS = 30_000_000;
+const MAX_LOGGED_CALLS = 24;
 
-/** A sync's question to the provider. `body` holds only if there is no `error`. */
-export function* askCloud<C extends CallName>(
+/** Calls the provider from a sync. `body` is valid only if there is no `error`. */
+export function* callCloud<C extends CloudCallName>(
   call: C,
-  given: Calls[C][0],
-): Sync<Reply & { readonly body: Calls[C][1] }> {
-  const { service, targetNode, name } = given as Readonly<Record<string, string>>;
-  const question: CloudCall = {
+  args: CloudCalls[C][0],
+): SyncTask<ExternalResponse & { readonly body: CloudCalls[C][1] }> {
+  const { service, targetNode, name } = args as Readonly<Record<string, string>>;
+  const message: CloudCall = {
     type: 'CloudCall',
     call,
     about: service ?? targetNode ?? name ?? '',
-    given,
+    given: args,
   };
-  return (yield* askParty(PROVIDER, question, PATIENCE)) as Reply & { readonly body: Calls[C][1] };
+  return (yield* callExternalService(
+    PROVIDER_ID,
+    message,
+    CALL_TIMEOUT_MICROS,
+  )) as ExternalResponse & { readonly body: CloudCalls[C][1] };
 }
 
-type ProviderTurn = Turn<ProviderState>;
+type ProviderContext = StepContext<ProviderState>;
 
-interface Work extends Body {
+interface PendingWork extends Body {
   readonly asked: CloudCall;
   readonly from: EntityId;
   readonly arrival: EventId;
 }
 
-interface NewTerms extends Body {
-  readonly terms: Partial<Terms>;
+interface SettingsChange extends Body {
+  readonly terms: Partial<ProviderSettings>;
 }
 
-export const provider: Component<ProviderState> = {
+export const cloudProvider: Component<ProviderState> = {
   react(state, event) {
-    const turn: ProviderTurn = { now: event.at, event, self: event.to, state, effects: [] };
+    const ctx: ProviderContext = { now: event.at, event, self: event.to, state, effects: [] };
     const { body } = event;
-    if (body.type === 'CloudCall') accept(turn, body as CloudCall);
-    else if (body.type === 'WORK') answer(turn, body as Work);
-    else if (body.type === 'POWER') power(turn, body as Powered);
-    else if (body.type === 'DELETE') scrap(turn, (body as Powered).machine);
-    else if (body.type === 'TERMS') changeTerms(turn, (body as NewTerms).terms);
-    else if (event.kind === 'action') broken(`the provider knows ${body.type}`);
-    return [turn.state, turn.effects];
+    if (body.type === 'CloudCall') acceptCall(ctx, body as CloudCall);
+    else if (body.type === 'WORK') completeCall(ctx, body as PendingWork);
+    else if (body.type === 'POWER') onPowerChanged(ctx, body as PowerChanged);
+    else if (body.type === 'DELETE') deleteMachine(ctx, (body as PowerChanged).machine);
+    else if (body.type === 'TERMS') changeSettings(ctx, (body as SettingsChange).terms);
+    else if (event.kind === 'action') failInvariant(`the provider knows ${body.type}`);
+    return [ctx.state, ctx.effects];
   },
 };
 
-function set(turn: ProviderTurn, change: Partial<ProviderState>): null {
-  turn.state = { ...turn.state, ...change };
+function updateState(ctx: ProviderContext, change: Partial<ProviderState>): null {
+  ctx.state = { ...ctx.state, ...change };
   return null;
 }
 
-/** What is done to a machine, a ware or the whole provider is a cause of later answers about it. */
-function blame(turn: ProviderTurn, topics: readonly string[]): void {
-  const now = Object.fromEntries(topics.map((topic) => [topic, turn.event.id]));
-  set(turn, { changedBy: { ...turn.state.changedBy, ...now } });
+/**
+ * Records the current event as a cause of later responses about a machine, a resource type or the
+ * whole provider.
+ */
+function recordCause(ctx: ProviderContext, topics: readonly string[]): void {
+  const causes = Object.fromEntries(topics.map((topic) => [topic, ctx.event.id]));
+  updateState(ctx, { changedBy: { ...ctx.state.changedBy, ...causes } });
 }
 
-function changeTerms(turn: ProviderTurn, change: Partial<Terms>): void {
-  const { terms } = turn.state;
+function changeSettings(ctx: ProviderContext, change: Partial<ProviderSettings>): void {
+  const { terms } = ctx.state;
   const rights = { ...terms.rights, ...change.rights };
-  set(turn, { terms: { ...terms, ...change, rights, quota: { ...terms.quota, ...change.quota } } });
-  blame(turn, Object.keys({ ...change, ...change.rights, ...change.quota }));
+  updateState(ctx, {
+    terms: { ...terms, ...change, rights, quota: { ...terms.quota, ...change.quota } },
+  });
+  recordCause(ctx, Object.keys({ ...change, ...change.rights, ...change.quota }));
 }
 
-function changing<T extends { readonly name: string }>(
-  all: readonly T[],
+function updateByName<T extends { readonly name: string }>(
+  items: readonly T[],
   name: string,
   change: Partial<T>,
 ): T[] {
-  return all.map((one) => (one.name === name ? { ...one, ...change } : one));
+  return items.map((item) => (item.name === name ? { ...item, ...change } : item));
 }
 
-function named<T extends { readonly name: string }>(
-  all: readonly T[],
+function findByName<T extends { readonly name: string }>(
+  items: readonly T[],
   name: string,
 ): T | undefined {
-  return all.find((one) => one.name === name);
+  return items.find((item) => item.name === name);
 }
 
-function become(turn: ProviderTurn, machine: string, state: Machine['state']): void {
-  set(turn, { machines: changing(turn.state.machines, machine, { state }) });
-  blame(turn, [`machines/${machine}`]);
-  note(turn, 'machine', { machine, state });
+function setMachineState(
+  ctx: ProviderContext,
+  machine: string,
+  state: CloudMachine['state'],
+): void {
+  updateState(ctx, { machines: updateByName(ctx.state.machines, machine, { state }) });
+  recordCause(ctx, [`machines/${machine}`]);
+  addNote(ctx, 'machine', { machine, state });
 }
 
-function power(turn: ProviderTurn, { machine, isOn }: Powered): void {
-  const runs = named(turn.state.machines, machine)?.state === 'running';
-  if (isOn !== runs) become(turn, machine, isOn ? 'running' : 'shutdown');
+function onPowerChanged(ctx: ProviderContext, { machine, isOn }: PowerChanged): void {
+  const isRunning = findByName(ctx.state.machines, machine)?.state === 'running';
+  if (isOn !== isRunning) setMachineState(ctx, machine, isOn ? 'running' : 'shutdown');
 }
 
-/** Its volumes come free; routes and load balancers point at it until somebody says otherwise. */
-function scrap(turn: ProviderTurn, name: string): void {
-  if (!existing(turn, { name, providerID: '' })) return;
-  become(turn, name, 'deleted');
-  const { routes, volumes } = turn.state;
-  set(turn, {
-    routes: routes.map((one) => (one.targetNode === name ? { ...one, blackhole: true } : one)),
-    volumes: volumes.map((one) => (one.attachedTo === name ? { ...one, attachedTo: '' } : one)),
+/**
+ * The machine's volumes are detached. Routes and load balancers keep pointing at it until a
+ * controller changes them.
+ */
+function deleteMachine(ctx: ProviderContext, name: string): void {
+  if (!findMachine(ctx, { name, providerID: '' })) return;
+  setMachineState(ctx, name, 'deleted');
+  const { routes, volumes } = ctx.state;
+  updateState(ctx, {
+    routes: routes.map((item) => (item.targetNode === name ? { ...item, blackhole: true } : item)),
+    volumes: volumes.map((item) => (item.attachedTo === name ? { ...item, attachedTo: '' } : item)),
   });
 }
 
-function accept(turn: ProviderTurn, asked: CloudCall): void {
-  const { id: arrival, from, at } = turn.event;
-  const { terms, calls, loadBalancers, volumes } = turn.state;
-  const { call, about } = asked;
-  // A trial on a copy tells whether there is anything to build: refusals and repetitions are quick.
-  const trial = { ...turn };
-  resultOf(trial, asked);
-  const builds =
+function acceptCall(ctx: ProviderContext, cloudCall: CloudCall): void {
+  const { id: arrival, from, at } = ctx.event;
+  const { terms, calls, loadBalancers, volumes } = ctx.state;
+  const { call, about } = cloudCall;
+  // A dry run on a copy shows whether anything must be provisioned. Errors and repeated calls
+  // respond quickly.
+  const trial = { ...ctx };
+  executeCall(trial, cloudCall);
+  const needsProvisioning =
     trial.state.loadBalancers.length > loadBalancers.length ||
     (trial.state.volumes !== volumes && call !== 'DeleteVolume');
   const logged: LoggedCall = {
     call,
     about,
-    ware: wareOf(call),
+    ware: getCallResourceType(call),
     from,
     event: arrival,
     at,
     answer: null,
   };
-  set(turn, { calls: [...calls, logged].slice(-MOST_CALLS) });
-  const work: Work = { type: 'WORK', asked, from, arrival };
-  wake(turn, `work/${arrival}`, terms.latency + (builds ? terms.provisioning : 0), work);
+  updateState(ctx, { calls: [...calls, logged].slice(-MAX_LOGGED_CALLS) });
+  const work: PendingWork = { type: 'WORK', asked: cloudCall, from, arrival };
+  setTimer(
+    ctx,
+    `work/${arrival}`,
+    terms.latency + (needsProvisioning ? terms.provisioning : 0),
+    work,
+  );
 }
 
-function answer(turn: ProviderTurn, { asked, from, arrival }: Work): void {
-  const { call, about, ticket } = asked;
-  const result = resultOf(turn, asked);
+function completeCall(
+  ctx: ProviderContext,
+  { asked: cloudCall, from, arrival }: PendingWork,
+): void {
+  const { call, about, ticket } = cloudCall;
+  const result = executeCall(ctx, cloudCall);
   const { code, error, body } =
-    result instanceof Refusal ? { ...result, body: null } : { code: 200, error: '', body: result };
-  const said =
+    result instanceof CloudError
+      ? { ...result, body: null }
+      : { code: 200, error: '', body: result };
+  const summary =
     error || (typeof body === 'boolean' ? String(body) : body && 'ip' in body ? body.ip : 'ok');
-  const { calls, changedBy } = turn.state;
-  const answer = { code, said, event: turn.event.id, at: turn.now };
-  set(turn, {
+  const { calls, changedBy } = ctx.state;
+  const answer = { code, said: summary, event: ctx.event.id, at: ctx.now };
+  updateState(ctx, {
     calls: calls
-      .filter((one) => one.call !== call || one.about !== about || one.answer?.said !== said)
-      .map((one) => (one.event === arrival ? { ...one, answer } : one)),
+      .filter((item) => item.call !== call || item.about !== about || item.answer?.said !== summary)
+      .map((item) => (item.event === arrival ? { ...item, answer } : item)),
   });
-  const ware = wareOf(call);
-  const causes = (code === 503 ? ['outage'] : [ware, `${ware}/${about}`]).flatMap(
+  const resourceType = getCallResourceType(call);
+  const causes = (code === 503 ? ['outage'] : [resourceType, `${resourceType}/${about}`]).flatMap(
     (topic) => changedBy[topic] ?? [],
   );
-  const reply: CloudReply = { type: 'CloudReply', call, about, ticket, code, error, body, said };
-  turn.effects.push({ kind: 'send', to: from, body: reply, causes: causes.sort((a, b) => a - b) });
+  const reply: CloudReply = {
+    type: 'CloudReply',
+    call,
+    about,
+    ticket,
+    code,
+    error,
+    body,
+    said: summary,
+  };
+  ctx.effects.push({ kind: 'send', to: from, body: reply, causes: causes.sort((a, b) => a - b) });
 }
 
-class Refusal {
+class CloudError {
   constructor(
     readonly code: number,
     readonly error: string,
@@ -172,124 +211,143 @@ class Refusal {
 }
 
 /** cloud.go, InstanceNotFound. */
-const NO_INSTANCE = new Refusal(404, 'instance not found');
+const INSTANCE_NOT_FOUND = new CloudError(404, 'instance not found');
 
-/** What an account hears that is shown only what it has a right to. It can change nothing. */
-const UNSEEN: { readonly [C in CallName]?: Calls[C][1] | Refusal } = {
+/** Results for an account from which a resource type is hidden. It cannot change anything. */
+const HIDDEN_RESULTS: { readonly [C in CloudCallName]?: CloudCalls[C][1] | CloudError } = {
   InstanceExists: false,
-  InstanceShutdown: NO_INSTANCE,
-  InstanceMetadata: NO_INSTANCE,
+  InstanceShutdown: INSTANCE_NOT_FOUND,
+  InstanceMetadata: INSTANCE_NOT_FOUND,
   ListRoutes: [],
   ListVolumes: [],
   GetLoadBalancer: false,
 };
 
-function resultOf(turn: ProviderTurn, { call, given }: CloudCall): Calls[CallName][1] | Refusal {
-  const { outage, rights } = turn.state.terms;
-  if (outage) return new Refusal(503, 'the provider is unavailable');
-  const right = rights[wareOf(call)] ?? 'granted';
-  if (right === 'granted') return RULES[call](turn, given as never); // `askCloud` pairs them
-  const denied = new Refusal(403, `the account may not call ${call}`);
-  return right === 'hidden' ? (UNSEEN[call] ?? denied) : denied;
+function executeCall(
+  ctx: ProviderContext,
+  { call, given: args }: CloudCall,
+): CloudCalls[CloudCallName][1] | CloudError {
+  const { outage, rights } = ctx.state.terms;
+  if (outage) return new CloudError(503, 'the provider is unavailable');
+  const right = rights[getCallResourceType(call)] ?? 'granted';
+  if (right === 'granted') return CALL_HANDLERS[call](ctx, args as never); // `callCloud` pairs each call with its argument type
+  const denied = new CloudError(403, `the account may not call ${call}`);
+  return right === 'hidden' ? (HIDDEN_RESULTS[call] ?? denied) : denied;
 }
 
-function existing({ state }: ProviderTurn, { name, providerID }: Calls['InstanceExists'][0]) {
-  const found = providerID
-    ? state.machines.find((one) => one.providerID === providerID)
-    : named(state.machines, name);
-  return found?.state === 'running' || found?.state === 'shutdown' ? found : undefined;
+function findMachine(
+  { state }: ProviderContext,
+  { name, providerID }: CloudCalls['InstanceExists'][0],
+) {
+  const machine = providerID
+    ? state.machines.find((item) => item.providerID === providerID)
+    : findByName(state.machines, name);
+  return machine?.state === 'running' || machine?.state === 'shutdown' ? machine : undefined;
 }
 
-function overQuota({ state }: ProviderTurn, ware: keyof Terms['quota']): Refusal | null {
-  const most = state.terms.quota[ware] ?? Number.POSITIVE_INFINITY;
-  return state[ware].length < most
+function checkQuota(
+  { state }: ProviderContext,
+  resourceType: keyof ProviderSettings['quota'],
+): CloudError | null {
+  const max = state.terms.quota[resourceType] ?? Number.POSITIVE_INFINITY;
+  return state[resourceType].length < max
     ? null
-    : new Refusal(429, `quota exceeded: ${ware} (limit ${most})`);
+    : new CloudError(429, `quota exceeded: ${resourceType} (limit ${max})`);
 }
 
-/** Of the range that RFC 5737 keeps for examples. */
-const ADDRESSES = Array.from({ length: 245 }, (_, i) => `203.0.113.${i + 10}`);
+/** From the range that RFC 5737 reserves for documentation. */
+const LOAD_BALANCER_ADDRESSES = Array.from({ length: 245 }, (_, i) => `203.0.113.${i + 10}`);
 
-const RULES: {
-  readonly [C in CallName]: (turn: ProviderTurn, given: Calls[C][0]) => Calls[C][1] | Refusal;
+const CALL_HANDLERS: {
+  readonly [C in CloudCallName]: (
+    ctx: ProviderContext,
+    args: CloudCalls[C][0],
+  ) => CloudCalls[C][1] | CloudError;
 } = {
-  InstanceExists: (turn, given) => existing(turn, given) !== undefined,
-  InstanceShutdown(turn, given) {
-    const machine = existing(turn, given);
-    return machine ? machine.state === 'shutdown' : NO_INSTANCE;
+  InstanceExists: (ctx, args) => findMachine(ctx, args) !== undefined,
+  InstanceShutdown(ctx, args) {
+    const machine = findMachine(ctx, args);
+    return machine ? machine.state === 'shutdown' : INSTANCE_NOT_FOUND;
   },
-  InstanceMetadata: (turn, given) => existing(turn, given) ?? NO_INSTANCE,
+  InstanceMetadata: (ctx, args) => findMachine(ctx, args) ?? INSTANCE_NOT_FOUND,
 
   ListRoutes: ({ state }) => state.routes,
-  CreateRoute(turn, route) {
-    const { routes } = turn.state;
+  CreateRoute(ctx, route) {
+    const { routes } = ctx.state;
     const { targetNode: name, destinationCIDR } = route;
-    if (!existing(turn, { name, providerID: '' })) return NO_INSTANCE;
-    const there = routes.find((one) => one.destinationCIDR === destinationCIDR);
-    if (there)
-      return there.targetNode === name
+    if (!findMachine(ctx, { name, providerID: '' })) return INSTANCE_NOT_FOUND;
+    const current = routes.find((item) => item.destinationCIDR === destinationCIDR);
+    if (current)
+      return current.targetNode === name
         ? null
-        : new Refusal(409, `${destinationCIDR} has a route already`);
+        : new CloudError(409, `${destinationCIDR} has a route already`);
     return (
-      overQuota(turn, 'routes') ??
-      set(turn, { routes: [...routes, { targetNode: name, destinationCIDR }] })
+      checkQuota(ctx, 'routes') ??
+      updateState(ctx, { routes: [...routes, { targetNode: name, destinationCIDR }] })
     );
   },
-  DeleteRoute: (turn, { targetNode, destinationCIDR }) =>
-    set(turn, {
-      routes: turn.state.routes.filter(
-        (one) => one.targetNode !== targetNode || one.destinationCIDR !== destinationCIDR,
+  DeleteRoute: (ctx, { targetNode, destinationCIDR }) =>
+    updateState(ctx, {
+      routes: ctx.state.routes.filter(
+        (item) => item.targetNode !== targetNode || item.destinationCIDR !== destinationCIDR,
       ),
     }),
 
-  GetLoadBalancer: ({ state }, { name }) => named(state.loadBalancers, name) !== undefined,
-  EnsureLoadBalancer(turn, wanted) {
-    const all = turn.state.loadBalancers;
-    const there = named(all, wanted.name);
-    const isFree = (ip: string) => all.every((one) => one === there || one.ip !== ip);
-    const ip = wanted.ip || there?.ip || ADDRESSES.find(isFree);
-    if (!ip || !isFree(ip)) return new Refusal(409, `${ip ?? 'every address'} is in use`);
-    const made = { ...wanted, ip };
-    const refusal = there ? null : overQuota(turn, 'loadBalancers');
-    if (refusal) return refusal;
-    set(turn, { loadBalancers: there ? changing(all, made.name, made) : [...all, made] });
-    return made;
+  GetLoadBalancer: ({ state }, { name }) => findByName(state.loadBalancers, name) !== undefined,
+  EnsureLoadBalancer(ctx, desired) {
+    const items = ctx.state.loadBalancers;
+    const current = findByName(items, desired.name);
+    const isFree = (ip: string) => items.every((item) => item === current || item.ip !== ip);
+    const ip = desired.ip || current?.ip || LOAD_BALANCER_ADDRESSES.find(isFree);
+    if (!ip || !isFree(ip)) return new CloudError(409, `${ip ?? 'every address'} is in use`);
+    const created = { ...desired, ip };
+    const quotaError = current ? null : checkQuota(ctx, 'loadBalancers');
+    if (quotaError) return quotaError;
+    updateState(ctx, {
+      loadBalancers: current ? updateByName(items, created.name, created) : [...items, created],
+    });
+    return created;
   },
-  UpdateLoadBalancer: (turn, { name, hosts }) =>
-    named(turn.state.loadBalancers, name)
-      ? set(turn, { loadBalancers: changing(turn.state.loadBalancers, name, { hosts }) })
-      : new Refusal(404, 'load balancer not found'),
-  EnsureLoadBalancerDeleted: (turn, { name }) =>
-    set(turn, { loadBalancers: turn.state.loadBalancers.filter((one) => one.name !== name) }),
+  UpdateLoadBalancer: (ctx, { name, hosts }) =>
+    findByName(ctx.state.loadBalancers, name)
+      ? updateState(ctx, { loadBalancers: updateByName(ctx.state.loadBalancers, name, { hosts }) })
+      : new CloudError(404, 'load balancer not found'),
+  EnsureLoadBalancerDeleted: (ctx, { name }) =>
+    updateState(ctx, {
+      loadBalancers: ctx.state.loadBalancers.filter((item) => item.name !== name),
+    }),
 
   ListVolumes: ({ state }) => state.volumes,
-  CreateVolume(turn, wanted) {
-    const { volumes } = turn.state;
-    const settled = named(volumes, wanted.name) ?? overQuota(turn, 'volumes');
-    if (settled) return settled;
-    const made = { ...wanted, attachedTo: '' };
-    set(turn, { volumes: [...volumes, made] });
-    return made;
+  CreateVolume(ctx, desired) {
+    const { volumes } = ctx.state;
+    const existingOrError = findByName(volumes, desired.name) ?? checkQuota(ctx, 'volumes');
+    if (existingOrError) return existingOrError;
+    const created = { ...desired, attachedTo: '' };
+    updateState(ctx, { volumes: [...volumes, created] });
+    return created;
   },
-  DeleteVolume(turn, { name }) {
-    const { volumes } = turn.state;
-    const user = named(volumes, name)?.attachedTo;
-    if (user) return new Refusal(409, `volume ${name} is attached to ${user}`);
-    return set(turn, { volumes: volumes.filter((one) => one.name !== name) });
+  DeleteVolume(ctx, { name }) {
+    const { volumes } = ctx.state;
+    const attachedMachine = findByName(volumes, name)?.attachedTo;
+    if (attachedMachine)
+      return new CloudError(409, `volume ${name} is attached to ${attachedMachine}`);
+    return updateState(ctx, { volumes: volumes.filter((item) => item.name !== name) });
   },
-  ControllerPublishVolume(turn, { name, machine }) {
-    const volume = named(turn.state.volumes, name);
-    const host = existing(turn, { name: machine, providerID: '' });
-    if (!volume) return new Refusal(404, 'volume not found');
-    if (!host) return NO_INSTANCE;
+  ControllerPublishVolume(ctx, { name, machine }) {
+    const volume = findByName(ctx.state.volumes, name);
+    const host = findMachine(ctx, { name: machine, providerID: '' });
+    if (!volume) return new CloudError(404, 'volume not found');
+    if (!host) return INSTANCE_NOT_FOUND;
     const { attachedTo, zone } = volume;
     if (attachedTo === machine) return null;
-    if (attachedTo) return new Refusal(409, `volume ${name} is attached to ${attachedTo}`);
-    if (zone && zone !== host.zone) return new Refusal(409, `volume ${name} is in zone ${zone}`);
-    return set(turn, { volumes: changing(turn.state.volumes, name, { attachedTo: machine }) });
+    if (attachedTo) return new CloudError(409, `volume ${name} is attached to ${attachedTo}`);
+    if (zone && zone !== host.zone) return new CloudError(409, `volume ${name} is in zone ${zone}`);
+    return updateState(ctx, {
+      volumes: updateByName(ctx.state.volumes, name, { attachedTo: machine }),
+    });
   },
-  ControllerUnpublishVolume: (turn, { name, machine }) =>
-    named(turn.state.volumes, name)?.attachedTo === machine
-      ? set(turn, { volumes: changing(turn.state.volumes, name, { attachedTo: '' }) })
+  ControllerUnpublishVolume: (ctx, { name, machine }) =>
+    findByName(ctx.state.volumes, name)?.attachedTo === machine
+      ? updateState(ctx, { volumes: updateByName(ctx.state.volumes, name, { attachedTo: '' }) })
       : null,
 };

@@ -1,91 +1,99 @@
+/** The service controller, which manages cloud load balancers for Services. */
+
 import { isSameJson } from '../../../kernel/json';
 import { SortedMap } from '../../../kernel/sortedMap';
-import { keyOf } from '../../../kube/api';
+import { getObjectKey } from '../../../kube/api';
 import type { Node, Service } from '../../../kube/types';
-import { truth } from '../../apiserver/flags';
-import { allKnown, known } from '../../controllers/sim/machinery/caches';
-import { patching } from '../../controllers/sim/machinery/owning';
+import { parseBool } from '../../apiserver/flags';
+import { getCached, listCached } from '../../controllers/sim/machinery/caches';
+import { buildPatchRequest } from '../../controllers/sim/machinery/owning';
 import {
-  ask,
-  controller,
-  fail,
-  type Sync,
+  callApi,
+  defineController,
+  failSync,
   type SyncContext,
+  type SyncTask,
 } from '../../controllers/sim/machinery/syncing';
-import type { Reply } from '../../controllers/types';
-import { flag } from '../cloudFlags';
-import { askCloud } from './provider';
+import type { ExternalResponse } from '../../controllers/types';
+import { createCloudFlagGetter } from '../cloudFlags';
+import { callCloud } from './provider';
 
-const CLEANUP = 'service.kubernetes.io/load-balancer-cleanup';
-/** The key under which the hosts of all load balancers are looked at; no Service has it. */
-const HOSTS = 'nodes';
+const CLEANUP_FINALIZER = 'service.kubernetes.io/load-balancer-cleanup';
+/** The queue key for updating the hosts of all load balancers. No Service has this key. */
+const NODE_SYNC_KEY = 'nodes';
 
-/** Services as it saw them last, with the nodes that it has named to the provider. */
-type Memory = SortedMap<{ readonly service: Service; readonly hosts: readonly Node[] }>;
-type Job = SyncContext<Memory>;
+/** Each Service as last seen, with the nodes that were sent to the provider. */
+type ServiceCache = SortedMap<{ readonly service: Service; readonly hosts: readonly Node[] }>;
+type ServiceSyncContext = SyncContext<ServiceCache>;
 
-/** A Service of type LoadBalancer gets one, and does not go before it (k8s.io/cloud-provider, controllers/service). */
-export const serviceController = controller<Memory>({
+/**
+ * Creates a load balancer for each Service of that type, and holds the Service until the load
+ * balancer is deleted (k8s.io/cloud-provider, controllers/service).
+ */
+export const serviceController = defineController<ServiceCache>({
   name: 'service-lb-controller',
   account: 'service-controller',
-  signs: 'service-controller',
-  workers: flag('concurrent-service-syncs'),
+  eventSource: 'service-controller',
+  workers: createCloudFlagGetter('concurrent-service-syncs'),
   retries: Number.POSITIVE_INFINITY,
   limiter: { type: 'itemExponential', base: 5_000_000, max: 300_000_000 },
   memory: SortedMap.of(),
-  hears: {
-    services({ type, object, before }, desk) {
-      // It relies on its finalizer: whoever takes that off by hand leaves a load balancer behind.
+  eventHandlers: {
+    services({ type, object, before }, ctx) {
+      // Cleanup relies on the finalizer, so removing it manually leaks the load balancer.
       if (type === 'deleted') return;
-      if (needsCleanup(object) || (before ? needsUpdate(before, object) : wantsBalancer(object)))
-        desk.queue(keyOf(object));
+      if (
+        needsCleanup(object) ||
+        (before ? needsUpdate(before, object) : wantsLoadBalancer(object))
+      )
+        ctx.enqueue(getObjectKey(object));
     },
-    nodes({ type, object, before }, desk) {
+    nodes({ type, object, before }, ctx) {
       const isSame =
         type !== 'deleted' &&
         before &&
-        isIncluded(before) === isIncluded(object) &&
-        identityOf(before) === identityOf(object);
-      if (!isSame && desk.memory.size > 0) desk.queue(HOSTS);
+        isNodeIncluded(before) === isNodeIncluded(object) &&
+        getNodeIdentity(before) === getNodeIdentity(object);
+      if (!isSame && ctx.memory.size > 0) ctx.enqueue(NODE_SYNC_KEY);
     },
   },
-  *sync(job) {
-    const { key, memory } = job;
-    if (key === HOSTS) {
+  *sync(ctx) {
+    const { key, memory } = ctx;
+    if (key === NODE_SYNC_KEY) {
       for (const { service, hosts } of memory.values())
-        if (wantsBalancer(service)) yield* updateHosts(job, service, hosts);
+        if (wantsLoadBalancer(service)) yield* updateHosts(ctx, service, hosts);
       return;
     }
-    const service = known(job.caches, 'services', key);
+    const service = getCached(ctx.caches, 'services', key);
     const last = memory.get(key);
     if (last && last.service.metadata.uid !== service?.metadata.uid)
-      yield* clearAfter(job, last.service);
+      yield* processServiceDeletion(ctx, last.service);
     if (service === null) return;
-    job.remember((all) => all.with(key, { service, hosts: last?.hosts ?? [] }));
-    yield* wantsBalancer(service) && !needsCleanup(service)
-      ? ensure(job, service)
-      : release(job, service);
+    ctx.updateMemory((cache) => cache.with(key, { service, hosts: last?.hosts ?? [] }));
+    yield* wantsLoadBalancer(service) && !needsCleanup(service)
+      ? ensureLoadBalancer(ctx, service)
+      : releaseLoadBalancer(ctx, service);
   },
 });
 
-/** One that names a class is another controller's. */
-function wantsBalancer({ spec }: Service): boolean {
+/** A Service with a load balancer class belongs to another controller. */
+function wantsLoadBalancer({ spec }: Service): boolean {
   return spec.type === 'LoadBalancer' && spec.loadBalancerClass === undefined;
 }
 
-function isHeld({ metadata }: Service): boolean {
-  return metadata.finalizers?.includes(CLEANUP) === true;
+function hasCleanupFinalizer({ metadata }: Service): boolean {
+  return metadata.finalizers?.includes(CLEANUP_FINALIZER) === true;
 }
 
 export function needsCleanup(service: Service): boolean {
   return (
-    isHeld(service) &&
+    hasCleanupFinalizer(service) &&
     (service.metadata.deletionTimestamp !== undefined || service.spec.type !== 'LoadBalancer')
   );
 }
 
-/** Not the selector: a load balancer knows nodes, and no pods. */
-const MATTERS = [
+/** The selector is not relevant, because a load balancer targets nodes, not pods. */
+const RELEVANT_SPEC_FIELDS = [
   'loadBalancerSourceRanges',
   'ports',
   'sessionAffinity',
@@ -97,69 +105,85 @@ const MATTERS = [
 ];
 
 export function needsUpdate(before: Service, after: Service): boolean {
-  const essence = (service: Service) => {
+  const getRelevantFields = (service: Service) => {
     const spec: Readonly<Record<string, unknown>> = service.spec;
     const { annotations = {}, uid } = service.metadata;
     const families = service.spec.ipFamilies?.length ?? 0;
     return (
-      wantsBalancer(service) && [
+      wantsLoadBalancer(service) && [
         annotations,
         uid,
         families,
-        ...MATTERS.map((name) => spec[name] ?? null),
+        ...RELEVANT_SPEC_FIELDS.map((name) => spec[name] ?? null),
       ]
     );
   };
-  return !isSameJson(essence(before), essence(after));
+  return !isSameJson(getRelevantFields(before), getRelevantFields(after));
 }
 
-function isIncluded({ metadata: { labels } }: Node): boolean {
+function isNodeIncluded({ metadata: { labels } }: Node): boolean {
   return (
-    truth(labels?.['node.kubernetes.io/exclude-from-external-load-balancers'] ?? 'false') === false
+    parseBool(labels?.['node.kubernetes.io/exclude-from-external-load-balancers'] ?? 'false') ===
+    false
   );
 }
 
-const identityOf = ({ metadata, spec }: Node) => `${metadata.name} ${spec?.providerID}`;
+const getNodeIdentity = ({ metadata, spec }: Node) => `${metadata.name} ${spec?.providerID}`;
 
-/** Ready or not, cordoned or not: that is for the balancer's own health checks (KEP-3458). */
-function chooseHosts(job: Job, service: Service): Node[] {
-  const hosts = allKnown(job.newest, 'nodes').filter(
+/**
+ * Unready and cordoned nodes are included; the load balancer's own health checks handle them
+ * (KEP-3458).
+ */
+function chooseHosts(ctx: ServiceSyncContext, service: Service): Node[] {
+  const hosts = listCached(ctx.latestCaches, 'nodes').filter(
     (node) =>
-      isIncluded(node) &&
+      isNodeIncluded(node) &&
       node.metadata.deletionTimestamp === undefined &&
       !node.spec?.taints?.some(({ key }) => key === 'ToBeDeletedByClusterAutoscaler'),
   );
-  job.remember((all) => {
-    const last = all.get(keyOf(service));
-    return last ? all.with(keyOf(service), { ...last, hosts }) : all;
+  ctx.updateMemory((cache) => {
+    const last = cache.get(getObjectKey(service));
+    return last ? cache.with(getObjectKey(service), { ...last, hosts }) : cache;
   });
   return hosts;
 }
 
 /** cloud.go, DefaultLoadBalancerName. */
-function balancerOf(service: Service) {
+function getLoadBalancerRef(service: Service) {
   return {
     name: `a${service.metadata.uid.replaceAll('-', '')}`.slice(0, 32),
-    service: keyOf(service),
+    service: getObjectKey(service),
   };
 }
 
-/** A step that goes wrong is told on the Service, and ends the sync. */
-function* step<R extends Reply>(job: Job, service: Service, what: string, part: Sync<R>): Sync<R> {
-  const reply = yield* part;
+/** A failed step records an Event on the Service and ends the sync. */
+function* runStep<R extends ExternalResponse>(
+  ctx: ServiceSyncContext,
+  service: Service,
+  what: string,
+  operation: SyncTask<R>,
+): SyncTask<R> {
+  const reply = yield* operation;
   if (reply.error === '') return reply;
   const error = `failed to ${what}: ${reply.error}`;
-  job.report(service, 'Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${error}`);
-  return yield* fail(error);
+  ctx.recordEvent(
+    service,
+    'Warning',
+    'SyncLoadBalancerFailed',
+    `Error syncing load balancer: ${error}`,
+  );
+  return yield* failSync(error);
 }
 
-/** Finalizers too go through `status`: its role allows nothing else. */
-function patch(service: Service, change: object) {
-  return ask(patching('services', service, change, 'status'));
+/**
+ * Finalizers are patched through `status` too, because the controller's role allows nothing else.
+ */
+function patchService(service: Service, change: object) {
+  return callApi(buildPatchRequest('services', service, change, 'status'));
 }
 
-function warnOfNoHosts(job: Job, service: Service): void {
-  job.report(
+function warnOfNoHosts(ctx: ServiceSyncContext, service: Service): void {
+  ctx.recordEvent(
     service,
     'Warning',
     'UnAvailableLoadBalancer',
@@ -167,114 +191,131 @@ function warnOfNoHosts(job: Job, service: Service): void {
   );
 }
 
-function* ensure(job: Job, service: Service): Sync {
-  job.report(service, 'Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer');
-  if (!isHeld(service))
-    yield* step(
-      job,
+function* ensureLoadBalancer(ctx: ServiceSyncContext, service: Service): SyncTask {
+  ctx.recordEvent(service, 'Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer');
+  if (!hasCleanupFinalizer(service))
+    yield* runStep(
+      ctx,
       service,
       'add load balancer cleanup finalizer',
-      patch(service, { metadata: { finalizers: [CLEANUP] } }),
+      patchService(service, { metadata: { finalizers: [CLEANUP_FINALIZER] } }),
     );
-  const hosts = chooseHosts(job, service).map(keyOf);
-  if (hosts.length === 0) warnOfNoHosts(job, service);
+  const hosts = chooseHosts(ctx, service).map(getObjectKey);
+  if (hosts.length === 0) warnOfNoHosts(ctx, service);
   const ports = (service.spec.ports ?? []).map(({ port, nodePort = 0 }) => ({ port, nodePort }));
-  const wanted = { ...balancerOf(service), ip: service.spec.loadBalancerIP ?? '', ports, hosts };
-  const { ip } = (yield* step(
-    job,
+  const desired = {
+    ...getLoadBalancerRef(service),
+    ip: service.spec.loadBalancerIP ?? '',
+    ports,
+    hosts,
+  };
+  const { ip } = (yield* runStep(
+    ctx,
     service,
     'ensure load balancer',
-    askCloud('EnsureLoadBalancer', wanted),
+    callCloud('EnsureLoadBalancer', desired),
   )).body;
-  job.note('balancerEnsured', { service: job.key, ip });
-  job.report(service, 'Normal', 'EnsuredLoadBalancer', 'Ensured load balancer');
-  yield* publish(job, service, ip);
+  ctx.note('balancerEnsured', { service: ctx.key, ip });
+  ctx.recordEvent(service, 'Normal', 'EnsuredLoadBalancer', 'Ensured load balancer');
+  yield* patchStatus(ctx, service, ip);
 }
 
-function* release(job: Job, service: Service): Sync {
-  const balancer = balancerOf(service);
-  const exists = yield* step(
-    job,
+function* releaseLoadBalancer(ctx: ServiceSyncContext, service: Service): SyncTask {
+  const balancer = getLoadBalancerRef(service);
+  const exists = yield* runStep(
+    ctx,
     service,
     'check if load balancer exists before cleanup',
-    askCloud('GetLoadBalancer', balancer),
+    callCloud('GetLoadBalancer', balancer),
   );
   if (exists.body) {
-    job.report(service, 'Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
-    yield* step(
-      job,
+    ctx.recordEvent(service, 'Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
+    yield* runStep(
+      ctx,
       service,
       'delete load balancer',
-      askCloud('EnsureLoadBalancerDeleted', balancer),
+      callCloud('EnsureLoadBalancerDeleted', balancer),
     );
-    job.note('balancerDeleted', { service: job.key });
+    ctx.note('balancerDeleted', { service: ctx.key });
   }
-  const metadata = { '$deleteFromPrimitiveList/finalizers': [CLEANUP] };
-  if (isHeld(service))
-    yield* step(
-      job,
+  const metadata = { '$deleteFromPrimitiveList/finalizers': [CLEANUP_FINALIZER] };
+  if (hasCleanupFinalizer(service))
+    yield* runStep(
+      ctx,
       service,
       'remove load balancer cleanup finalizer',
-      patch(service, { metadata }),
+      patchService(service, { metadata }),
     );
-  job.report(service, 'Normal', 'DeletedLoadBalancer', 'Deleted load balancer');
-  yield* publish(job, service, '');
-  job.remember((all) => all.without(job.key));
+  ctx.recordEvent(service, 'Normal', 'DeletedLoadBalancer', 'Deleted load balancer');
+  yield* patchStatus(ctx, service, '');
+  ctx.updateMemory((cache) => cache.without(ctx.key));
 }
 
-/** `ip` '' = it has none. */
-function* publish(job: Job, service: Service, ip: string): Sync {
+/** An `ip` of '' clears the address. */
+function* patchStatus(ctx: ServiceSyncContext, service: Service, ip: string): SyncTask {
   const { ingress = [] } = service.status?.loadBalancer ?? {};
-  if (ingress.map((one) => one.hostname ?? one.ip).join() === ip) return;
-  function* write(): Sync<Reply> {
-    const answer = yield* patch(service, {
+  if (ingress.map((entry) => entry.hostname ?? entry.ip).join() === ip) return;
+  function* write(): SyncTask<ExternalResponse> {
+    const response = yield* patchService(service, {
       status: { loadBalancer: { ingress: ip ? [{ ip }] : null } },
     });
-    // It may have gone with its finalizer.
-    return answer.code === 404 ? { ...answer, error: '' } : answer;
+    // The Service may have been deleted when its finalizer was removed.
+    return response.code === 404 ? { ...response, error: '' } : response;
   }
-  yield* step(job, service, 'update load balancer status', write());
+  yield* runStep(ctx, service, 'update load balancer status', write());
 }
 
-/** A Service has gone unseen, or another has taken its name. */
-function* clearAfter(job: Job, gone: Service): Sync {
-  if (wantsBalancer(gone)) {
-    job.report(gone, 'Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
-    const { error } = yield* askCloud('EnsureLoadBalancerDeleted', balancerOf(gone));
+/** Cleans up after a Service that was deleted unnoticed, or replaced by one with the same name. */
+function* processServiceDeletion(ctx: ServiceSyncContext, deleted: Service): SyncTask {
+  if (wantsLoadBalancer(deleted)) {
+    ctx.recordEvent(deleted, 'Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
+    const { error } = yield* callCloud('EnsureLoadBalancerDeleted', getLoadBalancerRef(deleted));
     if (error !== '') {
-      job.report(
-        gone,
+      ctx.recordEvent(
+        deleted,
         'Warning',
         'DeleteLoadBalancerFailed',
         `Error deleting load balancer: ${error}`,
       );
-      yield* fail(error);
+      yield* failSync(error);
     }
-    job.note('balancerDeleted', { service: job.key });
-    job.report(gone, 'Normal', 'DeletedLoadBalancer', 'Deleted load balancer');
+    ctx.note('balancerDeleted', { service: ctx.key });
+    ctx.recordEvent(deleted, 'Normal', 'DeletedLoadBalancer', 'Deleted load balancer');
   }
-  job.remember((all) => all.without(job.key));
+  ctx.updateMemory((cache) => cache.without(ctx.key));
 }
 
-/** maxNodeNamesToLog. */
-const MOST_NAMED = 20;
+const MAX_NODE_NAMES_TO_LOG = 20;
 
-/** What fails here is left to a whole sync of the Service. */
-function* updateHosts(job: Job, service: Service, before: readonly Node[]): Sync {
-  const nodes = chooseHosts(job, service);
-  if (isSameJson(nodes.map(identityOf), before.map(identityOf))) return;
-  const hosts = nodes.map(keyOf);
-  const { error } = yield* askCloud('UpdateLoadBalancer', { ...balancerOf(service), hosts });
+/** After a failure, the Service is queued for a full sync. */
+function* updateHosts(
+  ctx: ServiceSyncContext,
+  service: Service,
+  before: readonly Node[],
+): SyncTask {
+  const nodes = chooseHosts(ctx, service);
+  if (isSameJson(nodes.map(getNodeIdentity), before.map(getNodeIdentity))) return;
+  const hosts = nodes.map(getObjectKey);
+  const { error } = yield* callCloud('UpdateLoadBalancer', {
+    ...getLoadBalancerRef(service),
+    hosts,
+  });
   if (error === '') {
-    if (hosts.length === 0) warnOfNoHosts(job, service);
+    if (hosts.length === 0) warnOfNoHosts(ctx, service);
     else
-      job.report(service, 'Normal', 'UpdatedLoadBalancer', 'Updated load balancer with new hosts');
+      ctx.recordEvent(
+        service,
+        'Normal',
+        'UpdatedLoadBalancer',
+        'Updated load balancer with new hosts',
+      );
     return;
   }
-  const exists = yield* askCloud('GetLoadBalancer', balancerOf(service));
+  const exists = yield* callCloud('GetLoadBalancer', getLoadBalancerRef(service));
   if (exists.error === '' && !exists.body) return;
-  const more = hosts.length > MOST_NAMED ? ` <${hosts.length - MOST_NAMED} more>` : '';
-  const message = `Error updating load balancer with new hosts [${hosts.slice(0, MOST_NAMED).join(' ')}${more}] [node names limited, total number of nodes: ${hosts.length}], error: ${error}`;
-  job.report(service, 'Warning', 'UpdateLoadBalancerFailed', message);
-  job.queue(keyOf(service));
+  const overflowSuffix =
+    hosts.length > MAX_NODE_NAMES_TO_LOG ? ` <${hosts.length - MAX_NODE_NAMES_TO_LOG} more>` : '';
+  const message = `Error updating load balancer with new hosts [${hosts.slice(0, MAX_NODE_NAMES_TO_LOG).join(' ')}${overflowSuffix}] [node names limited, total number of nodes: ${hosts.length}], error: ${error}`;
+  ctx.recordEvent(service, 'Warning', 'UpdateLoadBalancerFailed', message);
+  ctx.enqueue(getObjectKey(service));
 }

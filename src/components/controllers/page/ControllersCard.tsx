@@ -1,61 +1,64 @@
-import { useObject } from '../../../ui/asking';
+import { useKubeObject } from '../../../ui/asking';
 import { Fields, ProcessCard } from '../../../ui/card';
-import { printDuration } from '../../../ui/narration';
+import { formatFactDuration } from '../../../ui/narration';
 import { useOrreryState } from '../../../ui/orrery';
 import type { ControllerView } from '../types';
-import { ManagerOptions, type OwnFlags } from './ManagerOptions';
+import { type CustomManagerFlags, ManagerOptions } from './ManagerOptions';
 
-/** The queues of a kube-controller-manager, and how old what it knows is. */
+/** Inspector card of kube-controller-manager: its work queues and the staleness of its caches. */
 export default function ControllersCard({ id }: { id: string }) {
   return <ManagerCard id={id} kind="controllers" lease="kube-controller-manager" />;
 }
 
-/** The cloud-controller-manager is made of the same machinery. */
+/**
+ * Card shared by kube-controller-manager and cloud-controller-manager, which use the same
+ * machinery.
+ */
 export function ManagerCard(props: {
   readonly id: string;
   readonly kind: 'controllers' | 'cloud';
   readonly lease: string;
-  readonly flags?: OwnFlags;
+  readonly flags?: CustomManagerFlags;
 }) {
   const { id, kind, flags } = props;
-  const words = controllersTexts[useOrreryState(({ view }) => view.lang)];
+  const labels = controllersTexts[useOrreryState(({ view }) => view.lang)];
   const now = useOrreryState(({ instant }) => instant.at);
-  const lease = useObject(`lease/kube-system/${props.lease}`);
+  const lease = useKubeObject(`lease/kube-system/${props.lease}`);
   const holder = lease?.facts.find(({ name }) => name === 'Holder')?.value ?? '';
   return (
     <ProcessCard
       id={id}
       kind={kind}
-      sentence={({ isLeading }) => (isLeading ? words.leads : words.standsBy)}
+      sentence={({ isLeading }) => (isLeading ? labels.leading : labels.standby)}
     >
       {({ controllers, caches, ...manager }) => (
         <>
           {holder !== '' && (
             <section>
-              <Fields isWide rows={[{ name: words.holder, value: holder }]} />
+              <Fields isWide rows={[{ name: labels.holder, value: holder }]} />
             </section>
           )}
           <ManagerOptions {...manager} flags={flags} />
           {controllers.length > 0 && (
             <section>
-              <h3 id="queues">{words.queues}</h3>
+              <h3 id="queues">{labels.queues}</h3>
               <table className="small" aria-labelledby="queues">
                 <thead>
                   <tr>
-                    <th scope="col">{words.controller}</th>
-                    <th scope="col">{words.waiting}</th>
-                    <th scope="col">{words.delayed}</th>
+                    <th scope="col">{labels.controller}</th>
+                    <th scope="col">{labels.waiting}</th>
+                    <th scope="col">{labels.delayed}</th>
                   </tr>
                 </thead>
                 <tbody>
-                  {controllers.map((one) => (
-                    <tr key={one.name}>
+                  {controllers.map((controller) => (
+                    <tr key={controller.name}>
                       <th scope="row">
-                        {one.name}
-                        <span className="answer mono">{keysIn(one)}</span>
+                        {controller.name}
+                        <span className="answer mono">{formatQueuedKeys(controller)}</span>
                       </th>
-                      <td>{one.waiting.length}</td>
-                      <td>{one.delayed.length}</td>
+                      <td>{controller.waiting.length}</td>
+                      <td>{controller.delayed.length}</td>
                     </tr>
                   ))}
                 </tbody>
@@ -64,13 +67,13 @@ export function ManagerCard(props: {
           )}
           {caches.length > 0 && (
             <section>
-              <h3 id="caches">{words.caches}</h3>
+              <h3 id="caches">{labels.caches}</h3>
               <table className="small" aria-labelledby="caches">
                 <thead>
                   <tr>
-                    <th scope="col">{words.cache}</th>
-                    <th scope="col">{words.objects}</th>
-                    <th scope="col">{words.heard}</th>
+                    <th scope="col">{labels.cache}</th>
+                    <th scope="col">{labels.objects}</th>
+                    <th scope="col">{labels.lastUpdate}</th>
                   </tr>
                 </thead>
                 <tbody>
@@ -78,7 +81,7 @@ export function ManagerCard(props: {
                     <tr key={name}>
                       <th scope="row">{name}</th>
                       <td>{objects}</td>
-                      <td>{printDuration(now - heardAt)}</td>
+                      <td>{formatFactDuration(now - heardAt)}</td>
                     </tr>
                   ))}
                 </tbody>
@@ -91,15 +94,15 @@ export function ManagerCard(props: {
   );
 }
 
-/** What its workers look at now, and what comes next. */
-function keysIn({ workers, waiting }: ControllerView): string {
+/** Lists the keys being synced, followed by the waiting keys. */
+function formatQueuedKeys({ workers, waiting }: ControllerView): string {
   return [...workers.map(({ key }) => key), ...waiting].filter((key) => key !== '').join(', ');
 }
 
 export const controllersTexts = {
   en: {
-    leads: 'Works: it makes true what objects ask for.',
-    standsBy: 'Stands by: it does not hold the lease.',
+    leading: 'Works: it makes true what objects ask for.',
+    standby: 'Stands by: it does not hold the lease.',
     holder: 'lease holder',
     queues: 'Queues',
     controller: 'controller',
@@ -108,11 +111,11 @@ export const controllersTexts = {
     caches: 'What it knows of the API server',
     cache: 'informer',
     objects: 'objects',
-    heard: 'heard ago',
+    lastUpdate: 'heard ago',
   },
   ko: {
-    leads: '일하고 있어요. 오브젝트가 원하는 대로 맞춰요.',
-    standsBy: '대기 중이에요. 리스를 쥐고 있지 않아요.',
+    leading: '일하고 있어요. 오브젝트가 원하는 대로 맞춰요.',
+    standby: '대기 중이에요. 리스를 쥐고 있지 않아요.',
     holder: '리스 보유자',
     queues: '큐',
     controller: '컨트롤러',
@@ -121,6 +124,6 @@ export const controllersTexts = {
     caches: 'API 서버에 대해 아는 것',
     cache: '인포머',
     objects: '오브젝트',
-    heard: '들은 지',
+    lastUpdate: '들은 지',
   },
 };

@@ -1,61 +1,70 @@
+/** Editor for a controller manager's command-line flags. */
+
 import { useOrreryState } from '../../../ui/orrery';
 import type { Flags } from '../../apiserver/commandLine';
-import { truth } from '../../apiserver/flags';
-import type { Described } from '../../apiserver/page/flagTexts';
-import { Failure, FlagOptions } from '../../apiserver/page/ServerSettings';
+import { parseBool } from '../../apiserver/flags';
+import type { FlagDescription } from '../../apiserver/page/flagTexts';
+import { FlagSettings, StartupFailure } from '../../apiserver/page/ServerSettings';
 import { MANAGER_FLAGS, type ManagerFlag } from '../flagNames';
-import { usualOf } from '../managerFlags';
+import { getManagerFlagDefault } from '../managerFlags';
 import type { ControllersView } from '../types';
 
-/** Of another manager: all that it has, and what is to be said of those that this one lacks. */
-export interface OwnFlags {
+/**
+ * Flags of a different manager: all their names, and descriptions of those that
+ * kube-controller-manager lacks.
+ */
+export interface CustomManagerFlags {
   readonly names: readonly string[];
-  readonly about: Readonly<Record<string, Described>>;
+  readonly descriptions: Readonly<Record<string, FlagDescription>>;
 }
 
-/** The command line of one copy, on its card. */
+/** Shows the command line of one replica on its card. */
 export function ManagerOptions({
   name,
   line,
   failure,
   flags,
-}: Pick<ControllersView, 'name' | 'line' | 'failure'> & { flags: OwnFlags | undefined }) {
+}: Pick<ControllersView, 'name' | 'line' | 'failure'> & { flags: CustomManagerFlags | undefined }) {
   const release = useOrreryState(({ run }) => run?.input.scenario.cluster.kube?.release);
   if (release === undefined) return null;
-  const about = (flag: ManagerFlag): Described => ({
-    usual: usualOf(flag, release),
-    does: isOfWorkers(flag) ? WORKERS : DOES[flag],
-    ...(flag.startsWith('leader-elect-') && { ignored: UNELECTED }),
+  const describeFlag = (flag: ManagerFlag): FlagDescription => ({
+    defaultValue: getManagerFlagDefault(flag, release),
+    description: isWorkerCountFlag(flag) ? WORKER_COUNT_DESCRIPTION : FLAG_DESCRIPTIONS[flag],
+    ...(flag.startsWith('leader-elect-') && { ignored: IGNORED_WITHOUT_ELECTION }),
   });
   return (
     <>
-      <Failure why={failure} />
+      <StartupFailure message={failure} />
       <div key={name} className="server-settings">
-        <FlagOptions
+        <FlagSettings
           target={name}
-          line={line}
+          commandLine={line}
           names={flags?.names ?? MANAGER_FLAGS}
-          about={(flag) => flags?.about[flag] ?? about(flag as ManagerFlag)}
+          describeFlag={(flag) => flags?.descriptions[flag] ?? describeFlag(flag as ManagerFlag)}
         />
       </div>
     </>
   );
 }
 
-type OfWorkers = Extract<ManagerFlag, `concurrent-${string}`>;
-const isOfWorkers = (flag: ManagerFlag): flag is OfWorkers => flag.startsWith('concurrent-');
+type WorkerCountFlag = Extract<ManagerFlag, `concurrent-${string}`>;
+const isWorkerCountFlag = (flag: ManagerFlag): flag is WorkerCountFlag =>
+  flag.startsWith('concurrent-');
 
-const WORKERS = {
+const WORKER_COUNT_DESCRIPTION = {
   en: 'Keys that this controller syncs at a time.',
   ko: '이 컨트롤러가 동시에 처리하는 키의 수예요.',
 };
-const UNELECTED = {
-  is: (line: Flags<string>) => truth(line['leader-elect'] ?? 'true') === false,
+const IGNORED_WITHOUT_ELECTION = {
+  appliesTo: (line: Flags<string>) => parseBool(line['leader-elect'] ?? 'true') === false,
   en: 'Ignored with --leader-elect=false.',
   ko: '--leader-elect=false면 무시돼요.',
 };
 
-const DOES: Record<Exclude<ManagerFlag, OfWorkers>, Described['does']> = {
+const FLAG_DESCRIPTIONS: Record<
+  Exclude<ManagerFlag, WorkerCountFlag>,
+  FlagDescription['description']
+> = {
   controllers: {
     en: 'Which controllers run: * for the usual ones, -name to leave one out. The first word that names one holds.',
     ko: '실행할 컨트롤러예요. *는 기본 컨트롤러 전부, -이름은 그 하나를 빼요. 같은 이름은 먼저 적은 쪽을 따라요.',

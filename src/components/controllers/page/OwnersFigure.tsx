@@ -1,25 +1,34 @@
-import { termOfKind } from '../../../ui/glossary';
-import { type Area, arrow, fitted, type Mark, printed, word } from '../../../ui/marks';
+/** Figure that shows the owner chain from a workload down to its pods and nodes. */
+
+import { findTermForEntity } from '../../../ui/glossary';
 import {
-  NARROW,
+  type Area,
+  createArrowMarks,
+  fitMarkText,
+  layoutMessageText,
+  type Mark,
+  markText,
+} from '../../../ui/marks';
+import {
+  NARROW_PAPER,
   SheetFigure,
   type SheetInput,
   SheetPanel,
-  type Sheets,
-  WIDE,
+  type SheetSpec,
+  WIDE_PAPER,
 } from '../../../ui/Sheets';
 import type { FigureProps, PanelProps } from '../../../ui/viewProps';
 import type { OwnersView } from '../inquiries';
-import type { Owner } from '../views/ownerChain';
+import type { OwnerView } from '../views/ownerChain';
 
-export const sheets: Sheets = {
+export const sheets: SheetSpec = {
   name: 'owners',
   caption: { en: 'From an owner down to its pods', ko: '소유자에서 파드까지' },
   empty: {
     en: ['Nobody wants pods now.', 'Apply a Deployment, and its chain is drawn here.'],
     ko: ['지금은 파드를 원하는 쪽이 없어요.', '디플로이먼트를 적용하면 여기에 그려져요.'],
   },
-  live: ['owner', 'chain', 'pods', 'warning', 'retry', 'quota', 'needs'],
+  panelLayers: ['owner', 'chain', 'pods', 'warning', 'retry', 'quota', 'needs'],
   layout,
 };
 
@@ -31,16 +40,16 @@ export function OwnersPanel(props: PanelProps) {
   return <SheetPanel {...props} sheets={sheets} />;
 }
 
-interface Setting extends SheetInput {
+interface LayoutContext extends SheetInput {
   readonly view: OwnersView;
-  readonly say: (typeof texts)['en'];
-  /** Sizes of ordinary words and of machine text. */
-  readonly type: number;
-  readonly small: number;
+  readonly labels: (typeof texts)['en'];
+  /** Font sizes of regular text and of monospace text. */
+  readonly fontSize: number;
+  readonly smallFontSize: number;
 }
 
-/** Where everything stands; `notes` = the owners' events. */
-interface Places {
+/** Positions of the figure's parts. `notes` holds the areas of the owners' events. */
+interface ChainAreas {
   readonly owners: readonly Area[];
   readonly notes: readonly Area[];
   readonly quota: Area;
@@ -48,71 +57,78 @@ interface Places {
   readonly nodes: Area;
 }
 
-/** More pods are counted by their owner, and not drawn. */
-const SEATS = 3;
+/** Further pods are counted on their owner but not drawn. */
+const MAX_POD_SLOTS = 3;
 const SECOND = 1_000_000;
-const LEADING = 1.35;
+const LINE_HEIGHT = 1.35;
 
 function layout(input: SheetInput): Mark[] {
   const { instant, show, lang, isNarrow } = input;
   const view = instant.objects.get('owners');
   if (view?.kind !== 'owners') return [];
-  const setting = {
+  const ctx = {
     ...input,
     view,
-    say: texts[lang],
-    type: (isNarrow ? NARROW : WIDE).type,
-    small: isNarrow ? 12 : 18,
+    labels: texts[lang],
+    fontSize: (isNarrow ? NARROW_PAPER : WIDE_PAPER).type,
+    smallFontSize: isNarrow ? 12 : 18,
   };
-  // Of a longer chain, who was asked and who tries.
+  // A longer chain is reduced to the top owner and the one that creates the pods.
   const owners = view.owners.filter(
     (_, i, all) => i === 0 || (show.has('chain') && i === all.length - 1),
   );
-  const places = (isNarrow ? downwards : across)(setting, owners);
-  const stations = [...places.owners, places.pods, places.nodes];
-  const links = stations.slice(1).map((to, i) => between(setting, stations[i] ?? to, to));
+  const areas = (isNarrow ? layoutVertically : layoutHorizontally)(ctx, owners);
+  const boxes = [...areas.owners, areas.pods, areas.nodes];
+  const links = boxes.slice(1).map((to, i) => getLinkArea(ctx, boxes[i] ?? to, to));
   return [
     ...links.flatMap((link, i) =>
-      i === owners.length && show.has('pods') ? [] : arrow(link, `link ${i}`, 'chain', LATE),
+      i === owners.length && show.has('pods')
+        ? []
+        : createArrowMarks(link, `link ${i}`, 'chain', LATE_SPAN),
     ),
-    ...owners.flatMap((owner, i) => ownerMarks(setting, owner, i, places)),
-    ...(show.has('pods') ? podMarks(setting, places) : unopened(setting, places)),
-    ...quotaMarks(setting, places, links.at(-2) as Area), // it leads to the pods
+    ...owners.flatMap((owner, i) => layoutOwner(ctx, owner, i, areas)),
+    ...(show.has('pods') ? layoutPods(ctx, areas) : layoutPlaceholders(ctx, areas)),
+    ...layoutQuota(ctx, areas, links.at(-2) as Area), // the link to the pods
   ];
 }
 
-function across({ show }: Setting, owners: readonly Owner[]): Places {
+function layoutHorizontally({ show }: LayoutContext, owners: readonly OwnerView[]): ChainAreas {
   const isAlone = !show.has('chain');
   const row = { y: 124, height: 172 };
   const xs = isAlone ? [425] : [0, 314].slice(-owners.length);
   const y = row.y + row.height + 14;
   return {
     owners: xs.map((x) => ({ ...row, x, width: 250 })),
-    notes: xs.map((x) => ({ x, y, width: isAlone || x === 0 ? 290 : WIDE.width - x, height: 0 })),
+    notes: xs.map((x) => ({
+      x,
+      y,
+      width: isAlone || x === 0 ? 290 : WIDE_PAPER.width - x,
+      height: 0,
+    })),
     quota: { x: 455, y: 14, width: 350, height: 96 },
     pods: { ...row, x: 696, width: 200 },
     nodes: { ...row, x: 960, width: 140 },
   };
 }
 
-function downwards(setting: Setting, owners: readonly Owner[]): Places {
-  const { show, view } = setting;
-  const { width } = NARROW;
+function layoutVertically(ctx: LayoutContext, owners: readonly OwnerView[]): ChainAreas {
+  const { show, view } = ctx;
+  const { width } = NARROW_PAPER;
   const indent = { x: 40, width: width - 40 };
-  const from = (top: number) => {
+  const stackFrom = (top: number) => {
     let y = top;
-    const next = (height: number, gap: number): Area => {
+    const takeRow = (height: number, gap: number): Area => {
       y += height + gap;
       return { x: 0, y: y - height - gap, width, height };
     };
     const rows = owners.map((owner, i) => {
-      const note = noteOf(setting, owner, indent.width)?.height ?? 0;
-      const sheet = next(i === 0 && show.has('needs') ? 64 : 48, 3);
-      return { sheet, note: { ...next(note, note === 0 ? 17 : 5), ...indent } };
+      const note = layoutOwnerEvent(ctx, owner, indent.width)?.height ?? 0;
+      const sheet = takeRow(i === 0 && show.has('needs') ? 64 : 48, 3);
+      return { sheet, note: { ...takeRow(note, note === 0 ? 17 : 5), ...indent } };
     });
-    const alone = y;
-    const quota = show.has('quota') && view.quotas.length > 0 ? next(44, 18) : next(0, 0);
-    const pods = next(32, 0);
+    const ownersEnd = y;
+    const quota = show.has('quota') && view.quotas.length > 0 ? takeRow(44, 18) : takeRow(0, 0);
+    const pods = takeRow(32, 0);
     const nodes = { ...pods, y: y + 16, height: 28 };
     if (view.pods.length > 0 || !show.has('pods')) y += 44;
     return {
@@ -121,215 +137,279 @@ function downwards(setting: Setting, owners: readonly Owner[]): Places {
       quota,
       pods,
       nodes,
-      end: show.has('chain') ? y : alone,
+      end: show.has('chain') ? y : ownersEnd,
     };
   };
-  return from(Math.max(2, (NARROW.height - from(0).end) / 2));
+  return stackFrom(Math.max(2, (NARROW_PAPER.height - stackFrom(0).end) / 2));
 }
 
-/** `inset` = how far from their left edge a line leads down. */
-function between({ isNarrow }: Setting, from: Area, to: Area, inset = 20): Area {
+/**
+ * Returns the line between two boxes. `inset` is the distance of a vertical line from their left
+ * edge.
+ */
+function getLinkArea({ isNarrow }: LayoutContext, from: Area, to: Area, inset = 20): Area {
   const [x, y] = [from.x + from.width, from.y + from.height];
   return isNarrow
     ? { x: from.x + inset, y, width: 0, height: to.y - y }
     : { x, y: y - from.height / 2, width: to.x - x, height: 0 };
 }
 
-/** What is new waits until the first owner has made room for it. */
-const LATE = [0.7, 1] as const;
+/** Animation span of new marks, which wait until the first owner has moved aside. */
+const LATE_SPAN = [0.7, 1] as const;
 
-/** Its newest event, if that is shown. */
-function noteOf({ show, view, say, instant, type, small }: Setting, owner: Owner, width: number) {
-  const { said } = owner;
-  const isWarning = said?.type === 'Warning';
+/** Lays out the owner's latest event, or returns null if its layer is hidden. */
+function layoutOwnerEvent(
+  { show, view, labels, instant, fontSize, smallFontSize }: LayoutContext,
+  owner: OwnerView,
+  width: number,
+) {
+  const { latestEvent } = owner;
+  const isWarning = latestEvent?.type === 'Warning';
   const layer = isWarning ? 'warning' : 'news';
-  if (said === null || !show.has(layer)) return null;
+  if (latestEvent === null || !show.has(layer)) return null;
   const { retryAt } = view;
   const wait =
     isWarning && show.has('retry') && retryAt !== null
-      ? ` · ${say.retry(Math.max(0, Math.ceil((retryAt - instant.at) / SECOND)))}`
+      ? ` · ${labels.retry(Math.max(0, Math.ceil((retryAt - instant.at) / SECOND)))}`
       : '';
-  const [head, step] = [1.6 * type, small * LEADING];
-  const room = { x: 0, y: head, width, height: 4 * step };
-  const message = printed(said.message, room, small, step, isWarning ? 'mono' : 'mono quiet');
+  const [head, step] = [1.6 * fontSize, smallFontSize * LINE_HEIGHT];
+  const bounds = { x: 0, y: head, width, height: 4 * step };
+  const message = layoutMessageText(
+    latestEvent.message,
+    bounds,
+    smallFontSize,
+    step,
+    isWarning ? 'mono' : 'mono quiet',
+  );
   return {
     layer,
     height: head + message.height,
-    is: {
+    target: {
       entity: `event-of-${owner.type}`,
-      label: say.said(`kubectl describe ${owner.type.toLowerCase()} ${owner.name}`, said.count),
+      label: labels.eventHint(
+        `kubectl describe ${owner.type.toLowerCase()} ${owner.name}`,
+        latestEvent.count,
+      ),
     },
-    words: [
-      word(
-        `${say.event} ${said.reason}${wait}`,
+    texts: [
+      markText(
+        `${labels.event} ${latestEvent.reason}${wait}`,
         0,
         head / 2,
-        type,
+        fontSize,
         isWarning ? 'strong no' : 'strong',
       ),
-      ...message.words,
+      ...message.texts,
     ],
   };
 }
 
-function ownerMarks(setting: Setting, owner: Owner, depth: number, places: Places): Mark[] {
-  const { show, say, view, instant, isNarrow, type, small } = setting;
-  const [area, under] = [places.owners[depth], places.notes[depth]] as [Area, Area]; // each has both
+function layoutOwner(
+  ctx: LayoutContext,
+  owner: OwnerView,
+  depth: number,
+  areas: ChainAreas,
+): Mark[] {
+  const { show, labels, view, instant, isNarrow, fontSize, smallFontSize } = ctx;
+  const [area, eventArea] = [areas.owners[depth], areas.notes[depth]] as [Area, Area]; // every owner has both areas
   const { id, name, ready, wanted, requests } = owner;
-  const kind = termOfKind(id)?.name[setting.lang] ?? owner.type;
+  const kind = findTermForEntity(id)?.name[ctx.lang] ?? owner.type;
   const isKnown = depth === 0 || show.has('pods');
   const count = isKnown ? `${ready}/${wanted}` : '?';
   const tone = isKnown ? 'strong' : 'quiet';
-  const needs = Object.entries(requests)
+  const requestsText = Object.entries(requests)
     .map((pair) => pair.join(' '))
     .join(', ');
   const x = isNarrow ? 12 : 20;
-  const line = (text: string, y: number, look: string) =>
-    fitted([text, `…${text.slice(-20)}`], [isNarrow ? 13 : small, small - 2], 220, { x, y, look });
+  const fitLine = (text: string, y: number, className: string) =>
+    fitMarkText(
+      [text, `…${text.slice(-20)}`],
+      [isNarrow ? 13 : smallFontSize, smallFontSize - 2],
+      220,
+      { x, y, className },
+    );
   const words = [
-    word(kind, x, isNarrow ? 16 : 30, type + 2, 'strong'),
-    ...line(name, isNarrow ? 35 : 58, 'mono quiet'),
+    markText(kind, x, isNarrow ? 16 : 30, fontSize + 2, 'strong'),
+    ...fitLine(name, isNarrow ? 35 : 58, 'mono quiet'),
     isNarrow
-      ? word(count, area.width - x, area.height / 2, 28, `right ${tone}`)
-      : word(count, x, show.has('needs') ? 104 : 120, 52, tone),
+      ? markText(count, area.width - x, area.height / 2, 28, `right ${tone}`)
+      : markText(count, x, show.has('needs') ? 104 : 120, 52, tone),
     ...(depth === 0 && show.has('needs')
-      ? line(needs || say.noNeeds, isNarrow ? 52 : 150, needs ? 'strong own' : 'strong no')
+      ? fitLine(
+          requestsText || labels.noRequests,
+          isNarrow ? 52 : 150,
+          requestsText ? 'strong own' : 'strong no',
+        )
       : []),
   ];
-  const note = noteOf(setting, owner, under.width);
-  const age = say.age(Math.floor((instant.at - view.createdAt) / SECOND));
-  const look = note?.layer === 'warning' ? 'leaf denied' : 'leaf';
+  const note = layoutOwnerEvent(ctx, owner, eventArea.width);
+  const age = labels.age(Math.floor((instant.at - view.createdAt) / SECOND));
+  const className = note?.layer === 'warning' ? 'leaf denied' : 'leaf';
   const marks: Mark[] = [
     {
       ...area,
       key: `owner ${depth}`,
-      look,
+      className,
       layer: depth === 0 ? 'owner' : 'chain',
-      span: LATE,
-      words,
-      is: { entity: id, label: say.owner(name, ready, wanted) },
+      timeSpan: LATE_SPAN,
+      texts: words,
+      target: { entity: id, label: labels.owner(name, ready, wanted) },
     },
   ];
   if (note !== null)
-    marks.push({ ...under, ...note, key: `note ${depth}`, look: 'plain', span: LATE });
+    marks.push({
+      ...eventArea,
+      ...note,
+      key: `note ${depth}`,
+      className: 'plain',
+      timeSpan: LATE_SPAN,
+    });
   else if (depth === 0)
     marks.push({
       ...area,
-      y: under.y,
-      height: 2 * type,
+      y: eventArea.y,
+      height: 2 * fontSize,
       key: 'age',
-      look: 'plain',
+      className: 'plain',
       layer: 'age',
-      words: [word(age, x, type, type, 'quiet')],
-      is: { entity: 'age', label: say.stored },
+      texts: [markText(age, x, fontSize, fontSize, 'quiet')],
+      target: { entity: 'age', label: labels.stored },
     });
   return marks;
 }
 
-/** Pods and nodes as stations of the way, before anybody has looked whether there are any. */
-function unopened({ say, isNarrow, type }: Setting, places: Places): Mark[] {
+/** Lays out pods and nodes as placeholder boxes, before the lesson reveals whether any exist. */
+function layoutPlaceholders(
+  { labels, isNarrow, fontSize }: LayoutContext,
+  areas: ChainAreas,
+): Mark[] {
   return (['pods', 'nodes'] as const).map((key) => {
-    const { width, height } = places[key];
-    const [name, label] = say[key];
+    const { width, height } = areas[key];
+    const [name, label] = labels[key];
     const words = isNarrow
       ? [
-          word(name, 12, height / 2, type + 2, 'strong'),
-          word('?', width - 14, height / 2, 20, 'right quiet'),
+          markText(name, 12, height / 2, fontSize + 2, 'strong'),
+          markText('?', width - 14, height / 2, 20, 'right quiet'),
         ]
-      : [word(name, 20, 30, type + 2, 'strong'), word('?', 20, 120, 52, 'quiet')];
+      : [markText(name, 20, 30, fontSize + 2, 'strong'), markText('?', 20, 120, 52, 'quiet')];
     return {
-      ...places[key],
+      ...areas[key],
       key,
-      look: 'leaf',
+      className: 'leaf',
       layer: 'chain',
-      span: LATE,
-      words,
-      is: { entity: key, label },
+      timeSpan: LATE_SPAN,
+      texts: words,
+      target: { entity: key, label },
     };
   });
 }
 
-function podMarks(setting: Setting, places: Places): Mark[] {
-  const { view, say, isNarrow, type, small } = setting;
-  const count = Math.min(SEATS, Math.max(view.owners[0]?.wanted ?? 0, view.pods.length));
-  const seat = (all: Area, i: number, texts: readonly string[], look: string) => {
-    const step = ((isNarrow ? all.width : all.height) + 8) / count;
+function layoutPods(ctx: LayoutContext, areas: ChainAreas): Mark[] {
+  const { view, labels, isNarrow, fontSize, smallFontSize } = ctx;
+  const count = Math.min(MAX_POD_SLOTS, Math.max(view.owners[0]?.wanted ?? 0, view.pods.length));
+  const layoutSlot = (container: Area, i: number, texts: readonly string[], className: string) => {
+    const step = ((isNarrow ? container.width : container.height) + 8) / count;
     const area = isNarrow
-      ? { ...all, x: all.x + i * step, width: step - 8 }
-      : { ...all, y: all.y + i * step, height: step - 8 };
-    const place = { x: area.width / 2, y: area.height / 2, look: `middle ${look}` };
-    return { ...area, layer: 'pods', words: fitted(texts, [type, small], area.width - 8, place) };
+      ? { ...container, x: container.x + i * step, width: step - 8 }
+      : { ...container, y: container.y + i * step, height: step - 8 };
+    const textPosition = {
+      x: area.width / 2,
+      y: area.height / 2,
+      className: `middle ${className}`,
+    };
+    return {
+      ...area,
+      layer: 'pods',
+      texts: fitMarkText(texts, [fontSize, smallFontSize], area.width - 8, textPosition),
+    };
   };
   return Array.from({ length: count }, (_, i): Mark[] => {
     const pod = view.pods[i];
     if (pod === undefined)
       return [
         {
-          ...seat(places.pods, i, [say.noPod], 'quiet'),
+          ...layoutSlot(areas.pods, i, [labels.noPod], 'quiet'),
           key: `gap ${i}`,
-          look: 'vacant',
-          is: { entity: `gap-${i}`, label: say.neverStored },
+          className: 'vacant',
+          target: { entity: `gap-${i}`, label: labels.neverStored },
         },
       ];
     const { id, name, node, isReady, printedStatus } = pod;
     const short = `${name.split('-')[0]}-…${name.slice(-5)}`;
-    const own = {
-      ...seat(places.pods, i, [name, short, name.slice(-5)], 'mono'),
+    const podMark = {
+      ...layoutSlot(areas.pods, i, [name, short, name.slice(-5)], 'mono'),
       key: id,
-      look: isReady ? 'working' : 'leaf vacant',
-      is: { entity: id, label: `${name}: ${printedStatus}` },
+      className: isReady ? 'working' : 'leaf vacant',
+      target: { entity: id, label: `${name}: ${printedStatus}` },
     };
-    // On a phone a refusal matters more than where the others are.
-    if (node === '' || (isNarrow && places.nodes.y + places.nodes.height > NARROW.height))
-      return [own];
-    const host = {
-      ...seat(places.nodes, i, [node], ''),
+    // On a narrow screen the nodes are omitted if needed, because a rejection matters more.
+    if (node === '' || (isNarrow && areas.nodes.y + areas.nodes.height > NARROW_PAPER.height))
+      return [podMark];
+    const nodeMark = {
+      ...layoutSlot(areas.nodes, i, [node], ''),
       key: `${id} node`,
-      look: 'leaf',
-      is: { entity: `host-${i}`, label: say.hosts(node, name) },
+      className: 'leaf',
+      target: { entity: `host-${i}`, label: labels.hosts(node, name) },
     };
-    return [own, host, ...arrow(between(setting, own, host, own.width / 2), id, 'pods', LATE)];
+    return [
+      podMark,
+      nodeMark,
+      ...createArrowMarks(
+        getLinkArea(ctx, podMark, nodeMark, podMark.width / 2),
+        id,
+        'pods',
+        LATE_SPAN,
+      ),
+    ];
   }).flat();
 }
 
-/** What stands between the last owner and its pods, and the pod that did not get past it. */
-function quotaMarks(setting: Setting, { quota: area, pods }: Places, link: Area): Mark[] {
-  const { view, say, isNarrow, type, small } = setting;
+/** Lays out the quota between the last owner and its pods, and the pod that it rejected. */
+function layoutQuota(ctx: LayoutContext, { quota: area, pods }: ChainAreas, link: Area): Mark[] {
+  const { view, labels, isNarrow, fontSize, smallFontSize } = ctx;
   const marks: Mark[] = [];
   const [quota] = view.quotas;
   if (quota !== undefined) {
     const rows = Object.entries(quota.hard).map(
-      ([name, hard]) => [name, say.of(quota.used[name] ?? '?', hard)] as const,
+      ([name, hard]) => [name, labels.usage(quota.used[name] ?? '?', hard)] as const,
     );
-    const is = { entity: 'quota', label: say.limits(quota.name) };
+    const is = { entity: 'quota', label: labels.limits(quota.name) };
     const [pad, left, top, step] = isNarrow ? [12, 132, 13, 18] : [20, 20, 51, 25];
     const words = [
-      word(`${say.quota} ${quota.name}`, pad, 22, type, 'strong own'),
+      markText(`${labels.quota} ${quota.name}`, pad, 22, fontSize, 'strong own'),
       ...rows
         .slice(0, 2)
-        .flatMap(([name, use], i) => [
-          word(name, left, top + i * step, small, 'mono quiet'),
-          word(use, area.width - pad, top + i * step, small, 'right'),
+        .flatMap(([name, usage], i) => [
+          markText(name, left, top + i * step, smallFontSize, 'mono quiet'),
+          markText(usage, area.width - pad, top + i * step, smallFontSize, 'right'),
         ]),
     ];
     const y = area.y + area.height - 4;
     const bar = { x: link.x + link.width / 2 - 3, y, width: 6, height: pods.y + pods.height - y };
-    // It is lifted for pods that get through.
+    // The barrier is raised when pods get through.
     const height = view.pods.length > 0 ? bar.height / 3 : bar.height;
     if (!isNarrow)
       marks.push({
         ...bar,
         height,
         key: 'bar',
-        look: 'barrier',
+        className: 'barrier',
         layer: 'quota',
-        span: LATE,
-        is: { ...is, entity: 'quota-bar' },
+        timeSpan: LATE_SPAN,
+        target: { ...is, entity: 'quota-bar' },
       });
-    marks.push({ ...area, key: 'quota', look: 'leaf kept', layer: 'quota', span: LATE, is, words });
+    marks.push({
+      ...area,
+      key: 'quota',
+      className: 'leaf kept',
+      layer: 'quota',
+      timeSpan: LATE_SPAN,
+      target: is,
+      texts: words,
+    });
   }
-  const said = view.owners.at(-1)?.said;
-  if (said?.reason !== 'FailedCreate') return marks;
+  const latestEvent = view.owners.at(-1)?.latestEvent;
+  if (latestEvent?.reason !== 'FailedCreate') return marks;
   const side = isNarrow ? 24 : 40;
   const start = {
     x: link.x - (isNarrow ? side / 2 : 0),
@@ -340,23 +420,29 @@ function quotaMarks(setting: Setting, { quota: area, pods }: Places, link: Area)
   const end = isNarrow
     ? { ...start, y: start.y + 36 }
     : { ...start, x: start.x + link.width / 2 - side - 6 };
-  const words = [word('✕', side / 2, side / 2, type, 'middle strong no')];
+  const words = [markText('✕', side / 2, side / 2, fontSize, 'middle strong no')];
   return [
     ...marks,
-    { ...start, key: `try ${said.count}`, look: 'working', layer: 'warning', via: [end] },
+    {
+      ...start,
+      key: `try ${latestEvent.count}`,
+      className: 'working',
+      layer: 'warning',
+      waypoints: [end],
+    },
     {
       ...end,
       key: 'refused',
-      look: 'leaf denied',
+      className: 'leaf denied',
       layer: 'warning',
-      span: [0.9, 1],
-      words,
-      is: { entity: 'refused', label: say.refused },
+      timeSpan: [0.9, 1],
+      texts: words,
+      target: { entity: 'refused', label: labels.refused },
     },
   ];
 }
 
-type Station = readonly [name: string, does: string];
+type PlaceholderText = readonly [name: string, does: string];
 
 export const texts = {
   en: {
@@ -366,11 +452,11 @@ export const texts = {
     stored:
       'So long ago it was accepted. That says nothing about its pods: each is judged on its own.',
     event: 'Event:',
-    said: (command: string, count: number) =>
+    eventHint: (command: string, count: number) =>
       `${command} shows this event. It was reported ${count === 1 ? 'once' : `${count} times`}.`,
     retry: (seconds: number) => `next try in ${seconds} s`,
-    pods: ['Pods', 'The last owner asks the API server to create them.'] as Station,
-    nodes: ['Nodes', 'A pod gets its node only after it is stored.'] as Station,
+    pods: ['Pods', 'The last owner asks the API server to create them.'] as PlaceholderText,
+    nodes: ['Nodes', 'A pod gets its node only after it is stored.'] as PlaceholderText,
     noPod: 'no pod',
     neverStored:
       'A pod is wanted here, and none is stored. There is nothing to describe, and no log.',
@@ -378,10 +464,10 @@ export const texts = {
     refused:
       'The API server refused this pod. Its owner tries again, and waits twice as long each time.',
     quota: 'Quota',
-    of: (used: string, hard: string) => `${used} of ${hard}`,
+    usage: (used: string, hard: string) => `${used} of ${hard}`,
     limits: (name: string) =>
       `${name} limits the sum over this namespace. A pod that leaves out the CPU or memory it counts is refused, however much is free.`,
-    noNeeds: 'CPU, memory: not stated',
+    noRequests: 'CPU, memory: not stated',
   },
   ko: {
     owner: (name: string, ready: number, wanted: number) =>
@@ -390,19 +476,19 @@ export const texts = {
     stored:
       '저장된 뒤 흐른 시간이에요. 파드까지 통과했다는 뜻은 아니에요. 파드는 하나씩 따로 검사받아요.',
     event: '이벤트:',
-    said: (command: string, count: number) =>
+    eventHint: (command: string, count: number) =>
       `${command} 명령으로 볼 수 있는 이벤트예요. ${count}번 보고됐어요.`,
     retry: (seconds: number) => `${seconds}초 뒤 다시 시도`,
-    pods: ['파드', '마지막 소유자가 API 서버에 만들어 달라고 해요.'] as Station,
-    nodes: ['노드', '파드는 저장된 뒤에야 노드를 받아요.'] as Station,
+    pods: ['파드', '마지막 소유자가 API 서버에 만들어 달라고 해요.'] as PlaceholderText,
+    nodes: ['노드', '파드는 저장된 뒤에야 노드를 받아요.'] as PlaceholderText,
     noPod: '파드 없음',
     neverStored: '파드가 있어야 할 자리인데 저장된 것이 없어요. describe할 것도, 로그도 없어요.',
     hosts: (node: string, pod: string) => `스케줄러가 ${pod} 파드를 ${node}에 뒀어요.`,
     refused: 'API 서버가 이 파드를 거절했어요. 소유자는 매번 두 배씩 더 기다렸다가 다시 해요.',
     quota: '쿼터',
-    of: (used: string, hard: string) => `${used} / ${hard}`,
+    usage: (used: string, hard: string) => `${used} / ${hard}`,
     limits: (name: string) =>
       `${name} 쿼터는 네임스페이스의 합계를 제한해요. 쿼터가 세는 CPU나 메모리를 적지 않은 파드는 여유가 있어도 거절해요.`,
-    noNeeds: 'CPU, 메모리: 안 적음',
+    noRequests: 'CPU, 메모리: 안 적음',
   },
 };

@@ -3,24 +3,24 @@ import { useMemo } from 'react';
 import { Drawing } from '../../../ui/Drawing';
 import type { FigureProps } from '../../../ui/viewProps';
 import { drawReplicas } from './drawWorkload';
-import { layoutReplicas, readWorkload } from './replicasLayout';
+import { layoutReplicas, readWorkloadViews } from './replicasLayout';
 import { texts as allTexts } from './workloadTexts';
 
-/** Wanted pods and those that there are, as a lesson's picture. */
+/** Lesson figure that compares desired and actual pods. */
 export default function ReplicasFigure(props: FigureProps) {
-  const { instant, size, room, variant, show, lang, selection, onSelect } = props;
+  const { instant, size, bounds, variant, show, lang, selection, onSelect } = props;
   const texts = allTexts[lang];
-  const world = useMemo(() => readWorkload(instant.objects), [instant.objects]);
-  const set = world.sets.at(-1) ?? null;
+  const world = useMemo(() => readWorkloadViews(instant.objects), [instant.objects]);
+  const replicaSet = world.sets.at(-1) ?? null;
   const marks = useMemo(
-    () => layoutReplicas({ ...world, set, size, room, show, selection, texts }),
-    [world, set, size, room, show, selection, texts],
+    () => layoutReplicas({ ...world, set: replicaSet, size, bounds, show, selection, texts }),
+    [world, replicaSet, size, bounds, show, selection, texts],
   );
   return (
     <div className={`workload ${variant}`}>
       <Drawing
         className="workload-drawing"
-        caption={texts.replicas(set?.wanted ?? 0, world.pods.length)}
+        caption={texts.replicas(replicaSet?.wanted ?? 0, world.pods.length)}
         marks={marks}
         draw={drawReplicas}
         scale={1}

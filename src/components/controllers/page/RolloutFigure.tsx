@@ -3,24 +3,24 @@ import { useMemo } from 'react';
 import { Drawing } from '../../../ui/Drawing';
 import type { FigureProps } from '../../../ui/viewProps';
 import { drawRollout } from './drawWorkload';
-import { readWorkload } from './replicasLayout';
+import { readWorkloadViews } from './replicasLayout';
 import { layoutRollout } from './rolloutLayout';
 import { texts as allTexts } from './workloadTexts';
 
-/** A rolling update as a lesson's picture. */
+/** Lesson figure that shows a rolling update. */
 export default function RolloutFigure(props: FigureProps) {
-  const { instant, size, room, variant, show, lang, selection, onSelect } = props;
+  const { instant, size, bounds, variant, show, lang, selection, onSelect } = props;
   const texts = allTexts[lang];
   const world = useMemo(
     () => ({
-      ...readWorkload(instant.objects),
-      nodes: [...instant.objects.values()].filter((one) => one.kind === 'node'),
+      ...readWorkloadViews(instant.objects),
+      nodes: [...instant.objects.values()].filter((object) => object.kind === 'node'),
     }),
     [instant.objects],
   );
   const marks = useMemo(
-    () => layoutRollout({ ...world, size, room, show, selection, texts }),
-    [world, size, room, show, selection, texts],
+    () => layoutRollout({ ...world, size, bounds, show, selection, texts }),
+    [world, size, bounds, show, selection, texts],
   );
   const ready = world.pods.filter(({ isReady }) => isReady).length;
   return (

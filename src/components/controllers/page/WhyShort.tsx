@@ -1,47 +1,50 @@
 import './course.css';
 import { select } from '../../../store/store';
-import { useAsked } from '../../../ui/asking';
+import { usePanelQuery } from '../../../ui/asking';
 import { EntityLink } from '../../../ui/card';
-import { part } from '../../../ui/later';
-import { printTime } from '../../../ui/narration';
+import { lazyComponent } from '../../../ui/later';
+import { formatRunTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import { sentenceOf, texts } from './courseTexts';
+import { describeShortfall, texts } from './courseTexts';
 
-const AddVolume = part(async () => ({
+const AddVolume = lazyComponent(async () => ({
   default: (await import('../../storage/page/DisksPanel')).AddVolume,
 }));
 
-/** "Why 0/3?" on a workload's card: one sentence, then each object on the way in its own words. */
-export default function WhyShort({ id }: { readonly id: string }) {
+/**
+ * Answers "Why 0/3?" on a workload's card: one sentence, then each object in the chain with its own
+ * status messages.
+ */
+export default function ShortfallExplanation({ id }: { readonly id: string }) {
   const { store, session } = useOrrery();
-  const say = texts[useOrreryState(({ view }) => view.lang)];
-  const why = useAsked('whyShort', { id }, 'own');
-  if (why?.id !== id) return null;
-  const { troubles = [] } = why;
-  function goTo(event: number): void {
+  const labels = texts[useOrreryState(({ view }) => view.lang)];
+  const shortfall = usePanelQuery('whyShort', { id }, 'own');
+  if (shortfall?.id !== id) return null;
+  const { troubles = [] } = shortfall;
+  function goToEvent(event: number): void {
     select(store, { kind: 'event', id: event });
     session.step({ step: event + 1 });
   }
   return (
-    <section className="why-short" data-why={why.cause}>
-      <h3>{say.why(why)}</h3>
-      <p className="verdict">{sentenceOf(why, say)}</p>
-      {why.cause === 'claimUnbound' && <AddVolume id={why.links.at(-1)?.id ?? ''} />}
+    <section className="why-short" data-why={shortfall.cause}>
+      <h3>{labels.why(shortfall)}</h3>
+      <p className="verdict">{describeShortfall(shortfall, labels)}</p>
+      {shortfall.cause === 'claimUnbound' && <AddVolume id={shortfall.links.at(-1)?.id ?? ''} />}
       <ol>
-        {why.links.map(({ id: to, type, name, gist, lines, since }) => (
+        {shortfall.links.map(({ id: to, type, name, summary, lines, since }) => (
           <li key={to}>
             <div>
               <span>
-                {type} <b>{gist}</b>
+                {type} <b>{summary}</b>
               </span>
               {since !== null && (
                 <button
                   type="button"
                   className="link mono"
-                  aria-label={say.goTo(printTime(since.at), name)}
-                  onClick={() => goTo(since.event)}
+                  aria-label={labels.goTo(formatRunTime(since.at), name)}
+                  onClick={() => goToEvent(since.event)}
                 >
-                  {printTime(since.at)}
+                  {formatRunTime(since.at)}
                 </button>
               )}
             </div>
@@ -54,20 +57,20 @@ export default function WhyShort({ id }: { readonly id: string }) {
           </li>
         ))}
       </ol>
-      {troubles.map((one, i) => {
-        const alike = one.count > 1 ? say.alike(one.count - 1) : '';
+      {troubles.map((trouble, i) => {
+        const similarText = trouble.count > 1 ? labels.sameForOthers(trouble.count - 1) : '';
         return (
-          <p key={one.cause}>
+          <p key={trouble.cause}>
             {i > 0 && (
               <button
                 type="button"
                 className="link"
-                onClick={() => select(store, { kind: 'entity', id: one.id })}
+                onClick={() => select(store, { kind: 'entity', id: trouble.id })}
               >
-                {sentenceOf(one, say)}
+                {describeShortfall(trouble, labels)}
               </button>
             )}{' '}
-            {alike}
+            {similarText}
           </p>
         );
       })}

@@ -1,102 +1,137 @@
+/** Panel that charts a workload's pods over time next to its controller's calculation. */
+
 import '../../../ui/sheets.css';
 import './course.css';
 import { select as selectNode } from 'd3-selection';
 import { useEffect, useState } from 'react';
-import { workloadOf } from '../../../store/selectors';
+import { findRootWorkload } from '../../../store/selectors';
 import { changeView, select } from '../../../store/store';
-import { useAsked } from '../../../ui/asking';
+import { usePanelQuery } from '../../../ui/asking';
 import { Drawing } from '../../../ui/Drawing';
 import { drawMarks } from '../../../ui/marks';
-import { printTime } from '../../../ui/narration';
+import { formatRunTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import { attrs, layer } from '../../../ui/svg';
+import { getOrCreateLayer, setAttrs } from '../../../ui/svg';
 import type { PanelProps } from '../../../ui/viewProps';
-import { type CourseMarks, layoutCourse, type SumRow, scalingRows } from './courseLayout';
-import { headlineOf, texts } from './courseTexts';
+import {
+  buildScalingRows,
+  type CalculationRow,
+  layoutWorkloadHistory,
+  type WorkloadHistoryMarks,
+} from './courseLayout';
+import { formatWorkloadHeadline, texts } from './courseTexts';
 
-/** The column of sums with its gap, and the lines above and below the drawing. */
-const SUMS = 248;
-const LINES = 92;
-/** The same column in a wall's letters, and the height of the sums where they stand below. */
-const WALL_SUMS = 304;
-const SUMS_BELOW = 112;
+/**
+ * Width of the calculation column including its gap. The next constant is the height of the text
+ * above and below the chart.
+ */
+const CALCULATION_WIDTH = 248;
+const TEXT_ROWS_HEIGHT = 92;
+/**
+ * Width of the calculation column at projector font size. The next constant is its height when
+ * stacked below the chart.
+ */
+const PROJECTOR_CALCULATION_WIDTH = 304;
+const STACKED_CALCULATION_HEIGHT = 112;
 
-/** The workload that the selection belongs to: its pods over time, and the sum that decides what comes next. */
+/**
+ * Shows the workload that the selection belongs to: its pods over time, and the calculation that
+ * decides the next step.
+ */
 export default function WorkloadPanel({ instant, size, side, variant }: PanelProps) {
   const { store } = useOrrery();
-  const say = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = texts[useOrreryState(({ view }) => view.lang)];
   const selected = useOrreryState(({ selection }) =>
     selection?.kind === 'entity' ? selection.id : '',
   );
   const isMaximized = useOrreryState(({ view }) => view.maximized);
   const [clicked, setClicked] = useState<string | null>(null);
-  // It stays while one looks at a node or an event, and when the selected pod has gone.
-  const kept = useOrreryState(({ workload }) => workload);
-  const chosen = workloadOf(instant.objects, selected) ?? kept;
-  const course = useAsked('workloadCourse', { ids: [chosen] }, side);
-  // An answer may still be of the run before.
-  const shown = chosen || (side === 'own' && workloadOf(instant.objects, course?.why.id ?? ''));
-  const isFirst = kept === '';
+  // The workload stays shown while a node or an event is selected, and after the selected pod is
+  // deleted.
+  const rememberedId = useOrreryState(({ workload }) => workload);
+  const chosenId = findRootWorkload(instant.objects, selected) ?? rememberedId;
+  const history = usePanelQuery('workloadCourse', { ids: [chosenId] }, side);
+  // The query result may still belong to the previous run.
+  const shownId =
+    chosenId || (side === 'own' && findRootWorkload(instant.objects, history?.shortfall.id ?? ''));
+  const isFirst = rememberedId === '';
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new run forgets the choice.
   useEffect(() => {
-    if (shown) store.setState({ workload: shown });
-  }, [store, shown, isFirst]);
-  if (course === undefined) return <div data-busy />;
-  if (course === null) return <p className="course">{say.empty}</p>;
-  const { why, choices, sums, scaling } = course;
-  const current = chosen || why.id;
+    if (shownId) store.setState({ workload: shownId });
+  }, [store, shownId, isFirst]);
+  if (history === undefined) return <div data-busy />;
+  if (history === null) return <p className="course">{labels.empty}</p>;
+  const { shortfall, choices, calculations, scaling } = history;
+  const currentId = chosenId || shortfall.id;
   const chooser = (
-    <select aria-label={say.workload} value={current} onChange={({ target }) => pick(target.value)}>
-      {[...new Set([...choices, current])].map((id) => (
+    <select
+      aria-label={labels.workload}
+      value={currentId}
+      onChange={({ target }) => handleSelect(target.value)}
+    >
+      {[...new Set([...choices, currentId])].map((id) => (
         <option key={id} value={id}>
           {id.replace('/default/', '/')}
         </option>
       ))}
     </select>
   );
-  if (instant.objects.get(current) === undefined)
+  if (instant.objects.get(currentId) === undefined)
     return (
       <div className="course">
         <header>
           {chooser}
-          <p>{say.absent}</p>
+          <p>{labels.absent}</p>
         </header>
       </div>
     );
   const isWide = size.width >= 580;
-  const isWall = (variant === 'projector' || isMaximized) && size.width >= 900;
-  const isRoomy = isWall || (size.width >= 900 && size.height > 520);
-  const scale = isWall && isMaximized ? 4 / 3 : isRoomy ? 7 / 6 : 1;
-  const beside = isWall ? WALL_SUMS : isWide ? SUMS : variant === 'article' ? 0 : 16;
-  const stacked = variant === 'article' ? 320 : Math.max(220, size.height - LINES - SUMS_BELOW);
-  const paper = {
-    width: Math.floor((size.width - beside) / scale),
-    height: Math.floor((isWide ? Math.max(180, size.height - LINES) : stacked) / scale),
+  const isProjector = (variant === 'projector' || isMaximized) && size.width >= 900;
+  const isLarge = isProjector || (size.width >= 900 && size.height > 520);
+  const scale = isProjector && isMaximized ? 4 / 3 : isLarge ? 7 / 6 : 1;
+  const sidebarWidth = isProjector
+    ? PROJECTOR_CALCULATION_WIDTH
+    : isWide
+      ? CALCULATION_WIDTH
+      : variant === 'article'
+        ? 0
+        : 16;
+  const stackedHeight =
+    variant === 'article'
+      ? 320
+      : Math.max(220, size.height - TEXT_ROWS_HEIGHT - STACKED_CALCULATION_HEIGHT);
+  const canvas = {
+    width: Math.floor((size.width - sidebarWidth) / scale),
+    height: Math.floor(
+      (isWide ? Math.max(180, size.height - TEXT_ROWS_HEIGHT) : stackedHeight) / scale,
+    ),
   };
-  const drawn = layoutCourse(course, instant.at, paper, say);
-  const marks = drawn.marks.map((mark) =>
-    mark.is?.entity === selected && selected !== why.id ? { ...mark, look: 'plain chosen' } : mark,
+  const chart = layoutWorkloadHistory(history, instant.at, canvas, labels);
+  const marks = chart.marks.map((mark) =>
+    mark.target?.entity === selected && selected !== shortfall.id
+      ? { ...mark, className: 'plain chosen' }
+      : mark,
   );
-  function pick(id: string | null): void {
+  function handleSelect(id: string | null): void {
     setClicked(id);
     if (id?.includes('/')) select(store, { kind: 'entity', id });
   }
-  function explain(): void {
-    pick(why.id);
+  function openExplanation(): void {
+    handleSelect(shortfall.id);
     changeView(store, { inspectorOpen: true });
   }
   return (
     <div
-      className={isWall ? 'course wide wall' : isWide ? 'course wide' : 'course'}
+      className={isProjector ? 'course wide wall' : isWide ? 'course wide' : 'course'}
       style={variant === 'article' ? undefined : { height: size.height }}
     >
       <header>
         {chooser}
         <p>
-          {headlineOf(course, say)}{' '}
-          {why.question !== 'state' && side === 'own' && (
-            <button type="button" onClick={explain}>
-              {say.why(why)}
+          {formatWorkloadHeadline(history, labels)}{' '}
+          {shortfall.question !== 'state' && side === 'own' && (
+            <button type="button" onClick={openExplanation}>
+              {labels.why(shortfall)}
             </button>
           )}
         </p>
@@ -104,33 +139,35 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
       <div className="sheets live">
         <Drawing
           className="course-drawing"
-          caption={say.caption}
-          marks={{ ...drawn, marks }}
-          draw={drawCourse}
+          caption={labels.caption}
+          marks={{ ...chart, marks }}
+          draw={drawWorkloadHistory}
           scale={scale}
-          onSelect={pick}
+          onSelect={handleSelect}
         />
-        <p aria-live="polite">{marks.find(({ is }) => is?.entity === clicked)?.is?.label}</p>
+        <p aria-live="polite">
+          {marks.find(({ target }) => target?.entity === clicked)?.target?.label}
+        </p>
       </div>
       <div className="course-sums">
-        {course.schedule !== null && <code>schedule: "{course.schedule}"</code>}
+        {history.schedule !== null && <code>schedule: "{history.schedule}"</code>}
         {scaling !== null && (
           <>
-            <button type="button" onClick={() => pick(scaling.id)}>
-              {say.looked(printTime(scaling.at))}
+            <button type="button" onClick={() => handleSelect(scaling.id)}>
+              {labels.autoscalerAt(formatRunTime(scaling.at))}
             </button>
-            <Reckoning
-              rows={scalingRows(scaling, say)}
-              foot={`minReplicas: ${scaling.min}, maxReplicas: ${scaling.max}`}
+            <CalculationTable
+              rows={buildScalingRows(scaling, labels)}
+              caption={`minReplicas: ${scaling.min}, maxReplicas: ${scaling.max}`}
             />
           </>
         )}
-        {sums.map(({ lines, fields }) => (
-          <Reckoning
+        {calculations.map(({ lines, fields }) => (
+          <CalculationTable
             key={lines.at(-1)?.[0]}
-            foot={fields}
+            caption={fields}
             rows={lines.map(([term, number, sign = '']) => [
-              say.terms[term],
+              labels.terms[term],
               `${sign} ${number}`.replace('-', '−'),
             ])}
           />
@@ -140,11 +177,17 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
   );
 }
 
-/** As on paper: the result stands under a line. */
-function Reckoning({ rows, foot }: { readonly rows: readonly SumRow[]; readonly foot: string }) {
+/** Shows a calculation like written arithmetic, with the result under a rule. */
+function CalculationTable({
+  rows,
+  caption,
+}: {
+  readonly rows: readonly CalculationRow[];
+  readonly caption: string;
+}) {
   return (
     <table>
-      {foot !== '' && <caption>{foot}</caption>}
+      {caption !== '' && <caption>{caption}</caption>}
       <tbody>
         {[...rows.entries()].map(([line, [name, value]]) => (
           <tr key={line}>
@@ -163,13 +206,13 @@ function Reckoning({ rows, foot }: { readonly rows: readonly SumRow[]; readonly 
   );
 }
 
-function drawCourse(svg: SVGSVGElement, marks: CourseMarks): void {
-  layer(selectNode(svg), 'levels')
-    .selectAll<SVGGElement, CourseMarks['paths'][number]>('g')
+function drawWorkloadHistory(svg: SVGSVGElement, marks: WorkloadHistoryMarks): void {
+  getOrCreateLayer(selectNode(svg), 'levels')
+    .selectAll<SVGGElement, WorkloadHistoryMarks['paths'][number]>('g')
     .data(marks.paths)
     .join((enter) => enter.append('g').call((group) => group.append('path')))
-    .call(attrs, { 'data-entity': ({ key }) => (key === 'renewed' ? 'ready' : key) })
+    .call(setAttrs, { 'data-entity': ({ key }) => (key === 'renewed' ? 'ready' : key) })
     .select('path')
-    .call(attrs, { class: ({ key }) => `level-${key}`, d: ({ d }) => d });
+    .call(setAttrs, { class: ({ key }) => `level-${key}`, d: ({ d }) => d });
   drawMarks(svg, marks);
 }

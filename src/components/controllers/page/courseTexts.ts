@@ -1,21 +1,25 @@
-import { sayer } from '../../../ui/i18n';
-import { printTime } from '../../../ui/narration';
-import type { WorkloadCourse } from '../views/course';
-import type { WhyShort } from '../views/workloads';
+import { createTranslator } from '../../../ui/i18n';
+import { formatRunTime } from '../../../ui/narration';
+import type { WorkloadHistory } from '../views/course';
+import type { ShortfallView } from '../views/workloads';
 import { texts as figure } from './workloadTexts';
 
-/** Words of "Why 0/3?" and of the workload view. A rule and a cause are two halves of one sentence. */
+/**
+ * Texts of "Why 0/3?" and of the workload panel. A rule and a cause are the two halves of one
+ * sentence.
+ */
 export const texts = {
   en: {
-    why: ({ question, gist }: WhyShort) =>
+    why: ({ question, summary }: ShortfallView) =>
       ({
-        count: `Why ${gist}?`,
+        count: `Why ${summary}?`,
         update: 'Why is the update not done?',
         wait: 'What does it wait for?',
         state: 'Is anything missing?',
       })[question],
     goTo: (time: string, name: string) => `Go to ${time}, since when ${name} says so`,
-    alike: (count: number) => `The same goes for ${count} more ${count === 1 ? 'pod' : 'pods'}.`,
+    sameForOthers: (count: number) =>
+      `The same goes for ${count} more ${count === 1 ? 'pod' : 'pods'}.`,
     retry: (time: string) => `Next try at ${time}.`,
     due: (time: string) => `Next run at ${time}.`,
     nextRun: 'next run',
@@ -31,9 +35,9 @@ export const texts = {
       ScaleDownLimit: 'The autoscaler wants {{wish}}, but may not go below {{desired}} for now.',
     },
     nextTry: 'next try',
-    looked: (time: string) => `The autoscaler at ${time}`,
+    autoscalerAt: (time: string) => `The autoscaler at ${time}`,
     counted: 'counted',
-    standings: {
+    sampleStatuses: {
       counted: 'pods counted',
       terminating: 'left out: it ends',
       failed: 'left out: failed',
@@ -43,13 +47,13 @@ export const texts = {
       missing: 'set aside: no sample',
     },
     assumed: (amount: string) => `taken as ${amount}`,
-    again: 'Again, with those set aside counting against the change:',
+    recalculated: 'Again, with those set aside counting against the change:',
     tolerated: 'within the tolerance',
     reversed: 'the direction is in doubt',
     stabilized: 'after recent proposals',
     desired: 'replicas',
     target: 'target',
-    unseen: 'not counted yet',
+    notCountedYet: 'not counted yet',
     unready: figure.en.states.starting,
     times: (pods: number) => `× ${pods} ${pods === 1 ? 'pod' : 'pods'}, rounded up`,
     workload: 'Workload',
@@ -67,7 +71,7 @@ export const texts = {
       ready: (count: number) => `${count} ready`,
       unready: (count: number) => `${count} not ready`,
     },
-    meanings: {
+    explanations: {
       most: 'No pod is added above this line: what is wanted plus maxSurge, or a Job’s parallelism.',
       least:
         'An update takes no available pod away below this line: what is wanted less maxUnavailable.',
@@ -164,15 +168,15 @@ export const texts = {
     },
   },
   ko: {
-    why: ({ question, gist }: WhyShort) =>
+    why: ({ question, summary }: ShortfallView) =>
       ({
-        count: `왜 ${gist}일까요?`,
+        count: `왜 ${summary}일까요?`,
         update: '왜 업데이트가 안 끝났을까요?',
         wait: '무엇을 기다릴까요?',
         state: '모자란 것이 있을까요?',
       })[question],
     goTo: (time: string, name: string) => `${name}의 상태가 이렇게 된 ${time} 시점으로 가기`,
-    alike: (count: number) => `다른 파드 ${count}개도 마찬가지예요.`,
+    sameForOthers: (count: number) => `다른 파드 ${count}개도 마찬가지예요.`,
     retry: (time: string) => `다음 시도는 ${time}에 해요.`,
     due: (time: string) => `다음 실행은 ${time}에 해요.`,
     nextRun: '다음 실행',
@@ -191,9 +195,9 @@ export const texts = {
         '오토스케일러는 {{wish}}개를 원하지만 지금은 {{desired}}개보다 줄일 수 없어요.',
     },
     nextTry: '다음 시도',
-    looked: (time: string) => `${time}의 오토스케일러`,
+    autoscalerAt: (time: string) => `${time}의 오토스케일러`,
     counted: '계산에 넣음',
-    standings: {
+    sampleStatuses: {
       counted: '계산에 넣은 파드',
       terminating: '제외: 끝나는 중',
       failed: '제외: 실패',
@@ -203,13 +207,13 @@ export const texts = {
       missing: '보류: 측정값 없음',
     },
     assumed: (amount: string) => `가정한 값 ${amount}`,
-    again: '보류한 파드를 변화의 반대쪽으로 쳐서 다시:',
+    recalculated: '보류한 파드를 변화의 반대쪽으로 쳐서 다시:',
     tolerated: '허용 오차 안',
     reversed: '방향이 불확실함',
     stabilized: '최근 제안을 반영하면',
     desired: '레플리카',
     target: '목표',
-    unseen: '평균을 낸 뒤에 생김',
+    notCountedYet: '평균을 낸 뒤에 생김',
     unready: figure.ko.states.starting,
     times: (pods: number) => `× 파드 ${pods}개, 올림`,
     workload: '워크로드',
@@ -227,7 +231,7 @@ export const texts = {
       ready: (count: number) => `${count}개 준비됨`,
       unready: (count: number) => `${count}개 준비되지 않음`,
     },
-    meanings: {
+    explanations: {
       most: '이 선 위로는 파드를 더하지 않아요. 원하는 수 더하기 maxSurge, 잡이라면 parallelism이에요.',
       least:
         '업데이트는 이 선 아래로 쓸 수 있는 파드를 빼지 않아요. 원하는 수 빼기 maxUnavailable이에요.',
@@ -323,32 +327,41 @@ export const texts = {
     },
   },
 };
-export type CourseTexts = (typeof texts)['en'];
+export type WorkloadHistoryTexts = (typeof texts)['en'];
 
-export function sentenceOf(
-  { cause, rule, values, retryAt }: Pick<WhyShort, 'cause' | 'rule' | 'values' | 'retryAt'>,
-  say: CourseTexts,
+export function describeShortfall(
+  { cause, rule, values, retryAt }: Pick<ShortfallView, 'cause' | 'rule' | 'values' | 'retryAt'>,
+  labels: WorkloadHistoryTexts,
 ): string {
-  // Before the names are put in, which keep their case.
-  const text = `${rule === undefined ? '' : `${say.rules[rule]} `}${say.causes[cause]}.`.replace(
-    /^[a-z]/,
-    (first) => first.toUpperCase(),
-  );
+  // Capitalize before substituting the names, which must keep their case.
+  const text =
+    `${rule === undefined ? '' : `${labels.rules[rule]} `}${labels.causes[cause]}.`.replace(
+      /^[a-z]/,
+      (first) => first.toUpperCase(),
+    );
   return (
-    sayer({ text })('text', values) +
-    (retryAt == null ? '' : ` ${say[isScheduled(cause) ? 'due' : 'retry'](printTime(retryAt))}`)
+    createTranslator({ text })('text', values) +
+    (retryAt == null
+      ? ''
+      : ` ${labels[isScheduled(cause) ? 'due' : 'retry'](formatRunTime(retryAt))}`)
   );
 }
 
-/** What comes next is a time of the schedule, and no second attempt. */
-export function isScheduled(cause: WhyShort['cause']): boolean {
+/** Whether the next time is a scheduled run rather than a retry. */
+export function isScheduled(cause: ShortfallView['cause']): boolean {
   return cause === 'notDue' || cause === 'missed';
 }
 
-/** A workload that has all it asks for may still have less than its autoscaler would ask for. */
-export function headlineOf({ why, scaling }: WorkloadCourse, say: CourseTexts): string {
-  const text = new Map(Object.entries(say.limits)).get(scaling?.limit ?? '');
-  return why.cause === 'whole' && text !== undefined && scaling?.stabilized != null
-    ? sayer({ text })('text', { wish: scaling.stabilized, desired: scaling.desired })
-    : sentenceOf(why, say);
+/**
+ * Returns the panel's headline. A workload with all its desired pods may still have fewer than its
+ * autoscaler recommends.
+ */
+export function formatWorkloadHeadline(
+  { shortfall, scaling }: WorkloadHistory,
+  labels: WorkloadHistoryTexts,
+): string {
+  const text = new Map(Object.entries(labels.limits)).get(scaling?.limit ?? '');
+  return shortfall.cause === 'whole' && text !== undefined && scaling?.stabilized != null
+    ? createTranslator({ text })('text', { wish: scaling.stabilized, desired: scaling.desired })
+    : describeShortfall(shortfall, labels);
 }

@@ -1,66 +1,83 @@
+/** Draws the replicas and rollout figures with D3, background layers first. */
+
 import { select } from 'd3-selection';
-import { attrs, type Layer, layer, say } from '../../../ui/svg';
+import { getOrCreateLayer, type Layer, setAttrs, setTexts } from '../../../ui/svg';
 import type { Area, PodBlock, ReplicasMarks } from './replicasLayout';
 import type { RolloutMarks } from './rolloutLayout';
 
-/** Draws the pictures of replicas and rollouts: what lies under everything first. */
+/** Accessibility and data attributes of a clickable mark. */
 
-const named = {
+const BUTTON_ATTRS = {
   role: 'button',
   'data-entity': ({ id }: { readonly id: string }) => id,
   'data-layer': ({ layer: name }: { readonly layer: string }) => name,
   'aria-label': ({ label }: { readonly label: string }) => label,
 } as const;
 
-const area = {
+const AREA_ATTRS = {
   x: ({ x }: Area) => x,
   y: ({ y }: Area) => y,
   width: ({ width }: Area) => width,
   height: ({ height }: Area) => height,
 } as const;
 
-const look = (base: string, selected: boolean) => (selected ? `${base} selected` : base);
+const withSelectedClass = (base: string, selected: boolean) =>
+  selected ? `${base} selected` : base;
 
 export function drawReplicas(svg: SVGSVGElement, marks: ReplicasMarks): void {
   const root = select(svg);
-  boxes(layer(root, 'controllers'), marks.controller === null ? [] : [marks.controller], {
-    look: 'controller',
-    nameAt: ({ x, y, width, height }) => ({ x: x + width + 12, y: y + height / 2 + 7 }),
+  drawBoxes(
+    getOrCreateLayer(root, 'controllers'),
+    marks.controller === null ? [] : [marks.controller],
+    {
+      className: 'controller',
+      getNamePosition: ({ x, y, width, height }) => ({ x: x + width + 12, y: y + height / 2 + 7 }),
+    },
+  );
+  drawBoxes(getOrCreateLayer(root, 'nodes'), marks.nodes, {
+    className: 'node',
+    getNamePosition: ({ x, y, height }) => ({ x: x + 16, y: y + height - 12 }),
   });
-  boxes(layer(root, 'nodes'), marks.nodes, {
-    look: 'node',
-    nameAt: ({ x, y, height }) => ({ x: x + 16, y: y + height - 12 }),
-  });
-  const places = layer(root, 'places')
-    .selectAll<SVGGElement, ReplicasMarks['places'][number]>('g')
-    .data(marks.places, (_, i) => String(i))
+  const places = getOrCreateLayer(root, 'places')
+    .selectAll<SVGGElement, ReplicasMarks['slots'][number]>('g')
+    .data(marks.slots, (_, i) => String(i))
     .join((enter) => {
       const group = enter.append('g').attr('tabindex', -1);
       group.append('rect').attr('class', 'body').attr('rx', 4);
       return group;
     })
-    .call(attrs, { ...named, class: ({ state, selected }) => look(`place ${state}`, selected) });
-  places.select('.body').call(attrs, area);
-  pods(layer(root, 'pods'), marks.pods);
-  words(layer(root, 'titles'), marks.title === null ? [] : [{ ...marks.title, look: 'title' }]);
+    .call(setAttrs, {
+      ...BUTTON_ATTRS,
+      class: ({ state, selected }) => withSelectedClass(`place ${state}`, selected),
+    });
+  places.select('.body').call(setAttrs, AREA_ATTRS);
+  drawPods(getOrCreateLayer(root, 'pods'), marks.pods);
+  drawTexts(
+    getOrCreateLayer(root, 'titles'),
+    marks.title === null ? [] : [{ ...marks.title, className: 'title' }],
+  );
 }
 
 export function drawRollout(svg: SVGSVGElement, marks: RolloutMarks): void {
   const root = select(svg);
-  layer(root, 'wires')
+  getOrCreateLayer(root, 'wires')
     .selectAll<SVGPathElement, string>('path')
     .data(marks.wires)
     .join('path')
-    .call(attrs, { class: 'wire', d: (path) => path });
-  boxes(layer(root, 'deployments'), marks.deployment === null ? [] : [marks.deployment], {
-    look: 'deployment',
-    nameAt: ({ x, y, height }) => ({ x: x + 24, y: y + height / 2 - 2 }),
+    .call(setAttrs, { class: 'wire', d: (path) => path });
+  drawBoxes(
+    getOrCreateLayer(root, 'deployments'),
+    marks.deployment === null ? [] : [marks.deployment],
+    {
+      className: 'deployment',
+      getNamePosition: ({ x, y, height }) => ({ x: x + 24, y: y + height / 2 - 2 }),
+    },
+  );
+  drawBoxes(getOrCreateLayer(root, 'nodes'), marks.nodes, {
+    className: 'node',
+    getNamePosition: ({ x, y, height }) => ({ x: x + 20, y: y + height / 2 - 5 }),
   });
-  boxes(layer(root, 'nodes'), marks.nodes, {
-    look: 'node',
-    nameAt: ({ x, y, height }) => ({ x: x + 20, y: y + height / 2 - 5 }),
-  });
-  const sets = layer(root, 'sets')
+  const sets = getOrCreateLayer(root, 'sets')
     .selectAll<SVGGElement, RolloutMarks['sets'][number]>('g')
     .data(marks.sets, ({ id }) => id)
     .join((enter) => {
@@ -69,29 +86,29 @@ export function drawRollout(svg: SVGSVGElement, marks: RolloutMarks): void {
       for (const name of ['version', 'name', 'detail']) group.append('text').attr('class', name);
       return group;
     })
-    .call(attrs, {
-      ...named,
-      class: ({ tone, state, selected }) => look(`set ${tone} ${state}`, selected),
+    .call(setAttrs, {
+      ...BUTTON_ATTRS,
+      class: ({ tone, state, selected }) => withSelectedClass(`set ${tone} ${state}`, selected),
     });
-  sets.select('.body').call(attrs, area);
+  sets.select('.body').call(setAttrs, AREA_ATTRS);
   sets
     .select('.version')
-    .call(attrs, {
+    .call(setAttrs, {
       x: ({ x, width }) => x + width / 2,
       y: ({ y, height }) => y + height / 2 + 7,
       'text-anchor': 'middle',
     })
-    .call(say, ({ version }) => version);
+    .call(setTexts, ({ version }) => version);
   sets
     .select('.name')
-    .call(attrs, { x: ({ at }) => at.x, y: ({ at }) => at.y })
-    .call(say, ({ name }) => name);
+    .call(setAttrs, { x: ({ at }) => at.x, y: ({ at }) => at.y })
+    .call(setTexts, ({ name }) => name);
   sets
     .select('.detail')
-    .call(attrs, { x: ({ at }) => at.x, y: ({ at }) => at.y + 18 })
-    .call(say, ({ detail }) => detail);
-  pods(layer(root, 'pods'), marks.pods);
-  const lines = layer(root, 'lines')
+    .call(setAttrs, { x: ({ at }) => at.x, y: ({ at }) => at.y + 18 })
+    .call(setTexts, ({ detail }) => detail);
+  drawPods(getOrCreateLayer(root, 'pods'), marks.pods);
+  const lines = getOrCreateLayer(root, 'lines')
     .selectAll<SVGGElement, RolloutMarks['lines'][number]>('g')
     .data(marks.lines, ({ id }) => id)
     .join((enter) => {
@@ -100,45 +117,45 @@ export function drawRollout(svg: SVGSVGElement, marks: RolloutMarks): void {
       for (const name of ['name', 'detail']) group.append('text').attr('class', name);
       return group;
     })
-    .call(attrs, { ...named, class: 'bound' });
-  lines.select('.body').call(attrs, { d: ({ from, to, y }) => `M${from} ${y}H${to}` });
+    .call(setAttrs, { ...BUTTON_ATTRS, class: 'bound' });
+  lines.select('.body').call(setAttrs, { d: ({ from, to, y }) => `M${from} ${y}H${to}` });
   lines
     .select('.name')
-    .call(attrs, { x: ({ to }) => to + 16, y: ({ textY }) => textY })
-    .call(say, ({ text }) => text);
+    .call(setAttrs, { x: ({ to }) => to + 16, y: ({ textY }) => textY })
+    .call(setTexts, ({ text }) => text);
   lines
     .select('.detail')
-    .call(attrs, { x: ({ to }) => to + 16, y: ({ textY }) => textY + 20 })
-    .call(say, ({ detail }) => detail);
-  const sums = layer(root, 'sums')
-    .selectAll<SVGGElement, RolloutMarks['sum'][number]>('g')
-    .data(marks.sum)
+    .call(setAttrs, { x: ({ to }) => to + 16, y: ({ textY }) => textY + 20 })
+    .call(setTexts, ({ detail }) => detail);
+  const sums = getOrCreateLayer(root, 'sums')
+    .selectAll<SVGGElement, RolloutMarks['calculation'][number]>('g')
+    .data(marks.calculation)
     .join((enter) => {
       const group = enter.append('g');
       for (const name of ['text', 'number']) group.append('text').attr('class', name);
       group.append('path').attr('class', 'rule');
       return group;
     })
-    .call(attrs, { class: ({ rule }) => (rule === null ? 'sum' : 'sum result') });
+    .call(setAttrs, { class: ({ rule }) => (rule === null ? 'sum' : 'sum result') });
   sums
     .select('.text')
-    .call(attrs, { x: ({ from }) => from, y: ({ y }) => y })
-    .call(say, ({ text }) => text);
+    .call(setAttrs, { x: ({ from }) => from, y: ({ y }) => y })
+    .call(setTexts, ({ text }) => text);
   sums
     .select('.number')
-    .call(attrs, { x: ({ to }) => to, y: ({ y }) => y, 'text-anchor': 'end' })
-    .call(say, ({ number }) => number);
-  // The result stands under a line, as on paper.
-  sums.select('.rule').call(attrs, {
+    .call(setAttrs, { x: ({ to }) => to, y: ({ y }) => y, 'text-anchor': 'end' })
+    .call(setTexts, ({ number }) => number);
+  // The result goes under a rule, as in written arithmetic.
+  sums.select('.rule').call(setAttrs, {
     d: ({ from, to, rule }) => (rule === null ? '' : `M${from} ${rule}H${to}`),
   });
-  words(
-    layer(root, 'deadlines'),
-    marks.deadline === null ? [] : [{ ...marks.deadline, look: 'reason' }],
+  drawTexts(
+    getOrCreateLayer(root, 'deadlines'),
+    marks.deadline === null ? [] : [{ ...marks.deadline, className: 'reason' }],
   );
 }
 
-interface Boxed extends Area {
+interface LabeledBox extends Area {
   readonly id: string;
   readonly layer: string;
   readonly label: string;
@@ -148,17 +165,17 @@ interface Boxed extends Area {
   readonly isGone?: boolean;
 }
 
-function boxes(
+function drawBoxes(
   root: Layer,
-  all: readonly Boxed[],
-  form: {
-    readonly look: string;
-    readonly nameAt: (box: Boxed) => { readonly x: number; readonly y: number };
+  items: readonly LabeledBox[],
+  options: {
+    readonly className: string;
+    readonly getNamePosition: (box: LabeledBox) => { readonly x: number; readonly y: number };
   },
 ): void {
   const groups = root
-    .selectAll<SVGGElement, Boxed>('g')
-    .data(all, ({ id }) => id)
+    .selectAll<SVGGElement, LabeledBox>('g')
+    .data(items, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g').attr('tabindex', -1);
       group.append('rect').attr('class', 'body');
@@ -166,26 +183,35 @@ function boxes(
       for (const name of ['name', 'detail']) group.append('text').attr('class', name);
       return group;
     })
-    .call(attrs, {
-      ...named,
-      class: ({ selected, isGone }) => look(`${form.look}${isGone ? ' gone' : ''}`, selected),
+    .call(setAttrs, {
+      ...BUTTON_ATTRS,
+      class: ({ selected, isGone }) =>
+        withSelectedClass(`${options.className}${isGone ? ' gone' : ''}`, selected),
     });
-  groups.select('.body').call(attrs, area);
-  groups.select('.stripe').call(attrs, { x: area.x, y: area.y, height: area.height });
+  groups.select('.body').call(setAttrs, AREA_ATTRS);
+  groups
+    .select('.stripe')
+    .call(setAttrs, { x: AREA_ATTRS.x, y: AREA_ATTRS.y, height: AREA_ATTRS.height });
   groups
     .select('.name')
-    .call(attrs, { x: (box) => form.nameAt(box).x, y: (box) => form.nameAt(box).y })
-    .call(say, ({ name }) => name);
+    .call(setAttrs, {
+      x: (box) => options.getNamePosition(box).x,
+      y: (box) => options.getNamePosition(box).y,
+    })
+    .call(setTexts, ({ name }) => name);
   groups
     .select('.detail')
-    .call(attrs, { x: (box) => form.nameAt(box).x, y: (box) => form.nameAt(box).y + 20 })
-    .call(say, ({ detail = '' }) => detail);
+    .call(setAttrs, {
+      x: (box) => options.getNamePosition(box).x,
+      y: (box) => options.getNamePosition(box).y + 20,
+    })
+    .call(setTexts, ({ detail = '' }) => detail);
 }
 
-function pods(root: Layer, all: readonly (PodBlock & { readonly tone?: string })[]): void {
+function drawPods(root: Layer, items: readonly (PodBlock & { readonly tone?: string })[]): void {
   const groups = root
     .selectAll<SVGGElement, PodBlock & { readonly tone?: string }>('g')
-    .data(all, ({ id }) => id)
+    .data(items, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g').attr('tabindex', -1);
       group.append('rect').attr('class', 'body').attr('rx', 4);
@@ -193,41 +219,41 @@ function pods(root: Layer, all: readonly (PodBlock & { readonly tone?: string })
         group.append('text').attr('class', name).attr('text-anchor', 'middle');
       return group;
     })
-    .call(attrs, {
-      ...named,
-      class: ({ state, tone = '', isRoomy, selected }) =>
-        look(`pod ${isRoomy ? 'roomy ' : ''}${state} ${tone}`.trimEnd(), selected),
+    .call(setAttrs, {
+      ...BUTTON_ATTRS,
+      class: ({ state, tone = '', isLarge, selected }) =>
+        withSelectedClass(`pod ${isLarge ? 'roomy ' : ''}${state} ${tone}`.trimEnd(), selected),
     });
-  groups.select('.body').call(attrs, area);
+  groups.select('.body').call(setAttrs, AREA_ATTRS);
   groups
     .select('.name')
-    .call(attrs, {
+    .call(setAttrs, {
       x: ({ x, width }) => x + width / 2,
-      y: ({ y, height, note, isRoomy }) => y + height / 2 + (note === '' ? 6 : isRoomy ? -5 : -2),
+      y: ({ y, height, note, isLarge }) => y + height / 2 + (note === '' ? 6 : isLarge ? -5 : -2),
     })
-    .call(say, ({ text }) => text);
+    .call(setTexts, ({ text }) => text);
   groups
     .select('.note')
-    .call(attrs, {
+    .call(setAttrs, {
       x: ({ x, width }) => x + width / 2,
-      y: ({ y, height, isRoomy }) => y + height / 2 + (isRoomy ? 19 : 14),
+      y: ({ y, height, isLarge }) => y + height / 2 + (isLarge ? 19 : 14),
     })
-    .call(say, ({ note }) => note);
+    .call(setTexts, ({ note }) => note);
 }
 
-function words(
+function drawTexts(
   root: Layer,
-  all: readonly {
+  items: readonly {
     readonly x: number;
     readonly y: number;
     readonly text: string;
-    readonly look: string;
+    readonly className: string;
   }[],
 ): void {
   root
-    .selectAll<SVGTextElement, (typeof all)[number]>('text')
-    .data(all)
+    .selectAll<SVGTextElement, (typeof items)[number]>('text')
+    .data(items)
     .join('text')
-    .call(attrs, { class: ({ look: name }) => name, x: ({ x }) => x, y: ({ y }) => y })
-    .call(say, ({ text }) => text);
+    .call(setAttrs, { class: ({ className: name }) => name, x: ({ x }) => x, y: ({ y }) => y })
+    .call(setTexts, ({ text }) => text);
 }

@@ -1,19 +1,22 @@
+/** Lays out the replicas figure. */
+
 import type { ObjectSource } from '../../../scenario/panel';
 import type { FigureProps } from '../../../ui/viewProps';
 import type { PodView, WorkloadView } from '../../apiserver/objects';
 import type { WorkloadTexts } from './workloadTexts';
 
 /**
- * Wanted and there: a place for each pod that is wanted, and under it the nodes with the pods that there are. The
- * places are what a controller counts. CSS pixels.
+ * Marks of the replicas figure: a slot for each desired pod, and below them the nodes with the
+ * actual pods. The slots show what the controller counts. Units are CSS pixels.
  */
 export interface ReplicasMarks {
   readonly width: number;
   readonly height: number;
-  readonly title: WordMark | null;
-  readonly controller: (Area & Named & { readonly name: string }) | null;
-  readonly places: readonly PlaceMark[];
-  readonly nodes: readonly (Area & Named & { readonly name: string; readonly isGone: boolean })[];
+  readonly title: TextMark | null;
+  readonly controller: (Area & MarkIdentity & { readonly name: string }) | null;
+  readonly slots: readonly SlotMark[];
+  readonly nodes: readonly (Area &
+    MarkIdentity & { readonly name: string; readonly isGone: boolean })[];
   readonly pods: readonly PodBlock[];
 }
 export interface Area {
@@ -22,31 +25,31 @@ export interface Area {
   readonly width: number;
   readonly height: number;
 }
-export interface Named {
+export interface MarkIdentity {
   readonly id: string;
   readonly layer: string;
   readonly selected: boolean;
-  /** For whoever cannot see it. */
+  /** Accessible name. */
   readonly label: string;
 }
-export interface WordMark {
+export interface TextMark {
   readonly x: number;
   readonly y: number;
   readonly text: string;
 }
-interface PlaceMark extends Area, Named {
+interface SlotMark extends Area, MarkIdentity {
   readonly state: 'taken' | 'starting' | 'missing' | 'surplus';
 }
-export interface PodBlock extends Area, Named {
+export interface PodBlock extends Area, MarkIdentity {
   readonly text: string;
-  /** `Pending`, and `app=web` where the lesson is about it. */
+  /** The pod's status, such as `Pending`, plus its label if the lesson is about labels. */
   readonly note: string;
-  /** It has room for letters of 20 px. */
-  readonly isRoomy?: boolean;
+  /** Whether 20 px text fits. */
+  readonly isLarge?: boolean;
   readonly state: 'waiting' | 'starting' | 'ready' | 'ending';
 }
 
-export interface ReplicasInput extends Pick<FigureProps, 'size' | 'room' | 'show' | 'selection'> {
+export interface ReplicasInput extends Pick<FigureProps, 'size' | 'bounds' | 'show' | 'selection'> {
   readonly set: WorkloadView | null;
   readonly pods: readonly PodView[];
   readonly nodes: readonly {
@@ -54,57 +57,64 @@ export interface ReplicasInput extends Pick<FigureProps, 'size' | 'room' | 'show
     readonly name: string;
     readonly isGone: boolean;
   }[];
-  /** The controller-manager's entity. */
+  /** Entity ID of the controller manager. */
   readonly manager: string;
   readonly texts: WorkloadTexts;
 }
 
-/** What a picture of a workload needs, in stable order. */
-export function readWorkload(objects: ObjectSource) {
+/** Collects the views that the workload figures need, in a stable order. */
+export function readWorkloadViews(objects: ObjectSource) {
   const all = [...objects.values()];
   const byAge = (a: { createdAt: string; name: string }, b: { createdAt: string; name: string }) =>
     a.createdAt === b.createdAt ? (a.name < b.name ? -1 : 1) : a.createdAt < b.createdAt ? -1 : 1;
-  const workloads = all.filter((one) => one.kind === 'workload').sort(byAge);
+  const workloads = all.filter((item) => item.kind === 'workload').sort(byAge);
   return {
     deployment: workloads.find(({ type }) => type === 'Deployment') ?? null,
     sets: workloads.filter(({ type }) => type === 'ReplicaSet'),
-    pods: all.filter((one) => one.kind === 'pod').sort(byAge),
+    pods: all.filter((item) => item.kind === 'pod').sort(byAge),
     nodes: all
-      .filter((one) => one.kind === 'kubelet')
+      .filter((item) => item.kind === 'kubelet')
       .map(({ id, name, status }) => ({ id, name, isGone: status === 'stopped' })),
-    manager: all.find((one) => one.kind === 'controllers')?.id ?? 'controllers',
+    manager: all.find((item) => item.kind === 'controllers')?.id ?? 'controllers',
   };
 }
 
-/** By its labels a pod counts, whoever has made it; one that ends does not count any more. */
-function counted({ pods, set }: ReplicasInput): readonly PodView[] {
-  const wanted = Object.entries(set?.selector ?? {});
+/**
+ * Returns the pods that match the selector, regardless of who created them. Terminating pods do not
+ * count.
+ */
+function getActiveMatchingPods({ pods, set }: ReplicasInput): readonly PodView[] {
+  const selectorEntries = Object.entries(set?.selector ?? {});
   return pods.filter(
-    ({ isEnding, labels }) =>
-      !isEnding && set !== null && wanted.every(([key, value]) => labels[key] === value),
+    ({ isTerminating, labels }) =>
+      !isTerminating &&
+      set !== null &&
+      selectorEntries.every(([key, value]) => labels[key] === value),
   );
 }
 
-const PHONE = 640;
-/** In a lower room the controller would leave the pods no height for their two lines. */
-const LOW = 400;
+const NARROW_WIDTH = 640;
+/**
+ * Below this height the full-size controller would leave no space for the pods' two lines of text.
+ */
+const SHORT_HEIGHT = 400;
 
 export function layoutReplicas(input: ReplicasInput): ReplicasMarks {
-  const { size, room, show, set, texts } = input;
-  const isSmall = size.width < PHONE || room.height < LOW;
-  const named = naming(input.selection);
-  const own = counted(input);
+  const { size, bounds, show, set, texts } = input;
+  const isSmall = size.width < NARROW_WIDTH || bounds.height < SHORT_HEIGHT;
+  const identify = createIdentityFactory(input.selection);
+  const activePods = getActiveMatchingPods(input);
   const wanted = set?.wanted ?? 0;
   const side = isSmall ? 30 : 48;
   const gap = isSmall ? 6 : 12;
-  const top = room.y + (isSmall ? 44 : Math.max(56, room.height * 0.15));
-  const count = Math.max(wanted, own.length);
+  const top = bounds.y + (isSmall ? 44 : Math.max(56, bounds.height * 0.15));
+  const count = Math.max(wanted, activePods.length);
   const row = count * (side + gap) - gap;
-  const start = room.x + room.width / 2 - (wanted * (side + gap) - gap) / 2;
-  const places: PlaceMark[] = !show.has('wanted')
+  const start = bounds.x + bounds.width / 2 - (wanted * (side + gap) - gap) / 2;
+  const slots: SlotMark[] = !show.has('wanted')
     ? []
     : Array.from({ length: count }, (_, i) => {
-        const pod = own[i];
+        const pod = activePods[i];
         const state =
           pod === undefined
             ? 'missing'
@@ -116,11 +126,11 @@ export function layoutReplicas(input: ReplicasInput): ReplicasMarks {
         const label =
           pod === undefined
             ? texts.missing
-            : `${pod.name}, ${state === 'surplus' ? texts.surplus : texts.states[stateOf(pod)]}`;
+            : `${pod.name}, ${state === 'surplus' ? texts.surplus : texts.states[getPodBlockState(pod)]}`;
         const area = { x: start + i * (side + gap), y: top, width: side, height: side };
         return {
           ...area,
-          ...named(pod?.id ?? 'gap', state === 'missing' ? 'gap' : 'wanted', label),
+          ...identify(pod?.id ?? 'gap', state === 'missing' ? 'gap' : 'wanted', label),
           state,
         };
       });
@@ -132,7 +142,11 @@ export function layoutReplicas(input: ReplicasInput): ReplicasMarks {
           y: top - pad,
           width: Math.max(row, wanted * (side + gap) - gap) + 2 * pad,
           height: side + 2 * pad,
-          ...named(input.manager, 'controller', `${texts.controller}, ${texts.counts(own.length)}`),
+          ...identify(
+            input.manager,
+            'controller',
+            `${texts.controller}, ${texts.counts(activePods.length)}`,
+          ),
           name: texts.controller,
         }
       : null;
@@ -141,19 +155,19 @@ export function layoutReplicas(input: ReplicasInput): ReplicasMarks {
     title:
       show.has('wanted') && set !== null
         ? {
-            x: room.x + room.width / 2,
+            x: bounds.x + bounds.width / 2,
             y: top - pad - 12,
-            text: texts.wanted(wanted, show.has('labels') ? labelOf(set.selector) : ''),
+            text: texts.wanted(wanted, show.has('labels') ? formatFirstLabel(set.selector) : ''),
           }
         : null,
     controller,
-    places,
-    ...nodesOf(input, top + side + pad, isSmall, named),
+    slots,
+    ...layoutNodes(input, top + side + pad, isSmall, identify),
   };
 }
 
-export function naming(selection: string | null) {
-  return (id: string, layer: string, label: string): Named => ({
+export function createIdentityFactory(selection: string | null) {
+  return (id: string, layer: string, label: string): MarkIdentity => ({
     id,
     layer,
     label,
@@ -161,52 +175,65 @@ export function naming(selection: string | null) {
   });
 }
 
-/** `app=web`; '' = there is none but what a controller has added for itself. */
-function labelOf(labels: Readonly<Record<string, string>>): string {
+/**
+ * Returns the first label as `app=web`, skipping the hash labels that controllers add, or '' if
+ * there is none.
+ */
+function formatFirstLabel(labels: Readonly<Record<string, string>>): string {
   const [label] = Object.entries(labels).filter(([key]) => !key.endsWith('-hash'));
   return label?.join('=') ?? '';
 }
 
-/** So many pods find room on a node without getting smaller. */
-const ON_A_NODE = 3;
+/** Number of pods that fit on a node at full size. */
+const PODS_PER_NODE = 3;
 
-function nodesOf(
-  { room, show, nodes, pods, texts }: ReplicasInput,
+function layoutNodes(
+  { bounds, show, nodes, pods, texts }: ReplicasInput,
   above: number,
   isSmall: boolean,
-  named: ReturnType<typeof naming>,
+  identify: ReturnType<typeof createIdentityFactory>,
 ): Pick<ReplicasMarks, 'nodes' | 'pods'> {
   if (nodes.length === 0) return { nodes: [], pods: [] };
   const gap = isSmall ? 8 : 24;
-  const width = Math.min(280, (room.width - (nodes.length - 1) * gap) / nodes.length);
-  const left = room.x + (room.width - nodes.length * (width + gap) + gap) / 2;
+  const width = Math.min(280, (bounds.width - (nodes.length - 1) * gap) / nodes.length);
+  const left = bounds.x + (bounds.width - nodes.length * (width + gap) + gap) / 2;
   const pod = isSmall ? 40 : 56;
-  // Who has no node yet stands between the controller and the nodes.
-  const way = isSmall ? 8 : 16;
-  const y = above + pod + 2 * way;
-  const height = Math.min(room.y + room.height - y - 8, ON_A_NODE * (pod + 12) + NAME + 12);
+  // Unscheduled pods are drawn between the controller and the nodes.
+  const margin = isSmall ? 8 : 16;
+  const y = above + pod + 2 * margin;
+  const height = Math.min(
+    bounds.y + bounds.height - y - 8,
+    PODS_PER_NODE * (pod + 12) + NODE_NAME_HEIGHT + 12,
+  );
   const boxes = nodes.map((node, i) => ({
     ...node,
-    ...named(
+    ...identify(
       node.id,
       'nodes',
-      `${node.name}, ${texts.holds(pods.filter((pod) => pod.node === node.name).length)}`,
+      `${node.name}, ${texts.podCount(pods.filter((pod) => pod.node === node.name).length)}`,
     ),
     x: left + i * (width + gap),
     y,
     width,
     height,
   }));
-  const words = { named, texts, show };
+  const ctx = { identify, texts, show };
   const blocks = boxes.flatMap((box) => {
-    const own = pods.filter(({ node }) => node === box.name);
-    return stacked(own, { ...box, x: box.x + 16, width: box.width - 24 }, pod, words);
+    const podWidth = pods.filter(({ node }) => node === box.name);
+    return stackPods(podWidth, { ...box, x: box.x + 16, width: box.width - 24 }, pod, ctx);
   });
-  const lost = pods.filter(({ node }) => node === '');
-  const own = Math.min(Math.max(TWO_WORDS, width - 24), room.width / Math.max(1, lost.length) - 8);
-  const start = room.x + (room.width - lost.length * (own + 8) + 8) / 2;
-  const waiting = lost.map((one, i) =>
-    blockOf(one, { x: start + i * (own + 8), y: above + way, width: own, height: pod }, words),
+  const unscheduled = pods.filter(({ node }) => node === '');
+  const podWidth = Math.min(
+    Math.max(STATUS_AND_LABEL_WIDTH, width - 24),
+    bounds.width / Math.max(1, unscheduled.length) - 8,
+  );
+  const start = bounds.x + (bounds.width - unscheduled.length * (podWidth + 8) + 8) / 2;
+  const waiting = unscheduled.map((item, i) =>
+    layoutPodBlock(
+      item,
+      { x: start + i * (podWidth + 8), y: above + margin, width: podWidth, height: pod },
+      ctx,
+    ),
   );
   return {
     nodes: show.has('nodes') ? boxes : [],
@@ -214,43 +241,56 @@ function nodesOf(
   };
 }
 
-interface Words {
-  readonly named: ReturnType<typeof naming>;
+interface PodBlockContext {
+  readonly identify: ReturnType<typeof createIdentityFactory>;
   readonly texts: WorkloadTexts;
   readonly show: ReadonlySet<string>;
 }
 
-/** The line at a node's foot. */
-const NAME = 32;
+/** Height of the name line at the bottom of a node. */
+const NODE_NAME_HEIGHT = 32;
 
-/** One under the other, all of one size, so that none moves when another comes. */
-function stacked(pods: readonly PodView[], area: Area, height: number, words: Words): PodBlock[] {
-  const step = Math.min(height + 12, (area.height - NAME - 12) / Math.max(1, pods.length));
+/** Stacks pods vertically at a fixed size, so that none moves when another is added. */
+function stackPods(
+  pods: readonly PodView[],
+  area: Area,
+  height: number,
+  ctx: PodBlockContext,
+): PodBlock[] {
+  const step = Math.min(
+    height + 12,
+    (area.height - NODE_NAME_HEIGHT - 12) / Math.max(1, pods.length),
+  );
   return pods.map((pod, i) =>
-    blockOf(pod, { ...area, y: area.y + 12 + i * step, height: step - 12 }, words),
+    layoutPodBlock(pod, { ...area, y: area.y + 12 + i * step, height: step - 12 }, ctx),
   );
 }
 
-export function stateOf({ isEnding, isReady, node }: PodView): PodBlock['state'] {
-  if (isEnding) return 'ending';
+export function getPodBlockState({ isTerminating, isReady, node }: PodView): PodBlock['state'] {
+  if (isTerminating) return 'ending';
   if (node === '') return 'waiting';
   return isReady ? 'ready' : 'starting';
 }
 
-/** So wide is a pod that has room for its status beside its label. */
-const TWO_WORDS = 136;
+/** Minimum width of a pod that shows its status next to its label. */
+const STATUS_AND_LABEL_WIDTH = 136;
 
-function blockOf(pod: PodView, area: Area, { named, texts, show }: Words): PodBlock {
-  const state = stateOf(pod);
+function layoutPodBlock(
+  pod: PodView,
+  area: Area,
+  { identify, texts, show }: PodBlockContext,
+): PodBlock {
+  const state = getPodBlockState(pod);
   // The line "Status" of `kubectl describe pod` (kubectl/pkg/describe/describe.go, describePod).
-  const status = pod.isEnding ? 'Terminating' : pod.phase;
-  const label = show.has('labels') && !pod.isEnding ? labelOf(pod.labels) : '';
+  const status = pod.isTerminating ? 'Terminating' : pod.phase;
+  const label = show.has('labels') && !pod.isTerminating ? formatFirstLabel(pod.labels) : '';
   return {
     ...area,
-    ...named(pod.id, 'pods', `${pod.name}, ${texts.states[state]}`),
+    ...identify(pod.id, 'pods', `${pod.name}, ${texts.states[state]}`),
     text: pod.name,
-    note: label === '' ? status : area.width < TWO_WORDS ? label : `${status} · ${label}`,
-    isRoomy:
+    note:
+      label === '' ? status : area.width < STATUS_AND_LABEL_WIDTH ? label : `${status} · ${label}`,
+    isLarge:
       area.height >= 52 &&
       area.width >= Math.max(pod.name.length, show.has('labels') ? 16 : 10) * 12 + 12,
     state,

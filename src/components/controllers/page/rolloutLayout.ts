@@ -1,20 +1,22 @@
-import { limitsOf } from '../../../kube/fenceposts';
-import { milliValueOf } from '../../../kube/quantity';
+/** Lays out the rollout figure. */
+
+import { getRolloutLimits } from '../../../kube/fenceposts';
+import { toMilliValue } from '../../../kube/quantity';
 import type { FigureProps } from '../../../ui/viewProps';
 import type { NodeView, PodView, WorkloadView } from '../../apiserver/objects';
 import {
   type Area,
-  type Named,
-  naming,
+  createIdentityFactory,
+  getPodBlockState,
+  type MarkIdentity,
   type PodBlock,
-  stateOf,
-  type WordMark,
+  type TextMark,
 } from './replicasLayout';
 import type { WorkloadTexts } from './workloadTexts';
 
 /**
- * A rolling update as a pile of pods: ready ones at the bottom, so that they reach the lower line, and all of them
- * together stay below the upper one. CSS pixels.
+ * Marks of a rolling update, drawn as a stack of pods. Ready pods are at the bottom and must reach
+ * the lower line; the whole stack must stay below the upper line. Units are CSS pixels.
  */
 export interface RolloutMarks {
   readonly width: number;
@@ -22,31 +24,35 @@ export interface RolloutMarks {
   readonly pods: readonly (PodBlock & { readonly tone: 'old' | 'new' })[];
   readonly lines: readonly LineMark[];
   readonly sets: readonly SetMark[];
-  readonly deployment: (Area & Named & { readonly name: string; readonly detail: string }) | null;
+  readonly deployment:
+    | (Area & MarkIdentity & { readonly name: string; readonly detail: string })
+    | null;
   readonly nodes: readonly NodeMark[];
   readonly wires: readonly string[];
-  /** What is ready, less what must stay: so many old pods may go. */
-  readonly sum: readonly SumLine[];
-  /** What the Deployment says of the update, verbatim. */
-  readonly deadline: WordMark | null;
+  /**
+   * Ready pods minus those that must stay, which gives the number of old pods that can be removed.
+   */
+  readonly calculation: readonly CalculationLine[];
+  /** The reason of the Deployment's Progressing condition, verbatim. */
+  readonly deadline: TextMark | null;
 }
-interface NodeMark extends Area, Named {
+interface NodeMark extends Area, MarkIdentity {
   readonly name: string;
-  /** Whether one more pod could come. */
+  /** Text that says whether another pod fits. */
   readonly detail: string;
-  /** It is cordoned. */
+  /** Whether the node is cordoned. */
   readonly isGone: boolean;
 }
-interface SumLine {
+interface CalculationLine {
   readonly from: number;
   readonly to: number;
   readonly y: number;
   readonly text: string;
   readonly number: string;
-  /** Height of the line that the result stands under; null = it is none. */
+  /** The y of the rule above the result, or null if this line is not the result. */
   readonly rule: number | null;
 }
-interface LineMark extends Named {
+interface LineMark extends MarkIdentity {
   readonly from: number;
   readonly to: number;
   readonly y: number;
@@ -54,18 +60,18 @@ interface LineMark extends Named {
   readonly detail: string;
   readonly textY: number;
 }
-interface SetMark extends Area, Named {
+interface SetMark extends Area, MarkIdentity {
   readonly tone: 'old' | 'new';
-  /** How its pods are; a set without any is empty. */
+  /** State of the ReplicaSet's pods, or `empty` if it has none. */
   readonly state: 'ready' | 'starting' | 'empty';
   readonly version: string;
   readonly name: string;
   readonly detail: string;
-  /** Where its name begins. */
+  /** Position of the name. */
   readonly at: { readonly x: number; readonly y: number };
 }
 
-export interface RolloutInput extends Pick<FigureProps, 'size' | 'room' | 'show' | 'selection'> {
+export interface RolloutInput extends Pick<FigureProps, 'size' | 'bounds' | 'show' | 'selection'> {
   readonly deployment: WorkloadView | null;
   readonly sets: readonly WorkloadView[];
   readonly pods: readonly PodView[];
@@ -73,62 +79,78 @@ export interface RolloutInput extends Pick<FigureProps, 'size' | 'room' | 'show'
   readonly texts: WorkloadTexts;
 }
 
-const PHONE = 640;
+const NARROW_WIDTH = 640;
 
 export function layoutRollout(input: RolloutInput): RolloutMarks {
-  const { size, room, show, selection, deployment, texts } = input;
-  const named = naming(selection);
-  const isSmall = size.width < PHONE;
+  const { size, bounds, show, selection, deployment, texts } = input;
+  const identify = createIdentityFactory(selection);
+  const isSmall = size.width < NARROW_WIDTH;
   const wanted = deployment?.wanted ?? 0;
   const { surge, unavailable } = deployment?.update ?? { surge: 0, unavailable: 0 };
-  const { most, least } = limitsOf({ maxSurge: surge, maxUnavailable: unavailable }, wanted);
+  const { most: maxPods, least: minAvailable } = getRolloutLimits(
+    { maxSurge: surge, maxUnavailable: unavailable },
+    wanted,
+  );
   const gap = 8;
-  const side = Math.min(64, (room.height - (isSmall ? 64 : 144)) / Math.max(1, most) - gap);
-  const x = room.x + room.width * (isSmall ? 0.46 : 0.56) - side / 2;
-  const ground = room.y + (room.height + most * (side + gap)) / 2;
-  const topOf = (count: number) => ground - count * (side + gap);
-  const versions = versionsOf(input);
-  const newest = input.sets.findLast(({ image }) => image === deployment?.image)?.id ?? '';
-  const pile = piled(input, newest);
+  const side = Math.min(64, (bounds.height - (isSmall ? 64 : 144)) / Math.max(1, maxPods) - gap);
+  const x = bounds.x + bounds.width * (isSmall ? 0.46 : 0.56) - side / 2;
+  const baselineY = bounds.y + (bounds.height + maxPods * (side + gap)) / 2;
+  const getStackTopY = (count: number) => baselineY - count * (side + gap);
+  const versions = numberVersions(input);
+  const newestSetId = input.sets.findLast(({ image }) => image === deployment?.image)?.id ?? '';
+  const stack = sortPodsForStack(input, newestSetId);
   const pods = !show.has('pods')
     ? []
-    : pile.map((pod, i) => {
-        const state = stateOf(pod);
+    : stack.map((pod, i) => {
+        const state = getPodBlockState(pod);
         const version = versions.get(pod.image) ?? '';
         return {
           x,
-          y: topOf(i + 1) + gap / 2,
+          y: getStackTopY(i + 1) + gap / 2,
           width: side,
           height: side,
-          ...named(pod.id, 'pods', texts.pod(pod.name, version, texts.states[state])),
+          ...identify(pod.id, 'pods', texts.pod(pod.name, version, texts.states[state])),
           text: texts.version(version),
           note: '',
           state,
-          tone: pod.owner === newest ? ('new' as const) : ('old' as const),
+          tone: pod.owner === newestSetId ? ('new' as const) : ('old' as const),
         };
       });
-  const over = isSmall ? 8 : 24;
-  const line = (layer: string, count: number, text: string, detail: string): LineMark[] =>
+  const overhang = isSmall ? 8 : 24;
+  const layoutBoundLine = (
+    layer: string,
+    count: number,
+    text: string,
+    detail: string,
+  ): LineMark[] =>
     !show.has(layer) || deployment === null
       ? []
       : [
           {
-            ...named(layer, layer, text),
-            from: x - over,
-            to: x + side + over,
-            y: topOf(count),
+            ...identify(layer, layer, text),
+            from: x - overhang,
+            to: x + side + overhang,
+            y: getStackTopY(count),
             text,
             detail: isSmall ? '' : detail,
-            textY: topOf(count) + 7,
+            textY: getStackTopY(count) + 7,
           },
         ];
-  const ready = pile.filter(({ isReady }) => isReady).length;
-  const place = { x, side, versions, newest, isSmall, named, middle: topOf(most / 2) };
-  const own = setsOf(input, place);
-  const nodes = nodesOf(input, { x, ground, row: side + gap, rows: most, gap });
-  const ties = pods.flatMap((pod, i) =>
+  const ready = stack.filter(({ isReady }) => isReady).length;
+  const setsContext = {
+    x,
+    side,
+    versions,
+    newestSetId,
+    isSmall,
+    identify,
+    middle: getStackTopY(maxPods / 2),
+  };
+  const setMarks = layoutReplicaSets(input, setsContext);
+  const nodes = layoutNodes(input, { x, ground: baselineY, row: side + gap, rows: maxPods, gap });
+  const nodeWires = pods.flatMap((pod, i) =>
     nodes
-      .filter(({ name }) => name === pile[i]?.node)
+      .filter(({ name }) => name === stack[i]?.node)
       .map(
         (node) => `M${node.x + node.width} ${node.y + node.height / 2}L${x} ${pod.y + side / 2}`,
       ),
@@ -137,50 +159,68 @@ export function layoutRollout(input: RolloutInput): RolloutMarks {
     ...size,
     pods,
     lines: [
-      ...line('most', most, texts.atMost(most), `${wanted} + maxSurge ${surge}`),
-      ...line('least', least, texts.atLeast(least), `${wanted} − maxUnavailable ${unavailable}`),
+      ...layoutBoundLine('most', maxPods, texts.atMost(maxPods), `${wanted} + maxSurge ${surge}`),
+      ...layoutBoundLine(
+        'least',
+        minAvailable,
+        texts.atLeast(minAvailable),
+        `${wanted} − maxUnavailable ${unavailable}`,
+      ),
     ],
-    ...own,
+    ...setMarks,
     nodes,
-    wires: [...own.wires, ...ties],
-    sum: show.has('spare')
-      ? sumOf({ ready, least }, { x: x + side + over, y: topOf(least) }, input)
+    wires: [...setMarks.wires, ...nodeWires],
+    calculation: show.has('spare')
+      ? layoutCalculation(
+          { ready, least: minAvailable },
+          { x: x + side + overhang, y: getStackTopY(minAvailable) },
+          input,
+        )
       : [],
     deadline:
-      // Until then the reason is one of calm progress, and no alarm.
+      // Other reasons mean normal progress and are not shown.
       show.has('deadline') && deployment?.progressing === 'ProgressDeadlineExceeded'
         ? {
-            x: nodes[0]?.x ?? room.x,
-            y: own.deployment === null ? ground + 20 : own.deployment.y + SAID,
+            x: nodes[0]?.x ?? bounds.x,
+            y:
+              setMarks.deployment === null
+                ? baselineY + 20
+                : setMarks.deployment.y + REASON_OFFSET_Y,
             text: deployment.progressing,
           }
         : null,
   };
 }
 
-/** A column left of the pile and as high, in the place of the ReplicaSets; the first node is the lowest. */
-function nodesOf(
-  { nodes, pods, room, show, selection, texts }: RolloutInput,
-  pile: Readonly<Record<'x' | 'ground' | 'row' | 'rows' | 'gap', number>>,
+/**
+ * Lays out the nodes as a column left of the stack and equally tall, in place of the ReplicaSets.
+ * The first node is at the bottom.
+ */
+function layoutNodes(
+  { nodes, pods, bounds, show, selection, texts }: RolloutInput,
+  stack: Readonly<Record<'x' | 'ground' | 'row' | 'rows' | 'gap', number>>,
 ): NodeMark[] {
   if (!show.has('nodes') || show.has('sets')) return [];
-  // Beside a pile of many small pods they keep the height of their two lines.
-  const row = Math.min(Math.max(pile.row, 56), (pile.row * pile.rows) / nodes.length);
-  const width = Math.min(144, pile.x - room.x - 28);
-  const x = Math.max(room.x, pile.x - width - 64);
+  // Next to a stack of many small pods, nodes stay tall enough for two lines of text.
+  const row = Math.min(Math.max(stack.row, 56), (stack.row * stack.rows) / nodes.length);
+  const width = Math.min(144, stack.x - bounds.x - 28);
+  const x = Math.max(bounds.x, stack.x - width - 64);
   const needed = pods.at(-1)?.milliCpu ?? 0;
   return nodes
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
     .map(({ id, name, isCordoned, allocatable }, i) => {
-      const taken = pods.reduce((sum, pod) => sum + (pod.node === name ? pod.milliCpu : 0), 0);
-      const isFull = taken + needed > milliValueOf(allocatable.cpu);
+      const requestedCpu = pods.reduce(
+        (sum, pod) => sum + (pod.node === name ? pod.milliCpu : 0),
+        0,
+      );
+      const isFull = requestedCpu + needed > toMilliValue(allocatable.cpu);
       const detail = texts.node[isCordoned ? 'closed' : isFull ? 'full' : 'free'];
       return {
         x,
-        y: pile.ground - (i + 1) * row + pile.gap / 2,
+        y: stack.ground - (i + 1) * row + stack.gap / 2,
         width,
-        height: row - pile.gap,
-        ...naming(selection)(id, 'nodes', `${name}, ${detail}`),
+        height: row - stack.gap,
+        ...createIdentityFactory(selection)(id, 'nodes', `${name}, ${detail}`),
         name,
         detail,
         isGone: isCordoned,
@@ -188,81 +228,92 @@ function nodesOf(
     });
 }
 
-function sumOf(
-  { ready, least }: { readonly ready: number; readonly least: number },
+function layoutCalculation(
+  { ready, least: minAvailable }: { readonly ready: number; readonly least: number },
   line: { readonly x: number; readonly y: number },
   { size, texts }: RolloutInput,
-): SumLine[] {
-  const isSmall = size.width < PHONE;
+): CalculationLine[] {
+  const isSmall = size.width < NARROW_WIDTH;
   const row = isSmall ? 24 : 40;
   const from = line.x + (isSmall ? 8 : 16);
   const to = from + (isSmall ? 104 : 168);
   const first = line.y + (isSmall ? 40 : 84);
   return [
     { text: texts.ready, number: String(ready) },
-    { text: texts.mustStay, number: `− ${least}` },
-    { text: texts.mayGo, number: String(Math.max(0, ready - least)) },
-  ].map((one, i) => {
+    { text: texts.mustStay, number: `− ${minAvailable}` },
+    { text: texts.mayGo, number: String(Math.max(0, ready - minAvailable)) },
+  ].map((entry, i) => {
     const y = first + i * row;
-    return { ...one, from, to, y, rule: i < 2 ? null : y - row * 0.66 };
+    return { ...entry, from, to, y, rule: i < 2 ? null : y - row * 0.66 };
   });
 }
 
-/** From the Deployment's box down to its own words, past its ReplicaSets. */
-const SAID = 160;
+/** Distance from the Deployment's box to its condition reason, below its ReplicaSets. */
+const REASON_OFFSET_Y = 160;
 
-/** What is ready first, the old before the new; what ends is not counted and not drawn. */
-function piled({ pods, show }: RolloutInput, newest: string): readonly PodView[] {
-  const rank = ({ isReady, owner }: PodView) => (isReady ? 0 : 2) + (owner === newest ? 1 : 0);
-  // In the order of their nodes, so that the lines to these do not cross.
+/** Sorts ready pods first, and old before new. Terminating pods are neither counted nor drawn. */
+function sortPodsForStack({ pods, show }: RolloutInput, newestSetId: string): readonly PodView[] {
+  const rank = ({ isReady, owner }: PodView) => (isReady ? 0 : 2) + (owner === newestSetId ? 1 : 0);
+  // Sort by node so that the wires to the nodes do not cross.
   const byNode = (a: PodView, b: PodView) =>
     show.has('nodes') ? Number(a.node > b.node) - Number(a.node < b.node) : 0;
-  return pods.filter(({ isEnding }) => !isEnding).sort((a, b) => rank(a) - rank(b) || byNode(a, b));
+  return pods
+    .filter(({ isTerminating }) => !isTerminating)
+    .sort((a, b) => rank(a) - rank(b) || byNode(a, b));
 }
 
-/** Images by their order: the first is version 1. */
-function versionsOf({ sets }: RolloutInput): ReadonlyMap<string, string> {
+/** Numbers the images in order of appearance, starting at 1. */
+function numberVersions({ sets }: RolloutInput): ReadonlyMap<string, string> {
   const images = [...new Set(sets.map(({ image }) => image))];
   return new Map(images.map((image, i) => [image, String(i + 1)]));
 }
 
-interface Spot {
+interface ReplicaSetLayoutContext {
   readonly x: number;
   readonly side: number;
   readonly versions: ReadonlyMap<string, string>;
-  readonly newest: string;
+  readonly newestSetId: string;
   readonly isSmall: boolean;
-  readonly named: ReturnType<typeof naming>;
+  readonly identify: ReturnType<typeof createIdentityFactory>;
   readonly middle: number;
 }
 
-/** The Deployment and its newest two ReplicaSets, left of the pile; where it is narrow, the sets alone. */
-function setsOf(
-  { deployment, sets, pods, room, show, texts }: RolloutInput,
-  { versions, newest, isSmall, named, middle }: Spot,
+/**
+ * Lays out the Deployment and its two newest ReplicaSets left of the stack. A narrow figure shows
+ * only the ReplicaSets.
+ */
+function layoutReplicaSets(
+  { deployment, sets, pods, bounds, show, texts }: RolloutInput,
+  { versions, newestSetId, isSmall, identify, middle }: ReplicaSetLayoutContext,
 ): Pick<RolloutMarks, 'sets' | 'deployment' | 'wires'> {
   if (!show.has('sets') || deployment === null) return { sets: [], deployment: null, wires: [] };
-  const hasBox = room.width >= PHONE;
+  const hasBox = bounds.width >= NARROW_WIDTH;
   const side = isSmall ? 40 : 56;
-  const left = room.x + (hasBox ? 148 : 0);
+  const left = bounds.x + (hasBox ? 148 : 0);
   const marks = sets
     .slice(-2)
     .toReversed()
     .map((set, i): SetMark => {
-      const isNew = set.id === newest;
-      const own = pods.filter(({ owner, isEnding }) => owner === set.id && !isEnding);
+      const isNew = set.id === newestSetId;
+      const ownedPods = pods.filter(
+        ({ owner, isTerminating }) => owner === set.id && !isTerminating,
+      );
       const name = isNew ? texts.newSet : texts.oldSet;
-      const detail = texts.holds(own.length);
+      const detail = texts.podCount(ownedPods.length);
       const y = middle + (i === 0 ? -side - (isSmall ? 48 : 24) : isSmall ? 8 : 24);
       return {
         x: left,
         y,
         width: side,
         height: side,
-        ...named(set.id, 'sets', `${set.name}, ${name}, ${detail}`),
+        ...identify(set.id, 'sets', `${set.name}, ${name}, ${detail}`),
         tone: isNew ? 'new' : 'old',
         state:
-          own.length === 0 ? 'empty' : own.some(({ isReady }) => isReady) ? 'ready' : 'starting',
+          ownedPods.length === 0
+            ? 'empty'
+            : ownedPods.some(({ isReady }) => isReady)
+              ? 'ready'
+              : 'starting',
         version: texts.version(versions.get(set.image) ?? ''),
         name,
         detail,
@@ -270,12 +321,12 @@ function setsOf(
       };
     });
   if (!hasBox) return { sets: marks, deployment: null, wires: [] };
-  const box = { x: room.x, y: middle - 40, width: 112, height: 80 };
+  const box = { x: bounds.x, y: middle - 40, width: 112, height: 80 };
   return {
     sets: marks,
     deployment: {
       ...box,
-      ...named(deployment.id, 'sets', `${deployment.name}, ${texts.wants(deployment.wanted)}`),
+      ...identify(deployment.id, 'sets', `${deployment.name}, ${texts.wants(deployment.wanted)}`),
       name: deployment.name,
       detail: texts.wants(deployment.wanted),
     },
@@ -284,7 +335,9 @@ function setsOf(
         ({ x: at, y, height }) =>
           `M${box.x + box.width} ${middle}H${at - 18}V${y + height / 2}H${at}`,
       ),
-      ...(show.has('deadline') ? [`M${box.x + 4} ${box.y + box.height}V${box.y + SAID - 18}`] : []),
+      ...(show.has('deadline')
+        ? [`M${box.x + 4} ${box.y + box.height}V${box.y + REASON_OFFSET_Y - 18}`]
+        : []),
     ],
   };
 }

@@ -1,122 +1,155 @@
 import { isSameJson } from '../../../kernel/json';
-import { pathOf } from '../../../kube/api';
-import type { Change } from '../../../kube/client/informer';
-import { selects } from '../../../kube/labelSelectors';
+import { buildApiPath } from '../../../kube/api';
+import type { InformerChange } from '../../../kube/client/informer';
+import { selectorMatches } from '../../../kube/labelSelectors';
 import type { PolicyRule } from '../../../kube/rbac';
 import type { Namespace } from '../../../kube/types';
-import { allKnown, known, RESOURCES } from './machinery/caches';
-import { updating } from './machinery/owning';
-import { ask, controller, type Desk, isTerminating, must } from './machinery/syncing';
+import { getCached, listCached, RESOURCES } from './machinery/caches';
+import { buildUpdateRequest } from './machinery/owning';
+import {
+  type ControllerContext,
+  callApi,
+  defineController,
+  isNamespaceTerminatingError,
+  unwrapResponse,
+} from './machinery/syncing';
 
-/** What a pod needs to talk to the API server, and the roles that people are usually given. */
+/** The ServiceAccount, root CA publisher and ClusterRole aggregation controllers. */
 
-/** Until it has come by, no pod can be created in a new namespace (pkg/controller/serviceaccount). */
-export const serviceAccountController = controller<{ readonly managed: readonly string[] }>({
+/**
+ * Creates the default ServiceAccount. No pod can be created in a new namespace until it exists
+ * (pkg/controller/serviceaccount).
+ */
+export const serviceAccountController = defineController<{ readonly managed: readonly string[] }>({
   name: 'serviceaccount-controller',
   account: 'service-account-controller',
   workers: 1,
   retries: Number.POSITIVE_INFINITY,
   memory: { managed: ['default'] },
-  hears: {
-    namespaces: hearNamespace,
-    serviceaccounts: ({ type, object }: Change, desk) => {
-      if (type === 'deleted') desk.queue(object.metadata.namespace ?? '');
+  eventHandlers: {
+    namespaces: onNamespaceChange,
+    serviceaccounts: ({ type, object }: InformerChange, ctx) => {
+      if (type === 'deleted') ctx.enqueue(object.metadata.namespace ?? '');
     },
   },
   *sync({ caches, key: namespace, memory }) {
-    if (known(caches, 'namespaces', namespace)?.status?.phase !== 'Active') return;
+    if (getCached(caches, 'namespaces', namespace)?.status?.phase !== 'Active') return;
     for (const name of memory.managed) {
-      if (known(caches, 'serviceaccounts', `${namespace}/${name}`) !== null) continue;
-      const answer = yield* ask({
+      if (getCached(caches, 'serviceaccounts', `${namespace}/${name}`) !== null) continue;
+      const response = yield* callApi({
         method: 'POST',
-        path: pathOf(RESOURCES.serviceaccounts, { namespace }),
+        path: buildApiPath(RESOURCES.serviceaccounts, { namespace }),
         body: { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name, namespace } },
       });
-      if (answer.code !== 409 && !isTerminating(answer.body)) yield* must(answer);
+      if (response.code !== 409 && !isNamespaceTerminatingError(response.body))
+        yield* unwrapResponse(response);
     }
   },
 });
 
-function hearNamespace({ type, object }: Change<Namespace>, desk: Pick<Desk, 'queue'>): void {
-  if (type !== 'deleted' && object.status?.phase === 'Active') desk.queue(object.metadata.name);
+function onNamespaceChange(
+  { type, object }: InformerChange<Namespace>,
+  ctx: Pick<ControllerContext, 'enqueue'>,
+): void {
+  if (type !== 'deleted' && object.status?.phase === 'Active') ctx.enqueue(object.metadata.name);
 }
 
-const ROOT_CA = 'kube-root-ca.crt';
-const DESCRIPTION = 'kubernetes.io/description';
-const PURPOSE =
+const ROOT_CA_CONFIG_MAP = 'kube-root-ca.crt';
+const DESCRIPTION_ANNOTATION = 'kubernetes.io/description';
+const ROOT_CA_DESCRIPTION =
   'Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters.';
-const BUNDLE = { 'ca.crt': 'The authority of a simulated cluster has no certificate to show.\n' };
+const ROOT_CA_DATA = {
+  'ca.crt': 'The authority of a simulated cluster has no certificate to show.\n',
+};
 
-/** Every namespace gets the certificate by which its pods know the API server (certificates/rootcacertpublisher). */
-export const rootCaPublisher = controller<null>({
+/**
+ * Publishes to every namespace the CA certificate that pods use to verify the API server
+ * (certificates/rootcacertpublisher).
+ */
+export const rootCaPublisher = defineController<null>({
   name: 'root-ca-certificate-publisher-controller',
   account: 'root-ca-cert-publisher',
   workers: 1,
   retries: Number.POSITIVE_INFINITY,
   memory: null,
-  hears: {
-    namespaces: hearNamespace,
-    configmaps: ({ type, object: { metadata } }: Change, desk) => {
-      if (type !== 'added' && metadata.name === ROOT_CA) desk.queue(metadata.namespace ?? '');
+  eventHandlers: {
+    namespaces: onNamespaceChange,
+    configmaps: ({ type, object: { metadata } }: InformerChange, ctx) => {
+      if (type !== 'added' && metadata.name === ROOT_CA_CONFIG_MAP)
+        ctx.enqueue(metadata.namespace ?? '');
     },
   },
   *sync({ caches, key: namespace }) {
-    const there = known(caches, 'configmaps', `${namespace}/${ROOT_CA}`);
-    const annotations = { ...there?.metadata.annotations, [DESCRIPTION]: PURPOSE };
-    if (there === null) {
-      const answer = yield* ask({
+    const existing = getCached(caches, 'configmaps', `${namespace}/${ROOT_CA_CONFIG_MAP}`);
+    const annotations = {
+      ...existing?.metadata.annotations,
+      [DESCRIPTION_ANNOTATION]: ROOT_CA_DESCRIPTION,
+    };
+    if (existing === null) {
+      const response = yield* callApi({
         method: 'POST',
-        path: pathOf(RESOURCES.configmaps, { namespace }),
+        path: buildApiPath(RESOURCES.configmaps, { namespace }),
         body: {
           apiVersion: 'v1',
           kind: 'ConfigMap',
-          metadata: { name: ROOT_CA, annotations },
-          data: BUNDLE,
+          metadata: { name: ROOT_CA_CONFIG_MAP, annotations },
+          data: ROOT_CA_DATA,
         },
       });
-      if (answer.code !== 404 && !isTerminating(answer.body)) yield* must(answer);
-    } else if (!isSameJson(there.data, BUNDLE) || !there.metadata.annotations?.[DESCRIPTION]) {
-      const mended = { ...there, metadata: { ...there.metadata, annotations }, data: BUNDLE };
-      yield* must(yield* ask(updating('configmaps', mended)));
+      if (response.code !== 404 && !isNamespaceTerminatingError(response.body))
+        yield* unwrapResponse(response);
+    } else if (
+      !isSameJson(existing.data, ROOT_CA_DATA) ||
+      !existing.metadata.annotations?.[DESCRIPTION_ANNOTATION]
+    ) {
+      const repaired = {
+        ...existing,
+        metadata: { ...existing.metadata, annotations },
+        data: ROOT_CA_DATA,
+      };
+      yield* unwrapResponse(yield* callApi(buildUpdateRequest('configmaps', repaired)));
     }
   },
 });
 
-/** `view`, `edit` and `admin` have no rules but those that it gathers for them (pkg/controller/clusterroleaggregation). */
-export const roleAggregation = controller<readonly string[]>({
+/**
+ * Fills aggregated ClusterRoles such as `view`, `edit` and `admin`, which have no rules of their
+ * own (pkg/controller/clusterroleaggregation).
+ */
+export const clusterRoleAggregationController = defineController<readonly string[]>({
   name: 'clusterrole-aggregation-controller',
   workers: 5,
   retries: Number.POSITIVE_INFINITY,
-  // The names of those that gather.
+  // Names of the ClusterRoles that have an aggregation rule.
   memory: [],
-  hears: {
-    clusterroles: ({ type, object }: Change, desk) => {
+  eventHandlers: {
+    clusterroles: ({ type, object }: InformerChange, ctx) => {
       const { name } = object.metadata;
-      const gathers = type !== 'deleted' && 'aggregationRule' in object;
-      if (gathers !== desk.memory.includes(name))
-        desk.remember((names) =>
-          gathers ? [...names, name] : names.filter((one) => one !== name),
+      const isAggregated = type !== 'deleted' && 'aggregationRule' in object;
+      if (isAggregated !== ctx.memory.includes(name))
+        ctx.updateMemory((names) =>
+          isAggregated ? [...names, name] : names.filter((item) => item !== name),
         );
-      for (const one of desk.memory) desk.queue(one);
+      for (const item of ctx.memory) ctx.enqueue(item);
     },
   },
   *sync({ caches, key }) {
-    const role = known(caches, 'clusterroles', key);
+    const role = getCached(caches, 'clusterroles', key);
     if (role?.aggregationRule === undefined) return;
     const rules: PolicyRule[] = [];
     for (const selector of role.aggregationRule.clusterRoleSelectors ?? [])
-      for (const other of allKnown(caches, 'clusterroles')) {
-        if (other === role || !selects(selector, other.metadata.labels)) continue;
+      for (const other of listCached(caches, 'clusterroles')) {
+        if (other === role || !selectorMatches(selector, other.metadata.labels)) continue;
         for (const rule of other.rules ?? [])
-          if (!rules.some((one) => isSameJson(one, rule))) rules.push(rule);
+          if (!rules.some((item) => isSameJson(item, rule))) rules.push(rule);
       }
     if (isSameJson(rules, role.rules ?? [])) return;
-    const answer = yield* ask({
+    const response = yield* callApi({
       method: 'PATCH',
-      path: `${pathOf(RESOURCES.clusterroles, { name: key })}?fieldManager=clusterrole-aggregation-controller&force=true`,
+      path: `${buildApiPath(RESOURCES.clusterroles, { name: key })}?fieldManager=clusterrole-aggregation-controller&force=true`,
       headers: { 'content-type': 'application/apply-patch+yaml' },
       body: { apiVersion: role.apiVersion, kind: role.kind, metadata: { name: key }, rules },
     });
-    yield* must(answer);
+    yield* unwrapResponse(response);
   },
 });

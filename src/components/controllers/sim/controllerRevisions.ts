@@ -1,98 +1,132 @@
+/** ControllerRevision history of DaemonSets and StatefulSets. */
+
 import { isSameJson } from '../../../kernel/json';
-import { pathOf } from '../../../kube/api';
+import { buildApiPath } from '../../../kube/api';
 import type { ControllerRevision, DaemonSet, KubeObject } from '../../../kube/types';
-import { templateHash } from './deployment/revisions';
-import { type Cache, controlledBy, orphansIn, RESOURCES } from './machinery/caches';
-import { claim, getting, referenceOf, updating } from './machinery/owning';
-import { ask, must, type Sync, type SyncContext } from './machinery/syncing';
+import { computeTemplateHash } from './deployment/revisions';
+import { type CacheName, listControlledBy, listOrphans, RESOURCES } from './machinery/caches';
+import {
+  buildGetRequest,
+  buildUpdateRequest,
+  claimObjects,
+  newControllerRef,
+} from './machinery/owning';
+import { callApi, type SyncContext, type SyncTask, unwrapResponse } from './machinery/syncing';
 
 /**
- * Who has no ReplicaSets keeps each version of its template as a ControllerRevision: a patch with which
- * `kubectl rollout undo` brings it back (pkg/controller/history, daemon/update.go).
+ * A workload without ReplicaSets. It stores each version of its template as a ControllerRevision, a
+ * patch that `kubectl rollout undo` applies (pkg/controller/history, daemon/update.go).
  */
-type Revised = KubeObject & {
+type RevisionOwner = KubeObject & {
   readonly spec: Pick<DaemonSet['spec'], 'selector' | 'template' | 'revisionHistoryLimit'>;
 };
 
-export const REVISION_HASH = 'controller-revision-hash';
+export const REVISION_HASH_LABEL = 'controller-revision-hash';
 const CACHE = 'controllerrevisions';
 
-/** Of a revision, or of the one that a pod was made from. */
-export function hashOf({ metadata }: KubeObject): string {
-  return metadata.labels?.[REVISION_HASH] ?? '';
+/** Returns the hash of a revision, or of the revision that a pod was created from. */
+export function getRevisionHash({ metadata }: KubeObject): string {
+  return metadata.labels?.[REVISION_HASH_LABEL] ?? '';
 }
 
-function patchOf({ spec }: Revised): object {
+function buildTemplatePatch({ spec }: RevisionOwner): object {
   return { spec: { template: { ...spec.template, $patch: 'replace' } } };
 }
 
-export function isCurrent(owner: Revised, { data }: ControllerRevision): boolean {
-  return isSameJson(data, patchOf(owner));
+export function matchesCurrentTemplate(
+  owner: RevisionOwner,
+  { data }: ControllerRevision,
+): boolean {
+  return isSameJson(data, buildTemplatePatch(owner));
 }
 
-/** All that an owner has, after adoption and release; the oldest first. */
-export function* revisionsOf(
-  job: Pick<SyncContext, 'caches' | 'note'>,
-  owner: Revised,
-  ownerCache: Cache,
-): Sync<ControllerRevision[]> {
+/** Returns the owner's revisions after adoption and release, oldest first. */
+export function* claimControllerRevisions(
+  ctx: Pick<SyncContext, 'caches' | 'note'>,
+  owner: RevisionOwner,
+  ownerCache: CacheName,
+): SyncTask<ControllerRevision[]> {
   const { uid, namespace } = owner.metadata;
   const candidates = [
-    ...controlledBy(job.caches, CACHE, uid),
-    ...orphansIn(job.caches, CACHE, namespace),
+    ...listControlledBy(ctx.caches, CACHE, uid),
+    ...listOrphans(ctx.caches, CACHE, namespace),
   ];
-  const own = yield* claim(job, CACHE, owner, ownerCache, candidates);
-  return own.sort((a, b) => a.revision - b.revision);
+  const claimed = yield* claimObjects(ctx, CACHE, owner, ownerCache, candidates);
+  return claimed.sort((a, b) => a.revision - b.revision);
 }
 
-/** Writes the template down. `collision` = the server's words if another template has that name; else ''. */
-export function* snapshot(
-  owner: Revised,
+/**
+ * Stores the current template as a revision. `collision` is the server's error if a different
+ * template has the same name, otherwise ''.
+ */
+export function* createControllerRevision(
+  owner: RevisionOwner,
   revision: number,
   collisions: number | undefined,
-  label = REVISION_HASH,
-): Sync<{ readonly hash: string; readonly there: ControllerRevision; readonly collision: string }> {
+  label = REVISION_HASH_LABEL,
+): SyncTask<{
+  readonly hash: string;
+  readonly stored: ControllerRevision;
+  readonly collision: string;
+}> {
   const { namespace, annotations } = owner.metadata;
   const { template } = owner.spec;
-  const hash = templateHash(template, collisions);
+  const hash = computeTemplateHash(template, collisions);
   const name = `${owner.metadata.name}-${hash}`;
   const metadata = {
     name,
     labels: { ...template.metadata?.labels, [label]: hash },
     ...(annotations !== undefined && { annotations }),
-    ownerReferences: [referenceOf(owner)],
+    ownerReferences: [newControllerRef(owner)],
   };
   const body = {
     apiVersion: 'apps/v1',
     kind: 'ControllerRevision',
     metadata,
-    data: patchOf(owner),
+    data: buildTemplatePatch(owner),
     revision,
   };
-  const made = yield* ask({ method: 'POST', path: pathOf(RESOURCES[CACHE], { namespace }), body });
-  // Mostly it is the one of the last sync, which the cache has not heard of yet.
-  const answer = made.code === 409 ? yield* ask(getting(CACHE, `${namespace}/${name}`)) : made;
-  const there = yield* must<ControllerRevision>(answer);
-  return { hash, there, collision: isCurrent(owner, there) ? '' : made.error };
+  const createResponse = yield* callApi({
+    method: 'POST',
+    path: buildApiPath(RESOURCES[CACHE], { namespace }),
+    body,
+  });
+  // A conflict usually means that the previous sync created it and the cache has not seen it yet.
+  const response =
+    createResponse.code === 409
+      ? yield* callApi(buildGetRequest(CACHE, `${namespace}/${name}`))
+      : createResponse;
+  const stored = yield* unwrapResponse<ControllerRevision>(response);
+  return {
+    hash,
+    stored,
+    collision: matchesCurrentTemplate(owner, stored) ? '' : createResponse.error,
+  };
 }
 
-export function* rewrite(revision: ControllerRevision): Sync<ControllerRevision> {
-  return yield* must<ControllerRevision>(yield* ask(updating(CACHE, revision)));
+export function* updateControllerRevision(
+  revision: ControllerRevision,
+): SyncTask<ControllerRevision> {
+  return yield* unwrapResponse<ControllerRevision>(
+    yield* callApi(buildUpdateRequest(CACHE, revision)),
+  );
 }
 
-export function* discard(revisions: readonly ControllerRevision[]): Sync {
+export function* deleteControllerRevisions(revisions: readonly ControllerRevision[]): SyncTask {
   for (const { metadata } of revisions)
-    yield* must(yield* ask({ method: 'DELETE', path: pathOf(RESOURCES[CACHE], metadata) }));
+    yield* unwrapResponse(
+      yield* callApi({ method: 'DELETE', path: buildApiPath(RESOURCES[CACHE], metadata) }),
+    );
 }
 
-/** The oldest of those that are too many, but none that a pod is still made of. */
-export function beyondLimit(
-  { spec }: Revised,
+/** Returns the oldest revisions beyond the history limit, except those that a pod still uses. */
+export function getRevisionsToPrune(
+  { spec }: RevisionOwner,
   old: readonly ControllerRevision[],
   pods: readonly KubeObject[],
 ): ControllerRevision[] {
-  const live = new Set(pods.map(hashOf));
+  const live = new Set(pods.map(getRevisionHash));
   return old
-    .filter((one) => !live.has(hashOf(one)))
+    .filter((revision) => !live.has(getRevisionHash(revision)))
     .slice(0, Math.max(0, old.length - spec.revisionHistoryLimit));
 }

@@ -1,72 +1,98 @@
 import { isSameJson } from '../../../kernel/json';
-import { keyOf, pathOf } from '../../../kube/api';
-import { withAllowance } from '../../../kube/budgets';
-import type { Change } from '../../../kube/client/informer';
-import { selects } from '../../../kube/labelSelectors';
-import { sinceStart, timestamp } from '../../../kube/time';
+import { buildApiPath, getObjectKey } from '../../../kube/api';
+import { withDisruptionsAllowed } from '../../../kube/budgets';
+import type { InformerChange } from '../../../kube/client/informer';
+import { selectorMatches } from '../../../kube/labelSelectors';
+import { formatTimestamp, toRunMicros } from '../../../kube/time';
 import type {
   PodDisruptionBudget as Budget,
   KubeObject,
   OwnerReference,
   Pod,
 } from '../../../kube/types';
-import { partOf } from './deployment/rollout';
-import { controllerOf, known, knownIn, resolved } from './machinery/caches';
-import { servedAs, updating } from './machinery/owning';
+import { resolveIntOrPercent } from './deployment/rollout';
+import {
+  getCached,
+  getControllerRef,
+  listCachedInNamespace,
+  resolveControllerRef,
+} from './machinery/caches';
+import { buildUpdateRequest, discoverOwnerResource } from './machinery/owning';
 import { isReady } from './machinery/pods';
-import { ask, controller, type Desk, must, type Sync, type SyncContext } from './machinery/syncing';
+import {
+  type ControllerContext,
+  callApi,
+  defineController,
+  type SyncContext,
+  type SyncTask,
+  unwrapResponse,
+} from './machinery/syncing';
 
-/** Counts for each budget how many of its pods may be taken away (pkg/controller/disruption). */
-export const disruptionController = controller<null>({
+/**
+ * Computes how many pods each PodDisruptionBudget allows to be evicted (pkg/controller/disruption).
+ */
+export const disruptionController = defineController<null>({
   name: 'disruption-controller',
-  signs: 'controllermanager',
+  eventSource: 'controllermanager',
   workers: 1,
   retries: Number.POSITIVE_INFINITY,
   memory: null,
-  hears: {
-    poddisruptionbudgets: ({ object }: Change, desk) => desk.queue(keyOf(object)),
-    pods: hearPod,
+  eventHandlers: {
+    poddisruptionbudgets: ({ object }: InformerChange, ctx) => ctx.enqueue(getObjectKey(object)),
+    pods: onPodChange,
   },
-  reads: ['replicasets', 'deployments', 'statefulsets', 'replicationcontrollers'],
-  sync,
+  readOnlyCaches: ['replicasets', 'deployments', 'statefulsets', 'replicationcontrollers'],
+  sync: syncBudget,
 });
 
-/** An evicted pod that is still there after so long counts again (DeletionTimeout). */
-const DELETION = 120_000_000;
+/** An evicted pod that still exists after this time counts as healthy again (DeletionTimeout). */
+const DELETION_TIMEOUT_MICROS = 120_000_000;
 
-function hearPod({ object: { metadata } }: Change<Pod>, desk: Desk<null>): void {
-  for (const budget of knownIn(desk.caches, 'poddisruptionbudgets', metadata.namespace))
-    if (selects(budget.spec.selector, metadata.labels)) desk.queue(keyOf(budget));
+function onPodChange(
+  { object: { metadata } }: InformerChange<Pod>,
+  ctx: ControllerContext<null>,
+): void {
+  for (const budget of listCachedInNamespace(
+    ctx.caches,
+    'poddisruptionbudgets',
+    metadata.namespace,
+  ))
+    if (selectorMatches(budget.spec.selector, metadata.labels)) ctx.enqueue(getObjectKey(budget));
 }
 
-function* sync(job: SyncContext<null>): Sync {
-  const budget = known(job.caches, 'poddisruptionbudgets', job.key);
+function* syncBudget(ctx: SyncContext<null>): SyncTask {
+  const budget = getCached(ctx.caches, 'poddisruptionbudgets', ctx.key);
   if (budget === null) return;
-  const pods = knownIn(job.caches, 'pods', budget.metadata.namespace).filter(({ metadata }) =>
-    selects(budget.spec.selector, metadata.labels),
+  const pods = listCachedInNamespace(ctx.caches, 'pods', budget.metadata.namespace).filter(
+    ({ metadata }) => selectorMatches(budget.spec.selector, metadata.labels),
   );
-  if (pods.length === 0) job.report(budget, 'Normal', 'NoPods', 'No matching pods found');
-  const expected = yield* expectedOf(job, budget, pods);
-  const time = timestamp(job.epoch, job.now);
+  if (pods.length === 0) ctx.recordEvent(budget, 'Normal', 'NoPods', 'No matching pods found');
+  const expected = yield* getExpectedPodCount(ctx, budget, pods);
+  const time = formatTimestamp(ctx.epoch, ctx.now);
   let next: Budget;
   if (typeof expected === 'string') {
     const message = `Failed to calculate the number of expected pods: ${expected}`;
-    job.report(budget, 'Warning', 'CalculateExpectedPodCountFailed', message);
-    next = withAllowance(budget, 0, time, expected);
+    ctx.recordEvent(budget, 'Warning', 'CalculateExpectedPodCountFailed', message);
+    next = withDisruptionsAllowed(budget, 0, time, expected);
   } else {
-    const status = counted(job, budget, pods, expected);
-    next = withAllowance({ ...budget, status }, status.disruptionsAllowed, time);
+    const status = computeBudgetStatus(ctx, budget, pods, expected);
+    next = withDisruptionsAllowed({ ...budget, status }, status.disruptionsAllowed, time);
   }
   if (!isSameJson(next.status, budget.status))
-    yield* must(yield* ask(updating('poddisruptionbudgets', next, 'status')));
+    yield* unwrapResponse(
+      yield* callApi(buildUpdateRequest('poddisruptionbudgets', next, 'status')),
+    );
 }
 
-/** How many pods there ought to be, or why nobody can tell. A share needs the sizes of their workloads. */
-function* expectedOf(
-  job: SyncContext<null>,
+/**
+ * Returns the expected number of pods, or an error. A percentage or maxUnavailable needs the scale
+ * of the pods' workloads.
+ */
+function* getExpectedPodCount(
+  ctx: SyncContext<null>,
   budget: Budget,
   pods: readonly Pod[],
-): Sync<number | string> {
+): SyncTask<number | string> {
   const { minAvailable, maxUnavailable } = budget.spec;
   if (typeof minAvailable === 'number') return pods.length;
   if (minAvailable === undefined && maxUnavailable === undefined) return 0;
@@ -74,39 +100,43 @@ function* expectedOf(
   const unmanaged: string[] = [];
   for (const pod of pods) {
     const { name } = pod.metadata;
-    const set = resolved(job.caches, 'replicasets', 'ReplicaSet', pod);
-    const workload = set
-      ? (resolved(job.caches, 'deployments', 'Deployment', set) ?? set)
-      : (resolved(job.caches, 'statefulsets', 'StatefulSet', pod) ??
-        resolved(job.caches, 'replicationcontrollers', 'ReplicationController', pod));
-    const owner = controllerOf(pod);
+    const replicaSet = resolveControllerRef(ctx.caches, 'replicasets', 'ReplicaSet', pod);
+    const workload = replicaSet
+      ? (resolveControllerRef(ctx.caches, 'deployments', 'Deployment', replicaSet) ?? replicaSet)
+      : (resolveControllerRef(ctx.caches, 'statefulsets', 'StatefulSet', pod) ??
+        resolveControllerRef(ctx.caches, 'replicationcontrollers', 'ReplicationController', pod));
+    const owner = getControllerRef(pod);
     if (workload !== null) sizes.set(workload.metadata.uid, workload.spec.replicas);
     else if (owner === null) unmanaged.push(name);
     else if (!sizes.has(owner.uid)) {
-      const size = yield* scaleOf(pod, owner);
+      const size = yield* fetchOwnerScale(pod, owner);
       if (typeof size === 'string') return size;
       sizes.set(owner.uid, size);
     }
   }
   if (unmanaged.length > 0)
-    job.report(
+    ctx.recordEvent(
       budget,
       'Warning',
       'UnmanagedPods',
-      `Pods selected by this PodDisruptionBudget (selector: ${printed(budget)}) were found to be unmanaged. As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.`,
+      `Pods selected by this PodDisruptionBudget (selector: ${formatGoSelector(budget)}) were found to be unmanaged. As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.`,
     );
   return [...sizes.values()].reduce((sum, size) => sum + size, 0);
 }
 
-/** Of an owner that no cache has, or why there is none (getScaleController). */
-function* scaleOf({ metadata }: Pod, owner: OwnerReference): Sync<number | string> {
+/** Fetches the scale of an owner that is in no cache, or returns an error (getScaleController). */
+function* fetchOwnerScale({ metadata }: Pod, owner: OwnerReference): SyncTask<number | string> {
   const group = owner.apiVersion.split('/').at(-2) ?? '';
-  const served = yield* servedAs(owner);
+  const served = yield* discoverOwnerResource(owner);
   if (served === null) return `no matches for kind "${owner.kind}" in group "${group}"`;
   if (!served.hasScale)
     return `${served.resource}${group && `.${group}`} does not implement the scale subresource`;
-  const path = pathOf(served, { namespace: metadata.namespace, name: owner.name, sub: 'scale' });
-  const { code, error, body } = yield* ask({ method: 'GET', path });
+  const path = buildApiPath(served, {
+    namespace: metadata.namespace,
+    name: owner.name,
+    sub: 'scale',
+  });
+  const { code, error, body } = yield* callApi({ method: 'GET', path });
   if (error !== '' && code !== 404) return error;
   const scale = body as (KubeObject & { readonly spec?: { readonly replicas?: number } }) | null;
   return scale?.metadata?.uid === owner.uid
@@ -114,8 +144,8 @@ function* scaleOf({ metadata }: Pod, owner: OwnerReference): Sync<number | strin
     : `found no controllers for pod "${metadata.name}"`;
 }
 
-/** Its selector, as Go prints one. */
-function printed({ spec }: Budget): string {
+/** Formats the budget's selector as Go prints it. */
+function formatGoSelector({ spec }: Budget): string {
   const { matchLabels = {}, matchExpressions = [] } = spec.selector ?? {};
   const labels = Object.keys(matchLabels)
     .sort()
@@ -127,14 +157,14 @@ function printed({ spec }: Budget): string {
   return `&LabelSelector{MatchLabels:map[string]string{${labels.join('')}},MatchExpressions:[]LabelSelectorRequirement{${terms.join('')}},}`;
 }
 
-function counted(
-  job: SyncContext<null>,
+function computeBudgetStatus(
+  ctx: SyncContext<null>,
   budget: Budget,
   pods: readonly Pod[],
   expectedPods: number,
 ) {
   const { minAvailable = 0, maxUnavailable } = budget.spec;
-  const share = partOf(maxUnavailable ?? minAvailable, expectedPods, Math.ceil) ?? 0;
+  const share = resolveIntOrPercent(maxUnavailable ?? minAvailable, expectedPods, Math.ceil) ?? 0;
   const desiredHealthy = maxUnavailable === undefined ? share : Math.max(0, expectedPods - share);
   const evicted = new Map(Object.entries(budget.status?.disruptedPods ?? {}));
   const disruptedPods: Record<string, string> = {};
@@ -142,18 +172,18 @@ function counted(
   for (const pod of pods) {
     const { name, deletionTimestamp } = pod.metadata;
     if (deletionTimestamp !== undefined) continue;
-    const since = evicted.get(name);
-    if (since) {
-      const left = sinceStart(job.epoch, since) + DELETION - job.now;
-      if (left > 0) {
-        disruptedPods[name] = since;
-        job.queue(job.key, left);
+    const evictedAt = evicted.get(name);
+    if (evictedAt) {
+      const remaining = toRunMicros(ctx.epoch, evictedAt) + DELETION_TIMEOUT_MICROS - ctx.now;
+      if (remaining > 0) {
+        disruptedPods[name] = evictedAt;
+        ctx.enqueue(ctx.key, remaining);
         continue;
       }
-      // The original names the namespace twice.
+      // Upstream prints the namespace twice.
       const { namespace } = budget.metadata;
       const message = `Pod was expected by PDB ${namespace}/${namespace} to be deleted but it wasn't`;
-      job.report(pod, 'Warning', 'NotDeleted', message);
+      ctx.recordEvent(pod, 'Warning', 'NotDeleted', message);
     }
     if (isReady(pod)) currentHealthy += 1;
   }

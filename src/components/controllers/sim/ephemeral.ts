@@ -1,59 +1,79 @@
-import { keyOf, pathOf } from '../../../kube/api';
-import type { Change } from '../../../kube/client/informer';
-import { type ClaimUse, claimsOf, isMadeFor, notMadeFor } from '../../../kube/storage';
+import { buildApiPath, getObjectKey } from '../../../kube/api';
+import type { InformerChange } from '../../../kube/client/informer';
+import {
+  formatNotOwnerError,
+  getPodClaims,
+  isClaimOwnedByPod,
+  type PodClaimReference,
+} from '../../../kube/storage';
 import type { Pod } from '../../../kube/types';
-import { known, knownIn, RESOURCES } from './machinery/caches';
-import { referenceOf } from './machinery/owning';
-import { ask, controller, fail, type Sync, type SyncContext } from './machinery/syncing';
+import { getCached, listCachedInNamespace, RESOURCES } from './machinery/caches';
+import { newControllerRef } from './machinery/owning';
+import {
+  callApi,
+  defineController,
+  failSync,
+  type SyncContext,
+  type SyncTask,
+} from './machinery/syncing';
 
-/** Makes the claims that a pod describes in its own manifest; they go with it (pkg/controller/volume/ephemeral). */
-export const ephemeralVolumeController = controller<null>({
+/**
+ * Creates the claims of a pod's ephemeral volumes. They are deleted with the pod
+ * (pkg/controller/volume/ephemeral).
+ */
+export const ephemeralVolumeController = defineController<null>({
   name: 'ephemeral-volume-controller',
-  signs: 'ephemeral_volume',
+  eventSource: 'ephemeral_volume',
   workers: 'concurrent-ephemeralvolume-syncs',
   retries: Number.POSITIVE_INFINITY,
   memory: null,
-  hears: {
-    pods: ({ object, before }: Change<Pod>, desk) => {
-      if (before?.metadata.uid !== object.metadata.uid && ownClaims(object).length > 0)
-        desk.queue(keyOf(object));
+  eventHandlers: {
+    pods: ({ object, before }: InformerChange<Pod>, ctx) => {
+      if (before?.metadata.uid !== object.metadata.uid && getEphemeralClaims(object).length > 0)
+        ctx.enqueue(getObjectKey(object));
     },
-    persistentvolumeclaims: ({ type, object }: Change, desk) => {
+    persistentvolumeclaims: ({ type, object }: InformerChange, ctx) => {
       if (type !== 'deleted') return;
-      for (const pod of knownIn(desk.caches, 'pods', object.metadata.namespace))
-        if (ownClaims(pod).some(({ key }) => key === keyOf(object))) desk.queue(keyOf(pod));
+      for (const pod of listCachedInNamespace(ctx.caches, 'pods', object.metadata.namespace))
+        if (getEphemeralClaims(pod).some(({ key }) => key === getObjectKey(object)))
+          ctx.enqueue(getObjectKey(pod));
     },
   },
-  sync,
+  sync: syncPod,
 });
 
-function ownClaims(pod: Pod): ClaimUse[] {
-  return claimsOf(pod).filter(({ template }) => template !== undefined);
+function getEphemeralClaims(pod: Pod): PodClaimReference[] {
+  return getPodClaims(pod).filter(({ template }) => template !== undefined);
 }
 
-function* sync(job: SyncContext<null>): Sync {
-  const pod = known(job.caches, 'pods', job.key);
+function* syncPod(ctx: SyncContext<null>): SyncTask {
+  const pod = getCached(ctx.caches, 'pods', ctx.key);
   if (pod === null || pod.metadata.deletionTimestamp !== undefined) return;
-  for (const use of ownClaims(pod)) {
-    const error = yield* ensure(job, pod, use);
+  for (const claimUse of getEphemeralClaims(pod)) {
+    const error = yield* ensureClaim(ctx, pod, claimUse);
     if (error === '') continue;
-    job.report(pod, 'Warning', 'FailedBinding', `ephemeral volume ${use.volume}: ${error}`);
-    yield* fail(`pod ${job.key}, ephemeral volume ${use.volume}: ${error}`);
+    ctx.recordEvent(
+      pod,
+      'Warning',
+      'FailedBinding',
+      `ephemeral volume ${claimUse.volume}: ${error}`,
+    );
+    yield* failSync(`pod ${ctx.key}, ephemeral volume ${claimUse.volume}: ${error}`);
   }
 }
 
-/** Gives the error. */
-function* ensure(
-  job: SyncContext<null>,
+/** Creates the claim if it is missing. Returns an error message, or ''. */
+function* ensureClaim(
+  ctx: SyncContext<null>,
   pod: Pod,
-  { key, name, template }: ClaimUse,
-): Sync<string> {
-  const claim = known(job.caches, 'persistentvolumeclaims', key);
-  if (claim !== null) return isMadeFor(claim, pod) ? '' : notMadeFor(claim, pod);
-  const metadata = { ...template?.metadata, name, ownerReferences: [referenceOf(pod)] };
-  const { error } = yield* ask({
+  { key, name, template }: PodClaimReference,
+): SyncTask<string> {
+  const claim = getCached(ctx.caches, 'persistentvolumeclaims', key);
+  if (claim !== null) return isClaimOwnedByPod(claim, pod) ? '' : formatNotOwnerError(claim, pod);
+  const metadata = { ...template?.metadata, name, ownerReferences: [newControllerRef(pod)] };
+  const { error } = yield* callApi({
     method: 'POST',
-    path: pathOf(RESOURCES.persistentvolumeclaims, { namespace: pod.metadata.namespace }),
+    path: buildApiPath(RESOURCES.persistentvolumeclaims, { namespace: pod.metadata.namespace }),
     body: { apiVersion: 'v1', kind: 'PersistentVolumeClaim', ...template, metadata },
   });
   return error && `create PVC ${name}: ${error}`;

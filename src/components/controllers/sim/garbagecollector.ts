@@ -1,73 +1,88 @@
 import { SortedMap } from '../../../kernel/sortedMap';
-import { type ApiClientHears, keyOf, type Needed, pathOf, type Resource } from '../../../kube/api';
-import type { Ask } from '../../../kube/client/apiClient';
-import { type Change, follow, unfollow } from '../../../kube/client/informer';
-import type { Turn } from '../../../kube/daemon';
+import {
+  type ApiClientMessage,
+  buildApiPath,
+  getObjectKey,
+  type Resource,
+  type UnwatchedResources,
+} from '../../../kube/api';
+import type { RequestOptions } from '../../../kube/client/apiClient';
+import { type InformerChange, startInformer, stopInformer } from '../../../kube/client/informer';
+import type { StepContext } from '../../../kube/daemon';
 import type { KubeObject, OwnerReference } from '../../../kube/types';
 import type { ControllersState } from '../types';
-import { allKnown, type Cache, known, RESOURCES } from './machinery/caches';
-import { STRATEGIC, servedAs } from './machinery/owning';
+import { type CacheName, getCached, listCached, RESOURCES } from './machinery/caches';
+import { discoverOwnerResource, STRATEGIC_PATCH_HEADERS } from './machinery/owning';
 import {
-  ask,
-  controller,
-  type Desk,
-  fail,
-  must,
-  type Sync,
+  type ControllerContext,
+  callApi,
+  defineController,
+  failSync,
   type SyncContext,
+  type SyncTask,
+  unwrapResponse,
 } from './machinery/syncing';
 
 /**
- * Deletes what has lost its owners (pkg/controller/garbagecollector). How far the owner itself has to wait for that, its
- * finalizers say: `foregroundDeletion` = until its dependants have gone, `orphan` = until they have let go of it.
+ * Deletes objects whose owners are gone (pkg/controller/garbagecollector). An owner's finalizers
+ * decide how long it waits: `foregroundDeletion` until its dependents are deleted, `orphan` until
+ * their references to it are removed.
  */
-export const garbageCollector = controller<Graph>({
+export const garbageCollector = defineController<OwnerGraph>({
   name: 'garbage-collector-controller',
   account: 'generic-garbage-collector',
   workers: 'concurrent-gc-syncs',
   retries: Number.POSITIVE_INFINITY,
-  // Each deletion takes two requests (startGarbageCollectorController).
-  haste: { qps: 2, burst: 1 },
+  // The rate limit is doubled because each deletion takes two requests
+  // (startGarbageCollectorController).
+  rateLimitMultiplier: { qps: 2, burst: 1 },
   memory: { dependents: SortedMap.of(), absent: [], waiting: SortedMap.of(), mapped: {} },
-  hears: Object.fromEntries(
-    Object.keys(RESOURCES).map((cache) => [cache, hear] as const),
-  ) as Record<Cache, typeof hear>,
-  hearsOwn: (change, desk) => {
-    if (isMonitor(change.informer)) hear(change, desk);
+  eventHandlers: Object.fromEntries(
+    Object.keys(RESOURCES).map((cache) => [cache, onObjectChange] as const),
+  ) as Record<CacheName, typeof onObjectChange>,
+  onPrivateChange: (change, ctx) => {
+    if (isMonitor(change.informer)) onObjectChange(change, ctx);
   },
-  // With half a graph it would let an owner go whose dependants were to be orphaned.
-  awaitsOwn: ({ caches, now }) =>
+  // With an incomplete graph the collector could delete an owner before orphaning its dependents.
+  isWaitingForPrivateInformers: ({ caches, now }) =>
     Object.entries(caches.informers).some(
-      ([name, { hasSynced, heardAt }]) => !hasSynced && isMonitor(name) && now < heardAt + PATIENCE,
+      ([name, { hasSynced, heardAt }]) =>
+        !hasSynced && isMonitor(name) && now < heardAt + CACHE_SYNC_TIMEOUT_MICROS,
     ),
-  sync,
+  sync: syncObject,
 });
 
-/** Who depends on whom, by all references: the caches' index knows only controllers. */
-interface Graph {
-  /** `UID|CACHE/NAMESPACE/NAME`. */
+/**
+ * Dependency graph over all owner references. The caches' index covers only controller references.
+ */
+interface OwnerGraph {
+  /** Keys have the form `OWNER_UID|CACHE/NAMESPACE/NAME`. */
   readonly dependents: SortedMap<true>;
-  /** Owners that do not exist (`identityOf`), newest last: nobody has to ask again. */
+  /**
+   * Owners known not to exist (see `getOwnerIdentity`), newest last. This saves repeated lookups.
+   */
   readonly absent: readonly string[];
-  /** By their uids: keys of owners that wait for their dependants. */
+  /** Queue keys of the owners that wait for their dependents, by UID. */
   readonly waiting: SortedMap<string>;
-  /** What discovery has said of owners' kinds, by `batch/v1/Job`. */
-  readonly mapped: Readonly<Record<string, Mapping>>;
+  /** REST mappings from discovery, keyed like `batch/v1/Job`. */
+  readonly mapped: Readonly<Record<string, RestMapping>>;
 }
-interface Mapping extends Resource {
+interface RestMapping extends Resource {
   readonly isNamespaced: boolean;
 }
 const SECOND = 1_000_000;
-/** So long it waits for a cache (startGarbageCollectorController, syncPeriod). */
-const PATIENCE = 30 * SECOND;
-/** So many are remembered (garbagecollector.go, NewReferenceCache). */
-const REMEMBERED = 500;
+/** Maximum wait for a cache to sync (startGarbageCollectorController, syncPeriod). */
+const CACHE_SYNC_TIMEOUT_MICROS = 30 * SECOND;
+/** Number of absent owners remembered (garbagecollector.go, NewReferenceCache). */
+const ABSENT_OWNER_CACHE_SIZE = 500;
 
-const FOREGROUND = 'foregroundDeletion';
-const ORPHAN = 'orphan';
+const FOREGROUND_FINALIZER = 'foregroundDeletion';
+const ORPHAN_FINALIZER = 'orphan';
 
-/** Owners that the cluster's own programs name; for all others it asks discovery. */
-const USUAL: Graph['mapped'] = {
+/**
+ * Owner kinds that built-in components reference. All other kinds are resolved through discovery.
+ */
+const BUILT_IN_MAPPINGS: OwnerGraph['mapped'] = {
   'batch/v1/Job': { ...RESOURCES.jobs, isNamespaced: true },
   'v1/Node': { ...RESOURCES.nodes, isNamespaced: false },
   'v1/Pod': { ...RESOURCES.pods, isNamespaced: true },
@@ -79,14 +94,20 @@ const USUAL: Graph['mapped'] = {
   'apps/v1/DaemonSet': { ...RESOURCES.daemonsets, isNamespaced: true },
 };
 
-function mappingOf({ mapped }: Graph, { apiVersion, kind }: OwnerReference): Mapping | undefined {
+function findRestMapping(
+  { mapped }: OwnerGraph,
+  { apiVersion, kind }: OwnerReference,
+): RestMapping | undefined {
   const name = `${apiVersion}/${kind}`;
-  return USUAL[name] ?? mapped[name];
+  return BUILT_IN_MAPPINGS[name] ?? mapped[name];
 }
 
-/** The cache that controllers share, or else a monitor, which is one of its own: `roles.v1.rbac.authorization.k8s.io`. */
-function cacheFor({ apiVersion, resource }: Resource): string {
-  const shared = RESOURCES[resource as Cache];
+/**
+ * Returns the name of the shared cache, or of the collector's own monitor, such as
+ * `roles.v1.rbac.authorization.k8s.io`.
+ */
+function getCacheName({ apiVersion, resource }: Resource): string {
+  const shared = RESOURCES[resource as CacheName];
   if (shared?.apiVersion === apiVersion && shared.namespace === undefined) return resource;
   return [resource, ...apiVersion.split('/').reverse()].join('.');
 }
@@ -95,277 +116,367 @@ function isMonitor(cache: string): boolean {
   return cache.includes('.') && !cache.includes('/');
 }
 
-/** Begins the monitors that are needed now, and ends one whose kind is not served any more; true = that was all. */
-export function tendMonitors(turn: Turn<ControllersState>): boolean {
-  const heard = turn.event.body as ApiClientHears; // others have none of its types
-  if (heard.type !== 'ApiResponse' && heard.type !== 'ApiWatch') return false;
-  const { needed } = (heard.type === 'ApiWatch' ? heard : (heard.body ?? {})) as Needed;
-  const isGone = heard.type === 'ApiResponse' && heard.code === 404;
+/**
+ * Starts the monitors that are needed and stops one whose kind is no longer served. Returns true if
+ * the event needs no further handling.
+ */
+export function syncMonitors(ctx: StepContext<ControllersState>): boolean {
+  const message = ctx.event.body as ApiClientMessage; // other events have none of these types
+  if (message.type !== 'ApiResponse' && message.type !== 'ApiWatch') return false;
+  const { needed } = (
+    message.type === 'ApiWatch' ? message : (message.body ?? {})
+  ) as UnwatchedResources;
+  const isGone = message.type === 'ApiResponse' && message.code === 404;
   if (needed === undefined && !isGone) return false;
-  const { calls, informers } = turn.state.connection;
-  const asked = calls.find(({ request }) => request.id === heard.id);
-  if (asked?.request.standsIn !== undefined)
+  const { calls, informers } = ctx.state.connection;
+  const call = calls.find(({ request }) => request.id === message.id);
+  if (call?.request.standsIn !== undefined)
     for (const kind of needed ?? [])
-      if (!(cacheFor(kind) in informers)) follow(turn, cacheFor(kind), { ...kind, query: '' });
-  const { informer = '' } = (asked?.what ?? {}) as { readonly informer?: string };
+      if (!(getCacheName(kind) in informers))
+        startInformer(ctx, getCacheName(kind), { ...kind, query: '' });
+  const { informer = '' } = (call?.what ?? {}) as { readonly informer?: string };
   if (!isGone || !isMonitor(informer)) return false;
-  unfollow(turn, informer);
+  stopInformer(ctx, informer);
   return true;
 }
 
-function owners({ metadata }: KubeObject): readonly OwnerReference[] {
+function getOwnerReferences({ metadata }: KubeObject): readonly OwnerReference[] {
   return metadata.ownerReferences ?? [];
 }
 
-function isGoing({ metadata }: KubeObject, finalizer: string): boolean {
+function isDeletingWithFinalizer({ metadata }: KubeObject, finalizer: string): boolean {
   const { deletionTimestamp, finalizers = [] } = metadata;
   return deletionTimestamp !== undefined && finalizers.includes(finalizer);
 }
 
-function hear({ informer, type, object, before }: Change, desk: Desk<Graph>): void {
-  const key = `${informer}/${keyOf(object)}`;
-  const [old, now] = [before, type === 'deleted' ? null : object].map((one) =>
-    one === null ? [] : owners(one).map(({ uid }) => uid),
+function onObjectChange(
+  { informer, type, object, before }: InformerChange,
+  ctx: ControllerContext<OwnerGraph>,
+): void {
+  const key = `${informer}/${getObjectKey(object)}`;
+  const [oldOwnerUids, newOwnerUids] = [before, type === 'deleted' ? null : object].map(
+    (version) => (version === null ? [] : getOwnerReferences(version).map(({ uid }) => uid)),
   ) as [string[], string[]];
-  if (old.join() !== now.join())
-    desk.remember((graph) => ({
+  if (oldOwnerUids.join() !== newOwnerUids.join())
+    ctx.updateMemory((graph) => ({
       ...graph,
       dependents: graph.dependents.withAll([
-        ...old.map((uid) => [`${uid}|${key}`, null] as const),
-        ...now.map((uid) => [`${uid}|${key}`, true] as const),
+        ...oldOwnerUids.map((uid) => [`${uid}|${key}`, null] as const),
+        ...newOwnerUids.map((uid) => [`${uid}|${key}`, true] as const),
       ]),
     }));
-  // Another one of that name has taken its place.
+  // The object was replaced by another with the same name.
   const isReplaced = before !== null && before.metadata.uid !== object.metadata.uid;
   if (type === 'deleted' || isReplaced) {
     const gone = before ?? object;
-    const dependents = dependentsOf(desk.memory, gone);
-    const identity = identityOf({ ...gone.metadata, kind: gone.kind }, gone.metadata.namespace);
-    if (dependents.length > 0) desk.remember((graph) => withAbsent(graph, identity));
-    for (const dependent of dependents) desk.queue(dependent);
+    const dependents = getDependentKeys(ctx.memory, gone);
+    const identity = getOwnerIdentity(
+      { ...gone.metadata, kind: gone.kind },
+      gone.metadata.namespace,
+    );
+    if (dependents.length > 0) ctx.updateMemory((graph) => withAbsentOwner(graph, identity));
+    for (const dependent of dependents) ctx.enqueue(dependent);
   }
   const { uid } = object.metadata;
-  const waits = type !== 'deleted' && isGoing(object, FOREGROUND);
-  if (waits !== desk.memory.waiting.has(uid))
-    desk.remember((graph) => ({
+  const isWaiting = type !== 'deleted' && isDeletingWithFinalizer(object, FOREGROUND_FINALIZER);
+  if (isWaiting !== ctx.memory.waiting.has(uid))
+    ctx.updateMemory((graph) => ({
       ...graph,
-      waiting: waits ? graph.waiting.with(uid, key) : graph.waiting.without(uid),
+      waiting: isWaiting ? graph.waiting.with(uid, key) : graph.waiting.without(uid),
     }));
-  // It may have been the last that an owner was waiting for.
-  for (const owner of old) {
-    const place = desk.memory.waiting.get(owner);
-    if (place !== undefined && (type === 'deleted' || !blocks(object, owner))) desk.queue(place);
+  // This object may have been the last dependent that an owner was waiting for.
+  for (const owner of oldOwnerUids) {
+    const ownerKey = ctx.memory.waiting.get(owner);
+    if (ownerKey !== undefined && (type === 'deleted' || !blocksOwnerDeletion(object, owner)))
+      ctx.enqueue(ownerKey);
   }
   if (type === 'deleted') return;
-  if (isGoing(object, FOREGROUND) || isGoing(object, ORPHAN)) desk.queue(key);
-  else if (owners(object).some((owner) => !isThere(desk, object, owner))) desk.queue(key);
+  if (
+    isDeletingWithFinalizer(object, FOREGROUND_FINALIZER) ||
+    isDeletingWithFinalizer(object, ORPHAN_FINALIZER)
+  )
+    ctx.enqueue(key);
+  else if (getOwnerReferences(object).some((owner) => !isOwnerInCache(ctx, object, owner)))
+    ctx.enqueue(key);
 }
 
-/** Only those that say so keep their owner from going. */
-function blocks(object: KubeObject, uid: string): boolean {
-  return owners(object).some((one) => one.uid === uid && one.blockOwnerDeletion === true);
+/** Only references with `blockOwnerDeletion` delay the owner's deletion. */
+function blocksOwnerDeletion(object: KubeObject, uid: string): boolean {
+  return getOwnerReferences(object).some(
+    (reference) => reference.uid === uid && reference.blockOwnerDeletion === true,
+  );
 }
 
-/** A uid is not enough: one reference that looks in the wrong place would cost an owner all its dependants (kubernetes#65200). */
-function identityOf({ kind, name, uid }: Omit<OwnerReference, 'apiVersion'>, namespace = '') {
+/**
+ * The UID alone is not enough: one reference from the wrong namespace would get all of the owner's
+ * dependents deleted (kubernetes#65200).
+ */
+function getOwnerIdentity({ kind, name, uid }: Omit<OwnerReference, 'apiVersion'>, namespace = '') {
   return `${kind}/${namespace}/${name}/${uid}`;
 }
 
-function withAbsent(graph: Graph, identity: string): Graph {
-  return { ...graph, absent: [...graph.absent, identity].slice(-REMEMBERED) };
+function withAbsentOwner(graph: OwnerGraph, identity: string): OwnerGraph {
+  return { ...graph, absent: [...graph.absent, identity].slice(-ABSENT_OWNER_CACHE_SIZE) };
 }
 
-/** Keys in this controller's queue. */
-function dependentsOf({ dependents }: Graph, { metadata }: KubeObject): string[] {
+/** Returns the queue keys of an object's dependents. */
+function getDependentKeys({ dependents }: OwnerGraph, { metadata }: KubeObject): string[] {
   const { uid } = metadata;
   return dependents.range(`${uid}|`, `${uid}}`).map(([key]) => key.slice(uid.length + 1));
 }
 
-/** By its key in the queue; null = it has gone. */
-function objectOf({ caches }: Pick<Desk, 'caches'>, key: string): KubeObject | null {
+/** Returns the object for a queue key, or null if it is gone. */
+function findCachedObject(
+  { caches }: Pick<ControllerContext, 'caches'>,
+  key: string,
+): KubeObject | null {
   const end = key.indexOf('/');
-  return known(caches, key.slice(0, end) as Cache, key.slice(end + 1));
+  return getCached(caches, key.slice(0, end) as CacheName, key.slice(end + 1));
 }
 
-/** An owner as the cache knows it. It lives in the same namespace, or in none. */
-function isThere(desk: Desk<Graph>, { metadata }: KubeObject, owner: OwnerReference): boolean {
-  const mapping = mappingOf(desk.memory, owner);
+/**
+ * Whether the cache has the owner, in the same namespace or cluster-scoped, and it is not in
+ * foreground deletion.
+ */
+function isOwnerInCache(
+  ctx: ControllerContext<OwnerGraph>,
+  { metadata }: KubeObject,
+  owner: OwnerReference,
+): boolean {
+  const mapping = findRestMapping(ctx.memory, owner);
   if (mapping === undefined) return false;
   const key = mapping.isNamespaced ? `${metadata.namespace}/${owner.name}` : owner.name;
-  const found = known(desk.caches, cacheFor(mapping) as Cache, key);
-  return found?.metadata.uid === owner.uid && !isGoing(found, FOREGROUND);
+  const found = getCached(ctx.caches, getCacheName(mapping) as CacheName, key);
+  return found?.metadata.uid === owner.uid && !isDeletingWithFinalizer(found, FOREGROUND_FINALIZER);
 }
 
-function* sync(job: SyncContext<Graph>): Sync {
-  const object = objectOf(job, job.key);
+function* syncObject(ctx: SyncContext<OwnerGraph>): SyncTask {
+  const object = findCachedObject(ctx, ctx.key);
   if (object === null) return;
-  if (isGoing(object, ORPHAN)) yield* orphan(job, object);
-  else if (isGoing(object, FOREGROUND)) yield* waitForDependents(job, object);
-  else if (object.metadata.deletionTimestamp === undefined) yield* collect(job, object);
+  if (isDeletingWithFinalizer(object, ORPHAN_FINALIZER)) yield* orphanDependents(ctx, object);
+  else if (isDeletingWithFinalizer(object, FOREGROUND_FINALIZER))
+    yield* waitForDependents(ctx, object);
+  else if (object.metadata.deletionTimestamp === undefined) yield* attemptToDeleteItem(ctx, object);
 }
 
-/** Its dependants let go of it, and then it may go. */
-function* orphan(job: SyncContext<Graph>, object: KubeObject): Sync {
-  for (const key of dependentsOf(job.memory, object)) {
-    const dependent = objectOf(job, key);
-    if (dependent !== null) yield* release(job, key, dependent, [object.metadata.uid]);
+/** Removes the owner's references from its dependents, then removes its orphan finalizer. */
+function* orphanDependents(ctx: SyncContext<OwnerGraph>, object: KubeObject): SyncTask {
+  for (const key of getDependentKeys(ctx.memory, object)) {
+    const dependent = findCachedObject(ctx, key);
+    if (dependent !== null)
+      yield* removeOwnerReferences(ctx, key, dependent, [object.metadata.uid]);
   }
-  yield* finish(job, object, ORPHAN);
+  yield* removeFinalizer(ctx, object, ORPHAN_FINALIZER);
 }
 
-function* release(
-  job: SyncContext<Graph>,
+function* removeOwnerReferences(
+  ctx: SyncContext<OwnerGraph>,
   key: string,
   object: KubeObject,
   uids: readonly string[],
-): Sync {
+): SyncTask {
   const { uid, resourceVersion } = object.metadata;
-  const path = pathTo(job, key, object);
-  const ownerReferences = uids.map((one) => ({ $patch: 'delete', uid: one }));
-  let answer = yield* ask(patch(path, STRATEGIC, { uid, ownerReferences }));
-  // Custom resources know no strategic merge (operations.go, patch).
-  if (answer.code === 415) {
-    const rest = owners(object).filter((one) => !uids.includes(one.uid));
-    answer = yield* ask(
-      patch(path, MERGE, { resourceVersion, ownerReferences: rest.length > 0 ? rest : null }),
+  const path = getObjectPath(ctx, key, object);
+  const ownerReferences = uids.map((item) => ({ $patch: 'delete', uid: item }));
+  let response = yield* callApi(
+    buildMetadataPatch(path, STRATEGIC_PATCH_HEADERS, { uid, ownerReferences }),
+  );
+  // Custom resources do not support strategic merge patches (operations.go, patch).
+  if (response.code === 415) {
+    const rest = getOwnerReferences(object).filter((item) => !uids.includes(item.uid));
+    response = yield* callApi(
+      buildMetadataPatch(path, MERGE_PATCH_HEADERS, {
+        resourceVersion,
+        ownerReferences: rest.length > 0 ? rest : null,
+      }),
     );
   }
-  if (answer.code !== 404) yield* must(answer);
+  if (response.code !== 404) yield* unwrapResponse(response);
 }
 
-const MERGE = { 'content-type': 'application/merge-patch+json' };
+const MERGE_PATCH_HEADERS = { 'content-type': 'application/merge-patch+json' };
 
-function patch(path: string, headers: typeof MERGE, metadata: object): Ask {
+function buildMetadataPatch(
+  path: string,
+  headers: typeof MERGE_PATCH_HEADERS,
+  metadata: object,
+): RequestOptions {
   return { method: 'PATCH', path, headers, body: { metadata } };
 }
 
-function pathTo({ caches }: SyncContext<Graph>, key: string, { metadata }: KubeObject): string {
-  const cache = caches.informers[key.slice(0, key.indexOf('/'))] as Resource; // the object is from there
-  return pathOf(cache, metadata);
+function getObjectPath(
+  { caches }: SyncContext<OwnerGraph>,
+  key: string,
+  { metadata }: KubeObject,
+): string {
+  const cache = caches.informers[key.slice(0, key.indexOf('/'))] as Resource; // the object came from this informer
+  return buildApiPath(cache, metadata);
 }
 
-/** Takes away the finalizer that has kept it. */
-function* finish(job: SyncContext<Graph>, object: KubeObject, finalizer: string): Sync {
+function* removeFinalizer(
+  ctx: SyncContext<OwnerGraph>,
+  object: KubeObject,
+  finalizer: string,
+): SyncTask {
   const { uid, resourceVersion, finalizers = [] } = object.metadata;
-  const rest = finalizers.filter((one) => one !== finalizer);
+  const rest = finalizers.filter((name) => name !== finalizer);
   const metadata = { uid, resourceVersion, finalizers: rest.length > 0 ? rest : null };
-  const answer = yield* ask(patch(pathTo(job, job.key, object), MERGE, metadata));
-  if (answer.code !== 404) yield* must(answer);
+  const response = yield* callApi(
+    buildMetadataPatch(getObjectPath(ctx, ctx.key, object), MERGE_PATCH_HEADERS, metadata),
+  );
+  if (response.code !== 404) yield* unwrapResponse(response);
 }
 
-function* waitForDependents(job: SyncContext<Graph>, object: KubeObject): Sync {
+function* waitForDependents(ctx: SyncContext<OwnerGraph>, object: KubeObject): SyncTask {
   const { uid } = object.metadata;
-  const blocking = dependentsOf(job.memory, object).filter((key) => {
-    const dependent = objectOf(job, key);
-    return dependent !== null && blocks(dependent, uid);
+  const blocking = getDependentKeys(ctx.memory, object).filter((key) => {
+    const dependent = findCachedObject(ctx, key);
+    return dependent !== null && blocksOwnerDeletion(dependent, uid);
   });
-  if (blocking.length === 0) yield* finish(job, object, FOREGROUND);
-  else for (const key of dependentsOf(job.memory, object)) job.queue(key);
+  if (blocking.length === 0) yield* removeFinalizer(ctx, object, FOREGROUND_FINALIZER);
+  else for (const key of getDependentKeys(ctx.memory, object)) ctx.enqueue(key);
 }
 
-/** Nobody is left who wants it: it goes. Otherwise it forgets those of its owners that have gone. */
-function* collect(job: SyncContext<Graph>, object: KubeObject): Sync {
+/**
+ * Deletes the object if no owner is left. Otherwise removes its references to the owners that are
+ * gone.
+ */
+function* attemptToDeleteItem(ctx: SyncContext<OwnerGraph>, object: KubeObject): SyncTask {
   const gone: string[] = [];
   const waiting: string[] = [];
-  for (const owner of owners(object)) {
-    const state = yield* stateOf(job, object, owner);
+  for (const owner of getOwnerReferences(object)) {
+    const state = yield* classifyOwner(ctx, object, owner);
     if (state === 'absent') gone.push(owner.uid);
     if (state === 'waiting') waiting.push(owner.uid);
   }
-  const lost = [...gone, ...waiting];
-  if (lost.length === 0) return;
-  if (lost.length < owners(object).length) {
-    yield* release(job, job.key, object, lost);
+  const lostOwners = [...gone, ...waiting];
+  if (lostOwners.length === 0) return;
+  if (lostOwners.length < getOwnerReferences(object).length) {
+    yield* removeOwnerReferences(ctx, ctx.key, object, lostOwners);
     return;
   }
-  // An owner that waits for it also waits for what depends on it.
-  const below = waiting.length > 0 ? dependentsOf(job.memory, object) : [];
-  const propagationPolicy = below.length > 0 ? 'Foreground' : policyOf(object);
-  const mayBeCircle = below.some((key) => {
-    const dependent = objectOf(job, key);
-    return dependent !== null && isGoing(dependent, FOREGROUND);
+  // An owner that waits for this object also waits for this object's dependents.
+  const dependentKeys = waiting.length > 0 ? getDependentKeys(ctx.memory, object) : [];
+  const propagationPolicy = dependentKeys.length > 0 ? 'Foreground' : getPropagationPolicy(object);
+  const mayBeCycle = dependentKeys.some((key) => {
+    const dependent = findCachedObject(ctx, key);
+    return dependent !== null && isDeletingWithFinalizer(dependent, FOREGROUND_FINALIZER);
   });
-  const { uid, resourceVersion } = (mayBeCircle ? yield* unblock(job, object) : object).metadata;
-  job.note('collected', { object: job.key, owners: owners(object).map((owner) => owner.name) });
-  const answer = yield* ask({
+  const { uid, resourceVersion } = (
+    mayBeCycle ? yield* unblockOwnerReferences(ctx, object) : object
+  ).metadata;
+  ctx.note('collected', {
+    object: ctx.key,
+    owners: getOwnerReferences(object).map((owner) => owner.name),
+  });
+  const response = yield* callApi({
     method: 'DELETE',
-    path: pathTo(job, job.key, object),
+    path: getObjectPath(ctx, ctx.key, object),
     body: { preconditions: { uid, resourceVersion }, propagationPolicy },
   });
-  if (answer.code !== 404) yield* must(answer);
+  if (response.code !== 404) yield* unwrapResponse(response);
 }
 
-/** Owners that own each other would wait for each other for ever: this one holds nobody up any more. */
-function* unblock(job: SyncContext<Graph>, object: KubeObject): Sync<KubeObject> {
+/**
+ * Clears `blockOwnerDeletion`, because objects that own each other would otherwise wait forever.
+ */
+function* unblockOwnerReferences(
+  ctx: SyncContext<OwnerGraph>,
+  object: KubeObject,
+): SyncTask<KubeObject> {
   const { resourceVersion } = object.metadata;
-  const ownerReferences = owners(object).map((one) =>
-    one.blockOwnerDeletion ? { ...one, blockOwnerDeletion: false } : one,
+  const ownerReferences = getOwnerReferences(object).map((reference) =>
+    reference.blockOwnerDeletion ? { ...reference, blockOwnerDeletion: false } : reference,
   );
-  const path = pathTo(job, job.key, object);
-  return yield* must(yield* ask(patch(path, MERGE, { resourceVersion, ownerReferences })));
+  const path = getObjectPath(ctx, ctx.key, object);
+  return yield* unwrapResponse(
+    yield* callApi(
+      buildMetadataPatch(path, MERGE_PATCH_HEADERS, { resourceVersion, ownerReferences }),
+    ),
+  );
 }
 
-function policyOf({ metadata }: KubeObject): string {
+function getPropagationPolicy({ metadata }: KubeObject): string {
   const { finalizers = [] } = metadata;
-  if (finalizers.includes(ORPHAN)) return 'Orphan';
-  return finalizers.includes(FOREGROUND) ? 'Foreground' : 'Background';
+  if (finalizers.includes(ORPHAN_FINALIZER)) return 'Orphan';
+  return finalizers.includes(FOREGROUND_FINALIZER) ? 'Foreground' : 'Background';
 }
 
-/** The cache may not know an owner yet: only the server can tell that it does not exist. */
-function* stateOf(
-  job: SyncContext<Graph>,
+/**
+ * Classifies an owner reference. The cache may lag, so only the server can confirm that an owner
+ * does not exist.
+ */
+function* classifyOwner(
+  ctx: SyncContext<OwnerGraph>,
   object: KubeObject,
   owner: OwnerReference,
-): Sync<'solid' | 'waiting' | 'absent'> {
-  const places = ['', object.metadata.namespace];
-  if (places.some((one) => job.memory.absent.includes(identityOf(owner, one)))) return 'absent';
-  if (isThere(job, object, owner)) return 'solid';
-  const mapping = mappingOf(job.memory, owner) ?? (yield* discovered(job, owner));
+): SyncTask<'solid' | 'waiting' | 'absent'> {
+  const namespaces = ['', object.metadata.namespace];
+  if (
+    namespaces.some((candidate) => ctx.memory.absent.includes(getOwnerIdentity(owner, candidate)))
+  )
+    return 'absent';
+  if (isOwnerInCache(ctx, object, owner)) return 'solid';
+  const mapping = findRestMapping(ctx.memory, owner) ?? (yield* discoverRestMapping(ctx, owner));
   const { apiVersion, resource, isNamespaced } = mapping;
   const namespace = isNamespaced ? object.metadata.namespace : undefined;
-  // What lies in no namespace cannot say where its owner would be, and is never collected.
+  // A cluster-scoped object cannot identify a namespaced owner, so it is never collected.
   if (isNamespaced && namespace === undefined) {
-    warnOfStray(job, object, owner, mapping);
+    reportInvalidNamespaceOwnerRef(ctx, object, owner, mapping);
     return 'solid';
   }
-  const answer = yield* ask({
+  const response = yield* callApi({
     method: 'GET',
-    path: pathOf(mapping, { namespace, name: owner.name }),
+    path: buildApiPath(mapping, { namespace, name: owner.name }),
   });
-  const found = answer.code === 404 ? null : yield* must<KubeObject>(answer);
+  const found = response.code === 404 ? null : yield* unwrapResponse<KubeObject>(response);
   if (found?.metadata.uid !== owner.uid) {
-    job.remember((graph) => withAbsent(graph, identityOf(owner, namespace)));
-    warnOfStray(job, object, owner, mapping);
+    ctx.updateMemory((graph) => withAbsentOwner(graph, getOwnerIdentity(owner, namespace)));
+    reportInvalidNamespaceOwnerRef(ctx, object, owner, mapping);
     return 'absent';
   }
-  if (!job.caches.informers[cacheFor(mapping)]?.hasSynced) {
-    job.follow(cacheFor(mapping), { apiVersion, resource, query: '' });
-    // Nobody would tell of an owner that goes before the first list.
-    job.queue(job.key, SECOND);
+  if (!ctx.caches.informers[getCacheName(mapping)]?.hasSynced) {
+    ctx.startInformer(getCacheName(mapping), { apiVersion, resource, query: '' });
+    // No event would report an owner that is deleted before the first list.
+    ctx.enqueue(ctx.key, SECOND);
   }
-  return isGoing(found, FOREGROUND) ? 'waiting' : 'solid';
+  return isDeletingWithFinalizer(found, FOREGROUND_FINALIZER) ? 'waiting' : 'solid';
 }
 
-/** Its owner lives, but in another namespace (graph_builder.go, reportInvalidNamespaceOwnerRef). */
-function warnOfStray(
-  job: SyncContext<Graph>,
+/**
+ * Reports a reference whose owner exists in a different namespace (graph_builder.go,
+ * reportInvalidNamespaceOwnerRef).
+ */
+function reportInvalidNamespaceOwnerRef(
+  ctx: SyncContext<OwnerGraph>,
   object: KubeObject,
   { apiVersion, kind, name, uid }: OwnerReference,
-  mapping: Mapping,
+  mapping: RestMapping,
 ): void {
   const { namespace = '' } = object.metadata;
-  const all: readonly KubeObject[] = allKnown(job.caches, cacheFor(mapping) as Cache);
-  const home = all.find(({ metadata }) => metadata.uid === uid)?.metadata.namespace;
-  if (home === undefined || home === namespace) return;
+  const candidates: readonly KubeObject[] = listCached(
+    ctx.caches,
+    getCacheName(mapping) as CacheName,
+  );
+  const ownerNamespace = candidates.find(({ metadata }) => metadata.uid === uid)?.metadata
+    .namespace;
+  if (ownerNamespace === undefined || ownerNamespace === namespace) return;
   const message = `ownerRef [${apiVersion}/${kind}, namespace: ${namespace}, name: ${name}, uid: ${uid}] does not exist in namespace "${namespace}"`;
-  job.report(object, 'Warning', 'OwnerRefInvalidNamespace', message);
+  ctx.recordEvent(object, 'Warning', 'OwnerRefInvalidNamespace', message);
 }
 
-/** A kind that is not served may be so later: the sync is tried again (errors.go, restMappingError). */
-function* discovered(job: SyncContext<Graph>, owner: OwnerReference): Sync<Mapping> {
+/**
+ * Fails the sync if the kind is not served, so that it is retried when the kind may exist
+ * (errors.go, restMappingError).
+ */
+function* discoverRestMapping(
+  ctx: SyncContext<OwnerGraph>,
+  owner: OwnerReference,
+): SyncTask<RestMapping> {
   const name = `${owner.apiVersion}/${owner.kind}`;
   const mapping =
-    (yield* servedAs(owner)) ?? (yield* fail(`unable to get REST mapping for ${name}.`));
-  job.remember((graph) => ({ ...graph, mapped: { ...graph.mapped, [name]: mapping } }));
+    (yield* discoverOwnerResource(owner)) ??
+    (yield* failSync(`unable to get REST mapping for ${name}.`));
+  ctx.updateMemory((graph) => ({ ...graph, mapped: { ...graph.mapped, [name]: mapping } }));
   return mapping;
 }

@@ -1,6 +1,12 @@
-import type { SimPart, Watched } from '../../contract';
-import { flagsOf, isSwitchedOn } from '../managerFlags';
-import { roleAggregation, rootCaPublisher, serviceAccountController } from './accounts';
+/** Assembles kube-controller-manager from its controllers. */
+
+import type { ComponentModule, RunContext } from '../../contract';
+import { isControllerEnabled, parseManagerFlags } from '../managerFlags';
+import {
+  clusterRoleAggregationController,
+  rootCaPublisher,
+  serviceAccountController,
+} from './accounts';
 import { cronJobController } from './cronjob';
 import { daemonSetController } from './daemonset';
 import { deploymentController } from './deployment';
@@ -8,9 +14,9 @@ import { disruptionController } from './disruption';
 import { endpointSliceController, mirroringController } from './endpoints/slices';
 import { endpointsController } from './endpoints/subsets';
 import { ephemeralVolumeController } from './ephemeral';
-import { garbageCollector, tendMonitors } from './garbagecollector';
+import { garbageCollector, syncMonitors } from './garbagecollector';
 import { jobController } from './job';
-import { managerOf } from './machinery/managing';
+import { createManagerProcess } from './machinery/managing';
 import type { Controller } from './machinery/syncing';
 import { namespaceController } from './namespace';
 import { nodeIpamController } from './nodeipam';
@@ -18,14 +24,16 @@ import { nodeLifecycleController } from './nodelifecycle';
 import { volumeBinder } from './persistentvolume';
 import { autoscalerController } from './podautoscaler';
 import { podGarbageCollector } from './podgc';
-import { claimProtection, volumeProtection } from './protection';
+import { claimProtectionController, volumeProtectionController } from './protection';
 import { replicaSetController, replicationController } from './replicaset';
 import { resourceQuotaController } from './resourcequota';
 import { statefulSetController } from './statefulset';
 import { taintEvictionController } from './tainteviction';
 import { ttlAfterFinishedController } from './ttlafterfinished';
 
-/** All that run. A new one is a file or a folder beside this one, and a line here. */
+/**
+ * All built-in controllers. To add one, create a file or folder next to this one and list it here.
+ */
 export const CONTROLLERS: readonly Controller[] = [
   deploymentController,
   replicaSetController,
@@ -43,7 +51,7 @@ export const CONTROLLERS: readonly Controller[] = [
   namespaceController,
   serviceAccountController,
   rootCaPublisher,
-  roleAggregation,
+  clusterRoleAggregationController,
   disruptionController,
   autoscalerController,
   endpointsController,
@@ -51,30 +59,45 @@ export const CONTROLLERS: readonly Controller[] = [
   mirroringController,
   resourceQuotaController,
   volumeBinder,
-  claimProtection,
-  volumeProtection,
+  claimProtectionController,
+  volumeProtectionController,
   ephemeralVolumeController,
 ];
 
-/** A component that brings controllers with it: runs without it fetch none of their code. */
-export interface Lender extends SimPart {
-  controllers(cluster: Watched['cluster'], usual: readonly Controller[]): readonly Controller[];
+/**
+ * A component that supplies its own controllers. Runs without that component do not load their
+ * code.
+ */
+export interface ControllerProvider extends ComponentModule {
+  controllers(
+    cluster: RunContext['cluster'],
+    defaults: readonly Controller[],
+  ): readonly Controller[];
 }
 
-export function controllersIn({ cluster, parts }: Pick<Watched, 'cluster' | 'parts'>) {
-  return (parts.storage as Lender | undefined)?.controllers(cluster, CONTROLLERS) ?? CONTROLLERS;
+export function getClusterControllers({
+  cluster,
+  modules,
+}: Pick<RunContext, 'cluster' | 'modules'>) {
+  return (
+    (modules.storage as ControllerProvider | undefined)?.controllers(cluster, CONTROLLERS) ??
+    CONTROLLERS
+  );
 }
 
-/** kube-controller-manager: its controllers make what there is into what is wanted. */
-export const controllersProcess = (controllers: readonly Controller[]) =>
-  managerOf({
+/**
+ * Creates the kube-controller-manager process, whose controllers move the actual state toward the
+ * desired state.
+ */
+export const createControllerManager = (controllers: readonly Controller[]) =>
+  createManagerProcess({
     controllers,
-    flagsOf: (line, release) =>
-      flagsOf(
+    parseFlags: (line, release) =>
+      parseManagerFlags(
         line,
         release,
         controllers.map(({ name }) => name),
       ),
-    isSwitchedOn,
-    collector: { controller: garbageCollector, tend: tendMonitors },
+    isEnabled: isControllerEnabled,
+    collector: { controller: garbageCollector, handleEvent: syncMonitors },
   });

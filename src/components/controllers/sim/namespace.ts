@@ -1,26 +1,29 @@
 import { isSameJson } from '../../../kernel/json';
-import { keyOf, pathOf, type Resource } from '../../../kube/api';
-import type { Change } from '../../../kube/client/informer';
-import { isSince } from '../../../kube/release';
-import { sinceStart, timestamp } from '../../../kube/time';
+import { buildApiPath, getObjectKey, type Resource } from '../../../kube/api';
+import type { InformerChange } from '../../../kube/client/informer';
+import { isAtLeastRelease } from '../../../kube/release';
+import { formatTimestamp, toRunMicros } from '../../../kube/time';
 import type { Condition, KubeList, Namespace, Pod } from '../../../kube/types';
-import { known } from './machinery/caches';
-import { aggregated, getting, updating } from './machinery/owning';
-import { hasEnded } from './machinery/pods';
+import { getCached } from './machinery/caches';
+import { aggregateErrors, buildGetRequest, buildUpdateRequest } from './machinery/owning';
+import { isPodTerminal } from './machinery/pods';
 import {
-  ask,
-  controller,
-  fail,
-  must,
-  type Sync,
+  callApi,
+  defineController,
+  failSync,
+  runConcurrently,
   type SyncContext,
-  together,
+  type SyncTask,
+  unwrapResponse,
 } from './machinery/syncing';
 
 const SECOND = 1_000_000;
 
-/** Empties a namespace that is deleted, and then lets it go (pkg/controller/namespace). */
-export const namespaceController = controller<null>({
+/**
+ * Deletes the contents of a terminating namespace, then removes its finalizer
+ * (pkg/controller/namespace).
+ */
+export const namespaceController = defineController<null>({
   name: 'namespace-controller',
   workers: 'concurrent-namespace-syncs',
   retries: Number.POSITIVE_INFINITY,
@@ -32,23 +35,27 @@ export const namespaceController = controller<null>({
       { type: 'bucket', burst: 100, every: 100_000 },
     ],
   },
-  // It asks for every kind that there is (startNamespaceController).
-  haste: { qps: 20, burst: 100 },
+  // The rate limit is raised because it queries every resource type (startNamespaceController).
+  rateLimitMultiplier: { qps: 20, burst: 100 },
   memory: null,
-  hears: {
-    // By then every API server refuses what is new in it (namespaceDeletionGracePeriod).
-    namespaces: ({ type, object }: Change<Namespace>, desk) => {
+  eventHandlers: {
+    // The delay lets every API server start rejecting new objects in the namespace
+    // (namespaceDeletionGracePeriod).
+    namespaces: ({ type, object }: InformerChange<Namespace>, ctx) => {
       if (type !== 'deleted' && object.metadata.deletionTimestamp !== undefined)
-        desk.queue(keyOf(object), 5 * SECOND);
+        ctx.enqueue(getObjectKey(object), 5 * SECOND);
     },
   },
-  sync,
+  sync: syncNamespace,
 });
 
-/** Seconds that other people's finalizers are thought to take (finalizerEstimateSeconds). */
-const FINALIZING = 15;
+/** Estimated time that other controllers' finalizers take (finalizerEstimateSeconds). */
+const FINALIZER_ESTIMATE_SECONDS = 15;
 
-/** Type, reason and message when all is well, and the reason when not (deletion/status_condition_utils.go). */
+/**
+ * Each condition's type, its reason and message on success, and its reason on failure
+ * (deletion/status_condition_utils.go).
+ */
 const CONDITIONS = [
   [
     'NamespaceDeletionDiscoveryFailure',
@@ -81,57 +88,64 @@ const CONDITIONS = [
     'SomeFinalizersRemain',
   ],
 ] as const;
-/** Messages by the types of their conditions; '' = all is well. */
-type Troubles = Partial<Record<(typeof CONDITIONS)[number][0], string>>;
+/** Failure messages by condition type; '' means no failure. */
+type ConditionMessages = Partial<Record<(typeof CONDITIONS)[number][0], string>>;
 
-/** What one pass has left behind. */
-interface Left {
-  /** `pods.`, `deployments.apps`: once for each object. */
+/** Content that remains after one deletion pass. */
+interface RemainingContent {
+  /** One entry per remaining object, such as `pods.` or `deployments.apps`. */
   readonly resources: string[];
   readonly finalizers: string[];
   readonly errors: string[];
-  /** Group versions of which nobody can say what they hold, each with why. */
+  /** Group versions whose discovery failed, each with its error. */
   readonly stale: string[];
-  /** Until all of it may be gone. */
+  /** Estimated time until everything is gone. */
   seconds: number;
 }
 
-function* sync(job: SyncContext<null>): Sync {
-  if (known(job.caches, 'namespaces', job.key) === null) return;
-  // Another one of that name may have taken its place.
-  const found = yield* ask(getting('namespaces', job.key));
-  if (found.code === 404) return;
-  let namespace = yield* must<Namespace>(found);
+function* syncNamespace(ctx: SyncContext<null>): SyncTask {
+  if (getCached(ctx.caches, 'namespaces', ctx.key) === null) return;
+  // Read from the server, because the namespace may have been replaced by one with the same name.
+  const getResponse = yield* callApi(buildGetRequest('namespaces', ctx.key));
+  if (getResponse.code === 404) return;
+  let namespace = yield* unwrapResponse<Namespace>(getResponse);
   const { deletionTimestamp } = namespace.metadata;
   const { finalizers = [] } = namespace.spec ?? {};
   if (deletionTimestamp === undefined || finalizers.length === 0) return;
-  job.note('emptying', { namespace: job.key });
-  const left = yield* empty(job, deletionTimestamp);
-  const time = timestamp(job.epoch, job.now);
-  const conditions = withTroubles(namespace.status?.conditions ?? [], troublesOf(left), time);
-  const told = { ...namespace, status: { phase: 'Terminating', conditions } };
-  if (!isSameJson(told.status, namespace.status))
-    namespace = yield* must<Namespace>(yield* ask(updating('namespaces', told, 'status')));
-  const errors = [...undiscovered(left.stale), ...left.errors];
-  if (errors.length > 0) yield* fail(aggregated(errors));
-  if (left.seconds > 0) return job.queue(job.key, (Math.floor(left.seconds / 2) + 1) * SECOND);
-  job.note('emptied', { namespace: job.key });
-  const free = {
+  ctx.note('emptying', { namespace: ctx.key });
+  const remaining = yield* deleteAllContent(ctx, deletionTimestamp);
+  const time = formatTimestamp(ctx.epoch, ctx.now);
+  const conditions = updateDeletionConditions(
+    namespace.status?.conditions ?? [],
+    buildConditionMessages(remaining),
+    time,
+  );
+  const updated = { ...namespace, status: { phase: 'Terminating', conditions } };
+  if (!isSameJson(updated.status, namespace.status))
+    namespace = yield* unwrapResponse<Namespace>(
+      yield* callApi(buildUpdateRequest('namespaces', updated, 'status')),
+    );
+  const errors = [...formatDiscoveryErrors(remaining.stale), ...remaining.errors];
+  if (errors.length > 0) yield* failSync(aggregateErrors(errors));
+  if (remaining.seconds > 0)
+    return ctx.enqueue(ctx.key, (Math.floor(remaining.seconds / 2) + 1) * SECOND);
+  ctx.note('emptied', { namespace: ctx.key });
+  const finalized = {
     ...namespace,
-    spec: { finalizers: finalizers.filter((one) => one !== 'kubernetes') },
+    spec: { finalizers: finalizers.filter((item) => item !== 'kubernetes') },
   };
-  const answer = yield* ask(updating('namespaces', free, 'finalize'));
-  if (answer.code !== 404) yield* must(answer);
+  const response = yield* callApi(buildUpdateRequest('namespaces', finalized, 'finalize'));
+  if (response.code !== 404) yield* unwrapResponse(response);
 }
 
-interface Served extends Resource {
+interface ServedResource extends Resource {
   readonly group: string;
   readonly version: string;
 }
-interface Discovery {
+interface DiscoveryList {
   readonly items: readonly {
     readonly metadata: { readonly name?: string };
-    /** The preferred one first. */
+    /** The preferred version comes first. */
     readonly versions: readonly {
       readonly version: string;
       readonly freshness?: string;
@@ -144,15 +158,18 @@ interface Discovery {
   }[];
 }
 
-/** What a namespace can hold, the server says each time. */
-export function* discover(path: string, stale: string[] = []): Sync<Served[]> {
+/** Lists the deletable namespaced resources. Discovery is queried on every call. */
+export function* discoverNamespacedResources(
+  path: string,
+  stale: string[] = [],
+): SyncTask<ServedResource[]> {
   const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
-  const { items } = yield* must<Discovery>(
-    yield* ask({ method: 'GET', path, headers: { accept } }),
+  const { items } = yield* unwrapResponse<DiscoveryList>(
+    yield* callApi({ method: 'GET', path, headers: { accept } }),
   );
   return items.flatMap(({ metadata: { name: group = '' }, versions }) => {
-    for (const one of versions)
-      if (one.freshness === 'Stale') stale.push(`${group}/${one.version}`);
+    for (const item of versions)
+      if (item.freshness === 'Stale') stale.push(`${group}/${item.version}`);
     const { version = '', resources = [] } = versions[0] ?? {};
     const apiVersion = group === '' ? version : `${group}/${version}`;
     return resources
@@ -161,102 +178,142 @@ export function* discover(path: string, stale: string[] = []): Sync<Served[]> {
   });
 }
 
-function isPods({ group, resource }: Served): boolean {
+function isPodResource({ group, resource }: ServedResource): boolean {
   return group === '' && resource === 'pods';
 }
 
-/** deleteAllContent. */
-function* empty(job: SyncContext<null>, since: string): Sync<Left> {
+/** Deletes everything in the namespace, pods first (deleteAllContent). */
+function* deleteAllContent(ctx: SyncContext<null>, deletedAt: string): SyncTask<RemainingContent> {
   const stale: string[] = [];
-  const kinds = [...(yield* discover('/api', stale)), ...(yield* discover('/apis', stale))];
-  // Before discovery was aggregated, each group was asked by itself, and answered 503.
-  const told = stale.map((one) =>
-    isSince(job.release, 27)
-      ? `${one}: stale GroupVersion discovery: ${one}`
-      : `${one}: the server is currently unable to handle the request`,
+  const kinds = [
+    ...(yield* discoverNamespacedResources('/api', stale)),
+    ...(yield* discoverNamespacedResources('/apis', stale)),
+  ];
+  // Before aggregated discovery, each group was queried separately and responded with 503.
+  const staleErrors = stale.map((item) =>
+    isAtLeastRelease(ctx.release, 27)
+      ? `${item}: stale GroupVersion discovery: ${item}`
+      : `${item}: the server is currently unable to handle the request`,
   );
-  const left: Left = { resources: [], finalizers: [], errors: [], stale: told, seconds: 0 };
-  for (const some of [kinds.filter(isPods), kinds.filter((one) => !isPods(one))]) {
-    // No pod outlives what it needs or what guards it; the conditions keep quiet about it (OrderedNamespaceDeletion).
-    if (left.resources.length > 0 && isSince(job.release, 33))
-      return { ...left, resources: [], finalizers: [] };
-    // The real one takes them in turn, over loopback. Links here are slow enough to be seen: a pass would take seconds.
-    const errors = yield* together(some.map((kind) => clear(job, kind, since, left)));
-    left.errors.push(...errors.filter((error) => error !== ''));
+  const remaining: RemainingContent = {
+    resources: [],
+    finalizers: [],
+    errors: [],
+    stale: staleErrors,
+    seconds: 0,
+  };
+  for (const batch of [kinds.filter(isPodResource), kinds.filter((item) => !isPodResource(item))]) {
+    // Other resources wait until all pods are gone, so no pod outlives its dependencies or
+    // policies. The conditions do not report this (OrderedNamespaceDeletion).
+    if (remaining.resources.length > 0 && isAtLeastRelease(ctx.release, 33))
+      return { ...remaining, resources: [], finalizers: [] };
+    // Upstream deletes resource types sequentially over loopback. Simulated links are slow enough
+    // to be visible, so a sequential pass would take seconds.
+    const errors = yield* runConcurrently(
+      batch.map((kind) => deleteCollection(ctx, kind, deletedAt, remaining)),
+    );
+    remaining.errors.push(...errors.filter((error) => error !== ''));
   }
-  return left;
+  return remaining;
 }
 
-/** Deletes all of a kind, and adds what stays to `left`. Gives the error. */
-function* clear(job: SyncContext<null>, kind: Served, since: string, left: Left): Sync<string> {
+/**
+ * Deletes all objects of one resource type and adds those that stay to `remaining`. Returns an
+ * error message, or ''.
+ */
+function* deleteCollection(
+  ctx: SyncContext<null>,
+  kind: ServedResource,
+  deletedAt: string,
+  remaining: RemainingContent,
+): SyncTask<string> {
   const { group, version, resource } = kind;
-  const path = pathOf(kind, { namespace: job.key });
-  const deleted = yield* ask({ method: 'DELETE', path, body: { propagationPolicy: 'Background' } });
+  const path = buildApiPath(kind, { namespace: ctx.key });
+  const deleted = yield* callApi({
+    method: 'DELETE',
+    path,
+    body: { propagationPolicy: 'Background' },
+  });
   if (deleted.error !== '') return deleted.error;
-  const { error, body } = yield* ask({ method: 'GET', path });
+  const { error, body } = yield* callApi({ method: 'GET', path });
   if (error !== '') return error;
   const { items } = body as KubeList;
   if (items.length === 0) return '';
   const finalizers = items.flatMap(({ metadata }) => metadata.finalizers ?? []);
-  left.resources.push(...items.map(() => `${resource}.${group}`));
-  left.finalizers.push(...finalizers);
-  const running = isPods(kind)
-    ? (deleted.body as KubeList<Pod>).items.filter((pod) => !hasEnded(pod))
+  remaining.resources.push(...items.map(() => `${resource}.${group}`));
+  remaining.finalizers.push(...finalizers);
+  const running = isPodResource(kind)
+    ? (deleted.body as KubeList<Pod>).items.filter((pod) => !isPodTerminal(pod))
     : [];
   const grace = Math.max(0, ...running.map(({ spec }) => spec.terminationGracePeriodSeconds ?? 0));
-  const isInTime = grace > 0 && job.now < sinceStart(job.epoch, since) + grace * SECOND;
-  if (!isInTime && finalizers.length === 0)
-    return `unexpected items still remain in namespace: ${job.key} for gvr: ${group}/${version}, Resource=${resource}`;
-  left.seconds = Math.max(left.seconds, isInTime ? grace : FINALIZING);
+  const isWithinGracePeriod =
+    grace > 0 && ctx.now < toRunMicros(ctx.epoch, deletedAt) + grace * SECOND;
+  if (!isWithinGracePeriod && finalizers.length === 0)
+    return `unexpected items still remain in namespace: ${ctx.key} for gvr: ${group}/${version}, Resource=${resource}`;
+  remaining.seconds = Math.max(
+    remaining.seconds,
+    isWithinGracePeriod ? grace : FINALIZER_ESTIMATE_SECONDS,
+  );
   return '';
 }
 
 /** client-go discovery, ErrGroupDiscoveryFailed. */
-function undiscovered(stale: readonly string[]): string[] {
-  const all = stale.toSorted();
-  return all.length === 0
+function formatDiscoveryErrors(stale: readonly string[]): string[] {
+  const sorted = stale.toSorted();
+  return sorted.length === 0
     ? []
-    : [`unable to retrieve the complete list of server APIs: ${all.join(', ')}`];
+    : [`unable to retrieve the complete list of server APIs: ${sorted.join(', ')}`];
 }
 
-function troublesOf({ resources, finalizers, errors, stale }: Left): Troubles {
-  const listed = (words: string, all: string[]) =>
-    all.length === 0 ? '' : `${words}: ${all.toSorted().join(', ')}`;
-  const counted = (names: string[], word: string) =>
+function buildConditionMessages({
+  resources,
+  finalizers,
+  errors,
+  stale,
+}: RemainingContent): ConditionMessages {
+  const formatList = (prefix: string, items: string[]) =>
+    items.length === 0 ? '' : `${prefix}: ${items.toSorted().join(', ')}`;
+  const formatCounts = (names: string[], connector: string) =>
     [...new Set(names)].map(
-      (name) => `${name} ${word} ${names.filter((one) => one === name).length} resource instances`,
+      (name) =>
+        `${name} ${connector} ${names.filter((item) => item === name).length} resource instances`,
     );
   return {
-    NamespaceDeletionDiscoveryFailure: listed(
+    NamespaceDeletionDiscoveryFailure: formatList(
       `Discovery failed for some groups, ${stale.length} failing`,
-      undiscovered(stale),
+      formatDiscoveryErrors(stale),
     ),
-    NamespaceDeletionContentFailure: listed(
+    NamespaceDeletionContentFailure: formatList(
       `Failed to delete all resource types, ${errors.length} remaining`,
       errors,
     ),
-    NamespaceContentRemaining: listed('Some resources are remaining', counted(resources, 'has')),
-    NamespaceFinalizersRemaining: listed(
+    NamespaceContentRemaining: formatList(
+      'Some resources are remaining',
+      formatCounts(resources, 'has'),
+    ),
+    NamespaceFinalizersRemaining: formatList(
       'Some content in the namespace has finalizers remaining',
-      counted(finalizers, 'in'),
+      formatCounts(finalizers, 'in'),
     ),
   };
 }
 
-/** All five conditions, each in the place that it had (updateConditions). */
-export function withTroubles(
+/** Returns all five conditions, keeping the order of the existing ones (updateConditions). */
+export function updateDeletionConditions(
   before: readonly Condition[],
-  troubles: Troubles,
+  messages: ConditionMessages,
   time: string,
 ): Condition[] {
-  const all = new Map(before.map((one) => [one.type, one]));
-  for (const [type, fine, words, bad] of CONDITIONS) {
-    const trouble = troubles[type] ?? '';
+  const byType = new Map(before.map((item) => [item.type, item]));
+  for (const [type, okReason, okMessage, failureReason] of CONDITIONS) {
+    const failureMessage = messages[type] ?? '';
     const [status, reason, message] =
-      trouble === '' ? (['False', fine, words] as const) : (['True', bad, trouble] as const);
-    const old = all.get(type);
+      failureMessage === ''
+        ? (['False', okReason, okMessage] as const)
+        : (['True', failureReason, failureMessage] as const);
+    const old = byType.get(type);
     const { lastTransitionTime = time } = old?.status === status ? old : {};
-    all.set(type, { type, status, lastTransitionTime, reason, message });
+    byType.set(type, { type, status, lastTransitionTime, reason, message });
   }
-  return [...all.values()];
+  return [...byType.values()];
 }

@@ -1,77 +1,87 @@
+/** The node IPAM controller, which assigns pod CIDRs to nodes. */
+
 import { SortedMap } from '../../../kernel/sortedMap';
-import { dotted, type Span, spanOf } from '../../../kube/addresses';
-import { keyOf } from '../../../kube/api';
-import type { Change } from '../../../kube/client/informer';
+import { formatIpv4, type Ipv4Range, parseIpv4Cidr } from '../../../kube/addresses';
+import { getObjectKey } from '../../../kube/api';
+import type { InformerChange } from '../../../kube/client/informer';
 import type { Node } from '../../../kube/types';
-import { known } from './machinery/caches';
-import { patching } from './machinery/owning';
-import { ask, controller, fail, type SyncContext } from './machinery/syncing';
-import { tellOfNode } from './nodelifecycle';
+import { getCached } from './machinery/caches';
+import { buildPatchRequest } from './machinery/owning';
+import { callApi, defineController, failSync, type SyncContext } from './machinery/syncing';
+import { recordNodeEvent } from './nodelifecycle';
 
-/** What a node is given when it has registered. */
+/** Pod CIDRs allocated to registered nodes. */
 
-interface Ranges {
-  /** By the names of nodes; also what was sent and is not in the cache yet. */
-  readonly held: SortedMap<Span>;
-  /** The search goes on from here, so a range that was given back rests as long as it can (cidr_set.go). */
+interface CidrAllocations {
+  /** Allocated ranges by node name, including those written but not yet in the cache. */
+  readonly held: SortedMap<Ipv4Range>;
+  /**
+   * Offset where the next search starts, so that a released range is reused as late as possible
+   * (cidr_set.go).
+   */
   readonly next: number;
 }
 
-/** Cuts --cluster-cidr into a range for the pods of each node (pkg/controller/nodeipam/ipam/range_allocator.go). */
-export const nodeIpamController = controller<Ranges>({
+/**
+ * Splits --cluster-cidr into a pod range for each node
+ * (pkg/controller/nodeipam/ipam/range_allocator.go).
+ */
+export const nodeIpamController = defineController<CidrAllocations>({
   name: 'node-ipam-controller',
   account: 'node-controller',
-  signs: 'cidrAllocator',
-  needs: 'allocate-node-cidrs',
+  eventSource: 'cidrAllocator',
+  requiredFlag: 'allocate-node-cidrs',
   workers: 1,
   retries: Number.POSITIVE_INFINITY,
   memory: { held: SortedMap.of(), next: 0 },
-  hears: {
-    nodes: ({ type, object, before }: Change<Node>, desk) => {
-      const [name, range] = [keyOf(object), object.spec?.podCIDR];
-      if (type !== 'deleted' && range === undefined) desk.queue(name);
+  eventHandlers: {
+    nodes: ({ type, object, before }: InformerChange<Node>, ctx) => {
+      const [name, range] = [getObjectKey(object), object.spec?.podCIDR];
+      if (type !== 'deleted' && range === undefined) ctx.enqueue(name);
       else if (type === 'deleted' || range !== before?.spec?.podCIDR) {
-        const span = type === 'deleted' ? null : spanOf(range ?? '');
-        desk.remember(({ held, next }) => ({ held: held.withAll([[name, span]]), next }));
+        const span = type === 'deleted' ? null : parseIpv4Cidr(range ?? '');
+        ctx.updateMemory(({ held, next }) => ({ held: held.withAll([[name, span]]), next }));
       }
     },
   },
-  *sync(job) {
-    const node = known(job.caches, 'nodes', job.key);
+  *sync(ctx) {
+    const node = getCached(ctx.caches, 'nodes', ctx.key);
     if (node === null || node.spec?.podCIDR || node.metadata.deletionTimestamp) return;
-    const span = job.memory.held.get(job.key) ?? reserve(job);
+    const span = ctx.memory.held.get(ctx.key) ?? allocateCidr(ctx);
     if (span === null) {
-      tellOfNode(job, node.metadata, 'CIDRNotAvailable');
-      return yield* fail(
+      recordNodeEvent(ctx, node.metadata, 'CIDRNotAvailable');
+      return yield* failSync(
         'failed to allocate cidr from cluster cidr at idx:0: CIDR allocation failed; there are no remaining CIDRs left to allocate in the accepted range',
       );
     }
-    const podCIDR = `${dotted(span.first)}/${job.flags['node-cidr-mask-size']}`;
-    const patch = patching('nodes', node, { spec: { podCIDR, podCIDRs: [podCIDR] } });
+    const podCIDR = `${formatIpv4(span.first)}/${ctx.flags['node-cidr-mask-size']}`;
+    const patch = buildPatchRequest('nodes', node, { spec: { podCIDR, podCIDRs: [podCIDR] } });
     for (let tries = 1; ; tries += 1) {
-      const { error } = yield* ask(patch);
+      const { error } = yield* callApi(patch);
       if (error === '') return;
       if (tries < 3) continue; // cidrUpdateRetries
-      tellOfNode(job, node.metadata, 'CIDRAssignmentFailed');
-      yield* fail(error);
+      recordNodeEvent(ctx, node.metadata, 'CIDRAssignmentFailed');
+      yield* failSync(error);
     }
   },
 });
 
-function reserve(job: SyncContext<Ranges>): Span | null {
-  const { flags, memory, key } = job;
-  const whole = spanOf(flags['cluster-cidr']) as Span; // or the manager would not have started
+function allocateCidr(ctx: SyncContext<CidrAllocations>): Ipv4Range | null {
+  const { flags, memory, key } = ctx;
+  const clusterRange = parseIpv4Cidr(flags['cluster-cidr']) as Ipv4Range; // validated when the manager started
   const size = 2 ** (32 - flags['node-cidr-mask-size']);
   const taken = [...memory.held.values()];
-  for (let passed = 0; passed < whole.size; ) {
-    const first = whole.first + ((memory.next + passed) % whole.size);
-    const other = taken.find((one) => one.first < first + size && first < one.first + one.size);
-    if (other === undefined) {
-      const next = first + size - whole.first;
-      job.remember(({ held }) => ({ held: held.with(key, { first, size }), next }));
+  for (let offset = 0; offset < clusterRange.size; ) {
+    const first = clusterRange.first + ((memory.next + offset) % clusterRange.size);
+    const overlap = taken.find(
+      (range) => range.first < first + size && first < range.first + range.size,
+    );
+    if (overlap === undefined) {
+      const next = first + size - clusterRange.first;
+      ctx.updateMemory(({ held }) => ({ held: held.with(key, { first, size }), next }));
       return { first, size };
     }
-    passed += Math.max(size, other.first + other.size - first);
+    offset += Math.max(size, overlap.first + overlap.size - first);
   }
   return null;
 }

@@ -1,71 +1,72 @@
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { EventId, Micros } from '../../../kernel/types';
-import { keyOf } from '../../../kube/api';
-import type { Change } from '../../../kube/client/informer';
-import { isSince } from '../../../kube/release';
-import { sinceStart, timestamp } from '../../../kube/time';
+import { getObjectKey } from '../../../kube/api';
+import type { InformerChange } from '../../../kube/client/informer';
+import { isAtLeastRelease } from '../../../kube/release';
+import { formatTimestamp, toRunMicros } from '../../../kube/time';
 import type { Lease, Node, NodeCondition, Pod, Taint } from '../../../kube/types';
-import { allKnown, known } from './machinery/caches';
-import { getting, patching, updating } from './machinery/owning';
-import { isReady, podsOn } from './machinery/pods';
+import { getCached, listCached } from './machinery/caches';
+import { buildGetRequest, buildPatchRequest, buildUpdateRequest } from './machinery/owning';
+import { isReady, listPodsOnNode } from './machinery/pods';
 import {
-  ask,
-  controller,
-  type Desk,
-  fail,
-  intervalOf,
-  ROUND,
-  type Sync,
+  type ControllerContext,
+  callApi,
+  defineController,
+  failSync,
+  PERIODIC_KEY,
+  rateToInterval,
+  runConcurrently,
   type SyncContext,
-  together,
+  type SyncTask,
 } from './machinery/syncing';
 
 const SECOND = 1_000_000;
 
 /**
- * Notices nodes that have fallen silent, and says with taints what a node's conditions mean: at once for new pods
- * (NoSchedule), and node by node for those that are there (NoExecute). When too many are missing, the fault is more
- * likely its own, and it holds back (pkg/controller/nodelifecycle).
+ * Detects nodes that stop sending heartbeats, and translates node conditions into taints:
+ * NoSchedule immediately, NoExecute at a limited rate. If too many nodes are unreachable, the fault
+ * is more likely the controller's own, so it slows or stops evictions
+ * (pkg/controller/nodelifecycle).
  */
-export const nodeLifecycleController = controller<Memory>({
+export const nodeLifecycleController = defineController<NodeLifecycleMemory>({
   name: 'node-lifecycle-controller',
   account: 'node-controller',
-  signs: 'node-controller',
+  eventSource: 'node-controller',
   period: 'node-monitor-period',
   workers: 8,
   retries: Number.POSITIVE_INFINITY,
   memory: { beats: SortedMap.of(), health: SortedMap.of(), zones: SortedMap.of() },
-  hears: { nodes: hearNode, leases: hearLease, pods: hearPod },
-  sync: (job) => {
-    if (job.key === ROUND) return monitor(job);
-    if (job.key.startsWith(TURN)) return takeTurn(job);
-    return job.key.includes('/') ? syncPod(job) : syncNode(job);
+  eventHandlers: { nodes: onNodeChange, leases: onLeaseChange, pods: onPodChange },
+  sync: (ctx) => {
+    if (ctx.key === PERIODIC_KEY) return monitorNodeHealth(ctx);
+    if (ctx.key.startsWith(NO_EXECUTE_KEY_PREFIX)) return applyNoExecuteTaint(ctx);
+    return ctx.key.includes('/') ? syncPod(ctx) : syncNode(ctx);
   },
 });
 
-export interface Memory {
-  /** What brought the last sign of life of each node. */
+export interface NodeLifecycleMemory {
+  /** The event that delivered each node's last heartbeat. */
   readonly beats: SortedMap<EventId>;
-  /** Nodes and zones as the last round has found them. */
-  readonly health: SortedMap<Health>;
-  readonly zones: SortedMap<Zone>;
+  /** Nodes and zones as observed by the last monitor pass. */
+  readonly health: SortedMap<NodeHealth>;
+  readonly zones: SortedMap<ZoneStatus>;
 }
-interface Health {
+interface NodeHealth {
   readonly uid: string;
   readonly beat: EventId | undefined;
-  /** When a round first saw that beat: the node's own clock is not trusted. */
+  /** Time when a monitor pass first saw that heartbeat. The node's own clock is not trusted. */
   readonly at: Micros;
 }
 type ZoneState = 'Normal' | 'PartialDisruption' | 'FullDisruption';
-interface Zone {
+interface ZoneStatus {
   readonly state: ZoneState;
-  /** So many nodes in a second may lose their pods … */
+  /** Number of nodes per second that may get a NoExecute taint. */
   readonly rate: number;
-  /** … the next one from this instant on. */
+  /** Earliest time at which the next node may be tainted. */
   readonly next: Micros;
 }
 
-function limitsOf({ flags }: SyncContext<Memory>) {
+function getEvictionLimits({ flags }: SyncContext<NodeLifecycleMemory>) {
   return {
     unhealthyZoneThreshold: flags['unhealthy-zone-threshold'],
     largeClusterSizeThreshold: flags['large-cluster-size-threshold'],
@@ -73,13 +74,13 @@ function limitsOf({ flags }: SyncContext<Memory>) {
     secondaryNodeEvictionRate: flags['secondary-node-eviction-rate'],
   };
 }
-type Limits = ReturnType<typeof limitsOf>;
+type EvictionLimits = ReturnType<typeof getEvictionLimits>;
 
-/** Before a node's name in a key: its turn to lose its pods comes between two rounds. */
-const TURN = 'NoExecute:';
+/** Prefix of the queue key of a node whose NoExecute taint is due between two monitor passes. */
+const NO_EXECUTE_KEY_PREFIX = 'NoExecute:';
 
-/** Conditions by what they say when something is wrong, and the taint that tells it. */
-const TAINTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+/** Taint keys by condition type and unhealthy status. */
+const CONDITION_TAINTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Ready: {
     False: 'node.kubernetes.io/not-ready',
     Unknown: 'node.kubernetes.io/unreachable',
@@ -89,43 +90,55 @@ const TAINTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   NetworkUnavailable: { True: 'node.kubernetes.io/network-unavailable' },
   PIDPressure: { True: 'node.kubernetes.io/pid-pressure' },
 };
-const UNSCHEDULABLE = 'node.kubernetes.io/unschedulable';
-/** Taints that are this controller's business; all others are left alone. */
-const OWN = {
-  NoExecute: Object.values(TAINTS.Ready ?? {}),
-  NoSchedule: [UNSCHEDULABLE, ...Object.values(TAINTS).flatMap((keys) => Object.values(keys))],
+const UNSCHEDULABLE_TAINT = 'node.kubernetes.io/unschedulable';
+/** Taints that this controller manages. It leaves all others alone. */
+const MANAGED_TAINTS = {
+  NoExecute: Object.values(CONDITION_TAINTS.Ready ?? {}),
+  NoSchedule: [
+    UNSCHEDULABLE_TAINT,
+    ...Object.values(CONDITION_TAINTS).flatMap((keys) => Object.values(keys)),
+  ],
 };
 
-export function readyOf(object: Node | Pod | null): NodeCondition | undefined {
+export function getReadyCondition(object: Node | Pod | null): NodeCondition | undefined {
   return object?.status?.conditions?.find(({ type }) => type === 'Ready');
 }
 
-function hearBeat(name: string, desk: Desk<Memory>): void {
-  desk.remember((memory) => ({ ...memory, beats: memory.beats.with(name, desk.event) }));
+function recordHeartbeat(name: string, ctx: ControllerContext<NodeLifecycleMemory>): void {
+  ctx.updateMemory((memory) => ({ ...memory, beats: memory.beats.with(name, ctx.event) }));
 }
 
-function hearLease({ type, object, before }: Change<Lease>, desk: Desk<Memory>): void {
+function onLeaseChange(
+  { type, object, before }: InformerChange<Lease>,
+  ctx: ControllerContext<NodeLifecycleMemory>,
+): void {
   if (type !== 'deleted' && object.spec?.renewTime !== before?.spec?.renewTime)
-    hearBeat(object.metadata.name, desk);
+    recordHeartbeat(object.metadata.name, ctx);
 }
 
-function hearNode({ type, object, before }: Change<Node>, desk: Desk<Memory>): void {
+function onNodeChange(
+  { type, object, before }: InformerChange<Node>,
+  ctx: ControllerContext<NodeLifecycleMemory>,
+): void {
   const { name } = object.metadata;
   if (type === 'deleted') {
-    desk.remember((memory) => ({ ...memory, beats: memory.beats.without(name) }));
+    ctx.updateMemory((memory) => ({ ...memory, beats: memory.beats.without(name) }));
     return;
   }
-  if (readyOf(object)?.lastHeartbeatTime !== readyOf(before)?.lastHeartbeatTime)
-    hearBeat(name, desk);
+  if (getReadyCondition(object)?.lastHeartbeatTime !== getReadyCondition(before)?.lastHeartbeatTime)
+    recordHeartbeat(name, ctx);
   if (
-    ownTaints(object, 'NoSchedule').join() !== wantedTaints(object).join() ||
-    staleLabels(object).length > 0
+    getManagedTaints(object, 'NoSchedule').join() !== getDesiredNoScheduleTaints(object).join() ||
+    getStaleBetaLabels(object).length > 0
   )
-    desk.queue(name);
+    ctx.enqueue(name);
 }
 
-/** Old manifests still choose nodes by the beta labels, which follow the stable ones (reconcileNodeLabels). */
-function staleLabels({ metadata: { labels = {} } }: Node): (readonly [string, string])[] {
+/**
+ * Returns the beta labels that differ from the stable ones. Old manifests still select nodes by
+ * them (reconcileNodeLabels).
+ */
+function getStaleBetaLabels({ metadata: { labels = {} } }: Node): (readonly [string, string])[] {
   return ['kubernetes.io/os', 'kubernetes.io/arch'].flatMap((key) => {
     const value = labels[key];
     return value === undefined || value === labels[`beta.${key}`]
@@ -134,204 +147,251 @@ function staleLabels({ metadata: { labels = {} } }: Node): (readonly [string, st
   });
 }
 
-function hearPod({ object, before }: Change<Pod>, desk: Desk<Memory>): void {
-  if (object.spec.nodeName !== before?.spec.nodeName && isStranded(desk, object))
-    desk.queue(keyOf(object));
+function onPodChange(
+  { object, before }: InformerChange<Pod>,
+  ctx: ControllerContext<NodeLifecycleMemory>,
+): void {
+  if (object.spec.nodeName !== before?.spec.nodeName && isOnUnreadyNode(ctx, object))
+    ctx.enqueue(getObjectKey(object));
 }
 
-function isStranded({ caches }: Desk<Memory>, { spec }: Pod): boolean {
-  return (readyOf(known(caches, 'nodes', spec.nodeName ?? ''))?.status ?? 'True') !== 'True';
-}
-
-function* syncPod(job: SyncContext<Memory>): Sync {
-  const pod = known(job.caches, 'pods', job.key);
-  const error = pod !== null && isStranded(job, pod) ? yield* markNotReady(job, pod) : '';
-  if (error !== '') yield* fail(error);
-}
-
-/** Its kubelet cannot say so any more (controller/util/node, MarkPodsNotReady). Gives the error. */
-function* markNotReady(job: SyncContext<Memory>, pod: Pod): Sync<string> {
-  const ready = readyOf(pod);
-  if (ready === undefined || ready.status === 'False') return '';
-  const lastTransitionTime = timestamp(job.epoch, job.now);
-  const conditions = pod.status.conditions?.map((one) =>
-    one === ready ? { ...one, status: 'False', lastTransitionTime } : one,
+function isOnUnreadyNode(
+  { caches }: ControllerContext<NodeLifecycleMemory>,
+  { spec }: Pod,
+): boolean {
+  return (
+    (getReadyCondition(getCached(caches, 'nodes', spec.nodeName ?? ''))?.status ?? 'True') !==
+    'True'
   );
-  job.note('podNotReady', { pod: keyOf(pod), node: pod.spec.nodeName });
+}
+
+function* syncPod(ctx: SyncContext<NodeLifecycleMemory>): SyncTask {
+  const pod = getCached(ctx.caches, 'pods', ctx.key);
+  const error = pod !== null && isOnUnreadyNode(ctx, pod) ? yield* markPodNotReady(ctx, pod) : '';
+  if (error !== '') yield* failSync(error);
+}
+
+/**
+ * Marks a pod not ready, which its kubelet can no longer do (controller/util/node,
+ * MarkPodsNotReady). Returns an error message, or ''.
+ */
+function* markPodNotReady(ctx: SyncContext<NodeLifecycleMemory>, pod: Pod): SyncTask<string> {
+  const ready = getReadyCondition(pod);
+  if (ready === undefined || ready.status === 'False') return '';
+  const lastTransitionTime = formatTimestamp(ctx.epoch, ctx.now);
+  const conditions = pod.status.conditions?.map((condition) =>
+    condition === ready ? { ...condition, status: 'False', lastTransitionTime } : condition,
+  );
+  ctx.note('podNotReady', { pod: getObjectKey(pod), node: pod.spec.nodeName });
   const marked = { ...pod, status: { ...pod.status, conditions } };
-  const { code, error } = yield* ask(updating('pods', marked, 'status'));
+  const { code, error } = yield* callApi(buildUpdateRequest('pods', marked, 'status'));
   if (code === 404) return '';
-  job.report(pod, 'Warning', 'NodeNotReady', 'Node is not ready');
+  ctx.recordEvent(pod, 'Warning', 'NodeNotReady', 'Node is not ready');
   return error;
 }
 
-/** Every node begins with a NoSchedule taint, which goes when its kubelet is ready (doNoScheduleTaintingPass). */
-function* syncNode(job: SyncContext<Memory>): Sync {
-  const node = known(job.caches, 'nodes', job.key);
+/**
+ * Reconciles a node's NoSchedule taints and beta labels. Every node starts with a NoSchedule taint,
+ * which is removed when its kubelet is ready (doNoScheduleTaintingPass).
+ */
+function* syncNode(ctx: SyncContext<NodeLifecycleMemory>): SyncTask {
+  const node = getCached(ctx.caches, 'nodes', ctx.key);
   if (node === null) return;
-  if ((yield* retaint(job, node, 'NoSchedule', wantedTaints)) === null)
-    yield* fail(`failed to swap taints of node ${job.key}`);
-  const stale = staleLabels(node);
+  if ((yield* reconcileTaints(ctx, node, 'NoSchedule', getDesiredNoScheduleTaints)) === null)
+    yield* failSync(`failed to swap taints of node ${ctx.key}`);
+  const stale = getStaleBetaLabels(node);
   if (stale.length === 0) return;
-  const { error } = yield* ask(
-    patching('nodes', node, { metadata: { labels: Object.fromEntries(stale) } }),
+  const { error } = yield* callApi(
+    buildPatchRequest('nodes', node, { metadata: { labels: Object.fromEntries(stale) } }),
   );
-  if (error !== '') yield* fail(error);
+  if (error !== '') yield* failSync(error);
 }
 
-/** Keys of the NoSchedule taints that a node's state asks for, sorted. */
-export function wantedTaints({ spec, status }: Pick<Node, 'spec' | 'status'>): readonly string[] {
+/** Returns the sorted keys of the NoSchedule taints that the node's state calls for. */
+export function getDesiredNoScheduleTaints({
+  spec,
+  status,
+}: Pick<Node, 'spec' | 'status'>): readonly string[] {
   const keys = (status?.conditions ?? []).flatMap(
-    ({ type, status: says }) => TAINTS[type]?.[says] ?? [],
+    ({ type, status: conditionStatus }) => CONDITION_TAINTS[type]?.[conditionStatus] ?? [],
   );
-  return [...keys, ...(spec?.unschedulable === true ? [UNSCHEDULABLE] : [])].sort();
+  return [...keys, ...(spec?.unschedulable === true ? [UNSCHEDULABLE_TAINT] : [])].sort();
 }
 
-/** The same of NoExecute. */
-function evictingTaints(node: Node): readonly string[] {
-  return wantedTaints(node).filter((key) => OWN.NoExecute.includes(key));
+/** Returns the sorted keys of the NoExecute taints that the node's state calls for. */
+function getDesiredNoExecuteTaints(node: Node): readonly string[] {
+  return getDesiredNoScheduleTaints(node).filter((key) => MANAGED_TAINTS.NoExecute.includes(key));
 }
 
-function ownTaints({ spec }: Node, effect: keyof typeof OWN): readonly string[] {
+function getManagedTaints({ spec }: Node, effect: keyof typeof MANAGED_TAINTS): readonly string[] {
   return (spec?.taints ?? [])
-    .filter((one) => one.effect === effect && OWN[effect].includes(one.key))
+    .filter((taint) => taint.effect === effect && MANAGED_TAINTS[effect].includes(taint.key))
     .map(({ key }) => key)
     .sort();
 }
 
 /**
- * The node with those of its own taints of an effect that are wanted; null = it has failed. Taints are written as a
- * whole list, so whoever comes second has to read again, five times at most (controller_utils.go, UpdateTaintBackoff).
+ * Sets the node's managed taints of one effect to the desired ones. Returns the updated node, or
+ * null on failure. Taints are written as a whole list, so a conflict forces a new read, for at most
+ * five tries (controller_utils.go, UpdateTaintBackoff).
  */
-function* retaint(
-  job: SyncContext<Memory>,
+function* reconcileTaints(
+  ctx: SyncContext<NodeLifecycleMemory>,
   node: Node,
-  effect: keyof typeof OWN,
-  wantedOf: (node: Node) => readonly string[] = () => [],
+  effect: keyof typeof MANAGED_TAINTS,
+  getDesired: (node: Node) => readonly string[] = () => [],
   tries = 1,
-): Sync<Node | null> {
-  const [own, wanted] = [ownTaints(node, effect), wantedOf(node)];
-  if (own.join() === wanted.join()) return node;
+): SyncTask<Node | null> {
+  const [current, desired] = [getManagedTaints(node, effect), getDesired(node)];
+  if (current.join() === desired.join()) return node;
   const { name, resourceVersion } = node.metadata;
-  const added = wanted.filter((key) => !own.includes(key));
-  const removed = own.filter((key) => !wanted.includes(key));
+  const added = desired.filter((key) => !current.includes(key));
+  const removed = current.filter((key) => !desired.includes(key));
   const taints: Taint[] = [
     ...(node.spec?.taints ?? []).filter(
-      (one) => one.effect !== effect || !removed.includes(one.key),
+      (taint) => taint.effect !== effect || !removed.includes(taint.key),
     ),
-    ...added.map((key) => ({ key, effect, timeAdded: timestamp(job.epoch, job.now) })),
+    ...added.map((key) => ({ key, effect, timeAdded: formatTimestamp(ctx.epoch, ctx.now) })),
   ];
   const change = [...removed, ...added]
-    .map((key) => `${own.includes(key) ? '−' : '+'}${key.split('/')[1]}:${effect}`)
+    .map((key) => `${current.includes(key) ? '−' : '+'}${key.split('/')[1]}:${effect}`)
     .join(' ');
-  const told = { node: name, taints: taints.map(({ key }) => key), change };
+  const noteData = { node: name, taints: taints.map(({ key }) => key), change };
   if (tries === 1)
-    job.note('taints', told, job.key === ROUND ? job.memory.beats.get(name) : undefined);
+    ctx.note('taints', noteData, ctx.key === PERIODIC_KEY ? ctx.memory.beats.get(name) : undefined);
   const spec = { taints: taints.length > 0 ? taints : null };
-  const answer = yield* ask(patching('nodes', node, { metadata: { resourceVersion }, spec }));
-  if (answer.error === '') return answer.body as Node;
-  if (answer.code !== 409 || tries === 5) return null;
-  const { error, body } = yield* ask(getting('nodes', name));
-  return error === '' ? yield* retaint(job, body as Node, effect, wantedOf, tries + 1) : null;
+  const response = yield* callApi(
+    buildPatchRequest('nodes', node, { metadata: { resourceVersion }, spec }),
+  );
+  if (response.error === '') return response.body as Node;
+  if (response.code !== 409 || tries === 5) return null;
+  const { error, body } = yield* callApi(buildGetRequest('nodes', name));
+  return error === ''
+    ? yield* reconcileTaints(ctx, body as Node, effect, getDesired, tries + 1)
+    : null;
 }
 
-/** One round (monitorNodeHealth). What fails in it is found again by the next. */
-function* monitor(job: SyncContext<Memory>): Sync {
-  const { caches, memory } = job;
+/** Runs one monitor pass. The next pass picks up whatever fails in this one. */
+function* monitorNodeHealth(ctx: SyncContext<NodeLifecycleMemory>): SyncTask {
+  const { caches, memory } = ctx;
   for (const [name, { uid }] of memory.health)
-    if (known(caches, 'nodes', name) === null)
-      tellOfNode(
-        job,
+    if (getCached(caches, 'nodes', name) === null)
+      recordNodeEvent(
+        ctx,
         { name, uid },
         'RemovingNode',
         `event: Removing Node ${name} from Controller`,
       );
-  const found = allKnown(caches, 'nodes').map((node) => [node, healthOf(job, node)] as const);
-  const checked = yield* together(found.map(([node, health]) => check(job, node, health)));
-  const zones = yield* judgeZones(
-    job,
+  const observed = listCached(caches, 'nodes').map(
+    (node) => [node, observeNodeHealth(ctx, node)] as const,
+  );
+  const checked = yield* runConcurrently(
+    observed.map(([node, health]) => checkNode(ctx, node, health)),
+  );
+  const zones = yield* handleDisruption(
+    ctx,
     checked.filter((node) => node !== null),
   );
-  // If it was cut off itself, the others get their whole time to be heard again.
-  const isBack = isDark(memory.zones.values()) && !isDark(zones.values());
+  // If the controller itself was partitioned, every node gets a full grace period again.
+  const hasRecovered =
+    wasFullyDisrupted(memory.zones.values()) && !wasFullyDisrupted(zones.values());
   const health = SortedMap.of(
-    found.map(([node, one]) => [keyOf(node), isBack ? { ...one, at: job.now } : one]),
+    observed.map(([node, nodeHealth]) => [
+      getObjectKey(node),
+      hasRecovered ? { ...nodeHealth, at: ctx.now } : nodeHealth,
+    ]),
   );
-  job.remember(({ beats }) => ({ beats, health, zones }));
+  ctx.updateMemory(({ beats }) => ({ beats, health, zones }));
 }
 
-export function tellOfNode(
-  job: Pick<SyncContext, 'report'>,
+export function recordNodeEvent(
+  ctx: Pick<SyncContext, 'recordEvent'>,
   { name, uid }: Pick<Node['metadata'], 'name' | 'uid'>,
   reason: string,
-  words = `status is now: ${reason}`,
+  message = `status is now: ${reason}`,
 ): void {
-  job.report(
+  ctx.recordEvent(
     { kind: 'Node', name, uid, apiVersion: 'v1' },
     'Normal',
     reason,
-    `Node ${name} ${words}`,
+    `Node ${name} ${message}`,
   );
 }
 
-function healthOf({ memory, epoch, now }: SyncContext<Memory>, node: Node): Health {
+function observeNodeHealth(
+  { memory, epoch, now }: SyncContext<NodeLifecycleMemory>,
+  node: Node,
+): NodeHealth {
   const { name, uid, creationTimestamp } = node.metadata;
   const [before, beat] = [memory.health.get(name), memory.beats.get(name)];
   if (before !== undefined && before.beat === beat) return before;
-  const isUnheard = beat === undefined && readyOf(node) === undefined;
-  return { uid, beat, at: isUnheard ? sinceStart(epoch, creationTimestamp) : now };
+  const hasNeverReported = beat === undefined && getReadyCondition(node) === undefined;
+  return { uid, beat, at: hasNeverReported ? toRunMicros(epoch, creationTimestamp) : now };
 }
 
-/** The node as it is afterwards; null = it could not be written, and does not count in this round. */
-function* check(job: SyncContext<Memory>, seen: Node, { beat, at }: Health): Sync<Node | null> {
-  const { name } = seen.metadata;
-  let node = seen;
-  if (!job.memory.health.has(name)) {
-    tellOfNode(
-      job,
+/**
+ * Checks one node's health. Returns the updated node, or null if the write failed and the node is
+ * ignored in this pass.
+ */
+function* checkNode(
+  ctx: SyncContext<NodeLifecycleMemory>,
+  cachedNode: Node,
+  { beat, at }: NodeHealth,
+): SyncTask<Node | null> {
+  const { name } = cachedNode.metadata;
+  let node = cachedNode;
+  if (!ctx.memory.health.has(name)) {
+    recordNodeEvent(
+      ctx,
       node.metadata,
       'RegisteredNode',
       `event: Registered Node ${name} in Controller`,
     );
-    // A new leader knows no node, so the time that pods may stay begins anew with it.
-    node = (yield* retaint(job, node, 'NoExecute')) ?? node;
+    // A new leader treats every node as new, so the pods' toleration time restarts.
+    node = (yield* reconcileTaints(ctx, node, 'NoExecute')) ?? node;
   }
-  const ready = readyOf(node)?.status;
-  const grace = job.flags[`node-${ready === undefined ? 'startup' : 'monitor'}-grace-period`];
-  if (ready !== 'Unknown' && job.now > at + grace) {
-    job.note('nodeSilent', { node: name, seconds: grace / SECOND, since: at }, beat);
-    const { error, body } = yield* ask(updating('nodes', silent(job, node), 'status'));
+  const ready = getReadyCondition(node)?.status;
+  const grace = ctx.flags[`node-${ready === undefined ? 'startup' : 'monitor'}-grace-period`];
+  if (ready !== 'Unknown' && ctx.now > at + grace) {
+    ctx.note('nodeSilent', { node: name, seconds: grace / SECOND, since: at }, beat);
+    const { error, body } = yield* callApi(
+      buildUpdateRequest('nodes', withUnknownConditions(ctx, node), 'status'),
+    );
     if (error !== '') return null;
     node = body as Node;
-    if (ready === 'True') yield* strand(job, node);
+    if (ready === 'True') yield* markPodsNotReady(ctx, node);
   }
-  // Only a node's first NoExecute taint has to wait for its turn.
-  if (ownTaints(node, 'NoExecute').length === 0) return node;
-  return (yield* retaint(job, node, 'NoExecute', evictingTaints)) ?? node;
+  // Only a node's first NoExecute taint is rate limited.
+  if (getManagedTaints(node, 'NoExecute').length === 0) return node;
+  return (yield* reconcileTaints(ctx, node, 'NoExecute', getDesiredNoExecuteTaints)) ?? node;
 }
 
-function* strand(job: SyncContext<Memory>, { metadata }: Node): Sync {
-  tellOfNode(job, metadata, 'NodeNotReady');
-  for (const pod of podsOn(job, metadata.name))
-    if ((yield* markNotReady(job, pod)) !== '') job.queue(keyOf(pod));
+function* markPodsNotReady(ctx: SyncContext<NodeLifecycleMemory>, { metadata }: Node): SyncTask {
+  recordNodeEvent(ctx, metadata, 'NodeNotReady');
+  for (const pod of listPodsOnNode(ctx, metadata.name))
+    if ((yield* markPodNotReady(ctx, pod)) !== '') ctx.enqueue(getObjectKey(pod));
 }
 
-/** Nothing is known any more of what only its kubelet can tell (tryUpdateNodeHealth). */
-function silent({ epoch, now }: SyncContext<Memory>, node: Node): Node {
+/** Sets the conditions that only the kubelet reports to Unknown (tryUpdateNodeHealth). */
+function withUnknownConditions({ epoch, now }: SyncContext<NodeLifecycleMemory>, node: Node): Node {
   const conditions = [...(node.status?.conditions ?? [])];
   for (const type of ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure']) {
-    const unknown = { type, status: 'Unknown', lastTransitionTime: timestamp(epoch, now) } as const;
-    const at = conditions.findIndex((one) => one.type === type);
-    if (at < 0)
+    const unknown = {
+      type,
+      status: 'Unknown',
+      lastTransitionTime: formatTimestamp(epoch, now),
+    } as const;
+    const index = conditions.findIndex((condition) => condition.type === type);
+    if (index < 0)
       conditions.push({
         ...unknown,
         lastHeartbeatTime: node.metadata.creationTimestamp,
         reason: 'NodeStatusNeverUpdated',
         message: 'Kubelet never posted node status.',
       });
-    else if (conditions[at]?.status !== 'Unknown')
-      conditions[at] = {
-        ...conditions[at],
+    else if (conditions[index]?.status !== 'Unknown')
+      conditions[index] = {
+        ...conditions[index],
         ...unknown,
         reason: 'NodeStatusUnknown',
         message: 'Kubelet stopped posting node status.',
@@ -340,8 +400,11 @@ function silent({ epoch, now }: SyncContext<Memory>, node: Node): Node {
   return { ...node, status: { ...node.status, conditions } };
 }
 
-/** `region/zone`; '' = it names neither (component-helpers node/topology, GetZoneKey). */
-export function zoneOf({ metadata: { labels = {} } }: Node): string {
+/**
+ * Returns `region/zone`, or '' if the node has neither label (component-helpers node/topology,
+ * GetZoneKey).
+ */
+export function getZoneKey({ metadata: { labels = {} } }: Node): string {
   const region =
     labels['failure-domain.beta.kubernetes.io/region'] ?? labels['topology.kubernetes.io/region'];
   const zone =
@@ -349,86 +412,114 @@ export function zoneOf({ metadata: { labels = {} } }: Node): string {
   return region === undefined ? zone : `${region}/${zone}`;
 }
 
-/** ComputeZoneState. */
-export function zoneState(ready: number, notReady: number, flags: Limits): ZoneState {
+/** Classifies a zone by its ready and unready nodes (ComputeZoneState). */
+export function computeZoneState(
+  ready: number,
+  notReady: number,
+  flags: EvictionLimits,
+): ZoneState {
   if (ready === 0 && notReady > 0) return 'FullDisruption';
-  const isMany = notReady > 2 && notReady / (ready + notReady) >= flags.unhealthyZoneThreshold;
-  return isMany ? 'PartialDisruption' : 'Normal';
+  const isUnhealthy = notReady > 2 && notReady / (ready + notReady) >= flags.unhealthyZoneThreshold;
+  return isUnhealthy ? 'PartialDisruption' : 'Normal';
 }
 
-/** A zone that is down is cleared at full speed, as long as there is another to go to (setLimiterInZone). */
-export function evictionRate(
+/**
+ * A fully disrupted zone is evicted at the normal rate as long as another zone is available
+ * (setLimiterInZone).
+ */
+export function getEvictionRate(
   state: ZoneState,
   size: number,
   isAllDown: boolean,
-  flags: Limits,
+  flags: EvictionLimits,
 ): number {
   if (isAllDown) return 0;
   if (state !== 'PartialDisruption') return flags.nodeEvictionRate;
   return size > flags.largeClusterSizeThreshold ? flags.secondaryNodeEvictionRate : 0;
 }
 
-/** No node at all was ready: nothing else stops a zone that is down. */
-function isDark(zones: Iterable<Zone>): boolean {
+/**
+ * Whether no node at all was ready, which is the only case in which a fully disrupted zone has rate
+ * 0.
+ */
+function wasFullyDisrupted(zones: Iterable<ZoneStatus>): boolean {
   return [...zones].some(({ state, rate }) => state === 'FullDisruption' && rate === 0);
 }
 
-export function counts({ metadata }: Node): boolean {
+export function countsForDisruption({ metadata }: Node): boolean {
   return metadata.labels?.['node.kubernetes.io/exclude-disruption'] === undefined;
 }
 
-/** How each zone is, and whose turn it is there to lose its pods (handleDisruption, doNoExecuteTaintingPass). */
-function* judgeZones(job: SyncContext<Memory>, nodes: readonly Node[]): Sync<SortedMap<Zone>> {
-  const { now } = job;
-  const period = job.flags['node-monitor-period'];
-  const isAllDown = nodes.some(counts) && !nodes.filter(counts).some(isReady);
-  let zones = SortedMap.of<Zone>();
-  for (const name of new Set(nodes.map(zoneOf))) {
-    const members = nodes.filter((node) => zoneOf(node) === name);
-    let zone = judged(job, name, members.filter(counts), isAllDown);
-    const waiting = members.filter((node) => awaitsTurn(job, node));
+/**
+ * Computes each zone's state and applies NoExecute taints at its rate (handleDisruption,
+ * doNoExecuteTaintingPass).
+ */
+function* handleDisruption(
+  ctx: SyncContext<NodeLifecycleMemory>,
+  nodes: readonly Node[],
+): SyncTask<SortedMap<ZoneStatus>> {
+  const { now } = ctx;
+  const period = ctx.flags['node-monitor-period'];
+  const isAllDown =
+    nodes.some(countsForDisruption) && !nodes.filter(countsForDisruption).some(isReady);
+  let zones = SortedMap.of<ZoneStatus>();
+  for (const name of new Set(nodes.map(getZoneKey))) {
+    const members = nodes.filter((node) => getZoneKey(node) === name);
+    let zone = updateZoneStatus(ctx, name, members.filter(countsForDisruption), isAllDown);
+    const waiting = members.filter((node) => needsNoExecuteTaint(ctx, node));
     for (const node of zone.rate > 0 ? waiting : []) {
-      const [wait, interval] = [Math.max(0, zone.next - now), intervalOf(zone.rate)];
-      // Rounds alone keep up with a slow rate.
+      const [wait, interval] = [Math.max(0, zone.next - now), rateToInterval(zone.rate)];
+      // At a slow rate the periodic passes are frequent enough, so no delayed key is needed.
       if (wait > 0 && (wait >= period || interval >= 2 * period)) break;
       zone = { ...zone, next: now + wait + interval };
-      if (wait > 0) job.queue(TURN + keyOf(node), wait);
-      else yield* retaint(job, node, 'NoExecute', evictingTaints);
+      if (wait > 0) ctx.enqueue(NO_EXECUTE_KEY_PREFIX + getObjectKey(node), wait);
+      else yield* reconcileTaints(ctx, node, 'NoExecute', getDesiredNoExecuteTaints);
     }
     zones = zones.with(name, zone);
   }
-  if (isAllDown) for (const node of nodes) yield* retaint(job, node, 'NoExecute');
+  if (isAllDown) for (const node of nodes) yield* reconcileTaints(ctx, node, 'NoExecute');
   return zones;
 }
 
-/** 1.20 was recorded to go by the node as the round found it, so one round later; taken to hold up to 1.30. */
-function awaitsTurn({ release, caches }: SyncContext<Memory>, node: Node): boolean {
-  const seen = isSince(release, 31) ? node : (known(caches, 'nodes', keyOf(node)) ?? node);
-  return !isReady(seen) && evictingTaints(node).length > ownTaints(node, 'NoExecute').length;
+/**
+ * Recordings of 1.20 use the node as it was at the start of the pass, which taints it one pass
+ * later. This is assumed to hold up to 1.30.
+ */
+function needsNoExecuteTaint(
+  { release, caches }: SyncContext<NodeLifecycleMemory>,
+  node: Node,
+): boolean {
+  const cachedNode = isAtLeastRelease(release, 31)
+    ? node
+    : (getCached(caches, 'nodes', getObjectKey(node)) ?? node);
+  return (
+    !isReady(cachedNode) &&
+    getDesiredNoExecuteTaints(node).length > getManagedTaints(node, 'NoExecute').length
+  );
 }
 
-function* takeTurn(job: SyncContext<Memory>): Sync {
-  const node = known(job.caches, 'nodes', job.key.slice(TURN.length));
-  if (node !== null) yield* retaint(job, node, 'NoExecute', evictingTaints);
+function* applyNoExecuteTaint(ctx: SyncContext<NodeLifecycleMemory>): SyncTask {
+  const node = getCached(ctx.caches, 'nodes', ctx.key.slice(NO_EXECUTE_KEY_PREFIX.length));
+  if (node !== null) yield* reconcileTaints(ctx, node, 'NoExecute', getDesiredNoExecuteTaints);
 }
 
-function judged(
-  job: SyncContext<Memory>,
+function updateZoneStatus(
+  ctx: SyncContext<NodeLifecycleMemory>,
   zone: string,
   nodes: readonly Node[],
   isAllDown: boolean,
-): Zone {
-  const limits = limitsOf(job);
-  const before = job.memory.zones.get(zone) ?? {
+): ZoneStatus {
+  const limits = getEvictionLimits(ctx);
+  const before = ctx.memory.zones.get(zone) ?? {
     state: 'Normal',
     rate: limits.nodeEvictionRate,
     next: 0,
   };
   const ready = nodes.filter(isReady).length;
-  const state = zoneState(ready, nodes.length - ready, limits);
-  const rate = evictionRate(state, nodes.length, isAllDown, limits);
-  if (state !== before.state || rate !== before.rate) job.note('zoneState', { zone, state, rate });
-  // Who had to wait at the old rate waits a whole turn at the new one (SwapLimiter).
-  const waits = rate > 0 && rate !== before.rate && (before.rate === 0 || before.next > job.now);
-  return { state, rate, next: waits ? job.now + intervalOf(rate) : before.next };
+  const state = computeZoneState(ready, nodes.length - ready, limits);
+  const rate = getEvictionRate(state, nodes.length, isAllDown, limits);
+  if (state !== before.state || rate !== before.rate) ctx.note('zoneState', { zone, state, rate });
+  // A node that had to wait at the old rate waits a full interval at the new one (SwapLimiter).
+  const mustWait = rate > 0 && rate !== before.rate && (before.rate === 0 || before.next > ctx.now);
+  return { state, rate, next: mustWait ? ctx.now + rateToInterval(rate) : before.next };
 }

@@ -1,233 +1,278 @@
 import { isSameJson } from '../../../kernel/json';
 import { SortedMap } from '../../../kernel/sortedMap';
-import { keyOf, pathOf } from '../../../kube/api';
-import type { Change } from '../../../kube/client/informer';
+import { buildApiPath, getObjectKey } from '../../../kube/api';
+import type { InformerChange } from '../../../kube/client/informer';
 import {
-  annotated,
-  BIND_COMPLETED,
-  BOUND_BY_CONTROLLER,
+  BIND_COMPLETED_ANNOTATION,
+  BOUND_BY_CONTROLLER_ANNOTATION,
+  bindVolumeToClaim,
   type PersistentVolumeClaim as Claim,
-  claimsOf,
-  classOf,
-  defaultClassIn,
-  driverOf,
-  hasModes,
-  isMeantFor,
-  type Mismatch,
-  matchFor,
-  mismatchOf,
-  namedClassOf,
-  ORDERED_FROM,
-  PROVISIONED_BY,
-  SELECTED_NODE,
+  findDefaultClassName,
+  findMatchingVolume,
+  findVolumeMismatch,
+  getCsiDriverName,
+  getExplicitStorageClass,
+  getPodClaims,
+  getStorageClassName,
+  hasAccessModes,
+  isVolumeBoundToClaim,
+  PROVISIONED_BY_ANNOTATION,
+  SELECTED_NODE_ANNOTATION,
+  STORAGE_PROVISIONER_ANNOTATION,
   type StorageClass,
   type PersistentVolume as Volume,
-  withClaim,
+  type VolumeMismatch,
+  withAnnotations,
 } from '../../../kube/storage';
 import type { KubeObject } from '../../../kube/types';
-import { allKnown, known, knownIn, RESOURCES } from './machinery/caches';
-import { getting, updating } from './machinery/owning';
-import { hasEnded } from './machinery/pods';
+import { getCached, listCached, listCachedInNamespace, RESOURCES } from './machinery/caches';
+import { buildGetRequest, buildUpdateRequest } from './machinery/owning';
+import { isPodTerminal } from './machinery/pods';
 import {
-  ask,
   type Controller,
-  controller,
-  type Desk,
-  must,
-  type Sync,
+  type ControllerContext,
+  callApi,
+  defineController,
   type SyncContext,
+  type SyncTask,
+  unwrapResponse,
 } from './machinery/syncing';
 
 /**
- * Binds claims and volumes to each other in four writes, after any of which it can go on from what is stored
+ * Binds claims and volumes in four writes, and can resume from stored state after any of them
  * (pkg/controller/volume/persistentvolume). Keys with a namespace are claims.
  */
-export const volumeBinder = controller<Written>({
+export const volumeBinder = defineController<WrittenObjects>({
   name: 'persistentvolume-binder-controller',
   account: 'persistent-volume-binder',
-  signs: 'persistentvolume-controller',
+  eventSource: 'persistentvolume-controller',
   workers: 1,
   retries: 0,
   memory: SortedMap.of(),
-  hears: { persistentvolumes: hearVolume, persistentvolumeclaims: hearClaim },
-  reads: ['storageclasses', 'pods'],
-  sync,
+  eventHandlers: { persistentvolumes: onVolumeChange, persistentvolumeclaims: onClaimChange },
+  readOnlyCaches: ['storageclasses', 'pods'],
+  sync: syncKey,
 });
 
-/** A vendor's code inside the manager, as before CSI. */
+/** An in-tree volume plugin: vendor code inside the controller manager, as before CSI. */
 export interface VolumePlugin {
   readonly name: string;
-  provision(job: Binder, claim: Claim, of: StorageClass): Sync;
-  /** Gives why the volume has failed; '' = it has not. */
-  delete(job: Binder, volume: Volume): Sync<string>;
+  provision(ctx: BinderContext, claim: Claim, storageClass: StorageClass): SyncTask;
+  /** Returns the reason why the volume failed, or ''. */
+  delete(ctx: BinderContext, volume: Volume): SyncTask<string>;
 }
 
-export function binderWith(plugin: VolumePlugin): Controller {
-  const reads = [...(volumeBinder.reads ?? []), 'nodes'] as const;
-  return { ...volumeBinder, reads, sync: (job) => sync(job as Binder, plugin) }; // its memory is the binder's
+export function createBinderWithPlugin(plugin: VolumePlugin): Controller {
+  const reads = [...(volumeBinder.readOnlyCaches ?? []), 'nodes'] as const;
+  return {
+    ...volumeBinder,
+    readOnlyCaches: reads,
+    sync: (ctx) => syncKey(ctx as BinderContext, plugin),
+  }; // the context's memory is the binder's
 }
 
-/** What it has written last, which the caches may not know yet: else two claims would be given one volume. */
-type Written = SortedMap<Volume | Claim>;
-type Binder = SyncContext<Written>;
+/**
+ * The objects that the binder wrote last, which the caches may not have yet. Without them two
+ * claims could get the same volume.
+ */
+type WrittenObjects = SortedMap<Volume | Claim>;
+type BinderContext = SyncContext<WrittenObjects>;
 
 /** --pvclaimbinder-sync-period. */
-const RESYNC = 15_000_000;
+const RESYNC_PERIOD_MICROS = 15_000_000;
 
-/** The original looks at everything in each period; here only what may come out differently is kept for the next. */
-function atResync(desk: Desk<Written>, key: string): void {
-  desk.queue(key, RESYNC - (desk.now % RESYNC));
+/**
+ * Upstream resyncs every object in each period. Here only keys whose result may change are queued
+ * for the next period.
+ */
+function enqueueAtResync(ctx: ControllerContext<WrittenObjects>, key: string): void {
+  ctx.enqueue(key, RESYNC_PERIOD_MICROS - (ctx.now % RESYNC_PERIOD_MICROS));
 }
 
-function hear({ type, object }: Change, desk: Desk<Written>, partners: readonly KubeObject[]) {
-  if (type === 'deleted') desk.remember((written) => written.without(keyOf(object)));
-  else desk.queue(keyOf(object));
-  for (const key of partners.map(keyOf))
-    if (type === 'deleted') desk.queue(key);
-    else atResync(desk, key);
+function onObjectChange(
+  { type, object }: InformerChange,
+  ctx: ControllerContext<WrittenObjects>,
+  counterparts: readonly KubeObject[],
+) {
+  if (type === 'deleted') ctx.updateMemory((written) => written.without(getObjectKey(object)));
+  else ctx.enqueue(getObjectKey(object));
+  for (const key of counterparts.map(getObjectKey))
+    if (type === 'deleted') ctx.enqueue(key);
+    else enqueueAtResync(ctx, key);
 }
 
-function hearVolume(change: Change<Volume>, desk: Desk<Written>): void {
-  const claims = allKnown(desk.caches, 'persistentvolumeclaims');
-  hear(
+function onVolumeChange(
+  change: InformerChange<Volume>,
+  ctx: ControllerContext<WrittenObjects>,
+): void {
+  const claims = listCached(ctx.caches, 'persistentvolumeclaims');
+  onObjectChange(
     change,
-    desk,
+    ctx,
     claims.filter(({ spec }) => spec.volumeName === change.object.metadata.name),
   );
 }
 
-function hearClaim(change: Change<Claim>, desk: Desk<Written>): void {
-  const volumes = allKnown(desk.caches, 'persistentvolumes');
-  hear(
+function onClaimChange(
+  change: InformerChange<Claim>,
+  ctx: ControllerContext<WrittenObjects>,
+): void {
+  const volumes = listCached(ctx.caches, 'persistentvolumes');
+  onObjectChange(
     change,
-    desk,
-    volumes.filter((volume) => claimKeyOf(volume) === keyOf(change.object)),
+    ctx,
+    volumes.filter((volume) => getClaimRefKey(volume) === getObjectKey(change.object)),
   );
 }
 
-function claimKeyOf({ spec: { claimRef } }: Volume): string {
+function getClaimRefKey({ spec: { claimRef } }: Volume): string {
   return `${claimRef?.namespace ?? ''}/${claimRef?.name ?? ''}`;
 }
 
-function newest<O extends Volume | Claim>({ memory }: Binder, cached: O): O {
-  const own = memory.get(keyOf(cached)) as O | undefined; // a key tells its kind
-  return own && Number(own.metadata.resourceVersion) > Number(cached.metadata.resourceVersion)
-    ? own
+function getNewestVersion<O extends Volume | Claim>({ memory }: BinderContext, cached: O): O {
+  const lastWritten = memory.get(getObjectKey(cached)) as O | undefined; // the key determines the kind
+  return lastWritten &&
+    Number(lastWritten.metadata.resourceVersion) > Number(cached.metadata.resourceVersion)
+    ? lastWritten
     : cached;
 }
 
-function volumeAt(job: Binder, name = ''): Volume | null {
-  const cached = known(job.caches, 'persistentvolumes', name);
-  return cached && newest(job, cached);
+function getVolume(ctx: BinderContext, name = ''): Volume | null {
+  const cached = getCached(ctx.caches, 'persistentvolumes', name);
+  return cached && getNewestVersion(ctx, cached);
 }
 
-function claimAt(job: Binder, key: string): Claim | null {
-  const cached = known(job.caches, 'persistentvolumeclaims', key);
-  return cached && newest(job, cached);
+function getClaim(ctx: BinderContext, key: string): Claim | null {
+  const cached = getCached(ctx.caches, 'persistentvolumeclaims', key);
+  return cached && getNewestVersion(ctx, cached);
 }
 
-/** Writes what differs. What is refused waits for the next period. */
-function* save<O extends Volume | Claim>(job: Binder, before: O, next: O, sub?: 'status'): Sync<O> {
+/** Writes the object if it changed. A rejected write is retried at the next resync. */
+function* updateIfChanged<O extends Volume | Claim>(
+  ctx: BinderContext,
+  before: O,
+  next: O,
+  sub?: 'status',
+): SyncTask<O> {
   if (isSameJson(before, next)) return before;
   const cache = next.kind === 'PersistentVolume' ? 'persistentvolumes' : 'persistentvolumeclaims';
-  const answer = yield* ask(updating(cache, next, sub));
-  if (answer.error !== '') atResync(job, job.key);
-  const saved = yield* must<O>(answer);
-  job.remember((written) => written.with(keyOf(saved), saved));
+  const response = yield* callApi(buildUpdateRequest(cache, next, sub));
+  if (response.error !== '') enqueueAtResync(ctx, ctx.key);
+  const saved = yield* unwrapResponse<O>(response);
+  ctx.updateMemory((written) => written.with(getObjectKey(saved), saved));
   return saved;
 }
 
-function has({ metadata }: KubeObject, annotation: string): boolean {
+function hasAnnotation({ metadata }: KubeObject, annotation: string): boolean {
   return metadata.annotations?.[annotation] !== undefined;
 }
 
-function* sync(job: Binder, plugin?: VolumePlugin): Sync {
-  const [volume, claim] = [volumeAt(job, job.key), claimAt(job, job.key)];
-  if (volume !== null) yield* syncVolume(job, volume, plugin);
+function* syncKey(ctx: BinderContext, plugin?: VolumePlugin): SyncTask {
+  const [volume, claim] = [getVolume(ctx, ctx.key), getClaim(ctx, ctx.key)];
+  if (volume !== null) yield* syncVolume(ctx, volume, plugin);
   if (claim === null) return;
-  if (has(claim, BIND_COMPLETED)) yield* checkBound(job, claim);
-  else if (claim.spec.volumeName) yield* bindNamed(job, claim);
-  else yield* findVolume(job, claim, plugin);
+  if (hasAnnotation(claim, BIND_COMPLETED_ANNOTATION)) yield* syncBoundClaim(ctx, claim);
+  else if (claim.spec.volumeName) yield* bindToNamedVolume(ctx, claim);
+  else yield* syncUnboundClaim(ctx, claim, plugin);
 }
 
-/** Volumes that can do least come first, so that those which can do more stay for whoever needs it (index.go). */
-export function bestMatch(claim: Claim, volumes: readonly Volume[], isDelayed = false) {
-  const modesOf = ({ spec }: Volume) => [...new Set(spec.accessModes)].sort();
-  const able = volumes.filter((volume) => hasModes(volume, claim));
-  const sets = able.map(modesOf).sort((a, b) => a.length - b.length);
-  for (const modes of new Set(sets.map(String))) {
-    const alike = able.filter((volume) => String(modesOf(volume)) === modes);
-    const found = matchFor(
+/**
+ * Prefers volumes with the fewest access modes, so that more capable ones remain for claims that
+ * need them (index.go).
+ */
+export function findBestMatchForClaim(claim: Claim, volumes: readonly Volume[], isDelayed = false) {
+  const getAccessModes = ({ spec }: Volume) => [...new Set(spec.accessModes)].sort();
+  const candidates = volumes.filter((volume) => hasAccessModes(volume, claim));
+  const modeSets = candidates.map(getAccessModes).sort((a, b) => a.length - b.length);
+  for (const modes of new Set(modeSets.map(String))) {
+    const sameModes = candidates.filter((volume) => String(getAccessModes(volume)) === modes);
+    const found = findMatchingVolume(
       claim,
-      isDelayed ? alike.filter((one) => isMeantFor(one, claim)) : alike,
+      isDelayed
+        ? sameModes.filter((candidate) => isVolumeBoundToClaim(candidate, claim))
+        : sameModes,
     );
     if (found !== null) return found;
   }
   return null;
 }
 
-function* findVolume(job: Binder, claim: Claim, plugin?: VolumePlugin): Sync {
-  const { caches } = job;
+function* syncUnboundClaim(ctx: BinderContext, claim: Claim, plugin?: VolumePlugin): SyncTask {
+  const { caches } = ctx;
   const isDelayed =
-    known(caches, 'storageclasses', classOf(claim))?.volumeBindingMode === 'WaitForFirstConsumer';
-  const volumes = allKnown(caches, 'persistentvolumes').map((one) => newest(job, one));
-  const volume = bestMatch(claim, volumes, isDelayed);
-  if (volume !== null) return yield* bind(job, volume, claim);
-  // A default class that came after the claim counts, too.
-  const storageClassName = defaultClassIn(allKnown(caches, 'storageclasses'));
-  if (namedClassOf(claim) === undefined && storageClassName !== undefined) {
-    yield* save(job, claim, { ...claim, spec: { ...claim.spec, storageClassName } });
+    getCached(caches, 'storageclasses', getStorageClassName(claim))?.volumeBindingMode ===
+    'WaitForFirstConsumer';
+  const volumes = listCached(caches, 'persistentvolumes').map((candidate) =>
+    getNewestVersion(ctx, candidate),
+  );
+  const volume = findBestMatchForClaim(claim, volumes, isDelayed);
+  if (volume !== null) return yield* bind(ctx, volume, claim);
+  // A default class created after the claim applies too.
+  const storageClassName = findDefaultClassName(listCached(caches, 'storageclasses'));
+  if (getExplicitStorageClass(claim) === undefined && storageClassName !== undefined) {
+    yield* updateIfChanged(ctx, claim, { ...claim, spec: { ...claim.spec, storageClassName } });
     return;
   }
-  if (isDelayed && !has(claim, SELECTED_NODE)) reportWaiting(job, claim);
-  else if (classOf(claim) !== '') return yield* order(job, claim, plugin);
+  if (isDelayed && !hasAnnotation(claim, SELECTED_NODE_ANNOTATION)) reportWaiting(ctx, claim);
+  else if (getStorageClassName(claim) !== '') return yield* provisionClaim(ctx, claim, plugin);
   else {
     const message = 'no persistent volumes available for this claim and no storage class is set';
-    job.report(claim, 'Normal', 'FailedBinding', message);
+    ctx.recordEvent(claim, 'Normal', 'FailedBinding', message);
   }
-  yield* stayPending(job, claim);
+  yield* stayPending(ctx, claim);
 }
 
-function* stayPending(job: Binder, claim: Claim): Sync {
-  atResync(job, job.key);
-  yield* save<Claim>(job, claim, { ...claim, status: { phase: 'Pending' } }, 'status');
+function* stayPending(ctx: BinderContext, claim: Claim): SyncTask {
+  enqueueAtResync(ctx, ctx.key);
+  yield* updateIfChanged<Claim>(ctx, claim, { ...claim, status: { phase: 'Pending' } }, 'status');
 }
 
-function reportWaiting(job: Binder, claim: Claim): void {
+function reportWaiting(ctx: BinderContext, claim: Claim): void {
   const { namespace, name } = claim.metadata;
-  const names = knownIn(job.caches, 'pods', namespace)
-    .filter((pod) => !pod.spec.nodeName && !hasEnded(pod))
-    .filter((pod) => claimsOf(pod).some((use) => use.name === name))
+  const names = listCachedInNamespace(ctx.caches, 'pods', namespace)
+    .filter((pod) => !pod.spec.nodeName && !isPodTerminal(pod))
+    .filter((pod) => getPodClaims(pod).some((claimUse) => claimUse.name === name))
     .map(({ metadata }) => metadata.name);
-  const [reason, what] =
+  const [reason, detail] =
     names.length === 0
       ? ['WaitForFirstConsumer', 'first consumer to be created before binding']
       : [
           'WaitForPodScheduled',
           `${names.length > 1 ? 'pods' : 'pod'} ${names.join(',')} to be scheduled`,
         ];
-  job.report(claim, 'Normal', reason, `waiting for ${what}`);
+  ctx.recordEvent(claim, 'Normal', reason, `waiting for ${detail}`);
 }
 
-/** Without a plugin it makes no volumes: it writes on the claim who should (provisionClaimOperationExternal). */
-function* order(job: Binder, claim: Claim, plugin?: VolumePlugin): Sync {
-  atResync(job, job.key);
-  const failed = (why: string) => job.report(claim, 'Warning', 'ProvisioningFailed', why);
-  const found = known(job.caches, 'storageclasses', classOf(claim));
-  if (found === null) return failed(`storageclass.storage.k8s.io "${classOf(claim)}" not found`);
-  if (found.provisioner === plugin?.name) {
-    const own = annotated(claim, { 'volume.beta.kubernetes.io/storage-provisioner': plugin.name });
-    return yield* plugin.provision(job, yield* save(job, claim, own), found);
+/**
+ * Without an in-tree plugin the binder creates no volumes. It annotates the claim with the
+ * provisioner that should (provisionClaimOperationExternal).
+ */
+function* provisionClaim(ctx: BinderContext, claim: Claim, plugin?: VolumePlugin): SyncTask {
+  enqueueAtResync(ctx, ctx.key);
+  const reportFailure = (reason: string) =>
+    ctx.recordEvent(claim, 'Warning', 'ProvisioningFailed', reason);
+  const storageClass = getCached(ctx.caches, 'storageclasses', getStorageClassName(claim));
+  if (storageClass === null)
+    return reportFailure(`storageclass.storage.k8s.io "${getStorageClassName(claim)}" not found`);
+  if (storageClass.provisioner === plugin?.name) {
+    const annotatedClaim = withAnnotations(claim, {
+      'volume.beta.kubernetes.io/storage-provisioner': plugin.name,
+    });
+    return yield* plugin.provision(
+      ctx,
+      yield* updateIfChanged(ctx, claim, annotatedClaim),
+      storageClass,
+    );
   }
-  const driver = driverOf(found);
+  const driver = getCsiDriverName(storageClass);
   if (driver.startsWith('kubernetes.io/'))
-    return failed(`no volume plugin matched name: ${driver}`);
-  const ordered = annotated(claim, {
+    return reportFailure(`no volume plugin matched name: ${driver}`);
+  const markedClaim = withAnnotations(claim, {
     'volume.beta.kubernetes.io/storage-provisioner': driver,
-    [ORDERED_FROM]: driver,
+    [STORAGE_PROVISIONER_ANNOTATION]: driver,
   });
-  job.report(
-    yield* save(job, claim, ordered),
+  ctx.recordEvent(
+    yield* updateIfChanged(ctx, claim, markedClaim),
     'Normal',
     'ExternalProvisioning',
     `Waiting for a volume to be created either by the external provisioner '${driver}' or manually by the system administrator. If volume creation is delayed, please verify that the provisioner is running and correctly registered.`,
@@ -235,7 +280,7 @@ function* order(job: Binder, claim: Claim, plugin?: VolumePlugin): Sync {
 }
 
 /** checkVolumeSatisfyClaim. */
-const MISMATCHES: Readonly<Record<Exclude<Mismatch, 'deleting'>, string>> = {
+const MISMATCH_MESSAGES: Readonly<Record<Exclude<VolumeMismatch, 'deleting'>, string>> = {
   size: 'requested PV is too small',
   class: 'storageClassName does not match',
   attributes: 'volumeAttributesClassName does not match',
@@ -243,158 +288,199 @@ const MISMATCHES: Readonly<Record<Exclude<Mismatch, 'deleting'>, string>> = {
   accessModes: 'incompatible accessMode',
 };
 
-/** The claim says which volume it wants. */
-function* bindNamed(job: Binder, claim: Claim): Sync {
+/** Binds a claim that names its volume. */
+function* bindToNamedVolume(ctx: BinderContext, claim: Claim): SyncTask {
   const { volumeName: name } = claim.spec;
-  const volume = volumeAt(job, name);
-  if (volume === null) return yield* stayPending(job, claim);
-  if (isMeantFor(volume, claim)) return yield* bind(job, volume, claim);
+  const volume = getVolume(ctx, name);
+  if (volume === null) return yield* stayPending(ctx, claim);
+  if (isVolumeBoundToClaim(volume, claim)) return yield* bind(ctx, volume, claim);
   if (volume.spec.claimRef === undefined) {
-    const wrong = mismatchOf(volume, claim);
-    if (wrong === null) return yield* bind(job, volume, claim);
-    const why =
-      wrong === 'deleting' ? `the volume is marked for deletion "${name}"` : MISMATCHES[wrong];
-    job.report(
+    const mismatch = findVolumeMismatch(volume, claim);
+    if (mismatch === null) return yield* bind(ctx, volume, claim);
+    const reason =
+      mismatch === 'deleting'
+        ? `the volume is marked for deletion "${name}"`
+        : MISMATCH_MESSAGES[mismatch];
+    ctx.recordEvent(
       claim,
       'Warning',
       'VolumeMismatch',
-      `Cannot bind to requested volume "${name}": ${why}`,
+      `Cannot bind to requested volume "${name}": ${reason}`,
     );
   } else {
-    job.report(
+    ctx.recordEvent(
       claim,
       'Warning',
       'FailedBinding',
       `volume "${name}" already bound to a different claim.`,
     );
-    // It cannot have done that itself, and leaves alone what it does not understand.
-    if (has(claim, BOUND_BY_CONTROLLER)) return atResync(job, job.key);
+    // The controller cannot have produced this state, so it leaves the claim unchanged.
+    if (hasAnnotation(claim, BOUND_BY_CONTROLLER_ANNOTATION)) return enqueueAtResync(ctx, ctx.key);
   }
-  yield* stayPending(job, claim);
+  yield* stayPending(ctx, claim);
 }
 
-function* checkBound(job: Binder, claim: Claim): Sync {
-  const volume = volumeAt(job, claim.spec.volumeName);
+function* syncBoundClaim(ctx: BinderContext, claim: Claim): SyncTask {
+  const volume = getVolume(ctx, claim.spec.volumeName);
   const owner = volume?.spec.claimRef;
   if (volume !== null && (owner === undefined || owner.uid === claim.metadata.uid))
-    return yield* bind(job, volume, claim);
+    return yield* bind(ctx, volume, claim);
   if (claim.status?.phase === 'Lost') return;
-  const lost = yield* save<Claim>(job, claim, { ...claim, status: { phase: 'Lost' } }, 'status');
-  const what = claim.spec.volumeName ? 'its' : 'reference to';
+  const lost = yield* updateIfChanged<Claim>(
+    ctx,
+    claim,
+    { ...claim, status: { phase: 'Lost' } },
+    'status',
+  );
+  const detail = claim.spec.volumeName ? 'its' : 'reference to';
   const [reason, message] =
     volume === null
-      ? ['ClaimLost', `Bound claim has lost ${what} PersistentVolume. Data on the volume is lost!`]
+      ? [
+          'ClaimLost',
+          `Bound claim has lost ${detail} PersistentVolume. Data on the volume is lost!`,
+        ]
       : ['ClaimMisbound', 'Two claims are bound to the same volume, this one is bound incorrectly'];
-  job.report(lost, 'Warning', reason, message);
+  ctx.recordEvent(lost, 'Warning', reason, message);
 }
 
-function* bind(job: Binder, volume: Volume, claim: Claim): Sync {
-  yield* enter(job, yield* save(job, volume, withClaim(volume, claim)), 'Bound');
+function* bind(ctx: BinderContext, volume: Volume, claim: Claim): SyncTask {
+  yield* updateVolumePhase(
+    ctx,
+    yield* updateIfChanged(ctx, volume, bindVolumeToClaim(volume, claim)),
+    'Bound',
+  );
   const { name: volumeName } = volume.metadata;
-  const marks = {
-    [BIND_COMPLETED]: 'yes',
-    ...(claim.spec.volumeName !== volumeName && { [BOUND_BY_CONTROLLER]: 'yes' }),
+  const annotations = {
+    [BIND_COMPLETED_ANNOTATION]: 'yes',
+    ...(claim.spec.volumeName !== volumeName && { [BOUND_BY_CONTROLLER_ANNOTATION]: 'yes' }),
   };
-  const named = yield* save(
-    job,
+  const boundClaim = yield* updateIfChanged(
+    ctx,
     claim,
-    annotated({ ...claim, spec: { ...claim.spec, volumeName } }, marks),
+    withAnnotations({ ...claim, spec: { ...claim.spec, volumeName } }, annotations),
   );
   const { accessModes = [], capacity = {} } = volume.spec;
-  // Once it is bound, its size is the business of whoever resizes it.
-  const size = named.status?.phase !== 'Bound' && { capacity };
-  const status = { ...named.status, phase: 'Bound', accessModes, ...size } as const;
-  yield* save(job, named, { ...named, status }, 'status');
+  // Once the claim is bound, the resizer owns its capacity.
+  const size = boundClaim.status?.phase !== 'Bound' && { capacity };
+  const status = { ...boundClaim.status, phase: 'Bound', accessModes, ...size } as const;
+  yield* updateIfChanged(ctx, boundClaim, { ...boundClaim, status }, 'status');
 }
 
 type Phase = NonNullable<NonNullable<Volume['status']>['phase']>;
 
-function* enter(job: Binder, volume: Volume, phase: Phase, message = ''): Sync<Volume> {
+function* updateVolumePhase(
+  ctx: BinderContext,
+  volume: Volume,
+  phase: Phase,
+  message = '',
+): SyncTask<Volume> {
   if (volume.status?.phase === phase) return volume;
   const status = { phase, ...(message !== '' && { message }) };
-  return yield* save(job, volume, { ...volume, status }, 'status');
+  return yield* updateIfChanged(ctx, volume, { ...volume, status }, 'status');
 }
 
-function* syncVolume(job: Binder, volume: Volume, plugin?: VolumePlugin): Sync<unknown> {
+function* syncVolume(ctx: BinderContext, volume: Volume, plugin?: VolumePlugin): SyncTask<unknown> {
   const { claimRef, volumeMode, persistentVolumeReclaimPolicy: policy } = volume.spec;
   const { name } = volume.metadata;
-  // Without a uid it is only reserved.
-  if (!claimRef?.uid) return yield* enter(job, volume, 'Available');
-  const claim = yield* ownerOf(job, volume);
-  if (claim === null) return yield* release(job, volume, plugin);
-  if (claim.spec.volumeName === name) return yield* enter(job, volume, 'Bound');
+  // A claimRef without a UID only reserves the volume.
+  if (!claimRef?.uid) return yield* updateVolumePhase(ctx, volume, 'Available');
+  const claim = yield* findBoundClaim(ctx, volume);
+  if (claim === null) return yield* reclaimVolume(ctx, volume, plugin);
+  if (claim.spec.volumeName === name) return yield* updateVolumePhase(ctx, volume, 'Bound');
   if (claim.spec.volumeName)
-    return yield* (has(volume, PROVISIONED_BY) && policy === 'Delete' ? release : unbind)(
-      job,
-      volume,
-      plugin,
-    );
-  if (claim.spec.volumeMode === volumeMode) return job.queue(keyOf(claim));
-  const refuse = (about: KubeObject, what: string) =>
-    job.report(
-      about,
+    return yield* (
+      hasAnnotation(volume, PROVISIONED_BY_ANNOTATION) && policy === 'Delete'
+        ? reclaimVolume
+        : unbindVolume
+    )(ctx, volume, plugin);
+  if (claim.spec.volumeMode === volumeMode) return ctx.enqueue(getObjectKey(claim));
+  const reportMismatch = (object: KubeObject, detail: string) =>
+    ctx.recordEvent(
+      object,
       'Warning',
       'VolumeMismatch',
-      `Cannot bind PersistentVolume ${what} due to incompatible volumeMode.`,
+      `Cannot bind PersistentVolume ${detail} due to incompatible volumeMode.`,
     );
-  refuse(volume, `to requested PersistentVolumeClaim "${claim.metadata.name}"`);
-  refuse(claim, `"${name}" to requested PersistentVolumeClaim`);
-  return atResync(job, job.key);
+  reportMismatch(volume, `to requested PersistentVolumeClaim "${claim.metadata.name}"`);
+  reportMismatch(claim, `"${name}" to requested PersistentVolumeClaim`);
+  return enqueueAtResync(ctx, ctx.key);
 }
 
 function isReleased({ status }: Volume): boolean {
   return status?.phase === 'Released' || status?.phase === 'Failed';
 }
 
-/** No data is given up on the word of a cache. */
-function* ownerOf(job: Binder, volume: Volume): Sync<Claim | null> {
+/** Confirms a missing claim with the server, because stale cache data must not cause data loss. */
+function* findBoundClaim(ctx: BinderContext, volume: Volume): SyncTask<Claim | null> {
   const { uid, namespace, name } = volume.spec.claimRef ?? {};
-  const cached = claimAt(job, claimKeyOf(volume));
+  const cached = getClaim(ctx, getClaimRefKey(volume));
   if (cached?.metadata.uid === uid) return cached;
   if (isReleased(volume) || !namespace || !name) return null;
-  const answer = yield* ask(getting('persistentvolumeclaims', claimKeyOf(volume)));
-  if (answer.code === 404) return null;
-  atResync(job, job.key);
-  const live = yield* must<Claim>(answer);
+  const response = yield* callApi(
+    buildGetRequest('persistentvolumeclaims', getClaimRefKey(volume)),
+  );
+  if (response.code === 404) return null;
+  enqueueAtResync(ctx, ctx.key);
+  const live = yield* unwrapResponse<Claim>(response);
   return live.metadata.uid === uid ? live : null;
 }
 
-/** Its claim has taken another one. What a person has reserved stays reserved. */
-function* unbind(job: Binder, volume: Volume): Sync {
+/** Unbinds a volume whose claim is bound to another one. A reservation made by a user is kept. */
+function* unbindVolume(ctx: BinderContext, volume: Volume): SyncTask {
   const { claimRef: { uid, ...reserved } = {}, ...spec } = volume.spec;
-  const { [BOUND_BY_CONTROLLER]: mark, ...annotations } = volume.metadata.annotations ?? {};
-  const free =
+  const { [BOUND_BY_CONTROLLER_ANNOTATION]: mark, ...annotations } =
+    volume.metadata.annotations ?? {};
+  const unbound =
     mark === undefined
       ? { ...volume, spec: { ...spec, claimRef: reserved } }
       : { ...volume, metadata: { ...volume.metadata, annotations }, spec };
-  yield* enter(job, yield* save(job, volume, free), 'Available');
+  yield* updateVolumePhase(ctx, yield* updateIfChanged(ctx, volume, unbound), 'Available');
 }
 
-/** Nobody else gets it: the data is still there. Of all volumes it can itself delete only a folder below /tmp. */
-function* release(job: Binder, given: Volume, plugin?: VolumePlugin): Sync {
-  const volume = isReleased(given) ? given : yield* enter(job, given, 'Released');
+/**
+ * Releases a volume, which no other claim can get because it still has data. Without a plugin the
+ * controller can delete only hostPath volumes under /tmp.
+ */
+function* reclaimVolume(ctx: BinderContext, original: Volume, plugin?: VolumePlugin): SyncTask {
+  const volume = isReleased(original)
+    ? original
+    : yield* updateVolumePhase(ctx, original, 'Released');
   const { metadata, spec, status } = volume;
   if (spec.persistentVolumeReclaimPolicy !== 'Delete') return;
   if (plugin && spec.gcePersistentDisk && metadata.deletionTimestamp === undefined) {
-    atResync(job, job.key);
-    const why = yield* plugin.delete(job, volume);
-    if (why !== '' && status?.phase !== 'Failed')
-      job.report(yield* enter(job, volume, 'Failed', why), 'Warning', 'VolumeFailedDelete', why);
+    enqueueAtResync(ctx, ctx.key);
+    const reason = yield* plugin.delete(ctx, volume);
+    if (reason !== '' && status?.phase !== 'Failed')
+      ctx.recordEvent(
+        yield* updateVolumePhase(ctx, volume, 'Failed', reason),
+        'Warning',
+        'VolumeFailedDelete',
+        reason,
+      );
     return;
   }
   if (status?.phase === 'Failed') return;
-  const maker = metadata.annotations?.[PROVISIONED_BY];
-  const isOwn =
-    (spec.hostPath ?? spec.local ?? spec.nfs) && (maker?.startsWith('kubernetes.io/') ?? true);
-  if (!isOwn || metadata.deletionTimestamp !== undefined) return;
+  const provisioner = metadata.annotations?.[PROVISIONED_BY_ANNOTATION];
+  const isInTree =
+    (spec.hostPath ?? spec.local ?? spec.nfs) &&
+    (provisioner?.startsWith('kubernetes.io/') ?? true);
+  if (!isInTree || metadata.deletionTimestamp !== undefined) return;
   if (/\/tmp\/.+/.test(spec.hostPath?.path ?? '')) {
-    atResync(job, job.key);
-    return yield* must(
-      yield* ask({ method: 'DELETE', path: pathOf(RESOURCES.persistentvolumes, metadata) }),
+    enqueueAtResync(ctx, ctx.key);
+    return yield* unwrapResponse(
+      yield* callApi({
+        method: 'DELETE',
+        path: buildApiPath(RESOURCES.persistentvolumes, metadata),
+      }),
     );
   }
-  const why = spec.hostPath
+  const reason = spec.hostPath
     ? `host_path deleter only supports /tmp/.+ but received provided ${spec.hostPath.path}`
     : `error getting deleter volume plugin for volume "${metadata.name}": no ${spec.nfs ? 'deletable ' : ''}volume plugin matched`;
-  job.report(yield* enter(job, volume, 'Failed', why), 'Warning', 'VolumeFailedDelete', why);
+  ctx.recordEvent(
+    yield* updateVolumePhase(ctx, volume, 'Failed', reason),
+    'Warning',
+    'VolumeFailedDelete',
+    reason,
+  );
 }

@@ -1,112 +1,142 @@
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { Micros } from '../../../kernel/types';
-import { keyOf } from '../../../kube/api';
-import type { Change } from '../../../kube/client/informer';
+import { getObjectKey } from '../../../kube/api';
+import type { InformerChange } from '../../../kube/client/informer';
 import { parseTime } from '../../../kube/time';
 import type { Node, Pod, PodStatus } from '../../../kube/types';
-import { allKnown, known } from './machinery/caches';
-import { getting } from './machinery/owning';
-import { dismiss, disruption, hasEnded, isReady } from './machinery/pods';
+import { getCached, listCached } from './machinery/caches';
+import { buildGetRequest } from './machinery/owning';
 import {
-  ask,
-  controller,
-  type Desk,
-  ROUND,
-  type Sync,
+  buildDisruptionStatus,
+  isPodTerminal,
+  isReady,
+  patchStatusAndDeletePod,
+} from './machinery/pods';
+import {
+  type ControllerContext,
+  callApi,
+  defineController,
+  PERIODIC_KEY,
+  runConcurrently,
   type SyncContext,
-  together,
+  type SyncTask,
 } from './machinery/syncing';
 
-/** gc_controller.go, gcCheckPeriod and quarantineTime. In microseconds. */
-const PERIOD = 20_000_000;
-const QUARANTINE = 40_000_000;
+/** gcCheckPeriod and quarantineTime in gc_controller.go. */
+const GC_CHECK_PERIOD_MICROS = 20_000_000;
+const QUARANTINE_MICROS = 40_000_000;
 
 /** Removes pods that no kubelet will ever remove (pkg/controller/podgc). */
-export const podGarbageCollector = controller<Missed>({
+export const podGarbageCollector = defineController<MissingNodes>({
   name: 'pod-garbage-collector-controller',
   account: 'pod-garbage-collector',
-  period: PERIOD,
+  period: GC_CHECK_PERIOD_MICROS,
   workers: 1,
   retries: 0,
   memory: SortedMap.of(),
-  // No round comes earlier for these changes, but they are among the causes of the next.
-  hears: {
-    nodes: ({ type, object }: Change<Node>, desk) => {
-      if (type === 'deleted' || isOutOfService(object)) desk.queue(ROUND, PERIOD);
+  // These changes do not make the next pass earlier, but they are recorded among its causes.
+  eventHandlers: {
+    nodes: ({ type, object }: InformerChange<Node>, ctx) => {
+      if (type === 'deleted' || isOutOfService(object))
+        ctx.enqueue(PERIODIC_KEY, GC_CHECK_PERIOD_MICROS);
     },
-    pods: ({ object }: Change<Pod>, desk) => {
-      if (isOrphan(desk, object)) desk.queue(ROUND, PERIOD);
+    pods: ({ object }: InformerChange<Pod>, ctx) => {
+      if (isOrphan(ctx, object)) ctx.enqueue(PERIODIC_KEY, GC_CHECK_PERIOD_MICROS);
     },
   },
-  sync,
+  sync: collectPods,
 });
 
-/** Since when pods have been found on a node that is not known, by its name. */
-type Missed = SortedMap<Micros>;
+/** For each unknown node, the time when pods were first found on it. */
+type MissingNodes = SortedMap<Micros>;
 
-function isOrphan({ caches }: Desk<Missed>, { spec: { nodeName = '' } }: Pod): boolean {
-  return nodeName !== '' && known(caches, 'nodes', nodeName) === null;
+function isOrphan(
+  { caches }: ControllerContext<MissingNodes>,
+  { spec: { nodeName = '' } }: Pod,
+): boolean {
+  return nodeName !== '' && getCached(caches, 'nodes', nodeName) === null;
 }
 
-/** Somebody vouches that the machine is off. */
+/** The out-of-service taint is an administrator's confirmation that the host is off. */
 function isOutOfService(node: Node | null): boolean {
   if (node === null || isReady(node)) return false;
   return (node.spec?.taints ?? []).some(({ key }) => key === 'node.kubernetes.io/out-of-service');
 }
 
-/** Of pods that have ended, those that are too many: evicted ones first, then the oldest. 0 = no limit. */
-export function surplus(pods: readonly Pod[], threshold: number): Pod[] {
-  const ended = pods.filter(hasEnded);
-  if (threshold <= 0 || ended.length <= threshold) return [];
+/**
+ * Returns the terminated pods beyond the threshold: evicted ones first, then the oldest. A
+ * threshold of 0 means no limit.
+ */
+export function getExcessTerminatedPods(pods: readonly Pod[], threshold: number): Pod[] {
+  const terminated = pods.filter(isPodTerminal);
+  if (threshold <= 0 || terminated.length <= threshold) return [];
   const rank = ({ status }: Pod) =>
     status.phase === 'Failed' && status.reason === 'Evicted' ? 0 : 1;
-  const birth = ({ metadata }: Pod) => parseTime(metadata.creationTimestamp);
-  return ended.sort((a, b) => rank(a) - rank(b) || birth(a) - birth(b)).slice(0, -threshold);
+  const getCreationTime = ({ metadata }: Pod) => parseTime(metadata.creationTimestamp);
+  return terminated
+    .sort((a, b) => rank(a) - rank(b) || getCreationTime(a) - getCreationTime(b))
+    .slice(0, -threshold);
 }
 
-function* sync(job: SyncContext<Missed>): Sync {
-  const pods = allKnown(job.caches, 'pods');
-  yield* together(
-    surplus(pods, job.flags['terminated-pod-gc-threshold']).map((pod) =>
-      remove(job, pod, 'too many have ended'),
+function* collectPods(ctx: SyncContext<MissingNodes>): SyncTask {
+  const pods = listCached(ctx.caches, 'pods');
+  yield* runConcurrently(
+    getExcessTerminatedPods(pods, ctx.flags['terminated-pod-gc-threshold']).map((pod) =>
+      markFailedAndDeletePod(ctx, pod, 'too many have ended'),
     ),
   );
   yield* removeOrphans(
-    job,
-    pods.filter((pod) => isOrphan(job, pod)),
+    ctx,
+    pods.filter((pod) => isOrphan(ctx, pod)),
   );
   for (const pod of pods) {
     if (pod.metadata.deletionTimestamp === undefined) continue;
     const { nodeName = '' } = pod.spec;
-    if (nodeName === '') yield* remove(job, pod, 'it never had a node');
-    else if (isOutOfService(known(job.caches, 'nodes', nodeName)))
-      yield* remove(job, pod, 'node is out of service');
+    if (nodeName === '') yield* markFailedAndDeletePod(ctx, pod, 'it never had a node');
+    else if (isOutOfService(getCached(ctx.caches, 'nodes', nodeName)))
+      yield* markFailedAndDeletePod(ctx, pod, 'node is out of service');
   }
 }
 
-/** The node may be on its way, or the cache behind: it waits, and then asks the server. */
-function* removeOrphans(job: SyncContext<Missed>, pods: readonly Pod[]): Sync {
-  const missed: Missed = SortedMap.of(
+/**
+ * Waits out the quarantine and then checks with the server, because the node may still be
+ * registering or the cache may lag.
+ */
+function* removeOrphans(ctx: SyncContext<MissingNodes>, pods: readonly Pod[]): SyncTask {
+  const missingNodes: MissingNodes = SortedMap.of(
     [...new Set(pods.map(({ spec }) => spec.nodeName ?? ''))].map((name) => [
       name,
-      job.memory.get(name) ?? job.now,
+      ctx.memory.get(name) ?? ctx.now,
     ]),
   );
-  job.remember(() => missed);
-  for (const [name, since] of missed) {
-    if (job.now < since + QUARANTINE) continue;
-    job.remember((all) => all.without(name));
-    if ((yield* ask(getting('nodes', name))).code !== 404) continue;
-    const why = 'node no longer exists';
+  ctx.updateMemory(() => missingNodes);
+  for (const [name, since] of missingNodes) {
+    if (ctx.now < since + QUARANTINE_MICROS) continue;
+    ctx.updateMemory((memory) => memory.without(name));
+    if ((yield* callApi(buildGetRequest('nodes', name))).code !== 404) continue;
+    const reason = 'node no longer exists';
     for (const pod of pods.filter(({ spec }) => spec.nodeName === name))
-      yield* remove(job, pod, why, disruption(job, pod, 'DeletionByPodGC', `PodGC: ${why}`));
+      yield* markFailedAndDeletePod(
+        ctx,
+        pod,
+        reason,
+        buildDisruptionStatus(ctx, pod, 'DeletionByPodGC', `PodGC: ${reason}`),
+      );
   }
 }
 
-/** It fails first, so that whoever waits for its end sees one (markFailedAndDeletePodWithCondition). */
-function* remove(job: SyncContext<Missed>, pod: Pod, why: string, status: PodStatus = {}): Sync {
-  job.note('podCollected', { pod: keyOf(pod), why });
-  yield* dismiss(pod, hasEnded(pod) ? null : { ...status, phase: 'Failed' }, {
+/**
+ * Marks the pod Failed before deleting it, so that watchers see a terminal phase
+ * (markFailedAndDeletePodWithCondition).
+ */
+function* markFailedAndDeletePod(
+  ctx: SyncContext<MissingNodes>,
+  pod: Pod,
+  reason: string,
+  status: PodStatus = {},
+): SyncTask {
+  ctx.note('podCollected', { pod: getObjectKey(pod), why: reason });
+  yield* patchStatusAndDeletePod(pod, isPodTerminal(pod) ? null : { ...status, phase: 'Failed' }, {
     gracePeriodSeconds: 0,
   });
 }

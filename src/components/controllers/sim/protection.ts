@@ -1,86 +1,114 @@
-import { keyOf, pathOf } from '../../../kube/api';
-import type { Change } from '../../../kube/client/informer';
+/** The controllers that manage the protection finalizers of claims and volumes. */
+
+import { buildApiPath, getObjectKey } from '../../../kube/api';
+import type { InformerChange } from '../../../kube/client/informer';
 import {
-  claimsOf,
-  isMadeFor,
+  getPodClaims,
+  isClaimOwnedByPod,
   type PersistentVolume,
   type PersistentVolumeClaim,
-  PROTECTIONS,
-  withProtection,
+  PROTECTION_FINALIZERS,
+  withProtectionFinalizer,
 } from '../../../kube/storage';
 import type { KubeList, Pod } from '../../../kube/types';
-import { type Cache, known, knownIn, RESOURCES } from './machinery/caches';
-import { updating } from './machinery/owning';
-import { ask, controller, type Desk, must, type Sync, type SyncContext } from './machinery/syncing';
+import { type CacheName, getCached, listCachedInNamespace, RESOURCES } from './machinery/caches';
+import { buildUpdateRequest } from './machinery/owning';
+import {
+  type ControllerContext,
+  callApi,
+  defineController,
+  type SyncContext,
+  type SyncTask,
+  unwrapResponse,
+} from './machinery/syncing';
 
-/** A deleted claim stays as long as a pod on a node names it, even one that has ended (volume/pvcprotection). */
-export const claimProtection = controller<null>({
+/**
+ * Keeps a deleted claim while a scheduled pod references it, even a terminated one
+ * (volume/pvcprotection).
+ */
+export const claimProtectionController = defineController<null>({
   name: 'persistentvolumeclaim-protection-controller',
   account: 'pvc-protection-controller',
   workers: 1,
   retries: Number.POSITIVE_INFINITY,
   memory: null,
-  hears: { persistentvolumeclaims: hear, pods: hearPod },
-  *sync(job) {
-    const claim = known(job.caches, 'persistentvolumeclaims', job.key);
-    if (claim === null || !needsCare(claim)) return;
-    if (!isGoing(claim) || !(yield* isUsed(job, claim)))
-      yield* mend('persistentvolumeclaims', claim);
+  eventHandlers: { persistentvolumeclaims: onObjectChange, pods: onPodChange },
+  *sync(ctx) {
+    const claim = getCached(ctx.caches, 'persistentvolumeclaims', ctx.key);
+    if (claim === null || !needsFinalizerUpdate(claim)) return;
+    if (!isBeingDeleted(claim) || !(yield* isClaimInUse(ctx, claim)))
+      yield* updateFinalizer('persistentvolumeclaims', claim);
   },
 });
 
-/** A deleted volume stays as long as it is bound (volume/pvprotection). */
-export const volumeProtection = controller<null>({
+/** Keeps a deleted volume while it is bound (volume/pvprotection). */
+export const volumeProtectionController = defineController<null>({
   name: 'persistentvolume-protection-controller',
   account: 'pv-protection-controller',
   workers: 1,
   retries: Number.POSITIVE_INFINITY,
   memory: null,
-  hears: { persistentvolumes: hear },
-  *sync(job) {
-    const volume = known(job.caches, 'persistentvolumes', job.key);
-    if (volume === null || !needsCare(volume)) return;
-    if (!isGoing(volume) || volume.status?.phase !== 'Bound')
-      yield* mend('persistentvolumes', volume);
+  eventHandlers: { persistentvolumes: onObjectChange },
+  *sync(ctx) {
+    const volume = getCached(ctx.caches, 'persistentvolumes', ctx.key);
+    if (volume === null || !needsFinalizerUpdate(volume)) return;
+    if (!isBeingDeleted(volume) || volume.status?.phase !== 'Bound')
+      yield* updateFinalizer('persistentvolumes', volume);
   },
 });
 
-type Protected = PersistentVolume | PersistentVolumeClaim;
+type ProtectedObject = PersistentVolume | PersistentVolumeClaim;
 
-function isGoing({ metadata }: Protected): boolean {
+function isBeingDeleted({ metadata }: ProtectedObject): boolean {
   return metadata.deletionTimestamp !== undefined;
 }
 
-/** It stays and lacks the finalizer, or it goes and has it. */
-function needsCare(object: Protected): boolean {
-  return isGoing(object) === (object.metadata.finalizers ?? []).includes(PROTECTIONS[object.kind]);
+/** Whether a live object lacks the finalizer, or a deleted one still has it. */
+function needsFinalizerUpdate(object: ProtectedObject): boolean {
+  return (
+    isBeingDeleted(object) ===
+    (object.metadata.finalizers ?? []).includes(PROTECTION_FINALIZERS[object.kind])
+  );
 }
 
-function hear({ type, object }: Change<Protected>, desk: Desk<null>): void {
-  if (type !== 'deleted' && needsCare(object)) desk.queue(keyOf(object));
+function onObjectChange(
+  { type, object }: InformerChange<ProtectedObject>,
+  ctx: ControllerContext<null>,
+): void {
+  if (type !== 'deleted' && needsFinalizerUpdate(object)) ctx.enqueue(getObjectKey(object));
 }
 
-function hearPod({ object, before }: Change<Pod>, desk: Desk<null>): void {
-  for (const { key } of claimsOf(before ?? object)) {
-    const claim = known(desk.caches, 'persistentvolumeclaims', key);
-    if (claim !== null && needsCare(claim)) desk.queue(key);
+function onPodChange({ object, before }: InformerChange<Pod>, ctx: ControllerContext<null>): void {
+  for (const { key } of getPodClaims(before ?? object)) {
+    const claim = getCached(ctx.caches, 'persistentvolumeclaims', key);
+    if (claim !== null && needsFinalizerUpdate(claim)) ctx.enqueue(key);
   }
 }
 
-function* mend(cache: Cache, object: Protected): Sync {
-  yield* must(yield* ask(updating(cache, withProtection(object, !isGoing(object)))));
+function* updateFinalizer(cache: CacheName, object: ProtectedObject): SyncTask {
+  yield* unwrapResponse(
+    yield* callApi(
+      buildUpdateRequest(cache, withProtectionFinalizer(object, !isBeingDeleted(object))),
+    ),
+  );
 }
 
-/** That nobody uses it only the server can say: the cache may not know a new pod. */
-function* isUsed(job: SyncContext<null>, claim: PersistentVolumeClaim): Sync<boolean> {
+/**
+ * Only the server can confirm that a claim is unused, because the cache may not have a new pod yet.
+ */
+function* isClaimInUse(ctx: SyncContext<null>, claim: PersistentVolumeClaim): SyncTask<boolean> {
   const { namespace } = claim.metadata;
-  // A pod that has shut down may be waiting for its own claim to go first.
-  const keepsOwn = (pod: Pod) =>
-    isMadeFor(claim, pod) && pod.metadata.deletionGracePeriodSeconds !== 0;
-  const uses = (pod: Pod) =>
+  // A pod that has shut down may be waiting for its own ephemeral claim to be deleted first.
+  const blocksEphemeralClaim = (pod: Pod) =>
+    isClaimOwnedByPod(claim, pod) && pod.metadata.deletionGracePeriodSeconds !== 0;
+  const usesClaim = (pod: Pod) =>
     Boolean(pod.spec.nodeName) &&
-    claimsOf(pod).some(({ key, template }) => key === job.key && (!template || keepsOwn(pod)));
-  if (knownIn(job.caches, 'pods', namespace).some(uses)) return true;
-  const path = pathOf(RESOURCES.pods, { namespace });
-  return (yield* must<KubeList<Pod>>(yield* ask({ method: 'GET', path }))).items.some(uses);
+    getPodClaims(pod).some(
+      ({ key, template }) => key === ctx.key && (!template || blocksEphemeralClaim(pod)),
+    );
+  if (listCachedInNamespace(ctx.caches, 'pods', namespace).some(usesClaim)) return true;
+  const path = buildApiPath(RESOURCES.pods, { namespace });
+  return (yield* unwrapResponse<KubeList<Pod>>(yield* callApi({ method: 'GET', path }))).items.some(
+    usesClaim,
+  );
 }

@@ -1,11 +1,11 @@
 import { canonicalJson } from '../../../kernel/json';
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { Micros } from '../../../kernel/types';
-import { keyOf, pathOf } from '../../../kube/api';
-import type { Change } from '../../../kube/client/informer';
-import { matches, requirementsOf, selects } from '../../../kube/labelSelectors';
-import { isSince, type Release } from '../../../kube/release';
-import { sinceStart, timestamp } from '../../../kube/time';
+import { buildApiPath, getObjectKey } from '../../../kube/api';
+import type { InformerChange } from '../../../kube/client/informer';
+import { matchesRequirements, selectorMatches, toRequirements } from '../../../kube/labelSelectors';
+import { isAtLeastRelease, type Release } from '../../../kube/release';
+import { formatTimestamp, toRunMicros } from '../../../kube/time';
 import type {
   Condition,
   LabelSelector,
@@ -14,125 +14,145 @@ import type {
   ReplicationController,
 } from '../../../kube/types';
 import {
-  controlledBy,
-  controllerOf,
-  known,
-  knownIn,
-  orphansIn,
+  getCached,
+  getControllerRef,
+  listCachedInNamespace,
+  listControlledBy,
+  listOrphans,
   RESOURCES,
-  resolved,
+  resolveControllerRef,
 } from './machinery/caches';
-import { claim, updating } from './machinery/owning';
+import { buildUpdateRequest, claimObjects } from './machinery/owning';
 import {
+  areExpectationsSatisfied,
   createPod,
   deletePod,
-  deletionSeen,
   type Expectations,
   expectCreations,
   expectDeletions,
-  isActive,
+  getMaxRestartCount,
+  getReadyTime,
+  getSidecarStatuses,
+  getTimeUntilAvailable,
+  isPodActive,
   isReady,
-  isSatisfied,
-  lower,
-  readySince,
-  restartsOf,
-  sidecarsOf,
-  slowStart,
-  untilAvailable,
+  lowerExpectations,
+  observeDeletion,
+  slowStartBatch,
 } from './machinery/pods';
 import {
-  ask,
   type Controller,
-  controller,
-  type Desk,
-  fail,
-  must,
-  type Sync,
+  type ControllerContext,
+  callApi,
+  defineController,
+  failSync,
+  runConcurrently,
   type SyncContext,
-  together,
+  type SyncTask,
+  unwrapResponse,
 } from './machinery/syncing';
 
-/** Keeps as many pods as a ReplicaSet wants (pkg/controller/replicaset). */
-export const replicaSetController = controller<Expectations>({
+/** Keeps the number of pods that a ReplicaSet specifies (pkg/controller/replicaset). */
+export const replicaSetController = defineController<Expectations>({
   name: 'replicaset-controller',
   workers: 'concurrent-replicaset-syncs',
-  ...keeping('replicasets'),
+  ...createReplicaControllerBase('replicasets'),
 });
 
-/** The same for its ancestor (pkg/controller/replication). */
-export const replicationController = controller<Expectations>({
+/** Does the same for ReplicationControllers (pkg/controller/replication). */
+export const replicationController = defineController<Expectations>({
   name: 'replicationcontroller-controller',
   account: 'replication-controller',
-  signs: 'replication-controller',
+  eventSource: 'replication-controller',
   workers: 'concurrent-rc-syncs',
-  ...keeping('replicationcontrollers'),
+  ...createReplicaControllerBase('replicationcontrollers'),
 });
 
 type SetCache = 'replicasets' | 'replicationcontrollers';
 type PodSet = ReplicaSet | ReplicationController;
 
-function keeping(cache: SetCache): Omit<Controller<Expectations>, 'name' | 'workers'> {
+function createReplicaControllerBase(
+  cache: SetCache,
+): Omit<Controller<Expectations>, 'name' | 'workers'> {
   return {
     retries: Number.POSITIVE_INFINITY,
     memory: SortedMap.of(),
-    hears: { [cache]: hearSet, pods: (change: Change<Pod>, desk) => hearPod(cache, change, desk) },
-    sync: (job) => sync(cache, job),
+    eventHandlers: {
+      [cache]: onReplicaSetChange,
+      pods: (change: InformerChange<Pod>, ctx) => onPodChange(cache, change, ctx),
+    },
+    sync: (ctx) => syncReplicaSet(cache, ctx),
   };
 }
 
-function selectorOf({ kind, spec }: PodSet): LabelSelector {
+function getSetSelector({ kind, spec }: PodSet): LabelSelector {
   return kind === 'ReplicaSet' ? spec.selector : { matchLabels: spec.selector };
 }
 
-/** Pods that are created or deleted in one sync at most (BurstReplicas). */
-const BURST = 500;
+/** Maximum number of pods created or deleted in one sync (BurstReplicas). */
+const BURST_REPLICAS = 500;
 
-type SetDesk = Desk<Expectations>;
+type ReplicaSetContext = ControllerContext<Expectations>;
 
-function hearSet({ type, object, before }: Change<PodSet>, desk: SetDesk): void {
-  const key = keyOf(object);
-  const isOther = before !== null && before.metadata.uid !== object.metadata.uid;
-  if (type === 'deleted' || isOther) desk.remember((all) => all.without(key));
-  desk.queue(key);
+function onReplicaSetChange(
+  { type, object, before }: InformerChange<PodSet>,
+  ctx: ReplicaSetContext,
+): void {
+  const key = getObjectKey(object);
+  const isReplaced = before !== null && before.metadata.uid !== object.metadata.uid;
+  if (type === 'deleted' || isReplaced)
+    ctx.updateMemory((expectations) => expectations.without(key));
+  ctx.enqueue(key);
 }
 
-function hearPod(cache: SetCache, { type, object: pod, before }: Change<Pod>, desk: SetDesk): void {
-  const isGoing = type === 'deleted' || pod.metadata.deletionTimestamp !== undefined;
-  const set = setOf(cache, pod, desk);
-  if (isGoing) {
-    // Marked is as good as gone: its place can be taken.
-    if (set !== null) {
-      const key = keyOf(set);
-      desk.remember((all) => deletionSeen(all, key, keyOf(pod)));
-      desk.queue(key);
+function onPodChange(
+  cache: SetCache,
+  { type, object: pod, before }: InformerChange<Pod>,
+  ctx: ReplicaSetContext,
+): void {
+  const isDeleted = type === 'deleted' || pod.metadata.deletionTimestamp !== undefined;
+  const replicaSet = resolveReplicaSet(cache, pod, ctx);
+  if (isDeleted) {
+    // A pod with a deletion timestamp counts as deleted and can be replaced.
+    if (replicaSet !== null) {
+      const key = getObjectKey(replicaSet);
+      ctx.updateMemory((expectations) => observeDeletion(expectations, key, getObjectKey(pod)));
+      ctx.enqueue(key);
     }
     return;
   }
-  const controllerBefore = before === null ? null : controllerOf(before);
-  const isMoved = controllerBefore?.uid !== controllerOf(pod)?.uid;
-  if (before !== null && controllerBefore !== null && isMoved) {
-    const old = setOf(cache, before, desk);
-    if (old !== null) desk.queue(keyOf(old));
+  const controllerBefore = before === null ? null : getControllerRef(before);
+  const controllerChanged = controllerBefore?.uid !== getControllerRef(pod)?.uid;
+  if (before !== null && controllerBefore !== null && controllerChanged) {
+    const old = resolveReplicaSet(cache, before, ctx);
+    if (old !== null) ctx.enqueue(getObjectKey(old));
   }
-  if (controllerOf(pod) !== null) {
-    if (set === null) return;
-    const key = keyOf(set);
-    if (before === null) desk.remember((all) => lower(all, key, { add: 1 }));
-    desk.queue(key);
-    const { minReadySeconds = 0 } = set.spec;
+  if (getControllerRef(pod) !== null) {
+    if (replicaSet === null) return;
+    const key = getObjectKey(replicaSet);
+    if (before === null)
+      ctx.updateMemory((expectations) => lowerExpectations(expectations, key, { add: 1 }));
+    ctx.enqueue(key);
+    const { minReadySeconds = 0 } = replicaSet.spec;
     if (before !== null && !isReady(before) && isReady(pod) && minReadySeconds > 0)
-      desk.queue(key, minReadySeconds * 1_000_000);
+      ctx.enqueue(key, minReadySeconds * 1_000_000);
     return;
   }
-  // Nobody controls it: perhaps somebody wants it now.
-  const isOther = canonicalJson(before?.metadata.labels) !== canonicalJson(pod.metadata.labels);
-  if (before !== null && !isOther && !isMoved) return;
-  for (const one of knownIn(desk.caches, cache, pod.metadata.namespace))
-    if (selects(selectorOf(one), pod.metadata.labels)) desk.queue(keyOf(one));
+  // The pod is an orphan, so a matching ReplicaSet may adopt it.
+  const labelsChanged =
+    canonicalJson(before?.metadata.labels) !== canonicalJson(pod.metadata.labels);
+  if (before !== null && !labelsChanged && !controllerChanged) return;
+  for (const candidate of listCachedInNamespace(ctx.caches, cache, pod.metadata.namespace))
+    if (selectorMatches(getSetSelector(candidate), pod.metadata.labels))
+      ctx.enqueue(getObjectKey(candidate));
 }
 
-function setOf(cache: SetCache, pod: Pod, { caches }: SetDesk): PodSet | null {
-  return resolved(
+function resolveReplicaSet(
+  cache: SetCache,
+  pod: Pod,
+  { caches }: ReplicaSetContext,
+): PodSet | null {
+  return resolveControllerRef(
     caches,
     cache,
     cache === 'replicasets' ? 'ReplicaSet' : 'ReplicationController',
@@ -140,93 +160,108 @@ function setOf(cache: SetCache, pod: Pod, { caches }: SetDesk): PodSet | null {
   );
 }
 
-function* sync(cache: SetCache, job: SyncContext<Expectations>): Sync {
-  const { caches, key } = job;
-  const set = known(caches, cache, key);
-  if (set === null) {
-    job.remember((all) => all.without(key));
+function* syncReplicaSet(cache: SetCache, ctx: SyncContext<Expectations>): SyncTask {
+  const { caches, key } = ctx;
+  const replicaSet = getCached(caches, cache, key);
+  if (replicaSet === null) {
+    ctx.updateMemory((expectations) => expectations.without(key));
     return;
   }
-  const mayAct = isSatisfied(job.memory, key, job.now) && !isEnding(set);
+  const needsSync =
+    areExpectationsSatisfied(ctx.memory, key, ctx.now) && !isBeingDeleted(replicaSet);
   const candidates = [
-    ...controlledBy(caches, 'pods', set.metadata.uid),
-    ...orphansIn(caches, 'pods', set.metadata.namespace),
-  ].filter(isActive);
-  const pods = yield* claim(
-    job,
+    ...listControlledBy(caches, 'pods', replicaSet.metadata.uid),
+    ...listOrphans(caches, 'pods', replicaSet.metadata.namespace),
+  ].filter(isPodActive);
+  const pods = yield* claimObjects(
+    ctx,
     'pods',
-    { ...set, spec: { selector: selectorOf(set) } },
+    { ...replicaSet, spec: { selector: getSetSelector(replicaSet) } },
     cache,
     candidates,
   );
-  const error = mayAct ? yield* manage(job, set, pods) : '';
-  const { now, epoch } = job;
-  const written = yield* writeStatus(cache, set, statusOf(set, pods, error, { now, epoch }));
-  if (error !== '') yield* fail(error);
-  const { minReadySeconds = 0 } = set.spec;
+  const error = needsSync ? yield* manageReplicas(ctx, replicaSet, pods) : '';
+  const { now, epoch } = ctx;
+  const written = yield* updateReplicaSetStatus(
+    cache,
+    replicaSet,
+    calculateReplicaSetStatus(replicaSet, pods, error, { now, epoch }),
+  );
+  if (error !== '') yield* failSync(error);
+  const { minReadySeconds = 0 } = replicaSet.spec;
   const { readyReplicas = 0, availableReplicas = 0 } = written.status;
   if (minReadySeconds === 0 || readyReplicas === availableReplicas) return;
-  // Some will be available in a while, and nobody else says so.
+  // No event fires when a ready pod becomes available, so requeue for that time.
   const waits = pods
-    .map((pod) => untilAvailable(pod, minReadySeconds, job) ?? 0)
+    .map((pod) => getTimeUntilAvailable(pod, minReadySeconds, ctx) ?? 0)
     .filter((wait) => wait > 0);
-  job.queue(key, waits.length > 0 ? Math.min(...waits) : minReadySeconds * 1_000_000);
+  ctx.enqueue(key, waits.length > 0 ? Math.min(...waits) : minReadySeconds * 1_000_000);
 }
 
-function isEnding({ metadata }: PodSet): boolean {
+function isBeingDeleted({ metadata }: PodSet): boolean {
   return metadata.deletionTimestamp !== undefined;
 }
 
-/** Creates pods that are missing, deletes those that are too many; gives the first error. */
-function* manage(job: SyncContext<Expectations>, set: PodSet, pods: readonly Pod[]): Sync<string> {
-  const { key } = job;
-  const missing = set.spec.replicas - pods.length;
-  const count = Math.min(Math.abs(missing), BURST);
-  const told = { replicaSet: key, has: pods.length, wants: set.spec.replicas };
+/** Creates missing pods or deletes excess ones. Returns the first error, or ''. */
+function* manageReplicas(
+  ctx: SyncContext<Expectations>,
+  replicaSet: PodSet,
+  pods: readonly Pod[],
+): SyncTask<string> {
+  const { key } = ctx;
+  const missing = replicaSet.spec.replicas - pods.length;
+  const count = Math.min(Math.abs(missing), BURST_REPLICAS);
+  const noteData = { replicaSet: key, has: pods.length, wants: replicaSet.spec.replicas };
   if (missing > 0) {
-    job.remember((all) => expectCreations(all, key, count, job.now));
-    job.note('tooFewReplicas', { ...told, count });
-    const { successes, error } = yield* slowStart(count, () =>
-      createPod(job, set, set.spec.template),
+    ctx.updateMemory((expectations) => expectCreations(expectations, key, count, ctx.now));
+    ctx.note('tooFewReplicas', { ...noteData, count });
+    const { successes, error } = yield* slowStartBatch(count, () =>
+      createPod(ctx, replicaSet, replicaSet.spec.template),
     );
-    // These will never be seen.
-    job.remember((all) => lower(all, key, { add: count - successes }));
+    // Skipped and failed creations will never be observed.
+    ctx.updateMemory((expectations) =>
+      lowerExpectations(expectations, key, { add: count - successes }),
+    );
     return error;
   }
   if (missing === 0) return '';
-  const ranked = ranksOf(pods, relatedPods(job, set));
-  const chosen = podsToDelete(ranked, count, job);
-  job.remember((all) => expectDeletions(all, key, chosen, job.now));
-  job.note('tooManyReplicas', { ...told, pods: chosen.map(({ metadata }) => metadata.name) });
-  const errors = yield* together(chosen.map((pod) => remove(job, set, pod)));
+  const ranked = rankPodsByNodeDensity(pods, getRelatedPods(ctx, replicaSet));
+  const victims = getPodsToDelete(ranked, count, ctx);
+  ctx.updateMemory((expectations) => expectDeletions(expectations, key, victims, ctx.now));
+  ctx.note('tooManyReplicas', { ...noteData, pods: victims.map(({ metadata }) => metadata.name) });
+  const errors = yield* runConcurrently(victims.map((pod) => deleteReplica(ctx, replicaSet, pod)));
   return errors.find((error) => error !== '') ?? '';
 }
 
-function* remove(job: SyncContext<Expectations>, set: PodSet, pod: Pod): Sync<string> {
-  const { code, error } = yield* deletePod(job, set, pod);
+function* deleteReplica(
+  ctx: SyncContext<Expectations>,
+  replicaSet: PodSet,
+  pod: Pod,
+): SyncTask<string> {
+  const { code, error } = yield* deletePod(ctx, replicaSet, pod);
   if (error === '') return '';
-  job.remember((all) => deletionSeen(all, job.key, keyOf(pod)));
+  ctx.updateMemory((expectations) => observeDeletion(expectations, ctx.key, getObjectKey(pod)));
   return code === 404 ? '' : `unable to delete pods: ${error}`;
 }
 
 /** Pods of all ReplicaSets that the same Deployment controls. */
-function relatedPods({ caches }: SyncContext<Expectations>, set: PodSet): Pod[] {
-  const owner = controllerOf(set);
+function getRelatedPods({ caches }: SyncContext<Expectations>, replicaSet: PodSet): Pod[] {
+  const owner = getControllerRef(replicaSet);
   if (owner === null) return [];
-  return controlledBy(caches, 'replicasets', owner.uid).flatMap(({ metadata }) =>
-    controlledBy(caches, 'pods', metadata.uid),
+  return listControlledBy(caches, 'replicasets', owner.uid).flatMap(({ metadata }) =>
+    listControlledBy(caches, 'pods', metadata.uid),
   );
 }
 
-/** A pod, and how many active ones related to it are on its node. */
+/** A pod and the number of related active pods on its node. */
 export interface RankedPod {
   readonly pod: Pod;
   readonly rank: number;
 }
 
-export function ranksOf(pods: readonly Pod[], related: readonly Pod[]): RankedPod[] {
+export function rankPodsByNodeDensity(pods: readonly Pod[], related: readonly Pod[]): RankedPod[] {
   const onNode = new Map<string, number>();
-  for (const pod of related.filter(isActive)) {
+  for (const pod of related.filter(isPodActive)) {
     const { nodeName = '' } = pod.spec;
     onNode.set(nodeName, (onNode.get(nodeName) ?? 0) + 1);
   }
@@ -234,105 +269,118 @@ export function ranksOf(pods: readonly Pod[], related: readonly Pod[]): RankedPo
 }
 
 interface Clock {
-  /** Absent = the newest. */
+  /** Defaults to the latest release. */
   readonly release?: Release;
   readonly now: Micros;
   readonly epoch: Micros;
 }
 
-/** Those whose loss is felt least. */
-export function podsToDelete(pods: readonly RankedPod[], count: number, clock: Clock): Pod[] {
+/** Returns the pods whose deletion is least disruptive. */
+export function getPodsToDelete(pods: readonly RankedPod[], count: number, clock: Clock): Pod[] {
   const sorted =
     count < pods.length
-      ? [...pods].sort((a, b) => compareForDeletion(a, b, clock).order || byUid(a, b))
+      ? [...pods].sort((a, b) => compareForDeletion(a, b, clock).order || compareByUid(a, b))
       : pods;
   return sorted.slice(0, count).map(({ pod }) => pod);
 }
 
-function byUid({ pod: a }: RankedPod, { pod: b }: RankedPod): number {
+function compareByUid({ pod: a }: RankedPod, { pod: b }: RankedPod): number {
   return a.metadata.uid < b.metadata.uid ? -1 : 1;
 }
 
-const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost';
-const PHASES = ['Pending', 'Unknown', 'Running'];
+const DELETION_COST_ANNOTATION = 'controller.kubernetes.io/pod-deletion-cost';
+const PHASE_DELETION_ORDER = ['Pending', 'Unknown', 'Running'];
 
-/** Below 0: `a` goes first; 0: neither is better, whatever comes after; null: the next rule decides. */
-type Rule = (a: RankedPod, b: RankedPod, clock: Clock) => number | null;
+/**
+ * Returns a negative number if `a` is deleted first, 0 for a final tie, or null to defer to the
+ * next rule.
+ */
+type DeletionRule = (a: RankedPod, b: RankedPod, clock: Clock) => number | null;
 
-const RULES: readonly (readonly [name: string, rule: Rule])[] = [
-  ['unassigned', lowest(({ pod }) => ((pod.spec.nodeName ?? '') === '' ? 0 : 1))],
-  ['phase', lowest(({ pod }) => PHASES.indexOf(pod.status.phase ?? 'Pending'))],
-  ['not ready', lowest(({ pod }) => (isReady(pod) ? 1 : 0))],
+const DELETION_RULES: readonly (readonly [name: string, rule: DeletionRule])[] = [
+  ['unassigned', preferLowest(({ pod }) => ((pod.spec.nodeName ?? '') === '' ? 0 : 1))],
+  ['phase', preferLowest(({ pod }) => PHASE_DELETION_ORDER.indexOf(pod.status.phase ?? 'Pending'))],
+  ['not ready', preferLowest(({ pod }) => (isReady(pod) ? 1 : 0))],
   [
     'deletion cost',
-    lowest(({ pod }, clock) =>
-      isOld(clock) ? 0 : Number(pod.metadata.annotations?.[DELETION_COST] ?? 0),
+    preferLowest(({ pod }, clock) =>
+      isBefore122(clock) ? 0 : Number(pod.metadata.annotations?.[DELETION_COST_ANNOTATION] ?? 0),
     ),
   ],
-  ['crowded node', lowest(({ rank }) => -rank)],
-  ['ready for a shorter time', youngest(({ pod }, { epoch }) => readySince(pod, epoch))],
-  ['more restarts', lowest(({ pod }) => -restartsOf(pod.status.containerStatuses))],
-  ['more restarts', lowest(({ pod }) => -restartsOf(sidecarsOf(pod)))],
-  ['younger', youngest(createdAt)],
+  ['crowded node', preferLowest(({ rank }) => -rank)],
+  ['ready for a shorter time', preferYoungest(({ pod }, { epoch }) => getReadyTime(pod, epoch))],
+  ['more restarts', preferLowest(({ pod }) => -getMaxRestartCount(pod.status.containerStatuses))],
+  ['more restarts', preferLowest(({ pod }) => -getMaxRestartCount(getSidecarStatuses(pod)))],
+  ['younger', preferYoungest(getCreationTime)],
 ];
 
-/** PodDeletionCost and LogarithmicScaleDown are on from 1.22. */
-function isOld({ release }: Clock): boolean {
-  return release !== undefined && !isSince(release, 22);
+/** PodDeletionCost and LogarithmicScaleDown are enabled from 1.22. */
+function isBefore122({ release }: Clock): boolean {
+  return release !== undefined && !isAtLeastRelease(release, 22);
 }
 
-function lowest(numberOf: (one: RankedPod, clock: Clock) => number): Rule {
-  return (a, b, clock) => Math.sign(numberOf(a, clock) - numberOf(b, clock)) || null;
+function preferLowest(getValue: (ranked: RankedPod, clock: Clock) => number): DeletionRule {
+  return (a, b, clock) => Math.sign(getValue(a, clock) - getValue(b, clock)) || null;
 }
 
-/** Ages count by their power of two, so that pods of about the same age are equal: nobody is spared for ever. */
-function youngest(timeOf: (one: RankedPod, clock: Clock) => Micros | null): Rule {
+/** Compares ages on a log2 scale, so that pods of similar age tie and no pod is spared forever. */
+function preferYoungest(getTime: (ranked: RankedPod, clock: Clock) => Micros | null): DeletionRule {
   return (a, b, clock) => {
-    const [first, second] = [timeOf(a, clock), timeOf(b, clock)];
+    const [first, second] = [getTime(a, clock), getTime(b, clock)];
     if (first === second) return null;
     if (first === null || second === null) return first === null ? -1 : 1;
-    if (isOld(clock)) return Math.sign(second - first);
-    return Math.sign(magnitude(clock.now - first) - magnitude(clock.now - second));
+    if (isBefore122(clock)) return Math.sign(second - first);
+    return Math.sign(getLogAge(clock.now - first) - getLogAge(clock.now - second));
   };
 }
 
-function magnitude(age: Micros): number {
+function getLogAge(age: Micros): number {
   return age > 0 ? Math.trunc(Math.log2(age * 1_000)) : -1;
 }
 
-/** Which of two pods goes first, and by which rule (ActivePodsWithRanks); 0 = their uids decide. */
+/**
+ * Returns which of two pods is deleted first and the deciding rule (ActivePodsWithRanks). An order
+ * of 0 leaves it to their UIDs.
+ */
 export function compareForDeletion(
   a: RankedPod,
   b: RankedPod,
   clock: Clock,
 ): { readonly order: number; readonly rule: string } {
-  for (const [name, rule] of RULES) {
+  for (const [name, rule] of DELETION_RULES) {
     const order = rule(a, b, clock);
     if (order !== null) return { order, rule: name };
   }
   return { order: 0, rule: '' };
 }
 
-function createdAt({ pod }: RankedPod, { epoch }: Clock): Micros | null {
+function getCreationTime({ pod }: RankedPod, { epoch }: Clock): Micros | null {
   const { creationTimestamp = '' } = pod.metadata;
-  return creationTimestamp === '' ? null : sinceStart(epoch, creationTimestamp);
+  return creationTimestamp === '' ? null : toRunMicros(epoch, creationTimestamp);
 }
 
 type SetStatus = ReplicaSet['status'];
 
-/** What there is, and what has failed. Numbers of 0 are left out but for the first, as Go writes them. */
-export function statusOf(
+/**
+ * Computes the replica counts and the failure condition. Zero counts other than `replicas` are
+ * omitted, as in Go.
+ */
+export function calculateReplicaSetStatus(
   { metadata, spec, status }: PodSet,
   pods: readonly Pod[],
   error: string,
   clock: Clock,
 ): SetStatus {
   const { minReadySeconds = 0 } = spec;
-  const template = requirementsOf({ matchLabels: spec.template.metadata?.labels ?? {} });
-  const fullyLabeled = pods.filter((pod) => matches(template, pod.metadata.labels)).length;
+  const template = toRequirements({ matchLabels: spec.template.metadata?.labels ?? {} });
+  const fullyLabeled = pods.filter((pod) =>
+    matchesRequirements(template, pod.metadata.labels),
+  ).length;
   const ready = pods.filter(isReady).length;
-  const available = pods.filter((pod) => untilAvailable(pod, minReadySeconds, clock) === 0).length;
-  const conditions = conditionsOf(
+  const available = pods.filter(
+    (pod) => getTimeUntilAvailable(pod, minReadySeconds, clock) === 0,
+  ).length;
+  const conditions = updateFailureCondition(
     status?.conditions ?? [],
     spec.replicas - pods.length,
     error,
@@ -349,8 +397,8 @@ export function statusOf(
   };
 }
 
-/** `missing` < 0 = there are too many pods. */
-function conditionsOf(
+/** A negative `missing` means that there are too many pods. */
+function updateFailureCondition(
   before: readonly Condition[],
   missing: number,
   message: string,
@@ -362,21 +410,29 @@ function conditionsOf(
   const failure: Condition = {
     type: 'ReplicaFailure',
     status: 'True',
-    lastTransitionTime: timestamp(epoch, now),
+    lastTransitionTime: formatTimestamp(epoch, now),
     reason: missing > 0 ? 'FailedCreate' : 'FailedDelete',
     message,
   };
   return [...before, failure];
 }
 
-/** Writes the status if it is news; who was too late looks once more what there is now. */
-function* writeStatus(cache: SetCache, set: PodSet, status: SetStatus): Sync<PodSet> {
-  if (canonicalJson(set.status) === canonicalJson(status)) return set;
-  const first = yield* ask(updating(cache, { ...set, status } as PodSet, 'status'));
+/** Writes the status if it changed. On an error it rereads the object and tries once more. */
+function* updateReplicaSetStatus(
+  cache: SetCache,
+  replicaSet: PodSet,
+  status: SetStatus,
+): SyncTask<PodSet> {
+  if (canonicalJson(replicaSet.status) === canonicalJson(status)) return replicaSet;
+  const first = yield* callApi(
+    buildUpdateRequest(cache, { ...replicaSet, status } as PodSet, 'status'),
+  );
   if (first.error === '') return first.body as PodSet;
-  const { namespace, name } = set.metadata;
-  const path = pathOf(RESOURCES[cache], { namespace, name });
-  const current = yield* must<PodSet>(yield* ask({ method: 'GET', path }));
-  const again = { ...current, status } as PodSet;
-  return yield* must<PodSet>(yield* ask(updating(cache, again, 'status')));
+  const { namespace, name } = replicaSet.metadata;
+  const path = buildApiPath(RESOURCES[cache], { namespace, name });
+  const current = yield* unwrapResponse<PodSet>(yield* callApi({ method: 'GET', path }));
+  const retried = { ...current, status } as PodSet;
+  return yield* unwrapResponse<PodSet>(
+    yield* callApi(buildUpdateRequest(cache, retried, 'status')),
+  );
 }

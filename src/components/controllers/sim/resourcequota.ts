@@ -1,61 +1,75 @@
 import { isSameJson } from '../../../kernel/json';
-import { keyOf, pathOf } from '../../../kube/api';
-import type { Change } from '../../../kube/client/informer';
-import { compareQuantities, sumOf } from '../../../kube/quantity';
+import { buildApiPath, getObjectKey } from '../../../kube/api';
+import type { InformerChange } from '../../../kube/client/informer';
+import { addQuantities, compareQuantities } from '../../../kube/quantity';
 import {
-  isCharged,
+  getQuotaNamesForResource,
+  getQuotaResource,
+  getQuotaUsage,
   isInScope,
-  namesAbout,
+  isPodChargedToQuota,
   type ResourceQuota,
-  resourceBehind,
-  usageOf,
 } from '../../../kube/quotas';
-import { timestamp } from '../../../kube/time';
+import { formatTimestamp } from '../../../kube/time';
 import type { KubeList, KubeObject, Pod, Service } from '../../../kube/types';
-import { type Cache, known, knownIn } from './machinery/caches';
-import { updating } from './machinery/owning';
-import { ask, controller, type Desk, must, type Sync, type SyncContext } from './machinery/syncing';
-import { discover } from './namespace';
+import { type CacheName, getCached, listCachedInNamespace } from './machinery/caches';
+import { buildUpdateRequest } from './machinery/owning';
+import {
+  type ControllerContext,
+  callApi,
+  defineController,
+  type SyncContext,
+  type SyncTask,
+  unwrapResponse,
+} from './machinery/syncing';
+import { discoverNamespacedResources } from './namespace';
 
 /**
- * Puts a quota into force by writing its status, and counts anew when something has gone. What comes is charged by
- * admission, so a charge for what was never stored stays until the next count (pkg/controller/resourcequota).
+ * Activates a quota by writing its status, and recounts usage when an object is deleted. Admission
+ * charges new objects, so a charge for an object that was never stored remains until the next
+ * recount (pkg/controller/resourcequota).
  */
-export const resourceQuotaController = controller<null>({
+export const resourceQuotaController = defineController<null>({
   name: 'resourcequota-controller',
   workers: 'concurrent-resource-quota-syncs',
   retries: Number.POSITIVE_INFINITY,
   memory: null,
-  hears: {
-    resourcequotas: (change: Change<ResourceQuota>, desk) => {
+  eventHandlers: {
+    resourcequotas: (change: InformerChange<ResourceQuota>, ctx) => {
       const { type, object, before } = change;
-      if (type === 'deleted') replenish(change, desk);
-      // Not for a status: it would undo the charge for an object that it has not heard of yet.
+      if (type === 'deleted') replenishQuota(change, ctx);
+      // Status changes are ignored: a recount would undo the charge for an object that the cache
+      // has not seen yet.
       else if (before === null || !isSameJson(before.spec.hard, object.spec.hard))
-        desk.queue(keyOf(object));
+        ctx.enqueue(getObjectKey(object));
     },
-    pods: replenish,
-    persistentvolumeclaims: replenish,
+    pods: replenishQuota,
+    persistentvolumeclaims: replenishQuota,
   },
-  hearsOwn: replenish,
-  sync,
+  onPrivateChange: replenishQuota,
+  sync: syncResourceQuota,
 });
 
 /** --resource-quota-sync-period. */
-const RESYNC = 300_000_000;
-/** Before the name of a cache that it has begun itself. */
-const OWN = 'count/';
+const RESYNC_PERIOD_MICROS = 300_000_000;
+/** Name prefix of the informers that this controller starts itself. */
+const MONITOR_PREFIX = 'count/';
 
-function replenish(change: Change, desk: Desk<null>): void {
-  const quotas = knownIn(desk.caches, 'resourcequotas', change.object.metadata.namespace);
-  if (quotas.length === 0 || !frees(change, timestamp(desk.epoch, desk.now))) return;
-  const resource = change.informer.replace(OWN, '');
+function replenishQuota(change: InformerChange, ctx: ControllerContext<null>): void {
+  const quotas = listCachedInNamespace(
+    ctx.caches,
+    'resourcequotas',
+    change.object.metadata.namespace,
+  );
+  if (quotas.length === 0 || !mayFreeQuota(change, formatTimestamp(ctx.epoch, ctx.now))) return;
+  const resource = change.informer.replace(MONITOR_PREFIX, '');
   for (const quota of quotas)
-    if (namesAbout(resource, quota.spec.hard).length > 0) desk.queue(keyOf(quota));
+    if (getQuotaNamesForResource(resource, quota.spec.hard).length > 0)
+      ctx.enqueue(getObjectKey(quota));
 }
 
 /** pkg/quota/v1/install/update_filter.go. */
-function frees({ type, object, before }: Change, time: string): boolean {
+function mayFreeQuota({ type, object, before }: InformerChange, time: string): boolean {
   if (type !== 'updated') return type === 'deleted';
   if (object.kind === 'Service')
     return (object as Service).spec.type !== (before as Service).spec.type;
@@ -63,57 +77,65 @@ function frees({ type, object, before }: Change, time: string): boolean {
   const [pod, old] = [object as Pod, before as Pod];
   return (
     !pod.spec.activeDeadlineSeconds !== !old.spec.activeDeadlineSeconds ||
-    (isCharged(old, time) && !isCharged(pod, time))
+    (isPodChargedToQuota(old, time) && !isPodChargedToQuota(pod, time))
   );
 }
 
-function* sync(job: SyncContext<null>): Sync {
-  const quota = known(job.caches, 'resourcequotas', job.key);
+function* syncResourceQuota(ctx: SyncContext<null>): SyncTask {
+  const quota = getCached(ctx.caches, 'resourcequotas', ctx.key);
   if (quota === null) return;
   const { hard = {} } = quota.spec;
   const names = Object.keys(hard).sort();
-  const counted = new Map<string, string>();
-  for (const resource of new Set(names.map(resourceBehind))) {
+  const usageByName = new Map<string, string>();
+  for (const resource of new Set(names.map(getQuotaResource))) {
     const objects =
-      resource === '' ? null : yield* objectsOf(job, resource, quota.metadata.namespace);
+      resource === '' ? null : yield* listObjects(ctx, resource, quota.metadata.namespace);
     if (objects === null) continue;
-    const time = timestamp(job.epoch, job.now);
+    const time = formatTimestamp(ctx.epoch, ctx.now);
     const usages = objects
-      .filter((one) => isInScope(quota, one))
-      .map((one) => usageOf(resource, one, time));
-    for (const name of namesAbout(resource, hard))
-      counted.set(
+      .filter((object) => isInScope(quota, object))
+      .map((object) => getQuotaUsage(resource, object, time));
+    for (const name of getQuotaNamesForResource(resource, hard))
+      usageByName.set(
         name,
-        usages.reduce((sum, usage) => sumOf(sum, usage[name] ?? '0'), '0'),
+        usages.reduce((sum, usage) => addQuantities(sum, usage[name] ?? '0'), '0'),
       );
   }
-  job.queue(job.key, RESYNC);
-  const { hard: inForce = {}, used: charged = {} } = quota.status ?? {};
-  const isTrue = [...counted].every(
+  ctx.enqueue(ctx.key, RESYNC_PERIOD_MICROS);
+  const { hard: enforced = {}, used: charged = {} } = quota.status ?? {};
+  const isUsageCurrent = [...usageByName].every(
     ([name, amount]) => compareQuantities(charged[name] ?? '-1', amount) === 0,
   );
-  if (isTrue && isSameJson(inForce, hard)) return;
+  if (isUsageCurrent && isSameJson(enforced, hard)) return;
   const used = Object.fromEntries(
-    names.filter((name) => counted.has(name)).map((name) => [name, counted.get(name)]),
+    names.filter((name) => usageByName.has(name)).map((name) => [name, usageByName.get(name)]),
   );
   const next = { ...quota, status: { hard, used } };
-  yield* must(yield* ask(updating('resourcequotas', next, 'status')));
+  yield* unwrapResponse(yield* callApi(buildUpdateRequest('resourcequotas', next, 'status')));
 }
 
-/** The real one watches every kind from its start; this one from the first quota that names it. null = it is not served. */
-function* objectsOf(
-  job: SyncContext<null>,
+/**
+ * Lists a resource's objects, or returns null if it is not served. Upstream watches every kind from
+ * startup; here a watch starts with the first quota that names it.
+ */
+function* listObjects(
+  ctx: SyncContext<null>,
   resource: string,
   namespace = '',
-): Sync<readonly KubeObject[] | null> {
-  const cache = Object.hasOwn(resourceQuotaController.hears, resource) ? resource : OWN + resource;
-  if (job.caches.informers[cache]?.hasSynced) return knownIn(job.caches, cache as Cache, namespace);
-  const served = yield* discover(resource.includes('.') ? '/apis' : '/api');
+): SyncTask<readonly KubeObject[] | null> {
+  const cache = Object.hasOwn(resourceQuotaController.eventHandlers, resource)
+    ? resource
+    : MONITOR_PREFIX + resource;
+  if (ctx.caches.informers[cache]?.hasSynced)
+    return listCachedInNamespace(ctx.caches, cache as CacheName, namespace);
+  const served = yield* discoverNamespacedResources(resource.includes('.') ? '/apis' : '/api');
   const kind = served.find(
-    (one) => (one.group ? `${one.resource}.${one.group}` : one.resource) === resource,
+    (candidate) =>
+      (candidate.group ? `${candidate.resource}.${candidate.group}` : candidate.resource) ===
+      resource,
   );
   if (kind === undefined) return null;
-  job.follow(cache, { apiVersion: kind.apiVersion, resource: kind.resource, query: '' });
-  const listed = yield* ask({ method: 'GET', path: pathOf(kind, { namespace }) });
-  return (yield* must<KubeList>(listed)).items;
+  ctx.startInformer(cache, { apiVersion: kind.apiVersion, resource: kind.resource, query: '' });
+  const response = yield* callApi({ method: 'GET', path: buildApiPath(kind, { namespace }) });
+  return (yield* unwrapResponse<KubeList>(response)).items;
 }

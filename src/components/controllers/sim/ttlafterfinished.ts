@@ -1,50 +1,63 @@
 import type { Micros } from '../../../kernel/types';
-import { keyOf } from '../../../kube/api';
-import type { Change } from '../../../kube/client/informer';
-import { type BatchJob, endOf } from '../../../kube/jobs';
-import { sinceStart } from '../../../kube/time';
-import { known } from './machinery/caches';
-import { getting } from './machinery/owning';
-import { ask, controller, type Desk, must, type SyncContext } from './machinery/syncing';
+import { getObjectKey } from '../../../kube/api';
+import type { InformerChange } from '../../../kube/client/informer';
+import { type BatchJob, getJobFinishedCondition } from '../../../kube/jobs';
+import { toRunMicros } from '../../../kube/time';
+import { getCached } from './machinery/caches';
+import { buildGetRequest } from './machinery/owning';
+import {
+  type ControllerContext,
+  callApi,
+  defineController,
+  type SyncContext,
+  unwrapResponse,
+} from './machinery/syncing';
 
-/** Deletes a Job, pods first, `ttlSecondsAfterFinished` after its end (pkg/controller/ttlafterfinished). */
-export const ttlAfterFinishedController = controller<null>({
+/**
+ * Deletes a Job, pods first, `ttlSecondsAfterFinished` after it finishes
+ * (pkg/controller/ttlafterfinished).
+ */
+export const ttlAfterFinishedController = defineController<null>({
   name: 'ttl-after-finished-controller',
   workers: 'concurrent-ttl-after-finished-syncs',
   retries: Number.POSITIVE_INFINITY,
   memory: null,
-  hears: {
-    jobs: ({ type, object }: Change<BatchJob>, desk) => {
-      if (type !== 'deleted' && timeToLive(object, desk) !== null) desk.queue(keyOf(object));
+  eventHandlers: {
+    jobs: ({ type, object }: InformerChange<BatchJob>, ctx) => {
+      if (type !== 'deleted' && getRemainingTtl(object, ctx) !== null)
+        ctx.enqueue(getObjectKey(object));
     },
   },
-  *sync(work) {
-    if (!isDue(work, known(work.caches, 'jobs', work.key))) return;
-    // Somebody may have given it more time than the cache knows.
-    const request = getting('jobs', work.key);
-    const answer = yield* ask(request);
-    if (answer.code === 404) return;
-    const fresh = yield* must<BatchJob>(answer);
-    if (!isDue(work, fresh)) return;
-    work.note('jobExpired', { job: work.key });
+  *sync(ctx) {
+    if (!checkTtlExpired(ctx, getCached(ctx.caches, 'jobs', ctx.key))) return;
+    // Reread the Job, because its TTL may have been extended since it was cached.
+    const request = buildGetRequest('jobs', ctx.key);
+    const response = yield* callApi(request);
+    if (response.code === 404) return;
+    const fresh = yield* unwrapResponse<BatchJob>(response);
+    if (!checkTtlExpired(ctx, fresh)) return;
+    ctx.note('jobExpired', { job: ctx.key });
     const body = { propagationPolicy: 'Foreground', preconditions: { uid: fresh.metadata.uid } };
-    yield* must(yield* ask({ ...request, method: 'DELETE', body }));
+    yield* unwrapResponse(yield* callApi({ ...request, method: 'DELETE', body }));
   },
 });
 
-/** null = no time is running out. */
-export function timeToLive(
+/** Returns the time until the Job's TTL expires, or null if no TTL is running. */
+export function getRemainingTtl(
   job: BatchJob,
-  { epoch, now }: Pick<Desk, 'epoch' | 'now'>,
+  { epoch, now }: Pick<ControllerContext, 'epoch' | 'now'>,
 ): Micros | null {
-  const [ended, seconds] = [endOf(job)?.lastTransitionTime, job.spec.ttlSecondsAfterFinished];
-  if (!ended || seconds === undefined || job.metadata.deletionTimestamp) return null;
-  return sinceStart(epoch, ended) + seconds * 1_000_000 - now;
+  const [finishedAt, seconds] = [
+    getJobFinishedCondition(job)?.lastTransitionTime,
+    job.spec.ttlSecondsAfterFinished,
+  ];
+  if (!finishedAt || seconds === undefined || job.metadata.deletionTimestamp) return null;
+  return toRunMicros(epoch, finishedAt) + seconds * 1_000_000 - now;
 }
 
-/** If it will be, its key comes again then. */
-function isDue(work: SyncContext<null>, job: BatchJob | null): boolean {
-  const left = job && timeToLive(job, work);
-  if (left !== null && left > 0) work.queue(work.key, left);
-  return left !== null && left <= 0;
+/** Returns whether the TTL has expired. If it expires later, requeues the key for that time. */
+function checkTtlExpired(ctx: SyncContext<null>, job: BatchJob | null): boolean {
+  const remaining = job && getRemainingTtl(job, ctx);
+  if (remaining !== null && remaining > 0) ctx.enqueue(ctx.key, remaining);
+  return remaining !== null && remaining <= 0;
 }

@@ -1,27 +1,29 @@
+/** Summarizes a run as a sequence of steps, from its notes and from what etcd stored. */
+
 import type { ScriptBody } from '../../../kernel/script';
 import type { Micros, Note } from '../../../kernel/types';
 import type { Node, Pod } from '../../../kube/types';
-import type { ActionBody, Moment } from '../../contract';
-import { runIndex } from '../../noted';
-import { hasEnded, isReady } from '../sim/machinery/pods';
-import { AT_ONCE, descendantsOf, pastOf } from './workloads';
+import type { ActionBody, QueryContext } from '../../contract';
+import { createRunIndex } from '../../noted';
+import { isPodTerminal, isReady } from '../sim/machinery/pods';
+import { getDescendantIds, getObjectHistory, SETTLE_MICROS } from './workloads';
 
-/** What followed in a run, for somebody who goes through it press by press: from its notes, and from what etcd stored. */
+/** One step of a run, for a viewer who advances through it one click at a time. */
 
 export interface Consequence {
-  /** When it has settled, so that the picture shows it. */
+  /** Time when the step has settled and is visible in the figure. */
   readonly at: Micros;
-  /** When it began. */
+  /** Time when the step began. */
   readonly since: Micros;
   /** At most two, in the order in which they happened. Empty if there were only actions. */
   readonly summaries: readonly FactSummary[];
-  /** What the scenario or the viewer did meanwhile: the cause of what comes next may be this. */
-  readonly deeds: readonly ActionBody['action'][];
+  /** Actions by the scenario or the viewer during the step. They may cause the next step. */
+  readonly actions: readonly ActionBody['action'][];
 }
 
 /** Facts of one kind that happened together; they make one sentence. */
 export interface FactSummary {
-  readonly kind: Kind;
+  readonly kind: FactKind;
   readonly subjects: ValueSample;
   /** Whether the facts are about several objects, which may share a name. */
   readonly isPlural: boolean;
@@ -35,18 +37,21 @@ export interface ValueSample {
   readonly count: number;
 }
 
-interface Fact {
+interface RunFact {
   readonly at: Micros;
-  readonly kind: Kind;
-  /** Id of what it is about. */
+  readonly kind: FactKind;
+  /** ID of the affected object. */
   readonly id: string;
   readonly by: string;
   /** A node, an address or a count. */
   readonly detail: string;
 }
 
-/** The weightiest first: of what happens at once, only so much is said. */
-const KINDS = [
+/**
+ * Sentence templates, most important first. Only the top ones are used when several things happen
+ * at once.
+ */
+const FACT_KINDS = [
   'leaseLost',
   'elected',
   'machineMissing',
@@ -75,10 +80,10 @@ const KINDS = [
   'gone',
   'pending',
 ] as const;
-export type Kind = (typeof KINDS)[number];
+export type FactKind = (typeof FACT_KINDS)[number];
 
-/** What a note is about, and its detail; null = it is not told. */
-function factOf({ reason, about, data }: Note): readonly [Kind, string, unknown?] | null {
+/** Returns a note's kind, subject and detail, or null if the note is not described. */
+function noteToFact({ reason, about, data }: Note): readonly [FactKind, string, unknown?] | null {
   switch (reason) {
     case 'elected':
     case 'leaseLost':
@@ -110,33 +115,34 @@ function factOf({ reason, about, data }: Note): readonly [Kind, string, unknown?
   }
 }
 
-const notedIn = runIndex(
-  () => ({ facts: [] as Fact[], deeds: [] as { at: Micros; action: ActionBody['action'] }[] }),
-  ({ facts, deeds }, { at, body, notes }) => {
-    const done = body.type === 'script' ? (body as ScriptBody).action : null;
-    if (done?.type === 'action') deeds.push({ at, action: (done as ActionBody).action });
+const getNotedFacts = createRunIndex(
+  () => ({ facts: [] as RunFact[], actions: [] as { at: Micros; action: ActionBody['action'] }[] }),
+  ({ facts, actions }, { at, body, notes }) => {
+    const scriptAction = body.type === 'script' ? (body as ScriptBody).action : null;
+    if (scriptAction?.type === 'action')
+      actions.push({ at, action: (scriptAction as ActionBody).action });
     for (const note of notes) {
-      const [kind, id = '', detail = ''] = factOf(note) ?? [];
+      const [kind, id = '', detail = ''] = noteToFact(note) ?? [];
       if (kind !== undefined) facts.push({ at, kind, id, by: note.about, detail: String(detail) });
     }
   },
 );
 
-function podState(pod: Pod | null, before: Kind | null): Kind {
+function getPodFactKind(pod: Pod | null, before: FactKind | null): FactKind {
   if (pod === null) return 'gone';
   if (pod.metadata.deletionTimestamp) return 'terminating';
-  if (hasEnded(pod)) return 'ended';
+  if (isPodTerminal(pod)) return 'ended';
   if (isReady(pod)) return 'ready';
   if (before === 'ready' || before === 'unready') return 'unready';
   return pod.spec.nodeName ? 'placed' : 'pending';
 }
 
-/** Each change in how a pod or a node is. */
-function* storedIn(history: Moment['history']): Generator<Fact> {
-  for (const [id, versions] of pastOf(history).versions) {
+/** Yields each state change of a pod or node. */
+function* getStoredFacts(history: QueryContext['history']): Generator<RunFact> {
+  for (const [id, versions] of getObjectHistory(history).versions) {
     const isPod = id.startsWith('pod/');
     if (!isPod && !id.startsWith('node/')) continue;
-    let before: Kind | null = null;
+    let before: FactKind | null = null;
     for (const { at, object } of versions) {
       const pod = isPod ? (object as Pod | null) : null;
       const node =
@@ -145,7 +151,7 @@ function* storedIn(history: Moment['history']): Generator<Fact> {
           : isReady(object as Node)
             ? 'nodeReady'
             : 'nodeNotReady';
-      const kind: Kind = isPod ? podState(pod, before) : node;
+      const kind: FactKind = isPod ? getPodFactKind(pod, before) : node;
       const detail = (kind === 'ended' ? pod?.status?.phase : pod?.spec.nodeName) ?? '';
       if (kind !== before) yield { at, kind, id, by: '', detail };
       before = kind;
@@ -153,11 +159,11 @@ function* storedIn(history: Moment['history']): Generator<Fact> {
   }
 }
 
-/** A controller that tries again notes the same again. */
-function withoutRepeats(facts: readonly Fact[]): Fact[] {
+/** A controller that retries adds the same note again. */
+function withoutRepeats(facts: readonly RunFact[]): RunFact[] {
   const last = new Map<string, string>();
   return facts.filter(({ id, kind, by, detail }) => {
-    // A process may win its lease again without having said that it lost it: it was stopped.
+    // A process that was stopped can win the lease again without a note that it lost it.
     if (kind === 'elected') return last.delete(id) || true;
     const isNew = last.get(id) !== `${kind} ${by} ${detail}`;
     last.set(id, `${kind} ${by} ${detail}`);
@@ -165,81 +171,92 @@ function withoutRepeats(facts: readonly Fact[]): Fact[] {
   });
 }
 
-/** However busy a cluster is, one press leads no further into it than this. */
-const LONGEST = 2_000_000;
+/** Maximum duration of one step, however busy the cluster is. */
+const MAX_STEP_MICROS = 2_000_000;
 
-interface Ask {
+interface ConsequencesQuery {
   readonly after: Micros;
-  /** Of pods, only those of this workload are told; '' = all. */
+  /** Only this workload's pods are described; '' means all pods. */
   readonly workload: string;
 }
 
-/** In all that is computed. */
-export function consequences({ history }: Moment, { after, workload }: Ask): Consequence[] {
-  const { facts, deeds } = notedIn(history);
-  const family = workload === '' ? null : descendantsOf(history, workload);
-  const isMeant = ({ id }: Fact) =>
-    family === null ||
+/** Lists the steps in the part of the run that has been computed. */
+export function listConsequences(
+  { history }: QueryContext,
+  { after, workload }: ConsequencesQuery,
+): Consequence[] {
+  const { facts, actions } = getNotedFacts(history);
+  const descendants = workload === '' ? null : getDescendantIds(history, workload);
+  const isRelevant = ({ id }: RunFact) =>
+    descendants === null ||
     (id.startsWith('scaled/')
-      ? nameOf(id) === nameOf(workload)
-      : !id.startsWith('pod/') || family.has(id));
-  const inOrder = (a: { at: Micros }, b: { at: Micros }) => a.at - b.at;
-  const told = withoutRepeats([...facts, ...storedIn(history)].sort(inOrder)).filter(isMeant);
-  const all = [...told, ...deeds].filter(({ at }) => at > after).sort(inOrder);
-  const found: Consequence[] = [];
-  let burst: typeof all = [];
-  for (const [i, one] of all.entries()) {
-    burst.push(one);
-    const since = burst[0]?.at ?? one.at;
-    const next = all[i + 1]?.at ?? Number.POSITIVE_INFINITY;
-    if (next === one.at || (next - one.at <= AT_ONCE && next - since <= LONGEST)) continue;
-    const own = burst.filter((each) => 'kind' in each);
-    found.push({
-      at: Math.min(one.at + AT_ONCE, next - 1),
+      ? getNameFromId(id) === getNameFromId(workload)
+      : !id.startsWith('pod/') || descendants.has(id));
+  const byTime = (a: { at: Micros }, b: { at: Micros }) => a.at - b.at;
+  const relevantFacts = withoutRepeats([...facts, ...getStoredFacts(history)].sort(byTime)).filter(
+    isRelevant,
+  );
+  const timeline = [...relevantFacts, ...actions].filter(({ at }) => at > after).sort(byTime);
+  const result: Consequence[] = [];
+  let burst: typeof timeline = [];
+  for (const [i, entry] of timeline.entries()) {
+    burst.push(entry);
+    const since = burst[0]?.at ?? entry.at;
+    const next = timeline[i + 1]?.at ?? Number.POSITIVE_INFINITY;
+    if (next === entry.at || (next - entry.at <= SETTLE_MICROS && next - since <= MAX_STEP_MICROS))
+      continue;
+    const burstFacts = burst.filter((item) => 'kind' in item);
+    result.push({
+      at: Math.min(entry.at + SETTLE_MICROS, next - 1),
       since,
-      summaries: selectKeyFacts(own).map(summarizeFacts),
-      deeds: burst.flatMap((each) => ('action' in each ? [each.action] : [])),
+      summaries: selectKeyFacts(burstFacts).map(summarizeFacts),
+      actions: burst.flatMap((item) => ('action' in item ? [item.action] : [])),
     });
     burst = [];
   }
-  return found;
+  return result;
 }
 
-/** What is said of a pod after its end is about its successor, which may have the same name. */
-const ENDS: readonly Kind[] = ['evicted', 'orphaned'];
-const SUCCEEDS: readonly Kind[] = ['unschedulable', 'placed', 'pending', 'ready'];
+/** Facts about a pod after one of these refer to its successor, which may have the same name. */
+const POD_END_KINDS: readonly FactKind[] = ['evicted', 'orphaned'];
+const SUCCESSOR_KINDS: readonly FactKind[] = ['unschedulable', 'placed', 'pending', 'ready'];
 
-/** The weightiest thing, and one more that it does not imply, in the order in which they happened. */
-function selectKeyFacts(facts: readonly Fact[]): Fact[][] {
-  const weightiest = (some: readonly Fact[]) => {
-    const kind = KINDS.find((one) => some.some((fact) => fact.kind === one));
-    return some.filter((fact) => fact.kind === kind);
+/**
+ * Describes the most important fact and one more that it does not imply, in chronological order.
+ */
+function selectKeyFacts(facts: readonly RunFact[]): RunFact[][] {
+  const pickMostImportant = (group: readonly RunFact[]) => {
+    const kind = FACT_KINDS.find((one) => group.some((fact) => fact.kind === one));
+    return group.filter((fact) => fact.kind === kind);
   };
-  const first = weightiest(facts);
+  const first = pickMostImportant(facts);
   const told = new Map(first.map(({ id, kind }) => [id, kind]));
-  const isNews = ({ id, kind }: Fact) => {
-    const said = told.get(id);
-    return said === undefined || (ENDS.includes(said) && SUCCEEDS.includes(kind));
+  const addsInformation = ({ id, kind }: RunFact) => {
+    const describedKind = told.get(id);
+    return (
+      describedKind === undefined ||
+      (POD_END_KINDS.includes(describedKind) && SUCCESSOR_KINDS.includes(kind))
+    );
   };
-  return [first, weightiest(facts.filter(isNews))]
-    .filter((some) => some.length > 0)
+  return [first, pickMostImportant(facts.filter(addsInformation))]
+    .filter((group) => group.length > 0)
     .sort(([a], [b]) => (a?.at ?? 0) - (b?.at ?? 0));
 }
 
-function summarizeFacts(facts: readonly Fact[]): FactSummary {
-  const sample = (getValue: (fact: Fact) => string): ValueSample => {
+function summarizeFacts(facts: readonly RunFact[]): FactSummary {
+  const sample = (getValue: (fact: RunFact) => string): ValueSample => {
     const distinct = [...new Set(facts.map(getValue))];
     return { values: distinct.slice(0, 2), count: distinct.length };
   };
   return {
     kind: facts[0]?.kind ?? 'gone',
-    subjects: sample(({ id }) => nameOf(id)),
+    subjects: sample(({ id }) => getNameFromId(id)),
     isPlural: new Set(facts.map(({ id }) => id)).size > 1,
     actors: sample(({ by }) => by),
     details: sample(({ detail }) => detail),
   };
 }
 
-function nameOf(id: string): string {
+function getNameFromId(id: string): string {
   return id.slice(id.lastIndexOf('/') + 1);
 }

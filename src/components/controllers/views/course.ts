@@ -1,7 +1,9 @@
+/** Builds the view model of the workload panel. */
+
 import type { Micros } from '../../../kernel/types';
-import { keyOf } from '../../../kube/api';
-import { limitsOf } from '../../../kube/fenceposts';
-import { sinceStart } from '../../../kube/time';
+import { getObjectKey } from '../../../kube/api';
+import { getRolloutLimits } from '../../../kube/fenceposts';
+import { toRunMicros } from '../../../kube/time';
 import type {
   ControllerRevision,
   DaemonSet,
@@ -10,109 +12,117 @@ import type {
   Pod,
   ReplicaSet,
 } from '../../../kube/types';
-import type { Moment } from '../../contract';
+import type { QueryContext } from '../../contract';
 import {
-  AUTOSCALER,
-  type Autoscalers,
-  type Average,
-  type Reckoning,
-  type Sample,
+  type AutoscalerStates,
+  HPA_CONTROLLER_NAME,
+  type MetricCalculation,
+  type PodMetricSample,
+  type ScaleCalculation,
 } from '../autoscaling';
-import { hashOf } from '../sim/controllerRevisions';
-import { boundsOf } from '../sim/daemonset/posts';
-import { areEqual, byTemplate } from '../sim/deployment/revisions';
-import { available, total, wanted } from '../sim/deployment/rollout';
-import { controllerOf } from '../sim/machinery/caches';
-import { hasEnded, isActive, isReady } from '../sim/machinery/pods';
-import { type Counted, countOf, idOf, makesPods, ordinalsOf } from './ownerChain';
-import { partitionOf } from './shortfall';
+import { getRevisionHash } from '../sim/controllerRevisions';
+import { getDaemonUpdateLimits } from '../sim/daemonset/posts';
+import { areTemplatesEqual, splitNewAndOldReplicaSets } from '../sim/deployment/revisions';
+import { getAvailableReplicas, getDesiredReplicas, sumReplicas } from '../sim/deployment/rollout';
+import { getControllerRef } from '../sim/machinery/caches';
+import { isPodActive, isPodTerminal, isReady } from '../sim/machinery/pods';
 import {
-  headOf,
-  type Link,
-  pastOf,
-  type Run,
-  runAt,
-  type Version,
-  type WhyShort,
-  whyOf,
+  getObjectId,
+  getReplicaCounts,
+  getStatefulPodNames,
+  isWorkload,
+  type WorkloadObject,
+} from './ownerChain';
+import { getPartition } from './shortfall';
+import {
+  buildShortfallView,
+  getObjectHeader,
+  getObjectHistory,
+  getRunSnapshot,
+  type ObjectVersion,
+  type RunSnapshot,
+  type ShortfallLink,
+  type ShortfallView,
 } from './workloads';
 
-/** What the workload view draws: pods over time, and the sums that decide what comes next. */
-export interface WorkloadCourse {
-  readonly why: WhyShort;
-  /** Ids of those that could be shown in its place. */
+/** A workload's pods over time, and the calculations that decide its controller's next step. */
+export interface WorkloadHistory {
+  readonly shortfall: ShortfallView;
+  /** IDs of the workloads that can be selected instead. */
   readonly choices: readonly string[];
-  /** Each holds until the next. */
-  readonly levels: readonly Level[];
-  readonly groups: readonly Group[];
-  readonly sums: readonly Sum[];
-  /** A CronJob's. */
+  /** Pod counts over time. Each sample holds until the next. */
+  readonly levels: readonly PodCountSample[];
+  readonly groups: readonly PodGroup[];
+  readonly calculations: readonly Calculation[];
+  /** The schedule if the workload is a CronJob. */
   readonly schedule: string | null;
-  readonly scaling: Scaling | null;
+  readonly scaling: ScalingView | null;
 }
-/** The last look of its autoscaler. */
-export interface Scaling extends Omit<Reckoning, 'averages'> {
+/** The latest calculation of the workload's autoscaler. */
+export interface ScalingView extends Omit<ScaleCalculation, 'averages'> {
   readonly id: string;
-  /** The one that asks for most comes first. Of its `pods` only those that have a row. */
-  readonly averages: readonly (Average & {
-    readonly tally: readonly (readonly [Sample['standing'], number])[];
+  /** Sorted by proposed replicas, highest first. `pods` includes only pods that have a row. */
+  readonly averages: readonly (MetricCalculation & {
+    readonly tally: readonly (readonly [PodMetricSample['standing'], number])[];
   })[];
 }
-export interface Level extends Limits {
+export interface PodCountSample extends ReplicaBounds {
   readonly at: Micros;
   readonly ready: number;
-  /** Those of the ready ones that an update has brought. */
+  /** Number of ready pods that have the new revision. */
   readonly renewed: number;
   readonly unready: number;
 }
-interface Limits {
+interface ReplicaBounds {
   readonly wanted?: number;
   readonly most?: number;
   readonly least?: number;
   readonly maxReplicas?: number;
   readonly minReplicas?: number;
 }
-/** Only where pods of more than one template have been. */
-export interface Edition {
+/**
+ * A pod template's revision. Present only if the workload has had pods of more than one template.
+ */
+export interface TemplateRevision {
   readonly age: 'old' | 'new';
-  /** Those that tell it from the others. */
+  /** The images that distinguish this revision from the others. */
   readonly images: readonly string[];
 }
-/** The pods of one controller. */
-export interface Group extends Pick<Link, 'id' | 'type' | 'name' | 'gist'> {
-  /** How many there are now of each status, or `unready`. */
-  readonly tally: readonly (readonly [string, number])[];
-  /** Of all that it has had, those that tell most, these first. */
-  readonly rows: readonly Row[];
-  readonly edition: Edition | null;
+/** The pods of one owner. */
+export interface PodGroup extends Pick<ShortfallLink, 'id' | 'type' | 'name' | 'summary'> {
+  /** Current number of pods per status, or `unready`. */
+  readonly statusCounts: readonly (readonly [string, number])[];
+  /** The most informative of all pods that the owner has had, most informative first. */
+  readonly rows: readonly PodRow[];
+  readonly revision: TemplateRevision | null;
   readonly deletedAt: Micros | null;
   readonly count: number;
 }
-export interface Row extends Pick<Link, 'id' | 'name' | 'gist'> {
+export interface PodRow extends Pick<ShortfallLink, 'id' | 'name' | 'summary'> {
   readonly order: number;
   readonly note: 'held' | 'unmade' | 'removed' | null;
-  /** null also where its group says it. */
-  readonly edition: Edition | null;
+  /** Also null if the group shows the revision. */
+  readonly revision: TemplateRevision | null;
   readonly isSelected: boolean;
   readonly hasFailed: boolean;
-  /** When the Job's pod before it failed, if it was made after that. */
+  /** Time when the Job's previous pod failed, if this pod was created after that. */
   readonly failureAt: Micros | null;
-  readonly spans: readonly Span[];
+  readonly spans: readonly PodStateSpan[];
 }
-interface Span {
+interface PodStateSpan {
   readonly at: Micros;
   readonly state: PodState;
   readonly isNew: boolean;
 }
 type PodState = 'unready' | 'ready' | 'ending' | 'over';
 
-/** The last line is what the others come to. */
-export interface Sum {
-  readonly lines: readonly (readonly [Term, number, sign?: '+' | '−'])[];
-  /** The fields behind it, as they are written. */
+/** A calculation whose last line is the result of the others. */
+export interface Calculation {
+  readonly lines: readonly (readonly [CalculationTerm, number, sign?: '+' | '−'])[];
+  /** The spec fields behind the calculation, as written in a manifest. */
   readonly fields: string;
 }
-type Term =
+type CalculationTerm =
   | 'available'
   | 'useless'
   | 'mustStay'
@@ -133,229 +143,263 @@ type Term =
   | 'restarts'
   | 'mayFail';
 
-/** As many as a panel has room for: the answer is as small for 2,000 pods as for 20. */
-const MOST = { groups: 3, rows: 16, levels: 400 };
+/** Limits that fit a panel, so the result is as small for 2,000 pods as for 20. */
+const MAX_SHOWN = { groups: 3, rows: 16, levels: 400 };
 
-/** Of the workload that the first of `ids` belongs to which belongs to one; else of the first that lacks something. */
-export function workloadCourse(
-  moment: Moment,
+/**
+ * Uses the workload of the first ID that belongs to one, or else the first workload that lacks
+ * pods.
+ */
+export function buildWorkloadHistory(
+  moment: QueryContext,
   { ids }: { readonly ids: readonly string[] },
-): WorkloadCourse | null {
-  const run = runAt(moment);
-  const ownerOf = (one: KubeObject) => {
-    const { kind = '', name } = controllerOf(one) ?? (one as Counted).spec?.scaleTargetRef ?? {};
-    return run.get(`${kind.toLowerCase()}/${one.metadata.namespace}/${name}`) ?? one;
+): WorkloadHistory | null {
+  const run = getRunSnapshot(moment);
+  const getOwner = (item: KubeObject) => {
+    const { kind = '', name } =
+      getControllerRef(item) ?? (item as WorkloadObject).spec?.scaleTargetRef ?? {};
+    return run.get(`${kind.toLowerCase()}/${item.metadata.namespace}/${name}`) ?? item;
   };
   const roots = run.objects.filter(
-    (one) => makesPods(one) && (ownerOf(one) === one || !makesPods(ownerOf(one))),
+    (item) => isWorkload(item) && (getOwner(item) === item || !isWorkload(getOwner(item))),
   );
   const root =
     ids
       .flatMap((id) => run.get(id) ?? [])
-      .flatMap((one) => [one, ownerOf(one), ownerOf(ownerOf(one))])
-      .find((one) => roots.includes(one)) ??
-    roots.find((one) => countOf(one).have < countOf(one).wanted) ??
+      .flatMap((item) => [item, getOwner(item), getOwner(getOwner(item))])
+      .find((item) => roots.includes(item)) ??
+    roots.find((item) => getReplicaCounts(item).have < getReplicaCounts(item).wanted) ??
     roots[0];
   if (root === undefined) return null;
-  const why = whyOf(run, root);
-  const makers = makersOf(run, root);
-  const editionOf = editionsOf(run, root, makers);
-  const weight = ({ owner, lives }: Maker) =>
-    lives.some(({ last }) => ids.includes(idOf(last)))
+  const shortfall = buildShortfallView(run, root);
+  const podOwners = getPodOwners(run, root);
+  const getRevision = createRevisionLookup(run, root, podOwners);
+  const getPriority = ({ owner, podHistories }: PodOwner) =>
+    podHistories.some(({ last }) => ids.includes(getObjectId(last)))
       ? 2
-      : Number(run.childrenOf<Pod>(owner, 'Pod').some(isActive));
-  const shown = makers.toSorted((a, b) => weight(a) - weight(b)).slice(-MOST.groups);
-  const named = why.links.map(({ id }) => id);
-  const groups = makers
-    .filter((one) => shown.includes(one))
-    .map((one) => groupOf(run, one, editionOf, { selected: ids, named }));
-  const sums = sumsOf(run, root);
-  const isRolling = sums.some(({ lines }) => lines.some(([term]) => term === 'mayGo'));
+      : Number(run.getChildren<Pod>(owner, 'Pod').some(isPodActive));
+  const shown = podOwners
+    .toSorted((a, b) => getPriority(a) - getPriority(b))
+    .slice(-MAX_SHOWN.groups);
+  const linkedIds = shortfall.links.map(({ id }) => id);
+  const groups = podOwners
+    .filter((item) => shown.includes(item))
+    .map((item) => buildPodGroup(run, item, getRevision, { selected: ids, named: linkedIds }));
+  const calculations = buildCalculations(run, root);
+  const isRolling = calculations.some(({ lines }) => lines.some(([term]) => term === 'mayGo'));
   const hpa = run.objects.find(
-    (one) => one.kind === 'HorizontalPodAutoscaler' && ownerOf(one) === root,
+    (item) => item.kind === 'HorizontalPodAutoscaler' && getOwner(item) === root,
   );
   return {
-    why,
-    choices: roots.map(idOf),
-    levels: levelsOf(
+    shortfall,
+    choices: roots.map(getObjectId),
+    levels: buildPodCountSamples(
       run,
-      // One pair of bounds at a time: the one that decides now.
-      boundsOver(run, root, isRolling ? undefined : hpa),
-      makers.flatMap(({ lives }) => lives.map((life) => spansOf(life, editionOf))),
+      // Show only the pair of bounds that currently applies.
+      getBoundsHistory(run, root, isRolling ? undefined : hpa),
+      podOwners.flatMap(({ podHistories }) =>
+        podHistories.map((objectHistory) => toStateSpans(objectHistory, getRevision)),
+      ),
     ),
     groups,
-    sums,
-    schedule: (root as Counted).spec?.schedule ?? null,
-    scaling: hpa ? scalingOf(run, hpa, groups) : null,
+    calculations,
+    schedule: (root as WorkloadObject).spec?.schedule ?? null,
+    scaling: hpa ? buildScalingView(run, hpa, groups) : null,
   };
 }
 
-function scalingOf({ leader }: Run, hpa: KubeObject, groups: readonly Group[]): Scaling | null {
-  const memory = leader?.controllers[AUTOSCALER]?.memory as Autoscalers | undefined;
-  const last = memory?.get(keyOf(hpa))?.last;
+function buildScalingView(
+  { leader }: RunSnapshot,
+  hpa: KubeObject,
+  groups: readonly PodGroup[],
+): ScalingView | null {
+  const memory = leader?.controllers[HPA_CONTROLLER_NAME]?.memory as AutoscalerStates | undefined;
+  const last = memory?.get(getObjectKey(hpa))?.last;
   if (last === undefined) return null;
-  const drawn = new Set(groups.flatMap(({ rows }) => rows.map(({ name }) => name)));
-  const averages = last.averages.map((one) => ({
-    ...one,
-    pods: one.pods.filter(({ name }) => drawn.has(name)),
-    tally: tallyOf(one.pods.map(({ standing }) => standing)),
+  const shownPods = new Set(groups.flatMap(({ rows }) => rows.map(({ name }) => name)));
+  const averages = last.averages.map((item) => ({
+    ...item,
+    pods: item.pods.filter(({ name }) => shownPods.has(name)),
+    tally: countOccurrences(item.pods.map(({ standing }) => standing)),
   }));
-  return { ...last, id: idOf(hpa), averages: averages.sort((a, b) => b.replicas - a.replicas) };
+  return {
+    ...last,
+    id: getObjectId(hpa),
+    averages: averages.sort((a, b) => b.replicas - a.replicas),
+  };
 }
 
-function tallyOf<T extends string>(all: readonly T[]): [T, number][] {
-  return [...new Set(all)].sort().map((one) => [one, all.filter((other) => other === one).length]);
+function countOccurrences<T extends string>(values: readonly T[]): [T, number][] {
+  return [...new Set(values)]
+    .sort()
+    .map((item) => [item, values.filter((other) => other === item).length]);
 }
 
-/** All that had one name, while they were one owner's: a StatefulSet's pod comes again. */
-interface Life {
-  readonly versions: readonly Version[];
+/** All versions stored under one name while it had one owner. A StatefulSet reuses pod names. */
+interface ObjectHistory {
+  readonly versions: readonly ObjectVersion[];
   readonly last: KubeObject;
 }
 
-function livesUnder(run: Run, owner: KubeObject): Life[] {
+function getChildHistories(run: RunSnapshot, owner: KubeObject): ObjectHistory[] {
   const { uid } = owner.metadata;
   const ids = new Set([
-    ...(pastOf(run.moment.history).children.get(uid) ?? []),
-    ...run.childrenOf(owner).map(idOf),
+    ...(getObjectHistory(run.moment.history).children.get(uid) ?? []),
+    ...run.getChildren(owner).map(getObjectId),
   ]);
   return [...ids].flatMap((id) => {
     const versions = run
-      .versionsOf(id)
-      .map((one) =>
-        one.object && controllerOf(one.object)?.uid === uid ? one : { ...one, object: null },
+      .getVersions(id)
+      .map((item) =>
+        item.object && getControllerRef(item.object)?.uid === uid
+          ? item
+          : { ...item, object: null },
       );
     const last = versions.findLast(({ object }) => object !== null)?.object;
     return last ? { versions, last } : [];
   });
 }
 
-interface Maker {
-  readonly owner: Counted;
+interface PodOwner {
+  readonly owner: WorkloadObject;
   readonly deletedAt: Micros | null;
-  /** Of its pods. */
-  readonly lives: readonly Life[];
+  readonly podHistories: readonly ObjectHistory[];
 }
 
-function makersOf(run: Run, root: KubeObject): Maker[] {
-  const podsOf = (owner: KubeObject) =>
-    livesUnder(run, owner).filter(({ last }) => last.kind === 'Pod');
-  const below = livesUnder(run, root).filter(({ last }) => makesPods(last));
-  if (below.length === 0) return [{ owner: root, deletedAt: null, lives: podsOf(root) }];
-  return below.map(({ last, versions }) => {
-    const present = run.get(idOf(last));
-    // A Deployment makes its deleted ReplicaSet again, under the same name.
-    const namesakes = new Map(
+function getPodOwners(run: RunSnapshot, root: KubeObject): PodOwner[] {
+  const getPodHistories = (owner: KubeObject) =>
+    getChildHistories(run, owner).filter(({ last }) => last.kind === 'Pod');
+  const childOwners = getChildHistories(run, root).filter(({ last }) => isWorkload(last));
+  if (childOwners.length === 0)
+    return [{ owner: root, deletedAt: null, podHistories: getPodHistories(root) }];
+  return childOwners.map(({ last, versions }) => {
+    const present = run.get(getObjectId(last));
+    // A Deployment recreates a deleted ReplicaSet with the same name.
+    const versionsByUid = new Map(
       versions.flatMap(({ object }) => (object ? [[object.metadata.uid, object] as const] : [])),
     );
     return {
       owner: present ?? last,
       deletedAt: present ? null : (versions.at(-1)?.at ?? null),
-      lives: [...namesakes.values()].flatMap(podsOf),
+      podHistories: [...versionsByUid.values()].flatMap(getPodHistories),
     };
   });
 }
 
-/** Of a pod, or of a Deployment's ReplicaSet. */
-type Editions = (object: KubeObject) => Edition | null;
+/** Returns the revision of a pod or of a Deployment's ReplicaSet. */
+type RevisionLookup = (object: KubeObject) => TemplateRevision | null;
 
-function editionsOf(run: Run, root: Counted, makers: readonly Maker[]): Editions {
+function createRevisionLookup(
+  run: RunSnapshot,
+  root: WorkloadObject,
+  podOwners: readonly PodOwner[],
+): RevisionLookup {
   const template = root.spec?.template;
   if (!template || !['Deployment', 'StatefulSet', 'DaemonSet'].includes(root.kind))
     return () => null;
   const hasSets = root.kind === 'Deployment';
-  const markOf = (one?: KubeObject) =>
-    one && (hasSets ? one.metadata.labels?.['pod-template-hash'] : hashOf(one));
+  const getHash = (item?: KubeObject) =>
+    item && (hasSets ? item.metadata.labels?.['pod-template-hash'] : getRevisionHash(item));
   const newest =
     root.status?.updateRevision ??
-    markOf(
+    getHash(
       hasSets
-        ? makers.find(({ owner }) => areEqual(owner.spec?.template ?? template, template))?.owner
+        ? podOwners.find(({ owner }) =>
+            areTemplatesEqual(owner.spec?.template ?? template, template),
+          )?.owner
         : run
-            .childrenOf<ControllerRevision>(root, 'ControllerRevision')
+            .getChildren<ControllerRevision>(root, 'ControllerRevision')
             .toSorted((a, b) => a.revision - b.revision)
             .at(-1),
     );
   const specs = new Map([[newest, template.spec]]);
-  for (const { versions } of makers.flatMap(({ lives }) => lives))
-    for (const { object } of versions) if (object) specs.set(markOf(object), (object as Pod).spec);
-  const imagesOf = (spec?: Pod['spec']) =>
+  for (const { versions } of podOwners.flatMap(({ podHistories }) => podHistories))
+    for (const { object } of versions) if (object) specs.set(getHash(object), (object as Pod).spec);
+  const getImages = (spec?: Pod['spec']) =>
     spec?.containers.flatMap(({ image }) => image ?? []) ?? [];
-  const tells = (image: string) =>
-    [...specs.values()].some((spec) => !imagesOf(spec).includes(image));
-  const editions = new Map(
-    [...specs].map(([mark, spec]): [typeof mark, Edition] => [
-      mark,
-      { age: mark === newest ? 'new' : 'old', images: imagesOf(spec).filter(tells) },
+  const isDistinguishing = (image: string) =>
+    [...specs.values()].some((spec) => !getImages(spec).includes(image));
+  const revisions = new Map(
+    [...specs].map(([hash, spec]): [typeof hash, TemplateRevision] => [
+      hash,
+      { age: hash === newest ? 'new' : 'old', images: getImages(spec).filter(isDistinguishing) },
     ]),
   );
   return (object) =>
-    editions.size > 1 && object !== root ? (editions.get(markOf(object)) ?? null) : null;
+    revisions.size > 1 && object !== root ? (revisions.get(getHash(object)) ?? null) : null;
 }
 
-function spansOf({ versions }: Life, editionOf: Editions): Span[] {
-  const stateOf = (pod: Pod | null): PodState => {
-    if (pod === null || hasEnded(pod)) return 'over';
-    return !isActive(pod) ? 'ending' : isReady(pod) ? 'ready' : 'unready';
+function toStateSpans({ versions }: ObjectHistory, getRevision: RevisionLookup): PodStateSpan[] {
+  const getPodState = (pod: Pod | null): PodState => {
+    if (pod === null || isPodTerminal(pod)) return 'over';
+    return !isPodActive(pod) ? 'ending' : isReady(pod) ? 'ready' : 'unready';
   };
   return versions
     .map(({ at, object }) => ({
       at,
-      state: stateOf(object as Pod | null),
-      isNew: object !== null && editionOf(object)?.age === 'new',
+      state: getPodState(object as Pod | null),
+      isNew: object !== null && getRevision(object)?.age === 'new',
     }))
     .filter(({ state }, i, all) => state !== all[i - 1]?.state);
 }
 
-interface Change {
+interface HistoryChange {
   readonly at: Micros;
-  readonly limits?: Limits;
-  readonly from?: Span | undefined;
-  readonly to?: Span;
+  readonly limits?: ReplicaBounds;
+  readonly from?: PodStateSpan | undefined;
+  readonly to?: PodStateSpan;
 }
 
-function boundsOver(run: Run, root: KubeObject, hpa: KubeObject | undefined): Change[] {
-  const over = (one: KubeObject, read: (version: Counted) => Limits) =>
+function getBoundsHistory(
+  run: RunSnapshot,
+  root: KubeObject,
+  hpa: KubeObject | undefined,
+): HistoryChange[] {
+  const mapVersions = (item: KubeObject, read: (version: WorkloadObject) => ReplicaBounds) =>
     run
-      .versionsOf(idOf(one))
+      .getVersions(getObjectId(item))
       .flatMap(({ at, object }) =>
-        object?.metadata.uid === one.metadata.uid ? { at, limits: read(object) } : [],
+        object?.metadata.uid === item.metadata.uid ? { at, limits: read(object) } : [],
       );
-  if (hpa === undefined) return over(root, limitsIn);
-  const sizes = over(root, (one) => ({ wanted: countOf(one).wanted }));
-  const ranges = over(hpa, ({ spec: { minReplicas = 1, maxReplicas = 1 } = {} }) => ({
+  if (hpa === undefined) return mapVersions(root, getReplicaBounds);
+  const sizes = mapVersions(root, (item) => ({ wanted: getReplicaCounts(item).wanted }));
+  const ranges = mapVersions(hpa, ({ spec: { minReplicas = 1, maxReplicas = 1 } = {} }) => ({
     minReplicas,
     maxReplicas,
   }));
   return [...sizes, ...ranges].map(({ at }) => ({
     at,
     limits: {
-      ...sizes.findLast((one) => one.at <= at)?.limits,
-      ...ranges.findLast((one) => one.at <= at)?.limits,
+      ...sizes.findLast((item) => item.at <= at)?.limits,
+      ...ranges.findLast((item) => item.at <= at)?.limits,
     },
   }));
 }
 
-function levelsOf(run: Run, bounds: readonly Change[], lives: readonly Span[][]): Level[] {
+function buildPodCountSamples(
+  run: RunSnapshot,
+  bounds: readonly HistoryChange[],
+  podSpans: readonly PodStateSpan[][],
+): PodCountSample[] {
   const changes = [
     ...bounds,
-    ...lives.flatMap((spans) =>
-      spans.map((to, i): Change => ({ at: to.at, from: spans[i - 1], to })),
+    ...podSpans.flatMap((spans) =>
+      spans.map((to, i): HistoryChange => ({ at: to.at, from: spans[i - 1], to })),
     ),
   ].sort((a, b) => a.at - b.at);
   const counts = { ready: 0, renewed: 0, unready: 0 };
-  const count = (span: Span | undefined, by: number) => {
-    if (span?.state === 'ready' || span?.state === 'unready') counts[span.state] += by;
-    if (span?.state === 'ready' && span.isNew) counts.renewed += by;
+  const addToCounts = (span: PodStateSpan | undefined, delta: number) => {
+    if (span?.state === 'ready' || span?.state === 'unready') counts[span.state] += delta;
+    if (span?.state === 'ready' && span.isNew) counts.renewed += delta;
   };
   const start = changes[0]?.at ?? 0;
-  const slices = new Map<number, Level>();
-  let limits: Limits = {};
+  const slices = new Map<number, PodCountSample>();
+  let limits: ReplicaBounds = {};
   for (const { at, from, to, ...change } of changes) {
     limits = change.limits ?? limits;
-    count(from, -1);
-    count(to, 1);
-    const slice = Math.floor((MOST.levels * (at - start)) / (run.now - start + 1));
+    addToCounts(from, -1);
+    addToCounts(to, 1);
+    const slice = Math.floor((MAX_SHOWN.levels * (at - start)) / (run.now - start + 1));
     slices.set(slice, {
       ...limits,
       at: slices.get(slice)?.at ?? at,
@@ -365,197 +409,213 @@ function levelsOf(run: Run, bounds: readonly Change[], lives: readonly Span[][])
   return [...slices.values()];
 }
 
-function limitsIn(owner: Counted): Limits {
+function getReplicaBounds(owner: WorkloadObject): ReplicaBounds {
   const { kind, spec } = owner;
-  const { wanted: count } = countOf(owner);
+  const { wanted: count } = getReplicaCounts(owner);
   if (kind === 'CronJob') return {};
   if (kind === 'Job') return { most: spec?.parallelism ?? 1 };
   if (spec?.strategy?.rollingUpdate)
-    return { wanted: count, ...limitsOf(spec.strategy.rollingUpdate, count) };
+    return { wanted: count, ...getRolloutLimits(spec.strategy.rollingUpdate, count) };
   if (kind !== 'DaemonSet' || spec?.updateStrategy?.type === 'OnDelete') return { wanted: count };
-  const { surge, unavailable } = boundsOf(owner as DaemonSet, count);
+  const { surge, unavailable } = getDaemonUpdateLimits(owner as DaemonSet, count);
   return { wanted: count, most: count + surge, least: Math.max(0, count - unavailable) };
 }
 
-/** By the container's own clock, which is what the Job's controller counts its back-off from. */
-function failureOf(run: Run, { status }: Pod): Micros | null {
+/** Uses the container's finish time, from which the Job controller counts its backoff. */
+function getFailureTime(run: RunSnapshot, { status }: Pod): Micros | null {
   const ends = (status.containerStatuses ?? []).flatMap(
     ({ state }) => state.terminated?.finishedAt ?? [],
   );
   return status.phase === 'Failed' && ends.length > 0
-    ? Math.max(...ends.map((end) => sinceStart(run.epoch, end)))
+    ? Math.max(...ends.map((end) => toRunMicros(run.epoch, end)))
     : null;
 }
 
-function groupOf(
-  run: Run,
-  { owner, lives, deletedAt }: Maker,
-  editionOf: Editions,
-  { selected, named }: Record<'selected' | 'named', readonly string[]>,
-): Group {
-  const ordinals = new Map(ordinalsOf(owner).map((name, i) => [name, i]));
-  const pods = run.childrenOf<Pod>(owner, 'Pod');
-  const edition = editionOf(owner);
-  const noteOf = ({ last, versions }: Life): Row['note'] => {
+function buildPodGroup(
+  run: RunSnapshot,
+  { owner, podHistories, deletedAt }: PodOwner,
+  getRevision: RevisionLookup,
+  { selected, named: linkedIds }: Record<'selected' | 'named', readonly string[]>,
+): PodGroup {
+  const ordinals = new Map(getStatefulPodNames(owner).map((name, i) => [name, i]));
+  const pods = run.getChildren<Pod>(owner, 'Pod');
+  const revision = getRevision(owner);
+  const getRowNote = ({ last, versions }: ObjectHistory): PodRow['note'] => {
     if (versions.at(-1)?.object === null) return 'removed';
-    if ((ordinals.get(last.metadata.name) ?? Number.POSITIVE_INFINITY) < partitionOf(owner))
+    if ((ordinals.get(last.metadata.name) ?? Number.POSITIVE_INFINITY) < getPartition(owner))
       return 'held';
     return null;
   };
-  const rows = lives.map((life, i): Row => {
-    const { id, name, gist } = headOf(life.last);
-    const spans = spansOf(life, editionOf);
-    const before = owner.kind === 'Job' ? lives[i - 1] : undefined;
-    const failureAt = before ? failureOf(run, before.last as Pod) : null;
-    const note = noteOf(life);
+  const rows = podHistories.map((objectHistory, i): PodRow => {
+    const { id, name, summary } = getObjectHeader(objectHistory.last);
+    const spans = toStateSpans(objectHistory, getRevision);
+    const before = owner.kind === 'Job' ? podHistories[i - 1] : undefined;
+    const failureAt = before ? getFailureTime(run, before.last as Pod) : null;
+    const note = getRowNote(objectHistory);
     return {
       id,
       name,
       note,
-      gist: note === 'removed' ? '' : gist,
+      summary: note === 'removed' ? '' : summary,
       order: ordinals.get(name) ?? ordinals.size + i,
       spans,
-      edition: edition === null ? editionOf(life.last) : null,
+      revision: revision === null ? getRevision(objectHistory.last) : null,
       isSelected: selected.includes(id),
-      hasFailed: note !== 'removed' && (life.last as Pod).status?.phase === 'Failed',
+      hasFailed: note !== 'removed' && (objectHistory.last as Pod).status?.phase === 'Failed',
       failureAt: failureAt !== null && failureAt < (spans[0]?.at ?? 0) ? failureAt : null,
     };
   });
-  const made = new Set(rows.map(({ name }) => name));
+  const createdNames = new Set(rows.map(({ name }) => name));
   for (const [name, order] of ordinals)
-    if (!made.has(name))
+    if (!createdNames.has(name))
       rows.push({
         id: `pod/${owner.metadata.namespace}/${name}`,
         name,
-        gist: '',
+        summary: '',
         order,
         note: 'unmade',
-        edition: null,
+        revision: null,
         isSelected: false,
         hasFailed: false,
         failureAt: null,
         spans: [],
       });
-  const rank = ({ id, isSelected, spans }: Row) =>
+  const rank = ({ id, isSelected, spans }: PodRow) =>
     isSelected
       ? -2
-      : named.includes(id)
+      : linkedIds.includes(id)
         ? -1
         : ['unready', 'ending', 'ready', undefined, 'over'].indexOf(spans.at(-1)?.state);
-  const changed = ({ spans }: Row) => spans.at(-1)?.at ?? 0;
-  rows.sort((a, b) => rank(a) - rank(b) || changed(b) - changed(a));
+  const getLastChangeTime = ({ spans }: PodRow) => spans.at(-1)?.at ?? 0;
+  rows.sort((a, b) => rank(a) - rank(b) || getLastChangeTime(b) - getLastChangeTime(a));
   return {
-    ...headOf(owner),
-    edition,
+    ...getObjectHeader(owner),
+    revision,
     deletedAt,
-    tally: tallyOf(pods.map(statusOf)),
+    statusCounts: countOccurrences(pods.map(getDisplayStatus)),
     count: rows.length,
-    rows: rows.slice(0, MOST.rows),
+    rows: rows.slice(0, MAX_SHOWN.rows),
   };
 }
 
-/** `Running` alone would pass for good news. */
-function statusOf(pod: Pod): string {
-  const { gist } = headOf(pod);
-  return gist === 'Running' && !isReady(pod) ? 'unready' : gist;
+/** Reports an unready running pod as `unready`, because `Running` alone would look healthy. */
+function getDisplayStatus(pod: Pod): string {
+  const { summary } = getObjectHeader(pod);
+  return summary === 'Running' && !isReady(pod) ? 'unready' : summary;
 }
 
-function sumsOf(run: Run, owner: Counted): Sum[] {
+function buildCalculations(run: RunSnapshot, owner: WorkloadObject): Calculation[] {
   const { kind, spec = {}, status = {} } = owner;
-  const { have, wanted: count } = countOf(owner);
+  const { have, wanted: count } = getReplicaCounts(owner);
   if (kind === 'CronJob')
     return run
-      .childrenOf(owner, 'Job')
+      .getChildren(owner, 'Job')
       .slice(-1)
-      .flatMap((job) => sumsOf(run, job));
-  if (kind === 'Job') return jobSums(run, owner);
-  const { most = count, least } = limitsIn(owner);
+      .flatMap((job) => buildCalculations(run, job));
+  if (kind === 'Job') return buildJobCalculations(run, owner);
+  const { most = count, least } = getReplicaBounds(owner);
   const { maxSurge = 0, maxUnavailable = 0 } =
     (spec.strategy ?? spec.updateStrategy)?.rollingUpdate ?? {};
-  const lacking = sum('lacking', '', ['wanted', count], ['ready', have, '−']);
+  const lacking = buildCalculation('lacking', '', ['wanted', count], ['ready', have, '−']);
   if (kind === 'StatefulSet' && status.updateRevision !== status.currentRevision) {
-    const due = new Set(ordinalsOf(owner).slice(partitionOf(owner)));
+    const updatableNames = new Set(getStatefulPodNames(owner).slice(getPartition(owner)));
     const updated = run
-      .childrenOf(owner, 'Pod')
-      .filter((pod) => due.has(pod.metadata.name) && hashOf(pod) === status.updateRevision);
+      .getChildren(owner, 'Pod')
+      .filter(
+        (pod) =>
+          updatableNames.has(pod.metadata.name) && getRevisionHash(pod) === status.updateRevision,
+      );
     return [
-      sum(
+      buildCalculation(
         'toUpdate',
-        `partition: ${partitionOf(owner)}`,
+        `partition: ${getPartition(owner)}`,
         ['wanted', count],
-        ['held', count - due.size, '−'],
+        ['held', count - updatableNames.size, '−'],
         ['updated', updated.length, '−'],
       ),
       lacking,
     ];
   }
   if (least === undefined) return [lacking];
-  const mayGo = (ready: number, useless: number) =>
-    sum(
+  const buildScaleDownCalculation = (ready: number, unavailableOld: number) =>
+    buildCalculation(
       'mayGo',
       `${least} = ${count} − ${count - least} (maxUnavailable: ${maxUnavailable})`,
       ['available', ready],
-      ['useless', useless, '+'],
+      ['useless', unavailableOld, '+'],
       ['mustStay', least, '−'],
     );
-  const mayCome = (there: number) =>
-    sum(
+  const buildScaleUpCalculation = (requested: number) =>
+    buildCalculation(
       'mayCome',
       `${most} = ${count} + ${most - count} (maxSurge: ${maxSurge})`,
       ['most', most],
-      ['there', there, '−'],
+      ['there', requested, '−'],
     );
   if (kind === 'DaemonSet') {
-    const pods = run.childrenOf<Pod>(owner, 'Pod').filter(isActive);
+    const pods = run.getChildren<Pod>(owner, 'Pod').filter(isPodActive);
     if ((status.updatedNumberScheduled ?? 0) >= pods.length) return [lacking];
-    return [most > count ? mayCome(pods.length) : mayGo(status.numberAvailable ?? 0, 0)];
+    return [
+      most > count
+        ? buildScaleUpCalculation(pods.length)
+        : buildScaleDownCalculation(status.numberAvailable ?? 0, 0),
+    ];
   }
-  const sets = run.childrenOf<ReplicaSet>(owner, 'ReplicaSet');
-  const { old } = byTemplate(owner as Deployment, sets);
-  if (total(old, wanted) === 0) return [lacking];
-  // `spare` of `shrinkOld`, in terms that can be seen: an old pod that was told to go counts no more.
-  const staying = (set: ReplicaSet) => Math.min(wanted(set), available(set) ?? 0);
+  const sets = run.getChildren<ReplicaSet>(owner, 'ReplicaSet');
+  const { old } = splitNewAndOldReplicaSets(owner as Deployment, sets);
+  if (sumReplicas(old, getDesiredReplicas) === 0) return [lacking];
+  // Restates the scale-down budget of `planOldReplicaSetsScaleDown` in visible terms: an old pod
+  // that is already scaled away does not count.
+  const countStayingPods = (set: ReplicaSet) =>
+    Math.min(getDesiredReplicas(set), getAvailableReplicas(set) ?? 0);
   return [
-    mayGo(total(sets, staying), total(old, wanted) - total(old, staying)),
-    mayCome(total(sets, wanted)),
+    buildScaleDownCalculation(
+      sumReplicas(sets, countStayingPods),
+      sumReplicas(old, getDesiredReplicas) - sumReplicas(old, countStayingPods),
+    ),
+    buildScaleUpCalculation(sumReplicas(sets, getDesiredReplicas)),
   ];
 }
 
-function jobSums(run: Run, job: Counted): Sum[] {
+function buildJobCalculations(run: RunSnapshot, job: WorkloadObject): Calculation[] {
   const { completions, backoffLimit = 0, backoffLimitPerIndex, template } = job.spec ?? {};
-  const { have, wanted: count } = countOf(job);
-  const work = sum(
+  const { have, wanted: count } = getReplicaCounts(job);
+  const completionCalculation = buildCalculation(
     'toSucceed',
     `completions: ${completions ?? '<unset>'}`,
     ['wanted', count],
     ['succeeded', have, '−'],
   );
-  if (backoffLimitPerIndex !== undefined) return [work];
+  if (backoffLimitPerIndex !== undefined) return [completionCalculation];
   const restarts = run
-    .childrenOf<Pod>(job, 'Pod')
-    .filter(isActive)
+    .getChildren<Pod>(job, 'Pod')
+    .filter(isPodActive)
     .flatMap(({ status }) => [
       ...(status.initContainerStatuses ?? []),
       ...(status.containerStatuses ?? []),
     ])
-    .reduce((all, { restartCount }) => all + restartCount, 0);
+    .reduce((total, { restartCount }) => total + restartCount, 0);
   const failed = job.status?.failed ?? 0;
-  // Both are held against the limit, each by itself.
-  const isRestarted = template?.spec.restartPolicy === 'OnFailure' && restarts > failed;
+  // Restarts and failures are each compared with the limit separately.
+  const countsRestarts = template?.spec.restartPolicy === 'OnFailure' && restarts > failed;
   return [
-    work,
-    sum(
+    completionCalculation,
+    buildCalculation(
       'mayFail',
       `backoffLimit: ${backoffLimit}`,
       ['tolerated', backoffLimit],
-      isRestarted ? ['restarts', restarts, '−'] : ['failed', failed, '−'],
+      countsRestarts ? ['restarts', restarts, '−'] : ['failed', failed, '−'],
     ),
   ];
 }
 
-function sum(result: Term, fields: string, ...terms: Sum['lines']): Sum {
+function buildCalculation(
+  result: CalculationTerm,
+  fields: string,
+  ...terms: Calculation['lines']
+): Calculation {
   const value = terms.reduce(
-    (all, [, number, sign]) => (sign === '−' ? all - number : all + number),
+    (total, [, number, sign]) => (sign === '−' ? total - number : total + number),
     0,
   );
   return {

@@ -1,34 +1,37 @@
 import type { Note, SimEvent } from '../../../kernel/types';
-import { keyOf } from '../../../kube/api';
-import { type BatchJob, type CronJob, endOf } from '../../../kube/jobs';
+import { getObjectKey } from '../../../kube/api';
+import { type BatchJob, type CronJob, getJobFinishedCondition } from '../../../kube/jobs';
 import type { KubeEvent, KubeObject, Pod } from '../../../kube/types';
-import { storedObjects } from '../../apiserver/objects';
-import type { Moment } from '../../contract';
-import { membersIn, newestStore } from '../../etcd/members';
-import { runIndex } from '../../noted';
-import { calendarOf, secondsOf } from '../sim/cronjob/calendar';
-import { controllerOf } from '../sim/machinery/caches';
+import { listStoredObjects } from '../../apiserver/objects';
+import type { QueryContext } from '../../contract';
+import { getNewestStore, listMembers } from '../../etcd/members';
+import { createRunIndex } from '../../noted';
+import { parseCronJobSchedule, parseUnixSeconds } from '../sim/cronjob/calendar';
+import { getControllerRef } from '../sim/machinery/caches';
 
-/** What the figure `jobs` draws: the first of each kind that nobody owns. Times are seconds since 1970 UTC. */
+/**
+ * View model of the `jobs` figure: the first Deployment, Job and CronJob that has no owner. Times
+ * are Unix seconds.
+ */
 export interface JobsView {
   readonly kind: 'jobs';
   readonly now: number;
-  /** No API server runs. */
+  /** Whether no API server is running. */
   readonly isOff: boolean;
-  readonly deployment: Work | null;
-  readonly job: Work | null;
-  readonly cron: Timetable | null;
+  readonly deployment: WorkloadTimeline | null;
+  readonly job: WorkloadTimeline | null;
+  readonly cron: CronJobTimeline | null;
 }
 
-export interface Work {
+export interface WorkloadTimeline {
   readonly id: string;
   readonly name: string;
   readonly since: number;
-  /** Of a Job: `Complete`, `Failed` or '', and its failures against its backoffLimit. */
+  /** For a Job: `Complete`, `Failed` or '', followed by its failure count and its backoffLimit. */
   readonly end: string;
   readonly failed: number;
   readonly limit: number;
-  /** The oldest first. */
+  /** Oldest first. */
   readonly pods: readonly {
     readonly id: string;
     readonly name: string;
@@ -38,39 +41,39 @@ export interface Work {
   }[];
 }
 
-export interface Timetable {
+export interface CronJobTimeline {
   readonly id: string;
   readonly name: string;
   readonly schedule: string;
   readonly deadline: number | null;
-  /** The full hour with which the picture begins. */
+  /** The full hour at which the figure starts. */
   readonly since: number;
-  /** Also Jobs that have been cleared away since. */
-  readonly started: readonly Start[];
-  /** Stretches of minutes that were due and have no Job, each within an hour. */
+  /** Includes Jobs that have since been deleted. */
+  readonly started: readonly CronJobStart[];
+  /** Ranges of minutes that were due but have no Job. No range crosses an hour. */
   readonly missed: readonly { readonly from: number; readonly minutes: number }[];
   readonly warning: Pick<KubeEvent, 'reason' | 'message'> | null;
 }
 
-/** The note `cronStarted`; `missed` counts its own time too. */
-export interface Start {
+/** Data of a `cronStarted` note. `missed` includes the start's own scheduled time. */
+export interface CronJobStart {
   readonly job: string;
   readonly due: number;
   readonly missed: number;
-  /** Whole seconds after it was due. */
+  /** Delay after the scheduled time, in whole seconds. */
   readonly late: number;
 }
 
-const HOUR = 3_600;
-/** An evening, a night and a morning. */
-const HOURS = 16;
+const HOUR_SECONDS = 3_600;
+/** Enough for an evening, a night and a morning. */
+const MAX_HOURS_SHOWN = 16;
 
-export function jobsAt(moment: Moment): JobsView | null {
+export function buildJobsView(moment: QueryContext): JobsView | null {
   const { world, history, at } = moment;
-  const objects = storedObjects(newestStore(membersIn(world)));
-  const now = ((history.watched.cluster.kube?.epoch ?? 0) + at) / 1e6;
+  const objects = listStoredObjects(getNewestStore(listMembers(world)));
+  const now = ((history.runContext.cluster.kube?.epoch ?? 0) + at) / 1e6;
   const [deployment, job, cron] = ['Deployment', 'Job', 'CronJob'].map((kind) =>
-    objects.find((one) => one.kind === kind && controllerOf(one) === null),
+    objects.find((object) => object.kind === kind && getControllerRef(object) === null),
   );
   if (job === undefined && cron === undefined) return null;
   return {
@@ -79,44 +82,51 @@ export function jobsAt(moment: Moment): JobsView | null {
     isOff: ![...world.entities].some(
       ([id, { state }]) => id.startsWith('apiserver/') && Object(state).status === 'running',
     ),
-    deployment: deployment ? workOf(deployment, objects, now) : null,
-    job: job ? workOf(job, objects, now) : null,
-    cron: cron ? timetableOf(cron as CronJob, objects, now, moment) : null,
+    deployment: deployment ? buildWorkloadTimeline(deployment, objects, now) : null,
+    job: job ? buildWorkloadTimeline(job, objects, now) : null,
+    cron: cron ? buildCronJobTimeline(cron as CronJob, objects, now, moment) : null,
   };
 }
 
-function named(object: KubeObject) {
-  return { id: `${object.kind.toLowerCase()}/${keyOf(object)}`, name: object.metadata.name };
+function getIdAndName(object: KubeObject) {
+  return { id: `${object.kind.toLowerCase()}/${getObjectKey(object)}`, name: object.metadata.name };
 }
 
-function workOf(owner: KubeObject, objects: readonly KubeObject[], now: number): Work {
+function buildWorkloadTimeline(
+  owner: KubeObject,
+  objects: readonly KubeObject[],
+  now: number,
+): WorkloadTimeline {
   const job = owner.kind === 'Job' ? (owner as BatchJob) : null;
-  const podsOf = ({ metadata }: KubeObject): Pod[] =>
+  const getDescendantPods = ({ metadata }: KubeObject): Pod[] =>
     objects
-      .filter((one) => controllerOf(one)?.uid === metadata.uid)
-      .flatMap((one) => (one.kind === 'Pod' ? (one as Pod) : podsOf(one)));
-  const pods = podsOf(owner).map((pod) => {
-    const ended = pod.status.containerStatuses?.[0]?.state.terminated?.finishedAt;
-    const from = secondsOf(pod.metadata.creationTimestamp);
+      .filter((object) => getControllerRef(object)?.uid === metadata.uid)
+      .flatMap((object) => (object.kind === 'Pod' ? (object as Pod) : getDescendantPods(object)));
+  const pods = getDescendantPods(owner).map((pod) => {
+    const finishedAt = pod.status.containerStatuses?.[0]?.state.terminated?.finishedAt;
+    const from = parseUnixSeconds(pod.metadata.creationTimestamp);
     return {
-      ...named(pod),
+      ...getIdAndName(pod),
       phase: pod.status.phase ?? '',
       from,
-      to: ended ? secondsOf(ended) : now,
+      to: finishedAt ? parseUnixSeconds(finishedAt) : now,
     };
   });
   return {
-    ...named(owner),
-    since: secondsOf(owner.metadata.creationTimestamp),
-    end: (job && endOf(job)?.type) ?? '',
+    ...getIdAndName(owner),
+    since: parseUnixSeconds(owner.metadata.creationTimestamp),
+    end: (job && getJobFinishedCondition(job)?.type) ?? '',
     failed: job?.status.failed ?? 0,
     limit: job?.spec.backoffLimit ?? 0,
     pods: pods.sort((a, b) => a.from - b.from),
   };
 }
 
-/** Asked for with every frame, and a night with the machines on has hundreds of thousands of events. */
-const startsOf = runIndex(
+/**
+ * Indexed because every frame queries it, and a simulated night has hundreds of thousands of
+ * events.
+ */
+const getCronJobStarts = createRunIndex(
   () => [] as (Pick<SimEvent, 'id' | 'at'> & Pick<Note, 'data'>)[],
   (starts, { id, at, notes }) => {
     for (const { reason, data } of notes)
@@ -124,44 +134,50 @@ const startsOf = runIndex(
   },
 );
 
-function timetableOf(
+function buildCronJobTimeline(
   cron: CronJob,
   objects: readonly KubeObject[],
   now: number,
-  { history, step, at }: Moment,
-): Timetable {
-  const created = secondsOf(cron.metadata.creationTimestamp);
-  const since = Math.max(Math.floor(created / HOUR), Math.floor(now / HOUR) - HOURS + 1) * HOUR;
-  const started = startsOf(history)
+  { history, step, at }: QueryContext,
+): CronJobTimeline {
+  const created = parseUnixSeconds(cron.metadata.creationTimestamp);
+  const since =
+    Math.max(
+      Math.floor(created / HOUR_SECONDS),
+      Math.floor(now / HOUR_SECONDS) - MAX_HOURS_SHOWN + 1,
+    ) * HOUR_SECONDS;
+  const started = getCronJobStarts(history)
     .filter(
-      ({ id, data }) => id < step && data.cronjob === keyOf(cron) && Number(data.due) >= since,
+      ({ id, data }) =>
+        id < step && data.cronjob === getObjectKey(cron) && Number(data.due) >= since,
     )
     .map(
-      ({ data, at: then }): Start => ({
+      ({ data, at: startedAt }): CronJobStart => ({
         job: String(data.job),
         due: Number(data.due),
         missed: Number(data.missed),
-        late: Math.floor(now - (at - then) / 1e6 - Number(data.due)),
+        late: Math.floor(now - (at - startedAt) / 1e6 - Number(data.due)),
       }),
     );
-  const read = calendarOf(cron.spec);
-  const next = typeof read === 'string' ? () => Infinity : read;
-  const met = new Set(started.map(({ due }) => due - (due % 60)));
+  const parsed = parseCronJobSchedule(cron.spec);
+  const next = typeof parsed === 'string' ? () => Infinity : parsed;
+  const coveredMinutes = new Set(started.map(({ due }) => due - (due % 60)));
   const missed: { from: number; minutes: number }[] = [];
-  // A Job that is made within a second is in time.
+  // A Job created within a second counts as on time.
   for (let due = next(Math.max(created, since - 1)); due <= now - 1; due = next(due)) {
     const from = due - (due % 60);
-    if (met.has(from)) continue;
-    met.add(from);
+    if (coveredMinutes.has(from)) continue;
+    coveredMinutes.add(from);
     const last = missed.at(-1);
-    if (last && from % HOUR > 0 && last.from + last.minutes * 60 === from) last.minutes += 1;
+    if (last && from % HOUR_SECONDS > 0 && last.from + last.minutes * 60 === from)
+      last.minutes += 1;
     else missed.push({ from, minutes: 1 });
   }
   const warning = (objects.filter(({ kind }) => kind === 'Event') as KubeEvent[]).findLast(
     ({ type, involvedObject }) => type === 'Warning' && involvedObject.uid === cron.metadata.uid,
   );
   return {
-    ...named(cron),
+    ...getIdAndName(cron),
     schedule: cron.spec.schedule,
     deadline: cron.spec.startingDeadlineSeconds ?? null,
     since,

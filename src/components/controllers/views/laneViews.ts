@@ -1,33 +1,43 @@
+/** Builds the view models of the controller lanes panel and of the queue and managers figures. */
+
 import type { Micros, SimEvent } from '../../../kernel/types';
-import { type ApiWatch, keyOf } from '../../../kube/api';
+import { type ApiWatch, getObjectKey } from '../../../kube/api';
 import type { Informer } from '../../../kube/client/apiClient';
 import { isLeading } from '../../../kube/client/leaderElection';
-import { limit, requeues, type WorkQueue } from '../../../kube/client/workqueue';
-import { sinceStart } from '../../../kube/time';
+import { countRequeues, recordFailure, type WorkQueue } from '../../../kube/client/workqueue';
+import { toRunMicros } from '../../../kube/time';
 import type { KubeObject, Lease, Pod, ReplicaSet } from '../../../kube/types';
 import { KINDS } from '../../apiserver/kinds';
-import { decode } from '../../apiserver/sim/etcd';
+import { decodeStoredObject } from '../../apiserver/sim/etcd';
 import type { ApiServerState } from '../../apiserver/types';
-import type { Moment } from '../../contract';
-import { membersIn, newestStore } from '../../etcd/members';
-import { historiesIn, type Mvcc, newest, prefixInterval } from '../../etcd/mvcc/keys';
+import type { QueryContext } from '../../contract';
+import { getNewestStore, listMembers } from '../../etcd/members';
+import {
+  getKeyHistories,
+  getLatestVersion,
+  type Mvcc,
+  toPrefixInterval,
+} from '../../etcd/mvcc/keys';
 import type { KubectlState } from '../../kubectl/types';
 import { isCut } from '../../network/sim/state';
-import { eventsThat } from '../../noted';
-import { controlledBy, known } from '../sim/machinery/caches';
-import { isActive } from '../sim/machinery/pods';
-import { type Controller, ROUND } from '../sim/machinery/syncing';
-import { CONTROLLERS, controllersIn } from '../sim/manager';
+import { createEventFilter } from '../../noted';
+import { getCached, listControlledBy } from '../sim/machinery/caches';
+import { isPodActive } from '../sim/machinery/pods';
+import { type Controller, PERIODIC_KEY } from '../sim/machinery/syncing';
+import { CONTROLLERS, getClusterControllers } from '../sim/manager';
 import type { ControllerState, ControllersState } from '../types';
-import type { Chain } from './ownerChain';
+import type { OwnerChain } from './ownerChain';
 
-/** Controllers as lanes of one process. All of it is read from state and trace when somebody looks: a run pays nothing. */
+/**
+ * Controllers as lanes of one process. It is computed from state and trace on demand, so it adds no
+ * cost to a run.
+ */
 export interface LanesView {
   readonly at: Micros;
-  /** Of all controllers in the program that `--controllers` can start. */
+  /** Names of all controllers that `--controllers` can enable. */
   readonly names: readonly string[];
-  readonly copies: readonly Copy[];
-  /** As it lies in etcd; `holder` = a copy's name, '' = nobody. */
+  readonly replicas: readonly ManagerReplicaView[];
+  /** The lease as stored in etcd. `holder` is a replica's name, or '' if there is none. */
   readonly lease: {
     readonly holder: string;
     readonly renewedAt: Micros;
@@ -35,186 +45,215 @@ export interface LanesView {
   } | null;
 }
 
-export interface Copy {
+export interface ManagerReplicaView {
   readonly name: string;
   readonly role: 'leads' | 'standsBy' | 'stopped' | 'paused';
-  /** The network lets it talk to no API server. */
-  readonly isCutOff: boolean;
-  /** When it saw the lease change: it counts from there, not from what is written in it. null = never. */
+  /** Whether network partitions separate it from every API server. */
+  readonly isPartitioned: boolean;
+  /**
+   * When it last saw the lease change, or null if never. It counts from that time, not from the
+   * time written in the lease.
+   */
   readonly seenAt: Micros | null;
-  /** A leader that has not renewed by then exits. */
+  /** A leader that has not renewed the lease by this time exits. */
   readonly givesUpAt: Micros;
-  readonly lanes: readonly Lane[];
-  readonly off: readonly string[];
-  /** The words of its `--controllers`. */
-  readonly switches: readonly string[];
-  /** Its last words, if it could not start. */
+  readonly lanes: readonly ControllerLane[];
+  readonly disabled: readonly string[];
+  /** The entries of its `--controllers` flag. */
+  readonly controllersFlag: readonly string[];
+  /** Startup error, or '' if it started. */
   readonly failure: string;
 }
 
-export interface Lane {
+export interface ControllerLane {
   readonly name: string;
-  /** It has nothing to do but its rounds, and had nothing lately. */
+  /** Whether it has had no work recently other than periodic syncs. */
   readonly isIdle: boolean;
-  readonly caches: readonly Lag[];
-  /** The first few; `more` = how many others. */
-  readonly waiting: readonly Key[];
-  readonly delayed: readonly (Key & { readonly at: Micros })[];
-  readonly more: { readonly waiting: number; readonly delayed: number };
-  readonly working: readonly (Key & { readonly asks: string })[];
+  readonly caches: readonly CacheLag[];
+  /** The first few waiting keys. `hidden` counts the rest. */
+  readonly waiting: readonly QueuedKey[];
+  readonly delayed: readonly (QueuedKey & { readonly at: Micros })[];
+  readonly hidden: { readonly waiting: number; readonly delayed: number };
+  readonly working: readonly (QueuedKey & { readonly pendingRequest: string })[];
   readonly workers: number;
   readonly syncs: number;
   readonly last: { readonly key: string; readonly error: string } | null;
 }
 
-export interface Lag {
+export interface CacheLag {
   readonly name: string;
-  readonly isFilled: boolean;
-  /** Objects that are newer in etcd than anything it has heard. */
+  readonly hasSynced: boolean;
+  /** Number of objects in etcd that are newer than the cache's resourceVersion. */
   readonly behind: number;
 }
 
-export interface Key {
+export interface QueuedKey {
   readonly key: string;
-  /** Events that have asked for it since it was taken last. */
+  /** Number of events that enqueued the key since a worker last took it. */
   readonly adds: number;
-  /** A worker has it, so no other may take it yet. */
+  /** Whether a worker is processing the key, so that no other may take it yet. */
   readonly isHeld: boolean;
   readonly failures: number;
-  /** Of the newest failure, while the key waits. */
+  /** Error of the latest failure, while the key is waiting. */
   readonly error: string;
-  /** Its waits by the number of failures in a row, around the present one. */
+  /** Backoff delays by number of consecutive failures, around the current number. */
   readonly ladder: readonly { readonly failures: number; readonly wait: Micros }[];
 }
 
-const KEYS = 6;
-const RUNGS = 6;
-/** A sync takes milliseconds: its lane stays open for the eye. */
-const LATELY = { micros: 5_000_000, events: 20_000 };
+const MAX_SHOWN_KEYS = 6;
+const BACKOFF_STEPS = 6;
+/** A sync takes milliseconds, so its lane stays open for this window to be visible. */
+const RECENT_WINDOW = { micros: 5_000_000, events: 20_000 };
 
-export function lanesAt(moment: Moment): LanesView {
-  const store = newestStore(membersIn(moment.world));
-  const states = statesOf<ControllersState>(moment, 'controllers');
-  const all = controllersIn(moment.history.watched);
-  const names = all
-    .filter(({ needs }) => !needs || states.some(({ flags }) => flags[needs]))
+export function buildLanesView(moment: QueryContext): LanesView {
+  const store = getNewestStore(listMembers(moment.world));
+  const states = getEntityStates<ControllersState>(moment, 'controllers');
+  const definitions = getClusterControllers(moment.history.runContext);
+  const names = definitions
+    .filter(({ requiredFlag }) => !requiredFlag || states.some(({ flags }) => flags[requiredFlag]))
     .map(({ name }) => name);
-  const copies = states.map((state): Copy => {
+  const replicas = states.map((state): ManagerReplicaView => {
     const { name, status, election, controllers, connection } = state;
-    const synced = notesOf(lately(moment, name), 'synced').filter(({ key }) => key !== ROUND);
-    const lags = Object.entries(connection.informers).map((one) => lagOf(store, ...one));
+    const synced = collectNoteData(getRecentEvents(moment, name), 'synced').filter(
+      ({ key }) => key !== PERIODIC_KEY,
+    );
+    const lags = Object.entries(connection.informers).map((item) =>
+      measureCacheLag(store, ...item),
+    );
     const [net, id] = [moment.world.network, `controllers/${name}`] as const;
     return {
       name,
-      isCutOff: connection.servers.every((one) => isCut(net, id, one) || isCut(net, one, id)),
+      isPartitioned: connection.servers.every(
+        (item) => isCut(net, id, item) || isCut(net, item, id),
+      ),
       role: status !== 'running' ? status : isLeading(state) ? 'leads' : 'standsBy',
       seenAt: election.seen === null ? null : election.seenAt,
       givesUpAt: election.since + election.times.renewDeadline,
-      lanes: all
-        .filter((one) => one.name in controllers)
-        .map((one) => laneOf(moment, state, one, lags, synced)),
-      switches: state.flags.controllers,
+      lanes: definitions
+        .filter((item) => item.name in controllers)
+        .map((item) => buildLane(moment, state, item, lags, synced)),
+      controllersFlag: state.flags.controllers,
       failure: state.failure?.why ?? '',
-      off: isLeading(state) ? names.filter((one) => !(one in controllers)) : [],
+      disabled: isLeading(state) ? names.filter((item) => !(item in controllers)) : [],
     };
   });
-  const kv = store && newest(store, '/registry/leases/kube-system/kube-controller-manager');
-  const spec = kv && (decode(kv) as Lease).spec; // by its key
-  const epoch = moment.history.watched.cluster.kube?.epoch ?? 0;
+  const kv =
+    store && getLatestVersion(store, '/registry/leases/kube-system/kube-controller-manager');
+  const spec = kv && (decodeStoredObject(kv) as Lease).spec; // the key determines the type
+  const epoch = moment.history.runContext.cluster.kube?.epoch ?? 0;
   const lease = spec?.renewTime
     ? {
         holder: spec.holderIdentity?.split('_')[0] ?? '',
-        renewedAt: sinceStart(epoch, spec.renewTime),
+        renewedAt: toRunMicros(epoch, spec.renewTime),
         duration: (spec.leaseDurationSeconds ?? 0) * 1_000_000,
       }
     : null;
-  return { at: moment.at, names, copies, lease };
+  return { at: moment.at, names, replicas, lease };
 }
 
-function statesOf<S>({ world }: Moment, kind: string): S[] {
-  // An id begins with the kind of its state.
+function getEntityStates<S>({ world }: QueryContext, kind: string): S[] {
+  // An entity ID starts with the kind of its state.
   return [...world.entities].flatMap(([id, { state }]) =>
     id.startsWith(`${kind}/`) ? [state as S] : [],
   );
 }
 
-/** Events at a copy, the newest first. */
-function lately({ history, step, at }: Moment, copy: string, micros = LATELY.micros): SimEvent[] {
-  const to = `controllers/${copy}`;
-  const found: SimEvent[] = [];
-  for (let id = step - 1; id >= Math.max(0, step - LATELY.events); id -= 1) {
+/** Returns the recent events delivered to a replica, newest first. */
+function getRecentEvents(
+  { history, step, at }: QueryContext,
+  replica: string,
+  micros = RECENT_WINDOW.micros,
+): SimEvent[] {
+  const to = `controllers/${replica}`;
+  const events: SimEvent[] = [];
+  for (let id = step - 1; id >= Math.max(0, step - RECENT_WINDOW.events); id -= 1) {
     const event = history.event(id);
     if (event === undefined || event.at < at - micros) break;
-    if (event.to === to) found.push(event);
+    if (event.to === to) events.push(event);
   }
-  return found;
+  return events;
 }
 
-type Facts = Readonly<Record<string, unknown>>;
+type NoteData = Readonly<Record<string, unknown>>;
 
-function notesOf(events: readonly SimEvent[], ...reasons: string[]): Facts[] {
+function collectNoteData(events: readonly SimEvent[], ...reasons: string[]): NoteData[] {
   return events.flatMap(({ notes }) =>
     notes.filter(({ reason }) => reasons.includes(reason)).map(({ data }) => data),
   );
 }
 
-function causesOf({ history }: Moment, { because }: ControllerState, key: string): SimEvent[] {
+function getEnqueueCauses(
+  { history }: QueryContext,
+  { because }: ControllerState,
+  key: string,
+): SimEvent[] {
   return (because.get(key) ?? []).flatMap((id) => history.event(id) ?? []);
 }
 
-/** Silence is no lag: a cache of things that do not change hears nothing, and is right. */
-function lagOf(store: Mvcc | null, name: string, informer: Informer): Lag {
+/**
+ * Lag counts changed objects rather than idle time, because a cache of unchanged objects gets no
+ * events and is still current.
+ */
+function measureCacheLag(store: Mvcc | null, name: string, informer: Informer): CacheLag {
   const { resource, namespace, version, hasSynced } = informer;
-  const kind = KINDS.find((one) => one.resource === resource);
+  const kind = KINDS.find((item) => item.resource === resource);
   const keys =
     store && kind
-      ? historiesIn(store, prefixInterval(kind.prefix + (namespace ? `${namespace}/` : '')))
+      ? getKeyHistories(store, toPrefixInterval(kind.prefix + (namespace ? `${namespace}/` : '')))
       : [];
-  const behind = keys.filter((one) => one.newest.mod > Number(version)).length;
-  return { name, isFilled: hasSynced, behind };
+  const behind = keys.filter((item) => item.newest.mod > Number(version)).length;
+  return { name, hasSynced, behind };
 }
 
-function laneOf(
-  moment: Moment,
+function buildLane(
+  moment: QueryContext,
   { controllers, connection }: ControllersState,
-  { name, hears, reads = [] }: Controller,
-  lags: readonly Lag[],
-  synced: readonly Facts[],
-): Lane {
-  const state = controllers[name] as ControllerState; // it runs
+  { name, eventHandlers, readOnlyCaches = [] }: Controller,
+  lags: readonly CacheLag[],
+  synced: readonly NoteData[],
+): ControllerLane {
+  const state = controllers[name] as ControllerState; // the controller is running
   const { queue, workers, syncs } = state;
-  const keyed = (key: string): Key => {
-    const causes = causesOf(moment, state, key);
-    const failed = notesOf(causes, 'synced').findLast((one) => one.key === key);
+  const describeKey = (key: string): QueuedKey => {
+    const causes = getEnqueueCauses(moment, state, key);
+    const failed = collectNoteData(causes, 'synced').findLast((item) => item.key === key);
     return {
       key,
       adds: causes.length,
       isHeld: queue.again.includes(key),
-      failures: requeues(queue, key),
+      failures: countRequeues(queue, key),
       error: String(failed?.error ?? ''),
-      ladder: ladderOf(queue, key),
+      ladder: getBackoffLadder(queue, key),
     };
   };
   const waiting = [...queue.waiting, ...queue.again];
   const working = workers.flatMap(({ syncing }) => {
     if (syncing === null) return [];
     const request = connection.calls.find(({ what }) => {
-      const purpose: Facts = { ...what };
+      const purpose: NoteData = { ...what };
       return purpose.controller === name && purpose.number === syncing.number;
     })?.request;
-    return { ...keyed(syncing.key), asks: request ? `${request.method} ${request.path}` : '' };
+    return {
+      ...describeKey(syncing.key),
+      pendingRequest: request ? `${request.method} ${request.path}` : '',
+    };
   });
   const last = synced.find(({ controller }) => controller === name);
   const keys = [...waiting, ...queue.processing, ...queue.delayed.map(({ key }) => key)];
   return {
     name,
-    isIdle: last === undefined && keys.every((key) => key === ROUND && !queue.failures.has(key)),
-    caches: lags.filter((one) => one.name in hears || reads.some((read) => read === one.name)),
-    waiting: waiting.slice(0, KEYS).map(keyed),
-    delayed: queue.delayed.slice(0, KEYS).map(({ key, at }) => ({ ...keyed(key), at })),
-    more: {
-      waiting: Math.max(0, waiting.length - KEYS),
-      delayed: Math.max(0, queue.delayed.length - KEYS),
+    isIdle:
+      last === undefined && keys.every((key) => key === PERIODIC_KEY && !queue.failures.has(key)),
+    caches: lags.filter(
+      (item) => item.name in eventHandlers || readOnlyCaches.some((cache) => cache === item.name),
+    ),
+    waiting: waiting.slice(0, MAX_SHOWN_KEYS).map(describeKey),
+    delayed: queue.delayed
+      .slice(0, MAX_SHOWN_KEYS)
+      .map(({ key, at }) => ({ ...describeKey(key), at })),
+    hidden: {
+      waiting: Math.max(0, waiting.length - MAX_SHOWN_KEYS),
+      delayed: Math.max(0, queue.delayed.length - MAX_SHOWN_KEYS),
     },
     working,
     workers: workers.length,
@@ -223,147 +262,161 @@ function laneOf(
   };
 }
 
-/** The queue's own limiter is asked, as if this key were alone. */
-function ladderOf(queue: WorkQueue, key: string): Key['ladder'] {
-  const first = Math.max(0, requeues(queue, key) - RUNGS + 1);
-  return Array.from({ length: RUNGS }, (_, i) => {
+/** Queries the queue's own rate limiter as if this were the only key. */
+function getBackoffLadder(queue: WorkQueue, key: string): QueuedKey['ladder'] {
+  const first = Math.max(0, countRequeues(queue, key) - BACKOFF_STEPS + 1);
+  return Array.from({ length: BACKOFF_STEPS }, (_, i) => {
     const failures = queue.failures.with(key, first + i);
-    return { failures: first + i + 1, wait: limit({ ...queue, failures, bucket: 0 }, key, 0)[1] };
+    return {
+      failures: first + i + 1,
+      wait: recordFailure({ ...queue, failures, bucket: 0 }, key, 0)[1],
+    };
   });
 }
 
-/** The lane of the ReplicaSet controller, from near by. */
+/** Detailed view of the ReplicaSet controller's lane. */
 export interface QueueView {
   readonly kind: 'queue';
-  readonly lane: Lane;
-  readonly ladder: Key['ladder'];
-  /** What has brought the keys that wait. Only a bystander knows that: the queue does not. */
+  readonly lane: ControllerLane;
+  readonly ladder: QueuedKey['ladder'];
+  /**
+   * The changes that enqueued the waiting keys. They come from the trace; the queue does not store
+   * them.
+   */
   readonly changes: readonly {
     readonly id: string;
     readonly key: string;
     readonly name: string;
-    /** What it was scaled to; null = another change. */
+    /** The new replica count, or null for any other change. */
     readonly replicas: number | null;
     readonly isDeleted: boolean;
   }[];
-  /** What the first worker has read for its key. */
-  readonly sees: { readonly wants: number; readonly has: number } | null;
-  /** The newest sync that found pods missing, or too many, until the count is upset anew. */
-  readonly did: { readonly key: string; readonly pods: number } | null;
+  /** The counts that the first busy worker read for its key. */
+  readonly observed: { readonly wants: number; readonly has: number } | null;
+  /** The latest sync that found too few or too many pods, until the count is disturbed again. */
+  readonly lastAction: { readonly key: string; readonly pods: number } | null;
   readonly isServed: boolean;
 }
 
-export function queueAt(moment: Moment): QueueView | null {
+export function buildQueueView(moment: QueryContext): QueueView | null {
   const name = 'replicaset-controller';
-  const manager = statesOf<ControllersState>(moment, 'controllers').find(isLeading);
+  const manager = getEntityStates<ControllersState>(moment, 'controllers').find(isLeading);
   const state = manager?.controllers[name];
-  const controller = CONTROLLERS.find((one) => one.name === name);
+  const controller = CONTROLLERS.find((item) => item.name === name);
   if (!manager || !state || !controller) return null;
-  const lane = laneOf(moment, manager, controller, [], []);
+  const lane = buildLane(moment, manager, controller, [], []);
   const reports = lane.waiting.flatMap(({ key }) =>
-    causesOf(moment, state, key)
-      .flatMap((event) => changeIn(moment, event))
-      .map((one) => ({ ...one, key })),
+    getEnqueueCauses(moment, state, key)
+      .flatMap((event) => getWatchedChange(moment, event))
+      .map((item) => ({ ...item, key })),
   );
-  // One deletion is reported several times: the pod is marked, it stops, it is gone.
+  // One deletion is reported several times: when the pod is marked, when it stops and when it is
+  // removed.
   const changes = reports.filter(
-    (one) =>
-      !one.isDeleted ||
-      one === reports.find(({ name, isDeleted }) => isDeleted && name === one.name),
+    (item) =>
+      !item.isDeleted ||
+      item === reports.find(({ name, isDeleted }) => isDeleted && name === item.name),
   );
-  const syncing = state.workers.find((one) => one.syncing !== null)?.syncing;
+  const syncing = state.workers.find((item) => item.syncing !== null)?.syncing;
   const caches = syncing?.known?.caches;
-  const set = caches && known(caches, 'replicasets', syncing.key);
+  const replicaSet = caches && getCached(caches, 'replicasets', syncing.key);
   return {
     kind: 'queue',
     lane,
-    ladder: ladderOf(state.queue, lane.delayed[0]?.key ?? (set ? keyOf(set) : '')),
+    ladder: getBackoffLadder(
+      state.queue,
+      lane.delayed[0]?.key ?? (replicaSet ? getObjectKey(replicaSet) : ''),
+    ),
     changes,
-    sees: set
+    observed: replicaSet
       ? {
-          wants: set.spec.replicas,
-          has: controlledBy(caches, 'pods', set.metadata.uid).filter(isActive).length,
+          wants: replicaSet.spec.replicas,
+          has: listControlledBy(caches, 'pods', replicaSet.metadata.uid).filter(isPodActive).length,
         }
       : null,
-    did: resultOf(moment, manager.name),
-    isServed: statesOf<ApiServerState>(moment, 'apiserver').some((one) => one.status === 'running'),
+    lastAction: findLastReplicaAction(moment, manager.name),
+    isServed: getEntityStates<ApiServerState>(moment, 'apiserver').some(
+      (item) => item.status === 'running',
+    ),
   };
 }
 
-function changeIn(moment: Moment, { id, body }: SimEvent) {
+function getWatchedChange(moment: QueryContext, { id, body }: SimEvent) {
   return ((body as Partial<ApiWatch>).events ?? []).slice(-1).map(({ type, object }) => ({
     id: String(id),
     name: object.metadata.name,
-    replicas: scaledTo(moment, object),
+    replicas: getScaledReplicas(moment, object),
     isDeleted: type === 'DELETED' || object.metadata.deletionTimestamp !== undefined,
   }));
 }
 
-function resultOf(moment: Moment, copy: string): QueueView['did'] {
-  const events = lately(moment, copy, moment.at);
+function findLastReplicaAction(moment: QueryContext, replica: string): QueueView['lastAction'] {
+  const events = getRecentEvents(moment, replica, moment.at);
   for (const [i, event] of events.entries()) {
-    const [did] = notesOf([event], 'tooFewReplicas', 'tooManyReplicas');
-    if (did === undefined) continue;
-    const pods = Number(did.wants) - Number(did.has);
-    const isOld = events
+    const [noteData] = collectNoteData([event], 'tooFewReplicas', 'tooManyReplicas');
+    if (noteData === undefined) continue;
+    const pods = Number(noteData.wants) - Number(noteData.has);
+    const isSuperseded = events
       .slice(0, i)
-      .flatMap((later) => changeIn(moment, later))
+      .flatMap((later) => getWatchedChange(moment, later))
       .some(({ replicas, isDeleted }) => replicas !== null || (isDeleted && pods > 0));
-    return isOld ? null : { key: String(did.replicaSet), pods };
+    return isSuperseded ? null : { key: String(noteData.replicaSet), pods };
   }
   return null;
 }
 
-function scaledTo({ world }: Moment, object: KubeObject): number | null {
+function getScaledReplicas({ world }: QueryContext, object: KubeObject): number | null {
   if (object.kind !== 'ReplicaSet') return null;
-  const before = newestStore(membersIn(world))
-    ?.keys.get(`/registry/replicasets/${keyOf(object)}`)
+  const before = getNewestStore(listMembers(world))
+    ?.keys.get(`/registry/replicasets/${getObjectKey(object)}`)
     ?.at(Number(object.metadata.resourceVersion) - 1);
-  const replicasOf = (set: KubeObject) => (set as ReplicaSet).spec.replicas; // by its kind
-  return before && replicasOf(decode(before)) === replicasOf(object) ? null : replicasOf(object);
+  const getReplicas = (replicaSet: KubeObject) => (replicaSet as ReplicaSet).spec.replicas; // the kind was checked above
+  return before && getReplicas(decodeStoredObject(before)) === getReplicas(object)
+    ? null
+    : getReplicas(object);
 }
 
-/** The copies around their lease, and the pods that depend on them. */
+/** The manager replicas, their lease, and the pods that depend on them. */
 export interface ManagersView extends LanesView {
   readonly kind: 'managers';
-  /** Who has worked when; `to` null = it still does. */
-  readonly turns: readonly Stretch[];
+  /** Which replica led when. `to` is null while it still leads. */
+  readonly turns: readonly LeaderTerm[];
   readonly wanted: number;
-  readonly pods: Chain['pods'];
-  /** Of a pod that kubectl has read into a file. */
-  readonly read: { readonly pod: string; readonly command: readonly string[] } | null;
+  readonly pods: OwnerChain['pods'];
+  /** The command line of a pod that kubectl saved to a file. */
+  readonly savedPod: { readonly pod: string; readonly command: readonly string[] } | null;
 }
 
-interface Stretch {
-  readonly copy: string;
+interface LeaderTerm {
+  readonly replica: string;
   readonly from: Micros;
   to: Micros | null;
 }
 
 const isElected = ({ notes }: SimEvent) => notes.some(({ reason }) => reason === 'elected');
-const isOver = ({ body }: SimEvent) => ['STOP', 'EXIT', 'FLAGS'].includes(body.type);
-const turnsIn = eventsThat(
-  (event) => event.to.startsWith('controllers/') && (isElected(event) || isOver(event)),
+const endsTerm = ({ body }: SimEvent) => ['STOP', 'EXIT', 'FLAGS'].includes(body.type);
+const getLeadershipEvents = createEventFilter(
+  (event) => event.to.startsWith('controllers/') && (isElected(event) || endsTerm(event)),
 );
 
-export function managersAt(moment: Moment, chain: Chain | null): ManagersView {
-  const turns: Stretch[] = [];
-  for (const event of turnsIn(moment)) {
+export function buildManagersView(moment: QueryContext, chain: OwnerChain | null): ManagersView {
+  const terms: LeaderTerm[] = [];
+  for (const event of getLeadershipEvents(moment)) {
     const { at, to } = event;
-    const copy = to.slice(to.indexOf('/') + 1);
-    if (isElected(event)) turns.push({ copy, from: at, to: null });
-    if (isOver(event)) for (const turn of turns) if (turn.copy === copy) turn.to ??= at;
+    const replica = to.slice(to.indexOf('/') + 1);
+    if (isElected(event)) terms.push({ replica, from: at, to: null });
+    if (endsTerm(event)) for (const term of terms) if (term.replica === replica) term.to ??= at;
   }
-  const pod = statesOf<KubectlState>(moment, 'kubectl')
+  const pod = getEntityStates<KubectlState>(moment, 'kubectl')
     .flatMap(({ files }) => [...files.values()].map(({ read }) => read))
-    .find((one): one is Pod => one.kind === 'Pod');
+    .find((item): item is Pod => item.kind === 'Pod');
   const { command = [] } = (pod?.spec.containers[0] ?? {}) as { command?: readonly string[] };
   return {
-    ...lanesAt(moment),
+    ...buildLanesView(moment),
     kind: 'managers',
-    turns,
+    turns: terms,
     wanted: chain?.owners[0]?.wanted ?? 0,
     pods: chain?.pods ?? [],
-    read: pod ? { pod: `${pod.metadata.name} -n ${pod.metadata.namespace}`, command } : null,
+    savedPod: pod ? { pod: `${pod.metadata.name} -n ${pod.metadata.namespace}`, command } : null,
   };
 }

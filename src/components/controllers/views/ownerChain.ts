@@ -1,4 +1,4 @@
-import { keyOf } from '../../../kube/api';
+import { getObjectKey } from '../../../kube/api';
 import type {
   Condition,
   Deployment,
@@ -8,25 +8,28 @@ import type {
   PodTemplate,
   ResourceList,
 } from '../../../kube/types';
-import { podStatusOf } from '../../apiserver/kinds/podColumns';
-import { REVISION } from '../sim/deployment/revisions';
-import { controllerOf } from '../sim/machinery/caches';
-import { isActive, isReady } from '../sim/machinery/pods';
+import { formatPodStatus } from '../../apiserver/kinds/podColumns';
+import { REVISION_ANNOTATION } from '../sim/deployment/revisions';
+import { getControllerRef } from '../sim/machinery/caches';
+import { isPodActive, isReady } from '../sim/machinery/pods';
 
-/** From an owner of any kind down to its pods. It needs objects and no run: a dump would do. */
-export interface Chain {
-  /** Each controls the next. Where one controls several, the newest is followed. */
-  readonly owners: readonly Owner[];
-  /** The active ones of all that the first owner controls, the oldest first. */
+/**
+ * The chain from an owner of any kind down to its pods. It needs only objects, not a run, so it
+ * also works on a dump.
+ */
+export interface OwnerChain {
+  /** Each owner controls the next. If one controls several, the chain follows the newest. */
+  readonly owners: readonly OwnerView[];
+  /** The active pods under the first owner, oldest first. */
   readonly pods: readonly {
     readonly id: string;
     readonly name: string;
-    /** '' = it has none yet. */
+    /** '' if the pod is unscheduled. */
     readonly node: string;
     readonly printedStatus: string;
     readonly isReady: boolean;
   }[];
-  /** Those of its namespace. */
+  /** The quotas of the owner's namespace. */
   readonly quotas: readonly {
     readonly name: string;
     readonly hard: ResourceList;
@@ -34,23 +37,23 @@ export interface Chain {
   }[];
 }
 
-export interface Owner {
-  /** `deployment/default/web`. */
+export interface OwnerView {
+  /** Object ID, such as `deployment/default/web`. */
   readonly id: string;
   readonly type: string;
   readonly name: string;
   readonly wanted: number;
   readonly ready: number;
-  /** Of the first container in its template. */
+  /** Requests of the first container in the template. */
   readonly requests: ResourceList;
-  /** Its newest event, and how often it has given that reason; null = it has none. */
-  readonly said:
+  /** The latest Event and how often its reason was reported, or null if there is none. */
+  readonly latestEvent:
     | (Pick<KubeEvent, 'type' | 'reason' | 'message'> & { readonly count: number })
     | null;
 }
 
-/** What the kinds that make pods, and quotas, call their numbers. */
-export interface Counted extends KubeObject {
+/** Union of the fields that workloads and quotas use for their counts. */
+export interface WorkloadObject extends KubeObject {
   readonly spec?: {
     readonly replicas?: number;
     readonly parallelism?: number;
@@ -96,12 +99,12 @@ export interface Counted extends KubeObject {
   };
 }
 
-export function makesPods({ spec }: Counted): boolean {
+export function isWorkload({ spec }: WorkloadObject): boolean {
   return spec?.template !== undefined || spec?.jobTemplate !== undefined;
 }
 
-/** The two numbers of `kubectl get`; a Job's are completions. */
-export function countOf({ kind, spec, status }: Counted) {
+/** Returns the two numbers that `kubectl get` shows. For a Job they are completions. */
+export function getReplicaCounts({ kind, spec, status }: WorkloadObject) {
   return kind === 'Job'
     ? { have: status?.succeeded ?? 0, wanted: spec?.completions ?? 1 }
     : {
@@ -110,84 +113,88 @@ export function countOf({ kind, spec, status }: Counted) {
       };
 }
 
-/** No run gets that far, but a manifest may ask for billions. */
-const ORDINALS = 10_000;
+/** No run gets this far, but a manifest may request billions of replicas. */
+const MAX_ORDINALS = 10_000;
 
-/** Names of the pods that a StatefulSet wants, in their order. */
-export function ordinalsOf({ kind, metadata, spec }: Counted): string[] {
-  const length = kind === 'StatefulSet' ? Math.min(ORDINALS, spec?.replicas ?? 0) : 0;
+/** Returns the names of a StatefulSet's desired pods, in ordinal order. */
+export function getStatefulPodNames({ kind, metadata, spec }: WorkloadObject): string[] {
+  const length = kind === 'StatefulSet' ? Math.min(MAX_ORDINALS, spec?.replicas ?? 0) : 0;
   return Array.from({ length }, (_, i) => `${metadata.name}-${(spec?.ordinals?.start ?? 0) + i}`);
 }
 
-export function idOf(object: KubeObject): string {
-  return `${object.kind.toLowerCase()}/${keyOf(object)}`;
+export function getObjectId(object: KubeObject): string {
+  return `${object.kind.toLowerCase()}/${getObjectKey(object)}`;
 }
 
-/** Without what its count says. */
-export function plainly({ message = '' }: KubeEvent): string {
+/** Strips the prefix of combined Events, which the count already conveys. */
+export function getPlainEventMessage({ message = '' }: KubeEvent): string {
   return message.replace('(combined from similar events): ', '');
 }
 
-/** Objects by their ids, controllers and subjects; lists have the oldest first. */
-export interface Family {
+/** Looks up objects by ID, by controller and by Event subject. Lists are sorted oldest first. */
+export interface ObjectIndex {
   readonly objects: readonly KubeObject[];
   get<O extends KubeObject = KubeObject>(id: string): O | undefined;
-  childrenOf<O extends KubeObject = KubeObject>(owner: KubeObject, kind?: O['kind']): O[];
-  eventsOf(object: KubeObject): KubeEvent[];
+  getChildren<O extends KubeObject = KubeObject>(owner: KubeObject, kind?: O['kind']): O[];
+  getEvents(object: KubeObject): KubeEvent[];
 }
 
-export function familyOf(objects: readonly KubeObject[]): Family {
-  const byId = new Map(objects.map((one) => [idOf(one), one]));
-  const under = new Map<string | undefined, KubeObject[]>();
-  for (const one of objects) {
+export function buildObjectIndex(objects: readonly KubeObject[]): ObjectIndex {
+  const byId = new Map(objects.map((object) => [getObjectId(object), object]));
+  const byParent = new Map<string | undefined, KubeObject[]>();
+  for (const object of objects) {
     const key =
-      one.kind === 'Event'
-        ? (one as KubeEvent).involvedObject?.uid
-        : `${one.metadata.namespace}/${controllerOf(one)?.uid}`;
-    if (!under.has(key)) under.set(key, []);
-    under.get(key)?.push(one);
+      object.kind === 'Event'
+        ? (object as KubeEvent).involvedObject?.uid
+        : `${object.metadata.namespace}/${getControllerRef(object)?.uid}`;
+    if (!byParent.has(key)) byParent.set(key, []);
+    byParent.get(key)?.push(object);
   }
-  // Whoever asks has named the kind.
+  // The casts are safe because callers name the kind.
   return {
     objects,
     get: (id) => byId.get(id) as never,
-    childrenOf: ({ metadata: { namespace, uid } }, kind) =>
-      (under.get(`${namespace}/${uid}`) ?? [])
-        .filter((one) => one.kind === (kind ?? one.kind))
-        .sort(byAge) as never,
-    eventsOf: ({ metadata }) =>
-      (under.get(metadata.uid) ?? []).toSorted(
+    getChildren: ({ metadata: { namespace, uid } }, kind) =>
+      (byParent.get(`${namespace}/${uid}`) ?? [])
+        .filter((object) => object.kind === (kind ?? object.kind))
+        .sort(compareByAge) as never,
+    getEvents: ({ metadata }) =>
+      (byParent.get(metadata.uid) ?? []).toSorted(
         (a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion),
       ) as KubeEvent[],
   };
 }
 
-export function chainOf(family: Family, root: KubeObject): Chain {
-  // References may run in a circle; with one controller each, it would pass the root.
-  const childrenOf = (owner: KubeObject) => family.childrenOf(owner).filter((one) => one !== root);
-  const under = (owner: KubeObject): KubeObject[] =>
-    childrenOf(owner).flatMap((one) => [one, ...under(one)]);
-  const trail = (owner?: KubeObject): KubeObject[] =>
-    owner === undefined ? [] : [owner, ...trail(childrenOf(owner).findLast(makesPods))];
+export function buildOwnerChain(index: ObjectIndex, root: KubeObject): OwnerChain {
+  // Owner references may form a cycle. Since each object has one controller, the cycle would pass
+  // through the root.
+  const getChildrenExceptRoot = (owner: KubeObject) =>
+    index.getChildren(owner).filter((object) => object !== root);
+  const getDescendants = (owner: KubeObject): KubeObject[] =>
+    getChildrenExceptRoot(owner).flatMap((object) => [object, ...getDescendants(object)]);
+  const followNewest = (owner?: KubeObject): KubeObject[] =>
+    owner === undefined
+      ? []
+      : [owner, ...followNewest(getChildrenExceptRoot(owner).findLast(isWorkload))];
   return {
-    owners: trail(root).map((one) => ownerOf(one, family.eventsOf(one))),
-    pods: under(root)
-      .filter((one): one is Pod => one.kind === 'Pod')
-      .filter(isActive)
+    owners: followNewest(root).map((object) => buildOwnerView(object, index.getEvents(object))),
+    pods: getDescendants(root)
+      .filter((object): object is Pod => object.kind === 'Pod')
+      .filter(isPodActive)
       .map((pod) => ({
-        id: `pod/${keyOf(pod)}`,
+        id: `pod/${getObjectKey(pod)}`,
         name: pod.metadata.name,
         node: pod.spec.nodeName ?? '',
-        printedStatus: podStatusOf(pod),
+        printedStatus: formatPodStatus(pod),
         isReady: isReady(pod),
       })),
-    quotas: family.objects
+    quotas: index.objects
       .filter(
         ({ kind, metadata }) =>
           kind === 'ResourceQuota' && metadata.namespace === root.metadata.namespace,
       )
-      .sort(byAge)
-      .map(({ metadata, spec, status }: Counted) => ({
+      .sort(compareByAge)
+      .map(({ metadata, spec, status }: WorkloadObject) => ({
         name: metadata.name,
         hard: spec?.hard ?? {},
         used: status?.used ?? {},
@@ -195,33 +202,34 @@ export function chainOf(family: Family, root: KubeObject): Chain {
   };
 }
 
-/** After a rollback an old ReplicaSet is the newest. */
-function byAge({ metadata: a }: KubeObject, { metadata: b }: KubeObject): number {
+/** Compares revisions first, because after a rollback an old ReplicaSet is the newest. */
+function compareByAge({ metadata: a }: KubeObject, { metadata: b }: KubeObject): number {
   return (
-    Number(a.annotations?.[REVISION] ?? 0) - Number(b.annotations?.[REVISION] ?? 0) ||
+    Number(a.annotations?.[REVISION_ANNOTATION] ?? 0) -
+      Number(b.annotations?.[REVISION_ANNOTATION] ?? 0) ||
     Number(a.creationTimestamp > b.creationTimestamp) -
       Number(a.creationTimestamp < b.creationTimestamp)
   );
 }
 
-function ownerOf(object: Counted, own: readonly KubeEvent[]): Owner {
+function buildOwnerView(object: WorkloadObject, events: readonly KubeEvent[]): OwnerView {
   const { kind, metadata, spec, status } = object;
-  const last = own.at(-1);
+  const last = events.at(-1);
   return {
-    id: idOf(object),
+    id: getObjectId(object),
     type: kind,
     name: metadata.name,
     wanted: spec?.replicas ?? spec?.parallelism ?? status?.desiredNumberScheduled ?? 0,
     ready: status?.readyReplicas ?? status?.numberReady ?? status?.ready ?? 0,
     requests: spec?.template?.spec?.containers?.[0]?.resources?.requests ?? {},
-    said:
+    latestEvent:
       last === undefined
         ? null
         : {
             type: last.type,
             reason: last.reason,
-            message: plainly(last),
-            count: own
+            message: getPlainEventMessage(last),
+            count: events
               .filter(({ reason }) => reason === last.reason)
               .reduce((sum, { count = 1 }) => sum + count, 0),
           },

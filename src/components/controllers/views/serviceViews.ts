@@ -1,42 +1,52 @@
+/**
+ * Explains a Service's endpoints and why a namespace is still terminating. It reads etcd, which is
+ * more current than any controller's cache.
+ */
+
 import type { Micros } from '../../../kernel/types';
-import { keyOf } from '../../../kube/api';
-import { type Endpoint, type EndpointSlice, SERVICE_NAME } from '../../../kube/endpoints';
-import { sinceStart } from '../../../kube/time';
+import { getObjectKey } from '../../../kube/api';
+import { type Endpoint, type EndpointSlice, SERVICE_NAME_LABEL } from '../../../kube/endpoints';
+import { toRunMicros } from '../../../kube/time';
 import type { Deployment, KubeObject, Labels, Namespace, Pod, Service } from '../../../kube/types';
 import { KINDS } from '../../apiserver/kinds';
 import type { ApiService } from '../../apiserver/kinds/matchRules';
-import { podStatusOf } from '../../apiserver/kinds/podColumns';
-import { availabilityOf } from '../../apiserver/kinds/webhookKinds';
-import { entriesOf, OF_EVERY_CLUSTER } from '../../apiserver/objects';
-import { decode } from '../../apiserver/sim/etcd';
-import { groupOf } from '../../apiserver/sim/status';
-import { PROVIDER, type ProviderState } from '../../cloud/types';
-import type { Moment } from '../../contract';
-import { membersIn, newestStore } from '../../etcd/members';
-import { runIndex } from '../../noted';
-import { chooses, choosesPods, isListed, portsOf } from '../sim/endpoints/backing';
-import { endpointOf } from '../sim/endpoints/slices';
-import { controllerOf } from '../sim/machinery/caches';
-import { hasEnded, isReady } from '../sim/machinery/pods';
-import { idOf, plainly } from './ownerChain';
-import { type Run, runAt } from './workloads';
+import { formatPodStatus } from '../../apiserver/kinds/podColumns';
+import { getAvailableCondition } from '../../apiserver/kinds/webhookKinds';
+import { listRegistryEntries, SYSTEM_NAMESPACE_PATTERN } from '../../apiserver/objects';
+import { decodeStoredObject } from '../../apiserver/sim/etcd';
+import { getApiGroup } from '../../apiserver/sim/status';
+import { PROVIDER_ID, type ProviderState } from '../../cloud/types';
+import type { QueryContext } from '../../contract';
+import { getNewestStore, listMembers } from '../../etcd/members';
+import { createRunIndex } from '../../noted';
+import {
+  hasPodSelector,
+  resolveEndpointPorts,
+  serviceSelectsPod,
+  shouldPodBeInEndpoints,
+} from '../sim/endpoints/backing';
+import { podToEndpoint } from '../sim/endpoints/slices';
+import { getControllerRef } from '../sim/machinery/caches';
+import { isPodTerminal, isReady } from '../sim/machinery/pods';
+import { getObjectId, getPlainEventMessage } from './ownerChain';
+import { getRunSnapshot, type RunSnapshot } from './workloads';
 
-/** Why a Service has the endpoints that it has, and why a namespace stays: as etcd has it, who knows more than any controller. */
+/** View model of a Service and its endpoints. */
 
 export interface ServiceView {
   readonly id: string;
   readonly name: string;
   readonly namespace: string;
-  /** `10.96.0.7:80`. */
+  /** For example `10.96.0.7:80`. */
   readonly address: string;
-  /** `app=web`. */
+  /** Selector terms, such as `app=web`. */
   readonly selector: readonly string[];
-  /** Of many, those that have something to tell come first. */
-  readonly rows: readonly Backend[];
+  /** If there are many rows, stale and unready ones come first. */
+  readonly rows: readonly ServiceBackend[];
   readonly total: number;
   readonly ready: number;
-  /** The nearest, one for each label that differs. */
-  readonly misses: readonly Miss[];
+  /** The pods that come closest to matching, one per differing label. */
+  readonly misses: readonly SelectorNearMiss[];
   readonly cause:
     | 'served'
     | 'external'
@@ -51,31 +61,31 @@ export interface ServiceView {
     | 'ending'
     | 'notReady'
     | 'noPort';
-  /** What its sentence names. */
+  /** The name or value that the cause's sentence mentions. */
   readonly detail: string;
-  readonly balancer: Balancer | null;
+  readonly balancer: LoadBalancerView | null;
 }
 
-/** A pod that is chosen, an endpoint that is listed, or both. */
-export interface Backend {
+/** A selected pod, a listed endpoint, or both. */
+export interface ServiceBackend {
   readonly id: string;
   readonly name: string;
-  /** null = no such pod is chosen. */
+  /** Null if the selector matches no such pod. */
   readonly pod: { readonly status: string; readonly isReady: boolean } | null;
-  readonly endpoint: ReturnType<typeof entryOf> | null;
-  /** The controller would list it differently now. */
-  readonly lags: boolean;
+  readonly endpoint: ReturnType<typeof toEndpointEntry> | null;
+  /** Whether the controller would now list it differently. */
+  readonly isStale: boolean;
 }
 
-interface Miss {
+interface SelectorNearMiss {
   readonly id: string;
   readonly name: string;
   readonly wanted: string;
-  /** '' = it has no such label. */
+  /** The pod's closest label, or '' if it has none. */
   readonly has: string;
 }
 
-interface Balancer {
+interface LoadBalancerView {
   readonly state:
     | 'there'
     | 'local'
@@ -85,176 +95,224 @@ interface Balancer {
     | 'ordered'
     | 'unheard'
     | 'going';
-  /** '' = pending. */
+  /** '' while pending. */
   readonly address: string;
-  /** As the provider has them; under `externalTrafficPolicy: Local` those that have a pod to answer. */
+  /**
+   * Backend nodes as the provider has them. With `externalTrafficPolicy: Local`, only those with a
+   * ready pod.
+   */
   readonly hosts: readonly string[];
-  /** Verbatim: the warning that is its newest news. */
+  /** The latest result verbatim, if it is a warning. */
   readonly warning: string;
 }
 
-/** Rows that are sent, and rows that every drawing has room for. */
-const [MOST, FEW] = [24, 3];
+/** Number of rows sent to the page, and number of rows that fit in every drawing. */
+const [MAX_ROWS, MIN_VISIBLE_ROWS] = [24, 3];
 
-export function every<O extends KubeObject>(run: Run, kind: O['kind'], namespace?: string): O[] {
+export function listObjectsOfKind<O extends KubeObject>(
+  run: RunSnapshot,
+  kind: O['kind'],
+  namespace?: string,
+): O[] {
   return run.objects.filter(
-    (one): one is O =>
-      one.kind === kind && (namespace === undefined || one.metadata.namespace === namespace),
+    (item): item is O =>
+      item.kind === kind && (namespace === undefined || item.metadata.namespace === namespace),
   );
 }
 
-/** That Service, else the first that somebody has made; and what else could be given one. */
-export function servicesAt(moment: Moment, { id }: { readonly id: string }) {
-  const run = runAt(moment);
-  const all = every<Service>(run, 'Service');
-  const made = all.filter((one) => idOf(one) !== 'service/default/kubernetes');
+/**
+ * Returns the given Service or else the first user-created one, plus the workloads that could be
+ * exposed.
+ */
+export function buildServicesView(moment: QueryContext, { id }: { readonly id: string }) {
+  const run = getRunSnapshot(moment);
+  const services = listObjectsOfKind<Service>(run, 'Service');
+  const userServices = services.filter(
+    (item) => getObjectId(item) !== 'service/default/kubernetes',
+  );
   const shown =
-    all.find((one) => idOf(one) === id) ??
-    made.find(({ metadata }) => metadata.namespace !== 'kube-system') ??
-    made[0];
+    services.find((item) => getObjectId(item) === id) ??
+    userServices.find(({ metadata }) => metadata.namespace !== 'kube-system') ??
+    userServices[0];
   const exposable = (['Deployment', 'ReplicaSet', 'Pod'] as const)
-    .flatMap((kind) => every<KubeObject>(run, kind) as (Pod | Deployment)[])
-    .filter((one) => controllerOf(one) === null && (one.kind !== 'Pod' || one.metadata.labels))
-    .map((one) => ({
-      id: idOf(one),
-      hasPorts: (one.kind === 'Pod' ? one : one.spec.template).spec.containers.some(
+    .flatMap((kind) => listObjectsOfKind<KubeObject>(run, kind) as (Pod | Deployment)[])
+    .filter(
+      (item) => getControllerRef(item) === null && (item.kind !== 'Pod' || item.metadata.labels),
+    )
+    .map((item) => ({
+      id: getObjectId(item),
+      hasPorts: (item.kind === 'Pod' ? item : item.spec.template).spec.containers.some(
         ({ ports }) => ports?.length,
       ),
     }));
-  return { choices: all.map(idOf), exposable, service: shown ? serviceOf(run, shown) : null };
+  return {
+    choices: services.map(getObjectId),
+    exposable,
+    service: shown ? buildServiceView(run, shown) : null,
+  };
 }
 
-function entryOf({ addresses: [address = ''], conditions = {} }: Endpoint) {
+function toEndpointEntry({ addresses: [address = ''], conditions = {} }: Endpoint) {
   const { ready = true, serving = ready, terminating = false } = conditions;
   return { address, ready, serving, terminating };
 }
 
-function serviceOf(run: Run, service: Service): ServiceView {
+function buildServiceView(run: RunSnapshot, service: Service): ServiceView {
   const { name, namespace = '' } = service.metadata;
   const { selector = {}, clusterIP = '', externalName, ports = [] } = service.spec;
-  const pods = choosesPods(service) ? every<Pod>(run, 'Pod', namespace) : [];
-  const chosen = pods.filter((pod) => chooses(service, pod));
-  const rows = backendsOf(run, service, chosen);
-  const misses = missesOf(selector, pods);
-  const [cause, detail = ''] = causeOf(run, service, chosen, rows, misses);
-  const urgency = ({ lags, endpoint }: Backend) => (lags ? 2 : endpoint?.ready ? 0 : 1);
-  if (rows.length > FEW) rows.sort((a, b) => urgency(b) - urgency(a));
+  const pods = hasPodSelector(service) ? listObjectsOfKind<Pod>(run, 'Pod', namespace) : [];
+  const selectedPods = pods.filter((pod) => serviceSelectsPod(service, pod));
+  const rows = buildBackends(run, service, selectedPods);
+  const misses = findNearMisses(selector, pods);
+  const [cause, detail = ''] = diagnoseService(run, service, selectedPods, rows, misses);
+  const urgency = ({ isStale, endpoint }: ServiceBackend) =>
+    isStale ? 2 : endpoint?.ready ? 0 : 1;
+  if (rows.length > MIN_VISIBLE_ROWS) rows.sort((a, b) => urgency(b) - urgency(a));
   return {
-    id: idOf(service),
+    id: getObjectId(service),
     name,
     namespace,
     address:
       externalName ??
       (clusterIP === 'None' ? 'clusterIP: None' : `${clusterIP}:${ports.map(({ port }) => port)}`),
     selector: Object.entries(selector).map((pair) => pair.join('=')),
-    rows: rows.slice(0, MOST),
+    rows: rows.slice(0, MAX_ROWS),
     total: rows.length,
     ready: rows.filter(({ endpoint }) => endpoint?.ready).length,
     misses,
     cause,
     detail,
-    balancer: service.spec.type === 'LoadBalancer' ? balancerOf(run, service, chosen) : null,
+    balancer:
+      service.spec.type === 'LoadBalancer'
+        ? buildLoadBalancerView(run, service, selectedPods)
+        : null,
   };
 }
 
-function backendsOf(run: Run, service: Service, chosen: readonly Pod[]): Backend[] {
+function buildBackends(
+  run: RunSnapshot,
+  service: Service,
+  selectedPods: readonly Pod[],
+): ServiceBackend[] {
   const { name, namespace } = service.metadata;
-  const rows = new Map<string, Backend>();
-  for (const slice of every<EndpointSlice>(run, 'EndpointSlice', namespace)) {
-    if (slice.metadata.labels?.[SERVICE_NAME] !== name) continue;
-    // Nobody takes out what was written by hand.
-    const lags = choosesPods(service) && controllerOf(slice) !== null;
-    for (const one of slice.endpoints ?? []) {
-      const pod = one.targetRef?.name ?? '';
-      const id = pod ? `pod/${namespace}/${pod}` : one.addresses.join();
-      rows.set(id, { id, name: pod, pod: null, endpoint: entryOf(one), lags });
+  const rows = new Map<string, ServiceBackend>();
+  for (const slice of listObjectsOfKind<EndpointSlice>(run, 'EndpointSlice', namespace)) {
+    if (slice.metadata.labels?.[SERVICE_NAME_LABEL] !== name) continue;
+    // No controller removes manually written endpoints.
+    const lags = hasPodSelector(service) && getControllerRef(slice) !== null;
+    for (const item of slice.endpoints ?? []) {
+      const pod = item.targetRef?.name ?? '';
+      const id = pod ? `pod/${namespace}/${pod}` : item.addresses.join();
+      rows.set(id, { id, name: pod, pod: null, endpoint: toEndpointEntry(item), isStale: lags });
     }
   }
-  for (const pod of chosen) {
-    const id = idOf(pod);
+  for (const pod of selectedPods) {
+    const id = getObjectId(pod);
     const endpoint = rows.get(id)?.endpoint ?? null;
-    const due = isListed(pod, true) ? entryOf(endpointOf(pod, service, undefined)) : null;
+    const expected = shouldPodBeInEndpoints(pod, true)
+      ? toEndpointEntry(podToEndpoint(pod, service, undefined))
+      : null;
     rows.set(id, {
       id,
       name: pod.metadata.name,
-      pod: { status: podStatusOf(pod), isReady: isReady(pod) },
+      pod: { status: formatPodStatus(pod), isReady: isReady(pod) },
       endpoint,
-      lags: JSON.stringify(due) !== JSON.stringify(endpoint),
+      isStale: JSON.stringify(expected) !== JSON.stringify(endpoint),
     });
   }
   return [...rows.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
 }
 
-/** Pods that fail one label, and have its key, its value or all the others. */
-function missesOf(selector: Labels, pods: readonly Pod[]): Miss[] {
+/**
+ * Finds pods that fail exactly one selector term but have its key, its value, or all other terms.
+ */
+function findNearMisses(selector: Labels, pods: readonly Pod[]): SelectorNearMiss[] {
   const terms = Object.entries(selector);
-  const found = new Map<string, Miss>();
+  const found = new Map<string, SelectorNearMiss>();
   for (const pod of pods) {
     const { name, labels = {} } = pod.metadata;
     const [failed, another] = terms.filter(([key, value]) => labels[key] !== value);
     if (failed === undefined || another !== undefined) continue;
-    const own = Object.entries(labels);
+    const podLabels = Object.entries(labels);
     const near =
-      own.find(([key]) => key === failed[0]) ??
-      own.find(([key, value]) => value === failed[1] && !(key in selector));
+      podLabels.find(([key]) => key === failed[0]) ??
+      podLabels.find(([key, value]) => value === failed[1] && !(key in selector));
     const [wanted, has] = [failed.join('='), near?.join('=') ?? ''];
     if (near || terms.length > 1)
-      found.set(`${wanted} ${has}`, { id: idOf(pod), name, wanted, has });
+      found.set(`${wanted} ${has}`, { id: getObjectId(pod), name, wanted, has });
   }
-  const likeness = ({ wanted, has }: Miss) =>
+  const getCommonPrefixLength = ({ wanted, has }: SelectorNearMiss) =>
     [...wanted, ''].findIndex((letter, i) => letter !== has[i]);
-  return [...found.values()].sort((a, b) => likeness(b) - likeness(a)).slice(0, 2);
+  return [...found.values()]
+    .sort((a, b) => getCommonPrefixLength(b) - getCommonPrefixLength(a))
+    .slice(0, 2);
 }
 
-function causeOf(
-  run: Run,
+function diagnoseService(
+  run: RunSnapshot,
   service: Service,
-  chosen: readonly Pod[],
-  rows: readonly Backend[],
-  [miss]: readonly Miss[],
+  selectedPods: readonly Pod[],
+  rows: readonly ServiceBackend[],
+  [miss]: readonly SelectorNearMiss[],
 ): [ServiceView['cause'], detail?: string | undefined] {
   const { type, externalName, ports = [] } = service.spec;
   if (type === 'ExternalName') return ['external', externalName];
-  if (!choosesPods(service)) return ['manual'];
-  // Slices are written under their Service's key.
-  if (rows.some(({ lags }) => lags))
-    return [run.workOn({ ...service, kind: 'EndpointSlice' }).absence ?? 'lags'];
-  if (chosen.length === 0) {
-    const abroad = every<Pod>(run, 'Pod').find((pod) => chooses(service, pod));
-    if (abroad) return ['elsewhere', abroad.metadata.namespace];
+  if (!hasPodSelector(service)) return ['manual'];
+  // The EndpointSlice controller's queue uses the Service's key.
+  if (rows.some(({ isStale }) => isStale))
+    return [run.getControllerStatus({ ...service, kind: 'EndpointSlice' }).absence ?? 'lags'];
+  if (selectedPods.length === 0) {
+    const podElsewhere = listObjectsOfKind<Pod>(run, 'Pod').find((pod) =>
+      serviceSelectsPod(service, pod),
+    );
+    if (podElsewhere) return ['elsewhere', podElsewhere.metadata.namespace];
     return miss ? ['nearMiss', miss.wanted] : ['noPods'];
   }
-  const lost = ports.find(
-    ({ name }) => !chosen.some((pod) => portsOf(pod, service).some((port) => port.name === name)),
+  const unresolvedPort = ports.find(
+    ({ name }) =>
+      !selectedPods.some((pod) =>
+        resolveEndpointPorts(pod, service).some((port) => port.name === name),
+      ),
   );
-  if (lost) return ['noPort', String(lost.targetPort)];
+  if (unresolvedPort) return ['noPort', String(unresolvedPort.targetPort)];
   if (rows.some(({ endpoint }) => endpoint?.ready)) return ['served'];
-  const living = chosen.filter((pod) => !hasEnded(pod) && !pod.metadata.deletionTimestamp);
-  if (living.length === 0) return ['ending'];
-  return [living.some((pod) => isListed(pod, false)) ? 'notReady' : 'noAddress'];
+  const activePods = selectedPods.filter(
+    (pod) => !isPodTerminal(pod) && !pod.metadata.deletionTimestamp,
+  );
+  if (activePods.length === 0) return ['ending'];
+  return [activePods.some((pod) => shouldPodBeInEndpoints(pod, false)) ? 'notReady' : 'noAddress'];
 }
 
-export function balancerOf(run: Run, service: Service, chosen: readonly Pod[]): Balancer {
+export function buildLoadBalancerView(
+  run: RunSnapshot,
+  service: Service,
+  selectedPods: readonly Pod[],
+): LoadBalancerView {
   const [ingress] = service.status?.loadBalancer?.ingress ?? [];
   const address = ingress?.ip ?? ingress?.hostname ?? '';
-  // Each new try says that it begins: the refusal stands until one has succeeded.
-  const said = run.eventsOf(service).filter(({ reason = '' }) => reason.includes('LoadBalancer'));
-  const result = said.findLast(({ reason = '' }) => !reason.endsWith('ingLoadBalancer'));
-  const warning = result?.type === 'Warning' ? `${result.reason}: ${plainly(result)}` : '';
-  const provider = run.moment.world.entities.get(PROVIDER)?.state as ProviderState | undefined;
-  const made = provider?.loadBalancers.findLast((one) => one.service === keyOf(service));
-  const isLocal = service.spec.externalTrafficPolicy === 'Local';
-  const hosts = (made?.hosts ?? []).filter(
-    (host) => !isLocal || chosen.some((pod) => pod.spec.nodeName === host && isReady(pod)),
+  // Each retry starts with a progress Event, so a warning applies until an attempt succeeds.
+  const events = run
+    .getEvents(service)
+    .filter(({ reason = '' }) => reason.includes('LoadBalancer'));
+  const result = events.findLast(({ reason = '' }) => !reason.endsWith('ingLoadBalancer'));
+  const warning =
+    result?.type === 'Warning' ? `${result.reason}: ${getPlainEventMessage(result)}` : '';
+  const provider = run.moment.world.entities.get(PROVIDER_ID)?.state as ProviderState | undefined;
+  const loadBalancer = provider?.loadBalancers.findLast(
+    (item) => item.service === getObjectKey(service),
   );
-  function state(): Balancer['state'] {
+  const isLocal = service.spec.externalTrafficPolicy === 'Local';
+  const hosts = (loadBalancer?.hosts ?? []).filter(
+    (host) => !isLocal || selectedPods.some((pod) => pod.spec.nodeName === host && isReady(pod)),
+  );
+  function getBalancerState(): LoadBalancerView['state'] {
     if (service.metadata.deletionTimestamp) return 'going';
     if (address !== '') return isLocal ? 'local' : 'there';
     if ('loadBalancerClass' in service.spec) return 'foreign';
     if (provider === undefined) return 'noCloud';
-    return warning ? 'refused' : said.length > 0 ? 'ordered' : 'unheard';
+    return warning ? 'refused' : events.length > 0 ? 'ordered' : 'unheard';
   }
-  return { state: state(), address, warning, hosts };
+  return { state: getBalancerState(), address, warning, hosts };
 }
 
 export interface NamespaceView {
@@ -273,82 +331,90 @@ export interface NamespaceView {
     | 'due';
   readonly detail: string;
   readonly now: Micros;
-  /** null = it has not been, or has gone. */
+  /** Null if the namespace is not deleted or is already gone. */
   readonly deletedAt: Micros | null;
   readonly retryAt: Micros | null;
   readonly hasAccount: boolean;
-  /** The first one in it. */
+  /** The first Service in the namespace. */
   readonly service: ServiceView | null;
-  /** The first few objects with a finalizer, then the pods that are ending. */
+  /** The first few objects with a finalizer, then terminating pods. */
   readonly held: readonly {
     readonly id: string;
     readonly type: string;
     readonly name: string;
     readonly finalizers: readonly string[];
   }[];
-  /** Groups that can hold something of it, with how many objects they do. */
+  /** API groups with namespaced resources, and how many of this namespace's objects each has. */
   readonly apis: readonly { readonly group: string; readonly left: number }[];
   readonly silent: readonly {
     readonly group: string;
-    /** Of its APIService, and what that says. */
+    /** Name and status message of the APIService. */
     readonly name: string;
     readonly message: string;
     readonly service: ServiceView | null;
   }[];
-  /** Those that are true, of the controller's last try. */
+  /** The conditions that were True in the controller's last attempt. */
   readonly conditions: readonly { readonly reason: string; readonly message: string }[];
 }
 
-const emptiedIn = runIndex(
+const getEmptiedNamespaces = createRunIndex(
   () => [] as { readonly id: number; readonly name: string }[],
-  (all, { id, notes }) => {
+  (entries, { id, notes }) => {
     for (const { reason, data } of notes)
-      if (reason === 'emptied') all.push({ id, name: String(data.namespace) });
+      if (reason === 'emptied') entries.push({ id, name: String(data.namespace) });
   },
 );
 
-/** For '' the first that somebody has made, or the last that has gone. */
-export function namespaceAt(moment: Moment, { id }: { readonly id: string }): NamespaceView | null {
-  const run = runAt(moment);
-  const object = every<Namespace>(run, 'Namespace').find((one) =>
-    id ? idOf(one) === id : !OF_EVERY_CLUSTER.test(one.metadata.name),
+/** For the ID '', uses the first user-created namespace, or else the last deleted one. */
+export function buildNamespaceView(
+  moment: QueryContext,
+  { id }: { readonly id: string },
+): NamespaceView | null {
+  const run = getRunSnapshot(moment);
+  const object = listObjectsOfKind<Namespace>(run, 'Namespace').find((item) =>
+    id ? getObjectId(item) === id : !SYSTEM_NAMESPACE_PATTERN.test(item.metadata.name),
   );
   const name =
     object?.metadata.name ??
-    (id ? undefined : emptiedIn(moment.history).findLast((one) => one.id < moment.step)?.name);
+    (id
+      ? undefined
+      : getEmptiedNamespaces(moment.history).findLast((item) => item.id < moment.step)?.name);
   if (name === undefined) return null;
-  // Custom objects too: their finalizers are the usual culprits.
-  const content = entriesOf(newestStore(membersIn(moment.world)))
-    .map(decode)
+  // Includes custom resources, whose finalizers are the usual cause.
+  const content = listRegistryEntries(getNewestStore(listMembers(moment.world)))
+    .map(decodeStoredObject)
     .filter(({ metadata }) => metadata.namespace === name);
-  const left = new Map(
-    KINDS.filter((kind) => kind.isNamespaced).map(({ apiVersion }) => [groupOf(apiVersion), 0]),
+  const countsByGroup = new Map(
+    KINDS.filter((kind) => kind.isNamespaced).map(({ apiVersion }) => [getApiGroup(apiVersion), 0]),
   );
-  for (const group of content.map(({ apiVersion }) => groupOf(apiVersion)))
-    left.set(group, (left.get(group) ?? 0) + 1);
-  const finalized = content.filter(({ metadata }) => metadata.finalizers?.length);
-  const ending = content.filter(
+  for (const group of content.map(({ apiVersion }) => getApiGroup(apiVersion)))
+    countsByGroup.set(group, (countsByGroup.get(group) ?? 0) + 1);
+  const withFinalizers = content.filter(({ metadata }) => metadata.finalizers?.length);
+  const terminatingPods = content.filter(
     ({ kind, metadata }) => kind === 'Pod' && metadata.deletionTimestamp,
   );
-  const silent = silentIn(run);
-  const work = object && run.workOn(object);
-  const since = object?.metadata.deletionTimestamp;
-  function causeOfStay(): [NamespaceView['cause'], detail?: readonly string[]] {
-    if (!object || !since) return [object ? 'active' : 'gone'];
-    const own = [...(object.spec?.finalizers ?? []), ...(object.metadata.finalizers ?? [])];
-    if (!own.includes('kubernetes')) return ['finalizer', own];
+  const silent = findUnavailableApis(run);
+  const work = object && run.getControllerStatus(object);
+  const deletedAt = object?.metadata.deletionTimestamp;
+  function diagnoseNamespace(): [NamespaceView['cause'], detail?: readonly string[]] {
+    if (!object || !deletedAt) return [object ? 'active' : 'gone'];
+    const finalizers = [...(object.spec?.finalizers ?? []), ...(object.metadata.finalizers ?? [])];
+    if (!finalizers.includes('kubernetes')) return ['finalizer', finalizers];
     if (work?.absence) return [work.absence];
     if (silent.length > 0) return ['silent', silent.map(({ group }) => group)];
-    const holding = finalized.flatMap(
+    const blockingFinalizers = withFinalizers.flatMap(
       ({ metadata }) => (metadata.deletionTimestamp && metadata.finalizers) || [],
     );
-    if (holding.length > 0) return ['held', holding];
+    if (blockingFinalizers.length > 0) return ['held', blockingFinalizers];
     return content.length > 0
-      ? ['content', (ending.length > 0 ? ending : content).map(({ kind }) => kind)]
+      ? [
+          'content',
+          (terminatingPods.length > 0 ? terminatingPods : content).map(({ kind }) => kind),
+        ]
       : ['due'];
   }
-  const [cause, detail] = causeOfStay();
-  const [service] = every<Service>(run, 'Service', name);
+  const [cause, detail] = diagnoseNamespace();
+  const [service] = listObjectsOfKind<Service>(run, 'Service', name);
   return {
     kind: 'namespace',
     id: `namespace/${name}`,
@@ -356,17 +422,19 @@ export function namespaceAt(moment: Moment, { id }: { readonly id: string }): Na
     cause,
     detail: [...new Set(detail)].join(', '),
     now: moment.at,
-    deletedAt: since ? sinceStart(run.epoch, since) : null,
+    deletedAt: deletedAt ? toRunMicros(run.epoch, deletedAt) : null,
     retryAt: work?.retryAt ?? null,
     hasAccount: run.get(`serviceaccount/${name}/default`) !== undefined,
-    service: service ? serviceOf(run, service) : null,
-    held: [...new Set([...finalized, ...ending])].slice(0, FEW).map((one) => ({
-      id: idOf(one),
-      type: one.kind,
-      name: one.metadata.name,
-      finalizers: one.metadata.finalizers ?? [],
-    })),
-    apis: [...left].map(([group, count]) => ({ group: group || 'core', left: count })),
+    service: service ? buildServiceView(run, service) : null,
+    held: [...new Set([...withFinalizers, ...terminatingPods])]
+      .slice(0, MIN_VISIBLE_ROWS)
+      .map((item) => ({
+        id: getObjectId(item),
+        type: item.kind,
+        name: item.metadata.name,
+        finalizers: item.metadata.finalizers ?? [],
+      })),
+    apis: [...countsByGroup].map(([group, count]) => ({ group: group || 'core', left: count })),
     silent,
     conditions: (object?.status?.conditions ?? [])
       .filter(({ status }) => status === 'True')
@@ -374,17 +442,17 @@ export function namespaceAt(moment: Moment, { id }: { readonly id: string }): Na
   };
 }
 
-function silentIn(run: Run): NamespaceView['silent'] {
-  return every<ApiService>(run, 'APIService').flatMap((api) => {
-    const { group = '', service: to } = api.spec;
-    const { status, reason, message } = availabilityOf(api) ?? {};
-    if (to === undefined || status !== 'False') return [];
-    const service = run.get<Service>(`service/${to.namespace}/${to.name}`);
+function findUnavailableApis(run: RunSnapshot): NamespaceView['silent'] {
+  return listObjectsOfKind<ApiService>(run, 'APIService').flatMap((api) => {
+    const { group = '', service: serviceRef } = api.spec;
+    const { status, reason, message } = getAvailableCondition(api) ?? {};
+    if (serviceRef === undefined || status !== 'False') return [];
+    const service = run.get<Service>(`service/${serviceRef.namespace}/${serviceRef.name}`);
     return {
       group,
       name: api.metadata.name,
       message: `${reason}: ${message}`,
-      service: service ? serviceOf(run, service) : null,
+      service: service ? buildServiceView(run, service) : null,
     };
   });
 }

@@ -1,12 +1,16 @@
+/**
+ * Answers "Why 0/3?" by following owners and causes from a workload to the object that explains it.
+ */
+
 import type { Micros } from '../../../kernel/types';
 import {
-  claimsOf,
-  diskNameOf,
+  getPodClaims,
+  getUniqueVolumeName,
   type PersistentVolume,
   type PersistentVolumeClaim,
   type VolumeAttachment,
 } from '../../../kube/storage';
-import { sinceStart } from '../../../kube/time';
+import { toRunMicros } from '../../../kube/time';
 import type {
   Condition,
   Deployment,
@@ -16,22 +20,28 @@ import type {
   Pod,
   ReplicaSet,
 } from '../../../kube/types';
-import { podStatusOf } from '../../apiserver/kinds/podColumns';
-import type { Values } from '../../explanation';
-import { hashOf } from '../sim/controllerRevisions';
-import { byTemplate } from '../sim/deployment/revisions';
-import { isActiveSet, shrinkOld } from '../sim/deployment/rollout';
-import { hasEnded, isActive, isReady, untilAvailable } from '../sim/machinery/pods';
-import { type Counted, countOf, type Family, idOf, ordinalsOf } from './ownerChain';
+import { formatPodStatus } from '../../apiserver/kinds/podColumns';
+import type { ExplanationValues } from '../../explanation';
+import { getRevisionHash } from '../sim/controllerRevisions';
+import { splitNewAndOldReplicaSets } from '../sim/deployment/revisions';
+import { isActiveSet, planOldReplicaSetsScaleDown } from '../sim/deployment/rollout';
+import { getTimeUntilAvailable, isPodActive, isPodTerminal, isReady } from '../sim/machinery/pods';
+import {
+  getObjectId,
+  getReplicaCounts,
+  getStatefulPodNames,
+  type ObjectIndex,
+  type WorkloadObject,
+} from './ownerChain';
 
-/** "Why 0/3?": from a workload along owners and causes to the object that knows. */
+/** Diagnosis of why a workload lacks ready pods. */
 export interface Shortfall {
-  readonly cause: Cause;
-  /** The rule by which that cause holds more up than itself. */
+  readonly cause: ShortfallCause;
+  /** The controller rule by which this cause also blocks other pods. */
   readonly rule?: 'predecessor' | 'rolling' | 'recreating' | 'forbidden' | 'outdated';
-  readonly values: Values;
-  readonly witnesses: readonly Witness[];
-  /** All causes that its pods have, each with one of them; the first was followed. */
+  readonly values: ExplanationValues;
+  readonly evidence: readonly Evidence[];
+  /** Every cause among the pods, each with one example pod. The diagnosis follows the first. */
   readonly troubles?: readonly (Pick<Shortfall, 'cause' | 'values'> & {
     readonly id: string;
     readonly count: number;
@@ -39,8 +49,8 @@ export interface Shortfall {
   readonly retryAt?: Micros | null;
 }
 
-/** What will not pass by itself comes first. */
-const OF_PODS = [
+/** Pod-level causes. Those that will not resolve on their own come first. */
+const POD_CAUSES = [
   'unconfirmed',
   'nodeSilent',
   'claimMissing',
@@ -65,8 +75,8 @@ const OF_PODS = [
   'warming',
 ] as const;
 
-export type Cause =
-  | (typeof OF_PODS)[number]
+export type ShortfallCause =
+  | (typeof POD_CAUSES)[number]
   | 'quota'
   | 'webhook'
   | 'refused'
@@ -90,147 +100,173 @@ export type Cause =
   | 'managed'
   | 'whole';
 
-export interface Witness {
+export interface Evidence {
   readonly object: KubeObject;
-  /** Verbatim. It is asked of the object's earlier versions too, which tells since when it says so. */
-  readonly says: (version: never) => string;
+  /**
+   * Returns the object's message verbatim. It is also applied to earlier versions, to find when the
+   * message first appeared.
+   */
+  readonly getMessage: (version: never) => string;
   readonly event?: KubeEvent | undefined;
 }
 
-/** The objects, and what no object tells. */
-export interface Scope extends Family {
+/** The objects, plus runtime facts that no object records. */
+export interface DiagnosisScope extends ObjectIndex {
   readonly epoch: Micros;
   readonly now: Micros;
-  isTended(node: string): boolean;
-  /** Until when its controller last decided to wait; its key may come sooner, for other reasons. */
-  backOffOf(job: KubeObject): Micros;
-  workOn(object: KubeObject): {
+  isKubeletRunning(node: string): boolean;
+  /**
+   * Returns the end of the Job's latest backoff. Its key may be synced earlier for other reasons.
+   */
+  getJobBackoffEnd(job: KubeObject): Micros;
+  getControllerStatus(object: KubeObject): {
     readonly controller: string;
     readonly absence: 'noLeader' | 'switchedOff' | null;
-    /** Of its last sync; '' = none. */
+    /** Error of the last sync, or ''. */
     readonly error: string;
     readonly retryAt: Micros | null;
   };
 }
 
-export function shortfallOf(scope: Scope, owner: Counted): Shortfall {
+export function diagnoseWorkload(scope: DiagnosisScope, owner: WorkloadObject): Shortfall {
   if (owner.metadata.deletionTimestamp !== undefined)
-    return above(found('deleted', finalized(owner)), holdersOf(scope, owner));
+    return appendEvidence(
+      createShortfall('deleted', finalizerEvidence(owner)),
+      findDeletionBlockers(scope, owner),
+    );
   switch (owner.kind) {
     case 'Deployment':
-      return ofDeployment(scope, owner as Deployment);
+      return diagnoseDeployment(scope, owner as Deployment);
     case 'StatefulSet':
-      return ofStatefulSet(scope, owner);
+      return diagnoseStatefulSet(scope, owner);
     case 'Job':
-      return ofJob(scope, owner);
+      return diagnoseJob(scope, owner);
     case 'CronJob':
-      return ofCronJob(scope, owner);
+      return diagnoseCronJob(scope, owner);
     default:
-      return ofSet(scope, owner);
+      return diagnosePodSet(scope, owner);
   }
 }
 
-function finalized(object: KubeObject): Witness {
-  return witness(object, ({ metadata }) => (metadata.finalizers ?? []).join(', '));
+function finalizerEvidence(object: KubeObject): Evidence {
+  return createEvidence(object, ({ metadata }) => (metadata.finalizers ?? []).join(', '));
 }
 
-/** An owner that is deleted in the foreground waits for what it owns: down to the one that waits for somebody else. */
-function holdersOf(scope: Scope, owner: KubeObject): Witness[] {
+/**
+ * An owner in foreground deletion waits for its dependents. Follows them down to the object that
+ * waits for something else.
+ */
+function findDeletionBlockers(scope: DiagnosisScope, owner: KubeObject): Evidence[] {
   if (!owner.metadata.finalizers?.includes('foregroundDeletion')) return [];
-  const own = ['ReplicaSet', 'Job', 'Pod'].flatMap((kind) => scope.childrenOf(owner, kind));
-  const next = own.find(({ metadata }) => metadata.finalizers?.length) ?? own[0];
-  return next === undefined ? [] : [finalized(next), ...holdersOf(scope, next)];
+  const children = ['ReplicaSet', 'Job', 'Pod'].flatMap((kind) => scope.getChildren(owner, kind));
+  const next = children.find(({ metadata }) => metadata.finalizers?.length) ?? children[0];
+  return next === undefined ? [] : [finalizerEvidence(next), ...findDeletionBlockers(scope, next)];
 }
 
-function ofDeployment(scope: Scope, deployment: Deployment): Shortfall {
+function diagnoseDeployment(scope: DiagnosisScope, deployment: Deployment): Shortfall {
   const { spec, status } = deployment;
-  const sets = scope.childrenOf<ReplicaSet>(deployment, 'ReplicaSet');
-  const { newest, old } = byTemplate(deployment, sets);
+  const sets = scope.getChildren<ReplicaSet>(deployment, 'ReplicaSet');
+  const { newest, old } = splitNewAndOldReplicaSets(deployment, sets);
   const isRolling = old.some(isActiveSet);
   if (spec.paused && (newest === null || isRolling))
-    return found(
+    return createShortfall(
       'paused',
-      witness(deployment, (one) => `spec.paused: ${one.spec.paused}`),
+      createEvidence(deployment, (item) => `spec.paused: ${item.spec.paused}`),
     );
-  const own = conditional(deployment, 'Progressing');
+  const evidence = conditionEvidence(deployment, 'Progressing');
   if (spec.strategy.type === 'Recreate' && !newest?.spec.replicas)
     for (const set of old) {
-      const pod = podsOf(scope, set).find((one) => !hasEnded(one) && !isActive(one));
-      if (pod) return { ...below([own, witness(set)], ofPod(scope, pod)), rule: 'recreating' };
+      const pod = getOwnedPods(scope, set).find(
+        (item) => !isPodTerminal(item) && !isPodActive(item),
+      );
+      if (pod)
+        return {
+          ...prependEvidence([evidence, createEvidence(set)], diagnosePod(scope, pod)),
+          rule: 'recreating',
+        };
     }
-  if (newest === null) return unmade(scope, deployment) ?? unattended(scope, deployment);
-  // With the new pods in order, old ones may still be unable to go.
+  if (newest === null)
+    return diagnoseCreationFailure(scope, deployment) ?? diagnoseController(scope, deployment);
+  // Even if the new pods are fine, old pods may be stuck.
   for (const set of [newest, ...old]) {
-    const inner = shortfallOf(scope, set);
+    const inner = diagnoseWorkload(scope, set);
     if (inner.cause === 'whole') continue;
-    const isHeld = set === newest && isRolling && shrinkOld(deployment, old, newest).length === 0;
-    return { ...below([own], inner), ...(isHeld && { rule: 'rolling' }) };
+    const isBlocked =
+      set === newest &&
+      isRolling &&
+      planOldReplicaSetsScaleDown(deployment, old, newest).length === 0;
+    return { ...prependEvidence([evidence], inner), ...(isBlocked && { rule: 'rolling' }) };
   }
-  const isWhole = !isRolling && (status.readyReplicas ?? 0) === spec.replicas;
-  return isWhole ? found('whole', own) : unattended(scope, deployment);
+  const isComplete = !isRolling && (status.readyReplicas ?? 0) === spec.replicas;
+  return isComplete ? createShortfall('whole', evidence) : diagnoseController(scope, deployment);
 }
 
-/** Whoever wants so many pods at once. */
-function ofSet(scope: Scope, set: Counted): Shortfall {
-  const { have, wanted } = countOf(set);
-  const pods = podsOf(scope, set).filter((pod) => !hasEnded(pod));
-  const active = pods.filter(isActive);
+/** Diagnoses a workload that keeps a fixed number of pods. */
+function diagnosePodSet(scope: DiagnosisScope, set: WorkloadObject): Shortfall {
+  const { have, wanted } = getReplicaCounts(set);
+  const pods = getOwnedPods(scope, set).filter((pod) => !isPodTerminal(pod));
+  const active = pods.filter(isPodActive);
   const isShort = active.length < wanted;
-  // Only these wait until a pod's place is free.
-  const hasPlaces = set.kind === 'DaemonSet' || set.kind === 'StatefulSet';
-  const trouble =
-    (isShort ? unmade(scope, set) : null) ?? ofPods(scope, set, hasPlaces ? pods : active);
-  if (trouble !== null) return trouble;
+  // Only these kinds wait for a terminating pod's slot to be free.
+  const hasFixedSlots = set.kind === 'DaemonSet' || set.kind === 'StatefulSet';
+  const problem =
+    (isShort ? diagnoseCreationFailure(scope, set) : null) ??
+    diagnosePods(scope, set, hasFixedSlots ? pods : active);
+  if (problem !== null) return problem;
   const { metadata, spec, status } = set;
   if (
     active.length !== wanted ||
     have !== wanted ||
     status?.observedGeneration !== metadata.generation
   )
-    return unattended(scope, set);
-  if (set.kind === 'DaemonSet' && wanted === 0) return found('noNodes', witness(set));
+    return diagnoseController(scope, set);
+  if (set.kind === 'DaemonSet' && wanted === 0)
+    return createShortfall('noNodes', createEvidence(set));
   const updated = status?.updatedNumberScheduled ?? status?.updatedReplicas ?? 0;
-  if (!hasPlaces || updated >= wanted) return found('whole', witness(set));
+  if (!hasFixedSlots || updated >= wanted) return createShortfall('whole', createEvidence(set));
   if (spec?.updateStrategy?.type === 'OnDelete')
-    return found(
+    return createShortfall(
       'onDelete',
-      witness(set, (one) => `updateStrategy.type: ${one.spec?.updateStrategy?.type}`),
+      createEvidence(set, (item) => `updateStrategy.type: ${item.spec?.updateStrategy?.type}`),
     );
-  const partition = partitionOf(set);
-  const due = new Set(ordinalsOf(set).slice(partition));
-  const isHeld =
+  const partition = getPartition(set);
+  const updatableNames = new Set(getStatefulPodNames(set).slice(partition));
+  const isBlocked =
     partition > 0 &&
-    active.every((pod) => !due.has(pod.metadata.name) || hashOf(pod) === status?.updateRevision);
-  return isHeld
-    ? found(
+    active.every(
+      (pod) =>
+        !updatableNames.has(pod.metadata.name) || getRevisionHash(pod) === status?.updateRevision,
+    );
+  return isBlocked
+    ? createShortfall(
         'partition',
-        witness(set, (one) => `rollingUpdate.partition: ${partitionOf(one)}`),
+        createEvidence(set, (item) => `rollingUpdate.partition: ${getPartition(item)}`),
         { partition },
       )
-    : unattended(scope, set);
+    : diagnoseController(scope, set);
 }
 
-export function partitionOf({ spec }: Counted): number {
+export function getPartition({ spec }: WorkloadObject): number {
   return spec?.updateStrategy?.rollingUpdate?.partition ?? 0;
 }
 
-function ofStatefulSet(scope: Scope, set: Counted): Shortfall {
-  const why = ofOrdinals(scope, set);
-  const pod = why.witnesses.find(({ object }) => object.kind === 'Pod')?.object;
+function diagnoseStatefulSet(scope: DiagnosisScope, set: WorkloadObject): Shortfall {
+  const diagnosis = diagnoseOrdinals(scope, set);
+  const pod = diagnosis.evidence.find(({ object }) => object.kind === 'Pod')?.object;
   const { podManagementPolicy, updateStrategy } = set.spec ?? {};
-  // Its controller waits for it before it looks at any version (kubernetes#67250).
+  // The controller waits for this pod before it applies any new revision (kubernetes#67250).
   const isOutdated =
     pod !== undefined &&
-    OF_TEMPLATE.includes(why.cause) &&
+    TEMPLATE_CAUSES.includes(diagnosis.cause) &&
     podManagementPolicy !== 'Parallel' &&
     updateStrategy?.type !== 'OnDelete' &&
-    ordinalsOf(set).indexOf(pod.metadata.name) >= partitionOf(set) &&
-    hashOf(pod) !== set.status?.updateRevision;
-  return isOutdated ? { ...why, rule: 'outdated' } : why;
+    getStatefulPodNames(set).indexOf(pod.metadata.name) >= getPartition(set) &&
+    getRevisionHash(pod) !== set.status?.updateRevision;
+  return isOutdated ? { ...diagnosis, rule: 'outdated' } : diagnosis;
 }
 
-/** What another template may mend. */
-const OF_TEMPLATE: readonly Cause[] = [
+/** Causes that a different template may fix. */
+const TEMPLATE_CAUSES: readonly ShortfallCause[] = [
   'unschedulable',
   'image',
   'config',
@@ -242,342 +278,406 @@ const OF_TEMPLATE: readonly Cause[] = [
   'readinessGate',
 ];
 
-function ofOrdinals(scope: Scope, set: Counted): Shortfall {
-  const pods = new Map(podsOf(scope, set).map((pod) => [pod.metadata.name, pod]));
-  const names = ordinalsOf(set);
+function diagnoseOrdinals(scope: DiagnosisScope, set: WorkloadObject): Shortfall {
+  const pods = new Map(getOwnedPods(scope, set).map((pod) => [pod.metadata.name, pod]));
+  const names = getStatefulPodNames(set);
   const gap = names.findIndex((name) => !pods.has(name));
   if (gap > 0 && set.spec?.podManagementPolicy !== 'Parallel')
     for (const before of names.slice(0, gap)) {
-      const trouble = ofPods(scope, set, [pods.get(before) as Pod]); // it lies before the gap
-      if (trouble !== null)
+      const problem = diagnosePods(scope, set, [pods.get(before) as Pod]); // it comes before the gap
+      if (problem !== null)
         return {
-          ...trouble,
+          ...problem,
           rule: 'predecessor',
-          values: { ...trouble.values, before, next: names[gap] ?? '' },
+          values: { ...problem.values, before, next: names[gap] ?? '' },
         };
     }
-  return ofSet(scope, set);
+  return diagnosePodSet(scope, set);
 }
 
-function ofJob(scope: Scope, job: Counted): Shortfall {
+function diagnoseJob(scope: DiagnosisScope, job: WorkloadObject): Shortfall {
   const { spec = {}, status = {} } = job;
-  const pods = podsOf(scope, job);
+  const pods = getOwnedPods(scope, job);
   const lastFailed = pods
     .filter((pod) => pod.status.phase === 'Failed')
     .slice(-1)
-    .map((pod) => witness(pod, exitOf));
-  const holds = (type: string) => conditionOf(job, type)?.status === 'True';
-  if (holds('Complete')) return found('complete', conditional(job, 'Complete'));
-  const end = ['Failed', 'FailureTarget'].find(holds);
-  if (end !== undefined) return above(found('failed', conditional(job, end)), lastFailed);
-  if (spec.suspend) return suspended(job);
+    .map((pod) => createEvidence(pod, formatExitState));
+  const isConditionTrue = (type: string) => findCondition(job, type)?.status === 'True';
+  if (isConditionTrue('Complete'))
+    return createShortfall('complete', conditionEvidence(job, 'Complete'));
+  const end = ['Failed', 'FailureTarget'].find(isConditionTrue);
+  if (end !== undefined)
+    return appendEvidence(createShortfall('failed', conditionEvidence(job, end)), lastFailed);
+  if (spec.suspend) return createSuspendedShortfall(job);
   if (spec.parallelism === 0)
-    return found(
+    return createShortfall(
       'suspended',
-      witness(job, (one) => `spec.parallelism: ${one.spec?.parallelism}`),
+      createEvidence(job, (item) => `spec.parallelism: ${item.spec?.parallelism}`),
     );
   if ((spec.managedBy ?? JOB_CONTROLLER) !== JOB_CONTROLLER)
-    return found(
+    return createShortfall(
       'managed',
-      witness(job, () => `spec.managedBy: ${spec.managedBy}`),
+      createEvidence(job, () => `spec.managedBy: ${spec.managedBy}`),
     );
-  const active = pods.filter(isActive);
+  const active = pods.filter(isPodActive);
   const { completions, parallelism = 1 } = spec;
   const { succeeded = 0, failed = 0 } = status;
-  // Without completions, the first success means that no further pod is made.
-  const left =
+  // Without completions, no further pod is created after the first success.
+  const remaining =
     completions === undefined ? (succeeded > 0 ? 0 : parallelism) : completions - succeeded;
-  if (active.length < Math.min(parallelism, left)) {
-    const obstacle = unmade(scope, job);
+  if (active.length < Math.min(parallelism, remaining)) {
+    const obstacle = diagnoseCreationFailure(scope, job);
     if (obstacle !== null) return obstacle;
-    const retryAt = scope.backOffOf(job);
+    const retryAt = scope.getJobBackoffEnd(job);
     if (failed > 0 && retryAt > scope.now) {
-      const own = witness(job, (one) => `status.failed: ${one.status?.failed}`);
-      return { ...above(found('backOff', own, { failed }), lastFailed), retryAt };
+      const evidence = createEvidence(job, (item) => `status.failed: ${item.status?.failed}`);
+      return {
+        ...appendEvidence(createShortfall('backOff', evidence, { failed }), lastFailed),
+        retryAt,
+      };
     }
   }
   return (
-    ofPods(scope, job, active.length > 0 ? active : pods.filter((pod) => !hasEnded(pod))) ??
+    diagnosePods(
+      scope,
+      job,
+      active.length > 0 ? active : pods.filter((pod) => !isPodTerminal(pod)),
+    ) ??
     (active.length > 0
-      ? found('running', witness(job), { active: active.length })
-      : unattended(scope, job))
+      ? createShortfall('running', createEvidence(job), { active: active.length })
+      : diagnoseController(scope, job))
   );
 }
 const JOB_CONTROLLER = 'kubernetes.io/job-controller';
 
-function ofCronJob(scope: Scope, cron: Counted): Shortfall {
-  if (cron.spec?.suspend) return suspended(cron);
-  const obstacle = unmade(scope, cron);
+function diagnoseCronJob(scope: DiagnosisScope, cron: WorkloadObject): Shortfall {
+  if (cron.spec?.suspend) return createSuspendedShortfall(cron);
+  const obstacle = diagnoseCreationFailure(scope, cron);
   if (obstacle !== null) return obstacle;
-  const { retryAt } = scope.workOn(cron);
-  const said = scope.eventsOf(cron).at(-1);
-  const own = witness(cron, ({ spec }) => `spec.schedule: ${spec?.schedule}`);
-  if (/^(Invalid|Unparseable)Schedule$/.test(said?.reason ?? '') && retryAt === null)
-    return found('never', { ...own, event: said });
-  if (said?.reason === 'MissSchedule')
-    return { ...found('missed', { ...own, event: said }), retryAt };
-  const job = scope.childrenOf(cron, 'Job').at(-1);
-  const inner = job && shortfallOf(scope, job);
+  const { retryAt } = scope.getControllerStatus(cron);
+  const latestEvent = scope.getEvents(cron).at(-1);
+  const evidence = createEvidence(cron, ({ spec }) => `spec.schedule: ${spec?.schedule}`);
+  if (/^(Invalid|Unparseable)Schedule$/.test(latestEvent?.reason ?? '') && retryAt === null)
+    return createShortfall('never', { ...evidence, event: latestEvent });
+  if (latestEvent?.reason === 'MissSchedule')
+    return { ...createShortfall('missed', { ...evidence, event: latestEvent }), retryAt };
+  const job = scope.getChildren(cron, 'Job').at(-1);
+  const inner = job && diagnoseWorkload(scope, job);
   if (inner === undefined || inner.cause === 'complete')
-    return { ...found('notDue', own), retryAt };
-  return said?.reason === 'JobAlreadyActive'
-    ? { ...below([{ ...own, event: said }], inner), rule: 'forbidden' }
-    : below([own], inner);
+    return { ...createShortfall('notDue', evidence), retryAt };
+  return latestEvent?.reason === 'JobAlreadyActive'
+    ? { ...prependEvidence([{ ...evidence, event: latestEvent }], inner), rule: 'forbidden' }
+    : prependEvidence([evidence], inner);
 }
 
-function suspended(owner: Counted): Shortfall {
-  return found(
+function createSuspendedShortfall(owner: WorkloadObject): Shortfall {
+  return createShortfall(
     'suspended',
-    witness(owner, ({ spec }) => `spec.suspend: ${spec?.suspend}`),
+    createEvidence(owner, ({ spec }) => `spec.suspend: ${spec?.suspend}`),
   );
 }
 
-/** What keeps an owner from making what it lacks; null = nothing is known to. */
-function unmade(scope: Scope, owner: Counted): Shortfall | null {
-  const { absence, error, retryAt } = scope.workOn(owner);
-  if (absence !== null) return unattended(scope, owner);
-  // An Event outlives what it complains of by an hour: it counts only while the controller still fails.
-  const refusal = error || (conditionOf(owner, 'ReplicaFailure')?.message ?? '');
-  const event = scope.eventsOf(owner).findLast(({ reason }) => reason === 'FailedCreate');
-  if (!/forbidden|denied|webhook|is invalid/.test(refusal)) return null;
-  const [cause, by] = refuserIn(refusal);
-  // After 25 Events about one object the next ones are dropped.
-  const isTold = event !== undefined && refuserIn(event.message).join() === [cause, by].join();
-  const own = isTold ? { ...witness(owner), event } : witness(owner, () => refusal);
+/**
+ * Returns what prevents an owner from creating its missing objects, or null if nothing is known to.
+ */
+function diagnoseCreationFailure(scope: DiagnosisScope, owner: WorkloadObject): Shortfall | null {
+  const { absence, error, retryAt } = scope.getControllerStatus(owner);
+  if (absence !== null) return diagnoseController(scope, owner);
+  // An Event stays for an hour after its cause, so it counts only while the controller still fails.
+  const rejection = error || (findCondition(owner, 'ReplicaFailure')?.message ?? '');
+  const event = scope.getEvents(owner).findLast(({ reason }) => reason === 'FailedCreate');
+  if (!/forbidden|denied|webhook|is invalid/.test(rejection)) return null;
+  const [cause, by] = parseRejectionSource(rejection);
+  // After 25 Events about one object, further Events are dropped.
+  const hasMatchingEvent =
+    event !== undefined && parseRejectionSource(event.message).join() === [cause, by].join();
+  const evidence = hasMatchingEvent
+    ? { ...createEvidence(owner), event }
+    : createEvidence(owner, () => rejection);
   const quota =
     cause === 'quota' ? scope.get(`resourcequota/${owner.metadata.namespace}/${by}`) : undefined;
-  return { ...above(found(cause, own, { by }), quota ? [witness(quota, usageOf)] : []), retryAt };
+  return {
+    ...appendEvidence(
+      createShortfall(cause, evidence, { by }),
+      quota ? [createEvidence(quota, formatQuotaUsage)] : [],
+    ),
+    retryAt,
+  };
 }
 
-function refuserIn(message: string): readonly [Cause, name: string] {
+function parseRejectionSource(message: string): readonly [ShortfallCause, name: string] {
   const quota = /(?:exceeded|failed|status unknown for) quota: ([\w.-]+)/.exec(message)?.[1];
   const webhook = /webhook "([^"]+)"/.exec(message)?.[1];
   return webhook ? ['webhook', webhook] : quota ? ['quota', quota] : ['refused', ''];
 }
 
-/** As `kubectl get quota` prints it. */
-function usageOf({ spec, status }: Counted): string {
+/** Formats usage as `kubectl get quota` prints it. */
+function formatQuotaUsage({ spec, status }: WorkloadObject): string {
   return Object.entries(spec?.hard ?? {})
     .map(([name, hard]) => `${name}: ${status?.used?.[name] ?? 0}/${hard}`)
     .join(', ');
 }
 
-/** It is its controller's turn. */
-function unattended(scope: Scope, owner: Counted): Shortfall {
-  const { absence, controller, error, retryAt } = scope.workOn(owner);
+/** Diagnoses a workload that is waiting for its controller. */
+function diagnoseController(scope: DiagnosisScope, owner: WorkloadObject): Shortfall {
+  const { absence, controller, error, retryAt } = scope.getControllerStatus(owner);
   if (absence === null && error !== '')
     return {
-      ...found(
+      ...createShortfall(
         'syncFails',
-        witness(owner, () => error),
+        createEvidence(owner, () => error),
         { controller },
       ),
       retryAt,
     };
-  return found(absence ?? 'behind', witness(owner), { controller });
+  return createShortfall(absence ?? 'behind', createEvidence(owner), { controller });
 }
 
-/** null = all of them are available. */
-function ofPods(scope: Scope, owner: Counted, pods: readonly Pod[]): Shortfall | null {
-  const all = pods
+/** Returns null if all pods are available. */
+function diagnosePods(
+  scope: DiagnosisScope,
+  owner: WorkloadObject,
+  pods: readonly Pod[],
+): Shortfall | null {
+  const diagnoses = pods
     .filter(
-      (pod) => !isActive(pod) || untilAvailable(pod, owner.spec?.minReadySeconds ?? 0, scope) !== 0,
+      (pod) =>
+        !isPodActive(pod) ||
+        getTimeUntilAvailable(pod, owner.spec?.minReadySeconds ?? 0, scope) !== 0,
     )
-    .map((pod) => ({ id: idOf(pod), why: ofPod(scope, pod) }));
-  const kinds = OF_PODS.flatMap((cause) => {
-    const alike = all.filter(({ why }) => why.cause === cause);
-    return alike.slice(0, 1).map((one) => ({ ...one, count: alike.length }));
+    .map((pod) => ({ id: getObjectId(pod), diagnosis: diagnosePod(scope, pod) }));
+  const byCause = POD_CAUSES.flatMap((cause) => {
+    const sameCause = diagnoses.filter(({ diagnosis }) => diagnosis.cause === cause);
+    return sameCause.slice(0, 1).map((item) => ({ ...item, count: sameCause.length }));
   });
-  if (kinds[0] === undefined) return null;
-  const troubles = kinds.map(({ id, count, why: { cause, values } }) => ({
+  if (byCause[0] === undefined) return null;
+  const troubles = byCause.map(({ id, count, diagnosis: { cause, values } }) => ({
     id,
     count,
     cause,
     values,
   }));
-  return { ...below([witness(owner)], kinds[0].why), troubles };
+  return { ...prependEvidence([createEvidence(owner)], byCause[0].diagnosis), troubles };
 }
 
-function ofPod(scope: Scope, pod: Pod): Shortfall {
+function diagnosePod(scope: DiagnosisScope, pod: Pod): Shortfall {
   const { nodeName = '', readinessGates = [] } = pod.spec;
   const node = scope.get<Node>(`node/${nodeName}`);
-  const events = scope.eventsOf(pod);
-  const last = (pattern: RegExp) =>
+  const events = scope.getEvents(pod);
+  const findLastEvent = (pattern: RegExp) =>
     events.findLast(({ reason, message }) => pattern.test(`${reason} ${message}`));
-  const told = (cause: Cause, event?: KubeEvent, says?: (one: Pod) => string) =>
-    found(cause, { ...witness(pod, says), event }, { node: nodeName });
-  if (nodeName !== '' && !(node && isReady(node) && scope.isTended(nodeName)))
-    return above(
-      told(pod.metadata.deletionTimestamp ? 'unconfirmed' : 'nodeSilent'),
-      node ? [conditional(node, 'Ready')] : [],
+  const createPodShortfall = (
+    cause: ShortfallCause,
+    event?: KubeEvent,
+    getMessage?: (item: Pod) => string,
+  ) => createShortfall(cause, { ...createEvidence(pod, getMessage), event }, { node: nodeName });
+  if (nodeName !== '' && !(node && isReady(node) && scope.isKubeletRunning(nodeName)))
+    return appendEvidence(
+      createPodShortfall(pod.metadata.deletionTimestamp ? 'unconfirmed' : 'nodeSilent'),
+      node ? [conditionEvidence(node, 'Ready')] : [],
     );
-  if (!isActive(pod))
-    return told('ending', last(/^Killing/), finalized(pod).says as (one: Pod) => string);
-  if (nodeName === '') return ofUnplaced(scope, pod);
-  if (isReady(pod)) return told('warming');
-  const waits = waitingOf(pod);
-  if (/^\w*Image/.test(waits)) return told('image', last(/^Failed Failed to pull/), waitingOf);
-  if (/^CreateContainer/.test(waits)) return told('config', undefined, waitingOf);
-  const [ended, survivor] = outlivedIn(pod);
+  if (!isPodActive(pod))
+    return createPodShortfall(
+      'ending',
+      findLastEvent(/^Killing/),
+      finalizerEvidence(pod).getMessage as (item: Pod) => string,
+    );
+  if (nodeName === '') return diagnoseUnscheduledPod(scope, pod);
+  if (isReady(pod)) return createPodShortfall('warming');
+  const waitingMessage = formatWaitingState(pod);
+  if (/^\w*Image/.test(waitingMessage))
+    return createPodShortfall('image', findLastEvent(/^Failed Failed to pull/), formatWaitingState);
+  if (/^CreateContainer/.test(waitingMessage))
+    return createPodShortfall('config', undefined, formatWaitingState);
+  const [ended, survivor] = findOutlivedContainer(pod);
   if (ended && survivor)
-    return found('outlived', witness(pod), { container: ended.name, by: survivor.name });
-  const unready = unreadyOf(pod);
-  const wasKilled = last(/^Killing .* failed \w+ probe/) !== undefined;
-  // What a probe has killed may run again. It is over that when it has lasted twice as long as the last time.
+    return createShortfall('outlived', createEvidence(pod), {
+      container: ended.name,
+      by: survivor.name,
+    });
+  const unready = getUnreadyContainers(pod);
+  const wasKilled = findLastEvent(/^Killing .* failed \w+ probe/) !== undefined;
+  // A container killed by a probe may be running again. It counts as recovered once it has run
+  // twice as long as last time.
   const isDown = unready.some(({ state, lastState: { terminated: end } }) => {
     if (!state.running) return state.terminated ?? end;
     if (!wasKilled || !end?.startedAt || !end.finishedAt) return false;
-    const ended = sinceStart(scope.epoch, end.finishedAt);
-    const began = sinceStart(scope.epoch, state.running.startedAt);
-    return scope.now - began < 2 * (ended - sinceStart(scope.epoch, end.startedAt));
+    const ended = toRunMicros(scope.epoch, end.finishedAt);
+    const began = toRunMicros(scope.epoch, state.running.startedAt);
+    return scope.now - began < 2 * (ended - toRunMicros(scope.epoch, end.startedAt));
   });
   if (isDown) {
-    if (exitOf(pod).includes('OOMKilled')) return told('outOfMemory', last(/^BackOff/), exitOf);
-    if (wasKilled) return told('killedByProbe', last(/^Unhealthy (Liveness|Startup)/), exitOf);
-    return told('crashes', last(/^BackOff/), exitOf);
+    if (formatExitState(pod).includes('OOMKilled'))
+      return createPodShortfall('outOfMemory', findLastEvent(/^BackOff/), formatExitState);
+    if (wasKilled)
+      return createPodShortfall(
+        'killedByProbe',
+        findLastEvent(/^Unhealthy (Liveness|Startup)/),
+        formatExitState,
+      );
+    return createPodShortfall('crashes', findLastEvent(/^BackOff/), formatExitState);
   }
-  const probe = last(/^Unhealthy/);
-  if (probe && unready.some(({ state }) => state.running)) return told('probe', probe);
-  const disk = node && ofDisks(scope, pod, node, last(/^FailedAttachVolume/));
+  const probe = findLastEvent(/^Unhealthy/);
+  if (probe && unready.some(({ state }) => state.running))
+    return createPodShortfall('probe', probe);
+  const disk =
+    node && diagnoseVolumeAttachment(scope, pod, node, findLastEvent(/^FailedAttachVolume/));
   if (disk) return disk;
-  if (events.at(-1)?.reason === 'FailedMount') return told('mount', events.at(-1));
-  if (readinessGates.length > 0 && conditionOf(pod, 'ContainersReady')?.status === 'True')
-    return found('readinessGate', conditional(pod, 'Ready'));
+  if (events.at(-1)?.reason === 'FailedMount') return createPodShortfall('mount', events.at(-1));
+  if (readinessGates.length > 0 && findCondition(pod, 'ContainersReady')?.status === 'True')
+    return createShortfall('readinessGate', conditionEvidence(pod, 'Ready'));
   const init = pod.status.initContainerStatuses?.find(
     ({ state, ready }) => state.running && !ready,
   );
-  if (init) return found('initializing', witness(pod), { container: init.name });
-  return told('starting', events.at(-1));
+  if (init) return createShortfall('initializing', createEvidence(pod), { container: init.name });
+  return createPodShortfall('starting', events.at(-1));
 }
 
-/** A container that has ended for good, and one that keeps the pod from ending. */
-function outlivedIn({ spec: { restartPolicy = 'Always' }, status }: Pod) {
-  const all = restartPolicy === 'Always' ? [] : (status.containerStatuses ?? []);
+/** Returns a container that has terminated permanently, and one that keeps the pod running. */
+function findOutlivedContainer({ spec: { restartPolicy = 'Always' }, status }: Pod) {
+  const statuses = restartPolicy === 'Always' ? [] : (status.containerStatuses ?? []);
   return [
-    all.find(
+    statuses.find(
       ({ state: { terminated: end } }) => end && (restartPolicy === 'Never' || !end.exitCode),
     ),
-    all.find(({ state }) => state.running),
+    statuses.find(({ state }) => state.running),
   ] as const;
 }
 
-/** null = it waits for none. */
-function ofDisks(scope: Scope, pod: Pod, node: Node, event?: KubeEvent): Shortfall | null {
-  for (const { key, name: by } of claimsOf(pod)) {
+/** Returns null if the pod is not waiting for a volume to attach. */
+function diagnoseVolumeAttachment(
+  scope: DiagnosisScope,
+  pod: Pod,
+  node: Node,
+  event?: KubeEvent,
+): Shortfall | null {
+  for (const { key, name: by } of getPodClaims(pod)) {
     const name = scope.get<PersistentVolumeClaim>(`persistentvolumeclaim/${key}`)?.spec.volumeName;
     const volume = scope.get<PersistentVolume>(`persistentvolume/${name}`);
-    const disk = volume ? diskNameOf(volume) : '';
-    const has = ({ status }: Node) => status.volumesAttached?.some((one) => one.name === disk);
-    if (disk === '' || has(node)) continue;
+    const disk = volume ? getUniqueVolumeName(volume) : '';
+    const isAttachedTo = ({ status }: Node) =>
+      status.volumesAttached?.some((item) => item.name === disk);
+    if (disk === '' || isAttachedTo(node)) continue;
     const attachments = (scope.objects as VolumeAttachment[]).filter(
       ({ kind, spec }) => kind === 'VolumeAttachment' && spec.source.persistentVolumeName === name,
     );
-    const holder = (scope.objects as Node[]).find((one) => one.kind === 'Node' && has(one));
-    // Where nobody attaches anything, nobody waits for it.
+    const holder = (scope.objects as Node[]).find(
+      (item) => item.kind === 'Node' && isAttachedTo(item),
+    );
+    // A volume that nothing attaches is not waited for.
     if (!holder && attachments.length === 0 && !node.status.volumesInUse?.includes(disk)) continue;
-    const own = attachments.find(({ spec }) => spec.nodeName === pod.spec.nodeName);
-    const attachment = own ?? attachments[0];
-    const where = attachment?.spec.nodeName ?? (holder ?? node).metadata.name;
-    const cause = where === pod.spec.nodeName ? 'attaching' : 'diskHeld';
-    const further =
-      holder && !own
-        ? witness(holder, (one) => (has(one) ? `volumesAttached: ${disk}` : ''))
+    const ownAttachment = attachments.find(({ spec }) => spec.nodeName === pod.spec.nodeName);
+    const attachment = ownAttachment ?? attachments[0];
+    const attachedNode = attachment?.spec.nodeName ?? (holder ?? node).metadata.name;
+    const cause = attachedNode === pod.spec.nodeName ? 'attaching' : 'diskHeld';
+    const moreEvidence =
+      holder && !ownAttachment
+        ? createEvidence(holder, (item) => (isAttachedTo(item) ? `volumesAttached: ${disk}` : ''))
         : attachment &&
-          witness(
+          createEvidence(
             attachment,
             ({ status }) =>
               (status?.detachError ?? status?.attachError)?.message ??
               `attached: ${status?.attached}`,
           );
-    return above(
-      found(cause, { ...witness(pod), event }, { by, node: where }),
-      further ? [further] : [],
+    return appendEvidence(
+      createShortfall(cause, { ...createEvidence(pod), event }, { by, node: attachedNode }),
+      moreEvidence ? [moreEvidence] : [],
     );
   }
   return null;
 }
 
-function ofUnplaced(scope: Scope, pod: Pod): Shortfall {
-  const verdict = conditionOf(pod, 'PodScheduled');
-  const own = conditional(pod, 'PodScheduled');
-  if (pod.spec.schedulingGates?.length) return found('gated', own);
-  // A claim that waits for its first consumer is not to blame for a pod that fits nowhere.
-  for (const { key, name: by } of claimsOf(pod)) {
+function diagnoseUnscheduledPod(scope: DiagnosisScope, pod: Pod): Shortfall {
+  const verdict = findCondition(pod, 'PodScheduled');
+  const evidence = conditionEvidence(pod, 'PodScheduled');
+  if (pod.spec.schedulingGates?.length) return createShortfall('gated', evidence);
+  // A claim that waits for its first consumer is not the cause if the pod fits on no node.
+  for (const { key, name: by } of getPodClaims(pod)) {
     const claim = scope.get<PersistentVolumeClaim>(`persistentvolumeclaim/${key}`);
-    if (claim === undefined) return found('claimMissing', own, { by });
+    if (claim === undefined) return createShortfall('claimMissing', evidence, { by });
     const isBlamed =
       verdict === undefined
         ? claim.metadata.annotations?.['volume.kubernetes.io/selected-node']
         : /volume/i.test(verdict.message ?? '');
     if (claim.status?.phase === 'Bound' || !isBlamed) continue;
-    // A refusal is followed by the next "Provisioning", which says nothing.
-    const events = scope.eventsOf(claim);
+    // Prefer the failure to the uninformative "Provisioning" Event that follows it.
+    const events = scope.getEvents(claim);
     const event = events.findLast(({ reason }) => reason === 'ProvisioningFailed') ?? events.at(-1);
-    return above(found('claimUnbound', own, { by }), [{ ...witness(claim), event }]);
+    return appendEvidence(createShortfall('claimUnbound', evidence, { by }), [
+      { ...createEvidence(claim), event },
+    ]);
   }
   const isRefused = verdict?.status === 'False' && verdict.reason !== 'SchedulingGated';
-  return found(isRefused ? 'unschedulable' : 'unjudged', own, { by: pod.spec.schedulerName ?? '' });
+  return createShortfall(isRefused ? 'unschedulable' : 'unjudged', evidence, {
+    by: pod.spec.schedulerName ?? '',
+  });
 }
 
-function unreadyOf({ status, spec }: Pod) {
+function getUnreadyContainers({ status, spec }: Pod) {
   return [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].filter(
     ({ ready, state }) =>
       !ready && (spec.restartPolicy === 'Always' || state.terminated?.exitCode !== 0),
   );
 }
 
-function waitingOf(pod: Pod): string {
-  const waiting = unreadyOf(pod).find(({ state }) => state.waiting?.message)?.state.waiting;
+function formatWaitingState(pod: Pod): string {
+  const waiting = getUnreadyContainers(pod).find(({ state }) => state.waiting?.message)?.state
+    .waiting;
   return waiting ? `${waiting.reason}: ${waiting.message}` : '';
 }
 
-/** In the words of `kubectl describe`. */
-function exitOf(pod: Pod): string {
-  const [end] = unreadyOf(pod).flatMap(
+/** Formats the exit state as `kubectl describe` does. */
+function formatExitState(pod: Pod): string {
+  const [end] = getUnreadyContainers(pod).flatMap(
     ({ state, lastState }) => state.terminated ?? lastState.terminated ?? [],
   );
   return pod.status.message ?? (end ? `Reason: ${end.reason}, Exit Code: ${end.exitCode}` : '');
 }
 
-/** What `kubectl get` would show of it first. */
-export function gistOf(object: Counted): string {
-  if (object.kind === 'Pod') return podStatusOf(object as Pod);
+/** Returns the first status column that `kubectl get` would show. */
+export function getStatusSummary(object: WorkloadObject): string {
+  if (object.kind === 'Pod') return formatPodStatus(object as Pod);
   if (object.spec?.template === undefined) return object.status?.phase ?? '';
-  const { have, wanted } = countOf(object);
+  const { have, wanted } = getReplicaCounts(object);
   return `${have}/${wanted}`;
 }
 
-function podsOf(scope: Scope, owner: KubeObject): readonly Pod[] {
-  return scope.childrenOf<Pod>(owner, 'Pod');
+function getOwnedPods(scope: DiagnosisScope, owner: KubeObject): readonly Pod[] {
+  return scope.getChildren<Pod>(owner, 'Pod');
 }
 
-function conditionOf(object: KubeObject, type: string): Condition | undefined {
-  return (object as Counted).status?.conditions?.find((one) => one.type === type);
+function findCondition(object: KubeObject, type: string): Condition | undefined {
+  return (object as WorkloadObject).status?.conditions?.find((item) => item.type === type);
 }
 
-function witness<O extends KubeObject>(
+function createEvidence<O extends KubeObject>(
   object: O,
-  says: (version: O) => string = () => '',
-): Witness {
-  return { object, says };
+  getMessage: (version: O) => string = () => '',
+): Evidence {
+  return { object, getMessage };
 }
 
-function conditional(object: KubeObject, type: string): Witness {
-  return witness(object, (version) => {
-    const { reason, message } = conditionOf(version, type) ?? {};
+function conditionEvidence(object: KubeObject, type: string): Evidence {
+  return createEvidence(object, (version) => {
+    const { reason, message } = findCondition(version, type) ?? {};
     return [reason, message].filter(Boolean).join(': ');
   });
 }
 
-function found(cause: Cause, own: Witness, values: Values = {}): Shortfall {
-  const { kind, metadata } = own.object;
-  return { cause, values: { kind, name: metadata.name, ...values }, witnesses: [own] };
+function createShortfall(
+  cause: ShortfallCause,
+  evidence: Evidence,
+  values: ExplanationValues = {},
+): Shortfall {
+  const { kind, metadata } = evidence.object;
+  return { cause, values: { kind, name: metadata.name, ...values }, evidence: [evidence] };
 }
 
-function below(owners: readonly Witness[], inner: Shortfall): Shortfall {
-  return { ...inner, witnesses: [...owners, ...inner.witnesses] };
+function prependEvidence(owners: readonly Evidence[], inner: Shortfall): Shortfall {
+  return { ...inner, evidence: [...owners, ...inner.evidence] };
 }
 
-function above(outer: Shortfall, further: readonly Witness[]): Shortfall {
-  return { ...outer, witnesses: [...outer.witnesses, ...further] };
+function appendEvidence(outer: Shortfall, moreEvidence: readonly Evidence[]): Shortfall {
+  return { ...outer, evidence: [...outer.evidence, ...moreEvidence] };
 }

@@ -1,43 +1,63 @@
+/** Workload diagnoses and object history, read from a run. */
+
 import type { EventId, Micros, Note } from '../../../kernel/types';
-import { keyOf } from '../../../kube/api';
+import { getObjectKey } from '../../../kube/api';
 import { isLeading } from '../../../kube/client/leaderElection';
 import type { ProcessState } from '../../../kube/daemon';
-import { compareQuantities, sumOf } from '../../../kube/quantity';
-import { isInScope, namesAbout, type ResourceQuota, usageOf } from '../../../kube/quotas';
-import { timestamp } from '../../../kube/time';
+import { addQuantities, compareQuantities } from '../../../kube/quantity';
+import {
+  getQuotaNamesForResource,
+  getQuotaUsage,
+  isInScope,
+  type ResourceQuota,
+} from '../../../kube/quotas';
+import { formatTimestamp } from '../../../kube/time';
 import type { Deployment, KubeObject, Lease, Node, Pod, ReplicaSet } from '../../../kube/types';
-import { changesOf } from '../../apiserver/apiChanges';
-import { whenSaid } from '../../apiserver/inquiries';
-import { storedObjects } from '../../apiserver/objects';
-import { decode } from '../../apiserver/sim/etcd';
-import type { Moment } from '../../contract';
+import { getObjectChanges } from '../../apiserver/apiChanges';
+import { locateKubeEvent } from '../../apiserver/inquiries';
+import { listStoredObjects } from '../../apiserver/objects';
+import { decodeStoredObject } from '../../apiserver/sim/etcd';
+import type { QueryContext } from '../../contract';
 import type { WatchResponseBody } from '../../etcd/kv/types';
-import { membersIn, newestStore } from '../../etcd/members';
-import { lastNoted, runIndex } from '../../noted';
-import { byTemplate } from '../sim/deployment/revisions';
-import { controllerOf } from '../sim/machinery/caches';
-import { hasEnded, isReady } from '../sim/machinery/pods';
-import { controllersIn } from '../sim/manager';
+import { getNewestStore, listMembers } from '../../etcd/members';
+import { createRunIndex, findLastNotedEvent } from '../../noted';
+import { splitNewAndOldReplicaSets } from '../sim/deployment/revisions';
+import { getControllerRef } from '../sim/machinery/caches';
+import { isPodTerminal, isReady } from '../sim/machinery/pods';
+import { getClusterControllers } from '../sim/manager';
 import type { ControllersState } from '../types';
-import { type Counted, countOf, familyOf, idOf, makesPods, plainly } from './ownerChain';
-import { gistOf, type Scope, type Shortfall, shortfallOf, type Witness } from './shortfall';
+import {
+  buildObjectIndex,
+  getObjectId,
+  getPlainEventMessage,
+  getReplicaCounts,
+  isWorkload,
+  type WorkloadObject,
+} from './ownerChain';
+import {
+  type DiagnosisScope,
+  diagnoseWorkload,
+  type Evidence,
+  getStatusSummary,
+  type Shortfall,
+} from './shortfall';
 
-/** A workload as a run knows it: since when each object says what it says, and what has become of its pods. */
+/** A workload's diagnosis, with the time since which each object has reported its message. */
 
-export interface WhyShort extends Omit<Shortfall, 'witnesses'> {
+export interface ShortfallView extends Omit<Shortfall, 'evidence'> {
   readonly id: string;
-  /** `0/3`; '' = it counts nothing. */
-  readonly gist: string;
-  /** What there is to wonder about: during an update all may be ready, and few up to date. */
+  /** Short status such as `0/3`, or '' if the object has no counts. */
+  readonly summary: string;
+  /** The question to display. During an update all pods may be ready while few are up to date. */
   readonly question: 'count' | 'update' | 'wait' | 'state';
-  readonly links: readonly Link[];
+  readonly links: readonly ShortfallLink[];
 }
-export interface Link {
+export interface ShortfallLink {
   readonly id: string;
   readonly type: string;
   readonly name: string;
-  readonly gist: string;
-  /** Verbatim. */
+  readonly summary: string;
+  /** The object's messages, verbatim. */
   readonly lines: readonly string[];
   readonly since: Instant | null;
 }
@@ -46,213 +66,241 @@ interface Instant {
   readonly at: Micros;
 }
 
-export interface Version extends Instant {
-  /** null = it has gone. */
+export interface ObjectVersion extends Instant {
+  /** Null if the object was deleted. */
   readonly object: KubeObject | null;
 }
 
-const FOLLOWED =
+const TRACKED_KEYS =
   /^\/registry\/(pods|deployments|replicasets|controllers|statefulsets|daemonsets|jobs|cronjobs|horizontalpodautoscalers|minions|resourcequotas|persistentvolumeclaims|volumeattachments)\//;
 
-/** From what etcd has told the API servers: the store itself forgets with each compaction. */
-export const pastOf = runIndex(
+/**
+ * Object history built from etcd's watch responses to the API servers, because the store drops old
+ * versions at each compaction.
+ */
+export const getObjectHistory = createRunIndex(
   () => ({
-    /** What was heard last under each key, since several servers hear the same. */
+    /** Last revision seen for each key, because several API servers receive the same events. */
     last: new Map<string, { readonly mod: number; readonly id: string }>(),
-    versions: new Map<string, Version[]>(),
-    /** Ids of what each uid has ever controlled. */
+    versions: new Map<string, ObjectVersion[]>(),
+    /** IDs of all objects that each UID has ever controlled. */
     children: new Map<string, Set<string>>(),
-    /** What has started or ended a manager's work. */
-    turns: [] as (Instant & { readonly of: string })[],
+    /** Events that started or stopped a manager's work. */
+    managerChanges: [] as (Instant & { readonly managerId: string })[],
   }),
-  ({ last, versions, children, turns }, { id: event, at, kind, to, body, notes }) => {
+  ({ last, versions, children, managerChanges }, { id: event, at, kind, to, body, notes }) => {
     if (
       to.startsWith('controllers/') &&
       (kind === 'action' ||
         notes.some(({ reason }) => reason === 'elected' || reason === 'leaseLost'))
     )
-      turns.push({ of: to, event, at });
+      managerChanges.push({ managerId: to, event, at });
     if (body.type !== 'Watch' || !to.startsWith('apiserver/')) return;
     for (const { kv } of (body as WatchResponseBody).events) {
       const before = last.get(kv.key);
-      if (!FOLLOWED.test(kv.key) || kv.mod <= (before?.mod ?? 0)) continue;
-      const object = kv.version === 0 ? null : decode(kv);
-      const id = object === null ? (before?.id ?? '') : idOf(object);
+      if (!TRACKED_KEYS.test(kv.key) || kv.mod <= (before?.mod ?? 0)) continue;
+      const object = kv.version === 0 ? null : decodeStoredObject(kv);
+      const id = object === null ? (before?.id ?? '') : getObjectId(object);
       last.set(kv.key, { mod: kv.mod, id });
       if (!versions.has(id)) versions.set(id, []);
       versions.get(id)?.push({ event, at, object });
-      const owner = object && controllerOf(object);
+      const owner = object && getControllerRef(object);
       if (owner) children.set(owner.uid, (children.get(owner.uid) ?? new Set<string>()).add(id));
     }
   },
 );
 
-/** Changes closer than this are one: a pod gets ready, its owner counts it and makes the next. */
-export const AT_ONCE = 300_000;
+/**
+ * Changes closer together than this count as one, such as a pod becoming ready, its owner counting
+ * it and creating the next.
+ */
+export const SETTLE_MICROS = 300_000;
 
-/** When its counts have changed and settled, in all that is computed; of every workload where `id` is ''. */
-export function workloadTurns({ history }: Moment, { id }: { readonly id: string }): Micros[] {
-  const { versions, children } = pastOf(history, true);
-  const family =
+/**
+ * Returns the times at which a workload's counts changed and settled, over the computed part of the
+ * run. The ID '' covers all workloads.
+ */
+export function getWorkloadChangeTimes(
+  { history }: QueryContext,
+  { id }: { readonly id: string },
+): Micros[] {
+  const { versions, children } = getObjectHistory(history, true);
+  const ids =
     id === ''
-      ? new Set([...children.values()].flatMap((ids) => [...ids]))
-      : descendantsOf(history, id);
+      ? new Set([...children.values()].flatMap((childIds) => [...childIds]))
+      : getDescendantIds(history, id);
   const times: Micros[] = [];
-  for (const member of family) {
+  for (const member of ids) {
     let before = '';
     for (const { at, object } of versions.get(member) ?? []) {
-      const now = object === null ? '' : countedAs(object);
-      if (now === before) continue;
-      before = now;
+      const current = object === null ? '' : getCountedState(object);
+      if (current === before) continue;
+      before = current;
       times.push(at);
     }
   }
   return times
     .sort((a, b) => a - b)
-    .filter((at, i) => (times[i + 1] ?? Infinity) - at > AT_ONCE)
-    .map((at) => at + AT_ONCE);
+    .filter((at, i) => (times[i + 1] ?? Infinity) - at > SETTLE_MICROS)
+    .map((at) => at + SETTLE_MICROS);
 }
 
-/** Ids of a workload and of all that it has ever controlled, down to the pods. */
-export function descendantsOf(history: Moment['history'], id: string): Set<string> {
-  const { versions, children } = pastOf(history);
-  const family = new Set([id]);
-  for (const member of family)
+/** Returns the IDs of a workload and of everything it has ever controlled, down to the pods. */
+export function getDescendantIds(history: QueryContext['history'], id: string): Set<string> {
+  const { versions, children } = getObjectHistory(history);
+  const ids = new Set([id]);
+  for (const member of ids)
     for (const uid of new Set(versions.get(member)?.map(({ object }) => object?.metadata.uid)))
-      for (const child of children.get(uid ?? '') ?? []) family.add(child);
-  return family;
+      for (const child of children.get(uid ?? '') ?? []) ids.add(child);
+  return ids;
 }
 
-function countedAs(object: KubeObject): string {
-  if (object.kind !== 'Pod') return `has ${gistOf(object)}`;
-  if (object.metadata.deletionTimestamp || hasEnded(object as Pod)) return '';
+function getCountedState(object: KubeObject): string {
+  if (object.kind !== 'Pod') return `has ${getStatusSummary(object)}`;
+  if (object.metadata.deletionTimestamp || isPodTerminal(object as Pod)) return '';
   return isReady(object as Pod) ? 'ready' : 'unready';
 }
 
-export interface Run extends Scope {
-  readonly moment: Moment;
+export interface RunSnapshot extends DiagnosisScope {
+  readonly moment: QueryContext;
   readonly managers: readonly ControllersState[];
   readonly leader: ControllersState | undefined;
-  versionsOf(id: string): Version[];
+  getVersions(id: string): ObjectVersion[];
 }
 
-export function runAt(moment: Moment): Run {
+export function getRunSnapshot(moment: QueryContext): RunSnapshot {
   const { world, history, step, at } = moment;
-  const family = familyOf(storedObjects(newestStore(membersIn(world))));
+  const index = buildObjectIndex(listStoredObjects(getNewestStore(listMembers(world))));
   const managers = [...world.entities]
     .filter(([id]) => id.startsWith('controllers/'))
     .map(([, { state }]) => state as ControllersState);
-  const leader = managers.find((one) => one.status === 'running' && isLeading(one));
-  function noted(reason: string, isMeant: (data: Note['data']) => boolean) {
-    const isOwn = (note: Note) => note.reason === reason && isMeant(note.data);
-    const id = lastNoted(history, step, reason, leader?.name ?? '', isOwn);
+  const leader = managers.find((item) => item.status === 'running' && isLeading(item));
+  function findLastNote(reason: string, matchesData: (data: Note['data']) => boolean) {
+    const matchesNote = (note: Note) => note.reason === reason && matchesData(note.data);
+    const id = findLastNotedEvent(history, step, reason, leader?.name ?? '', matchesNote);
     const event = id === null ? undefined : history.event(id);
-    return event && { at: event.at, data: event.notes.findLast(isOwn)?.data ?? {} };
+    return event && { at: event.at, data: event.notes.findLast(matchesNote)?.data ?? {} };
   }
   return {
-    ...family,
+    ...index,
     moment,
     managers,
     leader,
     now: at,
-    epoch: history.watched.cluster.kube?.epoch ?? 0,
-    isTended: (node) =>
+    epoch: history.runContext.cluster.kube?.epoch ?? 0,
+    isKubeletRunning: (node) =>
       (world.entities.get(`kubelet/${node}`)?.state as ProcessState | undefined)?.status ===
       'running',
-    backOffOf(job) {
-      const decided = noted('jobBackOff', (data) => data.job === keyOf(job));
-      return decided ? decided.at + Number(decided.data.wait) : 0;
+    getJobBackoffEnd(job) {
+      const backoffNote = findLastNote('jobBackOff', (data) => data.job === getObjectKey(job));
+      return backoffNote ? backoffNote.at + Number(backoffNote.data.wait) : 0;
     },
-    workOn(object) {
-      const [controller, key] = [`${object.kind.toLowerCase()}-controller`, keyOf(object)];
-      const own = leader?.controllers[controller];
-      const synced = noted('synced', (data) => data.controller === controller && data.key === key);
+    getControllerStatus(object) {
+      const [controller, key] = [`${object.kind.toLowerCase()}-controller`, getObjectKey(object)];
+      const controllerState = leader?.controllers[controller];
+      const synced = findLastNote(
+        'synced',
+        (data) => data.controller === controller && data.key === key,
+      );
       return {
         controller,
-        absence: leader === undefined ? 'noLeader' : own === undefined ? 'switchedOff' : null,
+        absence:
+          leader === undefined ? 'noLeader' : controllerState === undefined ? 'switchedOff' : null,
         error: String(synced?.data.error ?? ''),
-        retryAt: own?.queue.delayed.find((one) => one.key === key)?.at ?? null,
+        retryAt: controllerState?.queue.delayed.find((item) => item.key === key)?.at ?? null,
       };
     },
-    versionsOf(id) {
-      const heard =
-        pastOf(history)
+    getVersions(id) {
+      const recorded =
+        getObjectHistory(history)
           .versions.get(id)
           ?.filter(({ event }) => event < step) ?? [];
-      const object = family.get(id) ?? null;
-      // The newest may still be on its way to the servers.
-      const isHeard =
-        heard.at(-1)?.object?.metadata.resourceVersion === object?.metadata.resourceVersion;
-      return isHeard ? heard : [...heard, { event: step - 1, at, object }];
+      const object = index.get(id) ?? null;
+      // The newest version may not have reached the API servers yet.
+      const isRecorded =
+        recorded.at(-1)?.object?.metadata.resourceVersion === object?.metadata.resourceVersion;
+      return isRecorded ? recorded : [...recorded, { event: step - 1, at, object }];
     },
   };
 }
 
-export function whyShort(moment: Moment, { id }: { readonly id: string }): WhyShort | null {
-  const run = runAt(moment);
+export function explainShortfall(
+  moment: QueryContext,
+  { id }: { readonly id: string },
+): ShortfallView | null {
+  const run = getRunSnapshot(moment);
   const owner = run.get(id);
-  return owner !== undefined && makesPods(owner) ? whyOf(run, owner) : null;
+  return owner !== undefined && isWorkload(owner) ? buildShortfallView(run, owner) : null;
 }
 
-export function whyOf(run: Run, owner: KubeObject): WhyShort {
-  const { witnesses, ...why } = unhelped(run, shortfallOf(run, owner));
-  const links = witnesses.map((one) => linkOf(run, one));
-  if (why.cause === 'noLeader') {
+export function buildShortfallView(run: RunSnapshot, owner: KubeObject): ShortfallView {
+  const { evidence, ...shortfall } = blameDisabledController(run, diagnoseWorkload(run, owner));
+  const links = evidence.map((item) => buildLink(run, item));
+  if (shortfall.cause === 'noLeader') {
     const { holderIdentity, renewTime } =
       run.get<Lease>('lease/kube-system/kube-controller-manager')?.spec ?? {};
     const lease = [`holderIdentity: ${holderIdentity}`, `renewTime: ${renewTime}`];
     links.push(
-      ...run.managers.map((one) =>
-        managerLink(run, one, holderIdentity?.startsWith(`${one.name}_`) ? lease : []),
+      ...run.managers.map((item) =>
+        buildManagerLink(run, item, holderIdentity?.startsWith(`${item.name}_`) ? lease : []),
       ),
     );
   }
-  if (why.cause === 'switchedOff' && run.leader)
-    links.push(managerLink(run, run.leader, [`--controllers=${run.leader.line.controllers}`]));
+  if (shortfall.cause === 'switchedOff' && run.leader)
+    links.push(buildManagerLink(run, run.leader, [`--controllers=${run.leader.line.controllers}`]));
   return {
-    ...why,
-    id: idOf(owner),
-    gist: gistOf(owner),
-    question: questionOf(run, owner, why.cause),
+    ...shortfall,
+    id: getObjectId(owner),
+    summary: getStatusSummary(owner),
+    question: chooseQuestion(run, owner, shortfall.cause),
     links,
   };
 }
 
-/** The leader could run it, and does not. */
-export function isLeftOut({ leader, moment }: Run, controller: string): boolean {
+/** Whether the leader has this controller but does not run it. */
+export function isControllerDisabled({ leader, moment }: RunSnapshot, controller: string): boolean {
   return (
     leader !== undefined &&
     !(controller in leader.controllers) &&
-    controllersIn(moment.history.watched).some(({ name }) => name === controller)
+    getClusterControllers(moment.history.runContext).some(({ name }) => name === controller)
   );
 }
 
-/** A workload waits for other controllers than its own, too: one of these that is switched off is the deeper cause. */
-function unhelped(run: Run, why: Shortfall): Shortfall {
-  const [controller, kind, name = ''] = helperOf(run, why) ?? [];
-  return controller !== undefined && isLeftOut(run, controller)
-    ? { ...why, cause: 'switchedOff', values: { ...why.values, controller, kind: `${kind}`, name } }
-    : why;
+/**
+ * A workload also depends on controllers other than its own. If such a controller is disabled, that
+ * is the root cause.
+ */
+function blameDisabledController(run: RunSnapshot, shortfall: Shortfall): Shortfall {
+  const [controller, kind, name = ''] = findResponsibleController(run, shortfall) ?? [];
+  return controller !== undefined && isControllerDisabled(run, controller)
+    ? {
+        ...shortfall,
+        cause: 'switchedOff',
+        values: { ...shortfall.values, controller, kind: `${kind}`, name },
+      }
+    : shortfall;
 }
 
-/** Whose turn it is, and with what. */
-function helperOf(run: Run, { cause, values, witnesses }: Shortfall) {
-  const { object, event, says } = witnesses.at(-1) as Witness; // every cause has one
-  const words = `${event?.message} ${says(object as never)}`;
-  const owner = witnesses[0]?.object ?? object;
+/**
+ * Returns the controller that must act next, and the kind and name of the object it must act on.
+ */
+function findResponsibleController(run: RunSnapshot, { cause, values, evidence }: Shortfall) {
+  const { object, event, getMessage } = evidence.at(-1) as Evidence; // every shortfall has evidence
+  const messages = `${event?.message} ${getMessage(object as never)}`;
+  const owner = evidence[0]?.object ?? object;
   const [by, claim] = [String(values.by), 'PersistentVolumeClaim'];
   switch (cause) {
     case 'claimUnbound':
       return ['persistentvolume-binder-controller', claim, by];
     case 'claimMissing':
-      return words.includes('ephemeral') ? ['ephemeral-volume-controller', claim, by] : null;
+      return messages.includes('ephemeral') ? ['ephemeral-volume-controller', claim, by] : null;
     case 'attaching':
     case 'diskHeld':
       return ['persistentvolume-attach-detach-controller', claim, by];
     case 'quota':
       return isOvercharged(run, object) ? ['resourcequota-controller', 'ResourceQuota', by] : null;
     case 'refused':
-      return words.includes('serviceaccount "default" not found')
+      return messages.includes('serviceaccount "default" not found')
         ? ['serviceaccount-controller', 'ServiceAccount', 'default']
         : null;
     case 'deleted':
@@ -275,8 +323,11 @@ function helperOf(run: Run, { cause, values, witnesses }: Shortfall) {
   }
 }
 
-/** It still counts pods that have gone. One that is really full would refuse all the same. */
-function isOvercharged({ objects, epoch, now }: Run, object: KubeObject): boolean {
+/**
+ * Whether the quota still counts deleted pods. A quota that is really full would reject the pod
+ * anyway.
+ */
+function isOvercharged({ objects, epoch, now }: RunSnapshot, object: KubeObject): boolean {
   if (object.kind !== 'ResourceQuota') return false;
   const quota = object as ResourceQuota;
   const usages = objects
@@ -284,73 +335,93 @@ function isOvercharged({ objects, epoch, now }: Run, object: KubeObject): boolea
       ({ kind, metadata }) => kind === 'Pod' && metadata.namespace === quota.metadata.namespace,
     )
     .filter((pod) => isInScope(quota, pod))
-    .map((pod) => usageOf('pods', pod, timestamp(epoch, now)));
-  return namesAbout('pods', quota.spec.hard).some((name) => {
-    const real = usages.reduce((sum, usage) => sumOf(sum, usage[name] ?? '0'), '0');
-    return compareQuantities(quota.status?.used?.[name] ?? '0', real) > 0;
+    .map((pod) => getQuotaUsage('pods', pod, formatTimestamp(epoch, now)));
+  return getQuotaNamesForResource('pods', quota.spec.hard).some((name) => {
+    const actual = usages.reduce((sum, usage) => addQuantities(sum, usage[name] ?? '0'), '0');
+    return compareQuantities(quota.status?.used?.[name] ?? '0', actual) > 0;
   });
 }
 
-function questionOf(run: Run, owner: Counted, cause: Shortfall['cause']): WhyShort['question'] {
+function chooseQuestion(
+  run: RunSnapshot,
+  owner: WorkloadObject,
+  cause: Shortfall['cause'],
+): ShortfallView['question'] {
   if (cause === 'whole' || cause === 'complete') return 'state';
   if (owner.kind === 'CronJob' || cause === 'deleted') return 'wait';
-  const { have, wanted } = countOf(owner);
+  const { have, wanted } = getReplicaCounts(owner);
   if (have < wanted || cause === 'noNodes') return 'count';
   if (isUpdating(run, owner)) return 'update';
   return have > wanted ? 'count' : 'wait';
 }
 
-function isUpdating(run: Run, owner: Counted): boolean {
+function isUpdating(run: RunSnapshot, owner: WorkloadObject): boolean {
   const { kind, status = {} } = owner;
   if (kind === 'Deployment')
-    return byTemplate(
+    return splitNewAndOldReplicaSets(
       owner as Deployment,
-      run.childrenOf<ReplicaSet>(owner, 'ReplicaSet'),
+      run.getChildren<ReplicaSet>(owner, 'ReplicaSet'),
     ).old.some((set) => set.spec.replicas > 0);
-  if (kind === 'DaemonSet') return (status.updatedNumberScheduled ?? 0) < countOf(owner).wanted;
+  if (kind === 'DaemonSet')
+    return (status.updatedNumberScheduled ?? 0) < getReplicaCounts(owner).wanted;
   return status.updateRevision !== status.currentRevision;
 }
 
-export function headOf(object: KubeObject) {
-  return { id: idOf(object), type: object.kind, name: object.metadata.name, gist: gistOf(object) };
+export function getObjectHeader(object: KubeObject) {
+  return {
+    id: getObjectId(object),
+    type: object.kind,
+    name: object.metadata.name,
+    summary: getStatusSummary(object),
+  };
 }
 
-function linkOf(run: Run, { object, says, event: said }: Witness): Link {
+function buildLink(
+  run: RunSnapshot,
+  { object, getMessage, event: kubeEvent }: Evidence,
+): ShortfallLink {
   const { history, step } = run.moment;
-  const read = (one: KubeObject) => says(one as never); // a version of the same object
-  const versions = run.versionsOf(idOf(object));
-  const news = (one: KubeObject | null) => one && `${one.metadata.uid} ${read(one) || gistOf(one)}`;
-  const heard =
-    versions[versions.findLastIndex((one) => news(one.object) !== news(object)) + 1]?.event ??
-    step - 1;
+  const readMessage = (item: KubeObject) => getMessage(item as never); // a version of the same object
+  const versions = run.getVersions(getObjectId(object));
+  const getFingerprint = (item: KubeObject | null) =>
+    item && `${item.metadata.uid} ${readMessage(item) || getStatusSummary(item)}`;
+  const firstSeenEvent =
+    versions[
+      versions.findLastIndex((item) => getFingerprint(item.object) !== getFingerprint(object)) + 1
+    ]?.event ?? step - 1;
   const event =
-    (said && whenSaid(run.moment, said, run.epoch).event) ??
-    changesOf(history, step, idOf(object)).findLast(({ asked }) => asked < heard)?.answered ??
-    heard;
-  // A kubelet repeats its Event in the container's state.
-  const isRepeated = said !== undefined && read(object).startsWith('ErrImagePull');
+    (kubeEvent && locateKubeEvent(run.moment, kubeEvent, run.epoch).event) ??
+    getObjectChanges(history, step, getObjectId(object)).findLast(
+      ({ requestEvent }) => requestEvent < firstSeenEvent,
+    )?.handledEvent ??
+    firstSeenEvent;
+  // The kubelet repeats this Event in the container's state.
+  const isRepeated = kubeEvent !== undefined && readMessage(object).startsWith('ErrImagePull');
   return {
-    ...headOf(object),
-    lines: [isRepeated ? '' : read(object), said ? `${said.reason}: ${plainly(said)}` : ''].filter(
-      Boolean,
-    ),
+    ...getObjectHeader(object),
+    lines: [
+      isRepeated ? '' : readMessage(object),
+      kubeEvent ? `${kubeEvent.reason}: ${getPlainEventMessage(kubeEvent)}` : '',
+    ].filter(Boolean),
     since: { event, at: history.event(event)?.at ?? 0 },
   };
 }
 
-function managerLink(
-  { moment: { history, step } }: Run,
+function buildManagerLink(
+  { moment: { history, step } }: RunSnapshot,
   { name, status, failure }: ControllersState,
   lines: readonly string[],
-): Link {
+): ShortfallLink {
   const id = `controllers/${name}`;
   const since =
-    pastOf(history).turns.findLast(({ of, event }) => of === id && event < step) ?? null;
+    getObjectHistory(history).managerChanges.findLast(
+      ({ managerId, event }) => managerId === id && event < step,
+    ) ?? null;
   return {
     id,
     type: 'kube-controller-manager',
     name,
-    gist: status,
+    summary: status,
     lines: failure ? [failure.why] : lines,
     since,
   };

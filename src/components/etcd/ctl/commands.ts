@@ -1,21 +1,23 @@
-import { digestOf } from '../kv/passwordDigest';
+/** Definitions of the supported etcdctl commands. */
+
+import { hashPassword } from '../kv/passwordDigest';
 import type { KvRequest, LocalRequest, Permission } from '../kv/types';
-import { plainRange } from '../mvcc/keys';
+import { createRangeRequest } from '../mvcc/keys';
 import type { Compare, RangeRequest, TxnOp } from '../mvcc/types';
 import {
+  type CtlAction,
   type CtlCall,
-  type CtlDeed,
+  type CtlCommand,
   type CtlProblem,
-  type CtlVerb,
-  hostOf,
-  integerOf,
-  isProblem,
-  keysOf,
-  leaseIdOf,
+  isCtlProblem,
+  parseEndpointHost,
+  parseInteger,
+  parseKeyRange,
+  parseLeaseId,
   problem,
 } from './types';
 
-const SORTS: Readonly<Record<string, RangeRequest['sortTarget']>> = {
+const SORT_TARGETS: Readonly<Record<string, RangeRequest['sortTarget']>> = {
   KEY: 'KEY',
   CREATE: 'CREATE',
   MODIFY: 'MOD',
@@ -23,7 +25,7 @@ const SORTS: Readonly<Record<string, RangeRequest['sortTarget']>> = {
   VALUE: 'VALUE',
 };
 
-const get: CtlVerb = {
+const get: CtlCommand = {
   name: 'get',
   usage:
     'get <key> [range_end] [--prefix] [--rev=N] [--limit=N] [--consistency=l|s] [--print-value-only]',
@@ -39,29 +41,32 @@ const get: CtlVerb = {
     'order=',
     'sort-by=',
   ],
-  takes: [1, 2],
-  parse(given) {
-    const { flags } = given;
-    const keys = keysOf(given);
-    if (isProblem(keys)) return keys;
-    const [limit, rev] = [integerOf(flags.limit, 'limit'), integerOf(flags.rev, 'revision')];
-    if (isProblem(limit)) return limit;
-    if (isProblem(rev)) return rev;
+  arity: [1, 2],
+  parse(input) {
+    const { flags } = input;
+    const keys = parseKeyRange(input);
+    if (isCtlProblem(keys)) return keys;
+    const [limit, rev] = [parseInteger(flags.limit, 'limit'), parseInteger(flags.rev, 'revision')];
+    if (isCtlProblem(limit)) return limit;
+    if (isCtlProblem(rev)) return rev;
     const consistency = flags.consistency ?? 'l';
     if (consistency !== 'l' && consistency !== 's')
       return problem(`unknown consistency flag "${String(consistency)}"`, 'write l or s');
     const order = String(flags.order ?? '').toUpperCase();
     if (!['', 'ASCEND', 'DESCEND'].includes(order))
       return problem(`bad sort order ${order}`, 'write ASCEND or DESCEND');
-    const by = String(flags['sort-by'] ?? 'KEY').toUpperCase();
-    const sortTarget = SORTS[by];
+    const sortBy = String(flags['sort-by'] ?? 'KEY').toUpperCase();
+    const sortTarget = SORT_TARGETS[sortBy];
     if (sortTarget === undefined)
-      return problem(`bad sort target ${by}`, `write one of ${Object.keys(SORTS).join(', ')}`);
+      return problem(
+        `bad sort target ${sortBy}`,
+        `write one of ${Object.keys(SORT_TARGETS).join(', ')}`,
+      );
     return {
       does: 'request',
       ...(flags['print-value-only'] === true && { valueOnly: true }),
       kv: {
-        ...plainRange(keys),
+        ...createRangeRequest(keys),
         limit,
         rev,
         serializable: consistency === 's',
@@ -74,15 +79,15 @@ const get: CtlVerb = {
   },
 };
 
-const put: CtlVerb = {
+const put: CtlCommand = {
   name: 'put',
   usage: 'put <key> <value> [--lease=ID] [--prev-kv] [--ignore-value] [--ignore-lease]',
   flags: ['lease=', 'prev-kv', 'ignore-value', 'ignore-lease'],
-  takes: [1, 2],
+  arity: [1, 2],
   parse({ args, flags }) {
     const [key = '', value = ''] = args;
-    const lease = leaseIdOf(flags.lease);
-    if (isProblem(lease)) return lease;
+    const lease = parseLeaseId(flags.lease);
+    if (isCtlProblem(lease)) return lease;
     return {
       does: 'request',
       ...(args.length === 1 && flags['ignore-value'] !== true && { lacksValue: true }),
@@ -99,22 +104,22 @@ const put: CtlVerb = {
   },
 };
 
-const del: CtlVerb = {
+const del: CtlCommand = {
   name: 'del',
   usage: 'del <key> [range_end] [--prefix] [--from-key] [--prev-kv]',
   flags: ['prefix', 'from-key', 'prev-kv'],
-  takes: [1, 2],
-  parse(given) {
-    const keys = keysOf(given);
-    if (isProblem(keys)) return keys;
+  arity: [1, 2],
+  parse(input) {
+    const keys = parseKeyRange(input);
+    if (isCtlProblem(keys)) return keys;
     return {
       does: 'request',
-      kv: { op: 'delete', ...keys, prevKv: given.flags['prev-kv'] === true },
+      kv: { op: 'delete', ...keys, prevKv: input.flags['prev-kv'] === true },
     };
   },
 };
 
-const TARGETS: Readonly<Record<string, Compare['target']>> = {
+const COMPARE_TARGETS: Readonly<Record<string, Compare['target']>> = {
   ver: 'VERSION',
   version: 'VERSION',
   c: 'CREATE',
@@ -125,7 +130,7 @@ const TARGETS: Readonly<Record<string, Compare['target']>> = {
   value: 'VALUE',
   lease: 'LEASE',
 };
-const RESULTS: Readonly<Record<string, Compare['result']>> = {
+const COMPARE_RESULTS: Readonly<Record<string, Compare['result']>> = {
   '=': 'EQUAL',
   '!=': 'NOT_EQUAL',
   '>': 'GREATER',
@@ -133,13 +138,13 @@ const RESULTS: Readonly<Record<string, Compare['result']>> = {
 };
 
 /**
- * As etcdctl reads it: comparisons, an empty line, what to do when all hold, an empty line, what to do
- * otherwise (etcdctl txn_command.go).
+ * Parses a transaction as etcdctl does: comparisons, an empty line, success operations, an empty
+ * line, failure operations (etcdctl txn_command.go).
  */
 export function parseTxn(
   lines: readonly string[],
   parseLine: (line: string) => CtlCall | CtlProblem,
-): CtlDeed | CtlProblem {
+): CtlAction | CtlProblem {
   const parts: string[][] = [[], [], []];
   let part = 0;
   for (const line of lines) {
@@ -148,25 +153,25 @@ export function parseTxn(
   }
   const compare: Compare[] = [];
   for (const line of parts[0] ?? []) {
-    const one = compareOf(line);
-    if (isProblem(one)) return one;
-    compare.push(one);
+    const comparison = parseCompare(line);
+    if (isCtlProblem(comparison)) return comparison;
+    compare.push(comparison);
   }
-  const success = opsOf(parts[1] ?? [], parseLine);
-  if (isProblem(success)) return success;
-  const failure = opsOf(parts[2] ?? [], parseLine);
-  if (isProblem(failure)) return failure;
+  const success = parseTxnOps(parts[1] ?? [], parseLine);
+  if (isCtlProblem(success)) return success;
+  const failure = parseTxnOps(parts[2] ?? [], parseLine);
+  if (isCtlProblem(failure)) return failure;
   return { does: 'request', kv: { op: 'txn', compare, success, failure } };
 }
 
-function opsOf(
+function parseTxnOps(
   lines: readonly string[],
   parseLine: (line: string) => CtlCall | CtlProblem,
 ): readonly TxnOp[] | CtlProblem {
   const ops: TxnOp[] = [];
   for (const line of lines) {
     const call = parseLine(line);
-    if (isProblem(call)) return call;
+    if (isCtlProblem(call)) return call;
     const op = call.does === 'request' && call.user === null ? call.kv : null;
     if (op?.op !== 'put' && op?.op !== 'range' && op?.op !== 'delete')
       return problem(`invalid txn operation: ${line}`, 'a transaction gets, puts and deletes');
@@ -175,125 +180,128 @@ function opsOf(
   return ops;
 }
 
-function compareOf(line: string): Compare | CtlProblem {
-  const found = /^(\w+)\(\s*"((?:[^"\\]|\\.)*)"\s*\)\s*(=|!=|>|<)\s*"((?:[^"\\]|\\.)*)"$/.exec(
+function parseCompare(line: string): Compare | CtlProblem {
+  const match = /^(\w+)\(\s*"((?:[^"\\]|\\.)*)"\s*\)\s*(=|!=|>|<)\s*"((?:[^"\\]|\\.)*)"$/.exec(
     line,
   );
   const remedy = 'write for instance mod("key") > "0" or value("key") = "text"';
-  if (found === null) return problem(`malformed comparison: ${line}`, remedy);
-  const [, name = '', key = '', sign = '', text = ''] = found;
-  const target = TARGETS[name.toLowerCase()];
-  const result = RESULTS[sign];
+  if (match === null) return problem(`malformed comparison: ${line}`, remedy);
+  const [, name = '', key = '', operator = '', text = ''] = match;
+  const target = COMPARE_TARGETS[name.toLowerCase()];
+  const result = COMPARE_RESULTS[operator];
   if (target === undefined || result === undefined)
     return problem(`malformed comparison: ${line} (unknown ${name})`, remedy);
   if (target === 'VALUE')
-    return { key: unescaped(key), end: '', target, result, value: unescaped(text) };
+    return { key: unescapeText(key), end: '', target, result, value: unescapeText(text) };
   const base = target === 'LEASE' ? 16 : 10;
   const value = Number.parseInt(text, base);
   if (!Number.isSafeInteger(value))
     return problem(`malformed comparison: ${line} (${text} is no number)`, remedy);
-  return { key: unescaped(key), end: '', target, result, value };
+  return { key: unescapeText(key), end: '', target, result, value };
 }
 
-function unescaped(text: string): string {
+function unescapeText(text: string): string {
   return text.replace(/\\(.)/g, '$1');
 }
 
-/** Its lines follow the first one; `parseCtl.ts` reads them. */
-const txn: CtlVerb = {
+/** `parseCtl` handles the lines that follow `txn`, so this definition only reports misuse. */
+const txn: CtlCommand = {
   name: 'txn',
   usage: 'txn, then lines: comparisons, an empty line, then, an empty line, else',
   flags: ['i', 'interactive'],
-  takes: [0, 0],
+  arity: [0, 0],
   parse: () => problem('a transaction has more lines than one', txn.usage),
 };
 
-const watch: CtlVerb = {
+const watch: CtlCommand = {
   name: 'watch',
   usage: 'watch <key> [range_end] [--prefix] [--rev=N] [--prev-kv]',
   flags: ['prefix', 'from-key', 'rev=', 'prev-kv'],
-  takes: [1, 2],
-  parse(given) {
-    const keys = keysOf(given);
-    if (isProblem(keys)) return keys;
-    const startRev = integerOf(given.flags.rev, 'revision');
-    if (isProblem(startRev)) return startRev;
-    const prevKv = given.flags['prev-kv'] === true;
+  arity: [1, 2],
+  parse(input) {
+    const keys = parseKeyRange(input);
+    if (isCtlProblem(keys)) return keys;
+    const startRev = parseInteger(input.flags.rev, 'revision');
+    if (isCtlProblem(startRev)) return startRev;
+    const prevKv = input.flags['prev-kv'] === true;
     return { does: 'request', kv: { op: 'watch', ...keys, startRev, prevKv, filters: [] } };
   },
 };
 
-const leaseGrant: CtlVerb = {
+const leaseGrant: CtlCommand = {
   name: 'lease grant',
   usage: 'lease grant <ttl>',
   flags: ['id='],
-  takes: [1, 1],
+  arity: [1, 1],
   parse({ args, flags }) {
-    const ttl = integerOf(args[0], 'TTL');
-    if (isProblem(ttl)) return ttl;
-    // etcdctl lets the server choose; an id of one's own keeps a scenario's later lines readable.
-    const id = leaseIdOf(flags.id);
-    if (isProblem(id)) return id;
+    const ttl = parseInteger(args[0], 'TTL');
+    if (isCtlProblem(ttl)) return ttl;
+    // Real etcdctl lets the server choose the ID. `--id` keeps a scenario's later lines readable.
+    const id = parseLeaseId(flags.id);
+    if (isCtlProblem(id)) return id;
     return { does: 'request', kv: { op: 'leaseGrant', id, ttl } };
   },
 };
 
-const leaseRevoke: CtlVerb = {
+const leaseRevoke: CtlCommand = {
   name: 'lease revoke',
   usage: 'lease revoke <leaseID>',
   flags: [],
-  takes: [1, 1],
+  arity: [1, 1],
   parse({ args }) {
-    const id = leaseIdOf(args[0]);
-    return isProblem(id) ? id : { does: 'request', kv: { op: 'leaseRevoke', id } };
+    const id = parseLeaseId(args[0]);
+    return isCtlProblem(id) ? id : { does: 'request', kv: { op: 'leaseRevoke', id } };
   },
 };
 
-const leaseTimeToLive: CtlVerb = {
+const leaseTimeToLive: CtlCommand = {
   name: 'lease timetolive',
   usage: 'lease timetolive <leaseID> [--keys]',
   flags: ['keys'],
-  takes: [1, 1],
+  arity: [1, 1],
   parse({ args, flags }) {
-    const id = leaseIdOf(args[0]);
-    if (isProblem(id)) return id;
+    const id = parseLeaseId(args[0]);
+    if (isCtlProblem(id)) return id;
     return { does: 'request', kv: { op: 'leaseTTL', id, keys: flags.keys === true } };
   },
 };
 
-const leaseKeepAlive: CtlVerb = {
+const leaseKeepAlive: CtlCommand = {
   name: 'lease keep-alive',
   usage: 'lease keep-alive [--once] <leaseID>',
   flags: ['once'],
-  takes: [1, 1],
+  arity: [1, 1],
   parse({ args, flags }) {
-    const id = leaseIdOf(args[0]);
-    if (isProblem(id)) return id;
+    const id = parseLeaseId(args[0]);
+    if (isCtlProblem(id)) return id;
     if (flags.once === true) return { does: 'request', kv: { op: 'leaseKeepAlive', id } };
     return { does: 'keepAlive', id };
   },
 };
 
-/** A command that is one request, made of nothing but its arguments. */
-function plain(usage: string, request: (...args: string[]) => KvRequest | LocalRequest): CtlVerb {
+/** Defines a command that has no flags and maps its arguments to one request. */
+function defineSimpleCommand(
+  usage: string,
+  request: (...args: string[]) => KvRequest | LocalRequest,
+): CtlCommand {
   const [name = '', ...args] = usage.split(' <');
   return {
     name,
     usage,
     flags: [],
-    takes: [args.length, args.length],
-    parse: (given) => ({ does: 'request', kv: request(...given.args) }),
+    arity: [args.length, args.length],
+    parse: (input) => ({ does: 'request', kv: request(...input.args) }),
   };
 }
 
-/** A member's address is its name here. */
-const memberAdd: CtlVerb = {
+/** In the simulation a member's host name is its member name. */
+const memberAdd: CtlCommand = {
   name: 'member add',
   usage: 'member add <name> [--learner] [--peer-urls=http://<name>:2380]',
   flags: ['learner', 'peer-urls='],
-  takes: [1, 1],
+  arity: [1, 1],
   parse({ args: [member = ''], flags }) {
-    if (hostOf(String(flags['peer-urls'] ?? member)) !== member)
+    if (parseEndpointHost(String(flags['peer-urls'] ?? member)) !== member)
       return problem(
         `the machine of ${member} is called ${member} here`,
         `write --peer-urls=http://${member}:2380`,
@@ -302,36 +310,36 @@ const memberAdd: CtlVerb = {
   },
 };
 
-function atEndpoints(name: string, does: 'status' | 'health' | 'defrag'): CtlVerb {
+function defineEndpointCommand(name: string, does: 'status' | 'health' | 'defrag'): CtlCommand {
   return {
     name,
     usage: `${name} [--cluster]`,
     flags: ['cluster'],
-    takes: [0, 0],
+    arity: [0, 0],
     parse: ({ flags }) => ({ does, isCluster: flags.cluster === true }),
   };
 }
 
-/** It holds the lock until it is interrupted: there is no shell here that could run a command meanwhile. */
-const lock: CtlVerb = {
+/** Holds the lock until interrupted, because there is no shell to run a command under it. */
+const lock: CtlCommand = {
   name: 'lock',
   usage: 'lock <name> [--ttl=10]',
   flags: ['ttl='],
-  takes: [1, 1],
+  arity: [1, 1],
   parse({ args: [name = ''], flags }) {
-    const ttl = integerOf(flags.ttl, 'TTL', 10);
-    return isProblem(ttl) ? ttl : { does: 'lock', name, value: '', ttl };
+    const ttl = parseInteger(flags.ttl, 'TTL', 10);
+    return isCtlProblem(ttl) ? ttl : { does: 'lock', name, value: '', ttl };
   },
 };
 
-/** concurrency/session.go, defaultSessionTTL, in seconds. */
-const SESSION_TTL = 60;
+/** concurrency/session.go, defaultSessionTTL. */
+const SESSION_TTL_SECONDS = 60;
 
-const elect: CtlVerb = {
+const elect: CtlCommand = {
   name: 'elect',
   usage: 'elect <name> <proposal>, or elect --listen <name>',
   flags: ['listen'],
-  takes: [1, 2],
+  arity: [1, 2],
   parse({ args: [name = '', value], flags }) {
     const remedy = `write ${elect.usage}`;
     if (value === undefined)
@@ -340,21 +348,21 @@ const elect: CtlVerb = {
         : problem('no proposal argument but -l not set', remedy);
     return flags.listen
       ? problem('proposal given but -l is set', remedy)
-      : { does: 'elect', name, value, ttl: SESSION_TTL };
+      : { does: 'elect', name, value, ttl: SESSION_TTL_SECONDS };
   },
 };
 
-function onFile(name: string, does: 'save' | 'inspect'): CtlVerb {
+function defineFileCommand(name: string, does: 'save' | 'inspect'): CtlCommand {
   return {
     name,
     usage: `${name} <file>`,
     flags: [],
-    takes: [1, 1],
+    arity: [1, 1],
     parse: ({ args: [file = ''] }) => ({ does, file }),
   };
 }
 
-const snapshotRestore: CtlVerb = {
+const snapshotRestore: CtlCommand = {
   name: 'snapshot restore',
   usage:
     'snapshot restore <file> [--name=e1] [--initial-cluster=e1=http://e1:2380,…] [--initial-cluster-token=T] [--data-dir=D] [--bump-revision=N --mark-compacted]',
@@ -367,70 +375,71 @@ const snapshotRestore: CtlVerb = {
     'bump-revision=',
     'mark-compacted',
   ],
-  takes: [1, 1],
+  arity: [1, 1],
   parse({ args: [file = ''], flags }) {
-    const text = (flag: string, otherwise = '') => String(flags[flag] ?? otherwise);
-    const bump = integerOf(flags['bump-revision'], 'number of revisions');
-    if (isProblem(bump)) return bump;
+    const getFlag = (flag: string, fallback = '') => String(flags[flag] ?? fallback);
+    const bump = parseInteger(flags['bump-revision'], 'number of revisions');
+    if (isCtlProblem(bump)) return bump;
     if (bump > 0 !== (flags['mark-compacted'] === true))
       return problem('--mark-compacted required if --revision-bump > 0', 'write both, or neither');
-    const pairs = text('initial-cluster')
+    const pairs = getFlag('initial-cluster')
       .split(',')
       .filter(Boolean)
       .map((pair) => pair.split('='));
-    const [stray] = pairs.find(([name = '', url = name]) => hostOf(url) !== name) ?? [];
-    if (stray !== undefined)
+    const [mismatchedName] =
+      pairs.find(([name = '', url = name]) => parseEndpointHost(url) !== name) ?? [];
+    if (mismatchedName !== undefined)
       return problem(
-        `the machine of ${stray} is called ${stray} here`,
-        `write ${stray}=http://${stray}:2380`,
+        `the machine of ${mismatchedName} is called ${mismatchedName} here`,
+        `write ${mismatchedName}=http://${mismatchedName}:2380`,
       );
     return {
       does: 'restore',
       file,
-      name: text('name', hostOf(text('initial-advertise-peer-urls'))),
+      name: getFlag('name', parseEndpointHost(getFlag('initial-advertise-peer-urls'))),
       members: [...new Set(pairs.map(([name = '']) => name))],
-      token: text('initial-cluster-token', 'etcd-cluster'),
-      directory: text('data-dir'),
+      token: getFlag('initial-cluster-token', 'etcd-cluster'),
+      directory: getFlag('data-dir'),
       bump,
     };
   },
 };
 
-const compact: CtlVerb = {
+const compact: CtlCommand = {
   name: 'compact',
   usage: 'compact <revision>',
   flags: ['physical'],
-  takes: [1, 1],
+  arity: [1, 1],
   parse({ args }) {
-    const rev = integerOf(args[0], 'revision');
-    return isProblem(rev) ? rev : { does: 'request', kv: { op: 'compact', rev } };
+    const rev = parseInteger(args[0], 'revision');
+    return isCtlProblem(rev) ? rev : { does: 'request', kv: { op: 'compact', rev } };
   },
 };
 
-const userAdd: CtlVerb = {
+const userAdd: CtlCommand = {
   name: 'user add',
   usage: 'user add <name>:<password>',
   flags: [],
-  takes: [1, 1],
+  arity: [1, 1],
   parse({ args }) {
-    const [given = ''] = args;
-    const colon = given.indexOf(':');
+    const [credentials = ''] = args;
+    const colon = credentials.indexOf(':');
     if (colon < 0)
       return problem('there is nobody to type a password', 'write it behind the name: ann:secret');
-    // Only the first colon parts: a password may have more (etcdctl user_command.go).
-    const [name, password] = [given.slice(0, colon), given.slice(colon + 1)];
-    return { does: 'request', kv: { op: 'authUserAdd', name, digest: digestOf(password) } };
+    // Splits at the first colon only, since a password may contain more (etcdctl user_command.go).
+    const [name, password] = [credentials.slice(0, colon), credentials.slice(colon + 1)];
+    return { does: 'request', kv: { op: 'authUserAdd', name, digest: hashPassword(password) } };
   },
 };
 
-const roleGrantPermission: CtlVerb = {
+const roleGrantPermission: CtlCommand = {
   name: 'role grant-permission',
   usage: 'role grant-permission <role> <read|write|readwrite> <key> [end] [--prefix]',
   flags: ['prefix', 'from-key'],
-  takes: [3, 4],
+  arity: [3, 4],
   parse({ args: [role = '', perm = '', ...keys], flags }) {
-    const interval = keysOf({ args: keys, flags });
-    if (isProblem(interval)) return interval;
+    const interval = parseKeyRange({ args: keys, flags });
+    if (isCtlProblem(interval)) return interval;
     const upper = perm.toUpperCase();
     if (!['READ', 'WRITE', 'READWRITE'].includes(upper))
       return problem(`invalid permission type: ${perm}`, 'write read, write or readwrite');
@@ -444,21 +453,24 @@ const roleGrantPermission: CtlVerb = {
   },
 };
 
-const roleRevokePermission: CtlVerb = {
+const roleRevokePermission: CtlCommand = {
   name: 'role revoke-permission',
   usage: 'role revoke-permission <role> <key> [end] [--prefix]',
   flags: ['prefix', 'from-key'],
-  takes: [2, 3],
+  arity: [2, 3],
   parse({ args: [role = '', ...keys], flags }) {
-    const interval = keysOf({ args: keys, flags });
-    return isProblem(interval)
+    const interval = parseKeyRange({ args: keys, flags });
+    return isCtlProblem(interval)
       ? interval
       : { does: 'request', kv: { op: 'authRevokePerm', role, ...interval } };
   },
 };
 
-/** All verbs of etcdctl that are there. A new one is a line here, and a record above if it has flags. */
-export const CTL_VERBS: readonly CtlVerb[] = [
+/**
+ * All supported etcdctl commands. To add one, add a line here, and a definition above if it has
+ * flags.
+ */
+export const CTL_COMMANDS: readonly CtlCommand[] = [
   get,
   put,
   del,
@@ -468,38 +480,46 @@ export const CTL_VERBS: readonly CtlVerb[] = [
   leaseRevoke,
   leaseTimeToLive,
   leaseKeepAlive,
-  plain('lease list', () => ({ op: 'leases' })),
+  defineSimpleCommand('lease list', () => ({ op: 'leases' })),
   lock,
   elect,
-  plain('member list', () => ({ op: 'members', isLinearizable: true })),
+  defineSimpleCommand('member list', () => ({ op: 'members', isLinearizable: true })),
   memberAdd,
-  // A member is given by the id that `member list` prints, or, unlike there, by its name.
-  plain('member remove <member>', (member) => ({ op: 'memberRemove', member })),
-  plain('member promote <member>', (member) => ({ op: 'memberPromote', member })),
-  plain('move-leader <member>', (member) => ({ op: 'moveLeader', member })),
-  atEndpoints('endpoint status', 'status'),
-  atEndpoints('endpoint health', 'health'),
-  atEndpoints('defrag', 'defrag'),
+  // A member is given by the ID that `member list` prints or, unlike in real etcdctl, by its name.
+  defineSimpleCommand('member remove <member>', (member) => ({ op: 'memberRemove', member })),
+  defineSimpleCommand('member promote <member>', (member) => ({ op: 'memberPromote', member })),
+  defineSimpleCommand('move-leader <member>', (member) => ({ op: 'moveLeader', member })),
+  defineEndpointCommand('endpoint status', 'status'),
+  defineEndpointCommand('endpoint health', 'health'),
+  defineEndpointCommand('defrag', 'defrag'),
   compact,
   { ...compact, name: 'compaction' },
-  plain('alarm list', () => ({ op: 'alarms' })),
-  plain('alarm disarm', () => ({ op: 'alarm', action: 'DEACTIVATE', member: '' })),
-  onFile('snapshot save', 'save'),
-  onFile('snapshot status', 'inspect'),
+  defineSimpleCommand('alarm list', () => ({ op: 'alarms' })),
+  defineSimpleCommand('alarm disarm', () => ({ op: 'alarm', action: 'DEACTIVATE', member: '' })),
+  defineFileCommand('snapshot save', 'save'),
+  defineFileCommand('snapshot status', 'inspect'),
   snapshotRestore,
-  plain('auth enable', () => ({ op: 'authEnable' })),
-  plain('auth disable', () => ({ op: 'authDisable' })),
-  plain('auth status', () => ({ op: 'authStatus' })),
+  defineSimpleCommand('auth enable', () => ({ op: 'authEnable' })),
+  defineSimpleCommand('auth disable', () => ({ op: 'authDisable' })),
+  defineSimpleCommand('auth status', () => ({ op: 'authStatus' })),
   userAdd,
-  plain('user list', () => ({ op: 'authUsers' })),
-  plain('user get <user>', (name) => ({ op: 'authUserGet', name })),
-  plain('user delete <user>', (name) => ({ op: 'authUserDelete', name })),
-  plain('user grant-role <user> <role>', (user, role) => ({ op: 'authGrantRole', user, role })),
-  plain('user revoke-role <user> <role>', (user, role) => ({ op: 'authRevokeRole', user, role })),
-  plain('role add <role>', (name) => ({ op: 'authRoleAdd', name })),
-  plain('role list', () => ({ op: 'authRoles' })),
-  plain('role get <role>', (name) => ({ op: 'authRoleGet', name })),
-  plain('role delete <role>', (name) => ({ op: 'authRoleDelete', name })),
+  defineSimpleCommand('user list', () => ({ op: 'authUsers' })),
+  defineSimpleCommand('user get <user>', (name) => ({ op: 'authUserGet', name })),
+  defineSimpleCommand('user delete <user>', (name) => ({ op: 'authUserDelete', name })),
+  defineSimpleCommand('user grant-role <user> <role>', (user, role) => ({
+    op: 'authGrantRole',
+    user,
+    role,
+  })),
+  defineSimpleCommand('user revoke-role <user> <role>', (user, role) => ({
+    op: 'authRevokeRole',
+    user,
+    role,
+  })),
+  defineSimpleCommand('role add <role>', (name) => ({ op: 'authRoleAdd', name })),
+  defineSimpleCommand('role list', () => ({ op: 'authRoles' })),
+  defineSimpleCommand('role get <role>', (name) => ({ op: 'authRoleGet', name })),
+  defineSimpleCommand('role delete <role>', (name) => ({ op: 'authRoleDelete', name })),
   roleGrantPermission,
   roleRevokePermission,
 ];

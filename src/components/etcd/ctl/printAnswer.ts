@@ -1,61 +1,65 @@
 import { sha256Hex } from '../../../kernel/sha256';
-import type { AuthFacts, Permission, Store } from '../kv/types';
-import { wordsOfAlarm } from '../kv/words';
-import { prefixInterval } from '../mvcc/keys';
-import type { Interval, KeyValue, TxnOpResponse } from '../mvcc/types';
+import type { AuthInfo, KvStore, Permission } from '../kv/types';
+import { formatAlarm } from '../kv/words';
+import { toPrefixInterval } from '../mvcc/keys';
+import type { KeyInterval, KeyValue, TxnOpResponse } from '../mvcc/types';
 import type { Release, ResponseBody } from '../types';
 import {
-  asJson,
-  decimal,
-  fields,
-  header,
-  headerLines,
-  json,
-  lean,
-  listed,
-  type Members,
-  named,
-  peerUrl,
-  type Request,
-  type Response,
+  type EtcdRequest,
+  type EtcdResponse,
+  formatFields,
+  formatHeaderFields,
+  formatResponseFields,
+  getPeerUrl,
+  headerToJson,
+  type MemberRecords,
+  omitEmpty,
+  parseHexId,
+  responseToJson,
+  stringifyJson,
+  toMemberList,
 } from './printData';
-import type { Format } from './types';
+import type { OutputFormat } from './types';
 
-/** What etcdctl prints (its printer_*.go), compared with 3.4.23 and 3.5.16. */
+/** Formats responses as etcdctl does (its printer_*.go). Compared with 3.4.23 and 3.5.16. */
 
-/** The releases whose answers these are. */
-const VERSIONS: Readonly<Record<Release, string>> = { '3.4': '3.4.23', '3.5': '3.5.16' };
+/** The exact versions whose output is reproduced. */
+const RELEASE_VERSIONS: Readonly<Record<Release, string>> = { '3.4': '3.4.23', '3.5': '3.5.16' };
 
-export interface Printing {
-  readonly format: Format;
+export interface PrintOptions {
+  readonly format: OutputFormat;
   readonly release: Release;
   readonly valueOnly?: boolean | undefined;
 }
 
-/** One answer; null = there is no such format for it. */
-export function printAnswer(answer: ResponseBody, request: Request, how: Printing): string | null {
+/** Formats one response. Returns null if it does not support the format. */
+export function printResponse(
+  answer: ResponseBody,
+  request: EtcdRequest,
+  options: PrintOptions,
+): string | null {
   const { response } = answer;
   if (response === undefined) return 'OK';
-  // These are printed by their commands, whatever the format.
-  if (how.format === 'simple' || ['compact', 'authEnable', 'authDisable'].includes(request.op))
-    return simple(answer, response, request, how.valueOnly === true);
-  if (how.format === 'table')
+  // These commands print their own output regardless of the format.
+  if (options.format === 'simple' || ['compact', 'authEnable', 'authDisable'].includes(request.op))
+    return printSimple(answer, response, request, options.valueOnly === true);
+  if (options.format === 'table')
     return response.op === 'members' && request.op === 'members'
-      ? table(MEMBER_COLUMNS, memberRows(response.members))
+      ? printTable(MEMBER_COLUMNS, toMemberRows(response.members))
       : null;
   if (request.op === 'moveLeader')
-    return how.format === 'json' ? '{}' : headerLines(answer).join('\n');
-  // The answers of the cluster's own service have no revision.
-  const headed = response.op === 'members' ? { ...answer, revision: 0 } : answer;
-  return how.format === 'json'
-    ? json(asJson(headed, response, request, how.release))
-    : [...headerLines(headed), ...fields(response)].join('\n');
+    return options.format === 'json' ? '{}' : formatHeaderFields(answer).join('\n');
+  // Responses of the Cluster service have no revision.
+  const headerSource = response.op === 'members' ? { ...answer, revision: 0 } : answer;
+  return options.format === 'json'
+    ? stringifyJson(responseToJson(headerSource, response, request, options.release))
+    : [...formatHeaderFields(headerSource), ...formatResponseFields(response)].join('\n');
 }
 
-function simple(
+function printSimple(
   answer: ResponseBody,
-  response: Response,
-  request: Request,
+  response: EtcdResponse,
+  request: EtcdRequest,
   valueOnly: boolean,
 ): string {
   switch (response.op) {
@@ -65,43 +69,43 @@ function simple(
     case 'txn':
       return printOp(response, valueOnly);
     case 'leaseGrant':
-      return `lease ${leaseId(response.id)} granted with TTL(${response.ttl}s)`;
+      return `lease ${formatLeaseId(response.id)} granted with TTL(${response.ttl}s)`;
     case 'leaseKeepAlive':
       return response.ttl > 0
-        ? `lease ${leaseId(response.id)} keepalived with TTL(${response.ttl})`
-        : `lease ${leaseId(response.id)} expired or revoked.`;
+        ? `lease ${formatLeaseId(response.id)} keepalived with TTL(${response.ttl})`
+        : `lease ${formatLeaseId(response.id)} expired or revoked.`;
     case 'leaseTTL': {
       const { id, ttl, grantedTTL, keys } = response;
-      if (ttl === -1) return `lease ${leaseId(id)} already expired`;
-      const isAsked = request.op === 'leaseTTL' && request.keys;
-      const attached = isAsked ? `, attached keys([${keys.join(' ')}])` : '';
-      return `lease ${leaseId(id)} granted with TTL(${grantedTTL}s), remaining(${ttl}s)${attached}`;
+      if (ttl === -1) return `lease ${formatLeaseId(id)} already expired`;
+      const showsKeys = request.op === 'leaseTTL' && request.keys;
+      const attached = showsKeys ? `, attached keys([${keys.join(' ')}])` : '';
+      return `lease ${formatLeaseId(id)} granted with TTL(${grantedTTL}s), remaining(${ttl}s)${attached}`;
     }
     case 'leases':
-      return [`found ${response.ids.length} leases`, ...response.ids.map(leaseId)].join('\n');
+      return [`found ${response.ids.length} leases`, ...response.ids.map(formatLeaseId)].join('\n');
     case 'alarms':
-      return response.alarms.map(wordsOfAlarm).join('\n');
+      return response.alarms.map(formatAlarm).join('\n');
     case 'members':
       return printMembers(answer, response.members, response.changed, request);
     case 'auth':
-      return printFacts(response, request);
+      return printAuthInfo(response, request);
     default:
       return printDone(request);
   }
 }
 
-/** etcdctl prints a lease with all sixteen digits (%016x). */
-function leaseId(lease: number): string {
+/** etcdctl prints lease IDs with all 16 digits (%016x). */
+function formatLeaseId(lease: number): string {
   return lease.toString(16).padStart(16, '0');
 }
 
-/** The answer says only that it is done; the words come from what was asked (etcdctl's *_command.go). */
-function printDone(request: Request): string {
+/** The response is empty, so the text comes from the request (etcdctl's *_command.go). */
+function printDone(request: EtcdRequest): string {
   switch (request.op) {
     case 'compact':
       return `compacted revision ${request.rev}`;
     case 'leaseRevoke':
-      return `lease ${leaseId(request.id)} revoked`;
+      return `lease ${formatLeaseId(request.id)} revoked`;
     case 'authEnable':
       return 'Authentication Enabled';
     case 'authDisable':
@@ -121,60 +125,64 @@ function printDone(request: Request): string {
     case 'authGrantPerm':
       return `Role ${request.role} updated`;
     case 'authRevokePerm':
-      return `Permission of ${request.end === '' ? 'key' : 'range'} ${interval(request)} is revoked from role ${request.role}`;
+      return `Permission of ${request.end === '' ? 'key' : 'range'} ${formatInterval(request)} is revoked from role ${request.role}`;
     default:
       return 'OK';
   }
 }
 
-function interval({ key, end }: Interval): string {
+function formatInterval({ key, end }: KeyInterval): string {
   if (end === '') return key;
   return end === '\0' ? `[${key}, <open ended>` : `[${key}, ${end})`;
 }
 
-function printFacts(
-  { users, roles = [], perm = [], enabled, authRevision }: AuthFacts,
-  request: Request,
+function printAuthInfo(
+  { users, roles = [], perm = [], enabled, authRevision }: AuthInfo,
+  request: EtcdRequest,
 ): string {
   if (request.op === 'authStatus')
     return `Authentication Status: ${enabled}\nAuthRevision: ${authRevision}`;
   if (request.op === 'authUserGet')
     return `User: ${request.name}\n${['Roles:', ...roles].join(' ')}`;
   if (request.op !== 'authRoleGet') return (users ?? roles).join('\n');
-  const but = (other: Permission['perm']) =>
+  const listPermissionsExcept = (other: Permission['perm']) =>
     perm
-      .filter((one) => one.perm !== other)
+      .filter((permission) => permission.perm !== other)
       .map(
-        (one) =>
-          `\t${interval(one)}${prefixInterval(one.key).end === one.end ? ` (prefix ${one.key})` : ''}`,
+        (permission) =>
+          `\t${formatInterval(permission)}${toPrefixInterval(permission.key).end === permission.end ? ` (prefix ${permission.key})` : ''}`,
       );
-  return [`Role ${request.name}`, 'KV Read:', ...but('WRITE'), 'KV Write:', ...but('READ')].join(
-    '\n',
-  );
+  return [
+    `Role ${request.name}`,
+    'KV Read:',
+    ...listPermissionsExcept('WRITE'),
+    'KV Write:',
+    ...listPermissionsExcept('READ'),
+  ].join('\n');
 }
 
 function printOp(response: TxnOpResponse, valueOnly = false): string {
-  const pairs = (kvs: readonly KeyValue[]) =>
+  const toLines = (kvs: readonly KeyValue[]) =>
     kvs.flatMap(({ key, value }) => (valueOnly ? [value] : [key, value]));
   switch (response.op) {
     case 'put':
-      return ['OK', ...pairs(response.prevKv === null ? [] : [response.prevKv])].join('\n');
+      return ['OK', ...toLines(response.prevKv === null ? [] : [response.prevKv])].join('\n');
     case 'delete':
-      return [String(response.deleted), ...pairs(response.prevKvs)].join('\n');
+      return [String(response.deleted), ...toLines(response.prevKvs)].join('\n');
     case 'range':
-      return pairs(response.kvs).join('\n');
+      return toLines(response.kvs).join('\n');
     case 'txn':
       return [
         response.succeeded ? 'SUCCESS' : 'FAILURE',
-        ...response.responses.map((one) => printOp(one)),
+        ...response.responses.map((nested) => printOp(nested)),
       ].join('\n\n');
   }
 }
 
 const MEMBER_COLUMNS = ['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER'];
 
-function memberRows(members: Members): Row[] {
-  return listed(members).map(({ id, name, peer, client, isLearner }) => [
+function toMemberRows(members: MemberRecords): Row[] {
+  return toMemberList(members).map(({ id, name, peer, client, isLearner }) => [
     id,
     name === '' ? 'unstarted' : 'started',
     name,
@@ -186,9 +194,9 @@ function memberRows(members: Members): Row[] {
 
 function printMembers(
   { by }: ResponseBody,
-  members: Members,
+  members: MemberRecords,
   changed: string,
-  request: Request,
+  request: EtcdRequest,
 ): string {
   switch (request.op) {
     case 'memberAdd':
@@ -196,8 +204,8 @@ function printMembers(
         `Member ${changed} added to cluster ${by?.cluster}`,
         '',
         `ETCD_NAME="${request.member}"`,
-        `ETCD_INITIAL_CLUSTER="${Object.keys(members).map((name) => `${name}=${peerUrl(name)}`)}"`,
-        `ETCD_INITIAL_ADVERTISE_PEER_URLS="${peerUrl(request.member)}"`,
+        `ETCD_INITIAL_CLUSTER="${Object.keys(members).map((name) => `${name}=${getPeerUrl(name)}`)}"`,
+        `ETCD_INITIAL_ADVERTISE_PEER_URLS="${getPeerUrl(request.member)}"`,
         'ETCD_INITIAL_CLUSTER_STATE="existing"',
       ].join('\n');
     case 'memberRemove':
@@ -207,12 +215,12 @@ function printMembers(
     case 'moveLeader':
       return `Leadership transferred from ${by?.member} to ${changed}`;
     default:
-      return lines(memberRows(members));
+      return printRows(toMemberRows(members));
   }
 }
 
-/** What one endpoint has answered, and how many microseconds that took. */
-export interface AtEndpoint {
+/** One endpoint's response and its latency in microseconds. */
+export interface EndpointResponse {
   readonly endpoint: string;
   readonly answer: ResponseBody;
   readonly took: number;
@@ -231,85 +239,90 @@ const STATUS_COLUMNS = [
   'ERRORS',
 ];
 
-export function printStatus(heard: readonly AtEndpoint[], { format, release }: Printing): string {
-  const version = VERSIONS[release];
-  const all = heard.flatMap(({ endpoint, answer }) =>
+export function printStatus(
+  responses: readonly EndpointResponse[],
+  { format, release }: PrintOptions,
+): string {
+  const version = RELEASE_VERSIONS[release];
+  const statuses = responses.flatMap(({ endpoint, answer }) =>
     answer.response?.op === 'status'
       ? [{ ...answer.response, endpoint, answer, id: answer.by?.member }]
       : [],
   );
   if (format === 'json')
-    return json(
-      all.map((one) => ({
-        Endpoint: one.endpoint,
-        Status: lean({
-          header: header(one.answer),
+    return stringifyJson(
+      statuses.map((status) => ({
+        Endpoint: status.endpoint,
+        Status: omitEmpty({
+          header: headerToJson(status.answer),
           version,
-          dbSize: one.dbSize,
-          leader: decimal(one.leader),
-          raftIndex: one.raftIndex,
-          raftTerm: one.raftTerm,
-          raftAppliedIndex: one.raftAppliedIndex,
-          errors: one.errors,
-          dbSizeInUse: one.dbSizeInUse,
-          isLearner: one.isLearner,
+          dbSize: status.dbSize,
+          leader: parseHexId(status.leader),
+          raftIndex: status.raftIndex,
+          raftTerm: status.raftTerm,
+          raftAppliedIndex: status.raftAppliedIndex,
+          errors: status.errors,
+          dbSizeInUse: status.dbSizeInUse,
+          isLearner: status.isLearner,
         }),
       })),
     );
   if (format === 'fields')
-    return all
-      .flatMap((one) => [
-        ...headerLines(one.answer),
-        ...named({
+    return statuses
+      .flatMap((status) => [
+        ...formatHeaderFields(status.answer),
+        ...formatFields({
           Version: version,
-          DBSize: one.dbSize,
-          Leader: decimal(one.leader),
-          IsLearner: one.isLearner,
-          RaftIndex: one.raftIndex,
-          RaftTerm: one.raftTerm,
-          RaftAppliedIndex: one.raftAppliedIndex,
+          DBSize: status.dbSize,
+          Leader: parseHexId(status.leader),
+          IsLearner: status.isLearner,
+          RaftIndex: status.raftIndex,
+          RaftTerm: status.raftTerm,
+          RaftAppliedIndex: status.raftAppliedIndex,
         }),
-        `"Errors" : [${one.errors.join(' ')}]`,
-        ...named({ Endpoint: one.endpoint }),
+        `"Errors" : [${status.errors.join(' ')}]`,
+        ...formatFields({ Endpoint: status.endpoint }),
         '',
       ])
       .join('\n');
-  const rows = all.map(
-    (one): Row => [
-      one.endpoint,
-      one.id ?? '',
+  const rows = statuses.map(
+    (status): Row => [
+      status.endpoint,
+      status.id ?? '',
       version,
-      sizeText(one.dbSize),
-      one.leader === one.id,
-      one.isLearner,
-      one.raftTerm,
-      one.raftIndex,
-      one.raftAppliedIndex,
-      one.errors.join(', '),
+      formatBytes(status.dbSize),
+      status.leader === status.id,
+      status.isLearner,
+      status.raftTerm,
+      status.raftIndex,
+      status.raftAppliedIndex,
+      status.errors.join(', '),
     ],
   );
-  return format === 'table' ? table(STATUS_COLUMNS, rows) : lines(rows);
+  return format === 'table' ? printTable(STATUS_COLUMNS, rows) : printRows(rows);
 }
 
-export interface Health {
+export interface EndpointHealth {
   readonly endpoint: string;
   readonly took: number;
-  /** '' = it is healthy. */
+  /** '' if the endpoint is healthy. */
   readonly error: string;
 }
 
-export function printHealth(found: readonly Health[], { format }: Printing): string {
-  const all = found.map(({ endpoint, took, error }) => ({
+export function printHealth(results: readonly EndpointHealth[], { format }: PrintOptions): string {
+  const records = results.map(({ endpoint, took, error }) => ({
     endpoint,
     health: error === '',
-    took: durationText(took),
+    took: formatGoDuration(took),
     error,
   }));
   if (format === 'json')
-    return json(all.map(({ error, ...rest }) => ({ ...rest, ...lean({ error }) })));
+    return stringifyJson(
+      records.map(({ error, ...rest }) => ({ ...rest, ...omitEmpty({ error }) })),
+    );
   if (format === 'table')
-    return table(['ENDPOINT', 'HEALTH', 'TOOK', 'ERROR'], all.map(Object.values));
-  return all
+    return printTable(['ENDPOINT', 'HEALTH', 'TOOK', 'ERROR'], records.map(Object.values));
+  return records
     .map(({ endpoint, health, took, error }) => {
       if (format === 'fields')
         return `"Endpoint" : "${endpoint}"\n"Health" : ${health}\n"Took" : ${took}\n"Error" : ${error}\n`;
@@ -320,38 +333,43 @@ export function printHealth(found: readonly Health[], { format }: Printing): str
     .join('\n');
 }
 
-/** A saved database. The real file also counts its own bookkeeping among the keys, and its hash is a CRC. */
-export function printFile({ changes, revision, bytes }: Store, { format }: Printing): string {
+/** Formats `snapshot status`. Real etcd also counts its bookkeeping keys, and its hash is a CRC. */
+export function printSnapshotStatus(
+  { changes, revision, bytes }: KvStore,
+  { format }: PrintOptions,
+): string {
   const hash = sha256Hex(JSON.stringify([...changes])).slice(0, 8);
   const [number, totalKey, totalSize] = [
     Number.parseInt(hash, 16),
     changes.length,
     bytes.allocated,
   ];
-  if (format === 'json') return json({ hash: number, revision, totalKey, totalSize });
+  if (format === 'json') return stringifyJson({ hash: number, revision, totalKey, totalSize });
   if (format === 'fields')
-    return named({ Hash: number, Revision: revision, Keys: totalKey, Size: totalSize }).join('\n');
-  const rows = [[hash, revision, totalKey, sizeText(totalSize)]];
+    return formatFields({ Hash: number, Revision: revision, Keys: totalKey, Size: totalSize }).join(
+      '\n',
+    );
+  const rows = [[hash, revision, totalKey, formatBytes(totalSize)]];
   return format === 'table'
-    ? table(['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'], rows)
-    : lines(rows);
+    ? printTable(['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'], rows)
+    : printRows(rows);
 }
 
 type Row = readonly (string | number | boolean)[];
 
-function lines(rows: readonly Row[]): string {
+function printRows(rows: readonly Row[]): string {
   return rows.map((row) => row.join(', ')).join('\n');
 }
 
-/** Heads in the middle, cells to the right. */
-function table(heads: readonly string[], rows: readonly Row[]): string {
-  const widths = heads.map((head, i) =>
+/** Headers are centered and cells are right-aligned. */
+function printTable(headers: readonly string[], rows: readonly Row[]): string {
+  const widths = headers.map((head, i) =>
     Math.max(head.length, ...rows.map((row) => String(row[i]).length)),
   );
   const rule = `+${widths.map((width) => '-'.repeat(width + 2)).join('+')}+`;
   const line = (cells: Row, pad: (text: string, width: number) => string) =>
     `| ${cells.map((cell, i) => pad(String(cell), widths[i] ?? 0)).join(' | ')} |`;
-  const head = line(heads, (text, width) =>
+  const head = line(headers, (text, width) =>
     text.padStart(Math.floor((width + text.length) / 2)).padEnd(width),
   );
   return [
@@ -363,15 +381,15 @@ function table(heads: readonly string[], rows: readonly Row[]): string {
   ].join('\n');
 }
 
-/** As humanize prints bytes: powers of 1000, one decimal below ten. */
-function sizeText(bytes: number): string {
+/** Formats bytes like Go's humanize: powers of 1000, with one decimal below 10. */
+function formatBytes(bytes: number): string {
   const power = bytes < 1e6 ? 1 : bytes < 1e9 ? 2 : 3;
   const size = bytes / 1000 ** power;
   return `${size.toFixed(size < 10 ? 1 : 0)} ${' kMG'[power]}B`;
 }
 
-/** As Go prints microseconds. */
-function durationText(micros: number): string {
+/** Formats microseconds like Go's time.Duration. */
+function formatGoDuration(micros: number): string {
   if (micros < 1_000) return `${micros}µs`;
   return micros < 1_000_000 ? `${micros / 1_000}ms` : `${micros / 1_000_000}s`;
 }

@@ -2,56 +2,66 @@ import type { KvRequest, LocalRequest, MemberRecord } from '../kv/types';
 import type { KeyValue, TxnOpResponse } from '../mvcc/types';
 import type { Release, ResponseBody } from '../types';
 
-/** Answers for programs to read: `-w json` and `-w fields` (etcdctl printer_json.go, printer_fields.go). */
+/**
+ * Machine-readable etcdctl output: `-w json` and `-w fields` (etcdctl printer_json.go,
+ * printer_fields.go).
+ */
 
-export type Request = KvRequest | LocalRequest;
-export type Response = NonNullable<ResponseBody['response']>;
-export type Members = Readonly<Record<string, MemberRecord>>;
+export type EtcdRequest = KvRequest | LocalRequest;
+export type EtcdResponse = NonNullable<ResponseBody['response']>;
+export type MemberRecords = Readonly<Record<string, MemberRecord>>;
 
-export const peerUrl = (name: string) => `http://${name}:2380`;
-export const clientUrl = (name: string) => `http://${name}:2379`;
+export const getPeerUrl = (name: string) => `http://${name}:2380`;
+export const getClientUrl = (name: string) => `http://${name}:2379`;
 
-/** By their ids, as etcd lists them. Who has never started has told neither its name nor where it serves. */
-export function listed(members: Members) {
+/**
+ * Lists members sorted by ID, as etcd does. A member that has never started has published neither
+ * its name nor its client URL.
+ */
+export function toMemberList(members: MemberRecords) {
   return Object.entries(members)
     .sort(([, a], [, b]) => (a.id < b.id ? -1 : 1))
     .map(([name, { id, isStarted, isLearner }]) => ({
       id,
       name: isStarted ? name : '',
-      peer: peerUrl(name),
-      client: isStarted ? clientUrl(name) : '',
+      peer: getPeerUrl(name),
+      client: isStarted ? getClientUrl(name) : '',
       isLearner,
     }));
 }
 
-/** An id has 64 bits: more than a number holds. */
-export function decimal(id: string | null | undefined): bigint {
+/** IDs have 64 bits, more than a number can hold. */
+export function parseHexId(id: string | null | undefined): bigint {
   return BigInt(`0x${id ?? 0}`);
 }
 
-export function header({ by, revision, term = 0 }: Pick<ResponseBody, 'by' | 'revision' | 'term'>) {
-  return lean({
-    cluster_id: decimal(by?.cluster),
-    member_id: decimal(by?.member),
+export function headerToJson({
+  by,
+  revision,
+  term = 0,
+}: Pick<ResponseBody, 'by' | 'revision' | 'term'>) {
+  return omitEmpty({
+    cluster_id: parseHexId(by?.cluster),
+    member_id: parseHexId(by?.member),
     revision,
     raft_term: term,
   });
 }
 
-export function headerLines({
+export function formatHeaderFields({
   by,
   revision,
   term = 0,
 }: Pick<ResponseBody, 'by' | 'revision' | 'term'>): string[] {
-  return named({
-    ClusterID: decimal(by?.cluster),
-    MemberID: decimal(by?.member),
+  return formatFields({
+    ClusterID: parseHexId(by?.cluster),
+    MemberID: parseHexId(by?.member),
     Revision: revision,
     RaftTerm: term,
   });
 }
 
-export function named(
+export function formatFields(
   values: Readonly<Record<string, string | number | bigint | boolean>>,
   prefix = '',
 ): string[] {
@@ -61,9 +71,9 @@ export function named(
   );
 }
 
-export function fields(response: Response): string[] {
-  const ofKey = (prefix: string) => (kv: KeyValue) =>
-    named(
+export function formatResponseFields(response: EtcdResponse): string[] {
+  const keyFormatter = (prefix: string) => (kv: KeyValue) =>
+    formatFields(
       {
         Key: kv.key,
         CreateRevision: kv.create,
@@ -77,43 +87,46 @@ export function fields(response: Response): string[] {
   switch (response.op) {
     case 'range':
       return [
-        ...response.kvs.flatMap(ofKey('')),
-        ...named({ More: response.more, Count: response.count }),
+        ...response.kvs.flatMap(keyFormatter('')),
+        ...formatFields({ More: response.more, Count: response.count }),
       ];
     case 'put':
-      return response.prevKv === null ? [] : ofKey('Prev')(response.prevKv);
+      return response.prevKv === null ? [] : keyFormatter('Prev')(response.prevKv);
     case 'delete':
-      return [...named({ Deleted: response.deleted }), ...response.prevKvs.flatMap(ofKey('Prev'))];
+      return [
+        ...formatFields({ Deleted: response.deleted }),
+        ...response.prevKvs.flatMap(keyFormatter('Prev')),
+      ];
     case 'txn':
       return [
-        ...named({ Succeeded: response.succeeded }),
-        ...response.responses.flatMap((one) => [
-          ...headerLines({ revision: one.rev }),
-          ...fields(one),
+        ...formatFields({ Succeeded: response.succeeded }),
+        ...response.responses.flatMap((item) => [
+          ...formatHeaderFields({ revision: item.rev }),
+          ...formatResponseFields(item),
         ]),
       ];
     case 'leaseGrant':
     case 'leaseKeepAlive':
-      return named({ ID: response.id, TTL: response.ttl });
+      return formatFields({ ID: response.id, TTL: response.ttl });
     case 'leaseTTL':
       return [
-        ...named({ ID: response.id, TTL: response.ttl, GrantedTTL: response.grantedTTL }),
-        ...response.keys.flatMap((Key) => named({ Key })),
+        ...formatFields({ ID: response.id, TTL: response.ttl, GrantedTTL: response.grantedTTL }),
+        ...response.keys.flatMap((Key) => formatFields({ Key })),
       ];
     case 'leases':
-      return response.ids.flatMap((ID) => named({ ID }));
+      return response.ids.flatMap((ID) => formatFields({ ID }));
     case 'alarms':
       return response.alarms.flatMap(({ id, type }) => [
-        ...named({ MemberID: decimal(id) }),
+        ...formatFields({ MemberID: parseHexId(id) }),
         `"AlarmType" : ${type}`,
         '',
       ]);
     case 'members':
       return response.changed !== ''
         ? []
-        : listed(response.members).flatMap(({ id, name, peer, client, isLearner }) => [
-            ...named({
-              ID: decimal(id),
+        : toMemberList(response.members).flatMap(({ id, name, peer, client, isLearner }) => [
+            ...formatFields({
+              ID: parseHexId(id),
               Name: name,
               PeerURL: peer,
               ...(client !== '' && { ClientURL: client }),
@@ -125,10 +138,10 @@ export function fields(response: Response): string[] {
       const { users, roles, perm = [] } = response;
       const [name, names] = users === undefined ? ['Roles', roles] : ['Users', users];
       if (names !== undefined)
-        return [[`"${name}" :`, ...names.map((one) => JSON.stringify(one))].join(' ')];
-      return perm.flatMap((one) => [
-        `"PermType" :  ${one.perm}`,
-        ...named({ Key: one.key, RangeEnd: one.end }),
+        return [[`"${name}" :`, ...names.map((item) => JSON.stringify(item))].join(' ')];
+      return perm.flatMap((item) => [
+        `"PermType" :  ${item.perm}`,
+        ...formatFields({ Key: item.key, RangeEnd: item.end }),
       ]);
     }
     default:
@@ -136,8 +149,8 @@ export function fields(response: Response): string[] {
   }
 }
 
-/** Without what Go leaves out (omitempty). */
-export function lean(values: Readonly<Record<string, unknown>>): Record<string, unknown> {
+/** Drops the empty values that Go omits (omitempty). */
+export function omitEmpty(values: Readonly<Record<string, unknown>>): Record<string, unknown> {
   return Object.fromEntries(
     Object.entries(values).filter(([, value]) =>
       Array.isArray(value) ? value.length > 0 : Boolean(value),
@@ -145,47 +158,47 @@ export function lean(values: Readonly<Record<string, unknown>>): Record<string, 
   );
 }
 
-export function json(value: unknown): string {
-  const marked = JSON.stringify(value, (_, one) =>
-    typeof one === 'bigint' ? { digits: String(one) } : one,
+export function stringifyJson(value: unknown): string {
+  const marked = JSON.stringify(value, (_, item) =>
+    typeof item === 'bigint' ? { digits: String(item) } : item,
   );
   return marked.replace(/\{"digits":"(\d+)"\}/g, '$1');
 }
 
-/** Of the text's UTF-8. */
-export function base64(text: string): string {
+/** Encodes the text's UTF-8 bytes. */
+export function toBase64(text: string): string {
   return btoa(
     Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join(''),
   );
 }
 
-function keyAsJson({ key, create, mod, version, value, lease }: KeyValue) {
-  return lean({
-    key: base64(key),
+function keyValueToJson({ key, create, mod, version, value, lease }: KeyValue) {
+  return omitEmpty({
+    key: toBase64(key),
     create_revision: create,
     mod_revision: mod,
     version,
-    value: base64(value),
+    value: toBase64(value),
     lease,
   });
 }
 
-const PERMISSIONS = ['READ', 'WRITE', 'READWRITE'];
+const PERMISSION_TYPES = ['READ', 'WRITE', 'READWRITE'];
 
-export function asJson(
+export function responseToJson(
   answer: ResponseBody,
-  response: Response,
-  request: Request,
+  response: EtcdResponse,
+  request: EtcdRequest,
   release: Release,
 ): object {
-  const head = header(answer);
+  const head = headerToJson(answer);
   switch (response.op) {
     case 'range':
     case 'put':
     case 'delete':
     case 'txn':
-      return { header: head, ...opAsJson(response, release) };
-    // The client's own types for leases have the header's fields among theirs.
+      return { header: head, ...txnOpToJson(response, release) };
+    // The Go client's lease responses embed the header's fields.
     case 'leaseGrant':
       return { ...head, ID: response.id, TTL: response.ttl, Error: '' };
     case 'leaseKeepAlive':
@@ -197,20 +210,20 @@ export function asJson(
         id,
         ttl,
         'granted-ttl': grantedTTL,
-        keys: keys.length > 0 ? keys.map(base64) : null,
+        keys: keys.length > 0 ? keys.map(toBase64) : null,
       };
     }
     case 'leases':
       return { ...head, leases: response.ids.map((id) => ({ id })) };
     case 'alarms':
-      return lean({
+      return omitEmpty({
         header: head,
-        alarms: response.alarms.map(({ id }) => ({ memberID: decimal(id), alarm: 1 })),
+        alarms: response.alarms.map(({ id }) => ({ memberID: parseHexId(id), alarm: 1 })),
       });
     case 'members': {
-      const members = listed(response.members).map(({ id, name, peer, client, isLearner }) =>
-        lean({
-          ID: decimal(id),
+      const members = toMemberList(response.members).map(({ id, name, peer, client, isLearner }) =>
+        omitEmpty({
+          ID: parseHexId(id),
           name,
           peerURLs: [peer],
           clientURLs: client && [client],
@@ -218,48 +231,58 @@ export function asJson(
         }),
       );
       const added =
-        request.op === 'memberAdd' && members.find(({ ID }) => ID === decimal(response.changed));
-      return lean({ header: head, member: added, members });
+        request.op === 'memberAdd' && members.find(({ ID }) => ID === parseHexId(response.changed));
+      return omitEmpty({ header: head, member: added, members });
     }
     case 'auth': {
       const { users, roles, perm = [], enabled, authRevision } = response;
-      const granted = perm.map((one) =>
-        lean({
-          permType: PERMISSIONS.indexOf(one.perm),
-          key: base64(one.key),
-          range_end: base64(one.end),
+      const granted = perm.map((permission) =>
+        omitEmpty({
+          permType: PERMISSION_TYPES.indexOf(permission.perm),
+          key: toBase64(permission.key),
+          range_end: toBase64(permission.end),
         }),
       );
-      return lean({ header: head, users, roles, perm: granted, enabled, authRevision });
+      return omitEmpty({ header: head, users, roles, perm: granted, enabled, authRevision });
     }
     default:
       return { header: head };
   }
 }
 
-/** What the answers within a transaction are called. */
-const WITHIN = {
+/** JSON field names of the responses inside a transaction, by release. */
+const TXN_RESPONSE_FIELDS = {
   range: { '3.4': 'ResponseRange', '3.5': 'response_range' },
   put: { '3.4': 'ResponsePut', '3.5': 'response_put' },
   delete: { '3.4': 'ResponseDeleteRange', '3.5': 'response_delete_range' },
   txn: { '3.4': 'ResponseTxn', '3.5': 'response_txn' },
 } as const;
 
-function opAsJson(response: TxnOpResponse, release: Release): object {
+function txnOpToJson(response: TxnOpResponse, release: Release): object {
   switch (response.op) {
     case 'range':
-      return lean({ kvs: response.kvs.map(keyAsJson), more: response.more, count: response.count });
+      return omitEmpty({
+        kvs: response.kvs.map(keyValueToJson),
+        more: response.more,
+        count: response.count,
+      });
     case 'put':
-      return lean({ prev_kv: response.prevKv && keyAsJson(response.prevKv) });
+      return omitEmpty({ prev_kv: response.prevKv && keyValueToJson(response.prevKv) });
     case 'delete':
-      return lean({ deleted: response.deleted, prev_kvs: response.prevKvs.map(keyAsJson) });
+      return omitEmpty({
+        deleted: response.deleted,
+        prev_kvs: response.prevKvs.map(keyValueToJson),
+      });
     case 'txn': {
-      const responses = response.responses.map((one) => ({
+      const responses = response.responses.map((nested) => ({
         Response: {
-          [WITHIN[one.op][release]]: { header: { revision: one.rev }, ...opAsJson(one, release) },
+          [TXN_RESPONSE_FIELDS[nested.op][release]]: {
+            header: { revision: nested.rev },
+            ...txnOpToJson(nested, release),
+          },
         },
       }));
-      return lean({ succeeded: response.succeeded, responses });
+      return omitEmpty({ succeeded: response.succeeded, responses });
     }
   }
 }

@@ -1,19 +1,22 @@
 import type { KeyValue, TxnOp } from '../mvcc/types';
-import type { Bytes, KvRequest, Store } from './types';
+import type { DbSize, KvRequest, KvStore } from './types';
 
-/** What things take in the database file, and the quota that watches over it. */
+/** Models the size of the database file and its quota. */
 
-/** What a record costs beyond its bytes, and a lease (quota.go, kvOverhead and leaseOverhead). */
+/**
+ * Fixed cost in bytes of a key-value record and of a lease (quota.go, kvOverhead and
+ * leaseOverhead).
+ */
 const KV_OVERHEAD = 256;
 const LEASE_OVERHEAD = 64;
 
-/** What a request is reckoned to take (quota.go, Cost); 0 = it is let through whatever is left. */
-export function costOf(request: KvRequest): number {
+/** Estimated size of a request (quota.go, Cost). A request with cost 0 is always admitted. */
+export function getQuotaCost(request: KvRequest): number {
   switch (request.op) {
     case 'put':
       return KV_OVERHEAD + request.key.length + request.value.length;
     case 'txn':
-      return Math.max(costOfAll(request.success), costOfAll(request.failure));
+      return Math.max(sumPutCosts(request.success), sumPutCosts(request.failure));
     case 'leaseGrant':
       return LEASE_OVERHEAD;
     default:
@@ -21,43 +24,43 @@ export function costOf(request: KvRequest): number {
   }
 }
 
-function costOfAll(ops: readonly TxnOp[]): number {
-  return ops.reduce((sum, op) => sum + (op.op === 'put' ? costOf(op) : 0), 0);
+function sumPutCosts(ops: readonly TxnOp[]): number {
+  return ops.reduce((sum, op) => sum + (op.op === 'put' ? getQuotaCost(op) : 0), 0);
 }
 
-/** Whether the database has room for a request: what counts is the file's size, not what is in use. */
-export function hasRoom(store: Store, request: KvRequest, quota: number): boolean {
-  const cost = costOf(request);
+/** Whether a request fits in the quota. The file's allocated size counts, not the part in use. */
+export function fitsQuota(store: KvStore, request: KvRequest, quota: number): boolean {
+  const cost = getQuotaCost(request);
   return cost === 0 || store.bytes.allocated + cost < quota;
 }
 
-/** --quota-backend-bytes, 0 = this (server/etcdserver/quota.go, DefaultQuotaBytes). */
-export const QUOTA_DEFAULT = 2 * 1024 * 1024 * 1024;
+/** Used when --quota-backend-bytes is 0 (server/etcdserver/quota.go, DefaultQuotaBytes). */
+export const DEFAULT_QUOTA_BYTES = 2 * 1024 * 1024 * 1024;
 
-/** A page of bbolt; a record larger than one takes whole ones. */
-const PAGE = 4096;
-/** A new database file: the first pages and empty buckets. */
-export const EMPTY_BYTES: Bytes = { used: 5 * PAGE, allocated: 5 * PAGE };
-/** Revision, bucket element header and field tags around key and value. */
-const RECORD = 48;
+/** Size of a bbolt page. A record larger than a page takes whole pages. */
+const PAGE_BYTES = 4096;
+/** Size of a new database file: the initial pages and empty buckets. */
+export const EMPTY_DB_SIZE: DbSize = { used: 5 * PAGE_BYTES, allocated: 5 * PAGE_BYTES };
+/** Bytes of the revision, bucket element header and field tags stored with each key and value. */
+const RECORD_OVERHEAD = 48;
 
-/** What a version takes in the file. */
-export function sizeOf({ key, value }: KeyValue): number {
-  const bytes = RECORD + key.length + value.length;
-  return bytes < PAGE ? bytes : Math.ceil(bytes / PAGE) * PAGE;
+/** Bytes that one version takes in the file. */
+export function getRecordSize({ key, value }: KeyValue): number {
+  const bytes = RECORD_OVERHEAD + key.length + value.length;
+  return bytes < PAGE_BYTES ? bytes : Math.ceil(bytes / PAGE_BYTES) * PAGE_BYTES;
 }
 
-/** After writing: the file grows, free pages are taken first. */
-export function grown({ used, allocated }: Bytes, by: number): Bytes {
-  return { used: used + by, allocated: Math.max(allocated, used + by) };
+/** Accounts for a write, which uses free pages before it grows the file. */
+export function allocateBytes({ used, allocated }: DbSize, amount: number): DbSize {
+  return { used: used + amount, allocated: Math.max(allocated, used + amount) };
 }
 
-/** After compaction: pages are free, the file stays as large as it was. */
-export function freed({ used, allocated }: Bytes, by: number): Bytes {
-  return { used: Math.max(EMPTY_BYTES.used, used - by), allocated };
+/** Accounts for a compaction, which frees pages but does not shrink the file. */
+export function freeBytes({ used, allocated }: DbSize, amount: number): DbSize {
+  return { used: Math.max(EMPTY_DB_SIZE.used, used - amount), allocated };
 }
 
-/** After defragmentation: the file is as large as what is in use (backend.go, Defrag). */
-export function defragmented({ used }: Bytes): Bytes {
+/** Shrinks the file to the part in use (backend.go, Defrag). */
+export function defragmentSize({ used }: DbSize): DbSize {
   return { used, allocated: used };
 }

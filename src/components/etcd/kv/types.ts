@@ -4,7 +4,7 @@ import type { WatchEvent, WatchFilter } from '../mvcc/compact';
 import type { Mvcc } from '../mvcc/keys';
 import type {
   DeleteResponse,
-  Interval,
+  KeyInterval,
   PutResponse,
   RangeResponse,
   TxnOp,
@@ -12,37 +12,40 @@ import type {
 } from '../mvcc/types';
 import type { RpcError } from '../sim/errors';
 
-/** What a member keeps besides keys, and everything that an entry of the log can ask for. */
+/** Types of a member's applied state besides keys, and of all requests to it. */
 
-/** The applied state: the same at every member with the same applied index, but for `bytes`. */
-export interface Store extends Mvcc {
-  /** By id, padded so that their order is that of the numbers. */
+/**
+ * The applied state. Except for `bytes`, it is identical on all members with the same applied
+ * index.
+ */
+export interface KvStore extends Mvcc {
+  /** Leases by ID, zero-padded so that they sort numerically. */
   readonly leases: SortedMap<Lease>;
   readonly alarms: readonly Alarm[];
-  readonly auth: Auth;
-  readonly bytes: Bytes;
+  readonly auth: AuthState;
+  readonly bytes: DbSize;
   readonly cluster: Membership;
-  /** There has been a compaction, be it at revision 0. */
+  /** True after any compaction, even one at revision 0. */
   readonly wasCompacted?: true;
 }
 
-/** Who belongs to the cluster (etcdserver/api/membership); ids are sixteen hexadecimal digits. */
+/** Cluster membership (etcdserver/api/membership). IDs are 16 hexadecimal digits. */
 export interface Membership {
   readonly id: string;
-  /** By their names. A name that is used again stands for another member, with another id. */
+  /** Members by name. A reused name is a different member with a different ID. */
   readonly members: Readonly<Record<string, MemberRecord>>;
   readonly removed: readonly string[];
-  /** Nobody has come or gone since the run began. */
+  /** True if no member has been added or removed since the run began. */
   readonly isAsFounded: boolean;
 }
 export interface MemberRecord {
   readonly id: string;
-  /** It has joined at some time. That says nothing of whether it runs. */
+  /** True if the member has ever joined. It may not be running now. */
   readonly isStarted: boolean;
   readonly isLearner: boolean;
 }
 
-/** `member` = its id, or its name. */
+/** `member` is an ID or a name. */
 export type MemberRequest =
   | { readonly op: 'memberAdd'; readonly member: string; readonly isLearner: boolean }
   | { readonly op: 'memberRemove' | 'memberPromote'; readonly member: string };
@@ -56,34 +59,34 @@ export interface Lease {
 }
 
 export interface Alarm {
-  /** Its name. */
+  /** Name of the member that raised the alarm. */
   readonly member: string;
   readonly id: string;
   readonly type: 'NOSPACE';
 }
 
-/** The size of the database file: what is in use, and what the file has grown to. */
-export interface Bytes {
+/** Size of the database file in bytes: the part in use, and the total allocated. */
+export interface DbSize {
   readonly used: number;
   readonly allocated: number;
 }
 
-export interface Auth {
+export interface AuthState {
   readonly enabled: boolean;
-  /** Counts its changes; 1 = none (auth/store.go). */
+  /** Incremented on every change, starting at 1 (auth/store.go). */
   readonly revision: number;
   readonly users: SortedMap<AuthUser>;
   /** Permissions by role. */
   readonly roles: SortedMap<readonly Permission[]>;
-  /** Users by the tokens that were handed out. */
+  /** User names by issued token. */
   readonly tokens: SortedMap<string>;
 }
 export interface AuthUser {
-  /** Of the password. */
+  /** Digest of the password. */
   readonly digest: string;
   readonly roles: readonly string[];
 }
-export interface Permission extends Interval {
+export interface Permission extends KeyInterval {
   readonly perm: 'READ' | 'WRITE' | 'READWRITE';
 }
 
@@ -103,17 +106,17 @@ export type AuthRequest =
       readonly user: string;
       readonly role: string;
     }
-  | ({ readonly op: 'authRevokePerm'; readonly role: string } & Interval)
+  | ({ readonly op: 'authRevokePerm'; readonly role: string } & KeyInterval)
   | ({ readonly op: 'authGrantPerm'; readonly role: string } & Permission)
   | { readonly op: 'authLogin'; readonly name: string; readonly digest: string };
 
-/** Everything that goes through the log. A range does so only inside of a transaction that writes. */
+/** Requests that go through the log. A range does so only inside a transaction that writes. */
 export type KvRequest =
   | TxnOp
   | LeaseRequest
   | AuthRequest
   | { readonly op: 'compact'; readonly rev: number }
-  /** A process that has started says so (etcdserver server.go, publish). */
+  /** A started process announces itself to the cluster (etcdserver server.go, publish). */
   | { readonly op: 'publish'; readonly name: string; readonly id: string }
   | { readonly op: 'alarm'; readonly action: 'ACTIVATE' | 'DEACTIVATE'; readonly member: string };
 
@@ -125,11 +128,11 @@ export type KvResponse =
   | { readonly op: 'leaseGrant'; readonly rev: number; readonly id: number; readonly ttl: number }
   | { readonly op: 'authLogin'; readonly rev: number; readonly token: string }
   | { readonly op: 'alarm'; readonly rev: number; readonly disarmed: number }
-  | ({ readonly op: 'auth'; readonly rev: number } & AuthFacts)
+  | ({ readonly op: 'auth'; readonly rev: number } & AuthInfo)
   | { readonly op: 'done'; readonly rev: number };
 
-/** What a question about users and roles has asked for, by the names of the API. */
-export interface AuthFacts {
+/** The result of a query about users and roles, with the API's field names. */
+export interface AuthInfo {
   readonly users?: readonly string[];
   readonly roles?: readonly string[];
   readonly perm?: readonly Permission[];
@@ -137,7 +140,7 @@ export interface AuthFacts {
   readonly authRevision?: number;
 }
 
-/** What asks nothing of the key space through the log. */
+/** Requests that are not applied to the key space through the log. */
 export type LocalRequest =
   | MemberRequest
   | { readonly op: 'moveLeader'; readonly member: string }
@@ -168,7 +171,7 @@ export type LocalResponse =
       readonly op: 'leaseTTL';
       readonly rev: number;
       readonly id: number;
-      /** Whole seconds that are left; -1 = unknown or expired. */
+      /** Remaining whole seconds; -1 if the lease is unknown or expired. */
       readonly ttl: number;
       readonly grantedTTL: number;
       readonly keys: readonly string[];
@@ -176,14 +179,14 @@ export type LocalResponse =
   | { readonly op: 'leases'; readonly rev: number; readonly ids: readonly number[] }
   | { readonly op: 'alarms'; readonly rev: number; readonly alarms: readonly Alarm[] }
   | { readonly op: 'defrag'; readonly rev: number }
-  | { readonly op: 'snapshot'; readonly rev: number; readonly store: Store }
+  | { readonly op: 'snapshot'; readonly rev: number; readonly store: KvStore }
   | {
       readonly op: 'status';
       readonly rev: number;
-      /** Bytes of the database file. */
+      /** Size of the database file in bytes. */
       readonly dbSize: number;
       readonly dbSizeInUse: number;
-      /** Its id. */
+      /** The leader's member ID. */
       readonly leader: string | null;
       readonly isLearner: boolean;
       readonly raftTerm: number;
@@ -195,25 +198,25 @@ export type LocalResponse =
       readonly op: 'members';
       readonly rev: number;
       readonly members: Membership['members'];
-      /** The id of the member that was added, removed, promoted or made leader; '' = it is only a list. */
+      /** ID of the member that was added, removed, promoted or made leader; '' for a plain list. */
       readonly changed: string;
     };
 
-export type Applied =
-  | { readonly store: Store; readonly response: KvResponse; readonly error: null }
-  | { readonly store: Store; readonly response: null; readonly error: RpcError };
+export type ApplyResult =
+  | { readonly store: KvStore; readonly response: KvResponse; readonly error: null }
+  | { readonly store: KvStore; readonly response: null; readonly error: RpcError };
 
-/** What the server's flags say about applying. */
+/** Server settings that affect how requests are applied. */
 export interface KvLimits {
   /** --quota-backend-bytes. */
   readonly quota: number;
-  /** Shortest time to live that a lease is granted, in seconds. */
+  /** Minimum TTL granted to a lease, in seconds. */
   readonly minLeaseTtl: number;
-  /** 3.4: a compaction forgets a deletion at its own revision. */
+  /** True for 3.4, where a compaction drops a deletion made at the compaction revision. */
   readonly losesDeletion?: true;
 }
 
-const LOCAL = new Set<string>([
+const LOCAL_OPS = new Set<string>([
   'memberAdd',
   'memberRemove',
   'memberPromote',
@@ -232,52 +235,58 @@ const LOCAL = new Set<string>([
   'watchProgress',
 ] satisfies LocalRequest['op'][]);
 
-export function isLocal(request: KvRequest | LocalRequest): request is LocalRequest {
-  return LOCAL.has(request.op);
+export function isLocalRequest(request: KvRequest | LocalRequest): request is LocalRequest {
+  return LOCAL_OPS.has(request.op);
 }
 
-/** About what a request takes on the wire, in bytes. */
-export function sizeOfRequest(request: KvRequest): number {
+/** Approximate size of a request on the wire, in bytes. */
+export function estimateRequestSize(request: KvRequest): number {
   if (request.op === 'txn')
-    return [...request.success, ...request.failure].reduce((sum, op) => sum + sizeOfRequest(op), 0);
+    return [...request.success, ...request.failure].reduce(
+      (sum, op) => sum + estimateRequestSize(op),
+      0,
+    );
   return request.op === 'put' ? request.key.length + request.value.length : 16;
 }
 
 /** A client's open watch at a member. */
 export interface Watcher extends WatchFilter {
-  /** Of the request that has opened it: unique in the run. */
+  /** ID of the request that opened the watch; unique in the run. */
   readonly id: string;
   readonly client: EntityId;
-  /** It wants nothing before this revision; what lies between this and what the member has told everybody it has heard. */
+  /**
+   * First revision that the watcher wants. It has received everything from there up to the member's
+   * `toldRevision`.
+   */
   readonly from: number;
-  /** It would rather end than hear nothing (clientv3 WithRequireLeader). */
+  /** True if the watch is canceled when the member has no leader (clientv3 WithRequireLeader). */
   readonly needsLeader?: boolean | undefined;
-  /** Messages sent so far. */
+  /** Number of messages sent so far. */
   readonly sent: number;
 }
 
-/** What a watch sends (api rpc.proto, WatchResponse). */
+/** A message on a watch stream (api rpc.proto, WatchResponse). */
 export interface WatchResponseBody {
   readonly type: 'Watch';
   readonly id: string;
-  /** Position on its stream, from 1: a connection keeps its order. */
+  /** Sequence number on the stream, from 1. A stream is ordered. */
   readonly seq: number;
-  /** Of the member's store when it was sent. */
+  /** Revision of the member's store when the message was sent. */
   readonly revision: number;
   readonly created?: true;
-  /** Ended by the server; with the revision before which everything is compacted, 0 = for want of a leader. */
+  /** Set if the server canceled the watch: the compaction revision, or 0 if there is no leader. */
   readonly canceled?: { readonly compactRevision: number };
-  /** The process has gone: whoever watched has to open another one. */
+  /** True if the member's process has exited. The client must open a new watch. */
   readonly closed?: true;
   readonly events: readonly WatchEvent[];
 }
 
 /**
- * Who lets leases expire: only the leader counts, everybody else keeps them for ever (lease/lessor.go). What a
- * lease is stands in the store; when it ends stands here.
+ * Tracks lease expiry (lease/lessor.go). Only the leader's lessor is primary; on other members
+ * leases never expire. The leases themselves are in the store.
  */
 export interface Lessor {
   readonly isPrimary: boolean;
-  /** When each lease ends, by its id; empty unless primary. */
+  /** Expiry time by lease ID; empty unless primary. */
   readonly expiry: Readonly<Record<string, Micros>>;
 }

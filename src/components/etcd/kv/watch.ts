@@ -1,92 +1,106 @@
-import { changesFrom, heardOf } from '../mvcc/compact';
-import { contains } from '../mvcc/keys';
-import type { Change } from '../mvcc/types';
-import { send } from '../sim/memberTurn';
-import type { MemberBody, MemberTurn } from '../types';
+/** Server side of watches: opens streams and sends them the store's changes. */
+
+import { getChangesSince, toWatchEvents } from '../mvcc/compact';
+import { intervalContains } from '../mvcc/keys';
+import type { KeyChange } from '../mvcc/types';
+import { sendMessage } from '../sim/memberTurn';
+import type { MemberBody, MemberContext } from '../types';
 import type { LocalRequest, Watcher, WatchResponseBody } from './types';
 
-/** Opens a watch: it hears that it was created, and then of everything since its revision. */
-export function openWatch(
-  turn: MemberTurn,
+/** Opens a watch: confirms its creation, then sends all changes since its start revision. */
+export function openWatcher(
+  ctx: MemberContext,
   { id, client }: { readonly id: string; readonly client: string },
   request: Extract<LocalRequest, { op: 'watch' }>,
 ): void {
-  const { store } = turn.member;
+  const { store } = ctx.member;
   const { key, end, filters, prevKv, startRev, needsLeader } = request;
   const from = startRev > 0 ? startRev : store.revision + 1;
-  const fresh: Watcher = { id, client, key, end, filters, prevKv, from, sent: 0, needsLeader };
-  if (needsLeader && turn.member.raft.lead === null) {
-    tell(turn, fresh, LEADERLESS);
+  const newWatcher: Watcher = { id, client, key, end, filters, prevKv, from, sent: 0, needsLeader };
+  if (needsLeader && ctx.member.raft.lead === null) {
+    sendWatchResponse(ctx, newWatcher, NO_LEADER_RESPONSE);
     return;
   }
-  const created = tell(turn, fresh, { created: true, events: [] });
-  // Whoever starts before what was compacted is told where it could start (mvcc watcher_group.go, choose).
+  const created = sendWatchResponse(ctx, newWatcher, { created: true, events: [] });
+  // A watch that starts before the compaction revision is canceled with that revision (mvcc
+  // watcher_group.go, choose).
   if (startRev > 0 && startRev < store.compacted) {
-    tell(turn, created, { canceled: { compactRevision: store.compacted }, events: [] });
+    sendWatchResponse(ctx, created, { canceled: { compactRevision: store.compacted }, events: [] });
     return;
   }
-  tellWatchers(turn);
-  const past = heardOf(store, changesFrom(store, from), created);
-  const caughtUp = past.length > 0 ? tell(turn, created, { events: past }) : created;
-  turn.member.watchers = [...turn.member.watchers, caughtUp];
+  notifyWatchers(ctx);
+  const pastEvents = toWatchEvents(store, getChangesSince(store, from), created);
+  const caughtUp =
+    pastEvents.length > 0 ? sendWatchResponse(ctx, created, { events: pastEvents }) : created;
+  ctx.member.watchers = [...ctx.member.watchers, caughtUp];
 }
 
-const LEADERLESS = { canceled: { compactRevision: 0 }, events: [] };
+const NO_LEADER_RESPONSE = { canceled: { compactRevision: 0 }, events: [] };
 
-/** The server looks once an election timeout, and the third time without a leader is one too many (v3rpc, monitorLeader). */
-const LOOKS = 3;
+/**
+ * The server checks for a leader once per election timeout and cancels watches on the third failed
+ * check (v3rpc, monitorLeader).
+ */
+const MAX_NO_LEADER_CHECKS = 3;
 
-/** The leader that it knows has changed. */
-export function monitorLeader(turn: MemberTurn): void {
-  const { watchers, raft, config } = turn.member;
+/** Starts or cancels the no-leader timer when the member's known leader changes. */
+export function monitorLeader(ctx: MemberContext): void {
+  const { watchers, raft, config } = ctx.member;
   if (!watchers.some(({ needsLeader }) => needsLeader)) return;
-  const election = config.raft.electionTick * config.tick;
-  const after = LOOKS * election - (turn.now % election);
-  turn.effects.push(
+  const electionTimeout = config.raft.electionTick * config.tick;
+  const after = MAX_NO_LEADER_CHECKS * electionTimeout - (ctx.now % electionTimeout);
+  ctx.effects.push(
     raft.lead === null
       ? { kind: 'timer', key: 'leaderless', after, body: { type: 'LEADERLESS' } }
       : { kind: 'cancel', key: 'leaderless' },
   );
 }
 
-export function endLeaderless(turn: MemberTurn): void {
-  const { watchers, raft } = turn.member;
+export function cancelLeaderlessWatchers(ctx: MemberContext): void {
+  const { watchers, raft } = ctx.member;
   if (raft.lead !== null) return;
-  for (const watcher of watchers) if (watcher.needsLeader) tell(turn, watcher, LEADERLESS);
-  turn.member.watchers = watchers.filter(({ needsLeader }) => !needsLeader);
+  for (const watcher of watchers)
+    if (watcher.needsLeader) sendWatchResponse(ctx, watcher, NO_LEADER_RESPONSE);
+  ctx.member.watchers = watchers.filter(({ needsLeader }) => !needsLeader);
 }
 
-export function closeWatch(turn: MemberTurn, id: string): void {
-  turn.member.watchers = turn.member.watchers.filter((one) => one.id !== id);
+export function closeWatcher(ctx: MemberContext, id: string): void {
+  ctx.member.watchers = ctx.member.watchers.filter((watcher) => watcher.id !== id);
 }
 
-/** How far the member is, asked for by whoever watches (WatchProgressRequest). */
-export function tellProgress(turn: MemberTurn, id: string): void {
-  turn.member.watchers = turn.member.watchers.map((one) =>
-    one.id === id ? tell(turn, one, { events: [] }) : one,
+/** Reports the member's current revision to a watcher (WatchProgressRequest). */
+export function sendWatchProgress(ctx: MemberContext, id: string): void {
+  ctx.member.watchers = ctx.member.watchers.map((watcher) =>
+    watcher.id === id ? sendWatchResponse(ctx, watcher, { events: [] }) : watcher,
   );
 }
 
-/** After something was applied whoever watches it hears of it; the events of one revision are never torn apart. */
-export function tellWatchers(turn: MemberTurn): void {
-  const { watchers, store, toldRevision } = turn.member;
+/**
+ * Sends newly applied changes to their watchers. The events of one revision are never split across
+ * messages.
+ */
+export function notifyWatchers(ctx: MemberContext): void {
+  const { watchers, store, toldRevision } = ctx.member;
   if (toldRevision === store.revision) return;
-  turn.member.toldRevision = store.revision;
+  ctx.member.toldRevision = store.revision;
   if (watchers.length === 0) return;
-  const changes = changesFrom(store, toldRevision + 1);
+  const changes = getChangesSince(store, toldRevision + 1);
   const next = [...watchers];
-  for (const position of concerned(watchers, changes)) {
+  for (const position of findAffectedWatchers(watchers, changes)) {
     const watcher = watchers[position];
     if (watcher === undefined) continue;
-    const wanted = changes.filter(({ kv }) => kv.mod >= watcher.from);
-    const events = heardOf(store, wanted, watcher);
-    if (events.length > 0) next[position] = tell(turn, watcher, { events });
+    const relevant = changes.filter(({ kv }) => kv.mod >= watcher.from);
+    const events = toWatchEvents(store, relevant, watcher);
+    if (events.length > 0) next[position] = sendWatchResponse(ctx, watcher, { events });
   }
-  turn.member.watchers = next;
+  ctx.member.watchers = next;
 }
 
-/** Nobody listens: the machine refuses the connection, and whoever wants to watch tries the next member. False = it is no watch. */
-export function refuseWatch(turn: MemberTurn, body: MemberBody): boolean {
+/**
+ * Refuses a watch request to a stopped member, so that the client tries the next one. Returns false
+ * if the message is not a watch request.
+ */
+export function refuseWatchConnection(ctx: MemberContext, body: MemberBody): boolean {
   if (body.type !== 'Request' || body.operation.op !== 'kv' || body.operation.kv.op !== 'watch')
     return false;
   const refused: WatchResponseBody = {
@@ -97,71 +111,86 @@ export function refuseWatch(turn: MemberTurn, body: MemberBody): boolean {
     closed: true,
     events: [],
   };
-  send(turn, body.client, refused);
+  sendMessage(ctx, body.client, refused);
   return true;
 }
 
-/** The process ends, and with it the connections. */
-export function dropWatchers(turn: MemberTurn): void {
-  for (const watcher of turn.member.watchers) tell(turn, watcher, { closed: true, events: [] });
-  turn.member.watchers = [];
+/** Closes all watch connections because the process exits. */
+export function closeAllWatchers(ctx: MemberContext): void {
+  for (const watcher of ctx.member.watchers)
+    sendWatchResponse(ctx, watcher, { closed: true, events: [] });
+  ctx.member.watchers = [];
 }
 
-function tell(
-  turn: MemberTurn,
+function sendWatchResponse(
+  ctx: MemberContext,
   watcher: Watcher,
-  what: Omit<WatchResponseBody, 'type' | 'id' | 'seq' | 'revision'>,
+  fields: Omit<WatchResponseBody, 'type' | 'id' | 'seq' | 'revision'>,
 ): Watcher {
   const { id, client, sent } = watcher;
-  const { revision } = turn.member.store;
-  const body: WatchResponseBody = { type: 'Watch', id, seq: sent + 1, revision, ...what };
-  send(turn, client, body);
+  const { revision } = ctx.member.store;
+  const body: WatchResponseBody = { type: 'Watch', id, seq: sent + 1, revision, ...fields };
+  sendMessage(ctx, client, body);
   return { ...watcher, sent: sent + 1 };
 }
 
-/** Positions of watchers by the one key they watch, and of those that watch an interval (mvcc watcher_group.go). */
-interface Index {
+/**
+ * Positions of single-key watchers by key, and positions of range watchers (mvcc watcher_group.go).
+ */
+interface WatcherIndex {
   readonly byKey: ReadonlyMap<string, readonly number[]>;
   readonly intervals: readonly number[];
 }
 
-/** Counting messages changes watchers but not what they watch: the index stays as long as nobody comes or goes. */
-const indexes = new WeakMap<readonly Watcher[], Index>();
-let newest: { readonly watchers: readonly Watcher[]; readonly index: Index } | null = null;
+/**
+ * Sending a message replaces a watcher but not its keys, so the index is reused until a watcher is
+ * added or removed.
+ */
+const indexCache = new WeakMap<readonly Watcher[], WatcherIndex>();
+let lastIndexed: { readonly watchers: readonly Watcher[]; readonly index: WatcherIndex } | null =
+  null;
 
-/** Positions of the watchers that want some of these changes, ascending. */
-function concerned(watchers: readonly Watcher[], changes: readonly Change[]): readonly number[] {
-  const { byKey, intervals } = indexOf(watchers);
-  const found = new Set<number>();
+/** Returns the positions of the watchers whose keys the changes touch, ascending. */
+function findAffectedWatchers(
+  watchers: readonly Watcher[],
+  changes: readonly KeyChange[],
+): readonly number[] {
+  const { byKey, intervals } = getWatcherIndex(watchers);
+  const positions = new Set<number>();
   for (const { kv } of changes) {
-    for (const position of byKey.get(kv.key) ?? []) found.add(position);
+    for (const position of byKey.get(kv.key) ?? []) positions.add(position);
     for (const position of intervals) {
       const watcher = watchers[position];
-      if (watcher !== undefined && contains(watcher, kv.key)) found.add(position);
+      if (watcher !== undefined && intervalContains(watcher, kv.key)) positions.add(position);
     }
   }
-  return [...found].sort((a, b) => a - b);
+  return [...positions].sort((a, b) => a - b);
 }
 
-function indexOf(watchers: readonly Watcher[]): Index {
-  const known = indexes.get(watchers);
-  if (known !== undefined) return known;
+function getWatcherIndex(watchers: readonly Watcher[]): WatcherIndex {
+  const cached = indexCache.get(watchers);
+  if (cached !== undefined) return cached;
   const index =
-    newest !== null && watchSame(newest.watchers, watchers) ? newest.index : build(watchers);
-  indexes.set(watchers, index);
-  newest = { watchers, index };
+    lastIndexed !== null && watchSameKeys(lastIndexed.watchers, watchers)
+      ? lastIndexed.index
+      : buildWatcherIndex(watchers);
+  indexCache.set(watchers, index);
+  lastIndexed = { watchers, index };
   return index;
 }
 
-/** By what they watch: in another run of this process the same ids may stand for other keys. */
-function watchSame(some: readonly Watcher[], others: readonly Watcher[]): boolean {
+/**
+ * Compares keys rather than IDs, because another run in this process may use the same IDs for other
+ * keys.
+ */
+function watchSameKeys(first: readonly Watcher[], second: readonly Watcher[]): boolean {
   return (
-    some.length === others.length &&
-    some.every(({ key, end }, i) => key === others[i]?.key && end === others[i].end)
+    first.length === second.length &&
+    first.every(({ key, end }, i) => key === second[i]?.key && end === second[i].end)
   );
 }
 
-function build(watchers: readonly Watcher[]): Index {
+function buildWatcherIndex(watchers: readonly Watcher[]): WatcherIndex {
   const byKey = new Map<string, number[]>();
   const intervals: number[] = [];
   watchers.forEach(({ key, end }, position) => {

@@ -1,27 +1,27 @@
-import type { Interval } from '../mvcc/types';
+import type { KeyInterval } from '../mvcc/types';
 import type { Alarm, AuthRequest, KvRequest, LocalRequest } from './types';
 
-/** A request as one would type it behind `etcdctl`; a machine's text, in no language. */
-export function wordsOf(request: KvRequest | LocalRequest): string {
+/** Formats a request as the arguments of `etcdctl`. The text is not translated. */
+export function formatKvRequest(request: KvRequest | LocalRequest): string {
   switch (request.op) {
     case 'put':
-      return `put ${request.key} ${shorten(request.value)}${request.lease === 0 ? '' : ` --lease=${hex(request.lease)}`}`;
+      return `put ${request.key} ${truncateValue(request.value)}${request.lease === 0 ? '' : ` --lease=${toLeaseHex(request.lease)}`}`;
     case 'range':
-      return `get ${keys(request)}${request.rev > 0 ? ` --rev=${request.rev}` : ''}${request.serializable ? ' --consistency=s' : ''}`;
+      return `get ${formatKeyRange(request)}${request.rev > 0 ? ` --rev=${request.rev}` : ''}${request.serializable ? ' --consistency=s' : ''}`;
     case 'delete':
-      return `del ${keys(request)}`;
+      return `del ${formatKeyRange(request)}`;
     case 'txn':
-      return `txn ${countOf(request.compare.length, 'compare')}, ${request.success.length}|${request.failure.length} ops`;
+      return `txn ${formatCount(request.compare.length, 'compare')}, ${request.success.length}|${request.failure.length} ops`;
     case 'compact':
       return `compact ${request.rev}`;
     case 'leaseGrant':
       return `lease grant ${request.ttl}`;
     case 'leaseRevoke':
-      return `lease revoke ${hex(request.id)}`;
+      return `lease revoke ${toLeaseHex(request.id)}`;
     case 'leaseKeepAlive':
-      return `lease keep-alive --once ${hex(request.id)}`;
+      return `lease keep-alive --once ${toLeaseHex(request.id)}`;
     case 'leaseTTL':
-      return `lease timetolive ${hex(request.id)}${request.keys ? ' --keys' : ''}`;
+      return `lease timetolive ${toLeaseHex(request.id)}${request.keys ? ' --keys' : ''}`;
     case 'leases':
       return 'lease list';
     case 'alarm':
@@ -49,17 +49,17 @@ export function wordsOf(request: KvRequest | LocalRequest): string {
     case 'defrag':
       return 'defrag';
     case 'watch':
-      return `watch ${keys(request)}${request.startRev > 0 ? ` --rev=${request.startRev}` : ''}`;
+      return `watch ${formatKeyRange(request)}${request.startRev > 0 ? ` --rev=${request.startRev}` : ''}`;
     case 'watchCancel':
       return 'watch cancel';
     case 'watchProgress':
       return 'watch progress';
     default:
-      return authWords(request);
+      return formatAuthRequest(request);
   }
 }
 
-function authWords(request: AuthRequest): string {
+function formatAuthRequest(request: AuthRequest): string {
   switch (request.op) {
     case 'authEnable':
       return 'auth enable';
@@ -72,7 +72,7 @@ function authWords(request: AuthRequest): string {
     case 'authGrantRole':
       return `user grant-role ${request.user} ${request.role}`;
     case 'authGrantPerm':
-      return `role grant-permission ${request.role} ${request.perm.toLowerCase()} ${keys(request)}`;
+      return `role grant-permission ${request.role} ${request.perm.toLowerCase()} ${formatKeyRange(request)}`;
     case 'authStatus':
       return 'auth status';
     case 'authUsers':
@@ -90,37 +90,39 @@ function authWords(request: AuthRequest): string {
     case 'authRevokeRole':
       return `user revoke-role ${request.user} ${request.role}`;
     case 'authRevokePerm':
-      return `role revoke-permission ${request.role} ${keys(request)}`;
+      return `role revoke-permission ${request.role} ${formatKeyRange(request)}`;
     case 'authLogin':
       return `login ${request.name}`;
   }
 }
 
-/** As etcd writes it, the member's id in decimal. */
-export function wordsOfAlarm({ id, type }: Alarm): string {
+/** Formats an alarm as etcd does, with the member ID in decimal. */
+export function formatAlarm({ id, type }: Alarm): string {
   return `memberID:${BigInt(`0x${id}`)} alarm:${type} `;
 }
 
-/** etcdctl writes lease ids in hexadecimal. */
-export function hex(lease: number): string {
+/** etcdctl prints lease IDs in hexadecimal. */
+export function toLeaseHex(lease: number): string {
   return lease.toString(16);
 }
 
-function keys({ key, end }: Interval): string {
+function formatKeyRange({ key, end }: KeyInterval): string {
   if (end === '') return key;
   if (end === '\0') return key === '\0' ? '"" --prefix' : `${key} --from-key`;
-  // The end of a prefix is its last byte raised by one.
+  // A prefix's range end is the prefix with its last byte incremented.
   const last = key.charCodeAt(key.length - 1);
   const isPrefix = end === key.slice(0, -1) + String.fromCharCode(last + 1);
   return isPrefix ? `${key} --prefix` : `${key} ${end}`;
 }
 
-const SHOWN = 40;
+const MAX_VALUE_CHARS = 40;
 
-function shorten(value: string): string {
-  return value.length <= SHOWN ? value : `${value.slice(0, SHOWN)}… (${value.length} bytes)`;
+function truncateValue(value: string): string {
+  return value.length <= MAX_VALUE_CHARS
+    ? value
+    : `${value.slice(0, MAX_VALUE_CHARS)}… (${value.length} bytes)`;
 }
 
-function countOf(count: number, word: string): string {
+function formatCount(count: number, word: string): string {
   return `${count} ${word}${count === 1 ? '' : 's'}`;
 }

@@ -1,74 +1,81 @@
+/** Compacts the multi-version store and reads its change history for watches. */
+
 import { AppendList } from '../../../kernel/appendList';
 import { SortedMap } from '../../../kernel/sortedMap';
 import { COMPACTED, FUTURE_REVISION, type RpcError } from '../sim/errors';
 import type { Mvcc } from './keys';
-import { contains, isTombstone, KeyHistory, keysAt } from './keys';
-import type { Change, Interval, KeyValue } from './types';
+import { getKeysAt, intervalContains, isTombstone, KeyHistory } from './keys';
+import type { KeyChange, KeyInterval, KeyValue } from './types';
 
-/** Why a compaction is refused; null = it is not (mvcc kvstore.go, updateCompactRev). */
-export function compactionError(store: Mvcc, revision: number): RpcError | null {
+/**
+ * Returns the error for a compaction at this revision, or null (mvcc kvstore.go, updateCompactRev).
+ */
+export function checkCompactRevision(store: Mvcc, revision: number): RpcError | null {
   if (revision <= store.compacted) return COMPACTED;
   return revision > store.revision ? FUTURE_REVISION : null;
 }
 
 /**
- * Forgets what no read at `revision` or later can see: of each key its versions before the newest one at or
- * before that revision, and that one too when it is a deletion (mvcc key_index.go, compact). A watch from that very
- * revision still hears of a deletion in it, unless this is a release that `losesDeletion` (etcd#18089).
+ * Drops what no read at `revision` or later can see: for each key, all versions older than the
+ * latest one at or before that revision, and that one too if it is a tombstone (mvcc key_index.go,
+ * compact). A watch from exactly that revision still receives its deletions, unless `losesDeletion`
+ * (etcd#18089).
  */
-export function compact(store: Mvcc, revision: number, losesDeletion: boolean): Mvcc {
-  const kept: [string, KeyHistory][] = [];
+export function compactMvcc(store: Mvcc, revision: number, losesDeletion: boolean): Mvcc {
+  const retained: [string, KeyHistory][] = [];
   for (const [key, history] of store.keys) {
     const rest = compactHistory(history, revision);
-    if (rest !== null) kept.push([key, rest]);
+    if (rest !== null) retained.push([key, rest]);
   }
-  const keys = SortedMap.of(kept);
-  const isKept = ({ kv }: Change) =>
-    kv.mod >= revision + Number(losesDeletion) || holds(keys.get(kv.key), kv);
+  const keys = SortedMap.of(retained);
+  const isRetained = ({ kv }: KeyChange) =>
+    kv.mod >= revision + Number(losesDeletion) || hasVersion(keys.get(kv.key), kv);
   return {
     ...store,
     compacted: revision,
     keys,
-    changes: AppendList.of([...store.changes].filter(isKept)),
+    changes: AppendList.of([...store.changes].filter(isRetained)),
   };
 }
 
 function compactHistory(history: KeyHistory, revision: number): KeyHistory | null {
   if (history.older === null && !isTombstone(history.newest)) return history;
-  const kept: KeyValue[] = [];
+  const retained: KeyValue[] = [];
   for (const kv of history) {
     if (kv.mod > revision) {
-      kept.push(kv);
+      retained.push(kv);
       continue;
     }
-    if (!isTombstone(kv)) kept.push(kv);
+    if (!isTombstone(kv)) retained.push(kv);
     break;
   }
-  return KeyHistory.of(kept);
+  return KeyHistory.of(retained);
 }
 
-function holds(history: KeyHistory | undefined, kv: KeyValue): boolean {
+function hasVersion(history: KeyHistory | undefined, kv: KeyValue): boolean {
   if (history === undefined) return false;
-  for (const one of history) if (one === kv) return true;
+  for (const version of history) if (version === kv) return true;
   return false;
 }
 
-/** Which changes a watch wants to hear of. */
-export interface WatchFilter extends Interval {
+/** Selects the changes that a watch receives. */
+export interface WatchFilter extends KeyInterval {
   readonly filters: readonly ('NOPUT' | 'NODELETE')[];
   readonly prevKv: boolean;
 }
 
-/** A change as a watch hears it. */
+/** A change as delivered to a watch. */
 export interface WatchEvent {
-  readonly type: Change['type'];
+  readonly type: KeyChange['type'];
   readonly kv: KeyValue;
-  /** What the key held before; absent when that is compacted or was not asked for. */
+  /**
+   * The key's previous version; null if there is none, it is compacted, or it was not requested.
+   */
   readonly prevKv: KeyValue | null;
 }
 
-/** Every kept change from a revision on, in order. */
-export function changesFrom(store: Mvcc, revision: number): readonly Change[] {
+/** Returns all retained changes at or after a revision, in order. */
+export function getChangesSince(store: Mvcc, revision: number): readonly KeyChange[] {
   const { changes } = store;
   let [low, high] = [0, changes.length];
   while (low < high) {
@@ -79,26 +86,26 @@ export function changesFrom(store: Mvcc, revision: number): readonly Change[] {
   return changes.slice(low);
 }
 
-/** What of some changes a watch hears (server/mvcc watcher.go, filters). */
-export function heardOf(
+/** Filters changes for a watch and converts them to events (server/mvcc watcher.go, filters). */
+export function toWatchEvents(
   store: Mvcc,
-  changes: readonly Change[],
+  changes: readonly KeyChange[],
   watch: WatchFilter,
 ): readonly WatchEvent[] {
   return changes
     .filter(({ type, kv }) => {
-      if (!contains(watch, kv.key)) return false;
+      if (!intervalContains(watch, kv.key)) return false;
       return !watch.filters.includes(type === 'PUT' ? 'NOPUT' : 'NODELETE');
     })
     .map(({ type, kv }) => ({
       type,
       kv,
-      prevKv: watch.prevKv ? valueBefore(store, kv) : null,
+      prevKv: watch.prevKv ? findPrevKv(store, kv) : null,
     }));
 }
 
 /** The key as it was before the change; null when it did not exist or that revision is compacted. */
-function valueBefore(store: Mvcc, { key, mod }: KeyValue): KeyValue | null {
+function findPrevKv(store: Mvcc, { key, mod }: KeyValue): KeyValue | null {
   if (mod - 1 < store.compacted) return null;
-  return keysAt(store, { key, end: '' }, mod - 1)[0] ?? null;
+  return getKeysAt(store, { key, end: '' }, mod - 1)[0] ?? null;
 }

@@ -1,7 +1,7 @@
 import type { AppendList } from '../../../kernel/appendList';
 import type { SortedMap } from '../../../kernel/sortedMap';
 import { COMPACTED, FUTURE_REVISION, type RpcError } from '../sim/errors';
-import type { Change, Interval, KeyValue, RangeRequest, RangeResponse } from './types';
+import type { KeyChange, KeyInterval, KeyValue, RangeRequest, RangeResponse } from './types';
 
 /**
  * The key space at one member. The first write has revision 2; all effects of one transaction share a revision
@@ -9,18 +9,21 @@ import type { Change, Interval, KeyValue, RangeRequest, RangeResponse } from './
  */
 export interface Mvcc {
   readonly revision: number;
-  /** What lies before this revision cannot be read any more; 0 = nothing was compacted. */
+  /** Compaction revision, before which nothing can be read; 0 if nothing was compacted. */
   readonly compacted: number;
   readonly keys: SortedMap<KeyHistory>;
-  /** Every change that is still kept, by revision. */
-  readonly changes: AppendList<Change>;
+  /** All retained changes in revision order. */
+  readonly changes: AppendList<KeyChange>;
 }
 
-/** Behind every key: keys are byte strings, and no byte is higher. */
-const BEHIND_ALL = '\uffff';
+/** Sorts after every key, because keys are byte strings. */
+const MAX_KEY_SENTINEL = '\uffff';
 
-/** The end of the interval of all keys with a prefix (clientv3 op.go, getPrefix); NUL = to the end. */
-export function prefixEnd(prefix: string): string {
+/**
+ * Returns the range end for all keys with a prefix (clientv3 op.go, getPrefix). NUL means no upper
+ * bound.
+ */
+export function getPrefixEnd(prefix: string): string {
   for (let i = prefix.length - 1; i >= 0; i -= 1) {
     const code = prefix.charCodeAt(i);
     if (code < 0xff) return prefix.slice(0, i) + String.fromCharCode(code + 1);
@@ -29,42 +32,42 @@ export function prefixEnd(prefix: string): string {
 }
 
 /** An empty prefix means every key: from NUL to the end. */
-export function prefixInterval(prefix: string): Interval {
-  return prefix === '' ? { key: '\0', end: '\0' } : { key: prefix, end: prefixEnd(prefix) };
+export function toPrefixInterval(prefix: string): KeyInterval {
+  return prefix === '' ? { key: '\0', end: '\0' } : { key: prefix, end: getPrefixEnd(prefix) };
 }
 
-export function contains({ key, end }: Interval, candidate: string): boolean {
+export function intervalContains({ key, end }: KeyInterval, candidate: string): boolean {
   if (end === '') return candidate === key;
   return candidate >= key && (end === '\0' || candidate < end);
 }
 
 /** Histories of the keys in an interval, in byte order. */
-export function historiesIn(store: Mvcc, { key, end }: Interval): readonly KeyHistory[] {
+export function getKeyHistories(store: Mvcc, { key, end }: KeyInterval): readonly KeyHistory[] {
   if (end === '') {
-    const one = store.keys.get(key);
-    return one === undefined ? [] : [one];
+    const single = store.keys.get(key);
+    return single === undefined ? [] : [single];
   }
-  return store.keys.range(key, end === '\0' ? BEHIND_ALL : end).map(([, history]) => history);
+  return store.keys.range(key, end === '\0' ? MAX_KEY_SENTINEL : end).map(([, history]) => history);
 }
 
 /** Keys in an interval as they were at a revision, in byte order. */
-export function keysAt(store: Mvcc, interval: Interval, revision: number): KeyValue[] {
-  const found: KeyValue[] = [];
-  for (const history of historiesIn(store, interval)) {
+export function getKeysAt(store: Mvcc, interval: KeyInterval, revision: number): KeyValue[] {
+  const kvs: KeyValue[] = [];
+  for (const history of getKeyHistories(store, interval)) {
     const kv = history.at(revision);
-    if (kv !== null) found.push(kv);
+    if (kv !== null) kvs.push(kv);
   }
-  return found;
+  return kvs;
 }
 
 /** The newest version of a key; null = it does not exist. */
-export function newest(store: Mvcc, key: string): KeyValue | null {
+export function getLatestVersion(store: Mvcc, key: string): KeyValue | null {
   return store.keys.get(key)?.at(store.revision) ?? null;
 }
 
 /**
- * The versions of one key, newest first: each knows the one before it, so that a write costs the same however
- * often the key was written. A deletion is a version without a value (`version` 0).
+ * The versions of one key as a linked list, newest first, so that a write takes constant time. A
+ * deletion is a tombstone (`version` 0).
  */
 export class KeyHistory implements Iterable<KeyValue> {
   constructor(
@@ -75,7 +78,7 @@ export class KeyHistory implements Iterable<KeyValue> {
   static of(versions: readonly KeyValue[]): KeyHistory | null {
     let history: KeyHistory | null = null;
     for (let i = versions.length - 1; i >= 0; i -= 1)
-      history = new KeyHistory(versions[i] as KeyValue, history); // within the list
+      history = new KeyHistory(versions[i] as KeyValue, history); // the index is in bounds
     return history;
   }
 
@@ -86,46 +89,49 @@ export class KeyHistory implements Iterable<KeyValue> {
   }
 
   *[Symbol.iterator](): Iterator<KeyValue> {
-    for (let one: KeyHistory | null = this; one !== null; one = one.older) yield one.newest;
+    for (let node: KeyHistory | null = this; node !== null; node = node.older) yield node.newest;
   }
 
-  /** As a list: so long a chain could not be walked by recursion. */
+  /** Serializes as an array, because recursing through a long chain would overflow the stack. */
   toJSON(): KeyValue[] {
     return [...this];
   }
 }
 
-/** Whether a version says that the key was deleted. */
+/** Whether a version marks the key as deleted. */
 export function isTombstone(kv: KeyValue): boolean {
   return kv.version === 0;
 }
 
-export function tombstone(key: string, revision: number): KeyValue {
+export function createTombstone(key: string, revision: number): KeyValue {
   return { key, value: '', create: 0, mod: revision, version: 0, lease: 0 };
 }
 
-/** Why a revision cannot be read; null = it can (mvcc kvstore_txn.go, rangeKeys). */
-export function revisionError(store: Mvcc, revision: number): RpcError | null {
+/** Returns the error for a read at this revision, or null (mvcc kvstore_txn.go, rangeKeys). */
+export function checkReadRevision(store: Mvcc, revision: number): RpcError | null {
   if (revision > store.revision) return FUTURE_REVISION;
   return revision > 0 && revision < store.compacted ? COMPACTED : null;
 }
 
-/** Answers a range; the revision has been judged before. `rev` = what the answer's header says. */
-export function range(store: Mvcc, request: RangeRequest, rev = store.revision): RangeResponse {
+/**
+ * Serves a range request whose revision has already been checked. `rev` goes in the response
+ * header.
+ */
+export function rangeKeys(store: Mvcc, request: RangeRequest, rev = store.revision): RangeResponse {
   const at = request.rev > 0 ? request.rev : store.revision;
-  const all = keysAt(store, request, at);
+  const all = getKeysAt(store, request, at);
   const base = { op: 'range', rev, count: all.length } as const;
   if (request.countOnly) return { ...base, kvs: [], more: false };
-  const kept = sorted(
-    all.filter((kv) => isWithin(kv, request)),
+  const matching = sortKeyValues(
+    all.filter((kv) => matchesRevisionFilters(kv, request)),
     request,
   );
-  const more = request.limit > 0 && kept.length > request.limit;
-  const kvs = more ? kept.slice(0, request.limit) : kept;
+  const more = request.limit > 0 && matching.length > request.limit;
+  const kvs = more ? matching.slice(0, request.limit) : matching;
   return { ...base, more, kvs: request.keysOnly ? kvs.map((kv) => ({ ...kv, value: '' })) : kvs };
 }
 
-function isWithin({ mod, create }: KeyValue, request: RangeRequest): boolean {
+function matchesRevisionFilters({ mod, create }: KeyValue, request: RangeRequest): boolean {
   const { minMod, maxMod, minCreate, maxCreate } = request;
   return (
     mod >= minMod &&
@@ -135,7 +141,7 @@ function isWithin({ mod, create }: KeyValue, request: RangeRequest): boolean {
   );
 }
 
-const FIELD = {
+const SORT_FIELDS = {
   KEY: 'key',
   VERSION: 'version',
   CREATE: 'create',
@@ -143,21 +149,21 @@ const FIELD = {
   VALUE: 'value',
 } as const;
 
-/** Without an order a target other than the key means ascending (etcdserver apply.go, Range). */
-function sorted(kvs: readonly KeyValue[], request: RangeRequest): readonly KeyValue[] {
+/** With no sort order, a target other than the key sorts ascending (etcdserver apply.go, Range). */
+function sortKeyValues(kvs: readonly KeyValue[], request: RangeRequest): readonly KeyValue[] {
   const { sortTarget, sortOrder } = request;
-  if (sortOrder === 'DESCEND') return [...kvs].sort((a, b) => order(b, a, sortTarget));
+  if (sortOrder === 'DESCEND') return [...kvs].sort((a, b) => compareKeyValues(b, a, sortTarget));
   if (sortTarget === 'KEY') return kvs;
-  return [...kvs].sort((a, b) => order(a, b, sortTarget));
+  return [...kvs].sort((a, b) => compareKeyValues(a, b, sortTarget));
 }
 
-function order(a: KeyValue, b: KeyValue, target: RangeRequest['sortTarget']): number {
-  const [x, y] = [a[FIELD[target]], b[FIELD[target]]];
+function compareKeyValues(a: KeyValue, b: KeyValue, target: RangeRequest['sortTarget']): number {
+  const [x, y] = [a[SORT_FIELDS[target]], b[SORT_FIELDS[target]]];
   return x < y ? -1 : x > y ? 1 : 0;
 }
 
-/** A range of everything in an interval, without further wishes. */
-export function plainRange({ key, end }: Interval): RangeRequest {
+/** Creates a range request with default options. */
+export function createRangeRequest({ key, end }: KeyInterval): RangeRequest {
   return {
     op: 'range',
     key,

@@ -1,14 +1,24 @@
+/** Applies transactions, puts and deletes to the multi-version store. */
+
 import { AppendList } from '../../../kernel/appendList';
 import { SortedMap } from '../../../kernel/sortedMap';
 import { KEY_NOT_FOUND, LEASE_NOT_FOUND, type RpcError } from '../sim/errors';
 import type { Mvcc } from './keys';
-import { isTombstone, KeyHistory, keysAt, newest, range, revisionError, tombstone } from './keys';
+import {
+  checkReadRevision,
+  createTombstone,
+  getKeysAt,
+  getLatestVersion,
+  isTombstone,
+  KeyHistory,
+  rangeKeys,
+} from './keys';
 import type {
-  Change,
   Compare,
   DeleteRequest,
   DeleteResponse,
-  Interval,
+  KeyChange,
+  KeyInterval,
   KeyValue,
   PutRequest,
   PutResponse,
@@ -18,49 +28,59 @@ import type {
   TxnResponse,
 } from './types';
 
-/** Which branch each transaction in one takes, in the order in which they are met (etcdserver apply.go, compareToPath). */
-type Path = boolean[];
+/**
+ * The branch that a transaction and each nested one takes, in traversal order (etcdserver apply.go,
+ * compareToPath).
+ */
+type TxnPath = boolean[];
 
-/** Keys change their leases when they are written; whoever keeps the leases hears of it. */
-export interface LeaseBook {
+/** Receives the lease changes of the keys that are written. */
+export interface LeaseAttachments {
   readonly exists: (lease: number) => boolean;
   readonly attach: (lease: number, key: string) => void;
   readonly detach: (lease: number, key: string) => void;
 }
 
-/** Applies a transaction: compares first, of nested ones too, then checks, then effects in order. */
-export function txn(
-  writing: Writing,
+/**
+ * Applies a transaction: evaluates all comparisons, including nested ones, then checks the
+ * requests, then executes them in order.
+ */
+export function applyTxn(
+  writeTxn: WriteTxn,
   request: TxnRequest,
-  leases: LeaseBook,
+  leases: LeaseAttachments,
 ): TxnResponse | RpcError {
-  const path = pathOf(writing.store, request);
-  const refusal = refusalOf(writing.store, request, [...path], leases);
-  if (refusal !== null) return refusal;
-  return execute(writing, request, path, leases);
+  const path = compareToPath(writeTxn.store, request);
+  const error = checkRequests(writeTxn.store, request, [...path], leases);
+  if (error !== null) return error;
+  return executeTxn(writeTxn, request, path, leases);
 }
 
-function pathOf(store: Mvcc, request: TxnRequest): Path {
-  const holds = request.compare.every((compare) => comparisonHolds(store, compare));
-  const path: Path = [holds];
-  for (const op of branchOf(request, holds)) if (op.op === 'txn') path.push(...pathOf(store, op));
+function compareToPath(store: Mvcc, request: TxnRequest): TxnPath {
+  const succeeded = request.compare.every((compare) => comparisonHolds(store, compare));
+  const path: TxnPath = [succeeded];
+  for (const op of getBranch(request, succeeded))
+    if (op.op === 'txn') path.push(...compareToPath(store, op));
   return path;
 }
 
-function branchOf({ success, failure }: TxnRequest, succeeded: boolean): readonly TxnOp[] {
+function getBranch({ success, failure }: TxnRequest, succeeded: boolean): readonly TxnOp[] {
   return succeeded ? success : failure;
 }
 
-const NOTHING: KeyValue = { key: '', value: '', create: 0, mod: 0, version: 0, lease: 0 };
+const ZERO_KEY_VALUE: KeyValue = { key: '', value: '', create: 0, mod: 0, version: 0, lease: 0 };
 
-/** A comparison with an interval holds when it holds for every key; of a missing key all numbers are 0. */
+/**
+ * A comparison over a range must hold for every key. For a missing key, all numeric fields are 0.
+ */
 export function comparisonHolds(store: Mvcc, compare: Compare): boolean {
-  const found = keysAt(store, compare, store.revision);
-  if (found.length === 0) return compare.target !== 'VALUE' && compareOne(compare, NOTHING);
-  return found.every((kv) => compareOne(compare, kv));
+  const kvs = getKeysAt(store, compare, store.revision);
+  if (kvs.length === 0)
+    return compare.target !== 'VALUE' && compareKeyValue(compare, ZERO_KEY_VALUE);
+  return kvs.every((kv) => compareKeyValue(compare, kv));
 }
 
-const TARGET = {
+const COMPARE_FIELDS = {
   VALUE: 'value',
   VERSION: 'version',
   CREATE: 'create',
@@ -68,97 +88,115 @@ const TARGET = {
   LEASE: 'lease',
 } as const;
 
-function compareOne({ target, result, value }: Compare, kv: KeyValue): boolean {
-  const own = kv[TARGET[target]];
+function compareKeyValue({ target, result, value }: Compare, kv: KeyValue): boolean {
+  const actual = kv[COMPARE_FIELDS[target]];
   switch (result) {
     case 'EQUAL':
-      return own === value;
+      return actual === value;
     case 'NOT_EQUAL':
-      return own !== value;
+      return actual !== value;
     case 'GREATER':
-      return own > value;
+      return actual > value;
     case 'LESS':
-      return own < value;
+      return actual < value;
   }
 }
 
-/** What makes the whole transaction fail before it has any effect (etcdserver apply.go, checkRequests). */
-function refusalOf(
+/**
+ * Returns the error that fails the whole transaction before it has any effect (etcdserver apply.go,
+ * checkRequests).
+ */
+function checkRequests(
   store: Mvcc,
   request: TxnRequest,
-  path: Path,
-  leases: LeaseBook,
+  path: TxnPath,
+  leases: LeaseAttachments,
 ): RpcError | null {
-  for (const op of branchOf(request, path.shift() === true)) {
-    const refusal =
+  for (const op of getBranch(request, path.shift() === true)) {
+    const error =
       op.op === 'range'
-        ? revisionError(store, op.rev)
+        ? checkReadRevision(store, op.rev)
         : op.op === 'put'
-          ? putRefusal(store, op, leases)
+          ? checkPut(store, op, leases)
           : op.op === 'txn'
-            ? refusalOf(store, op, path, leases)
+            ? checkRequests(store, op, path, leases)
             : null;
-    if (refusal !== null) return refusal;
+    if (error !== null) return error;
   }
   return null;
 }
 
-/** Why a put cannot be applied; null = it can. */
-export function putRefusal(store: Mvcc, request: PutRequest, leases: LeaseBook): RpcError | null {
-  if ((request.ignoreValue || request.ignoreLease) && newest(store, request.key) === null)
+/** Returns the error that prevents a put, or null. */
+export function checkPut(
+  store: Mvcc,
+  request: PutRequest,
+  leases: LeaseAttachments,
+): RpcError | null {
+  if ((request.ignoreValue || request.ignoreLease) && getLatestVersion(store, request.key) === null)
     return KEY_NOT_FOUND;
   return request.lease !== 0 && !leases.exists(request.lease) ? LEASE_NOT_FOUND : null;
 }
 
-function execute(
-  writing: Writing,
+function executeTxn(
+  writeTxn: WriteTxn,
   request: TxnRequest,
-  path: Path,
-  leases: LeaseBook,
+  path: TxnPath,
+  leases: LeaseAttachments,
 ): TxnResponse {
   const succeeded = path.shift() === true;
-  const responses = branchOf(request, succeeded).map((op) => effectOf(writing, op, path, leases));
-  return { op: 'txn', rev: writing.store.revision, succeeded, responses };
+  const responses = getBranch(request, succeeded).map((op) =>
+    executeOp(writeTxn, op, path, leases),
+  );
+  return { op: 'txn', rev: writeTxn.store.revision, succeeded, responses };
 }
 
-function effectOf(writing: Writing, op: TxnOp, path: Path, leases: LeaseBook): TxnOpResponse {
+function executeOp(
+  writeTxn: WriteTxn,
+  op: TxnOp,
+  path: TxnPath,
+  leases: LeaseAttachments,
+): TxnOpResponse {
   switch (op.op) {
     case 'range':
-      return range(writing.store, op);
+      return rangeKeys(writeTxn.store, op);
     case 'put':
-      return put(writing, op, leases);
+      return applyPut(writeTxn, op, leases);
     case 'delete':
-      return deleteRange(writing, op, leases);
+      return applyDeleteRange(writeTxn, op, leases);
     case 'txn':
-      return execute(writing, op, path, leases);
+      return executeTxn(writeTxn, op, path, leases);
   }
 }
 
-/** Puts a key; what was to be refused has been refused. */
-export function put(writing: Writing, request: PutRequest, leases: LeaseBook): PutResponse {
+/** Applies a put that has already passed `checkPut`. */
+export function applyPut(
+  writeTxn: WriteTxn,
+  request: PutRequest,
+  leases: LeaseAttachments,
+): PutResponse {
   const { key } = request;
-  const before = newest(writing.store, key);
+  const before = getLatestVersion(writeTxn.store, key);
   const lease = request.ignoreLease ? (before?.lease ?? 0) : request.lease;
   const value = request.ignoreValue ? (before?.value ?? '') : request.value;
-  writing.put(key, value, lease);
+  writeTxn.put(key, value, lease);
   if (before !== null && before.lease !== 0 && before.lease !== lease)
     leases.detach(before.lease, key);
   if (lease !== 0) leases.attach(lease, key);
-  return { op: 'put', rev: writing.store.revision, prevKv: request.prevKv ? before : null };
+  return { op: 'put', rev: writeTxn.store.revision, prevKv: request.prevKv ? before : null };
 }
 
-export function deleteRange(
-  writing: Writing,
+export function applyDeleteRange(
+  writeTxn: WriteTxn,
   request: DeleteRequest,
-  leases: LeaseBook,
+  leases: LeaseAttachments,
 ): DeleteResponse {
-  const gone = writing.delete(request);
-  for (const { key, lease } of gone) if (lease !== 0) leases.detach(lease, key);
+  const deletedKvs = writeTxn.delete(request);
+  for (const { key, lease } of deletedKvs) if (lease !== 0) leases.detach(lease, key);
   return {
     op: 'delete',
-    rev: writing.store.revision,
-    deleted: gone.length,
-    prevKvs: request.prevKv ? gone : [],
+    rev: writeTxn.store.revision,
+    deleted: deletedKvs.length,
+    prevKvs: request.prevKv ? deletedKvs : [],
   };
 }
 
@@ -171,24 +209,24 @@ export const EMPTY_MVCC: Mvcc = {
 };
 
 /**
- * One transaction on the store: all its effects get one revision, and what it reads it reads with its own
- * effects (mvcc kvstore_txn.go). Without an effect the revision stays.
+ * A write transaction on the store (mvcc kvstore_txn.go). All its changes share one revision, and
+ * its reads see them. Without a change the revision stays the same.
  */
-export class Writing {
+export class WriteTxn {
   private keys: SortedMap<KeyHistory>;
-  private readonly changes: Change[] = [];
+  private readonly changes: KeyChange[] = [];
 
   constructor(private readonly before: Mvcc) {
     this.keys = before.keys;
   }
 
-  /** The store with the effects so far. */
+  /** The store with the changes so far. */
   get store(): Mvcc {
     if (this.changes.length === 0) return this.before;
     return { ...this.before, revision: this.revision, keys: this.keys };
   }
 
-  /** What the transaction's effects have as their revision. */
+  /** The revision of this transaction's changes. */
   private get revision(): number {
     return this.before.revision + 1;
   }
@@ -210,18 +248,18 @@ export class Writing {
   }
 
   /** Deletes what exists in the interval; returns the last versions of what it deleted. */
-  delete(interval: Interval | DeleteRequest): readonly KeyValue[] {
-    const found = keysAt(this.store, interval, this.revision);
-    for (const { key } of found) {
-      const kv = tombstone(key, this.revision);
+  delete(interval: KeyInterval | DeleteRequest): readonly KeyValue[] {
+    const kvs = getKeysAt(this.store, interval, this.revision);
+    for (const { key } of kvs) {
+      const kv = createTombstone(key, this.revision);
       this.keys = this.keys.with(key, new KeyHistory(kv, this.keys.get(key) ?? null));
       this.changes.push({ type: 'DELETE', kv, sub: this.changes.length });
     }
-    return found;
+    return kvs;
   }
 
-  /** The store afterwards. */
-  done(): Mvcc {
+  /** Returns the store after the transaction. */
+  commit(): Mvcc {
     if (this.changes.length === 0) return this.before;
     return { ...this.store, changes: this.before.changes.append(...this.changes) };
   }

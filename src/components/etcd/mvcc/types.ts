@@ -1,29 +1,35 @@
-/** The multi-version store of etcd: keys, their versions, and what is asked of them (api/mvccpb/kv.proto, rpc.proto). */
+/**
+ * Types of etcd's multi-version store: keys, versions, requests and responses (api/mvccpb/kv.proto,
+ * rpc.proto).
+ */
 
-/** One version of a key. Strings stand for bytes, one character each. */
+/** One version of a key. Strings represent bytes, one per character. */
 export interface KeyValue {
   readonly key: string;
   readonly value: string;
-  /** Revision of the write that created the key (again); 0 in the event of a deletion. */
+  /** Revision at which the key was last created; 0 for a tombstone. */
   readonly create: number;
   /** Revision of the write that made this version. */
   readonly mod: number;
-  /** 1 for the first since its creation; 0 in the event of a deletion. */
+  /** Number of versions since the key's creation, from 1; 0 for a tombstone. */
   readonly version: number;
-  /** The lease that it is attached to; 0 = none. */
+  /** ID of the attached lease; 0 = none. */
   readonly lease: number;
 }
 
-/** A put or a deletion, as watches tell it. */
-export interface Change {
+/** A put or a deletion, as watches report it. */
+export interface KeyChange {
   readonly type: 'PUT' | 'DELETE';
   readonly kv: KeyValue;
   /** Position within its transaction. */
   readonly sub: number;
 }
 
-/** Keys from `key` on: one (`end` ''), all behind it (`end` NUL), or those before `end`. */
-export interface Interval {
+/**
+ * A key range: only `key` if `end` is '', all keys from `key` on if `end` is NUL, otherwise [key,
+ * end).
+ */
+export interface KeyInterval {
   readonly key: string;
   readonly end: string;
 }
@@ -31,9 +37,9 @@ export interface Interval {
 export type SortTarget = 'KEY' | 'VERSION' | 'CREATE' | 'MOD' | 'VALUE';
 export type SortOrder = 'NONE' | 'ASCEND' | 'DESCEND';
 
-export interface RangeRequest extends Interval {
+export interface RangeRequest extends KeyInterval {
   readonly op: 'range';
-  /** 0 = all. */
+  /** 0 = no limit. */
   readonly limit: number;
   /** Read at this revision; 0 = the newest. */
   readonly rev: number;
@@ -57,14 +63,14 @@ export interface PutRequest {
   readonly ignoreValue: boolean;
   readonly ignoreLease: boolean;
 }
-export interface DeleteRequest extends Interval {
+export interface DeleteRequest extends KeyInterval {
   readonly op: 'delete';
   readonly prevKv: boolean;
 }
-export interface Compare extends Interval {
+export interface Compare extends KeyInterval {
   readonly target: 'VALUE' | 'VERSION' | 'CREATE' | 'MOD' | 'LEASE';
   readonly result: 'EQUAL' | 'GREATER' | 'LESS' | 'NOT_EQUAL';
-  /** A number, for VALUE a string. */
+  /** A string for VALUE, otherwise a number. */
   readonly value: string | number;
 }
 export interface TxnRequest {
@@ -75,12 +81,12 @@ export interface TxnRequest {
 }
 export type TxnOp = RangeRequest | PutRequest | DeleteRequest | TxnRequest;
 
-/** `rev` = revision of the store after it, as etcd's response header says. */
+/** `rev` is the store revision after the request, as in etcd's response header. */
 export interface RangeResponse {
   readonly op: 'range';
   readonly rev: number;
   readonly kvs: readonly KeyValue[];
-  /** How many match, whatever the limit. */
+  /** Number of matching keys, regardless of the limit. */
   readonly count: number;
   readonly more: boolean;
 }

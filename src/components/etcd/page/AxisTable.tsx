@@ -1,17 +1,17 @@
 import { TableHead } from '../../../ui/TableHead';
 import type { EtcdView } from '../browse';
-import { progressOf } from './axisLayout';
-import { printCount } from './printStore';
-import type { EtcdTexts } from './storeTexts';
+import { describeWatchProgress } from './axisLayout';
+import { formatThousands } from './printStore';
+import type { StoreTexts } from './storeTexts';
 
 interface AxisTableProps {
   readonly view: Pick<EtcdView, 'watches' | 'writes' | 'revision'>;
   readonly onRevision: (revision: number) => void;
   readonly onSelect: (id: string | null) => void;
-  readonly texts: EtcdTexts;
+  readonly texts: StoreTexts;
 }
 
-/** The watches and the newest revisions of the drawing, as tables. */
+/** Table view of the revision axis: the watches and the latest revisions. */
 export default function AxisTable({ view, onRevision, onSelect, texts }: AxisTableProps) {
   const { watches, writes, revision } = view;
   const { watch: watchColumns, write: writeColumns } = texts.columns;
@@ -28,13 +28,13 @@ export default function AxisTable({ view, onRevision, onSelect, texts }: AxisTab
                     {watch.client.slice('client/'.length)}
                   </button>
                 </th>
-                <td className="mono">{watch.words}</td>
+                <td className="mono">{watch.command}</td>
                 <td>{watch.member}</td>
-                <td>{watch.since === null ? '–' : printCount(watch.since)}</td>
-                <td>{watch.delivered === 0 ? '–' : printCount(watch.delivered)}</td>
-                <td>{printCount(watch.count)}</td>
+                <td>{watch.startRevision === null ? '–' : formatThousands(watch.startRevision)}</td>
+                <td>{watch.delivered === 0 ? '–' : formatThousands(watch.delivered)}</td>
+                <td>{formatThousands(watch.count)}</td>
                 <td>
-                  {watch.state === 'open' ? texts.open : progressOf(watch, texts)}
+                  {watch.state === 'open' ? texts.open : describeWatchProgress(watch, texts)}
                   {watch.error !== '' && <p className="etcd-error">{watch.error}</p>}
                 </td>
               </tr>
@@ -47,7 +47,7 @@ export default function AxisTable({ view, onRevision, onSelect, texts }: AxisTab
           <TableHead columns={writeColumns} />
           <tbody>
             {writes
-              .slice(-LISTED)
+              .slice(-MAX_REVISION_ROWS)
               .reverse()
               .map((write) => (
                 <tr
@@ -56,7 +56,7 @@ export default function AxisTable({ view, onRevision, onSelect, texts }: AxisTab
                 >
                   <th scope="row">
                     <button type="button" onClick={() => onRevision(write.revision)}>
-                      {printCount(write.revision)}
+                      {formatThousands(write.revision)}
                     </button>
                   </th>
                   <td className="mono">{write.puts.join(' ') || '–'}</td>
@@ -70,5 +70,4 @@ export default function AxisTable({ view, onRevision, onSelect, texts }: AxisTab
   );
 }
 
-/** Rows of the newest revisions. */
-const LISTED = 50;
+const MAX_REVISION_ROWS = 50;

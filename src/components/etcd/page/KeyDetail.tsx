@@ -1,50 +1,58 @@
+/** Detail pane of the etcd browser for one key. */
+
 import './store.css';
 import { memo, useEffect, useState } from 'react';
 import { TableHead } from '../../../ui/TableHead';
-import type { KeyAnswer, KeyView } from '../browse';
-import { glanceOf, hexRows, printCount, printLease, textOf } from './printStore';
-import type { EtcdTexts } from './storeTexts';
+import type { KeyHistoryView, KeyView } from '../browse';
+import {
+  decodeAsText,
+  formatLeaseId,
+  formatThousands,
+  formatValuePreview,
+  toHexRows,
+} from './printStore';
+import type { StoreTexts } from './storeTexts';
 
-/** Writes an object as YAML; whoever mounts the panel has the means. */
+/** Converts an object to YAML. The panel's parent supplies it. */
 export type ToYaml = (value: object) => Promise<string>;
 
-export type AskKey = (ask: {
+export type QueryKey = (query: {
   readonly member: string;
   readonly revision: number;
   readonly key: string;
-}) => Promise<KeyAnswer | null>;
+}) => Promise<KeyHistoryView | null>;
 
 interface KeyDetailProps {
   readonly name: string;
   readonly member: string;
   readonly revision: number;
-  /** Changes whenever the answer may be another one. */
-  readonly moment: string;
-  readonly askKey: AskKey;
+  /** Changes whenever the query's result may change. */
+  readonly cacheKey: string;
+  readonly queryKey: QueryKey;
   readonly toYaml: ToYaml;
   readonly onRevision: (revision: number) => void;
-  readonly texts: EtcdTexts;
+  readonly texts: StoreTexts;
 }
 
-/** One key at a revision: its value, what etcd keeps beside it, and every version that is still there. */
+/** Shows one key at a revision: its value, its metadata and all retained versions. */
 export const KeyDetail = memo(function KeyDetail(props: KeyDetailProps) {
-  const { name, member, revision, moment, askKey, toYaml, onRevision, texts } = props;
-  const answer = useKey({ name, member, revision, moment, askKey });
+  const { name, member, revision, cacheKey, queryKey, toYaml, onRevision, texts } = props;
+  const answer = useKeyHistory({ name, member, revision, cacheKey, queryKey });
   return (
     <div className="etcd-key" data-key={name}>
       <h4>{name}</h4>
-      {answer?.now == null ? (
-        <p className="look">{answer == null ? texts.loading : texts.gone}</p>
+      {answer?.current == null ? (
+        <p className="look">{answer == null ? texts.loading : texts.keyMissing}</p>
       ) : (
         <>
-          <Facts kv={answer.now} />
-          <Value key={name} kv={answer.now} toYaml={toYaml} texts={texts} />
+          <KeyMetadata kv={answer.current} />
+          <KeyValueViewer key={name} kv={answer.current} toYaml={toYaml} texts={texts} />
         </>
       )}
       {answer != null && answer.versions.length > 0 && (
-        <Versions
+        <VersionTable
           versions={answer.versions}
-          shown={answer.now?.mod ?? revision}
+          shownRevision={answer.current?.mod ?? revision}
           onRevision={onRevision}
           texts={texts}
         />
@@ -53,116 +61,126 @@ export const KeyDetail = memo(function KeyDetail(props: KeyDetailProps) {
   );
 });
 
-/** Asks for the whole value; what was heard of the same key stays until the next answer is there. */
-function useKey(wanted: Omit<KeyDetailProps, 'toYaml' | 'onRevision' | 'texts'>): KeyAnswer | null {
-  const { name, member, revision, moment, askKey } = wanted;
-  const [heard, setHeard] = useState<{ name: string; answer: KeyAnswer | null } | null>(null);
+/**
+ * Queries the key's full value. The previous result for the same key stays until the next one
+ * arrives.
+ */
+function useKeyHistory(
+  params: Omit<KeyDetailProps, 'toYaml' | 'onRevision' | 'texts'>,
+): KeyHistoryView | null {
+  const { name, member, revision, cacheKey, queryKey } = params;
+  const [result, setResult] = useState<{ name: string; answer: KeyHistoryView | null } | null>(
+    null,
+  );
   // biome-ignore lint/correctness/useExhaustiveDependencies: another moment may have another answer.
   useEffect(() => {
     let isCurrent = true;
-    askKey({ member, revision, key: name }).then(
-      (answer) => isCurrent && setHeard({ name, answer }),
-      // A broken run says so itself.
+    queryKey({ member, revision, key: name }).then(
+      (answer) => isCurrent && setResult({ name, answer }),
+      // A failed run reports its own error.
       () => undefined,
     );
     return () => {
       isCurrent = false;
     };
-  }, [name, member, revision, moment, askKey]);
-  return heard?.name === name ? heard.answer : null;
+  }, [name, member, revision, cacheKey, queryKey]);
+  return result?.name === name ? result.answer : null;
 }
 
-type Form = 'text' | 'yaml' | 'hex';
+type ValueFormat = 'text' | 'yaml' | 'hex';
 
-/** A value as text, as YAML where it is an object of JSON, or byte by byte. */
-function Value({
+/** Shows a value as text, as YAML if it is a JSON object, or as a hex dump. */
+function KeyValueViewer({
   kv,
   toYaml,
   texts,
 }: {
-  kv: NonNullable<KeyAnswer['now']>;
+  kv: NonNullable<KeyHistoryView['current']>;
   toYaml: ToYaml;
-  texts: EtcdTexts;
+  texts: StoreTexts;
 }) {
-  const text = textOf(kv.value);
+  const text = decodeAsText(kv.value);
   const yaml = useYaml(kv.isWhole ? text : null, toYaml);
-  const [picked, setPicked] = useState<Form | null>(null);
-  const forms: readonly Form[] = [
+  const [picked, setPicked] = useState<ValueFormat | null>(null);
+  const forms: readonly ValueFormat[] = [
     ...(text === null ? [] : (['text'] as const)),
     ...(yaml === null ? [] : (['yaml'] as const)),
     'hex',
   ];
-  const wanted = picked ?? (yaml === null ? 'text' : 'yaml');
-  const form = forms.includes(wanted) ? wanted : (forms[0] ?? 'hex');
-  const shown = printCount(kv.value.length);
-  const size = printCount(kv.size);
+  const preferred = picked ?? (yaml === null ? 'text' : 'yaml');
+  const form = forms.includes(preferred) ? preferred : (forms[0] ?? 'hex');
+  const shownBytes = formatThousands(kv.value.length);
+  const size = formatThousands(kv.size);
   return (
     <div className="etcd-value" data-form={form}>
       <div className="etcd-forms">
         {forms.length > 1 &&
-          forms.map((one) => (
+          forms.map((option) => (
             <button
-              key={one}
+              key={option}
               type="button"
-              aria-pressed={one === form}
-              onClick={() => setPicked(one)}
+              aria-pressed={option === form}
+              onClick={() => setPicked(option)}
             >
-              {texts.forms[one]}
+              {texts.formats[option]}
             </button>
           ))}
-        <span className="look">{kv.isWhole ? texts.bytes(size) : texts.cut(shown, size)}</span>
+        <span className="look">
+          {kv.isWhole ? texts.bytes(size) : texts.truncatedBytes(shownBytes, size)}
+        </span>
       </div>
       {kv.size === 0 ? (
         <p className="look">{texts.emptyValue}</p>
       ) : (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls can be reached
         <section tabIndex={0} aria-label={texts.value}>
-          <pre>{form === 'hex' ? <Hex value={kv.value} /> : form === 'yaml' ? yaml : text}</pre>
+          <pre>{form === 'hex' ? <HexDump value={kv.value} /> : form === 'yaml' ? yaml : text}</pre>
         </section>
       )}
     </div>
   );
 }
 
-function Hex({ value }: { value: string }) {
-  return hexRows(value, 8).map(({ offset, bytes, text }) => (
+function HexDump({ value }: { value: string }) {
+  return toHexRows(value, 8).map(({ offset, bytes, text }) => (
     <span key={offset} className="hex">
       <span>{offset}</span> {bytes.padEnd(23)} |{text}|{'\n'}
     </span>
   ));
 }
 
-/** An object of JSON as YAML; null = the text is none. */
+/** Converts a JSON object to YAML. Returns null if the text is not one. */
 function useYaml(text: string | null, toYaml: ToYaml): string | null {
-  const [written, setWritten] = useState<{ readonly text: string; readonly yaml: string } | null>(
-    null,
-  );
-  const value = text === null ? null : objectIn(text);
+  const [converted, setConverted] = useState<{
+    readonly text: string;
+    readonly yaml: string;
+  } | null>(null);
+  const value = text === null ? null : getCachedJsonObject(text);
   useEffect(() => {
     if (text === null || value === null) return;
     let isCurrent = true;
-    void toYaml(value).then((yaml) => isCurrent && setWritten({ text, yaml }));
+    void toYaml(value).then((yaml) => isCurrent && setConverted({ text, yaml }));
     return () => {
       isCurrent = false;
     };
   }, [text, value, toYaml]);
-  return written !== null && written.text === text ? written.yaml : null;
+  return converted !== null && converted.text === text ? converted.yaml : null;
 }
 
-const read = new Map<string, object | null>();
-/** Values that are remembered; each is read on every drawing. */
-const REMEMBERED = 16;
+const parseCache = new Map<string, object | null>();
+/** Parsed values are cached because they are needed on every render. */
+const MAX_CACHED_VALUES = 16;
 
-function objectIn(text: string): object | null {
-  const known = read.get(text);
-  if (known !== undefined) return known;
-  const found = parsed(text);
-  if (read.size >= REMEMBERED) read.clear();
-  read.set(text, found);
-  return found;
+function getCachedJsonObject(text: string): object | null {
+  const cached = parseCache.get(text);
+  if (cached !== undefined) return cached;
+  const value = parseJsonObject(text);
+  if (parseCache.size >= MAX_CACHED_VALUES) parseCache.clear();
+  parseCache.set(text, value);
+  return value;
 }
 
-function parsed(text: string): object | null {
+function parseJsonObject(text: string): object | null {
   if (!/^\s*[[{]/.test(text)) return null;
   try {
     const value: unknown = JSON.parse(text);
@@ -172,17 +190,17 @@ function parsed(text: string): object | null {
   }
 }
 
-/** As `etcdctl get -w json` names them. */
-function Facts({ kv }: { kv: KeyView }) {
-  const facts: readonly (readonly [string, string])[] = [
-    ['create_revision', printCount(kv.create)],
-    ['mod_revision', printCount(kv.mod)],
-    ['version', printCount(kv.version)],
-    ['lease', printLease(kv.lease)],
+/** Shows a key's metadata with the field names of `etcdctl get -w json`. */
+function KeyMetadata({ kv }: { kv: KeyView }) {
+  const fields: readonly (readonly [string, string])[] = [
+    ['create_revision', formatThousands(kv.create)],
+    ['mod_revision', formatThousands(kv.mod)],
+    ['version', formatThousands(kv.version)],
+    ['lease', formatLeaseId(kv.lease)],
   ];
   return (
     <dl>
-      {facts.map(([name, value]) => (
+      {fields.map(([name, value]) => (
         <div key={name}>
           <dt>{name}</dt>
           <dd data-fact={name}>{value}</dd>
@@ -192,15 +210,15 @@ function Facts({ kv }: { kv: KeyView }) {
   );
 }
 
-interface VersionsProps {
+interface VersionTableProps {
   readonly versions: readonly KeyView[];
-  /** Revision of the version that stands above. */
-  readonly shown: number;
+  /** Revision of the version shown above the table. */
+  readonly shownRevision: number;
   readonly onRevision: (revision: number) => void;
-  readonly texts: EtcdTexts;
+  readonly texts: StoreTexts;
 }
 
-function Versions({ versions, shown, onRevision, texts }: VersionsProps) {
+function VersionTable({ versions, shownRevision, onRevision, texts }: VersionTableProps) {
   return (
     <div className="etcd-scroll">
       <table className="etcd-twin etcd-versions">
@@ -213,7 +231,7 @@ function Versions({ versions, shown, onRevision, texts }: VersionsProps) {
               mod={mod}
               version={version}
               value={value}
-              isShown={mod === shown}
+              isShown={mod === shownRevision}
               onRevision={onRevision}
               texts={texts}
             />
@@ -224,7 +242,7 @@ function Versions({ versions, shown, onRevision, texts }: VersionsProps) {
   );
 }
 
-/** A version never changes: of hundreds only the newest is made. */
+/** Memoized because versions never change: of hundreds of rows, only the newest renders. */
 const VersionRow = memo(function VersionRow({
   mod,
   version,
@@ -233,16 +251,16 @@ const VersionRow = memo(function VersionRow({
   onRevision,
   texts,
 }: Pick<KeyView, 'mod' | 'version' | 'value'> &
-  Pick<VersionsProps, 'onRevision' | 'texts'> & { readonly isShown: boolean }) {
+  Pick<VersionTableProps, 'onRevision' | 'texts'> & { readonly isShown: boolean }) {
   return (
     <tr aria-current={isShown ? 'true' : undefined}>
       <th scope="row">
         <button type="button" onClick={() => onRevision(mod)}>
-          {printCount(mod)}
+          {formatThousands(mod)}
         </button>
       </th>
       <td>{version === 0 ? '–' : version}</td>
-      <td className="mono">{version === 0 ? texts.delete : glanceOf(value)}</td>
+      <td className="mono">{version === 0 ? texts.delete : formatValuePreview(value)}</td>
     </tr>
   );
 });

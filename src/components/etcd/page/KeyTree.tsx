@@ -1,26 +1,35 @@
+/** Key tree of the etcd browser. */
+
 import './store.css';
 import { type FocusEvent, type KeyboardEvent, memo, useMemo, useRef, useState } from 'react';
 import type { EtcdView } from '../browse';
-import { glanceOf, printCount } from './printStore';
-import type { EtcdTexts } from './storeTexts';
-import { type TreeRow, treeRows } from './treeRows';
+import { formatThousands, formatValuePreview } from './printStore';
+import type { StoreTexts } from './storeTexts';
+import { buildTreeRows, type TreeRow } from './treeRows';
 
 interface KeyTreeProps {
   readonly view: Pick<EtcdView, 'keys' | 'moreKeys' | 'writes' | 'revision'>;
-  /** The key whose value stands beside. */
-  readonly chosen: string | null;
-  readonly onChoose: (key: string) => void;
-  readonly texts: EtcdTexts;
+  /** The key whose value is shown next to the tree. */
+  readonly selectedKey: string | null;
+  readonly onSelectKey: (key: string) => void;
+  readonly texts: StoreTexts;
 }
 
-/** Keys by their `/`, as they were at a revision; what was written at it is marked. */
-export function KeyTree({ view, chosen, onChoose, texts }: KeyTreeProps) {
+/**
+ * Shows the keys at a revision as a tree split at `/`, and marks those written at that revision.
+ */
+export function KeyTree({ view, selectedKey, onSelectKey, texts }: KeyTreeProps) {
   const { keys, moreKeys, writes, revision } = view;
   const [closed, setClosed] = useState<ReadonlySet<string>>(new Set());
   const rows = useMemo(() => {
-    const gone = writes.find((write) => write.revision === revision)?.deletes ?? [];
-    const still = new Set(keys.map(({ key }) => key));
-    return treeRows({ keys, gone: gone.filter((key) => !still.has(key)), revision, closed });
+    const deletedKeys = writes.find((write) => write.revision === revision)?.deletes ?? [];
+    const liveKeys = new Set(keys.map(({ key }) => key));
+    return buildTreeRows({
+      keys,
+      deletedKeys: deletedKeys.filter((key) => !liveKeys.has(key)),
+      revision,
+      closed,
+    });
   }, [keys, writes, revision, closed]);
   function toggle(path: string, open: boolean): void {
     setClosed((before) => {
@@ -30,11 +39,11 @@ export function KeyTree({ view, chosen, onChoose, texts }: KeyTreeProps) {
       return next;
     });
   }
-  const { ref, stop, onKeyDown, onFocus } = useTreeKeys({
+  const { ref, stop, onKeyDown, onFocus } = useTreeKeyboard({
     rows,
-    chosen,
+    selectedKey,
     onToggle: toggle,
-    onChoose,
+    onSelectKey,
   });
   if (rows.length === 0) return <p className="look">{texts.emptyHere}</p>;
   return (
@@ -51,34 +60,34 @@ export function KeyTree({ view, chosen, onChoose, texts }: KeyTreeProps) {
           <Row
             key={row.path}
             row={row}
-            isChosen={row.path === chosen}
-            isStop={row.path === stop}
+            isSelected={row.path === selectedKey}
+            isTabStop={row.path === stop}
             onPress={() => {
               if (row.kind === 'folder') toggle(row.path, !row.isOpen);
-              else onChoose(row.path);
+              else onSelectKey(row.path);
             }}
             texts={texts}
           />
         ))}
       </div>
-      {moreKeys > 0 && <p className="look">{texts.moreKeys(printCount(moreKeys))}</p>}
+      {moreKeys > 0 && <p className="look">{texts.moreKeys(formatThousands(moreKeys))}</p>}
     </>
   );
 }
 
 interface RowProps {
   readonly row: TreeRow;
-  readonly isChosen: boolean;
-  readonly isStop: boolean;
+  readonly isSelected: boolean;
+  readonly isTabStop: boolean;
   readonly onPress: () => void;
-  readonly texts: EtcdTexts;
+  readonly texts: StoreTexts;
 }
 
-/** Equal rows are the same row: the tree is made anew with every write. */
+/** Rows are compared by value, because every write rebuilds the tree. */
 const Row = memo(
-  function Row({ row, isChosen, isStop, onPress, texts }: RowProps) {
+  function Row({ row, isSelected, isTabStop, onPress, texts }: RowProps) {
     const { path, name, level, kind, isOpen, count, key, isChanged } = row;
-    const mark = kind === 'gone' ? texts.deleted : texts.changed;
+    const changeLabel = kind === 'gone' ? texts.deleted : texts.changed;
     return (
       // biome-ignore lint/a11y/useKeyWithClickEvents: the tree around it hears the keys
       <div
@@ -89,9 +98,9 @@ const Row = memo(
         aria-level={level}
         aria-posinset={row.position}
         aria-setsize={row.siblings}
-        aria-selected={isChosen}
+        aria-selected={isSelected}
         aria-expanded={kind === 'folder' ? isOpen : undefined}
-        tabIndex={isStop ? 0 : -1}
+        tabIndex={isTabStop ? 0 : -1}
         onClick={onPress}
       >
         <span className="twist" aria-hidden="true">
@@ -106,19 +115,19 @@ const Row = memo(
               : ''}
         </span>
         <span className="name">{name}</span>
-        {isChanged && <span className="unseen">{mark}</span>}
+        {isChanged && <span className="unseen">{changeLabel}</span>}
         <span className="glance">
           {kind === 'folder'
-            ? !isOpen && texts.keyCount(printCount(count))
-            : key && glanceOf(key.value)}
+            ? !isOpen && texts.keyCount(formatThousands(count))
+            : key && formatValuePreview(key.value)}
         </span>
-        <span className="revision">{row.revision === 0 ? '' : printCount(row.revision)}</span>
+        <span className="revision">{row.revision === 0 ? '' : formatThousands(row.revision)}</span>
       </div>
     );
   },
   (before, after) =>
-    before.isChosen === after.isChosen &&
-    before.isStop === after.isStop &&
+    before.isSelected === after.isSelected &&
+    before.isTabStop === after.isTabStop &&
     before.texts === after.texts &&
     isSameRow(before.row, after.row),
 );
@@ -139,57 +148,64 @@ function isSameRow(a: TreeRow, b: TreeRow): boolean {
   );
 }
 
-interface TreeKeysInput {
+interface TreeKeyboardInput {
   readonly rows: readonly TreeRow[];
-  readonly chosen: string | null;
+  readonly selectedKey: string | null;
   readonly onToggle: (path: string, open: boolean) => void;
-  readonly onChoose: (key: string) => void;
+  readonly onSelectKey: (key: string) => void;
 }
 
-/** The keys of a tree (WAI-ARIA Authoring Practices, Tree View): one Tab stop, arrows inside. */
-function useTreeKeys({ rows, chosen, onToggle, onChoose }: TreeKeysInput) {
+/**
+ * Keyboard navigation of a tree (WAI-ARIA Authoring Practices, Tree View): one Tab stop, arrow keys
+ * within.
+ */
+function useTreeKeyboard({ rows, selectedKey, onToggle, onSelectKey }: TreeKeyboardInput) {
   const ref = useRef<HTMLDivElement>(null);
-  const [last, setLast] = useState<string | null>(null);
-  const has = (path: string | null) => rows.some((row) => row.path === path);
-  const stop = has(last) ? last : has(chosen) ? chosen : (rows[0]?.path ?? null);
+  const [focusedPath, setFocusedPath] = useState<string | null>(null);
+  const hasRow = (path: string | null) => rows.some((row) => row.path === path);
+  const stop = hasRow(focusedPath)
+    ? focusedPath
+    : hasRow(selectedKey)
+      ? selectedKey
+      : (rows[0]?.path ?? null);
 
-  function go(row: TreeRow | undefined): void {
+  function focusRow(row: TreeRow | undefined): void {
     if (row === undefined) return;
-    setLast(row.path);
+    setFocusedPath(row.path);
     const items = ref.current?.querySelectorAll<HTMLElement>('[role="treeitem"]') ?? [];
     [...items].find((item) => item.dataset.path === row.path)?.focus();
   }
 
   function onKeyDown(event: KeyboardEvent): void {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
-    const at = rows.findIndex(({ path }) => path === stop);
-    const row = rows[at];
+    const index = rows.findIndex(({ path }) => path === stop);
+    const row = rows[index];
     if (row === undefined) return;
     switch (event.key) {
       case 'ArrowDown':
-        go(rows[at + 1]);
+        focusRow(rows[index + 1]);
         break;
       case 'ArrowUp':
-        go(rows[at - 1]);
+        focusRow(rows[index - 1]);
         break;
       case 'Home':
-        go(rows[0]);
+        focusRow(rows[0]);
         break;
       case 'End':
-        go(rows.at(-1));
+        focusRow(rows.at(-1));
         break;
       case 'ArrowRight':
         if (row.kind === 'folder' && !row.isOpen) onToggle(row.path, true);
-        else if (row.kind === 'folder') go(rows[at + 1]);
+        else if (row.kind === 'folder') focusRow(rows[index + 1]);
         break;
       case 'ArrowLeft':
         if (row.kind === 'folder' && row.isOpen) onToggle(row.path, false);
-        else go(rows.find(({ path }) => path === row.parent));
+        else focusRow(rows.find(({ path }) => path === row.parent));
         break;
       case 'Enter':
       case ' ':
         if (row.kind === 'folder') onToggle(row.path, !row.isOpen);
-        else onChoose(row.path);
+        else onSelectKey(row.path);
         break;
       default:
         return;
@@ -200,7 +216,7 @@ function useTreeKeys({ rows, chosen, onToggle, onChoose }: TreeKeysInput) {
 
   function onFocus(event: FocusEvent): void {
     const { path } = (event.target as HTMLElement).dataset;
-    if (path !== undefined) setLast(path);
+    if (path !== undefined) setFocusedPath(path);
   }
 
   return { ref, stop, onKeyDown, onFocus };

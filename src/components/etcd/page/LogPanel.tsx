@@ -1,40 +1,42 @@
+/** Panel that compares the Raft logs of all members. */
+
 import './raft.css';
 import { memo, useMemo } from 'react';
 import { changeView } from '../../../store/store';
 import { Drawing } from '../../../ui/Drawing';
-import { part } from '../../../ui/later';
+import { lazyComponent } from '../../../ui/later';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import { usePicking } from '../../../ui/usePicking';
+import { usePanelSelection } from '../../../ui/usePicking';
 import type { PanelProps } from '../../../ui/viewProps';
 import { drawLog } from './drawLog';
 import { type LogInput, layoutLog } from './logLayout';
-import { texts as allTexts, type RaftTexts } from './raftTexts';
-import { type RaftWorld, readWorld } from './world';
+import { raftTexts as allTexts, type RaftTexts } from './raftTexts';
+import { type RaftWorld, readRaftWorld } from './world';
 
-// Fetched with the first table that is asked for.
-const TableTwin = part(() => import('./TableTwin'));
+// Loaded when the table view is first opened.
+const TableTwin = lazyComponent(() => import('./TableTwin'));
 
-/** Everything is half as large again on a projector, so that nothing is smaller than 18 px. */
-const PROJECTOR = 1.5;
-/** Below this there is no room for what members are called. */
-const BRIEF = 560;
+/** Scale on a projector, so that no text is smaller than 18 px. */
+const PROJECTOR_SCALE = 1.5;
+/** Below this width, member roles do not fit. */
+const BRIEF_LAYOUT_MAX_WIDTH = 560;
 
 /** The members' logs side by side, aligned by index. */
 export default function LogPanel({ instant, size, variant, side, differing }: PanelProps) {
   const { store } = useOrrery();
   const { lang, tableView } = useOrreryState(({ view }) => view);
-  const { selection, onSelect } = usePicking(side);
+  const { selection, onSelect } = usePanelSelection(side);
   const texts = allTexts[lang];
-  const world = useMemo(() => readWorld(instant.objects), [instant.objects]);
+  const world = useMemo(() => readRaftWorld(instant.objects), [instant.objects]);
   if (world.members.length === 0) return null;
-  const look = logLook(world, texts);
-  const isOnWall = variant === 'projector';
+  const summary = summarizeLogs(world, texts);
+  const isProjector = variant === 'projector';
   return (
     <div className={`raft ${variant}`}>
       <figure className="raft-figure" data-figure="log">
         <figcaption className="raft-head">
           <span className="label">{texts.logs}</span>
-          <span className="look">{look}</span>
+          <span className="look">{summary}</span>
           <button
             type="button"
             className="tool"
@@ -54,13 +56,13 @@ export default function LogPanel({ instant, size, variant, side, differing }: Pa
             selection={selection}
             differing={differing}
             texts={texts}
-            form={isOnWall ? 'tiny' : size.width < BRIEF ? 'brief' : 'full'}
-            scale={isOnWall ? PROJECTOR : 1}
-            caption={`${texts.logs}: ${look}`}
+            form={isProjector ? 'tiny' : size.width < BRIEF_LAYOUT_MAX_WIDTH ? 'brief' : 'full'}
+            scale={isProjector ? PROJECTOR_SCALE : 1}
+            caption={`${texts.logs}: ${summary}`}
             onSelect={onSelect}
           />
         )}
-        {!isOnWall && !tableView && <Legend world={world} texts={texts} />}
+        {!isProjector && !tableView && <Legend world={world} texts={texts} />}
       </figure>
     </div>
   );
@@ -92,36 +94,36 @@ const LogFigure = memo(function LogFigure(props: LogFigureProps) {
   );
 });
 
-/** One line on what the logs have in common, computed from them. */
-export function logLook(world: RaftWorld, texts: RaftTexts): string {
-  const differing = firstDifference(world);
-  if (differing !== null) return texts.logLook.differ(differing);
+/** Summarizes in one line how far the logs agree. */
+export function summarizeLogs(world: RaftWorld, texts: RaftTexts): string {
+  const conflictIndex = findFirstConflict(world);
+  if (conflictIndex !== null) return texts.logSummary.differ(conflictIndex);
   const commit = Math.max(0, ...world.members.map((member) => member.commit));
   const last = Math.max(0, ...world.members.map((member) => member.last));
   const same = world.members.every((member) => member.last === last && member.commit === commit);
-  return same && commit === last ? texts.logLook.same : texts.logLook.behind(commit);
+  return same && commit === last ? texts.logSummary.same : texts.logSummary.behind(commit);
 }
 
-function firstDifference(world: RaftWorld): number | null {
+function findFirstConflict(world: RaftWorld): number | null {
   const terms = new Map<number, number>();
-  const found: number[] = [];
+  const conflicts: number[] = [];
   for (const { log } of world.members) {
     for (const { index, term } of log) {
-      const known = terms.get(index);
-      if (known !== undefined && known !== term) found.push(index);
+      const seenTerm = terms.get(index);
+      if (seenTerm !== undefined && seenTerm !== term) conflicts.push(index);
       else terms.set(index, term);
     }
   }
-  return found.length === 0 ? null : Math.min(...found);
+  return conflicts.length === 0 ? null : Math.min(...conflicts);
 }
 
-/** Only for the shapes that are there and cannot carry words. */
+/** Explains only the unlabeled shapes that are currently drawn. */
 function Legend({ world, texts }: { world: RaftWorld; texts: RaftTexts }) {
   const { legend } = texts;
-  const uncommitted = world.members.some(({ log, commit }) =>
+  const hasUncommitted = world.members.some(({ log, commit }) =>
     log.some(({ index }) => index > commit),
   );
-  const timers = world.members.some(({ timer }) => timer !== null);
+  const hasTimers = world.members.some(({ timer }) => timer !== null);
   return (
     <p className="raft-legend">
       <span>
@@ -129,7 +131,7 @@ function Legend({ world, texts }: { world: RaftWorld; texts: RaftTexts }) {
         <i className="swatch even" />
         {legend.term}
       </span>
-      {uncommitted && (
+      {hasUncommitted && (
         <span>
           <i className="swatch dashed" />
           {legend.uncommitted}
@@ -143,7 +145,7 @@ function Legend({ world, texts }: { world: RaftWorld; texts: RaftTexts }) {
         <i className="dot" />
         {legend.applied}
       </span>
-      {timers && (
+      {hasTimers && (
         <span>
           <i className="arc" />
           {legend.timer}

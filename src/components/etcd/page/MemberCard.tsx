@@ -1,53 +1,57 @@
-import { memberOf, membersOf, networkOf } from '../../../store/selectors';
-import { useAnswer, useChart, useIsStill, useMoment } from '../../../ui/asking';
+/** Inspector card for an etcd member. */
+
+import { findMember, findNetwork, getMembers } from '../../../store/selectors';
+import { useChart, useIsPaused, useMomentKey, usePlayerQuery } from '../../../ui/asking';
 import {
   CardHead,
-  type DueRow,
   Fields,
+  LazyWhyCard,
   RawState,
-  Recent,
+  RecentEvents,
   StateLine,
-  useFire,
+  type TimerRow,
+  useFireEvent,
   WhatNext,
-  Why,
 } from '../../../ui/card';
-import { type CardText, useCardSay } from '../../../ui/cardWords';
-import type { Say } from '../../../ui/i18n';
-import { part } from '../../../ui/later';
-import { printDuration, printTime } from '../../../ui/narration';
+import { type CardLabelKey, useCardTranslate } from '../../../ui/cardWords';
+import type { Translate } from '../../../ui/i18n';
+import { lazyComponent } from '../../../ui/later';
+import { formatFactDuration, formatRunTime } from '../../../ui/narration';
 import { useOrreryState } from '../../../ui/orrery';
 import type { MemberView } from '../types';
-import { appearanceOf, roleSentence } from './memberWords';
+import { describeMemberRole, getMemberAppearance } from './memberWords';
 
-// Brings the layout library along.
-const StatechartFigure = part(() => import('../../../ui/chart/Statechart'));
+// Loaded lazily because it pulls in the layout library.
+const StatechartFigure = lazyComponent(() => import('../../../ui/chart/Statechart'));
 
-/** Everything the simulation knows about one etcd member at this instant. */
+/** Shows a member's full state at the cursor. */
 export default function MemberCard({ id }: { id: string }) {
-  const say = useCardSay();
-  const member = useOrreryState(({ instant }) => memberOf(instant.objects, id));
+  const t = useCardTranslate();
+  const member = useOrreryState(({ instant }) => findMember(instant.objects, id));
   return member === null ? (
-    <p className="hint">{say('inspector.gone')}</p>
+    <p className="hint">{t('inspector.gone')}</p>
   ) : (
-    <Known member={member} />
+    <MemberDetails member={member} />
   );
 }
 
-function Known({ member }: { member: MemberView }) {
-  const say = useCardSay();
-  const network = useOrreryState(({ instant }) => networkOf(instant.objects));
+function MemberDetails({ member }: { member: MemberView }) {
+  const t = useCardTranslate();
+  const network = useOrreryState(({ instant }) => findNetwork(instant.objects));
   const lang = useOrreryState(({ view }) => view.lang);
-  const isLed = useOrreryState(({ instant }) => membersOf(instant.objects).some(leads));
-  const isStill = useIsStill();
+  const hasLeader = useOrreryState(({ instant }) =>
+    getMembers(instant.objects).some(isRunningLeader),
+  );
+  const isStill = useIsPaused();
   const chart = useChart(member.id, `${member.status} ${member.role}`);
-  const fire = useFire(member.name);
+  const fire = useFireEvent(member.name);
   const role = <StateLine role={member.role} />;
   return (
-    <article data-entity={member.id} data-state={appearanceOf(member)}>
+    <article data-entity={member.id} data-state={getMemberAppearance(member)}>
       <CardHead
-        glyph={appearanceOf(member)}
+        glyph={getMemberAppearance(member)}
         name={member.id}
-        sentence={roleSentence(member, network)[lang]}
+        sentence={describeMemberRole(member, network)[lang]}
       />
       {chart === null ? (
         role
@@ -56,52 +60,54 @@ function Known({ member }: { member: MemberView }) {
           key={member.id}
           chart={chart}
           lang={lang}
-          isStill={isStill}
+          isPaused={isStill}
           onFire={fire}
-          meanwhile={role}
+          fallback={role}
         />
       )}
       <MemberFields member={member} />
-      <Why selection={isLed || member.exit !== '' || member.isEmpty ? member.id : 'leader'} />
+      <LazyWhyCard
+        selection={hasLeader || member.exit !== '' || member.isEmpty ? member.id : 'leader'}
+      />
       <Ballots member={member} />
       <ProgressTable member={member} />
       {member.status !== 'stopped' && (
-        <WhatNext dues={duesOf(member, say)} chart={chart} onFire={fire} />
+        <WhatNext timers={toDueRows(member, t)} chart={chart} onFire={fire} />
       )}
-      <Recent entity={member.id} />
+      <RecentEvents entity={member.id} />
       <RawState entity={member.id} />
     </article>
   );
 }
 
-function duesOf(member: MemberView, say: Say<CardText>): readonly DueRow[] {
-  return dueOf(member).map(({ at, text, values, tone }) => ({
+function toDueRows(member: MemberView, t: Translate<CardLabelKey>): readonly TimerRow[] {
+  return listPendingTimers(member).map(({ at, text, values, tone }) => ({
     key: `${text} ${at}`,
     at,
-    text: say(text, values),
+    text: t(text, values),
     tone,
   }));
 }
 
-function leads({ role, status }: MemberView): boolean {
+function isRunningLeader({ role, status }: MemberView): boolean {
   return role === 'leader' && status === 'running';
 }
 
-/** What a member remembers; what the newest event changed is told with its old value, the rest stays quiet. */
+/** Lists a member's fields. Those that the latest event changed also show their old value. */
 function MemberFields({ member }: { member: MemberView }) {
-  const say = useCardSay();
-  const isStill = useIsStill();
-  const moment = useMoment();
+  const t = useCardTranslate();
+  const isStill = useIsPaused();
+  const moment = useMomentKey();
   const hasEvent = useOrreryState(({ instant }) => instant.event !== null);
-  const ask = isStill && hasEvent ? { entity: member.id } : null;
-  const answer = useAnswer('before', ask, `${moment} ${member.id}`);
+  const query = isStill && hasEvent ? { entity: member.id } : null;
+  const answer = usePlayerQuery('before', query, `${moment} ${member.id}`);
   const before = isStill && answer?.kind === 'member' ? answer : null;
   return (
     <section>
-      <h3>{say('inspector.fields')}</h3>
+      <h3>{t('inspector.fields')}</h3>
       <Fields
-        rows={memberFields(member, before, say('inspector.none')).map(({ label, value, old }) => ({
-          name: say(label),
+        rows={getMemberFields(member, before, t('inspector.none')).map(({ label, value, old }) => ({
+          name: t(label),
           value,
           old,
         }))}
@@ -110,28 +116,31 @@ function MemberFields({ member }: { member: MemberView }) {
   );
 }
 
-/** A field of a member as text, so that two moments can be compared. */
-interface Field {
-  readonly label: CardText;
+/** A member field as text, so that two instants can be compared. */
+interface MemberField {
+  readonly label: CardLabelKey;
   readonly value: string;
-  /** What it was before the newest event; null = the same, or not known. */
+  /** The value before the latest event; null if it is unchanged or unknown. */
   readonly old: string | null;
 }
 
-/** Compared with the member before the newest event, when that is known. */
-export function memberFields(
+/** Returns a member's fields, compared with its state before the latest event if that is known. */
+export function getMemberFields(
   member: MemberView,
   before: MemberView | null,
   none: string,
-): readonly Field[] {
-  const was = before === null ? null : valuesOf(before, none);
-  return valuesOf(member, none).map(([label, value], i) => {
-    const old = was?.[i]?.[1] ?? value;
+): readonly MemberField[] {
+  const previous = before === null ? null : formatFieldValues(before, none);
+  return formatFieldValues(member, none).map(([label, value], i) => {
+    const old = previous?.[i]?.[1] ?? value;
     return { label, value, old: old === value ? null : old };
   });
 }
 
-function valuesOf(member: MemberView, none: string): readonly (readonly [CardText, string])[] {
+function formatFieldValues(
+  member: MemberView,
+  none: string,
+): readonly (readonly [CardLabelKey, string])[] {
   const { term, vote, commit, applied, last, lastTerm, lead, durable, timer } = member;
   return [
     ['inspector.term', String(term)],
@@ -141,18 +150,18 @@ function valuesOf(member: MemberView, none: string): readonly (readonly [CardTex
     ['inspector.last', `${last} (T${lastTerm})`],
     ['inspector.lead', lead ?? none],
     ['inspector.durable', String(durable)],
-    ['inspector.timer', timer === null ? none : printTime(timer.dueAt)],
+    ['inspector.timer', timer === null ? none : formatRunTime(timer.dueAt)],
   ];
 }
 
-/** Who has voted for a candidate, and who has not. */
+/** Lists the votes granted to and denied to a candidate. */
 function Ballots({ member }: { member: MemberView }) {
-  const say = useCardSay();
+  const t = useCardTranslate();
   if (member.ballots.length === 0) return null;
   const term = member.role === 'precandidate' ? member.term + 1 : member.term;
   return (
     <section>
-      <h3>{say('inspector.ballots', { term })}</h3>
+      <h3>{t('inspector.ballots', { term })}</h3>
       <ul className="verdicts">
         {member.ballots.map((ballot) => (
           <li key={ballot.from}>
@@ -167,29 +176,29 @@ function Ballots({ member }: { member: MemberView }) {
 }
 
 function Verdict({ granted }: { granted: boolean }) {
-  const say = useCardSay();
+  const t = useCardTranslate();
   return (
     <span className={granted ? 'yes' : 'no'}>
       <span aria-hidden="true">{granted ? '✓' : '✕'}</span>
-      <span className="unseen">{say(granted ? 'inspector.yes' : 'inspector.no')}</span>
+      <span className="unseen">{t(granted ? 'inspector.yes' : 'inspector.no')}</span>
     </span>
   );
 }
 
 function ProgressTable({ member }: { member: MemberView }) {
-  const say = useCardSay();
+  const t = useCardTranslate();
   if (member.progress.length === 0) return null;
   return (
     <section>
-      <h3 id="progress-title">{say('inspector.progress')}</h3>
+      <h3 id="progress-title">{t('inspector.progress')}</h3>
       <table className="small" aria-labelledby="progress-title">
         <thead>
           <tr>
-            <th scope="col">{say('inspector.member')}</th>
-            <th scope="col">{say('inspector.match')}</th>
-            <th scope="col">{say('inspector.nextIndex')}</th>
-            <th scope="col">{say('inspector.progressState')}</th>
-            <th scope="col">{say('inspector.heard')}</th>
+            <th scope="col">{t('inspector.member')}</th>
+            <th scope="col">{t('inspector.match')}</th>
+            <th scope="col">{t('inspector.nextIndex')}</th>
+            <th scope="col">{t('inspector.progressState')}</th>
+            <th scope="col">{t('inspector.heard')}</th>
           </tr>
         </thead>
         <tbody>
@@ -210,29 +219,29 @@ function ProgressTable({ member }: { member: MemberView }) {
   );
 }
 
-interface Due {
+interface PendingTimer {
   readonly at: number;
-  readonly text: CardText;
+  readonly text: CardLabelKey;
   readonly values: Readonly<Record<string, string | number>>;
-  /** What goes wrong if nothing comes in between. */
+  /** `warn` marks something that will fail unless another event comes first. */
   readonly tone: 'plain' | 'warn';
 }
 
-/** What a member will do by itself if nothing reaches it before: its timers, in the order they ring. */
-export function dueOf(member: MemberView): readonly Due[] {
+/** Returns what a member will do if no message reaches it first: its timers, in firing order. */
+export function listPendingTimers(member: MemberView): readonly PendingTimer[] {
   if (member.status !== 'running') return [];
   return [
-    heartbeat(member),
-    quorumCheck(member),
-    election(member),
-    sync(member),
-    ...requests(member),
+    getHeartbeatTimer(member),
+    getQuorumCheckTimer(member),
+    getElectionTimer(member),
+    getSyncTimer(member),
+    ...getRequestTimers(member),
   ]
     .filter((due) => due !== null)
-    .sort((one, other) => one.at - other.at);
+    .sort((a, b) => a.at - b.at);
 }
 
-function heartbeat({ heartbeatDueAt, progress }: MemberView): Due | null {
+function getHeartbeatTimer({ heartbeatDueAt, progress }: MemberView): PendingTimer | null {
   if (heartbeatDueAt === null) return null;
   const peers = progress.map(({ name }) => name).join(', ');
   return peers === ''
@@ -240,7 +249,7 @@ function heartbeat({ heartbeatDueAt, progress }: MemberView): Due | null {
     : { at: heartbeatDueAt, text: 'due.heartbeat', values: { peers }, tone: 'plain' };
 }
 
-function quorumCheck({ quorumCheck }: MemberView): Due | null {
+function getQuorumCheckTimer({ quorumCheck }: MemberView): PendingTimer | null {
   if (quorumCheck === null) return null;
   const { dueAt, active, needed, passing } = quorumCheck;
   const values = { active: active.length, needed };
@@ -249,19 +258,19 @@ function quorumCheck({ quorumCheck }: MemberView): Due | null {
     : { at: dueAt, text: 'due.quorumFail', values, tone: 'warn' };
 }
 
-function election({ timer }: MemberView): Due | null {
+function getElectionTimer({ timer }: MemberView): PendingTimer | null {
   if (timer === null) return null;
-  const timeout = printDuration(timer.timeout);
+  const timeout = formatFactDuration(timer.timeout);
   return { at: timer.dueAt, text: 'due.election', values: { timeout }, tone: 'plain' };
 }
 
-function sync({ syncingUntil }: MemberView): Due | null {
+function getSyncTimer({ syncingUntil }: MemberView): PendingTimer | null {
   return syncingUntil === null
     ? null
     : { at: syncingUntil, text: 'due.sync', values: {}, tone: 'plain' };
 }
 
-function requests({ waiting }: MemberView): Due[] {
+function getRequestTimers({ waiting }: MemberView): PendingTimer[] {
   return waiting.map(({ label, dueAt }) => ({
     at: dueAt,
     text: 'due.request',

@@ -1,15 +1,17 @@
-import { attrs, type Layer, layer, say } from '../../../ui/svg';
+/** The revision axis of the etcd browser, and its SVG drawing. */
+
+import { getOrCreateLayer, type Layer, setAttrs, setTexts } from '../../../ui/svg';
 import './store.css';
 import { select } from 'd3-selection';
 import type { KeyboardEvent } from 'react';
 import { memo, useMemo } from 'react';
 import { Drawing } from '../../../ui/Drawing';
-import { changed } from '../../../ui/svg';
+import { filterChanged } from '../../../ui/svg';
 import type { EtcdView, StoreView } from '../browse';
-import type { AxisMarks, LaneMark, Plate, WriteMark } from './axisLayout';
-import { layoutAxis, PAD, SLIDER } from './axisLayout';
-import { printCount } from './printStore';
-import type { EtcdTexts } from './storeTexts';
+import type { AxisMarks, ValuePlate, WatchLaneMark, WriteMark } from './axisLayout';
+import { AXIS_PADDING, layoutRevisionAxis, SLIDER_Y } from './axisLayout';
+import { formatThousands } from './printStore';
+import type { StoreTexts } from './storeTexts';
 
 interface RevisionAxisProps {
   readonly view: EtcdView;
@@ -17,16 +19,16 @@ interface RevisionAxisProps {
   readonly width: number;
   readonly scale: number;
   readonly selection: string | null;
-  readonly texts: EtcdTexts;
+  readonly texts: StoreTexts;
   readonly onRevision: (revision: number) => void;
   readonly onSelect: (id: string | null) => void;
 }
 
-/** The slider that travels in time inside etcd, and the watches along the same axis. */
+/** The slider that selects a revision, with the watches drawn along the same axis. */
 export const RevisionAxis = memo(function RevisionAxis(props: RevisionAxisProps) {
   const { view, store, width, scale, selection, texts, onRevision, onSelect } = props;
   const marks = useMemo(
-    () => layoutAxis({ view, store, width: width / scale, selection, texts }),
+    () => layoutRevisionAxis({ view, store, width: width / scale, selection, texts }),
     [view, store, width, scale, selection, texts],
   );
   return (
@@ -35,16 +37,16 @@ export const RevisionAxis = memo(function RevisionAxis(props: RevisionAxisProps)
         className="etcd-axis-drawing"
         caption={texts.axis}
         marks={marks}
-        draw={drawAxis}
+        draw={drawRevisionAxis}
         scale={scale}
         onSelect={onSelect}
       />
-      <Slider {...{ view, store, texts, onRevision }} />
+      <RevisionSlider {...{ view, store, texts, onRevision }} />
     </div>
   );
 });
 
-export function Slider({
+export function RevisionSlider({
   view,
   store,
   texts,
@@ -52,10 +54,10 @@ export function Slider({
 }: Pick<RevisionAxisProps, 'view' | 'store' | 'texts' | 'onRevision'>) {
   const { revision, newest, member } = view;
   const { compacted } = store;
-  const isPast = revision < compacted;
-  const says = [
-    texts.sliderValue(printCount(revision), printCount(newest)),
-    isPast ? texts.sliderPast : revision > store.revision ? texts.sliderBeyond(member) : '',
+  const isCompacted = revision < compacted;
+  const valueTextParts = [
+    texts.sliderValue(formatThousands(revision), formatThousands(newest)),
+    isCompacted ? texts.sliderPast : revision > store.revision ? texts.sliderBeyond(member) : '',
   ];
   return (
     <input
@@ -66,12 +68,12 @@ export function Slider({
       value={revision}
       disabled={newest <= 1}
       aria-label={texts.slider}
-      aria-valuetext={says.filter((part) => part !== '').join(', ')}
+      aria-valuetext={valueTextParts.filter((part) => part !== '').join(', ')}
       onChange={(event) => onRevision(Number(event.currentTarget.value))}
       onKeyDown={(event) => {
-        const next = afterKey(event, revision, newest);
+        const next = getRevisionForKey(event, revision, newest);
         if (next === null) return;
-        // The page has a meaning of its own for these keys.
+        // The page binds these keys to other shortcuts.
         event.preventDefault();
         event.stopPropagation();
         if (next !== revision) onRevision(next);
@@ -80,21 +82,23 @@ export function Slider({
   );
 }
 
-/** Where a key moves the slider; null = it is no key of a slider. */
-function afterKey(
+/**
+ * Returns the revision to which a key press moves the slider, or null if it is not a slider key.
+ */
+function getRevisionForKey(
   { key, altKey, ctrlKey, metaKey, shiftKey }: KeyboardEvent,
-  at: number,
+  current: number,
   newest: number,
 ) {
   if (altKey || ctrlKey || metaKey || shiftKey) return null;
   const page = Math.max(1, Math.round(newest / 10));
   const steps: Readonly<Record<string, number>> = {
-    ArrowLeft: at - 1,
-    ArrowDown: at - 1,
-    ArrowRight: at + 1,
-    ArrowUp: at + 1,
-    PageDown: at - page,
-    PageUp: at + page,
+    ArrowLeft: current - 1,
+    ArrowDown: current - 1,
+    ArrowRight: current + 1,
+    ArrowUp: current + 1,
+    PageDown: current - page,
+    PageUp: current + page,
     Home: 1,
     End: newest,
   };
@@ -102,31 +106,34 @@ function afterKey(
   return next === undefined ? null : Math.min(newest, Math.max(1, next));
 }
 
-/** The line of the shown revision leaves room for its number. */
-const UNDER_MARKS = 57;
-const UNDER_NUMBERS = 75;
+/** The line at the shown revision has a gap between these two positions for its number. */
+const MARKS_BOTTOM_Y = 57;
+const NUMBERS_BOTTOM_Y = 75;
 
 /** Joins the marks of the axis and its lanes to SVG. */
-export function drawAxis(svg: SVGSVGElement, marks: AxisMarks): void {
+export function drawRevisionAxis(svg: SVGSVGElement, marks: AxisMarks): void {
   const root = select(svg);
-  drawStretches(layer(root, 'stretches'), marks);
-  drawHere(layer(root, 'shown'), marks);
-  drawNumbers(layer(root, 'numbers'), marks);
-  drawLanes(layer(root, 'lanes'), marks.lanes);
-  drawStrokes(layer(root, 'strokes'), marks);
-  drawWrites(layer(root, 'writes'), marks);
+  drawUnreadableRanges(getOrCreateLayer(root, 'stretches'), marks);
+  drawShownRevision(getOrCreateLayer(root, 'shown'), marks);
+  drawNumbers(getOrCreateLayer(root, 'numbers'), marks);
+  drawLanes(getOrCreateLayer(root, 'lanes'), marks.lanes);
+  drawStrokes(getOrCreateLayer(root, 'strokes'), marks);
+  drawWrites(getOrCreateLayer(root, 'writes'), marks);
 }
 
-function drawStretches(root: Layer, { past, beyond, ...marks }: AxisMarks): void {
-  const { y, height } = marks.over ?? { y: null, height: marks.height };
+function drawUnreadableRanges(
+  root: Layer,
+  { compactedRange, futureRange, ...marks }: AxisMarks,
+): void {
+  const { y, height } = marks.rangeBand ?? { y: null, height: marks.height };
   const top = y ?? 0;
-  const stretches = [
-    ...(past === null ? [] : [{ ...past, kind: 'past' }]),
-    ...(beyond === null ? [] : [{ ...beyond, kind: 'beyond' }]),
+  const ranges = [
+    ...(compactedRange === null ? [] : [{ ...compactedRange, kind: 'past' }]),
+    ...(futureRange === null ? [] : [{ ...futureRange, kind: 'beyond' }]),
   ];
   const groups = root
-    .selectAll<SVGGElement, (typeof stretches)[number]>('g.stretch')
-    .data(stretches, ({ kind }) => kind)
+    .selectAll<SVGGElement, (typeof ranges)[number]>('g.stretch')
+    .data(ranges, ({ kind }) => kind)
     .join((enter) => {
       const group = enter.append('g');
       group.append('rect').attr('class', 'plain');
@@ -135,26 +142,26 @@ function drawStretches(root: Layer, { past, beyond, ...marks }: AxisMarks): void
       group.append('text').attr('y', 12);
       return group;
     })
-    .call(attrs, { class: ({ kind }) => `stretch ${kind}` });
+    .call(setAttrs, { class: ({ kind }) => `stretch ${kind}` });
   for (const name of ['.plain', '.hatch'])
-    groups.select(name).call(attrs, { x: ({ x }) => x, y, width: ({ width }) => width, height });
-  groups.select('.edge').call(attrs, {
+    groups.select(name).call(setAttrs, { x: ({ x }) => x, y, width: ({ width }) => width, height });
+  groups.select('.edge').call(setAttrs, {
     d: ({ kind, x, width }) => `M${kind === 'past' ? x + width : x} ${top}V${top + height}`,
   });
   groups
     .select('text')
-    .call(attrs, { x: ({ textX }) => textX, 'text-anchor': ({ anchor }) => anchor })
-    .call(say, ({ words }) => words);
+    .call(setAttrs, { x: ({ textX }) => textX, 'text-anchor': ({ anchor }) => anchor })
+    .call(setTexts, ({ label }) => label);
 }
 
-function drawHere(root: Layer, { here, height }: AxisMarks): void {
+function drawShownRevision(root: Layer, { shownX, height }: AxisMarks): void {
   root
     .selectAll('path.here')
-    .data(here === null ? [] : [here])
+    .data(shownX === null ? [] : [shownX])
     .join('path')
-    .call(attrs, {
+    .call(setAttrs, {
       class: 'here',
-      d: (x) => `M${x} ${SLIDER}V${UNDER_MARKS}M${x} ${UNDER_NUMBERS}V${height}`,
+      d: (x) => `M${x} ${SLIDER_Y}V${MARKS_BOTTOM_Y}M${x} ${NUMBERS_BOTTOM_Y}V${height}`,
     });
 }
 
@@ -163,8 +170,8 @@ function drawNumbers(root: Layer, { numbers }: AxisMarks): void {
     .selectAll<SVGTextElement, AxisMarks['numbers'][number]>('text.number')
     .data(numbers, ({ text }) => text)
     .join('text')
-    .call(attrs, { class: 'number', 'text-anchor': 'middle', x: ({ x }) => x, y: ({ y }) => y })
-    .call(say, ({ text }) => text);
+    .call(setAttrs, { class: 'number', 'text-anchor': 'middle', x: ({ x }) => x, y: ({ y }) => y })
+    .call(setTexts, ({ text }) => text);
 }
 
 function drawWrites(root: Layer, { writes }: AxisMarks): void {
@@ -178,37 +185,42 @@ function drawWrites(root: Layer, { writes }: AxisMarks): void {
       group.append('title');
       return group;
     });
-  const groups = changed(all).call(attrs, {
+  const groups = filterChanged(all).call(setAttrs, {
     class: ({ kind, isShown }) => `write ${kind}${isShown ? ' shown' : ''}`,
     'data-entity': ({ id }) => id,
     'aria-pressed': ({ isShown }) => String(isShown),
     'aria-label': ({ label }) => label,
     transform: ({ x, y }) => `translate(${x} ${y})`,
   });
-  groups.select('.reach').call(attrs, { x: -9, width: 18, y: -9, height: 18 });
-  groups.select('.body').call(attrs, { d: shapeOf });
-  groups.select('title').call(say, ({ label }) => label);
+  groups.select('.reach').call(setAttrs, { x: -9, width: 18, y: -9, height: 18 });
+  groups.select('.body').call(setAttrs, { d: getWritePath });
+  groups.select('title').call(setTexts, ({ label }) => label);
   groups
-    .selectAll<SVGTextElement, Plate>('text')
+    .selectAll<SVGTextElement, ValuePlate>('text')
     .data(({ plate }) => (plate === undefined ? [] : [plate]))
     .join('text')
-    .call(attrs, { 'text-anchor': 'middle', y: 5 })
-    .call(say, ({ text }) => text);
+    .call(setAttrs, { 'text-anchor': 'middle', y: 5 })
+    .call(setTexts, ({ text }) => text);
 }
 
-/** A put is a filled square, a deletion a cross; with room enough it is the value itself. */
-function shapeOf({ kind, plate }: WriteMark): string {
-  if (plate !== undefined) return plateAt(0, 0, plate);
+/**
+ * A put is a filled square and a deletion is a cross. If there is space, the value itself is shown.
+ */
+function getWritePath({ kind, plate }: WriteMark): string {
+  if (plate !== undefined) return getPlatePath(0, 0, plate);
   return kind === 'put' ? 'M-3.5 -3.5h7v7h-7z' : 'M-3.5 -3.5l7 7m0 -7l-7 7';
 }
 
-function plateAt(x: number, y: number, { width, height }: Plate): string {
+function getPlatePath(x: number, y: number, { width, height }: ValuePlate): string {
   const r = height / 2;
   const side = width - height;
   return `M${x - side / 2} ${y - r}h${side}a${r} ${r} 0 0 1 0 ${height}h${-side}a${r} ${r} 0 0 1 0 ${-height}Z`;
 }
 
-/** Hundreds of writes are two paths: each mark for itself would be most of a frame. */
+/**
+ * Dense writes are drawn as two paths, because hundreds of separate marks would take most of a
+ * frame.
+ */
 function drawStrokes(root: Layer, { strokes }: AxisMarks): void {
   const paths =
     strokes === null
@@ -218,16 +230,18 @@ function drawStrokes(root: Layer, { strokes }: AxisMarks): void {
     .selectAll<SVGPathElement, (typeof paths)[number]>('path')
     .data(paths, ({ kind }) => kind)
     .join('path')
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ kind }) => `strokes ${kind}`,
       d: ({ at, y }) => at.map((x) => `M${x.toFixed(1)} ${y - 4}v8`).join(''),
     });
 }
 
-/** A watch: its words, what it has heard along the axis, and what ended it. */
-function drawLanes(root: Layer, lanes: readonly LaneMark[]): void {
+/**
+ * Draws one lane per watch: its command, the revisions it received, and any error that ended it.
+ */
+function drawLanes(root: Layer, lanes: readonly WatchLaneMark[]): void {
   const all = root
-    .selectAll<SVGGElement, LaneMark>('g.lane')
+    .selectAll<SVGGElement, WatchLaneMark>('g.lane')
     .data(lanes, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g').attr('tabindex', -1).attr('role', 'button');
@@ -245,7 +259,7 @@ function drawLanes(root: Layer, lanes: readonly LaneMark[]): void {
       group.append('g').attr('class', 'error');
       return group;
     });
-  const groups = changed(all).call(attrs, {
+  const groups = filterChanged(all).call(setAttrs, {
     class: ({ isOpen, selected, cross }) =>
       ['lane', isOpen ? 'open' : '', cross === null ? '' : 'canceled', selected ? 'selected' : '']
         .filter((name) => name !== '')
@@ -254,59 +268,60 @@ function drawLanes(root: Layer, lanes: readonly LaneMark[]): void {
     'aria-pressed': ({ selected }) => String(selected),
     'aria-label': ({ label }) => label,
   });
-  groups.select('title').call(say, ({ label }) => label);
-  groups.select('.reach').call(attrs, {
+  groups.select('title').call(setTexts, ({ label }) => label);
+  groups.select('.reach').call(setAttrs, {
     y: ({ top }) => top + 1,
     width: ({ width }) => width,
     height: ({ top, bottom }) => bottom - top - 2,
   });
-  groups.select('.rule').call(attrs, { d: ({ top, width }) => `M0 ${top}H${width}` });
-  groups
-    .select('.told')
-    .call(attrs, { d: ({ told, y }) => (told === null ? null : `M${told.x1} ${y}H${told.x2}`) });
+  groups.select('.rule').call(setAttrs, { d: ({ top, width }) => `M0 ${top}H${width}` });
+  groups.select('.told').call(setAttrs, {
+    d: ({ reportedBar, y }) =>
+      reportedBar === null ? null : `M${reportedBar.x1} ${y}H${reportedBar.x2}`,
+  });
   groups
     .select('.bar')
-    .call(attrs, { d: ({ bar, y }) => (bar === null ? null : `M${bar.x1} ${y}H${bar.x2}`) });
-  groups.select('.start').call(attrs, {
+    .call(setAttrs, { d: ({ bar, y }) => (bar === null ? null : `M${bar.x1} ${y}H${bar.x2}`) });
+  groups.select('.start').call(setAttrs, {
     d: ({ start, cross, y }) =>
       start === null || cross !== null ? null : `M${start} ${y - 5}V${y + 5}`,
   });
-  groups.select('.dots').call(attrs, {
+  groups.select('.dots').call(setAttrs, {
     d: ({ dots, plates, y }) =>
       (
-        plates?.map((plate) => plateAt(plate.x, y, plate)) ??
+        plates?.map((plate) => getPlatePath(plate.x, y, plate)) ??
         dots.map((x) => `M${x - 3} ${y - 3}h6v6h-6z`)
       ).join(''),
   });
-  groups.each(function drawHeard({ plates = [], y }) {
+  groups.each(function drawReceivedValues({ plates = [], y }) {
     select(this)
-      .selectAll<SVGTextElement, Plate>('text.heard')
+      .selectAll<SVGTextElement, ValuePlate>('text.heard')
       .data(plates)
       .join('text')
-      .call(attrs, { class: 'heard', 'text-anchor': 'middle', x: ({ x }) => x, y: y + 5 })
-      .call(say, ({ text }) => text);
+      .call(setAttrs, { class: 'heard', 'text-anchor': 'middle', x: ({ x }) => x, y: y + 5 })
+      .call(setTexts, ({ text }) => text);
   });
-  groups.select('.cross').call(attrs, {
+  groups.select('.cross').call(setAttrs, {
     d: ({ cross, y }) => (cross === null ? null : `M${cross - 4.5} ${y - 4.5}l9 9m0 -9l-9 9`),
   });
   groups
     .select('.title')
-    .call(attrs, { y: ({ textY }) => textY })
-    .call(say, ({ title }) => title);
+    .call(setAttrs, { y: ({ textY }) => textY })
+    .call(setTexts, ({ title }) => title);
   groups
     .select('.words')
-    .call(attrs, { x: ({ wordsX }) => wordsX, y: ({ textY }) => textY })
-    .call(say, ({ words }) => words);
+    .call(setAttrs, { x: ({ commandX }) => commandX, y: ({ textY }) => textY })
+    .call(setTexts, ({ command }) => command);
   groups
     .select('.progress')
-    .call(attrs, { x: ({ width }) => width - 2 * PAD - 4, y: ({ textY }) => textY })
-    .call(say, ({ progress }) => progress);
+    .call(setAttrs, { x: ({ width }) => width - 2 * AXIS_PADDING - 4, y: ({ textY }) => textY })
+    .call(setTexts, ({ progress }) => progress);
   groups
     .select('.error')
-    .call(attrs, { transform: ({ errorX, errorY }) => `translate(${errorX} ${errorY})` })
+    .call(setAttrs, { transform: ({ errorX, errorY }) => `translate(${errorX} ${errorY})` })
     .selectAll<SVGTextElement, { readonly line: string; readonly y: number }>('text')
     .data(({ error, lineHeight }) => error.map((line, i) => ({ line, y: i * lineHeight })))
     .join('text')
-    .call(attrs, { y: ({ y }) => y })
-    .call(say, ({ line }) => line);
+    .call(setAttrs, { y: ({ y }) => y })
+    .call(setTexts, ({ line }) => line);
 }

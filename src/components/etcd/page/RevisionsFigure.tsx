@@ -5,25 +5,35 @@ import './revisionStage.css';
 import { select } from 'd3-selection';
 import { useMemo } from 'react';
 import { Drawing, HatchPattern } from '../../../ui/Drawing';
-import { attrs, type Layer, layer, say } from '../../../ui/svg';
+import { getOrCreateLayer, type Layer, setAttrs, setTexts } from '../../../ui/svg';
 import type { FigureProps } from '../../../ui/viewProps';
 import { drawRing } from './drawRing';
-import { drawAxis } from './RevisionAxis';
+import { drawRevisionAxis } from './RevisionAxis';
 import { layoutRevisions, type RevisionMarks } from './revisionLayout';
-import { texts as storeTexts } from './storeTexts';
-import { readWorld } from './world';
+import { storeTexts } from './storeTexts';
+import { readRaftWorld } from './world';
 
-/** The store's axis of revisions as a lesson's picture. */
+/** Lesson figure of the store's revision axis. */
 export default function RevisionsFigure(props: FigureProps) {
-  const { instant, size, room, show, lang, titles, still, selection, onSelect } = props;
+  const { instant, size, bounds, show, lang, titles, reducedMotion, selection, onSelect } = props;
   const { objects, at: now } = instant;
   const texts = storeTexts[lang];
   const marks = useMemo(() => {
     const view = objects.get('revisions');
     if (view?.kind !== 'revisions') return null;
-    const world = readWorld(objects, (id) => titles[id]?.[lang]);
-    return layoutRevisions({ view, world, now, size, room, show, texts, still, selection });
-  }, [objects, now, size, room, show, texts, still, selection, titles, lang]);
+    const world = readRaftWorld(objects, (id) => titles[id]?.[lang]);
+    return layoutRevisions({
+      view,
+      world,
+      now,
+      size,
+      bounds,
+      show,
+      texts,
+      reducedMotion,
+      selection,
+    });
+  }, [objects, now, size, bounds, show, texts, reducedMotion, selection, titles, lang]);
   if (marks === null) return null;
   return (
     <div className="raft raft-stage etcd-axis revision-stage">
@@ -33,7 +43,7 @@ export default function RevisionsFigure(props: FigureProps) {
         marks={marks}
         draw={drawRevisions}
         scale={1}
-        onSelect={(id) => onSelect(asked(id, objects))}
+        onSelect={(id) => onSelect(toSelection(id, objects))}
       >
         <HatchPattern id="etcd-hatch" />
       </Drawing>
@@ -41,24 +51,30 @@ export default function RevisionsFigure(props: FigureProps) {
   );
 }
 
-/** What a mark stands for: a value for the event that stored it, a row for its client. */
-function asked(id: string | null, objects: FigureProps['instant']['objects']): string | null {
+/**
+ * Maps a clicked mark to a selection: a value selects the event that stored it, and a watch lane
+ * selects its client.
+ */
+function toSelection(id: string | null, objects: FigureProps['instant']['objects']): string | null {
   const view = objects.get('revisions');
   if (id === null || view?.kind !== 'revisions') return id;
-  const watch = view.watches.find((one) => id === `watch/${one.id}`);
+  const watch = view.watches.find((candidate) => id === `watch/${candidate.id}`);
   if (watch !== undefined) return watch.client;
-  const write = view.writes.findIndex(({ revision }) => id === `revision/${revision}`);
-  if (write < 0) return id;
-  const event = view.events[write] ?? null;
+  const writeIndex = view.writes.findIndex(({ revision }) => id === `revision/${revision}`);
+  if (writeIndex < 0) return id;
+  const event = view.events[writeIndex] ?? null;
   return event === null ? null : `event/${event}`;
 }
 
-/** The axis of the browser, and the members and clients of the ring. */
+/** Combines the browser's axis with the ring's members and clients. */
 function drawRevisions(svg: SVGSVGElement, { axis, ring, store }: RevisionMarks): void {
-  // What is drawn first lies under everything else.
-  for (const name of ['ground', 'store', 'links']) layer(select(svg), name);
-  drawStore(layer(select(svg), 'store').call(attrs, { 'data-layer': 'revisions' }), store);
-  drawAxis(svg, axis);
+  // Creates the background layers first, so that they are at the bottom.
+  for (const name of ['ground', 'store', 'links']) getOrCreateLayer(select(svg), name);
+  drawStore(
+    getOrCreateLayer(select(svg), 'store').call(setAttrs, { 'data-layer': 'revisions' }),
+    store,
+  );
+  drawRevisionAxis(svg, axis);
   drawRing(svg, ring);
 }
 
@@ -67,7 +83,7 @@ function drawStore(root: Layer, store: RevisionMarks['store']): void {
     .selectAll('rect')
     .data([store])
     .join('rect')
-    .call(attrs, {
+    .call(setAttrs, {
       rx: 4,
       x: ({ x }) => x,
       y: ({ y }) => y,
@@ -81,6 +97,6 @@ function drawStore(root: Layer, store: RevisionMarks['store']): void {
       { ...store.empty, look: 'empty' },
     ])
     .join('text')
-    .call(attrs, { class: ({ look }) => look, x: ({ x }) => x, y: ({ y }) => y })
-    .call(say, ({ text }) => text);
+    .call(setAttrs, { class: ({ look }) => look, x: ({ x }) => x, y: ({ y }) => y })
+    .call(setTexts, ({ text }) => text);
 }

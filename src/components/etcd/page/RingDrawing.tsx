@@ -1,11 +1,13 @@
+/** SVG drawing of the Raft ring, with an optional overlay. */
+
 import { memo, type ReactNode, useMemo } from 'react';
 import { Drawing, HatchPattern } from '../../../ui/Drawing';
 import { drawMessages, drawRing } from './drawRing';
-import { MEMBER } from './ringGeometry';
+import { MEMBER_RADIUS } from './ringGeometry';
 import { layoutRing, type RingInput, type RingMarks } from './ringLayout';
 
-/** The drawing's paper, for what is laid over it. */
-interface RingPaper {
+/** Geometry of the drawing, for positioning an overlay. */
+interface RingCanvas {
   readonly width: number;
   readonly height: number;
   readonly scale: number;
@@ -18,14 +20,14 @@ interface RingDrawingProps extends RingInput {
   readonly scale: number;
   readonly caption: string;
   readonly onSelect: (id: string | null) => void;
-  readonly over: ((paper: RingPaper) => ReactNode) | null;
-  /** Members and clients stay as they are for this frame. */
-  readonly membersWait: boolean;
+  readonly renderOverlay: ((canvas: RingCanvas) => ReactNode) | null;
+  /** True to leave members and clients unchanged in this frame. */
+  readonly skipMembers: boolean;
 }
 
 /** The ring of members, their links and the messages between them. */
 export const RingDrawing = memo(function RingDrawing(props: RingDrawingProps) {
-  const { scale, caption, onSelect, over, membersWait, ...input } = props;
+  const { scale, caption, onSelect, renderOverlay, skipMembers, ...input } = props;
   const { world, now, width, height, selection, differing, texts, still, isSteady = false } = input;
   const marks = useMemo(
     () =>
@@ -48,13 +50,13 @@ export const RingDrawing = memo(function RingDrawing(props: RingDrawingProps) {
         className="raft-ring"
         caption={caption}
         marks={marks}
-        draw={membersWait ? drawMessages : drawRing}
+        draw={skipMembers ? drawMessages : drawRing}
         scale={scale}
         onSelect={onSelect}
       >
         <HatchPattern id="raft-hatch" />
       </Drawing>
-      {over?.({ ...marks, scale, r: MEMBER })}
+      {renderOverlay?.({ ...marks, scale, r: MEMBER_RADIUS })}
     </div>
   );
 });

@@ -3,60 +3,79 @@ import './stage.css';
 import { select } from 'd3-selection';
 import { useMemo } from 'react';
 import { Drawing } from '../../../ui/Drawing';
-import { attrs, layer } from '../../../ui/svg';
-import type { FigureProps, NumbersOf } from '../../../ui/viewProps';
+import { getOrCreateLayer, setAttrs } from '../../../ui/svg';
+import type { FigureProps, NumbersTableBuilder } from '../../../ui/viewProps';
 import { drawFiles, withCopies, withShortKeys } from './copies';
 import { drawRing } from './drawRing';
-import { appearanceOf } from './memberWords';
-import { ringName } from './RaftPanel';
-import { texts as allTexts } from './raftTexts';
-import { lookWord } from './ringMembers';
-import { LARGE } from './stageClients';
+import { getMemberAppearance } from './memberWords';
+import { getRingAriaLabel } from './RaftPanel';
+import { raftTexts as allTexts } from './raftTexts';
+import { getAppearanceLabel } from './ringMembers';
+import { LARGE_TEXT_SCALE } from './stageClients';
 import { drawDisks } from './stageDisks';
-import { layoutStage } from './stageLayout';
+import { layoutRingFigure } from './stageLayout';
 import { drawLease, type LeaseMarks, withLease } from './stageLease';
-import { readWorld } from './world';
+import { readRaftWorld } from './world';
 
-/** The ring as a lesson's picture. */
+/** Lesson figure of the Raft ring. */
 export default function RingFigure(props: FigureProps) {
   const {
     instant,
     size,
-    room,
+    bounds,
     show,
-    ever,
-    landed,
+    allLayers,
+    arrivedMessages,
     lang,
     titles,
-    asked,
-    still,
+    questionAnchor,
+    reducedMotion,
     selection,
     onSelect,
   } = props;
   const texts = allTexts[lang];
-  // Where the terms of entries are the point, they are large wherever there is room.
+  // When the lesson is about the terms of entries, they are drawn large everywhere except on a
+  // phone.
   const isLarge = show.has('entries') ? props.variant !== 'article' : props.variant === 'projector';
   const world = useMemo(() => {
-    const whole = readWorld(instant.objects, (id) => titles[id]?.[lang]);
-    return show.has('copies') ? withShortKeys(whole, size.width / (isLarge ? LARGE : 1)) : whole;
+    const fullWorld = readRaftWorld(instant.objects, (id) => titles[id]?.[lang]);
+    return show.has('copies')
+      ? withShortKeys(fullWorld, size.width / (isLarge ? LARGE_TEXT_SCALE : 1))
+      : fullWorld;
   }, [instant.objects, show, size.width, isLarge, titles, lang]);
   const leases = instant.objects.get('leases');
   const now = instant.at;
   const marks = useMemo(() => {
-    const input = { world, now, size, room, show, landed, asked, texts, still, selection, isLarge };
-    const ring = withCopies(layoutStage({ ...input, titles, ever }), world.clients, show);
+    const input = {
+      world,
+      now,
+      size,
+      bounds,
+      show,
+      arrivedMessages,
+      questionAnchor,
+      texts,
+      reducedMotion,
+      selection,
+      isLarge,
+    };
+    const ring = withCopies(
+      layoutRingFigure({ ...input, titles, ever: allLayers }),
+      world.clients,
+      show,
+    );
     return show.has('leases') && leases?.kind === 'leases' ? withLease(ring, leases, input) : ring;
   }, [
     world,
     now,
     size,
-    room,
+    bounds,
     show,
-    ever,
-    landed,
-    asked,
+    allLayers,
+    arrivedMessages,
+    questionAnchor,
     texts,
-    still,
+    reducedMotion,
     selection,
     isLarge,
     titles,
@@ -67,9 +86,9 @@ export default function RingFigure(props: FigureProps) {
     <div className={`raft raft-stage${isLarge ? ' large' : ''}${hasLogs ? ' logs' : ''}`}>
       <Drawing
         className="raft-ring"
-        caption={ringName(world, texts)}
+        caption={getRingAriaLabel(world, texts)}
         marks={marks}
-        draw={drawStage}
+        draw={drawRingFigure}
         scale={1}
         onSelect={onSelect}
       />
@@ -77,25 +96,34 @@ export default function RingFigure(props: FigureProps) {
   );
 }
 
-/** What members know of their logs, however little of it the picture shows. */
-export const numbersOf: NumbersOf = ({ instant, lang }) => {
+/** Returns a table of each member's log state, including what the figure does not show. */
+export const getRingNumbers: NumbersTableBuilder = ({ instant, lang }) => {
   const texts = allTexts[lang];
   return {
-    caption: texts.stage.known,
-    columns: texts.stage.numbers,
-    rows: readWorld(instant.objects).members.map((member) => [
+    caption: texts.figure.tableCaption,
+    columns: texts.figure.tableColumns,
+    rows: readRaftWorld(instant.objects).members.map((member) => [
       member.name,
-      lookWord(appearanceOf(member), texts),
+      getAppearanceLabel(getMemberAppearance(member), texts),
       ...[member.term, member.last, member.commit].map(String),
     ]),
   };
 };
 
-function drawStage(svg: SVGSVGElement, marks: LeaseMarks): void {
-  // Its threads end under the keys.
-  for (const name of ['ground', 'fence', 'links']) layer(select(svg), name);
-  drawLease(layer(select(svg), 'lease').call(attrs, { 'data-layer': 'leases' }), marks.lease);
+function drawRingFigure(svg: SVGSVGElement, marks: LeaseMarks): void {
+  // The lease layer comes before the members, so that its lines end beneath the keys.
+  for (const name of ['ground', 'fence', 'links']) getOrCreateLayer(select(svg), name);
+  drawLease(
+    getOrCreateLayer(select(svg), 'lease').call(setAttrs, { 'data-layer': 'leases' }),
+    marks.lease,
+  );
   drawRing(svg, marks);
-  drawDisks(layer(select(svg), 'disks').call(attrs, { 'data-layer': 'disks' }), marks.stage.disks);
-  drawFiles(layer(select(svg), 'files').call(attrs, { 'data-layer': 'file' }), marks.files);
+  drawDisks(
+    getOrCreateLayer(select(svg), 'disks').call(setAttrs, { 'data-layer': 'disks' }),
+    marks.stage.disks,
+  );
+  drawFiles(
+    getOrCreateLayer(select(svg), 'files').call(setAttrs, { 'data-layer': 'file' }),
+    marks.files,
+  );
 }

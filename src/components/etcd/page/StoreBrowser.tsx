@@ -2,86 +2,93 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Queries } from '../../../player/types';
 import { isPlaying } from '../../../store/playback';
 import { changeView } from '../../../store/store';
-import { useBranch, useLatest, useMoment } from '../../../ui/asking';
-import { later } from '../../../ui/later';
+import { useBranchKey, useLatestQuery, useMomentKey } from '../../../ui/asking';
+import { lazyImport } from '../../../ui/later';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import { usePicking } from '../../../ui/usePicking';
+import { usePanelSelection } from '../../../ui/usePicking';
 import type { PanelProps } from '../../../ui/viewProps';
-import { EtcdPanel, NEWEST, type StorePlace } from './StorePanel';
+import { LATEST_POSITION, StorePanel, type StorePosition } from './StorePanel';
 
-/** The store of a member; another run is looked at from its newest revision again. */
+/**
+ * Connects the etcd browser to the session. The key resets it to the latest revision for each run.
+ */
 export default function StoreBrowser(props: PanelProps) {
   const run = useOrreryState(({ run }) => `${run?.input.scenario.id} ${run?.input.seed}`);
-  return <Browser key={run} {...props} />;
+  return <ConnectedStorePanel key={run} {...props} />;
 }
 
-/** Fetched with the first object that is looked at. */
-const fetchWriter = later(() => import('./toYaml'));
-const toYaml = (value: object) => fetchWriter().then((writer) => writer.toYaml(value));
+/** Loaded when the first JSON object is viewed. */
+const loadYamlModule = lazyImport(() => import('./toYaml'));
+const toYaml = (value: object) => loadYamlModule().then((yamlModule) => yamlModule.toYaml(value));
 
-/** While the run plays the store is looked at ten times a second. */
-const PLAYING = 100;
-/** Remaining times are printed in seconds; this is how finely the panel hears of the clock. */
-const TICK = 100_000;
+/** During playback the store is queried ten times a second. */
+const PLAYBACK_QUERY_INTERVAL_MS = 100;
+/** Remaining times are printed in seconds, so the panel gets the clock only at this resolution. */
+const CLOCK_STEP_MICROS = 100_000;
 
-function Browser({ instant, size, variant, side }: PanelProps) {
+function ConnectedStorePanel({ instant, size, variant, side }: PanelProps) {
   const { store, session } = useOrrery();
-  const [place, setPlace] = useState<StorePlace>(NEWEST);
-  const moment = useMoment();
-  const branch = useBranch();
-  const other = useOrreryState(({ branches, beside }) =>
+  const [position, setPosition] = useState<StorePosition>(LATEST_POSITION);
+  const moment = useMomentKey();
+  const branch = useBranchKey();
+  const otherBranch = useOrreryState(({ branches, beside }) =>
     side === 'own' ? undefined : branches.list.find(({ name }) => name === beside?.name),
   );
-  const beside = other && { actions: other.actions, at: instant.at };
-  // Names the run and its moment: what was asked of another one has another answer.
-  const run = other ? `${branch} beside ${other.name} ${other.actions.length}` : branch;
-  const isMoving = useOrreryState(({ playback }) => isPlaying(playback));
-  const end = useOrreryState(({ instant }) => instant.step);
-  const key = `${other ? `${run} ${instant.at}` : moment} ${place.member} ${place.revision}`;
-  const view = useLatest(
+  const beside = otherBranch && { actions: otherBranch.actions, at: instant.at };
+  // Identifies the branch being shown, so that query results are not reused for another one.
+  const run = otherBranch
+    ? `${branch} beside ${otherBranch.name} ${otherBranch.actions.length}`
+    : branch;
+  const isPlaybackRunning = useOrreryState(({ playback }) => isPlaying(playback));
+  const cursorStep = useOrreryState(({ instant }) => instant.step);
+  const key = `${otherBranch ? `${run} ${instant.at}` : moment} ${position.member} ${position.revision}`;
+  const view = useLatestQuery(
     'etcd',
-    { ...place, ...(beside && { beside }) },
+    { ...position, ...(beside && { beside }) },
     key,
-    isMoving ? PLAYING : 0,
+    isPlaybackRunning ? PLAYBACK_QUERY_INTERVAL_MS : 0,
   );
-  const { selection, onSelect } = usePicking(side);
-  useSelectedMember(selection, setPlace);
+  const { selection, onSelect } = usePanelSelection(side);
+  useSelectedMember(selection, setPosition);
   const { lang, tableView } = useOrreryState((state) => state.view);
   const onWrite = useCallback(() => changeView(store, { proposing: true }), [store]);
   const onTableView = useCallback((on: boolean) => changeView(store, { tableView: on }), [store]);
-  const asked = useRef(beside);
-  asked.current = beside;
-  const askKey = useCallback(
-    (ask: Queries['etcdKey']['ask']) =>
-      session.query('etcdKey', { ...ask, ...(asked.current && { beside: asked.current }) }),
+  const besideRef = useRef(beside);
+  besideRef.current = beside;
+  const queryKey = useCallback(
+    (query: Queries['etcdKey']['ask']) =>
+      session.query('etcdKey', {
+        ...query,
+        ...(besideRef.current && { beside: besideRef.current }),
+      }),
     [session],
   );
-  const name = other?.name;
+  const name = otherBranch?.name;
   const onGoTo = useCallback(
     async (member: string, to: number) => {
-      // Whoever wants to see how it came about looks at that branch.
+      // To show the event, first switch to the branch that contains it.
       if (name !== undefined) await session.switchBranch(name);
       const reached = await session.query('etcdReached', { member, revision: to });
       if (reached === null) return false;
       session.step({ step: reached.event + 1 });
-      setPlace({ member, revision: null });
+      setPosition({ member, revision: null });
       onSelect(`event/${reached.event}`);
       return true;
     },
     [session, onSelect, name],
   );
   return (
-    <div data-busy={side === 'own' && view !== null && view?.step !== end}>
-      <EtcdPanel
+    <div data-busy={side === 'own' && view !== null && view?.step !== cursorStep}>
+      <StorePanel
         view={view}
-        place={place}
-        onPlace={setPlace}
+        position={position}
+        onPositionChange={setPosition}
         run={run}
-        askKey={askKey}
+        queryKey={queryKey}
         toYaml={toYaml}
         onGoTo={onGoTo}
         onWrite={side === 'own' ? onWrite : null}
-        now={Math.floor(instant.at / TICK) * TICK}
+        now={Math.floor(instant.at / CLOCK_STEP_MICROS) * CLOCK_STEP_MICROS}
         selection={selection}
         onSelect={onSelect}
         lang={lang}
@@ -94,16 +101,17 @@ function Browser({ instant, size, variant, side }: PanelProps) {
   );
 }
 
-/** A member that is picked anywhere is the one whose store is shown. */
+/** Shows the store of whichever member is selected elsewhere on the page. */
 function useSelectedMember(
   selection: string | null,
-  setPlace: (change: (place: StorePlace) => StorePlace) => void,
+  setPosition: (change: (position: StorePosition) => StorePosition) => void,
 ): void {
-  const before = useRef<string | null>(null);
+  const previousSelection = useRef<string | null>(null);
   useEffect(() => {
-    if (selection === before.current) return;
-    before.current = selection;
-    const picked = /^etcd\/([^/]+)$/.exec(selection ?? '')?.[1];
-    if (picked !== undefined) setPlace((place) => ({ ...place, member: picked }));
-  }, [selection, setPlace]);
+    if (selection === previousSelection.current) return;
+    previousSelection.current = selection;
+    const selectedMember = /^etcd\/([^/]+)$/.exec(selection ?? '')?.[1];
+    if (selectedMember !== undefined)
+      setPosition((position) => ({ ...position, member: selectedMember }));
+  }, [selection, setPosition]);
 }

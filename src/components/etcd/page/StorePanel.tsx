@@ -1,72 +1,74 @@
+/** The etcd browser: one member's keys, watches, transactions, leases and quota at a revision. */
+
 import './store.css';
 import { type CSSProperties, memo, useCallback, useRef, useState } from 'react';
 import { HatchPattern } from '../../../ui/Drawing';
-import { part } from '../../../ui/later';
+import { lazyComponent } from '../../../ui/later';
 import { TableHead } from '../../../ui/TableHead';
 import type { EtcdView, KeyView, LeaseView, StoreView } from '../browse';
-import { type AskKey, KeyDetail, type ToYaml } from './KeyDetail';
+import { KeyDetail, type QueryKey, type ToYaml } from './KeyDetail';
 import { KeyTree } from './KeyTree';
-import { printBytes, printCount, printLease, printShare } from './printStore';
-import { RevisionAxis, Slider } from './RevisionAxis';
-import { texts as allTexts, type EtcdTexts, type Lang } from './storeTexts';
+import { formatByteSize, formatLeaseId, formatShare, formatThousands } from './printStore';
+import { RevisionAxis, RevisionSlider } from './RevisionAxis';
+import { storeTexts as allTexts, type Lang, type StoreTexts } from './storeTexts';
 import { Transactions } from './Transactions';
 
-/** What etcd says of a revision that cannot be read, and why. */
-function Refusal({
+/** Shows etcd's error for a revision that cannot be read, with an explanation. */
+function ReadError({
   view,
   store,
   texts,
 }: {
   view: Pick<EtcdView, 'error' | 'revision' | 'member'>;
   store: StoreView;
-  texts: EtcdTexts;
+  texts: StoreTexts;
 }) {
-  const isPast = view.revision < store.compacted;
+  const isCompacted = view.revision < store.compacted;
   return (
-    <div className="etcd-refusal" data-refusal={isPast ? 'past' : 'future'}>
+    <div className="etcd-refusal" data-refusal={isCompacted ? 'past' : 'future'}>
       <p className="etcd-error">{view.error}</p>
       <p className="look">
-        {isPast
-          ? texts.refusal.past(printCount(store.compacted))
-          : texts.refusal.future(view.member, printCount(store.revision))}
+        {isCompacted
+          ? texts.readError.past(formatThousands(store.compacted))
+          : texts.readError.future(view.member, formatThousands(store.revision))}
       </p>
     </div>
   );
 }
 
-interface LeasesProps {
+interface LeaseTableProps {
   readonly leases: readonly LeaseView[];
   /** Virtual microseconds. */
   readonly now: number;
   readonly onKey: (key: string) => void;
   readonly onSelect: (id: string | null) => void;
-  readonly texts: EtcdTexts;
+  readonly texts: StoreTexts;
 }
 
-/** Leases with the time that is left, where somebody counts it. */
-function Leases({ leases, now, onKey, onSelect, texts }: LeasesProps) {
+/** Lists the leases, with their remaining time if a leader tracks it. */
+function LeaseTable({ leases, now, onKey, onSelect, texts }: LeaseTableProps) {
   if (leases.length === 0) return null;
-  const isCounted = leases.some(({ counts }) => counts.length > 0);
+  const hasExpiry = leases.some(({ expiries }) => expiries.length > 0);
   return (
     <section className="etcd-part etcd-leases">
       <h3>
         <span className="label">{texts.leases}</span>
-        <span className="look">{isCounted ? texts.onlyLeader : texts.noLeader}</span>
+        <span className="look">{hasExpiry ? texts.onlyLeader : texts.noLeader}</span>
       </h3>
       <table className="etcd-twin">
         <TableHead columns={texts.columns.lease} />
         <tbody>
-          {leases.map(({ id, ttl, keys, counts }) => (
-            <tr key={id} data-lease={printLease(id)}>
+          {leases.map(({ id, ttl, keys, expiries }) => (
+            <tr key={id} data-lease={formatLeaseId(id)}>
               <th scope="row" className="mono">
-                {printLease(id)}
+                {formatLeaseId(id)}
               </th>
-              <td>{printCount(ttl)} s</td>
+              <td>{formatThousands(ttl)} s</td>
               <td>
-                {counts.length === 0 && texts.uncounted}
-                {counts.map(({ member, endsAt }) => (
+                {expiries.length === 0 && texts.uncounted}
+                {expiries.map(({ member, endsAt }) => (
                   <button key={member} type="button" onClick={() => onSelect(`etcd/${member}`)}>
-                    {texts.countedBy(printCount(remaining(endsAt, now)), member)}
+                    {texts.countedBy(formatThousands(getRemainingSeconds(endsAt, now)), member)}
                   </button>
                 ))}
               </td>
@@ -87,7 +89,7 @@ function Leases({ leases, now, onKey, onSelect, texts }: LeasesProps) {
 }
 
 /** Whole seconds, as `etcdctl lease timetolive` prints them. */
-function remaining(endsAt: number, now: number): number {
+function getRemainingSeconds(endsAt: number, now: number): number {
   return Math.max(0, Math.floor((endsAt - now) / 1_000_000));
 }
 
@@ -95,16 +97,16 @@ interface MemberTabsProps {
   readonly stores: readonly StoreView[];
   readonly member: string;
   readonly onMember: (name: string) => void;
-  readonly texts: EtcdTexts;
+  readonly texts: StoreTexts;
 }
 
-/** Whose store is shown; each says how far it is. */
+/** Tabs that select a member's store and show each one's revision. */
 function MemberTabs({ stores, member, onMember, texts }: MemberTabsProps) {
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot lie in a row
     <div className="etcd-members" role="group" aria-label={texts.members}>
       {stores.map((store) => {
-        const { name, revision, behind } = store;
+        const { name, revision, revisionsBehind } = store;
         return (
           <button
             key={name}
@@ -114,9 +116,9 @@ function MemberTabs({ stores, member, onMember, texts }: MemberTabsProps) {
             onClick={() => onMember(name)}
           >
             <b>{name}</b>
-            <span className="unseen">{texts.slider}</span> <span>{printCount(revision)}</span>
-            {roleOf(store, texts) !== '' && <i>{roleOf(store, texts)}</i>}
-            {behind > 0 && <em>{texts.behind(behind)}</em>}
+            <span className="unseen">{texts.slider}</span> <span>{formatThousands(revision)}</span>
+            {getRoleLabel(store, texts) !== '' && <i>{getRoleLabel(store, texts)}</i>}
+            {revisionsBehind > 0 && <em>{texts.behind(revisionsBehind)}</em>}
           </button>
         );
       })}
@@ -124,16 +126,18 @@ function MemberTabs({ stores, member, onMember, texts }: MemberTabsProps) {
   );
 }
 
-function roleOf({ status, leads }: StoreView, texts: EtcdTexts): string {
+function getRoleLabel({ status, isLeader }: StoreView, texts: StoreTexts): string {
   if (status !== 'running') return texts.status[status];
-  return leads ? texts.leader : '';
+  return isLeader ? texts.leader : '';
 }
 
-/** What etcd answers to a write while the alarm is on (api/v3rpc/rpctypes/error.go, ErrGRPCNoSpace). */
+/**
+ * etcd's error for a write while the alarm is active (api/v3rpc/rpctypes/error.go, ErrGRPCNoSpace).
+ */
 const NO_SPACE = 'etcdserver: mvcc: database space exceeded';
 
-/** The database file against its quota, and the alarm. */
-function Quota({ store, texts }: { store: StoreView; texts: EtcdTexts }) {
+/** Shows the database size against its quota, and any alarm. */
+function Quota({ store, texts }: { store: StoreView; texts: StoreTexts }) {
   const { size, inUse, quota, alarms, defragmentsUntil } = store;
   const share = Math.min(1, size / quota);
   const used = Math.min(share, inUse / quota);
@@ -142,8 +146,10 @@ function Quota({ store, texts }: { store: StoreView; texts: EtcdTexts }) {
     <section className="etcd-part etcd-quota" data-alarm={isAlarmed}>
       <h3>
         <span className="label">{texts.quota}</span>
-        <span>{texts.quotaUse(printBytes(size), printBytes(quota), printShare(size, quota))}</span>
-        <span className="look">{texts.inUse(printBytes(inUse))}</span>
+        <span>
+          {texts.quotaUse(formatByteSize(size), formatByteSize(quota), formatShare(size, quota))}
+        </span>
+        <span className="look">{texts.inUse(formatByteSize(inUse))}</span>
       </h3>
       <div className={isAlarmed ? 'etcd-bar alarmed' : 'etcd-bar'} aria-hidden="true">
         <span className="file" style={{ width: `${share * 100}%` }} />
@@ -159,31 +165,35 @@ function Quota({ store, texts }: { store: StoreView; texts: EtcdTexts }) {
   );
 }
 
-/** Whose store is looked at, at which revision; null = whoever leads, resp. whatever is newest there. */
-export interface StorePlace {
+/**
+ * The member and revision being viewed. Null selects the leader, or the member's latest revision.
+ */
+export interface StorePosition {
   readonly member: string | null;
   readonly revision: number | null;
 }
 
-export const NEWEST: StorePlace = { member: null, revision: null };
+export const LATEST_POSITION: StorePosition = { member: null, revision: null };
 
-/** The place after the slider was moved: at the store's own newest revision it follows. */
-export function placeAt(
+/**
+ * Returns the position after the slider moves. At the store's latest revision, it follows new
+ * writes.
+ */
+export function getPositionAt(
   revision: number,
   member: string,
-  { revision: own }: Pick<StoreView, 'revision'>,
-): StorePlace {
-  return { member, revision: revision === own ? null : revision };
+  { revision: latestRevision }: Pick<StoreView, 'revision'>,
+): StorePosition {
+  return { member, revision: revision === latestRevision ? null : revision };
 }
 
-/** The store that a view is about. */
-function storeOf({ stores, member }: Pick<EtcdView, 'stores' | 'member'>): StoreView | null {
+function findShownStore({ stores, member }: Pick<EtcdView, 'stores' | 'member'>): StoreView | null {
   return stores.find(({ name }) => name === member) ?? null;
 }
 
-/** The key whose value is shown: the chosen one, else the one that was written last. */
-export function keyToShow(chosen: string | null, keys: readonly KeyView[]): string | null {
-  if (chosen !== null) return chosen;
+/** Returns the key whose value is shown: the selected one, else the one written last. */
+export function pickKeyToShow(selectedKey: string | null, keys: readonly KeyView[]): string | null {
+  if (selectedKey !== null) return selectedKey;
   const newest = keys.reduce<KeyView | null>(
     (best, key) => (best === null || key.mod > best.mod ? key : best),
     null,
@@ -191,24 +201,27 @@ export function keyToShow(chosen: string | null, keys: readonly KeyView[]): stri
   return newest?.key ?? null;
 }
 
-/** Whether there is nothing at all to look at yet. */
-export function isUntouched({ newest, watches, txns, leases }: EtcdView): boolean {
+/** Whether there is nothing to show yet. */
+export function isStoreUnused({ newest, watches, txns, leases }: EtcdView): boolean {
   return newest <= 1 && watches.length === 0 && txns.length === 0 && leases.length === 0;
 }
 
-export interface EtcdPanelProps {
-  /** null = the run has no etcd; undefined = it was not heard yet. */
+export interface StorePanelProps {
+  /** Null if the run has no etcd; undefined while loading. */
   readonly view: EtcdView | null | undefined;
-  /** What was asked for; the view may still be of another place. */
-  readonly place: StorePlace;
-  readonly onPlace: (place: StorePlace) => void;
-  /** Names the run with everything that was done in it. */
+  /** The requested position. `view` may still belong to an earlier one. */
+  readonly position: StorePosition;
+  readonly onPositionChange: (place: StorePosition) => void;
+  /** Identifies the run and all its actions. */
   readonly run: string;
-  readonly askKey: AskKey;
+  readonly queryKey: QueryKey;
   readonly toYaml: ToYaml;
-  /** Moves the clock to the event in which a member came to a revision; false = there is none. */
+  /**
+   * Moves the cursor to the event in which a member reached a revision. Resolves to false if there
+   * is none.
+   */
   readonly onGoTo: (member: string, revision: number) => Promise<boolean>;
-  /** Opens the field for a write; null = nobody can write. */
+  /** Opens the write form; null if writing is not possible. */
   readonly onWrite: (() => void) | null;
   /** Virtual microseconds. */
   readonly now: number;
@@ -219,29 +232,29 @@ export interface EtcdPanelProps {
   readonly variant: 'study' | 'projector' | 'article';
   readonly tableView: boolean;
   readonly onTableView: (on: boolean) => void;
-  /** CSS pixels that the panel may use; it is as tall as it needs to be. */
+  /** Available width in CSS pixels. The panel chooses its own height. */
   readonly width: number;
 }
 
-// Fetched with the first table that is asked for.
-const AxisTable = part(() => import('./AxisTable'));
+// Loaded when the table view is first opened.
+const AxisTable = lazyComponent(() => import('./AxisTable'));
 
-/** Everything is half as large again on a projector, so that nothing is smaller than 18 px. */
-const PROJECTOR = 1.5;
-/** With less than this, in reference pixels, tree and value stand below one another. */
-const SLIM = 520;
+/** Scale on a projector, so that no text is smaller than 18 px. */
+const PROJECTOR_SCALE = 1.5;
+/** Below this width in reference pixels, the tree and the value are stacked. */
+const STACKED_LAYOUT_MAX_WIDTH = 520;
 
-/** The store of one member of etcd, at any revision it still has. */
-export const EtcdPanel = memo(function EtcdPanel(props: EtcdPanelProps) {
+/** Shows one member's store at any revision that it still has. */
+export const StorePanel = memo(function StorePanel(props: StorePanelProps) {
   const { view, lang, variant, width } = props;
   const texts = allTexts[lang];
-  const scale = variant === 'projector' ? PROJECTOR : 1;
-  const store = view == null ? null : storeOf(view);
+  const scale = variant === 'projector' ? PROJECTOR_SCALE : 1;
+  const store = view == null ? null : findShownStore(view);
   return (
     <div
-      className={`etcd ${variant}${width / scale < SLIM ? ' slim' : ''}`}
+      className={`etcd ${variant}${width / scale < STACKED_LAYOUT_MAX_WIDTH ? ' slim' : ''}`}
       lang={lang}
-      // A property of our own, which React's types do not know.
+      // React's types do not know custom properties.
       style={{ '--etcd-scale': scale } as CSSProperties}
     >
       <svg width="0" height="0" aria-hidden="true" className="fills">
@@ -250,35 +263,36 @@ export const EtcdPanel = memo(function EtcdPanel(props: EtcdPanelProps) {
       {view == null || store === null ? (
         <p className="look">{view === null ? texts.noEtcd : texts.loading}</p>
       ) : (
-        <Browser {...props} view={view} store={store} scale={scale} texts={texts} />
+        <StoreContents {...props} view={view} store={store} scale={scale} texts={texts} />
       )}
     </div>
   );
 });
 
-interface BrowserProps extends EtcdPanelProps {
+interface StoreContentsProps extends StorePanelProps {
   readonly view: EtcdView;
   readonly store: StoreView;
   readonly scale: number;
-  readonly texts: EtcdTexts;
+  readonly texts: StoreTexts;
 }
 
-function Browser(props: BrowserProps) {
-  const { view, store, texts, onPlace, onSelect, tableView } = props;
+function StoreContents(props: StoreContentsProps) {
+  const { view, store, texts, onPositionChange, onSelect, tableView } = props;
   const { member, revision, watches } = view;
-  const [chosen, setChosen] = useState<string | null>(null);
-  const name = keyToShow(chosen, view.keys);
-  // The same function for every answer, or nothing that hears it could stay as it is.
-  const shown = useRef(store);
-  shown.current = store;
+  const [selectedKey, setSelectedKey] = useState<string | null>(null);
+  const name = pickKeyToShow(selectedKey, view.keys);
+  // The ref keeps `onRevision` stable across query results, so that memoized children do not
+  // rerender.
+  const storeRef = useRef(store);
+  storeRef.current = store;
   const onRevision = useCallback(
-    (to: number) => onPlace(placeAt(to, shown.current.name, shown.current)),
-    [onPlace],
+    (to: number) => onPositionChange(getPositionAt(to, storeRef.current.name, storeRef.current)),
+    [onPositionChange],
   );
-  const onMark = useCallback(
+  const onMarkSelect = useCallback(
     (id: string | null) => {
       if (id?.startsWith('revision/')) onRevision(Number(id.slice('revision/'.length)));
-      else if (id?.startsWith('watch/')) onSelect(whatOfWatch(id, watches));
+      else if (id?.startsWith('watch/')) onSelect(getWatchSelection(id, watches));
     },
     [onRevision, onSelect, watches],
   );
@@ -290,7 +304,7 @@ function Browser(props: BrowserProps) {
         <MemberTabs
           stores={view.stores}
           member={member}
-          onMember={(to) => onPlace({ ...props.place, member: to })}
+          onMember={(to) => onPositionChange({ ...props.position, member: to })}
           texts={texts}
         />
         <button
@@ -303,17 +317,22 @@ function Browser(props: BrowserProps) {
           {tableView ? texts.drawing : texts.table}
         </button>
       </header>
-      {isUntouched(view) ? (
-        <Empty texts={texts} onWrite={props.onWrite} />
+      {isStoreUnused(view) ? (
+        <EmptyStore texts={texts} onWrite={props.onWrite} />
       ) : (
         <>
-          <Where {...props} />
+          <PositionBar {...props} />
           {tableView ? (
             <>
               <div className="etcd-axis bare">
-                <Slider {...axis} />
+                <RevisionSlider {...axis} />
               </div>
-              <AxisTable view={view} onRevision={onRevision} onSelect={onMark} texts={texts} />
+              <AxisTable
+                view={view}
+                onRevision={onRevision}
+                onSelect={onMarkSelect}
+                texts={texts}
+              />
             </>
           ) : (
             <RevisionAxis
@@ -321,15 +340,20 @@ function Browser(props: BrowserProps) {
               width={props.width}
               scale={props.scale}
               selection={props.selection}
-              onSelect={onMark}
+              onSelect={onMarkSelect}
             />
           )}
           {view.error !== '' ? (
-            <Refusal view={view} store={store} texts={texts} />
+            <ReadError view={view} store={store} texts={texts} />
           ) : (
             <div className="etcd-keys">
               <div>
-                <KeyTree view={view} chosen={name} onChoose={setChosen} texts={texts} />
+                <KeyTree
+                  view={view}
+                  selectedKey={name}
+                  onSelectKey={setSelectedKey}
+                  texts={texts}
+                />
               </div>
               {name === null ? (
                 <p className="look">{texts.pickKey}</p>
@@ -338,8 +362,8 @@ function Browser(props: BrowserProps) {
                   name={name}
                   member={member}
                   revision={revision}
-                  moment={`${props.run} ${store.revision} ${store.compacted}`}
-                  askKey={props.askKey}
+                  cacheKey={`${props.run} ${store.revision} ${store.compacted}`}
+                  queryKey={props.queryKey}
                   toYaml={props.toYaml}
                   onRevision={onRevision}
                   texts={texts}
@@ -350,10 +374,10 @@ function Browser(props: BrowserProps) {
           <Transactions txns={view.txns} onSelect={onSelect} texts={texts} />
         </>
       )}
-      <Leases
+      <LeaseTable
         leases={view.leases}
         now={props.now}
-        onKey={setChosen}
+        onKey={setSelectedKey}
         onSelect={onSelect}
         texts={texts}
       />
@@ -362,27 +386,37 @@ function Browser(props: BrowserProps) {
   );
 }
 
-/** The event in which a watch last heard something, else its client. */
-function whatOfWatch(id: string, watches: EtcdView['watches']): string | null {
-  const watch = watches.find((one) => `watch/${one.id}` === id);
+/** Selects the event of the watch's latest delivery, or else its client. */
+function getWatchSelection(id: string, watches: EtcdView['watches']): string | null {
+  const watch = watches.find((candidate) => `watch/${candidate.id}` === id);
   if (watch === undefined) return null;
   return watch.event === null ? watch.client : `event/${watch.event}`;
 }
 
-/** Which revision of whose store this is, the way back to the newest, and to where it was written. */
-function Where({ view, store, place, onPlace, onGoTo, texts }: BrowserProps) {
+/**
+ * Shows the current member and revision, with buttons to return to the latest revision and to go to
+ * the event that wrote this one.
+ */
+function PositionBar({
+  view,
+  store,
+  position,
+  onPositionChange,
+  onGoTo,
+  texts,
+}: StoreContentsProps) {
   const { member, revision } = view;
   const [missing, setMissing] = useState<string | null>(null);
-  const here = `${member} ${revision}`;
+  const positionKey = `${member} ${revision}`;
   const isReached = revision > 1 && revision <= store.revision;
   return (
     <p className="etcd-where" data-revision={revision} data-member={member}>
-      <b>{texts.look(member, printCount(revision))}</b>
-      {place.revision !== null && (
+      <b>{texts.position(member, formatThousands(revision))}</b>
+      {position.revision !== null && (
         <button
           type="button"
           className="etcd-tool"
-          onClick={() => onPlace({ ...NEWEST, member: place.member })}
+          onClick={() => onPositionChange({ ...LATEST_POSITION, member: position.member })}
         >
           {texts.follow}
         </button>
@@ -391,22 +425,22 @@ function Where({ view, store, place, onPlace, onGoTo, texts }: BrowserProps) {
         <button
           type="button"
           className="etcd-tool"
-          title={texts.goToTitle(member, printCount(revision))}
+          title={texts.goToTitle(member, formatThousands(revision))}
           onClick={() =>
-            void onGoTo(member, revision).then((found) => setMissing(found ? null : here))
+            void onGoTo(member, revision).then((found) => setMissing(found ? null : positionKey))
           }
         >
           {texts.goTo}
         </button>
       )}
       <span className="look" role="status">
-        {missing === here ? texts.noEvent : ''}
+        {missing === positionKey ? texts.noEvent : ''}
       </span>
     </p>
   );
 }
 
-function Empty({ texts, onWrite }: { texts: EtcdTexts; onWrite: (() => void) | null }) {
+function EmptyStore({ texts, onWrite }: { texts: StoreTexts; onWrite: (() => void) | null }) {
   return (
     <div className="etcd-empty">
       <p>{texts.empty}</p>

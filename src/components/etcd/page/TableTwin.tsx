@@ -1,11 +1,11 @@
 import { TableHead } from '../../../ui/TableHead';
-import { appearanceOf } from './memberWords';
+import { getMemberAppearance } from './memberWords';
 import type { RaftTexts } from './raftTexts';
-import { lookWord } from './ringMembers';
-import { millis, type RaftWorld } from './world';
+import { getAppearanceLabel } from './ringMembers';
+import { formatMillis, type RaftWorld } from './world';
 
-/** The same world as a table, for screen readers and for copying. */
-export default function TableTwin({
+/** Table view of the Raft members, for screen readers and for copying. */
+export default function RaftTable({
   world,
   now,
   texts,
@@ -23,20 +23,20 @@ export default function TableTwin({
         <TableHead columns={texts.columns} />
         <tbody>
           {world.members.map((member) => (
-            <tr key={member.id} data-entity={member.id} data-state={appearanceOf(member)}>
+            <tr key={member.id} data-entity={member.id} data-state={getMemberAppearance(member)}>
               <th scope="row">
                 <button type="button" onClick={() => onSelect(member.id)}>
                   {member.name}
                 </button>
               </th>
-              <td>{lookWord(appearanceOf(member), texts)}</td>
+              <td>{getAppearanceLabel(getMemberAppearance(member), texts)}</td>
               <td>{member.term}</td>
               <td>{member.vote ?? '–'}</td>
               <td>{member.lead ?? '–'}</td>
               <td>{member.commit}</td>
               <td>{member.applied}</td>
               <td>{member.last}</td>
-              <td>{member.timer === null ? '–' : millis(member.timer.dueAt - now)}</td>
+              <td>{member.timer === null ? '–' : formatMillis(member.timer.dueAt - now)}</td>
               <td>
                 {member.log
                   .slice(-8)

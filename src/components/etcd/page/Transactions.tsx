@@ -1,26 +1,29 @@
+/** Transaction pager of the etcd browser. */
+
 import './store.css';
 import { memo, useState } from 'react';
 import type { TxnView } from '../browse';
-import { printCount, printMoment } from './printStore';
-import type { EtcdTexts } from './storeTexts';
+import { formatSeconds, formatThousands } from './printStore';
+import type { StoreTexts } from './storeTexts';
 
 interface TransactionsProps {
   readonly txns: readonly TxnView[];
   readonly onSelect: (id: string | null) => void;
-  readonly texts: EtcdTexts;
+  readonly texts: StoreTexts;
 }
 
-/** The newest transactions, one at a time: what was compared, and which of the two lists was carried out. */
+/** Shows the latest transactions one at a time: the comparisons, and which branch was executed. */
 export const Transactions = memo(function Transactions(props: TransactionsProps) {
   const { txns, onSelect, texts } = props;
-  const [picked, setPicked] = useState<string | null>(null);
-  const found = txns.findIndex(({ id }) => id === picked);
-  const at = found >= 0 ? found : txns.length - 1;
-  const txn = txns[at];
+  const [selectedId, setSelectedId] = useState<string | null>(null);
+  const selectedIndex = txns.findIndex(({ id }) => id === selectedId);
+  const index = selectedIndex >= 0 ? selectedIndex : txns.length - 1;
+  const txn = txns[index];
   if (txn === undefined) return null;
-  const go = (to: number) => setPicked(to === txns.length - 1 ? null : (txns[to]?.id ?? null));
+  const showTxnAt = (to: number) =>
+    setSelectedId(to === txns.length - 1 ? null : (txns[to]?.id ?? null));
   return (
-    <section className="etcd-part etcd-txn" data-txn={txn.id} data-took={txn.took ?? 'neither'}>
+    <section className="etcd-part etcd-txn" data-txn={txn.id} data-took={txn.branch ?? 'neither'}>
       <h3>
         <span className="label">{texts.txn}</span>
         {txns.length > 1 && (
@@ -28,51 +31,51 @@ export const Transactions = memo(function Transactions(props: TransactionsProps)
             <button
               type="button"
               aria-label={texts.previous}
-              disabled={at === 0}
-              onClick={() => go(at - 1)}
+              disabled={index === 0}
+              onClick={() => showTxnAt(index - 1)}
             >
               ◂
             </button>
             <span>
-              {at + 1} / {txns.length}
+              {index + 1} / {txns.length}
             </span>
             <button
               type="button"
               aria-label={texts.next}
-              disabled={at === txns.length - 1}
-              onClick={() => go(at + 1)}
+              disabled={index === txns.length - 1}
+              onClick={() => showTxnAt(index + 1)}
             >
               ▸
             </button>
           </span>
         )}
-        <span className="look">{outcomeOf(txn, texts)}</span>
+        <span className="look">{describeTxnOutcome(txn, texts)}</span>
         <button
           type="button"
           className="etcd-tool"
-          onClick={() => onSelect(`event/${txn.event ?? txn.asked}`)}
+          onClick={() => onSelect(`event/${txn.event ?? txn.requestEvent}`)}
         >
-          {texts.event(txn.event ?? txn.asked)}
+          {texts.event(txn.event ?? txn.requestEvent)}
         </button>
       </h3>
       <div className="etcd-boxes">
-        <Compare txn={txn} texts={texts} />
+        <CompareBox txn={txn} texts={texts} />
         {(['success', 'failure'] as const).map((branch) => (
           <div
             key={branch}
-            className={`etcd-box${txn.took === branch ? ' taken' : txn.took === null ? '' : ' receded'}`}
+            className={`etcd-box${txn.branch === branch ? ' taken' : txn.branch === null ? '' : ' receded'}`}
             data-branch={branch}
-            data-taken={txn.took === branch}
+            data-taken={txn.branch === branch}
           >
             <h4>
               {texts.boxes[branch]}
-              {txn.took === branch && <span> · {texts.taken}</span>}
+              {txn.branch === branch && <span> · {texts.taken}</span>}
             </h4>
             <ul>
               {txn[branch].length === 0 && <li className="none">{texts.nothing}</li>}
-              {txn[branch].map((words, i) => (
+              {txn[branch].map((operation, i) => (
                 // biome-ignore lint/suspicious/noArrayIndexKey: operations have no other name, and never move
-                <li key={i}>{words}</li>
+                <li key={i}>{operation}</li>
               ))}
             </ul>
           </div>
@@ -83,9 +86,9 @@ export const Transactions = memo(function Transactions(props: TransactionsProps)
   );
 });
 
-function Compare({ txn, texts }: { txn: TxnView; texts: EtcdTexts }) {
+function CompareBox({ txn, texts }: { txn: TxnView; texts: StoreTexts }) {
   return (
-    <div className={`etcd-box${txn.took === null ? '' : ' taken'}`} data-branch="compare">
+    <div className={`etcd-box${txn.branch === null ? '' : ' taken'}`} data-branch="compare">
       <h4>{texts.boxes.compare}</h4>
       <ul>
         {txn.compare.length === 0 && <li className="none">{texts.noCompare}</li>}
@@ -107,10 +110,14 @@ function Compare({ txn, texts }: { txn: TxnView; texts: EtcdTexts }) {
   );
 }
 
-function outcomeOf(txn: TxnView, texts: EtcdTexts): string {
-  const { client, at, member, askedAt, revision, wrote, error } = txn;
-  const asked = texts.txnAt(client.slice('client/'.length), at ?? member, printMoment(askedAt));
-  if (revision === null) return error === '' ? `${asked}, ${texts.txnOpen}` : asked;
-  const number = printCount(revision);
-  return `${asked}, ${wrote ? texts.txnWrote(number) : texts.txnRead(number)}`;
+function describeTxnOutcome(txn: TxnView, texts: StoreTexts): string {
+  const { client, at: index, member, requestedAt, revision, wrote, error } = txn;
+  const requestText = texts.txnAt(
+    client.slice('client/'.length),
+    index ?? member,
+    formatSeconds(requestedAt),
+  );
+  if (revision === null) return error === '' ? `${requestText}, ${texts.txnOpen}` : requestText;
+  const number = formatThousands(revision);
+  return `${requestText}, ${wrote ? texts.txnWrote(number) : texts.txnRead(number)}`;
 }

@@ -1,24 +1,31 @@
-import { multiplesOf, roundStep } from '../../../ui/axis';
-import type { EtcdView, StoreView, WatchView, WriteView } from '../browse';
-import type { EtcdTexts } from './storeTexts';
+/** Layout of the revision axis and its watch lanes. */
 
-/** Half of the slider's thumb: the axis begins and ends where its middle can be. */
-export const PAD = 9;
-/** From above: names of stretches, the slider's middle, marks, numbers; then the watches. In reference pixels. */
-export const SLIDER = 28;
-const MARKS = 50;
-const NUMBERS = 70;
-const FOOT = 80;
-/** Writes that are closer than this are strokes instead of marks; numbers have at least so much room. */
-const DENSE = 8;
-const NUMBER_ROOM = 30;
+import { getMultiples, getRoundStep } from '../../../ui/axis';
+import type { EtcdView, StoreView, WatchView, WriteView } from '../browse';
+import type { StoreTexts } from './storeTexts';
+
+/**
+ * Half the width of the slider's thumb, so that the axis spans the positions of the thumb's center.
+ */
+export const AXIS_PADDING = 9;
+/**
+ * Vertical positions in reference pixels, from the top: range labels, slider, marks, numbers, then
+ * the watch lanes.
+ */
+export const SLIDER_Y = 28;
+const MARKS_Y = 50;
+const NUMBERS_Y = 70;
+const LANES_TOP = 80;
+/** Writes closer together than this are drawn as strokes instead of marks. */
+const MIN_MARK_SPACING = 8;
+const MIN_NUMBER_SPACING = 30;
 
 interface AxisInput {
   readonly view: Pick<EtcdView, 'newest' | 'revision' | 'writes' | 'watches' | 'member'>;
-  readonly store: Pick<StoreView, 'revision' | 'compacted' | 'behind'>;
+  readonly store: Pick<StoreView, 'revision' | 'compacted' | 'revisionsBehind'>;
   readonly width: number;
   readonly selection: string | null;
-  readonly texts: EtcdTexts;
+  readonly texts: StoreTexts;
 }
 
 export interface WriteMark {
@@ -29,29 +36,29 @@ export interface WriteMark {
   readonly kind: 'put' | 'delete';
   readonly isShown: boolean;
   readonly label: string;
-  /** What was written, where a lesson has room to say it; absent = a mark stands for it. */
-  readonly plate?: Plate;
+  /** The written value, if a lesson figure has space for it; otherwise a symbol is drawn. */
+  readonly plate?: ValuePlate;
 }
 
-/** A value on its place of the axis. */
-export interface Plate {
+/** A value label positioned on the axis. */
+export interface ValuePlate {
   readonly x: number;
   readonly text: string;
   readonly width: number;
   readonly height: number;
 }
 
-/** A stretch of the axis that cannot be read, with its name. */
-interface Stretch {
+/** A labeled range of revisions that cannot be read. */
+interface UnreadableRange {
   readonly x: number;
   readonly width: number;
   readonly textX: number;
   readonly anchor: 'start' | 'end';
-  readonly words: string;
+  readonly label: string;
 }
 
-/** Places of writes that are too close for marks; the slider reaches each of them. */
-interface Strokes {
+/** Positions of writes that are too dense for marks. The slider can still reach each one. */
+interface WriteStrokes {
   readonly y: number;
   readonly puts: readonly number[];
   readonly deletes: readonly number[];
@@ -60,150 +67,168 @@ interface Strokes {
 export interface AxisMarks {
   readonly width: number;
   readonly height: number;
-  /** What of the drawing stretches lie over; absent = all of it. */
-  readonly over?: { readonly y: number; readonly height: number };
-  readonly past: Stretch | null;
-  readonly beyond: Stretch | null;
+  /** The vertical band that unreadable ranges cover; the full height if absent. */
+  readonly rangeBand?: { readonly y: number; readonly height: number };
+  readonly compactedRange: UnreadableRange | null;
+  readonly futureRange: UnreadableRange | null;
   readonly numbers: readonly { readonly x: number; readonly y: number; readonly text: string }[];
-  /** Empty where there is no room for marks: then a stroke stands for each write. */
+  /** Empty if the writes are too dense for marks and `strokes` is used instead. */
   readonly writes: readonly WriteMark[];
-  readonly strokes: Strokes | null;
-  /** The revision that is shown; null = all are alike. */
-  readonly here: number | null;
-  readonly lanes: readonly LaneMark[];
+  readonly strokes: WriteStrokes | null;
+  /** Position of the shown revision; null if none is highlighted. */
+  readonly shownX: number | null;
+  readonly lanes: readonly WatchLaneMark[];
 }
 
-/** Where a revision lies between 1 and the newest. */
-export function placeOf(revision: number, newest: number, width: number): number {
+/** Maps a revision between 1 and the newest to its x position. */
+export function getRevisionX(revision: number, newest: number, width: number): number {
   const share = newest <= 1 ? 0 : (revision - 1) / (newest - 1);
-  return PAD + Math.min(1, Math.max(0, share)) * (width - 2 * PAD);
+  return AXIS_PADDING + Math.min(1, Math.max(0, share)) * (width - 2 * AXIS_PADDING);
 }
 
-/** The axis of revisions under the slider, and the watches along it. */
-export function layoutAxis({ view, store, width, selection, texts }: AxisInput): AxisMarks {
+/** Lays out the revision axis under the slider, and the watch lanes along it. */
+export function layoutRevisionAxis({ view, store, width, selection, texts }: AxisInput): AxisMarks {
   const { newest, revision, writes, watches, member } = view;
-  const x = (at: number) => placeOf(at, newest, width);
-  const step = (width - 2 * PAD) / Math.max(1, newest - 1);
-  const isDense = step < DENSE;
+  const x = (at: number) => getRevisionX(at, newest, width);
+  const step = (width - 2 * AXIS_PADDING) / Math.max(1, newest - 1);
+  const isDense = step < MIN_MARK_SPACING;
   const lanes = layoutLanes({
     watches,
     x,
     width,
-    top: FOOT,
+    top: LANES_TOP,
     newest: store.revision,
     selection,
     texts,
   });
   return {
     width,
-    height: lanes.at(-1)?.bottom ?? FOOT,
-    past: pastOf(store.compacted, x, width, texts),
-    beyond: store.behind === 0 ? null : beyondOf(store, member, x, width, texts),
-    numbers: numbersOf(newest, step).map((at) => ({ x: x(at), y: NUMBERS, text: String(at) })),
-    writes: isDense ? [] : writes.map((write) => markOf(write, revision, x, texts)),
-    strokes: isDense ? strokesOf(writes, x) : null,
-    here: x(revision),
+    height: lanes.at(-1)?.bottom ?? LANES_TOP,
+    compactedRange: layoutCompactedRange(store.compacted, x, width, texts),
+    futureRange:
+      store.revisionsBehind === 0 ? null : layoutFutureRange(store, member, x, width, texts),
+    numbers: getNumberedRevisions(newest, step).map((at) => ({
+      x: x(at),
+      y: NUMBERS_Y,
+      text: String(at),
+    })),
+    writes: isDense ? [] : writes.map((write) => layoutWriteMark(write, revision, x, texts)),
+    strokes: isDense ? layoutWriteStrokes(writes, x) : null,
+    shownX: x(revision),
     lanes,
   };
 }
 
 type Scale = (revision: number) => number;
 
-/** Words stand inside of their stretch, or beside a short one. */
-const WORDS = 150;
+/** A range narrower than this has its label next to it instead of inside. */
+const RANGE_LABEL_WIDTH = 150;
 
-function pastOf(compacted: number, x: Scale, width: number, texts: EtcdTexts): Stretch | null {
+function layoutCompactedRange(
+  compacted: number,
+  x: Scale,
+  width: number,
+  texts: StoreTexts,
+): UnreadableRange | null {
   if (compacted === 0) return null;
   const end = x(compacted);
-  const fits = end > WORDS;
+  const fits = end > RANGE_LABEL_WIDTH;
   return {
     x: 0,
     width: end,
     textX: fits ? 4 : Math.min(end + 6, width - 4),
     anchor: 'start',
-    words: texts.compacted(String(compacted)),
+    label: texts.compacted(String(compacted)),
   };
 }
 
-function beyondOf(
-  { revision, behind }: AxisInput['store'],
+function layoutFutureRange(
+  { revision, revisionsBehind }: AxisInput['store'],
   member: string,
   x: Scale,
   width: number,
-  texts: EtcdTexts,
-): Stretch {
+  texts: StoreTexts,
+): UnreadableRange {
   const start = x(revision);
   return {
     x: start,
     width: width - start,
     textX: width - 4,
     anchor: 'end',
-    words: texts.beyond(member, behind),
+    label: texts.beyond(member, revisionsBehind),
   };
 }
 
-/** Which revisions are numbered: all, or round ones with room between; the first always is. */
-function numbersOf(newest: number, step: number): readonly number[] {
-  const stride = Math.max(1, roundStep(NUMBER_ROOM / step));
-  return [1, ...multiplesOf(stride, 2, newest)];
+/**
+ * Returns the revisions that get a number: all, or round ones if space is short. Revision 1 always
+ * does.
+ */
+function getNumberedRevisions(newest: number, step: number): readonly number[] {
+  const stride = Math.max(1, getRoundStep(MIN_NUMBER_SPACING / step));
+  return [1, ...getMultiples(stride, 2, newest)];
 }
 
-export function markOf(
+export function layoutWriteMark(
   { revision, puts, deletes }: WriteView,
-  shown: number,
+  shownRevision: number,
   x: Scale,
-  texts: EtcdTexts,
+  texts: StoreTexts,
 ): WriteMark {
   return {
     id: `revision/${revision}`,
     x: x(revision),
-    y: MARKS,
+    y: MARKS_Y,
     kind: puts.length > 0 ? 'put' : 'delete',
-    isShown: revision === shown,
-    label: texts.writes(String(revision), wordsOfWrite({ puts, deletes }, texts)),
+    isShown: revision === shownRevision,
+    label: texts.writes(String(revision), describeWrite({ puts, deletes }, texts)),
   };
 }
 
-function strokesOf(writes: readonly WriteView[], x: Scale): Strokes {
-  const at = (some: readonly WriteView[]) => some.map(({ revision }) => x(revision));
+function layoutWriteStrokes(writes: readonly WriteView[], x: Scale): WriteStrokes {
+  const toPositions = (subset: readonly WriteView[]) => subset.map(({ revision }) => x(revision));
   return {
-    y: MARKS,
-    puts: at(writes.filter(({ puts }) => puts.length > 0)),
-    deletes: at(writes.filter(({ puts }) => puts.length === 0)),
+    y: MARKS_Y,
+    puts: toPositions(writes.filter(({ puts }) => puts.length > 0)),
+    deletes: toPositions(writes.filter(({ puts }) => puts.length === 0)),
   };
 }
 
-const NAMED = 3;
+const MAX_NAMED_KEYS = 3;
 
-/** `put /a, /b; delete /c`: the first few by name. */
-export function wordsOfWrite(
+/** Formats a write as `put /a, /b; delete /c`, naming the first few keys. */
+export function describeWrite(
   { puts, deletes }: Pick<WriteView, 'puts' | 'deletes'>,
-  texts: EtcdTexts,
+  texts: StoreTexts,
 ): string {
-  const say = (verb: string, keys: readonly string[]) =>
+  const describeKeys = (verb: string, keys: readonly string[]) =>
     keys.length === 0
       ? []
-      : [`${verb} ${keys.slice(0, NAMED).join(', ')}${keys.length > NAMED ? ' …' : ''}`];
-  return [...say(texts.put, puts), ...say(texts.delete, deletes)].join('; ');
+      : [
+          `${verb} ${keys.slice(0, MAX_NAMED_KEYS).join(', ')}${keys.length > MAX_NAMED_KEYS ? ' …' : ''}`,
+        ];
+  return [...describeKeys(texts.put, puts), ...describeKeys(texts.delete, deletes)].join('; ');
 }
 
-/** What a watch has to say about its progress, in a few words. */
-export function progressOf(watch: WatchView, texts: EtcdTexts): string {
+/** Describes a watch's progress in a few words. */
+export function describeWatchProgress(watch: WatchView, texts: StoreTexts): string {
   if (watch.state === 'canceled') return texts.canceled;
   if (watch.delivered > 0) return texts.delivered(String(watch.delivered));
   return watch.state === 'opening' ? texts.opening : texts.nothingDelivered;
 }
 
-/** A lane: a line of words, the bar below it, and under that an error, in reference pixels. */
-const LANE_WORDS = 16;
-const BAR = 26;
-const LANE = 36;
-const ERROR = 15;
-/** About how wide a letter of the fixed-width font is, and how much a progress takes at the right. */
-const LETTER = 7.2;
-const PROGRESS = 140;
+/** A lane has a line of text, the bar below it, and any error below that. In reference pixels. */
+const LANE_TEXT_Y = 16;
+const LANE_BAR_Y = 26;
+const LANE_HEIGHT = 36;
+const ERROR_LINE_HEIGHT = 15;
+/**
+ * Approximate character width of the monospace font, and the width reserved on the right for the
+ * progress text.
+ */
+const CHAR_WIDTH = 7.2;
+const PROGRESS_WIDTH = 140;
 
-export interface LaneMark {
+export interface WatchLaneMark {
   /** `watch/client/c2#1`. */
   readonly id: string;
   readonly top: number;
@@ -211,19 +236,22 @@ export interface LaneMark {
   readonly textY: number;
   readonly y: number;
   readonly title: string;
-  readonly words: string;
-  readonly wordsX: number;
+  readonly command: string;
+  readonly commandX: number;
   readonly progress: string;
   readonly width: number;
-  /** What was delivered, and how far the member has told that there was nothing more. */
+  /**
+   * The range of delivered revisions, and the range up to which the member has reported no further
+   * changes.
+   */
   readonly bar: { readonly x1: number; readonly x2: number } | null;
-  readonly told: { readonly x1: number; readonly x2: number } | null;
+  readonly reportedBar: { readonly x1: number; readonly x2: number } | null;
   readonly start: number | null;
   readonly dots: readonly number[];
-  /** What was heard, where a lesson has room to say it; else dots stand for it. */
-  readonly plates?: readonly Plate[];
+  /** The received values, if a lesson figure has space for them; otherwise dots are drawn. */
+  readonly plates?: readonly ValuePlate[];
   readonly cross: number | null;
-  /** An error, in as many lines as it needs. */
+  /** The error text, wrapped into lines. */
   readonly error: readonly string[];
   readonly errorX: number;
   readonly errorY: number;
@@ -238,14 +266,14 @@ interface LanesInput {
   readonly x: (revision: number) => number;
   readonly width: number;
   readonly top: number;
-  /** Of the store that is shown. */
+  /** Latest revision of the store that is shown. */
   readonly newest: number;
   readonly selection: string | null;
-  readonly texts: EtcdTexts;
+  readonly texts: StoreTexts;
 }
 
-/** One lane for each watch, below one another. */
-function layoutLanes(input: LanesInput): readonly LaneMark[] {
+/** Stacks one lane per watch. */
+function layoutLanes(input: LanesInput): readonly WatchLaneMark[] {
   let { top } = input;
   return input.watches.map((watch) => {
     const lane = layoutLane(watch, top, input);
@@ -254,46 +282,64 @@ function layoutLanes(input: LanesInput): readonly LaneMark[] {
   });
 }
 
-function layoutLane(watch: WatchView, top: number, input: LanesInput): LaneMark {
+function layoutLane(watch: WatchView, top: number, input: LanesInput): WatchLaneMark {
   const { x, width, newest, selection, texts } = input;
-  const { client, member, since, delivered, heard, told, error, state } = watch;
+  const {
+    client,
+    member,
+    startRevision,
+    delivered,
+    receivedRevisions,
+    reportedRevision,
+    error,
+    state,
+  } = watch;
   const title = `${client.slice('client/'.length)} → ${member}`;
-  const wordsX = title.length * 7 + 12;
-  const progress = progressOf(watch, texts);
-  // What it waits for may not be there yet: then it starts at the edge.
-  const start = since === null ? null : x(Math.min(since, Math.max(newest, told) + 1));
+  const commandX = title.length * 7 + 12;
+  const progress = describeWatchProgress(watch, texts);
+  // A start revision that does not exist yet is clamped to the edge.
+  const start =
+    startRevision === null
+      ? null
+      : x(Math.min(startRevision, Math.max(newest, reportedRevision) + 1));
   const end = delivered > 0 ? x(delivered) : null;
-  const reach = state === 'open' && told > 0 ? x(told) : null;
+  const reportedX = state === 'open' && reportedRevision > 0 ? x(reportedRevision) : null;
   const cross = state === 'canceled' ? start : null;
-  const beside = (cross ?? 0) + 10;
-  const errorX = beside + error.length * LETTER > width ? 0 : beside;
-  const lines = wrapped(error, Math.floor((width - errorX) / LETTER));
+  const afterCrossX = (cross ?? 0) + 10;
+  const errorX = afterCrossX + error.length * CHAR_WIDTH > width ? 0 : afterCrossX;
+  const lines = wrapWords(error, Math.floor((width - errorX) / CHAR_WIDTH));
   return {
     id: `watch/${watch.id}`,
     top,
-    bottom: top + LANE + (lines.length === 0 ? 0 : lines.length * ERROR + 4),
-    textY: top + LANE_WORDS,
-    y: top + BAR,
+    bottom: top + LANE_HEIGHT + (lines.length === 0 ? 0 : lines.length * ERROR_LINE_HEIGHT + 4),
+    textY: top + LANE_TEXT_Y,
+    y: top + LANE_BAR_Y,
     title,
-    words: shortened(watch.words, Math.floor((width - wordsX - PROGRESS) / LETTER)),
-    wordsX,
+    command: truncateText(
+      watch.command,
+      Math.floor((width - commandX - PROGRESS_WIDTH) / CHAR_WIDTH),
+    ),
+    commandX,
     progress,
     width,
     bar: start === null || end === null ? null : { x1: Math.min(start, end), x2: end },
-    told: reach === null || start === null ? null : { x1: Math.min(start, reach), x2: reach },
+    reportedBar:
+      reportedX === null || start === null
+        ? null
+        : { x1: Math.min(start, reportedX), x2: reportedX },
     start,
-    dots: heard.map(x),
+    dots: receivedRevisions.map(x),
     cross,
     error: lines,
     errorX,
-    errorY: top + LANE + ERROR - 2,
-    lineHeight: ERROR,
+    errorY: top + LANE_HEIGHT + ERROR_LINE_HEIGHT - 2,
+    lineHeight: ERROR_LINE_HEIGHT,
     isOpen: state === 'open' && watch.isServed,
     selected:
       selection === watch.client || (watch.event !== null && selection === `event/${watch.event}`),
     label: [
-      texts.watch(client.slice('client/'.length), watch.words, member),
-      since === null ? texts.fromNow : texts.from(String(since)),
+      texts.watch(client.slice('client/'.length), watch.command, member),
+      startRevision === null ? texts.fromNow : texts.from(String(startRevision)),
       progress,
       error,
     ]
@@ -302,17 +348,17 @@ function layoutLane(watch: WatchView, top: number, input: LanesInput): LaneMark 
   };
 }
 
-function shortened(text: string, letters: number): string {
-  const room = Math.max(6, letters);
-  return text.length <= room ? text : `${text.slice(0, room - 1)}…`;
+function truncateText(text: string, maxChars: number): string {
+  const limit = Math.max(6, maxChars);
+  return text.length <= limit ? text : `${text.slice(0, limit - 1)}…`;
 }
 
-/** Lines of so many letters at the most, broken between words; a longer word has a line of its own. */
-export function wrapped(text: string, letters: number): readonly string[] {
+/** Wraps text between words into lines of at most `maxChars`. A longer word gets its own line. */
+export function wrapWords(text: string, maxChars: number): readonly string[] {
   const lines: string[] = [];
-  for (const word of text.split(' ').filter((one) => one !== '')) {
+  for (const word of text.split(' ').filter((token) => token !== '')) {
     const last = lines.at(-1);
-    if (last !== undefined && last.length + 1 + word.length <= letters)
+    if (last !== undefined && last.length + 1 + word.length <= maxChars)
       lines[lines.length - 1] = `${last} ${word}`;
     else lines.push(word);
   }

@@ -1,21 +1,22 @@
-import { attrs, type Layer, say } from '../../../ui/svg';
+import { type Layer, setAttrs, setTexts } from '../../../ui/svg';
 import type { ClientView } from '../../client/types';
 import type { Point } from './ringGeometry';
 import type { MemberMark } from './ringMembers';
-import type { BoxMark } from './stageClients';
-import { PHONE, type StagedRing } from './stageLayout';
+import type { ClientBoxMark } from './stageClients';
+import { PHONE_MAX_WIDTH, type RingFigureMarks } from './stageLayout';
 import type { RaftWorld } from './world';
 
 /**
- * The ring where it is about copies: every member is like the others, and beside them stands the file that a line came
- * from. The file is how it was before etcd; its line is what the client in fact writes.
+ * The ring for lessons about replicated copies: all members look alike, and a config file is drawn
+ * next to them. The file shows life before etcd; its line is the value that the client actually
+ * writes.
  */
 
-export interface CopiesMarks extends StagedRing {
+export interface CopiesMarks extends RingFigureMarks {
   readonly files: readonly FileMark[];
 }
 
-/** A sheet with a folded corner; the point is its upper left one. */
+/** A sheet with a folded corner, positioned by its top left corner. */
 interface FileMark extends Point {
   readonly id: string;
   readonly width: number;
@@ -25,68 +26,79 @@ interface FileMark extends Point {
 }
 
 export function withCopies(
-  ring: StagedRing,
+  ring: RingFigureMarks,
   clients: readonly ClientView[],
   show: ReadonlySet<string>,
 ): CopiesMarks {
   if (!show.has('copies')) return { ...ring, files: [] };
   const { members, stage } = ring;
   const { boxes } = stage;
-  const centre = {
+  const center = {
     x: members.reduce((sum, { x }) => sum + x / members.length, 0),
     y: members.reduce((sum, { y }) => sum + y / members.length, 0) + 7,
   };
-  // On a phone a long key needs the middle of the ring for its way.
-  const isFull =
-    ring.width < PHONE &&
+  // On a phone, a message with a long key needs the center of the ring.
+  const isCenterNeeded =
+    ring.width < PHONE_MAX_WIDTH &&
     members.some(({ values }) => values.some(({ text }) => text.startsWith('…')));
   return {
     ...ring,
     members: members.map((member) =>
-      holding(show.has('leader') && member.look === 'leader' ? member : alike(member), ring.width),
+      adjustValueMarks(
+        show.has('leader') && member.look === 'leader' ? member : hideRole(member),
+        ring.width,
+      ),
     ),
     stage: {
       ...stage,
-      // What a client hears is told by what flies; how long it took is no matter here.
+      // In-flight messages already show the client's responses, and latency is irrelevant here.
       boxes: boxes.map((box) => ({ ...box, words: [] })),
-      counts: isFull
+      counts: isCenterNeeded
         ? []
-        : [{ id: 'etcd', ...centre, anchor: 'middle', text: 'etcd', tone: 'strong' }],
+        : [{ id: 'etcd', ...center, anchor: 'middle', text: 'etcd', tone: 'strong' }],
     },
-    files: show.has('file') ? boxes.flatMap((box) => fileOf(box, clients, ring.width)) : [],
+    files: show.has('file') ? boxes.flatMap((box) => layoutFile(box, clients, ring.width)) : [],
   };
 }
 
-/** So many letters of a key fit between two members where there is little room. */
-const SHORT = 14;
-const ROOMY = 1_280;
+/** Number of key characters that fit between two members on a narrow screen. */
+const MAX_SHORT_KEY_CHARS = 14;
+const FULL_KEYS_MIN_WIDTH = 1_280;
 
-/** Long keys by their ends: `…/pay=Running`. Messages say the same as the members that they go to. */
+/**
+ * Shortens long keys to their last segment (`…/pay=Running`), consistently in logs and messages.
+ */
 export function withShortKeys(world: RaftWorld, width: number): RaftWorld {
-  if (width >= ROOMY) return world;
-  const short = <T extends { readonly label: string }>(one: T): T => {
-    const { label } = one;
+  if (width >= FULL_KEYS_MIN_WIDTH) return world;
+  const shortenLabel = <T extends { readonly label: string }>(item: T): T => {
+    const { label } = item;
     const start = label.indexOf('/');
-    if (start < 0 || label.length <= SHORT) return one;
-    return { ...one, label: `${label.slice(0, start)}…${label.slice(label.lastIndexOf('/'))}` };
+    if (start < 0 || label.length <= MAX_SHORT_KEY_CHARS) return item;
+    return { ...item, label: `${label.slice(0, start)}…${label.slice(label.lastIndexOf('/'))}` };
   };
   return {
     ...world,
-    members: world.members.map((member) => ({ ...member, log: member.log.map(short) })),
-    // What clients have written is found in the logs by its words.
-    clients: world.clients.map((one) => ({ ...one, operations: one.operations.map(short) })),
-    flights: world.flights.map(short),
+    members: world.members.map((member) => ({ ...member, log: member.log.map(shortenLabel) })),
+    // Client writes are matched to log entries by label, so they must be shortened too.
+    clients: world.clients.map((item) => ({
+      ...item,
+      operations: item.operations.map(shortenLabel),
+    })),
+    flights: world.flights.map(shortenLabel),
   };
 }
 
-/** Who leads, or wants to, is no matter where all have the same. */
-export function alike(member: MemberMark): MemberMark {
+/** Draws every running member as a follower, since roles are irrelevant here. */
+export function hideRole(member: MemberMark): MemberMark {
   const { look } = member;
   return look === 'stopped' || look === 'paused' ? member : { ...member, look: 'follower' };
 }
 
-/** Letters above and below a member stay on the paper; and what a dead machine had is no less committed. */
-function holding(member: MemberMark, width: number): MemberMark {
+/**
+ * Keeps a member's value labels inside the canvas, and never draws a stopped member's values as
+ * uncommitted.
+ */
+function adjustValueMarks(member: MemberMark, width: number): MemberMark {
   const values = member.values.map((value) => {
     const half = value.width / 2 + 4;
     const x = Math.min(width - half, Math.max(half, value.x));
@@ -96,26 +108,30 @@ function holding(member: MemberMark, width: number): MemberMark {
   return { ...member, values };
 }
 
-const EDGE = 4;
-const PUT = 'put ';
-const MONO = 8.45;
+const EDGE_MARGIN = 4;
+const PUT_PREFIX = 'put ';
+const MONO_CHAR_WIDTH = 8.45;
 
-/** Under the machine whose line it is: the first that has written. */
-function fileOf(box: BoxMark, clients: readonly ClientView[], paper: number): readonly FileMark[] {
+/** Places the file under a client whose first operation is a put. */
+function layoutFile(
+  box: ClientBoxMark,
+  clients: readonly ClientView[],
+  canvasWidth: number,
+): readonly FileMark[] {
   const first = clients.find(({ id }) => id === box.id)?.operations[0];
-  if (first === undefined || !first.label.startsWith(PUT)) return [];
+  if (first === undefined || !first.label.startsWith(PUT_PREFIX)) return [];
   const path = `/etc/${box.id.slice('client/'.length)}.conf`;
-  const line = first.label.slice(PUT.length);
-  // On a phone it keeps to the edge: beside it are the values of a member.
-  const isNarrow = paper < PHONE;
-  const width = Math.max(path.length, line.length) * MONO + (isNarrow ? 26 : 32);
-  const x = isNarrow ? paper - EDGE - width : box.x - width / 2;
+  const line = first.label.slice(PUT_PREFIX.length);
+  // On a phone the file is aligned to the edge, because a member's values are next to it.
+  const isNarrow = canvasWidth < PHONE_MAX_WIDTH;
+  const width = Math.max(path.length, line.length) * MONO_CHAR_WIDTH + (isNarrow ? 26 : 32);
+  const x = isNarrow ? canvasWidth - EDGE_MARGIN - width : box.x - width / 2;
   const y = box.y + box.height / 2 + 8;
   return [{ id: box.id, x, y, width, height: 60, path, line }];
 }
 
-/** Of the folded corner. */
-const FOLD = 12;
+/** Size of the file's folded corner. */
+const FOLD_SIZE = 12;
 
 export function drawFiles(root: Layer, files: readonly FileMark[]): void {
   const groups = root
@@ -128,11 +144,11 @@ export function drawFiles(root: Layer, files: readonly FileMark[]): void {
       group.append('text').attr('class', 'line').attr('x', 10).attr('y', 46);
       return group;
     })
-    .call(attrs, { transform: ({ x, y }) => `translate(${x} ${y})` });
-  groups.select('path').call(attrs, {
+    .call(setAttrs, { transform: ({ x, y }) => `translate(${x} ${y})` });
+  groups.select('path').call(setAttrs, {
     d: ({ width, height }) =>
-      `M0 0H${width - FOLD}l${FOLD} ${FOLD}V${height}H0ZM${width - FOLD} 0v${FOLD}h${FOLD}`,
+      `M0 0H${width - FOLD_SIZE}l${FOLD_SIZE} ${FOLD_SIZE}V${height}H0ZM${width - FOLD_SIZE} 0v${FOLD_SIZE}h${FOLD_SIZE}`,
   });
-  groups.select('.path').call(say, ({ path }) => path);
-  groups.select('.line').call(say, ({ line }) => line);
+  groups.select('.path').call(setTexts, ({ path }) => path);
+  groups.select('.line').call(setTexts, ({ line }) => line);
 }

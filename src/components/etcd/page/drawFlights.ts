@@ -1,34 +1,41 @@
-import { select } from 'd3-selection';
-import { attrs, type Layer, setAttr, setText } from '../../../ui/svg';
-import type { CrowdMark, FlightMark } from './flights';
-import { SINGLE } from './flights';
-import { round, trailPath, type Way } from './ringGeometry';
+/** Draws the in-flight messages of the Raft ring. */
 
-/** What is drawn with one path for the ways that were come and one for the glyphs. */
-interface Bundle {
-  /** Of a message, or the look that all of a bundle have. */
+import { select } from 'd3-selection';
+import { type Layer, setAttr, setAttrs, setText } from '../../../ui/svg';
+import type { CrowdMark, FlightMark } from './flights';
+import { MAX_INDIVIDUAL_FLIGHTS } from './flights';
+import { getTrailPath, type Route, roundToTenth } from './ringGeometry';
+
+/** One or more messages, drawn as one path of trails and one path of glyphs. */
+interface FlightBundle {
+  /** The message's ID, or the class name that all messages in the bundle share. */
   readonly id: string;
-  readonly look: string;
+  readonly className: string;
   readonly trails: string;
   readonly glyphs: string;
-  /** Empty for more than one message. */
+  /** Empty for a bundle of several messages. */
   readonly title: string;
-  /** What a click asks about; null for more than one message. */
+  /** What a click selects; null for a bundle of several messages. */
   readonly entity: string | null;
   readonly fade: FlightMark['fade'];
 }
 
-/** Messages on their way: where each is, and the way it has come. */
+/** Draws each in-flight message at its position, with the trail that it has traveled. */
 export function drawFlights(
   root: Layer,
   flights: readonly FlightMark[],
   crowds: readonly CrowdMark[],
 ): void {
   root
-    .selectAll<SVGGElement, Bundle>('g.flight')
-    .data(flights.length > SINGLE ? together(flights) : flights.map(alone), ({ id }) => id)
+    .selectAll<SVGGElement, FlightBundle>('g.flight')
+    .data(
+      flights.length > MAX_INDIVIDUAL_FLIGHTS
+        ? bundleByStyle(flights)
+        : flights.map(toSingleBundle),
+      ({ id }) => id,
+    )
     .join((enter) => {
-      // Words and numbers stay on top.
+      // Inserted below the captions and counts, which stay on top.
       const group = enter.insert('g', 'g.crowd, text.caption');
       group.append('path').attr('class', 'trail');
       group.append('path').attr('class', 'glyph');
@@ -39,10 +46,10 @@ export function drawFlights(
       group.filter(({ fade }) => fade !== undefined).each(addFade);
       return group;
     })
-    .call(attrs, { 'data-entity': ({ entity }) => entity })
-    .each(function draw({ look, trails, glyphs, fade }) {
+    .call(setAttrs, { 'data-entity': ({ entity }) => entity })
+    .each(function draw({ className, trails, glyphs, fade }) {
       const { children } = this;
-      setAttr(this, 'class', `flight ${look}`);
+      setAttr(this, 'class', `flight ${className}`);
       setAttr(children[0], 'd', trails);
       setAttr(children[1], 'd', glyphs);
       if (fade !== undefined) drawFade(this.lastElementChild, fade);
@@ -51,8 +58,8 @@ export function drawFlights(
   drawCaptions(root, flights);
 }
 
-/** The paint of a way that fades towards where the message comes from. */
-function addFade(this: SVGGElement, { id }: Bundle): void {
+/** Adds the gradient that fades a trail toward the sender. */
+function addFade(this: SVGGElement, { id }: FlightBundle): void {
   const name = `fade-${id.replaceAll(/\W/g, '-')}`;
   const fade = select(this)
     .append('linearGradient')
@@ -63,50 +70,56 @@ function addFade(this: SVGGElement, { id }: Bundle): void {
   select(this).select('.trail').style('stroke', `url(#${name})`);
 }
 
-function drawFade(paint: Element | null, { from, to }: NonNullable<FlightMark['fade']>): void {
-  if (paint === null) return;
-  setAttr(paint, 'x1', round(from.x));
-  setAttr(paint, 'y1', round(from.y));
-  setAttr(paint, 'x2', round(to.x));
-  setAttr(paint, 'y2', round(to.y));
+function drawFade(gradient: Element | null, { from, to }: NonNullable<FlightMark['fade']>): void {
+  if (gradient === null) return;
+  setAttr(gradient, 'x1', roundToTenth(from.x));
+  setAttr(gradient, 'y1', roundToTenth(from.y));
+  setAttr(gradient, 'x2', roundToTenth(to.x));
+  setAttr(gradient, 'y2', roundToTenth(to.y));
 }
 
-function alone(mark: FlightMark): Bundle {
+function toSingleBundle(mark: FlightMark): FlightBundle {
   return {
     id: mark.id,
-    look: lookOf(mark),
-    trails: mark.fade === undefined ? trailPath(mark.way, mark.travelled) : straight(mark.fade),
-    glyphs: mark.outline ?? glyphAt(mark),
+    className: getFlightClassName(mark),
+    trails:
+      mark.fade === undefined
+        ? getTrailPath(mark.route, mark.progress)
+        : getStraightPath(mark.fade),
+    glyphs: mark.outline ?? getGlyphPath(mark),
     title: mark.title,
     entity: mark.event < 0 ? null : `event/${mark.event}`,
     fade: mark.fade,
   };
 }
 
-function straight({ from, to }: NonNullable<FlightMark['fade']>): string {
-  return `M${round(from.x)} ${round(from.y)}L${round(to.x)} ${round(to.y)}`;
+function getStraightPath({ from, to }: NonNullable<FlightMark['fade']>): string {
+  return `M${roundToTenth(from.x)} ${roundToTenth(from.y)}L${roundToTenth(to.x)} ${roundToTenth(to.y)}`;
 }
 
-function lookOf({ shape, ended, small, isOver, isAsking }: FlightMark): string {
-  return `${shape}${ended ? ' ended' : ''}${small ? ' small' : ''}${isOver ? ' over' : ''}${isAsking ? ' asking' : ''}`;
+function getFlightClassName({ shape, ended, small, hasArrived, isAsking }: FlightMark): string {
+  return `${shape}${ended ? ' ended' : ''}${small ? ' small' : ''}${hasArrived ? ' over' : ''}${isAsking ? ' asking' : ''}`;
 }
 
-/** One bundle for each look. Of the messages of one look on one way the longest trail covers the others. */
-function together(flights: readonly FlightMark[]): Bundle[] {
-  const looks = new Map<string, { readonly ways: Map<Way, number>; glyphs: string }>();
+/**
+ * Creates one bundle per class name. For messages of one class on one route, only the longest trail
+ * is drawn.
+ */
+function bundleByStyle(flights: readonly FlightMark[]): FlightBundle[] {
+  const byClassName = new Map<string, { readonly ways: Map<Route, number>; glyphs: string }>();
   for (const mark of flights) {
-    const look = lookOf(mark);
-    const kept = looks.get(look) ?? { ways: new Map<Way, number>(), glyphs: '' };
-    looks.set(look, kept);
-    kept.ways.set(mark.way, Math.max(kept.ways.get(mark.way) ?? 0, mark.travelled));
-    kept.glyphs += glyphAt(mark);
+    const className = getFlightClassName(mark);
+    const bundle = byClassName.get(className) ?? { ways: new Map<Route, number>(), glyphs: '' };
+    byClassName.set(className, bundle);
+    bundle.ways.set(mark.route, Math.max(bundle.ways.get(mark.route) ?? 0, mark.progress));
+    bundle.glyphs += getGlyphPath(mark);
   }
-  return [...looks]
+  return [...byClassName]
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([look, { ways, glyphs }]) => ({
-      id: look,
-      look,
-      trails: [...ways].map(([way, travelled]) => trailPath(way, travelled)).join(''),
+    .map(([className, { ways, glyphs }]) => ({
+      id: className,
+      className,
+      trails: [...ways].map(([route, travelled]) => getTrailPath(route, travelled)).join(''),
       glyphs,
       title: '',
       entity: null,
@@ -114,46 +127,53 @@ function together(flights: readonly FlightMark[]): Bundle[] {
     }));
 }
 
-/** A glyph where it stands. Turned in the path itself: an element's own transform costs a layer in each frame. */
-function glyphAt(mark: FlightMark): string {
-  return `M${round(mark.x)} ${round(mark.y)}${turned(mark)}`;
+/**
+ * Returns a glyph's path at its position. The rotation is part of the path, because an element
+ * transform costs a layer in every frame.
+ */
+function getGlyphPath(mark: FlightMark): string {
+  return `M${roundToTenth(mark.x)} ${roundToTenth(mark.y)}${getRotatedOutline(mark)}`;
 }
 
-/** Outlines relative to where the message is, by look and whole degrees: there are a few hundred at the most. */
-const outlines = new Map<string, string>();
+/**
+ * Outlines relative to the message's position, by shape and whole degrees. There are at most a few
+ * hundred.
+ */
+const outlineCache = new Map<string, string>();
 
-function turned(mark: FlightMark): string {
+function getRotatedOutline(mark: FlightMark): string {
   const { shape, ended, small, refused, angle } = mark;
   const degrees = ended || shape === 'beat' ? 0 : Math.round(angle);
   const key = `${shape} ${ended} ${small} ${refused} ${degrees}`;
-  let outline = outlines.get(key);
+  let outline = outlineCache.get(key);
   if (outline === undefined) {
-    outline = !ended && shape === 'beat' ? circle(small ? 2.4 : 4.5) : lines(mark, degrees);
-    outlines.set(key, outline);
+    outline =
+      !ended && shape === 'beat' ? getCirclePath(small ? 2.4 : 4.5) : getRotatedPath(mark, degrees);
+    outlineCache.set(key, outline);
   }
   return outline;
 }
 
-function circle(r: number): string {
+function getCirclePath(r: number): string {
   return `m${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0Z`;
 }
 
-/** An odd number of coordinates ends in 0: the line is closed there. */
-type Line = readonly number[];
+/** Coordinate pairs. An extra trailing 0 marks a closed shape. */
+type Polyline = readonly number[];
 
-function lines(mark: FlightMark, degrees: number): string {
+function getRotatedPath(mark: FlightMark, degrees: number): string {
   const radians = (degrees * Math.PI) / 180;
   const cos = Math.cos(radians);
   const sin = Math.sin(radians);
-  // Relative lines go on from where the one before has ended.
-  let at = { x: 0, y: 0 };
+  // Relative path commands continue from the end of the previous line.
+  let cursor = { x: 0, y: 0 };
   const stepTo = (x: number, y: number) => {
-    const next = { x: round(x * cos - y * sin), y: round(x * sin + y * cos) };
-    const step = `${round(next.x - at.x)} ${round(next.y - at.y)}`;
-    at = next;
+    const next = { x: roundToTenth(x * cos - y * sin), y: roundToTenth(x * sin + y * cos) };
+    const step = `${roundToTenth(next.x - cursor.x)} ${roundToTenth(next.y - cursor.y)}`;
+    cursor = next;
     return step;
   };
-  return linesOf(mark)
+  return getGlyphLines(mark)
     .map((line) => {
       const steps: string[] = [];
       for (let i = 0; i + 1 < line.length; i += 2)
@@ -165,26 +185,32 @@ function lines(mark: FlightMark, degrees: number): string {
     .join('');
 }
 
-/** An ended message is a cross; refusals are hollow; answers are small. Pointing right. */
-function linesOf({ shape, ended, small, refused }: FlightMark): Line[] {
+/**
+ * Returns a glyph pointing right. A dropped message is a cross, a rejection gets an extra stroke,
+ * and a response is small.
+ */
+function getGlyphLines({ shape, ended, small, refused }: FlightMark): Polyline[] {
   if (ended)
     return [
       [-5, -5, 5, 5],
       [5, -5, -5, 5],
     ];
-  const s = small ? 0.62 : 1;
+  const scale = small ? 0.62 : 1;
   switch (shape) {
     case 'append':
       return [
-        [8 * s, 0, -5 * s, -6.5 * s, -5 * s, 6.5 * s, 0],
-        ...(refused ? [[-9 * s, -6 * s, -9 * s, 6 * s]] : []),
+        [8 * scale, 0, -5 * scale, -6.5 * scale, -5 * scale, 6.5 * scale, 0],
+        ...(refused ? [[-9 * scale, -6 * scale, -9 * scale, 6 * scale]] : []),
       ];
     case 'vote':
-      return [[7 * s, 0, 0, 6 * s, -7 * s, 0, 0, -6 * s, 0], ...(refused ? [[-8, -8, 8, 8]] : [])];
+      return [
+        [7 * scale, 0, 0, 6 * scale, -7 * scale, 0, 0, -6 * scale, 0],
+        ...(refused ? [[-8, -8, 8, 8]] : []),
+      ];
     case 'snapshot':
       return [[-6, -6, 3, -6, 7, -2, 7, 6, -6, 6, 0]];
     case 'talk':
-      return [[7 * s, 0, -5 * s, -5 * s, -5 * s, 5 * s, 0]];
+      return [[7 * scale, 0, -5 * scale, -5 * scale, -5 * scale, 5 * scale, 0]];
     default:
       return [
         [-5, -5, 3, 0, -5, 5],
@@ -206,8 +232,8 @@ function drawCrowds(root: Layer, crowds: readonly CrowdMark[]): void {
     .each(function draw({ path, count, x, y }) {
       const { children } = this;
       setAttr(children[0], 'd', path);
-      setAttr(children[1], 'x', String(round(x)));
-      setAttr(children[1], 'y', String(round(y - 6)));
+      setAttr(children[1], 'x', String(roundToTenth(x)));
+      setAttr(children[1], 'y', String(roundToTenth(y - 6)));
       setText(children[1], String(count));
     });
 }
@@ -222,8 +248,8 @@ function drawCaptions(root: Layer, flights: readonly FlightMark[]): void {
     .join((enter) => enter.append('text').attr('class', 'caption'))
     .each(function draw({ label }) {
       if (label === null) return;
-      setAttr(this, 'x', String(round(label.x)));
-      setAttr(this, 'y', String(round(label.y)));
+      setAttr(this, 'x', String(roundToTenth(label.x)));
+      setAttr(this, 'y', String(roundToTenth(label.y)));
       setAttr(this, 'text-anchor', label.anchor);
       setText(this, label.text);
     });

@@ -1,15 +1,18 @@
 import { type BaseType, type Selection, select } from 'd3-selection';
-import { attrs, type Layer, say } from '../../../ui/svg';
+import { type Layer, setAttrs, setTexts } from '../../../ui/svg';
 import type { MemberMark, ValueMark } from './ringMembers';
-import type { BoxMark } from './stageClients';
-import { diamondAt } from './stageFlights';
-import type { StageMarks, VotesMark } from './stageLayout';
+import type { ClientBoxMark } from './stageClients';
+import { getDiamondPath } from './stageFlights';
+import type { LessonMarks, VotesMark } from './stageLayout';
 
-/** What a lesson draws around the ring: clients with what they have heard, the row of votes, and who is how many. */
+/**
+ * Draws what lessons add around the ring: clients with their responses, the row of votes, and
+ * majority counts.
+ */
 
-export function drawBoxes(root: Layer, boxes: readonly BoxMark[]): void {
+export function drawClientBoxes(root: Layer, boxes: readonly ClientBoxMark[]): void {
   const groups = root
-    .selectAll<SVGGElement, BoxMark>('g.box')
+    .selectAll<SVGGElement, ClientBoxMark>('g.box')
     .data(boxes, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g').attr('class', 'box').attr('tabindex', -1);
@@ -18,20 +21,20 @@ export function drawBoxes(root: Layer, boxes: readonly BoxMark[]): void {
       group.append('text').attr('class', 'name');
       return group;
     })
-    .call(attrs, {
+    .call(setAttrs, {
       role: 'button',
       'data-entity': ({ id }) => id,
-      class: (box) => (holdsWords(box) ? 'box holding' : 'box'),
+      class: (box) => (hasLabelInside(box) ? 'box holding' : 'box'),
       'data-outcome': ({ outcome }) => outcome,
       'aria-label': ({ name, words }) => [name, ...words.map(({ text }) => text)].join(', '),
     });
-  groups.select('.body').call(attrs, {
+  groups.select('.body').call(setAttrs, {
     x: ({ x, width }) => x - width / 2,
     y: ({ y, height }) => y - height / 2,
     width: ({ width }) => width,
     height: ({ height }) => height,
   });
-  groups.select('.dead').call(attrs, {
+  groups.select('.dead').call(setAttrs, {
     d: ({ x, y, width, height, isDead }) =>
       isDead
         ? `M${x - width / 2} ${y - height / 2}l${width} ${height}m0 ${-height}l${-width} ${height}`
@@ -39,27 +42,29 @@ export function drawBoxes(root: Layer, boxes: readonly BoxMark[]): void {
   });
   groups
     .select('.name')
-    .call(attrs, { x: ({ x }) => x, y: (box) => box.y + (holdsWords(box) ? -4 : 7) })
-    .call(say, ({ name }) => name);
+    .call(setAttrs, { x: ({ x }) => x, y: (box) => box.y + (hasLabelInside(box) ? -4 : 7) })
+    .call(setTexts, ({ name }) => name);
   groups
-    .selectAll<SVGTextElement, BoxMark['words'][number]>('text.word')
+    .selectAll<SVGTextElement, ClientBoxMark['words'][number]>('text.word')
     .data(({ words }) => words)
     .join('text')
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ tone }) => `word ${tone}`,
       x: ({ x }) => x,
       y: ({ y }) => y,
       'text-anchor': ({ anchor }) => anchor,
     })
-    .call(say, ({ text }) => text);
+    .call(setTexts, ({ text }) => text);
 }
 
-function holdsWords({ x, y, height, words }: BoxMark): boolean {
-  return words.some((word) => word.x === x && Math.abs(word.y - y) < height / 2);
+function hasLabelInside({ x, y, height, words }: ClientBoxMark): boolean {
+  return words.some((label) => label.x === x && Math.abs(label.y - y) < height / 2);
 }
 
-/** Above or below a member stands what it holds. */
-export function drawValues(groups: Selection<SVGGElement, MemberMark, BaseType, unknown>): void {
+/** Draws the values that each member holds, above or below it. */
+export function drawMemberValues(
+  groups: Selection<SVGGElement, MemberMark, BaseType, unknown>,
+): void {
   const values = groups
     .selectAll<SVGGElement, ValueMark>('g.value')
     .data(
@@ -72,19 +77,19 @@ export function drawValues(groups: Selection<SVGGElement, MemberMark, BaseType, 
       group.append('text').attr('text-anchor', 'middle');
       return group;
     })
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ uncommitted, isLost }) =>
         `value${uncommitted ? ' uncommitted' : ''}${isLost ? ' lost' : ''}`,
     });
-  values.select('rect').call(attrs, {
+  values.select('rect').call(setAttrs, {
     x: ({ x, width }) => x - width / 2,
     y: ({ y }) => y - 12,
     width: ({ width }) => width,
   });
   values
     .select('text')
-    .call(attrs, { x: ({ x }) => x, y: ({ y }) => y + 5 })
-    .call(say, ({ text }) => text);
+    .call(setAttrs, { x: ({ x }) => x, y: ({ y }) => y + 5 })
+    .call(setTexts, ({ text }) => text);
 }
 
 export function drawVotes(root: Layer, votes: readonly VotesMark[]): void {
@@ -100,48 +105,48 @@ export function drawVotes(root: Layer, votes: readonly VotesMark[]): void {
     });
   row
     .select('.title')
-    .call(attrs, {
+    .call(setAttrs, {
       x: ({ x, half }) => x - half,
       y: ({ y, half }) => y - half - (half < 16 ? 12 : 30),
     })
-    .call(say, ({ title }) => title);
-  row.select('.need').call(attrs, {
+    .call(setTexts, ({ title }) => title);
+  row.select('.need').call(setAttrs, {
     d: ({ y, half, enough }) =>
       enough === null ? '' : `M${enough.x} ${y - half - 6}V${y + half + 6}`,
   });
   row
     .select('.enough')
-    .call(attrs, { x: ({ enough }) => enough?.x ?? 0, y: ({ y, half }) => y - half - 12 })
-    .call(say, ({ enough }) => enough?.text ?? '');
-  row.each(function drawPlaces({ places, y, half }) {
+    .call(setAttrs, { x: ({ enough }) => enough?.x ?? 0, y: ({ y, half }) => y - half - 12 })
+    .call(setTexts, ({ enough }) => enough?.text ?? '');
+  row.each(function drawVoteSlots({ slots, y, half }) {
     const all = select(this)
-      .selectAll<SVGGElement, VotesMark['places'][number]>('g.place')
-      .data(places)
+      .selectAll<SVGGElement, VotesMark['slots'][number]>('g.place')
+      .data(slots)
       .join((enter) => {
         const group = enter.append('g');
         group.append('path');
         group.append('text').attr('text-anchor', 'middle');
         return group;
       })
-      .call(attrs, { class: ({ state }) => `place ${state}` });
-    all.select('path').call(attrs, { d: ({ x }) => diamondAt({ x, y }, half) });
+      .call(setAttrs, { class: ({ state }) => `place ${state}` });
+    all.select('path').call(setAttrs, { d: ({ x }) => getDiamondPath({ x, y }, half) });
     all
       .select('text')
-      .call(attrs, { x: ({ x }) => x, y: y + half + 22 })
-      .call(say, ({ name }) => name);
+      .call(setAttrs, { x: ({ x }) => x, y: y + half + 22 })
+      .call(setTexts, ({ name }) => name);
   });
 }
 
-export function drawCounts(root: Layer, counts: StageMarks['counts']): void {
+export function drawCounts(root: Layer, counts: LessonMarks['counts']): void {
   root
-    .selectAll<SVGTextElement, StageMarks['counts'][number]>('text')
+    .selectAll<SVGTextElement, LessonMarks['counts'][number]>('text')
     .data(counts, ({ id }) => id)
     .join('text')
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ tone }) => `count ${tone}`,
       x: ({ x }) => x,
       y: ({ y }) => y,
       'text-anchor': ({ anchor }) => anchor,
     })
-    .call(say, ({ text }) => text);
+    .call(setTexts, ({ text }) => text);
 }

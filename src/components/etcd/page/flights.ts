@@ -1,21 +1,23 @@
+/** Lays out the in-flight messages of the Raft ring. */
+
 import type { FlightView } from '../../network/types';
 import {
-  along,
   type CutLine,
-  distance,
+  createRoute,
+  getPointOnRoute,
+  getSignedDistance,
+  getTrailPath,
   type Point,
-  trailPath,
-  type Way,
-  wayBetween,
+  type Route,
 } from './ringGeometry';
 
 /** A line of text in the drawing. */
-interface Words extends Point {
+interface TextMark extends Point {
   readonly anchor: 'start' | 'middle' | 'end';
   readonly text: string;
 }
 
-/** A message on its way, placed. */
+/** A positioned in-flight message. */
 export interface FlightMark extends Point {
   readonly id: string;
   readonly shape: 'beat' | 'append' | 'vote' | 'snapshot' | 'control' | 'talk';
@@ -23,26 +25,28 @@ export interface FlightMark extends Point {
   readonly refused: boolean;
   /** Direction in degrees. */
   readonly angle: number;
-  /** All messages of one edge have the same. */
-  readonly way: Way;
-  /** How much of the way it has come, 0…1. */
-  readonly travelled: number;
-  /** Shows a cross instead: it ended here. */
+  /** Shared by all messages on one edge. */
+  readonly route: Route;
+  /** Fraction of the route traveled, from 0 to 1. */
+  readonly progress: number;
+  /** True if the message was dropped here. It is drawn as a cross. */
   readonly ended: boolean;
-  readonly label: Words | null;
+  readonly label: TextMark | null;
   readonly title: string;
-  /** The event in which it ended, else the one in which it was sent: what a click asks about. */
+  /**
+   * The event that a click selects: the one that dropped the message, else the one that sent it.
+   */
   readonly event: number;
-  /** Its outline on the paper, where a lesson has one of its own; absent = that of its shape. */
+  /** A lesson's custom outline in canvas coordinates; defaults to the outline of `shape`. */
   readonly outline?: string;
-  /** The end of the way it has come, which fades; absent = all of it is drawn. */
+  /** The last part of the trail, drawn fading. If absent, the whole trail is drawn. */
   readonly fade?: { readonly from: Point; readonly to: Point };
-  /** Asks for what its answer brings. */
+  /** True for a request for the data that its response will carry. */
   readonly isAsking?: boolean;
-  /** It has arrived: only the end of its way is left. */
-  readonly isOver?: boolean;
+  /** True once the message has arrived and only the end of its trail remains. */
+  readonly hasArrived?: boolean;
 }
-/** So many messages on one edge that they are a line with a number. */
+/** An edge with so many messages that they are drawn as one line with a count. */
 export interface CrowdMark {
   readonly id: string;
   readonly path: string;
@@ -51,102 +55,136 @@ export interface CrowdMark {
   readonly y: number;
 }
 
-/** More messages than this are drawn by look, not one by one, and have no words: nobody could tell whose they are. */
-export const SINGLE = 40;
-/** More than this on one edge are not drawn one by one. */
-const CROWD = 60;
-/** Their small marks say enough. */
-const UNLABELLED: ReadonlySet<string> = new Set([
+/**
+ * Above this count, messages are bundled by style and have no labels, which could not be matched to
+ * them.
+ */
+export const MAX_INDIVIDUAL_FLIGHTS = 40;
+/** Above this count, the messages on one edge are not drawn individually. */
+const MAX_FLIGHTS_PER_EDGE = 60;
+/** Message types whose small marks need no label. */
+const UNLABELED_TYPES: ReadonlySet<string> = new Set([
   'AppResp',
   'VoteResp',
   'PreVoteResp',
   'HeartbeatResp',
   'Response',
-  // The client's own lines say what it asks for.
+  // The client's own text already shows its request.
   'Request',
 ]);
-/** More labels than this explain nothing. */
-const LABELS = 6;
-const GAP = 42;
-/** Width of a letter and height of a line. */
-const LETTER = 7.3;
-const LINE = 15;
-/** Where on its way a message stands when nothing moves. */
-const STILL = 0.62;
+/** More labels than this are unreadable. */
+const MAX_LABELS = 6;
+const MEMBER_GAP = 42;
+const CHAR_WIDTH = 7.3;
+const LINE_HEIGHT = 15;
+/** Position of a message on its route when animation is off. */
+const REDUCED_MOTION_PROGRESS = 0.62;
 
 export function layoutFlights(
   flights: readonly FlightView[],
-  place: (entity: string) => Point | null,
+  getPosition: (entity: string) => Point | null,
   now: number,
   line: CutLine | null,
   still: boolean,
-  /** What is said already: no label covers it. */
-  said: readonly Words[],
+  /** Labels already placed, which message labels must not cover. */
+  existingLabels: readonly TextMark[],
 ): { readonly marks: readonly FlightMark[]; readonly crowds: readonly CrowdMark[] } {
   const edges = new Map<string, { readonly edge: Edge | null; count: number }>();
-  const edgeOf = ({ from, to }: FlightView) => {
+  const getEdge = ({ from, to }: FlightView) => {
     const key = `${from}>${to}`;
-    const known = edges.get(key) ?? { edge: edgeBetween(place(from), place(to), line), count: 0 };
-    edges.set(key, known);
-    return known;
+    const entry = edges.get(key) ?? {
+      edge: createEdge(getPosition(from), getPosition(to), line),
+      count: 0,
+    };
+    edges.set(key, entry);
+    return entry;
   };
-  for (const flight of flights) edgeOf(flight).count += 1;
+  for (const flight of flights) getEdge(flight).count += 1;
   const drawn: FlightView[] = [];
   const marks: FlightMark[] = [];
   for (const flight of flights) {
-    const { edge, count } = edgeOf(flight);
-    if (edge === null || count > CROWD) continue;
+    const { edge, count } = getEdge(flight);
+    if (edge === null || count > MAX_FLIGHTS_PER_EDGE) continue;
     drawn.push(flight);
-    marks.push(markOf(flight, edge, now, still));
+    marks.push(layoutFlight(flight, edge, now, still));
   }
   const crowds: CrowdMark[] = [];
   for (const [id, { edge, count }] of edges) {
-    if (edge === null || count <= CROWD) continue;
-    crowds.push({ id, path: trailPath(edge.way, 1), count, ...along(edge.way, 0.5) });
+    if (edge === null || count <= MAX_FLIGHTS_PER_EDGE) continue;
+    crowds.push({
+      id,
+      path: getTrailPath(edge.route, 1),
+      count,
+      ...getPointOnRoute(edge.route, 0.5),
+    });
   }
-  if (marks.length > SINGLE) return { marks, crowds };
-  return { marks: still ? withNumbers(marks, drawn) : withLabels(marks, drawn, said), crowds };
+  if (marks.length > MAX_INDIVIDUAL_FLIGHTS) return { marks, crowds };
+  return {
+    marks: still ? withNumbers(marks, drawn) : withLabels(marks, drawn, existingLabels),
+    crowds,
+  };
 }
 
 interface Edge {
-  readonly way: Way;
-  /** Where on the way the network is cut; null when it is not, or not in a straight line. */
+  readonly route: Route;
+  /**
+   * Fraction of the route at which it crosses the partition; null if there is no straight partition
+   * line across it.
+   */
   readonly cutAt: number | null;
 }
 
-function edgeBetween(from: Point | null, to: Point | null, line: CutLine | null): Edge | null {
+function createEdge(from: Point | null, to: Point | null, line: CutLine | null): Edge | null {
   if (from === null || to === null) return null;
-  const way = wayBetween(from, to, GAP);
-  return { way, cutAt: crossing(way, from, to, line) };
+  const route = createRoute(from, to, MEMBER_GAP);
+  return { route, cutAt: findCutCrossing(route, from, to, line) };
 }
 
-/** Where on its way a message meets the cut; the middle when there is no straight one. */
-export function crossing(way: Way, from: Point, to: Point, line: CutLine | null): number | null {
+/**
+ * Returns the fraction of a route at which it crosses the partition line, or null if it does not.
+ */
+export function findCutCrossing(
+  route: Route,
+  from: Point,
+  to: Point,
+  line: CutLine | null,
+): number | null {
   if (line === null) return null;
-  const a = distance(line, from);
-  const b = distance(line, to);
+  const a = getSignedDistance(line, from);
+  const b = getSignedDistance(line, to);
   if (a >= 0 === b >= 0) return null;
   let low = 0;
   let high = 1;
   for (let i = 0; i < 12; i += 1) {
     const middle = (low + high) / 2;
-    if (distance(line, along(way, middle)) >= 0 === a >= 0) low = middle;
+    if (getSignedDistance(line, getPointOnRoute(route, middle)) >= 0 === a >= 0) low = middle;
     else high = middle;
   }
   return low;
 }
 
-function markOf(flight: FlightView, { way, cutAt }: Edge, now: number, still: boolean): FlightMark {
+function layoutFlight(
+  flight: FlightView,
+  { route, cutAt }: Edge,
+  now: number,
+  still: boolean,
+): FlightMark {
   const { dropped, sentAt, dueAt } = flight;
-  const share = Math.min(1, Math.max(0, (now - sentAt) / Math.max(1, dueAt - sentAt)));
-  // The model ends a message in the middle of its link; the drawing ends it where the cut is drawn.
+  const elapsedFraction = Math.min(1, Math.max(0, (now - sentAt) / Math.max(1, dueAt - sentAt)));
+  // The simulation drops a message halfway along its link; the drawing drops it at the partition
+  // line.
   const stop =
     dropped === null ? 1 : dropped.reason === 'cut' && cutAt !== null ? cutAt : dropped.fraction;
-  const travelled = dropped !== null ? stop : still ? STILL * (cutAt ?? 1) : moving(share, cutAt);
-  const at = along(way, travelled);
+  const progress =
+    dropped !== null
+      ? stop
+      : still
+        ? REDUCED_MOTION_PROGRESS * (cutAt ?? 1)
+        : getProgress(elapsedFraction, cutAt);
+  const at = getPointOnRoute(route, progress);
   return {
     id: flight.id,
-    shape: shapeOf(flight),
+    shape: getFlightShape(flight),
     small:
       flight.type.endsWith('Resp') ||
       flight.type === 'Response' ||
@@ -155,21 +193,22 @@ function markOf(flight: FlightView, { way, cutAt }: Edge, now: number, still: bo
     x: at.x,
     y: at.y,
     angle: at.angle,
-    way,
-    travelled,
+    route,
+    progress,
     ended: dropped !== null,
     label: null,
     event: dropped === null ? flight.cause : Number(flight.id.slice('flight/d'.length)),
-    title: `Msg${flight.type} ${shortOf(flight.from)}→${shortOf(flight.to)} ${flight.label}`.trim(),
+    title:
+      `Msg${flight.type} ${getShortName(flight.from)}→${getShortName(flight.to)} ${flight.label}`.trim(),
   };
 }
 
-/** Before a cut a message has half of its time for the way up to it. */
-function moving(share: number, cutAt: number | null): number {
-  return cutAt === null ? share : Math.min(share, 0.5) * 2 * cutAt;
+/** A message heading into a partition reaches the line after half of its travel time. */
+function getProgress(elapsedFraction: number, cutAt: number | null): number {
+  return cutAt === null ? elapsedFraction : Math.min(elapsedFraction, 0.5) * 2 * cutAt;
 }
 
-export function shapeOf({ type }: FlightView): FlightMark['shape'] {
+export function getFlightShape({ type }: FlightView): FlightMark['shape'] {
   if (type === 'Heartbeat' || type === 'HeartbeatResp') return 'beat';
   if (type === 'App' || type === 'AppResp' || type === 'Prop') return 'append';
   if (type.includes('Vote')) return 'vote';
@@ -177,44 +216,48 @@ export function shapeOf({ type }: FlightView): FlightMark['shape'] {
   return type === 'Request' || type === 'Response' ? 'talk' : 'control';
 }
 
-/** One label for each sender and word, and one for each way, in the middle of its way, on messages that are still travelling. */
+/**
+ * Labels undropped messages in the middle of their route: at most one per sender and text, and one
+ * per route.
+ */
 function withLabels(
   marks: readonly FlightMark[],
   flights: readonly FlightView[],
-  others: readonly Words[],
+  existingLabels: readonly TextMark[],
 ): FlightMark[] {
-  const said = new Set<string>();
-  const ways = new Set<Way>();
+  const labeledKeys = new Set<string>();
+  const labeledRoutes = new Set<Route>();
   return marks.map((mark, i) => {
     const flight = flights[i];
-    if (flight === undefined || flight.label === '' || UNLABELLED.has(flight.type)) return mark;
-    if (mark.ended || said.size >= LABELS) return mark;
-    if (ways.has(mark.way)) return mark;
+    if (flight === undefined || flight.label === '' || UNLABELED_TYPES.has(flight.type))
+      return mark;
+    if (mark.ended || labeledKeys.size >= MAX_LABELS) return mark;
+    if (labeledRoutes.has(mark.route)) return mark;
     const key = `${flight.from} ${flight.label}`;
-    if (said.has(key)) return mark;
-    const label = { ...besideWay(mark.way), text: flight.label };
-    // The same word may have room on another way.
-    if (others.some((other) => doMeet(label, other))) return mark;
-    said.add(key);
-    ways.add(mark.way);
+    if (labeledKeys.has(key)) return mark;
+    const label = { ...placeBesideRoute(mark.route), text: flight.label };
+    // The same text may fit on another route.
+    if (existingLabels.some((other) => labelsOverlap(label, other))) return mark;
+    labeledKeys.add(key);
+    labeledRoutes.add(mark.route);
     return { ...mark, label };
   });
 }
 
-function doMeet(one: Words, other: Words): boolean {
-  const [a, b] = [startOf(one), startOf(other)];
+function labelsOverlap(first: TextMark, second: TextMark): boolean {
+  const [a, b] = [getTextStartX(first), getTextStartX(second)];
   return (
-    Math.abs(one.y - other.y) < LINE &&
-    a < b + other.text.length * LETTER &&
-    b < a + one.text.length * LETTER
+    Math.abs(first.y - second.y) < LINE_HEIGHT &&
+    a < b + second.text.length * CHAR_WIDTH &&
+    b < a + first.text.length * CHAR_WIDTH
   );
 }
 
-function startOf({ x, anchor, text }: Words): number {
-  return x - text.length * LETTER * { start: 0, middle: 0.5, end: 1 }[anchor];
+function getTextStartX({ x, anchor, text }: TextMark): number {
+  return x - text.length * CHAR_WIDTH * { start: 0, middle: 0.5, end: 1 }[anchor];
 }
 
-/** Without motion every arrow carries its number in the order of sending, so that one can still read the sequence. */
+/** Without animation, numbers the arrows in sending order so that the sequence stays readable. */
 function withNumbers(marks: readonly FlightMark[], flights: readonly FlightView[]): FlightMark[] {
   const order = flights
     .filter(({ dropped }) => dropped === null)
@@ -224,21 +267,21 @@ function withNumbers(marks: readonly FlightMark[], flights: readonly FlightView[
     const number = numbers.get(mark.id);
     if (number === undefined) return mark;
     const text = `${number} ${flights[i]?.label ?? ''}`.trim();
-    return { ...mark, label: { ...besideWay(mark.way), text } };
+    return { ...mark, label: { ...placeBesideRoute(mark.route), text } };
   });
 }
 
-/** Outside of the bend, so that the words do not cover the message. */
-function besideWay(way: Way): Omit<Words, 'text'> {
-  const middle = along(way, 0.5);
-  const straight = { x: (way.from.x + way.to.x) / 2, y: (way.from.y + way.to.y) / 2 };
-  const out = Math.hypot(middle.x - straight.x, middle.y - straight.y) || 1;
-  const ux = (middle.x - straight.x) / out;
-  const uy = (middle.y - straight.y) / out;
+/** Places a label on the outside of the bend, so that it does not cover the message. */
+function placeBesideRoute(route: Route): Omit<TextMark, 'text'> {
+  const middle = getPointOnRoute(route, 0.5);
+  const straight = { x: (route.from.x + route.to.x) / 2, y: (route.from.y + route.to.y) / 2 };
+  const bendDistance = Math.hypot(middle.x - straight.x, middle.y - straight.y) || 1;
+  const ux = (middle.x - straight.x) / bendDistance;
+  const uy = (middle.y - straight.y) / bendDistance;
   const anchor = ux > 0.5 ? 'start' : ux < -0.5 ? 'end' : 'middle';
   return { x: middle.x + ux * 10, y: middle.y + uy * 14 + 4, anchor };
 }
 
-function shortOf(entity: string): string {
+function getShortName(entity: string): string {
   return entity.slice(entity.indexOf('/') + 1);
 }

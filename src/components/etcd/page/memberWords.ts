@@ -1,28 +1,28 @@
-import type { Text } from '../../../i18n/text';
+import type { LocalizedText } from '../../../i18n/text';
 import type { NetworkView } from '../../network/types';
-import type { Appearance, MemberView } from '../types';
+import type { MemberAppearance, MemberView } from '../types';
 
-/** What a member is at an instant, for shapes and in words. */
+/** Describes a member's current state, as a shape and as text. */
 
-export function appearanceOf({ status, membership, role }: MemberView): Appearance {
+export function getMemberAppearance({ status, membership, role }: MemberView): MemberAppearance {
   if (status !== 'running') return status;
   return role === 'follower' && membership === 'learner' ? 'learner' : role;
 }
 
-/** "Leader of term 3, on side A": the one line that says what a member is. */
-export function roleSentence(member: MemberView, network: NetworkView | null): Text {
-  const bare = bareSentence(member);
+/** Returns a one-line description such as "Leader of term 3, on side A". */
+export function describeMemberRole(member: MemberView, network: NetworkView | null): LocalizedText {
+  const base = describeAppearance(member);
   const { en, ko } = member.isJoining
-    ? { en: `${bare.en}, serves no client yet`, ko: `${bare.ko}, 아직 클라이언트를 받지 않음` }
-    : bare;
+    ? { en: `${base.en}, serves no client yet`, ko: `${base.ko}, 아직 클라이언트를 받지 않음` }
+    : base;
   const side = network?.sides.find(({ members }) => members.includes(member.name));
   if (side === undefined) return { en, ko };
   return { en: `${en}, on side ${side.letter}`, ko: `${side.letter}쪽, ${ko}` };
 }
 
-function bareSentence(member: MemberView): Text {
+function describeAppearance(member: MemberView): LocalizedText {
   const { term, lead } = member;
-  switch (appearanceOf(member)) {
+  switch (getMemberAppearance(member)) {
     case 'leader':
       return { en: `Leader of term ${term}`, ko: `임기 ${term}의 리더` };
     case 'follower':

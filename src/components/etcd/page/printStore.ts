@@ -1,60 +1,63 @@
-/** Numbers as they are printed; all pure. */
+/** Formatting of numbers and values for the etcd browser. */
 
-/** `1 088`: a thin space every three digits. */
-export function printCount(count: number): string {
-  return String(count).replace(/\B(?=(\d{3})+$)/g, THIN);
+/** Groups digits in threes with a thin space: `1 088`. */
+export function formatThousands(count: number): string {
+  return String(count).replace(/\B(?=(\d{3})+$)/g, THIN_SPACE);
 }
 
-const THIN = '\u202f';
+const THIN_SPACE = '\u202f';
 
 /** Microseconds as `5.801 s`. */
-export function printMoment(micros: number): string {
+export function formatSeconds(micros: number): string {
   return `${(micros / 1_000_000).toFixed(3)} s`;
 }
 
-const UNITS = ['B', 'kB', 'MB', 'GB'];
+const BYTE_UNITS = ['B', 'kB', 'MB', 'GB'];
 
 /** Bytes in powers of 1000, as `etcdctl endpoint status` prints them (dustin/go-humanize, Bytes). */
-export function printBytes(bytes: number): string {
+export function formatByteSize(bytes: number): string {
   let [value, unit] = [bytes, 0];
-  while (value >= 999.5 && unit < UNITS.length - 1) {
+  while (value >= 999.5 && unit < BYTE_UNITS.length - 1) {
     value /= 1000;
     unit += 1;
   }
   const digits = unit === 0 || value >= 9.95 ? value.toFixed(0) : value.toFixed(1);
-  return `${digits}${THIN}${UNITS[unit]}`;
+  return `${digits}${THIN_SPACE}${BYTE_UNITS[unit]}`;
 }
 
-/** A part of a whole: `0.3 %`; what is not nothing is never printed as nothing. */
-export function printShare(part: number, whole: number): string {
-  const share = whole === 0 ? 0 : (100 * part) / whole;
-  if (share > 0 && share < 0.1) return `<${THIN}0.1${THIN}%`;
-  return `${share >= 10 || share === 0 ? Math.floor(share) : share.toFixed(1)}${THIN}%`;
+/** Formats a percentage such as `0.3 %`. A nonzero share is never shown as zero. */
+export function formatShare(part: number, total: number): string {
+  const share = total === 0 ? 0 : (100 * part) / total;
+  if (share > 0 && share < 0.1) return `<${THIN_SPACE}0.1${THIN_SPACE}%`;
+  return `${share >= 10 || share === 0 ? Math.floor(share) : share.toFixed(1)}${THIN_SPACE}%`;
 }
 
-/** Lease ids as etcdctl writes them: in hexadecimal. */
-export function printLease(id: number): string {
+/** Formats a lease ID in hexadecimal, as etcdctl does. */
+export function formatLeaseId(id: number): string {
   return id === 0 ? '0' : id.toString(16);
 }
 
-/** The bytes of a value: a string stands for them, one character each. What was typed with letters beyond a byte is their UTF-8. */
-export function bytesOf(value: string): Uint8Array {
+/**
+ * Converts a value to bytes, one per character. A value with characters above 0xff is encoded as
+ * UTF-8.
+ */
+export function toBytes(value: string): Uint8Array {
   for (let i = 0; i < value.length; i += 1)
     if (value.charCodeAt(i) > 0xff) return new TextEncoder().encode(value);
-  return Uint8Array.from(value, (letter) => letter.charCodeAt(0));
+  return Uint8Array.from(value, (char) => char.charCodeAt(0));
 }
 
-/** A value as one reads it; null = it is no text. */
-export function textOf(value: string): string | null {
-  const decoded = decode(value);
+/** Returns a value as readable text, or null if it is binary. */
+export function decodeAsText(value: string): string | null {
+  const decoded = decodeUtf8(value);
   return isReadable(decoded) ? decoded : null;
 }
 
-function decode(value: string): string {
-  const codes = Array.from(value, (letter) => letter.charCodeAt(0));
+function decodeUtf8(value: string): string {
+  const codes = Array.from(value, (char) => char.charCodeAt(0));
   if (codes.every((code) => code < 0x80) || codes.some((code) => code > 0xff)) return value;
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytesOf(value));
+    return new TextDecoder('utf-8', { fatal: true }).decode(toBytes(value));
   } catch {
     return value;
   }
@@ -69,31 +72,31 @@ function isReadable(text: string): boolean {
   return true;
 }
 
-/** A value in one line, for lists. */
-export function glanceOf(value: string): string {
-  const text = textOf(value);
+/** Formats a value on one line, for lists. */
+export function formatValuePreview(value: string): string {
+  const text = decodeAsText(value);
   if (text !== null) return text.replace(/\s+/g, ' ');
-  const start = [...bytesOf(value).slice(0, 12)].map(twoDigits).join(' ');
+  const start = [...toBytes(value).slice(0, 12)].map(toHexByte).join(' ');
   return value.length > 12 ? `${start} …` : start;
 }
 
 interface HexRow {
-  /** Position of its first byte. */
+  /** Offset of the row's first byte. */
   readonly offset: string;
   readonly bytes: string;
-  /** The same as letters; a point for what is none. */
+  /** The same bytes as characters, with a dot for unprintable ones. */
   readonly text: string;
 }
 
-/** As `hexdump -C` prints: so many bytes in a row, with their letters beside them. */
-export function hexRows(value: string, perRow = 16): readonly HexRow[] {
-  const bytes = bytesOf(value);
+/** Splits a value into rows like `hexdump -C`. */
+export function toHexRows(value: string, perRow = 16): readonly HexRow[] {
+  const bytes = toBytes(value);
   const rows: HexRow[] = [];
-  for (let at = 0; at < bytes.length; at += perRow) {
-    const row = [...bytes.slice(at, at + perRow)];
+  for (let position = 0; position < bytes.length; position += perRow) {
+    const row = [...bytes.slice(position, position + perRow)];
     rows.push({
-      offset: at.toString(16).padStart(8, '0'),
-      bytes: row.map(twoDigits).join(' '),
+      offset: position.toString(16).padStart(8, '0'),
+      bytes: row.map(toHexByte).join(' '),
       text: row
         .map((byte) => (byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : '.'))
         .join(''),
@@ -102,6 +105,6 @@ export function hexRows(value: string, perRow = 16): readonly HexRow[] {
   return rows;
 }
 
-function twoDigits(byte: number): string {
+function toHexByte(byte: number): string {
   return byte.toString(16).padStart(2, '0');
 }

@@ -1,4 +1,4 @@
-/** The panel's own words. etcd's and Raft's names stay as they are. */
+/** English and Korean texts of the Raft panel. etcd and Raft identifiers are not translated. */
 export interface RaftTexts {
   readonly ring: string;
   readonly logs: string;
@@ -12,9 +12,9 @@ export interface RaftTexts {
   readonly slowDisk: (ms: string) => string;
   readonly quorumCheck: (ms: string) => string;
   readonly firesIn: (ms: string) => string;
-  readonly majority: (have: number, all: number, enough: boolean) => string;
+  readonly majority: (count: number, total: number, enough: boolean) => string;
   readonly side: (letter: string) => string;
-  readonly look: {
+  readonly summary: {
     readonly one: (name: string, term: number) => string;
     readonly two: string;
     readonly cut: string;
@@ -22,7 +22,7 @@ export interface RaftTexts {
     readonly none: string;
     readonly asking: (name: string) => string;
   };
-  readonly logLook: {
+  readonly logSummary: {
     readonly same: string;
     readonly differ: (index: number) => string;
     readonly behind: (commit: number) => string;
@@ -35,7 +35,7 @@ export interface RaftTexts {
   readonly commit: string;
   readonly applied: string;
   readonly differs: string;
-  readonly holds: (have: number, all: number) => string;
+  readonly countOfTotal: (count: number, total: number) => string;
   readonly entry: (member: string, index: number, term: number, committed: boolean) => string;
   readonly memberName: (
     name: string,
@@ -44,30 +44,30 @@ export interface RaftTexts {
     last: number,
     commit: number,
   ) => string;
-  readonly lamp: (invariant: string, events: string) => string;
-  readonly off: (rules: string) => string;
+  readonly invariantBroken: (invariant: string, events: string) => string;
+  readonly rulesOff: (rules: string) => string;
   readonly empty: string;
-  /** What only lessons say. */
-  readonly stage: {
+  /** Texts used only in lesson figures. */
+  readonly figure: {
     readonly term: (term: number) => string;
     readonly enough: string;
-    readonly of: (have: number, all: number) => string;
+    readonly of: (count: number, total: number) => string;
     readonly majority: string;
     readonly ok: string;
     readonly disk: string;
     readonly learner: string;
-    /** If that one counted, too. */
+    /** Labels a count that assumes that this member also votes. */
     readonly with: (name: string) => string;
     readonly after: (time: string) => string;
-    /** What a client's error text says in plain words; null = it says so itself. */
-    readonly means: (text: string) => string | null;
-    readonly silence: string;
-    /** What messages say. */
+    /** Explains a client's error in plain words; null if the error is clear by itself. */
+    readonly explainError: (text: string) => string | null;
+    readonly timedOut: string;
+    /** Message labels. */
     readonly no: string;
     readonly newest: string;
-    readonly could: string;
+    readonly preVoteRequest: string;
     readonly saved: string;
-    /** In place of an `ok` whose write was overwritten. */
+    /** Replaces the `ok` of a write that was later overwritten. */
     readonly lost: string;
     readonly committed: string;
     readonly renew: string;
@@ -78,19 +78,19 @@ export interface RaftTexts {
       rule: 'preVote' | 'ownTermCommit' | 'persistBeforeAnswer',
       isOn: boolean,
     ) => string;
-    /** The numbers behind the picture, and their columns. */
-    readonly known: string;
-    readonly numbers: readonly string[];
+    /** Caption and columns of the figure's data table. */
+    readonly tableCaption: string;
+    readonly tableColumns: readonly string[];
   };
 }
 
-const NO_ANSWER: ReadonlySet<string> = new Set([
+const TIMEOUT_ERRORS: ReadonlySet<string> = new Set([
   'context deadline exceeded',
   'etcdserver: request timed out',
 ]);
 
-const ENGLISH = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
-const KOREAN = ['없음', '하나', '둘', '셋', '넷', '다섯', '여섯', '일곱'];
+const ENGLISH_NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
+const KOREAN_NUMBERS = ['없음', '하나', '둘', '셋', '넷', '다섯', '여섯', '일곱'];
 
 const en: RaftTexts = {
   ring: 'Raft',
@@ -110,9 +110,10 @@ const en: RaftTexts = {
   slowDisk: (ms) => `slow disk: ${ms}`,
   quorumCheck: (ms) => `quorum check in ${ms}`,
   firesIn: (ms) => `timer fires in ${ms}`,
-  majority: (have, all, enough) => `${have} of ${all}, ${enough ? 'majority' : 'no majority'}`,
+  majority: (count, total, enough) =>
+    `${count} of ${total}, ${enough ? 'majority' : 'no majority'}`,
   side: (letter) => `side ${letter}`,
-  look: {
+  summary: {
     one: (name, term) => `${name} leads term ${term}`,
     two: 'Two filled circles: two leaders, in different terms',
     sameTerm: (term) => `Two leaders in one term, ${term}: that must never be`,
@@ -120,7 +121,7 @@ const en: RaftTexts = {
     none: 'Nobody leads: the timers are running',
     asking: (name) => `${name} asks for votes`,
   },
-  logLook: {
+  logSummary: {
     same: 'All logs agree',
     differ: (index) => `One index, two entries: ${index} is not the same everywhere`,
     behind: (commit) => `Committed up to ${commit}; dashed cells are not committed there yet`,
@@ -150,29 +151,30 @@ const en: RaftTexts = {
   commit: 'commit',
   applied: 'applied',
   differs: 'differs from the branch beside',
-  holds: (have, all) => `${have} of ${all}`,
+  countOfTotal: (count, total) => `${count} of ${total}`,
   entry: (member, index, term, committed) =>
     `${member}, index ${index}, term ${term}, ${committed ? 'committed' : 'not committed'}`,
   memberName: (name, role, term, last, commit) =>
     `etcd member ${name}, ${role}, term ${term}, log ${last}, commit ${commit}`,
-  lamp: (invariant, events) => `${invariant} is broken: events ${events}`,
-  off: (rules) => `switched off: ${rules}`,
+  invariantBroken: (invariant, events) => `${invariant} is broken: events ${events}`,
+  rulesOff: (rules) => `switched off: ${rules}`,
   empty: 'There are no members in this run.',
-  stage: {
+  figure: {
     term: (term) => `term ${term}`,
     enough: 'enough',
-    of: (have, all) => `${ENGLISH[have] ?? have} of ${ENGLISH[all] ?? all}`,
+    of: (count, total) =>
+      `${ENGLISH_NUMBERS[count] ?? count} of ${ENGLISH_NUMBERS[total] ?? total}`,
     majority: 'a majority',
     disk: 'disk',
     learner: 'learner',
     with: (name) => `with ${name}`,
     ok: 'ok',
     after: (time) => `after ${time}`,
-    means: (text) => (NO_ANSWER.has(text) ? 'its words for: no answer in time' : null),
-    silence: 'timed out',
+    explainError: (text) => (TIMEOUT_ERRORS.has(text) ? 'its words for: no answer in time' : null),
+    timedOut: 'timed out',
     no: 'no',
     newest: 'newest?',
-    could: 'could I?',
+    preVoteRequest: 'could I?',
     saved: 'saved',
     lost: 'ok, but lost',
     committed: 'committed',
@@ -181,8 +183,8 @@ const en: RaftTexts = {
     empty: 'empty',
     rule: (rule, isOn) =>
       `${isOn ? 'with' : 'without'} ${rule === 'preVote' ? 'pre-vote' : 'the rule'}`,
-    known: 'What each member knows',
-    numbers: ['member', 'role', 'term', 'last index', 'commit index'],
+    tableCaption: 'What each member knows',
+    tableColumns: ['member', 'role', 'term', 'last index', 'commit index'],
   },
 };
 
@@ -199,9 +201,9 @@ const ko: RaftTexts = {
   slowDisk: (ms) => `느린 디스크: ${ms}`,
   quorumCheck: (ms) => `쿼럼 확인까지 ${ms}`,
   firesIn: (ms) => `타이머까지 ${ms}`,
-  majority: (have, all, enough) => `${all} 중 ${have}, ${enough ? '과반수' : '과반수 아님'}`,
+  majority: (count, total, enough) => `${total} 중 ${count}, ${enough ? '과반수' : '과반수 아님'}`,
   side: (letter) => `${letter}쪽`,
-  look: {
+  summary: {
     one: (name, term) => `임기 ${term}의 리더는 ${name}`,
     two: '채워진 원이 둘: 임기가 다른 두 리더',
     sameTerm: (term) => `임기 ${term}에 리더가 둘: 있어서는 안 되는 일이에요`,
@@ -209,7 +211,7 @@ const ko: RaftTexts = {
     none: '리더가 없어요. 타이머가 가고 있어요',
     asking: (name) => `${name}의 투표 요청`,
   },
-  logLook: {
+  logSummary: {
     same: '모든 로그가 같아요',
     differ: (index) => `한 자리에 두 항목: ${index}번이 서로 달라요`,
     behind: (commit) => `${commit}번까지 커밋. 점선 칸은 그 멤버에서 아직 커밋되지 않았어요`,
@@ -239,29 +241,29 @@ const ko: RaftTexts = {
   commit: '커밋',
   applied: '적용',
   differs: '옆 갈래와 다름',
-  holds: (have, all) => `${all} 중 ${have}`,
+  countOfTotal: (count, total) => `${total} 중 ${count}`,
   entry: (member, index, term, committed) =>
     `${member}, ${index}번, 임기 ${term}, ${committed ? '커밋됨' : '커밋 전'}`,
   memberName: (name, role, term, last, commit) =>
     `etcd 멤버 ${name}, ${role}, 임기 ${term}, 로그 ${last}, 커밋 ${commit}`,
-  lamp: (invariant, events) => `불변 조건이 깨졌어요: ${invariant} (이벤트 ${events})`,
-  off: (rules) => `꺼진 규칙: ${rules}`,
+  invariantBroken: (invariant, events) => `불변 조건이 깨졌어요: ${invariant} (이벤트 ${events})`,
+  rulesOff: (rules) => `꺼진 규칙: ${rules}`,
   empty: '이 실행에는 멤버가 없어요.',
-  stage: {
+  figure: {
     term: (term) => `임기 ${term}`,
     enough: '충분',
-    of: (have, all) => `${KOREAN[all] ?? all} 중 ${KOREAN[have] ?? have}`,
+    of: (count, total) => `${KOREAN_NUMBERS[total] ?? total} 중 ${KOREAN_NUMBERS[count] ?? count}`,
     majority: '과반수',
     disk: '디스크',
     learner: '러너',
     with: (name) => `${name}까지 세면`,
     ok: 'ok',
     after: (time) => `${time} 뒤`,
-    means: (text) => (NO_ANSWER.has(text) ? '제때 답이 없었다는 뜻이에요' : null),
-    silence: '시간 초과',
+    explainError: (text) => (TIMEOUT_ERRORS.has(text) ? '제때 답이 없었다는 뜻이에요' : null),
+    timedOut: '시간 초과',
     no: '거절',
     newest: '최신?',
-    could: '될까요?',
+    preVoteRequest: '될까요?',
     saved: '저장함',
     lost: 'ok인데 사라짐',
     committed: '커밋됨',
@@ -269,9 +271,9 @@ const ko: RaftTexts = {
     lease: '리스',
     empty: '빈 항목',
     rule: (rule, isOn) => `${rule === 'preVote' ? '사전 투표' : '규칙'} ${isOn ? '켜짐' : '꺼짐'}`,
-    known: '멤버마다 아는 것',
-    numbers: ['멤버', '역할', '임기', '마지막 인덱스', '커밋 인덱스'],
+    tableCaption: '멤버마다 아는 것',
+    tableColumns: ['멤버', '역할', '임기', '마지막 인덱스', '커밋 인덱스'],
   },
 };
 
-export const texts = { en, ko } as const;
+export const raftTexts = { en, ko } as const;

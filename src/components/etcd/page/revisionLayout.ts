@@ -1,51 +1,58 @@
 import type { FigureProps } from '../../../ui/viewProps';
 import type { FlightView } from '../../network/types';
 import type { RevisionsView, WatchView } from '../browse';
-import { type AxisMarks, type LaneMark, markOf, type Plate, wrapped } from './axisLayout';
-import { alike } from './copies';
+import {
+  type AxisMarks,
+  layoutWriteMark,
+  type ValuePlate,
+  type WatchLaneMark,
+  wrapWords,
+} from './axisLayout';
+import { hideRole } from './copies';
 import type { FlightMark } from './flights';
 import type { Point } from './ringGeometry';
 import type { RingMarks } from './ringLayout';
-import { bodyOf, type MemberMark } from './ringMembers';
-import { type BoxMark, nameWidth } from './stageClients';
-import { type Carriage, type End, layoutCarried } from './stageFlights';
-import type { StagedRing } from './stageLayout';
-import type { EtcdTexts } from './storeTexts';
+import { layoutMemberBody, type MemberMark } from './ringMembers';
+import { type ClientBoxMark, estimateNameWidth } from './stageClients';
+import { type FlightOptions, layoutFigureFlights, type RouteEnd } from './stageFlights';
+import type { RingFigureMarks } from './stageLayout';
+import type { StoreTexts } from './storeTexts';
 import type { RaftWorld } from './world';
 
 /**
- * The axis of revisions as a lesson's picture: values stand on their numbers, members hang on the store that each of
- * them has, and what a client has heard stands right under what there was to hear. So a gap can be seen.
+ * Layout of the revision axis as a lesson figure. Values sit at their revision numbers, members are
+ * attached to the store, and each client's received values are aligned below the written ones, so
+ * that a gap is visible.
  */
 
 export interface RevisionMarks {
   readonly width: number;
   readonly height: number;
   readonly axis: AxisMarks;
-  /** Members and clients as the ring has them, and the messages between them. */
-  readonly ring: StagedRing;
+  /** Members and clients in the ring's format, and the messages between them. */
+  readonly ring: RingFigureMarks;
   readonly store: Point & { readonly width: number; readonly height: number } & {
     readonly name: string;
     readonly nameX: number;
     readonly nameY: number;
-    /** What the first revision is: nothing has been written yet. */
+    /** Label of revision 1, at which nothing has been written. */
     readonly empty: Point & { readonly text: string };
   };
 }
 
 interface RevisionInput
-  extends Pick<FigureProps, 'size' | 'room' | 'show' | 'still' | 'selection'> {
+  extends Pick<FigureProps, 'size' | 'bounds' | 'show' | 'reducedMotion' | 'selection'> {
   readonly view: RevisionsView;
   readonly world: RaftWorld;
   readonly now: number;
-  readonly texts: EtcdTexts;
+  readonly texts: StoreTexts;
 }
 
-/** Where things stand all through a lesson. */
-interface Plan {
+/** Positions that stay fixed throughout a lesson. */
+interface FigureGeometry {
   readonly isNarrow: boolean;
   readonly left: number;
-  /** Between two revisions. */
+  /** Distance between two revisions. */
   readonly step: number;
   readonly top: number;
   readonly numbersY: number;
@@ -53,27 +60,27 @@ interface Plan {
   readonly bottom: number;
   /** Radius of a member. */
   readonly r: number;
-  readonly plate: number;
+  readonly plateHeight: number;
   readonly laneY: (index: number) => number;
   readonly boxY: (index: number) => number;
 }
 
-/** So many revisions have places of one width; with more they move together. */
-const PLACES = 7;
-/** Left of the axis stand the names of whoever has a row. */
-const NAMES = 150;
-const MONO = 8.45;
+/** Up to this many revisions have slots of a fixed width. With more, the slots shrink. */
+const MIN_REVISION_SLOTS = 7;
+/** Width of the column of row names to the left of the axis. */
+const NAME_COLUMN_WIDTH = 150;
+const MONO_CHAR_WIDTH = 8.45;
 
-function planOf({ size, room, view }: RevisionInput): Plan {
+function computeGeometry({ size, bounds, view }: RevisionInput): FigureGeometry {
   const isNarrow = size.width < 480;
-  const names = isNarrow ? 0 : NAMES;
+  const nameColumnWidth = isNarrow ? 0 : NAME_COLUMN_WIDTH;
   const base = {
     isNarrow,
-    left: room.x + names,
-    step: (room.width - names) / Math.max(PLACES, view.newest),
+    left: bounds.x + nameColumnWidth,
+    step: (bounds.width - nameColumnWidth) / Math.max(MIN_REVISION_SLOTS, view.newest),
   };
   if (isNarrow) {
-    const top = room.y + 10;
+    const top = bounds.y + 10;
     return {
       ...base,
       top,
@@ -81,15 +88,15 @@ function planOf({ size, room, view }: RevisionInput): Plan {
       platesY: top + 44,
       bottom: top + 86,
       r: 22,
-      plate: 24,
+      plateHeight: 24,
       boxY: (index) => top + 140 + index * 76,
       laneY: (index) => top + 170 + index * 76,
     };
   }
-  // A taller stage has more air above, and longer ways.
-  const top = room.y + Math.max(16, room.height * 0.2 - 70);
+  // A taller figure gets more space above, and longer routes.
+  const top = bounds.y + Math.max(16, bounds.height * 0.2 - 70);
   const bottom = top + 132;
-  const lane = (index: number) => bottom + (room.height - bottom) * (0.45 + 0.34 * index);
+  const lane = (index: number) => bottom + (bounds.height - bottom) * (0.45 + 0.34 * index);
   return {
     ...base,
     top,
@@ -97,45 +104,45 @@ function planOf({ size, room, view }: RevisionInput): Plan {
     platesY: top + 66,
     bottom,
     r: 32,
-    plate: 32,
+    plateHeight: 32,
     boxY: lane,
     laneY: lane,
   };
 }
 
 export function layoutRevisions(input: RevisionInput): RevisionMarks {
-  const { view, world, size, room, show, selection, texts } = input;
-  const plan = planOf(input);
-  const x = (revision: number) => plan.left + (revision - 0.5) * plan.step;
+  const { view, world, size, bounds, show, selection, texts } = input;
+  const geometry = computeGeometry(input);
+  const x = (revision: number) => geometry.left + (revision - 0.5) * geometry.step;
   const members = show.has('members')
     ? world.members.map((member, i) => {
-        // Between two numbers, so that the way down to a client is free.
-        const at = { x: plan.left + 2 * (i + 1) * plan.step, y: plan.bottom };
-        return memberMark(member, at, plan.r, selection === member.id);
+        // Between two revision numbers, so that the route down to a client is clear.
+        const at = { x: geometry.left + 2 * (i + 1) * geometry.step, y: geometry.bottom };
+        return layoutPlainMember(member, at, geometry.r, selection === member.id);
       })
     : [];
-  const rows = show.has('watches') ? rowsOf(view, world.clients) : [];
+  const rows = show.has('watches') ? buildClientRows(view, world.clients) : [];
   return {
     ...size,
     axis: {
       ...size,
-      ...writtenOf(view, plan, x, texts),
-      over: { y: plan.top + 1, height: plan.bottom - plan.top - 2 },
-      beyond: null,
+      ...layoutWrites(view, geometry, x, texts),
+      rangeBand: { y: geometry.top + 1, height: geometry.bottom - geometry.top - 2 },
+      futureRange: null,
       strokes: null,
-      here: null,
-      lanes: rows.map((row, i) => laneOf(row, i, plan, x, input)),
+      shownX: null,
+      lanes: rows.map((row, i) => layoutClientLane(row, i, geometry, x, input)),
     },
     ring: {
       ...size,
-      ground: { pieces: [groundOf(size)], letters: [], scissors: null, line: null },
-      links: linksOf(rows, members, plan),
+      background: { pieces: [createBackground(size)], sideLabels: [], scissors: null, line: null },
+      links: layoutWatchLinks(rows, members, geometry),
       members,
-      flights: flightsOf(input, { plan, x, rows, members }),
+      flights: layoutRevisionFlights(input, { geometry, x, rows, members }),
       crowds: [],
       clients: [],
       stage: {
-        boxes: rows.map((row, i) => boxOf(row, i, plan, input)),
+        boxes: rows.map((row, i) => layoutClientBox(row, i, geometry, input)),
         votes: [],
         disks: [],
         voters: null,
@@ -143,67 +150,72 @@ export function layoutRevisions(input: RevisionInput): RevisionMarks {
       },
     },
     store: {
-      x: room.x,
-      y: plan.top,
-      width: room.width,
-      height: plan.bottom - plan.top,
+      x: bounds.x,
+      y: geometry.top,
+      width: bounds.width,
+      height: geometry.bottom - geometry.top,
       name: texts.title,
-      empty: { x: x(1), y: plan.platesY + 5, text: texts.stage.empty },
-      nameX: room.x + (plan.isNarrow ? 10 : 24),
-      nameY: plan.isNarrow ? plan.bottom - 10 : plan.platesY + 7,
+      empty: { x: x(1), y: geometry.platesY + 5, text: texts.figure.empty },
+      nameX: bounds.x + (geometry.isNarrow ? 10 : 24),
+      nameY: geometry.isNarrow ? geometry.bottom - 10 : geometry.platesY + 7,
     },
   };
 }
 
-function groundOf({ width, height }: RevisionInput['size']) {
+function createBackground({ width, height }: RevisionInput['size']) {
   return { id: 'whole', path: `M0 0H${width}V${height}H0Z`, hatched: false };
 }
 
-/** The row itself; where it was compacted, numbers have lost their values. */
-function writtenOf(
+/**
+ * Lays out the row of written values. Compacted revisions keep their numbers but lose their values.
+ */
+function layoutWrites(
   { writes, newest, store: { compacted } }: RevisionsView,
-  plan: Plan,
+  geometry: FigureGeometry,
   x: (revision: number) => number,
-  texts: EtcdTexts,
-): Pick<AxisMarks, 'past' | 'numbers' | 'writes'> {
-  const end = x(compacted) - plan.step / 2;
+  texts: StoreTexts,
+): Pick<AxisMarks, 'compactedRange' | 'numbers' | 'writes'> {
+  const end = x(compacted) - geometry.step / 2;
   return {
-    past:
+    compactedRange:
       compacted === 0
         ? null
-        : { x: plan.left, width: end - plan.left, textX: 0, anchor: 'start', words: '' },
-    numbers: Array.from({ length: newest }, (_one, i) => ({
+        : { x: geometry.left, width: end - geometry.left, textX: 0, anchor: 'start', label: '' },
+    numbers: Array.from({ length: newest }, (_unused, i) => ({
       x: x(i + 1),
-      y: plan.numbersY,
+      y: geometry.numbersY,
       text: String(i + 1),
     })),
     writes: writes.map((write) => ({
-      ...markOf(write, 0, x, texts),
-      y: plan.platesY,
-      plate: plateOf(0, write.value, plan),
+      ...layoutWriteMark(write, 0, x, texts),
+      y: geometry.platesY,
+      plate: layoutPlate(0, write.value, geometry),
     })),
   };
 }
 
-/** What a client has heard or read so far, and the newest of its watches. */
-interface Row {
+/** The values that a client has received or read so far, and its latest watch. */
+interface ClientRow {
   readonly client: string;
-  readonly newest: WatchView;
-  readonly heard: ReadonlyMap<number, string>;
-  /** Of the last that was canceled, as long as nothing has been heard since. */
+  readonly latestWatch: WatchView;
+  readonly received: ReadonlyMap<number, string>;
+  /** Error of the last canceled watch, until the client receives something again. */
   readonly error: string;
 }
 
-function rowsOf({ watches, writes }: RevisionsView, clients: RaftWorld['clients']): readonly Row[] {
-  const rows = new Map<string, Row>();
+function buildClientRows(
+  { watches, writes }: RevisionsView,
+  clients: RaftWorld['clients'],
+): readonly ClientRow[] {
+  const rows = new Map<string, ClientRow>();
   for (const watch of watches) {
     const before = rows.get(watch.client);
     rows.set(watch.client, {
       client: watch.client,
-      newest: watch,
-      heard: new Map([
-        ...(before?.heard ?? readBy(watch.client, clients, writes)),
-        ...watch.heard.map((revision, i) => [revision, watch.values[i] ?? ''] as const),
+      latestWatch: watch,
+      received: new Map([
+        ...(before?.received ?? getReadValues(watch.client, clients, writes)),
+        ...watch.receivedRevisions.map((revision, i) => [revision, watch.values[i] ?? ''] as const),
       ]),
       error: watch.error !== '' || watch.delivered > 0 ? watch.error : (before?.error ?? ''),
     });
@@ -211,8 +223,8 @@ function rowsOf({ watches, writes }: RevisionsView, clients: RaftWorld['clients'
   return [...rows.values()];
 }
 
-/** Values that a client has asked for, on the numbers that they have. */
-function readBy(
+/** Returns the values that a client has read, with their revisions. */
+function getReadValues(
   client: string,
   clients: RaftWorld['clients'],
   writes: RevisionsView['writes'],
@@ -220,26 +232,30 @@ function readBy(
   const operations = clients.find(({ id }) => id === client)?.operations ?? [];
   return operations.flatMap(({ label, outcome, text }) => {
     const value = text.slice(text.lastIndexOf('\n') + 1);
-    const write = writes.findLast((one) => one.value === value);
+    const write = writes.findLast((candidate) => candidate.value === value);
     return outcome === 'ok' && label.startsWith('get ') && write !== undefined
       ? [[write.revision, value] as const]
       : [];
   });
 }
 
-function plateOf(x: number, text: string, { step, plate, isNarrow }: Plan): Plate {
-  const width = Math.max(plate, text.length * MONO + (isNarrow ? 6 : 24));
-  return { x, text, width: Math.min(width, step - 2), height: plate };
+function layoutPlate(
+  x: number,
+  text: string,
+  { step, plateHeight, isNarrow }: FigureGeometry,
+): ValuePlate {
+  const width = Math.max(plateHeight, text.length * MONO_CHAR_WIDTH + (isNarrow ? 6 : 24));
+  return { x, text, width: Math.min(width, step - 2), height: plateHeight };
 }
 
-function memberMark(
+function layoutPlainMember(
   member: RaftWorld['members'][number],
   at: Point,
   r: number,
   selected: boolean,
 ): MemberMark {
-  const body = bodyOf(member, at, r);
-  return alike({
+  const body = layoutMemberBody(member, at, r);
+  return hideRole({
     ...body,
     term: '',
     timer: '',
@@ -255,149 +271,158 @@ function memberMark(
   });
 }
 
-function nameOf(client: string, { clients }: RaftWorld): string {
+function getClientName(client: string, { clients }: RaftWorld): string {
   return clients.find(({ id }) => id === client)?.name ?? '';
 }
 
-function laneOf(
-  { client, newest, heard, error }: Row,
+function layoutClientLane(
+  { client, latestWatch, received, error }: ClientRow,
   index: number,
-  plan: Plan,
+  geometry: FigureGeometry,
   x: (revision: number) => number,
-  { world, room, texts }: RevisionInput,
-): LaneMark {
-  const y = plan.laneY(index);
-  const plates = [...heard].map(([revision, value]) => plateOf(x(revision), value, plan));
-  const errorX = plan.isNarrow ? room.x : plan.left + 24;
-  const right = room.x + room.width;
+  { world, bounds, texts }: RevisionInput,
+): WatchLaneMark {
+  const y = geometry.laneY(index);
+  const plates = [...received].map(([revision, value]) =>
+    layoutPlate(x(revision), value, geometry),
+  );
+  const errorX = geometry.isNarrow ? bounds.x : geometry.left + 24;
+  const right = bounds.x + bounds.width;
   return {
-    id: `watch/${newest.id}`,
-    top: y - plan.plate,
-    bottom: y + plan.plate,
+    id: `watch/${latestWatch.id}`,
+    top: y - geometry.plateHeight,
+    bottom: y + geometry.plateHeight,
     textY: y,
     y,
     title: '',
-    words: '',
-    wordsX: 0,
+    command: '',
+    commandX: 0,
     progress: '',
     width: right,
-    bar: { x1: room.x, x2: right },
-    told: null,
+    bar: { x1: bounds.x, x2: right },
+    reportedBar: null,
     start: null,
     dots: [],
     plates,
     cross: null,
-    error: wrapped(error, Math.floor((right - errorX) / MONO)),
+    error: wrapWords(error, Math.floor((right - errorX) / MONO_CHAR_WIDTH)),
     errorX,
-    errorY: y + plan.plate / 2 + 22,
+    errorY: y + geometry.plateHeight / 2 + 22,
     lineHeight: 20,
-    isOpen: newest.state === 'open' && newest.isServed,
+    isOpen: latestWatch.state === 'open' && latestWatch.isServed,
     selected: false,
-    label: texts.watch(nameOf(client, world), newest.words, newest.member),
+    label: texts.watch(getClientName(client, world), latestWatch.command, latestWatch.member),
   };
 }
 
-function boxOf(
-  { client }: Row,
+function layoutClientBox(
+  { client }: ClientRow,
   index: number,
-  plan: Plan,
-  { world, room, show, texts }: RevisionInput,
-): BoxMark {
-  const own = nameOf(client, world);
-  // In Kubernetes one client watches for all others.
-  const name = show.has('apiserver') && index === 0 ? texts.stage.apiServer : own;
-  const width = Math.max(plan.isNarrow ? 72 : 104, nameWidth(name) + 24);
+  geometry: FigureGeometry,
+  { world, bounds, show, texts }: RevisionInput,
+): ClientBoxMark {
+  const clientName = getClientName(client, world);
+  // In Kubernetes the API server is the one client that watches on behalf of all others.
+  const name = show.has('apiserver') && index === 0 ? texts.figure.apiServer : clientName;
+  const width = Math.max(geometry.isNarrow ? 72 : 104, estimateNameWidth(name) + 24);
   return {
     id: client,
     name,
-    x: room.x + width / 2,
-    y: plan.boxY(index),
+    x: bounds.x + width / 2,
+    y: geometry.boxY(index),
     width,
-    height: plan.isNarrow ? 28 : 48,
+    height: geometry.isNarrow ? 28 : 48,
     member: '',
     words: [],
     outcome: 'ok',
   };
 }
 
-/** From the member that a client listens to, down to what it hears. */
-function linksOf(
-  rows: readonly Row[],
+/** Links each client's row to the member that serves its watch. */
+function layoutWatchLinks(
+  rows: readonly ClientRow[],
   members: readonly MemberMark[],
-  plan: Plan,
+  geometry: FigureGeometry,
 ): RingMarks['links'] {
-  return rows.flatMap(({ client, newest }, i) => {
-    const member = members.find(({ name }) => name === newest.member);
-    if (member === undefined || !newest.isServed) return [];
+  return rows.flatMap(({ client, latestWatch }, i) => {
+    const member = members.find(({ name }) => name === latestWatch.member);
+    if (member === undefined || !latestWatch.isServed) return [];
     const { x, y, r } = member;
-    return [{ id: client, x1: x, y1: y + r, x2: x, y2: plan.laneY(i), cut: false, oneWay: null }];
+    return [
+      { id: client, x1: x, y1: y + r, x2: x, y2: geometry.laneY(i), cut: false, oneWay: null },
+    ];
   });
 }
 
-interface Places {
-  readonly plan: Plan;
+interface FlightContext {
+  readonly geometry: FigureGeometry;
   readonly x: (revision: number) => number;
-  readonly rows: readonly Row[];
+  readonly rows: readonly ClientRow[];
   readonly members: readonly MemberMark[];
 }
 
 /**
- * What is written comes from outside and goes to the next free number; what a client hears goes to its number under
- * it; and a client asks from the first number that it has not heard.
+ * A write enters from outside and goes to the next free revision. A watch event goes to its
+ * revision in the client's row. A watch request starts at the first revision that the client has
+ * not received.
  */
-function flightsOf(
-  { world, view, size, now, still, texts }: RevisionInput,
-  { plan, x, rows, members }: Places,
+function layoutRevisionFlights(
+  { world, view, size, now, reducedMotion, texts }: RevisionInput,
+  { geometry, x, rows, members }: FlightContext,
 ): readonly FlightMark[] {
-  const place = (revision: number, y: number): End => ({ x: x(revision), y, r: 0 });
-  const ends = new Map<string, readonly [End, End, string]>();
+  const toEnd = (revision: number, y: number): RouteEnd => ({ x: x(revision), y, r: 0 });
+  const ends = new Map<string, readonly [RouteEnd, RouteEnd, string]>();
   const moving: FlightView[] = [];
   for (const flight of world.flights) {
     const { from, to, label, type } = flight;
     const client = type === 'Request' ? from : to;
-    const row = rows.findIndex((one) => one.client === client);
+    const row = rows.findIndex((candidate) => candidate.client === client);
     const member = members.find(({ id }) => id === (type === 'Request' ? to : from));
-    let way: readonly [End, End, string] | null = null;
+    let route: readonly [RouteEnd, RouteEnd, string] | null = null;
     if (type === 'Request' && label.startsWith('put ')) {
-      const next = place(view.newest + 1, plan.platesY);
+      const next = toEnd(view.newest + 1, geometry.platesY);
       const text = label.slice(label.lastIndexOf(' ') + 1);
-      way = [{ ...next, x: size.width + 40 }, next, text];
+      route = [{ ...next, x: size.width + 40 }, next, text];
     } else if (row >= 0 && member !== undefined) {
       const since = Number(/--rev=(\d+)/.exec(label)?.[1] ?? view.newest);
       const value = label.slice(label.indexOf('=') + 1);
-      const told = view.writes.findLast((write) => write.value === value)?.revision;
-      const at = place(type === 'Request' ? since : (told ?? since), plan.laneY(row));
-      way =
+      const valueRevision = view.writes.findLast((write) => write.value === value)?.revision;
+      const at = toEnd(type === 'Request' ? since : (valueRevision ?? since), geometry.laneY(row));
+      route =
         type === 'Request'
-          ? [at, member, label.includes('--rev') ? texts.stage.from(since) : texts.stage.everything]
-          : [member, at, flight.reject ? texts.stage.error : value];
+          ? [
+              at,
+              member,
+              label.includes('--rev') ? texts.figure.from(since) : texts.figure.everything,
+            ]
+          : [member, at, flight.reject ? texts.figure.error : value];
     }
-    if (way === null) continue;
-    ends.set(flight.id, way);
+    if (route === null) continue;
+    ends.set(flight.id, route);
     moving.push({ ...flight, from: `${flight.id} from`, to: `${flight.id} to` });
   }
-  const carriage: Carriage = {
-    endOf(name) {
+  const options: FlightOptions = {
+    getEnd(name) {
       const [id = '', end] = name.split(' ');
       return ends.get(id)?.[end === 'from' ? 0 : 1] ?? null;
     },
     line: null,
-    trail: 120,
-    still,
-    isNarrow: plan.isNarrow,
-    termOf: () => null,
-    ok: '',
+    trailLength: 120,
+    still: reducedMotion,
+    isNarrow: geometry.isNarrow,
+    getTermLabel: () => null,
+    okLabel: '',
     says: ({ id }) => ends.get(id)?.[2] ?? null,
     writtenAt({ from, type }) {
       const [id = ''] = from.split(' ');
       const [start, end] = ends.get(id) ?? [];
       const low = Math.max(start?.y ?? 0, end?.y ?? 0);
-      const row = rows.findIndex((_row, i) => plan.laneY(i) === low);
+      const row = rows.findIndex((_row, i) => geometry.laneY(i) === low);
       if (row < 1) return 0.5;
-      // Between its row and the one above, whose values it would cover.
-      const share = (low - plan.laneY(row - 1)) / 2 / (low - plan.bottom - plan.r);
+      // Places the label between this row and the one above, whose values it would otherwise cover.
+      const share = (low - geometry.laneY(row - 1)) / 2 / (low - geometry.bottom - geometry.r);
       return type === 'Request' ? share : 1 - share;
     },
   };
-  return layoutCarried(moving, carriage, now);
+  return layoutFigureFlights(moving, options, now);
 }

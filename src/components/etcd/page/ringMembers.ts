@@ -1,18 +1,27 @@
-import { arcPath } from '../../../ui/svg';
-import type { Appearance, LogCell, MemberView } from '../types';
-import { appearanceOf } from './memberWords';
-import type { RaftTexts } from './raftTexts';
-import { atAngle, CHECK, MEMBER, type Point, round, TIMER } from './ringGeometry';
-import { millis } from './world';
+/** Lays out one member of the Raft ring with its timers, labels, ballots and latest entries. */
 
-/** One member of the ring, placed. */
+import { buildArcPath } from '../../../ui/svg';
+import type { LogCell, MemberAppearance, MemberView } from '../types';
+import { getMemberAppearance } from './memberWords';
+import type { RaftTexts } from './raftTexts';
+import {
+  getPointAtAngle,
+  MEMBER_RADIUS,
+  type Point,
+  QUORUM_ARC_OFFSET,
+  roundToTenth,
+  TIMER_ARC_OFFSET,
+} from './ringGeometry';
+import { formatMillis } from './world';
+
+/** A positioned member of the ring. `look` is its appearance, and `words` are its text labels. */
 export interface MemberMark extends Point {
   readonly id: string;
   readonly name: string;
   /** Radius. */
   readonly r: number;
   readonly term: string;
-  readonly look: Appearance;
+  readonly look: MemberAppearance;
   readonly timer: string;
   readonly tick: {
     readonly x1: number;
@@ -36,7 +45,7 @@ export interface MemberMark extends Point {
     readonly odd: boolean;
     readonly uncommitted: boolean;
   }[];
-  /** What it holds, as it is written: a lesson's cells. */
+  /** The values that the member holds, shown in lesson figures. */
   readonly values: readonly ValueMark[];
   readonly words: readonly {
     readonly x: number;
@@ -47,59 +56,64 @@ export interface MemberMark extends Point {
   }[];
   readonly label: string;
   readonly selected: boolean;
-  /** Not the same in the branch beside. */
+  /** True if the member differs in the branch being compared. */
   readonly differs: boolean;
 }
 
-/** `x=1`, centred on its place. */
+/** A value such as `x=1`, centered on its position. */
 export interface ValueMark extends Point {
   readonly text: string;
   readonly width: number;
   readonly uncommitted: boolean;
-  /** It had its `ok`, and another entry is committed in its place. */
+  /** True if the write was acknowledged but another entry was committed at its index. */
   readonly isLost?: boolean;
 }
 
-const CELL = 24;
-/** Mean width of a letter of the drawing's text. */
-const LETTER = 6.4;
+const CELL_WIDTH = 24;
+/** Average character width of the drawing's text. */
+const CHAR_WIDTH = 6.4;
 
 export function layoutMember(
   member: MemberView,
   at: Point,
-  centre: Point,
+  center: Point,
   now: number,
   { selected, differs }: Pick<MemberMark, 'selected' | 'differs'>,
   texts: RaftTexts,
   width: number,
 ): MemberMark {
-  const look = appearanceOf(member);
-  const outspoken =
-    look === 'leader' ||
-    look === 'candidate' ||
-    look === 'precandidate' ||
-    look === 'stopped' ||
-    look === 'paused';
-  const lines = linesOf(member, look, now, texts);
-  const longest = Math.max(3 * CELL, ...lines.map(({ text }) => text.length * LETTER));
-  // Ballots stand under a candidate.
-  const below = look === 'candidate' || look === 'precandidate' ? 16 : 0;
-  const place = placeWords(at, centre, lines.length, { width, longest, below });
+  const appearance = getMemberAppearance(member);
+  const hasLabels =
+    appearance === 'leader' ||
+    appearance === 'candidate' ||
+    appearance === 'precandidate' ||
+    appearance === 'stopped' ||
+    appearance === 'paused';
+  const lines = getStatusLines(member, appearance, now, texts);
+  const maxLabelWidth = Math.max(
+    3 * CELL_WIDTH,
+    ...lines.map(({ text }) => text.length * CHAR_WIDTH),
+  );
+  // Ballots are drawn below a candidate.
+  const below = appearance === 'candidate' || appearance === 'precandidate' ? 16 : 0;
+  const placement = placeLabels(at, center, lines.length, { width, longest: maxLabelWidth, below });
   return {
-    ...bodyOf(member, at, MEMBER),
+    ...layoutMemberBody(member, at, MEMBER_RADIUS),
     term: `T${member.term}`,
-    ...timerOf(member, at, now, MEMBER),
-    check: checkOf(member, at, now),
+    ...layoutElectionTimer(member, at, now, MEMBER_RADIUS),
+    check: getQuorumCheckArc(member, at, now),
     values: [],
-    ballots: ballotsOf(member, at),
-    cells: cellsOf(
+    ballots: layoutBallots(member, at),
+    cells: layoutRecentEntries(
       member,
-      outspoken ? place.cells : { x: at.x - (3 * CELL) / 2, y: at.y + MEMBER + TIMER + 6 },
+      hasLabels
+        ? placement.cells
+        : { x: at.x - (3 * CELL_WIDTH) / 2, y: at.y + MEMBER_RADIUS + TIMER_ARC_OFFSET + 6 },
     ),
-    words: lines.map((line, i) => ({ ...line, ...place.words, y: place.words.y + i * 17 })),
+    words: lines.map((line, i) => ({ ...line, ...placement.words, y: placement.words.y + i * 17 })),
     label: `${texts.memberName(
       member.name,
-      lookWord(look, texts),
+      getAppearanceLabel(appearance, texts),
       member.term,
       member.last,
       member.commit,
@@ -110,111 +124,128 @@ export function layoutMember(
 }
 
 /**
- * Words stand beside a member that has something to say, on the side away from the centre, with its newest
- * entries under them. Where there is no room beside it, they stand above or below.
+ * Places a member's labels on the side away from the center, with its latest entries below them. If
+ * there is no space at the side, they go above or below the member.
  */
-function placeWords(
+function placeLabels(
   at: Point,
-  centre: Point,
+  center: Point,
   lines: number,
-  room: { readonly width: number; readonly longest: number; readonly below: number },
+  bounds: { readonly width: number; readonly longest: number; readonly below: number },
 ) {
-  const right = at.x >= centre.x - 1;
-  const end = at.x + (right ? 1 : -1) * (MEMBER + CHECK + 10 + room.longest);
-  if (end < 0 || end > room.width) {
-    const half = room.longest / 2 + 4;
-    const x = Math.min(Math.max(at.x, half), room.width - half);
-    const above = at.y - MEMBER - CHECK - 8 - (lines - 1) * 17;
-    // The next member of the ring stands below an upper one and above a lower one.
-    if (at.y < centre.y && above > 12)
+  const isRight = at.x >= center.x - 1;
+  const end = at.x + (isRight ? 1 : -1) * (MEMBER_RADIUS + QUORUM_ARC_OFFSET + 10 + bounds.longest);
+  if (end < 0 || end > bounds.width) {
+    const half = bounds.longest / 2 + 4;
+    const x = Math.min(Math.max(at.x, half), bounds.width - half);
+    const above = at.y - MEMBER_RADIUS - QUORUM_ARC_OFFSET - 8 - (lines - 1) * 17;
+    // An upper member has its neighbor below it, and a lower member above it.
+    if (at.y < center.y && above > 12)
       return {
         words: { x, y: above, anchor: 'middle' as const },
-        cells: { x: at.x - (3 * CELL) / 2, y: at.y + MEMBER + TIMER + 6 + room.below },
+        cells: {
+          x: at.x - (3 * CELL_WIDTH) / 2,
+          y: at.y + MEMBER_RADIUS + TIMER_ARC_OFFSET + 6 + bounds.below,
+        },
       };
-    const y = at.y + MEMBER + CHECK + 14 + room.below;
+    const y = at.y + MEMBER_RADIUS + QUORUM_ARC_OFFSET + 14 + bounds.below;
     return {
       words: { x, y, anchor: 'middle' as const },
-      cells: { x: at.x - (3 * CELL) / 2, y: y + lines * 17 - 12 },
+      cells: { x: at.x - (3 * CELL_WIDTH) / 2, y: y + lines * 17 - 12 },
     };
   }
-  const x = at.x + (right ? 1 : -1) * (MEMBER + CHECK + 10);
+  const x = at.x + (isRight ? 1 : -1) * (MEMBER_RADIUS + QUORUM_ARC_OFFSET + 10);
   const y = at.y - (lines === 1 ? 8 : 16);
   return {
-    words: { x, y, anchor: right ? ('start' as const) : ('end' as const) },
-    cells: { x: right ? x : x - 3 * CELL, y: y + lines * 17 - 4 },
+    words: { x, y, anchor: isRight ? ('start' as const) : ('end' as const) },
+    cells: { x: isRight ? x : x - 3 * CELL_WIDTH, y: y + lines * 17 - 4 },
   };
 }
 
-/** Whether a small mark around this point would lie on one of the words. */
-export function isOnWords(at: Point, words: MemberMark['words']): boolean {
+/** Whether a small mark at this point would overlap one of the labels. */
+export function overlapsLabels(at: Point, words: MemberMark['words']): boolean {
   return words.some(({ x, y, text, anchor }) => {
-    const half = (text.length * LETTER) / 2;
+    const half = (text.length * CHAR_WIDTH) / 2;
     const middle = x + (anchor === 'start' ? half : anchor === 'end' ? -half : 0);
     return Math.abs(at.x - middle) < half + 8 && Math.abs(at.y - (y - 4)) < 14;
   });
 }
 
-/** Entries give way to a neighbour's words: they go under their own member and its ballots. */
-export function outOfTheWay(
+/** Moves entries that overlap a neighbor's labels to below their own member and its ballots. */
+export function moveCellsOffLabels(
   member: MemberMark,
   _i: number,
   all: readonly MemberMark[],
 ): MemberMark {
   const words = all.flatMap((other) => (other === member ? [] : other.words));
-  if (!member.cells.some(({ x, y }) => isOnWords({ x: x + CELL / 2, y: y + 9 }, words)))
+  if (!member.cells.some(({ x, y }) => overlapsLabels({ x: x + CELL_WIDTH / 2, y: y + 9 }, words)))
     return member;
-  const y = member.y + MEMBER + TIMER + (member.ballots.length > 0 ? 22 : 6);
+  const y = member.y + MEMBER_RADIUS + TIMER_ARC_OFFSET + (member.ballots.length > 0 ? 22 : 6);
   return {
     ...member,
-    cells: member.cells.map((cell, i) => ({ ...cell, x: member.x + (i - 1.5) * CELL, y })),
+    cells: member.cells.map((cell, i) => ({ ...cell, x: member.x + (i - 1.5) * CELL_WIDTH, y })),
   };
 }
 
-export function lookWord(look: Appearance, texts: RaftTexts): string {
-  if (look === 'stopped' || look === 'paused') return texts.status[look];
-  return look === 'learner' ? texts.learner : texts.role[look];
+export function getAppearanceLabel(appearance: MemberAppearance, texts: RaftTexts): string {
+  if (appearance === 'stopped' || appearance === 'paused') return texts.status[appearance];
+  return appearance === 'learner' ? texts.learner : texts.role[appearance];
 }
 
-function linesOf(
+function getStatusLines(
   member: MemberView,
-  look: Appearance,
+  appearance: MemberAppearance,
   now: number,
   texts: RaftTexts,
 ): { readonly text: string; readonly tone: 'strong' | 'plain' | 'wait' }[] {
-  const slow =
+  const slowDiskLine =
     member.slowDisk === null
       ? null
-      : ({ text: texts.slowDisk(millis(member.slowDisk)), tone: 'wait' } as const);
-  if (look === 'leader') {
+      : ({ text: texts.slowDisk(formatMillis(member.slowDisk)), tone: 'wait' } as const);
+  if (appearance === 'leader') {
     const { quorumCheck, leaderSince } = member;
     const failing =
       quorumCheck !== null && !quorumCheck.passing && quorumCheck.dueAt - now < 950_000;
     return [
       { text: texts.leaderOf(member.term), tone: 'strong' },
       failing
-        ? { text: texts.quorumCheck(millis(quorumCheck.dueAt - now)), tone: 'wait' }
-        : (slow ?? { text: texts.leadsFor(millis(now - (leaderSince ?? now))), tone: 'plain' }),
+        ? { text: texts.quorumCheck(formatMillis(quorumCheck.dueAt - now)), tone: 'wait' }
+        : (slowDiskLine ?? {
+            text: texts.leadsFor(formatMillis(now - (leaderSince ?? now))),
+            tone: 'plain',
+          }),
     ];
   }
-  if (look === 'follower' || look === 'learner') return slow === null ? [] : [slow];
-  if (look === 'stopped' && member.membership === 'none')
+  if (appearance === 'follower' || appearance === 'learner')
+    return slowDiskLine === null ? [] : [slowDiskLine];
+  if (appearance === 'stopped' && member.membership === 'none')
     return [{ text: texts.status.outside, tone: 'strong' }];
-  if (look === 'stopped' && member.exit !== '')
+  if (appearance === 'stopped' && member.exit !== '')
     return [{ text: texts.status.exited, tone: 'strong' }];
-  const words =
-    look === 'candidate' || look === 'precandidate'
-      ? `${texts.role[look]}, T${look === 'candidate' ? member.term : member.term + 1}`
-      : lookWord(look, texts);
-  return [{ text: words, tone: 'strong' }];
+  const label =
+    appearance === 'candidate' || appearance === 'precandidate'
+      ? `${texts.role[appearance]}, T${appearance === 'candidate' ? member.term : member.term + 1}`
+      : getAppearanceLabel(appearance, texts);
+  return [{ text: label, tone: 'strong' }];
 }
 
-/** What of a member is drawn everywhere. */
-export function bodyOf(member: MemberView, at: Point, r: number) {
-  return { id: member.id, name: member.name, look: appearanceOf(member), x: at.x, y: at.y, r };
+/** Returns the fields that every drawing of a member has. */
+export function layoutMemberBody(member: MemberView, at: Point, r: number) {
+  return {
+    id: member.id,
+    name: member.name,
+    look: getMemberAppearance(member),
+    x: at.x,
+    y: at.y,
+    r,
+  };
 }
 
-/** The circle is the longest possible timeout; what has passed is gone, the tick is the drawn one. */
-export function timerOf(
+/**
+ * A full circle is the maximum timeout. The arc is the remaining time, and the tick marks the
+ * randomized timeout.
+ */
+export function layoutElectionTimer(
   member: MemberView,
   at: Point,
   now: number,
@@ -222,29 +253,45 @@ export function timerOf(
 ): Pick<MemberMark, 'timer' | 'tick'> {
   const { timer } = member;
   if (timer === null) return { timer: '', tick: null };
-  const turn = (micros: number) =>
+  const toDegrees = (micros: number) =>
     Math.max(0, Math.min(1, micros / (timer.timeoutMax * 1.05))) * 360;
-  const end = turn(timer.timeout);
-  const a = atAngle(at, r + TIMER - 5, end);
-  const b = atAngle(at, r + TIMER + 5, end);
+  const end = toDegrees(timer.timeout);
+  const a = getPointAtAngle(at, r + TIMER_ARC_OFFSET - 5, end);
+  const b = getPointAtAngle(at, r + TIMER_ARC_OFFSET + 5, end);
   return {
-    timer: arcPath(at, r + TIMER, Math.min(turn(now - timer.startedAt), end), end),
-    tick: { x1: round(a.x), y1: round(a.y), x2: round(b.x), y2: round(b.y) },
+    timer: buildArcPath(
+      at,
+      r + TIMER_ARC_OFFSET,
+      Math.min(toDegrees(now - timer.startedAt), end),
+      end,
+    ),
+    tick: {
+      x1: roundToTenth(a.x),
+      y1: roundToTenth(a.y),
+      x2: roundToTenth(b.x),
+      y2: roundToTenth(b.y),
+    },
   };
 }
 
-/** What is left until a quorum check that would fail. */
-function checkOf(member: MemberView, at: Point, now: number): string {
+/** Returns the arc of the time left until a quorum check that would fail. */
+function getQuorumCheckArc(member: MemberView, at: Point, now: number): string {
   const check = member.quorumCheck;
   if (check === null || check.passing || member.status !== 'running') return '';
-  const left = (check.dueAt - now) / Math.max(1, check.dueAt - check.startedAt);
-  return left >= 0.95 ? '' : arcPath(at, MEMBER + CHECK, 0, Math.max(0, left) * 360);
+  const remainingFraction = (check.dueAt - now) / Math.max(1, check.dueAt - check.startedAt);
+  return remainingFraction >= 0.95
+    ? ''
+    : buildArcPath(at, MEMBER_RADIUS + QUORUM_ARC_OFFSET, 0, Math.max(0, remainingFraction) * 360);
 }
 
-function ballotsOf(member: MemberView, at: Point): MemberMark['ballots'] {
+function layoutBallots(member: MemberView, at: Point): MemberMark['ballots'] {
   if (member.role !== 'candidate' && member.role !== 'precandidate') return [];
   return member.ballots.map(({ from, granted, because }, i) => {
-    const place = atAngle(at, MEMBER + CHECK + 6, 180 + (i - (member.ballots.length - 1) / 2) * 26);
+    const place = getPointAtAngle(
+      at,
+      MEMBER_RADIUS + QUORUM_ARC_OFFSET + 6,
+      180 + (i - (member.ballots.length - 1) / 2) * 26,
+    );
     return {
       id: from,
       x: place.x,
@@ -255,11 +302,12 @@ function ballotsOf(member: MemberView, at: Point): MemberMark['ballots'] {
   });
 }
 
-function cellsOf(member: MemberView, from: Point): MemberMark['cells'] {
+function layoutRecentEntries(member: MemberView, from: Point): MemberMark['cells'] {
   return member.log.slice(-3).map((cell: LogCell, i) => ({
-    // By place, not by index: a log that grows then changes a word or a tint, not the shapes.
+    // Keyed by position rather than index, so that a growing log changes only text and color, not
+    // the shapes.
     id: String(i),
-    x: from.x + i * CELL,
+    x: from.x + i * CELL_WIDTH,
     y: from.y,
     text: String(cell.term),
     odd: cell.term % 2 === 1,

@@ -1,53 +1,55 @@
-import { printDuration } from '../../../ui/narration';
-import { attrs, type Layer, say } from '../../../ui/svg';
-import type { MemberView } from '../types';
-import { type Point, round } from './ringGeometry';
+/** Lays out and draws the members' disks in a lesson's ring figure. */
 
-/** A member's disk, under it; the point is the middle of its lid. It fills while a slow write is under way. */
+import { formatFactDuration } from '../../../ui/narration';
+import { type Layer, setAttrs, setTexts } from '../../../ui/svg';
+import type { MemberView } from '../types';
+import { type Point, roundToTenth } from './ringGeometry';
+
+/** A disk below its member, positioned by the center of its top. It fills during a slow write. */
 export interface DiskMark extends Point {
   readonly id: string;
   readonly label: string;
-  /** It grows with its member. */
+  /** Scales with the member's radius. */
   readonly scale: number;
-  /** The newest write that it has. */
-  readonly holds: string;
-  /** Nothing is on it, not even whose it is. */
+  /** The latest write on the disk. */
+  readonly latestWrite: string;
+  /** True if the disk has no data, not even a member identity. */
   readonly isEmpty: boolean;
-  /** How long a write takes, if the disk is slow. */
-  readonly takes: string;
-  /** How far the write under way has come; null = the disk rests. */
-  readonly share: number | null;
+  /** Duration of a write, if the disk is slow. */
+  readonly latencyText: string;
+  /** Progress of the current write; null if the disk is idle. */
+  readonly progress: number | null;
 }
 
-export function diskOf(
+export function layoutDisk(
   { id, name, log, durable, syncingUntil, slowDisk, isEmpty }: MemberView,
   { x, y, r }: Point & { readonly r: number },
   now: number,
-  word: string,
+  diskLabel: string,
 ): DiskMark {
-  // What etcd writes of its own, such as that a member has started, is no key with a value.
+  // Skips etcd's own entries, such as a member's publish, which are not key-value writes.
   const holds =
     log.findLast(({ label, index }) => label.includes('=') && index <= durable)?.label ?? '';
-  const takes = slowDisk === null ? '' : printDuration(slowDisk);
-  const left = (syncingUntil ?? now) - now;
+  const takes = slowDisk === null ? '' : formatFactDuration(slowDisk);
+  const remaining = (syncingUntil ?? now) - now;
   return {
     id,
     x,
     y: y + 1.8 * r,
-    scale: round(r / 26),
-    label: [name, word, holds, takes].join(' '),
-    holds,
+    scale: roundToTenth(r / 26),
+    label: [name, diskLabel, holds, takes].join(' '),
+    latestWrite: holds,
     isEmpty,
-    takes,
-    share: left > 0 && slowDisk ? Math.max(0, 1 - left / slowDisk) : null,
+    latencyText: takes,
+    progress: remaining > 0 && slowDisk ? Math.max(0, 1 - remaining / slowDisk) : null,
   };
 }
 
-const HEIGHT = 26;
+const DISK_HEIGHT = 26;
 
-/** A drum as high as that, from the bottom of the disk. */
-function drum(height: number): string {
-  return `M-22 ${HEIGHT}a22 5 0 0 0 44 0v${-height}a22 5 0 0 1 -44 0Z`;
+/** Returns a cylinder of this height, measured from the bottom of the disk. */
+function getCylinderPath(height: number): string {
+  return `M-22 ${DISK_HEIGHT}a22 5 0 0 0 44 0v${-height}a22 5 0 0 1 -44 0Z`;
 }
 
 export function drawDisks(root: Layer, disks: readonly DiskMark[]): void {
@@ -59,20 +61,22 @@ export function drawDisks(root: Layer, disks: readonly DiskMark[]): void {
       group
         .append('path')
         .attr('class', 'drum')
-        .attr('d', `${drum(HEIGHT)}M-22 0a22 5 0 0 0 44 0a22 5 0 0 0 -44 0`);
+        .attr('d', `${getCylinderPath(DISK_HEIGHT)}M-22 0a22 5 0 0 0 44 0a22 5 0 0 0 -44 0`);
       group.append('path').attr('class', 'level');
       group.append('text').attr('class', 'holds').attr('y', 22);
       group.append('text').attr('class', 'word').attr('y', 48);
       return group;
     })
-    .call(attrs, {
-      class: ({ share, isEmpty }) =>
-        share !== null ? 'disk busy' : isEmpty ? 'disk empty' : 'disk',
+    .call(setAttrs, {
+      class: ({ progress, isEmpty }) =>
+        progress !== null ? 'disk busy' : isEmpty ? 'disk empty' : 'disk',
       'data-entity': ({ id }) => id,
       'aria-label': ({ label }) => label,
       transform: ({ x, y, scale }) => `translate(${x} ${y}) scale(${scale})`,
     });
-  groups.select('.level').call(attrs, { d: ({ share }) => drum(round((share ?? 0) * HEIGHT)) });
-  groups.select('.holds').call(say, ({ holds }) => holds);
-  groups.select('.word').call(say, ({ takes }) => takes);
+  groups.select('.level').call(setAttrs, {
+    d: ({ progress }) => getCylinderPath(roundToTenth((progress ?? 0) * DISK_HEIGHT)),
+  });
+  groups.select('.holds').call(setTexts, ({ latestWrite }) => latestWrite);
+  groups.select('.word').call(setTexts, ({ latencyText }) => latencyText);
 }

@@ -1,69 +1,86 @@
 import type { FlightView } from '../../network/types';
-import { crossing, type FlightMark, shapeOf } from './flights';
-import { along, type CutLine, type Point, round, type Way } from './ringGeometry';
-import { type BoxMark, widthOf } from './stageClients';
+import { type FlightMark, findCutCrossing, getFlightShape } from './flights';
+import {
+  type CutLine,
+  getPointOnRoute,
+  type Point,
+  type Route,
+  roundToTenth,
+} from './ringGeometry';
+import { type ClientBoxMark, estimateMonoWidth } from './stageClients';
 
 /**
- * Messages of a lesson. What flies has the shape of the place that it fills: an empty vote goes out and comes back
- * full, and a value is written on what carries it.
+ * Lays out messages in lesson figures. A message has the shape of the slot that it fills: a vote
+ * request goes out hollow and returns filled, and a value is written on the message that carries
+ * it.
  */
 
-/** What a way leads to or comes from. */
-export type End = (Point & { readonly r: number }) | BoxMark;
+/** The member or client at one end of a route. */
+export type RouteEnd = (Point & { readonly r: number }) | ClientBoxMark;
 
-export interface Carriage {
-  readonly endOf: (entity: string) => End | null;
+export interface FlightOptions {
+  readonly getEnd: (entity: string) => RouteEnd | null;
   readonly line: CutLine | null;
-  /** Length of what a message draws behind it. */
-  readonly trail: number;
+  readonly trailLength: number;
   readonly still: boolean;
   readonly isNarrow: boolean;
-  /** A term, where the lesson is about terms; else null. */
-  readonly termOf: (flight: FlightView) => string | null;
-  readonly ok: string;
-  /** So much larger than usual are letters on a message. */
+  /** Returns the term label if the lesson is about terms, otherwise null. */
+  readonly getTermLabel: (flight: FlightView) => string | null;
+  readonly okLabel: string;
+  /** Scale of the text on a message. */
   readonly scale?: number;
-  /** Words for a message that comes before the usual ones; null = those. */
+  /** Returns a label that takes precedence over the default one, or null to keep the default. */
   readonly adds?: (flight: FlightView) => string | null;
-  /** What is written on a message, where the picture has words of its own. */
+  /** Replaces the default labels, for a figure that has its own. */
   readonly says?: (flight: FlightView) => string | null;
-  /** Without motion words stand at this share of the way; where it is not given, in the middle. */
+  /**
+   * Without animation, the fraction of the route at which the label is placed. Defaults to the
+   * middle.
+   */
   readonly writtenAt?: (flight: FlightView) => number;
 }
 
-export function layoutCarried(flights: readonly FlightView[], carriage: Carriage, now: number) {
+export function layoutFigureFlights(
+  flights: readonly FlightView[],
+  options: FlightOptions,
+  now: number,
+) {
   return flights.flatMap((flight) => {
-    const way = wayOf(flight, carriage);
-    return way === null ? [] : [markOf(flight, way, carriage, now)];
+    const route = getStraightRoute(flight, options);
+    return route === null ? [] : [layoutFlight(flight, route, options, now)];
   });
 }
 
-/** What has arrived leaves the end of its way; of several on one way one is enough. */
-export function layoutLanded(
+/** An arrived message leaves the end of its trail. One per route is enough. */
+export function layoutArrivedFlights(
   landed: readonly FlightView[],
-  carriage: Carriage,
+  options: FlightOptions,
 ): readonly FlightMark[] {
-  const ways = new Map(landed.map((flight) => [`${flight.from}>${flight.to}`, flight]));
-  return [...ways.values()].flatMap((flight) => {
-    const way = wayOf(flight, carriage);
-    if (way === null) return [];
-    const mark = { ...markOf(flight, way, carriage, flight.dueAt), outline: '', label: null };
-    // Of what has arrived one asks what it brought, not what it came from.
-    return [{ ...mark, id: `${flight.id} landed`, event: endingOf(flight), isOver: true }];
+  const latestByRoute = new Map(landed.map((flight) => [`${flight.from}>${flight.to}`, flight]));
+  return [...latestByRoute.values()].flatMap((flight) => {
+    const route = getStraightRoute(flight, options);
+    if (route === null) return [];
+    const mark = {
+      ...layoutFlight(flight, route, options, flight.dueAt),
+      outline: '',
+      label: null,
+    };
+    // Clicking an arrived message selects its delivery, not its cause.
+    return [{ ...mark, id: `${flight.id} landed`, event: getEndEvent(flight), hasArrived: true }];
   });
 }
 
-/** The event in which a message has ended. */
-function endingOf({ id }: FlightView): number {
+/** Returns the event in which a message was delivered or dropped. */
+function getEndEvent({ id }: FlightView): number {
   return Number(id.slice('flight/d'.length));
 }
 
-/** Straight, from edge to edge. */
-function wayOf({ from, to }: FlightView, { endOf }: Carriage): Way | null {
-  const [a, b] = [endOf(from), endOf(to)];
+/** Returns a straight route from edge to edge. */
+function getStraightRoute({ from, to }: FlightView, { getEnd }: FlightOptions): Route | null {
+  const [a, b] = [getEnd(from), getEnd(to)];
   if (a === null || b === null || a === b) return null;
-  const start = edgeOf(a, b);
-  const end = edgeOf(b, a);
+  const start = getEdgePoint(a, b);
+  const end = getEdgePoint(b, a);
   return {
     from: start,
     to: end,
@@ -71,7 +88,7 @@ function wayOf({ from, to }: FlightView, { endOf }: Carriage): Way | null {
   };
 }
 
-export function edgeOf(end: End, toward: Point): Point {
+export function getEdgePoint(end: RouteEnd, toward: Point): Point {
   const [dx, dy] = [toward.x - end.x, toward.y - end.y];
   const length = Math.hypot(dx, dy) || 1;
   const reach =
@@ -84,57 +101,71 @@ export function edgeOf(end: End, toward: Point): Point {
   return { x: end.x + (dx / length) * reach, y: end.y + (dy / length) * reach };
 }
 
-function markOf(flight: FlightView, way: Way, carriage: Carriage, now: number): FlightMark {
-  const { line, trail, still, endOf, isNarrow, scale = 1 } = carriage;
+function layoutFlight(
+  flight: FlightView,
+  route: Route,
+  options: FlightOptions,
+  now: number,
+): FlightMark {
+  const { line, trailLength, still, getEnd, isNarrow, scale = 1 } = options;
   const { dropped, sentAt, dueAt } = flight;
-  const [a, b] = [endOf(flight.from), endOf(flight.to)];
+  const [a, b] = [getEnd(flight.from), getEnd(flight.to)];
   const areMembers = a !== null && b !== null && 'r' in a && 'r' in b;
-  const cutAt = areMembers ? crossing(way, a, b, line) : null;
-  const share = Math.min(1, Math.max(0, (now - sentAt) / Math.max(1, dueAt - sentAt)));
-  const length = Math.hypot(way.to.x - way.from.x, way.to.y - way.from.y) || 1;
-  // Who is not there is not reached: the cross stands before the member.
+  const cutAt = areMembers ? findCutCrossing(route, a, b, line) : null;
+  const elapsedFraction = Math.min(1, Math.max(0, (now - sentAt) / Math.max(1, dueAt - sentAt)));
+  const length = Math.hypot(route.to.x - route.from.x, route.to.y - route.from.y) || 1;
+  // An undeliverable message ends with a cross just before the member.
   const stop =
     dropped?.reason === 'cut' && cutAt !== null
       ? cutAt
       : Math.min(dropped?.fraction ?? 1, 1 - 16 / length);
-  const moving = cutAt === null ? share : Math.min(share, 0.5) * 2 * cutAt;
-  const travelled = dropped !== null ? stop : still ? (cutAt ?? 1) : moving;
-  const at = along(way, travelled);
-  const behind = along(way, still ? 0 : Math.max(0, travelled - trail / length));
-  const text = dropped === null ? (carriage.adds?.(flight) ?? carriedBy(flight, carriage)) : null;
-  // Without motion the whole way is there at once: its head is at its end, its words are in the middle.
-  const written = still ? along(way, carriage.writtenAt?.(flight) ?? 0.5) : at;
+  const animatedProgress =
+    cutAt === null ? elapsedFraction : Math.min(elapsedFraction, 0.5) * 2 * cutAt;
+  const progress = dropped !== null ? stop : still ? (cutAt ?? 1) : animatedProgress;
+  const at = getPointOnRoute(route, progress);
+  const trailStart = getPointOnRoute(
+    route,
+    still ? 0 : Math.max(0, progress - trailLength / length),
+  );
+  const text =
+    dropped === null ? (options.adds?.(flight) ?? getPayloadLabel(flight, options)) : null;
+  // Without animation the whole route is drawn, with the arrowhead at its end and the label in the
+  // middle.
+  const written = still ? getPointOnRoute(route, options.writtenAt?.(flight) ?? 0.5) : at;
   return {
     id: flight.id,
-    shape: shapeOf(flight),
+    shape: getFlightShape(flight),
     small: false,
     refused: flight.reject,
     ...at,
-    way,
-    travelled,
+    route,
+    progress,
     ended: dropped !== null,
     label: text === null ? null : { x: written.x, y: written.y + 5, anchor: 'middle', text },
-    event: dropped === null ? flight.cause : endingOf(flight),
+    event: dropped === null ? flight.cause : getEndEvent(flight),
     title: `${flight.type} ${flight.label}`.trim(),
-    outline: outlineOf(flight, text, { at, written, still, isNarrow, scale }),
-    fade: { from: behind, to: at },
+    outline: getOutlinePath(flight, text, { at, written, still, isNarrow, scale }),
+    fade: { from: trailStart, to: at },
     isAsking: flight.type === 'Vote' || flight.type === 'PreVote',
-    isOver: false,
+    hasArrived: false,
   };
 }
 
-/** What is written on a message; null = its shape says it all. */
-function carriedBy(flight: FlightView, { termOf, ok, says }: Carriage): string | null {
+/** Returns the text on a message, or null if its shape is enough. */
+function getPayloadLabel(
+  flight: FlightView,
+  { getTermLabel, okLabel, says }: FlightOptions,
+): string | null {
   if (says !== undefined) return says(flight);
   const { type, label } = flight;
   if (type === 'App' || type === 'Prop')
-    return label.includes('=') && !label.startsWith('commit=') ? label : termOf(flight);
+    return label.includes('=') && !label.startsWith('commit=') ? label : getTermLabel(flight);
   if (type === 'Request') return label.startsWith('put ') ? label.slice(4) : `${label.slice(4)}?`;
-  if (type === 'Response') return flight.reject ? null : label === 'OK' ? ok : label;
+  if (type === 'Response') return flight.reject ? null : label === 'OK' ? okLabel : label;
   return null;
 }
 
-interface Spot {
+interface GlyphPlacement {
   readonly at: Point & { readonly angle: number };
   readonly written: Point;
   readonly scale: number;
@@ -142,33 +173,38 @@ interface Spot {
   readonly isNarrow: boolean;
 }
 
-function outlineOf(flight: FlightView, text: string | null, spot: Spot): string {
-  const { at, written, still, isNarrow, scale } = spot;
-  const head = still && flight.dropped === null ? headAt(at) : '';
-  if (flight.dropped !== null) return crossAt(at, isNarrow ? 5 : 7);
-  if (text !== null) return `${head}${capsuleAt(written, widthOf(text) * scale + 22)}`;
+function getOutlinePath(
+  flight: FlightView,
+  text: string | null,
+  placement: GlyphPlacement,
+): string {
+  const { at, written, still, isNarrow, scale } = placement;
+  const head = still && flight.dropped === null ? getArrowheadPath(at) : '';
+  if (flight.dropped !== null) return getCrossPath(at, isNarrow ? 5 : 7);
+  if (text !== null)
+    return `${head}${getCapsulePath(written, estimateMonoWidth(text) * scale + 22)}`;
   if (still) return head;
-  if (flight.type.includes('Vote')) return diamondAt(at, isNarrow ? 10 : 14);
-  return `M${round(at.x - 6)} ${round(at.y)}a6 6 0 1 0 12 0a6 6 0 1 0 -12 0Z`;
+  if (flight.type.includes('Vote')) return getDiamondPath(at, isNarrow ? 10 : 14);
+  return `M${roundToTenth(at.x - 6)} ${roundToTenth(at.y)}a6 6 0 1 0 12 0a6 6 0 1 0 -12 0Z`;
 }
 
-export function diamondAt({ x, y }: Point, d: number): string {
-  return `M${round(x)} ${round(y - d)}l${d} ${d}l${-d} ${d}l${-d} ${-d}Z`;
+export function getDiamondPath({ x, y }: Point, d: number): string {
+  return `M${roundToTenth(x)} ${roundToTenth(y - d)}l${d} ${d}l${-d} ${d}l${-d} ${-d}Z`;
 }
 
-function crossAt({ x, y }: Point, d: number): string {
-  return `M${round(x - d)} ${round(y - d)}l${2 * d} ${2 * d}m0 ${-2 * d}l${-2 * d} ${2 * d}`;
+function getCrossPath({ x, y }: Point, d: number): string {
+  return `M${roundToTenth(x - d)} ${roundToTenth(y - d)}l${2 * d} ${2 * d}m0 ${-2 * d}l${-2 * d} ${2 * d}`;
 }
 
-function capsuleAt({ x, y }: Point, width: number): string {
-  const side = round(width - 28);
-  return `M${round(x - side / 2)} ${round(y - 14)}h${side}a14 14 0 0 1 0 28h${-side}a14 14 0 0 1 0 -28Z`;
+function getCapsulePath({ x, y }: Point, width: number): string {
+  const side = roundToTenth(width - 28);
+  return `M${roundToTenth(x - side / 2)} ${roundToTenth(y - 14)}h${side}a14 14 0 0 1 0 28h${-side}a14 14 0 0 1 0 -28Z`;
 }
 
-function headAt({ x, y, angle }: Point & { readonly angle: number }): string {
-  const corner = (turn: number, length: number) => {
-    const radians = ((angle + turn) * Math.PI) / 180;
-    return `${round(x - length * Math.cos(radians))} ${round(y - length * Math.sin(radians))}`;
+function getArrowheadPath({ x, y, angle }: Point & { readonly angle: number }): string {
+  const corner = (offsetDegrees: number, length: number) => {
+    const radians = ((angle + offsetDegrees) * Math.PI) / 180;
+    return `${roundToTenth(x - length * Math.cos(radians))} ${roundToTenth(y - length * Math.sin(radians))}`;
   };
-  return `M${round(x)} ${round(y)}L${corner(28, 15)}L${corner(-28, 15)}Z`;
+  return `M${roundToTenth(x)} ${roundToTenth(y)}L${corner(28, 15)}L${corner(-28, 15)}Z`;
 }

@@ -1,41 +1,56 @@
 import type { FigureProps } from '../../../ui/viewProps';
 import type { FlightView, LinkView } from '../../network/types';
 import type { ElectionView, MemberView } from '../types';
-import { appearanceOf } from './memberWords';
+import { getMemberAppearance } from './memberWords';
 import type { RaftTexts } from './raftTexts';
 import {
   type CutLine,
-  clip,
-  distance,
-  onRing,
-  opposite,
+  clipPolygon,
+  flipLine,
+  getPolygonPath,
+  getRingPosition,
+  getSignedDistance,
   type Point,
-  polygonPath,
 } from './ringGeometry';
-import { type Ground, type RingMarks, straightCut } from './ringLayout';
-import { bodyOf, lookWord, type MemberMark, timerOf } from './ringMembers';
-import { type BoxMark, LARGE, LOW, layoutBoxes } from './stageClients';
-import { type DiskMark, diskOf } from './stageDisks';
-import { type Carriage, type End, layoutCarried, layoutLanded } from './stageFlights';
-import { valuesIn, withLoss } from './stageValues';
-import { SEATS, seatsIn, type VotersMark, votersOf } from './stageVoters';
-import { type RaftWorld, sideOf, votesAmong } from './world';
+import { findCutLine, type RingBackground, type RingMarks } from './ringLayout';
+import {
+  getAppearanceLabel,
+  layoutElectionTimer,
+  layoutMemberBody,
+  type MemberMark,
+} from './ringMembers';
+import {
+  type ClientBoxMark,
+  LARGE_TEXT_SCALE,
+  layoutClientBoxes,
+  SHORT_FIGURE_HEIGHT,
+} from './stageClients';
+import { type DiskMark, layoutDisk } from './stageDisks';
+import {
+  type FlightOptions,
+  layoutArrivedFlights,
+  layoutFigureFlights,
+  type RouteEnd,
+} from './stageFlights';
+import { createValueLayout, markLostWrite } from './stageValues';
+import { layoutSeats, layoutVoters, SEAT_COUNT, type VotersMark } from './stageVoters';
+import { countActiveVoters, findPartitionSide, type RaftWorld } from './world';
 
 /**
- * The ring as a lesson's picture: larger, with the layers that the sentence needs, and with what only lessons tell in
- * so many words. Everything else is the ring of Explore.
+ * Layout of the ring as a lesson figure. It is the Explore page's ring, but larger, limited to the
+ * layers that the step needs, and with more explanatory text. `stage` holds the lesson-only marks.
  */
 
-export interface StagedRing extends RingMarks {
-  readonly stage: StageMarks;
+export interface RingFigureMarks extends RingMarks {
+  readonly stage: LessonMarks;
 }
-/** What Explore's ring has no room for. */
-export interface StageMarks {
-  readonly boxes: readonly BoxMark[];
+/** Marks that only lesson figures have. */
+export interface LessonMarks {
+  readonly boxes: readonly ClientBoxMark[];
   readonly votes: readonly VotesMark[];
   readonly disks: readonly DiskMark[];
   readonly voters: VotersMark | null;
-  /** Who is how many: `three of five`. */
+  /** Member counts, such as `three of five`. */
   readonly counts: readonly CountMark[];
 }
 interface CountMark extends Point {
@@ -44,177 +59,229 @@ interface CountMark extends Point {
   readonly text: string;
   readonly tone: 'strong' | 'plain';
 }
-/** A place for each vote; those that are taken have the name of the voter. */
+/** One slot per vote. A filled slot shows the voter's name. */
 export interface VotesMark extends Point {
   /** Half the width of a vote. */
   readonly half: number;
   readonly title: string;
-  readonly places: readonly {
+  readonly slots: readonly {
     readonly x: number;
     readonly state: 'taken' | 'next' | 'free';
     readonly name: string;
   }[];
-  /** Behind the vote that decided; null until then, for it would tell the answer. Rivals know it. */
+  /**
+   * Marker after the deciding vote. Null until the election is won, since it would give away the
+   * answer, unless rival candidates are shown.
+   */
   readonly enough: { readonly x: number; readonly text: string } | null;
 }
 
-export interface StageInput
-  extends Pick<FigureProps, 'size' | 'room' | 'show' | 'landed' | 'asked' | 'still' | 'selection'> {
+export interface RingFigureInput
+  extends Pick<
+    FigureProps,
+    | 'size'
+    | 'bounds'
+    | 'show'
+    | 'arrivedMessages'
+    | 'questionAnchor'
+    | 'reducedMotion'
+    | 'selection'
+  > {
   readonly world: RaftWorld;
   readonly now: number;
   readonly texts: RaftTexts;
-  /** On a projector values and answers are as large as names. */
+  /** True on a projector, where values and responses are as large as names. */
   readonly isLarge?: boolean;
   readonly titles?: FigureProps['titles'];
-  readonly ever?: FigureProps['ever'];
+  readonly ever?: FigureProps['allLayers'];
 }
 
-/** Where the ring stands all through a lesson. */
-interface Plan {
-  readonly centre: Point;
+/** The ring's position, which stays fixed throughout a lesson. */
+interface RingGeometry {
+  readonly center: Point;
   readonly radius: number;
-  /** Of a member. */
+  /** Radius of a member. */
   readonly r: number;
   readonly isNarrow: boolean;
 }
 
-export function layoutStage(input: StageInput): StagedRing {
-  const { world, now, size, room, show, landed, asked, texts, still, selection } = input;
-  const plan = planOf(input);
-  const { centre, radius, r, isNarrow } = plan;
+export function layoutRingFigure(input: RingFigureInput): RingFigureMarks {
+  const {
+    world,
+    now,
+    size,
+    bounds,
+    show,
+    arrivedMessages,
+    questionAnchor,
+    texts,
+    reducedMotion,
+    selection,
+  } = input;
+  const geometry = computeGeometry(input);
+  const { center, radius, r, isNarrow } = geometry;
   const n = world.members.length;
   const axes = { x: radius, y: radius };
-  const seats = show.has('voters') && n <= SEATS ? seatsIn(room, isNarrow) : null;
-  const placeOf = (name: string, i: number) =>
+  const seats = show.has('voters') && n <= SEAT_COUNT ? layoutSeats(bounds, isNarrow) : null;
+  const getPosition = (name: string, i: number) =>
     show.has('distances')
-      ? byDistance(onRing(centre, axes, i, n), onRing(centre, axes, 0, n), name, world)
-      : onRing(centre, axes, i, n);
+      ? adjustForLatency(
+          getRingPosition(center, axes, i, n),
+          getRingPosition(center, axes, 0, n),
+          name,
+          world,
+        )
+      : getRingPosition(center, axes, i, n);
   const circles = world.members.map((member, i) => ({
-    ...(seats?.[i] ?? { ...placeOf(member.name, i), r }),
+    ...(seats?.[i] ?? { ...getPosition(member.name, i), r }),
     id: member.id,
   }));
-  const gone = world.members.filter(({ membership }) => seats !== null && membership === 'none');
+  const removedMembers = world.members.filter(
+    ({ membership }) => seats !== null && membership === 'none',
+  );
   const isShown = ({ id }: { readonly id: string }) =>
-    show.has('removed') || gone.every((one) => one.id !== id);
-  const bodies = circles.map((one) => ({ ...one, hasDisk: show.has('disks') }));
-  const ground = groundOf(world, size, isNarrow ? room.height : size.height, centre, axes, bodies);
+    show.has('removed') || removedMembers.every((other) => other.id !== id);
+  const bodies = circles.map((other) => ({ ...other, hasDisk: show.has('disks') }));
+  const ground = layoutFigureBackground(
+    world,
+    size,
+    isNarrow ? bounds.height : size.height,
+    center,
+    axes,
+    bodies,
+  );
   const counts = [
-    ...(show.has('majority') ? countsOf(world, circles, plan, texts) : []),
-    ...rulesOf(input, plan),
+    ...(show.has('majority') ? layoutMajorityCounts(world, circles, geometry, texts) : []),
+    ...layoutRuleLabels(input, geometry),
   ];
   const clients = world.clients.filter(
     ({ id, isAside }) => !isAside && (!show.has('titled') || input.titles?.[id]),
   );
   const isPair = show.has('titled') && clients.length > 1;
   const boxes = show.has('clients')
-    ? layoutBoxes(clients, now, {
+    ? layoutClientBoxes(clients, now, {
         members: circles,
         counts,
         line: ground.line,
-        room,
+        room: bounds,
         isNarrow,
         isLarge: input.isLarge === true,
-        // Two that talk to one member stand above each other at any width.
-        isCrowded: room.width < WIDE ? world.clients.length > 2 : isPair,
+        // Two clients of one member are stacked at any width.
+        isCrowded: bounds.width < WIDE_FIGURE_WIDTH ? world.clients.length > 2 : isPair,
         isPair,
-        asked,
+        asked: questionAnchor,
         texts,
         ...(seats !== null && { beside: seats[0] }),
       })
     : [];
-  const ends = new Map<string, End>([...circles, ...boxes].map((end) => [end.id, end]));
-  const carriage: Carriage = {
-    endOf: (entity) => ends.get(entity) ?? null,
+  const ends = new Map<string, RouteEnd>([...circles, ...boxes].map((end) => [end.id, end]));
+  const flightOptions: FlightOptions = {
+    getEnd: (entity) => ends.get(entity) ?? null,
     line: ground.line,
-    trail: 0.6 * radius,
-    still,
+    trailLength: 0.6 * radius,
+    still: reducedMotion,
     isNarrow,
-    termOf: ({ term }) =>
-      !show.has('terms') ? null : isNarrow ? String(term) : texts.stage.term(term),
-    ok: texts.stage.ok,
-    scale: input.isLarge ? LARGE : 1,
-    adds: (flight) => saidIn(input, flight),
-    // Commands and answers stand at the client.
+    getTermLabel: ({ term }) =>
+      !show.has('terms') ? null : isNarrow ? String(term) : texts.figure.term(term),
+    okLabel: texts.figure.ok,
+    scale: input.isLarge ? LARGE_TEXT_SCALE : 1,
+    adds: (flight) => getLayerFlightLabel(input, flight),
+    // Commands and responses are shown at the client instead.
     ...(seats !== null && { says: () => null }),
   };
-  const valuesAt = valuesIn(
+  const layoutValues = createValueLayout(
     input,
-    show.has('logs') ? centre.y - radius / 2 : isNarrow && !show.has('disks') ? centre.y : Infinity,
+    show.has('logs') ? center.y - radius / 2 : isNarrow && !show.has('disks') ? center.y : Infinity,
   );
   const members = world.members.map((member, i) => {
-    const at = circles[i] ?? { ...centre, r };
+    const at = circles[i] ?? { ...center, r };
     return {
-      ...memberMark(member, at, input, selection === member.id),
-      values: valuesAt(member, at),
+      ...layoutFigureMember(member, at, input, selection === member.id),
+      values: layoutValues(member, at),
     };
   });
   return {
     ...size,
-    ground,
-    links: linksOf(world, ends, boxes, [...world.flights, ...landed]),
+    background: ground,
+    links: layoutLinks(world, ends, boxes, [...world.flights, ...arrivedMessages]),
     members: members.filter(isShown),
-    flights: [...layoutLanded(landed, carriage), ...layoutCarried(world.flights, carriage, now)],
+    flights: [
+      ...layoutArrivedFlights(arrivedMessages, flightOptions),
+      ...layoutFigureFlights(world.flights, flightOptions, now),
+    ],
     crowds: [],
     clients: [],
     stage: {
-      boxes: show.has('entries') ? boxes.map((box) => withLoss(box, input)) : boxes,
-      votes: show.has('votes') ? votesOf(world.election, plan, input) : [],
+      boxes: show.has('entries') ? boxes.map((box) => markLostWrite(box, input)) : boxes,
+      votes: show.has('votes') ? layoutVotes(world.election, geometry, input) : [],
       disks: show.has('disks')
         ? world.members
             .map((member, i) =>
-              diskOf(member, circles[i] ?? { ...centre, r }, now, texts.stage.disk),
+              layoutDisk(member, circles[i] ?? { ...center, r }, now, texts.figure.disk),
             )
             .filter(isShown)
         : [],
-      voters: seats === null ? null : votersOf(world.members, seats, show, texts),
+      voters: seats === null ? null : layoutVoters(world.members, seats, show, texts),
       counts,
     },
   };
 }
 
-/** Letters keep their size on a small screen; the ring does not. */
-function planOf({ size, room, world, show, ever }: StageInput): Plan {
+/** On a small screen the ring shrinks but the text does not. */
+function computeGeometry({ size, bounds, world, show, ever }: RingFigureInput): RingGeometry {
   const hasClients = world.clients.length > 0;
   const n = world.members.length;
-  // How far the outermost members stand from the centre, as shares of the radius.
-  const places = world.members.map((_member, i) => onRing({ x: 0, y: 0 }, { x: 1, y: 1 }, i, n));
-  const wide = Math.max(0, ...places.map(({ x }) => x));
-  const low = Math.max(0, ...places.map(({ y }) => y));
-  // A second entry stands above the first member's.
-  const drop = ever?.has('empty') ? 22 : 0;
-  if (size.width < PHONE) {
+  // Extent of the outermost members from the center, as fractions of the radius.
+  const unitPositions = world.members.map((_member, i) =>
+    getRingPosition({ x: 0, y: 0 }, { x: 1, y: 1 }, i, n),
+  );
+  const maxX = Math.max(0, ...unitPositions.map(({ x }) => x));
+  const maxY = Math.max(0, ...unitPositions.map(({ y }) => y));
+  // Leaves space for a second entry above the first member.
+  const topOffset = ever?.has('empty') ? 22 : 0;
+  if (size.width < PHONE_MAX_WIDTH) {
     const [radius, r] = [92, 26];
-    // Votes stand under a lowest member.
+    // Votes go below the lowest member.
     const top = n % 2 === 0 && !show.has('values') ? 16 : 32;
-    const x = hasClients ? room.x + wide * radius + r : room.x + room.width / 2;
+    const x = hasClients ? bounds.x + maxX * radius + r : bounds.x + bounds.width / 2;
     return {
-      // What members hold stands above them, where a lesson is about copies in two rows.
-      centre: {
+      // Values go above their members, in two rows in lessons about copies.
+      center: {
         x,
-        y: room.y + (show.has('copies') ? 66 : hasClients ? 52 : top) + drop + r + radius,
+        y: bounds.y + (show.has('copies') ? 66 : hasClients ? 52 : top) + topOffset + r + radius,
       },
       radius,
       r,
       isNarrow: true,
     };
   }
-  // Beside the ring stand clients; votes begin there and may reach out of the room.
-  // Two who talk to one member need a longer way, which only a small ring can spare.
-  const least = n <= 3 && ever?.has('titled') ? 180 : 120;
-  const beside = !hasClients ? 56 : room.width < WIDE ? least : 98 + 112;
-  const most = hasClients ? 208 : 240;
-  // On a low stage who talks to the lower members finds its side of a cut only under them. Disks stand there, too.
-  const under = show.has('disks') ? 56 : hasClients && n > 3 && room.height < LOW ? 36 : 0;
-  const high = room.height * 0.8 - under;
-  const sizeOf = (radius: number) => Math.min(hasClients ? 40 : 44, Math.max(34, radius * 0.19));
-  const fits = (r: number) =>
-    Math.min(most, (high - 2 * r) / (1 + low), (room.width - beside - 2 * r) / (2 * wide));
-  const r = sizeOf(fits(sizeOf(most)));
-  const radius = fits(r);
+  // Clients go next to the ring; votes start there and may extend past the figure's area. Two
+  // clients of one member need more distance, which only a small ring can spare.
+  const minClientSpace = n <= 3 && ever?.has('titled') ? 180 : 120;
+  const sideSpace = !hasClients ? 56 : bounds.width < WIDE_FIGURE_WIDTH ? minClientSpace : 98 + 112;
+  const maxRadius = hasClients ? 208 : 240;
+  // In a short figure, a client of the lower members can be on their side of a partition only below
+  // them. Disks go there too.
+  const bottomSpace = show.has('disks')
+    ? 56
+    : hasClients && n > 3 && bounds.height < SHORT_FIGURE_HEIGHT
+      ? 36
+      : 0;
+  const usableHeight = bounds.height * 0.8 - bottomSpace;
+  const getMemberRadius = (radius: number) =>
+    Math.min(hasClients ? 40 : 44, Math.max(34, radius * 0.19));
+  const getRingRadius = (r: number) =>
+    Math.min(
+      maxRadius,
+      (usableHeight - 2 * r) / (1 + maxY),
+      (bounds.width - sideSpace - 2 * r) / (2 * maxX),
+    );
+  const r = getMemberRadius(getRingRadius(getMemberRadius(maxRadius)));
+  const radius = getRingRadius(r);
   return {
-    centre: {
-      x: room.x + room.width - beside - wide * radius - r,
-      y: room.y + drop + (room.height - under) / 2 + (radius * (1 - low)) / 2,
+    center: {
+      x: bounds.x + bounds.width - sideSpace - maxX * radius - r,
+      y: bounds.y + topOffset + (bounds.height - bottomSpace) / 2 + (radius * (1 - maxY)) / 2,
     },
     radius,
     r,
@@ -222,32 +289,36 @@ function planOf({ size, room, world, show, ever }: StageInput): Plan {
   };
 }
 
-/** Beside a ring in less room a third client stands so close to members that words must be few. */
-const WIDE = 600;
+/** Below this width a third client is so close to the members that its text must be short. */
+const WIDE_FIGURE_WIDTH = 600;
 
-/** Below this width there is a column only. */
-export const PHONE = 640;
+/** Below this width the layout is a single column. */
+export const PHONE_MAX_WIDTH = 640;
 
-function memberMark(
+function layoutFigureMember(
   member: MemberView,
   at: Point & { readonly r: number },
-  { now, show, texts, isLarge }: StageInput,
+  { now, show, texts, isLarge }: RingFigureInput,
   selected: boolean,
 ): Omit<MemberMark, 'values'> {
-  // Entries are compared with the leader's term, which is as large as theirs. A disk takes its place.
-  const hasTerm = show.has('entries') && !show.has('disks') && appearanceOf(member) === 'leader';
+  // Entries are compared with the leader's term, which is drawn as large as theirs. A disk takes
+  // its place.
+  const hasTerm =
+    show.has('entries') && !show.has('disks') && getMemberAppearance(member) === 'leader';
   return {
-    ...bodyOf(member, at, at.r),
-    look: lookIn(member, show),
+    ...layoutMemberBody(member, at, at.r),
+    look: getFigureAppearance(member, show),
     term:
       (hasTerm && !isLarge) ||
       (show.has('terms') && knowsLeader(member)) ||
       (show.has('ownTerms') && member.status === 'running')
-        ? texts.stage.term(member.term)
-        : show.has('leader') && appearanceOf(member) === 'leader'
+        ? texts.figure.term(member.term)
+        : show.has('leader') && getMemberAppearance(member) === 'leader'
           ? texts.role.leader
           : '',
-    ...(show.has('timers') ? timerOf(member, at, now, at.r) : { timer: '', tick: null }),
+    ...(show.has('timers')
+      ? layoutElectionTimer(member, at, now, at.r)
+      : { timer: '', tick: null }),
     check: '',
     ballots: [],
     cells: [],
@@ -258,7 +329,7 @@ function memberMark(
               x: at.x,
               y: at.y - at.r - 8,
               anchor: 'middle',
-              text: texts.stage.learner,
+              text: texts.figure.learner,
               tone: 'strong',
             },
           ]
@@ -268,14 +339,14 @@ function memberMark(
                 x: at.x,
                 y: at.y + at.r + 26,
                 anchor: 'middle',
-                text: texts.stage.term(member.term),
+                text: texts.figure.term(member.term),
                 tone: 'strong',
               },
             ]
           : [],
     label: texts.memberName(
       member.name,
-      lookWord(appearanceOf(member), texts),
+      getAppearanceLabel(getMemberAppearance(member), texts),
       member.term,
       member.last,
       member.commit,
@@ -285,42 +356,47 @@ function memberMark(
   };
 }
 
-/** Who only asks whether an election would help looks like all others, unless the lesson is about votes. */
-function lookIn(member: MemberView, show: ReadonlySet<string>): MemberMark['look'] {
-  const look = appearanceOf(member);
-  // A learner is told by its word and its place; one that has yet to start is dashed, not crossed out.
-  if (show.has('voters') && member.membership === 'learner' && look !== 'paused')
-    return look === 'learner' ? 'follower' : member.isEmpty ? 'precandidate' : look;
-  return look === 'precandidate' && !show.has('votes') && !show.has('preVote') ? 'follower' : look;
+/** A pre-candidate is drawn as a follower, unless the lesson is about votes. */
+function getFigureAppearance(member: MemberView, show: ReadonlySet<string>): MemberMark['look'] {
+  const appearance = getMemberAppearance(member);
+  // A learner is marked by its label and position. One that has not started yet is dashed, not
+  // crossed out.
+  if (show.has('voters') && member.membership === 'learner' && appearance !== 'paused')
+    return appearance === 'learner' ? 'follower' : member.isEmpty ? 'precandidate' : appearance;
+  return appearance === 'precandidate' && !show.has('votes') && !show.has('preVote')
+    ? 'follower'
+    : appearance;
 }
 
-/** The number of an election counts for whoever has heard from its winner. */
+/** A term is shown only on members that have heard from its leader. */
 function knowsLeader({ lead, status }: MemberView): boolean {
   return lead !== null && status === 'running';
 }
 
-/** Thin lines only where something travels, or where a broken network still lets somebody through. */
-function linksOf(
+/**
+ * Draws links only where messages travel, or where a partitioned network still connects members.
+ */
+function layoutLinks(
   world: RaftWorld,
-  ends: ReadonlyMap<string, End>,
-  boxes: readonly BoxMark[],
-  travelling: readonly FlightView[],
+  ends: ReadonlyMap<string, RouteEnd>,
+  boxes: readonly ClientBoxMark[],
+  flights: readonly FlightView[],
 ): RingMarks['links'] {
   const pairs = new Map<string, readonly [string, string]>();
   const join = (a: string, b: string) => {
     const pair = a < b ? ([a, b] as const) : ([b, a] as const);
     pairs.set(pair.join(' '), pair);
   };
-  for (const { from, to } of travelling) join(from, to);
+  for (const { from, to } of flights) join(from, to);
   for (const { id, member } of boxes) join(id, member);
   const running = world.members.filter(({ status }) => status === 'running');
-  for (const one of running)
+  for (const member of running)
     for (const other of running) {
-      const side = sideOf(world, one.name);
-      if (one !== other && side?.members.includes(other.name)) join(one.id, other.id);
+      const side = findPartitionSide(world, member.name);
+      if (member !== other && side?.members.includes(other.name)) join(member.id, other.id);
     }
   const isApart = (a: string, b: string) => {
-    const side = sideOf(world, a.slice(a.indexOf('/') + 1));
+    const side = findPartitionSide(world, a.slice(a.indexOf('/') + 1));
     return side !== null && b.startsWith('etcd/') && !side.members.includes(b.slice(5));
   };
   return [...pairs].flatMap(([id, [a, b]]) => {
@@ -330,26 +406,38 @@ function linksOf(
   });
 }
 
-/** Half the width of the band that a cut leaves. */
+/** Half the width of the band that marks a partition. */
 const HALF_GAP = 12;
 
 type Disc = Point & { readonly r: number; readonly hasDisk?: boolean };
 
-/** In a small ring the band gives way to members and, if it can, to their values and disks: it moves and narrows. */
-function bandOf(line: CutLine, members: readonly Disc[]): { line: CutLine; half: number } {
-  const clear = 4;
-  const free = (side: CutLine, marksOf: (member: Disc) => Disc[]) =>
+/**
+ * In a small ring, moves and narrows the band to avoid the members and, if possible, their values
+ * and disks.
+ */
+function fitPartitionBand(
+  line: CutLine,
+  members: readonly Disc[],
+): { line: CutLine; half: number } {
+  const margin = 4;
+  const getClearance = (side: CutLine, getObstacles: (member: Disc) => Disc[]) =>
     Math.min(
       ...members
-        .filter((one) => distance(side, one) > 0)
-        .flatMap(marksOf)
-        .map((one) => distance(side, one) - one.r - clear),
+        .filter((disc) => getSignedDistance(side, disc) > 0)
+        .flatMap(getObstacles)
+        .map((disc) => getSignedDistance(side, disc) - disc.r - margin),
     );
-  const withDisk = (one: Disc) =>
-    one.hasDisk ? [one, { x: one.x, y: one.y + 2.3 * one.r, r: 0.7 * one.r }] : [one];
-  const withValue = (one: Disc) => [...withDisk(one), { x: one.x, y: one.y - one.r - 20, r: 18 }];
-  for (const marksOf of [withValue, withDisk, (one: Disc) => [one]]) {
-    const [ahead, behind] = [free(line, marksOf), free(opposite(line), marksOf)];
+  const withDisk = (disc: Disc) =>
+    disc.hasDisk ? [disc, { x: disc.x, y: disc.y + 2.3 * disc.r, r: 0.7 * disc.r }] : [disc];
+  const withValue = (disc: Disc) => [
+    ...withDisk(disc),
+    { x: disc.x, y: disc.y - disc.r - 20, r: 18 },
+  ];
+  for (const getObstacles of [withValue, withDisk, (disc: Disc) => [disc]]) {
+    const [ahead, behind] = [
+      getClearance(line, getObstacles),
+      getClearance(flipLine(line), getObstacles),
+    ];
     const half = Math.min(HALF_GAP, (ahead + behind) / 2);
     if (half < HALF_GAP / 2) continue;
     const shift = Math.max(half - behind, Math.min(0, ahead - half));
@@ -362,16 +450,16 @@ function bandOf(line: CutLine, members: readonly Disc[]): { line: CutLine; half:
   return { line, half: HALF_GAP / 2 };
 }
 
-/** The ground reaches to the edges of the stage; a cut is a band of paper with the scissors at its beginning. */
-function groundOf(
+/** The background fills the figure. A partition is a blank band with the scissors at its start. */
+function layoutFigureBackground(
   world: RaftWorld,
   size: FigureProps['size'],
-  /** Under this height a phone has its words: the scissors keep above. */
+  /** On a phone the lesson text starts below this height, so the scissors stay above it. */
   height: number,
-  centre: Point,
+  center: Point,
   axes: { readonly x: number; readonly y: number },
   members: readonly Disc[],
-): Ground {
+): RingBackground {
   const frame = [
     { x: 0, y: 0 },
     { x: size.width, y: 0 },
@@ -381,30 +469,33 @@ function groundOf(
   const [first, second, more] = world.network?.sides ?? [];
   const line =
     first !== undefined && second !== undefined && more === undefined
-      ? straightCut(world, first.members, centre, axes)
+      ? findCutLine(world, first.members, center, axes)
       : null;
   if (line === null)
     return {
-      pieces: [{ id: 'whole', path: polygonPath(frame), hatched: false }],
-      letters: [],
+      pieces: [{ id: 'whole', path: getPolygonPath(frame), hatched: false }],
+      sideLabels: [],
       scissors: null,
       line,
     };
-  const band = bandOf(line, members);
+  const band = fitPartitionBand(line, members);
   return {
-    pieces: [band.line, opposite(band.line)].map((half, i) => ({
+    pieces: [band.line, flipLine(band.line)].map((half, i) => ({
       id: `half ${i}`,
-      path: polygonPath(clip(frame, half, band.half)),
+      path: getPolygonPath(clipPolygon(frame, half, band.half)),
       hatched: false,
     })),
-    letters: [],
-    scissors: scissorsAt(band.line, { ...size, height }),
+    sideLabels: [],
+    scissors: placeScissors(band.line, { ...size, height }),
     line: band.line,
   };
 }
 
-/** Where the band enters the stage, pointing along it. */
-function scissorsAt(line: CutLine, { width, height }: FigureProps['size']): Ground['scissors'] {
+/** Places the scissors where the band enters the figure, pointing along it. */
+function placeScissors(
+  line: CutLine,
+  { width, height }: FigureProps['size'],
+): RingBackground['scissors'] {
   const along = { x: -line.normal.y, y: line.normal.x };
   const forward = along.x + along.y / 4 >= 0 ? 1 : -1;
   const [ux, uy] = [along.x * forward, along.y * forward];
@@ -414,33 +505,39 @@ function scissorsAt(line: CutLine, { width, height }: FigureProps['size']): Grou
   return { ...at, angle: (Math.atan2(uy, ux) * 180) / Math.PI };
 }
 
-function countsOf(
+function layoutMajorityCounts(
   world: RaftWorld,
   circles: readonly (Point & { readonly id: string; readonly r: number })[],
-  { centre, isNarrow }: Plan,
+  { center, isNarrow }: RingGeometry,
   texts: RaftTexts,
 ): CountMark[] {
-  const all = world.members.filter(({ membership }) => membership === 'voter').length;
+  const voterCount = world.members.filter(({ membership }) => membership === 'voter').length;
   const sides = world.network?.sides ?? [];
   if (sides.length < 2) {
-    const needed = Math.floor(all / 2) + 1;
-    const at = { x: centre.x, anchor: 'middle' } as const;
+    const needed = Math.floor(voterCount / 2) + 1;
+    const at = { x: center.x, anchor: 'middle' } as const;
     return [
-      { id: 'needed', ...at, y: centre.y, text: texts.stage.of(needed, all), tone: 'strong' },
-      { id: 'majority', ...at, y: centre.y + 26, text: texts.stage.majority, tone: 'plain' },
+      {
+        id: 'needed',
+        ...at,
+        y: center.y,
+        text: texts.figure.of(needed, voterCount),
+        tone: 'strong',
+      },
+      { id: 'majority', ...at, y: center.y + 26, text: texts.figure.majority, tone: 'plain' },
     ];
   }
   return sides.map(({ letter, members }): CountMark => {
-    const own = circles.filter(({ id }) => members.includes(id.slice(5)));
-    const text = texts.stage.of(votesAmong(world.members, members), all);
-    const lowest = Math.max(...own.map(({ y }) => y));
-    const base = own.filter(({ y }) => y > lowest - 4);
-    const r = own[0]?.r ?? 0;
-    // Under a side that stands at the bottom, else to the right of it.
-    if (lowest > centre.y)
+    const sideCircles = circles.filter(({ id }) => members.includes(id.slice(5)));
+    const text = texts.figure.of(countActiveVoters(world.members, members), voterCount);
+    const lowest = Math.max(...sideCircles.map(({ y }) => y));
+    const base = sideCircles.filter(({ y }) => y > lowest - 4);
+    const r = sideCircles[0]?.r ?? 0;
+    // The count goes below a side that is at the bottom, otherwise to its right.
+    if (lowest > center.y)
       return {
         id: letter,
-        // On a phone a client may stand to the right of it.
+        // On a phone a client may be to the right of it.
         x: isNarrow
           ? Math.min(...base.map(({ x }) => x)) - r
           : base.reduce((sum, { x }) => sum + x, 0) / base.length,
@@ -449,7 +546,9 @@ function countsOf(
         text,
         tone: 'plain',
       };
-    const outer = own.reduce((most, one) => (one.x > most.x ? one : most));
+    const outer = sideCircles.reduce((rightmost, circle) =>
+      circle.x > rightmost.x ? circle : rightmost,
+    );
     return {
       id: letter,
       x: outer.x + r + (isNarrow ? 0 : 16),
@@ -461,99 +560,126 @@ function countsOf(
   });
 }
 
-/** Right of the ring, or under it where there is no room; so high that the options fit below. Rivals stand in a line. */
-function votesOf(
+/**
+ * Places the votes right of the ring, or below it if there is no space, high enough for the answer
+ * options to fit beneath. Rival candidates share one line.
+ */
+function layoutVotes(
   election: ElectionView | null,
-  { centre, radius, r, isNarrow }: Plan,
-  { room, texts, world, show }: StageInput,
+  { center, radius, r, isNarrow }: RingGeometry,
+  { bounds, texts, world, show }: RingFigureInput,
 ): VotesMark[] {
   if (election === null) return [];
-  const { places, needed } = election;
+  const { voterCount, needed } = election;
   const hasRivals = show.has('rivals');
   const rows = election.candidates.slice(hasRivals ? -2 : -1);
   const half = isNarrow ? 14 : hasRivals ? 18 : 20;
   const step = (isNarrow ? 44 : 56) - (hasRivals ? 8 : 0);
-  const apart = (places + 1) * step;
+  const rowSpacing = (voterCount + 1) * step;
   const right = Math.max(
-    ...world.members.map((_one, i) => onRing(centre, { x: radius, y: radius }, i, places).x),
+    ...world.members.map(
+      (_member, i) => getRingPosition(center, { x: radius, y: radius }, i, voterCount).x,
+    ),
   );
-  const whole = (rows.length - 1) * apart + (places - 1) * step;
-  const left = isNarrow ? centre.x - whole / 2 : right + r + 44 + half;
+  const totalWidth = (rows.length - 1) * rowSpacing + (voterCount - 1) * step;
+  const left = isNarrow ? center.x - totalWidth / 2 : right + r + 44 + half;
   const y = isNarrow
-    ? centre.y + radius + r + (world.members.length % 2 === 0 ? 48 : 32)
-    : Math.min(centre.y - radius * 0.31, room.y + room.height - 384);
+    ? center.y + radius + r + (world.members.length % 2 === 0 ? 48 : 32)
+    : Math.min(center.y - radius * 0.31, bounds.y + bounds.height - 384);
   return rows.map(({ name, votes, isWon }, row) => {
-    const x = left + row * apart;
-    const member = world.members.find((one) => one.name === name);
-    const word = texts.role[member?.role === 'leader' ? 'leader' : 'candidate'];
+    const x = left + row * rowSpacing;
+    const member = world.members.find((candidate) => candidate.name === name);
+    const roleLabel = texts.role[member?.role === 'leader' ? 'leader' : 'candidate'];
     const isOver = isWon || (hasRivals && member?.role !== 'candidate');
     return {
       x,
       y,
       half,
-      title: hasRivals && (isNarrow || member?.role === 'follower') ? name : `${name}, ${word}`,
-      places: Array.from({ length: places }, (_place, i) => ({
+      title:
+        hasRivals && (isNarrow || member?.role === 'follower') ? name : `${name}, ${roleLabel}`,
+      slots: Array.from({ length: voterCount }, (_place, i) => ({
         x: x + i * step,
         state: i < votes.length ? 'taken' : i === votes.length && !isOver ? 'next' : 'free',
         name: votes[i] ?? '',
       })),
       enough:
-        isWon || hasRivals ? { x: x + (needed - 0.5) * step, text: texts.stage.enough } : null,
+        isWon || hasRivals ? { x: x + (needed - 0.5) * step, text: texts.figure.enough } : null,
     };
   });
 }
 
-/** The rules that the lesson switches, as they stand now: in a corner that members and clients leave free. */
-function rulesOf(
-  { world, show, room, texts }: StageInput,
-  { isNarrow, centre, radius }: Plan,
+/**
+ * Shows the current state of the rules that the lesson switches, in a corner free of members and
+ * clients.
+ */
+function layoutRuleLabels(
+  { world, show, bounds, texts }: RingFigureInput,
+  { isNarrow, center, radius }: RingGeometry,
 ): CountMark[] {
-  // With disks the first member's client stands in the upper corner. The lower one is narrow: two lines.
+  // With disks, the first member's client takes the upper corner. The lower corner is narrow, so
+  // the text uses two lines.
   const isLow = show.has('disks');
-  const top = isLow ? centre.y + radius / 2 + 20 : room.y + (isNarrow ? 22 : 30);
+  const top = isLow ? center.y + radius / 2 + 20 : bounds.y + (isNarrow ? 22 : 30);
   return (['preVote', 'ownTermCommit', 'persistBeforeAnswer'] as const)
     .filter((rule) => show.has(rule))
     .flatMap((rule) => {
-      const text = texts.stage.rule(rule, world.lamp?.rules[rule] === true);
+      const text = texts.figure.rule(rule, world.lamp?.rules[rule] === true);
       const lines = isLow ? text.replace(' ', '\n').split('\n') : [text];
       return lines.map((line, i) => ({ id: i === 0 ? rule : `${rule} ${i}`, text: line }));
     })
     .map((line, i) => ({
       ...line,
-      x: room.x + room.width,
+      x: bounds.x + bounds.width,
       y: top + 26 * i,
       anchor: 'end',
       tone: 'strong',
     }));
 }
 
-/** Nearer to the first member than the farthest nobody is drawn: a message needs a way. */
-const NEAREST = 0.62;
+/**
+ * Minimum distance to the first member, relative to the farthest one, so that messages have room to
+ * travel.
+ */
+const MIN_DISTANCE_RATIO = 0.62;
 
-/** A member's place, drawn towards the first one's if messages between the two are quicker than others. */
-function byDistance(place: Point, first: Point, name: string, world: RaftWorld): Point {
+/**
+ * Moves a member toward the first one if the latency between them is lower than that of the other
+ * links.
+ */
+function adjustForLatency(position: Point, first: Point, name: string, world: RaftWorld): Point {
   const links = world.network?.links.filter(({ from }) => from === world.members[0]?.name) ?? [];
-  const least = ({ latency }: LinkView) =>
+  const getMinLatency = ({ latency }: LinkView) =>
     'min' in latency ? latency.min : 'value' in latency ? latency.value : 0;
-  const own = links.find(({ to }) => to === name);
+  const link = links.find(({ to }) => to === name);
   const share =
-    own === undefined ? 1 : Math.max(NEAREST, least(own) / Math.max(1, ...links.map(least)));
-  return { x: first.x + (place.x - first.x) * share, y: first.y + (place.y - first.y) * share };
+    link === undefined
+      ? 1
+      : Math.max(
+          MIN_DISTANCE_RATIO,
+          getMinLatency(link) / Math.max(1, ...links.map(getMinLatency)),
+        );
+  return {
+    x: first.x + (position.x - first.x) * share,
+    y: first.y + (position.y - first.y) * share,
+  };
 }
 
-/** What messages say where a layer makes that matter. */
-function saidIn({ show, texts }: StageInput, { type, label, term, reject }: FlightView) {
-  const { stage } = texts;
-  if (type === 'VoteResp' && reject) return stage.no;
-  if (type === 'ReadIndex') return stage.newest;
+/** Returns the label that an active layer gives a message, or null. */
+function getLayerFlightLabel(
+  { show, texts }: RingFigureInput,
+  { type, label, term, reject }: FlightView,
+) {
+  const { figure } = texts;
+  if (type === 'VoteResp' && reject) return figure.no;
+  if (type === 'ReadIndex') return figure.newest;
   if (show.has('leases') && type === 'Request')
     return label.startsWith('put ')
       ? null
       : label.includes('grant')
-        ? `${stage.lease}?`
-        : stage.renew;
-  if (show.has('preVote') && type === 'PreVote') return stage.could;
-  if (type === 'AppResp' && (show.has('logs') || show.has('entries'))) return stage.saved;
-  if (type === 'AppResp' && show.has('ownTerms')) return stage.term(term);
-  return show.has('logs') && label.startsWith('commit=') ? stage.committed : null;
+        ? `${figure.lease}?`
+        : figure.renew;
+  if (show.has('preVote') && type === 'PreVote') return figure.preVoteRequest;
+  if (type === 'AppResp' && (show.has('logs') || show.has('entries'))) return figure.saved;
+  if (type === 'AppResp' && show.has('ownTerms')) return figure.term(term);
+  return show.has('logs') && label.startsWith('commit=') ? figure.committed : null;
 }

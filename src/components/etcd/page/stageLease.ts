@@ -1,68 +1,75 @@
-import { arcPath, attrs, type Layer, say } from '../../../ui/svg';
+import { buildArcPath, type Layer, setAttrs, setTexts } from '../../../ui/svg';
 import type { LeasesView } from '../browse';
 import type { CopiesMarks } from './copies';
 import type { RaftTexts } from './raftTexts';
 import type { Point } from './ringGeometry';
-import { edgeOf } from './stageFlights';
-import { PHONE } from './stageLayout';
-import { valueWidth } from './stageValues';
+import { getEdgePoint } from './stageFlights';
+import { PHONE_MAX_WIDTH } from './stageLayout';
+import { getValueWidth } from './stageValues';
 
-/** The ring where it is about a lease: it runs down in the middle, and each member's copy of its key hangs on it. */
+/**
+ * The ring for lessons about leases: a dial in the center counts down, and each member's copy of
+ * the leased key is linked to it.
+ */
 
 export interface LeaseMarks extends CopiesMarks {
   readonly lease?: LeaseMark;
 }
 
 interface LeaseMark extends Point {
-  /** Whoever counts its time, as an entity. */
+  /** Entity ID of the member that tracks the lease's expiry. */
   readonly id: string;
   readonly r: number;
-  /** Of the whole time, 0 to 1. */
-  readonly share: number;
+  /** Remaining fraction of the TTL, from 0 to 1. */
+  readonly remainingFraction: number;
   readonly name: string;
-  readonly left: string;
-  readonly threads: string;
+  readonly remainingText: string;
+  readonly keyLines: string;
 }
 
-/** The first lease that there is, or the empty dial of one that has ended; whoever has quit is crossed out. */
+/**
+ * Adds the first lease, or an empty dial for one that has ended, and crosses out the clients that
+ * have quit.
+ */
 export function withLease(
   ring: CopiesMarks,
-  { held, hasEnded, quit }: LeasesView,
+  { byMember, hasEnded, quitClients }: LeasesView,
   { now, texts, isLarge }: { now: number; texts: RaftTexts; isLarge: boolean },
 ): LeaseMarks {
-  const [first] = Object.values(held).flat();
-  const mean = (of: 'x' | 'y') =>
-    ring.members.reduce((sum, one) => sum + one[of], 0) / ring.members.length;
-  const isNarrow = ring.width < PHONE;
+  const [first] = Object.values(byMember).flat();
+  const mean = (axis: 'x' | 'y') =>
+    ring.members.reduce((sum, member) => sum + member[axis], 0) / ring.members.length;
+  const isNarrow = ring.width < PHONE_MAX_WIDTH;
   const dial = { x: mean('x'), y: mean('y') + (isNarrow ? 16 : 0), r: isNarrow ? 29 : 48 };
   const members = ring.members.map((member) => {
-    const [key] = held[member.name]?.find(({ id }) => id === first?.id)?.keys ?? [];
+    const [key] = byMember[member.name]?.find(({ id }) => id === first?.id)?.keys ?? [];
     const y = member.y + (member.y < dial.y ? 1 : -1) * (member.r + (isNarrow ? 16 : 20));
-    const value = (text: string) => ({ text, width: valueWidth(text, isLarge) });
+    const measureValue = (text: string) => ({ text, width: getValueWidth(text, isLarge) });
     return {
       ...member,
-      values: key === undefined ? [] : [{ x: member.x, y, ...value(key), uncommitted: false }],
+      values:
+        key === undefined ? [] : [{ x: member.x, y, ...measureValue(key), uncommitted: false }],
     };
   });
-  const boxes = ring.stage.boxes.map((box) => ({ ...box, isDead: quit.includes(box.id) }));
+  const boxes = ring.stage.boxes.map((box) => ({ ...box, isDead: quitClients.includes(box.id) }));
   const marks = { ...ring, members, stage: { ...ring.stage, boxes, counts: [] } };
   if (first === undefined && !hasEnded) return marks;
-  const [count] = first?.counts ?? [];
-  const whole = (first?.ttl ?? 0) * 1e6;
-  const left = count === undefined ? whole : Math.max(0, count.endsAt - now);
-  const threads = members
+  const [expiry] = first?.expiries ?? [];
+  const ttlMicros = (first?.ttl ?? 0) * 1e6;
+  const remainingMicros = expiry === undefined ? ttlMicros : Math.max(0, expiry.endsAt - now);
+  const lineSegments = members
     .flatMap(({ values }) => values)
-    .map((key) => ({ from: edgeOf(dial, key), key }))
+    .map((key) => ({ from: getEdgePoint(dial, key), key }))
     .map(({ from, key }) => `M${from.x} ${from.y}L${key.x} ${key.y}`);
   return {
     ...marks,
     lease: {
       ...dial,
-      id: `etcd/${count?.member ?? members[0]?.name}`,
-      share: Math.min(1, left / Math.max(1, whole)),
-      name: texts.stage.lease,
-      left: `${Math.ceil(left / 1e6)} s`,
-      threads: threads.join(''),
+      id: `etcd/${expiry?.member ?? members[0]?.name}`,
+      remainingFraction: Math.min(1, remainingMicros / Math.max(1, ttlMicros)),
+      name: texts.figure.lease,
+      remainingText: `${Math.ceil(remainingMicros / 1e6)} s`,
+      keyLines: lineSegments.join(''),
     },
   };
 }
@@ -72,28 +79,30 @@ export function drawLease(root: Layer, lease: LeaseMark | undefined): void {
     .selectAll<SVGGElement, LeaseMark>('g')
     .data(lease === undefined ? [] : [lease])
     .join((enter) => {
-      const one = enter.append('g').attr('class', 'lease').attr('role', 'button');
-      one.attr('tabindex', -1).append('path').attr('class', 'threads');
-      one.append('circle');
-      one.append('path').attr('class', 'left');
-      one.append('text').attr('class', 'word');
-      one.append('text').attr('class', 'seconds');
-      return one;
+      const item = enter.append('g').attr('class', 'lease').attr('role', 'button');
+      item.attr('tabindex', -1).append('path').attr('class', 'threads');
+      item.append('circle');
+      item.append('path').attr('class', 'left');
+      item.append('text').attr('class', 'word');
+      item.append('text').attr('class', 'seconds');
+      return item;
     })
-    .call(attrs, {
+    .call(setAttrs, {
       'data-entity': ({ id }) => id,
-      'aria-label': ({ name, left }) => `${name}, ${left}`,
+      'aria-label': ({ name, remainingText }) => `${name}, ${remainingText}`,
     });
   const x = (mark: LeaseMark) => mark.x;
-  group.select('.threads').call(attrs, { d: ({ threads }) => threads });
-  group.select('circle').call(attrs, { cx: x, cy: ({ y }) => y, r: ({ r }) => r });
-  group.select('.left').call(attrs, { d: (one) => arcPath(one, one.r, 360 * (1 - one.share)) });
+  group.select('.threads').call(setAttrs, { d: ({ keyLines }) => keyLines });
+  group.select('circle').call(setAttrs, { cx: x, cy: ({ y }) => y, r: ({ r }) => r });
+  group.select('.left').call(setAttrs, {
+    d: (item) => buildArcPath(item, item.r, 360 * (1 - item.remainingFraction)),
+  });
   group
     .select('.word')
-    .call(attrs, { x, y: ({ y }) => y - 6 })
-    .call(say, ({ name }) => name);
+    .call(setAttrs, { x, y: ({ y }) => y - 6 })
+    .call(setTexts, ({ name }) => name);
   group
     .select('.seconds')
-    .call(attrs, { x, y: ({ y }) => y + 15 })
-    .call(say, ({ left }) => left);
+    .call(setAttrs, { x, y: ({ y }) => y + 15 })
+    .call(setTexts, ({ remainingText }) => remainingText);
 }

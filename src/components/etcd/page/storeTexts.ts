@@ -1,11 +1,11 @@
-/** English words of the etcd browser; what etcd itself says is never translated. */
+/** English texts of the etcd browser. etcd's own output is never translated. */
 const en = {
   title: 'etcd',
   table: 'table view',
   drawing: 'drawing',
   loading: 'Reading the store…',
   noEtcd: 'This run has no etcd.',
-  look: (member: string, revision: string) => `${member} at revision ${revision}`,
+  position: (member: string, revision: string) => `${member} at revision ${revision}`,
   empty: 'No key yet. A put makes the first one, at revision 2.',
   emptyHow: 'In a scenario: do: etcdctl, command: put /config/mode blue.',
   write: 'Write a key',
@@ -26,14 +26,14 @@ const en = {
     `${member} has not heard of ${behind === 1 ? 'this one' : `these ${behind}`}`,
   put: 'put',
   delete: 'delete',
-  writes: (revision: string, what: string) => `revision ${revision}: ${what}`,
+  writes: (revision: string, summary: string) => `revision ${revision}: ${summary}`,
   follow: 'newest',
   goTo: 'go to its event',
   goToTitle: (member: string, revision: string) =>
     `Moves the clock to where ${member} applied revision ${revision}`,
   noEvent: 'no event of this run',
   watches: 'Watches',
-  watch: (client: string, words: string, member: string) => `${client}, ${words}, at ${member}`,
+  watch: (client: string, command: string, member: string) => `${client}, ${command}, at ${member}`,
   delivered: (revision: string) => `last delivered ${revision}`,
   nothingDelivered: 'nothing delivered yet',
   opening: 'not connected',
@@ -53,18 +53,18 @@ const en = {
   moreKeys: (count: string) => `and ${count} more`,
   changed: 'changed at this revision',
   deleted: 'deleted at this revision',
-  refusal: {
+  readError: {
     past: (oldest: string) =>
       `What lies before revision ${oldest} was compacted away. A read there gets this answer from etcd.`,
     future: (member: string, revision: string) =>
       `${member} has applied up to revision ${revision}. A read at a later one gets this answer from it.`,
   },
   pickKey: 'Choose a key.',
-  gone: 'It does not exist at this revision.',
+  keyMissing: 'It does not exist at this revision.',
   value: 'Value',
   emptyValue: 'empty',
-  forms: { text: 'text', yaml: 'YAML', hex: 'hex' },
-  cut: (shown: string, size: string) => `first ${shown} of ${size} bytes`,
+  formats: { text: 'text', yaml: 'YAML', hex: 'hex' },
+  truncatedBytes: (shown: string, size: string) => `first ${shown} of ${size} bytes`,
   bytes: (count: string) => `${count} ${count === '1' ? 'byte' : 'bytes'}`,
   versions: 'Versions',
   txn: 'Transactions',
@@ -93,8 +93,8 @@ const en = {
   alarm: (members: string) => `alarm:NOSPACE raised by ${members}`,
   alarmMeans: 'Writes are refused:',
   defragments: 'defragmenting: it stands still',
-  /** What only lessons say. */
-  stage: {
+  /** Texts used only in lesson figures. */
+  figure: {
     apiServer: 'API server',
     empty: 'empty',
     from: (revision: number) => `${revision} and later`,
@@ -102,16 +102,16 @@ const en = {
     error: 'error',
   },
 };
-export type EtcdTexts = typeof en;
+export type StoreTexts = typeof en;
 
-/** Korean words of the etcd browser. */
-const ko: EtcdTexts = {
+/** Korean texts of the etcd browser. */
+const ko: StoreTexts = {
   title: 'etcd',
   table: '표로 보기',
   drawing: '그림으로 보기',
   loading: '저장소를 읽고 있어요…',
   noEtcd: '이 실행에는 etcd가 없어요.',
-  look: (member, revision) => `${member}, 리비전 ${revision}`,
+  position: (member, revision) => `${member}, 리비전 ${revision}`,
   empty: '아직 키가 없어요. 첫 put은 리비전 2가 돼요.',
   emptyHow: '시나리오에서는 do: etcdctl, command: put /config/mode blue 처럼 써요.',
   write: '키 쓰기',
@@ -130,13 +130,13 @@ const ko: EtcdTexts = {
   beyond: (member, behind) => `${member}에 아직 없는 리비전 ${behind}개`,
   put: 'put',
   delete: '삭제',
-  writes: (revision, what) => `리비전 ${revision}: ${what}`,
+  writes: (revision, summary) => `리비전 ${revision}: ${summary}`,
   follow: '최신',
   goTo: '이 이벤트로 이동',
   goToTitle: (member, revision) => `시계를 ${member}의 리비전 ${revision} 적용 시점으로 옮겨요`,
   noEvent: '이 실행에 이벤트 없음',
   watches: 'watch',
-  watch: (client, words, member) => `${client}, ${words}, 상대 ${member}`,
+  watch: (client, command, member) => `${client}, ${command}, 상대 ${member}`,
   delivered: (revision) => `마지막 전달 ${revision}`,
   nothingDelivered: '아직 전달 없음',
   opening: '연결 안 됨',
@@ -156,18 +156,18 @@ const ko: EtcdTexts = {
   moreKeys: (count) => `그 밖에 ${count}개`,
   changed: '이 리비전에서 바뀜',
   deleted: '이 리비전에서 삭제됨',
-  refusal: {
+  readError: {
     past: (oldest) =>
       `리비전 ${oldest} 앞은 압축되어 사라졌어요. 거기를 읽으면 etcd가 이렇게 답해요.`,
     future: (member, revision) =>
       `${member}의 저장소는 리비전 ${revision}까지예요. 더 뒤를 읽으면 이렇게 답해요.`,
   },
   pickKey: '키를 고르세요.',
-  gone: '이 리비전에는 없는 키예요.',
+  keyMissing: '이 리비전에는 없는 키예요.',
   value: '값',
   emptyValue: '빈 값',
-  forms: { text: '텍스트', yaml: 'YAML', hex: '16진수' },
-  cut: (shown, size) => `${size}바이트 중 처음 ${shown}바이트`,
+  formats: { text: '텍스트', yaml: 'YAML', hex: '16진수' },
+  truncatedBytes: (shown, size) => `${size}바이트 중 처음 ${shown}바이트`,
   bytes: (count) => `${count}바이트`,
   versions: '버전',
   txn: '트랜잭션',
@@ -196,7 +196,7 @@ const ko: EtcdTexts = {
   alarm: (members) => `alarm:NOSPACE, 알린 멤버 ${members}`,
   alarmMeans: '쓰기가 거절돼요:',
   defragments: '조각 모음 중이라 멈춰 있어요',
-  stage: {
+  figure: {
     apiServer: 'API 서버',
     empty: '없음',
     from: (revision) => `${revision}부터`,
@@ -207,4 +207,4 @@ const ko: EtcdTexts = {
 
 export type Lang = 'en' | 'ko';
 
-export const texts: Readonly<Record<Lang, EtcdTexts>> = { en, ko };
+export const storeTexts: Readonly<Record<Lang, StoreTexts>> = { en, ko };

@@ -1,6 +1,6 @@
 import { stringify } from 'yaml';
 
-/** An object as YAML, one line for each of its fields. */
+/** Formats an object as YAML without folding long lines. */
 export function toYaml(value: object): string {
   return stringify(value, { lineWidth: 0 }).trimEnd();
 }

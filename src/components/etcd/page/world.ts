@@ -1,17 +1,17 @@
 import type { ClientView } from '../../client/types';
 import type { FlightView, NetworkView } from '../../network/types';
 import type { ViewObject } from '../../viewObject';
-import type { ElectionView, LampView, MemberView } from '../types';
+import type { ElectionView, InvariantLampView, MemberView } from '../types';
 
-/** What the panel reads from a frame, sorted for drawing. */
+/** The objects of a frame that the Raft panel draws, grouped and sorted. */
 export interface RaftWorld {
   /** In ring order: e1, e2, … e10. */
   readonly members: readonly MemberView[];
   readonly clients: readonly ClientView[];
   readonly flights: readonly FlightView[];
   readonly network: NetworkView | null;
-  readonly lamp: LampView | null;
-  /** Only in the scenes of lessons. */
+  readonly lamp: InvariantLampView | null;
+  /** Present only in lesson figures. */
   readonly election: ElectionView | null;
 }
 
@@ -19,16 +19,16 @@ export interface ObjectSource {
   values(): Iterable<ViewObject>;
 }
 
-/** `titles` = what clients are called here, by their ids, in one language. */
-export function readWorld(
+/** `getTitle` returns a client's display name in the current language, by entity ID. */
+export function readRaftWorld(
   objects: ObjectSource,
-  titles: (id: string) => string | undefined = () => undefined,
+  getTitle: (id: string) => string | undefined = () => undefined,
 ): RaftWorld {
   const members: MemberView[] = [];
   const clients: ClientView[] = [];
   const flights: FlightView[] = [];
   let network: NetworkView | null = null;
-  let lamp: LampView | null = null;
+  let lamp: InvariantLampView | null = null;
   let election: ElectionView | null = null;
   for (const object of objects.values()) {
     if (object.kind === 'member') members.push(object);
@@ -43,7 +43,7 @@ export function readWorld(
   return {
     members: members.sort(byName),
     clients: clients.sort(byName).map((client) => {
-      const title = titles(client.id);
+      const title = getTitle(client.id);
       return title === undefined ? client : { ...client, name: title };
     }),
     flights,
@@ -53,16 +53,19 @@ export function readWorld(
   };
 }
 
-/** The side of a member while a cut is on. */
-export function sideOf(
+/** Returns a member's side of the network partition, or null if there is none. */
+export function findPartitionSide(
   { network }: Pick<RaftWorld, 'network'>,
   name: string,
 ): NetworkView['sides'][number] | null {
   return network?.sides.find(({ members }) => members.includes(name)) ?? null;
 }
 
-/** How many of these members can vote now: one that is stopped or frozen makes no majority. */
-export function votesAmong(
+/**
+ * Counts the named members that can vote now. Stopped and paused members do not count toward a
+ * majority.
+ */
+export function countActiveVoters(
   members: readonly Pick<MemberView, 'name' | 'membership' | 'status'>[],
   names: readonly string[],
 ): number {
@@ -72,8 +75,8 @@ export function votesAmong(
   ).length;
 }
 
-/** Members that lead now, newest term first. */
-export function leadersOf<M extends Pick<MemberView, 'role' | 'status' | 'term'>>(world: {
+/** Returns the current leaders, highest term first. */
+export function getLeaders<M extends Pick<MemberView, 'role' | 'status' | 'term'>>(world: {
   readonly members: readonly M[];
 }): readonly M[] {
   return world.members
@@ -81,8 +84,8 @@ export function leadersOf<M extends Pick<MemberView, 'role' | 'status' | 'term'>
     .sort((a, b) => b.term - a.term);
 }
 
-/** `1 088 ms`: a thin space every three digits. */
-export function millis(micros: number): string {
+/** Formats microseconds as `1 088 ms`, grouping digits with a thin space. */
+export function formatMillis(micros: number): string {
   return `${Math.max(0, Math.round(micros / 1000))
     .toString()
     .replace(/\B(?=(\d{3})+$)/g, '\u202f')} ms`;

@@ -1,37 +1,39 @@
-import { tally, voterIds } from './commit';
-import { appendOwn, lastIndex, lastTerm } from './log';
+import { getVoterIds, tallyVotes } from './commit';
+import { appendLeaderEntries, lastIndex, lastTerm } from './log';
 import { broadcastAppend, broadcastHeartbeat } from './replicate';
 import {
+  applyRoleEvent,
+  getTakenTransition,
   isPromotable,
   lacksQuorum,
   mayCampaign,
-  nextRole,
   type RoleEvent,
-  takenTransition,
 } from './roles';
-import { editProgress, note, send, type Turn } from './turn';
+import { addNote, editProgress, type RaftContext, send } from './turn';
 import type { EventRef, Message, RaftDraft, RaftInput, RaftState, Role } from './types';
 
-/** Elections: asking, counting, winning. After etcd-io/raft raft.go (hup, campaign, poll). */
+/** Elections and ticks, after etcd-io/raft raft.go (hup, campaign, poll). */
 
-/** Lets the chart decide on a fact and notes what changed. Returns whether the role or term changed. */
+/**
+ * Sends an event to the role statechart and notes what changed. Returns whether the state changed.
+ */
 export function changeRole(
-  turn: Turn,
+  ctx: RaftContext,
   event: RoleEvent,
   because: string,
   causes: readonly EventRef[] = [],
 ): boolean {
-  const before = turn.node;
-  const after = nextRole(before, event);
+  const before = ctx.node;
+  const after = applyRoleEvent(before, event);
   if (after === before) return false;
-  turn.node = { ...after };
-  turn.copied.length = 0;
-  note(turn, { kind: 'transition', taken: takenTransition(before, event), because });
+  ctx.node = { ...after };
+  ctx.copiedPeers.length = 0;
+  addNote(ctx, { kind: 'transition', taken: getTakenTransition(before, event), because });
   if (after.term !== before.term) {
-    note(turn, { kind: 'term', from: before.term, to: after.term, because });
+    addNote(ctx, { kind: 'term', from: before.term, to: after.term, because });
   }
   if (after.role !== before.role) {
-    note(turn, {
+    addNote(ctx, {
       kind: 'role',
       from: before.role,
       to: after.role,
@@ -40,53 +42,53 @@ export function changeRole(
       causes,
     });
   }
-  noteLead(turn, before.lead);
+  noteLeaderChange(ctx, before.lead);
   return true;
 }
 
-export function noteLead(turn: Turn, before: string | null): void {
-  const { lead, term } = turn.node;
-  if (lead !== before) note(turn, { kind: 'lead', from: before, to: lead, term });
+export function noteLeaderChange(ctx: RaftContext, before: string | null): void {
+  const { lead, term } = ctx.node;
+  if (lead !== before) addNote(ctx, { kind: 'lead', from: before, to: lead, term });
 }
 
-/** The election timer fired, or somebody wants this node to campaign. */
-export function hup(turn: Turn, transfer: boolean, byHand = false): void {
-  if (turn.node.role === 'leader') return;
-  if (!mayCampaign(turn.node)) {
-    note(turn, {
+/** Starts a campaign because the election timer fired or one was requested. */
+export function hup(ctx: RaftContext, transfer: boolean, isManual = false): void {
+  if (ctx.node.role === 'leader') return;
+  if (!mayCampaign(ctx.node)) {
+    addNote(ctx, {
       kind: 'ignored',
       message: 'TimeoutNow',
-      from: turn.node.id,
+      from: ctx.node.id,
       because: 'not promotable, or a change of membership is not applied yet',
     });
     return;
   }
-  const because = byHand
-    ? BY_HAND
+  const because = isManual
+    ? MANUAL_REASON
     : transfer
       ? 'the leader hands over'
-      : `no leader heard for ${turn.node.randomizedTimeout} ticks`;
-  changeRole(turn, { type: transfer ? 'TIMEOUT_NOW' : 'TIMER_FIRED' }, because);
-  ask(turn, transfer);
+      : `no leader heard for ${ctx.node.randomizedTimeout} ticks`;
+  changeRole(ctx, { type: transfer ? 'TIMEOUT_NOW' : 'TIMER_FIRED' }, because);
+  requestVotes(ctx, transfer);
 }
 
-/** The reason of what a viewer sets off. */
-const BY_HAND = 'set off by hand';
+/** The reason noted for transitions that the user triggers. */
+const MANUAL_REASON = 'set off by hand';
 
-/** Asks every voter, itself included, for its vote in the role just taken. */
-function ask(turn: Turn, transfer: boolean): void {
-  const { node } = turn;
+/** Requests a vote or pre-vote from every voter, including this node. */
+function requestVotes(ctx: RaftContext, transfer: boolean): void {
+  const { node } = ctx;
   const pre = node.role === 'precandidate';
   const term = pre ? node.term + 1 : node.term;
-  for (const to of voterIds(node.config)) {
+  for (const to of getVoterIds(node.config)) {
     if (to === node.id) {
-      // The own vote counts only when it is on the disk, so it travels with the answers.
-      send(turn, { type: pre ? 'PreVoteResp' : 'VoteResp', from: turn.node.id, to, term });
+      // The node's own vote counts only once it is on disk, so it is queued like a response.
+      send(ctx, { type: pre ? 'PreVoteResp' : 'VoteResp', from: ctx.node.id, to, term });
       continue;
     }
-    send(turn, {
+    send(ctx, {
       type: pre ? 'PreVote' : 'Vote',
-      from: turn.node.id,
+      from: ctx.node.id,
       to,
       term,
       index: lastIndex(node.log),
@@ -96,15 +98,15 @@ function ask(turn: Turn, transfer: boolean): void {
   }
 }
 
-/** Counts an answer to this node's own question. */
-export function countVote(turn: Turn, message: Message): void {
-  const { node } = turn;
+/** Counts a response to this node's vote request. */
+export function countVote(ctx: RaftContext, message: Message): void {
+  const { node } = ctx;
   const pre = node.role === 'precandidate';
   const granted = message.reject !== true;
-  // Only the first answer of a voter counts.
+  // Only a voter's first response counts.
   if (node.votes[message.from] === undefined) {
-    node.votes = { ...node.votes, [message.from]: { granted, event: turn.event } };
-    note(turn, {
+    node.votes = { ...node.votes, [message.from]: { granted, event: ctx.event } };
+    addNote(ctx, {
       kind: 'ballot',
       from: message.from,
       granted,
@@ -112,78 +114,78 @@ export function countVote(turn: Turn, message: Message): void {
       term: message.term ?? node.term,
     });
   }
-  const result = tally(node.config, node.votes);
+  const result = tallyVotes(node.config, node.votes);
   if (result === 'pending') return;
   const ballots = Object.values(node.votes);
   const deciding = ballots
     .filter((vote) => vote.granted === (result === 'won'))
     .map(({ event }) => event);
-  const because = `${deciding.length} of ${voterIds(node.config).length} ${result === 'won' ? 'granted' : 'refused'}`;
+  const because = `${deciding.length} of ${getVoterIds(node.config).length} ${result === 'won' ? 'granted' : 'refused'}`;
   const previous: Role = node.role;
-  changeRole(turn, { type: pre ? 'PREVOTES_COUNTED' : 'VOTES_COUNTED' }, because, deciding);
+  changeRole(ctx, { type: pre ? 'PREVOTES_COUNTED' : 'VOTES_COUNTED' }, because, deciding);
   if (result === 'lost') return;
-  if (previous === 'precandidate') ask(turn, false);
-  else lead(turn);
+  if (previous === 'precandidate') requestVotes(ctx, false);
+  else startLeading(ctx);
 }
 
-/** The first thing a leader does: an empty entry of its own term, sent to everybody. */
-function lead(turn: Turn): void {
-  appendOwn(turn, [{ data: null, size: 0 }]);
-  broadcastAppend(turn);
+/** A new leader first appends an empty entry of its own term and broadcasts it. */
+function startLeading(ctx: RaftContext): void {
+  appendLeaderEntries(ctx, [{ data: null, size: 0 }]);
+  broadcastAppend(ctx);
 }
 
-/** Time in Raft is counted in ticks; after etcd-io/raft raft.go (tickElection, tickHeartbeat). */
-export function tick(turn: Turn): void {
-  if (turn.node.role === 'leader') tickLeader(turn);
-  else tickElection(turn);
+/** Advances the node by one tick, after etcd-io/raft raft.go (tickElection, tickHeartbeat). */
+export function tick(ctx: RaftContext): void {
+  if (ctx.node.role === 'leader') tickLeader(ctx);
+  else tickElection(ctx);
 }
 
-function tickElection(turn: Turn): void {
-  const { node } = turn;
+function tickElection(ctx: RaftContext): void {
+  const { node } = ctx;
   node.electionElapsed += 1;
   if (!isPromotable(node) || node.electionElapsed < node.randomizedTimeout) return;
   node.electionElapsed = 0;
-  hup(turn, false);
+  hup(ctx, false);
 }
 
-function tickLeader(turn: Turn): void {
-  turn.node.heartbeatElapsed += 1;
-  turn.node.electionElapsed += 1;
-  if (turn.node.electionElapsed >= turn.node.options.electionTick) {
-    turn.node.electionElapsed = 0;
-    if (turn.node.options.checkQuorum) checkQuorum(turn);
-    if (turn.node.role === 'leader')
-      abortTransfer(turn, 'it did not succeed within an election timeout');
+function tickLeader(ctx: RaftContext): void {
+  ctx.node.heartbeatElapsed += 1;
+  ctx.node.electionElapsed += 1;
+  if (ctx.node.electionElapsed >= ctx.node.options.electionTick) {
+    ctx.node.electionElapsed = 0;
+    if (ctx.node.options.checkQuorum) checkQuorum(ctx);
+    if (ctx.node.role === 'leader')
+      abortTransfer(ctx, 'it did not succeed within an election timeout');
   }
-  const { node } = turn;
+  const { node } = ctx;
   if (node.role !== 'leader' || node.heartbeatElapsed < node.options.heartbeatTick) return;
   node.heartbeatElapsed = 0;
-  broadcastHeartbeat(turn, node.reads.at(-1)?.context ?? null);
+  broadcastHeartbeat(ctx, node.reads.at(-1)?.context ?? null);
 }
 
-/** A leader that has not heard from a majority since the last check stops leading. */
-function checkQuorum(turn: Turn): void {
-  const { node } = turn;
-  const active = voterIds(node.config).filter((id) => node.progress[id]?.recentActive);
+/** A leader steps down if a majority has not responded since the last check. */
+function checkQuorum(ctx: RaftContext): void {
+  const { node } = ctx;
+  const active = getVoterIds(node.config).filter((id) => node.progress[id]?.recentActive);
   const passed = !lacksQuorum(node);
-  note(turn, { kind: 'quorumCheck', active, passed });
+  addNote(ctx, { kind: 'quorumCheck', active, passed });
   changeRole(
-    turn,
+    ctx,
     { type: 'QUORUM_CHECKED' },
-    `only ${active.length} of ${voterIds(node.config).length} answered since the last check`,
+    `only ${active.length} of ${getVoterIds(node.config).length} answered since the last check`,
   );
-  for (const id of Object.keys(turn.node.progress)) {
-    if (id === turn.node.id) continue;
-    const progress = editProgress(turn, id);
+  for (const id of Object.keys(ctx.node.progress)) {
+    if (id === ctx.node.id) continue;
+    const progress = editProgress(ctx, id);
     if (progress !== undefined) progress.recentActive = false;
   }
 }
 
 /**
- * Ticks from now until one does something: 1 = the next. Infinity when none ever will. With it a host can
- * leave out the ticks in between and make up for them with `elapse`.
+ * Returns the number of ticks until one has an effect: 1 for the next, Infinity for never. The host
+ * can omit the ticks before it and account for them with `skipTicks`.
  */
-export function ticksToDeadline(state: RaftState): number {
+export function getTicksToDeadline(state: RaftState): number {
   const { options, electionElapsed, heartbeatElapsed } = state;
   if (state.role === 'leader') {
     return Math.max(
@@ -195,41 +197,41 @@ export function ticksToDeadline(state: RaftState): number {
   return Math.max(1, state.randomizedTimeout - electionElapsed);
 }
 
-/** Lets `ticks` ticks pass of which the host knows (by `ticksToDeadline`) that none does anything. */
-export function elapse(node: RaftDraft, ticks: number): void {
+/** Accounts for ticks that have no effect according to `getTicksToDeadline`. */
+export function skipTicks(node: RaftDraft, ticks: number): void {
   node.electionElapsed += ticks;
   if (node.role === 'leader') node.heartbeatElapsed += ticks;
 }
 
-export function abortTransfer(turn: Turn, because: string): void {
-  const { node } = turn;
+export function abortTransfer(ctx: RaftContext, because: string): void {
+  const { node } = ctx;
   if (node.transferee === null) return;
-  note(turn, { kind: 'transfer', to: node.transferee, outcome: 'aborted', because });
+  addNote(ctx, { kind: 'transfer', to: node.transferee, outcome: 'aborted', because });
   node.transferee = null;
 }
 
-type ByHand = Extract<RaftInput, { type: 'fire' }>['event'];
+type ManualEvent = Extract<RaftInput, { type: 'fire' }>['event'];
 
 /**
- * Lets happen now what a clock or a message would have brought later. The chart decides as always: where
- * its guard refuses, nothing happens.
+ * Fires now an event that a timer or message would have caused later. The statechart's guards still
+ * apply.
  */
-export function fire(turn: Turn, event: ByHand): void {
-  const { node } = turn;
+export function fireRoleEvent(ctx: RaftContext, event: ManualEvent): void {
+  const { node } = ctx;
   switch (event) {
     case 'TIMER_FIRED':
       node.electionElapsed = 0;
-      hup(turn, false, true);
+      hup(ctx, false, true);
       return;
     case 'TIMEOUT_NOW':
-      hup(turn, true, true);
+      hup(ctx, true, true);
       return;
     case 'QUORUM_CHECKED':
       if (node.role !== 'leader') return;
       node.electionElapsed = 0;
-      checkQuorum(turn);
+      checkQuorum(ctx);
       return;
     case 'HIGHER_TERM':
-      changeRole(turn, { type: 'HIGHER_TERM', term: node.term + 1, lead: null }, BY_HAND);
+      changeRole(ctx, { type: 'HIGHER_TERM', term: node.term + 1, lead: null }, MANUAL_REASON);
   }
 }

@@ -2,25 +2,28 @@ import { abortTransfer, changeRole } from './campaign';
 import { maybeCommit } from './commit';
 import { lastIndex } from './log';
 import { broadcastAppend, maybeSendAppend, newProgress } from './replicate';
-import { note, replaceProgress, type Turn } from './turn';
+import { addNote, type RaftContext, replaceProgress } from './turn';
 import {
   type ConfChange,
   type Configuration,
   type Index,
-  idList,
   type MemberId,
   type Progress,
   type SingleChange,
+  toSortedIds,
 } from './types';
 
-/** Membership arithmetic, after etcd-io/raft confchange/confchange.go; error texts are the library's. */
-export interface Members {
+/**
+ * Configuration changes, after etcd-io/raft confchange/confchange.go. The error texts are the
+ * library's.
+ */
+export interface TrackerConfig {
   readonly config: Configuration;
   readonly progress: Readonly<Record<MemberId, Progress>>;
 }
-type Changed = Members | { readonly error: string };
+type ConfChangeResult = TrackerConfig | { readonly error: string };
 
-export const NO_MEMBERS: Configuration = {
+export const EMPTY_CONFIGURATION: Configuration = {
   voters: [],
   outgoing: [],
   learners: [],
@@ -36,67 +39,72 @@ export function isMember(config: Configuration, id: MemberId): boolean {
   return config.voters.includes(id) || config.outgoing.includes(id) || config.learners.includes(id);
 }
 
-/** Applies a change in the way that its form asks for: leave, enter joint, or simple. */
-function applyChange(members: Members, change: ConfChange, lastIndex: Index): Changed {
+/** Applies a change according to its form: leave joint, enter joint, or simple. */
+function applyChange(
+  members: TrackerConfig,
+  change: ConfChange,
+  lastIndex: Index,
+): ConfChangeResult {
   const { changes, transition } = change;
   if (changes.length === 0 && transition === 'auto') return leaveJoint(members);
   if (transition !== 'auto' || changes.length > 1) {
     return enterJoint(members, changes, transition !== 'explicit', lastIndex);
   }
-  return simple(members, changes, lastIndex);
+  return applySimpleChange(members, changes, lastIndex);
 }
 
-/** One voter at the most changes. */
-export function simple(
-  members: Members,
+/** Applies a change that affects at most one voter. */
+export function applySimpleChange(
+  members: TrackerConfig,
   changes: readonly SingleChange[],
   lastIndex: Index,
-): Changed {
+): ConfChangeResult {
   if (isJoint(members.config)) return { error: "can't apply simple config change in joint config" };
-  const edit = open(members, lastIndex);
-  const error = applyAll(edit, changes);
+  const draft = createDraft(members, lastIndex);
+  const error = applyAll(draft, changes);
   if (error !== null) return { error };
   const before = new Set(members.config.voters);
-  const differing =
-    [...edit.voters].filter((id) => !before.has(id)).length +
-    [...before].filter((id) => !edit.voters.has(id)).length;
-  if (differing > 1) return { error: 'more than one voter changed without entering joint config' };
-  return close(edit);
+  const changedVoterCount =
+    [...draft.voters].filter((id) => !before.has(id)).length +
+    [...before].filter((id) => !draft.voters.has(id)).length;
+  if (changedVoterCount > 1)
+    return { error: 'more than one voter changed without entering joint config' };
+  return finishDraft(draft);
 }
 
 export function enterJoint(
-  members: Members,
+  members: TrackerConfig,
   changes: readonly SingleChange[],
   autoLeave: boolean,
   lastIndex: Index,
-): Changed {
+): ConfChangeResult {
   if (isJoint(members.config)) return { error: 'config is already joint' };
   if (members.config.voters.length === 0) return { error: "can't make a zero-voter config joint" };
-  const edit = open(members, lastIndex);
-  edit.outgoing = new Set(edit.voters);
-  const error = applyAll(edit, changes);
+  const draft = createDraft(members, lastIndex);
+  draft.outgoing = new Set(draft.voters);
+  const error = applyAll(draft, changes);
   if (error !== null) return { error };
-  edit.autoLeave = autoLeave;
-  return close(edit);
+  draft.autoLeave = autoLeave;
+  return finishDraft(draft);
 }
 
-export function leaveJoint(members: Members): Changed {
+export function leaveJoint(members: TrackerConfig): ConfChangeResult {
   if (!isJoint(members.config)) return { error: "can't leave a non-joint config" };
-  const edit = open(members, 0);
-  for (const id of edit.learnersNext) {
-    edit.learners.add(id);
-    setLearner(edit, id, true);
+  const draft = createDraft(members, 0);
+  for (const id of draft.learnersNext) {
+    draft.learners.add(id);
+    setLearner(draft, id, true);
   }
-  edit.learnersNext.clear();
-  for (const id of edit.outgoing) {
-    if (!edit.voters.has(id) && !edit.learners.has(id)) edit.progress.delete(id);
+  draft.learnersNext.clear();
+  for (const id of draft.outgoing) {
+    if (!draft.voters.has(id) && !draft.learners.has(id)) draft.progress.delete(id);
   }
-  edit.outgoing.clear();
-  edit.autoLeave = false;
-  return close(edit);
+  draft.outgoing.clear();
+  draft.autoLeave = false;
+  return finishDraft(draft);
 }
 
-interface Edit {
+interface ConfigDraft {
   voters: Set<MemberId>;
   outgoing: Set<MemberId>;
   learners: Set<MemberId>;
@@ -106,7 +114,7 @@ interface Edit {
   readonly lastIndex: Index;
 }
 
-function open({ config, progress }: Members, lastIndex: Index): Edit {
+function createDraft({ config, progress }: TrackerConfig, lastIndex: Index): ConfigDraft {
   return {
     voters: new Set(config.voters),
     outgoing: new Set(config.outgoing),
@@ -118,139 +126,143 @@ function open({ config, progress }: Members, lastIndex: Index): Edit {
   };
 }
 
-function close(edit: Edit): Members {
+function finishDraft(draft: ConfigDraft): TrackerConfig {
   return {
     config: {
-      voters: idList(edit.voters),
-      outgoing: idList(edit.outgoing),
-      learners: idList(edit.learners),
-      learnersNext: idList(edit.learnersNext),
-      autoLeave: edit.autoLeave,
+      voters: toSortedIds(draft.voters),
+      outgoing: toSortedIds(draft.outgoing),
+      learners: toSortedIds(draft.learners),
+      learnersNext: toSortedIds(draft.learnersNext),
+      autoLeave: draft.autoLeave,
     },
     progress: Object.fromEntries(
-      idList(edit.progress.keys()).map((id) => [id, edit.progress.get(id) as Progress]),
+      toSortedIds(draft.progress.keys()).map((id) => [id, draft.progress.get(id) as Progress]),
     ),
   };
 }
 
-function applyAll(edit: Edit, changes: readonly SingleChange[]): string | null {
+function applyAll(draft: ConfigDraft, changes: readonly SingleChange[]): string | null {
   for (const { type, id } of changes) {
-    // The library's id 0 is nobody; a refused change is spelt so.
+    // The library uses ID 0 to mark a rejected change, which is skipped.
     if (id === '' || id === '0') continue;
-    if (type === 'voter') makeVoter(edit, id);
-    else if (type === 'learner') makeLearner(edit, id);
-    else if (type === 'remove') remove(edit, id);
+    if (type === 'voter') makeVoter(draft, id);
+    else if (type === 'learner') makeLearner(draft, id);
+    else if (type === 'remove') removeMember(draft, id);
   }
-  return edit.voters.size === 0 ? 'removed all voters' : null;
+  return draft.voters.size === 0 ? 'removed all voters' : null;
 }
 
-function makeVoter(edit: Edit, id: MemberId): void {
-  if (!edit.progress.has(id)) track(edit, id, false);
-  setLearner(edit, id, false);
-  edit.learners.delete(id);
-  edit.learnersNext.delete(id);
-  edit.voters.add(id);
+function makeVoter(draft: ConfigDraft, id: MemberId): void {
+  if (!draft.progress.has(id)) initProgress(draft, id, false);
+  setLearner(draft, id, false);
+  draft.learners.delete(id);
+  draft.learnersNext.delete(id);
+  draft.voters.add(id);
 }
 
-function makeLearner(edit: Edit, id: MemberId): void {
-  const known = edit.progress.get(id);
-  if (known?.learner === true) return;
-  if (known === undefined) {
-    track(edit, id, true);
-    edit.learners.add(id);
+function makeLearner(draft: ConfigDraft, id: MemberId): void {
+  const existing = draft.progress.get(id);
+  if (existing?.learner === true) return;
+  if (existing === undefined) {
+    initProgress(draft, id, true);
+    draft.learners.add(id);
     return;
   }
-  remove(edit, id);
-  edit.progress.set(id, known);
+  removeMember(draft, id);
+  draft.progress.set(id, existing);
   // A demoted voter still counts in the outgoing half, so it becomes a learner only when that ends.
-  if (edit.outgoing.has(id)) {
-    edit.learnersNext.add(id);
+  if (draft.outgoing.has(id)) {
+    draft.learnersNext.add(id);
   } else {
-    setLearner(edit, id, true);
-    edit.learners.add(id);
+    setLearner(draft, id, true);
+    draft.learners.add(id);
   }
 }
 
-function remove(edit: Edit, id: MemberId): void {
-  if (!edit.progress.has(id)) return;
-  edit.voters.delete(id);
-  edit.learners.delete(id);
-  edit.learnersNext.delete(id);
-  if (!edit.outgoing.has(id)) edit.progress.delete(id);
+function removeMember(draft: ConfigDraft, id: MemberId): void {
+  if (!draft.progress.has(id)) return;
+  draft.voters.delete(id);
+  draft.learners.delete(id);
+  draft.learnersNext.delete(id);
+  if (!draft.outgoing.has(id)) draft.progress.delete(id);
 }
 
-function track(edit: Edit, id: MemberId, learner: boolean): void {
+function initProgress(draft: ConfigDraft, id: MemberId, learner: boolean): void {
   // A new peer counts as active, so that the next quorum check does not fail because of it.
-  edit.progress.set(id, {
-    ...newProgress(Math.max(edit.lastIndex, 1), learner),
+  draft.progress.set(id, {
+    ...newProgress(Math.max(draft.lastIndex, 1), learner),
     recentActive: true,
   });
 }
 
-function setLearner(edit: Edit, id: MemberId, learner: boolean): void {
-  const known = edit.progress.get(id);
-  if (known !== undefined && known.learner !== learner)
-    edit.progress.set(id, { ...known, learner });
+function setLearner(draft: ConfigDraft, id: MemberId, learner: boolean): void {
+  const existing = draft.progress.get(id);
+  if (existing !== undefined && existing.learner !== learner)
+    draft.progress.set(id, { ...existing, learner });
 }
 
-/** Changes of membership take effect when they are applied; after etcd-io/raft raft.go (applyConfChange). */
-export function applyMembershipChange(turn: Turn, change: ConfChange, index: Index): void {
-  const { node } = turn;
+/**
+ * Configuration changes take effect when they are applied, after etcd-io/raft raft.go
+ * (applyConfChange).
+ */
+export function applyMembershipChange(ctx: RaftContext, change: ConfChange, index: Index): void {
+  const { node } = ctx;
   const changed = applyChange(
     { config: node.config, progress: node.progress },
     change,
     lastIndex(node.log),
   );
   if ('error' in changed) {
-    note(turn, { kind: 'ignored', message: 'Prop', from: node.id, because: changed.error });
+    addNote(ctx, { kind: 'ignored', message: 'Prop', from: node.id, because: changed.error });
     return;
   }
-  replaceProgress(turn, changed.progress);
+  replaceProgress(ctx, changed.progress);
   node.config = changed.config;
-  note(turn, { kind: 'config', config: changed.config, index });
-  settle(turn);
+  addNote(ctx, { kind: 'config', config: changed.config, index });
+  switchToConfig(ctx);
 }
 
-/** Takes a whole configuration from a snapshot; nothing is known of the peers. */
-export function adoptConfiguration(turn: Turn, config: Configuration, index: Index): void {
-  turn.node.config = config;
-  replaceProgress(turn, freshProgress(turn.node.id, config, lastIndex(turn.node.log)));
-  note(turn, { kind: 'config', config, index });
+/** Adopts the configuration of a snapshot and resets all peer progress. */
+export function adoptConfiguration(ctx: RaftContext, config: Configuration, index: Index): void {
+  ctx.node.config = config;
+  replaceProgress(ctx, createProgressMap(ctx.node.id, config, lastIndex(ctx.node.log)));
+  addNote(ctx, { kind: 'config', config, index });
 }
 
-export function freshProgress(
-  own: MemberId,
+export function createProgressMap(
+  ownId: MemberId,
   config: Configuration,
   last: Index,
 ): Record<MemberId, Progress> {
-  const ids = idList([...config.voters, ...config.outgoing, ...config.learners]);
+  const ids = toSortedIds([...config.voters, ...config.outgoing, ...config.learners]);
   return Object.fromEntries(
     ids.map((id): [MemberId, Progress] => {
       const fresh = {
         ...newProgress(Math.max(last, 1), config.learners.includes(id)),
         recentActive: true,
       };
-      return [id, id === own ? { ...fresh, match: last, next: last + 1 } : fresh];
+      return [id, id === ownId ? { ...fresh, match: last, next: last + 1 } : fresh];
     }),
   );
 }
 
-/** What a leader does in its new configuration. */
-function settle(turn: Turn): void {
-  if (turn.node.role !== 'leader') return;
-  const own = turn.node.progress[turn.node.id];
-  if (own === undefined || own.learner) {
-    // Without the option it goes on leading, without a vote of its own, until it stops or loses.
-    changeRole(turn, { type: 'REMOVED' }, 'this node is no voter any more');
+/** Lets a leader react to its new configuration. */
+function switchToConfig(ctx: RaftContext): void {
+  if (ctx.node.role !== 'leader') return;
+  const ownProgress = ctx.node.progress[ctx.node.id];
+  if (ownProgress === undefined || ownProgress.learner) {
+    // Without `stepDownOnRemoval` the node keeps leading, without a vote of its own, until it stops
+    // or is deposed.
+    changeRole(ctx, { type: 'REMOVED' }, 'this node is no voter any more');
     return;
   }
-  const { node } = turn;
+  const { node } = ctx;
   if (node.config.voters.length === 0) return;
-  if (maybeCommit(turn)) {
-    broadcastAppend(turn);
+  if (maybeCommit(ctx)) {
+    broadcastAppend(ctx);
   } else {
     for (const id of Object.keys(node.progress)) {
-      if (id !== node.id) maybeSendAppend(turn, id, false);
+      if (id !== node.id) maybeSendAppend(ctx, id, false);
     }
   }
   const { transferee, config } = node;
@@ -259,6 +271,6 @@ function settle(turn: Turn): void {
     !config.voters.includes(transferee) &&
     !config.outgoing.includes(transferee)
   ) {
-    abortTransfer(turn, `${transferee} is no voter any more`);
+    abortTransfer(ctx, `${transferee} is no voter any more`);
   }
 }

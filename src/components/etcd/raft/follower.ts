@@ -1,52 +1,56 @@
-import { changeRole, countVote, hup, noteLead } from './campaign';
+import { changeRole, countVote, hup, noteLeaderChange } from './campaign';
 import { commitTo } from './commit';
 import { adoptConfiguration, isMember } from './configuration';
 import {
   appendEntries,
   findConflict,
   findConflictByTerm,
+  getTermAt,
   hasEntry,
   isUpToDate,
   lastIndex,
   lastTerm,
   logFromSnapshot,
-  termAt,
   truncateFrom,
 } from './log';
-import { readReady } from './reads';
-import { forward, note, send, type Turn } from './turn';
-import type { Message, RaftState, Refusal } from './types';
+import { addReadState } from './reads';
+import { addNote, forward, type RaftContext, send } from './turn';
+import type { Message, RaftRefusal, RaftState } from './types';
 
-/** What everybody but a leader does with a message, after etcd-io/raft raft.go (stepFollower, stepCandidate). */
-export function stepFollower(turn: Turn, message: Message): Refusal | null {
-  const { node } = turn;
+/**
+ * Message handling of every role except leader, after etcd-io/raft raft.go (stepFollower,
+ * stepCandidate).
+ */
+export function stepFollower(ctx: RaftContext, message: Message): RaftRefusal | null {
+  const { node } = ctx;
   switch (message.type) {
     case 'App':
     case 'Heartbeat':
     case 'Snap':
-      hearLeader(turn, message);
+      handleLeaderMessage(ctx, message);
       return null;
     case 'Prop':
-      return forwardProposal(turn, message);
+      return forwardProposal(ctx, message);
     case 'VoteResp':
     case 'PreVoteResp':
       if (node.role === (message.type === 'VoteResp' ? 'candidate' : 'precandidate'))
-        countVote(turn, message);
+        countVote(ctx, message);
       return null;
     case 'TimeoutNow':
-      if (node.role === 'follower') hup(turn, true);
+      if (node.role === 'follower') hup(ctx, true);
       return null;
     case 'ReadIndex':
     case 'TransferLeader':
       if (node.role === 'follower' && node.lead !== null) {
-        // A transfer is a matter of this term; a read or a proposal of whichever it arrives in.
+        // A transfer applies to the current term only. A read or a proposal applies to whichever
+        // term it arrives in.
         forward(
-          turn,
+          ctx,
           message.type === 'TransferLeader' ? { ...message, term: node.term } : message,
           node.lead,
         );
       } else {
-        note(turn, {
+        addNote(ctx, {
           kind: 'ignored',
           message: message.type,
           from: message.from,
@@ -55,65 +59,74 @@ export function stepFollower(turn: Turn, message: Message): Refusal | null {
       }
       return null;
     case 'ReadIndexResp':
-      if (node.role === 'follower') readReady(turn, message.context ?? '', message.index ?? 0, []);
+      if (node.role === 'follower')
+        addReadState(ctx, message.context ?? '', message.index ?? 0, []);
       return null;
     default:
       return null;
   }
 }
 
-function forwardProposal(turn: Turn, message: Message): Refusal | null {
-  const { node } = turn;
+function forwardProposal(ctx: RaftContext, message: Message): RaftRefusal | null {
+  const { node } = ctx;
   if (node.role !== 'follower')
     return { error: 'dropped', because: `${node.role}s take no proposals` };
   if (node.lead === null) return { error: 'dropped', because: 'no leader is known' };
   if (node.options.disableProposalForwarding)
     return { error: 'dropped', because: 'forwarding is switched off' };
-  forward(turn, message, node.lead);
+  forward(ctx, message, node.lead);
   return null;
 }
 
-/** The leader of this term was heard: a candidate gives up, the election timer starts again. */
-function hearLeader(turn: Turn, message: Message): void {
-  if (turn.node.role !== 'follower') {
+/**
+ * Handles a message from this term's leader: a candidate steps down, and the election timer resets.
+ */
+function handleLeaderMessage(ctx: RaftContext, message: Message): void {
+  if (ctx.node.role !== 'follower') {
     changeRole(
-      turn,
-      { type: 'LEADER_HEARD', term: message.term ?? turn.node.term, lead: message.from },
-      `${message.from} leads term ${turn.node.term}`,
+      ctx,
+      { type: 'LEADER_HEARD', term: message.term ?? ctx.node.term, lead: message.from },
+      `${message.from} leads term ${ctx.node.term}`,
     );
   } else {
-    const before = turn.node.lead;
-    turn.node.electionElapsed = 0;
-    turn.node.lead = message.from;
-    noteLead(turn, before);
+    const before = ctx.node.lead;
+    ctx.node.electionElapsed = 0;
+    ctx.node.lead = message.from;
+    noteLeaderChange(ctx, before);
   }
-  if (message.type === 'App') handleAppend(turn, message);
-  else if (message.type === 'Heartbeat') handleHeartbeat(turn, message);
-  else handleSnapshot(turn, message);
+  if (message.type === 'App') handleAppend(ctx, message);
+  else if (message.type === 'Heartbeat') handleHeartbeat(ctx, message);
+  else handleSnapshot(ctx, message);
 }
 
-function handleAppend(turn: Turn, message: Message): void {
-  const { node } = turn;
-  const { from, index: anchor = 0, logTerm: anchorTerm = 0, entries = [], commit = 0 } = message;
-  if (anchor < node.commit) {
-    send(turn, {
+function handleAppend(ctx: RaftContext, message: Message): void {
+  const { node } = ctx;
+  const {
+    from,
+    index: prevLogIndex = 0,
+    logTerm: prevLogTerm = 0,
+    entries = [],
+    commit = 0,
+  } = message;
+  if (prevLogIndex < node.commit) {
+    send(ctx, {
       type: 'AppResp',
-      from: turn.node.id,
+      from: ctx.node.id,
       to: from,
       term: node.term,
       index: node.commit,
     });
     return;
   }
-  if (!hasEntry(node.log, anchor, anchorTerm)) {
-    refuseAppend(turn, message);
+  if (!hasEntry(node.log, prevLogIndex, prevLogTerm)) {
+    rejectAppend(ctx, message);
     return;
   }
   const conflict = findConflict(node.log, entries);
   if (conflict > 0) {
     const last = lastIndex(node.log);
     if (conflict <= last) {
-      note(turn, {
+      addNote(ctx, {
         kind: 'truncate',
         from: conflict,
         to: last,
@@ -122,74 +135,78 @@ function handleAppend(turn: Turn, message: Message): void {
       node.log = truncateFrom(node.log, conflict);
       node.offered = Math.min(node.offered, conflict - 1);
     }
-    const fresh = entries.slice(conflict - anchor - 1);
-    node.log = appendEntries(node.log, fresh);
-    note(turn, {
+    const newEntries = entries.slice(conflict - prevLogIndex - 1);
+    node.log = appendEntries(node.log, newEntries);
+    addNote(ctx, {
       kind: 'append',
       first: conflict,
       last: lastIndex(node.log),
-      term: fresh.at(-1)?.term ?? 0,
+      term: newEntries.at(-1)?.term ?? 0,
     });
   }
-  const lastNew = anchor + entries.length;
-  commitTo(turn, Math.min(commit, lastNew));
-  send(turn, { type: 'AppResp', from: turn.node.id, to: from, term: node.term, index: lastNew });
+  const lastNew = prevLogIndex + entries.length;
+  commitTo(ctx, Math.min(commit, lastNew));
+  send(ctx, { type: 'AppResp', from: ctx.node.id, to: from, term: node.term, index: lastNew });
 }
 
-/** The hint takes the leader back by a whole term at a time. */
-function refuseAppend(turn: Turn, message: Message): void {
-  const { node } = turn;
-  const { from, index: anchor = 0, logTerm: anchorTerm = 0 } = message;
-  const own = termAt(node.log, anchor);
-  const hint = findConflictByTerm(node.log, Math.min(anchor, lastIndex(node.log)), anchorTerm);
-  send(turn, {
+/** The hint lets the leader skip back a whole term at a time. */
+function rejectAppend(ctx: RaftContext, message: Message): void {
+  const { node } = ctx;
+  const { from, index: prevLogIndex = 0, logTerm: prevLogTerm = 0 } = message;
+  const ownTerm = getTermAt(node.log, prevLogIndex);
+  const hint = findConflictByTerm(
+    node.log,
+    Math.min(prevLogIndex, lastIndex(node.log)),
+    prevLogTerm,
+  );
+  send(ctx, {
     type: 'AppResp',
-    from: turn.node.id,
+    from: ctx.node.id,
     to: from,
     term: node.term,
-    index: anchor,
+    index: prevLogIndex,
     reject: true,
     rejectHint: hint.index,
     logTerm: hint.term ?? 0,
   });
-  note(turn, {
+  addNote(ctx, {
     kind: 'ignored',
     message: 'App',
     from,
     because:
-      own === null
-        ? `no entry at ${anchor} here`
-        : `entry ${anchor} is of term ${own}, not ${anchorTerm}`,
+      ownTerm === null
+        ? `no entry at ${prevLogIndex} here`
+        : `entry ${prevLogIndex} is of term ${ownTerm}, not ${prevLogTerm}`,
   });
 }
 
-function handleHeartbeat(turn: Turn, message: Message): void {
-  commitTo(turn, message.commit ?? 0);
+function handleHeartbeat(ctx: RaftContext, message: Message): void {
+  commitTo(ctx, message.commit ?? 0);
   const { context } = message;
-  const { id, term } = turn.node;
-  const answer = { type: 'HeartbeatResp', from: id, to: message.from, term } as const;
-  send(turn, context === undefined ? answer : { ...answer, context });
+  const { id, term } = ctx.node;
+  const response = { type: 'HeartbeatResp', from: id, to: message.from, term } as const;
+  send(ctx, context === undefined ? response : { ...response, context });
 }
 
-function handleSnapshot(turn: Turn, message: Message): void {
-  const restored = restore(turn, message);
-  const index = restored ? lastIndex(turn.node.log) : turn.node.commit;
-  send(turn, {
+function handleSnapshot(ctx: RaftContext, message: Message): void {
+  const restored = restoreSnapshot(ctx, message);
+  const index = restored ? lastIndex(ctx.node.log) : ctx.node.commit;
+  send(ctx, {
     type: 'AppResp',
-    from: turn.node.id,
+    from: ctx.node.id,
     to: message.from,
-    term: turn.node.term,
+    term: ctx.node.term,
     index,
   });
 }
 
-/** Replaces log and configuration by the snapshot, unless it says nothing new. */
-function restore(turn: Turn, message: Message): boolean {
-  const { node } = turn;
+/** Replaces the log and configuration with the snapshot, unless it contains nothing new. */
+function restoreSnapshot(ctx: RaftContext, message: Message): boolean {
+  const { node } = ctx;
   const { snapshot } = message;
   if (snapshot === undefined || snapshot.index <= node.commit) return false;
   if (!isMember(snapshot.config, node.id)) {
-    note(turn, {
+    addNote(ctx, {
       kind: 'ignored',
       message: 'Snap',
       from: message.from,
@@ -198,7 +215,7 @@ function restore(turn: Turn, message: Message): boolean {
     return false;
   }
   if (hasEntry(node.log, snapshot.index, snapshot.term)) {
-    commitTo(turn, snapshot.index);
+    commitTo(ctx, snapshot.index);
     return false;
   }
   node.log = logFromSnapshot(node.log, { ...snapshot, data: null });
@@ -206,23 +223,28 @@ function restore(turn: Turn, message: Message): boolean {
   node.commit = snapshot.index;
   node.applied = snapshot.index;
   node.ready = { ...node.ready, snapshot };
-  note(turn, { kind: 'snapshot', index: snapshot.index, because: `received from ${message.from}` });
-  adoptConfiguration(turn, snapshot.config, snapshot.index);
+  addNote(ctx, {
+    kind: 'snapshot',
+    index: snapshot.index,
+    because: `received from ${message.from}`,
+  });
+  adoptConfiguration(ctx, snapshot.config, snapshot.index);
   return true;
 }
 
 /** A decision on a vote, with its reason. */
-interface VoteVerdict {
+interface VoteDecision {
   readonly granted: boolean;
   readonly because: string;
 }
 
 /** Decides on a Vote or PreVote, after etcd-io/raft raft.go (Step, MsgVote). Pure. */
-export function judgeVote(state: RaftState, message: Message): VoteVerdict {
+export function decideVote(state: RaftState, message: Message): VoteDecision {
   const { from, term = 0, index = 0, logTerm = 0 } = message;
-  const preForLater = message.type === 'PreVote' && term > state.term;
-  const free = state.vote === from || (state.vote === null && state.lead === null) || preForLater;
-  if (!free && state.options.rules.oneVotePerTerm) {
+  const isPreVoteForLaterTerm = message.type === 'PreVote' && term > state.term;
+  const canVote =
+    state.vote === from || (state.vote === null && state.lead === null) || isPreVoteForLaterTerm;
+  if (!canVote && state.options.rules.oneVotePerTerm) {
     return {
       granted: false,
       because:
@@ -231,15 +253,18 @@ export function judgeVote(state: RaftState, message: Message): VoteVerdict {
           : `${state.lead} leads term ${state.term}`,
     };
   }
-  const own = `term ${lastTerm(state.log)}, index ${lastIndex(state.log)}`;
-  const theirs = `term ${logTerm}, index ${index}`;
+  const ownLog = `term ${lastTerm(state.log)}, index ${lastIndex(state.log)}`;
+  const candidateLog = `term ${logTerm}, index ${index}`;
   return isUpToDate(state.log, index, logTerm)
-    ? { granted: true, because: `its log (${theirs}) is not behind ours (${own})` }
-    : { granted: false, because: `its log (${theirs}) is behind ours (${own})` };
+    ? { granted: true, because: `its log (${candidateLog}) is not behind ours (${ownLog})` }
+    : { granted: false, because: `its log (${candidateLog}) is behind ours (${ownLog})` };
 }
 
-/** Why a request for a vote of a higher term is not even answered; null when it is. */
-export function leaseObjection(state: RaftState, message: Message): string | null {
+/**
+ * Returns the reason for ignoring a higher-term vote request while the leader's lease holds, or
+ * null.
+ */
+export function checkLeaderLease(state: RaftState, message: Message): string | null {
   const { options, lead, electionElapsed } = state;
   const inLease = options.checkQuorum && lead !== null && electionElapsed < options.electionTick;
   if (!inLease || message.transfer === true) return null;
@@ -247,20 +272,21 @@ export function leaseObjection(state: RaftState, message: Message): string | nul
 }
 
 /** Answers a Vote or PreVote. Granting a real vote is stored and resets the election timer. */
-export function answerVote(turn: Turn, message: Message): void {
-  const { node } = turn;
+export function handleVoteRequest(ctx: RaftContext, message: Message): void {
+  const { node } = ctx;
   const pre = message.type === 'PreVote';
-  const verdict = judgeVote(node, message);
+  const decision = decideVote(node, message);
   const type = pre ? 'PreVoteResp' : 'VoteResp';
-  if (verdict.granted) {
-    // A grant carries the term asked for: a pre-candidate's future one would make us look old.
-    send(turn, { type, from: turn.node.id, to: message.from, term: message.term ?? 0 });
+  if (decision.granted) {
+    // A grant carries the requested term. With our own term, a pre-candidate would discard it as
+    // stale.
+    send(ctx, { type, from: ctx.node.id, to: message.from, term: message.term ?? 0 });
     if (!pre) {
       node.electionElapsed = 0;
       node.vote = message.from;
     }
   } else {
-    send(turn, { type, from: turn.node.id, to: message.from, term: node.term, reject: true });
+    send(ctx, { type, from: ctx.node.id, to: message.from, term: node.term, reject: true });
   }
-  note(turn, { kind: 'vote', to: message.from, pre, term: message.term ?? 0, ...verdict });
+  addNote(ctx, { kind: 'vote', to: message.from, pre, term: message.term ?? 0, ...decision });
 }

@@ -1,11 +1,11 @@
 import { AppendList } from '../../../kernel/appendList';
 import { canonicalJson } from '../../../kernel/json';
-import { lastIndex, termAt } from './log';
+import { getTermAt, lastIndex } from './log';
 import type { Entry, EventRef, Index, MemberId, RaftState, Term } from './types';
 
 /**
- * Watches nodes from outside, one change at a time, and remembers what contradicts Raft's promises
- * (Ongaro, "Consensus: Bridging Theory and Practice", figure 3.2). Costs what has changed.
+ * Checks Raft's safety properties from outside the nodes, one state change at a time (Ongaro,
+ * "Consensus: Bridging Theory and Practice", figure 3.2). The cost is proportional to what changed.
  */
 type Invariant =
   | 'Election Safety'
@@ -22,17 +22,17 @@ export interface Violation {
   readonly events: readonly EventRef[];
 }
 
-export interface RaftWitness {
+export interface RaftInvariantState {
   readonly leaders: Readonly<Record<Term, { readonly id: MemberId; readonly event: EventRef }>>;
-  /** By index: every entry ever seen there, one for each term. */
-  readonly seen: AppendList<readonly Sighting[]>;
-  /** By index: what was committed there first. Position 0 stands for index 1. */
-  readonly committed: AppendList<Sighting | null>;
+  /** For each index, every entry ever observed there, one per term. */
+  readonly seen: AppendList<readonly ObservedEntry[]>;
+  /** For each index, the entry first committed there. Position 0 is index 1. */
+  readonly committed: AppendList<ObservedEntry | null>;
   readonly violations: readonly Violation[];
-  /** Histories that operators have begun beside the first one, by their names. */
-  readonly others?: Readonly<Record<string, RaftWitness>>;
+  /** State of the lineages that operators have started besides the first, by name. */
+  readonly others?: Readonly<Record<string, RaftInvariantState>>;
 }
-interface Sighting {
+interface ObservedEntry {
   readonly term: Term;
   readonly previousTerm: Term | null;
   readonly data: unknown;
@@ -43,57 +43,80 @@ interface NodeChange {
   readonly id: MemberId;
   readonly before: RaftState | null;
   readonly after: RaftState;
-  /** The process has died or started in between: only what was durable counts. */
+  /** True if the process stopped or started in between, so only durable state counts. */
   readonly restarted: boolean;
   readonly event: EventRef;
 }
 
-export function startWitness(): RaftWitness {
+export function createInvariantState(): RaftInvariantState {
   return { leaders: {}, seen: AppendList.of(), committed: AppendList.of(), violations: [] };
 }
 
-/** The witness after one change of one node; the same reference when there was nothing to see. */
-export function witness(before: RaftWitness, change: NodeChange): RaftWitness {
+/** Checks one change of one node. Returns the same reference if there is nothing to record. */
+export function checkInvariants(
+  before: RaftInvariantState,
+  change: NodeChange,
+): RaftInvariantState {
   const { after, restarted } = change;
   const old = change.before;
-  const found: Violation[] = [];
+  const newViolations: Violation[] = [];
   let next = before;
   if (old !== null && !restarted && after.term < old.term) {
-    found.push(
-      violation('Monotonic Term', `${change.id} went from term ${old.term} back to ${after.term}`, [
-        change.event,
-      ]),
+    newViolations.push(
+      createViolation(
+        'Monotonic Term',
+        `${change.id} went from term ${old.term} back to ${after.term}`,
+        [change.event],
+      ),
     );
   }
-  // A log is a new one also where the disk has only caught up with it.
-  if (old === null || after.log.entries !== old.log.entries) next = watchLog(next, change, found);
-  if (old === null || after.commit !== old.commit) next = watchCommit(next, change, found);
+  // Compares `entries`, because `log` also changes when only the disk catches up.
+  if (old === null || after.log.entries !== old.log.entries)
+    next = checkLogInvariants(next, change, newViolations);
+  if (old === null || after.commit !== old.commit)
+    next = checkCommitInvariants(next, change, newViolations);
   if (
     after.role === 'leader' &&
     (old === null || old.role !== 'leader' || old.term !== after.term)
   ) {
-    next = watchLeader(next, change, found);
+    next = checkLeaderInvariants(next, change, newViolations);
   }
-  return found.length === 0
+  return newViolations.length === 0
     ? next
-    : { ...next, violations: [...next.violations, ...found].slice(0, MOST) };
+    : { ...next, violations: [...next.violations, ...newViolations].slice(0, MAX_VIOLATIONS) };
 }
 
 /**
- * The same for a node of the history `lineage`; '' = the first. Raft promises nothing between a cluster and one that was
- * restored from its backup, or forced out of one of its members. Whoever comes to such a history anew may begin it again.
+ * Checks a node of the given lineage; '' is the first. Raft guarantees nothing between a cluster
+ * and one restored from its backup or forced from one of its members. A node that newly enters such
+ * a lineage restarts its checks.
  */
-export function witnessIn(before: RaftWitness, lineage: string, change: NodeChange): RaftWitness {
-  if (lineage === '') return witness(before, change);
+export function checkLineageInvariants(
+  before: RaftInvariantState,
+  lineage: string,
+  change: NodeChange,
+): RaftInvariantState {
+  if (lineage === '') return checkInvariants(before, change);
   const known = change.before === null ? undefined : before.others?.[lineage];
-  const own = witness({ ...(known ?? startWitness()), violations: before.violations }, change);
-  return { ...before, violations: own.violations, others: { ...before.others, [lineage]: own } };
+  const lineageState = checkInvariants(
+    { ...(known ?? createInvariantState()), violations: before.violations },
+    change,
+  );
+  return {
+    ...before,
+    violations: lineageState.violations,
+    others: { ...before.others, [lineage]: lineageState },
+  };
 }
 
-/** More contradictions than this explain nothing further. */
-const MOST = 32;
+/** Further violations add no information. */
+const MAX_VIOLATIONS = 32;
 
-function violation(invariant: Invariant, message: string, events: readonly EventRef[]): Violation {
+function createViolation(
+  invariant: Invariant,
+  message: string,
+  events: readonly EventRef[],
+): Violation {
   return {
     invariant,
     message,
@@ -101,8 +124,15 @@ function violation(invariant: Invariant, message: string, events: readonly Event
   };
 }
 
-/** Log Matching by induction: an index and a term always stand for the same entry behind the same entry. */
-function watchLog(before: RaftWitness, change: NodeChange, found: Violation[]): RaftWitness {
+/**
+ * Log Matching by induction: an index and a term always identify the same entry with the same
+ * predecessor.
+ */
+function checkLogInvariants(
+  before: RaftInvariantState,
+  change: NodeChange,
+  newViolations: Violation[],
+): RaftInvariantState {
   const { after, event, id, restarted } = change;
   const old = change.before;
   let { seen } = before;
@@ -116,10 +146,10 @@ function watchLog(before: RaftWitness, change: NodeChange, found: Violation[]): 
     const last = lastIndex(old.log);
     if (
       lastIndex(after.log) < last ||
-      (last > after.log.snapshot.index && termAt(after.log, last) !== termAt(old.log, last))
+      (last > after.log.snapshot.index && getTermAt(after.log, last) !== getTermAt(old.log, last))
     ) {
-      found.push(
-        violation(
+      newViolations.push(
+        createViolation(
           'Leader Append-Only',
           `${id}, leader of term ${after.term}, changed its log before index ${last}`,
           [event],
@@ -127,19 +157,19 @@ function watchLog(before: RaftWitness, change: NodeChange, found: Violation[]): 
       );
     }
   }
-  for (const entry of freshEntries(old, after)) {
-    const sighting: Sighting = {
+  for (const entry of getNewEntries(old, after)) {
+    const observed: ObservedEntry = {
       term: entry.term,
-      previousTerm: termAt(after.log, entry.index - 1),
+      previousTerm: getTermAt(after.log, entry.index - 1),
       data: entry.change ?? entry.data,
       event,
     };
     const known = seen.at(entry.index - 1) ?? [];
     const same = known.find(({ term }) => term === entry.term);
-    if (same === undefined) seen = put(seen, entry.index, [...known, sighting], []);
-    else if (!matches(same, sighting)) {
-      found.push(
-        violation(
+    if (same === undefined) seen = setAtIndex(seen, entry.index, [...known, observed], []);
+    else if (!entriesMatch(same, observed)) {
+      newViolations.push(
+        createViolation(
           'Log Matching',
           `index ${entry.index} of term ${entry.term} stands for two entries`,
           [same.event, event],
@@ -150,34 +180,40 @@ function watchLog(before: RaftWitness, change: NodeChange, found: Violation[]): 
   return seen === before.seen ? before : { ...before, seen };
 }
 
-/** Entries that the new log has and the old one has not, found from the end. */
-function freshEntries(old: RaftState | null, after: RaftState): readonly Entry[] {
+/** Returns the entries that are in the new log but not the old one, searching from the end. */
+function getNewEntries(old: RaftState | null, after: RaftState): readonly Entry[] {
   const { entries } = after.log;
   if (old === null) return entries.slice();
   let from = entries.length;
   while (from > 0) {
     const entry = entries.at(from - 1);
-    if (entry === undefined || isSame(old, entry)) break;
+    if (entry === undefined || hadEntry(old, entry)) break;
     from -= 1;
   }
   return from === entries.length ? [] : entries.slice(from);
 }
 
-function isSame(old: RaftState, entry: Entry): boolean {
+function hadEntry(old: RaftState, entry: Entry): boolean {
   return (
     old.log.entries.at(entry.index - old.log.snapshot.index - 1) === entry ||
     entry.index <= old.log.snapshot.index
   );
 }
 
-function matches(a: Sighting, b: Sighting): boolean {
+function entriesMatch(a: ObservedEntry, b: ObservedEntry): boolean {
   const samePrevious =
     a.previousTerm === null || b.previousTerm === null || a.previousTerm === b.previousTerm;
   return samePrevious && (a.data === b.data || canonicalJson(a.data) === canonicalJson(b.data));
 }
 
-/** State Machine Safety: what is committed at an index is the same everywhere, for ever. */
-function watchCommit(before: RaftWitness, change: NodeChange, found: Violation[]): RaftWitness {
+/**
+ * State Machine Safety: the entry committed at an index is the same on all nodes and never changes.
+ */
+function checkCommitInvariants(
+  before: RaftInvariantState,
+  change: NodeChange,
+  newViolations: Violation[],
+): RaftInvariantState {
   const { after, event } = change;
   let { committed } = before;
   const from =
@@ -191,16 +227,16 @@ function watchCommit(before: RaftWitness, change: NodeChange, found: Violation[]
     if (entry === undefined) continue;
     const known = committed.at(index - 1) ?? null;
     if (known === null) {
-      const sighting = {
+      const observed = {
         term: entry.term,
         previousTerm: null,
         data: entry.change ?? entry.data,
         event,
       };
-      committed = put(committed, index, sighting, null);
+      committed = setAtIndex(committed, index, observed, null);
     } else if (known.term !== entry.term) {
-      found.push(
-        violation(
+      newViolations.push(
+        createViolation(
           'State Machine Safety',
           `index ${index} was committed in term ${known.term} and again in term ${entry.term}`,
           [known.event, event],
@@ -211,22 +247,26 @@ function watchCommit(before: RaftWitness, change: NodeChange, found: Violation[]
   return committed === before.committed ? before : { ...before, committed };
 }
 
-/** Election Safety, and Leader Completeness: a new leader has all that was ever committed. */
-function watchLeader(before: RaftWitness, change: NodeChange, found: Violation[]): RaftWitness {
+/** Election Safety, and Leader Completeness: a new leader has every committed entry. */
+function checkLeaderInvariants(
+  before: RaftInvariantState,
+  change: NodeChange,
+  newViolations: Violation[],
+): RaftInvariantState {
   const { after, event, id } = change;
   const known = before.leaders[after.term];
   if (known !== undefined && known.id !== id) {
-    found.push(
-      violation('Election Safety', `${known.id} and ${id} both lead term ${after.term}`, [
+    newViolations.push(
+      createViolation('Election Safety', `${known.id} and ${id} both lead term ${after.term}`, [
         known.event,
         event,
       ]),
     );
   }
-  const missing = missingCommitted(before, after);
+  const missing = findMissingCommit(before, after);
   if (missing !== null) {
-    found.push(
-      violation(
+    newViolations.push(
+      createViolation(
         'Leader Completeness',
         `${id} leads term ${after.term} without the committed entry at index ${missing.index}`,
         [missing.event, event],
@@ -238,20 +278,20 @@ function watchLeader(before: RaftWitness, change: NodeChange, found: Violation[]
     : { ...before, leaders: { ...before.leaders, [after.term]: { id, event } } };
 }
 
-/** Log Matching gives the rest once the newest committed entry is there. */
-function missingCommitted(
-  before: RaftWitness,
+/** Checks only the latest committed entry; Log Matching implies the rest. */
+function findMissingCommit(
+  before: RaftInvariantState,
   leader: RaftState,
 ): { readonly index: Index; readonly event: EventRef } | null {
   const index = before.committed.length;
   const newest = before.committed.last ?? null;
   if (newest === null || index <= leader.log.snapshot.index || newest.term > leader.term)
     return null;
-  return termAt(leader.log, index) === newest.term ? null : { index, event: newest.event };
+  return getTermAt(leader.log, index) === newest.term ? null : { index, event: newest.event };
 }
 
-/** Sets the value at an index, filling up what was never seen. */
-function put<T>(list: AppendList<T>, index: Index, value: T, filler: T): AppendList<T> {
+/** Sets the value at a log index, padding any gap with `filler`. */
+function setAtIndex<T>(list: AppendList<T>, index: Index, value: T, filler: T): AppendList<T> {
   if (index === list.length + 1) return list.append(value);
   if (index > list.length) {
     const gap = Array.from({ length: index - list.length - 1 }, () => filler);

@@ -1,38 +1,44 @@
 import { abortTransfer } from './campaign';
 import { maybeCommit } from './commit';
 import { isJoint } from './configuration';
-import { appendOwn, findConflictByTerm, firstIndex, lastIndex, type Proposal } from './log';
-import { acknowledgeRead, leaderRead, releaseWaitingReads } from './reads';
 import {
-  acknowledge,
+  appendLeaderEntries,
+  findConflictByTerm,
+  firstIndex,
+  lastIndex,
+  type Proposal,
+} from './log';
+import { acknowledgeRead, handleReadIndex, releaseWaitingReads } from './reads';
+import {
   becomeProbe,
   becomeReplicate,
   broadcastAppend,
   canBumpCommit,
   freeInflight,
+  maybeDecrementNext,
   maybeSendAppend,
+  maybeUpdateMatch,
   sendAppend,
-  stepBack,
 } from './replicate';
-import { editProgress, type MutableProgress, note, send, type Turn } from './turn';
-import type { ConfChange, MemberId, Message, Progress, RaftState, Refusal } from './types';
+import { addNote, editProgress, type MutableProgress, type RaftContext, send } from './turn';
+import type { ConfChange, MemberId, Message, Progress, RaftRefusal, RaftState } from './types';
 
-/** What a leader does with a message, after etcd-io/raft raft.go (stepLeader). */
-export function stepLeader(turn: Turn, message: Message): Refusal | null {
+/** Message handling of a leader, after etcd-io/raft raft.go (stepLeader). */
+export function stepLeader(ctx: RaftContext, message: Message): RaftRefusal | null {
   switch (message.type) {
     case 'Prop':
-      return propose(turn, message.entries ?? []);
+      return propose(ctx, message.entries ?? []);
     case 'ReadIndex':
-      leaderRead(turn, message.context ?? '', message.from);
+      handleReadIndex(ctx, message.context ?? '', message.from);
       return null;
     case 'TransferLeader':
-      beginTransfer(turn, message.from);
+      beginTransfer(ctx, message.from);
       return null;
     case 'AppResp':
-      hearAppendAnswer(turn, message);
+      handleAppendResponse(ctx, message);
       return null;
     case 'HeartbeatResp':
-      hearHeartbeatAnswer(turn, message);
+      handleHeartbeatResponse(ctx, message);
       return null;
     default:
       return null;
@@ -40,8 +46,8 @@ export function stepLeader(turn: Turn, message: Message): Refusal | null {
 }
 
 /** Appends and sends a proposal. */
-export function propose(turn: Turn, proposals: readonly Proposal[]): Refusal | null {
-  const { node } = turn;
+export function propose(ctx: RaftContext, proposals: readonly Proposal[]): RaftRefusal | null {
+  const { node } = ctx;
   if (node.progress[node.id] === undefined)
     return { error: 'dropped', because: 'this leader was removed' };
   if (node.transferee !== null) {
@@ -51,120 +57,131 @@ export function propose(turn: Turn, proposals: readonly Proposal[]): Refusal | n
   const checked = proposals.map((proposal, i): Proposal => {
     const { change, data, size } = proposal;
     if (change === undefined) return { data, size };
-    const objection = objectionToChange(node, change);
-    if (objection === null) {
+    const rejection = checkConfChange(node, change);
+    if (rejection === null) {
       node.pendingConfIndex = first + i;
       return { data, size, change };
     }
-    // A refused change is no error: an empty entry takes its place.
-    note(turn, { kind: 'ignored', message: 'Prop', from: node.id, because: objection });
+    // A rejected change is not an error: an empty entry replaces it.
+    addNote(ctx, { kind: 'ignored', message: 'Prop', from: node.id, because: rejection });
     return { data: null, size: 0 };
   });
-  appendOwn(turn, checked);
-  broadcastAppend(turn);
+  appendLeaderEntries(ctx, checked);
+  broadcastAppend(ctx);
   return null;
 }
 
-function objectionToChange(node: RaftState, change: ConfChange): string | null {
-  const leaves = change.changes.length === 0;
+function checkConfChange(node: RaftState, change: ConfChange): string | null {
+  const leavesJoint = change.changes.length === 0;
   if (node.pendingConfIndex > node.applied) {
     return `the change at ${node.pendingConfIndex} is not applied yet (applied ${node.applied})`;
   }
-  if (isJoint(node.config) && !leaves) return 'must transition out of joint config first';
-  if (!isJoint(node.config) && leaves) return 'not in joint state; refusing empty conf change';
+  if (isJoint(node.config) && !leavesJoint) return 'must transition out of joint config first';
+  if (!isJoint(node.config) && leavesJoint) return 'not in joint state; refusing empty conf change';
   return null;
 }
 
-function hearAppendAnswer(turn: Turn, message: Message): void {
-  const { node } = turn;
+function handleAppendResponse(ctx: RaftContext, message: Message): void {
+  const { node } = ctx;
   const { from, index = 0 } = message;
-  const progress = editProgress(turn, from);
+  const progress = editProgress(ctx, from);
   if (progress === undefined) return;
   progress.recentActive = true;
   if (message.reject === true) {
-    hearRefusal(turn, message, progress);
+    handleAppendRejection(ctx, message, progress);
     return;
   }
-  const isNews = acknowledge(progress, { index, event: turn.event }, node.commit);
-  if (!isNews && !(progress.match === index && progress.state === 'probe')) return;
-  advanceState(turn, from, progress, index);
-  if (maybeCommit(turn)) {
-    releaseWaitingReads(turn);
-    broadcastAppend(turn);
+  const didAdvance = maybeUpdateMatch(progress, { index, event: ctx.event }, node.commit);
+  if (!didAdvance && !(progress.match === index && progress.state === 'probe')) return;
+  advanceProgressState(ctx, from, progress, index);
+  if (maybeCommit(ctx)) {
+    releaseWaitingReads(ctx);
+    broadcastAppend(ctx);
   } else if (from !== node.id && canBumpCommit(progress, node.commit)) {
-    sendAppend(turn, from);
+    sendAppend(ctx, from);
   }
   if (from === node.id) return;
   // The window may have opened for more than one size-limited append.
-  while (maybeSendAppend(turn, from, false));
-  if (from === node.transferee && progress.match === lastIndex(node.log))
-    sendTimeoutNow(turn, from);
+  while (maybeSendAppend(ctx, from, false));
+  if (from === node.transferee && progress.match === lastIndex(node.log)) sendTimeoutNow(ctx, from);
 }
 
-function advanceState(turn: Turn, peer: MemberId, progress: MutableProgress, index: number): void {
+function advanceProgressState(
+  ctx: RaftContext,
+  peer: MemberId,
+  progress: MutableProgress,
+  index: number,
+): void {
   const before = progress.state;
   if (before === 'probe') {
     becomeReplicate(progress);
   } else if (before === 'replicate') {
     freeInflight(progress, index);
-  } else if (progress.match + 1 >= firstIndex(turn.node.log)) {
-    // Whatever snapshot the peer has applied: the log reaches it again.
+  } else if (progress.match + 1 >= firstIndex(ctx.node.log)) {
+    // Whichever snapshot the peer applied, it can now catch up from the log.
     becomeProbe(progress);
     becomeReplicate(progress);
   }
-  noteState(turn, peer, before, progress, `it has everything up to ${index}`);
+  noteProgressState(ctx, peer, before, progress, `it has everything up to ${index}`);
 }
 
-function noteState(
-  turn: Turn,
+function noteProgressState(
+  ctx: RaftContext,
   peer: MemberId,
   before: Progress['state'],
   progress: Progress,
   because: string,
 ): void {
-  if (before !== progress.state && peer !== turn.node.id) {
-    note(turn, { kind: 'progress', peer, from: before, to: progress.state, because });
+  if (before !== progress.state && peer !== ctx.node.id) {
+    addNote(ctx, { kind: 'progress', peer, from: before, to: progress.state, because });
   }
 }
 
-function hearRefusal(turn: Turn, message: Message, progress: MutableProgress): void {
+function handleAppendRejection(
+  ctx: RaftContext,
+  message: Message,
+  progress: MutableProgress,
+): void {
   const { index = 0, rejectHint = 0, logTerm = 0, from } = message;
   const hint =
-    logTerm > 0 ? findConflictByTerm(turn.node.log, rejectHint, logTerm).index : rejectHint;
-  if (!stepBack(progress, index, hint)) return;
+    logTerm > 0 ? findConflictByTerm(ctx.node.log, rejectHint, logTerm).index : rejectHint;
+  if (!maybeDecrementNext(progress, index, hint)) return;
   const before = progress.state;
   if (before === 'replicate') becomeProbe(progress);
-  noteState(turn, from, before, progress, `it refused the append anchored at ${index}`);
-  sendAppend(turn, from);
+  noteProgressState(ctx, from, before, progress, `it refused the append anchored at ${index}`);
+  sendAppend(ctx, from);
 }
 
-function hearHeartbeatAnswer(turn: Turn, message: Message): void {
-  const progress = editProgress(turn, message.from);
+function handleHeartbeatResponse(ctx: RaftContext, message: Message): void {
+  const progress = editProgress(ctx, message.from);
   if (progress === undefined) return;
   progress.recentActive = true;
   progress.paused = false;
-  if (progress.match < lastIndex(turn.node.log) || progress.state === 'probe')
-    sendAppend(turn, message.from);
-  acknowledgeRead(turn, message);
+  if (progress.match < lastIndex(ctx.node.log) || progress.state === 'probe')
+    sendAppend(ctx, message.from);
+  acknowledgeRead(ctx, message);
 }
 
-/** The host's transport could not reach a peer: what is in flight is probably lost. */
-export function reportUnreachable(turn: Turn, peer: MemberId): void {
-  const progress = editProgress(turn, peer);
+/** The host's transport could not reach a peer, so the appends in flight are probably lost. */
+export function reportUnreachable(ctx: RaftContext, peer: MemberId): void {
+  const progress = editProgress(ctx, peer);
   if (progress?.state !== 'replicate') return;
   becomeProbe(progress);
-  noteState(turn, peer, 'replicate', progress, 'it cannot be reached');
+  noteProgressState(ctx, peer, 'replicate', progress, 'it cannot be reached');
 }
 
-/** The host's transport says how sending a snapshot ended; either way one waits for an answer or a heartbeat. */
-export function reportSnapshot(turn: Turn, peer: MemberId, ok: boolean): void {
-  const progress = editProgress(turn, peer);
+/**
+ * The host's transport reports the result of sending a snapshot. Either way, the leader pauses
+ * until an append or heartbeat response arrives.
+ */
+export function reportSnapshot(ctx: RaftContext, peer: MemberId, ok: boolean): void {
+  const progress = editProgress(ctx, peer);
   if (progress?.state !== 'snapshot') return;
   if (!ok) progress.pendingSnapshot = 0;
   becomeProbe(progress);
   progress.paused = true;
-  noteState(
-    turn,
+  noteProgressState(
+    ctx,
     peer,
     'snapshot',
     progress,
@@ -173,10 +190,10 @@ export function reportSnapshot(turn: Turn, peer: MemberId, ok: boolean): void {
 }
 
 /** Leadership transfer, after etcd-io/raft raft.go (MsgTransferLeader). */
-function beginTransfer(turn: Turn, to: MemberId): void {
-  const { node } = turn;
+function beginTransfer(ctx: RaftContext, to: MemberId): void {
+  const { node } = ctx;
   const progress = node.progress[to];
-  const objection =
+  const rejection =
     progress === undefined
       ? `${to} is unknown`
       : progress.learner
@@ -184,23 +201,23 @@ function beginTransfer(turn: Turn, to: MemberId): void {
         : node.transferee === to
           ? `a transfer to ${to} is under way`
           : '';
-  if (objection !== '') {
-    note(turn, { kind: 'transfer', to, outcome: 'ignored', because: objection });
+  if (rejection !== '') {
+    addNote(ctx, { kind: 'transfer', to, outcome: 'ignored', because: rejection });
     return;
   }
-  if (node.transferee !== null) abortTransfer(turn, `replaced by ${to}`);
+  if (node.transferee !== null) abortTransfer(ctx, `replaced by ${to}`);
   if (to === node.id) {
-    note(turn, { kind: 'transfer', to, outcome: 'ignored', because: `${to} leads already` });
+    addNote(ctx, { kind: 'transfer', to, outcome: 'ignored', because: `${to} leads already` });
     return;
   }
-  // It has one election timeout to succeed.
+  // The transfer has one election timeout to succeed.
   node.electionElapsed = 0;
   node.transferee = to;
-  note(turn, { kind: 'transfer', to, outcome: 'begun', because: 'asked for' });
-  if (progress?.match === lastIndex(node.log)) sendTimeoutNow(turn, to);
-  else sendAppend(turn, to);
+  addNote(ctx, { kind: 'transfer', to, outcome: 'begun', because: 'asked for' });
+  if (progress?.match === lastIndex(node.log)) sendTimeoutNow(ctx, to);
+  else sendAppend(ctx, to);
 }
 
-function sendTimeoutNow(turn: Turn, to: MemberId): void {
-  send(turn, { type: 'TimeoutNow', from: turn.node.id, to, term: turn.node.term });
+function sendTimeoutNow(ctx: RaftContext, to: MemberId): void {
+  send(ctx, { type: 'TimeoutNow', from: ctx.node.id, to, term: ctx.node.term });
 }

@@ -1,5 +1,5 @@
 import { assert } from '../../../kernel/assert';
-import { note, send, type Turn } from './turn';
+import { addNote, type RaftContext, send } from './turn';
 import type { ConfChange, Entry, Index, RaftLog, Snapshot, Term } from './types';
 
 /** The log as pure functions; rules after etcd-io/raft log.go and log_unstable.go. */
@@ -16,18 +16,21 @@ export function lastTerm(log: RaftLog): Term {
   return log.entries.last?.term ?? log.snapshot.term;
 }
 
-/** Term of an entry; null when it is compacted away or not there yet. */
-export function termAt(log: RaftLog, index: Index): Term | null {
+/** Returns an entry's term, or null if it is compacted or does not exist yet. */
+export function getTermAt(log: RaftLog, index: Index): Term | null {
   if (index === log.snapshot.index) return log.snapshot.term;
   return log.entries.at(index - log.snapshot.index - 1)?.term ?? null;
 }
 
 export function hasEntry(log: RaftLog, index: Index, term: Term): boolean {
-  return termAt(log, index) === term;
+  return getTermAt(log, index) === term;
 }
 
-/** Entries from `from` to `to`, both included, within `maxSize` bytes but one at least. */
-export function entriesBetween(
+/**
+ * Returns the entries from `from` to `to` inclusive, limited to `maxSize` bytes but always at least
+ * one.
+ */
+export function sliceEntries(
   log: RaftLog,
   from: Index,
   to: Index,
@@ -35,32 +38,35 @@ export function entriesBetween(
 ): readonly Entry[] {
   const start = from - log.snapshot.index - 1;
   const end = Math.min(to, lastIndex(log)) - log.snapshot.index;
-  if (end <= start) return NONE;
+  if (end <= start) return NO_ENTRIES;
   const all = log.entries.slice(start, end);
   if (maxSize === Number.POSITIVE_INFINITY) return all;
   let size = 0;
-  const fitting = all.findIndex((entry, position) => {
-    size += Math.max(entry.size, EMPTY_ENTRY);
+  const firstOverLimit = all.findIndex((entry, position) => {
+    size += Math.max(entry.size, EMPTY_ENTRY_BYTES);
     return position > 0 && size > maxSize;
   });
-  return fitting < 0 ? all : all.slice(0, fitting);
+  return firstOverLimit < 0 ? all : all.slice(0, firstOverLimit);
 }
 
-const NONE: readonly Entry[] = [];
-/** Bytes of an entry without data: `limitSize` (etcd-io/raft, util.go) counts its type, term and index, too. */
-const EMPTY_ENTRY = 6;
+const NO_ENTRIES: readonly Entry[] = [];
+/**
+ * Size of an entry without data: `limitSize` (etcd-io/raft, util.go) also counts its type, term and
+ * index.
+ */
+const EMPTY_ENTRY_BYTES = 6;
 
 /** Whether a log that ends with (index, term) is at least as new as this one: the term decides, then the length. */
 export function isUpToDate(log: RaftLog, index: Index, term: Term): boolean {
-  const own = lastTerm(log);
-  return term > own || (term === own && index >= lastIndex(log));
+  const ownTerm = lastTerm(log);
+  return term > ownTerm || (term === ownTerm && index >= lastIndex(log));
 }
 
 export function appendEntries(log: RaftLog, entries: readonly Entry[]): RaftLog {
   return entries.length === 0 ? log : { ...log, entries: log.entries.append(...entries) };
 }
 
-/** Cuts the log before `from`, because another leader's entries stand there. */
+/** Removes the entries from `from` on, because they conflict with the leader's. */
 export function truncateFrom(log: RaftLog, from: Index): RaftLog {
   assert(from > log.snapshot.index, 'a compacted entry is never overwritten');
   return {
@@ -79,8 +85,8 @@ export function findConflict(log: RaftLog, entries: readonly Entry[]): Index {
 }
 
 /**
- * The largest index not above `index` whose term is not above `term`: what a follower can still share
- * with a leader. Its term is null when it is compacted away.
+ * Returns the largest index up to `index` whose term is at most `term`: the last entry that a
+ * follower may share with the leader. The term is null if that entry is compacted.
  */
 export function findConflictByTerm(
   log: RaftLog,
@@ -88,13 +94,13 @@ export function findConflictByTerm(
   term: Term,
 ): { readonly index: Index; readonly term: Term | null } {
   for (let at = index; at > 0; at -= 1) {
-    const own = termAt(log, at);
-    if (own === null || own <= term) return { index: at, term: own };
+    const ownTerm = getTermAt(log, at);
+    if (ownTerm === null || ownTerm <= term) return { index: at, term: ownTerm };
   }
   return { index: 0, term: 0 };
 }
 
-/** The log that a snapshot leaves: nothing but the snapshot. */
+/** Returns a log that contains only the snapshot. */
 export function logFromSnapshot(log: RaftLog, snapshot: Snapshot): RaftLog {
   return { snapshot, entries: log.entries.truncate(0), stable: log.stable };
 }
@@ -105,7 +111,7 @@ export function compactTo(
   index: Index,
   snapshot: Omit<Snapshot, 'index' | 'term'>,
 ): RaftLog {
-  const term = termAt(log, index);
+  const term = getTermAt(log, index);
   assert(term !== null, 'only entries that are there can be compacted');
   return {
     snapshot: { ...snapshot, index, term },
@@ -114,16 +120,18 @@ export function compactTo(
   };
 }
 
-/** What a leader appends: an entry without place and term. */
+/** An entry before the leader assigns its index and term. */
 export interface Proposal {
   readonly data: unknown;
   readonly size: number;
   readonly change?: ConfChange;
 }
 
-/** Appends to the leader's own log; its own acknowledgement follows when its disk is done. */
-export function appendOwn(turn: Turn, proposals: readonly Proposal[]): void {
-  const { node } = turn;
+/**
+ * Appends to the leader's log. The leader acknowledges the entries to itself once they are on disk.
+ */
+export function appendLeaderEntries(ctx: RaftContext, proposals: readonly Proposal[]): void {
+  const { node } = ctx;
   const first = lastIndex(node.log) + 1;
   const entries: Entry[] = proposals.map((proposal, i) => ({
     ...proposal,
@@ -132,6 +140,6 @@ export function appendOwn(turn: Turn, proposals: readonly Proposal[]): void {
   }));
   node.log = appendEntries(node.log, entries);
   const last = lastIndex(node.log);
-  note(turn, { kind: 'append', first, last, term: node.term });
-  send(turn, { type: 'AppResp', from: turn.node.id, to: node.id, term: node.term, index: last });
+  addNote(ctx, { kind: 'append', first, last, term: node.term });
+  send(ctx, { type: 'AppResp', from: ctx.node.id, to: node.id, term: node.term, index: last });
 }

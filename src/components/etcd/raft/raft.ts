@@ -1,11 +1,18 @@
 import { unreachable } from '../../../kernel/assert';
-import { changeRole, fire, hup, noteLead, tick } from './campaign';
-import { applyMembershipChange, freshProgress } from './configuration';
-import { answerVote, leaseObjection, stepFollower } from './follower';
+import { changeRole, fireRoleEvent, hup, noteLeaderChange, tick } from './campaign';
+import { applyMembershipChange, createProgressMap } from './configuration';
+import { checkLeaderLease, handleVoteRequest, stepFollower } from './follower';
 import { propose, reportSnapshot, reportUnreachable, stepLeader } from './leader';
-import { compactTo, entriesBetween, hasEntry, lastIndex } from './log';
-import { drawTimeout } from './roles';
-import { closeTurn, draftOf, note, openTurn, send, type Turn } from './turn';
+import { compactTo, hasEntry, lastIndex, sliceEntries } from './log';
+import { randomizeElectionTimeout } from './roles';
+import {
+  addNote,
+  createRaftContext,
+  createRaftDraft,
+  finishRaftStep,
+  type RaftContext,
+  send,
+} from './turn';
 import type {
   Configuration,
   Entry,
@@ -20,18 +27,18 @@ import type {
   RaftLog,
   RaftOptions,
   RaftOutcome,
+  RaftRefusal,
   RaftState,
   Ready,
-  Refusal,
 } from './types';
 
 /**
- * etcd's Raft node as a pure library: `step` an input, `takeReady` what is to be done, apply, repeat.
- * Rules: etcd-io/raft. See README.md.
+ * etcd's Raft node as a pure library. The host calls `step` with an input, takes the resulting work
+ * with `takeReady`, applies it and repeats. The rules follow etcd-io/raft. See README.md.
  */
 
-/** What a node knows when it starts: exactly what was durable. */
-interface Durable {
+/** The state that a node starts from: exactly what was durable. */
+interface DurableState {
   readonly id: MemberId;
   readonly options: RaftOptions;
   readonly hardState: HardState;
@@ -39,12 +46,12 @@ interface Durable {
   /** Configuration at `applied`. */
   readonly config: Configuration;
   readonly applied: Index;
-  /** Draw counter to go on from, so that a restart draws fresh timeouts. */
+  /** Random number counter to continue from, so that a restart gets new timeouts. */
   readonly draws?: number;
 }
 
-/** A node as it starts or restarts: follower, without leader. */
-export function createRaft(durable: Durable): RaftState {
+/** Creates a starting or restarting node: a follower with no known leader. */
+export function createRaft(durable: DurableState): RaftState {
   const { id, options, hardState, log, config, applied } = durable;
   const last = lastIndex(log);
   const state: RaftState = {
@@ -61,7 +68,7 @@ export function createRaft(durable: Durable): RaftState {
     commit: Math.max(hardState.commit, applied),
     applied,
     config,
-    progress: freshProgress(id, config, last),
+    progress: createProgressMap(id, config, last),
     votes: {},
     electionElapsed: 0,
     heartbeatElapsed: 0,
@@ -70,13 +77,13 @@ export function createRaft(durable: Durable): RaftState {
     pendingConfIndex: 0,
     reads: [],
     waitingReads: [],
-    ready: NOTHING_READY,
+    ready: EMPTY_READY,
   };
-  return { ...state, ...drawTimeout(state) };
+  return { ...state, ...randomizeElectionTimeout(state) };
 }
 
-/** What the host has to do, after etcd-io/raft rawnode.go (Ready, HasReady, MustSync). */
-const NOTHING_READY: PendingReady = {
+/** Ready handling follows etcd-io/raft rawnode.go (Ready, HasReady, MustSync). */
+const EMPTY_READY: PendingReady = {
   messages: [],
   afterAppend: [],
   readStates: [],
@@ -98,19 +105,22 @@ export function hasReady(state: RaftState): boolean {
   );
 }
 
-/** Takes what has piled up. A host takes the next one only when its disk has done with this one. `isOwn` as for `step`. */
+/**
+ * Takes the accumulated output. The host must finish its disk write before it takes the next Ready.
+ * `isDraft` is as for `step`.
+ */
 export function takeReady(
   state: RaftState,
-  isOwn = false,
+  isDraft = false,
 ): { readonly state: RaftState; readonly ready: Ready } {
   const { ready, saved, term, vote, commit } = state;
   const last = lastIndex(state.log);
-  const entries = entriesBetween(state.log, state.offered + 1, last);
+  const entries = sliceEntries(state.log, state.offered + 1, last);
   const hardState: HardState = { term, vote, commit };
-  const taken: RaftDraft = isOwn ? state : draftOf(state);
+  const taken: RaftDraft = isDraft ? state : createRaftDraft(state);
   taken.offered = last;
   taken.saved = hardState;
-  taken.ready = NOTHING_READY;
+  taken.ready = EMPTY_READY;
   return {
     state: taken,
     ready: {
@@ -127,144 +137,147 @@ export function takeReady(
 }
 
 /** Committed entries that the host has not applied yet. */
-export function entriesToApply(state: RaftState): readonly Entry[] {
+export function getEntriesToApply(state: RaftState): readonly Entry[] {
   return state.commit > state.applied
-    ? entriesBetween(state.log, state.applied + 1, state.commit)
-    : NONE;
+    ? sliceEntries(state.log, state.applied + 1, state.commit)
+    : NO_ENTRIES;
 }
 
-const NONE: readonly Entry[] = [];
+const NO_ENTRIES: readonly Entry[] = [];
 
 /**
- * One input to a node: the next state, the reasons, and whether the input was refused. Pure, unless the state is the
- * caller's own copy: that one is changed in place.
+ * Handles one input and returns the next state, the notes and any refusal. It is pure unless
+ * `isDraft` says that the state is the caller's private copy, which is changed in place.
  */
 export function step(
   state: RaftState,
   input: RaftInput,
   event: EventRef,
-  isOwn = false,
+  isDraft = false,
 ): RaftOutcome {
-  const turn = openTurn(state, event, isOwn);
-  const refusal = handle(turn, input);
-  return { state: closeTurn(turn), notes: turn.notes, refusal };
+  const ctx = createRaftContext(state, event, isDraft);
+  const refusal = handleInput(ctx, input);
+  return { state: finishRaftStep(ctx), notes: ctx.notes, refusal };
 }
 
-function handle(turn: Turn, input: RaftInput): Refusal | null {
-  const { node } = turn;
+function handleInput(ctx: RaftContext, input: RaftInput): RaftRefusal | null {
+  const { node } = ctx;
   switch (input.type) {
     case 'message':
-      return stepMessage(turn, input.message);
+      return stepMessage(ctx, input.message);
     case 'tick':
-      tick(turn);
+      tick(ctx);
       return null;
     case 'campaign':
-      hup(turn, false);
+      hup(ctx, false);
       return null;
     case 'fire':
-      fire(turn, input.event);
+      fireRoleEvent(ctx, input.event);
       return null;
     case 'propose':
-      return proposeHere(turn, { data: input.data, size: input.size });
+      return proposeLocally(ctx, { data: input.data, size: input.size });
     case 'proposeConfChange':
-      return proposeHere(turn, { data: null, size: 0, change: input.change });
+      return proposeLocally(ctx, { data: null, size: 0, change: input.change });
     case 'readIndex':
-      stepRole(turn, { type: 'ReadIndex', from: node.id, to: node.id, context: input.context });
+      stepRole(ctx, { type: 'ReadIndex', from: node.id, to: node.id, context: input.context });
       return null;
     case 'transferLeader':
-      stepRole(turn, { type: 'TransferLeader', from: input.to, to: node.id });
+      stepRole(ctx, { type: 'TransferLeader', from: input.to, to: node.id });
       return null;
     case 'forgetLeader':
-      forgetLeader(turn);
+      forgetLeader(ctx);
       return null;
     case 'reportUnreachable':
-      if (node.role === 'leader') reportUnreachable(turn, input.peer);
+      if (node.role === 'leader') reportUnreachable(ctx, input.peer);
       return null;
     case 'reportSnapshot':
-      if (node.role === 'leader') reportSnapshot(turn, input.peer, input.ok);
+      if (node.role === 'leader') reportSnapshot(ctx, input.peer, input.ok);
       return null;
     case 'stored':
-      stored(turn, input.index, input.term);
+      markStable(ctx, input.index, input.term);
       return null;
     case 'applied':
-      applied(turn, input.to, input.rejected);
+      markApplied(ctx, input.to, input.rejected);
       return null;
     case 'compact':
       node.log = compactTo(node.log, input.index, { config: node.config, data: input.data });
       node.offered = Math.max(node.offered, input.index);
       return null;
     case 'setOptions':
-      setOptions(turn, input.options);
+      setOptions(ctx, input.options);
       return null;
     default:
       return unreachable(input);
   }
 }
 
-function proposeHere(turn: Turn, proposal: Parameters<typeof propose>[1][number]): Refusal | null {
-  const { node } = turn;
-  if (node.role === 'leader') return propose(turn, [proposal]);
+function proposeLocally(
+  ctx: RaftContext,
+  proposal: Parameters<typeof propose>[1][number],
+): RaftRefusal | null {
+  const { node } = ctx;
+  if (node.role === 'leader') return propose(ctx, [proposal]);
   const entry = { ...proposal, term: 0, index: 0 };
-  return stepFollower(turn, { type: 'Prop', from: node.id, to: node.id, entries: [entry] });
+  return stepFollower(ctx, { type: 'Prop', from: node.id, to: node.id, entries: [entry] });
 }
 
-/** The term rule comes before anything else (etcd-io/raft raft.go, Step). */
-function stepMessage(turn: Turn, message: Message): Refusal | null {
+/** The term check comes before all other handling (etcd-io/raft raft.go, Step). */
+function stepMessage(ctx: RaftContext, message: Message): RaftRefusal | null {
   const term = message.term ?? 0;
-  if (term > turn.node.term && !meetHigherTerm(turn, message, term)) return null;
-  if (term !== 0 && term < turn.node.term) {
-    meetLowerTerm(turn, message);
+  if (term > ctx.node.term && !handleHigherTerm(ctx, message, term)) return null;
+  if (term !== 0 && term < ctx.node.term) {
+    handleLowerTerm(ctx, message);
     return null;
   }
   if (message.type === 'Vote' || message.type === 'PreVote') {
-    answerVote(turn, message);
+    handleVoteRequest(ctx, message);
     return null;
   }
-  return stepRole(turn, message);
+  return stepRole(ctx, message);
 }
 
-function stepRole(turn: Turn, message: Message): Refusal | null {
-  return turn.node.role === 'leader' ? stepLeader(turn, message) : stepFollower(turn, message);
+function stepRole(ctx: RaftContext, message: Message): RaftRefusal | null {
+  return ctx.node.role === 'leader' ? stepLeader(ctx, message) : stepFollower(ctx, message);
 }
 
 /** Returns whether the message is still to be handled. */
-function meetHigherTerm(turn: Turn, message: Message, term: number): boolean {
+function handleHigherTerm(ctx: RaftContext, message: Message, term: number): boolean {
   const { type, from } = message;
   if (type === 'Vote' || type === 'PreVote') {
-    const objection = leaseObjection(turn.node, message);
-    if (objection !== null) {
-      note(turn, { kind: 'ignored', message: type, from, because: objection });
+    const leaseReason = checkLeaderLease(ctx.node, message);
+    if (leaseReason !== null) {
+      addNote(ctx, { kind: 'ignored', message: type, from, because: leaseReason });
       return false;
     }
   }
-  // A pre-vote asks about a future term; nobody is in it yet.
+  // A pre-vote is about a future term that no node has entered yet.
   if (type === 'PreVote' || (type === 'PreVoteResp' && message.reject !== true)) return true;
-  const leads = type === 'App' || type === 'Heartbeat' || type === 'Snap';
+  const isFromLeader = type === 'App' || type === 'Heartbeat' || type === 'Snap';
   changeRole(
-    turn,
-    { type: 'HIGHER_TERM', term, lead: leads ? from : null },
+    ctx,
+    { type: 'HIGHER_TERM', term, lead: isFromLeader ? from : null },
     `${type} of ${from} is of term ${term}`,
   );
   return true;
 }
 
-function meetLowerTerm(turn: Turn, message: Message): void {
-  const { node } = turn;
+function handleLowerTerm(ctx: RaftContext, message: Message): void {
+  const { node } = ctx;
   const { type, from } = message;
-  const frees = node.options.checkQuorum || node.options.preVote;
-  if (frees && (type === 'Heartbeat' || type === 'App')) {
-    // Tells a leader of an old term, and frees a member that is stuck at a higher one.
-    send(turn, { type: 'AppResp', from: turn.node.id, to: from, term: node.term });
+  const answersStaleLeader = node.options.checkQuorum || node.options.preVote;
+  if (answersStaleLeader && (type === 'Heartbeat' || type === 'App')) {
+    // The response informs a stale leader, and frees a member that is stuck at a higher term.
+    send(ctx, { type: 'AppResp', from: ctx.node.id, to: from, term: node.term });
   } else if (type === 'PreVote') {
-    send(turn, {
+    send(ctx, {
       type: 'PreVoteResp',
-      from: turn.node.id,
+      from: ctx.node.id,
       to: from,
       term: node.term,
       reject: true,
     });
   }
-  note(turn, {
+  addNote(ctx, {
     kind: 'ignored',
     message: type,
     from,
@@ -272,39 +285,39 @@ function meetLowerTerm(turn: Turn, message: Message): void {
   });
 }
 
-function forgetLeader(turn: Turn): void {
-  const { node } = turn;
+function forgetLeader(ctx: RaftContext): void {
+  const { node } = ctx;
   if (node.role !== 'follower' || node.options.readOnly === 'lease' || node.lead === null) return;
   const before = node.lead;
   node.lead = null;
-  noteLead(turn, before);
+  noteLeaderChange(ctx, before);
 }
 
-function stored(turn: Turn, index: Index, term: number): void {
-  const { node } = turn;
+function markStable(ctx: RaftContext, index: Index, term: number): void {
+  const { node } = ctx;
   if (hasEntry(node.log, index, term) && index > node.log.stable)
     node.log = { ...node.log, stable: index };
 }
 
-/** What the host has applied; changes of membership in it take effect now. */
-function applied(turn: Turn, to: Index, rejected?: readonly Index[]): void {
-  const from = turn.node.applied + 1;
-  const entries = entriesBetween(turn.node.log, from, to);
-  turn.node.applied = Math.max(turn.node.applied, to);
+/** Records what the host has applied. Configuration changes in that range take effect now. */
+function markApplied(ctx: RaftContext, to: Index, rejected?: readonly Index[]): void {
+  const from = ctx.node.applied + 1;
+  const entries = sliceEntries(ctx.node.log, from, to);
+  ctx.node.applied = Math.max(ctx.node.applied, to);
   for (const { change, index } of entries) {
     if (change !== undefined && !rejected?.includes(index))
-      applyMembershipChange(turn, change, index);
+      applyMembershipChange(ctx, change, index);
   }
-  const { node } = turn;
+  const { node } = ctx;
   if (node.role === 'leader' && node.config.autoLeave && node.applied >= node.pendingConfIndex) {
-    propose(turn, [
+    propose(ctx, [
       { data: null, size: 0, change: { version: 2, transition: 'auto', changes: [] } },
     ]);
   }
 }
 
-function setOptions(turn: Turn, options: Partial<RaftState['options']>): void {
-  const { node } = turn;
+function setOptions(ctx: RaftContext, options: Partial<RaftState['options']>): void {
+  const { node } = ctx;
   node.options = { ...node.options, ...options };
-  if (options.timeout !== undefined) Object.assign(node, drawTimeout({ ...node }));
+  if (options.timeout !== undefined) Object.assign(node, randomizeElectionTimeout({ ...node }));
 }

@@ -1,58 +1,58 @@
-import { hasCommittedOwnTerm, voteResult } from './commit';
+import { getVoteResult, hasCommittedOwnTerm } from './commit';
 import { broadcastHeartbeat } from './replicate';
-import { note, send, type Turn } from './turn';
+import { addNote, type RaftContext, send } from './turn';
 import type { EventRef, MemberId, Message, PendingRead } from './types';
 
 /** Linearizable reads, after etcd-io/raft raft.go (MsgReadIndex) and read_only.go. */
 
-/** A read asked for at the leader, by a client of its own or by a follower. */
-export function leaderRead(turn: Turn, context: string, from: MemberId): void {
-  const { node } = turn;
-  if (isSingleton(turn)) {
-    answerRead(turn, { context, index: node.commit, from, acks: [] });
+/** Handles a read request at the leader, from a local client or a follower. */
+export function handleReadIndex(ctx: RaftContext, context: string, from: MemberId): void {
+  const { node } = ctx;
+  if (isSingleton(ctx)) {
+    answerRead(ctx, { context, index: node.commit, from, acks: [] });
     return;
   }
   if (!hasCommittedOwnTerm(node)) {
     node.waitingReads = [...node.waitingReads, { type: 'ReadIndex', from, to: node.id, context }];
     return;
   }
-  confirm(turn, context, from);
+  confirmLeadership(ctx, context, from);
 }
 
-function confirm(turn: Turn, context: string, from: MemberId): void {
-  const { node } = turn;
+function confirmLeadership(ctx: RaftContext, context: string, from: MemberId): void {
+  const { node } = ctx;
   const read: PendingRead = {
     context,
     index: node.commit,
     from,
-    acks: [{ id: node.id, event: turn.event }],
+    acks: [{ id: node.id, event: ctx.event }],
   };
   if (node.options.readOnly === 'lease') {
-    answerRead(turn, read);
+    answerRead(ctx, read);
     return;
   }
   if (!node.reads.some((pending) => pending.context === context))
     node.reads = [...node.reads, read];
-  broadcastHeartbeat(turn, context);
+  broadcastHeartbeat(ctx, context);
 }
 
-function isSingleton(turn: Turn): boolean {
-  const { voters, outgoing } = turn.node.config;
+function isSingleton(ctx: RaftContext): boolean {
+  const { voters, outgoing } = ctx.node.config;
   return voters.length === 1 && outgoing.length === 0;
 }
 
-/** The leader has committed in its term: the reads that waited for that begin now. */
-export function releaseWaitingReads(turn: Turn): void {
-  const { node } = turn;
+/** Starts the reads that waited for the leader's first commit in its term. */
+export function releaseWaitingReads(ctx: RaftContext): void {
+  const { node } = ctx;
   if (node.waitingReads.length === 0 || !hasCommittedOwnTerm(node)) return;
   const waiting = node.waitingReads;
   node.waitingReads = [];
-  for (const { context = '', from } of waiting) confirm(turn, context, from);
+  for (const { context = '', from } of waiting) confirmLeadership(ctx, context, from);
 }
 
-/** A heartbeat's answer confirms a read and every one before it. */
-export function acknowledgeRead(turn: Turn, message: Message): void {
-  const { node } = turn;
+/** A heartbeat response confirms a read and all earlier ones. */
+export function acknowledgeRead(ctx: RaftContext, message: Message): void {
+  const { node } = ctx;
   const { context, from } = message;
   if (node.options.readOnly !== 'safe' || context === undefined || context === '') return;
   const position = node.reads.findIndex((read) => read.context === context);
@@ -60,27 +60,27 @@ export function acknowledgeRead(turn: Turn, message: Message): void {
   if (read === undefined) return;
   const acks = read.acks.some(({ id }) => id === from)
     ? read.acks
-    : [...read.acks, { id: from, event: turn.event }];
+    : [...read.acks, { id: from, event: ctx.event }];
   const confirmed = { ...read, acks };
   const won =
-    voteResult(node.config, (id) => acks.some((ack) => ack.id === id) || undefined) === 'won';
+    getVoteResult(node.config, (id) => acks.some((ack) => ack.id === id) || undefined) === 'won';
   if (!won) {
     node.reads = node.reads.with(position, confirmed);
     return;
   }
   const done = [...node.reads.slice(0, position), confirmed];
   node.reads = node.reads.slice(position + 1);
-  for (const one of done) answerRead(turn, { ...one, acks });
+  for (const pendingRead of done) answerRead(ctx, { ...pendingRead, acks });
 }
 
-function answerRead(turn: Turn, read: PendingRead): void {
-  const { node } = turn;
+function answerRead(ctx: RaftContext, read: PendingRead): void {
+  const { node } = ctx;
   const causes = read.acks.map(({ event }) => event).filter((event) => event >= 0);
-  if (read.from === node.id) readReady(turn, read.context, read.index, causes);
+  if (read.from === node.id) addReadState(ctx, read.context, read.index, causes);
   else
-    send(turn, {
+    send(ctx, {
       type: 'ReadIndexResp',
-      from: turn.node.id,
+      from: ctx.node.id,
       to: read.from,
       term: node.term,
       index: read.index,
@@ -88,15 +88,15 @@ function answerRead(turn: Turn, read: PendingRead): void {
     });
 }
 
-/** A read of this node's own client knows its index. */
-export function readReady(
-  turn: Turn,
+/** Reports the read index of a local client's read to the host. */
+export function addReadState(
+  ctx: RaftContext,
   context: string,
   index: number,
   causes: readonly EventRef[],
 ): void {
-  const { node } = turn;
-  note(turn, { kind: 'read', context, index, causes });
+  const { node } = ctx;
+  addNote(ctx, { kind: 'read', context, index, causes });
   node.ready = {
     ...node.ready,
     readStates: [...node.ready.readStates, { context, index, causes }],

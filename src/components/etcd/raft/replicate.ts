@@ -1,62 +1,67 @@
-import { entriesBetween, lastIndex, termAt } from './log';
-import { editProgress, type MutableProgress, note, send, type Turn } from './turn';
+import { getTermAt, lastIndex, sliceEntries } from './log';
+import { addNote, editProgress, type MutableProgress, type RaftContext, send } from './turn';
 import type { EventRef, Index, MemberId, Progress, RaftState, Snapshot } from './types';
 
-/** What a leader sends, after etcd-io/raft raft.go (maybeSendAppend, bcastAppend, sendHeartbeat). */
+/**
+ * Log replication by the leader, after etcd-io/raft raft.go (maybeSendAppend, bcastAppend,
+ * sendHeartbeat).
+ */
 
 const NO_ENTRIES: readonly [] = [];
 
-/** Everybody that the leader replicates to. */
-function peers(state: RaftState): MemberId[] {
+function getPeerIds(state: RaftState): MemberId[] {
   return Object.keys(state.progress).filter((id) => id !== state.id);
 }
 
-export function broadcastAppend(turn: Turn): void {
-  for (const id of peers(turn.node)) sendAppend(turn, id);
+export function broadcastAppend(ctx: RaftContext): void {
+  for (const id of getPeerIds(ctx.node)) sendAppend(ctx, id);
 }
 
 /** Sends what the peer lacks, or an empty append that carries the commit index. */
-export function sendAppend(turn: Turn, to: MemberId): void {
-  maybeSendAppend(turn, to, true);
+export function sendAppend(ctx: RaftContext, to: MemberId): void {
+  maybeSendAppend(ctx, to, true);
 }
 
 /** Returns whether something was sent. */
-export function maybeSendAppend(turn: Turn, to: MemberId, ifEmpty: boolean): boolean {
-  const { node } = turn;
-  const progress = editProgress(turn, to);
+export function maybeSendAppend(ctx: RaftContext, to: MemberId, sendIfEmpty: boolean): boolean {
+  const { node } = ctx;
+  const progress = editProgress(ctx, to);
   if (progress === undefined || isPaused(progress)) return false;
-  const anchor = progress.next - 1;
-  const anchorTerm = termAt(node.log, anchor);
-  if (anchorTerm === null) return maybeSendSnapshot(turn, to);
-  // A full window lets only empty appends through, so that an answer can open it again.
-  const full =
+  const prevLogIndex = progress.next - 1;
+  const prevLogTerm = getTermAt(node.log, prevLogIndex);
+  if (prevLogTerm === null) return maybeSendSnapshot(ctx, to);
+  // With a full window only empty appends are sent, so that a response can reopen it.
+  const isWindowFull =
     progress.state === 'replicate' && progress.inflight.length >= node.options.maxInflight;
-  const entries = full
+  const entries = isWindowFull
     ? NO_ENTRIES
-    : entriesBetween(node.log, progress.next, lastIndex(node.log), node.options.maxSizePerMsg);
-  if (entries.length === 0 && !ifEmpty) return false;
-  send(turn, {
+    : sliceEntries(node.log, progress.next, lastIndex(node.log), node.options.maxSizePerMsg);
+  if (entries.length === 0 && !sendIfEmpty) return false;
+  send(ctx, {
     type: 'App',
-    from: turn.node.id,
+    from: ctx.node.id,
     to,
     term: node.term,
-    index: anchor,
-    logTerm: anchorTerm,
+    index: prevLogIndex,
+    logTerm: prevLogTerm,
     entries,
     commit: node.commit,
   });
-  noteSent(progress, entries.length, node.options.maxInflight);
+  recordSentEntries(progress, entries.length, node.options.maxInflight);
   progress.sentCommit = node.commit;
   return true;
 }
 
-/** The entry that the peer needs is compacted: it gets a snapshot, if it was heard lately. */
-function maybeSendSnapshot(turn: Turn, to: MemberId): boolean {
-  const { node } = turn;
-  const progress = editProgress(turn, to);
+/**
+ * Sends a snapshot because the entry that the peer needs is compacted, but only if the peer was
+ * recently active.
+ */
+function maybeSendSnapshot(ctx: RaftContext, to: MemberId): boolean {
+  const { node } = ctx;
+  const progress = editProgress(ctx, to);
   if (progress === undefined || !progress.recentActive) return false;
-  const snapshot = currentSnapshot(node);
-  note(turn, {
+  const snapshot = createSnapshot(node);
+  addNote(ctx, {
     kind: 'progress',
     peer: to,
     from: progress.state,
@@ -64,29 +69,37 @@ function maybeSendSnapshot(turn: Turn, to: MemberId): boolean {
     because: `index ${progress.next} is compacted`,
   });
   becomeSnapshot(progress, snapshot.index);
-  send(turn, { type: 'Snap', from: turn.node.id, to, term: node.term, snapshot });
+  send(ctx, { type: 'Snap', from: ctx.node.id, to, term: node.term, snapshot });
   return true;
 }
 
-/** A snapshot of the applied state; its data is the host's to fill in when the message leaves. */
-function currentSnapshot(state: RaftState): Snapshot {
-  const term = termAt(state.log, state.applied) ?? state.log.snapshot.term;
+/**
+ * Creates a snapshot of the applied state. The host fills in its data when it sends the message.
+ */
+function createSnapshot(state: RaftState): Snapshot {
+  const term = getTermAt(state.log, state.applied) ?? state.log.snapshot.term;
   return { index: state.applied, term, config: state.config, data: null };
 }
 
-/** A heartbeat carries no anchor and never more commit than the peer is known to hold. */
-export function broadcastHeartbeat(turn: Turn, context: string | null): void {
-  const { node } = turn;
-  for (const to of peers(node)) {
-    const progress = editProgress(turn, to);
+/**
+ * A heartbeat has no previous log index, and its commit index never exceeds what the peer is known
+ * to hold.
+ */
+export function broadcastHeartbeat(ctx: RaftContext, context: string | null): void {
+  const { node } = ctx;
+  for (const to of getPeerIds(node)) {
+    const progress = editProgress(ctx, to);
     const commit = Math.min(progress?.match ?? 0, node.commit);
-    const beat = { type: 'Heartbeat', from: node.id, to, term: node.term, commit } as const;
-    send(turn, context === null ? beat : { ...beat, context });
+    const heartbeat = { type: 'Heartbeat', from: node.id, to, term: node.term, commit } as const;
+    send(ctx, context === null ? heartbeat : { ...heartbeat, context });
     if (progress !== undefined) progress.sentCommit = commit;
   }
 }
 
-/** What a leader knows of a peer before it has heard of it; its three states follow tracker/progress.go. */
+/**
+ * Creates the progress of a peer that has not responded yet. The three states follow
+ * tracker/progress.go.
+ */
 export function newProgress(next: Index, learner: boolean): Progress {
   return {
     state: 'probe',
@@ -108,37 +121,37 @@ export function isPaused(progress: Progress): boolean {
 }
 
 export function becomeProbe(progress: MutableProgress): void {
-  // A peer that has got a snapshot is probed right behind it.
+  // After a snapshot, probing starts right after its index.
   const from =
     progress.state === 'snapshot'
       ? Math.max(progress.match, progress.pendingSnapshot)
       : progress.match;
-  enter(progress, 'probe');
+  resetState(progress, 'probe');
   progress.next = from + 1;
   progress.sentCommit = Math.min(progress.sentCommit, from);
 }
 
 export function becomeReplicate(progress: MutableProgress): void {
-  enter(progress, 'replicate');
+  resetState(progress, 'replicate');
   progress.next = progress.match + 1;
 }
 
 function becomeSnapshot(progress: MutableProgress, index: Index): void {
-  enter(progress, 'snapshot');
+  resetState(progress, 'snapshot');
   progress.pendingSnapshot = index;
   progress.next = index + 1;
   progress.sentCommit = index;
 }
 
-function enter(progress: MutableProgress, state: Progress['state']): void {
+function resetState(progress: MutableProgress, state: Progress['state']): void {
   progress.state = state;
   progress.paused = false;
   progress.pendingSnapshot = 0;
   progress.inflight = [];
 }
 
-/** An append with `count` entries has left. */
-function noteSent(progress: MutableProgress, count: number, maxInflight: number): void {
+/** Records that an append with `count` entries was sent. */
+function recordSentEntries(progress: MutableProgress, count: number, maxInflight: number): void {
   if (progress.state === 'replicate') {
     if (count > 0) {
       progress.next += count;
@@ -150,8 +163,8 @@ function noteSent(progress: MutableProgress, count: number, maxInflight: number)
   }
 }
 
-/** The peer has everything up to `index`. Returns whether that is news. */
-export function acknowledge(
+/** Records that the peer has everything up to `index`. Returns whether its match index advanced. */
+export function maybeUpdateMatch(
   progress: MutableProgress,
   { index, event }: Progress['acks'][number],
   commit: Index,
@@ -160,28 +173,37 @@ export function acknowledge(
   progress.match = index;
   progress.next = Math.max(progress.next, index + 1);
   progress.paused = false;
-  progress.acks = [...progress.acks.filter((one) => one.index > commit), { index, event }];
+  progress.acks = [...progress.acks.filter((ack) => ack.index > commit), { index, event }];
   return true;
 }
 
-/** The event by which a peer has first acknowledged an entry that is not committed yet; -1 = it has not. */
-export function acknowledgedAt(progress: Progress | undefined, index: Index): EventRef {
-  return progress?.acks.find((one) => one.index >= index)?.event ?? -1;
+/**
+ * Returns the event in which a peer first acknowledged an uncommitted entry, or -1 if it has not.
+ */
+export function findAckEvent(progress: Progress | undefined, index: Index): EventRef {
+  return progress?.acks.find((ack) => ack.index >= index)?.event ?? -1;
 }
 
-/** Appends up to `index` have arrived. */
+/** Frees the in-flight appends up to `index`. */
 export function freeInflight(progress: MutableProgress, index: Index): void {
   const first = progress.inflight.findIndex((last) => last > index);
   progress.inflight = first < 0 ? [] : progress.inflight.slice(first);
 }
 
-/** The peer has refused an append anchored at `rejected`. Returns false for a stale refusal. */
-export function stepBack(progress: MutableProgress, rejected: Index, hint: Index): boolean {
+/**
+ * Handles the rejection of an append whose previous index was `rejected`. Returns false if the
+ * rejection is stale.
+ */
+export function maybeDecrementNext(
+  progress: MutableProgress,
+  rejected: Index,
+  hint: Index,
+): boolean {
   if (progress.state === 'replicate') {
     if (rejected <= progress.match) return false;
     progress.next = progress.match + 1;
   } else {
-    // A probed peer has one append at a time, so an answer to another anchor is old.
+    // A probed peer has one append in flight at a time, so a response for another index is stale.
     if (progress.next - 1 !== rejected) return false;
     progress.next = Math.max(Math.min(rejected, hint + 1), progress.match + 1);
     progress.paused = false;

@@ -1,30 +1,33 @@
-import { drawInteger } from '../../../kernel/draw';
-import { assign, chart, setup } from '../../../kernel/machine';
-import { tally, voteResult } from './commit';
-import { entriesBetween, lastIndex } from './log';
+import { randomInteger } from '../../../kernel/draw';
+import { assign, createChart, setup } from '../../../kernel/machine';
+import { getVoteResult, tallyVotes } from './commit';
+import { lastIndex, sliceEntries } from './log';
 import { newProgress } from './replicate';
 import type { MemberId, Progress, RaftState, Role, Term } from './types';
 
-/** Guards and field changes of the role chart, after etcd-io/raft raft.go (become…, reset, promotable). */
+/**
+ * The role statechart with its guards and actions, after etcd-io/raft raft.go (become…, reset,
+ * promotable).
+ */
 
-const EMPTY = {};
+const NO_VOTES = {};
 
 function hasWon(state: RaftState): boolean {
-  return tally(state.config, state.votes) === 'won';
+  return tallyVotes(state.config, state.votes) === 'won';
 }
 
 /** A loss is declared as soon as a win has become impossible. */
 function hasLost(state: RaftState): boolean {
-  return tally(state.config, state.votes) === 'lost';
+  return tallyVotes(state.config, state.votes) === 'lost';
 }
 
-/** Learners, strangers and nodes with a snapshot that is not stored yet do not campaign. */
+/** Learners, non-members and nodes with an unstored snapshot do not campaign. */
 export function isPromotable(state: RaftState): boolean {
-  const own = state.progress[state.id];
-  return own !== undefined && !own.learner && state.ready.snapshot === null;
+  const ownProgress = state.progress[state.id];
+  return ownProgress !== undefined && !ownProgress.learner && state.ready.snapshot === null;
 }
 
-/** Nor does a node that has committed but not applied a change of membership. */
+/** A node also does not campaign while it has a committed but unapplied configuration change. */
 export function mayCampaign(state: RaftState): boolean {
   return isPromotable(state) && !hasUnappliedChange(state);
 }
@@ -35,40 +38,39 @@ function mayPreVote(state: RaftState): boolean {
 
 function hasUnappliedChange(state: RaftState): boolean {
   if (state.applied >= state.commit) return false;
-  return entriesBetween(state.log, state.applied + 1, state.commit).some(
+  return sliceEntries(state.log, state.applied + 1, state.commit).some(
     (entry) => entry.change !== undefined,
   );
 }
 
 /** Whether fewer than a majority of the voters answered since the last check. */
 export function lacksQuorum(state: RaftState): boolean {
-  return voteResult(state.config, (id) => state.progress[id]?.recentActive ?? false) !== 'won';
+  return getVoteResult(state.config, (id) => state.progress[id]?.recentActive ?? false) !== 'won';
 }
 
 function stepsDown(state: RaftState): boolean {
   return state.options.stepDownOnRemoval;
 }
 
-/** becomeFollower. */
-function followsTerm(state: RaftState, term: Term, lead: MemberId | null): Partial<RaftState> {
-  return { ...resetFor(state, term), lead };
+function becomeFollower(state: RaftState, term: Term, lead: MemberId | null): Partial<RaftState> {
+  return { ...resetForTerm(state, term), lead };
 }
 
-/** becomePreCandidate: neither term nor vote nor timer change. */
-function forgetsLeader(_state: RaftState): Partial<RaftState> {
-  return { votes: EMPTY, lead: null };
+/** Leaves the term, the vote and the election timer unchanged. */
+function becomePreCandidate(_state: RaftState): Partial<RaftState> {
+  return { votes: NO_VOTES, lead: null };
 }
 
-/** becomeCandidate: a new term and the own vote. */
-function campaigns(state: RaftState): Partial<RaftState> {
-  return { ...resetFor(state, state.term + 1), vote: state.id };
+/** Starts a new term and votes for itself. */
+function becomeCandidate(state: RaftState): Partial<RaftState> {
+  return { ...resetForTerm(state, state.term + 1), vote: state.id };
 }
 
-/** becomeLeader: everybody is probed; no change of membership may be proposed before the log so far is applied. */
-function leads(state: RaftState): Partial<RaftState> {
-  const reset = resetFor(state, state.term);
+/** Probes every peer. No configuration change may be proposed until the existing log is applied. */
+function becomeLeader(state: RaftState): Partial<RaftState> {
+  const reset = resetForTerm(state, state.term);
   const last = lastIndex(state.log);
-  const own = state.progress[state.id] ?? newProgress(last + 1, false);
+  const ownProgress = state.progress[state.id] ?? newProgress(last + 1, false);
   return {
     ...reset,
     lead: state.id,
@@ -76,7 +78,7 @@ function leads(state: RaftState): Partial<RaftState> {
     progress: {
       ...reset.progress,
       [state.id]: {
-        ...newProgress(last + 1, own.learner),
+        ...newProgress(last + 1, ownProgress.learner),
         state: 'replicate',
         match: last,
         recentActive: true,
@@ -85,15 +87,17 @@ function leads(state: RaftState): Partial<RaftState> {
   };
 }
 
-/** reset: what every change of role into follower, candidate or leader clears. */
-function resetFor(state: RaftState, term: Term): Partial<RaftState> {
+/**
+ * The fields that every transition to follower, candidate or leader resets (the library's reset).
+ */
+function resetForTerm(state: RaftState, term: Term): Partial<RaftState> {
   const next = lastIndex(state.log) + 1;
   const progress: Record<MemberId, Progress> = {};
   for (const [id, { learner }] of Object.entries(state.progress)) {
     progress[id] = newProgress(next, learner);
   }
-  const own = progress[state.id];
-  if (own !== undefined) progress[state.id] = { ...own, match: next - 1 };
+  const ownProgress = progress[state.id];
+  if (ownProgress !== undefined) progress[state.id] = { ...ownProgress, match: next - 1 };
   return {
     term,
     vote: term === state.term ? state.vote : null,
@@ -101,41 +105,43 @@ function resetFor(state: RaftState, term: Term): Partial<RaftState> {
     transferee: null,
     electionElapsed: 0,
     heartbeatElapsed: 0,
-    votes: EMPTY,
+    votes: NO_VOTES,
     progress,
     pendingConfIndex: 0,
     reads: [],
     waitingReads: state.waitingReads,
-    ...drawTimeout(state),
+    ...randomizeElectionTimeout(state),
   };
 }
 
-/** The randomised election timeout, drawn anew. */
-export function drawTimeout(state: RaftState): Pick<RaftState, 'randomizedTimeout' | 'draws'> {
+/** Picks a new randomized election timeout. */
+export function randomizeElectionTimeout(
+  state: RaftState,
+): Pick<RaftState, 'randomizedTimeout' | 'draws'> {
   const { timeout } = state.options;
   if (timeout.kind === 'fixed') return { randomizedTimeout: timeout.ticks, draws: state.draws };
   const { seed, stream, min, max } = timeout;
-  const randomizedTimeout = drawInteger(seed, stream, state.draws, { min, max });
+  const randomizedTimeout = randomInteger(seed, stream, state.draws, { min, max });
   return { randomizedTimeout, draws: state.draws + 1 };
 }
 
 /**
- * The roles of a Raft node. Read it as the diagram on screen: what one is, and the fact that changes it.
- * Rules find the facts; only this chart turns them into another role.
+ * Events of the role statechart, which is also the diagram on screen. The rules detect these
+ * events; only the chart changes the role.
  */
 export type RoleEvent =
-  /** The election timer has reached its randomised timeout. */
+  /** The election timer has reached its randomized timeout. */
   | { readonly type: 'TIMER_FIRED' }
-  /** The leader hands over: campaign at once, without pre-vote. */
+  /** The leader transfers leadership: campaign at once, without a pre-vote. */
   | { readonly type: 'TIMEOUT_NOW' }
   | { readonly type: 'PREVOTES_COUNTED' }
   | { readonly type: 'VOTES_COUNTED' }
   /** A message of a higher term; `lead` is known only from App, Heartbeat or Snap. */
   | { readonly type: 'HIGHER_TERM'; readonly term: Term; readonly lead: MemberId | null }
-  /** The leader of this very term was heard. */
+  /** A message arrived from the current term's leader. */
   | { readonly type: 'LEADER_HEARD'; readonly term: Term; readonly lead: MemberId }
   | { readonly type: 'QUORUM_CHECKED' }
-  /** This node is no voter any more. */
+  /** This node is no longer a voter. */
   | { readonly type: 'REMOVED' };
 
 const machine = setup({
@@ -151,12 +157,12 @@ const machine = setup({
   actions: {
     followTerm: assign(({ context, event }) =>
       'term' in event
-        ? followsTerm(context, event.term, event.lead)
-        : followsTerm(context, context.term, null),
+        ? becomeFollower(context, event.term, event.lead)
+        : becomeFollower(context, context.term, null),
     ),
-    askFirst: assign(({ context }) => forgetsLeader(context)),
-    campaign: assign(({ context }) => campaigns(context)),
-    lead: assign(({ context }) => leads(context)),
+    askFirst: assign(({ context }) => becomePreCandidate(context)),
+    campaign: assign(({ context }) => becomeCandidate(context)),
+    lead: assign(({ context }) => becomeLeader(context)),
   },
 }).createMachine({
   id: 'raft',
@@ -209,15 +215,15 @@ const machine = setup({
 });
 
 /** The compiled chart. */
-export const roleChart = chart<RaftState, RoleEvent>(machine);
+export const roleChart = createChart<RaftState, RoleEvent>(machine);
 
-/** Id of the transition that the chart takes for a fact; '' when it takes none. */
-export function takenTransition(state: RaftState, event: RoleEvent): string {
-  return roleChart.taken({ value: state.role, context: state }, event);
+/** Returns the ID of the transition that the chart takes for an event, or '' if it takes none. */
+export function getTakenTransition(state: RaftState, event: RoleEvent): string {
+  return roleChart.getTransitionId({ value: state.role, context: state }, event);
 }
 
-/** Asks the chart what becomes of a node after a fact; the same state when nothing does. */
-export function nextRole(state: RaftState, event: RoleEvent): RaftState {
+/** Returns the node's state after a role event, or the same object if nothing changes. */
+export function applyRoleEvent(state: RaftState, event: RoleEvent): RaftState {
   const [next] = roleChart.transition({ value: state.role, context: state }, event);
   // The chart's state names are the roles.
   const role = next.value as Role;

@@ -9,30 +9,34 @@ import type {
 } from './types';
 
 /**
- * The working copy of one input. A step copies the state once, shallowly; within the step its fields
- * are replaced, and at the end it is handed out as an immutable value again. Nested values are never
- * changed in place, except progress records that this very step has copied.
+ * The working copy for one input. A step copies the state once, shallowly, replaces its fields, and
+ * returns it as an immutable value. Nested values are never changed in place, except progress
+ * records that this step has copied.
  */
-export interface Turn {
+export interface RaftContext {
   node: RaftDraft;
   /** The event being handled. */
   readonly event: EventRef;
   readonly messages: Message[];
   readonly afterAppend: Message[];
   readonly notes: RaftNote[];
-  /** Peers whose progress record this turn has copied already. */
-  readonly copied: MemberId[];
+  /** Peers whose progress record this step has already copied. */
+  readonly copiedPeers: MemberId[];
 }
 export type MutableProgress = { -readonly [K in keyof Progress]: Progress[K] };
 
-/** `isOwn` = the state is a copy already that nobody else has seen. */
-export function openTurn(state: RaftState, event: EventRef, isOwn: boolean): Turn {
-  const node = isOwn ? state : draftOf(state);
-  return { node, event, messages: [], afterAppend: [], notes: [], copied: [] };
+/** `isDraft` means that the state is already a private copy. */
+export function createRaftContext(
+  state: RaftState,
+  event: EventRef,
+  isDraft: boolean,
+): RaftContext {
+  const node = isDraft ? state : createRaftDraft(state);
+  return { node, event, messages: [], afterAppend: [], notes: [], copiedPeers: [] };
 }
 
-/** Field by field: a spread costs ten times as much, and every input takes one. */
-export function draftOf(state: RaftState): RaftDraft {
+/** Copies field by field, because a spread costs ten times as much and every input needs a copy. */
+export function createRaftDraft(state: RaftState): RaftDraft {
   return {
     id: state.id,
     options: state.options,
@@ -60,13 +64,13 @@ export function draftOf(state: RaftState): RaftDraft {
   };
 }
 
-export function closeTurn(turn: Turn): RaftState {
-  const { node, messages, afterAppend } = turn;
+export function finishRaftStep(ctx: RaftContext): RaftState {
+  const { node, messages, afterAppend } = ctx;
   if (messages.length > 0 || afterAppend.length > 0) {
     const { ready } = node;
     node.ready = {
-      messages: joined(ready.messages, messages),
-      afterAppend: joined(ready.afterAppend, afterAppend),
+      messages: concatMessages(ready.messages, messages),
+      afterAppend: concatMessages(ready.afterAppend, afterAppend),
       readStates: ready.readStates,
       snapshot: ready.snapshot,
     };
@@ -74,31 +78,34 @@ export function closeTurn(turn: Turn): RaftState {
   return node;
 }
 
-function joined(first: readonly Message[], second: readonly Message[]): readonly Message[] {
+function concatMessages(first: readonly Message[], second: readonly Message[]): readonly Message[] {
   if (second.length === 0) return first;
   return first.length === 0 ? second : [...first, ...second];
 }
 
-/** Answers wait for the disk; everything else may leave at once when the node leads. */
-export function send(turn: Turn, message: Message): void {
-  const waits =
+/** Queues a message. Responses wait for the disk; a leader may send all other messages at once. */
+export function send(ctx: RaftContext, message: Message): void {
+  const waitsForDisk =
     message.type === 'AppResp' || message.type === 'VoteResp' || message.type === 'PreVoteResp';
-  (waits ? turn.afterAppend : turn.messages).push(message);
+  (waitsForDisk ? ctx.afterAppend : ctx.messages).push(message);
 }
 
-/** Passes a message on to somebody else; it keeps its sender. */
-export function forward(turn: Turn, message: Message, to: MemberId): void {
-  turn.messages.push({ ...message, to });
+/** Forwards a message to another node, keeping its sender. */
+export function forward(ctx: RaftContext, message: Message, to: MemberId): void {
+  ctx.messages.push({ ...message, to });
 }
 
-export function note(turn: Turn, what: RaftNote): void {
-  turn.notes.push(what);
+export function addNote(ctx: RaftContext, raftNote: RaftNote): void {
+  ctx.notes.push(raftNote);
 }
 
-/** The progress record of a peer, ready to be changed in this turn; undefined for a stranger. */
-export function editProgress(turn: Turn, id: MemberId): MutableProgress | undefined {
-  const current = turn.node.progress[id];
-  if (current === undefined || turn.copied.includes(id)) return current;
+/**
+ * Returns a peer's progress record, copied so that this step can change it; undefined for an
+ * unknown peer.
+ */
+export function editProgress(ctx: RaftContext, id: MemberId): MutableProgress | undefined {
+  const current = ctx.node.progress[id];
+  if (current === undefined || ctx.copiedPeers.includes(id)) return current;
   const copy: MutableProgress = {
     state: current.state,
     match: current.match,
@@ -111,13 +118,16 @@ export function editProgress(turn: Turn, id: MemberId): MutableProgress | undefi
     inflight: current.inflight,
     acks: current.acks,
   };
-  turn.node.progress = { ...turn.node.progress, [id]: copy };
-  turn.copied.push(id);
+  ctx.node.progress = { ...ctx.node.progress, [id]: copy };
+  ctx.copiedPeers.push(id);
   return copy;
 }
 
-/** Replaces all progress records; their copies belong to this turn. */
-export function replaceProgress(turn: Turn, progress: Readonly<Record<MemberId, Progress>>): void {
-  turn.node.progress = progress;
-  turn.copied.length = 0;
+/** Replaces all progress records and forgets which ones this step has copied. */
+export function replaceProgress(
+  ctx: RaftContext,
+  progress: Readonly<Record<MemberId, Progress>>,
+): void {
+  ctx.node.progress = progress;
+  ctx.copiedPeers.length = 0;
 }

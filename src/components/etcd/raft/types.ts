@@ -1,14 +1,16 @@
 import type { AppendList } from '../../../kernel/appendList';
 
 /**
- * The vocabulary of etcd's Raft library (etcd-io/raft): what a node keeps, what it hears, what it
- * wants done. Names are the library's own, in our spelling.
+ * Types of the Raft node: its state, its inputs and its outputs. The names follow etcd's Raft
+ * library (etcd-io/raft).
  */
 
 export type MemberId = string;
 export type Term = number;
 export type Index = number;
-/** Position of an event in the trace; explains who completed a majority. -1 = not from a run. */
+/**
+ * Position of an event in the trace, used to explain what completed a majority; -1 outside a run.
+ */
 export type EventRef = number;
 
 export type Role = 'follower' | 'precandidate' | 'candidate' | 'leader';
@@ -29,7 +31,7 @@ export interface ConfChange {
   readonly transition: 'auto' | 'implicit' | 'explicit';
   /** Empty = leave the joint configuration. */
   readonly changes: readonly SingleChange[];
-  /** What the host wants back when it is applied, e.g. a request id. */
+  /** Opaque data returned to the host when the change is applied, such as a request ID. */
   readonly context?: unknown;
 }
 export interface SingleChange {
@@ -59,7 +61,7 @@ export interface RaftLog {
   readonly snapshot: Snapshot;
   /** Entries from snapshot.index + 1 on. */
   readonly entries: AppendList<Entry>;
-  /** Highest index that this node's own disk has confirmed. */
+  /** Highest index that this node's disk has confirmed. */
   readonly stable: Index;
 }
 
@@ -94,7 +96,7 @@ export interface Message {
   readonly snapshot?: Snapshot;
   /** On a Vote that a leadership transfer caused (CampaignTransfer). */
   readonly transfer?: boolean;
-  /** Context of the read that a Heartbeat or its answer confirms. */
+  /** Context of the read that a Heartbeat or its response confirms. */
   readonly context?: string;
 }
 
@@ -107,11 +109,11 @@ export interface Progress {
   readonly pendingSnapshot: Index;
   readonly recentActive: boolean;
   readonly learner: boolean;
-  /** Highest commit index that was sent; tells whether another empty append is worth it. */
+  /** Highest commit index sent to the peer. It decides whether another empty append is needed. */
   readonly sentCommit: Index;
   /** Last index of each append in flight, oldest first. */
   readonly inflight: readonly Index[];
-  /** Which event has acknowledged up to where, ascending; those that are committed are forgotten. */
+  /** The event that acknowledged each index, ascending. Committed indexes are dropped. */
   readonly acks: readonly { readonly index: Index; readonly event: EventRef }[];
 }
 
@@ -132,18 +134,20 @@ export interface RaftOptions {
   /** Bytes; Infinity = unlimited; 0 = one entry per append. */
   readonly maxSizePerMsg: number;
   readonly timeout: TimeoutRule;
-  /** Rules that teaching and tests may switch off. All true in a real system. */
+  /** Rules that lessons and tests may switch off. All are true in a real system. */
   readonly rules: SafetyRules;
 }
 export interface SafetyRules {
   /** A leader counts replicas only for entries of its own term (figure 8). */
   readonly ownTermCommit: boolean;
-  /** A node votes at most once in a term. */
+  /** A node votes at most once per term. */
   readonly oneVotePerTerm: boolean;
-  /** Term, vote and entries are on disk before they are answered (enforced by the host). */
+  /** Term, vote and entries are on disk before the node responds (enforced by the host). */
   readonly persistBeforeAnswer: boolean;
 }
-/** How the randomised election timeout comes about, in ticks. */
+/**
+ * How the randomized election timeout is chosen, in ticks: fixed, or drawn at random from a range.
+ */
 export type TimeoutRule =
   | { readonly kind: 'fixed'; readonly ticks: number }
   | {
@@ -158,7 +162,7 @@ export type TimeoutRule =
 export interface PendingRead {
   readonly context: string;
   readonly index: Index;
-  /** Who asked; the node's own id when a local client did. */
+  /** The requesting node; this node's own ID for a local client. */
   readonly from: MemberId;
   readonly acks: readonly { readonly id: MemberId; readonly event: EventRef }[];
 }
@@ -166,7 +170,7 @@ export interface PendingRead {
 export interface RaftState {
   readonly id: MemberId;
   readonly options: RaftOptions;
-  /** Changes only through the statechart in `roles.ts`. */
+  /** Changes only through the role statechart. */
   readonly role: Role;
   readonly term: Term;
   readonly vote: MemberId | null;
@@ -182,25 +186,28 @@ export interface RaftState {
   readonly config: Configuration;
   readonly progress: Readonly<Record<MemberId, Progress>>;
   readonly votes: Readonly<Record<MemberId, Vote>>;
-  /** Ticks since the election timer was reset, resp. since the last heartbeat was due. */
+  /** Ticks since the election timer was reset, and since the last heartbeat was due. */
   readonly electionElapsed: number;
   readonly heartbeatElapsed: number;
   readonly randomizedTimeout: number;
-  /** Number of timeouts drawn so far: the draw counter. */
+  /** Number of random timeouts drawn so far; the random number counter. */
   readonly draws: number;
   readonly pendingConfIndex: Index;
   readonly reads: readonly PendingRead[];
   /** ReadIndex requests that wait for the leader's first commit of its term. */
   readonly waitingReads: readonly Message[];
-  /** Not taken by the host yet. */
+  /** Output that the host has not taken yet. */
   readonly ready: PendingReady;
 }
 
-/** What has piled up for the host since its last `takeReady`. */
+/** Output accumulated since the host's last `takeReady`. */
 export interface PendingReady {
   /** May go out at once when the node is leader (the leader writes to its disk in parallel). */
   readonly messages: readonly Message[];
-  /** AppResp, VoteResp, PreVoteResp, and the node's acknowledgements to itself: only after the disk is done. */
+  /**
+   * AppResp, VoteResp, PreVoteResp and the node's acknowledgments to itself. They are sent only
+   * after the disk write.
+   */
   readonly afterAppend: readonly Message[];
   readonly readStates: readonly {
     readonly context: string;
@@ -217,15 +224,15 @@ export interface HardState {
   readonly commit: Index;
 }
 
-/** A copy that nobody else has seen: its fields may be replaced. */
+/** A private copy of the state, whose fields may be replaced. */
 export type RaftDraft = { -readonly [K in keyof RaftState]: RaftState[K] };
 
-/** Everything that can happen to a node. `event` = id of the event being handled. */
+/** All inputs to a Raft node. */
 export type RaftInput =
   | { readonly type: 'message'; readonly message: Message }
   | { readonly type: 'tick' }
   | { readonly type: 'campaign' }
-  /** A transition of the role chart that somebody sets off by hand. */
+  /** A transition of the role statechart that the user fires manually. */
   | {
       readonly type: 'fire';
       readonly event: 'TIMER_FIRED' | 'TIMEOUT_NOW' | 'QUORUM_CHECKED' | 'HIGHER_TERM';
@@ -241,16 +248,21 @@ export type RaftInput =
       readonly peer: MemberId;
       readonly ok: boolean;
     }
-  /** The node's own disk has stored everything up to this (index, term): self-acknowledged messages follow as `message`. */
+  /**
+   * The node's disk has stored everything up to this index and term. Its acknowledgments to itself
+   * follow as `message` inputs.
+   */
   | { readonly type: 'stored'; readonly index: Index; readonly term: Term }
   /** The host has applied everything up to `to`; configuration changes in it take effect now. */
-  /** `rejected`: changes of membership among them that the host has found invalid; they change nothing. */
+  /**
+   * `rejected` lists the configuration changes that the host found invalid; they have no effect.
+   */
   | { readonly type: 'applied'; readonly to: Index; readonly rejected?: readonly Index[] }
   | { readonly type: 'compact'; readonly index: Index; readonly data: unknown }
   | { readonly type: 'setOptions'; readonly options: Partial<RaftOptions> };
 
-/** Why a call was refused: `dropped` is the library's ErrProposalDropped. */
-export interface Refusal {
+/** Why a call was refused. `dropped` is the library's ErrProposalDropped. */
+export interface RaftRefusal {
   readonly error: 'dropped';
   readonly because: string;
 }
@@ -258,10 +270,10 @@ export interface Refusal {
 export interface RaftOutcome {
   readonly state: RaftState;
   readonly notes: readonly RaftNote[];
-  readonly refusal: Refusal | null;
+  readonly refusal: RaftRefusal | null;
 }
 
-/** What the host has to do now; the library's Ready. */
+/** The work that the host must do now; the library's Ready. */
 export interface Ready {
   /** Entries above `log.stable` that are not on disk yet. */
   readonly entries: readonly Entry[];
@@ -280,12 +292,15 @@ export function compareIds(a: MemberId, b: MemberId): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** A sorted list of ids, each once. */
-export function idList(ids: Iterable<MemberId>): readonly MemberId[] {
+/** Sorts IDs and removes duplicates. */
+export function toSortedIds(ids: Iterable<MemberId>): readonly MemberId[] {
   return [...new Set(ids)].sort(compareIds);
 }
 
-/** A decision and its reason, for whoever asks why. `causes` = events that were all needed. */
+/**
+ * A decision and its reason, for explanations. `causes` lists the events that were all required for
+ * it.
+ */
 export type RaftNote =
   | {
       readonly kind: 'role';
@@ -295,7 +310,7 @@ export type RaftNote =
       readonly because: string;
       readonly causes: readonly EventRef[];
     }
-  /** A transition of the role chart, by its id in the chart (`follower:TIMER_FIRED:0`). */
+  /** A transition of the role statechart, by its ID in the chart (`follower:TIMER_FIRED:0`). */
   | { readonly kind: 'transition'; readonly taken: string; readonly because: string }
   | {
       readonly kind: 'term';

@@ -1,21 +1,21 @@
 import type { TxnOp, TxnRequest } from '../mvcc/types';
-import type { MemberTurn, Operation, RequestBody, ResponseBody, Waiting } from '../types';
+import type { MemberContext, Operation, PendingRequest, RequestBody, ResponseBody } from '../types';
 import {
+  createRpcError,
   DEADLINE_EXCEEDED,
   LEADER_CHANGED,
   NO_LEADER,
   type RpcError,
-  rpc,
   TIMEOUT,
   TIMEOUT_CONNECTION_LOST,
   TIMEOUT_LEADER_FAILURE,
 } from './errors';
-import { noteServer, raftInput, send } from './memberTurn';
+import { emitServerNote, sendMessage, stepRaft } from './memberTurn';
 
-/** Requests that wait at a member, and what their clients hear. */
+/** Requests that are pending at a member, and their responses. */
 
-/** What a client hears. */
-export interface Answer {
+/** The outcome of a request, without the response header. */
+export interface RequestResult {
   readonly ok: boolean;
   readonly value: string | null;
   readonly error: string;
@@ -23,90 +23,100 @@ export interface Answer {
   readonly grpc?: ResponseBody['grpc'];
 }
 
-/** What was read, or why it was not, as an answer. */
-export function answerWith(response: NonNullable<ResponseBody['response']> | RpcError): Answer {
-  return 'grpc' in response ? refusalOf(response) : { ok: true, value: null, error: '', response };
+/** Converts a response or an error to a result. */
+export function toRequestResult(
+  response: NonNullable<ResponseBody['response']> | RpcError,
+): RequestResult {
+  return 'grpc' in response
+    ? toErrorResult(response)
+    : { ok: true, value: null, error: '', response };
 }
 
-/** A refusal as an answer. */
-export function refusalOf({ message, grpc }: RpcError): Answer {
+export function toErrorResult({ message, grpc }: RpcError): RequestResult {
   return { ok: false, value: null, error: message, grpc };
 }
 
-/** Keeps a request until it is answered or its time is up. */
-export function wait(
-  turn: MemberTurn,
+/** Keeps a request until it is answered or times out. */
+export function addPendingRequest(
+  ctx: MemberContext,
   request: Omit<RequestBody, 'type'>,
   stage: 'blocked' | 'reading',
-): Waiting {
-  const limit = requestTimeout(turn);
+): PendingRequest {
+  const timeout = getRequestTimeout(ctx);
   const { id, client, operation, deadline } = request;
-  const waiting: Waiting = {
+  const waiting: PendingRequest = {
     id,
     client,
     operation,
-    since: turn.now,
-    event: turn.event,
-    dueAt: turn.now + limit,
-    // A process that was frozen finds the request before it finds that its client has gone.
-    deadline: deadline !== undefined && deadline >= turn.now ? deadline : undefined,
+    since: ctx.now,
+    event: ctx.event,
+    dueAt: ctx.now + timeout,
+    // A process that was paused handles the request before it notices that the client has gone.
+    deadline: deadline !== undefined && deadline >= ctx.now ? deadline : undefined,
     stage,
     readIndex: 0,
   };
-  turn.member.waiting = [...turn.member.waiting, waiting];
+  ctx.member.waiting = [...ctx.member.waiting, waiting];
   const body = { type: 'REQUEST_TIMEOUT', id };
-  turn.effects.push({ kind: 'timer', key: `request/${id}`, after: limit, body });
+  ctx.effects.push({ kind: 'timer', key: `request/${id}`, after: timeout, body });
   return waiting;
 }
 
 /** etcd's ReqTimeout: 5 s for queueing and processing, plus two election timeouts (etcdserver config.go). */
-export function requestTimeout(turn: MemberTurn): number {
-  const { tick, raft } = turn.member.config;
+export function getRequestTimeout(ctx: MemberContext): number {
+  const { tick, raft } = ctx.member.config;
   return 5_000_000 + 2 * raft.electionTick * tick;
 }
 
-/** The server's own limit has passed. */
-export function expire(turn: MemberTurn, id: string): void {
-  const waiting = turn.member.waiting.find((candidate) => candidate.id === id);
+/** Fails a request whose server-side timeout has passed. */
+export function expireRequest(ctx: MemberContext, id: string): void {
+  const waiting = ctx.member.waiting.find((candidate) => candidate.id === id);
   if (waiting === undefined) return;
-  answer(turn, id, refusalOf(timeoutOf(turn, waiting)));
+  resolveRequest(ctx, id, toErrorResult(getTimeoutError(ctx, waiting)));
 }
 
-/** Only a leader can answer these, so nothing was proposed (v3_server.go, waitLeader). */
-const FOR_THE_LEADER = ['leaseKeepAlive', 'leaseTTL', 'memberPromote'];
+/**
+ * Only a leader can serve these operations, so without one nothing was proposed (v3_server.go,
+ * waitLeader).
+ */
+const LEADER_ONLY_OPS = ['leaseKeepAlive', 'leaseTTL', 'memberPromote'];
 
-function timeoutOf(turn: MemberTurn, waiting: Waiting): RpcError {
+function getTimeoutError(ctx: MemberContext, waiting: PendingRequest): RpcError {
   const { operation, stage } = waiting;
-  if (stage !== 'blocked') return rpc('Unavailable', timeoutText(turn, waiting));
-  if (operation.op === 'kv' && FOR_THE_LEADER.includes(operation.kv.op))
-    return rpc('Unavailable', NO_LEADER);
-  // Go's own error leaves the server as it is; the gRPC of 3.5 knows a code for it.
-  const isOld = turn.member.config.release === '3.4';
-  return rpc(isOld ? 'Unknown' : 'DeadlineExceeded', DEADLINE_EXCEEDED);
+  if (stage !== 'blocked') return createRpcError('Unavailable', getTimeoutMessage(ctx, waiting));
+  if (operation.op === 'kv' && LEADER_ONLY_OPS.includes(operation.kv.op))
+    return createRpcError('Unavailable', NO_LEADER);
+  // The server returns Go's context error unchanged. Only the gRPC version in 3.5 maps it to a
+  // code.
+  const isV34 = ctx.member.config.release === '3.4';
+  return createRpcError(isV34 ? 'Unknown' : 'DeadlineExceeded', DEADLINE_EXCEEDED);
 }
 
-/** Answers a waiting request, if it still waits. */
-export function answer(turn: MemberTurn, id: string, result: Answer): void {
-  const { member } = turn;
+/** Answers a request if it is still pending. */
+export function resolveRequest(ctx: MemberContext, id: string, result: RequestResult): void {
+  const { member } = ctx;
   const waiting = member.waiting.find((candidate) => candidate.id === id);
   if (waiting === undefined) return;
   member.waiting = member.waiting.filter((candidate) => candidate.id !== id);
-  turn.effects.push({ kind: 'cancel', key: `request/${id}` });
-  if (isRead(waiting.operation)) turn.effects.push({ kind: 'cancel', key: `retry/${id}` });
-  respond(turn, waiting, result);
+  ctx.effects.push({ kind: 'cancel', key: `request/${id}` });
+  if (isReadOperation(waiting.operation)) ctx.effects.push({ kind: 'cancel', key: `retry/${id}` });
+  sendResponse(ctx, waiting, result);
 }
 
-/** In the place of a client: what a scenario or a viewer does to the cluster. A refusal is noted. */
-export const BY_HAND = '';
+/**
+ * Client ID of requests made by a scenario or viewer action. They get no response, and an error
+ * becomes a note.
+ */
+export const NO_CLIENT = '';
 
-export function respond(
-  turn: MemberTurn,
+export function sendResponse(
+  ctx: MemberContext,
   request: { readonly id: string; readonly client: string },
-  result: Answer,
+  result: RequestResult,
 ): void {
-  const { store, disk, raft } = turn.member;
-  if (request.client === BY_HAND) {
-    if (!result.ok) noteServer(turn, 'refused', { request: 'member', error: result.error });
+  const { store, disk, raft } = ctx.member;
+  if (request.client === NO_CLIENT) {
+    if (!result.ok) emitServerNote(ctx, 'refused', { request: 'member', error: result.error });
     return;
   }
   const body: ResponseBody = {
@@ -117,72 +127,82 @@ export function respond(
     term: raft.term,
     ...result,
   };
-  noteServer(turn, 'answered', { request: request.id, ok: result.ok, error: result.error });
-  send(turn, request.client, body);
+  emitServerNote(ctx, 'answered', { request: request.id, ok: result.ok, error: result.error });
+  sendMessage(ctx, request.client, body);
 }
 
-export function replace(turn: MemberTurn, next: Waiting): void {
-  turn.member.waiting = turn.member.waiting.map((one) => (one.id === next.id ? next : one));
+export function updatePendingRequest(ctx: MemberContext, next: PendingRequest): void {
+  ctx.member.waiting = ctx.member.waiting.map((pending) =>
+    pending.id === next.id ? next : pending,
+  );
 }
 
-/** etcd 3.5 repeats an unanswered ReadIndex each 500 ms (etcdserver v3_server.go, readIndexRetryTime). */
-const READ_RETRY = 500_000;
+/**
+ * etcd 3.5 repeats an unanswered ReadIndex every 500 ms (etcdserver v3_server.go,
+ * readIndexRetryTime).
+ */
+const READ_RETRY_MICROS = 500_000;
 
 /** Asks Raft for the index that a linearizable read must have seen. */
-export function beginRead(turn: MemberTurn, waiting: Waiting): void {
-  raftInput(turn, { type: 'readIndex', context: waiting.id });
-  if (turn.member.config.release === '3.4') return;
+export function beginRead(ctx: MemberContext, waiting: PendingRequest): void {
+  stepRaft(ctx, { type: 'readIndex', context: waiting.id });
+  if (ctx.member.config.release === '3.4') return;
   const body = { type: 'READ_RETRY', id: waiting.id };
-  turn.effects.push({ kind: 'timer', key: `retry/${waiting.id}`, after: READ_RETRY, body });
+  ctx.effects.push({ kind: 'timer', key: `retry/${waiting.id}`, after: READ_RETRY_MICROS, body });
 }
 
-export function retryRead(turn: MemberTurn, id: string): void {
-  const waiting = turn.member.waiting.find((one) => one.id === id && one.stage === 'reading');
-  if (waiting !== undefined) beginRead(turn, waiting);
+export function retryRead(ctx: MemberContext, id: string): void {
+  const waiting = ctx.member.waiting.find(
+    (pending) => pending.id === id && pending.stage === 'reading',
+  );
+  if (waiting !== undefined) beginRead(ctx, waiting);
 }
 
-/** A change of leader ends the reads that wait for their index (ErrLeaderChanged). */
-export function abandonReads(turn: MemberTurn): void {
-  for (const waiting of turn.member.waiting) {
+/** A leader change fails the reads that wait for their index (ErrLeaderChanged). */
+export function failPendingReads(ctx: MemberContext): void {
+  for (const waiting of ctx.member.waiting) {
     if (waiting.stage !== 'reading') continue;
-    answer(turn, waiting.id, refusalOf(rpc('Unavailable', LEADER_CHANGED)));
+    resolveRequest(ctx, waiting.id, toErrorResult(createRpcError('Unavailable', LEADER_CHANGED)));
   }
 }
 
 /** rafthttp.ConnReadTimeout: a stream on which nothing was read for 5 s counts as lost. */
-const CONNECTION_TIMEOUT = 5_000_000;
+const CONNECTION_TIMEOUT_MICROS = 5_000_000;
 
 /**
- * The text of a request that timed out at the server, after etcdserver v3_server.go (parseProposeCtxErr):
- * a leader elected here after the request began, a lost connection, or nothing to say.
+ * Returns the error text of a server-side timeout, after etcdserver v3_server.go
+ * (parseProposeCtxErr): leader failure if this member was elected after the request began, else a
+ * lost connection, else a plain timeout.
  */
-function timeoutText(turn: MemberTurn, waiting: Waiting): string {
-  if (isRead(waiting.operation)) return TIMEOUT;
-  const { raft, leadElectedAt, config } = turn.member;
+function getTimeoutMessage(ctx: MemberContext, waiting: PendingRequest): string {
+  if (isReadOperation(waiting.operation)) return TIMEOUT;
+  const { raft, leadElectedAt, config } = ctx.member;
   if (leadElectedAt !== null) {
     const previousLost = leadElectedAt - 2 * config.raft.electionTick * config.tick;
     if (waiting.since > previousLost && waiting.since < leadElectedAt)
       return TIMEOUT_LEADER_FAILURE;
   }
   if (raft.lead === null) return TIMEOUT;
-  const connected = raft.lead === config.name ? reachesQuorum(turn) : isHeard(turn, raft.lead);
+  const connected = raft.lead === config.name ? reachesQuorum(ctx) : isPeerActive(ctx, raft.lead);
   return connected ? TIMEOUT : TIMEOUT_CONNECTION_LOST;
 }
 
-function reachesQuorum(turn: MemberTurn): boolean {
-  const { raft, config } = turn.member;
+function reachesQuorum(ctx: MemberContext): boolean {
+  const { raft, config } = ctx.member;
   const { voters } = raft.config;
-  const reached = voters.filter((id) => id === config.name || isHeard(turn, id)).length;
+  const reached = voters.filter((id) => id === config.name || isPeerActive(ctx, id)).length;
   return reached > voters.length / 2;
 }
 
-export function isHeard(turn: MemberTurn, peer: string): boolean {
-  const at = turn.member.heard[peer];
-  return at !== undefined && turn.now - at <= CONNECTION_TIMEOUT;
+export function isPeerActive(ctx: MemberContext, peer: string): boolean {
+  const at = ctx.member.heard[peer];
+  return at !== undefined && ctx.now - at <= CONNECTION_TIMEOUT_MICROS;
 }
 
-/** Whether an operation only reads what the cluster agrees on: those go by ReadIndex instead of the log. */
-export function isRead(operation: Operation): boolean {
+/**
+ * Whether an operation only reads cluster state. Such operations use ReadIndex instead of the log.
+ */
+export function isReadOperation(operation: Operation): boolean {
   if (operation.op !== 'kv') return operation.op === 'get';
   const { kv } = operation;
   if (kv.op === 'members') return kv.isLinearizable;
@@ -190,6 +210,6 @@ export function isRead(operation: Operation): boolean {
 }
 
 function isReadOnly({ success, failure }: TxnRequest): boolean {
-  const reads = (op: TxnOp): boolean => op.op === 'range' || (op.op === 'txn' && isReadOnly(op));
-  return [...success, ...failure].every(reads);
+  const isReadOp = (op: TxnOp): boolean => op.op === 'range' || (op.op === 'txn' && isReadOnly(op));
+  return [...success, ...failure].every(isReadOp);
 }

@@ -1,59 +1,63 @@
-import type { AutoCompaction, Command, MemberTurn } from '../types';
-import { noteServer, raftInput } from './memberTurn';
+import type { AutoCompaction, LogCommand, MemberContext } from '../types';
+import { emitServerNote, stepRaft } from './memberTurn';
 
 /**
- * --auto-compaction-mode (etcdserver/api/v3compactor). Every member keeps count, the leader alone proposes. `periodic`
- * notes the revision ten times a period and compacts to the one of a period ago, once a period and at least once an
- * hour; `revision` looks every five minutes and keeps so many.
+ * Automatic compaction (--auto-compaction-mode, etcdserver/api/v3compactor). Every member samples
+ * revisions, but only the leader proposes. `periodic` samples ten times per period and compacts to
+ * the revision of one period ago, once per period and at least hourly. `revision` checks every five
+ * minutes and keeps `retention` revisions.
  */
-const HOUR = 3_600_000_000;
-const REVISION_INTERVAL = 300_000_000;
+const HOUR_MICROS = 3_600_000_000;
+const REVISION_INTERVAL_MICROS = 300_000_000;
 
-function intervalOf({ mode, retention }: AutoCompaction): number {
-  return mode === 'revision' ? REVISION_INTERVAL : Math.floor(Math.min(retention, HOUR) / 10);
+function getCheckInterval({ mode, retention }: AutoCompaction): number {
+  return mode === 'revision'
+    ? REVISION_INTERVAL_MICROS
+    : Math.floor(Math.min(retention, HOUR_MICROS) / 10);
 }
 
-/** The process has started, and knows nothing of the revisions before. */
-export function startCompactor(turn: MemberTurn): void {
-  const { autoCompaction: flags } = turn.member.config;
-  if (flags === null) return;
-  const dueAt = turn.now + (flags.mode === 'periodic' ? flags.retention : 0);
-  turn.member.compactor = { revisions: [turn.member.store.revision], dueAt };
-  arm(turn, flags);
+/** Starts sampling. A newly started process has no earlier samples. */
+export function startCompactor(ctx: MemberContext): void {
+  const { autoCompaction: settings } = ctx.member.config;
+  if (settings === null) return;
+  const dueAt = ctx.now + (settings.mode === 'periodic' ? settings.retention : 0);
+  ctx.member.compactor = { revisions: [ctx.member.store.revision], dueAt };
+  scheduleCompactor(ctx, settings);
 }
 
-export function compactWhenDue(turn: MemberTurn): void {
-  const { compactor, config, store, raft } = turn.member;
-  const { autoCompaction: flags } = config;
-  if (compactor === null || flags === null) return;
-  const { mode, retention } = flags;
+export function compactWhenDue(ctx: MemberContext): void {
+  const { compactor, config, store, raft } = ctx.member;
+  const { autoCompaction: settings } = config;
+  if (compactor === null || settings === null) return;
+  const { mode, retention } = settings;
   let { dueAt } = compactor;
-  if (raft.role === 'leader' && turn.now >= dueAt) {
+  if (raft.role === 'leader' && ctx.now >= dueAt) {
     const rev = mode === 'periodic' ? (compactor.revisions[0] ?? 0) : store.revision - retention;
-    if (mode === 'periodic') dueAt = turn.now + Math.min(retention, HOUR);
+    if (mode === 'periodic') dueAt = ctx.now + Math.min(retention, HOUR_MICROS);
     if (rev > store.compacted) {
-      const data: Command = {
+      const data: LogCommand = {
         op: 'kv',
         kv: { op: 'compact', rev },
         token: null,
         origin: '',
         request: '',
       };
-      noteServer(turn, 'autoCompaction', { mode, revision: rev });
-      raftInput(turn, { type: 'propose', data, size: 16 });
+      emitServerNote(ctx, 'autoCompaction', { mode, revision: rev });
+      stepRaft(ctx, { type: 'propose', data, size: 16 });
     }
   }
-  const kept = mode === 'periodic' ? Math.floor(retention / intervalOf(flags)) + 1 : 1;
-  const revisions = [...compactor.revisions, store.revision].slice(-kept);
-  turn.member.compactor = { revisions, dueAt };
-  arm(turn, flags);
+  const sampleCount =
+    mode === 'periodic' ? Math.floor(retention / getCheckInterval(settings)) + 1 : 1;
+  const revisions = [...compactor.revisions, store.revision].slice(-sampleCount);
+  ctx.member.compactor = { revisions, dueAt };
+  scheduleCompactor(ctx, settings);
 }
 
-function arm(turn: MemberTurn, flags: AutoCompaction): void {
-  turn.effects.push({
+function scheduleCompactor(ctx: MemberContext, settings: AutoCompaction): void {
+  ctx.effects.push({
     kind: 'timer',
     key: 'compactor',
-    after: intervalOf(flags),
+    after: getCheckInterval(settings),
     body: { type: 'COMPACTOR' },
   });
 }

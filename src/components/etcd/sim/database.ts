@@ -1,12 +1,14 @@
-import { SortedMap } from '../../../kernel/sortedMap';
-import { EMPTY_BYTES, grown, sizeOf } from '../kv/bytes';
-import type { Auth, Store } from '../kv/types';
-import { newest } from '../mvcc/keys';
-import { EMPTY_MVCC, type Writing } from '../mvcc/txn';
-import type { Command } from '../types';
+/** Basic operations on a member's key-value store. */
 
-/** A store without users, as every new one is. */
-const NO_AUTH: Auth = {
+import { SortedMap } from '../../../kernel/sortedMap';
+import { allocateBytes, EMPTY_DB_SIZE, getRecordSize } from '../kv/bytes';
+import type { AuthState, KvStore } from '../kv/types';
+import { getLatestVersion } from '../mvcc/keys';
+import { EMPTY_MVCC, type WriteTxn } from '../mvcc/txn';
+import type { LogCommand } from '../types';
+
+/** Auth state of a new store, which has no users. */
+const NO_AUTH: AuthState = {
   enabled: false,
   revision: 1,
   users: SortedMap.of(),
@@ -14,33 +16,33 @@ const NO_AUTH: Auth = {
   tokens: SortedMap.of(),
 };
 
-export const EMPTY_STORE: Store = {
+export const EMPTY_STORE: KvStore = {
   ...EMPTY_MVCC,
   leases: SortedMap.of(),
   alarms: [],
   auth: NO_AUTH,
-  bytes: EMPTY_BYTES,
+  bytes: EMPTY_DB_SIZE,
   cluster: { id: '', members: {}, removed: [], isAsFounded: true },
 };
 
-/** The store after a transaction, with what it takes in the file. */
-export function written(store: Store, writing: Writing): Store {
-  const next = writing.done();
+/** Commits a write transaction and adds its size to the database file. */
+export function commitWrites(store: KvStore, writeTxn: WriteTxn): KvStore {
+  const next = writeTxn.commit();
   let bytes = 0;
   for (let i = store.changes.length; i < next.changes.length; i += 1) {
     const change = next.changes.at(i);
-    if (change !== undefined) bytes += sizeOf(change.kv);
+    if (change !== undefined) bytes += getRecordSize(change.kv);
   }
-  return bytes === 0 ? store : { ...store, ...next, bytes: grown(store.bytes, bytes) };
+  return bytes === 0 ? store : { ...store, ...next, bytes: allocateBytes(store.bytes, bytes) };
 }
 
 /** The value under a key, or null. */
-export function read(store: Store, key: string): string | null {
-  return newest(store, key)?.value ?? null;
+export function readValue(store: KvStore, key: string): string | null {
+  return getLatestVersion(store, key)?.value ?? null;
 }
 
-/** A log entry's data, when it is a command of ours. */
-export function asCommand(data: unknown): Command | null {
-  // Only this member's own code proposes data; anything that is not null is a command.
-  return data === null || data === undefined ? null : (data as Command);
+/** Returns a log entry's data as a command, or null for an empty entry. */
+export function toLogCommand(data: unknown): LogCommand | null {
+  // Only member code proposes data, so anything but null is a command.
+  return data === null || data === undefined ? null : (data as LogCommand);
 }

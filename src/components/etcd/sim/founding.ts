@@ -1,72 +1,95 @@
+/** Creates the initial state of etcd members. */
+
 import { AppendList } from '../../../kernel/appendList';
-import type { Founded } from '../../contract';
+import type { InitialEntity } from '../../contract';
 import type { ClusterSpec } from '../../spec';
 import { applyCommand } from '../kv/apply';
 import type { KvLimits, Membership } from '../kv/types';
-import { memberId, releaseOf } from '../members';
+import { getEtcdRelease, toMemberId } from '../members';
 import type { Entry, RaftOptions } from '../raft/types';
-import type { Command, Disk, EtcdSpec, MemberConfig } from '../types';
-import { emptyDisk, fromDisk } from './lifecycle';
-import { identityIn, newMembership } from './membership';
+import type { Disk, EtcdSpec, LogCommand, MemberConfig } from '../types';
+import { createEmptyDisk, createMemberFromDisk } from './lifecycle';
+import { createMembership, getMemberIdentity } from './membership';
 
 /** etcd server/etcdserver/raft.go: maxInflightMsgs. */
 const MAX_INFLIGHT = 512;
 
-/** The members of a cluster before it starts, those who join later behind the others. */
-export function founding({ etcd }: ClusterSpec, seed: number, later: readonly string[]): Founded[] {
-  const founded = [...etcd.members, ...etcd.learners];
-  const names = [...new Set([...founded, ...later])];
-  const founders = newMembership(etcd.members, etcd.learners);
-  const past = pastDisk(etcd, founders);
+/** Creates a cluster's members before it starts. Members that join later come last. */
+export function createEtcdEntities(
+  { etcd }: ClusterSpec,
+  seed: number,
+  lateMembers: readonly string[],
+): InitialEntity[] {
+  const initialMembers = [...etcd.members, ...etcd.learners];
+  const names = [...new Set([...initialMembers, ...lateMembers])];
+  const initialCluster = createMembership(etcd.members, etcd.learners);
+  const initialDisk = createDiskWithHistory(etcd, initialCluster);
   return names.map((name) => {
-    const config = { ...memberConfig(etcd, name, seed, founders), peers: names };
-    const starts = founded.includes(name);
-    const disk = starts ? { ...past, identity: identityIn(founders, name) } : emptyDisk(founders);
-    return { id: memberId(name), state: fromDisk(config, disk, 0), starts };
+    const config = { ...createMemberConfig(etcd, name, seed, initialCluster), peers: names };
+    const starts = initialMembers.includes(name);
+    const disk = starts
+      ? { ...initialDisk, identity: getMemberIdentity(initialCluster, name) }
+      : createEmptyDisk(initialCluster);
+    return {
+      id: toMemberId(name),
+      state: createMemberFromDisk(config, disk, 0),
+      autoStart: starts,
+    };
   });
 }
 
-/** A voting member of a laboratory's cluster before it starts: Raft and a store, without the server's joining. */
-export function foundMember(spec: EtcdSpec, name: string, seed: number, peersUnder: string) {
-  const founders = newMembership(spec.members, spec.learners);
-  const config = { ...memberConfig(spec, name, seed, founders), peersUnder, joins: false };
-  return fromDisk(config, { ...emptyDisk(founders), identity: identityIn(founders, name) }, 0);
+/**
+ * Creates a voting member for the consistency lab: Raft and a store, without the server's join
+ * procedure.
+ */
+export function createLabMember(spec: EtcdSpec, name: string, seed: number, peersUnder: string) {
+  const initialCluster = createMembership(spec.members, spec.learners);
+  const config = {
+    ...createMemberConfig(spec, name, seed, initialCluster),
+    peersUnder,
+    joins: false,
+  };
+  return createMemberFromDisk(
+    config,
+    { ...createEmptyDisk(initialCluster), identity: getMemberIdentity(initialCluster, name) },
+    0,
+  );
 }
 
-function memberConfig(
+function createMemberConfig(
   spec: EtcdSpec,
   name: string,
   seed: number,
-  founders: Membership,
+  initialCluster: Membership,
 ): MemberConfig {
   return {
     name,
     seed,
     tick: spec.tick,
-    raft: raftOptions(spec, name, seed),
+    raft: getRaftOptions(spec, name, seed),
     fsync: spec.fsync,
     snapshotCount: spec.snapshotCount,
     snapshotCatchUp: spec.snapshotCatchUp,
     initialElectionTickAdvance: spec.initialElectionTickAdvance,
-    kv: limitsOf(spec),
-    release: releaseOf(spec),
+    kv: getKvLimits(spec),
+    release: getEtcdRelease(spec),
     joins: spec.preset !== 'paper',
     isStrict: spec.strictReconfigCheck,
     autoCompaction: spec.autoCompaction,
-    founders,
+    founders: initialCluster,
     peers: [],
   };
 }
 
-function limitsOf({ quota, tick, electionTicks, preset }: EtcdSpec): KvLimits {
+function getKvLimits({ quota, tick, electionTicks, preset }: EtcdSpec): KvLimits {
   return {
     quota,
-    minLeaseTtl: minLeaseTtl(tick * electionTicks),
+    minLeaseTtl: getMinLeaseTtl(tick * electionTicks),
     ...(preset === 'etcd-3.4' && { losesDeletion: true }),
   };
 }
 
-function raftOptions(spec: EtcdSpec, name: string, seed: number): RaftOptions {
+function getRaftOptions(spec: EtcdSpec, name: string, seed: number): RaftOptions {
   return {
     electionTick: spec.electionTicks,
     heartbeatTick: spec.heartbeatTicks,
@@ -82,14 +105,16 @@ function raftOptions(spec: EtcdSpec, name: string, seed: number): RaftOptions {
   };
 }
 
-/** The disk of a member of a cluster that has a past: `history` committed, `compacted` of it in a snapshot. */
-function pastDisk(spec: EtcdSpec, founders: Membership): Disk {
-  const { config, store: empty } = emptyDisk(founders).backend;
-  const entries = past(spec);
+/**
+ * Creates a disk on which `history` is committed, with its first `compacted` entries in a snapshot.
+ */
+function createDiskWithHistory(spec: EtcdSpec, initialCluster: Membership): Disk {
+  const { config, store: empty } = createEmptyDisk(initialCluster).backend;
+  const entries = createHistoryEntries(spec);
   const compacted = Math.min(spec.compacted, entries.length);
   let store = empty;
   for (const entry of entries.slice(0, compacted))
-    store = applyCommand(store, entry.data as Command, limitsOf(spec)).store;
+    store = applyCommand(store, entry.data as LogCommand, getKvLimits(spec)).store;
   const term = entries[compacted - 1]?.term ?? 0;
   const last = entries.at(-1);
   return {
@@ -105,12 +130,12 @@ function pastDisk(spec: EtcdSpec, founders: Membership): Disk {
   };
 }
 
-function past(spec: EtcdSpec): Entry[] {
+function createHistoryEntries(spec: EtcdSpec): Entry[] {
   const entries: Entry[] = [];
   for (const { term, entries: count } of spec.history) {
     for (let i = 0; i < count; i += 1) {
       const index = entries.length + 1;
-      const data: Command = {
+      const data: LogCommand = {
         op: 'put',
         key: 'past',
         value: String(index),
@@ -124,9 +149,9 @@ function past(spec: EtcdSpec): Entry[] {
 }
 
 /**
- * The shortest time to live: one and a half elections in whole seconds (etcdserver server.go, minTTL;
- * lessor.go). `election` in microseconds; 1 s gives the 2 s of the defaults.
+ * The minimum TTL is 1.5 election timeouts, rounded up to whole seconds (etcdserver server.go,
+ * minTTL; lessor.go). `electionTimeout` is in microseconds; the default of 1 s gives 2 s.
  */
-function minLeaseTtl(election: number): number {
-  return Math.ceil((1.5 * election) / 1_000_000);
+function getMinLeaseTtl(electionTimeout: number): number {
+  return Math.ceil((1.5 * electionTimeout) / 1_000_000);
 }

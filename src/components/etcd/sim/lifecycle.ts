@@ -1,50 +1,71 @@
 import { AppendList } from '../../../kernel/appendList';
-import { compacted } from '../kv/apply';
-import { RESTING } from '../kv/leases';
-import type { Membership, Store } from '../kv/types';
-import { dropWatchers } from '../kv/watch';
-import { NO_MEMBERS } from '../raft/configuration';
-import { lastIndex, termAt } from '../raft/log';
+import { compactStore } from '../kv/apply';
+import { INACTIVE_LESSOR } from '../kv/leases';
+import type { KvStore, Membership } from '../kv/types';
+import { closeAllWatchers } from '../kv/watch';
+import { EMPTY_CONFIGURATION } from '../raft/configuration';
+import { getTermAt, lastIndex } from '../raft/log';
 import { createRaft } from '../raft/raft';
 import type { Configuration, Entry, RaftLog } from '../raft/types';
 import type {
-  Command,
   DialAnswerBody,
   DialBody,
   Disk,
-  Identity,
-  Joining,
+  JoinProgress,
+  LogCommand,
   MemberBody,
   MemberConfig,
+  MemberContext,
+  MemberIdentity,
   MemberState,
-  MemberTurn,
   RequestBody,
   ResponseBody,
   RestoreBody,
-  Stamped,
+  StampedMessage,
 } from '../types';
-import { requestTimeout } from './answers';
+import { getRequestTimeout } from './answers';
 import { startCompactor } from './compactor';
 import { EMPTY_STORE } from './database';
 import { CONNECTION_LOST, REMOVED } from './errors';
-import { changeOf, identityIn, newMembership, recordOf, turnAway } from './membership';
-import { isItself, noteServer, peerId, raftInput, send, startClock } from './memberTurn';
-import { pump } from './ready';
-import { publicationOf, receive } from './requests';
+import {
+  createConfChange,
+  createMembership,
+  findMemberRecord,
+  getMemberIdentity,
+  notifyRemovedMember,
+} from './membership';
+import {
+  emitServerNote,
+  getPeerId,
+  isInAppliedMembership,
+  sendMessage,
+  startTicker,
+  stepRaft,
+} from './memberTurn';
+import { processReady } from './ready';
+import { getPublishRequestId, handleRequest } from './requests';
 
 /**
- * A process from its start to its end: what it finds in its data directory, how it meets its peers, when it lets
- * clients in (etcdserver server.go, NewServer and publish), and what an operator does to the directory.
+ * The life of a member's process: loading its data directory, connecting to peers and admitting
+ * clients (etcdserver server.go, NewServer and publish). Also an operator's actions on the data
+ * directory.
  */
 
-/** A member as its disk has it: follower, without leader, applied what its backend holds. */
-export function fromDisk(config: MemberConfig, disk: Disk, starts: number): MemberState {
+/**
+ * Creates a stopped member from its disk: a follower with no leader, applied up to its backend's
+ * index.
+ */
+export function createMemberFromDisk(
+  config: MemberConfig,
+  disk: Disk,
+  starts: number,
+): MemberState {
   const { snapshot, backend } = disk;
   const raft = createRaft({
     id: config.name,
     options: config.raft,
     hardState: disk.hardState,
-    log: logBehind(disk.log, snapshot),
+    log: getLogAfterSnapshot(disk.log, snapshot),
     config: backend.config,
     applied: backend.index,
     draws: starts * 1_000_000,
@@ -55,7 +76,7 @@ export function fromDisk(config: MemberConfig, disk: Disk, starts: number): Memb
     leaving: false,
     joining: null,
     exit: '',
-    clusterState: recordOf(config.founders, config.name) === undefined ? 'existing' : 'new',
+    clusterState: findMemberRecord(config.founders, config.name) === undefined ? 'existing' : 'new',
     connected: {},
     restored: null,
     compactor: null,
@@ -78,16 +99,15 @@ export function fromDisk(config: MemberConfig, disk: Disk, starts: number): Memb
     waiting: [],
     watchers: [],
     toldRevision: backend.store.revision,
-    lessor: RESTING,
+    lessor: INACTIVE_LESSOR,
     defrag: null,
     inbox: [],
   };
 }
 
-/** The log that starts right behind the snapshot. */
-function logBehind(log: RaftLog, snapshot: Disk['snapshot']): RaftLog {
-  const ahead = snapshot.index - log.snapshot.index;
-  const entries = log.entries.drop(ahead);
+function getLogAfterSnapshot(log: RaftLog, snapshot: Disk['snapshot']): RaftLog {
+  const dropCount = snapshot.index - log.snapshot.index;
+  const entries = log.entries.drop(dropCount);
   const last = entries.last?.index ?? snapshot.index;
   return {
     snapshot: { index: snapshot.index, term: snapshot.term, config: snapshot.config, data: null },
@@ -96,12 +116,12 @@ function logBehind(log: RaftLog, snapshot: Disk['snapshot']): RaftLog {
   };
 }
 
-/** A data directory that holds a snapshot and nothing behind it. */
-function diskOf(store: Store, index: number, term: number): Disk {
+/** Creates a data directory that holds a snapshot and no later entries. */
+function createSnapshotDisk(store: KvStore, index: number, term: number): Disk {
   const names = Object.keys(store.cluster.members);
   const learners = names.filter((name) => store.cluster.members[name]?.isLearner);
   const voters = names.filter((name) => !learners.includes(name));
-  const config: Configuration = { ...NO_MEMBERS, voters, learners };
+  const config: Configuration = { ...EMPTY_CONFIGURATION, voters, learners };
   return {
     identity: null,
     hardState: { term, vote: null, commit: index },
@@ -112,98 +132,116 @@ function diskOf(store: Store, index: number, term: number): Disk {
 }
 
 /**
- * An empty data directory. etcd's log begins with an entry for each founding member, which whoever comes later applies
- * first; ours begins behind them, so everybody starts from their membership.
+ * Creates an empty data directory. etcd's log starts with one entry per initial member, which later
+ * members apply first. The simulated log starts after those entries, so every member starts from
+ * the initial membership.
  */
-export function emptyDisk(founders: Membership): Disk {
-  return diskOf({ ...EMPTY_STORE, cluster: founders }, 0, 0);
+export function createEmptyDisk(initialCluster: Membership): Disk {
+  return createSnapshotDisk({ ...EMPTY_STORE, cluster: initialCluster }, 0, 0);
 }
 
-/** The machine with another data directory, and no process. What is the machine's stays: a slow disk, its flags. */
-function mount(turn: MemberTurn, disk: Disk): void {
-  const { starts, syncs, slowDisk, config, clusterState, restored } = turn.member;
-  const machine = { syncs, slowDisk, clusterState, restored, roleSince: turn.now };
-  turn.member = { ...fromDisk(config, disk, starts), ...machine };
+/**
+ * Replaces the data directory and leaves the process stopped. Host properties, such as a slow disk
+ * and the flags, are kept.
+ */
+function mountDisk(ctx: MemberContext, disk: Disk): void {
+  const { starts, syncs, slowDisk, config, clusterState, restored } = ctx.member;
+  const hostState = { syncs, slowDisk, clusterState, restored, roleSince: ctx.now };
+  ctx.member = { ...createMemberFromDisk(config, disk, starts), ...hostState };
 }
 
-/** etcd looks for active peers each 50 ms after its start before it skips ticks (etcdserver adjustTicks). */
-const PEER_CHECK = 50_000;
+/**
+ * After it starts, etcd checks for active peers every 50 ms before it skips ticks (etcdserver
+ * adjustTicks).
+ */
+const PEER_CHECK_MICROS = 50_000;
 
-/** The process starts. */
-export function start(turn: MemberTurn, flags: Extract<MemberBody, { type: 'START' }>): void {
-  if (turn.member.status !== 'stopped') return;
-  const { restored, config, starts } = turn.member;
+export function startProcess(
+  ctx: MemberContext,
+  flags: Extract<MemberBody, { type: 'START' }>,
+): void {
+  if (ctx.member.status !== 'stopped') return;
+  const { restored, config, starts } = ctx.member;
   if (flags.dataDir !== undefined) {
-    // etcd makes a directory that is not there.
-    mount(turn, restored?.directory === flags.dataDir ? restored.disk : emptyDisk(config.founders));
-    turn.member.restored = null;
+    // etcd creates the directory if it does not exist.
+    mountDisk(
+      ctx,
+      restored?.directory === flags.dataDir ? restored.disk : createEmptyDisk(config.founders),
+    );
+    ctx.member.restored = null;
   }
-  if (flags.force === true && turn.member.disk.identity !== null && !forceNewCluster(turn)) return;
-  const { member } = turn;
-  const isFounding = starts === 0 && member.disk.identity?.lineage === '';
+  if (flags.force === true && ctx.member.disk.identity !== null && !forceNewCluster(ctx)) return;
+  const { member } = ctx;
+  const isBootstrap = starts === 0 && member.disk.identity?.lineage === '';
   member.status = 'running';
   member.exit = '';
   member.clusterState = flags.clusterState ?? member.clusterState;
   member.starts += 1;
-  member.roleSince = turn.now;
-  startClock(turn);
+  member.roleSince = ctx.now;
+  startTicker(ctx);
   if (member.disk.identity === null) {
     member.joining = { stage: 'discovering', held: [] };
-    discover(turn, DISCOVERIES);
+    discoverCluster(ctx, DISCOVERY_ATTEMPTS);
     return;
   }
-  if (config.joins) member.joining = { stage: isFounding ? 'founding' : 'blocked', held: [] };
-  // The founders' connections are there when the run begins, like the first entries of their logs.
-  if (isFounding)
-    member.connected = Object.fromEntries(peersOf(member).map((name) => [name, turn.now]));
-  else dial(turn, peersOf(member));
-  run(turn);
+  if (config.joins) member.joining = { stage: isBootstrap ? 'founding' : 'blocked', held: [] };
+  // The initial members are already connected when the run begins, just as their logs already
+  // contain the first entries.
+  if (isBootstrap)
+    member.connected = Object.fromEntries(getPeerNames(member).map((name) => [name, ctx.now]));
+  else dialPeers(ctx, getPeerNames(member));
+  startServerTimers(ctx);
 }
 
-function run(turn: MemberTurn): void {
-  const { config, raft } = turn.member;
+function startServerTimers(ctx: MemberContext): void {
+  const { config, raft } = ctx.member;
   if (config.initialElectionTickAdvance && raft.config.voters.length > 1)
-    turn.effects.push({
+    ctx.effects.push({
       kind: 'timer',
       key: 'advance',
-      after: PEER_CHECK,
+      after: PEER_CHECK_MICROS,
       body: { type: 'ADVANCE' },
     });
-  startCompactor(turn);
+  startCompactor(ctx);
 }
 
-function peersOf({ store, config }: MemberState): string[] {
+function getPeerNames({ store, config }: MemberState): string[] {
   return Object.keys(store.cluster.members).filter((name) => name !== config.name);
 }
 
-/** The process dies: everything volatile is gone, and what a sync had not finished never was. */
-export function stop(turn: MemberTurn): void {
-  const { member } = turn;
+/** Kills the process. All volatile state is lost, including any unfinished sync. */
+export function stopProcess(ctx: MemberContext): void {
+  const { member } = ctx;
   if (member.status === 'stopped') return;
-  if (member.watchers.length > 0) dropWatchers(turn);
+  if (member.watchers.length > 0) closeAllWatchers(ctx);
   const { waiting, joining, defrag, config, raft, store, disk } = member;
-  for (const key of TIMERS) turn.effects.push({ kind: 'cancel', key });
+  for (const key of TIMER_KEYS) ctx.effects.push({ kind: 'cancel', key });
   for (const { id } of waiting)
-    turn.effects.push(
+    ctx.effects.push(
       { kind: 'cancel', key: `request/${id}` },
       { kind: 'cancel', key: `retry/${id}` },
     );
-  // Its machine closes what the process had open.
-  for (const { id, client } of [...waiting, ...(defrag?.held ?? [])].filter(isCommand))
-    send(turn, client, { ...outcome(id, CONNECTION_LOST), grpc: 'Unavailable' } as ResponseBody);
-  for (const { id, client } of joining?.held.filter(isCommand) ?? [])
-    call(turn, client, { type: 'REFUSED', id });
+  // The host closes the process's open connections.
+  for (const { id, client } of [...waiting, ...(defrag?.held ?? [])].filter(isEtcdctlRequest))
+    sendMessage(ctx, client, {
+      ...createBareResponse(id, CONNECTION_LOST),
+      grpc: 'Unavailable',
+    } as ResponseBody);
+  for (const { id, client } of joining?.held.filter(isEtcdctlRequest) ?? [])
+    emitCall(ctx, client, { type: 'REFUSED', id });
   for (const name of config.peers)
-    if (name !== config.name) call(turn, peerId(turn, name), { type: 'CLOSED', peer: config.name });
-  // The backend is written apart from the log, ten times a second: it has what was applied, if the log has that.
+    if (name !== config.name)
+      emitCall(ctx, getPeerId(ctx, name), { type: 'CLOSED', peer: config.name });
+  // The backend is written separately from the log, ten times a second. It holds what was applied,
+  // provided that the log on disk has those entries.
   const { applied } = raft;
   const isLogged =
-    applied <= lastIndex(disk.log) && termAt(disk.log, applied) === termAt(raft.log, applied);
+    applied <= lastIndex(disk.log) && getTermAt(disk.log, applied) === getTermAt(raft.log, applied);
   const backend = isLogged ? { index: applied, config: raft.config, store } : disk.backend;
-  mount(turn, { ...disk, backend });
+  mountDisk(ctx, { ...disk, backend });
 }
 
-const TIMERS = [
+const TIMER_KEYS = [
   'tick',
   'disk',
   'advance',
@@ -216,47 +254,51 @@ const TIMERS = [
   'leaderless',
 ];
 
-/** Whether etcdctl has asked, which learns of connections that fail; other clients notice only the silence. */
-export function isCommand({
+/**
+ * Whether the request came from etcdctl, which notices failed connections. Other clients only get
+ * no response.
+ */
+export function isEtcdctlRequest({
   client,
   operation,
 }: Pick<RequestBody, 'client' | 'operation'>): boolean {
   return operation.op === 'kv' && client.startsWith('client/');
 }
 
-export function call<B extends { readonly type: string }>(
-  turn: MemberTurn,
+export function emitCall<B extends { readonly type: string }>(
+  ctx: MemberContext,
   to: string,
   body: B,
 ): void {
-  turn.effects.push({ kind: 'call', to, body });
+  ctx.effects.push({ kind: 'call', to, body });
 }
 
-function outcome(id: string, error: string): ResponseBody {
+function createBareResponse(id: string, error: string): ResponseBody {
   return { type: 'Response', id, ok: error === '', value: null, revision: 0, error };
 }
 
-/** The process gives up, and says why in its log. */
-export function end(turn: MemberTurn, because: string): void {
-  stop(turn);
-  turn.member.exit = because;
-  noteServer(turn, 'exited', { because });
+/** Ends the process with a fatal log message. */
+export function exitProcess(ctx: MemberContext, because: string): void {
+  stopProcess(ctx);
+  ctx.member.exit = because;
+  emitServerNote(ctx, 'exited', { because });
 }
 
 /** Opens connections to peers. */
-export function dial(turn: MemberTurn, names: readonly string[]): void {
-  const { config, disk } = turn.member;
+export function dialPeers(ctx: MemberContext, names: readonly string[]): void {
+  const { config, disk } = ctx.member;
   const body: DialBody = { type: 'Dial', peer: config.name, identity: disk.identity };
-  // Raft alone does not dial, and in its place a member learns from the first answer that it is removed.
+  // Bare Raft does not dial. Such a member learns of its removal from the first response instead.
   if (config.joins || disk.identity === null)
-    for (const name of names) if (config.peers.includes(name)) send(turn, peerId(turn, name), body);
+    for (const name of names)
+      if (config.peers.includes(name)) sendMessage(ctx, getPeerId(ctx, name), body);
 }
 
-export function answerDial(turn: MemberTurn, { peer, identity }: DialBody): void {
-  const { disk, store, config } = turn.member;
+export function handleDial(ctx: MemberContext, { peer, identity }: DialBody): void {
+  const { disk, store, config } = ctx.member;
   if (disk.identity === null) return;
   const status =
-    identity === null ? 'OK' : statusOf(turn.member, identity.cluster, identity.member);
+    identity === null ? 'OK' : getDialStatus(ctx.member, identity.cluster, identity.member);
   const found = { membership: store.cluster, identity: disk.identity };
   const body: DialAnswerBody = {
     type: 'DialAnswer',
@@ -265,220 +307,264 @@ export function answerDial(turn: MemberTurn, { peer, identity }: DialBody): void
     member: identity?.member ?? '',
     ...(identity === null && { found }),
   };
-  if (identity !== null && status === 'OK') connect(turn, peer);
-  send(turn, peerId(turn, peer), body);
+  if (identity !== null && status === 'OK') markConnected(ctx, peer);
+  sendMessage(ctx, getPeerId(ctx, peer), body);
 }
 
-function statusOf({ disk, store }: MemberState, cluster: string, member: string) {
+function getDialStatus({ disk, store }: MemberState, cluster: string, member: string) {
   if (cluster !== disk.identity?.cluster) return 'cluster ID mismatch';
   return store.cluster.removed.includes(member) ? 'Gone' : 'OK';
 }
 
-export function hearDialAnswer(
-  turn: MemberTurn,
+export function handleDialAnswer(
+  ctx: MemberContext,
   { peer, status, member, found }: DialAnswerBody,
 ): void {
-  const { identity } = turn.member.disk;
-  if (identity === null && found !== undefined) consider(turn, found.membership, found.identity);
+  const { identity } = ctx.member.disk;
+  if (identity === null && found !== undefined)
+    handleDiscoveredCluster(ctx, found.membership, found.identity);
   if (member !== identity?.member) return;
-  if (status === 'Gone') end(turn, REMOVED);
-  else if (status === 'OK') connect(turn, peer);
-  else noteServer(turn, 'refused', { request: 'dial', error: `${peer}: ${status}` });
+  if (status === 'Gone') exitProcess(ctx, REMOVED);
+  else if (status === 'OK') markConnected(ctx, peer);
+  else emitServerNote(ctx, 'refused', { request: 'dial', error: `${peer}: ${status}` });
 }
 
-function connect({ member, now }: MemberTurn, peer: string): void {
+function markConnected({ member, now }: MemberContext, peer: string): void {
   if (member.connected[peer] === undefined) member.connected = { ...member.connected, [peer]: now };
 }
 
-export function disconnect({ member }: MemberTurn, peer: string): void {
+export function markDisconnected({ member }: MemberContext, peer: string): void {
   const { [peer]: _, ...others } = member.connected;
   member.connected = others;
 }
 
-/** These are meant for the member that the sender knows under a name; an answer is for whoever has asked. */
-const FOR_ONE = new Set(['App', 'Heartbeat', 'Snap', 'Vote', 'PreVote', 'TimeoutNow']);
+/**
+ * These messages are meant for the specific member that the sender knows by that name. Responses go
+ * to whichever member asked.
+ */
+const ADDRESSED_MESSAGE_TYPES = new Set([
+  'App',
+  'Heartbeat',
+  'Snap',
+  'Vote',
+  'PreVote',
+  'TimeoutNow',
+]);
 
-/** Whether a message of a peer gets to Raft (rafthttp http.go; etcdserver server.go, Process). */
-export function admits(turn: MemberTurn, message: Stamped): boolean {
-  const { member } = turn;
+/**
+ * Returns whether a peer's message reaches Raft (rafthttp http.go; etcdserver server.go, Process).
+ */
+export function admitMessage(ctx: MemberContext, message: StampedMessage): boolean {
+  const { member } = ctx;
   const { identity } = member.disk;
   if (identity === null) return false;
-  if (message.ids !== undefined || !member.store.cluster.isAsFounded || !isItself(member)) {
-    const { cluster, from, to } = message.ids ?? idsAsFounded(member.config, message.from);
-    const status = statusOf(member, cluster, from);
-    if (status === 'Gone') turnAway(turn, message.from, from);
-    if (status !== 'OK' || (FOR_ONE.has(message.type) && to !== identity.member)) return false;
+  if (
+    message.ids !== undefined ||
+    !member.store.cluster.isAsFounded ||
+    !isInAppliedMembership(member)
+  ) {
+    const { cluster, from, to } = message.ids ?? getInitialIds(member.config, message.from);
+    const status = getDialStatus(member, cluster, from);
+    if (status === 'Gone') notifyRemovedMember(ctx, message.from, from);
+    if (status !== 'OK' || (ADDRESSED_MESSAGE_TYPES.has(message.type) && to !== identity.member))
+      return false;
   }
-  connect(turn, message.from);
+  markConnected(ctx, message.from);
   const { type, commit = 0, term = 0 } = message;
   if (type !== 'Heartbeat' || term < member.raft.term) return true;
   const last = lastIndex(member.raft.log);
   if (commit <= last) return true;
-  // The leader counts on entries that this member has acknowledged (raft log.go, commitTo).
-  end(
-    turn,
+  // The leader relies on entries that this member acknowledged but no longer has (raft log.go,
+  // commitTo).
+  exitProcess(
+    ctx,
     `tocommit(${commit}) is out of range [lastIndex(${last})]. Was the raft log corrupted, truncated, or lost?`,
   );
   return false;
 }
 
-function idsAsFounded({ founders, name }: MemberConfig, from: string) {
-  const idOf = (each: string) => recordOf(founders, each)?.id ?? '';
-  return { cluster: founders.id, from: idOf(from), to: idOf(name) };
+function getInitialIds({ founders, name }: MemberConfig, from: string) {
+  const getId = (memberName: string) => findMemberRecord(founders, memberName)?.id ?? '';
+  return { cluster: founders.id, from: getId(from), to: getId(name) };
 }
 
 /**
- * With an empty directory a process asks its peers first. etcd gives up after one round and its supervisor starts it
- * again; here it is the same process that asks for two seconds.
+ * A process with an empty directory first asks its peers. Real etcd exits after one round and is
+ * restarted by its supervisor; here one process keeps asking for two seconds.
  */
-const DISCOVERIES = 4;
-const DISCOVER_EVERY = 500_000;
+const DISCOVERY_ATTEMPTS = 4;
+const DISCOVERY_INTERVAL_MICROS = 500_000;
 
-export function discover(turn: MemberTurn, left: number): void {
-  const { config, joining, clusterState } = turn.member;
+export function discoverCluster(ctx: MemberContext, left: number): void {
+  const { config, joining, clusterState } = ctx.member;
   const others = config.peers.filter((name) => name !== config.name);
   if (left > 0 && others.length > 0) {
-    dial(turn, others);
+    dialPeers(ctx, others);
     const body: MemberBody = { type: 'DISCOVER', left: left - 1 };
-    turn.effects.push({ kind: 'timer', key: 'join', after: DISCOVER_EVERY, body });
-  } else if (clusterState === 'new') bootstrap(turn);
+    ctx.effects.push({ kind: 'timer', key: 'join', after: DISCOVERY_INTERVAL_MICROS, body });
+  } else if (clusterState === 'new') bootstrapCluster(ctx);
   else if (joining?.refusedBy === undefined)
-    end(
-      turn,
+    exitProcess(
+      ctx,
       'cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs',
     );
   else
-    end(
-      turn,
+    exitProcess(
+      ctx,
       `error validating peerURLs {ClusterID:${joining.refusedBy} …}: member count is unequal`,
     );
 }
 
-/** A peer has said who its cluster's members are. */
-function consider(turn: MemberTurn, membership: Membership, { lineage, since }: Identity): void {
-  const { member } = turn;
+/** Handles a peer's report of its cluster's members. */
+function handleDiscoveredCluster(
+  ctx: MemberContext,
+  membership: Membership,
+  { lineage, since }: MemberIdentity,
+): void {
+  const { member } = ctx;
   const { name, founders } = member.config;
   if (member.clusterState === 'new') {
-    if (recordOf(membership, name)?.isStarted)
-      end(turn, `member ${recordOf(founders, name)?.id ?? name} has already been bootstrapped`);
-    else bootstrap(turn);
+    if (findMemberRecord(membership, name)?.isStarted)
+      exitProcess(
+        ctx,
+        `member ${findMemberRecord(founders, name)?.id ?? name} has already been bootstrapped`,
+      );
+    else bootstrapCluster(ctx);
     return;
   }
-  const identity = identityIn(membership, name, lineage, since);
-  // A peer that lags behind still lists the name's earlier owner. In that one's place it would vote without its memory.
-  const isStale = member.clusterState === 'added' && recordOf(membership, name)?.isStarted;
-  if (identity !== null && !isStale) adopt(turn, identity);
+  const identity = getMemberIdentity(membership, name, lineage, since);
+  // A lagging peer still lists the previous owner of this name. With that identity, the member
+  // would vote without that member's data.
+  const isStale = member.clusterState === 'added' && findMemberRecord(membership, name)?.isStarted;
+  if (identity !== null && !isStale) adoptIdentity(ctx, identity);
   else if (member.joining !== null)
     member.joining = { ...member.joining, refusedBy: membership.id };
 }
 
-/** Nobody objects, so it founds the cluster that its flags describe: with the ids of old, and without their data. */
-function bootstrap(turn: MemberTurn): void {
-  const { founders, name } = turn.member.config;
-  const identity = identityIn(founders, name, 'founded again');
+/**
+ * No peer objects, so the member bootstraps the cluster in its flags, with the original IDs but
+ * none of the data.
+ */
+function bootstrapCluster(ctx: MemberContext): void {
+  const { founders, name } = ctx.member.config;
+  const identity = getMemberIdentity(founders, name, 'founded again');
   if (identity === null) {
-    end(turn, `couldn't find local name "${name}" in the initial cluster configuration`);
+    exitProcess(ctx, `couldn't find local name "${name}" in the initial cluster configuration`);
     return;
   }
-  turn.member.disk = emptyDisk(unstarted(founders));
-  turn.member.store = turn.member.disk.backend.store;
-  adopt(turn, identity);
+  ctx.member.disk = createEmptyDisk(markAllUnstarted(founders));
+  ctx.member.store = ctx.member.disk.backend.store;
+  adoptIdentity(ctx, identity);
 }
 
-function unstarted(cluster: Membership): Membership {
-  const members = Object.entries(cluster.members).map(([name, one]) => [
+function markAllUnstarted(cluster: Membership): Membership {
+  const members = Object.entries(cluster.members).map(([name, record]) => [
     name,
-    { ...one, isStarted: false },
+    { ...record, isStarted: false },
   ]);
   return { ...cluster, members: Object.fromEntries(members), isAsFounded: false };
 }
 
-function adopt(turn: MemberTurn, identity: Identity): void {
-  const { member } = turn;
+function adoptIdentity(ctx: MemberContext, identity: MemberIdentity): void {
+  const { member } = ctx;
   const { joins, peers, name } = member.config;
   member.disk = { ...member.disk, identity };
   if (member.clusterState === 'added') member.clusterState = 'existing';
   member.joining = joins ? { stage: 'blocked', held: member.joining?.held ?? [] } : null;
-  turn.effects.push({ kind: 'cancel', key: 'join' });
-  startClock(turn);
-  dial(
-    turn,
-    peers.filter((each) => each !== name),
+  ctx.effects.push({ kind: 'cancel', key: 'join' });
+  startTicker(ctx);
+  dialPeers(
+    ctx,
+    peers.filter((peer) => peer !== name),
   );
-  run(turn);
+  startServerTimers(ctx);
 }
 
 /**
- * A process serves once it has told the cluster through the log that it is there, and has applied that: so it has
- * caught up, and a quorum was there. The founders' entries lie before our log; theirs is the first leader's own.
+ * A process serves clients once it has published itself through the log and applied that entry,
+ * which proves that it has caught up and that a quorum exists. The initial members' entries precede
+ * the simulated log, so they wait for the first leader's entry instead.
  */
-export function join(turn: MemberTurn): void {
-  const stage = () => turn.member.joining?.stage;
-  if (stage() === 'blocked' && turn.member.raft.lead !== null) publish(turn);
-  const { raft, joining } = turn.member;
-  const isFounded =
-    stage() === 'founding' && raft.lead !== null && termAt(raft.log, raft.applied) === raft.term;
-  if (joining === null || !(isFounded || stage() === 'joined')) return;
-  turn.member.joining = null;
-  if (!isFounded) {
-    turn.effects.push({ kind: 'cancel', key: 'join' });
-    noteServer(turn, 'joined', { applied: raft.applied });
+export function advanceJoin(ctx: MemberContext): void {
+  const getStage = () => ctx.member.joining?.stage;
+  if (getStage() === 'blocked' && ctx.member.raft.lead !== null) publish(ctx);
+  const { raft, joining } = ctx.member;
+  const isBootstrapped =
+    getStage() === 'founding' &&
+    raft.lead !== null &&
+    getTermAt(raft.log, raft.applied) === raft.term;
+  if (joining === null || !(isBootstrapped || getStage() === 'joined')) return;
+  ctx.member.joining = null;
+  if (!isBootstrapped) {
+    ctx.effects.push({ kind: 'cancel', key: 'join' });
+    emitServerNote(ctx, 'joined', { applied: raft.applied });
   }
-  // Who has left meanwhile was never let in, so it has asked for nothing.
+  // A client that has given up was never admitted, so its request is dropped.
   for (const request of joining.held)
-    if ((request.deadline ?? turn.now) >= turn.now) receive(turn, request);
-  pump(turn);
+    if ((request.deadline ?? ctx.now) >= ctx.now) handleRequest(ctx, request);
+  processReady(ctx);
 }
 
-function publish(turn: MemberTurn): void {
-  const { member } = turn;
+function publish(ctx: MemberContext): void {
+  const { member } = ctx;
   const { name } = member.config;
   const kv = { op: 'publish', name, id: member.disk.identity?.member ?? '' } as const;
-  const data: Command = { op: 'kv', kv, token: null, origin: name, request: publicationOf(member) };
-  enter(turn, 'published');
-  turn.effects.push({
+  const data: LogCommand = {
+    op: 'kv',
+    kv,
+    token: null,
+    origin: name,
+    request: getPublishRequestId(member),
+  };
+  setJoinStage(ctx, 'published');
+  ctx.effects.push({
     kind: 'timer',
     key: 'join',
-    after: requestTimeout(turn),
+    after: getRequestTimeout(ctx),
     body: { type: 'PUBLISH' },
   });
-  raftInput(turn, { type: 'propose', data, size: 16 });
-  pump(turn);
+  stepRaft(ctx, { type: 'propose', data, size: 16 });
+  processReady(ctx);
 }
 
-/** The proposal is lost. */
-export function publishAgain(turn: MemberTurn): void {
-  enter(turn, 'blocked');
+/** The publish proposal timed out. */
+export function retryPublish(ctx: MemberContext): void {
+  setJoinStage(ctx, 'blocked');
 }
 
-function enter({ member }: MemberTurn, stage: Joining['stage']): void {
+function setJoinStage({ member }: MemberContext, stage: JoinProgress['stage']): void {
   if (member.joining !== null) member.joining = { ...member.joining, stage };
 }
 
-/** The data directory is lost, and the process with it. */
-export function wipe(turn: MemberTurn): void {
-  stop(turn);
-  turn.member.restored = null;
-  mount(turn, emptyDisk(turn.member.config.founders));
-  noteServer(turn, 'wiped', {});
+/** Erases the data directory and stops the process. */
+export function wipeDataDir(ctx: MemberContext): void {
+  stopProcess(ctx);
+  ctx.member.restored = null;
+  mountDisk(ctx, createEmptyDisk(ctx.member.config.founders));
+  emitServerNote(ctx, 'wiped', {});
 }
 
 /**
- * --force-new-cluster: what is not known to be committed is cut off, and the removal of everybody else is written as if
- * it were (etcdserver raft.go, restartAsStandaloneNode). False = the process has ended over it.
+ * --force-new-cluster: truncates entries not known to be committed, and appends the removal of all
+ * other members as committed entries (etcdserver raft.go, restartAsStandaloneNode). Returns false
+ * if the process exited instead.
  */
-function forceNewCluster(turn: MemberTurn): boolean {
-  // What its log has committed may change who the others are.
-  pump(turn);
-  const { member } = turn;
+function forceNewCluster(ctx: MemberContext): boolean {
+  // Applies the committed entries first, since they may change the membership.
+  processReady(ctx);
+  const { member } = ctx;
   const { raft, store, disk, config } = member;
-  if (disk.identity === null || !isItself(member) || !raft.config.voters.includes(config.name)) {
-    end(turn, 'removed all voters');
+  if (
+    disk.identity === null ||
+    !isInAppliedMembership(member) ||
+    !raft.config.voters.includes(config.name)
+  ) {
+    exitProcess(ctx, 'removed all voters');
     return false;
   }
   const { term, vote, commit } = raft;
-  const removals = peersOf(member).map((name, i): Entry => {
-    const change = changeOf(
+  const removals = getPeerNames(member).map((name, i): Entry => {
+    const change = createConfChange(
       store.cluster,
       { op: 'memberRemove', member: name },
       { origin: '', request: '' },
@@ -487,40 +573,56 @@ function forceNewCluster(turn: MemberTurn): boolean {
   });
   const entries = raft.log.entries.truncate(commit - raft.log.snapshot.index).append(...removals);
   const last = commit + removals.length;
-  noteServer(turn, 'forced', { discarded: lastIndex(raft.log) - commit, removed: removals.length });
-  mount(turn, {
+  emitServerNote(ctx, 'forced', {
+    discarded: lastIndex(raft.log) - commit,
+    removed: removals.length,
+  });
+  mountDisk(ctx, {
     ...disk,
-    identity: { ...disk.identity, lineage: `forced in ${turn.event}`, since: turn.now },
+    identity: { ...disk.identity, lineage: `forced in ${ctx.event}`, since: ctx.now },
     hardState: { term, vote, commit: last },
     log: { ...raft.log, entries, stable: last },
     backend: { index: commit, config: raft.config, store },
   });
-  pump(turn);
+  processReady(ctx);
   return true;
 }
 
 /**
- * Makes a data directory of a saved database: its keys, leases and users with the members that the flags name, at term 1
- * behind one entry for each of them (etcdutl snapshot/v3_snapshot.go, Restore).
+ * Creates a data directory from a saved database: its keys, leases and users with the members named
+ * in the flags, at term 1 and after one entry per member (etcdutl snapshot/v3_snapshot.go,
+ * Restore).
  */
-export function restore(
-  turn: MemberTurn,
+export function restoreFromSnapshot(
+  ctx: MemberContext,
   { id, client, members, token, bump, beside, store: saved }: RestoreBody,
 ): void {
-  const { config, disk, status, restored } = turn.member;
+  const { config, disk, status, restored } = ctx.member;
   const isInUse = disk.identity !== null || status !== 'stopped';
   if (beside === '' ? isInUse : restored?.directory === beside) {
-    const is = config.release === '3.4' ? 'exists' : 'not empty or could not be read';
-    call(turn, client, outcome(id, `data-dir "${beside || `${config.name}.etcd`}" ${is}`));
+    const problem = config.release === '3.4' ? 'exists' : 'not empty or could not be read';
+    emitCall(
+      ctx,
+      client,
+      createBareResponse(id, `data-dir "${beside || `${config.name}.etcd`}" ${problem}`),
+    );
     return;
   }
-  const cluster = unstarted(newMembership(members, [], token));
+  const cluster = markAllUnstarted(createMembership(members, [], token));
   const revision = saved.revision + bump;
-  const bumped = bump === 0 ? saved : compacted({ ...saved, revision }, revision, config.kv);
-  const identity = identityIn(cluster, config.name, `restored ${cluster.id} ${revision}`, turn.now);
-  const made = { ...diskOf({ ...bumped, cluster }, members.length, 1), identity };
-  if (beside !== '') turn.member.restored = { directory: beside, disk: made };
-  else mount(turn, made);
-  noteServer(turn, 'restored', { revision, members: members.length });
-  call(turn, client, outcome(id, ''));
+  const bumped = bump === 0 ? saved : compactStore({ ...saved, revision }, revision, config.kv);
+  const identity = getMemberIdentity(
+    cluster,
+    config.name,
+    `restored ${cluster.id} ${revision}`,
+    ctx.now,
+  );
+  const restoredDisk = {
+    ...createSnapshotDisk({ ...bumped, cluster }, members.length, 1),
+    identity,
+  };
+  if (beside !== '') ctx.member.restored = { directory: beside, disk: restoredDisk };
+  else mountDisk(ctx, restoredDisk);
+  emitServerNote(ctx, 'restored', { revision, members: members.length });
+  emitCall(ctx, client, createBareResponse(id, ''));
 }

@@ -1,257 +1,292 @@
+/** Event handling of an etcd member. */
+
 import { addCause } from '../../../kernel/effects';
-import type { Body, Component, Effect, EntityId, Occurrence } from '../../../kernel/types';
-import { answerForward, checkLeases, demote, hearLeader, lead } from '../kv/leases';
-import { endLeaderless, monitorLeader, refuseWatch } from '../kv/watch';
-import { elapse } from '../raft/campaign';
+import type { Body, Component, CurrentEvent, Effect, EntityId } from '../../../kernel/types';
+import {
+  demoteLessor,
+  handleLeaseAnswer,
+  handleLeaseForward,
+  promoteLessor,
+  revokeExpiredLeases,
+} from '../kv/leases';
+import { cancelLeaderlessWatchers, monitorLeader, refuseWatchConnection } from '../kv/watch';
+import { skipTicks } from '../raft/campaign';
 import type { RaftOptions } from '../raft/types';
-import type { MemberBody, MemberState, MemberTurn, RuleName, Stamped } from '../types';
-import { abandonReads, answer, BY_HAND, expire, refusalOf, respond, retryRead } from './answers';
+import type { MemberBody, MemberContext, MemberState, RuleName, StampedMessage } from '../types';
+import {
+  expireRequest,
+  failPendingReads,
+  NO_CLIENT,
+  resolveRequest,
+  retryRead,
+  sendResponse,
+  toErrorResult,
+} from './answers';
 import { compactWhenDue } from './compactor';
-import { NO_LEADER, REMOVED, rpc } from './errors';
+import { createRpcError, NO_LEADER, REMOVED } from './errors';
 import {
-  admits,
-  answerDial,
-  dial,
-  disconnect,
-  discover,
-  end,
-  hearDialAnswer,
-  isCommand,
-  join,
-  publishAgain,
-  restore,
-  start,
-  stop,
-  wipe,
+  admitMessage,
+  advanceJoin,
+  dialPeers,
+  discoverCluster,
+  exitProcess,
+  handleDial,
+  handleDialAnswer,
+  isEtcdctlRequest,
+  markDisconnected,
+  restoreFromSnapshot,
+  retryPublish,
+  startProcess,
+  stopProcess,
+  wipeDataDir,
 } from './lifecycle';
-import { answerMoved, askToReconfigure } from './membership';
+import { handleMembershipRequest, resolveMoveLeaderRequests } from './membership';
 import {
-  armTick,
-  catchUp,
-  noteServer,
-  openTurn,
-  raftInput,
-  sleepThrough,
-  tick,
+  catchUpTicks,
+  createMemberContext,
+  discardMissedTicks,
+  emitServerNote,
+  handleTick,
+  scheduleTick,
+  stepRaft,
 } from './memberTurn';
-import { finishSync, pump, takeSnapshot } from './ready';
-import { finishDefrag, proposeBlocked, receive } from './requests';
+import { finishSync, processReady, takeSnapshot } from './ready';
+import { finishDefrag, handleRequest, proposeBlocked } from './requests';
 
-/** What happens whether the process runs or not. */
-const OF_THE_MACHINE = new Set<MemberBody['type']>(['START', 'STOP', 'WIPE', 'RESTORE', 'CLOSED']);
+/** Events that are handled whether or not the process is running. */
+const HOST_EVENT_TYPES = new Set<MemberBody['type']>([
+  'START',
+  'STOP',
+  'WIPE',
+  'RESTORE',
+  'CLOSED',
+]);
 
-/** An etcd member: reacts to messages of its peers, requests of clients, its clock and its disk. */
-export const member: Component<MemberState> = { react };
+/** Handles peer messages, client requests, ticks and disk events. */
+export const memberComponent: Component<MemberState> = { react };
 
-function react(state: MemberState, event: Occurrence): readonly [MemberState, readonly Effect[]] {
-  // The cluster addresses members with these bodies only.
+function react(state: MemberState, event: CurrentEvent): readonly [MemberState, readonly Effect[]] {
+  // The cluster sends members only these message bodies.
   const body = event.body as MemberBody;
-  const turn = openTurn(state, event);
-  if (body.type === 'RESUME') resume(turn);
-  else if (OF_THE_MACHINE.has(body.type)) live(turn, event, body);
-  else if (state.status === 'stopped') ignore(turn, event);
-  else if (state.status === 'paused') turn.member.inbox = [...state.inbox, event];
-  else live(turn, event, body);
-  return [turn.member, turn.effects];
+  const ctx = createMemberContext(state, event);
+  if (body.type === 'RESUME') resumeProcess(ctx);
+  else if (HOST_EVENT_TYPES.has(body.type)) processEvent(ctx, event, body);
+  else if (state.status === 'stopped') dropEvent(ctx, event);
+  else if (state.status === 'paused') ctx.member.inbox = [...state.inbox, event];
+  else processEvent(ctx, event, body);
+  return [ctx.member, ctx.effects];
 }
 
-/** One input of a running process, and everything that follows from it at once. */
-function live(turn: MemberTurn, event: Occurrence, body: MemberBody): void {
-  if (turn.member.status === 'running') catchUp(turn);
-  const { lead } = turn.member.raft;
-  handle(turn, event, body);
-  if (turn.member.status === 'running') {
-    pump(turn);
-    followLeader(turn, lead);
-    if (turn.member.joining !== null) join(turn);
-    leaveWhenRelieved(turn);
+/** Handles one event and all of its immediate consequences. */
+function processEvent(ctx: MemberContext, event: CurrentEvent, body: MemberBody): void {
+  if (ctx.member.status === 'running') catchUpTicks(ctx);
+  const { lead } = ctx.member.raft;
+  dispatchBody(ctx, event, body);
+  if (ctx.member.status === 'running') {
+    processReady(ctx);
+    updateLeadership(ctx, lead);
+    if (ctx.member.joining !== null) advanceJoin(ctx);
+    stopAfterTransfer(ctx);
   }
-  armTick(turn);
+  scheduleTick(ctx);
 }
 
-/** Inputs that are not messages of peers. */
-type Own = Exclude<MemberBody, { from: string }>;
-type Handlers = { readonly [B in Own as B['type']]: (turn: MemberTurn, body: B) => void };
+/** Inputs other than Raft messages from peers. */
+type LocalBody = Exclude<MemberBody, { from: string }>;
+type Handlers = { readonly [B in LocalBody as B['type']]: (ctx: MemberContext, body: B) => void };
 
 const HANDLERS: Handlers = {
-  Request: receive,
-  Response: (turn, { id, ok, value, error, grpc, response }) =>
-    answer(turn, id, { ok, value, error, grpc, response }),
-  Dial: answerDial,
-  DialAnswer: hearDialAnswer,
-  LeaseForward: answerForward,
-  LeaseAnswer: hearLeader,
-  LEASE_CHECK: checkLeases,
+  Request: handleRequest,
+  Response: (ctx, { id, ok, value, error, grpc, response }) =>
+    resolveRequest(ctx, id, { ok, value, error, grpc, response }),
+  Dial: handleDial,
+  DialAnswer: handleDialAnswer,
+  LeaseForward: handleLeaseForward,
+  LeaseAnswer: handleLeaseAnswer,
+  LEASE_CHECK: revokeExpiredLeases,
   DEFRAGMENTED: finishDefrag,
   COMPACTOR: compactWhenDue,
-  DISCOVER: (turn, { left }) => discover(turn, left),
-  PUBLISH: publishAgain,
-  LEADERLESS: endLeaderless,
-  CLOSED: (turn, { peer }) => disconnect(turn, peer),
-  REACHABLE: (turn, { peer }) => dial(turn, [nameIn(peer)]),
-  WIPE: wipe,
-  RESTORE: restore,
-  TICK: tick,
+  DISCOVER: (ctx, { left }) => discoverCluster(ctx, left),
+  PUBLISH: retryPublish,
+  LEADERLESS: cancelLeaderlessWatchers,
+  CLOSED: (ctx, { peer }) => markDisconnected(ctx, peer),
+  REACHABLE: (ctx, { peer }) => dialPeers(ctx, [getShortName(peer)]),
+  WIPE: wipeDataDir,
+  RESTORE: restoreFromSnapshot,
+  TICK: handleTick,
   DISK: finishSync,
-  ADVANCE: advanceClock,
-  REQUEST_TIMEOUT: (turn, { id }) => expire(turn, id),
-  READ_RETRY: (turn, { id }) => retryRead(turn, id),
-  UNREACHABLE: (turn, { peer }) => loseConnection(turn, nameIn(peer)),
-  SNAPSHOT_TIMEOUT: (turn, { peer }) => giveSnapshotUp(turn, peer),
-  REMOVED: (turn) => end(turn, REMOVED),
-  LEAVE_TIMEOUT: stop,
-  START: start,
-  STOP: (turn, { signal }) => (signal === 'TERM' ? leave(turn) : stop(turn)),
-  PAUSE: (turn) => {
-    turn.member.status = 'paused';
+  ADVANCE: advanceInitialTicks,
+  REQUEST_TIMEOUT: (ctx, { id }) => expireRequest(ctx, id),
+  READ_RETRY: (ctx, { id }) => retryRead(ctx, id),
+  UNREACHABLE: (ctx, { peer }) => handleLostConnection(ctx, getShortName(peer)),
+  SNAPSHOT_TIMEOUT: (ctx, { peer }) => reportSnapshotFailure(ctx, peer),
+  REMOVED: (ctx) => exitProcess(ctx, REMOVED),
+  LEAVE_TIMEOUT: stopProcess,
+  START: startProcess,
+  STOP: (ctx, { signal }) => (signal === 'TERM' ? shutDownGracefully(ctx) : stopProcess(ctx)),
+  PAUSE: (ctx) => {
+    ctx.member.status = 'paused';
   },
   RESUME: () => {},
-  MOVE_LEADER: (turn, { to }) => {
-    if (hasLeader(turn)) raftInput(turn, { type: 'transferLeader', to });
+  MOVE_LEADER: (ctx, { to }) => {
+    if (requireLeader(ctx)) stepRaft(ctx, { type: 'transferLeader', to });
   },
-  RECONFIGURE: (turn, { request: kv }) => {
-    const asked = { id: `you#${turn.event}`, client: BY_HAND };
-    if (hasLeader(turn)) askToReconfigure(turn, { ...asked, operation: { op: 'kv', kv } }, kv);
+  RECONFIGURE: (ctx, { request: kv }) => {
+    const requester = { id: `you#${ctx.event}`, client: NO_CLIENT };
+    if (requireLeader(ctx))
+      handleMembershipRequest(ctx, { ...requester, operation: { op: 'kv', kv } }, kv);
   },
-  COMPACT: (turn, { index }) => takeSnapshot(turn, index ?? turn.member.raft.applied),
-  SET: (turn, { rule, to }) => setRule(turn, rule, to),
-  SLOW: (turn, { disk }) => {
-    turn.member.slowDisk = disk;
+  COMPACT: (ctx, { index }) => takeSnapshot(ctx, index ?? ctx.member.raft.applied),
+  SET: (ctx, { rule, to }) => setRule(ctx, rule, to),
+  SLOW: (ctx, { disk }) => {
+    ctx.member.slowDisk = disk;
   },
-  FIRE: (turn, { event }) => {
-    raftInput(turn, { type: 'fire', event });
+  FIRE: (ctx, { event }) => {
+    stepRaft(ctx, { type: 'fire', event });
   },
 };
 
-function handle(turn: MemberTurn, event: Occurrence, body: MemberBody): void {
+function dispatchBody(ctx: MemberContext, event: CurrentEvent, body: MemberBody): void {
   if ('from' in body) {
-    hear(turn, event, body);
+    handlePeerMessage(ctx, event, body);
     return;
   }
-  // The table has a handler for each type, with that very type's body.
-  (HANDLERS[body.type] as (turn: MemberTurn, body: Own) => void)(turn, body);
+  // The cast is safe: each handler is keyed by the type of its own body.
+  (HANDLERS[body.type] as (ctx: MemberContext, body: LocalBody) => void)(ctx, body);
 }
 
-/** A message of a peer. */
-function hear(turn: MemberTurn, event: Occurrence, message: Stamped): void {
-  if (!admits(turn, message)) return;
-  turn.member.heard = { ...turn.member.heard, [message.from]: event.at };
-  raftInput(turn, { type: 'message', message });
+function handlePeerMessage(ctx: MemberContext, event: CurrentEvent, message: StampedMessage): void {
+  if (!admitMessage(ctx, message)) return;
+  ctx.member.heard = { ...ctx.member.heard, [message.from]: event.at };
+  stepRaft(ctx, { type: 'message', message });
 }
 
-/** What is done by hand does not wait for a leader: it is refused. */
-function hasLeader(turn: MemberTurn): boolean {
-  const isLed = turn.member.raft.lead !== null;
-  if (!isLed) respond(turn, { id: '', client: BY_HAND }, refusalOf(rpc('Unavailable', NO_LEADER)));
-  return isLed;
+/** A scenario or viewer action does not wait for a leader; without one it is refused. */
+function requireLeader(ctx: MemberContext): boolean {
+  const hasKnownLeader = ctx.member.raft.lead !== null;
+  if (!hasKnownLeader)
+    sendResponse(
+      ctx,
+      { id: '', client: NO_CLIENT },
+      toErrorResult(createRpcError('Unavailable', NO_LEADER)),
+    );
+  return hasKnownLeader;
 }
 
-/** In contact with its peers a fresh member waits two ticks less than an election timeout less. */
-function advanceClock(turn: MemberTurn): void {
-  const { electionTick } = turn.member.raft.options;
-  if (turn.member.raft.lead !== null) return;
-  const skipped = Math.max(0, electionTick - 2 - turn.member.raft.electionElapsed);
-  if (skipped > 0) elapse(turn.member.raft, skipped);
+/** A new member in contact with its peers skips all but two ticks of an election timeout. */
+function advanceInitialTicks(ctx: MemberContext): void {
+  const { electionTick } = ctx.member.raft.options;
+  if (ctx.member.raft.lead !== null) return;
+  const skipped = Math.max(0, electionTick - 2 - ctx.member.raft.electionElapsed);
+  if (skipped > 0) skipTicks(ctx.member.raft, skipped);
 }
 
-function nameIn(id: EntityId): string {
+function getShortName(id: EntityId): string {
   return id.slice(id.lastIndexOf('/') + 1);
 }
 
-/** Switches a rule: an experiment on the running process. */
-function setRule(turn: MemberTurn, rule: RuleName, to: boolean): void {
-  const { config } = turn.member;
+/** Switches a rule on the running process, as an experiment. */
+function setRule(ctx: MemberContext, rule: RuleName, to: boolean): void {
+  const { config } = ctx.member;
   const options: Partial<RaftOptions> =
     rule === 'preVote' || rule === 'checkQuorum'
       ? { [rule]: to }
       : { rules: { ...config.raft.rules, [rule]: to } };
-  turn.member.config = { ...config, raft: { ...config.raft, ...options } };
-  raftInput(turn, { type: 'setOptions', options });
+  ctx.member.config = { ...config, raft: { ...config.raft, ...options } };
+  stepRaft(ctx, { type: 'setOptions', options });
 }
 
-/** The connection to a peer is broken: what was on it is gone, and Raft is told (rafthttp, ReportUnreachable). */
-function loseConnection(turn: MemberTurn, peer: string): void {
-  disconnect(turn, peer);
-  raftInput(turn, { type: 'reportUnreachable', peer });
-  giveSnapshotUp(turn, peer);
+/**
+ * Reports a broken peer connection to Raft. Messages on it are lost (rafthttp, ReportUnreachable).
+ */
+function handleLostConnection(ctx: MemberContext, peer: string): void {
+  markDisconnected(ctx, peer);
+  stepRaft(ctx, { type: 'reportUnreachable', peer });
+  reportSnapshotFailure(ctx, peer);
 }
 
-function giveSnapshotUp(turn: MemberTurn, peer: string): void {
-  if (turn.member.raft.progress[peer]?.state === 'snapshot') {
-    raftInput(turn, { type: 'reportSnapshot', peer, ok: false });
+function reportSnapshotFailure(ctx: MemberContext, peer: string): void {
+  if (ctx.member.raft.progress[peer]?.state === 'snapshot') {
+    stepRaft(ctx, { type: 'reportSnapshot', peer, ok: false });
   }
 }
 
-/** What the server does when the leader it knows has changed (etcdserver server.go, updateLeadership). */
-function followLeader(turn: MemberTurn, before: string | null): void {
-  const { raft, config } = turn.member;
+/** Reacts to a change of the known leader (etcdserver server.go, updateLeadership). */
+function updateLeadership(ctx: MemberContext, before: string | null): void {
+  const { raft, config } = ctx.member;
   if (raft.lead === before) return;
-  monitorLeader(turn);
-  if (raft.lead !== config.name) demote(turn);
+  monitorLeader(ctx);
+  if (raft.lead !== config.name) demoteLessor(ctx);
   if (raft.lead === null) return;
   if (raft.lead === config.name) {
-    turn.member.leadElectedAt = turn.now;
-    lead(turn);
+    ctx.member.leadElectedAt = ctx.now;
+    promoteLessor(ctx);
   }
-  abandonReads(turn);
-  answerMoved(turn);
-  proposeBlocked(turn);
-  pump(turn);
+  failPendingReads(ctx);
+  resolveMoveLeaderRequests(ctx);
+  proposeBlocked(ctx);
+  processReady(ctx);
 }
 
-/** A process that went on after a pause handles what has piled up, in order. */
-function resume(turn: MemberTurn): void {
-  if (turn.member.status !== 'paused') return;
-  const { inbox } = turn.member;
-  turn.member.status = 'running';
-  turn.member.inbox = [];
-  sleepThrough(turn);
+/** Resumes a paused process and handles its queued events in order. */
+function resumeProcess(ctx: MemberContext): void {
+  if (ctx.member.status !== 'paused') return;
+  const { inbox } = ctx.member;
+  ctx.member.status = 'running';
+  ctx.member.inbox = [];
+  discardMissedTicks(ctx);
   for (const event of inbox) {
-    const { length } = turn.effects;
-    live(turn, event, event.body as MemberBody);
-    addCause(turn.effects, length, event.id);
+    const { length } = ctx.effects;
+    processEvent(ctx, event, event.body as MemberBody);
+    addCause(ctx.effects, length, event.id);
   }
-  armTick(turn);
+  scheduleTick(ctx);
 }
 
-/** Nobody is there: a message ends, a timer of the dead process means nothing. */
-function ignore(turn: MemberTurn, event: Occurrence): void {
+/** A stopped member drops messages and ignores the timers of its dead process. */
+function dropEvent(ctx: MemberContext, event: CurrentEvent): void {
   if (event.kind !== 'message') return;
   const body = event.body as MemberBody;
-  noteServer(turn, 'dropped', { reason: 'stopped', message: body.type });
-  if (!refuseWatch(turn, body) && body.type === 'Request' && isCommand(body))
-    turn.effects.push({
+  emitServerNote(ctx, 'dropped', { reason: 'stopped', message: body.type });
+  if (!refuseWatchConnection(ctx, body) && body.type === 'Request' && isEtcdctlRequest(body))
+    ctx.effects.push({
       kind: 'call',
       to: body.client,
       body: { type: 'REFUSED', id: body.id } as Body,
     });
 }
 
-/** A server on its way out waits this long for its successor: the request timeout (etcdserver TransferLeadership). */
-const LEAVE_TIMEOUT = 7_000_000;
+/**
+ * Time that a terminating server waits for its successor: the request timeout (etcdserver
+ * TransferLeadership).
+ */
+const LEAVE_TIMEOUT_MICROS = 7_000_000;
 
-/** SIGTERM: a leader with company hands over first and stops when somebody else leads. */
-function leave(turn: MemberTurn): void {
-  const { raft, config } = turn.member;
-  const heir = raft.config.voters
+/**
+ * Handles SIGTERM. A leader with other voters transfers leadership first and stops once another
+ * member leads.
+ */
+function shutDownGracefully(ctx: MemberContext): void {
+  const { raft, config } = ctx.member;
+  const successor = raft.config.voters
     .filter((id) => id !== config.name)
     .sort((a, b) => (raft.progress[b]?.match ?? 0) - (raft.progress[a]?.match ?? 0))[0];
-  if (raft.role !== 'leader' || heir === undefined) {
-    stop(turn);
+  if (raft.role !== 'leader' || successor === undefined) {
+    stopProcess(ctx);
     return;
   }
-  turn.member.leaving = true;
-  turn.effects.push({
+  ctx.member.leaving = true;
+  ctx.effects.push({
     kind: 'timer',
     key: 'leave',
-    after: LEAVE_TIMEOUT,
+    after: LEAVE_TIMEOUT_MICROS,
     body: { type: 'LEAVE_TIMEOUT' },
   });
-  raftInput(turn, { type: 'transferLeader', to: heir });
+  stepRaft(ctx, { type: 'transferLeader', to: successor });
 }
 
 /** Stops a leaving member as soon as another one leads. */
-function leaveWhenRelieved(turn: MemberTurn): void {
-  const { leaving, raft, config } = turn.member;
-  if (leaving && raft.lead !== null && raft.lead !== config.name) stop(turn);
+function stopAfterTransfer(ctx: MemberContext): void {
+  const { leaving, raft, config } = ctx.member;
+  if (leaving && raft.lead !== null && raft.lead !== config.name) stopProcess(ctx);
 }

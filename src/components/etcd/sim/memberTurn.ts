@@ -1,18 +1,20 @@
-import { drawInteger } from '../../../kernel/draw';
-import type { Body, EventId, Occurrence } from '../../../kernel/types';
-import { elapse, ticksToDeadline } from '../raft/campaign';
+/** A member's step context, its bridge to the Raft node, and its ticker. */
+
+import { randomInteger } from '../../../kernel/draw';
+import type { Body, CurrentEvent, EventId } from '../../../kernel/types';
+import { getTicksToDeadline, skipTicks } from '../raft/campaign';
 import { step } from '../raft/raft';
-import { draftOf } from '../raft/turn';
-import type { RaftInput, RaftNote, RaftState, Refusal } from '../raft/types';
-import type { MemberState, MemberTurn, MutableMember } from '../types';
+import { createRaftDraft } from '../raft/turn';
+import type { RaftInput, RaftNote, RaftRefusal, RaftState } from '../raft/types';
+import type { MemberContext, MemberState, MutableMember } from '../types';
 
 /**
- * Opens the working copy of one reaction: a shallow copy of the member and one of its Raft state; what else is nested is
- * replaced, never changed. Field by
- * field: a spread costs ten times as much, and every event takes one.
+ * Creates the working copy for one event: shallow copies of the member and its Raft state. Other
+ * nested values are replaced, never changed. It copies field by field, because a spread costs ten
+ * times as much and every event needs a copy.
  */
-export function openTurn(state: MemberState, event: Occurrence): MemberTurn {
-  const member: MemberTurn['member'] = {
+export function createMemberContext(state: MemberState, event: CurrentEvent): MemberContext {
+  const member: MemberContext['member'] = {
     config: state.config,
     status: state.status,
     leaving: state.leaving,
@@ -22,7 +24,7 @@ export function openTurn(state: MemberState, event: Occurrence): MemberTurn {
     connected: state.connected,
     restored: state.restored,
     compactor: state.compactor,
-    raft: draftOf(state.raft),
+    raft: createRaftDraft(state.raft),
     disk: state.disk,
     sync: state.sync,
     appended: state.appended,
@@ -48,25 +50,28 @@ export function openTurn(state: MemberState, event: Occurrence): MemberTurn {
   return { now: event.at, event: event.id, member, effects: [] };
 }
 
-/** Hands an input to the Raft node and turns its reasons into notes. */
-export function raftInput(turn: MemberTurn, input: RaftInput): Refusal | null {
-  const { ready } = turn.member.raft;
-  const outcome = step(turn.member.raft, input, turn.event, true);
-  turn.member.raft = outcome.state;
-  if (turn.member.sync !== null) delay(turn, ready);
+/** Passes an input to the Raft node and emits its notes. */
+export function stepRaft(ctx: MemberContext, input: RaftInput): RaftRefusal | null {
+  const { ready } = ctx.member.raft;
+  const outcome = step(ctx.member.raft, input, ctx.event, true);
+  ctx.member.raft = outcome.state;
+  if (ctx.member.sync !== null) recordDelayedMessages(ctx, ready);
   for (const note of outcome.notes) {
-    noteRaft(turn, note);
-    if (note.kind === 'append') remember(turn, note);
-    if (note.kind === 'commit') turn.member.committedBy = [...turn.member.committedBy, turn.event];
+    emitRaftNote(ctx, note);
+    if (note.kind === 'append') recordAppend(ctx, note);
+    if (note.kind === 'commit') ctx.member.committedBy = [...ctx.member.committedBy, ctx.event];
   }
   return outcome.refusal;
 }
 
-/** What there is to be sent besides `before` has to wait. */
-function delay({ member, event }: MemberTurn, before: RaftState['ready']): void {
+/**
+ * Records the event that caused each message added since `before`, because the messages must wait
+ * for the disk.
+ */
+function recordDelayedMessages({ member, event }: MemberContext, before: RaftState['ready']): void {
   const { ready } = member.raft;
   if (ready === before) return;
-  // What it says to itself is never sent, and so would stay in the list for ever.
+  // Messages to itself are never sent, so they would never leave the list.
   const added = [
     ...ready.messages.slice(before.messages.length),
     ...ready.afterAppend.slice(before.afterAppend.length),
@@ -74,120 +79,133 @@ function delay({ member, event }: MemberTurn, before: RaftState['ready']): void 
   member.delayed = [...member.delayed, ...added.map((message) => ({ message, event }))];
 }
 
-/** Entries have come with this event; it takes the place of others that stood there before. */
-function remember(
-  { member, event }: MemberTurn,
+/** Records that this event appended entries, replacing earlier records for the same indexes. */
+function recordAppend(
+  { member, event }: MemberContext,
   { first, last }: Extract<RaftNote, { kind: 'append' }>,
 ): void {
-  const kept = member.appended.filter((one) => one.last > member.raft.applied && one.first < first);
-  member.appended = [...kept, { first, last, event }];
+  const retained = member.appended.filter(
+    (range) => range.last > member.raft.applied && range.first < first,
+  );
+  member.appended = [...retained, { first, last, event }];
 }
 
-const NOBODY: readonly EventId[] = [];
+const NO_CAUSES: readonly EventId[] = [];
 
-function noteRaft(turn: MemberTurn, note: RaftNote): void {
-  if (note.kind === 'role') turn.member.roleSince = turn.now;
-  const about = turn.member.config.name;
-  const causes = 'causes' in note ? note.causes : NOBODY;
-  turn.effects.push({ kind: 'note', reason: note.kind, about, data: note, causes });
+function emitRaftNote(ctx: MemberContext, note: RaftNote): void {
+  if (note.kind === 'role') ctx.member.roleSince = ctx.now;
+  const about = ctx.member.config.name;
+  const causes = 'causes' in note ? note.causes : NO_CAUSES;
+  ctx.effects.push({ kind: 'note', reason: note.kind, about, data: note, causes });
 }
 
-/** A note of the server around Raft. */
-export function noteServer(
-  turn: MemberTurn,
+/** Emits a note from the etcd server rather than from Raft. */
+export function emitServerNote(
+  ctx: MemberContext,
   reason: string,
   data: Readonly<Record<string, unknown>>,
 ): void {
-  turn.effects.push({ kind: 'note', reason, about: turn.member.config.name, data });
+  ctx.effects.push({ kind: 'note', reason, about: ctx.member.config.name, data });
 }
 
-/** The entity behind a peer's name. */
-export function peerId({ member }: MemberTurn, name: string): string {
+/** Returns the entity ID for a peer's name. */
+export function getPeerId({ member }: MemberContext, name: string): string {
   return `${member.config.peersUnder ?? 'etcd/'}${name}`;
 }
 
-/** Whether the membership that it has applied names this very member. One that catches up has yet to come that far. */
-export function isItself({ store, disk, config }: MemberState): boolean {
+/**
+ * Whether the applied membership lists this member's own ID. It does not while the member is still
+ * catching up.
+ */
+export function isInAppliedMembership({ store, disk, config }: MemberState): boolean {
   return disk.identity !== null && store.cluster.members[config.name]?.id === disk.identity.member;
 }
 
-export function send(
-  turn: MemberTurn,
+export function sendMessage(
+  ctx: MemberContext,
   to: string,
   body: Body,
-  causes: readonly EventId[] = NOBODY,
+  causes: readonly EventId[] = NO_CAUSES,
 ): void {
-  turn.effects.push({ kind: 'send', to, body, causes });
+  ctx.effects.push({ kind: 'send', to, body, causes });
 }
 
 /**
- * Starts the process's ticker somewhere within a tick. etcd counts everything in ticks of one ticker for each
- * process. Most ticks do nothing, so only those that act are events; the others are made up for before anything
- * else is handled. What one can observe stays on the ticks.
+ * Starts the process's ticker at a random phase. etcd counts all time in the ticks of one ticker
+ * per process. Most ticks do nothing, so only those with an effect are events; the rest are
+ * accounted for before any other input. Observable behavior still happens on ticks.
  */
-export function startClock(turn: MemberTurn): void {
-  const { member } = turn;
+export function startTicker(ctx: MemberContext): void {
+  const { member } = ctx;
   const { name, seed, tick } = member.config;
-  member.phase = drawInteger(seed, `etcd/${name}/phase`, member.starts, { min: 0, max: tick - 1 });
-  member.ticks = ticksAt(member, turn.now);
+  member.phase = randomInteger(seed, `etcd/${name}/phase`, member.starts, {
+    min: 0,
+    max: tick - 1,
+  });
+  member.ticks = countTicksAt(member, ctx.now);
   member.tickDueAt = -1;
 }
 
-/** Lets the ticks pass that fired unseen before now, except one that is due to act at this instant. */
-export function catchUp(turn: MemberTurn): void {
-  const { member } = turn;
-  const passed = ticksAt(member, turn.now) - member.ticks;
+/** Accounts for the idle ticks up to now, except one that is due to act at this instant. */
+export function catchUpTicks(ctx: MemberContext): void {
+  const { member } = ctx;
+  const passed = countTicksAt(member, ctx.now) - member.ticks;
   if (passed <= 0 || member.sync?.isStalling) return;
-  const idle = Math.min(passed, ticksToDeadline(member.raft) - 1);
-  if (idle <= 0) return;
-  elapse(member.raft, idle);
-  member.ticks += idle;
+  const idleTicks = Math.min(passed, getTicksToDeadline(member.raft) - 1);
+  if (idleTicks <= 0) return;
+  skipTicks(member.raft, idleTicks);
+  member.ticks += idleTicks;
 }
 
-/** The tick that is due now. */
-export function tick(turn: MemberTurn): void {
-  const { member } = turn;
+export function handleTick(ctx: MemberContext): void {
+  const { member } = ctx;
   member.tickDueAt = -1;
-  if (ticksAt(member, turn.now) <= member.ticks) return;
+  if (countTicksAt(member, ctx.now) <= member.ticks) return;
   member.ticks += 1;
-  raftInput(turn, { type: 'tick' });
+  stepRaft(ctx, { type: 'tick' });
 }
 
-/** A process that is paused, or waits for its disk, sees no ticks, and Go's ticker does not make up for them. */
-export function sleepThrough(turn: MemberTurn): void {
-  turn.member.ticks = ticksAt(turn.member, turn.now);
+/**
+ * A process that is paused or blocked on its disk misses ticks, and Go's ticker does not make up
+ * for them.
+ */
+export function discardMissedTicks(ctx: MemberContext): void {
+  ctx.member.ticks = countTicksAt(ctx.member, ctx.now);
 }
 
-/** Arms the timer for the next tick that acts. */
-export function armTick(turn: MemberTurn): void {
-  const { member } = turn;
-  const away = ticksToDeadline(member.raft);
-  // A newcomer whose name was another one's must not campaign in that one's place.
-  const isNobody = member.joining !== null && !isItself(member);
+/** Sets the timer for the next tick that has an effect. */
+export function scheduleTick(ctx: MemberContext): void {
+  const { member } = ctx;
+  const ticksLeft = getTicksToDeadline(member.raft);
+  // A new member that reuses a name must not campaign in place of the previous owner.
+  const isUnconfirmed = member.joining !== null && !isInAppliedMembership(member);
   if (
     member.status !== 'running' ||
-    !Number.isFinite(away) ||
-    isNobody ||
+    !Number.isFinite(ticksLeft) ||
+    isUnconfirmed ||
     member.sync?.isStalling
   ) {
-    if (member.tickDueAt >= 0) turn.effects.push({ kind: 'cancel', key: 'tick' });
+    if (member.tickDueAt >= 0) ctx.effects.push({ kind: 'cancel', key: 'tick' });
     member.tickDueAt = -1;
     return;
   }
-  const dueAt = tickTime(member, member.ticks + Math.max(1, away));
+  const dueAt = getTickTime(member, member.ticks + Math.max(1, ticksLeft));
   if (dueAt === member.tickDueAt) return;
   member.tickDueAt = dueAt;
-  turn.effects.push({ kind: 'timer', key: 'tick', after: dueAt - turn.now, body: TICK });
+  ctx.effects.push({ kind: 'timer', key: 'tick', after: dueAt - ctx.now, body: TICK });
 }
 
 const TICK = { type: 'TICK' } as const;
 
 /** Number of ticks up to and including `now`. */
-function ticksAt(member: MutableMember, now: number): number {
+function countTicksAt(member: MutableMember, now: number): number {
   return Math.floor((now - member.phase) / member.config.tick);
 }
 
 /** When tick number `n` fires. */
-export function tickTime(member: { phase: number; config: { tick: number } }, n: number): number {
+export function getTickTime(
+  member: { phase: number; config: { tick: number } },
+  n: number,
+): number {
   return member.phase + n * member.config.tick;
 }

@@ -1,99 +1,100 @@
 import { assert } from '../../../kernel/assert';
 import { addCause } from '../../../kernel/effects';
 import type { EventId } from '../../../kernel/types';
-import { drawLatency } from '../../network/sim/latency';
+import { sampleLatency } from '../../network/sim/latency';
 import { applyCommand } from '../kv/apply';
-import { followLeases } from '../kv/leases';
-import type { Store } from '../kv/types';
-import { tellWatchers } from '../kv/watch';
-import { entriesToApply, hasReady, takeReady } from '../raft/raft';
+import { syncLeaseExpiry } from '../kv/leases';
+import type { KvStore } from '../kv/types';
+import { notifyWatchers } from '../kv/watch';
+import { getEntriesToApply, hasReady, takeReady } from '../raft/raft';
 import type { Entry, Message, Ready, Snapshot } from '../raft/types';
-import type { Disk, MemberBody, MemberTurn } from '../types';
-import { answer } from './answers';
-import { asCommand } from './database';
-import { applyChange, stamped } from './membership';
-import { noteServer, peerId, raftInput, send, sleepThrough } from './memberTurn';
-import { answerReadable, takeReadStates, applied as tellApplied } from './requests';
+import type { Disk, MemberBody, MemberContext } from '../types';
+import { resolveRequest } from './answers';
+import { toLogCommand } from './database';
+import { applyConfChange, stampMessage } from './membership';
+import { discardMissedTicks, emitServerNote, getPeerId, sendMessage, stepRaft } from './memberTurn';
+import { resolveAppliedReads, takeReadStates, handleApplied as tellApplied } from './requests';
 
 /**
- * The loop around Raft's Ready, after etcd server/etcdserver/raft.go: a leader sends while its disk
- * writes, everybody else sends afterwards; while a sync runs, nothing further is taken.
+ * The Ready loop, after etcd server/etcdserver/raft.go. A leader sends while its disk writes; other
+ * members send afterward. No new Ready is taken during a sync.
  */
-export function pump(turn: MemberTurn): void {
-  for (let rounds = 0; turn.member.sync === null && hasWork(turn.member); rounds += 1) {
+export function processReady(ctx: MemberContext): void {
+  for (let rounds = 0; ctx.member.sync === null && hasWork(ctx.member); rounds += 1) {
     assert(rounds < 1_000, 'a member comes to rest after each event');
-    const { ready } = takeReady(turn.member.raft, true);
-    if (ready.snapshot !== null) loadSnapshot(turn, ready.snapshot);
-    if (ready.mustSync) beginSync(turn, ready);
-    else sendAll(turn, [...ready.messages, ...ready.afterAppend]);
-    takeReadStates(turn, ready.readStates);
-    applyCommitted(turn);
+    const { ready } = takeReady(ctx.member.raft, true);
+    if (ready.snapshot !== null) loadSnapshot(ctx, ready.snapshot);
+    if (ready.mustSync) beginSync(ctx, ready);
+    else sendAll(ctx, [...ready.messages, ...ready.afterAppend]);
+    takeReadStates(ctx, ready.readStates);
+    applyCommitted(ctx);
   }
 }
 
-/** A member that rewrites its database applies nothing meanwhile; its Raft goes on. */
-function hasWork({ raft, defrag }: MemberTurn['member']): boolean {
+/** A defragmenting member applies nothing, but its Raft node keeps running. */
+function hasWork({ raft, defrag }: MemberContext['member']): boolean {
   return hasReady(defrag === null ? raft : { ...raft, applied: raft.commit });
 }
 
-/** The disk is done: what it holds now is durable, and what waited for it leaves. */
-export function finishSync(turn: MemberTurn): void {
-  const { member } = turn;
+/** Completes a sync: its contents become durable, and the messages that waited for it are sent. */
+export function finishSync(ctx: MemberContext): void {
+  const { member } = ctx;
   assert(member.sync !== null, 'a sync is under way when the disk reports one done');
   const { disk, messages, isStalling } = member.sync;
-  if (isStalling) sleepThrough(turn);
+  if (isStalling) discardMissedTicks(ctx);
   member.sync = null;
-  // A snapshot that was taken while this sync ran is on the disk already.
+  // A snapshot taken during this sync is already on disk.
   member.disk = {
     ...disk,
-    snapshot: newer(disk.snapshot, member.disk.snapshot),
-    backend: newer(disk.backend, member.disk.backend),
+    snapshot: pickNewer(disk.snapshot, member.disk.snapshot),
+    backend: pickNewer(disk.backend, member.disk.backend),
   };
   const { snapshot, entries } = disk.log;
   const last = entries.last;
-  raftInput(turn, {
+  stepRaft(ctx, {
     type: 'stored',
     index: last?.index ?? snapshot.index,
     term: last?.term ?? snapshot.term,
   });
-  sendAll(turn, messages);
+  sendAll(ctx, messages);
 }
 
-function newer<T extends { readonly index: number }>(one: T, other: T): T {
-  return one.index >= other.index ? one : other;
+function pickNewer<T extends { readonly index: number }>(a: T, b: T): T {
+  return a.index >= b.index ? a : b;
 }
 
-function beginSync(turn: MemberTurn, ready: Ready): void {
-  const { member } = turn;
+function beginSync(ctx: MemberContext, ready: Ready): void {
+  const { member } = ctx;
   const { name, seed, fsync, raft } = member.config;
-  const duration = member.slowDisk ?? drawLatency(fsync, seed, `etcd/${name}/fsync`, member.syncs);
+  const duration =
+    member.slowDisk ?? sampleLatency(fsync, seed, `etcd/${name}/fsync`, member.syncs);
   let held: readonly Message[];
   if (!raft.rules.persistBeforeAnswer) {
     const all = [...ready.messages, ...ready.afterAppend];
     held = all.filter((message) => message.to === name);
     sendAll(
-      turn,
+      ctx,
       all.filter((message) => message.to !== name),
     );
   } else if (member.raft.role === 'leader') {
-    sendAll(turn, ready.messages);
+    sendAll(ctx, ready.messages);
     held = ready.afterAppend;
   } else {
     held = [...ready.messages, ...ready.afterAppend];
   }
   member.syncs += 1;
-  const doneAt = turn.now + duration;
+  const doneAt = ctx.now + duration;
   const isStalling = member.config.joins && duration > member.config.tick;
   const { lead, term, commit } = member.raft;
   member.sync = {
     doneAt,
     isStalling,
     known: { lead, term, commit },
-    disk: written(turn, ready),
+    disk: getDiskAfterSync(ctx, ready),
     messages: held,
   };
-  const causes = broughtBy(turn, ready.entries);
-  turn.effects.push({
+  const causes = getAppendCauses(ctx, ready.entries);
+  ctx.effects.push({
     kind: 'timer',
     key: 'disk',
     after: duration,
@@ -102,9 +103,11 @@ function beginSync(turn: MemberTurn, ready: Ready): void {
   });
 }
 
-/** What the disk will hold. Log and store are immutable, so holding them costs references. */
-function written(turn: MemberTurn, ready: Ready): Disk {
-  const { raft, store, disk } = turn.member;
+/**
+ * Returns what the disk will hold. The log and store are immutable, so this copies only references.
+ */
+function getDiskAfterSync(ctx: MemberContext, ready: Ready): Disk {
+  const { raft, store, disk } = ctx.member;
   const { snapshot } = ready;
   return {
     identity: disk.identity,
@@ -118,110 +121,118 @@ function written(turn: MemberTurn, ready: Ready): Disk {
   };
 }
 
-/** Sends to others through the network; what a node says to itself it hears at once. */
-function sendAll(turn: MemberTurn, messages: readonly Message[]): void {
-  const { member } = turn;
+/** Sends messages to peers over the network. Messages to the node itself are delivered at once. */
+function sendAll(ctx: MemberContext, messages: readonly Message[]): void {
+  const { member } = ctx;
   const { name } = member.config;
   for (const message of messages) {
-    if (message.to === name) raftInput(turn, { type: 'message', message });
+    if (message.to === name) stepRaft(ctx, { type: 'message', message });
     else
-      send(
-        turn,
-        peerId(turn, message.to),
-        stamped(member, message.type === 'Snap' ? withStore(turn, message) : message),
-        [...delayedBy(turn, message), ...broughtBy(turn, message.entries ?? [])],
+      sendMessage(
+        ctx,
+        getPeerId(ctx, message.to),
+        stampMessage(member, message.type === 'Snap' ? attachStore(ctx, message) : message),
+        [...takeDelayCause(ctx, message), ...getAppendCauses(ctx, message.entries ?? [])],
       );
   }
 }
 
-/** The event to which a message is due that has waited. */
-function delayedBy({ member }: MemberTurn, message: Message): readonly EventId[] {
-  const found = member.delayed.find((one) => one.message === message);
+/** Removes a delayed message's record and returns the event that caused it. */
+function takeDelayCause({ member }: MemberContext, message: Message): readonly EventId[] {
+  const found = member.delayed.find((delayed) => delayed.message === message);
   if (found === undefined) return [];
-  member.delayed = member.delayed.filter((one) => one !== found);
+  member.delayed = member.delayed.filter((delayed) => delayed !== found);
   return [found.event];
 }
 
-/** The events that have brought these entries. */
-function broughtBy({ member }: MemberTurn, entries: readonly Entry[]): readonly EventId[] {
+/** Returns the events that appended these entries. */
+function getAppendCauses({ member }: MemberContext, entries: readonly Entry[]): readonly EventId[] {
   const [from, to] = [entries[0]?.index ?? 0, entries.at(-1)?.index ?? -1];
   return member.appended
     .filter(({ first, last }) => first <= to && last >= from)
     .map(({ event }) => event);
 }
 
-/** etcd's transport gives a snapshot up when its receiver has not answered for 5 s (rafthttp snapshot_sender.go). */
-const SNAPSHOT_TIMEOUT = 5_000_000;
+/**
+ * etcd's transport abandons a snapshot whose receiver has not responded for 5 s (rafthttp
+ * snapshot_sender.go).
+ */
+const SNAPSHOT_TIMEOUT_MICROS = 5_000_000;
 
-function withStore(turn: MemberTurn, message: Message): Message {
+function attachStore(ctx: MemberContext, message: Message): Message {
   assert(message.snapshot !== undefined, 'a Snap message carries a snapshot');
   const body: MemberBody = { type: 'SNAPSHOT_TIMEOUT', peer: message.to };
-  turn.effects.push({ kind: 'timer', key: `snap/${message.to}`, after: SNAPSHOT_TIMEOUT, body });
-  return { ...message, snapshot: { ...message.snapshot, data: turn.member.store } };
+  ctx.effects.push({
+    kind: 'timer',
+    key: `snap/${message.to}`,
+    after: SNAPSHOT_TIMEOUT_MICROS,
+    body,
+  });
+  return { ...message, snapshot: { ...message.snapshot, data: ctx.member.store } };
 }
 
-/** Applies what is committed, in order, and answers those who waited for it here. */
-function applyCommitted(turn: MemberTurn): void {
-  const { member } = turn;
+/** Applies the committed entries in order and answers the local requests for them. */
+function applyCommitted(ctx: MemberContext): void {
+  const { member } = ctx;
   if (member.defrag !== null) return;
-  const entries = entriesToApply(member.raft);
+  const entries = getEntriesToApply(member.raft);
   const last = entries.at(-1);
   if (last === undefined) return;
-  const { length } = turn.effects;
+  const { length } = ctx.effects;
   const rejected: number[] = [];
   for (const entry of entries) {
-    if (entry.change !== undefined && !applyChange(turn, entry.change, entry.index))
+    if (entry.change !== undefined && !applyConfChange(ctx, entry.change, entry.index))
       rejected.push(entry.index);
-    const command = asCommand(entry.data);
+    const command = toLogCommand(entry.data);
     if (command === null) continue;
     const { store: before } = member;
-    const applied = applyCommand(before, command, member.config.kv);
-    member.store = applied.store;
-    if (before.leases !== applied.store.leases) followLeases(turn, before);
-    if (command.op === 'kv') tellApplied(turn, command, before, applied);
+    const result = applyCommand(before, command, member.config.kv);
+    member.store = result.store;
+    if (before.leases !== result.store.leases) syncLeaseExpiry(ctx, before);
+    if (command.op === 'kv') tellApplied(ctx, command, before, result);
     else if (command.origin === member.config.name)
-      answer(turn, command.request, {
-        ok: applied.error === null,
+      resolveRequest(ctx, command.request, {
+        ok: result.error === null,
         value: null,
-        error: applied.error?.message ?? '',
-        grpc: applied.error?.grpc,
+        error: result.error?.message ?? '',
+        grpc: result.error?.grpc,
       });
   }
-  tell(turn);
-  for (const event of member.committedBy) addCause(turn.effects, length, event);
+  notifyOfChanges(ctx);
+  for (const event of member.committedBy) addCause(ctx.effects, length, event);
   member.committedBy = [];
-  raftInput(turn, { type: 'applied', to: last.index, rejected });
-  answerReadable(turn);
-  snapshotWhenDue(turn);
+  stepRaft(ctx, { type: 'applied', to: last.index, rejected });
+  resolveAppliedReads(ctx);
+  snapshotWhenDue(ctx);
 }
 
-/** Whoever watches hears of what was applied. */
-function tell(turn: MemberTurn): void {
-  const { watchers, store } = turn.member;
-  if (watchers.length > 0) tellWatchers(turn);
-  else turn.member.toldRevision = store.revision;
+/** Notifies the watchers of what was applied. */
+function notifyOfChanges(ctx: MemberContext): void {
+  const { watchers, store } = ctx.member;
+  if (watchers.length > 0) notifyWatchers(ctx);
+  else ctx.member.toldRevision = store.revision;
 }
 
 /** A snapshot from the leader replaces the store. */
-function loadSnapshot(turn: MemberTurn, snapshot: Snapshot): void {
-  // Snap messages are filled in `ready.ts` with the sender's store.
-  const before = turn.member.store;
-  turn.member.store = snapshot.data as Store;
-  if (before.leases !== turn.member.store.leases) followLeases(turn, before);
-  tell(turn);
-  answerReadable(turn);
+function loadSnapshot(ctx: MemberContext, snapshot: Snapshot): void {
+  // `attachStore` fills Snap messages with the sender's store, so the cast below is safe.
+  const before = ctx.member.store;
+  ctx.member.store = snapshot.data as KvStore;
+  if (before.leases !== ctx.member.store.leases) syncLeaseExpiry(ctx, before);
+  notifyOfChanges(ctx);
+  resolveAppliedReads(ctx);
 }
 
-function snapshotWhenDue(turn: MemberTurn): void {
-  const { raft, disk, config } = turn.member;
-  if (raft.applied - disk.snapshot.index > config.snapshotCount) takeSnapshot(turn, null);
+function snapshotWhenDue(ctx: MemberContext): void {
+  const { raft, disk, config } = ctx.member;
+  if (raft.applied - disk.snapshot.index > config.snapshotCount) takeSnapshot(ctx, null);
 }
 
 /** Writes a snapshot of the applied state and drops the log up to `index` (default: keeps the usual catch-up entries). */
-export function takeSnapshot(turn: MemberTurn, index: number | null): void {
-  const { member } = turn;
+export function takeSnapshot(ctx: MemberContext, index: number | null): void {
+  const { member } = ctx;
   const { raft, config: settings } = member;
-  const term = termAt(turn, raft.applied);
+  const term = getEntryTerm(ctx, raft.applied);
   const { applied, config } = raft;
   member.disk = {
     ...member.disk,
@@ -229,11 +240,11 @@ export function takeSnapshot(turn: MemberTurn, index: number | null): void {
     backend: { index: applied, config, store: member.store },
   };
   const upTo = Math.min(index ?? raft.applied - settings.snapshotCatchUp, raft.applied);
-  noteServer(turn, 'snapshot', { index: raft.applied, because: 'taken here', compacted: upTo });
-  if (upTo > raft.log.snapshot.index) raftInput(turn, { type: 'compact', index: upTo, data: null });
+  emitServerNote(ctx, 'snapshot', { index: raft.applied, because: 'taken here', compacted: upTo });
+  if (upTo > raft.log.snapshot.index) stepRaft(ctx, { type: 'compact', index: upTo, data: null });
 }
 
-function termAt(turn: MemberTurn, index: number): number {
-  const { snapshot, entries } = turn.member.raft.log;
+function getEntryTerm(ctx: MemberContext, index: number): number {
+  const { snapshot, entries } = ctx.member.raft.log;
   return entries.at(index - snapshot.index - 1)?.term ?? snapshot.term;
 }

@@ -1,97 +1,110 @@
-import { drawInteger } from '../../../kernel/draw';
+import { randomInteger } from '../../../kernel/draw';
 import { addCause } from '../../../kernel/effects';
 import { beginDefrag } from '../kv/apply';
-import { permissionError } from '../kv/auth';
-import { defragmented, hasRoom } from '../kv/bytes';
-import { askLeader, Ledger, leaseOf } from '../kv/leases';
-import { requestError } from '../kv/requestError';
+import { checkPermission } from '../kv/auth';
+import { defragmentSize, fitsQuota } from '../kv/bytes';
+import { findLease, forwardLeaseRequest, LeaseTracker } from '../kv/leases';
+import { validateRequest } from '../kv/requestError';
 import type {
-  Applied,
+  ApplyResult,
   KvRequest,
   KvResponse,
+  KvStore,
   LocalRequest,
   LocalResponse,
-  Store,
 } from '../kv/types';
-import { isLocal, sizeOfRequest } from '../kv/types';
-import { closeWatch, openWatch, refuseWatch, tellProgress } from '../kv/watch';
-import { hex, wordsOfAlarm } from '../kv/words';
+import { estimateRequestSize, isLocalRequest } from '../kv/types';
+import { closeWatcher, openWatcher, refuseWatchConnection, sendWatchProgress } from '../kv/watch';
+import { formatAlarm, toLeaseHex } from '../kv/words';
 import { isMemberId } from '../members';
-import { changesFrom } from '../mvcc/compact';
-import { range, revisionError } from '../mvcc/keys';
-import { txn, Writing } from '../mvcc/txn';
+import { getChangesSince } from '../mvcc/compact';
+import { checkReadRevision, rangeKeys } from '../mvcc/keys';
+import { applyTxn, WriteTxn } from '../mvcc/txn';
 import type { RangeRequest, RangeResponse, TxnRequest, TxnResponse } from '../mvcc/types';
 import type { PendingReady } from '../raft/types';
 import type {
-  Command,
+  LogCommand,
+  MemberContext,
   MemberState,
-  MemberTurn,
   Operation,
+  PendingRequest,
   Release,
   RequestBody,
-  Waiting,
 } from '../types';
-import type { Answer } from './answers';
+import type { RequestResult } from './answers';
 import {
-  answer,
-  answerWith,
+  addPendingRequest,
   beginRead,
-  isRead,
-  refusalOf,
-  replace,
-  respond,
-  wait,
+  isReadOperation,
+  resolveRequest,
+  sendResponse,
+  toErrorResult,
+  toRequestResult,
+  updatePendingRequest,
 } from './answers';
-import { read } from './database';
+import { readValue } from './database';
 import type { RpcError } from './errors';
-import { DROPPED, NO_LEADER, NO_SPACE, NOT_FOR_LEARNER, NOT_LEADER, rpc } from './errors';
 import {
-  askToReconfigure,
-  isReconfiguring,
-  membersAnswer,
-  moveLeader,
-  proposeChange,
+  createRpcError,
+  DROPPED,
+  NO_LEADER,
+  NO_SPACE,
+  NOT_FOR_LEARNER,
+  NOT_LEADER,
+} from './errors';
+import {
+  handleMembershipRequest,
+  handleMoveLeader,
+  isMembershipRequest,
+  proposeMembershipChange,
+  toMembersResult,
 } from './membership';
-import { noteServer, raftInput } from './memberTurn';
+import { emitServerNote, stepRaft } from './memberTurn';
 
-/** What a member's server does with requests: from their arrival to what is answered. */
+/** How a member's server handles requests, from arrival to response. */
 
 type KvOperation = Extract<Operation, { op: 'kv' }>;
-type Asked = Omit<RequestBody, 'type' | 'operation'>;
+type Requester = Omit<RequestBody, 'type' | 'operation'>;
 
-/** A client's request arrives. */
-export function receive(turn: MemberTurn, request: RequestBody): void {
-  const { defrag, joining } = turn.member;
+export function handleRequest(ctx: MemberContext, request: RequestBody): void {
+  const { defrag, joining } = ctx.member;
   const { operation } = request;
   if (joining !== null) {
-    // Whoever watches goes on at another member; the founders have none.
-    if (joining.stage === 'founding' || !refuseWatch(turn, request))
-      turn.member.joining = { ...joining, held: [...joining.held, request] };
+    // A watching client moves on to another member, except during bootstrap, when none is ready.
+    if (joining.stage === 'founding' || !refuseWatchConnection(ctx, request))
+      ctx.member.joining = { ...joining, held: [...joining.held, request] };
     return;
   }
   if (defrag !== null) {
-    turn.member.defrag = { ...defrag, held: [...defrag.held, request] };
+    ctx.member.defrag = { ...defrag, held: [...defrag.held, request] };
     return;
   }
-  const { raft, config } = turn.member;
-  if (raft.config.learners.includes(config.name) && !isForLearner(operation, config.release)) {
-    if (!refuseWatch(turn, request)) respond(turn, request, refusalOf(NOT_FOR_LEARNER));
+  const { raft, config } = ctx.member;
+  if (
+    raft.config.learners.includes(config.name) &&
+    !isSupportedForLearner(operation, config.release)
+  ) {
+    if (!refuseWatchConnection(ctx, request))
+      sendResponse(ctx, request, toErrorResult(NOT_FOR_LEARNER));
     return;
   }
   if (operation.op === 'kv') {
-    serve(turn, request, operation);
+    serveKvRequest(ctx, request, operation);
     return;
   }
   if (operation.op === 'get' && operation.consistency !== 'linearizable') {
-    answerLocally(turn, request, operation);
+    serveLocalRead(ctx, request, operation);
     return;
   }
-  if (operation.op === 'put') propose(turn, wait(turn, request, 'blocked'));
-  else beginRead(turn, wait(turn, request, 'reading'));
+  if (operation.op === 'put') proposeRequest(ctx, addPendingRequest(ctx, request, 'blocked'));
+  else beginRead(ctx, addPendingRequest(ctx, request, 'reading'));
 }
 
-/** v3rpc/util.go, isRPCSupportedForLearner; interceptor.go lets the stream of a snapshot pass since 3.5. */
-function isForLearner(operation: Operation, release: Release): boolean {
+/**
+ * v3rpc/util.go, isRPCSupportedForLearner. Since 3.5, interceptor.go also allows the snapshot
+ * stream.
+ */
+function isSupportedForLearner(operation: Operation, release: Release): boolean {
   if (operation.op !== 'kv')
     return operation.op === 'get' && operation.consistency !== 'linearizable';
   const { kv } = operation;
@@ -99,140 +112,162 @@ function isForLearner(operation: Operation, release: Release): boolean {
   return kv.op === 'status' || kv.op === 'connect' || (kv.op === 'range' && kv.serializable);
 }
 
-/** Serializable: the local store as it is. Leader-local: the same, but only while this member believes that it leads. */
-function answerLocally(
-  turn: MemberTurn,
+/**
+ * A serializable read uses the local store as is. A leader-local read does too, but only while this
+ * member believes that it is the leader.
+ */
+function serveLocalRead(
+  ctx: MemberContext,
   request: { readonly id: string; readonly client: string },
   operation: Extract<Operation, { op: 'get' }>,
 ): void {
-  const refuses = operation.consistency === 'leader-local' && turn.member.raft.role !== 'leader';
-  respond(
-    turn,
+  const isRejected = operation.consistency === 'leader-local' && ctx.member.raft.role !== 'leader';
+  sendResponse(
+    ctx,
     request,
-    refuses
-      ? refusalOf(rpc('FailedPrecondition', NOT_LEADER))
-      : { ok: true, value: read(turn.member.store, operation.key), error: '' },
+    isRejected
+      ? toErrorResult(createRpcError('FailedPrecondition', NOT_LEADER))
+      : { ok: true, value: readValue(ctx.member.store, operation.key), error: '' },
   );
 }
 
-/** A request other than a plain put or get arrives. */
-function serve(turn: MemberTurn, asked: Asked, operation: KvOperation): void {
+/** Handles any request other than a plain put or get. */
+function serveKvRequest(ctx: MemberContext, requester: Requester, operation: KvOperation): void {
   const { kv } = operation;
-  if (isLocal(kv)) {
-    serveLocally(turn, asked, operation, kv);
+  if (isLocalRequest(kv)) {
+    serveLocally(ctx, requester, operation, kv);
     return;
   }
-  const refusal = requestError(kv) ?? earlyRefusal(turn, operation, kv);
-  if (refusal !== null) {
-    respond(turn, asked, refusalOf(refusal));
+  const error = validateRequest(kv) ?? checkAuthentication(ctx, operation, kv);
+  if (error !== null) {
+    sendResponse(ctx, requester, toErrorResult(error));
     return;
   }
-  const request = { ...asked, operation: { ...operation, kv: withLeaseId(turn, kv) } };
-  if (isRead(operation)) {
+  const request = { ...requester, operation: { ...operation, kv: withLeaseId(ctx, kv) } };
+  if (isReadOperation(operation)) {
     if (isSerializable(kv as RangeRequest | TxnRequest))
-      respond(turn, asked, answerWith(answerRead(turn.member.store, operation)));
-    else beginRead(turn, wait(turn, request, 'reading'));
+      sendResponse(ctx, requester, toRequestResult(executeRead(ctx.member.store, operation)));
+    else beginRead(ctx, addPendingRequest(ctx, request, 'reading'));
     return;
   }
-  if (!hasRoom(turn.member.store, kv, turn.member.config.kv.quota)) raiseAlarm(turn, request);
-  else propose(turn, wait(turn, request, 'blocked'));
+  if (!fitsQuota(ctx.member.store, kv, ctx.member.config.kv.quota)) raiseAlarm(ctx, request);
+  else proposeRequest(ctx, addPendingRequest(ctx, request, 'blocked'));
 }
 
-/** Proposes a put; without a known leader the proposal blocks until there is one (raft node.go, propc). */
-function propose(turn: MemberTurn, waiting: Waiting): void {
-  const { member } = turn;
+/**
+ * Proposes a request. Without a known leader, the proposal blocks until there is one (raft node.go,
+ * propc).
+ */
+function proposeRequest(ctx: MemberContext, waiting: PendingRequest): void {
+  const { member } = ctx;
   const { operation } = waiting;
   if (operation.op === 'get' || waiting.stage !== 'blocked' || member.raft.lead === null) return;
-  // A client that has gone takes with it what was not proposed yet.
-  if ((waiting.deadline ?? turn.now) < turn.now) return;
-  if (operation.op === 'kv' && isLocal(operation.kv)) {
-    if (isReconfiguring(operation.kv)) proposeChange(turn, waiting, operation.kv);
-    else askLeader(turn, waiting);
+  // A request whose client has given up is never proposed.
+  if ((waiting.deadline ?? ctx.now) < ctx.now) return;
+  if (operation.op === 'kv' && isLocalRequest(operation.kv)) {
+    if (isMembershipRequest(operation.kv)) proposeMembershipChange(ctx, waiting, operation.kv);
+    else forwardLeaseRequest(ctx, waiting);
     return;
   }
-  const [data, size] = proposalOf(operation, member.config.name, waiting.id);
-  const refusal = raftInput(turn, { type: 'propose', data, size });
-  if (refusal === null) replace(turn, { ...waiting, stage: 'proposed' });
-  else answer(turn, waiting.id, refusalOf(DROPPED));
+  const [data, size] = toProposal(operation, member.config.name, waiting.id);
+  const error = stepRaft(ctx, { type: 'propose', data, size });
+  if (error === null) updatePendingRequest(ctx, { ...waiting, stage: 'proposed' });
+  else resolveRequest(ctx, waiting.id, toErrorResult(DROPPED));
 }
 
-function proposalOf(
+function toProposal(
   operation: Exclude<Operation, { op: 'get' }>,
   origin: string,
   request: string,
-): readonly [Command, number] {
+): readonly [LogCommand, number] {
   if (operation.op === 'put') {
     const { key, value } = operation;
     return [{ op: 'put', key, value, origin, request }, key.length + value.length];
   }
-  // Local requests have gone another way.
+  // Local requests were handled earlier, so the cast is safe.
   const kv = operation.kv as KvRequest;
-  return [{ op: 'kv', kv, token: operation.token ?? null, origin, request }, sizeOfRequest(kv)];
+  return [
+    { op: 'kv', kv, token: operation.token ?? null, origin, request },
+    estimateRequestSize(kv),
+  ];
 }
 
-/** Proposes what has waited for a leader. */
-export function proposeBlocked(turn: MemberTurn): void {
-  for (const waiting of turn.member.waiting) {
-    if (waiting.stage === 'blocked') propose(turn, waiting);
+/** Proposes the requests that were waiting for a leader. */
+export function proposeBlocked(ctx: MemberContext): void {
+  for (const waiting of ctx.member.waiting) {
+    if (waiting.stage === 'blocked') proposeRequest(ctx, waiting);
   }
 }
 
-/** Reads are judged where they are answered, writes where they are applied; who is nobody is turned away at once. */
-function earlyRefusal({ member }: MemberTurn, { token }: KvOperation, kv: KvRequest) {
-  const refusal = permissionError(member.store, kv, token ?? null);
-  return refusal?.grpc === 'PermissionDenied' ? null : refusal;
+/**
+ * Rejects an unauthenticated client at once. Permissions are checked later: for reads when they are
+ * served, for writes when they are applied.
+ */
+function checkAuthentication({ member }: MemberContext, { token }: KvOperation, kv: KvRequest) {
+  const error = checkPermission(member.store, kv, token ?? null);
+  return error?.grpc === 'PermissionDenied' ? null : error;
 }
 
-/** Without an id the server chooses one (etcdserver v3_server.go, LeaseGrant). */
-function withLeaseId({ member, event }: MemberTurn, kv: KvRequest): KvRequest {
+/** The server chooses the ID if the request has none (etcdserver v3_server.go, LeaseGrant). */
+function withLeaseId({ member, event }: MemberContext, kv: KvRequest): KvRequest {
   if (kv.op !== 'leaseGrant' || kv.id !== 0) return kv;
   const { seed, name } = member.config;
   const bounds = { min: 1, max: Number.MAX_SAFE_INTEGER };
-  return { ...kv, id: drawInteger(seed, `etcd/${name}/lease`, event, bounds) };
+  return { ...kv, id: randomInteger(seed, `etcd/${name}/lease`, event, bounds) };
 }
 
-/** No room: the alarm goes through the log, and whoever asked hears why (v3rpc/quota.go, check). */
-function raiseAlarm(turn: MemberTurn, request: Asked & { readonly operation: Operation }): void {
-  const { name } = turn.member.config;
-  const data: Command = {
+/**
+ * The quota is exceeded: proposes the alarm, and the client then gets the NOSPACE error
+ * (v3rpc/quota.go, check).
+ */
+function raiseAlarm(
+  ctx: MemberContext,
+  request: Requester & { readonly operation: Operation },
+): void {
+  const { name } = ctx.member.config;
+  const data: LogCommand = {
     op: 'kv',
     kv: { op: 'alarm', action: 'ACTIVATE', member: name },
     token: null,
     origin: name,
     request: request.id,
   };
-  const waiting = wait(turn, request, 'blocked');
-  if (raftInput(turn, { type: 'propose', data, size: 16 }) !== null)
-    answer(turn, waiting.id, refusalOf(DROPPED));
+  const waiting = addPendingRequest(ctx, request, 'blocked');
+  if (stepRaft(ctx, { type: 'propose', data, size: 16 }) !== null)
+    resolveRequest(ctx, waiting.id, toErrorResult(DROPPED));
 }
 
-/** Names the entry in which this very process says that it is there. */
-export function publicationOf({ config, starts }: MemberState): string {
+/** Returns the request ID of this process's publish entry. */
+export function getPublishRequestId({ config, starts }: MemberState): string {
   return `${config.name} start ${starts}`;
 }
 
-/** An entry of the log was applied: the trace hears what it did, and whoever waits for it here hears the answer. */
-export function applied(turn: MemberTurn, command: Command, before: Store, outcome: Applied): void {
-  const { member } = turn;
-  if (member.joining !== null && command.request === publicationOf(member))
+/** Emits notes for an applied entry and answers the local request for it. */
+export function handleApplied(
+  ctx: MemberContext,
+  command: LogCommand,
+  before: KvStore,
+  outcome: ApplyResult,
+): void {
+  const { member } = ctx;
+  if (member.joining !== null && command.request === getPublishRequestId(member))
     member.joining = { ...member.joining, stage: 'joined' };
-  noteApplied(turn, command, before, outcome);
-  answerApplied(turn, command, outcome);
+  noteApplied(ctx, command, before, outcome);
+  answerApplied(ctx, command, outcome);
 }
 
-/** What was applied is told to whoever waits for it here. */
-function answerApplied(turn: MemberTurn, command: Command, applied: Applied): void {
+function answerApplied(ctx: MemberContext, command: LogCommand, result: ApplyResult): void {
   const { request, origin } = command;
-  if (origin !== turn.member.config.name) return;
-  const { response, error } = applied;
-  if (error !== null) answer(turn, request, refusalOf(error));
-  else if (command.op === 'put') answer(turn, request, { ok: true, value: null, error: '' });
+  if (origin !== ctx.member.config.name) return;
+  const { response, error } = result;
+  if (error !== null) resolveRequest(ctx, request, toErrorResult(error));
+  else if (command.op === 'put') resolveRequest(ctx, request, { ok: true, value: null, error: '' });
   else if (command.kv.op === 'alarm' && command.kv.action === 'ACTIVATE')
-    answer(turn, request, refusalOf(NO_SPACE));
-  else answer(turn, request, answerWith(response));
+    resolveRequest(ctx, request, toErrorResult(NO_SPACE));
+  else resolveRequest(ctx, request, toRequestResult(response));
 }
 
-const FOR_ROOT: readonly LocalRequest['op'][] = [
+const ROOT_ONLY_OPS: readonly LocalRequest['op'][] = [
   'defrag',
   'snapshot',
   'memberAdd',
@@ -241,73 +276,73 @@ const FOR_ROOT: readonly LocalRequest['op'][] = [
 ];
 
 function serveLocally(
-  turn: MemberTurn,
-  asked: Asked,
+  ctx: MemberContext,
+  requester: Requester,
   operation: KvOperation,
   request: LocalRequest,
 ): void {
-  const { store } = turn.member;
-  const say = (response: LocalResponse | KvResponse | RpcError) =>
-    respond(turn, asked, answerWith(response));
-  // What another member passes on, that one has judged.
-  const isJudged = FOR_ROOT.includes(request.op) && !isMemberId(asked.client);
-  const refusal = isJudged ? permissionError(store, request, operation.token ?? null) : null;
-  if (refusal !== null) {
-    say(refusal);
+  const { store } = ctx.member;
+  const reply = (response: LocalResponse | KvResponse | RpcError) =>
+    sendResponse(ctx, requester, toRequestResult(response));
+  // A request forwarded by another member was already authorized there.
+  const needsRoot = ROOT_ONLY_OPS.includes(request.op) && !isMemberId(requester.client);
+  const error = needsRoot ? checkPermission(store, request, operation.token ?? null) : null;
+  if (error !== null) {
+    reply(error);
     return;
   }
-  if (isRead(operation)) {
-    beginRead(turn, wait(turn, { ...asked, operation }, 'reading'));
+  if (isReadOperation(operation)) {
+    beginRead(ctx, addPendingRequest(ctx, { ...requester, operation }, 'reading'));
     return;
   }
   switch (request.op) {
     case 'connect':
-      say({ op: 'done', rev: store.revision });
+      reply({ op: 'done', rev: store.revision });
       return;
     case 'snapshot':
-      say({ op: 'snapshot', rev: store.revision, store });
+      reply({ op: 'snapshot', rev: store.revision, store });
       return;
     case 'memberAdd':
     case 'memberRemove':
     case 'memberPromote':
-      askToReconfigure(turn, { ...asked, operation }, request);
+      handleMembershipRequest(ctx, { ...requester, operation }, request);
       return;
     case 'moveLeader':
-      moveLeader(turn, { ...asked, operation }, request.member);
+      handleMoveLeader(ctx, { ...requester, operation }, request.member);
       return;
     case 'leases':
-      say({
+      reply({
         op: 'leases',
         rev: store.revision,
         ids: [...store.leases.values()].map(({ id }) => id),
       });
       return;
     case 'status':
-      say(statusOf(turn));
+      reply(getMemberStatus(ctx));
       return;
     case 'members':
-      respond(turn, asked, membersAnswer(store));
+      sendResponse(ctx, requester, toMembersResult(store));
       return;
     case 'defrag':
-      beginDefrag(turn, asked);
+      beginDefrag(ctx, requester);
       return;
     case 'watch':
-      openWatch(turn, asked, request);
+      openWatcher(ctx, requester, request);
       return;
     case 'watchCancel':
-      closeWatch(turn, request.id);
+      closeWatcher(ctx, request.id);
       return;
     case 'watchProgress':
-      tellProgress(turn, request.id);
+      sendWatchProgress(ctx, request.id);
       return;
     case 'leaseKeepAlive':
     case 'leaseTTL':
-      propose(turn, wait(turn, { ...asked, operation }, 'blocked'));
+      proposeRequest(ctx, addPendingRequest(ctx, { ...requester, operation }, 'blocked'));
   }
 }
 
-/** What a member says of itself (etcdserver v3rpc/maintenance.go, Status). */
-function statusOf({ member }: MemberTurn): LocalResponse {
+/** After etcdserver v3rpc/maintenance.go, Status. */
+function getMemberStatus({ member }: MemberContext): LocalResponse {
   const { store, raft, config, sync } = member;
   const { lead, term, commit } = sync?.known ?? raft;
   return {
@@ -320,7 +355,7 @@ function statusOf({ member }: MemberTurn): LocalResponse {
     raftTerm: term,
     raftIndex: commit,
     raftAppliedIndex: raft.applied,
-    errors: [...(lead === null ? [NO_LEADER] : []), ...store.alarms.map(wordsOfAlarm)],
+    errors: [...(lead === null ? [NO_LEADER] : []), ...store.alarms.map(formatAlarm)],
   };
 }
 
@@ -332,112 +367,116 @@ function isSerializable(request: RangeRequest | TxnRequest): boolean {
   );
 }
 
-/** A range, or a transaction that only reads, from the store as it stands. */
-function answerRead(
-  store: Store,
+/** Executes a range or a read-only transaction on the current store. */
+function executeRead(
+  store: KvStore,
   { kv, token }: Extract<Operation, { op: 'kv' }>,
 ): RangeResponse | TxnResponse | RpcError {
-  // Only reads come here.
+  // Only reads reach this function.
   const request = kv as RangeRequest | TxnRequest;
-  const refusal = permissionError(store, request, token ?? null);
-  if (refusal !== null) return refusal;
-  if (request.op === 'txn') return txn(new Writing(store), request, new Ledger(store));
-  return revisionError(store, request.rev) ?? range(store, request);
+  const error = checkPermission(store, request, token ?? null);
+  if (error !== null) return error;
+  if (request.op === 'txn') return applyTxn(new WriteTxn(store), request, new LeaseTracker(store));
+  return checkReadRevision(store, request.rev) ?? rangeKeys(store, request);
 }
 
 /**
- * What an applied entry did to this member's store, as reasons in the trace: one for each key that changed, one for
- * the request where it is more than its changes. What an error refused did nothing.
+ * Emits a note for each key that an applied entry changed, and one for the request if it did more
+ * than change keys. A failed request emits none.
  */
 function noteApplied(
-  turn: MemberTurn,
-  command: Command,
-  before: Store,
-  { store, response, error }: Applied,
+  ctx: MemberContext,
+  command: LogCommand,
+  before: KvStore,
+  { store, response, error }: ApplyResult,
 ): void {
   if (error !== null || command.op !== 'kv') return;
-  for (const { type, kv } of changesFrom(store, before.revision + 1)) {
+  for (const { type, kv } of getChangesSince(store, before.revision + 1)) {
     const { key, value, create, mod: revision, version } = kv;
-    noteServer(turn, 'stored', { type, key, value, revision, create, version });
+    emitServerNote(ctx, 'stored', { type, key, value, revision, create, version });
   }
   if (response?.op === 'txn') {
     const { succeeded, rev: revision } = response;
-    noteServer(turn, 'txn', { succeeded, took: succeeded ? 'then' : 'else', revision });
-  } else noteRequest(turn, command.kv, command.origin, before, store);
+    emitServerNote(ctx, 'txn', { succeeded, took: succeeded ? 'then' : 'else', revision });
+  } else noteRequest(ctx, command.kv, command.origin, before, store);
 }
 
 function noteRequest(
-  turn: MemberTurn,
+  ctx: MemberContext,
   kv: KvRequest,
   origin: string,
-  before: Store,
-  { revision }: Store,
+  before: KvStore,
+  { revision }: KvStore,
 ): void {
   switch (kv.op) {
     case 'compact':
-      noteServer(turn, 'compacted', { revision: kv.rev });
+      emitServerNote(ctx, 'compacted', { revision: kv.rev });
       return;
     case 'leaseGrant':
-      noteServer(turn, 'leaseGranted', { lease: hex(kv.id), ttl: kv.ttl });
+      emitServerNote(ctx, 'leaseGranted', { lease: toLeaseHex(kv.id), ttl: kv.ttl });
       return;
     case 'leaseRevoke': {
-      const keys = leaseOf(before, kv.id)?.keys.size ?? 0;
-      // Nobody waits for what the leader has proposed by itself.
+      const keys = findLease(before, kv.id)?.keys.size ?? 0;
+      // A revocation that the leader proposed by itself has no origin.
       const because = origin === '' ? 'expired' : 'revoked';
-      noteServer(turn, 'leaseEnded', { lease: hex(kv.id), because, revision, keys });
+      emitServerNote(ctx, 'leaseEnded', { lease: toLeaseHex(kv.id), because, revision, keys });
       return;
     }
     case 'alarm':
-      noteServer(turn, 'alarm', { type: 'NOSPACE', on: kv.action === 'ACTIVATE', by: kv.member });
+      emitServerNote(ctx, 'alarm', {
+        type: 'NOSPACE',
+        on: kv.action === 'ACTIVATE',
+        by: kv.member,
+      });
   }
 }
 
-/** Raft has confirmed reads: each waits until its index is applied here. */
-export function takeReadStates(turn: MemberTurn, states: PendingReady['readStates']): void {
+/** Marks the reads that Raft has confirmed. Each then waits until its index is applied locally. */
+export function takeReadStates(ctx: MemberContext, states: PendingReady['readStates']): void {
   if (states.length === 0) return;
   for (const state of states) {
-    const waiting = turn.member.waiting.find((one) => one.id === state.context);
+    const waiting = ctx.member.waiting.find((pending) => pending.id === state.context);
     if (waiting?.stage === 'reading') {
-      replace(turn, { ...waiting, stage: 'applying', readIndex: state.index });
-      turn.effects.push({ kind: 'cancel', key: `retry/${waiting.id}` });
+      updatePendingRequest(ctx, { ...waiting, stage: 'applying', readIndex: state.index });
+      ctx.effects.push({ kind: 'cancel', key: `retry/${waiting.id}` });
     }
   }
-  answerReadable(turn);
+  resolveAppliedReads(ctx);
 }
 
 /** Answers the reads whose index is applied. */
-export function answerReadable(turn: MemberTurn): void {
-  const { member } = turn;
+export function resolveAppliedReads(ctx: MemberContext): void {
+  const { member } = ctx;
   for (const waiting of member.waiting) {
     if (waiting.stage !== 'applying' || waiting.readIndex > member.raft.applied) continue;
-    const { length } = turn.effects;
-    answer(turn, waiting.id, readNow(turn, waiting.operation));
-    // It may have waited for nothing but a disk that was busy for somebody else.
-    if (waiting.event !== turn.event) addCause(turn.effects, length, waiting.event);
+    const { length } = ctx.effects;
+    resolveRequest(ctx, waiting.id, readFromStore(ctx, waiting.operation));
+    // The read may only have waited for a disk write caused by another request, so its own event is
+    // added as a cause.
+    if (waiting.event !== ctx.event) addCause(ctx.effects, length, waiting.event);
   }
 }
 
-/** Reads from the store as it stands here. */
-function readNow(turn: MemberTurn, operation: Operation): Answer {
-  const { store } = turn.member;
+function readFromStore(ctx: MemberContext, operation: Operation): RequestResult {
+  const { store } = ctx.member;
   if (operation.op === 'kv') {
     const { op } = operation.kv;
-    if (op === 'members') return membersAnswer(store);
-    if (op === 'alarms') return answerWith({ op, rev: store.revision, alarms: store.alarms });
-    return answerWith(answerRead(store, operation));
+    if (op === 'members') return toMembersResult(store);
+    if (op === 'alarms') return toRequestResult({ op, rev: store.revision, alarms: store.alarms });
+    return toRequestResult(executeRead(store, operation));
   }
-  const value = operation.op === 'get' ? read(store, operation.key) : null;
+  const value = operation.op === 'get' ? readValue(store, operation.key) : null;
   return { ok: true, value, error: '' };
 }
 
-/** The file is as small as what it holds, and the member goes on. */
-export function finishDefrag(turn: MemberTurn): void {
-  const { member } = turn;
+/** Ends a defragmentation: shrinks the file and serves the held requests. */
+export function finishDefrag(ctx: MemberContext): void {
+  const { member } = ctx;
   const { defrag } = member;
   if (defrag === null) return;
   member.defrag = null;
-  member.store = { ...member.store, bytes: defragmented(member.store.bytes) };
+  member.store = { ...member.store, bytes: defragmentSize(member.store.bytes) };
   const response = { op: 'defrag', rev: member.store.revision } as const;
-  respond(turn, defrag, { ok: true, value: null, error: '', response });
-  for (const request of defrag.held) receive(turn, request);
+  sendResponse(ctx, defrag, { ok: true, value: null, error: '', response });
+  for (const request of defrag.held) handleRequest(ctx, request);
 }

@@ -1,45 +1,53 @@
-import type { Ask } from '../../../kube/client/apiClient';
+import type { RequestOptions } from '../../../kube/client/apiClient';
 import type { KubeObject } from '../../../kube/types';
-import { refusedWith } from '../sim/complaints';
-import { STRATEGIC } from '../sim/errands';
-import { type Fields, patchFor } from '../sim/threeWayPatch';
-import type { Heard } from '../types';
-import { attempt, fatal, type Program, type Shell } from './program';
+import { createRequestError } from '../sim/complaints';
+import { STRATEGIC_PATCH_HEADERS } from '../sim/errands';
+import { createThreeWayMergePatch, type Fields } from '../sim/threeWayPatch';
+import type { RequestResult } from '../types';
+import { fatal, type Program, type Shell, sendRequest } from './program';
 import {
-  dryRunOf,
-  type Found,
-  objectsOf,
-  pathTo,
-  printDone,
-  type Target,
-  targetsOf,
-  writeQuery,
+  buildTargetPath,
+  buildWriteQuery,
+  fetchObjects,
+  getDryRunMode,
+  printResult,
+  type ResourceInfo,
+  type ResourceTarget,
+  resolveTargets,
 } from './resources';
 
-/** What the commands share that change a little of objects that are there already. */
+/** Helpers for commands that patch existing objects. */
 
-export const MERGE = { 'content-type': 'application/merge-patch+json' };
+export const MERGE_PATCH_HEADERS = { 'content-type': 'application/merge-patch+json' };
 
-/** `pod web a=1 b-`: the objects, and then what is to change of them (GetResourcesAndPairs). */
-export function objectsAndPairs({ args }: Shell, what: string): [string[], string[]] {
+/** Splits `pod web a=1 b-` into the resources and the changes (GetResourcesAndPairs). */
+export function getResourcesAndPairs({ args }: Shell, changeKind: string): [string[], string[]] {
   const isPair = (arg: string) => /^[^=].*=|.-$/s.test(arg);
   const first = args.some(isPair) ? args.findIndex(isPair) : args.length;
-  const late = args.slice(first).find((arg) => !isPair(arg));
-  if (late !== undefined) fatal(`all resources must be specified before ${what} changes: ${late}`);
+  const misplacedArg = args.slice(first).find((arg) => !isPair(arg));
+  if (misplacedArg !== undefined)
+    fatal(`all resources must be specified before ${changeKind} changes: ${misplacedArg}`);
   return [args.slice(0, first), args.slice(first)];
 }
 
-/** A kind alone means all of its objects only where that is said, or `mayBeAll`. */
-export function* meant(shell: Shell, args: readonly string[], mayBeAll = false): Program<Target[]> {
-  const [isAll, hasSelector] = [shell.isOn('all'), shell.text('selector') !== ''];
+/**
+ * Resolves the targets. A bare kind means all its objects only with `--all`, a selector, or
+ * `allowAll`.
+ */
+export function* resolveExplicitTargets(
+  shell: Shell,
+  args: readonly string[],
+  allowAll = false,
+): Program<ResourceTarget[]> {
+  const [isAll, hasSelector] = [shell.getBool('all'), shell.getString('selector') !== ''];
   if (isAll && hasSelector) fatal('cannot set --all and --selector at the same time');
-  if (args.length === 0 && !shell.has('filename'))
+  if (args.length === 0 && !shell.hasFlag('filename'))
     fatal(
       "You must provide one or more resources by argument or filename.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'",
     );
-  const targets = yield* targetsOf(shell, args);
-  const isChosen = mayBeAll || isAll || hasSelector || shell.text('field-selector') !== '';
-  if (targets.some(({ name, source }) => name === '' && (source !== undefined || !isChosen)))
+  const targets = yield* resolveTargets(shell, args);
+  const isSelected = allowAll || isAll || hasSelector || shell.getString('field-selector') !== '';
+  if (targets.some(({ name, source }) => name === '' && (source !== undefined || !isSelected)))
     fatal(
       args.length === 0
         ? 'resource name may not be empty'
@@ -48,15 +56,15 @@ export function* meant(shell: Shell, args: readonly string[], mayBeAll = false):
   return targets;
 }
 
-/** The objects as the server has them; with `--local` as their files do. */
-export function* present(
+/** Fetches the objects from the server or, with `--local`, reads them from their files. */
+export function* loadTargetObjects(
   shell: Shell,
   args: readonly string[],
-  mayBeAll = false,
-): Program<Found[]> {
-  const dryRun = dryRunOf(shell);
-  const targets = yield* meant(shell, args, mayBeAll);
-  if (!shell.isOn('local')) return yield* objectsOf(shell, targets);
+  allowAll = false,
+): Program<ResourceInfo[]> {
+  const dryRun = getDryRunMode(shell);
+  const targets = yield* resolveExplicitTargets(shell, args, allowAll);
+  if (!shell.getBool('local')) return yield* fetchObjects(shell, targets);
   if (dryRun === 'server')
     fatal('cannot specify --local and --dry-run=server - did you mean --dry-run=client?');
   return targets.map((target) => {
@@ -69,43 +77,56 @@ export function* present(
   });
 }
 
-/** What leads from an object to its changed copy. */
-export function difference({ kind, object }: Found, wanted: object): Fields {
+/** Computes the patch from the live object to the desired one. */
+export function createObjectPatch({ kind, object }: ResourceInfo, desired: object): Fields {
   const live = object as unknown as Fields;
-  return patchFor(kind.type, live, wanted as Fields, live);
+  return createThreeWayMergePatch(kind.type, live, desired as Fields, live);
 }
 
-interface Alteration {
-  readonly wanted: KubeObject;
-  /** `labeled`. */
-  readonly done: string;
+interface PatchOptions {
+  readonly desired: KubeObject;
+  /** The word to print on success, such as `labeled`. */
+  readonly operation: string;
   readonly manager: string;
-  /** Where it is not the strategic patch to `wanted`. */
-  readonly patch?: Pick<Ask, 'headers' | 'body'>;
-  /** kubectl's words before a refusal; without them it is told as the server's. */
-  readonly failing?: string;
+  /** Overrides the default strategic merge patch to `desired`. */
+  readonly patch?: Pick<RequestOptions, 'headers' | 'body'>;
+  /**
+   * kubectl's prefix for a server error. Without it, the error is printed as coming from the
+   * server.
+   */
+  readonly errorPrefix?: string;
 }
 
-/** Sends the patch, unless nothing is to be sent, and prints the outcome. */
-export function* alter(shell: Shell, found: Found, change: Alteration): Program {
-  const { wanted, done, manager, failing } = change;
-  if (shell.isOn('local') || dryRunOf(shell) === 'client')
-    return printDone(shell, found.kind, wanted, done);
-  const heard = yield* attempt(shell, {
+/** Sends the patch, except in local or client dry-run mode, and prints the result. */
+export function* patchObject(shell: Shell, info: ResourceInfo, change: PatchOptions): Program {
+  const { desired, operation, manager, errorPrefix } = change;
+  if (shell.getBool('local') || getDryRunMode(shell) === 'client')
+    return printResult(shell, info.kind, desired, operation);
+  const response = yield* sendRequest(shell, {
     method: 'PATCH',
-    path: pathTo(shell, found, writeQuery(shell, manager)),
-    ...(change.patch ?? { headers: STRATEGIC, body: difference(found, wanted) }),
+    path: buildTargetPath(shell, info, buildWriteQuery(shell, manager)),
+    ...(change.patch ?? {
+      headers: STRATEGIC_PATCH_HEADERS,
+      body: createObjectPatch(info, desired),
+    }),
   });
-  if (heard.error === '') printDone(shell, found.kind, heard.body as KubeObject, done);
-  else shell.fail(failing === undefined ? refusedWith(heard) : `${failing} ${heard.error}`);
+  if (response.error === '') printResult(shell, info.kind, response.body as KubeObject, operation);
+  else
+    shell.fail(
+      errorPrefix === undefined ? createRequestError(response) : `${errorPrefix} ${response.error}`,
+    );
 }
 
-/** Runs an errand of the scenario's verbs with its requests in other hands: so it gets flags that lessons need not fetch. */
-export function* relayed<T>(errand: Program<T>, send: (ask: Ask) => Program<Heard>): Program<T> {
-  let step = errand.next();
+/**
+ * Runs a scenario action's task and routes its requests through `send`. The console adds flags this
+ * way without lessons having to load that code.
+ */
+export function* interceptRequests<T>(
+  task: Program<T>,
+  send: (request: RequestOptions) => Program<RequestResult>,
+): Program<T> {
+  let step = task.next();
   while (!step.done)
-    step = errand.next(
-      step.value.kind === 'answer' ? yield* send(step.value.ask) : yield step.value,
-    );
+    step = task.next(step.value.kind === 'answer' ? yield* send(step.value.ask) : yield step.value);
   return step.value;
 }

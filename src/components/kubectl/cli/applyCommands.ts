@@ -1,65 +1,67 @@
 import { isSameJson } from '../../../kernel/json';
-import type { Ask } from '../../../kube/client/apiClient';
-import { timestamp } from '../../../kube/time';
+import type { RequestOptions } from '../../../kube/client/apiClient';
+import { formatTimestamp } from '../../../kube/time';
 import type { KubeObject } from '../../../kube/types';
-import { LAST_APPLIED } from '../../apiserver/sim/fields/managers';
-import { isFields } from '../../apiserver/sim/patching';
-import { refusedWith } from '../sim/complaints';
-import { apply, withLastApplied } from '../sim/errands';
-import { type Fields, patchFor } from '../sim/threeWayPatch';
-import type { Heard } from '../types';
-import { DELETING_FLAGS, deleteAll } from './deleteCommand';
+import { LAST_APPLIED_ANNOTATION } from '../../apiserver/sim/fields/managers';
+import { isJsonObject } from '../../apiserver/sim/patching';
+import { createRequestError } from '../sim/complaints';
+import { applyManifest, withLastApplied } from '../sim/errands';
+import { createThreeWayMergePatch, type Fields } from '../sim/threeWayPatch';
+import type { RequestResult } from '../types';
+import { DELETING_FLAGS, deleteObjects } from './deleteCommand';
 import {
-  attempt,
-  Fatal,
-  type Flags,
+  createTaskTerminal,
+  FatalError,
+  type FlagSpecs,
   fatal,
-  must,
   type Program,
   type Shell,
-  terminalOf,
+  sendRequest,
+  sendRequestOrFail,
 } from './program';
 import {
-  asJson,
-  asYaml,
-  dryRunOf,
+  buildTargetPath,
   FILE_FLAGS,
-  formatted,
-  objectsOf,
-  pathTo,
-  targetsOf,
-  WRITING_FLAGS,
+  fetchObjects,
+  formatObject,
+  getDryRunMode,
+  resolveTargets,
+  toJson,
+  toYaml,
+  WRITE_FLAGS,
 } from './resources';
-import { hunksOf } from './unifiedDiff';
+import { formatDiffHunks } from './unifiedDiff';
 import {
-  checked,
-  MAKING_FLAGS,
-  misused,
-  noting,
-  patchHeaders,
-  post,
-  printer,
-  strictQuery,
-  validationOf,
-  type Writer,
-  type Written,
-  writtenOf,
+  buildValidatedWriteQuery,
+  CREATE_FLAGS,
+  createObject,
+  createResultPrinter,
+  type FileObject,
+  failUsage,
+  getFieldValidation,
+  getPatchHeaders,
+  loadFileObjects,
+  trackFailures,
+  type ValidatedCommandSpec,
+  withFlagValidation,
 } from './writes';
 
-/** The commands that take whole objects from files (kubectl pkg/cmd/apply, create, replace, diff). */
+/** Commands that read whole objects from files (kubectl pkg/cmd/apply, create, replace, diff). */
 
-/** Documents that cannot be read are complained of, and the others go on. */
-function* filesFor(command: string, shell: Shell): Program<Written[]> {
-  if (shell.args.length > 0) misused(command, `Unexpected args: [${shell.args.join(' ')}]`);
-  if (!shell.has('filename')) fatal('must specify one of -f and -k');
-  const reading = noting(shell);
-  const all = yield* writtenOf(reading);
-  if (all.length === 0 && !reading.hasFailed() && command !== 'diff')
+/**
+ * Reads the objects from the `-f` files. Unreadable documents are reported and the rest continue.
+ */
+function* readFileObjects(command: string, shell: Shell): Program<FileObject[]> {
+  if (shell.args.length > 0) failUsage(command, `Unexpected args: [${shell.args.join(' ')}]`);
+  if (!shell.hasFlag('filename')) fatal('must specify one of -f and -k');
+  const trackingShell = trackFailures(shell);
+  const objects = yield* loadFileObjects(trackingShell);
+  if (objects.length === 0 && !trackingShell.hasFailed() && command !== 'diff')
     fatal(`no objects passed to ${command}`);
-  return all;
+  return objects;
 }
 
-const SIDE_FLAGS: Flags = {
+const APPLY_FLAGS: FlagSpecs = {
   ...FILE_FLAGS,
   'selector,l': 'text',
   'server-side': 'switch',
@@ -68,203 +70,217 @@ const SIDE_FLAGS: Flags = {
 };
 
 function isServerSide(shell: Shell): boolean {
-  if (shell.isOn('force-conflicts') && !shell.isOn('server-side'))
+  if (shell.getBool('force-conflicts') && !shell.getBool('server-side'))
     fatal('--force-conflicts only works with --server-side');
-  return shell.isOn('server-side');
+  return shell.getBool('server-side');
 }
 
 function* applyFiles(shell: Shell): Program {
-  if (isServerSide(shell) && dryRunOf(shell) === 'client')
+  if (isServerSide(shell) && getDryRunMode(shell) === 'client')
     fatal(
       "--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)",
     );
-  const print = printer(shell);
-  const isListed = !['', 'name'].includes(shell.text('output'));
-  const listed: Written[] = [];
-  for (const one of yield* filesFor('apply', shell)) {
-    const { object, done } = yield* applyOne(shell, one);
-    if (done !== '' && isListed) listed.push({ ...one, object });
-    else if (done !== '') print(one.kind, object, done);
+  const print = createResultPrinter(shell);
+  const printsList = !['', 'name'].includes(shell.getString('output'));
+  const appliedObjects: FileObject[] = [];
+  for (const info of yield* readFileObjects('apply', shell)) {
+    const { object, done: operation } = yield* applyObject(shell, info);
+    if (operation !== '' && printsList) appliedObjects.push({ ...info, object });
+    else if (operation !== '') print(info.kind, object, operation);
   }
-  const [first] = listed;
+  const [first] = appliedObjects;
   if (first === undefined) return;
-  const items = listed.map(({ object }) => shown(shell, object));
-  const list = { apiVersion: 'v1', kind: 'List', items, metadata: {} } as unknown as KubeObject;
-  shell.out(formatted(shell, first.kind, listed.length > 1 ? list : first.object));
+  const items = appliedObjects.map(({ object }) => stripManagedFields(shell, object));
+  const listPath = { apiVersion: 'v1', kind: 'List', items, metadata: {} } as unknown as KubeObject;
+  shell.out(formatObject(shell, first.kind, appliedObjects.length > 1 ? listPath : first.object));
 }
 
-function shown(shell: Shell, object: KubeObject): KubeObject {
+function stripManagedFields(shell: Shell, object: KubeObject): KubeObject {
   const { managedFields: _, ...metadata } = object.metadata;
-  return shell.isOn('show-managed-fields') ? object : { ...object, metadata };
+  return shell.getBool('show-managed-fields') ? object : { ...object, metadata };
 }
 
-/** The errand of the scenario's `apply`, with the flags put into its requests. `done` '' = it has failed. */
-function* applyOne(
+/**
+ * Runs the scenario's `apply` task with the command's flags added to its requests. `done` is '' on
+ * failure.
+ */
+function* applyObject(
   shell: Shell,
-  { object, file }: Written,
+  { object, file }: FileObject,
 ): Program<{ object: KubeObject; done: string }> {
   const result = { object, done: '' };
-  const terminal = terminalOf(shell, {
+  const terminal = createTaskTerminal(shell, {
     print(line) {
       if (line.startsWith('Warning: ')) shell.err(`${line}\n`);
       else result.done = line.slice(line.lastIndexOf(' ') + 1);
     },
   });
-  const errand = apply(
+  const task = applyManifest(
     terminal,
     { ...object },
     {
       ...{ verb: 'apply', objects: [], file },
-      serverSide: shell.isOn('server-side'),
-      manager: shell.text('field-manager') || undefined,
-      force: shell.isOn('force-conflicts'),
+      serverSide: shell.getBool('server-side'),
+      manager: shell.getString('field-manager') || undefined,
+      force: shell.getBool('force-conflicts'),
     },
   );
-  const dry = dryRunOf(shell);
+  const dryRun = getDryRunMode(shell);
   let hasWritten = false;
-  for (let step = errand.next(); !step.done; ) {
-    const wish = step.value;
-    let heard: Heard;
-    if (wish.kind !== 'answer' || wish.ask.method === 'GET') heard = yield wish;
-    else if (dry === 'client' || (dry === 'server' && hasWritten)) {
-      // What follows a server-side apply hands fields over, and a dry run has none to hand over.
+  for (let step = task.next(); !step.done; ) {
+    const effect = step.value;
+    let response: RequestResult;
+    if (effect.kind !== 'answer' || effect.ask.method === 'GET') response = yield effect;
+    else if (dryRun === 'client' || (dryRun === 'server' && hasWritten)) {
+      // The requests after a server-side apply migrate field ownership, which a dry run skips.
       if (hasWritten) return { ...result, done: 'serverside-applied' };
-      const body = wish.ask.method === 'POST' ? wish.ask.body : result.object;
-      heard = { code: 200, body, error: '', warnings: [] };
+      const body = effect.ask.method === 'POST' ? effect.ask.body : result.object;
+      response = { code: 200, body, error: '', warnings: [] };
     } else {
-      const query = `${dry === 'server' ? 'dryRun=All&' : ''}fieldValidation=${validationOf(shell)}`;
-      const path = wish.ask.path.replace('fieldValidation=Strict', query);
-      heard = yield { ...wish, ask: { ...wish.ask, path } };
-      hasWritten = heard.error === '';
+      const query = `${dryRun === 'server' ? 'dryRun=All&' : ''}fieldValidation=${getFieldValidation(shell)}`;
+      const path = effect.ask.path.replace('fieldValidation=Strict', query);
+      response = yield { ...effect, ask: { ...effect.ask, path } };
+      hasWritten = response.error === '';
     }
-    if (heard.error === '' && isFields(heard.body) && heard.body.kind === object.kind) {
-      result.object = heard.body as unknown as KubeObject;
-      if (!shell.isOn('server-side')) lastAppliedIn(result.object);
+    if (
+      response.error === '' &&
+      isJsonObject(response.body) &&
+      response.body.kind === object.kind
+    ) {
+      result.object = response.body as unknown as KubeObject;
+      if (!shell.getBool('server-side')) parseLastApplied(result.object);
     }
-    step = errand.next(heard);
+    step = task.next(response);
   }
-  // On the client's side the real one compares nothing.
-  return dry === 'client' && result.done === 'unchanged'
+  // In a client dry run, the real kubectl compares nothing.
+  return dryRun === 'client' && result.done === 'unchanged'
     ? { ...result, done: 'configured' }
     : result;
 }
 
-/** Anybody can write anything into an annotation. */
-function lastAppliedIn({ metadata }: KubeObject): Fields | null {
-  const text = metadata.annotations?.[LAST_APPLIED];
+/** Parses the last-applied annotation, which may contain anything. */
+function parseLastApplied({ metadata }: KubeObject): Fields | null {
+  const text = metadata.annotations?.[LAST_APPLIED_ANNOTATION];
   if (text === undefined) return null;
   try {
     const value: unknown = JSON.parse(text);
-    if (isFields(value)) return value;
+    if (isJsonObject(value)) return value;
   } catch {
-    // Told below.
+    // Reported below.
   }
-  return fatal(`the annotation ${LAST_APPLIED} of "${metadata.name}" is an invalid JSON document`);
+  return fatal(
+    `the annotation ${LAST_APPLIED_ANNOTATION} of "${metadata.name}" is an invalid JSON document`,
+  );
 }
 
 function* viewLastApplied(shell: Shell): Program {
-  const format = shell.text('output', 'yaml');
+  const format = shell.getString('output', 'yaml');
   if (format !== 'yaml' && format !== 'json')
-    misused(
+    failUsage(
       'apply view-last-applied',
       `Unexpected -o output mode: ${format}, the flag 'output' must be one of yaml|json`,
     );
-  const targets = yield* targetsOf(shell);
+  const targets = yield* resolveTargets(shell);
   if (targets.length === 0)
-    misused(
+    failUsage(
       'apply view-last-applied',
       'You must provide one or more resources by argument or filename.',
     );
-  for (const { object } of yield* objectsOf(shell, targets)) {
-    const applied = lastAppliedIn(object);
+  for (const { object } of yield* fetchObjects(shell, targets)) {
+    const applied = parseLastApplied(object);
     if (applied === null) continue;
     shell.out(
       format === 'yaml'
-        ? asYaml(applied)
-        : `${JSON.stringify(JSON.parse(asJson(applied)), null, 2)}\n`,
+        ? toYaml(applied)
+        : `${JSON.stringify(JSON.parse(toJson(applied)), null, 2)}\n`,
     );
   }
 }
 
 function* createFiles(shell: Shell): Program {
-  const print = printer(shell);
-  for (const { kind, object, file } of yield* filesFor('create', shell)) {
-    const heard = yield* post(shell, kind, object, 'kubectl-create');
-    if (heard.error === '') print(kind, heard.body, 'created');
-    else shell.fail(refusedWith(heard, `error when creating "${file}"`));
+  const print = createResultPrinter(shell);
+  for (const { kind, object, file } of yield* readFileObjects('create', shell)) {
+    const response = yield* createObject(shell, kind, object, 'kubectl-create');
+    if (response.error === '') print(kind, response.body, 'created');
+    else shell.fail(createRequestError(response, `error when creating "${file}"`));
   }
 }
 
 function* replaceFiles(shell: Shell): Program {
-  const isForced = shell.isOn('force');
+  const isForced = shell.getBool('force');
   for (const flag of ['grace-period', 'timeout'])
-    if (shell.has(flag) && !isForced) fatal(`--${flag} must have --force specified`);
-  if (isForced && dryRunOf(shell) !== 'none')
+    if (shell.hasFlag(flag) && !isForced) fatal(`--${flag} must have --force specified`);
+  if (isForced && getDryRunMode(shell) !== 'none')
     fatal('--dry-run can not be used when --force is set');
-  const all = yield* filesFor('replace', shell);
-  if (isForced) yield* deleteAll(shell, all, { isReplacing: true });
-  const print = printer(shell);
-  for (const one of all) {
-    const context = `error when replacing "${one.file}"`;
-    if (one.name === '') {
+  const objects = yield* readFileObjects('replace', shell);
+  if (isForced) yield* deleteObjects(shell, objects, { isReplacing: true });
+  const print = createResultPrinter(shell);
+  for (const info of objects) {
+    const context = `error when replacing "${info.file}"`;
+    if (info.name === '') {
       shell.fail(`${context}: resource name may not be empty`);
       continue;
     }
-    const isNoted = shell.isOn('save-config') || one.object.metadata.annotations?.[LAST_APPLIED];
-    const object = isNoted ? withLastApplied(one.object) : one.object;
-    const heard = yield* isForced
-      ? post(shell, one.kind, object, 'kubectl-replace')
-      : put(shell, { ...one, object });
-    if (heard.error === '') print(one.kind, heard.body, 'replaced');
-    else shell.fail(refusedWith(heard, isForced ? '' : context));
+    const shouldSaveConfig =
+      shell.getBool('save-config') || info.object.metadata.annotations?.[LAST_APPLIED_ANNOTATION];
+    const object = shouldSaveConfig ? withLastApplied(info.object) : info.object;
+    const response = yield* isForced
+      ? createObject(shell, info.kind, object, 'kubectl-replace')
+      : putObject(shell, { ...info, object });
+    if (response.error === '') print(info.kind, response.body, 'replaced');
+    else shell.fail(createRequestError(response, isForced ? '' : context));
   }
 }
 
-/** A file that names no version is given the newest one. */
-function* put(shell: Shell, one: Written): Program<Heard> {
-  let body = one.object;
-  if (dryRunOf(shell) === 'client') return { code: 200, body, error: '', warnings: [] };
+/** If the file has no resourceVersion, the current one is used. */
+function* putObject(shell: Shell, info: FileObject): Program<RequestResult> {
+  let body = info.object;
+  if (getDryRunMode(shell) === 'client') return { code: 200, body, error: '', warnings: [] };
   if (!body.metadata.resourceVersion) {
-    const seen = yield* attempt(shell, { method: 'GET', path: pathTo(shell, one) });
-    if (seen.error === '') {
-      const { resourceVersion } = (seen.body as KubeObject).metadata;
+    const current = yield* sendRequest(shell, {
+      method: 'GET',
+      path: buildTargetPath(shell, info),
+    });
+    if (current.error === '') {
+      const { resourceVersion } = (current.body as KubeObject).metadata;
       body = { ...body, metadata: { ...body.metadata, resourceVersion } };
     }
   }
-  const path = pathTo(shell, one, strictQuery(shell, 'kubectl-replace'));
-  return yield* attempt(shell, { method: 'PUT', path, body });
+  const path = buildTargetPath(shell, info, buildValidatedWriteQuery(shell, 'kubectl-replace'));
+  return yield* sendRequest(shell, { method: 'PUT', path, body });
 }
 
-/** Exit code 1 says that there are differences, so a fault is 2. */
+/** Exit code 1 means that there are differences, so errors exit with 2. */
 function* diffFiles(outer: Shell): Program {
-  const shell = noting(outer);
+  const shell = trackFailures(outer);
   try {
     const texts: string[] = [];
-    for (const one of yield* filesFor('diff', shell)) texts.push(yield* differenceOf(shell, one));
-    // Two folders are compared, so by the names of their files.
+    for (const info of yield* readFileObjects('diff', shell))
+      texts.push(yield* diffObject(shell, info));
+    // The real kubectl diffs two directories, so the output is ordered by file name.
     const text = texts.sort().join('');
     if (!shell.hasFailed()) shell.out(text);
     shell.exit(shell.hasFailed() ? 2 : Number(text !== ''));
   } catch (error) {
-    if (error instanceof Fatal) shell.exit(2);
+    if (error instanceof FatalError) shell.exit(2);
     throw error;
   }
 }
 
-function* differenceOf(shell: Shell, one: Written): Program<string> {
-  const { kind, name, namespace = '' } = one;
+function* diffObject(shell: Shell, info: FileObject): Program<string> {
+  const { kind, name, namespace = '' } = info;
   if (name === '') fatal('resource name may not be empty');
-  const seen = yield* attempt(shell, { method: 'GET', path: pathTo(shell, one) });
-  if (seen.error !== '' && seen.code !== 404) fatal(refusedWith(seen));
-  const live = seen.code === 404 ? null : (seen.body as KubeObject);
-  const merged = yield* must<KubeObject>(shell, trialOf(shell, one, live));
-  const [from = '', to = ''] = masked(live, merged).map((each) =>
-    each === null ? '' : asYaml(shown(shell, each)),
+  const current = yield* sendRequest(shell, { method: 'GET', path: buildTargetPath(shell, info) });
+  if (current.error !== '' && current.code !== 404) fatal(createRequestError(current));
+  const live = current.code === 404 ? null : (current.body as KubeObject);
+  const merged = yield* sendRequestOrFail<KubeObject>(shell, buildDryRunRequest(shell, info, live));
+  const [from = '', to = ''] = maskSecretData(live, merged).map((version) =>
+    version === null ? '' : toYaml(stripManagedFields(shell, version)),
   );
-  const hunks = hunksOf(from, to);
+  const hunks = formatDiffHunks(from, to);
   if (hunks === '') return '';
   const file = [kind.apiVersion.replace('/', '.'), kind.kind, namespace, name].join('.');
-  const time = timestamp(0, Math.round(shell.now() * 1_000))
+  const time = formatTimestamp(0, Math.round(shell.now() * 1_000))
     .replace('T', ' ')
     .replace('Z', '.000000000 +0000');
   return [
@@ -275,16 +291,23 @@ function* differenceOf(shell: Shell, one: Written): Program<string> {
   ].join('\n');
 }
 
-/** What `apply` would send, as a dry run and without the annotation, whose change would only be noise. */
-function trialOf(shell: Shell, one: Written, live: KubeObject | null): Ask {
-  const { kind, object } = one;
-  const manager = shell.text(
+/**
+ * Builds the request that `apply` would send, as a dry run and without the last-applied annotation,
+ * whose change would be noise.
+ */
+function buildDryRunRequest(
+  shell: Shell,
+  info: FileObject,
+  live: KubeObject | null,
+): RequestOptions {
+  const { kind, object } = info;
+  const manager = shell.getString(
     'field-manager',
     isServerSide(shell) ? 'kubectl' : 'kubectl-client-side-apply',
   );
   const query = `dryRun=All&fieldManager=${encodeURIComponent(manager)}`;
   if (isServerSide(shell)) {
-    const path = pathTo(shell, one, query, `force=${shell.isOn('force-conflicts')}`);
+    const path = buildTargetPath(shell, info, query, `force=${shell.getBool('force-conflicts')}`);
     return {
       method: 'PATCH',
       path,
@@ -293,37 +316,46 @@ function trialOf(shell: Shell, one: Written, live: KubeObject | null): Ask {
     };
   }
   if (live === null) {
-    const list = pathTo(shell, { ...one, name: '' }).split('?')[0];
-    return { method: 'POST', path: `${list}?${query}`, body: object };
+    const listPath = buildTargetPath(shell, { ...info, name: '' }).split('?')[0];
+    return { method: 'POST', path: `${listPath}?${query}`, body: object };
   }
-  const { [LAST_APPLIED]: _, ...annotations } = object.metadata.annotations ?? {};
-  const wanted = { ...object, metadata: { ...object.metadata, annotations } };
-  const body = patchFor(kind.type, lastAppliedIn(live) ?? {}, wanted, { ...live });
-  return { method: 'PATCH', path: pathTo(shell, one, query), headers: patchHeaders(kind), body };
+  const { [LAST_APPLIED_ANNOTATION]: _, ...annotations } = object.metadata.annotations ?? {};
+  const desired = { ...object, metadata: { ...object.metadata, annotations } };
+  const body = createThreeWayMergePatch(kind.type, parseLastApplied(live) ?? {}, desired, {
+    ...live,
+  });
+  return {
+    method: 'PATCH',
+    path: buildTargetPath(shell, info, query),
+    headers: getPatchHeaders(kind),
+    body,
+  };
 }
 
-/** Of a Secret's values it shows only whether they change. */
-function masked(...both: [KubeObject | null, KubeObject]): (KubeObject | null)[] {
-  if (both[1].kind !== 'Secret') return both;
-  const [before = {}, after = {}] = both.map((one) => (one as { data?: Fields } | null)?.data);
-  return both.map((one, i) => {
+/** Masks a Secret's values, showing only whether they change. */
+function maskSecretData(...versions: [KubeObject | null, KubeObject]): (KubeObject | null)[] {
+  if (versions[1].kind !== 'Secret') return versions;
+  const [before = {}, after = {}] = versions.map(
+    (object) => (object as { data?: Fields } | null)?.data,
+  );
+  return versions.map((object, i) => {
     const keys = Object.keys(i === 0 ? before : after);
-    const maskOf = (key: string) =>
+    const getMask = (key: string) =>
       key in before && key in after && !isSameJson(before[key], after[key])
         ? `*** (${i === 0 ? 'before' : 'after'})`
         : '***';
-    const data = Object.fromEntries(keys.map((key) => [key, maskOf(key)]));
-    return one === null || keys.length === 0 ? one : { ...one, data };
+    const data = Object.fromEntries(keys.map((key) => [key, getMask(key)]));
+    return object === null || keys.length === 0 ? object : { ...object, data };
   });
 }
 
-const WRITERS: readonly Writer[] = [
+const COMMAND_SPECS: readonly ValidatedCommandSpec[] = [
   {
     name: 'apply',
-    about: 'Make objects as a file says, whether they exist or not',
+    description: 'Make objects as a file says, whether they exist or not',
     usage: '-f FILE',
-    flags: { ...SIDE_FLAGS, ...WRITING_FLAGS, validate: 'optional' },
-    lacks: [
+    flags: { ...APPLY_FLAGS, ...WRITE_FLAGS, validate: 'optional' },
+    unmodeledFlags: [
       'prune',
       'prune-allowlist',
       'all',
@@ -340,37 +372,37 @@ const WRITERS: readonly Writer[] = [
   },
   {
     name: 'apply view-last-applied',
-    about: 'Show the file that was applied last',
+    description: 'Show the file that was applied last',
     usage: '(TYPE NAME | -f FILE)',
     flags: { ...FILE_FLAGS, 'selector,l': 'text', 'output,o': 'text' },
-    lacks: ['all'],
+    unmodeledFlags: ['all'],
     run: viewLastApplied,
   },
   {
     name: 'diff',
-    about: 'Show what applying a file would change',
+    description: 'Show what applying a file would change',
     usage: '-f FILE',
-    flags: { ...SIDE_FLAGS, 'show-managed-fields': 'switch' },
-    lacks: ['prune', 'prune-allowlist', 'concurrency'],
+    flags: { ...APPLY_FLAGS, 'show-managed-fields': 'switch' },
+    unmodeledFlags: ['prune', 'prune-allowlist', 'concurrency'],
     run: diffFiles,
   },
   {
     name: 'replace',
-    about: 'Overwrite objects with those of a file',
+    description: 'Overwrite objects with those of a file',
     usage: '-f FILE [--force]',
-    flags: { ...FILE_FLAGS, ...MAKING_FLAGS, ...DELETING_FLAGS },
-    numbers: ['grace-period'],
-    lacks: ['subresource', 'wait'],
+    flags: { ...FILE_FLAGS, ...CREATE_FLAGS, ...DELETING_FLAGS },
+    numericFlags: ['grace-period'],
+    unmodeledFlags: ['subresource', 'wait'],
     run: replaceFiles,
   },
   {
     name: 'create',
-    about: 'Make the objects of a file',
+    description: 'Make the objects of a file',
     usage: '-f FILE',
-    flags: { ...FILE_FLAGS, ...MAKING_FLAGS, 'selector,l': 'text' },
-    lacks: ['edit', 'windows-line-endings'],
+    flags: { ...FILE_FLAGS, ...CREATE_FLAGS, 'selector,l': 'text' },
+    unmodeledFlags: ['edit', 'windows-line-endings'],
     run: createFiles,
   },
 ];
 
-export const APPLY_COMMANDS = WRITERS.map(checked);
+export const APPLY_COMMANDS = COMMAND_SPECS.map(withFlagValidation);

@@ -1,98 +1,108 @@
-import { groupOf } from '../../apiserver/sim/status';
-import { discovered, isCalled } from '../sim/errands';
+import { getApiGroup } from '../../apiserver/sim/status';
+import { discoverKind, matchKindName } from '../sim/errands';
 import { URL_VERBS } from './createAccess';
-import { ruleRows } from './describe/describeSettings';
-import { printerOf } from './objectPrinters';
-import { fatal, type KubectlCommand, must, type Program, type Shell, terminalOf } from './program';
-import { isAdmitted, tabulated } from './resources';
+import { buildRuleRows } from './describe/describeSettings';
+import { createPrinter } from './objectPrinters';
+import {
+  createTaskTerminal,
+  fatal,
+  type KubectlCommand,
+  type Program,
+  type Shell,
+  sendRequestOrFail,
+} from './program';
+import { checkCredentials, formatTable } from './resources';
 
-/** What the server says of whoever asks (kubectl pkg/cmd/auth). */
+/** `kubectl auth can-i` and `whoami` (kubectl pkg/cmd/auth). */
 
-function* review<Status>(shell: Shell, group: string, kind: string, spec?: object) {
+function* postReview<Status>(shell: Shell, group: string, kind: string, spec?: object) {
   const apiVersion = `${group}.k8s.io/v1`;
-  return yield* must<{ readonly status: Status }>(shell, {
+  return yield* sendRequestOrFail<{ readonly status: Status }>(shell, {
     method: 'POST',
     path: `/apis/${apiVersion}/${kind.toLowerCase()}s`,
     body: { apiVersion, kind, ...(spec && { spec }) },
   });
 }
 
-const VERBS = [
+const RESOURCE_VERBS = [
   ...['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'deletecollection'],
   ...['use', 'bind', 'impersonate', '*', 'approve', 'sign', 'escalate', 'attest'],
 ];
 
 function* canI(shell: Shell): Program {
-  const [isQuiet, isEverywhere] = [shell.isOn('quiet'), shell.isOn('all-namespaces')];
-  const subresource = shell.text('subresource');
-  if (shell.isOn('list')) {
+  const [isQuiet, isAllNamespaces] = [shell.getBool('quiet'), shell.getBool('all-namespaces')];
+  const subresource = shell.getString('subresource');
+  if (shell.getBool('list')) {
     if (shell.args.length > 0) fatal('list option must be specified with no arguments');
-    if (isQuiet || isEverywhere || subresource !== '')
+    if (isQuiet || isAllNamespaces || subresource !== '')
       fatal(
         "list option can't be specified with neither quiet, all-namespaces nor subresource options",
       );
     return yield* listRules(shell);
   }
-  const [verb = '', what = ''] = shell.args;
+  const [verb = '', resourceArg = ''] = shell.args;
   if (shell.args.length !== 2)
     fatal(
       "you must specify two arguments: verb resource or verb resource/resourceName.\nSee 'kubectl auth can-i -h' for help and examples.",
     );
-  if (shell.isOn('no-headers')) fatal('--no-headers cannot be set without --list specified');
+  if (shell.getBool('no-headers')) fatal('--no-headers cannot be set without --list specified');
   const warn = (text: string) => shell.err(`Warning: ${text}\n\n`);
-  const isUrl = what.startsWith('/');
-  let spec: object = { nonResourceAttributes: { verb, path: what } };
+  const isUrl = resourceArg.startsWith('/');
+  let spec: object = { nonResourceAttributes: { verb, path: resourceArg } };
   if (isUrl && subresource !== '') fatal('--subresource can not be used with NonResourceURL');
   if (!isUrl) {
-    const [type = '', ...name] = what.split('/');
+    const [type = '', ...name] = resourceArg.split('/');
     const kind =
-      type === '*' || !(yield* isAdmitted(shell, 2))
+      type === '*' || !(yield* checkCredentials(shell, 2))
         ? undefined
-        : yield* discovered(terminalOf(shell), isCalled(type));
+        : yield* discoverKind(createTaskTerminal(shell), matchKindName(type));
     const [resource = '', ...rest] = type.toLowerCase().split('.');
-    const group = kind ? groupOf(kind.apiVersion) : rest.join('.');
-    const within = group === '' ? '' : ` in group '${group}'`;
+    const group = kind ? getApiGroup(kind.apiVersion) : rest.join('.');
+    const groupSuffix = group === '' ? '' : ` in group '${group}'`;
     if (kind === undefined && !['*', 'users', 'groups'].includes(type))
-      warn(`the server doesn't have a resource type '${resource}'${within}`);
-    if (kind?.isNamespaced === false && !isEverywhere)
-      warn(`resource '${kind.resource}' is not namespace scoped${within}`);
+      warn(`the server doesn't have a resource type '${resource}'${groupSuffix}`);
+    if (kind?.isNamespaced === false && !isAllNamespaces)
+      warn(`resource '${kind.resource}' is not namespace scoped${groupSuffix}`);
     spec = {
       resourceAttributes: {
         ...{ verb, subresource, name: name.join('/') },
         ...{ resource: kind?.resource ?? type, group: kind ? group : '' },
-        namespace: isEverywhere ? '' : shell.namespace,
+        namespace: isAllNamespaces ? '' : shell.namespace,
       },
     };
   }
-  if (!(isUrl ? URL_VERBS : VERBS).includes(verb)) warn(`verb '${verb}' is not a known verb`);
-  const { status } = yield* review<{ allowed: boolean; reason?: string; evaluationError?: string }>(
-    shell,
-    'authorization',
-    'SelfSubjectAccessReview',
-    spec,
-  );
-  const no = ['no', status.reason, status.evaluationError].filter(Boolean).join(' - ');
-  if (!isQuiet) shell.out(`${status.allowed ? 'yes' : no}\n`);
+  if (!(isUrl ? URL_VERBS : RESOURCE_VERBS).includes(verb))
+    warn(`verb '${verb}' is not a known verb`);
+  const { status } = yield* postReview<{
+    allowed: boolean;
+    reason?: string;
+    evaluationError?: string;
+  }>(shell, 'authorization', 'SelfSubjectAccessReview', spec);
+  const denial = ['no', status.reason, status.evaluationError].filter(Boolean).join(' - ');
+  if (!isQuiet) shell.out(`${status.allowed ? 'yes' : denial}\n`);
   if (!status.allowed) shell.exit(1);
 }
 
-type Rule = Partial<
+type PolicyRule = Partial<
   Record<'verbs' | 'apiGroups' | 'resources' | 'resourceNames' | 'nonResourceURLs', string[]>
 >;
 
-/** One row for each resource with all its verbs, one for each name and each URL; in the order of the rules' Go text. */
+/**
+ * Prints one row per resource (with all its verbs), per name and per URL, sorted by the rules' Go
+ * string form.
+ */
 function* listRules(shell: Shell): Program {
-  const { status } = yield* review<{
-    resourceRules?: Rule[];
-    nonResourceRules?: Rule[];
+  const { status } = yield* postReview<{
+    resourceRules?: PolicyRule[];
+    nonResourceRules?: PolicyRule[];
     incomplete?: boolean;
     evaluationError?: string;
   }>(shell, 'authorization', 'SelfSubjectRulesReview', { namespace: shell.namespace });
   if (status.incomplete)
     shell.err(`Warning: the list may be incomplete: ${status.evaluationError ?? ''}\n`);
-  const rows = ruleRows([...(status.resourceRules ?? []), ...(status.nonResourceRules ?? [])]);
-  const head = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'];
-  shell.out(tabulated([...(shell.isOn('no-headers') ? [] : [head]), ...rows]));
+  const rows = buildRuleRows([...(status.resourceRules ?? []), ...(status.nonResourceRules ?? [])]);
+  const header = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'];
+  shell.out(formatTable([...(shell.getBool('no-headers') ? [] : [header]), ...rows]));
 }
 
 interface UserInfo {
@@ -103,13 +113,13 @@ interface UserInfo {
 }
 
 function* whoAmI(shell: Shell): Program {
-  const answer = yield* review<{ userInfo: UserInfo }>(
+  const response = yield* postReview<{ userInfo: UserInfo }>(
     shell,
     'authentication',
     'SelfSubjectReview',
   );
-  if (shell.has('output')) return shell.out(printerOf(shell)(answer));
-  const { username, uid, groups, extra = {} } = answer.status.userInfo;
+  if (shell.hasFlag('output')) return shell.out(createPrinter(shell)(response));
+  const { username, uid, groups, extra = {} } = response.status.userInfo;
   const rows = [
     ['ATTRIBUTE', 'VALUE'],
     ['Username', username ?? ''],
@@ -119,13 +129,13 @@ function* whoAmI(shell: Shell): Program {
       .sort()
       .map((key) => [`Extra: ${key}`, `[${extra[key]?.join(' ')}]`]),
   ];
-  shell.out(tabulated(rows.filter(([, value]) => value !== '')));
+  shell.out(formatTable(rows.filter(([, value]) => value !== '')));
 }
 
 export const AUTH_COMMANDS: readonly KubectlCommand[] = [
   {
     name: 'auth can-i',
-    about: 'Ask whether something is allowed',
+    description: 'Ask whether something is allowed',
     usage: 'VERB TYPE[/NAME]|/PATH [--as=USER] | --list',
     flags: {
       ...{ 'all-namespaces,A': 'switch', 'quiet,q': 'switch', subresource: 'text' },
@@ -135,10 +145,10 @@ export const AUTH_COMMANDS: readonly KubectlCommand[] = [
   },
   {
     name: 'auth whoami',
-    about: 'Ask whom the server takes you for',
+    description: 'Ask whom the server takes you for',
     usage: '[-o yaml|json]',
     flags: { 'output,o': 'text' },
-    lacks: ['template', 'allow-missing-template-keys', 'show-managed-fields'],
+    unmodeledFlags: ['template', 'allow-missing-template-keys', 'show-managed-fields'],
     run: whoAmI,
   },
 ];

@@ -1,228 +1,273 @@
-import { keyOf, pathOf } from '../../../kube/api';
-import { METRICS, type PodMetrics } from '../../../kube/autoscalers';
-import { milliValueOf, unitsOf } from '../../../kube/quantity';
+import { buildApiPath, getObjectKey } from '../../../kube/api';
+import { METRICS_API_VERSION, type PodMetrics } from '../../../kube/autoscalers';
+import { toMilliValue, toWholeUnits } from '../../../kube/quantity';
 import { parseTime } from '../../../kube/time';
 import type { Deployment, KubeList, Node, Pod } from '../../../kube/types';
-import { selectorText } from '../../apiserver/kinds/columns';
-import { goDuration } from '../../kubelet/sim/starting';
-import { refusedWith } from '../sim/complaints';
+import { formatLabelSelector } from '../../apiserver/kinds/columns';
+import { formatGoDuration } from '../../kubelet/sim/starting';
+import { createRequestError } from '../sim/complaints';
 import {
-  attempt,
-  type Flags,
+  type FlagSpecs,
+  failNotModeled,
   fatal,
   type KubectlCommand,
-  must,
-  notModelled,
   type Program,
   type Shell,
+  sendRequest,
+  sendRequestOrFail,
 } from './program';
-import { objectsOf, tabulated, targetsOf } from './resources';
-import { misused } from './writes';
+import { fetchObjects, formatTable, resolveTargets } from './resources';
+import { failUsage } from './writes';
 
 /**
- * What looks into containers (kubectl pkg/cmd/top, logs, exec, attach, portforward). Their use is measured where the
- * cluster has a metrics server. They print nothing and run nothing, so only what is refused before a kubelet is reached
- * is as in a real cluster.
+ * Commands that inspect containers (kubectl pkg/cmd/top, logs, exec, attach, portforward). Usage is
+ * measured if the cluster has a metrics server. Simulated containers print and run nothing, so only
+ * errors raised before a kubelet is reached match a real cluster.
  */
 
 const PODS = { apiVersion: 'v1', resource: 'pods' };
 
-interface Use {
+interface ResourceUsage {
   readonly cpu: number;
   readonly memory: number;
 }
-const useOf = (usage: Readonly<Record<string, string | undefined>> = {}): Use => ({
-  cpu: milliValueOf(usage.cpu),
-  memory: unitsOf(usage.memory),
+const parseUsage = (usage: Readonly<Record<string, string | undefined>> = {}): ResourceUsage => ({
+  cpu: toMilliValue(usage.cpu),
+  memory: toWholeUnits(usage.memory),
 });
-const totalOf = (all: readonly Use[]): Use => ({
-  cpu: all.reduce((sum, one) => sum + one.cpu, 0),
-  memory: all.reduce((sum, one) => sum + one.memory, 0),
+const sumUsage = (items: readonly ResourceUsage[]): ResourceUsage => ({
+  cpu: items.reduce((sum, item) => sum + item.cpu, 0),
+  memory: items.reduce((sum, item) => sum + item.memory, 0),
 });
-const cellsOf = ({ cpu, memory }: Use) => [`${cpu}m`, `${Math.floor(memory / 2 ** 20)}Mi`] as const;
+const formatUsageCells = ({ cpu, memory }: ResourceUsage) =>
+  [`${cpu}m`, `${Math.floor(memory / 2 ** 20)}Mi`] as const;
 
-/** The samples of a resource, and the objects that they should be of. */
-function* sampled<Sample>(shell: Shell, resource: 'pods' | 'nodes', namespace?: string) {
-  const [name, more] = shell.args;
-  if (more !== undefined)
-    misused(`top ${resource.slice(0, -1)}`, `${resource.slice(0, -1)} [NAME | -l label]`);
+/** Fetches the metrics of a resource, and the objects that they should cover. */
+function* fetchMetrics<Sample>(shell: Shell, resource: 'pods' | 'nodes', namespace?: string) {
+  const [name, extraArg] = shell.args;
+  if (extraArg !== undefined)
+    failUsage(`top ${resource.slice(0, -1)}`, `${resource.slice(0, -1)} [NAME | -l label]`);
   if (name === '') fatal('resource name may not be empty');
-  if (!['', 'cpu', 'memory'].includes(shell.text('sort-by')))
+  if (!['', 'cpu', 'memory'].includes(shell.getString('sort-by')))
     fatal('--sort-by accepts only cpu or memory');
-  if (name !== undefined && shell.text('selector') !== '')
+  if (name !== undefined && shell.getString('selector') !== '')
     fatal('only one of NAME or --selector can be provided');
-  const { groups } = yield* must<{ groups: { name: string }[] }>(shell, {
+  const { groups } = yield* sendRequestOrFail<{ groups: { name: string }[] }>(shell, {
     method: 'GET',
     path: '/apis',
   });
-  if (!groups.some((one) => METRICS.startsWith(`${one.name}/`))) fatal('Metrics API not available');
+  if (!groups.some((item) => METRICS_API_VERSION.startsWith(`${item.name}/`)))
+    fatal('Metrics API not available');
   function* read<T>(apiVersion: string): Program<readonly T[]> {
-    const path = pathOf({ apiVersion, resource }, { namespace });
+    const path = buildApiPath({ apiVersion, resource }, { namespace });
     if (name !== undefined)
       return [
-        yield* must<T>(shell, { method: 'GET', path: `${path}/${encodeURIComponent(name)}` }),
+        yield* sendRequestOrFail<T>(shell, {
+          method: 'GET',
+          path: `${path}/${encodeURIComponent(name)}`,
+        }),
       ];
-    const query = `labelSelector=${encodeURIComponent(shell.text('selector'))}`;
-    return (yield* must<{ items: T[] }>(shell, { method: 'GET', path: `${path}?${query}` })).items;
+    const query = `labelSelector=${encodeURIComponent(shell.getString('selector'))}`;
+    return (yield* sendRequestOrFail<{ items: T[] }>(shell, {
+      method: 'GET',
+      path: `${path}?${query}`,
+    })).items;
   }
-  const samples = yield* read<Sample>(METRICS);
-  // Pods themselves are asked for only to say why there are no samples.
-  const isEnough = resource === 'pods' && samples.length > 0;
-  return { samples, objects: isEnough ? [] : yield* read<Pod | Node>('v1') };
+  const samples = yield* read<Sample>(METRICS_API_VERSION);
+  // Pods are fetched only to explain why there are no metrics.
+  const hasPodSamples = resource === 'pods' && samples.length > 0;
+  return { samples, objects: hasPodSamples ? [] : yield* read<Pod | Node>('v1') };
 }
 
-/** The most first, where `--sort-by` says of what; else as the server has them, which is by name. */
-function ranked<T extends { readonly use: Use }>(shell: Shell, all: readonly T[]): T[] {
-  const by = shell.text('sort-by');
-  return all.toSorted((a, b) => (by === 'cpu' || by === 'memory' ? b.use[by] - a.use[by] : 0));
+/**
+ * Sorts descending by the `--sort-by` resource; otherwise keeps the server's order, which is by
+ * name.
+ */
+function sortByUsage<T extends { readonly use: ResourceUsage }>(
+  shell: Shell,
+  items: readonly T[],
+): T[] {
+  const sortBy = shell.getString('sort-by');
+  return items.toSorted((a, b) =>
+    sortBy === 'cpu' || sortBy === 'memory' ? b.use[sortBy] - a.use[sortBy] : 0,
+  );
 }
 
 /** `top` pads its last column, too. */
-function printUse(shell: Shell, head: readonly string[], rows: readonly (readonly string[])[]) {
-  const all = shell.isOn('no-headers') ? rows : [head, ...rows];
-  shell.out(tabulated(all.map((row) => [...row, ''])));
+function printUsageTable(
+  shell: Shell,
+  header: readonly string[],
+  rows: readonly (readonly string[])[],
+) {
+  const items = shell.getBool('no-headers') ? rows : [header, ...rows];
+  shell.out(formatTable(items.map((row) => [...row, ''])));
 }
 
 function* topNodes(shell: Shell): Program {
   type Sample = Pick<Node, 'metadata'> & { readonly usage: Record<string, string> };
-  const { objects, samples } = yield* sampled<Sample>(shell, 'nodes');
+  const { objects, samples } = yield* fetchMetrics<Sample>(shell, 'nodes');
   if (samples.length === 0) fatal('metrics not available yet');
-  const nodes = new Map(objects.map((one) => [one.metadata.name, one as Node]));
-  const uses = samples.map(({ metadata: { name }, usage }) => ({ name, use: useOf(usage) }));
-  const rows = ranked(shell, uses).map(({ name, use }) => {
-    const room = useOf(
-      nodes.get(name)?.status?.[shell.isOn('show-capacity') ? 'capacity' : 'allocatable'],
+  const nodes = new Map(objects.map((item) => [item.metadata.name, item as Node]));
+  const usages = samples.map(({ metadata: { name }, usage }) => ({ name, use: parseUsage(usage) }));
+  const rows = sortByUsage(shell, usages).map(({ name, use }) => {
+    const available = parseUsage(
+      nodes.get(name)?.status?.[shell.getBool('show-capacity') ? 'capacity' : 'allocatable'],
     );
     nodes.delete(name);
-    const share = (of: keyof Use) => `${room[of] && Math.floor((use[of] / room[of]) * 100)}%`;
-    const [cpu, memory] = cellsOf(use);
-    return [name, cpu, share('cpu'), memory, share('memory')];
+    const formatPercent = (resource: keyof ResourceUsage) =>
+      `${available[resource] && Math.floor((use[resource] / available[resource]) * 100)}%`;
+    const [cpu, memory] = formatUsageCells(use);
+    return [name, cpu, formatPercent('cpu'), memory, formatPercent('memory')];
   });
-  const silent = [...nodes.keys()].map((name) => [name, ...Array<string>(4).fill('<unknown>')]);
-  printUse(
+  const unknownRows = [...nodes.keys()].map((name) => [
+    name,
+    ...Array<string>(4).fill('<unknown>'),
+  ]);
+  printUsageTable(
     shell,
     ['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)'],
-    [...rows, ...silent],
+    [...rows, ...unknownRows],
   );
 }
 
 function* topPods(shell: Shell): Program {
-  const [isEverywhere, isApart] = [shell.isOn('all-namespaces'), shell.isOn('containers')];
-  const { objects, samples } = yield* sampled<PodMetrics>(
+  const [isAllNamespaces, showsContainers] = [
+    shell.getBool('all-namespaces'),
+    shell.getBool('containers'),
+  ];
+  const { objects, samples } = yield* fetchMetrics<PodMetrics>(
     shell,
     'pods',
-    isEverywhere ? undefined : shell.namespace,
+    isAllNamespaces ? undefined : shell.namespace,
   );
   for (const { metadata } of objects) {
     const age = Math.round(shell.now() * 1_000) - parseTime(metadata.creationTimestamp);
     if (age > 120_000_000)
-      fatal(`Metrics not available for pod ${keyOf({ metadata })}, age: ${goDuration(age)}`);
+      fatal(
+        `Metrics not available for pod ${getObjectKey({ metadata })}, age: ${formatGoDuration(age)}`,
+      );
   }
   if (objects.length > 0) fatal('metrics not available yet');
   if (samples.length === 0)
     return shell.err(
-      `No resources found${isEverywhere ? '' : ` in ${shell.namespace} namespace.`}\n`,
+      `No resources found${isAllNamespaces ? '' : ` in ${shell.namespace} namespace.`}\n`,
     );
   const pods = samples.map(({ metadata, containers }) => {
-    const parts = containers.map(({ name, usage }) => ({ name, use: useOf(usage) }));
-    return { metadata, parts, use: totalOf(parts.map(({ use }) => use)) };
+    const parts = containers.map(({ name, usage }) => ({ name, use: parseUsage(usage) }));
+    return { metadata, parts, use: sumUsage(parts.map(({ use }) => use)) };
   });
-  const rows = ranked(shell, pods).flatMap(({ metadata: { name, namespace }, parts, use }) => {
-    const lead = isEverywhere ? [namespace, name] : [name];
-    return isApart
-      ? ranked(shell, parts).map((part) => [...lead, part.name, ...cellsOf(part.use)])
-      : [[...lead, ...cellsOf(use)]];
+  const rows = sortByUsage(shell, pods).flatMap(({ metadata: { name, namespace }, parts, use }) => {
+    const leadingCells = isAllNamespaces ? [namespace, name] : [name];
+    return showsContainers
+      ? sortByUsage(shell, parts).map((part) => [
+          ...leadingCells,
+          part.name,
+          ...formatUsageCells(part.use),
+        ])
+      : [[...leadingCells, ...formatUsageCells(use)]];
   });
-  const names = [...(isEverywhere ? ['NAMESPACE'] : []), ...(isApart ? ['POD'] : []), 'NAME'];
-  const under = (cells: readonly string[]) => [...names.map(() => ''), ...cells];
-  if (shell.isOn('sum'))
-    rows.push(under(['________', '________']), under(cellsOf(totalOf(pods.map(({ use }) => use)))));
-  printUse(shell, [...names, 'CPU(cores)', 'MEMORY(bytes)'], rows);
+  const names = [
+    ...(isAllNamespaces ? ['NAMESPACE'] : []),
+    ...(showsContainers ? ['POD'] : []),
+    'NAME',
+  ];
+  const toSummaryRow = (cells: readonly string[]) => [...names.map(() => ''), ...cells];
+  if (shell.getBool('sum'))
+    rows.push(
+      toSummaryRow(['________', '________']),
+      toSummaryRow(formatUsageCells(sumUsage(pods.map(({ use }) => use)))),
+    );
+  printUsageTable(shell, [...names, 'CPU(cores)', 'MEMORY(bytes)'], rows);
 }
 
-/** The pod of that name, or one of the workload's or the Service's: a running one first. */
-function* podCalled(
+/**
+ * Resolves a pod by name, or picks one of a workload's or Service's pods, preferring a running one.
+ */
+function* resolvePod(
   shell: Shell,
-  written: string,
-  doing = 'attach to',
+  podArg: string,
+  operation = 'attach to',
   fail: Shell['fail'] = fatal,
 ): Program<Pod> {
-  const targets = yield* targetsOf(shell, written.includes('/') ? [written] : ['pods', written]);
-  if (written === '') fatal('resource name may not be empty');
-  const [found] = yield* objectsOf({ ...shell, fail }, targets);
-  if (found === undefined) return fatal('no objects passed');
-  if (found.kind.kind === 'Pod') return found.object as Pod;
-  const { selector } = (found.object as Partial<Deployment>).spec ?? {};
-  const text = selectorText(
-    found.kind.kind === 'Service' ? { matchLabels: Object(selector) } : selector,
+  const targets = yield* resolveTargets(shell, podArg.includes('/') ? [podArg] : ['pods', podArg]);
+  if (podArg === '') fatal('resource name may not be empty');
+  const [info] = yield* fetchObjects({ ...shell, fail }, targets);
+  if (info === undefined) return fatal('no objects passed');
+  if (info.kind.kind === 'Pod') return info.object as Pod;
+  const { selector } = (info.object as Partial<Deployment>).spec ?? {};
+  const text = formatLabelSelector(
+    info.kind.kind === 'Service' ? { matchLabels: Object(selector) } : selector,
   );
-  const type = `*v1.${found.kind.kind}`;
-  const why =
-    found.kind.kind === 'Service'
-      ? `invalid service '${found.name}': Service is defined without a selector`
+  const type = `*v1.${info.kind.kind}`;
+  const reason =
+    info.kind.kind === 'Service'
+      ? `invalid service '${info.name}': Service is defined without a selector`
       : `selector for ${type} not implemented`;
-  if (selector === undefined || text === '') fatal(`cannot ${doing} ${type}: ${why}`);
-  const pods = yield* podsOf(shell, text);
+  if (selector === undefined || text === '') fatal(`cannot ${operation} ${type}: ${reason}`);
+  const pods = yield* listPods(shell, text);
   const rank = ({ spec, status }: Pod) =>
     Number(!spec.nodeName) + Number(status.phase !== 'Running');
   const age = ({ metadata }: Pod) => parseTime(metadata.creationTimestamp);
   return (
     pods.toSorted((a, b) => rank(a) - rank(b) || age(a) - age(b))[0] ??
-    fatal(`${written} has no pod`)
+    fatal(`${podArg} has no pod`)
   );
 }
 
-function* podsOf(shell: Shell, selector: string): Program<readonly Pod[]> {
-  const path = `${pathOf(PODS, { namespace: shell.namespace })}?labelSelector=${encodeURIComponent(selector)}`;
-  return (yield* must<KubeList<Pod>>(shell, { method: 'GET', path })).items;
+function* listPods(shell: Shell, selector: string): Program<readonly Pod[]> {
+  const path = `${buildApiPath(PODS, { namespace: shell.namespace })}?labelSelector=${encodeURIComponent(selector)}`;
+  return (yield* sendRequestOrFail<KubeList<Pod>>(shell, { method: 'GET', path })).items;
 }
 
-function containerNames({ spec }: Pod): string[] {
+function getContainerNames({ spec }: Pod): string[] {
   return [...spec.containers, ...(spec.initContainers ?? [])].map(({ name }) => name);
 }
 
-/** The server decides whether one may, and answers for a pod without a node; what a kubelet would serve it does not find. */
-function* reach(
+/**
+ * Requests a pod subresource. The server authorizes it and responds for an unscheduled pod;
+ * anything that a kubelet would serve returns 404.
+ */
+function* requestSubresource(
   shell: Shell,
   { metadata: { namespace, name } }: Pod,
-  sub: string,
-  what: string,
-  instead: string,
+  subresource: string,
+  feature: string,
+  hint: string,
 ): Program {
-  const heard = yield* attempt(shell, {
-    method: sub === 'log' ? 'GET' : 'POST',
-    path: pathOf(PODS, { namespace, name, sub }),
+  const response = yield* sendRequest(shell, {
+    method: subresource === 'log' ? 'GET' : 'POST',
+    path: buildApiPath(PODS, { namespace, name, sub: subresource }),
   });
-  if (heard.code === 404) notModelled(what, instead);
-  if (heard.error !== '') fatal(refusedWith(heard));
+  if (response.code === 404) failNotModeled(feature, hint);
+  if (response.error !== '') fatal(createRequestError(response));
 }
 
-function* logs(shell: Shell): Program {
-  const [written, container = shell.text('container'), more] = shell.args;
-  const selector = shell.text('selector');
-  if (more !== undefined || (written === undefined && selector === ''))
-    misused(
+function* runLogs(shell: Shell): Program {
+  const [podArg, container = shell.getString('container'), extraArg] = shell.args;
+  const selector = shell.getString('selector');
+  if (extraArg !== undefined || (podArg === undefined && selector === ''))
+    failUsage(
       'logs',
       "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command",
     );
-  if (written !== undefined && selector !== '')
-    misused('logs', 'only a selector (-l) or a POD name is allowed');
-  const fail: Shell['fail'] = (fault) =>
+  if (podArg !== undefined && selector !== '')
+    failUsage('logs', 'only a selector (-l) or a POD name is allowed');
+  const fail: Shell['fail'] = (error) =>
     fatal(
-      typeof fault !== 'string' && fault.status?.code === 404
-        ? `error from server (NotFound): ${fault.status.message} in namespace "${shell.namespace}"`
-        : fault,
+      typeof error !== 'string' && error.status?.code === 404
+        ? `error from server (NotFound): ${error.status.message} in namespace "${shell.namespace}"`
+        : error,
     );
   const pods =
-    written === undefined
-      ? yield* podsOf(shell, selector)
-      : [yield* podCalled(shell, written, 'get the logs from', fail)];
+    podArg === undefined
+      ? yield* listPods(shell, selector)
+      : [yield* resolvePod(shell, podArg, 'get the logs from', fail)];
   if (pods.length === 0) shell.err(`No resources found in ${shell.namespace} namespace.\n`);
   for (const pod of pods) {
     const { name } = pod.metadata;
-    if (container !== '' && !containerNames(pod).includes(container))
+    if (container !== '' && !getContainerNames(pod).includes(container))
       fatal(`container ${container} is not valid for pod ${name}`);
-    yield* reach(
+    yield* requestSubresource(
       shell,
       pod,
       'log',
@@ -232,49 +277,55 @@ function* logs(shell: Shell): Program {
   }
 }
 
-function* enter(shell: Shell, sub: 'exec' | 'attach'): Program {
-  const [written, more] = shell.args;
-  if (sub === 'exec' && more !== undefined)
-    misused(
+function* runExecOrAttach(shell: Shell, subresource: 'exec' | 'attach'): Program {
+  const [podArg, extraArg] = shell.args;
+  if (subresource === 'exec' && extraArg !== undefined)
+    failUsage(
       'exec',
       'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead',
     );
-  if (written === undefined)
+  if (podArg === undefined)
     return fatal(
-      sub === 'exec'
+      subresource === 'exec'
         ? 'pod, type/name or --filename must be specified'
         : 'at least 1 argument is required for attach',
     );
-  if (sub === 'exec' && shell.rest.length === 0)
+  if (subresource === 'exec' && shell.argsAfterDash.length === 0)
     fatal('you must specify at least one command for the container');
-  const pod = yield* podCalled(shell, more === undefined ? written : `${written}/${more}`);
-  const [{ phase }, container] = [pod.status, shell.text('container')];
+  const pod = yield* resolvePod(shell, extraArg === undefined ? podArg : `${podArg}/${extraArg}`);
+  const [{ phase }, container] = [pod.status, shell.getString('container')];
   if (phase === 'Succeeded' || phase === 'Failed')
     fatal(
-      `cannot ${sub === 'exec' ? 'exec into' : 'attach'} a container in a completed pod; current phase is ${phase}`,
+      `cannot ${subresource === 'exec' ? 'exec into' : 'attach'} a container in a completed pod; current phase is ${phase}`,
     );
-  if (container !== '' && !containerNames(pod).includes(container))
+  if (container !== '' && !getContainerNames(pod).includes(container))
     fatal(`container ${container} not found in pod ${pod.metadata.name}`);
-  // Where it ends in "not modelled", no prompt is promised.
-  if (sub === 'attach' && !pod.spec.nodeName && !shell.isOn('quiet'))
+  // Skip the prompt notice when the command will end as not modeled.
+  if (subresource === 'attach' && !pod.spec.nodeName && !shell.getBool('quiet'))
     shell.err(
       "All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.\nIf you don't see a command prompt, try pressing enter.\n",
     );
-  yield* reach(shell, pod, sub, 'a way into containers', 'they run no shell');
+  yield* requestSubresource(shell, pod, subresource, 'a way into containers', 'they run no shell');
 }
 
-function* forward(shell: Shell): Program {
-  const [written = '', port] = shell.args;
+function* runPortForward(shell: Shell): Program {
+  const [podArg = '', port] = shell.args;
   if (port === undefined)
-    misused('port-forward', 'TYPE/NAME and list of ports are required for port-forward');
-  const pod = yield* podCalled(shell, written);
+    failUsage('port-forward', 'TYPE/NAME and list of ports are required for port-forward');
+  const pod = yield* resolvePod(shell, podArg);
   if (pod.status.phase !== 'Running')
     fatal(`unable to forward port because pod is not running. Current status=${pod.status.phase}`);
-  yield* reach(shell, pod, 'portforward', 'forwarding a port', 'no connection leaves this page');
+  yield* requestSubresource(
+    shell,
+    pod,
+    'portforward',
+    'forwarding a port',
+    'no connection leaves this page',
+  );
 }
 
-const TOP_FLAGS: Flags = { 'selector,l': 'text', 'sort-by': 'text', 'no-headers': 'switch' };
-const SESSION_FLAGS: Flags = {
+const TOP_FLAGS: FlagSpecs = { 'selector,l': 'text', 'sort-by': 'text', 'no-headers': 'switch' };
+const SESSION_FLAGS: FlagSpecs = {
   'container,c': 'text',
   'stdin,i': 'switch',
   'tty,t': 'switch',
@@ -286,34 +337,35 @@ export const CONTAINER_COMMANDS: readonly KubectlCommand[] = [
     name: 'top pod',
     impliedKind: 'pod',
     aliases: ['top pods', 'top po'],
-    about: 'Show what pods use; needs a metrics server',
+    description: 'Show what pods use; needs a metrics server',
     usage: '[NAME | -l SELECTOR]',
     flags: { ...TOP_FLAGS, 'all-namespaces,A': 'switch', containers: 'switch', sum: 'switch' },
-    lacks: ['field-selector', 'show-swap', 'use-protocol-buffers'],
+    unmodeledFlags: ['field-selector', 'show-swap', 'use-protocol-buffers'],
     run: topPods,
   },
   {
     name: 'top node',
     impliedKind: 'node',
     aliases: ['top nodes', 'top no'],
-    about: 'Show what nodes use; needs a metrics server',
+    description: 'Show what nodes use; needs a metrics server',
     usage: '[NAME | -l SELECTOR]',
     flags: { ...TOP_FLAGS, 'show-capacity': 'switch' },
-    lacks: ['show-swap', 'use-protocol-buffers'],
+    unmodeledFlags: ['show-swap', 'use-protocol-buffers'],
     run: topNodes,
   },
   {
     name: 'logs',
     impliedKind: 'pod',
-    about: 'Ask for the log of a container; those of the model print nothing',
+    description: 'Ask for the log of a container; those of the model print nothing',
     usage: 'POD|TYPE/NAME [-c CONTAINER]',
-    // Each is true of a log that is empty, and no other is ever shown.
+    // These flags are accepted because they have no effect on an empty log, and logs are always
+    // empty.
     flags: {
       ...{ 'container,c': 'text', 'selector,l': 'text', 'follow,f': 'switch', tail: 'text' },
       ...{ 'previous,p': 'switch', since: 'text', timestamps: 'switch', prefix: 'switch' },
       'all-containers': 'switch',
     },
-    lacks: [
+    unmodeledFlags: [
       'all-pods',
       'since-time',
       'limit-bytes',
@@ -321,26 +373,26 @@ export const CONTAINER_COMMANDS: readonly KubectlCommand[] = [
       'max-log-requests',
       'pod-running-timeout',
     ],
-    run: logs,
+    run: runLogs,
   },
   ...(['exec', 'attach'] as const).map(
     (name): KubectlCommand => ({
       name,
       impliedKind: 'pod',
-      about: `Ask to ${name === 'exec' ? 'run a command in' : 'join'} a container; those of the model let nobody in`,
+      description: `Ask to ${name === 'exec' ? 'run a command in' : 'join'} a container; those of the model let nobody in`,
       usage: `POD|TYPE/NAME [-c CONTAINER]${name === 'exec' ? ' -- COMMAND' : ''}`,
       flags: SESSION_FLAGS,
-      lacks: ['filename', 'f', 'pod-running-timeout'],
-      run: (shell) => enter(shell, name),
+      unmodeledFlags: ['filename', 'f', 'pod-running-timeout'],
+      run: (shell) => runExecOrAttach(shell, name),
     }),
   ),
   {
     name: 'port-forward',
     impliedKind: 'pod',
-    about: 'Ask for a port of a pod; those of the model cannot be reached',
+    description: 'Ask for a port of a pod; those of the model cannot be reached',
     usage: 'POD|TYPE/NAME [LOCAL:]REMOTE',
     flags: {},
-    lacks: ['address', 'pod-running-timeout'],
-    run: forward,
+    unmodeledFlags: ['address', 'pod-running-timeout'],
+    run: runPortForward,
   },
 ];

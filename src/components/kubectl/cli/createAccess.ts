@@ -1,115 +1,128 @@
-import { pathOf } from '../../../kube/api';
-import { RBAC } from '../../../kube/rbac';
+import { buildApiPath } from '../../../kube/api';
+import { RBAC_GROUP } from '../../../kube/rbac';
 import type { KubeObject } from '../../../kube/types';
-import { groupOf } from '../../apiserver/sim/status';
-import { discovered, isCalled } from '../sim/errands';
+import { getApiGroup } from '../../apiserver/sim/status';
+import { discoverKind, matchKindName } from '../sim/errands';
 import type { Fields } from '../sim/threeWayPatch';
-import { builtIn, generated, nameIn, type Recipe, some } from './createCommands';
-import { attempt, fatal, type Program, type Shell, terminalOf } from './program';
-import { formatted, OUTPUT_FLAGS } from './resources';
-import { checked, durationOf, halves, labelsIn, valuesOf } from './writes';
+import {
+  type CreateGenerator,
+  getBuiltInKind,
+  getNameArg,
+  omitEmpty,
+  toCreateCommand,
+} from './createCommands';
+import { createTaskTerminal, fatal, type Program, type Shell, sendRequest } from './program';
+import { formatObject, OUTPUT_FLAGS } from './resources';
+import { getDurationFlag, getListFlag, parseLabels, splitOnce, withFlagValidation } from './writes';
 
-/** `kubectl create` for who may do what: accounts, their tokens, roles and bindings. */
+/** `kubectl create` for access control: service accounts, tokens, roles and bindings. */
 
-const VERBS =
+const RESOURCE_VERBS =
   '* get delete list create update patch watch proxy deletecollection use bind escalate impersonate'.split(
     ' ',
   );
 export const URL_VERBS = '* get post put delete patch head options'.split(' ');
-/** They can be impersonated, and no server lists them. */
-const UNLISTED = ['*', 'users', 'groups'];
+/** Resources that can be impersonated but do not appear in discovery. */
+const UNDISCOVERABLE_RESOURCES = ['*', 'users', 'groups'];
 
-function* role(shell: Shell): Program<Fields | null> {
-  const given = [...new Set(valuesOf(shell, 'verb'))];
-  const verbs = given.includes('*') ? ['*'] : given;
-  const [resources, urls] = [valuesOf(shell, 'resource'), valuesOf(shell, 'non-resource-url')];
-  if (shell.has('aggregation-rule')) {
+function* buildRole(shell: Shell): Program<Fields | null> {
+  const requestedVerbs = [...new Set(getListFlag(shell, 'verb'))];
+  const verbs = requestedVerbs.includes('*') ? ['*'] : requestedVerbs;
+  const [resources, urls] = [
+    getListFlag(shell, 'resource'),
+    getListFlag(shell, 'non-resource-url'),
+  ];
+  if (shell.hasFlag('aggregation-rule')) {
     if (verbs.length + resources.length + urls.length > 0)
       fatal(
         'aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames',
       );
-    const clusterRoleSelectors = [{ matchLabels: labelsIn(shell.text('aggregation-rule')) }];
+    const clusterRoleSelectors = [
+      { matchLabels: parseLabels(shell.getString('aggregation-rule')) },
+    ];
     return { aggregationRule: { clusterRoleSelectors }, rules: null };
   }
   if (verbs.length === 0) fatal('at least one verb must be specified');
   if (resources.length + urls.length === 0) fatal('at least one resource must be specified');
   for (const verb of verbs) {
-    if (resources.length > 0 && !VERBS.includes(verb))
+    if (resources.length > 0 && !RESOURCE_VERBS.includes(verb))
       shell.err(`Warning: '${verb}' is not a standard resource verb\n`);
     if (urls.length > 0 && !URL_VERBS.includes(verb))
       fatal(`invalid verb: '${verb}' for nonResourceURL`);
   }
-  const byGroup = new Map<string, Set<string>>();
-  for (const written of resources.includes('*') ? ['*'] : resources) {
-    const [type, sub] = halves(written, '/');
-    const [bare, named = ''] = halves(type, '.');
-    const kind = UNLISTED.includes(bare)
+  const resourcesByGroup = new Map<string, Set<string>>();
+  for (const resourceArg of resources.includes('*') ? ['*'] : resources) {
+    const [type, sub] = splitOnce(resourceArg, '/');
+    const [resourceName, groupName = ''] = splitOnce(type, '.');
+    const kind = UNDISCOVERABLE_RESOURCES.includes(resourceName)
       ? null
-      : yield* discovered(terminalOf(shell), isCalled(type));
+      : yield* discoverKind(createTaskTerminal(shell), matchKindName(type));
     if (kind === undefined) {
-      // The real one says this without `error: `.
+      // The real kubectl prints this without the `error: ` prefix.
       shell.err(
-        `the server doesn't have a resource type "${bare}"${named && ` in group "${named}"`}\n`,
+        `the server doesn't have a resource type "${resourceName}"${groupName && ` in group "${groupName}"`}\n`,
       );
       return null;
     }
-    const group = kind === null ? named : groupOf(kind.apiVersion);
-    byGroup.set(
+    const group = kind === null ? groupName : getApiGroup(kind.apiVersion);
+    resourcesByGroup.set(
       group,
-      (byGroup.get(group) ?? new Set<string>()).add(
-        [kind?.resource ?? bare, sub].filter(Boolean).join('/'),
+      (resourcesByGroup.get(group) ?? new Set<string>()).add(
+        [kind?.resource ?? resourceName, sub].filter(Boolean).join('/'),
       ),
     );
   }
-  const resourceNames = some([...new Set(shell.list('resource-name'))]);
-  const rules = [...byGroup.keys()].sort().map((group) => ({
+  const resourceNames = omitEmpty([...new Set(shell.getStrings('resource-name'))]);
+  const rules = [...resourcesByGroup.keys()].sort().map((group) => ({
     apiGroups: [group],
-    resources: [...(byGroup.get(group) ?? [])],
+    resources: [...(resourcesByGroup.get(group) ?? [])],
     resourceNames,
     verbs,
   }));
   return { rules: [...rules, ...(urls.length > 0 ? [{ nonResourceURLs: urls, verbs }] : [])] };
 }
 
-function binding(shell: Shell): Fields {
-  if (shell.has('role') === shell.has('clusterrole'))
+function buildBinding(shell: Shell): Fields {
+  if (shell.hasFlag('role') === shell.hasFlag('clusterrole'))
     fatal('exactly one of clusterrole or role must be specified');
-  const named = (kind: string) =>
-    shell.list(kind.toLowerCase()).map((name) => ({ apiGroup: RBAC, kind, name }));
-  const accounts = shell.list('serviceaccount').map((given) => {
-    const [namespace, name, more] = given.split(':');
-    if (!namespace || !name || more !== undefined)
+  const toRefs = (kind: string) =>
+    shell.getStrings(kind.toLowerCase()).map((name) => ({ apiGroup: RBAC_GROUP, kind, name }));
+  const accounts = shell.getStrings('serviceaccount').map((account) => {
+    const [namespace, name, extra] = account.split(':');
+    if (!namespace || !name || extra !== undefined)
       fatal('serviceaccount must be <namespace>:<name>');
     return { kind: 'ServiceAccount', name, namespace };
   });
   return {
-    roleRef: [...named('Role'), ...named('ClusterRole')].at(-1),
-    subjects: some([...named('User'), ...named('Group'), ...accounts]),
+    roleRef: [...toRefs('Role'), ...toRefs('ClusterRole')].at(-1),
+    subjects: omitEmpty([...toRefs('User'), ...toRefs('Group'), ...accounts]),
   };
 }
 
-function* token(shell: Shell): Program {
-  const [name, kind] = [nameIn('create token', shell), builtIn('ServiceAccount')];
-  const seconds = durationOf(shell, 'duration') / 1e6;
+function* createToken(shell: Shell): Program {
+  const [name, kind] = [getNameArg('create token', shell), getBuiltInKind('ServiceAccount')];
+  const seconds = getDurationFlag(shell, 'duration') / 1e6;
   if (seconds < 0) fatal('--duration must be greater than or equal to 0');
   if (!Number.isInteger(seconds))
     fatal('--duration cannot be expressed in units less than seconds');
   const spec = {
-    ...(shell.has('audience') && { audiences: shell.list('audience') }),
+    ...(shell.hasFlag('audience') && { audiences: shell.getStrings('audience') }),
     ...(seconds > 0 && { expirationSeconds: seconds }),
   };
-  const heard = yield* attempt(shell, {
+  const response = yield* sendRequest(shell, {
     method: 'POST',
-    path: pathOf(kind, {
+    path: buildApiPath(kind, {
       namespace: shell.namespace,
       name: encodeURIComponent(name),
       sub: 'token',
     }),
     body: { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', spec },
   });
-  if (heard.error !== '') fatal(`failed to create token: ${heard.error}`);
-  const answer = heard.body as KubeObject & { status: { token: string } };
-  shell.out(shell.has('output') ? formatted(shell, kind, answer) : answer.status.token);
+  if (response.error !== '') fatal(`failed to create token: ${response.error}`);
+  const tokenRequest = response.body as KubeObject & { status: { token: string } };
+  shell.out(
+    shell.hasFlag('output') ? formatObject(shell, kind, tokenRequest) : tokenRequest.status.token,
+  );
 }
 
 const RULE_FLAGS = { verb: 'list', resource: 'list', 'resource-name': 'list' } as const;
@@ -119,64 +132,64 @@ const SUBJECT_FLAGS = {
   group: 'list',
   serviceaccount: 'list',
 } as const;
-const SUBJECTS = '[--user=NAME] [--group=NAME] [--serviceaccount=NAMESPACE:NAME]';
+const SUBJECTS_USAGE = '[--user=NAME] [--group=NAME] [--serviceaccount=NAMESPACE:NAME]';
 
-const GENERATORS: readonly Recipe[] = [
+const GENERATORS: readonly CreateGenerator[] = [
   {
     name: 'create serviceaccount',
     aliases: ['create sa'],
-    about: 'Make a ServiceAccount',
+    description: 'Make a ServiceAccount',
     usage: 'NAME',
     flags: {},
     kind: 'ServiceAccount',
-    failure: 'serviceaccount',
-    make: () => ({}),
+    errorLabel: 'serviceaccount',
+    generate: () => ({}),
   },
   {
     name: 'create role',
-    about: 'Make a Role',
+    description: 'Make a Role',
     usage: 'NAME --verb=VERB,… --resource=TYPE,…',
     flags: RULE_FLAGS,
     kind: 'Role',
-    make: role,
+    generate: buildRole,
   },
   {
     name: 'create clusterrole',
-    about: 'Make a ClusterRole',
+    description: 'Make a ClusterRole',
     usage: 'NAME --verb=VERB,… --resource=TYPE,…',
     flags: { ...RULE_FLAGS, 'non-resource-url': 'list', 'aggregation-rule': 'text' },
     kind: 'ClusterRole',
-    make: role,
+    generate: buildRole,
   },
   {
     name: 'create rolebinding',
-    about: 'Give a role to somebody, in one namespace',
-    usage: `NAME (--role=NAME | --clusterrole=NAME) ${SUBJECTS}`,
+    description: 'Give a role to somebody, in one namespace',
+    usage: `NAME (--role=NAME | --clusterrole=NAME) ${SUBJECTS_USAGE}`,
     flags: { ...SUBJECT_FLAGS, role: 'text' },
     kind: 'RoleBinding',
-    failure: 'rolebinding',
-    make: binding,
+    errorLabel: 'rolebinding',
+    generate: buildBinding,
   },
   {
     name: 'create clusterrolebinding',
-    about: 'Give a ClusterRole to somebody, everywhere',
-    usage: `NAME --clusterrole=NAME ${SUBJECTS}`,
+    description: 'Give a ClusterRole to somebody, everywhere',
+    usage: `NAME --clusterrole=NAME ${SUBJECTS_USAGE}`,
     flags: SUBJECT_FLAGS,
-    required: ['clusterrole'],
+    requiredFlags: ['clusterrole'],
     kind: 'ClusterRoleBinding',
-    failure: 'clusterrolebinding',
-    make: binding,
+    errorLabel: 'clusterrolebinding',
+    generate: buildBinding,
   },
 ];
 
-export const ACCESS_GENERATORS = [
-  ...GENERATORS.map(generated),
-  checked({
+export const CREATE_ACCESS_COMMANDS = [
+  ...GENERATORS.map(toCreateCommand),
+  withFlagValidation({
     name: 'create token',
-    about: "Ask for a ServiceAccount's token",
+    description: "Ask for a ServiceAccount's token",
     usage: 'NAME [--duration=10m]',
     flags: { ...OUTPUT_FLAGS, audience: 'list', duration: 'text' },
-    lacks: ['bound-object-kind', 'bound-object-name', 'bound-object-uid'],
-    run: token,
+    unmodeledFlags: ['bound-object-kind', 'bound-object-name', 'bound-object-uid'],
+    run: createToken,
   }),
 ];

@@ -1,93 +1,106 @@
-import { readSelector } from '../../../kube/labelSelectors';
-import { canonicalQuantity, quantityError } from '../../../kube/quantity';
-import type { KubeObject } from '../../../kube/types';
-import { VERSIONS } from '../../apiserver/kinds';
-import type { Kind } from '../../apiserver/kinds/kind';
-import { base64 } from '../../etcd/ctl/printData';
-import { refusedWith } from '../sim/complaints';
-import type { Fields } from '../sim/threeWayPatch';
-import { fatal, type KubectlCommand, type Program, type Shell } from './program';
-import { objectsOf, printDone, targetsOf } from './resources';
-import {
-  checked,
-  halves,
-  MAKING_FLAGS,
-  misused,
-  numberOf,
-  post,
-  valuesOf,
-  type Writer,
-} from './writes';
-
 /**
- * `kubectl create KIND NAME` (kubectl pkg/cmd/create). The objects have the empty maps that Go's types leave in them,
- * because people print them with `--dry-run=client -o yaml`.
+ * `kubectl create KIND NAME` (kubectl pkg/cmd/create). The objects keep the empty maps that Go's
+ * types leave in them, because people print them with `--dry-run=client -o yaml`.
  */
 
-export interface Recipe extends Omit<Writer, 'run'> {
+import { parseSelectorOrError } from '../../../kube/labelSelectors';
+import { canonicalizeQuantity, getQuantityError } from '../../../kube/quantity';
+import type { KubeObject } from '../../../kube/types';
+import { KIND_VERSIONS } from '../../apiserver/kinds';
+import type { Kind } from '../../apiserver/kinds/kind';
+import { toBase64 } from '../../etcd/ctl/printData';
+import { createRequestError } from '../sim/complaints';
+import type { Fields } from '../sim/threeWayPatch';
+import { fatal, type KubectlCommand, type Program, type Shell } from './program';
+import { fetchObjects, printResult, resolveTargets } from './resources';
+import {
+  CREATE_FLAGS,
+  createObject,
+  failUsage,
+  getListFlag,
+  getNumberFlag,
+  splitOnce,
+  type ValidatedCommandSpec,
+  withFlagValidation,
+} from './writes';
+
+/** Describes one `kubectl create` subcommand. */
+
+export interface CreateGenerator extends Omit<ValidatedCommandSpec, 'run'> {
   readonly kind: string;
-  /** `failed to create …`; absent = the server's refusal is told as it is. */
-  readonly failure?: string;
-  /** All but its kind, name and namespace; null = it has told why there is none. */
-  make(shell: Shell, name: string): Fields | Program<Fields | null>;
+  /** The noun in `failed to create …`. If absent, the server's error is printed unchanged. */
+  readonly errorLabel?: string;
+  /** Builds all fields except kind, name and namespace. Returns null after printing an error. */
+  generate(shell: Shell, name: string): Fields | Program<Fields | null>;
 }
 
-export function builtIn(name: string, apiVersion?: string): Kind {
-  const found = VERSIONS.find(
-    (one) => one.kind === name && one.apiVersion === (apiVersion ?? one.apiVersion),
+export function getBuiltInKind(name: string, apiVersion?: string): Kind {
+  const match = KIND_VERSIONS.find(
+    (item) => item.kind === name && item.apiVersion === (apiVersion ?? item.apiVersion),
   );
-  return found ?? fatal(`the server doesn't have a resource type "${name}"`);
+  return match ?? fatal(`the server doesn't have a resource type "${name}"`);
 }
 
-/** The namespace is written into it only where the line names one. */
-export function objectOf(shell: Shell, kind: Kind, name: string, fields: Fields): KubeObject {
-  const place = kind.isNamespaced && shell.has('namespace') && { namespace: shell.namespace };
-  const metadata = { name, ...place, ...(fields.metadata as Fields | undefined) };
-  // Through JSON, so that what is undefined is absent.
+/** The namespace is set only if the command line names one. */
+export function buildObject(shell: Shell, kind: Kind, name: string, fields: Fields): KubeObject {
+  const namespaceField = kind.isNamespaced &&
+    shell.hasFlag('namespace') && { namespace: shell.namespace };
+  const metadata = { name, ...namespaceField, ...(fields.metadata as Fields | undefined) };
+  // The JSON round trip removes undefined fields.
   return JSON.parse(
     JSON.stringify({ apiVersion: kind.apiVersion, kind: kind.kind, ...fields, metadata }),
   );
 }
 
-export function nameIn(command: string, { args }: Shell): string {
+export function getNameArg(command: string, { args }: Shell): string {
   return args.length === 1
     ? (args[0] ?? '')
-    : misused(command, `exactly one NAME is required, got ${args.length}`);
+    : failUsage(command, `exactly one NAME is required, got ${args.length}`);
 }
 
-export function generated({ kind: called, failure, make, ...command }: Recipe): KubectlCommand {
-  return checked({
+export function toCreateCommand({
+  kind: kindName,
+  errorLabel,
+  generate,
+  ...command
+}: CreateGenerator): KubectlCommand {
+  return withFlagValidation({
     ...command,
-    flags: { ...command.flags, ...MAKING_FLAGS },
+    flags: { ...command.flags, ...CREATE_FLAGS },
     *run(shell) {
-      const [kind, name] = [builtIn(called), nameIn(command.name, shell)];
-      const made = make(shell, name);
-      const fields = Symbol.iterator in made ? yield* made as Program<Fields | null> : made;
+      const [kind, name] = [getBuiltInKind(kindName), getNameArg(command.name, shell)];
+      const result = generate(shell, name);
+      const fields = Symbol.iterator in result ? yield* result as Program<Fields | null> : result;
       if (fields === null) return shell.exit(1);
-      const heard = yield* post(shell, kind, objectOf(shell, kind, name, fields), 'kubectl-create');
-      if (heard.error !== '')
+      const response = yield* createObject(
+        shell,
+        kind,
+        buildObject(shell, kind, name, fields),
+        'kubectl-create',
+      );
+      if (response.error !== '')
         fatal(
-          failure === undefined
-            ? refusedWith(heard)
-            : `failed to create ${failure}${called === 'Secret' ? '' : ':'} ${heard.error}`,
+          errorLabel === undefined
+            ? createRequestError(response)
+            : `failed to create ${errorLabel}${kindName === 'Secret' ? '' : ':'} ${response.error}`,
         );
-      printDone(shell, kind, heard.body as KubeObject, 'created');
+      printResult(shell, kind, response.body as KubeObject, 'created');
     },
   });
 }
 
-/** Go leaves out what is empty. */
-export function some<T extends object>(all: T): T | undefined {
-  return Object.keys(all).length > 0 ? all : undefined;
+/** Returns undefined for an empty list or map, like Go's `omitempty`. */
+export function omitEmpty<T extends object>(value: T): T | undefined {
+  return Object.keys(value).length > 0 ? value : undefined;
 }
 
-function deployment(shell: Shell, name: string): Fields {
+function buildDeployment(shell: Shell, name: string): Fields {
   const [labels, images, port] = [
     { app: name },
-    valuesOf(shell, 'image'),
-    numberOf(shell, 'port', -1),
+    getListFlag(shell, 'image'),
+    getNumberFlag(shell, 'port', -1),
   ];
-  if (images.length > 1 && shell.rest.length > 0)
+  if (images.length > 1 && shell.argsAfterDash.length > 0)
     fatal('cannot specify multiple --image options and command');
   const containers = images.map((image, i) => ({
     name: (image.split('/').at(-1) ?? '')
@@ -95,12 +108,12 @@ function deployment(shell: Shell, name: string): Fields {
       .replace(/[_.]/g, '-')
       .toLowerCase(),
     image,
-    command: some(shell.rest),
+    command: omitEmpty(shell.argsAfterDash),
     ports: i === 0 && port >= 0 ? [{ containerPort: port }] : undefined,
     resources: {},
   }));
   const template = { metadata: { labels }, spec: { containers } };
-  const replicas = numberOf(shell, 'replicas', 1);
+  const replicas = getNumberFlag(shell, 'replicas', 1);
   return {
     metadata: { labels },
     spec: { replicas, selector: { matchLabels: labels }, strategy: {}, template },
@@ -108,18 +121,24 @@ function deployment(shell: Shell, name: string): Fields {
   };
 }
 
-function jobSpec(shell: Shell, name: string, restartPolicy: string): Fields {
+function buildJobSpec(shell: Shell, name: string, restartPolicy: string): Fields {
   const containers = [
-    { name, image: shell.text('image'), command: some(shell.rest), resources: {} },
+    {
+      name,
+      image: shell.getString('image'),
+      command: omitEmpty(shell.argsAfterDash),
+      resources: {},
+    },
   ];
   return { template: { metadata: {}, spec: { containers, restartPolicy } } };
 }
 
-function* job(shell: Shell, name: string): Program<Fields> {
-  if (shell.has('image') === shell.has('from')) fatal('either --image or --from must be specified');
-  if (shell.has('image')) return { spec: jobSpec(shell, name, 'Never'), status: {} };
-  if (shell.rest.length > 0) fatal('cannot specify --from and command');
-  const source = yield* theOne(shell, [shell.text('from')]);
+function* buildJob(shell: Shell, name: string): Program<Fields> {
+  if (shell.hasFlag('image') === shell.hasFlag('from'))
+    fatal('either --image or --from must be specified');
+  if (shell.hasFlag('image')) return { spec: buildJobSpec(shell, name, 'Never'), status: {} };
+  if (shell.argsAfterDash.length > 0) fatal('cannot specify --from and command');
+  const source = yield* getSingleObject(shell, [shell.getString('from')]);
   if (source.kind !== 'CronJob') fatal(`unknown object type *v1.${source.kind}`);
   const { metadata, spec } = (
     source as unknown as {
@@ -143,289 +162,323 @@ function* job(shell: Shell, name: string): Program<Fields> {
   };
 }
 
-function* theOne(shell: Shell, args: readonly string[]): Program<KubeObject> {
-  const targets = yield* targetsOf(shell, args);
+function* getSingleObject(shell: Shell, args: readonly string[]): Program<KubeObject> {
+  const targets = yield* resolveTargets(shell, args);
   if (targets[0]?.name === '') fatal('resource(s) were provided, but no name was specified');
-  const [found] = yield* objectsOf({ ...shell, fail: fatal }, targets);
-  return found?.object ?? fatal('from must be an existing cronjob');
+  const [info] = yield* fetchObjects({ ...shell, fail: fatal }, targets);
+  return info?.object ?? fatal('from must be an existing cronjob');
 }
 
-/** A number where it is one, else a name or a share. */
-export const intOrString = (text: string) => (/^[+-]?\d+$/.test(text) ? Number(text) : text);
+/** Parses an IntOrString: a number if possible, otherwise a name or percentage. */
+export const parseIntOrString = (text: string) => (/^[+-]?\d+$/.test(text) ? Number(text) : text);
 
-function portIn(text: string): number {
-  const why = !/^\d+$/.test(text)
+function parsePort(text: string): number {
+  const reason = !/^\d+$/.test(text)
     ? 'invalid syntax'
     : Number(text) > 65_535
       ? 'value out of range'
       : '';
-  return why === '' ? Number(text) : fatal(`strconv.ParseUint: parsing "${text}": ${why}`);
+  return reason === '' ? Number(text) : fatal(`strconv.ParseUint: parsing "${text}": ${reason}`);
 }
 
-function service(type: string, flags: Recipe['flags'], about: string): Recipe {
+function defineServiceGenerator(
+  type: string,
+  flags: CreateGenerator['flags'],
+  about: string,
+): CreateGenerator {
   return {
     name: `create service ${type.toLowerCase()}`,
     aliases: [`create svc ${type.toLowerCase()}`],
-    about,
+    description: about,
     usage: type === 'ExternalName' ? 'NAME --external-name=HOST' : 'NAME --tcp=PORT[:TARGET]',
     flags: { tcp: 'list', ...flags },
-    numbers: ['node-port'],
-    required: type === 'ExternalName' ? ['external-name'] : [],
+    numericFlags: ['node-port'],
+    requiredFlags: type === 'ExternalName' ? ['external-name'] : [],
     kind: 'Service',
-    failure: `${type} service`,
-    make(shell, name) {
-      const ports = valuesOf(shell, 'tcp').map((given) => {
-        const [port, target = port] = halves(given, ':');
-        const nodePort = numberOf(shell, 'node-port') || undefined;
+    errorLabel: `${type} service`,
+    generate(shell, name) {
+      const ports = getListFlag(shell, 'tcp').map((arg) => {
+        const [port, target = port] = splitOnce(arg, ':');
+        const nodePort = getNumberFlag(shell, 'node-port') || undefined;
         return {
-          name: given.replace(':', '-'),
-          port: portIn(port),
-          targetPort: intOrString(target),
+          name: arg.replace(':', '-'),
+          port: parsePort(port),
+          targetPort: parseIntOrString(target),
           protocol: 'TCP',
           nodePort,
         };
       });
       const [clusterIP, externalName] = ['clusterip', 'external-name'].map(
-        (flag) => shell.text(flag) || undefined,
+        (flag) => shell.getString(flag) || undefined,
       );
       if (ports.length === 0 && clusterIP !== 'None' && type !== 'ExternalName')
         fatal('at least one tcp port specifier must be provided');
       const labels = { app: name };
-      const spec = { type, selector: labels, ports: some(ports), clusterIP, externalName };
+      const spec = { type, selector: labels, ports: omitEmpty(ports), clusterIP, externalName };
       return { metadata: { labels }, spec, status: { loadBalancer: {} } };
     },
   };
 }
 
-const RULE = /^([\w*\-.]*)(\/.*)=([\w-]+):([\w-]+)(,tls(?:=([\w-]+)?)?)?$/;
+const INGRESS_RULE_PATTERN = /^([\w*\-.]*)(\/.*)=([\w-]+):([\w-]+)(,tls(?:=([\w-]+)?)?)?$/;
 
-function ingress(shell: Shell): Fields {
-  const backendOf = (name = '', port = '') => ({
+function buildIngress(shell: Shell): Fields {
+  const toBackend = (name = '', port = '') => ({
     service: { name, port: /^\d+$/.test(port) ? { number: Number(port) } : { name: port } },
   });
-  const fallback = shell.text('default-backend');
-  if (fallback === '' && !shell.has('rule'))
+  const fallback = shell.getString('default-backend');
+  if (fallback === '' && !shell.hasFlag('rule'))
     fatal(
       'not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) or a list of rules (which catch specific paths)',
     );
   if (fallback !== '' && fallback.split(':').length !== 2)
     fatal('default-backend should be in format servicename:serviceport');
   const paths = new Map<string, Fields[]>();
-  const secured = new Map<string, string[]>();
-  for (const rule of shell.list('rule')) {
+  const hostsBySecret = new Map<string, string[]>();
+  for (const rule of shell.getStrings('rule')) {
     const [, host = '', path = '', name, port, tls, secret = ''] =
-      RULE.exec(rule) ??
+      INGRESS_RULE_PATTERN.exec(rule) ??
       fatal(
         `rule ${rule} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`,
       );
-    const one = {
+    const item = {
       path: path.replace(/\*$/, ''),
       pathType: path.endsWith('*') ? 'Prefix' : 'Exact',
-      backend: backendOf(name, port),
+      backend: toBackend(name, port),
     };
-    paths.set(host, [...(paths.get(host) ?? []), one]);
-    if (tls && (host || secret) && ![...secured.values()].flat().includes(host))
-      secured.set(secret, [...(secured.get(secret) ?? []), host].filter(Boolean));
+    paths.set(host, [...(paths.get(host) ?? []), item]);
+    if (tls && (host || secret) && ![...hostsBySecret.values()].flat().includes(host))
+      hostsBySecret.set(secret, [...(hostsBySecret.get(secret) ?? []), host].filter(Boolean));
   }
-  const annotations = shell.list('annotation').map((given) => {
-    const [key, value] = halves(given);
-    return value === undefined ? fatal(`invalid annotation format: ${given}`) : [key, value];
+  const annotations = shell.getStrings('annotation').map((arg) => {
+    const [key, value] = splitOnce(arg);
+    return value === undefined ? fatal(`invalid annotation format: ${arg}`) : [key, value];
   });
   const spec = {
-    ingressClassName: shell.text('class') || undefined,
-    defaultBackend: fallback === '' ? undefined : backendOf(...fallback.split(':')),
-    rules: some(
-      [...paths].map(([host, all]) => ({ host: host || undefined, http: { paths: all } })),
+    ingressClassName: shell.getString('class') || undefined,
+    defaultBackend: fallback === '' ? undefined : toBackend(...fallback.split(':')),
+    rules: omitEmpty(
+      [...paths].map(([host, hostPaths]) => ({
+        host: host || undefined,
+        http: { paths: hostPaths },
+      })),
     ),
-    tls: some(
-      [...secured].map(([secret, hosts]) => ({
-        hosts: some(hosts),
+    tls: omitEmpty(
+      [...hostsBySecret].map(([secret, hosts]) => ({
+        hosts: omitEmpty(hosts),
         secretName: secret || undefined,
       })),
     ),
   };
   return {
-    metadata: { annotations: some(Object.fromEntries(annotations)) },
+    metadata: { annotations: omitEmpty(Object.fromEntries(annotations)) },
     spec,
     status: { loadBalancer: {} },
   };
 }
 
-const SOURCES = { 'from-literal': 'list', 'from-file': 'list', 'from-env-file': 'list' } as const;
+const DATA_SOURCE_FLAGS = {
+  'from-literal': 'list',
+  'from-file': 'list',
+  'from-env-file': 'list',
+} as const;
 
-function textOf(shell: Shell, path: string): string {
+function readFileOrFail(shell: Shell, path: string): string {
   return shell.read(path) ?? fatal(`error reading ${path}: no such file or directory`);
 }
 
 /** Keys and values of a ConfigMap or a Secret. */
-function dataOf(shell: Shell, what: 'ConfigMap' | 'Secret', name: string): [string, string][] {
-  if (shell.has('from-env-file') && (shell.has('from-file') || shell.has('from-literal')))
+function readDataPairs(
+  shell: Shell,
+  kind: 'ConfigMap' | 'Secret',
+  name: string,
+): [string, string][] {
+  if (
+    shell.hasFlag('from-env-file') &&
+    (shell.hasFlag('from-file') || shell.hasFlag('from-literal'))
+  )
     fatal('from-env-file cannot be combined with from-file or from-literal');
   const pairs = [
-    ...valuesOf(shell, 'from-file').flatMap((given) => filePairs(shell, given)),
-    ...shell.list('from-literal').map((given): [string, string] => {
-      const [key, value] = halves(given);
+    ...getListFlag(shell, 'from-file').flatMap((arg) => readFilePairs(shell, arg)),
+    ...shell.getStrings('from-literal').map((arg): [string, string] => {
+      const [key, value] = splitOnce(arg);
       return key && value !== undefined
         ? [key, value]
-        : fatal(`invalid literal source ${given}, expected key=value`);
+        : fatal(`invalid literal source ${arg}, expected key=value`);
     }),
-    ...valuesOf(shell, 'from-env-file')
-      .flatMap((path) => textOf(shell, path).split(/\r?\n/))
+    ...getListFlag(shell, 'from-env-file')
+      .flatMap((path) => readFileOrFail(shell, path).split(/\r?\n/))
       .map((line) => line.trimStart())
       .filter((line) => line !== '' && !line.startsWith('#'))
-      // A name alone takes its value from an environment, and here there is none.
-      .map((line): [string, string] => [halves(line)[0], halves(line)[1] ?? '']),
+      // A bare name would take its value from the environment, which is empty here.
+      .map((line): [string, string] => [splitOnce(line)[0], splitOnce(line)[1] ?? '']),
   ];
-  const seen = new Set<string>();
+  const seenKeys = new Set<string>();
   for (const [key] of pairs) {
     if (!/^[-.\w]+$/.test(key))
       fatal(
-        `"${key}" is not ${what === 'Secret' ? 'valid key name for a Secret' : 'a valid key name for a ConfigMap:'} a valid config key must consist of alphanumeric characters, '-', '_' or '.' (e.g. 'key.name',  or 'KEY_NAME',  or 'key-name', regex used for validation is '[-._a-zA-Z0-9]+')`,
+        `"${key}" is not ${kind === 'Secret' ? 'valid key name for a Secret' : 'a valid key name for a ConfigMap:'} a valid config key must consist of alphanumeric characters, '-', '_' or '.' (e.g. 'key.name',  or 'KEY_NAME',  or 'key-name', regex used for validation is '[-._a-zA-Z0-9]+')`,
       );
-    if (seen.has(key))
+    if (seenKeys.has(key))
       fatal(
-        what === 'Secret'
+        kind === 'Secret'
           ? `cannot add key ${key}, another key by that name already exists`
           : `cannot add key "${key}", another key by that name already exists in Data for ConfigMap "${name}"`,
       );
-    seen.add(key);
+    seenKeys.add(key);
   }
   return pairs;
 }
 
-/** `key=file`, a file under its own name, or the files of a folder. */
-function filePairs(shell: Shell, given: string): [string, string][] {
-  const [key, path] = halves(given);
-  if (path !== undefined) return [[key, textOf(shell, path)]];
+/**
+ * Reads a `--from-file` argument: `key=file`, a file under its own name, or all files in a folder.
+ */
+function readFilePairs(shell: Shell, arg: string): [string, string][] {
+  const [key, path] = splitOnce(arg);
+  if (path !== undefined) return [[key, readFileOrFail(shell, path)]];
   const folder = key.replace(/^\.(\/|$)/, '').replace(/([^/])$/, '$1/');
-  const within = shell
+  const folderFiles = shell
     .files()
     .filter((name) => name.startsWith(folder) && !name.slice(folder.length).includes('/'));
-  return (within.length > 0 ? within : [key]).map((file) => [
+  return (folderFiles.length > 0 ? folderFiles : [key]).map((file) => [
     file.split('/').at(-1) ?? '',
-    textOf(shell, file),
+    readFileOrFail(shell, file),
   ]);
 }
 
-function secret(type: string, pairs: readonly [string, string][]): Fields {
+function buildSecret(type: string, pairs: readonly [string, string][]): Fields {
   return {
     type: type || undefined,
-    data: some(Object.fromEntries(pairs.map(([key, text]) => [key, base64(text)]))),
+    data: omitEmpty(Object.fromEntries(pairs.map(([key, text]) => [key, toBase64(text)]))),
   };
 }
 
-function registrySecret(shell: Shell): Fields {
+function buildRegistrySecret(shell: Shell): Fields {
   const [username, password, email] = ['username', 'password', 'email'].map(
-    (what) => shell.text(`docker-${what}`) || undefined,
+    (field) => shell.getString(`docker-${field}`) || undefined,
   );
   if (!username || !password)
     fatal(
       'either --from-file or the combination of --docker-username, --docker-password and --docker-server is required',
     );
-  const entry = { username, password, email, auth: base64(`${username}:${password}`) };
-  const auths = { [shell.text('docker-server', 'https://index.docker.io/v1/')]: entry };
-  return secret('kubernetes.io/dockerconfigjson', [
+  const entry = { username, password, email, auth: toBase64(`${username}:${password}`) };
+  const auths = { [shell.getString('docker-server', 'https://index.docker.io/v1/')]: entry };
+  return buildSecret('kubernetes.io/dockerconfigjson', [
     ['.dockerconfigjson', JSON.stringify({ auths })],
   ]);
 }
 
-export function quantityIn(text: string): string {
-  return quantityError(text) === '' ? canonicalQuantity(text) : fatal(quantityError(text));
+export function parseQuantityArg(text: string): string {
+  return getQuantityError(text) === '' ? canonicalizeQuantity(text) : fatal(getQuantityError(text));
 }
 
-function quota(shell: Shell): Fields {
-  const hard = valuesOf(shell, 'hard').map((given) => {
-    const [name, amount] = halves(given);
+function buildQuota(shell: Shell): Fields {
+  const hard = getListFlag(shell, 'hard').map((arg) => {
+    const [name, amount] = splitOnce(arg);
     return amount === undefined
-      ? fatal(`Invalid argument syntax ${given}, expected <resource>=<value>`)
-      : [name, quantityIn(amount)];
+      ? fatal(`Invalid argument syntax ${arg}, expected <resource>=<value>`)
+      : [name, parseQuantityArg(amount)];
   });
   return {
-    spec: { hard: some(Object.fromEntries(hard)), scopes: some(valuesOf(shell, 'scopes')) },
+    spec: {
+      hard: omitEmpty(Object.fromEntries(hard)),
+      scopes: omitEmpty(getListFlag(shell, 'scopes')),
+    },
     status: {},
   };
 }
 
-function budget(shell: Shell): Fields {
-  const [least, most] = [shell.text('min-available'), shell.text('max-unavailable')];
-  if (shell.text('selector') === '') fatal('a selector must be specified');
-  if (least === '' && most === '')
+function buildDisruptionBudget(shell: Shell): Fields {
+  const [minAvailable, maxUnavailable] = [
+    shell.getString('min-available'),
+    shell.getString('max-unavailable'),
+  ];
+  if (shell.getString('selector') === '') fatal('a selector must be specified');
+  if (minAvailable === '' && maxUnavailable === '')
     fatal('one of min-available or max-unavailable must be specified');
-  if (least !== '' && most !== '')
+  if (minAvailable !== '' && maxUnavailable !== '')
     fatal('min-available and max-unavailable cannot be both specified');
-  if (!/^\d+%?$/.test(least + most))
-    fatal(`invalid format specified for ${least === '' ? 'max-unavailable' : 'min-available'}`);
-  const terms = readSelector(shell.text('selector'));
+  if (!/^\d+%?$/.test(minAvailable + maxUnavailable))
+    fatal(
+      `invalid format specified for ${minAvailable === '' ? 'max-unavailable' : 'min-available'}`,
+    );
+  const terms = parseSelectorOrError(shell.getString('selector'));
   if (typeof terms === 'string')
-    return fatal(`couldn't parse the selector string "${shell.text('selector')}": ${terms}`);
-  const [odd] = /!=|[<>]/.exec(shell.text('selector')) ?? [];
-  if (odd !== undefined) fatal(`"${odd}" is not a valid label selector operator`);
-  const isPlain = ({ key }: { key: string }) =>
+    return fatal(`couldn't parse the selector string "${shell.getString('selector')}": ${terms}`);
+  const [invalidOperator] = /!=|[<>]/.exec(shell.getString('selector')) ?? [];
+  if (invalidOperator !== undefined)
+    fatal(`"${invalidOperator}" is not a valid label selector operator`);
+  const isEqualityTerm = ({ key }: { key: string }) =>
     shell
-      .text('selector')
+      .getString('selector')
       .split(',')
-      .some((term) => halves(term)[0].trim() === key && term.includes('='));
+      .some((term) => splitOnce(term)[0].trim() === key && term.includes('='));
   const selector = {
-    matchLabels: some(
-      Object.fromEntries(terms.filter(isPlain).map(({ key, values }) => [key, values?.[0]])),
+    matchLabels: omitEmpty(
+      Object.fromEntries(terms.filter(isEqualityTerm).map(({ key, values }) => [key, values?.[0]])),
     ),
-    matchExpressions: some(terms.filter((one) => !isPlain(one))),
+    matchExpressions: omitEmpty(terms.filter((item) => !isEqualityTerm(item))),
   };
   return {
     spec: {
       selector,
-      [least === '' ? 'maxUnavailable' : 'minAvailable']: intOrString(least + most),
+      [minAvailable === '' ? 'maxUnavailable' : 'minAvailable']: parseIntOrString(
+        minAvailable + maxUnavailable,
+      ),
     },
     status: { currentHealthy: 0, desiredHealthy: 0, disruptionsAllowed: 0, expectedPods: 0 },
   };
 }
 
-const GENERATORS: readonly Recipe[] = [
+const GENERATORS: readonly CreateGenerator[] = [
   {
     name: 'create deployment',
     aliases: ['create deploy'],
-    about: 'Make a Deployment',
+    description: 'Make a Deployment',
     usage: 'NAME --image=IMAGE [--replicas=N] [-- COMMAND…]',
     flags: { image: 'list', port: 'text', 'replicas,r': 'text' },
-    numbers: ['port', 'replicas'],
-    required: ['image'],
+    numericFlags: ['port', 'replicas'],
+    requiredFlags: ['image'],
     kind: 'Deployment',
-    failure: 'deployment',
-    make: deployment,
+    errorLabel: 'deployment',
+    generate: buildDeployment,
   },
   {
     name: 'create namespace',
     aliases: ['create ns'],
-    about: 'Make a Namespace',
+    description: 'Make a Namespace',
     usage: 'NAME',
     flags: {},
     kind: 'Namespace',
-    make: () => ({ spec: {}, status: {} }),
+    generate: () => ({ spec: {}, status: {} }),
   },
   {
     name: 'create configmap',
     aliases: ['create cm'],
-    about: 'Make a ConfigMap of values or files',
+    description: 'Make a ConfigMap of values or files',
     usage: 'NAME [--from-literal=KEY=VALUE] [--from-file=[KEY=]FILE]',
-    flags: SOURCES,
-    lacks: ['append-hash'],
+    flags: DATA_SOURCE_FLAGS,
+    unmodeledFlags: ['append-hash'],
     kind: 'ConfigMap',
-    failure: 'configmap',
-    make: (shell, name) => ({ data: some(Object.fromEntries(dataOf(shell, 'ConfigMap', name))) }),
+    errorLabel: 'configmap',
+    generate: (shell, name) => ({
+      data: omitEmpty(Object.fromEntries(readDataPairs(shell, 'ConfigMap', name))),
+    }),
   },
   {
     name: 'create secret generic',
-    about: 'Make a Secret of values or files',
+    description: 'Make a Secret of values or files',
     usage: 'NAME [--from-literal=KEY=VALUE] [--from-file=[KEY=]FILE]',
-    flags: { ...SOURCES, type: 'text' },
-    lacks: ['append-hash'],
+    flags: { ...DATA_SOURCE_FLAGS, type: 'text' },
+    unmodeledFlags: ['append-hash'],
     kind: 'Secret',
-    failure: 'secret',
-    make: (shell, name) => secret(shell.text('type'), dataOf(shell, 'Secret', name)),
+    errorLabel: 'secret',
+    generate: (shell, name) =>
+      buildSecret(shell.getString('type'), readDataPairs(shell, 'Secret', name)),
   },
   {
     name: 'create secret docker-registry',
-    about: 'Make a Secret for pulling images',
+    description: 'Make a Secret for pulling images',
     usage: 'NAME --docker-username=USER --docker-password=PASSWORD [--docker-server=HOST]',
     flags: {
       'docker-server': 'text',
@@ -433,15 +486,23 @@ const GENERATORS: readonly Recipe[] = [
       'docker-password': 'text',
       'docker-email': 'text',
     },
-    lacks: ['append-hash', 'from-file'],
+    unmodeledFlags: ['append-hash', 'from-file'],
     kind: 'Secret',
-    failure: 'secret',
-    make: registrySecret,
+    errorLabel: 'secret',
+    generate: buildRegistrySecret,
   },
-  service('ClusterIP', { clusterip: 'text' }, 'Make a Service with an address inside the cluster'),
-  service('NodePort', { 'node-port': 'text' }, 'Make a Service with a port on every node'),
-  service('LoadBalancer', {}, 'Make a Service that asks for a load balancer'),
-  service(
+  defineServiceGenerator(
+    'ClusterIP',
+    { clusterip: 'text' },
+    'Make a Service with an address inside the cluster',
+  ),
+  defineServiceGenerator(
+    'NodePort',
+    { 'node-port': 'text' },
+    'Make a Service with a port on every node',
+  ),
+  defineServiceGenerator('LoadBalancer', {}, 'Make a Service that asks for a load balancer'),
+  defineServiceGenerator(
     'ExternalName',
     { 'external-name': 'text' },
     'Make a Service that is another name for a host',
@@ -449,63 +510,63 @@ const GENERATORS: readonly Recipe[] = [
   {
     name: 'create ingress',
     aliases: ['create ing'],
-    about: 'Make an Ingress',
+    description: 'Make an Ingress',
     usage: 'NAME --rule=HOST/PATH=SERVICE:PORT[,tls[=SECRET]]',
     flags: { rule: 'list', class: 'text', 'default-backend': 'text', annotation: 'list' },
     kind: 'Ingress',
-    failure: 'ingress',
-    make: ingress,
+    errorLabel: 'ingress',
+    generate: buildIngress,
   },
   {
     name: 'create job',
-    about: 'Make a Job, or run a CronJob now',
+    description: 'Make a Job, or run a CronJob now',
     usage: 'NAME (--image=IMAGE [-- COMMAND…] | --from=cronjob/NAME)',
     flags: { image: 'text', from: 'text' },
     kind: 'Job',
-    failure: 'job',
-    make: job,
+    errorLabel: 'job',
+    generate: buildJob,
   },
   {
     name: 'create cronjob',
     aliases: ['create cj'],
-    about: 'Make a CronJob',
+    description: 'Make a CronJob',
     usage: "NAME --image=IMAGE --schedule='* * * * *' [-- COMMAND…]",
     flags: { image: 'text', schedule: 'text', restart: 'text' },
-    required: ['image', 'schedule'],
+    requiredFlags: ['image', 'schedule'],
     kind: 'CronJob',
-    failure: 'cronjob',
-    make(shell, name) {
+    errorLabel: 'cronjob',
+    generate(shell, name) {
       const jobTemplate = {
         metadata: { name },
-        spec: jobSpec(shell, name, shell.text('restart', 'OnFailure')),
+        spec: buildJobSpec(shell, name, shell.getString('restart', 'OnFailure')),
       };
-      return { spec: { schedule: shell.text('schedule'), jobTemplate }, status: {} };
+      return { spec: { schedule: shell.getString('schedule'), jobTemplate }, status: {} };
     },
   },
   {
     name: 'create quota',
     aliases: ['create resourcequota'],
-    about: 'Make a ResourceQuota',
+    description: 'Make a ResourceQuota',
     usage: 'NAME --hard=RESOURCE=AMOUNT,…',
     flags: { hard: 'text', scopes: 'text' },
     kind: 'ResourceQuota',
-    failure: 'quota',
-    make: quota,
+    errorLabel: 'quota',
+    generate: buildQuota,
   },
   {
     name: 'create poddisruptionbudget',
     aliases: ['create pdb'],
-    about: 'Make a PodDisruptionBudget',
+    description: 'Make a PodDisruptionBudget',
     usage: 'NAME --selector=SELECTOR (--min-available=N | --max-unavailable=N)',
     flags: { selector: 'text', 'min-available': 'text', 'max-unavailable': 'text' },
     kind: 'PodDisruptionBudget',
-    failure: 'poddisruptionbudgets',
-    make: budget,
+    errorLabel: 'poddisruptionbudgets',
+    generate: buildDisruptionBudget,
   },
   {
     name: 'create priorityclass',
     aliases: ['create pc'],
-    about: 'Make a PriorityClass',
+    description: 'Make a PriorityClass',
     usage: 'NAME --value=N',
     flags: {
       value: 'text',
@@ -513,16 +574,16 @@ const GENERATORS: readonly Recipe[] = [
       'global-default': 'switch',
       'preemption-policy': 'text',
     },
-    numbers: ['value'],
+    numericFlags: ['value'],
     kind: 'PriorityClass',
-    failure: 'priorityclass',
-    make: (shell) => ({
-      value: numberOf(shell, 'value'),
-      description: shell.text('description') || undefined,
-      globalDefault: shell.isOn('global-default') || undefined,
-      preemptionPolicy: shell.text('preemption-policy', 'PreemptLowerPriority'),
+    errorLabel: 'priorityclass',
+    generate: (shell) => ({
+      value: getNumberFlag(shell, 'value'),
+      description: shell.getString('description') || undefined,
+      globalDefault: shell.getBool('global-default') || undefined,
+      preemptionPolicy: shell.getString('preemption-policy', 'PreemptLowerPriority'),
     }),
   },
 ];
 
-export const CREATE_COMMANDS = GENERATORS.map(generated);
+export const CREATE_COMMANDS = GENERATORS.map(toCreateCommand);

@@ -1,53 +1,74 @@
 import type { KubeObject } from '../../../kube/types';
-import { refusedWith } from '../sim/complaints';
-import { FORCED, nameOf, POLICIES, typeOf, uidOf } from '../sim/errands';
+import { createRequestError } from '../sim/complaints';
 import {
-  attempt,
-  changes,
-  type Flags,
+  FORCE_DELETE_WARNING,
+  formatObjectName,
+  formatQualifiedKind,
+  getResponseUid,
+  PROPAGATION_POLICIES,
+} from '../sim/errands';
+import {
+  type FlagSpecs,
   fatal,
+  nextWatchEvents,
   openWatch,
   type Program,
   type Shell,
+  sendRequest,
 } from './program';
-import { CHOOSING_FLAGS, dryRunOf, objectsOf, pathTo, type Target, targetsOf } from './resources';
-import { checked, durationOf, noting, numberOf, writtenOf } from './writes';
+import {
+  buildTargetPath,
+  fetchObjects,
+  getDryRunMode,
+  type ResourceTarget,
+  resolveTargets,
+  SELECTION_FLAGS,
+} from './resources';
+import {
+  getDurationFlag,
+  getNumberFlag,
+  loadFileObjects,
+  trackFailures,
+  withFlagValidation,
+} from './writes';
 
-/** kubectl pkg/cmd/delete: all are deleted first, and then it waits for each. */
+/**
+ * `kubectl delete` (kubectl pkg/cmd/delete). It deletes all objects first and then waits for each.
+ */
 
-export const DELETING_FLAGS: Flags = {
+export const DELETING_FLAGS: FlagSpecs = {
   force: 'switch',
   cascade: 'optional',
   'grace-period': 'text',
   timeout: 'text',
 };
 
-function* remove(outer: Shell): Program {
-  const shell = noting(outer);
-  const [selector] = ['selector', 'field-selector'].filter((flag) => shell.text(flag) !== '');
-  const isAll = shell.isOn('all');
-  if (!['', 'name'].includes(shell.text('output')))
-    fatal(`unexpected -o output mode: ${shell.text('output')}. We only support '-o name'`);
+function* runDelete(outer: Shell): Program {
+  const shell = trackFailures(outer);
+  const [selector] = ['selector', 'field-selector'].filter((flag) => shell.getString(flag) !== '');
+  const isAll = shell.getBool('all');
+  if (!['', 'name'].includes(shell.getString('output')))
+    fatal(`unexpected -o output mode: ${shell.getString('output')}. We only support '-o name'`);
   if (isAll && selector !== undefined)
     fatal(
       selector === 'selector'
         ? "setting 'all' parameter but found a non empty selector. "
         : 'cannot set --all and --field-selector at the same time',
     );
-  if (shell.isOn('now') && shell.has('grace-period'))
+  if (shell.getBool('now') && shell.hasFlag('grace-period'))
     fatal('--now and --grace-period cannot be specified together');
-  if (shell.has('filename') && shell.args.length > 0)
+  if (shell.hasFlag('filename') && shell.args.length > 0)
     fatal(
       'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
     );
-  if (!shell.has('filename') && shell.args.length === 0)
+  if (!shell.hasFlag('filename') && shell.args.length === 0)
     fatal(
       "You must provide one or more resources by argument or filename.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'",
     );
-  const targets: Target[] = [];
-  if (shell.has('filename')) targets.push(...(yield* writtenOf(shell)));
+  const targets: ResourceTarget[] = [];
+  if (shell.hasFlag('filename')) targets.push(...(yield* loadFileObjects(shell)));
   else
-    for (const target of yield* targetsOf(shell)) {
+    for (const target of yield* resolveTargets(shell)) {
       const isNamed = target.name !== '';
       if (isNamed && (isAll || selector !== undefined))
         fatal('name cannot be provided when a selector is specified');
@@ -57,56 +78,58 @@ function* remove(outer: Shell): Program {
         fatal('resource(s) were provided, but no name was specified');
       targets.push(target);
     }
-  const count = yield* deleteAll(shell, targets, { mayBeGone: isAll || selector !== undefined });
+  const count = yield* deleteObjects(shell, targets, {
+    mayBeGone: isAll || selector !== undefined,
+  });
   if (count === 0 && !shell.hasFailed()) shell.out('No resources found\n');
 }
 
-function optionsOf(shell: Shell) {
-  const cascade = shell.text('cascade') || 'background';
-  const isOld = cascade === 'true' || cascade === 'false';
-  const policy = isOld ? (cascade === 'true' ? 'background' : 'orphan') : cascade;
-  if (isOld)
+function buildDeleteOptions(shell: Shell) {
+  const cascade = shell.getString('cascade') || 'background';
+  const isLegacyBoolean = cascade === 'true' || cascade === 'false';
+  const policy = isLegacyBoolean ? (cascade === 'true' ? 'background' : 'orphan') : cascade;
+  if (isLegacyBoolean)
     shell.err(
       `warning: --cascade=${cascade} is deprecated (boolean value) and can be replaced with --cascade=${policy}.\n`,
     );
-  if (!Object.hasOwn(POLICIES, policy))
+  if (!Object.hasOwn(PROPAGATION_POLICIES, policy))
     fatal(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`);
-  const asked = shell.isOn('now') ? 1 : numberOf(shell, 'grace-period', -1);
-  if (shell.isOn('force') && asked > 0)
+  const requestedGrace = shell.getBool('now') ? 1 : getNumberFlag(shell, 'grace-period', -1);
+  if (shell.getBool('force') && requestedGrace > 0)
     fatal('--force and --grace-period greater than 0 cannot be specified together');
-  // Nothing goes at once without --force.
-  const grace = shell.isOn('force') ? 0 : asked || 1;
+  // Immediate deletion requires --force.
+  const grace = shell.getBool('force') ? 0 : requestedGrace || 1;
   return {
-    propagationPolicy: POLICIES[policy as keyof typeof POLICIES],
+    propagationPolicy: PROPAGATION_POLICIES[policy as keyof typeof PROPAGATION_POLICIES],
     ...(grace >= 0 && { gracePeriodSeconds: grace }),
-    ...(dryRunOf(shell) === 'server' && { dryRun: ['All'] }),
+    ...(getDryRunMode(shell) === 'server' && { dryRun: ['All'] }),
   };
 }
 
-/** Returns how many it has tried to delete. */
-export function* deleteAll(
+/** Returns the number of objects that it tried to delete. */
+export function* deleteObjects(
   shell: Shell,
-  targets: readonly (Target & { readonly file?: string })[],
+  targets: readonly (ResourceTarget & { readonly file?: string })[],
   { mayBeGone = false, isReplacing = false },
 ): Program<number> {
-  const options = optionsOf(shell);
-  // The --force of `replace` means deleting at all, not deleting at once.
-  const { gracePeriodSeconds, ...gentle } = options;
-  const body = isReplacing && !shell.has('grace-period') ? gentle : options;
+  const options = buildDeleteOptions(shell);
+  // For `replace`, --force means delete and recreate, not delete immediately.
+  const { gracePeriodSeconds, ...optionsWithoutGrace } = options;
+  const body = isReplacing && !shell.hasFlag('grace-period') ? optionsWithoutGrace : options;
   const isForced = gracePeriodSeconds === 0 && body === options;
-  if (isForced) shell.err(`${FORCED}\n`);
-  const dry = dryRunOf(shell);
-  const note = { none: '', client: ' (dry run)', server: ' (server dry run)' }[dry];
-  if (shell.has('namespace') && targets.some(({ kind }) => !kind.isNamespaced))
+  if (isForced) shell.err(`${FORCE_DELETE_WARNING}\n`);
+  const dryRun = getDryRunMode(shell);
+  const dryRunSuffix = { none: '', client: ' (dry run)', server: ' (server dry run)' }[dryRun];
+  if (shell.hasFlag('namespace') && targets.some(({ kind }) => !kind.isNamespaced))
     shell.err('Warning: deleting cluster-scoped resources, not scoped to the provided namespace\n');
-  const going: [Target, string][] = [];
+  const pendingDeletions: [ResourceTarget, string][] = [];
   const queue = [...targets];
   let count = 0;
   for (let target = queue.shift(); target !== undefined; target = queue.shift()) {
     const { kind, name, namespace, file } = target;
-    // A kind is listed only when its turn has come.
+    // Each kind is listed only when it reaches the front of the queue.
     if (name === '' && file === undefined) {
-      queue.unshift(...(yield* objectsOf(shell, [target])));
+      queue.unshift(...(yield* fetchObjects(shell, [target])));
       continue;
     }
     count += 1;
@@ -115,60 +138,69 @@ export function* deleteAll(
       shell.fail(`${context}: resource name may not be empty`);
       continue;
     }
-    if (dry !== 'client') {
-      const path = pathTo(shell, target, ...(dry === 'server' ? ['dryRun=All'] : []));
-      const heard = yield* attempt(shell, { method: 'DELETE', path, body });
-      if (heard.code === 404 && shell.isOn('ignore-not-found', mayBeGone || isReplacing)) continue;
-      if (heard.error !== '') {
-        shell.fail(refusedWith(heard, context));
+    if (dryRun !== 'client') {
+      const path = buildTargetPath(shell, target, ...(dryRun === 'server' ? ['dryRun=All'] : []));
+      const response = yield* sendRequest(shell, { method: 'DELETE', path, body });
+      if (response.code === 404 && shell.getBool('ignore-not-found', mayBeGone || isReplacing))
+        continue;
+      if (response.error !== '') {
+        shell.fail(createRequestError(response, context));
         continue;
       }
-      going.push([target, uidOf(heard.body)]);
+      pendingDeletions.push([target, getResponseUid(response.body)]);
     }
-    const within = namespace === undefined ? '' : ` from ${namespace} namespace`;
-    const told = `${typeOf(kind)} "${name}" ${isForced ? 'force ' : ''}deleted${within}${note}`;
-    shell.out(`${shell.text('output') === 'name' ? nameOf(kind, name) : told}\n`);
+    const namespaceSuffix = namespace === undefined ? '' : ` from ${namespace} namespace`;
+    const message = `${formatQualifiedKind(kind)} "${name}" ${isForced ? 'force ' : ''}deleted${namespaceSuffix}${dryRunSuffix}`;
+    shell.out(`${shell.getString('output') === 'name' ? formatObjectName(kind, name) : message}\n`);
   }
-  if (dry !== 'none' || !shell.isOn('wait', true)) return count;
-  const timeout = durationOf(shell, 'timeout');
+  if (dryRun !== 'none' || !shell.getBool('wait', true)) return count;
+  const timeout = getDurationFlag(shell, 'timeout');
   const deadline = timeout > 0 ? shell.now() + timeout / 1_000 : null;
-  for (const [target, uid] of going)
-    if (!(yield* hasGone(shell, target, uid, deadline)))
+  for (const [target, uid] of pendingDeletions)
+    if (!(yield* waitForDeletion(shell, target, uid, deadline)))
       shell.fail(`timed out waiting for the condition on ${target.kind.resource}/${target.name}`);
   return count;
 }
 
-/** Gone, or another one has its name. Who may delete but not look is not kept waiting. */
-function* hasGone(
+/**
+ * Waits until the object is gone or replaced by one with another UID. A user who may delete but not
+ * read it does not wait.
+ */
+function* waitForDeletion(
   shell: Shell,
-  target: Target,
+  target: ResourceTarget,
   uid: string,
   deadline: number | null,
 ): Program<boolean> {
   for (;;) {
-    const seen = yield { kind: 'answer', ask: { method: 'GET', path: pathTo(shell, target) } };
-    if (seen.code === 404 || seen.code === 403) return true;
-    if (seen.error !== '') fatal(refusedWith(seen));
-    if (uidOf(seen.body) !== uid) return true;
-    const { resourceVersion } = (seen.body as KubeObject).metadata;
-    const list = pathTo(shell, { ...target, name: '' }).split('?')[0];
+    const response = yield {
+      kind: 'answer',
+      ask: { method: 'GET', path: buildTargetPath(shell, target) },
+    };
+    if (response.code === 404 || response.code === 403) return true;
+    if (response.error !== '') fatal(createRequestError(response));
+    if (getResponseUid(response.body) !== uid) return true;
+    const { resourceVersion } = (response.body as KubeObject).metadata;
+    const listPath = buildTargetPath(shell, { ...target, name: '' }).split('?')[0];
     const query = `fieldSelector=metadata.name%3D${encodeURIComponent(target.name)}&resourceVersion=${resourceVersion}&watch=true`;
-    yield* openWatch({ method: 'GET', path: `${list}?${query}` });
+    yield* openWatch({ method: 'GET', path: `${listPath}?${query}` });
     for (;;) {
-      const said = yield* changes(deadline === null ? null : (deadline - shell.now()) * 1_000);
-      if (said === 'silence') return false;
-      if (said === 'closed' || said.some(({ type }) => type === 'ERROR')) break;
-      if (said.some(({ type }) => type === 'DELETED')) return true;
+      const events = yield* nextWatchEvents(
+        deadline === null ? null : (deadline - shell.now()) * 1_000,
+      );
+      if (events === 'silence') return false;
+      if (events === 'closed' || events.some(({ type }) => type === 'ERROR')) break;
+      if (events.some(({ type }) => type === 'DELETED')) return true;
     }
   }
 }
 
-export const DELETE_COMMAND = checked({
+export const DELETE_COMMAND = withFlagValidation({
   name: 'delete',
-  about: 'Delete objects, and wait until they are gone',
+  description: 'Delete objects, and wait until they are gone',
   usage: '(TYPE NAME… | TYPE -l SELECTOR | TYPE --all | -f FILE)',
   flags: {
-    ...CHOOSING_FLAGS,
+    ...SELECTION_FLAGS,
     ...DELETING_FLAGS,
     'all-namespaces,A': 'switch',
     'field-selector': 'text',
@@ -178,7 +210,7 @@ export const DELETE_COMMAND = checked({
     'dry-run': 'optional',
     'output,o': 'text',
   },
-  numbers: ['grace-period'],
-  lacks: ['interactive', 'i'],
-  run: remove,
+  numericFlags: ['grace-period'],
+  unmodeledFlags: ['interactive', 'i'],
+  run: runDelete,
 });

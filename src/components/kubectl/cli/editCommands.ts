@@ -1,43 +1,43 @@
 import { parseDocument } from 'yaml';
 import { isSameJson } from '../../../kernel/json';
-import { pathOf } from '../../../kube/api';
+import { buildApiPath } from '../../../kube/api';
 import type { KubeList, KubeObject, Status } from '../../../kube/types';
-import { isFields } from '../../apiserver/sim/patching';
-import { refusedWith } from '../sim/complaints';
+import { isJsonObject } from '../../apiserver/sim/patching';
+import { createRequestError } from '../sim/complaints';
 import { withLastApplied } from '../sim/errands';
-import { type Fields, patchFor } from '../sim/threeWayPatch';
-import { attempt, fatal, type Program, type Shell } from './program';
+import { createThreeWayMergePatch, type Fields } from '../sim/threeWayPatch';
+import { fatal, type Program, type Shell, sendRequest } from './program';
 import {
-  documentsOf,
-  dryRunOf,
+  buildTargetPath,
+  buildWriteQuery,
   FILE_FLAGS,
-  type Found,
-  pathTo,
-  printDone,
-  WRITING_FLAGS,
-  writeQuery,
+  getDryRunMode,
+  parseYamlDocuments,
+  printResult,
+  type ResourceInfo,
+  WRITE_FLAGS,
 } from './resources';
-import { namedObjects } from './runCommands';
+import { fetchNamedObjects } from './runCommands';
 import {
-  checked,
+  applyPatchLocally,
+  buildValidatedWriteQuery,
+  createResultPrinter,
+  formatGroupResource,
+  getPatchHeaders,
   PATCH_TYPES,
-  patchedHere,
-  patchHeaders,
-  printer,
-  resourceOf,
-  strictQuery,
-  type Writer,
+  type ValidatedCommandSpec,
+  withFlagValidation,
 } from './writes';
 
-/** `patch` and `edit`: a part of an object is changed. */
+/** `kubectl patch` and `kubectl edit`. */
 
-function patchIn(shell: Shell): unknown {
-  if (shell.has('patch') && shell.has('patch-file'))
+function parsePatchArg(shell: Shell): unknown {
+  if (shell.hasFlag('patch') && shell.hasFlag('patch-file'))
     fatal('cannot specify --patch and --patch-file together');
-  const file = shell.text('patch-file');
+  const file = shell.getString('patch-file');
   const text =
     file === ''
-      ? shell.text('patch')
+      ? shell.getString('patch')
       : (shell.read(file) ??
         fatal(`unable to read patch file: open ${file}: no such file or directory`));
   if (text === '')
@@ -53,59 +53,68 @@ function patchIn(shell: Shell): unknown {
   }
 }
 
-function* patch(shell: Shell): Program {
-  const body = patchIn(shell);
-  const [type, sub] = [shell.text('type', 'strategic').toLowerCase(), shell.text('subresource')];
+function* runPatch(shell: Shell): Program {
+  const body = parsePatchArg(shell);
+  const [type, sub] = [
+    shell.getString('type', 'strategic').toLowerCase(),
+    shell.getString('subresource'),
+  ];
   if (!Object.hasOwn(PATCH_TYPES, type))
     fatal(`--type must be one of [json merge strategic], not "${type}"`);
-  // Only here the real one does not say that it was a dry run.
-  const print = printer({
+  // This is the only command for which the real kubectl does not mention a dry run.
+  const print = createResultPrinter({
     ...shell,
-    text: (flag, otherwise) => (flag === 'dry-run' ? 'none' : shell.text(flag, otherwise)),
+    getString: (flag, fallback) => (flag === 'dry-run' ? 'none' : shell.getString(flag, fallback)),
   });
-  for (const { kind, name, namespace, object } of yield* namedObjects(shell)) {
-    const path = pathOf(kind, {
+  for (const { kind, name, namespace, object } of yield* fetchNamedObjects(shell)) {
+    const path = buildApiPath(kind, {
       namespace,
       name,
       ...(sub !== '' && { sub: encodeURIComponent(sub) }),
     });
-    const before = sub === 'scale' ? (yield* attempt(shell, { method: 'GET', path })).body : object;
-    const heard =
-      dryRunOf(shell) === 'client'
-        ? { code: 200, body: patchedHere(kind, object, type, body), error: '', warnings: [] }
-        : yield* attempt(shell, {
+    const before =
+      sub === 'scale' ? (yield* sendRequest(shell, { method: 'GET', path })).body : object;
+    const response =
+      getDryRunMode(shell) === 'client'
+        ? { code: 200, body: applyPatchLocally(kind, object, type, body), error: '', warnings: [] }
+        : yield* sendRequest(shell, {
             method: 'PATCH',
-            path: `${path}?${writeQuery(shell, 'kubectl-patch')}`,
+            path: `${path}?${buildWriteQuery(shell, 'kubectl-patch')}`,
             headers: { 'content-type': PATCH_TYPES[type] ?? '' },
             body,
           });
-    if (heard.code === 415)
+    if (response.code === 415)
       shell.fail(
-        `${PATCH_TYPES[type]} is not supported by ${kind.apiVersion}, Kind=${kind.kind}: ${heard.error}`,
+        `${PATCH_TYPES[type]} is not supported by ${kind.apiVersion}, Kind=${kind.kind}: ${response.error}`,
       );
-    else if (heard.error !== '') shell.fail(refusedWith(heard));
+    else if (response.error !== '') shell.fail(createRequestError(response));
     else {
-      const shown =
+      const printedKind =
         sub === 'scale' ? { ...kind, apiVersion: 'autoscaling/v1', singular: 'scale' } : kind;
-      print(shown, heard.body, isSameJson(before, heard.body) ? 'patched (no change)' : 'patched');
+      print(
+        printedKind,
+        response.body,
+        isSameJson(before, response.body) ? 'patched (no change)' : 'patched',
+      );
     }
   }
 }
 
-/** Editors do not show who owns which field. */
-function plain(object: Fields): Fields {
-  const { managedFields: _, ...metadata } = isFields(object.metadata) ? object.metadata : {};
+/** The editor does not show managedFields. */
+function stripManagedFields(object: Fields): Fields {
+  const { managedFields: _, ...metadata } = isJsonObject(object.metadata) ? object.metadata : {};
   return { ...object, metadata };
 }
 
 /**
- * The real one keeps the object as it was when the editor opened, and sends only what the person has changed. Here the
- * line begins when the editor closes, so it asks for that version. Where that is gone, the patch names the old version
- * and the server refuses it: better than undoing what others have written since.
+ * The real kubectl keeps the object from when the editor opened and sends only the user's changes.
+ * Here the command starts when the editor closes, so it fetches that version. If the version is
+ * gone, the patch carries the old resourceVersion and the server rejects it, which is better than
+ * undoing other writes.
  */
-function* opened(
+function* fetchOriginalVersion(
   shell: Shell,
-  { kind, name, namespace, object }: Found,
+  { kind, name, namespace, object }: ResourceInfo,
   version: unknown,
 ): Program<KubeObject> {
   if (
@@ -115,83 +124,99 @@ function* opened(
   )
     return object;
   const query = `fieldSelector=metadata.name%3D${name}&resourceVersion=${version}&resourceVersionMatch=Exact`;
-  const heard = yield* attempt(shell, {
+  const response = yield* sendRequest(shell, {
     method: 'GET',
-    path: `${pathOf(kind, { namespace })}?${query}`,
+    path: `${buildApiPath(kind, { namespace })}?${query}`,
   });
-  const [then] = heard.error === '' ? (heard.body as KubeList).items : [];
-  return then === undefined ? object : { ...then, apiVersion: kind.apiVersion, kind: kind.kind };
+  const [original] = response.error === '' ? (response.body as KubeList).items : [];
+  return original === undefined
+    ? object
+    : { ...original, apiVersion: kind.apiVersion, kind: kind.kind };
 }
 
-function* edit(shell: Shell): Program {
-  const [found, another] = yield* namedObjects(shell);
-  if (found === undefined) return;
+function* runEdit(shell: Shell): Program {
+  const [info, extraObject] = yield* fetchNamedObjects(shell);
+  if (info === undefined) return;
   const text = shell.read('-');
-  if (text === undefined || another !== undefined)
+  if (text === undefined || extraObject !== undefined)
     fatal(
       "kubectl edit needs the page's editor, which takes one object at a time; or use kubectl patch",
     );
-  const [document, more] = documentsOf({ ...shell, fail: fatal }, 'edited-file', text);
+  const [document, extraDocument] = parseYamlDocuments(
+    { ...shell, fail: fatal },
+    'edited-file',
+    text,
+  );
   if (document === undefined) return shell.err('Edit cancelled, saved file was empty.\n');
-  if (more !== undefined) fatal('the edited file must hold one object');
-  const { kind, name } = found;
-  const { metadata } = plain(document) as unknown as KubeObject;
+  if (extraDocument !== undefined) fatal('the edited file must hold one object');
+  const { kind, name } = info;
+  const { metadata } = stripManagedFields(document) as unknown as KubeObject;
   if (
     document.apiVersion !== kind.apiVersion ||
     document.kind !== kind.kind ||
     metadata.name !== name
   )
     fatal('At least one of apiVersion, kind and name was changed');
-  if ((metadata.namespace ?? found.namespace) !== found.namespace)
+  if ((metadata.namespace ?? info.namespace) !== info.namespace)
     fatal(
-      `the namespace from the provided object "${metadata.namespace}" does not match the namespace "${found.namespace}". You must pass '--namespace=${metadata.namespace}' to perform this operation.`,
+      `the namespace from the provided object "${metadata.namespace}" does not match the namespace "${info.namespace}". You must pass '--namespace=${metadata.namespace}' to perform this operation.`,
     );
-  const before = plain({ ...(yield* opened(shell, found, metadata.resourceVersion)) });
-  const after = plain(document);
+  const before = stripManagedFields({
+    ...(yield* fetchOriginalVersion(shell, info, metadata.resourceVersion)),
+  });
+  const after = stripManagedFields(document);
   if (isSameJson(before, after)) return shell.err('Edit cancelled, no changes made.\n');
-  const wanted = shell.isOn('save-config')
+  const desired = shell.getBool('save-config')
     ? { ...withLastApplied(after as unknown as KubeObject) }
     : after;
-  const heard = yield* attempt(shell, {
+  const response = yield* sendRequest(shell, {
     method: 'PATCH',
-    path: pathTo(shell, found, strictQuery(shell, 'kubectl-edit')),
-    headers: patchHeaders(kind),
-    body: patchFor(kind.type, before, wanted, before),
+    path: buildTargetPath(shell, info, buildValidatedWriteQuery(shell, 'kubectl-edit')),
+    headers: getPatchHeaders(kind),
+    body: createThreeWayMergePatch(kind.type, before, desired, before),
   });
-  if (heard.error === '') return printDone(shell, kind, heard.body as KubeObject, 'edited');
-  const what = `${resourceOf(kind)} "${name}"`;
-  if (heard.code !== 422) fatal(`${what} could not be patched: ${heard.error}`);
-  // The real one shows these at the top of the file, which it opens again.
-  const causes = ((heard.body as Status).details?.causes ?? []).map(
+  if (response.error === '') return printResult(shell, kind, response.body as KubeObject, 'edited');
+  const objectLabel = `${formatGroupResource(kind)} "${name}"`;
+  if (response.code !== 422) fatal(`${objectLabel} could not be patched: ${response.error}`);
+  // The real kubectl reopens the file with these causes at the top.
+  const causes = ((response.body as Status).details?.causes ?? []).map(
     ({ field, message }) => `\n* ${field}: ${message}`,
   );
-  fatal(`${what} is invalid${causes.join('')}`);
+  fatal(`${objectLabel} is invalid${causes.join('')}`);
 }
 
-const WRITERS: readonly Writer[] = [
+const COMMAND_SPECS: readonly ValidatedCommandSpec[] = [
   {
     name: 'patch',
-    about: 'Change some fields of an object',
+    description: 'Change some fields of an object',
     usage: 'TYPE NAME -p PATCH [--type=strategic|merge|json]',
     flags: {
       ...FILE_FLAGS,
-      ...WRITING_FLAGS,
+      ...WRITE_FLAGS,
       'patch,p': 'text',
       'patch-file': 'text',
       type: 'text',
       subresource: 'text',
     },
-    lacks: ['local'],
-    run: patch,
+    unmodeledFlags: ['local'],
+    run: runPatch,
   },
   {
     name: 'edit',
-    about: "Change an object in the page's editor",
+    description: "Change an object in the page's editor",
     usage: 'TYPE/NAME',
     flags: { 'field-manager': 'text', validate: 'optional', 'save-config': 'switch' },
-    lacks: ['filename', 'f', 'output', 'o', 'output-patch', 'subresource', 'show-managed-fields'],
-    run: edit,
+    unmodeledFlags: [
+      'filename',
+      'f',
+      'output',
+      'o',
+      'output-patch',
+      'subresource',
+      'show-managed-fields',
+    ],
+    run: runEdit,
   },
 ];
 
-export const EDIT_COMMANDS = WRITERS.map(checked);
+export const EDIT_COMMANDS = COMMAND_SPECS.map(withFlagValidation);

@@ -1,32 +1,47 @@
-import type { Ask } from '../../../kube/client/apiClient';
-import { compareQuantities, nanosOf } from '../../../kube/quantity';
+import type { RequestOptions } from '../../../kube/client/apiClient';
+import { compareQuantities, parseQuantityNanos } from '../../../kube/quantity';
 import type { KubeList, KubeObject, Status } from '../../../kube/types';
-import { labelsText } from '../../apiserver/kinds/columns';
+import { formatLabels } from '../../apiserver/kinds/columns';
 import type { Kind } from '../../apiserver/kinds/kind';
 import type { Table } from '../../apiserver/sim/table';
-import { type Fault, refusedWith } from '../sim/complaints';
-import { nameOf } from '../sim/errands';
-import type { Heard } from '../types';
-import { byText, goText, goType } from './goValues';
-import { Flaw, findAll, type JsonPath, parseField } from './jsonPath';
-import { ageAt, listOf, outputOf, printerOf, tableWriter } from './objectPrinters';
+import { createRequestError, type KubectlError } from '../sim/complaints';
+import { formatObjectName } from '../sim/errands';
+import type { RequestResult } from '../types';
+import { compareStrings, formatGoValue, getGoTypeName } from './goValues';
+import { evaluateJsonPath, type JsonPath, parseRelaxedJsonPath, TemplateError } from './jsonPath';
 import {
-  attempt,
-  changes,
+  createPrinter,
+  createTableWriter,
+  formatAgeSince,
+  parseOutputFlag,
+  toList,
+} from './objectPrinters';
+import {
   fatal,
   type KubectlCommand,
-  must,
+  nextWatchEvents,
   openWatch,
   type Program,
   type Shell,
+  sendRequest,
+  sendRequestOrFail,
 } from './program';
-import { FILE_FLAGS, OUTPUT_FLAGS, pathTo, type Target, targetsOf } from './resources';
+import {
+  buildTargetPath,
+  FILE_FLAGS,
+  OUTPUT_FLAGS,
+  type ResourceTarget,
+  resolveTargets,
+} from './resources';
 
-/** `kubectl get` (kubectl pkg/cmd/get). It knows no columns: it lines up the Tables that the server sends. */
+/**
+ * `kubectl get` (kubectl pkg/cmd/get). It has no column definitions of its own: it formats the
+ * Tables that the server sends.
+ */
 
-export const GET: KubectlCommand = {
+export const GET_COMMAND: KubectlCommand = {
   name: 'get',
-  about: 'List objects, or show some in full',
+  description: 'List objects, or show some in full',
   usage: '(TYPE[,TYPE…] [NAME…] | TYPE/NAME… | -f FILE) [-o wide|yaml|json|name|jsonpath=…] [-w]',
   flags: {
     ...FILE_FLAGS,
@@ -47,36 +62,36 @@ export const GET: KubectlCommand = {
     'watch-only': 'switch',
     'output-watch-events': 'switch',
   },
-  lacks: ['kustomize', 'k', 'server-print'],
-  run: get,
+  unmodeledFlags: ['kustomize', 'k', 'server-print'],
+  run: runGet,
 };
 
-const TABLES = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json';
+const TABLE_ACCEPT_HEADER = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json';
 
-/** An object, and its cells where a table has been asked for. */
+/** An object, with its cells if a Table was requested. */
 interface Row {
   readonly object: KubeObject;
   readonly cells?: Table['rows'][number]['cells'];
 }
 /** Rows of one kind. */
-interface Sheet {
+interface ResultTable {
   readonly kind: Kind;
   readonly columns?: Table['columnDefinitions'];
   readonly rows: readonly Row[];
 }
 
-function* get(shell: Shell): Program {
-  const { args, has, isOn, text } = shell;
-  if (has('raw')) return yield* raw(shell);
-  const [format] = outputOf(shell);
-  const isTable = format === '' || text('output') === 'wide';
+function* runGet(shell: Shell): Program {
+  const { args, hasFlag, getBool, getString } = shell;
+  if (hasFlag('raw')) return yield* getRaw(shell);
+  const [format] = parseOutputFlag(shell);
+  const isTable = format === '' || getString('output') === 'wide';
   const print =
     isTable || /^custom-columns(-file)?$/.test(format)
       ? null
-      : printerOf(shell, ['custom-columns', 'custom-columns-file', 'wide']);
-  const lines = print === null ? linesFor(shell, isTable) : null;
-  const isWatching = isOn('watch') || isOn('watch-only');
-  if (args.length === 0 && !has('filename')) {
+      : createPrinter(shell, ['custom-columns', 'custom-columns-file', 'wide']);
+  const printRows = print === null ? createTablePrinter(shell, isTable) : null;
+  const isWatching = getBool('watch') || getBool('watch-only');
+  if (args.length === 0 && !hasFlag('filename')) {
     shell.err(
       'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n\n',
     );
@@ -84,137 +99,153 @@ function* get(shell: Shell): Program {
       `Required resource not specified.\nUse "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).\nSee 'kubectl get -h' for help and examples`,
     );
   }
-  if (isOn('show-labels') && !isTable)
-    fatal(`--show-labels option cannot be used with ${text('output')} printer`);
-  if (isOn('output-watch-events') && !isWatching)
+  if (getBool('show-labels') && !isTable)
+    fatal(`--show-labels option cannot be used with ${getString('output')} printer`);
+  if (getBool('output-watch-events') && !isWatching)
     fatal('--output-watch-events option can only be used with --watch or --watch-only');
-  if (args.length > 0 && has('filename'))
+  if (args.length > 0 && hasFlag('filename'))
     fatal(
       'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
     );
   if (args[0] === '') fatal(`the server doesn't have a resource type ""`);
-  const targets = yield* targetsOf(shell);
-  if (targets.some(({ name }) => name !== '') && !has('filename')) {
-    if (text('field-selector') !== '')
+  const targets = yield* resolveTargets(shell);
+  if (targets.some(({ name }) => name !== '') && !hasFlag('filename')) {
+    if (getString('field-selector') !== '')
       fatal('name cannot be provided when a selector is specified');
-    if (isOn('all-namespaces') && targets.some(({ kind }) => kind.isNamespaced))
+    if (getBool('all-namespaces') && targets.some(({ kind }) => kind.isNamespaced))
       fatal('a resource cannot be retrieved by name across all namespaces');
   }
-  if (text('subresource') !== '' && targets.some(({ name }) => name === ''))
+  if (getString('subresource') !== '' && targets.some(({ name }) => name === ''))
     fatal('subresource cannot be used when bulk resources are specified');
 
   if (isWatching) {
     const [target, ...more] = targets;
     if (target === undefined || more.length > 0)
       return fatal(
-        areMixed(targets)
+        hasMultipleKinds(targets)
           ? 'you may only specify a single resource type'
           : `watch is only supported on individual resources and resource collections - ${targets.length} resources were found`,
       );
-    return yield* watch(shell, target, isTable, lines ?? documentsFor(shell, print ?? String));
+    return yield* runWatch(
+      shell,
+      target,
+      isTable,
+      printRows ?? createDocumentPrinter(shell, print ?? String),
+    );
   }
 
-  const sheets: Sheet[] = [];
+  const tables: ResultTable[] = [];
   let hasFailed = false;
   for (const target of targets) {
-    const read = yield* sheetOf(shell, target, isTable);
-    if ('rows' in read) {
-      const last = sheets.at(-1);
+    const result = yield* fetchTable(shell, target, isTable);
+    if ('rows' in result) {
+      const last = tables.at(-1);
       if (
-        last?.kind.resource === read.kind.resource &&
-        last.kind.apiVersion === read.kind.apiVersion
+        last?.kind.resource === result.kind.resource &&
+        last.kind.apiVersion === result.kind.apiVersion
       )
-        sheets[sheets.length - 1] = { ...last, rows: [...last.rows, ...read.rows] };
-      else sheets.push(read);
-    } else if (!isOn('ignore-not-found') || read.status?.reason !== 'NotFound') {
-      shell.fail(read);
+        tables[tables.length - 1] = { ...last, rows: [...last.rows, ...result.rows] };
+      else tables.push(result);
+    } else if (!getBool('ignore-not-found') || result.status?.reason !== 'NotFound') {
+      shell.fail(result);
       hasFailed = true;
     }
   }
-  const filled = sheets.filter(({ rows }) => rows.length > 0);
-  if (filled.length === 0 && isOn('ignore-not-found')) return;
+  const nonEmptyTables = tables.filter(({ rows }) => rows.length > 0);
+  if (nonEmptyTables.length === 0 && getBool('ignore-not-found')) return;
   if (print !== null) {
-    const rows = filled.flatMap((sheet) => sheet.rows);
-    const objects = sorted(shell, rows).map(({ object }) => object);
-    const isOne = targets.length === 1 && targets[0]?.name !== '';
-    for (const value of isOne ? objects : [listOf(objects)]) shell.out(print(value));
+    const rows = nonEmptyTables.flatMap((resultTable) => resultTable.rows);
+    const objects = sortRows(shell, rows).map(({ object }) => object);
+    const isSingleObject = targets.length === 1 && targets[0]?.name !== '';
+    for (const value of isSingleObject ? objects : [toList(objects)]) shell.out(print(value));
     return;
   }
-  if (!isTable && sheets[0] !== undefined) {
-    // Custom columns are one table for all kinds, with its heading even over nothing.
-    const rows = sorted(
+  if (!isTable && tables[0] !== undefined) {
+    // Custom columns form one table for all kinds, and the header is printed even without rows.
+    const rows = sortRows(
       shell,
-      filled.flatMap((sheet) => sheet.rows),
+      nonEmptyTables.flatMap((resultTable) => resultTable.rows),
     );
-    return shell.out(linesFor(shell, false)({ ...sheets[0], rows }));
+    return shell.out(createTablePrinter(shell, false)({ ...tables[0], rows }));
   }
-  if (sheets.length > 1 && text('sort-by') !== '') fatal(notSortable(text('sort-by')));
-  // Once a kind has had the column of namespaces, all that follow have it.
-  const isPlaced = (sheet: Sheet) =>
-    sheets.slice(0, sheets.indexOf(sheet) + 1).some(({ kind }) => kind.isNamespaced);
-  const texts = filled
-    .map((sheet) =>
-      linesFor(
+  if (tables.length > 1 && getString('sort-by') !== '')
+    fatal(formatSortFieldError(getString('sort-by')));
+  // Once one kind has a NAMESPACE column, all later kinds have it too.
+  const hasNamespaceColumn = (resultTable: ResultTable) =>
+    tables.slice(0, tables.indexOf(resultTable) + 1).some(({ kind }) => kind.isNamespaced);
+  const texts = nonEmptyTables
+    .map((resultTable) =>
+      createTablePrinter(
         shell,
         true,
-        areMixed(sheets),
+        hasMultipleKinds(tables),
       )({
-        ...sheet,
-        kind: { ...sheet.kind, isNamespaced: isPlaced(sheet) },
-        rows: sorted(shell, sheet.rows),
+        ...resultTable,
+        kind: { ...resultTable.kind, isNamespaced: hasNamespaceColumn(resultTable) },
+        rows: sortRows(shell, resultTable.rows),
       }),
     )
     .filter((table) => table !== '');
-  shell.out(texts.join(isOn('no-headers') ? '' : '\n'));
+  shell.out(texts.join(getBool('no-headers') ? '' : '\n'));
   if (texts.length > 0 || hasFailed) return;
-  const isWithin = targets.every(({ namespace }) => namespace !== undefined);
-  shell.err(`No resources found${isWithin ? ` in ${shell.namespace} namespace.` : ''}\n`);
+  const isNamespaceScoped = targets.every(({ namespace }) => namespace !== undefined);
+  shell.err(`No resources found${isNamespaceScoped ? ` in ${shell.namespace} namespace.` : ''}\n`);
 }
 
-function areMixed(all: readonly { readonly kind: Kind }[]): boolean {
-  return new Set(all.map(({ kind }) => nameOf(kind, ''))).size > 1;
+function hasMultipleKinds(items: readonly { readonly kind: Kind }[]): boolean {
+  return new Set(items.map(({ kind }) => formatObjectName(kind, ''))).size > 1;
 }
 
-function* raw(shell: Shell): Program {
-  const path = shell.text('raw');
-  if (shell.args.length > 0 || shell.has('filename'))
+function* getRaw(shell: Shell): Program {
+  const path = shell.getString('raw');
+  if (shell.args.length > 0 || shell.hasFlag('filename'))
     fatal('arguments may not be passed when --raw is specified');
-  if (shell.isOn('watch') || shell.isOn('watch-only') || shell.has('selector'))
+  if (shell.getBool('watch') || shell.getBool('watch-only') || shell.hasFlag('selector'))
     fatal(
       '--raw may not be specified with other flags that filter the server request or alter the output',
     );
-  if (shell.has('output')) fatal('--raw and --output are mutually exclusive');
+  if (shell.hasFlag('output')) fatal('--raw and --output are mutually exclusive');
   if (!path.startsWith('/'))
     fatal(`--raw must be a valid URL path: parse "${path}": invalid URI for request`);
-  const line = (value: unknown) => `${JSON.stringify(value)}\n`;
+  const toJsonLine = (value: unknown) => `${JSON.stringify(value)}\n`;
   if (!/[?&]watch=(?!false|0)|\/v\w+\/watch\//.test(path)) {
-    const body = yield* must<unknown>(shell, { method: 'GET', path });
-    return shell.out(typeof body === 'string' ? body : line(body));
+    const body = yield* sendRequestOrFail<unknown>(shell, { method: 'GET', path });
+    return shell.out(typeof body === 'string' ? body : toJsonLine(body));
   }
   yield* openWatch({ method: 'GET', path });
-  for (let said = yield* changes(); typeof said !== 'string'; said = yield* changes())
-    shell.out(said.map(line).join(''));
+  for (
+    let events = yield* nextWatchEvents();
+    typeof events !== 'string';
+    events = yield* nextWatchEvents()
+  )
+    shell.out(events.map(toJsonLine).join(''));
 }
 
-function askFor(shell: Shell, target: Target, isTable: boolean, ...query: string[]): Ask {
-  // Rows are sorted here, by fields that a table's metadata has not.
-  const whole = isTable && shell.text('sort-by') !== '' ? ['includeObject=Object'] : [];
-  const part = target.name === '' ? '' : encodeURIComponent(shell.text('subresource'));
-  const path = pathTo(shell, target, ...query, ...whole);
+function buildGetRequest(
+  shell: Shell,
+  target: ResourceTarget,
+  isTable: boolean,
+  ...query: string[]
+): RequestOptions {
+  // Sorting happens on the client and may need fields that a Table's row metadata lacks.
+  const includeObject =
+    isTable && shell.getString('sort-by') !== '' ? ['includeObject=Object'] : [];
+  const subresource = target.name === '' ? '' : encodeURIComponent(shell.getString('subresource'));
+  const path = buildTargetPath(shell, target, ...query, ...includeObject);
   return {
     method: 'GET',
-    path: part === '' ? path : path.replace(/\?|$/, (mark) => `/${part}${mark}`),
-    ...(isTable && { headers: { accept: TABLES } }),
+    path: subresource === '' ? path : path.replace(/\?|$/, (mark) => `/${subresource}${mark}`),
+    ...(isTable && { headers: { accept: TABLE_ACCEPT_HEADER } }),
   };
 }
 
-/** One object, or a list in its chunks. */
-function* sheetOf(
+/** Fetches one object, or a list chunk by chunk. */
+function* fetchTable(
   shell: Shell,
-  target: Target,
+  target: ResourceTarget,
   isTable: boolean,
-): Program<(Sheet & { readonly version: string }) | Fault> {
-  const size = shell.text('chunk-size', '500');
+): Program<(ResultTable & { readonly version: string }) | KubectlError> {
+  const size = shell.getString('chunk-size', '500');
   if (!/^-?\d+$/.test(size))
     fatal(
       `invalid argument "${size}" for "--chunk-size" flag: strconv.ParseInt: parsing "${size}": invalid syntax\nSee 'kubectl get --help' for usage.`,
@@ -222,23 +253,26 @@ function* sheetOf(
   const limit = target.name === '' && Number(size) > 0 ? [`limit=${size}`] : [];
   let rows: readonly Row[] = [];
   for (let next: string[] = []; ; ) {
-    const heard = yield* attempt(shell, askFor(shell, target, isTable, ...next, ...limit));
-    if (heard.error !== '') return refusalOf(shell, target, heard);
-    const { metadata } = heard.body as KubeList;
-    const sheet = sheetIn(target.kind, heard.body, target.name === '');
-    rows = [...rows, ...sheet.rows];
+    const response = yield* sendRequest(
+      shell,
+      buildGetRequest(shell, target, isTable, ...next, ...limit),
+    );
+    if (response.error !== '') return enhanceListError(shell, target, response);
+    const { metadata } = response.body as KubeList;
+    const resultTable = toResultTable(target.kind, response.body, target.name === '');
+    rows = [...rows, ...resultTable.rows];
     if (metadata.continue) next = [`continue=${encodeURIComponent(metadata.continue)}`];
-    else return { ...sheet, rows, version: metadata.resourceVersion ?? '' };
+    else return { ...resultTable, rows, version: metadata.resourceVersion ?? '' };
   }
 }
 
-function sheetIn(kind: Kind, body: unknown, isList: boolean): Sheet {
+function toResultTable(kind: Kind, body: unknown, isList: boolean): ResultTable {
   const { columnDefinitions: columns, rows, apiVersion } = body as Table;
   if (apiVersion === 'meta.k8s.io/v1' && columns) return { kind, columns, rows: rows as Row[] };
-  // The items of a list do not say what they are.
+  // List items have no apiVersion or kind.
   const objects = isList
-    ? (body as KubeList).items.map((one) => ({
-        ...one,
+    ? (body as KubeList).items.map((item) => ({
+        ...item,
         apiVersion: kind.apiVersion,
         kind: kind.kind,
       }))
@@ -246,50 +280,69 @@ function sheetIn(kind: Kind, body: unknown, isList: boolean): Sheet {
   return { kind, rows: objects.map((object) => ({ object })) };
 }
 
-/** Of a list, kubectl says what it has asked for (cli-runtime resource.EnhanceListError). */
-function refusalOf({ text }: Shell, { kind, name }: Target, heard: Heard): Fault {
-  const fault = refusedWith(heard);
-  if (name !== '' || (heard.code !== 400 && heard.code !== 404)) return fault;
-  const what = `"${kind.apiVersion.includes('/') ? '' : '/'}${kind.apiVersion}, Resource=${kind.resource}"`;
-  const [labels, fields] = [text('selector'), text('field-selector')];
+/**
+ * For a list, kubectl adds what it requested to the error (cli-runtime resource.EnhanceListError).
+ */
+function enhanceListError(
+  { getString }: Shell,
+  { kind, name }: ResourceTarget,
+  response: RequestResult,
+): KubectlError {
+  const error = createRequestError(response);
+  if (name !== '' || (response.code !== 400 && response.code !== 404)) return error;
+  const resourceLabel = `"${kind.apiVersion.includes('/') ? '' : '/'}${kind.apiVersion}, Resource=${kind.resource}"`;
+  const [labels, fields] = [getString('selector'), getString('field-selector')];
   const context =
     labels + fields === ''
-      ? `Unable to list ${what}`
-      : `Unable to find ${what} that match label selector ${JSON.stringify(labels)}, field selector ${JSON.stringify(fields)}`;
-  return { ...fault, context };
+      ? `Unable to list ${resourceLabel}`
+      : `Unable to find ${resourceLabel} that match label selector ${JSON.stringify(labels)}, field selector ${JSON.stringify(fields)}`;
+  return { ...error, context };
 }
 
-/** Prints rows as they come; `event` = what has happened to them, where that is to be shown. */
-type Show = (sheet: Sheet, event?: string) => string;
+/** Formats rows as they arrive. `event` is the watch event type, if it should be shown. */
+type RowPrinter = (resultTable: ResultTable, event?: string) => string;
 
-function* watch(shell: Shell, target: Target, isTable: boolean, show: Show): Program {
-  if (shell.text('sort-by') !== '')
+function* runWatch(
+  shell: Shell,
+  target: ResourceTarget,
+  isTable: boolean,
+  printRows: RowPrinter,
+): Program {
+  if (shell.getString('sort-by') !== '')
     shell.err(
-      shell.isOn('watch-only')
+      shell.getBool('watch-only')
         ? 'warning: --watch-only requested, --sort-by will be ignored\n'
         : 'warning: --watch requested, --sort-by will be ignored for watch events\n',
     );
-  const first = yield* sheetOf(shell, target, isTable);
+  const first = yield* fetchTable(shell, target, isTable);
   if (!('rows' in first)) return fatal(first);
-  const event = (type: string) => (shell.isOn('output-watch-events') ? type : undefined);
-  if (!shell.isOn('watch-only'))
-    shell.out(show({ ...first, rows: sorted(shell, first.rows) }, event('ADDED')));
-  // One object's version may be long forgotten: its watch begins anywhere, with the object as it is.
-  let isKnown = target.name !== '';
-  const query = isKnown
+  const getEventLabel = (type: string) => (shell.getBool('output-watch-events') ? type : undefined);
+  if (!shell.getBool('watch-only'))
+    shell.out(printRows({ ...first, rows: sortRows(shell, first.rows) }, getEventLabel('ADDED')));
+  // A single object's resourceVersion may be compacted, so its watch starts at any version and
+  // first repeats the current object.
+  let skipsInitialEvent = target.name !== '';
+  const query = skipsInitialEvent
     ? [`fieldSelector=${encodeURIComponent(`metadata.name=${target.name}`)}`, 'resourceVersion=0']
     : [`resourceVersion=${first.version}`];
-  yield* openWatch(askFor(shell, { ...target, name: '' }, isTable, ...query, 'watch=true'));
-  for (let said = yield* changes(); typeof said !== 'string'; said = yield* changes())
-    for (const { type, object } of said) {
+  yield* openWatch(
+    buildGetRequest(shell, { ...target, name: '' }, isTable, ...query, 'watch=true'),
+  );
+  for (
+    let events = yield* nextWatchEvents();
+    typeof events !== 'string';
+    events = yield* nextWatchEvents()
+  )
+    for (const { type, object } of events) {
       if (type === 'ERROR') fatal({ context: '', status: object as unknown as Status, text: '' });
-      if (!isKnown) shell.out(show(sheetIn(target.kind, object, false), event(type)));
-      isKnown = false;
+      if (!skipsInitialEvent)
+        shell.out(printRows(toResultTable(target.kind, object, false), getEventLabel(type)));
+      skipsInitialEvent = false;
     }
 }
 
-function documentsFor(shell: Shell, print: (value: object) => string): Show {
-  const format = shell.text('output');
+function createDocumentPrinter(shell: Shell, print: (value: object) => string): RowPrinter {
+  const format = shell.getString('output');
   let count = 0;
   return ({ rows }, type) =>
     rows
@@ -302,41 +355,53 @@ function documentsFor(shell: Shell, print: (value: object) => string): Show {
       .join('');
 }
 
-/** A table with one heading, however many rows follow. */
-function linesFor(shell: Shell, isTable: boolean, hasKinds = false): Show {
-  const columns = isTable ? null : customColumns(shell);
-  const write = tableWriter();
-  let isHeaded = shell.isOn('no-headers');
-  return (sheet, event) => {
-    if (isTable && sheet.rows.length === 0) return '';
-    const all = columns ?? serverColumns(shell, sheet, hasKinds || shell.isOn('show-kind'));
-    const shown: Column[] = event && isTable ? [['EVENT', () => event.padEnd(8)], ...all] : all;
-    const heading = isHeaded ? [] : [shown.map(([name]) => name)];
-    isHeaded = true;
-    return write([...heading, ...sheet.rows.map((row) => shown.map(([, cell]) => cell(row)))]);
+/** Creates a printer that prints the header only once, however many rows follow. */
+function createTablePrinter(shell: Shell, isTable: boolean, hasKinds = false): RowPrinter {
+  const columns = isTable ? null : parseCustomColumns(shell);
+  const write = createTableWriter();
+  let isHeaderDone = shell.getBool('no-headers');
+  return (resultTable, event) => {
+    if (isTable && resultTable.rows.length === 0) return '';
+    const baseColumns =
+      columns ?? getServerColumns(shell, resultTable, hasKinds || shell.getBool('show-kind'));
+    const visibleColumns: Column[] =
+      event && isTable ? [['EVENT', () => event.padEnd(8)], ...baseColumns] : baseColumns;
+    const heading = isHeaderDone ? [] : [visibleColumns.map(([name]) => name)];
+    isHeaderDone = true;
+    return write([
+      ...heading,
+      ...resultTable.rows.map((row) => visibleColumns.map(([, cell]) => cell(row))),
+    ]);
   };
 }
 
 type Column = readonly [heading: string, cell: (row: Row) => string];
 
-function serverColumns(shell: Shell, { kind, columns }: Sheet, hasKind: boolean): Column[] {
-  const named = (name: string) => (hasKind ? nameOf(kind, name) : name);
-  const own = columns?.flatMap(({ name, format, priority }, i): Column[] => {
-    const cell = ({ cells }: Row) => goText(cells?.[i] ?? '').replace(/[\f\n\r].*/s, '...');
-    if (priority > 0 && shell.text('output') !== 'wide') return [];
-    return [[name.toUpperCase(), format === 'name' ? (row) => named(cell(row)) : cell]];
+function getServerColumns(
+  shell: Shell,
+  { kind, columns }: ResultTable,
+  hasKind: boolean,
+): Column[] {
+  const formatName = (name: string) => (hasKind ? formatObjectName(kind, name) : name);
+  const tableColumns = columns?.flatMap(({ name, format, priority }, i): Column[] => {
+    const cell = ({ cells }: Row) => formatGoValue(cells?.[i] ?? '').replace(/[\f\n\r].*/s, '...');
+    if (priority > 0 && shell.getString('output') !== 'wide') return [];
+    return [[name.toUpperCase(), format === 'name' ? (row) => formatName(cell(row)) : cell]];
   });
-  const labels = shell.list('label-columns').flatMap((given) => given.split(','));
-  const maybe = (isShown: boolean, column: Column) => (isShown ? [column] : []);
+  const labels = shell.getStrings('label-columns').flatMap((arg) => arg.split(','));
+  const includeIf = (isShown: boolean, column: Column) => (isShown ? [column] : []);
   return [
-    ...maybe(shell.isOn('all-namespaces') && kind.isNamespaced, [
+    ...includeIf(shell.getBool('all-namespaces') && kind.isNamespaced, [
       'NAMESPACE',
       ({ object }) => object.metadata.namespace ?? '',
     ]),
-    // An answer that is no table.
-    ...(own ?? [
-      ['NAME', ({ object }: Row) => named(object.metadata.name)] as const,
-      ['AGE', ({ object }: Row) => ageAt(shell, object.metadata.creationTimestamp)] as const,
+    // Fallback columns for a response that is not a Table.
+    ...(tableColumns ?? [
+      ['NAME', ({ object }: Row) => formatName(object.metadata.name)] as const,
+      [
+        'AGE',
+        ({ object }: Row) => formatAgeSince(shell, object.metadata.creationTimestamp),
+      ] as const,
     ]),
     ...labels.map(
       (key): Column => [
@@ -344,15 +409,15 @@ function serverColumns(shell: Shell, { kind, columns }: Sheet, hasKind: boolean)
         ({ object }) => new Map(Object.entries(object.metadata.labels ?? {})).get(key) ?? '',
       ],
     ),
-    ...maybe(shell.isOn('show-labels'), [
+    ...includeIf(shell.getBool('show-labels'), [
       'LABELS',
-      ({ object }) => labelsText(object.metadata.labels),
+      ({ object }) => formatLabels(object.metadata.labels),
     ]),
   ];
 }
 
-function customColumns(shell: Shell): Column[] {
-  const [format, spec] = outputOf(shell);
+function parseCustomColumns(shell: Shell): Column[] {
+  const [format, spec] = parseOutputFlag(shell);
   if (spec === '') fatal('custom-columns format specified but no custom columns given');
   const [headings = [], fields = []] = spec.split('\n').map((line) => line.trim().split(/\s+/));
   if (format.endsWith('file') && headings.length !== fields.length)
@@ -366,42 +431,47 @@ function customColumns(shell: Shell): Column[] {
     const [, heading = '', field = ''] =
       /^([^:]*):(.*)$/s.exec(part) ??
       fatal(`unexpected custom-columns spec: ${part}, expected <header>:<json-path-expr>`);
-    const path = sound(parseField(field));
-    const cell = ({ object }: Row) => valuesAt(path, object).map(goText);
+    const path = unwrapOrFail(parseRelaxedJsonPath(field));
+    const cell = ({ object }: Row) => findValues(path, object).map(formatGoValue);
     return [heading, (row) => (cell(row).length === 0 ? '<none>' : cell(row).join(','))];
   });
 }
 
-function sound<T>(result: T | Flaw): T {
-  return result instanceof Flaw ? fatal(result.text) : result;
+function unwrapOrFail<T>(result: T | TemplateError): T {
+  return result instanceof TemplateError ? fatal(result.text) : result;
 }
 
-function valuesAt(path: JsonPath, object: KubeObject): unknown[] {
-  return sound(findAll(path, object)).flat();
+function findValues(path: JsonPath, object: KubeObject): unknown[] {
+  return unwrapOrFail(evaluateJsonPath(path, object)).flat();
 }
 
-function sorted(shell: Shell, rows: readonly Row[]): readonly Row[] {
-  const field = shell.text('sort-by');
+function sortRows(shell: Shell, rows: readonly Row[]): readonly Row[] {
+  const field = shell.getString('sort-by');
   if (field === '' || rows.length === 0) return rows;
-  const path = sound(parseField(field));
-  const keyed = rows.map((row) => ({ row, key: valuesAt(path, row.object)[0] }));
+  const path = unwrapOrFail(parseRelaxedJsonPath(field));
+  const keyed = rows.map((row) => ({ row, key: findValues(path, row.object)[0] }));
   if (keyed.every(({ key }) => key === undefined))
-    // Of a table, kubectl then says that there is nothing.
-    return rows[0]?.cells ? [] : fatal(notSortable(field));
-  return keyed.sort((a, b) => byValue(a.key, b.key)).map(({ row }) => row);
+    // For a Table, kubectl then reports that no resources were found.
+    return rows[0]?.cells ? [] : fatal(formatSortFieldError(field));
+  return keyed.sort((a, b) => compareSortKeys(a.key, b.key)).map(({ row }) => row);
 }
 
-function notSortable(field: string): string {
+function formatSortFieldError(field: string): string {
   const path = `{.${field.replace(/^\{?\.?|\}$/g, '')}}`;
   return `couldn't find any field with path ${JSON.stringify(path)} in the list of objects`;
 }
 
-/** What has no value comes first; texts go as quantities where both are, else with their digits as numbers. */
-function byValue(a: unknown, b: unknown): number {
+/**
+ * Missing values sort first. Strings compare as quantities if both are, and otherwise in natural
+ * order.
+ */
+function compareSortKeys(a: unknown, b: unknown): number {
   if (a == null || b == null) return Number(a != null) - Number(b != null);
   if (typeof a === 'number' && typeof b === 'number') return a - b;
-  if (typeof a !== 'string' || typeof b !== 'string') return fatal(`unsortable type: ${goType(a)}`);
-  if (nanosOf(a) !== null && nanosOf(b) !== null) return compareQuantities(a, b);
-  const padded = (text: string) => text.replace(/\d+/g, (digits) => digits.padStart(24, '0'));
-  return byText(padded(a), padded(b));
+  if (typeof a !== 'string' || typeof b !== 'string')
+    return fatal(`unsortable type: ${getGoTypeName(a)}`);
+  if (parseQuantityNanos(a) !== null && parseQuantityNanos(b) !== null)
+    return compareQuantities(a, b);
+  const padDigits = (text: string) => text.replace(/\d+/g, (digits) => digits.padStart(24, '0'));
+  return compareStrings(padDigits(a), padDigits(b));
 }

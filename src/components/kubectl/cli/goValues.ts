@@ -1,65 +1,68 @@
-import { isFields } from '../../apiserver/sim/patching';
+import { isJsonObject } from '../../apiserver/sim/patching';
 
-/** JSON as Go's libraries write it: `fmt`, `encoding/json`, and the YAML of sigs.k8s.io/yaml. */
+/** Formats JSON values as Go's libraries do: `fmt`, `encoding/json`, and sigs.k8s.io/yaml. */
 
-export const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+export const compareStrings = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
-/** Go writes a map by its sorted keys. */
-export function entriesOf(value: object, order = byText): [string, unknown][] {
+/** Go prints maps in key order. */
+export function getSortedEntries(value: object, compare = compareStrings): [string, unknown][] {
   return Object.entries(value)
-    .filter(([, one]) => one !== undefined)
-    .sort(([a], [b]) => order(a, b));
+    .filter(([, item]) => item !== undefined)
+    .sort(([a], [b]) => compare(a, b));
 }
 
-/** `%v`: `map[a:1 b:[x y]]`. */
-export function goText(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(goText).join(' ')}]`;
-  if (!isFields(value)) return String(value ?? '<nil>');
-  const pairs = entriesOf(value).map(([key, one]) => `${key}:${goText(one)}`);
+/** Go's `%v`: `map[a:1 b:[x y]]`. */
+export function formatGoValue(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatGoValue).join(' ')}]`;
+  if (!isJsonObject(value)) return String(value ?? '<nil>');
+  const pairs = getSortedEntries(value).map(([key, item]) => `${key}:${formatGoValue(item)}`);
   return `map[${pairs.join(' ')}]`;
 }
 
-/** `%#v`. */
-export function goSyntax(value: unknown): string {
-  if (Array.isArray(value)) return `[]interface {}{${value.map(goSyntax).join(', ')}}`;
-  if (!isFields(value)) return value == null ? 'interface {}(nil)' : JSON.stringify(value);
-  const pairs = entriesOf(value).map(([key, one]) => `${JSON.stringify(key)}:${goSyntax(one)}`);
+/** Go's `%#v`. */
+export function formatGoSyntax(value: unknown): string {
+  if (Array.isArray(value)) return `[]interface {}{${value.map(formatGoSyntax).join(', ')}}`;
+  if (!isJsonObject(value)) return value == null ? 'interface {}(nil)' : JSON.stringify(value);
+  const pairs = getSortedEntries(value).map(
+    ([key, item]) => `${JSON.stringify(key)}:${formatGoSyntax(item)}`,
+  );
   return `map[string]interface {}{${pairs.join(', ')}}`;
 }
 
-/** `%T`. */
-export function goType(value: unknown): string {
+/** Go's `%T`. */
+export function getGoTypeName(value: unknown): string {
   if (Array.isArray(value)) return '[]interface {}';
-  if (isFields(value)) return 'map[string]interface {}';
+  if (isJsonObject(value)) return 'map[string]interface {}';
   if (typeof value === 'number') return Number.isInteger(value) ? 'int64' : 'float64';
   return typeof value === 'boolean' ? 'bool' : value == null ? '<nil>' : 'string';
 }
 
-const hex = (char: string, digits: number) =>
+const toHex = (char: string, digits: number) =>
   (char.codePointAt(0) ?? 0).toString(16).padStart(digits, '0');
 
-/** Not by `JSON.stringify` alone, which puts keys that are numbers first. `step` '' = in one line. */
-export function goJson(value: unknown, step = '', indent = ''): string {
+/** `JSON.stringify` alone would put numeric keys first. An empty `indentUnit` prints one line. */
+export function formatGoJson(value: unknown, indentUnit = '', indent = ''): string {
   if (typeof value !== 'object' || value === null)
-    return JSON.stringify(value ?? null).replace(/[<>&\u2028\u2029]/g, (c) => `\\u${hex(c, 4)}`);
-  const inner = indent + step;
+    return JSON.stringify(value ?? null).replace(/[<>&\u2028\u2029]/g, (c) => `\\u${toHex(c, 4)}`);
+  const inner = indent + indentUnit;
   const [open, close] = Array.isArray(value) ? '[]' : '{}';
   const parts = Array.isArray(value)
-    ? value.map((one) => goJson(one, step, inner))
-    : entriesOf(value).map(
-        ([key, one]) => `${goJson(key)}:${step && ' '}${goJson(one, step, inner)}`,
+    ? value.map((item) => formatGoJson(item, indentUnit, inner))
+    : getSortedEntries(value).map(
+        ([key, item]) =>
+          `${formatGoJson(key)}:${indentUnit && ' '}${formatGoJson(item, indentUnit, inner)}`,
       );
-  if (step === '' || parts.length === 0) return `${open}${parts.join(',')}${close}`;
+  if (indentUnit === '' || parts.length === 0) return `${open}${parts.join(',')}${close}`;
   return `${open}\n${inner}${parts.join(`,\n${inner}`)}\n${indent}${close}`;
 }
 
-/** The text between the quotes of a Go string; null = it is none. */
-export function unquoted(inner: string): string | null {
+/** Decodes the text between the quotes of a Go string literal; null if it is invalid. */
+export function unquoteGoString(inner: string): string | null {
   try {
     return JSON.parse(
-      `"${inner.replace(/\\x(..)|\\.|["\t]/g, (all, code?: string) => {
+      `"${inner.replace(/\\x(..)|\\.|["\t]/g, (match, code?: string) => {
         if (code !== undefined) return `\\u00${code}`;
-        return { "\\'": "'", '"': '\\"', '\t': '\\t' }[all] ?? all;
+        return { "\\'": "'", '"': '\\"', '\t': '\\t' }[match] ?? match;
       })}"`,
     );
   } catch {
@@ -67,9 +70,12 @@ export function unquoted(inner: string): string | null {
   }
 }
 
-/** The `yaml` package chooses other quotes, folds elsewhere and sorts otherwise; people compare these texts by eye. */
-export function goYaml(value: unknown): string {
-  return `${isBlock(value) ? block(value, 0) : scalar(value, 0, 2)}\n`;
+/**
+ * Written by hand because the `yaml` package quotes, folds and sorts differently, and people
+ * compare this output with real kubectl's.
+ */
+export function formatGoYaml(value: unknown): string {
+  return `${isBlock(value) ? formatYamlBlock(value, 0) : formatYamlScalar(value, 0, 2)}\n`;
 }
 
 function isBlock(value: unknown): value is object {
@@ -78,41 +84,45 @@ function isBlock(value: unknown): value is object {
   );
 }
 
-/** Its first line has no indentation: it may stand behind a dash. */
-function block(value: object, indent: number): string {
-  const [here, inner] = [`\n${' '.repeat(indent)}`, indent + 2];
+/** The first line is not indented, because it may follow a dash. */
+function formatYamlBlock(value: object, indent: number): string {
+  const [newline, inner] = [`\n${' '.repeat(indent)}`, indent + 2];
   if (Array.isArray(value))
     return value
-      .map((one) => `- ${isBlock(one) ? block(one, inner) : scalar(one, inner, inner)}`)
-      .join(here);
-  return entriesOf(value, byKey)
-    .map(([name, one]) => {
-      const key = name.includes('\n') ? JSON.stringify(name) : scalar(name, -Infinity, 0);
+      .map(
+        (item) =>
+          `- ${isBlock(item) ? formatYamlBlock(item, inner) : formatYamlScalar(item, inner, inner)}`,
+      )
+      .join(newline);
+  return getSortedEntries(value, compareYamlKeys)
+    .map(([name, item]) => {
+      const key = name.includes('\n') ? JSON.stringify(name) : formatYamlScalar(name, -Infinity, 0);
       if (name.length > 128)
-        return `? ${key}${here}: ${isBlock(one) ? block(one, inner) : scalar(one, inner, inner)}`;
-      if (!isBlock(one)) return `${key}: ${scalar(one, indent + key.length + 2, inner)}`;
-      return Array.isArray(one)
-        ? `${key}:${here}${block(one, indent)}`
-        : `${key}:${here}  ${block(one, inner)}`;
+        return `? ${key}${newline}: ${isBlock(item) ? formatYamlBlock(item, inner) : formatYamlScalar(item, inner, inner)}`;
+      if (!isBlock(item))
+        return `${key}: ${formatYamlScalar(item, indent + key.length + 2, inner)}`;
+      return Array.isArray(item)
+        ? `${key}:${newline}${formatYamlBlock(item, indent)}`
+        : `${key}:${newline}  ${formatYamlBlock(item, inner)}`;
     })
-    .join(here);
+    .join(newline);
 }
 
-/** Where two keys first differ, what is no letter comes first, and digits count as numbers. */
-function byKey(a: string, b: string): number {
+/** At the first difference, non-letters sort first and digit runs compare as numbers. */
+function compareYamlKeys(a: string, b: string): number {
   let i = 0;
   while (i < a.length && a[i] === b[i]) i += 1;
   const [x, y] = [a[i], b[i]];
   if (x === undefined || y === undefined) return a.length - b.length;
   const letters = Number(/\p{L}/u.test(x)) - Number(/\p{L}/u.test(y));
-  if (letters !== 0 || /\p{L}/u.test(x)) return letters || byText(x, y);
+  if (letters !== 0 || /\p{L}/u.test(x)) return letters || compareStrings(x, y);
   const lead = /[1-9]0*$/.test(a.slice(0, i)) ? '1' : '0';
   const [m = '', n = ''] = [a, b].map((key) => /^\d*/.exec(key.slice(i))?.[0]);
-  return Number(lead + m) - Number(lead + n) || m.length - n.length || byText(x, y);
+  return Number(lead + m) - Number(lead + n) || m.length - n.length || compareStrings(x, y);
 }
 
-/** What YAML 1.1 would read as something else than a text. */
-const OTHER_TYPES = [
+/** Strings that YAML 1.1 would parse as another type. */
+const NON_STRING_PATTERNS = [
   /^(|~|null|Null|NULL|[yYnN]|yes|Yes|YES|no|No|NO|on|On|ON|off|Off|OFF|true|True|TRUE|false|False|FALSE)$/,
   /^[-+]?((\.\d+|\d[\d_]*(\.[\d_]*)?)([eE][-+]?\d+)?|0[xX][\da-fA-F_]+|0[oO][0-7_]+|0[bB][01_]+)$/,
   /^([-+]?\.(inf|Inf|INF)|\.(nan|NaN|NAN)|[-+]?\d[\d_]*(:[0-5]?\d)+(\.[\d_]*)?)$/,
@@ -125,47 +135,49 @@ const ESCAPES: Readonly<Record<string, string>> = {
   ...{ '\r': 'r', '\x1b': 'e', '"': '"', '\\': '\\' },
 };
 
-/** It begins at `column`, and its further lines at `indent`. */
-function scalar(value: unknown, column: number, indent: number): string {
+/** The scalar starts at `column`, and continuation lines at `indent`. */
+function formatYamlScalar(value: unknown, column: number, indent: number): string {
   if (typeof value !== 'string') return JSON.stringify(value ?? null);
-  const isLines = value.includes('\n');
+  const isMultiline = value.includes('\n');
   if (
     UNPRINTABLE.test(value) ||
-    (isLines ? / (\n|$)/.test(value) : OTHER_TYPES.some((form) => form.test(value)))
+    (isMultiline
+      ? / (\n|$)/.test(value)
+      : NON_STRING_PATTERNS.some((pattern) => pattern.test(value)))
   )
-    return folded(`"${[...value].map(escaped).join('')}"`, column, indent);
-  if (!isLines)
-    return folded(
+    return foldLines(`"${[...value].map(escapeChar).join('')}"`, column, indent);
+  if (!isMultiline)
+    return foldLines(
       NOT_PLAIN.test(value) ? `'${value.replaceAll("'", "''")}'` : value,
       column,
       indent,
     );
-  const end = /(^|\n)\n$/.test(value) ? '+' : value.endsWith('\n') ? '' : '-';
+  const chomping = /(^|\n)\n$/.test(value) ? '+' : value.endsWith('\n') ? '' : '-';
   const lines = value.replace(/\n$/, '').split('\n');
   const body = lines.map((line) => (line === '' ? '' : ' '.repeat(indent) + line));
-  return [`|${/^[ \n]/.test(value) ? '2' : ''}${end}`, ...body].join('\n');
+  return [`|${/^[ \n]/.test(value) ? '2' : ''}${chomping}`, ...body].join('\n');
 }
 
-function escaped(char: string): string {
+function escapeChar(char: string): string {
   if (Object.hasOwn(ESCAPES, char)) return `\\${ESCAPES[char]}`;
   if (!UNPRINTABLE.test(char)) return char;
   const [letter, digits] = char.length > 1 ? ['U', 8] : char > '\xff' ? ['u', 4] : ['x', 2];
-  return `\\${letter}${hex(char, digits).toUpperCase()}`;
+  return `\\${letter}${toHex(char, digits).toUpperCase()}`;
 }
 
-/** A line ends at the first space behind column 80. */
-function folded(text: string, column: number, indent: number): string {
+/** Breaks lines at the first space after column 80. */
+function foldLines(text: string, column: number, indent: number): string {
   if (column + text.length <= 80) return text;
-  const edge = /^["']/.test(text) ? 1 : 0;
-  let at = column;
+  const quoteWidth = /^["']/.test(text) ? 1 : 0;
+  let currentColumn = column;
   return text.replace(/[^ ]+| /g, (part, i: number) => {
     const isDouble = text[i + 1] === ' ';
-    const isInside = i > edge && i < text.length - 1 - edge && text[i - 1] !== ' ';
-    if (part !== ' ' || at <= 80 || !isInside || (isDouble && text[0] !== '"')) {
-      at += part.length;
+    const isInside = i > quoteWidth && i < text.length - 1 - quoteWidth && text[i - 1] !== ' ';
+    if (part !== ' ' || currentColumn <= 80 || !isInside || (isDouble && text[0] !== '"')) {
+      currentColumn += part.length;
       return part;
     }
-    at = indent + Number(isDouble);
+    currentColumn = indent + Number(isDouble);
     return `\n${' '.repeat(indent)}${isDouble ? '\\' : ''}`;
   });
 }

@@ -1,41 +1,44 @@
 import { APPLY_COMMANDS } from './applyCommands';
 import { AUTH_COMMANDS } from './authCommands';
 import { CONTAINER_COMMANDS } from './containerCommands';
-import { ACCESS_GENERATORS } from './createAccess';
+import { CREATE_ACCESS_COMMANDS } from './createAccess';
 import { CREATE_COMMANDS } from './createCommands';
 import { DELETE_COMMAND } from './deleteCommand';
 import { DESCRIBE_COMMANDS } from './describe/describeCommand';
 import { EDIT_COMMANDS } from './editCommands';
-import { GET } from './getCommand';
-import { MARK_COMMANDS } from './markCommands';
+import { GET_COMMAND } from './getCommand';
+import { LABEL_AND_NODE_COMMANDS } from './markCommands';
 import type { KubectlCommand } from './program';
 import { ROLLOUT_COMMANDS } from './rolloutCommands';
 import { RUN_COMMANDS } from './runCommands';
-import { SERVER_FACTS } from './serverFacts';
+import { CLUSTER_COMMANDS } from './serverFacts';
 import { SET_COMMANDS } from './setCommands';
-import { WAIT } from './waitCommand';
+import { WAIT_COMMAND } from './waitCommand';
 
-/** All commands of kubectl that are there, as `kubectl help` lists them. A new one is a record in its file's list. */
+/**
+ * All supported kubectl commands, in the order of `kubectl help`. To add one, add it to the list in
+ * its own file.
+ */
 export const KUBECTL_COMMANDS: readonly KubectlCommand[] = [
-  GET,
+  GET_COMMAND,
   ...DESCRIBE_COMMANDS,
   ...APPLY_COMMANDS,
   ...EDIT_COMMANDS,
   DELETE_COMMAND,
   ...RUN_COMMANDS,
   ...CREATE_COMMANDS,
-  ...ACCESS_GENERATORS,
+  ...CREATE_ACCESS_COMMANDS,
   ...SET_COMMANDS,
   ...ROLLOUT_COMMANDS,
-  ...MARK_COMMANDS,
-  WAIT,
+  ...LABEL_AND_NODE_COMMANDS,
+  WAIT_COMMAND,
   ...AUTH_COMMANDS,
   ...CONTAINER_COMMANDS,
-  ...SERVER_FACTS,
+  ...CLUSTER_COMMANDS,
 ];
 
-/** Real commands that are not modelled, each with what to do instead; '' = nothing. */
-export const LEFT_OUT: Readonly<Record<string, string>> = {
+/** Real commands that are not modeled, each with an alternative to suggest, or ''. */
+export const UNMODELED_COMMANDS: Readonly<Record<string, string>> = {
   cp: 'its containers have no files',
   debug: 'its containers run no shell',
   proxy: 'try kubectl get --raw PATH',

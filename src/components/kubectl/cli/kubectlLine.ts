@@ -1,32 +1,35 @@
-import type { Ask } from '../../../kube/client/apiClient';
-import { nearest } from '../../suggest';
-import { type Fault, ownWords, printComplaints } from '../sim/complaints';
-import { spoken } from '../speaker';
-import { KUBECTL_COMMANDS, LEFT_OUT } from './kubectlCommands';
+import type { RequestOptions } from '../../../kube/client/apiClient';
+import { findClosestMatch } from '../../suggest';
+import { createClientError, formatErrors, type KubectlError } from '../sim/complaints';
+import { withIdentity } from '../speaker';
+import { KUBECTL_COMMANDS, UNMODELED_COMMANDS } from './kubectlCommands';
 import {
-  CONTEXT_NAMESPACE,
-  Fatal,
-  type Flags,
+  CONTEXT_NAMESPACE_FILE,
+  FatalError,
+  type FlagSpecs,
+  failNotModeled,
   fatal,
   type KubectlCommand,
-  notModelled,
   type Program,
   type Shell,
 } from './program';
 
-/** The words behind `kubectl`: which command they mean, its flags (as pflag reads them), and how it ends. */
+/**
+ * Runs a kubectl command line: finds the command, parses its flags as pflag does, and determines
+ * the exit code.
+ */
 
-/** Where a program of the console runs. */
-export type Machine = Pick<Shell, 'now' | 'out' | 'err' | 'read' | 'write' | 'files'>;
+/** The clock, output streams and files that a console program can use. */
+export type ConsoleIo = Pick<Shell, 'now' | 'out' | 'err' | 'read' | 'write' | 'files'>;
 
-export const GLOBAL_FLAGS: Flags = {
+export const GLOBAL_FLAGS: FlagSpecs = {
   'namespace,n': 'text',
   as: 'text',
   'as-group': 'list',
   token: 'text',
   'help,h': 'switch',
 };
-const GLOBALS_LACKED = [
+const UNMODELED_GLOBAL_FLAGS = [
   'context',
   'kubeconfig',
   'cluster',
@@ -37,60 +40,62 @@ const GLOBALS_LACKED = [
   'as-uid',
 ];
 
-/** All that the real one has, in the order in which it suggests them. */
-const REAL_NAMES =
+/** All commands of the real kubectl, in the order in which it suggests them. */
+const UPSTREAM_COMMAND_NAMES =
   'create expose run set explain get edit delete rollout scale autoscale certificate cluster-info top cordon uncordon drain taint describe logs attach exec port-forward proxy cp auth debug events diff apply patch replace wait kustomize label annotate completion config plugin version api-versions api-resources';
-const MEANT: Readonly<Record<string, string>> = { list: 'get', ps: 'get', rm: 'delete' };
+const SUGGEST_FOR: Readonly<Record<string, string>> = { list: 'get', ps: 'get', rm: 'delete' };
 
 /** Runs one command; returns its exit code. */
-export function* kubectl(words: readonly string[], machine: Machine): Program<number> {
-  const faults: Fault[] = [];
+export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<number> {
+  const errors: KubectlError[] = [];
   let code = 0;
   try {
-    const found = commandIn(words);
-    if (found === null) return strange(words, machine);
-    const [command, given] = [found.command, parsed(found.command, found.words)];
-    const text = (flag: string, otherwise = '') => given.values.get(flag)?.at(-1) ?? otherwise;
+    const match = findCommand(words);
+    if (match === null) return handleUnknownCommand(words, io);
+    const [command, parsedFlags] = [match.command, parseFlags(match.command, match.words)];
+    const text = (flag: string, fallback = '') => parsedFlags.values.get(flag)?.at(-1) ?? fallback;
     const shell: Shell = {
-      ...machine,
-      args: given.args,
-      rest: given.rest,
-      has: (flag) => given.values.has(flag),
-      isOn: (flag, otherwise = false) => text(flag, String(otherwise)) === 'true',
-      text,
-      list: (flag) => given.values.get(flag) ?? [],
-      namespace: text('namespace') || (machine.read(CONTEXT_NAMESPACE) ?? '').trim() || 'default',
-      fail: (fault) => faults.push(typeof fault === 'string' ? ownWords(fault) : fault),
-      exit(wanted) {
-        code = wanted;
+      ...io,
+      args: parsedFlags.args,
+      argsAfterDash: parsedFlags.rest,
+      hasFlag: (flag) => parsedFlags.values.has(flag),
+      getBool: (flag, fallback = false) => text(flag, String(fallback)) === 'true',
+      getString: text,
+      getStrings: (flag) => parsedFlags.values.get(flag) ?? [],
+      namespace: text('namespace') || (io.read(CONTEXT_NAMESPACE_FILE) ?? '').trim() || 'default',
+      fail: (fault) => errors.push(typeof fault === 'string' ? createClientError(fault) : fault),
+      exit(exitCode) {
+        code = exitCode;
       },
     };
-    if (shell.isOn('help')) machine.out(helpOf(command));
-    else yield* speaking(command.run(shell), shell);
+    if (shell.getBool('help')) io.out(formatHelp(command));
+    else yield* withIdentityFlags(command.run(shell), shell);
   } catch (error) {
-    if (!(error instanceof Fatal)) throw error;
-    faults.push(error.fault);
+    if (!(error instanceof FatalError)) throw error;
+    errors.push(error.fault);
   }
-  for (const line of printComplaints(faults)) machine.err(`${line}\n`);
-  return code || Math.min(1, faults.length);
+  for (const line of formatErrors(errors)) io.err(`${line}\n`);
+  return code || Math.min(1, errors.length);
 }
 
-/** Every request goes out in the name that the flags give. */
-function* speaking(program: Program, { has, text, list }: Shell): Program {
-  const by = {
-    ...(has('token') && { token: text('token') }),
-    ...(has('as') && { as: text('as') }),
-    asGroups: [...list('as-group')],
+/** Adds the identity from `--token`, `--as` and `--as-group` to every request. */
+function* withIdentityFlags(program: Program, { hasFlag, getString, getStrings }: Shell): Program {
+  const identity = {
+    ...(hasFlag('token') && { token: getString('token') }),
+    ...(hasFlag('as') && { as: getString('as') }),
+    asGroups: [...getStrings('as-group')],
   };
-  const signed = (ask: Ask) => spoken(ask, by);
+  const addIdentity = (request: RequestOptions) => withIdentity(request, identity);
   for (let step = program.next(); !step.done; ) {
-    const wish = step.value;
-    step = program.next(yield 'ask' in wish ? { ...wish, ask: signed(wish.ask) } : wish);
+    const effect = step.value;
+    step = program.next(
+      yield 'ask' in effect ? { ...effect, ask: addIdentity(effect.ask) } : effect,
+    );
   }
 }
 
-/** Flags of every command may stand before its name, and between its words. */
-function positionsOfNames(words: readonly string[]): number[] {
+/** Global flags may appear before the command name and between its words. */
+function findPositionalIndexes(words: readonly string[]): number[] {
   const positions: number[] = [];
   for (let i = 0; i < words.length && words[i] !== '--'; i += 1) {
     const word = words[i] ?? '';
@@ -101,60 +106,73 @@ function positionsOfNames(words: readonly string[]): number[] {
   return positions;
 }
 
-/** The command with the longest name that fits, and the other words. */
-export function commandIn(
+/** Returns the command with the longest matching name, and the remaining words. */
+export function findCommand(
   words: readonly string[],
 ): { command: KubectlCommand; words: string[] } | null {
-  const positions = positionsOfNames(words);
+  const positions = findPositionalIndexes(words);
   for (let length = Math.min(3, positions.length); length > 0; length -= 1) {
-    const own = positions.slice(0, length);
-    const name = own.map((i) => words[i]).join(' ');
+    const nameIndexes = positions.slice(0, length);
+    const name = nameIndexes.map((i) => words[i]).join(' ');
     const command = KUBECTL_COMMANDS.find(
-      (one) => one.name === name || one.aliases?.includes(name),
+      (candidate) => candidate.name === name || candidate.aliases?.includes(name),
     );
-    if (command !== undefined) return { command, words: words.filter((_, i) => !own.includes(i)) };
-    if (Object.hasOwn(LEFT_OUT, name)) return null;
+    if (command !== undefined)
+      return { command, words: words.filter((_, i) => !nameIndexes.includes(i)) };
+    if (Object.hasOwn(UNMODELED_COMMANDS, name)) return null;
   }
   return null;
 }
 
-/** Help, a family without its member, what is left out, or a slip. */
-function strange(words: readonly string[], { out, err }: Machine): number {
-  const [first = 'help', second, third] = positionsOfNames(words).map((i) => words[i]);
-  const family = KUBECTL_COMMANDS.filter(
+/** Handles `help`, a command group without a subcommand, an unmodeled command, or a typo. */
+function handleUnknownCommand(words: readonly string[], { out, err }: ConsoleIo): number {
+  const [first = 'help', second, third] = findPositionalIndexes(words).map((i) => words[i]);
+  const subcommands = KUBECTL_COMMANDS.filter(
     ({ name }) => first === 'help' || name.startsWith(`${first} `),
   );
-  const lacked = [`${first} ${second} ${third}`, `${first} ${second}`, first].find((name) =>
-    Object.hasOwn(LEFT_OUT, name),
+  const unmodeledName = [`${first} ${second} ${third}`, `${first} ${second}`, first].find((name) =>
+    Object.hasOwn(UNMODELED_COMMANDS, name),
   );
-  if (lacked !== undefined) notModelled(`kubectl ${lacked}`, LEFT_OUT[lacked]);
-  if (family.length > 0 && (first === 'help' || second === undefined)) {
-    const width = Math.max(...family.map(({ name }) => name.length));
-    out(family.map(({ name, about }) => `  ${name.padEnd(width)}   ${about}\n`).join(''));
+  if (unmodeledName !== undefined)
+    failNotModeled(`kubectl ${unmodeledName}`, UNMODELED_COMMANDS[unmodeledName]);
+  if (subcommands.length > 0 && (first === 'help' || second === undefined)) {
+    const width = Math.max(...subcommands.map(({ name }) => name.length));
+    out(
+      subcommands
+        .map(({ name, description }) => `  ${name.padEnd(width)}   ${description}\n`)
+        .join(''),
+    );
     return 0;
   }
-  if (family.length > 0)
+  if (subcommands.length > 0)
     fatal(
-      `unknown command "${second}" for "kubectl ${first}"; there is ${family.map(({ name }) => name).join(', ')}`,
+      `unknown command "${second}" for "kubectl ${first}"; there is ${subcommands.map(({ name }) => name).join(', ')}`,
     );
-  const near = REAL_NAMES.split(' ').filter(
-    (name) => name.startsWith(first) || MEANT[first] === name || nearest(first, [name], 2) !== null,
+  const suggestions = UPSTREAM_COMMAND_NAMES.split(' ').filter(
+    (name) =>
+      name.startsWith(first) ||
+      SUGGEST_FOR[first] === name ||
+      findClosestMatch(first, [name], 2) !== null,
   );
-  const hint = near.length === 0 ? '' : `\n\nDid you mean this?\n\t${near.join('\n\t')}`;
+  const hint =
+    suggestions.length === 0 ? '' : `\n\nDid you mean this?\n\t${suggestions.join('\n\t')}`;
   err(`error: unknown command "${first}" for "kubectl"${hint}\n`);
   return 1;
 }
 
-function helpOf({ name, about, usage, flags }: KubectlCommand): string {
+function formatHelp({ name, description, usage, flags }: KubectlCommand): string {
   const options = Object.entries({ ...flags, ...GLOBAL_FLAGS }).map(([names, kind]) => {
     const [long, short] = names.split(',');
     return `  ${short === undefined ? '    ' : `-${short}, `}--${long}${kind === 'switch' ? '' : '=…'}\n`;
   });
-  return `${about}\n\nUsage:\n  kubectl ${name} ${usage}\n\nOptions:\n${options.join('')}`;
+  return `${description}\n\nUsage:\n  kubectl ${name} ${usage}\n\nOptions:\n${options.join('')}`;
 }
 
-function parsed({ name: command, flags, lacks = [] }: KubectlCommand, words: readonly string[]) {
-  const known = Object.entries({ ...GLOBAL_FLAGS, ...flags }).map(([names, kind]) => [
+function parseFlags(
+  { name: command, flags, unmodeledFlags = [] }: KubectlCommand,
+  words: readonly string[],
+) {
+  const knownFlags = Object.entries({ ...GLOBAL_FLAGS, ...flags }).map(([names, kind]) => [
     ...names.split(','),
     kind,
   ]);
@@ -170,11 +188,14 @@ function parsed({ name: command, flags, lacks = [] }: KubectlCommand, words: rea
     const isLong = word.startsWith('--');
     const [, name = '', equals, tail] =
       (isLong ? /^--([^=]*)(=)?(.*)$/s : /^-(.)(=)?(.*)$/s).exec(word) ?? [];
-    const flag = known.find((one) =>
-      isLong ? one[0] === name : one.length === 3 && one[1] === name,
+    const flag = knownFlags.find((candidate) =>
+      isLong ? candidate[0] === name : candidate.length === 3 && candidate[1] === name,
     );
-    if (flag === undefined && [...lacks, ...GLOBALS_LACKED].includes(name))
-      notModelled(`${isLong ? '--' : '-'}${name} of kubectl ${command}`, remedyFor(command, name));
+    if (flag === undefined && [...unmodeledFlags, ...UNMODELED_GLOBAL_FLAGS].includes(name))
+      failNotModeled(
+        `${isLong ? '--' : '-'}${name} of kubectl ${command}`,
+        getFlagHint(command, name),
+      );
     if (flag === undefined)
       return usageError(
         isLong ? `unknown flag: --${name}` : `unknown shorthand flag: '${name}' in ${word}`,
@@ -202,7 +223,7 @@ function parsed({ name: command, flags, lacks = [] }: KubectlCommand, words: rea
   return { args, rest: queue, values };
 }
 
-function remedyFor(command: string, flag: string): string {
+function getFlagHint(command: string, flag: string): string {
   if (['k', 'kustomize'].includes(flag))
     return 'render it with kustomize, and drop the result on the page';
   return command === 'run' && /^(rm|i|t|stdin|tty|attach)$/.test(flag)

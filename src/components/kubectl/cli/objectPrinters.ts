@@ -1,24 +1,29 @@
-import { ageOf, parseTime } from '../../../kube/time';
+import { formatHumanDuration, parseTime } from '../../../kube/time';
 import type { KubeObject, Pod } from '../../../kube/types';
-import { groupOf } from '../../apiserver/sim/status';
+import { getApiGroup } from '../../apiserver/sim/status';
 import { parseGoTemplate } from './goTemplate';
-import { goJson, goSyntax, goYaml } from './goValues';
-import { Flaw, findAll, foundText, parseJsonPath } from './jsonPath';
+import { formatGoJson, formatGoSyntax, formatGoYaml } from './goValues';
+import { evaluateJsonPath, formatJsonPathResults, parseJsonPath, TemplateError } from './jsonPath';
 import { fatal, type Shell } from './program';
 
-/** The forms of `-o` that every command has (cli-runtime, genericclioptions.PrintFlags). */
+/**
+ * The `-o` output formats that every command supports (cli-runtime, genericclioptions.PrintFlags).
+ */
 
-/** Of an object, or of a `List` of them. */
+/** Formats an object or a `List`. */
 export type Printer = (value: object) => string;
 
 const FORMATS =
   'go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,name,template,templatefile,yaml';
 
-/** `jsonpath={.a}` in its two parts; the second is read from a file, or from `--template`, where that is meant. */
-export function outputOf(shell: Shell): [format: string, argument: string] {
-  const given = shell.text('output') || (shell.has('template') ? 'go-template' : '');
-  const [, format = '', argument = shell.text('template')] =
-    /^([^=]*)(?:=(.*))?$/s.exec(given) ?? [];
+/**
+ * Splits `jsonpath={.a}` into format and argument. The argument may instead come from a file or
+ * from `--template`.
+ */
+export function parseOutputFlag(shell: Shell): [format: string, argument: string] {
+  const output = shell.getString('output') || (shell.hasFlag('template') ? 'go-template' : '');
+  const [, format = '', argument = shell.getString('template')] =
+    /^([^=]*)(?:=(.*))?$/s.exec(output) ?? [];
   if (!/^(jsonpath-|go-template-|template|custom-columns-)file$/.test(format) || argument === '')
     return [format, argument];
   const text = shell.read(argument);
@@ -29,56 +34,67 @@ export function outputOf(shell: Shell): [format: string, argument: string] {
   ];
 }
 
-/** `more` = the command's own formats, for the complaint about one that nobody knows. */
-export function printerOf(shell: Shell, more: readonly string[] = []): Printer {
-  const print = plainPrinter(shell, more);
-  return (value) => print(onWire(value));
+/** `extraFormats` are the command's own formats, listed in the error for an unknown format. */
+export function createPrinter(shell: Shell, extraFormats: readonly string[] = []): Printer {
+  const print = createFormatPrinter(shell, extraFormats);
+  return (value) => print(addWireDefaults(value));
 }
 
-/** Nobody probes a pod's conditions, and Go writes a time that is none as null; the model does not store that. */
-function onWire(value: Printed): object {
-  if (value.kind === 'List' && value.items) return { ...value, items: value.items.map(onWire) };
+/**
+ * Adds `lastProbeTime: null` to pod conditions: Go serializes the unset time as null, and the model
+ * does not store it.
+ */
+function addWireDefaults(value: PrintableObject): object {
+  if (value.kind === 'List' && value.items)
+    return { ...value, items: value.items.map(addWireDefaults) };
   const { status } = value as Partial<Pod>;
   if (value.kind !== 'Pod' || !Array.isArray(status?.conditions)) return value;
-  const conditions = status.conditions.map((one) => ({ lastProbeTime: null, ...one }));
+  const conditions = status.conditions.map((item) => ({ lastProbeTime: null, ...item }));
   return { ...value, status: { ...status, conditions } };
 }
 
-function plainPrinter(shell: Shell, more: readonly string[]): Printer {
-  const [format, template] = outputOf(shell);
-  const shown = (value: object) => (shell.isOn('show-managed-fields') ? value : unmanaged(value));
-  if (format.toLowerCase() === 'json') return (value) => `${goJson(shown(value), '    ')}\n`;
-  if (format.toLowerCase() === 'yaml') return (value) => goYaml(shown(value));
-  if (format === 'name') return namesOf;
+function createFormatPrinter(shell: Shell, extraFormats: readonly string[]): Printer {
+  const [format, template] = parseOutputFlag(shell);
+  const filterManagedFields = (value: object) =>
+    shell.getBool('show-managed-fields') ? value : omitManagedFields(value);
+  if (format.toLowerCase() === 'json')
+    return (value) => `${formatGoJson(filterManagedFields(value), '    ')}\n`;
+  if (format.toLowerCase() === 'yaml') return (value) => formatGoYaml(filterManagedFields(value));
+  if (format === 'name') return formatNames;
   const formats = FORMATS.split(',');
   if (!formats.includes(format))
     fatal(
-      `unable to match a printer suitable for the output format ${JSON.stringify(shell.text('output'))}, allowed formats are: ${[...formats, ...more].sort().join(',')}`,
+      `unable to match a printer suitable for the output format ${JSON.stringify(shell.getString('output'))}, allowed formats are: ${[...formats, ...extraFormats].sort().join(',')}`,
     );
   if (template === '') fatal('template format specified but no template given');
-  const isStrict = !shell.isOn('allow-missing-template-keys', true);
-  if (!format.startsWith('jsonpath')) return templatePrinter(template, isStrict);
+  const isStrict = !shell.getBool('allow-missing-template-keys', true);
+  if (!format.startsWith('jsonpath')) return createTemplatePrinter(template, isStrict);
   const path = parseJsonPath(template);
-  if (path instanceof Flaw) return fatal(`error parsing jsonpath ${template}, ${path.text}`);
+  if (path instanceof TemplateError)
+    return fatal(`error parsing jsonpath ${template}, ${path.text}`);
   return (value) => {
-    const found = findAll(path, value, isStrict);
-    if (found instanceof Flaw)
+    const results = evaluateJsonPath(path, value, isStrict);
+    if (results instanceof TemplateError)
       return fatal(
-        `error executing jsonpath ${JSON.stringify(template)}: Error executing template: ${found.text}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\tobject given to jsonpath engine was:\n\t\t${goSyntax(value)}\n\n`,
+        `error executing jsonpath ${JSON.stringify(template)}: Error executing template: ${results.text}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\tobject given to jsonpath engine was:\n\t\t${formatGoSyntax(value)}\n\n`,
       );
-    return found
-      .map(format === 'jsonpath-as-json' ? (one) => `${goJson(one, '    ')}\n` : foundText)
+    return results
+      .map(
+        format === 'jsonpath-as-json'
+          ? (item) => `${formatGoJson(item, '    ')}\n`
+          : formatJsonPathResults,
+      )
       .join('');
   };
 }
 
-function templatePrinter(template: string, isStrict: boolean): Printer {
-  const fill = parseGoTemplate(template, isStrict);
-  if (fill instanceof Flaw)
-    return fatal(`error parsing template ${template}, template: output:1: ${fill.text}`);
+function createTemplatePrinter(template: string, isStrict: boolean): Printer {
+  const render = parseGoTemplate(template, isStrict);
+  if (render instanceof TemplateError)
+    return fatal(`error parsing template ${template}, template: output:1: ${render.text}`);
   return (value) => {
-    const text = fill(value);
-    return text instanceof Flaw
+    const text = render(value);
+    return text instanceof TemplateError
       ? fatal(
           `error executing template ${JSON.stringify(template)}: template: output:1: ${text.text}`,
         )
@@ -86,41 +102,41 @@ function templatePrinter(template: string, isStrict: boolean): Printer {
   };
 }
 
-export function listOf(items: readonly object[]): object {
+export function toList(items: readonly object[]): object {
   return { apiVersion: 'v1', kind: 'List', items, metadata: { resourceVersion: '' } };
 }
 
-type Printed = Partial<KubeObject> & { readonly items?: readonly object[] };
+type PrintableObject = Partial<KubeObject> & { readonly items?: readonly object[] };
 
-function unmanaged(value: Printed): object {
+function omitManagedFields(value: PrintableObject): object {
   if (value.kind?.endsWith('List') && value.items)
-    return { ...value, items: value.items.map(unmanaged) };
+    return { ...value, items: value.items.map(omitManagedFields) };
   return value.metadata
     ? { ...value, metadata: { ...value.metadata, managedFields: undefined } }
     : value;
 }
 
-function namesOf({ apiVersion = '', kind = '', metadata, items }: Printed): string {
-  if (kind.endsWith('List') && items) return items.map(namesOf).join('');
-  const type = [kind.toLowerCase(), groupOf(apiVersion)].filter(Boolean).join('.');
+function formatNames({ apiVersion = '', kind = '', metadata, items }: PrintableObject): string {
+  if (kind.endsWith('List') && items) return items.map(formatNames).join('');
+  const type = [kind.toLowerCase(), getApiGroup(apiVersion)].filter(Boolean).join('.');
   return `${type}/${metadata?.name ?? '<unknown>'}\n`;
 }
 
-/** `5m3s`, by the client's own clock. */
-export function ageAt(shell: Shell, time: string | null | undefined): string {
-  return time ? ageOf(shell.now() * 1_000 - parseTime(time)) : '<unknown>';
+/** Formats an age such as `5m3s`, using the client's clock. */
+export function formatAgeSince(shell: Shell, time: string | null | undefined): string {
+  return time ? formatHumanDuration(shell.now() * 1_000 - parseTime(time)) : '<unknown>';
 }
 
-/** Rows as kubectl's tabwriter sets them while it watches: a column never gets narrower than it has been. */
-export function tableWriter(): (rows: readonly (readonly string[])[]) => string {
+/** Aligns rows like kubectl's tabwriter during a watch: a column never shrinks. */
+export function createTableWriter(): (rows: readonly (readonly string[])[]) => string {
   const widths: number[] = [];
   return (rows) => {
     for (const row of rows)
       row.forEach((cell, i) => {
         widths[i] = Math.max(widths[i] ?? 6, cell.length + 3);
       });
-    const padded = (cell: string, i: number, row: readonly string[]) =>
+    const padCell = (cell: string, i: number, row: readonly string[]) =>
       i < row.length - 1 ? cell.padEnd(widths[i] ?? 0) : cell;
-    return rows.map((row) => `${row.map(padded).join('')}\n`).join('');
+    return rows.map((row) => `${row.map(padCell).join('')}\n`).join('');
   };
 }

@@ -1,68 +1,77 @@
+/** Types and helpers shared by all console commands. */
+
 import type { Micros } from '../../../kernel/types';
 import type { WatchedChange } from '../../../kube/api';
-import type { Ask } from '../../../kube/client/apiClient';
-import { type Fault, ownWords, refusedWith } from '../sim/complaints';
-import type { Terminal, Wish } from '../sim/errands';
-import type { Heard } from '../types';
+import type { RequestOptions } from '../../../kube/client/apiClient';
+import { createClientError, createRequestError, type KubectlError } from '../sim/complaints';
+import type { TaskEffect, TaskTerminal } from '../sim/errands';
+import type { RequestResult } from '../types';
 
 /**
- * What a command of the console is made of. It is a generator that wishes for something and goes on with what it hears.
- * It may be played again from its start with the same answers, so it keeps nothing outside of itself and its `Shell`.
+ * A console command is a generator that yields effects and resumes with their results. It may be
+ * replayed from the start with the same results, so it keeps no state outside itself and its
+ * `Shell`.
  */
 
-export type Program<T = void> = Generator<Wish | StreamWish, T, Heard>;
+export type Program<T = void> = Generator<TaskEffect | StreamEffect, T, RequestResult>;
 
-/** A command has one stream at a time: opening another one closes it. */
-export type StreamWish =
-  | { readonly kind: 'open'; readonly ask: Ask }
+/** A command has one watch at a time: opening another closes it. */
+export type StreamEffect =
+  | { readonly kind: 'open'; readonly ask: RequestOptions }
   | { readonly kind: 'changes'; readonly within: Micros | null };
 
 /**
- * `'selector,l': 'text'` is `--selector` and `-l`. A `switch` takes no value but `=false`; a `list` may be given several
- * times; `optional` has a value only behind `=`, and else is ''.
+ * `'selector,l': 'text'` declares `--selector` and `-l`. A `switch` takes no value except `=false`;
+ * a `list` may be repeated; an `optional` takes a value only after `=` and is otherwise ''.
  */
-export type Flags = Readonly<Record<string, 'switch' | 'text' | 'list' | 'optional'>>;
+export type FlagSpecs = Readonly<Record<string, 'switch' | 'text' | 'list' | 'optional'>>;
 
 export interface KubectlCommand {
-  /** `rollout status`. */
+  /** The full command name, such as `rollout status`. */
   readonly name: string;
   readonly aliases?: readonly string[];
-  /** One line for `kubectl help`, in our own words. */
-  readonly about: string;
-  /** What stands behind its name: `TYPE NAME --replicas=N`. */
+  /** One line for `kubectl help`, not copied from upstream. */
+  readonly description: string;
+  /** The usage after the command name: `TYPE NAME --replicas=N`. */
   readonly usage: string;
-  /** Besides those of every command. Only flags that do what they say. */
-  readonly flags: Flags;
-  /** Flags that the real one has and this one has not: they are refused as that, not as unknown. */
-  readonly lacks?: readonly string[];
+  /** Flags besides the global ones. List only flags that are really implemented. */
+  readonly flags: FlagSpecs;
+  /**
+   * Flags of the real kubectl that are not modeled. They are rejected as such, not as unknown
+   * flags.
+   */
+  readonly unmodeledFlags?: readonly string[];
   /** For Tab completion: the kind that the arguments name when no type is written, as `node` in `drain NAME`. */
   readonly impliedKind?: string;
   run(shell: Shell): Program;
 }
 
-/** What a command was given, and where it prints. */
+/** A command's arguments, flags, output streams and files. */
 export interface Shell {
-  /** Words that are no flags, and those behind `--`. */
+  /** Positional arguments before `--`. */
   readonly args: readonly string[];
-  readonly rest: readonly string[];
-  has(flag: string): boolean;
-  isOn(flag: string, otherwise?: boolean): boolean;
+  readonly argsAfterDash: readonly string[];
+  hasFlag(flag: string): boolean;
+  getBool(flag: string, fallback?: boolean): boolean;
   /** The last value of a flag. */
-  text(flag: string, otherwise?: string): string;
-  /** All its values, as they were written. */
-  list(flag: string): readonly string[];
-  /** `-n`, else the context's. */
+  getString(flag: string, fallback?: string): string;
+  /** All values of a flag, as written. */
+  getStrings(flag: string): readonly string[];
+  /** The value of `-n`, or else the context's namespace. */
   readonly namespace: string;
-  /** Milliseconds since 1970 on the run's calendar, when it last heard something. */
+  /** The time of the last received result, in milliseconds since 1970 on the run's calendar. */
   now(): number;
-  /** Texts as they are, with their newlines. */
+  /** Writes text unchanged; the caller adds newlines. */
   out(text: string): void;
   err(text: string): void;
-  /** Told at the end, together, in kubectl's words; the exit code is then 1. */
-  fail(fault: Fault | string): void;
-  /** Where it is not 0 or 1, or 1 without a complaint. */
+  /**
+   * Records an error. Errors are printed together at the end, in kubectl's format, and the exit
+   * code becomes 1.
+   */
+  fail(fault: KubectlError | string): void;
+  /** Sets the exit code, for codes other than 0 and 1, or for 1 without an error. */
   exit(code: number): void;
-  /** A file's text; `-` is standard input. undefined = there is none. */
+  /** Returns a file's text, or undefined if it does not exist. `-` is standard input. */
   read(file: string): string | undefined;
   write(file: string, text: string): void;
   /** Names of all files, sorted. */
@@ -70,40 +79,51 @@ export interface Shell {
 }
 
 /** The file in which `kubectl config set-context` keeps the namespace. */
-export const CONTEXT_NAMESPACE = '.kube/namespace';
+export const CONTEXT_NAMESPACE_FILE = '.kube/namespace';
 
-/** Half of a surrogate pair cannot be put into a URL; Go reads it as U+FFFD, too. */
-export function wellFormed(text: string): string {
+/** Replaces lone surrogates, which cannot be URL-encoded. Go also reads them as U+FFFD. */
+export function toWellFormed(text: string): string {
   return text.replace(/\p{Surrogate}/gu, '\uFFFD');
 }
 
 /** Ends a command; caught by the shell. */
-export class Fatal {
-  constructor(readonly fault: Fault) {}
+export class FatalError {
+  constructor(readonly fault: KubectlError) {}
 }
 
-/** Ends the command at once: a text is kubectl's own, and gets `error: ` before it. */
-export function fatal(fault: Fault | string): never {
-  throw new Fatal(typeof fault === 'string' ? ownWords(fault) : fault);
+/**
+ * Ends the command immediately. A string is kubectl's own message and gets the prefix `error: `.
+ */
+export function fatal(fault: KubectlError | string): never {
+  throw new FatalError(typeof fault === 'string' ? createClientError(fault) : fault);
 }
 
-/** What the real one can do and the model cannot. Never a success. */
-export function notModelled(what: string, instead = ''): never {
-  return fatal(`Orrery does not model ${what}${instead === '' ? '' : `; ${instead}`}`);
+/** Fails the command for a feature of the real kubectl that is not modeled. */
+export function failNotModeled(feature: string, hint = ''): never {
+  return fatal(`Orrery does not model ${feature}${hint === '' ? '' : `; ${hint}`}`);
 }
 
-/** One request. Its warnings are printed; its error is the caller's to judge. */
-export function* attempt(shell: Shell, ask: Ask): Program<Heard> {
-  const heard = yield { kind: 'answer', ask };
-  for (const warning of heard.warnings) shell.err(`Warning: ${warning}\n`);
-  return heard;
+/** Sends one request and prints its warnings. The caller handles any error. */
+export function* sendRequest(shell: Shell, request: RequestOptions): Program<RequestResult> {
+  const response = yield { kind: 'answer', ask: request };
+  for (const warning of response.warnings) shell.err(`Warning: ${warning}\n`);
+  return response;
 }
 
-/** One request whose refusal ends the command; `context` stands before the server's message. */
-export function* must<T>(shell: Shell, ask: Ask, context = ''): Program<T> {
-  const heard = yield* attempt(shell, ask);
-  // The caller knows what it has asked for.
-  return heard.error === '' ? (heard.body as T) : fatal(refusedWith(heard, context));
+/**
+ * Sends one request and ends the command if it fails. `context` is prefixed to the server's
+ * message.
+ */
+export function* sendRequestOrFail<T>(
+  shell: Shell,
+  request: RequestOptions,
+  context = '',
+): Program<T> {
+  const response = yield* sendRequest(shell, request);
+  // The caller knows the response type.
+  return response.error === ''
+    ? (response.body as T)
+    : fatal(createRequestError(response, context));
 }
 
 export function* sleep(after: Micros): Program {
@@ -111,30 +131,36 @@ export function* sleep(after: Micros): Program {
 }
 
 /** Opens a watch; the path has `watch=true`. */
-export function* openWatch(ask: Ask): Program {
-  const heard = yield { kind: 'open', ask };
-  if (heard.error !== '') fatal(refusedWith(heard));
+export function* openWatch(request: RequestOptions): Program {
+  const response = yield { kind: 'open', ask: request };
+  if (response.error !== '') fatal(createRequestError(response));
 }
 
-/** What the watch says next: `silence` = nothing for so long, `closed` = the server has ended it. */
-export function* changes(
+/**
+ * Waits for the next watch events. Returns `silence` if `within` elapses, or `closed` if the server
+ * ends the watch.
+ */
+export function* nextWatchEvents(
   within: Micros | null = null,
 ): Program<readonly WatchedChange[] | 'silence' | 'closed'> {
-  // The process answers this wish with nothing else.
+  // The cast is safe: the process resolves this effect only with these values.
   return (yield { kind: 'changes', within }).body as
     | readonly WatchedChange[]
     | 'silence'
     | 'closed';
 }
 
-/** For the errands that the scenario's verbs share with the console. */
-export function terminalOf(shell: Shell, more: Partial<Terminal> = {}): Terminal {
+/** Adapts a shell for the tasks that scenario actions share with the console. */
+export function createTaskTerminal(
+  shell: Shell,
+  overrides: Partial<TaskTerminal> = {},
+): TaskTerminal {
   const printed: string[] = [];
   return {
     input: undefined,
-    left: undefined,
+    carriedOver: undefined,
     write: () => {},
-    leave: () => {},
+    carryOver: () => {},
     printed,
     print(line) {
       printed.push(line);
@@ -142,6 +168,6 @@ export function terminalOf(shell: Shell, more: Partial<Terminal> = {}): Terminal
       else shell.out(`${line}\n`);
     },
     fail: shell.fail,
-    ...more,
+    ...overrides,
   };
 }

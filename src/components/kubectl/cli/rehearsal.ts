@@ -1,252 +1,301 @@
 import type { KubeObject } from '../../../kube/types';
-import { idOf } from '../../apiserver/apiChanges';
-import { KINDS, kindOfKey, VERSIONS } from '../../apiserver/kinds';
-import { type Definition, definedBy, definitionKind } from '../../apiserver/kinds/definitionKind';
-import type { Schema } from '../../apiserver/kinds/schemaRules';
-import { entriesOf } from '../../apiserver/objects';
-import { TYPES } from '../../apiserver/sim/decoding';
-import { decode } from '../../apiserver/sim/etcd';
-import { LAST_APPLIED } from '../../apiserver/sim/fields/managers';
-import { isFields } from '../../apiserver/sim/patching';
-import type { ClusterWorld, Moment } from '../../contract';
-import { membersIn, newestStore } from '../../etcd/members';
-import { unmodelledOf } from '../../unmodelled';
-import { type Fault, isOfConnection } from '../sim/complaints';
-import type { KubectlState, Manifest, Running } from '../types';
-import { asYaml } from './resources';
-import { hunksOf } from './unifiedDiff';
+import { formatObjectId } from '../../apiserver/apiChanges';
+import { findKindByEtcdKey, KIND_VERSIONS, KINDS } from '../../apiserver/kinds';
+import {
+  type CustomResourceDefinition,
+  crdKind,
+  getCustomKinds,
+} from '../../apiserver/kinds/definitionKind';
+import type { CrdSchema } from '../../apiserver/kinds/schemaRules';
+import { listRegistryEntries } from '../../apiserver/objects';
+import { API_TYPES } from '../../apiserver/sim/decoding';
+import { decodeStoredObject } from '../../apiserver/sim/etcd';
+import { LAST_APPLIED_ANNOTATION } from '../../apiserver/sim/fields/managers';
+import { isJsonObject } from '../../apiserver/sim/patching';
+import type { ClusterWorld, QueryContext } from '../../contract';
+import { getNewestStore, listMembers } from '../../etcd/members';
+import { findUnmodeledFields } from '../../unmodelled';
+import { isConnectionError, type KubectlError } from '../sim/complaints';
+import type { KubectlState, Manifest, RunningCommand } from '../types';
+import { toYaml } from './resources';
+import { formatDiffHunks } from './unifiedDiff';
 
-/** What the page's editor asks of a run: what a deed would come to, the fields of all kinds, objects as YAML. */
+/**
+ * Queries for the page's editor: a dry run of an action, the fields of all kinds, and objects as
+ * YAML.
+ */
 
-/** The first question has the deed; with the same ticket alone it goes on. Who stops asking has cancelled it. */
-export interface RehearsalAsk {
+/**
+ * The first request carries the action; later requests with only the same ticket continue it. To
+ * cancel, stop requesting.
+ */
+export interface DryRunRequest {
   readonly ticket: number;
-  readonly deed?:
+  readonly action?:
     | { readonly do: 'apply'; readonly objects: readonly Manifest[] }
     | { readonly do: 'kubectl'; readonly command: string; readonly stdin?: string };
 }
 
-/** What became of one object, or of a whole line. */
-export interface Fate {
+/** The outcome for one object, or for a whole command line. */
+export interface DryRunOutcome {
   /** Standard output. */
-  readonly said: string;
+  readonly output: string;
   readonly errors: readonly string[];
   readonly warnings: readonly string[];
-  /** From the live object to what it becomes, as the lines of a unified diff. */
-  readonly difference: readonly string[];
+  /** Unified diff lines from the live object to the result. */
+  readonly diff: readonly string[];
 }
 
-export type Rehearsed =
+export type DryRunResult =
   | { readonly state: 'going'; readonly done: number }
-  /** `took` in microseconds of the run. */
-  | { readonly state: 'over'; readonly fates: readonly Fate[]; readonly took: number }
-  /** The cluster has not judged it; `why` '' = it has been silent. */
-  | { readonly state: 'unanswered'; readonly why: string };
+  /** `duration` is in virtual microseconds. */
+  | {
+      readonly state: 'over';
+      readonly outcomes: readonly DryRunOutcome[];
+      readonly duration: number;
+    }
+  /** The cluster gave no verdict. `reason` is '' if it did not respond at all. */
+  | { readonly state: 'unanswered'; readonly reason: string };
 
-let current: { readonly ticket: number; readonly going: Generator<number, Rehearsed> } | null =
-  null;
+let activeDryRun: {
+  readonly ticket: number;
+  readonly steps: Generator<number, DryRunResult>;
+} | null = null;
 
 /**
- * The deed is done in a world that never was. Other than `dryRun=All` for each object, that finds the namespace which
- * the document before has made, and the quota which it has used up.
+ * Runs the action in a what-if world. Unlike `dryRun=All` per object, this sees the namespace that
+ * an earlier document created and the quota that it used.
  */
-export async function rehearse(moment: Moment, { ticket, deed }: RehearsalAsk): Promise<Rehearsed> {
-  if (deed !== undefined) {
-    current = { ticket, going: played(moment, deed) };
-    for (const part of new Set(Object.values(moment.history.watched.parts)))
-      await part.prepare?.(deed);
+export async function runDryRun(
+  context: QueryContext,
+  { ticket, action }: DryRunRequest,
+): Promise<DryRunResult> {
+  if (action !== undefined) {
+    activeDryRun = { ticket, steps: simulateAction(context, action) };
+    for (const componentModule of new Set(Object.values(context.history.runContext.modules)))
+      await componentModule.prepare?.(action);
   }
-  if (current?.ticket !== ticket) return { state: 'unanswered', why: '' };
+  if (activeDryRun?.ticket !== ticket) return { state: 'unanswered', reason: '' };
   try {
-    const step = current.going.next();
+    const step = activeDryRun.steps.next();
     if (!step.done) return { state: 'going', done: step.value };
-    current = null;
+    activeDryRun = null;
     return step.value;
   } catch (error) {
-    current = null;
-    return { state: 'unanswered', why: error instanceof Error ? error.message : String(error) };
+    activeDryRun = null;
+    return { state: 'unanswered', reason: error instanceof Error ? error.message : String(error) };
   }
 }
 
-const KUBECTL = 'kubectl/kubectl';
-/** Events for one question, and how long an object may take: longer than the server gives a write. */
-const SLICE = 1_000;
-const PATIENCE = 65_000_000;
+const KUBECTL_ID = 'kubectl/kubectl';
+/**
+ * Events simulated per query. The timeout per object, below, is longer than the server's own write
+ * timeout.
+ */
+const EVENTS_PER_QUERY = 1_000;
+const OBJECT_TIMEOUT_US = 65_000_000;
 
-function* played(
-  { history, world: start, at }: Moment,
-  deed: NonNullable<RehearsalAsk['deed']>,
-): Generator<number, Rehearsed> {
-  const action = { at: at + 1, action: deed };
-  const commandsIn = (one: ClusterWorld) =>
-    (one.entities.get(KUBECTL) as { state: KubectlState }).state.commands;
-  const isIt = ({ since, order, line }: Running) =>
+function* simulateAction(
+  { history, world: start, at }: QueryContext,
+  trialAction: NonNullable<DryRunRequest['action']>,
+): Generator<number, DryRunResult> {
+  const scheduledAction = { at: at + 1, action: trialAction };
+  const getCommands = (snapshot: ClusterWorld) =>
+    (snapshot.entities.get(KUBECTL_ID) as { state: KubectlState }).state.commands;
+  const isTrialCommand = ({ since, order, line }: RunningCommand) =>
     since > at &&
-    (deed.do === 'apply'
-      ? order.verb === 'apply' && order.objects === deed.objects
-      : line === deed.command);
-  /** What it has printed, by the object that it was at. */
+    (trialAction.do === 'apply'
+      ? order.verb === 'apply' && order.objects === trialAction.objects
+      : line === trialAction.command);
+  /** Printed lines, by object index. */
   const printed: string[][] = [];
-  let [world, until, pause] = [start, at + PATIENCE, start.step + SLICE];
-  let command: Running | undefined;
+  let [world, deadline, pauseAtStep] = [
+    start,
+    at + OBJECT_TIMEOUT_US,
+    start.step + EVENTS_PER_QUERY,
+  ];
+  let command: RunningCommand | undefined;
   while (command?.endedAt == null) {
     const { task = 0, output = [] } = command ?? {};
-    const next = history.suppose(
+    const next = history.simulateWhatIf(
       world,
-      { at: until, step: pause, when: ({ to }) => to === KUBECTL },
-      action,
+      { at: deadline, step: pauseAtStep, when: ({ to }) => to === KUBECTL_ID },
+      scheduledAction,
     );
-    if (next.step === world.step) return { state: 'unanswered', why: '' };
+    if (next.step === world.step) return { state: 'unanswered', reason: '' };
     world = next;
-    command = commandsIn(world).findLast(isIt);
+    command = getCommands(world).findLast(isTrialCommand);
     printed[task] = [...(printed[task] ?? []), ...(command?.output.slice(output.length) ?? [])];
-    if ((command?.task ?? 0) > task) until = world.at + PATIENCE;
-    const lost = command?.errors.find(
-      ({ status, text }) => status === null && isOfConnection(text),
+    if ((command?.task ?? 0) > task) deadline = world.at + OBJECT_TIMEOUT_US;
+    const connectionError = command?.errors.find(
+      ({ status, text }) => status === null && isConnectionError(text),
     );
-    if (lost !== undefined) return { state: 'unanswered', why: lost.text };
-    if (world.step < pause) continue;
-    pause += SLICE;
+    if (connectionError !== undefined) return { state: 'unanswered', reason: connectionError.text };
+    if (world.step < pauseAtStep) continue;
+    pauseAtStep += EVENTS_PER_QUERY;
     yield task;
   }
   const took = command.endedAt - at;
-  if (deed.do === 'kubectl') {
-    const fate = fateOfLine(command);
-    const why = fate.errors.find(isOfConnection);
+  if (trialAction.do === 'kubectl') {
+    const outcome = getLineOutcome(command);
+    const why = outcome.errors.find(isConnectionError);
     return why === undefined
-      ? { state: 'over', fates: [fate], took }
-      : { state: 'unanswered', why };
+      ? { state: 'over', outcomes: [outcome], duration: took }
+      : { state: 'unanswered', reason: why };
   }
-  const [before, after, { errors: complaints }] = [byName(start), byName(world), command];
-  const fates = deed.objects.map((manifest, i): Fate => {
-    const errors = complaints.filter(({ task }) => task === i).flatMap(errorsOf);
+  const [before, after, { errors: complaints }] = [
+    createObjectLookup(start),
+    createObjectLookup(world),
+    command,
+  ];
+  const fates = trialAction.objects.map((manifest, i): DryRunOutcome => {
+    const errors = complaints.filter(({ task }) => task === i).flatMap(listErrorMessages);
     const lines = printed[i] ?? [];
     const said = errors.length > 0 ? '' : (lines.find((line) => !isWarning(line)) ?? '');
     const difference = said.endsWith(' configured')
-      ? differenceOf(before(manifest), after(manifest))
+      ? diffObjects(before(manifest), after(manifest))
       : [];
-    const gaps =
-      said === '' ? [] : unmodelledOf(after(manifest) ?? manifest, history.watched.cluster.kube);
-    const remarks = gaps.map(({ message, remedy }) => `Warning: Orrery: ${message}; ${remedy}`);
-    return { said, errors, warnings: [...lines.filter(isWarning), ...remarks], difference };
+    const unmodeledFields =
+      said === ''
+        ? []
+        : findUnmodeledFields(after(manifest) ?? manifest, history.runContext.cluster.kube);
+    const modelWarnings = unmodeledFields.map(
+      ({ message, remedy }) => `Warning: Orrery: ${message}; ${remedy}`,
+    );
+    return {
+      output: said,
+      errors,
+      warnings: [...lines.filter(isWarning), ...modelWarnings],
+      diff: difference,
+    };
   });
-  return { state: 'over', fates, took };
+  return { state: 'over', outcomes: fates, duration: took };
 }
 
 function isWarning(line: string): boolean {
   return line.startsWith('Warning: ');
 }
 
-function fateOfLine({ said = [], failed }: Running): Fate {
-  const text = (isError: boolean) =>
-    said.flatMap((one) => (one.isError === isError ? one.text : [])).join('');
-  const lines = text(true)
+function getLineOutcome({ said = [], failed }: RunningCommand): DryRunOutcome {
+  const joinOutput = (isError: boolean) =>
+    said.flatMap((chunk) => (chunk.isError === isError ? chunk.text : [])).join('');
+  const lines = joinOutput(true)
     .split('\n')
     .filter((line) => line.trim() !== '');
-  // Where causes are listed, the line above them says nothing more.
+  // If causes are listed, the line above them adds nothing.
   const causes = lines.filter((line) => line.startsWith('* ')).map((line) => line.slice(2));
   const rest = causes.length > 0 ? causes : lines.filter((line) => !isWarning(line));
   return {
-    said: text(false) || (failed ? '' : rest.join(' ')),
+    output: joinOutput(false) || (failed ? '' : rest.join(' ')),
     errors: failed ? rest : [],
     warnings: lines.filter(isWarning),
-    difference: [],
+    diff: [],
   };
 }
 
-/** Each cause by itself, as kubectl lists them. */
-function errorsOf({ status, text }: Fault): string[] {
+/** Lists each cause separately, as kubectl does. */
+function listErrorMessages({ status, text }: KubectlError): string[] {
   const causes = status?.reason === 'Invalid' ? (status.details?.causes ?? []) : [];
   if (causes.length === 0) return [status?.message ?? text];
   return [...new Set(causes.map(({ field = '', message = '' }) => `${field}: ${message}`))];
 }
 
-interface Stored {
-  /** As its card is called. */
+interface StoredObject {
+  /** The id of the object's inspector card. */
   readonly id: string;
   readonly object: KubeObject;
 }
 
-function storedIn(world: ClusterWorld): Stored[] {
-  return entriesOf(newestStore(membersIn(world))).map((entry) => {
-    const [kind, whole] = [kindOfKey(entry.key), decode(entry)];
-    const { managedFields: _, ...metadata } = whole.metadata;
+function listStoredObjects(world: ClusterWorld): StoredObject[] {
+  return listRegistryEntries(getNewestStore(listMembers(world))).map((entry) => {
+    const [kind, decoded] = [findKindByEtcdKey(entry.key), decodeStoredObject(entry)];
+    const { managedFields: _, ...metadata } = decoded.metadata;
     const id = kind
-      ? idOf(kind, metadata.namespace ?? '', metadata.name)
+      ? formatObjectId(kind, metadata.namespace ?? '', metadata.name)
       : entry.key.replace('/registry/', 'custom/');
-    return { id, object: { ...whole, metadata } };
+    return { id, object: { ...decoded, metadata } };
   });
 }
 
-function byName(world: ClusterWorld): (manifest: Manifest) => KubeObject | undefined {
-  const key = ({ kind, metadata }: KubeObject, namespace = metadata.namespace) =>
+function createObjectLookup(world: ClusterWorld): (manifest: Manifest) => KubeObject | undefined {
+  const toKey = ({ kind, metadata }: KubeObject, namespace = metadata.namespace) =>
     `${kind} ${namespace} ${metadata.name}`;
-  const all = new Map(
-    storedIn(world).map(({ object }) => [key(object, object.metadata.namespace ?? ''), object]),
+  const objectsByKey = new Map(
+    listStoredObjects(world).map(({ object }) => [
+      toKey(object, object.metadata.namespace ?? ''),
+      object,
+    ]),
   );
   return (manifest) => {
-    // The server has taken it.
-    const one = manifest as unknown as KubeObject;
-    return all.get(key(one, one.metadata.namespace || 'default')) ?? all.get(key(one, ''));
+    // The cast is safe: the server has accepted the manifest.
+    const item = manifest as unknown as KubeObject;
+    return (
+      objectsByKey.get(toKey(item, item.metadata.namespace || 'default')) ??
+      objectsByKey.get(toKey(item, ''))
+    );
   };
 }
 
-function differenceOf(before: KubeObject | undefined, after: KubeObject | undefined): string[] {
+function diffObjects(before: KubeObject | undefined, after: KubeObject | undefined): string[] {
   if (before === undefined || after === undefined) return [];
-  const lines = hunksOf(asYaml(portable(before)), asYaml(portable(after))).split('\n');
+  const lines = formatDiffHunks(toYaml(toPortable(before)), toYaml(toPortable(after))).split('\n');
   return lines.slice(1, -1).map((line) => (line.startsWith('@@') ? ' …' : line));
 }
 
 // ---- Objects as YAML ----
 
-/** An object by its `id`, with what it owns or without; else all, or those of a kind and a namespace. */
-export interface ExportAsk {
+/**
+ * Selects one object by `id`, optionally with the objects that it owns. Without `id`, selects all
+ * objects, optionally filtered by kind and namespace.
+ */
+export interface ExportRequest {
   readonly id?: string;
   readonly withOwned?: boolean;
   readonly kind?: string;
   readonly namespace?: string;
-  /** Without what the cluster fills in and makes by itself. */
+  /** Omits the fields and objects that the cluster creates by itself. */
   readonly isPortable: boolean;
 }
 
-export function exported(
-  { world }: Moment,
-  { id, withOwned, kind, namespace, isPortable }: ExportAsk,
+export function exportObjects(
+  { world }: QueryContext,
+  { id, withOwned, kind, namespace, isPortable }: ExportRequest,
 ) {
-  const stored = storedIn(world);
-  const all = stored.map(({ object }) => object);
-  const root = stored.find((one) => one.id === id)?.object;
-  const chosen = new Set(
+  const stored = listStoredObjects(world);
+  const objects = stored.map(({ object }) => object);
+  const root = stored.find((item) => item.id === id)?.object;
+  const selected = new Set(
     id !== undefined
-      ? all.filter((one) => one === root)
-      : all.filter(
-          (one) => (!kind || one.kind === kind) && (!namespace || namespaceOf(one) === namespace),
+      ? objects.filter((item) => item === root)
+      : objects.filter(
+          (item) =>
+            (!kind || item.kind === kind) && (!namespace || getNamespace(item) === namespace),
         ),
   );
-  // A set is gone through to its end, however it grows on the way.
-  for (const owner of withOwned ? chosen : [])
-    for (const one of all)
-      if (one.metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid))
-        chosen.add(one);
-  const kept = [...chosen].filter(
-    (one) => !isPortable || one === root || !isMadeByCluster(one, all),
+  // Set iteration also visits elements added along the way, so ownership is followed transitively.
+  for (const owner of withOwned ? selected : [])
+    for (const item of objects)
+      if (item.metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid))
+        selected.add(item);
+  const included = [...selected].filter(
+    (item) => !isPortable || item === root || !isClusterManaged(item, objects),
   );
-  const turn = (one: KubeObject) =>
-    FIRST.includes(one.kind) ? FIRST.indexOf(one.kind) : FIRST.length;
+  const getApplyRank = (item: KubeObject) =>
+    APPLY_ORDER.includes(item.kind) ? APPLY_ORDER.indexOf(item.kind) : APPLY_ORDER.length;
   return {
-    text: kept
-      .toSorted((a, b) => turn(a) - turn(b))
-      .map((one) => asYaml(isPortable ? portable(one) : one))
+    text: included
+      .toSorted((a, b) => getApplyRank(a) - getApplyRank(b))
+      .map((item) => toYaml(isPortable ? toPortable(item) : item))
       .join('---\n'),
-    count: kept.length,
-    leftOut: chosen.size - kept.length,
-    kinds: [...new Set(all.map((one) => one.kind))].sort(),
-    namespaces: all.filter((one) => one.kind === 'Namespace').map(namespaceOf),
+    count: included.length,
+    leftOut: selected.size - included.length,
+    kinds: [...new Set(objects.map((item) => item.kind))].sort(),
+    namespaces: objects.filter((item) => item.kind === 'Namespace').map(getNamespace),
   };
 }
 
-/** What others need to be there already. */
-const FIRST = [
+/** Kinds that other objects depend on, which are exported first. */
+const APPLY_ORDER = [
   'Namespace',
   'CustomResourceDefinition',
   'PriorityClass',
@@ -261,42 +310,42 @@ const FIRST = [
   'PersistentVolumeClaim',
 ];
 
-function namespaceOf({ kind, metadata }: KubeObject): string {
+function getNamespace({ kind, metadata }: KubeObject): string {
   return kind === 'Namespace' ? metadata.name : (metadata.namespace ?? '');
 }
 
-const OF_CLUSTER =
+const CLUSTER_MANAGED_PATTERN =
   /^((Event|Node|CSINode|VolumeAttachment|IPAddress) .*|Lease kube-.*|Namespace \/(default|kube-(system|public|node-lease))|ServiceAccount .*\/default|ConfigMap .*\/(kube-root-ca\.crt|kube-apiserver-legacy-.*|extension-apiserver-authentication)|(Service|Endpoints|EndpointSlice) default\/kubernetes|ServiceCIDR \/kubernetes|PriorityClass \/system-.*)$/;
-const MARKS = [
+const CLUSTER_MANAGED_MARKERS = [
   'kubernetes.io/bootstrapping',
   'apf.kubernetes.io/autoupdate-spec',
   'kube-aggregator.kubernetes.io/automanaged',
   'pv.kubernetes.io/provisioned-by',
 ];
 
-function isMadeByCluster({ kind, metadata }: KubeObject, all: readonly KubeObject[]): boolean {
+function isClusterManaged({ kind, metadata }: KubeObject, objects: readonly KubeObject[]): boolean {
   const { namespace = '', name, ownerReferences = [], labels, annotations } = metadata;
-  const isItsService = (one: KubeObject) =>
-    one.kind === 'Service' &&
-    one.metadata.name === name &&
-    one.metadata.namespace === namespace &&
-    'selector' in (one as Loose).spec;
+  const isOwningService = (item: KubeObject) =>
+    item.kind === 'Service' &&
+    item.metadata.name === name &&
+    item.metadata.namespace === namespace &&
+    'selector' in (item as ObjectWithSpec).spec;
   return (
-    OF_CLUSTER.test(`${kind} ${namespace}/${name}`) ||
+    CLUSTER_MANAGED_PATTERN.test(`${kind} ${namespace}/${name}`) ||
     ownerReferences.some(({ controller }) => controller) ||
-    MARKS.some((mark) => (labels?.[mark] ?? annotations?.[mark]) !== undefined) ||
-    (kind === 'Endpoints' && all.some(isItsService))
+    CLUSTER_MANAGED_MARKERS.some((mark) => (labels?.[mark] ?? annotations?.[mark]) !== undefined) ||
+    (kind === 'Endpoints' && objects.some(isOwningService))
   );
 }
 
-type Loose = KubeObject & { readonly spec: Readonly<Record<string, unknown>> };
+type ObjectWithSpec = KubeObject & { readonly spec: Readonly<Record<string, unknown>> };
 
 const JOB_LABELS = ['controller-uid', 'job-name'].flatMap((name) => [
   name,
   `batch.kubernetes.io/${name}`,
 ]);
-/** By kind; a path's last part may have dots in it, so `>` parts them. */
-const FILLED_IN: Readonly<Record<string, readonly string[]>> = {
+/** Field paths by kind. Segments are separated by `>`, because the last one may contain dots. */
+const SERVER_SET_FIELDS: Readonly<Record<string, readonly string[]>> = {
   '': [
     'status',
     ...[
@@ -309,7 +358,7 @@ const FILLED_IN: Readonly<Record<string, readonly string[]>> = {
       'ownerReferences',
     ].map((field) => `metadata>${field}`),
     ...[
-      LAST_APPLIED,
+      LAST_APPLIED_ANNOTATION,
       'deployment.kubernetes.io/revision',
       'deprecated.daemonset.template.generation',
     ].map((key) => `metadata>annotations>${key}`),
@@ -334,38 +383,44 @@ const FILLED_IN: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** Without what belongs to this one cluster. Defaults stay: another cluster takes them. */
-function portable(object: KubeObject): unknown {
-  const { kind, spec, metadata } = object as Partial<Loose>;
-  const isOwnChoice =
+/**
+ * Removes the fields that are specific to this cluster. Defaults stay, because another cluster
+ * accepts them.
+ */
+function toPortable(object: KubeObject): unknown {
+  const { kind, spec, metadata } = object as Partial<ObjectWithSpec>;
+  const isUserSpecified =
     spec?.clusterIP === 'None' ||
     spec?.manualSelector === true ||
     (spec?.volumeName !== undefined &&
       !metadata?.annotations?.['pv.kubernetes.io/bound-by-controller'] &&
       !metadata?.annotations?.['pv.kubernetes.io/bind-completed']);
-  const own = isOwnChoice || !Object.hasOwn(FILLED_IN, kind ?? '') ? [] : FILLED_IN[kind ?? ''];
-  return [...(FILLED_IN[''] ?? []), ...(own ?? [])].reduce<unknown>(
-    (rest, path) => without(rest, path.split('>')),
+  const kindFields =
+    isUserSpecified || !Object.hasOwn(SERVER_SET_FIELDS, kind ?? '')
+      ? []
+      : SERVER_SET_FIELDS[kind ?? ''];
+  return [...(SERVER_SET_FIELDS[''] ?? []), ...(kindFields ?? [])].reduce<unknown>(
+    (rest, path) => omitPath(rest, path.split('>')),
     object,
   );
 }
 
-/** A map that loses its last key goes as well. */
-function without(value: unknown, [key = '', ...rest]: readonly string[]): unknown {
-  if (!isFields(value) || !(key in value)) return value;
+/** Also removes a map that loses its last key. */
+function omitPath(value: unknown, [key = '', ...rest]: readonly string[]): unknown {
+  if (!isJsonObject(value) || !(key in value)) return value;
   const { [key]: inner, ...others } = value;
-  const left = rest.length === 0 ? undefined : without(inner, rest);
-  if (left === inner) return value;
-  return left === undefined || Object.keys(left as object).length === 0
+  const pruned = rest.length === 0 ? undefined : omitPath(inner, rest);
+  if (pruned === inner) return value;
+  return pruned === undefined || Object.keys(pruned as object).length === 0
     ? others
-    : { ...others, [key]: left };
+    : { ...others, [key]: pruned };
 }
 
 // ---- The field table ----
 
 export interface FieldTable {
-  /** As in `fields.json`, and those that definitions have brought. */
-  readonly types: typeof TYPES;
+  /** The types from `fields.json`, plus those defined by CRDs. */
+  readonly types: typeof API_TYPES;
   readonly kinds: readonly {
     readonly apiVersion: string;
     readonly kind: string;
@@ -373,26 +428,26 @@ export interface FieldTable {
   }[];
 }
 
-export function fieldTable({ world }: Moment): FieldTable {
-  const types = { ...TYPES };
-  function typeOf(schema: Schema, name: string): string {
+export function buildFieldTable({ world }: QueryContext): FieldTable {
+  const types = { ...API_TYPES };
+  function registerType(schema: CrdSchema, name: string): string {
     const { properties, required = [], items, additionalProperties: values, type = 'any' } = schema;
-    if (items !== undefined) return `[]${typeOf(items, name)}`;
-    if (typeof values === 'object') return `map[string]${typeOf(values, name)}`;
+    if (items !== undefined) return `[]${registerType(items, name)}`;
+    if (typeof values === 'object') return `map[string]${registerType(values, name)}`;
     if (schema.enum === undefined && properties === undefined) return type;
-    const fields = Object.entries(properties ?? {}).map(([key, one]) => [
+    const fields = Object.entries(properties ?? {}).map(([key, item]) => [
       key,
-      `${typeOf(one, `${name}.${key}`)}${required.includes(key) ? '!' : ''}`,
+      `${registerType(item, `${name}.${key}`)}${required.includes(key) ? '!' : ''}`,
     ]);
     types[name] = schema.enum?.map(String) ?? Object.fromEntries(fields);
     return name;
   }
-  const defined = storedIn(world)
-    .filter(({ id }) => id.startsWith(`${definitionKind.singular}/`))
-    .flatMap(({ object }) => definedBy(object as Definition))
+  const customKinds = listStoredObjects(world)
+    .filter(({ id }) => id.startsWith(`${crdKind.singular}/`))
+    .flatMap(({ object }) => getCustomKinds(object as CustomResourceDefinition))
     .map(({ apiVersion, kind, custom }) => {
       const type = `${kind}.${apiVersion}`;
-      typeOf(custom?.schema ?? {}, type);
+      registerType(custom?.schema ?? {}, type);
       types[type] = {
         ...(types[type] as object),
         apiVersion: 'string',
@@ -401,10 +456,12 @@ export function fieldTable({ world }: Moment): FieldTable {
       };
       return { apiVersion, kind, type };
     });
-  const builtIn = [...new Set([...KINDS, ...VERSIONS])].map(({ apiVersion, kind, type }) => ({
-    apiVersion,
-    kind,
-    type,
-  }));
-  return { types, kinds: [...builtIn, ...defined] };
+  const builtInKinds = [...new Set([...KINDS, ...KIND_VERSIONS])].map(
+    ({ apiVersion, kind, type }) => ({
+      apiVersion,
+      kind,
+      type,
+    }),
+  );
+  return { types, kinds: [...builtInKinds, ...customKinds] };
 }

@@ -1,93 +1,104 @@
 import { parseAllDocuments, type YAMLError } from 'yaml';
-import { pathOf } from '../../../kube/api';
-import { microTime } from '../../../kube/time';
+import { buildApiPath } from '../../../kube/api';
+import { formatMicroTime } from '../../../kube/time';
 import type { KubeList, KubeObject } from '../../../kube/types';
 import { KINDS } from '../../apiserver/kinds';
 import type { Kind } from '../../apiserver/kinds/kind';
-import { isFields } from '../../apiserver/sim/patching';
-import { refusedWith } from '../sim/complaints';
-import { discovered, isCalled, kindOfManifest, nameOf } from '../sim/errands';
-import type { Heard, Manifest } from '../types';
-import { goJson, goYaml } from './goValues';
-import { printerOf } from './objectPrinters';
+import { isJsonObject } from '../../apiserver/sim/patching';
+import { createRequestError } from '../sim/complaints';
+import { discoverKind, formatObjectName, matchKindName, resolveManifestKind } from '../sim/errands';
+import type { Manifest, RequestResult } from '../types';
+import { formatGoJson, formatGoYaml } from './goValues';
+import { createPrinter } from './objectPrinters';
 import {
-  attempt,
-  type Flags,
+  createTaskTerminal,
+  type FlagSpecs,
+  failNotModeled,
   fatal,
-  notModelled,
   type Program,
   type Shell,
-  terminalOf,
-  wellFormed,
+  sendRequest,
+  toWellFormed,
 } from './program';
-import { unmodelledType } from './remarks';
+import { getUnmodeledTypeMessage } from './remarks';
 
-/** Which objects a command is about (cli-runtime, resource.Builder), and how it prints one (PrintFlags). */
+/**
+ * Resolves the objects that a command targets (cli-runtime resource.Builder) and prints them
+ * (PrintFlags).
+ */
 
-/** By any of its names; for one that is not built in the server is asked. */
-export function* kindCalled(shell: Shell, written: string): Program<Kind> {
-  if (!(yield* isAdmitted(shell, 5))) fatal(`You must be logged in to the server (${UNKNOWN})`);
-  // `deployments.v1.apps`.
-  const [, type, version, group = ''] = /^([^.]+)\.(v\d\w*)\.(.*)$/.exec(written) ?? [];
-  const found = yield* discovered(terminalOf(shell), (kind) =>
+/** Resolves a kind by any of its names. Kinds that are not built in are looked up on the server. */
+export function* resolveKind(shell: Shell, typeArg: string): Program<Kind> {
+  if (!(yield* checkCredentials(shell, 5)))
+    fatal(`You must be logged in to the server (${CREDENTIALS_ERROR})`);
+  // Matches the fully qualified form, such as `deployments.v1.apps`.
+  const [, type, version, group = ''] = /^([^.]+)\.(v\d\w*)\.(.*)$/.exec(typeArg) ?? [];
+  const match = yield* discoverKind(createTaskTerminal(shell), (kind) =>
     type === undefined
-      ? isCalled(written)(kind)
-      : isCalled(type)(kind) && kind.apiVersion === `${group}${group && '/'}${version}`,
+      ? matchKindName(typeArg)(kind)
+      : matchKindName(type)(kind) && kind.apiVersion === `${group}${group && '/'}${version}`,
   );
   return (
-    found ??
+    match ??
     fatal(
-      unmodelledType(written) ??
-        `the server doesn't have a resource type "${written.split('.')[0]}"`,
+      getUnmodeledTypeMessage(typeArg) ??
+        `the server doesn't have a resource type "${typeArg.split('.')[0]}"`,
     )
   );
 }
 
-const UNKNOWN = 'the server has asked for the client to provide credentials';
+const CREDENTIALS_ERROR = 'the server has asked for the client to provide credentials';
 
-/** With a token that nobody knows, kubectl does not get as far as its request: discovery fails, so many times. */
-export function* isAdmitted(shell: Shell, tries: number): Program<boolean> {
-  if (!shell.has('token')) return true;
+/** With an invalid token, kubectl never sends its request: discovery fails `tries` times first. */
+export function* checkCredentials(shell: Shell, tries: number): Program<boolean> {
+  if (!shell.hasFlag('token')) return true;
   for (let i = 0; i < tries; i += 1) {
-    if ((yield* attempt(shell, { method: 'GET', path: '/api' })).code !== 401) return true;
-    const time = microTime(0, Math.round(shell.now() * 1_000));
+    if ((yield* sendRequest(shell, { method: 'GET', path: '/api' })).code !== 401) return true;
+    const time = formatMicroTime(0, Math.round(shell.now() * 1_000));
     shell.err(
-      `E${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, -1)}       1 memcache.go:265] "Unhandled Error" err="couldn't get current server API group list: ${UNKNOWN}"\n`,
+      `E${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, -1)}       1 memcache.go:265] "Unhandled Error" err="couldn't get current server API group list: ${CREDENTIALS_ERROR}"\n`,
     );
   }
   return false;
 }
 
-/** `name` '' = all of the kind that the selectors choose; `namespace` undefined = it has none, or all are meant. */
-export interface Target {
+/**
+ * An empty `name` means all objects of the kind that match the selectors. An undefined `namespace`
+ * means cluster-scoped, or all namespaces.
+ */
+export interface ResourceTarget {
   readonly kind: Kind;
   readonly name: string;
   readonly namespace: string | undefined;
-  /** Where it comes from a file. */
+  /** Set if the target comes from a file. */
   readonly source?: { readonly file: string; readonly manifest: Manifest };
 }
 
-export const FILE_FLAGS: Flags = { 'filename,f': 'list', 'recursive,R': 'switch' };
-export const CHOOSING_FLAGS: Flags = { ...FILE_FLAGS, 'selector,l': 'text', all: 'switch' };
+export const FILE_FLAGS: FlagSpecs = { 'filename,f': 'list', 'recursive,R': 'switch' };
+export const SELECTION_FLAGS: FlagSpecs = { ...FILE_FLAGS, 'selector,l': 'text', all: 'switch' };
 
-/** `pods`, `pods,svc`, `all`, `pod a b`, `pod/a svc/b`, or the files of `-f`. */
-export function* targetsOf(shell: Shell, args = shell.args): Program<Target[]> {
-  const targets: Target[] = [];
-  const placed = (kind: Kind, name: string): Target => {
-    const isEverywhere = !kind.isNamespaced || shell.isOn('all-namespaces');
-    return { kind, name, namespace: isEverywhere ? undefined : shell.namespace };
+/** Resolves `pods`, `pods,svc`, `all`, `pod a b`, `pod/a svc/b`, or the files of `-f`. */
+export function* resolveTargets(shell: Shell, args = shell.args): Program<ResourceTarget[]> {
+  const targets: ResourceTarget[] = [];
+  const createTarget = (kind: Kind, name: string): ResourceTarget => {
+    const hasNoNamespace = !kind.isNamespaced || shell.getBool('all-namespaces');
+    return { kind, name, namespace: hasNoNamespace ? undefined : shell.namespace };
   };
-  for (const source of manifestsOf(shell)) {
-    const fault = faultOfTypes(source.file, source.manifest.metadata);
-    if (fault !== '') {
-      shell.fail(fault);
+  for (const source of readManifests(shell)) {
+    const error = validateMetadataTypes(source.file, source.manifest.metadata);
+    if (error !== '') {
+      shell.fail(error);
       continue;
     }
-    const kind = yield* kindOfManifest(terminalOf(shell), source.manifest, source.file);
-    const own: Partial<KubeObject['metadata']> = Object(source.manifest.metadata);
+    const kind = yield* resolveManifestKind(
+      createTaskTerminal(shell),
+      source.manifest,
+      source.file,
+    );
+    const metadata: Partial<KubeObject['metadata']> = Object(source.manifest.metadata);
     const [name, namespace] = [
-      wellFormed(own.name ?? ''),
-      wellFormed(own.namespace || shell.namespace),
+      toWellFormed(metadata.name ?? ''),
+      toWellFormed(metadata.namespace || shell.namespace),
     ];
     if (kind !== null)
       targets.push({ kind, name, namespace: kind.isNamespaced ? namespace : undefined, source });
@@ -99,119 +110,135 @@ export function* targetsOf(shell: Shell, args = shell.args): Program<Target[]> {
         "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
       );
     for (const arg of args) {
-      const [type, name, more] = arg.split('/');
-      if (more !== undefined)
+      const [type, name, extra] = arg.split('/');
+      if (extra !== undefined)
         fatal('arguments in resource/name form may not have more than one slash');
       if (!type || !name)
         fatal('arguments in resource/name form must have a single resource and name');
-      targets.push(placed(yield* kindCalled(shell, type), name));
+      targets.push(createTarget(yield* resolveKind(shell, type), name));
     }
     return targets;
   }
-  if (names.length > 0 && shell.text('selector') !== '')
+  if (names.length > 0 && shell.getString('selector') !== '')
     fatal('name cannot be provided when a selector is specified');
   for (const type of new Set(types.split(',').filter(Boolean))) {
     const category = KINDS.filter(({ categories }) => categories.includes(type));
-    for (const kind of category.length > 0 ? category : [yield* kindCalled(shell, type)])
-      targets.push(...(names.length > 0 ? names : ['']).map((name) => placed(kind, name)));
+    for (const kind of category.length > 0 ? category : [yield* resolveKind(shell, type)])
+      targets.push(...(names.length > 0 ? names : ['']).map((name) => createTarget(kind, name)));
   }
   return targets;
 }
 
-/** These fields kubectl uses itself, so the server would never see what is wrong with them. */
-function faultOfTypes(file: string, metadata: unknown): string {
+/** kubectl decodes these fields itself, so their type errors never reach the server. */
+function validateMetadataTypes(file: string, metadata: unknown): string {
   for (const field of ['name', 'namespace', 'generateName', 'annotations']) {
-    const value = isFields(metadata) ? (metadata[field] ?? null) : null;
-    const found = Array.isArray(value) ? 'array' : (typeof value).replace('boolean', 'bool');
-    const [wanted, type] =
+    const value = isJsonObject(metadata) ? (metadata[field] ?? null) : null;
+    const actualType = Array.isArray(value) ? 'array' : (typeof value).replace('boolean', 'bool');
+    const [expectedType, type] =
       field === 'annotations' ? ['object', 'map[string]string'] : ['string', 'string'];
-    if (value !== null && found !== wanted)
-      return `unable to decode "${file}": json: cannot unmarshal ${found} into Go struct field ObjectMeta.metadata.${field} of type ${type}`;
+    if (value !== null && actualType !== expectedType)
+      return `unable to decode "${file}": json: cannot unmarshal ${actualType} into Go struct field ObjectMeta.metadata.${field} of type ${type}`;
   }
   return '';
 }
 
-/** Of one object, or of the list with the command's selectors; `more` = further parts of the query. */
-export function pathTo(
+/** Builds the path of one object, or of a list with the command's selectors. */
+export function buildTargetPath(
   shell: Shell,
-  { kind, namespace, name }: Target,
-  ...more: readonly string[]
+  { kind, namespace, name }: ResourceTarget,
+  ...extraParams: readonly string[]
 ): string {
   const selectors = Object.entries({
-    labelSelector: shell.text('selector'),
-    fieldSelector: shell.text('field-selector'),
+    labelSelector: shell.getString('selector'),
+    fieldSelector: shell.getString('field-selector'),
   })
     .filter(([, value]) => value !== '' && name === '')
     .map(([key, value]) => `${key}=${encodeURIComponent(value)}`);
-  const query = [...selectors, ...more].join('&');
-  const place = name === '' ? { namespace } : { namespace, name: encodeURIComponent(name) };
-  return `${pathOf(kind, place)}${query === '' ? '' : `?${query}`}`;
+  const query = [...selectors, ...extraParams].join('&');
+  const location = name === '' ? { namespace } : { namespace, name: encodeURIComponent(name) };
+  return `${buildApiPath(kind, location)}${query === '' ? '' : `?${query}`}`;
 }
 
-export interface Found extends Target {
+export interface ResourceInfo extends ResourceTarget {
   readonly object: KubeObject;
 }
 
-/** Reads the targets one after the other. One that is refused is complained of, and the others go on. */
-export function* objectsOf(shell: Shell, targets: readonly Target[]): Program<Found[]> {
-  const found: Found[] = [];
+/** Fetches the targets in order. A failed one is reported and the rest continue. */
+export function* fetchObjects(
+  shell: Shell,
+  targets: readonly ResourceTarget[],
+): Program<ResourceInfo[]> {
+  const infos: ResourceInfo[] = [];
   for (const target of targets) {
-    const heard = yield* attempt(shell, { method: 'GET', path: pathTo(shell, target) });
-    if (heard.error !== '') {
-      shell.fail(refusedWith(yield* withCause(shell, target, heard)));
+    const response = yield* sendRequest(shell, {
+      method: 'GET',
+      path: buildTargetPath(shell, target),
+    });
+    if (response.error !== '') {
+      shell.fail(createRequestError(yield* checkMissingNamespace(shell, target, response)));
       continue;
     }
     const { apiVersion, kind } = target.kind;
-    // The items of a list do not say what they are.
+    // List items have no apiVersion or kind.
     for (const item of target.name === ''
-      ? (heard.body as KubeList).items
-      : [heard.body as KubeObject]) {
+      ? (response.body as KubeList).items
+      : [response.body as KubeObject]) {
       const { name, namespace } = item.metadata;
-      found.push({ ...target, name, namespace, object: { ...item, apiVersion, kind } });
+      infos.push({ ...target, name, namespace, object: { ...item, apiVersion, kind } });
     }
   }
-  return found;
+  return infos;
 }
 
-/** Where an object is not found, it may be its namespace that is missing (cli-runtime, Info.Get). */
-function* withCause(shell: Shell, { namespace = 'default' }: Target, heard: Heard): Program<Heard> {
-  if (heard.code !== 404 || namespace === 'default') return heard;
-  const around = yield* attempt(shell, { method: 'GET', path: `/api/v1/namespaces/${namespace}` });
-  return around.code === 404 ? around : heard;
+/** If an object is not found, checks whether its namespace is missing (cli-runtime Info.Get). */
+function* checkMissingNamespace(
+  shell: Shell,
+  { namespace = 'default' }: ResourceTarget,
+  response: RequestResult,
+): Program<RequestResult> {
+  if (response.code !== 404 || namespace === 'default') return response;
+  const namespaceResponse = yield* sendRequest(shell, {
+    method: 'GET',
+    path: `/api/v1/namespaces/${namespace}`,
+  });
+  return namespaceResponse.code === 404 ? namespaceResponse : response;
 }
 
-/** The documents of the files and folders that `-f` names, lists taken apart. What cannot be read is complained of. */
-export function manifestsOf(
+/**
+ * Reads the documents of the `-f` files and folders, flattening lists. Unreadable documents are
+ * reported.
+ */
+export function readManifests(
   shell: Shell,
 ): { readonly file: string; readonly manifest: Manifest }[] {
   return shell
-    .list('filename')
-    .flatMap((given) => given.split(','))
-    .flatMap((path) => filesAt(shell, path))
+    .getStrings('filename')
+    .flatMap((value) => value.split(','))
+    .flatMap((path) => expandFilePath(shell, path))
     .flatMap((path) => {
       const file = path === '-' ? 'STDIN' : path;
-      return documentsOf(shell, file, shell.read(path) ?? '').map((manifest) => ({
+      return parseYamlDocuments(shell, file, shell.read(path) ?? '').map((manifest) => ({
         file,
         manifest,
       }));
     });
 }
 
-function filesAt(shell: Shell, path: string): string[] {
+function expandFilePath(shell: Shell, path: string): string[] {
   if (/^https?:/.test(path))
-    notModelled('fetching a file: no request leaves this page', 'download it, and drop it here');
+    failNotModeled('fetching a file: no request leaves this page', 'download it, and drop it here');
   if (path === '-' || shell.read(path) !== undefined) return [path];
   const folder = path.replace(/^\.(\/|$)/, '').replace(/([^/])$/, '$1/');
-  const within = shell
+  const folderFiles = shell
     .files()
     .filter((name) => name.startsWith(folder) && /\.(json|ya?ml)$/.test(name));
-  if (within.length === 0) fatal(`the path "${path}" does not exist`);
-  return within.filter(
-    (name) => shell.isOn('recursive') || !name.slice(folder.length).includes('/'),
+  if (folderFiles.length === 0) fatal(`the path "${path}" does not exist`);
+  return folderFiles.filter(
+    (name) => shell.getBool('recursive') || !name.slice(folder.length).includes('/'),
   );
 }
 
-export function documentsOf(shell: Shell, file: string, text: string): Manifest[] {
+export function parseYamlDocuments(shell: Shell, file: string, text: string): Manifest[] {
   const manifests: Manifest[] = [];
   // kubectl reads YAML 1.1: `0755` is octal, `no` is false.
   for (const document of parseAllDocuments(text, {
@@ -223,16 +250,16 @@ export function documentsOf(shell: Shell, file: string, text: string): Manifest[
   })) {
     try {
       const [error] = document.errors;
-      if (error !== undefined) throw new Error(yamlFault(error, text));
+      if (error !== undefined) throw new Error(formatYamlError(error, text));
       const value: unknown = JSON.parse(JSON.stringify(document.toJS() ?? null));
       if (value === null) continue;
-      if (!isFields(value)) throw new Error('a document must be a mapping');
+      if (!isJsonObject(value)) throw new Error('a document must be a mapping');
       const isList = String(value.kind).endsWith('List') && Array.isArray(value.items);
-      manifests.push(...(isList ? (value.items as unknown[]).filter(isFields) : [value]));
-      // Nor does it read on behind one that does not say what it is.
+      manifests.push(...(isList ? (value.items as unknown[]).filter(isJsonObject) : [value]));
+      // kubectl also stops after a document without kind or apiVersion.
       if (!value.kind || !value.apiVersion) break;
     } catch (error) {
-      // Behind a broken document kubectl reads no further.
+      // kubectl stops reading after a broken document.
       shell.fail(
         `error parsing ${file}: error converting YAML to JSON: yaml: ${(error as Error).message}`,
       );
@@ -242,67 +269,77 @@ export function documentsOf(shell: Shell, file: string, text: string): Manifest[
   return manifests;
 }
 
-/** The two slips of indentation that everybody makes are told in the words of Go's parser, the others in our library's. */
-function yamlFault({ code, pos, linePos, message }: YAMLError, text: string): string {
+/**
+ * The two common indentation errors use the Go parser's messages; the others use the `yaml`
+ * package's.
+ */
+function formatYamlError({ code, pos, linePos, message }: YAMLError, text: string): string {
   const line = linePos?.[0].line ?? 1;
   if (code === 'TAB_AS_INDENT') return `line ${line}: found character that cannot start any token`;
   if (code !== 'BLOCK_AS_IMPLICIT_KEY') return `line ${line}: ${message.split(' at line')[0]}`;
-  // Go stumbles only at the colon.
+  // Go's parser reports the line of the colon.
   const [key = ''] = text.slice(pos[0]).split(/:\s/, 1);
   return `line ${line + key.split('\n').length - 1}: mapping values are not allowed in this context`;
 }
 
-export const OUTPUT_FLAGS: Flags = {
+export const OUTPUT_FLAGS: FlagSpecs = {
   'output,o': 'text',
   'show-managed-fields': 'switch',
   template: 'text',
   'allow-missing-template-keys': 'switch',
 };
-export const WRITING_FLAGS: Flags = {
+export const WRITE_FLAGS: FlagSpecs = {
   ...OUTPUT_FLAGS,
   'dry-run': 'optional',
   'field-manager': 'text',
 };
 
-export function dryRunOf(shell: Shell): 'none' | 'client' | 'server' {
-  const given = shell.text('dry-run', 'none') || 'client';
-  if (given === 'none' || given === 'client' || given === 'server') return given;
-  return fatal(`Invalid dry-run value (${given}). Must be "none", "server", or "client".`);
+export function getDryRunMode(shell: Shell): 'none' | 'client' | 'server' {
+  const value = shell.getString('dry-run', 'none') || 'client';
+  if (value === 'none' || value === 'client' || value === 'server') return value;
+  return fatal(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`);
 }
 
-/** The query of a write: `fieldManager=…`, and `dryRun=All` where it is wanted. */
-export function writeQuery(shell: Shell, manager: string): string {
-  const dry = dryRunOf(shell) === 'server' ? 'dryRun=All&' : '';
-  return `${dry}fieldManager=${encodeURIComponent(shell.text('field-manager', manager))}`;
+/** Builds the query string of a write: `fieldManager=…`, plus `dryRun=All` for a server dry run. */
+export function buildWriteQuery(shell: Shell, manager: string): string {
+  const dryRunParam = getDryRunMode(shell) === 'server' ? 'dryRun=All&' : '';
+  return `${dryRunParam}fieldManager=${encodeURIComponent(shell.getString('field-manager', manager))}`;
 }
 
-/** `deployment.apps/web created`, or the object as `-o` wants it. */
-export function printDone(shell: Shell, kind: Kind, object: KubeObject, done: string): void {
-  const dry = { none: '', client: ' (dry run)', server: ' (server dry run)' }[dryRunOf(shell)];
-  if (shell.text('output') === '' && !shell.has('template'))
-    shell.out(`${nameOf(kind, object.metadata.name ?? '')} ${done}${dry}\n`);
-  else shell.out(formatted(shell, kind, object));
+/** Prints `deployment.apps/web created`, or the object in the `-o` format. */
+export function printResult(shell: Shell, kind: Kind, object: KubeObject, operation: string): void {
+  const dryRunSuffix = { none: '', client: ' (dry run)', server: ' (server dry run)' }[
+    getDryRunMode(shell)
+  ];
+  if (shell.getString('output') === '' && !shell.hasFlag('template'))
+    shell.out(
+      `${formatObjectName(kind, object.metadata.name ?? '')} ${operation}${dryRunSuffix}\n`,
+    );
+  else shell.out(formatObject(shell, kind, object));
 }
 
-/** One object as `-o` wants it. */
-export function formatted(shell: Shell, { apiVersion, kind }: Kind, object: KubeObject): string {
-  return printerOf(shell)({ ...{ apiVersion, kind }, ...object });
+/** Formats one object in the `-o` format. */
+export function formatObject(shell: Shell, { apiVersion, kind }: Kind, object: KubeObject): string {
+  return createPrinter(shell)({ ...{ apiVersion, kind }, ...object });
 }
 
-export function asYaml(value: unknown): string {
-  return goYaml(value);
+export function toYaml(value: unknown): string {
+  return formatGoYaml(value);
 }
 
-export function asJson(value: unknown): string {
-  return `${goJson(value, '    ')}\n`;
+export function toJson(value: unknown): string {
+  return `${formatGoJson(value, '    ')}\n`;
 }
 
-/** Rows as Go's tabwriter sets them: columns at least `least` wide, `gap` apart. The last cell of a row is not padded. */
-export function tabulated(rows: readonly (readonly string[])[], gap = 3, least = 6): string {
+/**
+ * Aligns rows like Go's tabwriter: columns at least `minWidth` wide and `gap` apart. The last cell
+ * of a row is not padded.
+ */
+export function formatTable(rows: readonly (readonly string[])[], gap = 3, minWidth = 6): string {
   const widths: number[] = [];
   for (const row of rows)
     row.slice(0, -1).forEach((cell, i) => {
-      widths[i] = Math.max(widths[i] ?? least, cell.length + gap);
+      widths[i] = Math.max(widths[i] ?? minWidth, cell.length + gap);
     });
   return rows
     .map(

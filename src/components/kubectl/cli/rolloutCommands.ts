@@ -1,5 +1,5 @@
-import { pathOf } from '../../../kube/api';
-import { timestamp } from '../../../kube/time';
+import { buildApiPath } from '../../../kube/api';
+import { formatTimestamp } from '../../../kube/time';
 import type {
   ControllerRevision,
   DaemonSet,
@@ -9,107 +9,117 @@ import type {
   ReplicaSet,
   StatefulSet,
 } from '../../../kube/types';
-import { selectorText } from '../../apiserver/kinds/columns';
-import { mergePatched } from '../../apiserver/sim/patching';
-import { groupOf, qualified } from '../../apiserver/sim/status';
-import { nameOf } from '../sim/errands';
-import { undo } from '../sim/rollouts';
-import { alter, present, relayed } from './altering';
-import { indented } from './describe/describeLayout';
-import { templateLines } from './describe/describePods';
-import { follow } from './following';
+import { formatLabelSelector } from '../../apiserver/kinds/columns';
+import { applyMergePatch } from '../../apiserver/sim/patching';
+import { formatGroupResource, getApiGroup } from '../../apiserver/sim/status';
+import { formatObjectName } from '../sim/errands';
+import { undoRollout } from '../sim/rollouts';
+import { interceptRequests, loadTargetObjects, patchObject } from './altering';
+import { indentLines } from './describe/describeLayout';
+import { describePodTemplate } from './describe/describePods';
+import { watchUntil } from './following';
 import {
-  attempt,
-  type Flags,
+  createTaskTerminal,
+  type FlagSpecs,
   fatal,
   type KubectlCommand,
-  must,
   type Program,
   type Shell,
-  terminalOf,
+  sendRequest,
+  sendRequestOrFail,
 } from './program';
 import {
-  dryRunOf,
+  buildTargetPath,
   FILE_FLAGS,
-  type Found,
-  formatted,
+  formatObject,
+  formatTable,
+  getDryRunMode,
   OUTPUT_FLAGS,
-  pathTo,
-  printDone,
-  tabulated,
+  printResult,
+  type ResourceInfo,
 } from './resources';
-import { checked, durationOf, noting, numberOf, type Writer } from './writes';
+import {
+  getDurationFlag,
+  getNumberFlag,
+  trackFailures,
+  type ValidatedCommandSpec,
+  withFlagValidation,
+} from './writes';
 
 /** `kubectl rollout` (kubectl pkg/cmd/rollout, pkg/polymorphichelpers). */
 
-const REVISION = 'deployment.kubernetes.io/revision';
-const CAUSE = 'kubernetes.io/change-cause';
-const ROLLING = ['Deployment', 'StatefulSet', 'DaemonSet'];
+const REVISION_ANNOTATION = 'deployment.kubernetes.io/revision';
+const CHANGE_CAUSE_ANNOTATION = 'kubernetes.io/change-cause';
+const ROLLOUT_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet'];
 
-function* workloadsOf(shell: Shell): Program<Found[]> {
-  if (shell.args.length === 0 && !shell.has('filename')) fatal('required resource not specified');
-  return yield* present(shell, shell.args, true);
+function* loadWorkloads(shell: Shell): Program<ResourceInfo[]> {
+  if (shell.args.length === 0 && !shell.hasFlag('filename'))
+    fatal('required resource not specified');
+  return yield* loadTargetObjects(shell, shell.args, true);
 }
 
-/** `Job.batch`. */
-function groupKind({ kind: { kind, apiVersion } }: Found): string {
-  return [kind, groupOf(apiVersion)].filter(Boolean).join('.');
+/** For example `Job.batch`. */
+function formatGroupKind({ kind: { kind, apiVersion } }: ResourceInfo): string {
+  return [kind, getApiGroup(apiVersion)].filter(Boolean).join('.');
 }
 
-/** What is said of a rollout; it goes on while that begins with "Waiting" or "waiting". */
-function progressOf(object: KubeObject, revision: number): string {
-  if (object.kind === 'Deployment') return ofDeployment(object as Deployment, revision);
+/**
+ * Returns the rollout's status line. The rollout is in progress while the line starts with
+ * "Waiting" or "waiting".
+ */
+function getRolloutStatus(object: KubeObject, revision: number): string {
+  if (object.kind === 'Deployment') return getDeploymentStatus(object as Deployment, revision);
   const { updateStrategy } = (object as StatefulSet | DaemonSet).spec;
   if (updateStrategy?.type !== 'RollingUpdate')
     fatal('rollout status is only available for RollingUpdate strategy type');
   return object.kind === 'DaemonSet'
-    ? ofDaemonSet(object as DaemonSet)
-    : ofStatefulSet(object as StatefulSet);
+    ? getDaemonSetStatus(object as DaemonSet)
+    : getStatefulSetStatus(object as StatefulSet);
 }
 
-function ofDeployment({ metadata, spec, status }: Deployment, revision: number): string {
-  const running = Number(metadata.annotations?.[REVISION] ?? 0);
+function getDeploymentStatus({ metadata, spec, status }: Deployment, revision: number): string {
+  const running = Number(metadata.annotations?.[REVISION_ANNOTATION] ?? 0);
   if (revision > 0 && revision !== running)
     fatal(`desired revision (${revision}) is different from the running revision (${running})`);
   const { replicas = 0, updatedReplicas: updated = 0, availableReplicas = 0 } = status ?? {};
   if ((metadata.generation ?? 0) > (status?.observedGeneration ?? 0))
     return 'Waiting for deployment spec update to be observed...';
-  const it = `deployment "${metadata.name}"`;
+  const subject = `deployment "${metadata.name}"`;
   if (status?.conditions?.some(({ reason }) => reason === 'ProgressDeadlineExceeded'))
-    fatal(`${it} exceeded its progress deadline`);
-  const waiting = `Waiting for ${it} rollout to finish:`;
+    fatal(`${subject} exceeded its progress deadline`);
+  const waiting = `Waiting for ${subject} rollout to finish:`;
   if (updated < (spec.replicas ?? 0))
     return `${waiting} ${updated} out of ${spec.replicas} new replicas have been updated...`;
   if (replicas > updated)
     return `${waiting} ${replicas - updated} old replicas are pending termination...`;
   if (availableReplicas < updated)
     return `${waiting} ${availableReplicas} of ${updated} updated replicas are available...`;
-  return `${it} successfully rolled out`;
+  return `${subject} successfully rolled out`;
 }
 
-function ofDaemonSet({ metadata, status }: DaemonSet): string {
-  const { desiredNumberScheduled: wanted = 0, updatedNumberScheduled: updated = 0 } = status ?? {};
+function getDaemonSetStatus({ metadata, status }: DaemonSet): string {
+  const { desiredNumberScheduled: desired = 0, updatedNumberScheduled: updated = 0 } = status ?? {};
   const available = status?.numberAvailable ?? 0;
   if ((metadata.generation ?? 0) > (status?.observedGeneration ?? 0))
     return 'Waiting for daemon set spec update to be observed...';
   const waiting = `Waiting for daemon set "${metadata.name}" rollout to finish:`;
-  if (updated < wanted)
-    return `${waiting} ${updated} out of ${wanted} new pods have been updated...`;
-  if (available < wanted)
-    return `${waiting} ${available} of ${wanted} updated pods are available...`;
+  if (updated < desired)
+    return `${waiting} ${updated} out of ${desired} new pods have been updated...`;
+  if (available < desired)
+    return `${waiting} ${available} of ${desired} updated pods are available...`;
   return `daemon set "${metadata.name}" successfully rolled out`;
 }
 
-function ofStatefulSet({ metadata, spec, status }: StatefulSet): string {
+function getStatefulSetStatus({ metadata, spec, status }: StatefulSet): string {
   const { readyReplicas: ready = 0, updatedReplicas: updated = 0 } = status ?? {};
   const { replicas = 0, updateStrategy } = spec;
   if (!status?.observedGeneration || (metadata.generation ?? 0) > status.observedGeneration)
     return 'Waiting for statefulset spec update to be observed...';
   if (ready < replicas) return `Waiting for ${replicas - ready} pods to be ready...`;
   if (updateStrategy?.rollingUpdate !== undefined) {
-    const wanted = replicas - (updateStrategy.rollingUpdate.partition ?? 0);
-    return updated < wanted
-      ? `Waiting for partitioned roll out to finish: ${updated} out of ${wanted} new pods have been updated...`
+    const desired = replicas - (updateStrategy.rollingUpdate.partition ?? 0);
+    return updated < desired
+      ? `Waiting for partitioned roll out to finish: ${updated} out of ${desired} new pods have been updated...`
       : `partitioned roll out complete: ${updated} new pods have been updated...`;
   }
   return status.updateRevision === status.currentRevision
@@ -117,41 +127,41 @@ function ofStatefulSet({ metadata, spec, status }: StatefulSet): string {
     : `waiting for statefulset rolling update to complete ${updated} pods at revision ${status.updateRevision}...`;
 }
 
-function* status(shell: Shell): Program {
-  const timeout = durationOf(shell, 'timeout');
-  const revision = numberOf(shell, 'revision');
+function* runStatus(shell: Shell): Program {
+  const timeout = getDurationFlag(shell, 'timeout');
+  const revision = getNumberFlag(shell, 'revision');
   if (revision < 0) fatal(`revision must be a positive integer: ${revision}`);
-  for (const found of yield* someOf(shell)) {
-    if (!ROLLING.includes(found.kind.kind))
-      fatal(`no status viewer has been implemented for ${groupKind(found)}`);
+  for (const info of yield* loadWorkloadsOrWarn(shell)) {
+    if (!ROLLOUT_KINDS.includes(info.kind.kind))
+      fatal(`no status viewer has been implemented for ${formatGroupKind(info)}`);
     const deadline = timeout === 0 ? null : shell.now() + timeout / 1_000;
-    const isOver = yield* follow(shell, found, deadline, (object) => {
-      const said = progressOf(object ?? fatal('object has been deleted'), revision);
-      shell.out(`${said}\n`);
-      return !/^waiting/i.test(said) || !shell.isOn('watch', true);
+    const isDone = yield* watchUntil(shell, info, deadline, (object) => {
+      const message = getRolloutStatus(object ?? fatal('object has been deleted'), revision);
+      shell.out(`${message}\n`);
+      return !/^waiting/i.test(message) || !shell.getBool('watch', true);
     });
-    if (!isOver) fatal('timed out waiting for the condition');
+    if (!isDone) fatal('timed out waiting for the condition');
   }
 }
 
-/** Says so where a selector has chosen nothing. */
-function* someOf(shell: Shell): Program<Found[]> {
-  const noted = noting(shell);
-  const all = yield* workloadsOf(noted);
-  if (all.length === 0 && !noted.hasFailed())
+/** Prints a notice if a selector matched nothing. */
+function* loadWorkloadsOrWarn(shell: Shell): Program<ResourceInfo[]> {
+  const trackingShell = trackFailures(shell);
+  const workloads = yield* loadWorkloads(trackingShell);
+  if (workloads.length === 0 && !trackingShell.hasFailed())
     shell.err(`No resources found in ${shell.namespace} namespace.\n`);
-  return all;
+  return workloads;
 }
 
 type Template = Deployment['spec']['template'];
 
-function* revisionsOf(shell: Shell, { kind, namespace, object }: Found) {
-  const hasSets = kind.kind === 'Deployment';
-  const resource = hasSets ? 'replicasets' : 'controllerrevisions';
-  const selector = encodeURIComponent(selectorText((object as Deployment).spec.selector));
-  const { items } = yield* must<KubeList>(shell, {
+function* listRevisions(shell: Shell, { kind, namespace, object }: ResourceInfo) {
+  const usesReplicaSets = kind.kind === 'Deployment';
+  const resource = usesReplicaSets ? 'replicasets' : 'controllerrevisions';
+  const selector = encodeURIComponent(formatLabelSelector((object as Deployment).spec.selector));
+  const { items } = yield* sendRequestOrFail<KubeList>(shell, {
     method: 'GET',
-    path: `${pathOf({ apiVersion: 'apps/v1', resource }, { namespace })}?labelSelector=${selector}`,
+    path: `${buildApiPath({ apiVersion: 'apps/v1', resource }, { namespace })}?labelSelector=${selector}`,
   });
   return items
     .filter(({ metadata }) =>
@@ -160,73 +170,85 @@ function* revisionsOf(shell: Shell, { kind, namespace, object }: Found) {
       ),
     )
     .map((record) => {
-      const { [CAUSE]: cause, [REVISION]: number } = record.metadata.annotations ?? {};
+      const { [CHANGE_CAUSE_ANNOTATION]: cause, [REVISION_ANNOTATION]: number } =
+        record.metadata.annotations ?? {};
       const { revision, data } = record as ControllerRevision;
-      const { template } = ((hasSets ? record : data) as ReplicaSet).spec;
-      const noted = hasSets && cause ? { metadata: { annotations: { [CAUSE]: cause } } } : {};
+      const { template } = ((usesReplicaSets ? record : data) as ReplicaSet).spec;
+      const causePatch =
+        usesReplicaSets && cause
+          ? { metadata: { annotations: { [CHANGE_CAUSE_ANNOTATION]: cause } } }
+          : {};
       return {
-        number: hasSets ? Number(number) : revision,
+        number: usesReplicaSets ? Number(number) : revision,
         cause,
-        record: hasSets ? { ...record, apiVersion: 'apps/v1', kind: 'ReplicaSet' } : null,
-        template: mergePatched(template, { ...noted, $patch: null }) as Template,
+        record: usesReplicaSets ? { ...record, apiVersion: 'apps/v1', kind: 'ReplicaSet' } : null,
+        template: applyMergePatch(template, { ...causePatch, $patch: null }) as Template,
       };
     })
     .filter(({ number }) => number > 0)
     .sort((a, b) => a.number - b.number);
 }
 
-function* history(shell: Shell): Program {
-  const revision = numberOf(shell, 'revision');
+function* runHistory(shell: Shell): Program {
+  const revision = getNumberFlag(shell, 'revision');
   if (revision < 0) fatal(`revision must be a positive integer: ${revision}`);
-  for (const found of yield* workloadsOf(shell)) {
-    if (!ROLLING.includes(found.kind.kind))
-      fatal(`no history viewer has been implemented for "${groupKind(found)}"`);
-    const all = yield* revisionsOf(shell, found);
-    const shown = all.filter(({ number }) => revision === 0 || number === revision);
-    const [title, first] = [nameOf(found.kind, found.name), shown[0]];
-    if (first === undefined && all.length > 0) fatal('unable to find the specified revision');
-    if (shell.has('output'))
-      for (const { record, template } of shown) {
-        const { spec } = found.object as StatefulSet;
-        const object = record ?? { ...found.object, spec: { ...spec, template } };
-        shell.out(formatted(shell, found.kind, object));
+  for (const info of yield* loadWorkloads(shell)) {
+    if (!ROLLOUT_KINDS.includes(info.kind.kind))
+      fatal(`no history viewer has been implemented for "${formatGroupKind(info)}"`);
+    const revisions = yield* listRevisions(shell, info);
+    const selected = revisions.filter(({ number }) => revision === 0 || number === revision);
+    const [title, first] = [formatObjectName(info.kind, info.name), selected[0]];
+    if (first === undefined && revisions.length > 0) fatal('unable to find the specified revision');
+    if (shell.hasFlag('output'))
+      for (const { record, template } of selected) {
+        const { spec } = info.object as StatefulSet;
+        const object = record ?? { ...info.object, spec: { ...spec, template } };
+        shell.out(formatObject(shell, info.kind, object));
       }
     else if (first === undefined) shell.out(`${title} \nNo rollout history found.\n`);
     else if (revision > 0)
-      shell.out(`${title} with revision #${revision}\n${describedTemplate(first.template)}\n`);
+      shell.out(`${title} with revision #${revision}\n${describeTemplate(first.template)}\n`);
     else {
-      const rows = all.map(({ number, cause }) => [String(number), cause || '<none>']);
-      shell.out(`${title} \n${tabulated([['REVISION', 'CHANGE-CAUSE'], ...rows], 2, 0)}\n`);
+      const rows = revisions.map(({ number, cause }) => [String(number), cause || '<none>']);
+      shell.out(`${title} \n${formatTable([['REVISION', 'CHANGE-CAUSE'], ...rows], 2, 0)}\n`);
     }
   }
 }
 
-/** With its tabs as they are: no tabwriter sets it, and a further label has nothing before its tab. */
-function describedTemplate(template: Template): string {
-  return `${indented(templateLines(template), '').join('\n')}\n`.replace(/^ +\t/gm, '\t');
+/**
+ * Keeps raw tabs, because kubectl prints this without a tabwriter. Continuation lines have nothing
+ * before their tab.
+ */
+function describeTemplate(template: Template): string {
+  return `${indentLines(describePodTemplate(template), '').join('\n')}\n`.replace(/^ +\t/gm, '\t');
 }
 
-function* rollBack(shell: Shell): Program {
-  const toRevision = numberOf(shell, 'to-revision');
-  const dryRun = dryRunOf(shell);
+function* runUndo(shell: Shell): Program {
+  const toRevision = getNumberFlag(shell, 'to-revision');
+  const dryRun = getDryRunMode(shell);
   if (toRevision < 0) fatal(`unable to find specified revision ${toRevision} in history`);
-  for (const found of yield* workloadsOf(shell)) {
-    const { kind, name } = found;
-    if (!ROLLING.includes(kind.kind))
-      fatal(`no rollbacker has been implemented for "${groupKind(found)}"`);
+  for (const info of yield* loadWorkloads(shell)) {
+    const { kind, name } = info;
+    if (!ROLLOUT_KINDS.includes(kind.kind))
+      fatal(`no rollbacker has been implemented for "${formatGroupKind(info)}"`);
     if (dryRun === 'client') {
-      const all = yield* revisionsOf(shell, found);
-      const wanted =
-        toRevision === 0 ? all.at(-2) : all.find(({ number }) => number === toRevision);
-      if (wanted !== undefined) {
-        const lead = kind.kind === 'Deployment' ? '' : 'will roll back to ';
-        printDone(shell, kind, found.object, `${lead}${describedTemplate(wanted.template)}`);
+      const revisions = yield* listRevisions(shell, info);
+      const targetRevision =
+        toRevision === 0 ? revisions.at(-2) : revisions.find(({ number }) => number === toRevision);
+      if (targetRevision !== undefined) {
+        const prefix = kind.kind === 'Deployment' ? '' : 'will roll back to ';
+        printResult(
+          shell,
+          kind,
+          info.object,
+          `${prefix}${describeTemplate(targetRevision.template)}`,
+        );
         continue;
       }
     }
-    // Without a revision to go to it sends nothing, and says why.
-    const terminal = terminalOf(shell, {
-      print: (line) => printDone(shell, kind, found.object, line.trimStart()),
+    // If there is no revision to roll back to, the task sends nothing and prints the reason.
+    const terminal = createTaskTerminal(shell, {
+      print: (line) => printResult(shell, kind, info.object, line.trimStart()),
     });
     const object = {
       type: kind.resource,
@@ -235,103 +257,104 @@ function* rollBack(shell: Shell): Program {
       selector: '',
       first: null,
     };
-    const errand = undo(
+    const task = undoRollout(
       terminal,
-      { live: found.object as Deployment, path: pathTo(shell, found), title: '' },
+      { live: info.object as Deployment, path: buildTargetPath(shell, info), title: '' },
       { verb: 'rollBack', object, toRevision },
     );
-    yield* relayed(errand, function* (ask) {
-      const isTried = ask.method === 'PATCH' && dryRun === 'server';
-      const heard = yield* attempt(
+    yield* interceptRequests(task, function* (request) {
+      const isDryRunPatch = request.method === 'PATCH' && dryRun === 'server';
+      const response = yield* sendRequest(
         shell,
-        isTried ? { ...ask, path: `${ask.path}?dryRun=All` } : ask,
+        isDryRunPatch ? { ...request, path: `${request.path}?dryRun=All` } : request,
       );
-      return { ...heard, warnings: [] };
+      return { ...response, warnings: [] };
     });
   }
 }
 
-function* steer(shell: Shell, verb: 'pause' | 'resume' | 'restart'): Program {
-  const restartedAt = timestamp(0, Math.round(shell.now() * 1_000));
+function* runPauseResumeOrRestart(shell: Shell, verb: 'pause' | 'resume' | 'restart'): Program {
+  const restartedAt = formatTimestamp(0, Math.round(shell.now() * 1_000));
   const annotations = { 'kubectl.kubernetes.io/restartedAt': restartedAt };
-  const [spec, doing, done] = (
+  const [spec, gerund, done] = (
     {
       pause: [{ paused: true }, 'pausing', 'paused'],
       resume: [{ paused: null }, 'resuming', 'resumed'],
       restart: [{ template: { metadata: { annotations } } }, 'restarting', 'restarted'],
     } as const
   )[verb];
-  for (const found of yield* someOf(shell)) {
-    const { kind, name, object } = found;
-    const refuse = (why: string) => shell.fail(`${qualified(kind)} "${name}" ${why}`);
+  for (const info of yield* loadWorkloadsOrWarn(shell)) {
+    const { kind, name, object } = info;
+    const reportError = (reason: string) =>
+      shell.fail(`${formatGroupResource(kind)} "${name}" ${reason}`);
     const isPaused = (object as Partial<Deployment>).spec?.paused === true;
-    const wanted = mergePatched(object, { spec }) as KubeObject;
-    if (!(verb === 'restart' ? ROLLING : ['Deployment']).includes(kind.kind))
-      refuse(`${doing} is not supported`);
-    else if (verb === 'pause' && isPaused) refuse('is already paused');
-    else if (verb === 'resume' && !isPaused) refuse('is not paused');
+    const desired = applyMergePatch(object, { spec }) as KubeObject;
+    if (!(verb === 'restart' ? ROLLOUT_KINDS : ['Deployment']).includes(kind.kind))
+      reportError(`${gerund} is not supported`);
+    else if (verb === 'pause' && isPaused) reportError('is already paused');
+    else if (verb === 'resume' && !isPaused) reportError('is not paused');
     else if (verb === 'restart' && isPaused)
-      refuse("can't restart paused deployment (run rollout resume first)");
-    else if (JSON.stringify(wanted) === JSON.stringify(object))
+      reportError("can't restart paused deployment (run rollout resume first)");
+    else if (JSON.stringify(desired) === JSON.stringify(object))
       shell.fail(
         `failed to create patch for ${name}: if restart has already been triggered within the past second, please wait before attempting to trigger another`,
       );
     else
-      yield* alter(shell, found, {
-        wanted,
-        done,
+      yield* patchObject(shell, info, {
+        desired,
+        operation: done,
         manager: 'kubectl-rollout',
-        failing: 'failed to patch:',
+        errorPrefix: 'failed to patch:',
       });
   }
 }
 
-const FLAGS: Flags = { ...FILE_FLAGS, 'selector,l': 'text' };
-const lacks = ['allow-missing-template-keys'];
-const STEERING = {
+const COMMON_FLAGS: FlagSpecs = { ...FILE_FLAGS, 'selector,l': 'text' };
+const UNMODELED_FLAGS = ['allow-missing-template-keys'];
+const SUBCOMMAND_DESCRIPTIONS = {
   pause: 'Let a Deployment ignore changes of its template for now',
   resume: 'Let a paused Deployment go on',
   restart: 'Replace all pods of a workload, as a rollout',
 };
 
-const WRITERS: readonly Writer[] = [
+const COMMAND_SPECS: readonly ValidatedCommandSpec[] = [
   {
     name: 'rollout status',
-    about: 'Follow a rollout to its end',
+    description: 'Follow a rollout to its end',
     usage: 'TYPE/NAME [--timeout=DURATION]',
-    flags: { ...FLAGS, 'watch,w': 'switch', revision: 'text', timeout: 'text' },
-    lacks,
-    numbers: ['revision'],
-    run: status,
+    flags: { ...COMMON_FLAGS, 'watch,w': 'switch', revision: 'text', timeout: 'text' },
+    unmodeledFlags: UNMODELED_FLAGS,
+    numericFlags: ['revision'],
+    run: runStatus,
   },
   {
     name: 'rollout history',
-    about: 'List the revisions of a workload, or show one',
+    description: 'List the revisions of a workload, or show one',
     usage: 'TYPE/NAME [--revision=N]',
-    flags: { ...FLAGS, ...OUTPUT_FLAGS, revision: 'text' },
-    lacks,
-    numbers: ['revision'],
-    run: history,
+    flags: { ...COMMON_FLAGS, ...OUTPUT_FLAGS, revision: 'text' },
+    unmodeledFlags: UNMODELED_FLAGS,
+    numericFlags: ['revision'],
+    run: runHistory,
   },
   {
     name: 'rollout undo',
-    about: 'Bring back the template of an earlier revision',
+    description: 'Bring back the template of an earlier revision',
     usage: 'TYPE/NAME [--to-revision=N]',
-    flags: { ...FLAGS, ...OUTPUT_FLAGS, 'to-revision': 'text', 'dry-run': 'optional' },
-    lacks,
-    numbers: ['to-revision'],
-    run: rollBack,
+    flags: { ...COMMON_FLAGS, ...OUTPUT_FLAGS, 'to-revision': 'text', 'dry-run': 'optional' },
+    unmodeledFlags: UNMODELED_FLAGS,
+    numericFlags: ['to-revision'],
+    run: runUndo,
   },
   ...(['pause', 'resume', 'restart'] as const).map(
     (verb): KubectlCommand => ({
       name: `rollout ${verb}`,
-      about: STEERING[verb],
+      description: SUBCOMMAND_DESCRIPTIONS[verb],
       usage: 'TYPE/NAME',
-      flags: { ...FLAGS, ...OUTPUT_FLAGS, 'field-manager': 'text' },
-      lacks,
-      run: (shell) => steer(shell, verb),
+      flags: { ...COMMON_FLAGS, ...OUTPUT_FLAGS, 'field-manager': 'text' },
+      unmodeledFlags: UNMODELED_FLAGS,
+      run: (shell) => runPauseResumeOrRestart(shell, verb),
     }),
   ),
 ];
 
-export const ROLLOUT_COMMANDS = WRITERS.map(checked);
+export const ROLLOUT_COMMANDS = COMMAND_SPECS.map(withFlagValidation);

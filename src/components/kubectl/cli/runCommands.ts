@@ -1,161 +1,196 @@
-import { quantityError } from '../../../kube/quantity';
+import { getQuantityError } from '../../../kube/quantity';
 import type { KubeObject, LabelSelector, Pod } from '../../../kube/types';
 import type { Kind } from '../../apiserver/kinds/kind';
-import { groupOf } from '../../apiserver/sim/status';
-import { refusedWith } from '../sim/complaints';
+import { getApiGroup } from '../../apiserver/sim/status';
+import { createRequestError } from '../sim/complaints';
 import type { Fields } from '../sim/threeWayPatch';
-import { builtIn, intOrString, objectOf, quantityIn, some } from './createCommands';
-import { type Flags, fatal, type Program, type Shell } from './program';
-import { FILE_FLAGS, type Found, objectsOf, targetsOf, WRITING_FLAGS } from './resources';
 import {
-  checked,
-  halves,
-  labelsIn,
-  misused,
-  numberOf,
-  patchedHere,
-  post,
-  printer,
-  type Writer,
+  buildObject,
+  getBuiltInKind,
+  omitEmpty,
+  parseIntOrString,
+  parseQuantityArg,
+} from './createCommands';
+import { type FlagSpecs, fatal, type Program, type Shell } from './program';
+import {
+  FILE_FLAGS,
+  fetchObjects,
+  type ResourceInfo,
+  resolveTargets,
+  WRITE_FLAGS,
+} from './resources';
+import {
+  applyPatchLocally,
+  createObject,
+  createResultPrinter,
+  failUsage,
+  getNumberFlag,
+  parseLabels,
+  splitOnce,
+  type ValidatedCommandSpec,
+  withFlagValidation,
 } from './writes';
 
-/** `run`, `expose` and `autoscale`: one object made of flags, and of what another one says. */
+/**
+ * `run`, `expose` and `autoscale`, which each create an object from flags and, for the last two,
+ * from an existing object.
+ */
 
-const FLAGS: Flags = { ...WRITING_FLAGS, 'save-config': 'switch' };
-const OVERRIDES: Flags = { overrides: 'text', 'override-type': 'text' };
+const COMMON_FLAGS: FlagSpecs = { ...WRITE_FLAGS, 'save-config': 'switch' };
+const OVERRIDE_FLAGS: FlagSpecs = { overrides: 'text', 'override-type': 'text' };
 
-function overridden(shell: Shell, kind: Kind, object: KubeObject): KubeObject {
-  if (shell.text('overrides') === '') return object;
-  const type = shell.text('override-type', 'merge');
+function applyOverrides(shell: Shell, kind: Kind, object: KubeObject): KubeObject {
+  if (shell.getString('overrides') === '') return object;
+  const type = shell.getString('override-type', 'merge');
   if (!['json', 'merge', 'strategic'].includes(type)) fatal(`invalid override type: ${type}`);
   let patch: unknown;
   try {
-    patch = JSON.parse(shell.text('overrides'));
+    patch = JSON.parse(shell.getString('overrides'));
   } catch {
     fatal('Invalid JSON Patch');
   }
-  return patchedHere(kind, object, type, patch);
+  return applyPatchLocally(kind, object, type, patch);
 }
 
-function* run(shell: Shell): Program {
-  const [name, ...more] = shell.args;
-  if (name === undefined) return misused('run', 'NAME is required for run');
-  const [image, words] = [shell.text('image'), [...more, ...shell.rest]];
+function* runPod(shell: Shell): Program {
+  const [name, ...extraArgs] = shell.args;
+  if (name === undefined) return failUsage('run', 'NAME is required for run');
+  const [image, containerArgs] = [shell.getString('image'), [...extraArgs, ...shell.argsAfterDash]];
   if (
     !/^[a-zA-Z0-9][\w.:/@+-]*$/.test(image) ||
     /[A-Z]/.test(image.split('/').at(-1)?.split(/[:@]/)[0] ?? '')
   )
     fatal(`Invalid image name "${image}": invalid reference format`);
-  const restartPolicy = shell.text('restart', 'Always');
+  const restartPolicy = shell.getString('restart', 'Always');
   if (!['Always', 'OnFailure', 'Never'].includes(restartPolicy))
-    misused('run', `invalid restart policy: ${restartPolicy}`);
-  const imagePullPolicy = shell.text('image-pull-policy') || undefined;
+    failUsage('run', `invalid restart policy: ${restartPolicy}`);
+  const imagePullPolicy = shell.getString('image-pull-policy') || undefined;
   if (![undefined, 'Always', 'IfNotPresent', 'Never'].includes(imagePullPolicy))
-    misused('run', `invalid image pull policy: ${imagePullPolicy}`);
-  if (shell.isOn('expose') && !shell.has('port'))
+    failUsage('run', `invalid image pull policy: ${imagePullPolicy}`);
+  if (shell.getBool('expose') && !shell.hasFlag('port'))
     fatal('--port must be set when exposing a service');
-  const pairsOf = (flag: string, fault: string) =>
-    shell.list(flag).map((given) => {
-      const [key, value] = halves(given);
-      return key && value !== undefined ? [key, value] : fatal(`${fault}: ${given}`);
+  const parsePairs = (flag: string, errorPrefix: string) =>
+    shell.getStrings(flag).map((arg) => {
+      const [key, value] = splitOnce(arg);
+      return key && value !== undefined ? [key, value] : fatal(`${errorPrefix}: ${arg}`);
     });
-  const labels = shell.text('labels') === '' ? { run: name } : labelsIn(shell.text('labels'));
-  const port = numberOf(shell, 'port');
+  const labels =
+    shell.getString('labels') === '' ? { run: name } : parseLabels(shell.getString('labels'));
+  const port = getNumberFlag(shell, 'port');
   const container = {
     name,
     image,
     imagePullPolicy,
-    [shell.isOn('command') ? 'command' : 'args']: some(words),
-    env: some(
-      pairsOf('env', 'invalid env').map(([key, value]) => ({
+    [shell.getBool('command') ? 'command' : 'args']: omitEmpty(containerArgs),
+    env: omitEmpty(
+      parsePairs('env', 'invalid env').map(([key, value]) => ({
         name: key,
         value: value || undefined,
       })),
     ),
     ports: port > 0 ? [{ containerPort: port }] : undefined,
     resources: {},
-    securityContext: shell.has('privileged') ? { privileged: shell.isOn('privileged') } : undefined,
+    securityContext: shell.hasFlag('privileged')
+      ? { privileged: shell.getBool('privileged') }
+      : undefined,
   };
-  const [pods, services] = [builtIn('Pod'), builtIn('Service')];
-  const pod = objectOf(shell, pods, name, {
+  const [podKind, serviceKind] = [getBuiltInKind('Pod'), getBuiltInKind('Service')];
+  const pod = buildObject(shell, podKind, name, {
     metadata: {
       labels,
-      annotations: some(Object.fromEntries(pairsOf('annotations', 'invalid annotation format'))),
+      annotations: omitEmpty(
+        Object.fromEntries(parsePairs('annotations', 'invalid annotation format')),
+      ),
     },
     spec: { containers: [container], dnsPolicy: 'ClusterFirst', restartPolicy },
     status: {},
   });
-  const print = printer(shell);
-  const made = yield* create(shell, pods, overridden(shell, pods, pod), 'kubectl-run');
-  if (shell.isOn('expose')) {
-    const service = objectOf(shell, services, name, {
-      metadata: { labels: shell.has('labels') ? labels : undefined },
+  const print = createResultPrinter(shell);
+  const createdPod = yield* createOrFail(
+    shell,
+    podKind,
+    applyOverrides(shell, podKind, pod),
+    'kubectl-run',
+  );
+  if (shell.getBool('expose')) {
+    const service = buildObject(shell, serviceKind, name, {
+      metadata: { labels: shell.hasFlag('labels') ? labels : undefined },
       spec: { ports: [{ port, protocol: 'TCP', targetPort: port }], selector: labels },
       status: { loadBalancer: {} },
     });
-    print(services, yield* create(shell, services, service, 'kubectl-run'), 'created');
+    print(serviceKind, yield* createOrFail(shell, serviceKind, service, 'kubectl-run'), 'created');
   }
-  print(pods, made, 'created');
+  print(podKind, createdPod, 'created');
 }
 
-function* create(shell: Shell, kind: Kind, object: KubeObject, manager: string): Program<unknown> {
-  const heard = yield* post(shell, kind, object, manager);
-  return heard.error === '' ? heard.body : fatal(refusedWith(heard));
+function* createOrFail(
+  shell: Shell,
+  kind: Kind,
+  object: KubeObject,
+  manager: string,
+): Program<unknown> {
+  const response = yield* createObject(shell, kind, object, manager);
+  return response.error === '' ? response.body : fatal(createRequestError(response));
 }
 
-/** The objects that a line names one by one. */
-export function* namedObjects(shell: Shell): Program<Found[]> {
-  if (shell.args.length === 0 && !shell.has('filename'))
+/** Fetches objects that the command line must name individually. */
+export function* fetchNamedObjects(shell: Shell): Program<ResourceInfo[]> {
+  if (shell.args.length === 0 && !shell.hasFlag('filename'))
     fatal(
       "You must provide one or more resources by argument or filename.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'",
     );
-  const targets = yield* targetsOf(shell);
+  const targets = yield* resolveTargets(shell);
   if (targets.some(({ name }) => name === ''))
     fatal('resource(s) were provided, but no name was specified');
-  return yield* objectsOf(shell, targets);
+  return yield* fetchObjects(shell, targets);
 }
 
-/** What the kinds that can be exposed have of these. */
-interface Exposed {
+/** The spec fields that `expose` reads; each exposable kind has some of them. */
+interface ExposableSpec {
   readonly selector?: LabelSelector;
   readonly template?: { readonly spec: Pod['spec'] };
   readonly containers?: Pod['spec']['containers'];
   readonly ports?: readonly { readonly port: number; readonly protocol?: string }[];
 }
 
-function selectorOf({ kind, object }: Found, { selector }: Exposed): Fields {
-  const lacking = (why: string) =>
-    fatal(`couldn't retrieve selectors via --selector flag or introspection: ${why}`);
+function getServiceSelector({ kind, object }: ResourceInfo, { selector }: ExposableSpec): Fields {
+  const failNoSelector = (reason: string) =>
+    fatal(`couldn't retrieve selectors via --selector flag or introspection: ${reason}`);
   if (kind.kind === 'Pod')
     return (
-      some(object.metadata.labels ?? {}) ?? lacking('the pod has no labels and cannot be exposed')
+      omitEmpty(object.metadata.labels ?? {}) ??
+      failNoSelector('the pod has no labels and cannot be exposed')
     );
   if (kind.apiVersion === 'v1')
-    return some({ ...selector }) ?? lacking('the service has no pod selector set');
+    return omitEmpty({ ...selector }) ?? failNoSelector('the service has no pod selector set');
   const terms = (selector?.matchExpressions ?? []).map(
     ({ key, operator, values = [] }) =>
       `{Key:${key} Operator:${operator} Values:[${values.join(' ')}]}`,
   );
   if (terms.length > 0)
-    lacking(`couldn't convert expressions - "[${terms.join(' ')}]" to map-based selector format`);
+    failNoSelector(
+      `couldn't convert expressions - "[${terms.join(' ')}]" to map-based selector format`,
+    );
   return selector?.matchLabels ?? {};
 }
 
-/** Each with every protocol that is named for it; only several need names. */
-function portsOf(shell: Shell, spec: Exposed): Fields[] {
-  const open =
+/** Returns one port per number and protocol. Ports get names only if there are several. */
+function getServicePorts(shell: Shell, spec: ExposableSpec): Fields[] {
+  const declaredPorts =
     spec.ports ??
     (spec.template?.spec.containers ?? spec.containers ?? []).flatMap(({ ports = [] }) =>
       ports.map(({ containerPort: port, protocol }) => ({ port, protocol })),
     );
-  const numbers = shell.has('port')
-    ? [numberOf(shell, 'port')]
-    : [...new Set(open.map(({ port }) => port))];
+  const numbers = shell.hasFlag('port')
+    ? [getNumberFlag(shell, 'port')]
+    : [...new Set(declaredPorts.map(({ port }) => port))];
   return numbers.flatMap((port, i) => {
-    const own = open.filter((one) => one.port === port).map(({ protocol = 'TCP' }) => protocol);
-    const protocols = shell.has('protocol')
-      ? [shell.text('protocol')]
-      : (some([...new Set(own)]) ?? ['TCP']);
+    const declaredProtocols = declaredPorts
+      .filter((declared) => declared.port === port)
+      .map(({ protocol = 'TCP' }) => protocol);
+    const protocols = shell.hasFlag('protocol')
+      ? [shell.getString('protocol')]
+      : (omitEmpty([...new Set(declaredProtocols)]) ?? ['TCP']);
     return protocols.map((protocol) => ({
       name:
         protocols.length > 1
@@ -165,89 +200,113 @@ function portsOf(shell: Shell, spec: Exposed): Fields[] {
             : undefined,
       port,
       protocol,
-      targetPort: intOrString(shell.text('target-port') || String(port)),
+      targetPort: parseIntOrString(shell.getString('target-port') || String(port)),
     }));
   });
 }
 
-const EXPOSABLE = ['Pod', 'Service', 'ReplicationController', 'Deployment', 'ReplicaSet'];
+const EXPOSABLE_KINDS = ['Pod', 'Service', 'ReplicationController', 'Deployment', 'ReplicaSet'];
 
-function* expose(shell: Shell): Program {
-  const [services, print] = [builtIn('Service'), printer(shell)];
-  const given = (flag: string) => shell.text(flag) || undefined;
-  // Its --selector is the Service's, and chooses no objects.
-  const text: Shell['text'] = (flag, otherwise) =>
-    flag === 'selector' ? '' : shell.text(flag, otherwise);
-  for (const found of yield* namedObjects({ ...shell, text })) {
-    const { kind, object, namespace } = found;
-    if (kind.type === '' || !EXPOSABLE.includes(kind.kind))
-      fatal(`cannot expose a ${[kind.kind, groupOf(kind.apiVersion)].filter(Boolean).join('.')}`);
-    const { spec } = object as unknown as { spec: Exposed };
-    const selector = given('selector') ? labelsIn(shell.text('selector')) : selectorOf(found, spec);
-    const ports = some(portsOf(shell, spec));
-    if (ports === undefined && given('cluster-ip') !== 'None')
+function* runExpose(shell: Shell): Program {
+  const [serviceKind, print] = [getBuiltInKind('Service'), createResultPrinter(shell)];
+  const getOptionalFlag = (flag: string) => shell.getString(flag) || undefined;
+  // For `expose`, --selector is the Service's selector and does not filter objects.
+  const text: Shell['getString'] = (flag, fallback) =>
+    flag === 'selector' ? '' : shell.getString(flag, fallback);
+  for (const info of yield* fetchNamedObjects({ ...shell, getString: text })) {
+    const { kind, object, namespace } = info;
+    if (kind.type === '' || !EXPOSABLE_KINDS.includes(kind.kind))
+      fatal(
+        `cannot expose a ${[kind.kind, getApiGroup(kind.apiVersion)].filter(Boolean).join('.')}`,
+      );
+    const { spec } = object as unknown as { spec: ExposableSpec };
+    const selector = getOptionalFlag('selector')
+      ? parseLabels(shell.getString('selector'))
+      : getServiceSelector(info, spec);
+    const ports = omitEmpty(getServicePorts(shell, spec));
+    if (ports === undefined && getOptionalFlag('cluster-ip') !== 'None')
       fatal("couldn't find port via --port flag or introspection");
-    const service = objectOf(shell, services, given('name') ?? found.name.slice(0, 63), {
-      metadata: {
-        labels: given('labels') ? labelsIn(shell.text('labels')) : object.metadata.labels,
-        ...(namespace !== shell.namespace && { namespace }),
+    const service = buildObject(
+      shell,
+      serviceKind,
+      getOptionalFlag('name') ?? info.name.slice(0, 63),
+      {
+        metadata: {
+          labels: getOptionalFlag('labels')
+            ? parseLabels(shell.getString('labels'))
+            : object.metadata.labels,
+          ...(namespace !== shell.namespace && { namespace }),
+        },
+        spec: {
+          ports,
+          selector,
+          type: getOptionalFlag('type'),
+          clusterIP: getOptionalFlag('cluster-ip'),
+          externalIPs: getOptionalFlag('external-ip')?.split(','),
+          loadBalancerIP:
+            getOptionalFlag('type') === 'LoadBalancer'
+              ? getOptionalFlag('load-balancer-ip')
+              : undefined,
+          sessionAffinity: getOptionalFlag('session-affinity'),
+        },
+        status: { loadBalancer: {} },
       },
-      spec: {
-        ports,
-        selector,
-        type: given('type'),
-        clusterIP: given('cluster-ip'),
-        externalIPs: given('external-ip')?.split(','),
-        loadBalancerIP: given('type') === 'LoadBalancer' ? given('load-balancer-ip') : undefined,
-        sessionAffinity: given('session-affinity'),
-      },
-      status: { loadBalancer: {} },
-    });
+    );
     print(
-      services,
-      yield* create(shell, services, overridden(shell, services, service), 'kubectl-expose'),
+      serviceKind,
+      yield* createOrFail(
+        shell,
+        serviceKind,
+        applyOverrides(shell, serviceKind, service),
+        'kubectl-expose',
+      ),
       'exposed',
     );
   }
 }
 
-/** `70%` of what is requested, or an amount; a bare number is in millicores or mebibytes. */
-function metricOf(name: 'cpu' | 'memory', given: string): Fields[] {
-  if (given === '') return [];
-  const amount = /^[\d.]+$/.test(given) ? `${given}${name === 'cpu' ? 'm' : 'Mi'}` : given;
-  if (!/^[1-9]\d*%$/.test(given) && quantityError(amount) !== '')
-    fatal(`invalid resource ${name} value: ${given}`);
-  const target = given.endsWith('%')
-    ? { type: 'Utilization', averageUtilization: Number.parseInt(given, 10) }
-    : { type: 'AverageValue', averageValue: quantityIn(amount) };
+/**
+ * Parses a utilization such as `70%`, or a quantity. A bare number is in millicores or mebibytes.
+ */
+function parseMetricTarget(name: 'cpu' | 'memory', value: string): Fields[] {
+  if (value === '') return [];
+  const amount = /^[\d.]+$/.test(value) ? `${value}${name === 'cpu' ? 'm' : 'Mi'}` : value;
+  if (!/^[1-9]\d*%$/.test(value) && getQuantityError(amount) !== '')
+    fatal(`invalid resource ${name} value: ${value}`);
+  const target = value.endsWith('%')
+    ? { type: 'Utilization', averageUtilization: Number.parseInt(value, 10) }
+    : { type: 'AverageValue', averageValue: parseQuantityArg(amount) };
   return [{ type: 'Resource', resource: { name, target } }];
 }
 
-function* autoscale(shell: Shell): Program {
-  if (shell.has('cpu-percent'))
+function* runAutoscale(shell: Shell): Program {
+  if (shell.hasFlag('cpu-percent'))
     shell.err(
       "Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU).\n",
     );
   const [min, max, percent] = [
-    numberOf(shell, 'min', -1),
-    numberOf(shell, 'max'),
-    numberOf(shell, 'cpu-percent'),
+    getNumberFlag(shell, 'min', -1),
+    getNumberFlag(shell, 'max'),
+    getNumberFlag(shell, 'cpu-percent'),
   ];
   if (max < 1) fatal(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
   if (max < min)
     fatal(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`);
-  if (percent > 0 && shell.has('cpu')) fatal('--cpu-percent and --cpu are mutually exclusive');
-  const metrics = some([
-    ...metricOf('cpu', percent > 0 ? `${percent}%` : shell.text('cpu')),
-    ...metricOf('memory', shell.text('memory')),
+  if (percent > 0 && shell.hasFlag('cpu')) fatal('--cpu-percent and --cpu are mutually exclusive');
+  const metrics = omitEmpty([
+    ...parseMetricTarget('cpu', percent > 0 ? `${percent}%` : shell.getString('cpu')),
+    ...parseMetricTarget('memory', shell.getString('memory')),
   ]);
-  const [scalers, print] = [builtIn('HorizontalPodAutoscaler', 'autoscaling/v2'), printer(shell)];
-  for (const { kind, name, namespace } of yield* namedObjects(shell)) {
+  const [hpaKind, print] = [
+    getBuiltInKind('HorizontalPodAutoscaler', 'autoscaling/v2'),
+    createResultPrinter(shell),
+  ];
+  for (const { kind, name, namespace } of yield* fetchNamedObjects(shell)) {
     if (kind.type !== '' && !kind.subresources.includes('scale'))
       fatal(
         `cannot autoscale a ${kind.kind}: could not find scale subresource for ${kind.apiVersion.includes('/') ? '' : '/'}${kind.apiVersion}, Resource=${kind.resource} in discovery information`,
       );
-    const scaler = objectOf(shell, scalers, shell.text('name') || name, {
+    const hpa = buildObject(shell, hpaKind, shell.getString('name') || name, {
       metadata: namespace === shell.namespace ? {} : { namespace },
       spec: {
         scaleTargetRef: { apiVersion: kind.apiVersion, kind: kind.kind, name },
@@ -257,29 +316,30 @@ function* autoscale(shell: Shell): Program {
       },
       status: { currentMetrics: null, desiredReplicas: 0 },
     });
-    const heard = yield* post(shell, scalers, scaler, 'kubectl-autoscale');
-    // 1.34 falls back to autoscaling/v1, and loses the server's reason where --cpu or --memory do not fit into that.
-    if (heard.error !== '' && (shell.has('memory') || !shell.text('cpu').endsWith('%')))
+    const response = yield* createObject(shell, hpaKind, hpa, 'kubectl-autoscale');
+    // 1.34 falls back to autoscaling/v1, and loses the server's error if --cpu or --memory cannot
+    // be expressed there.
+    if (response.error !== '' && (shell.hasFlag('memory') || !shell.getString('cpu').endsWith('%')))
       fatal(
         'failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1: empty input',
       );
-    if (heard.error !== '') fatal(refusedWith(heard));
-    print(scalers, heard.body, 'autoscaled');
+    if (response.error !== '') fatal(createRequestError(response));
+    print(hpaKind, response.body, 'autoscaled');
   }
 }
 
-const texts = (names: string): Flags =>
+const toTextFlags = (names: string): FlagSpecs =>
   Object.fromEntries(names.split(' ').map((name) => [name, 'text']));
 
-const WRITERS: readonly Writer[] = [
+const COMMAND_SPECS: readonly ValidatedCommandSpec[] = [
   {
     name: 'run',
-    about: 'Start one Pod',
+    description: 'Start one Pod',
     usage: 'NAME --image=IMAGE [--command] [-- WORD…]',
     flags: {
-      ...FLAGS,
-      ...OVERRIDES,
-      ...texts('image image-pull-policy port restart labels,l'),
+      ...COMMON_FLAGS,
+      ...OVERRIDE_FLAGS,
+      ...toTextFlags('image image-pull-policy port restart labels,l'),
       ...{
         env: 'list',
         annotations: 'list',
@@ -288,9 +348,9 @@ const WRITERS: readonly Writer[] = [
         privileged: 'switch',
       },
     },
-    numbers: ['port'],
-    required: ['image'],
-    lacks: [
+    numericFlags: ['port'],
+    requiredFlags: ['image'],
+    unmodeledFlags: [
       'stdin',
       'i',
       'tty',
@@ -302,32 +362,36 @@ const WRITERS: readonly Writer[] = [
       'leave-stdin-open',
       'pod-running-timeout',
     ],
-    run,
+    run: runPod,
   },
   {
     name: 'expose',
-    about: 'Make a Service for the pods of an object',
+    description: 'Make a Service for the pods of an object',
     usage: 'TYPE NAME [--port=N] [--target-port=N] [--type=TYPE]',
     flags: {
-      ...FLAGS,
+      ...COMMON_FLAGS,
       ...FILE_FLAGS,
-      ...OVERRIDES,
-      ...texts(
+      ...OVERRIDE_FLAGS,
+      ...toTextFlags(
         'port target-port protocol name type selector labels,l cluster-ip external-ip load-balancer-ip session-affinity',
       ),
     },
-    numbers: ['port'],
-    run: expose,
+    numericFlags: ['port'],
+    run: runExpose,
   },
   {
     name: 'autoscale',
-    about: 'Make a HorizontalPodAutoscaler for an object',
+    description: 'Make a HorizontalPodAutoscaler for an object',
     usage: 'TYPE NAME [--min=N] --max=N [--cpu=70%]',
-    flags: { ...FLAGS, ...FILE_FLAGS, ...texts('min max cpu cpu-percent memory name') },
-    numbers: ['min', 'max', 'cpu-percent'],
-    required: ['max'],
-    run: autoscale,
+    flags: {
+      ...COMMON_FLAGS,
+      ...FILE_FLAGS,
+      ...toTextFlags('min max cpu cpu-percent memory name'),
+    },
+    numericFlags: ['min', 'max', 'cpu-percent'],
+    requiredFlags: ['max'],
+    run: runAutoscale,
   },
 ];
 
-export const RUN_COMMANDS = WRITERS.map(checked);
+export const RUN_COMMANDS = COMMAND_SPECS.map(withFlagValidation);

@@ -1,251 +1,288 @@
 import type { Body } from '../../../kernel/types';
 import type { ApiWatch } from '../../../kube/api';
-import { type Answer, call, forget, hangUp, isWatch } from '../../../kube/client/apiClient';
-import { note, type Turn, wake } from '../../../kube/daemon';
+import {
+  type ApiResult,
+  cancelRequest,
+  isWatch,
+  removePendingRequests,
+  sendRequest,
+} from '../../../kube/client/apiClient';
+import { addNote, type StepContext, setTimer } from '../../../kube/daemon';
 import type { Status } from '../../../kube/types';
 import type { KubeSpec } from '../../spec';
-import type { Heard, Job, KubectlBody, KubectlState, Running, Said } from '../types';
-import type { Machine } from './kubectlLine';
-import { changes, type Program } from './program';
-import { remarked } from './remarks';
+import type {
+  KubectlBody,
+  KubectlState,
+  OutputChunk,
+  RequestResult,
+  RunningCommand,
+  ShellJob,
+} from '../types';
+import type { ConsoleIo } from './kubectlLine';
+import { nextWatchEvents, type Program } from './program';
+import { addModelWarnings } from './remarks';
 import { runLine } from './shell';
 
-/** Lines of the console as processes: each is played on when it hears something, and prints as it goes. */
+/**
+ * Runs console lines as simulated processes. Each resumes when a result arrives and prints as it
+ * goes.
+ */
 
-type KubectlTurn = Turn<KubectlState>;
-type Line = Running & { readonly job: Job };
+type KubectlContext = StepContext<KubectlState>;
+type ConsoleCommand = RunningCommand & { readonly job: ShellJob };
 
-/** An answer, or the end of a wait, for the line of this number. */
-export interface ForLine extends Body {
+/** Routes a response or a timer to the line with this number. */
+export interface LineCallback extends Body {
   readonly type: 'FOR_LINE';
   readonly number: number;
 }
 
-export function typeLine(
-  turn: KubectlTurn,
+export function startLine(
+  ctx: KubectlContext,
   { line, files = {}, stdin }: Extract<KubectlBody, { type: 'TYPE' }>,
 ): void {
   const texts = Object.entries(files).reduce(
-    (all, [name, text]) => all.with(name, text),
-    turn.state.texts,
+    (merged, [name, text]) => merged.with(name, text),
+    ctx.state.texts,
   );
-  const number = turn.state.commands.length + 1;
-  const job: Job = { texts, stdin, responses: [], stream: '', unread: [], isListening: false };
-  const command: Line = {
-    ...{ number, line, since: turn.now, endedAt: null, output: [], failed: false, said: [], job },
+  const number = ctx.state.commands.length + 1;
+  const job: ShellJob = { texts, stdin, responses: [], stream: '', unread: [], isListening: false };
+  const command: ConsoleCommand = {
+    ...{ number, line, since: ctx.now, endedAt: null, output: [], failed: false, said: [], job },
     ...{ order: { verb: 'shell' }, task: 0, responses: [], printed: [], errors: [] },
   };
-  turn.state = { ...turn.state, texts, commands: [...turn.state.commands, command] };
-  note(turn, 'typed', { number, command: line });
-  proceed(turn, command, null);
+  ctx.state = { ...ctx.state, texts, commands: [...ctx.state.commands, command] };
+  addNote(ctx, 'typed', { number, command: line });
+  resumeLine(ctx, command, null);
 }
 
-function lineOf({ state }: KubectlTurn, number: number): Line | undefined {
+function findRunningLine({ state }: KubectlContext, number: number): ConsoleCommand | undefined {
   const command = state.commands[number - 1];
-  return command?.job === undefined ? undefined : (command as Line);
+  return command?.job === undefined ? undefined : (command as ConsoleCommand);
 }
 
-const told = (body: unknown): Heard => ({ code: 200, body, error: '', warnings: [] });
+const toOkResult = (body: unknown): RequestResult => ({ code: 200, body, error: '', warnings: [] });
 
-/** A pause is over, or a watch has said nothing for as long as its command would wait. */
-export function wakeLine(turn: KubectlTurn, { number }: ForLine): void {
-  const command = lineOf(turn, number);
-  if (command !== undefined) proceed(turn, command, told('silence'));
+/** Called when a pause ends or a wait for watch events times out. */
+export function wakeLine(ctx: KubectlContext, { number }: LineCallback): void {
+  const command = findRunningLine(ctx, number);
+  if (command !== undefined) resumeLine(ctx, command, toOkResult('silence'));
 }
 
-export function hearAnswer(
-  turn: KubectlTurn,
-  { what, request, code, body, error, warnings }: Answer,
+export function onLineResponse(
+  ctx: KubectlContext,
+  { what, request, code, body, error, warnings }: ApiResult,
 ): void {
-  const command = lineOf(turn, (what as ForLine).number);
+  const command = findRunningLine(ctx, (what as LineCallback).number);
   if (command === undefined) return;
   const { method, path } = request;
-  // A watch that has begun ends like this when its connection does.
+  // An open watch ends this way when its connection is lost.
   if (isWatch(request) && request.id === command.job.stream && command.job.isOpen) {
-    hearChanges(turn, command, 'closed');
+    deliverWatchEvents(ctx, command, 'closed');
     return;
   }
   const hasChanged = method !== 'GET' && error === '' && !/dryRun=|reviews(\?|$)/.test(path);
   const job = isWatch(request) ? { ...command.job, isOpen: error === '' } : command.job;
-  const answer = { type: 'ApiResponse', id: request.id, code, body, warnings } as const;
-  // The commands for containers have their own words for what is missing.
-  const isPlain = body === null || (code === 404 && /\/pods\/[^/]+\//.test(path));
-  const said = isPlain ? answer : remarked(request, answer, turn.state.spec as KubeSpec);
-  const heard = {
-    code: said.code,
-    body: said.body,
-    error: said.body === body ? error : ((said.body as Status).message ?? error),
-    warnings: said.warnings ?? [],
+  const response = { type: 'ApiResponse', id: request.id, code, body, warnings } as const;
+  // The container commands have their own messages for unmodeled subresources.
+  const skipsModelWarnings = body === null || (code === 404 && /\/pods\/[^/]+\//.test(path));
+  const annotated = skipsModelWarnings
+    ? response
+    : addModelWarnings(request, response, ctx.state.spec as KubeSpec);
+  const result = {
+    code: annotated.code,
+    body: annotated.body,
+    error: annotated.body === body ? error : ((annotated.body as Status).message ?? error),
+    warnings: annotated.warnings ?? [],
   };
-  proceed(turn, { ...command, job, ...(hasChanged && { hasChanged }) }, heard);
+  resumeLine(ctx, { ...command, job, ...(hasChanged && { hasChanged }) }, result);
 }
 
-export function hearWatch(
-  turn: KubectlTurn,
+export function onLineWatchEvents(
+  ctx: KubectlContext,
   { id, events, ends }: ApiWatch,
-  { number }: ForLine,
+  { number }: LineCallback,
 ): void {
   if (ends)
-    forget(
-      turn,
-      turn.state.connection.calls.filter(({ request }) => request.id === id),
+    removePendingRequests(
+      ctx,
+      ctx.state.connection.calls.filter(({ request }) => request.id === id),
     );
-  for (const said of [
+  for (const batch of [
     ...(events.length > 0 ? [events] : []),
     ...(ends ? ['closed' as const] : []),
   ]) {
-    const command = lineOf(turn, number);
-    if (command?.job.stream === id) hearChanges(turn, command, said);
+    const command = findRunningLine(ctx, number);
+    if (command?.job.stream === id) deliverWatchEvents(ctx, command, batch);
   }
 }
 
-/** What comes while the command is busy with something else waits for it. */
-function hearChanges(turn: KubectlTurn, command: Line, said: Job['unread'][number]): void {
+/** Events that arrive while the command is busy are queued. */
+function deliverWatchEvents(
+  ctx: KubectlContext,
+  command: ConsoleCommand,
+  batch: ShellJob['unread'][number],
+): void {
   const { job } = command;
-  if (job.isListening) proceed(turn, command, told(said));
-  else keep(turn, { ...command, job: { ...job, unread: [...job.unread, said] } });
+  if (job.isListening) resumeLine(ctx, command, toOkResult(batch));
+  else saveCommand(ctx, { ...command, job: { ...job, unread: [...job.unread, batch] } });
 }
 
-/** Ctrl+C. What has been sent is not taken back. */
-export function interrupt(turn: KubectlTurn): void {
-  for (const { number } of turn.state.commands) {
-    const command = lineOf(turn, number);
-    if (command !== undefined) end(turn, command, 130);
+/** Ctrl+C. Requests already sent are not canceled. */
+export function interruptLines(ctx: KubectlContext): void {
+  for (const { number } of ctx.state.commands) {
+    const command = findRunningLine(ctx, number);
+    if (command !== undefined) finishLine(ctx, command, 130);
   }
 }
 
-/** A line on its way: the generator, and what it has done since somebody last looked. */
-interface Playing {
+/** A running line: its generator, and what it has produced since it last resumed. */
+interface LineExecution {
   readonly program: Program<number>;
   step: IteratorResult<Program extends Generator<infer W, unknown, never> ? W : never, number>;
-  readonly done: { at: number; said: Said[]; written: [string, string][] };
+  readonly progress: { at: number; said: OutputChunk[]; written: [string, string][] };
 }
 
 /**
- * By what they have heard so far. Playing a long command again after each answer would cost the square of its length; so
- * the generator is kept for whoever goes on from there first, and anybody else, such as another branch, plays it again.
+ * Live generators, keyed by the results received so far. Replaying a command after every result
+ * would be quadratic, so the first caller to continue from a state reuses the generator. Others,
+ * such as another branch, replay it.
  */
-const playing = new WeakMap<Job['responses'], Playing>();
+const executionCache = new WeakMap<ShellJob['responses'], LineExecution>();
 
-function begin({ line, since, job }: Line, epoch: number): Playing {
-  const done: Playing['done'] = { at: since, said: [], written: [] };
+function startExecution({ line, since, job }: ConsoleCommand, epoch: number): LineExecution {
+  const progress: LineExecution['progress'] = { at: since, said: [], written: [] };
   let { texts } = job;
-  const say = (isError: boolean) => (text: string) => {
-    if (text !== '') done.said.push({ text, isError });
+  const createWriter = (isError: boolean) => (text: string) => {
+    if (text !== '') progress.said.push({ text, isError });
   };
-  const machine: Machine = {
-    now: () => (epoch + done.at) / 1_000,
-    out: say(false),
-    err: say(true),
+  const io: ConsoleIo = {
+    now: () => (epoch + progress.at) / 1_000,
+    out: createWriter(false),
+    err: createWriter(true),
     read: (file) => (file === '-' ? job.stdin : texts.get(file.replace(/^\.\//, ''))),
     write(file, text) {
       texts = texts.with(file, text);
-      done.written.push([file, text]);
+      progress.written.push([file, text]);
     },
     files: () => [...texts.keys()],
   };
-  const program = withDeletions(runLine(line, machine));
-  return { program, step: program.next(), done };
+  const program = withDeletionWatches(runLine(line, io));
+  return { program, step: program.next(), progress };
 }
 
-function advance(one: Playing, [at, heard]: Job['responses'][number]): void {
-  Object.assign(one.done, { at, said: [], written: [] });
-  one.step = one.program.next(heard);
+function advanceExecution(
+  execution: LineExecution,
+  [at, result]: ShellJob['responses'][number],
+): void {
+  Object.assign(execution.progress, { at, said: [], written: [] });
+  execution.step = execution.program.next(result);
 }
 
-/** The errands' wish to see an object go is a watch here. */
-function* withDeletions(program: Program<number>): Program<number> {
+/** Implements the tasks' `deletion` effect with a watch. */
+function* withDeletionWatches(program: Program<number>): Program<number> {
   let step = program.next();
   while (!step.done) {
-    const wish = step.value;
-    const heard = yield wish.kind === 'deletion' ? { kind: 'open', ask: wish.ask } : wish;
-    for (let isOver = wish.kind !== 'deletion' || heard.error !== ''; !isOver; ) {
-      const said = yield* changes();
-      isOver =
-        typeof said === 'string' || said.some(({ type }) => type === 'DELETED' || type === 'ERROR');
+    const effect = step.value;
+    const result = yield effect.kind === 'deletion' ? { kind: 'open', ask: effect.ask } : effect;
+    for (let isDone = effect.kind !== 'deletion' || result.error !== ''; !isDone; ) {
+      const events = yield* nextWatchEvents();
+      isDone =
+        typeof events === 'string' ||
+        events.some(({ type }) => type === 'DELETED' || type === 'ERROR');
     }
-    step = program.next(heard);
+    step = program.next(result);
   }
   return step.value;
 }
 
-/** Goes on to the next thing that has to be waited for, or to the line's end. `news` null = it begins. */
-function proceed(turn: KubectlTurn, before: Line, news: Heard | null): void {
-  let one = playing.get(before.job.responses);
-  playing.delete(before.job.responses);
-  if (one === undefined) {
-    one = begin(before, turn.state.epoch);
-    for (const each of before.job.responses) advance(one, each);
+/** Runs the line until it must wait or it ends. `newResult` is null when the line starts. */
+function resumeLine(
+  ctx: KubectlContext,
+  before: ConsoleCommand,
+  newResult: RequestResult | null,
+): void {
+  let execution = executionCache.get(before.job.responses);
+  executionCache.delete(before.job.responses);
+  if (execution === undefined) {
+    execution = startExecution(before, ctx.state.epoch);
+    for (const pastResult of before.job.responses) advanceExecution(execution, pastResult);
   }
-  const last = [turn.now, news as Heard] as const;
-  if (news !== null) advance(one, last);
-  const heard = news === null ? before.job.responses : [...before.job.responses, last];
-  const command = printed(
-    turn,
-    { ...before, job: { ...before.job, responses: heard, isListening: false } },
-    one.done.said,
+  const last = [ctx.now, newResult as RequestResult] as const;
+  if (newResult !== null) advanceExecution(execution, last);
+  const results = newResult === null ? before.job.responses : [...before.job.responses, last];
+  const command = appendOutput(
+    ctx,
+    { ...before, job: { ...before.job, responses: results, isListening: false } },
+    execution.progress.said,
   );
-  for (const [name, text] of one.done.written)
-    turn.state = { ...turn.state, texts: turn.state.texts.with(name, text) };
-  if (one.step.done) {
-    end(turn, command, one.step.value);
+  for (const [name, text] of execution.progress.written)
+    ctx.state = { ...ctx.state, texts: ctx.state.texts.with(name, text) };
+  if (execution.step.done) {
+    finishLine(ctx, command, execution.step.value);
     return;
   }
-  playing.set(heard, one);
+  executionCache.set(results, execution);
   const { number, job } = command;
-  const [wish, what, key] = [
-    one.step.value,
-    { type: 'FOR_LINE', number } as ForLine,
+  const [effect, callback, key] = [
+    execution.step.value,
+    { type: 'FOR_LINE', number } as LineCallback,
     `command/${number}`,
   ];
   const [next, ...unread] = job.unread;
-  if (before.job.isListening) turn.effects.push({ kind: 'cancel', key });
-  keep(turn, command);
-  if (wish.kind === 'pause') wake(turn, key, wish.after, what);
-  else if (wish.kind === 'answer') call(turn, wish.ask, what);
-  else if (wish.kind !== 'changes') {
-    closeStream(turn, job);
-    keep(turn, {
+  if (before.job.isListening) ctx.effects.push({ kind: 'cancel', key });
+  saveCommand(ctx, command);
+  if (effect.kind === 'pause') setTimer(ctx, key, effect.after, callback);
+  else if (effect.kind === 'answer') sendRequest(ctx, effect.ask, callback);
+  else if (effect.kind !== 'changes') {
+    closeStream(ctx, job);
+    saveCommand(ctx, {
       ...command,
-      job: { ...job, stream: call(turn, wish.ask, what), isOpen: false, unread: [] },
+      job: { ...job, stream: sendRequest(ctx, effect.ask, callback), isOpen: false, unread: [] },
     });
-  } else if (next !== undefined) proceed(turn, { ...command, job: { ...job, unread } }, told(next));
+  } else if (next !== undefined)
+    resumeLine(ctx, { ...command, job: { ...job, unread } }, toOkResult(next));
   else {
-    keep(turn, { ...command, job: { ...job, isListening: true } });
-    if (wish.within !== null) wake(turn, key, Math.max(0, Math.round(wish.within)), what);
+    saveCommand(ctx, { ...command, job: { ...job, isListening: true } });
+    if (effect.within !== null)
+      setTimer(ctx, key, Math.max(0, Math.round(effect.within)), callback);
   }
 }
 
-function closeStream(turn: KubectlTurn, { stream }: Job): void {
-  if (turn.state.connection.calls.some(({ request }) => request.id === stream))
-    hangUp(turn, stream);
+function closeStream(ctx: KubectlContext, { stream }: ShellJob): void {
+  if (ctx.state.connection.calls.some(({ request }) => request.id === stream))
+    cancelRequest(ctx, stream);
 }
 
-/** So much of a page of output stands in the trace; the console has all of it. */
-const NOTED_LINES = 3;
+/** Number of lines per output chunk that are recorded in the trace. The console shows them all. */
+const MAX_TRACED_LINES = 3;
 
-function printed(turn: KubectlTurn, command: Line, more: readonly Said[]): Line {
-  if (more.length === 0) return command;
-  const linesOf = (all: readonly Said[]) =>
-    all
+function appendOutput(
+  ctx: KubectlContext,
+  command: ConsoleCommand,
+  newChunks: readonly OutputChunk[],
+): ConsoleCommand {
+  if (newChunks.length === 0) return command;
+  const toLines = (chunks: readonly OutputChunk[]) =>
+    chunks
       .map(({ text }) => text)
       .join('')
       .replace(/\n$/, '')
       .split('\n');
-  const isError = more.some((one) => one.isError && !one.text.startsWith('Warning: '));
-  for (const line of linesOf(more).slice(0, NOTED_LINES))
-    note(turn, 'printed', { number: command.number, line, isError });
-  const said = [...(command.said ?? []), ...more];
-  return { ...command, said, output: linesOf(said) };
+  const isError = newChunks.some((chunk) => chunk.isError && !chunk.text.startsWith('Warning: '));
+  for (const line of toLines(newChunks).slice(0, MAX_TRACED_LINES))
+    addNote(ctx, 'printed', { number: command.number, line, isError });
+  const allChunks = [...(command.said ?? []), ...newChunks];
+  return { ...command, said: allChunks, output: toLines(allChunks) };
 }
 
-function end(turn: KubectlTurn, { job, ...command }: Line, exit: number): void {
-  closeStream(turn, job);
-  turn.effects.push({ kind: 'cancel', key: `command/${command.number}` });
-  note(turn, 'ended', { number: command.number, exit });
-  keep(turn, { ...command, exit, failed: exit !== 0, endedAt: turn.now });
+function finishLine(ctx: KubectlContext, { job, ...command }: ConsoleCommand, exit: number): void {
+  closeStream(ctx, job);
+  ctx.effects.push({ kind: 'cancel', key: `command/${command.number}` });
+  addNote(ctx, 'ended', { number: command.number, exit });
+  saveCommand(ctx, { ...command, exit, failed: exit !== 0, endedAt: ctx.now });
 }
 
-function keep(turn: KubectlTurn, command: Running): void {
-  turn.state = { ...turn.state, commands: turn.state.commands.with(command.number - 1, command) };
+function saveCommand(ctx: KubectlContext, command: RunningCommand): void {
+  ctx.state = { ...ctx.state, commands: ctx.state.commands.with(command.number - 1, command) };
 }

@@ -1,36 +1,49 @@
 import type { KubeObject } from '../../../kube/types';
-import { isFields } from '../../apiserver/sim/patching';
-import { refusedWith } from '../sim/complaints';
-import { meant } from './altering';
-import { follow } from './following';
-import { Flaw, findAll, foundText, parseField } from './jsonPath';
-import { attempt, fatal, type Program, type Shell, sleep } from './program';
-import { CHOOSING_FLAGS, OUTPUT_FLAGS, objectsOf, pathTo, printDone } from './resources';
-import { checked, durationOf } from './writes';
+import { isJsonObject } from '../../apiserver/sim/patching';
+import { createRequestError } from '../sim/complaints';
+import { resolveExplicitTargets } from './altering';
+import { watchUntil } from './following';
+import {
+  evaluateJsonPath,
+  formatJsonPathResults,
+  parseRelaxedJsonPath,
+  TemplateError,
+} from './jsonPath';
+import { fatal, type Program, type Shell, sendRequest, sleep } from './program';
+import {
+  buildTargetPath,
+  fetchObjects,
+  OUTPUT_FLAGS,
+  printResult,
+  SELECTION_FLAGS,
+} from './resources';
+import { getDurationFlag, withFlagValidation } from './writes';
 
 /** `kubectl wait` (kubectl pkg/cmd/wait). */
 
 const TIMED_OUT = 'timed out waiting for the condition';
-const [SECOND, WEEK] = [1_000_000, 604_800_000_000];
+const [SECOND_US, WEEK_US] = [1_000_000, 604_800_000_000];
 
-function hasCondition(written: string): (object: KubeObject) => boolean {
-  const [, type = '', wanted = 'true'] = /^([^=]*)(?:=(.*))?$/s.exec(written.toLowerCase()) ?? [];
+function createConditionMatcher(expression: string): (object: KubeObject) => boolean {
+  const [, type = '', expectedStatus = 'true'] =
+    /^([^=]*)(?:=(.*))?$/s.exec(expression.toLowerCase()) ?? [];
   return (object) => {
     const { conditions, observedGeneration } = Object((object as { status?: unknown }).status);
-    const found = (Array.isArray(conditions) ? conditions : [])
-      .filter(isFields)
-      .find((one) => String(one.type).toLowerCase() === type);
-    // What was said of an older spec does not count.
-    const seen = found?.observedGeneration ?? observedGeneration;
-    if (found === undefined || seen < (object.metadata.generation ?? 0)) return false;
-    return String(found.status).toLowerCase() === wanted;
+    const condition = (Array.isArray(conditions) ? conditions : [])
+      .filter(isJsonObject)
+      .find((item) => String(item.type).toLowerCase() === type);
+    // A condition observed for an older generation does not count.
+    const conditionGeneration = condition?.observedGeneration ?? observedGeneration;
+    if (condition === undefined || conditionGeneration < (object.metadata.generation ?? 0))
+      return false;
+    return String(condition.status).toLowerCase() === expectedStatus;
   };
 }
 
-function hasValue(written: string): (object: KubeObject) => boolean {
-  // `==` belongs to a filter.
-  const [field = '', value, more] = written.split(/(?<!=)=(?!=)/);
-  if (more !== undefined)
+function createJsonPathMatcher(expression: string): (object: KubeObject) => boolean {
+  // Splits at a single `=`; `==` belongs to a filter expression.
+  const [field = '', value, extra] = expression.split(/(?<!=)=(?!=)/);
+  if (extra !== undefined)
     fatal(
       "jsonpath wait format must be --for=jsonpath='{.status.readyReplicas}'=3 or --for=jsonpath='{.status.readyReplicas}'",
     );
@@ -39,72 +52,78 @@ function hasValue(written: string): (object: KubeObject) => boolean {
       "jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3",
     );
   if (field === '') fatal('jsonpath expression cannot be empty');
-  const path = parseField(field);
-  if (path instanceof Flaw) return fatal(path.text);
+  const path = parseRelaxedJsonPath(field);
+  if (path instanceof TemplateError) return fatal(path.text);
   return (object) => {
-    const results = findAll(path, object);
-    if (results instanceof Flaw) return fatal(results.text);
-    const [found = []] = results;
-    if (found.length > 1) fatal('given jsonpath expression matches more than one value');
-    if (found.length === 0 || value === undefined) return found.length > 0;
-    if (typeof found[0] === 'object' && found[0] !== null)
+    const results = evaluateJsonPath(path, object);
+    if (results instanceof TemplateError) return fatal(results.text);
+    const [values = []] = results;
+    if (values.length > 1) fatal('given jsonpath expression matches more than one value');
+    if (values.length === 0 || value === undefined) return values.length > 0;
+    if (typeof values[0] === 'object' && values[0] !== null)
       fatal('jsonpath leads to a nested object or list which is not supported');
-    return foundText(found).trim() === value.replace(/^['"]+|['"]+$/g, '').trim();
+    return formatJsonPathResults(values).trim() === value.replace(/^['"]+|['"]+$/g, '').trim();
   };
 }
 
-function* wait(shell: Shell): Program {
-  const wish = shell.text('for');
-  const [isDeletion, isCreation] = ['delete', 'create'].map((one) => wish.toLowerCase() === one);
+function* runWait(shell: Shell): Program {
+  const forArg = shell.getString('for');
+  const [isDeletion, isCreation] = ['delete', 'create'].map(
+    (item) => forArg.toLowerCase() === item,
+  );
   let isMet = (_: KubeObject) => true;
-  if (/^condition=/i.test(wish)) isMet = hasCondition(wish.slice('condition='.length));
-  else if (wish.startsWith('jsonpath=')) isMet = hasValue(wish.slice('jsonpath='.length));
-  else if (!isDeletion && !isCreation) fatal(`unrecognized condition: ${JSON.stringify(wish)}`);
-  const timeout = shell.has('timeout') ? durationOf(shell, 'timeout') : 30 * SECOND;
-  const deadline = shell.now() + (timeout < 0 ? WEEK : timeout) / 1_000;
-  const targets = yield* meant(shell, shell.args);
+  if (/^condition=/i.test(forArg))
+    isMet = createConditionMatcher(forArg.slice('condition='.length));
+  else if (forArg.startsWith('jsonpath='))
+    isMet = createJsonPathMatcher(forArg.slice('jsonpath='.length));
+  else if (!isDeletion && !isCreation) fatal(`unrecognized condition: ${JSON.stringify(forArg)}`);
+  const timeout = shell.hasFlag('timeout') ? getDurationFlag(shell, 'timeout') : 30 * SECOND_US;
+  const deadline = shell.now() + (timeout < 0 ? WEEK_US : timeout) / 1_000;
+  const targets = yield* resolveExplicitTargets(shell, shell.args);
   for (const target of isCreation ? targets : [])
     for (;;) {
-      const heard = yield* attempt(shell, { method: 'GET', path: pathTo(shell, target) });
-      if (heard.error !== '' && heard.code !== 404) fatal(refusedWith(heard));
-      if (heard.error === '' && (heard.body as { items?: [] }).items?.length !== 0) break;
+      const response = yield* sendRequest(shell, {
+        method: 'GET',
+        path: buildTargetPath(shell, target),
+      });
+      if (response.error !== '' && response.code !== 404) fatal(createRequestError(response));
+      if (response.error === '' && (response.body as { items?: [] }).items?.length !== 0) break;
       if (shell.now() >= deadline) fatal(TIMED_OUT);
-      yield* sleep(SECOND / 2);
+      yield* sleep(SECOND_US / 2);
     }
-  let isRefused = false;
-  const fail: Shell['fail'] = (fault) => {
-    if (isDeletion && typeof fault !== 'string' && fault.status?.code === 404) return;
-    isRefused = true;
-    shell.fail(fault);
+  let hasFailed = false;
+  const fail: Shell['fail'] = (error) => {
+    if (isDeletion && typeof error !== 'string' && error.status?.code === 404) return;
+    hasFailed = true;
+    shell.fail(error);
   };
-  const all = yield* objectsOf({ ...shell, fail }, targets);
-  if (all.length === 0 && !isDeletion && !isRefused) fatal('no matching resources found');
-  for (const found of all) {
-    let last = found.object;
-    const isOver = yield* follow(shell, found, deadline, (object) => {
+  const objects = yield* fetchObjects({ ...shell, fail }, targets);
+  if (objects.length === 0 && !isDeletion && !hasFailed) fatal('no matching resources found');
+  for (const info of objects) {
+    let last = info.object;
+    const isDone = yield* watchUntil(shell, info, deadline, (object) => {
       last = object ?? last;
-      if (isDeletion) return object?.metadata.uid !== found.object.metadata.uid;
+      if (isDeletion) return object?.metadata.uid !== info.object.metadata.uid;
       return object !== null && isMet(object);
     });
-    if (isOver) printDone(shell, found.kind, last, 'condition met');
-    else if (timeout === 0)
-      shell.fail(`condition not met for ${found.kind.resource}/${found.name}`);
-    else shell.fail(`${TIMED_OUT} on ${found.kind.resource}/${found.name}`);
+    if (isDone) printResult(shell, info.kind, last, 'condition met');
+    else if (timeout === 0) shell.fail(`condition not met for ${info.kind.resource}/${info.name}`);
+    else shell.fail(`${TIMED_OUT} on ${info.kind.resource}/${info.name}`);
   }
 }
 
-export const WAIT = checked({
+export const WAIT_COMMAND = withFlagValidation({
   name: 'wait',
-  about: 'Wait until objects are as wanted, are there, or are gone',
+  description: 'Wait until objects are as wanted, are there, or are gone',
   usage: "TYPE/NAME --for=condition=NAME[=VALUE]|jsonpath='{PATH}'[=VALUE]|create|delete",
   flags: {
-    ...CHOOSING_FLAGS,
+    ...SELECTION_FLAGS,
     ...OUTPUT_FLAGS,
     'all-namespaces,A': 'switch',
     'field-selector': 'text',
     for: 'text',
     timeout: 'text',
   },
-  lacks: ['local', 'allow-missing-template-keys'],
-  run: wait,
+  unmodeledFlags: ['local', 'allow-missing-template-keys'],
+  run: runWait,
 });

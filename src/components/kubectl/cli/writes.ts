@@ -1,205 +1,235 @@
-import { pathOf } from '../../../kube/api';
-import { matches, readSelector } from '../../../kube/labelSelectors';
+/** Helpers for commands that create, update or delete whole objects. */
+
+import { buildApiPath } from '../../../kube/api';
+import { matchesRequirements, parseSelectorOrError } from '../../../kube/labelSelectors';
 import type { KubeObject } from '../../../kube/types';
-import { goDuration, whole } from '../../apiserver/flags';
+import { parseGoDuration, parseInteger } from '../../apiserver/flags';
 import type { Kind } from '../../apiserver/kinds/kind';
 import {
-  isFields,
-  jsonPatched,
-  mergePatched,
-  strategicPatched,
+  applyJsonPatch,
+  applyMergePatch,
+  applyStrategicMergePatch,
+  isJsonObject,
 } from '../../apiserver/sim/patching';
-import { groupOf } from '../../apiserver/sim/status';
+import { getApiGroup } from '../../apiserver/sim/status';
 import { withLastApplied } from '../sim/errands';
-import type { Heard } from '../types';
+import type { RequestResult } from '../types';
 import {
-  attempt,
-  type Flags,
+  type FlagSpecs,
   fatal,
   type KubectlCommand,
   type Program,
   type Shell,
+  sendRequest,
 } from './program';
 import {
-  dryRunOf,
-  printDone,
-  type Target,
-  targetsOf,
-  WRITING_FLAGS,
-  writeQuery,
+  buildWriteQuery,
+  getDryRunMode,
+  printResult,
+  type ResourceTarget,
+  resolveTargets,
+  WRITE_FLAGS,
 } from './resources';
 
-/** What the commands that make, change and delete whole objects have in common. */
+/** A command with flags to validate before it runs. */
 
-export interface Writer extends KubectlCommand {
-  /** Flags that are judged before anything is sent. */
-  readonly numbers?: readonly string[];
-  readonly required?: readonly string[];
+export interface ValidatedCommandSpec extends KubectlCommand {
+  /** Flags that must be integers. */
+  readonly numericFlags?: readonly string[];
+  readonly requiredFlags?: readonly string[];
 }
 
 const FORMATS =
   'go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,name,template,templatefile,yaml';
 
-/** A slip in a flag must not be found when the object has been written already. */
-export function checked({ numbers = [], required = [], ...command }: Writer): KubectlCommand {
+/** Validates flags up front, so that a mistake is not found after the object has been written. */
+export function withFlagValidation({
+  numericFlags = [],
+  requiredFlags = [],
+  ...command
+}: ValidatedCommandSpec): KubectlCommand {
   return {
     ...command,
-    lacks: [...(command.lacks ?? []), 'kustomize', 'k', 'raw', 'record', 'template'],
+    unmodeledFlags: [
+      ...(command.unmodeledFlags ?? []),
+      'kustomize',
+      'k',
+      'raw',
+      'record',
+      'template',
+    ],
     *run(shell) {
-      for (const flag of [...numbers, 'timeout', 'duration'].filter(shell.has)) {
-        const read = (numbers.includes(flag) ? whole : goDuration)(shell.text(flag));
-        if (read instanceof Error)
+      for (const flag of [...numericFlags, 'timeout', 'duration'].filter(shell.hasFlag)) {
+        const parsed = (numericFlags.includes(flag) ? parseInteger : parseGoDuration)(
+          shell.getString(flag),
+        );
+        if (parsed instanceof Error)
           fatal(
-            `invalid argument "${shell.text(flag)}" for "${spelled(command, flag)}" flag: ${read.message}\nSee 'kubectl ${command.name} --help' for usage.`,
+            `invalid argument "${shell.getString(flag)}" for "${formatFlagName(command, flag)}" flag: ${parsed.message}\nSee 'kubectl ${command.name} --help' for usage.`,
           );
       }
-      const missing = required.filter((flag) => !shell.has(flag));
+      const missing = requiredFlags.filter((flag) => !shell.hasFlag(flag));
       if (missing.length > 0) fatal(`required flag(s) "${missing.join('", "')}" not set`);
-      const format = shell.text('output');
+      const format = shell.getString('output');
       if (format !== '' && !FORMATS.split(',').includes(format.split('=')[0] ?? ''))
         fatal(
           `unable to match a printer suitable for the output format "${format}", allowed formats are: ${FORMATS}`,
         );
-      if (shell.text('dry-run', 'none') === '')
+      if (shell.getString('dry-run', 'none') === '')
         shell.err('Warning: --dry-run is deprecated and can be replaced with --dry-run=client.\n');
-      dryRunOf(shell);
-      validationOf(shell);
+      getDryRunMode(shell);
+      getFieldValidation(shell);
       yield* command.run(shell);
     },
   };
 }
 
-function spelled({ flags }: Pick<KubectlCommand, 'flags'>, flag: string): string {
+function formatFlagName({ flags }: Pick<KubectlCommand, 'flags'>, flag: string): string {
   const short = Object.keys(flags).find((names) => names.startsWith(`${flag},`));
   return short === undefined ? `--${flag}` : `-${short.at(-1)}, --${flag}`;
 }
 
-export function misused(command: string, text: string): never {
+export function failUsage(command: string, text: string): never {
   return fatal(`${text}\nSee 'kubectl ${command} -h' for help and examples`);
 }
 
-export const numberOf = (shell: Shell, flag: string, otherwise = 0) =>
-  Number(shell.text(flag, String(otherwise)));
+export const getNumberFlag = (shell: Shell, flag: string, fallback = 0) =>
+  Number(shell.getString(flag, String(fallback)));
 
-/** In microseconds; 0 = it was not given. */
-export const durationOf = (shell: Shell, flag: string) => Number(goDuration(shell.text(flag, '0')));
+/** In microseconds; 0 if the flag is not set. */
+export const getDurationFlag = (shell: Shell, flag: string) =>
+  Number(parseGoDuration(shell.getString(flag, '0')));
 
-/** All values of a flag that also takes them with commas between. */
-export const valuesOf = (shell: Shell, flag: string) =>
-  shell.list(flag).flatMap((given) => given.split(',').filter(Boolean));
+/** Returns all values of a flag that may be repeated or comma-separated. */
+export const getListFlag = (shell: Shell, flag: string) =>
+  shell.getStrings(flag).flatMap((value) => value.split(',').filter(Boolean));
 
-/** `a=b=c` is `a` and `b=c`; undefined = there is no such sign. */
-export function halves(text: string, sign = '='): [string, string | undefined] {
-  const at = text.indexOf(sign);
-  return at < 0 ? [text, undefined] : [text.slice(0, at), text.slice(at + 1)];
+/**
+ * Splits at the first separator: `a=b=c` gives `a` and `b=c`. The second part is undefined if there
+ * is no separator.
+ */
+export function splitOnce(text: string, separator = '='): [string, string | undefined] {
+  const index = text.indexOf(separator);
+  return index < 0 ? [text, undefined] : [text.slice(0, index), text.slice(index + 1)];
 }
 
-/** `app=web,tier=front` (generate.ParseLabels). */
-export function labelsIn(text: string): Record<string, string> {
+/** Parses `app=web,tier=front` (generate.ParseLabels). */
+export function parseLabels(text: string): Record<string, string> {
   return Object.fromEntries(
     text.split(',').map((pair) => {
-      const [key, value, more] = pair.split('=');
-      if (value === undefined || more !== undefined) fatal(`unexpected label spec: ${pair}`);
+      const [key, value, extra] = pair.split('=');
+      if (value === undefined || extra !== undefined) fatal(`unexpected label spec: ${pair}`);
       return key ? [key, value] : fatal('unexpected empty label key');
     }),
   );
 }
 
-export const MAKING_FLAGS: Flags = {
-  ...WRITING_FLAGS,
+export const CREATE_FLAGS: FlagSpecs = {
+  ...WRITE_FLAGS,
   validate: 'optional',
   'save-config': 'switch',
 };
 
-export function validationOf(shell: Shell): string {
-  const given = shell.text('validate') || 'strict';
-  if (given === 'strict' || given === 'true') return 'Strict';
-  if (given === 'ignore' || given === 'false') return 'Ignore';
-  if (given === 'warn') return 'Warn';
+export function getFieldValidation(shell: Shell): string {
+  const value = shell.getString('validate') || 'strict';
+  if (value === 'strict' || value === 'true') return 'Strict';
+  if (value === 'ignore' || value === 'false') return 'Ignore';
+  if (value === 'warn') return 'Warn';
   return fatal(
-    `invalid - validate option "${given}"; must be one of: strict (or true), warn, ignore (or false)`,
+    `invalid - validate option "${value}"; must be one of: strict (or true), warn, ignore (or false)`,
   );
 }
 
-export const strictQuery = (shell: Shell, manager: string) =>
-  `${writeQuery(shell, manager)}&fieldValidation=${validationOf(shell)}`;
+export const buildValidatedWriteQuery = (shell: Shell, manager: string) =>
+  `${buildWriteQuery(shell, manager)}&fieldValidation=${getFieldValidation(shell)}`;
 
-/** `deployments.apps`. */
-export const resourceOf = ({ resource, apiVersion }: Kind) =>
-  [resource, groupOf(apiVersion)].filter(Boolean).join('.');
+/** For example `deployments.apps`. */
+export const formatGroupResource = ({ resource, apiVersion }: Kind) =>
+  [resource, getApiGroup(apiVersion)].filter(Boolean).join('.');
 
-export interface Written extends Target {
+export interface FileObject extends ResourceTarget {
   readonly file: string;
-  /** The document, in its namespace. */
+  /** The document, with its namespace filled in. */
   readonly object: KubeObject;
 }
 
-/** The documents of `-f` that `-l` chooses. */
-export function* writtenOf(shell: Shell): Program<Written[]> {
-  const wanted = readSelector(shell.text('selector'));
-  if (typeof wanted === 'string') return fatal(wanted);
-  return (yield* targetsOf(shell, [])).flatMap(({ kind, name, source }) => {
+/** Returns the `-f` documents that match `-l`. */
+export function* loadFileObjects(shell: Shell): Program<FileObject[]> {
+  const requirements = parseSelectorOrError(shell.getString('selector'));
+  if (typeof requirements === 'string') return fatal(requirements);
+  return (yield* resolveTargets(shell, [])).flatMap(({ kind, name, source }) => {
     const { file = '', manifest = {} } = source ?? {};
-    const { namespace: own, ...metadata } = isFields(manifest.metadata) ? manifest.metadata : {};
-    const namespace = kind.isNamespaced ? String(own || shell.namespace) : undefined;
+    const { namespace: manifestNamespace, ...metadata } = isJsonObject(manifest.metadata)
+      ? manifest.metadata
+      : {};
+    const namespace = kind.isNamespaced ? String(manifestNamespace || shell.namespace) : undefined;
     if (
-      !matches(wanted, (isFields(metadata.labels) ? metadata.labels : {}) as Record<string, string>)
+      !matchesRequirements(
+        requirements,
+        (isJsonObject(metadata.labels) ? metadata.labels : {}) as Record<string, string>,
+      )
     )
       return [];
-    const fault =
-      shell.has('namespace') && namespace !== undefined && namespace !== shell.namespace
+    const error =
+      shell.hasFlag('namespace') && namespace !== undefined && namespace !== shell.namespace
         ? `the namespace from the provided object "${namespace}" does not match the namespace "${shell.namespace}". You must pass '--namespace=${namespace}' to perform this operation.`
-        : faultOfSegment('resource name', name) || faultOfSegment('namespace', namespace ?? '');
-    if (fault !== '') {
-      shell.fail(fault);
+        : validatePathSegment('resource name', name) ||
+          validatePathSegment('namespace', namespace ?? '');
+    if (error !== '') {
+      shell.fail(error);
       return [];
     }
-    // The server judges the rest.
+    // The server validates the rest.
     const object = { ...manifest, metadata: { ...metadata, ...(namespace && { namespace }) } };
     return { kind, name, namespace, file, object: object as unknown as KubeObject };
   });
 }
 
-/** With such a sign the request would go to another object. */
-function faultOfSegment(what: string, name: string): string {
-  const sign = /[/%?#]/.exec(name)?.[0];
-  return sign === undefined ? '' : `invalid ${what} "${name}": [may not contain '${sign}']`;
+/** Rejects characters that would send the request to a different object. */
+function validatePathSegment(label: string, name: string): string {
+  const badChar = /[/%?#]/.exec(name)?.[0];
+  return badChar === undefined ? '' : `invalid ${label} "${name}": [may not contain '${badChar}']`;
 }
 
-/** Whether anything is left to do; having nothing is a fault of its own only where no other has been told. */
-export function noting(shell: Shell): Shell & { hasFailed(): boolean } {
+/**
+ * Wraps a shell to record whether an error was reported. An empty result is an error only if no
+ * other error was.
+ */
+export function trackFailures(shell: Shell): Shell & { hasFailed(): boolean } {
   let hasFailed = false;
   return {
     ...shell,
-    fail(fault) {
+    fail(error) {
       hasFailed = true;
-      shell.fail(fault);
+      shell.fail(error);
     },
     hasFailed: () => hasFailed,
   };
 }
 
-/** Creates an object, or with `--dry-run=client` answers with it. */
-export function* post(
+/** Creates an object or, with `--dry-run=client`, returns it as the response. */
+export function* createObject(
   shell: Shell,
   kind: Kind,
   object: KubeObject,
   manager: string,
-): Program<Heard> {
-  const body = shell.isOn('save-config') ? withLastApplied(object) : object;
-  if (dryRunOf(shell) === 'client') return { code: 201, body, error: '', warnings: [] };
+): Program<RequestResult> {
+  const body = shell.getBool('save-config') ? withLastApplied(object) : object;
+  if (getDryRunMode(shell) === 'client') return { code: 201, body, error: '', warnings: [] };
   const namespace = kind.isNamespaced ? (object.metadata.namespace ?? shell.namespace) : undefined;
-  const path = `${pathOf(kind, { namespace })}?${strictQuery(shell, manager)}`;
-  return yield* attempt(shell, { method: 'POST', path, body });
+  const path = `${buildApiPath(kind, { namespace })}?${buildValidatedWriteQuery(shell, manager)}`;
+  return yield* sendRequest(shell, { method: 'POST', path, body });
 }
 
-/** Prints the objects of one command; as YAML they are the documents of one file. */
-export function printer(shell: Shell): (kind: Kind, object: unknown, done: string) => void {
+/** Creates a printer for one command's objects. YAML documents are separated by `---`. */
+export function createResultPrinter(
+  shell: Shell,
+): (kind: Kind, object: unknown, operation: string) => void {
   let count = 0;
-  return (kind, object, done) => {
-    if (count > 0 && shell.text('output') === 'yaml') shell.out('---\n');
+  return (kind, object, operation) => {
+    if (count > 0 && shell.getString('output') === 'yaml') shell.out('---\n');
     count += 1;
-    printDone(shell, kind, object as KubeObject, done);
+    printResult(shell, kind, object as KubeObject, operation);
   };
 }
 
@@ -209,22 +239,27 @@ export const PATCH_TYPES: Readonly<Record<string, string>> = {
   strategic: 'application/strategic-merge-patch+json',
 };
 
-/** A custom kind has no type by which lists could be merged. */
-export const patchHeaders = ({ type }: Kind) => ({
+/** Custom kinds have no Go type with list merge keys, so they use a JSON merge patch. */
+export const getPatchHeaders = ({ type }: Kind) => ({
   'content-type': PATCH_TYPES[type === '' ? 'merge' : 'strategic'] ?? '',
 });
 
-/** A patch that kubectl applies itself. */
-export function patchedHere(kind: Kind, object: object, type: string, patch: unknown): KubeObject {
-  if (type === 'json' ? !Array.isArray(patch) : !isFields(patch))
+/** Applies a patch on the client. */
+export function applyPatchLocally(
+  kind: Kind,
+  object: object,
+  type: string,
+  patch: unknown,
+): KubeObject {
+  if (type === 'json' ? !Array.isArray(patch) : !isJsonObject(patch))
     fatal(`a ${type} patch must be ${type === 'json' ? 'a list of operations' : 'an object'}`);
   const { value, error } = Array.isArray(patch)
-    ? jsonPatched(object, patch)
+    ? applyJsonPatch(object, patch)
     : type === 'merge'
-      ? { value: mergePatched(object, patch), error: '' }
-      : strategicPatched(kind.type, object, patch);
+      ? { value: applyMergePatch(object, patch), error: '' }
+      : applyStrategicMergePatch(kind.type, object, patch);
   if (error !== '') fatal(error);
-  return isFields(value) && isFields(value.metadata)
+  return isJsonObject(value) && isJsonObject(value.metadata)
     ? (value as unknown as KubeObject)
     : fatal('the patched object has no metadata');
 }

@@ -1,32 +1,35 @@
-import { CardHead, Recent } from '../../../ui/card';
-import { useCardSay } from '../../../ui/cardWords';
-import { printTime } from '../../../ui/narration';
+import { CardHead, RecentEvents } from '../../../ui/card';
+import { useCardTranslate } from '../../../ui/cardWords';
+import { formatRunTime } from '../../../ui/narration';
 import { useOrreryState } from '../../../ui/orrery';
 
-/** What was typed, and what kubectl has printed, verbatim; the newest first. A line that comes again is counted. */
+/**
+ * Inspector card for kubectl: each command and its output, newest first. Repeated lines are shown
+ * once with a count.
+ */
 export default function KubectlCard({ id }: { id: string }) {
-  const say = useCardSay();
-  const words = kubectlTexts[useOrreryState(({ view }) => view.lang)];
+  const t = useCardTranslate();
+  const labels = kubectlTexts[useOrreryState(({ view }) => view.lang)];
   const kubectl = useOrreryState(({ instant }) => instant.objects.get(id));
-  if (kubectl?.kind !== 'kubectl') return <p className="hint">{say('inspector.gone')}</p>;
+  if (kubectl?.kind !== 'kubectl') return <p className="hint">{t('inspector.gone')}</p>;
   return (
     <article data-entity={id}>
-      <CardHead glyph={null} name={id} sentence={words.about} />
+      <CardHead glyph={null} name={id} sentence={labels.about} />
       {kubectl.commands.length > 0 && (
         <section>
-          <h3>{words.commands}</h3>
+          <h3>{labels.commands}</h3>
           <ul className="times">
             {kubectl.commands
               .toReversed()
               .map(({ number, since, line, output, failed, endedAt }) => (
                 <li key={number}>
-                  <time>{printTime(since)}</time>
+                  <time>{formatRunTime(since)}</time>
                   <span className="mono" lang="en">
                     {line}
-                    {counted(output).map(([text, times]) => (
+                    {countRepeats(output).map(([text, count]) => (
                       <span key={text} className={failed ? 'answer no' : 'answer'}>
                         {text}
-                        {times > 1 && ` ×${times}`}
+                        {count > 1 && ` ×${count}`}
                       </span>
                     ))}
                     {endedAt === null && <span className="answer">…</span>}
@@ -36,15 +39,15 @@ export default function KubectlCard({ id }: { id: string }) {
           </ul>
         </section>
       )}
-      <Recent entity={id} />
+      <RecentEvents entity={id} />
     </article>
   );
 }
 
-function counted(lines: readonly string[]) {
-  const times = new Map<string, number>();
-  for (const line of lines) times.set(line, (times.get(line) ?? 0) + 1);
-  return [...times];
+function countRepeats(lines: readonly string[]) {
+  const counts = new Map<string, number>();
+  for (const line of lines) counts.set(line, (counts.get(line) ?? 0) + 1);
+  return [...counts];
 }
 
 export const kubectlTexts = {

@@ -1,69 +1,84 @@
 import type { Status } from '../../../kube/types';
-import type { Complaint, Heard } from '../types';
+import type { CommandError, RequestResult } from '../types';
 
-/** What kubectl prints of errors (kubectl pkg/cmd/util/helpers.go, checkErr and StandardErrorMessage). */
+/**
+ * Formats errors as kubectl does (kubectl pkg/cmd/util/helpers.go, checkErr and
+ * StandardErrorMessage).
+ */
 
-export type Fault = Omit<Complaint, 'task'>;
+export type KubectlError = Omit<CommandError, 'task'>;
 
-/** kubectl's own words, without `error: ` before them. */
-export function ownWords(text: string): Fault {
+/** Creates an error with kubectl's own message, without the `error: ` prefix. */
+export function createClientError(text: string): KubectlError {
   return { context: '', status: null, text };
 }
 
-/** A request that failed; `context` = what it was for, such as `error when creating "web.yaml"`. */
-export function refusedWith({ code, body, error }: Heard, context = ''): Fault {
-  // Whoever answers with an error sends a Status.
+/**
+ * Creates the error for a failed request. `context` is a prefix such as `error when creating
+ * "web.yaml"`.
+ */
+export function createRequestError(
+  { code, body, error }: RequestResult,
+  context = '',
+): KubectlError {
+  // Every error response carries a Status.
   if (code > 0) return { context, status: body as Status, text: '' };
-  return { context, status: null, text: connectionError(error) };
+  return { context, status: null, text: formatConnectionError(error) };
 }
 
-/** The balancer in front of the API servers, as a kubeconfig names it. */
-const HOST = 'apiserver:6443';
+/** The load balancer in front of the API servers, as named in the kubeconfig. */
+const SERVER_HOST = 'apiserver:6443';
 
-function connectionError(error: string): string {
-  const why = error.slice(error.indexOf('": ') + 3);
-  return why.includes('connection refused')
-    ? `The connection to the server ${HOST} was refused - did you specify the right host or port?`
-    : `Unable to connect to the server: ${why}`;
+function formatConnectionError(error: string): string {
+  const cause = error.slice(error.indexOf('": ') + 3);
+  return cause.includes('connection refused')
+    ? `The connection to the server ${SERVER_HOST} was refused - did you specify the right host or port?`
+    : `Unable to connect to the server: ${cause}`;
 }
 
-/** All errors of a command, at its end. One alone is told more fully than several. */
-export function printComplaints(complaints: readonly Fault[]): readonly string[] {
-  const [first, ...more] = complaints;
+/** Formats all errors of a command. A single error is printed in more detail than several. */
+export function formatErrors(errors: readonly KubectlError[]): readonly string[] {
+  const [first, ...rest] = errors;
   if (first === undefined) return [];
-  return (more.length === 0 ? [alone(first)] : complaints.map(oneOfSeveral)).flatMap((text) =>
-    text.split('\n'),
+  return (rest.length === 0 ? [formatSingleError(first)] : errors.map(formatErrorLine)).flatMap(
+    (text) => text.split('\n'),
   );
 }
 
-function alone(fault: Fault): string {
-  const { status, text } = fault;
-  if (status?.reason === 'Invalid') return invalid(status);
-  return status === null && !isOfConnection(text) ? `error: ${text}` : oneOfSeveral(fault);
+function formatSingleError(error: KubectlError): string {
+  const { status, text } = error;
+  if (status?.reason === 'Invalid') return formatInvalidError(status);
+  return status === null && !isConnectionError(text) ? `error: ${text}` : formatErrorLine(error);
 }
 
-function oneOfSeveral({ status, text, context }: Fault): string {
+function formatErrorLine({ status, text, context }: KubectlError): string {
   if (status === null) return text;
   const { reason = '', message = '' } = status;
-  const said = context === '' ? message : `${context}: ${message}`;
-  if (reason === 'Unauthorized') return `error: You must be logged in to the server (${said})`;
-  return reason === '' ? `Error from server: ${said}` : `Error from server (${reason}): ${said}`;
+  const fullMessage = context === '' ? message : `${context}: ${message}`;
+  if (reason === 'Unauthorized')
+    return `error: You must be logged in to the server (${fullMessage})`;
+  return reason === ''
+    ? `Error from server: ${fullMessage}`
+    : `Error from server (${reason}): ${fullMessage}`;
 }
 
-/** Nobody has answered. */
-export function isOfConnection(text: string): boolean {
+/** Whether the message means that the server did not respond. */
+export function isConnectionError(text: string): boolean {
   return /^(The connection to the server|Unable to connect)/.test(text);
 }
 
-function invalid({ details = {}, message }: Status): string {
+function formatInvalidError({ details = {}, message }: Status): string {
   const { kind = '', name = '', causes = [] } = details;
-  const what =
+  const heading =
     kind === '' && name === ''
       ? 'The request is invalid'
       : `The ${kind} ${JSON.stringify(name)} is invalid`;
-  const told = [...new Set(causes.map(({ field = '', message = '' }) => `${field}: ${message}`))];
-  if (told.length === 0) return message && !kind && !name ? `${what}: ${message}` : what;
-  return told.length === 1
-    ? `${what}: ${told[0]}`
-    : [`${what}: `, ...told.map((one) => `* ${one}`)].join('\n');
+  const causeLines = [
+    ...new Set(causes.map(({ field = '', message = '' }) => `${field}: ${message}`)),
+  ];
+  if (causeLines.length === 0)
+    return message && !kind && !name ? `${heading}: ${message}` : heading;
+  return causeLines.length === 1
+    ? `${heading}: ${causeLines[0]}`
+    : [`${heading}: `, ...causeLines.map((line) => `* ${line}`)].join('\n');
 }

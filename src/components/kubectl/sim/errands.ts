@@ -1,178 +1,215 @@
+/**
+ * The tasks behind the scenario's kubectl actions, following kubectl pkg/cmd/apply, delete and
+ * scale.
+ */
+
 import { canonicalJson } from '../../../kernel/json';
 import type { Micros } from '../../../kernel/types';
-import { pathOf } from '../../../kube/api';
-import type { Ask } from '../../../kube/client/apiClient';
+import { buildApiPath } from '../../../kube/api';
+import type { RequestOptions } from '../../../kube/client/apiClient';
 import type { KubeList, KubeObject, Node } from '../../../kube/types';
-import { KINDS, VERSIONS } from '../../apiserver/kinds';
-import { kind as described, type Kind } from '../../apiserver/kinds/kind';
-import { annotationOf, LAST_APPLIED } from '../../apiserver/sim/fields/managers';
-import { type Paths, union } from '../../apiserver/sim/fields/sets';
-import { isFields, mergePatched, strategicPatched } from '../../apiserver/sim/patching';
-import { groupOf } from '../../apiserver/sim/status';
-import type { Draining, Heard, Manifest, Named, Order, SavedFile } from '../types';
-import { type Fault, ownWords, refusedWith } from './complaints';
-import { labelled, tainted } from './nodePatches';
-import { type Fields, patchFor } from './threeWayPatch';
+import { KIND_VERSIONS, KINDS } from '../../apiserver/kinds';
+import { defineKind as described, type Kind } from '../../apiserver/kinds/kind';
+import { LAST_APPLIED_ANNOTATION, toLastAppliedJson } from '../../apiserver/sim/fields/managers';
+import { type FieldPaths, union } from '../../apiserver/sim/fields/sets';
+import {
+  applyMergePatch,
+  applyStrategicMergePatch,
+  isJsonObject,
+} from '../../apiserver/sim/patching';
+import { getApiGroup } from '../../apiserver/sim/status';
+import type {
+  DrainProgress,
+  KubectlOperation,
+  Manifest,
+  ObjectSelector,
+  RequestResult,
+  SavedFile,
+} from '../types';
+import { createClientError, createRequestError, type KubectlError } from './complaints';
+import { createLabelPatch, createTaintPatch } from './nodePatches';
+import { createThreeWayMergePatch, type Fields } from './threeWayPatch';
 
 /**
- * What each command does, written as kubectl goes about it (kubectl pkg/cmd/apply, delete, scale): it wishes
- * for something and goes on with what it hears. Nobody keeps a generator: it is run again with all that it has heard.
+ * A task is a generator that yields effects and resumes with their results. The generator is never
+ * stored: it is replayed from the start with all results so far.
  */
-export type Errand = Generator<Wish, void, Heard>;
+export type KubectlTask = Generator<TaskEffect, void, RequestResult>;
 
-export type Wish =
-  | { readonly kind: 'answer'; readonly ask: Ask }
-  /** The end of an object, told by a watch that this opens. */
-  | { readonly kind: 'deletion'; readonly ask: Ask }
+export type TaskEffect =
+  | { readonly kind: 'answer'; readonly ask: RequestOptions }
+  /** Opens a watch and waits for the object's deletion. */
+  | { readonly kind: 'deletion'; readonly ask: RequestOptions }
   | { readonly kind: 'pause'; readonly after: Micros };
 
-/** Where an errand reads and prints. */
-export interface Terminal {
+/** A task's access to files and output. */
+export interface TaskTerminal {
   readonly input: SavedFile | undefined;
-  /** As an errand's last deed only: what stands before a wish is done several times. */
+  /** Call only after the task's last effect: code before an effect runs again on each replay. */
   write(name: string, file: SavedFile): void;
-  /** What the errand before has left to do, and how this one leaves something to the next. */
-  readonly left: Draining | undefined;
-  leave(rest: Draining): void;
-  /** What the command's errands before this one have printed. */
+  /** State from the previous task; `carryOver` passes state to the next one. */
+  readonly carriedOver: DrainProgress | undefined;
+  carryOver(rest: DrainProgress): void;
+  /** The lines printed by the command's earlier tasks. */
   readonly printed: readonly string[];
   print(line: string): void;
-  fail(fault: Fault): void;
+  fail(fault: KubectlError): void;
 }
 
-/** A command's errands go one after the other, whether or not those before have failed; null = there is none left. */
-export function errandOf(
-  order: Exclude<
-    Order,
+/**
+ * Creates a command's task at an index, or returns null if there are no more. Tasks run in order
+ * even if earlier ones failed.
+ */
+export function createTask(
+  operation: Exclude<
+    KubectlOperation,
     { verb: 'shell' | 'setImage' | 'rollBack' | 'expose' | 'cordon' | 'uncordon' | 'drain' }
   >,
-  position: number,
-  terminal: Terminal,
-): Errand | null {
-  if (order.verb === 'apply') {
-    const manifest = order.objects[position];
-    return manifest === undefined ? null : applyAll(terminal, itemsOf(manifest), order);
+  taskIndex: number,
+  terminal: TaskTerminal,
+): KubectlTask | null {
+  if (operation.verb === 'apply') {
+    const manifest = operation.objects[taskIndex];
+    return manifest === undefined ? null : applyAll(terminal, flattenList(manifest), operation);
   }
-  if (position > 0) return null;
-  switch (order.verb) {
+  if (taskIndex > 0) return null;
+  switch (operation.verb) {
     case 'delete':
-      return remove(terminal, order);
+      return deleteSelected(terminal, operation);
     case 'save':
-      return save(terminal, order);
+      return saveToFile(terminal, operation);
     case 'edit':
     case 'replace':
-      return withFile(terminal, order);
+      return editOrReplaceFile(terminal, operation);
     case 'scale':
-      return scale(terminal, order);
+      return scaleObjects(terminal, operation);
     default:
-      return mark(terminal, order);
+      return labelOrTaintNode(terminal, operation);
   }
 }
 
-type Applying = Extract<Order, { verb: 'apply' }>;
+type ApplyOperation = Extract<KubectlOperation, { verb: 'apply' }>;
 
-function* applyAll(terminal: Terminal, manifests: readonly Manifest[], order: Applying): Errand {
-  for (const manifest of manifests) yield* apply(terminal, manifest, order);
+function* applyAll(
+  terminal: TaskTerminal,
+  manifests: readonly Manifest[],
+  operation: ApplyOperation,
+): KubectlTask {
+  for (const manifest of manifests) yield* applyManifest(terminal, manifest, operation);
 }
 
 /** `kubectl get -o yaml` writes several objects as one List. */
-function itemsOf(manifest: Manifest): readonly Manifest[] {
+function flattenList(manifest: Manifest): readonly Manifest[] {
   const { kind, items } = manifest;
-  return kind === 'List' && Array.isArray(items) ? items.filter(isFields) : [manifest];
+  return kind === 'List' && Array.isArray(items) ? items.filter(isJsonObject) : [manifest];
 }
 
-export function* ask(request: Ask): Generator<Wish, Heard, Heard> {
+export function* requestApi(
+  request: RequestOptions,
+): Generator<TaskEffect, RequestResult, RequestResult> {
   return yield { kind: 'answer', ask: request };
 }
 
-function queryOf(manager: string): string {
+function buildWriteParams(manager: string): string {
   return `fieldManager=${encodeURIComponent(manager)}&fieldValidation=Strict`;
 }
 
-/** A conflict is tried again so often; from the second time on after a second (patcher.go). */
-const RETRIES = 5;
-const BACK_OFF = 1_000_000;
+/**
+ * A conflict is retried this many times, with a one-second backoff from the second retry on
+ * (patcher.go).
+ */
+const MAX_CONFLICT_RETRIES = 5;
+const CONFLICT_BACKOFF_US = 1_000_000;
 
-export function* apply(terminal: Terminal, manifest: Manifest, order: Applying): Errand {
+export function* applyManifest(
+  terminal: TaskTerminal,
+  manifest: Manifest,
+  operation: ApplyOperation,
+): KubectlTask {
   const {
     file,
     serverSide,
     manager = serverSide ? 'kubectl' : 'kubectl-client-side-apply',
-  } = order;
-  const kind = yield* kindOfManifest(terminal, manifest, file);
+  } = operation;
+  const kind = yield* resolveManifestKind(terminal, manifest, file);
   if (kind === null) return;
   const object = withNamespace(manifest, kind);
   const { name = '', namespace, generateName = '' } = object.metadata;
-  const resource = `${kind.apiVersion.includes('/') ? '' : '/'}${kind.apiVersion}`;
-  const info = `Resource: "${resource}, Resource=${kind.resource}", GroupVersionKind: "${resource}, Kind=${kind.kind}"\nName: ${JSON.stringify(name)}, Namespace: ${JSON.stringify(namespace ?? '')}`;
-  const reading = `error when retrieving current configuration of:\n${info}\nfrom server for: ${JSON.stringify(file)}`;
+  const groupVersion = `${kind.apiVersion.includes('/') ? '' : '/'}${kind.apiVersion}`;
+  const info = `Resource: "${groupVersion}, Resource=${kind.resource}", GroupVersionKind: "${groupVersion}, Kind=${kind.kind}"\nName: ${JSON.stringify(name)}, Namespace: ${JSON.stringify(namespace ?? '')}`;
+  const readErrorPrefix = `error when retrieving current configuration of:\n${info}\nfrom server for: ${JSON.stringify(file)}`;
   if (name === '') {
     terminal.fail(
-      ownWords(
+      createClientError(
         generateName === ''
-          ? `${reading}: resource name may not be empty`
+          ? `${readErrorPrefix}: resource name may not be empty`
           : `from ${generateName}: cannot use generate name with apply`,
       ),
     );
     return;
   }
-  const path = pathOf(kind, { namespace, name });
+  const path = buildApiPath(kind, { namespace, name });
   if (serverSide) {
-    const isDone = yield* applyAtServer(terminal, object, {
+    const isDone = yield* applyServerSide(terminal, object, {
       path,
       manager,
-      force: order.force ?? false,
+      force: operation.force ?? false,
     });
-    if (isDone) terminal.print(`${nameOf(kind, name)} serverside-applied`);
+    if (isDone) terminal.print(`${formatObjectName(kind, name)} serverside-applied`);
     return;
   }
-  let seen = yield* ask({ method: 'GET', path });
-  const wanted = withLastApplied(object);
-  if (seen.code === 404) {
-    const created = yield* ask({
+  let current = yield* requestApi({ method: 'GET', path });
+  const desired = withLastApplied(object);
+  if (current.code === 404) {
+    const created = yield* requestApi({
       method: 'POST',
-      path: `${pathOf(kind, { namespace })}?${queryOf(manager)}`,
-      body: wanted,
+      path: `${buildApiPath(kind, { namespace })}?${buildWriteParams(manager)}`,
+      body: desired,
     });
     const context = `error when creating ${JSON.stringify(file)}`;
-    if (hasGoneWell(terminal, created, context)) terminal.print(`${nameOf(kind, name)} created`);
+    if (checkResponse(terminal, created, context))
+      terminal.print(`${formatObjectName(kind, name)} created`);
     return;
   }
-  if (seen.error !== '') {
-    terminal.fail(refusedWith(seen, reading));
+  if (current.error !== '') {
+    terminal.fail(createRequestError(current, readErrorPrefix));
     return;
   }
-  if (lastAppliedOf(seen.body as KubeObject) === null)
+  if (getLastApplied(current.body as KubeObject) === null)
     terminal.print(
-      `Warning: resource ${kind.resource}/${name} is missing the ${LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.`,
+      `Warning: resource ${kind.resource}/${name} is missing the ${LAST_APPLIED_ANNOTATION} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.`,
     );
   for (let tries = 0; ; tries += 1) {
-    const patch = applyPatch(kind, seen.body as KubeObject, wanted);
+    const patch = createApplyPatch(kind, current.body as KubeObject, desired);
     if (Object.keys(patch).length === 0) {
-      terminal.print(`${nameOf(kind, name)} unchanged`);
+      terminal.print(`${formatObjectName(kind, name)} unchanged`);
       return;
     }
-    const done = yield* ask({
+    const response = yield* requestApi({
       method: 'PATCH',
-      path: `${path}?${queryOf(manager)}`,
-      headers: kind.type === '' ? { 'content-type': 'application/merge-patch+json' } : STRATEGIC,
+      path: `${path}?${buildWriteParams(manager)}`,
+      headers:
+        kind.type === ''
+          ? { 'content-type': 'application/merge-patch+json' }
+          : STRATEGIC_PATCH_HEADERS,
       body: patch,
     });
-    if (done.code !== 409 || tries >= RETRIES) {
+    if (response.code !== 409 || tries >= MAX_CONFLICT_RETRIES) {
       const context = `error when applying patch:\n${canonicalJson(patch)}\nto:\n${info}\nfor: ${JSON.stringify(file)}`;
-      if (hasGoneWell(terminal, done, context)) terminal.print(`${nameOf(kind, name)} configured`);
+      if (checkResponse(terminal, response, context))
+        terminal.print(`${formatObjectName(kind, name)} configured`);
       return;
     }
-    if (tries > 0) yield { kind: 'pause', after: BACK_OFF };
-    seen = yield* ask({ method: 'GET', path });
-    if (seen.error !== '') {
-      terminal.fail(refusedWith(seen));
+    if (tries > 0) yield { kind: 'pause', after: CONFLICT_BACKOFF_US };
+    current = yield* requestApi({ method: 'GET', path });
+    if (current.error !== '') {
+      terminal.fail(createRequestError(current));
       return;
     }
   }
 }
 
-const ADVICE = `Please review the fields above--they currently have other managers. Here
+const CONFLICT_ADVICE = `Please review the fields above--they currently have other managers. Here
 are the ways you can resolve this warning:
 * If you intend to manage all of these fields, please re-run the apply
   command with the \`--force-conflicts\` flag.
@@ -185,109 +222,117 @@ are the ways you can resolve this warning:
 See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts`;
 
 /**
- * One request; four for what was applied on the client's side before. Then the fields of that old self become its own,
- * or none of them could ever be dropped from the file (apply.go, migrateToSSAIfNecessary).
+ * Sends one request, or four for an object previously applied client-side. In that case the
+ * client-side manager's fields are migrated to this manager; otherwise removing them from the file
+ * would never remove them from the object (apply.go, migrateToSSAIfNecessary).
  */
-function* applyAtServer(
-  terminal: Terminal,
+function* applyServerSide(
+  terminal: TaskTerminal,
   object: KubeObject,
   { path, manager, force }: { path: string; manager: string; force: boolean },
-): Generator<Wish, boolean, Heard> {
+): Generator<TaskEffect, boolean, RequestResult> {
   const patch = (type: string, query: string, body: object) =>
-    ask({
+    requestApi({
       method: 'PATCH',
       path: `${path}?${query}`,
       headers: { 'content-type': `application/${type}` },
       body,
     });
-  const applyAs = (who: string, body: object) =>
-    patch('apply-patch+yaml', `${queryOf(who)}&force=${force}`, body);
-  let heard = yield* applyAs(manager, object);
-  if (heard.code === 409) terminal.fail(ownWords(`${heard.error}\n${ADVICE}`));
-  if (heard.code === 409 || !hasGoneWell(terminal, heard)) return false;
+  const applyAs = (fieldManager: string, body: object) =>
+    patch('apply-patch+yaml', `${buildWriteParams(fieldManager)}&force=${force}`, body);
+  let response = yield* applyAs(manager, object);
+  if (response.code === 409)
+    terminal.fail(createClientError(`${response.error}\n${CONFLICT_ADVICE}`));
+  if (response.code === 409 || !checkResponse(terminal, response)) return false;
 
-  const { apiVersion, kind, metadata } = heard.body as KubeObject;
-  const text = metadata.annotations?.[LAST_APPLIED];
-  if (text !== undefined && annotators(metadata, 'Apply').length === 0)
-    heard = yield* applyAs('kubectl-last-applied', {
+  const { apiVersion, kind, metadata } = response.body as KubeObject;
+  const text = metadata.annotations?.[LAST_APPLIED_ANNOTATION];
+  if (text !== undefined && findLastAppliedOwners(metadata, 'Apply').length === 0)
+    response = yield* applyAs('kubectl-last-applied', {
       apiVersion,
       kind,
-      metadata: { name: metadata.name, annotations: { [LAST_APPLIED]: text } },
+      metadata: { name: metadata.name, annotations: { [LAST_APPLIED_ANNOTATION]: text } },
     });
-  for (let tries = 0; tries < RETRIES && heard.error === ''; tries += 1) {
-    const now = (heard.body as KubeObject).metadata;
-    const old = annotators(now, 'Update');
-    if (old.length === 0) break;
-    const all = now.managedFields ?? [];
-    const own = all.filter(
-      (one) => one.manager === manager && one.operation === 'Apply' && !one.subresource,
+  for (let tries = 0; tries < MAX_CONFLICT_RETRIES && response.error === ''; tries += 1) {
+    const liveMetadata = (response.body as KubeObject).metadata;
+    const clientSideEntries = findLastAppliedOwners(liveMetadata, 'Update');
+    if (clientSideEntries.length === 0) break;
+    const entries = liveMetadata.managedFields ?? [];
+    const applyEntries = entries.filter(
+      (item) => item.manager === manager && item.operation === 'Apply' && !item.subresource,
     );
-    const joined = [...own, ...old];
-    const fieldsV1 = joined.reduce<Paths>((set, one) => union(set, one.fieldsV1), undefined);
+    const mergedEntries = [...applyEntries, ...clientSideEntries];
+    const fieldsV1 = mergedEntries.reduce<FieldPaths>(
+      (set, item) => union(set, item.fieldsV1),
+      undefined,
+    );
     const value = [
-      ...all.filter((one) => !joined.includes(one)),
-      { ...joined[0], manager, operation: 'Apply', fieldsV1 },
+      ...entries.filter((item) => !mergedEntries.includes(item)),
+      { ...mergedEntries[0], manager, operation: 'Apply', fieldsV1 },
     ];
-    heard = yield* patch('json-patch+json', queryOf(manager), [
+    response = yield* patch('json-patch+json', buildWriteParams(manager), [
       { op: 'replace', path: '/metadata/managedFields', value },
-      { op: 'replace', path: '/metadata/resourceVersion', value: now.resourceVersion },
+      { op: 'replace', path: '/metadata/resourceVersion', value: liveMetadata.resourceVersion },
     ]);
-    if (heard.code === 409) heard = yield* ask({ method: 'GET', path });
-    else if (heard.error === '') heard = yield* applyAs(manager, object);
+    if (response.code === 409) response = yield* requestApi({ method: 'GET', path });
+    else if (response.error === '') response = yield* applyAs(manager, object);
   }
-  if (heard.error !== '')
+  if (response.error !== '')
     terminal.print(
-      `Warning: server rejected managed fields migration to Server-Side Apply. This is non-fatal and will be retried next time you apply. Error: ${heard.error}`,
+      `Warning: server rejected managed fields migration to Server-Side Apply. This is non-fatal and will be retried next time you apply. Error: ${response.error}`,
     );
   return true;
 }
 
-/** Those who own the annotation of client-side apply. */
-function annotators({ managedFields = [] }: KubeObject['metadata'], by: 'Apply' | 'Update') {
+/** Returns the managedFields entries that own the last-applied annotation. */
+function findLastAppliedOwners(
+  { managedFields = [] }: KubeObject['metadata'],
+  operationType: 'Apply' | 'Update',
+) {
   return managedFields.filter(
     ({ operation, subresource, fieldsV1 }) =>
-      operation === by &&
+      operation === operationType &&
       !subresource &&
-      fieldsV1['f:metadata']?.['f:annotations']?.[`f:${LAST_APPLIED}`],
+      fieldsV1['f:metadata']?.['f:annotations']?.[`f:${LAST_APPLIED_ANNOTATION}`],
   );
 }
 
-export const STRATEGIC = { 'content-type': 'application/strategic-merge-patch+json' };
+export const STRATEGIC_PATCH_HEADERS = { 'content-type': 'application/strategic-merge-patch+json' };
 
-/** null = it is told that this cannot be applied. */
-export function* kindOfManifest(
-  terminal: Terminal,
+/** Returns null after reporting that the manifest cannot be applied. */
+export function* resolveManifestKind(
+  terminal: TaskTerminal,
   manifest: Manifest,
   file: string,
-): Generator<Wish, Kind | null, Heard> {
+): Generator<TaskEffect, Kind | null, RequestResult> {
   const { apiVersion, kind, metadata } = manifest;
   const unset = Object.entries({ apiVersion, kind }).flatMap(([field, value]) =>
     typeof value === 'string' && value !== '' ? [] : `${field} not set`,
   );
   if (unset.length > 0) {
-    const said = unset.length === 1 ? unset[0] : `[${unset.join(', ')}]`;
+    const details = unset.length === 1 ? unset[0] : `[${unset.join(', ')}]`;
     terminal.fail(
-      ownWords(
-        `error validating ${JSON.stringify(file)}: error validating data: ${said}; if you choose to ignore these errors, turn validation off with --validate=false`,
+      createClientError(
+        `error validating ${JSON.stringify(file)}: error validating data: ${details}; if you choose to ignore these errors, turn validation off with --validate=false`,
       ),
     );
     return null;
   }
-  const found = yield* discovered(
+  const match = yield* discoverKind(
     terminal,
-    (one) => one.kind === kind && one.apiVersion === apiVersion,
+    (item) => item.kind === kind && item.apiVersion === apiVersion,
   );
-  if (found !== undefined) return found;
-  const { name = '', namespace = '' } = isFields(metadata) ? metadata : {};
+  if (match !== undefined) return match;
+  const { name = '', namespace = '' } = isJsonObject(metadata) ? metadata : {};
   terminal.fail(
-    ownWords(
+    createClientError(
       `resource mapping not found for name: "${name}" namespace: "${namespace}" from "${file}": no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`,
     ),
   );
   return null;
 }
 
-interface Discovery {
+interface DiscoveryList {
   readonly items?: readonly {
     readonly versions: readonly {
       readonly resources?: readonly {
@@ -301,19 +346,23 @@ interface Discovery {
   }[];
 }
 
-/** Built-in kinds are in its cache; for others it asks. These have no type by which lists could be merged. */
-export function* discovered(
-  { printed }: Terminal,
-  isMeant: (kind: Kind) => boolean,
-): Generator<Wish, Kind | undefined, Heard> {
-  const known = VERSIONS.find(isMeant);
-  if (known !== undefined) return known;
+/**
+ * Built-in kinds come from kubectl's cache, others from discovery. Discovered kinds have no Go type
+ * with list merge keys.
+ */
+export function* discoverKind(
+  { printed }: TaskTerminal,
+  matches: (kind: Kind) => boolean,
+): Generator<TaskEffect, Kind | undefined, RequestResult> {
+  const builtIn = KIND_VERSIONS.find(matches);
+  if (builtIn !== undefined) return builtIn;
   const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
-  const { body } = yield* ask({ method: 'GET', path: '/apis', headers: { accept } });
+  const { body } = yield* requestApi({ method: 'GET', path: '/apis', headers: { accept } });
   return (
-    (body as Discovery | null)?.items
+    (body as DiscoveryList | null)?.items
       ?.flatMap(({ versions }) => versions.flatMap(({ resources }) => resources ?? []))
-      // The real one maps a whole file before it applies any of it: what it has defined itself comes too late.
+      // The real kubectl maps a whole file before applying any of it, so CRDs from the same file
+      // are not known yet.
       .filter(
         ({ resource, responseKind }) =>
           !printed.some((line) =>
@@ -338,99 +387,126 @@ export function* discovered(
             isNamespaced: scope === 'Namespaced',
           }),
       )
-      .find(isMeant)
+      .find(matches)
   );
 }
 
 function withNamespace(manifest: Manifest, { isNamespaced }: Kind): KubeObject {
-  const metadata = isFields(manifest.metadata) ? manifest.metadata : {};
-  // Many a manifest gives a volume or a class a namespace: kubectl drops it (cli-runtime, FilterNamespace).
-  const { namespace: _, ...nowhere } = metadata;
-  const placed = isNamespaced ? { namespace: 'default', ...metadata } : nowhere;
-  // The server judges the rest.
-  return { ...manifest, metadata: placed } as unknown as KubeObject;
+  const metadata = isJsonObject(manifest.metadata) ? manifest.metadata : {};
+  // Manifests often give a cluster-scoped object a namespace, which kubectl drops (cli-runtime,
+  // FilterNamespace).
+  const { namespace: _, ...clusterScoped } = metadata;
+  const resolvedMetadata = isNamespaced ? { namespace: 'default', ...metadata } : clusterScoped;
+  // The server validates the rest.
+  return { ...manifest, metadata: resolvedMetadata } as unknown as KubeObject;
 }
 
-/** The file, with itself as an annotation (kubectl pkg/util/apply.go, GetModifiedConfiguration). */
+/**
+ * Adds the object's own JSON as the last-applied annotation (kubectl pkg/util/apply.go,
+ * GetModifiedConfiguration).
+ */
 export function withLastApplied(object: KubeObject): KubeObject {
-  const { [LAST_APPLIED]: _, ...annotations } = object.metadata.annotations ?? {};
+  const { [LAST_APPLIED_ANNOTATION]: _, ...annotations } = object.metadata.annotations ?? {};
   const plain = { ...object, metadata: { ...object.metadata, annotations } };
-  const text = annotationOf(plain);
+  const text = toLastAppliedJson(plain);
   return {
     ...object,
-    metadata: { ...object.metadata, annotations: { ...annotations, [LAST_APPLIED]: text } },
+    metadata: {
+      ...object.metadata,
+      annotations: { ...annotations, [LAST_APPLIED_ANNOTATION]: text },
+    },
   };
 }
 
-function lastAppliedOf({ metadata }: KubeObject): Fields | null {
-  const text = metadata.annotations?.[LAST_APPLIED];
-  // Nobody but kubectl writes there.
+function getLastApplied({ metadata }: KubeObject): Fields | null {
+  const text = metadata.annotations?.[LAST_APPLIED_ANNOTATION];
+  // Only kubectl writes this annotation.
   return text === undefined ? null : (JSON.parse(text) as Fields);
 }
 
-/** What `apply` changes of a live object so that it is as the file says; `{}` = nothing. */
-function applyPatch({ type }: Kind, live: KubeObject, wanted: KubeObject): Fields {
-  return patchFor(
+/**
+ * Returns the patch that `apply` sends to make a live object match the file; `{}` if nothing
+ * changes.
+ */
+function createApplyPatch({ type }: Kind, live: KubeObject, desired: KubeObject): Fields {
+  return createThreeWayMergePatch(
     type,
-    lastAppliedOf(live) ?? {},
-    wanted as unknown as Fields,
+    getLastApplied(live) ?? {},
+    desired as unknown as Fields,
     live as unknown as Fields,
   );
 }
 
-/** The same for a file as it is written; for an object of a kind that is known. */
-export function patchOfFile(live: KubeObject, file: Manifest): Fields {
-  const kind = KINDS.find((one) => one.kind === live.kind && one.apiVersion === live.apiVersion);
+/** Like `createApplyPatch`, for a raw manifest. Returns `{}` unless the kind is built in. */
+export function createPatchForManifest(live: KubeObject, file: Manifest): Fields {
+  const kind = KINDS.find((item) => item.kind === live.kind && item.apiVersion === live.apiVersion);
   return kind === undefined
     ? {}
-    : applyPatch(kind, live, withLastApplied(withNamespace(file, kind)));
+    : createApplyPatch(kind, live, withLastApplied(withNamespace(file, kind)));
 }
 
-type Removal = Extract<Order, { verb: 'delete' }>;
-export const FORCED =
+type DeleteOperation = Extract<KubectlOperation, { verb: 'delete' }>;
+export const FORCE_DELETE_WARNING =
   'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.';
 
-export const POLICIES = { background: 'Background', foreground: 'Foreground', orphan: 'Orphan' };
+export const PROPAGATION_POLICIES = {
+  background: 'Background',
+  foreground: 'Foreground',
+  orphan: 'Orphan',
+};
 
-function* remove(terminal: Terminal, { object, gracePeriod, cascade }: Removal): Errand {
-  if (gracePeriod === 0) terminal.print(FORCED);
-  const found = yield* chosen(terminal, object);
-  if (found === null) return;
-  const { kind, names, namespace } = found;
+function* deleteSelected(
+  terminal: TaskTerminal,
+  { object, gracePeriod, cascade }: DeleteOperation,
+): KubectlTask {
+  if (gracePeriod === 0) terminal.print(FORCE_DELETE_WARNING);
+  const selection = yield* selectObjects(terminal, object);
+  if (selection === null) return;
+  const { kind, names, namespace } = selection;
   const uids = new Map<string, string>();
   const body = {
-    propagationPolicy: POLICIES[cascade ?? 'background'],
+    propagationPolicy: PROPAGATION_POLICIES[cascade ?? 'background'],
     ...(gracePeriod !== null && { gracePeriodSeconds: gracePeriod }),
   };
-  const within = namespace === undefined ? '' : ` from ${namespace} namespace`;
+  const namespaceSuffix = namespace === undefined ? '' : ` from ${namespace} namespace`;
   for (const name of names) {
-    const gone = yield* ask({ method: 'DELETE', path: pathOf(kind, { namespace, name }), body });
-    if (!hasGoneWell(terminal, gone)) continue;
-    uids.set(name, uidOf(gone.body));
-    const how = gracePeriod === 0 ? 'force deleted' : 'deleted';
-    terminal.print(`${typeOf(kind)} "${name}" ${how}${within}`);
+    const response = yield* requestApi({
+      method: 'DELETE',
+      path: buildApiPath(kind, { namespace, name }),
+      body,
+    });
+    if (!checkResponse(terminal, response)) continue;
+    uids.set(name, getResponseUid(response.body));
+    const outcome = gracePeriod === 0 ? 'force deleted' : 'deleted';
+    terminal.print(`${formatQualifiedKind(kind)} "${name}" ${outcome}${namespaceSuffix}`);
   }
-  for (const [name, uid] of uids) yield* untilGone(kind, { namespace, name }, uid);
+  for (const [name, uid] of uids) yield* waitUntilDeleted(kind, { namespace, name }, uid);
 }
 
-/** kubectl does not return before the object is gone, or another one has its name (pkg/cmd/wait/delete.go). */
-function* untilGone(
+/**
+ * kubectl does not return until the object is gone or replaced by another with the same name
+ * (pkg/cmd/wait/delete.go).
+ */
+function* waitUntilDeleted(
   kind: Kind,
   { namespace, name }: { readonly namespace: string | undefined; readonly name: string },
   uid: string,
-): Errand {
+): KubectlTask {
   for (;;) {
-    const seen = yield* ask({ method: 'GET', path: pathOf(kind, { namespace, name }) });
-    if (seen.error !== '' || uidOf(seen.body) !== uid) return;
-    const { resourceVersion } = (seen.body as KubeObject).metadata;
+    const current = yield* requestApi({
+      method: 'GET',
+      path: buildApiPath(kind, { namespace, name }),
+    });
+    if (current.error !== '' || getResponseUid(current.body) !== uid) return;
+    const { resourceVersion } = (current.body as KubeObject).metadata;
     const query = `fieldSelector=metadata.name%3D${name}&resourceVersion=${resourceVersion}&watch=true`;
-    const path = `${pathOf(kind, { namespace })}?${query}`;
+    const path = `${buildApiPath(kind, { namespace })}?${query}`;
     yield { kind: 'deletion', ask: { method: 'GET', path } };
   }
 }
 
-/** Of the object, or of the Status that stands for it. */
-export function uidOf(body: unknown): string {
+/** Returns the UID from an object, or from the Status returned in its place. */
+export function getResponseUid(body: unknown): string {
   const { metadata, details } = body as {
     readonly metadata?: { readonly uid?: string };
     readonly details?: { readonly uid?: string };
@@ -438,145 +514,186 @@ export function uidOf(body: unknown): string {
   return metadata?.uid ?? details?.uid ?? '';
 }
 
-interface Chosen {
+interface ObjectSelection {
   readonly kind: Kind;
-  /** undefined = the kind has none. */
+  /** Undefined for a cluster-scoped kind. */
   readonly namespace: string | undefined;
   readonly names: readonly string[];
 }
 
-/** The objects that a command names; a selector is asked for first. null = there are none, and that is told. */
-export function* chosen(terminal: Terminal, named: Named): Generator<Wish, Chosen | null, Heard> {
-  const kind = yield* kindOfType(terminal, named.type);
+/**
+ * Resolves a command's objects, listing them if it uses a selector. Returns null after reporting
+ * that there are none.
+ */
+export function* selectObjects(
+  terminal: TaskTerminal,
+  objectSelector: ObjectSelector,
+): Generator<TaskEffect, ObjectSelection | null, RequestResult> {
+  const kind = yield* resolveTypeArg(terminal, objectSelector.type);
   if (kind === null) return null;
-  const namespace = kind.isNamespaced ? named.namespace : undefined;
-  if (named.name !== '') return { kind, namespace, names: [named.name] };
+  const namespace = kind.isNamespaced ? objectSelector.namespace : undefined;
+  if (objectSelector.name !== '') return { kind, namespace, names: [objectSelector.name] };
   const selector =
-    named.selector === '' ? '' : `labelSelector=${encodeURIComponent(named.selector)}&`;
-  const path = `${pathOf(kind, { namespace })}?${selector}limit=500`;
-  const listed = yield* ask({ method: 'GET', path });
-  if (!hasGoneWell(terminal, listed)) return null;
-  const names = (listed.body as KubeList).items
+    objectSelector.selector === ''
+      ? ''
+      : `labelSelector=${encodeURIComponent(objectSelector.selector)}&`;
+  const path = `${buildApiPath(kind, { namespace })}?${selector}limit=500`;
+  const response = yield* requestApi({ method: 'GET', path });
+  if (!checkResponse(terminal, response)) return null;
+  const names = (response.body as KubeList).items
     .map(({ metadata }) => metadata.name)
-    .slice(0, named.first ?? undefined);
+    .slice(0, objectSelector.first ?? undefined);
   if (names.length > 0) return { kind, namespace, names };
   terminal.print('No resources found');
   return null;
 }
 
-/** By any of its names; `deployments.apps` says the group as well. */
-export function isCalled(written: string): (kind: Kind) => boolean {
-  const [type = '', ...group] = written.toLowerCase().split('.');
+/** Matches a kind by any of its names, optionally with the group: `deployments.apps`. */
+export function matchKindName(typeArg: string): (kind: Kind) => boolean {
+  const [type = '', ...group] = typeArg.toLowerCase().split('.');
   return (kind) =>
     [kind.resource, kind.singular, ...kind.shortNames].includes(type) &&
-    [groupOf(kind.apiVersion), ''].includes(group.join('.'));
+    [getApiGroup(kind.apiVersion), ''].includes(group.join('.'));
 }
 
-function* kindOfType(terminal: Terminal, written: string): Generator<Wish, Kind | null, Heard> {
-  const found = yield* discovered(terminal, isCalled(written));
-  if (found !== undefined) return found;
-  terminal.fail(ownWords(`the server doesn't have a resource type "${written}"`));
+function* resolveTypeArg(
+  terminal: TaskTerminal,
+  typeArg: string,
+): Generator<TaskEffect, Kind | null, RequestResult> {
+  const match = yield* discoverKind(terminal, matchKindName(typeArg));
+  if (match !== undefined) return match;
+  terminal.fail(createClientError(`the server doesn't have a resource type "${typeArg}"`));
   return null;
 }
 
-function* save(terminal: Terminal, { object, file }: Extract<Order, { verb: 'save' }>): Errand {
-  const found = yield* chosen(terminal, object);
-  if (found === null) return;
-  const { kind, namespace } = found;
-  const seen = yield* ask({ method: 'GET', path: pathOf(kind, { namespace, name: object.name }) });
-  if (!hasGoneWell(terminal, seen)) return;
-  // They are printed only with --show-managed-fields.
-  const read = mergePatched(seen.body, { metadata: { managedFields: null } }) as KubeObject;
+function* saveToFile(
+  terminal: TaskTerminal,
+  { object, file }: Extract<KubectlOperation, { verb: 'save' }>,
+): KubectlTask {
+  const selection = yield* selectObjects(terminal, object);
+  if (selection === null) return;
+  const { kind, namespace } = selection;
+  const current = yield* requestApi({
+    method: 'GET',
+    path: buildApiPath(kind, { namespace, name: object.name }),
+  });
+  if (!checkResponse(terminal, current)) return;
+  // managedFields are printed only with --show-managed-fields.
+  const read = applyMergePatch(current.body, { metadata: { managedFields: null } }) as KubeObject;
   terminal.write(file, { read, content: { ...read } });
 }
 
-function* withFile(
-  terminal: Terminal,
-  order: Extract<Order, { verb: 'edit' | 'replace' }>,
-): Errand {
+function* editOrReplaceFile(
+  terminal: TaskTerminal,
+  operation: Extract<KubectlOperation, { verb: 'edit' | 'replace' }>,
+): KubectlTask {
   const { input } = terminal;
   if (input === undefined)
-    return terminal.fail(ownWords(`the path "${order.file}" does not exist`));
-  if (order.verb === 'replace') return yield* replace(terminal, input.content, order.file);
-  const { value, error } = strategicPatched(input.read.kind, input.content, order.patch);
-  if (error !== '') return terminal.fail(ownWords(error));
-  terminal.write(order.file, { ...input, content: isFields(value) ? value : {} });
+    return terminal.fail(createClientError(`the path "${operation.file}" does not exist`));
+  if (operation.verb === 'replace')
+    return yield* replaceObject(terminal, input.content, operation.file);
+  const { value, error } = applyStrategicMergePatch(
+    input.read.kind,
+    input.content,
+    operation.patch,
+  );
+  if (error !== '') return terminal.fail(createClientError(error));
+  terminal.write(operation.file, { ...input, content: isJsonObject(value) ? value : {} });
 }
 
-/** A file that names no version is given the newest one (cli-runtime, resource.Helper.Replace). */
-function* replace(terminal: Terminal, manifest: Manifest, file: string): Errand {
-  const kind = yield* kindOfManifest(terminal, manifest, file);
+/**
+ * If the file has no resourceVersion, the current one is used (cli-runtime,
+ * resource.Helper.Replace).
+ */
+function* replaceObject(terminal: TaskTerminal, manifest: Manifest, file: string): KubectlTask {
+  const kind = yield* resolveManifestKind(terminal, manifest, file);
   if (kind === null) return;
   const object = withNamespace(manifest, kind);
   const { name, namespace, resourceVersion, annotations } = object.metadata;
   const context = `error when replacing ${JSON.stringify(file)}`;
-  if (!name) return terminal.fail(ownWords(`${context}: resource name may not be empty`));
-  const path = pathOf(kind, { namespace, name });
-  let body = annotations?.[LAST_APPLIED] === undefined ? object : withLastApplied(object);
-  const seen = resourceVersion ? null : yield* ask({ method: 'GET', path });
-  if (seen?.error === '') {
-    const { metadata } = seen.body as KubeObject;
+  if (!name) return terminal.fail(createClientError(`${context}: resource name may not be empty`));
+  const path = buildApiPath(kind, { namespace, name });
+  let body =
+    annotations?.[LAST_APPLIED_ANNOTATION] === undefined ? object : withLastApplied(object);
+  const current = resourceVersion ? null : yield* requestApi({ method: 'GET', path });
+  if (current?.error === '') {
+    const { metadata } = current.body as KubeObject;
     body = { ...body, metadata: { ...body.metadata, resourceVersion: metadata.resourceVersion } };
   }
-  const query = queryOf('kubectl-replace');
-  const done = yield* ask({ method: 'PUT', path: `${path}?${query}`, body });
-  if (hasGoneWell(terminal, done, context)) terminal.print(`${nameOf(kind, name)} replaced`);
+  const query = buildWriteParams('kubectl-replace');
+  const response = yield* requestApi({ method: 'PUT', path: `${path}?${query}`, body });
+  if (checkResponse(terminal, response, context))
+    terminal.print(`${formatObjectName(kind, name)} replaced`);
 }
 
-type Scaling = Extract<Order, { verb: 'scale' }>;
+type ScaleOperation = Extract<KubectlOperation, { verb: 'scale' }>;
 
-function* scale(terminal: Terminal, { object, replicas }: Scaling): Errand {
-  const found = yield* chosen(terminal, object);
-  if (found === null) return;
-  const { kind, namespace, names } = found;
+function* scaleObjects(terminal: TaskTerminal, { object, replicas }: ScaleOperation): KubectlTask {
+  const selection = yield* selectObjects(terminal, object);
+  if (selection === null) return;
+  const { kind, namespace, names } = selection;
   for (const name of names) {
-    const seen = yield* ask({ method: 'GET', path: pathOf(kind, { namespace, name }) });
-    if (seen.code === 404) {
-      terminal.fail(ownWords(`no objects passed to scale ${seen.error}`));
+    const current = yield* requestApi({
+      method: 'GET',
+      path: buildApiPath(kind, { namespace, name }),
+    });
+    if (current.code === 404) {
+      terminal.fail(createClientError(`no objects passed to scale ${current.error}`));
       continue;
     }
-    if (!hasGoneWell(terminal, seen)) continue;
-    const done = yield* ask({
+    if (!checkResponse(terminal, current)) continue;
+    const response = yield* requestApi({
       method: 'PATCH',
-      path: pathOf(kind, { namespace, name, sub: 'scale' }),
+      path: buildApiPath(kind, { namespace, name, sub: 'scale' }),
       headers: { 'content-type': 'application/merge-patch+json' },
       body: { spec: { replicas } },
     });
-    if (hasGoneWell(terminal, done)) terminal.print(`${nameOf(kind, name)} scaled`);
+    if (checkResponse(terminal, response)) terminal.print(`${formatObjectName(kind, name)} scaled`);
   }
 }
 
-type Marking = Extract<Order, { verb: 'label' | 'taint' }>;
-function* mark(terminal: Terminal, { verb, node, changes }: Marking): Errand {
-  const path = pathOf({ apiVersion: 'v1', resource: 'nodes' }, { name: node });
-  const seen = yield* ask({ method: 'GET', path });
-  if (!hasGoneWell(terminal, seen)) return;
-  const live = seen.body as Node; // it was asked for
-  const marked = verb === 'label' ? labelled(terminal, live, changes) : tainted(live, changes);
-  if (typeof marked === 'string') return terminal.fail(ownWords(marked));
-  const done = yield* ask({
+type LabelOrTaintOperation = Extract<KubectlOperation, { verb: 'label' | 'taint' }>;
+function* labelOrTaintNode(
+  terminal: TaskTerminal,
+  { verb, node, changes }: LabelOrTaintOperation,
+): KubectlTask {
+  const path = buildApiPath({ apiVersion: 'v1', resource: 'nodes' }, { name: node });
+  const current = yield* requestApi({ method: 'GET', path });
+  if (!checkResponse(terminal, current)) return;
+  const live = current.body as Node; // The request was for a Node.
+  const nodePatch =
+    verb === 'label' ? createLabelPatch(terminal, live, changes) : createTaintPatch(live, changes);
+  if (typeof nodePatch === 'string') return terminal.fail(createClientError(nodePatch));
+  const response = yield* requestApi({
     method: 'PATCH',
     path: `${path}?fieldManager=kubectl-${verb}`,
-    headers: verb === 'label' ? { 'content-type': 'application/merge-patch+json' } : STRATEGIC,
-    body: marked.body,
+    headers:
+      verb === 'label'
+        ? { 'content-type': 'application/merge-patch+json' }
+        : STRATEGIC_PATCH_HEADERS,
+    body: nodePatch.body,
   });
-  if (hasGoneWell(terminal, done)) terminal.print(`node/${node} ${marked.done}`);
+  if (checkResponse(terminal, response)) terminal.print(`node/${node} ${nodePatch.done}`);
 }
 
-/** Passes warnings on, and tells what was refused. */
-export function hasGoneWell(terminal: Terminal, heard: Heard, context = ''): boolean {
-  for (const warning of heard.warnings) terminal.print(`Warning: ${warning}`);
-  if (heard.error !== '') terminal.fail(refusedWith(heard, context));
-  return heard.error === '';
+/** Prints the response's warnings, reports its error, and returns whether it succeeded. */
+export function checkResponse(
+  terminal: TaskTerminal,
+  response: RequestResult,
+  context = '',
+): boolean {
+  for (const warning of response.warnings) terminal.print(`Warning: ${warning}`);
+  if (response.error !== '') terminal.fail(createRequestError(response, context));
+  return response.error === '';
 }
 
-/** `deployment.apps`. */
-export function typeOf(kind: Kind): string {
-  const group = groupOf(kind.apiVersion);
+/** For example `deployment.apps`. */
+export function formatQualifiedKind(kind: Kind): string {
+  const group = getApiGroup(kind.apiVersion);
   return group === '' ? kind.singular : `${kind.singular}.${group}`;
 }
 
-/** `deployment.apps/web`. */
-export function nameOf(kind: Kind, name: string): string {
-  return `${typeOf(kind)}/${name}`;
+/** For example `deployment.apps/web`. */
+export function formatObjectName(kind: Kind, name: string): string {
+  return `${formatQualifiedKind(kind)}/${name}`;
 }

@@ -1,293 +1,316 @@
+/** The simulated kubectl process: handles its messages and drives each command's tasks. */
+
 import { assert } from '../../../kernel/assert';
 import type { Body } from '../../../kernel/types';
-import type { ApiClientHears } from '../../../kube/api';
-import { type ApiWatch, pathOf } from '../../../kube/api';
+import type { ApiClientMessage } from '../../../kube/api';
+import { type ApiWatch, buildApiPath } from '../../../kube/api';
 import {
-  type Answer,
-  type Call,
-  call,
-  forget,
-  hangUp,
+  type ApiResult,
+  cancelRequest,
   isWatch,
-  reconnected,
-  settled,
+  type PendingRequest,
+  removePendingRequests,
+  resetConnection,
+  sendRequest,
+  settleRequests,
 } from '../../../kube/client/apiClient';
-import { note, processOf, type Turn, wake } from '../../../kube/daemon';
+import { addNote, createProcess, type StepContext, setTimer } from '../../../kube/daemon';
 import type { KubeList, Node } from '../../../kube/types';
-import type { ForLine } from '../cli/terminal';
-import { spoken } from '../speaker';
-import { lineOf } from '../typedLine';
+import type { LineCallback } from '../cli/terminal';
+import { withIdentity } from '../speaker';
+import { formatCommandLine } from '../typedLine';
 import type {
-  Complaint,
-  Draining,
-  Heard,
+  CommandError,
+  DrainProgress,
   KubectlBody,
+  KubectlOperation,
   KubectlState,
-  Order,
-  Running,
+  RequestResult,
+  RunningCommand,
 } from '../types';
-import { printComplaints } from './complaints';
-import { cordon, drain } from './drain';
-import { errandOf, type Terminal, type Wish } from './errands';
-import { rollOut } from './rollouts';
+import { formatErrors } from './complaints';
+import { cordonNode, drainNode } from './drain';
+import { createTask, type TaskEffect, type TaskTerminal } from './errands';
+import { runWorkloadTask } from './rollouts';
 
-type KubectlTurn = Turn<KubectlState>;
+type KubectlContext = StepContext<KubectlState>;
 
-/** An answer, or the end of a pause, for the command of this number. */
-interface ForCommand extends Body {
+/** Routes a response or a timer to the command with this number. */
+interface CommandCallback extends Body {
   readonly type: 'FOR_COMMAND';
   readonly number: number;
 }
 
-/** Between two looks whether the API server answers. */
-const PATIENCE = 500_000;
-/** The file's name under which a document's objects are applied. */
-export const OBJECTS = 'objects.yaml';
+/** Interval between checks that the API server is serving. */
+const READY_POLL_INTERVAL_US = 500_000;
+/** The file name under which a scenario's objects are applied. */
+export const SCENARIO_OBJECTS_FILE = 'objects.yaml';
 
-/** kubectl: every command is a process of its own, so several can be under way at once. */
-export const kubectlProcess = processOf<KubectlState>({
-  fresh: (state) => ({ ...state, connection: reconnected(state.connection) }),
-  start: (turn) => {
-    if (turn.state.objects.length > 0) wake(turn, 'ready', PATIENCE, { type: 'READY' });
+/** Each kubectl command is a separate process, so several can run at once. */
+export const kubectlProcess = createProcess<KubectlState>({
+  resetState: (state) => ({ ...state, connection: resetConnection(state.connection) }),
+  start: (ctx) => {
+    if (ctx.state.objects.length > 0)
+      setTimer(ctx, 'ready', READY_POLL_INTERVAL_US, { type: 'READY' });
   },
-  hear,
+  handleEvent,
 });
 
-/** Absent = no run has used it, so there are no lines. */
-let cli: typeof import('../cli/terminal') | undefined;
+/** Undefined until a run uses the console, in which case there are no console lines. */
+let consoleModule: typeof import('../cli/terminal') | undefined;
 
-export async function fetchConsole(): Promise<void> {
-  cli ??= await import('../cli/terminal');
+export async function loadConsole(): Promise<void> {
+  consoleModule ??= await import('../cli/terminal');
 }
 
-function hear(turn: KubectlTurn): void {
-  const body = turn.event.body as
+function handleEvent(ctx: KubectlContext): void {
+  const body = ctx.event.body as
     | KubectlBody
-    | ForCommand
-    | ForLine
-    | ApiClientHears
+    | CommandCallback
+    | LineCallback
+    | ApiClientMessage
     | { type: 'READY' };
   switch (body.type) {
     case 'READY':
-      call(
-        turn,
-        { method: 'GET', path: pathOf({ apiVersion: 'v1', resource: 'nodes' }), timeout: PATIENCE },
+      sendRequest(
+        ctx,
+        {
+          method: 'GET',
+          path: buildApiPath({ apiVersion: 'v1', resource: 'nodes' }),
+          timeout: READY_POLL_INTERVAL_US,
+        },
         { type: 'READY_SEEN' },
       );
       return;
     case 'ASK': {
       const { ask } = body;
-      // Whoever asks by hand wants to see a 429, too.
-      const request = call(turn, { ...ask, retries: 0 }, { type: 'ASKED' });
-      note(turn, 'asked', { request, method: ask.method, path: ask.path });
+      // No retries: a manual request should show its 429.
+      const request = sendRequest(ctx, { ...ask, retries: 0 }, { type: 'ASKED' });
+      addNote(ctx, 'asked', { request, method: ask.method, path: ask.path });
       return;
     }
     case 'FLOOD':
-      for (let i = 0; i < body.callers; i += 1) flood(turn, body);
+      for (let i = 0; i < body.callers; i += 1) sendFloodRequest(ctx, body);
       return;
     case 'HANG_UP':
-      hangUp(turn, body.request);
+      cancelRequest(ctx, body.request);
       return;
     case 'RUN':
-      run(turn, body.order);
+      startCommand(ctx, body.order);
       return;
     case 'TYPE':
-      assert(cli !== undefined, 'the console is fetched before a run that uses it');
-      cli.typeLine(turn, body);
+      assert(consoleModule !== undefined, 'the console is fetched before a run that uses it');
+      consoleModule.startLine(ctx, body);
       return;
     case 'INTERRUPT':
-      cli?.interrupt(turn);
+      consoleModule?.interruptLines(ctx);
       return;
     case 'FOR_LINE':
-      cli?.wakeLine(turn, body);
+      consoleModule?.wakeLine(ctx, body);
       return;
     case 'FOR_COMMAND':
-      goOn(turn, body.number, NOTHING);
+      resumeCommand(ctx, body.number, EMPTY_RESULT);
       return;
     case 'ApiWatch':
-      hearWatch(turn, body);
+      onWatchEvents(ctx, body);
       return;
     default:
-      for (const answer of settled(turn, body)) hearAnswer(turn, answer);
+      for (const response of settleRequests(ctx, body)) onResponse(ctx, response);
   }
 }
 
-type Flood = Extract<KubectlBody, { readonly type: 'FLOOD' }>;
+type FloodMessage = Extract<KubectlBody, { readonly type: 'FLOOD' }>;
 
-function flood(turn: KubectlTurn, wanted: Flood): void {
-  const rest: Flood = { ...wanted, rounds: wanted.rounds - 1 };
-  if (wanted.rounds > 0) call(turn, wanted.ask, rest);
+function sendFloodRequest(ctx: KubectlContext, message: FloodMessage): void {
+  const nextRound: FloodMessage = { ...message, rounds: message.rounds - 1 };
+  if (message.rounds > 0) sendRequest(ctx, message.ask, nextRound);
 }
 
-/** So long a cloud may take over the first nodes; then the objects come all the same. */
-const COMING_UP = 12_000_000;
+/** How long to wait for a cloud's first nodes before applying the objects anyway. */
+const MAX_NODE_INIT_WAIT_US = 12_000_000;
 
-/** In a cloud, nodes open one by one, and the first would get all pods: a document's objects are meant for all of them. */
-function isComingUp({ state, now }: KubectlTurn, list: unknown): boolean {
-  const { items } = list as KubeList<Node>; // the answer to a request for nodes
-  const isClosed = ({ spec }: Node) =>
+/**
+ * Cloud nodes become schedulable one by one. Without waiting, the first node would get all the
+ * scenario's pods.
+ */
+function areNodesInitializing({ state, now }: KubectlContext, list: unknown): boolean {
+  const { items } = list as KubeList<Node>; // This is the response to a node list.
+  const isNotReady = ({ spec }: Node) =>
     spec?.taints?.some(({ key }) => /\/(uninitialized|not-ready|network-unavailable)$/.test(key));
   return (
-    now < COMING_UP && (items.length < state.awaited || (state.awaited > 0 && items.some(isClosed)))
+    now < MAX_NODE_INIT_WAIT_US &&
+    (items.length < state.awaited || (state.awaited > 0 && items.some(isNotReady)))
   );
 }
 
-const NOTHING: Heard = { code: 200, body: null, error: '', warnings: [] };
+const EMPTY_RESULT: RequestResult = { code: 200, body: null, error: '', warnings: [] };
 
-function hearAnswer(turn: KubectlTurn, answer: Answer): void {
-  const { what, request, code, body, error, warnings } = answer;
+function onResponse(ctx: KubectlContext, response: ApiResult): void {
+  const { what, request, code, body, error, warnings } = response;
   if (what.type === 'READY_SEEN') {
-    if (code === 200 && !isComingUp(turn, body))
-      run(turn, { verb: 'apply', objects: turn.state.objects, file: OBJECTS });
-    else wake(turn, 'ready', PATIENCE, { type: 'READY' });
+    if (code === 200 && !areNodesInitializing(ctx, body))
+      startCommand(ctx, { verb: 'apply', objects: ctx.state.objects, file: SCENARIO_OBJECTS_FILE });
+    else setTimer(ctx, 'ready', READY_POLL_INTERVAL_US, { type: 'READY' });
   }
-  if (what.type === 'FOR_LINE') cli?.hearAnswer(turn, answer);
-  if (what.type === 'FLOOD') flood(turn, what as Flood);
-  if (what.type === 'ASKED' && code === 0) note(turn, 'unanswered', { request: request.id, error });
-  // A watch has begun; what it tells comes by itself.
+  if (what.type === 'FOR_LINE') consoleModule?.onLineResponse(ctx, response);
+  if (what.type === 'FLOOD') sendFloodRequest(ctx, what as FloodMessage);
+  if (what.type === 'ASKED' && code === 0)
+    addNote(ctx, 'unanswered', { request: request.id, error });
+  // A watch that opened successfully delivers its events separately.
   if (what.type !== 'FOR_COMMAND' || (isWatch(request) && error === '')) return;
-  goOn(turn, (what as ForCommand).number, { code, body, error, warnings });
+  resumeCommand(ctx, (what as CommandCallback).number, { code, body, error, warnings });
 }
 
-/** Only the end of an object is waited for; a stream that ends earlier makes the command look again. */
-function hearWatch(turn: KubectlTurn, watch: ApiWatch): void {
+/**
+ * Commands watch only for deletion. If the stream ends first, the command checks the object again.
+ */
+function onWatchEvents(ctx: KubectlContext, watch: ApiWatch): void {
   const { id, events, ends } = watch;
-  const found = turn.state.connection.calls.find(({ request }) => request.id === id);
-  if (found === undefined) return;
-  if (found.what.type === 'FOR_LINE') {
-    cli?.hearWatch(turn, watch, found.what as ForLine);
+  const watchCall = ctx.state.connection.calls.find(({ request }) => request.id === id);
+  if (watchCall === undefined) return;
+  if (watchCall.what.type === 'FOR_LINE') {
+    consoleModule?.onLineWatchEvents(ctx, watch, watchCall.what as LineCallback);
     return;
   }
-  if (found.what.type !== 'FOR_COMMAND') {
-    // Whoever has asked for it reads it himself.
-    if (ends) forget(turn, [found]);
+  if (watchCall.what.type !== 'FOR_COMMAND') {
+    // A manual request's watch events are read from the trace by its caller.
+    if (ends) removePendingRequests(ctx, [watchCall]);
     return;
   }
   if (!(ends || events.some(({ type }) => type === 'DELETED' || type === 'ERROR'))) return;
-  if (ends) forget(turn, [found]);
-  else hangUp(turn, id);
-  goOn(turn, numberOf(found), NOTHING);
+  if (ends) removePendingRequests(ctx, [watchCall]);
+  else cancelRequest(ctx, id);
+  resumeCommand(ctx, getCommandNumber(watchCall), EMPTY_RESULT);
 }
 
-/** Only commands watch. */
-function numberOf({ what }: Call): number {
-  return (what as ForCommand).number;
+/** The cast is safe: this is called only for a command's watch. */
+function getCommandNumber({ what }: PendingRequest): number {
+  return (what as CommandCallback).number;
 }
 
-function run(turn: KubectlTurn, order: Order): void {
-  const number = turn.state.commands.length + 1;
-  const input = 'file' in order ? turn.state.files.get(order.file) : undefined;
-  const command: Running = {
+function startCommand(ctx: KubectlContext, operation: KubectlOperation): void {
+  const number = ctx.state.commands.length + 1;
+  const input = 'file' in operation ? ctx.state.files.get(operation.file) : undefined;
+  const command: RunningCommand = {
     number,
-    line: lineOf(order),
-    since: turn.now,
+    line: formatCommandLine(operation),
+    since: ctx.now,
     endedAt: null,
     output: [],
     failed: false,
-    order,
+    order: operation,
     ...(input !== undefined && { input }),
     task: 0,
     responses: [],
     printed: [],
     errors: [],
   };
-  turn.state = { ...turn.state, commands: [...turn.state.commands, command] };
-  note(turn, 'typed', { number, command: command.line });
-  proceed(turn, command);
+  ctx.state = { ...ctx.state, commands: [...ctx.state.commands, command] };
+  addNote(ctx, 'typed', { number, command: command.line });
+  advanceCommand(ctx, command);
 }
 
-function goOn(turn: KubectlTurn, number: number, heard: Heard): void {
-  const command = turn.state.commands[number - 1];
+function resumeCommand(ctx: KubectlContext, number: number, result: RequestResult): void {
+  const command = ctx.state.commands[number - 1];
   if (command !== undefined)
-    proceed(turn, { ...command, responses: [...command.responses, heard] });
+    advanceCommand(ctx, { ...command, responses: [...command.responses, result] });
 }
 
-/** Goes on to the next thing that has to be waited for, or to the command's end. */
-function proceed(turn: KubectlTurn, from: Running): void {
-  let command = from;
+/** Runs the command until it must wait or it ends. */
+function advanceCommand(ctx: KubectlContext, initial: RunningCommand): void {
+  let command = initial;
   for (;;) {
     const lines: string[] = [];
-    const complaints: Complaint[] = [];
-    const { task: position } = command;
-    const rest: { left?: Draining } = {};
-    const terminal: Terminal = {
+    const errors: CommandError[] = [];
+    const { task: taskIndex } = command;
+    const carry: { left?: DrainProgress } = {};
+    const terminal: TaskTerminal = {
       input: command.input,
       write: (name, file) => {
-        turn.state = { ...turn.state, files: turn.state.files.with(name, file) };
+        ctx.state = { ...ctx.state, files: ctx.state.files.with(name, file) };
       },
-      left: command.left,
-      leave: (left) => {
-        rest.left = left;
+      carriedOver: command.left,
+      carryOver: (left) => {
+        carry.left = left;
       },
       printed: command.printed,
       print: (line) => lines.push(line),
-      fail: (fault) => complaints.push({ ...fault, task: position }),
+      fail: (error) => errors.push({ ...error, task: taskIndex }),
     };
-    const errand = errandAt(command.order, position, terminal);
-    if (errand === null) {
-      end(turn, command);
+    const task = getTaskAt(command.order, taskIndex, terminal);
+    if (task === null) {
+      finishCommand(ctx, command);
       return;
     }
-    let step = errand.next();
-    for (const heard of command.responses) if (!step.done) step = errand.next(heard);
+    let step = task.next();
+    for (const result of command.responses) if (!step.done) step = task.next(result);
     const output = [...command.printed, ...lines];
-    for (const line of output.slice(command.output.length)) print(turn, command, line);
+    for (const line of output.slice(command.output.length)) recordOutput(ctx, command, line);
     command = { ...command, output };
     if (!step.done) {
-      keep(turn, command);
-      fulfil(turn, step.value, command);
+      saveCommand(ctx, command);
+      performEffect(ctx, step.value, command);
       return;
     }
-    const { left: _, ...done } = command;
+    const { left: _, ...finished } = command;
     command = {
-      ...done,
-      ...rest,
-      task: position + 1,
+      ...finished,
+      ...carry,
+      task: taskIndex + 1,
       responses: [],
       printed: output,
-      errors: [...command.errors, ...complaints],
+      errors: [...command.errors, ...errors],
     };
   }
 }
 
-function fulfil(turn: KubectlTurn, wish: Wish, { number, order }: Running): void {
-  const what: ForCommand = { type: 'FOR_COMMAND', number };
-  if (wish.kind === 'pause') wake(turn, `command/${number}`, wish.after, what);
-  else call(turn, spoken(wish.ask, order.by), what);
+function performEffect(
+  ctx: KubectlContext,
+  effect: TaskEffect,
+  { number, order: operation }: RunningCommand,
+): void {
+  const callback: CommandCallback = { type: 'FOR_COMMAND', number };
+  if (effect.kind === 'pause') setTimer(ctx, `command/${number}`, effect.after, callback);
+  else sendRequest(ctx, withIdentity(effect.ask, operation.by), callback);
 }
 
-/** Errors are told together, behind everything else. */
-function end(turn: KubectlTurn, command: Running): void {
-  const errors = printComplaints(command.errors);
-  for (const line of errors) print(turn, command, line, true);
+/** Errors are printed together, after all other output. */
+function finishCommand(ctx: KubectlContext, command: RunningCommand): void {
+  const errors = formatErrors(command.errors);
+  for (const line of errors) recordOutput(ctx, command, line, true);
   const failed = errors.length > 0;
   const output = [...command.output, ...errors];
-  keep(turn, { ...command, output, failed, endedAt: turn.now });
+  saveCommand(ctx, { ...command, output, failed, endedAt: ctx.now });
 }
 
-function print(turn: KubectlTurn, { number }: Running, line: string, isError = false): void {
-  note(turn, 'printed', { number, line, isError });
+function recordOutput(
+  ctx: KubectlContext,
+  { number }: RunningCommand,
+  line: string,
+  isError = false,
+): void {
+  addNote(ctx, 'printed', { number, line, isError });
 }
 
-function keep(turn: KubectlTurn, command: Running): void {
-  const commands = turn.state.commands.with(command.number - 1, command);
-  turn.state = { ...turn.state, commands };
+function saveCommand(ctx: KubectlContext, command: RunningCommand): void {
+  const commands = ctx.state.commands.with(command.number - 1, command);
+  ctx.state = { ...ctx.state, commands };
 }
 
-function errandAt(order: Order, position: number, terminal: Terminal) {
-  switch (order.verb) {
+function getTaskAt(operation: KubectlOperation, taskIndex: number, terminal: TaskTerminal) {
+  switch (operation.verb) {
     case 'shell':
       return null;
     case 'setImage':
     case 'rollBack':
     case 'expose':
-      return position === 0 ? rollOut(terminal, order) : null;
+      return taskIndex === 0 ? runWorkloadTask(terminal, operation) : null;
     case 'cordon':
     case 'uncordon':
-      return position === 0 ? cordon(terminal, order.node, order.verb) : null;
+      return taskIndex === 0 ? cordonNode(terminal, operation.node, operation.verb) : null;
     case 'drain':
-      return position === 0 || terminal.left ? drain(terminal, order) : null;
+      return taskIndex === 0 || terminal.carriedOver ? drainNode(terminal, operation) : null;
     default:
-      return errandOf(order, position, terminal);
+      return createTask(operation, taskIndex, terminal);
   }
 }

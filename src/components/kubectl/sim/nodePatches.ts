@@ -1,16 +1,16 @@
 import type { Node } from '../../../kube/types';
 
-/** What `label` and `taint` change of a node. */
+/** Builds the node patches for `label` and `taint`. */
 
-/** The patch and the word that is printed after it, or why kubectl sends none. */
-type Marked = { readonly body: object; readonly done: string } | string;
+/** The patch and the word printed on success, or kubectl's error message. */
+type NodePatchResult = { readonly body: object; readonly done: string } | string;
 
-/** kubectl pkg/cmd/label, which calls it `unlabeled` when the object has become shorter. */
-export function labelled(
+/** Follows kubectl pkg/cmd/label, which prints `unlabeled` if the object became shorter. */
+export function createLabelPatch(
   terminal: { print(line: string): void },
   { metadata }: Node,
   changes: readonly string[],
-): Marked {
+): NodePatchResult {
   const before = new Map(Object.entries(metadata.labels ?? {}));
   const labels: Record<string, string | null> = {};
   let growth = 0;
@@ -28,28 +28,36 @@ export function labelled(
   return { body: { metadata: { labels } }, done: growth < 0 ? 'unlabeled' : 'labeled' };
 }
 
-/** kubectl pkg/cmd/taint: new ones come first, and the list is sent whole. */
-export function tainted({ metadata, spec }: Node, changes: readonly string[]): Marked {
-  const read = (change: string) => {
+/** Follows kubectl pkg/cmd/taint: new taints come first, and the whole list is sent. */
+export function createTaintPatch(
+  { metadata, spec }: Node,
+  changes: readonly string[],
+): NodePatchResult {
+  const parseTaint = (change: string) => {
     const [pair = '', effect = ''] = change.replace(/-$/, '').split(':');
     const [key = '', value] = pair.split('=');
     return { key, ...(value && { value }), effect };
   };
-  type Read = ReturnType<typeof read>;
-  const is =
-    ({ key, effect }: Read) =>
-    (one: Read) =>
-      one.key === key && [one.effect, ''].includes(effect);
+  type Taint = ReturnType<typeof parseTaint>;
+  const matchesTaint =
+    ({ key, effect }: Taint) =>
+    (taint: Taint) =>
+      taint.key === key && [taint.effect, ''].includes(effect);
   const before = spec?.taints ?? [];
-  const added = changes.filter((one) => !one.endsWith('-')).map(read);
-  const removed = changes.filter((one) => one.endsWith('-')).map(read);
-  const twice = added.filter((one) => before.some(is(one))).map(({ key }) => key);
-  if (twice.length > 0)
-    return `node ${metadata.name} already has ${twice.join()} taint(s) with same effect(s) and --overwrite is false`;
-  const absent = removed.find((one) => !before.some(is(one)));
+  const added = changes.filter((taint) => !taint.endsWith('-')).map(parseTaint);
+  const removed = changes.filter((taint) => taint.endsWith('-')).map(parseTaint);
+  const duplicates = added
+    .filter((taint) => before.some(matchesTaint(taint)))
+    .map(({ key }) => key);
+  if (duplicates.length > 0)
+    return `node ${metadata.name} already has ${duplicates.join()} taint(s) with same effect(s) and --overwrite is false`;
+  const absent = removed.find((taint) => !before.some(matchesTaint(taint)));
   if (absent !== undefined)
     return `taint "${absent.key}${absent.effect && `:${absent.effect}`}" not found`;
-  const taints = [...added, ...before.filter((one) => !removed.some((gone) => is(gone)(one)))];
+  const taints = [
+    ...added,
+    ...before.filter((taint) => !removed.some((removal) => matchesTaint(removal)(taint))),
+  ];
   return {
     body: { spec: { taints: taints.length === 0 ? null : taints } },
     done: added.length === 0 ? 'untainted' : removed.length === 0 ? 'tainted' : 'modified',

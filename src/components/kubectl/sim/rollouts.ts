@@ -1,6 +1,6 @@
 import { isSameJson } from '../../../kernel/json';
-import { pathOf } from '../../../kube/api';
-import type { Ask } from '../../../kube/client/apiClient';
+import { buildApiPath } from '../../../kube/api';
+import type { RequestOptions } from '../../../kube/client/apiClient';
 import type {
   ControllerRevision,
   Deployment,
@@ -9,103 +9,127 @@ import type {
   Pod,
   ReplicaSet,
 } from '../../../kube/types';
-import { selectorText } from '../../apiserver/kinds/columns';
-import { LAST_APPLIED } from '../../apiserver/sim/fields/managers';
-import { mergePatched } from '../../apiserver/sim/patching';
-import type { Order } from '../types';
-import { ownWords } from './complaints';
-import { ask, chosen, type Errand, hasGoneWell, nameOf, STRATEGIC, type Terminal } from './errands';
+import { formatLabelSelector } from '../../apiserver/kinds/columns';
+import { LAST_APPLIED_ANNOTATION } from '../../apiserver/sim/fields/managers';
+import { applyMergePatch } from '../../apiserver/sim/patching';
+import type { KubectlOperation } from '../types';
+import { createClientError } from './complaints';
+import {
+  checkResponse,
+  formatObjectName,
+  type KubectlTask,
+  requestApi,
+  STRATEGIC_PATCH_HEADERS,
+  selectObjects,
+  type TaskTerminal,
+} from './errands';
 
 /**
- * A rollout is begun and undone in the same way, by writing a template: no server knows "undo" (kubectl
- * pkg/cmd/set/set_image.go, pkg/polymorphichelpers/rollback.go). `expose` reads the same template, to make a Service.
+ * Tasks for `set image`, `rollout undo` and `expose`. Starting and undoing a rollout both just
+ * write a template; the API has no undo (kubectl pkg/cmd/set/set_image.go,
+ * pkg/polymorphichelpers/rollback.go). `expose` reads the same template to create a Service.
  */
 
-type Setting = Extract<Order, { verb: 'setImage' }>;
-type Exposing = Extract<Order, { verb: 'expose' }>;
-type Undoing = Extract<Order, { verb: 'rollBack' }>;
+type SetImageOperation = Extract<KubectlOperation, { verb: 'setImage' }>;
+type ExposeOperation = Extract<KubectlOperation, { verb: 'expose' }>;
+type UndoOperation = Extract<KubectlOperation, { verb: 'rollBack' }>;
 
-interface Found {
-  /** A StatefulSet and a DaemonSet have selector and template in the same place. */
+interface WorkloadInfo {
+  /**
+   * Typed as a Deployment; StatefulSets and DaemonSets have their selector and template in the same
+   * place.
+   */
   readonly live: Deployment;
   readonly path: string;
-  /** `deployment.apps/web`. */
+  /** For example `deployment.apps/web`. */
   readonly title: string;
 }
 
-export function* rollOut(terminal: Terminal, order: Setting | Undoing | Exposing): Errand {
-  const place = yield* chosen(terminal, order.object);
-  if (place === null) return;
-  const { name } = order.object;
-  const path = pathOf(place.kind, { namespace: place.namespace, name });
-  const seen = yield* ask({ method: 'GET', path });
-  if (!hasGoneWell(terminal, seen)) return;
-  // The verbs take no other kinds.
-  if (order.verb === 'expose') return yield* expose(terminal, seen.body as Pod | Deployment, order);
-  const found = { live: seen.body as Deployment, path, title: nameOf(place.kind, name) };
-  yield* order.verb === 'setImage'
-    ? setImage(terminal, found, order)
-    : undo(terminal, found, order);
+export function* runWorkloadTask(
+  terminal: TaskTerminal,
+  operation: SetImageOperation | UndoOperation | ExposeOperation,
+): KubectlTask {
+  const selection = yield* selectObjects(terminal, operation.object);
+  if (selection === null) return;
+  const { name } = operation.object;
+  const path = buildApiPath(selection.kind, { namespace: selection.namespace, name });
+  const response = yield* requestApi({ method: 'GET', path });
+  if (!checkResponse(terminal, response)) return;
+  // The casts are safe: the actions accept no other kinds.
+  if (operation.verb === 'expose')
+    return yield* expose(terminal, response.body as Pod | Deployment, operation);
+  const workload = {
+    live: response.body as Deployment,
+    path,
+    title: formatObjectName(selection.kind, name),
+  };
+  yield* operation.verb === 'setImage'
+    ? setImage(terminal, workload, operation)
+    : undoRollout(terminal, workload, operation);
 }
 
 function* setImage(
-  terminal: Terminal,
-  { live, path, title }: Found,
-  { container, image }: Setting,
-): Errand {
+  terminal: TaskTerminal,
+  { live, path, title }: WorkloadInfo,
+  { container, image }: SetImageOperation,
+): KubectlTask {
   const spec: Record<string, object> = {};
   let isFound = false;
-  for (const list of ['initContainers', 'containers'] as const) {
-    const all = live.spec.template.spec[list] ?? [];
-    const meant = all.filter(({ name }) => container === '*' || name === container);
-    const changed = meant.filter((one) => one.image !== image);
-    isFound ||= meant.length > 0;
+  for (const listName of ['initContainers', 'containers'] as const) {
+    const containers = live.spec.template.spec[listName] ?? [];
+    const matching = containers.filter(({ name }) => container === '*' || name === container);
+    const changed = matching.filter((item) => item.image !== image);
+    isFound ||= matching.length > 0;
     if (changed.length === 0) continue;
-    spec[`$setElementOrder/${list}`] = all.map(({ name }) => ({ name }));
-    spec[list] = changed.map(({ name }) => ({ image, name }));
+    spec[`$setElementOrder/${listName}`] = containers.map(({ name }) => ({ name }));
+    spec[listName] = changed.map(({ name }) => ({ image, name }));
   }
-  if (!isFound) terminal.fail(ownWords(`unable to find container named "${container}"`));
+  if (!isFound) terminal.fail(createClientError(`unable to find container named "${container}"`));
   if (Object.keys(spec).length === 0) return;
-  const done = yield* ask({
+  const response = yield* requestApi({
     method: 'PATCH',
     path: `${path}?fieldManager=kubectl-set`,
-    headers: STRATEGIC,
+    headers: STRATEGIC_PATCH_HEADERS,
     body: { spec: { template: { spec } } },
   });
-  if (done.error !== '')
-    terminal.fail(ownWords(`failed to patch image update to pod template: ${done.error}`));
-  else if (hasGoneWell(terminal, done)) terminal.print(`${title} image updated`);
+  if (response.error !== '')
+    terminal.fail(
+      createClientError(`failed to patch image update to pod template: ${response.error}`),
+    );
+  else if (checkResponse(terminal, response)) terminal.print(`${title} image updated`);
 }
 
-export function* undo(
-  terminal: Terminal,
-  { live, path, title }: Found,
-  { toRevision }: Undoing,
-): Errand {
-  const fail = (text: string) => terminal.fail(ownWords(text));
+export function* undoRollout(
+  terminal: TaskTerminal,
+  { live, path, title }: WorkloadInfo,
+  { toRevision }: UndoOperation,
+): KubectlTask {
+  const fail = (text: string) => terminal.fail(createClientError(text));
   const { name, namespace, uid } = live.metadata;
-  const hasSets = live.kind === 'Deployment';
-  const resource = hasSets ? 'replicasets' : 'controllerrevisions';
-  const query = `labelSelector=${encodeURIComponent(selectorText(live.spec.selector))}`;
-  const listed = yield* ask({
+  const usesReplicaSets = live.kind === 'Deployment';
+  const resource = usesReplicaSets ? 'replicasets' : 'controllerrevisions';
+  const query = `labelSelector=${encodeURIComponent(formatLabelSelector(live.spec.selector))}`;
+  const listResponse = yield* requestApi({
     method: 'GET',
-    path: `${pathOf({ apiVersion: 'apps/v1', resource }, { namespace })}?${query}`,
+    path: `${buildApiPath({ apiVersion: 'apps/v1', resource }, { namespace })}?${query}`,
   });
-  if (!hasGoneWell(terminal, listed)) return;
-  const history = (listed.body as KubeList).items
+  if (!checkResponse(terminal, listResponse)) return;
+  const history = (listResponse.body as KubeList).items
     .filter(({ metadata }) =>
-      metadata.ownerReferences?.some((one) => one.controller && one.uid === uid),
+      metadata.ownerReferences?.some((item) => item.controller && item.uid === uid),
     )
-    .map((one) =>
-      hasSets ? inSet(live, one as ReplicaSet) : inRecord(live, one as ControllerRevision),
+    .map((item) =>
+      usesReplicaSets
+        ? fromReplicaSet(live, item as ReplicaSet)
+        : fromControllerRevision(live, item as ControllerRevision),
     )
     .sort((a, b) => a.number - b.number);
-  const wanted =
+  const target =
     toRevision === 0 ? history.at(-2) : history.find(({ number }) => number === toRevision);
-  if (wanted === undefined) {
+  if (target === undefined) {
     if (toRevision > 0) return fail(`unable to find specified revision ${toRevision} in history`);
     return fail(
-      hasSets
+      usesReplicaSets
         ? `no rollout history found for deployment "${name}"`
         : 'no last revision to roll back to',
     );
@@ -114,46 +138,57 @@ export function* undo(
     return fail(
       "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again",
     );
-  if (wanted.isCurrent)
+  if (target.isCurrent)
     return terminal.print(
       `${title} skipped rollback (current template already matches revision ${toRevision})`,
     );
-  const done = yield* ask({ method: 'PATCH', path, ...wanted.patch });
-  if (done.error !== '') fail(`failed restoring revision ${toRevision}: ${done.error}`);
-  else if (hasGoneWell(terminal, done)) terminal.print(`${title} rolled back`);
+  const response = yield* requestApi({ method: 'PATCH', path, ...target.patch });
+  if (response.error !== '') fail(`failed restoring revision ${toRevision}: ${response.error}`);
+  else if (checkResponse(terminal, response)) terminal.print(`${title} rolled back`);
 }
 
 interface Revision {
   readonly number: number;
   readonly isCurrent: boolean;
-  /** What brings it back. */
-  readonly patch: Pick<Ask, 'headers' | 'body'>;
+  /** The patch that restores this revision. */
+  readonly patch: Pick<RequestOptions, 'headers' | 'body'>;
 }
 
-function inRecord({ spec }: Deployment, { revision, data }: ControllerRevision): Revision {
+function fromControllerRevision(
+  { spec }: Deployment,
+  { revision, data }: ControllerRevision,
+): Revision {
   return {
     number: revision,
     isCurrent: isSameJson(data, { spec: { template: { ...spec.template, $patch: 'replace' } } }),
-    patch: { headers: STRATEGIC, body: data },
+    patch: { headers: STRATEGIC_PATCH_HEADERS, body: data },
   };
 }
 
-/** These stay as the Deployment has them; all others come back with the template (annotationsToSkip). */
-const KEPT = [
-  LAST_APPLIED,
+/**
+ * These annotations keep the Deployment's current values; all others are restored with the template
+ * (annotationsToSkip).
+ */
+const ANNOTATIONS_TO_SKIP = [
+  LAST_APPLIED_ANNOTATION,
   'deprecated.deployment.rollback.to',
   ...['revision', 'revision-history', 'desired-replicas', 'max-replicas'].map(
     (name) => `deployment.kubernetes.io/${name}`,
   ),
 ];
 
-function inSet(live: Deployment, set: ReplicaSet): Revision {
-  const template = mergePatched(set.spec.template, {
+function fromReplicaSet(live: Deployment, set: ReplicaSet): Revision {
+  const template = applyMergePatch(set.spec.template, {
     metadata: { labels: { 'pod-template-hash': null } },
   });
-  const notes = ({ metadata }: KubeObject, isKept: boolean) =>
-    Object.entries(metadata.annotations ?? {}).filter(([key]) => KEPT.includes(key) === isKept);
-  const annotations = Object.fromEntries([...notes(live, true), ...notes(set, false)]);
+  const pickAnnotations = ({ metadata }: KubeObject, isKept: boolean) =>
+    Object.entries(metadata.annotations ?? {}).filter(
+      ([key]) => ANNOTATIONS_TO_SKIP.includes(key) === isKept,
+    );
+  const annotations = Object.fromEntries([
+    ...pickAnnotations(live, true),
+    ...pickAnnotations(set, false),
+  ]);
   return {
     number: Number(set.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0),
     isCurrent: isSameJson(template, live.spec.template),
@@ -167,19 +202,28 @@ function inSet(live: Deployment, set: ReplicaSet): Revision {
   };
 }
 
-/** pkg/cmd/expose; pkg/polymorphichelpers, mapBasedSelectorForObject. A ReplicaSet is built like a Deployment. */
-function* expose(terminal: Terminal, live: Pod | Deployment, order: Exposing): Errand {
+/**
+ * Follows pkg/cmd/expose and pkg/polymorphichelpers, mapBasedSelectorForObject. A ReplicaSet has
+ * the same shape as a Deployment.
+ */
+function* expose(
+  terminal: TaskTerminal,
+  live: Pod | Deployment,
+  operation: ExposeOperation,
+): KubectlTask {
   const { labels, namespace } = live.metadata;
   const isPod = live.kind === 'Pod';
   const { matchLabels: selector, matchExpressions = [] } = isPod
     ? { matchLabels: labels }
     : live.spec.selector;
-  const lacking = (why: string) =>
+  const failNoSelector = (reason: string) =>
     terminal.fail(
-      ownWords(`couldn't retrieve selectors via --selector flag or introspection: ${why}`),
+      createClientError(
+        `couldn't retrieve selectors via --selector flag or introspection: ${reason}`,
+      ),
     );
   if (Object.keys(selector ?? {}).length === 0)
-    return lacking(
+    return failNoSelector(
       isPod
         ? 'the pod has no labels and cannot be exposed'
         : `invalid ${live.kind.toLowerCase()}: no selectors, therefore cannot be exposed`,
@@ -189,14 +233,14 @@ function* expose(terminal: Terminal, live: Pod | Deployment, order: Exposing): E
       `{Key:${key} Operator:${operator} Values:[${values.join(' ')}]}`,
   );
   if (terms.length > 0)
-    return lacking(
+    return failNoSelector(
       `couldn't convert expressions - "[${terms.join(' ')}]" to map-based selector format`,
     );
-  const ports = exposedPorts(isPod ? live.spec : live.spec.template.spec, order.port);
+  const ports = getExposedPorts(isPod ? live.spec : live.spec.template.spec, operation.port);
   if (ports.length === 0)
-    return terminal.fail(ownWords("couldn't find port via --port flag or introspection"));
-  const { type, service: name = live.metadata.name.slice(0, 63) } = order;
-  const done = yield* ask({
+    return terminal.fail(createClientError("couldn't find port via --port flag or introspection"));
+  const { type, service: name = live.metadata.name.slice(0, 63) } = operation;
+  const response = yield* requestApi({
     method: 'POST',
     path: `/api/v1/namespaces/${namespace}/services?fieldManager=kubectl-expose`,
     body: {
@@ -206,18 +250,20 @@ function* expose(terminal: Terminal, live: Pod | Deployment, order: Exposing): E
       spec: { ports, selector, ...(type && { type }) },
     },
   });
-  if (hasGoneWell(terminal, done)) terminal.print(`service/${name} exposed`);
+  if (checkResponse(terminal, response)) terminal.print(`service/${name} exposed`);
 }
 
-/** Each with every protocol that a container names for it; only several need names. */
-function exposedPorts({ containers }: Pod['spec'], given: number | undefined) {
-  const open = containers.flatMap(({ ports = [] }) => ports);
-  const numbers = given ? [given] : [...new Set(open.map((one) => one.containerPort))];
+/** Returns one port per number and protocol. Ports get names only if there are several. */
+function getExposedPorts({ containers }: Pod['spec'], requestedPort: number | undefined) {
+  const declaredPorts = containers.flatMap(({ ports = [] }) => ports);
+  const numbers = requestedPort
+    ? [requestedPort]
+    : [...new Set(declaredPorts.map((item) => item.containerPort))];
   return numbers.flatMap((port, i) => {
-    const own = open.filter((one) => one.containerPort === port);
-    return (own.length > 0 ? own : [{ protocol: 'TCP' }]).map(({ protocol = 'TCP' }) => ({
+    const samePort = declaredPorts.filter((item) => item.containerPort === port);
+    return (samePort.length > 0 ? samePort : [{ protocol: 'TCP' }]).map(({ protocol = 'TCP' }) => ({
       ...(numbers.length > 1 && { name: `port-${i + 1}` }),
-      ...(own.length > 1 && { name: `port-${i + 1}-${protocol.toLowerCase()}` }),
+      ...(samePort.length > 1 && { name: `port-${i + 1}-${protocol.toLowerCase()}` }),
       port,
       protocol,
       targetPort: port,

@@ -1,128 +1,156 @@
 import { isSameJson } from '../../../kernel/json';
-import { isFields, itemType, mergeKeyOf } from '../../apiserver/sim/patching';
+import { getItemType, getMergeKey, isJsonObject } from '../../apiserver/sim/patching';
 
 /**
- * The strategic merge patch of `kubectl apply` (apimachinery pkg/util/strategicpatch, CreateThreeWayMergePatch): what
- * the file has and the live object has not, and deletions of what the file had when it was applied last.
+ * The strategic merge patch of `kubectl apply` (apimachinery pkg/util/strategicpatch,
+ * CreateThreeWayMergePatch): changes from the live object to the file, plus deletions of fields
+ * that were in the last-applied file.
  */
 
 export type Fields = Readonly<Record<string, unknown>>;
 type Elements = readonly Fields[];
 
-/** Of these only what the file names is kept (patchStrategy retainKeys): another strategy, another kind of volume. */
-const RETAINED = new Set(['DeploymentSpec.strategy', 'PodSpec.volumes', 'PodSpec.resourceClaims']);
+/**
+ * Fields with patchStrategy retainKeys: only the keys in the file are kept, so a strategy or volume
+ * can change type.
+ */
+const RETAIN_KEYS_FIELDS = new Set([
+  'DeploymentSpec.strategy',
+  'PodSpec.volumes',
+  'PodSpec.resourceClaims',
+]);
 
-/** `{}` = there is nothing to change. `applied` = the file as it was applied last; `{}` = never. `type` = `Deployment`. */
-export function patchFor(type: string, applied: Fields, file: Fields, live: Fields): Fields {
-  return patchOfMap({ type, isRetained: false }, applied, file, live);
+/**
+ * Returns `{}` if nothing changes. `applied` is the last-applied file, or `{}` if there is none.
+ * `type` is a type name such as `Deployment`.
+ */
+export function createThreeWayMergePatch(
+  type: string,
+  applied: Fields,
+  file: Fields,
+  live: Fields,
+): Fields {
+  return diffMaps({ type, isRetained: false }, applied, file, live);
 }
 
-interface Place {
+interface FieldSchema {
   readonly type: string;
   readonly isRetained: boolean;
 }
 
-function within({ type }: Place, field: string): Place {
-  return { type: itemType(type, field), isRetained: RETAINED.has(`${type}.${field}`) };
+function getChildSchema({ type }: FieldSchema, field: string): FieldSchema {
+  return { type: getItemType(type, field), isRetained: RETAIN_KEYS_FIELDS.has(`${type}.${field}`) };
 }
 
-function patchOfMap(place: Place, applied: Fields, file: Fields, live: Fields): Fields {
+function diffMaps(schema: FieldSchema, applied: Fields, file: Fields, live: Fields): Fields {
   const patch: Record<string, unknown> = {};
-  for (const [key, wanted] of Object.entries(file)) {
-    const now = live[key];
-    if (isFields(wanted) && isFields(now)) {
-      const inner = patchOfMap(within(place, key), mapOf(applied[key]), wanted, now);
+  for (const [key, desired] of Object.entries(file)) {
+    const current = live[key];
+    if (isJsonObject(desired) && isJsonObject(current)) {
+      const inner = diffMaps(getChildSchema(schema, key), asMap(applied[key]), desired, current);
       if (Object.keys(inner).length > 0) patch[key] = inner;
-    } else if (Array.isArray(wanted) && Array.isArray(now) && now.length > 0)
-      Object.assign(patch, patchOfList(place, key, [listOf(applied[key]), wanted, now]));
-    else if (!(key in live) || !isSameJson(wanted, now)) patch[key] = wanted;
+    } else if (Array.isArray(desired) && Array.isArray(current) && current.length > 0)
+      Object.assign(patch, diffLists(schema, key, [asList(applied[key]), desired, current]));
+    else if (!(key in live) || !isSameJson(desired, current)) patch[key] = desired;
   }
   for (const key of Object.keys(applied)) if (!(key in file)) patch[key] = null;
-  const hasMore = Object.entries(live).some(([key, value]) => value !== null && !(key in file));
-  if (place.isRetained && (hasMore || Object.keys(patch).length > 0))
+  const hasExtraKeys = Object.entries(live).some(
+    ([key, value]) => value !== null && !(key in file),
+  );
+  if (schema.isRetained && (hasExtraKeys || Object.keys(patch).length > 0))
     patch.$retainKeys = Object.keys(file).sort();
   return patch;
 }
 
-/** The same list of three: as it was applied last, in the file, and live. */
-type Versions<T> = readonly [readonly T[], readonly T[], readonly T[]];
+/** One list in its three versions: last applied, in the file, and live. */
+type ThreeWayLists<T> = readonly [readonly T[], readonly T[], readonly T[]];
 
-function patchOfList(place: Place, name: string, lists: Versions<unknown>): Fields {
-  const key = mergeKeyOf(place.type, name);
+function diffLists(schema: FieldSchema, name: string, lists: ThreeWayLists<unknown>): Fields {
+  const key = getMergeKey(schema.type, name);
   const [, file, live] = lists;
   if (key === null) return isSameJson(file, live) ? {} : { [name]: file };
-  if (key === '') return patchOfSet(name, lists);
-  // Only lists of maps have such a key: the server is to refuse any other.
-  if (!lists.flat().every(isFields)) return { [name]: file };
-  return patchOfElements(within(place, name), name, key, lists as Versions<Fields>);
+  if (key === '') return diffListsOfScalars(name, lists);
+  // Only lists of maps have a merge key. Anything else is sent unchanged for the server to reject.
+  if (!lists.flat().every(isJsonObject)) return { [name]: file };
+  return diffListsOfMaps(getChildSchema(schema, name), name, key, lists as ThreeWayLists<Fields>);
 }
 
-function patchOfElements(
-  place: Place,
+function diffListsOfMaps(
+  schema: FieldSchema,
   name: string,
   key: string,
-  [applied, file, live]: Versions<Fields>,
+  [applied, file, live]: ThreeWayLists<Fields>,
 ): Fields {
-  const liveOnes = partners(key, file, live);
-  const appliedOnes = partners(key, file, applied);
-  const changed = inOrderOf(key, file).flatMap((wanted): readonly Fields[] => {
-    const now = liveOnes.get(wanted);
-    if (now === undefined) return [wanted];
-    const inner = patchOfMap(place, appliedOnes.get(wanted) ?? {}, wanted, now);
-    return Object.keys(inner).length === 0 ? [] : [{ ...inner, [key]: wanted[key] }];
+  const liveMatches = pairByMergeKey(key, file, live);
+  const appliedMatches = pairByMergeKey(key, file, applied);
+  const changed = sortByMergeKey(key, file).flatMap((desired): readonly Fields[] => {
+    const current = liveMatches.get(desired);
+    if (current === undefined) return [desired];
+    const inner = diffMaps(schema, appliedMatches.get(desired) ?? {}, desired, current);
+    return Object.keys(inner).length === 0 ? [] : [{ ...inner, [key]: desired[key] }];
   });
-  const places = new Map(file.map((one, i) => [one[key], i] as const).reverse());
-  changed.sort((a, b) => (places.get(a[key]) ?? 0) - (places.get(b[key]) ?? 0));
-  const gone = inOrderOf(key, applied)
-    .filter((one) => !places.has(one[key]))
-    .map((one) => ({ $patch: 'delete', [key]: one[key] }));
-  const all = [...changed, ...gone];
-  const hasOrder = isSameJson(
-    file.map((one) => one[key]),
-    live.map((one) => one[key]),
+  const positions = new Map(file.map((element, i) => [element[key], i] as const).reverse());
+  changed.sort((a, b) => (positions.get(a[key]) ?? 0) - (positions.get(b[key]) ?? 0));
+  const deleted = sortByMergeKey(key, applied)
+    .filter((element) => !positions.has(element[key]))
+    .map((element) => ({ $patch: 'delete', [key]: element[key] }));
+  const entries = [...changed, ...deleted];
+  const isSameOrder = isSameJson(
+    file.map((element) => element[key]),
+    live.map((element) => element[key]),
   );
-  if (all.length === 0 && hasOrder) return {};
+  if (entries.length === 0 && isSameOrder) return {};
   return {
-    ...(all.length > 0 && { [name]: all }),
-    [`$setElementOrder/${name}`]: file.map((one) => ({ [key]: one[key] })),
+    ...(entries.length > 0 && { [name]: entries }),
+    [`$setElementOrder/${name}`]: file.map((element) => ({ [key]: element[key] })),
   };
 }
 
-/** Which element of another list each one of the file is compared with; those of one key are paired off in turn. */
-function partners(key: string, file: Elements, others: Elements): ReadonlyMap<Fields, Fields> {
-  const left = inOrderOf(key, others);
-  const found = new Map<Fields, Fields>();
-  for (const wanted of inOrderOf(key, file)) {
-    const i = left.findIndex((other) => String(other[key]) === String(wanted[key]));
-    if (i >= 0) found.set(wanted, ...(left.splice(i, 1) as [Fields]));
+/**
+ * Matches each element of the file with one in another list. Elements with the same key are paired
+ * in order.
+ */
+function pairByMergeKey(
+  key: string,
+  file: Elements,
+  others: Elements,
+): ReadonlyMap<Fields, Fields> {
+  const unmatched = sortByMergeKey(key, others);
+  const pairs = new Map<Fields, Fields>();
+  for (const desired of sortByMergeKey(key, file)) {
+    const i = unmatched.findIndex((other) => String(other[key]) === String(desired[key]));
+    if (i >= 0) pairs.set(desired, ...(unmatched.splice(i, 1) as [Fields]));
   }
-  return found;
+  return pairs;
 }
 
-/** kubectl's own sorting turns elements of one key round (SortableSliceOfMaps); it shows in a Service's ports. */
-function inOrderOf(key: string, list: Elements): Fields[] {
-  return list.toReversed().sort((a, b) => order(String(a[key]), String(b[key])));
+/**
+ * kubectl's sort reverses elements with the same key (SortableSliceOfMaps), which is visible in a
+ * Service's ports.
+ */
+function sortByMergeKey(key: string, list: Elements): Fields[] {
+  return list.toReversed().sort((a, b) => compareKeys(String(a[key]), String(b[key])));
 }
 
-function order(a: string, b: string): number {
+function compareKeys(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-function patchOfSet(name: string, [applied, file, live]: Versions<unknown>): Fields {
-  const added = file.filter((one) => !live.includes(one));
-  const gone = applied.filter((one) => !file.includes(one));
-  if (gone.length === 0 && isSameJson(file, live)) return {};
+function diffListsOfScalars(name: string, [applied, file, live]: ThreeWayLists<unknown>): Fields {
+  const added = file.filter((element) => !live.includes(element));
+  const deleted = applied.filter((element) => !file.includes(element));
+  if (deleted.length === 0 && isSameJson(file, live)) return {};
   return {
     ...(added.length > 0 && { [name]: added }),
-    ...(gone.length > 0 && { [`$deleteFromPrimitiveList/${name}`]: gone }),
+    ...(deleted.length > 0 && { [`$deleteFromPrimitiveList/${name}`]: deleted }),
     [`$setElementOrder/${name}`]: file,
   };
 }
 
-function mapOf(value: unknown): Fields {
-  return isFields(value) ? value : {};
+function asMap(value: unknown): Fields {
+  return isJsonObject(value) ? value : {};
 }
 
-function listOf(value: unknown): readonly unknown[] {
+function asList(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }

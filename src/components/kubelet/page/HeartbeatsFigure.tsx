@@ -1,23 +1,31 @@
+/** Figure and panel that show node heartbeats, taints and evictions over time. */
+
 import './heartbeats.css';
 import { useState } from 'react';
 import type { Action } from '../../../actions/registry';
-import { obstacleToActing } from '../../../store/acting';
+import { getActionObstacle } from '../../../store/acting';
 import { select } from '../../../store/store';
-import { useAsked } from '../../../ui/asking';
+import { usePanelQuery } from '../../../ui/asking';
 import { Drawing } from '../../../ui/Drawing';
-import { drawMarks, highlighted } from '../../../ui/marks';
+import { drawMarks, highlightMarks } from '../../../ui/marks';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import { NARROW, SheetFigure, type Sheets, toldLayers, WIDE } from '../../../ui/Sheets';
+import {
+  getLessonLayers,
+  NARROW_PAPER,
+  SheetFigure,
+  type SheetSpec,
+  WIDE_PAPER,
+} from '../../../ui/Sheets';
 import type { FigureProps, PanelProps } from '../../../ui/viewProps';
-import type { VigilView } from '../../controllers/views/vigil';
-import { stripLayout } from './heartbeatsLayout';
-import { texts, type Words } from './heartbeatsTexts';
+import type { HeartbeatsView } from '../../controllers/views/vigil';
+import { layoutHeartbeats } from './heartbeatsLayout';
+import { type HeartbeatsTexts, texts } from './heartbeatsTexts';
 
-export const sheets: Sheets = {
+export const sheets: SheetSpec = {
   name: 'heartbeats',
   caption: { en: 'Signs of life of the nodes, over time', ko: '시간에 따른 노드의 생존 신호' },
   empty: { en: texts.en.empty, ko: texts.ko.empty },
-  live: [
+  panelLayers: [
     'beats',
     'clock',
     'pods',
@@ -29,52 +37,59 @@ export const sheets: Sheets = {
     'namesakes',
     'zones',
   ],
-  // Wherever names have room beside their rows: above them, they could belong to either neighbour.
-  paperFor: ({ width, height }) =>
-    width < 540 ? NARROW : { width, height, type: width < 680 ? 15 : 17 },
-  layout({ instant, show, lang, isNarrow, paper = isNarrow ? NARROW : WIDE }) {
+  // Uses the wide layout whenever names fit beside their rows. A name above a row could be read as
+  // belonging to either neighbor.
+  getNarrowPaper: ({ width, height }) =>
+    width < 540 ? NARROW_PAPER : { width, height, type: width < 680 ? 15 : 17 },
+  layout({ instant, show, lang, isNarrow, canvas = isNarrow ? NARROW_PAPER : WIDE_PAPER }) {
     const view = instant.objects.get('heartbeats');
     if (view?.kind !== 'heartbeats') return [];
-    return stripLayout(view, instant.at, show, texts[lang], { ...paper, scrolls: false }).marks;
+    return layoutHeartbeats(view, instant.at, show, texts[lang], { ...canvas, scrolls: false })
+      .marks;
   },
 };
 
-/** The strip is cut off at the clock, so with the next stop's past it is written as time goes: tick by tick. */
+/**
+ * The strip is clipped at the current time, so using the next stop's history makes it appear tick
+ * by tick.
+ */
 export default function HeartbeatsFigure({ instant, ...props }: FigureProps) {
-  const objects = props.glide?.objects ?? instant.objects;
+  const objects = props.transition?.objects ?? instant.objects;
   return <SheetFigure {...props} instant={{ at: instant.at, objects }} sheets={sheets} />;
 }
 
-/** Under the strip, for the why and the buttons; beside it, for a scroll bar. */
-const SPARE = { height: 52, width: 16 };
+/** Space below the strip for the explanation and buttons, and beside it for a scroll bar. */
+const RESERVED_SPACE = { height: 52, width: 16 };
 
 export function HeartbeatsPanel({ instant, side, size, variant }: PanelProps) {
   const { store, session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const show = new Set(useOrreryState((state) => toldLayers(state, sheets.name)) ?? sheets.live);
-  const canAct = useOrreryState(obstacleToActing) === 'none';
+  const show = new Set(
+    useOrreryState((state) => getLessonLayers(state, sheets.name)) ?? sheets.panelLayers,
+  );
+  const canAct = useOrreryState(getActionObstacle) === 'none';
   const node = useOrreryState(
     ({ selection }) =>
       (selection?.kind === 'entity' && /^(?:node|kubelet)\/(.+)/.exec(selection.id)?.[1]) || '',
   );
-  // A click on one of its pods must not fold the node up again.
-  const [opened, open] = useState(node);
-  if (node !== '' && node !== opened) open(node);
-  const [chosen, choose] = useState<string | null>(null);
-  const view = useAsked('vigil', { node: opened }, side);
+  // Clicking one of the node's pods must not collapse the node.
+  const [expandedNode, setExpandedNode] = useState(node);
+  if (node !== '' && node !== expandedNode) setExpandedNode(node);
+  const [selectedId, setSelectedId] = useState<string | null>(null);
+  const view = usePanelQuery('vigil', { node: expandedNode }, side);
   if (view === undefined) return <div data-busy />;
-  const say = texts[lang];
+  const labels = texts[lang];
   const isPage = variant === 'article';
-  const drawn = stripLayout(view, instant.at, show, say, {
-    width: size.width - (isPage ? 0 : SPARE.width),
-    height: isPage ? 0 : size.height - SPARE.height,
+  const strip = layoutHeartbeats(view, instant.at, show, labels, {
+    width: size.width - (isPage ? 0 : RESERVED_SPACE.width),
+    height: isPage ? 0 : size.height - RESERVED_SPACE.height,
     type: variant === 'projector' ? 18 : size.width < 900 ? 14 : 16,
     scrolls: true,
   });
-  const lit = drawn.marks.find(({ is }) => is?.entity === chosen);
-  const marks = highlighted(drawn.marks, chosen);
+  const selectedMark = strip.marks.find(({ target }) => target?.entity === selectedId);
+  const marks = highlightMarks(strip.marks, selectedId);
   function onSelect(id: string | null): void {
-    choose(id);
+    setSelectedId(id);
     if (id !== null && instant.objects.get(id)) select(store, { kind: 'entity', id });
   }
   return (
@@ -83,65 +98,73 @@ export function HeartbeatsPanel({ instant, side, size, variant }: PanelProps) {
         <Drawing
           className="sheets-drawing"
           caption={sheets.caption[lang]}
-          marks={{ ...drawn, marks }}
+          marks={{ ...strip, marks }}
           scale={1}
           draw={drawMarks}
           onSelect={onSelect}
         />
       </div>
       <footer>
-        <p aria-live="polite">{lit?.is?.label ?? say.hint}</p>
+        <p aria-live="polite">{selectedMark?.target?.label ?? labels.hint}</p>
         {side === 'own' &&
-          deedsOn(view, instant.objects, chosen, opened, say).map(([label, action]) => (
-            <button
-              key={label}
-              type="button"
-              className="btn"
-              disabled={!canAct}
-              onClick={() => void session.act([action])}
-            >
-              {label}
-            </button>
-          ))}
+          getPanelActions(view, instant.objects, selectedId, expandedNode, labels).map(
+            ([label, action]) => (
+              <button
+                key={label}
+                type="button"
+                className="btn"
+                disabled={!canAct}
+                onClick={() => void session.act([action])}
+              >
+                {label}
+              </button>
+            ),
+          )}
       </footer>
     </div>
   );
 }
 
-/** For the zone that was clicked; else for the node that is open, silent, or first. The toolbar has the rest. */
-function deedsOn(
-  { zones }: VigilView,
+/**
+ * Returns the actions for the selected zone, or else for the expanded, silent or first node. The
+ * toolbar has all other actions.
+ */
+function getPanelActions(
+  { zones }: HeartbeatsView,
   objects: PanelProps['instant']['objects'],
-  chosen: string | null,
-  opened: string,
-  say: Words,
+  selectedId: string | null,
+  expandedNode: string,
+  labels: HeartbeatsTexts,
 ): (readonly [string, Action])[] {
-  const machines = [...objects.values()].filter((one) => one.kind === 'kubelet');
-  const zone = chosen?.startsWith('zone/') ? chosen.split('/').at(-1) : '';
-  const within = machines.filter((one) => one.zone === zone);
-  if (zone && within.length > 0) {
-    const to = within.every(({ isOff }) => isOff) ? 'on' : 'off';
-    return [[say[to](say.zone(zone)), { do: 'power', zone, to }]];
+  const kubelets = [...objects.values()].filter((item) => item.kind === 'kubelet');
+  const zone = selectedId?.startsWith('zone/') ? selectedId.split('/').at(-1) : '';
+  const zoneKubelets = kubelets.filter((item) => item.zone === zone);
+  if (zone && zoneKubelets.length > 0) {
+    const to = zoneKubelets.every(({ isOff }) => isOff) ? 'on' : 'off';
+    return [[labels[to](labels.zone(zone)), { do: 'power', zone, to }]];
   }
-  const nodes = zones.flatMap((one) => one.nodes);
+  const nodes = zones.flatMap((item) => item.nodes);
   const node =
-    nodes.find(({ name }) => name === opened) ??
+    nodes.find(({ name }) => name === expandedNode) ??
     nodes.find(({ silentSince }) => silentSince !== null) ??
     nodes[0];
-  const machine = machines.find(({ name }) => name === node?.name);
-  if (!node || !machine) return [];
+  const kubelet = kubelets.find(({ name }) => name === node?.name);
+  if (!node || !kubelet) return [];
   const { name: target } = node;
-  const deeds: (readonly [string, Action])[] = [
-    machine.status === 'stopped'
-      ? [say.on(target), { do: 'restart', target }]
-      : [say.off(target), { do: 'crash', target, signal: 'KILL' }],
+  const actions: (readonly [string, Action])[] = [
+    kubelet.status === 'stopped'
+      ? [labels.on(target), { do: 'restart', target }]
+      : [labels.off(target), { do: 'crash', target, signal: 'KILL' }],
   ];
   const taints = node.taints.find(({ to }) => to === null)?.state ?? '';
-  const isOut = taints.includes(OUT_OF_SERVICE);
-  const changes = [OUT_OF_SERVICE + (isOut ? '-' : '=nodeshutdown:NoExecute')];
-  if (isOut || (machine.isOff && taints !== ''))
-    deeds.push([isOut ? say.inService : say.outOfService, { do: 'taint', node: target, changes }]);
-  return deeds;
+  const isOutOfService = taints.includes(OUT_OF_SERVICE_TAINT);
+  const changes = [OUT_OF_SERVICE_TAINT + (isOutOfService ? '-' : '=nodeshutdown:NoExecute')];
+  if (isOutOfService || (kubelet.isOff && taints !== ''))
+    actions.push([
+      isOutOfService ? labels.inService : labels.outOfService,
+      { do: 'taint', node: target, changes },
+    ]);
+  return actions;
 }
 
-const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
+const OUT_OF_SERVICE_TAINT = 'node.kubernetes.io/out-of-service';

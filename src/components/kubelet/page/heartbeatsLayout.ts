@@ -1,135 +1,155 @@
+/**
+ * Lays out the heartbeats figure as rows on one linear time axis, so a wait six times as long is
+ * six times as wide.
+ */
+
 import {
   type Area,
   area,
-  fitted,
+  estimateMarkTextWidth,
+  fitMarkText,
+  layoutMessageText,
   line,
   type Mark,
   mark,
-  printed,
-  widthOf,
-  word,
+  markText,
 } from '../../../ui/marks';
 import type {
+  HeartbeatsView,
   NodeStrip,
   PodStrip,
-  Stretch,
-  VigilView,
+  StateInterval,
   ZoneStrip,
 } from '../../controllers/views/vigil';
-import type { Words } from './heartbeatsTexts';
+import type { HeartbeatsTexts } from './heartbeatsTexts';
 
-/** Rows on one time axis that is never folded: a wait six times as long is six times as wide. */
+/** Size and font size of the drawing. */
 
-interface Paper {
+interface StripCanvas {
   readonly width: number;
   readonly height: number;
   readonly type: number;
-  /** It grows longer before its rows grow too low. */
+  /** If true, the drawing grows taller rather than making its rows too short. */
   readonly scrolls: boolean;
 }
 
-interface Setting extends Paper {
-  readonly view: VigilView;
+interface LayoutContext extends StripCanvas {
+  readonly view: HeartbeatsView;
   readonly show: ReadonlySet<string>;
-  readonly say: Words;
-  /** Seconds of the run. Nothing is drawn of what the view knows beyond it. */
+  readonly labels: HeartbeatsTexts;
+  /** Current time in seconds of the run. Later data in the view is not drawn. */
   readonly now: number;
   readonly small: number;
-  /** Names stand left of this; on narrow paper above their rows. */
+  /** Row titles go left of this x, or above their rows on a narrow canvas. */
   readonly left: number;
   readonly isNarrow: boolean;
-  readonly xOf: (time: number) => number;
+  readonly timeToX: (time: number) => number;
 }
 
-interface Row {
+interface StripRow {
   readonly layer: string;
-  /** Absent = it shares what is left with the others. */
+  /** If absent, the row shares the remaining height with the others. */
   readonly height?: number;
-  /** The node whose rows these are; a guest is told after its predecessor, but stands last among them. */
+  /**
+   * The node that the row belongs to. A replacement pod's row is drawn after its predecessor's, but
+   * is positioned last under its own node.
+   */
   readonly node?: string;
-  readonly isGuest?: boolean;
+  readonly isReplacement?: boolean;
   readonly draw: (lane: Area) => Mark[];
 }
 
-/** Seconds from edge to edge and between two rulings. Few, so that the picture seldom changes its scale. */
-const SCALES = [
+/** Axis length and tick step in seconds. There are few, so that the scale rarely changes. */
+const TIME_SCALES = [
   [45, 10],
   [120, 30],
   [240, 60],
   [600, 60],
   [1_500, 300],
 ] as const;
-const WIDEST = [4_800, 600] as const;
-/** New marks come when the old ones have made room; a bar that shrinks takes its shorter name before that. */
-const LATE = [0.8, 1] as const;
-const HALFWAY = [0.5, 1] as const;
+const WIDEST_SCALE = [4_800, 600] as const;
+/**
+ * Animation spans. New marks appear after the old ones have moved; a shrinking bar switches to its
+ * shorter label before that.
+ */
+const LATE_SPAN = [0.8, 1] as const;
+const HALFWAY_SPAN = [0.5, 1] as const;
 
-export function stripLayout(
-  view: VigilView,
+export function layoutHeartbeats(
+  view: HeartbeatsView,
   at: number,
   show: ReadonlySet<string>,
-  say: Words,
-  paper: Paper,
+  labels: HeartbeatsTexts,
+  canvas: StripCanvas,
 ) {
-  const { width, type } = paper;
+  const { width, type } = canvas;
   const { since, zones } = view;
   const now = at / 1e6;
   const nodes = zones.flatMap((zone) => zone.nodes);
-  const dues = [...nodes, ...nodes.flatMap(({ pods }) => pods)]
-    .flatMap(({ course }): readonly Stretch[] => course)
+  const deadlines = [...nodes, ...nodes.flatMap(({ pods }) => pods)]
+    .flatMap(({ intervals }): readonly StateInterval[] => intervals)
     .filter(({ state }) => show.has(state))
     .map(({ from, allowed = 0 }) => from + allowed);
-  const reach = Math.max(now, ...dues, show.has('clock') ? 60 : 0) - since;
-  const [span, step] = SCALES.find(([seconds]) => reach <= seconds * 0.95) ?? WIDEST;
+  const neededSeconds = Math.max(now, ...deadlines, show.has('clock') ? 60 : 0) - since;
+  const [span, step] =
+    TIME_SCALES.find(([seconds]) => neededSeconds <= seconds * 0.95) ?? WIDEST_SCALE;
   const isNarrow = width < 520;
   const left = isNarrow ? 1 : type * 8.5;
-  const xOf = (time: number) =>
+  const timeToX = (time: number) =>
     left + Math.min(1, Math.max(0, (time - since) / span)) * (width - left - 1);
   const small = Math.max(12, type - 2);
-  const setting = { ...paper, view, show, say, now, small, left, isNarrow, xOf };
-  const rows = rowsOf(setting).filter(({ layer }) => show.has(layer));
+  const ctx = { ...canvas, view, show, labels, now, small, left, isNarrow, timeToX };
+  const rows = buildRows(ctx).filter(({ layer }) => show.has(layer));
   const top = type * 1.9;
-  const free = rows.reduce((rest, row) => rest - (row.height ?? 0), paper.height - top - 1);
+  const freeHeight = rows.reduce((rest, row) => rest - (row.height ?? 0), canvas.height - top - 1);
   const pitch = Math.max(
-    paper.scrolls ? type * (isNarrow ? 2.8 : 1.5) : 0,
+    canvas.scrolls ? type * (isNarrow ? 2.8 : 1.5) : 0,
     Math.min(
-      type * (paper.scrolls ? 3.2 : 6),
-      free / (rows.filter((row) => !row.height).length || 1),
+      type * (canvas.scrolls ? 3.2 : 6),
+      freeHeight / (rows.filter((row) => !row.height).length || 1),
     ),
   );
-  const name = isNarrow ? small + 1 : 0;
-  const thick = Math.min(type * 2.4, (pitch - name) * 0.82);
-  const placed = rows.filter(({ isGuest }) => !isGuest);
-  for (const guest of rows.filter(({ isGuest }) => isGuest))
-    placed.splice(placed.findLastIndex(({ node }) => node === guest.node) + 1, 0, guest);
-  const below = (some: readonly Row[]) => some.reduce((y, row) => y + (row.height ?? pitch), top);
+  const nameHeight = isNarrow ? small + 1 : 0;
+  const laneHeight = Math.min(type * 2.4, (pitch - nameHeight) * 0.82);
+  const orderedRows = rows.filter(({ isReplacement }) => !isReplacement);
+  for (const replacementRow of rows.filter(({ isReplacement }) => isReplacement))
+    orderedRows.splice(
+      orderedRows.findLastIndex(({ node }) => node === replacementRow.node) + 1,
+      0,
+      replacementRow,
+    );
+  const getYBelow = (precedingRows: readonly StripRow[]) =>
+    precedingRows.reduce((y, row) => y + (row.height ?? pitch), top);
   const marks = rows.flatMap((row) => {
     const { layer, height, draw } = row;
-    const y = below(placed.slice(0, placed.indexOf(row)));
+    const y = getYBelow(orderedRows.slice(0, orderedRows.indexOf(row)));
     const lane = height
       ? area(0, y, width, height)
-      : area(left, y + (pitch + name - thick) / 2, width - left, thick);
-    return draw(lane).map((one) => ({ ...one, layer: one.layer || layer }));
+      : area(left, y + (pitch + nameHeight - laneHeight) / 2, width - left, laneHeight);
+    return draw(lane).map((item) => ({ ...item, layer: item.layer || layer }));
   });
-  const axis = nodes.length > 0 ? axisOf(setting, span, step, top - 4) : [];
+  const axis = nodes.length > 0 ? layoutAxis(ctx, span, step, top - 4) : [];
   return {
     width,
-    height: below(rows),
-    marks: [...axis, ...marks].map((one): Mark => ({ span: LATE, ...one })),
+    height: getYBelow(rows),
+    marks: [...axis, ...marks].map((item): Mark => ({ timeSpan: LATE_SPAN, ...item })),
   };
 }
 
-function axisOf(setting: Setting, span: number, step: number, y: number): Mark[] {
-  const { view, say, small, left, width, isNarrow, xOf } = setting;
-  const every = xOf(view.since + step) - left < small * 4 ? 2 * step : step;
-  const ticks = Array.from({ length: Math.ceil(span / every) }, (_, i) => view.since + i * every);
-  const watcher = [word(say.watcher, 0, y / 2, small, 'quiet')];
+function layoutAxis(ctx: LayoutContext, span: number, step: number, y: number): Mark[] {
+  const { view, labels, small, left, width, isNarrow, timeToX } = ctx;
+  const tickStep = timeToX(view.since + step) - left < small * 4 ? 2 * step : step;
+  const ticks = Array.from(
+    { length: Math.ceil(span / tickStep) },
+    (_, i) => view.since + i * tickStep,
+  );
+  const watcher = [markText(labels.controller, 0, y / 2, small, 'quiet')];
   return [
     line('axis', area(left, y, width - left, 0)),
     ...ticks.flatMap((tick) => [
-      line(`tick ${tick}`, area(xOf(tick), y - 8, 0, 8)),
-      mark(`time ${tick}`, 'plain', area(xOf(tick), 0, small * 3.5, y), say.axis, [
-        word(tick ? say.time(tick) : '0', 4, y / 2, small, 'quiet'),
+      line(`tick ${tick}`, area(timeToX(tick), y - 8, 0, 8)),
+      mark(`time ${tick}`, 'plain', area(timeToX(tick), 0, small * 3.5, y), labels.axis, [
+        markText(tick ? labels.time(tick) : '0', 4, y / 2, small, 'quiet'),
       ]),
     ]),
     ...(isNarrow
@@ -139,7 +159,7 @@ function axisOf(setting: Setting, span: number, step: number, y: number): Mark[]
             'watcher',
             'plain',
             area(0, 0, left - 8, y),
-            say.watches,
+            labels.controllerHint,
             watcher,
             `controllers/${view.manager}`,
           ),
@@ -147,167 +167,216 @@ function axisOf(setting: Setting, span: number, step: number, y: number): Mark[]
   ];
 }
 
-function rowsOf(setting: Setting): Row[] {
-  const { view, say } = setting;
-  if (view.zones.length === 0) return [remark(setting, 'beats', 'empty', ...say.empty)];
-  const [off] = view.off;
-  const outage = view.manager === '' ? say.noManager : off && say.switchedOff(off);
-  const timed = view.zones.flatMap(({ nodes }) => nodes).find((one) => one.silentSince !== null);
+function buildRows(ctx: LayoutContext): StripRow[] {
+  const { view, labels } = ctx;
+  if (view.zones.length === 0) return [createRemarkRow(ctx, 'beats', 'empty', ...labels.empty)];
+  const [off] = view.disabled;
+  const outage = view.manager === '' ? labels.noManager : off && labels.switchedOff(off);
+  const timedNode = view.zones
+    .flatMap(({ nodes }) => nodes)
+    .find((item) => item.silentSince !== null);
   return [
-    ...(outage ? [remark(setting, 'zones', 'outage', outage, say.anew, 'strong no')] : []),
+    ...(outage
+      ? [createRemarkRow(ctx, 'zones', 'outage', outage, labels.timersRestart, 'strong no')]
+      : []),
     ...view.zones.flatMap((zone) => [
-      ...zoneRows(setting, zone),
+      ...buildZoneRows(ctx, zone),
       ...zone.nodes.flatMap((node) =>
-        nodeRows(setting, node, node === timed).map((row) => ({ node: node.name, ...row })),
+        buildNodeRows(ctx, node, node === timedNode).map((row) => ({ node: node.name, ...row })),
       ),
     ]),
-    ...(view.more[0] > 0 ? [remark(setting, 'beats', 'more', ...say.moreNodes(...view.more))] : []),
+    ...(view.hidden[0] > 0
+      ? [createRemarkRow(ctx, 'beats', 'more', ...labels.moreNodes(...view.hidden))]
+      : []),
   ];
 }
 
-/** Words across the strip, in as many lines as they take. */
-function remark(
-  { width, small }: Setting,
+/** Creates a row of text across the strip, wrapped to as many lines as needed. */
+function createRemarkRow(
+  { width, small }: LayoutContext,
   layer: string,
   key: string,
   text: string,
-  why: string,
-  look = 'quiet',
-): Row {
-  const { words, height } = printed(text, area(0, 3, width, Infinity), small, small * 1.3, look);
-  return { layer, height: height + 6, draw: (lane) => [mark(key, 'plain', lane, why, words)] };
+  explanation: string,
+  className = 'quiet',
+): StripRow {
+  const { texts, height } = layoutMessageText(
+    text,
+    area(0, 3, width, Infinity),
+    small,
+    small * 1.3,
+    className,
+  );
+  return {
+    layer,
+    height: height + 6,
+    draw: (lane) => [mark(key, 'plain', lane, explanation, texts)],
+  };
 }
 
-function zoneRows(setting: Setting, { name, state, rate, ready, size, hold }: ZoneStrip): Row[] {
-  const { say } = setting;
-  const pace = say.pace(rate);
+function buildZoneRows(
+  ctx: LayoutContext,
+  { name, state, rate, ready, size, hold }: ZoneStrip,
+): StripRow[] {
+  const { labels } = ctx;
+  const rateText = labels.evictionRate(rate);
   const facts = [
-    name ? say.zone(name) : say.noZone,
-    say.readyOf(ready, size),
-    ...(state ? [state, pace] : []),
+    name ? labels.zone(name) : labels.noZone,
+    labels.readyCount(ready, size),
+    ...(state ? [state, rateText] : []),
   ];
   return [
-    remark(setting, 'zones', `zone/${name}`, facts.join(' · '), say.zoneRule),
-    ...(hold ? [remark(setting, 'zones', `hold ${name}`, ...say.holds[hold], 'strong own')] : []),
+    createRemarkRow(ctx, 'zones', `zone/${name}`, facts.join(' · '), labels.zoneRule),
+    ...(hold
+      ? [createRemarkRow(ctx, 'zones', `hold ${name}`, ...labels.holds[hold], 'strong own')]
+      : []),
   ];
 }
 
-/** A row's name. The end of a name is what tells it from its siblings. */
-function title(
-  setting: Setting,
+/**
+ * Lays out a row's title. Truncation keeps the end of a name, which distinguishes it from its
+ * siblings.
+ */
+function layoutRowTitle(
+  ctx: LayoutContext,
   lane: Area,
   key: string,
   name: string,
-  why: string,
+  explanation: string,
   entity = key,
 ): Mark {
-  const { type, small, left, isNarrow } = setting;
+  const { type, small, left, isNarrow } = ctx;
   const isNode = key.startsWith('node/');
   const x = isNode ? 0 : type * 0.8;
   const at = isNarrow
     ? area(0, lane.y - small - 2, lane.width * 0.55, small + 2)
     : area(0, lane.y, left - 6, lane.height);
-  const wordings = [
+  const textVariants = [
     name,
     ...[20, 7, 4].map(
       (n) => `${name.replace(/-\w{8,10}-\w{5}$/, '-').slice(0, n)}…${name.slice(-5)}`,
     ),
   ];
-  const place = { x, y: at.height / 2, look: isNode ? 'mono strong' : 'mono quiet' };
-  const words = fitted(wordings, [isNode && !isNarrow ? type : small], at.width - x, place);
-  return mark(key, 'plain', at, `${name}: ${why}`, words, entity);
+  const textPosition = { x, y: at.height / 2, className: isNode ? 'mono strong' : 'mono quiet' };
+  const words = fitMarkText(
+    textVariants,
+    [isNode && !isNarrow ? type : small],
+    at.width - x,
+    textPosition,
+  );
+  return mark(key, 'plain', at, `${name}: ${explanation}`, words, entity);
 }
 
-interface Dress {
-  readonly look: string;
-  /** The longest first. */
+interface BarStyle {
+  readonly className: string;
+  /** Label variants, longest first. */
   readonly names: readonly string[];
-  readonly why: string;
-  readonly ink?: string;
+  readonly explanation: string;
+  readonly textClass?: string;
 }
 
-/** A stretch as far as it has come. A wait fills an outline that is as long as it may last. */
-function bar(setting: Setting, lane: Area, owner: string, stretch: Stretch, dress: Dress): Mark[] {
-  const { now, view, type, small, width, xOf } = setting;
-  const { from, to, allowed } = stretch;
-  const { look, names, why, ink = '' } = dress;
+/** Lays out the elapsed part of an interval. A wait fills an outline that shows its full length. */
+function layoutIntervalBar(
+  ctx: LayoutContext,
+  lane: Area,
+  owner: string,
+  interval: StateInterval,
+  style: BarStyle,
+): Mark[] {
+  const { now, view, type, small, width, timeToX } = ctx;
+  const { from, to, allowed } = interval;
+  const { className, names, explanation, textClass = '' } = style;
   const due = from + (allowed ?? Infinity);
   const [end, isOpen] = [Math.min(now, to ?? now, due), (to ?? Infinity) > now];
-  // What is over within a second is only the order of two writes.
+  // An interval shorter than a second only reflects the order of two writes.
   if (from > now || end < view.since || (to ?? Infinity) - from < 1) return [];
-  const key = `${owner} ${stretch.state} ${from}`;
-  const at = { ...lane, x: xOf(from), width: Math.max(2, xOf(end) - xOf(from)) };
+  const key = `${owner} ${interval.state} ${from}`;
+  const at = { ...lane, x: timeToX(from), width: Math.max(2, timeToX(end) - timeToX(from)) };
   const y = lane.height / 2;
-  // Long bold words are wider than they are reckoned, and would touch their neighbour's.
-  const within = (room: number, wordings = names, x = 0) =>
-    fitted(wordings, [type, small], Math.min(room, room * 0.9 + 5), {
-      x: x + room / 2,
+  // Long bold labels are wider than estimated and would touch the next label.
+  const fitLabel = (availableWidth: number, textVariants = names, x = 0) =>
+    fitMarkText(textVariants, [type, small], Math.min(availableWidth, availableWidth * 0.9 + 5), {
+      x: x + availableWidth / 2,
       y,
-      look: `middle ${ink}`,
+      className: `middle ${textClass}`,
     });
   if (allowed !== undefined && isOpen) {
-    const whole = { ...at, width: xOf(due) - at.x };
-    const isMostlyOver = at.width > whole.width / 2;
-    const rest = isMostlyOver ? [] : within(whole.width - at.width, names, at.width);
+    const outline = { ...at, width: timeToX(due) - at.x };
+    const isMostlyOver = at.width > outline.width / 2;
+    const rest = isMostlyOver ? [] : fitLabel(outline.width - at.width, names, at.width);
     return [
-      mark(`${key} due`, 'leaf kept cell', whole, why, rest),
-      mark(key, `${look} cell`, at, why, isMostlyOver ? within(at.width) : []),
+      mark(`${key} due`, 'leaf kept cell', outline, explanation, rest),
+      mark(key, `${className} cell`, at, explanation, isMostlyOver ? fitLabel(at.width) : []),
     ];
   }
-  const words = within(at.width);
-  const own = { ...mark(key, `${look} cell`, at, why, words), span: isOpen ? LATE : HALFWAY };
-  if (words.length > 0 || !isOpen) return [own];
-  // It is too short for its name, and nothing follows it yet.
+  const words = fitLabel(at.width);
+  const barMark = {
+    ...mark(key, `${className} cell`, at, explanation, words),
+    timeSpan: isOpen ? LATE_SPAN : HALFWAY_SPAN,
+  };
+  if (words.length > 0 || !isOpen) return [barMark];
+  // The bar is too short for its label and nothing follows it yet, so the label goes after it.
   const ahead = { ...at, x: at.x + at.width, width: width - at.x - at.width };
-  const name = fitted(names, [type, small], ahead.width - 6, { x: 6, y, look: ink });
-  return [own, mark(`${key} name`, 'plain', ahead, why, name)];
+  const name = fitMarkText(names, [type, small], ahead.width - 6, {
+    x: 6,
+    y,
+    className: textClass,
+  });
+  return [barMark, mark(`${key} name`, 'plain', ahead, explanation, name)];
 }
 
-function nodeRows(setting: Setting, node: NodeStrip, isTimed: boolean): Row[] {
-  const { say, show, now, xOf } = setting;
+function buildNodeRows(ctx: LayoutContext, node: NodeStrip, isTimed: boolean): StripRow[] {
+  const { labels, show, now, timeToX } = ctx;
   const id = `node/${node.name}`;
   const beats = node.beats.filter((time) => time <= now);
-  const own = (lane: Area) => [
-    title(setting, lane, id, node.name, say.node),
-    line(`${id} trace`, area(lane.x, lane.y + lane.height / 2, xOf(now) - lane.x, 0), 'ruling'),
-    mark(`${id} beats`, 'plain', { ...lane, width: xOf(now) - lane.x }, say.beats),
-    ...(show.has('grace') ? node.course : []).flatMap((one) =>
-      bar(setting, lane, id, one, dressOf(setting, one)),
+  const drawNodeLane = (lane: Area) => [
+    layoutRowTitle(ctx, lane, id, node.name, labels.node),
+    line(`${id} trace`, area(lane.x, lane.y + lane.height / 2, timeToX(now) - lane.x, 0), 'ruling'),
+    mark(`${id} beats`, 'plain', { ...lane, width: timeToX(now) - lane.x }, labels.beats),
+    ...(show.has('grace') ? node.intervals : []).flatMap((item) =>
+      layoutIntervalBar(ctx, lane, id, item, getBarStyle(ctx, item)),
     ),
     ...beats.map((time, i) =>
       line(
         `${id} beat ${i}`,
-        area(xOf(time), lane.y + lane.height * 0.15, 0, lane.height * 0.7),
-        setting.isNarrow ? 'pulse fine' : 'pulse',
+        area(timeToX(time), lane.y + lane.height * 0.15, 0, lane.height * 0.7),
+        ctx.isNarrow ? 'pulse fine' : 'pulse',
       ),
     ),
   ];
-  const taints = (lane: Area) => [
-    title(setting, lane, `taints ${id}`, 'taint', say.taint),
-    ...node.taints.flatMap((one) => {
-      const all = one.state.replaceAll(/node\.(cloudprovider\.)?kubernetes\.io\//g, '').split(' ');
-      const [first = ''] = all;
+  const drawTaintLane = (lane: Area) => [
+    layoutRowTitle(ctx, lane, `taints ${id}`, 'taint', labels.taint),
+    ...node.taints.flatMap((item) => {
+      const shortTaints = item.state
+        .replaceAll(/node\.(cloudprovider\.)?kubernetes\.io\//g, '')
+        .split(' ');
+      const [first = ''] = shortTaints;
       const names = [
-        ...(show.has('zones') ? [all.join(', ')] : []),
+        ...(show.has('zones') ? [shortTaints.join(', ')] : []),
         first,
         first.replace(/.*:/, ''),
       ];
-      const why = `${one.state.replaceAll(' ', ', ')}. ${say.taint}`;
-      return bar(setting, lane, id, one, { look: 'leaf', names, why, ink: 'mono' });
+      const explanation = `${item.state.replaceAll(' ', ', ')}. ${labels.taint}`;
+      return layoutIntervalBar(ctx, lane, id, item, {
+        className: 'leaf',
+        names,
+        explanation,
+        textClass: 'mono',
+      });
     }),
   ];
   return [
-    ...(isTimed ? [stopwatch(setting, node)] : []),
-    { layer: 'beats', draw: own },
-    ...(node.taints.length > 0 ? [{ layer: 'taints', draw: taints }] : []),
-    ...node.pods.flatMap((pod) => podRows(setting, pod, node.silentSince !== null)),
+    ...(isTimed ? [createStopwatchRow(ctx, node)] : []),
+    { layer: 'beats', draw: drawNodeLane },
+    ...(node.taints.length > 0 ? [{ layer: 'taints', draw: drawTaintLane }] : []),
+    ...node.pods.flatMap((pod) => buildPodRows(ctx, pod, node.silentSince !== null)),
     ...(node.morePods > 0
-      ? [remark(setting, 'pods', `more ${id}`, ...say.morePods(node.morePods))]
+      ? [createRemarkRow(ctx, 'pods', `more ${id}`, ...labels.morePods(node.morePods))]
       : []),
   ];
 }
 
-const LOOKS = {
+const STATE_CLASSES = {
   Unknown: ['unheard', 'strong no'],
   False: ['unheard', 'strong no'],
   deleted: ['lingering', 'quiet'],
@@ -317,121 +386,162 @@ const LOOKS = {
   ghost: ['lingering', ''],
 } as const;
 
-function dressOf(
-  { say, view, now }: Setting,
-  { state, from, to, allowed = 0 }: (NodeStrip | PodStrip)['course'][number],
-): Dress {
+function getBarStyle(
+  { labels, view, now }: LayoutContext,
+  { state, from, to, allowed = 0 }: (NodeStrip | PodStrip)['intervals'][number],
+): BarStyle {
   if (state !== 'grace' && state !== 'toleration') {
-    const [[look, ink], [why = '', ...names]] = [LOOKS[state], say.states[state]];
-    return { look, ink, why, names };
+    const [[className, ink], [explanation = '', ...names]] = [
+      STATE_CLASSES[state],
+      labels.states[state],
+    ];
+    return { className, textClass: ink, explanation, names };
   }
-  const time = say.seconds(allowed);
-  const [name, why] = say[state](time);
-  const rounds = state === 'grace' && view.period > 0 ? say.rounds(say.seconds(view.period)) : '';
+  const time = labels.seconds(allowed);
+  const [name, explanation] = labels[state](time);
+  const periodNote =
+    state === 'grace' && view.period > 0 ? labels.monitorPeriod(labels.seconds(view.period)) : '';
   const waited = to !== null && to <= now ? Math.round(to - from) : allowed;
   const names =
-    waited <= allowed - 1 ? [say.cutShort(waited, time), say.seconds(waited)] : [name, time];
-  return { look: 'barrier', ink: 'strong', names, why: why + rounds };
+    waited <= allowed - 1 ? [labels.cutShort(waited, time), labels.seconds(waited)] : [name, time];
+  return {
+    className: 'barrier',
+    textClass: 'strong',
+    names,
+    explanation: explanation + periodNote,
+  };
 }
 
-function podRows(
-  setting: Setting,
-  { heir, ...pod }: NodeStrip['pods'][number],
+function buildPodRows(
+  ctx: LayoutContext,
+  { replacement, ...pod }: NodeStrip['pods'][number],
   isSilent: boolean,
-): Row[] {
-  const { say, show, now, type, small, xOf } = setting;
+): StripRow[] {
+  const { labels, show, now, type, small, timeToX } = ctx;
   const isStateful = pod.owner === 'StatefulSet';
-  function ending(lane: Area, key: string, time: number, runs = false): Mark[] {
+  function layoutPodEnd(lane: Area, key: string, time: number, runs = false): Mark[] {
     if (time > now) return [];
-    const [text, why] = runs ? say.runsOn : say.ended;
-    const at = { ...lane, x: xOf(time), width: setting.width - xOf(time) };
-    const words = fitted([text], [type, small], at.width - 6, {
+    const [text, explanation] = runs ? labels.stillRunning : labels.ended;
+    const at = { ...lane, x: timeToX(time), width: ctx.width - timeToX(time) };
+    const words = fitMarkText([text], [type, small], at.width - 6, {
       x: 6,
       y: at.height / 2,
-      look: runs ? 'strong no' : 'quiet',
+      className: runs ? 'strong no' : 'quiet',
     });
-    return [mark(`${key} end`, 'plain', at, why, words)];
+    return [mark(`${key} end`, 'plain', at, explanation, words)];
   }
-  const life = (lane: Area, key: string, one: PodStrip, why: string) => [
-    // A namesake has taken over the id.
-    title(
-      setting,
+  const layoutPodLifetime = (lane: Area, key: string, item: PodStrip, explanation: string) => [
+    // A replacement with the same name has taken over the entity ID.
+    layoutRowTitle(
+      ctx,
       lane,
       key,
-      one.key.replace(/.*\//, ''),
-      why,
-      one === pod && heir?.key === pod.key ? key : `pod/${one.key}`,
+      item.key.replace(/.*\//, ''),
+      explanation,
+      item === pod && replacement?.key === pod.key ? key : `pod/${item.key}`,
     ),
-    ...one.course.flatMap(({ allowed, ...stretch }) => {
-      const told =
+    ...item.intervals.flatMap(({ allowed, ...interval }) => {
+      const shownInterval =
         allowed === undefined
-          ? stretch
+          ? interval
           : show.has('toleration')
-            ? { ...stretch, allowed }
-            : { ...stretch, state: 'unready' as const };
-      const dress = dressOf(setting, told);
-      const doubted = one === pod && isSilent && told.state === 'ready' ? [say.believed] : [];
-      return bar(setting, lane, key, told, { ...dress, names: [...doubted, ...dress.names] });
+            ? { ...interval, allowed }
+            : { ...interval, state: 'unready' as const };
+      const style = getBarStyle(ctx, shownInterval);
+      const staleReadyLabels =
+        item === pod && isSilent && shownInterval.state === 'ready' ? [labels.countsAsReady] : [];
+      return layoutIntervalBar(ctx, lane, key, shownInterval, {
+        ...style,
+        names: [...staleReadyLabels, ...style.names],
+      });
     }),
-    ...ending(lane, key, one.course.at(-1)?.to ?? Infinity, one.runs),
+    ...layoutPodEnd(lane, key, item.intervals.at(-1)?.to ?? Infinity, item.runs),
   ];
-  const own: Row = {
+  const podRow: StripRow = {
     layer: isStateful ? 'stateful' : 'pods',
-    draw: (lane) => life(lane, pod.uid, pod, say.pod(pod.owner)),
+    draw: (lane) => layoutPodLifetime(lane, pod.uid, pod, labels.pod(pod.owner)),
   };
-  const ghost = pod.course.find(({ state }) => state === 'ghost');
-  if (heir === null && ghost === undefined) return [own];
-  const born = heir?.course[0]?.from ?? Infinity;
-  const isAsked = isStateful && !show.has('namesakes');
-  const isBorn = !isAsked && heir !== null && born <= now;
-  // A new pod stands under the node that it is on. Its row is kept free there, unless it has to say why it waits.
-  const home =
-    isBorn || !isStateful
-      ? setting.view.zones.flatMap(({ nodes }) => nodes).find(({ name }) => name === heir?.node)
+  const terminating = pod.intervals.find(({ state }) => state === 'ghost');
+  if (replacement === null && terminating === undefined) return [podRow];
+  const createdAt = replacement?.intervals[0]?.from ?? Infinity;
+  const isHiddenForQuestion = isStateful && !show.has('namesakes');
+  const isCreated = !isHiddenForQuestion && replacement !== null && createdAt <= now;
+  // A replacement is listed under its own node. Its row is reserved there, unless it has to explain
+  // why it is waiting.
+  const targetNode =
+    isCreated || !isStateful
+      ? ctx.view.zones.flatMap(({ nodes }) => nodes).find(({ name }) => name === replacement?.node)
       : undefined;
-  if (home?.pods.some(({ uid }) => uid === heir?.uid)) return [own];
-  function successor(lane: Area): Mark[] {
-    if (home && !isBorn) return [];
+  if (targetNode?.pods.some(({ uid }) => uid === replacement?.uid)) return [podRow];
+  function layoutReplacement(lane: Area): Mark[] {
+    if (targetNode && !isCreated) return [];
     const key = `heir ${pod.uid}`;
-    const lack = isStateful && ghost && (ghost.to ?? Infinity) > now ? say.nameTaken : say.noHeir;
-    const [text, why] = isAsked ? say.asked : isBorn && heir ? say.heir(heir.node) : lack;
-    const x = xOf(Math.min(born, now));
-    const room = { ...lane, width: x - lane.x };
-    const look = `right strong ${isBorn || isAsked ? '' : 'no'}`;
-    const words = fitted([text, heir?.node ?? '✕'], [type, small], room.width - 8, {
-      x: room.width - 8,
-      y: lane.height / 2,
-      look,
-    });
+    const missingLabel =
+      isStateful && terminating && (terminating.to ?? Infinity) > now
+        ? labels.nameTaken
+        : labels.noReplacement;
+    const [text, explanation] = isHiddenForQuestion
+      ? labels.replacementQuestion
+      : isCreated && replacement
+        ? labels.replacement(replacement.node)
+        : missingLabel;
+    const x = timeToX(Math.min(createdAt, now));
+    const labelArea = { ...lane, width: x - lane.x };
+    const className = `right strong ${isCreated || isHiddenForQuestion ? '' : 'no'}`;
+    const words = fitMarkText(
+      [text, replacement?.node ?? '✕'],
+      [type, small],
+      labelArea.width - 8,
+      {
+        x: labelArea.width - 8,
+        y: lane.height / 2,
+        className,
+      },
+    );
     return [
-      mark(`${key} words`, 'plain', room, why, words),
-      ...(isBorn && heir ? life(lane, key, heir, why) : []),
+      mark(`${key} words`, 'plain', labelArea, explanation, words),
+      ...(isCreated && replacement ? layoutPodLifetime(lane, key, replacement, explanation) : []),
     ];
   }
   const layer = isStateful ? 'stateful' : 'heirs';
-  return [own, { layer, draw: successor, ...(home && { node: home.name, isGuest: true }) }];
+  return [
+    podRow,
+    {
+      layer,
+      draw: layoutReplacement,
+      ...(targetNode && { node: targetNode.name, isReplacement: true }),
+    },
+  ];
 }
 
-/** Measures from a node's last sign of life up to now, or to the first replacement. */
-function stopwatch({ say, show, now, type, width, xOf }: Setting, node: NodeStrip): Row {
+/**
+ * Creates a row that measures the time from a node's last heartbeat until now, or until the first
+ * replacement pod.
+ */
+function createStopwatchRow(
+  { labels, show, now, type, width, timeToX }: LayoutContext,
+  node: NodeStrip,
+): StripRow {
   const from = node.silentSince ?? now;
-  const births = (show.has('heirs') ? node.pods : []).flatMap(
-    ({ heir }) => heir?.course[0]?.from ?? [],
+  const replacementTimes = (show.has('heirs') ? node.pods : []).flatMap(
+    ({ replacement }) => replacement?.intervals[0]?.from ?? [],
   );
-  const to = Math.min(now, ...births.filter((time) => time > from));
-  const text = (to < now ? say.replacedAfter : say.silentFor)(say.time(Math.floor(to - from)));
+  const to = Math.min(now, ...replacementTimes.filter((time) => time > from));
+  const text = (to < now ? labels.replacedAfter : labels.silentFor)(
+    labels.time(Math.floor(to - from)),
+  );
   function draw({ y, height }: Area): Mark[] {
     if (to < from) return [];
-    const rule = area(xOf(from), y + height - 4, xOf(to) - xOf(from), 0);
-    const length = widthOf(text, type);
+    const rule = area(timeToX(from), y + height - 4, timeToX(to) - timeToX(from), 0);
+    const length = estimateMarkTextWidth(text, type);
     const x = Math.min(width - length, rule.x + Math.max(0, rule.width - length) / 2);
     return [
       line('clock rule', rule),
       ...[0, 1].map((end) =>
         line(`clock ${end}`, area(rule.x + end * rule.width, rule.y - 4, 0, 8)),
       ),
-      mark('clock', 'plain', area(x, y, length, height), say.stopwatch(node.name), [
-        word(text, length / 2, height - 6 - type * 0.6, type, 'middle strong'),
+      mark('clock', 'plain', area(x, y, length, height), labels.stopwatch(node.name), [
+        markText(text, length / 2, height - 6 - type * 0.6, type, 'middle strong'),
       ]),
     ];
   }

@@ -1,9 +1,11 @@
-/** What stands on the strip, and what it says when it is clicked. */
-function pair(text: string, why: string) {
-  return [text, why] as const;
+/** Texts of the heartbeats figure. */
+
+/** Pairs a label with the explanation shown when it is clicked. */
+function pair(text: string, explanation: string) {
+  return [text, explanation] as const;
 }
 
-function timeIn(minute: string, second: string) {
+function createTimeFormatter(minute: string, second: string) {
   return (time: number) => {
     const [minutes, seconds] = [Math.floor(time / 60), Number((time % 60).toFixed(2))];
     if (minutes === 0) return seconds + second;
@@ -18,10 +20,10 @@ const en = {
   ),
   hint: 'Each stroke is a sign of life. Click anything to hear why.',
   seconds: (seconds: number) => `${seconds} s`,
-  time: timeIn(' min', ' s'),
+  time: createTimeFormatter(' min', ' s'),
   axis: 'The time since the run began. No stretch of it is shortened.',
-  watcher: 'node controller',
-  watches: 'All here is drawn as the node controller heard it. It cannot see the machines.',
+  controller: 'node controller',
+  controllerHint: 'All here is drawn as the node controller heard it. It cannot see the machines.',
   node: 'a machine. Its kubelet tells the API server that it is alive.',
   beats:
     'Each stroke is a sign of life that arrived: a renewal of the node’s Lease, or now and then its whole status.',
@@ -33,13 +35,14 @@ const en = {
       `grace period: ${time}`,
       `A node may be silent for ${time}: --node-monitor-grace-period, or --node-startup-grace-period before its first report.`,
     ),
-  rounds: (time: string) => ` The controller looks every ${time}, hence the gaps at the ends.`,
+  monitorPeriod: (time: string) =>
+    ` The controller looks every ${time}, hence the gaps at the ends.`,
   toleration: (time: string) =>
     pair(
       `tolerates it for ${time}`,
       `The pod may stay ${time} under the taint: its tolerationSeconds. If the taint goes before that, it is not evicted.`,
     ),
-  /** The why, then the names. */
+  /** Each entry is the explanation followed by the label variants. */
   states: {
     Unknown: [
       'Its condition Ready is Unknown: it may be dead, or only cut off. kubectl prints NotReady.',
@@ -70,7 +73,7 @@ const en = {
   taint: 'NoSchedule keeps new pods away. NoExecute also evicts those that are there.',
   pod: (owner: string): string =>
     owner ? `a pod on this node, owned by a ${owner}.` : 'a pod on this node, without an owner.',
-  heir: (node: string) =>
+  replacement: (node: string) =>
     pair(
       node ? `new pod on ${node}` : 'new pod, no node yet',
       'Pods never move. This is the next one that the same owner made.',
@@ -81,13 +84,13 @@ const en = {
   ),
   cutShort: (waited: number, time: string) => `${waited} of ${time}`,
   ended: pair('over', 'The pod was removed, or its programs have ended for good.'),
-  runsOn: pair(
+  stillRunning: pair(
     'still runs!',
     'It has gone from the API server, but its kubelet has not heard that. A namesake may run beside it.',
   ),
-  believed: 'counts as ready',
-  asked: pair('a new pod?', 'Guess first; then it is drawn here.'),
-  noHeir: pair('no new pod', 'No owner has made another in its place.'),
+  countsAsReady: 'counts as ready',
+  replacementQuestion: pair('a new pod?', 'Guess first; then it is drawn here.'),
+  noReplacement: pair('no new pod', 'No owner has made another in its place.'),
   morePods: (count: number) =>
     pair(`+ ${count} more on this node`, 'Click the node’s name to see up to 30 of its pods.'),
   moreNodes: (count: number, down: number) =>
@@ -97,8 +100,8 @@ const en = {
     ),
   zone: (name: string) => `zone ${name}`,
   noZone: 'no zone',
-  readyOf: (ready: number, size: number) => `${ready} of ${size} ready`,
-  pace: (rate: number) => `eviction rate ${rate} nodes/s`,
+  readyCount: (ready: number, size: number) => `${ready} of ${size} ready`,
+  evictionRate: (rate: number) => `eviction rate ${rate} nodes/s`,
   zoneRule:
     'FullDisruption: no node is ready. PartialDisruption: at least three are not, and their share has reached --unhealthy-zone-threshold.',
   holds: {
@@ -125,26 +128,26 @@ const en = {
   },
   noManager: 'No controller-manager leads: nothing is heard, and nothing is evicted.',
   switchedOff: (name: string) => `${name} is switched off: silence evicts nothing.`,
-  anew: 'When it works again, both waits begin anew.',
+  timersRestart: 'When it works again, both waits begin anew.',
   off: (name: string) => `Switch ${name} off`,
   on: (name: string) => `Switch ${name} on`,
   outOfService: 'Taint out-of-service',
   inService: 'Remove out-of-service',
 };
 
-export type Words = typeof en;
+export type HeartbeatsTexts = typeof en;
 
-const ko: Words = {
+const ko: HeartbeatsTexts = {
   empty: pair(
     '노드 컨트롤러가 아는 노드가 없어요.',
     'kubelet이 노드를 등록하고 controller-manager가 돌면 여기에 나타나요.',
   ),
   hint: '세로줄 하나가 생존 신호 하나예요. 무엇이든 누르면 이유가 나와요.',
   seconds: (seconds) => `${seconds}초`,
-  time: timeIn('분', '초'),
+  time: createTimeFormatter('분', '초'),
   axis: '실행을 시작한 뒤 흐른 시간이에요. 줄여 그린 구간은 없어요.',
-  watcher: '노드 컨트롤러',
-  watches: '모두 노드 컨트롤러가 들은 대로 그렸어요. 컨트롤러는 머신을 직접 보지 못해요.',
+  controller: '노드 컨트롤러',
+  controllerHint: '모두 노드 컨트롤러가 들은 대로 그렸어요. 컨트롤러는 머신을 직접 보지 못해요.',
   node: '머신이에요. kubelet이 살아 있다고 API 서버에 알려요.',
   beats: '세로줄은 도착한 생존 신호예요. 노드의 리스 갱신이고, 가끔은 전체 상태 보고예요.',
   silentFor: (time) => `${time}째 조용함`,
@@ -155,7 +158,7 @@ const ko: Words = {
       `유예 시간 ${time}`,
       `노드는 ${time}까지 조용해도 돼요. --node-monitor-grace-period이고, 첫 보고 전에는 --node-startup-grace-period예요.`,
     ),
-  rounds: (time) => ` 컨트롤러가 ${time}마다 확인해서 양 끝에 틈이 생겨요.`,
+  monitorPeriod: (time) => ` 컨트롤러가 ${time}마다 확인해서 양 끝에 틈이 생겨요.`,
   toleration: (time) =>
     pair(
       `${time} 동안 견딤`,
@@ -190,7 +193,7 @@ const ko: Words = {
   },
   taint: 'NoSchedule은 새 파드를 막고, NoExecute는 있던 파드도 내보내요.',
   pod: (owner) => `이 노드의 파드예요. ${owner ? `소유자: ${owner}.` : '소유자는 없어요.'}`,
-  heir: (node) =>
+  replacement: (node) =>
     pair(
       node ? `${node}에 새 파드` : '새 파드, 아직 노드 없음',
       '파드는 옮겨 가지 않아요. 같은 소유자가 그다음에 만든 파드예요.',
@@ -201,13 +204,13 @@ const ko: Words = {
   ),
   cutShort: (waited, time) => `${time} 중 ${waited}초`,
   ended: pair('끝남', '파드가 치워졌거나 프로그램이 완전히 끝났어요.'),
-  runsOn: pair(
+  stillRunning: pair(
     '아직 돌아요!',
     'API 서버에서는 사라졌지만 kubelet은 그 소식을 못 들었어요. 같은 이름의 파드와 함께 돌 수 있어요.',
   ),
-  believed: '준비된 것으로 봄',
-  asked: pair('새 파드?', '먼저 맞혀 보세요. 답은 여기에 그려져요.'),
-  noHeir: pair('새 파드 없음', '대신할 파드를 만든 소유자가 없어요.'),
+  countsAsReady: '준비된 것으로 봄',
+  replacementQuestion: pair('새 파드?', '먼저 맞혀 보세요. 답은 여기에 그려져요.'),
+  noReplacement: pair('새 파드 없음', '대신할 파드를 만든 소유자가 없어요.'),
   morePods: (count) =>
     pair(`+ 이 노드에 ${count}개 더`, '노드 이름을 누르면 파드를 30개까지 볼 수 있어요.'),
   moreNodes: (count, down) =>
@@ -217,8 +220,8 @@ const ko: Words = {
     ),
   zone: (name) => `존 ${name}`,
   noZone: '존 없음',
-  readyOf: (ready, size) => `${size}개 중 ${ready}개 준비됨`,
-  pace: (rate) => `축출 속도 초당 노드 ${rate}개`,
+  readyCount: (ready, size) => `${size}개 중 ${ready}개 준비됨`,
+  evictionRate: (rate) => `축출 속도 초당 노드 ${rate}개`,
   zoneRule:
     'FullDisruption은 준비된 노드가 없을 때, PartialDisruption은 준비 안 된 노드가 셋 이상이고 비율이 --unhealthy-zone-threshold에 닿을 때예요.',
   holds: {
@@ -245,7 +248,7 @@ const ko: Words = {
   },
   noManager: '리더인 controller-manager가 없어요. 듣지도, 축출하지도 않아요.',
   switchedOff: (name) => `${name}가 꺼져 있어서 노드가 조용해도 축출하지 않아요.`,
-  anew: '다시 일하기 시작하면 두 기다림 모두 처음부터 세요.',
+  timersRestart: '다시 일하기 시작하면 두 기다림 모두 처음부터 세요.',
   off: (name) => `${name} 끄기`,
   on: (name) => `${name} 켜기`,
   outOfService: 'out-of-service 붙이기',

@@ -1,188 +1,210 @@
 import type { Micros } from '../../../kernel/types';
-import { pathOf } from '../../../kube/api';
-import { type Answer, call, callAfter } from '../../../kube/client/apiClient';
-import { type Change, cachedOne, follow } from '../../../kube/client/informer';
-import { isSince } from '../../../kube/release';
+import { buildApiPath } from '../../../kube/api';
+import { type ApiResult, sendRequest, sendRequestAfter } from '../../../kube/client/apiClient';
+import { getCached, type InformerChange, startInformer } from '../../../kube/client/informer';
+import { isAtLeastRelease } from '../../../kube/release';
 import {
-  type ClaimUse,
   type CSIDriver,
-  diskNameOf,
-  isMadeFor,
-  notMadeFor,
+  canNodeAccessVolume,
+  formatNotOwnerError,
+  getUniqueVolumeName,
+  isClaimOwnedByPod,
   type PersistentVolume,
   type PersistentVolumeClaim,
-  reaches,
+  type PodClaimReference,
 } from '../../../kube/storage';
 import type { KubeObject, Node, Pod } from '../../../kube/types';
 import { PROVISIONERS } from '../../storage/types';
-import { type Fetched, ZONE } from '../types';
-import { type KubeletTurn, say } from './kubeletTurn';
-import { tendNode } from './nodeStatus';
+import { type Fetched, ZONE_LABEL } from '../types';
+import { type KubeletContext, recordKubeletEvent } from './kubeletTurn';
+import { scheduleNodeStatusUpdate } from './nodeStatus';
 
 /**
- * From a pod's claim to its volume (pkg/kubelet/volumemanager/populator). The original asks for both ten times in a
- * second until they are bound; here once for each try to mount. No node may watch them.
+ * Resolves a pod's claims to volumes (pkg/kubelet/volumemanager/populator). Nodes may not watch
+ * either kind. Upstream polls both ten times a second until they are bound; here they are fetched
+ * once per mount attempt.
  */
 
-const STORAGE = 'storage.k8s.io/v1';
-/** Between two tries to write its CSINode: an assumption. */
-const REGISTERING: Micros = 5_000_000;
+const STORAGE_API_VERSION = 'storage.k8s.io/v1';
+/** Assumed delay between attempts to create the CSINode. */
+const CSI_NODE_RETRY_MICROS: Micros = 5_000_000;
 /** podAttachAndMountTimeout. */
-const ATTACHING: Micros = 123_000_000;
+const ATTACH_TIMEOUT_MICROS: Micros = 123_000_000;
 
-function prefixOf(uid: string): string {
+function getFetchKeyPrefix(uid: string): string {
   return `volumes/${uid}/`;
 }
 
-export function volumeFor(
-  turn: KubeletTurn,
+export function resolveClaimVolume(
+  ctx: KubeletContext,
   pod: Pod,
-  { key, template }: ClaimUse,
+  { key, template }: PodClaimReference,
 ): Fetched<PersistentVolume> {
-  const failed = (why: string) => ({ error: `error processing PVC ${key}: ${why}` });
-  const claim = look<PersistentVolumeClaim>(turn, pod, 'persistentvolumeclaims', key);
-  if ('error' in claim) return failed(`failed to fetch PVC from API server: ${claim.error}`);
+  const toError = (reason: string) => ({ error: `error processing PVC ${key}: ${reason}` });
+  const claim = fetchOnce<PersistentVolumeClaim>(ctx, pod, 'persistentvolumeclaims', key);
+  if ('error' in claim) return toError(`failed to fetch PVC from API server: ${claim.error}`);
   if ('asked' in claim) return claim;
   const { volumeName } = claim.spec;
-  if (claim.metadata.deletionTimestamp !== undefined) return failed('PVC is being deleted');
-  if (claim.status?.phase !== 'Bound') return failed('PVC is not bound');
-  if (!volumeName) return failed('PVC has empty pvc.Spec.VolumeName');
-  if (template && !isMadeFor(claim, pod)) return { error: notMadeFor(claim, pod) };
-  const volume = look<PersistentVolume>(turn, pod, 'persistentvolumes', volumeName);
+  if (claim.metadata.deletionTimestamp !== undefined) return toError('PVC is being deleted');
+  if (claim.status?.phase !== 'Bound') return toError('PVC is not bound');
+  if (!volumeName) return toError('PVC has empty pvc.Spec.VolumeName');
+  if (template && !isClaimOwnedByPod(claim, pod)) return { error: formatNotOwnerError(claim, pod) };
+  const volume = fetchOnce<PersistentVolume>(ctx, pod, 'persistentvolumes', volumeName);
   return 'error' in volume
-    ? failed(`failed to fetch PV ${volumeName} from API server: ${volume.error}`)
+    ? toError(`failed to fetch PV ${volumeName} from API server: ${volume.error}`)
     : volume;
 }
 
-interface Fetching {
+interface FetchRequestTag {
   readonly type: 'FETCHING';
   readonly own: string;
 }
 
-function look<O extends KubeObject>(
-  turn: KubeletTurn,
+function fetchOnce<O extends KubeObject>(
+  ctx: KubeletContext,
   pod: Pod,
   resource: string,
   key: string,
 ): Fetched<O> {
-  const own = prefixOf(pod.metadata.uid) + key;
-  const known = turn.state.fetched[own];
-  if (known !== undefined) return known as Fetched<O>; // of that resource
+  const fetchKey = getFetchKeyPrefix(pod.metadata.uid) + key;
+  const cached = ctx.state.fetched[fetchKey];
+  if (cached !== undefined) return cached as Fetched<O>; // the key determines the resource
   const [name = '', namespace] = key.split('/').reverse();
-  const what: Fetching = { type: 'FETCHING', own };
-  call(
-    turn,
-    { method: 'GET', path: pathOf({ apiVersion: 'v1', resource }, { namespace, name }) },
+  const what: FetchRequestTag = { type: 'FETCHING', own: fetchKey };
+  sendRequest(
+    ctx,
+    { method: 'GET', path: buildApiPath({ apiVersion: 'v1', resource }, { namespace, name }) },
     what,
   );
-  keep(turn, own, { asked: turn.now });
-  return { asked: turn.now };
+  storeFetched(ctx, fetchKey, { asked: ctx.now });
+  return { asked: ctx.now };
 }
 
-function keep(turn: KubeletTurn, own: string, found: Fetched): void {
-  turn.state = { ...turn.state, fetched: { ...turn.state.fetched, [own]: found } };
+function storeFetched(ctx: KubeletContext, fetchKey: string, result: Fetched): void {
+  ctx.state = { ...ctx.state, fetched: { ...ctx.state.fetched, [fetchKey]: result } };
 }
 
-/** Returns whether the answer was for this. */
-export function hearFetched(
-  turn: KubeletTurn,
-  { what, body, error, code, request }: Answer,
+/** Returns whether the response belonged to this module. */
+export function handleVolumeResponse(
+  ctx: KubeletContext,
+  { what, body, error, code, request }: ApiResult,
 ): boolean {
   if (what.type === 'CSINODE') {
     const { method, path } = request;
     if (error !== '' && code !== 409)
-      callAfter(turn, REGISTERING, { method, path, body: request.body }, what);
+      sendRequestAfter(ctx, CSI_NODE_RETRY_MICROS, { method, path, body: request.body }, what);
     return true;
   }
   if (what.type !== 'FETCHING') return false;
-  const { own } = what as Fetching;
-  if (own in turn.state.fetched) keep(turn, own, error === '' ? (body as KubeObject) : { error });
+  const { own: fetchKey } = what as FetchRequestTag;
+  if (fetchKey in ctx.state.fetched)
+    storeFetched(ctx, fetchKey, error === '' ? (body as KubeObject) : { error });
   return true;
 }
 
-/** A pod that has named its node itself may be far from its data; '' = it is not. */
-export function affinityError({ state }: KubeletTurn, volume: PersistentVolume): string {
-  const node = cachedOne<Node>(state, 'nodes', state.spec.name);
-  return node === null || reaches(node, volume)
+/**
+ * A pod that sets nodeName itself may be on a node that cannot reach its volume. Returns an error
+ * message, or ''.
+ */
+export function checkVolumeNodeAffinity(
+  { state }: KubeletContext,
+  volume: PersistentVolume,
+): string {
+  const node = getCached<Node>(state, 'nodes', state.spec.name);
+  return node === null || canNodeAccessVolume(node, volume)
     ? ''
     : `MountVolume.NodeAffinity check failed for volume "${volume.metadata.name}" : no matching NodeSelectorTerms`;
 }
 
-/** A try is over, or the pod has gone. */
-export function releaseClaims(turn: KubeletTurn, uid: string): void {
-  const all = Object.entries(turn.state.fetched);
-  const others = all.filter(([own]) => !own.startsWith(prefixOf(uid)));
-  if (others.length < all.length)
-    turn.state = { ...turn.state, fetched: Object.fromEntries(others) };
+/** Called when a mount attempt ends or the pod is deleted. */
+export function clearFetchedVolumes(ctx: KubeletContext, uid: string): void {
+  const entries = Object.entries(ctx.state.fetched);
+  const others = entries.filter(([fetchKey]) => !fetchKey.startsWith(getFetchKeyPrefix(uid)));
+  if (others.length < entries.length)
+    ctx.state = { ...ctx.state, fetched: Object.fromEntries(others) };
 }
 
-/** Its Node is there: it says what the driver calls this machine (pkg/volume/csi/nodeinfomanager). */
-export function registerDriver(turn: KubeletTurn, { informer, type, object }: Change): void {
-  const { storage, connection } = turn.state;
+/**
+ * Once the Node exists, publishes the driver's ID for this host in a CSINode
+ * (pkg/volume/csi/nodeinfomanager).
+ */
+export function registerCsiDriver(
+  ctx: KubeletContext,
+  { informer, type, object }: InformerChange,
+): void {
+  const { storage, connection } = ctx.state;
   if (informer !== 'nodes' || type !== 'added') return;
   if (!('csidrivers' in connection.informers))
-    follow(turn, 'csidrivers', { apiVersion: STORAGE, resource: 'csidrivers', query: '' });
+    startInformer(ctx, 'csidrivers', {
+      apiVersion: STORAGE_API_VERSION,
+      resource: 'csidrivers',
+      query: '',
+    });
   if (storage !== 'csi') return;
   const { name, uid } = object.metadata;
   const body = {
-    apiVersion: STORAGE,
+    apiVersion: STORAGE_API_VERSION,
     kind: 'CSINode',
     metadata: { name, ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name, uid }] },
-    spec: { drivers: [{ name: PROVISIONERS.csi, nodeID: name, topologyKeys: [ZONE] }] },
+    spec: { drivers: [{ name: PROVISIONERS.csi, nodeID: name, topologyKeys: [ZONE_LABEL] }] },
   };
-  const path = pathOf({ apiVersion: STORAGE, resource: 'csinodes' });
-  call(turn, { method: 'POST', path, body }, { type: 'CSINODE' });
+  const path = buildApiPath({ apiVersion: STORAGE_API_VERSION, resource: 'csinodes' });
+  sendRequest(ctx, { method: 'POST', path, body }, { type: 'CSINODE' });
 }
 
-function isAttachable({ state }: KubeletTurn, { spec }: PersistentVolume): boolean {
+function isAttachable({ state }: KubeletContext, { spec }: PersistentVolume): boolean {
   return spec.csi
-    ? cachedOne<CSIDriver>(state, 'csidrivers', spec.csi.driver)?.spec.attachRequired !== false
+    ? getCached<CSIDriver>(state, 'csidrivers', spec.csi.driver)?.spec.attachRequired !== false
     : state.storage === 'in-tree' && spec.gcePersistentDisk !== undefined;
 }
 
 /**
- * A disk is mounted only when the Node says both that it is in use, so that nobody pulls it, and that it is attached
- * (VerifyControllerAttachedVolume). Returns until when the pod waits for that; null = it need not.
+ * A disk is mounted only when the Node lists it both as in use, which prevents a detach, and as
+ * attached (VerifyControllerAttachedVolume). Returns the deadline of the wait, or null if there is
+ * nothing to wait for.
  */
-export function awaitDisks(
-  turn: KubeletTurn,
+export function waitForAttachedDisks(
+  ctx: KubeletContext,
   pod: Pod,
   volumes: readonly (PersistentVolume & { readonly name: string })[],
 ): Micros | null {
-  const { state, now } = turn;
-  const disks = state.storage ? volumes.filter((one) => isAttachable(turn, one)) : [];
+  const { state, now } = ctx;
+  const disks = state.storage ? volumes.filter((item) => isAttachable(ctx, item)) : [];
   if (disks.length === 0) return null;
   const { uid } = pod.metadata;
   const { volumesInUse = [], volumesAttached = [] } =
-    cachedOne<Node>(state, 'nodes', state.spec.name)?.status ?? {};
-  const usable = volumesInUse.filter((one) => volumesAttached.some(({ name }) => name === one));
+    getCached<Node>(state, 'nodes', state.spec.name)?.status ?? {};
+  const usable = volumesInUse.filter((item) => volumesAttached.some(({ name }) => name === item));
   const missing = disks
-    .flatMap((one) => (usable.includes(diskNameOf(one)) ? [] : one.name))
+    .flatMap((item) => (usable.includes(getUniqueVolumeName(item)) ? [] : item.name))
     .join(' ');
   const before = state.disks?.[uid];
-  const due = before?.awaitedUntil ?? now + ATTACHING;
-  // Later releases only log it.
-  if (missing !== '' && now >= due && !isSince(state.release, 28))
-    say(
-      turn,
+  const deadline = before?.awaitedUntil ?? now + ATTACH_TIMEOUT_MICROS;
+  // Later releases only log this.
+  if (missing !== '' && now >= deadline && !isAtLeastRelease(state.release, 28))
+    recordKubeletEvent(
+      ctx,
       pod,
       'Warning',
       'FailedMount',
       `Unable to attach or mount volumes: unmounted volumes=[${missing}], unattached volumes=[${missing}]: timed out waiting for the condition`,
     );
-  const awaitedUntil = missing === '' ? null : now < due ? due : now + ATTACHING;
-  turn.state = {
-    ...turn.state,
-    disks: { ...state.disks, [uid]: { names: disks.map(diskNameOf), awaitedUntil } },
+  const awaitedUntil =
+    missing === '' ? null : now < deadline ? deadline : now + ATTACH_TIMEOUT_MICROS;
+  ctx.state = {
+    ...ctx.state,
+    disks: { ...state.disks, [uid]: { names: disks.map(getUniqueVolumeName), awaitedUntil } },
   };
-  if (before === undefined) tendNode(turn);
+  if (before === undefined) scheduleNodeStatusUpdate(ctx);
   return awaitedUntil;
 }
 
-/** None of the pod's containers runs any more. The Node says so with its next status. */
-export function unmountDisks(turn: KubeletTurn, uid: string): void {
-  if (turn.state.disks?.[uid] === undefined) return;
-  const { [uid]: _unmounted, ...disks } = turn.state.disks;
-  turn.state = { ...turn.state, disks };
-  tendNode(turn);
+/**
+ * Called when none of the pod's containers is running. The Node's next status reports the change.
+ */
+export function unmountDisks(ctx: KubeletContext, uid: string): void {
+  if (ctx.state.disks?.[uid] === undefined) return;
+  const { [uid]: _unmounted, ...disks } = ctx.state.disks;
+  ctx.state = { ...ctx.state, disks };
+  scheduleNodeStatusUpdate(ctx);
 }

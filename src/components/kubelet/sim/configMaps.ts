@@ -1,62 +1,75 @@
-import { drawFraction } from '../../../kernel/draw';
+import { randomFraction } from '../../../kernel/draw';
 import type { Micros } from '../../../kernel/types';
-import { follow, unfollow } from '../../../kube/client/informer';
-import { claimsOf } from '../../../kube/storage';
+import { startInformer, stopInformer } from '../../../kube/client/informer';
+import { getPodClaims } from '../../../kube/storage';
 import type { ConfigMapReference, Container, Pod } from '../../../kube/types';
-import { affinityError, awaitDisks, releaseClaims, volumeFor } from './claimedVolumes';
-import { type KubeletTurn, say } from './kubeletTurn';
+import {
+  checkVolumeNodeAffinity,
+  clearFetchedVolumes,
+  resolveClaimVolume,
+  waitForAttachedDisks,
+} from './claimedVolumes';
+import { type KubeletContext, recordKubeletEvent } from './kubeletTurn';
 
 /**
- * What pods need of ConfigMaps and Secrets. The kubelet watches each one that a pod of its own names, and no other
- * (pkg/kubelet/util/manager/watch_based_manager.go).
+ * The ConfigMaps and Secrets that pods need. The kubelet watches exactly those that its own pods
+ * reference (pkg/kubelet/util/manager/watch_based_manager.go).
  */
 
-/** Every pod mounts it, and a controller publishes it in each namespace: it is taken to be there. */
-const ROOT_CA = 'kube-root-ca.crt';
-/** How long a new watch is waited for, and how often the volume manager looks (reconcilerLoopSleepPeriod). */
-const SYNC: Micros = 1_000_000;
-const LOOK: Micros = 100_000;
+/**
+ * Every pod mounts this ConfigMap and a controller publishes it in each namespace, so it is assumed
+ * to exist.
+ */
+const ROOT_CA_CONFIG_MAP = 'kube-root-ca.crt';
+/**
+ * How long to wait for a new watch to sync. The next constant is the volume manager's loop period
+ * (reconcilerLoopSleepPeriod).
+ */
+const WATCH_SYNC_TIMEOUT_MICROS: Micros = 1_000_000;
+const RECONCILE_PERIOD_MICROS: Micros = 100_000;
 /** pkg/util/goroutinemap/exponentialbackoff. */
-const MOUNTS = { first: 500_000, most: 122_000_000 };
-/** A pod whose sync has failed waits so long, and up to half as long again (kubelet.go, backOffPeriod). */
-const FAILED_SYNC: Micros = 10_000_000;
+const MOUNT_BACKOFF = { initial: 500_000, max: 122_000_000 };
+/** Delay after a failed pod sync, plus up to 50% jitter (kubelet.go, backOffPeriod). */
+const FAILED_SYNC_BACKOFF_MICROS: Micros = 10_000_000;
 
-interface Source {
+interface ConfigSource {
   readonly configMap?: ConfigMapReference | undefined;
   readonly secret?: (ConfigMapReference & { readonly secretName?: string }) | undefined;
 }
-interface Volume extends Source {
+interface Volume extends ConfigSource {
   readonly name?: string;
-  readonly projected?: { readonly sources?: readonly Source[] };
+  readonly projected?: { readonly sources?: readonly ConfigSource[] };
 }
 
-function containersOf({ spec }: Pod): Container[] {
+function getAllContainers({ spec }: Pod): Container[] {
   return [...(spec.initContainers ?? []), ...spec.containers];
 }
 
 /** A volume that no container mounts is not set up. */
-function mountedBy(pod: Pod): Volume[] {
-  const mounts = containersOf(pod).flatMap(({ volumeMounts = [], volumeDevices = [] }) => [
+function getMountedVolumes(pod: Pod): Volume[] {
+  const mounts = getAllContainers(pod).flatMap(({ volumeMounts = [], volumeDevices = [] }) => [
     ...volumeMounts,
     ...volumeDevices,
   ]);
-  return (pod.spec.volumes ?? []).filter(({ name }) => mounts.some((one) => one.name === name));
+  return (pod.spec.volumes ?? []).filter(({ name }) => mounts.some((item) => item.name === name));
 }
 
-interface Reference extends ConfigMapReference {
-  readonly of: 'configmap' | 'secret';
+interface ConfigReference extends ConfigMapReference {
+  readonly kind: 'configmap' | 'secret';
 }
 
-function referencesIn({ configMap, secret }: Source): Reference[] {
-  if (secret) return [{ name: secret.secretName ?? '', ...secret, of: 'secret' }];
-  return configMap && configMap.name !== ROOT_CA ? [{ ...configMap, of: 'configmap' }] : [];
+function getSourceReferences({ configMap, secret }: ConfigSource): ConfigReference[] {
+  if (secret) return [{ name: secret.secretName ?? '', ...secret, kind: 'secret' }];
+  return configMap && configMap.name !== ROOT_CA_CONFIG_MAP
+    ? [{ ...configMap, kind: 'configmap' }]
+    : [];
 }
 
-function ofVolume(volume: Volume): Reference[] {
-  return (volume.projected?.sources ?? [volume]).flatMap(referencesIn);
+function getVolumeReferences(volume: Volume): ConfigReference[] {
+  return (volume.projected?.sources ?? [volume]).flatMap(getSourceReferences);
 }
 
-function ofEnvironment({ envFrom = [], env = [] }: Container): Reference[] {
+function getEnvReferences({ envFrom = [], env = [] }: Container): ConfigReference[] {
   return [
     ...envFrom.map(({ configMapRef, secretRef }) => ({
       configMap: configMapRef,
@@ -66,129 +79,148 @@ function ofEnvironment({ envFrom = [], env = [] }: Container): Reference[] {
       configMap: valueFrom?.configMapKeyRef,
       secret: valueFrom?.secretKeyRef,
     })),
-  ].flatMap(referencesIn);
+  ].flatMap(getSourceReferences);
 }
 
-function namedBy(pod: Pod): Reference[] {
-  return [...mountedBy(pod).flatMap(ofVolume), ...containersOf(pod).flatMap(ofEnvironment)];
+function getPodReferences(pod: Pod): ConfigReference[] {
+  return [
+    ...getMountedVolumes(pod).flatMap(getVolumeReferences),
+    ...getAllContainers(pod).flatMap(getEnvReferences),
+  ];
 }
 
-function cacheName({ metadata }: Pod, { of, name }: Reference): string {
-  return `${of}/${metadata.namespace}/${name}`;
+function getInformerName({ metadata }: Pod, { kind, name }: ConfigReference): string {
+  return `${kind}/${metadata.namespace}/${name}`;
 }
 
-function cacheOf({ state }: KubeletTurn, pod: Pod, reference: Reference) {
-  return state.connection.informers[cacheName(pod, reference)];
+function getInformer({ state }: KubeletContext, pod: Pod, reference: ConfigReference) {
+  return state.connection.informers[getInformerName(pod, reference)];
 }
 
-export function watchConfigMaps(turn: KubeletTurn, pod: Pod): void {
+export function watchConfigMaps(ctx: KubeletContext, pod: Pod): void {
   const { namespace = '' } = pod.metadata;
-  for (const one of namedBy(pod)) {
-    const query = `fieldSelector=metadata.name%3D${encodeURIComponent(one.name ?? '')}`;
-    if (cacheOf(turn, pod, one) === undefined)
-      follow(turn, cacheName(pod, one), {
+  for (const item of getPodReferences(pod)) {
+    const query = `fieldSelector=metadata.name%3D${encodeURIComponent(item.name ?? '')}`;
+    if (getInformer(ctx, pod, item) === undefined)
+      startInformer(ctx, getInformerName(pod, item), {
         apiVersion: 'v1',
-        resource: `${one.of}s`,
+        resource: `${item.kind}s`,
         namespace,
         query,
       });
   }
 }
 
-/** Ends the watches that no pod needs any more. */
-export function releaseConfigMaps(turn: KubeletTurn): void {
-  const { connection, workers } = turn.state;
+/** Stops the watches that no pod needs. */
+export function releaseConfigMaps(ctx: KubeletContext): void {
+  const { connection, workers } = ctx.state;
   const isNeeded = (name: string) =>
     [...workers.values()].some(({ pod }) =>
-      namedBy(pod).some((one) => cacheName(pod, one) === name),
+      getPodReferences(pod).some((item) => getInformerName(pod, item) === name),
     );
   for (const name in connection.informers)
-    if (/^(configmap|secret)\//.test(name) && !isNeeded(name)) unfollow(turn, name);
+    if (/^(configmap|secret)\//.test(name) && !isNeeded(name)) stopInformer(ctx, name);
 }
 
-/** Why it cannot be had; '' = it can (kubelet_pods.go, makeEnvironmentVariables; pkg/volume/configmap, secret). */
-function errorOf(turn: KubeletTurn, pod: Pod, reference: Reference): string {
-  const { of, name, optional, key, items = [] } = reference;
-  const cache = cacheOf(turn, pod, reference);
-  if (!cache?.hasSynced) return `failed to sync ${of} cache: timed out waiting for the condition`;
+/**
+ * Returns why a reference cannot be resolved, or '' (kubelet_pods.go, makeEnvironmentVariables;
+ * pkg/volume/configmap, secret).
+ */
+function checkReference(ctx: KubeletContext, pod: Pod, reference: ConfigReference): string {
+  const { kind, name, optional, key, items = [] } = reference;
+  const cache = getInformer(ctx, pod, reference);
+  if (!cache?.hasSynced) return `failed to sync ${kind} cache: timed out waiting for the condition`;
   if (optional) return '';
   const id = `${pod.metadata.namespace}/${name}`;
   const found = cache.objects.get(id) as
     | { readonly data?: object; readonly binaryData?: object }
     | undefined;
-  if (found === undefined) return `${of} "${name}" not found`;
+  if (found === undefined) return `${kind} "${name}" not found`;
   if (key !== undefined && !Object.hasOwn({ ...found.data }, key))
-    return `couldn't find key ${key} in ${of === 'secret' ? 'Secret' : 'ConfigMap'} ${id}`;
-  const lost = items.find(
+    return `couldn't find key ${key} in ${kind === 'secret' ? 'Secret' : 'ConfigMap'} ${id}`;
+  const missingItem = items.find(
     (item) => !Object.hasOwn({ ...found.data, ...found.binaryData }, item.key),
   );
-  if (lost === undefined) return '';
-  return of === 'secret'
-    ? `references non-existent secret key: ${lost.key}`
-    : `configmap references non-existent config key: ${lost.key}`;
+  if (missingItem === undefined) return '';
+  return kind === 'secret'
+    ? `references non-existent secret key: ${missingItem.key}`
+    : `configmap references non-existent config key: ${missingItem.key}`;
 }
 
-/** Why a container's variables cannot be made; undefined = they can. */
-export function environmentError(
-  turn: KubeletTurn,
+/** Returns why a container's environment cannot be built, or undefined if it can. */
+export function checkEnvironment(
+  ctx: KubeletContext,
   pod: Pod,
   container: Container,
 ): string | undefined {
-  return ofEnvironment(container)
-    .map((one) => errorOf(turn, pod, one))
+  return getEnvReferences(container)
+    .map((item) => checkReference(ctx, pod, item))
     .find(Boolean);
 }
 
-/** Sets up a pod's volumes; returns when to try again, null = they are there. */
-export function mountVolumes(turn: KubeletTurn, pod: Pod): Micros | null {
-  const { now } = turn;
+/** Sets up a pod's volumes. Returns the time of the next attempt, or null if they are mounted. */
+export function mountVolumes(ctx: KubeletContext, pod: Pod): Micros | null {
+  const { now } = ctx;
   const key = `${pod.metadata.uid}:volumes`;
-  const before = turn.state.backoffs.get(key);
-  if (before !== undefined && now < before.at + before.wait) return before.at + before.wait;
-  const volumes = mountedBy(pod);
-  const caches = volumes.flatMap(ofVolume).map((one) => cacheOf(turn, pod, one));
-  if (caches.some((one) => one?.hasSynced === false && now < one.heardAt + SYNC)) return now + LOOK;
+  const backoff = ctx.state.backoffs.get(key);
+  if (backoff !== undefined && now < backoff.at + backoff.wait) return backoff.at + backoff.wait;
+  const volumes = getMountedVolumes(pod);
+  const caches = volumes.flatMap(getVolumeReferences).map((item) => getInformer(ctx, pod, item));
+  if (
+    caches.some(
+      (item) => item?.hasSynced === false && now < item.heardAt + WATCH_SYNC_TIMEOUT_MICROS,
+    )
+  )
+    return now + RECONCILE_PERIOD_MICROS;
   const retry = (wait: Micros, messages: readonly string[]) => {
-    for (const message of messages) say(turn, pod, 'Warning', 'FailedMount', message);
-    turn.state = { ...turn.state, backoffs: turn.state.backoffs.with(key, { wait, at: now }) };
-    releaseClaims(turn, pod.metadata.uid);
+    for (const message of messages) recordKubeletEvent(ctx, pod, 'Warning', 'FailedMount', message);
+    ctx.state = { ...ctx.state, backoffs: ctx.state.backoffs.with(key, { wait, at: now }) };
+    clearFetchedVolumes(ctx, pod.metadata.uid);
     return now + wait;
   };
-  const claimed = claimsOf(pod)
-    .filter((use) => volumes.some(({ name }) => name === use.volume))
-    .map((use) => ({ name: use.volume, ...volumeFor(turn, pod, use) }));
-  for (const one of claimed)
-    if ('asked' in one) return now + (now < one.asked + SYNC ? LOOK : SYNC);
-  const unbound = claimed.filter((one) => 'error' in one);
+  const claimed = getPodClaims(pod)
+    .filter((claimUse) => volumes.some(({ name }) => name === claimUse.volume))
+    .map((claimUse) => ({ name: claimUse.volume, ...resolveClaimVolume(ctx, pod, claimUse) }));
+  for (const item of claimed)
+    if ('asked' in item)
+      return (
+        now +
+        (now < item.asked + WATCH_SYNC_TIMEOUT_MICROS
+          ? RECONCILE_PERIOD_MICROS
+          : WATCH_SYNC_TIMEOUT_MICROS)
+      );
+  const unbound = claimed.filter((item) => 'error' in item);
   if (unbound.length > 0) {
     const names = unbound
       .map(({ name }) => name)
       .sort()
       .join(' ');
     const errors = [...new Set(unbound.map(({ error }) => error))].sort().join('; ');
-    const luck = drawFraction(turn.state.seed, key, Math.floor(now / SYNC));
-    return retry(Math.round(FAILED_SYNC * (1 + luck / 2)), [
+    const jitter = randomFraction(ctx.state.seed, key, Math.floor(now / WATCH_SYNC_TIMEOUT_MICROS));
+    return retry(Math.round(FAILED_SYNC_BACKOFF_MICROS * (1 + jitter / 2)), [
       `Unable to attach or mount volumes: unmounted volumes=[${names}], unattached volumes=[], failed to process volumes=[${names}]: ${errors}`,
     ]);
   }
-  const awaited = awaitDisks(
-    turn,
+  const attachDeadline = waitForAttachedDisks(
+    ctx,
     pod,
-    claimed.filter((one) => 'spec' in one),
+    claimed.filter((item) => 'spec' in item),
   );
-  if (awaited !== null) return awaited;
+  if (attachDeadline !== null) return attachDeadline;
   const failures = volumes.flatMap((volume) => {
-    const error = ofVolume(volume)
-      .map((one) => errorOf(turn, pod, one))
+    const error = getVolumeReferences(volume)
+      .map((item) => checkReference(ctx, pod, item))
       .find(Boolean);
     return error ? `MountVolume.SetUp failed for volume "${volume.name}" : ${error}` : [];
   });
-  failures.push(...claimed.flatMap((one) => ('spec' in one && affinityError(turn, one)) || []));
+  failures.push(
+    ...claimed.flatMap((item) => ('spec' in item && checkVolumeNodeAffinity(ctx, item)) || []),
+  );
   if (failures.length > 0)
     return retry(
-      before === undefined ? MOUNTS.first : Math.min(before.wait * 2, MOUNTS.most),
+      backoff === undefined ? MOUNT_BACKOFF.initial : Math.min(backoff.wait * 2, MOUNT_BACKOFF.max),
       failures,
     );
-  releaseClaims(turn, pod.metadata.uid);
+  clearFetchedVolumes(ctx, pod.metadata.uid);
   return null;
 }

@@ -1,33 +1,36 @@
-import { draw } from '../../../kernel/draw';
+import { randomUint32 } from '../../../kernel/draw';
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { Micros } from '../../../kernel/types';
-import { dotted, type Span } from '../../../kube/addresses';
+import { formatIpv4, type Ipv4Range } from '../../../kube/addresses';
 import type { Pod } from '../../../kube/types';
 import type {
   Cgroup,
   ContainerEnd,
-  Fault,
+  ContainerProgram,
+  HostState,
   KubeletSpec,
-  Machine,
-  Program,
+  PodFault,
   RuntimeContainer,
   RuntimePod,
 } from '../types';
-import { fullReference, knownImage, USUAL_BYTES } from './registry';
+import { DEFAULT_IMAGE_BYTES, findImageSpec, normalizeImageReference } from './registry';
 import { withFault } from './software';
 
 /**
- * containerd and the network of one machine. Containers go on by themselves: each knows when it will end, so whether
- * it runs depends on nothing but the time, and the kubelet may be away meanwhile.
+ * Models containerd and the pod network of one host. Each container stores when it will exit, so
+ * whether it is running depends only on the time, even while the kubelet is down.
  */
 
-export function newMachine({ images, pulled, joinsLater }: KubeletSpec): Machine {
-  const references = [...new Set(pulled.map(fullReference))];
+export function createHostState({ images, pulled, joinsLater }: KubeletSpec): HostState {
+  const references = [...new Set(pulled.map(normalizeImageReference))];
   return {
     boots: joinsLater ? 0 : 1,
     offSince: joinsLater ? 0 : null,
     images: SortedMap.of(
-      references.map((one) => [one, knownImage(images, one)?.bytes ?? USUAL_BYTES] as const),
+      references.map(
+        (reference) =>
+          [reference, findImageSpec(images, reference)?.bytes ?? DEFAULT_IMAGE_BYTES] as const,
+      ),
     ),
     pods: SortedMap.of(),
     lastAddress: 1,
@@ -39,29 +42,33 @@ export function isRunning({ end }: RuntimeContainer, now: Micros): boolean {
   return end === null || end.at > now;
 }
 
-/** The newest container of a name; null = there was none. */
-export function newestOf(pod: RuntimePod | null, name: string): RuntimeContainer | null {
-  return pod?.containers.findLast((one) => one.name === name) ?? null;
+/** Returns the latest container with this name, or null if there has been none. */
+export function findLatestContainer(pod: RuntimePod | null, name: string): RuntimeContainer | null {
+  return pod?.containers.findLast((candidate) => candidate.name === name) ?? null;
 }
 
-/** Makes what a pod's containers share, with an address of the machine's range; null = none is free. */
+/**
+ * Creates a pod's sandbox with an address from the host's range. Returns null if no address is
+ * free.
+ */
 export function withSandbox(
-  machine: Machine,
+  machine: HostState,
   pod: Pod,
-  { first, size }: Span,
+  { first, size }: Ipv4Range,
   now: Micros,
-): Machine | null {
+): HostState | null {
   const { uid, name, namespace = '' } = pod.metadata;
   const used = new Set(
     [...machine.pods.values()].map(({ sandbox }) => sandbox?.isReady && sandbox.address),
   );
   let last = machine.lastAddress;
-  // From behind the one that was given out last, as the plugin host-local does; .1 is the machine itself.
+  // Search after the last assigned address, as the host-local plugin does. The address .1 belongs
+  // to the host.
   for (let tries = 0; tries < size - 3; tries += 1) {
     last = last >= size - 2 ? 2 : last + 1;
-    const sandbox = { address: dotted(first + last), since: now, isReady: true };
+    const sandbox = { address: formatIpv4(first + last), since: now, isReady: true };
     if (used.has(sandbox.address)) continue;
-    const made: RuntimePod = {
+    const runtimePod: RuntimePod = {
       uid,
       name,
       namespace,
@@ -69,83 +76,100 @@ export function withSandbox(
       ...machine.pods.get(uid),
       sandbox,
     };
-    return { ...machine, pods: machine.pods.with(uid, made), lastAddress: last };
+    return { ...machine, pods: machine.pods.with(uid, runtimePod), lastAddress: last };
   }
   return null;
 }
 
-/** Takes a pod's shared parts away; what its containers have left stays until the pod is forgotten. */
-export function withoutSandbox(machine: Machine, uid: string): Machine {
+/** Tears down a pod's sandbox. Its exited containers stay until the pod is removed. */
+export function withoutSandbox(machine: HostState, uid: string): HostState {
   const pod = machine.pods.get(uid);
   if (pod === undefined || pod.sandbox === null) return machine;
   const sandbox = { ...pod.sandbox, isReady: false };
   return { ...machine, pods: machine.pods.with(uid, { ...pod, sandbox }) };
 }
 
-interface Started {
+interface ContainerStart {
   readonly name: string;
   readonly image: string;
-  readonly program: Program;
+  readonly program: ContainerProgram;
   readonly cgroup: Cgroup;
   readonly restarts: number;
   readonly now: Micros;
-  /** Ids are drawn from it. */
+  /** Name of the random stream for container IDs. */
   readonly stream: string;
 }
 
-export function withContainer(machine: Machine, uid: string, started: Started): Machine {
+export function withContainer(machine: HostState, uid: string, start: ContainerStart): HostState {
   const pod = machine.pods.get(uid);
   if (pod === undefined) return machine;
-  const { name, image, program, cgroup, restarts, now, stream } = started;
+  const { name, image, program, cgroup, restarts, now, stream } = start;
   const container: RuntimeContainer = {
-    id: digits(stream, machine.made),
+    id: generateContainerId(stream, machine.made),
     name,
     image,
     restarts,
     startedAt: now,
     program,
     cgroup,
-    end: ownEnd(program, cgroup, now),
+    end: computeNaturalEnd(program, cgroup, now),
   };
-  // Of those that have ended the newest stays (--maximum-dead-containers-per-container).
-  const last = newestOf(pod, name);
-  const kept = pod.containers.filter((one) => one.name !== name || one === last);
+  // Only the latest exited container is kept (--maximum-dead-containers-per-container).
+  const last = findLatestContainer(pod, name);
+  const retained = pod.containers.filter(
+    (candidate) => candidate.name !== name || candidate === last,
+  );
   const next = {
     ...pod,
     containers: [
-      ...kept,
-      pod.fault === undefined ? container : afflicted(container, pod.fault, now),
+      ...retained,
+      pod.fault === undefined ? container : withContainerFault(container, pod.fault, now),
     ],
   };
   return { ...machine, pods: machine.pods.with(uid, next), made: machine.made + 1 };
 }
 
-/** A program ends by itself, unless the kernel has killed it before for more memory than its limit. */
-function ownEnd({ ends, uses }: Program, cgroup: Cgroup, now: Micros): ContainerEnd | null {
-  const own = ends === null ? null : endOf(now + ends.after, ends.exitCode);
-  const left = cgroup.bytes - uses.bytes;
-  if (cgroup.bytes === 0 || (left >= 0 && uses.grows === 0)) return own;
-  const at = now + (left < 0 ? 0 : Math.ceil((left / uses.grows) * 1_000_000));
-  return own !== null && own.at < at ? own : { at, exitCode: KILLED, reason: 'OOMKilled' };
+/**
+ * Returns when a program exits on its own, or is OOM-killed for exceeding its memory limit if that
+ * comes first.
+ */
+function computeNaturalEnd(
+  { ends, uses }: ContainerProgram,
+  cgroup: Cgroup,
+  now: Micros,
+): ContainerEnd | null {
+  const exit = ends === null ? null : createContainerEnd(now + ends.after, ends.exitCode);
+  const freeBytes = cgroup.bytes - uses.bytes;
+  if (cgroup.bytes === 0 || (freeBytes >= 0 && uses.grows === 0)) return exit;
+  const at = now + (freeBytes < 0 ? 0 : Math.ceil((freeBytes / uses.grows) * 1_000_000));
+  return exit !== null && exit.at < at
+    ? exit
+    : { at, exitCode: SIGKILL_EXIT_CODE, reason: 'OOMKilled' };
 }
 
-/** One fault takes the place of another. A new start cures a hang, and nothing else. */
-export function afflicting(pod: RuntimePod, fault: Fault, now: Micros): RuntimePod {
-  // Only a new start can be slow.
-  const { fault: _before, ...rest } = fault === 'startSlowly' ? killing(pod, now, null) : pod;
-  const containers = rest.containers.map((one) =>
-    isRunning(one, now) ? afflicted(one, fault, now) : one,
+/** A new fault replaces the previous one. A restart clears a hang but no other fault. */
+export function withPodFault(pod: RuntimePod, fault: PodFault, now: Micros): RuntimePod {
+  // A slow start needs a restart, so the containers are killed.
+  const { fault: _before, ...rest } =
+    fault === 'startSlowly' ? killContainers(pod, now, null) : pod;
+  const containers = rest.containers.map((candidate) =>
+    isRunning(candidate, now) ? withContainerFault(candidate, fault, now) : candidate,
   );
   return { ...rest, containers, ...(fault !== 'hang' && fault !== 'recover' && { fault }) };
 }
 
-function afflicted(container: RuntimeContainer, fault: Fault, now: Micros): RuntimeContainer {
+function withContainerFault(
+  container: RuntimeContainer,
+  fault: PodFault,
+  now: Micros,
+): RuntimeContainer {
   const { healthy = container.program, ...rest } = container;
   const { cgroup, startedAt } = container;
-  // Whoever has been asked to end does so as planned.
-  if (container.end?.at !== ownEnd(container.program, cgroup, startedAt)?.at) return container;
+  // A container that is already being stopped exits as planned.
+  if (container.end?.at !== computeNaturalEnd(container.program, cgroup, startedAt)?.at)
+    return container;
   const program = withFault(healthy, fault, now - startedAt);
-  const end = ownEnd(program, cgroup, startedAt);
+  const end = computeNaturalEnd(program, cgroup, startedAt);
   return {
     ...rest,
     program,
@@ -154,68 +178,80 @@ function afflicted(container: RuntimeContainer, fault: Fault, now: Micros): Runt
   };
 }
 
-function digits(stream: string, n: number): string {
+function generateContainerId(stream: string, n: number): string {
   return Array.from({ length: 8 }, (_, i) =>
-    draw(0, `${stream}/${i}`, n).toString(16).padStart(8, '0'),
+    randomUint32(0, `${stream}/${i}`, n).toString(16).padStart(8, '0'),
   ).join('');
 }
 
-function endOf(at: Micros, exitCode: number): ContainerEnd {
+function createContainerEnd(at: Micros, exitCode: number): ContainerEnd {
   return { at, exitCode, reason: exitCode === 0 ? 'Completed' : 'Error' };
 }
 
-/** 128 and the number of SIGKILL. */
-const KILLED = 137;
-/** Nobody gets less (kuberuntime_manager.go, minimumGracePeriodInSeconds). */
-const LEAST_GRACE = 2_000_000;
+/** 128 plus the number of SIGKILL. */
+const SIGKILL_EXIT_CODE = 137;
+/** minimumGracePeriodInSeconds in kuberuntime_manager.go. */
+const MIN_GRACE_MICROS = 2_000_000;
 
-/** Ends a container: its hook, then SIGTERM, and SIGKILL when the grace is over. Whoever would end before does so. */
-export function stopping(
+/**
+ * Stops a container: preStop hook, then SIGTERM, then SIGKILL when the grace period ends. A
+ * container that would exit earlier still does.
+ */
+export function stopContainer(
   pod: RuntimePod,
-  given: {
+  options: {
     readonly now: Micros;
     readonly grace: Micros;
-    /** How long the hook takes. */
+    /** Duration of the preStop hook. */
     readonly hook: Micros;
     readonly name: string;
   },
 ): RuntimePod {
-  const { now, grace, name } = given;
-  const hook = Math.min(given.hook, grace);
-  const left = Math.max(grace - hook, LEAST_GRACE);
-  const stop = (one: RuntimeContainer): RuntimeContainer => {
-    if (one.name !== name || !isRunning(one, now)) return one;
-    const { stops } = one.program;
-    const hears = stops !== null && stops <= left;
-    const end = hears ? endOf(now + hook + stops, 0) : endOf(now + hook + left, KILLED);
-    return one.end !== null && one.end.at <= end.at ? one : { ...one, end };
+  const { now, grace, name } = options;
+  const hook = Math.min(options.hook, grace);
+  const remainingGrace = Math.max(grace - hook, MIN_GRACE_MICROS);
+  const stop = (candidate: RuntimeContainer): RuntimeContainer => {
+    if (candidate.name !== name || !isRunning(candidate, now)) return candidate;
+    const { stops } = candidate.program;
+    const exitsInTime = stops !== null && stops <= remainingGrace;
+    const end = exitsInTime
+      ? createContainerEnd(now + hook + stops, 0)
+      : createContainerEnd(now + hook + remainingGrace, SIGKILL_EXIT_CODE);
+    return candidate.end !== null && candidate.end.at <= end.at ? candidate : { ...candidate, end };
   };
   return { ...pod, containers: pod.containers.map(stop) };
 }
 
-/** SIGKILL, now. */
-export function killing(
+/** Sends SIGKILL immediately. */
+export function killContainers(
   pod: RuntimePod,
   now: Micros,
-  only: string | null,
+  containerName: string | null,
   reason = 'Error',
 ): RuntimePod {
-  const end = { at: now, exitCode: KILLED, reason };
-  const containers = pod.containers.map((one) =>
-    isRunning(one, now) && (only === null || one.name === only) ? { ...one, end } : one,
+  const end = { at: now, exitCode: SIGKILL_EXIT_CODE, reason };
+  const containers = pod.containers.map((candidate) =>
+    isRunning(candidate, now) && (containerName === null || candidate.name === containerName)
+      ? { ...candidate, end }
+      : candidate,
   );
   return { ...pod, containers };
 }
 
-/** Switches a machine on that had lost its power: of what ran then containerd knows only that it is gone. */
-export function booted(machine: Machine, now: Micros): Machine {
-  const off = machine.offSince ?? now;
+/**
+ * Boots a host after a power loss. containerd knows only that the containers that were running are
+ * gone.
+ */
+export function bootHost(machine: HostState, now: Micros): HostState {
+  const poweredOffAt = machine.offSince ?? now;
   const end: ContainerEnd = { at: now, exitCode: 255, reason: 'Unknown' };
-  const lose = (pod: RuntimePod): RuntimePod => ({
+  const markLost = (pod: RuntimePod): RuntimePod => ({
     ...pod,
     sandbox: pod.sandbox === null ? null : { ...pod.sandbox, isReady: false },
-    containers: pod.containers.map((one) => (isRunning(one, off) ? { ...one, end } : one)),
+    containers: pod.containers.map((candidate) =>
+      isRunning(candidate, poweredOffAt) ? { ...candidate, end } : candidate,
+    ),
   });
-  const pods = SortedMap.of([...machine.pods].map(([uid, pod]) => [uid, lose(pod)] as const));
+  const pods = SortedMap.of([...machine.pods].map(([uid, pod]) => [uid, markLost(pod)] as const));
   return { ...machine, boots: machine.boots + 1, offSince: null, pods };
 }

@@ -1,13 +1,18 @@
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { Component } from '../../../kernel/types';
-import { closeConnection, reconnected } from '../../../kube/client/apiClient';
-import { type Change, cachedOne, follow, listen } from '../../../kube/client/informer';
-import { hearRecorder, recorder } from '../../../kube/client/recorder';
-import { note, processOf } from '../../../kube/daemon';
-import { unitsOf } from '../../../kube/quantity';
-import { timestamp } from '../../../kube/time';
+import { closeConnection, resetConnection } from '../../../kube/client/apiClient';
+import {
+  getCached,
+  handleClientEvent,
+  type InformerChange,
+  startInformer,
+} from '../../../kube/client/informer';
+import { createRecorder, handleRecorderResult } from '../../../kube/client/recorder';
+import { addNote, createProcess } from '../../../kube/daemon';
+import { toWholeUnits } from '../../../kube/quantity';
+import { formatTimestamp } from '../../../kube/time';
 import type { Node, Pod } from '../../../kube/types';
-import { type Powered, PROVIDER } from '../../cloud/types';
+import { type PowerChanged, PROVIDER_ID } from '../../cloud/types';
 import type {
   AfflictBody,
   FillBody,
@@ -17,80 +22,98 @@ import type {
   PodWorker,
   StaticPod,
 } from '../types';
-import { hearFetched, registerDriver, unmountDisks } from './claimedVolumes';
+import { handleVolumeResponse, registerCsiDriver, unmountDisks } from './claimedVolumes';
 import { watchConfigMaps } from './configMaps';
-import { afflicting, booted, killing } from './containerd';
-import type { KubeletTurn } from './kubeletTurn';
-import { changeWorker, runtimeOf, say, setMachine, setRuntime, workerOf } from './kubeletTurn';
-import { hearMirror, isMirror, tendMirror } from './mirrorPod';
-import { refusalOf } from './nodeAdmission';
-import { hearNode, NEW_NODE, startNode, tendNode, tickNode } from './nodeStatus';
-import { gatesOf } from './podStatus';
-import { answerCall, beginAsking, hearAsking } from './podTalk';
+import { bootHost, killContainers, withPodFault } from './containerd';
+import type { KubeletContext } from './kubeletTurn';
 import {
-  closePod,
-  expectChange,
-  isEnding,
-  newWorker,
-  stateOf,
+  getPodWorker,
+  getRuntimePod,
+  recordKubeletEvent,
+  setHostState,
+  setRuntimePod,
+  updatePodWorker,
+} from './kubeletTurn';
+import { handleMirrorResponse, isMirrorPod, syncMirrorPod } from './mirrorPod';
+import { checkPodAdmission } from './nodeAdmission';
+import {
+  handleNodeResponse,
+  handleNodeTimer,
+  INITIAL_NODE_STATUS_STATE,
+  scheduleNodeStatusUpdate,
+  startNode,
+} from './nodeStatus';
+import { evaluateReadinessGates } from './podStatus';
+import { handleApiServerCall, handlePodTraffic, startPeerRequests } from './podTalk';
+import {
+  createPodWorker,
+  getWorkerState,
+  handlePodTimer,
+  markPodTerminated,
+  scheduleRelist,
+  shouldTerminate,
   syncPod,
-  tickPod,
 } from './podWorker';
 import {
-  available,
-  NO_PRESSURE,
-  oomVictim,
-  refusalUnder,
-  synchronize,
-  tendPressure,
+  checkPressureAdmission,
+  findOomVictim,
+  getAvailableBytes,
+  INITIAL_EVICTION_STATE,
+  schedulePressureChecks,
+  synchronizeEvictions,
 } from './pressure';
-import { askProbe, tendProbes } from './prober';
-import { hearStatus, reconcileStatus, resendStatuses, setStatus } from './statusManager';
-import { answerScrape, watchLoadOn, watchLoads, withLoad } from './usage';
+import { runProbe, updateProbes } from './prober';
+import {
+  handleStatusResponse,
+  reconcileStatus,
+  resendStatuses,
+  setPodStatus,
+} from './statusManager';
+import { handleScrape, watchAnnotatedLoad, watchLoads, withLoad } from './usage';
 
 /**
- * A kubelet: it watches for pods that are bound to its node, and runs them. Its memory ends with it; its machine goes
- * on, unless it was the machine that has died.
+ * The kubelet: watches the pods bound to its node and runs them. Its memory is lost when it stops,
+ * but its host keeps running unless the host itself lost power.
  */
 export const kubeletProcess: Component<KubeletState> = {
   react: (state, event) =>
     event.body.type === 'PodCall'
-      ? [state, answerCall(state, event)]
-      : living.react(withOutside(state, event.body), event),
+      ? [state, handleApiServerCall(state, event)]
+      : baseProcess.react(applyExternalChange(state, event.body), event),
 };
 
-/** On a cloud's machine: whoever switches it on or off, the provider sees it. */
-export function rented(kubelet: Component<KubeletState>): Component<KubeletState> {
+/** Wraps a kubelet on a cloud host, so that the provider learns of every power change. */
+export function withCloudPowerReports(kubelet: Component<KubeletState>): Component<KubeletState> {
   return {
     react(state, event) {
       const [next, effects] = kubelet.react(state, event);
       const isOn = event.body.type === 'START';
       if (!isOn && (event.body as { readonly signal?: string }).signal !== 'KILL')
         return [next, effects];
-      const body: Powered = { type: 'POWER', machine: state.spec.name, isOn };
-      // Containers that have outlived their kubelet do not outlive their machine.
+      const body: PowerChanged = { type: 'POWER', machine: state.spec.name, isOn };
+      // Containers survive their kubelet but not their host.
       const machine = { ...next.machine, offSince: next.machine.offSince ?? event.at };
       return [
         isOn ? next : { ...next, machine },
-        [...effects, { kind: 'call', to: PROVIDER, body }],
+        [...effects, { kind: 'call', to: PROVIDER_ID, body }],
       ];
     },
   };
 }
 
-/** Files and loads change whether or not the process runs. */
-function withOutside(state: KubeletState, body: { readonly type: string }): KubeletState {
+/** Static pod files and loads change whether or not the process is running. */
+function applyExternalChange(state: KubeletState, body: { readonly type: string }): KubeletState {
   if (body.type === 'LOAD') return withLoad(state, body as Load);
   return body.type === 'StaticPod' ? { ...state, staticPod: body as StaticPod } : state;
 }
 
-const living = processOf<KubeletState>({
-  fresh: (state) => ({
+const baseProcess = createProcess<KubeletState>({
+  resetState: (state) => ({
     ...state,
-    connection: reconnected(state.connection),
-    recorder: recorder(state.recorder.source),
-    node: NEW_NODE,
-    pressure: NO_PRESSURE,
+    connection: resetConnection(state.connection),
+    recorder: createRecorder(state.recorder.source),
+    node: INITIAL_NODE_STATUS_STATE,
+    pressure: INITIAL_EVICTION_STATE,
     workers: SortedMap.of(),
     fetched: {},
     backoffs: SortedMap.of(),
@@ -98,218 +121,236 @@ const living = processOf<KubeletState>({
     sending: '',
     pullsUntil: 0,
   }),
-  start: (turn) => {
-    const { machine, spec } = turn.state;
-    if (machine.offSince !== null) setMachine(turn, booted(machine, turn.now));
-    turn.state = { ...turn.state, startedAt: turn.now };
+  start: (ctx) => {
+    const { machine, spec } = ctx.state;
+    if (machine.offSince !== null) setHostState(ctx, bootHost(machine, ctx.now));
+    ctx.state = { ...ctx.state, startedAt: ctx.now };
     const query = `fieldSelector=metadata.name%3D${spec.name}`;
-    follow(turn, 'nodes', { apiVersion: 'v1', resource: 'nodes', query });
-    startNode(turn);
-    watchLoads(turn);
-    for (const uid of machine.pods.keys()) beginAsking(turn, uid);
+    startInformer(ctx, 'nodes', { apiVersion: 'v1', resource: 'nodes', query });
+    startNode(ctx);
+    watchLoads(ctx);
+    for (const uid of machine.pods.keys()) startPeerRequests(ctx, uid);
   },
-  hear,
-  close: (turn) => {
-    const { signal } = turn.event.body as { readonly signal?: string };
-    // Asked to end, the process closes its connections. A machine without power says nothing to anybody.
-    if (signal === 'TERM') closeConnection(turn);
-    else setMachine(turn, { ...turn.state.machine, offSince: turn.now });
+  handleEvent,
+  close: (ctx) => {
+    const { signal } = ctx.event.body as { readonly signal?: string };
+    // On SIGTERM the process closes its connections. A host that loses power sends nothing.
+    if (signal === 'TERM') closeConnection(ctx);
+    else setHostState(ctx, { ...ctx.state.machine, offSince: ctx.now });
   },
 });
 
-function hear(turn: KubeletTurn): void {
-  const { body } = turn.event;
-  if (body.type === 'POD') tickPod(turn, (body as unknown as { uid: string }).uid);
+function handleEvent(ctx: KubeletContext): void {
+  const { body } = ctx.event;
+  if (body.type === 'POD') handlePodTimer(ctx, (body as unknown as { uid: string }).uid);
   else if (body.type === 'PROBE') {
-    if (askProbe(turn, body)) syncPod(turn, (body as unknown as { uid: string }).uid);
-  } else if (body.type === 'STATUSES') resendStatuses(turn);
-  else if (body.type === 'LOAD') watchLoads(turn);
-  else if (body.type === 'Scrape') answerScrape(turn);
-  else if (body.type === 'StaticPod' || body.type === 'MIRROR') tendMirror(turn);
-  else if (body.type === 'KILL_CONTAINER') kill(turn, body as KillContainerBody);
-  else if (body.type === 'POD_DEADLINE') syncPod(turn, (body as unknown as { uid: string }).uid);
-  else if (body.type === 'AFFLICT') afflict(turn, body as AfflictBody);
-  else if (body.type === 'FILL') fill(turn, body as FillBody);
-  else if (body.type === 'PRESSURE') evict(turn);
-  else if (body.type === 'OUT_OF_MEMORY') runOut(turn);
-  else if (!tickNode(turn, body.type) && !hearAsking(turn)) hearApi(turn);
+    if (runProbe(ctx, body)) syncPod(ctx, (body as unknown as { uid: string }).uid);
+  } else if (body.type === 'STATUSES') resendStatuses(ctx);
+  else if (body.type === 'LOAD') watchLoads(ctx);
+  else if (body.type === 'Scrape') handleScrape(ctx);
+  else if (body.type === 'StaticPod' || body.type === 'MIRROR') syncMirrorPod(ctx);
+  else if (body.type === 'KILL_CONTAINER') handleKillContainer(ctx, body as KillContainerBody);
+  else if (body.type === 'POD_DEADLINE') syncPod(ctx, (body as unknown as { uid: string }).uid);
+  else if (body.type === 'AFFLICT') injectPodFault(ctx, body as AfflictBody);
+  else if (body.type === 'FILL') fillHostResource(ctx, body as FillBody);
+  else if (body.type === 'PRESSURE') runEvictionManager(ctx);
+  else if (body.type === 'OUT_OF_MEMORY') handleOutOfMemory(ctx);
+  else if (!handleNodeTimer(ctx, body.type) && !handlePodTraffic(ctx)) handleApiMessage(ctx);
 }
 
-function hearApi(turn: KubeletTurn): void {
-  const hadPods = hasSynced(turn, 'pods');
-  const news = listen(turn);
-  if (news === null) return;
-  for (const answer of news.answers)
+function handleApiMessage(ctx: KubeletContext): void {
+  const hadPods = hasSynced(ctx, 'pods');
+  const received = handleClientEvent(ctx);
+  if (received === null) return;
+  for (const response of received.results)
     if (
-      !hearStatus(turn, answer) &&
-      !hearNode(turn, answer) &&
-      !hearFetched(turn, answer) &&
-      !hearMirror(turn, answer)
+      !handleStatusResponse(ctx, response) &&
+      !handleNodeResponse(ctx, response) &&
+      !handleVolumeResponse(ctx, response) &&
+      !handleMirrorResponse(ctx, response)
     )
-      hearRecorder(turn, answer);
-  const pods = news.changes.filter(({ informer }) => informer === 'pods') as Change<Pod>[];
-  if (news.changes.some(({ informer }) => informer === 'nodes')) tendNode(turn);
-  for (const change of pods.sort(byAge)) hearPod(turn, change);
-  if (turn.state.storage) tendDisks(turn, news.changes);
-  if (!hadPods || news.changes.length > 0) tendMirror(turn);
-  if (!hadPods && hasSynced(turn, 'pods')) {
-    removeOrphans(turn);
-    tendPressure(turn);
+      handleRecorderResult(ctx, response);
+  const pods = received.changes.filter(
+    ({ informer }) => informer === 'pods',
+  ) as InformerChange<Pod>[];
+  if (received.changes.some(({ informer }) => informer === 'nodes')) scheduleNodeStatusUpdate(ctx);
+  for (const change of pods.sort(compareByCreationTime)) onPodChange(ctx, change);
+  if (ctx.state.storage) reconcileDisks(ctx, received.changes);
+  if (!hadPods || received.changes.length > 0) syncMirrorPod(ctx);
+  if (!hadPods && hasSynced(ctx, 'pods')) {
+    removeOrphans(ctx);
+    schedulePressureChecks(ctx);
   }
-  // A kubelet takes no pods before it has asked for its node.
-  if (hasSynced(turn, 'nodes') && turn.state.connection.informers.pods === undefined) {
-    const query = `fieldSelector=spec.nodeName%3D${turn.state.spec.name}`;
-    follow(turn, 'pods', { apiVersion: 'v1', resource: 'pods', query });
+  // A kubelet accepts no pods until it has fetched its Node.
+  if (hasSynced(ctx, 'nodes') && ctx.state.connection.informers.pods === undefined) {
+    const query = `fieldSelector=spec.nodeName%3D${ctx.state.spec.name}`;
+    startInformer(ctx, 'pods', { apiVersion: 'v1', resource: 'pods', query });
   }
 }
 
-function tendDisks(turn: KubeletTurn, changes: readonly Change[]): void {
-  for (const change of changes) registerDriver(turn, change);
-  if (!hasSynced(turn, 'pods')) return;
-  const isNews = changes.some(({ informer }) => informer !== 'pods');
-  for (const [uid, { awaitedUntil }] of Object.entries(turn.state.disks ?? {}))
-    if (!turn.state.workers.has(uid)) unmountDisks(turn, uid);
-    else if (isNews && awaitedUntil !== null) syncPod(turn, uid);
+function reconcileDisks(ctx: KubeletContext, changes: readonly InformerChange[]): void {
+  for (const change of changes) registerCsiDriver(ctx, change);
+  if (!hasSynced(ctx, 'pods')) return;
+  const hasOtherChanges = changes.some(({ informer }) => informer !== 'pods');
+  for (const [uid, { awaitedUntil }] of Object.entries(ctx.state.disks ?? {}))
+    if (!ctx.state.workers.has(uid)) unmountDisks(ctx, uid);
+    else if (hasOtherChanges && awaitedUntil !== null) syncPod(ctx, uid);
 }
 
-function hasSynced({ state }: KubeletTurn, informer: string): boolean {
+function hasSynced({ state }: KubeletContext, informer: string): boolean {
   return state.connection.informers[informer]?.hasSynced === true;
 }
 
-/** After a start the pods that were here first have the older right. */
-function byAge({ object: a }: Change<Pod>, { object: b }: Change<Pod>): number {
+/** After a restart, older pods are admitted first. */
+function compareByCreationTime(
+  { object: a }: InformerChange<Pod>,
+  { object: b }: InformerChange<Pod>,
+): number {
   const [x, y] = [a.metadata.creationTimestamp, b.metadata.creationTimestamp];
   return x < y ? -1 : x > y ? 1 : 0;
 }
 
-function hearPod(turn: KubeletTurn, { type, object, before }: Change<Pod>): void {
+function onPodChange(ctx: KubeletContext, { type, object, before }: InformerChange<Pod>): void {
   const { uid } = object.metadata;
-  if (before !== null && !isMirror(before) && (type === 'deleted' || before.metadata.uid !== uid))
-    forgetPod(turn, before.metadata.uid);
-  if (type === 'deleted' || isMirror(object)) return;
-  watchLoadOn(turn, object);
-  const worker = workerOf(turn, uid);
+  if (
+    before !== null &&
+    !isMirrorPod(before) &&
+    (type === 'deleted' || before.metadata.uid !== uid)
+  )
+    markPodRemoved(ctx, before.metadata.uid);
+  if (type === 'deleted' || isMirrorPod(object)) return;
+  watchAnnotatedLoad(ctx, object);
+  const worker = getPodWorker(ctx, uid);
   if (worker === null) {
-    takePod(turn, object);
+    admitPod(ctx, object);
     return;
   }
-  changeWorker(turn, uid, { pod: object });
-  if (isNews(worker.pod, object)) syncPod(turn, uid);
-  reconcileStatus(turn, worker.pod, object);
+  updatePodWorker(ctx, uid, { pod: object });
+  if (needsSync(worker.pod, object)) syncPod(ctx, uid);
+  reconcileStatus(ctx, worker.pod, object);
 }
 
-/** A status is the kubelet's own word: it learns nothing from it but what others say of its readiness gates. */
-function isNews(before: Pod, pod: Pod): boolean {
+/**
+ * The kubelet writes the status itself, so the only status change that needs a sync is to the
+ * readiness gates.
+ */
+function needsSync(before: Pod, pod: Pod): boolean {
   return (
     before.metadata.generation !== pod.metadata.generation ||
     before.metadata.deletionTimestamp !== pod.metadata.deletionTimestamp ||
-    gatesOf(before).message !== gatesOf(pod).message
+    evaluateReadinessGates(before).message !== evaluateReadinessGates(pod).message
   );
 }
 
-function forgetPod(turn: KubeletTurn, uid: string): void {
-  changeWorker(turn, uid, { isGone: true });
-  syncPod(turn, uid);
+function markPodRemoved(ctx: KubeletContext, uid: string): void {
+  updatePodWorker(ctx, uid, { isGone: true });
+  syncPod(ctx, uid);
 }
 
-function takePod(turn: KubeletTurn, pod: Pod): void {
+function admitPod(ctx: KubeletContext, pod: Pod): void {
   const { metadata, status } = pod;
   const { uid } = metadata;
-  const others = [...turn.state.workers.values()].filter(isActive).map((one) => one.pod);
-  const worker = newWorker(pod, turn.now);
-  turn.state = { ...turn.state, workers: turn.state.workers.with(uid, worker) };
+  const others = [...ctx.state.workers.values()].filter(isWorkerActive).map((other) => other.pod);
+  const worker = createPodWorker(pod, ctx.now);
+  ctx.state = { ...ctx.state, workers: ctx.state.workers.with(uid, worker) };
   if (status?.phase === 'Failed' || status?.phase === 'Succeeded') {
-    closePod(turn, uid);
+    markPodTerminated(ctx, uid);
     return;
   }
-  const refusal =
+  const rejection =
     metadata.deletionTimestamp === undefined
-      ? (refusalUnder(turn.state.pressure, pod) ??
-        refusalOf(pod, others, nodeOf(turn), turn.state.release))
+      ? (checkPressureAdmission(ctx.state.pressure, pod) ??
+        checkPodAdmission(pod, others, getNodeForAdmission(ctx), ctx.state.release))
       : null;
-  if (refusal === null) {
-    watchConfigMaps(turn, pod);
-    syncPod(turn, uid);
+  if (rejection === null) {
+    watchConfigMaps(ctx, pod);
+    syncPod(ctx, uid);
     return;
   }
-  const { reason, message } = refusal;
-  say(turn, pod, 'Warning', reason, message);
-  closePod(turn, uid);
-  const startTime = timestamp(turn.state.epoch, turn.now);
-  const said = { reason, message: `Pod was rejected: ${message}`, startTime };
-  setStatus(turn, uid, { ...status, phase: 'Failed', ...said });
+  const { reason, message } = rejection;
+  recordKubeletEvent(ctx, pod, 'Warning', reason, message);
+  markPodTerminated(ctx, uid);
+  const startTime = formatTimestamp(ctx.state.epoch, ctx.now);
+  const rejectionStatus = { reason, message: `Pod was rejected: ${message}`, startTime };
+  setPodStatus(ctx, uid, { ...status, phase: 'Failed', ...rejectionStatus });
 }
 
-function isActive(worker: PodWorker): boolean {
-  return stateOf(worker) !== 'terminated';
+function isWorkerActive(worker: PodWorker): boolean {
+  return getWorkerState(worker) !== 'terminated';
 }
 
-/** As it stands in the API, or as the kubelet would register it. */
-function nodeOf({ state }: KubeletTurn): Node {
+/** Returns the cached Node, or else the Node that the kubelet would register. */
+function getNodeForAdmission({ state }: KubeletContext): Node {
   const { name, labels, capacity } = state.spec;
-  const own = { metadata: { name, labels }, spec: {}, status: { allocatable: capacity } };
-  return cachedOne<Node>(state, 'nodes', name) ?? (own as Node); // as much as admission reads
+  const fallback = { metadata: { name, labels }, spec: {}, status: { allocatable: capacity } };
+  return getCached<Node>(state, 'nodes', name) ?? (fallback as Node); // has all fields that admission reads
 }
 
-/** Containers of pods that went while the kubelet was away. */
-function removeOrphans(turn: KubeletTurn): void {
-  const { machine, workers } = turn.state;
+/** Removes the containers of pods that were deleted while the kubelet was down. */
+function removeOrphans(ctx: KubeletContext): void {
+  const { machine, workers } = ctx.state;
   for (const { uid, namespace, name } of machine.pods.values()) {
     if (workers.has(uid)) continue;
-    note(turn, 'orphan', { pod: `${namespace}/${name}` });
-    const { machine: now } = turn.state;
-    setMachine(turn, { ...now, pods: now.pods.without(uid) });
+    addNote(ctx, 'orphan', { pod: `${namespace}/${name}` });
+    const { machine: current } = ctx.state;
+    setHostState(ctx, { ...current, pods: current.pods.without(uid) });
   }
 }
 
-/** Somebody on the machine kills a container's process. */
-function kill(turn: KubeletTurn, { pod, container }: KillContainerBody): void {
-  for (const runtime of turn.state.machine.pods.values()) {
+/** Simulates a container's process being killed on the host. */
+function handleKillContainer(ctx: KubeletContext, { pod, container }: KillContainerBody): void {
+  for (const runtime of ctx.state.machine.pods.values()) {
     if (`${runtime.namespace}/${runtime.name}` !== pod) continue;
-    setRuntime(turn, killing(runtime, turn.now, container ?? null));
-    expectChange(turn, runtime.uid);
+    setRuntimePod(ctx, killContainers(runtime, ctx.now, container ?? null));
+    scheduleRelist(ctx, runtime.uid);
   }
 }
 
-function afflict(turn: KubeletTurn, { pod, namespace, to }: AfflictBody): void {
+function injectPodFault(ctx: KubeletContext, { pod, namespace, to }: AfflictBody): void {
   const [key = '', value] = pod.split('=');
-  for (const worker of turn.state.workers.values()) {
-    const { uid, name, labels, namespace: own } = worker.pod.metadata;
-    const isMeant = value === undefined ? name === pod : labels?.[key] === value;
-    if (!isMeant || own !== namespace || isEnding(worker)) continue;
-    const runtime = runtimeOf(turn, uid) ?? { uid, name, namespace, sandbox: null, containers: [] };
-    setRuntime(turn, afflicting(runtime, to, turn.now));
-    tendProbes(turn, uid);
-    expectChange(turn, uid);
+  for (const worker of ctx.state.workers.values()) {
+    const { uid, name, labels, namespace: podNamespace } = worker.pod.metadata;
+    const isTarget = value === undefined ? name === pod : labels?.[key] === value;
+    if (!isTarget || podNamespace !== namespace || shouldTerminate(worker)) continue;
+    const runtime = getRuntimePod(ctx, uid) ?? {
+      uid,
+      name,
+      namespace,
+      sandbox: null,
+      containers: [],
+    };
+    setRuntimePod(ctx, withPodFault(runtime, to, ctx.now));
+    updateProbes(ctx, uid);
+    scheduleRelist(ctx, uid);
   }
-  tendPressure(turn);
+  schedulePressureChecks(ctx);
 }
 
-function fill(turn: KubeletTurn, { what, leaves }: FillBody): void {
-  const { machine } = turn.state;
+function fillHostResource(ctx: KubeletContext, { what, leaves }: FillBody): void {
+  const { machine } = ctx.state;
   const resource = what === 'disk' ? 'ephemeral-storage' : what;
-  const free = available(turn, resource) + (machine.taken?.[resource] ?? 0);
-  const bytes = leaves === 'all' ? 0 : Math.max(0, free - unitsOf(leaves));
-  setMachine(turn, { ...machine, taken: { ...machine.taken, [resource]: bytes } });
-  tendPressure(turn);
+  const free = getAvailableBytes(ctx, resource) + (machine.taken?.[resource] ?? 0);
+  const bytes = leaves === 'all' ? 0 : Math.max(0, free - toWholeUnits(leaves));
+  setHostState(ctx, { ...machine, taken: { ...machine.taken, [resource]: bytes } });
+  schedulePressureChecks(ctx);
 }
 
-function evict(turn: KubeletTurn): void {
-  for (const [{ metadata }, verdict] of synchronize(turn)) {
-    changeWorker(turn, metadata.uid, { verdict });
-    syncPod(turn, metadata.uid);
+function runEvictionManager(ctx: KubeletContext): void {
+  for (const [{ metadata }, failure] of synchronizeEvictions(ctx)) {
+    updatePodWorker(ctx, metadata.uid, { verdict: failure });
+    syncPod(ctx, metadata.uid);
   }
-  tendPressure(turn);
+  schedulePressureChecks(ctx);
 }
 
-/** The kernel is quicker than the eviction manager: a container dies, and its pod stays. */
-function runOut(turn: KubeletTurn): void {
-  const victim = oomVictim(turn);
-  const runtime = victim && runtimeOf(turn, victim.uid);
+/** The kernel's OOM killer acts before the eviction manager: a container dies and its pod stays. */
+function handleOutOfMemory(ctx: KubeletContext): void {
+  const victim = findOomVictim(ctx);
+  const runtime = victim && getRuntimePod(ctx, victim.uid);
   if (victim && runtime) {
-    setRuntime(turn, killing(runtime, turn.now, victim.name, 'OOMKilled'));
-    expectChange(turn, victim.uid);
+    setRuntimePod(ctx, killContainers(runtime, ctx.now, victim.name, 'OOMKilled'));
+    scheduleRelist(ctx, victim.uid);
   }
-  // Before it has heard of its pods there is nobody to choose from.
-  if (victim || available(turn, 'memory') >= 0) tendPressure(turn);
+  // There is no victim to choose until the kubelet knows its pods.
+  if (victim || getAvailableBytes(ctx, 'memory') >= 0) schedulePressureChecks(ctx);
 }

@@ -1,66 +1,76 @@
-import { draw } from '../../../kernel/draw';
-import { pathOf } from '../../../kube/api';
-import { type Answer, type Ask, call } from '../../../kube/client/apiClient';
-import { cachedOne } from '../../../kube/client/informer';
-import { wake } from '../../../kube/daemon';
-import { timestamp } from '../../../kube/time';
+import { randomUint32 } from '../../../kernel/draw';
+import { buildApiPath } from '../../../kube/api';
+import { type ApiResult, type RequestOptions, sendRequest } from '../../../kube/client/apiClient';
+import { getCached } from '../../../kube/client/informer';
+import { setTimer } from '../../../kube/daemon';
+import { formatTimestamp } from '../../../kube/time';
 import type { Node, Pod, PodStatus } from '../../../kube/types';
 import type { StaticPod } from '../types';
-import type { KubeletTurn } from './kubeletTurn';
+import type { KubeletContext } from './kubeletTurn';
 
 /**
- * A static pod is run from a file. What stands in the API is only its picture: deleting that stops nothing, and the
- * kubelet puts it back (pkg/kubelet/pod/mirror_client.go, config/common.go).
+ * A static pod runs from a file, and the API holds only its mirror pod. Deleting the mirror stops
+ * nothing, and the kubelet recreates it (pkg/kubelet/pod/mirror_client.go, config/common.go).
  */
-const MIRROR = 'kubernetes.io/config.mirror';
+const MIRROR_ANNOTATION = 'kubernetes.io/config.mirror';
 const PODS = { apiVersion: 'v1', resource: 'pods' };
-/** After a refusal; as often as statuses are sent again. */
-const AGAIN = 10_000_000;
+/** Delay after a rejected request, equal to the status resend period. */
+const RETRY_DELAY_MICROS = 10_000_000;
 
-export function isMirror({ metadata }: Pod): boolean {
-  return metadata.annotations?.[MIRROR] !== undefined;
+export function isMirrorPod({ metadata }: Pod): boolean {
+  return metadata.annotations?.[MIRROR_ANNOTATION] !== undefined;
 }
 
-/** One step towards a true picture; its echo in the cache leads to the next. */
-export function tendMirror(turn: KubeletTurn): void {
-  const { staticPod, spec, connection } = turn.state;
+/** Sends one request toward a correct mirror pod. The resulting cache update triggers the next. */
+export function syncMirrorPod(ctx: KubeletContext): void {
+  const { staticPod, spec, connection } = ctx.state;
   if (staticPod === undefined || connection.informers.pods?.hasSynced !== true) return;
-  const node = cachedOne<Node>(turn.state, 'nodes', spec.name);
-  const next = node && stepFor(turn, staticPod, node);
-  if (next !== null) call(turn, next, { type: 'MIRROR' });
+  const node = getCached<Node>(ctx.state, 'nodes', spec.name);
+  const request = node && getNextMirrorRequest(ctx, staticPod, node);
+  if (request !== null) sendRequest(ctx, request, { type: 'MIRROR' });
 }
 
-export function hearMirror(turn: KubeletTurn, { what, error }: Answer): boolean {
+export function handleMirrorResponse(ctx: KubeletContext, { what, error }: ApiResult): boolean {
   if (what.type !== 'MIRROR') return false;
-  if (error !== '') wake(turn, 'mirror', AGAIN, what);
+  if (error !== '') setTimer(ctx, 'mirror', RETRY_DELAY_MICROS, what);
   return true;
 }
 
-function stepFor(turn: KubeletTurn, own: StaticPod, node: Node): Ask | null {
-  const wanted = mirrorOf(own, node);
-  const { namespace, name, annotations } = wanted.metadata;
-  const found = cachedOne<Pod>(turn.state, 'pods', `${namespace}/${name}`);
-  if (found === null) return { method: 'POST', path: pathOf(PODS, { namespace }), body: wanted };
-  const { uid, deletionTimestamp } = found.metadata;
+function getNextMirrorRequest(
+  ctx: KubeletContext,
+  staticPod: StaticPod,
+  node: Node,
+): RequestOptions | null {
+  const desired = buildMirrorPod(staticPod, node);
+  const { namespace, name, annotations } = desired.metadata;
+  const existing = getCached<Pod>(ctx.state, 'pods', `${namespace}/${name}`);
+  if (existing === null)
+    return { method: 'POST', path: buildApiPath(PODS, { namespace }), body: desired };
+  const { uid, deletionTimestamp } = existing.metadata;
   if (
     deletionTimestamp !== undefined ||
-    found.metadata.annotations?.[MIRROR] !== annotations[MIRROR]
+    existing.metadata.annotations?.[MIRROR_ANNOTATION] !== annotations[MIRROR_ANNOTATION]
   ) {
     const body = { gracePeriodSeconds: 0, preconditions: { uid } };
-    return { method: 'DELETE', path: pathOf(PODS, { namespace, name }), body };
+    return { method: 'DELETE', path: buildApiPath(PODS, { namespace, name }), body };
   }
-  const status = { ...found.status, ...statusOf(turn, own) };
-  if (gistOf(status) === gistOf(found.status)) return null;
+  const status = { ...existing.status, ...buildMirrorStatus(ctx, staticPod) };
+  if (getStatusFingerprint(status) === getStatusFingerprint(existing.status)) return null;
   return {
     method: 'PUT',
-    path: pathOf(PODS, { namespace, name, sub: 'status' }),
-    body: { ...found, status },
+    path: buildApiPath(PODS, { namespace, name, sub: 'status' }),
+    body: { ...existing, status },
   };
 }
 
-function mirrorOf({ manifest: { metadata, spec } }: StaticPod, { metadata: { name, uid } }: Node) {
+function buildMirrorPod(
+  { manifest: { metadata, spec } }: StaticPod,
+  { metadata: { name, uid } }: Node,
+) {
   const text = JSON.stringify([spec, name]);
-  const hash = [0, 1, 2, 3].map((n) => draw(0, text, n).toString(16).padStart(8, '0')).join('');
+  const hash = [0, 1, 2, 3]
+    .map((n) => randomUint32(0, text, n).toString(16).padStart(8, '0'))
+    .join('');
   return {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -69,7 +79,7 @@ function mirrorOf({ manifest: { metadata, spec } }: StaticPod, { metadata: { nam
       name: `${metadata.name}-${name}`,
       annotations: {
         'kubernetes.io/config.hash': hash,
-        [MIRROR]: hash,
+        [MIRROR_ANNOTATION]: hash,
         'kubernetes.io/config.source': 'file',
       },
       ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name, uid, controller: true }],
@@ -78,11 +88,11 @@ function mirrorOf({ manifest: { metadata, spec } }: StaticPod, { metadata: { nam
   };
 }
 
-function statusOf(
-  { state: { epoch, address }, now }: KubeletTurn,
+function buildMirrorStatus(
+  { state: { epoch, address }, now }: KubeletContext,
   { container }: StaticPod,
 ): PodStatus {
-  const lastTransitionTime = timestamp(epoch, now);
+  const lastTransitionTime = formatTimestamp(epoch, now);
   return {
     phase: 'Running',
     conditions: ['Initialized', 'Ready', 'ContainersReady', 'PodScheduled'].map((type) => ({
@@ -96,7 +106,7 @@ function statusOf(
   };
 }
 
-function gistOf({ conditions, containerStatuses }: PodStatus): string {
+function getStatusFingerprint({ conditions, containerStatuses }: PodStatus): string {
   return JSON.stringify([
     conditions?.map(({ status }) => status),
     containerStatuses?.map(({ restartCount, state }) => [

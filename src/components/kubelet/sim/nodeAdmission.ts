@@ -1,31 +1,36 @@
+/**
+ * Decides whether a node admits a pod bound to it (pkg/kubelet/lifecycle/predicate.go). The rules
+ * are the scheduler's, but applied to the kubelet's own state rather than to a cache.
+ */
+
 import type { Release } from '../../../kube/release';
 import type { Node, Pod } from '../../../kube/types';
 import { withPod } from '../../scheduler/sim/nodeCache';
 import { nodeAffinity } from '../../scheduler/sim/plugins/nodeAffinity';
 import { nodePorts } from '../../scheduler/sim/plugins/nodePorts';
 import { nodeResourcesFit } from '../../scheduler/sim/plugins/nodeResourcesFit';
-import { allocatableOf, isExtended } from '../../scheduler/sim/podRequests';
-import { tolerates } from '../../scheduler/sim/taints';
+import { getNodeAllocatable, isExtendedResource } from '../../scheduler/sim/podRequests';
+import { podToleratesTaint } from '../../scheduler/sim/taints';
 import type { NodeInfo } from '../../scheduler/types';
 
-/**
- * Whether a node takes a pod that was bound to it (pkg/kubelet/lifecycle/predicate.go). The rules are the scheduler's;
- * but the scheduler asks what it has heard, and the kubelet what it has.
- */
-export interface Refusal {
+/** Why the kubelet rejects a pod. */
+export interface AdmissionRejection {
   /** `OutOfcpu`, `NodeAffinity`. */
   readonly reason: string;
   readonly message: string;
 }
 
-/** `others` = pods that the node has taken and that have not ended. null = it takes the pod. */
-export function refusalOf(
+/**
+ * `others` are the node's admitted pods that have not terminated. Returns null if the pod is
+ * admitted.
+ */
+export function checkPodAdmission(
   pod: Pod,
   others: readonly Pod[],
   node: Node,
   release: Release,
-): Refusal | null {
-  const allocatable = allocatableOf(node);
+): AdmissionRejection | null {
+  const allocatable = getNodeAllocatable(node);
   const { name } = node.metadata;
   const empty: NodeInfo = {
     name,
@@ -37,28 +42,33 @@ export function refusalOf(
   };
   const info = others.reduce(withPod, empty);
   const fit = nodeResourcesFit(release);
-  // Of resources that the node does not know somebody else keeps account.
-  const short = fit
+  // Extended resources that the node does not advertise are accounted for elsewhere.
+  const insufficient = fit
     .filter?.(pod, info)
-    ?.operands.find(({ resource }) => !isExtended(`${resource}`) || `${resource}` in allocatable);
-  if (short !== undefined) {
-    const { resource, request, used, allocatable: capacity } = short;
+    ?.operands.find(
+      ({ resource }) => !isExtendedResource(`${resource}`) || `${resource}` in allocatable,
+    );
+  if (insufficient !== undefined) {
+    const { resource, request, used, allocatable: capacity } = insufficient;
     const message = `Node didn't have enough resource: ${resource}, requested: ${request}, used: ${used}, capacity: ${capacity}`;
     return { reason: `OutOf${resource}`, message };
   }
   for (const plugin of [nodeAffinity(release), nodePorts(release)]) {
-    const [why] = plugin.filter?.(pod, info)?.reasons ?? [];
-    if (why !== undefined) return failed(plugin.name, why);
+    const [reason] = plugin.filter?.(pod, info)?.reasons ?? [];
+    if (reason !== undefined) return createPredicateRejection(plugin.name, reason);
   }
-  // Of taints a kubelet minds those alone that send running pods away.
+  // The kubelet checks only NoExecute taints.
   const isTolerated = (node.spec.taints ?? []).every(
-    (taint) => taint.effect !== 'NoExecute' || tolerates(pod, taint),
+    (taint) => taint.effect !== 'NoExecute' || podToleratesTaint(pod, taint),
   );
   return isTolerated
     ? null
-    : failed('TaintToleration', "node(s) had taints that the pod didn't tolerate");
+    : createPredicateRejection(
+        'TaintToleration',
+        "node(s) had taints that the pod didn't tolerate",
+      );
 }
 
-function failed(predicate: string, why: string): Refusal {
-  return { reason: predicate, message: `Predicate ${predicate} failed: ${why}` };
+function createPredicateRejection(predicate: string, detail: string): AdmissionRejection {
+  return { reason: predicate, message: `Predicate ${predicate} failed: ${detail}` };
 }

@@ -1,40 +1,41 @@
-import { draw, drawFraction } from '../../../kernel/draw';
+import { randomFraction, randomUint32 } from '../../../kernel/draw';
 import type { Micros } from '../../../kernel/types';
-import { type Span, spanOf } from '../../../kube/addresses';
-import { pathOf } from '../../../kube/api';
-import { type Answer, call } from '../../../kube/client/apiClient';
-import { cachedOne } from '../../../kube/client/informer';
-import { wake } from '../../../kube/daemon';
-import { isOpenToKubelets } from '../../../kube/labelSelectors';
-import { versionOf } from '../../../kube/release';
-import { microTime, timestamp } from '../../../kube/time';
+import { type Ipv4Range, parseIpv4Cidr } from '../../../kube/addresses';
+import { buildApiPath } from '../../../kube/api';
+import { type ApiResult, sendRequest } from '../../../kube/client/apiClient';
+import { getCached } from '../../../kube/client/informer';
+import { setTimer } from '../../../kube/daemon';
+import { canKubeletSetLabel } from '../../../kube/labelSelectors';
+import { formatReleaseVersion } from '../../../kube/release';
+import { formatMicroTime, formatTimestamp } from '../../../kube/time';
 import type { Lease, Node, NodeCondition } from '../../../kube/types';
-import { isTrue } from '../../apiserver/objects';
-import { UNINITIALIZED, ZONAL } from '../../cloud/types';
-import type { KubeletState, NodeKeeping } from '../types';
-import { type KubeletTurn, say } from './kubeletTurn';
-import { digestOf } from './registry';
+import { isConditionTrue } from '../../apiserver/objects';
+import { PROVIDER_NODE_LABELS, UNINITIALIZED_TAINT } from '../../cloud/types';
+import type { KubeletState, NodeStatusState } from '../types';
+import { type KubeletContext, recordKubeletEvent } from './kubeletTurn';
+import { getImageDigest } from './registry';
 
 /**
- * A node in the API: the kubelet registers it, says how it is when that changes, and renews a Lease so that everybody
- * knows that it is alive (pkg/kubelet/kubelet_node_status.go; component-helpers apimachinery/lease/controller.go).
+ * Maintains the Node object: the kubelet registers it, reports status changes, and renews a Lease
+ * as its heartbeat (pkg/kubelet/kubelet_node_status.go; component-helpers
+ * apimachinery/lease/controller.go).
  */
 
 const SECOND = 1_000_000;
 const NODES = { apiVersion: 'v1', resource: 'nodes' };
 const LEASES = { apiVersion: 'coordination.k8s.io/v1', resource: 'leases' };
 const LEASE_NAMESPACE = 'kube-node-lease';
-/** nodeLeaseDurationSeconds; it is renewed four times as often. */
+/** nodeLeaseDurationSeconds. The Lease is renewed four times per duration. */
 const LEASE_SECONDS = 40;
-const RENEWAL: Micros = 10 * SECOND;
-/** nodeStatusUpdateFrequency: how often it looks whether its status has changed. */
-const CHECK: Micros = 10 * SECOND;
-/** nodeStatusReportFrequency: it says so even when nothing has. */
-const REPORT: Micros = 300 * SECOND;
-/** Of images it names no more (nodeStatusMaxImages). */
-const MOST_IMAGES = 50;
+const LEASE_RENEW_INTERVAL_MICROS: Micros = 10 * SECOND;
+/** nodeStatusUpdateFrequency: how often the kubelet checks for a status change. */
+const STATUS_UPDATE_PERIOD_MICROS: Micros = 10 * SECOND;
+/** nodeStatusReportFrequency: how often it reports even without a change. */
+const STATUS_REPORT_PERIOD_MICROS: Micros = 300 * SECOND;
+/** nodeStatusMaxImages. */
+const MAX_REPORTED_IMAGES = 50;
 
-export const NEW_NODE: NodeKeeping = {
+export const INITIAL_NODE_STATUS_STATE: NodeStatusState = {
   isRegistered: false,
   failures: 0,
   lease: null,
@@ -42,90 +43,93 @@ export const NEW_NODE: NodeKeeping = {
   reportDelay: 0,
 };
 
-export function startNode(turn: KubeletTurn): void {
-  say(turn, referenceOf(turn), 'Normal', 'Starting', 'Starting kubelet.');
-  retryRegistration(turn);
-  wake(turn, 'lease', 0, { type: 'LEASE' });
-  const { readyAfter } = turn.state.spec;
+export function startNode(ctx: KubeletContext): void {
+  recordKubeletEvent(ctx, getNodeReference(ctx), 'Normal', 'Starting', 'Starting kubelet.');
+  retryRegistration(ctx);
+  setTimer(ctx, 'lease', 0, { type: 'LEASE' });
+  const { readyAfter } = ctx.state.spec;
   if (readyAfter === undefined) return;
-  set(turn, { lacksPlugin: true });
-  wake(turn, 'plugin', readyAfter, { type: 'NETWORK_PLUGIN' });
+  updateNodeState(ctx, { lacksPlugin: true });
+  setTimer(ctx, 'plugin', readyAfter, { type: 'NETWORK_PLUGIN' });
 }
 
-/** Events about nodes name them by their names alone. */
-export function referenceOf({ state }: KubeletTurn) {
+/** Events about a node use its name as the UID. */
+export function getNodeReference({ state }: KubeletContext) {
   const { name } = state.spec;
   return { kind: 'Node', name, uid: name };
 }
 
-/** Waits 100 ms, then twice as long each time, up to 7 s. */
-function patience(failures: number): Micros {
+/** Starts at 100 ms and doubles each time, up to 7 s. */
+function getRetryDelay(failures: number): Micros {
   return Math.min(100_000 * 2 ** failures, 7 * SECOND);
 }
 
-function retryRegistration(turn: KubeletTurn): void {
-  wake(turn, 'register', patience(turn.state.node.failures), { type: 'REGISTER' });
+function retryRegistration(ctx: KubeletContext): void {
+  setTimer(ctx, 'register', getRetryDelay(ctx.state.node.failures), { type: 'REGISTER' });
 }
 
-/** Its own timers. Returns whether this was one. */
-export function tickNode(turn: KubeletTurn, type: string): boolean {
-  if (type === 'REGISTER') register(turn);
-  else if (type === 'LEASE') renew(turn);
-  else if (type === 'NODE_STATUS') reportNode(turn);
+/** Handles this module's timers. Returns whether the event was one of them. */
+export function handleNodeTimer(ctx: KubeletContext, type: string): boolean {
+  if (type === 'REGISTER') registerNode(ctx);
+  else if (type === 'LEASE') renewLease(ctx);
+  else if (type === 'NODE_STATUS') patchNodeStatus(ctx);
   else if (type === 'NETWORK_PLUGIN') {
-    set(turn, { lacksPlugin: false });
-    tendNode(turn);
+    updateNodeState(ctx, { lacksPlugin: false });
+    scheduleNodeStatusUpdate(ctx);
   } else return false;
   return true;
 }
 
-export function hearNode(turn: KubeletTurn, answer: Answer): boolean {
-  const { what, code, error, body } = answer;
-  const { node } = turn.state;
+export function handleNodeResponse(ctx: KubeletContext, response: ApiResult): boolean {
+  const { what, code, error, body } = response;
+  const { node } = ctx.state;
   switch (what.type) {
     case 'NODE_REGISTERED':
       if (error !== '' && code !== 409) {
-        set(turn, { failures: node.failures + 1 });
-        retryRegistration(turn);
+        updateNodeState(ctx, { failures: node.failures + 1 });
+        retryRegistration(ctx);
         return true;
       }
-      set(turn, { isRegistered: true, failures: 0 });
-      if (code !== 409) announce(turn);
-      tendNode(turn);
+      updateNodeState(ctx, { isRegistered: true, failures: 0 });
+      if (code !== 409) recordInitialEvents(ctx);
+      scheduleNodeStatusUpdate(ctx);
       return true;
     case 'NODE_REPORTED':
-      // What is wrong now is wrong at the next look, too.
-      if (error !== '') wake(turn, 'nodeStatus', CHECK, { type: 'NODE_STATUS' });
+      // The next check will find the same difference and retry.
+      if (error !== '')
+        setTimer(ctx, 'nodeStatus', STATUS_UPDATE_PERIOD_MICROS, { type: 'NODE_STATUS' });
       return true;
     case 'LEASE_FOUND':
-      if (error === '') writeLease(turn, body as Lease);
-      else if (code === 404) writeLease(turn, null);
-      else wake(turn, 'lease', patience(Number.POSITIVE_INFINITY), { type: 'LEASE' });
+      if (error === '') writeLease(ctx, body as Lease);
+      else if (code === 404) writeLease(ctx, null);
+      else setTimer(ctx, 'lease', getRetryDelay(Number.POSITIVE_INFINITY), { type: 'LEASE' });
       return true;
     case 'NODE_LEASE_WRITTEN':
-      set(turn, { lease: error === '' ? (body as Lease) : null });
-      // Somebody else may have changed it: it looks, and tries once more.
-      if (error !== '') findLease(turn);
-      else renewLater(turn);
+      updateNodeState(ctx, { lease: error === '' ? (body as Lease) : null });
+      // The Lease may have been changed by another client, so fetch it and retry.
+      if (error !== '') fetchLease(ctx);
+      else scheduleLeaseRenewal(ctx);
       return true;
     default:
       return false;
   }
 }
 
-function set(turn: KubeletTurn, change: Partial<NodeKeeping>): void {
-  turn.state = { ...turn.state, node: { ...turn.state.node, ...change } };
+function updateNodeState(ctx: KubeletContext, change: Partial<NodeStatusState>): void {
+  ctx.state = { ...ctx.state, node: { ...ctx.state.node, ...change } };
 }
 
-const INSTALLER = {
+const ADMIN_CREDENTIALS = {
   certificate: { commonName: 'kubernetes-super-admin', organizations: ['system:masters'] },
 };
 
-function register(turn: KubeletTurn): void {
-  const { spec, isInCloud } = turn.state;
+function registerNode(ctx: KubeletContext): void {
+  const { spec, isInCloud } = ctx.state;
   const { name } = spec;
-  const taints = isInCloud ? [...spec.taints, UNINITIALIZED] : spec.taints;
-  const unknown: readonly string[] = isInCloud ? Object.values(ZONAL).flat() : [];
+  const taints = isInCloud ? [...spec.taints, UNINITIALIZED_TAINT] : spec.taints;
+  const cloudOwnedLabels: readonly string[] = isInCloud
+    ? Object.values(PROVIDER_NODE_LABELS).flat()
+    : [];
   const system = { 'kubernetes.io/os': 'linux', 'kubernetes.io/arch': 'amd64' };
   const beta = Object.entries(system).map(([key, value]) => [`beta.${key}`, value]);
   const body = {
@@ -138,20 +142,27 @@ function register(turn: KubeletTurn): void {
         ...system,
         'kubernetes.io/hostname': name,
         ...Object.fromEntries(
-          Object.entries(spec.labels).filter(([key]) => !unknown.includes(key)),
+          Object.entries(spec.labels).filter(([key]) => !cloudOwnedLabels.includes(key)),
         ),
       },
       annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
     },
     spec: taints.length === 0 ? {} : { taints },
-    status: statusOf(turn, null),
+    status: buildNodeStatus(ctx, null),
   };
-  // No kubelet can give itself a role: such a Node is made in the name of whoever has set up the machine.
-  const signed = Object.keys(spec.labels).every(isOpenToKubelets) ? {} : { credentials: INSTALLER };
-  call(turn, { method: 'POST', path: pathOf(NODES), body, ...signed }, { type: 'NODE_REGISTERED' });
+  // A kubelet may not give itself a role label, so such a Node is created with the credentials of
+  // the host's administrator.
+  const auth = Object.keys(spec.labels).every(canKubeletSetLabel)
+    ? {}
+    : { credentials: ADMIN_CREDENTIALS };
+  sendRequest(
+    ctx,
+    { method: 'POST', path: buildApiPath(NODES), body, ...auth },
+    { type: 'NODE_REGISTERED' },
+  );
 }
 
-const HEALTHY = [
+const HEALTHY_CONDITIONS = [
   [
     'MemoryPressure',
     'False',
@@ -163,8 +174,11 @@ const HEALTHY = [
   ['Ready', 'True', 'KubeletReady', 'kubelet is posting ready status'],
 ] as const;
 
-/** Status, reason and message while the eviction manager says so (pkg/kubelet/nodestatus/setters.go). */
-const PRESSED: Readonly<Record<string, readonly ['True', string, string]>> = {
+/**
+ * Status, reason and message while the eviction manager reports pressure
+ * (pkg/kubelet/nodestatus/setters.go).
+ */
+const PRESSURE_CONDITIONS: Readonly<Record<string, readonly ['True', string, string]>> = {
   MemoryPressure: [
     'True',
     'KubeletHasInsufficientMemory',
@@ -173,56 +187,65 @@ const PRESSED: Readonly<Record<string, readonly ['True', string, string]>> = {
   DiskPressure: ['True', 'KubeletHasDiskPressure', 'kubelet has disk pressure'],
 };
 
-export const NO_NETWORK =
+export const NETWORK_NOT_READY_MESSAGE =
   'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized';
-const UNWIRED = ['False', 'KubeletNotReady', NO_NETWORK] as const;
+const NETWORK_NOT_READY_CONDITION = [
+  'False',
+  'KubeletNotReady',
+  NETWORK_NOT_READY_MESSAGE,
+] as const;
 
-/** null = it waits for one: containerd writes its network's configuration when it is told the range (conf_template). */
-export function podRangeOf(state: KubeletState): Span | null {
+/**
+ * Returns null while the node has no pod range. containerd writes its network configuration once it
+ * gets the range (conf_template).
+ */
+export function getPodCidr(state: KubeletState): Ipv4Range | null {
   if (state.node.lacksPlugin) return null;
-  return spanOf(state.podRange || (nodeIn(state)?.spec?.podCIDR ?? ''));
+  return parseIpv4Cidr(state.podRange || (getCachedNode(state)?.spec?.podCIDR ?? ''));
 }
 
-function announce(turn: KubeletTurn): void {
-  for (const [, , reason] of HEALTHY.slice(0, 3))
-    tellStatus(turn, reason.replace('Kubelet', 'Node'));
+function recordInitialEvents(ctx: KubeletContext): void {
+  for (const [, , reason] of HEALTHY_CONDITIONS.slice(0, 3))
+    recordStatusEvent(ctx, reason.replace('Kubelet', 'Node'));
 }
 
-function tellStatus(turn: KubeletTurn, reason: string): void {
-  const message = `Node ${turn.state.spec.name} status is now: ${reason}`;
-  say(turn, referenceOf(turn), 'Normal', reason, message);
+function recordStatusEvent(ctx: KubeletContext, reason: string): void {
+  const message = `Node ${ctx.state.spec.name} status is now: ${reason}`;
+  recordKubeletEvent(ctx, getNodeReference(ctx), 'Normal', reason, message);
 }
 
-/** How the node is; times of what has not changed stay as they are. */
-function statusOf({ state, now }: KubeletTurn, before: Node | null): Node['status'] {
+/** Builds the node's status. Unchanged conditions keep their transition times. */
+function buildNodeStatus({ state, now }: KubeletContext, before: Node | null): Node['status'] {
   const { spec, epoch, machine, address, release } = state;
-  const heard = timestamp(epoch, now);
+  const heartbeatTime = formatTimestamp(epoch, now);
   const old = before?.status?.conditions ?? [];
-  const own = HEALTHY.map(([type, ...well]): NodeCondition => {
+  const kubeletConditions = HEALTHY_CONDITIONS.map(([type, ...healthy]): NodeCondition => {
     const [status, reason, message] =
-      (type in state.pressure.conditions && PRESSED[type]) ||
-      (type === 'Ready' && podRangeOf(state) === null ? UNWIRED : well);
-    const last = old.find((one) => one.type === type);
-    const lastTransitionTime = last?.status === status ? last.lastTransitionTime : heard;
+      (type in state.pressure.conditions && PRESSURE_CONDITIONS[type]) ||
+      (type === 'Ready' && getPodCidr(state) === null ? NETWORK_NOT_READY_CONDITION : healthy);
+    const last = old.find((condition) => condition.type === type);
+    const lastTransitionTime = last?.status === status ? last.lastTransitionTime : heartbeatTime;
     return {
       type,
       status,
-      lastHeartbeatTime: heard,
-      lastTransitionTime: lastTransitionTime ?? heard,
+      lastHeartbeatTime: heartbeatTime,
+      lastTransitionTime: lastTransitionTime ?? heartbeatTime,
       reason,
       message,
     };
   });
-  const others = old.filter(({ type }) => HEALTHY.every(([known]) => known !== type));
+  const others = old.filter(({ type }) =>
+    HEALTHY_CONDITIONS.every(([knownType]) => knownType !== type),
+  );
   const images = [...machine.images]
     .sort(([, a], [, b]) => b - a)
-    .slice(0, MOST_IMAGES)
-    .map(([name, sizeBytes]) => ({ names: [digestOf(name), name], sizeBytes }));
+    .slice(0, MAX_REPORTED_IMAGES)
+    .map(([name, sizeBytes]) => ({ names: [getImageDigest(name), name], sizeBytes }));
   const disks = Object.values(state.disks ?? {}).flatMap(({ names }) => names);
   return {
     capacity: spec.capacity,
     allocatable: spec.capacity,
-    conditions: [...others, ...own],
+    conditions: [...others, ...kubeletConditions],
     ...(!state.isInCloud && {
       addresses: [
         { type: 'InternalIP', address },
@@ -231,13 +254,13 @@ function statusOf({ state, now }: KubeletTurn, before: Node | null): Node['statu
     }),
     daemonEndpoints: { kubeletEndpoint: { Port: 10_250 } },
     nodeInfo: {
-      machineID: uuid(`${spec.name}/machine`, 0).replaceAll('-', ''),
-      systemUUID: uuid(`${spec.name}/system`, 0),
-      bootID: uuid(`${spec.name}/boot`, machine.boots),
+      machineID: generateUuid(`${spec.name}/machine`, 0).replaceAll('-', ''),
+      systemUUID: generateUuid(`${spec.name}/system`, 0),
+      bootID: generateUuid(`${spec.name}/boot`, machine.boots),
       kernelVersion: '6.12.41',
       osImage: 'Debian GNU/Linux 13 (trixie)',
       containerRuntimeVersion: 'containerd://2.1.4',
-      kubeletVersion: versionOf(release),
+      kubeletVersion: formatReleaseVersion(release),
       kubeProxyVersion: '',
       operatingSystem: 'linux',
       architecture: 'amd64',
@@ -247,130 +270,156 @@ function statusOf({ state, now }: KubeletTurn, before: Node | null): Node['statu
   } as Node['status'];
 }
 
-function uuid(stream: string, n: number): string {
+function generateUuid(stream: string, n: number): string {
   const digits = [0, 1, 2, 3].map((i) =>
-    draw(0, `${stream}/${i}`, n).toString(16).padStart(8, '0'),
+    randomUint32(0, `${stream}/${i}`, n).toString(16).padStart(8, '0'),
   );
   const [a = '', b = '', c = '', d = ''] = digits;
   return `${a}-${b.slice(0, 4)}-4${b.slice(5)}-8${c.slice(1, 4)}-${c.slice(4)}${d}`;
 }
 
-function nodeIn(state: KubeletState): Node | null {
-  return cachedOne<Node>(state, 'nodes', state.spec.name);
+function getCachedNode(state: KubeletState): Node | null {
+  return getCached<Node>(state, 'nodes', state.spec.name);
 }
 
-/** The object has changed, or what it should say: when it has to be written next. */
-export function tendNode(turn: KubeletTurn): void {
-  const { state, now } = turn;
-  const node = nodeIn(state);
+/** Schedules the next status write, after the Node or its desired status has changed. */
+export function scheduleNodeStatusUpdate(ctx: KubeletContext): void {
+  const { state, now } = ctx;
+  const node = getCachedNode(state);
   if (node === null || !state.node.isRegistered) return;
   const { reportedAt, reportDelay } = state.node;
-  const look = nextLook(turn, node);
-  const due = differs(node, statusOf(turn, node))
-    ? // A kubelet that has just started does not wait for its next look (fastStatusUpdateOnce).
+  const nextCheck = getNextStatusCheck(ctx, node);
+  const due = hasStatusChanged(node, buildNodeStatus(ctx, node))
+    ? // A kubelet that has just started does not wait for its next check (fastStatusUpdateOnce).
       reportedAt === null && Object.keys(state.pressure.conditions).length === 0
       ? now
-      : look
-    : Math.max(look, (reportedAt ?? now) + REPORT + reportDelay);
-  wake(turn, 'nodeStatus', due - now, { type: 'NODE_STATUS' });
+      : nextCheck
+    : Math.max(nextCheck, (reportedAt ?? now) + STATUS_REPORT_PERIOD_MICROS + reportDelay);
+  setTimer(ctx, 'nodeStatus', due - now, { type: 'NODE_STATUS' });
 }
 
 /**
- * The real loop waits up to 4% longer each time (kubelet.go, Run), so it stands anywhere against that of the eviction
- * manager. Only news of pressure can tell: it gets a phase of its own, which drifts by the mean of that jitter.
+ * The real loop waits up to 4% longer each time (kubelet.go, Run), so its phase relative to the
+ * eviction manager is arbitrary. That is visible only in pressure changes, which get a random phase
+ * that drifts by the mean jitter.
  */
-function nextLook({ state, now, self }: KubeletTurn, { status }: Node): Micros {
+function getNextStatusCheck({ state, now, self }: KubeletContext, { status }: Node): Micros {
   const { startedAt, seed, pressure } = state;
-  const next = (from: Micros, every: Micros) => from + Math.ceil((now - from + 1) / every) * every;
-  const isTold = (type: string) => isTrue(status?.conditions, type) === type in pressure.conditions;
-  if (Object.keys(PRESSED).every(isTold)) return next(startedAt, CHECK);
-  const phase = Math.round(drawFraction(seed, `${self}/look`, startedAt) * CHECK);
-  return next(startedAt + phase, CHECK + CHECK / 50);
-}
-
-/** Whether there is news in a status besides that it was written. */
-function differs({ status }: Node, own: Node['status']): boolean {
-  const said = (one: Node['status'] | undefined) =>
-    JSON.stringify(
-      ['conditions', 'images', 'nodeInfo', 'capacity', 'allocatable', 'addresses'].map((field) =>
-        field === 'conditions'
-          ? HEALTHY.map(([type]) => one?.conditions?.find((each) => each.type === type)?.status)
-          : (one as Record<string, unknown> | undefined)?.[field],
-      ),
-    );
-  return (
-    said(status) !== said({ addresses: status?.addresses, ...own } as typeof own) ||
-    status?.volumesInUse?.join() !== own.volumesInUse?.join()
+  const getNextTick = (from: Micros, period: Micros) =>
+    from + Math.ceil((now - from + 1) / period) * period;
+  const isReported = (type: string) =>
+    isConditionTrue(status?.conditions, type) === type in pressure.conditions;
+  if (Object.keys(PRESSURE_CONDITIONS).every(isReported))
+    return getNextTick(startedAt, STATUS_UPDATE_PERIOD_MICROS);
+  const phase = Math.round(
+    randomFraction(seed, `${self}/look`, startedAt) * STATUS_UPDATE_PERIOD_MICROS,
+  );
+  return getNextTick(
+    startedAt + phase,
+    STATUS_UPDATE_PERIOD_MICROS + STATUS_UPDATE_PERIOD_MICROS / 50,
   );
 }
 
-function reportNode(turn: KubeletTurn): void {
-  const { state, now, self } = turn;
-  const node = nodeIn(state);
+/** Whether the statuses differ in anything other than heartbeat times. */
+function hasStatusChanged({ status }: Node, desired: Node['status']): boolean {
+  const serialize = (nodeStatus: Node['status'] | undefined) =>
+    JSON.stringify(
+      ['conditions', 'images', 'nodeInfo', 'capacity', 'allocatable', 'addresses'].map((field) =>
+        field === 'conditions'
+          ? HEALTHY_CONDITIONS.map(
+              ([type]) =>
+                nodeStatus?.conditions?.find((condition) => condition.type === type)?.status,
+            )
+          : (nodeStatus as Record<string, unknown> | undefined)?.[field],
+      ),
+    );
+  return (
+    serialize(status) !==
+      serialize({ addresses: status?.addresses, ...desired } as typeof desired) ||
+    status?.volumesInUse?.join() !== desired.volumesInUse?.join()
+  );
+}
+
+function patchNodeStatus(ctx: KubeletContext): void {
+  const { state, now, self } = ctx;
+  const node = getCachedNode(state);
   if (node === null) return;
-  const status = statusOf(turn, node);
-  const isNews = differs(node, status);
+  const status = buildNodeStatus(ctx, node);
+  const hasChanged = hasStatusChanged(node, status);
   const { bootID = '' } = node.status?.nodeInfo ?? {};
-  const { bootID: own = '' } = status.nodeInfo ?? {};
-  if (bootID !== '' && bootID !== own) {
-    const message = `Node ${state.spec.name} has been rebooted, boot id: ${own}`;
-    say(turn, referenceOf(turn), 'Warning', 'Rebooted', message);
+  const { bootID: currentBootId = '' } = status.nodeInfo ?? {};
+  if (bootID !== '' && bootID !== currentBootId) {
+    const message = `Node ${state.spec.name} has been rebooted, boot id: ${currentBootId}`;
+    recordKubeletEvent(ctx, getNodeReference(ctx), 'Warning', 'Rebooted', message);
   }
-  for (const { type, status: holds, reason = '' } of status.conditions ?? [])
-    if (type in PRESSED && (holds === 'True') !== isTrue(node.status?.conditions, type))
-      tellStatus(turn, reason.replace('Kubelet', 'Node'));
+  for (const { type, status: conditionStatus, reason = '' } of status.conditions ?? [])
+    if (
+      type in PRESSURE_CONDITIONS &&
+      (conditionStatus === 'True') !== isConditionTrue(node.status?.conditions, type)
+    )
+      recordStatusEvent(ctx, reason.replace('Kubelet', 'Node'));
   const ready = node.status?.conditions?.find(({ type }) => type === 'Ready');
-  if (ready !== undefined && ready.status !== 'True' && isTrue(status.conditions, 'Ready'))
-    tellStatus(turn, 'NodeReady');
-  // After a change up to half the time more or less (calculateDelay).
-  const luck = drawFraction(state.seed, `${self}/report`, now) - 0.5;
-  set(turn, { reportedAt: now, reportDelay: isNews ? Math.round(luck * REPORT) : 0 });
-  const path = pathOf(NODES, { name: state.spec.name, sub: 'status' });
+  if (ready !== undefined && ready.status !== 'True' && isConditionTrue(status.conditions, 'Ready'))
+    recordStatusEvent(ctx, 'NodeReady');
+  // After a change the next report is jittered by up to ±50% (calculateDelay).
+  const jitter = randomFraction(state.seed, `${self}/report`, now) - 0.5;
+  updateNodeState(ctx, {
+    reportedAt: now,
+    reportDelay: hasChanged ? Math.round(jitter * STATUS_REPORT_PERIOD_MICROS) : 0,
+  });
+  const path = buildApiPath(NODES, { name: state.spec.name, sub: 'status' });
   const headers = { 'content-type': 'application/strategic-merge-patch+json' };
-  const gone = {
+  const removedFields = {
     ...(node.status?.images && !status.images && { images: null }),
     ...(node.status?.volumesInUse && !status.volumesInUse && { volumesInUse: null }),
   };
-  const ask = { method: 'PATCH', path, headers, body: { status: { ...status, ...gone } } } as const;
-  call(turn, ask, { type: 'NODE_REPORTED' });
+  const request = {
+    method: 'PATCH',
+    path,
+    headers,
+    body: { status: { ...status, ...removedFields } },
+  } as const;
+  sendRequest(ctx, request, { type: 'NODE_REPORTED' });
 }
 
-/** Writes over what it wrote last; without that it has to look first. */
-function renew(turn: KubeletTurn): void {
-  const { lease } = turn.state.node;
-  if (lease === null) findLease(turn);
-  else writeLease(turn, lease);
+/** Updates the last written Lease, or fetches it first if there is none. */
+function renewLease(ctx: KubeletContext): void {
+  const { lease } = ctx.state.node;
+  if (lease === null) fetchLease(ctx);
+  else writeLease(ctx, lease);
 }
 
-function leasePath({ state }: KubeletTurn): string {
-  return pathOf(LEASES, { namespace: LEASE_NAMESPACE, name: state.spec.name });
+function getLeasePath({ state }: KubeletContext): string {
+  return buildApiPath(LEASES, { namespace: LEASE_NAMESPACE, name: state.spec.name });
 }
 
-function findLease(turn: KubeletTurn): void {
-  call(turn, { method: 'GET', path: leasePath(turn) }, { type: 'LEASE_FOUND' });
+function fetchLease(ctx: KubeletContext): void {
+  sendRequest(ctx, { method: 'GET', path: getLeasePath(ctx) }, { type: 'LEASE_FOUND' });
 }
 
-function renewLater(turn: KubeletTurn): void {
-  const { state, now, self } = turn;
-  const luck = drawFraction(state.seed, `${self}/lease`, now);
-  wake(turn, 'lease', Math.round(RENEWAL * (1 + 0.04 * luck)), { type: 'LEASE' });
+function scheduleLeaseRenewal(ctx: KubeletContext): void {
+  const { state, now, self } = ctx;
+  const jitter = randomFraction(state.seed, `${self}/lease`, now);
+  setTimer(ctx, 'lease', Math.round(LEASE_RENEW_INTERVAL_MICROS * (1 + 0.04 * jitter)), {
+    type: 'LEASE',
+  });
 }
 
-/** `over` = the record that it replaces; null = there is none. */
-function writeLease(turn: KubeletTurn, over: Lease | null): void {
-  const { state, now } = turn;
+/** Updates the `existing` Lease, or creates one if that is null. */
+function writeLease(ctx: KubeletContext, existing: Lease | null): void {
+  const { state, now } = ctx;
   const { name } = state.spec;
-  const renewTime = microTime(state.epoch, now);
+  const renewTime = formatMicroTime(state.epoch, now);
   const what = { type: 'NODE_LEASE_WRITTEN' };
-  if (over !== null) {
-    const body = { ...over, spec: { ...over.spec, renewTime } };
-    call(turn, { method: 'PUT', path: leasePath(turn), body }, what);
+  if (existing !== null) {
+    const body = { ...existing, spec: { ...existing.spec, renewTime } };
+    sendRequest(ctx, { method: 'PUT', path: getLeasePath(ctx), body }, what);
     return;
   }
-  const node = nodeIn(state);
+  const node = getCachedNode(state);
   if (node === null) {
-    // The lease belongs to the node, which has to be there first.
-    renewLater(turn);
+    // The Node owns the Lease, so it must exist first.
+    scheduleLeaseRenewal(ctx);
     return;
   }
   const owner = { apiVersion: 'v1', kind: 'Node', name, uid: node.metadata.uid };
@@ -380,6 +429,6 @@ function writeLease(turn: KubeletTurn, over: Lease | null): void {
     metadata: { name, namespace: LEASE_NAMESPACE, ownerReferences: [owner] },
     spec: { holderIdentity: name, leaseDurationSeconds: LEASE_SECONDS, renewTime },
   };
-  const path = pathOf(LEASES, { namespace: LEASE_NAMESPACE });
-  call(turn, { method: 'POST', path, body }, what);
+  const path = buildApiPath(LEASES, { namespace: LEASE_NAMESPACE });
+  sendRequest(ctx, { method: 'POST', path, body }, what);
 }

@@ -1,6 +1,6 @@
 import type { Micros } from '../../../kernel/types';
-import { isSince, type Release } from '../../../kube/release';
-import { timestamp } from '../../../kube/time';
+import { isAtLeastRelease, type Release } from '../../../kube/release';
+import { formatTimestamp } from '../../../kube/time';
 import type {
   Condition,
   Container,
@@ -9,24 +9,22 @@ import type {
   Pod,
   PodStatus,
 } from '../../../kube/types';
-import type { RuntimeContainer, RuntimePod, Verdict, Why } from '../types';
-import { isRunning, newestOf } from './containerd';
-import { digestOf } from './registry';
+import type { PodFailureReason, ReasonAndMessage, RuntimeContainer, RuntimePod } from '../types';
+import { findLatestContainer, isRunning } from './containerd';
+import { getImageDigest } from './registry';
 
-/** How a pod is, in the words of its status (pkg/kubelet/kubelet_pods.go, pkg/kubelet/status/generate.go). */
+/** Generates a pod's status (pkg/kubelet/kubelet_pods.go, pkg/kubelet/status/generate.go). */
 
-/** What a status is made of. */
-export interface Findings {
+export interface PodStatusInput {
   readonly pod: Pod;
   readonly runtime: RuntimePod | null;
-  /** What was said last. */
-  readonly before: PodStatus;
-  readonly reasons: Readonly<Record<string, Why>>;
-  /** What probes say of a running container. */
+  readonly previousStatus: PodStatus;
+  readonly reasons: Readonly<Record<string, ReasonAndMessage>>;
+  /** Probe results for a running container. */
   readonly isStarted: (container: RuntimeContainer) => boolean;
   readonly isReady: (container: RuntimeContainer) => boolean;
-  /** Its containers have ended for good. */
-  readonly isOver: boolean;
+  /** The pod's containers have terminated permanently. */
+  readonly isTerminated: boolean;
   readonly now: Micros;
   readonly epoch: Micros;
   readonly release: Release;
@@ -37,102 +35,121 @@ export function isSidecar({ restartPolicy }: Container): boolean {
   return restartPolicy === 'Always';
 }
 
-/** Whether a container that has ended is started again (kubecontainer.ShouldContainerBeRestarted). */
-export function isRestarted({ metadata, spec }: Pod, exitCode: number): boolean {
+/** Mirrors kubecontainer.ShouldContainerBeRestarted. */
+export function shouldRestartContainer({ metadata, spec }: Pod, exitCode: number): boolean {
   if (metadata.deletionTimestamp !== undefined || spec.restartPolicy === 'Never') return false;
   return spec.restartPolicy !== 'OnFailure' || exitCode !== 0;
 }
 
-export function podStatusOf(given: Findings): PodStatus {
-  const { pod, runtime, before, now, epoch, release, hostAddress } = given;
+export function generatePodStatus(input: PodStatusInput): PodStatus {
+  const { pod, runtime, previousStatus, now, epoch, release, hostAddress } = input;
   const { initContainers = [], containers, hostNetwork = false } = pod.spec;
   const byName = (a: ContainerStatus, b: ContainerStatus) => (a.name < b.name ? -1 : 1);
   const containerStatuses = containers
-    .map((one) => containerStatus(given, one, false))
+    .map((item) => generateContainerStatus(input, item, false))
     .sort(byName);
-  const initContainerStatuses = initContainers.map((one) => containerStatus(given, one, true));
-  const all = [...initContainerStatuses, ...containerStatuses];
-  const isFinal = before.phase === 'Failed' || before.phase === 'Succeeded';
-  const phase = isFinal ? before.phase : phaseOf(pod, all, given.isOver);
-  const address = hostNetwork ? hostAddress : (runtime?.sandbox?.address ?? before.podIP);
-  const conditions = conditionsOf(given, all, phase).map((one) => {
-    const old = before.conditions?.find(({ type }) => type === one.type);
-    const isSame = old?.status === one.status && old.lastTransitionTime !== undefined;
+  const initContainerStatuses = initContainers.map((item) =>
+    generateContainerStatus(input, item, true),
+  );
+  const allStatuses = [...initContainerStatuses, ...containerStatuses];
+  const isFinal = previousStatus.phase === 'Failed' || previousStatus.phase === 'Succeeded';
+  const phase = isFinal ? previousStatus.phase : getPodPhase(pod, allStatuses, input.isTerminated);
+  const address = hostNetwork ? hostAddress : (runtime?.sandbox?.address ?? previousStatus.podIP);
+  const conditions = generateConditions(input, allStatuses, phase).map((item) => {
+    const old = previousStatus.conditions?.find(({ type }) => type === item.type);
+    const isSame = old?.status === item.status && old.lastTransitionTime !== undefined;
     return {
-      type: one.type,
-      status: one.status,
-      lastTransitionTime: isSame ? old.lastTransitionTime : timestamp(epoch, now),
-      ...(one.reason !== undefined && { reason: one.reason }),
-      ...(one.message !== undefined && { message: one.message }),
-      ...observed(pod, release),
+      type: item.type,
+      status: item.status,
+      lastTransitionTime: isSame ? old.lastTransitionTime : formatTimestamp(epoch, now),
+      ...(item.reason !== undefined && { reason: item.reason }),
+      ...(item.message !== undefined && { message: item.message }),
+      ...getObservedGeneration(pod, release),
     };
   });
-  const keeps = phase === before.phase;
+  const isSamePhase = phase === previousStatus.phase;
   return {
-    ...observed(pod, release),
+    ...getObservedGeneration(pod, release),
     phase,
     conditions,
-    ...(keeps && before.reason !== undefined && { reason: before.reason }),
-    ...(keeps && before.message !== undefined && { message: before.message }),
+    ...(isSamePhase && previousStatus.reason !== undefined && { reason: previousStatus.reason }),
+    ...(isSamePhase && previousStatus.message !== undefined && { message: previousStatus.message }),
     hostIP: hostAddress,
     hostIPs: [{ ip: hostAddress }],
     ...(address !== undefined && { podIP: address, podIPs: [{ ip: address }] }),
-    startTime: before.startTime ?? timestamp(epoch, now),
+    startTime: previousStatus.startTime ?? formatTimestamp(epoch, now),
     ...(initContainers.length > 0 && { initContainerStatuses }),
     containerStatuses,
   } as PodStatus;
 }
 
 /**
- * Of a pod that the kubelet has ended itself. Once it is over it says whether that was a disruption, and a container
- * that was waiting waits no more (status_manager.go, mergePodStatus and TerminatePod).
+ * Generates the status of a pod that the kubelet itself failed. Once terminated, it gets a
+ * DisruptionTarget condition if applicable, and waiting containers become terminated
+ * (status_manager.go, mergePodStatus and TerminatePod).
  */
-export function failedStatusOf(given: Findings, verdict: Verdict): PodStatus {
-  const { reason, message, isDisruption } = verdict;
-  const before = { ...given.before, phase: 'Failed', reason, message } as const;
-  const status = podStatusOf({ ...given, before });
-  if (!given.isOver) return status;
+export function generateFailedPodStatus(
+  input: PodStatusInput,
+  failure: PodFailureReason,
+): PodStatus {
+  const { reason, message, isDisruption } = failure;
+  const before = { ...input.previousStatus, phase: 'Failed', reason, message } as const;
+  const status = generatePodStatus({ ...input, previousStatus: before });
+  if (!input.isTerminated) return status;
   const { conditions = [], containerStatuses = [] } = status;
   const disruption = {
     type: 'DisruptionTarget',
     status: 'True',
-    lastTransitionTime: timestamp(given.epoch, given.now),
+    lastTransitionTime: formatTimestamp(input.epoch, input.now),
     reason: 'TerminationByKubelet',
     message,
-    ...observed(given.pod, given.release),
+    ...getObservedGeneration(input.pod, input.release),
   };
   const terminated = {
     exitCode: 137,
     reason: 'ContainerStatusUnknown',
     message: 'The container could not be located when the pod was terminated',
   };
-  const hasBegun = conditions.some((one) => one.type === 'Initialized' && one.status === 'True');
+  const isInitialized = conditions.some(
+    (item) => item.type === 'Initialized' && item.status === 'True',
+  );
   return {
     ...status,
     conditions: isDisruption ? [disruption, ...conditions] : conditions,
-    containerStatuses: containerStatuses.map((one) =>
-      hasBegun && one.state.waiting ? { ...one, state: { terminated } } : one,
+    containerStatuses: containerStatuses.map((item) =>
+      isInitialized && item.state.waiting ? { ...item, state: { terminated } } : item,
     ),
   } as PodStatus;
 }
 
-/** Which version of the pod it speaks of (since 1.34). */
-function observed({ metadata }: Pod, release: Release): { observedGeneration?: number } {
+/** Returns the observedGeneration field, which exists since 1.34. */
+function getObservedGeneration(
+  { metadata }: Pod,
+  release: Release,
+): { observedGeneration?: number } {
   const { generation } = metadata;
-  return isSince(release, 34) && generation !== undefined ? { observedGeneration: generation } : {};
+  return isAtLeastRelease(release, 34) && generation !== undefined
+    ? { observedGeneration: generation }
+    : {};
 }
 
-function containerStatus(given: Findings, container: Container, isInit: boolean): ContainerStatus {
-  const { pod, runtime, before, reasons, now, epoch } = given;
+function generateContainerStatus(
+  input: PodStatusInput,
+  container: Container,
+  isInit: boolean,
+): ContainerStatus {
+  const { pod, runtime, previousStatus, reasons, now, epoch } = input;
   const { name, image = '', resources = {} } = container;
-  const last = newestOf(runtime, name);
-  const old = (isInit ? before.initContainerStatuses : before.containerStatuses)?.find(
-    (one) => one.name === name,
-  );
-  const why = reasons[name];
+  const last = findLatestContainer(runtime, name);
+  const old = (
+    isInit ? previousStatus.initContainerStatuses : previousStatus.containerStatuses
+  )?.find((item) => item.name === name);
+  const waitingReason = reasons[name];
   if (last === null) {
     const isWaitingForOthers = (pod.spec.initContainers ?? []).length > 0;
-    const waiting = why ?? { reason: isWaitingForOthers ? 'PodInitializing' : 'ContainerCreating' };
+    const waiting = waitingReason ?? {
+      reason: isWaitingForOthers ? 'PodInitializing' : 'ContainerCreating',
+    };
     return {
       name,
       state: old?.state.terminated === undefined ? { waiting } : old.state,
@@ -144,71 +161,87 @@ function containerStatus(given: Findings, container: Container, isInit: boolean)
       started: false,
     };
   }
-  const runs = isRunning(last, now);
-  const state = stateOf(last, now, epoch);
-  const previous = runtime?.containers.findLast((one) => one.name === name && one !== last);
-  // What could not be started again waits; what ended before is its last state.
-  const isWaiting = !runs && why !== undefined && isRestarted(pod, last.end?.exitCode ?? 0);
-  const isDone = isInit && !isSidecar(container) && last.end?.exitCode === 0 && !runs;
+  const running = isRunning(last, now);
+  const state = toContainerState(last, now, epoch);
+  const previous = runtime?.containers.findLast((item) => item.name === name && item !== last);
+  // A container that could not be restarted is waiting, and its previous exit becomes lastState.
+  const isWaiting =
+    !running && waitingReason !== undefined && shouldRestartContainer(pod, last.end?.exitCode ?? 0);
+  const isDone = isInit && !isSidecar(container) && last.end?.exitCode === 0 && !running;
   return {
     name,
-    state: isWaiting ? { waiting: why } : state,
-    lastState: isWaiting ? state : previous === undefined ? {} : stateOf(previous, now, epoch),
-    ready: runs ? given.isReady(last) && (!isInit || isSidecar(container)) : isDone,
+    state: isWaiting ? { waiting: waitingReason } : state,
+    lastState: isWaiting
+      ? state
+      : previous === undefined
+        ? {}
+        : toContainerState(previous, now, epoch),
+    ready: running ? input.isReady(last) && (!isInit || isSidecar(container)) : isDone,
     restartCount: last.restarts,
     image: last.image,
-    imageID: digestOf(last.image),
+    imageID: getImageDigest(last.image),
     containerID: `containerd://${last.id}`,
-    started: runs && given.isStarted(last),
+    started: running && input.isStarted(last),
     resources,
   } as ContainerStatus;
 }
 
-function stateOf(container: RuntimeContainer, now: Micros, epoch: Micros): ContainerState {
+function toContainerState(container: RuntimeContainer, now: Micros, epoch: Micros): ContainerState {
   const { end, startedAt, id } = container;
-  const start = timestamp(epoch, startedAt);
+  const start = formatTimestamp(epoch, startedAt);
   if (end === null || isRunning(container, now)) return { running: { startedAt: start } };
   return {
     terminated: {
       exitCode: end.exitCode,
       reason: end.reason,
       startedAt: start,
-      finishedAt: timestamp(epoch, end.at),
+      finishedAt: formatTimestamp(epoch, end.at),
       containerID: `containerd://${id}`,
     },
   };
 }
 
-/** kubelet_pods.go, getPhase. `isOver` = nothing is started again, whatever the policy says. */
-export function phaseOf(
+/**
+ * Mirrors getPhase in kubelet_pods.go. If `isOver` is set, nothing restarts, whatever the policy.
+ */
+export function getPodPhase(
   { spec }: Pod,
   statuses: readonly ContainerStatus[],
   isOver: boolean,
 ): PodStatus['phase'] {
   const { initContainers = [], containers, restartPolicy = 'Always' } = spec;
-  const find = ({ name }: Container) => statuses.find((one) => one.name === name);
+  const find = ({ name }: Container) =>
+    statuses.find((containerState) => containerState.name === name);
   const count = { initializing: 0, failed: 0, waiting: 0, running: 0, stopped: 0, succeeded: 0 };
-  const own = containers.map(find);
-  const hasStarted = own.some((one) => one?.state.waiting === undefined);
+  const regularStatuses = containers.map(find);
+  const hasStarted = regularStatuses.some(
+    (containerState) => containerState?.state.waiting === undefined,
+  );
   for (const container of initContainers) {
-    const one = find(container);
-    const isUp = one?.state.running !== undefined;
+    const containerState = find(container);
+    const isUp = containerState?.state.running !== undefined;
     if (isSidecar(container)) {
       if (isUp) count.running += 1;
-      else if (one?.state.waiting !== undefined && !hasRun(one)) count.waiting += 1;
-      if (!hasStarted && one?.started !== true && one?.state.terminated === undefined)
+      else if (containerState?.state.waiting !== undefined && !hasRun(containerState))
+        count.waiting += 1;
+      if (
+        !hasStarted &&
+        containerState?.started !== true &&
+        containerState?.state.terminated === undefined
+      )
         count.initializing += 1;
       continue;
     }
-    const exitCode = (one?.state.terminated ?? one?.lastState.terminated)?.exitCode;
+    const exitCode = (containerState?.state.terminated ?? containerState?.lastState.terminated)
+      ?.exitCode;
     if (isUp || exitCode === undefined) count.initializing += 1;
     else if (exitCode !== 0) count.failed += 1;
   }
-  for (const one of own) {
-    if (one?.state.running !== undefined) count.running += 1;
-    else if (one?.state.terminated !== undefined || hasRun(one)) {
+  for (const containerState of regularStatuses) {
+    if (containerState?.state.running !== undefined) count.running += 1;
+    else if (containerState?.state.terminated !== undefined || hasRun(containerState)) {
       count.stopped += 1;
-      if (one?.state.terminated?.exitCode === 0) count.succeeded += 1;
+      if (containerState?.state.terminated?.exitCode === 0) count.succeeded += 1;
     } else count.waiting += 1;
   }
   if (count.failed > 0 && restartPolicy === 'Never') return 'Failed';
@@ -221,81 +254,90 @@ export function phaseOf(
   return restartPolicy === 'Never' ? 'Failed' : 'Running';
 }
 
-function hasRun(one: ContainerStatus | undefined): boolean {
-  return one?.lastState.terminated !== undefined;
+function hasRun(status: ContainerStatus | undefined): boolean {
+  return status?.lastState.terminated !== undefined;
 }
 
-type Said = Pick<Condition, 'type' | 'status' | 'reason' | 'message'>;
+type ConditionValue = Pick<Condition, 'type' | 'status' | 'reason' | 'message'>;
 
-/** Conditions that others have written stay, before the kubelet's own. */
-function conditionsOf(
-  given: Findings,
+/**
+ * Generates the kubelet's own conditions. `buildStatusPatch` keeps those of other writers before
+ * them.
+ */
+function generateConditions(
+  input: PodStatusInput,
   statuses: readonly ContainerStatus[],
   phase: PodStatus['phase'],
-): Said[] {
-  const { pod, runtime, isOver } = given;
+): ConditionValue[] {
+  const { pod, runtime, isTerminated } = input;
   const { initContainers = [], containers } = pod.spec;
-  const ready = readinessOf(
+  const ready = generateReadiness(
     [...initContainers.filter(isSidecar), ...containers].filter(
-      ({ name }) => statuses.find((one) => one.name === name)?.ready !== true,
+      ({ name }) => statuses.find((item) => item.name === name)?.ready !== true,
     ),
     phase,
   );
-  const hasSandbox = !isOver && runtime?.sandbox?.isReady === true;
+  const hasSandbox = !isTerminated && runtime?.sandbox?.isReady === true;
   return [
     { type: 'PodReadyToStartContainers', status: hasSandbox ? 'True' : 'False' },
-    { type: 'Initialized', ...initializationOf(pod, statuses, phase) },
-    { type: 'Ready', ...(ready.status === 'True' ? gatesOf(pod) : ready) },
+    { type: 'Initialized', ...generateInitialized(pod, statuses, phase) },
+    { type: 'Ready', ...(ready.status === 'True' ? evaluateReadinessGates(pod) : ready) },
     { type: 'ContainersReady', ...ready },
     { type: 'PodScheduled', status: 'True' },
   ];
 }
 
-function readinessOf(unready: readonly Container[], phase: PodStatus['phase']): Omit<Said, 'type'> {
+function generateReadiness(
+  unready: readonly Container[],
+  phase: PodStatus['phase'],
+): Omit<ConditionValue, 'type'> {
   if (phase === 'Succeeded') return { status: 'False', reason: 'PodCompleted' };
   if (phase === 'Failed') return { status: 'False', reason: 'PodFailed' };
   if (unready.length === 0) return { status: 'True' };
-  const message = `containers with unready status: ${listed(unready)}`;
+  const message = `containers with unready status: ${formatContainerNames(unready)}`;
   return { status: 'False', reason: 'ContainersNotReady', message };
 }
 
-/** Somebody else has a say, too: a load balancer's controller, for one (status/generate.go, GeneratePodReadyCondition). */
-export function gatesOf({ spec, status }: Pod): Omit<Said, 'type'> {
-  const shut = (spec.readinessGates ?? []).flatMap(({ conditionType }) => {
-    const says = status?.conditions?.find(({ type }) => type === conditionType)?.status;
+/**
+ * Readiness gates let other controllers, such as a load balancer's, hold back readiness
+ * (status/generate.go, GeneratePodReadyCondition).
+ */
+export function evaluateReadinessGates({ spec, status }: Pod): Omit<ConditionValue, 'type'> {
+  const failures = (spec.readinessGates ?? []).flatMap(({ conditionType }) => {
+    const gateStatus = status?.conditions?.find(({ type }) => type === conditionType)?.status;
     const gate = `pod readiness gate "${conditionType}"`;
-    if (says === undefined) return `corresponding condition of ${gate} does not exist.`;
-    return says === 'True' ? [] : `the status of ${gate} is not "True", but ${says}`;
+    if (gateStatus === undefined) return `corresponding condition of ${gate} does not exist.`;
+    return gateStatus === 'True' ? [] : `the status of ${gate} is not "True", but ${gateStatus}`;
   });
-  return shut.length === 0
+  return failures.length === 0
     ? { status: 'True' }
-    : { status: 'False', reason: 'ReadinessGatesNotReady', message: shut.join(', ') };
+    : { status: 'False', reason: 'ReadinessGatesNotReady', message: failures.join(', ') };
 }
 
-function initializationOf(
+function generateInitialized(
   { spec }: Pod,
   statuses: readonly ContainerStatus[],
   phase: PodStatus['phase'],
-): Omit<Said, 'type'> {
+): Omit<ConditionValue, 'type'> {
   if (phase === 'Succeeded') return { status: 'True', reason: 'PodCompleted' };
-  const find = (name: string) => statuses.find((one) => one.name === name);
+  const find = (name: string) => statuses.find((item) => item.name === name);
   const hasStarted = spec.containers.some(({ name }) => find(name)?.state.waiting === undefined);
-  const missing = (spec.initContainers ?? []).filter((one) => {
-    const status = find(one.name);
-    return isSidecar(one) ? status?.started !== true : status?.ready !== true;
+  const missing = (spec.initContainers ?? []).filter((item) => {
+    const status = find(item.name);
+    return isSidecar(item) ? status?.started !== true : status?.ready !== true;
   });
   if (hasStarted || missing.length === 0) return { status: 'True' };
-  const message = `containers with incomplete status: ${listed(missing)}`;
+  const message = `containers with incomplete status: ${formatContainerNames(missing)}`;
   return { status: 'False', reason: 'ContainersNotInitialized', message };
 }
 
-/** A list as Go prints it: `[a b]`. */
-function listed(containers: readonly Container[]): string {
+/** Formats names as Go prints a list: `[a b]`. */
+function formatContainerNames(containers: readonly Container[]): string {
   return `[${containers.map(({ name }) => name).join(' ')}]`;
 }
 
-/** Conditions that the kubelet writes; all others belong to somebody else (pkg/kubelet/types/pod_status.go). */
-const OWN = new Set([
+/** Conditions that the kubelet owns (pkg/kubelet/types/pod_status.go). */
+const KUBELET_CONDITIONS = new Set([
   'PodReadyToStartContainers',
   'Initialized',
   'Ready',
@@ -304,29 +346,37 @@ const OWN = new Set([
 ]);
 
 /**
- * What of a status differs from what the API server has, as a patch; null = nothing. A pod does not end there before
- * its containers have (status_manager.go, mergePodStatus).
+ * Returns the difference from the stored status as a patch, or null if there is none. A terminal
+ * phase is withheld until the containers have stopped (status_manager.go, mergePodStatus).
  */
-export function statusPatch(
+export function buildStatusPatch(
   stored: PodStatus,
-  own: PodStatus,
-  mayRun: boolean,
+  desired: PodStatus,
+  couldHaveRunningContainers: boolean,
 ): Partial<PodStatus> | null {
   const others = (stored.conditions ?? []).filter(
-    ({ type }) => !OWN.has(type) && !own.conditions?.some((one) => one.type === type),
+    ({ type }) =>
+      !KUBELET_CONDITIONS.has(type) &&
+      !desired.conditions?.some((condition) => condition.type === type),
   );
-  const isFinal = own.phase === 'Failed' || own.phase === 'Succeeded';
+  const isFinal = desired.phase === 'Failed' || desired.phase === 'Succeeded';
   const merged: Record<string, unknown> = {
-    ...own,
+    ...desired,
     conditions: [
       ...others,
-      ...(own.conditions ?? []).map((one) => {
-        const before = stored.conditions?.find(({ type }) => type === one.type);
-        return before === undefined ? one : { ...goneFrom(before, one), ...one };
+      ...(desired.conditions ?? []).map((condition) => {
+        const before = stored.conditions?.find(({ type }) => type === condition.type);
+        return before === undefined
+          ? condition
+          : { ...nullRemovedFields(before, condition), ...condition };
       }),
     ],
     ...(isFinal &&
-      mayRun && { phase: stored.phase, reason: stored.reason, message: stored.message }),
+      couldHaveRunningContainers && {
+        phase: stored.phase,
+        reason: stored.reason,
+        message: stored.message,
+      }),
   };
   const changed = Object.entries(merged).filter(
     ([field, value]) =>
@@ -335,8 +385,8 @@ export function statusPatch(
   return changed.length === 0 ? null : Object.fromEntries(changed);
 }
 
-/** Conditions are merged by their type: what one does not say any more has to be taken away. */
-function goneFrom(before: Condition, now: Condition): Readonly<Record<string, null>> {
-  const gone = Object.keys(before).filter((field) => !(field in now));
-  return Object.fromEntries(gone.map((field) => [field, null]));
+/** Conditions are merged by type, so a field that is no longer set must be nulled explicitly. */
+function nullRemovedFields(before: Condition, current: Condition): Readonly<Record<string, null>> {
+  const removed = Object.keys(before).filter((field) => !(field in current));
+  return Object.fromEntries(removed.map((field) => [field, null]));
 }

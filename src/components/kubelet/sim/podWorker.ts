@@ -1,35 +1,46 @@
-import { drawFraction } from '../../../kernel/draw';
-import { chart, setup } from '../../../kernel/machine';
+/**
+ * Each pod has a worker that performs one operation at a time, and syncs again if something changed
+ * meanwhile (pkg/kubelet/pod_workers.go; kubelet.go, SyncPod and SyncTerminatingPod).
+ */
+
+import { randomFraction } from '../../../kernel/draw';
+import { createChart, setup } from '../../../kernel/machine';
 import type { Micros } from '../../../kernel/types';
-import { dotted } from '../../../kube/addresses';
-import { note, wake } from '../../../kube/daemon';
-import { parseTime, timestamp } from '../../../kube/time';
+import { formatIpv4 } from '../../../kube/addresses';
+import { addNote, setTimer as wake } from '../../../kube/daemon';
+import { formatTimestamp, parseTime } from '../../../kube/time';
 import type { Pod } from '../../../kube/types';
 import type { PodWorker, RuntimePod, WorkerState } from '../types';
-import { releaseClaims, unmountDisks } from './claimedVolumes';
+import { clearFetchedVolumes, unmountDisks } from './claimedVolumes';
 import { mountVolumes, releaseConfigMaps } from './configMaps';
-import { isRunning, stopping, withoutSandbox, withSandbox } from './containerd';
-import type { KubeletTurn } from './kubeletTurn';
+import { isRunning, stopContainer, withoutSandbox, withSandbox } from './containerd';
+import type { KubeletContext } from './kubeletTurn';
 import {
-  changeWorker,
-  lookAfter,
-  runtimeOf,
-  say,
-  setMachine,
-  setRuntime,
-  workerOf,
+  getNextRelistTime,
+  getPodWorker,
+  getRuntimePod,
+  recordKubeletEvent,
+  setHostState,
+  setRuntimePod,
+  updatePodWorker,
 } from './kubeletTurn';
-import { NO_NETWORK, podRangeOf } from './nodeStatus';
-import { nextTask, type Task } from './podActions';
-import { isStarted, probesFor, resultOf, stopProbes, tendProbes } from './prober';
-import { lengthOf } from './software';
-import { beginStart, endPull, endStart, type Step } from './starting';
-import { reportStatus, sendStatus } from './statusManager';
-
-/**
- * One worker for each pod: it does one thing at a time, and when something has changed meanwhile, it begins anew
- * (pkg/kubelet/pod_workers.go; kubelet.go, SyncPod and SyncTerminatingPod).
- */
+import { getPodCidr, NETWORK_NOT_READY_MESSAGE } from './nodeStatus';
+import { getNextPodAction, type PodAction } from './podActions';
+import {
+  createProbeWorkers,
+  getProbeResult,
+  isContainerStarted,
+  stopProbes,
+  updateProbes,
+} from './prober';
+import { getCommandDuration } from './software';
+import {
+  beginContainerStart,
+  finishContainerStart,
+  finishImagePull,
+  type WorkerStep,
+} from './starting';
+import { enqueueStatus, updatePodStatus } from './statusManager';
 
 type WorkerEvent = {
   readonly type:
@@ -42,7 +53,7 @@ type WorkerEvent = {
     | 'STOPPED';
 };
 
-const working = {
+const SYNC_TRANSITIONS = {
   SANDBOX_MISSING: 'creatingSandbox',
   IMAGE_MISSING: 'pulling',
   IMAGE_PRESENT: 'starting',
@@ -51,17 +62,17 @@ const working = {
   DELETED: 'terminating',
 } as const;
 
-export const workerChart = chart<unknown, WorkerEvent>(
+export const podWorkerChart = createChart<unknown, WorkerEvent>(
   setup({ types: { context: {}, events: {} as WorkerEvent } }).createMachine({
     id: 'podWorker',
     context: {},
     initial: 'idle',
     states: {
-      idle: { on: working },
-      creatingSandbox: { on: working },
-      pulling: { on: working },
-      starting: { on: working },
-      stopping: { on: working },
+      idle: { on: SYNC_TRANSITIONS },
+      creatingSandbox: { on: SYNC_TRANSITIONS },
+      pulling: { on: SYNC_TRANSITIONS },
+      starting: { on: SYNC_TRANSITIONS },
+      stopping: { on: SYNC_TRANSITIONS },
       terminating: { on: { STOPPED: 'terminated' } },
       terminated: {},
     },
@@ -69,14 +80,13 @@ export const workerChart = chart<unknown, WorkerEvent>(
 );
 
 const SECOND = 1_000_000;
-/** What containerd and the network plugin need to make a sandbox: an assumption. */
-const SANDBOX: Micros = 300_000;
-/** After a failure it tries again so much later, and up to half as long again by luck (pod_workers.go). */
-const RETRY: Micros = 10 * SECOND;
+/** Assumed time that containerd and the network plugin take to create a sandbox. */
+const SANDBOX_CREATION_MICROS: Micros = 300_000;
+/** Delay after a failed sync, plus up to 50% jitter (pod_workers.go). */
+const RETRY_DELAY_MICROS: Micros = 10 * SECOND;
 
-/** Somebody to look after a pod that is new here. */
-export function newWorker(pod: Pod, now: Micros): PodWorker {
-  const [idle] = workerChart.start({});
+export function createPodWorker(pod: Pod, now: Micros): PodWorker {
+  const [idle] = podWorkerChart.start({});
   return {
     pod,
     isGone: false,
@@ -86,7 +96,7 @@ export function newWorker(pod: Pod, now: Micros): PodWorker {
     lookedAt: now,
     hasFailed: false,
     reasons: {},
-    probes: probesFor(pod, now),
+    probes: createProbeWorkers(pod, now),
     grace: 0,
     status: pod.status ?? {},
     version: 0,
@@ -95,332 +105,381 @@ export function newWorker(pod: Pod, now: Micros): PodWorker {
   };
 }
 
-export function stateOf({ chart: { value } }: PodWorker): WorkerState {
-  return value as WorkerState; // the chart has no others
+export function getWorkerState({ chart: { value } }: PodWorker): WorkerState {
+  return value as WorkerState; // the chart has no other states
 }
 
-function tell(turn: KubeletTurn, uid: string, type: WorkerEvent['type']): void {
-  const worker = workerOf(turn, uid);
+function sendWorkerEvent(ctx: KubeletContext, uid: string, type: WorkerEvent['type']): void {
+  const worker = getPodWorker(ctx, uid);
   if (worker === null) return;
-  const [next] = workerChart.transition(worker.chart, { type });
+  const [next] = podWorkerChart.transition(worker.chart, { type });
   if (next.value === worker.chart.value) return;
-  changeWorker(turn, uid, { chart: next });
+  updatePodWorker(ctx, uid, { chart: next });
   const { namespace, name } = worker.pod.metadata;
   const state = next.value;
-  note(turn, 'podWorker', { pod: `${namespace}/${name}`, state, because: type });
+  addNote(ctx, 'podWorker', { pod: `${namespace}/${name}`, state, because: type });
 }
 
-/** Something about a pod has changed: its worker looks at it, now or as soon as it can. */
-export function syncPod(turn: KubeletTurn, uid: string): void {
-  const worker = workerOf(turn, uid);
+/** Requests a sync of a pod, now or as soon as its worker is free. */
+export function syncPod(ctx: KubeletContext, uid: string): void {
+  const worker = getPodWorker(ctx, uid);
   if (worker === null) return;
-  const state = stateOf(worker);
-  if (state === 'terminated') settle(turn, uid);
-  else if (state === 'terminating') hurry(turn, worker);
-  else if (worker.round !== null) changeWorker(turn, uid, { isBehind: true });
-  else begin(turn, uid);
+  const state = getWorkerState(worker);
+  if (state === 'terminated') cleanUpTerminatedPod(ctx, uid);
+  else if (state === 'terminating') shortenGracePeriod(ctx, worker);
+  else if (worker.round !== null) updatePodWorker(ctx, uid, { isBehind: true });
+  else beginSync(ctx, uid);
 }
 
-/** The worker's own timer. */
-export function tickPod(turn: KubeletTurn, uid: string): void {
-  const worker = workerOf(turn, uid);
+export function handlePodTimer(ctx: KubeletContext, uid: string): void {
+  const worker = getPodWorker(ctx, uid);
   if (worker === null) return;
-  const state = stateOf(worker);
-  // The timer of a retry may outlive what it was set for.
+  const state = getWorkerState(worker);
+  // A retry timer may fire after the pod has terminated.
   if (state === 'terminated') return;
   if (worker.round === null) {
-    begin(turn, uid);
+    beginSync(ctx, uid);
     return;
   }
   if (state === 'terminating') {
-    end(turn, uid);
+    finishTermination(ctx, uid);
     return;
   }
   if (state === 'creatingSandbox') {
-    if (!endSandbox(turn, worker.pod)) {
-      changeWorker(turn, uid, { hasFailed: true });
-      rest(turn, uid);
+    if (!finishSandboxCreation(ctx, worker.pod)) {
+      updatePodWorker(ctx, uid, { hasFailed: true });
+      finishSync(ctx, uid);
       return;
     }
-  } else if (state === 'starting') endStart(turn, uid);
+  } else if (state === 'starting') finishContainerStart(ctx, uid);
   else if (state === 'pulling') {
-    const step = endPull(turn, uid);
+    const step = finishImagePull(ctx, uid);
     if (step !== null) {
-      enter(turn, uid, step, 'IMAGE_PRESENT');
+      enterStep(ctx, uid, step, 'IMAGE_PRESENT');
       return;
     }
-    changeWorker(turn, uid, { hasFailed: true });
+    updatePodWorker(ctx, uid, { hasFailed: true });
   }
-  proceed(turn, uid);
+  runPodActions(ctx, uid);
 }
 
-/** Returns whether the pod has one now. */
-function endSandbox(turn: KubeletTurn, pod: Pod): boolean {
-  const range = podRangeOf(turn.state);
+/** Returns whether the pod now has a sandbox. */
+function finishSandboxCreation(ctx: KubeletContext, pod: Pod): boolean {
+  const range = getPodCidr(ctx.state);
   if (range === null) return false;
-  const machine = withSandbox(turn.state.machine, pod, range, turn.now);
-  if (machine !== null) setMachine(turn, machine);
+  const machine = withSandbox(ctx.state.machine, pod, range, ctx.now);
+  if (machine !== null) setHostState(ctx, machine);
   else {
     const id = pod.metadata.uid.replaceAll('-', '').repeat(2);
-    const message = `Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "${id}": plugin type="ptp" failed (add): failed to allocate for range 0: no IP addresses available in range set: ${dotted(range.first + 1)}-${dotted(range.first + range.size - 2)}`;
-    say(turn, pod, 'Warning', 'FailedCreatePodSandBox', message);
+    const message = `Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "${id}": plugin type="ptp" failed (add): failed to allocate for range 0: no IP addresses available in range set: ${formatIpv4(range.first + 1)}-${formatIpv4(range.first + range.size - 2)}`;
+    recordKubeletEvent(ctx, pod, 'Warning', 'FailedCreatePodSandBox', message);
   }
   return machine !== null;
 }
 
-/** When it looks again; null = it need not wait (pod_workers.go, backOffOnTransientErrorPeriod). */
-function awaitNetwork(turn: KubeletTurn, pod: Pod): Micros | null {
-  if (podRangeOf(turn.state) !== null) return null;
-  say(turn, pod, 'Warning', 'NetworkNotReady', `network is not ready: ${NO_NETWORK}`);
-  return turn.now + SECOND;
+/**
+ * Returns the time of the next attempt, or null if the network is ready (pod_workers.go,
+ * backOffOnTransientErrorPeriod).
+ */
+function waitForNetwork(ctx: KubeletContext, pod: Pod): Micros | null {
+  if (getPodCidr(ctx.state) !== null) return null;
+  recordKubeletEvent(
+    ctx,
+    pod,
+    'Warning',
+    'NetworkNotReady',
+    `network is not ready: ${NETWORK_NOT_READY_MESSAGE}`,
+  );
+  return ctx.now + SECOND;
 }
 
-function begin(turn: KubeletTurn, uid: string): void {
-  const { now } = turn;
-  changeWorker(turn, uid, { lookedAt: now, hasFailed: false, isBehind: false });
-  tendProbes(turn, uid);
-  mindDeadline(turn, uid);
-  reportStatus(turn, uid);
+function beginSync(ctx: KubeletContext, uid: string): void {
+  const { now } = ctx;
+  updatePodWorker(ctx, uid, { lookedAt: now, hasFailed: false, isBehind: false });
+  updateProbes(ctx, uid);
+  enforceActiveDeadline(ctx, uid);
+  updatePodStatus(ctx, uid);
   const round = { since: now, until: now, container: '', done: [], pull: null };
-  changeWorker(turn, uid, { round });
-  proceed(turn, uid);
+  updatePodWorker(ctx, uid, { round });
+  runPodActions(ctx, uid);
 }
 
-/** It counts from `startTime`, so pulls and init containers use it up, too (pkg/kubelet/active_deadline.go). */
-function mindDeadline(turn: KubeletTurn, uid: string): void {
-  const worker = workerOf(turn, uid);
+/**
+ * The deadline counts from `startTime`, so it includes image pulls and init containers
+ * (pkg/kubelet/active_deadline.go).
+ */
+function enforceActiveDeadline(ctx: KubeletContext, uid: string): void {
+  const worker = getPodWorker(ctx, uid);
   const seconds = worker?.pod.spec.activeDeadlineSeconds;
-  if (worker === null || seconds === undefined || isEnding(worker)) return;
-  const { now, state } = turn;
-  const start = parseTime(worker.status.startTime ?? timestamp(state.epoch, now)) - state.epoch;
+  if (worker === null || seconds === undefined || shouldTerminate(worker)) return;
+  const { now, state } = ctx;
+  const start =
+    parseTime(worker.status.startTime ?? formatTimestamp(state.epoch, now)) - state.epoch;
   const due = start + seconds * SECOND;
   if (now < due) {
     const body = { type: 'POD_DEADLINE', uid };
-    wake(turn, `deadline/${uid}`, lookAfter(turn, due - 1) - now, body);
+    wake(ctx, `deadline/${uid}`, getNextRelistTime(ctx, due - 1) - now, body);
     return;
   }
   const reason = 'DeadlineExceeded';
   const message = 'Pod was active on the node longer than the specified deadline';
-  say(turn, worker.pod, 'Normal', reason, message);
-  changeWorker(turn, uid, { verdict: { reason, message } });
+  recordKubeletEvent(ctx, worker.pod, 'Normal', reason, message);
+  updatePodWorker(ctx, uid, { verdict: { reason, message } });
 }
 
-/** Does one thing after the other until there is nothing left to do, or something takes its time. */
-function proceed(turn: KubeletTurn, uid: string): void {
+/** Performs actions until none is left or one takes time. */
+function runPodActions(ctx: KubeletContext, uid: string): void {
   for (;;) {
-    const worker = workerOf(turn, uid);
+    const worker = getPodWorker(ctx, uid);
     if (worker === null || worker.round === null) return;
-    if (isEnding(worker)) {
-      terminate(turn, worker);
+    if (shouldTerminate(worker)) {
+      beginTermination(ctx, worker);
       return;
     }
-    const task = nextTask({
+    const action = getNextPodAction({
       pod: worker.pod,
-      runtime: runtimeOf(turn, uid),
-      done: worker.round.done,
-      now: turn.now,
-      isStarted: (container) => isStarted(worker, container),
-      failedBy: (container) =>
+      runtime: getRuntimePod(ctx, uid),
+      attempted: worker.round.done,
+      now: ctx.now,
+      isStarted: (container) => isContainerStarted(worker, container),
+      getFailedProbe: (container) =>
         (['startup', 'liveness'] as const).find(
-          (type) => resultOf(worker, container, type) === 'failure',
+          (type) => getProbeResult(worker, container, type) === 'failure',
         ) ?? null,
     });
-    if (task === null) break;
-    if (carryOut(turn, worker, task)) return;
+    if (action === null) break;
+    if (performPodAction(ctx, worker, action)) return;
   }
-  rest(turn, uid);
+  finishSync(ctx, uid);
 }
 
-export function isEnding({ pod, isGone, status, verdict }: PodWorker): boolean {
+export function shouldTerminate({ pod, isGone, status, verdict }: PodWorker): boolean {
   if (verdict !== undefined) return true;
   const isFinal = status.phase === 'Failed' || status.phase === 'Succeeded';
   return isGone || isFinal || pod.metadata.deletionTimestamp !== undefined;
 }
 
-/** Returns whether it takes its time. */
-function carryOut(turn: KubeletTurn, { pod, round }: PodWorker, task: Task): boolean {
+/** Returns whether the action takes time. */
+function performPodAction(
+  ctx: KubeletContext,
+  { pod, round }: PodWorker,
+  action: PodAction,
+): boolean {
   const { uid } = pod.metadata;
-  const { now } = turn;
-  switch (task.do) {
+  const { now } = ctx;
+  switch (action.do) {
     case 'createSandbox': {
-      const again = awaitNetwork(turn, pod) ?? mountVolumes(turn, pod);
-      if (again !== null) {
-        // It waits outside of a round, so that a deletion need not.
-        changeWorker(turn, uid, { round: null });
-        setTimer(turn, uid, again);
+      const retryAt = waitForNetwork(ctx, pod) ?? mountVolumes(ctx, pod);
+      if (retryAt !== null) {
+        // Wait outside a sync, so that a deletion is not blocked.
+        updatePodWorker(ctx, uid, { round: null });
+        setTimer(ctx, uid, retryAt);
         return true;
       }
-      const runtime = runtimeOf(turn, uid);
+      const runtime = getRuntimePod(ctx, uid);
       if (runtime !== null && runtime.sandbox !== null)
-        say(
-          turn,
+        recordKubeletEvent(
+          ctx,
           pod,
           'Normal',
           'SandboxChanged',
           'Pod sandbox changed, it will be killed and re-created.',
         );
-      enter(turn, uid, { until: now + SANDBOX, container: '', pull: null }, 'SANDBOX_MISSING');
+      enterStep(
+        ctx,
+        uid,
+        { until: now + SANDBOX_CREATION_MICROS, container: '', pull: null },
+        'SANDBOX_MISSING',
+      );
       return true;
     }
     case 'stop': {
-      const until = stop(turn, pod, graceIn(pod), { [task.container]: task.why });
-      enter(turn, uid, { until, container: task.container, pull: null }, 'UNHEALTHY');
+      const until = stopContainers(ctx, pod, getEffectiveGracePeriod(pod), {
+        [action.container]: action.why,
+      });
+      enterStep(ctx, uid, { until, container: action.container, pull: null }, 'UNHEALTHY');
       return true;
     }
     case 'start': {
-      const done = [...(round?.done ?? []), task.container.name];
-      changeWorker(turn, uid, { round: round === null ? null : { ...round, done } });
-      const step = beginStart(turn, uid, task.container);
+      const done = [...(round?.done ?? []), action.container.name];
+      updatePodWorker(ctx, uid, { round: round === null ? null : { ...round, done } });
+      const step = beginContainerStart(ctx, uid, action.container);
       if (step === null) {
-        changeWorker(turn, uid, { hasFailed: true });
+        updatePodWorker(ctx, uid, { hasFailed: true });
         return false;
       }
-      enter(turn, uid, step, step.pull === null ? 'IMAGE_PRESENT' : 'IMAGE_MISSING');
+      enterStep(ctx, uid, step, step.pull === null ? 'IMAGE_PRESENT' : 'IMAGE_MISSING');
       return true;
     }
   }
 }
 
-function enter(turn: KubeletTurn, uid: string, step: Step, type: WorkerEvent['type']): void {
-  const round = workerOf(turn, uid)?.round ?? null;
-  changeWorker(turn, uid, { round: round === null ? null : { ...round, ...step } });
-  tell(turn, uid, type);
-  setTimer(turn, uid, step.until);
+function enterStep(
+  ctx: KubeletContext,
+  uid: string,
+  step: WorkerStep,
+  type: WorkerEvent['type'],
+): void {
+  const round = getPodWorker(ctx, uid)?.round ?? null;
+  updatePodWorker(ctx, uid, { round: round === null ? null : { ...round, ...step } });
+  sendWorkerEvent(ctx, uid, type);
+  setTimer(ctx, uid, step.until);
 }
 
-function setTimer(turn: KubeletTurn, uid: string, at: Micros): void {
+function setTimer(ctx: KubeletContext, uid: string, at: Micros): void {
   const body = { type: 'POD', uid };
-  wake(turn, `pod/${uid}`, at - turn.now, body);
+  wake(ctx, `pod/${uid}`, at - ctx.now, body);
 }
 
-/** The round is over: the next one comes at once, at the next change of its containers, or after a failure. */
-function rest(turn: KubeletTurn, uid: string): void {
-  tell(turn, uid, 'SETTLED');
-  const worker = workerOf(turn, uid);
+/**
+ * Ends a sync and schedules the next: immediately, at the next container change, or after a
+ * failure's delay.
+ */
+function finishSync(ctx: KubeletContext, uid: string): void {
+  sendWorkerEvent(ctx, uid, 'SETTLED');
+  const worker = getPodWorker(ctx, uid);
   if (worker === null) return;
   const { isBehind, hasFailed, lookedAt } = worker;
-  const { state, now, self } = turn;
+  const { state, now, self } = ctx;
   let due = Number.POSITIVE_INFINITY;
   if (hasFailed) {
-    const luck = drawFraction(state.seed, `${self}/retry`, state.draws);
-    turn.state = { ...state, draws: state.draws + 1 };
-    due = lookAfter(turn, now + Math.round(RETRY * (1 + luck / 2)));
+    const jitter = randomFraction(state.seed, `${self}/retry`, state.draws);
+    ctx.state = { ...state, draws: state.draws + 1 };
+    due = getNextRelistTime(ctx, now + Math.round(RETRY_DELAY_MICROS * (1 + jitter / 2)));
   }
-  const change = changeIn(runtimeOf(turn, uid), lookedAt);
-  if (change !== null) due = Math.min(due, lookAfter(turn, change));
-  changeWorker(turn, uid, { round: null });
-  if (isBehind || due <= now) begin(turn, uid);
-  else if (due < Number.POSITIVE_INFINITY) setTimer(turn, uid, due);
+  const change = findNextContainerChange(getRuntimePod(ctx, uid), lookedAt);
+  if (change !== null) due = Math.min(due, getNextRelistTime(ctx, change));
+  updatePodWorker(ctx, uid, { round: null });
+  if (isBehind || due <= now) beginSync(ctx, uid);
+  else if (due < Number.POSITIVE_INFINITY) setTimer(ctx, uid, due);
 }
 
-/** The first change of a pod's containers after an instant; it may lie ahead. */
-function changeIn(runtime: RuntimePod | null, after: Micros): Micros | null {
+/** Returns the first container change after an instant, which may be in the future. */
+function findNextContainerChange(runtime: RuntimePod | null, after: Micros): Micros | null {
   if (runtime === null) return null;
   const changes = [
     runtime.sandbox?.since ?? 0,
-    ...runtime.containers.flatMap(({ startedAt, end }) => [startedAt, end?.at ?? 0]),
+    ...runtime.containers.flatMap(({ startedAt, end: finishTermination }) => [
+      startedAt,
+      finishTermination?.at ?? 0,
+    ]),
   ].filter((at) => at > after);
   return changes.length === 0 ? null : Math.min(...changes);
 }
 
-/** Somebody else has changed its containers: the kubelet sees it when it looks next. */
-export function expectChange(turn: KubeletTurn, uid: string): void {
-  const worker = workerOf(turn, uid);
-  if (worker !== null && worker.round === null) setTimer(turn, uid, lookAfter(turn, turn.now));
+/** The pod's containers were changed externally. The kubelet notices at its next relist. */
+export function scheduleRelist(ctx: KubeletContext, uid: string): void {
+  const worker = getPodWorker(ctx, uid);
+  if (worker !== null && worker.round === null) setTimer(ctx, uid, getNextRelistTime(ctx, ctx.now));
 }
 
-/** Seconds that the containers get; it only ever shrinks (pod_workers.go, calculateEffectiveGracePeriod). */
-function graceIn({ metadata, spec }: Pod, most = Number.POSITIVE_INFINITY): number {
+/**
+ * Returns the grace period in seconds. It can only shrink (pod_workers.go,
+ * calculateEffectiveGracePeriod).
+ */
+function getEffectiveGracePeriod({ metadata, spec }: Pod, max = Number.POSITIVE_INFINITY): number {
   const { deletionGracePeriodSeconds = 0 } = metadata;
   const seconds = deletionGracePeriodSeconds || (spec.terminationGracePeriodSeconds ?? 30);
-  return Math.max(1, Math.min(seconds, most));
+  return Math.max(1, Math.min(seconds, max));
 }
 
-function terminate(turn: KubeletTurn, { pod, verdict }: PodWorker): void {
+function beginTermination(ctx: KubeletContext, { pod, verdict }: PodWorker): void {
   const { uid } = pod.metadata;
-  stopProbes(turn, uid);
-  tell(turn, uid, 'DELETED');
-  const grace = graceIn(pod, verdict?.grace);
-  changeWorker(turn, uid, { grace });
-  stopAll(turn, pod, grace);
+  stopProbes(ctx, uid);
+  sendWorkerEvent(ctx, uid, 'DELETED');
+  const grace = getEffectiveGracePeriod(pod, verdict?.grace);
+  updatePodWorker(ctx, uid, { grace });
+  stopAllContainers(ctx, pod, grace);
 }
 
-/** It was deleted once more or evicted, with less time. */
-function hurry(turn: KubeletTurn, { pod, grace, verdict }: PodWorker): void {
-  const left = graceIn(pod, verdict?.grace);
-  if (left >= grace) return;
-  changeWorker(turn, pod.metadata.uid, { grace: left });
-  stopAll(turn, pod, left);
+/** Handles a repeated deletion or an eviction with a shorter grace period. */
+function shortenGracePeriod(ctx: KubeletContext, { pod, grace, verdict }: PodWorker): void {
+  const newGrace = getEffectiveGracePeriod(pod, verdict?.grace);
+  if (newGrace >= grace) return;
+  updatePodWorker(ctx, pod.metadata.uid, { grace: newGrace });
+  stopAllContainers(ctx, pod, newGrace);
 }
 
-function stopAll(turn: KubeletTurn, pod: Pod, grace: number): void {
+function stopAllContainers(ctx: KubeletContext, pod: Pod, grace: number): void {
   const { uid } = pod.metadata;
-  const running = runtimeOf(turn, uid)?.containers.filter((one) => isRunning(one, turn.now)) ?? [];
-  const why = running.map(({ name }) => [name, `Stopping container ${name}`] as const);
-  const until = stop(turn, pod, grace, Object.fromEntries(why));
-  if (until <= turn.now) end(turn, uid);
-  else setTimer(turn, uid, until);
+  const running =
+    getRuntimePod(ctx, uid)?.containers.filter((container) => isRunning(container, ctx.now)) ?? [];
+  const messages = running.map(({ name }) => [name, `Stopping container ${name}`] as const);
+  const until = stopContainers(ctx, pod, grace, Object.fromEntries(messages));
+  if (until <= ctx.now) finishTermination(ctx, uid);
+  else setTimer(ctx, uid, until);
 }
 
-/** Asks containers to end; returns when the last of them will have done so. `why` = by their names. */
-function stop(
-  turn: KubeletTurn,
+/**
+ * Stops containers and returns when the last one will have exited. `messages` has the Event message
+ * for each container name.
+ */
+function stopContainers(
+  ctx: KubeletContext,
   pod: Pod,
   grace: number,
-  why: Readonly<Record<string, string>>,
+  messages: Readonly<Record<string, string>>,
 ): Micros {
-  const { now } = turn;
-  let runtime = runtimeOf(turn, pod.metadata.uid);
+  const { now } = ctx;
+  let runtime = getRuntimePod(ctx, pod.metadata.uid);
   if (runtime === null) return now;
   let until = now;
-  for (const [name, message] of Object.entries(why)) {
-    say(turn, pod, 'Normal', 'Killing', message, name);
-    runtime = stopping(runtime, { now, grace: grace * SECOND, hook: hookOf(pod, name), name });
-    for (const one of runtime.containers)
-      if (one.name === name && one.end !== null) until = Math.max(until, one.end.at);
+  for (const [name, message] of Object.entries(messages)) {
+    recordKubeletEvent(ctx, pod, 'Normal', 'Killing', message, name);
+    runtime = stopContainer(runtime, {
+      now,
+      grace: grace * SECOND,
+      hook: getPreStopDuration(pod, name),
+      name,
+    });
+    for (const container of runtime.containers)
+      if (container.name === name && container.end !== null)
+        until = Math.max(until, container.end.at);
   }
-  setRuntime(turn, runtime);
+  setRuntimePod(ctx, runtime);
   return until;
 }
 
-/** How long a container's preStop hook takes. */
-function hookOf({ spec }: Pod, name: string): Micros {
-  const all = [...(spec.initContainers ?? []), ...spec.containers];
-  const { exec, sleep } = all.find((one) => one.name === name)?.lifecycle?.preStop ?? {};
+function getPreStopDuration({ spec }: Pod, name: string): Micros {
+  const containers = [...(spec.initContainers ?? []), ...spec.containers];
+  const { exec, sleep } =
+    containers.find((container) => container.name === name)?.lifecycle?.preStop ?? {};
   if (sleep !== undefined) return sleep.seconds * SECOND;
-  return exec === undefined ? 0 : lengthOf(exec.command ?? []);
+  return exec === undefined ? 0 : getCommandDuration(exec.command ?? []);
 }
 
-/** A pod that has ended before, or does not begin. */
-export function closePod(turn: KubeletTurn, uid: string): void {
-  tell(turn, uid, 'DELETED');
-  tell(turn, uid, 'STOPPED');
-  settle(turn, uid);
+/** Terminates the worker of a pod that has already finished or was rejected. */
+export function markPodTerminated(ctx: KubeletContext, uid: string): void {
+  sendWorkerEvent(ctx, uid, 'DELETED');
+  sendWorkerEvent(ctx, uid, 'STOPPED');
+  cleanUpTerminatedPod(ctx, uid);
 }
 
-/** All of its containers have ended. */
-function end(turn: KubeletTurn, uid: string): void {
-  setMachine(turn, withoutSandbox(turn.state.machine, uid));
-  tell(turn, uid, 'STOPPED');
-  changeWorker(turn, uid, { round: null });
-  reportStatus(turn, uid);
-  settle(turn, uid);
+/** Called when all of the pod's containers have exited. */
+function finishTermination(ctx: KubeletContext, uid: string): void {
+  setHostState(ctx, withoutSandbox(ctx.state.machine, uid));
+  sendWorkerEvent(ctx, uid, 'STOPPED');
+  updatePodWorker(ctx, uid, { round: null });
+  updatePodStatus(ctx, uid);
+  cleanUpTerminatedPod(ctx, uid);
 }
 
-/** Nothing is left of a pod that nobody knows any more. */
-function settle(turn: KubeletTurn, uid: string): void {
-  const worker = workerOf(turn, uid);
+/**
+ * Unmounts a terminated pod's disks, and drops all its state once it is gone from the API server.
+ */
+function cleanUpTerminatedPod(ctx: KubeletContext, uid: string): void {
+  const worker = getPodWorker(ctx, uid);
   if (worker === null) return;
-  unmountDisks(turn, uid);
+  unmountDisks(ctx, uid);
   if (!worker.isGone) {
-    sendStatus(turn, uid);
+    enqueueStatus(ctx, uid);
     return;
   }
-  const { state } = turn;
+  const { state } = ctx;
   let { backoffs } = state;
   for (const [key] of backoffs.range(uid, `${uid}~`)) backoffs = backoffs.without(key);
   const machine = { ...state.machine, pods: state.machine.pods.without(uid) };
-  turn.state = { ...state, machine, backoffs, workers: state.workers.without(uid) };
-  releaseConfigMaps(turn);
-  releaseClaims(turn, uid);
+  ctx.state = { ...state, machine, backoffs, workers: state.workers.without(uid) };
+  releaseConfigMaps(ctx);
+  clearFetchedVolumes(ctx, uid);
 }

@@ -1,42 +1,42 @@
 import type { Micros } from '../../../kernel/types';
-import { wake } from '../../../kube/daemon';
+import { setTimer } from '../../../kube/daemon';
 import type { Container, Pod, Probe } from '../../../kube/types';
 import type { PodWorker, ProbeType, ProbeWorker, RuntimeContainer } from '../types';
-import { isRunning, newestOf } from './containerd';
-import type { KubeletTurn } from './kubeletTurn';
-import { changeWorker, runtimeOf, say, workerOf } from './kubeletTurn';
+import { findLatestContainer, isRunning } from './containerd';
+import type { KubeletContext } from './kubeletTurn';
+import { getPodWorker, getRuntimePod, recordKubeletEvent, updatePodWorker } from './kubeletTurn';
 import { isSidecar } from './podStatus';
-import { changeAfter, findingOf } from './software';
+import { findNextProgramChange, simulateProbe } from './software';
 
-/** Probes of a pod's containers (pkg/kubelet/prober/worker.go), each by its own clock. */
+/** Container probes, each on its own timer (pkg/kubelet/prober/worker.go). */
 
 const SECOND = 1_000_000;
-const FIELDS = {
+const PROBE_FIELDS = {
   startup: 'startupProbe',
   liveness: 'livenessProbe',
   readiness: 'readinessProbe',
 } as const;
-const NAMES = { startup: 'Startup', liveness: 'Liveness', readiness: 'Readiness' } as const;
-/** What counts as long as nobody has asked a container. */
-const INITIAL = { startup: 'unknown', liveness: 'success', readiness: 'failure' } as const;
-/** A question and its answer, within the machine. */
-const ROUND_TRIP: Micros = 1_000;
+const PROBE_NAMES = { startup: 'Startup', liveness: 'Liveness', readiness: 'Readiness' } as const;
+/** Results that apply before a container is first probed. */
+const INITIAL_RESULTS = { startup: 'unknown', liveness: 'success', readiness: 'failure' } as const;
+/** Duration of a probe within the host. */
+const PROBE_LATENCY_MICROS: Micros = 1_000;
 
-/** Init containers are not asked, unless they stay. */
-function probedIn({ spec }: Pod): readonly Container[] {
+/** Init containers are not probed unless they are sidecars. */
+function getProbedContainers({ spec }: Pod): readonly Container[] {
   return [...(spec.initContainers ?? []).filter(isSidecar), ...spec.containers];
 }
 
-export function probesFor(pod: Pod, now: Micros): ProbeWorker[] {
-  return probedIn(pod).flatMap((container) =>
+export function createProbeWorkers(pod: Pod, now: Micros): ProbeWorker[] {
+  return getProbedContainers(pod).flatMap((container) =>
     (['startup', 'liveness', 'readiness'] as const)
-      .filter((type) => container[FIELDS[type]] !== undefined)
+      .filter((type) => container[PROBE_FIELDS[type]] !== undefined)
       .map((type) => ({
         container: container.name,
         type,
         since: now,
         target: '',
-        result: INITIAL[type],
+        result: INITIAL_RESULTS[type],
         last: null,
         run: 0,
         isOnHold: false,
@@ -45,85 +45,92 @@ export function probesFor(pod: Pod, now: Micros): ProbeWorker[] {
   );
 }
 
-/** What a probe says of a container; null = it has none of this type. */
-export function resultOf(
+/** Returns a probe's result for a container, or null if it has no probe of this type. */
+export function getProbeResult(
   { probes }: PodWorker,
   container: Pick<RuntimeContainer, 'id' | 'name'>,
   type: ProbeType,
 ): ProbeWorker['result'] | null {
-  const probe = probes.find((one) => one.container === container.name && one.type === type);
+  const probe = probes.find((item) => item.container === container.name && item.type === type);
   if (probe === undefined) return null;
-  return probe.target === container.id ? probe.result : INITIAL[type];
+  return probe.target === container.id ? probe.result : INITIAL_RESULTS[type];
 }
 
-export function isStarted(worker: PodWorker, container: RuntimeContainer): boolean {
-  return (resultOf(worker, container, 'startup') ?? 'success') === 'success';
+export function isContainerStarted(worker: PodWorker, container: RuntimeContainer): boolean {
+  return (getProbeResult(worker, container, 'startup') ?? 'success') === 'success';
 }
 
-export function isReady(worker: PodWorker, container: RuntimeContainer): boolean {
+export function isContainerReady(worker: PodWorker, container: RuntimeContainer): boolean {
   return (
-    isStarted(worker, container) &&
-    (resultOf(worker, container, 'readiness') ?? 'success') === 'success'
+    isContainerStarted(worker, container) &&
+    (getProbeResult(worker, container, 'readiness') ?? 'success') === 'success'
   );
 }
 
-interface ProbeBody {
+interface ProbeTimerBody {
   readonly type: 'PROBE';
   readonly uid: string;
   readonly container: string;
   readonly probe: ProbeType;
 }
 
-/** After a look at the containers: each probe turns to the container that runs now, and knows when it asks next. */
-export function tendProbes(turn: KubeletTurn, uid: string): void {
-  const worker = workerOf(turn, uid);
+/** Points each probe at the currently running container and schedules its next run. */
+export function updateProbes(ctx: KubeletContext, uid: string): void {
+  const worker = getPodWorker(ctx, uid);
   if (worker === null || worker.probes.length === 0) return;
-  const runtime = runtimeOf(turn, uid);
+  const runtime = getRuntimePod(ctx, uid);
   const probes = worker.probes.map((probe): ProbeWorker => {
-    const container = newestOf(runtime, probe.container);
+    const container = findLatestContainer(runtime, probe.container);
     if (container === null || container.id === probe.target) return probe;
-    const result = INITIAL[probe.type];
-    const fresh = { result, last: null, run: 0, isOnHold: false, probedAt: -1 };
-    return { ...probe, ...fresh, target: container.id };
+    const result = INITIAL_RESULTS[probe.type];
+    const reset = { result, last: null, run: 0, isOnHold: false, probedAt: -1 };
+    return { ...probe, ...reset, target: container.id };
   });
-  changeWorker(turn, uid, { probes });
-  for (const probe of probes) setClock(turn, uid, probe);
+  updatePodWorker(ctx, uid, { probes });
+  for (const probe of probes) scheduleProbe(ctx, uid, probe);
 }
 
-/** Who is asked to end is not asked how it is. */
-export function stopProbes(turn: KubeletTurn, uid: string): void {
-  for (const probe of workerOf(turn, uid)?.probes ?? [])
-    turn.effects.push({ kind: 'cancel', key: keyOf(uid, probe) });
+/** A terminating pod is not probed. */
+export function stopProbes(ctx: KubeletContext, uid: string): void {
+  for (const probe of getPodWorker(ctx, uid)?.probes ?? [])
+    ctx.effects.push({ kind: 'cancel', key: getTimerKey(uid, probe) });
 }
 
-function keyOf(uid: string, { container, type }: ProbeWorker): string {
+function getTimerKey(uid: string, { container, type }: ProbeWorker): string {
   return `probe/${uid}/${container}/${type}`;
 }
 
-function setClock(turn: KubeletTurn, uid: string, probe: ProbeWorker): void {
-  const worker = workerOf(turn, uid);
-  const container = newestOf(runtimeOf(turn, uid), probe.container);
-  const spec = specOf(worker?.pod, probe);
-  const key = keyOf(uid, probe);
+function scheduleProbe(ctx: KubeletContext, uid: string, probe: ProbeWorker): void {
+  const worker = getPodWorker(ctx, uid);
+  const container = findLatestContainer(getRuntimePod(ctx, uid), probe.container);
+  const spec = getProbeSpec(worker?.pod, probe);
+  const key = getTimerKey(uid, probe);
   const due =
     worker === null || container === null || spec === null
       ? null
-      : nextDue(worker, container, probe, spec, turn.now);
+      : getNextProbeTime(worker, container, probe, spec, ctx.now);
   if (due === null) {
-    turn.effects.push({ kind: 'cancel', key });
+    ctx.effects.push({ kind: 'cancel', key });
     return;
   }
-  const body: ProbeBody = { type: 'PROBE', uid, container: probe.container, probe: probe.type };
-  wake(turn, key, due - turn.now, body);
+  const body: ProbeTimerBody = {
+    type: 'PROBE',
+    uid,
+    container: probe.container,
+    probe: probe.type,
+  };
+  setTimer(ctx, key, due - ctx.now, body);
 }
 
-function specOf(pod: Pod | undefined, { container, type }: ProbeWorker): Probe | null {
+function getProbeSpec(pod: Pod | undefined, { container, type }: ProbeWorker): Probe | null {
   if (pod === undefined) return null;
-  return probedIn(pod).find(({ name }) => name === container)?.[FIELDS[type]] ?? null;
+  return (
+    getProbedContainers(pod).find(({ name }) => name === container)?.[PROBE_FIELDS[type]] ?? null
+  );
 }
 
-/** When a probe asks next; null = not before something else has changed. */
-function nextDue(
+/** Returns the time of a probe's next run, or null if it waits for another change. */
+function getNextProbeTime(
   worker: PodWorker,
   container: RuntimeContainer,
   probe: ProbeWorker,
@@ -132,15 +139,16 @@ function nextDue(
 ): Micros | null {
   const { type, isOnHold, result, last, since, probedAt } = probe;
   if (!isRunning(container, now) || isOnHold) return null;
-  if ((type === 'startup') === isStarted(worker, container)) return null;
+  if ((type === 'startup') === isContainerStarted(worker, container)) return null;
   const delay = (spec.initialDelaySeconds ?? 0) * SECOND;
   let from = Math.max(now + 1, container.startedAt + delay);
   if (type === 'readiness' && result !== 'success' && probedAt < 0 && from === now + 1)
-    // Whoever runs and is not ready is asked at once (prober_manager.go, UpdatePodStatus).
-    return now + ROUND_TRIP;
+    // A running container that is not ready is probed immediately (prober_manager.go,
+    // UpdatePodStatus).
+    return now + PROBE_LATENCY_MICROS;
   if (last === 'success' && result === 'success') {
-    // As long as it finds the same nothing happens: only the next change is worth an event.
-    const change = changeAfter(container.program, probedAt - container.startedAt);
+    // Repeated successes have no effect, so skip ahead to the program's next change.
+    const change = findNextProgramChange(container.program, probedAt - container.startedAt);
     if (change === null) return null;
     from = Math.max(from, container.startedAt + change);
   }
@@ -148,44 +156,52 @@ function nextDue(
   return since + Math.ceil((from - since) / period) * period;
 }
 
-/** Asks a container. Returns whether the pod has to be looked at. */
-export function askProbe(turn: KubeletTurn, body: object): boolean {
-  // Only `setClock` sets these timers.
-  const { uid, container: name, probe: type } = body as ProbeBody;
-  const worker = workerOf(turn, uid);
-  const probe = worker?.probes.find((one) => one.container === name && one.type === type);
-  const runtime = runtimeOf(turn, uid);
-  const container = newestOf(runtime, name);
+/** Probes a container. Returns whether the pod needs a sync. */
+export function runProbe(ctx: KubeletContext, body: object): boolean {
+  // Only `scheduleProbe` sets these timers.
+  const { uid, container: name, probe: type } = body as ProbeTimerBody;
+  const worker = getPodWorker(ctx, uid);
+  const probe = worker?.probes.find((item) => item.container === name && item.type === type);
+  const runtime = getRuntimePod(ctx, uid);
+  const container = findLatestContainer(runtime, name);
   if (worker === null || probe === undefined || container === null) return false;
-  const spec = specOf(worker.pod, probe);
-  if (spec === null || !isRunning(container, turn.now)) return false;
-  const { ports } = probedIn(worker.pod).find((one) => one.name === name) ?? {};
-  const finding = findingOf(container.program, spec, {
+  const spec = getProbeSpec(worker.pod, probe);
+  if (spec === null || !isRunning(container, ctx.now)) return false;
+  const { ports } = getProbedContainers(worker.pod).find((item) => item.name === name) ?? {};
+  const failure = simulateProbe(container.program, spec, {
     address: runtime?.sandbox?.address ?? '',
-    age: turn.now - container.startedAt,
+    age: ctx.now - container.startedAt,
     ports,
   });
-  if (finding !== null)
-    say(turn, worker.pod, 'Warning', 'Unhealthy', `${NAMES[type]} probe failed: ${finding}`, name);
-  const last = finding === null ? 'success' : 'failure';
+  if (failure !== null)
+    recordKubeletEvent(
+      ctx,
+      worker.pod,
+      'Warning',
+      'Unhealthy',
+      `${PROBE_NAMES[type]} probe failed: ${failure}`,
+      name,
+    );
+  const last = failure === null ? 'success' : 'failure';
   const run = probe.last === last ? probe.run + 1 : 1;
-  const enough = last === 'failure' ? (spec.failureThreshold ?? 3) : (spec.successThreshold ?? 1);
-  const result = run < enough ? probe.result : last;
+  const threshold =
+    last === 'failure' ? (spec.failureThreshold ?? 3) : (spec.successThreshold ?? 1);
+  const result = run < threshold ? probe.result : last;
   const isOnHold =
-    run >= enough && (type === 'startup' || (type === 'liveness' && last === 'failure'));
-  // Whoever was asked out of turn is asked again a whole period later.
+    run >= threshold && (type === 'startup' || (type === 'liveness' && last === 'failure'));
+  // After an immediate probe, the next one comes a full period later.
   const isFirst = type === 'readiness' && probe.probedAt < 0;
   const next: ProbeWorker = {
     ...probe,
-    ...(isFirst && { since: turn.now }),
+    ...(isFirst && { since: ctx.now }),
     last,
     run: isOnHold ? 0 : run,
     result,
     isOnHold,
-    probedAt: turn.now,
+    probedAt: ctx.now,
   };
-  const probes = worker.probes.map((one) => (one === probe ? next : one));
-  changeWorker(turn, uid, { probes });
-  setClock(turn, uid, next);
+  const probes = worker.probes.map((item) => (item === probe ? next : item));
+  updatePodWorker(ctx, uid, { probes });
+  scheduleProbe(ctx, uid, next);
   return result !== probe.result;
 }

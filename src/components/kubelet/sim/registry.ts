@@ -1,10 +1,14 @@
-import { draw } from '../../../kernel/draw';
+/**
+ * Image registries: which images exist, how long a pull takes, and containerd 2.1's error messages.
+ */
+
+import { randomUint32 } from '../../../kernel/draw';
 import type { Micros } from '../../../kernel/types';
 import type { ImageSpec } from '../types';
 
-/** What registries have, how long a pull takes, and how it fails, in containerd's words (2.1). */
+/** A parsed image reference. */
 
-interface Reference {
+interface ImageReference {
   readonly host: string;
   /** `library/nginx`. */
   readonly repository: string;
@@ -12,36 +16,38 @@ interface Reference {
   readonly version: string;
 }
 
-const REFERENCE =
+const IMAGE_REFERENCE_PATTERN =
   /^(?:((?:[a-z0-9-]+\.)+[a-z0-9-]+(?::\d+)?|[a-z0-9-]+:\d+|localhost)\/)?([a-z0-9]+(?:[._/-]+[a-z0-9]+)*)(:[\w][\w.-]{0,127})?(@sha256:[0-9a-f]{32,64})?$/;
 
-/** null = it is no reference (distribution/reference). */
-function parsed(image: string): Reference | null {
-  const match = REFERENCE.exec(image);
+/** Returns null for an invalid reference (distribution/reference). */
+function parseImageReference(image: string): ImageReference | null {
+  const match = IMAGE_REFERENCE_PATTERN.exec(image);
   if (match === null) return null;
   const [, host = 'docker.io', path = '', tag = ':latest', digest] = match;
   const isOfficial = host === 'docker.io' && !path.includes('/');
   return { host, repository: isOfficial ? `library/${path}` : path, version: digest ?? tag };
 }
 
-/** `nginx` in full: `docker.io/library/nginx:latest`. What is no reference stays as it is. */
-export function fullReference(image: string): string {
-  const reference = parsed(image);
+/**
+ * Expands `nginx` to `docker.io/library/nginx:latest`. An invalid reference is returned unchanged.
+ */
+export function normalizeImageReference(image: string): string {
+  const reference = parseImageReference(image);
   return reference === null
     ? image
     : `${reference.host}/${reference.repository}${reference.version}`;
 }
 
-/** `nginx`: the last part of the path, without host and version. */
-export function repositoryOf(image: string): string {
-  return parsed(image)?.repository.replace(/^.*\//, '') ?? image;
+/** Returns the last path segment without host and version, such as `nginx`. */
+export function getImageBaseName(image: string): string {
+  return parseImageReference(image)?.repository.replace(/^.*\//, '') ?? image;
 }
 
-/** `docker.io/library/nginx@sha256:…`: the same on every machine, as the real digest is. */
-export function digestOf(image: string): string {
-  const { host = '', repository = image, version = '' } = parsed(image) ?? {};
+/** Returns `docker.io/library/nginx@sha256:…`. Like a real digest, it is the same on every host. */
+export function getImageDigest(image: string): string {
+  const { host = '', repository = image, version = '' } = parseImageReference(image) ?? {};
   const digits = Array.from({ length: 8 }, (_, i) =>
-    draw(0, repository + version, i)
+    randomUint32(0, repository + version, i)
       .toString(16)
       .padStart(8, '0'),
   );
@@ -49,18 +55,20 @@ export function digestOf(image: string): string {
   return `${host}/${repository}${digest}`;
 }
 
-/** The name under which a scenario's table keeps an image; without a tag it stands for all tags. */
-export function tableName(image: string): string {
-  const full = fullReference(image);
+/**
+ * Returns an image's key in a scenario's `images` table. A key without a tag applies to all tags.
+ */
+export function getImageTableKey(image: string): string {
+  const full = normalizeImageReference(image);
   return /[:@]/.test(image.replace(/^.*\//, '')) ? full : withoutVersion(full);
 }
 
-/** What the table says of an image; null = nothing. */
-export function knownImage(
+/** Returns the table's entry for an image, or null. */
+export function findImageSpec(
   images: Readonly<Record<string, ImageSpec>>,
   image: string,
 ): ImageSpec | null {
-  const full = fullReference(image);
+  const full = normalizeImageReference(image);
   return images[full] ?? images[withoutVersion(full)] ?? null;
 }
 
@@ -68,41 +76,43 @@ function withoutVersion(full: string): string {
   return full.replace(/(:[^:/]*|@.*)$/, '');
 }
 
-/** Tags that say themselves that nobody has published them. */
-const UNPUBLISHED =
+/** Tags whose name implies that they do not exist. */
+const UNPUBLISHED_TAG_PATTERN =
   /(^|[-_.:])(broken|missing|typo|nonexistent|doesnotexist)([-_.]|$)|not-?exist|no-?such/;
 
-/** Why an image cannot be pulled; null = it can. */
-export function pullErrorOf(image: string, known: ImageSpec | null): string | null {
-  const reference = parsed(image);
+/** Returns why an image cannot be pulled, or null. */
+export function getPullError(image: string, imageSpec: ImageSpec | null): string | null {
+  const reference = parseImageReference(image);
   if (reference === null) return null;
   const { host, repository, version } = reference;
-  const full = fullReference(image);
-  const failed = `failed to pull and unpack image "${full}": failed to resolve reference "${full}"`;
+  const full = normalizeImageReference(image);
+  const prefix = `failed to pull and unpack image "${full}": failed to resolve reference "${full}"`;
   if (host.endsWith('.invalid'))
-    return `${failed}: failed to do request: Head "https://${host}/v2/${repository}/manifests/${version.slice(1)}": dial tcp: lookup ${host}: no such host`;
-  if (known === null ? UNPUBLISHED.test(version) : known.missing)
-    return `rpc error: code = NotFound desc = ${failed}: ${full}: not found`;
+    return `${prefix}: failed to do request: Head "https://${host}/v2/${repository}/manifests/${version.slice(1)}": dial tcp: lookup ${host}: no such host`;
+  if (imageSpec === null ? UNPUBLISHED_TAG_PATTERN.test(version) : imageSpec.missing)
+    return `rpc error: code = NotFound desc = ${prefix}: ${full}: not found`;
   return null;
 }
 
-/** Why a name stands for no image at all; null = it may (pkg/util/parsers). */
-export function nameErrorOf(image: string): string | null {
-  if (parsed(image) !== null) return null;
-  const why = /[A-Z]/.test(image.replace(/:[^/]*$/, ''))
+/** Returns why an image name is invalid, or null (pkg/util/parsers). */
+export function getImageNameError(image: string): string | null {
+  if (parseImageReference(image) !== null) return null;
+  const reason = /[A-Z]/.test(image.replace(/:[^/]*$/, ''))
     ? `invalid reference format: repository name (${image.includes('/') ? '' : 'library/'}${image.replace(/:[^/]*$/, '')}) must be lowercase`
     : 'invalid reference format';
-  return `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${why}`;
+  return `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${reason}`;
 }
 
-/** What an image weighs of which nobody says more. */
-export const USUAL_BYTES = 70_000_000;
-/** Asking for a manifest, and unpacking: each pull takes at least so long. */
-const LEAST: Micros = 400_000;
-/** What a registry sends in a microsecond: some 100 MB a second. */
+export const DEFAULT_IMAGE_BYTES = 70_000_000;
+/** Fixed cost of every pull, for fetching the manifest and unpacking. */
+const MIN_PULL_MICROS: Micros = 400_000;
+/** Registry bandwidth, about 100 MB per second. */
 const BYTES_PER_MICRO = 100;
 
-/** How long a pull takes once it is its turn. `bytes` = what the machine does not have yet. */
-export function pullTime(bytes: number): Micros {
-  return LEAST + Math.ceil(bytes / BYTES_PER_MICRO);
+/**
+ * Returns the duration of a pull once it starts. `bytes` is the amount that the host does not have
+ * yet.
+ */
+export function getPullDuration(bytes: number): Micros {
+  return MIN_PULL_MICROS + Math.ceil(bytes / BYTES_PER_MICRO);
 }

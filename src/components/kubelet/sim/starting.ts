@@ -1,255 +1,313 @@
 import type { Micros } from '../../../kernel/types';
-import { isEnabled, isSince } from '../../../kube/release';
+import { isAtLeastRelease, isFeatureEnabled } from '../../../kube/release';
 import type { Container, Pod } from '../../../kube/types';
-import type { Backoff, ImageSpec, Round, Why } from '../types';
-import { environmentError } from './configMaps';
-import { newestOf, withContainer } from './containerd';
-import type { KubeletTurn } from './kubeletTurn';
-import { changeWorker, runtimeOf, say, setMachine, workerOf } from './kubeletTurn';
-import { tendNode } from './nodeStatus';
-import { beginAsking } from './podTalk';
-import { tendPressure } from './pressure';
+import type { Backoff, ImageSpec, PodSyncProgress, ReasonAndMessage } from '../types';
+import { checkEnvironment } from './configMaps';
+import { findLatestContainer, withContainer } from './containerd';
+import type { KubeletContext } from './kubeletTurn';
 import {
-  fullReference,
-  knownImage,
-  nameErrorOf,
-  pullErrorOf,
-  pullTime,
-  USUAL_BYTES,
+  getPodWorker,
+  getRuntimePod,
+  recordKubeletEvent,
+  setHostState,
+  updatePodWorker,
+} from './kubeletTurn';
+import { scheduleNodeStatusUpdate } from './nodeStatus';
+import { startPeerRequests } from './podTalk';
+import { schedulePressureChecks } from './pressure';
+import {
+  DEFAULT_IMAGE_BYTES,
+  findImageSpec,
+  getImageNameError,
+  getPullDuration,
+  getPullError,
+  normalizeImageReference,
 } from './registry';
-import { programOf } from './software';
-import { cgroupOf } from './usage';
+import { inferProgram } from './software';
+import { buildCgroup } from './usage';
 
-/** How a container comes to run: it may have to wait, its image may have to be pulled, then it is created and started. */
+/**
+ * Starts a container: waits out any backoff, pulls the image if needed, then creates and starts it.
+ */
 
 const SECOND = 1_000_000;
-/** What failed and then did well for so long begins anew (kubelet.go, backOffStableDuration). */
-const STABLE: Micros = 600 * SECOND;
-const PULLS = { first: 10 * SECOND, most: 300 * SECOND };
-const CRASHES = { first: 10 * SECOND, most: 300 * SECOND };
-const FAST_CRASHES = { first: SECOND, most: 60 * SECOND };
-/** What containerd needs to create a container and to start it: an assumption. */
-const CREATING: Micros = 200_000;
+/** A backoff resets after this long without a failure (kubelet.go, backOffStableDuration). */
+const BACKOFF_RESET_MICROS: Micros = 600 * SECOND;
+const PULL_BACKOFF = { initial: 10 * SECOND, max: 300 * SECOND };
+const CRASH_BACKOFF = { initial: 10 * SECOND, max: 300 * SECOND };
+const FAST_CRASH_BACKOFF = { initial: SECOND, max: 60 * SECOND };
+/** Assumed time that containerd takes to create and start a container. */
+const CONTAINER_CREATION_MICROS: Micros = 200_000;
 
-/** `since` = the instant from which it waits. */
+/** `since` is the instant from which the backoff counts. */
 export function isBackingOff(backoff: Backoff | undefined, since: Micros, now: Micros): boolean {
-  return backoff !== undefined && since - backoff.at <= STABLE && now - since < backoff.wait;
+  return (
+    backoff !== undefined &&
+    since - backoff.at <= BACKOFF_RESET_MICROS &&
+    now - since < backoff.wait
+  );
 }
 
-/** The next wait is twice as long, unless all went well for a while. */
-export function nextBackoff(
+/** Doubles the backoff, or resets it after a stable period. */
+export function getNextBackoff(
   before: Backoff | undefined,
-  { since, now, times }: { since: Micros; now: Micros; times: typeof PULLS },
+  { since, now, times }: { since: Micros; now: Micros; times: typeof PULL_BACKOFF },
 ): Backoff {
-  const isNew = before === undefined || since - before.at > STABLE;
-  return { wait: isNew ? times.first : Math.min(before.wait * 2, times.most), at: now };
+  const isNew = before === undefined || since - before.at > BACKOFF_RESET_MICROS;
+  return { wait: isNew ? times.initial : Math.min(before.wait * 2, times.max), at: now };
 }
 
-/** What a worker does next, and until when. */
-export type Step = Pick<Round, 'until' | 'container' | 'pull'>;
+/** A worker's next operation and when it ends. */
+export type WorkerStep = Pick<PodSyncProgress, 'until' | 'container' | 'pull'>;
 
-/** Begins to start a container; null = it has to wait, and its status says why. */
-export function beginStart(turn: KubeletTurn, uid: string, container: Container): Step | null {
-  const worker = workerOf(turn, uid);
+/** Returns null if the container must wait; its status then has the reason. */
+export function beginContainerStart(
+  ctx: KubeletContext,
+  uid: string,
+  container: Container,
+): WorkerStep | null {
+  const worker = getPodWorker(ctx, uid);
   if (worker === null || worker.round === null) return null;
   const { pod, round } = worker;
-  return isHeldBack(turn, pod, container, round.since) ? null : ensureImage(turn, pod, container);
+  return applyCrashLoopBackoff(ctx, pod, container, round.since)
+    ? null
+    : ensureImage(ctx, pod, container);
 }
 
-/** Whoever ends again and again is left alone for longer and longer (kuberuntime_manager.go, doBackOff). */
-function isHeldBack(turn: KubeletTurn, pod: Pod, { name }: Container, since: Micros): boolean {
+/**
+ * Returns whether a repeatedly exiting container must wait. Otherwise records its next, longer
+ * backoff (kuberuntime_manager.go, doBackOff).
+ */
+function applyCrashLoopBackoff(
+  ctx: KubeletContext,
+  pod: Pod,
+  { name }: Container,
+  since: Micros,
+): boolean {
   const { metadata } = pod;
-  const { backoffs, release } = turn.state;
-  // One that a probe has stopped in this very round still counts as running: the wait goes by the end before.
-  const ended = runtimeOf(turn, metadata.uid)?.containers.findLast(
-    (one) => one.name === name && one.end !== null && one.end.at <= since,
+  const { backoffs, release } = ctx.state;
+  // A container that a probe stopped in this sync still counts as running, so the backoff uses the
+  // exit before it.
+  const lastExit = getRuntimePod(ctx, metadata.uid)?.containers.findLast(
+    (candidate) => candidate.name === name && candidate.end !== null && candidate.end.at <= since,
   )?.end;
-  if (!ended) return false;
+  if (!lastExit) return false;
   const key = `${metadata.uid}/${name}`;
   const backoff = backoffs.get(key);
-  if (backoff === undefined || !isBackingOff(backoff, ended.at, turn.now)) {
-    const isFast = isEnabled(release, 'ReduceDefaultCrashLoopBackOffDecay');
-    const times = isFast ? FAST_CRASHES : CRASHES;
-    setBackoff(turn, key, nextBackoff(backoff, { since: ended.at, now: turn.now, times }));
+  if (backoff === undefined || !isBackingOff(backoff, lastExit.at, ctx.now)) {
+    const isFast = isFeatureEnabled(release, 'ReduceDefaultCrashLoopBackOffDecay');
+    const times = isFast ? FAST_CRASH_BACKOFF : CRASH_BACKOFF;
+    setBackoff(ctx, key, getNextBackoff(backoff, { since: lastExit.at, now: ctx.now, times }));
     return false;
   }
-  const who = `${metadata.name}_${metadata.namespace}(${metadata.uid})`;
-  const message = `Back-off restarting failed container ${name} in pod ${who}`;
-  say(turn, pod, 'Warning', 'BackOff', message, name);
-  const wait = goDuration(backoff.wait);
-  setReason(turn, metadata.uid, name, {
+  const podId = `${metadata.name}_${metadata.namespace}(${metadata.uid})`;
+  const message = `Back-off restarting failed container ${name} in pod ${podId}`;
+  recordKubeletEvent(ctx, pod, 'Warning', 'BackOff', message, name);
+  const wait = formatGoDuration(backoff.wait);
+  setWaitingReason(ctx, metadata.uid, name, {
     reason: 'CrashLoopBackOff',
-    message: `back-off ${wait} restarting failed container=${name} pod=${who}`,
+    message: `back-off ${wait} restarting failed container=${name} pod=${podId}`,
   });
   return true;
 }
 
-function setBackoff(turn: KubeletTurn, key: string, backoff: Backoff): void {
-  turn.state = { ...turn.state, backoffs: turn.state.backoffs.with(key, backoff) };
+function setBackoff(ctx: KubeletContext, key: string, backoff: Backoff): void {
+  ctx.state = { ...ctx.state, backoffs: ctx.state.backoffs.with(key, backoff) };
 }
 
 /** pkg/kubelet/images/image_manager.go, EnsureImageExists. */
-function ensureImage(turn: KubeletTurn, pod: Pod, container: Container): Step | null {
+function ensureImage(ctx: KubeletContext, pod: Pod, container: Container): WorkerStep | null {
   const { name, image = '' } = container;
-  const { state, now } = turn;
-  const nameError = nameErrorOf(image);
+  const { state, now } = ctx;
+  const nameError = getImageNameError(image);
   if (nameError !== null) {
-    say(turn, pod, 'Warning', 'InspectFailed', nameError, name);
-    return refuse(turn, pod, name, { reason: 'InvalidImageName', message: nameError });
+    recordKubeletEvent(ctx, pod, 'Warning', 'InspectFailed', nameError, name);
+    return failContainerStart(ctx, pod, name, { reason: 'InvalidImageName', message: nameError });
   }
-  const full = fullReference(image);
-  const isThere = state.machine.images.has(full);
+  const full = normalizeImageReference(image);
+  const isPresent = state.machine.images.has(full);
   const policy =
     container.imagePullPolicy ?? (full.endsWith(':latest') ? 'Always' : 'IfNotPresent');
-  if (isThere && policy !== 'Always') {
-    const end = isSince(state.release, 35) ? ' and can be accessed by the pod' : '';
-    const message = `Container image "${image}" already present on machine${end}`;
-    say(turn, pod, 'Normal', 'Pulled', message, name);
-    return creating(turn, name);
+  if (isPresent && policy !== 'Always') {
+    const suffix = isAtLeastRelease(state.release, 35) ? ' and can be accessed by the pod' : '';
+    const message = `Container image "${image}" already present on machine${suffix}`;
+    recordKubeletEvent(ctx, pod, 'Normal', 'Pulled', message, name);
+    return createStartStep(ctx, name);
   }
   if (policy === 'Never') {
     const message = `Container image "${image}" is not present with pull policy of Never`;
-    say(turn, pod, 'Warning', 'ErrImageNeverPull', message, name);
-    return refuse(turn, pod, name, { reason: 'ErrImageNeverPull', message });
+    recordKubeletEvent(ctx, pod, 'Warning', 'ErrImageNeverPull', message, name);
+    return failContainerStart(ctx, pod, name, { reason: 'ErrImageNeverPull', message });
   }
-  const backoff = state.backoffs.get(pullKey(pod, image));
+  const backoff = state.backoffs.get(getPullBackoffKey(pod, image));
   if (backoff !== undefined && isBackingOff(backoff, backoff.at, now)) {
     const message = `Back-off pulling image "${image}"`;
-    say(turn, pod, 'Normal', 'BackOff', message, name);
-    const before = pullErrorOf(image, knownImage(state.spec.images, image));
-    return refuse(turn, pod, name, {
+    recordKubeletEvent(ctx, pod, 'Normal', 'BackOff', message, name);
+    const pullError = getPullError(image, findImageSpec(state.spec.images, image));
+    return failContainerStart(ctx, pod, name, {
       reason: 'ImagePullBackOff',
-      message: `${message}: ErrImagePull: ${before}`,
+      message: `${message}: ErrImagePull: ${pullError}`,
     });
   }
-  say(turn, pod, 'Normal', 'Pulling', `Pulling image "${image}"`, name);
+  recordKubeletEvent(ctx, pod, 'Normal', 'Pulling', `Pulling image "${image}"`, name);
   const from = Math.max(now, state.pullsUntil);
-  const until = from + pullTime(isThere || isInLine(turn, full) ? 0 : bytesOf(turn, image));
-  turn.state = { ...turn.state, pullsUntil: until };
+  const until =
+    from + getPullDuration(isPresent || isPullQueued(ctx, full) ? 0 : getImageBytes(ctx, image));
+  ctx.state = { ...ctx.state, pullsUntil: until };
   return { until, container: name, pull: { askedAt: now, from } };
 }
 
-function pullKey({ metadata }: Pod, image: string): string {
+function getPullBackoffKey({ metadata }: Pod, image: string): string {
   return `${metadata.uid}_${image}`;
 }
 
-function bytesOf({ state }: KubeletTurn, image: string): number {
-  const known = knownImage(state.spec.images, image);
-  if (pullErrorOf(image, known) !== null) return 0;
-  return known?.bytes ?? USUAL_BYTES;
+function getImageBytes({ state }: KubeletContext, image: string): number {
+  const imageSpec = findImageSpec(state.spec.images, image);
+  if (getPullError(image, imageSpec) !== null) return 0;
+  return imageSpec?.bytes ?? DEFAULT_IMAGE_BYTES;
 }
 
-/** Another pod has asked for the same image before: it will be there. */
-function isInLine({ state }: KubeletTurn, full: string): boolean {
+/** Whether another pod has already queued a pull of the same image. */
+function isPullQueued({ state }: KubeletContext, full: string): boolean {
   for (const { pod, round } of state.workers.values()) {
     if (round === null || round.pull === null) continue;
-    const { image = '' } = containerOf(pod, round.container) ?? {};
-    if (fullReference(image) === full) return true;
+    const { image = '' } = findContainer(pod, round.container) ?? {};
+    if (normalizeImageReference(image) === full) return true;
   }
   return false;
 }
 
-function containerOf({ spec }: Pod, name: string): Container | undefined {
-  return [...(spec.initContainers ?? []), ...spec.containers].find((one) => one.name === name);
+function findContainer({ spec }: Pod, name: string): Container | undefined {
+  return [...(spec.initContainers ?? []), ...spec.containers].find(
+    (candidate) => candidate.name === name,
+  );
 }
 
-function refuse(turn: KubeletTurn, pod: Pod, name: string, why: Why): null {
-  say(turn, pod, 'Warning', 'Failed', `Error: ${why.reason}`, name);
-  setReason(turn, pod.metadata.uid, name, why);
+function failContainerStart(
+  ctx: KubeletContext,
+  pod: Pod,
+  name: string,
+  waitingReason: ReasonAndMessage,
+): null {
+  recordKubeletEvent(ctx, pod, 'Warning', 'Failed', `Error: ${waitingReason.reason}`, name);
+  setWaitingReason(ctx, pod.metadata.uid, name, waitingReason);
   return null;
 }
 
-function setReason(turn: KubeletTurn, uid: string, name: string, why: Why | null): void {
-  const { [name]: _before, ...others } = workerOf(turn, uid)?.reasons ?? {};
-  changeWorker(turn, uid, { reasons: why === null ? others : { ...others, [name]: why } });
+function setWaitingReason(
+  ctx: KubeletContext,
+  uid: string,
+  name: string,
+  waitingReason: ReasonAndMessage | null,
+): void {
+  const { [name]: _before, ...others } = getPodWorker(ctx, uid)?.reasons ?? {};
+  updatePodWorker(ctx, uid, {
+    reasons: waitingReason === null ? others : { ...others, [name]: waitingReason },
+  });
 }
 
-function creating({ now }: KubeletTurn, container: string): Step {
-  return { until: now + CREATING, container, pull: null };
+function createStartStep({ now }: KubeletContext, container: string): WorkerStep {
+  return { until: now + CONTAINER_CREATION_MICROS, container, pull: null };
 }
 
-/** A pull is over; null = it has failed. */
-export function endPull(turn: KubeletTurn, uid: string): Step | null {
-  const worker = workerOf(turn, uid);
+/** Returns the next step, or null if the pull failed. */
+export function finishImagePull(ctx: KubeletContext, uid: string): WorkerStep | null {
+  const worker = getPodWorker(ctx, uid);
   const { container: name = '', pull = null } = worker?.round ?? {};
   if (worker === null || pull === null) return null;
   const { pod } = worker;
-  const { state, now } = turn;
-  const { image = '' } = containerOf(pod, name) ?? {};
-  const error = pullErrorOf(image, knownImage(state.spec.images, image));
-  const key = pullKey(pod, image);
+  const { state, now } = ctx;
+  const { image = '' } = findContainer(pod, name) ?? {};
+  const error = getPullError(image, findImageSpec(state.spec.images, image));
+  const key = getPullBackoffKey(pod, image);
   if (error !== null) {
-    say(turn, pod, 'Warning', 'Failed', `Failed to pull image "${image}": ${error}`, name);
-    setBackoff(turn, key, nextBackoff(state.backoffs.get(key), { since: now, now, times: PULLS }));
-    return refuse(turn, pod, name, { reason: 'ErrImagePull', message: error });
+    recordKubeletEvent(
+      ctx,
+      pod,
+      'Warning',
+      'Failed',
+      `Failed to pull image "${image}": ${error}`,
+      name,
+    );
+    setBackoff(
+      ctx,
+      key,
+      getNextBackoff(state.backoffs.get(key), { since: now, now, times: PULL_BACKOFF }),
+    );
+    return failContainerStart(ctx, pod, name, { reason: 'ErrImagePull', message: error });
   }
-  const bytes = bytesOf(turn, image);
+  const bytes = getImageBytes(ctx, image);
   const { machine } = state;
-  setMachine(turn, { ...machine, images: machine.images.with(fullReference(image), bytes) });
-  const [own, all] = [now - pull.from, now - pull.askedAt].map(goDuration);
-  const message = `Successfully pulled image "${image}" in ${own} (${all} including waiting). Image size: ${bytes} bytes.`;
-  say(turn, pod, 'Normal', 'Pulled', message, name);
-  // The node names its images.
-  tendNode(turn);
-  return creating(turn, name);
+  setHostState(ctx, {
+    ...machine,
+    images: machine.images.with(normalizeImageReference(image), bytes),
+  });
+  const [pullDuration, totalDuration] = [now - pull.from, now - pull.askedAt].map(formatGoDuration);
+  const message = `Successfully pulled image "${image}" in ${pullDuration} (${totalDuration} including waiting). Image size: ${bytes} bytes.`;
+  recordKubeletEvent(ctx, pod, 'Normal', 'Pulled', message, name);
+  // The Node's status lists its images.
+  scheduleNodeStatusUpdate(ctx);
+  return createStartStep(ctx, name);
 }
 
-/** The container is there and runs, if it has all of its variables. */
-export function endStart(turn: KubeletTurn, uid: string): void {
-  const worker = workerOf(turn, uid);
+/** Starts the container, provided that its environment can be resolved. */
+export function finishContainerStart(ctx: KubeletContext, uid: string): void {
+  const worker = getPodWorker(ctx, uid);
   const name = worker?.round?.container ?? '';
-  const container = worker === null ? undefined : containerOf(worker.pod, name);
+  const container = worker === null ? undefined : findContainer(worker.pod, name);
   if (worker === null || container === undefined) return;
-  const message = environmentError(turn, worker.pod, container);
+  const message = checkEnvironment(ctx, worker.pod, container);
   if (message !== undefined) {
-    say(turn, worker.pod, 'Warning', 'Failed', `Error: ${message}`, name);
-    setReason(turn, uid, name, { reason: 'CreateContainerConfigError', message });
-    changeWorker(turn, uid, { hasFailed: true });
+    recordKubeletEvent(ctx, worker.pod, 'Warning', 'Failed', `Error: ${message}`, name);
+    setWaitingReason(ctx, uid, name, { reason: 'CreateContainerConfigError', message });
+    updatePodWorker(ctx, uid, { hasFailed: true });
     return;
   }
   const { image = '' } = container;
-  const known = thisTime(turn, image);
-  const { state, now, self } = turn;
-  const last = newestOf(runtimeOf(turn, uid), name);
+  const imageSpec = getImageSpecForStart(ctx, image);
+  const { state, now, self } = ctx;
+  const last = findLatestContainer(getRuntimePod(ctx, uid), name);
   const started = withContainer(state.machine, uid, {
     name,
-    image: fullReference(image),
-    program: programOf(container, known),
-    cgroup: cgroupOf(container),
+    image: normalizeImageReference(image),
+    program: inferProgram(container, imageSpec),
+    cgroup: buildCgroup(container),
     restarts: last === null ? 0 : last.restarts + 1,
     now,
     stream: `${self}/container`,
   });
-  setMachine(turn, started);
-  tendPressure(turn);
-  beginAsking(turn, uid);
-  setReason(turn, uid, name, null);
-  const isShort = isSince(state.release, 35);
-  const said = isShort
+  setHostState(ctx, started);
+  schedulePressureChecks(ctx);
+  startPeerRequests(ctx, uid);
+  setWaitingReason(ctx, uid, name, null);
+  const isShort = isAtLeastRelease(state.release, 35);
+  const messages = isShort
     ? ['Container created', 'Container started']
     : [`Created container: ${name}`, `Started container ${name}`];
-  say(turn, worker.pod, 'Normal', 'Created', said[0] ?? '', name);
-  say(turn, worker.pod, 'Normal', 'Started', said[1] ?? '', name);
+  recordKubeletEvent(ctx, worker.pod, 'Normal', 'Created', messages[0] ?? '', name);
+  recordKubeletEvent(ctx, worker.pod, 'Normal', 'Started', messages[1] ?? '', name);
 }
 
-/** What an image does at this start, which is counted if that matters. */
-function thisTime(turn: KubeletTurn, image: string): ImageSpec | null {
-  const { machine, spec } = turn.state;
-  const known = knownImage(spec.images, image);
-  if (known === null || known.exits === null) return known;
-  const { first, before = Number.POSITIVE_INFINITY } = known;
-  const full = fullReference(image);
+/**
+ * Returns an image's behavior for this start, and counts the start if the behavior depends on it.
+ */
+function getImageSpecForStart(ctx: KubeletContext, image: string): ImageSpec | null {
+  const { machine, spec } = ctx.state;
+  const imageSpec = findImageSpec(spec.images, image);
+  if (imageSpec === null || imageSpec.exits === null) return imageSpec;
+  const { first, before = Number.POSITIVE_INFINITY } = imageSpec;
+  const full = normalizeImageReference(image);
   const count = (machine.starts?.[full] ?? 0) + 1;
   if (first !== undefined)
-    setMachine(turn, { ...machine, starts: { ...machine.starts, [full]: count } });
-  return count > (first ?? count) || turn.now >= before ? { ...known, exits: 0 } : known;
+    setHostState(ctx, { ...machine, starts: { ...machine.starts, [full]: count } });
+  return count > (first ?? count) || ctx.now >= before ? { ...imageSpec, exits: 0 } : imageSpec;
 }
 
-/** As Go prints a duration, to the millisecond: `1.1s`, `400ms`, `1m20s`. */
-export function goDuration(micros: Micros): string {
+/** Formats a duration as Go does, to the millisecond: `1.1s`, `400ms`, `1m20s`. */
+export function formatGoDuration(micros: Micros): string {
   const millis = Math.floor(micros / 1_000);
   if (millis < 1_000) return `${millis}ms`;
   const [minutes, rest] = [Math.floor(millis / 60_000), millis % 60_000];
-  const [hours, left] = [Math.floor(minutes / 60), minutes % 60];
-  return `${hours > 0 ? `${hours}h` : ''}${minutes > 0 ? `${left}m` : ''}${rest / 1_000}s`;
+  const [hours, minutesInHour] = [Math.floor(minutes / 60), minutes % 60];
+  return `${hours > 0 ? `${hours}h` : ''}${minutes > 0 ? `${minutesInHour}m` : ''}${rest / 1_000}s`;
 }

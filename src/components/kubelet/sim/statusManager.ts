@@ -1,170 +1,197 @@
-import { pathOf } from '../../../kube/api';
-import { type Answer, call, type Purpose } from '../../../kube/client/apiClient';
-import { wake } from '../../../kube/daemon';
+import { buildApiPath } from '../../../kube/api';
+import {
+  type ApiResult,
+  sendRequest as call,
+  type RequestPurpose,
+} from '../../../kube/client/apiClient';
+import { setTimer } from '../../../kube/daemon';
 import type { Pod, PodStatus } from '../../../kube/types';
 import type { PodWorker } from '../types';
-import type { KubeletTurn } from './kubeletTurn';
-import { changeWorker, runtimeOf, workerOf } from './kubeletTurn';
-import { type Findings, failedStatusOf, podStatusOf, statusPatch } from './podStatus';
-import { isReady, isStarted } from './prober';
+import type { KubeletContext } from './kubeletTurn';
+import { getPodWorker, getRuntimePod, updatePodWorker } from './kubeletTurn';
+import {
+  buildStatusPatch,
+  generateFailedPodStatus,
+  generatePodStatus,
+  type PodStatusInput,
+} from './podStatus';
+import { isContainerReady, isContainerStarted } from './prober';
 
 /**
- * Tells the API server how pods are, one after the other: it reads the pod, writes what differs, and deletes it for
- * good when it was to go and nothing of it is left (pkg/kubelet/status/status_manager.go).
+ * Sends pod statuses to the API server one at a time: reads the pod, patches the difference, and
+ * finally deletes a terminated pod that has a deletion timestamp
+ * (pkg/kubelet/status/status_manager.go).
  */
 
 const PODS = { apiVersion: 'v1', resource: 'pods' };
-/** What could not be told is told again after so long (syncPeriod). */
-const RETRY = 10_000_000;
+/** Failed updates are retried after this delay (syncPeriod). */
+const SYNC_PERIOD_MICROS = 10_000_000;
 
-interface StatusPurpose extends Purpose {
+interface StatusRequestTag extends RequestPurpose {
   readonly uid: string;
   readonly version: number;
 }
 
-/** Looks how a pod is, and says so if that is news. */
-export function reportStatus(turn: KubeletTurn, uid: string): void {
-  const worker = workerOf(turn, uid);
+/** Regenerates a pod's status and sends it if it changed. */
+export function updatePodStatus(ctx: KubeletContext, uid: string): void {
+  const worker = getPodWorker(ctx, uid);
   if (worker === null) return;
-  const { epoch, release, address } = turn.state;
-  const found: Findings = {
+  const { epoch, release, address } = ctx.state;
+  const input: PodStatusInput = {
     pod: worker.pod,
-    runtime: runtimeOf(turn, uid),
-    before: worker.status,
+    runtime: getRuntimePod(ctx, uid),
+    previousStatus: worker.status,
     reasons: worker.reasons,
-    isStarted: (container) => isStarted(worker, container),
-    isReady: (container) => isReady(worker, container),
-    isOver: isTerminated(worker),
-    now: turn.now,
+    isStarted: (container) => isContainerStarted(worker, container),
+    isReady: (container) => isContainerReady(worker, container),
+    isTerminated: isTerminated(worker),
+    now: ctx.now,
     epoch,
     release,
     hostAddress: address,
   };
-  const { verdict } = worker;
-  setStatus(turn, uid, verdict ? failedStatusOf(found, verdict) : podStatusOf(found));
+  const { verdict: failure } = worker;
+  setPodStatus(
+    ctx,
+    uid,
+    failure ? generateFailedPodStatus(input, failure) : generatePodStatus(input),
+  );
 }
 
 function isTerminated({ chart }: PodWorker): boolean {
   return chart.value === 'terminated';
 }
 
-export function setStatus(turn: KubeletTurn, uid: string, status: PodStatus): void {
-  const worker = workerOf(turn, uid);
+export function setPodStatus(ctx: KubeletContext, uid: string, status: PodStatus): void {
+  const worker = getPodWorker(ctx, uid);
   if (worker === null || JSON.stringify(status) === JSON.stringify(worker.status)) return;
-  changeWorker(turn, uid, { status, version: worker.version + 1 });
-  sendStatus(turn, uid);
+  updatePodWorker(ctx, uid, { status, version: worker.version + 1 });
+  enqueueStatus(ctx, uid);
 }
 
-/** While it was not heard, the node controller has called a pod not ready: it says again how it is (needsReconcile). */
-export function reconcileStatus(turn: KubeletTurn, before: Pod, { metadata, status }: Pod): void {
-  const worker = workerOf(turn, metadata.uid);
-  const ready = (one: PodStatus) => one.conditions?.find(({ type }) => type === 'Ready')?.status;
-  if (worker === null || ready(status) !== 'False') return;
-  if (ready(before.status) !== 'True' || ready(worker.status) !== 'True') return;
-  changeWorker(turn, metadata.uid, { version: worker.version + 1 });
-  sendStatus(turn, metadata.uid);
+/**
+ * Resends the status if the node controller marked the pod not ready while the kubelet was
+ * unreachable (needsReconcile).
+ */
+export function reconcileStatus(ctx: KubeletContext, before: Pod, { metadata, status }: Pod): void {
+  const worker = getPodWorker(ctx, metadata.uid);
+  const getReadyStatus = (podStatus: PodStatus) =>
+    podStatus.conditions?.find(({ type }) => type === 'Ready')?.status;
+  if (worker === null || getReadyStatus(status) !== 'False') return;
+  if (getReadyStatus(before.status) !== 'True' || getReadyStatus(worker.status) !== 'True') return;
+  updatePodWorker(ctx, metadata.uid, { version: worker.version + 1 });
+  enqueueStatus(ctx, metadata.uid);
 }
 
-/** Puts a pod into the line of those that the API server has to hear of. */
-export function sendStatus(turn: KubeletTurn, uid: string): void {
-  const { state } = turn;
+export function enqueueStatus(ctx: KubeletContext, uid: string): void {
+  const { state } = ctx;
   if (state.unsent.includes(uid)) return;
-  turn.state = { ...state, unsent: [...state.unsent, uid] };
-  next(turn);
+  ctx.state = { ...state, unsent: [...state.unsent, uid] };
+  sendNextStatus(ctx);
 }
 
-/** Starts with the next pod in line, unless one is on its way. */
-function next(turn: KubeletTurn): void {
-  const { state } = turn;
+/** Starts on the next queued pod, unless a request is in flight. */
+function sendNextStatus(ctx: KubeletContext): void {
+  const { state } = ctx;
   if (state.sending !== '') return;
-  const uid = state.unsent.find((one) => isNews(workerOf(turn, one)));
+  const uid = state.unsent.find((queuedUid) => needsUpdate(getPodWorker(ctx, queuedUid)));
   if (uid === undefined) {
-    if (state.unsent.length > 0) turn.state = { ...state, unsent: [] };
+    if (state.unsent.length > 0) ctx.state = { ...state, unsent: [] };
     return;
   }
-  turn.state = { ...state, sending: uid };
-  ask(turn, uid, 'STATUS_READ');
+  ctx.state = { ...state, sending: uid };
+  sendRequest(ctx, uid, 'STATUS_READ');
 }
 
-function isNews(worker: PodWorker | null): boolean {
+function needsUpdate(worker: PodWorker | null): boolean {
   if (worker === null || worker.isGone) return false;
-  return worker.version > worker.sentVersion || isRemovable(worker, worker.pod);
+  return worker.version > worker.sentVersion || canBeDeleted(worker, worker.pod);
 }
 
-/** Its object was to go, and nothing of it is left here. */
-function isRemovable(worker: PodWorker, { metadata }: Pod): boolean {
+/** Whether the pod has a deletion timestamp and has fully terminated. */
+function canBeDeleted(worker: PodWorker, { metadata }: Pod): boolean {
   return isTerminated(worker) && !worker.isDeleted && metadata.deletionTimestamp !== undefined;
 }
 
-function ask(
-  turn: KubeletTurn,
+function sendRequest(
+  ctx: KubeletContext,
   uid: string,
   type: 'STATUS_READ' | 'STATUS_WRITTEN' | 'POD_DELETED',
   body?: unknown,
 ): void {
-  const worker = workerOf(turn, uid);
+  const worker = getPodWorker(ctx, uid);
   if (worker === null) return;
   const { namespace, name } = worker.pod.metadata;
-  const what: StatusPurpose = { type, uid, version: worker.version };
+  const what: StatusRequestTag = { type, uid, version: worker.version };
   if (type === 'STATUS_WRITTEN') {
-    const path = pathOf(PODS, { namespace, name, sub: 'status' });
+    const path = buildApiPath(PODS, { namespace, name, sub: 'status' });
     const headers = { 'content-type': 'application/strategic-merge-patch+json' };
-    call(turn, { method: 'PATCH', path, headers, body }, what);
+    call(ctx, { method: 'PATCH', path, headers, body }, what);
     return;
   }
   const method = type === 'STATUS_READ' ? 'GET' : 'DELETE';
-  const path = pathOf(PODS, { namespace, name });
-  call(turn, { method, path, ...(body !== undefined && { body }) }, what);
+  const path = buildApiPath(PODS, { namespace, name });
+  call(ctx, { method, path, ...(body !== undefined && { body }) }, what);
 }
 
-/** Returns whether the answer was for this. */
-export function hearStatus(turn: KubeletTurn, { what, code, error, body }: Answer): boolean {
+/** Returns whether the response belonged to this module. */
+export function handleStatusResponse(
+  ctx: KubeletContext,
+  { what, code, error, body }: ApiResult,
+): boolean {
   if (!['STATUS_READ', 'STATUS_WRITTEN', 'POD_DELETED'].includes(what.type)) return false;
-  const { uid, version } = what as StatusPurpose;
-  const worker = workerOf(turn, uid);
-  const isOther = (body as Pod | null)?.metadata?.uid !== uid && error === '';
-  if (worker === null || code === 404 || code === 409 || isOther) {
-    // Whoever is not there any more, or is another of the same name, has no status; its end is heard by watching.
-    changeWorker(turn, uid, { sentVersion: worker?.version ?? 0, isDeleted: true });
-    finish(turn, uid);
+  const { uid, version } = what as StatusRequestTag;
+  const worker = getPodWorker(ctx, uid);
+  const isDifferentPod = (body as Pod | null)?.metadata?.uid !== uid && error === '';
+  if (worker === null || code === 404 || code === 409 || isDifferentPod) {
+    // The pod is gone or was replaced by one with the same name, so there is no status to write.
+    // The watch reports its deletion.
+    updatePodWorker(ctx, uid, { sentVersion: worker?.version ?? 0, isDeleted: true });
+    finishPod(ctx, uid);
   } else if (error !== '') {
-    turn.state = { ...turn.state, sending: '' };
-    wake(turn, 'statuses', RETRY, { type: 'STATUSES' });
+    ctx.state = { ...ctx.state, sending: '' };
+    setTimer(ctx, 'statuses', SYNC_PERIOD_MICROS, { type: 'STATUSES' });
   } else if (what.type === 'POD_DELETED') {
-    changeWorker(turn, uid, { isDeleted: true });
-    finish(turn, uid);
+    updatePodWorker(ctx, uid, { isDeleted: true });
+    finishPod(ctx, uid);
   } else {
-    const stored = body as Pod; // the answer to a request for a pod
-    const patch = statusPatch(stored.status ?? {}, worker.status, !isTerminated(worker));
+    const stored = body as Pod; // the request was for a pod
+    const patch = buildStatusPatch(stored.status ?? {}, worker.status, !isTerminated(worker));
     if (what.type === 'STATUS_READ' && patch !== null)
-      ask(turn, uid, 'STATUS_WRITTEN', { metadata: { uid }, status: patch });
-    else conclude(turn, worker, stored, what.type === 'STATUS_READ' ? worker.version : version);
+      sendRequest(ctx, uid, 'STATUS_WRITTEN', { metadata: { uid }, status: patch });
+    else
+      onStatusStored(ctx, worker, stored, what.type === 'STATUS_READ' ? worker.version : version);
   }
   return true;
 }
 
-/** The API server has the status. */
-function conclude(turn: KubeletTurn, worker: PodWorker, stored: Pod, sentVersion: number): void {
+/** Called once the API server has the status. Sends the final deletion if it is due. */
+function onStatusStored(
+  ctx: KubeletContext,
+  worker: PodWorker,
+  stored: Pod,
+  sentVersion: number,
+): void {
   const { uid } = worker.pod.metadata;
-  changeWorker(turn, uid, { sentVersion });
-  if (sentVersion < worker.version || !isRemovable(worker, stored)) {
-    finish(turn, uid);
+  updatePodWorker(ctx, uid, { sentVersion });
+  if (sentVersion < worker.version || !canBeDeleted(worker, stored)) {
+    finishPod(ctx, uid);
     return;
   }
   const preconditions = { uid };
   const kind = { kind: 'DeleteOptions', apiVersion: 'v1' };
-  ask(turn, uid, 'POD_DELETED', { ...kind, gracePeriodSeconds: 0, preconditions });
+  sendRequest(ctx, uid, 'POD_DELETED', { ...kind, gracePeriodSeconds: 0, preconditions });
 }
 
-function finish(turn: KubeletTurn, uid: string): void {
-  const { state } = turn;
-  const isLeft = isNews(workerOf(turn, uid));
-  const others = state.unsent.filter((one) => one !== uid);
-  turn.state = { ...state, sending: '', unsent: isLeft ? [...others, uid] : others };
-  next(turn);
+function finishPod(ctx: KubeletContext, uid: string): void {
+  const { state } = ctx;
+  const needsAnotherUpdate = needsUpdate(getPodWorker(ctx, uid));
+  const others = state.unsent.filter((queuedUid) => queuedUid !== uid);
+  ctx.state = { ...state, sending: '', unsent: needsAnotherUpdate ? [...others, uid] : others };
+  sendNextStatus(ctx);
 }
 
-/** Tries again what has failed. */
-export function resendStatuses(turn: KubeletTurn): void {
-  next(turn);
+/** Retries failed updates. */
+export function resendStatuses(ctx: KubeletContext): void {
+  sendNextStatus(ctx);
 }

@@ -1,11 +1,19 @@
-import { byKey, counted, endOf, hasUniqueWrites } from './coding';
-import type { History, Operation, Value } from './types';
+/** Labels the reads of a history with the anomalies that they show. */
 
-/** Ids of reads, ascending. Each list is a proof that the history is not linearizable; none is complete. */
+import { getEndTime, getRelevantOps, groupByKey, hasUniqueWrites } from './coding';
+import type { HistoryOperation, OperationHistory, RegisterValue } from './types';
+
+/**
+ * IDs of anomalous reads, ascending. Any entry proves that the history is not linearizable, but
+ * empty lists do not prove the opposite.
+ */
 export interface Anomalies {
-  /** Nobody wrote the value, or the read was over before its write was called. Takes part in no other rule. */
+  /**
+   * No operation wrote the value, or the read ended before its write was called. Such reads are
+   * excluded from the other rules.
+   */
   readonly phantom: readonly number[];
-  /** A later write was over before the read was called. */
+  /** A later write ended before the read was called. */
   readonly stale: readonly number[];
   /** An earlier read had returned a later write. */
   readonly inversion: readonly number[];
@@ -18,47 +26,50 @@ export interface Anomalies {
 /** How old the value of a stale read was. */
 export interface Staleness {
   readonly op: number;
-  /** Later writes that were over before the read was called. */
+  /** Number of later writes that ended before the read was called. */
   readonly versionsBehind: number;
-  /** Since when, in the history's unit of time: from the first of those answers to the read's call. */
+  /** Time from the first of those writes' ends to the read's call, in the history's time unit. */
   readonly staleForMs: number;
 }
 
-/** What a drawing shows beside a read of the lists. */
-export interface Culprit {
+/** The operations that a drawing shows next to an anomalous read. */
+export interface AnomalyEvidence {
   readonly read: number;
   /** The write whose value was returned; null = the initial value. */
   readonly wrote: number | null;
-  /** The later write that was over before the read was called, the first of them. */
+  /** The first later write that ended before the read was called. */
   readonly missed: number | null;
   /** The earlier read that had returned a later write. */
   readonly seenBy: number | null;
 }
 
-export interface Labels {
+export interface ReadLabels {
   readonly anomalies: Anomalies;
   readonly staleness: readonly Staleness[];
-  readonly culprits: readonly Culprit[];
+  readonly culprits: readonly AnomalyEvidence[];
 }
 
-/** A read with the ends of the write it returned; the initial value was written before everything. */
-interface Sighting {
-  readonly read: Operation;
-  readonly write: Operation | null;
-  readonly written: number;
+/**
+ * A read with the call and end times of the write that it returned. The initial value precedes
+ * everything.
+ */
+interface ObservedRead {
+  readonly read: HistoryOperation;
+  readonly write: HistoryOperation | null;
+  readonly writeEnd: number;
   readonly writeCall: number;
 }
 
-type List = keyof Anomalies;
+type AnomalyKind = keyof Anomalies;
 
 /**
- * Labels reads by the rules of the consistency vectors; null when a value does not name its write (a cas, or the
- * same value twice). Sweeps over sorted ends, O(n log n).
+ * Labels reads by the rules of the consistency test vectors. Returns null if values do not identify
+ * their writes (a cas, or a value written twice). Sweeps over sorted end times in O(n log n).
  */
-export function labelReads({ ops, initial }: History): Labels | null {
-  const keys = byKey(counted(ops));
-  if (!keys.every(([, own]) => hasUniqueWrites(own, initial))) return null;
-  const lists: Record<List, number[]> = {
+export function labelReads({ ops, initial }: OperationHistory): ReadLabels | null {
+  const keys = groupByKey(getRelevantOps(ops));
+  if (!keys.every(([, keyOps]) => hasUniqueWrites(keyOps, initial))) return null;
+  const lists: Record<AnomalyKind, number[]> = {
     phantom: [],
     stale: [],
     inversion: [],
@@ -66,116 +77,140 @@ export function labelReads({ ops, initial }: History): Labels | null {
     monotonicReads: [],
   };
   const staleness: Staleness[] = [];
-  const culprits: Culprit[] = [];
-  for (const [, own] of keys) labelKey(own, initial, { lists, staleness, culprits });
+  const culprits: AnomalyEvidence[] = [];
+  for (const [, keyOps] of keys) labelKey(keyOps, initial, { lists, staleness, culprits });
   for (const list of Object.values(lists)) list.sort((a, b) => a - b);
   staleness.sort((a, b) => a.op - b.op);
   culprits.sort((a, b) => a.read - b.read);
   return { anomalies: lists, staleness, culprits };
 }
 
-interface Found {
-  readonly lists: Record<List, number[]>;
+interface LabelAccumulator {
+  readonly lists: Record<AnomalyKind, number[]>;
   readonly staleness: Staleness[];
-  readonly culprits: Culprit[];
+  readonly culprits: AnomalyEvidence[];
 }
 
-function labelKey(ops: readonly Operation[], initial: Value, found: Found): void {
-  const { sightings, phantoms } = sightingsOf(ops, initial);
-  found.lists.phantom.push(...phantoms);
-  const answered = ops.filter(({ f, outcome }) => f === 'write' && outcome === 'ok');
-  const missedBy = laterWrites(answered);
-  const ownWrites = perClient(answered, ({ client }) => client, laterWrites);
-  const seenBefore = newerSightings(sightings);
-  const ownSightings = perClient(sightings, ({ read }) => read.client, newerSightings);
-  const behind = versionsBehind(sightings, answered);
-  for (const sighting of sightings) {
-    const { read, write } = sighting;
-    const missed = missedBy(sighting);
-    const seen = seenBefore(sighting);
+function labelKey(
+  ops: readonly HistoryOperation[],
+  initial: RegisterValue,
+  result: LabelAccumulator,
+): void {
+  const { sightings: observedReads, phantoms } = matchReadsToWrites(ops, initial);
+  result.lists.phantom.push(...phantoms);
+  const ackedWrites = ops.filter(({ f, outcome }) => f === 'write' && outcome === 'ok');
+  const findMissedWrite = createMissedWriteFinder(ackedWrites);
+  const missedWriteByClient = indexByClient(
+    ackedWrites,
+    ({ client }) => client,
+    createMissedWriteFinder,
+  );
+  const findNewerRead = createNewerReadFinder(observedReads);
+  const newerReadByClient = indexByClient(
+    observedReads,
+    ({ read }) => read.client,
+    createNewerReadFinder,
+  );
+  const behind = countVersionsBehind(observedReads, ackedWrites);
+  for (const observedRead of observedReads) {
+    const { read, write } = observedRead;
+    const missed = findMissedWrite(observedRead);
+    const newerRead = findNewerRead(observedRead);
     if (missed !== null) {
-      found.lists.stale.push(read.id);
-      found.staleness.push({
+      result.lists.stale.push(read.id);
+      result.staleness.push({
         op: read.id,
         versionsBehind: behind.get(read.id) ?? 0,
-        staleForMs: read.call - endOf(missed),
+        staleForMs: read.call - getEndTime(missed),
       });
     }
-    if (seen !== null) found.lists.inversion.push(read.id);
-    if (ownWrites.get(read.client)?.(sighting)) found.lists.readYourWrites.push(read.id);
-    if (ownSightings.get(read.client)?.(sighting)) found.lists.monotonicReads.push(read.id);
-    if (missed === null && seen === null) continue;
-    found.culprits.push({
+    if (newerRead !== null) result.lists.inversion.push(read.id);
+    if (missedWriteByClient.get(read.client)?.(observedRead))
+      result.lists.readYourWrites.push(read.id);
+    if (newerReadByClient.get(read.client)?.(observedRead))
+      result.lists.monotonicReads.push(read.id);
+    if (missed === null && newerRead === null) continue;
+    result.culprits.push({
       read: read.id,
       wrote: write?.id ?? null,
       missed: missed?.id ?? null,
-      seenBy: seen?.read.id ?? null,
+      seenBy: newerRead?.read.id ?? null,
     });
   }
 }
 
-function sightingsOf(ops: readonly Operation[], initial: Value) {
-  const writes = new Map<Value, Operation>();
+function matchReadsToWrites(ops: readonly HistoryOperation[], initial: RegisterValue) {
+  const writes = new Map<RegisterValue, HistoryOperation>();
   for (const op of ops) if (op.f === 'write') writes.set(op.value ?? null, op);
-  const sightings: Sighting[] = [];
+  const observedReads: ObservedRead[] = [];
   const phantoms: number[] = [];
   for (const read of ops) {
     if (read.f !== 'read') continue;
     const value = read.value ?? null;
     const write = writes.get(value) ?? null;
-    const before = Number.NEGATIVE_INFINITY;
-    if (write !== null && endOf(read) >= write.call)
-      sightings.push({ read, write, written: endOf(write), writeCall: write.call });
+    const startOfTime = Number.NEGATIVE_INFINITY;
+    if (write !== null && getEndTime(read) >= write.call)
+      observedReads.push({ read, write, writeEnd: getEndTime(write), writeCall: write.call });
     else if (write === null && value === initial)
-      sightings.push({ read, write, written: before, writeCall: before });
+      observedReads.push({ read, write, writeEnd: startOfTime, writeCall: startOfTime });
     else phantoms.push(read.id);
   }
-  return { sightings, phantoms };
+  return { sightings: observedReads, phantoms };
 }
 
-/** For a read: the first answered write that began after its own was over, if that answer came before the read's call. */
-function laterWrites(answered: readonly Operation[]): (sighting: Sighting) => Operation | null {
-  const firstEnd = Extremes.smallestAbove(answered, ({ call }) => call, endOf);
-  return ({ read, written }) => {
-    const first = firstEnd.of(written);
-    return first !== undefined && endOf(first) < read.call ? first : null;
+/**
+ * For a read, finds the first acknowledged write that began after the returned write ended and that
+ * ended before the read's call.
+ */
+function createMissedWriteFinder(
+  ackedWrites: readonly HistoryOperation[],
+): (observedRead: ObservedRead) => HistoryOperation | null {
+  const firstEnd = PrefixExtremes.smallestAbove(ackedWrites, ({ call }) => call, getEndTime);
+  return ({ read, writeEnd }) => {
+    const first = firstEnd.find(writeEnd);
+    return first !== undefined && getEndTime(first) < read.call ? first : null;
   };
 }
 
-/** For a read: an earlier read of a write that began after its own was over. */
-function newerSightings(sightings: readonly Sighting[]): (sighting: Sighting) => Sighting | null {
-  const newest = Extremes.largestBelow(
-    sightings,
-    ({ read }) => endOf(read),
+/** For a read, finds an earlier read of a write that began after the returned write ended. */
+function createNewerReadFinder(
+  observedReads: readonly ObservedRead[],
+): (observedRead: ObservedRead) => ObservedRead | null {
+  const newest = PrefixExtremes.largestBelow(
+    observedReads,
+    ({ read }) => getEndTime(read),
     ({ writeCall }) => writeCall,
   );
-  return ({ read, written }) => {
-    const seen = newest.of(read.call);
-    return seen !== undefined && seen.writeCall > written ? seen : null;
+  return ({ read, writeEnd }) => {
+    const newerRead = newest.find(read.call);
+    return newerRead !== undefined && newerRead.writeCall > writeEnd ? newerRead : null;
   };
 }
 
-function perClient<T, R>(
+function indexByClient<T, R>(
   items: readonly T[],
-  clientOf: (item: T) => string,
+  getClient: (item: T) => string,
   index: (items: readonly T[]) => R,
 ): Map<string, R> {
   const groups = new Map<string, T[]>();
   for (const item of items) {
-    const group = groups.get(clientOf(item));
-    if (group === undefined) groups.set(clientOf(item), [item]);
+    const group = groups.get(getClient(item));
+    if (group === undefined) groups.set(getClient(item), [item]);
     else group.push(item);
   }
   return new Map([...groups].map(([client, group]) => [client, index(group)]));
 }
 
-/** Writes with a call after the returned write's end and an end before the read's call, for every read, in one sweep. */
-function versionsBehind(
-  sightings: readonly Sighting[],
-  answered: readonly Operation[],
+/**
+ * Counts for every read, in one sweep, the writes called after the returned write's end and ended
+ * before the read's call.
+ */
+function countVersionsBehind(
+  observedReads: readonly ObservedRead[],
+  ackedWrites: readonly HistoryOperation[],
 ): Map<number, number> {
-  const calls = answered.map(({ call }) => call).sort((a, b) => a - b);
-  const upTo = (bound: number) => {
+  const calls = ackedWrites.map(({ call }) => call).sort((a, b) => a - b);
+  const countCallsUpTo = (bound: number) => {
     let low = 0;
     let high = calls.length;
     while (low < high) {
@@ -185,26 +220,29 @@ function versionsBehind(
     }
     return low;
   };
-  const byEnd = [...answered].sort((a, b) => endOf(a) - endOf(b));
-  const counts = new Counts(calls.length);
+  const byEnd = [...ackedWrites].sort((a, b) => getEndTime(a) - getEndTime(b));
+  const counts = new FenwickTree(calls.length);
   const behind = new Map<number, number>();
   let added = 0;
-  for (const { read, written } of [...sightings].sort((a, b) => a.read.call - b.read.call)) {
+  for (const { read, writeEnd } of [...observedReads].sort((a, b) => a.read.call - b.read.call)) {
     for (
       let next = byEnd[added];
-      next !== undefined && endOf(next) < read.call;
+      next !== undefined && getEndTime(next) < read.call;
       next = byEnd[added]
     ) {
-      counts.add(upTo(next.call) - 1);
+      counts.add(countCallsUpTo(next.call) - 1);
       added += 1;
     }
-    behind.set(read.id, added - counts.below(upTo(written)));
+    behind.set(read.id, added - counts.countBelow(countCallsUpTo(writeEnd)));
   }
   return behind;
 }
 
-/** Of the items with `at` strictly below (or above) a bound, the one with the extreme `value`; binary search. */
-class Extremes<T> {
+/**
+ * Finds by binary search, among the items with `at` strictly below (or above) a bound, the one with
+ * the extreme value.
+ */
+class PrefixExtremes<T> {
   private readonly at: number[];
   private readonly best: T[] = [];
 
@@ -223,26 +261,26 @@ class Extremes<T> {
     }
   }
 
-  /** Answers: among those with `at` < bound, the one with the largest value. */
+  /** Finds the item with the largest value among those with `at` < bound. */
   static largestBelow<T>(items: readonly T[], at: (item: T) => number, value: (item: T) => number) {
-    return new Extremes(items, 'below', at, (a, b) => value(a) > value(b));
+    return new PrefixExtremes(items, 'below', at, (a, b) => value(a) > value(b));
   }
 
-  /** Answers: among those with `at` > bound, the one with the smallest value. */
+  /** Finds the item with the smallest value among those with `at` > bound. */
   static smallestAbove<T>(
     items: readonly T[],
     at: (item: T) => number,
     value: (item: T) => number,
   ) {
-    return new Extremes(items, 'above', at, (a, b) => value(a) < value(b));
+    return new PrefixExtremes(items, 'above', at, (a, b) => value(a) < value(b));
   }
 
-  of(bound: number): T | undefined {
+  find(bound: number): T | undefined {
     let low = 0;
     let high = this.at.length;
     while (low < high) {
       const middle = (low + high) >> 1;
-      const at = this.at[middle] as number; // within the list
+      const at = this.at[middle] as number; // the index is in bounds
       if (this.side === 'below' ? at < bound : at > bound) low = middle + 1;
       else high = middle;
     }
@@ -250,8 +288,8 @@ class Extremes<T> {
   }
 }
 
-/** Counts of positions, with sums over ends in O(log n) (Fenwick 1994). */
-class Counts {
+/** Counts by position, with prefix sums in O(log n) (Fenwick 1994). */
+class FenwickTree {
   private readonly sums: Int32Array;
 
   constructor(size: number) {
@@ -264,7 +302,7 @@ class Counts {
   }
 
   /** How many were added at positions < `end`. */
-  below(end: number): number {
+  countBelow(end: number): number {
     let sum = 0;
     for (let i = end; i > 0; i -= i & -i) sum += this.sums[i] ?? 0;
     return sum;

@@ -1,123 +1,152 @@
-import type { AppendList } from '../../../kernel/appendList';
-import type { Operation, Value } from './types';
+/** Encodes histories for the search, and provides helpers that the checker's engines share. */
 
-/** An operation as the search sees it: values are small integers, NONE = does not matter. */
-export interface CodedOp {
-  readonly source: Operation;
+import type { AppendList } from '../../../kernel/appendList';
+import type { HistoryOperation, RegisterValue } from './types';
+
+/**
+ * An operation as the search sees it. Values are small integers, and `NO_VALUE` means
+ * unconstrained.
+ */
+export interface EncodedOp {
+  readonly source: HistoryOperation;
   readonly call: number;
   readonly end: number;
-  /** Which register. */
+  /** Index of the operation's register. */
   readonly register: number;
   /** The value that the register must hold. */
   readonly needs: number;
-  /** The value that the register must not hold: a refused cas. */
+  /** The value that the register must not hold, for a failed cas. */
   readonly refuses: number;
-  /** The value that the register then holds; NONE = it observes only. */
+  /** The register's value afterward; `NO_VALUE` if the operation only observes. */
   readonly gives: number;
-  /** It may never have happened. */
+  /** True if the operation may never have taken effect. */
   readonly optional: boolean;
 }
 
-export const NONE = -1;
+export const NO_VALUE = -1;
 
-export interface Coded {
-  readonly ops: readonly CodedOp[];
-  /** What each register holds at the start. */
+export interface EncodedHistory {
+  readonly ops: readonly EncodedOp[];
+  /** Initial value of each register. */
   readonly initial: readonly number[];
-  /** How many codes there are. */
+  /** Number of distinct value codes. */
   readonly codes: number;
 }
 
 /**
- * Codes counted operations. Two reductions happen here, both sound. Values that nobody reads or expects are one
- * value: no operation can tell them apart. Unanswered writes of such a value are dropped, unless a refused cas
- * could need them.
+ * Encodes the relevant operations, with two sound reductions. Values that no operation reads or
+ * expects share one code, since they are indistinguishable. Unanswered writes of such values are
+ * dropped, unless a failed cas could need them.
  */
-export function code(ops: readonly Operation[], initial: Value): Coded {
+export function encodeHistory(
+  ops: readonly HistoryOperation[],
+  initial: RegisterValue,
+): EncodedHistory {
   const registers = [...new Set(ops.map(({ key }) => key))].sort();
   const parts = registers.map((key) => {
-    const own = ops.filter((op) => op.key === key);
-    const kept = own.some(isRefused) ? own : withoutUseless(own);
-    return { kept, telling: tellingValues(kept) };
+    const keyOps = ops.filter((op) => op.key === key);
+    const kept = keyOps.some(isFailedCas) ? keyOps : dropUnobservedOps(keyOps);
+    return { kept, observedValues: getObservedValues(kept) };
   });
   let codes = 0;
-  const coders = parts.map(({ telling }) => {
-    const known = new Map([...telling].map((value) => [value, codes++]));
-    const other = codes++;
-    return (value: Value) => known.get(value) ?? other;
+  const encoders = parts.map(({ observedValues }) => {
+    const codeByValue = new Map([...observedValues].map((value) => [value, codes++]));
+    const otherCode = codes++;
+    return (value: RegisterValue) => codeByValue.get(value) ?? otherCode;
   });
   return {
     ops: parts.flatMap(({ kept }, register) => {
-      const coder = coders[register];
-      if (coder === undefined) return [];
-      const own = kept.map((op) => codeOne(op, register, coder));
-      return own.filter(({ optional, gives }) => !optional || gives !== NONE);
+      const encode = encoders[register];
+      if (encode === undefined) return [];
+      const keyOps = kept.map((op) => encodeOp(op, register, encode));
+      return keyOps.filter(({ optional, gives }) => !optional || gives !== NO_VALUE);
     }),
-    initial: coders.map((coder) => coder(initial)),
+    initial: encoders.map((encode) => encode(initial)),
     codes,
   };
 }
 
-function codeOne(op: Operation, register: number, coder: (value: Value) => number): CodedOp {
+function encodeOp(
+  op: HistoryOperation,
+  register: number,
+  encode: (value: RegisterValue) => number,
+): EncodedOp {
   const { f, value = null, from = null, to = null } = op;
-  const base = { source: op, call: op.call, end: endOf(op), register, optional: isOpen(op) };
-  if (f === 'read') return { ...base, needs: coder(value), refuses: NONE, gives: NONE };
-  if (f === 'write') return { ...base, needs: NONE, refuses: NONE, gives: coder(value) };
-  if (isRefused(op)) return { ...base, needs: NONE, refuses: coder(from), gives: NONE };
-  // A cas that puts back what it found changes nothing: it is an observation.
-  const gives = coder(from) === coder(to) ? NONE : coder(to);
-  return { ...base, needs: coder(from), refuses: NONE, gives };
+  const base = {
+    source: op,
+    call: op.call,
+    end: getEndTime(op),
+    register,
+    optional: isIndeterminate(op),
+  };
+  if (f === 'read') return { ...base, needs: encode(value), refuses: NO_VALUE, gives: NO_VALUE };
+  if (f === 'write') return { ...base, needs: NO_VALUE, refuses: NO_VALUE, gives: encode(value) };
+  if (isFailedCas(op)) return { ...base, needs: NO_VALUE, refuses: encode(from), gives: NO_VALUE };
+  // A cas that writes the value it found changes nothing, so it is an observation.
+  const gives = encode(from) === encode(to) ? NO_VALUE : encode(to);
+  return { ...base, needs: encode(from), refuses: NO_VALUE, gives };
 }
 
-function isOpen({ outcome }: Operation): boolean {
+function isIndeterminate({ outcome }: HistoryOperation): boolean {
   return outcome === 'info';
 }
 
-function isRefused({ f, swapped, outcome }: Operation): boolean {
+function isFailedCas({ f, swapped, outcome }: HistoryOperation): boolean {
   return f === 'cas' && outcome === 'ok' && swapped === false;
 }
 
-/** Values that some operation asks for, in the order of the operations. */
-function tellingValues(ops: readonly Operation[]): Set<Value> {
-  return new Set(ops.flatMap(needOf));
+/** Returns the values that some operation reads or expects, in operation order. */
+function getObservedValues(ops: readonly HistoryOperation[]): Set<RegisterValue> {
+  return new Set(ops.flatMap(getExpectedValues));
 }
 
-function needOf({ f, value = null, from = null }: Operation): Value[] {
+function getExpectedValues({ f, value = null, from = null }: HistoryOperation): RegisterValue[] {
   return f === 'read' ? [value] : f === 'cas' ? [from] : [];
 }
 
-/** Drops open operations whose effect nobody asks for; an open cas that is kept asks for its own value in turn. */
-function withoutUseless(ops: readonly Operation[]): Operation[] {
-  const needed = tellingValues(ops.filter((op) => !isOpen(op)));
-  let open = ops.filter(isOpen);
-  const useful = new Set<Operation>();
+/**
+ * Drops indeterminate operations whose value no operation observes. An indeterminate cas that is
+ * kept makes its expected value observed in turn.
+ */
+function dropUnobservedOps(ops: readonly HistoryOperation[]): HistoryOperation[] {
+  const needed = getObservedValues(ops.filter((op) => !isIndeterminate(op)));
+  let open = ops.filter(isIndeterminate);
+  const useful = new Set<HistoryOperation>();
   for (let grows = true; grows; ) {
     const found = open.filter(({ f, value = null, to = null }) =>
       needed.has(f === 'cas' ? to : value),
     );
     for (const op of found) {
       useful.add(op);
-      for (const value of needOf(op)) needed.add(value);
+      for (const value of getExpectedValues(op)) needed.add(value);
     }
     open = open.filter((op) => !useful.has(op));
     grows = found.length > 0;
   }
-  return ops.filter((op) => !isOpen(op) || useful.has(op));
+  return ops.filter((op) => !isIndeterminate(op) || useful.has(op));
 }
 
-/** Drops what says nothing: calls that certainly had no effect, and reads without an answer. */
-export function counted(ops: readonly Operation[]): Operation[] {
+/**
+ * Drops operations that carry no information: calls that certainly had no effect, and unanswered
+ * reads.
+ */
+export function getRelevantOps(ops: readonly HistoryOperation[]): HistoryOperation[] {
   return ops.filter(({ outcome, f }) => outcome === 'ok' || (outcome === 'info' && f !== 'read'));
 }
 
-/** The end of an operation; one with an unknown outcome may take effect at any later time. */
-export function endOf({ outcome, ret }: Operation): number {
+/**
+ * An operation with an unknown outcome may take effect at any later time, so its end is infinite.
+ */
+export function getEndTime({ outcome, ret }: HistoryOperation): number {
   return outcome === 'ok' && ret !== null ? ret : Number.POSITIVE_INFINITY;
 }
 
-/** The operations of each key, keys in byte order: linearizability is decided key by key (Herlihy & Wing 1990). */
-export function byKey(ops: readonly Operation[]): [string, Operation[]][] {
-  const groups = new Map<string, Operation[]>();
+/**
+ * Groups operations by key, in byte order. Linearizability is decided per key (Herlihy & Wing
+ * 1990).
+ */
+export function groupByKey(ops: readonly HistoryOperation[]): [string, HistoryOperation[]][] {
+  const groups = new Map<string, HistoryOperation[]>();
   for (const op of ops) {
     const group = groups.get(op.key);
     if (group === undefined) groups.set(op.key, [op]);
@@ -126,9 +155,12 @@ export function byKey(ops: readonly Operation[]): [string, Operation[]][] {
   return [...groups].sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** True when a read names its write: no cas, and no value is written twice or is the initial one. Counted ops of one key. */
-export function hasUniqueWrites(ops: readonly Operation[], initial: Value): boolean {
-  const seen = new Set<Value>([initial]);
+/**
+ * Whether every read identifies its write: there is no cas, and no value is written twice or equals
+ * the initial one. Takes the relevant operations of one key.
+ */
+export function hasUniqueWrites(ops: readonly HistoryOperation[], initial: RegisterValue): boolean {
+  const seen = new Set<RegisterValue>([initial]);
   for (const { f, value = null } of ops) {
     if (f === 'cas') return false;
     if (f !== 'write') continue;
@@ -138,8 +170,13 @@ export function hasUniqueWrites(ops: readonly Operation[], initial: Value): bool
   return true;
 }
 
-/** Gives every operation of a legal order an instant within its interval: as early as its forerunners allow. */
-export function instants(order: readonly Operation[]): { op: number; at: number }[] {
+/**
+ * Assigns each operation of a legal order an instant within its interval, as early as its
+ * predecessors allow.
+ */
+export function assignLinearizationPoints(
+  order: readonly HistoryOperation[],
+): { op: number; at: number }[] {
   let at = Number.NEGATIVE_INFINITY;
   return order.map(({ id, call }) => {
     at = Math.max(at, call);
@@ -147,20 +184,29 @@ export function instants(order: readonly Operation[]): { op: number; at: number 
   });
 }
 
-/** An item of a list that is sorted by `at`, with the item of the largest value so far: a growing `Extremes`. */
-interface Rise<T> {
+/**
+ * An entry of a list sorted by `at`, with the largest item so far; an appendable `PrefixExtremes`.
+ */
+interface PrefixMaxEntry<T> {
   readonly at: number;
   readonly item: T;
-  /** The first of the largest up to here. */
+  /** The first item with the largest value up to here. `top` is that value. */
   readonly best: T;
   readonly top: number;
 }
 
-/** Ascending by `at`. Immutable; appending to the newest costs O(1), a question O(log n). */
-export type Rising<T> = AppendList<Rise<T>>;
+/**
+ * Ascending by `at`. Immutable; appending to the newest version costs O(1), and a query O(log n).
+ */
+export type PrefixMaxList<T> = AppendList<PrefixMaxEntry<T>>;
 
 /** Appends an item whose `at` is not below that of any other. */
-export function rise<T>(list: Rising<T>, item: T, at: number, value: number): Rising<T> {
+export function appendPrefixMax<T>(
+  list: PrefixMaxList<T>,
+  item: T,
+  at: number,
+  value: number,
+): PrefixMaxList<T> {
   const last = list.last;
   const isBest = last === undefined || value > last.top;
   return list.append({
@@ -172,23 +218,23 @@ export function rise<T>(list: Rising<T>, item: T, at: number, value: number): Ri
 }
 
 /** Of the items with `at` strictly below the bound, the first of those with the largest value. */
-export function largestBelow<T>(list: Rising<T>, bound: number): T | undefined {
+export function findLargestBelow<T>(list: PrefixMaxList<T>, bound: number): T | undefined {
   return list.at(countWhile(list, ({ at }) => at < bound) - 1)?.best;
 }
 
 /** The first item whose value is strictly above the bound. */
-export function firstAbove<T>(list: Rising<T>, bound: number): T | undefined {
+export function findFirstAbove<T>(list: PrefixMaxList<T>, bound: number): T | undefined {
   return list.at(countWhile(list, ({ top }) => top <= bound))?.item;
 }
 
-/** How many items stand before the first that does not hold; it must hold for none behind that. */
-export function countWhile<T>(list: AppendList<T>, holds: (item: T) => boolean): number {
+/** Counts the leading items that satisfy `predicate`, which must be false for all later items. */
+export function countWhile<T>(list: AppendList<T>, predicate: (item: T) => boolean): number {
   let low = 0;
   let high = list.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (holds(list.at(middle) as T))
-      low = middle + 1; // within the length
+    if (predicate(list.at(middle) as T))
+      low = middle + 1; // the index is in bounds
     else high = middle;
   }
   return low;

@@ -1,111 +1,131 @@
-import { endOf } from './coding';
-import type { Operation, Value } from './types';
+/** Expands the set of possible register states for the incremental linearizability search. */
 
-/** What may be the case: the value held, and the ids of those operations that took effect and are not settled; ascending. */
-export interface Config {
-  readonly value: Value;
+import { getEndTime } from './coding';
+import type { HistoryOperation, RegisterValue } from './types';
+
+/**
+ * One possible state: the register's value, and the IDs of the unsettled operations that have taken
+ * effect, ascending.
+ */
+export interface RegisterConfig {
+  readonly value: RegisterValue;
   readonly taken: readonly number[];
 }
 
-interface Expansion {
-  /** The operation that ends: it must have taken effect. */
-  readonly target: Operation;
-  /** Answered operations that were called by then and are not settled, the target among them. */
-  readonly required: readonly Operation[];
-  /** Unanswered ones, by effect. */
-  readonly optional: readonly (readonly Operation[])[];
-  /** How many configurations are wanted. */
-  readonly configsMax: number;
+interface ExpandOptions {
+  /** The operation that is ending, which must have taken effect. */
+  readonly target: HistoryOperation;
+  /** Answered, unsettled operations that were called by then, including the target. */
+  readonly required: readonly HistoryOperation[];
+  /** Unanswered operations, grouped by effect. */
+  readonly optional: readonly (readonly HistoryOperation[])[];
+  /** Number of configurations after which the search may stop. */
+  readonly maxConfigs: number;
 }
 
-/** Reached while the target is looked for. */
-interface Reached {
-  readonly config: Config;
-  /** The last operation is an unanswered one, and nothing has needed it yet. */
+/** A configuration reached during the search for the target. */
+interface SearchNode {
+  readonly config: RegisterConfig;
+  /** True if the last operation is an unanswered one whose value no operation has needed yet. */
   readonly isIdle: boolean;
 }
 
-/** For each configuration that is wanted. */
-const VISITED_MAX = 16;
+const MAX_VISITS_PER_CONFIG = 16;
 
 /**
- * The configurations in which the target has just taken effect, or had before; those that use few unanswered
- * operations come first. All of them when `isComplete`, else the first ones.
+ * Returns the configurations in which the target has taken effect, those using the fewest
+ * unanswered operations first. If `isComplete` is false, only the first ones are returned.
  */
-export function expand(
-  configs: readonly Config[],
-  { target, required, optional, configsMax }: Expansion,
-): { readonly configs: readonly Config[]; readonly isComplete: boolean } {
-  const reached = new Map<string, Config>();
+export function expandConfigs(
+  configs: readonly RegisterConfig[],
+  { target, required, optional, maxConfigs }: ExpandOptions,
+): { readonly configs: readonly RegisterConfig[]; readonly isComplete: boolean } {
+  const reached = new Map<string, RegisterConfig>();
   const visited = new Set<string>();
-  const levels: Reached[][] = [configs.map((config) => ({ config, isIdle: false }))];
+  const levels: SearchNode[][] = [configs.map((config) => ({ config, isIdle: false }))];
   for (let level = 0; level < levels.length; level += 1) {
     const open = levels[level] ?? [];
-    const costlier: Reached[] = [];
-    for (let one = open.pop(); one !== undefined; one = open.pop()) {
-      const config = observed(one.config, required);
-      const isIdle = one.isIdle && config === one.config;
-      const key = textOf(config);
+    const costlier: SearchNode[] = [];
+    for (let node = open.pop(); node !== undefined; node = open.pop()) {
+      const config = applyObservations(node.config, required);
+      const isIdle = node.isIdle && config === node.config;
+      const key = toConfigKey(config);
       if (config.taken.includes(target.id)) {
         reached.set(key, config);
         continue;
       }
       if (visited.has(`${key}${isIdle}`)) continue;
-      if (visited.size >= VISITED_MAX * configsMax)
+      if (visited.size >= MAX_VISITS_PER_CONFIG * maxConfigs)
         return { configs: [...reached.values()], isComplete: false };
       visited.add(`${key}${isIdle}`);
-      const left = required.filter(({ id }) => !config.taken.includes(id));
-      // What nobody needed need not have happened: an idle value must be what the next operation asks for.
-      const next = (op: Operation) => !isIdle || op.f === 'cas';
-      for (const op of left)
-        if (next(op) && fits(op, config.value))
-          open.push({ config: after(config, op), isIdle: false });
-      for (const op of helpful(config, { left, optional, now: endOf(target) }))
-        if (next(op)) costlier.push({ config: after(config, op), isIdle: true });
+      const remaining = required.filter(({ id }) => !config.taken.includes(id));
+      // An unneeded operation need not have happened, so the next operation must expect an idle
+      // value.
+      const mayComeNext = (op: HistoryOperation) => !isIdle || op.f === 'cas';
+      for (const op of remaining)
+        if (mayComeNext(op) && isApplicable(op, config.value))
+          open.push({ config: applyOp(config, op), isIdle: false });
+      for (const op of getUsefulOptionalOps(config, {
+        left: remaining,
+        optional,
+        now: getEndTime(target),
+      }))
+        if (mayComeNext(op)) costlier.push({ config: applyOp(config, op), isIdle: true });
     }
     if (costlier.length === 0) continue;
-    if (reached.size >= configsMax) return { configs: [...reached.values()], isComplete: false };
+    if (reached.size >= maxConfigs) return { configs: [...reached.values()], isComplete: false };
     levels.push(costlier);
   }
   return { configs: [...reached.values()], isComplete: true };
 }
 
-/** Takes every observation that fits, at once: it changes nothing, and later it may not fit any more. */
-function observed(config: Config, required: readonly Operation[]): Config {
+/** Applies every matching observation at once: it changes nothing, and it may not match later. */
+function applyObservations(
+  config: RegisterConfig,
+  required: readonly HistoryOperation[],
+): RegisterConfig {
   const fitting = required.filter(
-    (op) => observes(op) && fits(op, config.value) && !config.taken.includes(op.id),
+    (op) => isObservation(op) && isApplicable(op, config.value) && !config.taken.includes(op.id),
   );
   return fitting.length === 0
     ? config
-    : { ...config, taken: sorted([...config.taken, ...fitting.map(({ id }) => id)]) };
+    : { ...config, taken: sortIds([...config.taken, ...fitting.map(({ id }) => id)]) };
 }
 
 /**
- * Unanswered operations worth trying: the very next one must need what they give, else they could as well take
- * effect later or never. Of those with the same effect the first that is left stands for all.
+ * Returns the unanswered operations worth trying. The very next operation must need their value;
+ * otherwise they could take effect later or never. Of those with the same effect, the first unused
+ * one represents all.
  */
-function helpful(
-  { value, taken }: Config,
+function getUsefulOptionalOps(
+  { value, taken }: RegisterConfig,
   {
-    left,
+    left: remaining,
     optional,
     now,
-  }: Pick<Expansion, 'optional'> & { readonly left: readonly Operation[]; readonly now: number },
-): Operation[] {
-  const first = optional
+  }: Pick<ExpandOptions, 'optional'> & {
+    readonly left: readonly HistoryOperation[];
+    readonly now: number;
+  },
+): HistoryOperation[] {
+  const representatives = optional
     .flatMap((group) => group.find(({ id }) => !taken.includes(id)) ?? [])
     .filter(({ call }) => call <= now);
-  const wantsOther = left.some(isRefused);
-  const isNeeded = (wanted: Value) =>
-    left.some((op) => needs(op, wanted)) || first.some((op) => needs(op, wanted));
-  return first.filter(
-    (op) => fits(op, value) && given(op) !== value && (wantsOther || isNeeded(given(op))),
+  const needsOtherValue = remaining.some(isFailedCas);
+  const isNeeded = (expected: RegisterValue) =>
+    remaining.some((op) => expectsValue(op, expected)) ||
+    representatives.some((op) => expectsValue(op, expected));
+  return representatives.filter(
+    (op) =>
+      isApplicable(op, value) &&
+      getWrittenValue(op) !== value &&
+      (needsOtherValue || isNeeded(getWrittenValue(op))),
   );
 }
 
-/** Groups operations with the same effect; keeps their order. */
-export function byEffect(optional: readonly Operation[]): Operation[][] {
-  const groups = new Map<string, Operation[]>();
+/** Groups operations with the same effect, keeping their order. */
+export function groupByEffect(optional: readonly HistoryOperation[]): HistoryOperation[][] {
+  const groups = new Map<string, HistoryOperation[]>();
   for (const op of optional) {
     const { f, value, from, to } = op;
     const effect = JSON.stringify([f, value, from, to]);
@@ -116,69 +136,84 @@ export function byEffect(optional: readonly Operation[]): Operation[][] {
   return [...groups.values()];
 }
 
-/** Settles an operation: every configuration has it, none need mention it. Drops those that others can stand for. */
-export function closed(
-  configs: readonly Config[],
-  target: Operation,
-  optional: readonly Operation[],
-): readonly Config[] {
+/**
+ * Removes an operation that every configuration contains, and drops the configurations that others
+ * subsume.
+ */
+export function settleOperation(
+  configs: readonly RegisterConfig[],
+  target: HistoryOperation,
+  optional: readonly HistoryOperation[],
+): readonly RegisterConfig[] {
   const settled = configs.map(({ value, taken }) => ({
     value,
     taken: taken.filter((id) => id !== target.id),
   }));
   const isOptional = new Set(optional.map(({ id }) => id));
-  const groups = new Map<string, Config[]>();
+  const groups = new Map<string, RegisterConfig[]>();
   for (const config of settled) {
     const { value, taken } = config;
-    const key = textOf({ value, taken: taken.filter((id) => !isOptional.has(id)) });
+    const key = toConfigKey({ value, taken: taken.filter((id) => !isOptional.has(id)) });
     const group = groups.get(key);
     if (group === undefined) groups.set(key, [config]);
     else group.push(config);
   }
-  return [...groups.values()].flatMap(leastUsed);
+  return [...groups.values()].flatMap(dropDominated);
 }
 
-/** Who has used fewer unanswered operations can do all that the other can. */
-function leastUsed(group: readonly Config[]): Config[] {
-  const kept: Config[] = [];
+/**
+ * A configuration that has used a subset of another's unanswered operations can do everything that
+ * the other can.
+ */
+function dropDominated(group: readonly RegisterConfig[]): RegisterConfig[] {
+  const minimal: RegisterConfig[] = [];
   for (const config of [...group].sort((a, b) => a.taken.length - b.taken.length)) {
-    if (!kept.some(({ taken }) => taken.every((id) => config.taken.includes(id))))
-      kept.push(config);
+    if (!minimal.some(({ taken }) => taken.every((id) => config.taken.includes(id))))
+      minimal.push(config);
   }
-  return kept;
+  return minimal;
 }
 
-function after({ value, taken }: Config, op: Operation): Config {
-  return { value: observes(op) ? value : given(op), taken: sorted([...taken, op.id]) };
+function applyOp({ value, taken }: RegisterConfig, op: HistoryOperation): RegisterConfig {
+  return {
+    value: isObservation(op) ? value : getWrittenValue(op),
+    taken: sortIds([...taken, op.id]),
+  };
 }
 
-function fits({ f, value = null, from = null, swapped }: Operation, held: Value): boolean {
+function isApplicable(
+  { f, value = null, from = null, swapped }: HistoryOperation,
+  current: RegisterValue,
+): boolean {
   if (f === 'write') return true;
-  if (f === 'read') return value === held;
-  return swapped === false ? from !== held : from === held;
+  if (f === 'read') return value === current;
+  return swapped === false ? from !== current : from === current;
 }
 
-function observes(op: Operation): boolean {
-  return op.f === 'read' || isRefused(op);
+function isObservation(op: HistoryOperation): boolean {
+  return op.f === 'read' || isFailedCas(op);
 }
 
-function isRefused({ f, swapped, outcome }: Operation): boolean {
+function isFailedCas({ f, swapped, outcome }: HistoryOperation): boolean {
   return f === 'cas' && outcome === 'ok' && swapped === false;
 }
 
-/** What a register holds after a write, or a cas that swapped. */
-function given({ f, value = null, to = null }: Operation): Value {
+/** Returns the register's value after a write or a successful cas. */
+function getWrittenValue({ f, value = null, to = null }: HistoryOperation): RegisterValue {
   return f === 'cas' ? to : value;
 }
 
-function needs({ f, value = null, from = null }: Operation, wanted: Value): boolean {
-  return f === 'read' ? value === wanted : f === 'cas' && from === wanted;
+function expectsValue(
+  { f, value = null, from = null }: HistoryOperation,
+  expected: RegisterValue,
+): boolean {
+  return f === 'read' ? value === expected : f === 'cas' && from === expected;
 }
 
-function sorted(ids: readonly number[]): number[] {
+function sortIds(ids: readonly number[]): number[] {
   return [...ids].sort((a, b) => a - b);
 }
 
-function textOf({ value, taken }: Config): string {
+function toConfigKey({ value, taken }: RegisterConfig): string {
   return `${typeof value}:${value}|${taken.join(',')}`;
 }

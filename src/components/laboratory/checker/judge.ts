@@ -1,47 +1,55 @@
-import { type Anomalies, type Culprit, labelReads, type Staleness } from './anomalies';
-import { byKey, counted, endOf, hasUniqueWrites } from './coding';
-import { DEFAULT_BUDGET, search } from './search';
+/** Checks a complete history for linearizability, with the zone test or a search. */
+
+import { type Anomalies, type AnomalyEvidence, labelReads, type Staleness } from './anomalies';
+import { getEndTime, getRelevantOps, groupByKey, hasUniqueWrites } from './coding';
+import { DEFAULT_SEARCH_BUDGET, searchLinearization } from './search';
 import type {
-  Answer,
   Certificate,
   ClusterEvidence,
-  History,
+  HistoryOperation,
   KeyVerdict,
-  Operation,
-  Placed,
-  Value,
+  Linearizability,
+  LinearizationPoint,
+  OperationHistory,
+  RegisterValue,
 } from './types';
 
-interface JudgeOptions {
-  /** `auto` takes the zone test where it is exact; `search` searches always. */
+interface CheckOptions {
+  /** `auto` uses the zone test where it is exact; `search` always searches. */
   readonly engine?: 'auto' | 'search';
-  /** How many configurations the search may look at for each key. */
+  /** Maximum number of configurations that the search may visit per key. */
   readonly budget?: number;
-  /** Asked now and then; true ends the search of a key with `unknown`. */
+  /** Polled periodically. True ends the search of a key with `unknown`. */
   readonly shouldStop?: () => boolean;
 }
 
-/** A judgement of a whole history. */
-export interface Verdict {
-  readonly linearizable: Answer;
+/** The result for a whole history. */
+export interface HistoryVerdict {
+  readonly linearizable: Linearizability;
   /** Keys that have no legal order, in byte order. */
   readonly violatingKeys: readonly string[];
-  /** null when a value does not name its write: a cas, or a value that is written twice. */
+  /** Null if values do not identify their writes: there is a cas, or a value is written twice. */
   readonly anomalies: Anomalies | null;
-  /** Of the stale reads; null as `anomalies`. */
+  /** Staleness of each stale read; null when `anomalies` is. */
   readonly staleness: readonly Staleness[] | null;
-  /** For each read of `stale` and `inversion`: against what it offends; null as `anomalies`. */
-  readonly culprits: readonly Culprit[] | null;
-  /** By key, in byte order; keys without a counted operation are left out. */
+  /**
+   * For each read in `stale` and `inversion`, the operations that it contradicts; null when
+   * `anomalies` is.
+   */
+  readonly culprits: readonly AnomalyEvidence[] | null;
+  /** By key, in byte order. Keys without a relevant operation are omitted. */
   readonly keys: readonly KeyVerdict[];
 }
 
-/** Judges a history key by key and labels its reads. */
-export function judgeHistory(history: History, options: JudgeOptions = {}): Verdict {
-  const keys = judgeKeys(history, options);
+/** Checks a history key by key and labels its reads. */
+export function checkHistory(
+  history: OperationHistory,
+  options: CheckOptions = {},
+): HistoryVerdict {
+  const keys = checkKeys(history, options);
   const labels = labelReads(history);
   return {
-    linearizable: together(keys),
+    linearizable: combineVerdicts(keys),
     violatingKeys: keys.filter(({ linearizable }) => linearizable === false).map(({ key }) => key),
     anomalies: labels?.anomalies ?? null,
     staleness: labels?.staleness ?? null,
@@ -50,54 +58,66 @@ export function judgeHistory(history: History, options: JudgeOptions = {}): Verd
   };
 }
 
-/** The verdicts alone, without labels. */
-export function judgeKeys({ ops, initial }: History, options: JudgeOptions = {}): KeyVerdict[] {
-  return byKey(counted(ops)).map(([key, own]) => judgeKey(key, own, initial, options));
+/** Returns only the verdicts, without labels. */
+export function checkKeys(
+  { ops, initial }: OperationHistory,
+  options: CheckOptions = {},
+): KeyVerdict[] {
+  return groupByKey(getRelevantOps(ops)).map(([key, keyOps]) =>
+    checkKey(key, keyOps, initial, options),
+  );
 }
 
-function judgeKey(
+function checkKey(
   key: string,
-  ops: readonly Operation[],
-  initial: History['initial'],
-  { engine = 'auto', budget = DEFAULT_BUDGET, shouldStop }: JudgeOptions,
+  ops: readonly HistoryOperation[],
+  initial: OperationHistory['initial'],
+  { engine = 'auto', budget = DEFAULT_SEARCH_BUDGET, shouldStop }: CheckOptions,
 ): KeyVerdict {
   if (engine === 'auto' && hasUniqueWrites(ops, initial)) {
-    const certificate = judgeZones(ops, initial);
+    const certificate = checkZones(ops, initial);
     const linearizable = certificate.kind === 'witness';
     return { key, linearizable, engine: 'zones', certificate, configurations: 0 };
   }
   const limits = shouldStop === undefined ? { budget } : { budget, shouldStop };
-  return { key, engine: 'search', ...search(ops, initial, limits) };
+  return { key, engine: 'search', ...searchLinearization(ops, initial, limits) };
 }
 
-/** One key without an order is enough for "no"; without one, an open key leaves the answer open. */
-function together(keys: readonly KeyVerdict[]): Answer {
+/** One non-linearizable key makes the result false. Otherwise one unknown key makes it unknown. */
+function combineVerdicts(keys: readonly KeyVerdict[]): Linearizability {
   if (keys.some(({ linearizable }) => linearizable === false)) return false;
   return keys.some(({ linearizable }) => linearizable === 'unknown') ? 'unknown' : true;
 }
 
-/** A judged history with what is needed to tell of it. */
-export interface JudgedHistory {
-  /** Among the histories of its file, from 0. */
+/** A checked history with the data needed to report on it. */
+export interface CheckedHistory {
+  /** Index among the histories in its file, from 0. */
   readonly position: number;
   readonly id: string;
   readonly operations: number;
   readonly clients: number;
-  readonly verdict: Verdict;
-  /** The operations that certificates and the first labels speak of. */
-  readonly mentioned: readonly Operation[];
+  readonly verdict: HistoryVerdict;
+  /** The operations that the certificates and the first labels refer to. */
+  readonly mentioned: readonly HistoryOperation[];
 }
 
-/** Labelled reads that are told of one by one. */
-const CULPRITS = 5;
+/** Number of anomalous reads that are reported individually. */
+const MAX_REPORTED_READS = 5;
 
-/** `budget` = how many configurations the search may look at for each key; `position` names a history without an id. */
-export function judgeAndTell(history: History, budget: number, position: number): JudgedHistory {
+/**
+ * `budget` is the maximum number of configurations per key. `position` names a history that has no
+ * ID.
+ */
+export function checkHistoryForReport(
+  history: OperationHistory,
+  budget: number,
+  position: number,
+): CheckedHistory {
   const { ops } = history;
-  const verdict = judgeHistory(history, { budget });
-  const culprits = verdict.culprits?.slice(0, CULPRITS) ?? null;
+  const verdict = checkHistory(history, { budget });
+  const culprits = verdict.culprits?.slice(0, MAX_REPORTED_READS) ?? null;
   const ids = new Set([
-    ...verdict.keys.flatMap(({ certificate }) => idsOf(certificate)),
+    ...verdict.keys.flatMap(({ certificate }) => getCertificateOpIds(certificate)),
     ...(culprits ?? []).flatMap(({ read, missed, seenBy }) => [read, missed, seenBy]),
   ]);
   return {
@@ -110,7 +130,7 @@ export function judgeAndTell(history: History, budget: number, position: number)
   };
 }
 
-function idsOf(certificate: Certificate): readonly (number | null)[] {
+function getCertificateOpIds(certificate: Certificate): readonly (number | null)[] {
   switch (certificate.kind) {
     case 'witness':
       return [];
@@ -130,54 +150,59 @@ function idsOf(certificate: Certificate): readonly (number | null)[] {
 }
 
 /**
- * The zone test (Gibbons & Korach 1997): exact when every write of the key writes another value and there is
- * no cas; O(n log n). Takes the counted operations of one key.
+ * The zone test (Gibbons & Korach 1997), O(n log n). It is exact if every write of the key has a
+ * distinct value and there is no cas. Takes the relevant operations of one key.
  */
-function judgeZones(ops: readonly Operation[], initial: Value): Certificate {
-  const sorted = clustersOf(ops, initial);
-  if ('conflict' in sorted) return sorted.conflict;
-  // A write without an answer that nobody read need not have happened; an unread initial value says nothing.
-  const clusters = sorted.clusters.filter(({ write, end, reads }) =>
+function checkZones(ops: readonly HistoryOperation[], initial: RegisterValue): Certificate {
+  const grouped = buildClusters(ops, initial);
+  if ('conflict' in grouped) return grouped.conflict;
+  // An unanswered write that was never read need not have happened, and an unread initial value
+  // constrains nothing.
+  const clusters = grouped.clusters.filter(({ write, end, reads }) =>
     write === null ? reads.length > 0 : end < Number.POSITIVE_INFINITY,
   );
-  const forward = clusters.filter(isForward).sort((a, b) => a.end - b.end);
-  const crossed = crossingForward(forward);
-  if (crossed !== null) return crossed;
-  const stations = new Map<Cluster, number>();
+  const forward = clusters.filter(isForwardZone).sort((a, b) => a.end - b.end);
+  const conflict = findForwardOverlap(forward);
+  if (conflict !== null) return conflict;
+  const anchorTimes = new Map<ValueCluster, number>();
   for (const cluster of clusters) {
-    if (isForward(cluster)) {
-      stations.set(cluster, cluster.end);
+    if (isForwardZone(cluster)) {
+      anchorTimes.set(cluster, cluster.end);
       continue;
     }
-    const around = lastStartingBefore(forward, cluster.call);
-    if (around !== undefined && cluster.end < around.call) return crossing(around, cluster);
-    stations.set(cluster, Math.max(cluster.call, around?.call ?? cluster.call));
+    const surrounding = findLastStartingBefore(forward, cluster.call);
+    if (surrounding !== undefined && cluster.end < surrounding.call)
+      return createCrossingCertificate(surrounding, cluster);
+    anchorTimes.set(cluster, Math.max(cluster.call, surrounding?.call ?? cluster.call));
   }
-  return { kind: 'witness', order: witness(stations) };
+  return { kind: 'witness', order: buildLinearization(anchorTimes) };
 }
 
-function isForward({ end, call }: Cluster): boolean {
+function isForwardZone({ end, call }: ValueCluster): boolean {
   return end < call;
 }
 
 /** Two forward zones that overlap: each value would have to come before the other. */
-function crossingForward(forward: readonly Cluster[]): Certificate | null {
+function findForwardOverlap(forward: readonly ValueCluster[]): Certificate | null {
   for (let i = 1; i < forward.length; i += 1) {
     const earlier = forward[i - 1];
     const later = forward[i];
-    // Up to the first overlap the zones are disjoint, so comparing neighbours is enough.
+    // Up to the first overlap the zones are disjoint, so comparing neighbors is enough.
     if (earlier !== undefined && later !== undefined && later.end < earlier.call)
-      return crossing(earlier, later);
+      return createCrossingCertificate(earlier, later);
   }
   return null;
 }
 
-function crossing(first: Cluster, second: Cluster): Certificate {
-  return { kind: 'crossing', first: evidenceOf(first), second: evidenceOf(second) };
+function createCrossingCertificate(first: ValueCluster, second: ValueCluster): Certificate {
+  return { kind: 'crossing', first: toEvidence(first), second: toEvidence(second) };
 }
 
 /** The last of the disjoint forward zones that starts strictly before `at`: the only one that can surround it. */
-function lastStartingBefore(forward: readonly Cluster[], at: number): Cluster | undefined {
+function findLastStartingBefore(
+  forward: readonly ValueCluster[],
+  at: number,
+): ValueCluster | undefined {
   let low = 0;
   let high = forward.length;
   while (low < high) {
@@ -189,74 +214,87 @@ function lastStartingBefore(forward: readonly Cluster[], at: number): Cluster | 
 }
 
 /**
- * Puts the clusters one behind the other. A forward zone is lived through from its start to its end; the operations
- * of a backward zone all run at its station, which lies in all of them and strictly inside no forward zone.
+ * Orders the clusters. A forward zone spans from its start to its end. The operations of a backward
+ * zone all take effect at its anchor time, which is within all of them and not strictly inside any
+ * forward zone.
  */
-function witness(stations: ReadonlyMap<Cluster, number>): Placed[] {
-  const order = [...stations].sort(
-    // At one instant what ends there comes before what starts there.
-    ([a, atA], [b, atB]) => compare(atA, atB) || Number(isForward(a)) - Number(isForward(b)),
+function buildLinearization(anchorTimes: ReadonlyMap<ValueCluster, number>): LinearizationPoint[] {
+  const order = [...anchorTimes].sort(
+    // At the same instant, a zone that ends comes before one that starts.
+    ([a, atA], [b, atB]) =>
+      compare(atA, atB) || Number(isForwardZone(a)) - Number(isForwardZone(b)),
   );
-  return order.flatMap(([{ write, reads }, station]) => {
+  return order.flatMap(([{ write, reads }, anchorTime]) => {
     const placed = [...reads]
       .sort((a, b) => a.call - b.call)
-      .map(({ id, call }) => ({ op: id, at: Math.max(call, station) }));
-    return write === null ? placed : [{ op: write.id, at: station }, ...placed];
+      .map(({ id, call }) => ({ op: id, at: Math.max(call, anchorTime) }));
+    return write === null ? placed : [{ op: write.id, at: anchorTime }, ...placed];
   });
 }
 
-/** −∞ − −∞ is not a number. */
+/** Compares without subtracting, because −∞ − −∞ is NaN. */
 function compare(a: number, b: number): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** A value, its write and the reads that returned it. `end` < `calledLast`'s call makes a forward zone, else a backward one. */
-interface Cluster {
-  readonly value: Value;
-  /** null = the initial value: a write before everything. */
-  readonly write: Operation | null;
-  readonly reads: Operation[];
-  /** When the first of its operations was over: f. −∞ for the initial value, ∞ while only unanswered. */
+/**
+ * A value, its write and the reads that returned it. It is a forward zone if `end` < `call`,
+ * otherwise a backward zone.
+ */
+interface ValueCluster {
+  readonly value: RegisterValue;
+  /** Null for the initial value, which is written before everything. */
+  readonly write: HistoryOperation | null;
+  readonly reads: HistoryOperation[];
+  /**
+   * Earliest end of its operations (f in the paper). −∞ for the initial value, ∞ while all are
+   * unanswered.
+   */
   end: number;
-  endsFirst: Operation | null;
-  /** When the last of its operations was called: s. */
+  endsFirst: HistoryOperation | null;
+  /** Latest call of its operations (s in the paper). */
   call: number;
-  calledLast: Operation | null;
+  calledLast: HistoryOperation | null;
 }
 
-type Clusters = { readonly clusters: readonly Cluster[] } | { readonly conflict: Certificate };
+type ClusterResult =
+  | { readonly clusters: readonly ValueCluster[] }
+  | { readonly conflict: Certificate };
 
-/** Sorts the counted operations of one key, with unique writes, into clusters; the initial value's comes first. */
-function clustersOf(ops: readonly Operation[], initial: Value): Clusters {
-  const clusters = new Map<Value, Cluster>([[initial, initialCluster(initial)]]);
+/**
+ * Groups one key's relevant operations, whose writes are unique, into clusters. The initial value's
+ * cluster comes first.
+ */
+function buildClusters(ops: readonly HistoryOperation[], initial: RegisterValue): ClusterResult {
+  const clusters = new Map<RegisterValue, ValueCluster>([[initial, createInitialCluster(initial)]]);
   for (const op of ops)
-    if (op.f === 'write') clusters.set(op.value ?? null, writeCluster(op, op.value ?? null));
+    if (op.f === 'write') clusters.set(op.value ?? null, createWriteCluster(op, op.value ?? null));
   for (const op of ops) {
     if (op.f !== 'read') continue;
     const cluster = clusters.get(op.value ?? null);
     if (cluster === undefined) return { conflict: { kind: 'unwritten', op: op.id } };
     const { write } = cluster;
-    if (write !== null && endOf(op) < write.call)
+    if (write !== null && getEndTime(op) < write.call)
       return { conflict: { kind: 'early', read: op.id, write: write.id } };
-    join(cluster, op);
+    addRead(cluster, op);
   }
   return { clusters: [...clusters.values()] };
 }
 
-function initialCluster(value: Value): Cluster {
+function createInitialCluster(value: RegisterValue): ValueCluster {
   const end = Number.NEGATIVE_INFINITY;
   return { value, write: null, reads: [], end, endsFirst: null, call: end, calledLast: null };
 }
 
-function writeCluster(write: Operation, value: Value): Cluster {
-  const end = endOf(write);
+function createWriteCluster(write: HistoryOperation, value: RegisterValue): ValueCluster {
+  const end = getEndTime(write);
   return { value, write, reads: [], end, endsFirst: write, call: write.call, calledLast: write };
 }
 
-function join(cluster: Cluster, read: Operation): void {
+function addRead(cluster: ValueCluster, read: HistoryOperation): void {
   cluster.reads.push(read);
-  if (endOf(read) < cluster.end) {
-    cluster.end = endOf(read);
+  if (getEndTime(read) < cluster.end) {
+    cluster.end = getEndTime(read);
     cluster.endsFirst = read;
   }
   if (read.call > cluster.call) {
@@ -265,7 +303,7 @@ function join(cluster: Cluster, read: Operation): void {
   }
 }
 
-function evidenceOf({ value, write, endsFirst, calledLast }: Cluster): ClusterEvidence {
+function toEvidence({ value, write, endsFirst, calledLast }: ValueCluster): ClusterEvidence {
   return {
     value,
     write: write?.id ?? null,

@@ -1,110 +1,136 @@
+/** Checks linearizability incrementally, while a history grows. */
+
 import { AppendList } from '../../../kernel/appendList';
 import { SortedMap } from '../../../kernel/sortedMap';
-import { counted, endOf } from './coding';
-import { byEffect, type Config, closed, expand } from './expand';
-import type { JudgedHistory } from './judge';
-import type { Problem } from './parseHistory';
-import { DEFAULT_BUDGET, search } from './search';
+import { getEndTime, getRelevantOps } from './coding';
+import { expandConfigs, groupByEffect, type RegisterConfig, settleOperation } from './expand';
+import type { CheckedHistory } from './judge';
+import type { HistoryProblem } from './parseHistory';
+import { DEFAULT_SEARCH_BUDGET, searchLinearization } from './search';
 import {
-  type Answer,
   type ClusterEvidence,
-  horizonOf,
-  type Operation,
-  type Seen,
-  type Step,
-  type Value,
-  type Violation,
+  type EngineStep,
+  getHorizon,
+  type HistoryOperation,
+  type Linearizability,
+  type LinearizabilityViolation,
+  type Observation,
+  type RegisterValue,
 } from './types';
 
-/** Judges one key while its history grows. Immutable: an older state can be observed on. */
-export interface LiveState {
-  /** Of everything observed so far, open operations as unknown ones; false and unknown stay. */
-  readonly verdict: Answer;
-  readonly violation: Violation | null;
-  readonly initial: Value;
+/** Checker state for one key. It is immutable, so checking can continue from an older state. */
+export interface IncrementalState {
+  /**
+   * Verdict so far. Open operations count as indeterminate. A false or unknown verdict is final.
+   */
+  readonly verdict: Linearizability;
+  readonly violation: LinearizabilityViolation | null;
+  readonly initial: RegisterValue;
   readonly configsMax: number;
-  /** Zones as long as every value names its write, then sets of configurations. */
-  readonly engine: LiveZones | LiveSets;
-  /** What has ended, for the change of engine. */
-  readonly ended: AppendList<Operation>;
+  /** The zone test while every value identifies its write; after that, sets of configurations. */
+  readonly engine: ZoneEngine | ConfigSetEngine;
+  /** All ended operations, kept for switching engines. */
+  readonly ended: AppendList<HistoryOperation>;
 }
 
-/** More configurations cost more for each operation, fewer lead to a search of everything more often. */
-const CONFIGS_MAX = 8;
+/** More configurations cost more per operation; fewer cause more searches of the full history. */
+const DEFAULT_MAX_CONFIGS = 8;
 
-/** Before the first operation; `configsMax` configurations are kept where zones do not suffice. */
-export function startLive(initial: Value, configsMax = CONFIGS_MAX): LiveState {
+/**
+ * Creates the state before the first operation. `configsMax` configurations are kept when zones do
+ * not suffice.
+ */
+export function createIncrementalState(
+  initial: RegisterValue,
+  configsMax = DEFAULT_MAX_CONFIGS,
+): IncrementalState {
   return {
     configsMax,
     verdict: true,
     violation: null,
     initial,
-    engine: startZones(initial),
+    engine: createZoneEngine(initial),
     ended: AppendList.of(),
   };
 }
 
 /**
- * Goes on with the operations of the key that ended since the last observation (answered, failed, or given up as
- * `info`), and all that are open at `now`, as outcome `info` with ret null. Both must be
- * complete up to and including `now`, which never goes back; whatever is called later is called after `now`.
+ * Continues with the key's operations that ended since the last observation (answered, failed, or
+ * given up as `info`) and all those open at `now` (with outcome `info` and a null `ret`). Both
+ * lists must be complete up to and including `now`, which never decreases. Any later call must be
+ * after `now`.
  */
-export function observe(
-  state: LiveState,
-  newlyEnded: readonly Operation[],
-  open: readonly Operation[],
+export function observeOperations(
+  state: IncrementalState,
+  newlyEnded: readonly HistoryOperation[],
+  open: readonly HistoryOperation[],
   now: number,
-): LiveState {
+): IncrementalState {
   if (state.verdict !== true) return state;
   const ended = state.ended.append(...newlyEnded);
-  const seen = { newlyEnded, open, now };
-  let step: Step<LiveZones | LiveSets> =
+  const observation = { newlyEnded, open, now };
+  let step: EngineStep<ZoneEngine | ConfigSetEngine> =
     state.engine.kind === 'zones'
-      ? observeZones(state.engine, seen)
-      : observeSets(state.engine, seen);
-  const all = { newlyEnded: ended.slice(), open, now };
+      ? observeZones(state.engine, observation)
+      : observeSets(state.engine, observation);
+  const fullObservation = { newlyEnded: ended.slice(), open, now };
   if ('cannot' in step && step.cannot === 'ambiguous')
-    step = observeSets(startSets(state.initial, state.configsMax), all);
-  if ('cannot' in step) step = searchAll(state, all);
+    step = observeSets(createSetEngine(state.initial, state.configsMax), fullObservation);
+  if ('cannot' in step) step = searchFullHistory(state, fullObservation);
   if ('cannot' in step) return { ...state, ended, verdict: 'unknown' };
   if ('violation' in step)
     return { ...state, ended, verdict: false, violation: { ...step.violation, at: now } };
   return { ...state, ended, engine: step.engine };
 }
 
-/** Looks for one legal order of everything when the sets have lost count, and lets them go on from there. */
-function searchAll({ initial, configsMax }: LiveState, seen: Seen): Step<LiveSets> {
-  const ops = counted([...seen.newlyEnded, ...seen.open]);
-  const { linearizable, certificate } = search(ops, initial, { budget: DEFAULT_BUDGET });
-  const last = seen.newlyEnded.at(-1);
+/**
+ * When the configuration sets overflow, searches the full history for one legal order and restarts
+ * the sets from it.
+ */
+function searchFullHistory(
+  { initial, configsMax }: IncrementalState,
+  observation: Observation,
+): EngineStep<ConfigSetEngine> {
+  const ops = getRelevantOps([...observation.newlyEnded, ...observation.open]);
+  const { linearizable, certificate } = searchLinearization(ops, initial, {
+    budget: DEFAULT_SEARCH_BUDGET,
+  });
+  const last = observation.newlyEnded.at(-1);
   if (linearizable === false && last !== undefined)
     return { violation: { op: last.id, certificate } };
   if (certificate.kind !== 'witness') return { cannot: 'too many configurations' };
   const byId = new Map(ops.map((op) => [op.id, op]));
   const order = certificate.order.flatMap(({ op }) => byId.get(op) ?? []);
-  return { engine: setsFrom(order, { initial, configsMax, seen }) };
+  return { engine: createSetEngineFromOrder(order, { initial, configsMax, seen: observation }) };
 }
 
 /**
- * Just-in-time linearization (Lowe 2017; Knossos' `linear`) while the history grows, for any values and cas. It
- * carries the set of all configurations that the past allows: the value held, and which of the operations that are
- * not settled have taken effect. At a quiescent cut that is a set of values and of unanswered writes used up.
- * An end is settled as soon as nothing open can have been called before it, so no pause of all clients is needed.
+ * Just-in-time linearization (Lowe 2017; Knossos' `linear`) of a growing history, for any values
+ * and cas. It keeps all configurations that the past allows: the register's value, and which
+ * unsettled operations have taken effect. At a quiescent point this is a set of values and of used
+ * unanswered writes. An ended operation is settled as soon as no open operation can have been
+ * called before its end, so the clients never need to pause together.
  */
-interface LiveSets {
+interface ConfigSetEngine {
   readonly kind: 'sets';
-  readonly configs: readonly Config[];
-  /** Answered, but perhaps called together with something that is still open. */
-  readonly unsettled: readonly Operation[];
-  /** Never answered, by call: they stay open for ever. */
-  readonly pending: readonly Operation[];
-  /** Configurations were left out. Each that is kept still proves "linearizable"; none left proves nothing then. */
+  readonly configs: readonly RegisterConfig[];
+  /** Answered operations that may be concurrent with one that is still open. */
+  readonly unsettled: readonly HistoryOperation[];
+  /** Operations that were never answered, sorted by call. They stay open forever. */
+  readonly pending: readonly HistoryOperation[];
+  /**
+   * True if configurations were dropped. Each remaining one still proves linearizability, but an
+   * empty set then proves nothing.
+   */
   readonly isPartial: boolean;
-  /** How many are kept: unanswered operations that may or may not have been used multiply them. */
+  /**
+   * Maximum number of configurations. Unanswered operations that may or may not have taken effect
+   * multiply them.
+   */
   readonly configsMax: number;
 }
 
-function startSets(initial: Value, configsMax: number): LiveSets {
+function createSetEngine(initial: RegisterValue, configsMax: number): ConfigSetEngine {
   return {
     kind: 'sets',
     configs: [{ value: initial, taken: [] }],
@@ -115,73 +141,83 @@ function startSets(initial: Value, configsMax: number): LiveSets {
   };
 }
 
-function observeSets(sets: LiveSets, seen: Seen): Step<LiveSets> {
-  const { newlyEnded, open } = seen;
+function observeSets(sets: ConfigSetEngine, observation: Observation): EngineStep<ConfigSetEngine> {
+  const { newlyEnded, open } = observation;
   const answered = newlyEnded.filter(({ outcome }) => outcome === 'ok');
-  const pending = byCall([...sets.pending, ...newlyEnded.filter(isPending)]);
-  const unsettled = [...sets.unsettled, ...answered].sort((a, b) => endOf(a) - endOf(b));
-  const horizon = horizonOf(seen);
-  const settled = unsettled.filter((op) => endOf(op) < horizon).length;
+  const pending = sortByCall([...sets.pending, ...newlyEnded.filter(isPending)]);
+  const unsettled = [...sets.unsettled, ...answered].sort((a, b) => getEndTime(a) - getEndTime(b));
+  const horizon = getHorizon(observation);
+  const settled = unsettled.filter((op) => getEndTime(op) < horizon).length;
 
-  const past = settle({ ...sets, ends: unsettled, count: settled, pending });
+  const past = settleEnded({ ...sets, ends: unsettled, count: settled, pending });
   if (!('configs' in past)) return past;
   const rest = unsettled.slice(settled);
-  // What is open may have taken effect or not; what a read will return is not known yet.
-  const maybe = byCall([...pending, ...open.filter(({ f }) => f !== 'read')]);
-  const present = settle({ ...sets, ...past, ends: rest, count: rest.length, pending: maybe });
+  // Open operations may or may not have taken effect. Open reads have no value yet.
+  const possiblyApplied = sortByCall([...pending, ...open.filter(({ f }) => f !== 'read')]);
+  const present = settleEnded({
+    ...sets,
+    ...past,
+    ends: rest,
+    count: rest.length,
+    pending: possiblyApplied,
+  });
   if (!('configs' in present)) return present;
   const { isPartial } = past;
   return {
-    engine: { ...sets, unsettled: rest, isPartial, ...withoutSpent(past.configs, pending) },
+    engine: { ...sets, unsettled: rest, isPartial, ...dropSpentPending(past.configs, pending) },
   };
 }
 
-function isPending({ outcome, f }: Operation): boolean {
+function isPending({ outcome, f }: HistoryOperation): boolean {
   return outcome === 'info' && f !== 'read';
 }
 
-function byCall(ops: readonly Operation[]): Operation[] {
+function sortByCall(ops: readonly HistoryOperation[]): HistoryOperation[] {
   return [...ops].sort((a, b) => a.call - b.call || a.id - b.id);
 }
 
-interface Ends {
-  readonly configs: readonly Config[];
+interface SettleInput {
+  readonly configs: readonly RegisterConfig[];
   readonly isPartial: boolean;
-  /** By their end. */
-  readonly ends: readonly Operation[];
-  /** How many of them are to be gone through. */
+  /** Ended operations, sorted by end time. */
+  readonly ends: readonly HistoryOperation[];
+  /** Number of them to process. */
   readonly count: number;
-  readonly pending: readonly Operation[];
+  readonly pending: readonly HistoryOperation[];
   readonly configsMax: number;
 }
 
-function settle({
+function settleEnded({
   configs,
   isPartial,
   ends,
   count,
   pending,
   configsMax,
-}: Ends): Step<LiveSets> | Pick<LiveSets, 'configs' | 'isPartial'> {
-  const called = byCall(ends);
-  const running = new Set<Operation>();
-  const optional = byEffect(pending);
+}: SettleInput): EngineStep<ConfigSetEngine> | Pick<ConfigSetEngine, 'configs' | 'isPartial'> {
+  const called = sortByCall(ends);
+  const running = new Set<HistoryOperation>();
+  const optional = groupByEffect(pending);
   let current = { configs, isPartial };
   let next = 0;
   for (const op of ends.slice(0, count)) {
-    const isCalled = ({ call }: Operation) => call <= endOf(op);
-    for (let one = called[next]; one !== undefined && isCalled(one); one = called[next]) {
-      running.add(one);
+    const isCalled = ({ call }: HistoryOperation) => call <= getEndTime(op);
+    for (
+      let started = called[next];
+      started !== undefined && isCalled(started);
+      started = called[next]
+    ) {
+      running.add(started);
       next += 1;
     }
-    const expanded = expand(current.configs, {
+    const expanded = expandConfigs(current.configs, {
       target: op,
       required: [...running],
       optional,
-      configsMax,
+      maxConfigs: configsMax,
     });
     running.delete(op);
-    const all = closed(expanded.configs, op, pending);
+    const all = settleOperation(expanded.configs, op, pending);
     const kept = [...all].sort((a, b) => a.taken.length - b.taken.length).slice(0, configsMax);
     current = {
       configs: kept,
@@ -196,49 +232,54 @@ function settle({
 }
 
 /**
- * Goes on from one legal order of everything so far, found otherwise: with the configuration behind the last
- * operation that is settled. Takes all that has ended.
+ * Restarts from a legal order found by the full search, using the configuration after the last
+ * settled operation. `seen` must contain all ended operations.
  */
-function setsFrom(
-  order: readonly Operation[],
+function createSetEngineFromOrder(
+  order: readonly HistoryOperation[],
   {
     initial,
     configsMax,
     seen,
-  }: { readonly initial: Value; readonly configsMax: number; readonly seen: Seen },
-): LiveSets {
+  }: { readonly initial: RegisterValue; readonly configsMax: number; readonly seen: Observation },
+): ConfigSetEngine {
   const { newlyEnded } = seen;
-  const horizon = horizonOf(seen);
-  const isSettled = (op: Operation) => endOf(op) < horizon;
+  const horizon = getHorizon(seen);
+  const isSettled = (op: HistoryOperation) => getEndTime(op) < horizon;
   const past = order.slice(0, order.findLastIndex(isSettled) + 1);
   const answered = newlyEnded.filter(({ outcome }) => outcome === 'ok');
   return {
     kind: 'sets',
     configs: [
       {
-        value: past.reduce(heldAfter, initial),
+        value: past.reduce(getValueAfter, initial),
         taken: past
           .filter((op) => !isSettled(op))
           .map(({ id }) => id)
           .sort((a, b) => a - b),
       },
     ],
-    unsettled: answered.filter((op) => !isSettled(op)).sort((a, b) => endOf(a) - endOf(b)),
-    pending: byCall(newlyEnded.filter(isPending)),
+    unsettled: answered
+      .filter((op) => !isSettled(op))
+      .sort((a, b) => getEndTime(a) - getEndTime(b)),
+    pending: sortByCall(newlyEnded.filter(isPending)),
     isPartial: true,
     configsMax,
   };
 }
 
-function heldAfter(held: Value, { f, value = null, to = null, swapped }: Operation): Value {
-  return f === 'write' ? value : f === 'cas' && swapped !== false ? to : held;
+function getValueAfter(
+  current: RegisterValue,
+  { f, value = null, to = null, swapped }: HistoryOperation,
+): RegisterValue {
+  return f === 'write' ? value : f === 'cas' && swapped !== false ? to : current;
 }
 
-/** An unanswered operation that every configuration has used up says nothing any more. */
-function withoutSpent(
-  configs: readonly Config[],
-  pending: readonly Operation[],
-): Pick<LiveSets, 'configs' | 'pending'> {
+/** An unanswered operation that every configuration has used carries no more information. */
+function dropSpentPending(
+  configs: readonly RegisterConfig[],
+  pending: readonly HistoryOperation[],
+): Pick<ConfigSetEngine, 'configs' | 'pending'> {
   const spent = new Set(
     pending.map(({ id }) => id).filter((id) => configs.every(({ taken }) => taken.includes(id))),
   );
@@ -252,10 +293,12 @@ function withoutSpent(
   };
 }
 
-/** A cluster without its list of reads: its first end and its last call are all that the test needs. */
-interface LiveCluster {
-  readonly value: Value;
-  readonly write: Operation | null;
+/**
+ * A cluster without its list of reads. The zone test needs only its first end and its last call.
+ */
+interface ZoneCluster {
+  readonly value: RegisterValue;
+  readonly write: HistoryOperation | null;
   readonly end: number;
   readonly endsFirst: number | null;
   readonly call: number;
@@ -263,23 +306,24 @@ interface LiveCluster {
 }
 
 /**
- * The zone test while the history grows. Two clusters cross when each ended first before the other was called last,
- * which is one rule for all three cases of Gibbons & Korach. A cluster that changes is compared with the clusters
- * that ended first since the horizon, and with the two latest calls of all older ones: whatever ends later was
- * called after all of those had ended, so that no third can matter.
+ * The zone test on a growing history. Two clusters cross if each one's first end precedes the
+ * other's last call, which covers all three cases of Gibbons & Korach. A changed cluster is
+ * compared with the clusters whose first end is since the horizon, and with the two latest calls
+ * among all older ones. Anything that ends later was called after all of those had ended, so a
+ * third cannot matter.
  */
-interface LiveZones {
+interface ZoneEngine {
   readonly kind: 'zones';
-  /** By the text of the value. */
-  readonly clusters: SortedMap<LiveCluster>;
-  /** Those that ended first at the horizon or later. */
-  readonly recent: readonly LiveCluster[];
-  /** Of the older ones the two that were called last, latest first. */
-  readonly latest: readonly LiveCluster[];
+  /** Keyed by `toValueKey`. */
+  readonly clusters: SortedMap<ZoneCluster>;
+  /** Clusters whose first end is at or after the horizon. */
+  readonly recent: readonly ZoneCluster[];
+  /** The two older clusters with the latest calls, latest first. */
+  readonly latest: readonly ZoneCluster[];
   readonly horizon: number;
 }
 
-function startZones(initial: Value): LiveZones {
+function createZoneEngine(initial: RegisterValue): ZoneEngine {
   const start = Number.NEGATIVE_INFINITY;
   const cluster = {
     value: initial,
@@ -289,7 +333,7 @@ function startZones(initial: Value): LiveZones {
     call: start,
     calledLast: null,
   };
-  const key = textOf(initial);
+  const key = toValueKey(initial);
   return {
     kind: 'zones',
     clusters: SortedMap.of([[key, cluster]]),
@@ -299,31 +343,31 @@ function startZones(initial: Value): LiveZones {
   };
 }
 
-function observeZones(zones: LiveZones, seen: Seen): Step<LiveZones> {
-  const { newlyEnded, open } = seen;
+function observeZones(zones: ZoneEngine, observation: Observation): EngineStep<ZoneEngine> {
+  const { newlyEnded, open } = observation;
   if ([...newlyEnded, ...open].some(({ f, outcome }) => f === 'cas' && outcome !== 'fail'))
     return { cannot: 'ambiguous' };
-  const known = withWrites(zones, [...newlyEnded, ...open]);
-  if (known === null) return { cannot: 'ambiguous' };
-  let next = known;
-  for (const op of [...newlyEnded].sort((a, b) => endOf(a) - endOf(b))) {
+  const zonesWithWrites = withWrites(zones, [...newlyEnded, ...open]);
+  if (zonesWithWrites === null) return { cannot: 'ambiguous' };
+  let next = zonesWithWrites;
+  for (const op of [...newlyEnded].sort((a, b) => getEndTime(a) - getEndTime(b))) {
     if (op.outcome === 'info') continue;
-    const step = op.outcome === 'fail' ? failed(next, op) : ended(next, op);
+    const step = op.outcome === 'fail' ? handleFailedOp(next, op) : handleEndedOp(next, op);
     if (!('engine' in step)) return step;
     next = step.engine;
   }
-  return { engine: aged(next, horizonOf(seen)) };
+  return { engine: advanceHorizon(next, getHorizon(observation)) };
 }
 
-/** Adds the writes that are new; null when a value no longer names its write. */
-function withWrites(zones: LiveZones, ops: readonly Operation[]): LiveZones | null {
+/** Adds the new writes. Returns null if a value no longer identifies its write. */
+function withWrites(zones: ZoneEngine, ops: readonly HistoryOperation[]): ZoneEngine | null {
   let { clusters } = zones;
   for (const op of ops) {
     if (op.f !== 'write' || op.outcome === 'fail') continue;
-    const key = textOf(op.value ?? null);
-    const present = clusters.get(key);
-    if (present !== undefined) {
-      if (present.write?.id !== op.id) return null;
+    const key = toValueKey(op.value ?? null);
+    const existing = clusters.get(key);
+    if (existing !== undefined) {
+      if (existing.write?.id !== op.id) return null;
       continue;
     }
     const end = Number.POSITIVE_INFINITY;
@@ -340,9 +384,12 @@ function withWrites(zones: LiveZones, ops: readonly Operation[]): LiveZones | nu
   return { ...zones, clusters };
 }
 
-/** A write that certainly had no effect: its value is free again, unless somebody read it. */
-function failed(zones: LiveZones, op: Operation): Step<LiveZones> {
-  const key = textOf(op.value ?? null);
+/**
+ * A failed write had no effect, so its value is free again. It is a violation if the value was
+ * read.
+ */
+function handleFailedOp(zones: ZoneEngine, op: HistoryOperation): EngineStep<ZoneEngine> {
+  const key = toValueKey(op.value ?? null);
   const cluster = zones.clusters.get(key);
   if (op.f !== 'write' || cluster?.write?.id !== op.id) return { engine: zones };
   return cluster.endsFirst === null
@@ -350,25 +397,25 @@ function failed(zones: LiveZones, op: Operation): Step<LiveZones> {
     : { violation: { op: op.id, certificate: { kind: 'unwritten', op: cluster.endsFirst } } };
 }
 
-function ended(zones: LiveZones, op: Operation): Step<LiveZones> {
-  const key = textOf(op.value ?? null);
+function handleEndedOp(zones: ZoneEngine, op: HistoryOperation): EngineStep<ZoneEngine> {
+  const key = toValueKey(op.value ?? null);
   const before = zones.clusters.get(key);
   if (before === undefined)
     return { violation: { op: op.id, certificate: { kind: 'unwritten', op: op.id } } };
   const { write } = before;
-  if (op.f === 'read' && write !== null && endOf(op) < write.call)
+  if (op.f === 'read' && write !== null && getEndTime(op) < write.call)
     return {
       violation: { op: op.id, certificate: { kind: 'early', read: op.id, write: write.id } },
     };
-  const cluster = joined(before, op);
-  const crosses = (other: LiveCluster) =>
+  const cluster = addToCluster(before, op);
+  const crosses = (other: ZoneCluster) =>
     other.value !== cluster.value && other.end < cluster.call && cluster.end < other.call;
   const crossed = zones.latest.find(crosses) ?? zones.recent.find(crosses);
   if (crossed !== undefined) {
     const certificate = {
       kind: 'crossing',
-      first: evidenceOf(crossed),
-      second: evidenceOf(cluster),
+      first: toEvidence(crossed),
+      second: toEvidence(cluster),
     } as const;
     return { violation: { op: op.id, certificate } };
   }
@@ -378,54 +425,56 @@ function ended(zones: LiveZones, op: Operation): Step<LiveZones> {
   return { engine: { ...next, recent: [...others, cluster] } };
 }
 
-function joined(cluster: LiveCluster, op: Operation): LiveCluster {
-  const isFirst = endOf(op) < cluster.end;
+function addToCluster(cluster: ZoneCluster, op: HistoryOperation): ZoneCluster {
+  const isFirst = getEndTime(op) < cluster.end;
   const isLast = op.call > cluster.call;
   return {
     ...cluster,
-    end: isFirst ? endOf(op) : cluster.end,
+    end: isFirst ? getEndTime(op) : cluster.end,
     endsFirst: isFirst ? op.id : cluster.endsFirst,
     call: isLast ? op.call : cluster.call,
     calledLast: isLast ? op.id : cluster.calledLast,
   };
 }
 
-/** Moves the horizon on: of what ended first before it, the two latest calls are kept. */
-function aged(zones: LiveZones, horizon: number): LiveZones {
+/**
+ * Of the clusters whose first end precedes the new horizon, keeps the two with the latest calls.
+ */
+function advanceHorizon(zones: ZoneEngine, horizon: number): ZoneEngine {
   const old = zones.recent.filter(({ end }) => end < horizon);
   const recent = zones.recent.filter(({ end }) => end >= horizon);
   return withLatest({ ...zones, recent, horizon }, old);
 }
 
-function withLatest(zones: LiveZones, changed: readonly LiveCluster[]): LiveZones {
+function withLatest(zones: ZoneEngine, changed: readonly ZoneCluster[]): ZoneEngine {
   if (changed.length === 0) return zones;
   const values = new Set(changed.map(({ value }) => value));
   const all = [...zones.latest.filter(({ value }) => !values.has(value)), ...changed];
-  // The initial value's call may be −∞, whose difference to itself is no number.
+  // The initial value's call may be −∞, and −∞ − −∞ is NaN.
   all.sort((a, b) => (a.call === b.call ? 0 : b.call - a.call));
   return { ...zones, latest: all.slice(0, 2) };
 }
 
-function evidenceOf({ value, write, endsFirst, calledLast }: LiveCluster): ClusterEvidence {
+function toEvidence({ value, write, endsFirst, calledLast }: ZoneCluster): ClusterEvidence {
   return { value, write: write?.id ?? null, endsFirst, calledLast };
 }
 
-function textOf(value: Value): string {
+function toValueKey(value: RegisterValue): string {
   return `${typeof value}:${value}`;
 }
 
-/** A file of histories to judge beside everything else. */
-export interface CheckAsk {
+/** A request to check a file of histories in the background. */
+export interface CheckRequest {
   readonly text: string;
-  /** How many configurations the search may look at for each key. */
+  /** Maximum number of configurations that the search may visit per key. */
   readonly budget: number;
 }
 
-/** What is told on the way; `problems`, `done` and `failed` are the last. */
-export type CheckNews =
-  | { readonly kind: 'problems'; readonly problems: readonly Problem[] }
+/** Progress messages of a check. `problems`, `done` and `failed` are final. */
+export type CheckProgress =
+  | { readonly kind: 'problems'; readonly problems: readonly HistoryProblem[] }
   | { readonly kind: 'started'; readonly count: number }
-  | { readonly kind: 'judged'; readonly history: JudgedHistory }
+  | { readonly kind: 'judged'; readonly history: CheckedHistory }
   | { readonly kind: 'done' }
-  /** Whoever judged has broken down, for want of memory for instance. */
+  /** The checker crashed, for example by running out of memory. */
   | { readonly kind: 'failed'; readonly message: string };

@@ -1,50 +1,65 @@
+/** Labels anomalous reads incrementally, while a history grows. */
+
 import { AppendList } from '../../../kernel/appendList';
 import { SortedMap } from '../../../kernel/sortedMap';
-import type { Culprit, Staleness } from './anomalies';
-import { countWhile, endOf, firstAbove, largestBelow, type Rising, rise } from './coding';
-import type { Operation, Value } from './types';
+import type { AnomalyEvidence, Staleness } from './anomalies';
+import {
+  appendPrefixMax,
+  countWhile,
+  findFirstAbove,
+  findLargestBelow,
+  getEndTime,
+  type PrefixMaxList,
+} from './coding';
+import type { HistoryOperation, RegisterValue } from './types';
 
-/** What is wrong with one read, as `labelReads` says it. */
-export interface LabelledRead {
-  readonly read: Operation;
+/** The anomalies of one read, as `labelReads` would report them. */
+export interface LabeledRead {
+  readonly read: HistoryOperation;
   readonly phantom: boolean;
   readonly stale: Staleness | null;
   readonly inversion: boolean;
   readonly readYourWrites: boolean;
   readonly monotonicReads: boolean;
-  /** null for a phantom. */
-  readonly culprit: Culprit | null;
+  /** Null for a phantom. */
+  readonly culprit: AnomalyEvidence | null;
 }
 
-/** A read with the ends of the write it returned; the initial value was written before everything. */
-interface Sighting {
-  readonly read: Operation;
-  readonly write: Operation | null;
+/**
+ * A read with the call time (`writeCall`) and end time (`written`) of the write that it returned.
+ * The initial value precedes everything.
+ */
+interface ObservedRead {
+  readonly read: HistoryOperation;
+  readonly write: HistoryOperation | null;
   readonly written: number;
   readonly writeCall: number;
 }
 
 /**
- * Labels the reads of one key while its history grows. A read's labels are final once it has ended: whatever
- * could change them was over before the read was called. Immutable: an older state can be gone on from.
+ * Labeling state for one key. A read's labels are final once it has ended, because anything that
+ * could change them ended before it was called. The state is immutable, so labeling can continue
+ * from an older one.
  */
-export interface LiveLabels {
-  readonly initial: Value;
-  /** By the text of the value: the latest that is known of each write, failed ones left out. */
-  readonly writes: SortedMap<Operation>;
-  /** Answered writes by their end, with the latest call so far; of all clients and of each. */
-  readonly answered: Rising<Operation>;
-  readonly ownAnswered: ReadonlyMap<string, Rising<Operation>>;
-  /** Reads by their end, with the latest called write that was seen so far; of all clients and of each. */
-  readonly sightings: Rising<Sighting>;
-  readonly ownSightings: ReadonlyMap<string, Rising<Sighting>>;
-  /** The longest answered write so far: how far around an instant its neighbours may end. */
+export interface IncrementalLabels {
+  readonly initial: RegisterValue;
+  /** The latest known state of each write that has not failed, keyed by `toValueKey`. */
+  readonly writes: SortedMap<HistoryOperation>;
+  /** Acknowledged writes by end time, with the latest call so far; overall and per client. */
+  readonly answered: PrefixMaxList<HistoryOperation>;
+  readonly ownAnswered: ReadonlyMap<string, PrefixMaxList<HistoryOperation>>;
+  /** Reads by end time, with the latest-called write seen so far; overall and per client. */
+  readonly sightings: PrefixMaxList<ObservedRead>;
+  readonly ownSightings: ReadonlyMap<string, PrefixMaxList<ObservedRead>>;
+  /**
+   * Duration of the longest acknowledged write so far. It bounds the search for concurrent writes.
+   */
   readonly longest: number;
-  /** Texts of the values that reads have returned, phantoms included. */
+  /** Keys of the values that reads have returned, including phantoms. */
   readonly read: SortedMap<true>;
 }
 
-export function startLabels(initial: Value): LiveLabels {
+export function createIncrementalLabels(initial: RegisterValue): IncrementalLabels {
   return {
     initial,
     writes: SortedMap.of(),
@@ -58,46 +73,48 @@ export function startLabels(initial: Value): LiveLabels {
 }
 
 /**
- * Goes on with the operations of the key that ended since the last time, ascending by their end, and with all that
- * are open now. Null when that contradicts what was said of earlier reads (a write that somebody saw has failed
- * after all, or was called after it was seen) or when values do not name their writes: start again with
- * everything; null then, too, means that the history has no labels.
+ * Continues with the key's operations that ended since the last call, sorted by end, and all those
+ * open now. Returns null if this contradicts earlier labels (a write that was read has failed, or
+ * was called after it was read) or if values do not identify their writes. The caller then restarts
+ * with the full history; a second null means that the history has no labels.
  */
-export function labelMore(
-  labels: LiveLabels,
-  ended: readonly Operation[],
-  open: readonly Operation[],
-): readonly [LiveLabels, readonly LabelledRead[]] | null {
-  const known = withWrites(labels, ended, open);
-  if (known === null) return null;
+export function labelNewReads(
+  labels: IncrementalLabels,
+  ended: readonly HistoryOperation[],
+  open: readonly HistoryOperation[],
+): readonly [IncrementalLabels, readonly LabeledRead[]] | null {
+  const labelsWithWrites = withWrites(labels, ended, open);
+  if (labelsWithWrites === null) return null;
   const reads = ended.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');
-  if (reads.length === 0) return [known, []];
-  const { sightings, phantoms } = sightingsOf(known, reads);
-  const next = withSightings(known, reads, sightings);
-  const found = sightings.map((sighting) => labelled(next, sighting)).filter((one) => one !== null);
-  return [next, [...phantoms.map(phantom), ...found]];
+  if (reads.length === 0) return [labelsWithWrites, []];
+  const { sightings, phantoms } = matchReadsToWrites(labelsWithWrites, reads);
+  const next = withObservedReads(labelsWithWrites, reads, sightings);
+  const anomalous = sightings
+    .map((observedRead) => labelRead(next, observedRead))
+    .filter((label) => label !== null);
+  return [next, [...phantoms.map(labelPhantom), ...anomalous]];
 }
 
 function withWrites(
-  labels: LiveLabels,
-  ended: readonly Operation[],
-  open: readonly Operation[],
-): LiveLabels | null {
-  const changes = new Map<string, Operation | null>();
+  labels: IncrementalLabels,
+  ended: readonly HistoryOperation[],
+  open: readonly HistoryOperation[],
+): IncrementalLabels | null {
+  const changes = new Map<string, HistoryOperation | null>();
   for (const op of [...ended, ...open]) {
     if (op.f === 'cas' && op.outcome !== 'fail') return null;
     if (op.f !== 'write') continue;
-    const text = textOf(op.value ?? null);
+    const text = toValueKey(op.value ?? null);
     const changed = changes.get(text);
-    const present = changed === undefined ? labels.writes.get(text) : changed;
+    const existing = changed === undefined ? labels.writes.get(text) : changed;
     if (op.outcome === 'fail') {
-      if (present?.id !== op.id) continue;
+      if (existing?.id !== op.id) continue;
       if (labels.read.has(text)) return null;
       changes.set(text, null);
       continue;
     }
-    const isNew = present === undefined || present === null;
-    if (isNew ? labels.read.has(text) : present.id !== op.id) return null;
+    const isNew = existing === undefined || existing === null;
+    if (isNew ? labels.read.has(text) : existing.id !== op.id) return null;
     if ((op.value ?? null) === labels.initial) return null;
     changes.set(text, op);
   }
@@ -105,70 +122,84 @@ function withWrites(
 }
 
 function withAnswered(
-  labels: LiveLabels,
-  changes: ReadonlyMap<string, Operation | null>,
-  ended: readonly Operation[],
-): LiveLabels {
+  labels: IncrementalLabels,
+  changes: ReadonlyMap<string, HistoryOperation | null>,
+  ended: readonly HistoryOperation[],
+): IncrementalLabels {
   let { answered, longest } = labels;
-  const own = new Map(labels.ownAnswered);
-  const more = ended
+  const byClient = new Map(labels.ownAnswered);
+  const newWrites = ended
     .filter(({ f, outcome }) => f === 'write' && outcome === 'ok')
-    // Of what ends together, the one that was called last is named first, as by `labelReads`.
-    .sort((a, b) => endOf(a) - endOf(b) || b.call - a.call);
-  for (const write of more) {
+    // Among writes that end together, the one called last comes first, as in `labelReads`.
+    .sort((a, b) => getEndTime(a) - getEndTime(b) || b.call - a.call);
+  for (const write of newWrites) {
     const { client, call } = write;
-    answered = rise(answered, write, endOf(write), call);
-    own.set(client, rise(own.get(client) ?? AppendList.of(), write, endOf(write), call));
-    longest = Math.max(longest, endOf(write) - call);
+    answered = appendPrefixMax(answered, write, getEndTime(write), call);
+    byClient.set(
+      client,
+      appendPrefixMax(byClient.get(client) ?? AppendList.of(), write, getEndTime(write), call),
+    );
+    longest = Math.max(longest, getEndTime(write) - call);
   }
   const writes = labels.writes.withAll(changes);
-  return { ...labels, writes, answered, ownAnswered: own, longest };
+  return { ...labels, writes, answered, ownAnswered: byClient, longest };
 }
 
-function sightingsOf({ writes, initial }: LiveLabels, reads: readonly Operation[]) {
-  const sightings: Sighting[] = [];
-  const phantoms: Operation[] = [];
-  const before = Number.NEGATIVE_INFINITY;
+function matchReadsToWrites(
+  { writes, initial }: IncrementalLabels,
+  reads: readonly HistoryOperation[],
+) {
+  const sightings: ObservedRead[] = [];
+  const phantoms: HistoryOperation[] = [];
+  const startOfTime = Number.NEGATIVE_INFINITY;
   for (const read of reads) {
     const value = read.value ?? null;
-    const write = writes.get(textOf(value)) ?? null;
-    if (write !== null && endOf(read) >= write.call)
-      sightings.push({ read, write, written: endOf(write), writeCall: write.call });
+    const write = writes.get(toValueKey(value)) ?? null;
+    if (write !== null && getEndTime(read) >= write.call)
+      sightings.push({ read, write, written: getEndTime(write), writeCall: write.call });
     else if (write === null && value === initial)
-      sightings.push({ read, write, written: before, writeCall: before });
+      sightings.push({ read, write, written: startOfTime, writeCall: startOfTime });
     else phantoms.push(read);
   }
   return { sightings, phantoms };
 }
 
-function withSightings(
-  labels: LiveLabels,
-  reads: readonly Operation[],
-  seen: readonly Sighting[],
-): LiveLabels {
+function withObservedReads(
+  labels: IncrementalLabels,
+  reads: readonly HistoryOperation[],
+  newReads: readonly ObservedRead[],
+): IncrementalLabels {
   let { sightings } = labels;
-  const own = new Map(labels.ownSightings);
-  for (const one of seen) {
-    const { client } = one.read;
-    sightings = rise(sightings, one, endOf(one.read), one.writeCall);
-    const list = own.get(client) ?? AppendList.of();
-    own.set(client, rise(list, one, endOf(one.read), one.writeCall));
+  const byClient = new Map(labels.ownSightings);
+  for (const observedRead of newReads) {
+    const { client } = observedRead.read;
+    sightings = appendPrefixMax(
+      sightings,
+      observedRead,
+      getEndTime(observedRead.read),
+      observedRead.writeCall,
+    );
+    const list = byClient.get(client) ?? AppendList.of();
+    byClient.set(
+      client,
+      appendPrefixMax(list, observedRead, getEndTime(observedRead.read), observedRead.writeCall),
+    );
   }
-  const values = reads.map(({ value }) => textOf(value ?? null));
+  const values = reads.map(({ value }) => toValueKey(value ?? null));
   const read = labels.read.withAll(values.map((text) => [text, true] as const));
-  return { ...labels, sightings, ownSightings: own, read };
+  return { ...labels, sightings, ownSightings: byClient, read };
 }
 
-function labelled(labels: LiveLabels, sighting: Sighting): LabelledRead | null {
-  const { read, write } = sighting;
+function labelRead(labels: IncrementalLabels, observedRead: ObservedRead): LabeledRead | null {
+  const { read, write } = observedRead;
   const { id, client } = read;
-  const missed = missedBy(labels.answered, sighting);
-  const seen = seenBefore(labels.sightings, sighting);
-  if (missed === null && seen === null) return null;
+  const missed = findMissedWrite(labels.answered, observedRead);
+  const newerRead = findNewerRead(labels.sightings, observedRead);
+  if (missed === null && newerRead === null) return null;
   const stale = missed && {
     op: id,
-    versionsBehind: versionsBehind(labels, sighting),
-    staleForMs: read.call - endOf(missed),
+    versionsBehind: countVersionsBehind(labels, observedRead),
+    staleForMs: read.call - getEndTime(missed),
   };
   const ownAnswered = labels.ownAnswered.get(client) ?? AppendList.of();
   const ownSightings = labels.ownSightings.get(client) ?? AppendList.of();
@@ -176,54 +207,69 @@ function labelled(labels: LiveLabels, sighting: Sighting): LabelledRead | null {
     read,
     phantom: false,
     stale,
-    inversion: seen !== null,
-    readYourWrites: missedBy(ownAnswered, sighting) !== null,
-    monotonicReads: seenBefore(ownSightings, sighting) !== null,
+    inversion: newerRead !== null,
+    readYourWrites: findMissedWrite(ownAnswered, observedRead) !== null,
+    monotonicReads: findNewerRead(ownSightings, observedRead) !== null,
     culprit: {
       read: id,
       wrote: write?.id ?? null,
       missed: missed?.id ?? null,
-      seenBy: seen?.read.id ?? null,
+      seenBy: newerRead?.read.id ?? null,
     },
   };
 }
 
-function phantom(read: Operation): LabelledRead {
-  const not = { stale: null, inversion: false, readYourWrites: false, monotonicReads: false };
-  return { read, phantom: true, ...not, culprit: null };
-}
-
-/** The first answered write that began after the returned one was over, if that answer came before the read's call. */
-function missedBy(answered: Rising<Operation>, { read, written }: Sighting): Operation | null {
-  const first = firstAbove(answered, written);
-  return first !== undefined && endOf(first) < read.call ? first : null;
-}
-
-/** An earlier read of a write that began after the returned one was over. */
-function seenBefore(sightings: Rising<Sighting>, { read, written }: Sighting): Sighting | null {
-  const seen = largestBelow(sightings, read.call);
-  return seen !== undefined && seen.writeCall > written ? seen : null;
+function labelPhantom(read: HistoryOperation): LabeledRead {
+  const noAnomalies = {
+    stale: null,
+    inversion: false,
+    readYourWrites: false,
+    monotonicReads: false,
+  };
+  return { read, phantom: true, ...noAnomalies, culprit: null };
 }
 
 /**
- * Writes with a call after the returned write's end and an end before the read's call: what ended between the two,
- * less what was under way at the first. That ended within the time that the longest write took.
+ * Returns the first acknowledged write that began after the returned write ended, if it ended
+ * before the read's call.
  */
-function versionsBehind(
-  { answered, longest }: LiveLabels,
-  { read, written }: Pick<Sighting, 'read' | 'written'>,
+function findMissedWrite(
+  answered: PrefixMaxList<HistoryOperation>,
+  { read, written }: ObservedRead,
+): HistoryOperation | null {
+  const first = findFirstAbove(answered, written);
+  return first !== undefined && getEndTime(first) < read.call ? first : null;
+}
+
+/** Returns an earlier read of a write that began after the returned write ended. */
+function findNewerRead(
+  sightings: PrefixMaxList<ObservedRead>,
+  { read, written }: ObservedRead,
+): ObservedRead | null {
+  const candidate = findLargestBelow(sightings, read.call);
+  return candidate !== undefined && candidate.writeCall > written ? candidate : null;
+}
+
+/**
+ * Counts the writes called after the returned write's end and ended before the read's call: all
+ * that ended in between, minus those already running at the start. Those ended within the duration
+ * of the longest write.
+ */
+function countVersionsBehind(
+  { answered, longest }: IncrementalLabels,
+  { read, written }: Pick<ObservedRead, 'read' | 'written'>,
 ): number {
   const from = countWhile(answered, ({ at }) => at <= written);
   const to = countWhile(answered, ({ at }) => at < read.call);
   let behind = to - from;
   for (let i = from; i < to; i += 1) {
-    const one = answered.at(i);
-    if (one === undefined || one.at > written + longest) break;
-    if (one.item.call <= written) behind -= 1;
+    const entry = answered.at(i);
+    if (entry === undefined || entry.at > written + longest) break;
+    if (entry.item.call <= written) behind -= 1;
   }
   return behind;
 }
 
-function textOf(value: Value): string {
+function toValueKey(value: RegisterValue): string {
   return `${typeof value}:${value}`;
 }

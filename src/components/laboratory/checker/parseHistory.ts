@@ -1,35 +1,37 @@
-import type { History, Operation, Value } from './types';
+/** Parses and validates history files for the linearizability checker. */
 
-/** Something that is wrong with a document, where, and what to do. */
-export interface Problem {
+import type { HistoryOperation, OperationHistory, RegisterValue } from './types';
+
+/** An error in a document, with its location and remedy. */
+export interface HistoryProblem {
   /** Such as `histories[2].ops[3].ret`; '' = the document itself. */
   readonly path: string;
   readonly message: string;
   readonly remedy: string;
 }
 
-type Parsed =
-  | { readonly histories: readonly History[] }
-  | { readonly problems: readonly Problem[] };
+type ParseResult =
+  | { readonly histories: readonly OperationHistory[] }
+  | { readonly problems: readonly HistoryProblem[] };
 
-/** More would not be read by anybody. */
-const PROBLEMS_MAX = 50;
+/** Further problems are not reported. */
+const MAX_PROBLEMS = 50;
 
 /**
- * Reads histories from parsed JSON: one history, a file of the vectors (`histories`), or a bare list of operations
- * on registers that are absent at the start. Never throws. Unanswered reads without a call say nothing and are left
- * out, so `call` is a number from here on.
+ * Reads histories from parsed JSON: one history, a test vector file (`histories`), or a bare list
+ * of operations on initially absent registers. Never throws. Unanswered reads without a call time
+ * are omitted, so `call` is always a number afterward.
  */
-export function parseHistories(document: unknown): Parsed {
-  const problems: Problem[] = [];
-  const report: Report = (path, message, remedy) => {
-    if (problems.length < PROBLEMS_MAX) problems.push({ path, message, remedy });
+export function parseHistories(document: unknown): ParseResult {
+  const problems: HistoryProblem[] = [];
+  const report: ReportProblem = (path, message, remedy) => {
+    if (problems.length < MAX_PROBLEMS) problems.push({ path, message, remedy });
   };
   const histories = readDocument(document, report);
   return problems.length > 0 ? { problems } : { histories };
 }
 
-function readDocument(document: unknown, report: Report): History[] {
+function readDocument(document: unknown, report: ReportProblem): OperationHistory[] {
   if (Array.isArray(document))
     return [{ initial: null, ops: readOperations(document, 'ops', report) }];
   if (!isRecord(document)) {
@@ -38,51 +40,59 @@ function readDocument(document: unknown, report: Report): History[] {
   }
   if (!('histories' in document)) return readHistory(document, '', report);
   if (Array.isArray(document.histories))
-    return document.histories.flatMap((one, i) => readHistory(one, `histories[${i}]`, report));
+    return document.histories.flatMap((item, i) => readHistory(item, `histories[${i}]`, report));
   report('histories', 'not a list', 'write a list of histories');
   return [];
 }
 
-function readHistory(raw: unknown, path: string, report: Report): History[] {
-  const at = (field: string) => (path === '' ? field : `${path}.${field}`);
+function readHistory(raw: unknown, path: string, report: ReportProblem): OperationHistory[] {
+  const fieldPath = (field: string) => (path === '' ? field : `${path}.${field}`);
   if (!isRecord(raw)) {
     report(path, 'not a history', 'write an object with initial and ops');
     return [];
   }
   if (!isValue(raw.initial))
     report(
-      at('initial'),
+      fieldPath('initial'),
       'initial' in raw ? 'not a value' : 'is missing',
       'say what every register holds at the start: a text, a number, or null for absent',
     );
   if (!Array.isArray(raw.ops)) {
-    report(at('ops'), 'ops' in raw ? 'not a list' : 'is missing', 'write a list of operations');
+    report(
+      fieldPath('ops'),
+      'ops' in raw ? 'not a list' : 'is missing',
+      'write a list of operations',
+    );
     return [];
   }
-  const ops = readOperations(raw.ops, at('ops'), report);
+  const ops = readOperations(raw.ops, fieldPath('ops'), report);
   const initial = isValue(raw.initial) ? raw.initial : null;
   return [typeof raw.id === 'string' ? { id: raw.id, initial, ops } : { initial, ops }];
 }
 
-function readOperations(raw: readonly unknown[], path: string, report: Report): Operation[] {
-  const ops: { readonly op: Operation; readonly path: string }[] = [];
-  raw.forEach((one, i) => {
-    const where = `${path}[${i}]`;
-    if (!isRecord(one)) {
-      report(where, 'not an operation', 'write an object with id, client, key, f, …');
+function readOperations(
+  raw: readonly unknown[],
+  path: string,
+  report: ReportProblem,
+): HistoryOperation[] {
+  const ops: { readonly op: HistoryOperation; readonly path: string }[] = [];
+  raw.forEach((item, i) => {
+    const opPath = `${path}[${i}]`;
+    if (!isRecord(item)) {
+      report(opPath, 'not an operation', 'write an object with id, client, key, f, …');
       return;
     }
-    const op = readOperation(one, where, report);
-    if (op !== null) ops.push({ op, path: where });
+    const op = readOperation(item, opPath, report);
+    if (op !== null) ops.push({ op, path: opPath });
   });
   checkIds(ops, report);
   checkClients(ops, report);
   return ops.map(({ op }) => op);
 }
 
-type Located = readonly { readonly op: Operation; readonly path: string }[];
+type LocatedOps = readonly { readonly op: HistoryOperation; readonly path: string }[];
 
-function checkIds(ops: Located, report: Report): void {
+function checkIds(ops: LocatedOps, report: ReportProblem): void {
   const seen = new Set<number>();
   for (const { op, path } of ops) {
     if (seen.has(op.id))
@@ -91,9 +101,9 @@ function checkIds(ops: Located, report: Report): void {
   }
 }
 
-/** A client waits for its answer, and one whose write timed out is never heard of again. */
-function checkClients(ops: Located, report: Report): void {
-  const last = new Map<string, Operation>();
+/** A client waits for each response, and a client whose write timed out makes no further calls. */
+function checkClients(ops: LocatedOps, report: ReportProblem): void {
+  const last = new Map<string, HistoryOperation>();
   const inOrder = [...ops].sort(
     (a, b) =>
       a.op.call - b.op.call ||
@@ -123,55 +133,69 @@ function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** Takes down a problem: where, what, and what to do. */
-type Report = (path: string, message: string, remedy: string) => void;
+/** Records a problem. */
+type ReportProblem = (path: string, message: string, remedy: string) => void;
 
-type Raw = Readonly<Record<string, unknown>>;
+type RawObject = Readonly<Record<string, unknown>>;
 
 const FUNCTIONS = ['read', 'write', 'cas'] as const;
 const OUTCOMES = ['ok', 'fail', 'info'] as const;
 const VALUE_REMEDY = 'write a text, a number, or null for absent';
 
-/** Reads one operation and reports what is wrong with it; null = it says nothing, or cannot be used. */
-function readOperation(raw: Raw, path: string, report: Report): Operation | null {
-  const at = (field: string) => `${path}.${field}`;
-  const f = oneOf(FUNCTIONS, raw.f);
-  if (f === undefined) report(at('f'), say(raw, 'f'), 'write read, write or cas');
-  const outcome = oneOf(OUTCOMES, raw.outcome);
+/**
+ * Reads one operation and reports its problems. Returns null if it is invalid or carries no
+ * information.
+ */
+function readOperation(
+  raw: RawObject,
+  path: string,
+  report: ReportProblem,
+): HistoryOperation | null {
+  const fieldPath = (field: string) => `${path}.${field}`;
+  const f = findAllowed(FUNCTIONS, raw.f);
+  if (f === undefined)
+    report(fieldPath('f'), describeBadField(raw, 'f'), 'write read, write or cas');
+  const outcome = findAllowed(OUTCOMES, raw.outcome);
   if (outcome === undefined)
     report(
-      at('outcome'),
-      say(raw, 'outcome'),
+      fieldPath('outcome'),
+      describeBadField(raw, 'outcome'),
       'write ok, fail (certainly no effect) or info (unknown)',
     );
-  const id = wholeNumber(raw.id);
+  const id = asWholeNumber(raw.id);
   if (id === undefined)
-    report(at('id'), say(raw, 'id'), 'write the position in the list: 0, 1, 2, …');
-  const client = text(raw.client);
-  if (client === undefined) report(at('client'), say(raw, 'client'), 'write a name');
-  const key = text(raw.key);
-  if (key === undefined) report(at('key'), say(raw, 'key'), 'write the name of a register');
+    report(
+      fieldPath('id'),
+      describeBadField(raw, 'id'),
+      'write the position in the list: 0, 1, 2, …',
+    );
+  const client = asNonEmptyString(raw.client);
+  if (client === undefined)
+    report(fieldPath('client'), describeBadField(raw, 'client'), 'write a name');
+  const key = asNonEmptyString(raw.key);
+  if (key === undefined)
+    report(fieldPath('key'), describeBadField(raw, 'key'), 'write the name of a register');
   if (f === undefined || outcome === undefined) return null;
 
-  const isMute = f === 'read' && outcome === 'info';
-  const times = readTimes(raw, outcome, isMute, path, report);
-  const told = readValues(raw, { f, outcome }, path, report);
+  const isUnansweredRead = f === 'read' && outcome === 'info';
+  const times = readTimes(raw, outcome, isUnansweredRead, path, report);
+  const values = readValues(raw, { f, outcome }, path, report);
   if (id === undefined || client === undefined || key === undefined) return null;
-  if (times === null || told === null) return null;
-  return { id, client, key, f, ...told, ...times, outcome };
+  if (times === null || values === null) return null;
+  return { id, client, key, f, ...values, ...times, outcome };
 }
 
 function readTimes(
-  raw: Raw,
-  outcome: Operation['outcome'],
-  isMute: boolean,
+  raw: RawObject,
+  outcome: HistoryOperation['outcome'],
+  isUnansweredRead: boolean,
   path: string,
-  report: Report,
+  report: ReportProblem,
 ): { call: number; ret: number | null } | null {
   const { call, ret } = raw;
-  if (isMute && call === null) return null;
+  if (isUnansweredRead && call === null) return null;
   if (!isNumber(call)) {
-    report(`${path}.call`, say(raw, 'call'), 'write the time of the call, a number');
+    report(`${path}.call`, describeBadField(raw, 'call'), 'write the time of the call, a number');
     return null;
   }
   if (ret === null && outcome !== 'info') {
@@ -185,7 +209,7 @@ function readTimes(
   if (ret !== null && !isNumber(ret)) {
     report(
       `${path}.ret`,
-      say(raw, 'ret'),
+      describeBadField(raw, 'ret'),
       'write the time of the answer, a number, or null with info',
     );
     return null;
@@ -201,82 +225,82 @@ function readTimes(
   return { call, ret };
 }
 
-type Told = Pick<Operation, 'value' | 'from' | 'to' | 'swapped'>;
+type ValueFields = Pick<HistoryOperation, 'value' | 'from' | 'to' | 'swapped'>;
 
-/** A value that nobody has learnt may be missing: that of a read that was not answered. */
+/** The value of a read that did not succeed may be missing. */
 function readValues(
-  raw: Raw,
-  { f, outcome }: Pick<Operation, 'f' | 'outcome'>,
+  raw: RawObject,
+  { f, outcome }: Pick<HistoryOperation, 'f' | 'outcome'>,
   path: string,
-  report: Report,
-): Told | null {
+  report: ReportProblem,
+): ValueFields | null {
   if (f === 'read' && outcome !== 'ok') return {};
   if (f !== 'cas') return readFields(raw, ['value'], path, report);
-  const told = readFields(raw, ['from', 'to'], path, report);
-  if (outcome !== 'ok') return told;
+  const values = readFields(raw, ['from', 'to'], path, report);
+  if (outcome !== 'ok') return values;
   const { swapped } = raw;
-  if (typeof swapped === 'boolean') return told === null ? null : { ...told, swapped };
+  if (typeof swapped === 'boolean') return values === null ? null : { ...values, swapped };
   report(
     `${path}.swapped`,
-    say(raw, 'swapped'),
+    describeBadField(raw, 'swapped'),
     'write true, or false when the value did not match',
   );
   return null;
 }
 
 function readFields(
-  raw: Raw,
+  raw: RawObject,
   fields: readonly ('value' | 'from' | 'to')[],
   path: string,
-  report: Report,
-): Told | null {
-  let told: Told | null = {};
+  report: ReportProblem,
+): ValueFields | null {
+  let values: ValueFields | null = {};
   for (const field of fields) {
     const value = raw[field];
     if (isValue(value)) {
-      if (told !== null) told = { ...told, [field]: value };
+      if (values !== null) values = { ...values, [field]: value };
       continue;
     }
-    report(`${path}.${field}`, say(raw, field), VALUE_REMEDY);
-    told = null;
+    report(`${path}.${field}`, describeBadField(raw, field), VALUE_REMEDY);
+    values = null;
   }
-  return told;
+  return values;
 }
 
-function isValue(value: unknown): value is Value {
+function isValue(value: unknown): value is RegisterValue {
   return value === null || typeof value === 'string' || isNumber(value);
 }
 
-function say(raw: Raw, field: string): string {
+function describeBadField(raw: RawObject, field: string): string {
   const value = raw[field];
   if (value === undefined) return 'is missing';
   const shown = typeof value === 'object' && value !== null ? 'an object or a list' : String(value);
   return `${shown} cannot stand here`;
 }
 
-function oneOf<T>(known: readonly T[], value: unknown): T | undefined {
-  return known.find((one) => one === value);
+function findAllowed<T>(allowed: readonly T[], value: unknown): T | undefined {
+  return allowed.find((item) => item === value);
 }
 
 function isNumber(value: unknown): value is number {
   return typeof value === 'number' && Number.isFinite(value);
 }
 
-function wholeNumber(value: unknown): number | undefined {
+function asWholeNumber(value: unknown): number | undefined {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0 ? value : undefined;
 }
 
-function text(value: unknown): string | undefined {
+function asNonEmptyString(value: unknown): string | undefined {
   return typeof value === 'string' && value !== '' ? value : undefined;
 }
 
-/** Reads a file of histories. What is no JSON is a problem with its line and column, as everything else. */
-export function readHistories(text: string): Parsed {
+/** Parses a history file. Invalid JSON is reported as a problem with its line and column. */
+export function parseHistoryFile(text: string): ParseResult {
   let document: unknown;
   try {
     document = JSON.parse(text);
   } catch {
-    const { line, column } = jsonFault(text);
+    const { line, column } = locateJsonError(text);
     return {
       problems: [
         {
@@ -290,66 +314,76 @@ export function readHistories(text: string): Parsed {
   return parseHistories(document);
 }
 
-/** Any token of JSON (RFC 8259), after white space: a mark, a text, or another scalar. */
-const TOKEN =
+/** Any JSON token (RFC 8259) after white space: punctuation, a string, or another scalar. */
+const JSON_TOKEN =
   /[ \t\r\n]*(?:([{}[\],:])|("(?:[^"\\\p{Cc}]|\\(?:["\\/bfnrt]|u[\da-fA-F]{4}))*")|(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null))/uy;
-const SPACE = /[ \t\r\n]*/y;
-
-/** What may come next: a value, the same or the end of an empty list, a key, the same or the end of an empty object, … */
-type Next = 'value' | 'item' | 'key' | 'member' | 'colon' | 'more' | 'nothing';
+const JSON_WHITESPACE = /[ \t\r\n]*/y;
 
 /**
- * Where a text ceases to be JSON, as line and column from 1. Engines say that a text is no JSON, but each in
- * its own words, and not always where.
+ * What may come next. `item` is a value or the end of an empty list, `member` is a key or the end
+ * of an empty object, and `more` is a comma or a closing bracket.
  */
-export function jsonFault(text: string): { readonly line: number; readonly column: number } {
-  const before = text.slice(0, faultAt(text));
+type ExpectedToken = 'value' | 'item' | 'key' | 'member' | 'colon' | 'more' | 'nothing';
+
+/**
+ * Returns the 1-based line and column at which a text stops being valid JSON. JavaScript engines
+ * word their errors differently and do not always give a position.
+ */
+export function locateJsonError(text: string): { readonly line: number; readonly column: number } {
+  const before = text.slice(0, findJsonErrorOffset(text));
   return {
     line: before.split('\n').length,
     column: before.length - before.lastIndexOf('\n'),
   };
 }
 
-function faultAt(text: string): number {
+function findJsonErrorOffset(text: string): number {
   const open: ('{' | '[')[] = [];
-  let next: Next = 'value';
-  let at = 0;
+  let next: ExpectedToken = 'value';
+  let offset = 0;
   for (;;) {
-    TOKEN.lastIndex = at;
-    const token: RegExpExecArray | null = TOKEN.exec(text);
-    const after: Next | null = token === null ? null : follow(next, token, open);
+    JSON_TOKEN.lastIndex = offset;
+    const token: RegExpExecArray | null = JSON_TOKEN.exec(text);
+    const after: ExpectedToken | null = token === null ? null : getNextExpected(next, token, open);
     if (after === null) {
-      SPACE.lastIndex = at;
-      return at + (SPACE.exec(text)?.[0].length ?? 0);
+      JSON_WHITESPACE.lastIndex = offset;
+      return offset + (JSON_WHITESPACE.exec(text)?.[0].length ?? 0);
     }
     next = after;
-    at = TOKEN.lastIndex;
+    offset = JSON_TOKEN.lastIndex;
   }
 }
 
-/** What may come after a token; null = it may not stand here. `open` = brackets that are not closed yet. */
-function follow(next: Next, [, mark, text]: RegExpExecArray, open: ('{' | '[')[]): Next | null {
-  const closed = (): Next => (open.length === 0 ? 'nothing' : 'more');
-  if (next === 'colon') return mark === ':' ? 'value' : null;
+/**
+ * Returns what may follow a token, or null if the token is not allowed here. `open` is the stack of
+ * unclosed brackets.
+ */
+function getNextExpected(
+  next: ExpectedToken,
+  [, punctuation, text]: RegExpExecArray,
+  open: ('{' | '[')[],
+): ExpectedToken | null {
+  const afterValue = (): ExpectedToken => (open.length === 0 ? 'nothing' : 'more');
+  if (next === 'colon') return punctuation === ':' ? 'value' : null;
   if (next === 'nothing') return null;
   if (next === 'more') {
-    if (mark === ',') return open.at(-1) === '{' ? 'key' : 'value';
-    if (mark !== (open.at(-1) === '{' ? '}' : ']')) return null;
+    if (punctuation === ',') return open.at(-1) === '{' ? 'key' : 'value';
+    if (punctuation !== (open.at(-1) === '{' ? '}' : ']')) return null;
     open.pop();
-    return closed();
+    return afterValue();
   }
   if (next === 'key' || next === 'member') {
     if (text !== undefined) return 'colon';
-    if (mark !== '}' || next === 'key') return null;
+    if (punctuation !== '}' || next === 'key') return null;
     open.pop();
-    return closed();
+    return afterValue();
   }
-  if (mark === '{' || mark === '[') {
-    open.push(mark);
-    return mark === '{' ? 'member' : 'item';
+  if (punctuation === '{' || punctuation === '[') {
+    open.push(punctuation);
+    return punctuation === '{' ? 'member' : 'item';
   }
-  if (mark === undefined) return closed();
-  if (mark !== ']' || next !== 'item') return null;
+  if (punctuation === undefined) return afterValue();
+  if (punctuation !== ']' || next !== 'item') return null;
   open.pop();
-  return closed();
+  return afterValue();
 }

@@ -1,35 +1,43 @@
-import { type Coded, type CodedOp, code, instants, NONE } from './coding';
-import type { Answer, Certificate, Operation, Value } from './types';
+/** Depth-first search for a legal order of a history's operations. */
 
-interface SearchOptions {
-  /** How many configurations may be looked at. */
+import {
+  assignLinearizationPoints,
+  type EncodedHistory,
+  type EncodedOp,
+  encodeHistory,
+  NO_VALUE,
+} from './coding';
+import type { Certificate, HistoryOperation, Linearizability, RegisterValue } from './types';
+
+interface LinearizationOptions {
+  /** Maximum number of configurations to visit. */
   readonly budget: number;
-  /** Asked between slices of the work; true stops the search with `unknown`. */
+  /** Polled between slices of work. True stops the search with `unknown`. */
   readonly shouldStop?: () => boolean;
 }
 
 interface SearchResult {
-  readonly linearizable: Answer;
+  readonly linearizable: Linearizability;
   readonly certificate: Certificate;
   readonly configurations: number;
 }
 
-/** About a second of work, and 100 MB, at the worst. */
-export const DEFAULT_BUDGET = 500_000;
+/** At worst about one second of work and 100 MB. */
+export const DEFAULT_SEARCH_BUDGET = 500_000;
 
-const SLICE = 1_024;
+const SLICE_SIZE = 1_024;
 
-/** Decides one key by search: any values, cas included. Takes the counted operations of the key. */
-export function search(
-  ops: readonly Operation[],
-  initial: Value,
-  { budget, shouldStop }: SearchOptions,
+/** Decides one key by search, for any values and cas. Takes the key's relevant operations. */
+export function searchLinearization(
+  ops: readonly HistoryOperation[],
+  initial: RegisterValue,
+  { budget, shouldStop }: LinearizationOptions,
 ): SearchResult {
-  return finish(searchInSlices(ops, initial, budget), shouldStop);
+  return runSlices(searchInSlices(ops, initial, budget), shouldStop);
 }
 
-/** Runs slices to their end, or until it should stop. */
-export function finish<T>(
+/** Runs slices until the search ends or `shouldStop` returns true. */
+export function runSlices<T>(
   slices: Generator<number, T, boolean | undefined>,
   shouldStop: () => boolean = () => false,
 ): T {
@@ -38,40 +46,49 @@ export function finish<T>(
   return step.value;
 }
 
-/** The same search, to be run a slice at a time: yields how many configurations it has looked at; `next(true)` stops it. */
+/**
+ * Runs the search one slice at a time. It yields the number of configurations visited, and
+ * `next(true)` stops it.
+ */
 export function* searchInSlices(
-  ops: readonly Operation[],
-  initial: Value,
+  ops: readonly HistoryOperation[],
+  initial: RegisterValue,
   budget: number,
-  slice = SLICE,
+  slice = SLICE_SIZE,
 ): Generator<number, SearchResult, boolean | undefined> {
-  const coded = code(ops, initial);
-  const unwritten = Registers.unwritten(coded);
+  const encoded = encodeHistory(ops, initial);
+  const unwritten = Registers.findUnwritten(encoded);
   if (unwritten !== undefined) {
     const certificate = { kind: 'unwritten', op: unwritten.source.id } as const;
     return { linearizable: false, certificate, configurations: 0 };
   }
-  const found = yield* explore(coded, realTime(coded.ops), { budget, slice });
+  const exploration = yield* exploreOrders(encoded, createRealTimeFrontier(encoded.ops), {
+    budget,
+    slice,
+  });
   return {
-    linearizable: found.state === 'exhausted' ? 'unknown' : found.state === 'found',
-    certificate: certificateOf(found, initial),
-    configurations: found.configurations,
+    linearizable: exploration.state === 'exhausted' ? 'unknown' : exploration.state === 'found',
+    certificate: toCertificate(exploration, initial),
+    configurations: exploration.configurations,
   };
 }
 
-function certificateOf({ state, order, blocked }: Exploration, initial: Value): Certificate {
+function toCertificate(
+  { state, order, blocked }: Exploration,
+  initial: RegisterValue,
+): Certificate {
   const sources = order.map(({ source }) => source);
-  const placed = instants(sources);
+  const placed = assignLinearizationPoints(sources);
   if (state === 'found') return { kind: 'witness', order: placed };
   return {
     kind: state === 'exhausted' ? 'exhausted' : 'stuck',
     order: placed,
     blocked: blocked?.source.id ?? null,
-    holds: heldAfter(order, initial),
+    holds: getValueAfter(order, initial),
   };
 }
 
-function heldAfter(order: readonly CodedOp[], initial: Value): Value {
+function getValueAfter(order: readonly EncodedOp[], initial: RegisterValue): RegisterValue {
   const last = order.findLast(({ gives }) => gives >= 0);
   if (last === undefined) return initial;
   const { f, value = null, to = null } = last.source;
@@ -79,25 +96,26 @@ function heldAfter(order: readonly CodedOp[], initial: Value): Value {
 }
 
 /**
- * Real time: an operation may come next unless one that is not taken was over before it was called (Wing & Gong's
- * minimal operations). What is not taken stands in a doubly linked list by call, as in Lowe's checker.
+ * Real-time order: an operation may come next unless an untaken one ended before it was called
+ * (Wing & Gong's minimal operations). Untaken operations are in a doubly linked list sorted by
+ * call, as in Lowe's checker.
  */
-function realTime(ops: readonly CodedOp[]): Frontier {
-  const { required, optional } = split(ops);
-  return new RealTime(
+function createRealTimeFrontier(ops: readonly EncodedOp[]): Frontier {
+  const { required, optional } = splitByOptional(ops);
+  return new RealTimeFrontier(
     Float64Array.from(required, (position) => ops[position]?.call ?? 0),
     Float64Array.from(required, (position) => ops[position]?.end ?? 0),
     required,
-    twins(ops, optional),
+    groupEquivalentOps(ops, optional),
     ops,
   );
 }
 
 /**
- * Unanswered operations with the same effect, by call. One may stand for the other, the earlier one at least as
- * early, so only the first that is left need be tried.
+ * Groups unanswered operations with the same effect, sorted by call. They are interchangeable and
+ * the earlier one is available at least as early, so only the first unused one needs to be tried.
  */
-function twins(ops: readonly CodedOp[], optional: readonly number[]): number[][] {
+function groupEquivalentOps(ops: readonly EncodedOp[], optional: readonly number[]): number[][] {
   const groups = new Map<string, number[]>();
   for (const position of optional) {
     const effect = `${ops[position]?.needs}>${ops[position]?.gives}`;
@@ -108,159 +126,181 @@ function twins(ops: readonly CodedOp[], optional: readonly number[]): number[][]
   return [...groups.values()];
 }
 
-class RealTime implements Frontier {
+class RealTimeFrontier implements Frontier {
   left: number;
-  private readonly after: Int32Array;
-  private readonly before: Int32Array;
-  private readonly rankOf = new Map<number, number>();
-  private readonly groupOf = new Map<number, number>();
+  private readonly nextNode: Int32Array;
+  private readonly prevNode: Int32Array;
+  private readonly rankByPosition = new Map<number, number>();
+  private readonly groupByPosition = new Map<number, number>();
   private readonly used: Int32Array;
-  /** Highest rank taken, one entry for each that is taken. */
+  /** Stack of the highest rank taken, with one entry per taken operation. */
   private readonly highest: number[] = [-1];
-  private readonly found: number[] = [];
-  private usedText = '';
+  private readonly candidates: number[] = [];
+  private usedKey = '';
 
-  /** Ranks count required operations by call, from 1 in the list; 0 is its head. */
+  /** Required operations are ranked by call. List nodes are numbered from 1, and 0 is the head. */
   constructor(
     private readonly calls: Float64Array,
     private readonly ends: Float64Array,
     private readonly required: readonly number[],
     private readonly groups: readonly (readonly number[])[],
-    private readonly ops: readonly CodedOp[],
+    private readonly ops: readonly EncodedOp[],
   ) {
     this.left = required.length;
-    this.after = Int32Array.from({ length: this.left + 2 }, (_, i) => i + 1);
-    this.before = Int32Array.from({ length: this.left + 2 }, (_, i) => i - 1);
+    this.nextNode = Int32Array.from({ length: this.left + 2 }, (_, i) => i + 1);
+    this.prevNode = Int32Array.from({ length: this.left + 2 }, (_, i) => i - 1);
     required.forEach((position, rank) => {
-      this.rankOf.set(position, rank);
+      this.rankByPosition.set(position, rank);
     });
     groups.forEach((group, index) => {
-      for (const position of group) this.groupOf.set(position, index);
+      for (const position of group) this.groupByPosition.set(position, index);
     });
     this.used = new Int32Array(groups.length);
   }
 
   next(): readonly number[] {
-    const { found, after, calls, ends, required, groups, used, ops } = this;
-    found.length = 0;
+    const { candidates, nextNode, calls, ends, required, groups, used, ops } = this;
+    candidates.length = 0;
     let firstEnd = Number.POSITIVE_INFINITY;
-    for (let node = after[0] as number; node <= required.length; node = after[node] as number) {
-      // Behind the first that is too late by its call all others are as well.
+    for (
+      let node = nextNode[0] as number;
+      node <= required.length;
+      node = nextNode[node] as number
+    ) {
+      // The list is sorted by call, so all later operations are too late as well.
       if ((calls[node - 1] as number) > firstEnd) break;
-      found.push(required[node - 1] as number);
+      candidates.push(required[node - 1] as number);
       firstEnd = Math.min(firstEnd, ends[node - 1] as number);
     }
     for (let group = 0; group < groups.length; group += 1) {
       const position = groups[group]?.[used[group] as number];
-      if (position !== undefined && (ops[position]?.call ?? 0) <= firstEnd) found.push(position);
+      if (position !== undefined && (ops[position]?.call ?? 0) <= firstEnd)
+        candidates.push(position);
     }
-    return found;
+    return candidates;
   }
 
   take(position: number): void {
-    const rank = this.rankOf.get(position);
+    const rank = this.rankByPosition.get(position);
     if (rank === undefined) {
-      this.use(position, 1);
+      this.adjustUsed(position, 1);
       return;
     }
     const node = rank + 1;
-    // Neighbours exist: the list has a head and an end.
-    const left = this.before[node] as number;
-    const right = this.after[node] as number;
-    this.after[left] = right;
-    this.before[right] = left;
+    // Both neighbors exist, because the list has a head and a tail.
+    const left = this.prevNode[node] as number;
+    const right = this.nextNode[node] as number;
+    this.nextNode[left] = right;
+    this.prevNode[right] = left;
     this.left -= 1;
     this.highest.push(Math.max(node, this.highest.at(-1) ?? 0));
   }
 
   undo(position: number): void {
-    const rank = this.rankOf.get(position);
+    const rank = this.rankByPosition.get(position);
     if (rank === undefined) {
-      this.use(position, -1);
+      this.adjustUsed(position, -1);
       return;
     }
     const node = rank + 1;
-    this.after[this.before[node] as number] = node;
-    this.before[this.after[node] as number] = node;
+    this.nextNode[this.prevNode[node] as number] = node;
+    this.prevNode[this.nextNode[node] as number] = node;
     this.left += 1;
     this.highest.pop();
   }
 
-  private use(position: number, change: 1 | -1): void {
-    const group = this.groupOf.get(position) ?? 0;
+  private adjustUsed(position: number, change: 1 | -1): void {
+    const group = this.groupByPosition.get(position) ?? 0;
     this.used[group] = (this.used[group] as number) + change;
     const used: number[] = [];
     this.used.forEach((count, index) => {
       if (count > 0) used.push(index, count);
     });
-    this.usedText = textOf(used);
+    this.usedKey = packNumbers(used);
   }
 
-  /** Everything up to the highest rank is taken but for a few that are listed: those that were open then. */
+  /**
+   * Encodes the highest rank taken and the few untaken operations below it, which were open at that
+   * time.
+   */
   key(): string {
     const highest = this.highest.at(-1) ?? 0;
     const numbers = [Math.max(0, highest)];
-    for (let node = this.after[0] as number; node < highest; node = this.after[node] as number)
+    for (
+      let node = this.nextNode[0] as number;
+      node < highest;
+      node = this.nextNode[node] as number
+    )
       numbers.push(node);
-    return `${textOf(numbers)}/${this.usedText}`;
+    return `${packNumbers(numbers)}/${this.usedKey}`;
   }
 }
 
-/** How a search ended, or how far it came. */
+/** How a search ended, or how far it got. */
 interface Exploration {
   readonly state: 'found' | 'impossible' | 'exhausted';
-  /** A legal order of everything that counts, or the longest that was found, which nothing can extend. */
-  readonly order: readonly CodedOp[];
-  /** Of the operations that the longest order leaves, the one that was over first. */
-  readonly blocked: CodedOp | null;
+  /**
+   * A legal order of all required operations, or the longest order found, which cannot be extended.
+   */
+  readonly order: readonly EncodedOp[];
+  /** The operation that ended first among those that the longest order leaves out. */
+  readonly blocked: EncodedOp | null;
   readonly configurations: number;
 }
 
-interface Frame {
-  /** How many operations were placed before this configuration chose. */
+interface SearchFrame {
+  /** Number of operations placed before this configuration's choice. */
   readonly depth: number;
   readonly choices: readonly number[];
   chosen: number;
 }
 
 /**
- * Depth-first search for a legal order (Wing & Gong 1993) that never visits a configuration twice: a set of taken
- * operations and the values held (Lowe 2017). Observations that fit are taken at once, without branching. Iterative,
- * so that long histories do not exhaust the stack. Yields the number of configurations after every `slice` of them,
- * so that its caller can stop it by sending true; ends as `exhausted` then, or when there would be more than `budget`.
+ * Depth-first search for a legal order (Wing & Gong 1993) that never revisits a configuration,
+ * meaning a set of taken operations and the register values (Lowe 2017). Matching observations are
+ * taken at once, without branching. It is iterative, so long histories do not overflow the stack.
+ * After every `slice` configurations it yields their number, and the caller can stop it by sending
+ * true. It ends as `exhausted` if stopped or over `budget`.
  */
-export function* explore(
-  coded: Coded,
+export function* exploreOrders(
+  encoded: EncodedHistory,
   frontier: Frontier,
   { budget, slice }: { readonly budget: number; readonly slice: number },
 ): Generator<number, Exploration, boolean | undefined> {
-  const walk = new Walk(coded, frontier);
-  const seen = new Set<string>();
-  const frames: Frame[] = [];
-  const best = new Longest(walk, frontier);
+  const walk = new OrderBuilder(encoded, frontier);
+  const visited = new Set<string>();
+  const frames: SearchFrame[] = [];
+  const best = new LongestOrder(walk, frontier);
   for (;;) {
-    walk.observe();
-    best.compare();
+    walk.takeObservations();
+    best.update();
     if (frontier.left === 0)
-      return { state: 'found', order: orderOf(walk), blocked: null, configurations: seen.size };
+      return {
+        state: 'found',
+        order: getOrderedOps(walk),
+        blocked: null,
+        configurations: visited.size,
+      };
     const key = walk.key();
-    if (!seen.has(key)) {
-      if (seen.size >= budget) return { ...best.end('exhausted'), configurations: seen.size };
-      seen.add(key);
-      if (seen.size % slice === 0 && (yield seen.size) === true)
-        return { ...best.end('exhausted'), configurations: seen.size };
-      frames.push({ depth: walk.depth, choices: walk.choices(), chosen: 0 });
+    if (!visited.has(key)) {
+      if (visited.size >= budget) return { ...best.end('exhausted'), configurations: visited.size };
+      visited.add(key);
+      if (visited.size % slice === 0 && (yield visited.size) === true)
+        return { ...best.end('exhausted'), configurations: visited.size };
+      frames.push({ depth: walk.depth, choices: walk.getChoices(), chosen: 0 });
     }
     if (!advance(frames, walk, best))
-      return { ...best.end('impossible'), configurations: seen.size };
+      return { ...best.end('impossible'), configurations: visited.size };
   }
 }
 
-/** Takes the next choice of the deepest configuration that has one left; false = there is none. */
-function advance(frames: Frame[], walk: Walk, best: Longest): boolean {
+/**
+ * Takes the next choice of the deepest configuration that has one left. Returns false if none has.
+ */
+function advance(frames: SearchFrame[], walk: OrderBuilder, best: LongestOrder): boolean {
   for (let frame = frames.at(-1); frame !== undefined; frame = frames.at(-1)) {
-    best.leave(frame.depth);
-    walk.backTo(frame.depth);
+    best.beforeBacktrack(frame.depth);
+    walk.backtrackTo(frame.depth);
     const position = frame.choices[frame.chosen];
     if (position !== undefined) {
       frame.chosen += 1;
@@ -272,36 +312,36 @@ function advance(frames: Frame[], walk: Walk, best: Longest): boolean {
   return false;
 }
 
-function orderOf(walk: Walk): CodedOp[] {
+function getOrderedOps(walk: OrderBuilder): EncodedOp[] {
   return walk.positionsFrom(0).map((position) => walk.op(position));
 }
 
 /** Remembers the order that left the fewest required operations. */
-class Longest {
+class LongestOrder {
   private left = Number.POSITIVE_INFINITY;
   private readonly positions: number[] = [];
   private isCurrent = false;
-  /** How many positions the remembered order has in common with the present one. */
+  /** Length of the prefix that the saved order shares with the current one. */
   private common = 0;
 
   constructor(
-    private readonly walk: Walk,
+    private readonly walk: OrderBuilder,
     private readonly frontier: Frontier,
   ) {}
 
-  compare(): void {
+  update(): void {
     if (this.frontier.left >= this.left) return;
     this.left = this.frontier.left;
     this.isCurrent = true;
   }
 
-  /** Copies the order when it is left, not whenever it grows, and only what is new. */
-  leave(depth: number): void {
-    if (this.isCurrent && this.walk.depth > depth) this.keep();
+  /** Copies the order only on backtracking, not whenever it grows, and copies only the new part. */
+  beforeBacktrack(depth: number): void {
+    if (this.isCurrent && this.walk.depth > depth) this.saveOrder();
     this.common = Math.min(this.common, depth);
   }
 
-  private keep(): void {
+  private saveOrder(): void {
     this.positions.length = this.common;
     this.positions.push(...this.walk.positionsFrom(this.common));
     this.common = this.walk.depth;
@@ -309,22 +349,22 @@ class Longest {
   }
 
   /**
-   * Goes the longest way again, and on to where nothing can follow: the search itself turns back earlier, as soon as
-   * it sees that a way leads nowhere.
+   * Replays the longest order and extends it until nothing can follow. The search itself backtracks
+   * earlier, as soon as it detects a dead end.
    */
   end(state: Exploration['state']): Omit<Exploration, 'configurations'> {
-    this.leave(0);
-    this.walk.backTo(0);
+    this.beforeBacktrack(0);
+    this.walk.backtrackTo(0);
     for (const position of this.positions) this.walk.take(position);
-    this.walk.goOn();
-    const order = orderOf(this.walk);
-    // A search that was stopped may have been lucky in its last steps.
+    this.walk.extendGreedily();
+    const order = getOrderedOps(this.walk);
+    // Extending the order of a stopped search may happen to complete it.
     if (this.frontier.left === 0) return { state: 'found', order, blocked: null };
     const blocked = this.frontier
       .next()
       .map((position) => this.walk.op(position))
       .filter(({ optional }) => !optional)
-      .reduce<CodedOp | null>(
+      .reduce<EncodedOp | null>(
         (first, op) => (first === null || op.end < first.end ? op : first),
         null,
       );
@@ -332,106 +372,109 @@ class Longest {
   }
 }
 
-/** What the registers hold while operations are taken and undone, and what the rest still asks for. */
+/**
+ * The register values while operations are taken and undone, and the values that the remaining
+ * operations need.
+ */
 class Registers {
-  private readonly holds: number[];
-  /** How many required operations that are not taken need a value. */
+  private readonly values: number[];
+  /** For each value, the number of untaken required operations that need it. */
   private readonly needed: Int32Array;
-  /** How many operations that are not taken can give it. */
+  /** For each value, the number of untaken operations that can write it. */
   private readonly supply: Int32Array;
 
-  constructor({ ops, initial, codes }: Coded) {
-    this.holds = [...initial];
+  constructor({ ops, initial, codes }: EncodedHistory) {
+    this.values = [...initial];
     this.needed = new Int32Array(codes);
     this.supply = new Int32Array(codes);
     for (const op of ops) this.count(op, 1);
   }
 
-  private count({ needs, gives, optional }: CodedOp, by: 1 | -1): void {
-    if (needs !== NONE && !optional) this.needed[needs] = (this.needed[needs] ?? 0) + by;
-    if (gives !== NONE) this.supply[gives] = (this.supply[gives] ?? 0) + by;
+  private count({ needs, gives, optional }: EncodedOp, by: 1 | -1): void {
+    if (needs !== NO_VALUE && !optional) this.needed[needs] = (this.needed[needs] ?? 0) + by;
+    if (gives !== NO_VALUE) this.supply[gives] = (this.supply[gives] ?? 0) + by;
   }
 
-  of(register: number): number {
-    return this.holds[register] ?? NONE;
+  getValue(register: number): number {
+    return this.values[register] ?? NO_VALUE;
   }
 
-  fits({ register, needs, refuses }: CodedOp): boolean {
-    const value = this.holds[register];
-    return (needs === NONE || needs === value) && value !== refuses;
+  fits({ register, needs, refuses }: EncodedOp): boolean {
+    const value = this.values[register];
+    return (needs === NO_VALUE || needs === value) && value !== refuses;
   }
 
   /**
-   * False when taking the operation leads nowhere: an unanswered one that changes nothing, or one that replaces a
-   * value which is still needed and which nothing that is left can bring back.
+   * False if taking the operation is a dead end: it is unanswered and changes nothing, or it
+   * overwrites a value that is still needed and that no remaining operation can restore.
    */
-  isWorthwhile({ register, needs, gives, optional }: CodedOp): boolean {
-    const value = this.of(register);
+  isWorthwhile({ register, needs, gives, optional }: EncodedOp): boolean {
+    const value = this.getValue(register);
     if (gives === value) return !optional;
     const others = (this.needed[value] ?? 0) - (needs === value && !optional ? 1 : 0);
     return others <= 0 || (this.supply[value] ?? 0) > 0;
   }
 
-  /** Takes an operation; returns what its register held before. */
-  take(op: CodedOp): number {
-    const before = this.of(op.register);
+  /** Takes an operation and returns its register's previous value. */
+  take(op: EncodedOp): number {
+    const before = this.getValue(op.register);
     this.count(op, -1);
-    if (op.gives !== NONE) this.holds[op.register] = op.gives;
+    if (op.gives !== NO_VALUE) this.values[op.register] = op.gives;
     return before;
   }
 
-  undo(op: CodedOp, before: number): void {
+  undo(op: EncodedOp, before: number): void {
     this.count(op, 1);
-    this.holds[op.register] = before;
+    this.values[op.register] = before;
   }
 
-  /** Equal texts = the registers hold the same. */
+  /** Equal keys mean equal register values. */
   key(): string {
-    return String.fromCharCode(...this.holds.flatMap((code) => [code >>> 16, code & 0xffff]));
+    return String.fromCharCode(...this.values.flatMap((code) => [code >>> 16, code & 0xffff]));
   }
 
-  /** The first required operation whose value cannot come from anywhere. */
-  static unwritten(coded: Coded): CodedOp | undefined {
-    const registers = new Registers(coded);
-    return coded.ops.find(
+  /** Returns the first required operation whose value has no source. */
+  static findUnwritten(encoded: EncodedHistory): EncodedOp | undefined {
+    const registers = new Registers(encoded);
+    return encoded.ops.find(
       ({ needs, optional, register }) =>
         !optional &&
-        needs !== NONE &&
-        needs !== registers.of(register) &&
+        needs !== NO_VALUE &&
+        needs !== registers.getValue(register) &&
         (registers.supply[needs] ?? 0) === 0,
     );
   }
 }
 
-interface Stepped {
+interface TakenStep {
   readonly position: number;
-  /** What the register held before. */
+  /** The register's previous value. */
   readonly before: number;
 }
 
-/** A legal order under construction: operations are taken one behind the other, and undone from the end. */
-class Walk {
-  private readonly path: Stepped[] = [];
+/** A legal order under construction. Operations are appended one by one and undone from the end. */
+class OrderBuilder {
+  private readonly path: TakenStep[] = [];
   private readonly registers: Registers;
 
   constructor(
-    private readonly coded: Coded,
+    private readonly encoded: EncodedHistory,
     private readonly frontier: Frontier,
   ) {
-    this.registers = new Registers(coded);
+    this.registers = new Registers(encoded);
   }
 
   get depth(): number {
     return this.path.length;
   }
 
-  /** What was taken, without the first so many. */
+  /** Returns the positions taken, from index `start` on. */
   positionsFrom(start: number): number[] {
     return this.path.slice(start).map(({ position }) => position);
   }
 
-  op(position: number): CodedOp {
-    return this.coded.ops[position] as CodedOp; // positions come from the list itself
+  op(position: number): EncodedOp {
+    return this.encoded.ops[position] as EncodedOp; // positions come from the list itself
   }
 
   take(position: number): void {
@@ -439,7 +482,7 @@ class Walk {
     this.frontier.take(position);
   }
 
-  backTo(depth: number): void {
+  backtrackTo(depth: number): void {
     while (this.path.length > depth) {
       const last = this.path.pop();
       if (last === undefined) return;
@@ -448,71 +491,80 @@ class Walk {
     }
   }
 
-  /** Takes every observation that fits: it changes nothing, so that waiting would gain nothing. */
-  observe(): void {
-    for (let found = this.observation(); found !== undefined; found = this.observation())
+  /** Takes every matching observation. It changes nothing, so waiting would gain nothing. */
+  takeObservations(): void {
+    for (let found = this.findObservation(); found !== undefined; found = this.findObservation())
       this.take(found);
   }
 
-  private observation(): number | undefined {
+  private findObservation(): number | undefined {
     return this.frontier.next().find((position) => {
       const op = this.op(position);
-      return op.gives === NONE && this.registers.fits(op);
+      return op.gives === NO_VALUE && this.registers.fits(op);
     });
   }
 
-  /** Changes that may come next and may lead to the end. */
-  choices(): number[] {
-    return this.changes().filter((position) => this.registers.isWorthwhile(this.op(position)));
+  /** Returns the changes that may come next and are not dead ends. */
+  getChoices(): number[] {
+    return this.getApplicableChanges().filter((position) =>
+      this.registers.isWorthwhile(this.op(position)),
+    );
   }
 
-  private changes(): number[] {
+  private getApplicableChanges(): number[] {
     return this.frontier.next().filter((position) => {
       const op = this.op(position);
-      return op.gives !== NONE && this.registers.fits(op);
+      return op.gives !== NO_VALUE && this.registers.fits(op);
     });
   }
 
-  /** Goes on although it leads nowhere: what ends first comes first, what may never have happened last. */
-  goOn(): void {
+  /** Extends a dead end as far as possible: earliest end first, indeterminate operations last. */
+  extendGreedily(): void {
     for (;;) {
-      this.observe();
-      const next = this.changes().sort((a, b) => this.op(a).end - this.op(b).end || a - b)[0];
+      this.takeObservations();
+      const next = this.getApplicableChanges().sort(
+        (a, b) => this.op(a).end - this.op(b).end || a - b,
+      )[0];
       if (next === undefined) return;
       this.take(next);
     }
   }
 
-  /** Equal texts = the same operations are taken and the registers hold the same. */
+  /** Equal keys mean the same taken operations and the same register values. */
   key(): string {
     return this.registers.key() + this.frontier.key();
   }
 }
 
 /**
- * Which operations have been taken and which may come next. Positions refer to the list of coded operations.
- * `take` and `undo` nest like brackets.
+ * Tracks which operations are taken and which may come next. Positions index the list of encoded
+ * operations. Calls of `take` and `undo` must nest like brackets.
  */
 export interface Frontier {
-  /** Required operations that are not taken yet. */
+  /** Number of required operations not yet taken. */
   readonly left: number;
-  /** Those that may come next, in the order in which they should be tried; filled into a list that is used again. */
+  /** Returns the operations that may come next, in the order to try them. The array is reused. */
   next(): readonly number[];
   take(position: number): void;
   undo(position: number): void;
-  /** Equal texts = the same operations are taken. */
+  /** Equal keys mean the same taken operations. */
   key(): string;
 }
 
-/** Two 16-bit units for each number: exact for every history that fits into memory. */
-export function textOf(numbers: readonly number[]): string {
+/**
+ * Packs each number into two 16-bit code units, which is exact for any history that fits in memory.
+ */
+export function packNumbers(numbers: readonly number[]): string {
   let text = '';
   for (const n of numbers) text += String.fromCharCode(n >>> 16, n & 0xffff);
   return text;
 }
 
 /** Positions of the required and of the optional operations, by call. */
-export function split(ops: readonly CodedOp[]): { required: number[]; optional: number[] } {
+export function splitByOptional(ops: readonly EncodedOp[]): {
+  required: number[];
+  optional: number[];
+} {
   const byCall = ops
     .map((_, position) => position)
     .sort((a, b) => (ops[a]?.call ?? 0) - (ops[b]?.call ?? 0) || a - b);

@@ -1,105 +1,120 @@
-import { type CodedOp, code, counted } from './coding';
-import { DEFAULT_BUDGET, explore, type Frontier, finish, split, textOf } from './search';
-import type { Answer, History } from './types';
+/** Checks a history for sequential consistency. */
+
+import { type EncodedOp, encodeHistory, getRelevantOps } from './coding';
+import {
+  DEFAULT_SEARCH_BUDGET,
+  exploreOrders,
+  type Frontier,
+  packNumbers,
+  runSlices,
+  splitByOptional,
+} from './search';
+import type { Linearizability, OperationHistory } from './types';
 
 interface SequentialVerdict {
-  readonly sequential: Answer;
-  /** Ids of one legal order; null when there is none or none was found. */
+  readonly sequential: Linearizability;
+  /** IDs of one legal order; null if there is none or none was found. */
   readonly order: readonly number[] | null;
   /** Why the answer is unknown. */
   readonly reason: string | null;
 }
 
 interface SequentialOptions {
-  /** How many configurations may be looked at. */
+  /** Maximum number of configurations to visit. */
   readonly budget?: number;
-  /** How many operations may count; the question is asked on demand and is hard. */
-  readonly opsMax?: number;
+  /** Maximum number of relevant operations. The check is expensive and runs only on demand. */
+  readonly maxOps?: number;
   readonly shouldStop?: () => boolean;
 }
 
-const OPS_MAX = 60;
-const SLICE = 1_024;
+const DEFAULT_MAX_OPS = 60;
+const SLICE_SIZE = 1_024;
 
 /**
  * Sequential consistency (Lamport 1979): one legal order over all keys together that respects each client's own
  * order. It does not compose over keys, and deciding it is NP-complete.
  */
-export function judgeSequential(
-  { ops, initial }: History,
-  { budget = DEFAULT_BUDGET, opsMax = OPS_MAX, shouldStop }: SequentialOptions = {},
+export function checkSequential(
+  { ops, initial }: OperationHistory,
+  { budget = DEFAULT_SEARCH_BUDGET, maxOps = DEFAULT_MAX_OPS, shouldStop }: SequentialOptions = {},
 ): SequentialVerdict {
-  const coded = code(counted(ops), initial);
-  if (coded.ops.length > opsMax)
-    return unknown(`${coded.ops.length} operations count; at most ${opsMax} are searched`);
-  const slices = explore(coded, clientOrder(coded.ops), { budget, slice: SLICE });
-  const { state, order } = finish(slices, shouldStop);
-  if (state === 'exhausted') return unknown(`more than ${budget} configurations, or stopped`);
+  const encoded = encodeHistory(getRelevantOps(ops), initial);
+  if (encoded.ops.length > maxOps)
+    return toUnknownVerdict(
+      `${encoded.ops.length} operations count; at most ${maxOps} are searched`,
+    );
+  const slices = exploreOrders(encoded, createClientOrderFrontier(encoded.ops), {
+    budget,
+    slice: SLICE_SIZE,
+  });
+  const { state, order } = runSlices(slices, shouldStop);
+  if (state === 'exhausted')
+    return toUnknownVerdict(`more than ${budget} configurations, or stopped`);
   return state === 'found'
     ? { sequential: true, order: order.map(({ source }) => source.id), reason: null }
     : { sequential: false, order: null, reason: null };
 }
 
-function unknown(reason: string): SequentialVerdict {
+function toUnknownVerdict(reason: string): SequentialVerdict {
   return { sequential: 'unknown', order: null, reason };
 }
 
-/** Each client's own order and nothing else: the rule of sequential consistency (Lamport 1979). */
-function clientOrder(ops: readonly CodedOp[]): Frontier {
-  const { required, optional } = split(ops);
-  const clientOf = (position: number) => ops[position]?.source.client ?? '';
+/** Enforces only each client's own order, the rule of sequential consistency (Lamport 1979). */
+function createClientOrderFrontier(ops: readonly EncodedOp[]): Frontier {
+  const { required, optional } = splitByOptional(ops);
+  const getClient = (position: number) => ops[position]?.source.client ?? '';
   const clients = [...new Set(ops.map(({ source }) => source.client))].sort();
   const lines = clients.map((client) =>
-    required.filter((position) => clientOf(position) === client),
+    required.filter((position) => getClient(position) === client),
   );
   const waiting = optional.map((position) => {
-    const line = clients.indexOf(clientOf(position));
+    const line = clients.indexOf(getClient(position));
     const call = ops[position]?.call ?? 0;
-    // It comes after what its client had called before it.
+    // An optional operation comes after everything that its client called before it.
     const place = (lines[line] ?? []).filter((other) => (ops[other]?.call ?? 0) <= call).length;
     return { position, line, place };
   });
-  return new ClientOrder(ops, lines, waiting, required.length);
+  return new ClientOrderFrontier(ops, lines, waiting, required.length);
 }
 
-interface Waiting {
+interface OptionalOp {
   readonly position: number;
   readonly line: number;
   readonly place: number;
 }
 
-class ClientOrder implements Frontier {
+class ClientOrderFrontier implements Frontier {
   private readonly reached: number[];
   private readonly used: boolean[];
-  private readonly lineOf = new Map<number, number>();
-  private readonly found: number[] = [];
+  private readonly lineByPosition = new Map<number, number>();
+  private readonly candidates: number[] = [];
 
   constructor(
-    private readonly ops: readonly CodedOp[],
+    private readonly ops: readonly EncodedOp[],
     private readonly lines: readonly (readonly number[])[],
-    private readonly waiting: readonly Waiting[],
+    private readonly waiting: readonly OptionalOp[],
     public left: number,
   ) {
     this.reached = lines.map(() => 0);
     this.used = waiting.map(() => false);
     lines.forEach((line, index) => {
-      for (const position of line) this.lineOf.set(position, index);
+      for (const position of line) this.lineByPosition.set(position, index);
     });
   }
 
   next(): readonly number[] {
-    const { found, lines, reached, waiting, used, ops } = this;
-    found.length = 0;
+    const { candidates, lines, reached, waiting, used, ops } = this;
+    candidates.length = 0;
     lines.forEach((line, index) => {
       const position = line[reached[index] ?? 0];
-      if (position !== undefined) found.push(position);
+      if (position !== undefined) candidates.push(position);
     });
-    // Real time is the likeliest order.
-    found.sort((a, b) => (ops[a]?.call ?? 0) - (ops[b]?.call ?? 0));
+    // Tries real-time order first, since it is the most likely.
+    candidates.sort((a, b) => (ops[a]?.call ?? 0) - (ops[b]?.call ?? 0));
     waiting.forEach(({ position, line, place }, index) => {
-      if (used[index] === false && (reached[line] ?? 0) >= place) found.push(position);
+      if (used[index] === false && (reached[line] ?? 0) >= place) candidates.push(position);
     });
-    return found;
+    return candidates;
   }
 
   take(position: number): void {
@@ -111,9 +126,10 @@ class ClientOrder implements Frontier {
   }
 
   private move(position: number, by: 1 | -1): void {
-    const line = this.lineOf.get(position);
+    const line = this.lineByPosition.get(position);
     if (line === undefined) {
-      this.used[this.waiting.findIndex((one) => one.position === position)] = by === 1;
+      this.used[this.waiting.findIndex((optionalOp) => optionalOp.position === position)] =
+        by === 1;
       return;
     }
     this.reached[line] = (this.reached[line] ?? 0) + by;
@@ -121,6 +137,6 @@ class ClientOrder implements Frontier {
   }
 
   key(): string {
-    return `${textOf(this.reached)}/${textOf(this.used.map(Number))}`;
+    return `${packNumbers(this.reached)}/${packNumbers(this.used.map(Number))}`;
   }
 }

@@ -1,21 +1,24 @@
-/** What clients did and saw, and what a judge says of it. The shape is that of the consistency vectors. */
+/**
+ * Types of client histories and of the checker's results. The format is that of the consistency
+ * test vectors.
+ */
 
 /** A JSON scalar; values are compared by `===`. `null` = absent. */
-export type Value = string | number | null;
+export type RegisterValue = string | number | null;
 
-/** One call of a client. Times are plain numbers in any one unit. */
-export interface Operation {
-  /** Unique in its history; lists of anomalies and certificates refer to it. */
+/** One client call. Times are plain numbers in any single unit. */
+export interface HistoryOperation {
+  /** Unique within the history. Anomaly lists and certificates refer to it. */
   readonly id: number;
   readonly client: string;
   readonly key: string;
   readonly f: 'read' | 'write' | 'cas';
-  /** What was written, or what a read that was answered returned. */
-  readonly value?: Value;
+  /** The value written, or the value that an answered read returned. */
+  readonly value?: RegisterValue;
   /** Arguments of `cas`. */
-  readonly from?: Value;
-  readonly to?: Value;
-  /** The answer of a `cas`; false is an observation: the value was not `from`. */
+  readonly from?: RegisterValue;
+  readonly to?: RegisterValue;
+  /** The result of a `cas`. False is an observation that the value was not `from`. */
   readonly swapped?: boolean;
   readonly call: number;
   /** null = never answered. */
@@ -24,87 +27,93 @@ export interface Operation {
   readonly outcome: 'ok' | 'fail' | 'info';
 }
 
-export interface History {
+export interface OperationHistory {
   readonly id?: string;
-  /** What every register holds at the start. */
-  readonly initial: Value;
-  readonly ops: readonly Operation[];
+  /** Initial value of every register. */
+  readonly initial: RegisterValue;
+  readonly ops: readonly HistoryOperation[];
 }
 
-/** `unknown` = the budget was used up; it never means "yes". */
-export type Answer = boolean | 'unknown';
+/** `unknown` means that the search budget ran out; it never means "yes". */
+export type Linearizability = boolean | 'unknown';
 
-/** An operation with the instant at which it may have taken effect. */
-export interface Placed {
+/** An operation and the instant at which it may have taken effect. */
+export interface LinearizationPoint {
   readonly op: number;
   readonly at: number;
 }
 
-/** What was looked at of one value: its write and the reads that returned it. */
+/** The operations of one value's cluster: its write and the reads that returned it. */
 export interface ClusterEvidence {
-  readonly value: Value;
-  /** null = the initial value, which nobody wrote. */
+  readonly value: RegisterValue;
+  /** Null for the initial value, which has no write. */
   readonly write: number | null;
-  /** The operation that was over first; null = the start of the history. */
+  /** The operation that ended first; null for the start of the history. */
   readonly endsFirst: number | null;
   /** The operation that was called last. */
   readonly calledLast: number | null;
 }
 
-/** Why a key is linearizable, or why it is not, or how far the search came. */
+/** Why a key is or is not linearizable, or how far the search got. */
 export type Certificate =
-  | { readonly kind: 'witness'; readonly order: readonly Placed[] }
-  /** A read of a value that nobody can have written. */
+  | { readonly kind: 'witness'; readonly order: readonly LinearizationPoint[] }
+  /** A read of a value that no operation can have written. */
   | { readonly kind: 'unwritten'; readonly op: number }
-  /** A read that was over before the write of its value was called. */
+  /** A read that ended before the write of its value was called. */
   | { readonly kind: 'early'; readonly read: number; readonly write: number }
-  /** Each cluster has an operation that was over before one of the other was called. */
+  /** Each cluster has an operation that ended before one of the other cluster was called. */
   | {
       readonly kind: 'crossing';
       readonly first: ClusterEvidence;
       readonly second: ClusterEvidence;
     }
-  /** The longest order that was found, the operation that cannot come next, and what the register holds there. */
+  /**
+   * The longest order found, the operation that cannot come next, and the register's value at that
+   * point.
+   */
   | {
       readonly kind: 'stuck' | 'exhausted';
-      readonly order: readonly Placed[];
+      readonly order: readonly LinearizationPoint[];
       readonly blocked: number | null;
-      readonly holds: Value;
+      readonly holds: RegisterValue;
     };
 
 export interface KeyVerdict {
   readonly key: string;
-  readonly linearizable: Answer;
+  readonly linearizable: Linearizability;
   readonly engine: 'zones' | 'search';
   readonly certificate: Certificate;
-  /** How many configurations the search looked at; 0 for zones. */
+  /** Number of configurations that the search visited; 0 for the zone test. */
   readonly configurations: number;
 }
 
 /** The first proof that the history of a key is not linearizable. */
-export interface Violation {
+export interface LinearizabilityViolation {
   /** The operation whose end completed the proof. */
   readonly op: number;
   /** The time of the observation. */
   readonly at: number;
-  /** null when the search has none: no order lets the operation end. */
+  /** Null if the search has no certificate: no order lets the operation end. */
   readonly certificate: Certificate | null;
 }
 
-/** What an engine says: how it goes on, the violation it found, or that it cannot go on. */
-export type Step<E> =
+/**
+ * The result of one engine step: its next state, a violation, or the reason that it cannot
+ * continue.
+ */
+export type EngineStep<E> =
   | { readonly engine: E }
-  | { readonly violation: Omit<Violation, 'at'> }
+  | { readonly violation: Omit<LinearizabilityViolation, 'at'> }
   | { readonly cannot: 'ambiguous' | 'too many configurations' };
 
-/** What one observation brings. */
-export interface Seen {
-  readonly newlyEnded: readonly Operation[];
-  readonly open: readonly Operation[];
+/** The operations that have ended since the last check, and those still open. */
+export interface Observation {
+  readonly newlyEnded: readonly HistoryOperation[];
+  readonly open: readonly HistoryOperation[];
   readonly now: number;
 }
 
-/** Whatever ends from now on was called at or after this. */
-export function horizonOf({ open, now }: Seen): number {
-  return open.reduce((first, { call }) => Math.min(first, call), now);
+/** Returns a lower bound on the call time of every operation that ends from now on. */
+export function getHorizon({ open, now }: Observation): number {
+  return open.reduce((earliest, { call }) => Math.min(earliest, call), now);
 }

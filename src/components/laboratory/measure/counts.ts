@@ -1,26 +1,38 @@
+/** Counts requests and anomalous reads over ranges of time. */
+
 import { AppendList } from '../../../kernel/appendList';
 import type { Micros } from '../../../kernel/types';
-import type { LabelledRead } from '../checker/liveLabels';
-import { dueUntil, idOf } from '../sim/workload';
+import type { LabeledRead } from '../checker/liveLabels';
+import { countScheduledUntil, getOperationId } from '../sim/workload';
 import type { LabClientState } from '../sim/workloadTypes';
-import { countBelow, countMarks, ledgerOf, type Marks, marksWith, sumUntil } from './ledger';
+import {
+  type AnomalyMarks,
+  addAnomalyMarks,
+  countAnomalyMarks,
+  countBelow,
+  getPrefixSum,
+  getRecordColumns,
+} from './ledger';
 
-/** What the labels of reads come to, all keys together. */
+/** Totals of the read labels over all keys. */
 export interface LabelCounts {
   readonly stale: number;
   readonly inversion: number;
   readonly phantom: number;
   readonly readYourWrites: number;
   readonly monotonicReads: number;
-  /** Of the stale reads, in microseconds. */
+  /** Staleness of each stale read, in microseconds. */
   readonly ages: AppendList<number>;
   readonly versionsBehindMax: number | null;
-  readonly marks: Marks;
-  /** Of the read with the highest id among those that contradict an earlier write or read: its id, and the other's. */
+  readonly marks: AnomalyMarks;
+  /**
+   * The highest ID among reads that contradict an earlier write or read, and the ID of that
+   * operation.
+   */
   readonly proof: { readonly read: number; readonly against: number } | null;
 }
 
-export const NOTHING_FOUND: LabelCounts = {
+export const EMPTY_LABEL_COUNTS: LabelCounts = {
   stale: 0,
   inversion: 0,
   phantom: 0,
@@ -32,56 +44,72 @@ export const NOTHING_FOUND: LabelCounts = {
   proof: null,
 };
 
-/** `found` ascending by id. */
-export function countLabels(counts: LabelCounts, found: readonly LabelledRead[]): LabelCounts {
-  if (found.length === 0) return counts;
-  const late = found.flatMap(({ stale }) => (stale === null ? [] : [stale]));
-  const many = (holds: (one: LabelledRead) => boolean) => found.filter(holds).length;
+/** `labeledReads` must be sorted by ID. */
+export function countLabels(
+  counts: LabelCounts,
+  labeledReads: readonly LabeledRead[],
+): LabelCounts {
+  if (labeledReads.length === 0) return counts;
+  const staleReads = labeledReads.flatMap(({ stale }) => (stale === null ? [] : [stale]));
+  const countWhere = (predicate: (read: LabeledRead) => boolean) =>
+    labeledReads.filter(predicate).length;
   return {
-    stale: counts.stale + late.length,
-    inversion: counts.inversion + many(({ inversion }) => inversion),
-    phantom: counts.phantom + many(({ phantom }) => phantom),
-    readYourWrites: counts.readYourWrites + many(({ readYourWrites }) => readYourWrites),
-    monotonicReads: counts.monotonicReads + many(({ monotonicReads }) => monotonicReads),
-    ages: counts.ages.append(...late.map(({ staleForMs }) => staleForMs)),
-    versionsBehindMax: late.reduce<number | null>(
-      (most, { versionsBehind }) => Math.max(most ?? 0, versionsBehind),
+    stale: counts.stale + staleReads.length,
+    inversion: counts.inversion + countWhere(({ inversion }) => inversion),
+    phantom: counts.phantom + countWhere(({ phantom }) => phantom),
+    readYourWrites: counts.readYourWrites + countWhere(({ readYourWrites }) => readYourWrites),
+    monotonicReads: counts.monotonicReads + countWhere(({ monotonicReads }) => monotonicReads),
+    ages: counts.ages.append(...staleReads.map(({ staleForMs }) => staleForMs)),
+    versionsBehindMax: staleReads.reduce<number | null>(
+      (max, { versionsBehind }) => Math.max(max ?? 0, versionsBehind),
       counts.versionsBehindMax,
     ),
-    marks: marksWith(counts.marks, found),
-    proof: found.reduce(newer, counts.proof),
+    marks: addAnomalyMarks(counts.marks, labeledReads),
+    proof: labeledReads.reduce(pickNewerProof, counts.proof),
   };
 }
 
-function newer(proof: LabelCounts['proof'], { culprit }: LabelledRead): LabelCounts['proof'] {
+function pickNewerProof(
+  proof: LabelCounts['proof'],
+  { culprit }: LabeledRead,
+): LabelCounts['proof'] {
   const against = culprit?.missed ?? culprit?.seenBy ?? null;
   if (culprit === null || against === null || culprit.read < (proof?.read ?? 0)) return proof;
   return { read: culprit.read, against };
 }
 
-/** What became of the requests of a stretch, counted. */
-export interface Tally {
+/** Outcome counts of the requests in a range. */
+export interface RequestTally {
   readonly offered: number;
   readonly ok: number;
-  /** Reads that were answered, and those among them that are marked. */
+  /** Number of answered reads, and of those with an anomaly. */
   readonly reads: number;
   readonly violations: number;
 }
 
-/** Counts without a walk over the requests. */
-export function tallyOf({ client, first, end, start, stop, open }: Stretch, marks: Marks): Tally {
+/** Uses prefix sums instead of iterating over the requests. */
+export function tallyRequests(
+  { client, first, end, start, stop, open }: RequestRange,
+  marks: AnomalyMarks,
+): RequestTally {
   const { spec, done } = client;
-  const { oks, okReads } = ledgerOf(done);
+  const { oks, okReads } = getRecordColumns(done);
   return {
     offered: end - first - (open === null ? 0 : 1),
-    ok: sumUntil(oks, stop) - sumUntil(oks, start),
-    reads: sumUntil(okReads, stop) - sumUntil(okReads, start),
-    violations: countMarks(marks, spec.name, idOf(spec, first), idOf(spec, end)),
+    ok: getPrefixSum(oks, stop) - getPrefixSum(oks, start),
+    reads: getPrefixSum(okReads, stop) - getPrefixSum(okReads, start),
+    violations: countAnomalyMarks(
+      marks,
+      spec.name,
+      getOperationId(spec, first),
+      getOperationId(spec, end),
+    ),
   };
 }
 
-export function together(tallies: readonly Tally[]): Tally {
-  const sum = (of: (tally: Tally) => number) => tallies.reduce((all, one) => all + of(one), 0);
+export function sumTallies(tallies: readonly RequestTally[]): RequestTally {
+  const sum = (getCount: (tally: RequestTally) => number) =>
+    tallies.reduce((total, item) => total + getCount(item), 0);
   return {
     offered: sum(({ offered }) => offered),
     ok: sum(({ ok }) => ok),
@@ -91,47 +119,54 @@ export function together(tallies: readonly Tally[]): Tally {
 }
 
 /**
- * The requests of a client that were due in a stretch, as numbers and as positions in `done`; ends are excluded.
- * Those that were due while the client waited are there, too, without a record: availability divides by what the
- * open loop wanted to send.
+ * A client's requests that were scheduled in a time range, as request numbers (`first`, `end`) and
+ * as indexes into `done` (`start`, `stop`). Ends are exclusive. Requests scheduled while the client
+ * was waiting have no record but are included, because availability divides by what the open loop
+ * scheduled.
  */
-export interface Stretch {
+export interface RequestRange {
   readonly client: LabClientState;
   readonly first: number;
   readonly end: number;
   readonly start: number;
   readonly stop: number;
-  /** Number of the request that is open, when it is one of these; it counts once it has ended. */
+  /** Number of the open request, if it is in the range. It counts only once it has ended. */
   readonly open: number | null;
 }
 
-/** Of what was due in [from, to]. */
-export function stretchOf(client: LabClientState, from: Micros, to: Micros): Stretch {
+/** Returns the range of requests scheduled in [from, to]. */
+export function getRequestRange(client: LabClientState, from: Micros, to: Micros): RequestRange {
   const { spec, done, open } = client;
-  const first = dueUntil(spec, from - 1);
-  const end = Math.max(first, dueUntil(spec, to));
+  const first = countScheduledUntil(spec, from - 1);
+  const end = Math.max(first, countScheduledUntil(spec, to));
   const isOpen = open !== null && open.number >= first && open.number < end;
   return {
     client,
     first,
     end,
-    start: positionOf(done, first),
-    stop: positionOf(done, end),
+    start: findRecordIndex(done, first),
+    stop: findRecordIndex(done, end),
     open: isOpen ? open.number : null,
   };
 }
 
-/** Where the first record from request `first` on stands; records are in the order of their numbers. */
-export function positionOf(done: LabClientState['done'], first: number): number {
-  return countBelow(ledgerOf(done).numbers, done.length, first);
+/**
+ * Returns the index of the first record whose request number is at least `first`. Records are
+ * sorted by number.
+ */
+export function findRecordIndex(done: LabClientState['done'], first: number): number {
+  return countBelow(getRecordColumns(done).numbers, done.length, first);
 }
 
-/** Nearest rank: the smallest value that at least this share of the values does not exceed. */
-export function nearestRank(values: readonly number[], share: number): number | null {
-  return rankOf(Float64Array.from(values).sort(), share);
+/**
+ * Nearest-rank percentile: the smallest value that at least this share of the values does not
+ * exceed.
+ */
+export function getPercentile(values: readonly number[], share: number): number | null {
+  return getSortedPercentile(Float64Array.from(values).sort(), share);
 }
 
-/** The same of values that are sorted. */
-export function rankOf(sorted: Float64Array, share: number): number | null {
+/** Nearest-rank percentile of values that are already sorted. */
+export function getSortedPercentile(sorted: Float64Array, share: number): number | null {
   return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)] ?? null;
 }

@@ -1,101 +1,124 @@
+/** Converts a lane's client records to checker operations and to history files. */
+
 import type { Micros } from '../../../kernel/types';
-import type { Operation } from '../checker/types';
+import type { HistoryOperation } from '../checker/types';
 import type { LabClientState, LabRecord, OpenOperation } from '../sim/workloadTypes';
 
-/** What a lane's clients heard in a stretch of time, and what was under way at its end, as the checker takes it. */
-export interface Heard {
-  /** Ascending by their end; of what ended together, in the order of the clients. */
-  readonly ended: readonly Operation[];
-  readonly open: readonly Operation[];
-  /** How many records of each client have ended until now. */
+/**
+ * The operations that a lane's clients finished in a time range and those open at its end, in the
+ * checker's format.
+ */
+export interface HistorySlice {
+  /** Sorted by end time; ties are in client order. */
+  readonly ended: readonly HistoryOperation[];
+  readonly open: readonly HistoryOperation[];
+  /** Number of ended records of each client so far. */
   readonly positions: readonly number[];
 }
 
-/** An operation that has ended is the same object in every look. */
-const ended = new WeakMap<LabRecord, Operation>();
+/** An ended operation keeps the same object across checks. */
+const endedOpCache = new WeakMap<LabRecord, HistoryOperation>();
 
-/** What ended after the first `positions[i]` records of client i up to and including `until`; nothing = from the start. */
-export function heardSince(
+/**
+ * Returns what ended after the first `positions[i]` records of client i, up to and including
+ * `until`. An empty `positions` starts from the beginning.
+ */
+export function getHistorySince(
   clients: readonly LabClientState[],
   positions: readonly number[],
   until: Micros,
-): Heard {
-  const heard: { ret: Micros; op: Operation }[] = [];
-  const open: Operation[] = [];
+): HistorySlice {
+  const finished: { ret: Micros; op: HistoryOperation }[] = [];
+  const open: HistoryOperation[] = [];
   const reached: number[] = [];
   clients.forEach(({ spec, done, open: pending }, client) => {
     let next = positions[client] ?? 0;
-    for (let one = done.at(next); one !== undefined && one.ret <= until; one = done.at(next)) {
-      heard.push({ ret: one.ret, op: asEnded(spec.name, one) });
+    for (
+      let record = done.at(next);
+      record !== undefined && record.ret <= until;
+      record = done.at(next)
+    ) {
+      finished.push({ ret: record.ret, op: toEndedOperation(spec.name, record) });
       next += 1;
     }
     reached.push(next);
-    const under = done.at(next) ?? pending;
-    if (under !== null && under.call <= until) open.push(asOpen(spec.name, under));
+    const running = done.at(next) ?? pending;
+    if (running !== null && running.call <= until) open.push(toOpenOperation(spec.name, running));
   });
-  heard.sort((a, b) => a.ret - b.ret);
-  return { ended: heard.map(({ op }) => op), open, positions: reached };
+  finished.sort((a, b) => a.ret - b.ret);
+  return { ended: finished.map(({ op }) => op), open, positions: reached };
 }
 
-function asEnded(client: string, record: LabRecord): Operation {
-  let op = ended.get(record);
+function toEndedOperation(client: string, record: LabRecord): HistoryOperation {
+  let op = endedOpCache.get(record);
   if (op === undefined) {
     op =
       record.outcome === 'info'
-        ? asOpen(client, record)
+        ? toOpenOperation(client, record)
         : {
-            ...asOpen(client, record),
+            ...toOpenOperation(client, record),
             ...(record.f === 'read' && record.outcome === 'ok' ? { value: record.value } : {}),
             ret: record.ret,
             outcome: record.outcome,
           };
-    ended.set(record, op);
+    endedOpCache.set(record, op);
   }
   return op;
 }
 
-function asOpen(client: string, { id, f, operation, call }: OpenOperation): Operation {
+function toOpenOperation(
+  client: string,
+  { id, f, operation, call }: OpenOperation,
+): HistoryOperation {
   const common = { id, client, key: operation.key, f, call, ret: null, outcome: 'info' } as const;
   return operation.op === 'get' ? common : { ...common, value: operation.value };
 }
 
-/** One operation in the format of the consistency vectors; times in milliseconds. */
+/** One operation in the format of the consistency test vectors. Times are in milliseconds. */
 interface RecordedOperation {
   readonly id: number;
   readonly client: string;
   readonly key: string;
   readonly f: 'read' | 'write';
-  /** What was written, or what a read that succeeded returned. */
+  /** The value written, or the value that a successful read returned. */
   readonly value?: string | null;
   readonly call: number;
   readonly ret: number | null;
   readonly outcome: 'ok' | 'fail' | 'info';
 }
 
-/** What a lane's clients of registers sent and heard, in the order of the calls. What is still open is unknown. */
-export function recordedOperations(clients: readonly LabClientState[]): RecordedOperation[] {
+/**
+ * Returns the operations of a lane's register clients in call order. Open operations have an
+ * unknown outcome.
+ */
+export function getRecordedOperations(clients: readonly LabClientState[]): RecordedOperation[] {
   const all = clients.flatMap(({ spec, done, open }) => {
     const records = [...done, ...(open === null ? [] : [open])];
-    const names = namesOf(spec.name, records);
+    const names = getProcessNames(spec.name, records);
     return records.map((record, i) => ({ record, client: names[i] ?? spec.name }));
   });
   all.sort((a, b) => a.record.call - b.record.call || a.record.id - b.record.id);
-  return all.map(({ record, client }, id) => ({ id, client, ...told(record) }));
+  return all.map(({ record, client }, id) => ({ id, client, ...toRecordedFields(record) }));
 }
 
-/** Whoever has written without hearing what became of it is never heard of again: then a new client goes on. */
-function namesOf(name: string, records: readonly (LabRecord | OpenOperation)[]): string[] {
-  let life = 1;
+/**
+ * After a write with an unknown outcome a client may make no further calls, so it continues under a
+ * new name.
+ */
+function getProcessNames(name: string, records: readonly (LabRecord | OpenOperation)[]): string[] {
+  let generation = 1;
   return records.map((record) => {
-    const own = life === 1 ? name : `${name}-${life}`;
-    if (record.f === 'write' && outcomeOf(record) === 'info') life += 1;
-    return own;
+    const processName = generation === 1 ? name : `${name}-${generation}`;
+    if (record.f === 'write' && getRecordOutcome(record) === 'info') generation += 1;
+    return processName;
   });
 }
 
-function told(record: LabRecord | OpenOperation): Omit<RecordedOperation, 'id' | 'client'> {
+function toRecordedFields(
+  record: LabRecord | OpenOperation,
+): Omit<RecordedOperation, 'id' | 'client'> {
   const { operation, f, call } = record;
-  const outcome = outcomeOf(record);
+  const outcome = getRecordOutcome(record);
   const answered = 'ret' in record && outcome !== 'info';
   return {
     key: operation.key,
@@ -111,26 +134,28 @@ function told(record: LabRecord | OpenOperation): Omit<RecordedOperation, 'id' |
   };
 }
 
-function outcomeOf(record: LabRecord | OpenOperation): RecordedOperation['outcome'] {
+function getRecordOutcome(record: LabRecord | OpenOperation): RecordedOperation['outcome'] {
   return 'outcome' in record ? record.outcome : 'info';
 }
 
 const HISTORY_FORMAT = 'consistency-history/1';
 
-/** Which run a history was recorded in. */
-interface Recording {
+/** The run in which a history was recorded. */
+interface RecordingInfo {
   readonly scenario: string;
   readonly seed: number;
   readonly engine: string;
   readonly lane: string;
   readonly title: string;
-  /** The instant up to which it goes, in microseconds. */
+  /** End of the recording, in microseconds. */
   readonly at: number;
 }
 
-/** A file of the vectors' format with one history, one operation a line; `sim -- check` reads it. */
-export function historyText(
-  { scenario, seed, engine, lane, title, at }: Recording,
+/**
+ * Formats one history in the test vector format, one operation per line. `sim -- check` reads it.
+ */
+export function formatHistoryFile(
+  { scenario, seed, engine, lane, title, at }: RecordingInfo,
   ops: readonly RecordedOperation[],
 ): string {
   const head = {

@@ -1,44 +1,57 @@
-import type { Micros } from '../../../kernel/types';
-import { type LiveState, observe, startLive } from '../checker/live';
-import { type LabelledRead, type LiveLabels, labelMore, startLabels } from '../checker/liveLabels';
-import type { Operation } from '../checker/types';
-import type { LabClientState, LabRecord } from '../sim/workloadTypes';
-import { LOOK_EVERY } from '../types';
-import { countLabels, type LabelCounts, NOTHING_FOUND } from './counts';
-import { type Heard, heardSince } from './historyFile';
-import { countBelow, ledgerOf } from './ledger';
+/**
+ * Runs the incremental linearizability checker over a lane at fixed intervals, with cached
+ * checkpoints.
+ */
 
-/** What the checker has said of a lane at its last look. */
-export interface Judged {
+import type { Micros } from '../../../kernel/types';
+import { createIncrementalState, type IncrementalState, observeOperations } from '../checker/live';
+import {
+  createIncrementalLabels,
+  type IncrementalLabels,
+  type LabeledRead,
+  labelNewReads,
+} from '../checker/liveLabels';
+import type { HistoryOperation } from '../checker/types';
+import type { LabClientState, LabRecord } from '../sim/workloadTypes';
+import { CHECK_INTERVAL_MICROS } from '../types';
+import { countLabels, EMPTY_LABEL_COUNTS, type LabelCounts } from './counts';
+import { getHistorySince, type HistorySlice } from './historyFile';
+import { countBelow, getRecordColumns } from './ledger';
+
+/** The checker's result for a lane at its latest checkpoint. */
+export interface LaneCheck {
   readonly until: Micros;
   readonly linearizable: boolean | 'unknown';
-  /** Writes that are open, or whose effect is unknown. */
+  /** Number of writes that are open or whose outcome is unknown. */
   readonly open: number;
-  /** Reads that were answered. */
+  /** Number of answered reads. */
   readonly reads: number;
-  /** null = values do not name their writes. */
+  /** Null if values do not identify their writes. */
   readonly labels: LabelCounts | null;
 }
 
-/** A look with what the next one goes on from. */
-interface Look extends Judged {
-  /** The newest call of each client: two branches may share the newest answer and differ in what is open. */
+/** A check result with the state that the next check continues from. */
+interface Checkpoint extends LaneCheck {
+  /**
+   * The latest call of each client. Two branches may share their latest response but differ in
+   * their open operations.
+   */
   readonly calls: string;
-  readonly positions: Heard['positions'];
-  readonly keys: Keys;
-  /** Writes that were given up. */
+  readonly positions: HistorySlice['positions'];
+  readonly keys: KeyStates;
+  /** Number of writes that were given up. */
   readonly unknown: number;
 }
 
-/** A look depends on nothing but what was heard until then; the newest answer stands for all of it. */
-const looks = new WeakMap<LabRecord, Look>();
+/** A checkpoint depends only on the history up to it, which its latest record identifies. */
+const checkpointCache = new WeakMap<LabRecord, Checkpoint>();
 
-const NOTHING: Look = {
-  until: -LOOK_EVERY,
+const INITIAL_CHECKPOINT: Checkpoint = {
+  until: -CHECK_INTERVAL_MICROS,
   linearizable: true,
   open: 0,
   reads: 0,
-  labels: NOTHING_FOUND,
+  labels: EMPTY_LABEL_COUNTS,
   calls: '',
   positions: [],
   keys: new Map(),
@@ -46,123 +59,137 @@ const NOTHING: Look = {
 };
 
 /**
- * The newest look of the checker at or before `at`: made from the nearest earlier one that is still known, look by
- * look, and equal to a judgement of the whole history at once.
+ * Returns the latest checkpoint at or before `at`. It is computed interval by interval from the
+ * nearest cached one, and equals a check of the whole history at once.
  */
-export function judge(clients: readonly LabClientState[], at: Micros): Judged {
-  const until = Math.floor(at / LOOK_EVERY) * LOOK_EVERY;
+export function checkLane(clients: readonly LabClientState[], at: Micros): LaneCheck {
+  const until = Math.floor(at / CHECK_INTERVAL_MICROS) * CHECK_INTERVAL_MICROS;
   let from = until;
-  let look = knownAt(clients, from);
-  while (look === null) {
-    from -= LOOK_EVERY;
-    look = from < 0 ? NOTHING : knownAt(clients, from);
+  let checkpoint = findCheckpoint(clients, from);
+  while (checkpoint === null) {
+    from -= CHECK_INTERVAL_MICROS;
+    checkpoint = from < 0 ? INITIAL_CHECKPOINT : findCheckpoint(clients, from);
   }
-  for (let next = from + LOOK_EVERY; next <= until; next += LOOK_EVERY)
-    look = advance(clients, look, next);
-  return look;
+  for (let next = from + CHECK_INTERVAL_MICROS; next <= until; next += CHECK_INTERVAL_MICROS)
+    checkpoint = advanceCheckpoint(clients, checkpoint, next);
+  return checkpoint;
 }
 
-/** The look of this very history, or null; nothing was heard at the start of a run. */
-function knownAt(clients: readonly LabClientState[], until: Micros): Look | null {
-  const newest = newestUntil(clients, until);
-  const known = newest === null ? undefined : looks.get(newest);
-  if (known?.until !== until || known.calls !== callsUntil(clients, until)) return null;
-  return known;
+/**
+ * Returns the cached checkpoint for exactly this history, or null. The start of a run has no record
+ * to key on.
+ */
+function findCheckpoint(clients: readonly LabClientState[], until: Micros): Checkpoint | null {
+  const newest = findLatestRecord(clients, until);
+  const cached = newest === null ? undefined : checkpointCache.get(newest);
+  if (cached?.until !== until || cached.calls !== getLatestCallsKey(clients, until)) return null;
+  return cached;
 }
 
-function advance(clients: readonly LabClientState[], look: Look, until: Micros): Look {
-  const heard = heardSince(clients, look.positions, until);
-  const { keys, labels } = labelled(clients, look, heard, until);
-  const unknown = look.unknown + heard.ended.filter(isUnknownWrite).length;
-  const next: Look = {
+function advanceCheckpoint(
+  clients: readonly LabClientState[],
+  checkpoint: Checkpoint,
+  until: Micros,
+): Checkpoint {
+  const slice = getHistorySince(clients, checkpoint.positions, until);
+  const { keys, labels } = updateLabels(clients, checkpoint, slice, until);
+  const unknown = checkpoint.unknown + slice.ended.filter(isUnknownWrite).length;
+  const next: Checkpoint = {
     until,
-    linearizable: verdictOf(keys),
-    open: unknown + heard.open.filter(isUnknownWrite).length,
-    reads: look.reads + heard.ended.filter(isRead).length,
+    linearizable: combineVerdicts(keys),
+    open: unknown + slice.open.filter(isUnknownWrite).length,
+    reads: checkpoint.reads + slice.ended.filter(isSuccessfulRead).length,
     labels,
-    calls: callsUntil(clients, until),
-    positions: heard.positions,
+    calls: getLatestCallsKey(clients, until),
+    positions: slice.positions,
     keys,
     unknown,
   };
-  const newest = newestUntil(clients, until);
-  if (newest !== null) looks.set(newest, next);
+  const newest = findLatestRecord(clients, until);
+  if (newest !== null) checkpointCache.set(newest, next);
   return next;
 }
 
-/** From the look before, or from the start where earlier labels do not hold any more. */
-function labelled(
+/** Continues from the previous checkpoint, or starts over if earlier labels are no longer valid. */
+function updateLabels(
   clients: readonly LabClientState[],
-  look: Look,
-  heard: Heard,
+  checkpoint: Checkpoint,
+  slice: HistorySlice,
   until: Micros,
-): Pick<Look, 'keys' | 'labels'> {
-  const more = advanceKeys(look.keys, heard, until);
-  if (more.labelled && look.labels !== null)
-    return { keys: more.keys, labels: countLabels(look.labels, more.found) };
-  const again = advanceKeys(new Map(), heardSince(clients, [], until), until);
+): Pick<Checkpoint, 'keys' | 'labels'> {
+  const incremental = advanceKeys(checkpoint.keys, slice, until);
+  if (incremental.labelled && checkpoint.labels !== null)
+    return { keys: incremental.keys, labels: countLabels(checkpoint.labels, incremental.found) };
+  const fromScratch = advanceKeys(new Map(), getHistorySince(clients, [], until), until);
   return {
-    keys: again.keys,
-    labels: again.labelled ? countLabels(NOTHING_FOUND, again.found) : null,
+    keys: fromScratch.keys,
+    labels: fromScratch.labelled ? countLabels(EMPTY_LABEL_COUNTS, fromScratch.found) : null,
   };
 }
 
-function isUnknownWrite({ f, outcome }: Operation): boolean {
+function isUnknownWrite({ f, outcome }: HistoryOperation): boolean {
   return f === 'write' && outcome === 'info';
 }
 
-function isRead({ f, outcome }: Operation): boolean {
+function isSuccessfulRead({ f, outcome }: HistoryOperation): boolean {
   return f === 'read' && outcome === 'ok';
 }
 
-function newestUntil(clients: readonly LabClientState[], until: Micros): LabRecord | null {
+function findLatestRecord(clients: readonly LabClientState[], until: Micros): LabRecord | null {
   let newest: LabRecord | null = null;
   for (const { done } of clients) {
-    const last = done.at(countBelow(ledgerOf(done).rets, done.length, until + 1) - 1);
+    const last = done.at(countBelow(getRecordColumns(done).rets, done.length, until + 1) - 1);
     if (last !== undefined && (newest === null || last.ended > newest.ended)) newest = last;
   }
   return newest;
 }
 
-function callsUntil(clients: readonly LabClientState[], until: Micros): string {
+function getLatestCallsKey(clients: readonly LabClientState[], until: Micros): string {
   return clients
     .map(({ done, open }) =>
       open !== null && open.call <= until
         ? open.called
-        : (done.at(countBelow(ledgerOf(done).calls, done.length, until + 1) - 1)?.called ?? -1),
+        : (done.at(countBelow(getRecordColumns(done).calls, done.length, until + 1) - 1)?.called ??
+          -1),
     )
     .join();
 }
 
-/** The checker's states of one key, of everything up to a look. */
+/** The checker's state for one key at a checkpoint. */
 interface KeyState {
-  readonly live: LiveState;
-  readonly labels: LiveLabels;
+  readonly live: IncrementalState;
+  readonly labels: IncrementalLabels;
 }
 
-type Keys = ReadonlyMap<string, KeyState>;
+type KeyStates = ReadonlyMap<string, KeyState>;
 
-interface Advanced {
-  readonly keys: Keys;
-  /** Labels of the reads that ended, ascending by id. */
-  readonly found: readonly LabelledRead[];
+interface AdvancedKeys {
+  readonly keys: KeyStates;
+  /** Labels of the reads that ended, sorted by ID. */
+  readonly found: readonly LabeledRead[];
 }
 
-const START: KeyState = { live: startLive(null), labels: startLabels(null) };
+const INITIAL_KEY_STATE: KeyState = {
+  live: createIncrementalState(null),
+  labels: createIncrementalLabels(null),
+};
 
-/** Goes on to `now`. `labelled` = false: labels contradict earlier ones or cannot be told; `found` is empty then. */
+/**
+ * Advances every key to `now`. `labelled` is false if the labels contradict earlier ones or cannot
+ * be determined; `found` is then empty.
+ */
 function advanceKeys(
-  keys: Keys,
-  { ended, open }: Heard,
+  keys: KeyStates,
+  { ended, open }: HistorySlice,
   now: number,
-): Advanced & { readonly labelled: boolean } {
+): AdvancedKeys & { readonly labelled: boolean } {
   const next = new Map(keys);
-  const found: LabelledRead[] = [];
+  const found: LabeledRead[] = [];
   let labelled = true;
-  for (const [key, own] of byKey(ended, open)) {
-    const before = keys.get(key) ?? START;
-    const live = observe(before.live, own.ended, own.open, now);
-    const step = labelMore(before.labels, own.ended, own.open);
+  for (const [key, keyOps] of groupByKey(ended, open)) {
+    const before = keys.get(key) ?? INITIAL_KEY_STATE;
+    const live = observeOperations(before.live, keyOps.ended, keyOps.open, now);
+    const step = labelNewReads(before.labels, keyOps.ended, keyOps.open);
     if (step === null) labelled = false;
     else found.push(...step[1]);
     next.set(key, { live, labels: step?.[0] ?? before.labels });
@@ -171,9 +198,9 @@ function advanceKeys(
   return { keys: next, found: labelled ? found : [], labelled };
 }
 
-function byKey(ended: readonly Operation[], open: readonly Operation[]) {
-  const groups = new Map<string, { ended: Operation[]; open: Operation[] }>();
-  const add = (op: Operation, list: 'ended' | 'open') => {
+function groupByKey(ended: readonly HistoryOperation[], open: readonly HistoryOperation[]) {
+  const groups = new Map<string, { ended: HistoryOperation[]; open: HistoryOperation[] }>();
+  const add = (op: HistoryOperation, list: 'ended' | 'open') => {
     const group = groups.get(op.key) ?? { ended: [], open: [] };
     groups.set(op.key, group);
     group[list].push(op);
@@ -183,8 +210,8 @@ function byKey(ended: readonly Operation[], open: readonly Operation[]) {
   return groups;
 }
 
-/** One key without an order is enough for "no"; without one, an open key leaves the answer open. */
-function verdictOf(keys: Keys): boolean | 'unknown' {
+/** One non-linearizable key makes the result false. Otherwise one unknown key makes it unknown. */
+function combineVerdicts(keys: KeyStates): boolean | 'unknown' {
   const verdicts = [...keys.values()].map(({ live }) => live.verdict);
   if (verdicts.includes(false)) return false;
   return verdicts.includes('unknown') ? 'unknown' : true;

@@ -1,180 +1,201 @@
+/** Builds the view of each lane of the consistency lab from its clients' histories. */
+
 import type { Micros } from '../../../kernel/types';
-import type { ClusterWorld, Cut } from '../../contract';
+import type { ClusterWorld, PartitionInterval } from '../../contract';
 import type { LabClientView, LabNodeView, LabOperationView, LaneView } from '../laneView';
-import { protocolOfLane } from '../sim/lanes';
-import { peer } from '../sim/replication';
-import { everyOf } from '../sim/workload';
+import { getLaneProtocol } from '../sim/lanes';
+import { toLaneEntityId } from '../sim/replication';
+import { getRequestInterval } from '../sim/workload';
 import type { LabClientState, LabRecord, OpenOperation } from '../sim/workloadTypes';
 import type { LabSpec, LaneSpec, ProtocolSpec } from '../types';
-import { NOTHING_FOUND, positionOf, rankOf, stretchOf, tallyOf, together } from './counts';
-import type { Judged } from './judged';
-import { judge } from './judged';
-import type { SideStretches } from './laneOutcome';
-import { tableOf } from './laneOutcome';
-import type { Marks, Visit } from './ledger';
-import { clientsOf, isFixed, markOf, nodeOf, visitsOf } from './ledger';
 import {
-  answeredTrail,
-  healthyLetters,
-  majorityRoundTrip,
-  partitionLetters,
-  remembered,
-  timesOf,
+  EMPTY_LABEL_COUNTS,
+  findRecordIndex,
+  getRequestRange,
+  getSortedPercentile,
+  sumTallies,
+  tallyRequests,
+} from './counts';
+import type { LaneCheck } from './judged';
+import { checkLane } from './judged';
+import type { SideRanges } from './laneOutcome';
+import { buildLaneTable } from './laneOutcome';
+import type { AnomalyMarks, NodeVisit } from './ledger';
+import {
+  findAnomalyMark,
+  getClientNode,
+  getLaneClients,
+  getNodeVisits,
+  isFixedClient,
+} from './ledger';
+import {
+  classifyHealthy,
+  classifyPartition,
+  createRangeMemo,
+  getAvailabilityTrail,
+  getMajorityRoundTrip,
+  getSortedLatencies,
   viewVerdict,
 } from './point';
 
-/** The table looks this far back, and no further than to where the network last changed. */
-const WINDOW = 10_000_000;
+/** The table covers at most this much time, and nothing before the last network change. */
+const STATS_WINDOW_MICROS = 10_000_000;
 
-/** All lanes at an instant, in their order. `cuts` = those of the run, ascending. */
+/** Builds the views of all lanes at an instant, in order. `partitions` are the run's, ascending. */
 export function viewLanes(
   world: ClusterWorld,
   lab: LabSpec,
   at: Micros,
-  cuts: readonly Cut[],
+  partitions: readonly PartitionInterval[],
 ): readonly LaneView[] {
-  return lab.lanes.map((lane, order) => ({ ...viewLane(world, lab, lane, at, cuts), order }));
+  return lab.lanes.map((lane, order) => ({ ...viewLane(world, lab, lane, at, partitions), order }));
 }
 
-/** A lane at an instant, measured from what its clients sent and heard until then. `cuts` = those of the run, ascending. */
+/**
+ * Builds a lane's view from its clients' requests and responses up to `at`. `partitions` are the
+ * run's, ascending.
+ */
 export function viewLane(
   world: ClusterWorld,
   lab: LabSpec,
   lane: LaneSpec,
   at: Micros,
-  cuts: readonly Cut[],
+  partitions: readonly PartitionInterval[],
 ): Omit<LaneView, 'order'> {
-  const clients = clientsOf(world, lab, lane, 'c');
-  const judged = judge(clients, at);
-  const past = cuts.filter(({ from }) => from <= at);
-  const last = past.at(-1) ?? null;
-  const isCut = last !== null && (last.to === null || last.to > at);
-  const sides = isCut ? last.sides : [];
-  const sideOf = (node: string) =>
+  const clients = getLaneClients(world, lab, lane, 'c');
+  const check = checkLane(clients, at);
+  const pastPartitions = partitions.filter(({ from }) => from <= at);
+  const last = pastPartitions.at(-1) ?? null;
+  const isPartitioned = last !== null && (last.to === null || last.to > at);
+  const sides = isPartitioned ? last.sides : [];
+  const getSide = (node: string) =>
     sides.find(({ members }) => members.includes(node))?.letter ?? '';
-  const changed = last === null ? 0 : isCut ? last.from : (last.to ?? 0);
-  const window = { from: Math.max(0, changed, at - WINDOW), to: at };
-  const inWindow = bySide(clients, sides, window.from, at);
-  const marks = judged.labels?.marks ?? NOTHING_FOUND.marks;
-  const show = finder(clients, marks);
-  const span = recentSpan(world, lab, at);
-  const measured = letters(world, lab, clients, judged, last, past[0] ?? null, at);
+  const changedAt = last === null ? 0 : isPartitioned ? last.from : (last.to ?? 0);
+  const window = { from: Math.max(0, changedAt, at - STATS_WINDOW_MICROS), to: at };
+  const inWindow = groupRangesBySide(clients, sides, window.from, at);
+  const marks = check.labels?.marks ?? EMPTY_LABEL_COUNTS.marks;
+  const findOperation = createOperationFinder(clients, marks);
+  const span = getRecentSpan(world, lab, at);
+  const measured = measurePacelc(world, lab, clients, check, last, pastPartitions[0] ?? null, at);
   return {
     ...lane,
-    ...nowOf(world, lab, lane),
-    pace: clients[0] === undefined ? 0 : everyOf(clients[0].spec),
+    ...getCurrentConfig(world, lab, lane),
+    pace: clients[0] === undefined ? 0 : getRequestInterval(clients[0].spec),
     kind: 'lane',
     id: `lab/${lane.name}`,
-    nodes: lab.nodes.map((name) => viewNode(world, lab, lane, name, sideOf(name), at)),
+    nodes: lab.nodes.map((name) => viewNode(world, lab, lane, name, getSide(name), at)),
     window,
-    ...tableOf(inWindow, marks),
-    verdict: viewVerdict(judged, show),
-    ...durability(world, lab, lane),
-    divergence: divergence(world, lab, lane, at),
+    ...buildLaneTable(inWindow, marks),
+    verdict: viewVerdict(check, findOperation),
+    ...measureDurability(world, lab, lane),
+    divergence: measureDivergence(world, lab, lane, at),
     ...measured,
     recent: {
       ...span,
       clients: clients.map((client) =>
-        viewClient(client, sideOf(nodeOf(client)), span.from, marks),
+        viewLabClient(client, getSide(getClientNode(client)), span.from, marks),
       ),
     },
   };
 }
 
-/** The lane's configuration with the kind of read that its clients ask for by now; its title tells of the change. */
-function nowOf(
+/** Returns the lane's configuration with its current read mode. The title shows any change. */
+function getCurrentConfig(
   world: ClusterWorld,
   { nodes }: LabSpec,
   lane: LaneSpec,
 ): Pick<LaneSpec, 'protocol' | 'title'> {
-  const { reads } = protocolOfLane(lane);
-  const first = world.entities.get(peer(lane.name, nodes[0] ?? ''))?.state;
+  const { reads } = getLaneProtocol(lane);
+  const first = world.entities.get(toLaneEntityId(lane.name, nodes[0] ?? ''))?.state;
   const { protocol, title } = lane;
   if (reads === undefined || first === undefined || !('reads' in protocol)) return lane;
-  const now = reads.of(first);
-  if (now === protocol.reads) return lane;
+  const readMode = reads.of(first);
+  if (readMode === protocol.reads) return lane;
   return {
-    // The kind is one of this very protocol's.
-    protocol: { ...protocol, reads: now } as ProtocolSpec,
-    title: { en: `${title.en} → ${now}`, ko: `${title.ko} → ${now}` },
+    // The cast is safe: the mode belongs to this protocol.
+    protocol: { ...protocol, reads: readMode } as ProtocolSpec,
+    title: { en: `${title.en} → ${readMode}`, ko: `${title.ko} → ${readMode}` },
   };
 }
 
-/** What was due in [from, to], by side. */
-export function bySide(
+/** Returns the requests scheduled in [from, to], by side of the partition. */
+export function groupRangesBySide(
   clients: readonly LabClientState[],
-  sides: Cut['sides'],
+  sides: PartitionInterval['sides'],
   from: Micros,
   to: Micros,
-): SideStretches[] {
-  const visits = clients.flatMap((client) => visitsOf(client, from, to));
-  const stretches = (of: readonly Visit[]) =>
-    of.map((visit) => stretchOf(visit.client, visit.from, visit.to));
-  // All of them while nothing is cut; else by the side of the node that was asked.
-  if (sides.length === 0) return [{ side: '', stretches: stretches(visits) }];
+): SideRanges[] {
+  const visits = clients.flatMap((client) => getNodeVisits(client, from, to));
+  const toRanges = (someVisits: readonly NodeVisit[]) =>
+    someVisits.map((visit) => getRequestRange(visit.client, visit.from, visit.to));
+  // Without a partition there is one group. Otherwise requests are grouped by the side of the
+  // contacted node.
+  if (sides.length === 0) return [{ side: '', stretches: toRanges(visits) }];
   return sides.map(({ letter, members }) => ({
     side: letter,
-    stretches: stretches(visits.filter(({ node }) => members.includes(node))),
+    stretches: toRanges(visits.filter(({ node }) => members.includes(node))),
   }));
 }
 
-function letters(
+function measurePacelc(
   world: ClusterWorld,
   lab: LabSpec,
   clients: readonly LabClientState[],
-  judged: Judged,
-  last: Cut | null,
-  first: Cut | null,
+  check: LaneCheck,
+  last: PartitionInterval | null,
+  first: PartitionInterval | null,
   at: Micros,
 ): Pick<LaneView, 'letters' | 'point'> {
-  const marks = judged.labels?.marks ?? NOTHING_FOUND.marks;
+  const marks = check.labels?.marks ?? EMPTY_LABEL_COUNTS.marks;
   const until = first === null ? at : first.from - 1;
-  const early = clients.map((client) => stretchOf(client, 0, until));
-  // How far away a client is can be said of those that stay where they are.
-  const before = early.filter(({ client }) => isFixed(client));
-  const remote = before.filter(({ client }) => nodeOf(client) !== lab.nodes[0]);
-  const healthy = together(early.map((one) => tallyOf(one, marks)));
-  const { latency, far } = healthyMedians(before, () => ({
-    latency: rankOf(timesOf(before), 0.5),
-    far: rankOf(timesOf(remote), 0.5),
+  const healthyRanges = clients.map((client) => getRequestRange(client, 0, until));
+  // Distance is defined only for clients that do not roam.
+  const fixedRanges = healthyRanges.filter(({ client }) => isFixedClient(client));
+  const remote = fixedRanges.filter(({ client }) => getClientNode(client) !== lab.nodes[0]);
+  const healthy = sumTallies(healthyRanges.map((range) => tallyRequests(range, marks)));
+  const { latency, far } = memoHealthyMedians(fixedRanges, () => ({
+    latency: getSortedPercentile(getSortedLatencies(fixedRanges), 0.5),
+    far: getSortedPercentile(getSortedLatencies(remote), 0.5),
   }));
   const to = Math.min(at, (last?.to ?? at + 1) - 1);
-  const during = last === null ? [] : bySide(clients, last.sides, last.from, to);
+  const during = last === null ? [] : groupRangesBySide(clients, last.sides, last.from, to);
   const sides = during.map(({ side, stretches }) => ({
     side,
-    tally: together(stretches.map((one) => tallyOf(one, marks))),
+    tally: sumTallies(stretches.map((range) => tallyRequests(range, marks))),
   }));
-  const all = during.flatMap(({ stretches }) => stretches);
-  const { offered, ok } = together(sides.map(({ tally }) => tally));
-  const roundTrip = majorityRoundTrip(world.network, lab.nodes);
+  const partitionRanges = during.flatMap(({ stretches }) => stretches);
+  const { offered, ok } = sumTallies(sides.map(({ tally }) => tally));
+  const roundTrip = getMajorityRoundTrip(world.network, lab.nodes);
   return {
     letters: {
-      partition: last === null ? null : partitionLetters(sides, judged),
-      healthy: healthyLetters(healthy, far, judged, roundTrip),
+      partition: last === null ? null : classifyPartition(sides, check),
+      healthy: classifyHealthy(healthy, far, check, roundTrip),
     },
     point: {
       latency,
       answered: offered === 0 ? null : ok / offered,
-      stale: judged.reads === 0 ? null : (judged.labels?.stale ?? 0) / judged.reads,
+      stale: check.reads === 0 ? null : (check.labels?.stale ?? 0) / check.reads,
       trail:
         latency === null
           ? []
-          : cutTrail(all, () => answeredTrail(all)).map((answered) => ({ latency, answered })),
+          : memoPartitionTrail(partitionRanges, () => getAvailabilityTrail(partitionRanges)).map(
+              (answered) => ({ latency, answered }),
+            ),
     },
   };
 }
 
-const healthyMedians = remembered<{ latency: number | null; far: number | null }>();
-const cutTrail = remembered<readonly number[]>();
+const memoHealthyMedians = createRangeMemo<{ latency: number | null; far: number | null }>();
+const memoPartitionTrail = createRangeMemo<readonly number[]>();
 
-/** An operation of the lane by its id. */
-function finder(clients: readonly LabClientState[], marks: Marks) {
+/** Returns a function that finds one of the lane's operations by ID. */
+function createOperationFinder(clients: readonly LabClientState[], marks: AnomalyMarks) {
   return (id: number): LabOperationView | null => {
     const client = clients.find(({ spec }) => id % spec.of === spec.position);
     if (client === undefined) return null;
     const { spec, done } = client;
-    const one = done.at(positionOf(done, (id - spec.position) / spec.of));
-    return one?.id === id ? viewRecord(spec.name, one, marks) : null;
+    const record = done.at(findRecordIndex(done, (id - spec.position) / spec.of));
+    return record?.id === id ? viewRecord(spec.name, record, marks) : null;
   };
 }
 
@@ -186,123 +207,123 @@ function viewNode(
   side: string,
   at: Micros,
 ): LabNodeView {
-  const protocol = protocolOfLane(lane);
-  const id = peer(lane.name, name);
+  const protocol = getLaneProtocol(lane);
+  const id = toLaneEntityId(lane.name, name);
   const state = world.entities.get(id)?.state;
   const replica = protocol.replica(state, lab.workload.keys[0] ?? 'x', at);
   return { id, name, side, status: protocol.status(state), ...replica };
 }
 
-function running(world: ClusterWorld, lab: LabSpec, lane: LaneSpec): unknown[] {
-  const { status } = protocolOfLane(lane);
+function getRunningStates(world: ClusterWorld, lab: LabSpec, lane: LaneSpec): unknown[] {
+  const { status } = getLaneProtocol(lane);
   return lab.nodes
-    .map((name) => world.entities.get(peer(lane.name, name))?.state)
+    .map((name) => world.entities.get(toLaneEntityId(lane.name, name))?.state)
     .filter((state) => status(state) !== 'stopped');
 }
 
-function divergence(world: ClusterWorld, lab: LabSpec, lane: LaneSpec, at: Micros): number {
-  const protocol = protocolOfLane(lane);
+function measureDivergence(world: ClusterWorld, lab: LabSpec, lane: LaneSpec, at: Micros): number {
+  const protocol = getLaneProtocol(lane);
   const key = lab.workload.keys[0] ?? 'x';
-  const values = running(world, lab, lane)
+  const values = getRunningStates(world, lab, lane)
     .map((state) => protocol.replica(state, key, at))
     .filter(({ owns }) => owns !== false)
     .map((replica) => [...replica.values].sort().join('|'));
   return new Set(values).size;
 }
 
-/** What was acknowledged and stands in no running replica, or only in the first. */
-function durability(
+/** Counts the acknowledged elements that no running replica holds, or only the first one does. */
+function measureDurability(
   world: ClusterWorld,
   lab: LabSpec,
   lane: LaneSpec,
 ): Pick<LaneView, 'durability' | 'alone'> {
   if (lab.workload.adds === null) return { durability: null, alone: 0 };
-  const protocol = protocolOfLane(lane);
+  const protocol = getLaneProtocol(lane);
   // The last replica that has each element.
-  const holder = new Map<string, number>();
-  running(world, lab, lane).forEach((state, i) => {
-    for (const element of protocol.elements(state, 'set')) holder.set(element, i);
+  const lastHolder = new Map<string, number>();
+  getRunningStates(world, lab, lane).forEach((state, i) => {
+    for (const element of protocol.elements(state, 'set')) lastHolder.set(element, i);
   });
   let acknowledged = 0;
   let lost = 0;
   let alone = 0;
-  for (const { done } of clientsOf(world, lab, lane, 's')) {
+  for (const { done } of getLaneClients(world, lab, lane, 's')) {
     for (const { outcome, operation } of done) {
       if (outcome !== 'ok' || operation.op !== 'add') continue;
       acknowledged += 1;
-      if (!holder.has(operation.value)) lost += 1;
-      if (holder.get(operation.value) === 0) alone += 1;
+      if (!lastHolder.has(operation.value)) lost += 1;
+      if (lastHolder.get(operation.value) === 0) alone += 1;
     }
   }
   return { durability: { acknowledged, lost }, alone };
 }
 
-/** Clients' rows show this much. */
-const SPAN = 500_000;
+/** Time shown in the client rows. */
+const RECENT_SPAN_MICROS = 500_000;
 
 /**
- * The stretch of time that clients' rows show: the last half second, in all lanes the same. When nobody has done
- * anything for half of that, it stays where it was: rows without an operation would show nothing.
+ * Returns the time range of the client rows: the last half second, the same in all lanes. After a
+ * quarter second without activity it stops advancing, so that the rows do not become empty.
  */
-export function recentSpan(world: ClusterWorld, lab: LabSpec, at: Micros) {
-  const clients = lab.lanes.flatMap((lane) => clientsOf(world, lab, lane, 'c'));
+export function getRecentSpan(world: ClusterWorld, lab: LabSpec, at: Micros) {
+  const clients = lab.lanes.flatMap((lane) => getLaneClients(world, lab, lane, 'c'));
   const last = clients.map(({ open, done }) =>
     open === null ? (done.at(done.length - 1)?.ret ?? at) : at,
   );
-  const to = Math.min(at, Math.max(0, ...last) + SPAN / 2);
-  return { from: Math.max(0, to - SPAN), to };
+  const to = Math.min(at, Math.max(0, ...last) + RECENT_SPAN_MICROS / 2);
+  return { from: Math.max(0, to - RECENT_SPAN_MICROS), to };
 }
 
-/** What a client did from `from` on, and what it is doing. */
-export function viewClient(
+/** Returns a client's operations since `from`, including the open one. */
+export function viewLabClient(
   client: LabClientState,
   side: string,
   from: Micros,
-  marks: Marks,
+  marks: AnomalyMarks,
 ): LabClientView {
   const { spec, done, open } = client;
   const operations: LabOperationView[] = [];
   for (let i = done.length - 1; i >= 0; i -= 1) {
-    const one = done.at(i);
-    if (one === undefined || one.ret < from) break;
-    operations.unshift(viewRecord(spec.name, one, marks));
+    const record = done.at(i);
+    if (record === undefined || record.ret < from) break;
+    operations.unshift(viewRecord(spec.name, record, marks));
   }
   if (open !== null) operations.push(viewOpen(spec.name, open));
   return { name: spec.name, side, operations };
 }
 
-function viewRecord(client: string, one: LabRecord, marks: Marks): LabOperationView {
-  const id = `${client}#${one.number}`;
-  const { f, value } = asked(one);
+function viewRecord(client: string, record: LabRecord, marks: AnomalyMarks): LabOperationView {
+  const id = `${client}#${record.number}`;
+  const { f, value } = getRequestFields(record);
   return {
     id,
     client,
     f,
-    value: f === 'read' ? one.value : value,
-    call: one.call,
-    ret: one.outcome === 'info' ? null : one.ret,
-    outcome: one.outcome,
-    mark: markOf(marks, client, one.id),
-    event: one.ended,
+    value: f === 'read' ? record.value : value,
+    call: record.call,
+    ret: record.outcome === 'info' ? null : record.ret,
+    outcome: record.outcome,
+    mark: findAnomalyMark(marks, client, record.id),
+    event: record.ended,
   };
 }
 
-function viewOpen(client: string, one: OpenOperation): LabOperationView {
-  const { f, value } = asked(one);
+function viewOpen(client: string, pending: OpenOperation): LabOperationView {
+  const { f, value } = getRequestFields(pending);
   return {
-    id: `${client}#${one.number}`,
+    id: `${client}#${pending.number}`,
     client,
     f,
     value: f === 'read' ? null : value,
-    call: one.call,
+    call: pending.call,
     ret: null,
     outcome: 'open',
     mark: null,
-    event: one.called,
+    event: pending.called,
   };
 }
 
-function asked({ operation }: OpenOperation) {
+function getRequestFields({ operation }: OpenOperation) {
   if (operation.op === 'get') return { f: 'read', value: null } as const;
   return { f: operation.op === 'put' ? 'write' : 'add', value: operation.value } as const;
 }

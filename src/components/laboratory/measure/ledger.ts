@@ -1,45 +1,47 @@
+/** Column-wise access to the lab clients' records, and the anomaly marks of their reads. */
+
 import { AppendList } from '../../../kernel/appendList';
 import type { Micros } from '../../../kernel/types';
 import type { ClusterWorld } from '../../contract';
 import { DEADLINE_EXCEEDED } from '../../etcd/sim/errors';
 import { countWhile } from '../checker/coding';
-import type { LabelledRead } from '../checker/liveLabels';
-import { peer, shortName } from '../sim/replication';
-import { dueAt, dueUntil, nodeDue } from '../sim/workload';
+import type { LabeledRead } from '../checker/liveLabels';
+import { getShortName, toLaneEntityId } from '../sim/replication';
+import { countScheduledUntil, getScheduledTime, getTargetNode } from '../sim/workload';
 import type { LabClientState, LabRecord } from '../sim/workloadTypes';
 import type { LabSpec, LaneSpec } from '../types';
 
-/** What became of a request. */
-export const OK = 0;
-export const TIMED_OUT = 1;
-const REFUSED = 2;
+/** Result codes of a request. */
+export const RESULT_OK = 0;
+export const RESULT_TIMED_OUT = 1;
+const RESULT_REFUSED = 2;
 
 /**
- * A client's records as columns of plain numbers. Every frame walks over hundreds or thousands of records, which
- * lie all over the memory; and a record never changes, so it is written down once, for all versions of the list.
- * Columns may be longer than the version that one looks at.
+ * A client's records as columns of numbers. Every frame scans hundreds or thousands of records,
+ * which are scattered in memory. Records never change, so each is copied once for all versions of
+ * the list, and the columns may be longer than the version in use.
  */
-export interface Ledger {
+export interface RecordColumns {
   readonly numbers: number[];
   readonly calls: number[];
   readonly rets: number[];
-  /** OK, TIMED_OUT or REFUSED. */
+  /** Result code of each record. */
   readonly ends: number[];
-  /** 1 = a read. */
+  /** 1 for a read, otherwise 0. */
   readonly reads: number[];
-  /** Up to and including this one: what was ok, and the reads among it. */
+  /** Inclusive prefix sums of successful requests, and of successful reads. */
   readonly oks: number[];
   readonly okReads: number[];
-  /** Positions of what ended with an error. */
+  /** Indexes of the records that ended with an error. */
   readonly errors: number[];
 }
 
-const ledgers = new WeakMap<object, Ledger>();
+const columnCache = new WeakMap<object, RecordColumns>();
 
-export function ledgerOf(done: LabClientState['done']): Ledger {
-  let ledger = ledgers.get(done.storage);
-  if (ledger === undefined) {
-    ledger = {
+export function getRecordColumns(done: LabClientState['done']): RecordColumns {
+  let columns = columnCache.get(done.storage);
+  if (columns === undefined) {
+    columns = {
       numbers: [],
       calls: [],
       rets: [],
@@ -49,37 +51,39 @@ export function ledgerOf(done: LabClientState['done']): Ledger {
       okReads: [],
       errors: [],
     };
-    ledgers.set(done.storage, ledger);
+    columnCache.set(done.storage, columns);
   }
-  for (let i = ledger.numbers.length; i < done.length; i += 1) {
-    const one = done.at(i);
-    if (one !== undefined) write(ledger, one, i);
+  for (let i = columns.numbers.length; i < done.length; i += 1) {
+    const record = done.at(i);
+    if (record !== undefined) appendRecord(columns, record, i);
   }
-  return ledger;
+  return columns;
 }
 
-function write(ledger: Ledger, one: LabRecord, position: number): void {
-  const { number, f, call, ret, outcome, error } = one;
+function appendRecord(columns: RecordColumns, record: LabRecord, position: number): void {
+  const { number, f, call, ret, outcome, error } = record;
   const isOk = outcome === 'ok';
   const isRead = f === 'read';
-  ledger.numbers.push(number);
-  ledger.calls.push(call);
-  ledger.rets.push(ret);
-  ledger.ends.push(isOk ? OK : error === DEADLINE_EXCEEDED ? TIMED_OUT : REFUSED);
-  ledger.reads.push(isRead ? 1 : 0);
-  ledger.oks.push(sumUntil(ledger.oks, position) + (isOk ? 1 : 0));
-  ledger.okReads.push(sumUntil(ledger.okReads, position) + (isOk && isRead ? 1 : 0));
-  if (error !== '') ledger.errors.push(position);
+  columns.numbers.push(number);
+  columns.calls.push(call);
+  columns.rets.push(ret);
+  columns.ends.push(
+    isOk ? RESULT_OK : error === DEADLINE_EXCEEDED ? RESULT_TIMED_OUT : RESULT_REFUSED,
+  );
+  columns.reads.push(isRead ? 1 : 0);
+  columns.oks.push(getPrefixSum(columns.oks, position) + (isOk ? 1 : 0));
+  columns.okReads.push(getPrefixSum(columns.okReads, position) + (isOk && isRead ? 1 : 0));
+  if (error !== '') columns.errors.push(position);
 }
 
-/** A running sum over the first records. */
-export function sumUntil(sums: readonly number[], count: number): number {
+/** Returns the sum over the first `count` records. */
+export function getPrefixSum(sums: readonly number[], count: number): number {
   return count === 0 ? 0 : (sums[count - 1] ?? 0);
 }
 
 /**
- * How many of the first `length` values of an ascending column are below the bound. It looks from the end, in steps
- * that double: most questions are about the present.
+ * Counts the values below the bound among the first `length` of an ascending column. It gallops
+ * from the end, because most queries are about the present.
  */
 export function countBelow(column: readonly number[], length: number, bound: number): number {
   let high = length;
@@ -97,69 +101,78 @@ export function countBelow(column: readonly number[], length: number, bound: num
   return low;
 }
 
-/** The clients of a lane of one kind, in the order of their nodes; of registers, the one that roams comes last. */
-export function clientsOf(
+/**
+ * Returns a lane's register (`c`) or set (`s`) clients in node order. The roaming register client
+ * comes last.
+ */
+export function getLaneClients(
   world: ClusterWorld,
   { nodes }: LabSpec,
   lane: LaneSpec,
-  letter: 'c' | 's',
+  prefix: 'c' | 's',
 ): LabClientState[] {
-  const names = nodes.map((node) => `${letter}${node.slice(1)}`);
-  return [...names, ...(letter === 'c' ? ['r1'] : [])].flatMap((name) => {
-    const slot = world.entities.get(peer(lane.name, name));
-    // Founded as a client of the laboratory.
+  const names = nodes.map((node) => `${prefix}${node.slice(1)}`);
+  return [...names, ...(prefix === 'c' ? ['r1'] : [])].flatMap((name) => {
+    const slot = world.entities.get(toLaneEntityId(lane.name, name));
+    // The cast is safe: these names belong to lab clients.
     return slot === undefined ? [] : [slot.state as LabClientState];
   });
 }
 
-/** Short name of the node that a client stands beside, as its last request said. */
-export function nodeOf({ spec, due }: LabClientState): string {
-  return shortName(nodeDue(spec, Math.max(0, due - 1)));
+/** Returns the short name of the node that a client's latest request went to. */
+export function getClientNode({ spec, due }: LabClientState): string {
+  return getShortName(getTargetNode(spec, Math.max(0, due - 1)));
 }
 
-export function isFixed({ spec }: LabClientState): boolean {
+export function isFixedClient({ spec }: LabClientState): boolean {
   return spec.roam === undefined;
 }
 
-/** A stretch of due times in which a client talks to one node; both ends are in it. */
-export interface Visit {
+/** An inclusive range of scheduled times during which a client uses one node. */
+export interface NodeVisit {
   readonly client: LabClientState;
-  /** Short name. */
+  /** Short name of the node. */
   readonly node: string;
   readonly from: Micros;
   readonly to: Micros;
 }
 
-/** Where a client's requests that are due in [from, to] go. */
-export function visitsOf(client: LabClientState, from: Micros, to: Micros): Visit[] {
+/** Returns the nodes that receive a client's requests scheduled in [from, to]. */
+export function getNodeVisits(client: LabClientState, from: Micros, to: Micros): NodeVisit[] {
   const { spec } = client;
-  if (spec.roam === undefined) return [{ client, node: nodeOf(client), from, to }];
-  const visits: Visit[] = [];
+  if (spec.roam === undefined) return [{ client, node: getClientNode(client), from, to }];
+  const visits: NodeVisit[] = [];
   let begin = from;
   while (begin <= to) {
-    const n = dueUntil({ ...spec, stop: null }, begin - 1);
-    const node = nodeDue(spec, n);
-    // The first request that is due after the client has moved on.
+    const n = countScheduledUntil({ ...spec, stop: null }, begin - 1);
+    const node = getTargetNode(spec, n);
+    // Finds the first request scheduled after the client has moved on.
     let next = n + 1;
-    while (dueAt(spec, next) <= to && nodeDue(spec, next) === node) next += 1;
-    const end = Math.min(to, dueAt(spec, next) - 1);
-    visits.push({ client, node: shortName(node), from: begin, to: end });
+    while (getScheduledTime(spec, next) <= to && getTargetNode(spec, next) === node) next += 1;
+    const end = Math.min(to, getScheduledTime(spec, next) - 1);
+    visits.push({ client, node: getShortName(node), from: begin, to: end });
     begin = end + 1;
   }
   return visits;
 }
 
-type Mark = 'stale' | 'inversion' | 'phantom';
+type AnomalyMark = 'stale' | 'inversion' | 'phantom';
 
-/** Marked reads of each client, ascending by id: a client's reads end in the order of their calls. */
-export type Marks = ReadonlyMap<string, AppendList<{ readonly id: number; readonly mark: Mark }>>;
+/** Each client's anomalous reads, sorted by ID. A client's reads end in call order. */
+export type AnomalyMarks = ReadonlyMap<
+  string,
+  AppendList<{ readonly id: number; readonly mark: AnomalyMark }>
+>;
 
-/** `found` ascending by id for each client, and after all that is there. */
-export function marksWith(marks: Marks, found: readonly LabelledRead[]): Marks {
-  if (found.length === 0) return marks;
+/** Each client's `labeledReads` must be sorted by ID and come after its existing marks. */
+export function addAnomalyMarks(
+  marks: AnomalyMarks,
+  labeledReads: readonly LabeledRead[],
+): AnomalyMarks {
+  if (labeledReads.length === 0) return marks;
   const next = new Map(marks);
-  for (const { read, phantom, stale } of found) {
-    // What is stale may be an inversion, too: the plainer word wins.
+  for (const { read, phantom, stale } of labeledReads) {
+    // A stale read may also be an inversion; the simpler label wins.
     const mark = phantom ? 'phantom' : stale === null ? 'inversion' : 'stale';
     const list = next.get(read.client) ?? AppendList.of();
     next.set(read.client, list.append({ id: read.id, mark }));
@@ -167,20 +180,24 @@ export function marksWith(marks: Marks, found: readonly LabelledRead[]): Marks {
   return next;
 }
 
-export function markOf(marks: Marks, client: string, id: number): Mark | null {
+export function findAnomalyMark(
+  marks: AnomalyMarks,
+  client: string,
+  id: number,
+): AnomalyMark | null {
   const list = marks.get(client);
   if (list === undefined) return null;
-  const found = list.at(countWhile(list, (one) => one.id < id));
+  const found = list.at(countWhile(list, (entry) => entry.id < id));
   return found?.id === id ? found.mark : null;
 }
 
-/** How many reads of a client with from ≤ id < to are marked, or have this one mark. */
-export function countMarks(
-  marks: Marks,
+/** Counts a client's marked reads with from ≤ id < to, optionally only those of one kind. */
+export function countAnomalyMarks(
+  marks: AnomalyMarks,
   client: string,
   from: number,
   to: number,
-  kind: Mark | null = null,
+  kind: AnomalyMark | null = null,
 ): number {
   const list = marks.get(client);
   if (list === undefined) return 0;

@@ -1,31 +1,36 @@
+/** Builds the numeric report of each lane of a lab run. */
+
 import type { Micros } from '../../../kernel/types';
-import type { ClusterWorld, Cut } from '../../contract';
+import type { ClusterWorld, PartitionInterval } from '../../contract';
 import type { LabRow, LaneView } from '../laneView';
 import type { LabClientState } from '../sim/workloadTypes';
 import type { LabSpec, LaneSpec } from '../types';
-import { judge } from './judged';
-import { bySide, viewLane } from './lane';
-import { tableOf } from './laneOutcome';
-import { clientsOf, nodeOf } from './ledger';
+import { checkLane } from './judged';
+import { groupRangesBySide, viewLane } from './lane';
+import { buildLaneTable } from './laneOutcome';
+import { getClientNode, getLaneClients } from './ledger';
 
-/** A stretch of the run in which nothing was done to the sides; times in milliseconds, ends included. */
+/** A period in which the partition did not change. Times are inclusive, in milliseconds. */
 interface ReportWindow {
   readonly kind: 'healthy' | 'cut' | 'healed';
   readonly from: number;
   readonly to: number;
-  /** Machines by the letter of their side; `all` = nothing is cut. */
+  /** Hosts by the letter of their side; `all` if there is no partition. */
   readonly sides: Readonly<Record<string, readonly string[]>>;
 }
 
 type ByKind<T> = Readonly<Record<'write' | 'read', T>>;
-/** For each window, by side. */
+/** One record per window, by side. */
 type ByWindow<T> = readonly Readonly<Record<string, T>>[];
 
-/** A lane's run in numbers (cap-pacelc §3). Latencies and ages in milliseconds; null = there is nothing to measure. */
+/**
+ * A lane's run in numbers. Latencies and ages are in milliseconds; null means that there is nothing
+ * to measure.
+ */
 export interface LaneReport {
   readonly sides: ReportWindow['sides'];
   readonly windows: readonly ReportWindow[];
-  /** ok ÷ offered. Errors and time-outs both count against it, and stand apart. */
+  /** ok ÷ offered. Errors and timeouts both reduce it and are listed separately. */
   readonly availability: ByWindow<
     ByKind<
       Pick<LabRow, 'offered' | 'sent' | 'ok' | 'refused' | 'timedOut'> & { share: number | null }
@@ -42,19 +47,28 @@ export interface LaneReport {
     | 'monotonicReads'
     | 'reads'
   > & {
-    /** Not linearizable, although no single read is to blame. */
+    /** True if the history is not linearizable although no single read is anomalous. */
     readonly noSingleCulprit: boolean;
   };
   readonly staleness: {
     readonly max: number | null;
     readonly p99: number | null;
     readonly versionsBehindMax: number | null;
-    /** How many reads were stale for up to so many milliseconds, and longer than the bound before; null = no bound. */
+    /**
+     * Number of reads stale for more than the previous bound and at most `upTo` milliseconds; null
+     * is unbounded.
+     */
     readonly histogram: readonly { readonly upTo: number | null; readonly reads: number }[];
   };
-  /** Elements of the set workload that were acknowledged and are in no running replica; null = no such workload. */
+  /**
+   * Acknowledged elements of the set workload, and those in no running replica; null without that
+   * workload.
+   */
   readonly durability: LaneView['durability'];
-  /** For each cut, by side: from its start to the first write that was called after it and succeeded; null = none was. */
+  /**
+   * For each partition, by side: the time from its start until a write called after that succeeded;
+   * null if none did.
+   */
   readonly recovery: readonly {
     readonly from: number;
     readonly firstWrite: Readonly<Record<string, number | null>>;
@@ -62,24 +76,27 @@ export interface LaneReport {
   readonly letters: LaneView['letters'];
 }
 
-const BOUNDS = [1, 10, 100, 1_000, 10_000] as const;
+const HISTOGRAM_BOUNDS_MS = [1, 10, 100, 1_000, 10_000] as const;
 
 function reportLane(
   world: ClusterWorld,
   lab: LabSpec,
   lane: LaneSpec,
   at: number,
-  cuts: readonly Cut[],
+  cuts: readonly PartitionInterval[],
 ): LaneReport {
-  const clients = clientsOf(world, lab, lane, 'c');
-  const judged = judge(clients, at);
+  const clients = getLaneClients(world, lab, lane, 'c');
+  const check = checkLane(clients, at);
   const { verdict, durability, letters } = viewLane(world, lab, lane, at, cuts);
   const { linearizable, stale, inversion, phantom, readYourWrites, monotonicReads, reads } =
     verdict;
-  const windows = windowsOf(lab.nodes, cuts, at);
+  const windows = splitIntoWindows(lab.nodes, cuts, at);
   const tables = windows.map(({ from, to, cut }) =>
-    rowsBySide(
-      tableOf(bySide(clients, cut?.sides ?? [], from, to), judged.labels?.marks ?? new Map()).rows,
+    groupRowsBySide(
+      buildLaneTable(
+        groupRangesBySide(clients, cut?.sides ?? [], from, to),
+        check.labels?.marks ?? new Map(),
+      ).rows,
     ),
   );
   return {
@@ -90,7 +107,7 @@ function reportLane(
       to: to / 1_000,
     })),
     availability: tables.map((table) =>
-      mapped(table, ({ offered, sent, ok, refused, timedOut }) => ({
+      mapRows(table, ({ offered, sent, ok, refused, timedOut }) => ({
         offered,
         sent,
         ok,
@@ -100,7 +117,7 @@ function reportLane(
       })),
     ),
     latency: tables.map((table) =>
-      mapped(table, ({ p50, p99 }) => ({ p50: millis(p50), p99: millis(p99) })),
+      mapRows(table, ({ p50, p99 }) => ({ p50: toMillis(p50), p99: toMillis(p99) })),
     ),
     violations: {
       linearizable,
@@ -113,69 +130,80 @@ function reportLane(
       noSingleCulprit: linearizable === false && stale + inversion + phantom === 0,
     },
     staleness: {
-      max: millis(verdict.staleForMax),
-      p99: millis(verdict.staleForP99),
+      max: toMillis(verdict.staleForMax),
+      p99: toMillis(verdict.staleForP99),
       versionsBehindMax: verdict.versionsBehindMax,
-      histogram: histogramOf([...(judged.labels?.ages ?? [])]),
+      histogram: buildHistogram([...(check.labels?.ages ?? [])]),
     },
     durability,
     recovery: windows.flatMap(({ cut, from, to }) =>
-      cut === null ? [] : [{ from: from / 1_000, firstWrite: firstWrites(clients, cut, from, to) }],
+      cut === null
+        ? []
+        : [{ from: from / 1_000, firstWrite: getRecoveryTimes(clients, cut, from, to) }],
     ),
     letters,
   };
 }
 
-interface Stretch extends ReportWindow {
-  readonly cut: Cut | null;
+interface PartitionWindow extends ReportWindow {
+  readonly cut: PartitionInterval | null;
 }
 
-/** From change to change; in microseconds. */
-function windowsOf(nodes: readonly string[], cuts: readonly Cut[], at: number): Stretch[] {
-  const past = cuts.filter(({ from }) => from <= at);
-  const windows: Stretch[] = [];
-  const quiet = (from: number, to: number) => {
+/** Splits the run at each network change. Times are in microseconds. */
+function splitIntoWindows(
+  nodes: readonly string[],
+  cuts: readonly PartitionInterval[],
+  at: number,
+): PartitionWindow[] {
+  const pastPartitions = cuts.filter(({ from }) => from <= at);
+  const windows: PartitionWindow[] = [];
+  const addConnectedWindow = (from: number, to: number) => {
     const kind = windows.length === 0 ? 'healthy' : 'healed';
     if (from <= to) windows.push({ kind, from, to, sides: { all: nodes }, cut: null });
   };
-  let healed = 0;
-  for (const cut of past) {
-    quiet(healed, cut.from - 1);
+  let healedAt = 0;
+  for (const cut of pastPartitions) {
+    addConnectedWindow(healedAt, cut.from - 1);
     const to = Math.min(at, (cut.to ?? at + 1) - 1);
-    healed = to + 1;
+    healedAt = to + 1;
     const sides = Object.fromEntries(cut.sides.map(({ letter, members }) => [letter, members]));
     windows.push({ kind: 'cut', from: cut.from, to, sides, cut });
   }
-  quiet(healed, at);
+  addConnectedWindow(healedAt, at);
   return windows;
 }
 
-type Table = Readonly<Record<string, ByKind<LabRow>>>;
+type RowsBySide = Readonly<Record<string, ByKind<LabRow>>>;
 
-function rowsBySide(rows: readonly LabRow[]): Table {
+function groupRowsBySide(rows: readonly LabRow[]): RowsBySide {
   const table: Record<string, Record<string, LabRow>> = {};
   for (const row of rows) {
     const side = row.side === '' ? 'all' : row.side;
     table[side] = { ...table[side], [row.f]: row };
   }
-  // `tableOf` gives both kinds for each side.
-  return table as Table;
+  // `buildLaneTable` returns both kinds for each side.
+  return table as RowsBySide;
 }
 
-function mapped<T>(table: Table, of: (row: LabRow) => T): Record<string, ByKind<T>> {
+function mapRows<T>(table: RowsBySide, transform: (row: LabRow) => T): Record<string, ByKind<T>> {
   return Object.fromEntries(
     Object.entries(table).map(([side, { write, read }]) => [
       side,
-      { write: of(write), read: of(read) },
+      { write: transform(write), read: transform(read) },
     ]),
   );
 }
 
-function firstWrites(clients: readonly LabClientState[], { sides }: Cut, from: number, to: number) {
+function getRecoveryTimes(
+  clients: readonly LabClientState[],
+  { sides }: PartitionInterval,
+  from: number,
+  to: number,
+) {
   return Object.fromEntries(
     sides.map(({ letter, members }) => {
       const ends = clients
-        .filter((client) => members.includes(nodeOf(client)))
+        .filter((client) => members.includes(getClientNode(client)))
         .flatMap(({ done }) => {
           for (const { f, outcome, call, ret } of done)
             if (f === 'write' && outcome === 'ok' && call >= from && ret <= to) return [ret];
@@ -186,8 +214,8 @@ function firstWrites(clients: readonly LabClientState[], { sides }: Cut, from: n
   );
 }
 
-function histogramOf(ages: readonly number[]): LaneReport['staleness']['histogram'] {
-  const bounds = [...BOUNDS, null];
+function buildHistogram(ages: readonly number[]): LaneReport['staleness']['histogram'] {
+  const bounds = [...HISTOGRAM_BOUNDS_MS, null];
   return bounds.map((upTo, i) => {
     const above = (bounds[i - 1] ?? -1) * 1_000;
     const reads = ages.filter((age) => age > above && (upTo === null || age <= upTo * 1_000));
@@ -195,16 +223,18 @@ function histogramOf(ages: readonly number[]): LaneReport['staleness']['histogra
   });
 }
 
-function millis(micros: number | null): number | null {
+function toMillis(micros: number | null): number | null {
   return micros === null ? null : micros / 1_000;
 }
 
-/** All lanes' runs until an instant in numbers, by name. Apart from `sim/laboratory.ts`: no page asks for it. */
+/**
+ * Reports all lanes up to an instant, by name. It is a separate module because no page needs it.
+ */
 export function reportLanes(
   world: ClusterWorld,
   lab: LabSpec,
   at: Micros,
-  cuts: readonly Cut[],
+  cuts: readonly PartitionInterval[],
 ): Readonly<Record<string, LaneReport>> {
   return Object.fromEntries(
     lab.lanes.map((lane) => [lane.name, reportLane(world, lab, lane, at, cuts)]),

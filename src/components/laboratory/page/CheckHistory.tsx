@@ -1,29 +1,43 @@
+/** Form that checks an uploaded history file for linearizability. */
+
 import './check.css';
 import { type DragEvent, useEffect, useId, useRef, useState } from 'react';
-import type { JudgedHistory } from '../checker/judge';
-import type { CheckAsk, CheckNews } from '../checker/live';
-import type { Problem } from '../checker/parseHistory';
-import type { ClusterEvidence, KeyVerdict, Operation, Value } from '../checker/types';
-import { printCount } from './sentences';
+import type { CheckedHistory } from '../checker/judge';
+import type { CheckProgress, CheckRequest } from '../checker/live';
+import type { HistoryProblem } from '../checker/parseHistory';
+import type {
+  ClusterEvidence,
+  HistoryOperation,
+  KeyVerdict,
+  RegisterValue,
+} from '../checker/types';
+import { formatCount } from './sentences';
 import type { Lang } from './texts';
 
-/** Judges the histories of a file and tells on the way; returns what stops it at once. */
-export type CheckFile = (ask: CheckAsk, hear: (news: CheckNews) => void) => () => void;
+/**
+ * Checks the histories in a file and reports progress. Returns a function that cancels the check.
+ */
+export type CheckFile = (
+  request: CheckRequest,
+  onProgress: (progress: CheckProgress) => void,
+) => () => void;
 
-/** Configurations that the search may look at for each key; the middle one takes a second at the worst. */
-const BUDGETS = [50_000, 500_000, 5_000_000] as const;
-/** So many are shown with everything that was found; of more, only the verdicts at first. */
-const OPEN = 3;
+/**
+ * Configurations that the search may visit per key. The middle option takes at most about a second.
+ */
+const SEARCH_BUDGETS = [50_000, 500_000, 5_000_000] as const;
+/** With more histories than this, their details start collapsed. */
+const MAX_EXPANDED_HISTORIES = 3;
 
-/** A recorded history, judged by the checker that judges the stores. */
+/** Checks a recorded history with the same checker that the lab uses. */
 export default function CheckHistory({ check, lang }: { check: CheckFile; lang: Lang }) {
   const texts = checkTexts[lang];
   const id = useId();
   const { checking, start, stop } = useCheck(check);
-  const [budget, setBudget] = useState<number>(BUDGETS[1]);
+  const [budget, setBudget] = useState<number>(SEARCH_BUDGETS[1]);
   const [file, setFile] = useState<File | null>(null);
-  const [isOver, setOver] = useState(false);
-  const take = (files: FileList | null) => {
+  const [isDragOver, setDragOver] = useState(false);
+  const checkFirstFile = (files: FileList | null) => {
     const first = files?.[0];
     if (first === undefined) return;
     setFile(first);
@@ -31,21 +45,21 @@ export default function CheckHistory({ check, lang }: { check: CheckFile; lang: 
   };
   const onDrop = (event: DragEvent) => {
     event.preventDefault();
-    setOver(false);
-    take(event.dataTransfer.files);
+    setDragOver(false);
+    checkFirstFile(event.dataTransfer.files);
   };
   return (
     <section
-      className={`check${isOver ? ' over' : ''}`}
+      className={`check${isDragOver ? ' over' : ''}`}
       aria-label={texts.choose}
       onDragOver={(event) => {
         event.preventDefault();
-        setOver(true);
+        setDragOver(true);
       }}
-      onDragLeave={() => setOver(false)}
+      onDragLeave={() => setDragOver(false)}
       onDrop={onDrop}
     >
-      <p className="look">{texts.look}</p>
+      <p className="look">{texts.intro}</p>
       <div className="check-tools">
         <label className="btn" htmlFor={`${id}-file`}>
           {texts.choose}
@@ -56,8 +70,8 @@ export default function CheckHistory({ check, lang }: { check: CheckFile; lang: 
           type="file"
           accept=".json,application/json"
           onChange={(event) => {
-            take(event.target.files);
-            // The same file may be chosen again after it was changed.
+            checkFirstFile(event.target.files);
+            // Lets the same file be chosen again after it has changed.
             event.target.value = '';
           }}
         />
@@ -68,9 +82,9 @@ export default function CheckHistory({ check, lang }: { check: CheckFile; lang: 
           value={budget}
           onChange={(event) => setBudget(Number(event.target.value))}
         >
-          {BUDGETS.map((one) => (
-            <option key={one} value={one}>
-              {texts.configurations(printCount(one))}
+          {SEARCH_BUDGETS.map((option) => (
+            <option key={option} value={option}>
+              {texts.configurations(formatCount(option))}
             </option>
           ))}
         </select>
@@ -86,17 +100,17 @@ export default function CheckHistory({ check, lang }: { check: CheckFile; lang: 
           )
         )}
       </div>
-      {checking !== null && <Result checking={checking} texts={texts} />}
+      {checking !== null && <CheckResult checking={checking} texts={texts} />}
     </section>
   );
 }
 
-function Result({ checking, texts }: { checking: Checking; texts: CheckTexts }) {
+function CheckResult({ checking, texts }: { checking: CheckState; texts: CheckTexts }) {
   const { judged, problems, state } = checking;
   return (
     <>
       <p className="check-state" role="status" data-state={state}>
-        {stateWords(checking, texts)}
+        {getStatusText(checking, texts)}
       </p>
       {problems.length > 0 && (
         <ul className="check-problems">
@@ -108,10 +122,10 @@ function Result({ checking, texts }: { checking: Checking; texts: CheckTexts }) 
         </ul>
       )}
       {judged.map((history) => (
-        <Judgement
+        <HistoryResult
           key={history.position}
           history={history}
-          isOpen={(checking.count ?? 0) <= OPEN}
+          isOpen={(checking.count ?? 0) <= MAX_EXPANDED_HISTORIES}
           texts={texts}
         />
       ))}
@@ -119,8 +133,8 @@ function Result({ checking, texts }: { checking: Checking; texts: CheckTexts }) 
   );
 }
 
-function stateWords(
-  { name, state, count, judged, problems, message }: Checking,
+function getStatusText(
+  { name, state, count, judged, problems, message }: CheckState,
   texts: CheckTexts,
 ) {
   switch (state) {
@@ -139,24 +153,37 @@ function stateWords(
   }
 }
 
-const LABELS = ['stale', 'inversion', 'phantom', 'readYourWrites', 'monotonicReads'] as const;
-/** Of a legal order so many operations are listed. */
-const LISTED = 500;
+const ANOMALY_KINDS = [
+  'stale',
+  'inversion',
+  'phantom',
+  'readYourWrites',
+  'monotonicReads',
+] as const;
+/** Number of operations listed from a legal order. */
+const MAX_LISTED_OPS = 500;
 
-/** What the checker says of one history: the verdict, the labels of its reads, and why, key by key. */
-function Judgement({
+/**
+ * Shows the result for one history: the verdict, its anomalous reads, and the explanation for each
+ * key.
+ */
+function HistoryResult({
   history,
   isOpen,
   texts,
 }: {
-  readonly history: JudgedHistory;
+  readonly history: CheckedHistory;
   readonly isOpen: boolean;
   readonly texts: CheckTexts;
 }) {
   const { id, operations, clients, verdict } = history;
   const { linearizable, keys } = verdict;
   const tone = linearizable === 'unknown' ? 'unknown' : linearizable ? 'yes' : 'no';
-  const counts = texts.counts(printCount(operations), printCount(clients), printCount(keys.length));
+  const counts = texts.counts(
+    formatCount(operations),
+    formatCount(clients),
+    formatCount(keys.length),
+  );
   return (
     <details className="check-history" open={isOpen} data-verdict={tone}>
       <summary>
@@ -165,34 +192,34 @@ function Judgement({
         </b>{' '}
         <code>{id}</code> <span>{counts}</span>
       </summary>
-      <Labels history={history} texts={texts} />
+      <AnomalySummary history={history} texts={texts} />
       <ul>
         {keys.map((key) => (
-          <Key key={key.key} verdict={key} history={history} texts={texts} />
+          <KeyResult key={key.key} verdict={key} history={history} texts={texts} />
         ))}
       </ul>
     </details>
   );
 }
 
-function Labels({ history, texts }: { history: JudgedHistory; texts: CheckTexts }) {
+function AnomalySummary({ history, texts }: { history: CheckedHistory; texts: CheckTexts }) {
   const { anomalies, staleness, culprits } = history.verdict;
   if (anomalies === null) return <p>{texts.noLabels}</p>;
-  const found = LABELS.filter((label) => anomalies[label].length > 0);
-  if (found.length === 0) return <p>{texts.clean}</p>;
-  const late = staleness ?? [];
+  const presentKinds = ANOMALY_KINDS.filter((label) => anomalies[label].length > 0);
+  if (presentKinds.length === 0) return <p>{texts.clean}</p>;
+  const staleReads = staleness ?? [];
   return (
     <>
       <p>
-        {found
-          .map((label) => `${printCount(anomalies[label].length)} ${texts.labels[label]}`)
+        {presentKinds
+          .map((label) => `${formatCount(anomalies[label].length)} ${texts.labels[label]}`)
           .join(' · ')}
       </p>
-      {late.length > 0 && (
+      {staleReads.length > 0 && (
         <p>
           {texts.staleness(
-            String(Math.max(...late.map(({ versionsBehind }) => versionsBehind))),
-            String(Math.max(...late.map(({ staleForMs }) => staleForMs))),
+            String(Math.max(...staleReads.map(({ versionsBehind }) => versionsBehind))),
+            String(Math.max(...staleReads.map(({ staleForMs }) => staleForMs))),
           )}
         </p>
       )}
@@ -200,8 +227,8 @@ function Labels({ history, texts }: { history: JudgedHistory; texts: CheckTexts 
         {(culprits ?? []).map(({ read, missed, seenBy }) => (
           <li key={read}>
             {texts.culprit(
-              operationWords(read, history.mentioned, texts),
-              operationWords(missed ?? seenBy, history.mentioned, texts),
+              describeOperation(read, history.mentioned, texts),
+              describeOperation(missed ?? seenBy, history.mentioned, texts),
             )}
           </li>
         ))}
@@ -210,25 +237,25 @@ function Labels({ history, texts }: { history: JudgedHistory; texts: CheckTexts 
   );
 }
 
-function Key({
+function KeyResult({
   verdict,
   history,
   texts,
 }: {
   verdict: KeyVerdict;
-  history: JudgedHistory;
+  history: CheckedHistory;
   texts: CheckTexts;
 }) {
   const { key, engine, configurations, certificate, linearizable } = verdict;
-  const how = engine === 'zones' ? texts.zones : texts.search(printCount(configurations));
-  const { says, points } = becauseOf(verdict, history, texts);
+  const methodText = engine === 'zones' ? texts.zones : texts.search(formatCount(configurations));
+  const { summary, points } = explainCertificate(verdict, history, texts);
   const order = 'order' in certificate ? certificate.order : [];
   return (
     <li>
       <p>
-        <b>{texts.key(key)}</b> {linearizable === true && '✓ '}({how})
+        <b>{texts.key(key)}</b> {linearizable === true && '✓ '}({methodText})
       </p>
-      {says !== '' && <p>{says}</p>}
+      {summary !== '' && <p>{summary}</p>}
       {points.length > 0 && (
         <ul>
           {points.map((point) => (
@@ -238,13 +265,13 @@ function Key({
       )}
       {certificate.kind === 'witness' && (
         <details>
-          <summary>{texts.witness(printCount(order.length))}</summary>
+          <summary>{texts.witness(formatCount(order.length))}</summary>
           <code>
             {order
-              .slice(0, LISTED)
+              .slice(0, MAX_LISTED_OPS)
               .map(({ op }) => op)
               .join(' ')}
-            {order.length > LISTED && ' …'}
+            {order.length > MAX_LISTED_OPS && ' …'}
           </code>
         </details>
       )}
@@ -252,63 +279,65 @@ function Key({
   );
 }
 
-/** A file that is larger is none that a page should read, in bytes. */
-const LARGEST = 20_000_000;
+/** Larger files are too big to read in the page. */
+const MAX_FILE_BYTES = 20_000_000;
 
-interface Checking {
+interface CheckState {
   readonly name: string;
   readonly state: 'running' | 'done' | 'stopped' | 'refused' | 'tooLarge' | 'failed';
-  /** Histories in the file; null = not known yet. */
+  /** Number of histories in the file; null if not known yet. */
   readonly count: number | null;
-  readonly judged: readonly JudgedHistory[];
-  readonly problems: readonly Problem[];
-  /** Why it failed; '' = it did not. */
+  readonly judged: readonly CheckedHistory[];
+  readonly problems: readonly HistoryProblem[];
+  /** The failure message; '' if the check did not fail. */
   readonly message: string;
 }
 
-const NOTHING = { count: null, judged: [], problems: [], message: '' };
+const EMPTY_CHECK = { count: null, judged: [], problems: [], message: '' };
 
-/** One file at a time: a new one takes the place of the one before. */
+/** Checks one file at a time. A new file cancels the previous check. */
 function useCheck(check: CheckFile) {
-  const [checking, setChecking] = useState<Checking | null>(null);
-  const running = useRef<(() => void) | null>(null);
-  useEffect(() => () => running.current?.(), []);
+  const [checking, setChecking] = useState<CheckState | null>(null);
+  const cancelRef = useRef<(() => void) | null>(null);
+  useEffect(() => () => cancelRef.current?.(), []);
 
   function stop(): void {
-    running.current?.();
-    running.current = null;
-    setChecking((now) => (now?.state === 'running' ? { ...now, state: 'stopped' } : now));
+    cancelRef.current?.();
+    cancelRef.current = null;
+    setChecking((current) =>
+      current?.state === 'running' ? { ...current, state: 'stopped' } : current,
+    );
   }
 
   async function start(file: File, budget: number): Promise<void> {
     stop();
     const { name } = file;
-    if (file.size > LARGEST) {
-      setChecking({ ...NOTHING, name, state: 'tooLarge' });
+    if (file.size > MAX_FILE_BYTES) {
+      setChecking({ ...EMPTY_CHECK, name, state: 'tooLarge' });
       return;
     }
-    setChecking({ ...NOTHING, name, state: 'running' });
+    setChecking({ ...EMPTY_CHECK, name, state: 'running' });
     let text: string;
     try {
       text = await file.text();
     } catch (error) {
-      setChecking({ ...NOTHING, name, state: 'failed', message: String(error) });
+      setChecking({ ...EMPTY_CHECK, name, state: 'failed', message: String(error) });
       return;
     }
-    running.current = check({ text, budget }, (news) => {
-      setChecking((now) => {
-        if (now === null) return now;
-        switch (news.kind) {
+    cancelRef.current = check({ text, budget }, (progress) => {
+      setChecking((current) => {
+        if (current === null) return current;
+        switch (progress.kind) {
           case 'problems':
-            return { ...now, state: 'refused', problems: news.problems };
+            return { ...current, state: 'refused', problems: progress.problems };
           case 'started':
-            return { ...now, count: news.count };
+            return { ...current, count: progress.count };
           case 'judged':
-            return { ...now, judged: [...now.judged, news.history] };
+            return { ...current, judged: [...current.judged, progress.history] };
           case 'done':
-            return { ...now, state: 'done' };
+            return { ...current, state: 'done' };
           case 'failed':
-            return { ...now, state: 'failed', message: news.message };
+            return { ...current, state: 'failed', message: progress.message };
         }
       });
     });
@@ -316,42 +345,45 @@ function useCheck(check: CheckFile) {
   return { checking, start, stop };
 }
 
-/** Why a key has an order, or has none: a sentence, and what it is made of. */
-interface Because {
-  readonly says: string;
+/** Why a key has or lacks a legal order: a sentence and its supporting points. */
+interface CertificateExplanation {
+  readonly summary: string;
   readonly points: readonly string[];
 }
 
-function becauseOf(
+function explainCertificate(
   { certificate }: KeyVerdict,
-  { mentioned }: JudgedHistory,
+  { mentioned }: CheckedHistory,
   texts: CheckTexts,
-): Because {
-  const name = (id: number | null) => operationWords(id, mentioned, texts);
+): CertificateExplanation {
+  const describeOp = (id: number | null) => describeOperation(id, mentioned, texts);
   switch (certificate.kind) {
     case 'witness':
-      return { says: '', points: [] };
+      return { summary: '', points: [] };
     case 'unwritten':
-      return { says: texts.unwritten(name(certificate.op)), points: [] };
+      return { summary: texts.unwritten(describeOp(certificate.op)), points: [] };
     case 'early':
-      return { says: texts.early(name(certificate.read), name(certificate.write)), points: [] };
+      return {
+        summary: texts.early(describeOp(certificate.read), describeOp(certificate.write)),
+        points: [],
+      };
     case 'crossing': {
       const { first, second } = certificate;
       const point = (a: ClusterEvidence, b: ClusterEvidence) =>
-        texts.before(name(a.endsFirst), name(b.calledLast));
+        texts.before(describeOp(a.endsFirst), describeOp(b.calledLast));
       return {
-        says: texts.crossing(printValue(first.value), printValue(second.value)),
+        summary: texts.crossing(formatValue(first.value), formatValue(second.value)),
         points: [point(first, second), point(second, first)],
       };
     }
     case 'stuck':
     case 'exhausted': {
-      const length = printCount(certificate.order.length);
-      const op = name(certificate.blocked);
+      const length = formatCount(certificate.order.length);
+      const op = describeOp(certificate.blocked);
       return {
-        says:
+        summary:
           certificate.kind === 'stuck'
-            ? texts.stuck(length, printValue(certificate.holds), op)
+            ? texts.stuck(length, formatValue(certificate.holds), op)
             : texts.exhausted(length, op),
         points: [],
       };
@@ -359,35 +391,35 @@ function becauseOf(
   }
 }
 
-/** `c3 read x → 5 (operation 12, 120–131)`. */
-function operationWords(
+/** Formats an operation as `c3 read x → 5 (operation 12, 120–131)`. */
+function describeOperation(
   id: number | null,
-  mentioned: readonly Operation[],
+  mentioned: readonly HistoryOperation[],
   texts: CheckTexts,
 ): string {
-  const op = mentioned.find((one) => one.id === id);
+  const op = mentioned.find((candidate) => candidate.id === id);
   if (op === undefined) return id === null ? texts.start : `#${id}`;
   const times = `${op.call}–${op.ret ?? '∞'}`;
-  return texts.operation(op.id, `${op.client} ${doneBy(op)}`, times);
+  return texts.operation(op.id, `${op.client} ${formatCall(op)}`, times);
 }
 
-function doneBy({ f, key, value, from, to, swapped, outcome }: Operation): string {
+function formatCall({ f, key, value, from, to, swapped, outcome }: HistoryOperation): string {
   switch (f) {
     case 'write':
-      return `write ${key}=${printValue(value)}`;
+      return `write ${key}=${formatValue(value)}`;
     case 'cas':
-      return `cas ${key} ${printValue(from)}→${printValue(to)}${swapped === false ? ' refused' : ''}`;
+      return `cas ${key} ${formatValue(from)}→${formatValue(to)}${swapped === false ? ' refused' : ''}`;
     case 'read':
-      return outcome === 'ok' ? `read ${key} → ${printValue(value)}` : `read ${key}`;
+      return outcome === 'ok' ? `read ${key} → ${formatValue(value)}` : `read ${key}`;
   }
 }
 
-function printValue(value: Value | undefined): string {
+function formatValue(value: RegisterValue | undefined): string {
   return value === null || value === undefined ? '∅' : String(value);
 }
 
 interface CheckTexts {
-  readonly look: string;
+  readonly intro: string;
   readonly choose: string;
   readonly drop: string;
   readonly budget: string;
@@ -420,12 +452,13 @@ interface CheckTexts {
   readonly stuck: (length: string, holds: string, op: string) => string;
   readonly exhausted: (length: string, op: string) => string;
   readonly culprit: (read: string, against: string) => string;
-  readonly operation: (id: number, words: string, times: string) => string;
+  readonly operation: (id: number, description: string, times: string) => string;
 }
 
 export const checkTexts: Readonly<Record<Lang, CheckTexts>> = {
   en: {
-    look: 'A recorded history as JSON, such as one saved from a store above: operations with client, key, f, value, call, ret and outcome.',
+    intro:
+      'A recorded history as JSON, such as one saved from a store above: operations with client, key, f, value, call, ret and outcome.',
     choose: 'Choose a file',
     drop: 'or drop it here',
     budget: 'Budget for each key',
@@ -474,10 +507,11 @@ export const checkTexts: Readonly<Record<Lang, CheckTexts>> = {
     exhausted: (length, op) =>
       `The longest order so far has ${length} operations; ${op} was not placed yet. A larger budget may tell.`,
     culprit: (read, against) => `${read} contradicts ${against}`,
-    operation: (id, words, times) => `${words} (operation ${id}, ${times})`,
+    operation: (id, description, times) => `${description} (operation ${id}, ${times})`,
   },
   ko: {
-    look: '위 저장소에서 저장한 것 같은 JSON 기록이에요. 연산마다 client, key, f, value, call, ret, outcome이 있어야 해요.',
+    intro:
+      '위 저장소에서 저장한 것 같은 JSON 기록이에요. 연산마다 client, key, f, value, call, ret, outcome이 있어야 해요.',
     choose: '파일 고르기',
     drop: '또는 여기에 끌어다 놓기',
     budget: '키마다 예산',
@@ -524,6 +558,6 @@ export const checkTexts: Readonly<Record<Lang, CheckTexts>> = {
     exhausted: (length, op) =>
       `지금까지 가장 긴 순서는 연산 ${length}개예요. 아직 놓지 못한 연산은 ${op}. 예산을 늘리면 알 수도 있어요.`,
     culprit: (read, against) => `${read} ↔ ${against}`,
-    operation: (id, words, times) => `${words} (연산 ${id}, ${times})`,
+    operation: (id, description, times) => `${description} (연산 ${id}, ${times})`,
   },
 };

@@ -1,40 +1,45 @@
+/** Toolbar of the consistency lab. */
+
 import '../../../ui/styles/acting.css';
 import './bar.css';
 import { type ReactNode, useCallback, useEffect, useId, useMemo, useState } from 'react';
 import type { Action } from '../../../actions/registry';
 import type { Lang } from '../../../i18n/text';
-import { obstacleToActing } from '../../../store/acting';
-import { networkOf } from '../../../store/selectors';
+import { getActionObstacle } from '../../../store/acting';
+import { findNetwork } from '../../../store/selectors';
 import { Menu } from '../../../ui/Menu';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import type { Layout } from '../../../ui/pageLayout';
+import type { PageLayout } from '../../../ui/pageLayout';
 import { useToolbar } from '../../../ui/useToolbar';
-import { typicalLatency } from '../../network/sim/latency';
+import { getTypicalLatency } from '../../network/sim/latency';
 import type { LinkView } from '../../network/types';
 import type { LaneView } from '../laneView';
-import { type ReadMode, readModesOf } from '../types';
-import { readLab } from './sentences';
-import { type Situation, situationsOf } from './situations';
+import { getReadModes, type ReadMode } from '../types';
+import { readLabObjects } from './sentences';
+import { getNetworkPresets, type NetworkPreset } from './situations';
 
-type Sheet = 'cut' | 'machine' | 'reads' | 'knobs';
-/** More than these do not fit into the row. */
-const READS_IN_ROW = 2;
+type MenuName = 'cut' | 'machine' | 'reads' | 'knobs';
+/** More than this do not fit in the row. */
+const MAX_INLINE_READ_SELECTS = 2;
 
-/** Everything that can be done to the laboratory's machines, in one row above its stores. */
-export default function LabBar({ layout }: { layout: Layout }) {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
-  const nodes = useOrreryState(({ run }) => run?.input.scenario.cluster.lab?.nodes ?? NOBODY);
-  const isCut = useOrreryState(({ instant }) => (networkOf(instant.objects)?.cuts.length ?? 0) > 0);
-  const status = useOrreryState(({ instant }) => statusOf(instant.objects.values()));
+/** All actions on the lab's hosts, in one row above its stores. */
+export default function LabBar({ layout }: { layout: PageLayout }) {
+  const words = labBarTexts[useOrreryState(({ view }) => view.lang)];
+  const nodes = useOrreryState(({ run }) => run?.input.scenario.cluster.lab?.nodes ?? NO_NODES);
+  const isPartitioned = useOrreryState(
+    ({ instant }) => (findNetwork(instant.objects)?.cuts.length ?? 0) > 0,
+  );
+  const status = useOrreryState(({ instant }) => getHostStatuses(instant.objects.values()));
   const objects = useOrreryState(({ instant }) => instant.objects);
-  const { lanes } = useMemo(() => readLab(objects), [objects]);
+  const { lanes } = useMemo(() => readLabObjects(objects), [objects]);
   const { session } = useOrrery();
-  const obstacle = useOrreryState(obstacleToActing);
-  const [open, setOpen] = useState<Sheet | null>(null);
+  const obstacle = useOrreryState(getActionObstacle);
+  const [open, setOpen] = useState<MenuName | null>(null);
   const { ref, handlers } = useToolbar();
-  const sheet = (name: Sheet) => ({
+  const getMenuProps = (name: MenuName) => ({
     isOpen: open === name,
-    onOpen: (isOpen: boolean) => setOpen((now) => (isOpen ? name : now === name ? null : now)),
+    onOpen: (isOpen: boolean) =>
+      setOpen((current) => (isOpen ? name : current === name ? null : current)),
   });
   const perform = (actions: readonly Action[]) => {
     setOpen(null);
@@ -42,25 +47,28 @@ export default function LabBar({ layout }: { layout: Layout }) {
   };
   const [first] = lanes;
   const sliders = first !== undefined && <Sliders first={first} words={words} />;
-  const asked = askedLanes(lanes);
-  const reads = asked.length > 0 && <Reads lanes={asked} words={words} />;
-  // Two columns are too narrow for all of it, and a wall's tables need the rows.
-  const hasRoom = layout === 'wide' || layout === 'article';
-  const isOver = obstacle !== 'none';
-  const button = (
+  const configurableLanes = getLanesWithReadModes(lanes);
+  const reads = configurableLanes.length > 0 && (
+    <ReadModeSelects lanes={configurableLanes} words={words} />
+  );
+  // A two-column layout is too narrow for everything, and a projector needs the rows for its
+  // tables.
+  const fitsInRow = layout === 'wide' || layout === 'article';
+  const isDisabled = obstacle !== 'none';
+  const renderButton = (
     label: string,
     title: string,
-    deed: Action | readonly Action[],
+    action: Action | readonly Action[],
     isIdle = false,
   ) => (
     <button
       key={label}
       type="button"
       data-tool
-      title={isOver ? words.atEnd : title}
-      aria-disabled={isOver || isIdle}
+      title={isDisabled ? words.atEnd : title}
+      aria-disabled={isDisabled || isIdle}
       onClick={() => {
-        if (!isOver && !isIdle) perform('do' in deed ? [deed] : deed);
+        if (!isDisabled && !isIdle) perform('do' in action ? [action] : action);
       }}
     >
       {label}
@@ -69,11 +77,11 @@ export default function LabBar({ layout }: { layout: Layout }) {
   return (
     <div className="acting" data-acting>
       <div ref={ref} className="acting-tools" role="toolbar" aria-label={words.bar} {...handlers}>
-        <Menu label={words.cut} title={words.cutTitle} {...sheet('cut')}>
+        <Menu label={words.cut} title={words.cutTitle} {...getMenuProps('cut')}>
           <ul className="menu-list">
-            {situationsOf(nodes).map(({ kind, name, label, actions }) => (
+            {getNetworkPresets(nodes).map(({ kind, name, label, actions }) => (
               <li key={`${kind} ${label}`}>
-                {button(
+                {renderButton(
                   [name, words.situation[kind](label)].filter(Boolean).join('  '),
                   words.situationTitle[kind],
                   actions,
@@ -82,38 +90,41 @@ export default function LabBar({ layout }: { layout: Layout }) {
             ))}
           </ul>
         </Menu>
-        {button(words.heal, words.healTitle, { do: 'heal' }, !isCut)}
-        <Menu label={words.machine} title={words.machineTitle} {...sheet('machine')}>
+        {renderButton(words.heal, words.healTitle, { do: 'heal' }, !isPartitioned)}
+        <Menu label={words.machine} title={words.machineTitle} {...getMenuProps('machine')}>
           <ul className="menu-list">
             {nodes.map((name) => {
-              const now = status.split(' ')[nodes.indexOf(name)];
+              const current = status.split(' ')[nodes.indexOf(name)];
               return (
                 <li key={name}>
-                  {now === 'stopped'
-                    ? button(words.restart(name), words.machineTitle, {
+                  {current === 'stopped'
+                    ? renderButton(words.restart(name), words.machineTitle, {
                         do: 'restart',
                         target: name,
                       })
-                    : button(words.crash(name), words.machineTitle, {
+                    : renderButton(words.crash(name), words.machineTitle, {
                         do: 'crash',
                         target: name,
                         signal: 'KILL',
                       })}
-                  {now === 'paused'
-                    ? button(words.resume(name), words.machineTitle, { do: 'resume', target: name })
-                    : button(
+                  {current === 'paused'
+                    ? renderButton(words.resume(name), words.machineTitle, {
+                        do: 'resume',
+                        target: name,
+                      })
+                    : renderButton(
                         words.pause(name),
                         words.machineTitle,
                         { do: 'pause', target: name },
-                        now === 'stopped',
+                        current === 'stopped',
                       )}
                 </li>
               );
             })}
           </ul>
         </Menu>
-        {!hasRoom ? (
-          <Menu label={words.knobs} title={words.knobsTitle} {...sheet('knobs')}>
+        {!fitsInRow ? (
+          <Menu label={words.settings} title={words.settingsTitle} {...getMenuProps('knobs')}>
             <span className="lab-knobs">
               {sliders}
               {reads}
@@ -124,10 +135,10 @@ export default function LabBar({ layout }: { layout: Layout }) {
             <span className="acting-gap" />
             <span className="lab-knobs">
               {sliders}
-              {asked.length <= READS_IN_ROW || layout === 'article' ? (
+              {configurableLanes.length <= MAX_INLINE_READ_SELECTS || layout === 'article' ? (
                 reads
               ) : (
-                <Menu label={words.readsMenu} title={words.readsTitle} {...sheet('reads')}>
+                <Menu label={words.readsMenu} title={words.readsTitle} {...getMenuProps('reads')}>
                   {reads}
                 </Menu>
               )}
@@ -139,26 +150,31 @@ export default function LabBar({ layout }: { layout: Layout }) {
   );
 }
 
-const NOBODY: readonly string[] = [];
+const NO_NODES: readonly string[] = [];
 
-/** Status of each machine as one word each; all lanes share their machines' fate. */
-function statusOf(objects: Iterable<{ readonly kind: string }>): string {
+/**
+ * Returns each host's status as one word. All lanes share the hosts, so the first lane suffices.
+ */
+function getHostStatuses(objects: Iterable<{ readonly kind: string }>): string {
   for (const object of objects) {
     if (object.kind !== 'lane') continue;
-    // Only lanes are of this kind.
+    // The cast is safe: only lane views have this kind.
     return (object as LaneView).nodes.map(({ status }) => status).join(' ');
   }
   return '';
 }
 
-/** Round trips and rates that the sliders know, in microseconds. */
-const TRIPS = [1_000, 2_000, 5_000, 10_000, 20_000, 40_000, 80_000, 160_000];
-const RATES = [20_000, 50_000, 100_000, 200_000, 500_000, 1_000_000];
+/** Slider stops for round trips and request intervals, in microseconds. */
+const ROUND_TRIP_STOPS = [1_000, 2_000, 5_000, 10_000, 20_000, 40_000, 80_000, 160_000];
+const REQUEST_INTERVAL_STOPS = [20_000, 50_000, 100_000, 200_000, 500_000, 1_000_000];
 
-/** How far the machines are from each other, and how often clients send; from the beginning of the run on. */
-function Sliders({ first, words }: { first: LaneView; words: LabTexts }) {
-  const trip = useOrreryState(({ instant }) =>
-    roundTripOf(networkOf(instant.objects)?.links ?? []),
+/**
+ * Sliders for the latency between hosts and the clients' request rate. Both apply from the start of
+ * the run.
+ */
+function Sliders({ first, words }: { first: LaneView; words: LabBarTexts }) {
+  const roundTrip = useOrreryState(({ instant }) =>
+    getMaxRoundTrip(findNetwork(instant.objects)?.links ?? []),
   );
   return (
     <>
@@ -166,83 +182,82 @@ function Sliders({ first, words }: { first: LaneView; words: LabTexts }) {
         name="distance"
         label={words.distance}
         title={words.distanceTitle}
-        stops={TRIPS}
-        now={trip}
-        say={(micros) => words.roundTrip(millis(micros))}
-        actionOf={apart}
+        stops={ROUND_TRIP_STOPS}
+        now={roundTrip}
+        format={(micros) => words.roundTrip(formatMillis(micros))}
+        toAction={createLatencyAction}
       />
       <StartSlider
         name="clients"
         label={words.clients}
         title={words.clientsTitle}
-        stops={RATES}
+        stops={REQUEST_INTERVAL_STOPS}
         now={first.pace}
-        say={(micros) => words.rate(first.recent.clients.length, millis(micros))}
-        actionOf={paced}
+        format={(micros) => words.rate(first.recent.clients.length, formatMillis(micros))}
+        toAction={createPaceAction}
       />
     </>
   );
 }
 
-/** The kinds of read of all stores that have several. */
-function Reads({ lanes, words }: { lanes: readonly LaneView[]; words: LabTexts }) {
+/** Read mode selects for all stores that have several modes. */
+function ReadModeSelects({ lanes, words }: { lanes: readonly LaneView[]; words: LabBarTexts }) {
   return (
     <span className="lab-reads">
       <span aria-hidden="true">{words.readsIn}</span>
       {lanes.map((lane) => (
-        <ReadsSelect key={lane.id} lane={lane} words={words} />
+        <ReadModeSelect key={lane.id} lane={lane} words={words} />
       ))}
     </span>
   );
 }
 
-/** Stores whose protocol has several kinds of read. */
-function askedLanes(lanes: readonly LaneView[]): readonly LaneView[] {
-  return lanes.filter(({ protocol }) => readModesOf(protocol.kind).length > 0);
+function getLanesWithReadModes(lanes: readonly LaneView[]): readonly LaneView[] {
+  return lanes.filter(({ protocol }) => getReadModes(protocol.kind).length > 0);
 }
 
-function apart(trip: number) {
-  return { do: 'network', latency: { kind: 'constant', value: trip / 2 } } as const;
+function createLatencyAction(roundTrip: number) {
+  return { do: 'network', latency: { kind: 'constant', value: roundTrip / 2 } } as const;
 }
 
-function paced(every: number) {
+function createPaceAction(every: number) {
   return { do: 'clients', every } as const;
 }
 
-function millis(micros: number): string {
+function formatMillis(micros: number): string {
   return String(micros / 1_000);
 }
 
-/** The longest round trip between two machines, without jitter. */
-function roundTripOf(links: readonly Pick<LinkView, 'latency'>[]): number {
-  return 2 * Math.max(0, ...links.map(({ latency }) => typicalLatency(latency)));
+/** Returns the longest round trip between two hosts, without jitter. */
+function getMaxRoundTrip(links: readonly Pick<LinkView, 'latency'>[]): number {
+  return 2 * Math.max(0, ...links.map(({ latency }) => getTypicalLatency(latency)));
 }
 
-/** What kind of read the clients of one store ask for; nothing where its protocol has one kind only. */
-function ReadsSelect({ lane, words }: { lane: LaneView; words: LabTexts }) {
+/** Selects the read mode of one store's clients. Renders nothing if its protocol has only one. */
+function ReadModeSelect({ lane, words }: { lane: LaneView; words: LabBarTexts }) {
   const { name, protocol } = lane;
-  const modes = readModesOf(protocol.kind);
-  const actionOf = useCallback(
+  const modes = getReadModes(protocol.kind);
+  const toAction = useCallback(
     (mode: ReadMode) => ({ do: 'reads', lane: name, mode }) as const,
     [name],
   );
-  const { wanted, want } = useAtStart(actionOf);
+  const { pendingValue, setPendingValue } = useStartSetting(toAction);
   if (!('reads' in protocol)) return null;
   return (
     <span
       className="lab-knob"
       data-knob={`reads ${name}`}
       title={words.readsTitle}
-      data-busy={wanted !== null}
+      data-busy={pendingValue !== null}
     >
       <span aria-hidden="true">{name}</span>
       <select
         data-tool
         aria-label={words.reads(name)}
-        value={wanted ?? protocol.reads}
+        value={pendingValue ?? protocol.reads}
         onChange={(event) => {
-          const mode = modes.find((one) => one === event.target.value);
-          if (mode !== undefined) want(mode);
+          const mode = modes.find((candidate) => candidate === event.target.value);
+          if (mode !== undefined) setPendingValue(mode);
         }}
       >
         {modes.map((mode) => (
@@ -253,15 +268,15 @@ function ReadsSelect({ lane, words }: { lane: LaneView; words: LabTexts }) {
   );
 }
 
-/** A setting that takes one of some values, in microseconds, ascending. */
+/** A slider over ascending values in microseconds, applied from the start of the run. */
 function StartSlider({
   name,
   label,
   title,
   stops,
   now,
-  say,
-  actionOf,
+  format,
+  toAction,
 }: {
   /** For tests and styles. */
   readonly name: string;
@@ -269,15 +284,15 @@ function StartSlider({
   readonly title: string;
   readonly stops: readonly number[];
   readonly now: number;
-  readonly say: (value: number) => string;
-  /** The same function each time. */
-  readonly actionOf: (value: number) => Action;
+  readonly format: (value: number) => string;
+  /** Must be the same function on every render. */
+  readonly toAction: (value: number) => Action;
 }) {
   const id = useId();
-  const { wanted, want } = useAtStart(actionOf);
-  const shown = wanted ?? now;
+  const { pendingValue, setPendingValue } = useStartSetting(toAction);
+  const shown = pendingValue ?? now;
   return (
-    <span className="lab-knob" data-knob={name} title={title} data-busy={wanted !== null}>
+    <span className="lab-knob" data-knob={name} title={title} data-busy={pendingValue !== null}>
       <label htmlFor={id}>{label}</label>
       <input
         id={id}
@@ -286,55 +301,55 @@ function StartSlider({
         min={0}
         max={stops.length - 1}
         value={stops.reduce((best, stop, i) => (shown >= stop ? i : best), 0)}
-        aria-valuetext={say(shown)}
-        // Its arrows are its own: they do not move along the run.
+        aria-valuetext={format(shown)}
+        // Arrow keys move the slider, not the timeline cursor.
         onKeyDown={(event) => {
           if (event.key.startsWith('Arrow')) event.stopPropagation();
         }}
         onChange={(event) => {
           const stop = stops[Number(event.target.value)];
-          if (stop !== undefined) want(stop);
+          if (stop !== undefined) setPendingValue(stop);
         }}
       />
-      <output htmlFor={id}>{say(shown)}</output>
+      <output htmlFor={id}>{format(shown)}</output>
     </span>
   );
 }
 
-/** The run is computed anew when the hand has rested for this long, in milliseconds. */
-const REST = 200;
+/** The run is recomputed once the input has been unchanged for this long. */
+const DEBOUNCE_MS = 200;
 
 /**
- * A setting of the run: a deed at its beginning, so that what is measured before a cut changes with it. `wanted` =
- * where the hand has left it until the run is there.
+ * Applies a setting as an action at the start of the run, so that measurements before a partition
+ * change with it. `pendingValue` is the chosen value until the run is recomputed.
  */
-function useAtStart<T>(actionOf: (value: T) => Action): {
-  readonly wanted: T | null;
-  readonly want: (value: T) => void;
+function useStartSetting<T>(toAction: (value: T) => Action): {
+  readonly pendingValue: T | null;
+  readonly setPendingValue: (value: T) => void;
 } {
   const { session } = useOrrery();
-  const [wanted, want] = useState<T | null>(null);
+  const [pendingValue, setPendingValue] = useState<T | null>(null);
 
   useEffect(() => {
-    if (wanted === null) return;
+    if (pendingValue === null) return;
     const timer = setTimeout(() => {
       void session
-        .actAtStart([actionOf(wanted)])
-        .then(() => want((newest) => (newest === wanted ? null : newest)));
-    }, REST);
+        .actAtStart([toAction(pendingValue)])
+        .then(() => setPendingValue((newest) => (newest === pendingValue ? null : newest)));
+    }, DEBOUNCE_MS);
     return () => clearTimeout(timer);
-    // What a value means does not change.
-  }, [session, wanted, actionOf]);
+    // `toAction` is stable, so it never restarts the timer.
+  }, [session, pendingValue, toAction]);
 
-  return { wanted, want };
+  return { pendingValue, setPendingValue };
 }
 
-interface LabTexts {
+interface LabBarTexts {
   readonly bar: string;
   readonly cut: string;
   readonly cutTitle: string;
-  readonly situation: Readonly<Record<Situation['kind'], (label: string) => string>>;
-  readonly situationTitle: Readonly<Record<Situation['kind'], string>>;
+  readonly situation: Readonly<Record<NetworkPreset['kind'], (label: string) => string>>;
+  readonly situationTitle: Readonly<Record<NetworkPreset['kind'], string>>;
   readonly heal: string;
   readonly healTitle: string;
   readonly machine: string;
@@ -349,8 +364,8 @@ interface LabTexts {
   readonly clients: string;
   readonly clientsTitle: string;
   readonly rate: (clients: number, milliseconds: string) => string;
-  readonly knobs: string;
-  readonly knobsTitle: string;
+  readonly settings: string;
+  readonly settingsTitle: string;
   readonly readsMenu: string;
   readonly readsIn: string;
   readonly reads: (lane: string) => string;
@@ -358,7 +373,7 @@ interface LabTexts {
   readonly atEnd: string;
 }
 
-export const texts: Readonly<Record<Lang, LabTexts>> = {
+export const labBarTexts: Readonly<Record<Lang, LabBarTexts>> = {
   en: {
     bar: 'What can be done to the machines of all stores',
     cut: 'Cut',
@@ -389,8 +404,8 @@ export const texts: Readonly<Record<Lang, LabTexts>> = {
     clients: 'Clients',
     clientsTitle: 'How often each client sends an operation, from the beginning of the run on',
     rate: (clients, milliseconds) => `${clients}, one op per ${milliseconds} ms`,
-    knobs: 'Settings',
-    knobsTitle: 'What holds from the beginning of the run on',
+    settings: 'Settings',
+    settingsTitle: 'What holds from the beginning of the run on',
     readsMenu: 'Reads',
     readsIn: 'Reads in',
     reads: (lane) => `Reads in ${lane}`,
@@ -427,8 +442,8 @@ export const texts: Readonly<Record<Lang, LabTexts>> = {
     clients: '클라이언트',
     clientsTitle: '클라이언트마다 연산을 보내는 간격, 실행 처음부터',
     rate: (clients, milliseconds) => `${clients}개, ${milliseconds} ms마다 하나`,
-    knobs: '설정',
-    knobsTitle: '실행 처음부터 적용되는 값',
+    settings: '설정',
+    settingsTitle: '실행 처음부터 적용되는 값',
     readsMenu: '읽기',
     readsIn: '읽기',
     reads: (lane) => `${lane} 읽기`,

@@ -1,53 +1,53 @@
 import './card.css';
 import { select } from '../../../store/store';
-import { useAnswer, useChart, useIsStill, useMoment } from '../../../ui/asking';
+import { useChart, useIsPaused, useMomentKey, usePlayerQuery } from '../../../ui/asking';
 import {
   CardHead,
   EventLinks,
   Fields,
   RawState,
-  Recent,
+  RecentEvents,
   StateLine,
-  useFire,
+  useFireEvent,
   WhatNext,
 } from '../../../ui/card';
-import { type CardText, useCardSay } from '../../../ui/cardWords';
-import type { Say } from '../../../ui/i18n';
-import { part } from '../../../ui/later';
-import { printDuration, printTime } from '../../../ui/narration';
+import { type CardLabelKey, useCardTranslate } from '../../../ui/cardWords';
+import type { Translate } from '../../../ui/i18n';
+import { lazyComponent } from '../../../ui/later';
+import { formatFactDuration, formatRunTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
 import type { ChartField } from '../../contract';
-import type { ActorAnswer } from '../inquiries';
+import type { LabActorView } from '../inquiries';
 import type { LabClientView, LabNodeView, LabOperationView, LaneView } from '../laneView';
-import { type LabInspectorTexts, texts } from './inspectorTexts';
-import { ActorLinks, useRegister } from './OperationPart';
-import { configurationOf, printMillis } from './sentences';
+import { type LabInspectorTexts, labInspectorTexts } from './inspectorTexts';
+import { ActorLinks, useRegisterName } from './OperationPart';
+import { describeConfiguration, formatMillis } from './sentences';
 
-/** Something of a laboratory: a store, or what runs in it: a node, a watcher, a client, a request. */
+/** Inspector card for a lab store, or for a node, sentinel, client or request within it. */
 export default function LabCard({ id }: { id: string }) {
-  const say = useCardSay();
+  const t = useCardTranslate();
   const laneId = id.split('/').slice(0, 2).join('/');
-  const lane = useOrreryState(({ instant }) => laneOf(instant.objects.get(laneId)));
-  if (lane === null) return <p className="hint">{say('inspector.gone')}</p>;
+  const lane = useOrreryState(({ instant }) => asLaneView(instant.objects.get(laneId)));
+  if (lane === null) return <p className="hint">{t('inspector.gone')}</p>;
   return id === laneId ? <LaneCard lane={lane} /> : <ActorCard key={id} id={id} lane={lane} />;
 }
 
-function laneOf(object: { readonly kind: string } | undefined): LaneView | null {
-  // Only lanes are of this kind.
+function asLaneView(object: { readonly kind: string } | undefined): LaneView | null {
+  // The cast is safe: only lane views have this kind.
   return object?.kind === 'lane' ? (object as LaneView) : null;
 }
 
-/** One store: the values of its configuration under their own names, and who runs in it. */
+/** Shows a store's configuration with its original field names, and its nodes and clients. */
 function LaneCard({ lane }: { lane: LaneView }) {
-  const say = useCardSay();
+  const t = useCardTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
-  const words = texts[lang];
+  const words = labInspectorTexts[lang];
   const { protocol, nodes, recent } = lane;
   const rows = [
     ...(lane.preset === '' ? [] : [{ name: 'preset', value: lane.preset }]),
     ...Object.entries(protocol).map(([name, value]) => ({
       name,
-      value: printSetting(name, value, say('inspector.none')),
+      value: formatSetting(name, value, t('inspector.none')),
     })),
   ];
   return (
@@ -55,7 +55,7 @@ function LaneCard({ lane }: { lane: LaneView }) {
       <CardHead
         glyph={null}
         name={lane.id}
-        sentence={`${lane.title[lang]}: ${configurationOf(protocol, nodes.length)}`}
+        sentence={`${lane.title[lang]}: ${describeConfiguration(protocol, nodes.length)}`}
       />
       <section>
         <h3>{words.configuration}</h3>
@@ -79,41 +79,43 @@ function LaneCard({ lane }: { lane: LaneView }) {
           }))}
         />
       </section>
-      <Recent entity={lane.id} />
+      <RecentEvents entity={lane.id} />
     </article>
   );
 }
 
-/** Settings that count; every other number is a length of time. */
-const COUNTS = new Set(['n', 'r', 'w', 'minReplicas']);
+/** Settings that are counts. Every other number is a duration. */
+const COUNT_SETTINGS = new Set(['n', 'r', 'w', 'minReplicas']);
 
-function printSetting(name: string, value: unknown, none: string): string {
+function formatSetting(name: string, value: unknown, none: string): string {
   if (value === null) return none;
-  return typeof value === 'number' && !COUNTS.has(name) ? printDuration(value) : String(value);
+  return typeof value === 'number' && !COUNT_SETTINGS.has(name)
+    ? formatFactDuration(value)
+    : String(value);
 }
 
-// Brings the layout library along.
-const StatechartFigure = part(() => import('../../../ui/chart/Statechart'));
+// Loaded lazily because it pulls in the layout library.
+const StatechartFigure = lazyComponent(() => import('../../../ui/chart/Statechart'));
 
-/** What runs in a laboratory: its chart, its state, what it will do by itself, and what it has under way. */
+/** Shows a lab actor's statechart, its state, its pending timers and its running requests. */
 function ActorCard({ id, lane }: { id: string; lane: LaneView }) {
-  const say = useCardSay();
+  const t = useCardTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
-  const words = texts[lang];
-  const register = useRegister();
-  const isStill = useIsStill();
-  const moment = useMoment();
-  const answer = useAnswer('actor', isStill ? { entity: id } : null, `${moment} ${id}`);
-  const chart = useChart(id, stateOf(lane, id));
-  const fire = useFire(id);
+  const words = labInspectorTexts[lang];
+  const register = useRegisterName();
+  const isStill = useIsPaused();
+  const moment = useMomentKey();
+  const answer = usePlayerQuery('actor', isStill ? { entity: id } : null, `${moment} ${id}`);
+  const chart = useChart(id, getActorState(lane, id));
+  const fire = useFireEvent(id);
   const client = lane.recent.clients.find(({ name }) => id === `${lane.id}/${name}`);
   const isRequest = id.split('/').length > 3;
-  if (answer === null) return <Gone id={id} isRequest={isRequest} />;
-  const state = <StateLine role={answer?.value ?? stateOf(lane, id)} />;
+  if (answer === null) return <MissingActor id={id} isRequest={isRequest} />;
+  const state = <StateLine role={answer?.value ?? getActorState(lane, id)} />;
   return (
     <article data-entity={id} data-state={answer?.value ?? ''}>
-      <CardHead glyph={null} name={id} sentence={sentenceOf(lane, id, register, words)} />
-      {/* A request lives for moments: what it was does not stand beside what it is. */}
+      <CardHead glyph={null} name={id} sentence={describeActor(lane, id, register, words)} />
+      {/* A request is short-lived, so its outdated chart is hidden during playback. */}
       {chart === null || (isRequest && !isStill) ? (
         state
       ) : (
@@ -121,21 +123,23 @@ function ActorCard({ id, lane }: { id: string; lane: LaneView }) {
           key={id}
           chart={chart}
           lang={lang}
-          isStill={isStill}
+          isPaused={isStill}
           onFire={fire}
-          meanwhile={state}
+          fallback={state}
         />
       )}
       {answer === undefined ? (
         !isStill && <p>{words.pause}</p>
       ) : (
-        <Told answer={answer} entity={id} />
+        <ActorDetails answer={answer} entity={id} />
       )}
-      {client !== undefined && <Operations lane={lane} client={client} />}
-      {answer !== undefined && <WhatNext dues={duesOf(answer, say)} chart={chart} onFire={fire} />}
+      {client !== undefined && <OperationList lane={lane} client={client} />}
+      {answer !== undefined && (
+        <WhatNext timers={toDueRows(answer, t)} chart={chart} onFire={fire} />
+      )}
       {answer !== undefined && !isRequest && answer.recent.length > 0 && (
         <section>
-          <h3>{say('inspector.recent')}</h3>
+          <h3>{t('inspector.recent')}</h3>
           <EventLinks events={answer.recent} />
         </section>
       )}
@@ -144,19 +148,19 @@ function ActorCard({ id, lane }: { id: string; lane: LaneView }) {
   );
 }
 
-function Told({ answer, entity }: { answer: ActorAnswer; entity: string }) {
-  const say = useCardSay();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+function ActorDetails({ answer, entity }: { answer: LabActorView; entity: string }) {
+  const t = useCardTranslate();
+  const words = labInspectorTexts[useOrreryState(({ view }) => view.lang)];
   const { fields, others, request } = answer;
   return (
     <>
       <section>
-        <h3>{say('inspector.fields')}</h3>
-        <Fields isWide rows={fieldRows(fields, say('inspector.none'))} />
+        <h3>{t('inspector.fields')}</h3>
+        <Fields isWide rows={toFieldRows(fields, t('inspector.none'))} />
       </section>
       {request !== null && (
         <section>
-          <h3>{words.belongs}</h3>
+          <h3>{words.belongsTo}</h3>
           <ActorLinks
             links={[
               { id: request.slice(0, request.indexOf('#')), value: null },
@@ -167,7 +171,7 @@ function Told({ answer, entity }: { answer: ActorAnswer; entity: string }) {
       )}
       {others.length > 0 && (
         <section>
-          <h3>{words.underWay}</h3>
+          <h3>{words.inProgress}</h3>
           <ActorLinks links={others} />
         </section>
       )}
@@ -175,61 +179,63 @@ function Told({ answer, entity }: { answer: ActorAnswer; entity: string }) {
   );
 }
 
-function Gone({ id, isRequest }: { id: string; isRequest: boolean }) {
-  const say = useCardSay();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+function MissingActor({ id, isRequest }: { id: string; isRequest: boolean }) {
+  const t = useCardTranslate();
+  const words = labInspectorTexts[useOrreryState(({ view }) => view.lang)];
   return (
     <article data-entity={id}>
       <CardHead
         glyph={null}
         name={id}
-        sentence={isRequest ? words.forgotten : say('inspector.gone')}
+        sentence={isRequest ? words.requestGone : t('inspector.gone')}
       />
     </article>
   );
 }
 
-const COUNT = 8;
+const MAX_RECENT_OPERATIONS = 8;
 
-/** What a client of the laboratory did lately, newest first; each leads to its event. */
-function Operations({ lane, client }: { lane: LaneView; client: LabClientView }) {
-  const say = useCardSay();
-  const register = useRegister();
-  const newest = client.operations.toReversed().slice(0, COUNT);
+/** Lists a lab client's latest operations, newest first. Each links to its event. */
+function OperationList({ lane, client }: { lane: LaneView; client: LabClientView }) {
+  const t = useCardTranslate();
+  const register = useRegisterName();
+  const newest = client.operations.toReversed().slice(0, MAX_RECENT_OPERATIONS);
   if (newest.length === 0) return null;
   return (
     <section data-operations={`${lane.id}/${client.name}`}>
-      <h3>{say('inspector.operations')}</h3>
+      <h3>{t('inspector.operations')}</h3>
       <ul className="times">
         {newest.map((operation) => (
-          <Row key={operation.id} operation={operation} register={register} />
+          <OperationRow key={operation.id} operation={operation} register={register} />
         ))}
       </ul>
     </section>
   );
 }
 
-const SIGNS = { open: '…', ok: '✓', fail: '✕', info: '?' } as const;
+const OUTCOME_SYMBOLS = { open: '…', ok: '✓', fail: '✕', info: '?' } as const;
 
-function Row({ operation, register }: { operation: LabOperationView; register: string }) {
+function OperationRow({ operation, register }: { operation: LabOperationView; register: string }) {
   const { store } = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const words = labInspectorTexts[useOrreryState(({ view }) => view.lang)];
   const { id, f, value, call, ret, outcome, mark, event } = operation;
-  const what = f === 'read' ? `get ${register}` : `${f === 'add' ? 'add' : `put ${register}`}`;
-  const said = f === 'read' ? (outcome === 'ok' ? ` → ${value ?? '∅'}` : '') : ` ${value ?? ''}`;
+  const command = f === 'read' ? `get ${register}` : `${f === 'add' ? 'add' : `put ${register}`}`;
+  const valueText =
+    f === 'read' ? (outcome === 'ok' ? ` → ${value ?? '∅'}` : '') : ` ${value ?? ''}`;
   return (
     <li data-operation={id}>
-      <time>{printTime(call)}</time>
+      <time>{formatRunTime(call)}</time>
       <button
         type="button"
         className="row mono"
         onClick={() => select(store, { kind: 'event', id: event })}
       >
-        <span className={outcome === 'ok' ? 'yes' : 'no'}>{SIGNS[outcome]}</span> {what}
-        {said}
+        <span className={outcome === 'ok' ? 'yes' : 'no'}>{OUTCOME_SYMBOLS[outcome]}</span>{' '}
+        {command}
+        {valueText}
         <span className="answer">
           {words.outcome[outcome]}
-          {ret !== null && `, ${printMillis(ret - call)}`}
+          {ret !== null && `, ${formatMillis(ret - call)}`}
           {mark !== null && `, ${words.mark[mark]}`}
         </span>
       </button>
@@ -237,51 +243,53 @@ function Row({ operation, register }: { operation: LabOperationView; register: s
   );
 }
 
-/** What the player says of an actor, as rows of a card. */
-function fieldRows(fields: ActorAnswer['fields'], none: string) {
+/** Converts an actor's fields to card rows. */
+function toFieldRows(fields: LabActorView['fields'], none: string) {
   return fields.map(({ name, value, unit, old }) => ({
     name,
-    value: print(value, unit, none),
-    old: old === undefined ? null : print(old, unit, none),
+    value: formatField(value, unit, none),
+    old: old === undefined ? null : formatField(old, unit, none),
   }));
 }
 
-function print(value: ChartField['value'], unit: ChartField['unit'], none: string): string {
+function formatField(value: ChartField['value'], unit: ChartField['unit'], none: string): string {
   if (value === null || value === '') return none;
   if (typeof value !== 'number' || unit === undefined) return String(value);
-  return unit === 'time' ? printTime(value) : printDuration(value);
+  return unit === 'time' ? formatRunTime(value) : formatFactDuration(value);
 }
 
-/** Timers by what the process hears when they ring; the key tells those of one kind apart. */
-function duesOf({ timers }: ActorAnswer, say: Say<CardText>) {
+/**
+ * Names each timer by the event that it delivers. The key distinguishes timers of the same kind.
+ */
+function toDueRows({ timers }: LabActorView, t: Translate<CardLabelKey>) {
   return timers.map(({ at, name, key }) => ({
     key: `${key} ${at}`,
     at,
-    text: say('due.timer', { name, key: key.slice(key.lastIndexOf('/') + 1) }),
+    text: t('due.timer', { name, key: key.slice(key.lastIndexOf('/') + 1) }),
     tone: 'plain' as const,
   }));
 }
 
-/** One line that says what something of a laboratory is now, from what the frame carries. */
-function sentenceOf(
+/** Describes a lab actor's current state in one line, from the frame's data. */
+function describeActor(
   lane: LaneView,
   id: string,
   register: string,
   words: LabInspectorTexts,
 ): string {
   const [, , name = '', machine] = id.split('/');
-  const node = lane.nodes.find((one) => one.name === name);
+  const node = lane.nodes.find((candidate) => candidate.name === name);
   if (machine !== undefined) return words.request(machine, name);
-  if (node !== undefined) return nodeSentence(node, register, words);
-  const beside = `n${name.slice(1)}`;
-  if (name.startsWith('w')) return words.watcher(beside);
+  if (node !== undefined) return describeNode(node, register, words);
+  const hostName = `n${name.slice(1)}`;
+  if (name.startsWith('w')) return words.watcher(hostName);
   if (name.startsWith('r')) return words.roaming;
-  const side = lane.nodes.find((one) => one.name === beside)?.side ?? '';
-  const kind = name.startsWith('s') ? words.setClient(beside) : words.client(beside);
+  const side = lane.nodes.find((candidate) => candidate.name === hostName)?.side ?? '';
+  const kind = name.startsWith('s') ? words.setClient(hostName) : words.client(hostName);
   return side === '' ? kind : `${kind}, ${words.side(side)}`;
 }
 
-function nodeSentence(
+function describeNode(
   { status, role, term, side, values }: LabNodeView,
   register: string,
   words: LabInspectorTexts,
@@ -296,12 +304,14 @@ function nodeSentence(
     .join(', ');
 }
 
-/** The word of its chart as the frame tells it; '' = the frame does not. */
-function stateOf(lane: LaneView, id: string): string {
+/**
+ * Returns the actor's statechart state according to the frame; '' if the frame does not have it.
+ */
+function getActorState(lane: LaneView, id: string): string {
   const name = id.slice(lane.id.length + 1);
-  const node = lane.nodes.find((one) => one.name === name);
+  const node = lane.nodes.find((candidate) => candidate.name === name);
   if (node !== undefined) return node.status === 'running' ? node.role : node.status;
-  const client = lane.recent.clients.find((one) => one.name === name);
+  const client = lane.recent.clients.find((candidate) => candidate.name === name);
   if (client === undefined) return '';
   return client.operations.at(-1)?.outcome === 'open' ? 'waiting' : 'idle';
 }

@@ -1,28 +1,30 @@
+/** Panel of the consistency lab. */
+
 import './laboratory.css';
 import { type ReactNode, useCallback, useDeferredValue, useId, useMemo, useState } from 'react';
 import { changeView } from '../../../store/store';
 import { HatchPattern } from '../../../ui/Drawing';
-import { later, part } from '../../../ui/later';
+import { lazyComponent, lazyImport } from '../../../ui/later';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import { usePicking } from '../../../ui/usePicking';
+import { usePanelSelection } from '../../../ui/usePicking';
 import type { PanelProps } from '../../../ui/viewProps';
 import type { ObjectSource } from '../../etcd/page/world';
-import { useCutter } from '../../network/page/Cutter';
-import type { CheckAsk, CheckNews } from '../checker/live';
+import { useCutOverlay } from '../../network/page/Cutter';
+import type { CheckProgress, CheckRequest } from '../checker/live';
 import type { CheckFile } from './CheckHistory';
-import { sharedSpan } from './clientsLayout';
-import type { Estimate, Measured, QuorumAsk } from './estimate';
+import { getSharedSpan } from './clientsLayout';
+import type { EstimateQuorum, MeasuredStaleness, QuorumQuery } from './estimate';
 import { Lane } from './Lane';
 import { LettersTable } from './LettersTable';
-import { Plane } from './Plane';
+import { PacelcPlane } from './Plane';
 import { saveHistory } from './saveHistory';
-import { readLab } from './sentences';
-import type { StripPaper } from './stripLayout';
-import { texts as allTexts, type Lang } from './texts';
+import { readLabObjects } from './sentences';
+import type { StripCanvas } from './stripLayout';
+import { labTexts as allTexts, type Lang } from './texts';
 
 export interface CapPanelProps {
   readonly objects: ObjectSource;
-  /** `lab/etcd`, `lab/etcd/n1`, or `event/118` for an operation of a client. */
+  /** `lab/etcd`, `lab/etcd/n1`, or `event/118` for a client operation. */
   readonly selection: string | null;
   readonly onSelect: (id: string | null) => void;
   /** Name of the workload's first key, which the nodes' values belong to. */
@@ -31,47 +33,56 @@ export interface CapPanelProps {
   readonly variant: 'study' | 'projector' | 'article';
   readonly tableView: boolean;
   readonly onTableView: (on: boolean) => void;
-  /** CSS pixels that the panel may use; it is as tall as it needs to be. */
+  /** Available width in CSS pixels. The panel chooses its own height. */
   readonly width: number;
-  /** Opens the scenario that shows a corner of the note's triangle or tree; null = there is no index. */
+  /** Opens the scenario for a corner of the CAP triangle or PACELC tree; null hides that index. */
   readonly onOpen?: ((scenarioId: string) => void) | null;
-  /** Answers the quorum explorer; null = there is none. */
-  readonly estimate?: Estimate | null;
-  readonly measured?: Measured | null;
-  /** Nodes and what their clients got come first; what compares and explains is drawn once they can be seen. */
-  readonly isSeen?: boolean;
-  /** Laid over each store's row of nodes, such as what cuts it. */
-  readonly over?: ((paper: StripPaper) => ReactNode) | null;
-  /** Judges a recorded history; null = there is no such section. */
+  /** Computes estimates for the quorum explorer; null hides the explorer. */
+  readonly estimate?: EstimateQuorum | null;
+  readonly measured?: MeasuredStaleness | null;
+  /**
+   * False during the first render, which draws only nodes and client results. Comparisons and
+   * explanations follow.
+   */
+  readonly showsDetails?: boolean;
+  /** Renders an overlay on each store's row of nodes, such as the partition tool. */
+  readonly renderOverlay?: ((paper: StripCanvas) => ReactNode) | null;
+  /** Checks a recorded history; null hides that section. */
   readonly check?: CheckFile | null;
-  /** Saves what the clients of a lane sent and heard until now; null = nobody can. */
+  /** Saves a lane's client history up to the cursor; null hides the button. */
   readonly onSave?: ((lane: string) => void) | null;
 }
 
-// Fetched when they are opened.
-const checker = later(() => import('../../../player/check'));
-const NoteIndex = part(() => import('./NoteIndex'));
-const CheckHistory = part(() => import('./CheckHistory'));
-const PbsExplorer = part(() => import('./PbsExplorer'));
+// Loaded when their sections are opened.
+const loadChecker = lazyImport(() => import('../../../player/check'));
+const NoteIndex = lazyComponent(() => import('./NoteIndex'));
+const CheckHistory = lazyComponent(() => import('./CheckHistory'));
+const PbsExplorer = lazyComponent(() => import('./PbsExplorer'));
 
-/** Everything is half as large again on a projector, so that nothing is smaller than 18 px. */
-const PROJECTOR = 1.5;
+/** Scale on a projector, so that no text is smaller than 18 px. */
+const PROJECTOR_SCALE = 1.5;
 
-/** The stores of a branch. Beside another one they are only looked at: explorer, checker and index stand alone. */
-export default function Laboratory({ instant, size, variant, side, isHalf }: PanelProps) {
+/**
+ * Shows the stores of one branch. The explorer, checker and index are hidden while two branches are
+ * compared.
+ */
+export default function LabPanel({ instant, size, variant, side, isHalf }: PanelProps) {
   const { store, session } = useOrrery();
-  const { selection, onSelect } = usePicking(side, true);
+  const { selection, onSelect } = usePanelSelection(side, true);
   const register = useOrreryState(
     ({ run }) => run?.input.scenario.cluster.lab?.workload.keys[0] ?? 'x',
   );
   const { lang, tableView } = useOrreryState(({ view }) => view);
-  const over = useCutter(side);
-  const isSeen = useDeferredValue(true, false);
-  const estimate = useCallback((ask: QuorumAsk) => session.query('quorum', ask), [session]);
+  const overlay = useCutOverlay(side);
+  const showsDetails = useDeferredValue(true, false);
+  const estimate = useCallback(
+    (request: QuorumQuery) => session.query('quorum', request),
+    [session],
+  );
   const onPick = useCallback(
     (name: string | null) => {
       onSelect(name);
-      // What can be done to a link stands in the network panel.
+      // A link's actions are in the network panel.
       if (name?.startsWith('link/') === true) changeView(store, { networkOpen: true });
     },
     [store, onSelect],
@@ -96,43 +107,50 @@ export default function Laboratory({ instant, size, variant, side, isHalf }: Pan
       tableView={tableView}
       onTableView={(on) => changeView(store, { tableView: on })}
       width={size.width}
-      over={over}
-      isSeen={isSeen}
-      {...(!isHalf && side === 'own' && { onOpen: openScenario, estimate, check, onSave })}
+      renderOverlay={overlay}
+      showsDetails={showsDetails}
+      {...(!isHalf &&
+        side === 'own' && { onOpen: openScenario, estimate, check: startLazyCheck, onSave })}
     />
   );
 }
 
-/** The checker's thread is begun when its code has come. */
-function check(ask: CheckAsk, hear: (news: CheckNews) => void): () => void {
-  let end: (() => void) | null = null;
-  let isOver = false;
-  void checker().then(({ startCheck }) => {
-    if (!isOver) end = startCheck(ask, hear);
+/** Starts the checker's worker once its code has loaded. */
+function startLazyCheck(
+  request: CheckRequest,
+  onProgress: (news: CheckProgress) => void,
+): () => void {
+  let cancel: (() => void) | null = null;
+  let isCanceled = false;
+  void loadChecker().then(({ startCheck }) => {
+    if (!isCanceled) cancel = startCheck(request, onProgress);
   });
   return () => {
-    isOver = true;
-    end?.();
+    isCanceled = true;
+    cancel?.();
   };
 }
 
 function openScenario(id: string): void {
-  // A frame shares its history with the page around it.
+  // An iframe shares its session history with the parent page.
   window.location[parent === window ? 'assign' : 'replace'](`#/s/${id}`);
 }
 
-/** The laboratory of CAP and PACELC: the same cut and the same clients for several stores, and what they got. */
+/**
+ * The CAP and PACELC lab: several stores under the same partition and workload, and what their
+ * clients observed.
+ */
 export function CapPanel(props: CapPanelProps) {
   const { objects, selection, onSelect, register, lang, variant, tableView, width } = props;
   const { onOpen = null, estimate = null, measured = null } = props;
-  const { check = null, onSave = null, over = null, isSeen = true } = props;
+  const { check = null, onSave = null, renderOverlay = null, showsDetails = true } = props;
   const texts = allTexts[lang];
-  const { lanes, network } = useMemo(() => readLab(objects), [objects]);
-  const all = useMemo(() => sharedSpan(lanes), [lanes]);
-  const span = isSeen ? all : null;
+  const { lanes, network } = useMemo(() => readLabObjects(objects), [objects]);
+  const fullSpan = useMemo(() => getSharedSpan(lanes), [lanes]);
+  const span = showsDetails ? fullSpan : null;
   if (lanes.length === 0) return <p className="look">{texts.empty}</p>;
-  const scale = variant === 'projector' ? PROJECTOR : 1;
-  const { columns, laneWidth, plane, planeWidth } = arrange(width, lanes.length, scale);
+  const scale = variant === 'projector' ? PROJECTOR_SCALE : 1;
+  const { columns, laneWidth, plane, planeWidth } = arrangeLanes(width, lanes.length, scale);
   const shared = { lanes, scale, selection, tableView, lang, texts, onSelect };
   const hasMore = onOpen !== null || estimate !== null || check !== null;
   return (
@@ -154,7 +172,7 @@ export function CapPanel(props: CapPanelProps) {
             span={span}
             register={register}
             width={laneWidth}
-            over={over}
+            renderOverlay={renderOverlay}
             onSave={onSave}
           />
         ))}
@@ -169,18 +187,18 @@ export function CapPanel(props: CapPanelProps) {
         >
           {tableView ? texts.drawing : texts.table}
         </button>
-        {isSeen && <Plane {...shared} width={planeWidth} />}
-        {isSeen && <LettersTable lanes={lanes} lang={lang} texts={texts} />}
+        {showsDetails && <PacelcPlane {...shared} width={planeWidth} />}
+        {showsDetails && <LettersTable lanes={lanes} lang={lang} texts={texts} />}
       </div>
-      {hasMore && isSeen && (
+      {hasMore && showsDetails && (
         <div className="cap-more">
           {onOpen !== null && (
-            <Section title={texts.sections.note}>
+            <CollapsibleSection title={texts.sections.note}>
               <NoteIndex lang={lang} width={width} scale={scale} onOpen={onOpen} />
-            </Section>
+            </CollapsibleSection>
           )}
           {estimate !== null && (
-            <Section title={texts.sections.pbs}>
+            <CollapsibleSection title={texts.sections.pbs}>
               <PbsExplorer
                 estimate={estimate}
                 measured={measured}
@@ -188,12 +206,12 @@ export function CapPanel(props: CapPanelProps) {
                 scale={scale}
                 width={Math.min(width, 340 * scale)}
               />
-            </Section>
+            </CollapsibleSection>
           )}
           {check !== null && (
-            <Section title={texts.sections.check}>
+            <CollapsibleSection title={texts.sections.check}>
               <CheckHistory check={check} lang={lang} />
-            </Section>
+            </CollapsibleSection>
           )}
         </div>
       )}
@@ -201,8 +219,8 @@ export function CapPanel(props: CapPanelProps) {
   );
 }
 
-/** Something more, closed until it is asked for; what is inside is not even made before. */
-function Section({ title, children }: { title: string; children: ReactNode }) {
+/** A section that starts collapsed. Its content is not rendered until it is opened. */
+function CollapsibleSection({ title, children }: { title: string; children: ReactNode }) {
   const [isOpen, setOpen] = useState(false);
   const id = useId();
   return (
@@ -211,7 +229,7 @@ function Section({ title, children }: { title: string; children: ReactNode }) {
         type="button"
         aria-expanded={isOpen}
         aria-controls={id}
-        onClick={() => setOpen((before) => !before)}
+        onClick={() => setOpen((wasOpen) => !wasOpen)}
       >
         <span aria-hidden="true">{isOpen ? '▾' : '▸'}</span> {title}
       </button>
@@ -222,46 +240,52 @@ function Section({ title, children }: { title: string; children: ReactNode }) {
   );
 }
 
-/** Who stands where, in CSS pixels. */
-interface Arrangement {
-  /** Lanes side by side; the others wrap. */
+/** Positions of the lanes and the plane, in CSS pixels. */
+interface LaneArrangement {
+  /** Number of lanes per row; the others wrap. */
   readonly columns: number;
   readonly laneWidth: number;
-  /** The plane to the right of the lanes, or under them. */
+  /** Whether the plane is to the right of the lanes or below them. */
   readonly plane: 'beside' | 'below';
   readonly planeWidth: number;
 }
 
-/** The mock's plane, and the space between columns. */
-const PLANE = 284;
-export const GAP = 30;
-/** With less a table by side does not fit any more. */
-const LEAST = 300;
-/** A single lane does not become a hall. */
-const MOST = 560;
+/** Width of the PACELC plane in reference pixels. */
+const PLANE_WIDTH = 284;
+export const LANE_GAP = 30;
+/** The table by side does not fit in a narrower lane. */
+const MIN_LANE_WIDTH = 300;
+/** Keeps a single lane from stretching across the page. */
+const MAX_LANE_WIDTH = 560;
 
-/** `scale` = how much larger than the reference everything is drawn. */
-export function arrange(width: number, lanes: number, scale: number): Arrangement {
-  const wide = width / scale;
-  const beside = wide - PLANE - GAP;
-  const inRow = (room: number) => Math.max(1, Math.floor((room + GAP) / (LEAST + GAP)));
-  const columnsBeside = Math.min(lanes, inRow(beside));
-  // Lanes are compared by position, so all in one row is worth more than the plane beside them; and with
-  // the plane beside there must be at least two, or the lanes would be a tower.
-  const columnsBelow = even(lanes, inRow(wide));
-  const isBeside = beside >= LEAST && (columnsBeside === lanes || columnsBeside === columnsBelow);
+/** `scale` is the drawing scale relative to reference pixels. */
+export function arrangeLanes(width: number, laneCount: number, scale: number): LaneArrangement {
+  const referenceWidth = width / scale;
+  const widthBesidePlane = referenceWidth - PLANE_WIDTH - LANE_GAP;
+  const countColumns = (availableWidth: number) =>
+    Math.max(1, Math.floor((availableWidth + LANE_GAP) / (MIN_LANE_WIDTH + LANE_GAP)));
+  const columnsBeside = Math.min(laneCount, countColumns(widthBesidePlane));
+  // Lanes are compared side by side, so the plane goes next to them only if they all still fit in
+  // one row or keep the same number of columns.
+  const columnsBelow = balanceColumns(laneCount, countColumns(referenceWidth));
+  const isBeside =
+    widthBesidePlane >= MIN_LANE_WIDTH &&
+    (columnsBeside === laneCount || columnsBeside === columnsBelow);
   const columns = isBeside ? columnsBeside : columnsBelow;
-  const room = isBeside ? beside : wide;
-  const laneWidth = Math.min(MOST, Math.floor((room - GAP * (columns - 1)) / columns));
+  const availableWidth = isBeside ? widthBesidePlane : referenceWidth;
+  const laneWidth = Math.min(
+    MAX_LANE_WIDTH,
+    Math.floor((availableWidth - LANE_GAP * (columns - 1)) / columns),
+  );
   return {
     columns,
     laneWidth: laneWidth * scale,
     plane: isBeside ? 'beside' : 'below',
-    planeWidth: Math.min(PLANE * 1.25, isBeside ? PLANE : wide) * scale,
+    planeWidth: Math.min(PLANE_WIDTH * 1.25, isBeside ? PLANE_WIDTH : referenceWidth) * scale,
   };
 }
 
-/** Four in rows of three would leave one alone. */
-function even(lanes: number, most: number): number {
-  return Math.ceil(lanes / Math.ceil(lanes / most));
+/** Balances the rows, so that four lanes become two rows of two instead of three and one. */
+function balanceColumns(laneCount: number, maxColumns: number): number {
+  return Math.ceil(laneCount / Math.ceil(laneCount / maxColumns));
 }

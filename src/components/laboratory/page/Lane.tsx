@@ -1,54 +1,60 @@
+/** One store's column in the consistency lab. */
+
 import { type ReactNode, useMemo } from 'react';
 import { Drawing } from '../../../ui/Drawing';
-import { part } from '../../../ui/later';
+import { lazyComponent } from '../../../ui/later';
 import type { NetworkView } from '../../network/types';
 import type { LabError, LabRow, LaneView } from '../laneView';
-import { layoutClients, type Span } from './clientsLayout';
+import { layoutClients, type TimeSpan } from './clientsLayout';
 import { drawClients } from './drawClients';
 import { drawStrip } from './drawStrip';
 import {
-  answeredReads,
-  checkCounts,
-  checkWords,
-  configurationOf,
-  copyWords,
-  printCount,
-  printMillis,
-  printSpan,
+  countAnsweredReads,
+  describeConfiguration,
+  formatCheckCounts,
+  formatCount,
+  formatMillis,
+  formatSpan,
+  summarizeCheck,
+  summarizeReplicas,
+  summarizeSides,
   tallySides,
-  verdictOf,
 } from './sentences';
-import { layoutStrip, paperOf, type StripPaper } from './stripLayout';
-import type { CapTexts, Lang } from './texts';
+import { layoutStrip, type StripCanvas, toStripCanvas } from './stripLayout';
+import type { LabPanelTexts, Lang } from './texts';
 
-// Fetched with the first table that is asked for.
-const NodeTable = part(async () => ({ default: (await import('./Twins')).NodeTable }));
-const OperationTable = part(async () => ({ default: (await import('./Twins')).OperationTable }));
+// Loaded when the table view is first opened.
+const NodeTable = lazyComponent(async () => ({ default: (await import('./Twins')).NodeTable }));
+const OperationTable = lazyComponent(async () => ({
+  default: (await import('./Twins')).OperationTable,
+}));
 
 interface LaneProps {
   readonly lane: LaneView;
   readonly position: number;
   readonly network: NetworkView | null;
-  readonly span: Span | null;
+  readonly span: TimeSpan | null;
   readonly register: string;
   readonly width: number;
   readonly scale: number;
   readonly selection: string | null;
   readonly tableView: boolean;
   readonly lang: Lang;
-  readonly texts: CapTexts;
+  readonly texts: LabPanelTexts;
   readonly onSelect: (id: string | null) => void;
-  readonly over: ((paper: StripPaper) => ReactNode) | null;
+  readonly renderOverlay: ((paper: StripCanvas) => ReactNode) | null;
   readonly onSave: ((lane: string) => void) | null;
 }
 
-/** One store: what it is, what it looks like, what its clients got, and what the checker says of that. */
+/**
+ * Shows one store: its configuration, its nodes, its clients' results, and the checker's verdict.
+ */
 export function Lane(props: LaneProps) {
   const { lane, position, width, scale, selection, lang, texts, tableView, onSelect } = props;
   const title = lane.title[lang];
   const wide = width / scale;
-  const check = checkWords(lane, texts);
-  const copies = copyWords(lane, texts);
+  const check = summarizeCheck(lane, texts);
+  const copies = summarizeReplicas(lane, texts);
   return (
     <section
       className={`cap-lane lane-${position}`}
@@ -66,21 +72,21 @@ export function Lane(props: LaneProps) {
           {title}
         </button>
       </h3>
-      <p className="cap-configuration">{configurationOf(lane.protocol, lane.nodes.length)}</p>
+      <p className="cap-configuration">{describeConfiguration(lane.protocol, lane.nodes.length)}</p>
       {tableView ? (
         <NodeTable lane={lane} register={props.register} texts={texts} onSelect={onSelect} />
       ) : (
-        <Strip {...props} title={title} wide={wide} />
+        <NodeStrip {...props} title={title} wide={wide} />
       )}
       <div
         className="cap-scroll"
-        // What scrolls must be reached by keyboard.
+        // A scrollable region must be reachable by keyboard.
         tabIndex={tableView ? 0 : undefined}
       >
-        <SideTable lane={lane} title={title} width={wide} isWhole={tableView} texts={texts} />
+        <SideTable lane={lane} title={title} width={wide} showsAll={tableView} texts={texts} />
       </div>
-      <Errors lane={lane} isWhole={tableView} texts={texts} />
-      <p className="cap-verdict">{verdictOf(lane, texts)}</p>
+      <ErrorSummary lane={lane} showsAll={tableView} texts={texts} />
+      <p className="cap-verdict">{summarizeSides(lane, texts)}</p>
       <div className="cap-check">
         <p className={check.tone}>
           <b>
@@ -92,10 +98,12 @@ export function Lane(props: LaneProps) {
       {tableView ? (
         <OperationTable lane={lane} texts={texts} onSelect={onSelect} />
       ) : (
-        props.span !== null && <Clients {...props} span={props.span} title={title} wide={wide} />
+        props.span !== null && (
+          <ClientTimeline {...props} span={props.span} title={title} wide={wide} />
+        )
       )}
       <div className="cap-counts">
-        <p>{checkCounts(lane, texts)}</p>
+        <p>{formatCheckCounts(lane, texts)}</p>
         <p>
           {copies.lost !== null && (
             <>
@@ -120,9 +128,9 @@ export function Lane(props: LaneProps) {
   );
 }
 
-type Drawn = LaneProps & { readonly title: string; readonly wide: number };
+type LaneDrawingProps = LaneProps & { readonly title: string; readonly wide: number };
 
-function Strip(props: Drawn) {
+function NodeStrip(props: LaneDrawingProps) {
   const { lane, network, wide, selection, register, texts, title, scale, onSelect } = props;
   const marks = useMemo(
     () => layoutStrip({ lane, network, width: wide, selection, register, texts }),
@@ -138,12 +146,12 @@ function Strip(props: Drawn) {
         scale={scale}
         onSelect={onSelect}
       />
-      {props.over?.(paperOf(marks, scale))}
+      {props.renderOverlay?.(toStripCanvas(marks, scale))}
     </div>
   );
 }
 
-function Clients(props: Drawn & { readonly span: Span }) {
+function ClientTimeline(props: LaneDrawingProps & { readonly span: TimeSpan }) {
   const { lane, span, wide, selection, texts, title, scale, onSelect } = props;
   const marks = useMemo(
     () => layoutClients({ lane, span, width: wide, selection, texts }),
@@ -161,59 +169,60 @@ function Clients(props: Drawn & { readonly span: Span }) {
   );
 }
 
-/** The clients' rows must stay in sight; the rarer kinds are there on demand. */
-const FIRST = 2;
+/** Keeps the client rows in view. Rarer errors are collapsed. */
+const MAX_VISIBLE_ERRORS = 2;
 
-/** Errors as the clients heard them, word for word, the most frequent first. */
-function Errors({
+/** Lists the exact errors that clients received, most frequent first. */
+function ErrorSummary({
   lane,
-  isWhole,
+  showsAll,
   texts,
 }: {
   lane: LaneView;
-  /** All at once. */
-  isWhole: boolean;
-  texts: CapTexts;
+  /** True to list all errors without collapsing any. */
+  showsAll: boolean;
+  texts: LabPanelTexts;
 }) {
   const { errors } = lane;
   if (errors.length === 0)
     return (
       <p className="cap-errors">
-        {answeredReads(lane).stale > 0 ? texts.noErrorStale : texts.noError}
+        {countAnsweredReads(lane).stale > 0 ? texts.noErrorStale : texts.noError}
       </p>
     );
-  // A single one more is as long as the word for it.
-  const shown = isWhole || errors.length === FIRST + 1 ? errors.length : FIRST;
-  const rest = errors.slice(shown);
+  // A single extra error takes no more space than the line that would hide it.
+  const visibleCount =
+    showsAll || errors.length === MAX_VISIBLE_ERRORS + 1 ? errors.length : MAX_VISIBLE_ERRORS;
+  const rest = errors.slice(visibleCount);
   return (
     <div className="cap-errors">
-      <List errors={errors.slice(0, shown)} texts={texts} />
+      <ErrorList errors={errors.slice(0, visibleCount)} texts={texts} />
       {rest.length > 0 && (
         <details>
           <summary>{texts.moreErrors(rest.length)}</summary>
-          <List errors={rest} texts={texts} />
+          <ErrorList errors={rest} texts={texts} />
         </details>
       )}
     </div>
   );
 }
 
-function List({ errors, texts }: { errors: readonly LabError[]; texts: CapTexts }) {
+function ErrorList({ errors, texts }: { errors: readonly LabError[]; texts: LabPanelTexts }) {
   return (
     <ul>
       {errors.map(({ side, text, count, after }) => (
         <li key={`${side} ${text}`}>
-          <b>{printCount(count)} ×</b> <code>{text}</code>{' '}
-          {texts.errorAfter(printMillis(after), side)}
+          <b>{formatCount(count)} ×</b> <code>{text}</code>{' '}
+          {texts.errorAfter(formatMillis(after), side)}
         </li>
       ))}
     </ul>
   );
 }
 
-type Column = keyof CapTexts['columns'];
+type Column = keyof LabPanelTexts['columns'];
 
-const ALL: readonly Column[] = [
+const ALL_COLUMNS: readonly Column[] = [
   'offered',
   'sent',
   'ok',
@@ -223,34 +232,34 @@ const ALL: readonly Column[] = [
   'p99',
   'stale',
 ];
-/** With less room the sent ones and the slowest go first; the table view has all of them, and scrolls. */
-const FEW: readonly Column[] = ['offered', 'ok', 'refused', 'timedOut', 'p50', 'stale'];
-const ENOUGH = 372;
+/** With less space, `sent` and `p99` are dropped. The table view has all columns and scrolls. */
+const COMPACT_COLUMNS: readonly Column[] = ['offered', 'ok', 'refused', 'timedOut', 'p50', 'stale'];
+const MIN_WIDTH_FOR_ALL_COLUMNS = 372;
 
-/** What the clients of each side got within the window. */
+/** Shows the results of each side's clients within the window. */
 function SideTable({
   lane,
   title,
   width,
-  isWhole,
+  showsAll,
   texts,
 }: {
   lane: LaneView;
   title: string;
   /** In reference units. */
   width: number;
-  /** Every column, whatever the room. */
-  isWhole: boolean;
-  texts: CapTexts;
+  /** True to show every column regardless of the width. */
+  showsAll: boolean;
+  texts: LabPanelTexts;
 }) {
-  const columns = isWhole || width >= ENOUGH ? ALL : FEW;
+  const columns = showsAll || width >= MIN_WIDTH_FOR_ALL_COLUMNS ? ALL_COLUMNS : COMPACT_COLUMNS;
   const { from, to } = lane.window;
   return (
     <table className="cap-rows" aria-label={texts.rows(title)}>
       <thead>
         <tr>
           <th scope="col" colSpan={2}>
-            {texts.lastSpan(printSpan(to - from))}
+            {texts.lastSpan(formatSpan(to - from))}
           </th>
           {columns.map((column) => (
             <th key={column} scope="col" className={column}>
@@ -271,8 +280,8 @@ function SideTable({
               )}
               <th scope="row">{texts.f[row.f]}</th>
               {columns.map((column) => (
-                <td key={column} className={`${column} ${toneOf(row, column)}`}>
-                  {cellOf(row, column)}
+                <td key={column} className={`${column} ${getCellTone(row, column)}`}>
+                  {formatCell(row, column)}
                 </td>
               ))}
             </tr>
@@ -283,14 +292,14 @@ function SideTable({
   );
 }
 
-function cellOf(row: LabRow, column: Column): string {
+function formatCell(row: LabRow, column: Column): string {
   if (column === 'stale' && row.f === 'write') return '';
   const value = row[column];
   if (value === null) return '–';
-  return column === 'p50' || column === 'p99' ? printMillis(value) : printCount(value);
+  return column === 'p50' || column === 'p99' ? formatMillis(value) : formatCount(value);
 }
 
-function toneOf(row: LabRow, column: Column): string {
+function getCellTone(row: LabRow, column: Column): string {
   if ((column === 'refused' || column === 'timedOut') && row[column] > 0) return 'bad';
   return column === 'stale' && (row.stale ?? 0) > 0 ? 'suspect' : '';
 }

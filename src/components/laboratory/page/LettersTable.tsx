@@ -1,11 +1,11 @@
 import './letters.css';
 import { type ReactNode, useId, useState } from 'react';
 import type { LaneView } from '../laneView';
-import { OUTLINES } from './drawPlane';
-import { lettersOf, shapeOf } from './sentences';
-import type { CapTexts, Lang } from './texts';
+import { SHAPE_OUTLINES } from './drawPlane';
+import { getLaneShape, getLetterRows } from './sentences';
+import type { LabPanelTexts, Lang } from './texts';
 
-/** The letters of each store, always beside the counts that they are read from. */
+/** Shows each store's PACELC letters next to the counts that they are derived from. */
 export function LettersTable({
   lanes,
   lang,
@@ -13,7 +13,7 @@ export function LettersTable({
 }: {
   readonly lanes: readonly LaneView[];
   readonly lang: Lang;
-  readonly texts: CapTexts;
+  readonly texts: LabPanelTexts;
 }) {
   const words = texts.letters;
   return (
@@ -23,26 +23,26 @@ export function LettersTable({
         {lanes.map((lane, position) => (
           <div key={lane.id} className="store" data-lane={lane.name}>
             <h4>
-              <Glyph position={position} />
+              <LaneGlyph position={position} />
               {lane.title[lang]}
             </h4>
             <dl>
-              {lettersOf(lane.letters, words).map(({ letter, chips, missing }) => (
+              {getLetterRows(lane.letters, words).map(({ letter, chips, missing }) => (
                 <div key={letter} className="row">
                   <dt>
-                    <Term name={letter} definition={words.definitions[letter]}>
+                    <DefinedTerm name={letter} definition={words.definitions[letter]}>
                       {letter}
-                    </Term>
+                    </DefinedTerm>
                   </dt>
                   {missing !== null && <dd className="missing">{missing}</dd>}
                   {chips.map((chip) => (
                     <dd key={chip.letter} data-letter={chip.letter} data-state={chip.state}>
-                      <Term
+                      <DefinedTerm
                         name={words.name(chip.letter, chip.state)}
                         definition={words.definitions[chip.letter]}
                       >
-                        {chip.says}
-                      </Term>{' '}
+                        {chip.label}
+                      </DefinedTerm>{' '}
                       {chip.evidence}
                     </dd>
                   ))}
@@ -56,8 +56,8 @@ export function LettersTable({
   );
 }
 
-/** A letter that says what it means when one points at it or comes to it by keyboard; Escape closes. */
-function Term({
+/** A letter that shows its definition on hover or focus. Escape closes it. */
+function DefinedTerm({
   children,
   name,
   definition,
@@ -96,8 +96,8 @@ function Term({
   );
 }
 
-/** The shape by which a lane is known on the plane. */
-function Glyph({ position }: { readonly position: number }) {
+/** The shape that identifies a lane on the plane. */
+function LaneGlyph({ position }: { readonly position: number }) {
   return (
     <svg
       className={`cap-glyph lane-${position}`}
@@ -106,7 +106,7 @@ function Glyph({ position }: { readonly position: number }) {
       viewBox="-9 -9 18 18"
       aria-hidden="true"
     >
-      <path d={OUTLINES[shapeOf(position)]} />
+      <path d={SHAPE_OUTLINES[getLaneShape(position)]} />
     </svg>
   );
 }

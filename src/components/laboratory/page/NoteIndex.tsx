@@ -1,14 +1,17 @@
-import { attrs, layer, say } from '../../../ui/svg';
+import { getOrCreateLayer, setAttrs, setTexts } from '../../../ui/svg';
 import './note.css';
 import { select } from 'd3-selection';
 import { useCallback, useMemo } from 'react';
 import { Drawing } from '../../../ui/Drawing';
-import type { NoteMarks, PlaceMark } from './noteLayout';
-import { layoutNote, noteTexts, SCENARIOS } from './noteLayout';
+import type { CapIndexMarks, IndexNodeMark } from './noteLayout';
+import { capIndexTexts, INDEX_SCENARIOS, layoutCapIndex } from './noteLayout';
 import type { Lang } from './texts';
 
-/** The study note's two pictures as an index: every corner leads to the scenario that measures it. */
-export default function NoteIndex({
+/**
+ * The CAP triangle and the PACELC tree as an index: each corner opens the scenario that measures
+ * it.
+ */
+export default function CapIndex({
   lang,
   width,
   scale,
@@ -19,23 +22,24 @@ export default function NoteIndex({
   readonly scale: number;
   readonly onOpen: (scenarioId: string) => void;
 }) {
-  const texts = noteTexts[lang];
+  const texts = capIndexTexts[lang];
   const isNarrow = width / scale < 620;
-  const marks = useMemo(() => layoutNote(isNarrow, texts), [isNarrow, texts]);
+  const marks = useMemo(() => layoutCapIndex(isNarrow, texts), [isNarrow, texts]);
   const onSelect = useCallback(
     (id: string | null) => {
-      if (id !== null && id in SCENARIOS) onOpen(SCENARIOS[id as keyof typeof SCENARIOS]); // Just asked.
+      if (id !== null && id in INDEX_SCENARIOS)
+        onOpen(INDEX_SCENARIOS[id as keyof typeof INDEX_SCENARIOS]); // The cast is safe after the `in` check.
     },
     [onOpen],
   );
   return (
     <div className="cap-note">
-      <p className="look">{texts.look}</p>
+      <p className="look">{texts.intro}</p>
       <Drawing
         className="cap-index"
         caption={texts.caption}
         marks={marks}
-        draw={drawNote}
+        draw={drawCapIndex}
         scale={scale}
         onSelect={onSelect}
       />
@@ -43,22 +47,22 @@ export default function NoteIndex({
   );
 }
 
-/** Joins the index to SVG. */
-export function drawNote(svg: SVGSVGElement, { lines, places, words }: NoteMarks): void {
+/** Draws the index as SVG. */
+export function drawCapIndex(svg: SVGSVGElement, { lines, places, words }: CapIndexMarks): void {
   const root = select(svg);
-  layer(root, 'lines')
-    .selectAll<SVGPathElement, NoteMarks['lines'][number]>('path')
+  getOrCreateLayer(root, 'lines')
+    .selectAll<SVGPathElement, CapIndexMarks['lines'][number]>('path')
     .data(lines, ({ id }) => id)
     .join('path')
-    .call(attrs, { d: ({ path }) => path });
-  layer(root, 'words')
-    .selectAll<SVGTextElement, NoteMarks['words'][number]>('text')
+    .call(setAttrs, { d: ({ path }) => path });
+  getOrCreateLayer(root, 'words')
+    .selectAll<SVGTextElement, CapIndexMarks['words'][number]>('text')
     .data(words, ({ id }) => id)
     .join('text')
-    .call(attrs, { x: ({ x }) => x, y: ({ y }) => y, 'text-anchor': ({ anchor }) => anchor })
-    .call(say, ({ text }) => text);
-  const groups = layer(root, 'places')
-    .selectAll<SVGGElement, PlaceMark>('g')
+    .call(setAttrs, { x: ({ x }) => x, y: ({ y }) => y, 'text-anchor': ({ anchor }) => anchor })
+    .call(setTexts, ({ text }) => text);
+  const groups = getOrCreateLayer(root, 'places')
+    .selectAll<SVGGElement, IndexNodeMark>('g')
     .data(places, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g').attr('tabindex', -1);
@@ -66,23 +70,23 @@ export function drawNote(svg: SVGSVGElement, { lines, places, words }: NoteMarks
       group.append('text').attr('text-anchor', 'middle').attr('y', 4.5);
       return group;
     })
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ isEtcd }) => (isEtcd ? 'place etcd' : 'place'),
       role: 'button',
       'data-entity': ({ id }) => id,
       'aria-label': ({ label }) => label,
       transform: ({ x, y }) => `translate(${x} ${y})`,
     });
-  groups.select('.body').call(attrs, {
-    x: ({ r, text }) => -halfWidth(r, text),
+  groups.select('.body').call(setAttrs, {
+    x: ({ r, text }) => -getHalfWidth(r, text),
     y: ({ r }) => -r,
     rx: ({ r }) => r,
     height: ({ r }) => 2 * r,
-    width: ({ r, text }) => 2 * halfWidth(r, text),
+    width: ({ r, text }) => 2 * getHalfWidth(r, text),
   });
-  groups.select('text').call(say, ({ text }) => text);
+  groups.select('text').call(setTexts, ({ text }) => text);
 }
 
-function halfWidth(r: number, text: string): number {
+function getHalfWidth(r: number, text: string): number {
   return Math.max(r, text.length * 5 + 8);
 }

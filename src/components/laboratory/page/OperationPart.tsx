@@ -1,51 +1,54 @@
 import './card.css';
 import { select } from '../../../store/store';
-import { useAnswer, useIsStill, useMoment } from '../../../ui/asking';
+import { useIsPaused, useMomentKey, usePlayerQuery } from '../../../ui/asking';
 import { Fields } from '../../../ui/card';
-import { useCardSay } from '../../../ui/cardWords';
-import { printDuration, printTime } from '../../../ui/narration';
+import { useCardTranslate } from '../../../ui/cardWords';
+import { formatFactDuration, formatRunTime } from '../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import type { ActorLink, OperationAnswer } from '../inquiries';
-import { texts } from './inspectorTexts';
+import type { ActorLink, OperationDetails } from '../inquiries';
+import { labInspectorTexts } from './inspectorTexts';
 
-/** The operation that an event of a client began or ended: from call to answer, and who deals with it now. */
-export default function OperationPart({ event }: { event: number }) {
-  const isStill = useIsStill();
-  const moment = useMoment();
-  const answer = useAnswer('operation', isStill ? { event } : null, `${moment} ${event}`);
-  return answer == null ? null : <Told operation={answer} event={event} />;
+/**
+ * Inspector section for the client operation that an event started or ended, with the statecharts
+ * that currently handle it.
+ */
+export default function OperationSection({ event }: { event: number }) {
+  const isStill = useIsPaused();
+  const moment = useMomentKey();
+  const answer = usePlayerQuery('operation', isStill ? { event } : null, `${moment} ${event}`);
+  return answer == null ? null : <OperationFields operation={answer} event={event} />;
 }
 
-function Told({ operation, event }: { operation: OperationAnswer; event: number }) {
-  const say = useCardSay();
+function OperationFields({ operation, event }: { operation: OperationDetails; event: number }) {
+  const t = useCardTranslate();
   const { store } = useOrrery();
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+  const words = labInspectorTexts[useOrreryState(({ view }) => view.lang)];
   const { client, request, op, key, value, call, ret, outcome, error, charts } = operation;
-  const none = say('inspector.none');
+  const none = t('inspector.none');
   const rows = [
     { name: 'client', value: request.slice(request.lastIndexOf('/') + 1) },
     { name: op, value: op === 'get' ? key : `${key}=${value ?? ''}` },
     ...(op === 'get' ? [{ name: 'value', value: outcome === 'ok' ? (value ?? '∅') : none }] : []),
-    { name: 'call', value: printTime(call) },
+    { name: 'call', value: formatRunTime(call) },
     {
       name: 'return',
-      value: ret === null ? none : `${printTime(ret)}, ${printDuration(ret - call)}`,
+      value: ret === null ? none : `${formatRunTime(ret)}, ${formatFactDuration(ret - call)}`,
     },
     { name: 'outcome', value: words.outcome[outcome] },
     ...(error === '' ? [] : [{ name: 'error', value: error }]),
   ];
-  const other = operation.called === event ? operation.ended : operation.called;
+  const counterpartEvent = operation.called === event ? operation.ended : operation.called;
   return (
     <section data-operation={request}>
       <h3>{words.operation}</h3>
       <Fields isWide rows={rows} />
       <ActorLinks links={[{ id: client, value: null }, ...charts]} />
       {charts.length === 0 && <p>{words.noChart}</p>}
-      {other !== null && (
+      {counterpartEvent !== null && (
         <button
           type="button"
           className="row"
-          onClick={() => select(store, { kind: 'event', id: other })}
+          onClick={() => select(store, { kind: 'event', id: counterpartEvent })}
         >
           {operation.called === event ? words.toAnswer : words.toCall}
         </button>
@@ -54,7 +57,7 @@ function Told({ operation, event }: { operation: OperationAnswer; event: number 
   );
 }
 
-/** Charts by their names, each with its state and a way to its own card. */
+/** Lists statecharts by name, each with its state and a link to its card. */
 export function ActorLinks({ links }: { links: readonly ActorLink[] }) {
   const { store } = useOrrery();
   return (
@@ -77,6 +80,6 @@ export function ActorLinks({ links }: { links: readonly ActorLink[] }) {
 }
 
 /** Name of the workload's first key, which the nodes' values belong to. */
-export function useRegister(): string {
+export function useRegisterName(): string {
   return useOrreryState(({ run }) => run?.input.scenario.cluster.lab?.workload.keys[0] ?? 'x');
 }

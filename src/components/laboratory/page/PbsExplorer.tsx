@@ -1,63 +1,72 @@
-import { attrs, type Layer, layer, say } from '../../../ui/svg';
+/** Interactive explorer of partial quorums. */
+
+import { getOrCreateLayer, type Layer, setAttrs, setTexts } from '../../../ui/svg';
 import './pbs.css';
 import { select } from 'd3-selection';
 import type { ReactNode } from 'react';
 import { useEffect, useId, useMemo, useState } from 'react';
 import { Drawing } from '../../../ui/Drawing';
-import { drawRules } from './drawPlane';
+import { drawGridLines } from './drawPlane';
 import type {
   CurveInput,
   CurveMarks,
-  Estimate,
+  EstimateQuorum,
   LegName,
-  Measured,
+  MeasuredStaleness,
   Quorum,
-  QuorumAnswer,
+  QuorumEstimate,
 } from './estimate';
-import { askOf, fitted, LEGS, layoutCurve, overlaps } from './estimate';
-import { printShare } from './sentences';
+import {
+  clampQuorum,
+  createQuorumQuery,
+  LEG_PRESETS,
+  layoutCurve,
+  quorumsOverlap,
+} from './estimate';
+import { formatPercent } from './sentences';
 import type { Lang } from './texts';
 
 interface PbsProps {
-  readonly estimate: Estimate;
-  readonly measured: Measured | null;
+  readonly estimate: EstimateQuorum;
+  readonly measured: MeasuredStaleness | null;
   readonly lang: Lang;
   readonly scale: number;
-  /** Of one chart, in CSS pixels. */
+  /** Width of one chart, in CSS pixels. */
   readonly width: number;
 }
 
-const MOST = 7;
-const HEIGHT = 208;
-const ignore = () => {};
+const MAX_REPLICAS = 7;
+const CHART_HEIGHT = 208;
+const noop = () => {};
 
-/** Probabilistically bounded staleness: what N, R and W promise before any network is cut. */
+/** Probabilistically bounded staleness: what N, R and W guarantee without any network partition. */
 export default function PbsExplorer({ estimate, measured, lang, scale, width }: PbsProps) {
   const texts = pbsTexts[lang];
   const [quorum, setQuorum] = useState<Quorum>({ n: 3, r: 1, w: 1 });
   const [legs, setLegs] = useState<LegName>('disk');
   const { answer, failed } = useEstimate(estimate, quorum, legs);
   const { n, r, w } = quorum;
-  const isSafe = overlaps(quorum);
+  const isSafe = quorumsOverlap(quorum);
   const sum = `R + W = ${r + w} ${isSafe ? '>' : '≤'} N = ${n}`;
-  const set = (change: Partial<Quorum>) => setQuorum((old) => fitted({ ...old, ...change }));
+  const updateQuorum = (change: Partial<Quorum>) =>
+    setQuorum((old) => clampQuorum({ ...old, ...change }));
   return (
     <div className="pbs">
       <div className="pbs-knobs">
-        <p className="look">{texts.look}</p>
+        <p className="look">{texts.intro}</p>
         {(['n', 'r', 'w'] as const).map((name) => (
           <Slider
             key={name}
             label={texts.slider[name]}
             value={quorum[name]}
-            most={name === 'n' ? MOST : n}
-            onChange={(value) => set({ [name]: value })}
+            max={name === 'n' ? MAX_REPLICAS : n}
+            onChange={(value) => updateQuorum({ [name]: value })}
           />
         ))}
         <label className="pbs-field">
           <span>{texts.legs}</span>
-          <select value={legs} onChange={({ target }) => setLegs(legOf(target.value))}>
-            {namesOf(LEGS).map((name) => (
+          <select value={legs} onChange={({ target }) => setLegs(parseLegName(target.value))}>
+            {getLegNames(LEG_PRESETS).map((name) => (
               <option key={name} value={name}>
                 {texts.leg[name]}
               </option>
@@ -67,7 +76,7 @@ export default function PbsExplorer({ estimate, measured, lang, scale, width }: 
         <div className="pbs-region">
           <QuorumGrid quorum={quorum} caption={texts.grid} />
           <div>
-            <p className="pbs-sum">{isSafe ? texts.overlap(sum) : texts.apart(sum)}</p>
+            <p className="pbs-sum">{isSafe ? texts.overlap(sum) : texts.noOverlap(sum)}</p>
             <p className="look">{texts.grid}</p>
           </div>
         </div>
@@ -95,8 +104,8 @@ function Charts({
   scale,
   texts,
 }: {
-  answer: Answered;
-  measured: Measured | null;
+  answer: EstimateWithTimes;
+  measured: MeasuredStaleness | null;
   isSafe: boolean;
   width: number;
   scale: number;
@@ -110,7 +119,7 @@ function Charts({
         scale={scale}
         input={{
           width,
-          height: HEIGHT,
+          height: CHART_HEIGHT,
           times: answer.waits,
           curves: [{ name: 'consistent', shares: answer.consistent }],
           dots: measured?.points ?? [],
@@ -118,7 +127,7 @@ function Charts({
           xTitle: texts.wait,
         }}
       >
-        {share !== undefined && <b>{texts.at(printShare(share), '0\u00a0ms')}</b>}
+        {share !== undefined && <b>{texts.at(formatPercent(share), '0\u00a0ms')}</b>}
         {measured !== null && <span className="look">{texts.measured(measured.title)}</span>}
       </Chart>
       <Chart
@@ -126,7 +135,7 @@ function Charts({
         scale={scale}
         input={{
           width,
-          height: HEIGHT,
+          height: CHART_HEIGHT,
           times: answer.latencies,
           curves: [
             { name: 'reads', shares: answer.reads },
@@ -173,7 +182,7 @@ function Chart({
         marks={marks}
         draw={drawCurve}
         scale={scale}
-        onSelect={ignore}
+        onSelect={noop}
       />
     </figure>
   );
@@ -182,12 +191,12 @@ function Chart({
 function Slider({
   label,
   value,
-  most,
+  max,
   onChange,
 }: {
   label: string;
   value: number;
-  most: number;
+  max: number;
   onChange: (value: number) => void;
 }) {
   const id = useId();
@@ -199,28 +208,31 @@ function Slider({
         id={id}
         type="range"
         min={1}
-        max={most}
+        max={max}
         step={1}
         value={value}
-        disabled={most === 1}
+        disabled={max === 1}
         onChange={({ target }) => onChange(Number(target.value))}
       />
     </div>
   );
 }
 
-function namesOf(legs: typeof LEGS): readonly LegName[] {
-  // The keys of a constant are its names; the library types them as any string.
+function getLegNames(legs: typeof LEG_PRESETS): readonly LegName[] {
+  // `Object.keys` types the keys of a constant as plain strings.
   return Object.keys(legs) as LegName[];
 }
 
-function legOf(value: string): LegName {
-  return namesOf(LEGS).find((name) => name === value) ?? 'disk';
+function parseLegName(value: string): LegName {
+  return getLegNames(LEG_PRESETS).find((name) => name === value) ?? 'disk';
 }
 
-const CELL = 18;
+const CELL_SIZE = 18;
 
-/** All pairs of R and W for N replicas: where they overlap is hatched, the chosen one is filled. */
+/**
+ * Shows all pairs of R and W for N replicas. Overlapping quorums are hatched, and the chosen pair
+ * is filled.
+ */
 function QuorumGrid({ quorum, caption }: { quorum: Quorum; caption: string }) {
   const { n, r, w } = quorum;
   const numbers = Array.from({ length: n }, (_, i) => i + 1);
@@ -228,17 +240,17 @@ function QuorumGrid({ quorum, caption }: { quorum: Quorum; caption: string }) {
     <table className="pbs-grid" aria-label={caption}>
       <tbody>
         {[...numbers].reverse().map((write) => (
-          <tr key={write} style={{ height: CELL }}>
+          <tr key={write} style={{ height: CELL_SIZE }}>
             <th scope="row">{write}</th>
             {numbers.map((read) => (
               <td
                 key={read}
-                data-overlaps={overlaps({ n, r: read, w: write })}
+                data-overlaps={quorumsOverlap({ n, r: read, w: write })}
                 aria-current={read === r && write === w}
-                style={{ width: CELL }}
+                style={{ width: CELL_SIZE }}
               >
                 <span className="unseen">
-                  {`R=${read} W=${write} R+W${overlaps({ n, r: read, w: write }) ? '>' : '≤'}N`}
+                  {`R=${read} W=${write} R+W${quorumsOverlap({ n, r: read, w: write }) ? '>' : '≤'}N`}
                 </span>
               </td>
             ))}
@@ -259,43 +271,47 @@ function QuorumGrid({ quorum, caption }: { quorum: Quorum; caption: string }) {
   );
 }
 
-/** Joins a chart of curves to SVG. */
+/** Draws a chart of curves as SVG. */
 function drawCurve(svg: SVGSVGElement, marks: CurveMarks): void {
   const root = select(svg);
-  drawGround(layer(root, 'grid'), marks);
-  drawCurves(layer(root, 'curves'), marks);
+  drawGrid(getOrCreateLayer(root, 'grid'), marks);
+  drawCurves(getOrCreateLayer(root, 'curves'), marks);
 }
 
 type Tick = CurveMarks['xTicks'][number];
 
-function drawGround(root: Layer, marks: CurveMarks): void {
+function drawGrid(root: Layer, marks: CurveMarks): void {
   const { left, right, top, bottom } = marks.plot;
   const { xTicks, yTicks, shaded, xTitle } = marks;
   root
     .selectAll<SVGRectElement, string>('rect')
     .data(shaded ? ['hatch'] : [])
     .join('rect')
-    .call(attrs, { class: 'hatch', x: left, y: top, width: right - left, height: bottom - top });
-  drawRules(root, marks);
-  const words = (name: string, ticks: readonly Tick[]) =>
+    .call(setAttrs, { class: 'hatch', x: left, y: top, width: right - left, height: bottom - top });
+  drawGridLines(root, marks);
+  const joinTickLabels = (name: string, ticks: readonly Tick[]) =>
     root
       .selectAll<SVGTextElement, Tick>(`text.${name}`)
       .data(ticks)
       .join('text')
-      .call(attrs, { class: name })
-      .call(say, ({ text }) => text);
-  words('x', xTicks).call(attrs, {
+      .call(setAttrs, { class: name })
+      .call(setTexts, ({ text }) => text);
+  joinTickLabels('x', xTicks).call(setAttrs, {
     x: ({ at }) => Math.min(at, right - 6),
     y: bottom + 17,
     'text-anchor': 'middle',
   });
-  words('y', yTicks).call(attrs, { x: left - 7, y: ({ at }) => at + 4, 'text-anchor': 'end' });
+  joinTickLabels('y', yTicks).call(setAttrs, {
+    x: left - 7,
+    y: ({ at }) => at + 4,
+    'text-anchor': 'end',
+  });
   root
     .selectAll<SVGTextElement, string>('text.title')
     .data([xTitle])
     .join('text')
-    .call(attrs, { class: 'title', x: right, y: bottom + 36, 'text-anchor': 'end' })
-    .call(say, (title) => title);
+    .call(setAttrs, { class: 'title', x: right, y: bottom + 36, 'text-anchor': 'end' })
+    .call(setTexts, (title) => title);
 }
 
 function drawCurves(root: Layer, { curves, dots }: CurveMarks): void {
@@ -303,55 +319,58 @@ function drawCurves(root: Layer, { curves, dots }: CurveMarks): void {
     .selectAll<SVGPathElement, CurveMarks['curves'][number]>('path')
     .data(curves, ({ name }) => name)
     .join('path')
-    .call(attrs, { class: ({ name }) => name, d: ({ path }) => path });
+    .call(setAttrs, { class: ({ name }) => name, d: ({ path }) => path });
   root
     .selectAll<SVGCircleElement, CurveMarks['dots'][number]>('circle')
     .data(dots, ({ id }) => id)
     .join('circle')
-    .call(attrs, { r: 4, cx: ({ x }) => x, cy: ({ y }) => y });
+    .call(setAttrs, { r: 4, cx: ({ x }) => x, cy: ({ y }) => y });
 }
 
-/** The answer to the newest question; the one before stays until it has come. `failed` = the newest one had none. */
+/**
+ * Returns the latest estimate, keeping the previous one until it arrives. `failed` is true if the
+ * latest query failed.
+ */
 function useEstimate(
-  estimate: Estimate,
+  estimate: EstimateQuorum,
   { n, r, w }: Quorum,
   legs: LegName,
-): { readonly answer: Answered | null; readonly failed: boolean } {
-  const [answer, setAnswer] = useState<Answered | null>(null);
+): { readonly answer: EstimateWithTimes | null; readonly failed: boolean } {
+  const [answer, setAnswer] = useState<EstimateWithTimes | null>(null);
   const [failed, setFailed] = useState(false);
   useEffect(() => {
-    let isWanted = true;
-    const ask = askOf({ n, r, w }, legs);
-    estimate(ask).then(
-      (found) => {
-        if (!isWanted) return;
+    let isCurrent = true;
+    const query = createQuorumQuery({ n, r, w }, legs);
+    estimate(query).then(
+      (result) => {
+        if (!isCurrent) return;
         setFailed(false);
-        setAnswer({ ...found, waits: ask.waits, latencies: ask.latencies });
+        setAnswer({ ...result, waits: query.waits, latencies: query.latencies });
       },
       () => {
-        if (isWanted) setFailed(true);
+        if (isCurrent) setFailed(true);
       },
     );
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
   }, [estimate, n, r, w, legs]);
   return { answer, failed };
 }
 
-interface Answered extends QuorumAnswer {
+interface EstimateWithTimes extends QuorumEstimate {
   readonly waits: readonly number[];
   readonly latencies: readonly number[];
 }
 
-/** Words of the quorum explorer. N, R and W are names. */
+/** Texts of the quorum explorer. N, R and W are not translated. */
 interface PbsTexts {
-  readonly look: string;
+  readonly intro: string;
   readonly slider: Readonly<Record<'n' | 'r' | 'w', string>>;
   readonly legs: string;
   readonly leg: Readonly<Record<LegName, string>>;
   readonly overlap: (sum: string) => string;
-  readonly apart: (sum: string) => string;
+  readonly noOverlap: (sum: string) => string;
   readonly consistent: string;
   readonly wait: string;
   readonly latency: string;
@@ -366,7 +385,7 @@ interface PbsTexts {
 }
 
 const en: PbsTexts = {
-  look: 'One write and one read, played many times. Nothing is repaired and nothing fails.',
+  intro: 'One write and one read, played many times. Nothing is repaired and nothing fails.',
   slider: { n: 'N, replicas', r: 'R, answers a read waits for', w: 'W, acks a write waits for' },
   legs: 'How long messages take',
   leg: {
@@ -376,7 +395,7 @@ const en: PbsTexts = {
     wan: 'disks, other replicas 75 ms away',
   },
   overlap: (sum) => `${sum}: every read meets the newest completed write`,
-  apart: (sum) => `${sum}: a read can miss the newest write`,
+  noOverlap: (sum) => `${sum}: a read can miss the newest write`,
   consistent: 'P(a read sees the write)',
   wait: 'time since the write returned',
   latency: 'time since the call',
@@ -391,7 +410,7 @@ const en: PbsTexts = {
 };
 
 const ko: PbsTexts = {
-  look: '쓰기 한 번과 읽기 한 번을 여러 번 돌려요. 복구도 고장도 없어요.',
+  intro: '쓰기 한 번과 읽기 한 번을 여러 번 돌려요. 복구도 고장도 없어요.',
   slider: {
     n: 'N, 복제본 수',
     r: 'R, 읽기가 기다리는 응답',
@@ -405,7 +424,7 @@ const ko: PbsTexts = {
     wan: '디스크, 다른 복제본은 75 ms 거리',
   },
   overlap: (sum) => `${sum}: 모든 읽기가 가장 새로 끝난 쓰기를 만나요`,
-  apart: (sum) => `${sum}: 읽기가 가장 새로운 쓰기를 놓칠 수 있어요`,
+  noOverlap: (sum) => `${sum}: 읽기가 가장 새로운 쓰기를 놓칠 수 있어요`,
   consistent: 'P(읽기가 쓰기를 봄)',
   wait: '쓰기가 끝난 뒤 지난 시간',
   latency: '호출 뒤 지난 시간',

@@ -1,19 +1,23 @@
+/** The PACELC plane of the consistency lab. */
+
 import { useMemo, useState } from 'react';
 import { Drawing } from '../../../ui/Drawing';
-import { part } from '../../../ui/later';
+import { lazyComponent } from '../../../ui/later';
 import { drawPlane } from './drawPlane';
-import { layoutPlane, missingWords, type View } from './planeLayout';
-import type { PlaneProps } from './planeProps';
+import { getMissingPointMessages, layoutPlane, type PlaneView } from './planeLayout';
+import type { PacelcPlaneProps } from './planeProps';
 
-// Fetched with the first table that is asked for.
-const PlaneTable = part(async () => ({ default: (await import('./PlaneTable')).PlaneTable }));
+// Loaded when the table view is first opened.
+const PlaneTable = lazyComponent(async () => ({
+  default: (await import('./PlaneTable')).PlaneTable,
+}));
 
 const TABS = ['plane', 'scatter'] as const;
-const HEIGHT = 322;
-const SCATTER = 216;
+const PLANE_HEIGHT = 322;
+const SCATTER_HEIGHT = 216;
 
-/** Where the stores stand: measured points, never stickers. */
-export function Plane(props: PlaneProps) {
+/** Plots each store at its measured position, not at a claimed classification. */
+export function PacelcPlane(props: PacelcPlaneProps) {
   const [tab, setTab] = useState<(typeof TABS)[number]>('plane');
   const { texts, tableView } = props;
   const { plane } = texts;
@@ -22,7 +26,7 @@ export function Plane(props: PlaneProps) {
       <figcaption>
         <h3>{plane.title}</h3>
         <div className="cap-plane-head">
-          <p className="look">{plane.look}</p>
+          <p className="look">{plane.subtitle}</p>
           {!tableView && (
             <div className="cap-tabs">
               {TABS.map((name) => (
@@ -42,13 +46,13 @@ export function Plane(props: PlaneProps) {
       {tableView ? (
         <PlaneTable {...props} />
       ) : tab === 'plane' ? (
-        <Scatter {...props} view="pacelc" height={HEIGHT} title={plane.answered} />
+        <Scatter {...props} view="pacelc" height={PLANE_HEIGHT} title={plane.answered} />
       ) : (
         <>
           <p className="label">{plane.scatterTitle.partition}</p>
-          <Scatter {...props} view="partition" height={SCATTER} title={plane.fresh} />
+          <Scatter {...props} view="partition" height={SCATTER_HEIGHT} title={plane.fresh} />
           <p className="label">{plane.scatterTitle.healthy}</p>
-          <Scatter {...props} view="healthy" height={SCATTER} title={plane.stale} />
+          <Scatter {...props} view="healthy" height={SCATTER_HEIGHT} title={plane.stale} />
         </>
       )}
     </figure>
@@ -56,10 +60,10 @@ export function Plane(props: PlaneProps) {
 }
 
 function Scatter(
-  props: PlaneProps & {
-    readonly view: View;
+  props: PacelcPlaneProps & {
+    readonly view: PlaneView;
     readonly height: number;
-    /** What the upright axis counts; it stands above it. */
+    /** Title of the vertical axis, shown above it. */
     readonly title: string;
   },
 ) {
@@ -89,8 +93,8 @@ function Scatter(
         onSelect={onSelect}
       />
       <ul className="cap-missing">
-        {missingWords(lanes, view, lang, texts.plane).map((words) => (
-          <li key={words}>{words}</li>
+        {getMissingPointMessages(lanes, view, lang, texts.plane).map((message) => (
+          <li key={message}>{message}</li>
         ))}
       </ul>
     </>

@@ -1,10 +1,11 @@
 import { TableHead } from '../../../ui/TableHead';
-import type { PlaneProps } from './planeProps';
-import { printMillis, printShare } from './sentences';
+import type { PacelcPlaneProps } from './planeProps';
+import { formatMillis, formatPercent } from './sentences';
 
-/** The plane and both scatters as one table. */
-export function PlaneTable({ lanes, lang, texts, onSelect }: PlaneProps) {
-  const share = (value: number | null) => (value === null ? '–' : printShare(value));
+/** Table view of the PACELC plane and both scatter plots. */
+export function PlaneTable({ lanes, lang, texts, onSelect }: PacelcPlaneProps) {
+  const formatOptionalShare = (value: number | null) =>
+    value === null ? '–' : formatPercent(value);
   return (
     <table className="cap-twin" aria-label={texts.plane.title}>
       <TableHead columns={texts.plane.columns} />
@@ -16,9 +17,9 @@ export function PlaneTable({ lanes, lang, texts, onSelect }: PlaneProps) {
                 {title[lang]}
               </button>
             </th>
-            <td>{point.latency === null ? '–' : printMillis(point.latency)}</td>
-            <td>{share(point.answered)}</td>
-            <td>{share(point.stale)}</td>
+            <td>{point.latency === null ? '–' : formatMillis(point.latency)}</td>
+            <td>{formatOptionalShare(point.answered)}</td>
+            <td>{formatOptionalShare(point.stale)}</td>
           </tr>
         ))}
       </tbody>

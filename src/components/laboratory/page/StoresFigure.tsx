@@ -2,63 +2,66 @@ import './laboratory.css';
 import './story.css';
 import { useMemo } from 'react';
 import { Drawing } from '../../../ui/Drawing';
-import { printDuration } from '../../../ui/narration';
-import type { FigureProps, NumbersOf } from '../../../ui/viewProps';
+import { formatFactDuration } from '../../../ui/narration';
+import type { FigureProps, NumbersTableBuilder } from '../../../ui/viewProps';
 import type { LaneView, ReaderView } from '../laneView';
 import { drawPlane } from './drawPlane';
-import { drawStory } from './drawStory';
+import { drawStoreRow } from './drawStory';
 import { layoutPlane } from './planeLayout';
-import { printMillis, printShare, readLab, sidesOf } from './sentences';
-import { layoutStory } from './storyLayout';
-import { STORY_TEXTS } from './storyTexts';
-import { texts as allTexts } from './texts';
+import { formatMillis, formatPercent, getLaneSides, readLabObjects } from './sentences';
+import { layoutStoreRow } from './storyLayout';
+import { STORE_FIGURE_TEXTS } from './storyTexts';
+import { labTexts as allTexts } from './texts';
 
-/** The stores of a laboratory as a lesson's picture: one row each, under one cut. */
+/** Lesson figure of the lab's stores: one row each, under the same partition. */
 export default function StoresFigure(props: FigureProps) {
-  const { instant, room, variant, show, lang } = props;
-  const { lanes, network } = useMemo(() => readLab(instant.objects), [instant.objects]);
-  const shown = lanes.filter((lane) => isShown(lane, show));
-  const others = [...instant.objects.values()];
-  const readers = others.filter((object): object is ReaderView => object.kind === 'reader');
-  const flights = others.filter((object) => object.kind === 'flight');
-  if (show.has('plane')) return <Points {...props} lanes={shown} />;
+  const { instant, bounds, variant, show, lang } = props;
+  const { lanes, network } = useMemo(() => readLabObjects(instant.objects), [instant.objects]);
+  const shownLanes = lanes.filter((lane) => isShown(lane, show));
+  const objects = [...instant.objects.values()];
+  const readers = objects.filter((object): object is ReaderView => object.kind === 'reader');
+  const flights = objects.filter((object) => object.kind === 'flight');
+  if (show.has('plane')) return <PlaneFigure {...props} lanes={shownLanes} />;
   return (
-    <div className={`cap story ${variant}`} lang={lang} style={{ paddingTop: room.y }}>
-      {shown.map((lane, position) => (
-        <Row
+    <div className={`cap story ${variant}`} lang={lang} style={{ paddingTop: bounds.y }}>
+      {shownLanes.map((lane, position) => (
+        <StoreRow
           key={lane.id}
           {...props}
           at={instant.at}
           lane={lane}
           position={position}
-          count={shown.length}
+          count={shownLanes.length}
           network={network}
           readers={readers.filter((reader) => reader.lane === lane.name)}
           flights={flights.filter(({ from }) => from.startsWith(`${lane.id}/`))}
           texts={allTexts[lang]}
-          words={STORY_TEXTS[lang]}
+          words={STORE_FIGURE_TEXTS[lang]}
         />
       ))}
     </div>
   );
 }
 
-/** The panel's plane, in a lesson's size. A point that has moved since the first cut shows where it came from. */
-function Points(props: FigureProps & { readonly lanes: readonly LaneView[] }) {
-  const { instant, room, variant, selection, lang, onSelect } = props;
-  const { axes, someOld } = STORY_TEXTS[lang];
+/**
+ * The panel's plane at lesson size. A point that has moved since the first partition shows where it
+ * came from.
+ */
+function PlaneFigure(props: FigureProps & { readonly lanes: readonly LaneView[] }) {
+  const { instant, bounds, variant, selection, lang, onSelect } = props;
+  const { axes, someOld } = STORE_FIGURE_TEXTS[lang];
   const scale = variant === 'article' ? 1.1 : 1.6;
   const lanes = props.lanes.map((lane): LaneView => {
     const { latency, answered, stale } = lane.point;
-    const now = instant.objects.get(`latency/${lane.name}`);
-    // Until something is measured anew, the point stays where it was.
-    const median = now?.kind === 'latency' ? now.median : null;
+    const latencyView = instant.objects.get(`latency/${lane.name}`);
+    // The point stays in place until there is a new measurement.
+    const median = latencyView?.kind === 'latency' ? latencyView.median : null;
     const trail = latency === null || answered === null ? [] : [{ latency, answered }];
     return {
       ...lane,
       title: {
         ...lane.title,
-        [lang]: `${lane.title[lang]}: ${printMillis(median ?? latency ?? 0)}, ${printShare(answered ?? 0)}${stale ? ` ${someOld}` : ''}`,
+        [lang]: `${lane.title[lang]}: ${formatMillis(median ?? latency ?? 0)}, ${formatPercent(answered ?? 0)}${stale ? ` ${someOld}` : ''}`,
       },
       point: { ...lane.point, latency: median ?? latency, trail },
     };
@@ -66,14 +69,14 @@ function Points(props: FigureProps & { readonly lanes: readonly LaneView[] }) {
   const marks = layoutPlane({
     lanes,
     view: 'pacelc',
-    width: room.width / scale,
-    height: (room.height - AXIS) / scale,
+    width: bounds.width / scale,
+    height: (bounds.height - AXIS_TITLE_SPACE) / scale,
     selection,
     lang,
     texts: { ...allTexts[lang].plane, ...axes },
   });
   return (
-    <div className={`cap points ${variant}`} style={{ padding: `${room.y}px ${room.x}px` }}>
+    <div className={`cap points ${variant}`} style={{ padding: `${bounds.y}px ${bounds.x}px` }}>
       <p>{axes.answered}</p>
       <Drawing
         className="cap-scatter"
@@ -87,51 +90,52 @@ function Points(props: FigureProps & { readonly lanes: readonly LaneView[] }) {
   );
 }
 
-/** Pixels for the name of the upright axis above the plane, and for air under it. */
-const AXIS = 64;
+/** Pixels for the vertical axis title above the plane, and for the margin below it. */
+const AXIS_TITLE_SPACE = 64;
 
-const ROWS = ['first', 'second', 'third'];
+const ROW_LAYERS = ['first', 'second', 'third'];
 
-/** A step may need only some of the stores, or of two kinds of reads only one. */
+/** A step may show only some of the stores, or only one of two read modes. */
 function isShown({ protocol, order }: LaneView, show: ReadonlySet<string>): boolean {
-  if (ROWS.some((row) => show.has(row))) return show.has(ROWS[order] ?? '');
+  if (ROW_LAYERS.some((row) => show.has(row))) return show.has(ROW_LAYERS[order] ?? '');
   if (!show.has('strict') && !show.has('local')) return true;
   const isStrict = 'reads' in protocol && protocol.reads === 'linearizable';
   return show.has(isStrict ? 'strict' : 'local');
 }
 
-/** What each client got is more than a picture has room for: here it is counted by store and side. */
-export const numbersOf: NumbersOf = ({ instant, show, lang }) => {
-  const words = STORY_TEXTS[lang];
-  const lanes = readLab(instant.objects).lanes.filter((lane) => isShown(lane, show));
+/** Returns a table of client results by store and side, which the figure has no space for. */
+export const getStoreNumbers: NumbersTableBuilder = ({ instant, show, lang }) => {
+  const storyTexts = STORE_FIGURE_TEXTS[lang];
+  const lanes = readLabObjects(instant.objects).lanes.filter((lane) => isShown(lane, show));
   const { from = 0, to = 0 } = lanes[0]?.window ?? {};
   return {
-    caption: words.got(printDuration(to - from)),
-    columns: words.columns,
+    caption: storyTexts.tableCaption(formatFactDuration(to - from)),
+    columns: storyTexts.columns,
     rows: lanes.flatMap((lane) =>
-      sidesOf(lane).map((side) => {
-        const rowOf = (f: 'read' | 'write') =>
+      getLaneSides(lane).map((side) => {
+        const findRow = (f: 'read' | 'write') =>
           lane.rows.find((row) => row.side === side && row.f === f);
-        const [reads, writes] = [rowOf('read'), rowOf('write')];
-        const share = ({ ok, offered } = { ok: 0, offered: 0 }) => words.outOf(ok, offered);
+        const [reads, writes] = [findRow('read'), findRow('write')];
+        const formatOutOf = ({ ok, offered } = { ok: 0, offered: 0 }) =>
+          storyTexts.outOf(ok, offered);
         return [
           lane.title[lang],
           lane.nodes
             .filter((node) => node.side === side)
             .map(({ name }) => name)
             .join(' '),
-          share(reads),
+          formatOutOf(reads),
           String(reads?.stale ?? 0),
-          share(writes),
+          formatOutOf(writes),
         ];
       }),
     ),
   };
 };
 
-function Row(props: Parameters<typeof layoutStory>[0] & Pick<FigureProps, 'onSelect'>) {
+function StoreRow(props: Parameters<typeof layoutStoreRow>[0] & Pick<FigureProps, 'onSelect'>) {
   const { lane, show, lang, words, onSelect } = props;
-  // Colours tell two stores apart; one that is asked in two ways stays the same.
+  // Colors distinguish stores, so one store read in two modes keeps its color.
   return (
     <div
       className={`lane-${show.has('local') ? 0 : lane.order}${show.has('copies') ? ' confirmed' : ''}`}
@@ -139,8 +143,8 @@ function Row(props: Parameters<typeof layoutStory>[0] & Pick<FigureProps, 'onSel
       <Drawing
         className="cap-strip"
         caption={words.caption(lane.title[lang])}
-        marks={layoutStory(props)}
-        draw={drawStory}
+        marks={layoutStoreRow(props)}
+        draw={drawStoreRow}
         scale={1}
         onSelect={onSelect}
       />

@@ -1,13 +1,15 @@
-import { printTime } from '../../../ui/narration';
+/** Table views of a lane's drawings. */
+
+import { formatRunTime } from '../../../ui/narration';
 import { TableHead } from '../../../ui/TableHead';
 import type { LaneView } from '../laneView';
-import { printMillis } from './sentences';
-import { printValues } from './stripLayout';
-import type { CapTexts } from './texts';
+import { formatMillis } from './sentences';
+import { formatSiblings } from './stripLayout';
+import type { LabPanelTexts } from './texts';
 
-interface TwinProps {
+interface LaneTableProps {
   readonly lane: LaneView;
-  readonly texts: CapTexts;
+  readonly texts: LabPanelTexts;
   readonly onSelect: (id: string | null) => void;
 }
 
@@ -17,7 +19,7 @@ export function NodeTable({
   register,
   texts,
   onSelect,
-}: TwinProps & { readonly register: string }) {
+}: LaneTableProps & { readonly register: string }) {
   const { strip } = texts;
   return (
     <table className="cap-twin" aria-label={strip.caption(lane.name)}>
@@ -33,7 +35,7 @@ export function NodeTable({
             <td>{side === '' ? '–' : side}</td>
             <td>{status === 'running' ? role : strip.status[status]}</td>
             <td>{term ?? '–'}</td>
-            <td>{values.length === 0 ? strip.absent : `${register}=${printValues(values)}`}</td>
+            <td>{values.length === 0 ? strip.absent : `${register}=${formatSiblings(values)}`}</td>
           </tr>
         ))}
       </tbody>
@@ -41,8 +43,8 @@ export function NodeTable({
   );
 }
 
-/** What clients did lately as a table. */
-export function OperationTable({ lane, texts, onSelect }: TwinProps) {
+/** Lists the clients' recent operations. */
+export function OperationTable({ lane, texts, onSelect }: LaneTableProps) {
   const { clients, f } = texts;
   return (
     <table className="cap-twin" aria-label={clients.caption(lane.name)}>
@@ -60,8 +62,8 @@ export function OperationTable({ lane, texts, onSelect }: TwinProps) {
                   </button>
                 </td>
                 <td>{value ?? '–'}</td>
-                <td>{printTime(call)}</td>
-                <td>{ret === null ? '–' : printMillis(ret - call)}</td>
+                <td>{formatRunTime(call)}</td>
+                <td>{ret === null ? '–' : formatMillis(ret - call)}</td>
                 <td>
                   {clients.outcome[outcome]}
                   {mark !== null && <b className="suspect"> ? {clients.mark[mark]}</b>}

@@ -1,16 +1,16 @@
 import { select } from 'd3-selection';
-import { attrs, changed, type Layer, layer, say } from '../../../ui/svg';
+import { filterChanged, getOrCreateLayer, type Layer, setAttrs, setTexts } from '../../../ui/svg';
 import type { BarMark, ClientsMarks } from './clientsLayout';
 
-/** Joins the marks of the clients' rows to SVG. */
+/** Draws the clients' rows as SVG. */
 export function drawClients(svg: SVGSVGElement, marks: ClientsMarks): void {
   const root = select(svg);
   const shift = `translate(${marks.origin} 0)`;
-  drawRows(layer(root, 'rows'), marks);
-  drawBoxes(layer(root, 'boxes').call(attrs, { transform: shift }), marks);
-  drawBars(layer(root, 'bars').call(attrs, { transform: shift }), marks.bars);
-  drawMeasure(layer(root, 'measure').call(attrs, { transform: shift }), marks);
-  drawAxis(layer(root, 'axis'), marks);
+  drawRows(getOrCreateLayer(root, 'rows'), marks);
+  drawProofBoxes(getOrCreateLayer(root, 'boxes').call(setAttrs, { transform: shift }), marks);
+  drawBars(getOrCreateLayer(root, 'bars').call(setAttrs, { transform: shift }), marks.bars);
+  drawProofGap(getOrCreateLayer(root, 'measure').call(setAttrs, { transform: shift }), marks);
+  drawAxis(getOrCreateLayer(root, 'axis'), marks);
 }
 
 function drawRows(root: Layer, { rows, edges, left, width }: ClientsMarks): void {
@@ -23,14 +23,14 @@ function drawRows(root: Layer, { rows, edges, left, width }: ClientsMarks): void
       group.append('text').attr('y', -4);
       return group;
     })
-    .call(attrs, { transform: ({ y }) => `translate(0 ${y})` });
-  groups.select('path').call(attrs, { d: `M${left} 0H${width}` });
-  groups.select('text').call(say, ({ name }) => name);
+    .call(setAttrs, { transform: ({ y }) => `translate(0 ${y})` });
+  groups.select('path').call(setAttrs, { d: `M${left} 0H${width}` });
+  groups.select('text').call(setTexts, ({ name }) => name);
   root
     .selectAll<SVGPathElement, ClientsMarks['edges'][number]>('path.edge')
     .data(edges, ({ id }) => id)
     .join('path')
-    .call(attrs, { class: 'edge', d: ({ y }) => `M0 ${y}H${width}M0 ${y + 5}H${width}` });
+    .call(setAttrs, { class: 'edge', d: ({ y }) => `M0 ${y}H${width}M0 ${y + 5}H${width}` });
 }
 
 function drawBars(root: Layer, bars: readonly BarMark[]): void {
@@ -47,7 +47,7 @@ function drawBars(root: Layer, bars: readonly BarMark[]): void {
       group.append('text');
       return group;
     });
-  const groups = changed(all).call(attrs, {
+  const groups = filterChanged(all).call(setAttrs, {
     class: ({ look, tail, selected }) =>
       `bar ${look}${tail === null ? '' : ' open'}${selected ? ' selected' : ''}`,
     role: 'button',
@@ -59,41 +59,41 @@ function drawBars(root: Layer, bars: readonly BarMark[]): void {
   });
   groups
     .select('.reach')
-    .call(attrs, { x: ({ x }) => x - 3, y: ({ y }) => y - 22, width: ({ reach }) => reach + 3 });
-  groups.select('.body').call(attrs, {
+    .call(setAttrs, { x: ({ x }) => x - 3, y: ({ y }) => y - 22, width: ({ reach }) => reach + 3 });
+  groups.select('.body').call(setAttrs, {
     x: ({ x }) => x,
     y: ({ y }) => y - 10,
     width: ({ tail, width }) => (tail === null ? width : Math.max(2, tail.width)),
   });
-  groups.select('.tail').call(attrs, {
+  groups.select('.tail').call(setAttrs, {
     d: ({ tail, y }) => (tail === null ? null : `M${tail.x} ${y - 5}h${tail.width}`),
   });
-  groups.select('.faint').call(attrs, {
+  groups.select('.faint').call(setAttrs, {
     d: ({ tail, y }) =>
       tail === null || tail.faint === 0
         ? null
         : `M${tail.x + tail.width + 2} ${y - 1}h${tail.faint}`,
   });
-  groups.select('.cross').call(attrs, {
+  groups.select('.cross').call(setAttrs, {
     d: ({ look, x, y, width }) =>
       look === 'refused' ? `M${x + width / 2 - 4} ${y - 9}l8 8m0 -8l-8 8` : null,
   });
   groups
     .select('text')
-    .call(attrs, {
+    .call(setAttrs, {
       x: ({ words }) => words.x,
       y: ({ words }) => words.y,
       'text-anchor': ({ words }) => words.anchor,
     })
-    .call(say, ({ words }) => words.text);
+    .call(setTexts, ({ words }) => words.text);
 }
 
-function drawBoxes(root: Layer, { proof }: ClientsMarks): void {
+function drawProofBoxes(root: Layer, { proof }: ClientsMarks): void {
   root
     .selectAll<SVGRectElement, NonNullable<ClientsMarks['proof']>['boxes'][number]>('rect')
     .data(proof?.boxes ?? [], ({ id }) => id)
     .join('rect')
-    .call(attrs, {
+    .call(setAttrs, {
       rx: 4,
       x: ({ x }) => x,
       y: ({ y }) => y,
@@ -102,13 +102,13 @@ function drawBoxes(root: Layer, { proof }: ClientsMarks): void {
     });
 }
 
-function drawMeasure(root: Layer, { proof }: ClientsMarks): void {
+function drawProofGap(root: Layer, { proof }: ClientsMarks): void {
   const data = proof === null ? [] : [proof];
   root
     .selectAll<SVGPathElement, NonNullable<ClientsMarks['proof']>>('path')
     .data(data)
     .join('path')
-    .call(attrs, {
+    .call(setAttrs, {
       d: ({ from, to, y, rise }) =>
         `M${from} ${y - rise}V${y + 6}M${to} ${y - 6}V${y + 6}M${from} ${y}H${to}`,
     });
@@ -116,12 +116,12 @@ function drawMeasure(root: Layer, { proof }: ClientsMarks): void {
     .selectAll<SVGTextElement, NonNullable<ClientsMarks['proof']>>('text')
     .data(data)
     .join('text')
-    .call(attrs, {
+    .call(setAttrs, {
       x: ({ words }) => words.x,
       y: ({ y }) => y + 4,
       'text-anchor': ({ words }) => words.anchor,
     })
-    .call(say, ({ gap }) => gap);
+    .call(setTexts, ({ gap }) => gap);
 }
 
 function drawAxis(root: Layer, { axis, left, width, origin }: ClientsMarks): void {
@@ -129,7 +129,7 @@ function drawAxis(root: Layer, { axis, left, width, origin }: ClientsMarks): voi
     .selectAll<SVGPathElement, ClientsMarks['axis']>('path')
     .data([axis])
     .join('path')
-    .call(attrs, {
+    .call(setAttrs, {
       d: ({ y, ticks }) =>
         [`M${left} ${y}H${width}`, ...ticks.map(({ x }) => `M${x + origin} ${y}v4`)].join(''),
     });
@@ -137,10 +137,10 @@ function drawAxis(root: Layer, { axis, left, width, origin }: ClientsMarks): voi
     .selectAll<SVGTextElement, ClientsMarks['axis']['ticks'][number]>('text')
     .data(axis.ticks, ({ text }) => text)
     .join('text')
-    .call(attrs, {
+    .call(setAttrs, {
       x: ({ x }) => Math.min(width - 18, Math.max(left, x + origin)),
       y: axis.y + 17,
       'text-anchor': 'middle',
     })
-    .call(say, ({ text }) => text);
+    .call(setTexts, ({ text }) => text);
 }

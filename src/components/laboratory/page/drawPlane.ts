@@ -1,22 +1,22 @@
 import { select } from 'd3-selection';
-import { attrs, changed, type Layer, layer, say } from '../../../ui/svg';
-import { drawWords } from './drawStrip';
+import { filterChanged, getOrCreateLayer, type Layer, setAttrs, setTexts } from '../../../ui/svg';
+import { drawLabels } from './drawStrip';
 import type { PlaneMarks, PointMark } from './planeLayout';
-import { LINE, type Shape } from './sentences';
+import { LABEL_LINE_HEIGHT, type LaneShape } from './sentences';
 
-/** Joins the marks of a plane to SVG. */
+/** Draws a plane's marks as SVG. */
 export function drawPlane(svg: SVGSVGElement, marks: PlaneMarks): void {
   const root = select(svg);
-  drawGrid(layer(root, 'grid'), marks);
-  drawTrails(layer(root, 'trails'), marks.points);
-  drawPoints(layer(root, 'points'), marks.points);
+  drawGrid(getOrCreateLayer(root, 'grid'), marks);
+  drawTrails(getOrCreateLayer(root, 'trails'), marks.points);
+  drawPoints(getOrCreateLayer(root, 'points'), marks.points);
 }
 
-type Ruled = Pick<PlaneMarks, 'plot'> &
+type GridMarks = Pick<PlaneMarks, 'plot'> &
   Record<'xTicks' | 'yTicks', readonly { readonly at: number }[]>;
 
-/** A line across the plot at each tick. */
-export function drawRules(root: Layer, { plot, xTicks, yTicks }: Ruled): void {
+/** Draws a line across the plot at each tick. */
+export function drawGridLines(root: Layer, { plot, xTicks, yTicks }: GridMarks): void {
   const { left, right, top, bottom } = plot;
   root
     .selectAll<SVGPathElement, string>('path')
@@ -27,24 +27,24 @@ export function drawRules(root: Layer, { plot, xTicks, yTicks }: Ruled): void {
       ].join(''),
     ])
     .join('path')
-    .call(attrs, { d: (path) => path });
+    .call(setAttrs, { d: (path) => path });
 }
 
 function drawGrid(root: Layer, marks: PlaneMarks): void {
   const { plot, xTicks, yTicks, xTitle } = marks;
   const { left, right, bottom } = plot;
-  drawRules(root, marks);
-  drawWords(
+  drawGridLines(root, marks);
+  drawLabels(
     root,
     'x',
     xTicks.map(({ at, text }) => ({ x: Math.min(at, right - 8), y: bottom + 17, text })),
   );
-  drawWords(
+  drawLabels(
     root,
     'y',
     yTicks.map(({ at, text }) => ({ x: left - 10, y: at + 4, text, anchor: 'end' })),
   );
-  drawWords(root, 'title', [{ x: right, y: bottom + 36, text: xTitle, anchor: 'end' }]);
+  drawLabels(root, 'title', [{ x: right, y: bottom + 36, text: xTitle, anchor: 'end' }]);
 }
 
 function drawTrails(root: Layer, points: readonly PointMark[]): void {
@@ -59,15 +59,15 @@ function drawTrails(root: Layer, points: readonly PointMark[]): void {
       group.append('path');
       return group;
     })
-    .call(attrs, { class: ({ position }) => `lane-${position}` });
-  groups.select('path').call(attrs, {
+    .call(setAttrs, { class: ({ position }) => `lane-${position}` });
+  groups.select('path').call(setAttrs, {
     d: ({ trail, x, y }) => `M${[...trail, { x, y }].map((at) => `${at.x} ${at.y}`).join('L')}`,
   });
   groups
     .selectAll<SVGCircleElement, PointMark['trail'][number]>('circle')
     .data(({ trail }) => trail)
     .join('circle')
-    .call(attrs, { r: 3, cx: ({ x }) => x, cy: ({ y }) => y });
+    .call(setAttrs, { r: 3, cx: ({ x }) => x, cy: ({ y }) => y });
 }
 
 function drawPoints(root: Layer, points: readonly PointMark[]): void {
@@ -83,33 +83,33 @@ function drawPoints(root: Layer, points: readonly PointMark[]): void {
       group.append('g').attr('class', 'words');
       return group;
     });
-  const groups = changed(all).call(attrs, {
+  const groups = filterChanged(all).call(setAttrs, {
     class: ({ position, selected }) => `point lane-${position}${selected ? ' selected' : ''}`,
     role: 'button',
     'data-entity': ({ id }) => id,
     'aria-pressed': ({ selected }) => String(selected),
     'aria-label': ({ label }) => label,
   });
-  groups.select('.leader').call(attrs, { d: ({ title }) => title.leader });
+  groups.select('.leader').call(setAttrs, { d: ({ title }) => title.leader });
   for (const name of ['.reach', '.halo', '.body'])
-    groups.select(name).call(attrs, { transform: ({ x, y }) => `translate(${x} ${y})` });
+    groups.select(name).call(setAttrs, { transform: ({ x, y }) => `translate(${x} ${y})` });
   for (const name of ['.halo', '.body'])
-    groups.select(name).call(attrs, { d: ({ shape }) => OUTLINES[shape] });
+    groups.select(name).call(setAttrs, { d: ({ shape }) => SHAPE_OUTLINES[shape] });
   groups
     .select('.words')
-    .call(attrs, {
+    .call(setAttrs, {
       'text-anchor': ({ title }) => title.anchor,
       transform: ({ title }) => `translate(${title.x} ${title.y})`,
     })
     .selectAll<SVGTextElement, string>('text')
     .data(({ title }) => title.lines)
     .join('text')
-    .call(attrs, { y: (_line, i) => i * LINE })
-    .call(say, (line) => line);
+    .call(setAttrs, { y: (_line, i) => i * LABEL_LINE_HEIGHT })
+    .call(setTexts, (line) => line);
 }
 
-/** Outlines around (0, 0) that look equally large. */
-export const OUTLINES: Readonly<Record<Shape, string>> = {
+/** Outlines around (0, 0) that appear equally large. */
+export const SHAPE_OUTLINES: Readonly<Record<LaneShape, string>> = {
   circle: 'M-7 0a7 7 0 1 0 14 0a7 7 0 1 0 -14 0z',
   square: 'M-6.5 -6.5h13v13h-13z',
   diamond: 'M0 -8.5l8.5 8.5l-8.5 8.5l-8.5 -8.5z',

@@ -1,55 +1,58 @@
 import { select } from 'd3-selection';
-import { attrs, type Layer, layer, say } from '../../../ui/svg';
-import { drawGrounds, drawLinks, drawNodes, drawWords } from './drawStrip';
-import type { ReaderMark, StoryMarks } from './storyLayout';
-import type { WayMark } from './storyWays';
+import { getOrCreateLayer, type Layer, setAttrs, setTexts } from '../../../ui/svg';
+import { drawLabels, drawLinks, drawNodes, drawSideBackgrounds } from './drawStrip';
+import type { ReaderMark, StoreRowMarks } from './storyLayout';
+import type { MessageMark } from './storyWays';
 
-/** Joins a store of a lesson to SVG: the panel's row of nodes, with what the lesson puts around it. */
-export function drawStory(svg: SVGSVGElement, marks: StoryMarks): void {
+/**
+ * Draws one store of a lesson figure: the panel's row of nodes, with the lesson's additions around
+ * it.
+ */
+export function drawStoreRow(svg: SVGSVGElement, marks: StoreRowMarks): void {
   const root = select(svg);
-  drawGrounds(layer(root, 'grounds'), marks);
-  drawPlaces(layer(root, 'places'), marks);
-  drawLinks(layer(root, 'links'), marks);
-  drawWays(layer(root, 'ways'), marks.ways);
-  drawNodes(layer(root, 'nodes'), marks.nodes);
-  drawReaders(layer(root, 'readers'), marks.readers);
-  drawHeads(layer(root, 'heads'), marks.ways);
-  drawSaid(layer(root, 'said'), marks);
+  drawSideBackgrounds(getOrCreateLayer(root, 'grounds'), marks);
+  drawRegions(getOrCreateLayer(root, 'places'), marks);
+  drawLinks(getOrCreateLayer(root, 'links'), marks);
+  drawTrails(getOrCreateLayer(root, 'ways'), marks.messages);
+  drawNodes(getOrCreateLayer(root, 'nodes'), marks.nodes);
+  drawReaders(getOrCreateLayer(root, 'readers'), marks.readers);
+  drawMessages(getOrCreateLayer(root, 'heads'), marks.messages);
+  drawCaptions(getOrCreateLayer(root, 'said'), marks);
 }
 
-function drawPlaces(root: Layer, { places, distances, rules }: StoryMarks): void {
+function drawRegions(root: Layer, { regions, distances, separators }: StoreRowMarks): void {
   root
     .selectAll('rect')
-    .data(places, (_place, i) => i)
+    .data(regions, (_place, i) => i)
     .join('rect')
-    .call(attrs, {
+    .call(setAttrs, {
       x: ({ x }) => x,
       y: ({ y }) => y,
       width: ({ width }) => width,
       height: ({ height }) => height,
       rx: 8,
     });
-  drawWords(root, 'distance', distances);
+  drawLabels(root, 'distance', distances);
   root
     .selectAll('path')
-    .data(rules)
+    .data(separators)
     .join('path')
-    .call(attrs, { d: ({ from, to }) => `M${from} 0H${to}` });
+    .call(setAttrs, { d: ({ from, to }) => `M${from} 0H${to}` });
 }
 
-/** The way that a message has come. */
-function drawWays(root: Layer, ways: readonly WayMark[]): void {
+/** Draws the path that each message has traveled. */
+function drawTrails(root: Layer, ways: readonly MessageMark[]): void {
   root
     .selectAll('path')
     .data(ways)
     .join('path')
-    .call(attrs, { class: ({ look }) => `way ${look}`, d: ({ path }) => path });
+    .call(setAttrs, { class: ({ look }) => `way ${look}`, d: ({ path }) => path });
 }
 
-/** Messages stand above machines and readers. */
-function drawHeads(root: Layer, ways: readonly WayMark[]): void {
+/** Messages are drawn above hosts and readers. */
+function drawMessages(root: Layer, ways: readonly MessageMark[]): void {
   const groups = root
-    .selectAll<SVGGElement, WayMark>('g')
+    .selectAll<SVGGElement, MessageMark>('g')
     .data(ways, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g');
@@ -58,16 +61,16 @@ function drawHeads(root: Layer, ways: readonly WayMark[]): void {
       group.append('text').attr('y', 5).attr('text-anchor', 'middle');
       return group;
     })
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ look }) => `head ${look}`,
       'data-entity': ({ id }) => id.replace('flight/d', 'event/'),
       transform: ({ head }) => `translate(${head.x.toFixed(1)} ${head.y.toFixed(1)})`,
     });
-  groups.select('rect').call(attrs, {
+  groups.select('rect').call(setAttrs, {
     x: ({ width }) => -Math.max(12, width) / 2,
     width: ({ width }) => Math.max(12, width),
   });
-  groups.select('text').call(say, ({ text }) => text);
+  groups.select('text').call(setTexts, ({ text }) => text);
 }
 
 function drawReaders(root: Layer, readers: readonly ReaderMark[]): void {
@@ -80,17 +83,17 @@ function drawReaders(root: Layer, readers: readonly ReaderMark[]): void {
       group.append('rect').attr('class', 'body').attr('rx', 4);
       return group;
     })
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ selected }) => `reader${selected ? ' selected' : ''}`,
       'data-entity': ({ id }) => id,
       'data-layer': (reader) => reader.layer,
       'aria-pressed': ({ selected }) => String(selected),
       'aria-label': ({ label }) => label,
     });
-  groups.select('.line').call(attrs, {
+  groups.select('.line').call(setAttrs, {
     d: ({ link, y, height }) => `M${link.from} ${y + height / 2}H${link.to}`,
   });
-  groups.select('.body').call(attrs, {
+  groups.select('.body').call(setAttrs, {
     x: ({ x }) => x,
     y: ({ y }) => y,
     width: ({ width }) => width,
@@ -98,9 +101,9 @@ function drawReaders(root: Layer, readers: readonly ReaderMark[]): void {
   });
   groups.each(function ({ x, y, width, height, text, fact }) {
     const group: Layer = select(this);
-    drawWords(group, 'name', [{ x: x + width / 2, y: y + height / 2 + 6, text }]);
-    drawWords(group, 'fact', fact === null ? [] : [{ ...fact, text: fact.head }]);
-    drawWords(
+    drawLabels(group, 'name', [{ x: x + width / 2, y: y + height / 2 + 6, text }]);
+    drawLabels(group, 'fact', fact === null ? [] : [{ ...fact, text: fact.head }]);
+    drawLabels(
       group,
       'detail',
       fact?.lines.map((line, i) => ({
@@ -113,7 +116,7 @@ function drawReaders(root: Layer, readers: readonly ReaderMark[]): void {
   });
 }
 
-function drawSaid(root: Layer, { title, letters, fate, clocks, pile }: StoryMarks): void {
+function drawCaptions(root: Layer, { title, letters, summary, clocks, pile }: StoreRowMarks): void {
   const head = root
     .selectAll('text.title')
     .data([title])
@@ -123,10 +126,10 @@ function drawSaid(root: Layer, { title, letters, fate, clocks, pile }: StoryMark
       text.append('tspan').attr('class', 'letters').attr('dx', 12);
       return text;
     })
-    .call(attrs, { x: ({ x }) => x, y: ({ y }) => y });
-  head.select('.store').call(say, ({ text }) => text);
-  head.select('.letters').call(say, () => letters);
-  drawWords(root, 'fate', fate === null ? [] : [fate]);
-  drawWords(root, 'clock', clocks);
-  drawWords(root, 'pile', pile);
+    .call(setAttrs, { x: ({ x }) => x, y: ({ y }) => y });
+  head.select('.store').call(setTexts, ({ text }) => text);
+  head.select('.letters').call(setTexts, () => letters);
+  drawLabels(root, 'fate', summary === null ? [] : [summary]);
+  drawLabels(root, 'clock', clocks);
+  drawLabels(root, 'pile', pile);
 }

@@ -1,23 +1,24 @@
+/** Draws a store's row of nodes and the links between them. */
+
 import { select } from 'd3-selection';
-import { attrs, changed, type Layer, layer, say } from '../../../ui/svg';
-import { LINE } from './sentences';
-import type { GroundMark, NodeMark, StripMarks } from './stripLayout';
+import { filterChanged, getOrCreateLayer, type Layer, setAttrs, setTexts } from '../../../ui/svg';
+import { LABEL_LINE_HEIGHT } from './sentences';
+import type { NodeMark, SideBackgroundMark, StripMarks } from './stripLayout';
 
 /** Two blades and two rings, pointing down, drawn around (0, 0). */
-const SCISSORS =
+const SCISSORS_PATH =
   'M-8.6 -4.2a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0 -5.2 0M-8.6 4.2a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0 -5.2 0M-3.9 -2.7L9 4.6M-3.9 2.7L9 -4.6';
 
-/** Joins the marks of the node strip to SVG. */
 export function drawStrip(svg: SVGSVGElement, marks: StripMarks): void {
   const root = select(svg);
-  drawGrounds(layer(root, 'grounds'), marks);
-  drawLinks(layer(root, 'links'), marks);
-  drawNodes(layer(root, 'nodes'), marks.nodes);
+  drawSideBackgrounds(getOrCreateLayer(root, 'grounds'), marks);
+  drawLinks(getOrCreateLayer(root, 'links'), marks);
+  drawNodes(getOrCreateLayer(root, 'nodes'), marks.nodes);
 }
 
-export function drawGrounds(root: Layer, { grounds, cuts, height }: StripMarks): void {
+export function drawSideBackgrounds(root: Layer, { grounds, cuts, height }: StripMarks): void {
   const groups = root
-    .selectAll<SVGGElement, GroundMark>('g.ground')
+    .selectAll<SVGGElement, SideBackgroundMark>('g.ground')
     .data(grounds, ({ id }) => id)
     .join((enter) => {
       const group = enter.append('g').attr('class', 'ground');
@@ -28,32 +29,32 @@ export function drawGrounds(root: Layer, { grounds, cuts, height }: StripMarks):
       return group;
     });
   for (const name of ['.plain', '.hatch'])
-    groups
-      .select(name)
-      .call(attrs, { x: ({ x }) => x, width: ({ width }) => width, height: height });
-  groups.select('.hatch').call(attrs, { visibility: ({ hatched }) => (hatched ? null : 'hidden') });
+    groups.select(name).call(setAttrs, { x: ({ x }) => x, width: ({ width }) => width, height });
+  groups
+    .select('.hatch')
+    .call(setAttrs, { visibility: ({ hatched }) => (hatched ? null : 'hidden') });
   groups
     .select('.letter')
-    .call(attrs, { x: ({ textX }) => textX, 'text-anchor': ({ anchor }) => anchor })
-    .call(say, ({ letter }) => letter);
+    .call(setAttrs, { x: ({ textX }) => textX, 'text-anchor': ({ anchor }) => anchor })
+    .call(setTexts, ({ letter }) => letter);
   groups
     .select('.words')
-    .call(attrs, {
+    .call(setAttrs, {
       transform: ({ textX }) => `translate(${textX} ${height - 14})`,
       'text-anchor': ({ anchor }) => anchor,
     })
     .selectAll<SVGTextElement, string>('text')
     .data(({ words }) => words)
     .join('text')
-    .call(attrs, { y: (_line, i, all) => (i - all.length + 1) * LINE })
-    .call(say, (line) => line);
+    .call(setAttrs, { y: (_line, i, all) => (i - all.length + 1) * LABEL_LINE_HEIGHT })
+    .call(setTexts, (line) => line);
   root
     .selectAll<SVGPathElement, StripMarks['cuts'][number]>('path.scissors')
     .data(cuts, ({ id }) => id)
     .join('path')
-    .call(attrs, {
+    .call(setAttrs, {
       class: 'scissors',
-      d: SCISSORS,
+      d: SCISSORS_PATH,
       transform: ({ x, scale }) =>
         `translate(${x} ${14 * scale}) rotate(90)${scale === 1 ? '' : ` scale(${scale})`}`,
     });
@@ -69,19 +70,19 @@ export function drawLinks(root: Layer, { links, crosses }: StripMarks): void {
       group.append('path').attr('class', 'body');
       return group;
     })
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ cut, selected }) => `link${cut ? ' cut' : ''}${selected ? ' selected' : ''}`,
       'data-entity': ({ link }) => link,
       'aria-pressed': ({ selected }) => String(selected),
       'aria-label': ({ label }) => label,
     });
   for (const name of ['.reach', '.body'])
-    groups.select(name).call(attrs, { d: ({ x1, x2, y }) => `M${x1} ${y}H${x2}` });
+    groups.select(name).call(setAttrs, { d: ({ x1, x2, y }) => `M${x1} ${y}H${x2}` });
   root
     .selectAll<SVGPathElement, StripMarks['crosses'][number]>('path.cross')
     .data(crosses, ({ id }) => id)
     .join('path')
-    .call(attrs, { class: 'cross', d: ({ x, y }) => `M${x - 4.5} ${y - 4.5}l9 9m0 -9l-9 9` });
+    .call(setAttrs, { class: 'cross', d: ({ x, y }) => `M${x - 4.5} ${y - 4.5}l9 9m0 -9l-9 9` });
 }
 
 export function drawNodes(root: Layer, nodes: readonly NodeMark[]): void {
@@ -97,7 +98,7 @@ export function drawNodes(root: Layer, nodes: readonly NodeMark[]): void {
       group.append('text').attr('class', 'value');
       return group;
     });
-  const groups = changed(all).call(attrs, {
+  const groups = filterChanged(all).call(setAttrs, {
     class: ({ look, selected }) => `node ${look}${selected ? ' selected' : ''}`,
     role: 'button',
     'data-entity': ({ id }) => id,
@@ -106,9 +107,9 @@ export function drawNodes(root: Layer, nodes: readonly NodeMark[]): void {
     'aria-label': ({ label }) => label,
     transform: ({ x, y }) => `translate(${x} ${y})`,
   });
-  groups.select('.ring').call(attrs, { r: ({ r }) => r + 3.5 });
-  groups.select('.body').call(attrs, { r: ({ look, r }) => (look === 'leads' ? r - 1 : r) });
-  groups.select('.strike').call(attrs, {
+  groups.select('.ring').call(setAttrs, { r: ({ r }) => r + 3.5 });
+  groups.select('.body').call(setAttrs, { r: ({ look, r }) => (look === 'leads' ? r - 1 : r) });
+  groups.select('.strike').call(setAttrs, {
     d: ({ look, r }) =>
       look === 'stopped'
         ? `M${-r * 0.7} ${-r * 0.7}L${r * 0.7} ${r * 0.7}M${-r * 0.7} ${r * 0.7}L${r * 0.7} ${-r * 0.7}`
@@ -116,39 +117,39 @@ export function drawNodes(root: Layer, nodes: readonly NodeMark[]): void {
   });
   groups
     .select('.name')
-    .call(attrs, { y: 5, 'text-anchor': 'middle' })
-    .call(say, ({ name }) => name);
+    .call(setAttrs, { y: 5, 'text-anchor': 'middle' })
+    .call(setTexts, ({ name }) => name);
   groups
     .select('.value')
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ isBehind }) => (isBehind ? 'value behind' : 'value'),
       y: ({ drop }) => drop,
       'text-anchor': 'middle',
     })
-    .call(say, ({ value }) => value);
+    .call(setTexts, ({ value }) => value);
 }
 
-/** Words that stand by themselves, around `x` unless they have another anchor. */
-export interface WordMark {
+/** A standalone label, centered on `x` unless it has another anchor. */
+export interface LabelMark {
   readonly x: number;
   readonly y: number;
   readonly text: string;
-  /** A further class. */
+  /** An additional CSS class. */
   readonly tone?: string;
   readonly anchor?: 'start' | 'middle' | 'end';
 }
 
-/** All words of one class in a group. */
-export function drawWords(root: Layer, name: string, words: readonly WordMark[]): void {
+/** Draws all labels of one class in a group. */
+export function drawLabels(root: Layer, className: string, labels: readonly LabelMark[]): void {
   root
-    .selectAll(`text.${name}`)
-    .data(words)
+    .selectAll(`text.${className}`)
+    .data(labels)
     .join('text')
-    .call(attrs, {
-      class: ({ tone }) => (tone === undefined ? name : `${name} ${tone}`),
+    .call(setAttrs, {
+      class: ({ tone }) => (tone === undefined ? className : `${className} ${tone}`),
       x: ({ x }) => x,
       y: ({ y }) => y,
       'text-anchor': ({ anchor }) => anchor ?? 'middle',
     })
-    .call(say, ({ text }) => text);
+    .call(setTexts, ({ text }) => text);
 }

@@ -1,29 +1,37 @@
-import { shareTicks, unitTicks } from '../../../ui/axis';
-import type { Leg, PbsSetting } from '../quorums';
+/** Queries, latency presets and chart layout of the quorum explorer. */
 
-/** What the explorer wants to know; whoever mounts it answers with the simulation's own Monte Carlo. Milliseconds. */
-export interface QuorumAsk {
+import { getPercentTicks, getUnitTicks } from '../../../ui/axis';
+import type { LegDistribution, PbsSetting } from '../quorums';
+
+/**
+ * The explorer's query, which the simulation's Monte Carlo model answers. Times are in
+ * milliseconds.
+ */
+export interface QuorumQuery {
   readonly setting: PbsSetting;
   /** Times after a write's commit. */
   readonly waits: readonly number[];
   readonly latencies: readonly number[];
 }
 
-/** Shares in [0, 1], one for each time that was asked about. */
-export interface QuorumAnswer {
-  /** Chance that a read which begins so long after the commit sees the write. */
+/** Fractions in [0, 1], one per requested time. */
+export interface QuorumEstimate {
+  /** Probability that a read starting that long after the commit sees the write. */
   readonly consistent: readonly number[];
-  /** Share of reads, and of writes, that are done after so long. */
+  /** Fraction of reads, and of writes, that have finished after that long. */
   readonly reads: readonly number[];
   readonly writes: readonly number[];
 }
 
-export type Estimate = (ask: QuorumAsk) => Promise<QuorumAnswer>;
+export type EstimateQuorum = (query: QuorumQuery) => Promise<QuorumEstimate>;
 
-/** What a lane of the run did, to lie beside the curve. */
-export interface Measured {
+/** Measurements from a lane of the run, plotted next to the curve. */
+export interface MeasuredStaleness {
   readonly title: string;
-  /** Milliseconds after a write had returned, and the share of reads then that were not stale. */
+  /**
+   * Milliseconds after a write returned, and the fraction of reads at that time that were not
+   * stale.
+   */
   readonly points: readonly { readonly wait: number; readonly share: number }[];
 }
 
@@ -34,58 +42,60 @@ export interface Quorum {
 }
 
 /** Every read quorum and every write quorum share a replica. */
-export function overlaps({ n, r, w }: Quorum): boolean {
+export function quorumsOverlap({ n, r, w }: Quorum): boolean {
   return r + w > n;
 }
 
-/** A quorum that fits its replicas, whatever the slider said. */
-export function fitted({ n, r, w }: Quorum): Quorum {
+/** Limits R and W to the number of replicas. */
+export function clampQuorum({ n, r, w }: Quorum): Quorum {
   return { n, r: Math.min(r, n), w: Math.min(w, n) };
 }
 
-const SSD: Leg = {
+const SSD: LegDistribution = {
   kind: 'mix',
   parts: [
     { share: 0.9122, leg: { kind: 'pareto', xm: 0.235, alpha: 10 } },
     { share: 0.0878, leg: { kind: 'exponential', lambda: 1.66 } },
   ],
 };
-const DISK: Leg = {
+const DISK: LegDistribution = {
   kind: 'mix',
   parts: [
     { share: 0.38, leg: { kind: 'pareto', xm: 1.05, alpha: 1.51 } },
     { share: 0.62, leg: { kind: 'exponential', lambda: 0.183 } },
   ],
 };
-const EXPONENTIAL: Leg = { kind: 'exponential', lambda: 0.2 };
+const EXPONENTIAL: LegDistribution = { kind: 'exponential', lambda: 0.2 };
 
 /**
- * How long the four messages of an operation take: fits of production systems in Bailis et al., "Probabilistically
- * Bounded Staleness for Practical Partial Quorums" (VLDB 2012), Table 3, and its exponential legs.
+ * Delays of an operation's four messages: the fits to production systems in Bailis et al.,
+ * "Probabilistically Bounded Staleness for Practical Partial Quorums" (VLDB 2012), Table 3, and the
+ * paper's exponential delays.
  */
-export const LEGS = {
+export const LEG_PRESETS = {
   ssd: { write: SSD, other: SSD, wan: null, reach: 5, latency: 5 },
   disk: { write: DISK, other: SSD, wan: null, reach: 50, latency: 20 },
   exponential: { write: EXPONENTIAL, other: EXPONENTIAL, wan: null, reach: 40, latency: 40 },
   wan: { write: DISK, other: SSD, wan: 75, reach: 120, latency: 240 },
 } as const satisfies Readonly<Record<string, LegPreset>>;
-export type LegName = keyof typeof LEGS;
+export type LegName = keyof typeof LEG_PRESETS;
 
 interface LegPreset {
-  readonly write: Leg;
-  readonly other: Leg;
-  /** One-way time to a replica elsewhere; null = all are alike. */
+  readonly write: LegDistribution;
+  readonly other: LegDistribution;
+  /** One-way delay to a remote replica; null if all are equally near. */
   readonly wan: number | null;
-  /** Ends of the two axes. */
+  /** Upper ends of the wait axis (`reach`) and the latency axis. */
   readonly reach: number;
   readonly latency: number;
 }
 
-const STEPS = 60;
+const SAMPLE_STEPS = 60;
 
-export function askOf({ n, r, w }: Quorum, name: LegName): QuorumAsk {
-  const { write, other, wan, reach, latency } = LEGS[name];
-  const steps = (end: number) => Array.from({ length: STEPS + 1 }, (_, i) => (end * i) / STEPS);
+export function createQuorumQuery({ n, r, w }: Quorum, name: LegName): QuorumQuery {
+  const { write, other, wan, reach, latency } = LEG_PRESETS[name];
+  const getSampleTimes = (end: number) =>
+    Array.from({ length: SAMPLE_STEPS + 1 }, (_, i) => (end * i) / SAMPLE_STEPS);
   return {
     setting: {
       replicas: n,
@@ -94,12 +104,12 @@ export function askOf({ n, r, w }: Quorum, name: LegName): QuorumAsk {
       legs: { W: write, A: other, R: other, S: other },
       wanOneWay: wan,
     },
-    waits: steps(reach),
-    latencies: steps(latency),
+    waits: getSampleTimes(reach),
+    latencies: getSampleTimes(latency),
   };
 }
 
-/** A chart of shares over milliseconds, in reference units. */
+/** A chart of fractions over milliseconds, in reference units. */
 export interface CurveMarks {
   readonly width: number;
   readonly height: number;
@@ -109,7 +119,7 @@ export interface CurveMarks {
     readonly top: number;
     readonly bottom: number;
   };
-  /** Hatched: what is drawn cannot be otherwise. */
+  /** True to hatch the chart because its result is guaranteed. */
   readonly shaded: boolean;
   readonly xTicks: readonly { readonly at: number; readonly text: string }[];
   readonly yTicks: readonly { readonly at: number; readonly text: string }[];
@@ -137,25 +147,25 @@ export function layoutCurve(input: CurveInput): CurveMarks {
   const { width, height, times, curves, dots, shaded, xTitle } = input;
   const plot = { left: 46, right: width - 12, top: 10, bottom: height - 40 };
   const end = times.at(-1) ?? 1;
-  const xOf = (ms: number) => plot.left + ((plot.right - plot.left) * ms) / end;
-  const yOf = (share: number) => plot.bottom - (plot.bottom - plot.top) * share;
+  const toX = (ms: number) => plot.left + ((plot.right - plot.left) * ms) / end;
+  const toY = (share: number) => plot.bottom - (plot.bottom - plot.top) * share;
   const path = (shares: readonly number[]) =>
-    `M${times.map((ms, i) => `${round(xOf(ms))} ${round(yOf(shares[i] ?? 0))}`).join('L')}`;
+    `M${times.map((ms, i) => `${roundToTenth(toX(ms))} ${roundToTenth(toY(shares[i] ?? 0))}`).join('L')}`;
   return {
     width,
     height,
     plot,
     shaded,
-    xTicks: unitTicks(end, 4, 'ms').map(({ at, text }) => ({ at: xOf(at), text })),
-    yTicks: shareTicks(2).map(({ at, text }) => ({ at: yOf(at), text })),
+    xTicks: getUnitTicks(end, 4, 'ms').map(({ at, text }) => ({ at: toX(at), text })),
+    yTicks: getPercentTicks(2).map(({ at, text }) => ({ at: toY(at), text })),
     curves: curves.map(({ name, shares }) => ({ name, path: path(shares) })),
     dots: dots
       .filter(({ wait }) => wait <= end)
-      .map(({ wait, share }) => ({ id: `${wait}`, x: xOf(wait), y: yOf(share) })),
+      .map(({ wait, share }) => ({ id: `${wait}`, x: toX(wait), y: toY(share) })),
     xTitle,
   };
 }
 
-function round(value: number): number {
+function roundToTenth(value: number): number {
   return Math.round(value * 10) / 10;
 }

@@ -1,17 +1,20 @@
 import type { Lang } from '../../../i18n/text';
 
-/** Words of the cards of a laboratory. Names of states, fields, machines and settings are the model's own. */
+/**
+ * Texts of the lab's inspector cards. Names of states, fields, statecharts and settings are not
+ * translated.
+ */
 export interface LabInspectorTexts {
   readonly configuration: string;
   readonly nodes: string;
   readonly clients: string;
-  readonly underWay: string;
-  readonly belongs: string;
+  readonly inProgress: string;
+  readonly belongsTo: string;
   readonly operation: string;
   readonly toAnswer: string;
   readonly toCall: string;
   readonly noChart: string;
-  readonly forgotten: string;
+  readonly requestGone: string;
   readonly pause: string;
   readonly term: (term: number) => string;
   readonly side: (letter: string) => string;
@@ -29,13 +32,14 @@ const en: LabInspectorTexts = {
   configuration: 'Configuration',
   nodes: 'Nodes',
   clients: 'Clients',
-  underWay: 'Under way here',
-  belongs: 'Belongs to',
+  inProgress: 'Under way here',
+  belongsTo: 'Belongs to',
   operation: 'Operation',
   toAnswer: 'To the event that ended it',
   toCall: 'To the event that began it',
   noChart: 'No node has a chart for it now: it is over, or this protocol keeps requests in a list.',
-  forgotten: 'No node deals with this request now. Go to an event between its call and its answer.',
+  requestGone:
+    'No node deals with this request now. Go to an event between its call and its answer.',
   pause: 'Pause to read its fields.',
   term: (term) => `term ${term}`,
   side: (letter) => `side ${letter}`,
@@ -58,14 +62,15 @@ const ko: LabInspectorTexts = {
   configuration: '구성',
   nodes: '노드',
   clients: '클라이언트',
-  underWay: '여기서 진행 중',
-  belongs: '속한 곳',
+  inProgress: '여기서 진행 중',
+  belongsTo: '속한 곳',
   operation: '작업',
   toAnswer: '끝낸 이벤트로',
   toCall: '시작한 이벤트로',
   noChart:
     '지금 이 작업의 상태도를 가진 노드가 없어요. 이미 끝났거나, 이 프로토콜은 요청을 목록으로만 가지고 있어요.',
-  forgotten: '지금 이 요청을 다루는 노드가 없어요. 요청과 응답 사이의 이벤트로 가면 볼 수 있어요.',
+  requestGone:
+    '지금 이 요청을 다루는 노드가 없어요. 요청과 응답 사이의 이벤트로 가면 볼 수 있어요.',
   pause: '멈추면 필드를 읽을 수 있어요.',
   term: (term) => `임기 ${term}`,
   side: (letter) => `${letter} 쪽`,
@@ -84,4 +89,4 @@ const ko: LabInspectorTexts = {
   mark: { stale: '오래된 값', inversion: '역전', phantom: '없는 값' },
 };
 
-export const texts: Readonly<Record<Lang, LabInspectorTexts>> = { en, ko };
+export const labInspectorTexts: Readonly<Record<Lang, LabInspectorTexts>> = { en, ko };

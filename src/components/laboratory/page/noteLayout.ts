@@ -1,9 +1,9 @@
-/** The note's triangle and the tree of PACELC, as an index of scenarios. Reference units. */
-export interface NoteMarks {
+/** Layout of the CAP triangle and the PACELC tree as an index of scenarios, in reference units. */
+export interface CapIndexMarks {
   readonly width: number;
   readonly height: number;
   readonly lines: readonly { readonly id: string; readonly path: string }[];
-  readonly places: readonly PlaceMark[];
+  readonly places: readonly IndexNodeMark[];
   readonly words: readonly {
     readonly id: string;
     readonly x: number;
@@ -13,8 +13,8 @@ export interface NoteMarks {
   }[];
 }
 
-export interface PlaceMark {
-  readonly id: PlaceName;
+export interface IndexNodeMark {
+  readonly id: IndexNodeName;
   readonly x: number;
   readonly y: number;
   readonly r: number;
@@ -23,8 +23,8 @@ export interface PlaceMark {
   readonly label: string;
 }
 
-/** Which scenario shows it. */
-export const SCENARIOS = {
+/** The scenario that each node opens. */
+export const INDEX_SCENARIOS = {
   C: 'cap-side-by-side',
   A: 'cap-side-by-side',
   P: 'cap-side-by-side',
@@ -37,18 +37,18 @@ export const SCENARIOS = {
   EC: 'pacelc-else',
   etcd: 'pacelc-point',
 } as const;
-type PlaceName = keyof typeof SCENARIOS;
+type IndexNodeName = keyof typeof INDEX_SCENARIOS;
 
 const TRIANGLE = { C: [150, 26], A: [52, 186], P: [248, 186] } as const;
 const EDGES = { CA: ['C', 'A'], CP: ['C', 'P'], AP: ['A', 'P'] } as const;
-const CORNER = 18;
-const EDGE = 15;
+const CORNER_RADIUS = 18;
+const EDGE_RADIUS = 15;
 
 /** `isNarrow` puts the tree under the triangle. */
-export function layoutNote(isNarrow: boolean, texts: NoteTexts): NoteMarks {
+export function layoutCapIndex(isNarrow: boolean, texts: CapIndexTexts): CapIndexMarks {
   const [dx, dy] = isNarrow ? [0, 236] : [320, 0];
-  const triangle = triangleMarks(texts);
-  const tree = treeMarks(dx, dy, texts);
+  const triangle = layoutTriangle(texts);
+  const tree = layoutTree(dx, dy, texts);
   return {
     width: isNarrow ? 300 : 620,
     height: isNarrow ? 456 : 220,
@@ -58,15 +58,15 @@ export function layoutNote(isNarrow: boolean, texts: NoteTexts): NoteMarks {
   };
 }
 
-function triangleMarks(texts: NoteTexts): Pick<NoteMarks, 'lines' | 'places'> {
+function layoutTriangle(texts: CapIndexTexts): Pick<CapIndexMarks, 'lines' | 'places'> {
   const corners = (['C', 'A', 'P'] as const).map((id) => {
     const [x, y] = TRIANGLE[id];
-    return placeMark(id, x, y, CORNER, id, texts);
+    return createNodeMark(id, x, y, CORNER_RADIUS, id, texts);
   });
   const edges = (['CA', 'CP', 'AP'] as const).map((id) => {
-    const [one, other] = EDGES[id];
-    const [a, b] = [TRIANGLE[one], TRIANGLE[other]];
-    return placeMark(id, (a[0] + b[0]) / 2, (a[1] + b[1]) / 2, EDGE, id, texts);
+    const [from, to] = EDGES[id];
+    const [a, b] = [TRIANGLE[from], TRIANGLE[to]];
+    return createNodeMark(id, (a[0] + b[0]) / 2, (a[1] + b[1]) / 2, EDGE_RADIUS, id, texts);
   });
   const { C, A, P } = TRIANGLE;
   return {
@@ -75,20 +75,20 @@ function triangleMarks(texts: NoteTexts): Pick<NoteMarks, 'lines' | 'places'> {
   };
 }
 
-/** Question, its two answers, and what is given up in each. */
-function treeMarks(
+/** Lays out the question, its two answers, and the trade-off under each. */
+function layoutTree(
   dx: number,
   dy: number,
-  texts: NoteTexts,
-): Pick<NoteMarks, 'lines' | 'places' | 'words'> {
+  texts: CapIndexTexts,
+): Pick<CapIndexMarks, 'lines' | 'places' | 'words'> {
   const at = (x: number, y: number) => [x + dx, y + dy] as const;
   const root = at(150, 26);
-  const [cut, calm] = [at(75, 92), at(225, 92)];
+  const [partitioned, healthy] = [at(75, 92), at(225, 92)];
   const leaves = [
-    { id: 'PA', text: 'A', to: at(38, 150), from: cut },
-    { id: 'PC', text: 'C', to: at(112, 150), from: cut },
-    { id: 'EL', text: 'L', to: at(188, 150), from: calm },
-    { id: 'EC', text: 'C', to: at(262, 150), from: calm },
+    { id: 'PA', text: 'A', to: at(38, 150), from: partitioned },
+    { id: 'PC', text: 'C', to: at(112, 150), from: partitioned },
+    { id: 'EL', text: 'L', to: at(188, 150), from: healthy },
+    { id: 'EC', text: 'C', to: at(262, 150), from: healthy },
   ] as const;
   const etcd = at(187, 200);
   const line = (id: string, a: readonly [number, number], b: readonly [number, number]) => ({
@@ -98,50 +98,58 @@ function treeMarks(
   const [pc, ec] = [at(112, 150), at(262, 150)];
   return {
     lines: [
-      line('root-cut', [root[0], root[1] + 8], [cut[0], cut[1] - 14]),
-      line('root-calm', [root[0], root[1] + 8], [calm[0], calm[1] - 14]),
+      line('root-cut', [root[0], root[1] + 8], [partitioned[0], partitioned[1] - 14]),
+      line('root-calm', [root[0], root[1] + 8], [healthy[0], healthy[1] - 14]),
       ...leaves.map(({ id, from, to }) => line(id, [from[0], from[1] + 6], to)),
       line('etcd-pc', pc, etcd),
       line('etcd-ec', ec, etcd),
     ],
     places: [
-      ...leaves.map(({ id, text, to }) => placeMark(id, to[0], to[1], EDGE, text, texts)),
-      placeMark('etcd', etcd[0], etcd[1], EDGE, 'etcd', texts),
+      ...leaves.map(({ id, text, to }) =>
+        createNodeMark(id, to[0], to[1], EDGE_RADIUS, text, texts),
+      ),
+      createNodeMark('etcd', etcd[0], etcd[1], EDGE_RADIUS, 'etcd', texts),
     ],
     words: [
       { id: 'root', x: root[0], y: root[1], text: texts.question, anchor: 'middle' },
-      { id: 'cut', x: cut[0], y: cut[1], text: texts.cut, anchor: 'middle' },
-      { id: 'calm', x: calm[0], y: calm[1], text: texts.calm, anchor: 'middle' },
+      {
+        id: 'cut',
+        x: partitioned[0],
+        y: partitioned[1],
+        text: texts.partitioned,
+        anchor: 'middle',
+      },
+      { id: 'calm', x: healthy[0], y: healthy[1], text: texts.healthy, anchor: 'middle' },
     ],
   };
 }
 
-function placeMark(
-  id: PlaceName,
+function createNodeMark(
+  id: IndexNodeName,
   x: number,
   y: number,
   r: number,
   text: string,
-  texts: NoteTexts,
-): PlaceMark {
+  texts: CapIndexTexts,
+): IndexNodeMark {
   return { id, x, y, r, text, isEtcd: id === 'etcd', label: texts.places[id] };
 }
 
-interface NoteTexts {
-  readonly look: string;
+interface CapIndexTexts {
+  readonly intro: string;
   readonly caption: string;
   readonly question: string;
-  readonly cut: string;
-  readonly calm: string;
-  readonly places: Readonly<Record<PlaceName, string>>;
+  readonly partitioned: string;
+  readonly healthy: string;
+  readonly places: Readonly<Record<IndexNodeName, string>>;
 }
 
-const en: NoteTexts = {
-  look: 'Each corner opens the scenario that measures it.',
+const en: CapIndexTexts = {
+  intro: 'Each corner opens the scenario that measures it.',
   caption: 'The CAP triangle and the PACELC tree',
   question: 'Is the network cut?',
-  cut: 'cut',
-  calm: 'else',
+  partitioned: 'cut',
+  healthy: 'else',
   places: {
     C: 'C, consistency: open the scenario',
     A: 'A, availability: open the scenario',
@@ -157,12 +165,12 @@ const en: NoteTexts = {
   },
 };
 
-const ko: NoteTexts = {
-  look: '모서리를 누르면 그것을 재는 시나리오가 열려요.',
+const ko: CapIndexTexts = {
+  intro: '모서리를 누르면 그것을 재는 시나리오가 열려요.',
   caption: 'CAP 삼각형과 PACELC 나무',
   question: '네트워크가 끊겼나요?',
-  cut: '끊김',
-  calm: '그 밖',
+  partitioned: '끊김',
+  healthy: '그 밖',
   places: {
     C: 'C, 일관성: 시나리오 열기',
     A: 'A, 가용성: 시나리오 열기',
@@ -178,4 +186,4 @@ const ko: NoteTexts = {
   },
 };
 
-export const noteTexts = { en, ko } as const;
+export const capIndexTexts = { en, ko } as const;

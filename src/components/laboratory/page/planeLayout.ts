@@ -1,19 +1,19 @@
 import type { Tick } from '../../../ui/axis';
-import { shareTicks } from '../../../ui/axis';
+import { getPercentTicks } from '../../../ui/axis';
 import type { LabPoint, LaneView } from '../laneView';
-import type { Shape } from './sentences';
+import type { LaneShape } from './sentences';
 import {
   breakLines,
-  LINE,
-  printCount,
-  printMillis,
-  printShare,
-  SHAPES,
-  textWidth,
+  estimateLabelWidth,
+  formatCount,
+  formatMillis,
+  formatPercent,
+  LABEL_LINE_HEIGHT,
+  LANE_SHAPES,
 } from './sentences';
 import type { PlaneTexts } from './texts';
 
-/** A plane with one measured point for each lane, in reference units. */
+/** Layout of a plane with one measured point per lane, in reference units. */
 export interface PlaneMarks {
   readonly width: number;
   readonly height: number;
@@ -33,22 +33,22 @@ export interface PointMark {
   /** `lab/etcd`. */
   readonly id: string;
   readonly position: number;
-  readonly shape: Shape;
+  readonly shape: LaneShape;
   readonly x: number;
   readonly y: number;
-  /** Where it stood before, oldest first. */
+  /** Earlier positions, oldest first. */
   readonly trail: readonly { readonly x: number; readonly y: number }[];
-  readonly title: Label;
+  readonly title: PointLabel;
   readonly selected: boolean;
   readonly label: string;
 }
 
-/** What stands on the two axes: the plane of PACELC, or one of the two scatters beside it. */
-export type View = 'pacelc' | 'partition' | 'healthy';
+/** Which quantities the axes show: the PACELC plane, or one of the two scatter plots. */
+export type PlaneView = 'pacelc' | 'partition' | 'healthy';
 
 interface PlaneInput {
   readonly lanes: readonly LaneView[];
-  readonly view: View;
+  readonly view: PlaneView;
   readonly width: number;
   readonly height: number;
   readonly selection: string | null;
@@ -56,13 +56,13 @@ interface PlaneInput {
   readonly texts: PlaneTexts;
 }
 
-interface Place {
+interface PlanePoint {
   readonly x: number;
   readonly y: number;
 }
 
-/** Where a lane stands; null = one of its two numbers has not been measured. */
-function placeOf(point: LabPoint, view: View): Place | null {
+/** Returns a lane's coordinates, or null if either has not been measured. */
+function getPlanePoint(point: LabPoint, view: PlaneView): PlanePoint | null {
   const { latency, answered, stale } = point;
   const [x, y] = {
     pacelc: [latency, answered],
@@ -76,7 +76,7 @@ export function layoutPlane(input: PlaneInput): PlaneMarks {
   const { lanes, view, width, height, selection, lang, texts } = input;
   const plot = { left: 46, right: width - 8, top: 14, bottom: height - 40 };
   const placed = lanes.flatMap((lane, position) => {
-    const place = placeOf(lane.point, view);
+    const place = getPlanePoint(lane.point, view);
     return place === null ? [] : [{ lane, position, place }];
   });
   const slowest = Math.max(
@@ -88,10 +88,10 @@ export function layoutPlane(input: PlaneInput): PlaneMarks {
   );
   const xAxis =
     view === 'partition'
-      ? shareAxis(plot.left, plot.right)
-      : latencyAxis(plot.left, plot.right, slowest);
-  const yAxis = shareAxis(plot.bottom, plot.top);
-  const at = ({ x, y }: Place) => ({ x: xAxis.at(x), y: yAxis.at(y) });
+      ? createShareAxis(plot.left, plot.right)
+      : createLatencyAxis(plot.left, plot.right, slowest);
+  const yAxis = createShareAxis(plot.bottom, plot.top);
+  const at = ({ x, y }: PlanePoint) => ({ x: xAxis.at(x), y: yAxis.at(y) });
   const trails = placed.map(({ lane }) =>
     view === 'pacelc'
       ? lane.point.trail.map(({ latency, answered }) => at({ x: latency, y: answered }))
@@ -99,7 +99,7 @@ export function layoutPlane(input: PlaneInput): PlaneMarks {
   );
   const titles = placeLabels(
     placed.map(({ lane, place }) => ({ ...at(place), title: lane.title[lang] })),
-    placed.flatMap(({ place }, i) => along([...(trails[i] ?? []), at(place)])),
+    placed.flatMap(({ place }, i) => sampleTrail([...(trails[i] ?? []), at(place)])),
     { left: plot.left, right: width + 2, top: 0, bottom: plot.bottom },
   );
   return {
@@ -110,23 +110,23 @@ export function layoutPlane(input: PlaneInput): PlaneMarks {
     yTicks: yAxis.ticks.map(({ at, text }) => ({ at: yAxis.at(at), text })),
     xTitle: view === 'partition' ? texts.answered : texts.latency,
     points: placed.map(({ lane, position, place }, i): PointMark => {
-      const here = at(place);
+      const point = at(place);
       return {
         id: lane.id,
         position,
-        shape: SHAPES[position % SHAPES.length] ?? 'circle',
-        ...here,
+        shape: LANE_SHAPES[position % LANE_SHAPES.length] ?? 'circle',
+        ...point,
         trail: trails[i] ?? [],
-        title: titles[i] ?? { ...here, anchor: 'start', lines: [], leader: null },
+        title: titles[i] ?? { ...point, anchor: 'start', lines: [], leader: null },
         selected: selection === lane.id,
-        label: texts.point(lane.title[lang], ...numbersOf(place, view, texts)),
+        label: texts.point(lane.title[lang], ...describeCoordinates(place, view, texts)),
       };
     }),
   };
 }
 
-/** Dots all along a trail, short of the point at its end: words keep off the line as well. */
-function along(trail: readonly Place[]): Place[] {
+/** Samples points along a trail, excluding its end, so that labels avoid the line too. */
+function sampleTrail(trail: readonly PlanePoint[]): PlanePoint[] {
   return trail.slice(1).flatMap((to, i) => {
     const from = trail[i] ?? to;
     const count = Math.hypot(to.x - from.x, to.y - from.y) / 8;
@@ -137,25 +137,29 @@ function along(trail: readonly Place[]): Place[] {
   });
 }
 
-/** Both numbers of a point in words. */
-function numbersOf({ x, y }: Place, view: View, texts: PlaneTexts): [string, string] {
-  const xWords =
+/** Formats both coordinates of a point. */
+function describeCoordinates(
+  { x, y }: PlanePoint,
+  view: PlaneView,
+  texts: PlaneTexts,
+): [string, string] {
+  const xText =
     view === 'partition'
-      ? `${texts.answered} ${printShare(x)}`
-      : `${texts.latency} ${printMillis(x)}`;
+      ? `${texts.answered} ${formatPercent(x)}`
+      : `${texts.latency} ${formatMillis(x)}`;
   const yName = { pacelc: texts.answered, partition: texts.fresh, healthy: texts.stale }[view];
-  return [xWords, `${yName} ${printShare(y)}`];
+  return [xText, `${yName} ${formatPercent(y)}`];
 }
 
-/** Why lanes are not on the plane yet, one line each. */
-export function missingWords(
+/** Explains in one line each why lanes are not on the plane yet. */
+export function getMissingPointMessages(
   lanes: readonly LaneView[],
-  view: View,
+  view: PlaneView,
   lang: 'en' | 'ko',
   texts: PlaneTexts,
 ): readonly string[] {
   return lanes
-    .filter(({ point }) => placeOf(point, view) === null)
+    .filter(({ point }) => getPlanePoint(point, view) === null)
     .map(({ point, title }) => {
       const { missing } = texts;
       if (view !== 'partition' && point.latency === null) return missing.latency(title[lang]);
@@ -164,13 +168,13 @@ export function missingWords(
     });
 }
 
-/** Words beside a point. */
-interface Label {
+/** A label next to a point. */
+interface PointLabel {
   readonly x: number;
   readonly y: number;
   readonly anchor: 'start' | 'end' | 'middle';
   readonly lines: readonly string[];
-  /** From the point to words that had to move away from it. */
+  /** A line from the point to a label that had to move away from it. */
   readonly leader: string | null;
 }
 
@@ -181,143 +185,161 @@ interface Box {
   readonly bottom: number;
 }
 
-/** Names are broken between words into lines of this width, or of the smaller one where there is no room. */
-const MOST = 118;
-const WIDTHS = [MOST, 76];
-/** How far words go aside and up or down when there is no room at the point itself. */
-const ASIDE = [24, 40, 64, 88];
-const UP = [0, 24, -24, 48, -48, 72, -72, 104, -104, 136, -136];
+/** Labels wrap between words at this width, or at the smaller one if space is short. */
+const MAX_LABEL_WIDTH = 118;
+const LABEL_WIDTHS = [MAX_LABEL_WIDTH, 76];
+/** Offsets to try when there is no space at the point itself. */
+const LABEL_OFFSETS_X = [24, 40, 64, 88];
+const LABEL_OFFSETS_Y = [0, 24, -24, 48, -48, 72, -72, 104, -104, 136, -136];
 
-/** For each point the first of a few places beside it that is free and inside; the last one if none is. */
+/**
+ * Gives each point the first candidate position that is free and inside the frame, else the first
+ * one inside it.
+ */
 function placeLabels(
   points: readonly { readonly x: number; readonly y: number; readonly title: string }[],
-  /** What else must stay uncovered. */
+  /** Other points that labels must not cover. */
   dots: readonly { readonly x: number; readonly y: number }[],
   frame: Box,
-): readonly Label[] {
+): readonly PointLabel[] {
   const taken: Box[] = [
-    ...points.map(({ x, y }) => box(x - 8, y - 8, 16, 16)),
-    ...dots.map(({ x, y }) => box(x - 4, y - 12, 8, 24)),
+    ...points.map(({ x, y }) => createBox(x - 8, y - 8, 16, 16)),
+    ...dots.map(({ x, y }) => createBox(x - 4, y - 12, 8, 24)),
   ];
   return points.map(({ x, y, title }) => {
-    const places = WIDTHS.flatMap((most) => placesBeside(x, y, breakLines(title, most))).concat(
-      placesAway(x, y, breakLines(title, MOST)),
-    );
-    const isFree = ({ here }: LabelPlace) => !taken.some((other) => isOver(here, other));
-    const inside = places.filter(({ here }) => isInside(here, frame));
-    const place = inside.find(isFree) ?? inside[0] ?? places[0];
-    if (place === undefined) return { x, y, anchor: 'start', lines: [title], leader: null };
-    taken.push(place.here);
-    return place.label;
+    const candidates = LABEL_WIDTHS.flatMap((maxWidth) =>
+      getNearPlacements(x, y, breakLines(title, maxWidth)),
+    ).concat(getFarPlacements(x, y, breakLines(title, MAX_LABEL_WIDTH)));
+    const isFree = ({ bounds }: LabelPlacement) =>
+      !taken.some((other) => boxesOverlap(bounds, other));
+    const inside = candidates.filter(({ bounds }) => isInside(bounds, frame));
+    const best = inside.find(isFree) ?? inside[0] ?? candidates[0];
+    if (best === undefined) return { x, y, anchor: 'start', lines: [title], leader: null };
+    taken.push(best.bounds);
+    return best.label;
   });
 }
 
-interface LabelPlace {
-  readonly here: Box;
-  readonly label: Label;
+interface LabelPlacement {
+  readonly bounds: Box;
+  readonly label: PointLabel;
 }
 
-/** Words whose upper edge is at `top`: right of `x` (`way` 1), left of it (-1), or around it (0). */
-function placeAt(
+/**
+ * Places a label with its top edge at `top`: right of `x` (`direction` 1), left of it (-1), or
+ * centered on it (0).
+ */
+function createPlacement(
   lines: readonly string[],
-  way: number,
+  direction: number,
   x: number,
   top: number,
   leader: string | null = null,
-): LabelPlace {
-  const width = Math.max(...lines.map(textWidth));
+): LabelPlacement {
+  const width = Math.max(...lines.map(estimateLabelWidth));
   return {
-    here: box(x + ((way - 1) * width) / 2, top, width, lines.length * LINE),
+    bounds: createBox(
+      x + ((direction - 1) * width) / 2,
+      top,
+      width,
+      lines.length * LABEL_LINE_HEIGHT,
+    ),
     label: {
       x,
       y: top + 11,
-      anchor: way > 0 ? 'start' : way < 0 ? 'end' : 'middle',
+      anchor: direction > 0 ? 'start' : direction < 0 ? 'end' : 'middle',
       lines,
       leader,
     },
   };
 }
 
-function placesBeside(x: number, y: number, lines: readonly string[]): readonly LabelPlace[] {
-  const height = lines.length * LINE;
+function getNearPlacements(
+  x: number,
+  y: number,
+  lines: readonly string[],
+): readonly LabelPlacement[] {
+  const height = lines.length * LABEL_LINE_HEIGHT;
   const both = (dx: number, top: number) =>
-    [1, -1].map((way) => placeAt(lines, way, x + way * dx, top));
+    [1, -1].map((direction) => createPlacement(lines, direction, x + direction * dx, top));
   return [
     ...both(12, y - height / 2),
     ...both(10, y + 9),
     ...both(10, y - 9 - height),
-    placeAt(lines, 0, x, y + 12),
-    placeAt(lines, 0, x, y - 12 - height),
+    createPlacement(lines, 0, x, y + 12),
+    createPlacement(lines, 0, x, y - 12 - height),
   ];
 }
 
-/** Further aside, tied to the point by a line. */
-function placesAway(x: number, y: number, lines: readonly string[]): readonly LabelPlace[] {
-  return UP.flatMap((dy) =>
-    [1, -1].flatMap((way) =>
-      ASIDE.map((dx) =>
-        placeAt(
+/** Returns positions further away, connected to the point by a line. */
+function getFarPlacements(
+  x: number,
+  y: number,
+  lines: readonly string[],
+): readonly LabelPlacement[] {
+  return LABEL_OFFSETS_Y.flatMap((dy) =>
+    [1, -1].flatMap((direction) =>
+      LABEL_OFFSETS_X.map((dx) =>
+        createPlacement(
           lines,
-          way,
-          x + way * dx,
-          y + dy - (lines.length * LINE) / 2,
-          `M${x} ${y}L${x + way * (dx - 4)} ${y + dy}`,
+          direction,
+          x + direction * dx,
+          y + dy - (lines.length * LABEL_LINE_HEIGHT) / 2,
+          `M${x} ${y}L${x + direction * (dx - 4)} ${y + dy}`,
         ),
       ),
     ),
   );
 }
 
-function box(left: number, top: number, width: number, height: number): Box {
+function createBox(left: number, top: number, width: number, height: number): Box {
   return { left, right: left + width, top, bottom: top + height };
 }
 
-function isInside(one: Box, frame: Box): boolean {
+function isInside(inner: Box, frame: Box): boolean {
   return (
-    one.left >= frame.left &&
-    one.right <= frame.right &&
-    one.top >= frame.top &&
-    one.bottom <= frame.bottom
+    inner.left >= frame.left &&
+    inner.right <= frame.right &&
+    inner.top >= frame.top &&
+    inner.bottom <= frame.bottom
   );
 }
 
-function isOver(one: Box, other: Box): boolean {
-  return (
-    one.left < other.right &&
-    one.right > other.left &&
-    one.top < other.bottom &&
-    one.bottom > other.top
-  );
+function boxesOverlap(a: Box, b: Box): boolean {
+  return a.left < b.right && a.right > b.left && a.top < b.bottom && a.bottom > b.top;
 }
 
-/** An axis of the plane. Latencies in microseconds, shares in [0, 1]. */
+/** An axis of the plane. Latencies are in microseconds, and shares in [0, 1]. */
 interface Axis {
-  /** Where a value stands, in reference units; clamped to the axis. */
+  /** Maps a value to its position in reference units, clamped to the axis. */
   readonly at: (value: number) => number;
   readonly ticks: readonly Tick[];
 }
 
-const FIRST = 100;
-/** As far as the mock's plane reaches; slower stores stretch it. */
-const DECADES = 3.4;
+const AXIS_MIN_MICROS = 100;
+/** Default extent of the latency axis. Slower stores extend it. */
+const MIN_DECADES = 3.4;
 
-/** From 0.1 ms in decades, up to the slowest that is shown. */
-function latencyAxis(from: number, to: number, slowest: number): Axis {
-  const decades = Math.max(DECADES, Math.log10(Math.max(FIRST, slowest) / FIRST) + 0.1);
+/** Creates a logarithmic axis from 0.1 ms up to the slowest latency shown. */
+function createLatencyAxis(from: number, to: number, slowest: number): Axis {
+  const decades = Math.max(
+    MIN_DECADES,
+    Math.log10(Math.max(AXIS_MIN_MICROS, slowest) / AXIS_MIN_MICROS) + 0.1,
+  );
   const at = (micros: number) => {
-    const share = Math.log10(Math.max(FIRST, micros) / FIRST) / decades;
+    const share = Math.log10(Math.max(AXIS_MIN_MICROS, micros) / AXIS_MIN_MICROS) / decades;
     return from + (to - from) * Math.min(1, share);
   };
   const ticks = Array.from({ length: Math.floor(decades) + 1 }, (_, i) => ({
-    at: FIRST * 10 ** i,
-    text: `${i === 0 ? '0.1' : printCount(10 ** (i - 1))}\u00a0ms`,
+    at: AXIS_MIN_MICROS * 10 ** i,
+    text: `${i === 0 ? '0.1' : formatCount(10 ** (i - 1))}\u00a0ms`,
   }));
   return { at, ticks };
 }
 
-function shareAxis(from: number, to: number): Axis {
+function createShareAxis(from: number, to: number): Axis {
   return {
     at: (share) => from + (to - from) * Math.min(1, Math.max(0, share)),
-    ticks: shareTicks(5),
+    ticks: getPercentTicks(5),
   };
 }

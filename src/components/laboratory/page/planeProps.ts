@@ -1,13 +1,13 @@
 import type { LaneView } from '../laneView';
-import type { CapTexts, Lang } from './texts';
+import type { LabPanelTexts, Lang } from './texts';
 
-export interface PlaneProps {
+export interface PacelcPlaneProps {
   readonly lanes: readonly LaneView[];
   readonly width: number;
   readonly scale: number;
   readonly selection: string | null;
   readonly tableView: boolean;
   readonly lang: Lang;
-  readonly texts: CapTexts;
+  readonly texts: LabPanelTexts;
   readonly onSelect: (id: string | null) => void;
 }

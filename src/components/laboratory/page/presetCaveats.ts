@@ -1,7 +1,7 @@
-import type { Text } from '../../../i18n/text';
+import type { LocalizedText } from '../../../i18n/text';
 
 /** What a label such as "CP" would hide about each preset, by preset id. */
-export const PRESET_CAVEATS: Readonly<Record<string, Text>> = {
+export const PRESET_CAVEATS: Readonly<Record<string, LocalizedText>> = {
   'etcd-linearizable': {
     en: 'The side without a majority gets errors. Serializable reads are an option and may be stale.',
     ko: '과반수를 잃은 쪽은 오류를 받아요. 직렬화 가능 읽기는 선택 사항이고 옛 값을 돌려줄 수 있어요.',

@@ -1,28 +1,30 @@
-import { printNumber, printTime } from '../../../ui/narration';
+/** Turns a lane's measurements into the text that the lab panel shows. */
+
+import { formatGroupedNumber, formatRunTime } from '../../../ui/narration';
 import type { ObjectSource } from '../../etcd/page/world';
 import type { NetworkView } from '../../network/types';
 import type { LabLetters, LabOperationView, LabRow, LaneView } from '../laneView';
 import type { ProtocolSpec } from '../types';
-import type { CapTexts, LetterTexts } from './texts';
+import type { LabPanelTexts, LetterTexts } from './texts';
 
 /**
- * A configuration in the field's own terms, such as `raft, 5 nodes, linearizable reads`. These words are
- * names of settings, so they are the same in both languages.
+ * Describes a configuration in standard terms, such as `raft, 5 nodes, linearizable reads`. These
+ * are setting names, so they are not translated.
  */
-export function configurationOf(spec: ProtocolSpec, nodes: number): string {
-  return [...wordsOf(spec, nodes)].filter((word) => word !== '').join(', ');
+export function describeConfiguration(spec: ProtocolSpec, nodes: number): string {
+  return [...getConfigurationParts(spec, nodes)].filter((word) => word !== '').join(', ');
 }
 
-function wordsOf(spec: ProtocolSpec, nodes: number): readonly string[] {
-  const all = `${nodes} nodes`;
+function getConfigurationParts(spec: ProtocolSpec, nodes: number): readonly string[] {
+  const nodeCount = `${nodes} nodes`;
   switch (spec.kind) {
     case 'raft':
       return [
         'raft',
-        all,
+        nodeCount,
         `${spec.reads} reads`,
         spec.sessionReads ? 'session' : '',
-        spec.commitWait > 0 ? `commit wait ${printSpan(spec.commitWait)}` : '',
+        spec.commitWait > 0 ? `commit wait ${formatSpan(spec.commitWait)}` : '',
       ];
     case 'leaderless':
       return [
@@ -37,159 +39,172 @@ function wordsOf(spec: ProtocolSpec, nodes: number): readonly string[] {
     case 'primary2pc':
       return [
         '2pc to all',
-        all,
+        nodeCount,
         spec.fencing ? 'fencing' : '',
         spec.heuristic ? 'heuristic decisions' : '',
       ];
     case 'primary':
       return [
         `primary, w=${spec.w}`,
-        all,
+        nodeCount,
         `${spec.reads} reads`,
         spec.failover === 'quorumElection' ? 'election' : spec.failover,
         spec.minReplicas > 0 ? `min replicas ${spec.minReplicas}` : '',
       ].filter((word) => word !== 'none');
     case 'timeline':
-      return ['record timeline', all, `${spec.reads} reads`, `${spec.mastership} master`];
+      return ['record timeline', nodeCount, `${spec.reads} reads`, `${spec.mastership} master`];
     case 'multiMaster':
-      return ['multi-master', all, spec.merge, `sync ${printSpan(spec.syncEvery)}`];
+      return ['multi-master', nodeCount, spec.merge, `sync ${formatSpan(spec.syncEvery)}`];
   }
 }
 
-/** One letter with what it rests on. It is read from the numbers again: no chip may say more than they do. */
-export interface Chip {
+/**
+ * One PACELC letter with its evidence. The state is derived from the numbers again, so that a chip
+ * never claims more than they show.
+ */
+export interface LetterChip {
   readonly letter: 'C' | 'A' | 'L';
   readonly state: 'yes' | 'no' | 'unknown';
   /** `C`, `not C`, `C?`. */
-  readonly says: string;
+  readonly label: string;
   readonly evidence: string;
 }
 
 interface LetterRow {
   readonly letter: 'P' | 'E';
-  readonly chips: readonly Chip[];
-  /** Instead of chips while there is nothing to tell them by. */
+  readonly chips: readonly LetterChip[];
+  /** Shown instead of chips while there is no data. */
   readonly missing: string | null;
 }
 
-/** Available means this share of what was offered, on every side (cap-pacelc.md §3). */
-const AVAILABLE = 0.99;
+/** A store is available if this fraction of scheduled requests succeeded on every side. */
+const AVAILABILITY_THRESHOLD = 0.99;
 
-export function lettersOf(letters: LabLetters, texts: LetterTexts): readonly LetterRow[] {
+export function getLetterRows(letters: LabLetters, texts: LetterTexts): readonly LetterRow[] {
   const { partition, healthy } = letters;
   return [
     {
       letter: 'P',
-      chips: partition === null ? [] : [consistent(partition, texts), available(partition, texts)],
+      chips:
+        partition === null
+          ? []
+          : [getConsistencyChip(partition, texts), getAvailabilityChip(partition, texts)],
       missing: partition === null ? texts.noPartition : null,
     },
     {
       letter: 'E',
-      chips: healthy === null ? [] : [consistent(healthy, texts), quick(healthy, texts)],
+      chips:
+        healthy === null
+          ? []
+          : [getConsistencyChip(healthy, texts), getLatencyChip(healthy, texts)],
       missing: healthy === null ? texts.noHealthy : null,
     },
   ];
 }
 
-type Checked = Pick<NonNullable<LabLetters['partition']>, 'consistent' | 'violations' | 'reads'>;
+type ConsistencyCounts = Pick<
+  NonNullable<LabLetters['partition']>,
+  'consistent' | 'violations' | 'reads'
+>;
 
-function consistent(given: Checked, texts: LetterTexts): Chip {
-  const { violations } = given;
+function getConsistencyChip(counts: ConsistencyCounts, texts: LetterTexts): LetterChip {
+  const { violations } = counts;
   const state =
-    violations > 0 || given.consistent === false
+    violations > 0 || counts.consistent === false
       ? 'no'
-      : given.consistent === 'unknown'
+      : counts.consistent === 'unknown'
         ? 'unknown'
         : 'yes';
-  const reads = printCount(given.reads);
+  const reads = formatCount(counts.reads);
   const evidence =
     state === 'unknown'
       ? texts.unchecked(reads)
       : state === 'no' && violations === 0
         ? texts.noOrder(reads)
-        : texts.violations(printCount(violations), reads);
-  return chip('C', state, evidence, texts);
+        : texts.violations(formatCount(violations), reads);
+  return createChip('C', state, evidence, texts);
 }
 
-function available(
+function getAvailabilityChip(
   { available, sides }: NonNullable<LabLetters['partition']>,
   texts: LetterTexts,
-): Chip {
-  // A side that nobody asked tells nothing.
-  const asked = sides.filter(({ offered }) => offered > 0);
-  const holds = available && asked.every(({ ok, offered }) => ok / offered >= AVAILABLE);
-  const evidence = asked.map(({ side, ok, offered }) =>
-    texts.share(side, printShare(ok / offered), printCount(offered)),
+): LetterChip {
+  // A side without requests provides no evidence.
+  const activeSides = sides.filter(({ offered }) => offered > 0);
+  const holds =
+    available && activeSides.every(({ ok, offered }) => ok / offered >= AVAILABILITY_THRESHOLD);
+  const evidence = activeSides.map(({ side, ok, offered }) =>
+    texts.share(side, formatPercent(ok / offered), formatCount(offered)),
   );
-  const state = asked.length === 0 ? 'unknown' : holds ? 'yes' : 'no';
-  return chip('A', state, evidence.join(', '), texts);
+  const state = activeSides.length === 0 ? 'unknown' : holds ? 'yes' : 'no';
+  return createChip('A', state, evidence.join(', '), texts);
 }
 
-function quick(
+function getLatencyChip(
   { quick, p50, majorityRoundTrip }: NonNullable<LabLetters['healthy']>,
   texts: LetterTexts,
-): Chip {
-  if (p50 === null) return chip('L', 'unknown', texts.noLatency, texts);
-  const bar = majorityRoundTrip / 2;
-  const holds = quick && p50 < bar;
-  const [own, other] = unlike(p50, bar);
-  const evidence = `p50 ${own} ${p50 < bar ? '<' : '≥'} ${other}`;
-  return chip('L', holds ? 'yes' : 'no', evidence, texts);
+): LetterChip {
+  if (p50 === null) return createChip('L', 'unknown', texts.noLatency, texts);
+  const threshold = majorityRoundTrip / 2;
+  const holds = quick && p50 < threshold;
+  const [p50Text, thresholdText] = formatDistinctly(p50, threshold);
+  const evidence = `p50 ${p50Text} ${p50 < threshold ? '<' : '≥'} ${thresholdText}`;
+  return createChip('L', holds ? 'yes' : 'no', evidence, texts);
 }
 
-/** Both in milliseconds, or finer where rounding would make them the same. */
-function unlike(p50: number, bar: number): readonly [string, string] {
-  const [own, other] = [printMillis(p50), printMillis(bar)];
-  if (own !== other || p50 === bar) return [own, other];
-  return [printMicros(p50), printMicros(bar)];
+/** Formats both in milliseconds, or in microseconds if rounding would make them equal. */
+function formatDistinctly(p50: number, threshold: number): readonly [string, string] {
+  const [p50Text, thresholdText] = [formatMillis(p50), formatMillis(threshold)];
+  if (p50Text !== thresholdText || p50 === threshold) return [p50Text, thresholdText];
+  return [formatMicros(p50), formatMicros(threshold)];
 }
 
-function chip(
-  letter: Chip['letter'],
-  state: Chip['state'],
+function createChip(
+  letter: LetterChip['letter'],
+  state: LetterChip['state'],
   evidence: string,
   texts: LetterTexts,
-): Chip {
-  const says = { yes: letter, no: texts.not(letter), unknown: texts.unknown(letter) }[state];
-  return { letter, state, says, evidence };
+): LetterChip {
+  const label = { yes: letter, no: texts.not(letter), unknown: texts.unknown(letter) }[state];
+  return { letter, state, label, evidence };
 }
 
-/** Unbreakable, so that a number never parts from its unit. */
-const SPACE = '\u00a0';
+/** Keeps a number on the same line as its unit. */
+const NBSP = '\u00a0';
 
-export function printCount(count: number): string {
-  return printNumber(Math.round(count));
+export function formatCount(count: number): string {
+  return formatGroupedNumber(Math.round(count));
 }
 
-/** `2.9 ms`, `1 000 ms`; what is too short for a tenth, but not nothing, says so. */
-export function printMillis(micros: number): string {
+/** Formats `2.9 ms` or `1 000 ms`. A nonzero time that rounds to zero is `<0.1 ms`. */
+export function formatMillis(micros: number): string {
   const tenths = Math.round(micros / 100);
-  if (tenths === 0 && micros > 0) return `<0.1${SPACE}ms`;
-  if (tenths === 0) return `0${SPACE}ms`;
-  return `${tenths < 100 ? (tenths / 10).toFixed(1) : printCount(micros / 1000)}${SPACE}ms`;
+  if (tenths === 0 && micros > 0) return `<0.1${NBSP}ms`;
+  if (tenths === 0) return `0${NBSP}ms`;
+  return `${tenths < 100 ? (tenths / 10).toFixed(1) : formatCount(micros / 1000)}${NBSP}ms`;
 }
 
-/** A length of time in the unit that fits it: `640 ms`, `10 s`, `12.5 s`. */
-export function printSpan(micros: number): string {
-  if (micros < 1_000_000) return printMillis(micros);
-  return `${Math.round(micros / 100_000) / 10}${SPACE}s`;
+/** Formats a duration in a suitable unit: `640 ms`, `10 s`, `12.5 s`. */
+export function formatSpan(micros: number): string {
+  if (micros < 1_000_000) return formatMillis(micros);
+  return `${Math.round(micros / 100_000) / 10}${NBSP}s`;
 }
 
-function printMicros(micros: number): string {
-  return `${printCount(micros)}${SPACE}µs`;
+function formatMicros(micros: number): string {
+  return `${formatCount(micros)}${NBSP}µs`;
 }
 
 /**
- * Whole percent; near all of it tenths that are cut and not rounded, so that 98.96 does not read as the 99
- * that make a side available. 0 only for none.
+ * Formats a whole percentage. From 90 % on it shows tenths, truncated so that 98.96 does not read
+ * as the 99 that makes a side available. Only zero is shown as 0.
  */
-export function printShare(share: number): string {
-  if (share > 0 && share < 0.005) return `<1${SPACE}%`;
+export function formatPercent(share: number): string {
+  if (share > 0 && share < 0.005) return `<1${NBSP}%`;
   const percent = share >= 0.9 ? Math.floor(share * 1000 + 1e-9) / 10 : Math.round(share * 100);
-  return `${percent}${SPACE}%`;
+  return `${percent}${NBSP}%`;
 }
 
-/** Both kinds of operation of one side together. */
+/** The reads and writes of one side together. */
 interface SideTally {
   readonly side: string;
   readonly rows: readonly LabRow[];
@@ -201,14 +216,15 @@ interface SideTally {
   readonly stale: number;
 }
 
-/** Rows summed up by side, in the order in which the sides come. */
+/** Sums the rows by side, in order of first appearance. */
 export function tallySides(rows: readonly LabRow[]): readonly SideTally[] {
   return [...new Set(rows.map(({ side }) => side))].map((side) => {
-    const own = rows.filter((row) => row.side === side);
-    const sum = (of: (row: LabRow) => number) => own.reduce((all, row) => all + of(row), 0);
+    const sideRows = rows.filter((row) => row.side === side);
+    const sum = (getCount: (row: LabRow) => number) =>
+      sideRows.reduce((total, row) => total + getCount(row), 0);
     return {
       side,
-      rows: own,
+      rows: sideRows,
       offered: sum(({ offered }) => offered),
       sent: sum(({ sent }) => sent),
       ok: sum(({ ok }) => ok),
@@ -219,63 +235,69 @@ export function tallySides(rows: readonly LabRow[]): readonly SideTally[] {
   });
 }
 
-/** Reads that were answered, and those of them that were stale, within the window. */
-export function answeredReads({ rows }: Pick<LaneView, 'rows'>): {
+/** Counts the answered reads and the stale ones within the window. */
+export function countAnsweredReads({ rows }: Pick<LaneView, 'rows'>): {
   readonly ok: number;
   readonly stale: number;
 } {
   const reads = rows.filter(({ f }) => f === 'read');
   return {
-    ok: reads.reduce((all, { ok }) => all + ok, 0),
-    stale: reads.reduce((all, { stale }) => all + (stale ?? 0), 0),
+    ok: reads.reduce((total, { ok }) => total + ok, 0),
+    stale: reads.reduce((total, { stale }) => total + (stale ?? 0), 0),
   };
 }
 
-/** The sentence under the table, from its rows alone: `A: 300 of 300 ok. B: 20 of 20 timed out, 0 stale.` */
-export function verdictOf({ rows }: Pick<LaneView, 'rows'>, texts: CapTexts): string {
+/**
+ * Returns the sentence under the table, from its rows alone: `A: 300 of 300 ok. B: 20 of 20 timed
+ * out, 0 stale.`
+ */
+export function summarizeSides({ rows }: Pick<LaneView, 'rows'>, texts: LabPanelTexts): string {
   return tallySides(rows)
     .map((tally) => {
-      const words = sideWords(tally, texts).join(', ');
-      return tally.side === '' ? `${capital(words)}.` : `${tally.side}: ${words}.`;
+      const summary = describeSide(tally, texts).join(', ');
+      return tally.side === '' ? `${capitalize(summary)}.` : `${tally.side}: ${summary}.`;
     })
     .join(' ');
 }
 
 /**
- * What one side got. `ok` divides by what was offered; a side that answered nothing says how its requests
- * ended instead, of those that were sent. Stale reads are counted aloud where there are any, and where a side
- * is short of answers, because that is what it is short for.
+ * Describes one side's results. `ok` is relative to the scheduled requests; a side without any
+ * success instead reports how its sent requests ended. Stale reads are mentioned if there are any,
+ * and also if the side missed responses, since avoiding stale reads is the reason for that.
  */
-function sideWords(tally: SideTally, { verdict }: CapTexts): readonly string[] {
+function describeSide(tally: SideTally, { verdict }: LabPanelTexts): readonly string[] {
   const { offered, sent, ok, refused, timedOut, stale } = tally;
   if (offered === 0) return [verdict.nothing];
-  const [of, open] = [printCount(sent), sent - ok - refused - timedOut];
+  const [sentText, open] = [formatCount(sent), sent - ok - refused - timedOut];
   const ends =
     ok === 0 && timedOut > 0 && refused === 0
-      ? [verdict.allTimedOut(printCount(timedOut), of)]
+      ? [verdict.allTimedOut(formatCount(timedOut), sentText)]
       : ok === 0 && refused > 0 && timedOut === 0
-        ? [verdict.allRefused(printCount(refused), of)]
+        ? [verdict.allRefused(formatCount(refused), sentText)]
         : [
-            verdict.ok(printCount(ok), printCount(offered)),
-            refused > 0 ? verdict.refused(printCount(refused)) : '',
-            timedOut > 0 ? verdict.timedOut(printCount(timedOut)) : '',
+            verdict.ok(formatCount(ok), formatCount(offered)),
+            refused > 0 ? verdict.refused(formatCount(refused)) : '',
+            timedOut > 0 ? verdict.timedOut(formatCount(timedOut)) : '',
           ];
   return [
     ...ends,
-    ok === 0 && open > 0 ? verdict.open(printCount(open)) : '',
-    stale > 0 || ok < offered ? verdict.stale(printCount(stale)) : '',
-  ].filter((words) => words !== '');
+    ok === 0 && open > 0 ? verdict.open(formatCount(open)) : '',
+    stale > 0 || ok < offered ? verdict.stale(formatCount(stale)) : '',
+  ].filter((part) => part !== '');
 }
 
-/** What the checker says: a sign that needs no colour, the verdict, and what it rests on. */
-interface CheckWords {
+/** The checker's result: a sign that does not rely on color, the verdict, and its reason. */
+interface CheckSummary {
   readonly sign: '✓' | '?';
   readonly tone: 'ok' | 'broken' | 'unknown';
   readonly verdict: string;
   readonly because: string;
 }
 
-export function checkWords({ verdict }: Pick<LaneView, 'verdict'>, texts: CapTexts): CheckWords {
+export function summarizeCheck(
+  { verdict }: Pick<LaneView, 'verdict'>,
+  texts: LabPanelTexts,
+): CheckSummary {
   const { linearizable, open, proof } = verdict;
   const { check } = texts;
   if (linearizable === 'unknown')
@@ -285,50 +307,60 @@ export function checkWords({ verdict }: Pick<LaneView, 'verdict'>, texts: CapTex
   const because =
     proof === null
       ? check.noProof
-      : check.proof(shortLabel(proof.read), printMillis(proof.gap), shortLabel(proof.against));
+      : check.proof(
+          formatShortOperation(proof.read),
+          formatMillis(proof.gap),
+          formatShortOperation(proof.against),
+        );
   return { sign: '?', tone: 'broken', verdict: check.no, because };
 }
 
-/** Counts of the checker that are not zero, and how far it has come. */
-export function checkCounts({ verdict }: Pick<LaneView, 'verdict'>, texts: CapTexts): string {
+/** Formats the checker's nonzero counts, and the time up to which it has checked. */
+export function formatCheckCounts(
+  { verdict }: Pick<LaneView, 'verdict'>,
+  texts: LabPanelTexts,
+): string {
   const { check } = texts;
-  const some = (count: number, words: (count: string) => string) =>
-    count > 0 ? words(printCount(count)) : '';
+  const formatIfAny = (count: number, words: (count: string) => string) =>
+    count > 0 ? words(formatCount(count)) : '';
   const staleFor =
     verdict.staleForMax === null
       ? ''
-      : check.staleFor(printSpan(verdict.staleForMax), printSpan(verdict.staleForP99 ?? 0));
+      : check.staleFor(formatSpan(verdict.staleForMax), formatSpan(verdict.staleForP99 ?? 0));
   return [
-    some(verdict.stale, (count) => check.stale(count, printCount(verdict.reads))),
+    formatIfAny(verdict.stale, (count) => check.stale(count, formatCount(verdict.reads))),
     staleFor,
-    some(verdict.versionsBehindMax ?? 0, check.versionsBehind),
-    some(verdict.inversion, check.inversion),
-    some(verdict.phantom, check.phantom),
-    some(verdict.readYourWrites, check.readYourWrites),
-    some(verdict.monotonicReads, check.monotonicReads),
-    check.until(printTime(verdict.until)),
+    formatIfAny(verdict.versionsBehindMax ?? 0, check.versionsBehind),
+    formatIfAny(verdict.inversion, check.inversion),
+    formatIfAny(verdict.phantom, check.phantom),
+    formatIfAny(verdict.readYourWrites, check.readYourWrites),
+    formatIfAny(verdict.monotonicReads, check.monotonicReads),
+    check.until(formatRunTime(verdict.until)),
   ]
     .filter((words) => words !== '')
     .join(' · ');
 }
 
-/** What is held by how many copies, and what of the acknowledged is gone. */
-export function copyWords(
+/** Describes whether the replicas agree, and how many acknowledged elements are lost. */
+export function summarizeReplicas(
   { durability, divergence }: Pick<LaneView, 'durability' | 'divergence'>,
-  texts: CapTexts,
+  texts: LabPanelTexts,
 ): { readonly copies: string; readonly lost: string | null; readonly isLossy: boolean } {
   return {
     copies: divergence > 1 ? texts.differ(divergence) : texts.agree,
     lost:
       durability === null
         ? null
-        : texts.durability(printCount(durability.acknowledged), printCount(durability.lost)),
+        : texts.durability(formatCount(durability.acknowledged), formatCount(durability.lost)),
     isLossy: (durability?.lost ?? 0) > 0,
   };
 }
 
-/** `w 435`, `r 434`; a dash for a read that found nothing, no value for one that heard nothing. */
-export function shortLabel({
+/**
+ * Formats `w 435` or `r 434`. A read that found nothing gets a dash, and one without a response no
+ * value.
+ */
+export function formatShortOperation({
   f,
   value,
   outcome,
@@ -338,58 +370,66 @@ export function shortLabel({
   return `${letter} ${value}`;
 }
 
-function capital(words: string): string {
-  return words.charAt(0).toUpperCase() + words.slice(1);
+function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** What the panel reads from a frame. */
-interface Lab {
+interface LabObjects {
   /** In the scenario's order. */
   readonly lanes: readonly LaneView[];
   readonly network: NetworkView | null;
 }
 
-export function readLab(objects: ObjectSource): Lab {
+export function readLabObjects(objects: ObjectSource): LabObjects {
   const lanes: LaneView[] = [];
   let network: NetworkView | null = null;
   for (const object of objects.values()) {
     if (object.kind === 'lane') lanes.push(object);
     else if (object.kind === 'network') network = object;
   }
-  // Objects come by key.
+  // Frame objects are ordered by key, not by scenario order.
   return { lanes: lanes.sort((a, b) => a.order - b.order), network };
 }
 
-/** Letters of the sides in which a lane's nodes stand, in order; `['']` while nothing is cut. */
-export function sidesOf({ nodes }: Pick<LaneView, 'nodes'>): readonly string[] {
+/**
+ * Returns the sorted letters of the sides that a lane's nodes are on; `['']` without a partition.
+ */
+export function getLaneSides({ nodes }: Pick<LaneView, 'nodes'>): readonly string[] {
   return [...new Set(nodes.map(({ side }) => side))].sort();
 }
 
-/** How the n-th lane is told apart wherever all lanes share a drawing; the shape repeats what the colour says. */
-export const SHAPES = ['circle', 'square', 'diamond', 'triangle'] as const;
-export type Shape = (typeof SHAPES)[number];
+/** Shapes that identify the lanes in shared drawings, so that color is not the only cue. */
+export const LANE_SHAPES = ['circle', 'square', 'diamond', 'triangle'] as const;
+export type LaneShape = (typeof LANE_SHAPES)[number];
 
-export function shapeOf(position: number): Shape {
-  return SHAPES[position % SHAPES.length] ?? 'circle';
+export function getLaneShape(position: number): LaneShape {
+  return LANE_SHAPES[position % LANE_SHAPES.length] ?? 'circle';
 }
 
-/** Of small words in drawings, in pixels: the height of a line, the width of a Latin and of a Korean letter. */
-export const LINE = 15;
-const LETTER = 6.2;
-const WIDE = 11.5;
+/**
+ * Metrics of small labels in pixels: the line height, and the widths of a Latin and a Korean
+ * character.
+ */
+export const LABEL_LINE_HEIGHT = 15;
+const CHAR_WIDTH = 6.2;
+const HANGUL_WIDTH = 11.5;
 
-/** Between words, as few lines as possible. */
-export function breakLines(title: string, most: number): readonly string[] {
+/** Wraps between words into as few lines as possible. */
+export function breakLines(title: string, maxWidth: number): readonly string[] {
   const lines: string[] = [];
   for (const word of title.split(' ')) {
     const last = lines.at(-1);
-    if (last !== undefined && textWidth(`${last} ${word}`) <= most)
+    if (last !== undefined && estimateLabelWidth(`${last} ${word}`) <= maxWidth)
       lines[lines.length - 1] = `${last} ${word}`;
     else lines.push(word);
   }
   return lines;
 }
 
-export function textWidth(text: string): number {
-  return [...text].reduce((all, letter) => all + (letter >= '\u1100' ? WIDE : LETTER), 0);
+export function estimateLabelWidth(text: string): number {
+  return [...text].reduce(
+    (total, char) => total + (char >= '\u1100' ? HANGUL_WIDTH : CHAR_WIDTH),
+    0,
+  );
 }

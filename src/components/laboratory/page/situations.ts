@@ -1,77 +1,82 @@
 import type { Action } from '../../../actions/registry';
 
-/** A ready-made network of the laboratory, as a handful of deeds. */
-export interface Situation {
-  /** Whether machines are near or far, where it cuts, or who flaps. */
+/** A predefined network condition of the lab, as a few actions. */
+export interface NetworkPreset {
+  /** All hosts near, regions far apart, a partition, or a flapping host. */
   readonly kind: 'same' | 'cross' | 'cut' | 'flap';
-  /** The design's own name; '' = a cut that it does not name. */
+  /** The short name shown in the menu; '' for an unnamed partition. */
   readonly name: 'S1' | 'S2' | 'S3' | 'S4' | 'S5' | 'S6' | '';
-  /** `n1 n2 n3 | n4 n5`, or who flaps. */
+  /** `n1 n2 n3 | n4 n5`, or the flapping host. */
   readonly label: string;
   readonly actions: readonly Action[];
 }
 
-/** One way within a region and between two (cap-pacelc §2), and one round of a flapping machine. */
-const NEAR = { kind: 'constant', value: 500 } as const;
-const FAR = { kind: 'constant', value: 40_000 } as const;
-const ROUND = 3_000_000;
+/** One-way latency within a region and between regions, and the period of a flapping host. */
+const NEAR_LATENCY = { kind: 'constant', value: 500 } as const;
+const FAR_LATENCY = { kind: 'constant', value: 40_000 } as const;
+const FLAP_PERIOD_MICROS = 3_000_000;
 
-/** The design's S1 to S6, as far as so many machines have them, and the same cuts seen from the other side. */
-export function situationsOf(nodes: readonly string[]): readonly Situation[] {
+/** Returns the presets S1 to S6 that this number of hosts allows, plus the mirrored partitions. */
+export function getNetworkPresets(nodes: readonly string[]): readonly NetworkPreset[] {
   const [first = ''] = nodes;
-  const clean: readonly Action[] = [{ do: 'heal' }, { do: 'network', latency: NEAR }];
+  const reset: readonly Action[] = [{ do: 'heal' }, { do: 'network', latency: NEAR_LATENCY }];
   const regions = [nodes.slice(0, 2), nodes.slice(2, 4), nodes.slice(4)].filter(
     (region) => region.length > 0,
   );
   return [
-    { kind: 'same', name: 'S1', label: nodes.join(' '), actions: clean },
+    { kind: 'same', name: 'S1', label: nodes.join(' '), actions: reset },
     {
       kind: 'cross',
       name: 'S2',
-      label: labelOf(regions),
-      actions: [...clean, ...apart(regions)],
+      label: formatGroups(regions),
+      actions: [...reset, ...createFarLinkActions(regions)],
     },
-    ...cutsOf(nodes),
+    ...getPartitionPresets(nodes),
     {
       kind: 'flap',
       name: 'S6',
       label: first,
-      actions: [{ do: 'flap', target: first, every: ROUND }],
+      actions: [{ do: 'flap', target: first, every: FLAP_PERIOD_MICROS }],
     },
   ];
 }
 
-/** Majority and minority, one alone, both halves, the first with few. */
-function cutsOf(nodes: readonly string[]): readonly Situation[] {
+/**
+ * Returns the splits into majority and minority (or equal halves), and those that isolate the first
+ * or last host.
+ */
+function getPartitionPresets(nodes: readonly string[]): readonly NetworkPreset[] {
   const half = Math.ceil(nodes.length / 2);
-  const even = nodes.length % 2 === 0;
+  const isEven = nodes.length % 2 === 0;
   const splits = [
-    [even ? 'S5' : 'S3', [nodes.slice(0, half), nodes.slice(half)]],
+    [isEven ? 'S5' : 'S3', [nodes.slice(0, half), nodes.slice(half)]],
     ['', [nodes.slice(0, nodes.length - half), nodes.slice(nodes.length - half)]],
     ['S4', [nodes.slice(0, 1), nodes.slice(1)]],
     ['', [nodes.slice(0, -1), nodes.slice(-1)]],
   ] as const;
   const seen = new Set<string>();
   return splits.flatMap(([name, groups]) => {
-    const label = labelOf(groups);
+    const label = formatGroups(groups);
     if (seen.has(label) || groups.some((group) => group.length === 0)) return [];
     seen.add(label);
     return [{ kind: 'cut', name, label, actions: [{ do: 'partition', groups }] } as const];
   });
 }
 
-function apart(regions: readonly (readonly string[])[]): readonly Action[] {
+function createFarLinkActions(regions: readonly (readonly string[])[]): readonly Action[] {
   return regions.flatMap((region, i) =>
     regions
       .slice(i + 1)
       .flatMap((other) =>
         region.flatMap((from) =>
-          other.map((to): Action => ({ do: 'link', from, to, oneWay: false, latency: FAR })),
+          other.map(
+            (to): Action => ({ do: 'link', from, to, oneWay: false, latency: FAR_LATENCY }),
+          ),
         ),
       ),
   );
 }
 
-function labelOf(groups: readonly (readonly string[])[]): string {
+function formatGroups(groups: readonly (readonly string[])[]): string {
   return groups.map((group) => group.join(' ')).join(' | ');
 }

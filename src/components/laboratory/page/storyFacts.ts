@@ -1,89 +1,106 @@
 import type { LaneView, ReaderView } from '../laneView';
-import { printCount, printSpan } from './sentences';
-import type { StoryTexts } from './storyTexts';
+import { formatCount, formatSpan } from './sentences';
+import type { StoreFigureTexts } from './storyTexts';
 
-/** What a lesson's picture says of readers and stores: one big fact each, always from the run. */
+/**
+ * Captions for readers and stores in lesson figures: one large fact each, always taken from the
+ * run.
+ */
 
-export type Tone = 'plain' | 'bad' | 'old';
+export type CaptionTone = 'plain' | 'bad' | 'old';
 
-interface Fact {
-  readonly tone: Tone;
+interface ReaderCaption {
+  readonly tone: CaptionTone;
   readonly head: string;
   readonly lines: readonly string[];
 }
 
-/** Who waits for less does not seem to wait. Microseconds. */
-const NOTICED = 20_000;
+/** A shorter wait is not shown as waiting. */
+const MIN_VISIBLE_WAIT_MICROS = 20_000;
 
-export function factOf(
+export function getReaderCaption(
   { askedAt, heard, key, writes, ahead }: ReaderView,
   {
     words,
     at,
-    isHeard,
+    hasNewResponse,
     show,
   }: {
-    readonly words: StoryTexts;
+    readonly words: StoreFigureTexts;
     readonly at: number;
-    /** Its answer has come in this very step. */
-    readonly isHeard: boolean;
+    /** True if the client's response arrived in this step. */
+    readonly hasNewResponse: boolean;
     readonly show: ReadonlySet<string>;
   },
-): Fact | null {
-  // Who has given up or was refused, and asks again, is no better off.
-  if ((heard?.outcome ?? 'ok') === 'ok' && askedAt !== null && at - askedAt >= NOTICED)
-    return { tone: 'plain', head: words.waits, lines: [inTens(at - askedAt)] };
-  if (heard === null || !(isHeard || show.has('answers'))) return null;
+): ReaderCaption | null {
+  // A client that retries after a timeout or an error keeps showing that failure.
+  if (
+    (heard?.outcome ?? 'ok') === 'ok' &&
+    askedAt !== null &&
+    at - askedAt >= MIN_VISIBLE_WAIT_MICROS
+  )
+    return { tone: 'plain', head: words.waits, lines: [formatInTensOfMillis(at - askedAt)] };
+  if (heard === null || !(hasNewResponse || show.has('answers'))) return null;
   const { outcome, value, sentAt, took, missed } = heard;
   if (outcome === 'info')
-    return { tone: 'bad', head: words.silence, lines: [words.gaveUp(printSpan(took))] };
+    return { tone: 'bad', head: words.noResponse, lines: [words.gaveUp(formatSpan(took))] };
   if (outcome === 'fail') return { tone: 'bad', head: words.refused, lines: [] };
-  // The last “ok” is not that of the write that is on its way.
+  // The last "ok" does not belong to the write in flight.
   if (value === null || (writes && askedAt !== null)) return null;
-  const had = `${key}=${value}`;
-  // Where a step asks how long it takes, nothing else is told yet.
+  const keyValue = `${key}=${value}`;
+  // A step about latency shows only the duration.
   if (show.has('times'))
     return {
       tone: 'plain',
-      head: took < 1_000 ? words.atOnce : printSpan(took),
-      lines: [had],
+      head: took < 1_000 ? words.atOnce : formatSpan(took),
+      lines: [keyValue],
     };
   if (writes) {
-    // A write is stamped by the machine beside its writer, which it reaches in no time.
-    const stamp = words.stamped(printSpan(sentAt + ahead));
-    return { tone: 'plain', head: '“ok”', lines: show.has('clocks') ? [`${had},`, stamp] : [had] };
+    // A write gets its timestamp from the writer's own host, which it reaches instantly.
+    const stamp = words.stamped(formatSpan(sentAt + ahead));
+    return {
+      tone: 'plain',
+      head: '“ok”',
+      lines: show.has('clocks') ? [`${keyValue},`, stamp] : [keyValue],
+    };
   }
   return missed === null
-    ? { tone: 'plain', head: words.answers, lines: [had] }
-    : { tone: 'old', head: words.old, lines: words.missed(had, missed) };
+    ? { tone: 'plain', head: words.answers, lines: [keyValue] }
+    : { tone: 'old', head: words.old, lines: words.missed(keyValue, missed) };
 }
 
-/** A clock that runs is read in tens. */
-const inTens = (micros: number) => printSpan(micros - (micros % 10_000));
+/** A running counter is shown in steps of 10 ms. */
+const formatInTensOfMillis = (micros: number) => formatSpan(micros - (micros % 10_000));
 
-/** What became of writes that their writers had heard "ok" for; null = nobody has counted them. */
-export function fateOf(
+/** Says whether acknowledged writes were lost. Null if the run does not measure that. */
+export function getDurabilityCaption(
   { durability }: LaneView,
-  words: StoryTexts,
-): { readonly tone: Tone; readonly text: string } | null {
+  words: StoreFigureTexts,
+): { readonly tone: CaptionTone; readonly text: string } | null {
   if (durability === null) return null;
   const { lost } = durability;
   return lost > 0
-    ? { tone: 'bad', text: words.lost(printCount(lost)) }
-    : { tone: 'plain', text: words.keptAll };
+    ? { tone: 'bad', text: words.lost(formatCount(lost)) }
+    : { tone: 'plain', text: words.noneLost };
 }
 
-/** How many of its answers the checker has found old. */
-export function staleOf({ verdict }: LaneView, words: StoryTexts): ReturnType<typeof fateOf> {
+/** Says how many reads the checker found stale. */
+export function getStalenessCaption(
+  { verdict }: LaneView,
+  words: StoreFigureTexts,
+): ReturnType<typeof getDurabilityCaption> {
   const { stale, reads } = verdict;
   return {
     tone: stale > 0 ? 'old' : 'plain',
-    text: words.stale(printCount(stale), printCount(reads)),
+    text: words.stale(formatCount(stale), formatCount(reads)),
   };
 }
 
-/** What the last cut has shown of a store; '' = neither, both, or nothing to tell it by. */
-export function lettersOf({ letters }: LaneView, words: StoryTexts): string {
+/**
+ * Returns the CP or AP label from the latest partition; '' if neither or both apply, or there is no
+ * data.
+ */
+export function getCapLabel({ letters }: LaneView, words: StoreFigureTexts): string {
   if (letters.partition === null) return '';
   const { consistent, available } = letters.partition;
   if (consistent === true && !available) return words.letters.CP;

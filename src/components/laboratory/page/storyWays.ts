@@ -1,21 +1,23 @@
+/** Lays out the messages of a store in a lesson figure. */
+
 import type { FigureProps } from '../../../ui/viewProps';
 import type { FlightView } from '../../network/types';
 import type { LaneView } from '../laneView';
-import { printSpan } from './sentences';
-import type { StoryTexts } from './storyTexts';
+import { formatSpan } from './sentences';
+import type { StoreFigureTexts } from './storyTexts';
 import type { NodeMark } from './stripLayout';
 
-/** A message on its way, or the way that one has come in this step. */
-export interface WayMark {
-  /** `flight/d17`: a click asks about event 17. */
+/** A message in flight, or the route of one delivered in this step. */
+export interface MessageMark {
+  /** For `flight/d17`, a click selects event 17. */
   readonly id: string;
-  /** A question is hollow; what carries a value, or an answer, is filled. */
+  /** A query (`asks`) is hollow; a message with a value or a response (`tells`) is filled. */
   readonly look: 'asks' | 'tells' | 'died' | 'landed';
-  /** As far as it has come. */
+  /** The part of the route traveled so far. */
   readonly path: string;
   readonly head: Point;
   readonly text: string;
-  /** Of the capsule around the words. */
+  /** Width of the capsule around the text. */
   readonly width: number;
 }
 
@@ -29,110 +31,117 @@ interface Rect extends Point {
   readonly height: number;
 }
 
-interface WaysInput extends Pick<FigureProps, 'landed' | 'still' | 'show'> {
+interface MessagesInput extends Pick<FigureProps, 'arrivedMessages' | 'reducedMotion' | 'show'> {
   readonly flights: readonly FlightView[];
   readonly lane: LaneView;
   readonly at: number;
   readonly key: string;
   readonly nodes: readonly NodeMark[];
-  /** Whoever else sends and hears. */
+  /** The clients that also send and receive messages. */
   readonly readers: readonly (Rect & { readonly id: string })[];
-  /** Where the network is cut; null = nowhere. */
+  /** Position of the partition; null if there is none. */
   readonly cut: number | null;
-  /** How high a message between places may rise; 0 = it keeps to the row. */
+  /** Maximum arc height of a message between regions; 0 keeps it on the row. */
   readonly bow: number;
   readonly isSmall: boolean;
-  readonly words: StoryTexts;
+  readonly words: StoreFigureTexts;
 }
 
-/** Where on its way a message stands when nothing moves. */
-const STILL = 0.62;
+/** Position of a message on its route when animation is off. */
+const REDUCED_MOTION_PROGRESS = 0.62;
 
-export function layoutWays(input: WaysInput): WayMark[] {
-  const { flights, landed, show, still, at } = input;
-  const over = show.has('times') ? landed.flatMap((flight) => comeWay(flight, input) ?? []) : [];
-  const under = flights.flatMap((flight): WayMark[] => {
-    const way = wayOf(flight, input);
-    if (way === null) return [];
+export function layoutMessages(input: MessagesInput): MessageMark[] {
+  const { flights, arrivedMessages, show, reducedMotion, at } = input;
+  const delivered = show.has('times')
+    ? arrivedMessages.flatMap((flight) => layoutDeliveredMessage(flight, input) ?? [])
+    : [];
+  const inFlight = flights.flatMap((flight): MessageMark[] => {
+    const route = getRoute(flight, input);
+    if (route === null) return [];
     const { dropped, sentAt, dueAt } = flight;
     const share = Math.min(1, Math.max(0, (at - sentAt) / Math.max(1, dueAt - sentAt)));
-    // The model ends a message in the middle of its link; here it ends where the cut is drawn.
-    const come =
-      way.cutAt === null
-        ? (dropped?.fraction ?? (still ? STILL : share))
-        : dropped !== null || still
-          ? way.cutAt
-          : Math.min(share, 0.5) * 2 * way.cutAt;
-    const text = dropped === null ? wordsOf(flight, input) : '';
+    // The simulation drops a message halfway along its link; the figure drops it at the partition
+    // line.
+    const progress =
+      route.cutAt === null
+        ? (dropped?.fraction ?? (reducedMotion ? REDUCED_MOTION_PROGRESS : share))
+        : dropped !== null || reducedMotion
+          ? route.cutAt
+          : Math.min(share, 0.5) * 2 * route.cutAt;
+    const text = dropped === null ? getMessageLabel(flight, input) : '';
     return [
       {
         id: flight.id,
-        look: dropped !== null ? 'died' : isQuestion(flight) ? 'asks' : 'tells',
-        path: pathTo(way, come),
-        head: pointAt(way, come),
+        look: dropped !== null ? 'died' : isQuery(flight) ? 'asks' : 'tells',
+        path: getPathTo(route, progress),
+        head: getPointAt(route, progress),
         text,
-        width: text === '' ? 0 : widthOf(text),
+        width: text === '' ? 0 : getCapsuleWidth(text),
       },
     ];
   });
-  return [...over, ...under];
+  return [...delivered, ...inFlight];
 }
 
-/** Between places the way stays drawn, with its time: what a wait is made of can be added up. */
-function comeWay(flight: FlightView, input: WaysInput): WayMark | null {
-  const way = wayOf(flight, input);
-  if (way === null || way.control.y === way.from.y) return null;
-  const time = printSpan(flight.dueAt - flight.sentAt);
+/**
+ * A route between regions stays drawn with its duration, so that the parts of a wait can be added
+ * up.
+ */
+function layoutDeliveredMessage(flight: FlightView, input: MessagesInput): MessageMark | null {
+  const route = getRoute(flight, input);
+  if (route === null || route.control.y === route.from.y) return null;
+  const time = formatSpan(flight.dueAt - flight.sentAt);
   return {
     id: flight.id,
     look: 'landed',
-    path: pathTo(way, 1),
-    head: pointAt(way, 0.5),
+    path: getPathTo(route, 1),
+    head: getPointAt(route, 0.5),
     text: time,
-    width: widthOf(time),
+    width: getCapsuleWidth(time),
   };
 }
 
-/** A bent line; its middle is half as high as the control point. */
-interface Way {
+/** A quadratic curve. Its middle is half as high as the control point. */
+interface Route {
   readonly from: Point;
   readonly control: Point;
   readonly to: Point;
-  /** Share of the way at which the network is cut; null = it is not. */
+  /** Fraction of the route at which it crosses the partition; null if it does not. */
   readonly cutAt: number | null;
 }
 
-function wayOf(
+function getRoute(
   { from, to }: Pick<FlightView, 'from' | 'to'>,
-  { nodes, readers, cut, bow, isSmall }: WaysInput,
-): Way | null {
-  const stands = (id: string) => {
-    const node = nodes.find((one) => one.id === id);
+  { nodes, readers, cut, bow, isSmall }: MessagesInput,
+): Route | null {
+  const locate = (id: string) => {
+    const node = nodes.find((item) => item.id === id);
     if (node !== undefined) return { x: node.x, y: node.y, half: node.r, isNode: true };
-    const box = readers.find((one) => one.id === id);
+    const box = readers.find((item) => item.id === id);
     if (box === undefined) return null;
     const half = box.width / 2;
     return { x: box.x + half, y: box.y + box.height / 2, half, isNode: false };
   };
-  const [a, b] = [stands(from), stands(to)];
+  const [a, b] = [locate(from), locate(to)];
   if (a === null || b === null) return null;
   const right = b.x > a.x ? 1 : -1;
   const cutBetween = (start: Point, end: Point) => {
     const share = cut === null ? 0 : (cut - start.x) / (end.x - start.x);
     return share > 0 && share < 1 ? share : null;
   };
-  const between = nodes.some(({ x }) => (x - a.x) * right > 0 && (b.x - x) * right > 0);
-  if (bow > 0 && a.isNode && b.isNode && between) {
-    // Leftwards above the row, rightwards under it, so that a question and its answer do not share a line.
+  const hasNodeBetween = nodes.some(({ x }) => (x - a.x) * right > 0 && (b.x - x) * right > 0);
+  if (bow > 0 && a.isNode && b.isNode && hasNodeBetween) {
+    // Leftward messages arc above the row and rightward ones below, so that a request and its
+    // response do not share a line.
     const side = -right;
-    const most = Math.max(...nodes.map(({ x }) => x)) - Math.min(...nodes.map(({ x }) => x));
-    const rise = (Math.abs(b.x - a.x) / most) * bow;
-    const rim = (one: typeof a) => ({ x: one.x, y: one.y - side * (one.half + 6) });
-    const [start, end] = [rim(a), rim(b)];
+    const rowWidth = Math.max(...nodes.map(({ x }) => x)) - Math.min(...nodes.map(({ x }) => x));
+    const rise = (Math.abs(b.x - a.x) / rowWidth) * bow;
+    const getRimPoint = (item: typeof a) => ({ x: item.x, y: item.y - side * (item.half + 6) });
+    const [start, end] = [getRimPoint(a), getRimPoint(b)];
     const control = { x: (a.x + b.x) / 2, y: start.y - side * 2 * rise };
     return { from: start, control, to: end, cutAt: cutBetween(start, end) };
   }
-  // On a phone things stand so close that a message goes from middle to middle, or nobody would see it go.
+  // On a phone the elements are so close that messages run from center to center to stay visible.
   const edge = isSmall ? 0 : right;
   const start = { x: a.x + edge * a.half, y: a.y };
   const end = { x: b.x - edge * b.half, y: b.y };
@@ -140,27 +149,27 @@ function wayOf(
   return { from: start, control, to: end, cutAt: cutBetween(start, end) };
 }
 
-function between(a: Point, b: Point, share: number): Point {
+function interpolate(a: Point, b: Point, share: number): Point {
   return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
 }
 
-function pointAt({ from, control, to }: Way, share: number): Point {
-  return between(between(from, control, share), between(control, to, share), share);
+function getPointAt({ from, control, to }: Route, share: number): Point {
+  return interpolate(interpolate(from, control, share), interpolate(control, to, share), share);
 }
 
-function pathTo(way: Way, share: number): string {
-  const control = between(way.from, way.control, share);
-  const end = pointAt(way, share);
-  const print = ({ x, y }: Point) => `${x.toFixed(1)} ${y.toFixed(1)}`;
-  return `M${print(way.from)}Q${print(control)} ${print(end)}`;
+function getPathTo(route: Route, share: number): string {
+  const control = interpolate(route.from, route.control, share);
+  const end = getPointAt(route, share);
+  const formatPoint = ({ x, y }: Point) => `${x.toFixed(1)} ${y.toFixed(1)}`;
+  return `M${formatPoint(route.from)}Q${formatPoint(control)} ${formatPoint(end)}`;
 }
 
-/** Also what a follower passes on, and what a leader asks before it answers. */
-function isQuestion({ type, label }: FlightView): boolean {
+/** Includes a follower's forwarded read and a leader's confirmation round. */
+function isQuery({ type, label }: FlightView): boolean {
   return ['ReadIndex', 'Heartbeat', 'GET'].includes(type) || (type === 'Request' && label === '');
 }
 
-/** A machine says that it has a write, in each protocol's word. */
+/** Whether the message acknowledges a write, in any protocol. */
 export function isConfirmation({ type, label, reject }: FlightView): boolean {
   return (
     !reject &&
@@ -168,8 +177,8 @@ export function isConfirmation({ type, label, reject }: FlightView): boolean {
   );
 }
 
-/** What a message carries, as the sentence calls it; '' = a plain dot. */
-function wordsOf(flight: FlightView, { key, lane, words }: WaysInput): string {
+/** Returns a message's label in the lesson's terms; '' draws a plain dot. */
+function getMessageLabel(flight: FlightView, { key, lane, words }: MessagesInput): string {
   const { type, label, reject } = flight;
   if (isConfirmation(flight)) return '✓';
   switch (type) {
@@ -190,16 +199,16 @@ function wordsOf(flight: FlightView, { key, lane, words }: WaysInput): string {
       return words.yes;
     default: {
       if (!label.startsWith('commit=')) return /^\w+=/.test(label) ? label : '';
-      // From then on a follower may tell what its leader tells already.
+      // A commit message lets a follower serve the value that its leader already serves.
       const [value] = lane.nodes.find(({ leads }) => leads)?.values ?? [];
       return value === undefined ? '' : `${key}=${value}`;
     }
   }
 }
 
-const LETTER = 8.5;
-const HANGUL = 14;
+const CHAR_WIDTH = 8.5;
+const HANGUL_WIDTH = 14;
 
-function widthOf(text: string): number {
-  return [...text].reduce((sum, one) => sum + (one >= '\u1100' ? HANGUL : LETTER), 18);
+function getCapsuleWidth(text: string): number {
+  return [...text].reduce((sum, char) => sum + (char >= '\u1100' ? HANGUL_WIDTH : CHAR_WIDTH), 18);
 }

@@ -1,14 +1,14 @@
 import type { NetworkView } from '../../network/types';
 import type { LabNodeView, LaneView } from '../laneView';
-import { breakLines, sidesOf } from './sentences';
-import type { CapTexts } from './texts';
+import { breakLines, getLaneSides } from './sentences';
+import type { LabPanelTexts } from './texts';
 
-/** The nodes of a lane in a row, side by side of the cut, in reference units. */
+/** Layout of a lane's nodes in a row, grouped by side of the partition. In reference units. */
 export interface StripMarks {
   readonly width: number;
   readonly height: number;
-  readonly grounds: readonly GroundMark[];
-  /** Between two sides. */
+  readonly grounds: readonly SideBackgroundMark[];
+  /** The gaps between sides. */
   readonly cuts: readonly { readonly id: string; readonly x: number; readonly scale: number }[];
   readonly links: readonly {
     readonly id: string;
@@ -16,42 +16,42 @@ export interface StripMarks {
     readonly x2: number;
     readonly y: number;
     readonly cut: boolean;
-    /** `link/n1-n2`: both ends in the order of their names. */
+    /** Selection ID such as `link/n1-n2`, with both ends in name order. */
     readonly link: string;
     readonly selected: boolean;
     readonly label: string;
   }[];
-  /** Where what is sent ends. */
+  /** Marks where messages are dropped. */
   readonly crosses: readonly { readonly id: string; readonly x: number; readonly y: number }[];
   readonly nodes: readonly NodeMark[];
 }
 
-/** What a drawing over the strip must know: its size in reference units, and where the nodes stand. */
-export interface StripPaper {
+/** What an overlay on the strip needs: its size in reference units, and the node positions. */
+export interface StripCanvas {
   readonly width: number;
   readonly height: number;
   readonly scale: number;
   readonly r: number;
   readonly form: 'row';
-  /** In the order of the lane's nodes, whatever side they stand on. */
+  /** In the lane's node order, regardless of side. */
   readonly members: readonly { readonly name: string; readonly x: number; readonly y: number }[];
 }
 
-export function paperOf({ nodes, width, height }: StripMarks, scale: number): StripPaper {
+export function toStripCanvas({ nodes, width, height }: StripMarks, scale: number): StripCanvas {
   const members = [...nodes].sort((a, b) => (a.name < b.name ? -1 : 1));
-  return { width, height, scale, r: nodes[0]?.r ?? PANEL.r, form: 'row', members };
+  return { width, height, scale, r: nodes[0]?.r ?? PANEL_FORM.r, form: 'row', members };
 }
 
-export interface GroundMark {
+export interface SideBackgroundMark {
   readonly id: string;
   readonly x: number;
   readonly width: number;
   readonly hatched: boolean;
   readonly letter: string;
-  /** Where letter and words stand, and which way they run. */
+  /** Position and alignment of the letter and the text. */
   readonly textX: number;
   readonly anchor: 'start' | 'end';
-  /** One line under the other, the last at the bottom. */
+  /** Lines of text, the last at the bottom. */
   readonly words: readonly string[];
 }
 
@@ -63,9 +63,9 @@ export interface NodeMark {
   readonly r: number;
   readonly look: 'leads' | 'asks' | 'plain' | 'stopped' | 'paused';
   readonly value: string;
-  /** How far under the node's middle its value stands. */
+  /** Distance of the value below the node's center. */
   readonly drop: number;
-  /** Not what the leading node has. */
+  /** True if the value differs from the leader's. */
   readonly isBehind: boolean;
   readonly selected: boolean;
   readonly label: string;
@@ -76,128 +76,145 @@ interface StripInput {
   readonly network: NetworkView | null;
   readonly width: number;
   readonly selection: string | null;
-  /** Name of the register whose copies the nodes show. */
+  /** Name of the register whose values the nodes show. */
   readonly register: string;
-  readonly texts: CapTexts;
-  /** How it stands in a lesson's picture; absent = as in the panel. */
+  readonly texts: LabPanelTexts;
+  /** Dimensions in a lesson figure; defaults to the panel's. */
   readonly form?: StripForm;
 }
 
-/** The measures of a row of nodes. */
+/** Dimensions of a row of nodes. */
 export interface StripForm {
   readonly height: number;
-  /** Width of the cut, place of the row of nodes, and largest radius of a node. */
+  /** Width of a partition gap, y of the row, and maximum node radius. */
   readonly cut: number;
   readonly y: number;
   readonly r: number;
-  /** Where the nodes stand; the ground reaches to the edges of the paper. */
+  /** Horizontal range of the nodes. The background extends to the canvas edges. */
   readonly from: number;
   readonly to: number;
-  /** In a lesson nodes keep their places: a cut is taken from the ground between them, and has no words. */
+  /**
+   * True in a lesson figure, where nodes keep their positions and a partition is an unlabeled gap
+   * in the background between them.
+   */
   readonly isStory: boolean;
-  /** Names of nodes that are near each other, from left to right; each group stands apart. */
+  /** Names of the nodes in each region, from left to right. Regions are drawn apart. */
   readonly places: readonly (readonly string[])[];
 }
 
-const PANEL = { height: 158, cut: 10, y: 70, r: 20, isStory: false, places: [] } as const;
-/** Between two places, in widths of a node's ground. */
-const APART = 1;
-/** What a cross beside a node needs. */
-const CROSS = 13;
-/** The ground of a single node; and what its words need at least, the gap beside it included. */
-const NARROW = 100;
-const WORDS = 70;
+const PANEL_FORM = { height: 158, cut: 10, y: 70, r: 20, isStory: false, places: [] } as const;
+/** Gap between two regions, in units of one node's width. */
+const REGION_GAP = 1;
+/** Space for a cross next to a node. */
+const CROSS_SIZE = 13;
+/**
+ * A side narrower than this has one node and smaller insets. Its label gets a minimum width that
+ * includes the adjacent gap.
+ */
+const NARROW_SIDE_WIDTH = 100;
+const MIN_SIDE_LABEL_WIDTH = 70;
 
 export function layoutStrip(input: StripInput): StripMarks {
   const { lane, width } = input;
-  const form = input.form ?? { ...PANEL, from: 0, to: width };
+  const form = input.form ?? { ...PANEL_FORM, from: 0, to: width };
   const { cut, isStory } = form;
-  const sides = sidesOf(lane);
-  const far = APART * Math.max(0, form.places.length - 1);
-  const room = form.to - form.from - (isStory ? 0 : cut * (sides.length - 1));
-  const each = room / Math.max(1, lane.nodes.length + far);
-  const grounds: GroundMark[] = [];
+  const sides = getLaneSides(lane);
+  const regionGaps = REGION_GAP * Math.max(0, form.places.length - 1);
+  const availableWidth = form.to - form.from - (isStory ? 0 : cut * (sides.length - 1));
+  const each = availableWidth / Math.max(1, lane.nodes.length + regionGaps);
+  const grounds: SideBackgroundMark[] = [];
   const nodes: NodeMark[] = [];
   let x = form.from;
   for (const [i, side] of sides.entries()) {
-    const own = lane.nodes.filter((node) => node.side === side);
-    const ground = each * own.length;
+    const sideNodes = lane.nodes.filter((node) => node.side === side);
+    const ground = each * sideNodes.length;
     const last = i === sides.length - 1 && i > 0;
-    const place = { ...input, form, each };
+    const nodeInput = { ...input, form, each };
     const first = nodes.length;
-    own.forEach((node, k) => {
-      const before = form.places.findIndex((names) => names.includes(node.name));
-      nodes.push(nodeMark(node, x + each * (k + 0.5 + APART * Math.max(0, before)), place));
+    sideNodes.forEach((node, k) => {
+      const regionIndex = form.places.findIndex((names) => names.includes(node.name));
+      nodes.push(
+        layoutNode(node, x + each * (k + 0.5 + REGION_GAP * Math.max(0, regionIndex)), nodeInput),
+      );
     });
-    const mark = groundMark(side, { x, ground, last }, input);
-    grounds.push(isStory ? { ...mark, ...BARE, x: edgeBefore(nodes, first, cut) } : mark);
+    const mark = layoutSideBackground(side, { x, ground, last }, input);
+    grounds.push(isStory ? { ...mark, ...UNLABELED, x: getSideStart(nodes, first, cut) } : mark);
     x += ground + (isStory ? 0 : cut);
   }
   return {
     width,
     height: form.height,
-    // In a lesson each reaches to the next cut, or to the edge of the stage.
-    grounds: grounds.map((one, i) =>
-      isStory ? { ...one, width: (grounds[i + 1]?.x ?? width + cut) - cut - one.x } : one,
+    // In a lesson each background extends to the next partition or to the figure's edge.
+    grounds: grounds.map((background, i) =>
+      isStory
+        ? { ...background, width: (grounds[i + 1]?.x ?? width + cut) - cut - background.x }
+        : background,
     ),
     cuts: grounds
       .slice(1)
       .map((ground) => ({ id: ground.id, x: ground.x - cut / 2, scale: isStory ? cut / 15 : 1 })),
-    ...linksOf(nodes, { ...input, form }),
+    ...layoutLinks(nodes, { ...input, form }),
     nodes,
   };
 }
 
-type Formed = StripInput & { readonly form: StripForm };
+type StripInputWithForm = StripInput & { readonly form: StripForm };
 
-function groundMark(
+function layoutSideBackground(
   side: string,
   { x, ground, last }: { readonly x: number; readonly ground: number; readonly last: boolean },
   { lane, texts }: StripInput,
-): GroundMark {
-  const inset = ground < NARROW ? 4 : 14;
+): SideBackgroundMark {
+  const inset = ground < NARROW_SIDE_WIDTH ? 4 : 14;
   return {
     id: side,
     x,
     width: ground,
-    hatched: side !== '' && sidesOf(lane).indexOf(side) % 2 === 0,
+    hatched: side !== '' && getLaneSides(lane).indexOf(side) % 2 === 0,
     letter: side,
     textX: last ? x + ground - inset : x + inset,
     anchor: last ? 'end' : 'start',
-    words: breakLines(sideWords(lane, side, texts), Math.max(WORDS, ground - inset - 4)),
+    words: breakLines(
+      describeSide(lane, side, texts),
+      Math.max(MIN_SIDE_LABEL_WIDTH, ground - inset - 4),
+    ),
   };
 }
 
-/** In a lesson what is said of a side stands at its client. */
-const BARE = { hatched: false, letter: '', words: [] } as const;
+/** In a lesson, a side's caption is shown at its client instead. */
+const UNLABELED = { hatched: false, letter: '', words: [] } as const;
 
-/** Where the ground begins whose first node this is: a cut runs midway between two. */
-function edgeBefore(nodes: readonly NodeMark[], first: number, cut: number): number {
+/**
+ * Returns where the background of the side starting at this node begins. A partition runs midway
+ * between two nodes.
+ */
+function getSideStart(nodes: readonly NodeMark[], first: number, cut: number): number {
   const [left, right] = [nodes[first - 1], nodes[first]];
   return left === undefined || right === undefined ? 0 : (left.x + right.x + cut) / 2;
 }
 
-function nodeMark(
+function layoutNode(
   node: LabNodeView,
   x: number,
-  input: Formed & { readonly each: number },
+  input: StripInputWithForm & { readonly each: number },
 ): NodeMark {
   const { lane, selection, register, texts, form, each } = input;
   const { strip } = texts;
   const leader = lane.nodes.find(({ leads, status }) => leads && status === 'running');
-  const values = printValues(node.values);
+  const values = formatSiblings(node.values);
   const state = node.status === 'running' ? node.role : strip.status[node.status];
   return {
     id: node.id,
     name: node.name,
     x,
     y: form.y,
-    r: Math.max(form.r / 2, Math.min(form.r, each / 2 - (form.isStory ? 0 : CROSS))),
-    // Who asks for votes is another lesson's.
-    look: form.isStory && node.status === 'running' && !node.leads ? 'plain' : lookOf(node),
+    r: Math.max(form.r / 2, Math.min(form.r, each / 2 - (form.isStory ? 0 : CROSS_SIZE))),
+    // Lesson figures do not highlight candidates, since elections are another lesson's topic.
+    look:
+      form.isStory && node.status === 'running' && !node.leads ? 'plain' : getNodeAppearance(node),
     drop: form.r + 20,
     value: `${register}=${values === '' ? '–' : values}`,
-    isBehind: leader !== undefined && printValues(leader.values) !== values,
+    isBehind: leader !== undefined && formatSiblings(leader.values) !== values,
     selected: selection === node.id,
     label: strip.node({
       name: node.name,
@@ -209,46 +226,49 @@ function nodeMark(
   };
 }
 
-/** Siblings in one word; more than two are counted. */
-export function printValues(values: readonly string[]): string {
+/** Formats siblings compactly. More than two are shown as a count. */
+export function formatSiblings(values: readonly string[]): string {
   const [first = '', second] = values;
   if (second === undefined) return first;
   return values.length === 2 ? `${first}|${second}` : `${first} +${values.length - 1}`;
 }
 
-/** Roles in which a node asks others to let it lead, in the words of the statecharts. */
-const ASKING = new Set(['candidate', 'precandidate']);
+/** Statechart states in which a node is campaigning. */
+const CANDIDATE_ROLES = new Set(['candidate', 'precandidate']);
 
-function lookOf({ status, leads, role }: LabNodeView): NodeMark['look'] {
+function getNodeAppearance({ status, leads, role }: LabNodeView): NodeMark['look'] {
   if (status !== 'running') return status;
   if (leads) return 'leads';
-  return ASKING.has(role) ? 'asks' : 'plain';
+  return CANDIDATE_ROLES.has(role) ? 'asks' : 'plain';
 }
 
-/** Between neighbours of the row. Inside a side a link can be cut as well; between sides it ends at the gap. */
-function linksOf(
+/**
+ * Links neighbors in the row. A link can also be cut within a side; between sides it ends at the
+ * gap.
+ */
+function layoutLinks(
   nodes: readonly NodeMark[],
-  { lane, network, selection, texts, form }: Formed,
+  { lane, network, selection, texts, form }: StripInputWithForm,
 ): Pick<StripMarks, 'links' | 'crosses'> {
   const links: StripMarks['links'][number][] = [];
   const crosses: StripMarks['crosses'][number][] = [];
-  const sideOf = new Map(lane.nodes.map(({ name, side }) => [name, side]));
+  const sideByName = new Map(lane.nodes.map(({ name, side }) => [name, side]));
   nodes.slice(1).forEach((right, i) => {
     const left = nodes[i];
     if (left === undefined) return;
     const id = `${left.name}-${right.name}`;
-    const apart = sideOf.get(left.name) !== sideOf.get(right.name);
+    const crossesSides = sideByName.get(left.name) !== sideByName.get(right.name);
     const [from, to] = [left.x + left.r, right.x - right.r];
     const middle = (from + to) / 2;
     const ends = [left.name, right.name].sort();
     const link = `link/${ends.join('-')}`;
-    const said = { link, selected: selection === link };
-    const cut = apart || isCut(network, left.name, right.name);
-    // A lesson draws no line where none is: a message dies there in sight.
+    const linkFields = { link, selected: selection === link };
+    const cut = crossesSides || isLinkCut(network, left.name, right.name);
+    // A lesson draws no cut link, since messages are visibly dropped there.
     if (cut && form.isStory) return;
-    if (!apart) {
+    if (!crossesSides) {
       const label = texts.strip.link(ends[0] ?? '', ends[1] ?? '', cut);
-      links.push({ id, x1: from, x2: to, y: form.y, cut, ...said, label });
+      links.push({ id, x1: from, x2: to, y: form.y, cut, ...linkFields, label });
       if (cut) crosses.push({ id, x: middle, y: form.y });
       return;
     }
@@ -260,7 +280,7 @@ function linksOf(
       x2: edge - form.cut / 2,
       y: form.y,
       cut,
-      ...said,
+      ...linkFields,
       label,
     });
     links.push({
@@ -269,7 +289,7 @@ function linksOf(
       x2: to,
       y: form.y,
       cut,
-      ...said,
+      ...linkFields,
       label,
     });
     crosses.push({ id: `${id}-left`, x: edge - form.cut / 2 - 7, y: form.y });
@@ -278,54 +298,57 @@ function linksOf(
   return { links, crosses };
 }
 
-/** In at least one direction. */
-function isCut(network: NetworkView | null, one: string, other: string): boolean {
+/** Whether the link is cut in at least one direction. */
+function isLinkCut(network: NetworkView | null, a: string, b: string): boolean {
   return (network?.cuts ?? []).some(
-    ({ from, to }) => (from === one && to === other) || (from === other && to === one),
+    ({ from, to }) => (from === a && to === b) || (from === b && to === a),
   );
 }
 
 /**
- * What can be said of one side from the states of its nodes and the configuration alone: who leads there and
- * whether it holds a majority, or how many copies run of those that a read and a write need.
+ * Describes a side from its nodes' states and the configuration alone: whether it has a leader and
+ * a majority, or how many replicas run out of those that reads and writes need.
  */
-function sideWords(
+function describeSide(
   lane: Pick<LaneView, 'nodes' | 'protocol'>,
   side: string,
-  { strip }: CapTexts,
+  { strip }: LabPanelTexts,
 ): string {
   const { protocol, nodes } = lane;
   const running = nodes.filter((node) => node.side === side && node.status === 'running');
   const leads = running.some((node) => node.leads);
-  const plain = strip.running(running.length, nodes.filter((node) => node.side === side).length);
+  const runningText = strip.running(
+    running.length,
+    nodes.filter((node) => node.side === side).length,
+  );
   switch (protocol.kind) {
     case 'single':
       return leads ? strip.holds : strip.noCopy;
     case 'leaderless': {
-      // With fewer replicas than nodes it depends on the key which of them count.
-      if (protocol.n !== nodes.length || protocol.sloppy) return plain;
+      // With fewer replicas than nodes, which nodes count depends on the key.
+      if (protocol.n !== nodes.length || protocol.sloppy) return runningText;
       return strip.quorum(running.length, Math.max(protocol.r, protocol.w));
     }
     case 'multiMaster':
-      return plain;
+      return runningText;
     case 'raft':
-      return leadership('raft', leads, running, nodes, strip);
+      return describeLeadership('raft', leads, running, nodes, strip);
     case 'timeline':
-      return leads ? strip.leads.timeline : strip.nobody.timeline;
+      return leads ? strip.leads.timeline : strip.noLeader.timeline;
     case 'primary2pc':
     case 'primary':
-      return leadership('primary', leads, running, nodes, strip);
+      return describeLeadership('primary', leads, running, nodes, strip);
   }
 }
 
-function leadership(
-  word: 'raft' | 'primary',
+function describeLeadership(
+  family: 'raft' | 'primary',
   leads: boolean,
   running: readonly LabNodeView[],
   all: readonly LabNodeView[],
-  strip: CapTexts['strip'],
+  strip: LabPanelTexts['strip'],
 ): string {
   const isMajority = running.length > all.length / 2;
-  if (leads) return strip.both(strip.leads[word], isMajority ? strip.majority : strip.noMajority);
-  return isMajority ? strip.both(strip.majority, strip.nobody[word]) : strip.nobody[word];
+  if (leads) return strip.both(strip.leads[family], isMajority ? strip.majority : strip.noMajority);
+  return isMajority ? strip.both(strip.majority, strip.noLeader[family]) : strip.noLeader[family];
 }

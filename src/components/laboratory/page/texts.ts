@@ -1,5 +1,8 @@
-/** The panel's own words. Errors, states of a protocol and settings stay as they are; numbers come with their units. */
-export interface CapTexts {
+/**
+ * English and Korean texts of the lab panel. Errors, protocol states and settings are not
+ * translated. Numbers are passed with their units.
+ */
+export interface LabPanelTexts {
   readonly empty: string;
   readonly table: string;
   readonly drawing: string;
@@ -38,13 +41,13 @@ export interface CapTexts {
     readonly phantom: (count: string) => string;
     readonly readYourWrites: (count: string) => string;
     readonly monotonicReads: (count: string) => string;
-    readonly staleFor: (most: string, p99: string) => string;
-    readonly versionsBehind: (most: string) => string;
+    readonly staleFor: (max: string, p99: string) => string;
+    readonly versionsBehind: (max: string) => string;
   };
   readonly durability: (acknowledged: string, lost: string) => string;
   readonly save: string;
   readonly saveTitle: string;
-  /** What can be opened below. */
+  /** Titles of the collapsible sections. */
   readonly sections: Readonly<Record<'note' | 'pbs' | 'check', string>>;
   readonly agree: string;
   readonly differ: (values: number) => string;
@@ -52,17 +55,17 @@ export interface CapTexts {
     readonly link: (a: string, b: string, cut: boolean) => string;
     readonly caption: (title: string) => string;
     readonly leads: Readonly<Record<'raft' | 'primary' | 'timeline', string>>;
-    readonly nobody: Readonly<Record<'raft' | 'primary' | 'timeline', string>>;
+    readonly noLeader: Readonly<Record<'raft' | 'primary' | 'timeline', string>>;
     readonly majority: string;
     readonly noMajority: string;
-    readonly both: (one: string, other: string) => string;
+    readonly both: (first: string, second: string) => string;
     readonly holds: string;
     readonly noCopy: string;
     readonly quorum: (have: number, need: number) => string;
     readonly running: (running: number, all: number) => string;
     readonly status: Readonly<Record<'running' | 'stopped' | 'paused', string>>;
     readonly term: (term: number) => string;
-    readonly node: (given: {
+    readonly node: (fields: {
       readonly name: string;
       readonly side: string;
       readonly state: string;
@@ -76,7 +79,7 @@ export interface CapTexts {
     readonly caption: (title: string) => string;
     readonly client: (name: string, side: string) => string;
     readonly noAnswer: (label: string, called: string) => string;
-    readonly operation: (given: {
+    readonly operation: (fields: {
       readonly client: string;
       readonly f: string;
       readonly value: string;
@@ -95,7 +98,7 @@ export interface CapTexts {
 
 export interface PlaneTexts {
   readonly title: string;
-  readonly look: string;
+  readonly subtitle: string;
   readonly tabs: Readonly<Record<'plane' | 'scatter', string>>;
   readonly latency: string;
   readonly answered: string;
@@ -126,7 +129,7 @@ export interface LetterTexts {
   readonly definitions: Readonly<Record<'C' | 'A' | 'P' | 'E' | 'L', string>>;
 }
 
-const en: CapTexts = {
+const en: LabPanelTexts = {
   empty: 'There is no laboratory in this run.',
   table: 'table view',
   drawing: 'drawing',
@@ -174,8 +177,8 @@ const en: CapTexts = {
     phantom: (count) => `${count} read what nobody had written`,
     readYourWrites: (count) => `${count} missed their own write`,
     monotonicReads: (count) => `${count} went back in time`,
-    staleFor: (most, p99) => `behind for up to ${most} (p99 ${p99})`,
-    versionsBehind: (most) => `up to ${most} versions behind`,
+    staleFor: (max, p99) => `behind for up to ${max} (p99 ${p99})`,
+    versionsBehind: (max) => `up to ${max} versions behind`,
   },
   durability: (acknowledged, lost) => `${lost} of ${acknowledged} acknowledged writes lost`,
   save: 'Save this history',
@@ -187,10 +190,10 @@ const en: CapTexts = {
     link: (a, b, cut) => `link ${a} to ${b}${cut ? ', cut' : ''}`,
     caption: (title) => `Nodes of ${title}`,
     leads: { raft: 'leader', primary: 'primary', timeline: 'master' },
-    nobody: { raft: 'no leader', primary: 'no primary', timeline: 'no master' },
+    noLeader: { raft: 'no leader', primary: 'no primary', timeline: 'no master' },
     majority: 'majority',
     noMajority: 'no\u00a0majority',
-    both: (one, other) => `${one}, ${other}`,
+    both: (first, second) => `${first}, ${second}`,
     holds: 'holds the data',
     noCopy: 'no copy here',
     quorum: (have, need) => `${have}\u00a0up, ${need}\u00a0needed`,
@@ -224,7 +227,7 @@ const en: CapTexts = {
   },
   plane: {
     title: 'PACELC plane',
-    look: 'measured, with trail',
+    subtitle: 'measured, with trail',
     tabs: { plane: 'Plane', scatter: 'Consistency' },
     latency: 'median latency without a cut',
     answered: 'share of offered requests answered during a cut',
@@ -262,7 +265,7 @@ const en: CapTexts = {
   },
 };
 
-const ko: CapTexts = {
+const ko: LabPanelTexts = {
   empty: '이 실행에는 실험실이 없어요.',
   table: '표로 보기',
   drawing: '그림으로 보기',
@@ -308,8 +311,8 @@ const ko: CapTexts = {
     phantom: (count) => `아무도 쓰지 않은 값 ${count}번`,
     readYourWrites: (count) => `자기 쓰기를 못 본 읽기 ${count}번`,
     monotonicReads: (count) => `시간을 거스른 읽기 ${count}번`,
-    staleFor: (most, p99) => `최대 ${most} 뒤처짐(p99 ${p99})`,
-    versionsBehind: (most) => `최대 ${most}개 버전 뒤처짐`,
+    staleFor: (max, p99) => `최대 ${max} 뒤처짐(p99 ${p99})`,
+    versionsBehind: (max) => `최대 ${max}개 버전 뒤처짐`,
   },
   durability: (acknowledged, lost) => `성공 응답을 받은 쓰기 ${acknowledged}개 중 ${lost}개 사라짐`,
   save: '이 기록 저장',
@@ -321,10 +324,10 @@ const ko: CapTexts = {
     link: (a, b, cut) => `${a}와 ${b} 사이 링크${cut ? ', 끊김' : ''}`,
     caption: (title) => `${title}의 노드`,
     leads: { raft: '리더', primary: '프라이머리', timeline: '마스터' },
-    nobody: { raft: '리더 없음', primary: '프라이머리 없음', timeline: '마스터 없음' },
+    noLeader: { raft: '리더 없음', primary: '프라이머리 없음', timeline: '마스터 없음' },
     majority: '과반수',
     noMajority: '과반수 아님',
-    both: (one, other) => `${one}, ${other}`,
+    both: (first, second) => `${first}, ${second}`,
     holds: '데이터 있음',
     noCopy: '복제본 없음',
     quorum: (have, need) => `${have}개\u00a0실행, ${need}개\u00a0필요`,
@@ -353,7 +356,7 @@ const ko: CapTexts = {
   },
   plane: {
     title: 'PACELC 평면',
-    look: '측정값과 지나온 길',
+    subtitle: '측정값과 지나온 길',
     tabs: { plane: '평면', scatter: '일관성' },
     latency: '끊김이 없을 때의 지연 시간 중앙값',
     answered: '끊긴 동안 예정된 요청 중 응답한 비율',
@@ -391,5 +394,5 @@ const ko: CapTexts = {
   },
 };
 
-export const texts = { en, ko } as const;
-export type Lang = keyof typeof texts;
+export const labTexts = { en, ko } as const;
+export type Lang = keyof typeof labTexts;

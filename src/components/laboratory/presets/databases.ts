@@ -1,8 +1,13 @@
-import type { Primary2pcSpec, PrimarySpec } from '../types';
-import { ABADI, MILLISECONDS, type Preset, SECONDS, type Source } from './types';
+/** Presets for relational databases, CockroachDB, Spanner, HBase and VoltDB. */
 
-/** Nobody is promoted, so only `w` and `reads` matter; the other times are PostgreSQL's and MySQL's own. */
-const ASYNCHRONOUS: PrimarySpec = {
+import type { Primary2pcSpec, PrimarySpec } from '../types';
+import { ABADI_SOURCE, MILLISECONDS, type PresetSource, SECONDS, type StorePreset } from './types';
+
+/**
+ * No replica is ever promoted, so only `w` and `reads` matter. The durations are PostgreSQL's and
+ * MySQL's own.
+ */
+const ASYNC_REPLICATION: PrimarySpec = {
   kind: 'primary',
   failover: 'none',
   w: 1,
@@ -15,7 +20,7 @@ const ASYNCHRONOUS: PrimarySpec = {
   session: null,
 };
 
-export const RELATIONAL: readonly Preset[] = [
+export const RELATIONAL_PRESETS: readonly StorePreset[] = [
   {
     id: 'rdbms-single',
     title: 'Relational database, one server',
@@ -61,7 +66,7 @@ export const RELATIONAL: readonly Preset[] = [
     id: 'postgresql-async',
     title: 'PostgreSQL, streaming replication (asynchronous by default)',
     operation: 'writes at the primary; reads at any standby',
-    protocol: ASYNCHRONOUS,
+    protocol: ASYNC_REPLICATION,
     note: 'CA',
     paper: null,
     sources: [
@@ -81,7 +86,7 @@ export const RELATIONAL: readonly Preset[] = [
     id: 'postgresql-sync',
     title: 'PostgreSQL, synchronous_standby_names with one standby',
     operation: 'writes at the primary; reads at the primary',
-    protocol: { ...ASYNCHRONOUS, w: 2, reads: 'primary' },
+    protocol: { ...ASYNC_REPLICATION, w: 2, reads: 'primary' },
     note: 'CA',
     paper: null,
     sources: [
@@ -96,7 +101,7 @@ export const RELATIONAL: readonly Preset[] = [
     id: 'mysql-async',
     title: 'MySQL, replication with defaults (asynchronous)',
     operation: 'writes and reads at the source',
-    protocol: { ...ASYNCHRONOUS, reads: 'primary' },
+    protocol: { ...ASYNC_REPLICATION, reads: 'primary' },
     note: 'CA',
     paper: null,
     sources: [
@@ -109,8 +114,11 @@ export const RELATIONAL: readonly Preset[] = [
   },
 ];
 
-/** One range (CockroachDB) or one split (Spanner): a single consensus group, without transactions over several. */
-export const RANGES: readonly Preset[] = [
+/**
+ * One range (CockroachDB) or one split (Spanner): a single consensus group, without transactions
+ * across groups.
+ */
+export const RANGE_PRESETS: readonly StorePreset[] = [
   {
     id: 'cockroachdb',
     title: 'CockroachDB, one range',
@@ -178,7 +186,7 @@ export const RANGES: readonly Preset[] = [
   },
 ];
 
-export const HBASE: readonly Preset[] = [
+export const HBASE_PRESETS: readonly StorePreset[] = [
   {
     id: 'hbase',
     title: 'HBase, one region, no read replicas',
@@ -208,7 +216,7 @@ export const HBASE: readonly Preset[] = [
         url: 'https://hbase.apache.org/book.html',
         confirmed: false,
       },
-      ABADI,
+      ABADI_SOURCE,
     ],
   },
 ];
@@ -221,7 +229,7 @@ const VOLTDB_PROTOCOL: Primary2pcSpec = {
   fencing: true,
 };
 
-const VOLTDB_SOURCES: readonly Source[] = [
+const VOLTDB_SOURCES: readonly PresetSource[] = [
   {
     what: 'a minority stops; of two halves the one with the lowest host id goes on (makePPDDecision)',
     url: 'https://github.com/VoltDB/voltdb/blob/master/src/frontend/org/voltcore/messaging/HostMessenger.java',
@@ -242,10 +250,10 @@ const VOLTDB_SOURCES: readonly Source[] = [
     url: 'https://docs.voltactivedata.com/UsingVoltDB/KsafeNetPart.php',
     confirmed: false,
   },
-  ABADI,
+  ABADI_SOURCE,
 ];
 
-export const VOLTDB: readonly Preset[] = [
+export const VOLTDB_PRESETS: readonly StorePreset[] = [
   {
     id: 'voltdb',
     title: 'VoltDB, K-safety, partition detection, heartbeat timeout 90 s',

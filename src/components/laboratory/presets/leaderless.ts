@@ -1,5 +1,14 @@
+/** Presets for Cassandra, Dynamo, Riak, DynamoDB and CouchDB. */
+
 import type { LeaderlessSpec, RaftSpec } from '../types';
-import { ABADI, HOURS, MILLISECONDS, type Preset, SECONDS, type Source } from './types';
+import {
+  ABADI_SOURCE,
+  HOURS,
+  MILLISECONDS,
+  type PresetSource,
+  SECONDS,
+  type StorePreset,
+} from './types';
 
 const CASSANDRA_PROTOCOL: LeaderlessSpec = {
   kind: 'leaderless',
@@ -9,14 +18,14 @@ const CASSANDRA_PROTOCOL: LeaderlessSpec = {
   sloppy: false,
   hintReplay: 10 * SECONDS,
   hintWindow: 3 * HOURS,
-  // At ONE a single replica is asked, so there is nothing to compare and nothing to repair.
+  // At ONE a single replica is read, so there is nothing to compare or repair.
   readRepair: 'off',
   antiEntropy: null,
   resolve: 'lww',
   detector: 18_400 * MILLISECONDS,
 };
 
-const CASSANDRA_SOURCES: readonly Source[] = [
+const CASSANDRA_SOURCES: readonly PresetSource[] = [
   {
     what: 'hinted handoff on, window 3 h',
     url: 'https://github.com/apache/cassandra/blob/trunk/conf/cassandra.yaml',
@@ -44,7 +53,7 @@ const CASSANDRA_SOURCES: readonly Source[] = [
   },
 ];
 
-export const CASSANDRA: readonly Preset[] = [
+export const CASSANDRA_PRESETS: readonly StorePreset[] = [
   {
     id: 'cassandra-one',
     title: 'Cassandra, RF 3, ONE',
@@ -59,7 +68,7 @@ export const CASSANDRA: readonly Preset[] = [
         url: 'https://docs.datastax.com/en/developer/cpp-driver/2.9/topics/basics/consistency',
         confirmed: true,
       },
-      ABADI,
+      ABADI_SOURCE,
     ],
   },
   {
@@ -73,8 +82,8 @@ export const CASSANDRA: readonly Preset[] = [
   },
 ];
 
-/** Neither the paper nor Riak gives hints an end; a year is longer than any run. */
-const NO_END = 365 * 24 * HOURS;
+/** Hints never expire in the Dynamo paper or in Riak. A year is longer than any run. */
+const UNLIMITED_HINT_WINDOW = 365 * 24 * HOURS;
 
 const RIAK_PROTOCOL: LeaderlessSpec = {
   kind: 'leaderless',
@@ -83,14 +92,14 @@ const RIAK_PROTOCOL: LeaderlessSpec = {
   w: 2,
   sloppy: true,
   hintReplay: 60 * SECONDS,
-  hintWindow: NO_END,
+  hintWindow: UNLIMITED_HINT_WINDOW,
   readRepair: 'async',
   antiEntropy: 15 * SECONDS,
   resolve: 'versionVector',
   detector: 1 * SECONDS,
 };
 
-const RIAK_SOURCES: readonly Source[] = [
+const RIAK_SOURCES: readonly PresetSource[] = [
   {
     what: 'n_val 3, last_write_wins false, default of allow_mult depends on the bucket type',
     url: 'https://docs.riak.com/riak/kv/latest/learn/concepts/buckets/index.html',
@@ -113,7 +122,7 @@ const RIAK_SOURCES: readonly Source[] = [
   },
 ];
 
-export const DYNAMO: readonly Preset[] = [
+export const DYNAMO_PRESETS: readonly StorePreset[] = [
   {
     id: 'dynamo-paper',
     title: 'Dynamo (2007 paper), N 3, R 2, W 2',
@@ -137,7 +146,7 @@ export const DYNAMO: readonly Preset[] = [
         url: 'https://www.allthingsdistributed.com/files/amazon-dynamo-sosp2007.pdf',
         confirmed: false,
       },
-      ABADI,
+      ABADI_SOURCE,
     ],
   },
   {
@@ -147,7 +156,7 @@ export const DYNAMO: readonly Preset[] = [
     protocol: RIAK_PROTOCOL,
     note: 'AP',
     paper: 'PA/EL',
-    sources: [...RIAK_SOURCES, ABADI],
+    sources: [...RIAK_SOURCES, ABADI_SOURCE],
   },
   {
     id: 'riak-lww',
@@ -172,7 +181,7 @@ const DYNAMODB_PROTOCOL: RaftSpec = {
   commitWait: 0,
 };
 
-const DYNAMODB_SOURCES: readonly Source[] = [
+const DYNAMODB_SOURCES: readonly PresetSource[] = [
   {
     what: 'eventually consistent reads by default, strongly consistent ones on request',
     url: 'https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/HowItWorks.ReadConsistency.html',
@@ -190,7 +199,7 @@ const DYNAMODB_SOURCES: readonly Source[] = [
   },
 ];
 
-export const DYNAMODB: readonly Preset[] = [
+export const DYNAMODB_PRESETS: readonly StorePreset[] = [
   {
     id: 'dynamodb-default',
     title: 'DynamoDB, one region, default reads',
@@ -231,7 +240,7 @@ export const DYNAMODB: readonly Preset[] = [
   },
 ];
 
-export const COUCHDB: readonly Preset[] = [
+export const COUCHDB_PRESETS: readonly StorePreset[] = [
   {
     id: 'couchdb',
     title: 'CouchDB, continuous replication between databases',

@@ -1,5 +1,7 @@
+/** Presets for the leader-based stores etcd, ZooKeeper, MongoDB, Redis and PNUTS. */
+
 import type { PrimarySpec, RaftSpec } from '../types';
-import { ABADI, MILLISECONDS, type Preset, SECONDS, type Source } from './types';
+import { ABADI_SOURCE, MILLISECONDS, type PresetSource, SECONDS, type StorePreset } from './types';
 
 const ETCD_PROTOCOL: RaftSpec = {
   kind: 'raft',
@@ -13,7 +15,7 @@ const ETCD_PROTOCOL: RaftSpec = {
   commitWait: 0,
 };
 
-const ETCD_SOURCES: readonly Source[] = [
+const ETCD_SOURCES: readonly PresetSource[] = [
   {
     what: 'heartbeat 100 ms, election timeout 1000 ms',
     url: 'https://etcd.io/docs/v3.5/tuning/',
@@ -31,7 +33,7 @@ const ETCD_SOURCES: readonly Source[] = [
   },
 ];
 
-export const ETCD: readonly Preset[] = [
+export const ETCD_PRESETS: readonly StorePreset[] = [
   {
     id: 'etcd-linearizable',
     title: 'etcd, linearizable reads (default)',
@@ -52,7 +54,7 @@ export const ETCD: readonly Preset[] = [
   },
 ];
 
-export const ZOOKEEPER: readonly Preset[] = [
+export const ZOOKEEPER_PRESETS: readonly StorePreset[] = [
   {
     id: 'zookeeper',
     title: 'ZooKeeper, plain reads',
@@ -103,18 +105,18 @@ const MONGODB_PROTOCOL: PrimarySpec = {
   session: null,
 };
 
-const MONGODB_ELECTIONS: Source = {
+const MONGODB_ELECTIONS: PresetSource = {
   what: 'heartbeat each 2 s, electionTimeoutMillis 10 s',
   url: 'https://www.mongodb.com/docs/manual/core/replica-set-elections/',
   confirmed: true,
 };
-const MONGODB_DEFAULTS: Source = {
+const MONGODB_DEFAULTS: PresetSource = {
   what: 'default read concern local; default write concern majority since 5.0, but 1 if there are arbiters and no more data-bearing voters than a majority',
   url: 'https://www.mongodb.com/docs/manual/reference/mongodb-defaults/',
   confirmed: true,
 };
 
-export const MONGODB: readonly Preset[] = [
+export const MONGODB_PRESETS: readonly StorePreset[] = [
   {
     id: 'mongodb-4',
     title: 'MongoDB up to 4.4, defaults',
@@ -129,7 +131,7 @@ export const MONGODB: readonly Preset[] = [
         url: 'https://www.mongodb.com/docs/v4.4/reference/write-concern/',
         confirmed: false,
       },
-      ABADI,
+      ABADI_SOURCE,
     ],
   },
   {
@@ -173,7 +175,7 @@ const REDIS_PROTOCOL: PrimarySpec = {
   session: null,
 };
 
-const REDIS_SOURCES: readonly Source[] = [
+const REDIS_SOURCES: readonly PresetSource[] = [
   {
     what: 'down-after-milliseconds 30 s; a failover needs the quorum and a majority of the Sentinels',
     url: 'https://github.com/redis/redis/blob/unstable/sentinel.conf',
@@ -191,7 +193,7 @@ const REDIS_SOURCES: readonly Source[] = [
   },
 ];
 
-export const REDIS: readonly Preset[] = [
+export const REDIS_PRESETS: readonly StorePreset[] = [
   {
     id: 'redis-sentinel',
     title: 'Redis with Sentinel, defaults',
@@ -221,16 +223,16 @@ export const REDIS: readonly Preset[] = [
   },
 ];
 
-const PNUTS_SOURCES: readonly Source[] = [
+const PNUTS_SOURCES: readonly PresetSource[] = [
   {
     what: 'record-level mastership, asynchronous propagation in order, per-record timeline (Cooper et al., VLDB 2008; read in a review)',
     url: 'https://www.vldb.org/pvldb/vol1/1454167.pdf',
     confirmed: false,
   },
-  ABADI,
+  ABADI_SOURCE,
 ];
 
-export const PNUTS: readonly Preset[] = [
+export const PNUTS_PRESETS: readonly StorePreset[] = [
   {
     id: 'pnuts-any',
     title: 'PNUTS, read-any',

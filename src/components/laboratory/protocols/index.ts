@@ -1,28 +1,27 @@
 import type { Protocol } from '../sim/replication';
 import type { ProtocolSpec } from '../types';
-import { leaderless } from './leaderless';
-import { multiMaster } from './multiMaster';
-import { primary } from './primary';
-import { primary2pc } from './primary2pc';
-import { raft } from './raftLane';
-import { timeline } from './recordTimeline';
-import { single } from './single';
+import { leaderlessProtocol } from './leaderless';
+import { multiMasterProtocol } from './multiMaster';
+import { primaryProtocol } from './primary';
+import { twoPhaseProtocol } from './primary2pc';
+import { raftProtocol } from './raftLane';
+import { timelineProtocol } from './recordTimeline';
+import { singleProtocol } from './single';
 
-type Kind = ProtocolSpec['kind'];
+type ProtocolKind = ProtocolSpec['kind'];
 
-/** All protocols. A new one is a folder of its own and a line here. */
-const PROTOCOLS: Readonly<Record<Kind, unknown>> = {
-  raft,
-  leaderless,
-  primary,
-  multiMaster,
-  single,
-  timeline,
-  primary2pc,
+/** All replication protocols. To add one, create its folder and add a line here. */
+const PROTOCOLS: Readonly<Record<ProtocolKind, unknown>> = {
+  raft: raftProtocol,
+  leaderless: leaderlessProtocol,
+  primary: primaryProtocol,
+  multiMaster: multiMasterProtocol,
+  single: singleProtocol,
+  timeline: timelineProtocol,
+  primary2pc: twoPhaseProtocol,
 };
 
-/** The protocol of a configuration. */
-export function protocolOf(kind: Kind): Protocol<Kind> {
-  // Each protocol reads only the states that its own `found` has made.
-  return PROTOCOLS[kind] as Protocol<Kind>;
+export function getProtocol(kind: ProtocolKind): Protocol<ProtocolKind> {
+  // The cast is safe: each protocol reads only the states that its own `found` created.
+  return PROTOCOLS[kind] as Protocol<ProtocolKind>;
 }

@@ -1,12 +1,14 @@
-import type { Component, Effect, Occurrence } from '../../../kernel/types';
-import type { InnerChart } from '../../contract';
-import { QUOTA_DEFAULT } from '../../etcd/kv/bytes';
-import { keysAt, prefixInterval } from '../../etcd/mvcc/keys';
+/** The Raft protocol of the consistency lab, built on the simulation's etcd member. */
+
+import type { Component, CurrentEvent, Effect } from '../../../kernel/types';
+import type { EntityStatechart } from '../../contract';
+import { DEFAULT_QUOTA_BYTES } from '../../etcd/kv/bytes';
+import { getKeysAt, toPrefixInterval } from '../../etcd/mvcc/keys';
 import { roleChart } from '../../etcd/raft/roles';
-import { read } from '../../etcd/sim/database';
+import { readValue } from '../../etcd/sim/database';
 import { NOT_LEADER, PROPOSAL_DROPPED } from '../../etcd/sim/errors';
-import { foundMember } from '../../etcd/sim/founding';
-import { member } from '../../etcd/sim/member';
+import { createLabMember } from '../../etcd/sim/founding';
+import { memberComponent } from '../../etcd/sim/member';
 import {
   type EtcdSpec,
   FIREABLE_EVENTS,
@@ -19,39 +21,41 @@ import {
   type LabResponse,
   type NodeSetup,
   type Protocol,
-  peer,
   type Reaction,
-  respond,
+  respondToRequest,
+  toLaneEntityId,
 } from '../sim/replication';
 import type { RaftSpec, ReadMode } from '../types';
 
-/** A lane's Raft node: an etcd member, and what the laboratory asks of it beyond etcd. */
+/** A lane's Raft node: an etcd member, plus the state that the lab needs beyond etcd. */
 interface RaftNode {
   readonly spec: RaftSpec;
   readonly lane: string;
-  /** Campaigns as soon as it runs for the first time, so that every run begins with the same leader. */
+  /**
+   * True if the node campaigns on its first start, so that every run begins with the same leader.
+   */
   readonly first: boolean;
   readonly member: MemberState;
   /** Session reads that wait until this node has applied what their client has already seen. */
   readonly held: readonly LabRequest[];
-  /** Answers whose commit wait has not passed yet. */
+  /** Responses whose commit wait has not passed yet. */
   readonly delayed: readonly { readonly to: string; readonly answer: LabResponse }[];
 }
 
 type RaftNodeBody = { readonly type: 'COMMIT_WAITED'; readonly id: string };
 
-/** An etcd member behind the laboratory's requests. Everything else goes straight to the member. */
+/** Adapts the lab's requests to an etcd member. All other events go straight to the member. */
 const raftNode: Component<RaftNode> = { react };
 
-/** One elected leader and a replicated log: the simulation's own Raft and its own etcd member. */
-export const raft: Protocol<'raft', RaftNode> = {
+/** One elected leader and a replicated log, using the simulation's own Raft and etcd member. */
+export const raftProtocol: Protocol<'raft', RaftNode> = {
   kind: 'raft',
-  found,
+  found: createRaftNode,
   component: raftNode,
   status: ({ member }) => member.status,
   replica({ member }, key) {
     const { raft: node, store } = member;
-    const value = read(store, key);
+    const value = readValue(store, key);
     return {
       role: node.role,
       leads: member.status === 'running' && node.role === 'leader',
@@ -59,17 +63,23 @@ export const raft: Protocol<'raft', RaftNode> = {
       values: value === null ? [] : [value],
     };
   },
-  actors: raftActors,
-  reads: { of: ({ spec }) => spec.reads, with: withReads },
+  actors: getRaftActors,
+  reads: { of: ({ spec }) => spec.reads, with: withReadMode },
   *elements({ member }, key) {
     const { store } = member;
-    for (const { value } of keysAt(store, prefixInterval(setKey(key, '')), store.revision))
+    for (const { value } of getKeysAt(
+      store,
+      toPrefixInterval(getElementKey(key, '')),
+      store.revision,
+    ))
       yield value;
   },
 };
 
-/** The member's role. What it does for a client has no chart: etcd keeps requests in a list. */
-function raftActors({ member, held, delayed }: RaftNode): readonly InnerChart[] {
+/**
+ * Returns the member's role statechart. Requests have no chart, because etcd keeps them in a list.
+ */
+function getRaftActors({ member, held, delayed }: RaftNode): readonly EntityStatechart[] {
   const { raft, status, store } = member;
   const state = { value: raft.role, context: raft };
   return [
@@ -78,7 +88,7 @@ function raftActors({ member, held, delayed }: RaftNode): readonly InnerChart[] 
       request: null,
       value: status === 'running' ? raft.role : null,
       context: raft,
-      holds: (guard) => roleChart.holds(guard, state),
+      evaluateGuard: (guard) => roleChart.evaluateGuard(guard, state),
       fields: [
         { name: 'role', value: raft.role },
         { name: 'term', value: raft.term },
@@ -90,30 +100,33 @@ function raftActors({ member, held, delayed }: RaftNode): readonly InnerChart[] 
         { name: 'held', value: held.length },
         { name: 'delayed', value: delayed.length },
       ],
-      hand: Object.fromEntries(FIREABLE_EVENTS.map((event) => [event, 'fire'] as const)),
+      triggers: Object.fromEntries(FIREABLE_EVENTS.map((event) => [event, 'fire'] as const)),
     },
   ];
 }
 
 /** etcd: maxSizePerMsg, 1 MiB (server/etcdserver/raft.go). */
 const MAX_SIZE_PER_MESSAGE = 1024 * 1024;
-/** A lane's whole run stays in its log. */
-const NEVER = 10_000_000;
+/** Large enough that a lane's whole run stays in its log. */
+const NO_SNAPSHOT_LIMIT = 10_000_000;
 
-function found(setup: NodeSetup<'raft'>): RaftNode {
+function createRaftNode(setup: NodeSetup<'raft'>): RaftNode {
   const { spec, lane, name, nodes, seed } = setup;
   return {
     spec,
     lane,
     first: name === nodes[0],
-    member: foundMember(etcdSpec(setup), name, seed, `lab/${lane}/`),
+    member: createLabMember(toEtcdSpec(setup), name, seed, `lab/${lane}/`),
     held: [],
     delayed: [],
   };
 }
 
-/** etcd ticks once per heartbeat interval; the election timeout is drawn from one to two times its flag. */
-function etcdSpec({ spec, nodes, fsync }: NodeSetup<'raft'>): EtcdSpec {
+/**
+ * etcd ticks once per heartbeat interval. The election timeout is randomized between one and two
+ * times the configured value.
+ */
+function toEtcdSpec({ spec, nodes, fsync }: NodeSetup<'raft'>): EtcdSpec {
   const electionTicks = Math.max(2, Math.round(spec.election / spec.heartbeat));
   return {
     preset: 'etcd-3.5',
@@ -126,13 +139,13 @@ function etcdSpec({ spec, nodes, fsync }: NodeSetup<'raft'>): EtcdSpec {
     fsync: { kind: 'constant', value: fsync + spec.fsync },
     preVote: spec.preVote,
     checkQuorum: spec.checkQuorum,
-    readOnly: readOnlyOf(spec.reads),
+    readOnly: getReadOnlyOption(spec.reads),
     initialElectionTickAdvance: false,
     rules: { ownTermCommit: true, oneVotePerTerm: true, persistBeforeAnswer: true },
     maxSizePerMessage: MAX_SIZE_PER_MESSAGE,
-    snapshotCount: NEVER,
-    snapshotCatchUp: NEVER,
-    quota: QUOTA_DEFAULT,
+    snapshotCount: NO_SNAPSHOT_LIMIT,
+    snapshotCatchUp: NO_SNAPSHOT_LIMIT,
+    quota: DEFAULT_QUOTA_BYTES,
     strictReconfigCheck: false,
     autoCompaction: null,
     history: [],
@@ -140,16 +153,16 @@ function etcdSpec({ spec, nodes, fsync }: NodeSetup<'raft'>): EtcdSpec {
   };
 }
 
-function readOnlyOf(reads: RaftSpec['reads']): EtcdSpec['readOnly'] {
+function getReadOnlyOption(reads: RaftSpec['reads']): EtcdSpec['readOnly'] {
   return reads === 'lease' ? 'lease' : 'safe';
 }
 
-/** Reads that wait are asked again after 500 ms, as etcd does, and are then answered in the new way. */
-function withReads(node: RaftNode, mode: ReadMode): RaftNode {
-  // Only modes of this protocol are asked of it, as `checkTimeline` has seen.
+/** Pending reads are retried after 500 ms, as in etcd, and then use the new mode. */
+function withReadMode(node: RaftNode, mode: ReadMode): RaftNode {
+  // The cast is safe: `checkTimeline` has verified that the mode belongs to this protocol.
   const reads = mode as RaftSpec['reads'];
   const { config, raft } = node.member;
-  const readOnly = readOnlyOf(reads);
+  const readOnly = getReadOnlyOption(reads);
   return {
     ...node,
     spec: { ...node.spec, reads },
@@ -161,54 +174,62 @@ function withReads(node: RaftNode, mode: ReadMode): RaftNode {
   };
 }
 
-function react(node: RaftNode, event: Occurrence): Reaction<RaftNode> {
+function react(node: RaftNode, event: CurrentEvent): Reaction<RaftNode> {
   const { body } = event;
   if (body.type === 'RESUME' && node.member.status === 'paused') return resume(node, event);
   if (body.type === 'Request' && node.member.status === 'running')
-    // Clients of the laboratory send nothing else.
-    return request(node, event, body as LabRequest);
-  if (body.type === 'COMMIT_WAITED') return answerLate(node, (body as RaftNodeBody).id);
-  const [next, effects] = pass(node, event);
+    // Lab clients send only this kind of request.
+    return handleRequest(node, event, body as LabRequest);
+  if (body.type === 'COMMIT_WAITED') return finishCommitWait(node, (body as RaftNodeBody).id);
+  const [next, effects] = delegateToMember(node, event);
   if (body.type !== 'START' || !node.first || node.member.starts > 0) return [next, effects];
-  const [leading, more] = pass(next, {
+  const [campaigning, moreEffects] = delegateToMember(next, {
     ...event,
-    body: { type: 'FIRE', event: 'TIMEOUT_NOW' } as Occurrence['body'],
+    body: { type: 'FIRE', event: 'TIMEOUT_NOW' } as CurrentEvent['body'],
   });
-  return [leading, [...effects, ...more]];
+  return [campaigning, [...effects, ...moreEffects]];
 }
 
-/** What piled up during a pause goes the same way as everything else: the member does not know our requests. */
-function resume(node: RaftNode, event: Occurrence): Reaction<RaftNode> {
+/**
+ * Events queued during a pause go through `react`, because the member does not understand lab
+ * requests.
+ */
+function resume(node: RaftNode, event: CurrentEvent): Reaction<RaftNode> {
   const { inbox } = node.member;
-  let [now, effects] = pass({ ...node, member: { ...node.member, inbox: [] } }, event);
-  for (const waiting of inbox) {
-    // It is handled now, whenever it arrived.
-    const [next, more] = react(now, { ...waiting, at: event.at, id: event.id });
-    now = next;
-    effects = [...effects, ...more];
+  let [current, effects] = delegateToMember(
+    { ...node, member: { ...node.member, inbox: [] } },
+    event,
+  );
+  for (const queued of inbox) {
+    // A queued event is handled at the current time, not at its arrival time.
+    const [next, moreEffects] = react(current, { ...queued, at: event.at, id: event.id });
+    current = next;
+    effects = [...effects, ...moreEffects];
   }
-  return [now, effects];
+  return [current, effects];
 }
 
-/** The member's own reaction, its answers in the laboratory's words. */
-function pass(node: RaftNode, event: Occurrence): Reaction<RaftNode> {
-  const [next, wanted] = member.react(node.member, event);
+/** Lets the member handle an event, and converts its responses to lab responses. */
+function delegateToMember(node: RaftNode, event: CurrentEvent): Reaction<RaftNode> {
+  const [next, memberEffects] = memberComponent.react(node.member, event);
   let delayed = node.delayed;
-  const effects = wanted.map((effect): Effect => {
+  const effects = memberEffects.map((effect): Effect => {
     if (effect.kind !== 'send' || effect.body.type !== 'Response') return effect;
-    // Only the member's own answers have this type.
-    const answer = inOurWords(effect.body as ResponseBody);
+    // Only the member's own responses have this type.
+    const answer = toLabResponse(effect.body as ResponseBody);
     if (node.spec.commitWait === 0 || !answer.ok || answer.value !== null)
       return { ...effect, body: answer };
     delayed = [...delayed, { to: effect.to, answer }];
     const body: RaftNodeBody = { type: 'COMMIT_WAITED', id: answer.id };
     return { kind: 'timer', key: `wait/${answer.id}`, after: node.spec.commitWait, body };
   });
-  const same = next === node.member && delayed === node.delayed;
-  return release(same ? node : withMember(node, next, delayed), effects);
+  const isUnchanged = next === node.member && delayed === node.delayed;
+  return releaseHeldReads(isUnchanged ? node : withMember(node, next, delayed), effects);
 }
 
-/** Field by field: a spread costs several times as much, and every event takes one. */
+/**
+ * Copies field by field, because a spread costs several times as much and every event needs a copy.
+ */
 function withMember(
   { spec, lane, first, held }: RaftNode,
   next: RaftNode['member'],
@@ -217,63 +238,71 @@ function withMember(
   return { spec, lane, first, member: next, held, delayed };
 }
 
-/** etcd's revision stands for the version; an answer of its own raft layer tells that nothing was proposed. */
-function inOurWords({ id, ok, value, revision, error }: ResponseBody): LabResponse {
+/**
+ * etcd's revision serves as the version. An error from the Raft layer means that nothing was
+ * proposed.
+ */
+function toLabResponse({ id, ok, value, revision, error }: ResponseBody): LabResponse {
   const certain = error === PROPOSAL_DROPPED || error === NOT_LEADER;
   return { type: 'Response', id, ok, value, error, certain, version: revision };
 }
 
-function request(node: RaftNode, event: Occurrence, body: LabRequest): Reaction<RaftNode> {
+function handleRequest(node: RaftNode, event: CurrentEvent, body: LabRequest): Reaction<RaftNode> {
   const { operation } = body;
   const { reads, sessionReads } = node.spec;
   if (operation.op !== 'get') {
-    const key = operation.op === 'add' ? setKey(operation.key, operation.value) : operation.key;
-    return ask(node, event, body, { op: 'put', key, value: operation.value });
+    const key =
+      operation.op === 'add' ? getElementKey(operation.key, operation.value) : operation.key;
+    return sendToMember(node, event, body, { op: 'put', key, value: operation.value });
   }
   const { lead } = node.member.raft;
   if (reads === 'leader-local' && lead !== null && lead !== node.member.config.name)
-    // The leader answers the client itself.
-    return [node, [{ kind: 'send', to: peer(node.lane, lead), body }]];
+    // The leader responds to the client directly.
+    return [node, [{ kind: 'send', to: toLaneEntityId(node.lane, lead), body }]];
   if (sessionReads && node.member.store.revision < body.seen)
     return [{ ...node, held: [...node.held, body] }, []];
   const consistency = reads === 'lease' ? 'linearizable' : reads;
-  return ask(node, event, body, { op: 'get', key: operation.key, consistency });
+  return sendToMember(node, event, body, { op: 'get', key: operation.key, consistency });
 }
 
-/** An element of a set is a key of its own, as one would do it with etcd. */
-function setKey(key: string, element: string): string {
+/** Each set element is stored under its own key, as is usual with etcd. */
+function getElementKey(key: string, element: string): string {
   return `${key}/${element}`;
 }
 
-function ask(
+function sendToMember(
   node: RaftNode,
-  event: Occurrence,
+  event: CurrentEvent,
   { id, client }: LabRequest,
   operation: Operation,
 ): Reaction<RaftNode> {
   const body = { type: 'Request', id, client, operation };
-  return pass(node, { ...event, body });
+  return delegateToMember(node, { ...event, body });
 }
 
-/** Session reads that this node can answer now. */
-function release(node: RaftNode, effects: readonly Effect[]): Reaction<RaftNode> {
+/** Answers the session reads that this node has caught up with. */
+function releaseHeldReads(node: RaftNode, effects: readonly Effect[]): Reaction<RaftNode> {
   const { held, member: state } = node;
   if (held.length === 0) return [node, effects];
   if (state.status !== 'running') return [{ ...node, held: [] }, effects];
   const { revision } = state.store;
   const ready = held.filter(({ seen }) => seen <= revision);
   if (ready.length === 0) return [node, effects];
-  const answers = ready.map((one) =>
-    respond(one, { ok: true, value: read(state.store, one.operation.key), version: revision }),
+  const answers = ready.map((heldRequest) =>
+    respondToRequest(heldRequest, {
+      ok: true,
+      value: readValue(state.store, heldRequest.operation.key),
+      version: revision,
+    }),
   );
   return [{ ...node, held: held.filter(({ seen }) => seen > revision) }, [...effects, ...answers]];
 }
 
-function answerLate(node: RaftNode, id: string): Reaction<RaftNode> {
-  const late = node.delayed.find(({ answer }) => answer.id === id);
-  if (late === undefined || node.member.status !== 'running') return [node, []];
+function finishCommitWait(node: RaftNode, id: string): Reaction<RaftNode> {
+  const waited = node.delayed.find(({ answer }) => answer.id === id);
+  if (waited === undefined || node.member.status !== 'running') return [node, []];
   return [
-    { ...node, delayed: node.delayed.filter((one) => one !== late) },
-    [{ kind: 'send', to: late.to, body: late.answer }],
+    { ...node, delayed: node.delayed.filter((pending) => pending !== waited) },
+    [{ kind: 'send', to: waited.to, body: waited.answer }],
   ];
 }

@@ -1,68 +1,76 @@
+/**
+ * Per-record timeline consistency, as in PNUTS: a master numbers the versions, and replicas apply
+ * them in order.
+ */
+
 import { AppendList } from '../../../kernel/appendList';
 import { assert } from '../../../kernel/assert';
-import { chart, setup } from '../../../kernel/machine';
-import type { Body, Effect, EntityId, Micros, Occurrence } from '../../../kernel/types';
-import type { InnerChart } from '../../contract';
-import { actor } from '../sim/actor';
-import { type Living, living, timer, unborn } from '../sim/life';
+import { createChart, setup } from '../../../kernel/machine';
+import type { Body, CurrentEvent, Effect, EntityId, Micros } from '../../../kernel/types';
+import type { EntityStatechart } from '../../contract';
+import { createLabActor } from '../sim/actor';
+import { createStoppedProcess, createTimer, type ProcessState, withLifecycle } from '../sim/life';
 import {
-  answerTo,
-  forward,
-  type Heard,
-  handBack,
-  hearOnce,
+  type AcceptedRequests,
+  acceptOnce,
+  forwardRequest,
+  getRelayActors,
+  getShortName,
   type LabRequest,
+  memoizeChart,
   type NodeProcess,
   type Protocol,
-  peer,
   type Reaction,
-  type Relay,
   type RelayBody,
-  relayActors,
-  remember,
-  shortName,
+  type RelayTable,
+  relayResponse,
+  respondVia,
+  toLaneEntityId,
 } from '../sim/replication';
 import type { TimelineSpec } from '../types';
 
-/** `master` = numbers the versions of every record, `replica` = applies them. */
+/** The `master` numbers the versions of every record, and a `replica` applies them. */
 type Role = 'replica' | 'master';
 
-/** A replica of a timeline: everything that one master after the other has numbered, in that order. */
+/** A replica of the timeline: all updates that successive masters have numbered, in order. */
 export interface TimelineNode {
   readonly spec: TimelineSpec;
   readonly lane: string;
   readonly name: string;
   readonly nodes: readonly string[];
   readonly fsync: Micros;
-  /** State of the node's chart. */
+  /** State of the node's statechart. */
   readonly role: Role;
-  /** Who numbered which part of the log; the last one is the master. Never empty. */
-  readonly reigns: readonly Reign[];
-  /** Every update in the order in which its master has published it. */
-  readonly log: AppendList<Update>;
-  /** What the log amounts to. */
+  /** The master of each part of the log; the last is the current master. Never empty. */
+  readonly reigns: readonly MasterEpoch[];
+  /** All updates in the order in which their masters published them. */
+  readonly log: AppendList<RecordUpdate>;
+  /** The state after applying the log. */
   readonly records: Records;
-  readonly heard: Heard;
-  /** Volatile: a crash forgets who is to get an answer. */
-  readonly relay: Relay;
-  /** At the master: how much of the log each node says it has. Volatile. */
+  readonly heard: AcceptedRequests;
+  /** Forwarded requests that await a response. Volatile. */
+  readonly relay: RelayTable;
+  /** At the master: the log length that each node has confirmed. Volatile. */
   readonly confirmed: Readonly<Record<string, number>>;
-  /** At a replica: length of the log when it last asked for what it had missed; -1 = not since. Volatile. */
+  /**
+   * At a replica: its log length when it last requested missing updates; -1 if no request is
+   * outstanding. Volatile.
+   */
   readonly asked: number;
-  /** When the master was last heard. */
+  /** Time of the last message from the master. */
   readonly masterHeard: Micros;
 }
 
-/** A time in which one node is the master. */
-interface Reign {
+/** A period in which one node is the master. */
+interface MasterEpoch {
   readonly epoch: number;
   readonly master: string;
-  /** Position in the log of its first update. */
+  /** Log position of the epoch's first update. */
   readonly start: number;
 }
 
-/** One write of a record: its key, and the version it has got from the master. */
-interface Update {
+/** One write of a record, with the version that the master assigned. */
+interface RecordUpdate {
   readonly op: 'put' | 'add';
   readonly key: string;
   readonly value: string;
@@ -81,41 +89,47 @@ interface ElementSet {
   readonly version: number;
 }
 
-/** Updates from position `start` of the log on; without any it asks how far the receiver is. */
+/**
+ * Carries the updates from log position `start` on. Without any, it asks for the receiver's log
+ * length.
+ */
 interface Publish {
   readonly type: 'Publish';
-  readonly reigns: readonly Reign[];
+  readonly reigns: readonly MasterEpoch[];
   readonly start: number;
-  readonly updates: readonly Update[];
+  readonly updates: readonly RecordUpdate[];
 }
 
 type TimelineBody =
   | LabRequest
   | RelayBody
   | Publish
-  /** How long the sender's log is, in the reign of `epoch`. */
+  /** The length of the sender's log in `epoch`. */
   | { readonly type: 'Confirm'; readonly epoch: number; readonly length: number }
-  /** A write has reached the master's disk. `from` = the node that passed it on; null = the client stands here. */
+  /**
+   * A write has reached the master's disk. `from` is the forwarding node, or null for a local
+   * client.
+   */
   | { readonly type: 'WRITTEN'; readonly request: LabRequest; readonly from: EntityId | null }
   | { readonly type: 'CHECK_DUE' };
 
 const timelineNode: NodeProcess<TimelineNode> = {
   start(node, event) {
-    const appointed = reignOf(node).master === node.name;
-    const role = appointed ? roleAfter('replica', 'APPOINTED') : 'replica';
-    return [{ ...node, role, masterHeard: event.at }, [checkTimer(firstCheck(node))]];
+    const appointed = getCurrentEpoch(node).master === node.name;
+    const role = appointed ? getNextRole('replica', 'APPOINTED') : 'replica';
+    return [{ ...node, role, masterHeard: event.at }, [createCheckTimer(getFirstCheckDelay(node))]];
   },
   react,
   crash: (node) => ({ ...node, role: 'replica', relay: {}, confirmed: {}, asked: -1 }),
 };
 
 /** Every record has a master that numbers its versions; all replicas apply them in that order. */
-export const timeline: Protocol<'timeline', Living<TimelineNode>> = {
+export const timelineProtocol: Protocol<'timeline', ProcessState<TimelineNode>> = {
   kind: 'timeline',
   found({ spec, lane, name, nodes, fsync }) {
     const [master] = nodes;
     assert(master !== undefined, 'a lane has a first node');
-    return unborn<TimelineNode>({
+    return createStoppedProcess<TimelineNode>({
       spec,
       lane,
       name,
@@ -124,7 +138,7 @@ export const timeline: Protocol<'timeline', Living<TimelineNode>> = {
       role: 'replica',
       reigns: [{ epoch: 1, master, start: 0 }],
       log: AppendList.of(),
-      records: EMPTY,
+      records: EMPTY_RECORDS,
       heard: {},
       relay: {},
       confirmed: {},
@@ -132,23 +146,23 @@ export const timeline: Protocol<'timeline', Living<TimelineNode>> = {
       masterHeard: 0,
     });
   },
-  component: living(timelineNode),
+  component: withLifecycle(timelineNode),
   status: ({ status }) => status,
   replica({ inner, status }, key) {
     const record = inner.records.registers[key];
     return {
       role: inner.role,
       leads: status === 'running' && inner.role === 'master',
-      term: reignOf(inner).epoch,
+      term: getCurrentEpoch(inner).epoch,
       values: record === undefined ? [] : [record.value],
     };
   },
-  actors: timelineActors,
+  actors: getTimelineActors,
   reads: {
     of: ({ inner }) => inner.spec.reads,
     with: (state, mode) => ({
       ...state,
-      // Only modes of this protocol are asked of it, as `checkTimeline` has seen.
+      // The cast is safe: `checkTimeline` has verified that the mode belongs to this protocol.
       inner: {
         ...state.inner,
         spec: { ...state.inner.spec, reads: mode as TimelineSpec['reads'] },
@@ -158,11 +172,14 @@ export const timeline: Protocol<'timeline', Living<TimelineNode>> = {
   elements: ({ inner }, key) => inner.records.sets[key]?.elements ?? [],
 };
 
-function timelineActors({ status, inner }: Living<TimelineNode>): readonly InnerChart[] {
+function getTimelineActors({
+  status,
+  inner,
+}: ProcessState<TimelineNode>): readonly EntityStatechart[] {
   const { role, log, masterHeard, relay } = inner;
-  const { epoch, master, start } = reignOf(inner);
+  const { epoch, master, start } = getCurrentEpoch(inner);
   return [
-    actor({
+    createLabActor({
       machine: timelineChart.machine,
       value: status === 'running' ? role : null,
       context: inner,
@@ -175,21 +192,23 @@ function timelineActors({ status, inner }: Living<TimelineNode>): readonly Inner
         { name: 'masterHeard', value: masterHeard, unit: 'time' },
         { name: 'relay', value: Object.keys(relay).length },
       ],
-      hand: { APPOINTED: 'start', TAKEN_OVER: 'clock' },
+      triggers: { APPOINTED: 'start', TAKEN_OVER: 'clock' },
     }),
-    ...(status === 'running' ? relayActors(relay) : []),
+    ...(status === 'running' ? getRelayActors(relay) : []),
   ];
 }
 
-/** Who numbers the versions. With fixed mastership nothing but the start ever changes it. */
+/** The role statechart. With fixed mastership, the role changes only at startup. */
 const machine = setup({
   types: {
     events: {} as
-      /** It starts, and its own log says that it is the master. */
+      /** The node starts, and its own log names it as the master. */
         | { type: 'APPOINTED' }
-        /** The master was silent for too long, and nobody before this node in the order has taken over. */
+        /**
+         * The master has been silent for too long, and no earlier node in the order has taken over.
+         */
         | { type: 'TAKEN_OVER' }
-        /** Another node's reign supersedes this one's. */
+        /** Another node's epoch supersedes this one's. */
         | { type: 'SUPERSEDED' },
   },
 }).createMachine({
@@ -201,55 +220,63 @@ const machine = setup({
   },
 });
 
-export const timelineChart = chart<unknown, { readonly type: string }>(machine);
+export const timelineChart = createChart<unknown, { readonly type: string }>(machine);
 
-const roleAfter = remember<Role>(timelineChart);
+const getNextRole = memoizeChart<Role>(timelineChart);
 
-/** Publishes the end of the log, from `start` on, to one node. */
+/** Sends the log from `start` on to one node. */
 function publish(node: TimelineNode, to: string, start: number): Effect {
   const { reigns, log, lane } = node;
   const body: TimelineBody = { type: 'Publish', reigns, start, updates: log.slice(start) };
-  return { kind: 'send', to: peer(lane, to), body };
+  return { kind: 'send', to: toLaneEntityId(lane, to), body };
 }
 
-/** The master's newest update goes to everybody at once. */
+/** Sends the master's latest update to all peers. */
 function publishLast(node: TimelineNode): Effect[] {
-  return others(node).map((name) => publish(node, name, node.log.length - 1));
+  return getPeers(node).map((name) => publish(node, name, node.log.length - 1));
 }
 
-function others({ nodes, name }: TimelineNode): string[] {
+function getPeers({ nodes, name }: TimelineNode): string[] {
   return nodes.filter((other) => other !== name);
 }
 
-/** Asks how far a node is: updates from the end of the log on, which are none. */
-function ask(node: TimelineNode, to: string): Effect {
+/** Asks for a node's log length by publishing no updates. */
+function probePeer(node: TimelineNode, to: string): Effect {
   return publish(node, to, node.log.length);
 }
 
-function checkTimer(after: Micros): Effect {
+function createCheckTimer(after: Micros): Effect {
   return { kind: 'timer', key: 'check', after, body: { type: 'CHECK_DUE' } };
 }
 
-/** The regular look at the others: the master asks who may have missed something, a replica whether there is a master. */
-function check(node: TimelineNode, now: Micros): Reaction<TimelineNode> {
-  if (takesOver(node, now)) {
+/**
+ * The master probes the nodes that may have missed updates. A replica checks whether to take over.
+ */
+function runPeriodicCheck(node: TimelineNode, now: Micros): Reaction<TimelineNode> {
+  if (shouldTakeOver(node, now)) {
     const [next, effects] = takeOver(node);
-    return [next, [...effects, checkTimer(CHECK)]];
+    return [next, [...effects, createCheckTimer(CHECK_INTERVAL_MICROS)]];
   }
-  if (node.role !== 'master') return [node, [checkTimer(CHECK)]];
-  const asked = others(node).filter(
+  if (node.role !== 'master') return [node, [createCheckTimer(CHECK_INTERVAL_MICROS)]];
+  const peersToProbe = getPeers(node).filter(
     (name) => node.spec.mastership === 'forced' || (node.confirmed[name] ?? 0) < node.log.length,
   );
-  return [node, [...asked.map((name) => ask(node, name)), checkTimer(CHECK)]];
+  return [
+    node,
+    [...peersToProbe.map((name) => probePeer(node, name)), createCheckTimer(CHECK_INTERVAL_MICROS)],
+  ];
 }
 
-/** Mastership by force: the timeline goes on from what this node has. The old master may do the same: a branch. */
+/**
+ * Forces mastership and continues the timeline from this node's log. The old master may continue
+ * too, which forks the timeline.
+ */
 function takeOver(node: TimelineNode): Reaction<TimelineNode> {
-  const old = reignOf(node);
+  const old = getCurrentEpoch(node);
   const reign = { epoch: old.epoch + 1, master: node.name, start: node.log.length };
   const next: TimelineNode = {
     ...node,
-    role: roleAfter(node.role, 'TAKEN_OVER'),
+    role: getNextRole(node.role, 'TAKEN_OVER'),
     reigns: [...node.reigns, reign],
     confirmed: {},
   };
@@ -258,235 +285,266 @@ function takeOver(node: TimelineNode): Reaction<TimelineNode> {
     next,
     [
       { kind: 'note', reason: 'masterForced', about: node.name, data },
-      ...others(next).map((name) => ask(next, name)),
+      ...getPeers(next).map((name) => probePeer(next, name)),
     ],
   ];
 }
 
-/** A node says how long its log is; what it lacks is published again, all of it at once. */
-function confirmed(
+/** Records a node's log length and republishes everything that it lacks in one message. */
+function handleConfirm(
   node: TimelineNode,
-  event: Occurrence,
+  event: CurrentEvent,
   body: Extract<TimelineBody, { type: 'Confirm' }>,
 ): Reaction<TimelineNode> {
-  // It may come late, from a reign that is over.
-  if (node.role !== 'master' || body.epoch !== reignOf(node).epoch) return [node, []];
-  const name = shortName(event.from);
+  // The confirmation may be late, from an epoch that has ended.
+  if (node.role !== 'master' || body.epoch !== getCurrentEpoch(node).epoch) return [node, []];
+  const name = getShortName(event.from);
   const length = Math.max(body.length, node.confirmed[name] ?? 0);
   const next = { ...node, confirmed: { ...node.confirmed, [name]: length } };
   return [next, length < node.log.length ? [publish(node, name, length)] : []];
 }
 
-/** Updates, or a question, of the master of these reigns. */
-function receive(node: TimelineNode, event: Occurrence, body: Publish): Reaction<TimelineNode> {
-  const mine = reignOf(node);
-  const theirs = reignOf(body);
-  if (supersedes(mine, theirs, node.nodes)) {
-    // Its sender does not know yet that it is no master any more.
-    return node.role === 'master' ? [node, [ask(node, shortName(event.from))]] : [node, []];
+/** Handles updates or a probe from a master. */
+function handlePublish(
+  node: TimelineNode,
+  event: CurrentEvent,
+  body: Publish,
+): Reaction<TimelineNode> {
+  const ownEpoch = getCurrentEpoch(node);
+  const senderEpoch = getCurrentEpoch(body);
+  if (supersedes(ownEpoch, senderEpoch, node.nodes)) {
+    // The sender does not know yet that it is no longer the master.
+    return node.role === 'master'
+      ? [node, [probePeer(node, getShortName(event.from))]]
+      : [node, []];
   }
-  const [follower, notes] = supersedes(theirs, mine, node.nodes)
-    ? follow(node, body)
+  const [follower, notes] = supersedes(senderEpoch, ownEpoch, node.nodes)
+    ? followMaster(node, body)
     : ([node, []] as const);
-  const heard = { ...follower, masterHeard: event.at };
-  const { length } = heard.log;
+  const refreshed = { ...follower, masterHeard: event.at };
+  const { length } = refreshed.log;
   const missing = body.start > length;
-  if (body.updates.length > 0 && !missing) return [append(heard, body), notes];
-  // One question for each hole: the answer to it brings everything, and the next check asks again.
-  if (body.updates.length > 0 && heard.asked === length) return [heard, notes];
-  const answer: TimelineBody = { type: 'Confirm', epoch: theirs.epoch, length };
+  if (body.updates.length > 0 && !missing) return [appendUpdates(refreshed, body), notes];
+  // Requests each gap only once: the reply contains everything, and the next check retries.
+  if (body.updates.length > 0 && refreshed.asked === length) return [refreshed, notes];
+  const answer: TimelineBody = { type: 'Confirm', epoch: senderEpoch.epoch, length };
   return [
-    { ...heard, asked: missing ? length : -1 },
+    { ...refreshed, asked: missing ? length : -1 },
     [...notes, { kind: 'send', to: event.from, body: answer }],
   ];
 }
 
-/** What of the message is new. */
-function append(node: TimelineNode, { start, updates }: Publish): TimelineNode {
-  const fresh = start === node.log.length ? updates : updates.slice(node.log.length - start);
-  if (fresh.length === 0) return node;
+/** Appends the updates that this node does not have yet. */
+function appendUpdates(node: TimelineNode, { start, updates }: Publish): TimelineNode {
+  const newUpdates = start === node.log.length ? updates : updates.slice(node.log.length - start);
+  if (newUpdates.length === 0) return node;
   return {
     ...node,
-    log: node.log.append(...fresh),
-    records: fresh.reduce<Records>(apply, node.records),
+    log: node.log.append(...newUpdates),
+    records: newUpdates.reduce<Records>(applyUpdate, node.records),
     asked: -1,
   };
 }
 
-/** Follows another master. What the two histories do not share is dropped here: the branch ends. */
-function follow(node: TimelineNode, { reigns }: Publish): Reaction<TimelineNode> {
-  const kept = commonLength(node, reigns);
-  const dropped = node.log.length - kept;
-  const log = node.log.truncate(kept);
+/**
+ * Follows another master and drops the updates that its history does not share, which ends the
+ * fork.
+ */
+function followMaster(node: TimelineNode, { reigns }: Publish): Reaction<TimelineNode> {
+  const sharedLength = getCommonLogLength(node, reigns);
+  const dropped = node.log.length - sharedLength;
+  const log = node.log.truncate(sharedLength);
   const next: TimelineNode = {
     ...node,
-    role: node.role === 'master' ? roleAfter('master', 'SUPERSEDED') : node.role,
+    role: node.role === 'master' ? getNextRole('master', 'SUPERSEDED') : node.role,
     reigns,
     log,
-    records: dropped === 0 ? node.records : log.slice().reduce<Records>(apply, EMPTY),
+    records: dropped === 0 ? node.records : log.slice().reduce<Records>(applyUpdate, EMPTY_RECORDS),
     asked: -1,
   };
   if (dropped === 0) return [next, []];
-  const data = { updates: dropped, lost: node.log.slice(kept).map(inWords) };
+  const data = { updates: dropped, lost: node.log.slice(sharedLength).map(formatUpdate) };
   return [next, [{ kind: 'note', reason: 'branchDropped', about: node.name, data }]];
 }
 
-function inWords({ op, key, value, version }: Update): string {
+function formatUpdate({ op, key, value, version }: RecordUpdate): string {
   return `${op} ${key}=${value} (version ${version})`;
 }
 
-/** The master asks this often whoever has not confirmed everything; with forced mastership it asks everybody. */
-const CHECK: Micros = 500_000;
-/** With forced mastership: silence after which the first in line takes over; each next one waits a check longer. */
-const SILENCE: Micros = 2_000_000;
+/**
+ * Interval at which the master probes nodes that have not confirmed everything. With forced
+ * mastership it probes all nodes.
+ */
+const CHECK_INTERVAL_MICROS: Micros = 500_000;
+/**
+ * With forced mastership: the silence after which the first successor takes over. Each further one
+ * waits two check intervals longer.
+ */
+const TAKEOVER_TIMEOUT_MICROS: Micros = 2_000_000;
 
-const EMPTY: Records = { registers: {}, sets: {} };
+const EMPTY_RECORDS: Records = { registers: {}, sets: {} };
 
-/** Version of a record; 0 = never written. */
-function versionOf(records: Records, op: 'put' | 'add', key: string): number {
+/** Returns a record's version; 0 if it was never written. */
+function getRecordVersion(records: Records, op: 'put' | 'add', key: string): number {
   return (op === 'put' ? records.registers[key] : records.sets[key])?.version ?? 0;
 }
 
-/** The records after one more update. */
-function apply(records: Records, { op, key, value, version }: Update): Records {
+function applyUpdate(records: Records, { op, key, value, version }: RecordUpdate): Records {
   if (op === 'put')
     return { ...records, registers: { ...records.registers, [key]: { value, version } } };
   const elements = (records.sets[key]?.elements ?? AppendList.of()).append(value);
   return { ...records, sets: { ...records.sets, [key]: { elements, version } } };
 }
 
-/** Whether this replica may answer a read from its own copy, as the level of the read demands. */
-function answersItself(node: TimelineNode, request: LabRequest): boolean {
+/** Whether the read mode allows this replica to answer from its own copy. */
+function canServeLocally(node: TimelineNode, request: LabRequest): boolean {
   switch (node.spec.reads) {
     case 'any':
       return true;
     case 'latest':
       return false;
     case 'critical':
-      return versionOf(node.records, 'put', request.operation.key) >= request.seen;
+      return getRecordVersion(node.records, 'put', request.operation.key) >= request.seen;
   }
 }
 
-/** The present reign. */
-function reignOf({ reigns }: Pick<TimelineNode, 'reigns'>): Reign {
+function getCurrentEpoch({ reigns }: Pick<TimelineNode, 'reigns'>): MasterEpoch {
   const last = reigns[reigns.length - 1];
-  // Founding writes the first one, and lists of reigns only grow or are replaced by longer ones.
+  // A node is created with one epoch, and the list only grows or is replaced by a longer one.
   if (last === undefined) throw new RangeError('a timeline has a master');
   return last;
 }
 
-/** The later reign counts; of two that began apart in the same epoch, that of the node first in the order. */
-function supersedes(one: Reign, other: Reign, nodes: readonly string[]): boolean {
-  if (one.epoch !== other.epoch) return one.epoch > other.epoch;
-  return nodes.indexOf(one.master) < nodes.indexOf(other.master);
+/**
+ * The later epoch wins. Between two forks with the same number, the master that comes first in node
+ * order wins.
+ */
+function supersedes(a: MasterEpoch, b: MasterEpoch, nodes: readonly string[]): boolean {
+  if (a.epoch !== b.epoch) return a.epoch > b.epoch;
+  return nodes.indexOf(a.master) < nodes.indexOf(b.master);
 }
 
 /**
- * Whether this node is to take mastership over: the master has been silent, and everybody who comes before this
- * node in the order of the lane has let its own turn pass.
+ * Whether this node should take over: the master has been silent, and every earlier node in the
+ * lane's order has missed its chance.
  */
-function takesOver(node: TimelineNode, now: Micros): boolean {
+function shouldTakeOver(node: TimelineNode, now: Micros): boolean {
   if (node.spec.mastership === 'fixed' || node.role === 'master') return false;
-  const { master } = reignOf(node);
-  const line = node.nodes.filter((name) => name !== master);
-  const patience = SILENCE + line.indexOf(node.name) * 2 * CHECK;
-  return now - node.masterHeard >= patience;
+  const { master } = getCurrentEpoch(node);
+  const successors = node.nodes.filter((name) => name !== master);
+  const timeout =
+    TAKEOVER_TIMEOUT_MICROS + successors.indexOf(node.name) * 2 * CHECK_INTERVAL_MICROS;
+  return now - node.masterHeard >= timeout;
 }
 
-/** How much of this node's log the holder of `theirs` has as well: up to where their reigns part. */
-function commonLength(node: TimelineNode, theirs: readonly Reign[]): number {
+/**
+ * Returns the length of the log prefix shared with a node that has `otherEpochs`, which ends where
+ * the epochs diverge.
+ */
+function getCommonLogLength(node: TimelineNode, otherEpochs: readonly MasterEpoch[]): number {
   const { reigns, log } = node;
   let same = 0;
-  while (isSame(reigns[same], theirs[same])) same += 1;
-  const ends = [reigns[same], theirs[same]].map((reign) => reign?.start ?? log.length);
+  while (isSameEpoch(reigns[same], otherEpochs[same])) same += 1;
+  const ends = [reigns[same], otherEpochs[same]].map((reign) => reign?.start ?? log.length);
   return Math.min(log.length, ...ends);
 }
 
-function isSame(one: Reign | undefined, other: Reign | undefined): boolean {
+function isSameEpoch(a: MasterEpoch | undefined, b: MasterEpoch | undefined): boolean {
+  return a !== undefined && b !== undefined && a.epoch === b.epoch && a.master === b.master;
+}
+
+/** Error text for a request that reached a node that is not, or no longer, the record's master. */
+const NOT_MASTER = 'not the master of this record';
+
+/** Staggers the checks, so that the nodes do not all run them at the same instant. */
+function getFirstCheckDelay({ nodes, name }: TimelineNode): Micros {
   return (
-    one !== undefined &&
-    other !== undefined &&
-    one.epoch === other.epoch &&
-    one.master === other.master
+    CHECK_INTERVAL_MICROS + Math.floor((nodes.indexOf(name) * CHECK_INTERVAL_MICROS) / nodes.length)
   );
 }
 
-/** Verbatim in answers: a request has reached a node that is not, or no longer, the record's master. */
-const NOT_MASTER = 'not the master of this record';
-
-/** The nodes look around one after the other, not all at the same instant. */
-function firstCheck({ nodes, name }: TimelineNode): Micros {
-  return CHECK + Math.floor((nodes.indexOf(name) * CHECK) / nodes.length);
-}
-
-function react(node: TimelineNode, event: Occurrence, given: Body): Reaction<TimelineNode> {
-  // Only clients, nodes of this lane and the node's own timers address it.
-  const body = given as TimelineBody;
+function react(node: TimelineNode, event: CurrentEvent, rawBody: Body): Reaction<TimelineNode> {
+  // Only clients, this lane's nodes and the node's own timers send to it.
+  const body = rawBody as TimelineBody;
   switch (body.type) {
     case 'Request':
-      return request(node, body);
+      return handleRequest(node, body);
     case 'Forward':
       return node.role === 'master'
-        ? take(node, body.request, event.from)
-        : [node, [refusal(body.request, event.from)]];
+        ? handleAtMaster(node, body.request, event.from)
+        : [node, [createNotMasterResponse(body.request, event.from)]];
     case 'Answer': {
-      const [relay, effects] = handBack(node.relay, body);
+      const [relay, effects] = relayResponse(node.relay, body);
       return [relay === node.relay ? node : { ...node, relay }, effects];
     }
     case 'WRITTEN':
-      return write(node, body.request, body.from);
+      return commitWrite(node, body.request, body.from);
     case 'Publish':
-      return receive(node, event, body);
+      return handlePublish(node, event, body);
     case 'Confirm':
-      return confirmed(node, event, body);
+      return handleConfirm(node, event, body);
     case 'CHECK_DUE':
-      return check(node, event.at);
+      return runPeriodicCheck(node, event.at);
   }
 }
 
-function request(node: TimelineNode, body: LabRequest): Reaction<TimelineNode> {
-  if (node.role === 'master') return take(node, body, null);
-  if (body.operation.op === 'get' && answersItself(node, body)) return read(node, body, null);
-  const [relay, effects] = forward(node.relay, body, peer(node.lane, reignOf(node).master));
+function handleRequest(node: TimelineNode, body: LabRequest): Reaction<TimelineNode> {
+  if (node.role === 'master') return handleAtMaster(node, body, null);
+  if (body.operation.op === 'get' && canServeLocally(node, body))
+    return serveRead(node, body, null);
+  const [relay, effects] = forwardRequest(
+    node.relay,
+    body,
+    toLaneEntityId(node.lane, getCurrentEpoch(node).master),
+  );
   return [{ ...node, relay }, effects];
 }
 
-function refusal(body: LabRequest, from: EntityId | null): Effect {
-  return answerTo(body, from, { ok: false, error: NOT_MASTER, certain: true });
+function createNotMasterResponse(body: LabRequest, from: EntityId | null): Effect {
+  return respondVia(body, from, { ok: false, error: NOT_MASTER, certain: true });
 }
 
-function read(node: TimelineNode, body: LabRequest, from: EntityId | null): Reaction<TimelineNode> {
+function serveRead(
+  node: TimelineNode,
+  body: LabRequest,
+  from: EntityId | null,
+): Reaction<TimelineNode> {
   const { value = null, version = 0 } = node.records.registers[body.operation.key] ?? {};
-  return [node, [answerTo(body, from, { ok: true, value, version })]];
+  return [node, [respondVia(body, from, { ok: true, value, version })]];
 }
 
-/** At the master. A write gets its version when it is on disk: a crash before that has undone it. */
-function take(node: TimelineNode, body: LabRequest, from: EntityId | null): Reaction<TimelineNode> {
-  if (body.operation.op === 'get') return read(node, body, from);
-  const heard = hearOnce(node.heard, body);
-  if (heard === null) return [node, []];
-  const next = { ...node, heard };
-  if (node.fsync === 0) return write(next, body, from);
+/** A write gets its version once it is on disk, so a crash before that undoes it. */
+function handleAtMaster(
+  node: TimelineNode,
+  body: LabRequest,
+  from: EntityId | null,
+): Reaction<TimelineNode> {
+  if (body.operation.op === 'get') return serveRead(node, body, from);
+  const seenRequests = acceptOnce(node.heard, body);
+  if (seenRequests === null) return [node, []];
+  const next = { ...node, heard: seenRequests };
+  if (node.fsync === 0) return commitWrite(next, body, from);
   const written: TimelineBody = { type: 'WRITTEN', request: body, from };
-  return [next, [timer(`disk/${body.id}`, node.fsync, written)]];
+  return [next, [createTimer(`disk/${body.id}`, node.fsync, written)]];
 }
 
-function write(
+function commitWrite(
   node: TimelineNode,
   body: LabRequest,
   from: EntityId | null,
 ): Reaction<TimelineNode> {
   const { operation } = body;
-  if (operation.op === 'get') return read(node, body, from);
-  // Somebody else has become master while the disk was busy.
-  if (node.role !== 'master') return [node, [refusal(body, from)]];
-  const version = versionOf(node.records, operation.op, operation.key) + 1;
-  const update: Update = { ...operation, version };
+  if (operation.op === 'get') return serveRead(node, body, from);
+  // Another node became master during the disk write.
+  if (node.role !== 'master') return [node, [createNotMasterResponse(body, from)]];
+  const version = getRecordVersion(node.records, operation.op, operation.key) + 1;
+  const update: RecordUpdate = { ...operation, version };
   const next: TimelineNode = {
     ...node,
     log: node.log.append(update),
-    records: apply(node.records, update),
+    records: applyUpdate(node.records, update),
   };
-  // Published first: on its way to the client's node nothing overtakes the update.
-  return [next, [...publishLast(next), answerTo(body, from, { ok: true, version })]];
+  // Publishes first, so that the response cannot overtake the update on the way to the client's
+  // node.
+  return [next, [...publishLast(next), respondVia(body, from, { ok: true, version })]];
 }

@@ -1,31 +1,33 @@
+/** The single-copy protocol: one node holds the data, and the others forward requests to it. */
+
 import { AppendList } from '../../../kernel/appendList';
 import { assert } from '../../../kernel/assert';
-import { chart, setup } from '../../../kernel/machine';
-import type { Body, EntityId, Micros, Occurrence } from '../../../kernel/types';
-import type { InnerChart } from '../../contract';
-import { actor } from '../sim/actor';
-import { type Living, living, timer, unborn } from '../sim/life';
+import { createChart, setup } from '../../../kernel/machine';
+import type { Body, CurrentEvent, EntityId, Micros } from '../../../kernel/types';
+import type { EntityStatechart } from '../../contract';
+import { createLabActor } from '../sim/actor';
+import { createStoppedProcess, createTimer, type ProcessState, withLifecycle } from '../sim/life';
 import {
-  answerTo,
-  forward,
-  type Heard,
-  handBack,
-  hearOnce,
+  type AcceptedRequests,
+  acceptOnce,
+  forwardRequest,
+  getRelayActors,
   type LabOperation,
   type LabRequest,
   type LabResponse,
+  memoizeChart,
   type NodeProcess,
   type Protocol,
-  peer,
   type Reaction,
-  type Relay,
   type RelayBody,
-  relayActors,
-  remember,
+  type RelayTable,
+  relayResponse,
+  respondVia,
+  toLaneEntityId,
 } from '../sim/replication';
 
-/** `owner` = holds the data, `gateway` = passes requests on. */
-type Duty = 'idle' | 'owner' | 'gateway';
+/** The `owner` holds the data, and a `gateway` forwards requests. */
+type SingleRole = 'idle' | 'owner' | 'gateway';
 
 interface SingleNode {
   readonly lane: string;
@@ -33,22 +35,22 @@ interface SingleNode {
   /** Short name of the node that holds the data. */
   readonly owner: string;
   readonly fsync: Micros;
-  /** State of the node's chart. */
-  readonly duty: Duty;
-  readonly data: Data;
-  /** Volatile: a crash forgets who is to get an answer. */
-  readonly relay: Relay;
-  readonly heard: Heard;
+  /** State of the node's statechart. */
+  readonly duty: SingleRole;
+  readonly data: SingleData;
+  /** Forwarded requests that await a response. Volatile. */
+  readonly relay: RelayTable;
+  readonly heard: AcceptedRequests;
 }
 
-interface Data {
-  /** Number of writes so far: the version of the last one. */
+interface SingleData {
+  /** Number of writes so far, which is the version of the last one. */
   readonly version: number;
-  readonly registers: Readonly<Record<string, Cell>>;
+  readonly registers: Readonly<Record<string, VersionedValue>>;
   readonly sets: Readonly<Record<string, AppendList<string>>>;
 }
 
-interface Cell {
+interface VersionedValue {
   readonly value: string;
   readonly version: number;
 }
@@ -56,37 +58,36 @@ interface Cell {
 type SingleBody =
   | LabRequest
   | RelayBody
-  /** A write has reached the disk. `from` = the node that passed it on; null = the client stands here. */
+  /** A write has reached the disk. `from` is the forwarding node, or null for a local client. */
   | { readonly type: 'WRITTEN'; readonly request: LabRequest; readonly from: EntityId | null };
 
-/** One node has the data, the others pass on what their clients want. */
 const singleNode: NodeProcess<SingleNode> = {
   start(node) {
     const event = node.name === node.owner ? 'HOLDS_DATA' : 'HOLDS_NOTHING';
-    return [{ ...node, duty: dutyAfter('idle', event) }, []];
+    return [{ ...node, duty: getNextRole('idle', event) }, []];
   },
   react,
   crash: (node) => ({ ...node, relay: {} }),
 };
 
-/** One node holds the data; everybody else reaches it over the network or not at all. */
-export const single: Protocol<'single', Living<SingleNode>> = {
+/** One node holds the data. All others reach it over the network or not at all. */
+export const singleProtocol: Protocol<'single', ProcessState<SingleNode>> = {
   kind: 'single',
   found({ lane, name, nodes, fsync }) {
     const [owner] = nodes;
     assert(owner !== undefined, 'a lane has a first node');
-    return unborn<SingleNode>({
+    return createStoppedProcess<SingleNode>({
       lane,
       name,
       owner,
       fsync,
       duty: 'idle',
-      data: EMPTY,
+      data: EMPTY_DATA,
       relay: {},
       heard: {},
     });
   },
-  component: living(singleNode),
+  component: withLifecycle(singleNode),
   status: ({ status }) => status,
   replica({ inner, status }, key) {
     const cell = inner.data.registers[key];
@@ -97,14 +98,14 @@ export const single: Protocol<'single', Living<SingleNode>> = {
       values: cell === undefined ? [] : [cell.value],
     };
   },
-  actors: singleActors,
+  actors: getSingleActors,
   elements: ({ inner }, key) => inner.data.sets[key] ?? [],
 };
 
-function singleActors({ status, inner }: Living<SingleNode>): readonly InnerChart[] {
+function getSingleActors({ status, inner }: ProcessState<SingleNode>): readonly EntityStatechart[] {
   const { duty, owner, data, relay } = inner;
   return [
-    actor({
+    createLabActor({
       machine: singleChart.machine,
       value: status === 'running' ? duty : null,
       context: inner,
@@ -114,13 +115,13 @@ function singleActors({ status, inner }: Living<SingleNode>): readonly InnerChar
         { name: 'version', value: data.version },
         { name: 'relay', value: Object.keys(relay).length },
       ],
-      hand: { HOLDS_DATA: 'start', HOLDS_NOTHING: 'start' },
+      triggers: { HOLDS_DATA: 'start', HOLDS_NOTHING: 'start' },
     }),
-    ...(status === 'running' ? relayActors(relay) : []),
+    ...(status === 'running' ? getRelayActors(relay) : []),
   ];
 }
 
-/** What a node is for is settled when it starts and never changes: nobody else could take the data over. */
+/** A node's role is fixed at startup, because no other node could take over the data. */
 const machine = setup({
   types: { events: {} as { type: 'HOLDS_DATA' } | { type: 'HOLDS_NOTHING' } },
 }).createMachine({
@@ -133,59 +134,70 @@ const machine = setup({
   },
 });
 
-export const singleChart = chart<unknown, { readonly type: string }>(machine);
+export const singleChart = createChart<unknown, { readonly type: string }>(machine);
 
-const dutyAfter = remember<Duty>(singleChart);
+const getNextRole = memoizeChart<SingleRole>(singleChart);
 
-function react(node: SingleNode, event: Occurrence, given: Body): Reaction<SingleNode> {
-  // Only clients, nodes of this lane and the node's own timers address it.
-  const body = given as SingleBody;
+function react(node: SingleNode, event: CurrentEvent, rawBody: Body): Reaction<SingleNode> {
+  // Only clients, this lane's nodes and the node's own timers send to it.
+  const body = rawBody as SingleBody;
   switch (body.type) {
     case 'Request':
-      return node.duty === 'owner' ? take(node, body, null) : passOn(node, body);
+      return node.duty === 'owner' ? handleAtOwner(node, body, null) : forwardToOwner(node, body);
     case 'Forward':
-      return take(node, body.request, event.from);
+      return handleAtOwner(node, body.request, event.from);
     case 'Answer': {
-      const [relay, effects] = handBack(node.relay, body);
+      const [relay, effects] = relayResponse(node.relay, body);
       return [relay === node.relay ? node : { ...node, relay }, effects];
     }
     case 'WRITTEN':
-      return answer(node, body.request, body.from);
+      return executeAndRespond(node, body.request, body.from);
   }
 }
 
-function passOn(node: SingleNode, request: LabRequest): Reaction<SingleNode> {
-  const [relay, effects] = forward(node.relay, request, peer(node.lane, node.owner));
+function forwardToOwner(node: SingleNode, request: LabRequest): Reaction<SingleNode> {
+  const [relay, effects] = forwardRequest(
+    node.relay,
+    request,
+    toLaneEntityId(node.lane, node.owner),
+  );
   return [{ ...node, relay }, effects];
 }
 
-/** A write is applied and answered once it is on disk; a crash before that has undone it. */
-function take(node: SingleNode, request: LabRequest, from: EntityId | null): Reaction<SingleNode> {
-  if (request.operation.op === 'get') return answer(node, request, from);
-  const heard = hearOnce(node.heard, request);
-  if (heard === null) return [node, []];
-  const next = { ...node, heard };
-  if (node.fsync === 0) return answer(next, request, from);
-  const body: SingleBody = { type: 'WRITTEN', request, from };
-  return [next, [timer(`disk/${request.id}`, node.fsync, body)]];
-}
-
-function answer(
+/** A write is applied and answered once it is on disk, so a crash before that undoes it. */
+function handleAtOwner(
   node: SingleNode,
   request: LabRequest,
   from: EntityId | null,
 ): Reaction<SingleNode> {
-  const [data, result] = perform(node.data, request.operation);
-  const next = data === node.data ? node : { ...node, data };
-  return [next, [answerTo(request, from, result)]];
+  if (request.operation.op === 'get') return executeAndRespond(node, request, from);
+  const seenRequests = acceptOnce(node.heard, request);
+  if (seenRequests === null) return [node, []];
+  const next = { ...node, heard: seenRequests };
+  if (node.fsync === 0) return executeAndRespond(next, request, from);
+  const body: SingleBody = { type: 'WRITTEN', request, from };
+  return [next, [createTimer(`disk/${request.id}`, node.fsync, body)]];
 }
 
-const EMPTY: Data = { version: 0, registers: {}, sets: {} };
+function executeAndRespond(
+  node: SingleNode,
+  request: LabRequest,
+  from: EntityId | null,
+): Reaction<SingleNode> {
+  const [data, result] = applyOperation(node.data, request.operation);
+  const next = data === node.data ? node : { ...node, data };
+  return [next, [respondVia(request, from, result)]];
+}
 
-type Result = Pick<LabResponse, 'ok' | 'value' | 'version'>;
+const EMPTY_DATA: SingleData = { version: 0, registers: {}, sets: {} };
 
-/** What an operation makes of the data, and what it answers. */
-function perform(data: Data, operation: LabOperation): readonly [Data, Result] {
+type OperationResult = Pick<LabResponse, 'ok' | 'value' | 'version'>;
+
+/** Returns the data after an operation, and its result. */
+function applyOperation(
+  data: SingleData,
+  operation: LabOperation,
+): readonly [SingleData, OperationResult] {
   const version = data.version + 1;
   const { key } = operation;
   switch (operation.op) {

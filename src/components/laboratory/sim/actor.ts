@@ -1,15 +1,30 @@
+/** Creates and addresses the statechart actors inside lab entities. */
+
 import type { EntityId } from '../../../kernel/types';
-import type { InnerChart } from '../../contract';
+import type { EntityStatechart } from '../../contract';
 
-type Given = Pick<InnerChart, 'machine' | 'value'> & Partial<InnerChart>;
+type ActorFields = Pick<EntityStatechart, 'machine' | 'value'> & Partial<EntityStatechart>;
 
-/** An actor whose chart has no guards. */
-export function actor(given: Given): InnerChart {
-  return { request: null, context: null, holds: () => true, fields: [], hand: {}, ...given };
+/** Creates an actor whose statechart has no guards. */
+export function createLabActor(fields: ActorFields): EntityStatechart {
+  return {
+    request: null,
+    context: null,
+    evaluateGuard: () => true,
+    fields: [],
+    triggers: {},
+    ...fields,
+  };
 }
 
-/** Name of an actor inside its entity: '' = the entity itself, else machine and request: `operation/c1#4`. */
-export function actorName({ machine, request }: Pick<InnerChart, 'machine' | 'request'>): string {
+/**
+ * Returns an actor's name within its entity: '' for the entity itself, otherwise statechart and
+ * request, as in `operation/c1#4`.
+ */
+export function getActorName({
+  machine,
+  request,
+}: Pick<EntityStatechart, 'machine' | 'request'>): string {
   return request === null ? '' : `${machine.id}/${request.slice(request.lastIndexOf('/') + 1)}`;
 }
 
@@ -20,8 +35,8 @@ export interface ActorAddress {
   readonly request: string | null;
 }
 
-/** The parts of `lab/etcd/n1/operation/c1#4`; null = no entity of a lane. */
-export function parseActor(id: string): ActorAddress | null {
+/** Parses an address such as `lab/etcd/n1/operation/c1#4`. Returns null if it is not in a lane. */
+export function parseActorAddress(id: string): ActorAddress | null {
   const [lab, lane, name, machine, request] = id.split('/');
   if (lab !== 'lab' || lane === undefined || name === undefined) return null;
   const entity = `lab/${lane}/${name}`;

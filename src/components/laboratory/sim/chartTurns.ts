@@ -1,28 +1,28 @@
 import type { SimEvent } from '../../../kernel/types';
-import type { Taken, Transitions } from '../../contract';
-import { hearTurns, type Turn } from './replication';
+import type { TakenTransition, TransitionRecorder } from '../../contract';
+import { type ChartTransition, setTransitionSink } from './replication';
 
-/** The turns that the charts of a laboratory's processes take. */
-export class ChartTurns implements Transitions {
-  private readonly heard: Turn[] = [];
+/** Records the transitions that the statecharts of lab processes take. */
+export class TransitionLog implements TransitionRecorder {
+  private readonly pending: ChartTransition[] = [];
 
-  constructor(private readonly known: Map<string, Taken[]> = new Map()) {}
+  constructor(private readonly byEntity: Map<string, TakenTransition[]> = new Map()) {}
 
   listen(): void {
-    hearTurns(this.heard);
+    setTransitionSink(this.pending);
   }
 
   stopListening(): void {
-    hearTurns(null);
-    this.heard.length = 0;
+    setTransitionSink(null);
+    this.pending.length = 0;
   }
 
-  note({ id, to, body, notes }: SimEvent): void {
-    for (const { of, from, event } of this.heard)
+  record({ id, to, body, notes }: SimEvent): void {
+    for (const { of, from, event } of this.pending)
       if (of === 'process')
-        this.keep(to, { event: id, transition: idOf(from, event), because: '' });
-    this.heard.length = 0;
-    // Raft tells its own transitions, guards and reasons included.
+        this.keep(to, { event: id, transition: toTransitionId(from, event), because: '' });
+    this.pending.length = 0;
+    // Raft reports its own transitions in notes, including guards and reasons.
     for (const { reason, data } of notes)
       if (reason === 'transition') {
         const { taken, because } = data;
@@ -31,8 +31,12 @@ export class ChartTurns implements Transitions {
     if (body.type === 'STOP') this.keep(to, { event: id, transition: '', because: '' });
   }
 
-  last(entity: string, step: number, isKnown: (transition: string) => boolean): Taken | null {
-    const found = this.known
+  last(
+    entity: string,
+    step: number,
+    isKnown: (transition: string) => boolean,
+  ): TakenTransition | null {
+    const found = this.byEntity
       .get(entity)
       ?.findLast(
         ({ event, transition }) => event < step && (transition === '' || isKnown(transition)),
@@ -40,22 +44,25 @@ export class ChartTurns implements Transitions {
     return found === undefined || found.transition === '' ? null : found;
   }
 
-  until(step: number): ChartTurns {
-    return new ChartTurns(
+  until(step: number): TransitionLog {
+    return new TransitionLog(
       new Map(
-        [...this.known].map(([entity, all]) => [entity, all.filter(({ event }) => event < step)]),
+        [...this.byEntity].map(([entity, transitions]) => [
+          entity,
+          transitions.filter(({ event }) => event < step),
+        ]),
       ),
     );
   }
 
-  private keep(entity: string, taken: Taken): void {
-    const all = this.known.get(entity);
-    if (all === undefined) this.known.set(entity, [taken]);
-    else all.push(taken);
+  private keep(entity: string, taken: TakenTransition): void {
+    const transitions = this.byEntity.get(entity);
+    if (transitions === undefined) this.byEntity.set(entity, [taken]);
+    else transitions.push(taken);
   }
 }
 
-/** Charts of the laboratory's own have one transition for each state and event. */
-function idOf(from: string, event: string): string {
+/** The lab's own statecharts have one transition per state and event. */
+function toTransitionId(from: string, event: string): string {
   return `${from}:${event}:0`;
 }

@@ -1,109 +1,120 @@
-import type { Body, Component, Effect, Micros, Occurrence } from '../../../kernel/types';
+/** Adds start, stop, pause and resume to a protocol's node process. */
+
+import type { Body, Component, CurrentEvent, Effect, Micros } from '../../../kernel/types';
 import type { FireBody, NodeProcess, Reaction } from './replication';
 
-/** A node's process around its protocol: it can be stopped, started again, frozen and thawed. */
-export interface Living<S> {
+/** A node's process state around its protocol state. */
+export interface ProcessState<S> {
   readonly status: 'running' | 'stopped' | 'paused';
   readonly inner: S;
-  /** What arrived while the process was frozen, oldest first. */
-  readonly inbox: readonly Occurrence[];
+  /** Events that arrived while the process was paused, oldest first. */
+  readonly inbox: readonly CurrentEvent[];
 }
 
-export type LifeBody =
+export type LifecycleBody =
   | { readonly type: 'START' }
   | { readonly type: 'STOP' }
   | { readonly type: 'PAUSE' }
   | { readonly type: 'RESUME' }
   | FireBody;
 
-/** A node that has not started. */
-export function unborn<S>(inner: S): Living<S> {
+export function createStoppedProcess<S>(inner: S): ProcessState<S> {
   return { status: 'stopped', inner, inbox: [] };
 }
 
-/** Lets a protocol's process live: what reaches a stopped node ends there, what reaches a frozen one waits. */
-export function living<S>(process: NodeProcess<S>): Component<Living<S>> {
+/**
+ * Wraps a protocol's process as a component. A stopped node drops its events, and a paused one
+ * queues them.
+ */
+export function withLifecycle<S>(process: NodeProcess<S>): Component<ProcessState<S>> {
   return {
     react(state, event) {
       switch (event.body.type) {
         case 'START':
           return state.status === 'stopped'
-            ? after(state, process.start(state.inner, event))
+            ? toRunningState(state, process.start(state.inner, event))
             : [state, []];
         case 'STOP':
-          return stop(process, state, event);
+          return stopProcess(process, state, event);
         case 'PAUSE':
           return state.status === 'running' ? [{ ...state, status: 'paused' }, []] : [state, []];
         case 'RESUME':
-          return resume(process, state, event);
+          return resumeProcess(process, state, event);
         case 'FIRE':
-          return fire(process, state, event);
+          return fireManualEvent(process, state, event);
         case 'UNREACHABLE':
-          // These protocols go by their own time-outs.
+          // These protocols rely on their own timeouts.
           return [state, []];
         default:
-          return go(process, state, event);
+          return deliverEvent(process, state, event);
       }
     },
   };
 }
 
-function go<S>(process: NodeProcess<S>, state: Living<S>, event: Occurrence): Reaction<Living<S>> {
-  if (state.status === 'paused') return [{ ...state, inbox: [...state.inbox, event] }, []];
-  if (state.status === 'stopped') return [state, event.kind === 'message' ? [lost(event)] : []];
-  return after(state, process.react(state.inner, event, event.body));
-}
-
-/** Only what runs can be set off. */
-function fire<S>(
+function deliverEvent<S>(
   process: NodeProcess<S>,
-  state: Living<S>,
-  event: Occurrence,
-): Reaction<Living<S>> {
-  if (state.status !== 'running' || process.fire === undefined) return [state, []];
-  // `cluster.ts` alone makes bodies of this type.
-  return after(state, process.fire(state.inner, event, event.body as FireBody));
+  state: ProcessState<S>,
+  event: CurrentEvent,
+): Reaction<ProcessState<S>> {
+  if (state.status === 'paused') return [{ ...state, inbox: [...state.inbox, event] }, []];
+  if (state.status === 'stopped')
+    return [state, event.kind === 'message' ? [createDroppedNote(event)] : []];
+  return toRunningState(state, process.react(state.inner, event, event.body));
 }
 
-function lost({ to, body }: Occurrence): Effect {
+/** Events can be fired only on a running process. */
+function fireManualEvent<S>(
+  process: NodeProcess<S>,
+  state: ProcessState<S>,
+  event: CurrentEvent,
+): Reaction<ProcessState<S>> {
+  if (state.status !== 'running' || process.fire === undefined) return [state, []];
+  // The cast is safe: only the cluster creates bodies of this type.
+  return toRunningState(state, process.fire(state.inner, event, event.body as FireBody));
+}
+
+function createDroppedNote({ to, body }: CurrentEvent): Effect {
   const data = { reason: 'stopped', message: body.type };
   return { kind: 'note', reason: 'dropped', about: to, data };
 }
 
-function after<S>(state: Living<S>, [inner, effects]: Reaction<S>): Reaction<Living<S>> {
+function toRunningState<S>(
+  state: ProcessState<S>,
+  [inner, effects]: Reaction<S>,
+): Reaction<ProcessState<S>> {
   if (inner === state.inner && state.status === 'running') return [state, effects];
   return [{ status: 'running', inner, inbox: state.inbox }, effects];
 }
 
-function stop<S>(
+function stopProcess<S>(
   process: NodeProcess<S>,
-  state: Living<S>,
-  event: Occurrence,
-): Reaction<Living<S>> {
+  state: ProcessState<S>,
+  event: CurrentEvent,
+): Reaction<ProcessState<S>> {
   if (state.status === 'stopped') return [state, []];
   const inner = process.crash(state.inner, event);
-  return [unborn(inner), [{ kind: 'cancelAll' }]];
+  return [createStoppedProcess(inner), [{ kind: 'cancelAll' }]];
 }
 
-/** A process that goes on handles what has piled up, in order. */
-function resume<S>(
+/** A resumed process handles its queued events in order. */
+function resumeProcess<S>(
   process: NodeProcess<S>,
-  state: Living<S>,
-  event: Occurrence,
-): Reaction<Living<S>> {
+  state: ProcessState<S>,
+  event: CurrentEvent,
+): Reaction<ProcessState<S>> {
   if (state.status !== 'paused') return [state, []];
-  let now: Living<S> = { ...state, status: 'running', inbox: [] };
+  let current: ProcessState<S> = { ...state, status: 'running', inbox: [] };
   const effects: Effect[] = [];
-  for (const waiting of state.inbox) {
-    // It is handled now, whenever it arrived.
-    const [next, more] = go(process, now, { ...waiting, at: event.at, id: event.id });
-    now = next;
+  for (const queued of state.inbox) {
+    // A queued event is handled at the current time, not at its arrival time.
+    const [next, more] = deliverEvent(process, current, { ...queued, at: event.at, id: event.id });
+    current = next;
     effects.push(...more);
   }
-  return [now, effects];
+  return [current, effects];
 }
 
-/** A timer of the node itself. */
-export function timer(key: string, delay: Micros, body: Body): Effect {
+export function createTimer(key: string, delay: Micros, body: Body): Effect {
   return { kind: 'timer', key, after: delay, body };
 }

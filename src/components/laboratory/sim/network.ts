@@ -1,19 +1,21 @@
+/** Builds the network of the consistency lab from its regions. */
+
 import type { Micros } from '../../../kernel/types';
 import type { LatencyModel, NetworkSpec } from '../../network/types';
 import type { LabSpec } from '../types';
 
-/** One-way delays between machines of one region and of two. */
-interface Distances {
+/** One-way delays between hosts within a region and across regions. */
+interface RegionLatencies {
   readonly near: LatencyModel;
   readonly far: LatencyModel;
-  /** Up to this much is added to each delay, evenly drawn. */
+  /** Maximum extra delay, chosen uniformly at random for each message. */
   readonly jitter: Micros;
 }
 
-/** The links of the laboratory. Clients stand beside their nodes, so their own delay is nothing. */
-export function labNetwork(
+/** Clients run next to their nodes, so their own latency is zero. */
+export function createLabNetwork(
   { regions }: Pick<LabSpec, 'regions'>,
-  { near, far, jitter }: Distances,
+  { near, far, jitter }: RegionLatencies,
 ): NetworkSpec {
   const links = regions.flatMap((region, i) =>
     regions.slice(i + 1).flatMap((other) =>

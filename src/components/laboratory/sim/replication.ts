@@ -1,74 +1,86 @@
-import { type Chart, chart, setup } from '../../../kernel/machine';
-import type { Body, Component, Effect, EntityId, Micros, Occurrence } from '../../../kernel/types';
-import type { InnerChart } from '../../contract';
+import { type Chart, createChart, setup } from '../../../kernel/machine';
+import type {
+  Body,
+  Component,
+  CurrentEvent,
+  Effect,
+  EntityId,
+  Micros,
+} from '../../../kernel/types';
+import type { EntityStatechart } from '../../contract';
 import type { ProtocolSpec, ReadMode } from '../types';
-import { actor } from './actor';
+import { createLabActor } from './actor';
 
 /**
- * What every replication protocol of the laboratory is to the world around it. A protocol is one
- * file or one folder under `protocols/`: there `index.ts` has this interface, `types.ts` state and messages,
- * `rules.ts` pure decisions and the statecharts, `node.ts` what a node does.
+ * The interface between the lab and its replication protocols. A protocol is one file or one
+ * folder. In a folder, the index implements this interface, and other modules hold the state and
+ * messages, the pure rules and statecharts, and the node's event handling.
  */
 
-/** Where a node stands when the run begins. */
+/** A node's configuration at the start of the run. */
 export interface NodeSetup<K extends ProtocolSpec['kind'] = ProtocolSpec['kind']> {
-  /** `lab/etcd/n1`: the lane, then the node's short name. */
+  /** Entity ID with the lane and the node's short name, such as `lab/etcd/n1`. */
   readonly id: EntityId;
   readonly lane: string;
-  /** Short name; ties are broken by it. */
+  /** Short name, which is also used to break ties. */
   readonly name: string;
-  /** Short names of all nodes of the lane, in order; the first leads, is primary or master at the start. */
+  /**
+   * Short names of all nodes of the lane, in order. The first starts as leader, primary or master.
+   */
   readonly nodes: readonly string[];
   readonly spec: Extract<ProtocolSpec, { kind: K }>;
   readonly seed: number;
-  /** What this node's wall clock is ahead of virtual time; negative = behind. */
+  /** Offset of this node's wall clock from virtual time; negative if it is behind. */
   readonly clockOffset: Micros;
-  /** How long a write to this node's disk takes. */
+  /** Duration of a write to this node's disk. */
   readonly fsync: Micros;
 }
 
-/** What a client wants. A key holds either a register (`put`, `get`) or a set (`add`). */
+/** A client operation. A key holds either a register (`put`, `get`) or a set (`add`). */
 export type LabOperation =
   | { readonly op: 'put'; readonly key: string; readonly value: string }
   | { readonly op: 'get'; readonly key: string }
   | { readonly op: 'add'; readonly key: string; readonly value: string };
 
-/** A request of a client to the node beside it. */
+/** A client's request to its node. */
 export interface LabRequest {
   readonly type: 'Request';
   /** Unique in the run: `lab/etcd/c1#4`. */
   readonly id: string;
   readonly client: EntityId;
   readonly operation: LabOperation;
-  /** The highest version this client has seen, as its last answer said; 0 = nothing yet. */
+  /** The highest version in any response that this client has received; 0 if none. */
   readonly seen: number;
 }
 
-/** The answer. */
+/** A node's response to a client. */
 export interface LabResponse {
   readonly type: 'Response';
   readonly id: string;
   readonly ok: boolean;
-  /** The register read (null = never written), several values that nobody has merged joined by `|`, or null. */
+  /**
+   * The register's value, with unmerged siblings joined by `|`. Null for a write or a key that was
+   * never written.
+   */
   readonly value: string | null;
-  /** Verbatim error; '' when ok. */
+  /** Exact error text; '' on success. */
   readonly error: string;
-  /** With an error: the operation certainly had and will have no effect. */
+  /** With an error: true if the operation certainly had no effect and never will. */
   readonly certain: boolean;
-  /** Version of what was read or written, for session guarantees; 0 = the protocol has none. */
+  /** Version of the value read or written, for session guarantees; 0 if the protocol has none. */
   readonly version: number;
 }
 
-/** From now on the clients of a lane ask for this kind of read. */
+/** Switches the read mode that a lane's clients request. */
 export interface ReadsBody {
   readonly type: 'READS';
   readonly mode: ReadMode;
 }
 
-/** The effect that answers a client. */
-export function respond(
+/** Creates the effect that responds to a client. */
+export function respondToRequest(
   request: Pick<LabRequest, 'id' | 'client'>,
-  answer: Partial<Omit<LabResponse, 'type' | 'id'>> & { readonly ok: boolean },
+  fields: Partial<Omit<LabResponse, 'type' | 'id'>> & { readonly ok: boolean },
 ): Effect {
   const body: LabResponse = {
     type: 'Response',
@@ -77,132 +89,148 @@ export function respond(
     error: '',
     certain: false,
     version: 0,
-    ...answer,
+    ...fields,
   };
   return { kind: 'send', to: request.client, body };
 }
 
-/** What a node does about one input. */
+/** A node's next state and effects for one input. */
 export type Reaction<S> = readonly [S, readonly Effect[]];
 
-/** A node's process as its protocol sees it; crashes and pauses are `life.ts`'s business. */
+/** A node's process as its protocol implements it. `withLifecycle` handles crashes and pauses. */
 export interface NodeProcess<S> {
-  /** The process starts, for the first time or on what a crash has left: arm the timers. */
-  start(state: S, event: Occurrence): Reaction<S>;
-  /** A client's request, a message of a peer, or a timer of its own. */
-  react(state: S, event: Occurrence, body: Body): Reaction<S>;
-  /** What a crash leaves of the state. Timers are void afterwards. */
-  crash(state: S, event: Occurrence): S;
-  /** Sets off by hand what `actors` calls fireable; absent = nothing is. */
-  fire?(state: S, event: Occurrence, what: FireBody): Reaction<S>;
+  /** Starts the process, for the first time or after a crash, and sets its timers. */
+  start(state: S, event: CurrentEvent): Reaction<S>;
+  /** Handles a client request, a peer's message or one of the node's timers. */
+  react(state: S, event: CurrentEvent, body: Body): Reaction<S>;
+  /** Returns the state that survives a crash. All timers are canceled. */
+  crash(state: S, event: CurrentEvent): S;
+  /** Fires an event that `actors` marks as fireable; absent if there is none. */
+  fire?(state: S, event: CurrentEvent, fired: FireBody): Reaction<S>;
 }
 
-/** One replica as the bystander sees it. */
+/** View of one replica. */
 interface ReplicaView {
-  /** The word of the node's statechart: `leader`, `follower`, `primary`, `replica`, `prepared`, … */
+  /**
+   * The state of the node's statechart: `leader`, `follower`, `primary`, `replica`, `prepared`, …
+   */
   readonly role: string;
-  /** Whether it is the one that writes go through now, as it believes itself. */
+  /** Whether the node believes that writes currently go through it. */
   readonly leads: boolean;
-  /** Term, ballot or epoch; null = the protocol has none. */
+  /** Term, ballot or epoch; null if the protocol has none. */
   readonly term: number | null;
-  /** What a read of the key would find in this replica's own copy; several = siblings or conflicts. */
+  /** The key's values in this replica's own copy. Several values are siblings or conflicts. */
   readonly values: readonly string[];
-  /** Losing revisions or further siblings that nobody has merged; absent = the protocol has none. */
+  /** Number of losing revisions or extra unmerged siblings; absent if the protocol has none. */
   readonly conflicts?: number;
-  /** false = the key has its replicas elsewhere, and this node keeps no copy to compare; absent = it has one. */
+  /**
+   * False if this node is not a replica of the key and has no copy to compare; absent if it is one.
+   */
   readonly owns?: boolean;
-  /** What it keeps of the key for other nodes; absent = the protocol has no hints. */
+  /** Values of the key that the node holds for other nodes; absent if the protocol has no hints. */
   readonly hinted?: readonly string[];
 }
 
-/** A protocol in the list of all protocols. */
+/** A replication protocol. */
 export interface Protocol<K extends ProtocolSpec['kind'], S = unknown> {
   readonly kind: K;
-  /** A node before it has started. */
+  /** Creates a node that has not started yet. */
   found(setup: NodeSetup<K>): S;
-  /** Reacts to START, STOP, PAUSE, RESUME and everything else; `living` makes it from a `NodeProcess`. */
+  /**
+   * Handles START, STOP, PAUSE, RESUME and all other events. `withLifecycle` builds it from a
+   * `NodeProcess`.
+   */
   readonly component: Component<S>;
   readonly status: (state: S) => 'running' | 'stopped' | 'paused';
   replica(state: S, key: string, now: Micros): ReplicaView;
-  /** The statecharts that run inside it, its own first; while it does not run they are in no state. */
-  actors(state: S, now: Micros): readonly InnerChart[];
-  /** Elements of the set under `key` that a read of this replica's own copy would find. */
+  /**
+   * Returns the statecharts inside the node, its own first. They have no state while it is not
+   * running.
+   */
+  actors(state: S, now: Micros): readonly EntityStatechart[];
+  /** Returns the elements of the set under `key` in this replica's own copy. */
   elements(state: S, key: string): Iterable<string>;
-  /** What kind of read a node answers its clients with; absent = there is only one. */
+  /** Gets and sets a node's read mode; absent if the protocol has only one. */
   readonly reads?: {
     readonly of: (state: S) => ReadMode;
     readonly with: (state: S, mode: ReadMode) => S;
   };
-  /** Further entities of the lane that are no nodes, such as watchers: short name and first state. */
+  /**
+   * Creates the lane's other entities, such as sentinels, with their short names and initial
+   * states.
+   */
   readonly others?: (
     setups: readonly NodeSetup<K>[],
   ) => readonly { readonly name: string; readonly state: S }[];
 }
 
-/** The entity of a lane. */
-export function peer(lane: string, name: string): EntityId {
+export function toLaneEntityId(lane: string, name: string): EntityId {
   return `lab/${lane}/${name}`;
 }
 
-/** `n1` of `lab/etcd/n1`. */
-export function shortName(id: EntityId): string {
+/** Returns `n1` for `lab/etcd/n1`. */
+export function getShortName(id: EntityId): string {
   return id.slice(id.lastIndexOf('/') + 1);
 }
 
-/** A step of a chart that was asked for: machine, state, event. Not every event is known in every state. */
-export interface Turn {
-  readonly of: Kind;
+/** An event sent to a statechart in some state. The state may have no transition for it. */
+export interface ChartTransition {
+  readonly of: ChartKind;
   readonly machine: string;
   readonly from: string;
   readonly event: string;
 }
 
-/** Whether a chart is that of a process, or that of one request: there are few of the one, many of the other. */
-type Kind = 'process' | 'request';
+/**
+ * Whether a statechart belongs to a process or to a single request. There are few of the former and
+ * many of the latter.
+ */
+type ChartKind = 'process' | 'request';
 
-/** Who hears of the steps that charts take; null = nobody. */
-let heard: Turn[] | null = null;
+/** The list that receives statechart transitions; null if they are not being recorded. */
+let transitionSink: ChartTransition[] | null = null;
 
 /**
- * Has `list` told every step that charts take from now on, until it is called with null. What happens does not
- * depend on it: it is for whoever runs a world and wants to know how its machines came to where they are.
+ * Records all statechart transitions in `sink` until it is called with null. This does not affect
+ * the simulation; it lets the caller find out how the statecharts reached their states.
  */
-export function hearTurns(list: Turn[] | null): void {
-  heard = list;
+export function setTransitionSink(sink: ChartTransition[] | null): void {
+  transitionSink = sink;
 }
 
 /**
- * A chart's answers, each asked for once. Only for charts whose guards read nothing but the event's name and
- * whose actions are empty: a step of a chart costs tens of microseconds, and every message takes one.
+ * Caches a statechart's transitions, because each costs tens of microseconds and every message
+ * takes one. Use it only for charts whose guards read nothing but the event's name and that have no
+ * actions.
  */
-export function remember<V extends string>(
+export function memoizeChart<V extends string>(
   chart: Chart<unknown, { readonly type: string }>,
-  of: Kind = 'process',
+  of: ChartKind = 'process',
 ): (value: V, event: string) => V {
-  const known = new Map<string, V>();
+  const cache = new Map<string, V>();
   const machine = chart.machine.id;
   return (value, event) => {
-    heard?.push({ of, machine, from: value, event });
+    transitionSink?.push({ of, machine, from: value, event });
     const key = `${value} ${event}`;
-    let next = known.get(key);
+    let next = cache.get(key);
     if (next === undefined) {
-      // The states of a flat chart are words, and the caller names them in V.
+      // The states of a flat chart are strings, which the caller lists in V.
       next = chart.transition({ value, context: undefined }, { type: event })[0].value as V;
-      known.set(key, next);
+      cache.set(key, next);
     }
     return next;
   };
 }
 
 /**
- * A node that cannot answer its client itself passes the request on to the node that can, and hands the answer
- * back. There is no time-out for that: a request whose way is cut is never answered, and its client gives up.
+ * A node that cannot serve a request forwards it and relays the response. There is no timeout: a
+ * request lost to a partition is never answered, and its client gives up.
  */
 export type RelayBody =
   | { readonly type: 'Forward'; readonly request: LabRequest }
   | { readonly type: 'Answer'; readonly client: EntityId; readonly response: LabResponse };
 
-/** One request of a client whose node cannot answer it. */
+/** Statechart of one forwarded request. */
 const machine = setup({
   types: { events: {} as { type: 'FORWARD' } | { type: 'ANSWER' } },
 }).createMachine({
@@ -215,42 +243,46 @@ const machine = setup({
   },
 });
 
-const operationChart = chart<unknown, { readonly type: string }>(machine);
+const operationChart = createChart<unknown, { readonly type: string }>(machine);
 
-type Stage = 'received' | 'forwarded' | 'done';
-const stageAfter = remember<Stage>(operationChart, 'request');
+type RelayStage = 'received' | 'forwarded' | 'done';
+const getNextRelayStage = memoizeChart<RelayStage>(operationChart, 'request');
 
-interface Forwarded {
+interface ForwardedRequest {
   readonly id: string;
-  readonly stage: Stage;
+  readonly stage: RelayStage;
 }
 
-/** What a node has passed on, by client: a client has one request under way at most. */
-export type Relay = Readonly<Record<EntityId, Forwarded>>;
+/** The requests that a node has forwarded, by client. A client has at most one open request. */
+export type RelayTable = Readonly<Record<EntityId, ForwardedRequest>>;
 
-/** Passes a request on to `to`. An older request of the same client is answered by nobody any more. */
-export function forward(relay: Relay, request: LabRequest, to: EntityId): Reaction<Relay> {
+/** Forwards a request to `to`. Any older request of the same client will no longer be answered. */
+export function forwardRequest(
+  relay: RelayTable,
+  request: LabRequest,
+  to: EntityId,
+): Reaction<RelayTable> {
   const body: RelayBody = { type: 'Forward', request };
-  const stage = stageAfter('received', 'FORWARD');
+  const stage = getNextRelayStage('received', 'FORWARD');
   return [{ ...relay, [request.client]: { id: request.id, stage } }, [{ kind: 'send', to, body }]];
 }
 
-/** Hands an answer to the client, unless nobody waits for it. */
-export function handBack(
-  relay: Relay,
+/** Relays a response to its client, unless the request is no longer pending. */
+export function relayResponse(
+  relay: RelayTable,
   { client, response }: Extract<RelayBody, { type: 'Answer' }>,
-): Reaction<Relay> {
+): Reaction<RelayTable> {
   const open = relay[client];
   if (open === undefined || open.id !== response.id) return [relay, []];
-  if (stageAfter(open.stage, 'ANSWER') !== 'done') return [relay, []];
+  if (getNextRelayStage(open.stage, 'ANSWER') !== 'done') return [relay, []];
   const { [client]: _answered, ...rest } = relay;
   return [rest, [{ kind: 'send', to: client, body: response }]];
 }
 
-/** The requests that a node has passed on, each with its chart. */
-export function relayActors(relay: Relay): readonly InnerChart[] {
+/** Returns a statechart actor for each forwarded request. */
+export function getRelayActors(relay: RelayTable): readonly EntityStatechart[] {
   return Object.entries(relay).map(([client, forwarded]) =>
-    actor({
+    createLabActor({
       machine: operationChart.machine,
       request: forwarded.id,
       value: forwarded.stage,
@@ -263,43 +295,47 @@ export function relayActors(relay: Relay): readonly InnerChart[] {
   );
 }
 
-/** Highest request number that was accepted from each client. */
-export type Heard = Readonly<Record<EntityId, number>>;
+/** The highest request number accepted from each client. */
+export type AcceptedRequests = Readonly<Record<EntityId, number>>;
 
-/** Number of a request among its client's: 4 of `lab/etcd/c1#4`. */
-function requestNumber({ id }: Pick<LabRequest, 'id'>): number {
+/** Returns 4 for `lab/etcd/c1#4`. */
+function getRequestNumber({ id }: Pick<LabRequest, 'id'>): number {
   return Number(id.slice(id.indexOf('#') + 1));
 }
 
 /**
- * Notes that a request was accepted; null = it was accepted before, or a later one of the same client was. The
- * network may double a message or let one overtake another, and a write must not happen twice.
+ * Records a request as accepted. Returns null if it, or a later request of the same client, was
+ * accepted before. The network may duplicate or reorder messages, and a write must not happen
+ * twice.
  */
-export function hearOnce(heard: Heard, request: LabRequest): Heard | null {
-  const number = requestNumber(request);
-  if (number <= (heard[request.client] ?? -1)) return null;
-  return { ...heard, [request.client]: number };
+export function acceptOnce(
+  accepted: AcceptedRequests,
+  request: LabRequest,
+): AcceptedRequests | null {
+  const number = getRequestNumber(request);
+  if (number <= (accepted[request.client] ?? -1)) return null;
+  return { ...accepted, [request.client]: number };
 }
 
-const NOTHING = { value: null, error: '', certain: false, version: 0 } as const;
+const DEFAULT_RESPONSE_FIELDS = { value: null, error: '', certain: false, version: 0 } as const;
 
-/** The effect that answers a request: to its client, or to the node `from` that has passed it on. */
-export function answerTo(
+/** Responds to a request: directly to its client, or through the forwarding node `from`. */
+export function respondVia(
   request: LabRequest,
   from: EntityId | null,
-  answer: Partial<Omit<LabResponse, 'type' | 'id'>> & { readonly ok: boolean },
+  fields: Partial<Omit<LabResponse, 'type' | 'id'>> & { readonly ok: boolean },
 ): Effect {
   const { id, client } = request;
-  if (from === null) return respond(request, answer);
-  const response: LabResponse = { ...NOTHING, ...answer, type: 'Response', id };
+  if (from === null) return respondToRequest(request, fields);
+  const response: LabResponse = { ...DEFAULT_RESPONSE_FIELDS, ...fields, type: 'Response', id };
   const body: RelayBody = { type: 'Answer', client, response };
   return { kind: 'send', to: from, body };
 }
 
-/** An event of a statechart that the viewer sets off by hand. */
+/** A statechart event that the viewer fires manually. */
 export interface FireBody {
   readonly type: 'FIRE';
-  /** Id of the machine, and the request that it deals with; null = the entity's own. */
+  /** ID of the statechart and of the request that it handles; null for the entity's own chart. */
   readonly machine: string | null;
   readonly request: string | null;
   readonly event: string;

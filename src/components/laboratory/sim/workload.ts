@@ -1,17 +1,19 @@
+/** The lab's open-loop clients and their request schedule. */
+
 import { assert, unreachable } from '../../../kernel/assert';
-import { draw, drawFraction } from '../../../kernel/draw';
-import { chart, setup } from '../../../kernel/machine';
-import type { Component, Effect, EntityId, Micros, Occurrence } from '../../../kernel/types';
-import type { InnerChart } from '../../contract';
+import { randomFraction, randomUint32 } from '../../../kernel/draw';
+import { createChart, setup } from '../../../kernel/machine';
+import type { Component, CurrentEvent, Effect, EntityId, Micros } from '../../../kernel/types';
+import type { EntityStatechart } from '../../contract';
 import { DEADLINE_EXCEEDED } from '../../etcd/sim/errors';
-import { actor } from './actor';
+import { createLabActor } from './actor';
 import {
+  getShortName,
   type LabOperation,
   type LabRequest,
   type LabResponse,
+  memoizeChart,
   type Reaction,
-  remember,
-  shortName,
 } from './replication';
 import type {
   LabClientBody,
@@ -23,93 +25,94 @@ import type {
 } from './workloadTypes';
 
 /**
- * What request number `n` of a client asks for. It depends on nothing but the seed, the client and `n`, so every
- * lane's clients want the same at the same time, and whoever was kept waiting misses requests instead of
- * shifting them. Values are unique in the run and grow with time.
+ * Returns a client's request number `n`. It depends only on the seed, the client and `n`, so all
+ * lanes get the same workload at the same time, and a blocked client skips requests instead of
+ * delaying them. Values are unique in the run and increase over time.
  */
-function operationDue(spec: LabClientSpec, n: number): LabOperation {
-  const value = String(idOf(spec, n) + 1);
+function getScheduledOperation(spec: LabClientSpec, n: number): LabOperation {
+  const value = String(getOperationId(spec, n) + 1);
   if (spec.kind === 'set') return { op: 'add', key: 'set', value };
   const stream = `workload/${spec.name}/key`;
-  const key = spec.keys[draw(spec.seed, stream, n) % spec.keys.length] ?? 'x';
-  return isReadDue(spec, n) ? { op: 'get', key } : { op: 'put', key, value };
+  const key = spec.keys[randomUint32(spec.seed, stream, n) % spec.keys.length] ?? 'x';
+  return isScheduledRead(spec, n) ? { op: 'get', key } : { op: 'put', key, value };
 }
 
-/** Whether request number `n` reads. */
-export function isReadDue(spec: LabClientSpec, n: number): boolean {
-  return spec.kind === 'register' && drawFraction(spec.seed, spec.stream, n) < spec.reads;
+export function isScheduledRead(spec: LabClientSpec, n: number): boolean {
+  return spec.kind === 'register' && randomFraction(spec.seed, spec.stream, n) < spec.reads;
 }
 
-const known = new WeakMap<LabClientSpec, number[]>();
+const readCountCache = new WeakMap<LabClientSpec, number[]>();
 
-/** How many of the first `n` requests read. */
-export function readsDue(spec: LabClientSpec, n: number): number {
-  let sums = known.get(spec);
+/** Counts the reads among the first `n` requests. */
+export function countScheduledReads(spec: LabClientSpec, n: number): number {
+  let sums = readCountCache.get(spec);
   if (sums === undefined) {
     sums = [0];
-    known.set(spec, sums);
+    readCountCache.set(spec, sums);
   }
   for (let i = sums.length; i <= n; i += 1)
-    sums.push((sums[i - 1] ?? 0) + (isReadDue(spec, i - 1) ? 1 : 0));
+    sums.push((sums[i - 1] ?? 0) + (isScheduledRead(spec, i - 1) ? 1 : 0));
   return sums[n] ?? 0;
 }
 
-/** Unique among the clients of one kind, and grows with time. */
-export function idOf({ of, position }: LabClientSpec, n: number): number {
+/** IDs are unique among the clients of one kind and increase over time. */
+export function getOperationId({ of, position }: LabClientSpec, n: number): number {
   return n * of + position;
 }
 
 /**
- * When a client's next request is due if all take up a pace at `now`: they take turns within a period. In the
- * course of a run the first one's turn comes last, because it may have sent a request at this very instant.
+ * Returns the time of a client's next request if all clients adopt a pace at `now`. They are
+ * staggered within one period. During a run the first client goes last, because it may have sent a
+ * request at this very instant.
  */
-export function paceFrom(
+export function startPace(
   { start, position, of }: Pick<LabClientSpec, 'start' | 'position' | 'of'>,
   now: Micros,
   every: Micros,
 ): Omit<Pace, 'from'> {
-  const turn = Math.floor((position * every) / of);
-  return { at: now < start ? start + turn : now + (turn || every), every };
+  const offset = Math.floor((position * every) / of);
+  return { at: now < start ? start + offset : now + (offset || every), every };
 }
 
-/** When request number `n` is due. */
-export function dueAt({ paces }: LabClientSpec, n: number): Micros {
-  const { from, at, every } = lastPace(paces, (pace) => pace.from <= n);
+export function getScheduledTime({ paces }: LabClientSpec, n: number): Micros {
+  const { from, at, every } = findLastPace(paces, (pace) => pace.from <= n);
   return at + (n - from) * every;
 }
 
-/** Number of requests that are due up to and including `at`. */
-export function dueUntil({ paces, stop }: LabClientSpec, at: Micros): number {
+/** Counts the requests scheduled up to and including `at`. */
+export function countScheduledUntil({ paces, stop }: LabClientSpec, at: Micros): number {
   const last = stop === null ? at : Math.min(at, stop - 1);
   let number = 0;
   paces.forEach((pace, i) => {
     if (last < pace.at) return;
-    const own = pace.from + Math.floor((last - pace.at) / pace.every) + 1;
-    number = Math.max(number, Math.min(own, paces[i + 1]?.from ?? own));
+    const countInPace = pace.from + Math.floor((last - pace.at) / pace.every) + 1;
+    number = Math.max(number, Math.min(countInPace, paces[i + 1]?.from ?? countInPace));
   });
   return number;
 }
 
-/** How far apart requests are due now. */
-export function everyOf({ paces }: LabClientSpec): Micros {
-  return lastPace(paces, () => true).every;
+/** Returns the current interval between requests. */
+export function getRequestInterval({ paces }: LabClientSpec): Micros {
+  return findLastPace(paces, () => true).every;
 }
 
-function lastPace(paces: readonly Pace[], holds: (pace: Pace) => boolean): Pace {
-  const found = paces.findLast(holds);
+function findLastPace(paces: readonly Pace[], predicate: (pace: Pace) => boolean): Pace {
+  const found = paces.findLast(predicate);
   assert(found !== undefined, 'a client has a pace from its first request on');
   return found;
 }
 
-/** The node that request number `n` goes to. A client that roams moves between requests, never while one is open. */
-export function nodeDue(spec: LabClientSpec, n: number): EntityId {
+/**
+ * Returns the node that request number `n` goes to. A roaming client moves only between requests.
+ */
+export function getTargetNode(spec: LabClientSpec, n: number): EntityId {
   const { node, roam, start } = spec;
   if (roam === undefined) return node;
-  const stays = Math.floor((dueAt(spec, n) - start) / roam.stay);
-  return roam.path[stays % roam.path.length] ?? node;
+  const stopsPassed = Math.floor((getScheduledTime(spec, n) - start) / roam.stay);
+  return roam.path[stopsPassed % roam.path.length] ?? node;
 }
 
-/** A client has one request under way or none. */
+/** A client has at most one open request. */
 const machine = setup({
   types: {
     events: {} as { type: 'DUE' } | { type: 'Response' } | { type: 'GIVE_UP' },
@@ -123,53 +126,58 @@ const machine = setup({
   },
 });
 
-export const clientChart = chart<unknown, { readonly type: string }>(machine);
+export const clientChart = createChart<unknown, { readonly type: string }>(machine);
 
-type Value = LabClientState['value'];
+type ClientChartState = LabClientState['value'];
 
-const nextValue = remember<Value>(clientChart, 'request');
+const getNextClientState = memoizeChart<ClientChartState>(clientChart, 'request');
 
 /**
- * An open-loop client: its requests are due at fixed times. One that is due while the one before is still open is
- * never sent, but counts as offered. After its time-out a client gives up; a write may then still happen.
+ * An open-loop client, whose requests are scheduled at fixed times. A request scheduled while the
+ * previous one is open is never sent but counts as offered. After its timeout the client gives up,
+ * and a write may still happen.
  */
 export const labClient: Component<LabClientState> = { react };
 
-function react(state: LabClientState, event: Occurrence): Reaction<LabClientState> {
-  // Lab clients are addressed with these bodies only.
+function react(state: LabClientState, event: CurrentEvent): Reaction<LabClientState> {
+  // Lab clients receive only these message bodies.
   const body = event.body as LabClientBody;
   switch (body.type) {
     case 'START':
-      return [state, [wake(state.spec, state.due, event)]];
+      return [state, [scheduleNextRequest(state.spec, state.due, event)]];
     case 'DUE':
-      return due(state, event);
+      return sendScheduledRequest(state, event);
     case 'GIVE_UP':
-      return giveUp(state, event);
+      return handleTimeout(state, event);
     case 'PACE':
-      return change(state, event, body.every);
+      return changePace(state, event, body.every);
     case 'Response':
-      return hear(state, event, body);
+      return handleResponse(state, event, body);
     case 'FIRE':
-      // Its patience is over now.
+      // Expires the client's timeout now.
       return body.event === 'GIVE_UP'
-        ? giveUp(state, { ...event, body: { type: 'GIVE_UP' } })
+        ? handleTimeout(state, { ...event, body: { type: 'GIVE_UP' } })
         : [state, []];
     case 'UNREACHABLE':
-      // It goes by its own time-out.
+      // The client relies on its own timeout.
       return [state, []];
     default:
       return unreachable(body);
   }
 }
 
-function wake(spec: LabClientState['spec'], due: number, { at }: Occurrence): Effect {
-  const next = dueAt(spec, due);
+function scheduleNextRequest(
+  spec: LabClientState['spec'],
+  due: number,
+  { at }: CurrentEvent,
+): Effect {
+  const next = getScheduledTime(spec, due);
   return { kind: 'timer', key: 'due', after: Math.max(0, next - at), body: { type: 'DUE' } };
 }
 
-/** Nobody has answered in time: what became of it is unknown. */
-function giveUp(state: LabClientState, event: Occurrence): Reaction<LabClientState> {
-  return end(state, event, {
+/** No response arrived in time, so the outcome is unknown. */
+function handleTimeout(state: LabClientState, event: CurrentEvent): Reaction<LabClientState> {
+  return finishOperation(state, event, {
     outcome: 'info',
     value: null,
     error: DEADLINE_EXCEEDED,
@@ -177,37 +185,46 @@ function giveUp(state: LabClientState, event: Occurrence): Reaction<LabClientSta
   });
 }
 
-/** The next request is due in the new pace; of paces that begin with the same request the last one counts. */
-function change(state: LabClientState, event: Occurrence, every: number): Reaction<LabClientState> {
+/**
+ * The new pace applies from the next request. It replaces any pace that starts at the same request.
+ */
+function changePace(
+  state: LabClientState,
+  event: CurrentEvent,
+  every: number,
+): Reaction<LabClientState> {
   const { spec, due: from } = state;
   const paces = spec.paces.filter((pace) => pace.from < from);
-  const pace = { from, ...paceFrom(spec, event.at, every) };
+  const pace = { from, ...startPace(spec, event.at, every) };
   const next = { ...spec, paces: [...paces, pace] };
-  return [{ ...state, spec: next }, [wake(next, from, event)]];
+  return [{ ...state, spec: next }, [scheduleNextRequest(next, from, event)]];
 }
 
-function due(state: LabClientState, event: Occurrence): Reaction<LabClientState> {
+function sendScheduledRequest(
+  state: LabClientState,
+  event: CurrentEvent,
+): Reaction<LabClientState> {
   const { spec, open, due: number } = state;
   if (spec.stop !== null && event.at >= spec.stop) return [state, []];
-  const counted = number + 1;
-  const again = wake(spec, counted, event);
-  if (open !== null) return [{ ...state, due: counted }, [again]];
-  const operation = operationDue(spec, number);
+  const nextNumber = number + 1;
+  const nextTimer = scheduleNextRequest(spec, nextNumber, event);
+  if (open !== null) return [{ ...state, due: nextNumber }, [nextTimer]];
+  const operation = getScheduledOperation(spec, number);
   const request: LabRequest = {
     type: 'Request',
-    id: requestId(event.to, number),
+    id: toRequestId(event.to, number),
     client: event.to,
     operation,
     seen: state.seen,
   };
-  const giveUp: LabClientBody = { type: 'GIVE_UP' };
+  const timeoutBody: LabClientBody = { type: 'GIVE_UP' };
   return [
     {
       spec,
-      due: counted,
+      due: nextNumber,
       open: {
         number,
-        id: idOf(spec, number),
+        id: getOperationId(spec, number),
         f: operation.op === 'get' ? 'read' : 'write',
         operation,
         call: event.at,
@@ -215,37 +232,42 @@ function due(state: LabClientState, event: Occurrence): Reaction<LabClientState>
       },
       done: state.done,
       seen: state.seen,
-      value: nextValue(state.value, 'DUE'),
+      value: getNextClientState(state.value, 'DUE'),
     },
     [
-      { kind: 'send', to: nodeDue(spec, number), body: request },
-      { kind: 'timer', key: 'giveUp', after: spec.timeout, body: giveUp },
-      again,
+      { kind: 'send', to: getTargetNode(spec, number), body: request },
+      { kind: 'timer', key: 'giveUp', after: spec.timeout, body: timeoutBody },
+      nextTimer,
     ],
   ];
 }
 
-/** `lab/etcd/c1#4`: unique in the run. */
-function requestId(client: string, number: number): string {
+/** Returns an ID such as `lab/etcd/c1#4`, which is unique in the run. */
+function toRequestId(client: string, number: number): string {
   return `${client}#${number}`;
 }
 
-function hear(
+function handleResponse(
   state: LabClientState,
-  event: Occurrence,
-  answer: LabResponse,
+  event: CurrentEvent,
+  response: LabResponse,
 ): Reaction<LabClientState> {
-  // An answer that comes after its client has given up is heard by nobody.
-  if (state.open === null || answer.id !== requestId(event.to, state.open.number))
+  // Ignores a response that arrives after the client has given up.
+  if (state.open === null || response.id !== toRequestId(event.to, state.open.number))
     return [state, []];
-  const seen = Math.max(state.seen, answer.version);
-  const outcome: LabOutcome = answer.ok ? 'ok' : answer.certain ? 'fail' : 'info';
-  return end(state, event, { outcome, value: answer.value, error: answer.error, seen });
+  const seen = Math.max(state.seen, response.version);
+  const outcome: LabOutcome = response.ok ? 'ok' : response.certain ? 'fail' : 'info';
+  return finishOperation(state, event, {
+    outcome,
+    value: response.value,
+    error: response.error,
+    seen,
+  });
 }
 
-function end(
+function finishOperation(
   state: LabClientState,
-  event: Occurrence,
+  event: CurrentEvent,
   {
     outcome,
     value,
@@ -272,7 +294,13 @@ function end(
     kind: 'note',
     reason: 'answer',
     about: spec.name,
-    data: { client: spec.name, label: labelOf(record), outcome, text: error, sentAt: open.call },
+    data: {
+      client: spec.name,
+      label: formatRecord(record),
+      outcome,
+      text: error,
+      sentAt: open.call,
+    },
   };
   return [
     {
@@ -281,40 +309,40 @@ function end(
       open: null,
       done: state.done.append(record),
       seen,
-      value: nextValue(state.value, event.body.type),
+      value: getNextClientState(state.value, event.body.type),
     },
     [{ kind: 'cancel', key: 'giveUp' }, note],
   ];
 }
 
-/** `put x=431`, `get x → 430`, `add 12`. */
-function labelOf({ operation, outcome, value }: LabRecord): string {
+/** Formats a record as `put x=431`, `get x → 430` or `add 12`. */
+function formatRecord({ operation, outcome, value }: LabRecord): string {
   if (operation.op === 'put') return `put ${operation.key}=${operation.value}`;
   if (operation.op === 'add') return `add ${operation.value}`;
   return outcome === 'ok' ? `get ${operation.key} → ${value ?? '∅'}` : `get ${operation.key}`;
 }
 
-/** A client always runs: it has no machine that could fail. */
-export function clientActors(client: LabClientState): readonly InnerChart[] {
+/** A client is always running, because it has no host that could fail. */
+export function getClientActors(client: LabClientState): readonly EntityStatechart[] {
   const { spec, due, open, done, seen, value } = client;
-  const node = nodeDue(spec, Math.max(0, due - 1));
+  const node = getTargetNode(spec, Math.max(0, due - 1));
   return [
-    actor({
+    createLabActor({
       machine: clientChart.machine,
       value,
       context: client,
       fields: [
         { name: 'value', value },
-        { name: 'node', value: shortName(node) },
+        { name: 'node', value: getShortName(node) },
         { name: 'due', value: due },
         { name: 'open', value: open === null ? null : `${spec.name}#${open.number}` },
         { name: 'done', value: done.length },
         { name: 'seen', value: seen },
-        { name: 'every', value: everyOf(spec), unit: 'duration' },
+        { name: 'every', value: getRequestInterval(spec), unit: 'duration' },
         { name: 'timeout', value: spec.timeout, unit: 'duration' },
       ],
-      // Requests are due at fixed times, whatever the client does.
-      hand: { DUE: 'clock', GIVE_UP: 'fire' },
+      // Requests are scheduled at fixed times, whatever the client does.
+      triggers: { DUE: 'clock', GIVE_UP: 'fire' },
     }),
   ];
 }

@@ -3,24 +3,27 @@ import type { EntityId, Micros } from '../../../kernel/types';
 import type { UnreachableBody } from '../../network/types';
 import type { FireBody, LabOperation, LabResponse } from './replication';
 
-/** A client of the laboratory: what it is to do, and everything it has heard. Times in microseconds. */
+/** Types of a lab client: its workload and its history. Times are in microseconds. */
 
 export interface LabClientSpec {
-  /** `c1` reads and writes registers, `s1` adds to a set; each beside the node of its number. */
+  /**
+   * `c1` reads and writes registers, and `s1` adds to a set. Each runs next to the node with its
+   * number.
+   */
   readonly name: string;
   readonly node: EntityId;
   readonly seed: number;
-  /** Stream of what it wants: the same in every lane. */
+  /** Name of the random stream that picks its operations; the same in every lane. */
   readonly stream: string;
-  /** Of a client that goes from node to node: whose requests it sends where; absent = it stays beside `node`. */
+  /** The route of a roaming client; absent if it stays at `node`. */
   readonly roam?: { readonly path: readonly EntityId[]; readonly stay: Micros };
-  /** Position among the clients of its kind, and how many there are: their values never collide. */
+  /** Index among the clients of its kind, and their number, so that their values never collide. */
   readonly position: number;
   readonly of: number;
   readonly kind: 'register' | 'set';
-  /** Before this nothing is due. */
+  /** No request is scheduled before this time. */
   readonly start: Micros;
-  /** How often requests are due, ascending; each pace ends where the next one begins. */
+  /** The request rates in order. Each pace ends where the next one begins. */
   readonly paces: readonly Pace[];
   readonly stop: Micros | null;
   readonly reads: number;
@@ -28,38 +31,40 @@ export interface LabClientSpec {
   readonly timeout: Micros;
 }
 
-/** From request `from` on, which is due at `at`, one is due each `every`. */
+/** From request number `from`, which is scheduled at `at`, one request is scheduled per `every`. */
 export interface Pace {
   readonly from: number;
   readonly at: Micros;
   readonly every: Micros;
 }
 
-/** `fail` = certainly without effect, `info` = unknown: a write may have happened or may still happen. */
+/**
+ * `fail` certainly had no effect. `info` is unknown: a write may have happened or may still happen.
+ */
 export type LabOutcome = 'ok' | 'fail' | 'info';
 
-/** One operation from call to answer. */
+/** One operation from call to response. */
 export interface LabRecord {
-  /** Number of the request among those that were due, counted from 0. */
+  /** Zero-based number of the request among all scheduled ones. */
   readonly number: number;
   /** Unique among the lane's clients of its kind. */
   readonly id: number;
   readonly f: 'read' | 'write';
   readonly operation: LabOperation;
   readonly call: Micros;
-  /** When the client heard, or gave up. */
+  /** Time at which the client received the response or gave up. */
   readonly ret: Micros;
   readonly outcome: LabOutcome;
   /** What a read returned. */
   readonly value: string | null;
-  /** Verbatim error; '' when ok. */
+  /** Exact error text; '' on success. */
   readonly error: string;
-  /** Event of the trace in which it was called, and in which it ended. */
+  /** The trace events in which the operation was called and ended. */
   readonly called: number;
   readonly ended: number;
 }
 
-/** An operation that is under way. */
+/** An operation in progress. */
 export type OpenOperation = Pick<
   LabRecord,
   'number' | 'id' | 'f' | 'operation' | 'call' | 'called'
@@ -67,17 +72,17 @@ export type OpenOperation = Pick<
 
 export interface LabClientState {
   readonly spec: LabClientSpec;
-  /** Requests that were due so far, sent or not. */
+  /** Number of requests scheduled so far, sent or not. */
   readonly due: number;
   readonly open: OpenOperation | null;
   readonly done: AppendList<LabRecord>;
-  /** Highest version that an answer carried. */
+  /** The highest version in any response. */
   readonly seen: number;
-  /** State of the client's chart. */
+  /** State of the client's statechart. */
   readonly value: 'idle' | 'waiting';
 }
 
-/** From now on requests are due this far apart. */
+/** Changes the interval between requests from now on. */
 interface PaceBody {
   readonly type: 'PACE';
   readonly every: Micros;

@@ -1,49 +1,54 @@
+/** Pointer UI for drawing a network partition: the overlay, its toolbar and the gesture hook. */
+
 import './draft.css';
 import { type PointerEvent, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import type { Action } from '../../../actions/registry';
 import { HatchPattern } from '../../../ui/Drawing';
 import type { Point } from '../../etcd/page/ringGeometry';
 import {
-  type Cutting,
-  continued,
-  cutActions,
-  groupsOf,
+  type CutDraft,
+  createCutActions,
+  extendStroke,
+  findTappedMember,
+  getSeparatedMembers,
   isTap,
   layoutDraft,
-  type Placed,
-  partedBy,
+  type PlacedMember,
   type Stroke,
-  tapped,
-  toggled,
+  splitIntoGroups,
+  toggleMember,
 } from './cutting';
 import { drawDraft } from './draw';
 import type { CutTool, NetworkTexts } from './texts';
 
 interface CutOverlayProps {
-  /** In the units of the drawing below. */
+  /** In the units of the underlying drawing. */
   readonly width: number;
   readonly height: number;
-  readonly members: readonly Placed[];
-  /** Machines that the drawing does not show: they stay with the rest. */
-  readonly beyond: readonly string[];
+  readonly members: readonly PlacedMember[];
+  /** Hosts that the drawing does not show. They stay on the side of the remaining members. */
+  readonly hiddenHosts: readonly string[];
   readonly r: number;
-  /** How the members stand in that drawing; absent = in a ring. */
+  /** How the drawing arranges its members. The default is a ring. */
   readonly form?: 'ring' | 'row';
   readonly scale: number;
-  readonly cutting: Cutting;
-  readonly onCutting: (cutting: Cutting | null) => void;
+  readonly cutting: CutDraft;
+  readonly onCutting: (cutting: CutDraft | null) => void;
   readonly onAct: (actions: readonly Action[]) => void;
 }
 
-/** Lies over another drawing of the members while the network is being cut. For the pointer: keys cut in the panel. */
+/**
+ * Covers another drawing of the members while a partition is being drawn. Pointer only; the network
+ * panel handles the keyboard.
+ */
 export function CutOverlay(props: CutOverlayProps) {
-  const { width, height, members, beyond, r, scale, form = 'ring' } = props;
+  const { width, height, members, hiddenHosts, r, scale, form = 'ring' } = props;
   const { cutting, onCutting, onAct } = props;
   const svg = useRef<SVGSVGElement>(null);
   const { stroke, handlers } = useCutGesture({
     svg,
     members,
-    beyond,
+    hiddenHosts,
     cutting,
     onCutting,
     onCut(actions) {
@@ -55,10 +60,11 @@ export function CutOverlay(props: CutOverlayProps) {
     const element = svg.current;
     if (element === null) return;
     drawDraft(element, layoutDraft({ width, height, members, r, form, cutting, stroke }));
-    // The paper is told by name what lies on it: `:has` would be asked anew for every mark that moves.
-    const paper = element.parentElement?.classList;
-    paper?.toggle('with-draft', element.querySelector('.draft-gap') !== null);
-    return () => paper?.remove('with-draft');
+    // Sets a class on the parent instead of using `:has`, which would be re-evaluated for every
+    // moving mark.
+    const parentClasses = element.parentElement?.classList;
+    parentClasses?.toggle('with-draft', element.querySelector('.draft-gap') !== null);
+    return () => parentClasses?.remove('with-draft');
   }, [width, height, members, r, form, cutting, stroke]);
   return (
     <svg
@@ -77,7 +83,7 @@ export function CutOverlay(props: CutOverlayProps) {
 
 const TOOLS: readonly CutTool[] = ['line', 'lasso', 'tap'];
 
-/** While the network is being cut: how, whom, and the way out. */
+/** Controls shown while a partition is being drawn: the tool, the selected group, and cancel. */
 export function CutTools({
   members,
   cutting,
@@ -86,35 +92,35 @@ export function CutTools({
   onCut,
 }: {
   members: readonly string[];
-  cutting: Cutting;
+  cutting: CutDraft;
   texts: NetworkTexts;
-  onCutting: (cutting: Cutting | null) => void;
+  onCutting: (cutting: CutDraft | null) => void;
   onCut: (actions: readonly Action[]) => void;
 }) {
   const { tool, group, oneWay = false } = cutting;
-  const actions = cutActions(members, group, oneWay);
-  const groups = groupsOf(members, group);
+  const actions = createCutActions(members, group, oneWay);
+  const groups = splitIntoGroups(members, group);
   return (
     <div className="net-tools">
       <p className={cutting.missed === true ? 'net-hint missed' : 'net-hint'} role="status">
         {cutting.missed === true
-          ? texts.missed
+          ? texts.noSplit
           : groups === null
             ? texts.cutting[tool]
             : oneWay
-              ? texts.oneWaySays(group)
+              ? texts.oneWayHint(group)
               : texts.sides(groups)}
       </p>
       <fieldset className="net-choice">
         <legend className="unseen">{texts.tools}</legend>
-        {TOOLS.map((one) => (
+        {TOOLS.map((option) => (
           <button
-            key={one}
+            key={option}
             type="button"
-            aria-pressed={one === tool}
-            onClick={() => onCutting({ tool: one, group, oneWay })}
+            aria-pressed={option === tool}
+            onClick={() => onCutting({ tool: option, group, oneWay })}
           >
-            {texts.tool[one]}
+            {texts.tool[option]}
           </button>
         ))}
       </fieldset>
@@ -134,10 +140,10 @@ export function CutTools({
           disabled={actions === null}
           onClick={() => actions !== null && onCut(actions)}
         >
-          {groups === null ? texts.doCutNobody : texts.doCut(group)}
+          {groups === null ? texts.cutEmptyGroup : texts.cutGroup(group)}
         </button>
         <button type="button" className="btn" onClick={() => onCutting(null)}>
-          {texts.stopCutting}
+          {texts.cancelCut}
         </button>
       </div>
     </div>
@@ -145,82 +151,87 @@ export function CutTools({
 }
 
 interface CutGestureProps {
-  /** The drawing that is stroked; its view box gives the units. */
+  /** The SVG being drawn on. Its view box defines the units. */
   readonly svg: RefObject<SVGSVGElement | null>;
-  readonly members: readonly Placed[];
-  readonly beyond?: readonly string[];
-  readonly cutting: Cutting | null;
-  readonly onCutting: (cutting: Cutting) => void;
-  /** The stroke is done, and this is what it does. */
+  readonly members: readonly PlacedMember[];
+  readonly hiddenHosts?: readonly string[];
+  readonly cutting: CutDraft | null;
+  readonly onCutting: (cutting: CutDraft) => void;
+  /** Called with the resulting actions when a stroke ends. */
   readonly onCut: (actions: readonly Action[]) => void;
 }
 
 /**
- * Cutting with the pointer: a stroke parts members when it is let go, a tap takes one into the group with
- * any tool. While the stroke is made the group follows it, so that every drawing shows what it would do.
+ * Pointer gestures for partitioning: a stroke splits the members on release, and with any tool a
+ * tap toggles a member in the group. The group follows the stroke as it is drawn, so every drawing
+ * previews the result.
  */
 export function useCutGesture(props: CutGestureProps) {
-  const { svg, members, beyond = [], cutting, onCutting, onCut } = props;
-  const [drawn, setDrawn] = useState<Stroke | null>(null);
-  /** What the tap tool presses on; it leaves no trail. */
-  const pressed = useRef<Stroke | null>(null);
+  const { svg, members, hiddenHosts = [], cutting, onCutting, onCut } = props;
+  const [visibleStroke, setVisibleStroke] = useState<Stroke | null>(null);
+  /** The current press. The tap tool also uses it, without drawing a trail. */
+  const activeStroke = useRef<Stroke | null>(null);
   const names = members.map(({ name }) => name);
 
-  function pick(tool: CutTool, group: readonly string[], oneWay: boolean): void {
+  function updateGroup(tool: CutTool, group: readonly string[], oneWay: boolean): void {
     const isSame = cutting?.group.join() === group.join() && (cutting.oneWay ?? false) === oneWay;
     if (!isSame || cutting.missed === true) onCutting({ tool, group, oneWay });
   }
 
   function onPointerDown(event: PointerEvent<SVGSVGElement>): void {
     if (cutting === null || event.button !== 0 || !event.isPrimary) return;
-    // Touching the drawing must neither select nor scroll while it is being cut.
+    // Touching the drawing must not select or scroll while a partition is being drawn.
     if (cutting.tool !== 'tap') event.currentTarget.setPointerCapture(event.pointerId);
     const shape = cutting.tool === 'lasso' ? 'lasso' : 'line';
-    pressed.current = { shape, points: [pointOf(event)] };
+    activeStroke.current = { shape, points: [toSvgPoint(event)] };
   }
 
   function onPointerMove(event: PointerEvent<SVGSVGElement>): void {
-    if (cutting === null || pressed.current === null) return;
-    const stroke = continued(pressed.current, pointOf(event));
-    pressed.current = stroke;
+    if (cutting === null || activeStroke.current === null) return;
+    const stroke = extendStroke(activeStroke.current, toSvgPoint(event));
+    activeStroke.current = stroke;
     if (cutting.tool === 'tap' || isTap(stroke)) return;
-    setDrawn(stroke);
-    pick(cutting.tool, inOrder(partedBy(stroke, members)), isOneWay(event));
+    setVisibleStroke(stroke);
+    updateGroup(
+      cutting.tool,
+      sortInMemberOrder(getSeparatedMembers(stroke, members)),
+      isOneWay(event),
+    );
   }
 
   function onPointerUp(event: PointerEvent<SVGSVGElement>): void {
-    const stroke = pressed.current;
-    letGo();
+    const stroke = activeStroke.current;
+    endStroke();
     if (cutting === null || stroke === null) return;
     const { tool } = cutting;
     if (isTap(stroke)) {
-      const member = tapped(members, pointOf(event));
+      const member = findTappedMember(members, toSvgPoint(event));
       if (member !== null)
-        pick(tool, toggled(names, cutting.group, member.name), cutting.oneWay ?? false);
+        updateGroup(tool, toggleMember(names, cutting.group, member.name), cutting.oneWay ?? false);
       return;
     }
     if (tool === 'tap') return;
-    const parted = partedBy(continued(stroke, pointOf(event)), members);
-    const actions = cutActions([...names, ...beyond], parted, isOneWay(event));
+    const separated = getSeparatedMembers(extendStroke(stroke, toSvgPoint(event)), members);
+    const actions = createCutActions([...names, ...hiddenHosts], separated, isOneWay(event));
     if (actions === null) onCutting({ ...cutting, group: [], missed: true });
     else onCut(actions);
   }
 
-  /** Alt makes this stroke a cut one way; the button makes all of them. */
+  /** Alt makes this stroke a one-way cut; the toggle button does so for all strokes. */
   function isOneWay({ altKey }: PointerEvent): boolean {
     return altKey || cutting?.oneWay === true;
   }
 
-  function letGo(): void {
-    pressed.current = null;
-    setDrawn(null);
+  function endStroke(): void {
+    activeStroke.current = null;
+    setVisibleStroke(null);
   }
 
-  function inOrder(group: readonly string[]): string[] {
+  function sortInMemberOrder(group: readonly string[]): string[] {
     return names.filter((name) => group.includes(name));
   }
 
-  function pointOf({ clientX, clientY }: PointerEvent): Point {
+  function toSvgPoint({ clientX, clientY }: PointerEvent): Point {
     const drawing = svg.current;
     if (drawing === null) return { x: 0, y: 0 };
     const { left, top, width, height } = drawing.getBoundingClientRect();
@@ -232,8 +243,8 @@ export function useCutGesture(props: CutGestureProps) {
   }
 
   return {
-    // What Escape has ended leaves no trail.
-    stroke: cutting === null ? null : drawn,
-    handlers: { onPointerDown, onPointerMove, onPointerUp, onPointerCancel: letGo },
+    // A stroke canceled with Escape leaves no trail.
+    stroke: cutting === null ? null : visibleStroke,
+    handlers: { onPointerDown, onPointerMove, onPointerUp, onPointerCancel: endStroke },
   };
 }

@@ -1,29 +1,31 @@
+/** The network panel's link views: the selected link, the summary table and the link editor. */
+
 import './network.css';
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import type { Action } from '../../../actions/registry';
 import type { LinkView, NetworkView } from '../types';
 import {
-  ALL,
-  commonFields,
-  type Edits,
-  type Fault,
-  fieldsOf,
+  ALL_LINKS_ROW,
+  type FieldError,
+  getCommonFields,
+  getRowId,
+  type LinkEdits,
   type LinkFields,
   NUMBER_COLUMNS,
-  readEdits,
-  rowId,
+  parseEdits,
+  toLinkFields,
 } from './changes';
 import {
-  directionsOf,
-  endsOfLink,
+  formatLatency,
+  formatMillis,
+  formatProbability,
+  getLinkDirections,
+  getLinkEnds,
   type LinkRow,
-  printLatency,
-  printMillis,
-  printShare,
 } from './printLink';
 import type { EditorColumn, NetworkTexts } from './texts';
 
-/** The link that is selected: both of its directions, and how to cut and mend each. */
+/** Shows both directions of the selected link, with buttons to cut and reconnect each. */
 export function LinkDetail({
   network,
   link,
@@ -32,14 +34,14 @@ export function LinkDetail({
   onBack,
 }: {
   network: NetworkView;
-  /** `e1-e2`. */
+  /** A link id such as `e1-e2`. */
   link: string;
   texts: NetworkTexts;
   onAct: (actions: readonly Action[]) => void;
   onBack: () => void;
 }) {
-  const directions = directionsOf(network, link, texts);
-  const [a, b] = endsOfLink(network, link);
+  const directions = getLinkDirections(network, link, texts);
+  const [a, b] = getLinkEnds(network, link);
   const { detail } = texts;
   const isOpen = directions.every(({ link: { cut } }) => !cut);
   const toggle = ({ from, to, cut }: LinkView) =>
@@ -57,17 +59,17 @@ export function LinkDetail({
             <button
               type="button"
               className="net-small"
-              aria-label={cut ? detail.mendWay(from, to) : detail.cutWay(from, to)}
+              aria-label={cut ? detail.reconnectWay(from, to) : detail.cutWay(from, to)}
               onClick={() => toggle(direction)}
             >
-              {cut ? detail.mend : detail.cut}
+              {cut ? detail.reconnect : detail.cut}
             </button>
           );
         }}
       />
       <p className="look">
-        {qualityOf(
-          directions.map(({ link: one }) => one),
+        {formatLinkQuality(
+          directions.map(({ link: direction }) => direction),
           texts,
           network.isRaw,
         )}
@@ -78,7 +80,7 @@ export function LinkDetail({
           className="btn primary"
           onClick={() => onAct([{ do: isOpen ? 'cut' : 'mend', from: a, to: b, oneWay: false }])}
         >
-          {isOpen ? detail.cutBoth : detail.mendBoth}
+          {isOpen ? detail.cutBoth : detail.reconnectBoth}
         </button>
         <button type="button" className="btn" onClick={onBack}>
           {detail.back}
@@ -88,18 +90,25 @@ export function LinkDetail({
   );
 }
 
-/** What the table has no column for; both values where the directions differ. */
-function qualityOf(links: readonly LinkView[], texts: NetworkTexts, isRaw: boolean): string {
-  const both = (print: (link: LinkView) => string) => [...new Set(links.map(print))].join(' / ');
+/**
+ * Formats the settings that the table has no column for, with both values if the directions differ.
+ */
+function formatLinkQuality(
+  links: readonly LinkView[],
+  texts: NetworkTexts,
+  isRaw: boolean,
+): string {
+  const formatBoth = (print: (link: LinkView) => string) =>
+    [...new Set(links.map(print))].join(' / ');
   const { jitter, loss, duplicate } = texts.quality;
   return [
-    `${jitter} ${both((link) => printMillis(link.jitter))}`,
-    `${loss} ${both((link) => printShare(link.loss))}`,
-    ...(isRaw ? [`${duplicate} ${both((link) => printShare(link.duplicate))}`] : []),
+    `${jitter} ${formatBoth((link) => formatMillis(link.jitter))}`,
+    `${loss} ${formatBoth((link) => formatProbability(link.loss))}`,
+    ...(isRaw ? [`${duplicate} ${formatBoth((link) => formatProbability(link.duplicate))}`] : []),
   ].join(', ');
 }
 
-/** The links summed up, with what was sent over them and what ended on its way. */
+/** A summary of the links, with sent and dropped message counts. */
 export function SummaryTable({
   rows,
   texts,
@@ -107,7 +116,7 @@ export function SummaryTable({
 }: {
   rows: readonly LinkRow[];
   texts: NetworkTexts;
-  /** A last cell for each row. */
+  /** Renders an extra cell at the end of each row. */
   action?: (row: LinkRow) => React.ReactNode;
 }) {
   return (
@@ -154,45 +163,45 @@ const COLUMNS: readonly EditorColumn[] = [
 
 interface LinkEditorProps {
   readonly links: readonly LinkView[];
-  /** Only bare packets come twice. */
+  /** Only a raw network can duplicate messages. */
   readonly isRaw: boolean;
   readonly texts: NetworkTexts;
   readonly onAct: (actions: readonly Action[]) => void;
   readonly onClose: () => void;
 }
 
-/** Every direction of every link in a row of its own. What is written becomes actions when it is applied. */
+/** A dialog with one row per link direction. Applying turns the edits into actions. */
 export function LinkEditor({ links, isRaw, texts, onAct, onClose }: LinkEditorProps) {
   const { editor } = texts;
   const dialog = useRef<HTMLDialogElement>(null);
-  const [edits, setEdits] = useState<Edits>({});
-  const [told, setTold] = useState<readonly Fault[] | 'unchanged'>([]);
-  // `showModal` gives the focus trap, Escape and the backdrop; there is no attribute for it.
+  const [edits, setEdits] = useState<LinkEdits>({});
+  const [validation, setValidation] = useState<readonly FieldError[] | 'unchanged'>([]);
+  // `showModal` provides the focus trap, Escape handling and the backdrop; no attribute does that.
   useEffect(() => dialog.current?.showModal(), []);
-  const faults = told === 'unchanged' ? [] : told;
+  const errors = validation === 'unchanged' ? [] : validation;
 
   function edit(row: string, change: Partial<LinkFields>): void {
     setEdits((before) => ({ ...before, [row]: { ...before[row], ...change } }));
-    setTold([]);
+    setValidation([]);
   }
 
   function apply(event: FormEvent): void {
     event.preventDefault();
-    const read = readEdits(links, edits);
-    if ('faults' in read) {
-      setTold(read.faults);
-      const [first] = read.faults;
+    const result = parseEdits(links, edits);
+    if ('errors' in result) {
+      setValidation(result.errors);
+      const [first] = result.errors;
       dialog.current
         ?.querySelector<HTMLInputElement>(`[name="${first?.row} ${first?.column}"]`)
         ?.focus();
-    } else if (read.actions.length === 0) setTold('unchanged');
+    } else if (result.actions.length === 0) setValidation('unchanged');
     else {
       dialog.current?.close();
-      onAct(read.actions);
+      onAct(result.actions);
     }
   }
 
-  const rowProps = { isRaw, texts, edits, faults, onEdit: edit };
+  const rowProps = { isRaw, texts, edits, errors, onEdit: edit };
   return (
     <dialog ref={dialog} className="net-editor" aria-labelledby="net-editor" onClose={onClose}>
       <form noValidate onSubmit={apply}>
@@ -212,18 +221,18 @@ export function LinkEditor({ links, isRaw, texts, onAct, onClose }: LinkEditorPr
             <tbody>
               <EditorRow
                 {...rowProps}
-                id={ALL}
+                id={ALL_LINKS_ROW}
                 name={editor.all}
-                fields={commonFields(links)}
+                fields={getCommonFields(links)}
                 link={null}
               />
               {links.map((link) => (
                 <EditorRow
                   {...rowProps}
-                  key={rowId(link)}
-                  id={rowId(link)}
+                  key={getRowId(link)}
+                  id={getRowId(link)}
                   name={`${link.from} → ${link.to}`}
-                  fields={fieldsOf(link)}
+                  fields={toLinkFields(link)}
                   link={link}
                 />
               ))}
@@ -232,20 +241,20 @@ export function LinkEditor({ links, isRaw, texts, onAct, onClose }: LinkEditorPr
         </div>
         <footer>
           <div role="alert" className="net-faults">
-            {told === 'unchanged' && <p>{editor.unchanged}</p>}
-            {faults.slice(0, 3).map(({ row, column, kind }) => (
+            {validation === 'unchanged' && <p>{editor.unchanged}</p>}
+            {errors.slice(0, 3).map(({ row, column, kind }) => (
               <p key={`${row} ${column}`}>
-                {editor.fault[kind](
+                {editor.errors[kind](
                   editor.field(
                     editor.columns[column],
-                    row === ALL ? editor.all : row.replace('>', ' → '),
+                    row === ALL_LINKS_ROW ? editor.all : row.replace('>', ' → '),
                   ),
                 )}
               </p>
             ))}
-            {told !== 'unchanged' && faults.length === 0 && edits[ALL] !== undefined && (
-              <p>{editor.allHint}</p>
-            )}
+            {validation !== 'unchanged' &&
+              errors.length === 0 &&
+              edits[ALL_LINKS_ROW] !== undefined && <p>{editor.allHint}</p>}
           </div>
           <button type="button" className="btn" onClick={() => dialog.current?.close()}>
             {editor.close}
@@ -259,20 +268,20 @@ export function LinkEditor({ links, isRaw, texts, onAct, onClose }: LinkEditorPr
   );
 }
 
-/** One row of the link editor: fields that follow the run until they are written into. */
+/** One row of the link editor. Its fields follow the run until they are edited. */
 function EditorRow(props: {
   readonly id: string;
   readonly name: string;
   readonly fields: LinkFields;
-  /** null for the row that stands for every link. */
+  /** Null for the "all links" row. */
   readonly link: LinkView | null;
   readonly isRaw: boolean;
-  readonly edits: Edits;
-  readonly faults: readonly Fault[];
+  readonly edits: LinkEdits;
+  readonly errors: readonly FieldError[];
   readonly texts: NetworkTexts;
   readonly onEdit: (row: string, change: Partial<LinkFields>) => void;
 }) {
-  const { id, name, fields, link, isRaw, edits, faults, onEdit } = props;
+  const { id, name, fields, link, isRaw, edits, errors, onEdit } = props;
   const { editor } = props.texts;
   const edit = edits[id] ?? {};
   const label = (column: keyof LinkFields) => editor.field(editor.columns[column], name);
@@ -287,9 +296,9 @@ function EditorRow(props: {
             autoComplete="off"
             name={`${id} ${column}`}
             aria-label={label(column)}
-            aria-invalid={faults.some((fault) => fault.row === id && fault.column === column)}
+            aria-invalid={errors.some((error) => error.row === id && error.column === column)}
             data-edited={edit[column] !== undefined && edit[column] !== fields[column]}
-            placeholder={column === 'from' && link !== null ? printLatency(link.latency) : '…'}
+            placeholder={column === 'from' && link !== null ? formatLatency(link.latency) : '…'}
             value={edit[column] ?? fields[column]}
             onChange={({ target }) => onEdit(id, { [column]: target.value })}
           />

@@ -1,73 +1,78 @@
+/**
+ * The network panel: a drawing of the hosts and their links, with controls to partition, edit and
+ * heal the network.
+ */
+
 import './network.css';
 import './draft.css';
 import type { KeyboardEvent, RefObject } from 'react';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Action } from '../../../actions/registry';
 import { changeView } from '../../../store/store';
-import { makeTabStop, neighbour, stepOf } from '../../../ui/arrows';
+import { findNearestMark, getArrowDirection, makeTabStop } from '../../../ui/arrows';
 import { HatchPattern } from '../../../ui/Drawing';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import { usePicking } from '../../../ui/usePicking';
+import { usePanelSelection } from '../../../ui/usePicking';
 import type { PanelProps } from '../../../ui/viewProps';
 import type { ObjectSource } from '../../etcd/page/world';
-import { leadersOf } from '../../etcd/page/world';
+import { getLeaders } from '../../etcd/page/world';
 import type { NetworkView } from '../types';
 import { CutTools, useCutGesture } from './CutOverlay';
 import { useCutting } from './Cutter';
-import type { Cutting } from './cutting';
-import { cutActions, layoutDraft, toggled } from './cutting';
+import type { CutDraft } from './cutting';
+import { createCutActions, layoutDraft, toggleMember } from './cutting';
 import { drawDraft, drawNetwork } from './draw';
 import { LinkDetail, LinkEditor, SummaryTable } from './LinkDetail';
 import type { CanvasInput } from './layout';
 import { layoutNetwork, readNetwork } from './layout';
 import { PresetMenu } from './presets';
-import { printSeconds, printShare, rowsOf } from './printLink';
+import { buildSummaryRows, formatProbability, formatSeconds } from './printLink';
 import type { Lang, NetworkTexts } from './texts';
 import { texts as allTexts } from './texts';
 
 interface NetworkPanelProps {
   readonly objects: ObjectSource;
-  /** `etcd/e1`, or `link/e1-e2`. */
+  /** An entity id such as `etcd/e1`, or a link such as `link/e1-e2`. */
   readonly selection: string | null;
   readonly onSelect: (id: string | null) => void;
-  /** null = nothing is being cut. */
-  readonly cutting: Cutting | null;
-  readonly onCutting: (cutting: Cutting | null) => void;
-  /** Does something to the network, now. */
+  /** The partition being drawn, or null. */
+  readonly cutting: CutDraft | null;
+  readonly onCutting: (cutting: CutDraft | null) => void;
+  /** Performs actions at the current instant. */
   readonly onAct: (actions: readonly Action[]) => void;
   readonly onClose: () => void;
-  /** The other branch's network is there to be looked at. */
-  readonly isOther?: boolean;
+  /** The comparison branch's network is read-only. */
+  readonly isReadOnly?: boolean;
   readonly lang: Lang;
   readonly variant: 'study' | 'projector' | 'article';
-  /** CSS pixels that the panel may use. An article is as tall as it needs to be. */
+  /** Available size in CSS pixels. In the `article` variant the panel grows as tall as needed. */
   readonly width: number;
   readonly height: number;
 }
 
-/** Radius of a member, height of the drawing, and its enlargement, by where the panel stands. */
-const FORMS = {
-  study: { r: 13, scale: 1, least: 150, most: 230 },
-  projector: { r: 13, scale: 1.5, least: 150, most: 230 },
-  article: { r: 20, scale: 1, least: 260, most: 260 },
+/** Member radius, scale and height limits of the drawing, by layout variant. */
+const CANVAS_SIZES = {
+  study: { r: 13, scale: 1, minHeight: 150, maxHeight: 230 },
+  projector: { r: 13, scale: 1.5, minHeight: 150, maxHeight: 230 },
+  article: { r: 20, scale: 1, minHeight: 260, maxHeight: 260 },
 } as const;
-/** What stands below the drawing: five rows of a table and a row of buttons. */
-const BELOW = 24 + 4 + 154 + 32;
+/** Height of the controls below the drawing: five table rows and a row of buttons. */
+const CONTROLS_HEIGHT = 24 + 4 + 154 + 32;
 
-/** The network of a branch on the stage. */
+/** Connects `NetworkPanel` to the store, as an Explore panel. */
 export default function Network({ instant, size, variant, side }: PanelProps) {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const { cutting, ...deeds } = useCutting();
-  const isOther = side === 'other';
+  const { cutting, ...controls } = useCutting();
+  const isReadOnly = side === 'other';
   return (
     <NetworkPanel
       objects={instant.objects}
-      {...usePicking(side, true)}
-      {...deeds}
-      cutting={isOther ? null : cutting}
+      {...usePanelSelection(side, true)}
+      {...controls}
+      cutting={isReadOnly ? null : cutting}
       onClose={() => changeView(store, { networkOpen: false, cutting: null })}
-      isOther={isOther}
+      isReadOnly={isReadOnly}
       lang={lang}
       variant={variant}
       width={size.width}
@@ -76,21 +81,21 @@ export default function Network({ instant, size, variant, side }: PanelProps) {
   );
 }
 
-/** The network between the members: what it is like, what it has carried, and where it is cut. */
+/** Shows the links between members: their settings, traffic and partitions. */
 export function NetworkPanel(props: NetworkPanelProps) {
   const { objects, selection, onSelect, cutting, onCutting, onAct, lang, variant } = props;
-  const { isOther = false } = props;
+  const { isReadOnly = false } = props;
   const [isEditing, setEditing] = useState(false);
   const texts = allTexts[lang];
   const world = useMemo(() => readNetwork(objects), [objects]);
   const { network } = world;
   if (network === null) return <p className="look">{texts.empty}</p>;
-  const { r, scale, least, most } = FORMS[variant];
-  const room = (props.height - BELOW * scale) / scale;
+  const { r, scale, minHeight, maxHeight } = CANVAS_SIZES[variant];
+  const availableHeight = (props.height - CONTROLS_HEIGHT * scale) / scale;
   const members = world.members.map(({ name }) => name);
-  const target = leadersOf(world)[0]?.name ?? members[0] ?? '';
+  const target = getLeaders(world)[0]?.name ?? members[0] ?? '';
   const link = selection?.startsWith('link/') === true ? selection.slice('link/'.length) : null;
-  const look = networkLook(network, texts);
+  const statusText = formatNetworkStatus(network, texts);
   const onCut = (actions: readonly Action[]) => {
     onCutting(null);
     onAct(actions);
@@ -101,10 +106,10 @@ export function NetworkPanel(props: NetworkPanelProps) {
     <figure className={`net ${variant}`} data-figure="network">
       <figcaption className="net-head">
         <span className="label">{texts.title}</span>
-        <span className="look" title={look}>
-          {look}
+        <span className="look" title={statusText}>
+          {statusText}
         </span>
-        {!isOther && (
+        {!isReadOnly && (
           <button
             type="button"
             className="net-close"
@@ -119,20 +124,20 @@ export function NetworkPanel(props: NetworkPanelProps) {
       <Canvas
         world={world}
         width={props.width / scale}
-        height={Math.round(Math.min(most, Math.max(least, room)))}
+        height={Math.round(Math.min(maxHeight, Math.max(minHeight, availableHeight)))}
         r={r}
         selection={selection}
         cutting={cutting}
         texts={texts}
         lang={lang}
         scale={scale}
-        caption={`${texts.canvas}: ${look}`}
+        caption={`${texts.canvas}: ${statusText}`}
         onCutting={onCutting}
         onCut={onCut}
         onSelect={onSelect}
       />
-      {isOther ? (
-        <SummaryTable rows={rowsOf(network, texts)} texts={texts} />
+      {isReadOnly ? (
+        <SummaryTable rows={buildSummaryRows(network, texts)} texts={texts} />
       ) : cutting !== null ? (
         <CutTools
           members={members}
@@ -152,7 +157,7 @@ export function NetworkPanel(props: NetworkPanelProps) {
       ) : (
         <>
           <div className="net-rows">
-            <SummaryTable rows={rowsOf(network, texts)} texts={texts} />
+            <SummaryTable rows={buildSummaryRows(network, texts)} texts={texts} />
             <button type="button" className="net-more" onClick={() => setEditing(true)}>
               {texts.editLinks}
             </button>
@@ -168,10 +173,10 @@ export function NetworkPanel(props: NetworkPanelProps) {
               className={healable ? 'btn' : 'btn primary'}
               onClick={startCutting}
             >
-              {healable ? texts.cutAgain : texts.cut}
+              {healable ? texts.cutShort : texts.cut}
             </button>
             <PresetMenu
-              place={{ members, target, isBroken: healable, isRaw: network.isRaw }}
+              context={{ members, target, needsHealing: healable, isRaw: network.isRaw }}
               texts={texts}
               onAct={onAct}
             />
@@ -194,12 +199,15 @@ export function NetworkPanel(props: NetworkPanelProps) {
 interface CanvasProps extends CanvasInput {
   readonly scale: number;
   readonly caption: string;
-  readonly onCutting: (cutting: Cutting) => void;
+  readonly onCutting: (cutting: CutDraft) => void;
   readonly onCut: (actions: readonly Action[]) => void;
   readonly onSelect: (id: string | null) => void;
 }
 
-/** The members as in the ring, their links, and the cut: to look at, to select in, to cut across. */
+/**
+ * Draws the members in a ring with their links and any partition. Supports selecting and drawing
+ * partitions.
+ */
 function Canvas({ scale, caption, onCutting, onCut, onSelect, ...input }: CanvasProps) {
   const { world, width, height, r, selection, cutting, texts, lang } = input;
   const svg = useRef<SVGSVGElement>(null);
@@ -240,46 +248,50 @@ function Canvas({ scale, caption, onCutting, onCut, onSelect, ...input }: Canvas
 interface MarkKeysProps {
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly members: readonly { readonly id: string; readonly name: string }[];
-  readonly cutting: Cutting | null;
-  readonly onCutting: (cutting: Cutting) => void;
+  readonly cutting: CutDraft | null;
+  readonly onCutting: (cutting: CutDraft) => void;
   readonly onCut: (actions: readonly Action[]) => void;
   readonly onSelect: (id: string | null) => void;
 }
 
 /**
- * One Tab stop for the canvas. Arrows go to the nearest mark in their direction: members and links, and
- * members only while the network is being cut. Then Space takes a member into the group and Enter cuts.
+ * Makes the canvas a single Tab stop. Arrow keys move to the nearest member or link in their
+ * direction. While a partition is being drawn they visit only members, Space toggles one in the
+ * group, and Enter cuts.
  */
 function useMarkKeys({ svg, members, cutting, onCutting, onCut, onSelect }: MarkKeysProps) {
   const current = useRef<string | null>(null);
   const isCutting = cutting !== null;
   const wasCutting = useRef(false);
 
-  // After every drawing exactly one mark can be reached with Tab.
+  // After each render, exactly one mark is reachable with Tab.
   useEffect(() => {
-    const reachable = marksOf(svg.current, isCutting);
-    const stop = reachable.find(({ dataset }) => dataset.entity === current.current);
-    makeTabStop(marksOf(svg.current, false), stop ?? reachable[0]);
+    const focusable = queryMarks(svg.current, isCutting);
+    const tabStop = focusable.find(({ dataset }) => dataset.entity === current.current);
+    makeTabStop(queryMarks(svg.current, false), tabStop ?? focusable[0]);
   });
 
-  // Whoever begins to cut goes on with the arrows; whoever is done must not be left nowhere.
+  // Focus the canvas when cutting starts, so that the arrow keys work, and when it ends if focus
+  // was lost.
   useEffect(() => {
-    const begins = isCutting && !wasCutting.current;
-    const isLost = wasCutting.current && !isCutting && document.activeElement === document.body;
+    const justStarted = isCutting && !wasCutting.current;
+    const isFocusLost =
+      wasCutting.current && !isCutting && document.activeElement === document.body;
     wasCutting.current = isCutting;
-    if (begins || isLost) svg.current?.querySelector<SVGGElement>('[tabindex="0"]')?.focus();
+    if (justStarted || isFocusLost)
+      svg.current?.querySelector<SVGGElement>('[tabindex="0"]')?.focus();
   }, [isCutting, svg]);
 
   function onKeyDown(event: KeyboardEvent<SVGSVGElement>): void {
     const mark = event.target instanceof Element ? event.target.closest('g[data-entity]') : null;
     if (!(mark instanceof SVGGElement) || event.altKey || event.ctrlKey || event.metaKey) return;
-    const step = stepOf(event.key);
+    const step = getArrowDirection(event.key);
     if (step !== undefined && !event.shiftKey) {
-      moveTo(neighbour(marksOf(svg.current, isCutting), mark, step, REACH));
+      moveTo(findNearestMark(queryMarks(svg.current, isCutting), mark, step, NAVIGATION_OPTIONS));
     } else if (event.key === 'Enter' || event.key === ' ') {
       if (cutting === null) onSelect(mark.dataset.entity ?? null);
       else if (event.key === ' ') take(cutting, mark.dataset.entity ?? '');
-      else cut(cutting);
+      else applyCut(cutting);
     } else return;
     event.preventDefault();
     event.stopPropagation();
@@ -288,22 +300,22 @@ function useMarkKeys({ svg, members, cutting, onCutting, onCut, onSelect }: Mark
   function moveTo(next: SVGGElement | null): void {
     if (next === null) return;
     current.current = next.dataset.entity ?? null;
-    makeTabStop(marksOf(svg.current, false), next);
+    makeTabStop(queryMarks(svg.current, false), next);
     next.focus();
   }
 
-  function take(before: Cutting, id: string): void {
-    const member = members.find((one) => one.id === id);
+  function take(before: CutDraft, id: string): void {
+    const member = members.find((candidate) => candidate.id === id);
     const names = members.map(({ name }) => name);
     if (member === undefined) return;
-    const { missed: _missed, ...kept } = before;
-    onCutting({ ...kept, group: toggled(names, before.group, member.name) });
+    const { missed: _missed, ...rest } = before;
+    onCutting({ ...rest, group: toggleMember(names, before.group, member.name) });
   }
 
-  function cut(drawn: Cutting): void {
+  function applyCut(draft: CutDraft): void {
     const names = members.map(({ name }) => name);
-    const actions = cutActions(names, drawn.group, drawn.oneWay === true);
-    if (actions === null) onCutting({ ...drawn, missed: true });
+    const actions = createCutActions(names, draft.group, draft.oneWay === true);
+    if (actions === null) onCutting({ ...draft, missed: true });
     else onCut(actions);
   }
 
@@ -317,24 +329,23 @@ function useMarkKeys({ svg, members, cutting, onCutting, onCut, onSelect }: Mark
   return { onKeyDown, onClick };
 }
 
-const REACH = { body: '.body, .line', aside: 2 };
+const NAVIGATION_OPTIONS = { bodySelector: '.body, .line', offAxisWeight: 2 };
 
-function marksOf(svg: SVGSVGElement | null, membersOnly: boolean): SVGGElement[] {
-  const wanted = membersOnly ? '.node[data-entity]' : '[data-entity]';
-  return svg === null ? [] : [...svg.querySelectorAll<SVGGElement>(wanted)];
+function queryMarks(svg: SVGSVGElement | null, membersOnly: boolean): SVGGElement[] {
+  const selector = membersOnly ? '.node[data-entity]' : '[data-entity]';
+  return svg === null ? [] : [...svg.querySelectorAll<SVGGElement>(selector)];
 }
 
-/** One line on the state of the network, computed from it. */
-export function networkLook(network: NetworkView, texts: NetworkTexts): string {
+/** Summarizes the state of the network in one line. */
+export function formatNetworkStatus(network: NetworkView, texts: NetworkTexts): string {
   const { flapping, sides, cuts, cutSince, links } = network;
   if (flapping.length > 0) return texts.flapping(flapping);
-  if (sides.length > 0 && cutSince !== null) return texts.cutAt(printSeconds(cutSince));
+  if (sides.length > 0 && cutSince !== null) return texts.cutAt(formatSeconds(cutSince));
   if (cuts.length > 0) return texts.someCut(cuts.length, links.length);
   const loss = Math.max(0, ...links.map((link) => link.loss));
-  return loss > 0 ? texts.losing(printShare(loss)) : texts.whole;
+  return loss > 0 ? texts.lossRate(formatProbability(loss)) : texts.connected;
 }
 
-/** There is something that healing takes back. */
 export function canHeal({ cuts, flapping }: NetworkView): boolean {
   return cuts.length > 0 || flapping.length > 0;
 }

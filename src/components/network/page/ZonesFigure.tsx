@@ -1,17 +1,34 @@
-import { type Area, fitted, type Mark, widthOf, word } from '../../../ui/marks';
+/**
+ * The `zones` figure: availability zones with their control plane components, nodes and pods during
+ * a partition.
+ */
+
 import {
-  NARROW as PHONE,
+  type Area,
+  estimateMarkTextWidth,
+  fitMarkText,
+  type Mark,
+  markText,
+} from '../../../ui/marks';
+import {
+  NARROW_PAPER as PHONE,
   SheetFigure,
   type SheetInput,
   SheetPanel,
-  type Sheets,
+  type SheetSpec,
 } from '../../../ui/Sheets';
 import type { FigureProps, PanelProps } from '../../../ui/viewProps';
-import { type Part, readZones, type Zone, type ZonePod, type ZoneReading } from './zoneReading';
-import { texts, type Words } from './zoneTexts';
+import {
+  buildZonesView,
+  type Zone,
+  type ZoneComponent,
+  type ZonePod,
+  type ZonesView,
+} from './zoneReading';
+import { texts, type ZoneTexts } from './zoneTexts';
 
-/** What is filled really runs; what stands on paper is what the API server says. */
-export const sheets: Sheets = {
+/** Filled shapes show what is really running; outlined shapes show what the API server reports. */
+export const sheets: SheetSpec = {
   name: 'zones',
   caption: {
     en: 'Zones with their control plane, nodes and pods',
@@ -21,19 +38,22 @@ export const sheets: Sheets = {
     en: ['There are no zones.', 'A node says its zone with a label.'],
     ko: ['존이 없어요.', '노드는 라벨로 자기 존을 알려요.'],
   },
-  isOfFrame: true,
-  live: ['parts', 'pods', 'changes', 'clock', 'beliefs', 'count', 'truth', 'schedulers'],
-  paperFor: ({ width, height }) => ({
+  drawsFromFrame: true,
+  panelLayers: ['parts', 'pods', 'changes', 'clock', 'beliefs', 'count', 'truth', 'schedulers'],
+  getNarrowPaper: ({ width, height }) => ({
     ...PHONE,
     width: Math.max(PHONE.width, Math.min(640, (PHONE.height * width) / height)),
   }),
-  layout,
+  layout: layoutZones,
 };
 
-/** It knows nothing of the time between two pictures, so its clock tells that of the one which can be read. */
+/**
+ * The figure has no state between two snapshots, so its clock shows the time of whichever one is
+ * legible.
+ */
 export default function ZonesFigure({ instant, ...props }: FigureProps) {
-  const { between = [], share = 0 } = props.glide ?? {};
-  const at = between[share < span[0] ? 0 : 1] ?? instant.at;
+  const { between = [], share = 0 } = props.transition ?? {};
+  const at = between[share < LABEL_SPAN[0] ? 0 : 1] ?? instant.at;
   return <SheetFigure {...props} instant={{ ...instant, at }} sheets={sheets} />;
 }
 
@@ -41,188 +61,213 @@ export function ZonesPanel(props: PanelProps) {
   return <SheetPanel {...props} sheets={sheets} />;
 }
 
-const WIDE = {
+const WIDE_GEOMETRY = {
   ground: { x: 0, y: 56, width: 1_100, height: 362 },
-  // They speak of the whole cluster, so none of them stands flush over a zone.
+  // These describe the whole cluster, so none is aligned with a single zone.
   changes: { x: 0, y: 2, width: 420, height: 36 },
   counted: { x: 440, y: 2, width: 324, height: 36 },
   real: { x: 776, y: 2, width: 324, height: 36 },
   gap: 40,
   edge: 10,
-  /** Heights of a zone's title, of a part, and of a node's name. */
+  /** Heights of a zone's title, a component row, and a node's name. */
   title: 40,
   part: 36,
   name: 32,
   sizes: [20, 18, 16, 14],
 };
 
-function narrow(width: number): typeof WIDE {
-  const isRoomy = width >= 460;
+function createNarrowGeometry(width: number): typeof WIDE_GEOMETRY {
+  const isWide = width >= 460;
   return {
     ground: { x: 0, y: 48, width, height: 287 },
     changes: { x: 0, y: 2, width, height: 18 },
     counted: { x: 0, y: 22, width: width / 2 - 4, height: 22 },
     real: { x: width / 2 + 4, y: 22, width: width / 2 - 4, height: 22 },
-    gap: isRoomy ? 14 : 8,
-    edge: isRoomy ? 4 : 3,
+    gap: isWide ? 14 : 8,
+    edge: isWide ? 4 : 3,
     title: 22,
     part: 22,
     name: 20,
-    sizes: isRoomy ? [15, 14, 12] : [14, 12],
+    sizes: isWide ? [15, 14, 12] : [14, 12],
   };
 }
 
-/** All words change together, as soon as pods begin to come. */
-const span = [0.3, 1] as const;
+/** All labels change together, as soon as pods start to appear. */
+const LABEL_SPAN = [0.3, 1] as const;
 
-interface Setting extends SheetInput {
-  readonly view: ZoneReading;
-  readonly say: Words;
-  readonly at: typeof WIDE;
+interface LayoutContext extends SheetInput {
+  readonly view: ZonesView;
+  readonly labels: ZoneTexts;
+  readonly geometry: typeof WIDE_GEOMETRY;
 }
 
-function layout(input: SheetInput): Mark[] {
-  const view = readZones(input.instant.objects);
-  const at = input.isNarrow ? narrow((input.paper ?? PHONE).width) : WIDE;
-  const setting = { ...input, view, at, say: texts[input.lang] };
-  const isDrawn = ({ kind }: Part) => kind !== 'scheduler' || input.show.has('schedulers');
-  const rows = Math.max(0, ...view.zones.map(({ parts }) => parts.filter(isDrawn).length));
-  const top = at.title + rows * at.part;
+function layoutZones(input: SheetInput): Mark[] {
+  const view = buildZonesView(input.instant.objects);
+  const geometry = input.isNarrow
+    ? createNarrowGeometry((input.canvas ?? PHONE).width)
+    : WIDE_GEOMETRY;
+  const context = { ...input, view, geometry, labels: texts[input.lang] };
+  const isDrawn = ({ kind }: ZoneComponent) => kind !== 'scheduler' || input.show.has('schedulers');
+  const rows = Math.max(
+    0,
+    ...view.zones.map(({ components }) => components.filter(isDrawn).length),
+  );
+  const top = geometry.title + rows * geometry.part;
   return [
-    ...tallies(setting),
+    ...buildSummaryMarks(context),
     ...view.zones.flatMap((zone, i) => {
-      const frame = column(at.ground, i, view.zones.length, at.gap);
-      const inside = { ...frame, x: frame.x + at.edge, width: frame.width - 2 * at.edge };
-      const below = { ...inside, y: frame.y + top, height: frame.height - top - at.edge };
+      const frame = getColumn(geometry.ground, i, view.zones.length, geometry.gap);
+      const inside = {
+        ...frame,
+        x: frame.x + geometry.edge,
+        width: frame.width - 2 * geometry.edge,
+      };
+      const below = { ...inside, y: frame.y + top, height: frame.height - top - geometry.edge };
       return [
-        zoneMark(setting, zone, frame),
-        ...(i === 0 ? [] : border(setting, zone, frame)),
-        ...zone.parts.filter(isDrawn).map((part, n) =>
-          partMark(setting, part, {
+        buildZoneMark(context, zone, frame),
+        ...(i === 0 ? [] : buildBorderMarks(context, zone, frame)),
+        ...zone.components.filter(isDrawn).map((part, n) =>
+          buildComponentMark(context, part, {
             ...inside,
-            y: frame.y + at.title + n * at.part,
-            height: at.part - at.edge / 2,
+            y: frame.y + geometry.title + n * geometry.part,
+            height: geometry.part - geometry.edge / 2,
           }),
         ),
         ...zone.nodes.flatMap((node, n) =>
-          nodeMarks(setting, zone, node, row(below, n, zone.nodes.length, 0)),
+          buildNodeMarks(context, zone, node, getRow(below, n, zone.nodes.length, 0)),
         ),
       ];
     }),
-  ].map((mark) => ({ ...mark, span }));
+  ].map((mark) => ({ ...mark, timeSpan: LABEL_SPAN }));
 }
 
-function column(room: Area, i: number, count: number, gap: number): Area {
-  const pitch = (room.width + gap) / count;
-  return { ...room, x: room.x + i * pitch, width: Math.max(1, pitch - gap) };
+function getColumn(bounds: Area, i: number, count: number, gap: number): Area {
+  const pitch = (bounds.width + gap) / count;
+  return { ...bounds, x: bounds.x + i * pitch, width: Math.max(1, pitch - gap) };
 }
 
-function row(room: Area, i: number, count: number, gap: number): Area {
-  const pitch = (room.height + gap) / count;
-  return { ...room, y: room.y + i * pitch, height: Math.max(1, pitch - gap) };
+function getRow(bounds: Area, i: number, count: number, gap: number): Area {
+  const pitch = (bounds.height + gap) / count;
+  return { ...bounds, y: bounds.y + i * pitch, height: Math.max(1, pitch - gap) };
 }
 
-type Wording = readonly [texts: readonly string[], look: string];
+type LabelOptions = readonly [texts: readonly string[], look: string];
 
-/** A name on the left and a state on the right, in the first wordings that have room together. */
-function ends(
+/**
+ * Puts a name on the left and a state on the right, using the first wordings and size that fit
+ * together.
+ */
+function layoutNameAndState(
   { width, height }: Pick<Area, 'width' | 'height'>,
   edge: number,
   sizes: readonly number[],
-  [names, nameLook]: Wording,
-  [states, stateLook]: Wording,
+  [names, nameClass]: LabelOptions,
+  [states, stateClass]: LabelOptions,
 ) {
   const pairs = names.flatMap((name) =>
     states.flatMap((state) => sizes.map((size) => ({ name, state, size }))),
   );
-  const found = pairs.find(
-    ({ name, state, size }) => widthOf(name + state, size) <= width - 2 * edge,
+  const bestFit = pairs.find(
+    ({ name, state, size }) => estimateMarkTextWidth(name + state, size) <= width - 2 * edge,
   );
-  if (found === undefined)
-    return fitted(names, sizes, width, { x: edge, y: height / 2, look: nameLook });
+  if (bestFit === undefined)
+    return fitMarkText(names, sizes, width, { x: edge, y: height / 2, className: nameClass });
   return [
-    word(found.name, edge, height / 2, found.size, nameLook),
-    word(found.state, width - edge, height / 2, found.size, `right ${stateLook}`),
+    markText(bestFit.name, edge, height / 2, bestFit.size, nameClass),
+    markText(bestFit.state, width - edge, height / 2, bestFit.size, `right ${stateClass}`),
   ];
 }
 
-function centred(
+function layoutCentered(
   { width, height }: Area,
-  wordings: readonly string[],
+  candidates: readonly string[],
   sizes: readonly number[],
-  look = '',
+  className = '',
 ) {
   const fitting = sizes.filter((size) => size <= height);
-  return fitted(wordings, fitting, width, { x: width / 2, y: height / 2, look: `middle ${look}` });
+  return fitMarkText(candidates, fitting, width, {
+    x: width / 2,
+    y: height / 2,
+    className: `middle ${className}`,
+  });
 }
 
-/** The two counts look like the two halves of a pod, and so are their legend. */
-function tallies({ view, say, at, show, isNarrow }: Setting): Mark[] {
-  const [long, short, why] = say.changes[view.changes];
-  const isMeant = (pod: ZonePod) =>
+/** The two counts are styled like the two halves of a pod, so they also serve as its legend. */
+function buildSummaryMarks({ view, labels, geometry, show, isNarrow }: LayoutContext): Mark[] {
+  const [long, short, explanation] = labels.changes[view.changes];
+  const isIncluded = (pod: ZonePod) =>
     pod.workload !== '' && (show.has('schedulers') || pod.isStateful === show.has('stateful'));
-  const meant = view.pods.filter(isMeant);
-  const names = [...new Set(meant.map(({ workload }) => workload))].sort().reverse();
-  const shift = isNarrow || show.has('changes') ? 0 : at.counted.x / 2;
-  function tally(
+  const includedPods = view.pods.filter(isIncluded);
+  const names = [...new Set(includedPods.map(({ workload }) => workload))].sort().reverse();
+  const shift = isNarrow || show.has('changes') ? 0 : geometry.counted.x / 2;
+  function buildCountMark(
     key: 'counted' | 'real',
     layer: string,
-    look: string,
+    className: string,
     counts: (pod: ZonePod) => boolean,
   ): Mark {
-    const [name = '', brief = '', label = ''] = say[key];
+    const [name = '', brief = '', label = ''] = labels[key];
     const numbers = names
-      .map((one) => `${meant.filter((pod) => pod.workload === one && counts(pod)).length} ${one}`)
+      .map(
+        (item) =>
+          `${includedPods.filter((pod) => pod.workload === item && counts(pod)).length} ${item}`,
+      )
       .join(', ');
     return {
-      ...at[key],
-      x: at[key].x - shift,
+      ...geometry[key],
+      x: geometry[key].x - shift,
       key,
-      look,
+      className,
       layer,
-      is: { entity: key, label },
-      words: ends(
-        at[key],
+      target: { entity: key, label },
+      texts: layoutNameAndState(
+        geometry[key],
         isNarrow ? 6 : 12,
-        at.sizes.slice(0, 3),
+        geometry.sizes.slice(0, 3),
         [[name, brief], ''],
         [[numbers], 'strong'],
       ),
     };
   }
   const unplaced = show.has('schedulers') ? view.pods.filter(({ node }) => node === '').length : 0;
-  const isWell = view.changes === 'goOn';
-  const tone = isWell ? 'quiet' : 'strong no';
-  const line = show.has('beliefs') ? at.changes : { ...at.changes, width: at.ground.width };
+  const isHealthy = view.changes === 'goOn';
+  const tone = isHealthy ? 'quiet' : 'strong no';
+  const line = show.has('beliefs')
+    ? geometry.changes
+    : { ...geometry.changes, width: geometry.ground.width };
   return [
     {
       ...line,
       key: 'changes',
-      look: 'plain',
+      className: 'plain',
       layer: 'changes',
-      is: { entity: 'changes', label: unplaced > 0 ? `${why} ${say.unplacedWhy}` : why },
-      words: show.has('beliefs')
-        ? ends(
+      target: {
+        entity: 'changes',
+        label: unplaced > 0 ? `${explanation} ${labels.unplacedReason}` : explanation,
+      },
+      texts: show.has('beliefs')
+        ? layoutNameAndState(
             line,
             0,
-            at.sizes.slice(0, 2),
+            geometry.sizes.slice(0, 2),
             [[long, short], tone],
-            [[unplaced > 0 ? say.unplaced(unplaced) : ''], 'strong no'],
+            [[unplaced > 0 ? labels.unplaced(unplaced) : ''], 'strong no'],
           )
-        : centred(line, [long, short], at.sizes, tone),
+        : layoutCentered(line, [long, short], geometry.sizes, tone),
     },
-    tally(
+    buildCountMark(
       'counted',
       'count',
       'leaf',
-      ({ said }) => said?.isEnding === false && ['Pending', 'Running'].includes(said.phase),
+      ({ stored }) =>
+        stored?.isTerminating === false && ['Pending', 'Running'].includes(stored.phase),
     ),
-    tally('real', 'truth', 'working', ({ runs }) => runs),
+    buildCountMark('real', 'truth', 'working', ({ isRunning }) => isRunning),
   ];
 }
 
-function zoneMark(
-  { view, say, at, show, instant, isNarrow }: Setting,
+function buildZoneMark(
+  { view, labels, geometry, show, instant, isNarrow }: LayoutContext,
   zone: Zone,
   frame: Area,
 ): Mark {
@@ -230,164 +275,196 @@ function zoneMark(
   const [minutes, rest] = [Math.floor(seconds / 60), Math.floor(seconds % 60)];
   const brief =
     minutes === 0 ? `${seconds.toFixed(1)} s` : `${minutes}:${String(rest).padStart(2, '0')}`;
-  const since = minutes === 0 ? brief : say.minutes(minutes, rest);
+  const since = minutes === 0 ? brief : labels.minutes(minutes, rest);
   const cut = !show.has('clock')
-    ? [say.cutOff]
+    ? [labels.cutOff]
     : isNarrow
       ? [`✕ ${brief}`]
-      : [`${say.cutOff} · ${since}`, brief];
+      : [`${labels.cutOff} · ${since}`, brief];
   return {
     ...frame,
     key: `zone ${zone.name}`,
-    look: zone.isCutOff ? 'leaf denied' : 'leaf',
+    className: zone.isCutOff ? 'leaf denied' : 'leaf',
     layer: '',
-    is: { entity: `zone/${zone.name}`, label: zone.isCutOff ? say.alone : say.joined },
-    words: ends(
-      { width: frame.width, height: at.title },
-      at.edge + 2,
-      at.sizes,
-      [[say.zone(zone.name)], 'strong'],
+    target: { entity: `zone/${zone.name}`, label: zone.isCutOff ? labels.alone : labels.joined },
+    texts: layoutNameAndState(
+      { width: frame.width, height: geometry.title },
+      geometry.edge + 2,
+      geometry.sizes,
+      [[labels.zone(zone.name)], 'strong'],
       [zone.isCutOff ? cut : [''], 'strong no'],
     ),
   };
 }
 
-/** What lies between a zone and the one before it. */
-function border({ say, at, isNarrow }: Setting, { name, isParted }: Zone, frame: Area): Mark[] {
-  const gap = { ...frame, x: frame.x - at.gap, width: at.gap };
-  const is = { entity: `border-${name}`, label: isParted ? say.cut : say.link };
-  const way = { ...gap, y: gap.y + at.title + at.part * 1.4, height: 0, layer: '' };
-  const cross = word('✕', at.gap / 2, way.y - gap.y, isNarrow ? 12 : 30, 'middle strong no');
+/** Draws the link or the partition between a zone and the previous one. */
+function buildBorderMarks(
+  { labels, geometry, isNarrow }: LayoutContext,
+  { name, isCutFromPrevious }: Zone,
+  frame: Area,
+): Mark[] {
+  const gap = { ...frame, x: frame.x - geometry.gap, width: geometry.gap };
+  const is = { entity: `border-${name}`, label: isCutFromPrevious ? labels.cut : labels.link };
+  const linkLine = {
+    ...gap,
+    y: gap.y + geometry.title + geometry.part * 1.4,
+    height: 0,
+    layer: '',
+  };
+  const cross = markText(
+    '✕',
+    geometry.gap / 2,
+    linkLine.y - gap.y,
+    isNarrow ? 12 : 30,
+    'middle strong no',
+  );
   return [
-    ...(isParted ? [] : [{ ...way, key: `link ${name}`, look: 'line tie' }]),
+    ...(isCutFromPrevious ? [] : [{ ...linkLine, key: `link ${name}`, className: 'line tie' }]),
     {
       ...gap,
-      key: `border ${name} ${isParted}`,
-      look: 'plain',
+      key: `border ${name} ${isCutFromPrevious}`,
+      className: 'plain',
       layer: '',
-      is,
-      words: isParted ? [cross] : [],
+      target: is,
+      texts: isCutFromPrevious ? [cross] : [],
     },
   ];
 }
 
-/** Until the `clock` tells what a cut does, each part is drawn as what it takes itself to be. */
-function unaware({ kind, state }: Part): Part['state'] {
+/**
+ * Until the `clock` layer shows a partition's effects, each component is drawn in the state that it
+ * believes it is in.
+ */
+function getBelievedState({ kind, state }: ZoneComponent): ZoneComponent['state'] {
   if (state === 'alone') return kind === 'member' ? 'leads' : 'works';
   return state === 'cannotWrite' ? 'serves' : state === 'leaderless' ? 'follows' : state;
 }
 
-function partMark({ say, at, show, isNarrow }: Setting, own: Part, place: Area): Mark {
-  const part = show.has('clock') ? own : { ...own, state: unaware(own) };
-  const [long, short, why] = say.states[part.state];
-  const isInCharge = part.state === 'leads' || part.state === 'works';
-  const isWell = isInCharge || ['follows', 'serves', 'standsBy'].includes(part.state);
+function buildComponentMark(
+  { labels, geometry, show, isNarrow }: LayoutContext,
+  actual: ZoneComponent,
+  area: Area,
+): Mark {
+  const part = show.has('clock') ? actual : { ...actual, state: getBelievedState(actual) };
+  const [long, short, explanation] = labels.states[part.state];
+  const isActive = part.state === 'leads' || part.state === 'works';
+  const isHealthy = isActive || ['follows', 'serves', 'standsBy'].includes(part.state);
   return {
-    ...place,
+    ...area,
     key: part.id,
-    look: isInCharge ? 'edited kept' : part.state === 'stopped' ? 'vacant' : 'leaf',
+    className: isActive ? 'edited kept' : part.state === 'stopped' ? 'vacant' : 'leaf',
     layer: 'parts',
-    is: { entity: part.id, label: `${part.name} ${why}` },
-    words: ends(
-      place,
-      at.edge,
-      at.sizes.slice(1),
-      [say.parts[part.kind], ''],
-      [isNarrow ? [short] : [long, short], isInCharge ? 'strong own' : isWell ? 'quiet' : 'no'],
+    target: { entity: part.id, label: `${part.name} ${explanation}` },
+    texts: layoutNameAndState(
+      area,
+      geometry.edge,
+      geometry.sizes.slice(1),
+      [labels.parts[part.kind], ''],
+      [isNarrow ? [short] : [long, short], isActive ? 'strong own' : isHealthy ? 'quiet' : 'no'],
     ),
   };
 }
 
-function nodeMarks(setting: Setting, zone: Zone, node: Zone['nodes'][number], place: Area): Mark[] {
-  const { view, say, at, show, isNarrow } = setting;
+function buildNodeMarks(
+  context: LayoutContext,
+  zone: Zone,
+  node: Zone['nodes'][number],
+  area: Area,
+): Mark[] {
+  const { view, labels, geometry, show, isNarrow } = context;
   const pods = view.pods.filter((pod) => pod.node === node.name);
-  const head = { ...place, height: Math.min(at.name, place.height) };
-  const floor = { ...place, y: place.y + head.height, height: place.height - head.height };
+  const head = { ...area, height: Math.min(geometry.name, area.height) };
+  const podArea = { ...area, y: area.y + head.height, height: area.height - head.height };
   const state = node.isOff ? 'off' : node.isReady ? 'ready' : 'silent';
-  const said = { off: say.off, ready: '', silent: show.has('beliefs') ? 'NotReady' : '' }[state];
-  const places = Math.max(3, pods.length);
+  const stateLabel = { off: labels.off, ready: '', silent: show.has('beliefs') ? 'NotReady' : '' }[
+    state
+  ];
+  const slotCount = Math.max(3, pods.length);
   return [
     {
       ...head,
       key: node.name,
-      look: 'plain',
+      className: 'plain',
       layer: 'pods',
-      is: { entity: `node/${node.name}`, label: `${node.name} ${say.node[state]}` },
-      words: ends(
+      target: { entity: `node/${node.name}`, label: `${node.name} ${labels.node[state]}` },
+      texts: layoutNameAndState(
         head,
         2,
-        at.sizes.slice(1).filter((size) => size <= head.height),
+        geometry.sizes.slice(1).filter((size) => size <= head.height),
         [[node.name], 'quiet'],
-        [[said], 'no'],
+        [[stateLabel], 'no'],
       ),
     },
     ...pods.flatMap((pod, i) =>
-      podMarks(
-        setting,
+      buildPodMarks(
+        context,
         pod,
         zone,
-        isNarrow ? row(floor, i, places, 3) : column(floor, i, places, 6),
+        isNarrow ? getRow(podArea, i, slotCount, 3) : getColumn(podArea, i, slotCount, 6),
       ),
     ),
   ];
 }
 
-function podMarks(
-  { say, at, show, isNarrow }: Setting,
+function buildPodMarks(
+  { labels, geometry, show, isNarrow }: LayoutContext,
   pod: ZonePod,
   zone: Zone,
-  place: Area,
+  area: Area,
 ): Mark[] {
-  const { name, said, runs } = pod;
-  const split = Math.max(37, place.width * 0.34);
+  const { name, stored, isRunning } = pod;
+  const split = Math.max(37, area.width * 0.34);
   const [upper, lower] = isNarrow
     ? [
-        { ...place, width: split },
-        { ...place, x: place.x + split, width: place.width - split },
+        { ...area, width: split },
+        { ...area, x: area.x + split, width: area.width - split },
       ]
-    : [row(place, 0, 2, 0), row(place, 1, 2, 0)];
-  const body = show.has('beliefs') ? upper : place;
+    : [getRow(area, 0, 2, 0), getRow(area, 1, 2, 0)];
+  const body = show.has('beliefs') ? upper : area;
   const isHidden = show.has('doubt') && zone.isCutOff;
-  const isAside = show.has('stateful') && !pod.isStateful;
-  const title = pod.isStateful || said === null ? name : said.image;
-  const status = said === null ? say.forgotten : said.printedStatus;
-  const isUnready = status === 'Running' && said?.isReady === false;
-  const told = isUnready ? say.notReady : status;
-  const isWrong = runs && (said === null || said.isEnding);
+  const isDimmed = show.has('stateful') && !pod.isStateful;
+  const title = pod.isStateful || stored === null ? name : stored.image;
+  const status = stored === null ? labels.forgotten : stored.printedStatus;
+  const isUnready = status === 'Running' && stored?.isReady === false;
+  const statusLabel = isUnready ? labels.notReady : status;
+  const isWrong = isRunning && (stored === null || stored.isTerminating);
   const key = `${pod.node} ${pod.id}`;
-  const fill = isAside ? 'edited' : pod.isNew ? 'barrier' : 'working';
+  const fill = isDimmed ? 'edited' : pod.isNew ? 'barrier' : 'working';
   return [
     {
-      ...place,
+      ...area,
       key: `said ${key}`,
-      look: isWrong && !isHidden && !isAside ? 'leaf denied' : 'leaf',
+      className: isWrong && !isHidden && !isDimmed ? 'leaf denied' : 'leaf',
       layer: 'beliefs',
-      is: {
+      target: {
         entity: `said-${pod.node}-${name}`,
         label:
-          `${say.says(told)} ${said?.isEnding ? say.ending : isUnready ? say.unready : ''}`.trim(),
+          `${labels.apiServerStatus(statusLabel)} ${stored?.isTerminating ? labels.ending : isUnready ? labels.unready : ''}`.trim(),
       },
-      words: centred(
+      texts: layoutCentered(
         lower,
-        [told, `${told.slice(0, 9)}…`, `${told.slice(0, 4)}…`],
-        at.sizes.slice(isNarrow ? 1 : 2),
-        said?.isEnding && !isAside ? 'no' : 'quiet',
-      ).map((one) => ({ ...one, x: one.x + lower.x - place.x, y: one.y + lower.y - place.y })),
+        [statusLabel, `${statusLabel.slice(0, 9)}…`, `${statusLabel.slice(0, 4)}…`],
+        geometry.sizes.slice(isNarrow ? 1 : 2),
+        stored?.isTerminating && !isDimmed ? 'no' : 'quiet',
+      ).map((item) => ({ ...item, x: item.x + lower.x - area.x, y: item.y + lower.y - area.y })),
     },
     {
       ...body,
       key,
-      look: runs && !isHidden ? fill : 'vacant',
+      className: isRunning && !isHidden ? fill : 'vacant',
       layer: 'pods',
-      is: { entity: pod.id, label: `${name} ${isHidden ? say.doubt : runs ? say.runs : say.idle}` },
-      words: centred(
+      target: {
+        entity: pod.id,
+        label: `${name} ${isHidden ? labels.unknownOutcome : isRunning ? labels.runs : labels.idle}`,
+      },
+      texts: layoutCentered(
         body,
         isHidden
           ? [`${title} ?`, `${title.split(':')[0]}?`, '?']
-          : runs
+          : isRunning
             ? [title, title.slice(-5)]
-            : say.notRunning,
-        at.sizes.slice(1),
+            : labels.notRunning,
+        geometry.sizes.slice(1),
       ),
     },
   ];

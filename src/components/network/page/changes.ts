@@ -1,52 +1,69 @@
+/** Converts between the link editor's text fields and network actions. */
+
 import type { Action } from '../../../actions/registry';
 import type { LinkQuality, LinkView } from '../types';
-import type { EditorColumn, FaultKind } from './texts';
+import type { EditorColumn, FieldErrorKind } from './texts';
 
-/** A field that cannot be understood, with its place. */
-export interface Fault {
+/** An invalid field and its position. */
+export interface FieldError {
   readonly row: string;
   readonly column: NumberColumn;
-  readonly kind: FaultKind;
+  readonly kind: FieldErrorKind;
 }
 
-/** Longer delays than ten minutes are a cut. */
-const MOST_MILLIS = 600_000;
+/** A delay above ten minutes is effectively a cut. */
+const MAX_DELAY_MS = 600_000;
 
-/** What the edits do: actions in their order, for what differs from the run only; or what is wrong with them. */
-export function readEdits(
+/**
+ * Returns the actions for the edits that differ from the run, in order, or the validation errors.
+ */
+export function parseEdits(
   links: readonly LinkView[],
-  edits: Edits,
-): { readonly actions: readonly Action[] } | { readonly faults: readonly Fault[] } {
-  const faults = faultsOf(links, edits);
-  if (faults.length > 0) return { faults };
-  const common = commonFields(links);
-  const forAll = qualityOf(changedFields(common, edits[ALL] ?? {}), common, edits[ALL] ?? {});
-  const rules = links.map((link) => ruleOf(link, forAll, edits[rowId(link)] ?? {}));
+  edits: LinkEdits,
+): { readonly actions: readonly Action[] } | { readonly errors: readonly FieldError[] } {
+  const errors = validateEdits(links, edits);
+  if (errors.length > 0) return { errors };
+  const common = getCommonFields(links);
+  const globalChanges = toLinkQuality(
+    getChangedColumns(common, edits[ALL_LINKS_ROW] ?? {}),
+    common,
+    edits[ALL_LINKS_ROW] ?? {},
+  );
+  const rules = links.map((link) =>
+    buildLinkRule(link, globalChanges, edits[getRowId(link)] ?? {}),
+  );
   return {
     actions: [
-      ...(Object.keys(forAll).length > 0 ? [{ do: 'network', ...forAll } as const] : []),
-      ...paired(links.map((link, i) => linkAction(link, rules[i] ?? null))),
-      ...paired(links.map((link) => cutAction(link, edits[rowId(link)]?.cut ?? link.cut))),
+      ...(Object.keys(globalChanges).length > 0
+        ? [{ do: 'network', ...globalChanges } as const]
+        : []),
+      ...mergeDirections(links.map((link, i) => toLinkAction(link, rules[i] ?? null))),
+      ...mergeDirections(
+        links.map((link) => toCutAction(link, edits[getRowId(link)]?.cut ?? link.cut)),
+      ),
     ],
   };
 }
 
-/** Columns in which the viewer wrote something else than what was there. */
-function changedFields(now: LinkFields, edit: Partial<LinkFields>): readonly NumberColumn[] {
+/** Returns the columns whose edited value differs from the current one. */
+function getChangedColumns(
+  current: LinkFields,
+  edit: Partial<LinkFields>,
+): readonly NumberColumn[] {
   return NUMBER_COLUMNS.filter(
-    (column) => edit[column] !== undefined && edit[column].trim() !== now[column],
+    (column) => edit[column] !== undefined && edit[column].trim() !== current[column],
   );
 }
 
-/** The changed part of a row as the engine takes it. */
-function qualityOf(
+/** Converts the changed columns of a row to link settings. */
+function toLinkQuality(
   changed: readonly NumberColumn[],
-  now: LinkFields,
+  current: LinkFields,
   edit: Partial<LinkFields>,
 ): LinkQuality {
-  const written = { ...now, ...edit };
-  const from = micros(written.from);
-  const to = micros(written.to);
+  const merged = { ...current, ...edit };
+  const from = parseMillisToMicros(merged.from);
+  const to = parseMillisToMicros(merged.to);
   return {
     ...((changed.includes('from') || changed.includes('to')) && {
       latency:
@@ -54,20 +71,23 @@ function qualityOf(
           ? ({ kind: 'constant', value: from } as const)
           : ({ kind: 'uniform', min: from, max: to } as const),
     }),
-    ...(changed.includes('jitter') && { jitter: micros(written.jitter) }),
-    ...(changed.includes('loss') && { loss: share(written.loss) }),
-    ...(changed.includes('duplicate') && { duplicate: share(written.duplicate) }),
+    ...(changed.includes('jitter') && { jitter: parseMillisToMicros(merged.jitter) }),
+    ...(changed.includes('loss') && { loss: parsePercent(merged.loss) }),
+    ...(changed.includes('duplicate') && { duplicate: parsePercent(merged.duplicate) }),
   };
 }
 
-/** A link's whole rule, because the engine takes what is left out from the network; null = unchanged. */
-function ruleOf(
+/**
+ * Returns a link's complete settings, because omitted ones would revert to the network's; null if
+ * nothing changed.
+ */
+function buildLinkRule(
   link: LinkView,
-  forAll: LinkQuality,
+  globalChanges: LinkQuality,
   edit: Partial<LinkFields>,
 ): LinkQuality | null {
-  const now = fieldsOf(link);
-  const changed = changedFields(now, edit);
+  const current = toLinkFields(link);
+  const changed = getChangedColumns(current, edit);
   if (changed.length === 0) return null;
   const { latency, jitter, loss, duplicate, reorder } = link;
   return {
@@ -76,79 +96,79 @@ function ruleOf(
     loss,
     duplicate,
     reorder,
-    ...forAll,
-    ...qualityOf(changed, now, edit),
+    ...globalChanges,
+    ...toLinkQuality(changed, current, edit),
   };
 }
 
-function linkAction({ from, to }: LinkView, rule: LinkQuality | null): OneWay | null {
+function toLinkAction({ from, to }: LinkView, rule: LinkQuality | null): DirectedAction | null {
   return rule === null ? null : { do: 'link', from, to, oneWay: true, ...rule };
 }
 
-function cutAction({ from, to, cut }: LinkView, wanted: boolean): OneWay | null {
-  return cut === wanted ? null : { do: wanted ? 'cut' : 'mend', from, to, oneWay: true };
+function toCutAction({ from, to, cut }: LinkView, shouldCut: boolean): DirectedAction | null {
+  return cut === shouldCut ? null : { do: shouldCut ? 'cut' : 'mend', from, to, oneWay: true };
 }
 
-type OneWay = Extract<Action, { do: 'link' | 'cut' | 'mend' }>;
+type DirectedAction = Extract<Action, { do: 'link' | 'cut' | 'mend' }>;
 
-/** Two directions to which the same happens are one action. */
-function paired(ones: readonly (OneWay | null)[]): Action[] {
-  const left = ones.filter((one) => one !== null);
-  const done = new Set<OneWay>();
-  return left.flatMap((one): Action[] => {
-    if (done.has(one)) return [];
-    const turned = JSON.stringify({ ...one, from: one.to, to: one.from });
-    const other = left.find((candidate) => JSON.stringify(candidate) === turned);
-    if (other === undefined) return [one];
-    done.add(other);
-    return [{ ...one, oneWay: false }];
+/** Merges identical actions on opposite directions into one two-way action. */
+function mergeDirections(candidates: readonly (DirectedAction | null)[]): Action[] {
+  const actions = candidates.filter((action) => action !== null);
+  const merged = new Set<DirectedAction>();
+  return actions.flatMap((action): Action[] => {
+    if (merged.has(action)) return [];
+    const reversed = JSON.stringify({ ...action, from: action.to, to: action.from });
+    const other = actions.find((candidate) => JSON.stringify(candidate) === reversed);
+    if (other === undefined) return [action];
+    merged.add(other);
+    return [{ ...action, oneWay: false }];
   });
 }
 
-function faultsOf(links: readonly LinkView[], edits: Edits): Fault[] {
+function validateEdits(links: readonly LinkView[], edits: LinkEdits): FieldError[] {
   const rows: readonly (readonly [string, LinkFields])[] = [
-    [ALL, commonFields(links)],
-    ...links.map((link): [string, LinkFields] => [rowId(link), fieldsOf(link)]),
+    [ALL_LINKS_ROW, getCommonFields(links)],
+    ...links.map((link): [string, LinkFields] => [getRowId(link), toLinkFields(link)]),
   ];
-  return rows.flatMap(([row, now]) => {
+  return rows.flatMap(([row, current]) => {
     const edit = edits[row] ?? {};
-    const changed = changedFields(now, edit);
-    const written = { ...now, ...edit };
-    const faults = changed.flatMap((column): Fault[] => {
-      const kind = faultIn(column, written[column]);
+    const changed = getChangedColumns(current, edit);
+    const merged = { ...current, ...edit };
+    const errors = changed.flatMap((column): FieldError[] => {
+      const kind = validateField(column, merged[column]);
       return kind === null ? [] : [{ row, column, kind }];
     });
-    if (faults.length > 0 || !(changed.includes('from') || changed.includes('to'))) return faults;
-    const missing = (['from', 'to'] as const).find((column) => written[column].trim() === '');
+    if (errors.length > 0 || !(changed.includes('from') || changed.includes('to'))) return errors;
+    const missing = (['from', 'to'] as const).find((column) => merged[column].trim() === '');
     if (missing !== undefined) return [{ row, column: missing, kind: 'pair' as const }];
-    const isTurned = micros(written.from) > micros(written.to);
-    return isTurned ? [{ row, column: 'from' as const, kind: 'order' as const }] : [];
+    const isReversed = parseMillisToMicros(merged.from) > parseMillisToMicros(merged.to);
+    return isReversed ? [{ row, column: 'from' as const, kind: 'order' as const }] : [];
   });
 }
 
-function faultIn(column: NumberColumn, text: string): FaultKind | null {
-  const isShare = column === 'loss' || column === 'duplicate';
-  // An emptied end of a delay is looked at together with the other end.
+function validateField(column: NumberColumn, text: string): FieldErrorKind | null {
+  const isPercentage = column === 'loss' || column === 'duplicate';
+  // An empty latency bound is validated together with the other bound.
   if (text.trim() === '' && (column === 'from' || column === 'to')) return null;
-  const value = numberIn(text);
-  const most = isShare ? 100 : MOST_MILLIS;
-  return value >= 0 && value <= most ? null : isShare ? 'percent' : 'number';
+  const value = parseNumber(text);
+  const max = isPercentage ? 100 : MAX_DELAY_MS;
+  return value >= 0 && value <= max ? null : isPercentage ? 'percent' : 'number';
 }
 
-/** NaN for what is no plain number. A comma may stand for the point. */
-function numberIn(text: string): number {
+/** Returns NaN unless the text is a plain number. A decimal comma is accepted. */
+function parseNumber(text: string): number {
   return /^\d+([.,]\d+)?$/.test(text.trim()) ? Number(text.trim().replace(',', '.')) : Number.NaN;
 }
 
-function micros(text: string): number {
-  return Math.round(numberIn(text) * 1000);
+function parseMillisToMicros(text: string): number {
+  return Math.round(parseNumber(text) * 1000);
 }
 
-function share(text: string): number {
-  return Math.round(numberIn(text) * 1e4) / 1e6;
+function parsePercent(text: string): number {
+  return Math.round(parseNumber(text) * 1e4) / 1e6;
 }
 
-/** What one row of the editor says, as text: milliseconds and percentages. */
+/** The text of one editor row, in milliseconds and percentages. */
 export interface LinkFields {
   readonly from: string;
   readonly to: string;
@@ -166,18 +186,21 @@ export const NUMBER_COLUMNS: readonly NumberColumn[] = [
   'duplicate',
 ];
 
-/** The row that stands for every link. */
-export const ALL = 'all';
+/** Id of the row that applies to every link. */
+export const ALL_LINKS_ROW = 'all';
 
-/** What the viewer has written so far, by row; a field that is not here follows the run. */
-export type Edits = Readonly<Record<string, Partial<LinkFields>>>;
+/** The viewer's edits by row. Fields without an edit follow the run. */
+export type LinkEdits = Readonly<Record<string, Partial<LinkFields>>>;
 
-export function rowId({ from, to }: Pick<LinkView, 'from' | 'to'>): string {
+export function getRowId({ from, to }: Pick<LinkView, 'from' | 'to'>): string {
   return `${from}>${to}`;
 }
 
-/** A delay that is no range leaves both of its fields empty: what it is stands in their place. */
-export function fieldsOf({ latency, jitter, loss, duplicate, cut }: LinkView): LinkFields {
+/**
+ * A latency that is not a constant or a range leaves both fields empty; the placeholder describes
+ * it.
+ */
+export function toLinkFields({ latency, jitter, loss, duplicate, cut }: LinkView): LinkFields {
   const range =
     latency.kind === 'constant'
       ? { min: latency.value, max: latency.value }
@@ -185,36 +208,36 @@ export function fieldsOf({ latency, jitter, loss, duplicate, cut }: LinkView): L
         ? latency
         : null;
   return {
-    from: range === null ? '' : millis(range.min),
-    to: range === null ? '' : millis(range.max),
-    jitter: millis(jitter),
-    loss: percent(loss),
-    duplicate: percent(duplicate),
+    from: range === null ? '' : formatMillis(range.min),
+    to: range === null ? '' : formatMillis(range.max),
+    jitter: formatMillis(jitter),
+    loss: formatPercent(loss),
+    duplicate: formatPercent(duplicate),
     cut,
   };
 }
 
-/** What all links have in common; a field in which they differ is empty. */
-export function commonFields(links: readonly LinkView[]): LinkFields {
-  const [first, ...rest] = links.map(fieldsOf);
+/** Returns the values that all links share. A field in which they differ is empty. */
+export function getCommonFields(links: readonly LinkView[]): LinkFields {
+  const [first, ...rest] = links.map(toLinkFields);
   if (first === undefined)
     return { from: '', to: '', jitter: '', loss: '', duplicate: '', cut: false };
-  const same = (column: NumberColumn) =>
+  const getCommonValue = (column: NumberColumn) =>
     rest.every((fields) => fields[column] === first[column]) ? first[column] : '';
   return {
-    from: same('from'),
-    to: same('to'),
-    jitter: same('jitter'),
-    loss: same('loss'),
-    duplicate: same('duplicate'),
+    from: getCommonValue('from'),
+    to: getCommonValue('to'),
+    jitter: getCommonValue('jitter'),
+    loss: getCommonValue('loss'),
+    duplicate: getCommonValue('duplicate'),
     cut: false,
   };
 }
 
-function millis(micros: number): string {
+function formatMillis(micros: number): string {
   return String(micros / 1000);
 }
 
-function percent(probability: number): string {
+function formatPercent(probability: number): string {
   return String(Math.round(probability * 1e6) / 1e4);
 }

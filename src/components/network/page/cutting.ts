@@ -1,40 +1,52 @@
+/**
+ * Geometry for drawing a network partition: which members a stroke separates, and the preview
+ * marks.
+ */
+
 import type { Action } from '../../../actions/registry';
-import { arcPath } from '../../../ui/svg';
+import { buildArcPath } from '../../../ui/svg';
 import {
   type CutLine,
-  clip,
-  MEMBER,
-  opposite,
+  clipPolygon,
+  flipLine,
+  getPolygonPath,
+  MEMBER_RADIUS,
   type Point,
-  polygonPath,
 } from '../../etcd/page/ringGeometry';
 import type { CutTool } from './texts';
 
-/** A member in the drawing's units. */
-export interface Placed extends Point {
+/** A member's position in the drawing's units. */
+export interface PlacedMember extends Point {
   readonly name: string;
 }
 
-/** A cut that is being made. */
-export interface Cutting {
+/** A partition that is being drawn. */
+export interface CutDraft {
   readonly tool: CutTool;
-  /** Short names of the members that shall be parted from the others. */
+  /** Short names of the members to separate from the others. */
   readonly group: readonly string[];
-  /** The last stroke parted nobody. */
+  /** The last stroke separated no members. */
   readonly missed?: boolean;
-  /** Only what the group sends is to be cut. */
+  /** Cut only the messages that the group sends. */
   readonly oneWay?: boolean;
 }
 
-/** Members on the right of a line from one point to another, seen along it. */
-export function rightOf(members: readonly Placed[], from: Point, to: Point): string[] {
+/** Returns the members to the right of a directed line. */
+export function findMembersRightOfLine(
+  members: readonly PlacedMember[],
+  from: Point,
+  to: Point,
+): string[] {
   const dx = to.x - from.x;
   const dy = to.y - from.y;
-  return members.filter(({ x, y }) => dx * (y - from.y) - dy * (x - from.x) > 0).map(nameOf);
+  return members.filter(({ x, y }) => dx * (y - from.y) - dy * (x - from.x) > 0).map(getName);
 }
 
 /** Members inside a closed curve (even-odd rule). */
-export function insideOf(members: readonly Placed[], curve: readonly Point[]): string[] {
+export function findMembersInsideCurve(
+  members: readonly PlacedMember[],
+  curve: readonly Point[],
+): string[] {
   return members
     .filter(({ x, y }) => {
       let isInside = false;
@@ -45,67 +57,69 @@ export function insideOf(members: readonly Placed[], curve: readonly Point[]): s
       });
       return isInside;
     })
-    .map(nameOf);
+    .map(getName);
 }
 
 /**
- * Two groups from those that are to be parted; null when everybody would stand on one side. The group of
- * the first member comes first, so that a line drawn either way is the same action.
+ * Splits the members into two groups; null if one would be empty. The first member's group comes
+ * first, so that a line drawn in either direction gives the same action.
  */
-export function groupsOf(
+export function splitIntoGroups(
   members: readonly string[],
-  parted: readonly string[],
+  separated: readonly string[],
 ): readonly [readonly string[], readonly string[]] | null {
-  const inside = members.filter((name) => parted.includes(name));
-  const outside = members.filter((name) => !parted.includes(name));
+  const inside = members.filter((name) => separated.includes(name));
+  const outside = members.filter((name) => !separated.includes(name));
   if (inside.length === 0 || outside.length === 0) return null;
   return inside[0] === members[0] ? [inside, outside] : [outside, inside];
 }
 
 /**
- * What a cut is on the timeline: the same for every way of making it; null when it parts nobody. One way =
- * nothing that the group sends arrives at the others, but it hears them.
+ * Returns the actions for a partition, the same for every tool; null if it separates no members. In
+ * a one-way cut, the group's messages do not reach the others, but it still receives theirs.
  */
-export function cutActions(
+export function createCutActions(
   members: readonly string[],
-  parted: readonly string[],
+  separated: readonly string[],
   isOneWay: boolean,
 ): readonly Action[] | null {
-  const groups = groupsOf(members, parted);
+  const groups = splitIntoGroups(members, separated);
   if (groups === null) return null;
   if (!isOneWay) return [{ do: 'partition', groups }];
-  const [senders, others] = parted.includes(groups[0][0] ?? '') ? groups : [groups[1], groups[0]];
+  const [senders, others] = separated.includes(groups[0][0] ?? '')
+    ? groups
+    : [groups[1], groups[0]];
   return senders.flatMap((from) =>
     others.map((to): Action => ({ do: 'cut', from, to, oneWay: true })),
   );
 }
 
-/** Letter of the side on which a member would stand; '' while nobody would be parted. */
-export function letterOf(groups: readonly (readonly string[])[] | null, name: string): string {
+/** Returns the letter of the side that a member would be on; '' while there is no split. */
+export function getSideLetter(groups: readonly (readonly string[])[] | null, name: string): string {
   const index = groups?.findIndex((group) => group.includes(name)) ?? -1;
   return index < 0 ? '' : String.fromCharCode(65 + index);
 }
 
-/** A member goes into the group or leaves it; the order stays that of the ring. */
-export function toggled(
+/** Adds a member to the group or removes it, keeping ring order. */
+export function toggleMember(
   members: readonly string[],
   group: readonly string[],
   name: string,
 ): string[] {
-  return members.filter((one) => group.includes(one) !== (one === name));
+  return members.filter((member) => group.includes(member) !== (member === name));
 }
 
-function nameOf({ name }: Placed): string {
+function getName({ name }: PlacedMember): string {
   return name;
 }
 
-/** How a cut would look, drawn over a canvas while it is being made. */
+/** Preview marks for a partition that is being drawn. */
 export interface DraftMarks {
   readonly width: number;
   readonly height: number;
-  /** Ground of the sides without a majority, or of the group. */
+  /** Hatched areas: the sides without a majority, or the selected group. */
   readonly hatches: readonly string[];
-  /** Where the page would show through. */
+  /** Path of the gap between the sides. */
   readonly gap: string;
   readonly trail: string;
   readonly letters: readonly (Point & {
@@ -116,30 +130,30 @@ export interface DraftMarks {
 
 const HALF_GAP = 6;
 
-export function layoutDraft(given: {
+export function layoutDraft(input: {
   readonly width: number;
   readonly height: number;
-  readonly members: readonly Placed[];
+  readonly members: readonly PlacedMember[];
   /** Radius of a member's circle. */
   readonly r: number;
-  /** How they stand; absent = in a ring. */
+  /** How the members are arranged. The default is a ring. */
   readonly form?: 'ring' | 'row';
-  /** null = nothing is being cut, and nothing is drawn. */
-  readonly cutting: Cutting | null;
+  /** If null, nothing is drawn. */
+  readonly cutting: CutDraft | null;
   readonly stroke: Stroke | null;
 }): DraftMarks {
-  const { width, height, members, r, form, cutting, stroke } = given;
+  const { width, height, members, r, form, cutting, stroke } = input;
   const group = cutting?.group ?? [];
-  const groups = groupsOf(
+  const groups = splitIntoGroups(
     members.map(({ name }) => name),
     group,
   );
   const line =
     stroke !== null
-      ? lineOf(stroke)
+      ? getStrokeLine(stroke)
       : form === 'row'
-        ? within(members, group)
-        : between(members, group);
+        ? findRowCutLine(members, group)
+        : findRingCutLine(members, group);
   const frame = [
     { x: 0, y: 0 },
     { x: width, y: 0 },
@@ -149,64 +163,83 @@ export function layoutDraft(given: {
   return {
     width,
     height,
-    hatches: hatchesOf(given, group, line, frame),
+    hatches: buildHatchPaths(input, group, line, frame),
     gap:
       line === null
         ? ''
-        : polygonPath(clip(clip(frame, line, -HALF_GAP), opposite(line), -HALF_GAP)),
-    trail: stroke === null ? '' : trailOf(stroke),
+        : getPolygonPath(
+            clipPolygon(clipPolygon(frame, line, -HALF_GAP), flipLine(line), -HALF_GAP),
+          ),
+    trail: stroke === null ? '' : buildTrailPath(stroke),
     letters:
       groups === null
         ? []
         : members.map(({ name, x, y }) => ({
             name,
-            letter: letterOf(groups, name),
+            letter: getSideLetter(groups, name),
             x: x - (r + 4) * 0.75,
             y: y - (r + 4) * 0.75,
           })),
   };
 }
 
-/** Where the ground will part when the group is a stretch of the ring; null when it is not. */
-function between(members: readonly Placed[], group: readonly string[]): CutLine | null {
+/** Returns the dividing line if the group is a contiguous arc of the ring; otherwise null. */
+function findRingCutLine(
+  members: readonly PlacedMember[],
+  group: readonly string[],
+): CutLine | null {
   const inside = members.map(({ name }) => group.includes(name));
-  const borders = members.flatMap((one, i) => {
+  const borders = members.flatMap((member, i) => {
     const next = (i + 1) % members.length;
     const other = members[next];
     return other === undefined || inside[i] === inside[next]
       ? []
-      : [{ x: (one.x + other.x) / 2, y: (one.y + other.y) / 2, enters: inside[next] === true }];
+      : [
+          {
+            x: (member.x + other.x) / 2,
+            y: (member.y + other.y) / 2,
+            enters: inside[next] === true,
+          },
+        ];
   });
   const enters = borders.find((border) => border.enters);
   const leaves = borders.find((border) => !border.enters);
   return borders.length !== 2 || enters === undefined || leaves === undefined
     ? null
-    : lineThrough(leaves, enters);
+    : createLineThrough(leaves, enters);
 }
 
-/** Where the ground of a row will part: upright between two neighbours; null when the group is not one end of it. */
-function within(members: readonly Placed[], group: readonly string[]): CutLine | null {
+/**
+ * Returns the vertical dividing line between two neighbors if the group is one end of the row;
+ * otherwise null.
+ */
+function findRowCutLine(
+  members: readonly PlacedMember[],
+  group: readonly string[],
+): CutLine | null {
   const row = [...members].sort((a, b) => a.x - b.x);
-  const borders = row.flatMap((one, i) => {
+  const borders = row.flatMap((member, i) => {
     const other = row[i + 1];
-    const isIn = group.includes(one.name);
+    const isIn = group.includes(member.name);
     return other === undefined || isIn === group.includes(other.name)
       ? []
-      : [{ x: (one.x + other.x) / 2, y: one.y, isLeft: isIn }];
+      : [{ x: (member.x + other.x) / 2, y: member.y, isLeft: isIn }];
   });
   const [border] = borders;
   if (border === undefined || borders.length > 1) return null;
   return { point: border, normal: { x: border.isLeft ? -1 : 1, y: 0 } };
 }
 
-/** The positive side of a line is the right of its stroke, as in `rightOf`. */
-function lineOf({ shape, points }: Stroke): CutLine | null {
+/** A line's positive side is to the right of its stroke, as in `findMembersRightOfLine`. */
+function getStrokeLine({ shape, points }: Stroke): CutLine | null {
   const [from] = points;
   const to = points.at(-1);
-  return shape === 'lasso' || from === undefined || to === undefined ? null : lineThrough(from, to);
+  return shape === 'lasso' || from === undefined || to === undefined
+    ? null
+    : createLineThrough(from, to);
 }
 
-function lineThrough(from: Point, to: Point): CutLine | null {
+function createLineThrough(from: Point, to: Point): CutLine | null {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   if (length < 1) return null;
   return {
@@ -215,8 +248,8 @@ function lineThrough(from: Point, to: Point): CutLine | null {
   };
 }
 
-/** A line hatches what has no majority; other ways of cutting hatch the ground of the group. */
-function hatchesOf(
+/** A line hatches the sides without a majority; the other tools hatch the selected group. */
+function buildHatchPaths(
   { members, stroke, r }: Parameters<typeof layoutDraft>[0],
   group: readonly string[],
   line: CutLine | null,
@@ -227,66 +260,78 @@ function hatchesOf(
     const half = members.length / 2;
     const pieces = [
       ...(right > 0 && right <= half ? [line] : []),
-      ...(right < members.length && members.length - right <= half ? [opposite(line)] : []),
+      ...(right < members.length && members.length - right <= half ? [flipLine(line)] : []),
     ];
-    return pieces.map((piece) => polygonPath(clip(frame, piece, HALF_GAP)));
+    return pieces.map((piece) => getPolygonPath(clipPolygon(frame, piece, HALF_GAP)));
   }
-  if (stroke !== null && stroke.points.length > 2) return [polygonPath(stroke.points)];
-  const around = r + (r < MEMBER ? 9 : 14);
+  if (stroke !== null && stroke.points.length > 2) return [getPolygonPath(stroke.points)];
+  const hatchRadius = r + (r < MEMBER_RADIUS ? 9 : 14);
   return members
     .filter(({ name }) => group.includes(name))
-    .map((member) => arcPath(member, around));
+    .map((member) => buildArcPath(member, hatchRadius));
 }
 
-function trailOf({ shape, points }: Stroke): string {
-  const path = polygonPath(points);
+function buildTrailPath({ shape, points }: Stroke): string {
+  const path = getPolygonPath(points);
   return shape === 'line' ? path.slice(0, -1) : path;
 }
 
-/** A stroke of the pointer across a drawing, while it is being made. */
+/** A pointer stroke in progress. */
 export interface Stroke {
   readonly shape: 'line' | 'lasso';
   readonly points: readonly Point[];
 }
 
-/** Shorter strokes are a tap. */
-const TAP = 8;
-/** Points of a lasso lie at least so far apart. */
-const STEP = 3;
-/** A tap this near to a member's middle means the member. */
-const REACH = 34;
+/** Shorter strokes count as a tap. */
+const MAX_TAP_DISTANCE = 8;
+/** Minimum distance between the points of a lasso. */
+const MIN_LASSO_STEP = 3;
+/** A tap within this distance of a member's center selects it. */
+const TAP_RADIUS = 34;
 
-/** The stroke, continued to a point. A line has two ends, a lasso remembers its way. */
-export function continued({ shape, points }: Stroke, to: Point): Stroke {
+/** Extends a stroke to a point. A line keeps only its two ends; a lasso keeps its path. */
+export function extendStroke({ shape, points }: Stroke, to: Point): Stroke {
   const [first = to] = points;
   const last = points.at(-1) ?? to;
   if (shape === 'line') return { shape, points: [first, to] };
-  return distanceOf(last, to) < STEP ? { shape, points } : { shape, points: [...points, to] };
+  return getDistance(last, to) < MIN_LASSO_STEP
+    ? { shape, points }
+    : { shape, points: [...points, to] };
 }
 
 export function isTap({ points }: Stroke): boolean {
   const [first] = points;
-  return first === undefined || points.every((point) => distanceOf(first, point) < TAP);
+  return (
+    first === undefined || points.every((point) => getDistance(first, point) < MAX_TAP_DISTANCE)
+  );
 }
 
-/** Members that the stroke parts from the others; everybody or nobody when it parts none. */
-export function partedBy({ shape, points }: Stroke, members: readonly Placed[]): string[] {
+/** Returns the members that the stroke separates; all or none if it separates nothing. */
+export function getSeparatedMembers(
+  { shape, points }: Stroke,
+  members: readonly PlacedMember[],
+): string[] {
   const [from] = points;
   const to = points.at(-1);
   if (from === undefined || to === undefined) return [];
-  return shape === 'line' ? rightOf(members, from, to) : insideOf(members, points);
+  return shape === 'line'
+    ? findMembersRightOfLine(members, from, to)
+    : findMembersInsideCurve(members, points);
 }
 
-/** The member that a tap means. */
-export function tapped(members: readonly Placed[], at: Point): Placed | null {
-  let best: { readonly member: Placed; readonly far: number } | null = null;
+export function findTappedMember(
+  members: readonly PlacedMember[],
+  point: Point,
+): PlacedMember | null {
+  let best: { readonly member: PlacedMember; readonly distance: number } | null = null;
   for (const member of members) {
-    const far = distanceOf(member, at);
-    if (far <= REACH && (best === null || far < best.far)) best = { member, far };
+    const distance = getDistance(member, point);
+    if (distance <= TAP_RADIUS && (best === null || distance < best.distance))
+      best = { member, distance };
   }
   return best?.member ?? null;
 }
 
-function distanceOf(a: Point, b: Point): number {
+function getDistance(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y);
 }

@@ -1,18 +1,18 @@
 import { select } from 'd3-selection';
-import { attrs, type Layer, layer, say } from '../../../ui/svg';
-import { drawGround } from '../../etcd/page/drawRing';
+import { getOrCreateLayer, type Layer, setAttrs, setTexts } from '../../../ui/svg';
+import { drawBackground } from '../../etcd/page/drawRing';
 import type { DraftMarks } from './cutting';
 import type { LinkMark, NetworkMarks, NodeMark } from './layout';
 
-/** Joins the marks of the canvas to SVG. */
+/** Renders the network canvas's marks to SVG with D3. */
 export function drawNetwork(svg: SVGSVGElement, marks: NetworkMarks): void {
   const root = select(svg);
-  // The Raft ring beside it says who has how many; here the letter is enough.
-  const letters = marks.ground.letters.map((letter) => ({ ...letter, words: '' }));
-  drawGround(layer(root, 'ground'), { ...marks.ground, letters });
-  drawLinks(layer(root, 'links'), marks.links);
-  drawWords(layer(root, 'link-words'), marks.links);
-  drawMembers(layer(root, 'members'), marks.members);
+  // The Raft ring beside it already shows the counts, so only the letter is drawn here.
+  const letters = marks.ground.sideLabels.map((letter) => ({ ...letter, countLabel: '' }));
+  drawBackground(getOrCreateLayer(root, 'ground'), { ...marks.ground, sideLabels: letters });
+  drawLinks(getOrCreateLayer(root, 'links'), marks.links);
+  drawLinkLabels(getOrCreateLayer(root, 'link-words'), marks.links);
+  drawMembers(getOrCreateLayer(root, 'members'), marks.members);
 }
 
 function drawLinks(root: Layer, links: readonly LinkMark[]): void {
@@ -26,7 +26,7 @@ function drawLinks(root: Layer, links: readonly LinkMark[]): void {
       group.append('path').attr('class', 'bar').attr('d', 'M-5 -4L0 0L-5 4M3 -6V6');
       return group;
     })
-    .call(attrs, {
+    .call(setAttrs, {
       class: ({ state, unusual, selected }) =>
         `link ${state}${unusual ? ' unusual' : ''}${selected ? ' selected' : ''}`,
       role: 'button',
@@ -35,35 +35,35 @@ function drawLinks(root: Layer, links: readonly LinkMark[]): void {
       'aria-pressed': ({ selected }) => String(selected),
       'aria-label': ({ label }) => label,
     });
-  // `select` hands the link on to its line; `selectAll` would leave the line with the link of before.
+  // `select` propagates the group's datum to its line; `selectAll` would keep the stale one.
   for (const name of ['.reach', '.line'])
-    groups.select(name).call(attrs, {
+    groups.select(name).call(setAttrs, {
       x1: ({ x1 }) => x1,
       y1: ({ y1 }) => y1,
       x2: ({ x2 }) => x2,
       y2: ({ y2 }) => y2,
     });
-  groups.select('.bar').call(attrs, {
+  groups.select('.bar').call(setAttrs, {
     visibility: ({ bar }) => (bar === null ? 'hidden' : null),
     transform: ({ bar }) =>
       bar === null ? null : `translate(${bar.x} ${bar.y}) rotate(${bar.angle})`,
   });
 }
 
-function drawWords(root: Layer, links: readonly LinkMark[]): void {
+function drawLinkLabels(root: Layer, links: readonly LinkMark[]): void {
   root
     .selectAll<SVGTextElement, LinkMark>('text')
     .data(
-      links.filter(({ words }) => words !== null),
+      links.filter(({ caption }) => caption !== null),
       ({ id }) => id,
     )
     .join('text')
-    .call(attrs, {
-      'text-anchor': ({ words }) => words?.anchor ?? 'middle',
-      x: ({ words }) => words?.x ?? 0,
-      y: ({ words }) => (words?.y ?? 0) + 4,
+    .call(setAttrs, {
+      'text-anchor': ({ caption }) => caption?.anchor ?? 'middle',
+      x: ({ caption }) => caption?.x ?? 0,
+      y: ({ caption }) => (caption?.y ?? 0) + 4,
     })
-    .call(say, ({ words }) => words?.text ?? '');
+    .call(setTexts, ({ caption }) => caption?.text ?? '');
 }
 
 function drawMembers(root: Layer, members: readonly NodeMark[]): void {
@@ -79,40 +79,40 @@ function drawMembers(root: Layer, members: readonly NodeMark[]): void {
       group.append('text').attr('text-anchor', 'middle').attr('y', 4);
       return group;
     })
-    .call(attrs, {
-      class: ({ chosen, selected, flapping }) =>
-        `node${chosen ? ' chosen' : ''}${selected ? ' selected' : ''}${flapping ? ' flapping' : ''}`,
+    .call(setAttrs, {
+      class: ({ isInGroup, selected, flapping }) =>
+        `node${isInGroup ? ' chosen' : ''}${selected ? ' selected' : ''}${flapping ? ' flapping' : ''}`,
       role: 'button',
       'data-entity': ({ id }) => id,
       'data-state': ({ state }) => state,
-      'aria-pressed': ({ chosen, selected }) => String(chosen || selected),
+      'aria-pressed': ({ isInGroup, selected }) => String(isInGroup || selected),
       'aria-label': ({ label }) => label,
       transform: ({ x, y }) => `translate(${x} ${y})`,
     });
-  groups.select('.reach').call(attrs, { r: ({ r }) => Math.max(16, r + 4) });
-  groups.select('.chosen-ring').call(attrs, { r: ({ r }) => r + 4 });
-  groups.select('.body').call(attrs, { r: ({ r }) => r });
+  groups.select('.reach').call(setAttrs, { r: ({ r }) => Math.max(16, r + 4) });
+  groups.select('.chosen-ring').call(setAttrs, { r: ({ r }) => r + 4 });
+  groups.select('.body').call(setAttrs, { r: ({ r }) => r });
   groups
     .select('.crossed')
-    .call(attrs, { d: ({ r, state }) => (state === 'stopped' ? crossOf(r) : '') });
-  groups.select('text').call(say, ({ name }) => name);
+    .call(setAttrs, { d: ({ r, state }) => (state === 'stopped' ? buildCrossPath(r) : '') });
+  groups.select('text').call(setTexts, ({ name }) => name);
 }
 
-function crossOf(r: number): string {
+function buildCrossPath(r: number): string {
   const d = Math.round(r * Math.SQRT1_2 * 10) / 10;
   return `M${-d} ${-d}L${d} ${d}M${d} ${-d}L${-d} ${d}`;
 }
 
-/** Draws a cut that is being made over whatever lies below. */
+/** Draws the preview of a partition on top of the other layers. */
 export function drawDraft(svg: SVGSVGElement, { hatches, gap, trail, letters }: DraftMarks): void {
-  const root = layer(select(svg), 'draft').call(attrs, { 'aria-hidden': 'true' });
+  const root = getOrCreateLayer(select(svg), 'draft').call(setAttrs, { 'aria-hidden': 'true' });
   root
     .selectAll<SVGPathElement, string>('path.draft-hatch')
     .data(hatches)
     .join((enter) => enter.insert('path', ':first-child'))
-    .call(attrs, { class: 'draft-hatch', d: (path) => path });
-  path(root, 'draft-gap', gap);
-  path(root, 'draft-trail', trail);
+    .call(setAttrs, { class: 'draft-hatch', d: (path) => path });
+  drawPath(root, 'draft-gap', gap);
+  drawPath(root, 'draft-trail', trail);
   const groups = root
     .selectAll<SVGGElement, DraftMarks['letters'][number]>('g.draft-letter')
     .data(letters, ({ name }) => name)
@@ -122,18 +122,18 @@ export function drawDraft(svg: SVGSVGElement, { hatches, gap, trail, letters }: 
       group.append('text').attr('text-anchor', 'middle').attr('y', 4);
       return group;
     })
-    .call(attrs, {
+    .call(setAttrs, {
       'data-letter': ({ letter }) => letter,
       'data-member': ({ name }) => name,
       transform: ({ x, y }) => `translate(${x} ${y})`,
     });
-  groups.select('text').call(say, ({ letter }) => letter);
+  groups.select('text').call(setTexts, ({ letter }) => letter);
 }
 
-function path(root: Layer, name: string, d: string): void {
+function drawPath(root: Layer, name: string, d: string): void {
   root
     .selectAll<SVGPathElement, string>(`path.${name}`)
     .data(d === '' ? [] : [d])
     .join('path')
-    .call(attrs, { class: name, d: (one) => one });
+    .call(setAttrs, { class: name, d: (pathData) => pathData });
 }

@@ -1,49 +1,51 @@
-import type { Process } from '../../../actions/definition';
-import { texts as raftTexts } from '../../etcd/page/raftTexts';
-import { type Axes, onRing, type Point } from '../../etcd/page/ringGeometry';
-import { type Ground, layoutGround } from '../../etcd/page/ringLayout';
-import { type ObjectSource, readWorld } from '../../etcd/page/world';
+/** Lays out the network canvas: the members on a ring and the links between them. */
+
+import type { ProcessView } from '../../../actions/definition';
+import { raftTexts } from '../../etcd/page/raftTexts';
+import { getRingPosition, type Point, type RingAxes } from '../../etcd/page/ringGeometry';
+import { layoutBackground, type RingBackground } from '../../etcd/page/ringLayout';
+import { type ObjectSource, readRaftWorld } from '../../etcd/page/world';
 import type { MemberView } from '../../etcd/types';
 import type { LaneView } from '../../laboratory/laneView';
 import type { ViewObject } from '../../viewObject';
 import type { LinkView, NetworkView } from '../types';
-import { type Cutting, groupsOf, letterOf, type Placed } from './cutting';
-import { boundsOf, printLatency, printShare } from './printLink';
+import { type CutDraft, getSideLetter, type PlacedMember, splitIntoGroups } from './cutting';
+import { formatLatency, formatProbability, getLatencyBounds } from './printLink';
 import type { Lang, NetworkTexts } from './texts';
 
-/** All marks of the canvas, in its own units. Members stand as in the Raft ring. */
+/** All marks of the canvas, in its own units. Members are placed as in the Raft ring. */
 export interface NetworkMarks {
   readonly width: number;
   readonly height: number;
-  readonly ground: Ground;
+  readonly ground: RingBackground;
   readonly members: readonly NodeMark[];
   readonly links: readonly LinkMark[];
 }
-export interface NodeMark extends Placed {
+export interface NodeMark extends PlacedMember {
   readonly id: string;
   readonly r: number;
-  /** Stands in the group that would be parted now. */
-  readonly chosen: boolean;
+  /** The member is in the group being separated. */
+  readonly isInGroup: boolean;
   readonly selected: boolean;
   readonly state: 'running' | 'stopped' | 'paused';
   readonly flapping: boolean;
   readonly label: string;
 }
 export interface LinkMark {
-  /** `link/e1-e2`. */
+  /** For example `link/e1-e2`. */
   readonly id: string;
   readonly x1: number;
   readonly y1: number;
   readonly x2: number;
   readonly y2: number;
-  /** Both directions are open, one is, none is. */
+  /** Both directions are open, one is, or neither is. */
   readonly state: 'open' | 'oneWay' | 'cut';
-  /** The bar near the sender that is not heard, when only one direction is cut. */
+  /** For a one-way cut, the bar drawn near the blocked sender. */
   readonly bar: (Point & { readonly angle: number }) | null;
-  /** Slower, or loses more, than the best links. */
+  /** The link is slower or lossier than the best links. */
   readonly unusual: boolean;
-  /** What sets it apart, once for each kind. */
-  readonly words:
+  /** Describes how the link differs; shown on one link of each kind. */
+  readonly caption:
     | (Point & { readonly text: string; readonly anchor: 'start' | 'middle' | 'end' })
     | null;
   readonly selected: boolean;
@@ -57,63 +59,63 @@ export interface CanvasInput {
   /** Radius of a member's circle. */
   readonly r: number;
   readonly selection: string | null;
-  readonly cutting: Cutting | null;
+  readonly cutting: CutDraft | null;
   readonly texts: NetworkTexts;
   readonly lang: Lang;
 }
 
-/** Room around the ring. */
-const EDGE = 8;
+const RING_MARGIN = 8;
 
 export function layoutNetwork(input: CanvasInput): NetworkMarks {
   const { world, width, height, r, selection, cutting, texts, lang } = input;
   const names = world.members.map(({ name }) => name);
-  const centre = { x: width / 2, y: height / 2 };
-  const radius = Math.min(width, height) / 2 - r - EDGE;
-  const axes: Axes = { x: Math.min(radius * 1.25, width / 2 - r - EDGE), y: radius };
-  const groups = groupsOf(names, cutting?.group ?? []);
+  const center = { x: width / 2, y: height / 2 };
+  const radius = Math.min(width, height) / 2 - r - RING_MARGIN;
+  const axes: RingAxes = { x: Math.min(radius * 1.25, width / 2 - r - RING_MARGIN), y: radius };
+  const groups = splitIntoGroups(names, cutting?.group ?? []);
   const members = world.members.map((member, i): NodeMark => {
-    const { x, y } = onRing(centre, axes, i, names.length);
-    const side = cutting === null ? sideOf(world, member.name) : letterOf(groups, member.name);
+    const { x, y } = getRingPosition(center, axes, i, names.length);
+    const side =
+      cutting === null ? getMemberSide(world, member.name) : getSideLetter(groups, member.name);
     return {
       id: member.id,
       name: member.name,
       x,
       y,
       r,
-      chosen: cutting?.group.includes(member.name) ?? false,
+      isInGroup: cutting?.group.includes(member.name) ?? false,
       selected: selection === member.id || selection?.startsWith(`${member.id}/`) === true,
       state: member.status,
       flapping: world.network?.flapping.includes(member.name) ?? false,
       label: texts.member(member.name, side),
     };
   });
-  // A new cut takes the place of the old one, so the ground is whole until it is made.
-  const seen = groups === null ? world : { ...world, network: null };
-  const ground = layoutGround(seen, { width, height }, centre, axes, raftTexts[lang]);
-  return { width, height, ground, members, links: layoutLinks(input, members, centre) };
+  // A new partition replaces the old one, so the background is drawn undivided until it is applied.
+  const visibleWorld = groups === null ? world : { ...world, network: null };
+  const ground = layoutBackground(visibleWorld, { width, height }, center, axes, raftTexts[lang]);
+  return { width, height, ground, members, links: layoutLinks(input, members, center) };
 }
 
-function sideOf(world: NetworkWorld, name: string): string {
+function getMemberSide(world: NetworkWorld, name: string): string {
   return world.network?.sides.find(({ members }) => members.includes(name))?.letter ?? '';
 }
 
 function layoutLinks(
   { world, selection, texts }: CanvasInput,
   members: readonly NodeMark[],
-  centre: Point,
+  center: Point,
 ): LinkMark[] {
   const links = new Map(world.network?.links.map((link) => [`${link.from}>${link.to}`, link]));
-  const usual = usualOf([...links.values()]);
-  const wordsOf = (link: LinkView | undefined) =>
-    link === undefined ? '' : wordsFor(link, usual, texts);
+  const bestLink = findBestLink([...links.values()]);
+  const describeLink = (link: LinkView | undefined) =>
+    link === undefined ? '' : describeLink(link, bestLink, texts);
   const marks = members.flatMap((a, i) =>
-    members.slice(i + 1).map((b): KindMark => {
-      const there = links.get(`${a.name}>${b.name}`);
-      const back = links.get(`${b.name}>${a.name}`);
-      const state = stateOfLink(there, back);
-      const own = there === undefined || there.cut ? back : there;
-      const kind = wordsOf(own);
+    members.slice(i + 1).map((b): DescribedLinkMark => {
+      const forward = links.get(`${a.name}>${b.name}`);
+      const backward = links.get(`${b.name}>${a.name}`);
+      const state = getLinkState(forward, backward);
+      const representative = forward === undefined || forward.cut ? backward : forward;
+      const kind = describeLink(representative);
       const id = `${a.name}-${b.name}`;
       return {
         id: `link/${id}`,
@@ -122,44 +124,54 @@ function layoutLinks(
         x2: b.x,
         y2: b.y,
         state,
-        bar: state !== 'oneWay' ? null : there?.cut === true ? barOn(a, b) : barOn(b, a),
-        unusual: state !== 'cut' && kind !== wordsOf(usual),
+        bar: state !== 'oneWay' ? null : forward?.cut === true ? placeBar(a, b) : placeBar(b, a),
+        unusual: state !== 'cut' && kind !== describeLink(bestLink),
         kind,
-        words: null,
+        caption: null,
         selected: selection === `link/${id}`,
         label: texts.link(a.name, b.name, state, kind),
       };
     }),
   );
-  return withWords(marks, centre);
+  return addCaptions(marks, center);
 }
 
-/** A link with what it is like, in words. */
-type KindMark = LinkMark & { readonly kind: string };
+/** A link mark with a text description of its settings. */
+type DescribedLinkMark = LinkMark & { readonly kind: string };
 
-/** Each kind of link is named once, on the one that lies farthest out; one kind alone needs no name. */
-function withWords(marks: readonly KindMark[], centre: Point): LinkMark[] {
+/**
+ * Captions each kind of link once, on its outermost link. If there is only one kind, there is no
+ * caption.
+ */
+function addCaptions(marks: readonly DescribedLinkMark[], center: Point): LinkMark[] {
   const open = marks.filter(({ state }) => state !== 'cut');
   const kinds = new Set(open.map(({ kind }) => kind));
-  const named = new Map<string, string>();
+  const captions = new Map<string, string>();
   for (const kind of kinds.size > 1 ? kinds : []) {
     const outermost = open
       .filter((mark) => mark.kind === kind)
-      .reduce((best, mark) => (farOut(mark, centre) > farOut(best, centre) + 1 ? mark : best));
-    named.set(outermost.id, kind);
+      .reduce((best, mark) =>
+        getDistanceFromCenter(mark, center) > getDistanceFromCenter(best, center) + 1 ? mark : best,
+      );
+    captions.set(outermost.id, kind);
   }
   return marks.map(({ kind: _kind, ...mark }) => {
-    const text = named.get(mark.id);
-    return text === undefined ? mark : { ...mark, words: { ...outside(mark, centre), text } };
+    const text = captions.get(mark.id);
+    return text === undefined
+      ? mark
+      : { ...mark, caption: { ...placeCaption(mark, center), text } };
   });
 }
 
-function stateOfLink(there: LinkView | undefined, back: LinkView | undefined): LinkMark['state'] {
-  const cuts = [there, back].filter((link) => link?.cut === true).length;
+function getLinkState(
+  forward: LinkView | undefined,
+  backward: LinkView | undefined,
+): LinkMark['state'] {
+  const cuts = [forward, backward].filter((link) => link?.cut === true).length;
   return cuts === 0 ? 'open' : cuts === 1 ? 'oneWay' : 'cut';
 }
 
-function barOn(from: Point, to: Point): Point & { readonly angle: number } {
+function placeBar(from: Point, to: Point): Point & { readonly angle: number } {
   return {
     x: from.x + (to.x - from.x) * 0.36,
     y: from.y + (to.y - from.y) * 0.36,
@@ -167,65 +179,73 @@ function barOn(from: Point, to: Point): Point & { readonly angle: number } {
   };
 }
 
-/** Beside the middle of a link, away from the centre of the ring. */
-function outside(link: LinkMark, centre: Point) {
-  const { x, y } = middleOf(link);
-  const far = farOut(link, centre) || 1;
-  const out = { x: (x - centre.x) / far, y: (y - centre.y) / far };
+/** Places a caption beside the link's midpoint, away from the center of the ring. */
+function placeCaption(link: LinkMark, center: Point) {
+  const { x, y } = getMidpoint(link);
+  const distance = getDistanceFromCenter(link, center) || 1;
+  const out = { x: (x - center.x) / distance, y: (y - center.y) / distance };
   const anchor = out.x > 0.4 ? 'start' : out.x < -0.4 ? 'end' : 'middle';
   return { x: x + out.x * 8, y: y + out.y * 12, anchor } as const;
 }
 
-function farOut(link: LinkMark, centre: Point): number {
-  const { x, y } = middleOf(link);
-  return Math.hypot(x - centre.x, y - centre.y);
+function getDistanceFromCenter(link: LinkMark, center: Point): number {
+  const { x, y } = getMidpoint(link);
+  return Math.hypot(x - center.x, y - center.y);
 }
 
-function middleOf({ x1, y1, x2, y2 }: LinkMark): Point {
+function getMidpoint({ x1, y1, x2, y2 }: LinkMark): Point {
   return { x: (x1 + x2) / 2, y: (y1 + y2) / 2 };
 }
 
-/** A link in short: its delay, and what it loses; of two links alike in one of them only the other. */
-function wordsFor(
+/**
+ * Describes a link's latency and loss, omitting the latency if only the loss differs from the best
+ * link.
+ */
+function describeLink(
   { latency, loss }: LinkView,
   best: LinkView | undefined,
   texts: NetworkTexts,
 ): string {
-  const delay = printLatency(latency);
+  const delay = formatLatency(latency);
   if (loss === 0) return delay;
-  const lost = `${texts.quality.loss} ${printShare(loss)}`;
-  const isAsUsual =
-    best?.loss !== loss && best !== undefined && printLatency(best.latency) === delay;
-  return isAsUsual ? lost : `${delay}, ${lost}`;
+  const lost = `${texts.quality.loss} ${formatProbability(loss)}`;
+  const hasBestLatency =
+    best?.loss !== loss && best !== undefined && formatLatency(best.latency) === delay;
+  return hasBestLatency ? lost : `${delay}, ${lost}`;
 }
 
-/** The best link: the others are drawn apart. */
-function usualOf(links: readonly LinkView[]): LinkView | undefined {
-  return [...links].sort((a, b) => a.loss - b.loss || slowest(a) - slowest(b))[0];
+/** Returns the link with the lowest loss and latency. Links that differ from it are highlighted. */
+function findBestLink(links: readonly LinkView[]): LinkView | undefined {
+  return [...links].sort((a, b) => a.loss - b.loss || getMaxLatency(a) - getMaxLatency(b))[0];
 }
 
-function slowest({ latency }: LinkView): number {
-  return boundsOf(latency)?.max ?? Number.POSITIVE_INFINITY;
+function getMaxLatency({ latency }: LinkView): number {
+  return getLatencyBounds(latency)?.max ?? Number.POSITIVE_INFINITY;
 }
 
-/** Whoever stands at the ends of the links. */
+/** The network and the endpoints of its links. */
 interface NetworkWorld {
   /** In ring order, members first. */
-  readonly members: readonly Ends[];
+  readonly members: readonly LinkEndpoint[];
   readonly network: NetworkView | null;
 }
-type Ends = Pick<MemberView, 'id' | 'name' | 'status' | 'membership' | 'role' | 'term'>;
+type LinkEndpoint = Pick<MemberView, 'id' | 'name' | 'status' | 'membership' | 'role' | 'term'>;
 
 export function readNetwork(objects: ObjectSource): NetworkWorld {
-  const { members, network } = readWorld(objects);
-  const known = members.length > 0 ? members : nodesIn(objects);
+  const { members, network } = readRaftWorld(objects);
+  const knownMembers = members.length > 0 ? members : getLabEndpoints(objects);
   const names = new Set(network?.links.map(({ from }) => from));
-  for (const { name } of known) names.delete(name);
-  return { members: [...known, ...[...names].map((name) => machineIn(objects, name))], network };
+  for (const { name } of knownMembers) names.delete(name);
+  return {
+    members: [...knownMembers, ...[...names].map((name) => getHostEndpoint(objects, name))],
+    network,
+  };
 }
 
-/** All stores stand on the same machines; a machine is named by its node of the first store. */
-function nodesIn(objects: ObjectSource): Ends[] {
+/**
+ * All lab stores share the same hosts, so each host is represented by its node in the first store.
+ */
+function getLabEndpoints(objects: ObjectSource): LinkEndpoint[] {
   const lanes = [...objects.values()].filter(
     (object): object is LaneView => object.kind === 'lane',
   );
@@ -240,11 +260,11 @@ function nodesIn(objects: ObjectSource): Ends[] {
   }));
 }
 
-/** Any other machine, with the status of the process that is called like it. */
-function machineIn(objects: ObjectSource, name: string): Ends {
-  const own = [...objects.values()].find(
-    (object): object is ViewObject & Process => 'status' in object && object.name === name,
+/** Returns any other host, with the status of the process of the same name. */
+function getHostEndpoint(objects: ObjectSource, name: string): LinkEndpoint {
+  const processView = [...objects.values()].find(
+    (object): object is ViewObject & ProcessView => 'status' in object && object.name === name,
   );
-  const { id = name, status = 'running' } = own ?? {};
+  const { id = name, status = 'running' } = processView ?? {};
   return { id, name, status, membership: 'none', role: 'follower', term: 0 };
 }

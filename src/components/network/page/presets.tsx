@@ -1,15 +1,15 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import type { Action } from '../../../actions/registry';
-import { printLatency, printMillis, printShare, printSpan } from './printLink';
+import { formatLatency, formatMillis, formatProbability, formatSpan } from './printLink';
 import type { NetworkTexts, PresetName } from './texts';
 
-/** Ready-made networks, each with what it does. */
+/** A menu of network presets, each with a description. */
 export function PresetMenu({
-  place,
+  context,
   texts,
   onAct,
 }: {
-  place: PresetPlace;
+  context: PresetContext;
   texts: NetworkTexts;
   onAct: (actions: readonly Action[]) => void;
 }) {
@@ -34,11 +34,11 @@ export function PresetMenu({
   function onKeyDown(event: KeyboardEvent): void {
     const items = [...event.currentTarget.querySelectorAll<HTMLElement>('[role="menuitem"]')];
     const index = items.indexOf(document.activeElement as HTMLElement);
-    const next = NEXT[event.key]?.(index, items.length);
+    const next = MENU_KEY_HANDLERS[event.key]?.(index, items.length);
     if (next !== undefined) items[next]?.focus();
     else if (event.key === 'Escape') close();
     else {
-      // Tab leaves the menu and goes on.
+      // Tab closes the menu and moves focus as usual.
       if (event.key === 'Tab') setOpen(false);
       return;
     }
@@ -69,11 +69,11 @@ export function PresetMenu({
               data-preset={preset}
               onClick={() => {
                 close();
-                onAct(presetActions(preset, place));
+                onAct(getPresetActions(preset, context));
               }}
             >
               <b>{texts.preset[preset]}</b>
-              <span>{saysOf(preset, place, texts)}</span>
+              <span>{describePreset(preset, context, texts)}</span>
             </button>
           ))}
         </div>
@@ -82,36 +82,48 @@ export function PresetMenu({
   );
 }
 
-const NEXT: Readonly<Record<string, (index: number, count: number) => number>> = {
+const MENU_KEY_HANDLERS: Readonly<Record<string, (index: number, count: number) => number>> = {
   ArrowDown: (index, count) => (index + 1) % count,
   ArrowUp: (index, count) => (index + count - 1) % count,
   Home: () => 0,
   End: (_index, count) => count - 1,
 };
 
-function saysOf(
+function describePreset(
   preset: PresetName,
-  { members, target, isRaw }: PresetPlace,
+  { members, target, isRaw }: PresetContext,
   texts: NetworkTexts,
 ): string {
-  const { presetSays } = texts;
+  const { presetDescriptions } = texts;
   switch (preset) {
     case 'clean':
-      return presetSays.clean(printLatency(NEAR));
+      return presetDescriptions.clean(formatLatency(LOCAL_LATENCY));
     case 'lossy':
-      return presetSays.lossy(printShare(WIFI.loss), printMillis(WIFI.jitter), isRaw);
+      return presetDescriptions.lossy(
+        formatProbability(WIFI_QUALITY.loss),
+        formatMillis(WIFI_QUALITY.jitter),
+        isRaw,
+      );
     case 'twoCentres': {
-      const { near, far } = centresOf(members);
-      return presetSays.twoCentres(near.join(' '), far.join(' '), printLatency(FAR));
+      const { near, far } = splitIntoDataCenters(members);
+      return presetDescriptions.twoCentres(
+        near.join(' '),
+        far.join(' '),
+        formatLatency(REMOTE_LATENCY),
+      );
     }
     case 'asymmetric':
-      return presetSays.asymmetric(target);
+      return presetDescriptions.asymmetric(target);
     case 'flapping':
-      return presetSays.flapping(target, printSpan(ROUND / 2), printSpan(ROUND));
+      return presetDescriptions.flapping(
+        target,
+        formatSpan(FLAP_PERIOD_US / 2),
+        formatSpan(FLAP_PERIOD_US),
+      );
   }
 }
 
-/** Ready-made networks. Each is a handful of timeline actions, so that it can be undone and shared. */
+/** Each preset is a few timeline actions, so it can be undone and shared. */
 export const PRESETS: readonly PresetName[] = [
   'clean',
   'lossy',
@@ -120,52 +132,54 @@ export const PRESETS: readonly PresetName[] = [
   'flapping',
 ];
 
-/** One room: what a packet needs between two racks. */
-export const NEAR = { kind: 'uniform', min: 1_000, max: 5_000 } as const;
-/** One way between two European data centres that are some thousand kilometres apart. */
-export const FAR = { kind: 'uniform', min: 30_000, max: 36_000 } as const;
-export const WIFI = {
+/** Latency between two racks in one room. */
+export const LOCAL_LATENCY = { kind: 'uniform', min: 1_000, max: 5_000 } as const;
+/** One-way latency between two European data centers some thousand kilometers apart. */
+export const REMOTE_LATENCY = { kind: 'uniform', min: 30_000, max: 36_000 } as const;
+export const WIFI_QUALITY = {
   latency: { kind: 'uniform', min: 3_000, max: 12_000 },
   jitter: 30_000,
   loss: 0.08,
 } as const;
-/** What else bare packets meet there; connections hide it. */
-export const WIFI_RAW = { duplicate: 0.02, reorder: true } as const;
-/** Out for half of this. */
-export const ROUND = 3_000_000;
+/** Extra faults that only a raw network shows; connections hide them. */
+export const WIFI_RAW_QUALITY = { duplicate: 0.02, reorder: true } as const;
+/** The flapping host is cut off for half of each period. */
+export const FLAP_PERIOD_US = 3_000_000;
 
-interface PresetPlace {
-  /** In ring order; the first half stays in the first data centre. */
+interface PresetContext {
+  /** In ring order; the first half goes in the first data center. */
   readonly members: readonly string[];
-  /** Whom the asymmetric and the flapping network are about: the leader where there is one. */
+  /** The host that the asymmetric and flapping presets affect: the leader, if there is one. */
   readonly target: string;
-  /** Something is cut or flaps, and has to be healed first. */
-  readonly isBroken: boolean;
+  /** A link is cut or flapping, so the network must be healed first. */
+  readonly needsHealing: boolean;
   /** Messages travel as bare packets. */
   readonly isRaw: boolean;
 }
 
-export function presetActions(
+export function getPresetActions(
   preset: PresetName,
-  { members, target, isBroken, isRaw }: PresetPlace,
+  { members, target, needsHealing, isRaw }: PresetContext,
 ): readonly Action[] {
-  const healing: readonly Action[] = isBroken ? [{ do: 'heal' }] : [];
+  const healing: readonly Action[] = needsHealing ? [{ do: 'heal' }] : [];
   const clean: readonly Action[] = [
     ...healing,
-    { do: 'network', latency: NEAR, jitter: 0, loss: 0, duplicate: 0, reorder: false },
+    { do: 'network', latency: LOCAL_LATENCY, jitter: 0, loss: 0, duplicate: 0, reorder: false },
   ];
   const others = members.filter((name) => name !== target);
   switch (preset) {
     case 'clean':
       return clean;
     case 'lossy':
-      return [...healing, { do: 'network', ...WIFI, ...(isRaw && WIFI_RAW) }];
+      return [...healing, { do: 'network', ...WIFI_QUALITY, ...(isRaw && WIFI_RAW_QUALITY) }];
     case 'twoCentres': {
-      const { near, far } = centresOf(members);
+      const { near, far } = splitIntoDataCenters(members);
       return [
         ...clean,
         ...near.flatMap((from) =>
-          far.map((to): Action => ({ do: 'link', from, to, oneWay: false, latency: FAR })),
+          far.map(
+            (to): Action => ({ do: 'link', from, to, oneWay: false, latency: REMOTE_LATENCY }),
+          ),
         ),
       ];
     }
@@ -175,11 +189,11 @@ export function presetActions(
         ...others.map((to): Action => ({ do: 'cut', from: target, to, oneWay: true })),
       ];
     case 'flapping':
-      return [...clean, { do: 'flap', target, every: ROUND }];
+      return [...clean, { do: 'flap', target, every: FLAP_PERIOD_US }];
   }
 }
 
-function centresOf(members: readonly string[]): {
+function splitIntoDataCenters(members: readonly string[]): {
   readonly near: readonly string[];
   readonly far: readonly string[];
 } {

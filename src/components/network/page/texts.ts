@@ -1,30 +1,30 @@
-/** The network panel's own words. Lists of members come as they are named, `e1, e2`. */
+/** Texts of the network panel. Member lists are joined as `e1, e2`. */
 export interface NetworkTexts {
   readonly title: string;
   readonly empty: string;
   readonly close: string;
-  readonly whole: string;
+  readonly connected: string;
   readonly cutAt: (time: string) => string;
   readonly someCut: (cut: number, all: number) => string;
-  readonly losing: (share: string) => string;
+  readonly lossRate: (share: string) => string;
   readonly flapping: (names: readonly string[]) => string;
   readonly cutting: Readonly<Record<CutTool, string>>;
-  readonly missed: string;
+  readonly noSplit: string;
   readonly sides: (groups: readonly (readonly string[])[]) => string;
   readonly tools: string;
   readonly tool: Readonly<Record<CutTool, string>>;
   readonly cut: string;
-  readonly cutAgain: string;
-  readonly doCut: (group: readonly string[]) => string;
-  readonly doCutNobody: string;
+  readonly cutShort: string;
+  readonly cutGroup: (group: readonly string[]) => string;
+  readonly cutEmptyGroup: string;
   readonly oneWay: string;
   readonly oneWayTitle: string;
-  readonly oneWaySays: (group: readonly string[]) => string;
-  readonly stopCutting: string;
+  readonly oneWayHint: (group: readonly string[]) => string;
+  readonly cancelCut: string;
   readonly heal: string;
   readonly presets: string;
   readonly preset: Readonly<Record<PresetName, string>>;
-  readonly presetSays: {
+  readonly presetDescriptions: {
     readonly clean: (delay: string) => string;
     readonly lossy: (loss: string, late: string, isRaw: boolean) => string;
     readonly twoCentres: (near: string, far: string, delay: string) => string;
@@ -34,26 +34,31 @@ export interface NetworkTexts {
   readonly editLinks: string;
   readonly columns: readonly [string, string, string, string];
   readonly all: string;
-  readonly some: (links: number) => string;
+  readonly directionCount: (links: number) => string;
   readonly inside: (letter: string) => string;
   readonly between: (from: string, to: string) => string;
   readonly betweenAll: string;
-  readonly cutWord: string;
+  readonly cutLabel: string;
   readonly member: (name: string, side: string) => string;
-  readonly link: (a: string, b: string, state: 'open' | 'oneWay' | 'cut', words: string) => string;
+  readonly link: (
+    a: string,
+    b: string,
+    state: 'open' | 'oneWay' | 'cut',
+    description: string,
+  ) => string;
   readonly canvas: string;
   readonly canvasKeys: string;
-  readonly linkOf: (a: string, b: string) => string;
+  readonly linkSummary: (a: string, b: string) => string;
   readonly quality: Readonly<Record<'jitter' | 'loss' | 'duplicate', string>>;
   readonly detail: {
     readonly title: (a: string, b: string) => string;
     readonly back: string;
     readonly cut: string;
-    readonly mend: string;
+    readonly reconnect: string;
     readonly cutWay: (from: string, to: string) => string;
-    readonly mendWay: (from: string, to: string) => string;
+    readonly reconnectWay: (from: string, to: string) => string;
     readonly cutBoth: string;
-    readonly mendBoth: string;
+    readonly reconnectBoth: string;
   };
   readonly editor: {
     readonly title: string;
@@ -65,7 +70,7 @@ export interface NetworkTexts {
     readonly all: string;
     readonly allHint: string;
     readonly field: (column: string, row: string) => string;
-    readonly fault: Readonly<Record<FaultKind, (place: string) => string>>;
+    readonly errors: Readonly<Record<FieldErrorKind, (fieldName: string) => string>>;
   };
 }
 
@@ -82,39 +87,39 @@ export type EditorColumn =
   | 'cut'
   | 'sent'
   | 'dropped';
-/** What can be wrong with a field. */
-export type FaultKind = 'number' | 'percent' | 'order' | 'pair';
+/** Validation errors for a field of the link editor. */
+export type FieldErrorKind = 'number' | 'percent' | 'order' | 'pair';
 
-const list = (names: readonly string[]) => names.join(', ');
+const joinNames = (names: readonly string[]) => names.join(', ');
 
 const en: NetworkTexts = {
   title: 'Network',
   empty: 'There is no network in this run.',
   close: 'Close the network panel',
-  whole: 'All members reach each other',
+  connected: 'All members reach each other',
   cutAt: (time) => `Cut at ${time}`,
   someCut: (cut, all) => `${cut} of ${all} directions cut`,
-  losing: (share) => `${share} of messages are lost`,
+  lossRate: (share) => `${share} of messages are lost`,
   flapping: (names) =>
-    names.length === 1 ? `${list(names)} comes and goes` : `${list(names)} come and go`,
+    names.length === 1 ? `${joinNames(names)} comes and goes` : `${joinNames(names)} come and go`,
   cutting: {
     line: 'Draw a line between members',
     lasso: 'Draw around members',
     tap: 'Tap members, then cut',
   },
-  missed: 'That parts nobody. Leave members on both sides.',
-  sides: (groups) => groups.map(list).join(' | '),
+  noSplit: 'That parts nobody. Leave members on both sides.',
+  sides: (groups) => groups.map(joinNames).join(' | '),
   tools: 'How to cut',
   tool: { line: 'Line', lasso: 'Lasso', tap: 'Tap' },
   cut: 'Cut the network',
-  cutAgain: 'Cut',
-  doCut: (group) => `Cut off ${list(group)}`,
-  doCutNobody: 'Cut off',
+  cutShort: 'Cut',
+  cutGroup: (group) => `Cut off ${joinNames(group)}`,
+  cutEmptyGroup: 'Cut off',
   oneWay: 'One way',
   oneWayTitle:
     'Only what the group sends is cut; it hears the others still. Alt while drawing does the same.',
-  oneWaySays: (group) => `nobody else hears ${list(group)}`,
-  stopCutting: 'Cancel',
+  oneWayHint: (group) => `nobody else hears ${joinNames(group)}`,
+  cancelCut: 'Cancel',
   heal: 'Heal the network',
   presets: 'Presets',
   preset: {
@@ -124,7 +129,7 @@ const en: NetworkTexts = {
     asymmetric: 'Asymmetric',
     flapping: 'Flapping',
   },
-  presetSays: {
+  presetDescriptions: {
     clean: (delay) => `${delay}, nothing is lost`,
     lossy: (loss, late, isRaw) =>
       `${loss} lost${isRaw ? '' : ' and sent again'}, up to ${late} late${isRaw ? ', out of order' : ''}`,
@@ -135,28 +140,28 @@ const en: NetworkTexts = {
   editLinks: 'Links, one by one',
   columns: ['links', 'delay', 'sent', 'dropped'],
   all: 'all',
-  some: (links) => (links === 1 ? '1 direction' : `${links} directions`),
+  directionCount: (links) => (links === 1 ? '1 direction' : `${links} directions`),
   inside: (letter) => `inside ${letter}`,
   between: (from, to) => `${from} to ${to}`,
   betweenAll: 'between sides',
-  cutWord: 'cut',
+  cutLabel: 'cut',
   member: (name, side) => (side === '' ? `member ${name}` : `member ${name}, side ${side}`),
-  link: (a, b, state, words) =>
-    `link ${a} to ${b}, ${{ open: words, oneWay: `one way cut, ${words}`, cut: 'cut' }[state]}`,
+  link: (a, b, state, description) =>
+    `link ${a} to ${b}, ${{ open: description, oneWay: `one way cut, ${description}`, cut: 'cut' }[state]}`,
   canvas: 'Members and their links',
   canvasKeys:
     'Arrows move. In cut mode Space takes a member into the group, Enter cuts, Escape leaves.',
-  linkOf: (a, b) => `Link between ${a} and ${b}`,
+  linkSummary: (a, b) => `Link between ${a} and ${b}`,
   quality: { jitter: 'jitter', loss: 'loss', duplicate: 'duplicates' },
   detail: {
     title: (a, b) => `${a} and ${b}`,
     back: 'All links',
     cut: 'Cut',
-    mend: 'Mend',
+    reconnect: 'Mend',
     cutWay: (from, to) => `Cut ${from} to ${to}`,
-    mendWay: (from, to) => `Mend ${from} to ${to}`,
+    reconnectWay: (from, to) => `Mend ${from} to ${to}`,
     cutBoth: 'Cut both ways',
-    mendBoth: 'Mend both ways',
+    reconnectBoth: 'Mend both ways',
   },
   editor: {
     title: 'Links, one by one',
@@ -179,11 +184,12 @@ const en: NetworkTexts = {
     allHint:
       'What stands here goes for every link, and single links lose what they had of their own.',
     field: (column, row) => `${column}, ${row}`,
-    fault: {
-      number: (place) => `${place}: write milliseconds from 0 to 600000.`,
-      percent: (place) => `${place}: write a percentage from 0 to 100.`,
-      order: (place) => `${place}: write a number that is not above the one in the next field.`,
-      pair: (place) => `${place}: write both ends of the delay, or neither.`,
+    errors: {
+      number: (fieldName) => `${fieldName}: write milliseconds from 0 to 600000.`,
+      percent: (fieldName) => `${fieldName}: write a percentage from 0 to 100.`,
+      order: (fieldName) =>
+        `${fieldName}: write a number that is not above the one in the next field.`,
+      pair: (fieldName) => `${fieldName}: write both ends of the delay, or neither.`,
     },
   },
 };
@@ -192,28 +198,28 @@ const ko: NetworkTexts = {
   title: '네트워크',
   empty: '이 실행에는 네트워크가 없어요.',
   close: '네트워크 패널 닫기',
-  whole: '모든 멤버가 서로 닿아요',
+  connected: '모든 멤버가 서로 닿아요',
   cutAt: (time) => `${time}에 끊김`,
   someCut: (cut, all) => `${all}개 방향 중 ${cut}개 끊김`,
-  losing: (share) => `메시지의 ${share} 손실`,
-  flapping: (names) => `${list(names)} 연결이 끊겼다 이어졌다 해요`,
+  lossRate: (share) => `메시지의 ${share} 손실`,
+  flapping: (names) => `${joinNames(names)} 연결이 끊겼다 이어졌다 해요`,
   cutting: {
     line: '멤버 사이로 선을 그으세요',
     lasso: '멤버를 둘러 그리세요',
     tap: '멤버를 누르고 끊으세요',
   },
-  missed: '아무도 나뉘지 않아요. 양쪽에 멤버를 남기세요.',
-  sides: (groups) => groups.map(list).join(' | '),
+  noSplit: '아무도 나뉘지 않아요. 양쪽에 멤버를 남기세요.',
+  sides: (groups) => groups.map(joinNames).join(' | '),
   tools: '끊는 방법',
   tool: { line: '선', lasso: '올가미', tap: '누르기' },
   cut: '네트워크 끊기',
-  cutAgain: '끊기',
-  doCut: (group) => `${list(group)} 끊기`,
-  doCutNobody: '끊기',
+  cutShort: '끊기',
+  cutGroup: (group) => `${joinNames(group)} 끊기`,
+  cutEmptyGroup: '끊기',
   oneWay: '한 방향',
   oneWayTitle: '이 쪽이 보내는 것만 끊고 듣는 것은 그대로예요. Alt를 누르고 그어도 돼요.',
-  oneWaySays: (group) => `다른 쪽은 ${list(group)}의 말을 못 들어요`,
-  stopCutting: '취소',
+  oneWayHint: (group) => `다른 쪽은 ${joinNames(group)}의 말을 못 들어요`,
+  cancelCut: '취소',
   heal: '네트워크 잇기',
   presets: '프리셋',
   preset: {
@@ -223,7 +229,7 @@ const ko: NetworkTexts = {
     asymmetric: '비대칭',
     flapping: '깜빡임',
   },
-  presetSays: {
+  presetDescriptions: {
     clean: (delay) => `${delay}, 손실 없음`,
     lossy: (loss, late, isRaw) =>
       `${loss} 손실${isRaw ? '' : ' 후 재전송'}, 최대 ${late} 늦음${isRaw ? ', 순서 바뀜' : ''}`,
@@ -234,28 +240,28 @@ const ko: NetworkTexts = {
   editLinks: '링크 하나하나',
   columns: ['링크', '지연', '보냄', '버려짐'],
   all: '모두',
-  some: (links) => `${links}개 방향`,
+  directionCount: (links) => `${links}개 방향`,
   inside: (letter) => `${letter} 안`,
   between: (from, to) => `${from} → ${to}`,
   betweenAll: '서로 다른 쪽',
-  cutWord: '끊김',
+  cutLabel: '끊김',
   member: (name, side) => (side === '' ? `멤버 ${name}` : `멤버 ${name}, ${side}쪽`),
-  link: (a, b, state, words) =>
-    `링크 ${a}–${b}, ${{ open: words, oneWay: `한 방향 끊김, ${words}`, cut: '끊김' }[state]}`,
+  link: (a, b, state, description) =>
+    `링크 ${a}–${b}, ${{ open: description, oneWay: `한 방향 끊김, ${description}`, cut: '끊김' }[state]}`,
   canvas: '멤버와 링크',
   canvasKeys:
     '화살표로 옮겨 다녀요. 끊기 모드에서는 스페이스로 멤버를 고르고, 엔터로 끊고, Esc로 나가요.',
-  linkOf: (a, b) => `${a}–${b} 링크`,
+  linkSummary: (a, b) => `${a}–${b} 링크`,
   quality: { jitter: '지터', loss: '손실', duplicate: '중복' },
   detail: {
     title: (a, b) => `${a}, ${b} 사이`,
     back: '모든 링크',
     cut: '끊기',
-    mend: '잇기',
+    reconnect: '잇기',
     cutWay: (from, to) => `${from} → ${to} 끊기`,
-    mendWay: (from, to) => `${from} → ${to} 잇기`,
+    reconnectWay: (from, to) => `${from} → ${to} 잇기`,
     cutBoth: '양방향 끊기',
-    mendBoth: '양방향 잇기',
+    reconnectBoth: '양방향 잇기',
   },
   editor: {
     title: '링크 하나하나',
@@ -277,11 +283,11 @@ const ko: NetworkTexts = {
     all: '모든 링크',
     allHint: '여기에 쓴 값은 모든 링크에 적용되고, 링크마다 따로 정한 값은 사라져요.',
     field: (column, row) => `${column}, ${row}`,
-    fault: {
-      number: (place) => `${place}: 0에서 600000까지의 밀리초를 쓰세요.`,
-      percent: (place) => `${place}: 0에서 100까지의 퍼센트를 쓰세요.`,
-      order: (place) => `${place}: 다음 칸의 수보다 크지 않은 수를 쓰세요.`,
-      pair: (place) => `${place}: 지연의 최소와 최대를 둘 다 쓰거나 둘 다 비우세요.`,
+    errors: {
+      number: (fieldName) => `${fieldName}: 0에서 600000까지의 밀리초를 쓰세요.`,
+      percent: (fieldName) => `${fieldName}: 0에서 100까지의 퍼센트를 쓰세요.`,
+      order: (fieldName) => `${fieldName}: 다음 칸의 수보다 크지 않은 수를 쓰세요.`,
+      pair: (fieldName) => `${fieldName}: 지연의 최소와 최대를 둘 다 쓰거나 둘 다 비우세요.`,
     },
   },
 };

@@ -1,32 +1,37 @@
+/** Builds the view model of the `zones` figure. */
+
 import type { ObjectSource } from '../../../scenario/panel';
 import type { NodeView, PodView } from '../../apiserver/objects';
-import { majority } from '../../etcd/raft/commit';
+import { getQuorumSize } from '../../etcd/raft/commit';
 import type { ViewObject } from '../../viewObject';
 
-/** A frame's objects zone by zone: who leads and can be heard, and what runs beside what the API server says. */
-export interface ZoneReading {
+/**
+ * A frame's objects by zone: which components lead and are reachable, and which pods really run
+ * compared with what the API server reports.
+ */
+export interface ZonesView {
   readonly zones: readonly Zone[];
   readonly cutSince: number | null;
-  /** What keeps the cluster from changing. */
+  /** Whether the cluster can make changes, or what prevents it. */
   readonly changes: 'goOn' | 'noLeader' | 'noManager';
-  /** Those without a node, too. */
+  /** Includes unscheduled pods. */
   readonly pods: readonly ZonePod[];
 }
 
 export interface Zone {
   readonly name: string;
-  /** From all other zones, and from the one before it. */
+  /** Cut off from all other zones. */
   readonly isCutOff: boolean;
-  readonly isParted: boolean;
-  readonly parts: readonly Part[];
+  readonly isCutFromPrevious: boolean;
+  readonly components: readonly ZoneComponent[];
   readonly nodes: readonly (Pick<NodeView, 'name' | 'isReady'> & { readonly isOff: boolean })[];
 }
 
-const PART_KINDS = ['member', 'apiserver', 'controllers', 'scheduler'] as const;
-type PartView = Extract<ViewObject, { kind: (typeof PART_KINDS)[number] }>;
+const COMPONENT_KINDS = ['member', 'apiserver', 'controllers', 'scheduler'] as const;
+type ComponentView = Extract<ViewObject, { kind: (typeof COMPONENT_KINDS)[number] }>;
 
-export interface Part extends Pick<PartView, 'kind' | 'id' | 'name'> {
-  /** `alone` = it takes itself for the leader, and no majority hears it. */
+export interface ZoneComponent extends Pick<ComponentView, 'kind' | 'id' | 'name'> {
+  /** `alone` means the component believes it is the leader but cannot reach a majority. */
   readonly state:
     | 'leads'
     | 'follows'
@@ -43,104 +48,115 @@ export interface Part extends Pick<PartView, 'kind' | 'id' | 'name'> {
 export interface ZonePod {
   readonly id: string;
   readonly name: string;
-  /** '' = it has none. */
+  /** '' if the pod is unscheduled. */
   readonly node: string;
-  /** A container of it does. */
-  readonly runs: boolean;
-  /** null = the API server has forgotten it. */
-  readonly said: PodView | null;
-  /** The Deployment or StatefulSet above it; '' = none. */
+  /** At least one of the pod's containers is running. */
+  readonly isRunning: boolean;
+  /** The pod as stored in the API server; null if it was deleted there. */
+  readonly stored: PodView | null;
+  /** The owning Deployment or StatefulSet, or ''. */
   readonly workload: string;
   readonly isStateful: boolean;
-  /** It has the image that its Deployment rolls out. */
+  /** The pod has the image that its Deployment is rolling out. */
   readonly isNew: boolean;
 }
 
-export function readZones(objects: ObjectSource): ZoneReading {
-  const all = [...objects.values()];
-  const of = <K extends ViewObject['kind']>(kind: K) =>
-    all.filter((one): one is Extract<ViewObject, { kind: K }> => one.kind === kind);
-  const [network] = of('network');
+export function buildZonesView(objects: ObjectSource): ZonesView {
+  const views = [...objects.values()];
+  const getViews = <K extends ViewObject['kind']>(kind: K) =>
+    views.filter((item): item is Extract<ViewObject, { kind: K }> => item.kind === kind);
+  const [network] = getViews('network');
   const cuts = new Set(network?.cuts.flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]));
-  const reach = (one: string, other: string) => !cuts.has(`${one} ${other}`);
-  const areParted = (ones: readonly string[], others: readonly string[]) =>
-    others.length > 0 && ones.every((one) => others.every((other) => !reach(one, other)));
+  const canReach = (item: string, other: string) => !cuts.has(`${item} ${other}`);
+  const arePartitioned = (hosts: readonly string[], others: readonly string[]) =>
+    others.length > 0 && hosts.every((item) => others.every((other) => !canReach(item, other)));
 
-  const voters = of('member').filter(({ membership }) => membership === 'voter');
-  const awake = voters.filter(({ status }) => status === 'running');
-  const leader = awake.find(
+  const voters = getViews('member').filter(({ membership }) => membership === 'voter');
+  const runningVoters = voters.filter(({ status }) => status === 'running');
+  const leader = runningVoters.find(
     ({ name, role, term }) =>
       role === 'leader' &&
-      awake.filter((one) => one.term <= term && reach(name, one.name)).length >=
-        majority(voters.length),
+      runningVoters.filter((item) => item.term <= term && canReach(name, item.name)).length >=
+        getQuorumSize(voters.length),
   );
-  const servers = of('apiserver').filter(
+  const servers = getViews('apiserver').filter(
     ({ name, status }) =>
       status === 'running' &&
       leader !== undefined &&
-      awake.some((one) => reach(name, one.name) && reach(one.name, leader.name)),
+      runningVoters.some((item) => canReach(name, item.name) && canReach(item.name, leader.name)),
   );
-  function stateOf(one: PartView): Part['state'] {
-    if (one.status !== 'running') return one.status;
-    if (one.kind === 'apiserver') return servers.includes(one) ? 'serves' : 'cannotWrite';
-    if (one.kind === 'member') {
-      if (one.role === 'leader') return one === leader ? 'leads' : 'alone';
-      return leader !== undefined && one.lead === leader.name ? 'follows' : 'leaderless';
+  function getComponentState(item: ComponentView): ZoneComponent['state'] {
+    if (item.status !== 'running') return item.status;
+    if (item.kind === 'apiserver') return servers.includes(item) ? 'serves' : 'cannotWrite';
+    if (item.kind === 'member') {
+      if (item.role === 'leader') return item === leader ? 'leads' : 'alone';
+      return leader !== undefined && item.lead === leader.name ? 'follows' : 'leaderless';
     }
-    if (!one.isLeading) return 'standsBy';
-    return servers.some(({ name }) => reach(name, one.name)) ? 'works' : 'alone';
+    if (!item.isLeading) return 'standsBy';
+    return servers.some(({ name }) => canReach(name, item.name)) ? 'works' : 'alone';
   }
-  const parts = PART_KINDS.flatMap((kind) => of(kind)).map(
-    (one): Part => ({ kind: one.kind, id: one.id, name: one.name, state: stateOf(one) }),
+  const components = COMPONENT_KINDS.flatMap((kind) => getViews(kind)).map(
+    (item): ZoneComponent => ({
+      kind: item.kind,
+      id: item.id,
+      name: item.name,
+      state: getComponentState(item),
+    }),
   );
-  const nodes = of('kubelet').map(({ name, isOff }) => ({
+  const nodes = getViews('kubelet').map(({ name, isOff }) => ({
     name,
     isOff,
-    isReady: of('node').some((one) => one.name === name && one.isReady),
+    isReady: getViews('node').some((item) => item.name === name && item.isReady),
   }));
 
-  const running = of('kubelet').flatMap(({ name: node, pods }) =>
+  const running = getViews('kubelet').flatMap(({ name: node, pods }) =>
     pods
-      .filter((pod) => pod.containers.some((one) => one.isRunning))
+      .filter((pod) => pod.containers.some((item) => item.isRunning))
       .map(({ id }) => ({ id, node })),
   );
-  const stored = of('pod').toSorted((a, b) => (a.createdAt + a.id < b.createdAt + b.id ? -1 : 1));
-  const isSame = (one: (typeof running)[number]) => (other: typeof one) =>
-    one.id === other.id && one.node === other.node;
-  const workloadAt = (id = '') => of('workload').find((one) => one.id === id);
-  function podOf({ id, node }: (typeof running)[number], said: PodView | null): ZonePod {
-    const deployment = workloadAt(workloadAt(said?.owner)?.owner);
-    const set = /^statefulset\/.*\/(.*)/.exec(said?.owner ?? '')?.[1];
+  const storedPods = getViews('pod').toSorted((a, b) =>
+    a.createdAt + a.id < b.createdAt + b.id ? -1 : 1,
+  );
+  const isSame = (item: (typeof running)[number]) => (other: typeof item) =>
+    item.id === other.id && item.node === other.node;
+  const findWorkload = (id = '') => getViews('workload').find((item) => item.id === id);
+  function toZonePod({ id, node }: (typeof running)[number], storedPod: PodView | null): ZonePod {
+    const deployment = findWorkload(findWorkload(storedPod?.owner)?.owner);
+    const statefulSet = /^statefulset\/.*\/(.*)/.exec(storedPod?.owner ?? '')?.[1];
     return {
       id,
       name: id.slice(id.lastIndexOf('/') + 1),
       node,
-      runs: running.some(isSame({ id, node })),
-      said,
-      workload: deployment?.name ?? set ?? '',
-      isStateful: set !== undefined,
-      isNew: deployment !== undefined && deployment.image === said?.image,
+      isRunning: running.some(isSame({ id, node })),
+      stored: storedPod,
+      workload: deployment?.name ?? statefulSet ?? '',
+      isStateful: statefulSet !== undefined,
+      isNew: deployment !== undefined && deployment.image === storedPod?.image,
     };
   }
 
   const zones = Object.entries(network?.zones ?? {});
-  const isManaged = parts.some(({ kind, state }) => kind === 'controllers' && state === 'works');
+  const isManaged = components.some(
+    ({ kind, state }) => kind === 'controllers' && state === 'works',
+  );
   return {
     cutSince: network?.cutSince ?? null,
     changes: leader === undefined ? 'noLeader' : isManaged ? 'goOn' : 'noManager',
-    zones: zones.map(([name, machines], i) => ({
+    zones: zones.map(([name, zoneHosts], i) => ({
       name,
-      isCutOff: areParted(
-        machines,
-        zones.flatMap(([other, theirs]) => (other === name ? [] : theirs)),
+      isCutOff: arePartitioned(
+        zoneHosts,
+        zones.flatMap(([other, otherHosts]) => (other === name ? [] : otherHosts)),
       ),
-      isParted: areParted(machines, zones[i - 1]?.[1] ?? []),
-      parts: parts.filter((one) => machines.includes(one.name)),
-      nodes: nodes.filter((one) => machines.includes(one.name)),
+      isCutFromPrevious: arePartitioned(zoneHosts, zones[i - 1]?.[1] ?? []),
+      components: components.filter((item) => zoneHosts.includes(item.name)),
+      nodes: nodes.filter((item) => zoneHosts.includes(item.name)),
     })),
     pods: [
-      ...stored.map((one) => podOf(one, one)),
-      ...running.filter((one) => !stored.some(isSame(one))).map((one) => podOf(one, null)),
+      ...storedPods.map((item) => toZonePod(item, item)),
+      ...running
+        .filter((item) => !storedPods.some(isSame(item)))
+        .map((item) => toZonePod(item, null)),
     ],
   };
 }

@@ -1,7 +1,9 @@
-import type { Part, ZoneReading } from './zoneReading';
+/** Texts of the `zones` figure. */
 
-/** Wordings stand with the longest first; the last entry of a list is what a click says. */
-type Said = readonly [long: string, short: string, why: string];
+import type { ZoneComponent, ZonesView } from './zoneReading';
+
+/** Labels come longest first; the last entry is the explanation shown on click. */
+type LabelVariants = readonly [long: string, short: string, why: string];
 
 const en = {
   zone: (name: string) => `zone ${name}`,
@@ -16,7 +18,7 @@ const en = {
     apiserver: ['API server', 'API'],
     controllers: ['controller-manager', 'manager'],
     scheduler: ['scheduler', 'sched.'],
-  } satisfies Record<Part['kind'], readonly string[]>,
+  } satisfies Record<ZoneComponent['kind'], readonly string[]>,
   states: {
     leads: ['leads', 'leads', 'leads: a majority of the members hears it.'],
     follows: ['follows', 'follows', 'follows the leader, and copies what it writes.'],
@@ -36,7 +38,7 @@ const en = {
     ],
     stopped: ['stopped', 'stopped', 'does not run.'],
     paused: ['paused', 'paused', 'is frozen.'],
-  } satisfies Record<Part['state'], Said>,
+  } satisfies Record<ZoneComponent['state'], LabelVariants>,
   changes: {
     goOn: [
       'The cluster’s changes go on',
@@ -53,7 +55,7 @@ const en = {
       'Changes stop',
       'etcd can store again, but no controller-manager acts on what is stored.',
     ],
-  } satisfies Record<ZoneReading['changes'], Said>,
+  } satisfies Record<ZonesView['changes'], LabelVariants>,
   counted: [
     'The API server counts',
     'Counted',
@@ -65,7 +67,7 @@ const en = {
     'Pods of which a container runs on some machine. Nobody in the cluster knows this number.',
   ],
   unplaced: (count: number) => `${count} Pending`,
-  unplacedWhy: 'No scheduler has given these pods a node.',
+  unplacedReason: 'No scheduler has given these pods a node.',
   off: 'off',
   node: {
     ready: 'is Ready: its signs of life arrive, or have not been missed yet.',
@@ -75,17 +77,17 @@ const en = {
   runs: 'runs. Its kubelet keeps it running until it hears otherwise.',
   notRunning: ['not running', 'none'],
   idle: 'has no container that runs.',
-  doubt: 'is behind the cut. From outside nobody can see whether it runs.',
+  unknownOutcome: 'is behind the cut. From outside nobody can see whether it runs.',
   notReady: 'not ready',
   forgotten: 'unknown',
-  says: (status: string) => `The API server says: ${status}.`,
+  apiServerStatus: (status: string) => `The API server says: ${status}.`,
   ending: 'It is marked as deleted, and stays until its kubelet confirms the end.',
   unready: 'It is still starting, or its node is silent.',
 };
 
-export type Words = typeof en;
+export type ZoneTexts = typeof en;
 
-const ko: Words = {
+const ko: ZoneTexts = {
   zone: (name) => `존 ${name}`,
   joined: '한 존의 머신들은 전원과 바깥으로 나가는 길을 함께 써요.',
   cutOff: '끊김',
@@ -143,7 +145,7 @@ const ko: Words = {
     '어느 머신에서든 컨테이너가 도는 파드예요. 클러스터 안의 누구도 이 수를 몰라요.',
   ],
   unplaced: (count) => `Pending ${count}개`,
-  unplacedWhy: '어느 스케줄러도 이 파드들에 노드를 정해 주지 않았어요.',
+  unplacedReason: '어느 스케줄러도 이 파드들에 노드를 정해 주지 않았어요.',
   off: '꺼짐',
   node: {
     ready: 'Ready예요. 생존 신호가 오고 있거나, 끊긴 것을 아직 몰라요.',
@@ -153,10 +155,10 @@ const ko: Words = {
   runs: '돌고 있어요. kubelet은 다른 말을 듣기 전까지 계속 돌려요.',
   notRunning: ['돌지 않음', '없음'],
   idle: '도는 컨테이너가 없어요.',
-  doubt: '끊긴 곳 너머에 있어요. 도는지 밖에서는 볼 수 없어요.',
+  unknownOutcome: '끊긴 곳 너머에 있어요. 도는지 밖에서는 볼 수 없어요.',
   notReady: '준비 안 됨',
   forgotten: '모름',
-  says: (status) => `API 서버가 아는 상태: ${status}.`,
+  apiServerStatus: (status) => `API 서버가 아는 상태: ${status}.`,
   ending: '삭제 표시가 됐고, kubelet이 끝났다고 확인할 때까지 남아요.',
   unready: '아직 시작하는 중이거나 노드가 조용해요.',
 };

@@ -1,36 +1,46 @@
-import { type ChartState, chart, setup } from '../../../kernel/machine';
-import type { EntityId, Micros, Routed } from '../../../kernel/types';
+/** The state and statechart of a simulated TCP connection. */
 
-/** A connection between two processes, as long as something is missing on it. */
+import { type ChartState, createChart, setup } from '../../../kernel/machine';
+import type { EntityId, Micros, OutgoingMessage } from '../../../kernel/types';
+
+/**
+ * A connection between two processes. It is stored only while it has unacknowledged data or is
+ * broken.
+ */
 export interface Connection {
-  /** In the order of their names. */
+  /** Sorted by id. */
   readonly ends: readonly [EntityId, EntityId];
   readonly chart: ChartState<Record<string, never>>;
-  /** From the first end to the second, and back; null = nothing is missing. */
-  readonly ways: Ways;
-  /** When it was opened, or broke. */
+  /**
+   * Retransmission state from the first end to the second, and back; null if everything is
+   * acknowledged.
+   */
+  readonly ways: DirectionStates;
+  /** When the connection opened or broke. */
   readonly since: Micros;
-  /** When it is looked at again; null = only a change of the network can help. */
+  /** When the connection's timer fires next; null if only a network change can help. */
   readonly due: Micros | null;
 }
-export type Ways = readonly [Way | null, Way | null];
+export type DirectionStates = readonly [DirectionState | null, DirectionState | null];
 
-/** What is missing in one direction. */
-export interface Way {
-  /** When the oldest packet left that is not acknowledged. */
+/** The retransmission state of one direction. */
+export interface DirectionState {
+  /** When the oldest unacknowledged packet was sent. */
   readonly since: Micros;
-  /** How often it was sent again because nobody had said anything for too long. */
+  /** Number of retransmissions caused by a timeout. */
   readonly tries: number;
   readonly due: Micros;
-  /** The other end has said that it misses something: that is sent again at once, not after a wait. */
+  /**
+   * The receiver reported a gap, so the packet is retransmitted without waiting for the timeout.
+   */
   readonly isAskedFor: boolean;
-  /** The other end has it, and only its acknowledgement is missing. */
+  /** The packet arrived, and only its acknowledgment is missing. */
   readonly hasArrived: boolean;
-  /** What the other end does not have yet, in order. */
-  readonly waiting: readonly Routed[];
+  /** Messages that the receiver does not have yet, in order. */
+  readonly waiting: readonly OutgoingMessage[];
 }
 
-/** What happens to a connection. Only its own rules (`connections.ts`) know when. */
+/** The events of a connection's statechart. The transport rules decide when they occur. */
 type ConnectionEvent = {
   readonly type: 'MISSING' | 'ACKNOWLEDGED' | 'SILENCE' | 'CONNECTED';
 };
@@ -46,12 +56,12 @@ const machine = setup({}).createMachine({
   },
 });
 
-export const connectionChart = chart<Record<string, never>, ConnectionEvent>(machine);
+export const connectionChart = createChart<Record<string, never>, ConnectionEvent>(machine);
 
-/** The chart of every connection on which nothing is missing. */
-export const [OPEN] = connectionChart.start(undefined);
+/** The chart state of every connection with nothing unacknowledged. */
+export const [OPEN_CHART_STATE] = connectionChart.start(undefined);
 
-/** Both directions of a connection have one name. */
-export function connectionKey(one: EntityId, other: EntityId): string {
-  return one < other ? `${one}~${other}` : `${other}~${one}`;
+/** Both directions of a connection share one key. */
+export function getConnectionKey(a: EntityId, b: EntityId): string {
+  return a < b ? `${a}~${b}` : `${b}~${a}`;
 }

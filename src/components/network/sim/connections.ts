@@ -1,81 +1,105 @@
-import { Cells } from '../../../kernel/cells';
+import { LinkedMap } from '../../../kernel/cells';
 import { mergeCauses } from '../../../kernel/effects';
 import type {
+  CurrentEvent,
   Delivery,
   EntityId,
   EventId,
   Micros,
+  NetworkDelivery,
   Note,
-  Occurrence,
-  Pending,
-  Posting,
-  Routed,
+  OutgoingMessage,
+  PendingEvent,
   WakeBody,
 } from '../../../kernel/types';
 import { isMemberId } from '../../etcd/members';
 import type { ReachableBody, UnreachableBody } from '../types';
-import { type Connection, connectionChart, connectionKey, OPEN, type Way } from './connection';
-import { typicalLatency } from './latency';
-import { double, isAcknowledged, transmit } from './segment';
-import { isCut, type NetworkState, ruleOf } from './state';
+import {
+  type Connection,
+  connectionChart,
+  type DirectionState,
+  getConnectionKey,
+  OPEN_CHART_STATE,
+} from './connection';
+import { getTypicalLatency } from './latency';
+import { duplicatePacket, isAcknowledged, transmit } from './segment';
+import { getLinkRule, isCut, type NetworkState } from './state';
 
 /**
- * What TCP promises to every process: messages arrive in order, what is lost is sent again, and after seconds of
- * silence the connection breaks, which both ends learn. A connection is kept only while something is missing on it.
+ * Models TCP's guarantees: messages arrive in order, lost ones are retransmitted, and after seconds
+ * of silence the connection breaks and both ends are told. A connection is stored only while it has
+ * unacknowledged data or is broken.
  */
 
-/** Linux waits at least so long beyond the round trip before it sends again (TCP_RTO_MIN), then doubles the wait. */
-const LEAST_WAIT = 200_000;
-/** The first repetition is a probe (RFC 8985, tail loss probe): behind the next one nothing new is sent any more. */
-const PROBES = 1;
-/** etcd's peers give a connection up on which they read nothing for so long (rafthttp, DefaultConnReadTimeout). */
-const SILENCE = 5_000_000;
-/** Between two tries to connect: Linux sends the first packet of a connection again after a second (RFC 6298). */
-const REDIAL = 1_000_000;
+/**
+ * Linux waits at least this long beyond the round trip before it retransmits (TCP_RTO_MIN), then
+ * doubles the wait.
+ */
+const TCP_RTO_MIN_US = 200_000;
+/**
+ * The first retransmission is a tail loss probe (RFC 8985). After the next one, no new data is
+ * sent.
+ */
+const TAIL_LOSS_PROBES = 1;
+/**
+ * etcd peers close a connection after reading nothing for this long (rafthttp,
+ * DefaultConnReadTimeout).
+ */
+const READ_TIMEOUT_US = 5_000_000;
+/** Interval between connection attempts: Linux retransmits a SYN after one second (RFC 6298). */
+const REDIAL_INTERVAL_US = 1_000_000;
 
-/** A connection while one event is applied to it. */
-interface Turn {
+/** A mutable working copy of a connection while one event is applied to it. */
+interface ConnectionContext {
   net: NetworkState;
   readonly now: Micros;
   readonly ends: Connection['ends'];
   readonly before: Connection | undefined;
-  /** What this event adds to the causes of what is sent again. */
-  readonly because: readonly EventId[];
+  /** Causes that this event adds to retransmitted messages. */
+  readonly extraCauses: readonly EventId[];
   chart: Connection['chart'];
-  readonly ways: [Way | null, Way | null];
+  readonly ways: [DirectionState | null, DirectionState | null];
   since: Micros;
-  /** Of a broken connection: the next try to connect. */
-  dial: Micros | null;
-  readonly postings: Posting[];
+  /** For a broken connection, the time of the next connection attempt. */
+  nextDialAt: Micros | null;
+  readonly postings: NetworkDelivery[];
 }
 
-function openTurn(
+function openContext(
   net: NetworkState,
   key: string,
-  { now, from, to, because }: Pick<Routed, 'now' | 'from' | 'to'> & Pick<Turn, 'because'>,
-): Turn {
+  {
+    now,
+    from,
+    to,
+    extraCauses,
+  }: Pick<OutgoingMessage, 'now' | 'from' | 'to'> & Pick<ConnectionContext, 'extraCauses'>,
+): ConnectionContext {
   const before = net.connections.get(key);
   return {
     net,
     now,
     ends: before?.ends ?? (from < to ? [from, to] : [to, from]),
     before,
-    because,
-    chart: before?.chart ?? OPEN,
+    extraCauses,
+    chart: before?.chart ?? OPEN_CHART_STATE,
     ways: before === undefined ? [null, null] : [...before.ways],
     since: before?.since ?? now,
-    dial: before?.due ?? null,
+    nextDialAt: before?.due ?? null,
     postings: [],
   };
 }
 
-/** The network after a turn; a connection on which nothing is missing is forgotten. */
-function closeTurn(turn: Turn, causes: readonly EventId[]): NetworkState {
-  const { net, ends, before, chart, ways, since, postings, now } = turn;
-  const key = connectionKey(...ends);
+/**
+ * Returns the network with the context's changes. A connection with nothing unacknowledged is
+ * removed.
+ */
+function commitContext(ctx: ConnectionContext, causes: readonly EventId[]): NetworkState {
+  const { net, ends, before, chart, ways, since, postings, now } = ctx;
+  const key = getConnectionKey(...ends);
   if (chart.value === 'open')
     return before === undefined ? net : { ...net, connections: net.connections.without(key) };
-  const due = isBroken(turn) ? turn.dial : earliest(ways);
+  const due = isBroken(ctx) ? ctx.nextDialAt : getEarliestDue(ways);
   if (due !== null && due !== before?.due) {
     const delivery: Delivery = { fate: 'wakes', after: due - now, key };
     postings.push({ now, from: ends[0], to: ends[1], body: { type: 'WAKE' }, causes, delivery });
@@ -84,295 +108,331 @@ function closeTurn(turn: Turn, causes: readonly EventId[]): NetworkState {
   return { ...net, connections: net.connections.with(key, connection) };
 }
 
-function earliest(ways: Connection['ways']): Micros {
-  return Math.min(...ways.map((way) => way?.due ?? Number.POSITIVE_INFINITY));
+function getEarliestDue(ways: Connection['ways']): Micros {
+  return Math.min(...ways.map((direction) => direction?.due ?? Number.POSITIVE_INFINITY));
 }
 
-function isBroken({ chart }: Pick<Turn, 'chart'>): boolean {
+function isBroken({ chart }: Pick<ConnectionContext, 'chart'>): boolean {
   return chart.value === 'broken';
 }
 
-function tell(turn: Turn, type: Parameters<typeof connectionChart.transition>[1]['type']): void {
-  [turn.chart] = connectionChart.transition(turn.chart, { type });
-  turn.since = turn.now;
-}
-
-/** Notes what is missing in one direction; the chart moves only when that changes its state. */
-function setWay(turn: Turn, side: 0 | 1, way: Way | null): void {
-  turn.ways[side] = way;
-  if (isBroken(turn)) return;
-  const isMissing = turn.ways.some((one) => one !== null);
-  if (isMissing !== (turn.chart.value === 'retransmitting'))
-    tell(turn, isMissing ? 'MISSING' : 'ACKNOWLEDGED');
+function transitionChart(
+  ctx: ConnectionContext,
+  type: Parameters<typeof connectionChart.transition>[1]['type'],
+): void {
+  [ctx.chart] = connectionChart.transition(ctx.chart, { type });
+  ctx.since = ctx.now;
 }
 
 /**
- * Decides the fate of one message: how long it takes, whether it is lost, doubled, or ends at a cut.
- * A message without a way ends in the middle of its link, after half its latency, so that one sees where.
+ * Sets one direction's state, and moves the statechart only if that changes the connection's state.
  */
-export function route(
+function setDirection(ctx: ConnectionContext, side: 0 | 1, direction: DirectionState | null): void {
+  ctx.ways[side] = direction;
+  if (isBroken(ctx)) return;
+  const isMissing = ctx.ways.some((item) => item !== null);
+  if (isMissing !== (ctx.chart.value === 'retransmitting'))
+    transitionChart(ctx, isMissing ? 'MISSING' : 'ACKNOWLEDGED');
+}
+
+/**
+ * Decides a message's outcome: its latency, and whether it is lost, duplicated or blocked by a
+ * partition. A dropped message ends after half its latency, so that it is drawn in the middle of
+ * its link.
+ */
+export function routeMessage(
   net: NetworkState,
-  message: Routed,
+  message: OutgoingMessage,
 ): readonly [NetworkState, readonly Delivery[]] {
   const { from, to } = message;
-  // What the viewer's own hand does needs no network.
+  // The viewer's own actions bypass the network.
   if (from.startsWith('you/')) return [net, [{ fate: 'arrives', after: 0 }]];
   const link = net.linkBetween(from, to);
   if (link.isLocal) return [net, [{ fate: 'arrives', after: 0 }]];
   const { raw } = net.spec;
-  // While nothing is wrong anywhere, a connection does nothing that one could see.
-  if (!raw && !(net.isClean && net.connections === Cells.none())) return carry(net, message);
+  // Fast path: on a clean network, connections have no visible effect.
+  if (!raw && !(net.isClean && net.connections === LinkedMap.empty()))
+    return sendOverConnection(net, message);
   const [next, { latency, lost }] = transmit(net, link, message);
   if (lost !== null)
     return [next, [{ fate: 'dropped', after: Math.ceil(latency / 2), reason: lost }]];
   const first: Delivery = { fate: 'arrives', after: latency };
-  const copy = raw ? double(next, link, message) : null;
+  const copy = raw ? duplicatePacket(next, link, message) : null;
   return copy === null
     ? [next, [first]]
     : [copy[0], [first, { fate: 'arrives', after: copy[1].latency }]];
 }
 
-/** One message on a network on which not everything is well. */
-function carry(net: NetworkState, message: Routed): readonly [NetworkState, readonly Delivery[]] {
+/** Sends a message on a network that has loss, partitions or unacknowledged data. */
+function sendOverConnection(
+  net: NetworkState,
+  message: OutgoingMessage,
+): readonly [NetworkState, readonly Delivery[]] {
   const { from, to, now, causes } = message;
-  const turn = openTurn(net, connectionKey(from, to), { now, from, to, because: [] });
-  send(turn, message);
-  const next = closeTurn(turn, causes);
-  return [next, turn.postings.map(({ delivery }) => delivery)];
+  const ctx = openContext(net, getConnectionKey(from, to), { now, from, to, extraCauses: [] });
+  send(ctx, message);
+  const next = commitContext(ctx, causes);
+  return [next, ctx.postings.map(({ delivery }) => delivery)];
 }
 
-function send(turn: Turn, message: Routed): void {
-  const side = message.from === turn.ends[0] ? 0 : 1;
-  const way = turn.ways[side];
-  if (isBroken(turn)) {
-    sendUnconnected(turn, side, message);
+function send(ctx: ConnectionContext, message: OutgoingMessage): void {
+  const side = message.from === ctx.ends[0] ? 0 : 1;
+  const direction = ctx.ways[side];
+  if (isBroken(ctx)) {
+    sendUnconnected(ctx, side, message);
     return;
   }
-  if (way !== null && (way.tries > PROBES || way.waiting.length > 0)) {
-    sendBehind(turn, side, way, message);
+  if (direction !== null && (direction.tries > TAIL_LOSS_PROBES || direction.waiting.length > 0)) {
+    sendBehind(ctx, side, direction, message);
     return;
   }
-  const isLost = put(turn, message);
-  if (!isLost && isAcknowledged(turn.net, message)) setWay(turn, side, null);
-  else if (way === null) setWay(turn, side, missing(turn, message, isLost));
-  else if (isLost) setWay(turn, side, { ...way, hasArrived: false, waiting: [message] });
+  const isLost = transmitMessage(ctx, message);
+  if (!isLost && isAcknowledged(ctx.net, message)) setDirection(ctx, side, null);
+  else if (direction === null) setDirection(ctx, side, createUnacknowledged(ctx, message, isLost));
+  else if (isLost) setDirection(ctx, side, { ...direction, hasArrived: false, waiting: [message] });
 }
 
-function missing(turn: Turn, message: Routed, isLost: boolean): Way {
-  const { now } = turn;
+function createUnacknowledged(
+  ctx: ConnectionContext,
+  message: OutgoingMessage,
+  isLost: boolean,
+): DirectionState {
+  const { now } = ctx;
   const waiting = isLost ? [message] : [];
-  const due = now + patience(turn);
+  const due = now + getRetransmitTimeout(ctx);
   return { since: now, tries: 0, due, isAskedFor: false, hasArrived: !isLost, waiting };
 }
 
-/** Behind what is missing everything waits: the other end reads in order. */
-function sendBehind(turn: Turn, side: 0 | 1, way: Way, message: Routed): void {
-  let { due, isAskedFor } = way;
-  // A message at a cut is seen to end there, whatever the one before it waits for.
-  if (isCut(turn.net, message.from, message.to)) put(turn, message);
-  else if (!isAskedFor && way.tries <= PROBES && getsThrough(turn, message)) {
-    // Its acknowledgement tells at once what is missing before it (RFC 8985, RACK).
+/** Queues a message behind unacknowledged data, because the receiver reads in order. */
+function sendBehind(
+  ctx: ConnectionContext,
+  side: 0 | 1,
+  direction: DirectionState,
+  message: OutgoingMessage,
+): void {
+  let { due, isAskedFor } = direction;
+  // A message is shown ending at a partition, whatever the message before it is waiting for.
+  if (isCut(ctx.net, message.from, message.to)) transmitMessage(ctx, message);
+  else if (!isAskedFor && direction.tries <= TAIL_LOSS_PROBES && probeLink(ctx, message)) {
+    // Its acknowledgment immediately reveals the gap before it (RFC 8985, RACK).
     isAskedFor = true;
-    due = Math.min(due, turn.now + roundTrip(turn));
+    due = Math.min(due, ctx.now + getRoundTripTime(ctx));
   }
-  setWay(turn, side, { ...way, due, isAskedFor, waiting: [...way.waiting, message] });
+  setDirection(ctx, side, {
+    ...direction,
+    due,
+    isAskedFor,
+    waiting: [...direction.waiting, message],
+  });
 }
 
-/** Without a connection a message waits for the next one, if packets get through, or is gone. */
-function sendUnconnected(turn: Turn, side: 0 | 1, message: Routed): void {
+/**
+ * On a broken connection, a message waits for the next connection if packets can get through;
+ * otherwise it is lost.
+ */
+function sendUnconnected(ctx: ConnectionContext, side: 0 | 1, message: OutgoingMessage): void {
   const { from, to } = message;
-  if (isCut(turn.net, from, to)) put(turn, message);
-  else if (turn.dial !== null) {
-    const waiting = [...(turn.ways[side]?.waiting ?? []), message];
-    setWay(turn, side, { ...missing(turn, message, true), waiting });
+  if (isCut(ctx.net, from, to)) transmitMessage(ctx, message);
+  else if (ctx.nextDialAt !== null) {
+    const waiting = [...(ctx.ways[side]?.waiting ?? []), message];
+    setDirection(ctx, side, { ...createUnacknowledged(ctx, message, true), waiting });
   }
 }
 
-/** Puts a message on its link, now; says whether it is lost there. */
-function put(turn: Turn, message: Routed): boolean {
-  const { now, because } = turn;
+/** Transmits a message now and returns whether it was lost. */
+function transmitMessage(ctx: ConnectionContext, message: OutgoingMessage): boolean {
+  const { now, extraCauses } = ctx;
   const { from, to } = message;
-  const [net, { latency, lost }] = transmit(turn.net, turn.net.linkBetween(from, to), {
+  const [net, { latency, lost }] = transmit(ctx.net, ctx.net.linkBetween(from, to), {
     from,
     to,
     now,
   });
-  turn.net = net;
+  ctx.net = net;
   const delivery: Delivery =
     lost === null
       ? { fate: 'arrives', after: latency }
       : { fate: 'dropped', after: Math.ceil(latency / 2), reason: lost };
-  const causes = mergeCauses(message.causes, because);
-  turn.postings.push({ ...message, now, causes, delivery });
+  const causes = mergeCauses(message.causes, extraCauses);
+  ctx.postings.push({ ...message, now, causes, delivery });
   return lost !== null;
 }
 
-/** A packet that brings nothing new, and its acknowledgement. */
-function getsThrough(turn: Turn, way: Pick<Routed, 'from' | 'to'>): boolean {
-  const { from, to } = way;
-  const [net, { lost }] = transmit(turn.net, turn.net.linkBetween(from, to), {
+/** Sends a packet without new data and returns whether it was acknowledged. */
+function probeLink(
+  ctx: ConnectionContext,
+  direction: Pick<OutgoingMessage, 'from' | 'to'>,
+): boolean {
+  const { from, to } = direction;
+  const [net, { lost }] = transmit(ctx.net, ctx.net.linkBetween(from, to), {
     from,
     to,
-    now: turn.now,
+    now: ctx.now,
   });
-  turn.net = net;
-  return lost === null && isAcknowledged(net, way);
+  ctx.net = net;
+  return lost === null && isAcknowledged(net, direction);
 }
 
-function roundTrip({ net, ends: [a, b] }: Turn): Micros {
-  return [ruleOf(net, net.linkBetween(a, b)), ruleOf(net, net.linkBetween(b, a))].reduce(
-    (sum, { latency, jitter }) => sum + typicalLatency(latency) + Math.round(jitter / 2),
+function getRoundTripTime({ net, ends: [a, b] }: ConnectionContext): Micros {
+  return [getLinkRule(net, net.linkBetween(a, b)), getLinkRule(net, net.linkBetween(b, a))].reduce(
+    (sum, { latency, jitter }) => sum + getTypicalLatency(latency) + Math.round(jitter / 2),
     0,
   );
 }
 
-function patience(turn: Turn): Micros {
-  return roundTrip(turn) + LEAST_WAIT;
+function getRetransmitTimeout(ctx: ConnectionContext): Micros {
+  return getRoundTripTime(ctx) + TCP_RTO_MIN_US;
 }
 
-/** Whether a connection still waits for this instant. */
-export function awaits(net: NetworkState, key: string, at: Micros): boolean {
+/** Whether a connection's timer is still set for this time. */
+export function isTimerCurrent(net: NetworkState, key: string, at: Micros): boolean {
   return net.connections.get(key)?.due === at;
 }
 
-/** A connection has waited long enough for something. */
-export function wake(
+/** Handles a connection's timer: redials, times out or retransmits. */
+export function onConnectionTimer(
   net: NetworkState,
-  { id, at: now, body }: Occurrence,
-): readonly [NetworkState, readonly Note[], readonly Posting[]] {
-  // Only connections make the network wake.
+  { id, at: now, body }: CurrentEvent,
+): readonly [NetworkState, readonly Note[], readonly NetworkDelivery[]] {
+  // The cast is safe: the network's only timers belong to connections.
   const { key } = body as WakeBody;
   const [from = '', to = ''] = key.split('~');
-  const turn = openTurn(net, key, { now, from, to, because: [id] });
-  const { value } = turn.chart;
-  if (isBroken(turn)) dial(turn);
-  else if (turn.ways.some((way) => way !== null && now >= way.since + SILENCE)) giveUp(turn);
+  const ctx = openContext(net, key, { now, from, to, extraCauses: [id] });
+  const { value } = ctx.chart;
+  if (isBroken(ctx)) tryReconnect(ctx);
+  else if (
+    ctx.ways.some((direction) => direction !== null && now >= direction.since + READ_TIMEOUT_US)
+  )
+    breakConnection(ctx);
   else
     for (const side of [0, 1] as const) {
-      const way = turn.ways[side];
-      if (way !== null && way.due <= now) repeat(turn, side, way);
+      const direction = ctx.ways[side];
+      if (direction !== null && direction.due <= now) retransmit(ctx, side, direction);
     }
-  const next = closeTurn(turn, [id]);
-  const state = turn.chart.value;
+  const next = commitContext(ctx, [id]);
+  const state = ctx.chart.value;
   const note: Note = { reason: 'connection', about: 'network', data: { from, to, state } };
-  return [next, value === state ? [] : [note], turn.postings];
+  return [next, value === state ? [] : [note], ctx.postings];
 }
 
-/** Sends the oldest packet again that nobody has acknowledged; what waits behind it follows when that has helped. */
-function repeat(turn: Turn, side: 0 | 1, way: Way): void {
-  const { now, ends } = turn;
+/** Retransmits the oldest unacknowledged packet. Queued messages follow if it succeeds. */
+function retransmit(ctx: ConnectionContext, side: 0 | 1, direction: DirectionState): void {
+  const { now, ends } = ctx;
   const [from, to] = [ends[side], ends[1 - side] as EntityId];
-  const [first, ...rest] = way.waiting;
-  let isHeard: boolean;
-  let { hasArrived, waiting } = way;
-  if (hasArrived || first === undefined) isHeard = getsThrough(turn, { from, to });
+  const [first, ...rest] = direction.waiting;
+  let isAcked: boolean;
+  let { hasArrived, waiting } = direction;
+  if (hasArrived || first === undefined) isAcked = probeLink(ctx, { from, to });
   else {
-    hasArrived = !put(turn, first);
+    hasArrived = !transmitMessage(ctx, first);
     if (hasArrived) waiting = rest;
-    isHeard = hasArrived && isAcknowledged(turn.net, first);
+    isAcked = hasArrived && isAcknowledged(ctx.net, first);
   }
-  if (isHeard) {
-    setWay(turn, side, null);
-    for (const message of waiting) send(turn, message);
+  if (isAcked) {
+    setDirection(ctx, side, null);
+    for (const message of waiting) send(ctx, message);
     return;
   }
-  const tries = way.isAskedFor ? way.tries : way.tries + 1;
-  const wait = patience(turn) * 2 ** Math.max(0, tries - PROBES);
-  const due = Math.min(now + wait, way.since + SILENCE);
-  const left = { ...way, tries, due, isAskedFor: false, hasArrived };
-  const isReadOn = hasArrived && tries <= PROBES;
-  setWay(turn, side, { ...left, waiting: isReadOn ? [] : waiting });
-  if (isReadOn) for (const message of waiting) send(turn, message);
+  const tries = direction.isAskedFor ? direction.tries : direction.tries + 1;
+  const wait = getRetransmitTimeout(ctx) * 2 ** Math.max(0, tries - TAIL_LOSS_PROBES);
+  const due = Math.min(now + wait, direction.since + READ_TIMEOUT_US);
+  const updated = { ...direction, tries, due, isAskedFor: false, hasArrived };
+  const canSendMore = hasArrived && tries <= TAIL_LOSS_PROBES;
+  setDirection(ctx, side, { ...updated, waiting: canSendMore ? [] : waiting });
+  if (canSendMore) for (const message of waiting) send(ctx, message);
 }
 
-/** The connection breaks: what was on it is gone, and both ends learn it. */
-function giveUp(turn: Turn): void {
-  tell(turn, 'SILENCE');
-  turn.ways.fill(null);
-  turn.dial = nextDial(turn);
-  tellEnds(turn, 'UNREACHABLE');
+/** Breaks the connection, discards its queued messages and notifies both ends. */
+function breakConnection(ctx: ConnectionContext): void {
+  transitionChart(ctx, 'SILENCE');
+  ctx.ways.fill(null);
+  ctx.nextDialAt = getNextDialTime(ctx);
+  notifyEnds(ctx, 'UNREACHABLE');
 }
 
-function tellEnds(turn: Turn, type: (ReachableBody | UnreachableBody)['type']): void {
-  const { ends, now, because: causes } = turn;
+function notifyEnds(ctx: ConnectionContext, type: (ReachableBody | UnreachableBody)['type']): void {
+  const { ends, now, extraCauses: causes } = ctx;
   for (const [to, peer] of [ends, [ends[1], ends[0]] as const]) {
     const body = { type, peer };
-    turn.postings.push({ now, from: peer, to, body, causes, delivery: { fate: 'told' } });
+    ctx.postings.push({ now, from: peer, to, body, causes, delivery: { fate: 'told' } });
   }
 }
 
-/** Tries to connect anew: a packet there and one back. */
-function dial(turn: Turn): void {
-  const [from, to] = turn.ends;
-  if (!getsThrough(turn, { from, to })) {
-    turn.dial = nextDial(turn);
-    // Whoever wants to say something gives up with the try to connect.
-    if (turn.dial === null) turn.ways.fill(null);
+/** Tries to reconnect, which takes one packet in each direction. */
+function tryReconnect(ctx: ConnectionContext): void {
+  const [from, to] = ctx.ends;
+  if (!probeLink(ctx, { from, to })) {
+    ctx.nextDialAt = getNextDialTime(ctx);
+    // Queued messages are discarded when connection attempts stop.
+    if (ctx.nextDialAt === null) ctx.ways.fill(null);
     return;
   }
-  const waiting = turn.ways.flatMap((way) => way?.waiting ?? []);
-  turn.ways.fill(null);
-  tell(turn, 'CONNECTED');
-  if (turn.ends.every(isMemberId)) tellEnds(turn, 'REACHABLE');
-  for (const message of waiting) send(turn, message);
+  const waiting = ctx.ways.flatMap((direction) => direction?.waiting ?? []);
+  ctx.ways.fill(null);
+  transitionChart(ctx, 'CONNECTED');
+  if (ctx.ends.every(isMemberId)) notifyEnds(ctx, 'REACHABLE');
+  for (const message of waiting) send(ctx, message);
 }
 
-/** Both ends try again and again; only where packets may get through is it worth an event. */
-function nextDial({ net, ends: [a, b], since, now }: Turn): Micros | null {
+/** Both ends redial continuously, but an attempt is simulated only if packets can get through. */
+function getNextDialTime({ net, ends: [a, b], since, now }: ConnectionContext): Micros | null {
   if (isCut(net, a, b) || isCut(net, b, a)) return null;
-  return since + (Math.floor((now - since) / REDIAL) + 1) * REDIAL;
+  return since + (Math.floor((now - since) / REDIAL_INTERVAL_US) + 1) * REDIAL_INTERVAL_US;
 }
 
-/** After a change of the network: connections that were broken may be opened anew. */
-export function redial(
+/** After a network change, schedules connection attempts for broken connections. */
+export function scheduleRedials(
   net: NetworkState,
-  { id, at: now }: Occurrence,
-): readonly [NetworkState, readonly Posting[]] {
+  { id, at: now }: CurrentEvent,
+): readonly [NetworkState, readonly NetworkDelivery[]] {
   let next = net;
-  const postings: Posting[] = [];
+  const postings: NetworkDelivery[] = [];
   for (const [key, { ends, chart, due }] of net.connections) {
     if (chart.value !== 'broken' || due !== null) continue;
-    const turn = openTurn(next, key, { now, from: ends[0], to: ends[1], because: [id] });
-    turn.dial = nextDial(turn);
-    next = closeTurn(turn, [id]);
-    postings.push(...turn.postings);
+    const ctx = openContext(next, key, { now, from: ends[0], to: ends[1], extraCauses: [id] });
+    ctx.nextDialAt = getNextDialTime(ctx);
+    next = commitContext(ctx, [id]);
+    postings.push(...ctx.postings);
   }
   return [next, postings];
 }
 
-/** Messages that a cut has ended on their way are sent again like all others. */
-export function severed(
+/** Queues in-flight messages that a new partition dropped for retransmission. */
+export function onMessagesSevered(
   net: NetworkState,
-  { id, at: now }: Occurrence,
-  ended: readonly Pending[],
-): readonly [NetworkState, readonly Posting[]] {
+  { id, at: now }: CurrentEvent,
+  severedMessages: readonly PendingEvent[],
+): readonly [NetworkState, readonly NetworkDelivery[]] {
   if (net.spec.raw) return [net, []];
   let next = net;
-  const postings: Posting[] = [];
-  for (const { from, to } of firstOfEach(ended)) {
-    const turn = openTurn(next, connectionKey(from, to), { now, from, to, because: [id] });
-    if (isBroken(turn)) continue;
-    const own = ended.filter((one) => one.from === from && one.to === to);
-    const lost = own.map((one): Routed => ({ ...one, now: one.sentAt }));
-    const side = from === turn.ends[0] ? 0 : 1;
-    const way = turn.ways[side];
-    const since = own[0]?.sentAt ?? now;
-    setWay(turn, side, {
-      since: Math.min(since, way?.since ?? since),
-      tries: way?.tries ?? 0,
-      due: way?.due ?? Math.max(now + 1, since + patience(turn)),
+  const postings: NetworkDelivery[] = [];
+  for (const { from, to } of getFirstPerDirection(severedMessages)) {
+    const ctx = openContext(next, getConnectionKey(from, to), { now, from, to, extraCauses: [id] });
+    if (isBroken(ctx)) continue;
+    const directionMessages = severedMessages.filter(
+      (item) => item.from === from && item.to === to,
+    );
+    const lost = directionMessages.map((item): OutgoingMessage => ({ ...item, now: item.sentAt }));
+    const side = from === ctx.ends[0] ? 0 : 1;
+    const direction = ctx.ways[side];
+    const since = directionMessages[0]?.sentAt ?? now;
+    setDirection(ctx, side, {
+      since: Math.min(since, direction?.since ?? since),
+      tries: direction?.tries ?? 0,
+      due: direction?.due ?? Math.max(now + 1, since + getRetransmitTimeout(ctx)),
       isAskedFor: false,
       hasArrived: false,
-      waiting: [...lost, ...(way?.waiting ?? [])],
+      waiting: [...lost, ...(direction?.waiting ?? [])],
     });
-    next = closeTurn(turn, [id]);
-    postings.push(...turn.postings);
+    next = commitContext(ctx, [id]);
+    postings.push(...ctx.postings);
   }
   return [next, postings];
 }
 
-function firstOfEach(ended: readonly Pending[]): readonly Pending[] {
-  return ended.filter(
-    ({ from, to }, i) => ended.findIndex((one) => one.from === from && one.to === to) === i,
+function getFirstPerDirection(severedMessages: readonly PendingEvent[]): readonly PendingEvent[] {
+  return severedMessages.filter(
+    ({ from, to }, i) =>
+      severedMessages.findIndex((item) => item.from === from && item.to === to) === i,
   );
 }

@@ -1,66 +1,81 @@
-import type { Component, Effect, Note, Occurrence, Posting } from '../../../kernel/types';
+/** Applies network actions (partitions, link changes, healing) and implements the flapper. */
+
+import type { Component, CurrentEvent, Effect, NetworkDelivery, Note } from '../../../kernel/types';
 import type { FlapperBody } from '../flapper';
 import type { NetworkAction } from '../types';
-import { redial, wake } from './connections';
-import { linkKey, machineId } from './links';
-import { isClean, isCutBetween, linkRule, type NetworkState } from './state';
+import { onConnectionTimer, scheduleRedials } from './connections';
+import { getLinkKey, toHostId } from './links';
+import { isClean, isCutBetween, type NetworkState, resolveLinkRule } from './state';
 
-/** Carries out everything that is done to the network, and what its connections have waited for. */
-export function act(
+/** Handles network actions and connection timers. */
+export function handleNetworkEvent(
   net: NetworkState,
-  event: Occurrence,
-): readonly [NetworkState, readonly Note[], readonly Posting[]] {
-  // Its own timers are the connections'.
-  if (event.kind === 'timer') return wake(net, event);
-  // Only `cluster.ts` addresses the network otherwise, always with this body.
+  event: CurrentEvent,
+): readonly [NetworkState, readonly Note[], readonly NetworkDelivery[]] {
+  // The network's only timers belong to connections.
+  if (event.kind === 'timer') return onConnectionTimer(net, event);
+  // The cast is safe: every other event at the network has this body.
   const action = event.body as NetworkAction;
-  const next = changed(net, action);
+  const next = applyNetworkAction(net, action);
   const since = Object.keys(next.cuts).length === 0 ? null : (next.cutSince ?? event.at);
   const note: Note = {
     reason: action.do,
     about: 'network',
     data: { cuts: Object.keys(next.cuts).length },
   };
-  const [after, postings] = redial({ ...next, cutSince: since, isClean: isClean(next) }, event);
+  const [after, postings] = scheduleRedials(
+    { ...next, cutSince: since, isClean: isClean(next) },
+    event,
+  );
   return [after, [note], postings];
 }
 
-function changed(net: NetworkState, action: NetworkAction): NetworkState {
+function applyNetworkAction(net: NetworkState, action: NetworkAction): NetworkState {
   switch (action.do) {
     case 'partition':
-      return { ...net, cuts: between(action.groups, action.members), groups: action.groups };
+      return {
+        ...net,
+        cuts: getPartitionCuts(action.groups, action.members),
+        groups: action.groups,
+      };
     case 'heal':
       return { ...net, cuts: {}, groups: [], cutSince: null };
     case 'cut':
-      return { ...net, cuts: { ...net.cuts, ...pair(action.from, action.to, action.oneWay) } };
+      return {
+        ...net,
+        cuts: { ...net.cuts, ...getLinkCuts(action.from, action.to, action.oneWay) },
+      };
     case 'isolate': {
       const others = action.members.filter((name) => name !== action.target);
-      const lone = others.map((other) => pair(action.target, other, false));
-      return { ...net, cuts: Object.assign({ ...net.cuts }, ...lone) };
+      const isolatingCuts = others.map((other) => getLinkCuts(action.target, other, false));
+      return { ...net, cuts: Object.assign({ ...net.cuts }, ...isolatingCuts) };
     }
     case 'mend': {
       const others = action.to === null ? action.members : [action.to];
-      const mended = Object.assign(
+      const restored = Object.assign(
         {},
-        ...others.map((other) => pair(action.from, other, action.oneWay)),
+        ...others.map((other) => getLinkCuts(action.from, other, action.oneWay)),
       );
-      const kept = Object.entries(net.cuts).filter(([key]) => !Object.hasOwn(mended, key));
-      const cuts = Object.fromEntries(kept);
-      return kept.length === 0 ? { ...net, cuts, groups: [], cutSince: null } : { ...net, cuts };
+      const remaining = Object.entries(net.cuts).filter(([key]) => !Object.hasOwn(restored, key));
+      const cuts = Object.fromEntries(remaining);
+      return remaining.length === 0
+        ? { ...net, cuts, groups: [], cutSince: null }
+        : { ...net, cuts };
     }
     case 'network':
-      return { ...net, spec: { ...net.spec, ...linkRule(net.spec, action) }, rules: {} };
+      return { ...net, spec: { ...net.spec, ...resolveLinkRule(net.spec, action) }, rules: {} };
     case 'link': {
       const rules = { ...net.rules };
-      const rule = linkRule(net.spec, action);
-      for (const key of Object.keys(pair(action.from, action.to, action.oneWay))) rules[key] = rule;
+      const rule = resolveLinkRule(net.spec, action);
+      for (const key of Object.keys(getLinkCuts(action.from, action.to, action.oneWay)))
+        rules[key] = rule;
       return { ...net, rules };
     }
   }
 }
 
-/** Cuts every pair of machines that share no group; one in two groups is a bridge between them. */
-function between(
+/** Cuts every pair of hosts that share no group. A host in two groups bridges them. */
+function getPartitionCuts(
   groups: readonly (readonly string[])[],
   members: readonly string[],
 ): Record<string, true> {
@@ -69,23 +84,23 @@ function between(
     for (const to of members) {
       if (from === to || groups.some((group) => group.includes(from) && group.includes(to)))
         continue;
-      cuts[linkKey(machineId(from), machineId(to))] = true;
+      cuts[getLinkKey(toHostId(from), toHostId(to))] = true;
     }
   }
   return cuts;
 }
 
-function pair(from: string, to: string, oneWay: boolean): Record<string, true> {
-  const there = linkKey(machineId(from), machineId(to));
-  const back = linkKey(machineId(to), machineId(from));
-  return oneWay ? { [there]: true } : { [there]: true, [back]: true };
+function getLinkCuts(from: string, to: string, oneWay: boolean): Record<string, true> {
+  const forward = getLinkKey(toHostId(from), toHostId(to));
+  const backward = getLinkKey(toHostId(to), toHostId(from));
+  return oneWay ? { [forward]: true } : { [forward]: true, [backward]: true };
 }
 
-/** The sides of the cut: groups of machines that still reach each other, in the order of `members`. */
-export function sidesOf(net: NetworkState, members: readonly string[]): string[][] {
+/** Returns the groups of hosts that can still reach each other, in the order of `members`. */
+export function getPartitionSides(net: NetworkState, members: readonly string[]): string[][] {
   const sides: string[][] = [];
   for (const name of members) {
-    const touching = sides.filter((side) => side.some((other) => reach(net, name, other)));
+    const touching = sides.filter((side) => side.some((other) => areConnected(net, name, other)));
     const merged = [...touching.flat(), name];
     for (const side of touching) sides.splice(sides.indexOf(side), 1);
     sides.push(merged);
@@ -95,12 +110,12 @@ export function sidesOf(net: NetworkState, members: readonly string[]): string[]
     .sort((a, b) => members.indexOf(a[0] ?? '') - members.indexOf(b[0] ?? ''));
 }
 
-function reach(net: NetworkState, a: string, b: string): boolean {
+function areConnected(net: NetworkState, a: string, b: string): boolean {
   return !isCutBetween(net, a, b) || !isCutBetween(net, b, a);
 }
 
 export interface FlapperState {
-  /** Members that flap, with the length of a round in microseconds. */
+  /** The flapping members; `every` is the period in microseconds. */
   readonly flaps: Readonly<Record<string, Flap>>;
 }
 interface Flap {
@@ -109,32 +124,32 @@ interface Flap {
   readonly members: readonly string[];
 }
 
-export const restingFlapper: FlapperState = { flaps: {} };
+export const IDLE_FLAPPER_STATE: FlapperState = { flaps: {} };
 
 export const flapper: Component<FlapperState> = {
-  react(state, event: Occurrence) {
-    // Only `cluster.ts` and the flapper's own timers address it.
+  react(state, event: CurrentEvent) {
+    // The cast is safe: only actions and the flapper's own timers address it.
     const body = event.body as FlapperBody;
     switch (body.type) {
       case 'FLAP': {
         const { target, every, members } = body;
-        return turn(state, target, { every, isOut: true, members });
+        return applyFlapPhase(state, target, { every, isOut: true, members });
       }
       case 'TURN': {
         const flap = state.flaps[body.target];
         return flap === undefined
           ? [state, []]
-          : turn(state, body.target, { ...flap, isOut: !flap.isOut });
+          : applyFlapPhase(state, body.target, { ...flap, isOut: !flap.isOut });
       }
       case 'REST': {
         const targets = Object.keys(state.flaps);
-        return [restingFlapper, targets.map((target) => ({ kind: 'cancel', key: target }))];
+        return [IDLE_FLAPPER_STATE, targets.map((target) => ({ kind: 'cancel', key: target }))];
       }
     }
   },
 };
 
-function turn(
+function applyFlapPhase(
   state: FlapperState,
   target: string,
   flap: Flap,

@@ -1,10 +1,20 @@
+/** Samples and summarizes latency distributions. */
+
 import { unreachable } from '../../../kernel/assert';
-import { drawFraction } from '../../../kernel/draw';
+import { randomFraction } from '../../../kernel/draw';
 import type { LatencyModel } from '../types';
 
-/** One latency in whole microseconds: draw number `n` of `stream`. A model may use up to two draws. */
-export function drawLatency(model: LatencyModel, seed: number, stream: string, n: number): number {
-  const u = drawFraction(seed, stream, n);
+/**
+ * Samples a latency in whole microseconds from random number `n` of `stream`. A model uses at most
+ * two random numbers.
+ */
+export function sampleLatency(
+  model: LatencyModel,
+  seed: number,
+  stream: string,
+  n: number,
+): number {
+  const u = randomFraction(seed, stream, n);
   switch (model.kind) {
     case 'constant':
       return model.value;
@@ -13,8 +23,9 @@ export function drawLatency(model: LatencyModel, seed: number, stream: string, n
     case 'exponential':
       return Math.round(model.min - model.mean * Math.log(1 - u));
     case 'pareto': {
-      // The mix of Bailis et al., "Probabilistically Bounded Staleness" (2012): a body and a heavy tail.
-      const v = drawFraction(seed, `${stream}/tail`, n);
+      // The mixture of Bailis et al., "Probabilistically Bounded Staleness" (2012): a body and a
+      // heavy tail.
+      const v = randomFraction(seed, `${stream}/tail`, n);
       return u < model.weight
         ? Math.round(model.scale / (1 - v) ** (1 / model.shape))
         : Math.round(model.min + v * (model.max - model.min));
@@ -26,8 +37,11 @@ export function drawLatency(model: LatencyModel, seed: number, stream: string, n
   }
 }
 
-/** One number for a delay: its middle, without tails; the mean of an exponential, the median of what was recorded. */
-export function typicalLatency(model: LatencyModel): number {
+/**
+ * Returns a representative latency: the midpoint without tails, the mean of an exponential, or the
+ * median of a trace.
+ */
+export function getTypicalLatency(model: LatencyModel): number {
   switch (model.kind) {
     case 'constant':
       return model.value;

@@ -1,37 +1,45 @@
+/** Resolves the link between two entities, with its keys and random streams. */
+
 import type { EntityId } from '../../../kernel/types';
 
-/** Streams of the draws for one delivery. */
-export interface Stream {
+/** Names of the random streams for one delivery. */
+export interface LatencyStreams {
   readonly latency: string;
   readonly jitter: string;
 }
 
-/** The names of a directed link. Joining them for each message was the dearest part of sending it. */
+/**
+ * The precomputed keys of a directed link. Building them per message would be the most expensive
+ * part of sending.
+ */
 export interface Link {
-  /** `lab/etcd/n1>lab/etcd/n2`. */
+  /** The key between entities: `lab/etcd/n1>lab/etcd/n2`. */
   readonly key: string;
-  /** The same between machines: `etcd/n1>etcd/n2`. */
-  readonly machines: string;
-  /** Both ends stand on one machine. */
+  /** The key between their hosts: `etcd/n1>etcd/n2`. */
+  readonly hostKey: string;
+  /** Both ends are on the same host. */
   readonly isLocal: boolean;
-  /** One end stands on no machine of the cluster. */
+  /** One end is not on a host of the cluster. */
   readonly isOutside: boolean;
   readonly streams: {
-    readonly first: Stream;
-    readonly again: Stream;
+    readonly first: LatencyStreams;
+    readonly duplicateLatency: LatencyStreams;
     readonly loss: string;
     readonly copy: string;
-    /** What the other end acknowledges on this link. */
+    /** Decides whether acknowledgments sent on this link are lost. */
     readonly acknowledgement: string;
   };
 }
 
-/** The machine that an entity stands on, as components say it (`machineOf` in `contract.ts`). */
-export type MachineOf = (id: EntityId) => string | null | undefined;
-export type LinkBetween = (from: EntityId, to: EntityId) => Link;
+/** Returns an entity's host, as its component module reports it. */
+export type HostLookup = (id: EntityId) => string | null | undefined;
+export type LinkLookup = (from: EntityId, to: EntityId) => Link;
 
-/** Finds the link between two entities. Whoever stands on one machine shares its links and cuts. */
-export function linksBy(machineOf: MachineOf): LinkBetween {
+/**
+ * Creates a cached lookup of the link between two entities. Entities on one host share its links
+ * and partitions.
+ */
+export function createLinkLookup(getHost: HostLookup): LinkLookup {
   const links = new Map<string, Map<string, Link>>();
   return (from, to) => {
     let targets = links.get(from);
@@ -41,55 +49,55 @@ export function linksBy(machineOf: MachineOf): LinkBetween {
     }
     let link = targets.get(to);
     if (link === undefined) {
-      link = named(from, to, machineOf);
+      link = createLink(from, to, getHost);
       targets.set(to, link);
     }
     return link;
   };
 }
 
-function named(from: EntityId, to: EntityId, machineOf: MachineOf): Link {
-  const [here, there] = [machineOf(from), machineOf(to)];
-  const address = (id: EntityId, own: typeof here, other: typeof here) => {
-    // Whoever roams stands beside the one that it talks to.
-    const name = own === null ? other : own;
-    return name == null ? id : machineId(name);
+function createLink(from: EntityId, to: EntityId, getHost: HostLookup): Link {
+  const [fromHost, toHost] = [getHost(from), getHost(to)];
+  const address = (id: EntityId, ownHost: typeof fromHost, peerHost: typeof fromHost) => {
+    // An entity with a null host is colocated with its peer.
+    const name = ownHost === null ? peerHost : ownHost;
+    return name == null ? id : toHostId(name);
   };
-  const ends = [address(from, here, there), address(to, there, here)] as const;
-  const machines = linkKey(...ends);
+  const ends = [address(from, fromHost, toHost), address(to, toHost, fromHost)] as const;
+  const hostKey = getLinkKey(...ends);
   return {
-    key: linkKey(from, to),
-    machines,
+    key: getLinkKey(from, to),
+    hostKey,
     isLocal: ends[0] === ends[1],
-    isOutside: here === undefined || there === undefined,
+    isOutside: fromHost === undefined || toHost === undefined,
     streams: {
-      first: streamOf(machines),
-      again: streamOf(`${machines}/again`),
-      loss: `${machines}/loss`,
-      copy: `${machines}/copy`,
-      acknowledgement: `${machines}/acknowledgement`,
+      first: createLatencyStreams(hostKey),
+      duplicateLatency: createLatencyStreams(`${hostKey}/again`),
+      loss: `${hostKey}/loss`,
+      copy: `${hostKey}/copy`,
+      acknowledgement: `${hostKey}/acknowledgement`,
     },
   };
 }
 
-function streamOf(name: string): Stream {
+function createLatencyStreams(name: string): LatencyStreams {
   return { latency: name, jitter: `${name}/jitter` };
 }
 
-export function linkKey(from: string, to: string): string {
+export function getLinkKey(from: string, to: string): string {
   return `${from}>${to}`;
 }
 
-/** Draws are named by the links' machines: another word here would be other luck in every run. */
-const MACHINE = 'etcd/';
+/** Random streams are named after host ids, so changing this prefix would change every run. */
+const HOST_ID_PREFIX = 'etcd/';
 
-/** A machine as links name it. */
-export function machineId(name: string): string {
-  return `${MACHINE}${name}`;
+/** Returns a host's id as used in link keys. */
+export function toHostId(name: string): string {
+  return `${HOST_ID_PREFIX}${name}`;
 }
 
-/** The short names of both ends of a link between machines. */
-export function endsOf(machines: string): { readonly from: string; readonly to: string } {
-  const [from = '', to = ''] = machines.split('>').map((end) => end.slice(MACHINE.length));
+/** Returns the short names of both hosts in a link key. */
+export function parseLinkKey(hostKey: string): { readonly from: string; readonly to: string } {
+  const [from = '', to = ''] = hostKey.split('>').map((end) => end.slice(HOST_ID_PREFIX.length));
   return { from, to };
 }

@@ -1,60 +1,75 @@
-import { Cells } from '../../../kernel/cells';
+/** The network's state, and lookups of link rules and cuts. */
+
+import { LinkedMap } from '../../../kernel/cells';
 import type { EntityId } from '../../../kernel/types';
 import { Vector } from '../../../kernel/vector';
 import type { LatencyModel, LinkQuality, NetworkSpec } from '../types';
 import type { Connection } from './connection';
-import { type Link, type LinkBetween, linkKey, linksBy, type MachineOf, machineId } from './links';
+import {
+  createLinkLookup,
+  getLinkKey,
+  type HostLookup,
+  type Link,
+  type LinkLookup,
+  toHostId,
+} from './links';
 
-/** What one directed link is like. */
+/** The settings of one directed link. */
 export interface LinkRule {
   readonly latency: LatencyModel;
-  /** Microseconds; evenly drawn from 0 to this and added. */
+  /** A uniformly random delay from 0 to this many microseconds is added. */
   readonly jitter: number;
   /** Probabilities in [0, 1]. */
   readonly loss: number;
   readonly duplicate: number;
-  /** False = first in, first out. */
+  /** If false, the link is first in, first out. */
   readonly reorder: boolean;
 }
 
-/** What has happened on one directed link. */
-export interface LinkUse {
+/** The traffic counters of one directed link. */
+export interface LinkUsage {
   readonly from: string;
   readonly to: string;
-  /** Messages sent so far: the counter of this link's draws. */
+  /** Messages sent so far. Also the index into this link's random streams. */
   readonly sent: number;
   readonly dropped: number;
-  /** When the newest message arrives; a first-in-first-out link lets nothing overtake it. */
+  /** Arrival time of the latest message. On a FIFO link, no message arrives before it. */
   readonly lastArrival: number;
 }
 
 export interface NetworkState {
   readonly seed: number;
   readonly spec: NetworkSpec;
-  /** Rules of single links, `from>to`; everything else follows `spec`. */
+  /** Per-link overrides, keyed `from>to`. Other links follow `spec`. */
   readonly rules: Readonly<Record<string, LinkRule>>;
-  /** Position of each link that was used in `uses`. */
+  /** The index in `uses` of each link that has been used. */
   readonly index: Readonly<Record<string, number>>;
-  readonly uses: Vector<LinkUse>;
-  /** Directed links that are cut, `from>to`, with the groups of the last partition for display. */
+  readonly uses: Vector<LinkUsage>;
+  /**
+   * The directed links that are cut, keyed `from>to`. `groups` keeps the last partition for
+   * display.
+   */
   readonly cuts: Readonly<Record<string, true>>;
   readonly groups: readonly (readonly string[])[];
   readonly cutSince: number | null;
-  /** Nothing is cut and no link loses anything. */
+  /** No link is cut or lossy. */
   readonly isClean: boolean;
-  /** Connections on which something is missing, by `connectionKey`; all others are as good as new. */
-  readonly connections: Cells<Connection>;
-  /** Who stands where never changes: a function beside the state, which its JSON leaves out. */
-  readonly linkBetween: LinkBetween;
+  /**
+   * Connections that are broken or have unacknowledged data, by connection key. All others need no
+   * state.
+   */
+  readonly connections: LinkedMap<Connection>;
+  /** Host placement never changes, so this is a function, which the state's JSON omits. */
+  readonly linkBetween: LinkLookup;
 }
 
-/** A network without cuts between the machines that components name. */
-export function startNetwork(
-  written: NetworkSpec,
+/** Creates a network without cuts. */
+export function createNetworkState(
+  rawSpec: NetworkSpec,
   seed: number,
-  machineOf: MachineOf,
+  getHost: HostLookup,
 ): NetworkState {
-  const spec = { ...written, ...linkRule(written, written) };
+  const spec = { ...rawSpec, ...resolveLinkRule(rawSpec, rawSpec) };
   const rules: Record<string, LinkRule> = {};
   for (const link of spec.links) {
     for (const [from, to] of link.oneWay
@@ -63,7 +78,7 @@ export function startNetwork(
           [link.from, link.to],
           [link.to, link.from],
         ]) {
-      rules[linkKey(machineId(from ?? ''), machineId(to ?? ''))] = linkRule(spec, link);
+      rules[getLinkKey(toHostId(from ?? ''), toHostId(to ?? ''))] = resolveLinkRule(spec, link);
     }
   }
   const cuts = {};
@@ -77,8 +92,8 @@ export function startNetwork(
     groups: [],
     cutSince: null,
     isClean: isClean({ spec, rules, cuts }),
-    connections: Cells.none(),
-    linkBetween: linksBy(machineOf),
+    connections: LinkedMap.empty(),
+    linkBetween: createLinkLookup(getHost),
   };
 }
 
@@ -92,8 +107,11 @@ export function isClean({
   return !isLossy && Object.keys(cuts).length === 0;
 }
 
-/** A link's own rule. Connections put packets in order and throw copies away, so that neither is to be seen. */
-export function linkRule(spec: NetworkSpec, link: LinkQuality): LinkRule {
+/**
+ * Fills in a link's settings from the network's. Connections restore order and discard duplicates,
+ * so both are off unless the network is raw.
+ */
+export function resolveLinkRule(spec: NetworkSpec, link: LinkQuality): LinkRule {
   return {
     latency: link.latency ?? spec.latency,
     jitter: link.jitter ?? spec.jitter,
@@ -103,28 +121,31 @@ export function linkRule(spec: NetworkSpec, link: LinkQuality): LinkRule {
   };
 }
 
-/** The rule of a link; whoever stands outside has a latency of its own and neither loss nor duplicates. */
-export function ruleOf(
+/**
+ * Returns a link's settings. Entities outside the cluster use the client latency, without loss or
+ * duplication.
+ */
+export function getLinkRule(
   net: NetworkState,
-  { machines, isOutside }: Pick<Link, 'machines' | 'isOutside'>,
+  { hostKey, isOutside }: Pick<Link, 'hostKey' | 'isOutside'>,
 ): LinkRule {
-  const own = net.rules[machines];
-  if (own !== undefined) return own;
+  const override = net.rules[hostKey];
+  if (override !== undefined) return override;
   if (!isOutside) return net.spec;
   return { latency: net.spec.clientLatency, jitter: 0, loss: 0, duplicate: 0, reorder: false };
 }
 
-/** The rule of the link between two machines, by their short names. */
-export function ruleBetween(net: NetworkState, from: string, to: string): LinkRule {
-  return ruleOf(net, { machines: linkKey(machineId(from), machineId(to)), isOutside: false });
+/** Returns the settings of the link between two hosts, by short name. */
+export function getRuleBetweenHosts(net: NetworkState, from: string, to: string): LinkRule {
+  return getLinkRule(net, { hostKey: getLinkKey(toHostId(from), toHostId(to)), isOutside: false });
 }
 
-/** Whether nothing gets from one entity to another one. */
+/** Whether the link from one entity to another is cut. */
 export function isCut(net: NetworkState, from: EntityId, to: EntityId): boolean {
-  return net.cuts[net.linkBetween(from, to).machines] === true;
+  return net.cuts[net.linkBetween(from, to).hostKey] === true;
 }
 
-/** The same between machines, by their short names. */
+/** Whether the link from one host to another is cut, by short name. */
 export function isCutBetween(net: NetworkState, from: string, to: string): boolean {
-  return net.cuts[linkKey(machineId(from), machineId(to))] === true;
+  return net.cuts[getLinkKey(toHostId(from), toHostId(to))] === true;
 }

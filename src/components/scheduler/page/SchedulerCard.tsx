@@ -1,39 +1,41 @@
+/** Inspector card of a kube-scheduler. */
+
 import { type ReactNode, useState } from 'react';
-import { useChart, useIsStill, useObject } from '../../../ui/asking';
+import { useChart, useIsPaused, useKubeObject } from '../../../ui/asking';
 import { EntityLink, Fields, ProcessCard } from '../../../ui/card';
-import { part } from '../../../ui/later';
-import { printTime } from '../../../ui/narration';
+import { lazyComponent } from '../../../ui/later';
+import { formatRunTime } from '../../../ui/narration';
 import { useOrreryState } from '../../../ui/orrery';
-import { short } from '../../explanation';
-import { schedulerNameOf } from '../schedulerConfig';
+import { getShortName } from '../../explanation';
+import { getSchedulerName } from '../schedulerConfig';
 import type { QueuePart, SchedulerView } from '../types';
 import { ScoringForm } from './ScoringForm';
 
-// Brings the layout library along.
-const StatechartFigure = part(() => import('../../../ui/chart/Statechart'));
+// Loaded lazily because it includes the layout library.
+const StatechartFigure = lazyComponent(() => import('../../../ui/chart/Statechart'));
 
-/** Names and order of the queue's parts are the scheduler's own. */
-const PARTS = [
+/** The sub-queues, with the scheduler's own names and order. */
+const QUEUE_PARTS = [
   'activeQ',
   'backoffQ',
   'errorBackoffQ',
   'unschedulablePods',
 ] as const satisfies readonly QueuePart[];
 
-/** Which pod a kube-scheduler looks for a node for, and which ones wait. */
+/** Shows the pod being scheduled and the pods that are waiting. */
 export default function SchedulerCard({ id }: { id: string }) {
-  const words = schedulerTexts[useOrreryState(({ view }) => view.lang)];
+  const labels = schedulerTexts[useOrreryState(({ view }) => view.lang)];
   const leaseName = useOrreryState(({ instant }) => {
     const view = instant.objects.get(id);
     return view?.kind === 'scheduler' ? view.configuration.leaderElection.resourceName : '';
   });
-  const lease = useObject(`lease/kube-system/${leaseName}`);
+  const lease = useKubeObject(`lease/kube-system/${leaseName}`);
   const holder = lease?.facts.find(({ name }) => name === 'Holder')?.value ?? '';
   return (
     <ProcessCard
       id={id}
       kind="scheduler"
-      sentence={({ isLeading }) => (isLeading ? words.leads : words.standsBy)}
+      sentence={({ isLeading }) => (isLeading ? labels.leading : labels.standby)}
     >
       {(scheduler) => (
         <>
@@ -41,8 +43,8 @@ export default function SchedulerCard({ id }: { id: string }) {
             <Fields
               isWide
               rows={[
-                ...(holder === '' ? [] : [{ name: words.holder, value: holder }]),
-                ...PARTS.map((name) => ({
+                ...(holder === '' ? [] : [{ name: labels.holder, value: holder }]),
+                ...QUEUE_PARTS.map((name) => ({
                   name,
                   value: String(scheduler.queue.filter(({ part }) => part === name).length),
                 })),
@@ -50,27 +52,30 @@ export default function SchedulerCard({ id }: { id: string }) {
             />
           </section>
           {scheduler.configuration.profiles.map((profile) => (
-            <Folded key={schedulerNameOf(profile)} title={words.scores(schedulerNameOf(profile))}>
+            <LazyDetails
+              key={getSchedulerName(profile)}
+              title={labels.scores(getSchedulerName(profile))}
+            >
               <ScoringForm
                 key={JSON.stringify(profile)}
                 target={scheduler.name}
                 profile={profile}
               />
-            </Folded>
+            </LazyDetails>
           ))}
-          <Folded title={words.cycle}>
-            <Cycle scheduler={scheduler} />
-          </Folded>
-          <Working scheduler={scheduler} />
+          <LazyDetails title={labels.cycle}>
+            <CycleChart scheduler={scheduler} />
+          </LazyDetails>
+          <CurrentWork scheduler={scheduler} />
           {scheduler.queue.length > 0 && (
             <section>
-              <h3>{words.waiting}</h3>
+              <h3>{labels.waiting}</h3>
               <ul className="times">
                 {scheduler.queue.map(({ pod, until, part, message }) => (
                   <li key={pod}>
-                    <time>{until === null ? '' : printTime(until)}</time>
+                    <time>{until === null ? '' : formatRunTime(until)}</time>
                     <span>
-                      <EntityLink id={pod}>{short(pod)}</EntityLink> {part}
+                      <EntityLink id={pod}>{getShortName(pod)}</EntityLink> {part}
                       <span className="answer" lang="en">
                         {message}
                       </span>
@@ -86,8 +91,8 @@ export default function SchedulerCard({ id }: { id: string }) {
   );
 }
 
-/** What it holds is made, and its libraries are fetched, when it is opened. */
-function Folded({ title, children }: { title: string; children: ReactNode }) {
+/** Renders its children, and so loads their libraries, only when opened. */
+function LazyDetails({ title, children }: { title: string; children: ReactNode }) {
   const [isOpen, setOpen] = useState(false);
   return (
     <details className="raw" onToggle={(event) => setOpen(event.currentTarget.open)}>
@@ -97,34 +102,40 @@ function Folded({ title, children }: { title: string; children: ReactNode }) {
   );
 }
 
-function Cycle({ scheduler: { id, status, cycle } }: { scheduler: SchedulerView }) {
+function CycleChart({ scheduler: { id, status, cycle } }: { scheduler: SchedulerView }) {
   const lang = useOrreryState(({ view }) => view.lang);
-  const isStill = useIsStill();
+  const isStill = useIsPaused();
   const chart = useChart(id, `${status} ${cycle?.phase}`);
-  // Nothing of it can be set off by hand.
+  // None of its transitions can be fired manually.
   return (
     chart && (
-      <StatechartFigure opensWhole chart={chart} lang={lang} isStill={isStill} onFire={() => {}} />
+      <StatechartFigure
+        startsExpanded
+        chart={chart}
+        lang={lang}
+        isPaused={isStill}
+        onFire={() => {}}
+      />
     )
   );
 }
 
-/** The pod whose node it seeks, and those that are being written on theirs. */
-function Working({ scheduler: { cycle, bindings } }: { scheduler: SchedulerView }) {
-  const words = schedulerTexts[useOrreryState(({ view }) => view.lang)];
+/** Shows the pod being scheduled and the bindings in progress. */
+function CurrentWork({ scheduler: { cycle, bindings } }: { scheduler: SchedulerView }) {
+  const labels = schedulerTexts[useOrreryState(({ view }) => view.lang)];
   if (cycle === null && bindings.length === 0) return null;
   return (
     <section>
-      <h3>{words.now}</h3>
+      <h3>{labels.now}</h3>
       <ul className="plain">
         {cycle !== null && (
           <li>
-            <EntityLink id={cycle.pod}>{short(cycle.pod)}</EntityLink> {cycle.phase}
+            <EntityLink id={cycle.pod}>{getShortName(cycle.pod)}</EntityLink> {cycle.phase}
           </li>
         )}
         {bindings.map(({ pod, node }) => (
           <li key={pod}>
-            <EntityLink id={pod}>{short(pod)}</EntityLink> →{' '}
+            <EntityLink id={pod}>{getShortName(pod)}</EntityLink> →{' '}
             <EntityLink id={`node/${node}`}>{node}</EntityLink>
           </li>
         ))}
@@ -135,8 +146,8 @@ function Working({ scheduler: { cycle, bindings } }: { scheduler: SchedulerView 
 
 export const schedulerTexts = {
   en: {
-    leads: 'Works: it finds a node for each pod that has none.',
-    standsBy: 'Stands by: it does not hold the lease.',
+    leading: 'Works: it finds a node for each pod that has none.',
+    standby: 'Stands by: it does not hold the lease.',
     holder: 'lease holder',
     scores: (profile: string) => `How ${profile} scores`,
     cycle: 'Scheduling cycle',
@@ -144,8 +155,8 @@ export const schedulerTexts = {
     waiting: 'Pods that wait',
   },
   ko: {
-    leads: '일하고 있어요. 노드가 없는 파드마다 노드를 찾아요.',
-    standsBy: '대기 중이에요. 리스를 쥐고 있지 않아요.',
+    leading: '일하고 있어요. 노드가 없는 파드마다 노드를 찾아요.',
+    standby: '대기 중이에요. 리스를 쥐고 있지 않아요.',
     holder: '리스 보유자',
     scores: (profile: string) => `${profile}의 점수 설정`,
     cycle: '스케줄링 사이클',

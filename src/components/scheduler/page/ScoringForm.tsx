@@ -1,23 +1,27 @@
+/** Form that edits a scheduler profile's scoring. */
+
 import { type FormEvent, type ReactNode, useEffect, useId, useState } from 'react';
-import { obstacleToActing } from '../../../store/acting';
-import { NotKept, useKeptText } from '../../../ui/keptText';
-import { later } from '../../../ui/later';
+import { getActionObstacle } from '../../../store/acting';
+import { NotStoredWarning, useStoredText } from '../../../ui/keptText';
+import { lazyImport } from '../../../ui/later';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import { pluginsAt, tuned } from '../profileConfig';
+import { applyProfileChanges, getEnabledPlugins } from '../profileConfig';
 import {
-  EXPRESSION,
-  expressionOf,
-  STRATEGIES,
-  schedulerNameOf,
-  strategyOf,
-  type WrittenProfile,
+  EXPRESSION_PLUGIN,
+  getSchedulerName,
+  getScoreExpression,
+  getScoringStrategy,
+  type ProfileConfig,
+  SCORING_STRATEGIES,
 } from '../schedulerConfig';
-import { HEAVIEST, LONGEST_EXPRESSION } from '../scoringLimits';
-import type { Mistake } from '../sim/cel';
+import { MAX_EXPRESSION_CHARS, MAX_PLUGIN_WEIGHT } from '../scoringLimits';
+import type { ExpressionError } from '../sim/cel';
 import './scoringForm.css';
 
-/** They hold in any cluster: a label that is missing is no error in them. */
-export const EXAMPLES = {
+/**
+ * Example expressions that work in any cluster, because a missing label is not an error in them.
+ */
+export const EXAMPLE_EXPRESSIONS = {
   subnet: `pods.exists(p,
   p.labels.?app.orValue('') == 'db' &&
   nodes[p.nodeName].labels.?subnet
@@ -29,60 +33,64 @@ export const EXAMPLES = {
   fullest: 'min(100, 100 * node.requested.cpu / max(1, node.allocatable.cpu))',
 };
 
-const RULES = 'orrery.rule ';
+const DRAFT_KEY_PREFIX = 'orrery.rule ';
 
 interface FormProps {
   readonly target: string;
-  readonly profile: WrittenProfile;
-  /** Draws what would come of the profile as it is typed; null = it has a mistake. */
-  readonly preview?: (draft: WrittenProfile | null) => ReactNode;
+  readonly profile: ProfileConfig;
+  /** Renders a preview of the draft profile, which is null if it is invalid. */
+  readonly preview?: (draft: ProfileConfig | null) => ReactNode;
 }
 
-/** How a profile scores, and the verb `reconfigure` with what one has changed of that. */
+/** Shows how a profile scores, and submits the changes as a `reconfigure` action. */
 export function ScoringForm({ target, profile, preview }: FormProps) {
-  const words = scoringTexts[useOrreryState(({ view }) => view.lang)];
-  const obstacle = useOrreryState(obstacleToActing);
+  const labels = scoringTexts[useOrreryState(({ view }) => view.lang)];
+  const obstacle = useOrreryState(getActionObstacle);
   const { session } = useOrrery();
-  const { type = 'LeastAllocated', requestedToCapacityRatio: shape } = strategyOf(profile);
-  const written = expressionOf(profile) ?? '';
-  const [typed, setTyped] = useState<Readonly<Record<string, string>>>({});
+  const { type = 'LeastAllocated', requestedToCapacityRatio: shape } = getScoringStrategy(profile);
+  const savedExpression = getScoreExpression(profile) ?? '';
+  const [weightInputs, setWeightInputs] = useState<Readonly<Record<string, string>>>({});
   const [strategy, setStrategy] = useState(type);
   const scenario = useOrreryState(({ run }) => run?.input.scenario.id);
-  // What is typed outlasts the form: a look at another tab, or a reload, loses no rule.
-  const key = `${RULES}${scenario} ${schedulerNameOf(profile)} ${written}`;
-  const [expression, setExpression] = useKeptText('sessionStorage', key, written);
-  const verdict = useVerdict(expression);
+  // The draft is stored outside the form, so it survives a tab switch or a reload.
+  const key = `${DRAFT_KEY_PREFIX}${scenario} ${getSchedulerName(profile)} ${savedExpression}`;
+  const [expression, setExpression] = useStoredText('sessionStorage', key, savedExpression);
+  const validation = useExpressionValidation(expression);
 
-  const weights = new Map(pluginsAt(profile, 'score').map(({ name, weight }) => [name, weight]));
-  // It scores only behind a feature gate that is not modelled.
+  const weights = new Map(
+    getEnabledPlugins(profile, 'score').map(({ name, weight }) => [name, weight]),
+  );
+  // VolumeBinding scores only behind a feature gate that is not simulated.
   weights.delete('VolumeBinding');
-  if (expression !== '') weights.set(EXPRESSION, weights.get(EXPRESSION) ?? 1);
-  const weighed = [...weights]
-    .map(([name, weight]) => [name, Number(typed[name] ?? weight)] as const)
+  if (expression !== '') weights.set(EXPRESSION_PLUGIN, weights.get(EXPRESSION_PLUGIN) ?? 1);
+  const changedWeights = [...weights]
+    .map(([name, weight]) => [name, Number(weightInputs[name] ?? weight)] as const)
     .filter(([name, weight]) => weight !== weights.get(name));
   const changes = {
-    ...(weighed.length > 0 && { weights: Object.fromEntries(weighed) }),
+    ...(changedWeights.length > 0 && { weights: Object.fromEntries(changedWeights) }),
     ...(strategy !== type && { strategy }),
-    // An expression that is taken away gives no node anything.
-    ...(expression !== written && { expression: expression || '0' }),
+    // A removed expression is replaced by one that scores 0 for every node.
+    ...(expression !== savedExpression && { expression: expression || '0' }),
   };
 
-  const isSound =
-    verdict === 'sound' &&
-    weighed.every(([, weight]) => Number.isInteger(weight) && weight >= 1 && weight <= HEAVIEST);
+  const isValid =
+    validation === 'sound' &&
+    changedWeights.every(
+      ([, weight]) => Number.isInteger(weight) && weight >= 1 && weight <= MAX_PLUGIN_WEIGHT,
+    );
 
   function onSubmit(event: FormEvent): void {
     event.preventDefault();
     void session.act([
-      { do: 'reconfigure', target, profile: schedulerNameOf(profile), ...changes },
+      { do: 'reconfigure', target, profile: getSchedulerName(profile), ...changes },
     ]);
   }
 
   return (
     <>
       <form className="scoring-form" onSubmit={onSubmit} data-form="scoring">
-        <ExpressionField source={expression} verdict={verdict} onChange={setExpression} />
-        <NotKept prefix={RULES} file="rules.txt" />
+        <ExpressionField source={expression} validation={validation} onChange={setExpression} />
+        <NotStoredWarning prefix={DRAFT_KEY_PREFIX} file="rules.txt" />
         {[...weights].map(([name, weight]) => (
           <label key={name}>
             <span lang="en">{name}</span>×
@@ -91,44 +99,48 @@ export function ScoringForm({ target, profile, preview }: FormProps) {
               className="mono"
               required
               min={1}
-              max={HEAVIEST}
-              value={typed[name] ?? weight}
-              onChange={(event) => setTyped({ ...typed, [name]: event.target.value })}
+              max={MAX_PLUGIN_WEIGHT}
+              value={weightInputs[name] ?? weight}
+              onChange={(event) => setWeightInputs({ ...weightInputs, [name]: event.target.value })}
             />
           </label>
         ))}
         <label>
-          <span>{words.strategy}</span>
-          {/* It has no other options. */}
+          <span>{labels.strategy}</span>
+          {/* The select has no other options. */}
           <select
             value={strategy}
             onChange={(event) => setStrategy(event.target.value as typeof type)}
           >
-            {STRATEGIES.filter((one) => one !== 'RequestedToCapacityRatio' || shape).map((one) => (
-              <option key={one}>{one}</option>
+            {SCORING_STRATEGIES.filter(
+              (option) => option !== 'RequestedToCapacityRatio' || shape,
+            ).map((option) => (
+              <option key={option}>{option}</option>
             ))}
           </select>
         </label>
         <button
           type="submit"
           className="btn"
-          disabled={obstacle !== 'none' || verdict !== 'sound' || Object.keys(changes).length === 0}
+          disabled={
+            obstacle !== 'none' || validation !== 'sound' || Object.keys(changes).length === 0
+          }
         >
-          {words.restart}
+          {labels.restart}
         </button>
-        <p className="look">{obstacle === 'none' ? words.effect : words.over}</p>
+        <p className="look">{obstacle === 'none' ? labels.effect : labels.over}</p>
       </form>
-      {preview?.(isSound ? tuned(profile, changes) : null)}
+      {preview?.(isValid ? applyProfileChanges(profile, changes) : null)}
     </>
   );
 }
 
-type Verdict = Mistake | 'sound' | 'awaited' | 'unfetched';
+type ExpressionValidation = ExpressionError | 'sound' | 'awaited' | 'unfetched';
 
-const fetchCel = later(() => import('../sim/cel'));
+const fetchCel = lazyImport(() => import('../sim/cel'));
 
-/** The library comes with the form; where that has failed, each letter asks again. */
-function useVerdict(source: string): Verdict {
+/** Lazy-loads the CEL compiler, and retries on each keystroke if loading failed. */
+function useExpressionValidation(source: string): ExpressionValidation {
   const [library, setLibrary] = useState<typeof import('../sim/cel') | 'awaited' | 'unfetched'>(
     'awaited',
   );
@@ -136,28 +148,32 @@ function useVerdict(source: string): Verdict {
     fetchCel().then(setLibrary, () => source !== '' && setLibrary('unfetched'));
   }, [source]);
   if (source === '') return 'sound';
-  const made = typeof library === 'string' ? library : library.compile(source);
-  return typeof made === 'function' ? 'sound' : made;
+  const result = typeof library === 'string' ? library : library.compileScoreExpression(source);
+  return typeof result === 'function' ? 'sound' : result;
 }
 
 function ExpressionField(props: {
   source: string;
-  verdict: Verdict;
+  validation: ExpressionValidation;
   onChange: (source: string) => void;
 }) {
-  const { source, verdict, onChange } = props;
-  const words = scoringTexts[useOrreryState(({ view }) => view.lang)];
+  const { source, validation, onChange } = props;
+  const labels = scoringTexts[useOrreryState(({ view }) => view.lang)];
   const id = useId();
-  const mistake = typeof verdict === 'string' ? null : verdict;
+  const error = typeof validation === 'string' ? null : validation;
   return (
     <>
       <div className="own">
-        <label htmlFor={id}>{words.own}</label>
-        <select aria-label={words.pick} value="" onChange={(event) => onChange(event.target.value)}>
-          <option value="">{words.pick}</option>
+        <label htmlFor={id}>{labels.customScore}</label>
+        <select
+          aria-label={labels.pick}
+          value=""
+          onChange={(event) => onChange(event.target.value)}
+        >
+          <option value="">{labels.pick}</option>
           {(['subnet', 'fewest', 'fullest'] as const).map((name) => (
-            <option key={name} value={EXAMPLES[name]}>
-              {words[name]}
+            <option key={name} value={EXAMPLE_EXPRESSIONS[name]}>
+              {labels[name]}
             </option>
           ))}
         </select>
@@ -167,23 +183,23 @@ function ExpressionField(props: {
         className="mono"
         rows={Math.max(3, source.split('\n').length)}
         value={source}
-        maxLength={LONGEST_EXPRESSION}
+        maxLength={MAX_EXPRESSION_CHARS}
         autoCapitalize="off"
         spellCheck={false}
-        aria-invalid={mistake !== null}
+        aria-invalid={error !== null}
         aria-describedby={`${id}-said`}
         onChange={(event) => onChange(event.target.value)}
       />
-      <p id={`${id}-said`} className={mistake === null ? 'look' : 'wrong'} aria-live="polite">
-        {mistake === null ? (
-          words[verdict === 'unfetched' ? 'unfetched' : 'sees']
+      <p id={`${id}-said`} className={error === null ? 'look' : 'wrong'} aria-live="polite">
+        {error === null ? (
+          labels[validation === 'unfetched' ? 'unfetched' : 'sees']
         ) : (
           <span lang="en">
-            {mistake.message}
+            {error.message}
             <code>
-              {source.slice(0, mistake.start).split('\n').at(-1)}
-              <mark>{source.slice(mistake.start, mistake.end) || ' '}</mark>
-              {source.slice(mistake.end).split('\n')[0]}
+              {source.slice(0, error.start).split('\n').at(-1)}
+              <mark>{source.slice(error.start, error.end) || ' '}</mark>
+              {source.slice(error.end).split('\n')[0]}
             </code>
           </span>
         )}
@@ -195,7 +211,7 @@ function ExpressionField(props: {
 export const scoringTexts = {
   en: {
     strategy: 'Strategy of Fit',
-    own: 'Your own score (CEL)',
+    customScore: 'Your own score (CEL)',
     pick: 'Examples',
     subnet: 'same subnet as its database',
     fewest: 'fewest pods',
@@ -208,7 +224,7 @@ export const scoringTexts = {
   },
   ko: {
     strategy: 'Fit의 전략',
-    own: '직접 쓰는 점수(CEL)',
+    customScore: '직접 쓰는 점수(CEL)',
     pick: '예시',
     subnet: '데이터베이스와 같은 서브넷',
     fewest: '파드가 가장 적은 노드',

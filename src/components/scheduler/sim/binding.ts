@@ -1,36 +1,47 @@
-import { type Chart, chart, setup, waysOf } from '../../../kernel/machine';
+import { type Chart, createChart, memoizeTransitions, setup } from '../../../kernel/machine';
 import type { Body } from '../../../kernel/types';
-import { keyOf, pathOf } from '../../../kube/api';
-import { type Answer, call } from '../../../kube/client/apiClient';
-import { cachedOne } from '../../../kube/client/informer';
-import { note, wake } from '../../../kube/daemon';
+import { buildApiPath, getObjectKey } from '../../../kube/api';
+import { type ApiResult, sendRequest } from '../../../kube/client/apiClient';
+import { getCached } from '../../../kube/client/informer';
+import { addNote, setTimer } from '../../../kube/daemon';
 import type { KubeObject, Node, Pod } from '../../../kube/types';
-import type { Binding, QueuedPod, Reserved, SchedulerState, Snapshot } from '../types';
-import { SCHEDULED, tell } from './eventSeries';
-import { assume, dropPod, placePod, resourceOf, restore, snapshotOf } from './nodeCache';
-import { profileFor } from './profile';
-import { happen, type SchedulerTurn, set } from './schedulerTurn';
-import { putBack } from './schedulingFailure';
-import { nominate } from './schedulingQueue';
+import type { Binding, QueuedPod, ReservedObject, SchedulerState, Snapshot } from '../types';
+import { recordPodEvent, SCHEDULED_EVENT } from './eventSeries';
+import {
+  assumeObject,
+  createSnapshot,
+  dropPod,
+  forgetAssumedObject,
+  getListerResource,
+  placePod,
+} from './nodeCache';
+import { getProfileForPod } from './profile';
+import {
+  dispatchClusterEvents,
+  type SchedulerContext,
+  updateSchedulerState,
+} from './schedulerTurn';
+import { handleSchedulingFailure } from './schedulingFailure';
+import { setNominatedNode } from './schedulingQueue';
 
 /**
- * The binding cycle: the pod and what plugins have reserved for it count at once, and the next pod is dealt with while
- * the API server writes, first what was reserved (PreBind), then the node (Bind).
+ * The binding cycle. The pod and the plugins' reservations are assumed immediately, and the next
+ * pod is scheduled while the API server writes the reservations (PreBind) and then the node (Bind).
  */
 
-/** Of its requests and its timer. */
-interface Purpose extends Body {
+/** Identifies the binding that a request or timer belongs to. */
+interface BindingRequestTag extends Body {
   readonly type: 'BOUND' | 'RESERVED' | 'PRE_BIND';
   readonly key: string;
   readonly uid: string;
 }
 
 /** volumebinding/binder.go, BindPodVolumes. */
-const POLL = 1_000_000;
+const PRE_BIND_POLL_MICROS = 1_000_000;
 
 type BindingEvent = { readonly type: 'PREPARED' | 'BOUND' | 'REJECTED' };
 
-const bindingChart: Chart<unknown, BindingEvent> = chart(
+const bindingChart: Chart<unknown, BindingEvent> = createChart(
   setup({ types: { context: {}, events: {} as BindingEvent } }).createMachine({
     id: 'binding',
     context: {},
@@ -39,118 +50,137 @@ const bindingChart: Chart<unknown, BindingEvent> = chart(
       PreBind: { on: { PREPARED: 'Bind', REJECTED: 'Unreserve' } },
       Bind: { on: { BOUND: 'PostBind', REJECTED: 'Unreserve' } },
       PostBind: { type: 'final' },
-      // The pod does not count on the node any more, and goes back to the queue.
+      // The pod is removed from the node's cache entry and returns to the queue.
       Unreserve: { type: 'final' },
     },
   }),
 );
 
-const nextPhase = waysOf<Binding['phase'], BindingEvent['type']>(bindingChart);
+const getNextPhase = memoizeTransitions<Binding['phase'], BindingEvent['type']>(bindingChart);
 
 export function isAssumed({ cache }: SchedulerState, pod: Pod): boolean {
-  return cache.placed.get(keyOf(pod))?.isAssumed === true;
+  return cache.placed.get(getObjectKey(pod))?.isAssumed === true;
 }
 
-/** `snapshot`: the one by which the node was chosen. */
-export function bind(
-  turn: SchedulerTurn,
+/** `snapshot` is the one that the node was chosen from. */
+export function beginBinding(
+  ctx: SchedulerContext,
   queued: QueuedPod,
   node: string,
   snapshot: Snapshot,
 ): void {
   const { pod } = queued;
-  const chosen = snapshot.nodes.get(node)?.node as Node; // it was feasible
-  // An earlier pod of its name may still be waiting.
-  unreserve(turn, turn.state.bindings.get(keyOf(pod)));
-  let cache = placePod(turn.state.cache, pod, node, true);
-  const reserved: Reserved[] = [];
-  for (const { plugin } of profileFor(turn.state, pod))
+  const chosen = snapshot.nodes.get(node)?.node as Node; // the node was feasible
+  // An earlier pod with the same name may still be binding.
+  unreserve(ctx, ctx.state.bindings.get(getObjectKey(pod)));
+  let cache = placePod(ctx.state.cache, pod, node, true);
+  const reserved: ReservedObject[] = [];
+  for (const { plugin } of getProfileForPod(ctx.state, pod))
     for (const object of plugin.reserve?.(pod, chosen, snapshot) ?? []) {
-      cache = assume(cache, object);
+      cache = assumeObject(cache, object);
       if (plugin.preBind !== undefined) reserved.push({ plugin: plugin.name, object });
     }
-  set(turn, { cache, queue: nominate(turn.state.queue, pod, '') });
+  updateSchedulerState(ctx, { cache, queue: setNominatedNode(ctx.state.queue, pod, '') });
   const binding: Binding = {
     queued,
     node,
     phase: 'PreBind',
-    since: turn.now,
+    since: ctx.now,
     reserved,
     written: 0,
     waited: 0,
   };
-  if (reserved.length === 0) writeNode(turn, binding);
+  if (reserved.length === 0) sendBinding(ctx, binding);
   else {
-    const objects = reserved.map(({ object }) => `${object.kind} ${keyOf(object)}`).join(', ');
-    note(turn, 'reserved', { pod: keyOf(pod), node, objects });
-    prepare(turn, binding);
+    const objects = reserved
+      .map(({ object }) => `${object.kind} ${getObjectKey(object)}`)
+      .join(', ');
+    addNote(ctx, 'reserved', { pod: getObjectKey(pod), node, objects });
+    continuePreBind(ctx, binding);
   }
 }
 
-function keep(turn: SchedulerTurn, binding: Binding): void {
-  set(turn, { bindings: turn.state.bindings.with(keyOf(binding.queued.pod), binding) });
+function storeBinding(ctx: SchedulerContext, binding: Binding): void {
+  updateSchedulerState(ctx, {
+    bindings: ctx.state.bindings.with(getObjectKey(binding.queued.pod), binding),
+  });
 }
 
-function purposeOf(type: Purpose['type'], { queued: { pod } }: Binding): Purpose {
-  return { type, key: keyOf(pod), uid: pod.metadata.uid };
+function createRequestTag(
+  type: BindingRequestTag['type'],
+  { queued: { pod } }: Binding,
+): BindingRequestTag {
+  return { type, key: getObjectKey(pod), uid: pod.metadata.uid };
 }
 
-function bindingFor({ state }: SchedulerTurn, body: Body): Binding | null {
-  const { key, uid } = body as Purpose; // the caller has looked at its type
+function findBinding({ state }: SchedulerContext, body: Body): Binding | null {
+  const { key, uid } = body as BindingRequestTag; // the caller checked the type
   const binding = state.bindings.get(key);
   return binding?.queued.pod.metadata.uid === uid ? binding : null;
 }
 
-/** Writes the next thing that was reserved; after the last it waits. */
-function prepare(turn: SchedulerTurn, binding: Binding): void {
-  keep(turn, binding);
+/** Writes the next reserved object. After the last one it starts polling. */
+function continuePreBind(ctx: SchedulerContext, binding: Binding): void {
+  storeBinding(ctx, binding);
   const body = binding.reserved[binding.written]?.object;
   if (body === undefined) {
-    wake(turn, `preBind/${keyOf(binding.queued.pod)}`, POLL, purposeOf('PRE_BIND', binding));
+    setTimer(
+      ctx,
+      `preBind/${getObjectKey(binding.queued.pod)}`,
+      PRE_BIND_POLL_MICROS,
+      createRequestTag('PRE_BIND', binding),
+    );
     return;
   }
-  const path = pathOf({ apiVersion: body.apiVersion, resource: resourceOf(body) }, body.metadata);
-  call(turn, { method: 'PUT', path, body }, purposeOf('RESERVED', binding));
+  const path = buildApiPath(
+    { apiVersion: body.apiVersion, resource: getListerResource(body) },
+    body.metadata,
+  );
+  sendRequest(ctx, { method: 'PUT', path, body }, createRequestTag('RESERVED', binding));
 }
 
-function hearReserved(turn: SchedulerTurn, binding: Binding, { error, body }: Answer): void {
+function handleReservedResponse(
+  ctx: SchedulerContext,
+  binding: Binding,
+  { error, body }: ApiResult,
+): void {
   const { reserved, written } = binding;
-  const { plugin } = reserved[written] as Reserved; // that is what was sent
-  if (error !== '') reject(turn, binding, `PreBind plugin "${plugin}"`, error);
+  const { plugin } = reserved[written] as ReservedObject; // this is the entry that was sent
+  if (error !== '') failBinding(ctx, binding, `PreBind plugin "${plugin}"`, error);
   else {
     const stored = reserved.with(written, { plugin, object: body as KubeObject });
-    prepare(turn, { ...binding, reserved: stored, written: written + 1 });
+    continuePreBind(ctx, { ...binding, reserved: stored, written: written + 1 });
   }
 }
 
-/** Asks the plugins whether what they wait for has happened. */
-export function pollBinding(turn: SchedulerTurn): void {
-  const binding = bindingFor(turn, turn.event.body);
+/** Asks the PreBind plugins whether they are done waiting. */
+export function pollBinding(ctx: SchedulerContext): void {
+  const binding = findBinding(ctx, ctx.event.body);
   if (binding === null) return;
-  const { state } = turn;
+  const { state } = ctx;
   const {
     queued: { pod },
     node,
     reserved,
   } = binding;
-  const waited = binding.waited + POLL;
-  const snapshot = snapshotOf(state.cache, 0, [], state.connection.informers);
-  const isGone = cachedOne(state, 'pods', keyOf(pod)) === null;
-  for (const { plugin } of profileFor(state, pod)) {
+  const waited = binding.waited + PRE_BIND_POLL_MICROS;
+  const snapshot = createSnapshot(state.cache, 0, [], state.connection.informers);
+  const isGone = getCached(state, 'pods', getObjectKey(pod)) === null;
+  for (const { plugin } of getProfileForPod(state, pod)) {
     const written = reserved
-      .filter((one) => one.plugin === plugin.name)
+      .filter((reservation) => reservation.plugin === plugin.name)
       .map(({ object }) => object);
-    const said = plugin.preBind?.({ pod, isGone, node, written, waited, snapshot }) ?? 'done';
-    if (said === 'done') continue;
-    if (said === 'waits') prepare(turn, { ...binding, waited });
-    else reject(turn, binding, `PreBind plugin "${plugin.name}"`, said.error);
+    const result = plugin.preBind?.({ pod, isGone, node, written, waited, snapshot }) ?? 'done';
+    if (result === 'done') continue;
+    if (result === 'waits') continuePreBind(ctx, { ...binding, waited });
+    else failBinding(ctx, binding, `PreBind plugin "${plugin.name}"`, result.error);
     return;
   }
-  writeNode(turn, binding);
+  sendBinding(ctx, binding);
 }
 
-function writeNode(turn: SchedulerTurn, binding: Binding): void {
-  keep(turn, { ...binding, phase: nextPhase(binding.phase, 'PREPARED') });
+function sendBinding(ctx: SchedulerContext, binding: Binding): void {
+  storeBinding(ctx, { ...binding, phase: getNextPhase(binding.phase, 'PREPARED') });
   const { name, namespace, uid } = binding.queued.pod.metadata;
   const body = {
     apiVersion: 'v1',
@@ -158,58 +188,73 @@ function writeNode(turn: SchedulerTurn, binding: Binding): void {
     metadata: { name, namespace, uid },
     target: { kind: 'Node', name: binding.node },
   };
-  const path = pathOf({ apiVersion: 'v1', resource: 'pods' }, { namespace, name, sub: 'binding' });
-  call(turn, { method: 'POST', path, body }, purposeOf('BOUND', binding));
+  const path = buildApiPath(
+    { apiVersion: 'v1', resource: 'pods' },
+    { namespace, name, sub: 'binding' },
+  );
+  sendRequest(ctx, { method: 'POST', path, body }, createRequestTag('BOUND', binding));
 }
 
-/** The API server has answered; false = it was asked something else. */
-export function hearBinding(turn: SchedulerTurn, answer: Answer): boolean {
-  const { what, error } = answer;
+/** Returns whether the response belonged to this module. */
+export function handleBindingResponse(ctx: SchedulerContext, response: ApiResult): boolean {
+  const { what, error } = response;
   if (what.type !== 'BOUND' && what.type !== 'RESERVED') return false;
-  const binding = bindingFor(turn, what);
+  const binding = findBinding(ctx, what);
   if (binding === null) return true;
-  if (what.type === 'RESERVED') hearReserved(turn, binding, answer);
-  else if (error !== '') reject(turn, binding, 'Bind plugin "DefaultBinder"', error);
+  if (what.type === 'RESERVED') handleReservedResponse(ctx, binding, response);
+  else if (error !== '') failBinding(ctx, binding, 'Bind plugin "DefaultBinder"', error);
   else {
     const {
       queued: { pod },
       node,
       phase,
     } = binding;
-    note(turn, 'bound', { pod: keyOf(pod), node });
-    tell(turn, pod, SCHEDULED, `Successfully assigned ${keyOf(pod)} to ${node}`);
-    keep(turn, { ...binding, phase: nextPhase(phase, 'BOUND') });
-    if (!isAssumed(turn.state, pod)) confirmBinding(turn, pod);
+    addNote(ctx, 'bound', { pod: getObjectKey(pod), node });
+    recordPodEvent(
+      ctx,
+      pod,
+      SCHEDULED_EVENT,
+      `Successfully assigned ${getObjectKey(pod)} to ${node}`,
+    );
+    storeBinding(ctx, { ...binding, phase: getNextPhase(phase, 'BOUND') });
+    if (!isAssumed(ctx.state, pod)) confirmBinding(ctx, pod);
   }
   return true;
 }
 
-/** Only what was assumed is taken back: what is written stays, and the next attempt finds it. */
-function unreserve(turn: SchedulerTurn, binding: Binding | undefined): void {
+/** Only assumptions are rolled back. Completed writes stay, and the next attempt finds them. */
+function unreserve(ctx: SchedulerContext, binding: Binding | undefined): void {
   for (const { object } of binding?.reserved ?? [])
-    set(turn, { cache: restore(turn.state.cache, object) });
+    updateSchedulerState(ctx, { cache: forgetAssumedObject(ctx.state.cache, object) });
 }
 
-function reject(turn: SchedulerTurn, binding: Binding, who: string, error: string): void {
+function failBinding(
+  ctx: SchedulerContext,
+  binding: Binding,
+  pluginLabel: string,
+  error: string,
+): void {
   const { queued, node } = binding;
   const { pod } = queued;
-  const key = keyOf(pod);
-  note(turn, 'bindingRejected', { pod: key, node, error });
-  unreserve(turn, binding);
-  set(turn, { bindings: turn.state.bindings.without(key) });
-  if (isAssumed(turn.state, pod)) {
-    set(turn, { cache: dropPod(turn.state.cache, key) });
-    // Whoever found the node full may have it now.
-    happen(turn, [{ resource: 'AssignedPod', action: 'Delete', before: pod, after: null }]);
+  const key = getObjectKey(pod);
+  addNote(ctx, 'bindingRejected', { pod: key, node, error });
+  unreserve(ctx, binding);
+  updateSchedulerState(ctx, { bindings: ctx.state.bindings.without(key) });
+  if (isAssumed(ctx.state, pod)) {
+    updateSchedulerState(ctx, { cache: dropPod(ctx.state.cache, key) });
+    // Pods that found the node full may fit now.
+    dispatchClusterEvents(ctx, [
+      { resource: 'AssignedPod', action: 'Delete', before: pod, after: null },
+    ]);
   }
-  const message = `running ${who}: ${error}`;
-  const failing = { reason: 'SchedulerError', message, refusedBy: [], events: [] } as const;
-  putBack(turn, queued, { ...failing, attempt: null });
+  const message = `running ${pluginLabel}: ${error}`;
+  const failure = { reason: 'SchedulerError', message, refusedBy: [], events: [] } as const;
+  handleSchedulingFailure(ctx, queued, { ...failure, attempt: null });
 }
 
-/** The watch shows the pod on its node: nothing is assumed any more. */
-export function confirmBinding(turn: SchedulerTurn, pod: Pod): void {
-  const { bindings } = turn.state;
-  if (bindings.get(keyOf(pod))?.phase === 'PostBind')
-    set(turn, { bindings: bindings.without(keyOf(pod)) });
+/** Called when the watch shows the pod on its node, so it is no longer assumed. */
+export function confirmBinding(ctx: SchedulerContext, pod: Pod): void {
+  const { bindings } = ctx.state;
+  if (bindings.get(getObjectKey(pod))?.phase === 'PostBind')
+    updateSchedulerState(ctx, { bindings: bindings.without(getObjectKey(pod)) });
 }

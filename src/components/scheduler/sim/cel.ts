@@ -1,77 +1,87 @@
 import type { Pod } from '../../../kube/types';
 import {
   type ASTNode,
-  calledBy,
-  EXCEEDED,
-  evaluated,
+  COST_LIMIT_ERROR,
+  createCelError,
+  createMeteredEnvironment,
+  evaluateWithBudget,
+  getCalledFunctionName,
   MACROS,
-  meteredEnvironment,
-  nodesOf,
   type ParseResult,
-  PER_CALL,
-  wrong,
+  PER_CALL_COST_LIMIT,
+  walkNodes,
 } from '../../meteredCel';
-import type { Amounts, NodeInfo, Snapshot } from '../types';
-import { requestsOf } from './podRequests';
+import type { NodeInfo, ResourceAmounts, Snapshot } from '../types';
+import { getPodRequests } from './podRequests';
 
-/** What a scoring expression sees, and what it may call. */
+/** The variables and functions available to a CEL scoring expression. */
 
-/** For one search: a node's score, or why there is none. */
-export type Program = (pod: Pod, snapshot: Snapshot) => (node: NodeInfo) => number | string;
+/** For one search, returns a function that gives a node's score or an error message. */
+export type ScoreProgram = (pod: Pod, snapshot: Snapshot) => (node: NodeInfo) => number | string;
 
-export interface Mistake {
-  /** `1:7: No such key: lables`. */
+export interface ExpressionError {
+  /** For example `1:7: No such key: lables`. */
   readonly message: string;
-  /** In characters of the source. */
+  /** Character offsets in the source. */
   readonly start: number;
   readonly end: number;
 }
 
-export function compile(source: string): Program | Mistake {
+export function compileScoreExpression(source: string): ScoreProgram | ExpressionError {
   try {
-    const run = environment.parse(source);
-    for (const node of nodesOf(run.ast)) refuseUnbounded(node);
-    const { error, type = '' } = run.check();
+    const parsed = environment.parse(source);
+    for (const node of walkNodes(parsed.ast)) assertBoundedCost(node);
+    const { error, type = '' } = parsed.check();
     if (error !== undefined) throw error;
-    if (type !== 'int' && type !== 'dyn') throw wrong(`${NO_INT}, not ${type}`, run.ast);
-    return (pod, snapshot) => scorerOf(source, run, variablesOf(pod, snapshot));
+    if (type !== 'int' && type !== 'dyn')
+      throw createCelError(`${NOT_INT_MESSAGE}, not ${type}`, parsed.ast);
+    return (pod, snapshot) => createScorer(source, parsed, createVariables(pod, snapshot));
   } catch (error) {
-    return mistakeOf(source, error);
+    return toExpressionError(source, error);
   }
 }
 
-const NO_INT = 'must evaluate to int';
+const NOT_INT_MESSAGE = 'must evaluate to int';
 
-function mistakeOf(source: string, error: unknown): Mistake {
-  // Other errors are worded by the engine, and so differently in each.
+function toExpressionError(source: string, error: unknown): ExpressionError {
+  // Other errors get a fixed message, because their wording depends on the JavaScript engine.
   const { summary = 'cannot be evaluated', range = { start: 0, end: source.length } } = error as {
     readonly summary?: string;
-    readonly range?: Omit<Mistake, 'message'>;
+    readonly range?: Omit<ExpressionError, 'message'>;
   };
   const lines = source.slice(0, range.start).split('\n');
   return { ...range, message: `${lines.length}:${(lines.at(-1)?.length ?? 0) + 1}: ${summary}` };
 }
 
-/** The library tells types apart by their classes. */
+/** The library distinguishes types by their classes. */
 class CelPod {}
 class CelNode {}
-const NAMED = { name: 'string', labels: 'map<string, string>', annotations: 'map<string, string>' };
-const AMOUNTS = 'map<string, int>';
+const METADATA_FIELDS = {
+  name: 'string',
+  labels: 'map<string, string>',
+  annotations: 'map<string, string>',
+};
+const AMOUNTS_TYPE = 'map<string, int>';
 
-const environment = meteredEnvironment()
+const environment = createMeteredEnvironment()
   .registerType('Pod', {
     ctor: CelPod,
     fields: {
-      ...NAMED,
+      ...METADATA_FIELDS,
       namespace: 'string',
       nodeName: 'string',
       priority: 'int',
-      requests: AMOUNTS,
+      requests: AMOUNTS_TYPE,
     },
   })
   .registerType('Node', {
     ctor: CelNode,
-    fields: { ...NAMED, allocatable: AMOUNTS, requested: AMOUNTS, pods: 'list<Pod>' },
+    fields: {
+      ...METADATA_FIELDS,
+      allocatable: AMOUNTS_TYPE,
+      requested: AMOUNTS_TYPE,
+      pods: 'list<Pod>',
+    },
   })
   .registerVariable('pod', 'Pod')
   .registerVariable('node', 'Node')
@@ -80,7 +90,7 @@ const environment = meteredEnvironment()
   .registerFunction('min(int, int): int', (a: bigint, b: bigint) => (a < b ? a : b))
   .registerFunction('max(int, int): int', (a: bigint, b: bigint) => (a > b ? a : b));
 
-function namedOf({ name, labels = {}, annotations = {} }: Partial<Pod['metadata']> = {}) {
+function toMetadataFields({ name, labels = {}, annotations = {} }: Partial<Pod['metadata']> = {}) {
   return {
     name,
     labels: new Map(Object.entries(labels)),
@@ -88,78 +98,83 @@ function namedOf({ name, labels = {}, annotations = {} }: Partial<Pod['metadata'
   };
 }
 
-function integersOf(amounts: Amounts): Map<string, bigint> {
-  const all = Object.entries({ cpu: 0, memory: 0, ...amounts });
-  return new Map(all.map(([name, amount]) => [name, BigInt(amount)]));
+function toCelIntegers(amounts: ResourceAmounts): Map<string, bigint> {
+  const entries = Object.entries({ cpu: 0, memory: 0, ...amounts });
+  return new Map(entries.map(([name, amount]) => [name, BigInt(amount)]));
 }
 
-function podOf(pod: Pod, nodeName: string): CelPod {
-  return Object.assign(new CelPod(), namedOf(pod.metadata), {
+function toCelPod(pod: Pod, nodeName: string): CelPod {
+  return Object.assign(new CelPod(), toMetadataFields(pod.metadata), {
     namespace: pod.metadata.namespace ?? '',
     nodeName,
     priority: BigInt(pod.spec.priority ?? 0),
-    requests: integersOf(requestsOf(pod).requests),
+    requests: toCelIntegers(getPodRequests(pod).requests),
   });
 }
 
-const seen = new WeakMap<NodeInfo, { readonly pods: readonly CelPod[] }>();
+const celNodeCache = new WeakMap<NodeInfo, { readonly pods: readonly CelPod[] }>();
 
-function nodeOf(info: NodeInfo) {
+function toCelNode(info: NodeInfo) {
   const node =
-    seen.get(info) ??
-    Object.assign(new CelNode(), namedOf(info.node?.metadata), {
-      allocatable: integersOf(info.allocatable),
-      requested: integersOf(info.requested),
-      pods: info.pods.map((pod) => podOf(pod, info.name)),
+    celNodeCache.get(info) ??
+    Object.assign(new CelNode(), toMetadataFields(info.node?.metadata), {
+      allocatable: toCelIntegers(info.allocatable),
+      requested: toCelIntegers(info.requested),
+      pods: info.pods.map((pod) => toCelPod(pod, info.name)),
     });
-  seen.set(info, node);
+  celNodeCache.set(info, node);
   return node;
 }
 
-/** The whole cluster is gone through only for an expression that looks at it. */
-function variablesOf(pod: Pod, snapshot: Snapshot) {
-  const all = () => [...snapshot.nodes.values()].filter(({ node }) => node !== null);
+/** Cluster-wide variables are computed only if the expression reads them. */
+function createVariables(pod: Pod, snapshot: Snapshot) {
+  const getNodeInfos = () => [...snapshot.nodes.values()].filter(({ node }) => node !== null);
   let nodes: Map<string, CelNode> | undefined;
   let pods: CelPod[] | undefined;
   return {
-    pod: podOf(pod, ''),
+    pod: toCelPod(pod, ''),
     get nodes() {
-      nodes ??= new Map(all().map((info) => [info.name, nodeOf(info)]));
+      nodes ??= new Map(getNodeInfos().map((info) => [info.name, toCelNode(info)]));
       return nodes;
     },
     get pods() {
-      pods ??= all().flatMap((info) => nodeOf(info).pods);
+      pods ??= getNodeInfos().flatMap((info) => toCelNode(info).pods);
       return pods;
     },
   };
 }
 
-/** Steps. */
-const LIMIT = { node: 100_000, pod: PER_CALL };
+/** In evaluation steps. */
+const COST_LIMITS = { node: 100_000, pod: PER_CALL_COST_LIMIT };
 
-function scorerOf(source: string, run: ParseResult, variables: object) {
-  let left = LIMIT.pod;
+function createScorer(source: string, parsed: ParseResult, variables: object) {
+  let remainingCost = COST_LIMITS.pod;
   return (node: NodeInfo): number | string => {
-    Object.assign(variables, { node: nodeOf(node) });
-    const { value, error, spent } = evaluated(run, variables, Math.min(left, LIMIT.node));
-    left -= spent;
-    if (error === EXCEEDED) return EXCEEDED.message;
-    if (error !== undefined) return mistakeOf(source, error).message;
-    return typeof value === 'bigint' ? Number(value) : NO_INT;
+    Object.assign(variables, { node: toCelNode(node) });
+    const { value, error, spent } = evaluateWithBudget(
+      parsed,
+      variables,
+      Math.min(remainingCost, COST_LIMITS.node),
+    );
+    remainingCost -= spent;
+    if (error === COST_LIMIT_ERROR) return COST_LIMIT_ERROR.message;
+    if (error !== undefined) return toExpressionError(source, error).message;
+    return typeof value === 'bigint' ? Number(value) : NOT_INT_MESSAGE;
   };
 }
 
-/** Their time grows with the size of their operands and no faster, unlike that of `matches` and `join`. */
-const FUNCTIONS =
+/** These functions run in linear time, unlike `matches` and `join`. */
+const ALLOWED_FUNCTIONS =
   'size int double string min max contains startsWith endsWith indexOf lastIndexOf substring split trim lowerAscii upperAscii'.split(
     ' ',
   );
 
-function refuseUnbounded(node: ASTNode): void {
-  const called = calledBy(node);
-  if (called !== '' && !MACROS.includes(called) && !FUNCTIONS.includes(called))
-    throw wrong(`undeclared reference to '${called}'`, node);
-  // The type of `{a: a}` is twice as long as that of `a`, and is worked out before any step is counted.
+function assertBoundedCost(node: ASTNode): void {
+  const called = getCalledFunctionName(node);
+  if (called !== '' && !MACROS.includes(called) && !ALLOWED_FUNCTIONS.includes(called))
+    throw createCelError(`undeclared reference to '${called}'`, node);
+  // The type of `{a: a}` is twice as long as that of `a`, and is computed before any step is
+  // counted.
   if (node.op === 'map' && node.args.some(([key]) => key.op !== 'value'))
-    throw wrong('keys of a map must be literals', node);
+    throw createCelError('keys of a map must be literals', node);
 }

@@ -1,14 +1,17 @@
+/**
+ * Derives the cluster events that may make a waiting pod schedulable from an object's change
+ * (scheduler framework/events.go).
+ */
+
 import { isSameJson } from '../../../kernel/json';
 import type { KubeObject, Node, Pod } from '../../../kube/types';
 import type { ActionType, ClusterEvent } from '../types';
-import { requestsOf } from './podRequests';
+import { getPodRequests } from './podRequests';
 
-/** What has changed about an object, as far as it can help a pod that waits (scheduler framework/events.go). */
+type ChangeDetectors<O> = readonly (readonly [ActionType, (before: O, after: O) => boolean])[];
 
-type Changes<O> = readonly (readonly [ActionType, (before: O, after: O) => boolean])[];
-
-const OF_NODES: Changes<Node> = [
-  // To lift a cordon counts as removing its taint.
+const NODE_CHANGES: ChangeDetectors<Node> = [
+  // Uncordoning counts as removing a taint.
   [
     'UpdateNodeTaint',
     (before, after) => before.spec?.unschedulable === true && after.spec?.unschedulable !== true,
@@ -19,71 +22,76 @@ const OF_NODES: Changes<Node> = [
   ],
   ['UpdateNodeLabel', (before, after) => differs(before.metadata.labels, after.metadata.labels)],
   ['UpdateNodeTaint', (before, after) => differs(before.spec?.taints, after.spec?.taints)],
-  ['UpdateNodeCondition', (before, after) => differs(statesOf(before), statesOf(after))],
+  [
+    'UpdateNodeCondition',
+    (before, after) => differs(getConditionStatuses(before), getConditionStatuses(after)),
+  ],
   [
     'UpdateNodeAnnotation',
     (before, after) => differs(before.metadata.annotations, after.metadata.annotations),
   ],
 ];
 
-const OF_POD_LABELS: Changes<Pod> = [
+const POD_LABEL_CHANGES: ChangeDetectors<Pod> = [
   ['UpdatePodLabel', (before, after) => differs(before.metadata.labels, after.metadata.labels)],
 ];
 
-const OF_PODS: Changes<Pod> = [
-  ...OF_POD_LABELS,
+const POD_CHANGES: ChangeDetectors<Pod> = [
+  ...POD_LABEL_CHANGES,
   [
     'UpdatePodScaleDown',
     (before, after) => {
-      const now = requestsOf(after).requests;
-      return Object.entries(requestsOf(before).requests).some(
-        ([resource, amount]) => amount > (now[resource] ?? 0),
+      const current = getPodRequests(after).requests;
+      return Object.entries(getPodRequests(before).requests).some(
+        ([resource, amount]) => amount > (current[resource] ?? 0),
       );
     },
   ],
   [
     'UpdatePodSchedulingGatesEliminated',
     (before, after) =>
-      countOf(before.spec.schedulingGates) > 0 && countOf(after.spec.schedulingGates) === 0,
+      getLength(before.spec.schedulingGates) > 0 && getLength(after.spec.schedulingGates) === 0,
   ],
   [
     'UpdatePodToleration',
-    (before, after) => countOf(before.spec.tolerations) !== countOf(after.spec.tolerations),
+    (before, after) => getLength(before.spec.tolerations) !== getLength(after.spec.tolerations),
   ],
 ];
 
-export function nodeEvents(before: Node, after: Node): readonly ClusterEvent[] {
-  return changed(OF_NODES, 'Node', before, after);
+export function getNodeClusterEvents(before: Node, after: Node): readonly ClusterEvent[] {
+  return detectChanges(NODE_CHANGES, 'Node', before, after);
 }
 
-/** `AssignedPod`: it runs somewhere; `TargetPod`: it waits itself. */
-export function podEvents(
+/** `AssignedPod` is a pod that has a node; `TargetPod` is the waiting pod itself. */
+export function getPodClusterEvents(
   resource: 'AssignedPod' | 'TargetPod',
   before: Pod,
   after: Pod,
 ): readonly ClusterEvent[] {
-  // Only a new generation has a new spec.
+  // The spec changes only with a new generation.
   const isSameSpec = before.metadata.generation === after.metadata.generation;
-  return changed(isSameSpec ? OF_POD_LABELS : OF_PODS, resource, before, after);
+  return detectChanges(isSameSpec ? POD_LABEL_CHANGES : POD_CHANGES, resource, before, after);
 }
 
-function changed<O extends KubeObject>(
-  changes: Changes<O>,
+function detectChanges<O extends KubeObject>(
+  detectors: ChangeDetectors<O>,
   resource: ClusterEvent['resource'],
   before: O,
   after: O,
 ): readonly ClusterEvent[] {
-  return changes.flatMap(([action, has]) =>
-    has(before, after) ? [{ resource, action, before, after }] : [],
+  return detectors.flatMap(([action, hasChanged]) =>
+    hasChanged(before, after) ? [{ resource, action, before, after }] : [],
   );
 }
 
-/** A heartbeat is no change. */
-function statesOf({ status }: Node): object {
-  return Object.fromEntries((status?.conditions ?? []).map((one) => [one.type, one.status]));
+/** Ignores heartbeat times. */
+function getConditionStatuses({ status }: Node): object {
+  return Object.fromEntries(
+    (status?.conditions ?? []).map((condition) => [condition.type, condition.status]),
+  );
 }
 
-function countOf(list: readonly unknown[] | undefined): number {
+function getLength(list: readonly unknown[] | undefined): number {
   return list?.length ?? 0;
 }
 

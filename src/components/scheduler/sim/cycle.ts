@@ -1,27 +1,46 @@
-import { drawFraction, drawInteger } from '../../../kernel/draw';
-import { type Chart, chart, setup, transitionId, waysOf } from '../../../kernel/machine';
-import { keyOf } from '../../../kube/api';
-import { note, wake } from '../../../kube/daemon';
-import type { Attempt, Filtered, QueuedPod, SchedulingCycle } from '../types';
+/** The scheduling cycle: one pod at a time, using a snapshot from the start of its cycle. */
+
+import { randomFraction, randomInteger } from '../../../kernel/draw';
+import {
+  type Chart,
+  createChart,
+  formatTransitionId,
+  memoizeTransitions,
+  setup,
+} from '../../../kernel/machine';
+import { getObjectKey } from '../../../kube/api';
+import { addNote, setTimer } from '../../../kube/daemon';
+import type { FilterResult, QueuedPod, SchedulingAttempt, SchedulingCycle } from '../types';
 import { findFeasibleNodes, runPostFilter, scoreNodes } from './algorithm';
-import { bind } from './binding';
-import { textOf } from './fitError';
-import { snapshotOf } from './nodeCache';
-import { profileFor } from './profile';
-import { type SchedulerTurn, set } from './schedulerTurn';
-import { evict, putBack } from './schedulingFailure';
+import { beginBinding } from './binding';
+import { joinMessageParts } from './fitError';
+import { createSnapshot } from './nodeCache';
+import { getProfileForPod } from './profile';
+import { type SchedulerContext, updateSchedulerState } from './schedulerTurn';
+import { handleSchedulingFailure, preemptVictims } from './schedulingFailure';
 
 /**
- * The scheduling cycle: one pod at a time, on what was known when its turn came. Three points take as long as it stands
- * here, whatever the number of nodes: an assumption, so that a search can be seen; a real one takes about 1 ms.
+ * Assumed durations of three extension points, independent of the node count, so that a search is
+ * visible. A real one takes about 1 ms.
  */
-const DURATIONS: Readonly<Record<string, number>> = { Filter: 600, Score: 400, PostFilter: 400 };
+const PHASE_DURATIONS_MICROS: Readonly<Record<string, number>> = {
+  Filter: 600,
+  Score: 400,
+  PostFilter: 400,
+};
 
-type Step = 'POPPED' | 'DONE' | 'REFUSED' | 'SEVERAL_FIT' | 'ONE_FITS' | 'NONE_FITS' | 'ERROR';
+type CycleEventType =
+  | 'POPPED'
+  | 'DONE'
+  | 'REFUSED'
+  | 'SEVERAL_FIT'
+  | 'ONE_FITS'
+  | 'NONE_FITS'
+  | 'ERROR';
 
-/** Its states are the extension points (schedule_one.go, schedulingCycle). */
-export const schedulingChart: Chart<unknown, { readonly type: Step }> = chart(
-  setup({ types: { context: {}, events: {} as { readonly type: Step } } }).createMachine({
+/** The states are the extension points (schedule_one.go, schedulingCycle). */
+export const schedulingChart: Chart<unknown, { readonly type: CycleEventType }> = createChart(
+  setup({ types: { context: {}, events: {} as { readonly type: CycleEventType } } }).createMachine({
     id: 'scheduling',
     context: {},
     initial: 'idle',
@@ -38,74 +57,77 @@ export const schedulingChart: Chart<unknown, { readonly type: Step }> = chart(
     },
   }),
 );
-const after = waysOf<string, Step>(schedulingChart);
+const getNextPhase = memoizeTransitions<string, CycleEventType>(schedulingChart);
 const [IDLE] = schedulingChart.start({});
 
-export function beginCycle(turn: SchedulerTurn, queued: QueuedPod): void {
-  const { cache, nextStart, queue, connection, seed } = turn.state;
+export function beginCycle(ctx: SchedulerContext, queued: QueuedPod): void {
+  const { cache, nextStart, queue, connection, seed } = ctx.state;
   const snapshot = {
-    ...snapshotOf(cache, nextStart, queue.nominated, connection.informers),
-    chance: drawFraction(seed, `${turn.self}/preemption`, queued.entry),
+    ...createSnapshot(cache, nextStart, queue.nominated, connection.informers),
+    chance: randomFraction(seed, `${ctx.self}/preemption`, queued.entry),
   };
-  const found = findFeasibleNodes(profileFor(turn.state, queued.pod), queued.pod, snapshot);
-  set(turn, { nextStart: found.next });
+  const found = findFeasibleNodes(getProfileForPod(ctx.state, queued.pod), queued.pod, snapshot);
+  updateSchedulerState(ctx, { nextStart: found.next });
   const cycle: SchedulingCycle = {
     queued,
     chart: IDLE,
-    startedAt: turn.now,
+    startedAt: ctx.now,
     snapshot,
     found,
     events: [],
   };
-  move(
-    turn,
+  transitionCycle(
+    ctx,
     cycle,
     ['POPPED', found.refused === null ? 'DONE' : 'REFUSED'],
     `attempt ${queued.attempts}`,
   );
 }
 
-/** The phase that it is in is over. */
-export function proceed(turn: SchedulerTurn): void {
-  const { cycle } = turn.state;
+/** Called when the current phase's time has passed. */
+export function advanceCycle(ctx: SchedulerContext): void {
+  const { cycle } = ctx.state;
   if (cycle === null) return;
   const { queued, snapshot, found } = cycle;
   const { pod } = queued;
-  const profile = profileFor(turn.state, pod);
-  const attempt = attemptOf(cycle, found);
+  const profile = getProfileForPod(ctx.state, pod);
+  const attempt = createAttempt(cycle, found);
   const { feasible } = found;
   if (cycle.chart.value === 'Filter') {
     const fits = `${feasible.length}/${snapshot.order.length} nodes are feasible`;
     const [first] = feasible;
-    if (first === undefined) move(turn, cycle, ['NONE_FITS'], fits);
-    else if (feasible.length > 1) move(turn, cycle, ['SEVERAL_FIT'], fits);
+    if (first === undefined) transitionCycle(ctx, cycle, ['NONE_FITS'], fits);
+    else if (feasible.length > 1) transitionCycle(ctx, cycle, ['SEVERAL_FIT'], fits);
     else {
-      move(turn, cycle, ['ONE_FITS'], fits);
-      decide(turn, cycle, { ...attempt, tied: feasible, node: first });
+      transitionCycle(ctx, cycle, ['ONE_FITS'], fits);
+      handleScheduled(ctx, cycle, { ...attempt, tied: feasible, node: first });
     }
     return;
   }
   if (cycle.chart.value === 'PostFilter') {
-    const { wording, ...given } = runPostFilter(profile, pod, snapshot, found);
-    const message = textOf(wording);
-    move(turn, cycle, ['DONE'], message);
-    refuse(turn, cycle, { ...attempt, ...given, message });
+    const { wording, ...postFilter } = runPostFilter(profile, pod, snapshot, found);
+    const message = joinMessageParts(wording);
+    transitionCycle(ctx, cycle, ['DONE'], message);
+    handleUnschedulable(ctx, cycle, { ...attempt, ...postFilter, message });
     return;
   }
   const { scores, tied, error: message } = scoreNodes(profile, pod, found, { snapshot });
   if (message !== undefined) {
-    move(turn, cycle, ['ERROR'], message);
-    note(turn, 'unschedulable', { pod: keyOf(pod), message });
-    const failing = { reason: 'SchedulerError', message, refusedBy: [], events: [] } as const;
-    putBack(turn, queued, { ...failing, attempt: { ...attempt, message } });
+    transitionCycle(ctx, cycle, ['ERROR'], message);
+    addNote(ctx, 'unschedulable', { pod: getObjectKey(pod), message });
+    const failure = { reason: 'SchedulerError', message, refusedBy: [], events: [] } as const;
+    handleSchedulingFailure(ctx, queued, { ...failure, attempt: { ...attempt, message } });
     return;
   }
-  const node = chosen(turn, tied);
-  move(turn, cycle, ['DONE'], `${node} has the highest total`);
-  decide(turn, cycle, { ...attempt, scores, tied, node });
+  const node = selectHost(ctx, tied);
+  transitionCycle(ctx, cycle, ['DONE'], `${node} has the highest total`);
+  handleScheduled(ctx, cycle, { ...attempt, scores, tied, node });
 }
 
-function attemptOf({ startedAt, snapshot }: SchedulingCycle, found: Filtered): Attempt {
+function createAttempt(
+  { startedAt, snapshot }: SchedulingCycle,
+  found: FilterResult,
+): SchedulingAttempt {
   const { refused, refusals, narrowedBy, feasible } = found;
   return {
     at: startedAt,
@@ -123,47 +145,60 @@ function attemptOf({ startedAt, snapshot }: SchedulingCycle, found: Filtered): A
   };
 }
 
-/** Chance decides among equals, with one draw. */
-function chosen(turn: SchedulerTurn, tied: readonly string[]): string {
-  const { seed, draws } = turn.state;
-  if (tied.length > 1) set(turn, { draws: draws + 1 });
+/** Breaks a tie with one random number. */
+function selectHost(ctx: SchedulerContext, tied: readonly string[]): string {
+  const { seed, draws } = ctx.state;
+  if (tied.length > 1) updateSchedulerState(ctx, { draws: draws + 1 });
   const max = tied.length - 1;
-  return tied[max === 0 ? 0 : drawInteger(seed, turn.self, draws, { min: 0, max })] ?? '';
+  return tied[max === 0 ? 0 : randomInteger(seed, ctx.self, draws, { min: 0, max })] ?? '';
 }
 
-function decide(
-  turn: SchedulerTurn,
+function handleScheduled(
+  ctx: SchedulerContext,
   { queued, snapshot }: SchedulingCycle,
-  attempt: Attempt,
+  attempt: SchedulingAttempt,
 ): void {
   const { node, tied, feasible, nodes } = attempt;
-  note(turn, 'scheduled', { pod: keyOf(queued.pod), node, tied, feasible: feasible.length, nodes });
-  bind(turn, { ...queued, last: attempt }, node, snapshot);
+  addNote(ctx, 'scheduled', {
+    pod: getObjectKey(queued.pod),
+    node,
+    tied,
+    feasible: feasible.length,
+    nodes,
+  });
+  beginBinding(ctx, { ...queued, last: attempt }, node, snapshot);
 }
 
-function refuse(turn: SchedulerTurn, { queued, events }: SchedulingCycle, attempt: Attempt): void {
+function handleUnschedulable(
+  ctx: SchedulerContext,
+  { queued, events }: SchedulingCycle,
+  attempt: SchedulingAttempt,
+): void {
   const { refused, refusals, narrowedBy, nodes, message, preemption } = attempt;
-  const all = [
+  const rejectingPlugins = [
     ...refusals.map(({ plugin }) => plugin),
     ...narrowedBy,
     refused?.plugin ?? [],
   ].flat();
-  note(turn, 'unschedulable', { pod: keyOf(queued.pod), message });
-  putBack(turn, queued, {
+  addNote(ctx, 'unschedulable', { pod: getObjectKey(queued.pod), message });
+  handleSchedulingFailure(ctx, queued, {
     reason: 'Unschedulable',
     message,
-    refusedBy: nodes === 0 ? [] : [...new Set(all)],
+    refusedBy: nodes === 0 ? [] : [...new Set(rejectingPlugins)],
     events,
     attempt,
   });
-  if (preemption !== null) evict(turn, queued.pod, preemption);
+  if (preemption !== null) preemptVictims(ctx, queued.pod, preemption);
 }
 
-/** These steps, then on to the next point that takes time; without one the next pod can come. One note tells the way. */
-function move(
-  turn: SchedulerTurn,
+/**
+ * Applies these steps, then advances to the next point that takes time, or ends the cycle. One note
+ * records the whole path.
+ */
+function transitionCycle(
+  ctx: SchedulerContext,
   cycle: SchedulingCycle,
-  steps: readonly Step[],
+  steps: readonly CycleEventType[],
   because: string,
 ): void {
   const through: string[] = [];
@@ -171,14 +206,16 @@ function move(
   let taken = '';
   do {
     const step = steps[through.length] ?? 'DONE';
-    taken = transitionId([value], step, 0);
-    value = after(value, step);
+    taken = formatTransitionId([value], step, 0);
+    value = getNextPhase(value, step);
     through.push(value);
-  } while (value !== 'idle' && DURATIONS[value] === undefined);
-  note(turn, 'transition', { taken, through, because, pod: keyOf(cycle.queued.pod) });
-  const duration = DURATIONS[value];
-  set(turn, { cycle: duration === undefined ? null : { ...cycle, chart: { ...IDLE, value } } });
+  } while (value !== 'idle' && PHASE_DURATIONS_MICROS[value] === undefined);
+  addNote(ctx, 'transition', { taken, through, because, pod: getObjectKey(cycle.queued.pod) });
+  const duration = PHASE_DURATIONS_MICROS[value];
+  updateSchedulerState(ctx, {
+    cycle: duration === undefined ? null : { ...cycle, chart: { ...IDLE, value } },
+  });
   if (duration === undefined) return;
   const causes = steps[0] === 'POPPED' ? [cycle.queued.because] : [];
-  wake(turn, 'scheduling', duration, { type: 'SCHEDULING' }, causes);
+  setTimer(ctx, 'scheduling', duration, { type: 'SCHEDULING' }, causes);
 }

@@ -1,117 +1,131 @@
 import type { Body } from '../../../kernel/types';
-import { pathOf } from '../../../kube/api';
-import { type Answer, type Ask, call, callAfter } from '../../../kube/client/apiClient';
-import { referenceTo } from '../../../kube/client/recorder';
-import { wake } from '../../../kube/daemon';
-import { microTime } from '../../../kube/time';
+import { buildApiPath } from '../../../kube/api';
+import {
+  type ApiResult,
+  type RequestOptions,
+  sendRequest,
+  sendRequestAfter,
+} from '../../../kube/client/apiClient';
+import { toObjectReference } from '../../../kube/client/recorder';
+import { setTimer } from '../../../kube/daemon';
+import { formatMicroTime } from '../../../kube/time';
 import type { KubeEvent, Pod } from '../../../kube/types';
-import { schedulerNameOf } from '../schedulerConfig';
-import type { ToldEvent } from '../types';
-import { type SchedulerTurn, set } from './schedulerTurn';
+import { getSchedulerName } from '../schedulerConfig';
+import type { RecordedEventSeries } from '../types';
+import { type SchedulerContext, updateSchedulerState } from './schedulerTurn';
 
 /**
- * What the scheduler says about pods. It has client-go's newer recorder (tools/events): what is said again of a pod
- * that has not changed becomes a series, whatever its text; its number is written when it begins and when it is over.
+ * Records the scheduler's Events about pods with client-go's newer recorder (tools/events). A
+ * repeated Event about an unchanged pod becomes a series, whatever its text. The count is written
+ * when the series starts and when it ends.
  */
 
-/** A series is over when nothing came for so long (finishTime). */
-const SILENCE = 360_000_000;
-/** A server that cannot be reached is tried again (defaultSleepDuration, maxTriesPerEvent). */
-const RETRY = 10_000_000;
-const TRIES = 12;
+/** A series ends after this long without a repeat (finishTime). */
+const SERIES_FINISH_MICROS = 360_000_000;
+/** Requests to an unreachable server are retried (defaultSleepDuration, maxTriesPerEvent). */
+const RETRY_DELAY_MICROS = 10_000_000;
+const MAX_TRIES = 12;
 
 const EVENTS = { apiVersion: 'v1', resource: 'events' };
 
-interface ToldPurpose extends Body {
+interface EventRequestTag extends Body {
   readonly type: 'EVENT_TOLD';
-  readonly ask: Ask;
+  readonly ask: RequestOptions;
   readonly tries: number;
 }
 
-/** Type, reason, and what the scheduler was about to do. */
-type Occasion = readonly [type: KubeEvent['type'], reason: string, action: string];
-export const SCHEDULED: Occasion = ['Normal', 'Scheduled', 'Binding'];
-export const FAILED: Occasion = ['Warning', 'FailedScheduling', 'Scheduling'];
-export const PREEMPTED: Occasion = ['Normal', 'Preempted', 'Preempting'];
+/** An Event's type, reason and action. */
+type EventKind = readonly [type: KubeEvent['type'], reason: string, action: string];
+export const SCHEDULED_EVENT: EventKind = ['Normal', 'Scheduled', 'Binding'];
+export const FAILED_SCHEDULING_EVENT: EventKind = ['Warning', 'FailedScheduling', 'Scheduling'];
+export const PREEMPTED_EVENT: EventKind = ['Normal', 'Preempted', 'Preempting'];
 
-/** Longer texts are cut off (validation.NoteLengthLimit). */
-const NOTE_LENGTH = 1024;
-const CUT = ' ...';
+/** Longer messages are truncated (validation.NoteLengthLimit). */
+const MAX_NOTE_CHARS = 1024;
+const TRUNCATION_SUFFIX = ' ...';
 
-export function tell(
-  turn: SchedulerTurn,
+export function recordPodEvent(
+  ctx: SchedulerContext,
   pod: Pod,
-  [type, reason, action]: Occasion,
+  [type, reason, action]: EventKind,
   message: string,
-  schedulerName = schedulerNameOf(pod.spec),
+  schedulerName = getSchedulerName(pod.spec),
 ): void {
-  const { now, state } = turn;
+  const { now, state } = ctx;
   const { told, epoch, name: host } = state;
   const { name, namespace = 'default', uid, resourceVersion } = pod.metadata;
   const key = [type, action, reason, namespace, name, uid, resourceVersion].join('/');
   const before = told.get(key);
   if (before !== undefined) {
-    const again = { ...before, count: before.count + 1, at: now };
-    set(turn, { told: told.with(key, again) });
-    if (again.count === 2) writeSeries(turn, again);
+    const repeated = { ...before, count: before.count + 1, at: now };
+    updateSchedulerState(ctx, { told: told.with(key, repeated) });
+    if (repeated.count === 2) writeSeries(ctx, repeated);
     return;
   }
-  // Several of one instant differ in their last digits, as nanoseconds would.
+  // Events at the same instant differ in their last digits, as real nanoseconds would.
   const nanos = BigInt(epoch + now) * 1000n + BigInt(told.size % 1000);
   const event: KubeEvent = {
     apiVersion: 'v1',
     kind: 'Event',
     metadata: { name: `${name}.${nanos.toString(16)}`, namespace } as KubeEvent['metadata'], // the server adds the rest
-    involvedObject: referenceTo(pod),
+    involvedObject: toObjectReference(pod),
     type,
     reason,
     action,
     message:
-      message.length > NOTE_LENGTH ? message.slice(0, NOTE_LENGTH - CUT.length) + CUT : message,
+      message.length > MAX_NOTE_CHARS
+        ? message.slice(0, MAX_NOTE_CHARS - TRUNCATION_SUFFIX.length) + TRUNCATION_SUFFIX
+        : message,
     source: {},
     firstTimestamp: null,
     lastTimestamp: null,
-    eventTime: microTime(epoch, now),
+    eventTime: formatMicroTime(epoch, now),
     reportingComponent: schedulerName,
     reportingInstance: `${schedulerName}-${host}`,
   };
-  if (told.size === 0) wake(turn, 'series', SILENCE, { type: 'SERIES' });
-  const first: ToldEvent = { name: event.metadata.name, namespace, count: 1, at: now };
-  set(turn, { told: told.with(key, first) });
-  write(turn, { method: 'POST', path: pathOf(EVENTS, { namespace }), body: event });
+  if (told.size === 0) setTimer(ctx, 'series', SERIES_FINISH_MICROS, { type: 'SERIES' });
+  const first: RecordedEventSeries = { name: event.metadata.name, namespace, count: 1, at: now };
+  updateSchedulerState(ctx, { told: told.with(key, first) });
+  sendEventRequest(ctx, { method: 'POST', path: buildApiPath(EVENTS, { namespace }), body: event });
 }
 
-/** Every six minutes, as long as there is something to remember (finishSeries). */
-export function endSeries(turn: SchedulerTurn): void {
-  let { told } = turn.state;
+/** Runs every six minutes while any Event is remembered (finishSeries). */
+export function finishSeries(ctx: SchedulerContext): void {
+  let { told } = ctx.state;
   for (const [key, event] of told) {
-    if (event.at > turn.now - SILENCE) continue;
-    if (event.count > 2) writeSeries(turn, event);
+    if (event.at > ctx.now - SERIES_FINISH_MICROS) continue;
+    if (event.count > 2) writeSeries(ctx, event);
     told = told.without(key);
   }
-  set(turn, { told });
-  if (told.size > 0) wake(turn, 'series', SILENCE, { type: 'SERIES' });
+  updateSchedulerState(ctx, { told });
+  if (told.size > 0) setTimer(ctx, 'series', SERIES_FINISH_MICROS, { type: 'SERIES' });
 }
 
-function writeSeries(turn: SchedulerTurn, { name, namespace, count, at }: ToldEvent): void {
-  write(turn, {
+function writeSeries(
+  ctx: SchedulerContext,
+  { name, namespace, count, at }: RecordedEventSeries,
+): void {
+  sendEventRequest(ctx, {
     method: 'PATCH',
-    path: pathOf(EVENTS, { namespace, name }),
+    path: buildApiPath(EVENTS, { namespace, name }),
     headers: { 'content-type': 'application/strategic-merge-patch+json' },
-    body: { series: { count, lastObservedTime: microTime(turn.state.epoch, at) } },
+    body: { series: { count, lastObservedTime: formatMicroTime(ctx.state.epoch, at) } },
   });
 }
 
-function write(turn: SchedulerTurn, ask: Ask): void {
-  const what: ToldPurpose = { type: 'EVENT_TOLD', ask, tries: 1 };
-  call(turn, ask, what);
+function sendEventRequest(ctx: SchedulerContext, request: RequestOptions): void {
+  const what: EventRequestTag = { type: 'EVENT_TOLD', ask: request, tries: 1 };
+  sendRequest(ctx, request, what);
 }
 
-/** Whatever a server answers is final; false = it was asked something else. */
-export function hearTold(turn: SchedulerTurn, { what, code }: Answer): boolean {
+/** Any response from a server is final. Returns whether the response belonged to this module. */
+export function handleEventResponse(ctx: SchedulerContext, { what, code }: ApiResult): boolean {
   if (what.type !== 'EVENT_TOLD') return false;
-  const { ask, tries } = what as ToldPurpose;
-  if (code === 0 && tries < TRIES)
-    callAfter(turn, RETRY, ask, { ...what, tries: tries + 1 } as ToldPurpose);
+  const { ask, tries } = what as EventRequestTag;
+  if (code === 0 && tries < MAX_TRIES)
+    sendRequestAfter(ctx, RETRY_DELAY_MICROS, ask, {
+      ...what,
+      tries: tries + 1,
+    } as EventRequestTag);
   return true;
 }

@@ -1,40 +1,51 @@
-import type { Fragment, NodeRefusal, Wording } from '../types';
+import type { MessageFragment, MessageParts, NodeRefusal } from '../types';
 
-/** The text of `FailedScheduling` (scheduler framework/types.go, FitError). */
+/** Builds the `FailedScheduling` message (scheduler framework/types.go, FitError). */
 
-export type Counted = Pick<NodeRefusal, 'node' | 'reasons'>;
+export type NodeReasons = Pick<NodeRefusal, 'node' | 'reasons'>;
 
 /**
- * `0/3 nodes are available: 1 Too many pods, 2 Insufficient cpu.` A node counts once for each of its reasons;
- * `otherwise` is said of all nodes that `counted` does not have.
+ * Builds a message such as `0/3 nodes are available: 1 Too many pods, 2 Insufficient cpu.` A node
+ * counts once per reason. `defaultReason` applies to nodes that are not in `rejections`.
  */
-export function fitError(
-  of: Fragment['of'],
-  all: readonly string[],
-  counted: readonly Counted[],
-  otherwise: string,
-): Wording {
-  const named = new Set(counted.map(({ node }) => node));
-  const rest = all.filter((node) => !named.has(node));
-  const byReason = new Map<string, string[]>(rest.length === 0 ? [] : [[otherwise, rest]]);
-  for (const { node, reasons } of counted)
+export function buildFitError(
+  half: MessageFragment['of'],
+  allNodes: readonly string[],
+  rejections: readonly NodeReasons[],
+  defaultReason: string,
+): MessageParts {
+  const rejectedNodes = new Set(rejections.map(({ node }) => node));
+  const rest = allNodes.filter((node) => !rejectedNodes.has(node));
+  const byReason = new Map<string, string[]>(rest.length === 0 ? [] : [[defaultReason, rest]]);
+  for (const { node, reasons } of rejections)
     for (const reason of reasons) {
       const nodes = byReason.get(reason) ?? [];
       nodes.push(node);
       byReason.set(reason, nodes);
     }
   const fragments = [...byReason]
-    .map(([reason, nodes]): Fragment => ({ of, text: `${nodes.length} ${reason}`, reason, nodes }))
-    // Sorted as texts: `10 …` stands before `2 …`.
+    .map(
+      ([reason, nodes]): MessageFragment => ({
+        of: half,
+        text: `${nodes.length} ${reason}`,
+        reason,
+        nodes,
+      }),
+    )
+    // Sorted as strings, so `10 …` comes before `2 …`.
     .sort((a, b) => (a.text < b.text ? -1 : 1));
-  return [noneOf(all), ...fragments.flatMap((one, i) => (i === 0 ? [one] : [', ', one])), '.'];
+  return [
+    formatNoNodesPrefix(allNodes),
+    ...fragments.flatMap((fragment, i) => (i === 0 ? [fragment] : [', ', fragment])),
+    '.',
+  ];
 }
 
-export function noneOf(all: readonly string[]): string {
-  return `0/${all.length} nodes are available: `;
+export function formatNoNodesPrefix(allNodes: readonly string[]): string {
+  return `0/${allNodes.length} nodes are available: `;
 }
 
-/** As the event has it. */
-export function textOf(wording: Wording): string {
-  return wording.map((piece) => (typeof piece === 'string' ? piece : piece.text)).join('');
+/** Returns the message as the Event has it. */
+export function joinMessageParts(parts: MessageParts): string {
+  return parts.map((part) => (typeof part === 'string' ? part : part.text)).join('');
 }

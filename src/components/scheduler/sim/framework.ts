@@ -1,107 +1,124 @@
+/** The scheduling framework's plugin interface and scoring helpers. */
+
 import type { Micros } from '../../../kernel/types';
 import type { Release } from '../../../kube/release';
 import type { KubeObject, Node, Pod } from '../../../kube/types';
-import type { Values } from '../../explanation';
+import type { ExplanationValues } from '../../explanation';
 import type {
   ActionType,
   ClusterEvent,
+  MessageParts,
   NodeInfo,
   NodeRefusal,
   Preemption,
   QueuedPod,
   Refusal,
   Snapshot,
-  Wording,
 } from '../types';
 
 /**
- * The extension points of the scheduling framework, in the order in which a pod passes them (kube-scheduler
- * framework/interface.go). A plugin has those that it needs. All of them are pure: the scheduler, test vectors and
- * whoever asks why call the same functions.
+ * The extension points, in the order in which a pod passes them (kube-scheduler
+ * framework/interface.go). A plugin implements those that it needs. All are pure, so the scheduler,
+ * test vectors and explanations call the same functions.
  */
 export interface Plugin {
   readonly name: string;
-  /** What may help a pod that it has refused; anything else leaves the pod where it waits. Absent = `ALL_EVENTS`. */
-  readonly wokenBy?: readonly Waking[];
-  /** A pod that is refused here is not tried at all. */
+  /**
+   * Events that may help a pod that this plugin rejected. Other events do not requeue it. Defaults
+   * to `ALL_EVENTS`.
+   */
+  readonly wokenBy?: readonly RegisteredEvent[];
+  /** A pod rejected here is gated and not attempted. */
   preEnqueue?(pod: Pod): Refusal | null;
-  /** Whole numbers from 0 on by which waiting pods are sorted, the least first. */
+  /** Returns non-negative integers that sort waiting pods, lowest first. */
   queueSort?(queued: Pick<QueuedPod, 'pod' | 'since'>): readonly number[];
-  /** Once for each pod, before any node is asked. */
-  preFilter?(pod: Pod, snapshot: Snapshot): PreFiltered;
-  /** `place`: in the snapshot's order, during the search itself; absent = the node may differ from the snapshot's. */
-  filter?(pod: Pod, node: NodeInfo, place?: number): Refusal | null;
-  /** Its filter passes a node without cordon and taints, so a search need not fetch such a node for it. */
+  /** Runs once per attempt, before any node is filtered. */
+  preFilter?(pod: Pod, snapshot: Snapshot): PluginPreFilterResult;
+  /**
+   * `index` is the node's position in the snapshot's order during the real search. If absent, the
+   * node may differ from the snapshot's.
+   */
+  filter?(pod: Pod, node: NodeInfo, index?: number): Refusal | null;
+  /**
+   * The filter passes any node without a cordon or taints, so the search can skip it for such
+   * nodes.
+   */
   readonly passesOpenNodes?: true;
-  /** When no node is left. */
-  postFilter?(failure: Failure): PostFiltered;
-  /** `skip`: it has no opinion on this pod. Who has to count first returns what scores by those counts. */
+  /** Runs when no node is feasible. */
+  postFilter?(failure: PostFilterInput): PostFilterResult;
+  /**
+   * Returns `skip` if the plugin does not score this pod. A plugin that precomputes counts returns
+   * a scorer that uses them.
+   */
   preScore?(pod: Pod, feasible: readonly NodeInfo[], snapshot: Snapshot): 'skip' | Scorer | null;
-  /** A text = why it has failed; that ends the attempt. */
-  score?(pod: Pod, node: NodeInfo, snapshot: Snapshot, place: number): number | string;
-  /** What that score is made of; only asked for somebody who watches. */
-  operands?(pod: Pod, node: NodeInfo, place: number): readonly Values[];
-  /** Brings the scores of all feasible nodes into 0 to 100. */
+  /** Returns a score, or an error message that fails the attempt. */
+  score?(pod: Pod, node: NodeInfo, snapshot: Snapshot, index: number): number | string;
+  /** Returns the inputs of the score. Called only for display. */
+  operands?(pod: Pod, node: NodeInfo, index: number): readonly ExplanationValues[];
+  /** Scales the scores of all feasible nodes to the range 0 to 100. */
   normalize?(scores: readonly number[]): readonly number[];
-  /** Objects as they must be for the pod to have this node. Later searches see them so, unless its binding fails (Unreserve). */
+  /**
+   * Returns objects as they must be for the pod to use this node. Later searches see them that way
+   * unless the binding fails (Unreserve).
+   */
   reserve?(pod: Pod, node: Node, snapshot: Snapshot): readonly KubeObject[];
-  /** What it has reserved is written; then it is asked each second whether the pod can be bound. */
-  preBind?(binding: PreBinding): PreBound;
-  /** No extension point: what it counts to spread a pod, for whoever watches. */
-  spreads?(pod: Pod, snapshot: Snapshot): readonly Spread[];
+  /** Polled every second after the reserved objects are written, until the pod can be bound. */
+  preBind?(binding: PreBindInput): PreBindResult;
+  /** Not an extension point: exposes what the plugin counts to spread a pod, for display. */
+  spreads?(pod: Pod, snapshot: Snapshot): readonly SpreadConstraintInfo[];
 }
 
-export interface Spread {
+export interface SpreadConstraintInfo {
   readonly topologyKey: string;
   readonly maxSkew: number;
   readonly minDomains?: number;
   readonly isHard: boolean;
-  /** The pod has no constraints of its own. */
+  /** The constraint is a default, because the pod has none of its own. */
   readonly isDefault: boolean;
   readonly countsItself: boolean;
-  /** null = the node takes no part. */
-  countOn(node: NodeInfo): number | null;
+  /** Returns null if the node is not considered. */
+  countOnNode(node: NodeInfo): number | null;
 }
 
-export interface PreBinding {
+export interface PreBindInput {
   readonly pod: Pod;
-  /** The pod was deleted meanwhile. */
+  /** The pod was deleted in the meantime. */
   readonly isGone: boolean;
   readonly node: string;
-  /** As the API server has stored it. */
+  /** The reserved objects as the API server stored them. */
   readonly written: readonly KubeObject[];
   readonly waited: Micros;
-  /** What is known now. */
+  /** The current snapshot. */
   readonly snapshot: Snapshot;
 }
-export type PreBound = 'done' | 'waits' | { readonly error: string };
+export type PreBindResult = 'done' | 'waits' | { readonly error: string };
 
 export type Scorer = Pick<Plugin, 'score' | 'operands' | 'normalize'>;
 
-/** Plugins are made for a release, with the `args` of their configuration. */
+/** Creates a plugin for a release, with the `args` from its configuration. */
 export type PluginFactory<A = unknown> = (release: Release, args?: A) => Plugin;
 
-export interface Waking {
+export interface RegisteredEvent {
   readonly resource: ClusterEvent['resource'];
   readonly actions: readonly ActionType[];
-  /** Whether this very event may help the pod (QueueingHint); absent = each may. */
+  /** Whether this particular event may help the pod (QueueingHint). If absent, every event may. */
   readonly hint?: (pod: Pod, event: ClusterEvent) => boolean;
 }
 
-const ANY = ['Add', 'Update', 'Delete'] as const;
-const OF_PODS = [
+const ALL_ACTIONS = ['Add', 'Update', 'Delete'] as const;
+const POD_UPDATE_ACTIONS = [
   'UpdatePodLabel',
   'UpdatePodScaleDown',
   'UpdatePodSchedulingGatesEliminated',
   'UpdatePodToleration',
 ] as const;
 
-/** For a plugin that does not say what it waits for (framework/runtime, defaultEnqueueExtension). */
-export const ALL_EVENTS: readonly Waking[] = [
+/** Events for a plugin that registers none (framework/runtime, defaultEnqueueExtension). */
+export const ALL_EVENTS: readonly RegisteredEvent[] = [
   {
     resource: 'Node',
     actions: [
-      ...ANY,
+      ...ALL_ACTIONS,
       'UpdateNodeAllocatable',
       'UpdateNodeLabel',
       'UpdateNodeTaint',
@@ -109,70 +126,73 @@ export const ALL_EVENTS: readonly Waking[] = [
       'UpdateNodeCondition',
     ],
   },
-  { resource: 'AssignedPod', actions: [...ANY, ...OF_PODS] },
-  { resource: 'TargetPod', actions: ['Update', ...OF_PODS] },
-  { resource: 'PersistentVolume', actions: ANY },
-  { resource: 'PersistentVolumeClaim', actions: ANY },
-  { resource: 'StorageClass', actions: ANY },
-  { resource: 'CSINode', actions: ANY },
+  { resource: 'AssignedPod', actions: [...ALL_ACTIONS, ...POD_UPDATE_ACTIONS] },
+  { resource: 'TargetPod', actions: ['Update', ...POD_UPDATE_ACTIONS] },
+  { resource: 'PersistentVolume', actions: ALL_ACTIONS },
+  { resource: 'PersistentVolumeClaim', actions: ALL_ACTIONS },
+  { resource: 'StorageClass', actions: ALL_ACTIONS },
+  { resource: 'CSINode', actions: ALL_ACTIONS },
 ];
 
 /**
- * `skip`: its filter has nothing to say either. `nodes`: no other nodes need to be asked. `filter`: its filter for this
- * search, with what it has counted (the CycleState). That is also asked about a node with other pods than the snapshot
- * has there, and makes up for the difference itself (AddPod, RemovePod).
+ * `skip`: the plugin's filter is skipped too. `nodes`: only these nodes need filtering. `filter`:
+ * the filter for this search, closed over precomputed state (the CycleState). It may be called with
+ * a node whose pods differ from the snapshot's, and must adjust for that itself (AddPod,
+ * RemovePod).
  */
-export type PreFiltered =
+export type PluginPreFilterResult =
   | 'pass'
   | 'skip'
-  | { readonly filter: (node: NodeInfo, place?: number) => Refusal | null }
+  | { readonly filter: (node: NodeInfo, index?: number) => Refusal | null }
   | { readonly refusal: Refusal }
   | { readonly nodes: readonly string[] };
 
-/** A pod that fits nowhere. */
-export interface Failure {
+/** A pod that fits on no node. */
+export interface PostFilterInput {
   readonly pod: Pod;
   readonly snapshot: Snapshot;
-  /** Of nodes that were asked; the others cannot be helped. */
+  /** Rejections by the evaluated nodes. Preemption cannot help on the others. */
   readonly refusals: readonly NodeRefusal[];
-  /** The pod was refused before any node was asked. */
+  /** The pod was rejected before any node was filtered. */
   readonly isBeforeFilter: boolean;
-  /** Asks all filters about a node as it might be. */
+  /** Runs all filters on a hypothetical node. */
   filter(node: NodeInfo): NodeRefusal | null;
 }
-/** `ends`: no other plugin is asked. `waits`: for those who leave already; the pod keeps its nomination. */
-export type PostFiltered =
+/**
+ * `isFinal`: no further plugin runs. `keepsNomination`: the pod is waiting for victims that are
+ * already terminating.
+ */
+export type PostFilterResult =
   | { readonly preemption: Preemption }
-  | { readonly reason: Wording; readonly ends?: true; readonly waits?: true };
+  | { readonly reason: MessageParts; readonly isFinal?: true; readonly keepsNomination?: true };
 
-export function unresolvable(reason: string, ...operands: Values[]): Refusal {
+export function unresolvable(reason: string, ...operands: ExplanationValues[]): Refusal {
   return { code: 'UnschedulableAndUnresolvable', reasons: [reason], operands };
 }
 
-export function unschedulable(reason: string, ...operands: Values[]): Refusal {
+export function unschedulable(reason: string, ...operands: ExplanationValues[]): Refusal {
   return { code: 'Unschedulable', reasons: [reason], operands };
 }
 
-/** The highest score that a plugin gives. */
-export const BEST = 100;
+export const MAX_NODE_SCORE = 100;
 
-export function extentOf(scores: readonly number[]) {
-  let least = Number.POSITIVE_INFINITY;
-  let most = Number.NEGATIVE_INFINITY;
+export function getScoreExtent(scores: readonly number[]) {
+  let min = Number.POSITIVE_INFINITY;
+  let max = Number.NEGATIVE_INFINITY;
   for (const score of scores) {
-    if (score < least) least = score;
-    if (score > most) most = score;
+    if (score < min) min = score;
+    if (score > max) max = score;
   }
-  return { least, most };
+  return { min, max };
 }
 
-/** Scores as parts of the highest one (plugins/helper/normalize_score.go). */
-export function normalized(scores: readonly number[]): readonly number[] {
-  const most = Math.max(0, extentOf(scores).most);
-  return most === 0 ? scores : scores.map((score) => Math.trunc((BEST * score) / most));
+/** Scales scores relative to the highest one (plugins/helper/normalize_score.go). */
+export function normalizeScores(scores: readonly number[]): readonly number[] {
+  const max = Math.max(0, getScoreExtent(scores).max);
+  return max === 0 ? scores : scores.map((score) => Math.trunc((MAX_NODE_SCORE * score) / max));
 }
 
-/** The other way round: the more, the worse. */
-export function normalizedReverse(scores: readonly number[]): readonly number[] {
-  return normalized(scores).map((score) => BEST - score);
+/** Normalizes so that a higher raw score is worse. */
+export function normalizeScoresReversed(scores: readonly number[]): readonly number[] {
+  return normalizeScores(scores).map((score) => MAX_NODE_SCORE - score);
 }

@@ -1,13 +1,15 @@
 import { SortedMap } from '../../../kernel/sortedMap';
-import { keyOf } from '../../../kube/api';
+import { getObjectKey } from '../../../kube/api';
 import type { Informer } from '../../../kube/client/apiClient';
 import type { KubeObject, Node, Pod } from '../../../kube/types';
 import type { NodeCache, NodeInfo, NominatedPod, Snapshot, Zone } from '../types';
-import { allocatableOf, plus, requestsOf } from './podRequests';
+import { addAmounts, getNodeAllocatable, getPodRequests } from './podRequests';
 
-/** Nodes and their pods as the scheduler knows them (scheduler backend/cache/cache.go, node_tree.go). */
+/**
+ * The scheduler's cache of nodes and their pods (scheduler backend/cache/cache.go, node_tree.go).
+ */
 
-export const NO_NODES: NodeCache = {
+export const EMPTY_NODE_CACHE: NodeCache = {
   nodes: SortedMap.of(),
   assumed: [],
   zones: [],
@@ -15,8 +17,8 @@ export const NO_NODES: NodeCache = {
   withAffinity: SortedMap.of(),
 };
 
-/** Resources that are followed only for plugins to look into. */
-export const LISTED: Readonly<
+/** Resources that are watched only so that plugins can look them up. */
+export const LISTER_RESOURCES: Readonly<
   Record<keyof Snapshot['objects'], { readonly apiVersion: string; readonly kind: string }>
 > = {
   poddisruptionbudgets: { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget' },
@@ -31,87 +33,95 @@ export const LISTED: Readonly<
   replicationcontrollers: { apiVersion: 'v1', kind: 'ReplicationController' },
 };
 
-/** undefined = the node has no such label. */
-export function labelOf({ node }: Pick<NodeInfo, 'node'>, key: string): string | undefined {
+/** Returns undefined if the node has no such label. */
+export function getNodeLabel({ node }: Pick<NodeInfo, 'node'>, key: string): string | undefined {
   return node?.metadata.labels?.[key];
 }
 
-export function priorityOf(pod: Pod | undefined): number {
+export function getPodPriority(pod: Pod | undefined): number {
   return pod?.spec.priority ?? 0;
 }
 
 export function withPod(info: NodeInfo, pod: Pod): NodeInfo {
-  return counted(info, [...info.pods, pod], pod, 1);
+  return withPodRequests(info, [...info.pods, pod], pod, 1);
 }
 
 export function withoutPod(info: NodeInfo, pod: Pod): NodeInfo {
-  return counted(
+  return withPodRequests(
     info,
-    info.pods.filter((one) => one !== pod),
+    info.pods.filter((item) => item !== pod),
     pod,
     -1,
   );
 }
 
-/** Field by field, so that all have one shape for the engine. */
-function counted(info: NodeInfo, pods: readonly Pod[], pod: Pod, sign: 1 | -1): NodeInfo {
-  const { requests, nonZero } = requestsOf(pod);
+/** Built field by field, so that all NodeInfos share one hidden class in the JavaScript engine. */
+function withPodRequests(info: NodeInfo, pods: readonly Pod[], pod: Pod, sign: 1 | -1): NodeInfo {
+  const { requests, nonZero } = getPodRequests(pod);
   return {
     name: info.name,
     node: info.node,
     pods,
     allocatable: info.allocatable,
-    requested: plus(info.requested, requests, sign),
-    nonZeroRequested: plus(info.nonZeroRequested, nonZero, sign),
+    requested: addAmounts(info.requested, requests, sign),
+    nonZeroRequested: addAmounts(info.nonZeroRequested, nonZero, sign),
   };
 }
 
-export function mindsOthers({ spec: { affinity } }: Pod): boolean {
+export function hasPodAffinity({ spec: { affinity } }: Pod): boolean {
   return (affinity?.podAffinity ?? affinity?.podAntiAffinity) !== undefined;
 }
 
-/** All at once, as `putNode` and `placePod` would leave it one by one; of two with one name the later counts. */
-export function cacheOf(nodes: readonly Node[], pods: readonly Pod[]): NodeCache {
+/**
+ * Builds in one pass what repeated `putNode` and `placePod` calls would. Of two objects with the
+ * same name, the later wins.
+ */
+export function buildNodeCache(nodes: readonly Node[], pods: readonly Pod[]): NodeCache {
   const infos = new Map<string, NodeInfo>();
   const zones = new Map<string, string[]>();
-  for (const [name, node] of new Map(nodes.map((one) => [one.metadata.name, one]))) {
-    infos.set(name, { ...emptyNode(name), node, allocatable: allocatableOf(node) });
-    const zone = zones.get(zoneOf(node)) ?? [];
+  for (const [name, node] of new Map(nodes.map((item) => [item.metadata.name, item]))) {
+    infos.set(name, { ...createEmptyNodeInfo(name), node, allocatable: getNodeAllocatable(node) });
+    const zone = zones.get(getZoneKey(node)) ?? [];
     zone.push(name);
-    zones.set(zoneOf(node), zone);
+    zones.set(getZoneKey(node), zone);
   }
   const placed = new Map(
-    pods.map((pod) => [keyOf(pod), { pod, node: pod.spec.nodeName ?? '', isAssumed: false }]),
+    pods.map((pod) => [
+      getObjectKey(pod),
+      { pod, node: pod.spec.nodeName ?? '', isAssumed: false },
+    ]),
   );
   for (const { pod, node } of placed.values())
-    infos.set(node, withPod(infos.get(node) ?? emptyNode(node), pod));
+    infos.set(node, withPod(infos.get(node) ?? createEmptyNodeInfo(node), pod));
   return {
-    ...NO_NODES,
+    ...EMPTY_NODE_CACHE,
     nodes: SortedMap.of(infos),
     zones: [...zones].map(([name, nodes]) => ({ name, nodes })),
     placed: SortedMap.of(placed),
-    withAffinity: SortedMap.of([...placed].filter(([, { pod }]) => mindsOthers(pod))),
+    withAffinity: SortedMap.of([...placed].filter(([, { pod }]) => hasPodAffinity(pod))),
   };
 }
 
-/** A node that is new, or has changed. */
+/** Adds or updates a node. */
 export function putNode(cache: NodeCache, node: Node): NodeCache {
   const { name } = node.metadata;
-  const info = cache.nodes.get(name) ?? emptyNode(name);
-  const nodes = cache.nodes.with(name, { ...info, node, allocatable: allocatableOf(node) });
-  const zone = zoneOf(node);
-  const isKnown = info.node !== null && zoneOf(info.node) === zone;
+  const info = cache.nodes.get(name) ?? createEmptyNodeInfo(name);
+  const nodes = cache.nodes.with(name, { ...info, node, allocatable: getNodeAllocatable(node) });
+  const zone = getZoneKey(node);
+  const isKnown = info.node !== null && getZoneKey(info.node) === zone;
   if (isKnown) return { ...cache, nodes };
-  const others = info.node === null ? cache.zones : leaveZone(cache.zones, name);
-  const place = others.find((one) => one.name === zone);
+  const others = info.node === null ? cache.zones : removeFromZone(cache.zones, name);
+  const existingZone = others.find((item) => item.name === zone);
   const zones =
-    place === undefined
+    existingZone === undefined
       ? [...others, { name: zone, nodes: [name] }]
-      : others.map((one) => (one === place ? { ...one, nodes: [...one.nodes, name] } : one));
+      : others.map((item) =>
+          item === existingZone ? { ...item, nodes: [...item.nodes, name] } : item,
+        );
   return { ...cache, nodes, zones };
 }
 
-/** Its pods still say that they are there, until somebody deletes them. */
+/** The entry stays while pods still reference the node. */
 export function dropNode(cache: NodeCache, name: string): NodeCache {
   const info = cache.nodes.get(name);
   if (info === undefined) return cache;
@@ -119,20 +129,22 @@ export function dropNode(cache: NodeCache, name: string): NodeCache {
     info.pods.length === 0
       ? cache.nodes.without(name)
       : cache.nodes.with(name, { ...info, node: null, allocatable: {} });
-  return { ...cache, nodes, zones: leaveZone(cache.zones, name) };
+  return { ...cache, nodes, zones: removeFromZone(cache.zones, name) };
 }
 
-/** A pod counts on its node from now on; what was known of it before does not any more. */
+/** Counts a pod on its node, replacing any earlier entry for it. */
 export function placePod(cache: NodeCache, pod: Pod, node: string, isAssumed = false): NodeCache {
-  const key = keyOf(pod);
-  const left = dropPod(cache, key);
-  const info = left.nodes.get(node) ?? emptyNode(node);
+  const key = getObjectKey(pod);
+  const withoutOld = dropPod(cache, key);
+  const info = withoutOld.nodes.get(node) ?? createEmptyNodeInfo(node);
   const placed = { pod, node, isAssumed };
   return {
-    ...left,
-    nodes: left.nodes.with(node, withPod(info, pod)),
-    placed: left.placed.with(key, placed),
-    withAffinity: !mindsOthers(pod) ? left.withAffinity : left.withAffinity.with(key, placed),
+    ...withoutOld,
+    nodes: withoutOld.nodes.with(node, withPod(info, pod)),
+    placed: withoutOld.placed.with(key, placed),
+    withAffinity: !hasPodAffinity(pod)
+      ? withoutOld.withAffinity
+      : withoutOld.withAffinity.with(key, placed),
   };
 }
 
@@ -150,93 +162,102 @@ export function dropPod(cache: NodeCache, key: string): NodeCache {
   };
 }
 
-/** Of an object of a kind that is `LISTED`. */
-export function resourceOf({ kind }: KubeObject): string {
-  return Object.entries(LISTED).find(([, one]) => one.kind === kind)?.[0] ?? '';
+/** The object's kind must be in `LISTER_RESOURCES`. */
+export function getListerResource({ kind }: KubeObject): string {
+  return Object.entries(LISTER_RESOURCES).find(([, item]) => item.kind === kind)?.[0] ?? '';
 }
 
-/** It counts in place of the version that it was made of, until a newer one is heard of (scheduler util/assumecache). */
-export function assume(cache: NodeCache, object: KubeObject): NodeCache {
-  return { ...cache, assumed: [...restore(cache, object).assumed, object] };
+/**
+ * The object replaces the version that it was derived from, until the informer delivers a newer one
+ * (scheduler util/assumecache).
+ */
+export function assumeObject(cache: NodeCache, object: KubeObject): NodeCache {
+  return { ...cache, assumed: [...forgetAssumedObject(cache, object).assumed, object] };
 }
 
-export function restore(cache: NodeCache, { metadata }: KubeObject): NodeCache {
-  return { ...cache, assumed: cache.assumed.filter((one) => one.metadata.uid !== metadata.uid) };
+export function forgetAssumedObject(cache: NodeCache, { metadata }: KubeObject): NodeCache {
+  return { ...cache, assumed: cache.assumed.filter((item) => item.metadata.uid !== metadata.uid) };
 }
 
-function withAssumed(known: SortedMap<KubeObject>, object: KubeObject): SortedMap<KubeObject> {
-  const { uid, resourceVersion } = known.get(keyOf(object))?.metadata ?? {};
+function withAssumed(objects: SortedMap<KubeObject>, object: KubeObject): SortedMap<KubeObject> {
+  const { uid, resourceVersion } = objects.get(getObjectKey(object))?.metadata ?? {};
   const isCurrent =
     uid === object.metadata.uid && resourceVersion === object.metadata.resourceVersion;
-  return isCurrent ? known.with(keyOf(object), object) : known;
+  return isCurrent ? objects.with(getObjectKey(object), object) : objects;
 }
 
-/** What one search works on. `from`: where the last one has stopped. */
-export function snapshotOf(
+/** Creates the snapshot for one search. `from` is the index where the previous search stopped. */
+export function createSnapshot(
   { nodes, zones, assumed, withAffinity }: NodeCache,
   from: number,
   nominated: readonly NominatedPod[] = [],
   informers: Readonly<Record<string, Pick<Informer, 'objects'>>> = {},
 ): Snapshot {
-  const order = orderOf(zones);
+  const order = getNodeOrder(zones);
   const start = order.length === 0 ? 0 : from % order.length;
   const objects = Object.fromEntries(
-    Object.keys(LISTED).map((name) => [
+    Object.keys(LISTER_RESOURCES).map((name) => [
       name,
       assumed.reduce(withAssumed, informers[name]?.objects ?? SortedMap.of<KubeObject>()),
     ]),
-  ) as Snapshot['objects']; // it has the keys of LISTED
+  ) as Snapshot['objects']; // it has the keys of LISTER_RESOURCES
   return { nodes, withAffinity, objects, order, start, nominated };
 }
 
-/** Something that is summed up over all nodes. Whoever reads the sum must not depend on the order in which they came. */
-interface Aggregate<T> {
-  /** Everything beside the nodes and the namespaces that the sum depends on. */
+/**
+ * A value summed over all nodes. Its readers must not depend on the order in which nodes were
+ * added.
+ */
+interface NodeAggregate<T> {
+  /** Identifies everything that the sum depends on besides nodes and namespaces. */
   readonly key: string;
   empty(): T;
-  /** Adds a node's share, or takes it back. */
+  /** Adds or subtracts a node's contribution. */
   count(sum: T, node: NodeInfo, sign: 1 | -1): void;
 }
-interface Kept {
+interface CachedAggregate {
   readonly sum: unknown;
   readonly namespaces: object;
   nodes: Snapshot['nodes'];
 }
 
-const aggregates = new WeakMap<Snapshot['order'], Map<string, Kept>>();
-/** One for each kind of pod that waits; the one that was not read for longest goes. */
-const MOST_AGGREGATES = 64;
+const aggregateCache = new WeakMap<Snapshot['order'], Map<string, CachedAggregate>>();
+/** There is one aggregate per kind of waiting pod. The least recently read one is evicted. */
+const MAX_CACHED_AGGREGATES = 64;
 
 /**
- * The sum for a snapshot, made of the last one and the nodes that differ: between two searches that is one of
- * thousands. It is no part of any state and changes in place, so it is asked for whenever it is read.
+ * Returns a getter for a snapshot's sum, updated incrementally from the nodes that changed, usually
+ * one of thousands. The sum is not part of any state and is mutated in place, so call the getter
+ * for every read.
  */
-export function aggregated<T>(
+export function getNodeAggregate<T>(
   { order, nodes, objects: { namespaces } }: Snapshot,
-  { key, empty, count }: Aggregate<T>,
+  { key, empty, count }: NodeAggregate<T>,
 ): () => T {
-  const all = aggregates.get(order) ?? new Map<string, Kept>();
-  const known = all.get(key);
-  const kept: Kept =
-    known?.namespaces === namespaces ? known : { sum: empty(), namespaces, nodes: NO_NODES.nodes };
-  all.delete(key);
-  aggregates.set(order, all.set(key, kept));
-  if (all.size > MOST_AGGREGATES) all.delete(all.keys().next().value ?? '');
-  const sum = kept.sum as T; // a key is that of one aggregate
+  const byKey = aggregateCache.get(order) ?? new Map<string, CachedAggregate>();
+  const cached = byKey.get(key);
+  const entry: CachedAggregate =
+    cached?.namespaces === namespaces
+      ? cached
+      : { sum: empty(), namespaces, nodes: EMPTY_NODE_CACHE.nodes };
+  byKey.delete(key);
+  aggregateCache.set(order, byKey.set(key, entry));
+  if (byKey.size > MAX_CACHED_AGGREGATES) byKey.delete(byKey.keys().next().value ?? '');
+  const sum = entry.sum as T; // a key belongs to exactly one aggregate
   return () => {
-    if (kept.nodes === nodes) return sum;
-    const { gone, come } = nodes.changesSince(kept.nodes);
-    for (const node of gone) count(sum, node, -1);
-    for (const node of come) count(sum, node, 1);
-    kept.nodes = nodes;
+    if (entry.nodes === nodes) return sum;
+    const { removed, added } = nodes.changesSince(entry.nodes);
+    for (const node of removed) count(sum, node, -1);
+    for (const node of added) count(sum, node, 1);
+    entry.nodes = nodes;
     return sum;
   };
 }
 
-/** Sums by names; one is there as long as anybody has a share in it, be that 0. */
+/** Sums by name. An entry exists while anything contributes to it, even with 0. */
 export type Tally = Map<string, { shares: number; sum: number }>;
 
-export function tally(sums: Tally, name: string, amount: number, sign: 1 | -1): void {
+export function addToTally(sums: Tally, name: string, amount: number, sign: 1 | -1): void {
   const entry = sums.get(name) ?? { shares: 0, sum: 0 };
   entry.shares += sign;
   entry.sum += sign * amount;
@@ -244,97 +265,104 @@ export function tally(sums: Tally, name: string, amount: number, sign: 1 | -1): 
   else sums.set(name, entry);
 }
 
-/** One resource of all nodes, by their places in the order. Side by side they are read several times as fast. */
-type Usage = Readonly<Record<'allocatable' | 'requested' | 'nonZeroRequested', Float64Array>>;
+/**
+ * One resource of all nodes, indexed by node order. Columns are read several times faster than
+ * objects.
+ */
+type ResourceColumns = Readonly<
+  Record<'allocatable' | 'requested' | 'nonZeroRequested', Float64Array>
+>;
 
-function tableOf(snapshot: Snapshot) {
+function getNodeTable(snapshot: Snapshot) {
   const { order } = snapshot;
-  return aggregated(snapshot, {
+  return getNodeAggregate(snapshot, {
     key: 'nodes',
     empty: () => ({
-      places: new Map(order.map((name, i) => [name, i])),
-      list: order.map(emptyNode),
-      usages: new Map<string, Usage>(),
+      indexes: new Map(order.map((name, i) => [name, i])),
+      list: order.map(createEmptyNodeInfo),
+      usages: new Map<string, ResourceColumns>(),
       labels: new Map<string, (string | undefined)[]>(),
       open: order.map(() => false),
     }),
-    count: ({ places, list, usages, labels, open }, node, sign) => {
-      const place = places.get(node.name);
-      if (place === undefined || sign === -1) return;
-      list[place] = node;
-      open[place] = !node.node?.spec?.unschedulable && !node.node?.spec?.taints?.length;
-      for (const [key, values] of labels) values[place] = labelOf(node, key);
-      for (const [resource, usage] of usages) enter(usage, resource, node, place);
+    count: ({ indexes, list, usages, labels, open }, node, sign) => {
+      const index = indexes.get(node.name);
+      if (index === undefined || sign === -1) return;
+      list[index] = node;
+      open[index] = !node.node?.spec?.unschedulable && !node.node?.spec?.taints?.length;
+      for (const [key, values] of labels) values[index] = getNodeLabel(node, key);
+      for (const [resource, usage] of usages) writeUsage(usage, resource, node, index);
     },
   });
 }
 
-function enter(usage: Usage, resource: string, node: NodeInfo, place: number): void {
-  usage.allocatable[place] = node.allocatable[resource] ?? 0;
-  usage.requested[place] = resource === 'pods' ? node.pods.length : (node.requested[resource] ?? 0);
-  usage.nonZeroRequested[place] = node.nonZeroRequested[resource] ?? 0;
+function writeUsage(usage: ResourceColumns, resource: string, node: NodeInfo, index: number): void {
+  usage.allocatable[index] = node.allocatable[resource] ?? 0;
+  usage.requested[index] = resource === 'pods' ? node.pods.length : (node.requested[resource] ?? 0);
+  usage.nonZeroRequested[index] = node.nonZeroRequested[resource] ?? 0;
 }
 
-/** For one pass over the nodes: it holds until another snapshot is asked about. */
-export function usageOf(snapshot: Snapshot, resource: string): Usage {
-  const { list, usages } = tableOf(snapshot)();
+/** Valid for one pass over the nodes, until another snapshot is queried. */
+export function getResourceColumns(snapshot: Snapshot, resource: string): ResourceColumns {
+  const { list, usages } = getNodeTable(snapshot)();
   let usage = usages.get(resource);
   if (usage === undefined) {
     const column = () => new Float64Array(list.length);
     usage = { allocatable: column(), requested: column(), nonZeroRequested: column() };
-    for (const [place, node] of list.entries()) enter(usage, resource, node, place);
+    for (const [index, node] of list.entries()) writeUsage(usage, resource, node, index);
     usages.set(resource, usage);
   }
   return usage;
 }
 
-/** One label of all nodes, likewise. */
-export function labelsOf(snapshot: Snapshot, key: string): readonly (string | undefined)[] {
-  const { list, labels } = tableOf(snapshot)();
-  const values = labels.get(key) ?? list.map((node) => labelOf(node, key));
+/** Returns one label of all nodes, valid until another snapshot is queried. */
+export function getLabelColumn(snapshot: Snapshot, key: string): readonly (string | undefined)[] {
+  const { list, labels } = getNodeTable(snapshot)();
+  const values = labels.get(key) ?? list.map((node) => getNodeLabel(node, key));
   labels.set(key, values);
   return values;
 }
 
-/** The nodes in their order, likewise for one pass. */
-export function nodesOf(snapshot: Snapshot) {
-  const { places, list, open } = tableOf(snapshot)();
+/** Returns indexed access to the nodes, valid until another snapshot is queried. */
+export function getOrderedNodes(snapshot: Snapshot) {
+  const { indexes, list, open } = getNodeTable(snapshot)();
   return {
-    at: (place: number) => list[place] as NodeInfo, // within the order
-    /** Known to have neither cordon nor taint, as most nodes. */
-    isOpen: (place: number | undefined) => place !== undefined && open[place] === true,
-    placeOf: (name: string) => places.get(name) ?? -1,
+    getNodeAt: (index: number) => list[index] as NodeInfo, // the index is in range
+    /** Whether the node is known to have neither a cordon nor taints, as most nodes do not. */
+    isOpen: (index: number | undefined) => index !== undefined && open[index] === true,
+    getIndex: (name: string) => indexes.get(name) ?? -1,
   };
 }
 
-const orders = new WeakMap<readonly Zone[], readonly string[]>();
+const orderCache = new WeakMap<readonly Zone[], readonly string[]>();
 
-/** The first of each zone, then the second of each, and so on. */
-function orderOf(zones: readonly Zone[]): readonly string[] {
-  let order = orders.get(zones);
+/** Orders nodes round robin across zones. */
+function getNodeOrder(zones: readonly Zone[]): readonly string[] {
+  let order = orderCache.get(zones);
   if (order === undefined) {
-    const longest = Math.max(0, ...zones.map(({ nodes }) => nodes.length));
-    order = Array.from({ length: longest }, (_, i) =>
+    const maxZoneSize = Math.max(0, ...zones.map(({ nodes }) => nodes.length));
+    order = Array.from({ length: maxZoneSize }, (_, i) =>
       zones.flatMap(({ nodes }) => nodes[i] ?? []),
     ).flat();
-    orders.set(zones, order);
+    orderCache.set(zones, order);
   }
   return order;
 }
 
-function leaveZone(zones: readonly Zone[], name: string): readonly Zone[] {
-  const own = zones.find(({ nodes }) => nodes.includes(name));
-  if (own === undefined) return zones;
-  const nodes = own.nodes.filter((one) => one !== name);
-  return zones.flatMap((one) => (one !== own ? one : nodes.length === 0 ? [] : { ...one, nodes }));
+function removeFromZone(zones: readonly Zone[], name: string): readonly Zone[] {
+  const currentZone = zones.find(({ nodes }) => nodes.includes(name));
+  if (currentZone === undefined) return zones;
+  const nodes = currentZone.nodes.filter((item) => item !== name);
+  return zones.flatMap((item) =>
+    item !== currentZone ? item : nodes.length === 0 ? [] : { ...item, nodes },
+  );
 }
 
-/** Region and zone together (component-helpers node/topology). */
-function zoneOf({ metadata: { labels = {} } }: Node): string {
+/** Combines region and zone (component-helpers node/topology). */
+function getZoneKey({ metadata: { labels = {} } }: Node): string {
   const parts = ['region', 'zone'].map((part) => labels[`topology.kubernetes.io/${part}`] ?? '');
   return parts.join('/');
 }
 
-function emptyNode(name: string): NodeInfo {
+function createEmptyNodeInfo(name: string): NodeInfo {
   return { name, node: null, pods: [], allocatable: {}, requested: {}, nonZeroRequested: {} };
 }

@@ -4,7 +4,10 @@ import { integer } from '../../values';
 /** Building blocks for the schemas of plugin args. */
 
 /** Builds the schema of one `pluginConfig` entry from the fields of the plugin's args. */
-export function argsFor<const N extends string, F extends v.ObjectEntries>(plugin: N, fields: F) {
+export function createArgsSchema<const N extends string, F extends v.ObjectEntries>(
+  plugin: N,
+  fields: F,
+) {
   const kind = v.optional(v.literal(`${plugin}Args`));
   return v.strictObject({
     name: v.literal(plugin),
@@ -12,8 +15,8 @@ export function argsFor<const N extends string, F extends v.ObjectEntries>(plugi
   });
 }
 
-export const word = v.pipe(v.string(), v.nonEmpty('write a name'));
-export const words = v.optional(v.array(word));
+export const nonEmptyName = v.pipe(v.string(), v.nonEmpty('write a name'));
+export const optionalNames = v.optional(v.array(nonEmptyName));
 export const percentage = integer(0, 100);
 export const API_VERSION = v.optional(v.literal('kubescheduler.config.k8s.io/v1'));
 
@@ -21,6 +24,6 @@ export function isDistinct(values: readonly string[]): boolean {
   return new Set(values).size === values.length;
 }
 
-export function resources(heaviest: number) {
-  return v.array(v.strictObject({ name: word, weight: v.optional(integer(0, heaviest)) }));
+export function createResourcesSchema(maxWeight: number) {
+  return v.array(v.strictObject({ name: nonEmptyName, weight: v.optional(integer(0, maxWeight)) }));
 }

@@ -1,117 +1,138 @@
-import { milliValueOf, unitsOf } from '../../../kube/quantity';
-import type { Container, Node, Pod, ResourceList } from '../../../kube/types';
-import type { Amounts } from '../types';
+/**
+ * Computes pod requests and node allocatable amounts (component-helpers resource/helpers.go,
+ * scheduler framework/types.go).
+ */
 
-/** What pods ask for, and what nodes have (component-helpers resource/helpers.go, scheduler framework/types.go). */
+import { toMilliValue, toWholeUnits } from '../../../kube/quantity';
+import type { Container, Node, Pod, ResourceList } from '../../../kube/types';
+import type { ResourceAmounts } from '../types';
 
 export interface PodRequests {
-  readonly requests: Amounts;
-  /** With something for containers that ask for no cpu or memory: they are not weightless. */
-  readonly nonZero: Amounts;
-  /** What a node must have free: cpu, memory, ephemeral storage, then the others by name. */
+  readonly requests: ResourceAmounts;
+  /**
+   * Requests with defaults for containers that request no CPU or memory, so that they still carry
+   * weight.
+   */
+  readonly nonZero: ResourceAmounts;
+  /** What a node must have free: CPU, memory, ephemeral storage, then other resources by name. */
   readonly needs: readonly { readonly resource: string; readonly request: number }[];
 }
 
-/** A container that says nothing counts as this much where nodes are compared (scheduler util/pod_resources.go). */
-const NON_ZERO: Amounts = { cpu: 100, memory: 200 * 1024 * 1024 };
+/** Scoring defaults for a container without requests (scheduler util/pod_resources.go). */
+const NON_ZERO_DEFAULTS: ResourceAmounts = { cpu: 100, memory: 200 * 1024 * 1024 };
 
-const known = new WeakMap<Pod, PodRequests>();
+const requestsCache = new WeakMap<Pod, PodRequests>();
 
-export function requestsOf(pod: Pod): PodRequests {
-  let found = known.get(pod);
-  if (found === undefined) {
-    const requests = summed(pod, {});
-    const own = pod.spec.resources?.requests;
-    // A request of the whole pod makes those of its containers irrelevant, for that resource.
-    const missing =
-      own === undefined
-        ? NON_ZERO
-        : Object.fromEntries(Object.entries(NON_ZERO).filter(([name]) => !(name in requests)));
-    const scalars = Object.keys(requests).filter(isScalar).sort();
+export function getPodRequests(pod: Pod): PodRequests {
+  let result = requestsCache.get(pod);
+  if (result === undefined) {
+    const requests = sumPodRequests(pod, {});
+    const podLevelRequests = pod.spec.resources?.requests;
+    // A pod-level request overrides the containers' requests for that resource.
+    const defaults =
+      podLevelRequests === undefined
+        ? NON_ZERO_DEFAULTS
+        : Object.fromEntries(
+            Object.entries(NON_ZERO_DEFAULTS).filter(([name]) => !(name in requests)),
+          );
+    const scalars = Object.keys(requests).filter(isScalarResource).sort();
     const needs = ['cpu', 'memory', 'ephemeral-storage', ...scalars]
       .map((resource) => ({ resource, request: requests[resource] ?? 0 }))
       .filter(({ request }) => request > 0);
-    found = { requests, nonZero: summed(pod, missing), needs };
-    known.set(pod, found);
+    result = { requests, nonZero: sumPodRequests(pod, defaults), needs };
+    requestsCache.set(pod, result);
   }
-  return found;
+  return result;
 }
 
 /**
- * What NodeResourcesFit scores the waiting pod by. kube-scheduler 1.34.3 overlooks requests of the whole pod there,
- * though its filter, the sums of nodes and BalancedAllocation count them (seen in its log).
+ * Returns the requests that NodeResourcesFit scores the incoming pod by. kube-scheduler 1.34.3
+ * ignores pod-level requests there, although its filter, the node sums and BalancedAllocation count
+ * them (seen in its log).
  */
-export function scoredRequestsOf(pod: Pod): Amounts {
-  if (pod.spec.resources === undefined) return requestsOf(pod).nonZero;
-  return summed({ ...pod, spec: { ...pod.spec, resources: {} } }, NON_ZERO);
+export function getScoringRequests(pod: Pod): ResourceAmounts {
+  if (pod.spec.resources === undefined) return getPodRequests(pod).nonZero;
+  return sumPodRequests({ ...pod, spec: { ...pod.spec, resources: {} } }, NON_ZERO_DEFAULTS);
 }
 
-const allocatables = new WeakMap<Node, Amounts>();
+const allocatableCache = new WeakMap<Node, ResourceAmounts>();
 
-export function allocatableOf(node: Node): Amounts {
-  let found = allocatables.get(node);
-  if (found === undefined) {
-    found = amountsOf(node.status?.allocatable);
-    allocatables.set(node, found);
+export function getNodeAllocatable(node: Node): ResourceAmounts {
+  let result = allocatableCache.get(node);
+  if (result === undefined) {
+    result = parseAmounts(node.status?.allocatable);
+    allocatableCache.set(node, result);
   }
-  return found;
+  return result;
 }
 
-/** Whether a resource is neither cpu, memory, ephemeral-storage nor pods, and is counted all the same. */
-export function isScalar(resource: string): boolean {
+/** Whether a resource is counted but is not cpu, memory, ephemeral-storage or pods. */
+export function isScalarResource(resource: string): boolean {
   return resource.includes('/') || /^(hugepages|attachable-volumes)-/.test(resource);
 }
 
-/** Those that somebody else than Kubernetes gives a meaning: `nvidia.com/gpu`. */
-export function isExtended(resource: string): boolean {
+/** Whether a resource is defined outside Kubernetes, such as `nvidia.com/gpu`. */
+export function isExtendedResource(resource: string): boolean {
   return resource.includes('/') && !resource.includes('kubernetes.io/');
 }
 
-export function plus(a: Amounts, b: Amounts, sign: 1 | -1 = 1): Amounts {
-  // Not spread: so all sums have one shape.
+export function addAmounts(
+  a: ResourceAmounts,
+  b: ResourceAmounts,
+  sign: 1 | -1 = 1,
+): ResourceAmounts {
+  // Avoids spread syntax, so that all sums share one hidden class.
   const sum: Record<string, number> = Object.assign({}, a);
   for (const name of Object.keys(b)) sum[name] = (sum[name] ?? 0) + sign * (b[name] ?? 0);
   return sum;
 }
 
-function amountsOf(list: ResourceList = {}): Amounts {
+function parseAmounts(list: ResourceList = {}): ResourceAmounts {
   const amounts: Record<string, number> = {};
   for (const name of Object.keys(list))
-    amounts[name] = name === 'cpu' ? milliValueOf(list[name]) : unitsOf(list[name]);
+    amounts[name] = name === 'cpu' ? toMilliValue(list[name]) : toWholeUnits(list[name]);
   return amounts;
 }
 
 /**
- * Containers run side by side; init containers run one after the other before them, each beside the sidecars that
- * have started by then. What is needed most at any time counts.
+ * Returns the pod's peak demand. Regular containers run together; init containers run one at a time
+ * before them, each alongside the sidecars started so far.
  */
-function summed({ spec }: Pod, missing: Amounts): Amounts {
-  let sidecars: Amounts = {};
-  let starting: Amounts = {};
+function sumPodRequests({ spec }: Pod, defaults: ResourceAmounts): ResourceAmounts {
+  let sidecars: ResourceAmounts = {};
+  let initPeak: ResourceAmounts = {};
   for (const container of spec.initContainers ?? []) {
-    const own = plus(ofContainer(container, missing), sidecars);
-    if (container.restartPolicy === 'Always') sidecars = own;
-    starting = most(starting, own);
+    const withSidecars = addAmounts(getContainerRequests(container, defaults), sidecars);
+    if (container.restartPolicy === 'Always') sidecars = withSidecars;
+    initPeak = maxAmounts(initPeak, withSidecars);
   }
   const running = spec.containers.reduce(
-    (sum, one) => plus(sum, ofContainer(one, missing)),
+    (sum, container) => addAmounts(sum, getContainerRequests(container, defaults)),
     sidecars,
   );
   if ((spec.initContainers ?? spec.resources ?? spec.overhead) === undefined) return running;
-  const ofPod = Object.fromEntries(
-    Object.entries(amountsOf(spec.resources?.requests)).filter(
+  const podLevel = Object.fromEntries(
+    Object.entries(parseAmounts(spec.resources?.requests)).filter(
       ([name]) => name === 'cpu' || name === 'memory' || name.startsWith('hugepages-'),
     ),
   );
-  return plus({ ...most(starting, running), ...ofPod }, amountsOf(spec.overhead));
+  return addAmounts({ ...maxAmounts(initPeak, running), ...podLevel }, parseAmounts(spec.overhead));
 }
 
-/** Where only a limit is written, the API server takes it for the request as well. */
-function ofContainer({ resources }: Container, missing: Amounts): Amounts {
-  return Object.assign({}, missing, amountsOf(resources?.limits), amountsOf(resources?.requests));
+/** The API server defaults a missing request to the limit. */
+function getContainerRequests(
+  { resources }: Container,
+  defaults: ResourceAmounts,
+): ResourceAmounts {
+  return Object.assign(
+    {},
+    defaults,
+    parseAmounts(resources?.limits),
+    parseAmounts(resources?.requests),
+  );
 }
 
-function most(a: Amounts, b: Amounts): Amounts {
+function maxAmounts(a: ResourceAmounts, b: ResourceAmounts): ResourceAmounts {
   const larger: Record<string, number> = { ...a };
   for (const name of Object.keys(b)) larger[name] = Math.max(larger[name] ?? 0, b[name] ?? 0);
   return larger;

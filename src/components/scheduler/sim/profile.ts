@@ -1,111 +1,137 @@
+/** Instantiates the plugins of a scheduler profile. */
+
 import type { Release } from '../../../kube/release';
-import { isEnabled } from '../../../kube/release';
+import { isFeatureEnabled } from '../../../kube/release';
 import type { Pod } from '../../../kube/types';
-import { extending, multiPointOf, pluginsAt } from '../profileConfig';
+import { getEnabledPlugins, getMultiPointPlugins, getPluginNamesForPoint } from '../profileConfig';
 import {
-  argsOf,
-  type Configuration,
-  POINTS,
-  type Point,
-  schedulerNameOf,
-  type WrittenProfile,
+  EXTENSION_POINTS,
+  type ExtensionPoint,
+  getPluginArgs,
+  getSchedulerName,
+  type ProfileConfig,
+  type SchedulerConfiguration,
 } from '../schedulerConfig';
-import type { Plugin, PreFiltered } from './framework';
+import type { Plugin, PluginPreFilterResult } from './framework';
 import { REGISTRY } from './plugins';
 
-/** A plugin of a profile, and how much its scores count. */
-export interface Enabled {
+/** A profile's plugin and its score weight. */
+export interface EnabledPlugin {
   readonly plugin: Plugin;
   readonly weight: number;
 }
 
-/** Plugins in the order in which they are asked, each with only those extension points at which it is enabled. */
-export type Profile = readonly Enabled[] &
-  Pick<WrittenProfile, 'schedulerName' | 'percentageOfNodesToScore'>;
+/** Plugins in execution order, each with only the extension points at which it is enabled. */
+export type Profile = readonly EnabledPlugin[] &
+  Pick<ProfileConfig, 'schedulerName' | 'percentageOfNodesToScore'>;
 
-const UNWRITTEN: WrittenProfile = {};
-const profiles = new WeakMap<Release, WeakMap<WrittenProfile, Profile>>();
+const DEFAULT_PROFILE_CONFIG: ProfileConfig = {};
+const profileCache = new WeakMap<Release, WeakMap<ProfileConfig, Profile>>();
 
-/** What a release makes of a written profile; without one, `default-scheduler` as it comes. */
-export function profileOf(release: Release, written = UNWRITTEN): Profile {
-  const known = profiles.get(release) ?? new WeakMap<WrittenProfile, Profile>();
-  let profile = known.get(written);
+/** Builds a profile for a release. Without a configuration it is the stock `default-scheduler`. */
+export function buildProfile(release: Release, config = DEFAULT_PROFILE_CONFIG): Profile {
+  const cache = profileCache.get(release) ?? new WeakMap<ProfileConfig, Profile>();
+  let profile = cache.get(config);
   if (profile === undefined) {
-    profile = Object.assign(pluginsOf(release, written), {
-      schedulerName: schedulerNameOf(written),
-      percentageOfNodesToScore: written.percentageOfNodesToScore,
+    profile = Object.assign(createPlugins(release, config), {
+      schedulerName: getSchedulerName(config),
+      percentageOfNodesToScore: config.percentageOfNodesToScore,
     });
-    profiles.set(release, known.set(written, profile));
+    profileCache.set(release, cache.set(config, profile));
   }
   return profile;
 }
 
-export interface Configured {
+export interface ConfiguredScheduler {
   readonly release: Release;
-  readonly configuration: Configuration;
+  readonly configuration: SchedulerConfiguration;
 }
 
-function writtenFor({ configuration }: Configured, { spec }: Pod): WrittenProfile | undefined {
-  return configuration.profiles.find((one) => schedulerNameOf(one) === schedulerNameOf(spec));
+function findProfileConfig(
+  { configuration }: ConfiguredScheduler,
+  { spec }: Pod,
+): ProfileConfig | undefined {
+  return configuration.profiles.find((item) => getSchedulerName(item) === getSchedulerName(spec));
 }
 
-/** Pods that ask for a name which none of its profiles has are nothing to a scheduler. */
-export function isResponsible(scheduler: Configured, pod: Pod): boolean {
-  return writtenFor(scheduler, pod) !== undefined;
+/** A scheduler ignores pods whose schedulerName matches none of its profiles. */
+export function isResponsibleForPod(scheduler: ConfiguredScheduler, pod: Pod): boolean {
+  return findProfileConfig(scheduler, pod) !== undefined;
 }
 
-/** Of a pod that the scheduler is responsible for. */
-export function profileFor(scheduler: Configured, pod: Pod): Profile {
-  return profileOf(scheduler.release, writtenFor(scheduler, pod));
+/** The scheduler must be responsible for the pod. */
+export function getProfileForPod(scheduler: ConfiguredScheduler, pod: Pod): Profile {
+  return buildProfile(scheduler.release, findProfileConfig(scheduler, pod));
 }
 
-function pluginsOf(release: Release, written: WrittenProfile): Enabled[] {
-  const at = new Map(POINTS.map((point) => [point, pluginsAt(written, point)]));
-  const names = new Set([multiPointOf(written), ...at.values()].flat().map(({ name }) => name));
-  const all = [...names].flatMap((name) => {
+function createPlugins(release: Release, config: ProfileConfig): EnabledPlugin[] {
+  const pluginsByPoint = new Map(
+    EXTENSION_POINTS.map((point) => [point, getEnabledPlugins(config, point)]),
+  );
+  const names = new Set(
+    [getMultiPointPlugins(config), ...pluginsByPoint.values()].flat().map(({ name }) => name),
+  );
+  const enabled = [...names].flatMap((name) => {
     const { create, featureGate } = REGISTRY.find((definition) => definition.name === name) ?? {};
-    if (featureGate !== undefined && !isEnabled(release, featureGate)) return [];
-    // The schema has seen to it that they are this plugin's.
-    const plugin = create?.(release, argsOf(written, name) as never);
+    if (featureGate !== undefined && !isFeatureEnabled(release, featureGate)) return [];
+    // The schema validated that the args belong to this plugin.
+    const plugin = create?.(release, getPluginArgs(config, name) as never);
     if (plugin === undefined) return [];
-    const entryAt = (point: Point) => at.get(point)?.find((one) => one.name === name);
-    const off = POINTS.filter((point) => extending(point).includes(name) && !entryAt(point));
-    return { plugin: disabledAt(off, plugin), weight: entryAt('score')?.weight ?? 0 };
-  });
-  const askedAt = (point: Point) =>
-    pluginsAt(written, point).flatMap(({ name }) =>
-      all.filter(({ plugin }) => plugin.name === name),
+    const findEntry = (point: ExtensionPoint) =>
+      pluginsByPoint.get(point)?.find((item) => item.name === name);
+    const disabledPoints = EXTENSION_POINTS.filter(
+      (point) => getPluginNamesForPoint(point).includes(name) && !findEntry(point),
     );
-  // Order matters at these two points, where the first answer counts. One list can hold both orders as long as no
-  // plugin has hooks at both, which schedulerPlugins.test.ts sees to.
-  const filters = askedAt('filter').filter(({ plugin }) => plugin.postFilter === undefined);
-  return reordered(reordered(all, filters), askedAt('postFilter'));
+    return {
+      plugin: withoutHooks(disabledPoints, plugin),
+      weight: findEntry('score')?.weight ?? 0,
+    };
+  });
+  const getPluginsInOrder = (point: ExtensionPoint) =>
+    getEnabledPlugins(config, point).flatMap(({ name }) =>
+      enabled.filter(({ plugin }) => plugin.name === name),
+    );
+  // Order matters at filter and postFilter, where the first result wins. One list can hold both
+  // orders as long as no plugin has hooks at both, which a test checks.
+  const filters = getPluginsInOrder('filter').filter(
+    ({ plugin }) => plugin.postFilter === undefined,
+  );
+  return reorderSubset(reorderSubset(enabled, filters), getPluginsInOrder('postFilter'));
 }
 
-/** `some` change places among themselves; the others keep theirs. */
-function reordered<T>(all: readonly T[], some: readonly T[]): T[] {
-  const next = [...some];
-  return all.map((one) => (some.includes(one) ? (next.shift() ?? one) : one));
+/** Reorders the items of `subset` among themselves. The others keep their positions. */
+function reorderSubset<T>(items: readonly T[], subset: readonly T[]): T[] {
+  const next = [...subset];
+  return items.map((item) => (subset.includes(item) ? (next.shift() ?? item) : item));
 }
 
-/** Hooks have the names of their points. But `preScore` may return the scorer, and `preFilter` the filter. */
-function disabledAt(off: readonly Point[], plugin: Plugin): Plugin {
-  if (off.length === 0) return plugin;
-  const gone: readonly string[] = off.includes('score') ? [...off, 'preScore'] : off;
-  const hooks = Object.entries(plugin).filter(([hook]) => !gone.includes(hook));
+/**
+ * Hooks are named after their points, but `preScore` may return the scorer and `preFilter` the
+ * filter.
+ */
+function withoutHooks(disabledPoints: readonly ExtensionPoint[], plugin: Plugin): Plugin {
+  if (disabledPoints.length === 0) return plugin;
+  const removedHooks: readonly string[] = disabledPoints.includes('score')
+    ? [...disabledPoints, 'preScore']
+    : disabledPoints;
+  const hooks = Object.entries(plugin).filter(([hook]) => !removedHooks.includes(hook));
   const rest = { ...Object.fromEntries(hooks), name: plugin.name };
   const { preFilter } = plugin;
-  if (preFilter === undefined || off.includes('filter') === off.includes('preFilter')) return rest;
-  const half = off.includes('filter') ? preFilterAlone : filterAlone;
-  return { ...rest, preFilter: (pod, snapshot) => half(preFilter(pod, snapshot)) };
+  if (
+    preFilter === undefined ||
+    disabledPoints.includes('filter') === disabledPoints.includes('preFilter')
+  )
+    return rest;
+  const restrict = disabledPoints.includes('filter') ? withoutFilter : withoutPreFilter;
+  return { ...rest, preFilter: (pod, snapshot) => restrict(preFilter(pod, snapshot)) };
 }
 
-/** It may still refuse the pod or name its nodes, and is asked about no node. */
-function preFilterAlone(said: PreFiltered): PreFiltered {
-  return typeof said === 'string' || 'filter' in said ? 'skip' : said;
+/** The plugin may still reject the pod or restrict its nodes, but filters no node. */
+function withoutFilter(result: PluginPreFilterResult): PluginPreFilterResult {
+  return typeof result === 'string' || 'filter' in result ? 'skip' : result;
 }
 
-/** It is asked about nodes, and decides nothing before that. */
-function filterAlone(said: PreFiltered): PreFiltered {
-  return typeof said === 'string' || 'filter' in said ? said : 'pass';
+/** The plugin filters nodes but decides nothing beforehand. */
+function withoutPreFilter(result: PluginPreFilterResult): PluginPreFilterResult {
+  return typeof result === 'string' || 'filter' in result ? result : 'pass';
 }

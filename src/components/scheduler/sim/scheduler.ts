@@ -1,62 +1,86 @@
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { Component } from '../../../kernel/types';
-import { keyOf } from '../../../kube/api';
-import { closeConnection, reconnected } from '../../../kube/client/apiClient';
-import { type Change, follow, hasSynced, listen } from '../../../kube/client/informer';
+import { getObjectKey } from '../../../kube/api';
+import { closeConnection, resetConnection } from '../../../kube/client/apiClient';
 import {
-  campaign,
-  candidate,
-  hasResigned,
-  hearElection,
+  handleClientEvent,
+  hasSynced,
+  type InformerChange,
+  startInformer,
+} from '../../../kube/client/informer';
+import {
+  createElection,
+  handleElectionResult,
+  handleElectionTimer,
+  handleReleaseResult,
   isLeading,
-  leadUnopposed,
-  resign,
-  tickElection,
+  leadWithoutElection,
+  startCampaign,
+  startLeaseRelease,
 } from '../../../kube/client/leaderElection';
-import { hearRecorder, recorder } from '../../../kube/client/recorder';
-import { processOf, wake } from '../../../kube/daemon';
+import { createRecorder, handleRecorderResult } from '../../../kube/client/recorder';
+import { createProcess, setTimer } from '../../../kube/daemon';
 import type { Node, Pod } from '../../../kube/types';
-import { tuned } from '../profileConfig';
-import { schedulerNameOf, type Tuning } from '../schedulerConfig';
+import { applyProfileChanges } from '../profileConfig';
+import { getSchedulerName, type ProfileChanges } from '../schedulerConfig';
 import type { QueuedPod, SchedulerState } from '../types';
-import { confirmBinding, hearBinding, isAssumed, pollBinding } from './binding';
-import { nodeEvents, podEvents } from './clusterEvents';
-import { beginCycle, proceed } from './cycle';
-import { endSeries, FAILED, hearTold, tell } from './eventSeries';
-import { dropNode, dropPod, LISTED, NO_NODES, placePod, putNode, restore } from './nodeCache';
-import { isResponsible } from './profile';
-import { clockOf, happen, nodeOf, type SchedulerTurn, set } from './schedulerTurn';
-import { hearVictim } from './schedulingFailure';
+import { confirmBinding, handleBindingResponse, isAssumed, pollBinding } from './binding';
+import { getNodeClusterEvents, getPodClusterEvents } from './clusterEvents';
+import { advanceCycle, beginCycle } from './cycle';
+import {
+  FAILED_SCHEDULING_EVENT,
+  finishSeries,
+  handleEventResponse,
+  recordPodEvent,
+} from './eventSeries';
+import {
+  dropNode,
+  dropPod,
+  EMPTY_NODE_CACHE,
+  forgetAssumedObject,
+  LISTER_RESOURCES,
+  placePod,
+  putNode,
+} from './nodeCache';
+import { isResponsibleForPod } from './profile';
+import {
+  dispatchClusterEvents,
+  getNodeName,
+  getQueueClock,
+  type SchedulerContext,
+  updateSchedulerState,
+} from './schedulerTurn';
+import { handleVictimResponse } from './schedulingFailure';
 import {
   addPod,
+  EMPTY_QUEUE,
   flushQueue,
-  NO_PODS,
-  nextFlush,
+  getNextFlushTime,
   popPod,
   removePod,
   updatePod,
 } from './schedulingQueue';
 
-/** kube-scheduler: it watches for pods without a node and writes one on each. */
+/** kube-scheduler: watches for unscheduled pods and binds each to a node. */
 export const schedulerProcess: Component<SchedulerState> = {
   react(state, event) {
-    // Of the verbs `reconfigure` and `crash`.
-    const body = event.body as Tuning & { type: string; profile?: string; signal?: string };
+    // Bodies of the `reconfigure` and `crash` actions.
+    const body = event.body as ProfileChanges & { type: string; profile?: string; signal?: string };
     const terminate = (before: SchedulerState, ending: SchedulerState['ending']) =>
-      living.react(before, { ...event, body: { type: 'SIGTERM', ending } as Termination });
+      baseProcess.react(before, { ...event, body: { type: 'SIGTERM', ending } as Termination });
     if (body.type === 'RECONFIGURE') {
-      // The file changes whether or not the process runs.
-      const profiles = state.file.profiles.map((one, i) => {
-        const isMeant =
-          body.profile === undefined ? i === 0 : schedulerNameOf(one) === body.profile;
-        return isMeant ? tuned(one, body) : one;
+      // The configuration file changes whether or not the process is running.
+      const profiles = state.file.profiles.map((profile, i) => {
+        const isTarget =
+          body.profile === undefined ? i === 0 : getSchedulerName(profile) === body.profile;
+        return isTarget ? applyProfileChanges(profile, body) : profile;
       });
       return terminate({ ...state, file: { ...state.file, profiles } }, state.ending ?? 'EXIT');
     }
     if (body.type === 'STOP' && body.signal === 'TERM' && state.status === 'running')
       return terminate(state, 'STOP');
     if (body.type === 'START' && state.ending !== null) return terminate(state, 'EXIT');
-    return living.react(state, event);
+    return baseProcess.react(state, event);
   },
 };
 
@@ -64,167 +88,192 @@ interface Termination extends Pick<SchedulerState, 'ending'> {
   readonly type: 'SIGTERM';
 }
 
-const living = processOf<SchedulerState>({
-  fresh: (state) => ({
+const baseProcess = createProcess<SchedulerState>({
+  resetState: (state) => ({
     ...state,
     configuration: state.file,
     ending: null,
-    connection: reconnected(state.connection),
-    election: candidate(state.election.identity, state.election.name),
-    recorder: recorder(state.recorder.source),
+    connection: resetConnection(state.connection),
+    election: createElection(state.election.identity, state.election.name),
+    recorder: createRecorder(state.recorder.source),
     told: SortedMap.of(),
-    cache: NO_NODES,
-    queue: NO_PODS,
+    cache: EMPTY_NODE_CACHE,
+    queue: EMPTY_QUEUE,
     cycle: null,
     bindings: SortedMap.of(),
     nextStart: 0,
     worksSince: null,
     flushAt: null,
   }),
-  start: (turn) => {
-    // Pods that have ended take up nothing (scheduler.go, newPodInformer).
-    const running = 'fieldSelector=status.phase%21%3DSucceeded%2Cstatus.phase%21%3DFailed';
-    follow(turn, 'pods', { apiVersion: 'v1', resource: 'pods', query: running });
-    follow(turn, 'nodes', { apiVersion: 'v1', resource: 'nodes', query: '' });
-    for (const [resource, { apiVersion }] of Object.entries(LISTED))
-      follow(turn, resource, { apiVersion, resource, query: '' });
-    if (turn.state.configuration.leaderElection.leaderElect) campaign(turn);
-    else leadUnopposed(turn);
+  start: (ctx) => {
+    // Terminated pods use no resources (scheduler.go, newPodInformer).
+    const activePodsQuery = 'fieldSelector=status.phase%21%3DSucceeded%2Cstatus.phase%21%3DFailed';
+    startInformer(ctx, 'pods', { apiVersion: 'v1', resource: 'pods', query: activePodsQuery });
+    startInformer(ctx, 'nodes', { apiVersion: 'v1', resource: 'nodes', query: '' });
+    for (const [resource, { apiVersion }] of Object.entries(LISTER_RESOURCES))
+      startInformer(ctx, resource, { apiVersion, resource, query: '' });
+    if (ctx.state.configuration.leaderElection.leaderElect) startCampaign(ctx);
+    else leadWithoutElection(ctx);
   },
-  hear,
+  handleEvent,
   close: closeConnection,
 });
 
-function hear(turn: SchedulerTurn): void {
-  const { type } = turn.event.body;
-  if (type === 'SIGTERM' || turn.state.ending !== null) {
-    shutDown(turn);
+function handleEvent(ctx: SchedulerContext): void {
+  const { type } = ctx.event.body;
+  if (type === 'SIGTERM' || ctx.state.ending !== null) {
+    shutDown(ctx);
     return;
   }
-  if (type === 'SCHEDULING') proceed(turn);
-  else if (type === 'PRE_BIND') pollBinding(turn);
-  else if (type === 'FLUSH') set(turn, { flushAt: null });
-  else if (type === 'SERIES') endSeries(turn);
-  else if (tickElection(turn) === null) listenTo(turn);
-  work(turn);
+  if (type === 'SCHEDULING') advanceCycle(ctx);
+  else if (type === 'PRE_BIND') pollBinding(ctx);
+  else if (type === 'FLUSH') updateSchedulerState(ctx, { flushAt: null });
+  else if (type === 'SERIES') finishSeries(ctx);
+  else if (handleElectionTimer(ctx) === null) handleApiMessage(ctx);
+  scheduleNext(ctx);
 }
 
-/** It works no more, and spares its successor the wait for its lease (cmd/kube-scheduler, ReleaseOnCancel). */
-function shutDown(turn: SchedulerTurn): void {
-  const { body } = turn.event;
-  const isNews = turn.state.ending === null;
-  if (body.type === 'SIGTERM') set(turn, { ending: (body as Termination).ending, cycle: null });
-  const isOver = isNews
-    ? !resign(turn)
-    : listen(turn)?.answers.some((answer) => hasResigned(turn, answer));
-  if (isOver) wake(turn, 'exit', 0, { type: turn.state.ending ?? 'STOP' });
+/**
+ * Stops scheduling and releases the lease, so that a successor need not wait for it to expire
+ * (cmd/kube-scheduler, ReleaseOnCancel).
+ */
+function shutDown(ctx: SchedulerContext): void {
+  const { body } = ctx.event;
+  const isFirstSignal = ctx.state.ending === null;
+  if (body.type === 'SIGTERM')
+    updateSchedulerState(ctx, { ending: (body as Termination).ending, cycle: null });
+  const isDone = isFirstSignal
+    ? !startLeaseRelease(ctx)
+    : handleClientEvent(ctx)?.results.some((response) => handleReleaseResult(ctx, response));
+  if (isDone) setTimer(ctx, 'exit', 0, { type: ctx.state.ending ?? 'STOP' });
 }
 
-function listenTo(turn: SchedulerTurn): void {
-  const news = listen(turn);
-  for (const answer of news?.answers ?? [])
-    if (hearElection(turn, answer) === null && !hearRecorder(turn, answer))
-      if (!hearTold(turn, answer) && !hearBinding(turn, answer)) hearVictim(turn, answer);
-  for (const change of news?.changes ?? [])
-    if (change.informer === 'nodes') hearNode(turn, change as Change<Node>);
-    else if (change.informer === 'pods') hearPod(turn, change as Change<Pod>);
-    else hearStorage(turn, change);
+function handleApiMessage(ctx: SchedulerContext): void {
+  const received = handleClientEvent(ctx);
+  for (const response of received?.results ?? [])
+    if (handleElectionResult(ctx, response) === null && !handleRecorderResult(ctx, response))
+      if (!handleEventResponse(ctx, response) && !handleBindingResponse(ctx, response))
+        handleVictimResponse(ctx, response);
+  for (const change of received?.changes ?? [])
+    if (change.informer === 'nodes') onNodeChange(ctx, change as InformerChange<Node>);
+    else if (change.informer === 'pods') onPodChange(ctx, change as InformerChange<Pod>);
+    else onStorageChange(ctx, change);
 }
 
-const STORAGE = ['PersistentVolume', 'PersistentVolumeClaim', 'StorageClass', 'CSINode'] as const;
+const STORAGE_KINDS = [
+  'PersistentVolume',
+  'PersistentVolumeClaim',
+  'StorageClass',
+  'CSINode',
+] as const;
 
-function hearStorage(turn: SchedulerTurn, { type, object, before }: Change): void {
-  const resource = STORAGE.find((kind) => kind === object.kind);
+function onStorageChange(ctx: SchedulerContext, { type, object, before }: InformerChange): void {
+  const resource = STORAGE_KINDS.find((kind) => kind === object.kind);
   if (resource === undefined) return;
-  set(turn, { cache: restore(turn.state.cache, before ?? object) });
+  updateSchedulerState(ctx, { cache: forgetAssumedObject(ctx.state.cache, before ?? object) });
   if (type !== 'deleted')
-    happen(turn, [{ resource, action: before === null ? 'Add' : 'Update', before, after: object }]);
+    dispatchClusterEvents(ctx, [
+      { resource, action: before === null ? 'Add' : 'Update', before, after: object },
+    ]);
 }
 
-/** The next pod, if there is one and nobody else is being dealt with. */
-function work(turn: SchedulerTurn): void {
-  if (!isLeading(turn.state) || !hasSynced(turn.state)) return;
-  const since = turn.state.worksSince ?? turn.now;
-  if (turn.state.worksSince === null) set(turn, { worksSince: since });
-  const clock = clockOf(turn);
-  const due = nextFlush(turn.state.queue, since, clock);
-  if (due !== null && due <= turn.now)
-    set(turn, { queue: flushQueue(turn.state.queue, since, clock) });
-  while (turn.state.cycle === null) {
-    const popped = popPod(turn.state.queue, turn.state);
+/** Flushes the queue and starts the next pod's cycle if none is in progress. */
+function scheduleNext(ctx: SchedulerContext): void {
+  if (!isLeading(ctx.state) || !hasSynced(ctx.state)) return;
+  const since = ctx.state.worksSince ?? ctx.now;
+  if (ctx.state.worksSince === null) updateSchedulerState(ctx, { worksSince: since });
+  const clock = getQueueClock(ctx);
+  const due = getNextFlushTime(ctx.state.queue, since, clock);
+  if (due !== null && due <= ctx.now)
+    updateSchedulerState(ctx, { queue: flushQueue(ctx.state.queue, since, clock) });
+  while (ctx.state.cycle === null) {
+    const popped = popPod(ctx.state.queue, ctx.state);
     if (popped === null) break;
     const [queue, queued] = popped;
-    set(turn, { queue });
-    if (isWorthTrying(turn, queued)) beginCycle(turn, queued);
+    updateSchedulerState(ctx, { queue });
+    if (shouldSchedulePod(ctx, queued)) beginCycle(ctx, queued);
   }
-  const next = nextFlush(turn.state.queue, since, clock);
-  if (next === turn.state.flushAt) return;
-  set(turn, { flushAt: next });
-  if (next === null) turn.effects.push({ kind: 'cancel', key: 'flush' });
-  else wake(turn, 'flush', next - turn.now, { type: 'FLUSH' });
+  const next = getNextFlushTime(ctx.state.queue, since, clock);
+  if (next === ctx.state.flushAt) return;
+  updateSchedulerState(ctx, { flushAt: next });
+  if (next === null) ctx.effects.push({ kind: 'cancel', key: 'flush' });
+  else setTimer(ctx, 'flush', next - ctx.now, { type: 'FLUSH' });
 }
 
-function isWorthTrying(turn: SchedulerTurn, { pod }: QueuedPod): boolean {
-  if (isAssumed(turn.state, pod)) return false;
+function shouldSchedulePod(ctx: SchedulerContext, { pod }: QueuedPod): boolean {
+  if (isAssumed(ctx.state, pod)) return false;
   if (pod.metadata.deletionTimestamp === undefined) return true;
-  tell(turn, pod, FAILED, `skip schedule deleting pod: ${keyOf(pod)}`);
+  recordPodEvent(
+    ctx,
+    pod,
+    FAILED_SCHEDULING_EVENT,
+    `skip schedule deleting pod: ${getObjectKey(pod)}`,
+  );
   return false;
 }
 
-function hearNode(turn: SchedulerTurn, { type, object, before }: Change<Node>): void {
-  const { cache } = turn.state;
+function onNodeChange(ctx: SchedulerContext, { type, object, before }: InformerChange<Node>): void {
+  const { cache } = ctx.state;
   if (type === 'deleted') {
-    set(turn, { cache: dropNode(cache, object.metadata.name) });
-    happen(turn, [{ resource: 'Node', action: 'Delete', before: object, after: null }]);
+    updateSchedulerState(ctx, { cache: dropNode(cache, object.metadata.name) });
+    dispatchClusterEvents(ctx, [
+      { resource: 'Node', action: 'Delete', before: object, after: null },
+    ]);
     return;
   }
-  set(turn, { cache: putNode(cache, object) });
-  happen(
-    turn,
+  updateSchedulerState(ctx, { cache: putNode(cache, object) });
+  dispatchClusterEvents(
+    ctx,
     before === null
       ? [{ resource: 'Node', action: 'Add', before, after: object }]
-      : nodeEvents(before, object),
+      : getNodeClusterEvents(before, object),
   );
 }
 
-/** Pods with a node count there, those without one wait (eventhandlers.go). */
-function hearPod(turn: SchedulerTurn, { type, object, before }: Change<Pod>): void {
-  const node = nodeOf(object);
+/** Pods with a node go into the cache, and others into the queue (eventhandlers.go). */
+function onPodChange(ctx: SchedulerContext, { type, object, before }: InformerChange<Pod>): void {
+  const node = getNodeName(object);
   if (type === 'deleted') {
-    leave(turn, object);
+    onPodDelete(ctx, object);
   } else if (node !== '') {
-    set(turn, { cache: placePod(turn.state.cache, object, node) });
-    if (before !== null && nodeOf(before) !== '') {
-      happen(turn, podEvents('AssignedPod', before, object));
+    updateSchedulerState(ctx, { cache: placePod(ctx.state.cache, object, node) });
+    if (before !== null && getNodeName(before) !== '') {
+      dispatchClusterEvents(ctx, getPodClusterEvents('AssignedPod', before, object));
       return;
     }
-    set(turn, { queue: removePod(turn.state.queue, object) });
-    confirmBinding(turn, object);
-    happen(turn, [{ resource: 'AssignedPod', action: 'Add', before: null, after: object }]);
-  } else if (isResponsible(turn.state, object) && !isAssumed(turn.state, object)) {
-    keepWaiting(turn, object, before);
+    updateSchedulerState(ctx, { queue: removePod(ctx.state.queue, object) });
+    confirmBinding(ctx, object);
+    dispatchClusterEvents(ctx, [
+      { resource: 'AssignedPod', action: 'Add', before: null, after: object },
+    ]);
+  } else if (isResponsibleForPod(ctx.state, object) && !isAssumed(ctx.state, object)) {
+    onUnscheduledPodChange(ctx, object, before);
   }
 }
 
-/** A pod without a node is new, or has changed. */
-function keepWaiting(turn: SchedulerTurn, pod: Pod, before: Pod | null): void {
-  const { queue, cycle } = turn.state;
-  const events = before === null ? [] : podEvents('TargetPod', before, pod);
-  if (cycle !== null && keyOf(cycle.queued.pod) === keyOf(pod)) {
-    // It is being dealt with: what has changed counts when it comes back.
-    set(turn, { cycle: { ...cycle, events: [...cycle.events, ...events] } });
+function onUnscheduledPodChange(ctx: SchedulerContext, pod: Pod, before: Pod | null): void {
+  const { queue, cycle } = ctx.state;
+  const events = before === null ? [] : getPodClusterEvents('TargetPod', before, pod);
+  if (cycle !== null && getObjectKey(cycle.queued.pod) === getObjectKey(pod)) {
+    // The pod is in its scheduling cycle, so the changes apply when it returns to the queue.
+    updateSchedulerState(ctx, { cycle: { ...cycle, events: [...cycle.events, ...events] } });
     return;
   }
-  const clock = clockOf(turn);
+  const clock = getQueueClock(ctx);
   const next = before === null ? addPod(queue, pod, clock) : updatePod(queue, pod, events, clock);
-  set(turn, { queue: next });
+  updateSchedulerState(ctx, { queue: next });
 }
 
-function leave(turn: SchedulerTurn, pod: Pod): void {
-  const { queue, cache } = turn.state;
-  const isPlaced = cache.placed.has(keyOf(pod));
+function onPodDelete(ctx: SchedulerContext, pod: Pod): void {
+  const { queue, cache } = ctx.state;
+  const isPlaced = cache.placed.has(getObjectKey(pod));
   const isNominated = (pod.status?.nominatedNodeName ?? '') !== '';
-  set(turn, { queue: removePod(queue, pod), cache: dropPod(cache, keyOf(pod)) });
+  updateSchedulerState(ctx, {
+    queue: removePod(queue, pod),
+    cache: dropPod(cache, getObjectKey(pod)),
+  });
   if (isPlaced || isNominated)
-    happen(turn, [{ resource: 'AssignedPod', action: 'Delete', before: pod, after: null }]);
+    dispatchClusterEvents(ctx, [
+      { resource: 'AssignedPod', action: 'Delete', before: pod, after: null },
+    ]);
 }

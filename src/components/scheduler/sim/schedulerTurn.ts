@@ -1,33 +1,42 @@
-import type { Turn } from '../../../kube/daemon';
+import type { StepContext } from '../../../kube/daemon';
 import type { Pod } from '../../../kube/types';
 import type { ClusterEvent, SchedulerState } from '../types';
-import { type QueueClock, wakePods } from './schedulingQueue';
+import { type QueueClock, requeueOnEvent } from './schedulingQueue';
 
-/** What all parts of the scheduler do to its state; events reach the queue here. */
+/** The scheduler's context for handling one event, and helpers that all of its modules share. */
 
-export type SchedulerTurn = Turn<SchedulerState>;
+export type SchedulerContext = StepContext<SchedulerState>;
 
-export function set(turn: SchedulerTurn, change: Partial<SchedulerState>): void {
-  turn.state = { ...turn.state, ...change };
+export function updateSchedulerState(ctx: SchedulerContext, change: Partial<SchedulerState>): void {
+  ctx.state = { ...ctx.state, ...change };
 }
 
-export function clockOf({
+export function getQueueClock({
   now,
   event,
   state: { epoch, release, configuration },
-}: SchedulerTurn): QueueClock {
+}: SchedulerContext): QueueClock {
   return { now, epoch, release, configuration, event: event.id };
 }
 
-export function nodeOf({ spec }: Pod): string {
+export function getNodeName({ spec }: Pod): string {
   return spec.nodeName ?? '';
 }
 
-/** Things that may help those who wait, and the pod that is being dealt with, should it find no node. */
-export function happen(turn: SchedulerTurn, events: readonly ClusterEvent[]): void {
+/**
+ * Passes events to the queued pods, and records them for the pod in the current cycle in case it
+ * finds no node.
+ */
+export function dispatchClusterEvents(
+  ctx: SchedulerContext,
+  events: readonly ClusterEvent[],
+): void {
   if (events.length === 0) return;
-  const { cycle } = turn.state;
-  if (cycle !== null) set(turn, { cycle: { ...cycle, events: [...cycle.events, ...events] } });
+  const { cycle } = ctx.state;
+  if (cycle !== null)
+    updateSchedulerState(ctx, { cycle: { ...cycle, events: [...cycle.events, ...events] } });
   for (const event of events)
-    set(turn, { queue: wakePods(turn.state.queue, event, clockOf(turn)) });
+    updateSchedulerState(ctx, {
+      queue: requeueOnEvent(ctx.state.queue, event, getQueueClock(ctx)),
+    });
 }

@@ -1,58 +1,76 @@
-import type { Body } from '../../../kernel/types';
-import { keyOf, pathOf } from '../../../kube/api';
-import { type Answer, call } from '../../../kube/client/apiClient';
-import { cachedOne } from '../../../kube/client/informer';
-import { note } from '../../../kube/daemon';
-import { isSince } from '../../../kube/release';
-import { timestamp } from '../../../kube/time';
-import type { Condition, Pod } from '../../../kube/types';
-import { schedulerNameOf } from '../schedulerConfig';
-import type { Attempt, ClusterEvent, Preemption, QueuedPod } from '../types';
-import { FAILED, PREEMPTED, tell } from './eventSeries';
-import { priorityOf } from './nodeCache';
-import { clockOf, nodeOf, type SchedulerTurn, set } from './schedulerTurn';
-import { nominate, returnPod } from './schedulingQueue';
+/** Handles failed scheduling attempts and preemption. */
 
-/** An attempt without a node (handleSchedulingFailure). */
-export interface Failing {
+import type { Body } from '../../../kernel/types';
+import { buildApiPath, getObjectKey } from '../../../kube/api';
+import { type ApiResult, sendRequest } from '../../../kube/client/apiClient';
+import { getCached } from '../../../kube/client/informer';
+import { addNote } from '../../../kube/daemon';
+import { isAtLeastRelease } from '../../../kube/release';
+import { formatTimestamp } from '../../../kube/time';
+import type { Condition, Pod } from '../../../kube/types';
+import { getSchedulerName } from '../schedulerConfig';
+import type { ClusterEvent, Preemption, QueuedPod, SchedulingAttempt } from '../types';
+import { FAILED_SCHEDULING_EVENT, PREEMPTED_EVENT, recordPodEvent } from './eventSeries';
+import { getPodPriority } from './nodeCache';
+import {
+  getNodeName,
+  getQueueClock,
+  type SchedulerContext,
+  updateSchedulerState,
+} from './schedulerTurn';
+import { requeuePod, setNominatedNode } from './schedulingQueue';
+
+/** An attempt that found no node. */
+export interface SchedulingFailure {
   readonly reason: 'Unschedulable' | 'SchedulerError';
-  /** Verbatim. */
+  /** The message verbatim. */
   readonly message: string;
-  /** Empty = something went wrong, or there is no node at all: time brings the pod back, not events. */
+  /**
+   * Empty after an error or if there are no nodes. The pod is then retried after a backoff rather
+   * than on events.
+   */
   readonly refusedBy: readonly string[];
   readonly events: readonly ClusterEvent[];
-  readonly attempt: Attempt | null;
+  readonly attempt: SchedulingAttempt | null;
 }
 
-/** The pod goes back to the queue as it is now, and everybody can read why. */
-export function putBack(turn: SchedulerTurn, queued: QueuedPod, failing: Failing): void {
-  const { reason, message, refusedBy, events, attempt } = failing;
-  const { pod } = queued;
-  const current = cachedOne<Pod>(turn.state, 'pods', keyOf(pod));
-  const nominated = attempt?.nominated ?? '';
-  // Another one of its name may have taken its place.
-  const isKnown = turn.state.queue.pods.has(keyOf(pod));
-  if (current !== null && nodeOf(current) === '' && !isKnown) {
-    const ending = { refusedBy, events, last: attempt };
-    const back = returnPod(
-      nominate(turn.state.queue, current, nominated),
-      { ...queued, pod: current },
-      ending,
-      clockOf(turn),
-    );
-    set(turn, { queue: back });
-  }
-  tell(turn, pod, FAILED, message);
-  writeStatus(turn, pod, { reason, message, nominated });
-}
-
-/** Only what is new is written (api/pod util.go, UpdatePodCondition). */
-function writeStatus(
-  turn: SchedulerTurn,
-  { metadata, status = {} }: Pod,
-  { reason, message, nominated }: Pick<Failing, 'reason' | 'message'> & { nominated: string },
+/** Requeues the pod's current version, and records the reason in an Event and in its status. */
+export function handleSchedulingFailure(
+  ctx: SchedulerContext,
+  queued: QueuedPod,
+  failure: SchedulingFailure,
 ): void {
-  const { epoch, release } = turn.state;
+  const { reason, message, refusedBy, events, attempt } = failure;
+  const { pod } = queued;
+  const current = getCached<Pod>(ctx.state, 'pods', getObjectKey(pod));
+  const nominated = attempt?.nominated ?? '';
+  // The pod may have been replaced by one with the same name.
+  const isQueued = ctx.state.queue.pods.has(getObjectKey(pod));
+  if (current !== null && getNodeName(current) === '' && !isQueued) {
+    const outcome = { refusedBy, events, last: attempt };
+    const nextQueue = requeuePod(
+      setNominatedNode(ctx.state.queue, current, nominated),
+      { ...queued, pod: current },
+      outcome,
+      getQueueClock(ctx),
+    );
+    updateSchedulerState(ctx, { queue: nextQueue });
+  }
+  recordPodEvent(ctx, pod, FAILED_SCHEDULING_EVENT, message);
+  updatePodStatus(ctx, pod, { reason, message, nominated });
+}
+
+/** Patches only what changed (api/pod util.go, UpdatePodCondition). */
+function updatePodStatus(
+  ctx: SchedulerContext,
+  { metadata, status = {} }: Pod,
+  {
+    reason,
+    message,
+    nominated,
+  }: Pick<SchedulingFailure, 'reason' | 'message'> & { nominated: string },
+): void {
+  const { epoch, release } = ctx.state;
   const { name, namespace, generation } = metadata;
   const before = status.conditions?.find(({ type }) => type === 'PodScheduled');
   const condition: Condition = {
@@ -60,60 +78,73 @@ function writeStatus(
     status: 'False',
     reason,
     message,
-    ...(isSince(release, 34) && generation !== undefined && { observedGeneration: generation }),
+    ...(isAtLeastRelease(release, 34) &&
+      generation !== undefined && { observedGeneration: generation }),
   };
-  const isKnown =
+  const isSameCondition =
     before?.status === 'False' && before.reason === reason && before.message === message;
   const isSameNode = (status.nominatedNodeName ?? '') === nominated;
-  if (isKnown && isSameNode) return;
+  if (isSameCondition && isSameNode) return;
   const lastTransitionTime =
-    before?.status === 'False' ? before.lastTransitionTime : timestamp(epoch, turn.now);
+    before?.status === 'False' ? before.lastTransitionTime : formatTimestamp(epoch, ctx.now);
   const body = {
     status: {
-      ...(!isKnown && { conditions: [{ lastProbeTime: null, lastTransitionTime, ...condition }] }),
+      ...(!isSameCondition && {
+        conditions: [{ lastProbeTime: null, lastTransitionTime, ...condition }],
+      }),
       ...(!isSameNode && { nominatedNodeName: nominated === '' ? null : nominated }),
     },
   };
-  patchStatus(turn, { name, namespace }, body, { type: 'STATUS_WRITTEN' });
+  patchStatus(ctx, { name, namespace }, body, { type: 'STATUS_WRITTEN' });
 }
 
 const PODS = { apiVersion: 'v1', resource: 'pods' };
 
 function patchStatus(
-  turn: SchedulerTurn,
+  ctx: SchedulerContext,
   { name, namespace }: { readonly name: string; readonly namespace: string | undefined },
   body: object,
   what: { readonly type: string },
 ): void {
-  const path = pathOf(PODS, { namespace, name, sub: 'status' });
+  const path = buildApiPath(PODS, { namespace, name, sub: 'status' });
   const headers = { 'content-type': 'application/strategic-merge-patch+json' };
-  call(turn, { method: 'PATCH', path, headers, body }, what);
+  sendRequest(ctx, { method: 'PATCH', path, headers, body }, what);
 }
 
-interface VictimPurpose extends Body {
+interface VictimRequestTag extends Body {
   readonly type: 'VICTIM_MARKED' | 'VICTIM_DELETED';
   readonly victim: Pod;
   readonly node: string;
-  /** Uid of the pod that takes the place. */
+  /** UID of the preemptor. */
   readonly for: string;
-  /** Its profile speaks, whichever has placed the victim. */
+  /**
+   * The preemptor's scheduler name, which reports the Event regardless of which profile placed the
+   * victim.
+   */
   readonly by: string;
 }
 
-/** Less important pods are marked, deleted, and told for whom (framework/preemption, prepareCandidate). */
-export function evict(
-  turn: SchedulerTurn,
+/**
+ * Marks each victim, deletes it, and records an Event that names the preemptor
+ * (framework/preemption, prepareCandidate).
+ */
+export function preemptVictims(
+  ctx: SchedulerContext,
   { metadata, spec }: Pod,
   { node, victims }: Preemption,
 ): void {
-  const by = schedulerNameOf(spec);
-  note(turn, 'preempted', { pod: keyOf({ metadata }), node, victims: victims.map(keyOf) });
-  // Less important pods that others have left this node for will hardly fit there any more.
-  for (const { pod, node: promised } of turn.state.queue.nominated) {
-    if (promised !== node || priorityOf(pod) >= (spec.priority ?? 0)) continue;
+  const by = getSchedulerName(spec);
+  addNote(ctx, 'preempted', {
+    pod: getObjectKey({ metadata }),
+    node,
+    victims: victims.map(getObjectKey),
+  });
+  // Lower-priority pods nominated for this node are unlikely to fit there now.
+  for (const { pod, node: nominatedNode } of ctx.state.queue.nominated) {
+    if (nominatedNode !== node || getPodPriority(pod) >= (spec.priority ?? 0)) continue;
     const { name, namespace } = pod.metadata;
     patchStatus(
-      turn,
+      ctx,
       { name, namespace },
       { status: { nominatedNodeName: null } },
       { type: 'STATUS_WRITTEN' },
@@ -126,23 +157,31 @@ export function evict(
       status: 'True',
       reason: 'PreemptionByScheduler',
       message: `${by}: preempting to accommodate a higher priority pod`,
-      lastTransitionTime: timestamp(turn.state.epoch, turn.now),
+      lastTransitionTime: formatTimestamp(ctx.state.epoch, ctx.now),
     };
-    const what: VictimPurpose = { type: 'VICTIM_MARKED', victim, node, for: metadata.uid, by };
-    patchStatus(turn, { name, namespace }, { status: { conditions: [condition] } }, what);
+    const what: VictimRequestTag = { type: 'VICTIM_MARKED', victim, node, for: metadata.uid, by };
+    patchStatus(ctx, { name, namespace }, { status: { conditions: [condition] } }, what);
   }
 }
 
-/** One step after the other for each of them. What fails is tried again with the pod that needs the place. */
-export function hearVictim(turn: SchedulerTurn, { what, error }: Answer): void {
+/**
+ * Performs the next step for a victim. A failed step is retried with the preemptor's next attempt.
+ */
+export function handleVictimResponse(ctx: SchedulerContext, { what, error }: ApiResult): void {
   if (error !== '') return;
   if (what.type === 'VICTIM_MARKED') {
-    const purpose = what as VictimPurpose;
-    const { name, namespace } = purpose.victim.metadata;
-    const path = pathOf(PODS, { namespace, name });
-    call(turn, { method: 'DELETE', path, body: {} }, { ...purpose, type: 'VICTIM_DELETED' });
+    const tag = what as VictimRequestTag;
+    const { name, namespace } = tag.victim.metadata;
+    const path = buildApiPath(PODS, { namespace, name });
+    sendRequest(ctx, { method: 'DELETE', path, body: {} }, { ...tag, type: 'VICTIM_DELETED' });
   } else if (what.type === 'VICTIM_DELETED') {
-    const { victim, node, for: preemptor, by } = what as VictimPurpose;
-    tell(turn, victim, PREEMPTED, `Preempted by pod ${preemptor} on node ${node}`, by);
+    const { victim, node, for: preemptor, by } = what as VictimRequestTag;
+    recordPodEvent(
+      ctx,
+      victim,
+      PREEMPTED_EVENT,
+      `Preempted by pod ${preemptor} on node ${node}`,
+      by,
+    );
   }
 }

@@ -1,32 +1,44 @@
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { EventId, Micros } from '../../../kernel/types';
-import { keyOf } from '../../../kube/api';
-import { isEnabled, isSince } from '../../../kube/release';
+import { getObjectKey } from '../../../kube/api';
+import { isAtLeastRelease, isFeatureEnabled } from '../../../kube/release';
 import type { Pod } from '../../../kube/types';
-import type { Attempt, ClusterEvent, QueuedPod, QueuePart, SchedulingQueue } from '../types';
-import { gateOf } from './algorithm';
+import type {
+  ClusterEvent,
+  QueuedPod,
+  QueuePart,
+  SchedulingAttempt,
+  SchedulingQueue,
+} from '../types';
+import { runPreEnqueuePlugins } from './algorithm';
 import { ALL_EVENTS } from './framework';
-import { type Configured, type Enabled, profileFor } from './profile';
+import { type ConfiguredScheduler, type EnabledPlugin, getProfileForPod } from './profile';
 
 /**
- * Pods without a node: who is next, who waits for its time, and who for something to happen (scheduler
- * backend/queue). Functions of plain data; whoever has the queue sets the timers.
+ * The scheduling queue: active pods, pods in backoff, and unschedulable pods that wait for an event
+ * (scheduler backend/queue). These are functions on plain data; the caller sets the timers.
  */
 
-/** What every rule of the queue needs to know. `epoch`: the run's beginning; whole seconds are those of the calendar. */
-export interface QueueClock extends Configured {
+/**
+ * Context for every queue operation. `epoch` is the run's start, used to align whole seconds with
+ * the calendar.
+ */
+export interface QueueClock extends ConfiguredScheduler {
   readonly now: Micros;
   readonly epoch: Micros;
-  /** What happens now. */
+  /** The current event. */
   readonly event: EventId;
 }
 
 const SECOND = 1_000_000;
-/** Pods that have waited for so long in vain are tried again; it is looked every 30 s (scheduling_queue.go). */
-const LONGEST_WAIT = 300 * SECOND;
-const FLUSH_PERIOD = 30 * SECOND;
+/**
+ * Pods that have been unschedulable this long are retried. The check runs every 30 s
+ * (scheduling_queue.go).
+ */
+const MAX_UNSCHEDULABLE_MICROS = 300 * SECOND;
+const FLUSH_PERIOD_MICROS = 30 * SECOND;
 
-export const NO_PODS: SchedulingQueue = {
+export const EMPTY_QUEUE: SchedulingQueue = {
   pods: SortedMap.of(),
   order: {
     activeQ: SortedMap.of(),
@@ -38,7 +50,7 @@ export const NO_PODS: SchedulingQueue = {
   nominated: [],
 };
 
-/** A pod that has no node yet. */
+/** Adds an unscheduled pod. */
 export function addPod(queue: SchedulingQueue, pod: Pod, clock: QueueClock): SchedulingQueue {
   const queued: QueuedPod = {
     pod,
@@ -55,105 +67,127 @@ export function addPod(queue: SchedulingQueue, pod: Pod, clock: QueueClock): Sch
     last: null,
     because: clock.event,
   };
-  return activate(nominate(queue, pod, pod.status?.nominatedNodeName ?? ''), queued, clock);
+  return moveToActive(
+    setNominatedNode(queue, pod, pod.status?.nominatedNodeName ?? ''),
+    queued,
+    clock,
+  );
 }
 
-/** The waiting pod itself has changed, and with it perhaps its chances. */
+/** Updates a queued pod, which may make it schedulable. */
 export function updatePod(
   queue: SchedulingQueue,
   pod: Pod,
   events: readonly ClusterEvent[],
   clock: QueueClock,
 ): SchedulingQueue {
-  const known = queue.pods.get(keyOf(pod));
-  if (known === undefined) return addPod(queue, pod, clock);
-  // Its own nomination may not be written yet: only a change of the field overrules what is remembered.
-  const { nominatedNodeName: written = '' } = pod.status ?? {};
-  const remembered = queue.nominated.find((one) => keyOf(one.pod) === keyOf(pod))?.node ?? '';
-  const node = written === (known.pod.status?.nominatedNodeName ?? '') ? remembered : written;
-  const changed = put(removed(nominate(queue, pod, node), known), { ...known, pod }, clock);
-  if (known.part !== 'unschedulablePods') return changed;
-  return events.reduce((next, event) => wakeOne(next, keyOf(pod), event, clock), changed);
+  const existing = queue.pods.get(getObjectKey(pod));
+  if (existing === undefined) return addPod(queue, pod, clock);
+  // The scheduler's own nomination may not be written yet, so only a change of the field overrides
+  // the remembered one.
+  const { nominatedNodeName: reportedNode = '' } = pod.status ?? {};
+  const remembered =
+    queue.nominated.find((nomination) => getObjectKey(nomination.pod) === getObjectKey(pod))
+      ?.node ?? '';
+  const node =
+    reportedNode === (existing.pod.status?.nominatedNodeName ?? '') ? remembered : reportedNode;
+  const changed = insertPod(
+    withoutQueuedPod(setNominatedNode(queue, pod, node), existing),
+    { ...existing, pod },
+    clock,
+  );
+  if (existing.part !== 'unschedulablePods') return changed;
+  return events.reduce(
+    (next, event) => requeueIfHelped(next, getObjectKey(pod), event, clock),
+    changed,
+  );
 }
 
 export function removePod(queue: SchedulingQueue, pod: Pod): SchedulingQueue {
-  const known = queue.pods.get(keyOf(pod));
-  const rest = nominate(queue, pod, '');
-  return known === undefined ? rest : removed(rest, known);
+  const existing = queue.pods.get(getObjectKey(pod));
+  const rest = setNominatedNode(queue, pod, '');
+  return existing === undefined ? rest : withoutQueuedPod(rest, existing);
 }
 
-/** Remembers which node others leave for a pod; '' = none. */
-export function nominate(queue: SchedulingQueue, pod: Pod, node: string): SchedulingQueue {
-  const others = queue.nominated.filter((one) => keyOf(one.pod) !== keyOf(pod));
+/** Sets a pod's nominated node, or clears it with ''. */
+export function setNominatedNode(queue: SchedulingQueue, pod: Pod, node: string): SchedulingQueue {
+  const others = queue.nominated.filter(
+    (nomination) => getObjectKey(nomination.pod) !== getObjectKey(pod),
+  );
   if (node === '' && others.length === queue.nominated.length) return queue;
   return { ...queue, nominated: node === '' ? others : [...others, { pod, node }] };
 }
 
-/** Takes the pod whose turn it is; null = nobody can be tried now. */
+/** Pops the next pod, or returns null if none can be attempted now. */
 export function popPod(
   queue: SchedulingQueue,
   { release }: Pick<QueueClock, 'release'>,
 ): readonly [SchedulingQueue, QueuedPod] | null {
-  // Who would be idle does not wait for the end of a back-off (KEP 5142).
-  const parts: readonly QueuePart[] = isEnabled(release, 'SchedulerPopFromBackoffQ')
+  // An otherwise idle scheduler does not wait for a backoff to end (KEP 5142).
+  const parts: readonly QueuePart[] = isFeatureEnabled(release, 'SchedulerPopFromBackoffQ')
     ? ['activeQ', 'backoffQ']
     : ['activeQ'];
   for (const part of parts)
     for (const key of queue.order[part].values()) {
-      const queued = queue.pods.get(key) as QueuedPod; // the order names nobody else
-      return [removed(queue, queued), { ...queued, attempts: queued.attempts + 1 }];
+      const queued = queue.pods.get(key) as QueuedPod; // the order contains only queued pods
+      return [withoutQueuedPod(queue, queued), { ...queued, attempts: queued.attempts + 1 }];
     }
   return null;
 }
 
-/** How an attempt has ended without a node: `refusedBy` empty = something has gone wrong. */
-export interface Ending {
+/** Outcome of an attempt that found no node. `refusedBy` is empty after an error. */
+export interface AttemptOutcome {
   readonly refusedBy: readonly string[];
-  /** What has happened since it began. */
+  /** Cluster events since the attempt began. */
   readonly events: readonly ClusterEvent[];
-  readonly last: Attempt | null;
+  readonly last: SchedulingAttempt | null;
 }
 
-/** A pod comes back. It waits for something to happen, unless that has happened meanwhile. */
-export function returnPod(
+/**
+ * Returns a pod to the queue. It waits for an event, unless a helpful one occurred during its
+ * attempt.
+ */
+export function requeuePod(
   queue: SchedulingQueue,
   before: QueuedPod,
-  { refusedBy, events, last }: Ending,
+  { refusedBy, events, last }: AttemptOutcome,
   clock: QueueClock,
 ): SchedulingQueue {
   const isError = refusedBy.length === 0;
-  const counted = {
+  const withCounts = {
     ...before,
     refusals: before.refusals + (isError ? 0 : 1),
     errors: isError ? before.errors + 1 : 0,
   };
   const queued: QueuedPod = {
-    ...counted,
+    ...withCounts,
     refusedBy,
     last,
     since: clock.now,
     entry: queue.entries,
-    backoffEnd: backoffEnd(counted, clock),
+    backoffEnd: getBackoffEnd(withCounts, clock),
   };
-  const profile = profileFor(clock, queued.pod);
-  const isWorthIt = isError || events.some((event) => helps(profile, queued, event));
-  return isWorthIt
-    ? tryAgain(queue, queued, clock)
-    : put(queue, { ...queued, part: 'unschedulablePods' }, clock);
+  const profile = getProfileForPod(clock, queued.pod);
+  const shouldRetry =
+    isError || events.some((event) => isPodWorthRequeuing(profile, queued, event));
+  return shouldRetry
+    ? moveToActiveOrBackoff(queue, queued, clock)
+    : insertPod(queue, { ...queued, part: 'unschedulablePods' }, clock);
 }
 
-/** Wakes those whom an event may help. */
-export function wakePods(
+/** Requeues the unschedulable pods that an event may help. */
+export function requeueOnEvent(
   queue: SchedulingQueue,
   event: ClusterEvent,
   clock: QueueClock,
 ): SchedulingQueue {
   let next = queue;
-  for (const key of queue.order.unschedulablePods.values()) next = wakeOne(next, key, event, clock);
+  for (const key of queue.order.unschedulablePods.values())
+    next = requeueIfHelped(next, key, event, clock);
   return next;
 }
 
-/** Moves those on whose time has come. */
+/** Moves pods whose backoff or maximum unschedulable time has ended. */
 export function flushQueue(
   queue: SchedulingQueue,
   since: Micros,
@@ -162,20 +196,23 @@ export function flushQueue(
   let next = queue;
   for (const part of ['backoffQ', 'errorBackoffQ'] as const)
     for (const key of queue.order[part].values()) {
-      const queued = queue.pods.get(key) as QueuedPod; // the order names nobody else
+      const queued = queue.pods.get(key) as QueuedPod; // the order contains only queued pods
       if (queued.backoffEnd > clock.now) break;
-      next = activate(removed(next, queued), queued, clock);
+      next = moveToActive(withoutQueuedPod(next, queued), queued, clock);
     }
   for (const key of queue.order.unschedulablePods.values()) {
     const queued = queue.pods.get(key) as QueuedPod;
-    if (flushedAt(queued, since) > clock.now) break;
-    next = tryAgain(removed(next, queued), queued, clock);
+    if (getUnschedulableFlushTime(queued, since) > clock.now) break;
+    next = moveToActiveOrBackoff(withoutQueuedPod(next, queued), queued, clock);
   }
   return next;
 }
 
-/** When somebody's time comes next; null = nobody waits for a time. `since`: when the scheduler began to work. */
-export function nextFlush(
+/**
+ * Returns the next time at which a flush moves a pod, or null. `since` is when the scheduler began
+ * scheduling.
+ */
+export function getNextFlushTime(
   { order, pods }: SchedulingQueue,
   since: Micros,
   clock: QueueClock,
@@ -183,22 +220,28 @@ export function nextFlush(
   const due: Micros[] = [];
   for (const part of ['backoffQ', 'errorBackoffQ', 'unschedulablePods'] as const)
     for (const key of order[part].values()) {
-      const queued = pods.get(key) as QueuedPod; // the order names nobody else
-      due.push(part === 'unschedulablePods' ? flushedAt(queued, since) : queued.backoffEnd);
+      const queued = pods.get(key) as QueuedPod; // the order contains only queued pods
+      due.push(
+        part === 'unschedulablePods' ? getUnschedulableFlushTime(queued, since) : queued.backoffEnd,
+      );
       break;
     }
   const next = Math.min(...due);
   return Number.isFinite(next) ? Math.max(clock.now, next) : null;
 }
 
-/** The first look at the unschedulable pods that finds it waiting for too long. */
-export function flushedAt({ since: waiting, gate }: QueuedPod, since: Micros): Micros {
+/** Returns the first periodic check at which the pod has been unschedulable for too long. */
+export function getUnschedulableFlushTime(
+  { since: queuedAt, gate }: QueuedPod,
+  since: Micros,
+): Micros {
   if (gate !== null) return Number.POSITIVE_INFINITY;
-  const periods = Math.floor((waiting + LONGEST_WAIT - since) / FLUSH_PERIOD) + 1;
-  return since + Math.max(0, periods) * FLUSH_PERIOD;
+  const periods =
+    Math.floor((queuedAt + MAX_UNSCHEDULABLE_MICROS - since) / FLUSH_PERIOD_MICROS) + 1;
+  return since + Math.max(0, periods) * FLUSH_PERIOD_MICROS;
 }
 
-function wakeOne(
+function requeueIfHelped(
   queue: SchedulingQueue,
   key: string,
   event: ClusterEvent,
@@ -206,20 +249,20 @@ function wakeOne(
 ): SchedulingQueue {
   const queued = queue.pods.get(key);
   if (queued?.part !== 'unschedulablePods') return queue;
-  if (!helps(profileFor(clock, queued.pod), queued, event)) return queue;
-  return tryAgain(removed(queue, queued), queued, clock);
+  if (!isPodWorthRequeuing(getProfileForPod(clock, queued.pod), queued, event)) return queue;
+  return moveToActiveOrBackoff(withoutQueuedPod(queue, queued), queued, clock);
 }
 
-/** Only those plugins are asked that have refused the pod (isPodWorthRequeuing). */
-function helps(
-  profile: readonly Enabled[],
+/** Consults only the plugins that rejected the pod. */
+function isPodWorthRequeuing(
+  profile: readonly EnabledPlugin[],
   { pod, refusedBy, gate }: QueuedPod,
   event: ClusterEvent,
 ): boolean {
-  const asked = gate === null ? refusedBy : [gate.plugin];
+  const rejectingPlugins = gate === null ? refusedBy : [gate.plugin];
   return profile.some(
     ({ plugin: { name, wokenBy = ALL_EVENTS } }) =>
-      asked.includes(name) &&
+      rejectingPlugins.includes(name) &&
       wokenBy.some(
         ({ resource, actions, hint }) =>
           resource === event.resource &&
@@ -229,24 +272,32 @@ function helps(
   );
 }
 
-function tryAgain(queue: SchedulingQueue, queued: QueuedPod, clock: QueueClock): SchedulingQueue {
-  if (queued.backoffEnd <= clock.now) return activate(queue, queued, clock);
+function moveToActiveOrBackoff(
+  queue: SchedulingQueue,
+  queued: QueuedPod,
+  clock: QueueClock,
+): SchedulingQueue {
+  if (queued.backoffEnd <= clock.now) return moveToActive(queue, queued, clock);
   const part = queued.refusedBy.length === 0 ? 'errorBackoffQ' : 'backoffQ';
-  return put(queue, { ...queued, part, because: clock.event }, clock);
+  return insertPod(queue, { ...queued, part, because: clock.event }, clock);
 }
 
-function activate(queue: SchedulingQueue, queued: QueuedPod, clock: QueueClock): SchedulingQueue {
-  const gate = gateOf(profileFor(clock, queued.pod), queued.pod);
+function moveToActive(
+  queue: SchedulingQueue,
+  queued: QueuedPod,
+  clock: QueueClock,
+): SchedulingQueue {
+  const gate = runPreEnqueuePlugins(getProfileForPod(clock, queued.pod), queued.pod);
   const part = gate === null ? 'activeQ' : 'unschedulablePods';
-  return put(queue, { ...queued, gate, part, because: clock.event }, clock);
+  return insertPod(queue, { ...queued, gate, part, because: clock.event }, clock);
 }
 
-/** How long a pod is not tried again; by default 1 s, 2 s, 4 s, 8 s, then 10 s. */
-function backoffOf(
+/** By default 1 s, 2 s, 4 s, 8 s, then 10 s. */
+function getBackoffDuration(
   { attempts, refusals, errors }: QueuedPod,
-  { release, configuration }: Configured,
+  { release, configuration }: ConfiguredScheduler,
 ): Micros {
-  const count = !isSince(release, 34) ? attempts : errors > 0 ? errors : refusals;
+  const count = !isAtLeastRelease(release, 34) ? attempts : errors > 0 ? errors : refusals;
   return (
     SECOND *
     Math.min(
@@ -257,19 +308,19 @@ function backoffOf(
 }
 
 /**
- * Whole seconds are flushed together, so that within one the more important pods come first: what ends within a
- * second is over with the next one.
+ * Rounds the backoff's end up to the next whole second. Each second is flushed at once, so
+ * higher-priority pods go first within it.
  */
-function backoffEnd(queued: QueuedPod, clock: QueueClock): Micros {
+function getBackoffEnd(queued: QueuedPod, clock: QueueClock): Micros {
   const { now, epoch } = clock;
-  const end = now + backoffOf(queued, clock);
+  const end = now + getBackoffDuration(queued, clock);
   return Math.floor((epoch + end) / SECOND) * SECOND - epoch + SECOND;
 }
 
-function put(queue: SchedulingQueue, queued: QueuedPod, clock: QueueClock): SchedulingQueue {
-  const key = keyOf(queued.pod);
+function insertPod(queue: SchedulingQueue, queued: QueuedPod, clock: QueueClock): SchedulingQueue {
+  const key = getObjectKey(queued.pod);
   const { part } = queued;
-  const rank = rankOf(queued, profileFor(clock, queued.pod));
+  const rank = getSortKey(queued, getProfileForPod(clock, queued.pod));
   return {
     ...queue,
     pods: queue.pods.with(key, { ...queued, rank }),
@@ -278,36 +329,36 @@ function put(queue: SchedulingQueue, queued: QueuedPod, clock: QueueClock): Sche
   };
 }
 
-function removed(queue: SchedulingQueue, { pod, part, rank }: QueuedPod): SchedulingQueue {
+function withoutQueuedPod(queue: SchedulingQueue, { pod, part, rank }: QueuedPod): SchedulingQueue {
   return {
     ...queue,
-    pods: queue.pods.without(keyOf(pod)),
+    pods: queue.pods.without(getObjectKey(pod)),
     order: { ...queue.order, [part]: queue.order[part].without(rank) },
   };
 }
 
-/** Texts that sort as the pods do. */
-function rankOf(
+/** Returns a string that sorts in the pod's queue order. */
+function getSortKey(
   { part, pod, since, entry, gate, backoffEnd }: QueuedPod,
-  profile: readonly Enabled[],
+  profile: readonly EnabledPlugin[],
 ): string {
-  const come = `${digits(since)} ${digits(entry)}`;
-  const sorted =
+  const arrivalKey = `${padNumber(since)} ${padNumber(entry)}`;
+  const sortValues =
     profile.find(({ plugin }) => plugin.queueSort)?.plugin.queueSort?.({ pod, since }) ?? [];
-  const order = [...sorted, entry].map(digits).join(' ');
+  const order = [...sortValues, entry].map(padNumber).join(' ');
   switch (part) {
     case 'activeQ':
       return order;
     case 'backoffQ':
-      return `${digits(backoffEnd)} ${order}`;
+      return `${padNumber(backoffEnd)} ${order}`;
     case 'errorBackoffQ':
-      return `${digits(backoffEnd)} ${come}`;
+      return `${padNumber(backoffEnd)} ${arrivalKey}`;
     case 'unschedulablePods':
-      // Time does not open a gate: they stand behind those that it helps.
-      return gate === null ? come : `gated ${come}`;
+      // Time does not remove a gate, so gated pods sort after those that time can help.
+      return gate === null ? arrivalKey : `gated ${arrivalKey}`;
   }
 }
 
-function digits(number: number): string {
+function padNumber(number: number): string {
   return String(number).padStart(16, '0');
 }

@@ -1,15 +1,18 @@
 import type { Pod, Taint, Toleration } from '../../../kube/types';
 
-/** Which taints a pod tolerates (component-helpers scheduling/corev1/helpers.go, api core/v1/toleration.go). */
+/**
+ * Matches tolerations against taints (component-helpers scheduling/corev1/helpers.go, api
+ * core/v1/toleration.go).
+ */
 
-export function tolerates(
+export function podToleratesTaint(
   { spec: { tolerations = [] } }: Pick<Pod, 'spec'>,
   taint: Taint,
 ): boolean {
-  return tolerations.some((one) => isFor(one, taint));
+  return tolerations.some((toleration) => toleratesTaint(toleration, taint));
 }
 
-export function isFor(
+export function toleratesTaint(
   { effect, key = '', operator, value = '' }: Toleration,
   taint: Taint,
 ): boolean {

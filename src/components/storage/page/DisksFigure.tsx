@@ -1,22 +1,24 @@
+/** The figure that shows pods, their claims, volumes and nodes, and its layout. */
+
 import {
   type Area,
-  arrow,
-  fitted,
+  createArrowMarks,
+  estimateMarkTextWidth,
+  fitMarkText,
   type Mark,
-  type Word,
-  widthOf,
-  word,
-  wrapped,
+  type MarkText,
+  markText,
+  wrapMarkText,
 } from '../../../ui/marks';
-import { NARROW, SheetFigure, type Sheets, WIDE } from '../../../ui/Sheets';
+import { NARROW_PAPER, SheetFigure, type SheetSpec, WIDE_PAPER } from '../../../ui/Sheets';
 import type { FigureProps } from '../../../ui/viewProps';
-import type { DiskRow, DisksView, Thing } from '../diskScenery';
-import { type DiskTexts, releaseOf, texts, whyOf } from './diskTexts';
+import type { DiskItem, DiskRow, DisksView } from '../diskScenery';
+import { type DiskTexts, describeRelease, diskTexts, explainDiskItem } from './diskTexts';
 
-export const COLUMNS = ['pods', 'claims', 'volumes', 'nodes'] as const;
-type Column = (typeof COLUMNS)[number];
+export const DISK_COLUMNS = ['pods', 'claims', 'volumes', 'nodes'] as const;
+type Column = (typeof DISK_COLUMNS)[number];
 
-export const sheets: Sheets = {
+export const sheets: SheetSpec = {
   name: 'disks',
   caption: { en: 'Pods, their claims, volumes and nodes', ko: '파드와 클레임, 볼륨, 노드' },
   empty: {
@@ -29,20 +31,25 @@ export const sheets: Sheets = {
       'PersistentVolumeClaim이나 volumeClaimTemplates가 있는 스테이트풀셋을 적용해 보세요.',
     ],
   },
-  live: [...COLUMNS, 'ages', 'holds', 'guards', 'troubles'],
+  panelLayers: [...DISK_COLUMNS, 'ages', 'holds', 'guards', 'troubles'],
   layout({ instant, show, lang, isNarrow }) {
     const view = instant.objects.get('disks');
     if (view?.kind !== 'disks') return [];
-    const paper = isNarrow ? NARROW : WIDE;
+    const canvas = isNarrow ? NARROW_PAPER : WIDE_PAPER;
     const rows = view.rows.slice(0, 4);
-    const say = texts[lang];
-    const { marks, height } = layoutDisks({ ...view, rows }, { ...paper, show, say });
-    if (!marks.some(({ look }) => look === 'guard')) return marks;
-    // The panel has this in its hint.
-    const size = paper.type - 2;
-    const at = { x: 0, y: Math.min(height, paper.height - size), width: paper.width, height: size };
-    const words = [word(say.bars, 2, size / 2, size, 'quiet')];
-    return [...marks, mark('bars', 'plain', 'guards', at, say.bars, words)];
+    const labels = diskTexts[lang];
+    const { marks, height } = layoutDisks({ ...view, rows }, { ...canvas, show, labels });
+    if (!marks.some(({ className }) => className === 'guard')) return marks;
+    // The panel shows this in its hint instead.
+    const size = canvas.type - 2;
+    const at = {
+      x: 0,
+      y: Math.min(height, canvas.height - size),
+      width: canvas.width,
+      height: size,
+    };
+    const words = [markText(labels.bars, 2, size / 2, size, 'quiet')];
+    return [...marks, createMark('bars', 'plain', 'guards', at, labels.bars, words)];
   },
 };
 
@@ -50,324 +57,386 @@ export default function DisksFigure(props: FigureProps) {
   return <SheetFigure {...props} sheets={sheets} />;
 }
 
-interface Paper {
+interface DiskCanvas {
   readonly width: number;
-  /** Rows grow to fill it, and go beyond it rather than become too low. */
+  /** Rows grow to fill this height, and exceed it rather than become too low. */
   readonly height: number;
   readonly type: number;
   readonly show: ReadonlySet<string>;
-  readonly say: DiskTexts;
+  readonly labels: DiskTexts;
 }
 
-interface Grid extends Paper {
+interface Grid extends DiskCanvas {
   readonly columns: readonly {
     readonly name: Column;
     readonly x: number;
     readonly width: number;
   }[];
   readonly gap: number;
-  /** From one sheet to the one below, and the height of each. */
+  /** The vertical distance between items, and the height of each. */
   readonly pitch: number;
-  readonly tall: number;
+  readonly itemHeight: number;
 }
 
-/** Pods of one claim, or nodes of one volume, that are drawn. */
-const STACK = 3;
-const SMALLEST = 12;
+/** Applies to the pods of one claim and the nodes of one volume. */
+const MAX_STACKED_ITEMS = 3;
+const MIN_FONT_SIZE = 12;
 
-export function layoutDisks({ set, rows }: DisksView, paper: Paper) {
-  const { width, type, show, say } = paper;
-  const names = COLUMNS.filter((name) => show.has(name));
-  if (names.length <= 1) return { marks: procession(set, rows, paper), height: paper.height };
-  const gap = width * (isCramped(paper) ? 0.036 : 0.045);
-  const shareOf = (name: Column) => (name !== 'nodes' ? 1 : isCramped(paper) ? 0.78 : 0.6);
-  const sum = (some: readonly Column[]) => some.reduce((all, one) => all + shareOf(one), 0);
+export function layoutDisks({ set, rows }: DisksView, canvas: DiskCanvas) {
+  const { width, type, show, labels } = canvas;
+  const names = DISK_COLUMNS.filter((name) => show.has(name));
+  if (names.length <= 1)
+    return { marks: layoutPodSequence(set, rows, canvas), height: canvas.height };
+  const gap = width * (isCramped(canvas) ? 0.036 : 0.045);
+  const getColumnShare = (name: Column) => (name !== 'nodes' ? 1 : isCramped(canvas) ? 0.78 : 0.6);
+  const sum = (columnNames: readonly Column[]) =>
+    columnNames.reduce((total, item) => total + getColumnShare(item), 0);
   const unit = (width - 4 - gap * (names.length - 1)) / sum(names);
   const columns = names.map((name, i) => ({
     name,
     x: 2 + sum(names.slice(0, i)) * unit + i * gap,
-    width: shareOf(name) * unit,
+    width: getColumnShare(name) * unit,
   }));
-  const depthOf = ({ pods, nodes }: DiskRow) =>
-    Math.min(STACK, Math.max(1, pods.length, nodes.length));
-  const notes = rows.map((row) => notesOf(row, paper));
+  const getRowDepth = ({ pods, nodes }: DiskRow) =>
+    Math.min(MAX_STACKED_ITEMS, Math.max(1, pods.length, nodes.length));
+  const notes = rows.map((row) => layoutRowNotes(row, canvas));
   let y = 2.1 * type;
-  const free = notes.flat().reduce((rest, { height }) => rest - height, paper.height - y);
-  const even = free / rows.reduce((all, row) => all + depthOf(row), 0);
-  const pitch = Math.floor(Math.min(7 * type, Math.max((isCramped(paper) ? 5 : 3.9) * type, even)));
-  const grid = { ...paper, columns, gap, pitch, tall: pitch * 0.84 };
+  const free = notes.flat().reduce((rest, { height }) => rest - height, canvas.height - y);
+  const evenPitch = free / rows.reduce((total, row) => total + getRowDepth(row), 0);
+  const pitch = Math.floor(
+    Math.min(7 * type, Math.max((isCramped(canvas) ? 5 : 3.9) * type, evenPitch)),
+  );
+  const grid = { ...canvas, columns, gap, pitch, itemHeight: pitch * 0.84 };
   const marks = columns.map(({ name, ...at }) =>
-    mark(
+    createMark(
       name,
       'plain',
       name,
       { ...at, y: 0, height: y },
-      say.columns[name],
-      fitted([say.heads[name]], [type, SMALLEST], at.width + gap, {
+      labels.columns[name],
+      fitMarkText([labels.headings[name]], [type, MIN_FONT_SIZE], at.width + gap, {
         x: at.width / 2,
         y: 1.1 * type,
-        look: 'middle quiet',
+        className: 'middle quiet',
       }),
     ),
   );
   for (const [i, row] of rows.entries()) {
-    marks.push(...chain(row, y, grid).map((one) => ({ ...one, key: `${row.key} ${one.key}` })));
-    y += depthOf(row) * pitch;
-    for (const note of notes[i] ?? []) {
-      marks.push({ ...note, y: y - pitch * 0.1 });
-      y += note.height;
+    marks.push(
+      ...layoutRow(row, y, grid).map((item) => ({ ...item, key: `${row.key} ${item.key}` })),
+    );
+    y += getRowDepth(row) * pitch;
+    for (const createNote of notes[i] ?? []) {
+      marks.push({ ...createNote, y: y - pitch * 0.1 });
+      y += createNote.height;
     }
   }
   return { marks, height: y };
 }
 
-/** Status and age have no room beside each other. */
-function isCramped({ width, type }: Paper): boolean {
+/** True if status and age do not fit side by side. */
+function isCramped({ width, type }: DiskCanvas): boolean {
   return width < 46 * type;
 }
 
-function mark(
+function createMark(
   key: string,
-  look: string,
+  className: string,
   layer: string,
   at: Area,
   label: string,
-  words: Word[] = [],
+  words: MarkText[] = [],
   entity = key,
 ): Mark {
-  return { ...at, key, look, layer, words, is: { entity, label } };
+  return { ...at, key, className, layer, texts: words, target: { entity, label } };
 }
 
-/** The pods alone, large and in their order. They glide into their rows. */
-function procession(set: Thing | null, rows: readonly DiskRow[], paper: Paper): Mark[] {
-  const { width, height, type, say } = paper;
+/** Lays out only the pods, large and in order. They animate into their rows. */
+function layoutPodSequence(
+  set: DiskItem | null,
+  rows: readonly DiskRow[],
+  canvas: DiskCanvas,
+): Mark[] {
+  const { width, height, type, labels } = canvas;
   const gap = width * 0.07;
-  const wide = (width - 4 + gap) / rows.length - gap;
-  const large = { ...paper, type: type * (isCramped(paper) ? 1.2 : 1.6) };
+  const podWidth = (width - 4 + gap) / rows.length - gap;
+  const large = { ...canvas, type: type * (isCramped(canvas) ? 1.2 : 1.6) };
   const pods = rows.flatMap(({ key, pods: [pod], claims }, i) => {
-    const at = { x: 2 + i * (wide + gap), y: height * 0.36, width: wide, height: height * 0.42 };
+    const at = {
+      x: 2 + i * (podWidth + gap),
+      y: height * 0.36,
+      width: podWidth,
+      height: height * 0.42,
+    };
     const shaft = { x: at.x - gap * 0.85, y: at.y + at.height / 2, width: gap * 0.7, height: 0 };
-    const own = pod ? sheet(pod, 'pods', at, large) : vacancy('pods', claims, at, large);
+    const podMarks = pod
+      ? layoutItem(pod, 'pods', at, large)
+      : layoutPlaceholder('pods', claims, at, large);
     return [
-      ...(i > 0 ? arrow(shaft, `after ${key}`, 'pods', [0, 1]) : []),
-      ...own.map((one) => ({ ...one, key: `${key} ${one.key}` })),
+      ...(i > 0 ? createArrowMarks(shaft, `after ${key}`, 'pods', [0, 1]) : []),
+      ...podMarks.map((item) => ({ ...item, key: `${key} ${item.key}` })),
     ];
   });
   if (set === null) return pods;
   const head = { x: 0, y: height * 0.06, width, height: 4 * type };
   return [
-    mark(set.id, 'plain', 'pods', head, whyOf(set, say), [
-      word(say.set, width / 2, type, type * 1.1, 'middle quiet'),
-      word(`${set.name} ${set.status}`, width / 2, 2.8 * type, type * 1.6, 'middle mono strong'),
+    createMark(set.id, 'plain', 'pods', head, explainDiskItem(set, labels), [
+      markText(labels.set, width / 2, type, type * 1.1, 'middle quiet'),
+      markText(
+        `${set.name} ${set.status}`,
+        width / 2,
+        2.8 * type,
+        type * 1.6,
+        'middle mono strong',
+      ),
     ]),
     ...pods,
   ];
 }
 
-/** One row: its sheets, the ties between them, and the finalizers where the ties arrive. */
-function chain(row: DiskRow, top: number, grid: Grid): Mark[] {
-  const { columns, gap, pitch, tall, show, say, type } = grid;
-  const isAsked = show.has('doubt') && row.claims.some(isDeleted);
-  const isHeir = show.has('heir') && (row.pods[0]?.age ?? Infinity) < (row.volumes[0]?.age ?? 0);
-  const paper = isHeir ? { ...grid, show: new Set([...show, 'ages']) } : grid;
-  const taut = show.has('holds')
+/** Lays out a row's items, the links between them, and the finalizers at the ends of the links. */
+function layoutRow(row: DiskRow, top: number, grid: Grid): Mark[] {
+  const { columns, gap, pitch, itemHeight, show, labels, type } = grid;
+  const isQuestion = show.has('doubt') && row.claims.some(isDeleted);
+  const isReplacementPod =
+    show.has('heir') && (row.pods[0]?.age ?? Infinity) < (row.volumes[0]?.age ?? 0);
+  const canvas = isReplacementPod ? { ...grid, show: new Set([...show, 'ages']) } : grid;
+  const blockingHolds = show.has('holds')
     ? [...row.claims, ...row.volumes]
         .filter(isDeleted)
         .flatMap(({ holds }) => holds.filter(({ by }) => by))
     : [];
   return columns.flatMap(({ name, x, width }) => {
-    const place = (i: number) => ({ x, y: top + i * pitch, width, height: tall });
-    if (isAsked && name === 'nodes') return [];
-    if (row[name].length === 0) return vacancy(name, row.claims, place(0), grid);
-    const things = row[name].toSorted((a, b) => Number(!a.isTrouble) - Number(!b.isTrouble));
-    return things.slice(0, STACK).flatMap((thing, i): Mark[] => {
-      const at = place(i);
-      if (i === STACK - 1 && things.length > STACK) {
-        const rest = things.slice(i).map((one) => one.name);
-        const count = word(`+${rest.length}`, width / 2, tall / 2, type, 'middle');
+    const getSlot = (i: number) => ({ x, y: top + i * pitch, width, height: itemHeight });
+    if (isQuestion && name === 'nodes') return [];
+    if (row[name].length === 0) return layoutPlaceholder(name, row.claims, getSlot(0), grid);
+    const items = row[name].toSorted((a, b) => Number(!a.isTrouble) - Number(!b.isTrouble));
+    return items.slice(0, MAX_STACKED_ITEMS).flatMap((diskItem, i): Mark[] => {
+      const at = getSlot(i);
+      if (i === MAX_STACKED_ITEMS - 1 && items.length > MAX_STACKED_ITEMS) {
+        const rest = items.slice(i).map((item) => item.name);
+        const count = markText(`+${rest.length}`, width / 2, itemHeight / 2, type, 'middle');
         return [
-          mark(`${name} of ${row.key}`, 'leaf', name, at, rest.slice(0, 12).join(', '), [count]),
+          createMark(`${name} of ${row.key}`, 'leaf', name, at, rest.slice(0, 12).join(', '), [
+            count,
+          ]),
         ];
       }
-      if (isAsked && name !== 'pods') {
-        const status = name === 'claims' ? say.deleted : '?';
-        return sheet({ ...thing, status }, name, at, grid, true);
+      if (isQuestion && name !== 'pods') {
+        const status = name === 'claims' ? labels.deleted : '?';
+        return layoutItem({ ...diskItem, status }, name, at, grid, true);
       }
       const isTied = name === 'nodes' || (name !== 'claims' && row.claims.length > 0);
       const isFirm =
-        ['uses', 'ending', 'retains', 'deletes', 'direct'].includes(thing.cause) ||
-        thing.status === 'attached';
-      const isTaut = taut.some(({ until }) => until === HOLDING[name]);
+        ['uses', 'ending', 'retains', 'deletes', 'direct'].includes(diskItem.cause) ||
+        diskItem.status === 'attached';
+      const isTaut = blockingHolds.some(({ until }) => until === HOLD_BY_COLUMN[name]);
       const tie = {
-        key: `tie ${thing.id}`,
-        look: `line ${isTaut ? 'taut' : isFirm ? 'tie' : 'waiting'}`,
+        key: `tie ${diskItem.id}`,
+        className: `line ${isTaut ? 'taut' : isFirm ? 'tie' : 'waiting'}`,
         layer: name,
         x: name === 'pods' ? x + width : x,
-        y: at.y + tall / 2,
+        y: at.y + itemHeight / 2,
         width: name === 'pods' ? gap : -gap,
         height: -i * pitch,
-        span: [0.7, 1] as const,
+        timeSpan: [0.7, 1] as const,
       };
       return [
         ...(isTied ? [tie] : []),
-        ...sheet(thing, name, at, paper),
-        ...clamps(thing, at, grid),
+        ...layoutItem(diskItem, name, at, canvas),
+        ...layoutFinalizerBars(diskItem, at, grid),
       ];
     });
   });
 }
 
-/** What the tie of each column keeps from coming true. */
-const HOLDING = { pods: 'unused', claims: '', volumes: 'unbound', nodes: 'unattached' };
+/** The release condition that each column's link prevents. */
+const HOLD_BY_COLUMN = { pods: 'unused', claims: '', volumes: 'unbound', nodes: 'unattached' };
 
-function isDeleted({ deletedFor }: Thing): boolean {
+function isDeleted({ deletedFor }: DiskItem): boolean {
   return deletedFor !== undefined;
 }
 
-/** Where a claim lacks a neighbour. */
-function vacancy(
+/** Marks a claim's missing pod or volume. */
+function layoutPlaceholder(
   column: Column,
-  [claim]: readonly Thing[],
+  [claim]: readonly DiskItem[],
   at: Area,
-  { say, type }: Paper,
+  { labels, type }: DiskCanvas,
 ): Mark[] {
   if (!claim?.status || column === 'nodes') return [];
-  const text = column === 'pods' ? say.noPod : say.noVolume;
+  const text = column === 'pods' ? labels.noPod : labels.noVolume;
   return [
-    mark(`no ${column} for ${claim.id}`, 'vacant', column, at, whyOf(claim, say), [
-      word(text, at.width / 2, at.height / 2, type, 'middle quiet'),
-    ]),
+    createMark(
+      `no ${column} for ${claim.id}`,
+      'vacant',
+      column,
+      at,
+      explainDiskItem(claim, labels),
+      [markText(text, at.width / 2, at.height / 2, type, 'middle quiet')],
+    ),
   ];
 }
 
-function sheet(thing: Thing, column: Column, at: Area, paper: Paper, isAsked = false): Mark[] {
-  const { show, say, type } = paper;
+function layoutItem(
+  diskItem: DiskItem,
+  column: Column,
+  at: Area,
+  canvas: DiskCanvas,
+  isQuestion = false,
+): Mark[] {
+  const { show, labels, type } = canvas;
   const isDisk = column === 'volumes';
-  const isWrong = show.has('troubles') && thing.isTrouble;
+  const isWrong = show.has('troubles') && diskItem.isTrouble;
   const status =
-    new Map(Object.entries(say.states)).get(thing.status) ?? (thing.status || say.notYet);
+    new Map(Object.entries(labels.states)).get(diskItem.status) ??
+    (diskItem.status || labels.notYet);
   const hasAge =
-    show.has('ages') && !isAsked && thing.status !== '' && (isDisk || column === 'pods');
-  const news = isAsked ? undefined : thing.news;
-  const age = news ? [say.news[news][0]] : hasAge ? [say.old(say.span(thing.age))] : [];
-  const room = at.width - (isCramped(paper) ? 8 : type);
+    show.has('ages') && !isQuestion && diskItem.status !== '' && (isDisk || column === 'pods');
+  const news = isQuestion ? undefined : diskItem.news;
+  const age = news
+    ? [labels.news[news][0]]
+    : hasAge
+      ? [labels.formatAge(labels.formatSeconds(diskItem.age))]
+      : [];
+  const available = at.width - (isCramped(canvas) ? 8 : type);
   const joined = [status, ...age].join(' · ');
-  const facts = isCramped(paper)
+  const facts = isCramped(canvas)
     ? [status, ...age]
-    : [!news && widthOf(joined, type * 0.85) > room ? status : joined];
-  const holding = isDeleted(thing) ? thing.holds.map((hold) => releaseOf(hold, say)) : [];
-  const isHeir = hasAge && show.has('heir');
-  const tone = isAsked || holding.length > 0 || (isHeir && isDisk) ? 'strong own' : '';
-  // The style sheet rounds a disk by half of its lid.
+    : [!news && estimateMarkTextWidth(joined, type * 0.85) > available ? status : joined];
+  const holding = isDeleted(diskItem)
+    ? diskItem.holds.map((hold) => describeRelease(hold, labels))
+    : [];
+  const isReplacementPod = hasAge && show.has('heir');
+  const tone = isQuestion || holding.length > 0 || (isReplacementPod && isDisk) ? 'strong own' : '';
+  // The stylesheet rounds a disk's corners by half of its lid.
   const lid = isDisk ? (type < 18 ? 10 : 18) : 0;
-  const step = type * (isCramped(paper) ? 1.12 : 1.3);
-  const yOf = (line: number) => (at.height + lid * 0.7) / 2 + (line - facts.length / 2) * step;
-  const line = (text: string, i: number, size: number, look: string) =>
-    squeezed(word(text, at.width / 2, yOf(i), size, `middle ${look}`), room);
+  const step = type * (isCramped(canvas) ? 1.12 : 1.3);
+  const getLineY = (line: number) => (at.height + lid * 0.7) / 2 + (line - facts.length / 2) * step;
+  const line = (text: string, i: number, size: number, className: string) =>
+    fitLabel(markText(text, at.width / 2, getLineY(i), size, `middle ${className}`), available);
   const words = [
-    line(shortName(thing.name), 0, type * (isCramped(paper) ? 1 : 1.2), 'mono strong'),
+    line(shortenName(diskItem.name), 0, type * (isCramped(canvas) ? 1 : 1.2), 'mono strong'),
     ...facts.map((text, i) =>
       line(
         text,
         i + 1,
-        isCramped(paper) ? type - 2 : type,
+        isCramped(canvas) ? type - 2 : type,
         (isWrong && i === 0) || (news && i === facts.length - 1) ? 'strong no' : tone,
       ),
     ),
   ];
-  const body = !thing.status
+  const body = !diskItem.status
     ? 'vacant'
-    : isDeleted(thing) || isAsked
+    : isDeleted(diskItem) || isQuestion
       ? 'leaf vacant'
-      : thing.isReady
-        ? isHeir
+      : diskItem.isReady
+        ? isReplacementPod
           ? 'barrier'
           : 'working'
         : isDisk
           ? 'leaf edited'
           : 'leaf';
-  const look =
+  const className =
     (isDisk ? `${body} disk ${type < 18 ? 'fine' : ''}` : body) + (news ? ' denied' : '');
   return [
-    mark(
-      thing.id,
-      look,
+    createMark(
+      diskItem.id,
+      className,
       column,
       at,
-      isAsked ? say.guess : holding.join(' ') || whyOf(thing, say),
+      isQuestion ? labels.guess : holding.join(' ') || explainDiskItem(diskItem, labels),
       words,
     ),
-    ...(isDisk ? [{ ...at, height: lid, key: `lid ${thing.id}`, look, layer: column }] : []),
+    ...(isDisk
+      ? [{ ...at, height: lid, key: `lid ${diskItem.id}`, className, layer: column }]
+      : []),
   ];
 }
 
-/** A provisioner names a volume by its claim's uid, of which a few digits tell it from the others. */
-function shortName(name: string): string {
+/**
+ * A provisioner names a volume after its claim's UID, of which a few digits are enough to identify
+ * it.
+ */
+function shortenName(name: string): string {
   return name.replace(/^(pvc-[\da-f]{4})[-\da-f]{32}$/, '$1…');
 }
 
-/** Smaller, then without its middle: names differ at their ends. */
-function squeezed(one: Word, room: number): Word {
-  const { text, look } = one;
-  const size = Math.min(one.size, room / widthOf(text, 1, look));
-  if (size >= SMALLEST) return { ...one, size };
-  const kept = Math.max(2, Math.floor((text.length * size) / SMALLEST) - 1);
-  const tail = look.includes('mono') ? text.slice(-Math.ceil(kept / 2)) : '';
-  return { ...one, size: SMALLEST, text: `${text.slice(0, kept - tail.length)}…${tail}` };
+/** Shrinks a label, then cuts its middle, because names differ at their ends. */
+function fitLabel(label: MarkText, available: number): MarkText {
+  const { text, className } = label;
+  const size = Math.min(label.size, available / estimateMarkTextWidth(text, 1, className));
+  if (size >= MIN_FONT_SIZE) return { ...label, size };
+  const keptChars = Math.max(2, Math.floor((text.length * size) / MIN_FONT_SIZE) - 1);
+  const tail = className.includes('mono') ? text.slice(-Math.ceil(keptChars / 2)) : '';
+  return {
+    ...label,
+    size: MIN_FONT_SIZE,
+    text: `${text.slice(0, keptChars - tail.length)}…${tail}`,
+  };
 }
 
-/** A bar for each finalizer: Kubernetes' own face the pod, a driver's the node. They close when the thing is deleted. */
-function clamps(thing: Thing, at: Area, { show, say, gap }: Grid): Mark[] {
-  const layer = isDeleted(thing) ? 'holds' : 'guards';
-  if (!show.has(layer) || (thing.cause === 'detaching' && !show.has('guards'))) return [];
-  const width = Math.min(12, gap * 0.4) * (isDeleted(thing) ? 1 : 0.7);
+/**
+ * Draws a bar per finalizer: Kubernetes' own face the pod, and a driver's face the node. They close
+ * when the item is deleted.
+ */
+function layoutFinalizerBars(diskItem: DiskItem, at: Area, { show, labels, gap }: Grid): Mark[] {
+  const layer = isDeleted(diskItem) ? 'holds' : 'guards';
+  if (!show.has(layer) || (diskItem.cause === 'detaching' && !show.has('guards'))) return [];
+  const width = Math.min(12, gap * 0.4) * (isDeleted(diskItem) ? 1 : 0.7);
   return [true, false].flatMap((isLeft) =>
-    thing.holds
+    diskItem.holds
       .filter(({ until }) => ['unused', 'unbound', 'detached'].includes(until) === isLeft)
       .map((hold, i, { length }) => {
         const step = (at.height * 0.64) / length;
         const x = isLeft ? at.x - width : at.x + at.width;
-        return mark(
-          `${hold.finalizer} on ${thing.id}`,
-          isDeleted(thing) ? 'barrier' : 'guard',
+        return createMark(
+          `${hold.finalizer} on ${diskItem.id}`,
+          isDeleted(diskItem) ? 'barrier' : 'guard',
           layer,
           { x, y: at.y + at.height * 0.18 + (i + 0.05) * step, width, height: step * 0.9 },
-          `${say.finalizer} ${hold.finalizer}: ${releaseOf(hold, say)}`,
+          `${labels.finalizer} ${hold.finalizer}: ${describeRelease(hold, labels)}`,
         );
       }),
   );
 }
 
-/** Under a row: what holds its deleted things, and the first trouble of each column. */
-function notesOf(row: DiskRow, paper: Paper): Mark[] {
-  const { width, type, show, say } = paper;
-  const size = isCramped(paper) ? type - 1 : type;
-  function note({ id }: Thing, layer: string, parts: readonly (readonly [string, string])[]) {
+/** Notes under a row: what holds its deleted items, and the first trouble in each column. */
+function layoutRowNotes(row: DiskRow, canvas: DiskCanvas): Mark[] {
+  const { width, type, show, labels } = canvas;
+  const size = isCramped(canvas) ? type - 1 : type;
+  function createNote(
+    { id }: DiskItem,
+    layer: string,
+    parts: readonly (readonly [string, string])[],
+  ) {
     const words = parts
-      .flatMap(([text, look]) =>
-        wrapped(text, size, width - 8, look).map((line) => ({ line, look })),
+      .flatMap(([text, className]) =>
+        wrapMarkText(text, size, width - 8, className).map((line) => ({ line, look: className })),
       )
-      .map(({ line, look }, i) => word(line, 2, (i + 0.5) * 1.35 * size, size, look));
+      .map(({ line, look: className }, i) =>
+        markText(line, 2, (i + 0.5) * 1.35 * size, size, className),
+      );
     const at = { x: 0, y: 0, width, height: (words.length * 1.35 + 0.5) * size };
     const label = parts.map(([text]) => text).join(' ');
-    return mark(`${row.key} ${layer} of ${id}`, 'plain', layer, at, label, words);
+    return createMark(`${row.key} ${layer} of ${id}`, 'plain', layer, at, label, words);
   }
   return [
-    ...[...row.claims, ...row.volumes].filter(isDeleted).map((thing) =>
-      note(
-        thing,
+    ...[...row.claims, ...row.volumes].filter(isDeleted).map((diskItem) =>
+      createNote(
+        diskItem,
         'holds',
-        thing.holds.flatMap((hold) => [
+        diskItem.holds.flatMap((hold) => [
           [
-            `${say.heldFor(say.span(thing.deletedFor ?? 0))} ${hold.finalizer}`,
+            `${labels.heldFor(labels.formatSeconds(diskItem.deletedFor ?? 0))} ${hold.finalizer}`,
             'strong own',
           ] as const,
-          [releaseOf(hold, say), ''] as const,
+          [describeRelease(hold, labels), ''] as const,
         ]),
       ),
     ),
-    ...COLUMNS.flatMap((name) => row[name].find(({ isTrouble }) => isTrouble) ?? []).map((thing) =>
-      note(thing, 'troubles', [[whyOf(thing, say), '']]),
+    ...DISK_COLUMNS.flatMap((name) => row[name].find(({ isTrouble }) => isTrouble) ?? []).map(
+      (diskItem) => createNote(diskItem, 'troubles', [[explainDiskItem(diskItem, labels), '']]),
     ),
   ].filter(({ layer }) => show.has(layer));
 }

@@ -1,38 +1,42 @@
+/** The Explore panel for claims and volumes, and the storage sections of object cards. */
+
 import './disks.css';
 import { Fragment, useEffect, useState } from 'react';
 import type { Action } from '../../../actions/registry';
-import { obstacleToActing } from '../../../store/acting';
+import { getActionObstacle } from '../../../store/acting';
 import { select } from '../../../store/store';
-import { useAsked } from '../../../ui/asking';
+import { usePanelQuery } from '../../../ui/asking';
 import { Fields } from '../../../ui/card';
 import { Drawing } from '../../../ui/Drawing';
-import { drawMarks, highlighted } from '../../../ui/marks';
+import { drawMarks, highlightMarks } from '../../../ui/marks';
 import { useOrrery, useOrreryState } from '../../../ui/orrery';
-import { toldLayers } from '../../../ui/Sheets';
-import type { PanelProps, Side } from '../../../ui/viewProps';
-import type { DiskRow, DisksView, Thing } from '../diskScenery';
-import { COLUMNS, layoutDisks, sheets } from './DisksFigure';
-import { releaseOf, texts, whyOf } from './diskTexts';
+import { getLessonLayers } from '../../../ui/Sheets';
+import type { BranchSide, PanelProps } from '../../../ui/viewProps';
+import type { DiskItem, DiskRow, DisksView } from '../diskScenery';
+import { DISK_COLUMNS, layoutDisks, sheets } from './DisksFigure';
+import { describeRelease, diskTexts, explainDiskItem } from './diskTexts';
 
-/** Rows that are drawn; the others are found by name. */
-const MOST = 24;
-/** The deeds, and what a mark says when it is clicked. */
-const FOOT = 76;
+/** Further rows can be found by name. */
+const MAX_ROWS = 24;
+/** Space for the action buttons and the description of a clicked mark. */
+const FOOTER_HEIGHT = 76;
 
-/** The figure for any cluster, as long as it needs to be, with the deeds of one row. */
+/** Shows the disks figure for any cluster, at full length, with the actions for one row. */
 export default function DisksPanel({ instant, size, side, variant }: PanelProps) {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const show = new Set(useOrreryState((state) => toldLayers(state, 'disks')) ?? sheets.live);
+  const show = new Set(
+    useOrreryState((state) => getLessonLayers(state, 'disks')) ?? sheets.panelLayers,
+  );
   const selected = useOrreryState(({ selection }) =>
     selection?.kind === 'entity' ? selection.id : '',
   );
   const [clicked, setClicked] = useState('');
   const [pinned, setPinned] = useState('');
-  const [sought, setSought] = useState('');
+  const [search, setSearch] = useState('');
   useEffect(() => setClicked(selected), [selected]);
   const view = useDisks(side);
-  const say = texts[lang];
+  const labels = diskTexts[lang];
   if (view === undefined) return <div data-busy />;
   if (view === null)
     return (
@@ -40,44 +44,46 @@ export default function DisksPanel({ instant, size, side, variant }: PanelProps)
         {sheets.empty[lang].join(' ')}
       </p>
     );
-  const rows = shownRows(view.rows, sought);
+  const rows = filterRows(view.rows, search);
   const width = size.width - (variant === 'article' ? 0 : 12);
-  const height = variant === 'article' ? 336 : size.height - FOOT;
-  const laid = (type: number) => layoutDisks({ ...view, rows }, { width, height, type, show, say });
-  const drawn = laid(
-    [20, 18, 16].find((type) => width >= 46 * type && laid(type).height <= height) ?? 14,
+  const height = variant === 'article' ? 336 : size.height - FOOTER_HEIGHT;
+  const layoutAtSize = (type: number) =>
+    layoutDisks({ ...view, rows }, { width, height, type, show, labels });
+  const layout = layoutAtSize(
+    [20, 18, 16].find((type) => width >= 46 * type && layoutAtSize(type).height <= height) ?? 14,
   );
-  const marks = highlighted(drawn.marks, clicked);
-  const rowOf = (entity: string) => rows.find((one) => has(one, idIn(entity)));
-  // Nobody stands in for a row that has gone: a second Delete would hit a stranger.
+  const marks = highlightMarks(layout.marks, clicked);
+  const findRow = (entity: string) => rows.find((item) => rowHasItem(item, getObjectId(entity)));
+  // Do not fall back to another row if the pinned one is gone: a second Delete would hit the wrong
+  // object.
   const row =
-    rowOf(clicked) ??
+    findRow(clicked) ??
     (pinned ? rows.find(({ key }) => key === pinned) : (rows.find(isTroubled) ?? rows[0]));
-  const wanting = row?.remedy ? row : rows.find(({ remedy }) => remedy);
+  const rowNeedingVolume = row?.remedy ? row : rows.find(({ remedy }) => remedy);
   function pick(entity: string | null): void {
     setClicked(entity ?? '');
-    setPinned(rowOf(entity ?? '')?.key ?? pinned);
+    setPinned(findRow(entity ?? '')?.key ?? pinned);
     if (entity && instant.objects.get(entity)) select(store, { kind: 'entity', id: entity });
   }
   return (
     <div className="disks" style={variant === 'article' ? undefined : { height: size.height }}>
-      {view.rows.length > MOST && (
+      {view.rows.length > MAX_ROWS && (
         <header>
           <input
             type="search"
-            aria-label={say.find}
-            placeholder={say.find}
-            value={sought}
-            onChange={({ target }) => setSought(target.value)}
+            aria-label={labels.find}
+            placeholder={labels.find}
+            value={search}
+            onChange={({ target }) => setSearch(target.value)}
           />
-          {say.shown(rows.length, view.rows.length)}
+          {labels.shown(rows.length, view.rows.length)}
         </header>
       )}
       <div className="sheets live">
         <Drawing
           className="sheets-drawing"
           caption={sheets.caption[lang]}
-          marks={{ width, height: drawn.height, marks }}
+          marks={{ width, height: layout.height, marks }}
           draw={drawMarks}
           scale={1}
           onSelect={pick}
@@ -87,118 +93,144 @@ export default function DisksPanel({ instant, size, side, variant }: PanelProps)
         <footer onClickCapture={() => setPinned(row?.key ?? pinned)}>
           <code>{row?.key.replace(/^default\//, '')}</code>
           {(['pods', 'claims', 'volumes'] as const).map((column) => {
-            const things = row?.[column] ?? [];
-            const one = things.find(({ id }) => id === clicked) ?? things[0];
+            const items = row?.[column] ?? [];
+            const item = items.find(({ id }) => id === clicked) ?? items[0];
             return (
-              <Deed
+              <ActionButton
                 key={column}
-                label={say.deletes[column]}
-                title={one?.name ?? ''}
-                action={deletionOf(one)}
+                label={labels.deletes[column]}
+                title={item?.name ?? ''}
+                action={createDeleteAction(item)}
               />
             );
           })}
-          {wanting && <Remedy row={wanting} isNamed={wanting !== row} />}
+          {rowNeedingVolume && (
+            <AddVolumeButton row={rowNeedingVolume} isNamed={rowNeedingVolume !== row} />
+          )}
         </footer>
       )}
       <p aria-live="polite">
-        {marks.find(({ is }) => is?.entity === clicked)?.is?.label ??
-          (show.has('guards') && say.hint)}
+        {marks.find(({ target }) => target?.entity === clicked)?.target?.label ??
+          (show.has('guards') && labels.hint)}
       </p>
     </div>
   );
 }
 
-export function shownRows(rows: readonly DiskRow[], sought: string): readonly DiskRow[] {
-  if (rows.length <= MOST) return rows;
+export function filterRows(rows: readonly DiskRow[], search: string): readonly DiskRow[] {
+  if (rows.length <= MAX_ROWS) return rows;
   return rows
-    .filter((row) => thingsOf(row).some(({ id, name }) => `${id} ${name}`.includes(sought.trim())))
+    .filter((row) =>
+      getRowItems(row).some(({ id, name }) => `${id} ${name}`.includes(search.trim())),
+    )
     .sort((a, b) => Number(isTroubled(b)) - Number(isTroubled(a)))
-    .slice(0, MOST);
+    .slice(0, MAX_ROWS);
 }
 
-/** What the card of a claim, volume or attachment begins with, and that of a pod which waits for one. */
-export function WhyDisk({ id }: { readonly id: string }) {
-  const say = texts[useOrreryState(({ view }) => view.lang)];
+/**
+ * The first section on the card of a claim, volume or attachment, or of a pod that waits for one.
+ */
+export function DiskExplanation({ id }: { readonly id: string }) {
+  const labels = diskTexts[useOrreryState(({ view }) => view.lang)];
   return useDisks('own')?.rows.map((row) => {
-    const thing = thingsOf(row).find((one) => one.id === id);
-    if (thing === undefined) return null;
-    const isPod = row.pods.includes(thing);
-    if (isPod && !['awaitsClaim', 'awaitsDisk', 'elsewhere', 'unmounted'].includes(thing.cause))
+    const diskItem = getRowItems(row).find((item) => item.id === id);
+    if (diskItem === undefined) return null;
+    const isPod = row.pods.includes(diskItem);
+    if (isPod && !['awaitsClaim', 'awaitsDisk', 'elsewhere', 'unmounted'].includes(diskItem.cause))
       return null;
     const causes = isPod ? [...row.claims, ...row.nodes].filter(({ isTrouble }) => isTrouble) : [];
-    const isHeld = thing.deletedFor !== undefined;
-    const holds = thing.holds.length > 0 && (
+    const isDeleted = diskItem.deletedFor !== undefined;
+    const holds = diskItem.holds.length > 0 && (
       <section className="why-disk">
-        <h3>{isHeld ? say.held : say.guarded}</h3>
-        {thing.holds.map((hold) => (
+        <h3>{isDeleted ? labels.held : labels.guarded}</h3>
+        {diskItem.holds.map((hold) => (
           <p key={hold.finalizer}>
             <code>{hold.finalizer}</code>
-            {releaseOf(hold, say)}
+            {describeRelease(hold, labels)}
           </p>
         ))}
       </section>
     );
-    // Its line of `kubectl get` leads from claim to volume and back.
-    const ends = (['pods', 'nodes'] as const).flatMap((column) =>
+    // The card's `kubectl get` row already links claim and volume.
+    const links = (['pods', 'nodes'] as const).flatMap((column) =>
       row[column]
-        .filter((one) => one !== thing)
+        .filter((item) => item !== diskItem)
         .slice(0, 6)
-        .map((one, i) => ({
-          name: `${say.heads[column]} ${i > 0 ? i + 1 : ''}`,
-          value: one.name,
-          to: one.id,
+        .map((item, i) => ({
+          name: `${labels.headings[column]} ${i > 0 ? i + 1 : ''}`,
+          value: item.name,
+          to: item.id,
         })),
     );
     return (
       <Fragment key={row.key}>
-        {isHeld && holds}
-        <section className="why-disk" data-why={thing.cause}>
+        {isDeleted && holds}
+        <section className="why-disk" data-why={diskItem.cause}>
           <h3>
-            {isPod ? say.disk : thing.status === 'Pending' ? say.why(thing.status) : say.state}
+            {isPod
+              ? labels.disk
+              : diskItem.status === 'Pending'
+                ? labels.why(diskItem.status)
+                : labels.state}
           </h3>
-          {[thing, ...causes].map((one) => (
-            <p key={one.id}>
-              {whyOf(one, say)}
-              <code lang="en">{one.said}</code>
+          {[diskItem, ...causes].map((item) => (
+            <p key={item.id}>
+              {explainDiskItem(item, labels)}
+              <code lang="en">{item.verbatimMessage}</code>
             </p>
           ))}
-          <Remedy row={row} />
-          <Fields isWide rows={ends} />
+          <AddVolumeButton row={row} />
+          <Fields isWide rows={links} />
         </section>
-        {!isHeld && holds}
+        {!isDeleted && holds}
       </Fragment>
     );
   });
 }
 
-/** Where "Why 0/3?" has ended at this claim. */
+/** Shown when the "Why 0/3?" explanation ends at this claim. */
 export function AddVolume({ id }: { readonly id: string }) {
-  const say = texts[useOrreryState(({ view }) => view.lang)];
-  const row = useDisks('own')?.rows.find((one) => has(one, id));
+  const labels = diskTexts[useOrreryState(({ view }) => view.lang)];
+  const row = useDisks('own')?.rows.find((item) => rowHasItem(item, id));
   if (row?.claims[0] === undefined) return null;
   return (
-    <p className="why-disk">{row.remedy ? <Remedy row={row} /> : whyOf(row.claims[0], say)}</p>
+    <p className="why-disk">
+      {row.remedy ? <AddVolumeButton row={row} /> : explainDiskItem(row.claims[0], labels)}
+    </p>
   );
 }
 
-function Remedy({ row: { claims, remedy }, isNamed }: { row: DiskRow; isNamed?: boolean }) {
-  const say = texts[useOrreryState(({ view }) => view.lang)];
+function AddVolumeButton({
+  row: { claims, remedy },
+  isNamed,
+}: {
+  row: DiskRow;
+  isNamed?: boolean;
+}) {
+  const labels = diskTexts[useOrreryState(({ view }) => view.lang)];
   return (
     remedy && (
-      <Deed
-        label={isNamed ? `${say.add}: ${claims[0]?.name}` : say.add}
-        title={say.adds}
+      <ActionButton
+        label={isNamed ? `${labels.add}: ${claims[0]?.name}` : labels.add}
+        title={labels.addTooltip}
         action={{ do: 'apply', objects: [remedy] }}
       />
     )
   );
 }
 
-/** Time goes on after it: what comes of a deed is the work of controllers. */
-function Deed({ label, title, action }: { label: string; title: string; action: Action | null }) {
+/** Resumes playback after the action, because controllers produce its effects. */
+function ActionButton({
+  label,
+  title,
+  action,
+}: {
+  label: string;
+  title: string;
+  action: Action | null;
+}) {
   const { session } = useOrrery();
-  const canAct = useOrreryState(obstacleToActing) === 'none';
+  const canAct = useOrreryState(getActionObstacle) === 'none';
   return (
     <button
       type="button"
@@ -212,12 +244,12 @@ function Deed({ label, title, action }: { label: string; title: string; action: 
   );
 }
 
-export function deletionOf(thing: Thing | undefined): Action | null {
-  if (!thing?.status || thing.deletedFor !== undefined) return null;
-  const [type, namespace = 'default'] = thing.id.split('/').slice(0, -1);
+export function createDeleteAction(diskItem: DiskItem | undefined): Action | null {
+  if (!diskItem?.status || diskItem.deletedFor !== undefined) return null;
+  const [type, namespace = 'default'] = diskItem.id.split('/').slice(0, -1);
   return {
     do: 'delete',
-    object: `${type}/${thing.name}`,
+    object: `${type}/${diskItem.name}`,
     namespace,
     selector: '',
     first: null,
@@ -225,25 +257,27 @@ export function deletionOf(thing: Thing | undefined): Action | null {
   };
 }
 
-/** undefined = not known yet. */
-function useDisks(side: Side): DisksView | null | undefined {
-  const scenery = useAsked('scenery', { figure: 'disks' }, side);
-  return scenery && (scenery.map(([, one]) => one).find((one) => one.kind === 'disks') ?? null);
+/** Returns undefined while the query is pending. */
+function useDisks(side: BranchSide): DisksView | null | undefined {
+  const views = usePanelQuery('scenery', { figure: 'disks' }, side);
+  return views && (views.map(([, item]) => item).find((item) => item.kind === 'disks') ?? null);
 }
 
-/** Finalizers, notes and empty places are named after the object that they belong to. */
-function idIn(entity: string): string {
+/** The keys of finalizers, notes and placeholders end with their object's ID. */
+function getObjectId(entity: string): string {
   return entity.slice(entity.lastIndexOf(' ') + 1);
 }
 
-function thingsOf(row: DiskRow): Thing[] {
-  return COLUMNS.flatMap((name) => row[name]);
+function getRowItems(row: DiskRow): DiskItem[] {
+  return DISK_COLUMNS.flatMap((name) => row[name]);
 }
 
-function has(row: DiskRow, id: string): boolean {
-  return thingsOf(row).some((one) => one.id === id);
+function rowHasItem(row: DiskRow, id: string): boolean {
+  return getRowItems(row).some((item) => item.id === id);
 }
 
 function isTroubled(row: DiskRow): boolean {
-  return thingsOf(row).some(({ isTrouble, deletedFor }) => isTrouble || deletedFor !== undefined);
+  return getRowItems(row).some(
+    ({ isTrouble, deletedFor }) => isTrouble || deletedFor !== undefined,
+  );
 }

@@ -1,19 +1,19 @@
-import { CardHead, Recent } from '../../../ui/card';
-import { useCardSay } from '../../../ui/cardWords';
+import { CardHead, RecentEvents } from '../../../ui/card';
+import { useCardTranslate } from '../../../ui/cardWords';
 import { useOrreryState } from '../../../ui/orrery';
 
-/** A process of the storage driver: what it is for, and what it has done lately. */
+/** The inspector card of a storage driver process: its purpose and recent activity. */
 export default function DriverCard({ id }: { id: string }) {
-  const say = useCardSay();
-  const words = driverTexts[useOrreryState(({ view }) => view.lang)];
+  const translate = useCardTranslate();
+  const texts = driverTexts[useOrreryState(({ view }) => view.lang)];
   const process = useOrreryState(({ instant }) => instant.objects.get(id));
-  if (process?.kind !== 'storage') return <p className="hint">{say('inspector.gone')}</p>;
+  if (process?.kind !== 'storage') return <p className="hint">{translate('inspector.gone')}</p>;
   const { name, driver, status } = process;
-  const does = name === 'attacher' ? words.attaches(driver) : words.provisions(driver);
+  const description = name === 'attacher' ? texts.attaches(driver) : texts.provisions(driver);
   return (
     <article data-entity={id}>
-      <CardHead glyph={null} name={id} sentence={`${does} ${words[status]}`} />
-      <Recent entity={id} />
+      <CardHead glyph={null} name={id} sentence={`${description} ${texts[status]}`} />
+      <RecentEvents entity={id} />
     </article>
   );
 }

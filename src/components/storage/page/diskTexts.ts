@@ -1,33 +1,41 @@
-import type { Unfit } from '../../../kube/storage';
-import { sayer } from '../../../ui/i18n';
-import type { Hold, Thing } from '../diskScenery';
+/** Texts of the disks figure, panel and card sections. */
 
-export type DiskTexts = (typeof texts)['en'];
+import type { VolumeRejection } from '../../../kube/storage';
+import { createTranslator } from '../../../ui/i18n';
+import type { DiskItem, FinalizerHold } from '../diskScenery';
 
-/** What stands on a thing, and what its why begins with. */
-type News = Record<NonNullable<Thing['news']>, readonly [string, (name: string) => string]>;
+export type DiskTexts = (typeof diskTexts)['en'];
 
-export function whyOf(
-  { cause, name, by = '', passed = {}, absent = '', news }: Thing,
-  say: DiskTexts,
+/** An item's short label, and the first sentence of its explanation. */
+type NewsTexts = Record<NonNullable<DiskItem['news']>, readonly [string, (name: string) => string]>;
+
+export function explainDiskItem(
+  { cause, name, by = '', rejectedVolumes = {}, stoppedComponent = '', news }: DiskItem,
+  labels: DiskTexts,
 ): string {
-  const list = Object.entries(passed).map(([why, count]) =>
-    say.counted(count, say.unfit[why as Unfit]),
+  const list = Object.entries(rejectedVolumes).map(([reason, count]) =>
+    labels.counted(count, labels.unfit[reason as VolumeRejection]),
   );
   return (
-    (news ? `${say.news[news][1](name)} ` : '') +
-    sayer(say.causes)(cause, { name, by }) +
-    (list.length > 0 ? say.passed(list.join(', ')) : '') +
-    (absent && say.absent(absent))
+    (news ? `${labels.news[news][1](name)} ` : '') +
+    createTranslator(labels.causes)(cause, { name, by }) +
+    (list.length > 0 ? labels.passed(list.join(', ')) : '') +
+    (stoppedComponent && labels.absent(stoppedComponent))
   );
 }
 
-/** Who takes a finalizer off, and when. */
-export function releaseOf({ until, by, absent }: Hold, say: DiskTexts): string {
-  return sayer(say.until)(until, { by: by && say.still(by) }) + (absent && say.absent(absent));
+/** Describes which component removes a finalizer, and when. */
+export function describeRelease(
+  { until, by, stoppedComponent }: FinalizerHold,
+  labels: DiskTexts,
+): string {
+  return (
+    createTranslator(labels.until)(until, { by: by && labels.still(by) }) +
+    (stoppedComponent && labels.absent(stoppedComponent))
+  );
 }
 
-export const texts = {
+export const diskTexts = {
   en: {
     set: 'StatefulSet',
     noPod: 'no pod',
@@ -44,24 +52,25 @@ export const texts = {
         'new, empty',
         () => 'It was made empty: an earlier claim of this name had another disk.',
       ],
-    } as News,
+    } as NewsTexts,
     add: 'Add a volume',
-    adds: 'Applies a PersistentVolume for this claim: a folder of the node (hostPath).',
+    addTooltip: 'Applies a PersistentVolume for this claim: a folder of the node (hostPath).',
     find: 'Find by name',
     hint: 'Click anything to see why it is so. A bar at an edge is a finalizer.',
     disk: 'Its disk',
     state: 'How does it stand?',
     held: 'Deleted. What holds it?',
     guarded: 'What would hold it, if deleted?',
-    span: (seconds: number) => (seconds < 180 ? `${seconds} s` : `${Math.floor(seconds / 60)} min`),
-    old: (span: string) => `${span} old`,
+    formatSeconds: (seconds: number) =>
+      seconds < 180 ? `${seconds} s` : `${Math.floor(seconds / 60)} min`,
+    formatAge: (span: string) => `${span} old`,
     heldFor: (span: string) => `Held for ${span} so far by the finalizer`,
     still: (names: string) => ` (now: ${names})`,
     absent: (controller: string) => ` But the ${controller} is not at work.`,
     passed: (list: string) => ` Volumes passed by: ${list}.`,
     counted: (count: number, what: string) => `${count} ${what}`,
     why: (status: string) => `Why ${status}?`,
-    shown: (some: number, all: number) => `${some} of ${all}, those in trouble first`,
+    shown: (count: number, total: number) => `${count} of ${total}, those in trouble first`,
     causes: {
       set: 'A StatefulSet numbers its pods and makes a claim for each. So many of them are ready.',
       unborn:
@@ -131,7 +140,7 @@ export const texts = {
       volumeMode: 'of another volumeMode',
       accessModes: 'with other access modes',
     },
-    heads: {
+    headings: {
       pods: 'Pod',
       claims: 'Claim (PVC)',
       volumes: 'Volume (disk)',
@@ -171,24 +180,25 @@ export const texts = {
         '새 빈 디스크',
         () => '빈 채로 새로 만들었어요. 이름이 같던 옛 클레임의 디스크가 아니에요.',
       ],
-    } as News,
+    } as NewsTexts,
     add: '볼륨 추가',
-    adds: '이 클레임 몫의 PersistentVolume을 적용해요. 노드의 폴더(hostPath)예요.',
+    addTooltip: '이 클레임 몫의 PersistentVolume을 적용해요. 노드의 폴더(hostPath)예요.',
     find: '이름으로 찾기',
     hint: '무엇이든 누르면 이유가 나와요. 가장자리의 막대는 파이널라이저예요.',
     disk: '디스크',
     state: '지금 어떤 상태인가요?',
     held: '지웠는데 무엇이 붙잡고 있나요?',
     guarded: '지우면 무엇이 붙잡나요?',
-    span: (seconds: number) => (seconds < 180 ? `${seconds}초` : `${Math.floor(seconds / 60)}분`),
-    old: (span: string) => `생긴 지 ${span}`,
+    formatSeconds: (seconds: number) =>
+      seconds < 180 ? `${seconds}초` : `${Math.floor(seconds / 60)}분`,
+    formatAge: (span: string) => `생긴 지 ${span}`,
     heldFor: (span: string) => `${span}째 붙잡고 있는 파이널라이저`,
     still: (names: string) => `(지금은 ${names})`,
     absent: (controller: string) => ` 그런데 ${controller}가 일하지 않아요.`,
     passed: (list: string) => ` 지나친 볼륨: ${list}.`,
     counted: (count: number, what: string) => `${what} ${count}개`,
     why: (status: string) => `왜 ${status}인가요?`,
-    shown: (some: number, all: number) => `${all}개 중 ${some}개, 문제 있는 것부터`,
+    shown: (count: number, total: number) => `${total}개 중 ${count}개, 문제 있는 것부터`,
     causes: {
       set: '스테이트풀셋은 파드에 번호를 붙이고 저마다 클레임을 만들어 줘요. 숫자는 준비된 파드 수예요.',
       unborn:
@@ -255,7 +265,7 @@ export const texts = {
       volumeMode: 'volumeMode 다름',
       accessModes: '접근 모드 다름',
     },
-    heads: {
+    headings: {
       pods: '파드',
       claims: '클레임(PVC)',
       volumes: '볼륨(디스크)',

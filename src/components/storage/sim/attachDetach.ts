@@ -1,82 +1,90 @@
 import { sha256Hex } from '../../../kernel/sha256';
 import { SortedMap } from '../../../kernel/sortedMap';
 import type { Micros } from '../../../kernel/types';
-import { keyOf, pathOf } from '../../../kube/api';
-import type { Change } from '../../../kube/client/informer';
-import { isSince } from '../../../kube/release';
+import { buildApiPath, getObjectKey } from '../../../kube/api';
+import type { InformerChange } from '../../../kube/client/informer';
+import { isAtLeastRelease } from '../../../kube/release';
 import {
   type CSIDriver,
-  claimsOf,
-  diskNameOf,
+  getPodClaims,
+  getUniqueVolumeName,
   type PersistentVolume as Volume,
   type VolumeAttachment,
 } from '../../../kube/storage';
 import type { Node, Pod } from '../../../kube/types';
-import { allKnown, known, knownIn } from '../../controllers/sim/machinery/caches';
-import { getting, STRATEGIC } from '../../controllers/sim/machinery/owning';
-import { hasEnded, isReady } from '../../controllers/sim/machinery/pods';
 import {
-  ask,
-  controller,
-  type Desk,
-  must,
-  type Sync,
+  getCached,
+  listCached,
+  listCachedInNamespace,
+} from '../../controllers/sim/machinery/caches';
+import { buildGetRequest, STRATEGIC_PATCH_HEADERS } from '../../controllers/sim/machinery/owning';
+import { isPodTerminal, isReady } from '../../controllers/sim/machinery/pods';
+import {
+  type ControllerContext,
+  callApi,
+  defineController,
   type SyncContext,
+  type SyncTask,
+  unwrapResponse,
 } from '../../controllers/sim/machinery/syncing';
-import type { Place, Places } from '../types';
+import type { AttachmentState, AttachmentStates } from '../types';
 import {
-  ATTACHMENTS,
-  attachmentAt,
-  attachmentsOf,
-  DRIVERS,
-  handleDisk,
-  STORAGE_CACHES,
+  ATTACHMENTS_INFORMER,
+  CSI_DRIVERS_INFORMER,
+  getAttachment,
+  listVolumeAttachments,
+  runDiskOperation,
+  STORAGE_INFORMERS,
 } from './disks';
 
 /**
- * Of kube-controller-manager: a disk is to be on the nodes of the pods that claim it, and on no others
- * (pkg/controller/volume/attachdetach). Keys are disks as nodes name them. The original compares everything ten times
- * in a second; this one looks when something has changed, or a wait is over.
+ * The attach/detach controller of kube-controller-manager keeps each disk attached to exactly the
+ * nodes of the pods that claim it (pkg/controller/volume/attachdetach). Its keys are disk names as
+ * nodes list them. Upstream reconciles everything ten times per second; this one syncs on a change
+ * or when a wait ends.
  */
-export const attachDetachOf = (hasInTree: boolean) =>
-  controller<Places>({
+export const createAttachDetachController = (hasInTree: boolean) =>
+  defineController<AttachmentStates>({
     name: 'persistentvolume-attach-detach-controller',
     account: 'attachdetach-controller',
-    signs: 'attachdetach-controller',
+    eventSource: 'attachdetach-controller',
     workers: 10,
     retries: Number.POSITIVE_INFINITY,
     limiter: { type: 'itemExponential', base: 100_000, max: 5_000_000 },
     memory: SortedMap.of(),
-    hears: {
-      pods: ({ object, before }, desk) => {
+    eventHandlers: {
+      pods: ({ object, before }, ctx) => {
         for (const pod of [object, before])
           if (pod?.spec.nodeName)
-            for (const { key } of claimsOf(pod))
-              queueVolume(desk, known(desk.caches, 'persistentvolumeclaims', key)?.spec.volumeName);
+            for (const { key } of getPodClaims(pod))
+              queueVolume(
+                ctx,
+                getCached(ctx.caches, 'persistentvolumeclaims', key)?.spec.volumeName,
+              );
       },
-      persistentvolumeclaims: ({ object }, desk) => queueVolume(desk, object.spec.volumeName),
-      persistentvolumes: ({ object }, desk) => {
-        if (diskNameOf(object) !== '') desk.queue(diskNameOf(object));
+      persistentvolumeclaims: ({ object }, ctx) => queueVolume(ctx, object.spec.volumeName),
+      persistentvolumes: ({ object }, ctx) => {
+        if (getUniqueVolumeName(object) !== '') ctx.enqueue(getUniqueVolumeName(object));
       },
-      nodes: hearNode,
+      nodes: onNodeChange,
     },
-    own: STORAGE_CACHES,
-    hearsOwn: ({ informer, object }, desk) => {
-      if (informer === ATTACHMENTS)
-        queueVolume(desk, (object as VolumeAttachment).spec.source.persistentVolumeName);
-      if (informer === DRIVERS) for (const key of desk.memory.keys()) desk.queue(key);
+    privateInformers: STORAGE_INFORMERS,
+    onPrivateChange: ({ informer, object }, ctx) => {
+      if (informer === ATTACHMENTS_INFORMER)
+        queueVolume(ctx, (object as VolumeAttachment).spec.source.persistentVolumeName);
+      if (informer === CSI_DRIVERS_INFORMER) for (const key of ctx.memory.keys()) ctx.enqueue(key);
     },
-    sync: (job) => sync(job, hasInTree),
+    sync: (ctx) => syncDisk(ctx, hasInTree),
   });
 
 /** ReconcilerMaxWaitForUnmountDuration. */
-const UNMOUNTING: Micros = 360_000_000;
+const MAX_UNMOUNT_WAIT_MICROS: Micros = 360_000_000;
 /** pkg/volume/csi, csiTimeout. */
-const ANSWERING: Micros = 120_000_000;
+const CSI_TIMEOUT_MICROS: Micros = 120_000_000;
 /** pkg/util/goroutinemap/exponentialbackoff. */
-const BACKOFF = { first: 500_000, most: 122_000_000 };
+const BACKOFF_MICROS = { initial: 500_000, max: 122_000_000 };
 
-const NOWHERE: Place = {
+const DETACHED_STATE: AttachmentState = {
   is: 'absent',
   doing: null,
   until: 0,
@@ -86,186 +94,228 @@ const NOWHERE: Place = {
   isRefusalTold: false,
 };
 
-function queueVolume(desk: Desk<Places>, name = ''): void {
-  const volume = known(desk.caches, 'persistentvolumes', name);
-  if (volume !== null && diskNameOf(volume) !== '') desk.queue(diskNameOf(volume));
+function queueVolume(ctx: ControllerContext<AttachmentStates>, name = ''): void {
+  const volume = getCached(ctx.caches, 'persistentvolumes', name);
+  if (volume !== null && getUniqueVolumeName(volume) !== '')
+    ctx.enqueue(getUniqueVolumeName(volume));
 }
 
-function hearNode({ type, object }: Change<Node>, desk: Desk<Places>): void {
-  for (const [key, { nodes }] of desk.memory)
-    if (type === 'added' || nodes.has(object.metadata.name)) desk.queue(key);
+function onNodeChange(
+  { type, object }: InformerChange<Node>,
+  ctx: ControllerContext<AttachmentStates>,
+): void {
+  for (const [key, { nodes }] of ctx.memory)
+    if (type === 'added' || nodes.has(object.metadata.name)) ctx.enqueue(key);
 }
 
-/** One disk during a sync. */
-interface Work {
-  readonly job: SyncContext<Places>;
+/** The working state for one disk during a sync. */
+interface DiskSync {
+  readonly ctx: SyncContext<AttachmentStates>;
   readonly volume: Volume;
-  /** The desired state of the world, and the actual one. */
+  /** `pods` is the desired state of the world, and `nodes` the actual state. */
   readonly pods: readonly Pod[];
-  nodes: SortedMap<Place>;
+  nodes: SortedMap<AttachmentState>;
 }
 
-function placeOf({ nodes }: Work, node: string): Place {
-  return nodes.get(node) ?? NOWHERE;
+function getAttachmentState({ nodes }: DiskSync, node: string): AttachmentState {
+  return nodes.get(node) ?? DETACHED_STATE;
 }
 
-function mark(work: Work, node: string, change: Partial<Place> | null): void {
-  work.nodes =
+function updateAttachmentState(
+  diskSync: DiskSync,
+  node: string,
+  change: Partial<AttachmentState> | null,
+): void {
+  diskSync.nodes =
     change === null
-      ? work.nodes.without(node)
-      : work.nodes.with(node, { ...placeOf(work, node), ...change });
-  const { job, volume, nodes } = work;
-  job.remember((places) => places.with(job.key, { volume, nodes }));
+      ? diskSync.nodes.without(node)
+      : diskSync.nodes.with(node, { ...getAttachmentState(diskSync, node), ...change });
+  const { ctx, volume, nodes } = diskSync;
+  ctx.updateMemory((states) => states.with(ctx.key, { volume, nodes }));
 }
 
-function podsOn({ pods }: Work, node: string): Pod[] {
+function getPodsOnNode({ pods }: DiskSync, node: string): Pod[] {
   return pods.filter(({ spec }) => spec.nodeName === node);
 }
 
-function* sync(job: SyncContext<Places>, hasInTree: boolean): Sync {
-  const volumes = allKnown(job.caches, 'persistentvolumes').filter(
-    (one) => diskNameOf(one) === job.key,
+function* syncDisk(ctx: SyncContext<AttachmentStates>, hasInTree: boolean): SyncTask {
+  const volumes = listCached(ctx.caches, 'persistentvolumes').filter(
+    (item) => getUniqueVolumeName(item) === ctx.key,
   );
-  const kept = job.memory.get(job.key);
-  const volume = volumes[0] ?? kept?.volume;
+  const saved = ctx.memory.get(ctx.key);
+  const volume = volumes[0] ?? saved?.volume;
   if (volume === undefined || (!volume.spec.csi && !hasInTree)) return;
-  const nodes = kept?.nodes ?? recover(job, volume);
-  job.remember((places) =>
+  const nodes = saved?.nodes ?? populateActualState(ctx, volume);
+  ctx.updateMemory((states) =>
     volumes.length + nodes.size === 0
-      ? places.without(job.key)
-      : places.with(job.key, { volume, nodes }),
+      ? states.without(ctx.key)
+      : states.with(ctx.key, { volume, nodes }),
   );
-  const work: Work = {
-    job,
+  const diskSync: DiskSync = {
+    ctx,
     volume,
     nodes,
-    pods: volumes.flatMap((one) => usersOf(job, one, nodes)),
+    pods: volumes.flatMap((item) => getPodsUsingVolume(ctx, item, nodes)),
   };
-  const wanted = new Set(work.pods.map(({ spec }) => spec.nodeName ?? ''));
-  for (const node of nodes.keys()) observe(work, node, wanted.has(node));
-  // Detaching comes first: it may make room.
-  for (const node of nodes.keys()) if (!wanted.has(node)) yield* detach(work, node);
-  for (const node of wanted) yield* attach(work, node);
+  const desiredNodes = new Set(diskSync.pods.map(({ spec }) => spec.nodeName ?? ''));
+  for (const node of nodes.keys()) updateObservedState(diskSync, node, desiredNodes.has(node));
+  // Detach first, since that may allow an attach.
+  for (const node of nodes.keys()) if (!desiredNodes.has(node)) yield* detach(diskSync, node);
+  for (const node of desiredNodes) yield* attach(diskSync, node);
 }
 
-/** A new leader has only what the old one wrote down, and counts its minutes anew (populateActualStateOfWorld). */
-function recover({ caches, key }: SyncContext<Places>, volume: Volume): SortedMap<Place> {
-  let nodes = SortedMap.of<Place>();
-  for (const { spec } of attachmentsOf(caches, volume))
-    nodes = nodes.with(spec.nodeName, { ...NOWHERE, is: 'uncertain' });
-  for (const node of allKnown(caches, 'nodes'))
-    if (isListed(node, key)) nodes = nodes.with(node.metadata.name, { ...NOWHERE, is: 'attached' });
+/**
+ * A new leader rebuilds the state from API objects, and its timeouts start over
+ * (populateActualStateOfWorld).
+ */
+function populateActualState(
+  { caches, key }: SyncContext<AttachmentStates>,
+  volume: Volume,
+): SortedMap<AttachmentState> {
+  let nodes = SortedMap.of<AttachmentState>();
+  for (const { spec } of listVolumeAttachments(caches, volume))
+    nodes = nodes.with(spec.nodeName, { ...DETACHED_STATE, is: 'uncertain' });
+  for (const node of listCached(caches, 'nodes'))
+    if (isInVolumesAttached(node, key))
+      nodes = nodes.with(node.metadata.name, { ...DETACHED_STATE, is: 'attached' });
   return nodes;
 }
 
-function isListed(node: Node | null, key: string): boolean {
+function isInVolumesAttached(node: Node | null, key: string): boolean {
   return node?.status.volumesAttached?.some(({ name }) => name === key) ?? false;
 }
 
-function usersOf(
-  { caches }: SyncContext<Places>,
+function getPodsUsingVolume(
+  { caches }: SyncContext<AttachmentStates>,
   { metadata, spec }: Volume,
-  places: SortedMap<Place>,
+  states: SortedMap<AttachmentState>,
 ): Pod[] {
   const { namespace, name, uid } = spec.claimRef ?? {};
-  const claim = known(caches, 'persistentvolumeclaims', `${namespace}/${name}`);
-  const driver = caches.informers[DRIVERS]?.objects.get(spec.csi?.driver ?? '') as
+  const claim = getCached(caches, 'persistentvolumeclaims', `${namespace}/${name}`);
+  const driver = caches.informers[CSI_DRIVERS_INFORMER]?.objects.get(spec.csi?.driver ?? '') as
     | CSIDriver
     | undefined;
   if (claim?.status?.phase !== 'Bound' || driver?.spec.attachRequired === false) return [];
   if (claim.metadata.uid !== uid || claim.spec.volumeName !== metadata.name) return [];
-  // A deleted Node stays among the managed as long as a pod wants a disk there (desiredStateOfWorld.DeleteNode).
+  // A deleted Node stays managed as long as a pod wants a disk there
+  // (desiredStateOfWorld.DeleteNode).
   const isManaged = (node = '') =>
-    places.get(node)?.unwantedSince === null ||
-    known(caches, 'nodes', node)?.metadata.annotations?.[
+    states.get(node)?.unwantedSince === null ||
+    getCached(caches, 'nodes', node)?.metadata.annotations?.[
       'volumes.kubernetes.io/controller-managed-attach-detach'
     ] !== undefined;
-  return knownIn(caches, 'pods', namespace).filter(
+  return listCachedInNamespace(caches, 'pods', namespace).filter(
     (pod) =>
-      claimsOf(pod).some(({ key }) => key === keyOf(claim)) &&
+      getPodClaims(pod).some(({ key }) => key === getObjectKey(claim)) &&
       isManaged(pod.spec.nodeName) &&
       !isTerminated(pod),
   );
 }
 
-/** On a silent node a deleted pod is still said to run, and so keeps its disk for ever (IsPodTerminated). */
+/**
+ * On an unreachable node, a deleted pod is still reported as running, so it keeps its disk
+ * indefinitely (IsPodTerminated).
+ */
 function isTerminated(pod: Pod): boolean {
   const { initContainerStatuses = [], containerStatuses = [] } = pod.status;
-  const runs = [...initContainerStatuses, ...containerStatuses].some(({ state }) => state.running);
-  return hasEnded(pod) || (pod.metadata.deletionTimestamp !== undefined && !runs);
+  const hasRunningContainer = [...initContainerStatuses, ...containerStatuses].some(
+    ({ state }) => state.running,
+  );
+  return (
+    isPodTerminal(pod) || (pod.metadata.deletionTimestamp !== undefined && !hasRunningContainer)
+  );
 }
 
-/** getAttachmentName. */
-function attachmentName({ spec: { csi } }: Volume, node: string): string {
+function getAttachmentName({ spec: { csi } }: Volume, node: string): string {
   return `csi-${sha256Hex(`${csi?.volumeHandle}${csi?.driver}${node}`)}`;
 }
 
-/** What kubelet and attacher have said since. Of a Node that has gone, its last word holds. */
-function observe(work: Work, node: string, isWanted: boolean): void {
-  const { job, volume } = work;
-  const { is, doing, until, unwantedSince } = placeOf(work, node);
-  const status = known(job.caches, 'nodes', node)?.status;
-  mark(work, node, {
-    unwantedSince: isWanted ? null : (unwantedSince ?? job.now),
-    ...(status && { isMounted: status.volumesInUse?.includes(job.key) ?? false }),
+/**
+ * Applies what the kubelet and attacher have reported. For a deleted Node, its last report stands.
+ */
+function updateObservedState(diskSync: DiskSync, node: string, isDesired: boolean): void {
+  const { ctx, volume } = diskSync;
+  const { is, doing, until, unwantedSince } = getAttachmentState(diskSync, node);
+  const status = getCached(ctx.caches, 'nodes', node)?.status;
+  updateAttachmentState(diskSync, node, {
+    unwantedSince: isDesired ? null : (unwantedSince ?? ctx.now),
+    ...(status && { isMounted: status.volumesInUse?.includes(ctx.key) ?? false }),
   });
   const { csi } = volume.spec;
   if (csi === undefined) return;
-  const attachment = attachmentAt(job.caches, attachmentName(volume, node));
+  const attachment = getAttachment(ctx.caches, getAttachmentName(volume, node));
   if (doing === null) {
-    // Somebody has deleted it by hand (VerifyVolumesAreAttached).
-    if (is === 'attached' && !attachment?.status?.attached) mark(work, node, { is: 'uncertain' });
+    // The VolumeAttachment was deleted manually (VerifyVolumesAreAttached).
+    if (is === 'attached' && !attachment?.status?.attached)
+      updateAttachmentState(diskSync, node, { is: 'uncertain' });
     return;
   }
-  const answer = answerIn(attachment, doing);
-  if (answer !== undefined) conclude(work, node, doing, answer);
-  else if (job.now < until) job.queue(job.key, until - job.now);
+  const result = getOperationResult(attachment, doing);
+  if (result !== undefined) finishOperation(diskSync, node, doing, result);
+  else if (ctx.now < until) ctx.enqueue(ctx.key, until - ctx.now);
   else
-    conclude(
-      work,
+    finishOperation(
+      diskSync,
       node,
       doing,
       `timed out waiting for external-attacher of ${csi.driver} CSI driver to ${doing} volume ${csi.volumeHandle}`,
     );
 }
 
-type Deed = NonNullable<Place['doing']>;
+type AttachOperation = NonNullable<AttachmentState['doing']>;
 
-/** '' = it is done; undefined = no word yet (verifyAttachmentStatus, verifyDetachmentStatus). */
-function answerIn(attachment: VolumeAttachment | undefined, deed: Deed): string | undefined {
-  if (deed === 'detach') return attachment ? attachment.status?.detachError?.message : '';
+/**
+ * Returns '' on success, the error on failure, and undefined while pending (verifyAttachmentStatus,
+ * verifyDetachmentStatus).
+ */
+function getOperationResult(
+  attachment: VolumeAttachment | undefined,
+  operation: AttachOperation,
+): string | undefined {
+  if (operation === 'detach') return attachment ? attachment.status?.detachError?.message : '';
   if (attachment?.metadata.deletionTimestamp) return 'volume attachment is being deleted';
   return attachment?.status?.attached ? '' : attachment?.status?.attachError?.message;
 }
 
-function conclude(work: Work, node: string, deed: Deed, error: string): void {
-  const { job } = work;
-  const { name } = work.volume.metadata;
+function finishOperation(
+  diskSync: DiskSync,
+  node: string,
+  operation: AttachOperation,
+  error: string,
+): void {
+  const { ctx } = diskSync;
+  const { name } = diskSync.volume.metadata;
   if (error === '') {
-    mark(work, node, { is: deed === 'attach' ? 'attached' : 'absent', doing: null, failed: null });
-    job.note(`${deed}ed`, { volume: name, node });
+    updateAttachmentState(diskSync, node, {
+      is: operation === 'attach' ? 'attached' : 'absent',
+      doing: null,
+      failed: null,
+    });
+    ctx.note(`${operation}ed`, { volume: name, node });
   } else {
-    const { failed } = placeOf(work, node);
+    const { failed } = getAttachmentState(diskSync, node);
     const wait =
-      failed?.operation === deed ? Math.min(failed.wait * 2, BACKOFF.most) : BACKOFF.first;
-    mark(work, node, {
+      failed?.operation === operation
+        ? Math.min(failed.wait * 2, BACKOFF_MICROS.max)
+        : BACKOFF_MICROS.initial;
+    updateAttachmentState(diskSync, node, {
       is: 'uncertain',
       doing: null,
-      until: job.now + wait,
-      failed: { operation: deed, wait },
+      until: ctx.now + wait,
+      failed: { operation, wait },
     });
-    job.queue(job.key, wait);
+    ctx.enqueue(ctx.key, wait);
   }
-  for (const pod of deed === 'attach' ? podsOn(work, node) : [])
+  for (const pod of operation === 'attach' ? getPodsOnNode(diskSync, node) : [])
     if (error === '')
-      job.report(
+      ctx.recordEvent(
         pod,
         'Normal',
         'SuccessfulAttachVolume',
         `AttachVolume.Attach succeeded for volume "${name}" `,
       );
     else
-      job.report(
+      ctx.recordEvent(
         pod,
         'Warning',
         'FailedAttachVolume',
@@ -273,142 +323,176 @@ function conclude(work: Work, node: string, deed: Deed, error: string): void {
       );
 }
 
-/** IsMultiAttachAllowed. */
-function isShared({ spec }: Volume): boolean {
+function isMultiAttachAllowed({ spec }: Volume): boolean {
   return spec.accessModes?.some((mode) => mode.endsWith('Many')) ?? true;
 }
 
-/** One operation at a time for a disk, or for each node of a shared one; what has failed waits (nestedpendingoperations). */
-function mayBegin(work: Work, node: string, deed: Deed): boolean {
-  const { job, volume, nodes } = work;
-  const place = placeOf(work, node);
-  if ((isShared(volume) ? [place] : [...nodes.values()]).some(({ doing }) => doing)) return false;
-  if (place.failed?.operation !== deed || job.now >= place.until) return true;
-  job.queue(job.key, place.until - job.now);
+/**
+ * Allows one operation at a time per disk, or per node for a shared disk. A failed operation backs
+ * off (nestedpendingoperations).
+ */
+function canStartOperation(diskSync: DiskSync, node: string, operation: AttachOperation): boolean {
+  const { ctx, volume, nodes } = diskSync;
+  const state = getAttachmentState(diskSync, node);
+  if ((isMultiAttachAllowed(volume) ? [state] : [...nodes.values()]).some(({ doing }) => doing))
+    return false;
+  if (state.failed?.operation !== operation || ctx.now >= state.until) return true;
+  ctx.enqueue(ctx.key, state.until - ctx.now);
   return false;
 }
 
-function* detach(work: Work, node: string): Sync {
-  const { job, volume } = work;
-  const { is, doing, isMounted, unwantedSince } = placeOf(work, node);
-  if (is === 'absent' && doing === null) return mark(work, node, null);
-  if (!mayBegin(work, node, 'detach')) return;
-  const cached = known(job.caches, 'nodes', node);
-  const left = (unwantedSince ?? job.now) + UNMOUNTING - job.now;
-  const isHealthy = cached !== null && isReady(cached) && isSince(job.release, 25);
-  const isOut =
-    isSince(job.release, 26) &&
+function* detach(diskSync: DiskSync, node: string): SyncTask {
+  const { ctx, volume } = diskSync;
+  const { is, doing, isMounted, unwantedSince } = getAttachmentState(diskSync, node);
+  if (is === 'absent' && doing === null) return updateAttachmentState(diskSync, node, null);
+  if (!canStartOperation(diskSync, node, 'detach')) return;
+  const cached = getCached(ctx.caches, 'nodes', node);
+  const remaining = (unwantedSince ?? ctx.now) + MAX_UNMOUNT_WAIT_MICROS - ctx.now;
+  const isHealthy = cached !== null && isReady(cached) && isAtLeastRelease(ctx.release, 25);
+  const isOutOfService =
+    isAtLeastRelease(ctx.release, 26) &&
     cached?.spec.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service');
   const isForced =
-    isOut || (left <= 0 && !isHealthy && !job.flags['disable-force-detach-on-timeout']);
-  if (left > 0 && isMounted && !isForced) job.queue(job.key, left);
+    isOutOfService ||
+    (remaining <= 0 && !isHealthy && !ctx.flags['disable-force-detach-on-timeout']);
+  if (remaining > 0 && isMounted && !isForced) ctx.enqueue(ctx.key, remaining);
   if (isMounted && !isForced) return;
-  // No disk is pulled on the word of a cache (verifyVolumeIsSafeToDetach).
-  const live = yield* list(job, node, null);
-  if (live?.status.volumesInUse?.includes(job.key) && !isForced) return;
+  // Check the live Node, because a cache is not enough to detach a disk
+  // (verifyVolumeIsSafeToDetach).
+  const live = yield* updateVolumesAttached(ctx, node, null);
+  if (live?.status.volumesInUse?.includes(ctx.key) && !isForced) return;
   if (isMounted)
-    job.note('forceDetach', {
+    ctx.note('forceDetach', {
       volume: volume.metadata.name,
       node,
-      why: isOut ? 'out-of-service' : 'timeout',
+      why: isOutOfService ? 'out-of-service' : 'timeout',
     });
-  yield* operate(work, node, 'detach');
+  yield* startOperation(diskSync, node, 'detach');
 }
 
-function* attach(work: Work, node: string): Sync {
-  const { job, volume } = work;
-  if (placeOf(work, node).is !== 'attached' && mayBegin(work, node, 'attach')) {
-    const holders = [...work.nodes].flatMap(([name, { is }]) => (is === 'attached' ? name : []));
-    if (holders.length > 0 && !isShared(volume)) refuse(work, node, holders);
-    else yield* operate(work, node, 'attach');
+function* attach(diskSync: DiskSync, node: string): SyncTask {
+  const { ctx, volume } = diskSync;
+  if (
+    getAttachmentState(diskSync, node).is !== 'attached' &&
+    canStartOperation(diskSync, node, 'attach')
+  ) {
+    const holders = [...diskSync.nodes].flatMap(([name, { is }]) =>
+      is === 'attached' ? name : [],
+    );
+    if (holders.length > 0 && !isMultiAttachAllowed(volume))
+      reportMultiAttachError(diskSync, node, holders);
+    else yield* startOperation(diskSync, node, 'attach');
   }
-  const { is, doing } = placeOf(work, node);
-  // A detaching that has begun goes to its end, even if a pod has come back.
-  const isThere = is === 'attached' && doing === null;
+  const { is, doing } = getAttachmentState(diskSync, node);
+  // A detach that has started runs to completion, even if a pod has come back.
+  const isAttached = is === 'attached' && doing === null;
   const disk = volume.spec.gcePersistentDisk;
   const device = disk ? `/dev/disk/by-id/google-${disk.pdName}` : '';
-  if (isThere !== isListed(known(job.caches, 'nodes', node), job.key))
-    yield* list(job, node, isThere ? device : null);
+  if (isAttached !== isInVolumesAttached(getCached(ctx.caches, 'nodes', node), ctx.key))
+    yield* updateVolumesAttached(ctx, node, isAttached ? device : null);
 }
 
-/** Said once (reportMultiAttachError). */
-function refuse(work: Work, node: string, holders: readonly string[]): void {
-  if (placeOf(work, node).isRefusalTold) return;
-  mark(work, node, { isRefusalTold: true });
-  const { name } = work.volume.metadata;
-  const users = holders.flatMap((one) => podsOn(work, one)).map(({ metadata }) => metadata);
-  work.job.note('multiAttach', { volume: name, node, holder: holders.join() });
-  for (const pod of podsOn(work, node)) {
-    const near = users.filter(({ namespace }) => namespace === pod.metadata.namespace);
-    const far = users.length - near.length;
-    const who = [
-      near.length > 0 && `pod(s) ${near.map((one) => one.name).join(', ')}`,
-      far > 0 && `${far} pod(s) in different namespaces`,
+/** The error is reported only once. */
+function reportMultiAttachError(
+  diskSync: DiskSync,
+  node: string,
+  holders: readonly string[],
+): void {
+  if (getAttachmentState(diskSync, node).isRefusalTold) return;
+  updateAttachmentState(diskSync, node, { isRefusalTold: true });
+  const { name } = diskSync.volume.metadata;
+  const users = holders
+    .flatMap((item) => getPodsOnNode(diskSync, item))
+    .map(({ metadata }) => metadata);
+  diskSync.ctx.note('multiAttach', { volume: name, node, holder: holders.join() });
+  for (const pod of getPodsOnNode(diskSync, node)) {
+    const sameNamespace = users.filter(({ namespace }) => namespace === pod.metadata.namespace);
+    const otherCount = users.length - sameNamespace.length;
+    const podsText = [
+      sameNamespace.length > 0 && `pod(s) ${sameNamespace.map((item) => item.name).join(', ')}`,
+      otherCount > 0 && `${otherCount} pod(s) in different namespaces`,
     ]
       .filter(Boolean)
       .join(' and ');
-    const why = who
-      ? `used by ${who}`
+    const detail = podsText
+      ? `used by ${podsText}`
       : "exclusively attached to one node and can't be attached to another";
-    work.job.report(
+    diskSync.ctx.recordEvent(
       pod,
       'Warning',
       'FailedAttachVolume',
-      `Multi-Attach error for volume "${name}" Volume is already ${why}`,
+      `Multi-Attach error for volume "${name}" Volume is already ${detail}`,
     );
   }
 }
 
-/** Here then and now part: an in-tree plugin calls the cloud; the CSI plugin writes its wish down, and waits. */
-function* operate(work: Work, node: string, deed: Deed): Sync {
-  const { job, volume } = work;
+/**
+ * An in-tree plugin calls the cloud directly. The CSI plugin creates or deletes a VolumeAttachment
+ * and waits.
+ */
+function* startOperation(diskSync: DiskSync, node: string, operation: AttachOperation): SyncTask {
+  const { ctx, volume } = diskSync;
   const { csi } = volume.spec;
-  mark(work, node, { doing: deed, until: job.now + ANSWERING });
-  job.note(`${deed}ing`, { volume: volume.metadata.name, node });
-  job.queue(job.key);
-  if (csi === undefined) return conclude(work, node, deed, yield* handleDisk(deed, volume, node));
-  const name = attachmentName(volume, node);
-  const at = STORAGE_CACHES[ATTACHMENTS];
+  updateAttachmentState(diskSync, node, { doing: operation, until: ctx.now + CSI_TIMEOUT_MICROS });
+  ctx.note(`${operation}ing`, { volume: volume.metadata.name, node });
+  ctx.enqueue(ctx.key);
+  if (csi === undefined)
+    return finishOperation(
+      diskSync,
+      node,
+      operation,
+      yield* runDiskOperation(operation, volume, node),
+    );
+  const name = getAttachmentName(volume, node);
+  const at = STORAGE_INFORMERS[ATTACHMENTS_INFORMER];
   const spec = {
     attacher: csi.driver,
     nodeName: node,
     source: { persistentVolumeName: volume.metadata.name },
   };
   const body = { apiVersion: at.apiVersion, kind: 'VolumeAttachment', metadata: { name }, spec };
-  if (deed === 'attach' && attachmentAt(job.caches, name)) return;
-  const { code, error } = yield* ask(
-    deed === 'attach'
-      ? { method: 'POST', path: pathOf(at), body }
-      : { method: 'DELETE', path: pathOf(at, { name }) },
+  if (operation === 'attach' && getAttachment(ctx.caches, name)) return;
+  const { code, error } = yield* callApi(
+    operation === 'attach'
+      ? { method: 'POST', path: buildApiPath(at), body }
+      : { method: 'DELETE', path: buildApiPath(at, { name }) },
   );
-  if (error === '' || code === (deed === 'attach' ? 409 : 404)) return;
-  const what =
-    deed === 'attach'
+  if (error === '' || code === (operation === 'attach' ? 409 : 404)) return;
+  const failurePrefix =
+    operation === 'attach'
       ? 'attacher.Attach failed'
       : `detacher.Detach failed to delete VolumeAttachment [${name}]`;
-  conclude(work, node, deed, `kubernetes.io/csi: ${what}: ${error}`);
+  finishOperation(diskSync, node, operation, `kubernetes.io/csi: ${failurePrefix}: ${error}`);
 }
 
-/** Tells the kubelet that it may mount the disk, or with null that it may not any more. Gives the node as it is then. */
-function* list(
-  { key }: SyncContext<Places>,
+/**
+ * Tells the kubelet that it may mount the disk, or with a null path that it may not. Returns the
+ * resulting Node.
+ */
+function* updateVolumesAttached(
+  { key }: SyncContext<AttachmentStates>,
   name: string,
   devicePath: string | null,
-): Sync<Node | null> {
-  const read = getting('nodes', name);
-  const answer = yield* ask(read);
-  if (answer.code === 404) return null;
-  const node = yield* must<Node>(answer);
-  if (isListed(node, key) === (devicePath !== null)) return node;
-  const all = (node.status.volumesAttached ?? []).filter((one) => one.name !== key);
-  if (devicePath !== null) all.push({ name: key, devicePath });
-  // The list is written as a whole, and another worker may be at it for another disk.
+): SyncTask<Node | null> {
+  const getRequest = buildGetRequest('nodes', name);
+  const result = yield* callApi(getRequest);
+  if (result.code === 404) return null;
+  const node = yield* unwrapResponse<Node>(result);
+  if (isInVolumesAttached(node, key) === (devicePath !== null)) return node;
+  const attached = (node.status.volumesAttached ?? []).filter((item) => item.name !== key);
+  if (devicePath !== null) attached.push({ name: key, devicePath });
+  // The list is written as a whole, and another worker may be updating it for another disk.
   const { resourceVersion } = node.metadata;
   const body = {
     metadata: { resourceVersion },
-    status: { volumesAttached: all.length > 0 ? all : null },
+    status: { volumesAttached: attached.length > 0 ? attached : null },
   };
-  return yield* must<Node>(
-    yield* ask({ method: 'PATCH', path: `${read.path}/status`, headers: STRATEGIC, body }),
+  return yield* unwrapResponse<Node>(
+    yield* callApi({
+      method: 'PATCH',
+      path: `${getRequest.path}/status`,
+      headers: STRATEGIC_PATCH_HEADERS,
+      body,
+    }),
   );
 }

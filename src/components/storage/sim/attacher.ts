@@ -1,146 +1,175 @@
+/** The CSI external-attacher sidecar. */
+
 import type { CSINode, VolumeAttachment } from '../../../kube/storage';
-import { timestamp } from '../../../kube/time';
-import { askCloud } from '../../cloud/sim/provider';
-import { known } from '../../controllers/sim/machinery/caches';
+import { formatTimestamp } from '../../../kube/time';
+import { callCloud } from '../../cloud/sim/provider';
+import { getCached } from '../../controllers/sim/machinery/caches';
 import {
-  ask,
-  controller,
-  fail,
-  must,
-  ROUND,
-  type Sync,
+  callApi,
+  defineController,
+  failSync,
+  PERIODIC_KEY,
   type SyncContext,
+  type SyncTask,
+  unwrapResponse,
 } from '../../controllers/sim/machinery/syncing';
 import { PROVISIONERS } from '../types';
 import {
-  ATTACHMENTS,
-  amending,
-  attachmentAt,
-  attachmentsOf,
-  handleDisk,
-  isHeld,
-  letGo,
-  ONLY_ATTACHMENTS,
-  pathTo,
-  RETRYING,
+  ATTACHMENT_INFORMERS,
+  ATTACHMENTS_INFORMER,
+  createMetadataPatch,
+  getAttachment,
+  getStorageObjectPath,
+  hasFinalizer,
+  listVolumeAttachments,
+  removeFinalizer,
+  runDiskOperation,
+  SIDECAR_RETRY_OPTIONS,
 } from './disks';
 
-const DRIVER = PROVISIONERS.csi;
-/** On an attachment until its disk is off the machine, and on the volume, without which it could not name that disk. */
-const FINALIZER = `external-attacher/${DRIVER.replaceAll('.', '-')}`;
-/** What the machine is called, for the day when its Node has gone. */
-const NODE_ID = 'csi.alpha.kubernetes.io/node-id';
-const VOLUME = 'persistentvolume/';
-/** Before the name of an attachment whose status is not to be believed. */
-const FORCED = 'forced/';
+const CSI_DRIVER = PROVISIONERS.csi;
+/**
+ * Stays on an attachment until its disk is detached, and on the volume, which is needed to identify
+ * that disk.
+ */
+const ATTACHER_FINALIZER = `external-attacher/${CSI_DRIVER.replaceAll('.', '-')}`;
+/** Records the machine's ID in case its Node is deleted. */
+const NODE_ID_ANNOTATION = 'csi.alpha.kubernetes.io/node-id';
+const VOLUME_KEY_PREFIX = 'persistentvolume/';
+/** Marks the key of an attachment whose status must not be trusted. */
+const FORCED_KEY_PREFIX = 'forced/';
 
-/** Carries out what VolumeAttachments ask of the driver, and knows no pods (external-attacher, csi_handler.go). */
-export const attacher = controller<null>({
+/**
+ * Has the driver carry out VolumeAttachments. It knows nothing about pods (external-attacher,
+ * csi_handler.go).
+ */
+export const attacherController = defineController<null>({
   name: 'csi-attacher',
   workers: 10,
-  ...RETRYING,
+  ...SIDECAR_RETRY_OPTIONS,
   // --reconcile-sync.
   period: 60_000_000,
   memory: null,
-  hears: {
-    persistentvolumes: ({ object: { metadata } }, desk) => {
-      if (metadata.deletionTimestamp) desk.queue(VOLUME + metadata.name);
+  eventHandlers: {
+    persistentvolumes: ({ object: { metadata } }, ctx) => {
+      if (metadata.deletionTimestamp) ctx.enqueue(VOLUME_KEY_PREFIX + metadata.name);
     },
   },
-  reads: ['csinodes'],
-  own: ONLY_ATTACHMENTS,
-  hearsOwn: ({ type, object, before }, desk) => {
+  readOnlyCaches: ['csinodes'],
+  privateInformers: ATTACHMENT_INFORMERS,
+  onPrivateChange: ({ type, object, before }, ctx) => {
     const { metadata, spec } = object as VolumeAttachment;
-    if (type === 'deleted') desk.queue(VOLUME + spec.source.persistentVolumeName);
-    // Its own error is no news, or it would never pause (shouldEnqueueVAChange).
+    if (type === 'deleted') ctx.enqueue(VOLUME_KEY_PREFIX + spec.source.persistentVolumeName);
+    // Ignore its own error updates, or it would retry without backoff (shouldEnqueueVAChange).
     else if (
       before?.metadata.uid !== metadata.uid ||
       before.metadata.deletionTimestamp !== metadata.deletionTimestamp
     )
-      desk.queue(metadata.name);
+      ctx.enqueue(metadata.name);
   },
-  sync(job) {
-    if (job.key === ROUND) return reconcile(job);
-    return job.key.startsWith(VOLUME) ? syncVolume(job) : syncAttachment(job);
+  sync(ctx) {
+    if (ctx.key === PERIODIC_KEY) return reconcileAttachments(ctx);
+    return ctx.key.startsWith(VOLUME_KEY_PREFIX) ? syncVolume(ctx) : syncAttachment(ctx);
   },
 });
 
-type Job = SyncContext<null>;
+type AttacherContext = SyncContext<null>;
 
-/** A disk may have left its machine without anybody's word, as when that was deleted: it is attached again (ReconcileVA). */
-function* reconcile(job: Job): Sync {
-  const all = [
-    ...(job.caches.informers[ATTACHMENTS]?.objects.values() ?? []),
+/**
+ * Reattaches disks that were detached without notice, for example when their machine was deleted
+ * (ReconcileVA).
+ */
+function* reconcileAttachments(ctx: AttacherContext): SyncTask {
+  const attachments = [
+    ...(ctx.caches.informers[ATTACHMENTS_INFORMER]?.objects.values() ?? []),
   ] as VolumeAttachment[];
-  const believed = all.filter(
+  const markedAttached = attachments.filter(
     ({ metadata, spec, status }) =>
-      spec.attacher === DRIVER && status?.attached && !metadata.deletionTimestamp,
+      spec.attacher === CSI_DRIVER && status?.attached && !metadata.deletionTimestamp,
   );
-  if (believed.length === 0) return;
-  const { error, body: disks } = yield* askCloud('ListVolumes', {});
-  for (const { metadata, spec } of error === '' ? believed : []) {
-    const volume = known(job.caches, 'persistentvolumes', spec.source.persistentVolumeName ?? '');
+  if (markedAttached.length === 0) return;
+  const { error, body: disks } = yield* callCloud('ListVolumes', {});
+  for (const { metadata, spec } of error === '' ? markedAttached : []) {
+    const volume = getCached(
+      ctx.caches,
+      'persistentvolumes',
+      spec.source.persistentVolumeName ?? '',
+    );
     const disk = disks.find(({ name }) => name === volume?.spec.csi?.volumeHandle);
-    if (disk?.attachedTo !== metadata.annotations?.[NODE_ID]) job.queue(FORCED + metadata.name);
+    if (disk?.attachedTo !== metadata.annotations?.[NODE_ID_ANNOTATION])
+      ctx.enqueue(FORCED_KEY_PREFIX + metadata.name);
   }
 }
 
-function* syncVolume({ caches, key }: Job): Sync {
-  const volume = known(caches, 'persistentvolumes', key.slice(VOLUME.length));
-  if (volume?.metadata.deletionTimestamp && attachmentsOf(caches, volume).length === 0)
-    yield* letGo(volume, FINALIZER);
+function* syncVolume({ caches, key }: AttacherContext): SyncTask {
+  const volume = getCached(caches, 'persistentvolumes', key.slice(VOLUME_KEY_PREFIX.length));
+  if (volume?.metadata.deletionTimestamp && listVolumeAttachments(caches, volume).length === 0)
+    yield* removeFinalizer(volume, ATTACHER_FINALIZER);
 }
 
-function* syncAttachment(job: Job): Sync {
-  const attachment = attachmentAt(job.caches, job.key.replace(FORCED, ''));
-  if (attachment?.spec.attacher !== DRIVER) return;
-  const deed = attachment.metadata.deletionTimestamp ? 'detach' : 'attach';
-  const isAttached = attachment.status?.attached && !job.key.startsWith(FORCED);
-  if (deed === 'attach' ? isAttached : !isHeld(attachment, FINALIZER)) return;
-  const message = yield* carryOut(job, attachment, deed);
-  const error = message === '' ? null : { time: timestamp(job.epoch, job.now), message };
+function* syncAttachment(ctx: AttacherContext): SyncTask {
+  const attachment = getAttachment(ctx.caches, ctx.key.replace(FORCED_KEY_PREFIX, ''));
+  if (attachment?.spec.attacher !== CSI_DRIVER) return;
+  const operation = attachment.metadata.deletionTimestamp ? 'detach' : 'attach';
+  const isAttached = attachment.status?.attached && !ctx.key.startsWith(FORCED_KEY_PREFIX);
+  if (operation === 'attach' ? isAttached : !hasFinalizer(attachment, ATTACHER_FINALIZER)) return;
+  const message = yield* performOperation(ctx, attachment, operation);
+  const error = message === '' ? null : { time: formatTimestamp(ctx.epoch, ctx.now), message };
   const status = {
-    ...(error === null && { attached: deed === 'attach' }),
-    [`${deed}Error`]: error,
+    ...(error === null && { attached: operation === 'attach' }),
+    [`${operation}Error`]: error,
   };
   const body = { metadata: { uid: attachment.metadata.uid }, status };
-  yield* must(
-    yield* ask({ ...amending(attachment, {}), path: `${pathTo(attachment)}/status`, body }),
+  yield* unwrapResponse(
+    yield* callApi({
+      ...createMetadataPatch(attachment, {}),
+      path: `${getStorageObjectPath(attachment)}/status`,
+      body,
+    }),
   );
-  if (error !== null) yield* fail(message);
-  if (deed === 'detach') yield* letGo(attachment, FINALIZER);
+  if (error !== null) yield* failSync(message);
+  if (operation === 'detach') yield* removeFinalizer(attachment, ATTACHER_FINALIZER);
 }
 
-/** Gives the error; '' = it is done. Finalizers come first: whatever is begun has to be undone. */
-function* carryOut(
-  { caches }: Job,
+/**
+ * Returns the error, or '' on success. Finalizers are added first, so that anything started can be
+ * undone.
+ */
+function* performOperation(
+  { caches }: AttacherContext,
   attachment: VolumeAttachment,
-  deed: 'attach' | 'detach',
-): Sync<string> {
+  operation: 'attach' | 'detach',
+): SyncTask<string> {
   const {
     nodeName,
     source: { persistentVolumeName: name = '' },
   } = attachment.spec;
-  const volume = known(caches, 'persistentvolumes', name);
+  const volume = getCached(caches, 'persistentvolumes', name);
   if (volume === null) return `persistentvolume "${name}" not found`;
   if (!volume.spec.csi) return 'pv spec contained non-csi source that was not migrated';
-  const node = known(caches, 'csinodes', nodeName) as CSINode | null;
+  const node = getCached(caches, 'csinodes', nodeName) as CSINode | null;
   const machine =
-    node?.spec.drivers?.find((one) => one.name === DRIVER)?.nodeID ??
-    attachment.metadata.annotations?.[NODE_ID];
+    node?.spec.drivers?.find((driver) => driver.name === CSI_DRIVER)?.nodeID ??
+    attachment.metadata.annotations?.[NODE_ID_ANNOTATION];
   if (machine === undefined)
     return node
-      ? `CSINode ${nodeName} does not contain driver ${DRIVER}`
+      ? `CSINode ${nodeName} does not contain driver ${CSI_DRIVER}`
       : `csinode.storage.k8s.io "${nodeName}" not found`;
-  if (deed === 'attach') {
+  if (operation === 'attach') {
     if (volume.metadata.deletionTimestamp)
       return `PersistentVolume "${name}" is marked for deletion`;
-    const finalizers = [FINALIZER];
-    if (!isHeld(volume, FINALIZER)) yield* must(yield* ask(amending(volume, { finalizers })));
-    if (!isHeld(attachment, FINALIZER))
-      yield* must(
-        yield* ask(amending(attachment, { finalizers, annotations: { [NODE_ID]: machine } })),
+    const finalizers = [ATTACHER_FINALIZER];
+    if (!hasFinalizer(volume, ATTACHER_FINALIZER))
+      yield* unwrapResponse(yield* callApi(createMetadataPatch(volume, { finalizers })));
+    if (!hasFinalizer(attachment, ATTACHER_FINALIZER))
+      yield* unwrapResponse(
+        yield* callApi(
+          createMetadataPatch(attachment, {
+            finalizers,
+            annotations: { [NODE_ID_ANNOTATION]: machine },
+          }),
+        ),
       );
   }
-  return yield* handleDisk(deed, volume, machine);
+  return yield* runDiskOperation(operation, volume, machine);
 }

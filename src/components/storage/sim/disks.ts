@@ -1,74 +1,103 @@
-import { draw } from '../../../kernel/draw';
-import { pathOf } from '../../../kube/api';
-import type { Ask } from '../../../kube/client/apiClient';
+import { randomUint32 } from '../../../kernel/draw';
+import { buildApiPath } from '../../../kube/api';
+import type { RequestOptions } from '../../../kube/client/apiClient';
 import {
   type PersistentVolumeClaim as Claim,
-  PROVISIONED_BY,
-  SELECTED_NODE,
+  getRequestedBytes,
+  PROVISIONED_BY_ANNOTATION,
+  SELECTED_NODE_ANNOTATION,
   type StorageClass,
-  sizeAskedBy,
   type PersistentVolume as Volume,
   type VolumeAttachment,
 } from '../../../kube/storage';
 import type { KubeObject } from '../../../kube/types';
-import { askCloud } from '../../cloud/sim/provider';
-import { allKnown, known, RESOURCES } from '../../controllers/sim/machinery/caches';
-import { STRATEGIC, updating } from '../../controllers/sim/machinery/owning';
-import { ask, must, type Sync } from '../../controllers/sim/machinery/syncing';
-import type { Caches, Reply } from '../../controllers/types';
+import { callCloud } from '../../cloud/sim/provider';
+import { getCached, listCached, RESOURCES } from '../../controllers/sim/machinery/caches';
+import {
+  buildUpdateRequest,
+  STRATEGIC_PATCH_HEADERS,
+} from '../../controllers/sim/machinery/owning';
+import { callApi, type SyncTask, unwrapResponse } from '../../controllers/sim/machinery/syncing';
+import type { Caches, ExternalResponse } from '../../controllers/types';
 
-/** What is the same whoever does it: where a volume is to lie, how it is written down, what the cloud is asked. */
+/**
+ * Helpers shared by the CSI sidecars and the in-tree plugin: choosing a volume's topology,
+ * recording it, and calling the cloud.
+ */
 
-export const ATTACHMENTS = 'storage/volumeattachments';
-export const DRIVERS = 'storage/csidrivers';
-/** Not among the shared caches, which every cluster fills. */
-export const STORAGE_CACHES = {
-  [ATTACHMENTS]: { apiVersion: 'storage.k8s.io/v1', resource: 'volumeattachments', query: '' },
-  [DRIVERS]: { apiVersion: 'storage.k8s.io/v1', resource: 'csidrivers', query: '' },
+export const ATTACHMENTS_INFORMER = 'storage/volumeattachments';
+export const CSI_DRIVERS_INFORMER = 'storage/csidrivers';
+/** These are not among the shared informers, which every cluster runs. */
+export const STORAGE_INFORMERS = {
+  [ATTACHMENTS_INFORMER]: {
+    apiVersion: 'storage.k8s.io/v1',
+    resource: 'volumeattachments',
+    query: '',
+  },
+  [CSI_DRIVERS_INFORMER]: { apiVersion: 'storage.k8s.io/v1', resource: 'csidrivers', query: '' },
 };
-export const ONLY_ATTACHMENTS = { [ATTACHMENTS]: STORAGE_CACHES[ATTACHMENTS] };
+export const ATTACHMENT_INFORMERS = {
+  [ATTACHMENTS_INFORMER]: STORAGE_INFORMERS[ATTACHMENTS_INFORMER],
+};
 
-/** --retry-interval-start and --retry-interval-max of both sidecars. */
-export const RETRYING = {
+/** The --retry-interval-start and --retry-interval-max of both sidecars. */
+export const SIDECAR_RETRY_OPTIONS = {
   retries: Number.POSITIVE_INFINITY,
   limiter: { type: 'itemExponential', base: 1_000_000, max: 300_000_000 },
 } as const;
 
-export function attachmentAt({ informers }: Caches, name: string) {
-  return informers[ATTACHMENTS]?.objects.get(name) as VolumeAttachment | undefined;
+export function getAttachment({ informers }: Caches, name: string) {
+  return informers[ATTACHMENTS_INFORMER]?.objects.get(name) as VolumeAttachment | undefined;
 }
 
-export function attachmentsOf({ informers }: Caches, { metadata }: Volume): VolumeAttachment[] {
-  const all = [...(informers[ATTACHMENTS]?.objects.values() ?? [])] as VolumeAttachment[];
-  return all.filter(({ spec }) => spec.source.persistentVolumeName === metadata.name);
+export function listVolumeAttachments(
+  { informers }: Caches,
+  { metadata }: Volume,
+): VolumeAttachment[] {
+  const attachments = [
+    ...(informers[ATTACHMENTS_INFORMER]?.objects.values() ?? []),
+  ] as VolumeAttachment[];
+  return attachments.filter(({ spec }) => spec.source.persistentVolumeName === metadata.name);
 }
 
-export function isHeld({ metadata }: KubeObject, finalizer: string): boolean {
+export function hasFinalizer({ metadata }: KubeObject, finalizer: string): boolean {
   return metadata.finalizers?.includes(finalizer) ?? false;
 }
 
-export function pathTo({ kind, metadata }: Volume | VolumeAttachment): string {
-  return pathOf(
-    kind === 'PersistentVolume' ? RESOURCES.persistentvolumes : STORAGE_CACHES[ATTACHMENTS],
+export function getStorageObjectPath({ kind, metadata }: Volume | VolumeAttachment): string {
+  return buildApiPath(
+    kind === 'PersistentVolume'
+      ? RESOURCES.persistentvolumes
+      : STORAGE_INFORMERS[ATTACHMENTS_INFORMER],
     metadata,
   );
 }
 
-/** Names come again: the uid keeps a patch from the next object of that name. */
-export function amending(object: Volume | VolumeAttachment, metadata: object): Ask {
+/**
+ * Names are reused, so the UID keeps the patch from applying to a later object of the same name.
+ */
+export function createMetadataPatch(
+  object: Volume | VolumeAttachment,
+  metadata: object,
+): RequestOptions {
   const body = { metadata: { uid: object.metadata.uid, ...metadata } };
-  return { method: 'PATCH', path: pathTo(object), headers: STRATEGIC, body };
+  return {
+    method: 'PATCH',
+    path: getStorageObjectPath(object),
+    headers: STRATEGIC_PATCH_HEADERS,
+    body,
+  };
 }
 
-export function* letGo(object: Volume | VolumeAttachment, finalizer: string): Sync {
-  if (!isHeld(object, finalizer)) return;
-  const answer = yield* ask(
-    amending(object, { '$deleteFromPrimitiveList/finalizers': [finalizer] }),
+export function* removeFinalizer(object: Volume | VolumeAttachment, finalizer: string): SyncTask {
+  if (!hasFinalizer(object, finalizer)) return;
+  const response = yield* callApi(
+    createMetadataPatch(object, { '$deleteFromPrimitiveList/finalizers': [finalizer] }),
   );
-  if (answer.code !== 404) yield* must(answer);
+  if (response.code !== 404) yield* unwrapResponse(response);
 }
 
-const GRPC: Readonly<Record<number, string>> = {
+const GRPC_CODES: Readonly<Record<number, string>> = {
   0: 'DeadlineExceeded',
   400: 'InvalidArgument',
   403: 'PermissionDenied',
@@ -78,119 +107,132 @@ const GRPC: Readonly<Record<number, string>> = {
   503: 'Unavailable',
 };
 
-/** As a sidecar hears it from its driver; '' = it went well. */
-export function rpcError({ code, error }: Pick<Reply, 'code' | 'error'>): string {
-  return error && `rpc error: code = ${GRPC[code] ?? 'Internal'} desc = ${error}`;
+/** Formats an error as a sidecar receives it from its driver; '' = success. */
+export function formatRpcError({ code, error }: Pick<ExternalResponse, 'code' | 'error'>): string {
+  return error && `rpc error: code = ${GRPC_CODES[code] ?? 'Internal'} desc = ${error}`;
 }
 
-const CALLS = {
+const CSI_CALLS = {
   attach: 'ControllerPublishVolume',
   detach: 'ControllerUnpublishVolume',
   delete: 'DeleteVolume',
 } as const;
 
-/** Gives the error; '' = it is done. */
-export function* handleDisk(
-  deed: keyof typeof CALLS,
+/** Returns the error, or '' on success. */
+export function* runDiskOperation(
+  operation: keyof typeof CSI_CALLS,
   { spec }: Volume,
   machine = '',
-): Sync<string> {
+): SyncTask<string> {
   const name = spec.csi?.volumeHandle ?? spec.gcePersistentDisk?.pdName;
-  // A folder is nothing that the model keeps.
+  // Local folders are not modeled, so there is nothing to do.
   if (name === undefined) return '';
-  const reply = yield* askCloud(CALLS[deed], { name, machine });
-  return spec.csi ? rpcError(reply) : reply.error;
+  const reply = yield* callCloud(CSI_CALLS[operation], { name, machine });
+  return spec.csi ? formatRpcError(reply) : reply.error;
 }
 
-/** It follows from the claim, so a second try finds the disk of the first. */
-export function volumeNameOf({ metadata }: Claim): string {
+/** The name derives from the claim, so a retry finds the disk of the first attempt. */
+export function getProvisionedVolumeName({ metadata }: Claim): string {
   return `pvc-${metadata.uid}`;
 }
 
-export function selectedNodeOf({ metadata }: Claim): string {
-  return metadata.annotations?.[SELECTED_NODE] ?? '';
+export function getSelectedNode({ metadata }: Claim): string {
+  return metadata.annotations?.[SELECTED_NODE_ANNOTATION] ?? '';
 }
 
-/** Tells the scheduler to choose again (rescheduleProvisioning). */
-export function unselecting(claim: Claim): Ask {
-  const { [SELECTED_NODE]: _node, ...annotations } = claim.metadata.annotations ?? {};
-  return updating('persistentvolumeclaims', {
+/** Tells the scheduler to choose a node again (rescheduleProvisioning). */
+export function createUnselectNodeRequest(claim: Claim): RequestOptions {
+  const { [SELECTED_NODE_ANNOTATION]: _node, ...annotations } = claim.metadata.annotations ?? {};
+  return buildUpdateRequest('persistentvolumeclaims', {
     ...claim,
     metadata: { ...claim.metadata, annotations },
   });
 }
 
 /**
- * The value of the label `key` where a volume is to lie: that of the scheduler's node. Without one no pod is asked,
- * and the claims of a StatefulSet go round the zones by their numbers (ChooseZonesForVolume). undefined = nowhere.
+ * Returns the value of the topology label `key` for a new volume, which is that of the scheduler's
+ * selected node. Without one, pods are ignored and a StatefulSet's claims rotate through the zones
+ * by ordinal (ChooseZonesForVolume). undefined = no value is possible.
  */
-export function siteFor(
+export function chooseTopologyValue(
   caches: Caches,
   claim: Claim,
   { allowedTopologies = [] }: StorageClass,
   key: string,
 ): string | undefined {
-  const selected = selectedNodeOf(claim);
-  if (selected !== '') return known(caches, 'nodes', selected)?.metadata.labels?.[key];
+  const selected = getSelectedNode(claim);
+  if (selected !== '') return getCached(caches, 'nodes', selected)?.metadata.labels?.[key];
   const allowed = allowedTopologies
     .flatMap(({ matchLabelExpressions = [] }) => matchLabelExpressions)
-    .flatMap((one) => (one.key === key ? one.values : []));
-  const present = allKnown(caches, 'nodes').flatMap(({ metadata }) => metadata.labels?.[key] ?? []);
-  const sites = [...new Set(allowedTopologies.length > 0 ? allowed : present)].sort();
+    .flatMap((expression) => (expression.key === key ? expression.values : []));
+  const present = listCached(caches, 'nodes').flatMap(
+    ({ metadata }) => metadata.labels?.[key] ?? [],
+  );
+  const values = [...new Set(allowedTopologies.length > 0 ? allowed : present)].sort();
   const { name } = claim.metadata;
   const [, stem = name, ordinal = '0'] = /([^-]*)-(\d{1,9})$/.exec(name) ?? [];
-  return sites[(draw(0, stem, 0) + Number(ordinal)) % sites.length];
+  return values[(randomUint32(0, stem, 0) + Number(ordinal)) % values.length];
 }
 
-const GI = 2 ** 30;
+const BYTES_PER_GIB = 2 ** 30;
 
-/** Disks come in whole gibibytes, and are on one machine at a time. */
+/** Disks come in whole gibibytes and attach to one machine at a time. */
 export function* createDisk(name: string, claim: Claim, zone: string) {
   const shared = claim.spec.accessModes?.find((mode) => mode.endsWith('Many'));
   if (shared) return { code: 400, error: `access mode ${shared} is not supported`, zone, size: '' };
-  const size = Math.ceil(sizeAskedBy(claim) / GI);
-  const { code, error, body } = yield* askCloud('CreateVolume', { name, zone, bytes: size * GI });
+  const size = Math.ceil(getRequestedBytes(claim) / BYTES_PER_GIB);
+  const { code, error, body } = yield* callCloud('CreateVolume', {
+    name,
+    zone,
+    bytes: size * BYTES_PER_GIB,
+  });
   return { code, error, zone: error === '' ? body.zone : zone, size: `${size}Gi` };
 }
 
-export interface Made {
+export interface ProvisionedDisk {
   readonly source: object;
   readonly size: string;
-  /** The label of the nodes that reach it. */
-  readonly site: readonly [key: string, value: string];
+  /** The label of the nodes that can access the disk. */
+  readonly topology: readonly [key: string, value: string];
 }
 
-/** The volume names its claim from birth, so no other can take it. Gives the error; '' = it is there. */
-export function* record(
+/**
+ * The volume references its claim from the start, so no other claim can take it. Returns the error,
+ * or '' if the volume exists.
+ */
+export function* createPersistentVolume(
   claim: Claim,
-  of: StorageClass,
-  { source, size, site: [key, value] }: Made,
-  more: Partial<KubeObject['metadata']>,
-): Sync<string> {
+  storageClass: StorageClass,
+  { source, size, topology: [key, value] }: ProvisionedDisk,
+  extraMetadata: Partial<KubeObject['metadata']>,
+): SyncTask<string> {
   const { namespace, name, uid, resourceVersion } = claim.metadata;
   const matchExpressions = [{ key, operator: 'In', values: [value] }];
   const body = {
     apiVersion: 'v1',
     kind: 'PersistentVolume',
     metadata: {
-      name: volumeNameOf(claim),
-      ...more,
-      annotations: { ...more.annotations, [PROVISIONED_BY]: of.provisioner },
+      name: getProvisionedVolumeName(claim),
+      ...extraMetadata,
+      annotations: {
+        ...extraMetadata.annotations,
+        [PROVISIONED_BY_ANNOTATION]: storageClass.provisioner,
+      },
     },
     spec: {
       capacity: { storage: size },
       ...source,
       accessModes: claim.spec.accessModes,
       claimRef: { kind: claim.kind, namespace, name, uid, apiVersion: 'v1', resourceVersion },
-      persistentVolumeReclaimPolicy: of.reclaimPolicy,
-      storageClassName: of.metadata.name,
+      persistentVolumeReclaimPolicy: storageClass.reclaimPolicy,
+      storageClassName: storageClass.metadata.name,
       volumeMode: claim.spec.volumeMode,
       nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions }] } },
     },
   };
-  const { code, error } = yield* ask({
+  const { code, error } = yield* callApi({
     method: 'POST',
-    path: pathOf(RESOURCES.persistentvolumes),
+    path: buildApiPath(RESOURCES.persistentvolumes),
     body,
   });
   return code === 409 ? '' : error;

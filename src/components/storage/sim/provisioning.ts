@@ -1,238 +1,274 @@
+/** Dynamic volume provisioning: the external provisioner sidecar and the in-tree plugin. */
+
 import { SortedMap } from '../../../kernel/sortedMap';
-import { keyOf } from '../../../kube/api';
+import { getObjectKey } from '../../../kube/api';
 import {
-  BOUND_BY_CONTROLLER,
+  BOUND_BY_CONTROLLER_ANNOTATION,
   type PersistentVolumeClaim as Claim,
-  classOf,
-  ORDERED_FROM,
-  PROVISIONED_BY,
+  getStorageClassName,
+  PROVISIONED_BY_ANNOTATION,
+  STORAGE_PROVISIONER_ANNOTATION,
   type StorageClass,
   type PersistentVolume as Volume,
 } from '../../../kube/storage';
-import { askCloud } from '../../cloud/sim/provider';
-import { known } from '../../controllers/sim/machinery/caches';
-import { getting } from '../../controllers/sim/machinery/owning';
+import { callCloud } from '../../cloud/sim/provider';
+import { getCached } from '../../controllers/sim/machinery/caches';
+import { buildGetRequest } from '../../controllers/sim/machinery/owning';
 import {
-  ask,
   type Controller,
-  controller,
-  fail,
-  must,
-  type Sync,
+  callApi,
+  defineController,
+  failSync,
   type SyncContext,
+  type SyncTask,
+  unwrapResponse,
 } from '../../controllers/sim/machinery/syncing';
 import type { VolumePlugin } from '../../controllers/sim/persistentvolume';
-import { ZONE } from '../../kubelet/types';
+import { ZONE_LABEL } from '../../kubelet/types';
 import { PROVISIONERS } from '../types';
 import {
-  amending,
-  attachmentsOf,
+  ATTACHMENT_INFORMERS,
+  chooseTopologyValue,
   createDisk,
-  handleDisk,
-  isHeld,
-  letGo,
-  type Made,
-  ONLY_ATTACHMENTS,
-  pathTo,
-  RETRYING,
-  record,
-  rpcError,
-  selectedNodeOf,
-  siteFor,
-  unselecting,
-  volumeNameOf,
+  createMetadataPatch,
+  createPersistentVolume,
+  createUnselectNodeRequest,
+  formatRpcError,
+  getProvisionedVolumeName,
+  getSelectedNode,
+  getStorageObjectPath,
+  hasFinalizer,
+  listVolumeAttachments,
+  type ProvisionedDisk,
+  removeFinalizer,
+  runDiskOperation,
+  SIDECAR_RETRY_OPTIONS,
 } from './disks';
 
-/** Makes a volume for each claim on which the binder has written its name (sig-storage-lib-external-provisioner). */
-export function provisionerOf(driver: 'local' | 'csi'): Controller {
+/**
+ * Creates a volume for each claim that the binder has annotated with this provisioner's name
+ * (sig-storage-lib-external-provisioner).
+ */
+export function createProvisioner(driver: 'local' | 'csi'): Controller {
   const name = PROVISIONERS[driver];
-  return controller<Orders>({
+  return defineController<ClaimsInProgress>({
     name: 'csi-provisioner',
-    signs: name,
+    eventSource: name,
     workers: 10,
-    ...RETRYING,
+    ...SIDECAR_RETRY_OPTIONS,
     memory: SortedMap.of(),
-    hears: {
-      persistentvolumeclaims: ({ object }, desk) => {
-        if (object.metadata.annotations?.[ORDERED_FROM] === name) desk.queue(keyOf(object));
+    eventHandlers: {
+      persistentvolumeclaims: ({ object }, ctx) => {
+        if (object.metadata.annotations?.[STORAGE_PROVISIONER_ANNOTATION] === name)
+          ctx.enqueue(getObjectKey(object));
       },
-      persistentvolumes: ({ object: { metadata, spec } }, desk) => {
-        if ((metadata.annotations?.[PROVISIONED_BY] ?? spec.csi?.driver) === name)
-          desk.queue(metadata.name);
+      persistentvolumes: ({ object: { metadata, spec } }, ctx) => {
+        if ((metadata.annotations?.[PROVISIONED_BY_ANNOTATION] ?? spec.csi?.driver) === name)
+          ctx.enqueue(metadata.name);
       },
     },
-    reads: ['storageclasses', 'nodes'],
-    ...(driver === 'csi' && { own: ONLY_ATTACHMENTS }),
-    sync: (job) => (job.key.includes('/') ? syncClaim(job, name) : syncVolume(job)),
+    readOnlyCaches: ['storageclasses', 'nodes'],
+    ...(driver === 'csi' && { privateInformers: ATTACHMENT_INFORMERS }),
+    sync: (ctx) => (ctx.key.includes('/') ? syncClaim(ctx, name) : syncVolume(ctx)),
   });
 }
 
-/** Claims whose disk may exist although no cache has its volume: they are seen through even if they are deleted. */
-type Orders = SortedMap<{ readonly claim: Claim; readonly isDone: boolean }>;
-type Job = SyncContext<Orders>;
+/**
+ * Claims whose disk may exist although no cache has its volume yet. They are completed even if they
+ * are deleted.
+ */
+type ClaimsInProgress = SortedMap<{ readonly claim: Claim; readonly isDone: boolean }>;
+type ProvisionerContext = SyncContext<ClaimsInProgress>;
 
-/** Without it, a volume that is deleted before its claim would leave its disk behind (HonorPVReclaimPolicy). */
-const FINALIZER = 'external-provisioner.volume.kubernetes.io/finalizer';
-const HOST = 'kubernetes.io/hostname';
+/**
+ * Without this finalizer, a volume that is deleted before its claim would leak its disk
+ * (HonorPVReclaimPolicy).
+ */
+const PROVISIONER_FINALIZER = 'external-provisioner.volume.kubernetes.io/finalizer';
+const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 
-function* syncClaim(job: Job, provisioner: string): Sync {
-  const { caches, key } = job;
-  const order = job.memory.get(key);
-  const forget = () => job.remember((orders) => orders.without(key));
+function* syncClaim(ctx: ProvisionerContext, provisioner: string): SyncTask {
+  const { caches, key } = ctx;
+  const entry = ctx.memory.get(key);
+  const forget = () => ctx.updateMemory((inProgress) => inProgress.without(key));
   const claim =
-    order?.isDone === false ? order.claim : known(caches, 'persistentvolumeclaims', key);
-  if (claim?.metadata.annotations?.[ORDERED_FROM] !== provisioner || claim.spec.volumeName)
+    entry?.isDone === false ? entry.claim : getCached(caches, 'persistentvolumeclaims', key);
+  if (
+    claim?.metadata.annotations?.[STORAGE_PROVISIONER_ANNOTATION] !== provisioner ||
+    claim.spec.volumeName
+  )
     return forget();
-  const volume = volumeNameOf(claim);
-  if (order?.isDone && volumeNameOf(order.claim) === volume) return;
-  if (!order && known(caches, 'persistentvolumes', volume)) return;
-  const of = known(caches, 'storageclasses', classOf(claim));
-  if (of === null) return yield* fail(`storageClass "${classOf(claim)}" not found`);
-  const node = selectedNodeOf(claim);
-  if (of.provisioner !== provisioner || (of.volumeBindingMode !== 'Immediate' && node === ''))
+  const volume = getProvisionedVolumeName(claim);
+  if (entry?.isDone && getProvisionedVolumeName(entry.claim) === volume) return;
+  if (!entry && getCached(caches, 'persistentvolumes', volume)) return;
+  const storageClass = getCached(caches, 'storageclasses', getStorageClassName(claim));
+  if (storageClass === null)
+    return yield* failSync(`storageClass "${getStorageClassName(claim)}" not found`);
+  const node = getSelectedNode(claim);
+  if (
+    storageClass.provisioner !== provisioner ||
+    (storageClass.volumeBindingMode !== 'Immediate' && node === '')
+  )
     return forget();
-  const warn = (why: string) => job.report(claim, 'Warning', 'ProvisioningFailed', why);
-  if (node !== '' && known(caches, 'nodes', node) === null) {
+  const warn = (message: string) =>
+    ctx.recordEvent(claim, 'Warning', 'ProvisioningFailed', message);
+  if (node !== '' && getCached(caches, 'nodes', node) === null) {
     warn(`failed to get target node: node "${node}" not found`);
     forget();
-    return yield* must(yield* ask(unselecting(claim)));
+    return yield* unwrapResponse(yield* callApi(createUnselectNodeRequest(claim)));
   }
-  job.report(
+  ctx.recordEvent(
     claim,
     'Normal',
     'Provisioning',
     `External provisioner is provisioning volume for claim "${key}"`,
   );
-  job.remember((orders) => orders.with(key, { claim, isDone: false }));
-  const made = yield* make(job, claim, of);
-  if ('error' in made) {
-    warn(`failed to provision volume with StorageClass "${of.metadata.name}": ${made.error}`);
-    // After silence or an outage the disk may be there all the same (checkError).
-    if (made.code !== 0 && made.code !== 503) forget();
-    if (made.code === 429 && node !== '') return yield* must(yield* ask(unselecting(claim)));
-    return yield* fail(made.error);
+  ctx.updateMemory((inProgress) => inProgress.with(key, { claim, isDone: false }));
+  const provisioned = yield* provisionDisk(ctx, claim, storageClass);
+  if ('error' in provisioned) {
+    warn(
+      `failed to provision volume with StorageClass "${storageClass.metadata.name}": ${provisioned.error}`,
+    );
+    // After a timeout or an outage, the disk may exist anyway (checkError).
+    if (provisioned.code !== 0 && provisioned.code !== 503) forget();
+    if (provisioned.code === 429 && node !== '')
+      return yield* unwrapResponse(yield* callApi(createUnselectNodeRequest(claim)));
+    return yield* failSync(provisioned.error);
   }
-  const error = yield* record(
+  const error = yield* createPersistentVolume(
     claim,
-    of,
-    made,
-    of.reclaimPolicy === 'Delete' ? { finalizers: [FINALIZER] } : {},
+    storageClass,
+    provisioned,
+    storageClass.reclaimPolicy === 'Delete' ? { finalizers: [PROVISIONER_FINALIZER] } : {},
   );
-  if (error !== '') return yield* fail(error);
-  job.remember((orders) => orders.with(key, { claim, isDone: true }));
-  job.note('provisioned', { claim: key, volume });
-  job.report(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${volume}`);
-  // Another claim may have taken the name meanwhile.
-  job.queue(key);
+  if (error !== '') return yield* failSync(error);
+  ctx.updateMemory((inProgress) => inProgress.with(key, { claim, isDone: true }));
+  ctx.note('provisioned', { claim: key, volume });
+  ctx.recordEvent(
+    claim,
+    'Normal',
+    'ProvisioningSucceeded',
+    `Successfully provisioned volume ${volume}`,
+  );
+  // Another claim may have taken the name in the meantime.
+  ctx.enqueue(key);
 }
 
-function* make(
-  { caches }: Job,
+function* provisionDisk(
+  { caches }: ProvisionerContext,
   claim: Claim,
-  of: StorageClass,
-): Sync<Made | { readonly error: string; readonly code?: number }> {
+  storageClass: StorageClass,
+): SyncTask<ProvisionedDisk | { readonly error: string; readonly code?: number }> {
   if (claim.spec.selector) return { error: 'claim Selector is not supported' };
-  const { provisioner: driver } = of;
-  const key = driver === PROVISIONERS.local ? HOST : ZONE;
-  const site = siteFor(caches, claim, of, key);
-  if (site === undefined)
+  const { provisioner: driver } = storageClass;
+  const key = driver === PROVISIONERS.local ? HOSTNAME_LABEL : ZONE_LABEL;
+  const topologyValue = chooseTopologyValue(caches, claim, storageClass, key);
+  if (topologyValue === undefined)
     return { error: 'error generating accessibility requirements: no available topology found' };
-  const name = volumeNameOf(claim);
-  if (key === HOST) {
+  const name = getProvisionedVolumeName(claim);
+  if (key === HOSTNAME_LABEL) {
     const hostPath = { path: `/var/local-path/${name}`, type: 'DirectoryOrCreate' };
     return {
       source: { hostPath },
       size: claim.spec.resources?.requests?.storage ?? '',
-      site: [key, site],
+      topology: [key, topologyValue],
     };
   }
-  const disk = yield* createDisk(name, claim, site);
-  if (disk.error !== '') return { code: disk.code, error: rpcError(disk) };
+  const disk = yield* createDisk(name, claim, topologyValue);
+  if (disk.error !== '') return { code: disk.code, error: formatRpcError(disk) };
   return {
     source: { csi: { driver, volumeHandle: name } },
     size: disk.size,
-    site: [key, disk.zone],
+    topology: [key, disk.zone],
   };
 }
 
-function* syncVolume(job: Job): Sync {
-  const volume = known(job.caches, 'persistentvolumes', job.key);
+function* syncVolume(ctx: ProvisionerContext): SyncTask {
+  const volume = getCached(ctx.caches, 'persistentvolumes', ctx.key);
   if (volume === null) return;
   const { metadata, spec, status } = volume;
-  if (spec.persistentVolumeReclaimPolicy !== 'Delete') return yield* letGo(volume, FINALIZER);
-  if (!isHeld(volume, FINALIZER)) {
+  if (spec.persistentVolumeReclaimPolicy !== 'Delete')
+    return yield* removeFinalizer(volume, PROVISIONER_FINALIZER);
+  if (!hasFinalizer(volume, PROVISIONER_FINALIZER)) {
     if (metadata.deletionTimestamp !== undefined) return;
     if (status?.phase === 'Bound')
-      yield* must(yield* ask(amending(volume, { finalizers: [FINALIZER] })));
+      yield* unwrapResponse(
+        yield* callApi(createMetadataPatch(volume, { finalizers: [PROVISIONER_FINALIZER] })),
+      );
   }
   if (status?.phase !== 'Released') return;
-  const [attachment] = attachmentsOf(job.caches, volume);
+  const [attachment] = listVolumeAttachments(ctx.caches, volume);
   const error = attachment
-    ? `persistentvolume ${job.key} is still attached to node ${attachment.spec.nodeName}`
-    : yield* handleDisk('delete', volume);
+    ? `persistentvolume ${ctx.key} is still attached to node ${attachment.spec.nodeName}`
+    : yield* runDiskOperation('delete', volume);
   if (error !== '') {
-    job.report(volume, 'Warning', 'VolumeFailedDelete', error);
-    return yield* fail(error);
+    ctx.recordEvent(volume, 'Warning', 'VolumeFailedDelete', error);
+    return yield* failSync(error);
   }
-  yield* remove(job, volume);
-  yield* letGo(volume, FINALIZER);
+  yield* deleteVolumeObject(ctx, volume);
+  yield* removeFinalizer(volume, PROVISIONER_FINALIZER);
 }
 
-function* remove(job: Pick<Job, 'note'>, volume: Volume): Sync {
-  job.note('reclaimed', { volume: volume.metadata.name });
-  const answer = yield* ask({ method: 'DELETE', path: pathTo(volume) });
-  if (answer.code !== 404) yield* must(answer);
+function* deleteVolumeObject(ctx: Pick<ProvisionerContext, 'note'>, volume: Volume): SyncTask {
+  ctx.note('reclaimed', { volume: volume.metadata.name });
+  const response = yield* callApi({ method: 'DELETE', path: getStorageObjectPath(volume) });
+  if (response.code !== 404) yield* unwrapResponse(response);
 }
 
 /**
- * The same as it was: the binder calls the cloud itself, through code of the vendor that is compiled into Kubernetes
- * (1.22: pv_controller.go, provisionClaimOperation; pkg/volume/gcepd). No finalizer guards the disk.
+ * The historical approach: the binder calls the cloud itself, through vendor code compiled into
+ * Kubernetes (1.22: pv_controller.go, provisionClaimOperation; pkg/volume/gcepd). No finalizer
+ * protects the disk.
  */
 export const inTreePlugin: VolumePlugin = {
   name: PROVISIONERS['in-tree'],
-  *provision(job, claim, of) {
-    const volume = volumeNameOf(claim);
-    if ((yield* ask(getting('persistentvolumes', volume))).code !== 404) return;
-    const warn = (why: string) => job.report(claim, 'Warning', 'ProvisioningFailed', why);
-    function* giveUp(why: string): Sync {
-      warn(`Failed to provision volume with StorageClass "${of.metadata.name}": ${why}`);
-      if (selectedNodeOf(claim) !== '') yield* ask(unselecting(claim));
+  *provision(ctx, claim, storageClass) {
+    const volume = getProvisionedVolumeName(claim);
+    if ((yield* callApi(buildGetRequest('persistentvolumes', volume))).code !== 404) return;
+    const warn = (message: string) =>
+      ctx.recordEvent(claim, 'Warning', 'ProvisioningFailed', message);
+    function* giveUp(message: string): SyncTask {
+      warn(
+        `Failed to provision volume with StorageClass "${storageClass.metadata.name}": ${message}`,
+      );
+      if (getSelectedNode(claim) !== '') yield* callApi(createUnselectNodeRequest(claim));
     }
     if (claim.spec.selector)
       return yield* giveUp('claim.Spec.Selector is not supported for dynamic provisioning on GCE');
-    const site = siteFor(job.caches, claim, of, ZONE);
-    if (site === undefined) return yield* giveUp('no zones determined to provision volume');
+    const topologyValue = chooseTopologyValue(ctx.caches, claim, storageClass, ZONE_LABEL);
+    if (topologyValue === undefined)
+      return yield* giveUp('no zones determined to provision volume');
     const pdName = `kubernetes-dynamic-${volume}`;
-    const { error, size, zone } = yield* createDisk(pdName, claim, site);
+    const { error, size, zone } = yield* createDisk(pdName, claim, topologyValue);
     if (error !== '') return yield* giveUp(error);
-    const made: Made = {
+    const provisioned: ProvisionedDisk = {
       source: { gcePersistentDisk: { pdName, fsType: 'ext4' } },
       size,
-      site: [ZONE, zone],
+      topology: [ZONE_LABEL, zone],
     };
-    const unsaved = yield* record(claim, of, made, {
-      labels: { [ZONE]: zone },
+    const saveError = yield* createPersistentVolume(claim, storageClass, provisioned, {
+      labels: { [ZONE_LABEL]: zone },
       annotations: {
         'kubernetes.io/createdby': 'gce-pd-dynamic-provisioner',
-        [BOUND_BY_CONTROLLER]: 'yes',
+        [BOUND_BY_CONTROLLER_ANNOTATION]: 'yes',
       },
     });
-    if (unsaved !== '') return yield* fail(unsaved);
-    job.note('provisioned', { claim: keyOf(claim), volume });
-    job.report(
+    if (saveError !== '') return yield* failSync(saveError);
+    ctx.note('provisioned', { claim: getObjectKey(claim), volume });
+    ctx.recordEvent(
       claim,
       'Normal',
       'ProvisioningSucceeded',
-      `Successfully provisioned volume ${volume} using ${of.provisioner}`,
+      `Successfully provisioned volume ${volume} using ${storageClass.provisioner}`,
     );
   },
-  *delete(job, volume) {
-    const { code, error } = yield* askCloud('DeleteVolume', {
+  *delete(ctx, volume) {
+    const { code, error } = yield* callCloud('DeleteVolume', {
       name: volume.spec.gcePersistentDisk?.pdName ?? '',
     });
-    // That it is still attached is to be expected (IsDeletedVolumeInUse).
-    if (code === 409) job.report(volume, 'Normal', 'VolumeDelete', error);
-    else if (error === '') yield* remove(job, volume);
+    // A disk that is still attached is expected, and is not an error (IsDeletedVolumeInUse).
+    if (code === 409) ctx.recordEvent(volume, 'Normal', 'VolumeDelete', error);
+    else if (error === '') yield* deleteVolumeObject(ctx, volume);
     return code === 409 ? '' : error;
   },
 };

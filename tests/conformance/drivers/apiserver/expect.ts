@@ -1,9 +1,11 @@
+/** Compares an API server response with the `expect` block of a vector. */
+
 import type { ApiResponse, WatchedChange } from '../../../../src/kube/api';
 import type { KubeList, KubeObject, Status } from '../../../../src/kube/types';
 import type { CaseFailure } from '../types';
 
-/** What the vectors' README says of `expect`: every field that is given must hold. */
-export interface Expected {
+/** The `expect` block as the vectors' README defines it. Every field that is present must match. */
+export interface ExpectedResponse {
   readonly code?: number;
   readonly reason?: string;
   readonly message?: string;
@@ -27,39 +29,48 @@ export interface Expected {
   };
 }
 
-/** What of an answer can be expected. */
-export interface Heard extends ApiResponse {
-  /** Of a watch, until it has closed. */
+/** The parts of a response that a vector can check. */
+export interface ObservedResponse extends ApiResponse {
+  /** The events of a watch, collected until it closed. */
   readonly events: readonly WatchedChange[];
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** A newer release answers as `later` says; objects are merged over what the older one has answered. */
-export function newest(expect: Expected, later: Expected | undefined): Expected {
+/**
+ * Returns the expectation for the newest release: `later` replaces `expect`, except that its object
+ * is merged over the older one.
+ */
+export function applyLaterExpectation(
+  expect: ExpectedResponse,
+  later: ExpectedResponse | undefined,
+): ExpectedResponse {
   if (later === undefined) return expect;
   return expect.object === undefined || later.object === undefined
     ? later
-    : { ...later, object: merged(expect.object, later.object) as object };
+    : { ...later, object: mergeDeep(expect.object, later.object) as object };
 }
 
-function merged(a: unknown, b: unknown): unknown {
+function mergeDeep(a: unknown, b: unknown): unknown {
   if (!isFields(a) || !isFields(b)) return b;
-  const both = Object.entries(b).map(([key, value]) => [key, merged(a[key], value)]);
+  const both = Object.entries(b).map(([key, value]) => [key, mergeDeep(a[key], value)]);
   return { ...a, ...Object.fromEntries(both) };
 }
 
-/** The first thing that does not hold. */
-export function unmet(expect: Expected, heard: Heard): CaseFailure | null {
-  const status = heard.body as Partial<Status> | null;
-  const list = heard.body as Partial<KubeList> | null;
-  const table = heard.body as {
+/** Returns the first expectation that the response does not meet. */
+export function findUnmetExpectation(
+  expect: ExpectedResponse,
+  response: ObservedResponse,
+): CaseFailure | null {
+  const status = response.body as Partial<Status> | null;
+  const list = response.body as Partial<KubeList> | null;
+  const table = response.body as {
     readonly columnDefinitions?: readonly Fields[];
     readonly rows?: readonly Fields[];
   };
-  const header = (name: string) => heard.headers?.[name.toLowerCase()];
-  const checks: readonly (readonly [keyof Expected, unknown, (boolean | undefined)?])[] = [
-    ['code', heard.code],
+  const header = (name: string) => response.headers?.[name.toLowerCase()];
+  const checks: readonly (readonly [keyof ExpectedResponse, unknown, (boolean | undefined)?])[] = [
+    ['code', response.code],
     ['reason', status?.reason ?? ''],
     ['message', status?.message ?? ''],
     [
@@ -70,26 +81,30 @@ export function unmet(expect: Expected, heard: Heard): CaseFailure | null {
     ['details', status?.details],
     [
       'headers',
-      heard.headers,
+      response.headers,
       Object.entries(expect.headers ?? {}).every(([name, value]) => header(name) === value),
     ],
     [
       'headersAbsent',
-      heard.headers,
+      response.headers,
       expect.headersAbsent?.every((name) => header(name) === undefined),
     ],
-    ['text', heard.body, String(heard.body).startsWith(expect.text ?? '')],
-    ['object', heard.body],
-    ['absent', heard.body, expect.absent?.every((path) => !has(heard.body, path.split('.')))],
-    ['warning', heard.warnings, heard.warnings?.includes(expect.warning ?? '')],
-    ['warnings', heard.warnings ?? []],
+    ['text', response.body, String(response.body).startsWith(expect.text ?? '')],
+    ['object', response.body],
+    [
+      'absent',
+      response.body,
+      expect.absent?.every((path) => !hasPath(response.body, path.split('.'))),
+    ],
+    ['warning', response.warnings, response.warnings?.includes(expect.warning ?? '')],
+    ['warnings', response.warnings ?? []],
     ['itemNames', list?.items?.map(({ metadata }) => metadata.name)],
     ['remainingItemCount', list?.metadata?.remainingItemCount],
     ['continueSet', (list?.metadata?.continue ?? '') !== ''],
-    ['events', heard.events],
+    ['events', response.events],
     [
       'managers',
-      (heard.body as KubeObject | null)?.metadata?.managedFields?.map(
+      (response.body as KubeObject | null)?.metadata?.managedFields?.map(
         ({ manager, operation, fieldsV1 }) => [
           manager,
           operation,
@@ -112,7 +127,7 @@ export function unmet(expect: Expected, heard: Heard): CaseFailure | null {
   for (const [name, actual, holds] of checks) {
     const expected = expect[name];
     if (expected === undefined) continue;
-    if (!(holds ?? fits(expected, actual))) return { message: name, expected, actual };
+    if (!(holds ?? matchesSubset(expected, actual))) return { message: name, expected, actual };
   }
   return null;
 }
@@ -121,23 +136,27 @@ function isFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** Named keys are equal, further ones are free; lists are as long as each other. Cells that depend on the time are null. */
-function fits(expected: unknown, actual: unknown): boolean {
+/**
+ * Expected keys must match and extra keys are ignored; arrays must have equal length. Null matches
+ * anything (used for time-dependent cells).
+ */
+function matchesSubset(expected: unknown, actual: unknown): boolean {
   if (Array.isArray(expected))
     return (
       Array.isArray(actual) &&
       expected.length === actual.length &&
-      expected.every((one, i) => fits(one, actual[i]))
+      expected.every((item, i) => matchesSubset(item, actual[i]))
     );
   if (!isFields(expected)) return expected === null || expected === actual;
   if ('$matches' in expected) return new RegExp(String(expected.$matches)).test(String(actual));
   if ('$present' in expected) return actual !== undefined && actual !== null;
   return (
-    isFields(actual) && Object.entries(expected).every(([key, value]) => fits(value, actual[key]))
+    isFields(actual) &&
+    Object.entries(expected).every(([key, value]) => matchesSubset(value, actual[key]))
   );
 }
 
-function has(value: unknown, [first = '', ...rest]: readonly string[]): boolean {
+function hasPath(value: unknown, [first = '', ...rest]: readonly string[]): boolean {
   if (!isFields(value) || !(first in value)) return false;
-  return rest.length === 0 || has(value[first], rest);
+  return rest.length === 0 || hasPath(value[first], rest);
 }

@@ -1,27 +1,34 @@
+/** Conformance driver for the API server. */
+
 import { KINDS } from '../../../../src/components/apiserver/kinds';
-import { qualified } from '../../../../src/components/apiserver/sim/status';
+import { formatGroupResource } from '../../../../src/components/apiserver/sim/status';
 import type { ApiWatch, Method } from '../../../../src/kube/api';
-import { pathOf } from '../../../../src/kube/api';
+import { buildApiPath } from '../../../../src/kube/api';
 import type { KubeList, KubeObject, Status } from '../../../../src/kube/types';
 import { KubeCluster } from '../../../support/kubeCluster';
 import type { CaseFailure, Driver } from '../types';
-import { type Expected, type Heard, newest, unmet } from './expect';
+import {
+  applyLaterExpectation,
+  type ExpectedResponse,
+  findUnmetExpectation,
+  type ObservedResponse,
+} from './expect';
 
-interface Asked {
+interface VectorRequest {
   readonly verb: Method;
   readonly path: string;
   readonly body?: Readonly<Record<string, unknown>>;
   readonly raw?: string;
   readonly contentType?: string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** The Authorization header, in place of the case's user; null = none. */
+  /** The Authorization header, used instead of the case's user. Null sends none. */
   readonly auth?: string | null;
   readonly watch?: boolean;
 }
 interface Step {
-  readonly request: Asked;
-  readonly expect: Expected;
-  readonly later?: { readonly expect: Expected };
+  readonly request: VectorRequest;
+  readonly expect: ExpectedResponse;
+  readonly later?: { readonly expect: ExpectedResponse };
 }
 interface ApiCase extends Step {
   readonly server?: { readonly flags?: Readonly<Record<string, string>> };
@@ -30,7 +37,7 @@ interface ApiCase extends Step {
   readonly steps?: readonly Step[];
 }
 
-/** Files whose rules are modelled. */
+/** The topics whose rules are modeled. */
 const TOPICS = new Set([
   'admission',
   'apply',
@@ -45,24 +52,25 @@ const TOPICS = new Set([
   'validation',
 ]);
 
-/** Asks a simulated API server what a real one was asked. */
+/** Sends the simulated API server the requests that were recorded against a real one. */
 export function apiserverDriver(file: unknown): Driver | undefined {
   const { topic } = file as { readonly topic: string };
-  return TOPICS.has(topic) ? Object.assign(play, { lacks }) : undefined;
+  return TOPICS.has(topic) ? Object.assign(runCase, { lacks }) : undefined;
 }
 
-function play(testCase: Record<string, unknown>): CaseFailure | null {
+function runCase(testCase: Record<string, unknown>): CaseFailure | null {
   // The files follow the README's format.
   const { objects = [], steps, server, ...only } = testCase as unknown as ApiCase;
-  const cluster = bareCluster(server?.flags ?? {});
-  for (const object of objects) put(cluster, object);
+  const cluster = createBareCluster(server?.flags ?? {});
+  for (const object of objects) createObject(cluster, object);
   let token = '';
   for (const { request, expect, later } of steps ?? [only]) {
-    // Rights are read from the cache, which hears of a write a moment after its writer.
-    cluster.for(0.02);
+    // Authorization reads from the cache, which sees a write shortly after the writer gets its
+    // response.
+    cluster.runFor(0.02);
     const path = request.path.replace('$continue', encodeURIComponent(token));
-    const answer = ask(cluster, { ...request, path }, only.user);
-    const failure = unmet(newest(expect, later?.expect), answer);
+    const answer = sendRequest(cluster, { ...request, path }, only.user);
+    const failure = findUnmetExpectation(applyLaterExpectation(expect, later?.expect), answer);
     if (failure !== null)
       return { ...failure, message: `${request.verb} ${path}: ${failure.message}` };
     token = (answer.body as Partial<KubeList>)?.metadata?.continue ?? '';
@@ -70,17 +78,17 @@ function play(testCase: Record<string, unknown>): CaseFailure | null {
   return null;
 }
 
-function ask(
+function sendRequest(
   cluster: KubeCluster,
-  { verb, path, body, raw, auth, ...asked }: Asked,
+  { verb, path, body, raw, auth, ...request }: VectorRequest,
   user: ApiCase['user'],
-): Heard {
-  const headers = Object.entries(asked.headers ?? {}).map(([name, value]) => [
+): ObservedResponse {
+  const headers = Object.entries(request.headers ?? {}).map(([name, value]) => [
     name.toLowerCase(),
     value,
   ]);
-  const type = asked.contentType ?? 'application/json';
-  const answer = cluster.ask(
+  const type = request.contentType ?? 'application/json';
+  const answer = cluster.request(
     verb,
     path,
     raw ?? body,
@@ -91,27 +99,28 @@ function ask(
     },
     auth === undefined ? user && { user: user.name, groups: user.groups } : { anonymous: true },
   );
-  if (asked.watch !== true) return { ...answer, events: [] };
-  const heard = () =>
+  if (request.watch !== true) return { ...answer, events: [] };
+  const getWatchMessages = () =>
     cluster.events
       .map((event) => event.body as ApiWatch)
-      .filter((said) => said.type === 'ApiWatch' && said.id === answer.id);
-  cluster.untilTrue(() => heard().some(({ ends }) => ends === true));
-  return { ...answer, events: heard().flatMap(({ events }) => events) };
+      .filter((message) => message.type === 'ApiWatch' && message.id === answer.id);
+  cluster.runUntilTrue(() => getWatchMessages().some(({ ends }) => ends === true));
+  return { ...answer, events: getWatchMessages().flatMap(({ events }) => events) };
 }
 
-/** An object that exists before; its status is written through an endpoint of its own. */
-function put(cluster: KubeCluster, object: KubeObject): void {
+/** Creates an object that the case assumes, writing its status through the status subresource. */
+function createObject(cluster: KubeCluster, object: KubeObject): void {
   const kind = KINDS.find(
-    (one) => one.apiVersion === object.apiVersion && one.kind === object.kind,
+    (item) => item.apiVersion === object.apiVersion && item.kind === object.kind,
   );
   if (kind === undefined) throw new Error(`${object.kind} is not served`);
   const { namespace, name } = object.metadata;
-  const path = pathOf(kind, { namespace });
-  const { code, body } = cluster.ask('POST', path, object);
-  if (code !== 201) throw new Error(`${qualified(kind)} ${name}: ${(body as Status).message}`);
+  const path = buildApiPath(kind, { namespace });
+  const { code, body } = cluster.request('POST', path, object);
+  if (code !== 201)
+    throw new Error(`${formatGroupResource(kind)} ${name}: ${(body as Status).message}`);
   if ('status' in object)
-    cluster.ask('PUT', pathOf(kind, { namespace, name, sub: 'status' }), object);
+    cluster.request('PUT', buildApiPath(kind, { namespace, name, sub: 'status' }), object);
 }
 
 /** The vectors' `$tokens`. */
@@ -120,8 +129,8 @@ tok-alice,alice,uid-alice
 tok-multi,mona,uid-mona,"dev,ops"
 tok-node1,system:node:n1,uid-n1,system:nodes`;
 
-/** Flags that a vector does not name have their defaults, not kubeadm's values. */
-const UNNAMED = {
+/** Flags that a vector does not set take the upstream defaults, not kubeadm's values. */
+const UNSET_FLAGS = {
   'allow-privileged': null,
   'authorization-mode': null,
   'enable-admission-plugins': null,
@@ -129,47 +138,51 @@ const UNNAMED = {
   'token-auth-file': null,
 };
 
-const byFlags = new Map<string, KubeCluster>();
+const clustersByFlags = new Map<string, KubeCluster>();
 
-/** An API server over etcd, and nobody else; its cache began after the first writes. */
-function bareCluster(flags: object): KubeCluster {
-  let booted = byFlags.get(JSON.stringify(flags));
+/**
+ * Returns a cluster with only etcd and an API server, restarted so that its watch cache starts
+ * after the bootstrap writes.
+ */
+function createBareCluster(flags: object): KubeCluster {
+  let booted = clustersByFlags.get(JSON.stringify(flags));
   if (booted === undefined) {
-    const apiserver = { flags: { ...UNNAMED, ...flags }, tokens: TOKENS };
+    const apiserver = { flags: { ...UNSET_FLAGS, ...flags }, tokens: TOKENS };
     booted = new KubeCluster({ ready: 0, cluster: { nodes: 1, apiserver } });
-    byFlags.set(JSON.stringify(flags), booted);
-    for (const id of booted.entities(/^(scheduler|controllers|kubelet)\//))
-      booted.tell(id, { type: 'STOP' });
-    booted.until(3);
-    const [server = ''] = booted.entities(/^apiserver\//);
-    booted.tell(server, { type: 'STOP' });
-    booted.tell(server, { type: 'START' });
-    booted.for(1);
+    clustersByFlags.set(JSON.stringify(flags), booted);
+    for (const id of booted.findEntityIds(/^(scheduler|controllers|kubelet)\//))
+      booted.send(id, { type: 'STOP' });
+    booted.runUntil(3);
+    const [server = ''] = booted.findEntityIds(/^apiserver\//);
+    booted.send(server, { type: 'STOP' });
+    booted.send(server, { type: 'START' });
+    booted.runFor(1);
   }
   return booted.fork();
 }
 
-/** What a case needs that is not modelled; '' = nothing. */
+/** Names the unmodeled feature that the case needs, or returns ''. */
 function lacks(testCase: Record<string, unknown>): string {
   const { objects = [], request, steps } = testCase as unknown as ApiCase;
-  for (const { kind } of objects) if (!KINDS.some((one) => one.kind === kind)) return kind;
-  for (const one of steps?.map((step) => step.request) ?? [request]) {
-    const missing = missingIn(one);
+  for (const { kind } of objects) if (!KINDS.some((item) => item.kind === kind)) return kind;
+  for (const item of steps?.map((step) => step.request) ?? [request]) {
+    const missing = findUnservedKind(item);
     if (missing !== '') return missing;
   }
-  // Tables come with the columns of the kinds.
+  // Table responses need column definitions on the kinds.
   return 'table' in ((testCase.expect as object) ?? {}) && !('columns' in (KINDS[0] ?? {}))
     ? 'Table'
     : '';
 }
 
-function missingIn({ body }: Asked): string {
+function findUnservedKind({ body }: VectorRequest): string {
   const { kind } = (body ?? {}) as { readonly kind?: string };
-  const isOther = kind === undefined || OTHERS.has(kind) || KINDS.some((one) => one.kind === kind);
+  const isOther =
+    kind === undefined || NON_STORED_KINDS.has(kind) || KINDS.some((item) => item.kind === kind);
   return isOther ? '' : kind;
 }
-/** Bodies that are no stored objects. */
-const OTHERS = new Set([
+/** Kinds of request bodies that are not stored objects. */
+const NON_STORED_KINDS = new Set([
   'Binding',
   'ComponentStatus',
   'DeleteOptions',

@@ -1,87 +1,94 @@
 import {
-  ackLatency,
-  type Leg,
-  missProbability,
+  getAckLatency,
+  getFractionAtMost,
+  getMissProbability,
+  type LegDistribution,
   type PbsSetting,
   samplePbs,
-  shareUpTo,
 } from '../../../../src/components/laboratory/quorums';
 import type { CaseFailure, Driver } from '../types';
 
-type Plain = Record<string, unknown>;
+type JsonObject = Record<string, unknown>;
 
 const SEED = 1;
-/** What the vectors' README asks for. */
+/** The number of trials that the vectors' README asks for. */
 const TRIALS = 100_000;
 
-/** The consistency area's drivers of formulas, by the `format` of the file. */
+/** Drivers for the consistency formula vectors, keyed by the file's `format`. */
 export const formulaDrivers = {
-  pbs: playPbs,
-  'quorum-formulas': playFormula,
+  pbs: checkPbsRow,
+  'quorum-formulas': checkFormulaRow,
 } satisfies Readonly<Record<string, Driver>>;
 
-function playPbs(row: Plain, file: Plain): CaseFailure | null {
-  const sample = samplePbs(settingOf(row), SEED, TRIALS);
-  const tolerance = numberOf(file.tolerance);
+function checkPbsRow(row: JsonObject, file: JsonObject): CaseFailure | null {
+  const sample = samplePbs(parsePbsSetting(row), SEED, TRIALS);
+  const tolerance = requireNumber(file.tolerance);
   // The row is JSON of the form that the README describes.
   const points = row.points as { tMs: number; pConsistent: number }[];
-  const measured = points.map(({ tMs }) => ({ tMs, pConsistent: shareUpTo(sample.waits, tMs) }));
+  const measured = points.map(({ tMs }) => ({
+    tMs,
+    pConsistent: getFractionAtMost(sample.waits, tMs),
+  }));
   const off = points.findIndex(
     (point, i) => !(Math.abs(point.pConsistent - (measured[i]?.pConsistent ?? -1)) <= tolerance),
   );
-  return off < 0 ? null : failure(points, measured, `off at ${points[off]?.tMs} ms`);
+  return off < 0 ? null : createFailure(points, measured, `off at ${points[off]?.tMs} ms`);
 }
 
-function settingOf(row: Plain): PbsSetting {
-  const { W, ARS } = row.distribution as Plain;
-  const others = legOf(ARS as Plain);
+function parsePbsSetting(row: JsonObject): PbsSetting {
+  const { W, ARS } = row.distribution as JsonObject;
+  const others = parseLeg(ARS as JsonObject);
   return {
-    replicas: numberOf(row.N),
-    read: numberOf(row.R),
-    write: numberOf(row.W),
-    legs: { W: legOf(W as Plain), A: others, R: others, S: others },
-    wanOneWay: row.wan === undefined ? null : wanOf(row.wan as Plain),
+    replicas: requireNumber(row.N),
+    read: requireNumber(row.R),
+    write: requireNumber(row.W),
+    legs: { W: parseLeg(W as JsonObject), A: others, R: others, S: others },
+    wanOneWay: row.wan === undefined ? null : parseWanDelay(row.wan as JsonObject),
   };
 }
 
-function wanOf({ localReplicas, remoteOneWayMs, writerAndReaderRegion }: Plain): number {
+function parseWanDelay({
+  localReplicas,
+  remoteOneWayMs,
+  writerAndReaderRegion,
+}: JsonObject): number {
   if (localReplicas !== 1 || writerAndReaderRegion !== 'independent, uniform')
     throw new Error('a layout of regions that the README does not know');
-  return numberOf(remoteOneWayMs);
+  return requireNumber(remoteOneWayMs);
 }
 
-function legOf(raw: Plain): Leg {
-  const { mix, pareto, exponential } = raw as Record<string, Plain | undefined>;
+function parseLeg(raw: JsonObject): LegDistribution {
+  const { mix, pareto, exponential } = raw as Record<string, JsonObject | undefined>;
   if (Array.isArray(mix))
     return {
       kind: 'mix',
-      parts: mix.map((part) => ({ share: numberOf(part.p), leg: legOf(part) })),
+      parts: mix.map((part) => ({ share: requireNumber(part.p), leg: parseLeg(part) })),
     };
   if (pareto !== undefined)
-    return { kind: 'pareto', xm: numberOf(pareto.xm), alpha: numberOf(pareto.alpha) };
+    return { kind: 'pareto', xm: requireNumber(pareto.xm), alpha: requireNumber(pareto.alpha) };
   if (exponential !== undefined)
-    return { kind: 'exponential', lambda: numberOf(exponential.lambda) };
+    return { kind: 'exponential', lambda: requireNumber(exponential.lambda) };
   throw new Error(`unknown distribution: ${JSON.stringify(raw)}`);
 }
 
-function playFormula(row: Plain): CaseFailure | null {
+function checkFormulaRow(row: JsonObject): CaseFailure | null {
   if ('pMiss' in row) {
     const { N, R, W, k, pMiss } = row;
-    const size = { replicas: numberOf(N), read: numberOf(R), write: numberOf(W) };
+    const size = { replicas: requireNumber(N), read: requireNumber(R), write: requireNumber(W) };
     // The vectors are written with six decimals.
-    const actual = Number(missProbability(size, numberOf(k)).toFixed(6));
-    return actual === pMiss ? null : failure(pMiss, actual, 'another chance to miss');
+    const actual = Number(getMissProbability(size, requireNumber(k)).toFixed(6));
+    return actual === pMiss ? null : createFailure(pMiss, actual, 'another chance to miss');
   }
   const roundTrips = row.rttsMsToOtherMembers as number[];
-  const actual = ackLatency(roundTrips, numberOf(row.acksNeededIncludingSelf));
-  return actual === row.latencyMs ? null : failure(row.latencyMs, actual, 'another latency');
+  const actual = getAckLatency(roundTrips, requireNumber(row.acksNeededIncludingSelf));
+  return actual === row.latencyMs ? null : createFailure(row.latencyMs, actual, 'another latency');
 }
 
-function failure(expected: unknown, actual: unknown, message: string): CaseFailure {
+function createFailure(expected: unknown, actual: unknown, message: string): CaseFailure {
   return { expected, actual, message };
 }
 
-function numberOf(value: unknown): number {
+function requireNumber(value: unknown): number {
   if (typeof value !== 'number') throw new Error(`not a number: ${JSON.stringify(value)}`);
   return value;
 }

@@ -1,8 +1,8 @@
-import { judgeHistory } from '../../../../src/components/laboratory/checker/judge';
+import { checkHistory } from '../../../../src/components/laboratory/checker/judge';
 import { parseHistories } from '../../../../src/components/laboratory/checker/parseHistory';
-import { judgeSequential } from '../../../../src/components/laboratory/checker/sequential';
-import type { History } from '../../../../src/components/laboratory/checker/types';
-import { differ } from '../differ';
+import { checkSequential as judgeSequential } from '../../../../src/components/laboratory/checker/sequential';
+import type { OperationHistory } from '../../../../src/components/laboratory/checker/types';
+import { compareLoosely } from '../differ';
 import type { CaseFailure, Driver } from '../types';
 
 interface Expected {
@@ -15,8 +15,11 @@ interface Expected {
 
 const BUDGET = 2_000_000;
 
-/** Judges one history of the vectors, by search and, where values are unique, by zones; what is expected must be met exactly. */
-export const playHistory: Driver = (testCase) => {
+/**
+ * Checks one history by search and, where its values are unique, by zones. The verdict must match
+ * the expectation exactly.
+ */
+export const checkHistoryCase: Driver = (testCase) => {
   const parsed = parseHistories(testCase);
   if ('problems' in parsed) {
     const [{ path, message } = { path: '', message: '' }] = parsed.problems;
@@ -27,33 +30,37 @@ export const playHistory: Driver = (testCase) => {
   // The README gives the shape.
   const expected = testCase.expect as Expected;
   return (
-    playEngine(history, expected, 'auto') ??
-    playEngine(history, expected, 'search') ??
-    playSequential(history, expected)
+    checkWithEngine(history, expected, 'auto') ??
+    checkWithEngine(history, expected, 'search') ??
+    checkSequential(history, expected)
   );
 };
 
-function playEngine(
-  history: History,
+function checkWithEngine(
+  history: OperationHistory,
   { linearizable, violatingKeys, anomalies, staleness }: Expected,
   engine: 'auto' | 'search',
 ): CaseFailure | null {
-  const verdict = judgeHistory(history, { engine, budget: BUDGET });
-  const same = (what: string, wanted: unknown, found: unknown) =>
-    wanted === undefined ? null : differ(`${what}, engine ${engine}`, wanted, found);
+  const verdict = checkHistory(history, { engine, budget: BUDGET });
+  const compareField = (what: string, expected: unknown, found: unknown) =>
+    expected === undefined ? null : compareLoosely(`${what}, engine ${engine}`, expected, found);
   return (
-    same('linearizable', linearizable, verdict.linearizable) ??
-    same('violatingKeys', violatingKeys && [...violatingKeys].sort(), verdict.violatingKeys) ??
-    same('anomalies', anomalies, verdict.anomalies) ??
-    same('staleness', staleness, verdict.staleness)
+    compareField('linearizable', linearizable, verdict.linearizable) ??
+    compareField(
+      'violatingKeys',
+      violatingKeys && [...violatingKeys].sort(),
+      verdict.violatingKeys,
+    ) ??
+    compareField('anomalies', anomalies, verdict.anomalies) ??
+    compareField('staleness', staleness, verdict.staleness)
   );
 }
 
-function playSequential(history: History, { sequential }: Expected): CaseFailure | null {
+function checkSequential(history: OperationHistory, { sequential }: Expected): CaseFailure | null {
   if (sequential === undefined) return null;
-  // The vectors hold longer histories than one asks about on the page.
-  const found = judgeSequential(history, { budget: BUDGET, opsMax: history.ops.length });
-  return differ(
+  // The vectors contain longer histories than the page allows, so lift the limit.
+  const found = judgeSequential(history, { budget: BUDGET, maxOps: history.ops.length });
+  return compareLoosely(
     `sequential${found.reason === null ? '' : `, ${found.reason}`}`,
     sequential,
     found.sequential,

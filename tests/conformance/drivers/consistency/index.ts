@@ -1,16 +1,19 @@
 import type { Driver } from '../types';
 import { formulaDrivers } from './formulas';
-import { playHistory } from './histories';
+import { checkHistoryCase } from './histories';
 
-/** By the format that a file names, up to its version. A format without an entry is skipped and said so. */
-const FORMATS: Readonly<Record<string, Driver>> = {
-  'consistency-history': playHistory,
+/**
+ * Drivers by the file's format, without its version suffix. A format that is not listed is reported
+ * as skipped.
+ */
+const DRIVERS_BY_FORMAT: Readonly<Record<string, Driver>> = {
+  'consistency-history': checkHistoryCase,
   ...formulaDrivers,
 };
 
-/** The driver of one consistency file; undefined = none yet. */
+/** Returns the driver for one consistency file, or undefined if there is none. */
 export function consistencyDriver(file: unknown): Driver | undefined {
   const { format } = (file ?? {}) as { readonly format?: unknown };
   const [name = ''] = typeof format === 'string' ? format.split('/') : [];
-  return Object.hasOwn(FORMATS, name) ? FORMATS[name] : undefined;
+  return Object.hasOwn(DRIVERS_BY_FORMAT, name) ? DRIVERS_BY_FORMAT[name] : undefined;
 }

@@ -1,12 +1,12 @@
 import { needsCleanup, needsUpdate } from '../../../../src/components/cloud/sim/serviceBalancers';
-import type { CloudCall, Machine, Route } from '../../../../src/components/cloud/types';
+import type { CloudCall, CloudMachine, CloudRoute } from '../../../../src/components/cloud/types';
 import { canonicalJson, isSameJson } from '../../../../src/kernel/json';
 import type { Component } from '../../../../src/kernel/types';
 import type { Service } from '../../../../src/kube/types';
-import { differ } from '../differ';
+import { compareLoosely } from '../differ';
 import type { CaseFailure } from '../types';
 
-interface Instance extends Partial<Machine> {
+interface Instance extends Partial<CloudMachine> {
   readonly exists?: boolean;
   readonly shutdown?: boolean;
   readonly existsError?: string;
@@ -14,58 +14,65 @@ interface Instance extends Partial<Machine> {
   readonly metadataError?: string;
 }
 
-export interface GivenCloud {
+export interface CloudFixture {
   readonly instances?: Readonly<Record<string, Instance>>;
-  readonly routes?: readonly Route[];
+  readonly routes?: readonly CloudRoute[];
   readonly clusterCIDRs?: readonly string[];
   readonly loadBalancerIP?: string;
 }
 
-type Kept = Record<'routes' | 'ensured' | 'deleted', unknown[]>;
+type RecordedResources = Record<'routes' | 'ensured' | 'deleted', unknown[]>;
 
-/** The vectors bring their own provider: it says at once what the case has told it to say. */
+/**
+ * The cloud provider for the vectors. It replies immediately with the data that the case defines.
+ */
 export class FakeCloud implements Component {
-  private readonly kept: Kept;
+  private readonly recorded: RecordedResources;
 
-  constructor(readonly given: GivenCloud) {
-    this.kept = { routes: [...(given.routes ?? [])], ensured: [], deleted: [] };
+  constructor(readonly given: CloudFixture) {
+    this.recorded = { routes: [...(given.routes ?? [])], ensured: [], deleted: [] };
   }
 
-  react: Component['react'] = (state, { from, body: asked }) => {
-    const [result, error = ''] = this.answer(asked as CloudCall);
-    const body = { ...asked, type: 'CloudReply', code: error ? 500 : 200, error, body: result };
+  react: Component['react'] = (state, { from, body: request }) => {
+    const [result, error = ''] = this.answer(request as CloudCall);
+    const body = { ...request, type: 'CloudReply', code: error ? 500 : 200, error, body: result };
     return [state, [{ kind: 'send', to: from, body }]];
   };
 
   private answer({ call, about, given }: CloudCall): [unknown, (string | undefined)?] {
-    const { kept } = this;
+    const { recorded } = this;
     const { instances = {}, loadBalancerIP: ip = '' } = this.given;
-    const found = instances[(given as Machine).providerID] ?? instances[about];
+    const found = instances[(given as CloudMachine).providerID] ?? instances[about];
     const service = about.split('/').at(-1);
     if (call === 'InstanceExists') return [found?.exists === true, found?.existsError];
     if (call === 'InstanceShutdown') return [found?.shutdown === true, found?.shutdownError];
     if (call === 'InstanceMetadata')
       return [{ addresses: [], ...found }, found ? found.metadataError : 'instance not found'];
-    if (call === 'ListRoutes') return [[...kept.routes]];
-    if (call === 'GetLoadBalancer') return [!kept.deleted.includes(service)];
-    if (call === 'CreateRoute') kept.routes.push(given);
-    if (call === 'DeleteRoute') kept.routes = kept.routes.filter((one) => !isSameJson(one, given));
-    if (call === 'EnsureLoadBalancer') kept.ensured.push(service);
-    if (call === 'EnsureLoadBalancerDeleted') kept.deleted.push(service);
+    if (call === 'ListRoutes') return [[...recorded.routes]];
+    if (call === 'GetLoadBalancer') return [!recorded.deleted.includes(service)];
+    if (call === 'CreateRoute') recorded.routes.push(given);
+    if (call === 'DeleteRoute')
+      recorded.routes = recorded.routes.filter((item) => !isSameJson(item, given));
+    if (call === 'EnsureLoadBalancer') recorded.ensured.push(service);
+    if (call === 'EnsureLoadBalancerDeleted') recorded.deleted.push(service);
     return [{ ...given, ip }];
   }
 
-  judge(expected: Partial<Kept>): CaseFailure | null {
-    const setsOf = (all: Partial<Kept>) =>
+  compareWith(expected: Partial<RecordedResources>): CaseFailure | null {
+    const toSortedLists = (all: Partial<RecordedResources>) =>
       Object.keys(expected).map((name) =>
-        all[name as keyof Kept]?.map((one) => canonicalJson(one)).sort(),
+        all[name as keyof RecordedResources]?.map((item) => canonicalJson(item)).sort(),
       );
-    return differ('what the provider has', setsOf(expected), setsOf(this.kept));
+    return compareLoosely(
+      'what the provider has',
+      toSortedLists(expected),
+      toSortedLists(this.recorded),
+    );
   }
 }
 
-/** Cases write metadata and spec side by side. */
-function serviceOf({
+/** Builds a Service from a case, which lists metadata and spec fields in one flat object. */
+function buildService({
   finalizers,
   deletionTimestamp,
   annotations,
@@ -83,6 +90,6 @@ function serviceOf({
 
 export const CLOUD_FUNCTIONS = {
   needsUpdate: (given: Record<'old' | 'new', Record<string, unknown>>) =>
-    needsUpdate(serviceOf(given.old), serviceOf(given.new)),
-  needsCleanup: (given: Record<string, unknown>) => needsCleanup(serviceOf(given)),
+    needsUpdate(buildService(given.old), buildService(given.new)),
+  needsCleanup: (given: Record<string, unknown>) => needsCleanup(buildService(given)),
 };

@@ -1,83 +1,86 @@
-import { faultOfTimes } from '../../../../src/components/controllers/managerFlags';
+import { validateLeaseTimes } from '../../../../src/components/controllers/managerFlags';
 import {
-  boundsOf,
-  countUnavailable,
-  fitOf,
+  checkNodeFit,
+  countUnavailableNodes,
+  getDaemonUpdateLimits,
 } from '../../../../src/components/controllers/sim/daemonset/posts';
 import {
   type Clock,
-  conditionOf,
-  isComplete,
+  calculateRolloutStatus,
+  type DeploymentStatus,
+  getDeploymentCondition,
+  getTimeUntilDeadline,
+  isDeploymentComplete,
   isProgressing,
   isTimedOut,
-  rolloutStatus,
-  type Status,
-  untilDeadline,
 } from '../../../../src/components/controllers/sim/deployment/progress';
 import {
-  areEqual,
-  outdated,
+  areTemplatesEqual,
+  getReplicaSetsToCleanUp,
 } from '../../../../src/components/controllers/sim/deployment/revisions';
 import {
   areOldPodsRunning,
-  cleanUnhealthy,
-  DESIRED,
-  fenceposts,
-  growNew,
-  MAX,
-  maxUnavailable,
-  removeAvailable,
-  scale,
-  shrinkOld,
-  sizeOfNew,
+  DESIRED_REPLICAS_ANNOTATION,
+  getMaxUnavailable,
+  getNewReplicaSetSize,
+  MAX_REPLICAS_ANNOTATION,
+  planAvailableScaleDown,
+  planNewReplicaSetScale,
+  planOldReplicaSetsScaleDown,
+  planScaling,
+  planUnhealthyCleanup,
+  resolveFenceposts,
 } from '../../../../src/components/controllers/sim/deployment/rollout';
-import { isListed } from '../../../../src/components/controllers/sim/endpoints/backing';
-import { packed } from '../../../../src/components/controllers/sim/endpoints/slices';
+import { shouldPodBeInEndpoints } from '../../../../src/components/controllers/sim/endpoints/backing';
+import { packEndpoints } from '../../../../src/components/controllers/sim/endpoints/slices';
 import {
-  deletionSeen,
+  areExpectationsSatisfied,
   type Expectations,
   expectCreations,
-  isActive,
-  isSatisfied,
-  lower,
-  slowStart,
+  isPodActive,
+  lowerExpectations,
+  observeDeletion,
+  slowStartBatch,
 } from '../../../../src/components/controllers/sim/machinery/pods';
-import { type Sync, together } from '../../../../src/components/controllers/sim/machinery/syncing';
-import { withTroubles } from '../../../../src/components/controllers/sim/namespace';
 import {
-  evictionRate,
-  wantedTaints,
-  zoneState,
+  runConcurrently,
+  type SyncTask,
+} from '../../../../src/components/controllers/sim/machinery/syncing';
+import { updateDeletionConditions } from '../../../../src/components/controllers/sim/namespace';
+import {
+  computeZoneState,
+  getDesiredNoScheduleTaints,
+  getEvictionRate,
 } from '../../../../src/components/controllers/sim/nodelifecycle';
-import { bestMatch } from '../../../../src/components/controllers/sim/persistentvolume';
-import { surplus } from '../../../../src/components/controllers/sim/podgc';
+import { findBestMatchForClaim } from '../../../../src/components/controllers/sim/persistentvolume';
+import { getExcessTerminatedPods } from '../../../../src/components/controllers/sim/podgc';
 import {
   compareForDeletion,
-  podsToDelete,
-  ranksOf,
+  getPodsToDelete,
+  rankPodsByNodeDensity,
 } from '../../../../src/components/controllers/sim/replicaset';
 import {
-  claimName,
-  parentAndOrdinal,
+  getParentNameAndOrdinal,
+  getStatefulClaimName,
 } from '../../../../src/components/controllers/sim/statefulset/identity';
 import {
-  noExecuteTaints,
-  shortest,
+  getMinTolerationSeconds,
+  getNoExecuteTaints,
 } from '../../../../src/components/controllers/sim/tainteviction';
 import { SortedMap } from '../../../../src/kernel/sortedMap';
-import { claim } from '../../../../src/kube/client/leaderElection';
+import { buildLeaseRecord } from '../../../../src/kube/client/leaderElection';
 import {
-  add,
-  done,
-  forget,
-  type Limiter,
-  limit,
-  requeues,
-  take,
-  workQueue,
+  addKey,
+  countRequeues,
+  createWorkQueue,
+  forgetFailures,
+  markKeyDone,
+  type RateLimiter,
+  recordFailure,
+  takeKey,
 } from '../../../../src/kube/client/workqueue';
 import {
-  hasModes,
+  hasAccessModes,
   type PersistentVolume,
   type PersistentVolumeClaim,
 } from '../../../../src/kube/storage';
@@ -91,11 +94,14 @@ import type {
   Pod,
   ReplicaSet,
 } from '../../../../src/kube/types';
-import { desiredReplicas, type Measured } from './autoscaler';
+import { type AutoscalerInput, desiredReplicas } from './autoscaler';
 
-/** Functions of the controllers as the vectors' README calls them: what goes in, and what comes out. */
+/**
+ * Adapts the controllers' functions to the names, inputs and outputs that the vectors' README
+ * defines.
+ */
 
-/** Each function has some of these fields, of the types that the README lists. */
+/** Each function takes some of these fields, with the types that the README lists. */
 type Field =
   | 'qps'
   | 'burst'
@@ -169,7 +175,7 @@ type Field =
   | 'ttl'
   | 'unschedulable'
   | 'zoneSize';
-type In = Readonly<Record<Field, never>>;
+type FunctionInput = Readonly<Record<Field, never>>;
 
 const SECOND = 1_000_000;
 const UNITS: Readonly<Record<string, number>> = {
@@ -179,13 +185,13 @@ const UNITS: Readonly<Record<string, number>> = {
   h: 3_600 * SECOND,
 };
 
-function micros(text: string): number {
+function parseMicros(text: string): number {
   const [, number, unit = ''] = /^([\d.]+)(ms|[smh])$/.exec(text) ?? [];
   return Number(number) * (UNITS[unit] ?? Number.NaN);
 }
 
-/** `5ms`, `1.28s`, `1000s`. */
-function written(time: number): string {
+/** Formats microseconds as the vectors do: `5ms`, `1.28s`, `1000s`. */
+function formatDelay(time: number): string {
   return time > 0 && time < SECOND ? `${time / 1_000}ms` : `${time / SECOND}s`;
 }
 
@@ -193,26 +199,29 @@ function clockAt(time: string | null): Clock {
   return { epoch: 0, now: time === null ? 0 : parseTime(time) };
 }
 
-function deploymentOf(given: Record<string, unknown>, status: Status = {}): Deployment {
-  const { replicas, desired = replicas, strategy = 'RollingUpdate', ...rest } = given;
+function buildDeployment(
+  input: Record<string, unknown>,
+  status: DeploymentStatus = {},
+): Deployment {
+  const { replicas, desired = replicas, strategy = 'RollingUpdate', ...rest } = input;
   const { maxSurge, maxUnavailable, progressDeadlineSeconds, revisionHistoryLimit } = rest;
   return {
     metadata: { name: 'foo', generation: 0 },
     spec: {
       replicas: desired,
-      strategy: { type: strategy, rollingUpdate: plain({ maxSurge, maxUnavailable }) },
-      ...plain({ progressDeadlineSeconds, revisionHistoryLimit }),
+      strategy: { type: strategy, rollingUpdate: omitNullish({ maxSurge, maxUnavailable }) },
+      ...omitNullish({ progressDeadlineSeconds, revisionHistoryLimit }),
     },
     status,
   } as unknown as Deployment;
 }
 
-/** Without what is null or absent, as objects have it. */
-function plain(fields: Record<string, unknown>): object {
+/** Drops null and undefined fields, which API objects omit. */
+function omitNullish(fields: Record<string, unknown>): object {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value != null));
 }
 
-function setOf(
+function buildReplicaSet(
   name: string,
   replicas: number,
   status: Partial<ReplicaSet['status']> = {},
@@ -222,36 +231,37 @@ function setOf(
   return { metadata, spec: { replicas }, status: { replicas, ...status } } as ReplicaSet;
 }
 
-/** Runs what asks nobody anything. */
-function run<T>(sync: Sync<T>, onBatch: (size: number) => void): T {
+/** Runs a sync generator that makes no API requests. */
+function runWithoutRequests<T>(sync: SyncTask<T>, onBatch: (size: number) => void): T {
   let value: unknown;
   for (;;) {
     const next = sync.next(value);
     if (next.done === true) return next.value;
-    const wish = next.value;
-    if (wish.type !== 'together') throw new Error('it asks the API server');
-    if (wish.parts.length > 0) onBatch(wish.parts.length);
-    value = wish.parts.map((part) => run(part, onBatch));
+    const effect = next.value;
+    if (effect.type !== 'together') throw new Error('it asks the API server');
+    if (effect.tasks.length > 0) onBatch(effect.tasks.length);
+    value = effect.tasks.map((part) => runWithoutRequests(part, onBatch));
   }
 }
 
-export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
+export const CONTROLLER_FUNCTIONS: Readonly<Record<string, (input: FunctionInput) => unknown>> = {
   shouldPodBeInEndpoints: ({ pod, includeTerminating }) =>
-    isListed({ metadata: {}, ...(pod as object) } as Pod, includeTerminating),
-  desiredReplicas: (given) => desiredReplicas(given as unknown as Measured),
-  parentAndOrdinal: ({ podName }) => parentAndOrdinal(podName),
-  // No case at hand shows how its fields are called: any that speaks of the set names it, the other text the template.
+    shouldPodBeInEndpoints({ metadata: {}, ...(pod as object) } as Pod, includeTerminating),
+  desiredReplicas: (input) => desiredReplicas(input as unknown as AutoscalerInput),
+  parentAndOrdinal: ({ podName }) => getParentNameAndOrdinal(podName),
+  // No vector shows the field names. A field that mentions "set" or "parent" names the StatefulSet;
+  // the other one names the template.
   claimName: ({ ordinal, ...names }) => {
-    const nameOf = (isSet: boolean) =>
+    const findName = (isSet: boolean) =>
       String(Object.entries(names).find(([field]) => /set|parent/i.test(field) === isSet)?.[1]);
-    return claimName(nameOf(false), nameOf(true), ordinal);
+    return getStatefulClaimName(findName(false), findName(true), ordinal);
   },
   packSlices: ({ max, existing, newEndpoints }) => {
     const some = (length: number, net: number) =>
       Array.from({ length }, (_, i) => ({ addresses: [`${net}.${i}`] }));
     const old = (existing as number[]).map(some);
     const slices = old.map((endpoints) => ({ endpoints, isChanged: false }));
-    const all = packed(slices, [...old.flat(), ...some(newEndpoints, old.length)], max);
+    const all = packEndpoints(slices, [...old.flat(), ...some(newEndpoints, old.length)], max);
     return {
       sizes: all.map(({ endpoints }) => endpoints.length).sort((a, b) => b - a),
       created: all.length - old.length,
@@ -271,7 +281,7 @@ export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
     const nodeAffinity = {
       requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchExpressions }] },
     };
-    return fitOf({ ...spec, ...(nodeAffinityIn && { affinity: { nodeAffinity } }) }, {
+    return checkNodeFit({ ...spec, ...(nodeAffinityIn && { affinity: { nodeAffinity } }) }, {
       metadata,
       spec: { taints },
     } as Node);
@@ -284,7 +294,7 @@ export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
     const posts = (nodes as string[]).map((state, i) => {
       const metadata = state === 'terminating' ? { deletionTimestamp: '2026-01-01T00:00:00Z' } : {};
       const status = { conditions: [{ type: 'Ready', status: 'True' }] };
-      // A node without a pod and one with a pod that is not ready count alike.
+      // A node without a pod counts the same as a node whose pod is not ready.
       const pods = ['ready', 'terminating'].includes(state)
         ? [{ metadata, status } as unknown as Pod]
         : [];
@@ -296,55 +306,62 @@ export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
         pods,
       };
     });
-    const { surge, unavailable } = boundsOf(set, posts.length);
-    const numUnavailable = countUnavailable({ set, posts, hash: '', now: 0, epoch: 0 });
+    const { surge, unavailable } = getDaemonUpdateLimits(set, posts.length);
+    const numUnavailable = countUnavailableNodes({
+      daemonSet: set,
+      nodeEntries: posts,
+      hash: '',
+      now: 0,
+      epoch: 0,
+    });
     return { maxSurge: surge, maxUnavailable: unavailable, numUnavailable };
   },
   rateLimiter: ({ limiter, ops }) => {
-    let queue = workQueue(limiterOf(limiter));
+    let queue = createWorkQueue(parseLimiter(limiter));
     return (ops as string[]).map((op) => {
       const [what, key = '', times] = op.split(' ');
-      if (what === 'requeues') return requeues(queue, key);
-      if (what === 'forget') queue = forget(queue, key);
+      if (what === 'requeues') return countRequeues(queue, key);
+      if (what === 'forget') queue = forgetFailures(queue, key);
       if (what === 'when') {
-        const [next, wait] = limit(queue, key, 0);
+        const [next, wait] = recordFailure(queue, key, 0);
         queue = next;
-        return written(wait);
+        return formatDelay(wait);
       }
       if (what === 'skip')
-        for (let i = 0; i < Number(times); i += 1) queue = limit(queue, key, 0)[0];
+        for (let i = 0; i < Number(times); i += 1) queue = recordFailure(queue, key, 0)[0];
       return null;
     });
   },
-  // No case at hand shows its shape either: the number beside the rate is N, and the delays go by n, from 1.
+  // No vector shows this shape. The remaining input is taken as the number of items, and the delays
+  // are keyed by item number from 1.
   tokenBucketDelays: ({ qps, burst, ...rest }) => {
     const length = Math.max(...Object.values<number>(rest).flat());
-    let queue = workQueue({ type: 'bucket', every: SECOND / qps, burst });
+    let queue = createWorkQueue({ type: 'bucket', every: SECOND / qps, burst });
     const delays = Array.from({ length }, (_, i) => {
-      const [next, wait] = limit(queue, `${i}`, 0);
+      const [next, wait] = recordFailure(queue, `${i}`, 0);
       queue = next;
-      return [i + 1, written(wait)];
+      return [i + 1, formatDelay(wait)];
     });
     return Object.fromEntries(delays);
   },
   queue: ({ ops }) => {
-    let queue = workQueue();
+    let queue = createWorkQueue();
     return (ops as string[]).map((op) => {
       const [what, key = ''] = op.split(' ');
       if (what === 'len') return queue.waiting.length;
       if (what === 'get') {
-        const [next, taken] = take(queue) ?? [queue, null];
+        const [next, taken] = takeKey(queue) ?? [queue, null];
         queue = next;
         return taken;
       }
-      queue = what === 'add' ? add(queue, key) : done(queue, key);
+      queue = what === 'add' ? addKey(queue, key) : markKeyDone(queue, key);
       return null;
     });
   },
   tryAcquireOrRenew: ({ lease, observedAt, now, identity, leaseDuration }) => {
-    const written = claim(lease as Lease | null, {
+    const written = buildLeaseRecord(lease as Lease | null, {
       holder: identity,
-      times: { duration: micros(leaseDuration), renewDeadline: 0, retryPeriod: 0 },
+      times: { duration: parseMicros(leaseDuration), renewDeadline: 0, retryPeriod: 0 },
       epoch: 0,
       now: parseTime(now),
       seenAt: observedAt === null ? 0 : parseTime(observedAt),
@@ -353,57 +370,75 @@ export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
     return { acquired: written !== null, holder, transitions };
   },
   validateConfig: ({ leaseDuration, renewDeadline, retryPeriod }) =>
-    faultOfTimes({ duration: leaseDuration, renewDeadline, retryPeriod }) === '',
+    validateLeaseTimes({ duration: leaseDuration, renewDeadline, retryPeriod }) === '',
 
   resolveFenceposts: ({ maxSurge, maxUnavailable, desired }) => {
-    const found = fenceposts(plain({ maxSurge, maxUnavailable }), desired);
+    const found = resolveFenceposts(omitNullish({ maxSurge, maxUnavailable }), desired);
     return found === null
       ? { error: true }
       : { maxSurge: found.surge, maxUnavailable: found.unavailable };
   },
-  maxUnavailable: (given) => maxUnavailable(deploymentOf(given)),
-  newRSNewReplicas: (given) => {
-    const all = (given.allReplicaSetReplicas as number[]).map((size, i) => setOf(`${i}`, size));
-    return sizeOfNew(deploymentOf(given), all, given.newReplicas).to;
+  maxUnavailable: (input) => getMaxUnavailable(buildDeployment(input)),
+  newRSNewReplicas: (input) => {
+    const all = (input.allReplicaSetReplicas as number[]).map((size, i) =>
+      buildReplicaSet(`${i}`, size),
+    );
+    return getNewReplicaSetSize(buildDeployment(input), all, input.newReplicas).to;
   },
-  reconcileNewReplicaSet: (given) => {
-    const [old, newest] = [setOf('old', given.oldReplicas), setOf('new', given.newReplicas)];
-    const growth = growNew(deploymentOf({ ...given, maxUnavailable: 0 }), [old, newest], newest);
-    return { scaled: growth !== null, newReplicas: growth?.to ?? given.newReplicas };
+  reconcileNewReplicaSet: (input) => {
+    const [old, newest] = [
+      buildReplicaSet('old', input.oldReplicas),
+      buildReplicaSet('new', input.newReplicas),
+    ];
+    const growth = planNewReplicaSetScale(
+      buildDeployment({ ...input, maxUnavailable: 0 }),
+      [old, newest],
+      newest,
+    );
+    return { scaled: growth !== null, newReplicas: growth?.to ?? input.newReplicas };
   },
-  reconcileOldReplicaSets: (given) => {
-    const old = setOf('old', given.oldReplicas, { availableReplicas: given.availableOld });
-    const newest = setOf('new', given.newReplicas, { availableReplicas: given.availableNew });
-    const steps = shrinkOld(deploymentOf(given), [old], newest);
-    return { scaled: steps.length > 0, oldReplicas: steps.at(-1)?.to ?? given.oldReplicas };
+  reconcileOldReplicaSets: (input) => {
+    const old = buildReplicaSet('old', input.oldReplicas, {
+      availableReplicas: input.availableOld,
+    });
+    const newest = buildReplicaSet('new', input.newReplicas, {
+      availableReplicas: input.availableNew,
+    });
+    const steps = planOldReplicaSetsScaleDown(buildDeployment(input), [old], newest);
+    return { scaled: steps.length > 0, oldReplicas: steps.at(-1)?.to ?? input.oldReplicas };
   },
   cleanupUnhealthyReplicas: ({ oldReplicas, available, maxCleanup }) => {
-    const [step] = cleanUnhealthy(
-      [setOf('old', oldReplicas, { availableReplicas: available })],
+    const [step] = planUnhealthyCleanup(
+      [buildReplicaSet('old', oldReplicas, { availableReplicas: available })],
       maxCleanup,
     );
     return step === undefined ? 0 : oldReplicas - step.to;
   },
-  scaleDownOldForRollingUpdate: (given) => {
-    const old = setOf('old', given.oldReplicas, { availableReplicas: given.available });
-    const deployment = deploymentOf(given);
-    const least = deployment.spec.replicas - maxUnavailable(deployment);
-    const [step] = removeAvailable([old], [given.oldReplicas], setOf('new', 0), least);
-    return { scaled: step !== undefined, oldReplicas: step?.to ?? given.oldReplicas };
+  scaleDownOldForRollingUpdate: (input) => {
+    const old = buildReplicaSet('old', input.oldReplicas, { availableReplicas: input.available });
+    const deployment = buildDeployment(input);
+    const least = deployment.spec.replicas - getMaxUnavailable(deployment);
+    const [step] = planAvailableScaleDown(
+      [old],
+      [input.oldReplicas],
+      buildReplicaSet('new', 0),
+      least,
+    );
+    return { scaled: step !== undefined, oldReplicas: step?.to ?? input.oldReplicas };
   },
-  scale: ({ newRS, oldRSs, previousReplicas, previousMaxSurge, ...given }) => {
-    const annotated: Record<string, number> = given.desiredReplicasAnnotation ?? {};
-    const sized = ({ name, replicas, created }: In) => {
+  scale: ({ newRS, oldRSs, previousReplicas, previousMaxSurge, ...input }) => {
+    const annotated: Record<string, number> = input.desiredReplicasAnnotation ?? {};
+    const sized = ({ name, replicas, created }: FunctionInput) => {
       const desired = annotated[name] ?? previousReplicas;
       const annotations = {
-        [DESIRED]: String(desired),
-        [MAX]: String(desired + previousMaxSurge),
+        [DESIRED_REPLICAS_ANNOTATION]: String(desired),
+        [MAX_REPLICAS_ANNOTATION]: String(desired + previousMaxSurge),
       };
-      return setOf(name, replicas, {}, { creationTimestamp: created, annotations });
+      return buildReplicaSet(name, replicas, {}, { creationTimestamp: created, annotations });
     };
     const newest = newRS === null ? null : sized(newRS);
-    const old = (oldRSs as In[]).map(sized);
-    const { steps } = scale(deploymentOf({ ...given, maxUnavailable: 0 }), newest, old);
+    const old = (oldRSs as FunctionInput[]).map(sized);
+    const { steps } = planScaling(buildDeployment({ ...input, maxUnavailable: 0 }), newest, old);
     const all = newest === null ? old : [...old, newest];
     return Object.fromEntries(
       all.map((set) => [
@@ -412,40 +447,49 @@ export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
       ]),
     );
   },
-  cleanupHistory: (given) => {
-    const old = (given.oldRSs as In[]).map(({ name, specReplicas, statusReplicas, deleting }) =>
-      setOf(
-        name,
-        specReplicas,
-        { replicas: statusReplicas },
-        plain({ deletionTimestamp: deleting ? '2024-01-01T00:00:00Z' : null }),
-      ),
+  cleanupHistory: (input) => {
+    const old = (input.oldRSs as FunctionInput[]).map(
+      ({ name, specReplicas, statusReplicas, deleting }) =>
+        buildReplicaSet(
+          name,
+          specReplicas,
+          { replicas: statusReplicas },
+          omitNullish({ deletionTimestamp: deleting ? '2024-01-01T00:00:00Z' : null }),
+        ),
     );
-    return { deletions: outdated(deploymentOf(given), old).length };
+    return { deletions: getReplicaSetsToCleanUp(buildDeployment(input), old).length };
   },
-  isComplete: (given) => isComplete(deploymentOf(given), given.status),
+  isComplete: (input) => isDeploymentComplete(buildDeployment(input), input.status),
   isProgressing: ({ old, new: next }) => isProgressing(old, next),
-  isTimedOut: (given) =>
-    isTimedOut(deploymentOf(given), { conditions: [given.condition] }, clockAt(given.now)),
-  requeueAfterSeconds: (given) => {
-    const { progressing, status, now } = given;
+  isTimedOut: (input) =>
+    isTimedOut(buildDeployment(input), { conditions: [input.condition] }, clockAt(input.now)),
+  requeueAfterSeconds: (input) => {
+    const { progressing, status, now } = input;
     const conditions =
       progressing === null ? [] : [{ type: 'Progressing', ...(progressing as object) }];
-    const before = { ...(status as object), conditions } as unknown as Status;
-    const left = untilDeadline(deploymentOf(given, before), status, clockAt(now));
+    const before = { ...(status as object), conditions } as unknown as DeploymentStatus;
+    const left = getTimeUntilDeadline(buildDeployment(input, before), status, clockAt(now));
     return left === null ? -1 : left / SECOND;
   },
-  progressingCondition: (given) => {
-    const { previousStatus, previousConditions, newRS, otherRSs, now } = given;
-    const sized = ({ specReplicas, ...status }: In, i: number) =>
-      setOf(`${i}`, specReplicas, status);
-    const before = { ...(previousStatus as object), conditions: previousConditions } as Status;
+  progressingCondition: (input) => {
+    const { previousStatus, previousConditions, newRS, otherRSs, now } = input;
+    const sized = ({ specReplicas, ...status }: FunctionInput, i: number) =>
+      buildReplicaSet(`${i}`, specReplicas, status);
+    const before = {
+      ...(previousStatus as object),
+      conditions: previousConditions,
+    } as DeploymentStatus;
     const newest = sized(newRS, -1);
-    const all = [...(otherRSs as In[]).map(sized), newest];
-    const status = rolloutStatus(deploymentOf(given, before), newest, all, clockAt(now));
-    return conditionOf(status, 'Progressing');
+    const all = [...(otherRSs as FunctionInput[]).map(sized), newest];
+    const status = calculateRolloutStatus(
+      buildDeployment(input, before),
+      newest,
+      all,
+      clockAt(now),
+    );
+    return getDeploymentCondition(status, 'Progressing');
   },
-  templatesEqualIgnoringHash: ({ a, b }) => areEqual(a, b),
+  templatesEqualIgnoringHash: ({ a, b }) => areTemplatesEqual(a, b),
   oldPodsRunning: ({ newRS, podsByRS }) => {
     const pods = Object.entries(podsByRS as Record<string, Pod['status'][]>).map(
       ([uid, statuses]) => [uid, statuses.map((status) => ({ status }))] as const,
@@ -454,63 +498,73 @@ export const FUNCTIONS: Readonly<Record<string, (given: In) => unknown>> = {
   },
 
   noScheduleTaintsFromConditions: ({ conditions, unschedulable }) => {
-    const said = Object.entries(conditions).map(([type, status]) => ({ type, status }));
-    const node = { spec: { unschedulable }, status: { conditions: said } } as unknown as Node;
-    return wantedTaints(node).map((key) => `${key}:NoSchedule`);
+    const nodeConditions = Object.entries(conditions).map(([type, status]) => ({ type, status }));
+    const node = {
+      spec: { unschedulable },
+      status: { conditions: nodeConditions },
+    } as unknown as Node;
+    return getDesiredNoScheduleTaints(node).map((key) => `${key}:NoSchedule`);
   },
 
-  zoneState: (given) => zoneState(given.ready, given.notReady, given as never),
-  evictionRateQPS: (given) =>
-    evictionRate(given.state, given.zoneSize, given.allZonesFullyDisrupted, given as never),
-  minTolerationSeconds: (given) => {
-    const all = given.tolerationSeconds as (number | null)[];
-    const seconds = shortest(all.map((tolerationSeconds) => plain({ tolerationSeconds })));
+  zoneState: (input) => computeZoneState(input.ready, input.notReady, input as never),
+  evictionRateQPS: (input) =>
+    getEvictionRate(input.state, input.zoneSize, input.allZonesFullyDisrupted, input as never),
+  minTolerationSeconds: (input) => {
+    const all = input.tolerationSeconds as (number | null)[];
+    const seconds = getMinTolerationSeconds(
+      all.map((tolerationSeconds) => omitNullish({ tolerationSeconds })),
+    );
     return Number.isFinite(seconds) ? seconds : -1;
   },
-  noExecuteTaints: ({ taints }) => noExecuteTaints({ spec: { taints } }).map(({ key }) => key),
+  noExecuteTaints: ({ taints }) => getNoExecuteTaints({ spec: { taints } }).map(({ key }) => key),
   terminatedPodsToDelete: ({ pods, threshold }) => {
-    const whole = (pods as In[]).map(({ name, created, ...status }) => ({
+    const fullPods = (pods as FunctionInput[]).map(({ name, created, ...status }) => ({
       metadata: { name, creationTimestamp: created },
       status,
     }));
-    return surplus(whole as unknown as Pod[], threshold).map(({ metadata }) => metadata.name);
-  },
-  updateConditions: (given) => {
-    type Pairs = [string, Condition['status']][];
-    const before = (given.start as Pairs).map(([type, status]) => ({ type, status }));
-    const troubles = Object.fromEntries(
-      (given.new as Pairs).filter(([, status]) => status === 'True'),
+    return getExcessTerminatedPods(fullPods as unknown as Pod[], threshold).map(
+      ({ metadata }) => metadata.name,
     );
-    return withTroubles(before, troubles, '').map(({ type, status }) => [type, status]);
+  },
+  updateConditions: (input) => {
+    type Pairs = [string, Condition['status']][];
+    const before = (input.start as Pairs).map(([type, status]) => ({ type, status }));
+    const troubles = Object.fromEntries(
+      (input.new as Pairs).filter(([, status]) => status === 'True'),
+    );
+    return updateDeletionConditions(before, troubles, '').map(({ type, status }) => [type, status]);
   },
 
   slowStartBatch: ({ count, succeedFirst }) => {
     let calls = 0;
     const batches: number[] = [];
-    const attempt = function* (): Sync<string> {
-      yield* together([]);
+    const attempt = function* (): SyncTask<string> {
+      yield* runConcurrently([]);
       calls += 1;
       return calls > succeedFirst ? 'refused' : '';
     };
-    const { successes } = run(slowStart(count, attempt), (size) => batches.push(size));
+    const { successes } = runWithoutRequests(slowStartBatch(count, attempt), (size) =>
+      batches.push(size),
+    );
     return { successes, calls, batches };
   },
   podsToDelete: ({ pods, relatedPods, count }) => {
-    const ranked = ranksOf((pods as Pod[]).map(withUid), relatedPods ?? []);
-    const chosen = podsToDelete(ranked, count, clockAt('2024-01-01T00:00:00Z'));
+    const ranked = rankPodsByNodeDensity((pods as Pod[]).map(withUid), relatedPods ?? []);
+    const chosen = getPodsToDelete(ranked, count, clockAt('2024-01-01T00:00:00Z'));
     return { names: chosen.map(({ metadata }) => metadata.name), ordered: true };
   },
   comparePodsForDeletion: ({ a, b, now }) => compareForDeletion(a, b, clockAt(now)).order,
   filterActivePods: ({ pods }) =>
-    (pods as Pod[]).filter(isActive).map(({ metadata }) => metadata.name),
+    (pods as Pod[]).filter(isPodActive).map(({ metadata }) => metadata.name),
   bestMatch: ({ volumes, claim }) =>
-    bestMatch(claimOf(claim), (volumes as In[]).map(volumeOf))?.metadata.name ?? null,
+    findBestMatchForClaim(buildClaim(claim), (volumes as FunctionInput[]).map(buildVolume))
+      ?.metadata.name ?? null,
   accessModesSatisfied: ({ volume, claim }) =>
-    hasModes(volumeOf({ accessModes: volume }), claimOf({ accessModes: claim })),
-  expectations: ({ ttl, ops }) => expectationsOf(micros(ttl), ops),
+    hasAccessModes(buildVolume({ accessModes: volume }), buildClaim({ accessModes: claim })),
+  expectations: ({ ttl, ops }) => runExpectationOps(parseMicros(ttl), ops),
 };
 
-function volumeOf({
+function buildVolume({
   name,
   labels,
   capacity,
@@ -526,7 +580,7 @@ function volumeOf({
   } as unknown as PersistentVolume;
 }
 
-function claimOf({
+function buildClaim({
   storage,
   matchLabels,
   class: storageClassName,
@@ -543,13 +597,13 @@ function withUid(pod: Pod): Pod {
   return { ...pod, metadata: { ...pod.metadata, uid: pod.metadata.name } };
 }
 
-function limiterOf(given: In): Limiter {
-  const fields = Object.entries(given as Record<string, unknown>).map(([name, value]) => {
+function parseLimiter(input: FunctionInput): RateLimiter {
+  const fields = Object.entries(input as Record<string, unknown>).map(([name, value]) => {
     if (name === 'qps') return ['every', SECOND / Number(value)];
-    if (name === 'of') return [name, (value as In[]).map(limiterOf)];
-    return [name, typeof value === 'string' && name !== 'type' ? micros(value) : value];
+    if (name === 'of') return [name, (value as FunctionInput[]).map(parseLimiter)];
+    return [name, typeof value === 'string' && name !== 'type' ? parseMicros(value) : value];
   });
-  return Object.fromEntries(fields) as Limiter;
+  return Object.fromEntries(fields) as RateLimiter;
 }
 
 interface ExpectationOp {
@@ -560,19 +614,19 @@ interface ExpectationOp {
   readonly check?: 'satisfied' | 'counts';
 }
 
-function expectationsOf(ttl: number, ops: readonly ExpectationOp[]): unknown[] {
+function runExpectationOps(ttl: number, ops: readonly ExpectationOp[]): unknown[] {
   const answers: unknown[] = [];
   let all: Expectations = SortedMap.of();
   let now = 0;
   for (const { set, observeAdd = 0, observeDel = 0, advance, check } of ops) {
     if (set !== undefined)
-      all = lower(expectCreations(all, 'k', set.add, now), 'k', { del: -set.del });
-    all = lower(all, 'k', { add: observeAdd, del: observeDel });
-    // Of a pod that nobody waits for it takes no notice.
-    all = deletionSeen(all, 'k', 'default/another');
-    if (advance !== undefined) now += micros(advance);
+      all = lowerExpectations(expectCreations(all, 'k', set.add, now), 'k', { del: -set.del });
+    all = lowerExpectations(all, 'k', { add: observeAdd, del: observeDel });
+    // The deletion of a pod that is not expected must be ignored.
+    all = observeDeletion(all, 'k', 'default/another');
+    if (advance !== undefined) now += parseMicros(advance);
     const { add = 0, del = 0 } = all.get('k') ?? {};
-    if (check === 'satisfied') answers.push(isSatisfied(all, 'k', now, ttl));
+    if (check === 'satisfied') answers.push(areExpectationsSatisfied(all, 'k', now, ttl));
     if (check === 'counts') answers.push({ add, del });
   }
   return answers;

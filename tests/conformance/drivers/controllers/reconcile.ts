@@ -1,12 +1,14 @@
+/** Runs the reconcile cases of the controller vectors and checks their expectations. */
+
 import { isReady } from '../../../../src/components/controllers/sim/machinery/pods';
-import type { Memory } from '../../../../src/components/controllers/sim/nodelifecycle';
+import type { NodeLifecycleMemory } from '../../../../src/components/controllers/sim/nodelifecycle';
 import { canonicalJson } from '../../../../src/kernel/json';
 import type { CronJob } from '../../../../src/kube/jobs';
 import type { KubeEvent, KubeObject, Node, Pod, ReplicaSet } from '../../../../src/kube/types';
-import { differ } from '../differ';
+import { compareLoosely } from '../differ';
 import type { CaseFailure } from '../types';
-import { FakeCloud, type GivenCloud } from './fakeCloud';
-import { type Happening, type PodsBecome, Room, refOf } from './room';
+import { type CloudFixture, FakeCloud } from './fakeCloud';
+import { ControllerHarness, getObjectRef, type PodsBecome, type StoreChange } from './room';
 
 /** A case of `kind` reconcile, as the vectors' README describes it. */
 export interface ReconcileCase {
@@ -16,7 +18,7 @@ export interface ReconcileCase {
   readonly given: {
     readonly objects: readonly KubeObject[];
     readonly now: string;
-    readonly cloud?: GivenCloud;
+    readonly cloud?: CloudFixture;
   };
   readonly when: readonly Step[];
   readonly then: Expected;
@@ -39,8 +41,8 @@ interface Expected {
   readonly cloud?: object;
   readonly objects?: readonly ExpectedObject[];
   readonly absent?: readonly string[];
-  readonly creates?: readonly Counted[];
-  readonly deletes?: readonly string[] | Counted;
+  readonly creates?: readonly ExpectedCount[];
+  readonly deletes?: readonly string[] | ExpectedCount;
   readonly events?: readonly ExpectedEvent[];
   readonly activeCount?: number;
   readonly syncError?: boolean;
@@ -51,7 +53,7 @@ interface Expected {
   readonly order?: readonly string[];
   readonly scaleTrace?: { readonly old: string; readonly sequence: readonly object[] };
 }
-interface Counted {
+interface ExpectedCount {
   readonly kind: string;
   readonly count?: number;
   readonly names?: readonly string[];
@@ -74,16 +76,16 @@ interface ExpectedEvent {
   readonly count?: number;
 }
 
-const OF_CLOUD = {
+const CLOUD_CONTROLLERS = {
   'cloud-node': ['cloud-node-controller'],
   'cloud-node-lifecycle': ['cloud-node-lifecycle-controller'],
   route: ['node-route-controller'],
   service: ['service-lb-controller'],
 };
 
-/** Controllers by their names in the vectors, with those that have to run beside them while they settle. */
-export const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
-  ...OF_CLOUD,
+/** Maps a controller's name in the vectors to the controllers that must run for it to settle. */
+export const CONTROLLERS_BY_VECTOR_NAME: Readonly<Record<string, readonly string[]>> = {
+  ...CLOUD_CONTROLLERS,
   cronjob: ['cronjob-controller'],
   daemonset: ['daemonset-controller'],
   deployment: ['deployment-controller', 'replicaset-controller'],
@@ -92,7 +94,7 @@ export const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
   garbagecollector: ['garbage-collector-controller'],
   job: ['job-controller'],
   namespace: ['namespace-controller'],
-  // They were one until 1.29, and cases ask what becomes of the pods.
+  // These were one controller until 1.29, and the cases check what happens to the pods.
   'node-lifecycle': ['node-lifecycle-controller', 'taint-eviction-controller'],
   disruption: ['disruption-controller'],
   persistentvolume: ['persistentvolume-binder-controller'],
@@ -105,164 +107,180 @@ export const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
   'taint-eviction': ['taint-eviction-controller'],
 };
 
-export function reconcile(
+export function runReconcileCase(
   { controller, since = '', flags, given, when, then }: ReconcileCase,
   baseline: string,
 ): CaseFailure | null {
   const release = since > baseline ? since : baseline;
-  const cloud = controller in OF_CLOUD ? new FakeCloud(given.cloud ?? {}) : undefined;
-  const room = new Room(CONTROLLERS[controller] ?? [], given.now, given.objects, release, cloud);
-  if (flags?.managedServiceAccounts) room.memory = { managed: flags.managedServiceAccounts };
+  const cloud = controller in CLOUD_CONTROLLERS ? new FakeCloud(given.cloud ?? {}) : undefined;
+  const harness = new ControllerHarness(
+    CONTROLLERS_BY_VECTOR_NAME[controller] ?? [],
+    given.now,
+    given.objects,
+    release,
+    cloud,
+  );
+  if (flags?.managedServiceAccounts) harness.memory = { managed: flags.managedServiceAccounts };
   for (const step of when) {
-    const failure = play(room, step);
+    const failure = runStep(harness, step);
     if (failure !== null) return failure;
   }
-  return judge(room, then);
+  return checkExpectations(harness, then);
 }
 
-function play(room: Room, step: Step): CaseFailure | null {
-  if (step.sync !== undefined) room.sync(step.sync.split(' ')[1] ?? '');
-  else if (step.settle === true) room.settle(step.podsBecome ?? 'Pending');
-  else if (step.advance !== undefined) room.advance(secondsOf(step.advance));
-  else if (step.patch !== undefined) room.patch(step.patch.ref, step.patch.merge);
-  else if (step.delete !== undefined) room.delete(step.delete.ref, step.delete.propagation);
-  else if (step.setNodeReady !== undefined) room.setReady(step.setNodeReady);
-  else if (step.stopHeartbeats !== undefined) room.silence(step.stopHeartbeats);
-  else if (step.finishTerminating !== undefined) room.finishTerminating();
-  else if (step.check !== undefined) return judge(room, step.check);
+function runStep(harness: ControllerHarness, step: Step): CaseFailure | null {
+  if (step.sync !== undefined) harness.sync(step.sync.split(' ')[1] ?? '');
+  else if (step.settle === true) harness.settle(step.podsBecome ?? 'Pending');
+  else if (step.advance !== undefined) harness.advance(parseSeconds(step.advance));
+  else if (step.patch !== undefined) harness.patch(step.patch.ref, step.patch.merge);
+  else if (step.delete !== undefined) harness.delete(step.delete.ref, step.delete.propagation);
+  else if (step.setNodeReady !== undefined) harness.setReady(step.setNodeReady);
+  else if (step.stopHeartbeats !== undefined) harness.stopHeartbeats(step.stopHeartbeats);
+  else if (step.finishTerminating !== undefined) harness.finishTerminating();
+  else if (step.check !== undefined) return checkExpectations(harness, step.check);
   else throw new Error(`no step that is known here: ${JSON.stringify(step)}`);
   return null;
 }
 
-/** `40s`, `5m10s`. */
-function secondsOf(text: string): number {
+/** Parses a duration such as `40s` or `5m10s`. */
+function parseSeconds(text: string): number {
   const units: Record<string, number> = { ms: 0.001, s: 1, m: 60, h: 3600 };
   const parts = [...text.matchAll(/([\d.]+)(ms|s|m|h)/g)];
   return parts.reduce((sum, [, n, unit = '']) => sum + Number(n) * (units[unit] ?? 0), 0);
 }
 
-type Judge = (room: Room, expected: never) => CaseFailure | null;
+type Check = (harness: ControllerHarness, expected: never) => CaseFailure | null;
 
-const JUDGES: Readonly<Record<keyof Expected, Judge>> = {
-  objects: (room, expected: readonly ExpectedObject[]) =>
-    first(expected, (one) => judgeObject(room, one)),
-  cloud: (room, expected: object) => (room.cloud as FakeCloud).judge(expected),
-  absent: (room, refs: readonly string[]) =>
-    first(refs, (ref) => {
-      const object = room.object(ref);
+const CHECKS: Readonly<Record<keyof Expected, Check>> = {
+  objects: (harness, expected: readonly ExpectedObject[]) =>
+    findFirstFailure(expected, (item) => checkObject(harness, item)),
+  cloud: (harness, expected: object) => (harness.cloud as FakeCloud).compareWith(expected),
+  absent: (harness, refs: readonly string[]) =>
+    findFirstFailure(refs, (ref) => {
+      const object = harness.object(ref);
       return object === null ? null : { message: 'it is gone', expected: ref, actual: object };
     }),
-  creates: (room, expected: readonly Counted[]) => {
-    const created = room.happened().filter(({ what }) => what === 'create');
+  creates: (harness, expected: readonly ExpectedCount[]) => {
+    const created = harness.getChanges().filter(({ what }) => what === 'create');
     if (expected.length === 0 && created.length > 0)
       return { message: 'nothing is created', expected, actual: created.map(({ ref }) => ref) };
-    return first(expected, (one) => judgeCount('created', one, created));
+    return findFirstFailure(expected, (item) => checkCount('created', item, created));
   },
-  deletes: (room, expected: readonly string[] | Counted) => {
-    const deleted = deletions(room.happened());
-    if ('kind' in expected) return judgeCount('deleted', expected, deleted);
+  deletes: (harness, expected: readonly string[] | ExpectedCount) => {
+    const deleted = filterDeletions(harness.getChanges());
+    if ('kind' in expected) return checkCount('deleted', expected, deleted);
     const refs = deleted.map(({ ref }) => ref).sort();
     return canonicalJson(refs) === canonicalJson([...expected].sort())
       ? null
       : { message: 'what is deleted', expected, actual: refs };
   },
-  events: (room, expected: readonly ExpectedEvent[]) => {
-    const events = room.objects<KubeEvent>('Event').filter(isAbout);
-    const told = events.map(({ reason, message }) => `${reason}: ${message}`);
+  events: (harness, expected: readonly ExpectedEvent[]) => {
+    const events = harness.objects<KubeEvent>('Event').filter(isRelevantEvent);
+    const actualEvents = events.map(({ reason, message }) => `${reason}: ${message}`);
     if (expected.length === 0 && events.length > 0)
-      return { message: 'no events', expected, actual: told };
-    return first(expected, (one) =>
-      events.some((event) => isMeant(one, event))
+      return { message: 'no events', expected, actual: actualEvents };
+    return findFirstFailure(expected, (item) =>
+      events.some((event) => matchesEvent(item, event))
         ? null
-        : { message: 'an event', expected: one, actual: told },
+        : { message: 'an event', expected: item, actual: actualEvents },
     );
   },
-  order: (room, expected: readonly string[]) => {
-    const happened = room.happened().flatMap(spoken);
+  order: (harness, expected: readonly string[]) => {
+    const changes = harness.getChanges().flatMap(describeChange);
     let at = 0;
-    for (const one of happened) if (one === expected[at]) at += 1;
+    for (const item of changes) if (item === expected[at]) at += 1;
     return at === expected.length
       ? null
-      : { message: `step ${at} of the order`, expected, actual: happened };
+      : { message: `step ${at} of the order`, expected, actual: changes };
   },
-  activeCount: (room, count: number) =>
-    differ(
+  activeCount: (harness, count: number) =>
+    compareLoosely(
       'active Jobs',
       count,
-      room.objects<CronJob>('CronJob').flatMap(({ status }) => status.active ?? []).length,
+      harness.objects<CronJob>('CronJob').flatMap(({ status }) => status.active ?? []).length,
     ),
-  warnings: (room, count: number) =>
-    differ(
+  warnings: (harness, count: number) =>
+    compareLoosely(
       'warnings',
       count,
-      room.objects<KubeEvent>('Event').filter(({ type }) => type === 'Warning').length,
+      harness.objects<KubeEvent>('Event').filter(({ type }) => type === 'Warning').length,
     ),
-  syncError: (room, expected: boolean) => differ('a sync fails', expected, room.hasFailed),
-  zoneStates: (room, expected: object) => {
-    const { zones } = room.memory as Memory;
+  syncError: (harness, expected: boolean) =>
+    compareLoosely('a sync fails', expected, harness.hasFailed),
+  zoneStates: (harness, expected: object) => {
+    const { zones } = harness.memory as NodeLifecycleMemory;
     const states = Object.fromEntries(
       [...zones].map(([key, { state }]) => [key.split('/').at(-1), state]),
     );
-    return holds(expected, states, '')
+    return containsExpected(expected, states, '')
       ? null
       : { message: 'states of zones', expected, actual: states };
   },
-  evictionsAllowed: (room, isAllowed: boolean) => {
-    const deleted = deletions(room.happened()).map(({ ref }) => ref);
-    const down = room
+  evictionsAllowed: (harness, isAllowed: boolean) => {
+    const deleted = filterDeletions(harness.getChanges()).map(({ ref }) => ref);
+    const down = harness
       .objects<Node>('Node')
       .filter((node) => !isReady(node))
-      .map(refOf);
-    const exposed = ([...room.given.values()] as Pod[]).filter(
+      .map(getObjectRef);
+    const exposed = ([...harness.initialObjects.values()] as Pod[]).filter(
       ({ kind, spec }) =>
         kind === 'Pod' && spec.tolerations === undefined && down.includes(`Node ${spec.nodeName}`),
     );
-    return differ('evicted pods', isAllowed ? exposed.map(refOf).sort() : [], deleted.sort());
+    return compareLoosely(
+      'evicted pods',
+      isAllowed ? exposed.map(getObjectRef).sort() : [],
+      deleted.sort(),
+    );
   },
-  patched: (room, expected: NonNullable<Expected['patched']>) => {
-    const written = room.happened().filter(({ what }) => what === 'update');
+  patched: (harness, expected: NonNullable<Expected['patched']>) => {
+    const written = harness.getChanges().filter(({ what }) => what === 'update');
     if (expected.length === 0)
-      return differ(
+      return compareLoosely(
         'what is written',
         [],
         written.map(({ ref }) => ref),
       );
-    return first(expected, ({ ref, condition }) =>
-      written.some((one) =>
-        holds({ ref, object: { status: { conditions: [condition] } } }, one, ''),
+    return findFirstFailure(expected, ({ ref, condition }) =>
+      written.some((item) =>
+        containsExpected({ ref, object: { status: { conditions: [condition] } } }, item, ''),
       )
         ? null
         : { message: `a condition of ${ref}`, expected: condition, actual: written },
     );
   },
-  scaleTrace: (room, { old, sequence }: NonNullable<Expected['scaleTrace']>) => {
-    const before = room.given.get(`ReplicaSet default/${old}`) as ReplicaSet;
-    const trace = traceOf(room.happened(), before);
+  scaleTrace: (harness, { old, sequence }: NonNullable<Expected['scaleTrace']>) => {
+    const before = harness.initialObjects.get(`ReplicaSet default/${old}`) as ReplicaSet;
+    const trace = buildScaleTrace(harness.getChanges(), before);
     return canonicalJson(trace) === canonicalJson(sequence)
       ? null
       : { message: 'sizes of old and new', expected: sequence, actual: trace };
   },
 };
 
-function judge(room: Room, expected: Expected): CaseFailure | null {
-  return first(Object.entries(expected), ([name, value]) => {
-    if (!(name in JUDGES)) throw new Error(`nobody can judge ${name} here`);
-    return JUDGES[name as keyof Expected](room, value as never);
+function checkExpectations(harness: ControllerHarness, expected: Expected): CaseFailure | null {
+  return findFirstFailure(Object.entries(expected), ([name, value]) => {
+    if (!(name in CHECKS)) throw new Error(`nobody can judge ${name} here`);
+    return CHECKS[name as keyof Expected](harness, value as never);
   });
 }
 
-function first<T>(all: readonly T[], judged: (one: T) => CaseFailure | null): CaseFailure | null {
-  for (const one of all) {
-    const failure = judged(one);
+function findFirstFailure<T>(
+  all: readonly T[],
+  check: (item: T) => CaseFailure | null,
+): CaseFailure | null {
+  for (const item of all) {
+    const failure = check(item);
     if (failure !== null) return failure;
   }
   return null;
 }
 
-/** What is asked to go is marked, or gone at once. */
-function deletions(happened: readonly Happening[]): Happening[] {
+/**
+ * Returns one change for each deletion: the deletionTimestamp being set, or an immediate removal.
+ */
+function filterDeletions(changes: readonly StoreChange[]): StoreChange[] {
   const marked = new Set<string>();
-  return happened.filter(({ what, object }) => {
+  return changes.filter(({ what, object }) => {
     const { uid, deletionTimestamp } = object.metadata;
     if (what === 'delete') marked.add(uid);
     return (
@@ -271,20 +289,20 @@ function deletions(happened: readonly Happening[]): Happening[] {
   });
 }
 
-function spoken(happening: Happening): string[] {
-  const { what, object } = happening;
+function describeChange(change: StoreChange): string[] {
+  const { what, object } = change;
   const name = `${object.kind} ${object.metadata.name}`;
   if (what === 'update') return [];
   const isAtOnce = what === 'remove' && object.metadata.deletionTimestamp == null;
   return isAtOnce ? [`delete ${name}`, `remove ${name}`] : [`${what} ${name}`];
 }
 
-function judgeCount(
+function checkCount(
   message: string,
-  { kind, count, names }: Counted,
-  happened: readonly Happening[],
+  { kind, count, names }: ExpectedCount,
+  changes: readonly StoreChange[],
 ): CaseFailure | null {
-  const found = happened
+  const found = changes
     .filter(({ object }) => object.kind === kind)
     .map(({ object }) => object.metadata.name);
   const isRight =
@@ -296,12 +314,12 @@ function judgeCount(
     : { message: `${kind}s ${message}`, expected: names ?? count, actual: found };
 }
 
-/** Who leads is no business of a case. */
-function isAbout({ involvedObject }: KubeEvent): boolean {
+/** Cases do not cover leader election events. */
+function isRelevantEvent({ involvedObject }: KubeEvent): boolean {
   return involvedObject.kind !== 'Lease';
 }
 
-function isMeant(expected: ExpectedEvent, event: KubeEvent): boolean {
+function matchesEvent(expected: ExpectedEvent, event: KubeEvent): boolean {
   const { kind, namespace, name } = event.involvedObject;
   const on = `${kind} ${namespace === undefined ? name : `${namespace}/${name}`}`;
   return (
@@ -314,11 +332,14 @@ function isMeant(expected: ExpectedEvent, event: KubeEvent): boolean {
   );
 }
 
-/** Sizes of the old ReplicaSet and of the new one after each change, from the creation of the new one on. */
-function traceOf(happened: readonly Happening[], old: ReplicaSet): object[] {
+/**
+ * Returns the sizes of the old and new ReplicaSets after each change, starting when the new one is
+ * created.
+ */
+function buildScaleTrace(changes: readonly StoreChange[], old: ReplicaSet): object[] {
   const trace: object[] = [];
   let sizes = { old: old.spec.replicas, new: 0 };
-  for (const { what, object } of happened) {
+  for (const { what, object } of changes) {
     if (object.kind !== 'ReplicaSet' || what === 'remove') continue;
     const { replicas } = (object as ReplicaSet).spec;
     const which = object.metadata.name === old.metadata.name ? 'old' : 'new';
@@ -329,25 +350,26 @@ function traceOf(happened: readonly Happening[], old: ReplicaSet): object[] {
   return trace;
 }
 
-function judgeObject(room: Room, expected: ExpectedObject): CaseFailure | null {
+function checkObject(harness: ControllerHarness, expected: ExpectedObject): CaseFailure | null {
   const { ref, kind = '', match = {}, has = {}, is, lacks = [], lacksTaint } = expected;
   const found =
     ref === undefined
-      ? room.objects(kind).filter((object) => isMatch(object, match))
-      : [room.object(ref)].filter((object) => object !== null);
+      ? harness.objects(kind).filter((object) => isMatch(object, match))
+      : [harness.object(ref)].filter((object) => object !== null);
   const isRight = found.some(
     (object) =>
-      holds(has, object, '') &&
-      (is === undefined || essenceOf(is) === essenceOf(object)) &&
-      (lacksTaint === undefined || !holds({ spec: { taints: [lacksTaint] } }, object, '')) &&
-      lacks.every((path) => at(object, path.split('.')) === undefined),
+      containsExpected(has, object, '') &&
+      (is === undefined || toComparableJson(is) === toComparableJson(object)) &&
+      (lacksTaint === undefined ||
+        !containsExpected({ spec: { taints: [lacksTaint] } }, object, '')) &&
+      lacks.every((path) => getPath(object, path.split('.')) === undefined),
   );
-  const message = `${ref ?? kind} among ${found.map(refOf).join(', ')}`;
+  const message = `${ref ?? kind} among ${found.map(getObjectRef).join(', ')}`;
   return isRight ? null : { message, expected: { has, is, lacks, lacksTaint }, actual: found };
 }
 
-/** What `is` compares: all but versions, times and defaults. */
-function essenceOf(object: object): string {
+/** Returns what `is` compares: everything except resource versions, timestamps and defaults. */
+function toComparableJson(object: object): string {
   const { metadata, spec, status } = object as Partial<Pod>;
   const { annotations = {}, finalizers = [] } = metadata ?? {};
   const text = JSON.stringify({ annotations, finalizers, spec, status }, (name, value) =>
@@ -367,27 +389,31 @@ function isMatch(object: KubeObject, { ownerName, image }: NonNullable<ExpectedO
   return isOwned && (image === undefined || JSON.stringify(object).includes(`"image":"${image}"`));
 }
 
-function at(value: unknown, path: readonly string[]): unknown {
+function getPath(value: unknown, path: readonly string[]): unknown {
   const [name, ...rest] = path;
   if (name === undefined) return value;
-  return at((value as Record<string, unknown> | undefined)?.[name], rest);
+  return getPath((value as Record<string, unknown> | undefined)?.[name], rest);
 }
 
-/** Lists of which the order says nothing: what is expected has to be among them. */
-const SETS = new Set(['conditions', 'taints', 'ownerReferences', 'finalizers']);
+/** Lists whose order does not matter. The expected items only have to be present. */
+const UNORDERED_LISTS = new Set(['conditions', 'taints', 'ownerReferences', 'finalizers']);
 
-/** Whether everything that is expected is there. */
-function holds(expected: unknown, actual: unknown, name: string): boolean {
+/** Whether `actual` contains everything in `expected`. */
+function containsExpected(expected: unknown, actual: unknown, name: string): boolean {
   if (Array.isArray(expected)) {
     const list = Array.isArray(actual) ? actual : [];
-    if (SETS.has(name)) return expected.every((one) => list.some((other) => holds(one, other, '')));
-    return list.length === expected.length && expected.every((one, i) => holds(one, list[i], ''));
+    if (UNORDERED_LISTS.has(name))
+      return expected.every((item) => list.some((other) => containsExpected(item, other, '')));
+    return (
+      list.length === expected.length &&
+      expected.every((item, i) => containsExpected(item, list[i], ''))
+    );
   }
   if (typeof expected !== 'object' || expected === null)
     return actual === expected || (actual === undefined && (expected === 0 || expected === false));
   return Object.entries(expected).every(([field, value]) => {
     if (field === 'messageMatches')
-      return new RegExp(String(value)).test(String(at(actual, ['message'])));
-    return holds(value, at(actual, [field]), field);
+      return new RegExp(String(value)).test(String(getPath(actual, ['message'])));
+    return containsExpected(value, getPath(actual, [field]), field);
   });
 }

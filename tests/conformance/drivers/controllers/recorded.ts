@@ -1,3 +1,8 @@
+/**
+ * Checks the simulated controllers against invariants from recorded runs of Kubernetes 1.34 and
+ * 1.20.
+ */
+
 import type { PersistentVolumeClaim } from '../../../../src/kube/storage';
 import type {
   Deployment,
@@ -7,13 +12,16 @@ import type {
   Pod,
   ReplicaSet,
 } from '../../../../src/kube/types';
-import { differ } from '../differ';
+import { compareLoosely } from '../differ';
 import type { CaseFailure, Driver } from '../types';
-import { EARLIER_JOB_INVARIANTS, JOB_INVARIANTS } from './jobs';
-import { CONTROLLERS } from './reconcile';
-import { Room } from './room';
+import { JOB_INVARIANTS, JOB_INVARIANTS_1_20 } from './jobs';
+import { CONTROLLERS_BY_VECTOR_NAME } from './reconcile';
+import { ControllerHarness } from './room';
 
-/** What always held in runs of the real programs, and has to hold in ours. */
+/**
+ * A property that held in every recorded run of the real controllers and must hold in the
+ * simulation.
+ */
 interface Invariant {
   readonly id: string;
   readonly sequence?: readonly string[];
@@ -25,32 +33,37 @@ const template = (image: string) => ({
   spec: { containers: [{ name: 'app', image }] },
 });
 
-/** The recorded Deployment: 4 pods, a second version, and a third one that never becomes ready. */
-function play(release?: string): { readonly room: Room; readonly afterSecond: readonly string[] } {
+/**
+ * Runs the recorded Deployment: 4 pods, a second version, then a third that never becomes ready.
+ */
+function runRollout(release?: string): {
+  readonly room: ControllerHarness;
+  readonly afterSecond: readonly string[];
+} {
   const spec = { replicas: 4, selector: { matchLabels: { app: 'web' } }, template: template('v1') };
   const web = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' }, spec };
   const controllers = ['deployment-controller', 'replicaset-controller'];
-  const room = new Room(
+  const room = new ControllerHarness(
     controllers,
     '2026-01-01T00:00:00Z',
     [web as unknown as Deployment],
     release,
   );
   room.settle('Ready');
-  const first = scalings(room).length;
+  const first = getScalingMessages(room).length;
   room.patch(WEB, { spec: { template: template('v2') } });
   room.settle('Ready');
-  const afterSecond = scalings(room).slice(first);
+  const afterSecond = getScalingMessages(room).slice(first);
   room.patch(WEB, { spec: { template: template('stuck'), progressDeadlineSeconds: 20 } });
   room.settle('Pending');
   room.advance(22);
   return { room, afterSecond };
 }
 
-let played: ReturnType<typeof play> | null = null;
+let cachedRollout: ReturnType<typeof runRollout> | null = null;
 
-/** Messages about the Deployment's ReplicaSets in the order in which they were told. */
-function scalings(room: Room): string[] {
+/** Returns the ScalingReplicaSet event messages in the order they were written. */
+function getScalingMessages(room: ControllerHarness): string[] {
   return room
     .objects<KubeEvent>('Event')
     .filter(({ reason }) => reason === 'ScalingReplicaSet')
@@ -60,27 +73,44 @@ function scalings(room: Room): string[] {
 
 const ON_N1 = { ...template('v1').spec, nodeName: 'n1' };
 
-function roomOf(controller: string, objects: readonly object[], release?: string): Room {
-  const whole = objects.map((one) => ({ apiVersion: 'v1', ...one }) as KubeObject);
-  return new Room(CONTROLLERS[controller] ?? [], '2026-01-01T00:00:00Z', whole, release);
+function createHarness(
+  controller: string,
+  objects: readonly object[],
+  release?: string,
+): ControllerHarness {
+  const fullObjects = objects.map((object) => ({ apiVersion: 'v1', ...object }) as KubeObject);
+  return new ControllerHarness(
+    CONTROLLERS_BY_VECTOR_NAME[controller] ?? [],
+    '2026-01-01T00:00:00Z',
+    fullObjects,
+    release,
+  );
 }
 
-function stalled(room: Room): CaseFailure | null {
+function checkStalledRollout(room: ControllerHarness): CaseFailure | null {
   const sizes = room.objects<ReplicaSet>('ReplicaSet').map(({ spec }) => spec.replicas);
   const { conditions = [] } = room.object<Deployment>(WEB)?.status ?? {};
-  const told = conditions.map(({ type, status, reason }) => [type, status, reason]).sort();
+  const actualConditions = conditions
+    .map(({ type, status, reason }) => [type, status, reason])
+    .sort();
   const expected = [
     ['Available', 'True', 'MinimumReplicasAvailable'],
     ['Progressing', 'False', 'ProgressDeadlineExceeded'],
   ];
-  return differ('sizes', [0, 2, 3], sizes.sort()) ?? differ('conditions', expected, told);
+  return (
+    compareLoosely('sizes', [0, 2, 3], sizes.sort()) ??
+    compareLoosely('conditions', expected, actualConditions)
+  );
 }
 
-/** Ready, the number of taints and whether the pod is Terminating, after each of these pauses. */
-function silentAfter(pauses: readonly number[], release?: string): string[] {
+/**
+ * Stops a node's heartbeats. After each pause, samples its Ready status, its taint count and
+ * whether the pod is Terminating.
+ */
+function sampleSilentNode(pauses: readonly number[], release?: string): string[] {
   const status = { conditions: [{ type: 'Ready', status: 'True' }] };
   const tolerations = [{ operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 10 }];
-  const room = roomOf(
+  const room = createHarness(
     'node-lifecycle',
     [
       ...['n1', 'n2'].map((name) => ({ kind: 'Node', metadata: { name }, spec: {}, status })),
@@ -88,35 +118,39 @@ function silentAfter(pauses: readonly number[], release?: string): string[] {
     ],
     release,
   );
-  room.silence(['n1']);
+  room.stopHeartbeats(['n1']);
   return pauses.map((seconds) => {
     room.advance(seconds);
     const node = room.object<Node>('Node n1');
-    const isGoing = room.object('Pod default/victim')?.metadata.deletionTimestamp !== undefined;
-    return `${node?.status.conditions?.[0]?.status} ${node?.spec.taints?.length ?? 0} ${isGoing}`;
+    const isTerminating =
+      room.object('Pod default/victim')?.metadata.deletionTimestamp !== undefined;
+    return `${node?.status.conditions?.[0]?.status} ${node?.spec.taints?.length ?? 0} ${isTerminating}`;
   });
 }
 
 const INVARIANTS: Readonly<Record<string, (invariant: Invariant) => CaseFailure | null>> = {
   ...JOB_INVARIANTS,
   'rollout-4-25-25': ({ sequence }) => {
-    played ??= play();
-    const { room, afterSecond } = played;
-    const said = afterSecond.map((message) => {
+    cachedRollout ??= runRollout();
+    const { room, afterSecond } = cachedRollout;
+    const actual = afterSecond.map((message) => {
       const [, way, size] =
         /^Scaled (up|down) replica set .* from \d+ to (\d+), 1$/.exec(message) ?? [];
       return `${way} ${way === 'up' ? 'new' : 'old'} to ${size}`;
     });
-    const failure = differ('sizes, one after the other', sequence, said);
-    return failure ?? differ('pods at most and ready ones at least', [5, 3], boundsOf(room));
+    const failure = compareLoosely('sizes, one after the other', sequence, actual);
+    return (
+      failure ??
+      compareLoosely('pods at most and ready ones at least', [5, 3], measureRolloutBounds(room))
+    );
   },
   'stalled-rollout': () => {
-    played ??= play();
-    return stalled(played.room);
+    cachedRollout ??= runRollout();
+    return checkStalledRollout(cachedRollout.room);
   },
   namespace: () => {
     const namespace = 'shop';
-    const room = roomOf('namespace', [
+    const room = createHarness('namespace', [
       { kind: 'Namespace', metadata: { name: namespace }, spec: { finalizers: ['kubernetes'] } },
       { kind: 'ConfigMap', metadata: { name: 'c', namespace } },
       { kind: 'Pod', metadata: { name: 'p', namespace }, spec: ON_N1 },
@@ -125,12 +159,12 @@ const INVARIANTS: Readonly<Record<string, (invariant: Invariant) => CaseFailure 
     const left = [4.5, 1, 4, 1].map((seconds) => {
       room.advance(seconds);
       room.finishTerminating();
-      return [...room.given.keys()].filter((ref) => room.object(ref) !== null).length;
+      return [...room.initialObjects.keys()].filter((ref) => room.object(ref) !== null).length;
     });
-    return differ('objects before and after 5 s and 10 s', [3, 2, 2, 0], left);
+    return compareLoosely('objects before and after 5 s and 10 s', [3, 2, 2, 0], left);
   },
   'node-silent': () => {
-    const seen = silentAfter([49.5, 1, 9, 1, 20]);
+    const samples = sampleSilentNode([49.5, 1, 9, 1, 20]);
     const expected = [
       'True 0 false',
       'Unknown 2 false',
@@ -138,25 +172,32 @@ const INVARIANTS: Readonly<Record<string, (invariant: Invariant) => CaseFailure 
       'Unknown 2 true',
       'Unknown 2 true',
     ];
-    return differ('Ready, taints and Terminating around 50 s and 60 s, and later', expected, seen);
+    return compareLoosely(
+      'Ready, taints and Terminating around 50 s and 60 s, and later',
+      expected,
+      samples,
+    );
   },
   'event-aggregation': () => {
-    played ??= play();
-    const last = scalings(played.room)
+    cachedRollout ??= runRollout();
+    const last = getScalingMessages(cachedRollout.room)
       .at(-1)
       ?.replace(/web-\w+/, 'X');
-    // As recorded: the third of the combined ones.
+    // As in the recording, the last event is the third combined one.
     const expected = '(combined from similar events): Scaled up replica set X from 1 to 2, 3';
-    return differ('the last event', expected, last);
+    return compareLoosely('the last event', expected, last);
   },
 };
 
-/** How many pods there were wanted at most, and how many were ready at least, from the second version on. */
-function boundsOf(room: Room): readonly [number, number] {
+/**
+ * Returns the maximum desired pod count and the minimum ready pod count, from the second version
+ * on.
+ */
+function measureRolloutBounds(room: ControllerHarness): readonly [number, number] {
   const sizes = new Map<string, number>();
   const ready = new Map<string, boolean>();
-  let [most, least] = [0, Number.POSITIVE_INFINITY];
-  for (const { what, object } of room.happened()) {
+  let [maxDesired, minReady] = [0, Number.POSITIVE_INFINITY];
+  for (const { what, object } of room.getChanges()) {
     const { name } = object.metadata;
     if (object.kind === 'ReplicaSet') sizes.set(name, (object as ReplicaSet).spec.replicas);
     if (object.kind === 'Pod') {
@@ -165,19 +206,22 @@ function boundsOf(room: Room): readonly [number, number] {
       ready.set(name, isReady && what !== 'remove' && what !== 'delete');
     }
     if (sizes.size < 2) continue;
-    most = Math.max(
-      most,
+    maxDesired = Math.max(
+      maxDesired,
       [...sizes.values()].reduce((sum, size) => sum + size, 0),
     );
-    least = Math.min(least, [...ready.values()].filter(Boolean).length);
+    minReady = Math.min(minReady, [...ready.values()].filter(Boolean).length);
   }
-  return [most, least];
+  return [maxDesired, minReady];
 }
 
-let earlier: ReturnType<typeof play> | null = null;
+let cachedRollout120: ReturnType<typeof runRollout> | null = null;
 
-/** The recorded StatefulSet: three pods, each with a claim for which there is no volume; then one pod. */
-function database(): Room {
+/**
+ * Runs the recorded StatefulSet: three pods, each with a claim that has no volume, then scaled to
+ * one pod.
+ */
+function runStatefulSet(): ControllerHarness {
   const claim = {
     metadata: { name: 'data' },
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
@@ -188,7 +232,7 @@ function database(): Room {
     template: template('v1'),
     volumeClaimTemplates: [claim],
   };
-  const room = roomOf(
+  const room = createHarness(
     'statefulset',
     [{ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' }, spec }],
     '1.20',
@@ -201,51 +245,55 @@ function database(): Room {
   return room;
 }
 
-/** The same runs of 1.20. */
-const EARLIER: typeof INVARIANTS = {
-  ...EARLIER_JOB_INVARIANTS,
+/** The invariants of the same runs recorded on 1.20. */
+const INVARIANTS_1_20: typeof INVARIANTS = {
+  ...JOB_INVARIANTS_1_20,
   'rollout-4-25-25': ({ sequence }) => {
-    earlier ??= play('1.20');
-    const said = earlier.afterSecond.map((message) =>
+    cachedRollout120 ??= runRollout('1.20');
+    const actual = cachedRollout120.afterSecond.map((message) =>
       message.replace(
         /^Scaled (\w+) replica set \S+ (.*), 1$/,
         (_, way, size) => `${way} ${way === 'up' ? 'new' : 'old'} ${size}`,
       ),
     );
-    return differ('sizes, and bounds', [sequence, [5, 3]], [said, boundsOf(earlier.room)]);
+    return compareLoosely(
+      'sizes, and bounds',
+      [sequence, [5, 3]],
+      [actual, measureRolloutBounds(cachedRollout120.room)],
+    );
   },
   'stalled-rollout': () => {
-    earlier ??= play('1.20');
-    return stalled(earlier.room);
+    cachedRollout120 ??= runRollout('1.20');
+    return checkStalledRollout(cachedRollout120.room);
   },
   'event-aggregation': () => {
-    earlier ??= play('1.20');
-    const last = scalings(earlier.room)
+    cachedRollout120 ??= runRollout('1.20');
+    const last = getScalingMessages(cachedRollout120.room)
       .at(-1)
       ?.replace(/web-\w+/, 'X');
-    return differ(
+    return compareLoosely(
       'the last event',
       '(combined from similar events): Scaled up replica set X to 2, 3',
       last,
     );
   },
   'node-silent': () =>
-    differ(
+    compareLoosely(
       'around 40 s, 45 s and 55 s',
       ['True 0 false', 'Unknown 1 false', 'Unknown 2 false', 'Unknown 2 false', 'Unknown 2 true'],
-      silentAfter([39.5, 1, 5, 9, 1], '1.20'),
+      sampleSilentNode([39.5, 1, 5, 9, 1], '1.20'),
     ),
   'statefulset-order': () => {
-    const said = database()
-      .happened()
+    const actual = runStatefulSet()
+      .getChanges()
       .filter(({ what }) => what === 'create' || what === 'remove')
       .map(({ what, object }) => `${what} ${object.metadata.name}`);
     const made = [0, 1, 2].flatMap((n) => [`create data-db-${n}`, `create db-${n}`]);
-    return differ('claims and pods', [...made, 'remove db-2', 'remove db-1'], said);
+    return compareLoosely('claims and pods', [...made, 'remove db-2', 'remove db-1'], actual);
   },
   'pv-smallest-fit': () => {
     const accessModes = ['ReadWriteOnce'];
-    const room = roomOf(
+    const room = createHarness(
       'persistentvolume',
       [
         ...[0, 1, 2].map((n) => ({
@@ -271,7 +319,7 @@ const EARLIER: typeof INVARIANTS = {
     const bound = room
       .objects<PersistentVolumeClaim>('PersistentVolumeClaim')
       .map(({ spec }) => spec.volumeName ?? '');
-    return differ(
+    return compareLoosely(
       'volumes, and refusals in 30 s',
       ['pv-2', 'pv-5', '', 2],
       [...bound, later - first],
@@ -279,7 +327,7 @@ const EARLIER: typeof INVARIANTS = {
   },
 };
 
-const driverOf = (known: typeof INVARIANTS): Driver =>
+const createInvariantDriver = (known: typeof INVARIANTS): Driver =>
   Object.assign(
     (testCase: Record<string, unknown>): CaseFailure | null => {
       const invariant = testCase as unknown as Invariant;
@@ -293,5 +341,5 @@ const driverOf = (known: typeof INVARIANTS): Driver =>
     },
   );
 
-export const recordedDriver = driverOf(INVARIANTS);
-export const earlierDriver = driverOf(EARLIER);
+export const recordedDriver = createInvariantDriver(INVARIANTS);
+export const recordedDriver120 = createInvariantDriver(INVARIANTS_1_20);

@@ -1,35 +1,46 @@
+/** A test cluster that runs selected controllers step by step, for the controller vectors. */
+
 import { KINDS } from '../../../../src/components/apiserver/kinds';
 import type { Kind } from '../../../../src/components/apiserver/kinds/kind';
-import { PROVIDER } from '../../../../src/components/cloud/types';
-import { STRATEGIC } from '../../../../src/components/controllers/sim/machinery/owning';
-import { IDLE, ROUND } from '../../../../src/components/controllers/sim/machinery/syncing';
+import { PROVIDER_ID } from '../../../../src/components/cloud/types';
+import { STRATEGIC_PATCH_HEADERS } from '../../../../src/components/controllers/sim/machinery/owning';
+import {
+  IDLE_WORKER,
+  PERIODIC_KEY,
+} from '../../../../src/components/controllers/sim/machinery/syncing';
 import type { ControllersState } from '../../../../src/components/controllers/types';
-import { membersIn } from '../../../../src/components/etcd/members';
-import type { Change } from '../../../../src/components/etcd/mvcc/types';
-import { keyOf } from '../../../../src/kube/api';
-import { microTime, parseTime, timestamp } from '../../../../src/kube/time';
+import { listMembers } from '../../../../src/components/etcd/members';
+import type { KeyChange } from '../../../../src/components/etcd/mvcc/types';
+import { getObjectKey } from '../../../../src/kube/api';
+import { formatMicroTime, formatTimestamp, parseTime } from '../../../../src/kube/time';
 import type { KubeObject, Lease, Pod } from '../../../../src/kube/types';
 import { KubeCluster } from '../../../support/kubeCluster';
-import { playPods, writeStored } from '../../../support/playPods';
+import { advancePods, writeStored } from '../../../support/playPods';
 import type { FakeCloud } from './fakeCloud';
 
-/** What a pod of a controller becomes while the controllers settle: a stand-in for scheduler and kubelet. */
+/**
+ * The state that new pods reach while the controllers settle. The harness stands in for the
+ * scheduler and kubelet.
+ */
 export type PodsBecome = 'Pending' | 'Ready' | 'Available';
 
-/** One change in the store, as the vectors call it. */
-export interface Happening {
+/** One change in the store, in the vectors' terms. */
+export interface StoreChange {
   readonly what: 'create' | 'update' | 'delete' | 'remove';
-  /** `Pod default/web-0`. */
+  /** For example `Pod default/web-0`. */
   readonly ref: string;
   readonly object: KubeObject;
 }
 
 const MANAGER = 'controllers/controller-manager';
-/** A case begins so many seconds after the run: until then everything is started and filled. */
-const BEGIN = 12;
+/**
+ * Seconds into the run at which a case starts. By then all components are running and their caches
+ * have synced.
+ */
+const CASE_START_SECONDS = 12;
 /** Seconds between two heartbeats of a node. */
-const BEAT = 10;
-/** Controllers that have to be told again what there is when they settle, and the caches that know it. */
+const HEARTBEAT_SECONDS = 10;
+/** Controllers whose keys are requeued on `settle`, and the cache that holds those keys. */
 const CACHES: Readonly<Record<string, string>> = {
   'cronjob-controller': 'cronjobs',
   'daemonset-controller': 'daemonsets',
@@ -38,21 +49,21 @@ const CACHES: Readonly<Record<string, string>> = {
   'replicaset-controller': 'replicasets',
   'statefulset-controller': 'statefulsets',
 };
-const NOBODYS = new Set(['Event', 'Lease', 'ControllerRevision']);
+const IGNORED_KINDS = new Set(['Event', 'Lease', 'ControllerRevision']);
 
-/** A cluster in which nobody works but the controllers of a case, and they only when they are told to. */
-export class Room {
+/** A cluster in which only the case's controllers run, and only when a step tells them to. */
+export class ControllerHarness {
   private readonly cluster: KubeCluster;
-  /** What there was at the beginning, by its ref. */
-  readonly given: ReadonlyMap<string, KubeObject>;
-  /** Of the process that has the case's controllers. */
+  /** The objects at the start of the case, by ref. */
+  readonly initialObjects: ReadonlyMap<string, KubeObject>;
+  /** Entity ID of the process that runs the case's controllers. */
   private readonly id: string;
-  private readonly since: number;
-  /** What the client has deleted itself. */
+  private readonly startRevision: number;
+  /** Refs of the objects that the test client deleted. */
   private readonly deleted = new Set<string>();
-  /** Nodes whose leases are not renewed any more. */
+  /** Nodes whose leases are not renewed. */
   private readonly silent = new Set<string>();
-  private readonly hasRounds: boolean;
+  private readonly hasPeriodicSync: boolean;
 
   constructor(
     private readonly controllers: readonly string[],
@@ -70,71 +81,76 @@ export class Room {
           cloud: { flags: { 'cluster-cidr': cloud.given.clusterCIDRs ?? '10.244.0.0/16' } },
         }),
         clients: [{ name: 'c1' }],
-        // The vectors' README: "no admission (… no token volume)", and no other controller, so no account `default`.
+        // The vectors' README says "no admission (… no token volume)". No other controller runs, so
+        // there is no `default` service account.
         apiserver: { flags: { 'disable-admission-plugins': 'ServiceAccount' } },
       },
-      start: timestamp(0, parseTime(now) - BEGIN * 1_000_000),
+      start: formatTimestamp(0, parseTime(now) - CASE_START_SECONDS * 1_000_000),
       kubeVersion: `${release}.9`,
       ready: 0,
     });
-    if (cloud) this.cluster.recast(PROVIDER, cloud);
+    if (cloud) this.cluster.replaceComponent(PROVIDER_ID, cloud);
     for (const id of new Set(['scheduler/scheduler', MANAGER, this.id]))
-      this.cluster.tell(id, { type: 'STOP' });
-    this.cluster.until(3);
-    const whole = objects.map((object, i) => stored(object, now, i));
-    // A case may bring its own namespace `default`, in place of the server's.
+      this.cluster.send(id, { type: 'STOP' });
+    this.cluster.runUntil(3);
+    const storedObjects = objects.map((object, i) => toStoredObject(object, now, i));
+    // A case may supply its own `default` namespace, which replaces the server's.
     const taken = this.cluster
-      .stored('/registry/namespaces/')
-      .filter((one) => whole.map(refOf).includes(refOf(one)));
+      .listStored('/registry/namespaces/')
+      .filter((item) => storedObjects.map(getObjectRef).includes(getObjectRef(item)));
     if (taken.length > 0) {
       writeStored(this.cluster, taken, 'end');
-      this.cluster.for(0.1);
+      this.cluster.runFor(0.1);
     }
-    // A case takes the namespaces of its objects for granted.
-    const there = [...this.cluster.stored('/registry/namespaces/'), ...whole].map(refOf);
-    const implied = [...new Set(whole.flatMap(({ metadata }) => metadata.namespace ?? []))]
-      .filter((name) => !there.includes(`Namespace ${name}`))
+    // A case assumes that the namespaces of its objects exist.
+    const existingRefs = [
+      ...this.cluster.listStored('/registry/namespaces/'),
+      ...storedObjects,
+    ].map(getObjectRef);
+    const implied = [...new Set(storedObjects.flatMap(({ metadata }) => metadata.namespace ?? []))]
+      .filter((name) => !existingRefs.includes(`Namespace ${name}`))
       .map((name, i) =>
-        stored(
+        toStoredObject(
           { apiVersion: 'v1', kind: 'Namespace', metadata: { name } } as KubeObject,
           now,
-          whole.length + i,
+          storedObjects.length + i,
         ),
       );
-    writeStored(this.cluster, [...implied, ...whole]);
-    this.given = new Map(whole.map((object) => [refOf(object), object]));
-    this.cluster.for(0.5);
-    this.since = this.revision;
-    this.cluster.tell(this.id, { type: 'START' });
-    this.cluster.untilTrue(() => {
-      this.staff([]);
-      return this.isFilled();
+    writeStored(this.cluster, [...implied, ...storedObjects]);
+    this.initialObjects = new Map(storedObjects.map((object) => [getObjectRef(object), object]));
+    this.cluster.runFor(0.5);
+    this.startRevision = this.revision;
+    this.cluster.send(this.id, { type: 'START' });
+    this.cluster.runUntilTrue(() => {
+      this.setWorkers([]);
+      return this.haveCachesSynced();
     });
-    // What they have put off counts from the beginning of the case.
-    const early = BEGIN * 1_000_000 - this.cluster.world.at;
-    this.alter((_, one) => {
-      const delayed = one.queue.delayed.map(({ key, at }) => ({ key, at: at + early }));
-      return { ...one, queue: { ...one.queue, delayed } };
+    // Shift delayed keys so that their delays count from the start of the case.
+    const early = CASE_START_SECONDS * 1_000_000 - this.cluster.world.at;
+    this.updateControllers((_, item) => {
+      const delayed = item.queue.delayed.map(({ key, at }) => ({ key, at: at + early }));
+      return { ...item, queue: { ...item.queue, delayed } };
     });
-    this.hasRounds = this.own?.queue.waiting.includes(ROUND) === true;
-    this.cluster.until(BEGIN);
+    this.hasPeriodicSync = this.controllerUnderTest?.queue.waiting.includes(PERIODIC_KEY) === true;
+    this.cluster.runUntil(CASE_START_SECONDS);
   }
 
   private get manager(): ControllersState {
-    return this.cluster.stateOf(this.id);
+    return this.cluster.getState(this.id);
   }
 
-  /** The controller that the case is about. */
-  private get own() {
+  private get controllerUnderTest() {
     return this.manager.controllers[this.controllers[0] ?? ''];
   }
 
   get memory(): unknown {
-    return this.own?.memory;
+    return this.controllerUnderTest?.memory;
   }
 
   set memory(memory: unknown) {
-    this.alter((name, one) => (name === this.controllers[0] ? { ...one, memory } : one));
+    this.updateControllers((name, item) =>
+      name === this.controllers[0] ? { ...item, memory } : item,
+    );
   }
 
   /** Whether a sync of the case's controller has ended with an error. */
@@ -147,120 +163,126 @@ export class Room {
       );
   }
 
-  private isFilled(): boolean {
+  private haveCachesSynced(): boolean {
     const caches = Object.values(this.manager.connection.informers);
     return caches.length > 0 && caches.every(({ hasSynced }) => hasSynced);
   }
 
-  /** Only these controllers have workers. */
-  private staff(names: readonly string[], workers = 5): void {
-    this.alter((name, one) => {
+  /** Gives workers to these controllers and removes them from all others. */
+  private setWorkers(names: readonly string[], workers = 5): void {
+    this.updateControllers((name, item) => {
       const length = names.includes(name) ? workers : 0;
-      return { ...one, workers: Array.from({ length }, () => IDLE) };
+      return { ...item, workers: Array.from({ length }, () => IDLE_WORKER) };
     });
   }
 
-  private alter(
+  private updateControllers(
     change: (
       name: string,
-      one: ControllersState['controllers'][string],
+      item: ControllersState['controllers'][string],
     ) => ControllersState['controllers'][string],
   ): void {
-    this.cluster.alter<ControllersState>(this.id, (state) => ({
+    this.cluster.updateState<ControllersState>(this.id, (state) => ({
       ...state,
       controllers: Object.fromEntries(
-        Object.entries(state.controllers).map(([name, one]) => [name, change(name, one)]),
+        Object.entries(state.controllers).map(([name, item]) => [name, change(name, item)]),
       ),
     }));
   }
 
-  private queue(controller: string, waiting: readonly string[]): void {
+  private setQueue(controller: string, waiting: readonly string[]): void {
     const none = { waiting: [], again: [], delayed: [] };
-    this.alter((name, one) =>
-      name === controller ? { ...one, queue: { ...one.queue, ...none, waiting } } : one,
+    this.updateControllers((name, item) =>
+      name === controller ? { ...item, queue: { ...item.queue, ...none, waiting } } : item,
     );
   }
 
-  /** Exactly one reconcile of a key. */
+  /** Reconciles a key exactly once. */
   sync(key: string): void {
     const [controller = ''] = this.controllers;
     const busy = () => this.manager.controllers[controller]?.workers[0]?.syncing != null;
-    this.staff([controller], 1);
-    this.queue(controller, [key]);
-    // No worker takes a key that counts as taken: those that this sync hands on stay away.
+    this.setWorkers([controller], 1);
+    this.setQueue(controller, [key]);
+    // Workers skip keys that are marked as processing, so keys that this sync enqueues are not
+    // synced.
     const hold = (processing: readonly string[]) =>
-      this.alter((name, one) =>
-        name === controller ? { ...one, queue: { ...one.queue, processing } } : one,
+      this.updateControllers((name, item) =>
+        name === controller ? { ...item, queue: { ...item.queue, processing } } : item,
       );
-    hold([...this.given.values()].map(keyOf).filter((other) => other !== key));
+    hold([...this.initialObjects.values()].map(getObjectKey).filter((other) => other !== key));
     this.wake(controller);
-    this.cluster.untilTrue(busy, 1);
-    // Whatever it puts back stays away.
-    this.cluster.untilTrue(() => {
-      this.queue(controller, []);
+    this.cluster.runUntilTrue(busy, 1);
+    // Drop any keys that the sync requeues.
+    this.cluster.runUntilTrue(() => {
+      this.setQueue(controller, []);
       return !busy();
     });
     hold([]);
-    this.staff([]);
-    if (this.hasRounds) this.queue(controller, [ROUND]);
-    this.finishReports();
+    this.setWorkers([]);
+    if (this.hasPeriodicSync) this.setQueue(controller, [PERIODIC_KEY]);
+    this.flushEvents();
   }
 
   private wake(controller: string): void {
-    this.cluster.tell(this.id, { type: 'QUEUE', controller } as never);
+    this.cluster.send(this.id, { type: 'QUEUE', controller } as never);
   }
 
-  private finishReports(): void {
-    this.cluster.untilTrue(() => this.manager.recorder.queue.length === 0);
+  private flushEvents(): void {
+    this.cluster.runUntilTrue(() => this.manager.recorder.queue.length === 0);
   }
 
-  /** Controllers run until nothing changes; delayed keys do not come back by that. */
+  /** Runs the controllers until nothing changes. Delayed keys are not brought forward. */
   settle(become: PodsBecome): void {
-    this.staff(this.controllers);
+    this.setWorkers(this.controllers);
     for (const controller of this.controllers) {
-      const keys = this.keysOf(controller);
-      if (keys !== null) this.queue(controller, keys);
+      const keys = this.listCachedKeys(controller);
+      if (keys !== null) this.setQueue(controller, keys);
       this.wake(controller);
     }
     const since = become === 'Available' ? '2000-01-01T00:00:00Z' : undefined;
     for (let quiet = 0, before = 0; quiet < 4; ) {
-      playPods(this.cluster, (pod) => become !== 'Pending' && !this.given.has(refOf(pod)), since);
-      this.cluster.for(0.1);
-      const newest = this.happened().length;
+      advancePods(
+        this.cluster,
+        (pod) => become !== 'Pending' && !this.initialObjects.has(getObjectRef(pod)),
+        since,
+      );
+      this.cluster.runFor(0.1);
+      const newest = this.getChanges().length;
       quiet = newest === before ? quiet + 1 : 0;
       before = newest;
     }
-    this.rest();
+    this.drainWorkers();
   }
 
-  /** Workers finish what they have begun, and go. */
-  private rest(): void {
-    this.cluster.untilTrue(() =>
+  /** Lets the workers finish their current syncs, then removes them. */
+  private drainWorkers(): void {
+    this.cluster.runUntilTrue(() =>
       Object.values(this.manager.controllers).every(({ queue }) => queue.processing.length === 0),
     );
-    this.staff([]);
-    this.finishReports();
+    this.setWorkers([]);
+    this.flushEvents();
   }
 
-  private keysOf(controller: string): string[] | null {
+  private listCachedKeys(controller: string): string[] | null {
     const cache = this.manager.connection.informers[CACHES[controller] ?? ''];
     return cache === undefined ? null : [...cache.objects.keys()];
   }
 
-  /** Moves the clock; timers fire on the way. */
+  /** Advances the clock, firing timers on the way. */
   advance(seconds: number): void {
-    this.staff(this.controllers);
+    this.setWorkers(this.controllers);
     for (const controller of this.controllers) this.wake(controller);
-    // Syncs take time here, and none in the vectors: what is due at the last instant comes a little later.
-    for (let left = seconds + 0.001; left > 0; left -= BEAT) {
-      if (this.controllers.includes('node-lifecycle-controller')) this.beat();
-      this.cluster.for(Math.min(left, BEAT));
+    // Syncs take time here but none in the vectors, so add 1 ms for work that is due at the last
+    // instant.
+    for (let left = seconds + 0.001; left > 0; left -= HEARTBEAT_SECONDS) {
+      if (this.controllers.includes('node-lifecycle-controller')) this.renewLeases();
+      this.cluster.runFor(Math.min(left, HEARTBEAT_SECONDS));
     }
-    this.rest();
+    this.drainWorkers();
   }
 
-  private beat(): void {
-    const spec = { renewTime: microTime(this.manager.epoch, this.cluster.world.at) };
+  private renewLeases(): void {
+    const spec = { renewTime: formatMicroTime(this.manager.epoch, this.cluster.world.at) };
     const namespace = 'kube-node-lease';
     const names = this.objects('Node').map(({ metadata }) => metadata.name);
     const leases = names
@@ -272,103 +294,110 @@ export class Room {
         ...this.object(`Lease ${namespace}/${name}`),
         spec,
       }));
-    // Each with a version of its own, or a cache would take the second for an echo.
+    // Write each lease at its own revision, or a cache would treat the second as a duplicate.
     for (const lease of leases) writeStored(this.cluster, [lease as Lease]);
   }
 
-  silence(nodes: readonly string[]): void {
+  stopHeartbeats(nodes: readonly string[]): void {
     for (const name of nodes) this.silent.add(name);
   }
 
   setReady(nodes: Readonly<Record<string, string>>): void {
-    const lastHeartbeatTime = timestamp(this.manager.epoch, this.cluster.world.at);
+    const lastHeartbeatTime = formatTimestamp(this.manager.epoch, this.cluster.world.at);
     for (const [name, status] of Object.entries(nodes)) {
       const conditions = [{ type: 'Ready', status, lastHeartbeatTime }];
-      this.cluster.ask(
+      this.cluster.request(
         'PATCH',
-        `${pathTo(`Node ${name}`)}/status`,
+        `${getObjectPath(`Node ${name}`)}/status`,
         { status: { conditions } },
-        STRATEGIC,
+        STRATEGIC_PATCH_HEADERS,
       );
     }
   }
 
   finishTerminating(): void {
-    const going = this.objects('Pod').filter(({ metadata }) => 'deletionTimestamp' in metadata);
-    for (const pod of going) writeStored(this.cluster, [pod], 'end');
-    this.cluster.for(0.05);
+    const terminating = this.objects('Pod').filter(
+      ({ metadata }) => 'deletionTimestamp' in metadata,
+    );
+    for (const pod of terminating) writeStored(this.cluster, [pod], 'end');
+    this.cluster.runFor(0.05);
   }
 
   patch(ref: string, merge: object): void {
     const sub = 'status' in merge ? '/status' : '';
     const headers = { 'content-type': 'application/merge-patch+json' };
-    this.cluster.ask('PATCH', `${pathTo(ref)}${sub}`, merge, headers);
+    this.cluster.request('PATCH', `${getObjectPath(ref)}${sub}`, merge, headers);
   }
 
   delete(ref: string, propagationPolicy = 'Background'): void {
     this.deleted.add(ref);
-    this.cluster.ask('DELETE', pathTo(ref), { propagationPolicy });
-    // In the vectors the caches know it at once.
-    this.cluster.for(0.01);
+    this.cluster.request('DELETE', getObjectPath(ref), { propagationPolicy });
+    // The vectors assume that the caches see the deletion immediately.
+    this.cluster.runFor(0.01);
   }
 
   private get revision(): number {
-    return membersIn(this.cluster.world)[0]?.store.revision ?? 0;
+    return listMembers(this.cluster.world)[0]?.store.revision ?? 0;
   }
 
   object<O extends KubeObject>(ref: string): O | null {
     const [kind = ''] = ref.split(' ');
-    return this.objects<O>(kind).find((object) => refOf(object) === ref) ?? null;
+    return this.objects<O>(kind).find((object) => getObjectRef(object) === ref) ?? null;
   }
 
   objects<O extends KubeObject>(kind: string): O[] {
-    return this.cluster.stored<O>(kindOf(kind).prefix);
+    return this.cluster.listStored<O>(findKind(kind).prefix);
   }
 
-  /** What controllers have done since the case began. */
-  happened(): Happening[] {
-    const [member] = membersIn(this.cluster.world);
+  /** Returns the changes that the controllers have made since the case started. */
+  getChanges(): StoreChange[] {
+    const [member] = listMembers(this.cluster.world);
     const changes = [...(member?.store.changes ?? [])];
     const known = new Map<string, KubeObject>();
-    const found: Happening[] = [];
+    const found: StoreChange[] = [];
     for (const change of changes) {
-      const happening = happeningOf(change, known.get(change.kv.key));
-      if (happening === null) continue;
-      known.set(change.kv.key, happening.object);
-      const isOwn = happening.what === 'delete' && this.deleted.has(happening.ref);
-      if (change.kv.mod > this.since && !isOwn) found.push(happening);
+      const storeChange = toStoreChange(change, known.get(change.kv.key));
+      if (storeChange === null) continue;
+      known.set(change.kv.key, storeChange.object);
+      const isOwn = storeChange.what === 'delete' && this.deleted.has(storeChange.ref);
+      if (change.kv.mod > this.startRevision && !isOwn) found.push(storeChange);
     }
     return found;
   }
 }
 
-function happeningOf({ type, kv }: Change, before: KubeObject | undefined): Happening | null {
+function toStoreChange(
+  { type, kv }: KeyChange,
+  before: KubeObject | undefined,
+): StoreChange | null {
   const kind = KINDS.find(({ prefix }) => kv.key.startsWith(prefix));
-  if (kind === undefined || NOBODYS.has(kind.kind)) return null;
+  if (kind === undefined || IGNORED_KINDS.has(kind.kind)) return null;
   if (type === 'DELETE')
-    return before === undefined ? null : { what: 'remove', ref: refOf(before), object: before };
+    return before === undefined
+      ? null
+      : { what: 'remove', ref: getObjectRef(before), object: before };
   const object = JSON.parse(kv.value) as KubeObject;
   const isMarked =
     object.metadata.deletionTimestamp !== undefined &&
     before?.metadata.deletionTimestamp === undefined;
   const what = kv.version === 1 ? 'create' : isMarked ? 'delete' : 'update';
-  return { what, ref: refOf(object), object };
+  return { what, ref: getObjectRef(object), object };
 }
 
-export function refOf({ kind, metadata }: KubeObject): string {
+export function getObjectRef({ kind, metadata }: KubeObject): string {
   const { namespace, name } = metadata;
   return `${kind} ${namespace === undefined ? name : `${namespace}/${name}`}`;
 }
 
-function kindOf(name: string): Kind {
+function findKind(name: string): Kind {
   const found = KINDS.find(({ kind }) => kind === name);
   if (found === undefined) throw new Error(`the API server serves no ${name}`);
   return found;
 }
 
-function pathTo(ref: string): string {
+function getObjectPath(ref: string): string {
   const [kind = '', key = ''] = ref.split(' ');
-  const { apiVersion, resource } = kindOf(kind);
+  const { apiVersion, resource } = findKind(kind);
   const root = apiVersion.includes('/') ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
   const [namespace, name] = key.split('/');
   return name === undefined
@@ -376,10 +405,10 @@ function pathTo(ref: string): string {
     : `${root}/namespaces/${namespace}/${resource}/${name}`;
 }
 
-/** An object as it would lie in the store: with its defaults, an hour old. */
-function stored(object: KubeObject, now: string, position: number): KubeObject {
-  const kind = kindOf(object.kind);
-  const created = timestamp(0, parseTime(now) - 3_600_000_000);
+/** Returns the object as the store would hold it: defaulted, and created an hour ago. */
+function toStoredObject(object: KubeObject, now: string, position: number): KubeObject {
+  const kind = findKind(object.kind);
+  const created = formatTimestamp(0, parseTime(now) - 3_600_000_000);
   const given: Partial<KubeObject['metadata']> = object.metadata;
   const metadata = {
     uid: `given-${position}`,
@@ -389,9 +418,9 @@ function stored(object: KubeObject, now: string, position: number): KubeObject {
     ...given,
   };
   const { status = {} } = object as { readonly status?: Pod['status'] };
-  const conditions = status.conditions?.map((one) => ({ lastTransitionTime: created, ...one }));
+  const conditions = status.conditions?.map((item) => ({ lastTransitionTime: created, ...item }));
   const observed = object.kind === 'ReplicaSet' ? { replicas: 0, observedGeneration: 1 } : {};
-  return kind.defaulted({
+  return kind.applyDefaults({
     ...object,
     metadata,
     status: { ...observed, ...status, ...(conditions !== undefined && { conditions }) },

@@ -1,3 +1,5 @@
+/** Converts simulated etcd responses to the format of the etcd-kv vectors. */
+
 import type { WatchResponseBody } from '../../../../src/components/etcd/kv/types';
 import type { KeyValue, TxnOpResponse } from '../../../../src/components/etcd/mvcc/types';
 import {
@@ -7,10 +9,10 @@ import {
 } from '../../../../src/components/etcd/sim/errors';
 import type { ResponseBody } from '../../../../src/components/etcd/types';
 
-type Answer = Record<string, unknown>;
+type VectorResponse = Record<string, unknown>;
 
-/** Statuses of etcd 3.4's JSON gateway. */
-const HTTP: Readonly<Record<GrpcCode, number>> = {
+/** HTTP status codes of etcd 3.4's JSON gateway. */
+const HTTP_STATUS: Readonly<Record<GrpcCode, number>> = {
   InvalidArgument: 400,
   OutOfRange: 400,
   NotFound: 404,
@@ -23,9 +25,9 @@ const HTTP: Readonly<Record<GrpcCode, number>> = {
   Unknown: 500,
 };
 
-/** An answer as the vectors write it: what is absent or zero is left out. */
-export function answerOf(body: ResponseBody): Answer {
-  if (!body.ok) return { error: errorOf(body) };
+/** Converts a response to the vectors' format, which omits absent and zero fields. */
+export function toVectorResponse(body: ResponseBody): VectorResponse {
+  if (!body.ok) return { error: toVectorError(body) };
   const { response } = body;
   if (response === undefined) return { rev: body.revision };
   switch (response.op) {
@@ -33,7 +35,7 @@ export function answerOf(body: ResponseBody): Answer {
     case 'put':
     case 'delete':
     case 'txn':
-      return { rev: response.rev, ...plain(response) };
+      return { rev: response.rev, ...toVectorOpResponse(response) };
     case 'leaseGrant':
       return { rev: response.rev, id: response.id, ttl: response.ttl };
     case 'leaseKeepAlive':
@@ -58,46 +60,46 @@ export function answerOf(body: ResponseBody): Answer {
   }
 }
 
-export function errorOf({ error, grpc = 'Unknown' }: ResponseBody): Answer {
+export function toVectorError({ error, grpc = 'Unknown' }: ResponseBody): VectorResponse {
   const gaveUp = error === DEADLINE_EXCEEDED || error === TIMEOUT;
-  return { grpc, message: error, http: HTTP[grpc], ...(gaveUp && { gaveUp: 'no quorum' }) };
+  return { grpc, message: error, http: HTTP_STATUS[grpc], ...(gaveUp && { gaveUp: 'no quorum' }) };
 }
 
-function plain(response: TxnOpResponse): Answer {
+function toVectorOpResponse(response: TxnOpResponse): VectorResponse {
   switch (response.op) {
     case 'range': {
       const { kvs, count, more } = response;
-      return { kvs: kvs.map(kvOf), count, ...(more && { more }) };
+      return { kvs: kvs.map(toVectorKeyValue), count, ...(more && { more }) };
     }
     case 'put':
-      return response.prevKv === null ? {} : { prevKv: kvOf(response.prevKv) };
+      return response.prevKv === null ? {} : { prevKv: toVectorKeyValue(response.prevKv) };
     case 'delete': {
       const { deleted, prevKvs } = response;
-      return { deleted, ...(prevKvs.length > 0 && { prevKvs: prevKvs.map(kvOf) }) };
+      return { deleted, ...(prevKvs.length > 0 && { prevKvs: prevKvs.map(toVectorKeyValue) }) };
     }
     case 'txn':
       return {
         succeeded: response.succeeded,
-        responses: response.responses.map((one) => ({ [one.op]: plain(one) })),
+        responses: response.responses.map((item) => ({ [item.op]: toVectorOpResponse(item) })),
       };
   }
 }
 
-function kvOf({ key, value, create, mod, version, lease }: KeyValue): Answer {
+function toVectorKeyValue({ key, value, create, mod, version, lease }: KeyValue): VectorResponse {
   return { key, value, create, mod, version, ...(lease !== 0 && { lease }) };
 }
 
-/** Everything that a watch has said, as one answer. */
-export function watchAnswer(said: readonly WatchResponseBody[]): Answer {
-  const created = said.find((one) => one.created === true);
-  const canceled = said.find((one) => one.canceled !== undefined)?.canceled;
+/** Merges all messages of a watch into one response. */
+export function toVectorWatchResponse(messages: readonly WatchResponseBody[]): VectorResponse {
+  const created = messages.find((item) => item.created === true);
+  const canceled = messages.find((item) => item.canceled !== undefined)?.canceled;
   return {
     ...(created !== undefined && { created: true, createdAtRev: created.revision }),
-    events: said.flatMap(({ events }) =>
+    events: messages.flatMap(({ events }) =>
       events.map(({ type, kv, prevKv }) => ({
         type,
-        kv: type === 'PUT' ? kvOf(kv) : { key: kv.key, mod: kv.mod },
-        ...(prevKv !== null && { prevKv: kvOf(prevKv) }),
+        kv: type === 'PUT' ? toVectorKeyValue(kv) : { key: kv.key, mod: kv.mod },
+        ...(prevKv !== null && { prevKv: toVectorKeyValue(prevKv) }),
       })),
     ),
     ...(canceled !== undefined && {

@@ -1,24 +1,24 @@
 import { dispatchAction } from '../../../../src/actions/registry';
-import { clusterSystem, startCluster } from '../../../../src/components/cluster';
+import { createClusterSystem, createInitialWorld } from '../../../../src/components/cluster';
 import type { ClusterWorld } from '../../../../src/components/contract';
 import type { WatchResponseBody } from '../../../../src/components/etcd/kv/types';
 import type { Operation, ResponseBody } from '../../../../src/components/etcd/types';
 import { step } from '../../../../src/kernel/step';
 import type { Body, SimEvent } from '../../../../src/kernel/types';
 import { readDocument } from '../../../../src/scenario/read';
-import { partsFor } from '../../../support/parts';
+import { getComponentModules } from '../../../support/parts';
 
 const SECOND = 1_000_000;
 const CLIENT = 'client/probe';
-/** Longer than any answer takes. */
-const PATIENCE = 30 * SECOND;
+/** Longer than any response takes. */
+const RESPONSE_TIMEOUT = 30 * SECOND;
 
-/** A cluster of etcd 3.4 with one client, and what that client hears. */
-export class Cluster {
+/** An etcd 3.4 cluster with one client, which records the responses it receives. */
+export class EtcdVectorCluster {
   private readonly system;
   private world: ClusterWorld;
-  private readonly answers = new Map<string, ResponseBody>();
-  private readonly heard = new Map<string, WatchResponseBody[]>();
+  private readonly responses = new Map<string, ResponseBody>();
+  private readonly watchMessages = new Map<string, WatchResponseBody[]>();
   private sent = 0;
 
   constructor(members: number, quota: number | null) {
@@ -34,38 +34,38 @@ export class Cluster {
     });
     if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
     const { cluster } = read.scenario;
-    this.system = clusterSystem(
+    this.system = createClusterSystem(
       { timed: [], conditional: [] },
       cluster,
-      partsFor(cluster),
+      getComponentModules(cluster),
       dispatchAction,
     );
-    this.world = startCluster(this.system, cluster, partsFor(cluster), 42, []);
+    this.world = createInitialWorld(this.system, cluster, getComponentModules(cluster), 42, []);
     this.run(this.world.at + 5 * SECOND);
   }
 
-  /** What a member answers to a request. */
-  ask(operation: Operation, member: number): ResponseBody {
+  /** Sends a request to a member and returns its response. */
+  request(operation: Operation, member: number): ResponseBody {
     const id = this.send(operation, member);
-    this.until(() => this.answers.has(id));
-    const answer = this.answers.get(id);
+    this.until(() => this.responses.has(id));
+    const answer = this.responses.get(id);
     if (answer === undefined) throw new Error(`no answer to ${JSON.stringify(operation)}`);
     return answer;
   }
 
-  /** Opens a watch; its name is what `read` takes. */
+  /** Opens a watch and returns the ID to pass to `read`. */
   watch(operation: Operation, member: number): string {
     const id = this.send(operation, member);
-    this.heard.set(id, []);
-    this.until(() => (this.heard.get(id)?.length ?? 0) > 0);
+    this.watchMessages.set(id, []);
+    this.until(() => (this.watchMessages.get(id)?.length ?? 0) > 0);
     return id;
   }
 
-  /** What a watch has heard since it was read last. */
+  /** Returns the messages that a watch has received since the last read. */
   read(id: string): WatchResponseBody[] {
     this.wait(1);
-    const heard = this.heard.get(id) ?? [];
-    this.heard.set(id, []);
+    const heard = this.watchMessages.get(id) ?? [];
+    this.watchMessages.set(id, []);
     return heard;
   }
 
@@ -102,30 +102,30 @@ export class Cluster {
     for (;;) {
       const next = step(this.system, this.world);
       if (next === null || next[0].at > to) break;
-      this.take(next);
+      this.applyStep(next);
     }
     this.world = { ...this.world, at: to };
   }
 
   private until(isDone: () => boolean): void {
-    const limit = this.world.at + PATIENCE;
+    const limit = this.world.at + RESPONSE_TIMEOUT;
     while (!isDone() && this.world.at <= limit) {
       const next = step(this.system, this.world);
       if (next === null) return;
-      this.take(next);
+      this.applyStep(next);
     }
   }
 
-  private take([world, { to, body }]: readonly [ClusterWorld, SimEvent]): void {
+  private applyStep([world, { to, body }]: readonly [ClusterWorld, SimEvent]): void {
     this.world = world;
     if (to !== CLIENT) return;
-    // Members send a client nothing else.
+    // Members send a client only these two message types.
     if (body.type === 'Response') {
       const answer = body as ResponseBody;
-      this.answers.set(answer.id, answer);
+      this.responses.set(answer.id, answer);
     } else if (body.type === 'Watch') {
-      const told = body as WatchResponseBody;
-      this.heard.set(told.id, [...(this.heard.get(told.id) ?? []), told]);
+      const message = body as WatchResponseBody;
+      this.watchMessages.set(message.id, [...(this.watchMessages.get(message.id) ?? []), message]);
     }
   }
 }

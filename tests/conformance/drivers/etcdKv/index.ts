@@ -1,40 +1,45 @@
 import type { ResponseBody } from '../../../../src/components/etcd/types';
-import { asSent, differ } from '../differ';
+import { compareLoosely, omitZeroValues } from '../differ';
 import type { CaseFailure, Driver } from '../types';
-import { answerOf, errorOf, watchAnswer } from './answers';
-import { Cluster } from './cluster';
-import { requestOf, type VectorOp } from './requests';
+import { toVectorError, toVectorResponse, toVectorWatchResponse } from './answers';
+import { EtcdVectorCluster } from './cluster';
+import { toKvRequest, type VectorOp } from './requests';
 
-type Answer = Record<string, unknown>;
+type VectorResponse = Record<string, unknown>;
 
 interface KvCase {
   readonly server?: { readonly members?: number; readonly quotaBackendBytes?: number };
   readonly ops: readonly VectorOp[];
-  readonly expect: readonly Answer[];
+  readonly expect: readonly VectorResponse[];
 }
 
-/** Plays a recorded conversation with a simulated cluster: requests go over the network and through the log. */
+/**
+ * Replays a recorded etcd session against a simulated cluster. Requests go over the network and
+ * through the Raft log.
+ */
 export function etcdKvDriver(): Driver {
   return (testCase) => {
     // The files follow the README's format.
     const { server, ops, expect } = testCase as unknown as KvCase;
-    const player = new Player(new Cluster(server?.members ?? 1, server?.quotaBackendBytes ?? null));
+    const runner = new OperationRunner(
+      new EtcdVectorCluster(server?.members ?? 1, server?.quotaBackendBytes ?? null),
+    );
     for (const [i, op] of ops.entries()) {
-      const actual = player.play(op);
-      const failure = unlike(`operation ${i}, ${op.op}`, expect[i] ?? {}, actual);
+      const actual = runner.play(op);
+      const failure = compareResponse(`operation ${i}, ${op.op}`, expect[i] ?? {}, actual);
       if (failure !== null) return failure;
     }
     return null;
   };
 }
 
-class Player {
+class OperationRunner {
   private token: string | undefined;
   private readonly watches = new Map<unknown, string>();
 
-  constructor(private readonly cluster: Cluster) {}
+  constructor(private readonly cluster: EtcdVectorCluster) {}
 
-  play(op: VectorOp): Answer {
+  play(op: VectorOp): VectorResponse {
     const member = typeof op.member === 'number' ? op.member : 0;
     switch (op.op) {
       case 'wait':
@@ -49,28 +54,28 @@ class Player {
         return {};
       case 'watch':
       case 'watchOpen': {
-        const id = this.cluster.watch({ op: 'kv', kv: requestOf(op), ...this.auth() }, member);
+        const id = this.cluster.watch({ op: 'kv', kv: toKvRequest(op), ...this.auth() }, member);
         if (op.op === 'watchOpen') this.watches.set(op.id, id);
-        return watchAnswer(this.cluster.read(id));
+        return toVectorWatchResponse(this.cluster.read(id));
       }
       case 'watchRead':
-        return watchAnswer(this.cluster.read(this.watches.get(op.id) ?? ''));
+        return toVectorWatchResponse(this.cluster.read(this.watches.get(op.id) ?? ''));
       case 'fill':
         return this.fill(op, member);
       case 'compactToCurrent': {
-        const { revision } = this.ask({ op: 'leases' }, member);
-        return answerOf(this.ask({ op: 'compact', rev: revision }, member));
+        const { revision } = this.request({ op: 'leases' }, member);
+        return toVectorResponse(this.request({ op: 'compact', rev: revision }, member));
       }
       default: {
-        const answer = this.ask(op, member);
+        const answer = this.request(op, member);
         if (answer.response?.op === 'authLogin') this.token = answer.response.token;
-        return answerOf(answer);
+        return toVectorResponse(answer);
       }
     }
   }
 
-  private ask(op: VectorOp, member: number): ResponseBody {
-    return this.cluster.ask({ op: 'kv', kv: requestOf(op), ...this.auth() }, member);
+  private request(op: VectorOp, member: number): ResponseBody {
+    return this.cluster.request({ op: 'kv', kv: toKvRequest(op), ...this.auth() }, member);
   }
 
   private auth(): { token?: string } {
@@ -78,35 +83,43 @@ class Player {
   }
 
   /** Writes until the server refuses. */
-  private fill({ key, bytes, sameKey }: VectorOp, member: number): Answer {
+  private fill({ key, bytes, sameKey }: VectorOp, member: number): VectorResponse {
     for (let i = 0; i < 10_000; i += 1) {
       const name = sameKey === true ? key : `${key}${String(i).padStart(4, '0')}`;
-      const answer = this.ask({ op: 'put', key: name, bigValue: bytes }, member);
-      if (!answer.ok) return { stoppedBy: errorOf(answer), atLeastPuts: i > 0 };
+      const answer = this.request({ op: 'put', key: name, bigValue: bytes }, member);
+      if (!answer.ok) return { stoppedBy: toVectorError(answer), atLeastPuts: i > 0 };
     }
     return { stoppedBy: null };
   }
 }
 
-/** Every field that is expected must be there, and nothing else but the revision, which some cases leave out. */
-function unlike(message: string, expected: Answer, actual: Answer): CaseFailure | null {
+/**
+ * The response must have exactly the expected fields, except for the revision, which some cases
+ * omit.
+ */
+function compareResponse(
+  message: string,
+  expected: VectorResponse,
+  actual: VectorResponse,
+): CaseFailure | null {
   const { ttlAtMost, ...exact } = expected;
-  const seen: Answer = { ...actual };
+  const observed: VectorResponse = { ...actual };
   if (ttlAtMost !== undefined) {
-    if (!(Number(seen.ttl) >= 0 && Number(seen.ttl) <= Number(ttlAtMost)))
+    if (!(Number(observed.ttl) >= 0 && Number(observed.ttl) <= Number(ttlAtMost)))
       return { message: `${message}: ttl`, expected, actual };
-    delete seen.ttl;
+    delete observed.ttl;
   }
-  if (!('rev' in exact)) delete seen.rev;
-  const pruned = 'kvs' in exact ? { ...seen, kvs: alike(exact.kvs, seen.kvs) } : seen;
-  return differ(message, asSent(exact), asSent(pruned));
+  if (!('rev' in exact)) delete observed.rev;
+  const pruned =
+    'kvs' in exact ? { ...observed, kvs: pickExpectedFields(exact.kvs, observed.kvs) } : observed;
+  return compareLoosely(message, omitZeroValues(exact), omitZeroValues(pruned));
 }
 
-/** Keys with the fields that are expected of them; a lease always counts. */
-function alike(expected: unknown, actual: unknown): unknown {
+/** Reduces each key-value to the fields that are expected of it. The lease is always compared. */
+function pickExpectedFields(expected: unknown, actual: unknown): unknown {
   if (!Array.isArray(expected) || !Array.isArray(actual)) return actual;
-  return actual.map((kv: Answer, i) => {
-    const fields = Object.keys((expected[i] ?? kv) as Answer);
+  return actual.map((kv: VectorResponse, i) => {
+    const fields = Object.keys((expected[i] ?? kv) as VectorResponse);
     return Object.fromEntries(
       Object.entries(kv).filter(([name]) => fields.includes(name) || name === 'lease'),
     );

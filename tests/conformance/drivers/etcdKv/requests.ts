@@ -1,7 +1,9 @@
-import { digestOf } from '../../../../src/components/etcd/kv/passwordDigest';
+/** Converts the operations of the etcd-kv vectors to simulated etcd requests. */
+
+import { hashPassword } from '../../../../src/components/etcd/kv/passwordDigest';
 import type { KvRequest, LocalRequest, Permission } from '../../../../src/components/etcd/kv/types';
-import { prefixInterval } from '../../../../src/components/etcd/mvcc/keys';
-import type { Compare, Interval, TxnOp } from '../../../../src/components/etcd/mvcc/types';
+import { toPrefixInterval } from '../../../../src/components/etcd/mvcc/keys';
+import type { Compare, KeyInterval, TxnOp } from '../../../../src/components/etcd/mvcc/types';
 
 /** An operation as the vectors write it; see their README. */
 export interface VectorOp {
@@ -9,23 +11,22 @@ export interface VectorOp {
   readonly [field: string]: unknown;
 }
 
-/** The request that a vector's operation stands for. */
-export function requestOf(op: VectorOp): KvRequest | LocalRequest {
+export function toKvRequest(op: VectorOp): KvRequest | LocalRequest {
   switch (op.op) {
     case 'put':
     case 'range':
     case 'delete':
     case 'txn':
-      return txnOp(op);
+      return toTxnOp(op);
     case 'compact':
-      return { op: 'compact', rev: number(op.rev) };
+      return { op: 'compact', rev: asNumber(op.rev) };
     case 'leaseGrant':
-      return { op: 'leaseGrant', id: number(op.id), ttl: number(op.ttl) };
+      return { op: 'leaseGrant', id: asNumber(op.id), ttl: asNumber(op.ttl) };
     case 'leaseRevoke':
     case 'leaseKeepAlive':
-      return { op: op.op, id: number(op.id) };
+      return { op: op.op, id: asNumber(op.id) };
     case 'leaseTTL':
-      return { op: 'leaseTTL', id: number(op.id), keys: op.keys === true };
+      return { op: 'leaseTTL', id: asNumber(op.id), keys: op.keys === true };
     case 'leases':
     case 'alarms':
     case 'defrag':
@@ -37,39 +38,39 @@ export function requestOf(op: VectorOp): KvRequest | LocalRequest {
     case 'watchOpen':
       return {
         op: 'watch',
-        ...interval(op),
-        startRev: number(op.startRev),
+        ...toInterval(op),
+        startRev: asNumber(op.startRev),
         prevKv: op.prevKv === true,
         filters: (op.filters ?? []) as ('NOPUT' | 'NODELETE')[],
       };
     case 'authUserAdd':
-      return { op: op.op, name: text(op.name), digest: digestOf(text(op.password)) };
+      return { op: op.op, name: asString(op.name), digest: hashPassword(asString(op.password)) };
     case 'authLogin':
-      return { op: op.op, name: text(op.name), digest: digestOf(text(op.password)) };
+      return { op: op.op, name: asString(op.name), digest: hashPassword(asString(op.password)) };
     case 'authRoleAdd':
-      return { op: op.op, name: text(op.name) };
+      return { op: op.op, name: asString(op.name) };
     case 'authGrantRole':
-      return { op: op.op, user: text(op.user), role: text(op.role) };
+      return { op: op.op, user: asString(op.user), role: asString(op.role) };
     case 'authGrantPerm':
       return {
         op: op.op,
-        role: text(op.role),
+        role: asString(op.role),
         perm: op.perm as Permission['perm'],
-        ...interval(op),
+        ...toInterval(op),
       };
     default:
       throw new Error(`an operation that the README does not list: ${op.op}`);
   }
 }
 
-function txnOp(op: VectorOp): TxnOp {
+function toTxnOp(op: VectorOp): TxnOp {
   switch (op.op) {
     case 'put':
       return {
         op: 'put',
-        key: text(op.key),
-        value: op.bigValue === undefined ? text(op.value) : 'x'.repeat(number(op.bigValue)),
-        lease: number(op.lease),
+        key: asString(op.key),
+        value: op.bigValue === undefined ? asString(op.value) : 'x'.repeat(asNumber(op.bigValue)),
+        lease: asNumber(op.lease),
         prevKv: op.prevKv === true,
         ignoreValue: op.ignoreValue === true,
         ignoreLease: op.ignoreLease === true,
@@ -77,53 +78,53 @@ function txnOp(op: VectorOp): TxnOp {
     case 'range':
       return {
         op: 'range',
-        ...interval(op),
-        limit: number(op.limit),
-        rev: number(op.rev),
+        ...toInterval(op),
+        limit: asNumber(op.limit),
+        rev: asNumber(op.rev),
         serializable: op.serializable === true,
         keysOnly: op.keysOnly === true,
         countOnly: op.countOnly === true,
         sortTarget: (op.sortTarget ?? 'KEY') as 'KEY',
         sortOrder: (op.sortOrder ?? 'NONE') as 'NONE',
-        minMod: number(op.minMod),
-        maxMod: number(op.maxMod),
-        minCreate: number(op.minCreate),
-        maxCreate: number(op.maxCreate),
+        minMod: asNumber(op.minMod),
+        maxMod: asNumber(op.maxMod),
+        minCreate: asNumber(op.minCreate),
+        maxCreate: asNumber(op.maxCreate),
       };
     case 'delete':
-      return { op: 'delete', ...interval(op), prevKv: op.prevKv === true };
+      return { op: 'delete', ...toInterval(op), prevKv: op.prevKv === true };
     case 'txn':
       return {
         op: 'txn',
-        compare: (op.compare as VectorOp[]).map(compareOf),
-        success: (op.success as VectorOp[]).map(txnOp),
-        failure: (op.failure as VectorOp[]).map(txnOp),
+        compare: (op.compare as VectorOp[]).map(toCompare),
+        success: (op.success as VectorOp[]).map(toTxnOp),
+        failure: (op.failure as VectorOp[]).map(toTxnOp),
       };
     default:
       throw new Error(`no operation of a transaction: ${op.op}`);
   }
 }
 
-function compareOf(compare: VectorOp): Compare {
+function toCompare(compare: VectorOp): Compare {
   return {
-    ...interval(compare),
+    ...toInterval(compare),
     target: compare.target as Compare['target'],
     result: compare.result as Compare['result'],
     value: compare.value as string | number,
   };
 }
 
-function interval(op: Readonly<Record<string, unknown>>): Interval {
-  const key = text(op.key);
-  if (op.prefix === true) return prefixInterval(key);
+function toInterval(op: Readonly<Record<string, unknown>>): KeyInterval {
+  const key = asString(op.key);
+  if (op.prefix === true) return toPrefixInterval(key);
   if (op.fromKey === true) return { key, end: '\0' };
-  return { key, end: text(op.rangeEnd) };
+  return { key, end: asString(op.rangeEnd) };
 }
 
-function text(value: unknown): string {
+function asString(value: unknown): string {
   return typeof value === 'string' ? value : '';
 }
 
-function number(value: unknown): number {
+function asNumber(value: unknown): number {
   return typeof value === 'number' ? value : 0;
 }

@@ -1,19 +1,21 @@
-/** Compares what kubectl prints here with what it printed against a real cluster (vectors/kubectl/README.md). */
+/** Compares kubectl's output in the simulation with its recorded output against a real cluster. */
 
-/** Letters and digits of names that are drawn. */
-const DRAWN = '[bcdfghjklmnpqrstvwxz2456789]';
-const drawn = (pattern: string) => new RegExp(pattern.replaceAll('V', DRAWN), 'g');
+/** The alphabet of generated name suffixes. */
+const RANDOM_CHAR = '[bcdfghjklmnpqrstvwxz2456789]';
+const randomNamePattern = (pattern: string) =>
+  new RegExp(pattern.replaceAll('V', RANDOM_CHAR), 'g');
 
-/** What differs from run to run, by what it is called instead; in this order. */
-const RULES: readonly (readonly [RegExp, string | ((match: string) => string)])[] = [
+/** Values that differ between runs, with their placeholders. Applied in this order. */
+const VOLATILE_PATTERNS: readonly (readonly [RegExp, string | ((match: string) => string)])[] = [
   [/\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?( [+-]\d{4}|Z)/g, 'TIME'],
   [/\w{3}, \d\d \w{3} \d{4} \d\d:\d\d:\d\d [+-]\d{4}/g, 'TIME'],
   [/\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g, 'UID'],
   [/^[EWI]\d{4} [\d:.]+ +\d+ /gm, 'KLOG '],
   [/\w{3} \w{3} +\d+ [\d:]{8} \d{4}/g, 'TIME'],
-  // Which patch of kubectl is installed says nothing of the server.
+  // The patch version of the installed kubectl says nothing about the server.
   [/^(Client Version: v\d+\.\d+)\.\d+$/gm, '$1'],
-  // `helm list` prints its own clock's nanoseconds without the last zeros: one time in ten the column is narrower.
+  // `helm list` prints nanoseconds without trailing zeros, so one time in ten the column is
+  // narrower.
   [/^(NAME *\tNAMESPACE *\tREVISION\tUPDATED) +/gm, '$1'],
   [/modifiedAt=\d+/g, 'modifiedAt=N'],
   [/\b[0-9a-f]{64}\b/g, 'SHA'],
@@ -21,11 +23,11 @@ const RULES: readonly (readonly [RegExp, string | ((match: string) => string)])[
   [/\.[0-9a-f]{16}\b/g, '.EVENT'],
   [/[^\s]*?(LIVE|MERGED)-\d+/g, '$1'],
   [/(was previously negative\))\n@@[\s\S]*/, '$1'],
-  // A CronJob's Jobs are called after their minute.
-  [drawn('-\\d{8}(-V{5})?\\b'), '-HASH'],
-  [drawn('-V{7,10}(-V{5})?\\b'), '-HASH'],
-  [drawn('(hash"?[=:] ?"?)V{7,10}\\b'), '$1HASH'],
-  [drawn('-V{5}\\b'), '-RANDOM'],
+  // A CronJob's Jobs are named after their scheduled minute.
+  [randomNamePattern('-\\d{8}(-V{5})?\\b'), '-HASH'],
+  [randomNamePattern('-V{7,10}(-V{5})?\\b'), '-HASH'],
+  [randomNamePattern('(hash"?[=:] ?"?)V{7,10}\\b'), '$1HASH'],
+  [randomNamePattern('-V{5}\\b'), '-RANDOM'],
   [/\b10\.(244\.\d+|96\.[1-9]\d*)\.\d+/g, 'ADDR'],
   [/(\d+[sm])+ \(x\d+ over (\d+[sm])+\)/g, 'AGE (xN)'],
   [
@@ -35,10 +37,11 @@ const RULES: readonly (readonly [RegExp, string | ((match: string) => string)])[
 ];
 
 /**
- * What a script played in the recordings and kubelets do here: images were present, nodes said nothing of themselves,
- * and the machines had other names.
+ * Differences between the script that stood in for kubelets in the recordings and the simulated
+ * kubelets. In the recordings, images were already present, nodes reported no events, and hosts had
+ * other names.
  */
-const PLAYED: readonly (readonly [RegExp, string])[] = [
+const SCRIPTED_NODE_PATTERNS: readonly (readonly [RegExp, string])[] = [
   [/^.*\bPulling image "[^"]*".*\n/gm, ''],
   [
     /Successfully pulled image ("[^"]*")[^\n]*?bytes\./g,
@@ -48,7 +51,7 @@ const PLAYED: readonly (readonly [RegExp, string])[] = [
     /^.*\b(?:Starting|NodeHas\w+|NodeAllocatableEnforced|NodeReady) .*\b(?:kubelet|node\/n?\w+).*\n/gim,
     '',
   ],
-  // Drawn from the range of node ports.
+  // Node ports are allocated at random.
   [/:3[0-2]\d{3}\/(?=TCP|UDP)/g, ':PORT/'],
   [/ \d+m$/gm, ' AGE'],
   [/default-scheduler-\w+/g, 'default-scheduler-HOST'],
@@ -61,19 +64,26 @@ const PLAYED: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-/** A text without what may differ. Widths count, except where names of any length stand. */
-export function plain(text: string): string {
-  let told = text;
-  for (const [pattern, name] of PLAYED) told = told.replace(pattern, name);
-  for (const [pattern, name] of RULES)
-    told = typeof name === 'string' ? told.replace(pattern, name) : told.replace(pattern, name);
-  return /HASH|RANDOM|ADDR|xN/.test(told) ? told.replace(/ {3,}/g, '  ') : told;
+/**
+ * Replaces everything that may differ between runs. Column widths are compared, except in tables
+ * with variable-length names.
+ */
+export function normalizeOutput(text: string): string {
+  let normalized = text;
+  for (const [pattern, name] of SCRIPTED_NODE_PATTERNS)
+    normalized = normalized.replace(pattern, name);
+  for (const [pattern, name] of VOLATILE_PATTERNS)
+    normalized =
+      typeof name === 'string'
+        ? normalized.replace(pattern, name)
+        : normalized.replace(pattern, name);
+  return /HASH|RANDOM|ADDR|xN/.test(normalized) ? normalized.replace(/ {3,}/g, '  ') : normalized;
 }
 
 /** How a command's lines are compared. */
-export type Manner = 'exact' | 'watch' | 'events' | 'rollout' | 'unordered' | 'release';
+export type CompareMode = 'exact' | 'watch' | 'events' | 'rollout' | 'unordered' | 'release';
 
-export function mannerOf(run: string, isWatch: boolean): Manner {
+export function getCompareMode(run: string, isWatch: boolean): CompareMode {
   if (isWatch) return 'watch';
   if (run.includes('rollout status')) return 'rollout';
   if (run.startsWith('helm status')) return 'release';
@@ -81,22 +91,24 @@ export function mannerOf(run: string, isWatch: boolean): Manner {
   return /\b(events|describe)\b/.test(run) ? 'events' : 'exact';
 }
 
-/** Whether two outputs say the same, as far as one run can say the same as another. */
-export function isSame(expected: string, actual: string, manner: Manner): boolean {
-  return told(expected, manner) === told(actual, manner);
+/** Whether two outputs are equal, apart from what varies between runs. */
+export function isSameOutput(expected: string, actual: string, mode: CompareMode): boolean {
+  return toComparable(expected, mode) === toComparable(actual, mode);
 }
 
-function told(text: string, manner: Manner): string {
-  switch (manner) {
+function toComparable(text: string, mode: CompareMode): string {
+  switch (mode) {
     case 'watch':
-      return changesOf(text);
-    // How often each line comes depends on who is quicker.
+      return groupWatchLines(text);
+    // How often each line repeats depends on timing.
     case 'rollout':
-      return [...new Set(plain(text).split('\n'))].join('\n');
-    // Pods are evicted side by side, and on which of several nodes one stands is drawn. Limits come out of a Go map.
+      return [...new Set(normalizeOutput(text).split('\n'))].join('\n');
+    // Pods are evicted concurrently, and ties between nodes are broken at random. Limits are
+    // printed in Go map order.
     case 'unordered':
-      // kubectl keeps the reasons of a refusal in a map, and its warnings too (drain/filters.go).
-      return plain(text)
+      // kubectl keeps refusal reasons and warnings in maps (drain/filters.go), so their order
+      // varies.
+      return normalizeOutput(text)
         .replace(/(?<=^Warning: ).*/gm, (all) => all.split('; ').sort().join('; '))
         .replace(/(?<=due to error: \[).*(?=\])/g, (all) =>
           all
@@ -107,40 +119,45 @@ function told(text: string, manner: Manner): string {
         .split('\n')
         .sort()
         .join('\n');
-    // helm lists its kinds in the order of a map of Go.
+    // helm lists its kinds in Go map order.
     case 'release':
-      return plain(text)
+      return normalizeOutput(text)
         .split(/^(?===> )|(?<=\n\n)/m)
         .sort()
         .join('');
     case 'events':
-      return eventsSorted(plain(text));
+      return sortEvents(normalizeOutput(text));
     case 'exact':
-      return namesSorted(plain(text));
+      return sortGeneratedNames(normalizeOutput(text));
   }
 }
 
-/** Neighbours whose names are drawn stand in the order of these. */
-function namesSorted(text: string): string {
+/**
+ * Sorts adjacent lines with generated names, because their order depends on the random suffixes.
+ */
+function sortGeneratedNames(text: string): string {
   const groups: string[][] = [];
   let isOpen = false;
   for (const line of text.split('\n')) {
-    const isDrawn = /-HASH/.test(line);
-    if (isDrawn && isOpen) groups.at(-1)?.push(line);
+    const isGenerated = /-HASH/.test(line);
+    if (isGenerated && isOpen) groups.at(-1)?.push(line);
     else groups.push([line]);
-    isOpen = isDrawn;
+    isOpen = isGenerated;
   }
   return groups.map((lines) => lines.sort().join('\n')).join('\n');
 }
 
-/** What each object went through; lines of different ones may come in another order, and a line may come twice. */
-function changesOf(text: string): string {
+/**
+ * Groups watch output by object. Lines of different objects may interleave in any order, and a line
+ * may repeat.
+ */
+function groupWatchLines(text: string): string {
   const objects = new Map<string, string[]>();
   for (const line of text.split('\n')) {
     const name = line.trimStart().split(/\s+/)[0] ?? '';
     const own = objects.get(name) ?? [];
     // Columns keep the widths of the first table.
-    const cells = plain(line).replace(/ {2,}/g, '  ').trimEnd();
+    const cells = normalizeOutput(line).replace(/ {2,}/g, '  ').trimEnd();
     if (own.at(-1) !== cells) own.push(cells);
     objects.set(name, own);
   }
@@ -150,16 +167,20 @@ function changesOf(text: string): string {
     .join('\n');
 }
 
-/** Events of one second come in any order: they stand at the end of a description, or are all that there is. */
-function eventsSorted(text: string): string {
+/**
+ * Sorts events, because those within one second come in any order. They are either the end of a
+ * description or the whole output.
+ */
+function sortEvents(text: string): string {
   const lines = text.split('\n');
   const start = lines.findIndex((line) => /^Events:|^LAST SEEN/.test(line));
   if (start < 0) return text;
-  // Their columns are as wide as what nodes and images say here and not there.
+  // Column widths depend on node and image events that only the simulation has.
   const rest = lines
     .slice(start)
     .map((line) => line.replace(/ {2,}/g, '  ').replace(/-{2,}/g, '--'));
-  // Tries of the first second are a set: how many there have been depends on when one looks, until they are combined.
+  // Deduplicate early FailedCreate events: until they are combined, their number depends on when
+  // the command runs.
   const isEarly = !text.includes('(combined from similar events)');
   const events = rest.filter(
     (line, i) => !(isEarly && line.includes(' FailedCreate ') && rest.indexOf(line) < i),

@@ -1,39 +1,47 @@
+/**
+ * Replays a recorded kubectl session against a simulated cluster, with the real clients or in the
+ * page's console.
+ */
+
 import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import { LiveRun } from '../../../../src/cli/serve/liveRun';
-import type { Pace } from '../../../../src/cli/serve/pace';
-import { kubeconfigOf, openSession, type Session } from '../../../../src/cli/serve/session';
+import type { Pacer } from '../../../../src/cli/serve/pace';
+import { buildKubeconfig, openSession, type ServeSession } from '../../../../src/cli/serve/session';
 import { KINDS } from '../../../../src/components/apiserver/kinds';
 import type { ApiServerState } from '../../../../src/components/apiserver/types';
 import { isReady } from '../../../../src/components/controllers/sim/machinery/pods';
 import type { KubectlState } from '../../../../src/components/kubectl/types';
-import { pathOf } from '../../../../src/kube/api';
+import { buildApiPath } from '../../../../src/kube/api';
 import type { Autoscaler } from '../../../../src/kube/autoscalers';
-import { type BatchJob, type CronJob, holding } from '../../../../src/kube/jobs';
+import { type BatchJob, type CronJob, findJobCondition } from '../../../../src/kube/jobs';
 import type { KubeObject, Node, Pod, ReplicaSet, Status } from '../../../../src/kube/types';
 import { readDocument } from '../../../../src/scenario/read';
-import { partsFor } from '../../../support/parts';
-import { NodeScript, storedIn } from './script';
+import { getComponentModules } from '../../../support/parts';
+import { listCachedObjects, NodeScript } from './script';
 
 const SECOND = 1_000_000;
 
-/** A command of the recording. */
-export interface Step {
+/** One command of a recording. */
+export interface RecordedStep {
   readonly run: string;
   readonly files?: Readonly<Record<string, string>>;
   readonly stdin?: string;
   readonly wait?: string;
   readonly stdout: string;
   readonly stderr: string;
-  /** null = a watch, stopped when it fell silent. */
+  /** Null for a watch, which was stopped once its output ended. */
   readonly exit: number | null;
-  readonly meanwhile?: readonly Step[];
+  readonly meanwhile?: readonly RecordedStep[];
 }
-export type Said = Pick<Step, 'stdout' | 'stderr' | 'exit'>;
+export type CommandOutput = Pick<RecordedStep, 'stdout' | 'stderr' | 'exit'>;
 
-/** The recorded server let everybody read these paths, as OpenShift's builds do; upstream's 1.34.3 does not. */
+/**
+ * The recorded server let every authenticated user read these paths, as OpenShift's builds do;
+ * upstream 1.34.3 does not.
+ */
 const WELL_KNOWN = [
   {
     kind: 'ClusterRole',
@@ -44,69 +52,76 @@ const WELL_KNOWN = [
     roleRef: { kind: 'ClusterRole', name: 'well-known' },
     subjects: [{ kind: 'Group', name: 'system:authenticated' }],
   },
-].map((one) => ({
-  ...one,
+].map((item) => ({
+  ...item,
   apiVersion: 'rbac.authorization.k8s.io/v1',
   metadata: { name: 'well-known' } as KubeObject['metadata'],
 }));
 
-/** A fresh simulated cluster, and somebody who says command after command to it. */
-export abstract class Conversation {
-  /** The one that was printed last: the recordings say `<token>` for it. */
+/** Runs the commands of a recording in order against a fresh simulated cluster. */
+export abstract class SessionReplay {
+  /** The most recently printed token. The recordings show it as `<token>`. */
   protected token = '';
 
   constructor(
     protected readonly live: LiveRun,
-    protected readonly pace: PatientPace,
-    private readonly cast: Cast,
+    protected readonly pace: OnDemandPace,
+    private readonly recording: RecordingSetup,
   ) {
-    const { setup, isScripted, rollsDaemons } = cast;
+    const { setup, isScripted, rollsDaemons } = recording;
     if (isScripted) {
-      pace.script = new NodeScript(live, rollsDaemons ? DAEMON_STOP : SECOND);
+      pace.script = new NodeScript(live, rollsDaemons ? DAEMON_POD_STOP_DELAY : SECOND);
       for (const object of setup) if (object.kind === 'Node') this.create(object);
-      // "Nodes are Ready": the node controller has had its round.
+      // The recordings start with "Nodes are Ready", so wait for one pass of the node controller.
       pace.runTo(live.now + 5 * SECOND);
     }
     for (const object of [...WELL_KNOWN, ...setup]) if (object.kind !== 'Node') this.create(object);
   }
 
-  async play(step: Step): Promise<Told> {
+  async play(step: RecordedStep): Promise<StepOutput> {
     if (step.wait !== undefined) this.passTime(step.wait);
-    return this.say(step);
+    return this.runCommand(step);
   }
 
   abstract close(): Promise<void>;
-  protected abstract speak(step: Step, line: string): Promise<Told>;
+  protected abstract execute(step: RecordedStep, line: string): Promise<StepOutput>;
 
-  protected async say(step: Step): Promise<Told> {
-    const isUnhurried = this.cast.rollsDaemons || 'requests' in step;
-    this.pace.runTo(this.live.now + (isUnhurried ? NOTED_START : START));
-    const told = await this.speak(step, step.run.replaceAll('<token>', this.token));
-    const stdout = told.stdout.replace(/^eyJ[\w-]+\.[\w-]+\.[\w-]+/, (token) => {
+  protected async runCommand(step: RecordedStep): Promise<StepOutput> {
+    const isUnhurried = this.recording.rollsDaemons || 'requests' in step;
+    this.pace.runTo(this.live.now + (isUnhurried ? PROXIED_KUBECTL_STARTUP : KUBECTL_STARTUP));
+    const output = await this.execute(step, step.run.replaceAll('<token>', this.token));
+    const stdout = output.stdout.replace(/^eyJ[\w-]+\.[\w-]+\.[\w-]+/, (token) => {
       this.token = token;
       return '<token>';
     });
-    return { ...told, stdout };
+    return { ...output, stdout };
   }
 
   private create(object: KubeObject): void {
     const { apiVersion, kind, metadata } = object;
-    const { resource = '', isNamespaced } = KINDS.find((one) => one.kind === kind) ?? {};
+    const { resource = '', isNamespaced } = KINDS.find((item) => item.kind === kind) ?? {};
     const namespace = isNamespaced ? (metadata.namespace ?? 'default') : undefined;
-    const path = pathOf({ apiVersion, resource }, { namespace });
+    const path = buildApiPath({ apiVersion, resource }, { namespace });
     const { live } = this;
-    const heard: { readonly code: number; readonly body: unknown }[] = [];
-    const lose = () => heard.push({ code: 0, body: { message: 'no answer' } });
+    const responses: { readonly code: number; readonly body: unknown }[] = [];
+    const lose = () => responses.push({ code: 0, body: { message: 'no answer' } });
     live.request(
       { do: 'request', method: 'POST', path, body: object, headers: { 'user-agent': '' } },
-      { hearAnswer: (answer) => heard.push(answer), hearStream: () => {}, lose },
+      {
+        onResponse: (answer) => responses.push(answer),
+        onWatchEvents: () => {},
+        onConnectionLost: lose,
+      },
     );
-    while (heard.length === 0) live.advance(live.now + SECOND, () => heard.length > 0);
-    if (heard[0]?.code !== 201)
-      throw new Error(`${kind}: ${(heard[0]?.body as Status | undefined)?.message}`);
+    while (responses.length === 0) live.advance(live.now + SECOND, () => responses.length > 0);
+    if (responses[0]?.code !== 201)
+      throw new Error(`${kind}: ${(responses[0]?.body as Status | undefined)?.message}`);
   }
 
-  /** What had happened before the command: so long, or until everything is as it will stay. */
+  /**
+   * Advances time as a step's `wait` describes: for a duration, until a condition holds, or until
+   * the cluster stops changing.
+   */
   private passTime(wait: string): void {
     const { live } = this;
     const [, words = ''] = /^(?:at least )?(half a|one|two) seconds? later/.exec(wait) ?? [];
@@ -115,137 +130,144 @@ export abstract class Conversation {
       this.pace.runTo(live.now + seconds * SECOND);
       return;
     }
-    const end = live.now + LONGEST;
-    const awaited = AWAITED.find(([words]) => words.test(wait));
+    const end = live.now + MAX_WAIT;
+    const awaited = WAIT_CONDITIONS.find(([words]) => words.test(wait));
     if (awaited !== undefined) {
-      const [, place, isIt] = awaited;
-      while (live.now < end && !storedIn<never>(live, place).some(isIt))
-        this.pace.runTo(live.now + STRIDE);
+      const [, resource, isReached] = awaited;
+      while (live.now < end && !listCachedObjects<never>(live, resource).some(isReached))
+        this.pace.runTo(live.now + TIME_STEP);
       return;
     }
     let quietSince = live.now;
-    let seen = objectsIn(live);
+    let seen = getLatestResourceVersion(live);
     if (wait === 'the autoscaler tried to read the metrics') {
       const hasTried = ({ status }: Autoscaler) => status.conditions !== undefined;
       while (
         live.now < end &&
-        !storedIn<Autoscaler>(live, 'horizontalpodautoscalers').some(hasTried)
+        !listCachedObjects<Autoscaler>(live, 'horizontalpodautoscalers').some(hasTried)
       )
         this.pace.runTo(live.now + SECOND);
     }
-    const quiet = QUIET_OF[wait.split(' ')[0] ?? ''] ?? QUIET;
+    const quiet = QUIET_PERIOD_BY_KIND[wait.split(' ')[0] ?? ''] ?? QUIET_PERIOD;
     while (live.now < end && live.now - quietSince < quiet) {
       this.pace.runTo(live.now + SECOND / 4);
-      const now = objectsIn(live);
+      const now = getLatestResourceVersion(live);
       if (now !== seen) quietSince = live.now;
       seen = now;
     }
   }
 }
 
-type Told = Said & { readonly meanwhile: readonly Said[] };
+type StepOutput = CommandOutput & { readonly meanwhile: readonly CommandOutput[] };
 
-/** What a recording began with, and who played its nodes. */
-export interface Cast {
+/** The initial objects of a recording, and whether a script stood in for its kubelets. */
+export interface RecordingSetup {
   readonly setup: readonly KubeObject[];
   readonly isScripted: boolean;
   readonly rollsDaemons: boolean;
 }
 
-/** The console of the page, without a page. */
-export async function withConsole(cast: Cast): Promise<Conversation> {
-  const read = readDocument({ ...documentOf(cast), until: '24h' });
+/** Replays through the page's console, without a page. */
+export async function replayInConsole(recording: RecordingSetup): Promise<SessionReplay> {
+  const read = readDocument({ ...buildScenarioDocument(recording), until: '24h' });
   if (!('scenario' in read)) throw new Error(JSON.stringify(read.findings));
   const { scenario } = read;
-  const live = new LiveRun({ scenario, seed: 1, actions: [] }, partsFor(scenario.cluster));
-  const pace = new PatientPace(live);
+  const live = new LiveRun(
+    { scenario, seed: 1, actions: [] },
+    getComponentModules(scenario.cluster),
+  );
+  const pace = new OnDemandPace(live);
   pace.runTo(15 * SECOND);
-  return new Typing(live, pace, cast);
+  return new ConsoleReplay(live, pace, recording);
 }
 
-/** What Orrery says in its own name no real cluster has said. */
-const REMARKS = /^Warning: Orrery: .*\n/gm;
+/** Orrery's own warnings, which a real cluster never prints. */
+const ORRERY_WARNINGS = /^Warning: Orrery: .*\n/gm;
 
-class Typing extends Conversation {
+class ConsoleReplay extends SessionReplay {
   async close(): Promise<void> {}
 
-  protected async speak(
-    { files, stdin, exit, meanwhile: others = [] }: Step,
+  protected async execute(
+    { files, stdin, exit, meanwhile: others = [] }: RecordedStep,
     command: string,
-  ): Promise<Told> {
+  ): Promise<StepOutput> {
     const { live, pace } = this;
     const all = () =>
-      (live.present.entities.get('kubectl/kubectl')?.state as KubectlState | undefined)?.commands ??
-      [];
+      (live.currentWorld.entities.get('kubectl/kubectl')?.state as KubectlState | undefined)
+        ?.commands ?? [];
     const position = all().length;
     const own = () => all()[position];
-    // The recordings' kubeconfig is the user admin's, the console's is kubernetes-admin's.
+    // The recordings' kubeconfig uses the user admin; the console's uses kubernetes-admin.
     const signed = command.replace('kubectl auth whoami', '$& --token=tok-admin');
-    live.do({ do: 'kubectl', command: signed, files, stdin });
+    live.perform({ do: 'kubectl', command: signed, files, stdin });
     const until = (isEnough: (quiet: number) => boolean) => {
       for (
         let [since, seen] = [live.now, own()];
         own()?.exit === undefined && !isEnough(live.now - since);
       ) {
-        pace.runTo(live.now + STRIDE / 4);
+        pace.runTo(live.now + TIME_STEP / 4);
         if (own()?.said !== seen?.said) [since, seen] = [live.now, own()];
       }
     };
-    const meanwhile: Said[] = [];
+    const meanwhile: CommandOutput[] = [];
     if (others.length > 0) until((quiet) => quiet > SECOND / 2);
-    for (const other of others) meanwhile.push(await this.say(other));
-    until((quiet) => quiet > (exit === null ? SILENCE : LONGEST));
+    for (const other of others) meanwhile.push(await this.runCommand(other));
+    until((quiet) => quiet > (exit === null ? WATCH_IDLE_TIMEOUT : MAX_WAIT));
     const { said = [], exit: code = null } = own() ?? {};
-    if (code === null) live.do({ do: 'interrupt' });
+    if (code === null) live.perform({ do: 'interrupt' });
     const text = (isError: boolean) =>
-      said.flatMap((one) => (one.isError === isError ? one.text : [])).join('');
+      said.flatMap((item) => (item.isError === isError ? item.text : [])).join('');
     return {
       stdout: text(false),
-      stderr: text(true).replace(REMARKS, ''),
+      stderr: text(true).replace(ORRERY_WARNINGS, ''),
       exit: exit === null ? null : code,
       meanwhile,
     };
   }
 }
 
-/** The real kubectl and helm, at these paths. */
-export async function withClients(cast: Cast, clients: readonly string[]): Promise<Conversation> {
-  let paced!: PatientPace;
+/** Replays with the real kubectl and helm at the given paths. */
+export async function replayWithClients(
+  recording: RecordingSetup,
+  clients: readonly string[],
+): Promise<SessionReplay> {
+  let paced!: OnDemandPace;
   const session = await openSession({
-    document: documentOf(cast),
+    document: buildScenarioDocument(recording),
     seed: 1,
     actions: [],
     site: null,
     port: 0,
     isStrict: false,
     isVerbatim: true,
-    pace: (live) => {
-      paced = new PatientPace(live).lead();
+    createPacer: (live) => {
+      paced = new OnDemandPace(live).start();
       return paced;
     },
-    onSent: () => paced.hearSent(),
+    onSent: () => paced.onSent(),
   });
   if ('taken' in session) throw new Error('any free port will do');
-  return new Spawning(session, paced, cast, clients);
+  return new ProcessReplay(session, paced, recording, clients);
 }
 
-class Spawning extends Conversation {
+class ProcessReplay extends SessionReplay {
   private readonly folder = mkdtempSync(join(tmpdir(), 'orrery-kubectl-'));
 
   constructor(
-    private readonly session: Session,
-    pace: PatientPace,
-    cast: Cast,
+    private readonly session: ServeSession,
+    pace: OnDemandPace,
+    recording: RecordingSetup,
     clients: readonly string[],
   ) {
-    super(session.live, pace, cast);
+    super(session.live, pace, recording);
     mkdirSync(join(this.folder, 'home'));
-    // Beside a kubectl that will do there may lie a helm that will not.
+    // Link only the chosen binaries: the folder of a suitable kubectl may also hold an unsuitable
+    // helm.
     for (const path of clients)
       symlinkSync(resolve(path), join(this.folder, 'home', basename(path)));
     writeFileSync(
       join(this.folder, 'home', 'config'),
-      kubeconfigOf({ ...session, token: `${session.token}:tok-admin` }),
+      buildKubeconfig({ ...session, token: `${session.token}:tok-admin` }),
     );
   }
 
@@ -254,7 +276,7 @@ class Spawning extends Conversation {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  protected async speak(step: Step, line: string): Promise<Told> {
+  protected async execute(step: RecordedStep, line: string): Promise<StepOutput> {
     const { live } = this;
     for (const [name, text] of Object.entries(step.files ?? {})) {
       mkdirSync(dirname(join(this.folder, name)), { recursive: true });
@@ -268,19 +290,20 @@ class Spawning extends Conversation {
         HOME: home,
         KUBECONFIG: join(home, 'config'),
         TZ: 'UTC',
-        // At a --timeout kubectl's watch races with the word to stop it, and logs a failure if another thread lets it win.
+        // On --timeout, kubectl's watch races with its cancellation, and logs an error if another
+        // thread lets it win.
         GOMAXPROCS: '1',
       },
-      // Ends with all that it has started.
+      // Use a process group, so that killing it also ends its children.
       detached: true,
     });
-    const said = { stdout: '', stderr: '' };
-    let heardAt = live.now;
+    const output = { stdout: '', stderr: '' };
+    let lastOutputAt = live.now;
     let isStarted = false;
     for (const name of ['stdout', 'stderr'] as const)
       child[name].on('data', (text: Buffer) => {
-        said[name] += text.toString();
-        heardAt = live.now;
+        output[name] += text.toString();
+        lastOutputAt = live.now;
         isStarted = true;
       });
     child.stdin.end(step.stdin ?? '');
@@ -289,33 +312,36 @@ class Spawning extends Conversation {
       try {
         process.kill(-(child.pid ?? 0), 'SIGKILL');
       } catch {
-        // It has ended meanwhile.
+        // The process has already exited.
       }
     };
-    const limit = setTimeout(stop, MOST_MILLIS);
+    const limit = setTimeout(stop, COMMAND_TIMEOUT_MS);
     this.pace.commands += 1;
-    const meanwhile: Said[] = [];
+    const meanwhile: CommandOutput[] = [];
     if (step.exit === null) {
       if ((step.meanwhile ?? []).length > 0) {
-        // Some watches say nothing before something changes.
-        const isReady = () => isStarted || live.now - heardAt > SECOND / 2;
-        while (!isReady()) await moment();
+        // Some watches print nothing until something changes.
+        const isReady = () => isStarted || live.now - lastOutputAt > SECOND / 2;
+        while (!isReady()) await sleepBriefly();
         this.pace.runTo(live.now + SECOND / 2);
-        for (const other of step.meanwhile ?? []) meanwhile.push(await this.say(other));
-        heardAt = live.now;
+        for (const other of step.meanwhile ?? []) meanwhile.push(await this.runCommand(other));
+        lastOutputAt = live.now;
       }
-      while (live.now - heardAt < SILENCE) await moment();
+      while (live.now - lastOutputAt < WATCH_IDLE_TIMEOUT) await sleepBriefly();
       stop();
     }
     const exit = await ended;
     clearTimeout(limit);
     this.pace.commands -= 1;
-    return { ...said, exit: step.exit === null ? null : exit, meanwhile };
+    return { ...output, exit: step.exit === null ? null : exit, meanwhile };
   }
 }
 
-/** Waits that do not end when all is quiet: a Job's pod is soon over, and its back-off is long. */
-const AWAITED: readonly (readonly [RegExp, string, (one: never) => unknown])[] = [
+/**
+ * Waits that need a condition rather than a quiet period: a Job's pod ends quickly, and its backoff
+ * is long.
+ */
+const WAIT_CONDITIONS: readonly (readonly [RegExp, string, (item: never) => unknown])[] = [
   [
     /^the ReplicaSet reported the refusal$/,
     'replicasets',
@@ -326,49 +352,54 @@ const AWAITED: readonly (readonly [RegExp, string, (one: never) => unknown])[] =
     'pods',
     (pod: Pod) => pod.metadata.labels?.['job-name'] && isReady(pod),
   ],
-  [/^Job \S+ is Failed$/, 'jobs', (job: BatchJob) => holding(job, 'Failed')],
+  [/^Job \S+ is Failed$/, 'jobs', (job: BatchJob) => findJobCondition(job, 'Failed')],
   [/^the run is finished$/, 'cronjobs', ({ status }: CronJob) => status.lastSuccessfulTime],
   [
     /^Job now is Complete$/,
     'jobs',
-    (job: BatchJob) => job.metadata.name === 'now' && holding(job, 'Complete'),
+    (job: BatchJob) => job.metadata.name === 'now' && findJobCondition(job, 'Complete'),
   ],
 ];
 
-/** Nothing changes for so long: it will stay as it is. */
-const QUIET = 4 * SECOND;
-/** Their controllers let up to 8 s and 15 s pass between two looks. */
-const QUIET_OF: Readonly<Record<string, number>> = {
+/** The cluster counts as settled after this long without a change. */
+const QUIET_PERIOD = 4 * SECOND;
+/** The controllers of these kinds wait up to 8 s and 15 s between two syncs. */
+const QUIET_PERIOD_BY_KIND: Readonly<Record<string, number>> = {
   Namespace: 9 * SECOND,
   PersistentVolumeClaim: 16 * SECOND,
 };
-const LONGEST = 120 * SECOND;
-/** kubectl needs so long to start. */
-const START = SECOND / 5;
+const MAX_WAIT = 120 * SECOND;
+/** The time that kubectl takes to start. */
+const KUBECTL_STARTUP = SECOND / 5;
 /**
- * Commands whose requests a proxy noted came further apart: by the ages in jobs-requests 28 took 26 s. That is time for a pod
- * to become ready between `rollout restart` and `rollout undo`.
+ * Commands recorded through a logging proxy ran further apart: by the ages in jobs-requests, 28 of
+ * them took 26 s. That gives a pod time to become ready between `rollout restart` and `rollout
+ * undo`.
  */
-const NOTED_START = Math.round((26 * SECOND) / 28);
+const PROXIED_KUBECTL_STARTUP = Math.round((26 * SECOND) / 28);
 /**
- * In the events of jobs-daemonset a deleted pod is replaced after 0, 1, 1, 0 and 1 s, so its script did not take the README's
- * whole second, and its commands are as far apart as those above. It matters: if the first pod is still there when `rollout status`
- * begins, a real controller-manager (1.34.3) prints "0 out of 3" too, which the recording lacks.
+ * In the events of jobs-daemonset, a deleted pod is replaced after 0, 1, 1, 0 and 1 s. So its
+ * script took less than the README's full second, and its commands are as far apart as the proxied
+ * ones. This matters: if the first pod still exists when `rollout status` starts, a real
+ * controller-manager (1.34.3) also prints "0 out of 3", which the recording lacks.
  */
-const DAEMON_STOP = (3 * SECOND) / 5;
-/** A watch that says nothing for so long has said everything. */
-const SILENCE = 8 * SECOND;
-/** No command of the recordings takes longer by the clock. */
-const MOST_MILLIS = 30_000;
+const DAEMON_POD_STOP_DELAY = (3 * SECOND) / 5;
+/** A watch counts as finished after this long without output. */
+const WATCH_IDLE_TIMEOUT = 8 * SECOND;
+/** Wall-clock limit for one command. No recorded command takes longer. */
+const COMMAND_TIMEOUT_MS = 30_000;
 
-function moment(): Promise<void> {
+function sleepBriefly(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, 10));
 }
 
-/** Newest version of any object that says how the cluster is; leases and events go on for ever. */
-function objectsIn(live: LiveRun): number {
+/**
+ * Returns the highest resourceVersion in the cluster, ignoring leases and events, which never stop
+ * changing.
+ */
+function getLatestResourceVersion(live: LiveRun): number {
   let newest = 0;
-  for (const [id, { state }] of live.present.entities) {
+  for (const [id, { state }] of live.currentWorld.entities) {
     if (!id.startsWith('apiserver/')) continue;
     for (const [key, object] of (state as ApiServerState).cache.objects)
       if (!key.startsWith('/registry/leases/') && !key.startsWith('/registry/events/'))
@@ -378,23 +409,23 @@ function objectsIn(live: LiveRun): number {
 }
 
 /**
- * Model time stands still while kubectl thinks, and runs as fast as it can while kubectl waits for an answer. What a
- * watch says is read before more is said.
+ * Pauses simulated time while kubectl is computing, and runs it at full speed while kubectl waits
+ * for a response. It lets kubectl read watch events before sending more.
  */
-class PatientPace implements Pace {
-  /** Commands that have not ended. */
+class OnDemandPace implements Pacer {
+  /** The number of commands still running. */
   commands = 0;
-  /** null = kubelets run the nodes. */
+  /** Null if kubelets run the nodes. */
   script: NodeScript | null = null;
   private timer: NodeJS.Timeout | undefined;
   private sentAt = 0;
-  /** Model time when kubectl last waited for the cluster. */
+  /** Simulated time at which kubectl last waited for the cluster. */
   private awakeAt = 0;
 
   constructor(private live: LiveRun | null) {}
 
-  /** From now on it goes by the clock. */
-  lead(): PatientPace {
+  /** Starts advancing the run from a wall-clock timer. */
+  start(): OnDemandPace {
     this.tick();
     return this;
   }
@@ -403,17 +434,17 @@ class PatientPace implements Pace {
     const { live } = this;
     while (live !== null && live.now < at) {
       this.script?.act();
-      live.advance(Math.min(at, live.now + STRIDE));
+      live.advance(Math.min(at, live.now + TIME_STEP));
     }
   }
 
-  hearSent(): void {
+  onSent(): void {
     this.sentAt = performance.now();
   }
 
   catchUp(): void {}
 
-  stir(): void {
+  reschedule(): void {
     this.sentAt = performance.now();
   }
 
@@ -426,33 +457,42 @@ class PatientPace implements Pace {
     const { live } = this;
     if (live === null) return;
     this.script?.act();
-    if (live.unanswered + live.streams > 0 || this.commands === 0) this.awakeAt = live.now;
-    if (live.unanswered > 0) live.advance(live.now + SECOND, () => live.unanswered === 0);
-    else if (this.commands > 0 && performance.now() - this.sentAt > this.patience(live)) {
-      // It waits for something to happen, or sleeps between two looks.
-      const heard = live.told;
-      if (live.now < this.awakeAt + SLEEP_MOST)
-        live.advance(live.now + STRIDE, () => live.told !== heard);
+    if (live.pendingCount + live.watchCount > 0 || this.commands === 0) this.awakeAt = live.now;
+    if (live.pendingCount > 0) live.advance(live.now + SECOND, () => live.pendingCount === 0);
+    else if (this.commands > 0 && performance.now() - this.sentAt > this.getIdleThresholdMs(live)) {
+      // kubectl is waiting for a watch event, or sleeping between two polls.
+      const toldBefore = live.watchEventCount;
+      if (live.now < this.awakeAt + MAX_SLEEP)
+        live.advance(live.now + TIME_STEP, () => live.watchEventCount !== toldBefore);
     }
     this.timer = setTimeout(this.tick, 1);
   };
 
-  private patience(live: LiveRun): number {
-    return live.streams > 0 ? READING_MILLIS : SLEEPING_MILLIS;
+  private getIdleThresholdMs(live: LiveRun): number {
+    return live.watchCount > 0 ? WATCH_READ_MS : SLEEP_DETECTION_MS;
   }
 }
 
-/** By the clock: kubectl has read what was sent … */
-const READING_MILLIS = 40;
-/** … and whoever asks nothing for so long, without a watch, sleeps. */
-const SLEEPING_MILLIS = 700;
-/** A drain that sleeps for 5 s must not find its nodes minutes older. */
-const SLEEP_MOST = 12 * SECOND;
-/** So far time goes at once: kubectl's own limits are short, and count by the clock. */
-const STRIDE = SECOND / 25;
+/** Wall-clock time after which kubectl is assumed to have read what was sent. */
+const WATCH_READ_MS = 40;
+/** Wall-clock time without a request or a watch after which kubectl is assumed to be sleeping. */
+const SLEEP_DETECTION_MS = 700;
+/**
+ * Limits simulated time during a sleep: a drain that sleeps for 5 s must not find its nodes minutes
+ * older.
+ */
+const MAX_SLEEP = 12 * SECOND;
+/**
+ * Simulated time advances in steps this small, because kubectl's own timeouts are short and use the
+ * wall clock.
+ */
+const TIME_STEP = SECOND / 25;
 
-/** The nodes of the recording as machines of a scenario; the run begins some minutes ago, so that no age is negative. */
-function documentOf({ setup, isScripted }: Cast): object {
+/**
+ * Builds a scenario with the recording's nodes. The run starts a few minutes in the past, so that
+ * no age is negative.
+ */
+function buildScenarioDocument({ setup, isScripted }: RecordingSetup): object {
   const nodes = (isScripted ? [] : setup)
     .filter((object): object is Node => object.kind === 'Node')
     .map(({ metadata, spec, status }) => {
@@ -471,15 +511,15 @@ function documentOf({ setup, isScripted }: Cast): object {
     apiVersion: 'orrery/v1',
     kind: 'Scenario',
     metadata: { name: 'conversation', title: 'A conversation' },
-    // At a full minute, or a CronJob would start at another step each time.
+    // Start on a full minute, or a CronJob would fire during a different step each time.
     start: `${start.slice(0, 16)}:00Z`,
     cluster: {
       nodes: nodes.length > 0 ? nodes : 0,
-      // The recorded control plane ran on one machine.
+      // The recorded control plane ran on one host.
       etcd: { members: 1 },
       network: { latency: '200us', clientLatency: '200us' },
       apiserver: {
-        // The recorded server has published no address of its own.
+        // The recorded server did not publish its own endpoint.
         flags: { 'endpoint-reconciler-type': 'none' },
         tokens: 'tok-admin,admin,uid-admin,system:masters',
       },

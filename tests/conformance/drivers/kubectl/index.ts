@@ -1,98 +1,113 @@
+/** Conformance driver for recorded kubectl and helm sessions. */
+
 import { KINDS as SERVED } from '../../../../src/components/apiserver/kinds';
 import type { KubeObject } from '../../../../src/kube/types';
 import { findHelm, findKubectl } from '../../../support/kubectl';
 import type { CaseFailure, Driver } from '../types';
-import { isSame, mannerOf, plain } from './compare';
-import { type Conversation, type Said, type Step, withClients, withConsole } from './conversation';
+import { getCompareMode, isSameOutput, normalizeOutput } from './compare';
+import {
+  type CommandOutput,
+  type RecordedStep,
+  replayInConsole,
+  replayWithClients,
+  type SessionReplay,
+} from './conversation';
 
 const KINDS = new Set(SERVED.map(({ kind }) => kind));
 
-/** Parts of a cluster that are not modelled, by what a recording shows of them. */
-const PARTS: Readonly<Record<string, RegExp>> = {
-  // Whatever is answered without a kubelet is compared.
+/** Features that are not modeled, each with a pattern that detects it in a recording. */
+const UNMODELED_FEATURES: Readonly<Record<string, RegExp>> = {
+  // These commands are still compared if they failed before reaching a kubelet.
   'logs and exec': /^kubectl (?:logs|exec|attach|port-forward|top|cp) .*\n.*\n./,
   'all kinds of 1.34': /^(?:componentstatuses|certificates\.k8s\.io)\b/m,
   'podCIDR of nodes': /^PodCIDR:|^ {2}podCIDR:/m,
 };
 
-/** The script of a recording kept quiet where a kubelet speaks: of containers, of an image's digest, in a node's conditions. */
+/**
+ * Detects recordings where a script stood in for kubelets: it reported no container events, image
+ * digests or node condition messages.
+ */
 const NO_KUBELET =
   /^(?![\s\S]*Started)(?=[\s\S]*Scheduled)[\s\S]*RegisteredNode|KubeletReady +\n| imageID: x\n/;
 
-/** What a step needs that is not there; '' = nothing. */
-function missingIn({ run, wait = '', stdout, stderr, meanwhile = [] }: Step) {
-  const all = [run, wait, stdout, stderr, ...meanwhile.map((one) => one.run)].join('\n');
-  return Object.entries(PARTS).find(([, form]) => form.test(all))?.[0] ?? '';
+/** Names the unmodeled feature that a step needs, or returns ''. */
+function findUnmodeledFeature({ run, wait = '', stdout, stderr, meanwhile = [] }: RecordedStep) {
+  const all = [run, wait, stdout, stderr, ...meanwhile.map((item) => item.run)].join('\n');
+  return Object.entries(UNMODELED_FEATURES).find(([, form]) => form.test(all))?.[0] ?? '';
 }
 
 interface Recording {
   readonly setup: readonly KubeObject[];
-  readonly steps: readonly Step[];
+  readonly steps: readonly RecordedStep[];
 }
 
-/** Whether a file is a conversation with kubectl, wherever it lies. */
+/** Whether a file is a recorded kubectl session, regardless of its folder. */
 export function isRecording(file: unknown): file is Recording {
   const { client, steps } = (file ?? {}) as { readonly client?: unknown; readonly steps?: unknown };
   return typeof client === 'string' && Array.isArray(steps);
 }
 
-/** Plays the steps of one conversation, one after the other, against one simulated cluster: with the real kubectl, or in the page's console. */
+/**
+ * Runs the steps of one recorded session in order against one simulated cluster, with the real
+ * kubectl or in the page's console.
+ */
 export function kubectlDriver(file: Recording, by: 'kubectl' | 'console' = 'kubectl'): Driver {
   const { setup, steps } = file;
   const needsHelm = steps.some(({ run }) => run.startsWith('helm '));
   const clients = by === 'console' ? [] : [findKubectl(), ...(needsHelm ? [findHelm()] : [])];
-  const absent = clients.find((one) => 'missing' in one);
-  const paths = clients.flatMap((one) => ('path' in one ? one.path : []));
+  const absent = clients.find((item) => 'missing' in item);
+  const paths = clients.flatMap((item) => ('path' in item ? item.path : []));
   const unknown = setup.map(({ kind }) => kind).find((kind) => !KINDS.has(kind));
-  let conversation: Promise<Conversation> | null = null;
+  let replayPromise: Promise<SessionReplay> | null = null;
   let next = 0;
 
-  const lacks = (step: Step) => {
+  const lacks = (step: RecordedStep) => {
     if (absent !== undefined) return absent.missing;
     if (by === 'console' && needsHelm) return 'helm';
     if (by === 'console' && step.run.includes(' --server=')) return 'a second server';
-    // `serve` reads them from a package that the page does not ship.
+    // `serve` reads field descriptions from a package that the page does not ship.
     if (by === 'console' && /^DESCRIPTION:\n {4}\w/m.test(step.stdout))
       return 'descriptions of fields';
-    return unknown ?? missingIn(step);
+    return unknown ?? findUnmodeledFeature(step);
   };
 
-  async function play(step: Step): Promise<CaseFailure | null> {
+  async function play(step: RecordedStep): Promise<CaseFailure | null> {
     if (absent !== undefined) throw new Error(absent.missing);
     const rollsDaemons = steps.some(({ wait }) => wait?.startsWith('DaemonSet'));
     const isScripted = rollsDaemons || steps.some(({ stdout }) => NO_KUBELET.test(stdout));
-    const cast = { setup, isScripted, rollsDaemons };
-    conversation ??= by === 'console' ? withConsole(cast) : withClients(cast, paths);
-    const talk = await conversation;
-    // What is not compared happens all the same: later steps build on it.
-    for (; next < steps.indexOf(step); next += 1) await talk.play(steps[next] as Step);
+    const recordingSetup = { setup, isScripted, rollsDaemons };
+    replayPromise ??=
+      by === 'console' ? replayInConsole(recordingSetup) : replayWithClients(recordingSetup, paths);
+    const replay = await replayPromise;
+    // Skipped steps still run, because later steps depend on them.
+    for (; next < steps.indexOf(step); next += 1) await replay.play(steps[next] as RecordedStep);
     next += 1;
-    const said = await talk.play(step);
+    const output = await replay.play(step);
     const pairs = [
-      [step, said],
-      ...(step.meanwhile ?? []).map((one, i) => [one, said.meanwhile[i]]),
+      [step, output],
+      ...(step.meanwhile ?? []).map((item, i) => [item, output.meanwhile[i]]),
     ];
-    for (const [expected, actual] of pairs as [Step, Said][]) {
-      const found = difference(expected, actual);
+    for (const [expected, actual] of pairs as [RecordedStep, CommandOutput][]) {
+      const found = compareOutput(expected, actual);
       if (found !== null) return found;
     }
     return null;
   }
 
-  return Object.assign((step: unknown) => play(step as Step), {
-    lacks: (step: unknown) => lacks(step as Step),
-    close: async () => (await conversation)?.close(),
+  return Object.assign((step: unknown) => play(step as RecordedStep), {
+    lacks: (step: unknown) => lacks(step as RecordedStep),
+    close: async () => (await replayPromise)?.close(),
   });
 }
 
-function difference(expected: Step, actual: Said): CaseFailure | null {
-  const manner = mannerOf(expected.run, expected.exit === null);
+function compareOutput(expected: RecordedStep, actual: CommandOutput): CaseFailure | null {
+  const mode = getCompareMode(expected.run, expected.exit === null);
   for (const name of ['stdout', 'stderr'] as const)
-    if (!isSame(expected[name], actual[name], manner))
+    if (!isSameOutput(expected[name], actual[name], mode))
       return {
         message: `${name} of ${expected.run}`,
-        expected: plain(expected[name]),
-        actual: plain(actual[name]),
+        expected: normalizeOutput(expected[name]),
+        actual: normalizeOutput(actual[name]),
       };
   return expected.exit === actual.exit
     ? null

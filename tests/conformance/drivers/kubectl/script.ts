@@ -1,20 +1,25 @@
+/** A stand-in for kubelets that behaves like the script used to make the kubectl recordings. */
+
 import type { LiveRun } from '../../../../src/cli/serve/liveRun';
 import type { ApiServerState } from '../../../../src/components/apiserver/types';
-import { timestamp } from '../../../../src/kube/time';
+import { formatTimestamp } from '../../../../src/kube/time';
 import type { KubeObject, Pod } from '../../../../src/kube/types';
 
 const SECOND = 1_000_000;
 
-function serverOf({ present }: LiveRun): ApiServerState {
-  return present.entities.get('apiserver/apiserver')?.state as ApiServerState;
+function getApiServerState({ currentWorld }: LiveRun): ApiServerState {
+  return currentWorld.entities.get('apiserver/apiserver')?.state as ApiServerState;
 }
 
-export function storedIn<O extends KubeObject>(live: LiveRun, place: string): O[] {
-  const found = serverOf(live).cache.objects.range(`/registry/${place}/`, `/registry/${place}0`);
-  return found.map(([, one]) => one as O);
+export function listCachedObjects<O extends KubeObject>(live: LiveRun, resource: string): O[] {
+  const found = getApiServerState(live).cache.objects.range(
+    `/registry/${resource}/`,
+    `/registry/${resource}0`,
+  );
+  return found.map(([, item]) => item as O);
 }
 
-/** What the script said of each node. */
+/** The conditions that the script reported for each node. */
 const CONDITIONS = [
   ['MemoryPressure', 'False', 'KubeletHasSufficientMemory'],
   ['DiskPressure', 'False', 'KubeletHasNoDiskPressure'],
@@ -34,11 +39,12 @@ const NODE_INFO = {
 };
 
 /**
- * Plays the nodes as the recordings' README says that a script did, through the API alone. It takes the kubelets' place
- * only where a recording shows that there were none: they report events, and say more of their nodes and pods.
+ * Drives nodes and pods through the API alone, like the script in the recordings' README. It
+ * replaces the kubelets only for recordings that had none, because kubelets report events and more
+ * status.
  */
 export class NodeScript {
-  /** When each thing is to be done; never again, once it is. */
+  /** The time at which each task is due; infinity once it is done. */
   private readonly due = new Map<string, number>();
   private addresses = 1;
 
@@ -49,12 +55,14 @@ export class NodeScript {
 
   act(): void {
     const { live } = this;
-    const time = timestamp(serverOf(live).epoch, live.now);
-    for (const { metadata } of storedIn(live, 'minions')) this.playNode(metadata.name, time);
-    for (const pod of storedIn<Pod>(live, 'pods')) if (pod.spec.nodeName) this.playPod(pod, time);
+    const time = formatTimestamp(getApiServerState(live).epoch, live.now);
+    for (const { metadata } of listCachedObjects(live, 'minions'))
+      this.updateNode(metadata.name, time);
+    for (const pod of listCachedObjects<Pod>(live, 'pods'))
+      if (pod.spec.nodeName) this.updatePod(pod, time);
   }
 
-  private playNode(name: string, time: string): void {
+  private updateNode(name: string, time: string): void {
     if (this.isDue(name, 0)) {
       const times = { lastHeartbeatTime: time, lastTransitionTime: time };
       const conditions = CONDITIONS.map(([type, status, reason]) => ({
@@ -74,7 +82,7 @@ export class NodeScript {
       this.send('PATCH', `${leases}/${name}`, { spec });
   }
 
-  private playPod(pod: Pod, time: string): void {
+  private updatePod(pod: Pod, time: string): void {
     const { metadata, spec } = pod;
     const path = `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}`;
     if (metadata.deletionTimestamp !== undefined) {
@@ -84,7 +92,7 @@ export class NodeScript {
     }
     if (!this.isDue(`${metadata.uid} starts`, SECOND)) return;
     this.addresses += 1;
-    // The only command that ends, in the recordings that are played here.
+    // `true` is the only command that exits in these recordings.
     const isOver = spec.containers.every(({ command }) => command?.join(' ') === 'true');
     const readiness = isOver ? { status: 'False', reason: 'PodCompleted' } : { status: 'True' };
     const container = {
@@ -101,7 +109,7 @@ export class NodeScript {
       { type: 'Initialized', status: 'True' },
       { type: 'Ready', ...readiness },
       { type: 'ContainersReady', ...readiness },
-    ].map((one) => ({ ...one, lastTransitionTime: time }));
+    ].map((item) => ({ ...item, lastTransitionTime: time }));
     const status = {
       phase: isOver ? 'Succeeded' : 'Running',
       hostIP: '127.0.0.1',
@@ -113,7 +121,7 @@ export class NodeScript {
     this.send('PATCH', `${path}/status`, { status });
   }
 
-  /** True once, so long after it was first asked. */
+  /** Returns true once, `after` microseconds after the first call for this task. */
   private isDue(what: string, after: number): boolean {
     const at = this.due.get(what) ?? this.live.now + after;
     this.due.set(what, at <= this.live.now ? Number.POSITIVE_INFINITY : at);
@@ -124,7 +132,7 @@ export class NodeScript {
     const type = method === 'PATCH' ? 'strategic-merge-patch+json' : 'json';
     this.live.request(
       { do: 'request', method, path, body, headers: { 'content-type': `application/${type}` } },
-      { hearAnswer: () => {}, hearStream: () => {}, lose: () => {} },
+      { onResponse: () => {}, onWatchEvents: () => {}, onConnectionLost: () => {} },
     );
   }
 }

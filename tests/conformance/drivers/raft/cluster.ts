@@ -1,12 +1,12 @@
-import { NO_MEMBERS } from '../../../../src/components/etcd/raft/configuration';
+import { EMPTY_CONFIGURATION } from '../../../../src/components/etcd/raft/configuration';
 import {
-  type RaftWitness,
-  startWitness,
-  witness,
+  checkInvariants,
+  createInvariantState,
+  type RaftInvariantState,
 } from '../../../../src/components/etcd/raft/invariants';
 import {
   createRaft,
-  entriesToApply,
+  getEntriesToApply,
   hasReady,
   step,
   takeReady,
@@ -16,23 +16,26 @@ import {
   type Message,
   type RaftInput,
   type RaftOptions,
+  type RaftRefusal,
   type RaftState,
-  type Refusal,
 } from '../../../../src/components/etcd/raft/types';
 import { AppendList } from '../../../../src/kernel/appendList';
-import { type Plain, parseConfiguration, parseEntry } from './format';
+import { type JsonObject, parseConfiguration, parseEntry } from './format';
 
-/** The execution model of the raft vectors' README: instant disks and one first-in-first-out network. */
-export interface Node {
+/**
+ * The execution model from the Raft vectors' README: disk writes are instant, and the network is
+ * one FIFO queue.
+ */
+export interface VectorNode {
   state: RaftState;
   running: boolean;
   readonly reads: [string, number][];
 }
-export interface Cluster {
-  readonly nodes: Map<string, Node>;
+export interface VectorCluster {
+  readonly nodes: Map<string, VectorNode>;
   queue: Message[];
-  readonly cuts: Set<string>;
-  witness: RaftWitness;
+  readonly downLinks: Set<string>;
+  invariants: RaftInvariantState;
 }
 
 const CONFIG_KEYS = new Set(
@@ -42,14 +45,14 @@ const CONFIG_KEYS = new Set(
   ).split(' '),
 );
 
-export function createCluster(config: Plain): Cluster {
-  const cluster: Cluster = {
+export function createCluster(config: JsonObject): VectorCluster {
+  const cluster: VectorCluster = {
     nodes: new Map(),
     queue: [],
-    cuts: new Set(),
-    witness: startWitness(),
+    downLinks: new Set(),
+    invariants: createInvariantState(),
   };
-  const nodes = (config.nodes ?? []) as Plain[];
+  const nodes = (config.nodes ?? []) as JsonObject[];
   for (const raw of [...nodes].sort((a, b) => compareIds(String(a.id), String(b.id)))) {
     const merged = { ...config, ...raw };
     for (const key of Object.keys(merged)) {
@@ -58,7 +61,7 @@ export function createCluster(config: Plain): Cluster {
     const id = String(raw.id);
     const state = createNode(id, merged);
     cluster.nodes.set(id, { state, running: true, reads: [] });
-    cluster.witness = witness(cluster.witness, {
+    cluster.invariants = checkInvariants(cluster.invariants, {
       id,
       before: null,
       after: state,
@@ -70,15 +73,15 @@ export function createCluster(config: Plain): Cluster {
   return cluster;
 }
 
-function createNode(id: string, config: Plain): RaftState {
+function createNode(id: string, config: JsonObject): RaftState {
   const blank = config.blank === true;
   const boot = blank ? 0 : Number(config.bootstrapIndex ?? 0);
-  const members = blank ? NO_MEMBERS : parseConfiguration(config);
+  const members = blank ? EMPTY_CONFIGURATION : parseConfiguration(config);
   const entries = ((config.log ?? []) as unknown[]).map(parseEntry);
   const vote = Number(config.vote ?? 0);
   return createRaft({
     id,
-    options: optionsOf(id, config),
+    options: parseRaftOptions(id, config),
     hardState: {
       term: Number(config.term ?? (boot > 0 ? 1 : 0)),
       vote: vote === 0 ? null : String(vote),
@@ -94,7 +97,7 @@ function createNode(id: string, config: Plain): RaftState {
   });
 }
 
-function optionsOf(id: string, config: Plain): RaftOptions {
+function parseRaftOptions(id: string, config: JsonObject): RaftOptions {
   const electionTick = Number(config.electionTick ?? 10);
   const timeouts = (config.timeouts ?? {}) as Record<string, number>;
   return {
@@ -113,26 +116,35 @@ function optionsOf(id: string, config: Plain): RaftOptions {
   };
 }
 
-/** Hands an input to a node and lets it come to rest. */
-export function input(cluster: Cluster, id: string, what: RaftInput): Refusal | null {
-  const node = runningNode(cluster, id);
-  const refusal = stepNode(cluster, id, node, what);
+/** Applies an input to a node and processes its Ready output until none is left. */
+export function applyInput(
+  cluster: VectorCluster,
+  id: string,
+  raftInput: RaftInput,
+): RaftRefusal | null {
+  const node = getRunningNode(cluster, id);
+  const refusal = stepNode(cluster, id, node, raftInput);
   settle(cluster, id);
   return refusal;
 }
 
-export function runningNode(cluster: Cluster, id: string): Node {
+export function getRunningNode(cluster: VectorCluster, id: string): VectorNode {
   const node = cluster.nodes.get(id);
   if (node === undefined) throw new Error(`there is no node ${id}`);
   if (!node.running) throw new Error(`node ${id} is down`);
   return node;
 }
 
-function stepNode(cluster: Cluster, id: string, node: Node, what: RaftInput): Refusal | null {
+function stepNode(
+  cluster: VectorCluster,
+  id: string,
+  node: VectorNode,
+  raftInput: RaftInput,
+): RaftRefusal | null {
   const before = node.state;
-  const { state, refusal } = step(before, what, -1);
+  const { state, refusal } = step(before, raftInput, -1);
   node.state = state;
-  cluster.witness = witness(cluster.witness, {
+  cluster.invariants = checkInvariants(cluster.invariants, {
     id,
     before,
     after: state,
@@ -142,9 +154,12 @@ function stepNode(cluster: Cluster, id: string, node: Node, what: RaftInput): Re
   return refusal;
 }
 
-/** Persists, sends, applies, and only then hears its own acknowledgements; until nothing is left to do. */
-function settle(cluster: Cluster, id: string): void {
-  const node = runningNode(cluster, id);
+/**
+ * Persists, sends and applies, and only then delivers the node's own acknowledgments. Repeats until
+ * the node has no Ready output.
+ */
+function settle(cluster: VectorCluster, id: string): void {
+  const node = getRunningNode(cluster, id);
   while (hasReady(node.state)) {
     const { state, ready } = takeReady(node.state);
     node.state = state;
@@ -152,10 +167,10 @@ function settle(cluster: Cluster, id: string): void {
     if (last !== undefined)
       stepNode(cluster, id, node, { type: 'stored', index: last.index, term: last.term });
     for (const message of [...ready.messages, ...ready.afterAppend]) {
-      if (message.to !== id && !isCut(cluster, id, message.to)) cluster.queue.push(message);
+      if (message.to !== id && !isLinkDown(cluster, id, message.to)) cluster.queue.push(message);
     }
     for (const { context, index } of ready.readStates) node.reads.push([context, index]);
-    const toApply = entriesToApply(node.state).at(-1);
+    const toApply = getEntriesToApply(node.state).at(-1);
     if (toApply !== undefined) stepNode(cluster, id, node, { type: 'applied', to: toApply.index });
     for (const message of ready.afterAppend) {
       if (message.to === id) stepNode(cluster, id, node, { type: 'message', message });
@@ -163,14 +178,14 @@ function settle(cluster: Cluster, id: string): void {
   }
 }
 
-export function restart(cluster: Cluster, id: string): void {
+export function restartNode(cluster: VectorCluster, id: string): void {
   const node = cluster.nodes.get(id);
   if (node === undefined || node.running) throw new Error(`node ${id} is not down`);
   const { options, term, vote, commit, log, config, applied } = node.state;
   const before = node.state;
   node.state = createRaft({ id, options, hardState: { term, vote, commit }, log, config, applied });
   node.running = true;
-  cluster.witness = witness(cluster.witness, {
+  cluster.invariants = checkInvariants(cluster.invariants, {
     id,
     before,
     after: node.state,
@@ -180,13 +195,13 @@ export function restart(cluster: Cluster, id: string): void {
   settle(cluster, id);
 }
 
-/** Delivers one message; it ends at a cut or at a node that is down. */
-export function deliver(cluster: Cluster, message: Message): void {
+/** Delivers one message, or drops it if the link or the recipient is down. */
+export function deliverMessage(cluster: VectorCluster, message: Message): void {
   const node = cluster.nodes.get(message.to);
-  if (isCut(cluster, message.from, message.to) || node === undefined || !node.running) return;
-  input(cluster, message.to, { type: 'message', message });
+  if (isLinkDown(cluster, message.from, message.to) || node === undefined || !node.running) return;
+  applyInput(cluster, message.to, { type: 'message', message });
 }
 
-export function isCut(cluster: Cluster, from: string, to: string): boolean {
-  return cluster.cuts.has(`${from}>${to}`);
+export function isLinkDown(cluster: VectorCluster, from: string, to: string): boolean {
+  return cluster.downLinks.has(`${from}>${to}`);
 }

@@ -2,13 +2,16 @@ import { lastIndex } from '../../../../src/components/etcd/raft/log';
 import { isPaused } from '../../../../src/components/etcd/raft/replicate';
 import type { MemberId, RaftState } from '../../../../src/components/etcd/raft/types';
 import { canonicalJson } from '../../../../src/kernel/json';
-import { asSent, differ } from '../differ';
+import { compareLoosely, omitZeroValues } from '../differ';
 import type { CaseFailure } from '../types';
-import { type Cluster, runningNode } from './cluster';
-import { formatEntry, formatMessage, type Plain } from './format';
+import { getRunningNode, type VectorCluster } from './cluster';
+import { formatEntry, formatMessage, type JsonObject } from './format';
 
-/** Compares what a step expects; only what is named is checked. */
-export function check(cluster: Cluster, expected: Plain): CaseFailure | null {
+/** Checks a Raft vector step's expectations. Only the fields that it names are compared. */
+export function checkExpectations(
+  cluster: VectorCluster,
+  expected: JsonObject,
+): CaseFailure | null {
   for (const [key, value] of Object.entries(expected)) {
     const failure = checkPart(cluster, key, value);
     if (failure !== null) return failure;
@@ -16,22 +19,27 @@ export function check(cluster: Cluster, expected: Plain): CaseFailure | null {
   return null;
 }
 
-function checkPart(cluster: Cluster, key: string, value: unknown): CaseFailure | null {
+function checkPart(cluster: VectorCluster, key: string, value: unknown): CaseFailure | null {
   if (key === 'nodes') {
-    for (const [id, fields] of Object.entries(value as Record<string, Plain>)) {
-      const { state } = cluster.nodes.get(id) ?? runningNode(cluster, id);
+    for (const [id, fields] of Object.entries(value as Record<string, JsonObject>)) {
+      const { state } = cluster.nodes.get(id) ?? getRunningNode(cluster, id);
       const failure = checkNode(id, state, fields);
       if (failure !== null) return failure;
     }
     return null;
   }
   if (key === 'messages') {
-    const bag = (messages: unknown[]) => messages.map(asSent).map(canonicalJson).sort();
-    return differ('messages', bag(value as unknown[]), bag(cluster.queue.map(formatMessage)));
+    const toSortedList = (messages: unknown[]) =>
+      messages.map(omitZeroValues).map(canonicalJson).sort();
+    return compareLoosely(
+      'messages',
+      toSortedList(value as unknown[]),
+      toSortedList(cluster.queue.map(formatMessage)),
+    );
   }
   if (key === 'reads') {
-    for (const [id, reads] of Object.entries(value as Plain)) {
-      const failure = differ(`reads of ${id}`, reads, runningNode(cluster, id).reads);
+    for (const [id, reads] of Object.entries(value as JsonObject)) {
+      const failure = compareLoosely(`reads of ${id}`, reads, getRunningNode(cluster, id).reads);
       if (failure !== null) return failure;
     }
     return null;
@@ -39,40 +47,40 @@ function checkPart(cluster: Cluster, key: string, value: unknown): CaseFailure |
   throw new Error(`unknown expectation: ${key}`);
 }
 
-const ids = (list: readonly MemberId[]) => list.map(Number);
-const idOf = (id: MemberId | null) => (id === null ? 0 : Number(id));
+const toNumericIds = (list: readonly MemberId[]) => list.map(Number);
+const toNumericId = (id: MemberId | null) => (id === null ? 0 : Number(id));
 
 const FIELDS: Readonly<Record<string, (state: RaftState) => unknown>> = {
   role: (state) => state.role,
   term: (state) => state.term,
-  vote: (state) => idOf(state.vote),
-  lead: (state) => idOf(state.lead),
+  vote: (state) => toNumericId(state.vote),
+  lead: (state) => toNumericId(state.lead),
   commit: (state) => state.commit,
   applied: (state) => state.applied,
   first: (state) => state.log.snapshot.index + 1,
   last: (state) => lastIndex(state.log),
   log: (state) => [...state.log.entries].map(formatEntry),
   elapsed: (state) => state.electionElapsed,
-  transferee: (state) => idOf(state.transferee),
-  voters: (state) => ids(state.config.voters),
-  outgoing: (state) => ids(state.config.outgoing),
-  learners: (state) => ids(state.config.learners),
-  learnersNext: (state) => ids(state.config.learnersNext),
+  transferee: (state) => toNumericId(state.transferee),
+  voters: (state) => toNumericIds(state.config.voters),
+  outgoing: (state) => toNumericIds(state.config.outgoing),
+  learners: (state) => toNumericIds(state.config.learners),
+  learnersNext: (state) => toNumericIds(state.config.learnersNext),
   autoLeave: (state) => state.config.autoLeave,
 };
 
-function checkNode(id: string, state: RaftState, fields: Plain): CaseFailure | null {
+function checkNode(id: string, state: RaftState, fields: JsonObject): CaseFailure | null {
   for (const [name, value] of Object.entries(fields)) {
     const failure =
       name === 'progress'
-        ? checkProgress(id, state, value as Record<string, Plain>)
-        : differ(`${name} of ${id}`, value, fieldOf(name)(state));
+        ? checkProgress(id, state, value as Record<string, JsonObject>)
+        : compareLoosely(`${name} of ${id}`, value, getFieldReader(name)(state));
     if (failure !== null) return failure;
   }
   return null;
 }
 
-function fieldOf(name: string): (state: RaftState) => unknown {
+function getFieldReader(name: string): (state: RaftState) => unknown {
   const field = FIELDS[name];
   if (field === undefined) throw new Error(`unknown field of a node: ${name}`);
   return field;
@@ -81,15 +89,15 @@ function fieldOf(name: string): (state: RaftState) => unknown {
 function checkProgress(
   id: string,
   state: RaftState,
-  peers: Record<string, Plain>,
+  peers: Record<string, JsonObject>,
 ): CaseFailure | null {
   for (const [peer, fields] of Object.entries(peers)) {
     const progress = state.progress[peer];
-    if (progress === undefined) return differ(`progress of ${peer} at ${id}`, fields, null);
-    const known: Plain = { ...progress, paused: isPaused(progress) };
+    if (progress === undefined) return compareLoosely(`progress of ${peer} at ${id}`, fields, null);
+    const known: JsonObject = { ...progress, paused: isPaused(progress) };
     for (const [name, value] of Object.entries(fields)) {
       if (!(name in known)) throw new Error(`unknown field of a progress: ${name}`);
-      const failure = differ(`${name} of ${peer} at ${id}`, value, known[name]);
+      const failure = compareLoosely(`${name} of ${peer} at ${id}`, value, known[name]);
       if (failure !== null) return failure;
     }
   }

@@ -6,11 +6,14 @@ import type {
   MessageType,
   SingleChange,
 } from '../../../../src/components/etcd/raft/types';
-import { asSent } from '../differ';
+import { omitZeroValues } from '../differ';
 
-/** The vectors' spelling of entries, changes and messages, and back. Ids are numbers there, texts here. */
+/**
+ * Converts entries, configuration changes and messages to and from the vectors' format. IDs are
+ * numbers in the vectors and strings in the simulation.
+ */
 
-export type Plain = Record<string, unknown>;
+export type JsonObject = Record<string, unknown>;
 
 const CHANGE_TYPES: Readonly<Record<string, SingleChange['type']>> = {
   v: 'voter',
@@ -67,11 +70,11 @@ export function parseEntry(raw: unknown): Entry {
   return { term: Number(raw[0]), index: Number(raw[1]), ...parseData(String(raw[2])) };
 }
 
-/** A message in the vectors' fields; what is zero, false or empty is left out. */
-export function formatMessage(message: Message): Plain {
+/** Converts a message to the vectors' format, omitting zero, false and empty fields. */
+export function formatMessage(message: Message): JsonObject {
   const carriesData =
     message.type === 'Prop' || message.type === 'ReadIndex' || message.type === 'ReadIndexResp';
-  const all: Plain = {
+  const all: JsonObject = {
     type: message.type,
     from: Number(message.from),
     to: Number(message.to),
@@ -93,7 +96,7 @@ export function formatMessage(message: Message): Plain {
       voters: message.snapshot.config.voters.map(Number),
     },
   };
-  return asSent(all) as Plain;
+  return omitZeroValues(all) as JsonObject;
 }
 
 const MESSAGE_FIELDS = new Set(
@@ -102,19 +105,19 @@ const MESSAGE_FIELDS = new Set(
   ),
 );
 
-/** An injected message. */
-export function parseMessage(raw: Plain): Message {
+/** Parses the message of an `inject` step. */
+export function parseMessage(raw: JsonObject): Message {
   for (const field of Object.keys(raw)) {
     if (!MESSAGE_FIELDS.has(field)) throw new Error(`unknown field of a message: ${field}`);
   }
-  // The README lists the types; a stranger is found by the node, which ignores it.
+  // The README lists the types. The node ignores an unknown one.
   const type = raw.type as MessageType;
   const data = (raw.data ?? []) as string[];
   const entries =
     type === 'Prop'
       ? data.map((text) => ({ term: 0, index: 0, ...parseData(text) }))
       : ((raw.entries ?? []) as unknown[]).map(parseEntry);
-  const snapshot = raw.snapshot as Plain | undefined;
+  const snapshot = raw.snapshot as JsonObject | undefined;
   return {
     type,
     from: String(raw.from ?? 0),
@@ -142,7 +145,7 @@ export function parseMessage(raw: Plain): Message {
   };
 }
 
-export function parseConfiguration(raw: Plain): Configuration {
+export function parseConfiguration(raw: JsonObject): Configuration {
   const ids = (value: unknown) => ((value ?? []) as number[]).map(String);
   return {
     voters: ids(raw.voters),

@@ -1,66 +1,71 @@
-import { committedIndex, voteResult } from '../../../../src/components/etcd/raft/commit';
+import { getCommittedIndex, getVoteResult } from '../../../../src/components/etcd/raft/commit';
 import {
+  applySimpleChange,
+  EMPTY_CONFIGURATION,
   enterJoint,
   leaveJoint,
-  type Members,
-  NO_MEMBERS,
-  simple,
+  type TrackerConfig,
 } from '../../../../src/components/etcd/raft/configuration';
-import { differ } from '../differ';
+import { compareLoosely } from '../differ';
 import type { CaseFailure, Driver } from '../types';
 import { createCluster } from './cluster';
-import { check } from './expect';
-import { type Plain, parseChanges } from './format';
-import { type Pick, stepsWith } from './steps';
+import { checkExpectations } from './expect';
+import { type JsonObject, parseChanges } from './format';
+import { createStepHandlers, type MessagePicker } from './steps';
 
-/** Plays a case of the raft vectors; `pick` chooses what `stabilize` delivers next. */
-export function raftDriver(pick?: Pick): Driver {
+/** Runs a case of the Raft vectors. `pick` chooses the message that `stabilize` delivers next. */
+export function raftDriver(pick?: MessagePicker): Driver {
   return (testCase) => {
     switch (testCase.kind) {
       case 'quorum':
-        return playQuorum(testCase);
+        return runQuorumCase(testCase);
       case 'confchange':
-        return playConfiguration(testCase);
+        return runConfChangeCase(testCase);
       case 'cluster':
-        return playCluster(testCase, pick);
+        return runClusterCase(testCase, pick);
       default:
         throw new Error(`unknown kind of case: ${String(testCase.kind)}`);
     }
   };
 }
 
-function playQuorum(testCase: Plain): CaseFailure | null {
+function runQuorumCase(testCase: JsonObject): CaseFailure | null {
   const halves = {
     voters: ((testCase.voters ?? []) as number[]).map(String),
     outgoing: ((testCase.outgoing ?? []) as number[]).map(String),
   };
-  const expected = testCase.expect as Plain;
+  const expected = testCase.expect as JsonObject;
   if ('committed' in expected) {
     const acked = (testCase.acked ?? {}) as Record<string, number>;
-    const index = committedIndex(halves, (id) => acked[id]);
-    return differ('committed', expected.committed, Number.isFinite(index) ? index : 'infinity');
+    const index = getCommittedIndex(halves, (id) => acked[id]);
+    return compareLoosely(
+      'committed',
+      expected.committed,
+      Number.isFinite(index) ? index : 'infinity',
+    );
   }
   const votes = (testCase.votes ?? {}) as Record<string, boolean>;
-  return differ(
+  return compareLoosely(
     'result',
     expected.result,
-    voteResult(halves, (id) => votes[id]),
+    getVoteResult(halves, (id) => votes[id]),
   );
 }
 
-function playConfiguration(testCase: Plain): CaseFailure | null {
-  let members: Members = { config: NO_MEMBERS, progress: {} };
-  for (const [position, step] of (testCase.steps as Plain[]).entries()) {
+function runConfChangeCase(testCase: JsonObject): CaseFailure | null {
+  let members: TrackerConfig = { config: EMPTY_CONFIGURATION, progress: {} };
+  for (const [position, step] of (testCase.steps as JsonObject[]).entries()) {
     const changes = parseChanges(String(step.changes ?? ''));
     const changed =
       step.op === 'simple'
-        ? simple(members, changes, 0)
+        ? applySimpleChange(members, changes, 0)
         : step.op === 'enterJoint'
           ? enterJoint(members, changes, step.autoLeave === true, 0)
           : leaveJoint(members);
-    const actual: Plain = 'error' in changed ? { error: changed.error } : asPlain(changed);
-    for (const [key, value] of Object.entries(step.expect as Plain)) {
-      const failure = differ(`step ${position + 1}: ${key}`, value, actual[key]);
+    const actual: JsonObject =
+      'error' in changed ? { error: changed.error } : formatMembers(changed);
+    for (const [key, value] of Object.entries(step.expect as JsonObject)) {
+      const failure = compareLoosely(`step ${position + 1}: ${key}`, value, actual[key]);
       if (failure !== null) return failure;
     }
     if (!('error' in changed)) members = changed;
@@ -68,7 +73,7 @@ function playConfiguration(testCase: Plain): CaseFailure | null {
   return null;
 }
 
-function asPlain({ config }: Members): Plain {
+function formatMembers({ config }: TrackerConfig): JsonObject {
   const numbers = (list: readonly string[]) => list.map(Number);
   return {
     voters: numbers(config.voters),
@@ -79,21 +84,21 @@ function asPlain({ config }: Members): Plain {
   };
 }
 
-function playCluster(testCase: Plain, pick?: Pick): CaseFailure | null {
-  const cluster = createCluster(testCase.config as Plain);
-  const verbs = stepsWith(pick);
-  for (const [position, step] of (testCase.steps as Plain[]).entries()) {
+function runClusterCase(testCase: JsonObject, pick?: MessagePicker): CaseFailure | null {
+  const cluster = createCluster(testCase.config as JsonObject);
+  const handlers = createStepHandlers(pick);
+  for (const [position, step] of (testCase.steps as JsonObject[]).entries()) {
     if (step.do !== undefined) {
-      const verb = verbs[String(step.do)];
-      if (verb === undefined) throw new Error(`unknown step: ${String(step.do)}`);
-      const failure = differ(
+      const handler = handlers[String(step.do)];
+      if (handler === undefined) throw new Error(`unknown step: ${String(step.do)}`);
+      const failure = compareLoosely(
         `step ${position + 1}, ${String(step.do)}: error`,
         step.error ?? null,
-        verb(cluster, step),
+        handler(cluster, step),
       );
       if (failure !== null) return failure;
     }
-    const [broken] = cluster.witness.violations;
+    const [broken] = cluster.invariants.violations;
     if (broken !== undefined) {
       return {
         message: `step ${position + 1}: ${broken.invariant}`,
@@ -101,7 +106,8 @@ function playCluster(testCase: Plain, pick?: Pick): CaseFailure | null {
         actual: broken.message,
       };
     }
-    const failure = step.expect === undefined ? null : check(cluster, step.expect as Plain);
+    const failure =
+      step.expect === undefined ? null : checkExpectations(cluster, step.expect as JsonObject);
     if (failure !== null)
       return { ...failure, message: `step ${position + 1}: ${failure.message}` };
   }

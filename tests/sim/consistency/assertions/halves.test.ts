@@ -1,15 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { ProtocolSpec } from '../../../../src/components/laboratory/types';
-import { cut, lab, MS, S, share } from '../lab';
+import { getSuccessPercent, MS, partitionAction, runLab, S } from '../lab';
 import { R3W3 } from '../leaderlessLab';
 import { etcd } from '../specs';
-import { FAULT, HEALED, S5 } from './scenarios';
+import { EVEN_PARTITION, FAULT_SECOND, HEAL_SECOND } from './scenarios';
 import { SEEDS } from './seeds';
 
-/** Assertion 4 of the design: even cuts. */
-
-/** What needs a majority of `n` nodes for everything. */
-const protocols = (n: number): Readonly<Record<string, ProtocolSpec>> => ({
+/** Protocols that need a majority of `n` nodes for every operation. */
+const createMajorityProtocols = (n: number): Readonly<Record<string, ProtocolSpec>> => ({
   raft: etcd,
   quorums: { ...R3W3, n },
   primary: {
@@ -25,14 +23,16 @@ const protocols = (n: number): Readonly<Record<string, ProtocolSpec>> => ({
     session: null,
   },
 });
-const clientsOf = (side: readonly string[]) => side.map((name) => name.replace('n', 'c'));
+const toClientNames = (side: readonly string[]) => side.map((name) => name.replace('n', 'c'));
 
-describe.each(SEEDS)('4. An even cut (seed %i)', (seed) => {
-  it('leaves no half with an answer where a majority is needed', () => {
-    const world = lab({ ...S5, seed, protocols: protocols(4) });
-    const window = { clients: ['c1', 'c2', 'c3', 'c4'], from: FAULT, to: HEALED - 1 };
-    // Whatever was answered before the cut was called before it.
-    for (const lane of ['raft', 'quorums', 'primary']) expect(share(world, lane, window)).toBe(0);
+describe.each(SEEDS)('an even partition (seed %i)', (seed) => {
+  it('leaves both halves unavailable when a majority is needed', () => {
+    const world = runLab({ ...EVEN_PARTITION, seed, protocols: createMajorityProtocols(4) });
+    const window = { clients: ['c1', 'c2', 'c3', 'c4'], from: FAULT_SECOND, to: HEAL_SECOND - 1 };
+    // Anything answered before the partition was also called before it, so it is outside the
+    // window.
+    for (const lane of ['raft', 'quorums', 'primary'])
+      expect(getSuccessPercent(world, lane, window)).toBe(0);
   });
 
   it.each([
@@ -44,21 +44,27 @@ describe.each(SEEDS)('4. An even cut (seed %i)', (seed) => {
       ['n3', 'n4', 'n5'],
       ['n1', 'n2'],
     ],
-  ])('is decided for the side of a fifth node: %j', (larger, smaller) => {
-    const world = lab({
+  ])('is won by the side that has a fifth node: %j', (larger, smaller) => {
+    const world = runLab({
       seed,
-      until: HEALED,
+      until: HEAL_SECOND,
       jitter: 150,
-      protocols: protocols(5),
-      deeds: [[FAULT, cut(larger, smaller)]],
+      protocols: createMajorityProtocols(5),
+      actions: [[FAULT_SECOND, partitionAction(larger, smaller)]],
     });
-    // Two elections at the most, and a time-out of those who asked meanwhile.
-    const window = { from: FAULT + 4, to: HEALED - 0.1 };
+    // Allow for at most two elections, plus a timeout for clients that sent requests meanwhile.
+    const window = { from: FAULT_SECOND + 4, to: HEAL_SECOND - 0.1 };
     for (const lane of ['raft', 'quorums', 'primary']) {
-      expect(share(world, lane, { ...window, clients: clientsOf(larger) })).toBe(100);
-      expect(share(world, lane, { ...window, clients: clientsOf(smaller), to: HEALED - 1 })).toBe(
-        0,
+      expect(getSuccessPercent(world, lane, { ...window, clients: toClientNames(larger) })).toBe(
+        100,
       );
+      expect(
+        getSuccessPercent(world, lane, {
+          ...window,
+          clients: toClientNames(smaller),
+          to: HEAL_SECOND - 1,
+        }),
+      ).toBe(0);
     }
   });
 });

@@ -1,63 +1,69 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterWorld } from '../../../../src/components/contract';
 import type { RaftSpec } from '../../../../src/components/laboratory/types';
-import { judgedLane } from '../heard';
-import { cut, heal, MS, records, S } from '../lab';
+import { checkLaneHistory } from '../heard';
+import { getClientRecords, healAction, MS, partitionAction, S } from '../lab';
 import { etcd } from '../specs';
-import { run } from './raftRuns';
-import { MANY, SEEDS } from './seeds';
+import { runWithRoleChanges } from './raftRuns';
+import { MANY_SEEDS, SEEDS } from './seeds';
 
-/** Assertion 6 of the design: a leader that does not ask whether it still leads. */
+/** Tests a Raft leader that serves reads without confirming that it is still the leader. */
 
-describe('6. A Raft leader that reads without asking anybody', () => {
+describe('a Raft leader that serves reads locally', () => {
   const local: RaftSpec = { ...etcd, reads: 'leader-local' };
   const oblivious: RaftSpec = { ...local, checkQuorum: false };
-  // Whoever writes on the small side waits for a time-out instead of reading.
+  // Mostly reads, because a client that writes on the minority side blocks until its timeout.
   const workload = { every: 40 * MS, reads: 0.95 };
-  const alone = cut(['n1'], ['n2', 'n3', 'n4', 'n5']);
-  /** Of the reads that were stale: when the last was called, and of whom they are. */
-  function staleReads(world: ClusterWorld, lane: string) {
-    const stale = new Set(judgedLane(world, lane).anomalies?.stale);
-    return records(world, lane).filter(({ id }) => stale.has(id));
+  const alone = partitionAction(['n1'], ['n2', 'n3', 'n4', 'n5']);
+  /** Returns the records of the reads that the checker finds stale. */
+  function findStaleRecords(world: ClusterWorld, lane: string) {
+    const stale = new Set(checkLaneHistory(world, lane).anomalies?.stale);
+    return getClientRecords(world, lane).filter(({ id }) => stale.has(id));
   }
 
-  it('leads on after the others have elected in four of five clean cuts, and reads stale only then', () => {
+  it('still leads after a new election in four of five clean partitions, and reads stale only then', () => {
     let overlaps = 0;
     let stale = 0;
-    for (const seed of MANY) {
-      const deeds = [[2, alone]] as const;
-      const { world, roles } = run(
-        { seed, until: 4.2, jitter: 150, workload, deeds },
+    for (const seed of MANY_SEEDS) {
+      const actions = [[2, alone]] as const;
+      const { world, roles } = runWithRoleChanges(
+        { seed, until: 4.2, jitter: 150, workload, actions },
         { local, etcd },
       );
-      const of = roles.filter(({ node, at }) => node.startsWith('lab/local/') && at > 2 * S);
-      const elected = of.find(({ to }) => to === 'leader')?.at ?? 0;
-      const down = of.find(({ node }) => node.endsWith('/n1'))?.at ?? 0;
+      const roleChanges = roles.filter(
+        ({ node, at }) => node.startsWith('lab/local/') && at > 2 * S,
+      );
+      const elected = roleChanges.find(({ to }) => to === 'leader')?.at ?? 0;
+      const down = roleChanges.find(({ node }) => node.endsWith('/n1'))?.at ?? 0;
       if (down > elected) overlaps += 1;
-      const late = staleReads(world, 'local');
+      const late = findStaleRecords(world, 'local');
       stale += late.length;
       for (const { client, ret } of late) {
         expect(client).toBe('c1');
         expect(ret).toBeGreaterThan(elected);
         expect(ret).toBeLessThanOrEqual(down);
       }
-      expect(staleReads(world, 'etcd')).toEqual([]);
+      expect(findStaleRecords(world, 'etcd')).toEqual([]);
     }
-    expect(overlaps / MANY.length).toBeGreaterThan(0.8);
+    expect(overlaps / MANY_SEEDS.length).toBeGreaterThan(0.8);
     expect(stale).toBeGreaterThan(0);
   });
 
   it.each(SEEDS)(
-    'reads stale for as long as a cut lasts when it never checks its quorum (seed %i)',
+    'serves stale reads for the whole partition without CheckQuorum (seed %i)',
     (seed) => {
       for (const end of [6, 9]) {
-        const deeds = [[2, alone] as const, [end, heal] as const];
-        const { world } = run({ seed, until: end + 1, workload, deeds }, { oblivious });
-        const own = records(world, 'oblivious').filter(
+        const actions = [[2, alone] as const, [end, healAction] as const];
+        const { world } = runWithRoleChanges(
+          { seed, until: end + 1, workload, actions },
+          { oblivious },
+        );
+        const own = getClientRecords(world, 'oblivious').filter(
           ({ client, call }) => client === 'c1' && call > 2 * S && call < end * S,
         );
-        const last = Math.max(...staleReads(world, 'oblivious').map(({ call }) => call));
-        // Up to the heal nothing comes behind it but writes, which wait on the small side, and reads under way.
+        const last = Math.max(...findStaleRecords(world, 'oblivious').map(({ call }) => call));
+        // Between the last stale read and the heal there are only blocked writes and reads still in
+        // flight.
         const later = own.filter(({ call }) => call > last);
         expect(own.length).toBeGreaterThan(10);
         for (const { operation, ret } of later)
@@ -67,16 +73,19 @@ describe('6. A Raft leader that reads without asking anybody', () => {
   );
 
   it.each(SEEDS)(
-    'reads stale after a pause, however long, if nobody reaches it (seed %i)',
+    'serves stale reads after a pause of any length if it is isolated (seed %i)',
     (seed) => {
       for (const pause of [3, 5]) {
-        const deeds = [
+        const actions = [
           [2, { do: 'pause', target: 'n1' }],
           [2, alone],
           [2 + pause, { do: 'resume', target: 'n1' }],
         ] as const;
-        const { world } = run({ seed, until: 5 + pause, workload, deeds }, { local });
-        const late = staleReads(world, 'local');
+        const { world } = runWithRoleChanges(
+          { seed, until: 5 + pause, workload, actions },
+          { local },
+        );
+        const late = findStaleRecords(world, 'local');
         const last = Math.max(...late.map(({ call }) => call));
         expect(last).toBeGreaterThanOrEqual((2 + pause) * S);
       }

@@ -1,30 +1,30 @@
 import { describe, expect, it } from 'vitest';
-import { judgeHistory } from '../../../../src/components/laboratory/checker/judge';
-import type { Operation } from '../../../../src/components/laboratory/checker/types';
-import { ringOf } from '../../../../src/components/laboratory/protocols/leaderless/rules';
+import { checkHistory } from '../../../../src/components/laboratory/checker/judge';
+import type { HistoryOperation } from '../../../../src/components/laboratory/checker/types';
+import { getPreferenceList } from '../../../../src/components/laboratory/protocols/leaderless/rules';
 import type { LeaderlessSpec } from '../../../../src/components/laboratory/types';
 import vectors from '../../../conformance/vectors/consistency/histories-inversion.json';
-import { Calls } from '../calls';
-import { FIVE, lab, MS, records, S } from '../lab';
+import { ManualLab } from '../calls';
+import { FIVE_NODES, getClientRecords, MS, runLab, S } from '../lab';
 import {
-  copiesOf,
-  judged,
-  lostElements,
-  okPercent,
+  checkRecords,
+  countStaleReads,
+  findLostElements,
+  getNodeRole,
+  getOkPercent,
+  getReplicaCopies,
   R3W3,
-  roleOf,
-  staleReads,
 } from '../leaderlessLab';
-import { END, FAULT, HEALED, S3 } from './scenarios';
+import { END_SECOND, FAULT_SECOND, HEAL_SECOND, MINORITY_PARTITION } from './scenarios';
 import { SEEDS } from './seeds';
 
-/** Assertions 7, 9 and 10 of the design: stores without a leader. */
+/** Properties of leaderless stores: overlapping quorums, clock skew and sloppy quorums. */
 
 const blocking: LeaderlessSpec = { ...R3W3, readRepair: 'blocking' };
 
-describe.each(SEEDS)('7. Overlapping quorums without a fault (seed %i)', (seed) => {
-  it.each(['same', 'cross'] as const)('read nothing stale: %s', (layout) => {
-    const world = lab({
+describe.each(SEEDS)('overlapping quorums without faults (seed %i)', (seed) => {
+  it.each(['same', 'cross'] as const)('never return stale reads: %s', (layout) => {
+    const world = runLab({
       protocols: { off: R3W3, blocking, two: { ...R3W3, n: 3, r: 2, w: 2 } },
       seed,
       layout,
@@ -33,39 +33,39 @@ describe.each(SEEDS)('7. Overlapping quorums without a fault (seed %i)', (seed) 
       until: 2.5,
     });
     for (const lane of ['off', 'blocking', 'two']) {
-      const heard = records(world, lane);
-      expect(heard.length).toBeGreaterThan(50);
-      expect(staleReads(heard)).toBe(0);
+      const clientRecords = getClientRecords(world, lane);
+      expect(clientRecords.length).toBeGreaterThan(50);
+      expect(countStaleReads(clientRecords)).toBe(0);
     }
   });
 
-  it('pay for blocking repair with a second round', () => {
+  it('need a second round trip for blocking read repair', () => {
     const protocols = { off: R3W3, blocking };
-    const world = lab({ protocols, seed, layout: 'cross', jitter: 9 * MS, until: 8 });
+    const world = runLab({ protocols, seed, layout: 'cross', jitter: 9 * MS, until: 8 });
     const longest = (lane: string) =>
       Math.max(
-        ...records(world, lane)
+        ...getClientRecords(world, lane)
           .filter(({ f, outcome }) => f === 'read' && outcome === 'ok')
           .map(({ call, ret }) => (ret - call) / MS),
       );
-    // A way takes 40 to 49 ms.
+    // One hop takes 40 to 49 ms.
     expect(longest('off')).toBeLessThanOrEqual(98);
     expect(longest('blocking')).toBeGreaterThanOrEqual(160);
     expect(longest('blocking')).toBeLessThanOrEqual(196);
   });
 });
 
-describe('7. A write that reaches one of three replicas long before the others', () => {
+describe('a write that reaches one of three replicas long before the others', () => {
   const vector = vectors.histories.find(({ id }) => id === 'inversion-strict-quorum');
-  // Three own x; the other two only coordinate.
-  const [a = '', b = '', c = '', writer = '', reader = ''] = ringOf(FIVE, 'x');
+  // Three nodes own x; the other two only coordinate.
+  const [a = '', b = '', c = '', writer = '', reader = ''] = getPreferenceList(FIVE_NODES, 'x');
   const link = (from: string, to: string, ms: number) => {
     const latency = { kind: 'constant', value: ms * MS } as const;
     return { from, to, oneWay: true, latency };
   };
 
-  /** What three clients do, and hear. */
-  function history(readRepair: LeaderlessSpec['readRepair']): Operation[] {
+  /** Runs one write and two reads, and returns their history. */
+  function runHistory(readRepair: LeaderlessSpec['readRepair']): HistoryOperation[] {
     const links = [
       link(writer, a, 1),
       link(writer, b, 150),
@@ -75,23 +75,23 @@ describe('7. A write that reaches one of three replicas long before the others',
       link(b, a, 5),
     ];
     const dynamo: LeaderlessSpec = { ...R3W3, n: 3, r: 2, w: 3, readRepair };
-    const calls = new Calls({ protocols: { dynamo }, network: { links } });
-    const asked = [
+    const calls = new ManualLab({ protocols: { dynamo }, network: { links } });
+    const requests = [
       { client: writer, f: 'write', call: S },
       { client: reader, f: 'read', call: S + 50 * MS },
       { client: b, f: 'read', call: S + 80 * MS },
     ] as const;
-    const ids = asked.map(({ client, f, call }) =>
+    const ids = requests.map(({ client, f, call }) =>
       calls.send(
         call,
         client,
         f === 'write' ? { op: 'put', key: 'x', value: '1' } : { op: 'get', key: 'x' },
       ),
     );
-    // In the order in which they are answered.
-    const [, first, second] = [null, ...ids.slice(1).map((id) => calls.answerOf(id))];
-    const answers = [calls.answerOf(ids[0] ?? ''), first, second];
-    return asked.map(({ client, f, call }, id) => {
+    // Wait for the responses in the order they arrive.
+    const [, first, second] = [null, ...ids.slice(1).map((id) => calls.waitForResponse(id))];
+    const answers = [calls.waitForResponse(ids[0] ?? ''), first, second];
+    return requests.map(({ client, f, call }, id) => {
       const answer = answers[id];
       expect(answer?.ok).toBe(true);
       const value = f === 'write' ? '1' : (answer?.value ?? null);
@@ -99,8 +99,8 @@ describe('7. A write that reaches one of three replicas long before the others',
     });
   }
 
-  /** Calls and answers in their order. */
-  const shape = (ops: readonly Pick<Operation, 'id' | 'call' | 'ret' | 'f'>[]) =>
+  /** Lists calls and responses in time order. */
+  const toEventOrder = (ops: readonly Pick<HistoryOperation, 'id' | 'call' | 'ret' | 'f'>[]) =>
     ops
       .flatMap(({ id, f, call, ret }) => [
         { at: call, what: `${f} ${id} called` },
@@ -109,84 +109,96 @@ describe('7. A write that reaches one of three replicas long before the others',
       .sort((one, other) => one.at - other.at)
       .map(({ what }) => what);
 
-  it('makes exactly the history of the vectors', () => {
-    const ops = history('off');
+  it('produces the read inversion from the test vectors', () => {
+    const ops = runHistory('off');
     // The vectors' file holds operations of this shape.
-    expect(shape(ops)).toEqual(shape(vector?.ops as Operation[]));
+    expect(toEventOrder(ops)).toEqual(toEventOrder(vector?.ops as HistoryOperation[]));
     expect(ops.map(({ value }) => value)).toEqual(['1', '1', null]);
-    const { linearizable, anomalies } = judgeHistory({ initial: null, ops });
+    const { linearizable, anomalies } = checkHistory({ initial: null, ops });
     expect({ linearizable, anomalies }).toEqual({
       linearizable: vector?.expect.linearizable,
       anomalies: vector?.expect.anomalies,
     });
   });
 
-  it('does not if reads repair first', () => {
-    const ops = history('blocking');
+  it('is linearizable with blocking read repair', () => {
+    const ops = runHistory('blocking');
     expect(ops.map(({ value }) => value)).toEqual(['1', '1', '1']);
-    expect(judgeHistory({ initial: null, ops }).linearizable).toBe(true);
+    expect(checkHistory({ initial: null, ops }).linearizable).toBe(true);
   });
 });
 
-describe.each(SEEDS)('9. The last writer by a clock that is 50 ms ahead (seed %i)', (seed) => {
+describe.each(SEEDS)('last-writer-wins with a clock that is 50 ms ahead (seed %i)', (seed) => {
   it.each([
     { layout: 'same', isStale: true },
     { layout: 'cross', isStale: false },
-  ] as const)('is the wrong one unless writes take longer: $layout', ({ layout, isStale }) => {
-    const world = lab({
-      protocols: { blocking },
-      clocks: { n1: 50 * MS },
-      seed,
-      layout,
-      // What is still open at the end is in nobody's list.
-      workload: { every: 20 * MS, stop: 3.5 * S },
-      until: 4,
-    });
-    const heard = records(world, 'blocking');
-    expect(heard.every(({ outcome }) => outcome === 'ok')).toBe(true);
-    const { linearizable, anomalies } = judged(heard);
-    expect(linearizable).toBe(!isStale);
-    if (isStale) expect(anomalies?.stale.length).toBeGreaterThan(20);
-    else expect(anomalies?.stale).toEqual([]);
-  });
+  ] as const)(
+    'picks the wrong write unless writes take longer than the skew: $layout',
+    ({ layout, isStale }) => {
+      const world = runLab({
+        protocols: { blocking },
+        clocks: { n1: 50 * MS },
+        seed,
+        layout,
+        // Stop early, because operations still open at the end are not recorded.
+        workload: { every: 20 * MS, stop: 3.5 * S },
+        until: 4,
+      });
+      const clientRecords = getClientRecords(world, 'blocking');
+      expect(clientRecords.every(({ outcome }) => outcome === 'ok')).toBe(true);
+      const { linearizable, anomalies } = checkRecords(clientRecords);
+      expect(linearizable).toBe(!isStale);
+      if (isStale) expect(anomalies?.stale.length).toBeGreaterThan(20);
+      else expect(anomalies?.stale).toEqual([]);
+    },
+  );
 });
 
-describe.each(SEEDS)('10. Sloppy quorums (seed %i)', (seed) => {
-  it('serve both sides, hand over, and lose nothing but what the last writer overwrites', () => {
+describe.each(SEEDS)('sloppy quorums (seed %i)', (seed) => {
+  it('serve both sides, hand off hints, and lose only what last-writer-wins overwrites', () => {
     const sloppy: LeaderlessSpec = { ...R3W3, n: 3, r: 2, w: 2, sloppy: true };
     const protocols = {
       vector: { ...sloppy, resolve: 'versionVector' as const },
       lww: sloppy,
       all: { ...sloppy, n: 5, resolve: 'versionVector' as const },
     };
-    const workload = { adds: 200 * MS, stop: END * S };
-    const world = lab({ ...S3, protocols, seed, workload, until: END + 4 });
+    const workload = { adds: 200 * MS, stop: END_SECOND * S };
+    const world = runLab({
+      ...MINORITY_PARTITION,
+      protocols,
+      seed,
+      workload,
+      until: END_SECOND + 4,
+    });
     for (const lane of Object.keys(protocols)) {
-      const heard = [...records(world, lane), ...records(world, lane, 's')];
+      const clientRecords = [
+        ...getClientRecords(world, lane),
+        ...getClientRecords(world, lane, 's'),
+      ];
       const side = (numbers: number[]) =>
-        okPercent(heard, {
+        getOkPercent(clientRecords, {
           clients: numbers.flatMap((i) => [`c${i}`, `s${i}`]),
-          // A time-out and the detector come first.
-          from: FAULT + 2,
-          to: HEALED,
+          // Allow for a timeout and the failure detector.
+          from: FAULT_SECOND + 2,
+          to: HEAL_SECOND,
         });
       expect([side([1, 2, 3]), side([4, 5])]).toEqual([100, 100]);
     }
-    for (const node of FIVE) expect(roleOf(world, 'vector', node)).toBe('replica');
-    const owners = (key: string) => ringOf(FIVE, key).slice(0, 3);
+    for (const node of FIVE_NODES) expect(getNodeRole(world, 'vector', node)).toBe('replica');
+    const owners = (key: string) => getPreferenceList(FIVE_NODES, key).slice(0, 3);
     const same = (lane: string, key: 'x' | 'set', nodes: readonly string[]) => {
-      const copies = copiesOf(world, lane, nodes).map((copy) => copy[key]);
+      const copies = getReplicaCopies(world, lane, nodes).map((copy) => copy[key]);
       expect(copies[0]?.length).toBeGreaterThan(0);
       for (const copy of copies) expect(copy).toEqual(copies[0]);
     };
     for (const key of ['x', 'set'] as const) {
       same('vector', key, owners(key));
       same('lww', key, owners(key));
-      same('all', key, FIVE);
+      same('all', key, FIVE_NODES);
     }
     const [owner = ''] = owners('set');
-    expect(lostElements(world, 'vector', owner)).toEqual([]);
-    expect(lostElements(world, 'all', 'n1')).toEqual([]);
-    expect(lostElements(world, 'lww', owner).length).toBeGreaterThan(10);
+    expect(findLostElements(world, 'vector', owner)).toEqual([]);
+    expect(findLostElements(world, 'all', 'n1')).toEqual([]);
+    expect(findLostElements(world, 'lww', owner).length).toBeGreaterThan(10);
   });
 });

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import type { Cut } from '../../../../src/components/contract';
+import type { PartitionInterval } from '../../../../src/components/contract';
 import type { LabLetters, LaneView } from '../../../../src/components/laboratory/laneView';
 import { viewLanes } from '../../../../src/components/laboratory/measure/lane';
-import { lettersOf } from '../../../../src/components/laboratory/page/sentences';
-import { texts } from '../../../../src/components/laboratory/page/texts';
-import { PRESETS } from '../../../../src/components/laboratory/presets';
-import type { Preset } from '../../../../src/components/laboratory/presets/types';
+import { getLetterRows } from '../../../../src/components/laboratory/page/sentences';
+import { labTexts } from '../../../../src/components/laboratory/page/texts';
+import { STORE_PRESETS } from '../../../../src/components/laboratory/presets';
+import type { StorePreset } from '../../../../src/components/laboratory/presets/types';
 import { runUntil } from '../../../../src/kernel/run';
-import type { Given } from '../lab';
-import { cut, labSpec, MS, S, started } from '../lab';
+import type { LabOptions } from '../lab';
+import { createLabSpec, MS, partitionAction, S, startLab } from '../lab';
 import { SEEDS } from './seeds';
 
-/** Assertion 17 of the design: what is said in letters never says more than was counted. */
+/** Checks that a lane's PACELC letters never claim more than its measurements show. */
 
 const FAULT = 3;
-/** During the cut's first seconds, while somebody elects, and long after. */
-const LOOKS = [2.9, 3.6, 4.5, 6, 9, 13, 18];
+/** Sample times: just before the partition, during the election, and long after. */
+const SAMPLE_SECONDS = [2.9, 3.6, 4.5, 6, 9, 13, 18];
 
 const SIDES = {
   S3: [
@@ -25,23 +25,27 @@ const SIDES = {
   S4: [['n1'], ['n2', 'n3', 'n4', 'n5']],
 } as const;
 
-/** Four presets on the same machines, links and clients. */
-const GROUPS: readonly (readonly Preset[])[] = Array.from(
-  { length: Math.ceil(PRESETS.length / 4) },
-  (_, i) => PRESETS.slice(4 * i, 4 * i + 4),
+/** Presets in groups of four, each group sharing hosts, links and clients. */
+const GROUPS: readonly (readonly StorePreset[])[] = Array.from(
+  { length: Math.ceil(STORE_PRESETS.length / 4) },
+  (_, i) => STORE_PRESETS.slice(4 * i, 4 * i + 4),
 );
 
-/** What the panel is given at several instants. */
-function looks(presets: readonly Preset[], sides: readonly (readonly string[])[], seed: number) {
-  const given: Given = {
+/** Returns the lane views that the panel would get at each sample time. */
+function sampleLaneViews(
+  presets: readonly StorePreset[],
+  sides: readonly (readonly string[])[],
+  seed: number,
+) {
+  const options: LabOptions = {
     protocols: Object.fromEntries(presets.map(({ id, protocol }) => [id, protocol])),
     seed,
     layout: 'cross',
     jitter: 5 * MS,
     workload: { every: 200 * MS },
-    deeds: [[FAULT, cut(...sides.map((side) => [...side]))]],
+    actions: [[FAULT, partitionAction(...sides.map((side) => [...side]))]],
   };
-  const cuts: readonly Cut[] = [
+  const cuts: readonly PartitionInterval[] = [
     {
       from: FAULT * S,
       to: null,
@@ -52,11 +56,11 @@ function looks(presets: readonly Preset[], sides: readonly (readonly string[])[]
       })),
     },
   ];
-  const spec = labSpec(given);
-  const [system, start] = started(given);
+  const spec = createLabSpec(options);
+  const [system, start] = startLab(options);
   let world = start;
   const found: LaneView[] = [];
-  for (const at of LOOKS) {
+  for (const at of SAMPLE_SECONDS) {
     world = runUntil(system, world, { at: at * S });
     found.push(...viewLanes(world, spec, at * S, cuts));
   }
@@ -65,13 +69,13 @@ function looks(presets: readonly Preset[], sides: readonly (readonly string[])[]
 
 type Part = Pick<NonNullable<LabLetters['partition']>, 'consistent' | 'violations'>;
 
-/** The view's own letters against its numbers, and the chips against both. */
-function check({ letters, verdict }: LaneView): void {
+/** Checks the view's letters against its numbers, and the chips against both. */
+function checkLetters({ letters, verdict }: LaneView): void {
   const { partition, healthy } = letters;
   for (const lang of ['en', 'ko'] as const) {
-    const rows = lettersOf(letters, texts[lang].letters);
+    const rows = getLetterRows(letters, labTexts[lang].letters);
     const chip = (row: 'P' | 'E', letter: 'C' | 'A') =>
-      rows.find((one) => one.letter === row)?.chips.find((one) => one.letter === letter);
+      rows.find((item) => item.letter === row)?.chips.find((item) => item.letter === letter);
     const consistent = (row: 'P' | 'E', part: Part | null) => {
       if (part === null) return expect(chip(row, 'C')).toBeUndefined();
       if (part.violations > 0) expect(part.consistent).toBe(false);
@@ -88,18 +92,18 @@ function check({ letters, verdict }: LaneView): void {
   }
 }
 
-describe.each(Object.entries(SIDES))('17. The letters in %s', (_name, sides) => {
+describe.each(Object.entries(SIDES))('the PACELC letters in %s', (_name, sides) => {
   it.each(GROUPS.map((group) => [group.map(({ id }) => id).join(', '), group] as const))(
-    'never say available of a side below 99 %%, nor consistent of violations: %s',
+    'never claim availability below 99 %% or consistency with violations: %s',
     (_ids, group) => {
-      // A preset's world has no luck in its letters that a second seed would need in everyday runs.
+      // The letters do not depend on randomness, so one seed is enough outside the full run.
       for (const seed of SEEDS.slice(0, SEEDS.length > 2 ? undefined : 1)) {
-        const views = looks(group, sides, seed);
-        expect(views.length).toBe(LOOKS.length * group.length);
+        const views = sampleLaneViews(group, sides, seed);
+        expect(views.length).toBe(SAMPLE_SECONDS.length * group.length);
         expect(views.filter(({ letters }) => letters.partition !== null).length).toBeGreaterThan(
           4 * group.length,
         );
-        views.forEach(check);
+        views.forEach(checkLetters);
       }
     },
   );

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { ProtocolSpec } from '../../../../src/components/laboratory/types';
 import type { SimEvent } from '../../../../src/kernel/types';
-import { cut, heal, lab, MS, S } from '../lab';
+import { healAction, MS, partitionAction, runLab, S } from '../lab';
 import { R3W3 } from '../leaderlessLab';
 import { etcd } from '../specs';
 import { SEEDS } from './seeds';
 
-/** Assertion 16 of the design: healing changes the past of nothing. */
+/** Checks that the time of a heal does not affect any earlier event. */
 
 /** One lane of each kind. */
 const protocols: Readonly<Record<ProtocolSpec['kind'], ProtocolSpec>> = {
@@ -36,28 +36,31 @@ const protocols: Readonly<Record<ProtocolSpec['kind'], ProtocolSpec>> = {
   multiMaster: { kind: 'multiMaster', syncEvery: 500 * MS, merge: 'siblings' },
 };
 
-/** Every event of a run whose cut at 1.5 s is healed then, as text. */
-function events(seed: number, healedAt: number): { readonly at: number; readonly text: string }[] {
+/** Returns every event, as JSON, of a run that is partitioned at 1.5 s and healed at `healedAt`. */
+function collectEvents(
+  seed: number,
+  healedAt: number,
+): { readonly at: number; readonly text: string }[] {
   const found: { at: number; text: string }[] = [];
-  lab({
+  runLab({
     protocols,
     seed,
     layout: seed % 2 === 0 ? 'cross' : 'same',
     jitter: 300,
     until: 4.8,
     workload: { every: 200 * MS, adds: 500 * MS },
-    deeds: [
-      [1.5, cut(['n1', 'n2'], ['n3', 'n4', 'n5'])],
-      [healedAt, heal],
+    actions: [
+      [1.5, partitionAction(['n1', 'n2'], ['n3', 'n4', 'n5'])],
+      [healedAt, healAction],
     ],
-    see: (event: SimEvent) => found.push({ at: event.at, text: JSON.stringify(event) }),
+    onEvent: (event: SimEvent) => found.push({ at: event.at, text: JSON.stringify(event) }),
   });
   return found;
 }
 
-describe.each(SEEDS)('16. An earlier heal (seed %i)', (seed) => {
-  it('leaves every event before it as it was, and only those', () => {
-    const [early, late] = [events(seed, 3.5), events(seed, 4.5)];
+describe.each(SEEDS)('an earlier heal (seed %i)', (seed) => {
+  it('leaves all events before it unchanged and changes those after it', () => {
+    const [early, late] = [collectEvents(seed, 3.5), collectEvents(seed, 4.5)];
     const earlier = (list: typeof early) =>
       list.filter(({ at }) => at < 3.5 * S).map(({ text }) => text);
     const [one, other] = [earlier(early), earlier(late)];

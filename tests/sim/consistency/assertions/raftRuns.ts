@@ -1,22 +1,25 @@
 import type { ClusterWorld } from '../../../../src/components/contract';
 import type { Micros } from '../../../../src/kernel/types';
-import { type Given, lab } from '../lab';
+import { type LabOptions, runLab } from '../lab';
 
-/** Runs of Raft, and who led in them. */
+/** A lab run together with its Raft role changes. */
 
-interface Run {
+interface RaftRun {
   readonly world: ClusterWorld;
-  /** When somebody became leader, or ceased to be one. */
+  /** Every role change: when, at which node, and to which role. */
   readonly roles: readonly { readonly at: Micros; readonly node: string; readonly to: string }[];
 }
 
-/** Runs a laboratory and keeps who led when. */
-export function run(given: Omit<Given, 'protocols'>, protocols: Given['protocols']): Run {
+/** Runs a lab and records its Raft role changes. */
+export function runWithRoleChanges(
+  options: Omit<LabOptions, 'protocols'>,
+  protocols: LabOptions['protocols'],
+): RaftRun {
   const roles: { at: Micros; node: string; to: string }[] = [];
-  const world = lab({
-    ...given,
+  const world = runLab({
+    ...options,
     protocols,
-    see: ({ at, to: node, notes }) => {
+    onEvent: ({ at, to: node, notes }) => {
       for (const { reason, data } of notes)
         if (reason === 'role') roles.push({ at, node, to: String(data.to) });
     },

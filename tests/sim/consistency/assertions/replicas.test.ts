@@ -3,31 +3,31 @@ import type { Action } from '../../../../src/actions/registry';
 import type { ClusterWorld } from '../../../../src/components/contract';
 import type { TimelineNode } from '../../../../src/components/laboratory/protocols/recordTimeline';
 import type { MultiMasterSpec, TimelineSpec } from '../../../../src/components/laboratory/types';
-import { innerOf, judgedLane, missing, replicaOf } from '../heard';
-import { cut, FIVE, heal, lab, MS, records, S } from '../lab';
-import { REST } from './scenarios';
-import { SEEDS, shared } from './seeds';
+import { checkLaneHistory, findMissingElements, getInnerState, getReplicaView } from '../heard';
+import { FIVE_NODES, getClientRecords, healAction, MS, partitionAction, runLab, S } from '../lab';
+import { OTHER_CLIENTS } from './scenarios';
+import { cacheBySeed, SEEDS } from './seeds';
 
-/** Assertions 14 and 15 of the design: timelines, and replicas that merge. */
+/** Properties of timeline consistency, and convergence of multi-master replicas. */
 
 const any: TimelineSpec = { kind: 'timeline', reads: 'any', mastership: 'fixed' };
 const latest: TimelineSpec = { ...any, reads: 'latest' };
-const majority = cut(['n1', 'n2', 'n3'], ['n4', 'n5']);
-const alone = cut(['n1'], ['n2', 'n3', 'n4', 'n5']);
+const majority = partitionAction(['n1', 'n2', 'n3'], ['n4', 'n5']);
+const alone = partitionAction(['n1'], ['n2', 'n3', 'n4', 'n5']);
 
-const timelines = shared((seed) =>
-  lab({
+const getTimelineRun = cacheBySeed((seed) =>
+  runLab({
     protocols: { any, latest },
     layout: 'cross',
     seed,
     jitter: 12 * MS,
     until: 17,
     workload: { adds: 100 * MS, stop: 14 * S },
-    deeds: [
+    actions: [
       [2, majority],
-      [4, heal],
+      [4, healAction],
       [6, alone],
-      [8, heal],
+      [8, healAction],
       [9, { do: 'crash', target: 'n4', signal: 'KILL' }],
       [10, { do: 'crash', target: 'n1', signal: 'KILL' }],
       [11, { do: 'restart', target: 'n1' }],
@@ -36,45 +36,52 @@ const timelines = shared((seed) =>
   }),
 );
 
-const logOf = (world: ClusterWorld, lane: string, name: string) =>
-  innerOf<TimelineNode>(world, `lab/${lane}/${name}`).log.slice();
+const getLog = (world: ClusterWorld, lane: string, name: string) =>
+  getInnerState<TimelineNode>(world, `lab/${lane}/${name}`).log.slice();
 
-/** Versions that a client has read, in order; its node is its replica. */
-function versionsRead(world: ClusterWorld, client: string): number[] {
-  const puts = logOf(world, 'any', 'n1').filter(({ op }) => op === 'put');
+/**
+ * Returns the versions that a client read, in order. Each client reads from its own node's replica.
+ */
+function getVersionsRead(world: ClusterWorld, client: string): number[] {
+  const puts = getLog(world, 'any', 'n1').filter(({ op }) => op === 'put');
   const version = new Map(puts.map((update) => [update.value, update.version]));
-  return records(world, 'any')
-    .filter((one) => one.client === client && one.operation.op === 'get' && one.outcome === 'ok')
+  return getClientRecords(world, 'any')
+    .filter(
+      (item) => item.client === client && item.operation.op === 'get' && item.outcome === 'ok',
+    )
     .map(({ value }) => (value === null ? 0 : (version.get(value) ?? Number.NaN)));
 }
 
 const isSorted = (list: readonly number[]) =>
-  list.every((one, i) => i === 0 || one >= (list[i - 1] ?? 0));
+  list.every((item, i) => i === 0 || item >= (list[i - 1] ?? 0));
 
-describe.each(SEEDS)('14. Timelines (seed %i)', (seed) => {
-  it('never go back at a replica', () => {
-    for (const client of ['c1', ...REST]) {
-      const read = versionsRead(timelines(seed), client);
+describe.each(SEEDS)('timeline consistency (seed %i)', (seed) => {
+  it('never returns an older version at the same replica', () => {
+    for (const client of ['c1', ...OTHER_CLIENTS]) {
+      const read = getVersionsRead(getTimelineRun(seed), client);
       expect(read.length).toBeGreaterThan(10);
       expect(isSorted(read)).toBe(true);
     }
   });
 
-  it('lose nothing and branch nowhere while mastership is fixed', () => {
+  it('loses nothing and never branches while mastership is fixed', () => {
     for (const lane of ['any', 'latest']) {
-      for (const name of FIVE) expect(missing(timelines(seed), 'timeline', lane, name)).toEqual([]);
-      const [first, ...rest] = FIVE.map((name) => logOf(timelines(seed), lane, name));
+      for (const name of FIVE_NODES)
+        expect(findMissingElements(getTimelineRun(seed), 'timeline', lane, name)).toEqual([]);
+      const [first, ...rest] = FIVE_NODES.map((name) => getLog(getTimelineRun(seed), lane, name));
       for (const log of rest) expect(log).toEqual(first);
     }
   });
 
-  it('read the latest version without a violation, and any version with some', () => {
-    expect(judgedLane(timelines(seed), 'latest').anomalies).toMatchObject({
+  it('has no anomalies with read-latest, and stale reads with read-any', () => {
+    expect(checkLaneHistory(getTimelineRun(seed), 'latest').anomalies).toMatchObject({
       phantom: [],
       stale: [],
       inversion: [],
     });
-    expect(judgedLane(timelines(seed), 'any').anomalies?.stale.length).toBeGreaterThan(0);
+    expect(checkLaneHistory(getTimelineRun(seed), 'any').anomalies?.stale.length).toBeGreaterThan(
+      0,
+    );
   });
 });
 
@@ -91,29 +98,34 @@ const MERGES = [
 const protocols: Readonly<Record<string, MultiMasterSpec>> = Object.fromEntries(
   MERGES.map((merge) => [merge, { kind: 'multiMaster', syncEvery: 500 * MS, merge }]),
 );
-const CUTS: readonly Action[] = [majority, alone, cut(['n1', 'n5'], ['n2', 'n4'], ['n3'])];
+const PARTITIONS: readonly Action[] = [
+  majority,
+  alone,
+  partitionAction(['n1', 'n5'], ['n2', 'n4'], ['n3']),
+];
 
-const merged = shared((seed) => {
+const getMergeRun = cacheBySeed((seed) => {
   const healed = 4.13 + (seed % 5) * 0.17;
-  return lab({
+  return runLab({
     protocols,
     layout: seed % 2 === 0 ? 'cross' : 'same',
     seed,
     jitter: 2 * MS,
-    // Rounds are the protocol's own: a connection would first wait until it sends again.
+    // Use a raw network, so that only the protocol's sync rounds count. A connection would add its
+    // retransmission delay.
     network: { raw: true },
-    // Two rounds, and the way that the last difference has to go.
+    // Two sync rounds, plus the latency of the last delta.
     until: healed + 1 + 0.13,
     workload: { adds: 100 * MS, stop: healed * S },
-    deeds: [
-      [1.5, CUTS[seed % CUTS.length] ?? majority],
-      [healed, heal],
+    actions: [
+      [1.5, PARTITIONS[seed % PARTITIONS.length] ?? majority],
+      [healed, healAction],
     ],
   });
 });
 
-const view = (world: ClusterWorld, lane: string, node: string) => {
-  const { values, conflicts, elements } = replicaOf(
+const getReplica = (world: ClusterWorld, lane: string, node: string) => {
+  const { values, conflicts, elements } = getReplicaView(
     world,
     'multiMaster',
     `lab/${lane}/${node}`,
@@ -122,29 +134,31 @@ const view = (world: ClusterWorld, lane: string, node: string) => {
   return { values, conflicts, elements };
 };
 
-describe.each(SEEDS)('15. Two rounds after a cut (seed %i)', (seed) => {
+describe.each(SEEDS)('two sync rounds after a partition heals (seed %i)', (seed) => {
   it.each(MERGES)('all replicas are equal: %s', (lane) => {
-    const [first, ...rest] = FIVE.map((name) => view(merged(seed), lane, name));
-    for (const one of rest) expect(one).toEqual(first);
+    const [first, ...rest] = FIVE_NODES.map((name) => getReplica(getMergeRun(seed), lane, name));
+    for (const item of rest) expect(item).toEqual(first);
     expect(first?.elements.length).toBeGreaterThan(20);
   });
 
   it.each(['gCounter', 'pnCounter'])(
     'the total is the number of acknowledged increments: %s',
     (lane) => {
-      const increments = records(merged(seed), lane).filter(
+      const increments = getClientRecords(getMergeRun(seed), lane).filter(
         ({ operation, outcome }) => operation.op === 'put' && outcome === 'ok',
       );
-      expect(view(merged(seed), lane, 'n4').values).toEqual([String(increments.length)]);
+      expect(getReplica(getMergeRun(seed), lane, 'n4').values).toEqual([String(increments.length)]);
     },
   );
 
-  it('no acknowledged element is missing, unless one of two sets was kept', () => {
+  it('no acknowledged element is missing, except with merges that keep only one of two sets', () => {
     for (const lane of ['siblings', 'gCounter', 'pnCounter', 'orSet', 'lwwRegister', 'mvRegister'])
-      expect(missing(merged(seed), 'multiMaster', lane, 'n5')).toEqual([]);
+      expect(findMissingElements(getMergeRun(seed), 'multiMaster', lane, 'n5')).toEqual([]);
     for (const lane of ['lww', 'revTree'])
-      expect(missing(merged(seed), 'multiMaster', lane, 'n5').length).toBeGreaterThan(10);
-    expect(view(merged(seed), 'revTree', 'n2').conflicts).toBeGreaterThan(5);
-    expect(view(merged(seed), 'lww', 'n2').conflicts).toBe(0);
+      expect(
+        findMissingElements(getMergeRun(seed), 'multiMaster', lane, 'n5').length,
+      ).toBeGreaterThan(10);
+    expect(getReplica(getMergeRun(seed), 'revTree', 'n2').conflicts).toBeGreaterThan(5);
+    expect(getReplica(getMergeRun(seed), 'lww', 'n2').conflicts).toBe(0);
   });
 });

@@ -1,42 +1,45 @@
 import type { Action } from '../../../../src/actions/registry';
-import { cut, flap, type Given, heal } from '../lab';
+import { createFlappingActions, healAction, type LabOptions, partitionAction } from '../lab';
 
-/** The design's scenarios in short: healthy until 3 s, a fault until 9 s, healed until 12 s. */
+/**
+ * The standard fault scenarios of these tests: healthy until 3 s, a fault until 9 s, healed until
+ * 12 s.
+ */
 
-export const FAULT = 3;
-export const HEALED = 9;
-export const END = 12;
+export const FAULT_SECOND = 3;
+export const HEAL_SECOND = 9;
+export const END_SECOND = 12;
 
-export const REST = ['c2', 'c3', 'c4', 'c5'];
+export const OTHER_CLIENTS = ['c2', 'c3', 'c4', 'c5'];
 
-const during = (...groups: string[][]): readonly (readonly [number, Action])[] => [
-  [FAULT, cut(...groups)],
-  [HEALED, heal],
+const partitionDuringFault = (...groups: string[][]): readonly (readonly [number, Action])[] => [
+  [FAULT_SECOND, partitionAction(...groups)],
+  [HEAL_SECOND, healAction],
 ];
 
-/** 30 % of a way inside of a region. */
+/** 30 % of the one-way latency within a region. */
 const JITTER = 150;
 
-export const S1: Partial<Given> = { until: 6, jitter: JITTER };
-export const S2: Partial<Given> = { layout: 'cross', until: 6 };
-export const S3: Partial<Given> = {
-  until: END,
+export const HEALTHY_LOCAL: Partial<LabOptions> = { until: 6, jitter: JITTER };
+export const HEALTHY_CROSS_REGION: Partial<LabOptions> = { layout: 'cross', until: 6 };
+export const MINORITY_PARTITION: Partial<LabOptions> = {
+  until: END_SECOND,
   jitter: JITTER,
-  deeds: during(['n1', 'n2', 'n3'], ['n4', 'n5']),
+  actions: partitionDuringFault(['n1', 'n2', 'n3'], ['n4', 'n5']),
 };
-export const S4: Partial<Given> = {
-  until: END,
+export const LEADER_ISOLATED: Partial<LabOptions> = {
+  until: END_SECOND,
   jitter: JITTER,
-  deeds: during(['n1'], ['n2', 'n3', 'n4', 'n5']),
+  actions: partitionDuringFault(['n1'], ['n2', 'n3', 'n4', 'n5']),
 };
-export const S5: Partial<Given> = {
+export const EVEN_PARTITION: Partial<LabOptions> = {
   nodes: ['n1', 'n2', 'n3', 'n4'],
-  until: END,
+  until: END_SECOND,
   jitter: JITTER,
-  deeds: during(['n1', 'n2'], ['n3', 'n4']),
+  actions: partitionDuringFault(['n1', 'n2'], ['n3', 'n4']),
 };
-export const S6: Partial<Given> = {
-  until: END,
+export const FLAPPING: Partial<LabOptions> = {
+  until: END_SECOND,
   jitter: JITTER,
-  deeds: flap(['n1'], ['n2', 'n3', 'n4', 'n5'], FAULT, HEALED),
+  actions: createFlappingActions(['n1'], ['n2', 'n3', 'n4', 'n5'], FAULT_SECOND, HEAL_SECOND),
 };

@@ -1,18 +1,18 @@
-/** Seeds of the design's assertions: two in everyday runs, fifty in the full one. */
-const full = process.env.ORRERY_FULL === '1';
+/** Seeds for the protocol property tests: two in a normal run, fifty in the full run. */
+const isFullRun = process.env.ORRERY_FULL === '1';
 
 const upTo = (n: number): number[] => Array.from({ length: n }, (_, i) => i + 1);
 
-export const SEEDS: readonly number[] = upTo(full ? 50 : 2);
+export const SEEDS: readonly number[] = upTo(isFullRun ? 50 : 2);
 
-/** For shares of seeds: two would tell nothing. */
-export const MANY: readonly number[] = upTo(full ? 50 : 10);
+/** For tests that measure a fraction of seeds, where two would be meaningless. */
+export const MANY_SEEDS: readonly number[] = upTo(isFullRun ? 50 : 10);
 
-/** Runs once for several tests of a seed, and lets go of it when the next seed comes. */
-export function shared<T>(run: (seed: number) => T): (seed: number) => T {
-  let known: { readonly seed: number; readonly result: T } | null = null;
+/** Caches the result for the latest seed, so that several tests can share one run. */
+export function cacheBySeed<T>(run: (seed: number) => T): (seed: number) => T {
+  let cached: { readonly seed: number; readonly result: T } | null = null;
   return (seed) => {
-    if (known?.seed !== seed) known = { seed, result: run(seed) };
-    return known.result;
+    if (cached?.seed !== seed) cached = { seed, result: run(seed) };
+    return cached.result;
   };
 }

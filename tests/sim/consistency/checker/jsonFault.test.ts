@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { jsonFault } from '../../../../src/components/laboratory/checker/parseHistory';
+import { locateJsonError } from '../../../../src/components/laboratory/checker/parseHistory';
 
 function isJson(text: string): boolean {
   try {
@@ -12,12 +12,12 @@ function isJson(text: string): boolean {
 }
 
 /** Offset of a line and column. */
-function offset(text: string, { line, column }: { line: number; column: number }): number {
+function toOffset(text: string, { line, column }: { line: number; column: number }): number {
   const lines = text.split('\n').slice(0, line - 1);
-  return lines.reduce((sum, one) => sum + one.length + 1, 0) + column - 1;
+  return lines.reduce((sum, lineText) => sum + lineText.length + 1, 0) + column - 1;
 }
 
-describe('the place where a text ceases to be JSON', () => {
+describe('the position of a JSON syntax error', () => {
   it.each([
     ['', 1, 1],
     ['[1, 2', 1, 6],
@@ -32,16 +32,16 @@ describe('the place where a text ceases to be JSON', () => {
     ['nul', 1, 1],
   ])('%j', (text, line, column) => {
     expect(isJson(text)).toBe(false);
-    expect(jsonFault(text)).toEqual({ line, column });
+    expect(locateJsonError(text)).toEqual({ line, column });
   });
 
-  it('is the end of every text that is JSON, and of every beginning of one there is a way on', () => {
+  it('is the end of the text for valid JSON, and within the last token for truncated JSON', () => {
     fc.assert(
       fc.property(fc.json(), fc.nat(), (text, cut) => {
-        expect(offset(text, jsonFault(text))).toBe(text.length);
+        expect(toOffset(text, locateJsonError(text))).toBe(text.length);
         const part = text.slice(0, cut % (text.length + 1));
-        // A cut through a token spoils that token only.
-        const fault = offset(part, jsonFault(part));
+        // Truncating inside a token invalidates only that token.
+        const fault = toOffset(part, locateJsonError(part));
         expect(text.startsWith(part.slice(0, fault))).toBe(true);
         expect(part.slice(fault)).toMatch(/^("[^"\\]*(\\.[^"\\]*)*\\?|-|\.|[eE][+-]?|[a-z]+)?$/su);
       }),

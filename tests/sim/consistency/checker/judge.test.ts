@@ -1,39 +1,46 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { judgeHistory } from '../../../../src/components/laboratory/checker/judge';
+import { checkHistory } from '../../../../src/components/laboratory/checker/judge';
 import { searchInSlices } from '../../../../src/components/laboratory/checker/search';
-import { judgeSequential } from '../../../../src/components/laboratory/checker/sequential';
-import type { History, Operation } from '../../../../src/components/laboratory/checker/types';
+import { checkSequential } from '../../../../src/components/laboratory/checker/sequential';
+import type {
+  HistoryOperation,
+  OperationHistory,
+} from '../../../../src/components/laboratory/checker/types';
 
-let ids = 0;
+let nextId = 0;
 function op(
-  f: Operation['f'],
+  f: HistoryOperation['f'],
   call: number,
   ret: number | null,
-  rest: Partial<Operation>,
-): Operation {
-  const id = ids++;
+  rest: Partial<HistoryOperation>,
+): HistoryOperation {
+  const id = nextId++;
   const outcome = ret === null ? 'info' : 'ok';
   return { id, client: `c${id}`, key: 'x', f, call, ret, outcome, ...rest };
 }
-function history(...ops: Operation[]): History {
-  ids = 0;
+function history(...ops: HistoryOperation[]): OperationHistory {
+  nextId = 0;
   return { initial: 0, ops };
 }
-const write = (value: number, call: number, ret: number | null, rest: Partial<Operation> = {}) =>
-  op('write', call, ret, { value, ...rest });
-const read = (value: number, call: number, ret: number, rest: Partial<Operation> = {}) =>
+const write = (
+  value: number,
+  call: number,
+  ret: number | null,
+  rest: Partial<HistoryOperation> = {},
+) => op('write', call, ret, { value, ...rest });
+const read = (value: number, call: number, ret: number, rest: Partial<HistoryOperation> = {}) =>
   op('read', call, ret, { value, ...rest });
 const cas = (from: number, to: number, call: number, ret: number | null, swapped?: boolean) =>
   op('cas', call, ret, { from, to, ...(swapped === undefined ? {} : { swapped }) });
 
-const hard: History = JSON.parse(
+const hardHistory: OperationHistory = JSON.parse(
   readFileSync('tests/conformance/vectors/consistency/histories-real.json', 'utf8'),
 ).histories.find(({ id }: { id: string }) => id === 'etcd-log-002');
 
 describe('a certificate', () => {
-  test('of a linearizable history gives every operation an instant of its interval, in order', () => {
-    const { keys } = judgeHistory(
+  test('for a linearizable history orders the operations and gives each a point within its interval', () => {
+    const { keys } = checkHistory(
       history(write(1, 0, 100), read(1, 10, 20), write(2, 5, null), read(2, 30, 40)),
     );
     expect(keys[0]?.certificate).toEqual({
@@ -47,8 +54,8 @@ describe('a certificate', () => {
     });
   });
 
-  test('of two values that each have to come first names the four operations that say so', () => {
-    const { keys } = judgeHistory(
+  test('for two values that must each precede the other names the four conflicting operations', () => {
+    const { keys } = checkHistory(
       history(
         write(1, 0, 99),
         write(2, 0, 99),
@@ -65,8 +72,8 @@ describe('a certificate', () => {
     });
   });
 
-  test('of a value that lies wholly within the life of another one names both', () => {
-    const { keys } = judgeHistory(history(write(1, 0, 10), write(2, 20, 30), read(1, 40, 50)));
+  test("for a value whose lifetime is nested in another's names both values", () => {
+    const { keys } = checkHistory(history(write(1, 0, 10), write(2, 20, 30), read(1, 40, 50)));
     expect(keys[0]?.certificate).toMatchObject({
       kind: 'crossing',
       first: { value: 1, endsFirst: 0, calledLast: 2 },
@@ -74,18 +81,18 @@ describe('a certificate', () => {
     });
   });
 
-  test('of a read before its write, and of a value out of nowhere, names the read', () => {
-    const early = judgeHistory(history(read(1, 0, 10), write(1, 20, 30)));
+  test('for a read before its write, or of a value never written, names the read', () => {
+    const early = checkHistory(history(read(1, 0, 10), write(1, 20, 30)));
     expect(early.keys[0]?.certificate).toEqual({ kind: 'early', read: 0, write: 1 });
     const nowhere = history(write(1, 0, 10), read(7, 20, 30));
     for (const engine of ['auto', 'search'] as const) {
-      const { keys } = judgeHistory(nowhere, { engine });
+      const { keys } = checkHistory(nowhere, { engine });
       expect(keys[0]?.certificate).toEqual({ kind: 'unwritten', op: 1 });
     }
   });
 
-  test('of a search that fails is an order that goes as far as it can, and what stands in the way', () => {
-    const { linearizable, keys } = judgeHistory(
+  test('for a failed search gives the longest valid order and the blocking operation', () => {
+    const { linearizable, keys } = checkHistory(
       history(cas(0, 1, 0, 10, true), cas(0, 2, 5, 15, true)),
     );
     expect(linearizable).toBe(false);
@@ -99,7 +106,7 @@ describe('a certificate', () => {
 });
 
 describe('an unanswered write', () => {
-  test('takes effect once at most', () => {
+  test('takes effect at most once', () => {
     const ops = [
       write(9, 0, null),
       write(1, 10, 20),
@@ -108,41 +115,42 @@ describe('an unanswered write', () => {
       read(9, 70, 80),
     ];
     for (const engine of ['auto', 'search'] as const)
-      expect(judgeHistory(history(...ops), { engine }).linearizable).toBe(false);
+      expect(checkHistory(history(...ops), { engine }).linearizable).toBe(false);
   });
 
-  test('explains a refused cas although nobody reads its value', () => {
-    expect(judgeHistory(history(write(9, 0, null), cas(0, 1, 10, 20, false))).linearizable).toBe(
+  test('can explain a failed cas even if its value is never read', () => {
+    expect(checkHistory(history(write(9, 0, null), cas(0, 1, 10, 20, false))).linearizable).toBe(
       true,
     );
-    expect(judgeHistory(history(write(9, 30, null), cas(0, 1, 10, 20, false))).linearizable).toBe(
+    expect(checkHistory(history(write(9, 30, null), cas(0, 1, 10, 20, false))).linearizable).toBe(
       false,
     );
   });
 
-  test('of a cas may be what another unanswered cas needs', () => {
+  test('that is a cas can enable another unanswered cas', () => {
     const chain = [cas(0, 1, 0, null), cas(1, 2, 0, null), read(2, 10, 20)];
-    expect(judgeHistory(history(...chain)).linearizable).toBe(true);
-    expect(judgeHistory(history(...chain.slice(1))).linearizable).toBe(false);
+    expect(checkHistory(history(...chain)).linearizable).toBe(true);
+    expect(checkHistory(history(...chain.slice(1))).linearizable).toBe(false);
   });
 });
 
-describe('labels', () => {
-  test('are told for unique writes only', () => {
-    expect(judgeHistory(history(write(1, 0, 1), write(1, 2, 3))).anomalies).toBeNull();
-    expect(judgeHistory(history(write(0, 0, 1))).anomalies).toBeNull();
-    expect(judgeHistory(history(cas(0, 1, 0, 1, true))).anomalies).toBeNull();
-    // A value that was certainly never written may be written again, and registers are apart.
+describe('anomaly labels', () => {
+  test('are computed only when written values are unique', () => {
+    expect(checkHistory(history(write(1, 0, 1), write(1, 2, 3))).anomalies).toBeNull();
+    expect(checkHistory(history(write(0, 0, 1))).anomalies).toBeNull();
+    expect(checkHistory(history(cas(0, 1, 0, 1, true))).anomalies).toBeNull();
+    // A value whose write definitely failed may be written again, and each key is checked
+    // separately.
     const retried = [
       write(1, 0, 1, { outcome: 'fail' }),
       write(1, 2, 3),
       write(1, 2, 3, { key: 'y' }),
     ];
-    expect(judgeHistory(history(...retried)).anomalies).toMatchObject({ stale: [] });
+    expect(checkHistory(history(...retried)).anomalies).toMatchObject({ stale: [] });
   });
 
-  test('say how far behind a read is, what it missed, and whose it was', () => {
-    const verdict = judgeHistory(
+  test('report how stale a read is, which write it missed, and who had seen a newer one', () => {
+    const verdict = checkHistory(
       history(
         write(1, 0, 10, { client: 'a' }),
         write(2, 20, 30, { client: 'a' }),
@@ -162,37 +170,37 @@ describe('labels', () => {
     expect(verdict.culprits).toEqual([{ read: 4, wrote: 0, missed: 1, seenBy: 3 }]);
   });
 
-  test('take the strict order: what touches is concurrent', () => {
+  test('treat operations whose intervals only touch as concurrent', () => {
     const touching = history(write(1, 0, 10), write(2, 10, 20), read(1, 20, 30), read(0, 10, 12));
-    expect(judgeHistory(touching)).toMatchObject({
+    expect(checkHistory(touching)).toMatchObject({
       linearizable: true,
       anomalies: { stale: [], inversion: [] },
     });
   });
 });
 
-describe('a budget', () => {
+describe('a search budget', () => {
   test('ends the search with "unknown" and the order found so far', () => {
-    const verdict = judgeHistory(hard, { budget: 50 });
+    const verdict = checkHistory(hardHistory, { budget: 50 });
     expect(verdict).toMatchObject({ linearizable: 'unknown', violatingKeys: [] });
     expect(verdict.keys[0]).toMatchObject({
       configurations: 50,
       certificate: { kind: 'exhausted', blocked: expect.any(Number) },
     });
-    expect(judgeHistory(hard).linearizable).toBe(true);
+    expect(checkHistory(hardHistory).linearizable).toBe(true);
   });
 
-  test('does not hide a key that has no order', () => {
+  test('does not hide a violation on another key', () => {
     const bad = [read(1, 0, 1, { key: 'a' })];
-    const ops = [...hard.ops, ...bad.map((one) => ({ ...one, id: 1_000 }))];
-    expect(judgeHistory({ initial: null, ops }, { budget: 50 })).toMatchObject({
+    const ops = [...hardHistory.ops, ...bad.map((operation) => ({ ...operation, id: 1_000 }))];
+    expect(checkHistory({ initial: null, ops }, { budget: 50 })).toMatchObject({
       linearizable: false,
       violatingKeys: ['a'],
     });
   });
 
-  test('is not needed to stop: the caller can, between slices', () => {
-    const ops = hard.ops.filter(({ f, outcome }) => outcome !== 'info' || f !== 'read');
+  test('is not the only way to stop: the caller can cancel between slices', () => {
+    const ops = hardHistory.ops.filter(({ f, outcome }) => outcome !== 'info' || f !== 'read');
     const slices = searchInSlices(ops, null, 1_000_000, 10);
     expect(slices.next()).toEqual({ value: 10, done: false });
     expect(slices.next(false)).toEqual({ value: 20, done: false });
@@ -201,14 +209,14 @@ describe('a budget', () => {
 });
 
 describe('sequential consistency', () => {
-  test('is not asked of long histories, and says so', () => {
+  test('is unknown for long histories, with a reason', () => {
     const ops = Array.from({ length: 61 }, (_, i) => write(i + 1, i, i));
-    expect(judgeSequential(history(...ops))).toEqual({
+    expect(checkSequential(history(...ops))).toEqual({
       sequential: 'unknown',
       order: null,
       reason: '61 operations count; at most 60 are searched',
     });
-    expect(judgeSequential(history(...ops.slice(1))).sequential).toBe(true);
+    expect(checkSequential(history(...ops.slice(1))).sequential).toBe(true);
   });
 
   test('respects the order of each client over all keys, and nothing else', () => {
@@ -219,24 +227,24 @@ describe('sequential consistency', () => {
       read(0, 2, 3, { ...a, key: 'y' }),
       write(1, 0, 1, { ...b, key: 'y' }),
     ];
-    expect(judgeSequential(history(...ops, read(1, 2, 3, b))).order).toEqual([0, 1, 2, 3]);
-    expect(judgeSequential(history(...ops, read(0, 2, 3, b)))).toMatchObject({
+    expect(checkSequential(history(...ops, read(1, 2, 3, b))).order).toEqual([0, 1, 2, 3]);
+    expect(checkSequential(history(...ops, read(0, 2, 3, b)))).toMatchObject({
       sequential: false,
     });
   });
 });
 
-test('a history of 12,000 operations on one key is judged by either engine', () => {
+test('both engines check a history of 12,000 operations on one key', () => {
   const ops = Array.from({ length: 12_000 }, (_, i) => {
     const value = Math.floor(i / 2) + 1;
     return i % 2 === 0 ? write(value, i * 10, i * 10 + 25) : read(value, i * 10, i * 10 + 25);
   });
   for (const engine of ['auto', 'search'] as const)
-    expect(judgeHistory(history(...ops), { engine }).linearizable).toBe(true);
+    expect(checkHistory(history(...ops), { engine }).linearizable).toBe(true);
   const stale = history(...ops, read(17, 200_000, 200_001, { id: 12_000 }));
-  expect(judgeHistory(stale)).toMatchObject({
+  expect(checkHistory(stale)).toMatchObject({
     linearizable: false,
     anomalies: { stale: [12_000] },
   });
-  expect(judgeHistory(stale, { engine: 'search' }).linearizable).toBe(false);
+  expect(checkHistory(stale, { engine: 'search' }).linearizable).toBe(false);
 });

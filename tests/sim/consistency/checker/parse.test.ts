@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { parseHistories } from '../../../../src/components/laboratory/checker/parseHistory';
 
 const op = { id: 0, client: 'a', key: 'x', f: 'write', value: 1, call: 0, ret: 10, outcome: 'ok' };
-const paths = (document: unknown) => {
+const getProblems = (document: unknown) => {
   const parsed = parseHistories(document);
   return 'problems' in parsed
     ? parsed.problems.map(({ path, message }) => `${path}: ${message}`)
@@ -12,27 +12,27 @@ const paths = (document: unknown) => {
 
 describe('a history document', () => {
   test('is one history, a file of histories, or a list of operations', () => {
-    const one = { initial: 0, ops: [op] };
-    expect(parseHistories(one)).toEqual({ histories: [one] });
-    expect(parseHistories({ id: 'h', title: 'more', ...one })).toEqual({
-      histories: [{ id: 'h', ...one }],
+    const input = { initial: 0, ops: [op] };
+    expect(parseHistories(input)).toEqual({ histories: [input] });
+    expect(parseHistories({ id: 'h', title: 'more', ...input })).toEqual({
+      histories: [{ id: 'h', ...input }],
     });
-    expect(parseHistories({ format: 'any', histories: [one, one] })).toEqual({
-      histories: [one, one],
+    expect(parseHistories({ format: 'any', histories: [input, input] })).toEqual({
+      histories: [input, input],
     });
     expect(parseHistories([op])).toEqual({ histories: [{ initial: null, ops: [op] }] });
-    expect(paths(7)).toEqual([': not a history']);
-    expect(paths({ histories: {} })).toEqual(['histories: not a list']);
-    expect(paths({ histories: [{ ops: 3 }] })).toEqual([
+    expect(getProblems(7)).toEqual([': not a history']);
+    expect(getProblems({ histories: {} })).toEqual(['histories: not a list']);
+    expect(getProblems({ histories: [{ ops: 3 }] })).toEqual([
       'histories[0].initial: is missing',
       'histories[0].ops: not a list',
     ]);
   });
 
-  test('may leave out what nobody has learnt', () => {
+  test('may omit fields whose values are unknown', () => {
     const base = { id: 0, client: 'a', key: 'x', call: 3 };
     expect(
-      paths([
+      getProblems([
         { ...base, f: 'read', ret: 5, outcome: 'fail' },
         { ...base, id: 1, client: 'b', f: 'read', ret: null, outcome: 'info' },
         { ...base, id: 2, client: 'c', f: 'cas', from: null, to: 'x', ret: null, outcome: 'info' },
@@ -40,8 +40,8 @@ describe('a history document', () => {
     ).toEqual([]);
   });
 
-  test('without the call of an unanswered read is read without that read', () => {
-    const mute = {
+  test('drops an unanswered read that has no call time', () => {
+    const unansweredRead = {
       id: 1,
       client: 'b',
       key: 'x',
@@ -50,7 +50,9 @@ describe('a history document', () => {
       ret: null,
       outcome: 'info',
     };
-    expect(parseHistories([op, mute])).toEqual({ histories: [{ initial: null, ops: [op] }] });
+    expect(parseHistories([op, unansweredRead])).toEqual({
+      histories: [{ initial: null, ops: [op] }],
+    });
   });
 
   test.each([
@@ -68,25 +70,25 @@ describe('a history document', () => {
     [{ ...op, client: '' }, 'ops[0].client:  cannot stand here'],
     [{ ...op, key: 3 }, 'ops[0].key: 3 cannot stand here'],
     ['w', 'ops[0]: not an operation'],
-  ])('is refused with the place of the mistake: %j', (one, expected) => {
-    expect(paths([one])).toEqual([expected]);
+  ])('is rejected with the path of the error: %j', (input, expected) => {
+    expect(getProblems([input])).toEqual([expected]);
   });
 
-  test('gives every operation an id of its own, and every client one operation at a time', () => {
-    expect(paths([op, { ...op, client: 'b' }])).toEqual(['ops[1].id: 0 is taken']);
-    expect(paths([op, { ...op, id: 1, call: 9 }])).toEqual([
+  test('needs unique operation IDs and at most one open operation per client', () => {
+    expect(getProblems([op, { ...op, client: 'b' }])).toEqual(['ops[1].id: 0 is taken']);
+    expect(getProblems([op, { ...op, id: 1, call: 9 }])).toEqual([
       'ops[1].call: a still waits for operation 0 then',
     ]);
-    expect(paths([op, { ...op, id: 1, call: 10 }])).toEqual([]);
+    expect(getProblems([op, { ...op, id: 1, call: 10 }])).toEqual([]);
     expect(
-      paths([
+      getProblems([
         { ...op, ret: null, outcome: 'info' },
         { ...op, id: 1, call: 50, ret: 60 },
       ]),
     ).toEqual(['ops[1].client: a calls again after operation 0, whose outcome is unknown']);
   });
 
-  test('never makes the reader throw, whatever it is', () => {
+  test('never makes the parser throw, whatever it contains', () => {
     fc.assert(
       fc.property(
         fc.oneof(fc.anything(), fc.array(fc.record({ f: fc.anything() }))),

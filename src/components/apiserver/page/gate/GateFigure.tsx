@@ -1,33 +1,43 @@
+/** Renders the request pipeline figure, in lessons and as an Explore panel. */
+
 import '../cluster.css';
 import './gate.css';
 import { useState } from 'react';
 import type { Size } from '../../../../scenario/panel';
-import { lessonStepAt } from '../../../../store/steps';
+import { findLessonStepAt } from '../../../../store/steps';
 import { changeView, select } from '../../../../store/store';
-import { useAsked } from '../../../../ui/asking';
+import { usePanelQuery } from '../../../../ui/asking';
 import { Drawing } from '../../../../ui/Drawing';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import type { FigureProps, PanelProps } from '../../../../ui/viewProps';
 import { drawCluster } from '../drawCluster';
-import { layoutGate, liveLayers, scaleIn } from './gateLayout';
-import { texts } from './gateTexts';
+import { getExploreLayers, getGateScale, layoutGate } from './gateLayout';
+import { gateTexts } from './gateTexts';
 
-/** The request pipeline as a lesson's picture. */
+/** The request pipeline as a lesson figure. */
 export default function GateFigure(props: FigureProps) {
-  const { instant, show, ever = show, glide, lang, variant, onSelect } = props;
-  const [gate, coming] = [instant.objects.get('gate'), glide?.objects.get('gate')];
+  const { instant, show, allLayers = show, transition, lang, variant, onSelect } = props;
+  const [gate, upcoming] = [instant.objects.get('gate'), transition?.objects.get('gate')];
   if (gate?.kind !== 'gate') return null;
-  const next = coming?.kind === 'gate' ? { gate: coming, share: glide?.share ?? 0 } : null;
-  const scale = scaleIn(props.room, ever, show);
-  const onPaper = ({ width, height }: Size) => ({ width: width / scale, height: height / scale });
-  const room = { ...onPaper(props.room), x: props.room.x / scale, y: props.room.y / scale };
-  const size = onPaper(props.size);
+  const next = upcoming?.kind === 'gate' ? { gate: upcoming, share: transition?.share ?? 0 } : null;
+  const scale = getGateScale(props.bounds, allLayers, show);
+  const unscale = ({ width, height }: Size) => ({ width: width / scale, height: height / scale });
+  const bounds = { ...unscale(props.bounds), x: props.bounds.x / scale, y: props.bounds.y / scale };
+  const size = unscale(props.size);
   return (
     <div className={`cluster-map gate-map story ${variant}`}>
       <Drawing
         className="cluster-drawing"
-        caption={texts[lang].caption}
-        marks={layoutGate({ ...props, size, room, gate, ever, next, texts: texts[lang] })}
+        caption={gateTexts[lang].caption}
+        marks={layoutGate({
+          ...props,
+          size,
+          bounds,
+          gate,
+          allLayers,
+          next,
+          texts: gateTexts[lang],
+        })}
         draw={drawCluster}
         scale={scale}
         onSelect={onSelect}
@@ -36,26 +46,29 @@ export default function GateFigure(props: FigureProps) {
   );
 }
 
-/** With less room than this it is drawn smaller. */
-const LEAST = { width: 980, height: 420 };
-/** For what a mark says when it is clicked. */
-const LINE = 44;
+/** Below this size the figure is scaled down. */
+const MIN_SIZE = { width: 980, height: 420 };
+/** Space for the description of a clicked mark. */
+const CAPTION_HEIGHT = 44;
 
-/** The picture of the lesson's step at the cursor of whichever branch. */
-export function GatePicture({ size, side, variant }: PanelProps) {
+/** Shows the figure of the lesson step at the cursor, on any branch. */
+export function GatePanel({ size, side, variant }: PanelProps) {
   const lang = useOrreryState(({ view }) => view.lang);
   const layers = useOrreryState(({ run, place, instant }) => {
     if (run === null) return undefined;
     const { lesson } = run.input.scenario;
-    // The closing task is set on the last picture, whenever its deeds are done.
+    // The summary task uses the last step's figure, whenever its actions take place.
     const isTask = place.page === 'stage' && place.cameFrom === lesson.length;
-    return lesson.at(isTask ? -1 : lessonStepAt(run.lesson.steps, instant.at))?.scene?.show;
+    return lesson.at(isTask ? -1 : findLessonStepAt(run.lesson.steps, instant.at))?.scene?.show;
   });
   const { store } = useOrrery();
   const [selection, setSelection] = useState<string | null>(null);
-  const gate = new Map(useAsked('scenery', { figure: 'gate' }, side)).get('gate');
+  const gate = new Map(usePanelQuery('scenery', { figure: 'gate' }, side)).get('gate');
   if (gate?.kind !== 'gate') return <div data-busy />;
-  /** The server, its switches and its file lead to its card, where they can be changed. */
+  /**
+   * Clicking the server, a flag or the token file opens the server's card, where they can be
+   * changed.
+   */
   const onSelect = (id: string | null) => {
     setSelection(id);
     const setting = id === 'token-file' ? 'tokens' : (id?.match(/^switch-(.+)/)?.[1] ?? '');
@@ -63,42 +76,42 @@ export function GatePicture({ size, side, variant }: PanelProps) {
     select(store, { kind: 'entity', id: gate.id });
     changeView(store, { setting, inspectorOpen: true, hint: false });
   };
-  const show = liveLayers(layers ?? [], gate);
+  const show = getExploreLayers(layers ?? [], gate);
   const isNarrow = size.width < 620;
-  const height = variant === 'article' ? 404 : size.height - LINE;
+  const height = variant === 'article' ? 404 : size.height - CAPTION_HEIGHT;
   const scale = Math.max(
     0.5,
     isNarrow
       ? Math.min(1, height / 404)
-      : Math.min(1, size.width / LEAST.width, height / LEAST.height),
+      : Math.min(1, size.width / MIN_SIZE.width, height / MIN_SIZE.height),
   );
-  const paper = {
+  const canvasSize = {
     width: Math.floor(isNarrow ? size.width : size.width / scale),
     height: Math.floor(height / scale),
   };
   const margin = isNarrow ? 1 : 16;
-  const room = { ...paper, x: margin, y: 0, width: paper.width - 2 * margin };
+  const bounds = { ...canvasSize, x: margin, y: 0, width: canvasSize.width - 2 * margin };
   const marks = layoutGate({
     gate,
-    size: paper,
-    room,
+    size: canvasSize,
+    bounds,
     show,
-    ever: show,
+    allLayers: show,
     next: null,
     selection,
-    texts: texts[lang],
+    texts: gateTexts[lang],
   });
   return (
     <div className="cluster-map gate-map story">
       <Drawing
         className="cluster-drawing"
-        caption={texts[lang].caption}
+        caption={gateTexts[lang].caption}
         marks={marks}
         draw={drawCluster}
         scale={scale}
         onSelect={onSelect}
       />
-      <p aria-live="polite">{marks.things.find(({ id }) => id === selection)?.label}</p>
+      <p aria-live="polite">{marks.shapes.find(({ id }) => id === selection)?.label}</p>
     </div>
   );
 }

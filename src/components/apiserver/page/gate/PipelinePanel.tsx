@@ -1,115 +1,140 @@
+/** The Explore panel that traces requests through the API server's pipeline. */
+
 import './pipeline.css';
 import { memo, useEffect, useState } from 'react';
 import { changeView } from '../../../../store/store';
-import { useAsked } from '../../../../ui/asking';
-import { printTime } from '../../../../ui/narration';
+import { usePanelQuery } from '../../../../ui/asking';
+import { formatRunTime } from '../../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
-import type { PanelProps, Side } from '../../../../ui/viewProps';
-import type { Among, Passage, Step } from '../../passages';
-import { decisionsOf, type GateTexts, partingOf, silenceOf, texts, verdictOf } from './gateTexts';
-import { draftOf, WhatIfForm } from './WhatIfForm';
+import type { BranchSide, PanelProps } from '../../../../ui/viewProps';
+import type { RequestFilter, RequestTrace, TraceStage } from '../../passages';
+import {
+  describeAuthorizerDecisions,
+  describeMissingResponse,
+  findDivergence,
+  formatStatusCode,
+  type GateTexts,
+  gateTexts,
+} from './gateTexts';
+import { createRequestDraft, WhatIfForm } from './WhatIfForm';
 
-/** From this width on all stages stand in one line. */
-const WIDE = { desk: 640, wall: 960 };
-const AMONG: readonly Among[] = ['all', 'refused', 'changes', 'mine'];
+/** From this width on, all stages fit in one row. */
+const WIDE_MIN_WIDTH = { desktop: 640, projector: 960 };
+const REQUEST_FILTERS: readonly RequestFilter[] = ['all', 'refused', 'changes', 'mine'];
 
-/** Any request of the run with all its stages, and the same request under another option. */
+/** Shows any request of the run with all its stages, and the same request with one flag changed. */
 export default function PipelinePanel({ size, variant, side }: PanelProps) {
   return (
     <Pipeline
       side={side}
-      isWide={size.width >= (variant === 'projector' ? WIDE.wall : WIDE.desk)}
+      isWide={
+        size.width >= (variant === 'projector' ? WIDE_MIN_WIDTH.projector : WIDE_MIN_WIDTH.desktop)
+      }
     />
   );
 }
 
-const NEWEST = { request: '', among: 'all' as Among, search: '' };
+const DEFAULT_SELECTION = { request: '', among: 'all' as RequestFilter, search: '' };
 
-const Pipeline = memo(function Pipeline({ side, isWide }: { side: Side; isWide: boolean }) {
-  const words = texts[useOrreryState(({ view }) => view.lang)];
+const Pipeline = memo(function Pipeline({ side, isWide }: { side: BranchSide; isWide: boolean }) {
+  const texts = gateTexts[useOrreryState(({ view }) => view.lang)];
   const { store } = useOrrery();
-  const [own, setOwn] = useState(NEWEST);
+  const [localChoice, setLocalChoice] = useState(DEFAULT_SELECTION);
   const linked = useOrreryState(({ view }) => view.request);
   const option = useOrreryState(({ view }) => view.option);
-  // An id may mean another request in the other branch.
-  const choice = side === 'own' ? { ...own, request: linked } : own;
-  const choose = (next: typeof NEWEST) => {
-    setOwn(next);
+  // The same ID can refer to a different request in the other branch.
+  const choice = side === 'own' ? { ...localChoice, request: linked } : localChoice;
+  const choose = (next: typeof DEFAULT_SELECTION) => {
+    setLocalChoice(next);
     if (side === 'own') changeView(store, { request: next.request });
   };
-  const [mark, setMark] = useState<{ of: string; stage: Step; isSecond: boolean } | null>(null);
-  const answer = useAsked('pipeline', { ...choice, option }, side);
-  // No link says how the list was narrowed, so what that has brought up becomes the chosen request.
-  const isNarrowed = side === 'own' && (own.among !== 'all' || own.search !== '');
-  const isAnswered = answer?.among === own.among && answer.search === own.search;
-  const found = isNarrowed && isAnswered && linked === '' ? answer.requests[0]?.id : undefined;
+  const [pickedStage, setPickedStage] = useState<{
+    traceKey: string;
+    stage: TraceStage;
+    isVariant: boolean;
+  } | null>(null);
+  const result = usePanelQuery('pipeline', { ...choice, option }, side);
+  // Links do not store the filter, so the first match becomes the selected request.
+  const isFiltered = side === 'own' && (localChoice.among !== 'all' || localChoice.search !== '');
+  const isResultCurrent =
+    result?.among === localChoice.among && result.search === localChoice.search;
+  const firstMatchId =
+    isFiltered && isResultCurrent && linked === '' ? result.requests[0]?.id : undefined;
   useEffect(() => {
-    if (found !== undefined) changeView(store, { request: found });
-  }, [store, found]);
-  if (answer === undefined) return <div data-busy />;
-  const { passage, variant, options, requests } = answer;
-  const shown = `${passage?.id} ${option}`;
-  const marked = mark?.of === shown ? mark : null;
-  const parting = partingOf(answer, words);
-  const told = (marked?.isSecond === false ? null : variant) ?? passage;
-  const stage = marked?.stage ?? parting?.stage ?? (told && tellingStage(told));
-  const draft = draftOf(passage, answer.cast);
-  const track = (one: Passage) => (
-    <Track
-      passage={one}
-      isSecond={one === variant}
-      chosen={one === told ? stage : null}
-      words={words}
-      onChoose={(next) => setMark({ of: shown, stage: next, isSecond: one === variant })}
+    if (firstMatchId !== undefined) changeView(store, { request: firstMatchId });
+  }, [store, firstMatchId]);
+  if (result === undefined) return <div data-busy />;
+  const { trace, variant, options, requests } = result;
+  const shownKey = `${trace?.id} ${option}`;
+  const currentPick = pickedStage?.traceKey === shownKey ? pickedStage : null;
+  const divergence = findDivergence(result, texts);
+  const explained = (currentPick?.isVariant === false ? null : variant) ?? trace;
+  const stage =
+    currentPick?.stage ?? divergence?.stage ?? (explained && pickDefaultStage(explained));
+  const draft = createRequestDraft(trace, result.requestChoices);
+  const renderTrack = (item: RequestTrace) => (
+    <StageTrack
+      trace={item}
+      isVariant={item === variant}
+      chosen={item === explained ? stage : null}
+      texts={texts}
+      onChoose={(next) =>
+        setPickedStage({ traceKey: shownKey, stage: next, isVariant: item === variant })
+      }
     />
   );
   return (
-    <section className="pipeline" aria-label={words.title} data-wide={isWide}>
+    <section className="pipeline" aria-label={texts.title} data-wide={isWide}>
       {side === 'own' && (
-        <WhatIfForm draft={draft} cast={answer.cast} words={words} onSend={() => choose(NEWEST)} />
+        <WhatIfForm
+          draft={draft}
+          requestChoices={result.requestChoices}
+          texts={texts}
+          onSend={() => choose(DEFAULT_SELECTION)}
+        />
       )}
-      {passage !== null && (
+      {trace !== null && (
         <>
           <p className="pipeline-row" lang="en">
-            <b>{passage.wish}</b>
+            <b>{trace.summary}</b>
             <code>
-              {passage.method} {passage.path}
+              {trace.method} {trace.path}
             </code>
-            <span className="look">{passage.user}</span>
+            <span className="look">{trace.user}</span>
           </p>
-          {track(passage)}
+          {renderTrack(trace)}
           <label className="pipeline-row">
-            <span className="label">{words.variant}</span>
+            <span className="label">{texts.variant}</span>
             <select
               disabled={options.length === 0}
               value={options.includes(option) ? option : ''}
               onChange={({ target }) => changeView(store, { option: target.value })}
             >
-              <option value="">{words.noVariant}</option>
-              {options.map((one) => (
-                <option key={one}>{one}</option>
+              <option value="">{texts.noVariant}</option>
+              {options.map((item) => (
+                <option key={item}>{item}</option>
               ))}
             </select>
           </label>
-          {variant !== null && track(variant)}
+          {variant !== null && renderTrack(variant)}
         </>
       )}
       <div className="pipeline-foot">
-        {told === null ? (
+        {explained === null ? (
           <div />
         ) : (
-          <Why
-            passage={told}
+          <StageDetails
+            trace={explained}
             stage={stage}
-            option={told === variant ? answer.option : ''}
-            cause={told === variant && stage === parting?.stage ? parting.cause : ''}
-            words={words}
+            option={explained === variant ? result.option : ''}
+            cause={explained === variant && stage === divergence?.stage ? divergence.cause : ''}
+            texts={texts}
           />
         )}
         <div className="pipeline-requests">
           <div className="pipeline-row">
-            <span className="label">{words.requests}</span>
-            {AMONG.map((among) => (
+            <span className="label">{texts.requests}</span>
+            {REQUEST_FILTERS.map((among) => (
               <button
                 key={among}
                 type="button"
@@ -117,30 +142,30 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: Side; isWide: 
                 aria-pressed={among === choice.among}
                 onClick={() => choose({ ...choice, among, request: '' })}
               >
-                {words.among[among]}
+                {texts.among[among]}
               </button>
             ))}
             <input
               type="search"
-              aria-label={words.search}
-              placeholder={words.search}
+              aria-label={texts.search}
+              placeholder={texts.search}
               value={choice.search}
               onChange={({ target }) => choose({ ...choice, search: target.value, request: '' })}
             />
           </div>
-          {requests.length === 0 && <p className="look">{words.none}</p>}
+          {requests.length === 0 && <p className="look">{texts.none}</p>}
           <ul lang="en">
-            {requests.map(({ id, code, wish, who, at }) => (
+            {requests.map(({ id, code, summary, sender, at }) => (
               <li key={id}>
                 <button
                   type="button"
-                  aria-pressed={id === passage?.id}
+                  aria-pressed={id === trace?.id}
                   onClick={() => choose({ ...choice, request: id })}
                 >
                   <b data-refused={(code ?? 0) >= 400}>{code ?? '…'}</b>
-                  <span>{wish}</span>
-                  <span>{who || words.unknown}</span>
-                  <time>{printTime(at)}</time>
+                  <span>{summary}</span>
+                  <span>{sender || texts.unknown}</span>
+                  <time>{formatRunTime(at)}</time>
                 </button>
               </li>
             ))}
@@ -151,37 +176,39 @@ const Pipeline = memo(function Pipeline({ side, isWide }: { side: Side; isWide: 
   );
 });
 
-/** What one asks first: where it is held, else what was made of its object, else who allowed it. */
-function tellingStage({ steps, stage }: Passage): Step | null {
+/**
+ * Prefers the stage that blocked the request, then one that changed its object, then authorization.
+ */
+function pickDefaultStage({ steps, stage }: RequestTrace): TraceStage | null {
   if (stage === null) return null;
-  const held = steps.find(({ fate }) => fate === 'stopped' || fate === 'waiting');
-  return (held ?? steps.find(({ changes }) => changes.length > 0))?.stage ?? 'authorization';
+  const blocked = steps.find(({ outcome }) => outcome === 'stopped' || outcome === 'waiting');
+  return (blocked ?? steps.find(({ changes }) => changes.length > 0))?.stage ?? 'authorization';
 }
 
-function Track(props: {
-  passage: Passage;
-  isSecond: boolean;
-  chosen: Step | null;
-  words: GateTexts;
-  onChoose: (stage: Step) => void;
+function StageTrack(props: {
+  trace: RequestTrace;
+  isVariant: boolean;
+  chosen: TraceStage | null;
+  texts: GateTexts;
+  onChoose: (stage: TraceStage) => void;
 }) {
-  const { passage, isSecond, chosen, words, onChoose } = props;
-  const { steps, answer, origin, loss } = passage;
+  const { trace, isVariant, chosen, texts, onChoose } = props;
+  const { steps, response, origin, loss } = trace;
   return (
     <>
-      <ol className={isSecond ? 'pipeline-track second' : 'pipeline-track'}>
-        {steps.map(({ stage, fate }) => (
+      <ol className={isVariant ? 'pipeline-track second' : 'pipeline-track'}>
+        {steps.map(({ stage, outcome }) => (
           <li key={stage}>
             <button
               type="button"
               data-stage={stage}
-              data-fate={fate}
-              data-last={stage === passage.stage}
-              aria-label={`${words.stages[stage][0]}: ${words.fates[fate]}`}
+              data-fate={outcome}
+              data-last={stage === trace.stage}
+              aria-label={`${texts.stages[stage][0]}: ${texts.outcomes[outcome]}`}
               aria-pressed={stage === chosen}
               onClick={() => onChoose(stage)}
             >
-              <span>{words.stages[stage][0]}</span>
+              <span>{texts.stages[stage][0]}</span>
               <i />
             </button>
           </li>
@@ -189,40 +216,44 @@ function Track(props: {
       </ol>
       <p
         className="pipeline-verdict"
-        data-refused={loss !== undefined || (answer?.code ?? 0) >= 400}
+        data-refused={loss !== undefined || (response?.code ?? 0) >= 400}
       >
-        <b>{answer === null ? silenceOf(passage, words) : verdictOf(answer)}</b>{' '}
-        <code lang="en">{answer?.message ?? loss?.error}</code>{' '}
-        {answer !== null && origin !== '' && (answer.isForPage ? words.handed : words.hidden)}
+        <b>
+          {response === null ? describeMissingResponse(trace, texts) : formatStatusCode(response)}
+        </b>{' '}
+        <code lang="en">{response?.message ?? loss?.error}</code>{' '}
+        {response !== null &&
+          origin !== '' &&
+          (response.isCorsAllowed ? texts.corsAllowed : texts.corsBlocked)}
       </p>
     </>
   );
 }
 
-function Why(props: {
-  passage: Passage;
-  stage: Step | null;
+function StageDetails(props: {
+  trace: RequestTrace;
+  stage: TraceStage | null;
   option: string;
   cause: string;
-  words: GateTexts;
+  texts: GateTexts;
 }) {
-  const { passage, stage, option, cause, words } = props;
-  const step = passage.steps.find((one) => one.stage === stage);
+  const { trace, stage, option, cause, texts } = props;
+  const step = trace.steps.find((candidate) => candidate.stage === stage);
   if (step === undefined)
-    return passage.loss ? <div className="pipeline-why">{words.clientSays}</div> : <div />;
-  const facts = stage === 'authorization' ? decisionsOf(passage, words) : step.facts;
+    return trace.loss ? <div className="pipeline-why">{texts.clientError}</div> : <div />;
+  const facts = stage === 'authorization' ? describeAuthorizerDecisions(trace, texts) : step.facts;
   return (
     <div className="pipeline-why">
       {option !== '' && <code>{option}</code>}
       {cause !== '' && <b>{cause}</b>}
       <p>
-        {words.stages[step.stage][1]} <b>{words.fates[step.fate]}</b>
+        {texts.stages[step.stage][1]} <b>{texts.outcomes[step.outcome]}</b>
       </p>
       {facts.length > 0 && (
         <pre lang={facts === step.facts ? 'en' : undefined}>{facts.join('\n')}</pre>
       )}
       {step.changes.map(({ by, lines }) => (
-        // Defaults are many, and always the same.
+        // Defaults are collapsed, because they are numerous and always the same.
         <details
           open={by !== 'defaults'}
           key={by + lines.join()}
@@ -233,10 +264,10 @@ function Why(props: {
           <pre>{lines.join('\n')}</pre>
         </details>
       ))}
-      {passage.answer !== null && passage.answer.verbatim !== '' && (
+      {trace.response !== null && trace.response.verbatim !== '' && (
         <details>
-          <summary>{words.verbatim}</summary>
-          <pre lang="en">{passage.answer.verbatim}</pre>
+          <summary>{texts.verbatim}</summary>
+          <pre lang="en">{trace.response.verbatim}</pre>
         </details>
       )}
     </div>

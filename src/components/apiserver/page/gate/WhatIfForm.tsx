@@ -1,14 +1,16 @@
+/** The form that sends a what-if request to the API server. */
+
 import { useState } from 'react';
 import type { Action } from '../../../../actions/registry';
-import { pathOf } from '../../../../kube/api';
-import { obstacleToActing } from '../../../../store/acting';
+import { buildApiPath } from '../../../../kube/api';
+import { getActionObstacle } from '../../../../store/acting';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
-import type { Speaker } from '../../../kubectl/types';
-import type { Cast } from '../../gateScenery';
-import type { Passage } from '../../passages';
+import type { ClientIdentity } from '../../../kubectl/types';
+import type { RequestChoices } from '../../gateScenery';
+import type { RequestTrace } from '../../passages';
 import type { GateTexts } from './gateTexts';
 
-const METHODS = {
+const VERB_METHODS = {
   create: 'POST',
   get: 'GET',
   list: 'GET',
@@ -16,44 +18,46 @@ const METHODS = {
   delete: 'DELETE',
 } as const;
 
-interface Wish {
-  readonly verb: keyof typeof METHODS;
-  readonly what: keyof GateTexts['things'];
+interface RequestFormValues {
+  readonly verb: keyof typeof VERB_METHODS;
+  readonly what: keyof GateTexts['objectChoices'];
   readonly name: string;
   readonly namespace: string;
 }
 
-function manifestOf({ what, name }: Wish) {
-  const spec = (more: object) => ({ containers: [{ name: 'app', image: 'nginx:1.27', ...more }] });
+function buildManifest({ what, name }: RequestFormValues) {
+  const buildPodSpec = (overrides: object) => ({
+    containers: [{ name: 'app', image: 'nginx:1.27', ...overrides }],
+  });
   const labels = { app: name };
-  const own = {
-    pod: { kind: 'Pod', spec: spec({}) },
-    privileged: { kind: 'Pod', spec: spec({ securityContext: { privileged: true } }) },
-    invalid: { kind: 'Pod', spec: spec({ ports: [{ containerPort: 80_000 }] }) },
+  const kindFields = {
+    pod: { kind: 'Pod', spec: buildPodSpec({}) },
+    privileged: { kind: 'Pod', spec: buildPodSpec({ securityContext: { privileged: true } }) },
+    invalid: { kind: 'Pod', spec: buildPodSpec({ ports: [{ containerPort: 80_000 }] }) },
     deployment: {
       apiVersion: 'apps/v1',
       kind: 'Deployment',
       spec: {
         selector: { matchLabels: labels },
-        template: { metadata: { labels }, spec: spec({}) },
+        template: { metadata: { labels }, spec: buildPodSpec({}) },
       },
     },
     configmap: { kind: 'ConfigMap', data: { color: 'blue' } },
     secret: { kind: 'Secret', stringData: { word: 'sesame' } },
   }[what];
-  return { apiVersion: 'v1', metadata: { name }, ...own };
+  return { apiVersion: 'v1', metadata: { name }, ...kindFields };
 }
 
-/** A patch puts a label on. */
-export function requestOf(wish: Wish, by: Speaker): Action {
-  const { verb, name, namespace } = wish;
-  const manifest = manifestOf(wish);
+/** Builds the `request` action for the form's values. A patch adds a label. */
+export function buildRequestAction(values: RequestFormValues, by: ClientIdentity): Action {
+  const { verb, name, namespace } = values;
+  const manifest = buildManifest(values);
   const resource = { apiVersion: manifest.apiVersion, resource: `${manifest.kind.toLowerCase()}s` };
   const isNamed = verb !== 'create' && verb !== 'list';
   return {
     do: 'request',
-    method: METHODS[verb],
-    path: pathOf(resource, { namespace, ...(isNamed && { name: encodeURIComponent(name) }) }),
+    method: VERB_METHODS[verb],
+    path: buildApiPath(resource, { namespace, ...(isNamed && { name: encodeURIComponent(name) }) }),
     headers: verb === 'patch' ? { 'content-type': 'application/merge-patch+json' } : {},
     ...(verb === 'create' && { body: manifest }),
     ...(verb === 'patch' && { body: { metadata: { labels: { tried: 'yes' } } } }),
@@ -61,90 +65,105 @@ export function requestOf(wish: Wish, by: Speaker): Action {
   };
 }
 
-type Draft = Wish & { readonly who: string };
+type RequestDraft = RequestFormValues & { readonly who: string };
 
-/** The form begins as the request that is shown, if that was sent by hand and as far as its fields can say it. */
-export function draftOf(passage: Passage | null, cast: Cast): Draft {
-  // One that the document has made is what it is about.
+/**
+ * Prefills the form from the displayed request, if that was sent manually, as far as the fields can
+ * express it.
+ */
+export function createRequestDraft(
+  trace: RequestTrace | null,
+  requestChoices: RequestChoices,
+): RequestDraft {
+  // A namespace that the scenario created is most likely the relevant one.
   const namespace =
-    cast.namespaces.findLast((one) => one !== 'default' && !one.startsWith('kube-')) ?? 'default';
+    requestChoices.namespaces.findLast((item) => item !== 'default' && !item.startsWith('kube-')) ??
+    'default';
   const blank = { who: 'admin', verb: 'create', what: 'pod', name: 'test', namespace } as const;
-  if (!passage?.isMine) return blank;
-  const who = speakerOf(passage, cast);
-  const what = thingOf(passage);
-  if (what === undefined || !(passage.verb in METHODS)) return { ...blank, who };
+  if (!trace?.isManual) return blank;
+  const who = getSenderKey(trace, requestChoices);
+  const what = getObjectChoice(trace);
+  if (what === undefined || !(trace.verb in VERB_METHODS)) return { ...blank, who };
   return {
     who,
     what,
-    verb: passage.verb as Wish['verb'], // it has a method
-    name: passage.name || blank.name,
-    namespace: passage.namespace || namespace,
+    verb: trace.verb as RequestFormValues['verb'], // checked against VERB_METHODS above
+    name: trace.name || blank.name,
+    namespace: trace.namespace || namespace,
   };
 }
 
-function speakerOf({ as, token, certificate, user }: Passage, { tokens }: Cast): string {
-  if (as !== '') return `as ${as}`;
-  if (tokens.some((one) => one.token === token)) return `token ${token}`;
+function getSenderKey(
+  { impersonatedUser, token, certificate, user }: RequestTrace,
+  { tokens }: RequestChoices,
+): string {
+  if (impersonatedUser !== '') return `as ${impersonatedUser}`;
+  if (tokens.some((item) => item.token === token)) return `token ${token}`;
   if (token !== '') return user === '' ? 'wrong' : `as ${user}`;
   if (certificate === '') return 'nobody';
   return certificate === 'kubernetes-admin' ? 'admin' : `as ${certificate}`;
 }
 
-function thingOf({ resource, detail }: Passage): Wish['what'] | undefined {
+function getObjectChoice({
+  resource,
+  detail,
+}: RequestTrace): RequestFormValues['what'] | undefined {
   if (resource !== 'pods')
-    return (['deployment', 'configmap', 'secret'] as const).find((one) => `${one}s` === resource);
+    return (['deployment', 'configmap', 'secret'] as const).find((item) => `${item}s` === resource);
   if (detail === 'privileged: true') return 'privileged';
   return Number(detail.replace('containerPort:', '')) > 65_535 ? 'invalid' : 'pod';
 }
 
-/** Time for the answer of a healthy server, in microseconds. */
-const ANSWERED = 200_000;
+/** Enough time for a healthy server to respond. */
+const RESPONSE_WAIT_MICROS = 200_000;
 
-/** Sends a real request, on a branch of the run. */
+/** Sends a real request on a branch of the run. */
 export function WhatIfForm({
   draft,
-  cast,
-  words,
+  requestChoices,
+  texts,
   onSend,
 }: {
-  draft: Draft;
-  cast: Cast;
-  words: GateTexts;
+  draft: RequestDraft;
+  requestChoices: RequestChoices;
+  texts: GateTexts;
   onSend: () => void;
 }) {
   const { store, session } = useOrrery();
-  const canAct = useOrreryState(obstacleToActing) === 'none';
-  // What was typed holds until another request is shown.
+  const canAct = useOrreryState(getActionObstacle) === 'none';
+  // Edits are kept until another request is displayed.
   const basis = JSON.stringify(draft);
-  const [edited, setEdited] = useState({ basis, wish: draft });
-  if (edited.basis !== basis) setEdited({ basis, wish: draft });
-  const { wish } = edited;
-  const setWish = (next: Draft) => setEdited({ basis, wish: next });
-  const namespaces = [...new Set(['default', ...cast.namespaces, draft.namespace])];
-  const users = new Set(cast.users);
+  const [edited, setEdited] = useState({ basis, values: draft });
+  if (edited.basis !== basis) setEdited({ basis, values: draft });
+  const { values } = edited;
+  const setValues = (next: RequestDraft) => setEdited({ basis, values: next });
+  const namespaces = [...new Set(['default', ...requestChoices.namespaces, draft.namespace])];
+  const users = new Set(requestChoices.users);
   if (draft.who.startsWith('as ')) users.add(draft.who.slice('as '.length));
-  const speakers: readonly (readonly [string, string, Speaker])[] = [
-    ['admin', words.speakers.admin, undefined],
-    ...cast.tokens.map(({ token, user }) => [`token ${token}`, user, { token }] as const),
-    ['nobody', words.speakers.nobody, { anonymous: true }],
-    ['wrong', words.speakers.wrong, { token: 'guessed' }],
+  const senders: readonly (readonly [string, string, ClientIdentity])[] = [
+    ['admin', texts.senders.admin, undefined],
+    ...requestChoices.tokens.map(({ token, user }) => [`token ${token}`, user, { token }] as const),
+    ['nobody', texts.senders.nobody, { anonymous: true }],
+    ['wrong', texts.senders.wrong, { token: 'guessed' }],
     ...[...users].map((as) => [`as ${as}`, `--as ${as}`, { as }] as const),
   ];
   async function send(): Promise<void> {
     onSend();
-    await session.act([requestOf(wish, speakers.find(([key]) => key === wish.who)?.[2])]);
+    await session.act([
+      buildRequestAction(values, senders.find(([key]) => key === values.who)?.[2]),
+    ]);
     await session.settled();
-    session.step({ at: store.getState().instant.at + ANSWERED });
+    session.step({ at: store.getState().instant.at + RESPONSE_WAIT_MICROS });
   }
-  const menu = (
-    field: keyof typeof wish,
+  const renderSelect = (
+    field: keyof typeof values,
     choices: readonly (readonly [string, string?, ...unknown[]])[],
   ) => (
     <select
-      aria-label={words[field]}
-      title={words[field]}
-      value={wish[field]}
-      onChange={({ target }) => setWish({ ...wish, [field]: target.value })}
+      aria-label={texts[field]}
+      title={texts[field]}
+      value={values[field]}
+      onChange={({ target }) => setValues({ ...values, [field]: target.value })}
     >
       {choices.map(([value, text = value]) => (
         <option key={value} value={value}>
@@ -161,28 +180,28 @@ export function WhatIfForm({
         void send();
       }}
     >
-      <span className="label">{words.whatIf}</span>
-      {menu('who', speakers)}
-      {menu(
+      <span className="label">{texts.whatIf}</span>
+      {renderSelect('who', senders)}
+      {renderSelect(
         'verb',
-        Object.keys(METHODS).map((one) => [one]),
+        Object.keys(VERB_METHODS).map((item) => [item]),
       )}
-      {menu('what', Object.entries(words.things))}
+      {renderSelect('what', Object.entries(texts.objectChoices))}
       <input
-        aria-label={words.name}
-        title={words.name}
+        aria-label={texts.name}
+        title={texts.name}
         required
         maxLength={100}
-        disabled={wish.verb === 'list'}
-        value={wish.name}
-        onChange={({ target }) => setWish({ ...wish, name: target.value })}
+        disabled={values.verb === 'list'}
+        value={values.name}
+        onChange={({ target }) => setValues({ ...values, name: target.value })}
       />
-      {menu(
+      {renderSelect(
         'namespace',
-        namespaces.map((one) => [one, `-n ${one}`]),
+        namespaces.map((item) => [item, `-n ${item}`]),
       )}
       <button type="submit" className="btn primary" disabled={!canAct}>
-        {words.send}
+        {texts.send}
       </button>
     </form>
   );

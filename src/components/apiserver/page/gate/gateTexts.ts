@@ -1,11 +1,11 @@
 import { FLAG_NAMES, type FlagName } from '../../commandLine';
-import type { Fate, Passage, Step } from '../../passages';
-import { flagOf } from '../flagTexts';
+import type { RequestTrace, StageOutcome, TraceStage } from '../../passages';
+import { getFlagDefinition } from '../flagTexts';
 
-/** The words of the request pipeline. What a server has printed stays as it is. */
+/** Texts of the request pipeline. Server output is never translated. */
 
-/** The study note's switches; the one that names a file stands next to that file. */
-export const SWITCHES = [
+/** The flags that the lesson features. The one that names a file is placed next to that file. */
+export const FEATURED_FLAGS = [
   'token-auth-file',
   'allow-privileged',
   'enable-admission-plugins',
@@ -15,35 +15,40 @@ export const SWITCHES = [
   'cert-dir',
 ] as const;
 
-/** `403 Forbidden`. */
-export function verdictOf({ code, reason }: NonNullable<Passage['answer']>): string {
+/** For example `403 Forbidden`. */
+export function formatStatusCode({ code, reason }: NonNullable<RequestTrace['response']>): string {
   return `${code} ${reason}`.trim();
 }
 
-/** What each mode of authorization has said, in turn. One that has no opinion gives no reason, so it is told here. */
-export function decisionsOf(passage: Passage, words: GateTexts): string[] {
-  return passage.decisions.map(({ mode, isAllowed, reason }) => {
+/**
+ * Describes each authorization mode's decision, in order. A mode with no opinion gives no reason,
+ * so one is supplied here.
+ */
+export function describeAuthorizerDecisions(trace: RequestTrace, texts: GateTexts): string[] {
+  return trace.decisions.map(({ mode, isAllowed, reason }) => {
     if (reason !== '') return reason.startsWith(mode) ? reason : `${mode}: ${reason}`;
     if (isAllowed) return `${mode}: Allow`;
-    if (mode === 'RBAC') return `RBAC: ${words.unbound(passage)}`;
-    return `${mode}: ${words.nodesOnly}`;
+    if (mode === 'RBAC') return `RBAC: ${texts.noBinding(trace)}`;
+    return `${mode}: ${texts.nodesOnly}`;
   });
 }
 
-/** What stands in the place of an answer. */
-export function silenceOf({ loss, stage }: Passage, words: GateTexts): string {
-  if (loss?.isDown) return words.isDown;
-  return stage === null && loss === undefined ? words.unarrived : words.unanswered;
+/** Returns the text shown in place of a response. */
+export function describeMissingResponse({ loss, stage }: RequestTrace, texts: GateTexts): string {
+  if (loss?.isDown) return texts.isDown;
+  return stage === null && loss === undefined ? texts.inTransit : texts.noResponse;
 }
 
-/** The study note's switches have a beginner's words; the others those of the server's card. */
-export function doingOf(name: FlagName, words: GateTexts): string {
-  const own: Partial<Record<FlagName, string>> = words.switches;
-  return own[name] ?? words.does(name);
+/**
+ * Featured flags have beginner-level descriptions. The others use the one from the server's card.
+ */
+export function describeFlagEffect(name: FlagName, texts: GateTexts): string {
+  const featured: Partial<Record<FlagName, string>> = texts.featuredFlags;
+  return featured[name] ?? texts.describeFlag(name);
 }
 
-/** The first stage that reads an option; the lists of plugins are read at mutating admission. */
-const READ_AT: Partial<Record<FlagName, Step>> = {
+/** The first stage that reads each flag. The plugin lists are read in mutating admission. */
+const FLAG_STAGES: Partial<Record<FlagName, TraceStage>> = {
   'cors-allowed-origins': 'cors',
   'anonymous-auth': 'authentication',
   'token-auth-file': 'authentication',
@@ -51,54 +56,58 @@ const READ_AT: Partial<Record<FlagName, Step>> = {
   'allow-privileged': 'validation',
 };
 
-/** The first stage at which a request fares otherwise under `--name=value`, else the one where it might have; and why. */
-export function partingOf(
+/**
+ * Finds the first stage at which `--name=value` changes the request's outcome, or else the stage at
+ * which it could have, and explains why.
+ */
+export function findDivergence(
   {
-    passage,
+    trace,
     variant,
     option,
-  }: { passage: Passage | null; variant: Passage | null; option: string },
-  words: GateTexts,
-): { stage: Step; cause: string } | null {
-  const name = FLAG_NAMES.find((one) => option.startsWith(`--${one}=`));
-  if (passage?.answer == null || variant === null || name === undefined) return null;
-  const { causes } = words;
-  const at = passage.steps.findIndex(
+  }: { trace: RequestTrace | null; variant: RequestTrace | null; option: string },
+  texts: GateTexts,
+): { stage: TraceStage; cause: string } | null {
+  const name = FLAG_NAMES.find((item) => option.startsWith(`--${item}=`));
+  if (trace?.response == null || variant === null || name === undefined) return null;
+  const { causes } = texts;
+  const at = trace.steps.findIndex(
     (step, i) => JSON.stringify(step) !== JSON.stringify(variant.steps[i]),
   );
-  const parted = passage.steps[at];
-  if (parted === undefined) {
-    const own = variant.steps.find(({ stage }) => stage === (READ_AT[name] ?? 'mutation'));
-    if (own === undefined || own.fate === 'ahead')
+  const divergentStep = trace.steps[at];
+  if (divergentStep === undefined) {
+    const flagStep = variant.steps.find(({ stage }) => stage === (FLAG_STAGES[name] ?? 'mutation'));
+    if (flagStep === undefined || flagStep.outcome === 'ahead')
       return { stage: variant.stage ?? 'cors', cause: `${causes.same} ${causes.unread}` };
     const isMaster =
-      own.stage === 'authorization' && variant.decisions[0]?.mode === 'system:masters';
+      flagStep.stage === 'authorization' && variant.decisions[0]?.mode === 'system:masters';
     return {
-      stage: own.stage,
-      cause: `${causes.same} ${isMaster ? causes.masters : words.does(name)}`,
+      stage: flagStep.stage,
+      cause: `${causes.same} ${isMaster ? causes.masters : texts.describeFlag(name)}`,
     };
   }
-  const pluginsIn = ({ steps, refuser, stage }: Passage) =>
+  const listPlugins = ({ steps, rejectedBy, stage }: RequestTrace) =>
     [
       ...(steps[at]?.changes ?? []).map(({ by }) => by),
-      stage === parted.stage ? refuser : '',
+      stage === divergentStep.stage ? rejectedBy : '',
     ].filter(Boolean);
-  const onlyIn = (one: Passage, other: Passage) =>
-    pluginsIn(one).find((plugin) => !pluginsIn(other).includes(plugin));
-  const because = (cause: string) => ({ stage: parted.stage, cause });
+  const findPluginOnlyIn = (item: RequestTrace, other: RequestTrace) =>
+    listPlugins(item).find((plugin) => !listPlugins(other).includes(plugin));
+  const because = (cause: string) => ({ stage: divergentStep.stage, cause });
   if (name.endsWith('-plugins')) {
-    // One that comes or goes may change who else has a say: the list tells which of them was switched.
+    // Adding or removing a plugin can change which others run. The flag's value shows which one was
+    // switched.
     const isListed = (plugin: string) => option.split(/[=,]/).includes(plugin);
     const enables = name === 'enable-admission-plugins';
-    const [gone, added] = [onlyIn(passage, variant), onlyIn(variant, passage)];
+    const [gone, added] = [findPluginOnlyIn(trace, variant), findPluginOnlyIn(variant, trace)];
     if (added && enables && isListed(added)) return because(causes.added(added));
     if (gone && isListed(gone) !== enables) return because(causes.gone(gone));
     if (added) return because(causes.added(added));
   }
-  if (name === 'authorization-mode' && parted.stage === 'authentication')
+  if (name === 'authorization-mode' && divergentStep.stage === 'authentication')
     return because(causes.anonymous);
-  const known: Readonly<Record<string, string>> = causes.options;
-  return because(known[option] ?? words.does(name));
+  const causesByOption: Readonly<Record<string, string>> = causes.options;
+  return because(causesByOption[option] ?? texts.describeFlag(name));
 }
 
 const en = {
@@ -110,18 +119,19 @@ const en = {
   down: 'does not run',
   failed: 'It does not start',
   you: 'You',
-  stranger: 'Someone',
+  unknownSender: 'Someone',
   page: 'Web page',
   sends: (who: string, line: string) => `${who}: ${line}.`,
-  hidden: 'The browser hides this answer from the page.',
-  handed: 'The browser hands this answer to the page.',
+  corsBlocked: 'The browser hides this answer from the page.',
+  corsAllowed: 'The browser hands this answer to the page.',
   file: 'Token file',
-  fileDoes: 'Each line gives a token to a user. The API server reads the file when it starts.',
+  fileDescription:
+    'Each line gives a token to a user. The API server reads the file when it starts.',
   unset: 'not set',
   quota: (used: number, hard: string) => `quota: ${used} of ${hard} pods`,
   taken: (names: string) => `stored: ${names}`,
   isThere: 'Is it there?',
-  stations: {
+  figureStages: {
     authentication: ['Who?', 'authentication'],
     authorization: ['May you?', 'authorization'],
     mutation: ['Fill in', 'mutating admission'],
@@ -129,13 +139,13 @@ const en = {
     admission: ['Allowed here?', 'validating admission'],
     storage: ['Free name?', 'etcd'],
   },
-  fates: {
+  outcomes: {
     passed: 'Passed.',
     idle: 'Nothing to do for this request.',
     stopped: 'Stopped here.',
     waiting: 'It waits here.',
     ahead: 'Not reached.',
-  } satisfies Record<Fate, string>,
+  } satisfies Record<StageOutcome, string>,
   stages: {
     cors: ['CORS', 'Tells a browser whether a page from elsewhere may see the answer.'],
     authentication: ['authn', 'Authentication finds out who asks, by certificate or token.'],
@@ -161,8 +171,8 @@ const en = {
     ],
     storage: ['etcd', 'etcd stores it, unless the name is taken or the version is old.'],
     reading: ['read', 'Only now is the object looked for, in the cache or in etcd.'],
-  } satisfies Record<Step, readonly [string, string]>,
-  switches: {
+  } satisfies Record<TraceStage, readonly [string, string]>,
+  featuredFlags: {
     'token-auth-file': 'Names the file of tokens and their users. It is read once, at the start.',
     'allow-privileged': 'Whether validation accepts containers with all rights on their node.',
     'enable-admission-plugins': 'Admission plugins that run besides the usual ones.',
@@ -172,7 +182,7 @@ const en = {
     'advertise-address': 'The address that the Service kubernetes leads to.',
     'cert-dir': 'Where its own certificate lies. Ignored when --tls-cert-file is given.',
   },
-  does: (name: FlagName) => flagOf(name).does.en,
+  describeFlag: (name: FlagName) => getFlagDefinition(name).description.en,
   causes: {
     same: 'No difference.',
     unread: 'This request never comes to a stage that reads the option.',
@@ -193,7 +203,7 @@ const en = {
     },
   },
   isDown: 'The API server is down',
-  clientSays: 'No answer has come, so there is no status code: the error is the client’s own.',
+  clientError: 'No answer has come, so there is no status code: the error is the client’s own.',
   title: 'Request pipeline',
   none: 'No such request so far.',
   requests: 'Requests',
@@ -201,12 +211,12 @@ const en = {
   search: 'Find',
   variant: 'The same request with',
   noVariant: 'one option changed…',
-  unanswered: 'no answer',
+  noResponse: 'no answer',
   verbatim: 'The answer, verbatim',
-  unarrived: 'sent, and not in a server',
+  inTransit: 'sent, and not in a server',
   unknown: 'not recognised',
   nodesOnly: 'no opinion; it allows only what a kubelet needs.',
-  unbound: ({ user, verb, resource, namespace }: Passage) =>
+  noBinding: ({ user, verb, resource, namespace }: RequestTrace) =>
     `no binding gives ${user} ${verb} on ${resource}${namespace && ` in ${namespace}`}.`,
   whatIf: 'What if',
   who: 'Who',
@@ -215,8 +225,8 @@ const en = {
   name: 'Name',
   namespace: 'Namespace',
   send: 'Send',
-  speakers: { admin: 'you (admin)', nobody: 'no token', wrong: 'a wrong token' },
-  things: {
+  senders: { admin: 'you (admin)', nobody: 'no token', wrong: 'a wrong token' },
+  objectChoices: {
     pod: 'pod',
     privileged: 'privileged pod',
     invalid: 'badly written pod',
@@ -235,18 +245,19 @@ const ko: typeof en = {
   down: '멈춰 있음',
   failed: '시작하지 못해요',
   you: '나',
-  stranger: '누군가',
+  unknownSender: '누군가',
   page: '웹 페이지',
   sends: (who, line) => `${who}의 요청: ${line}.`,
-  hidden: '브라우저가 이 답을 페이지에 보여 주지 않아요.',
-  handed: '브라우저가 이 답을 페이지에 건네줘요.',
+  corsBlocked: '브라우저가 이 답을 페이지에 보여 주지 않아요.',
+  corsAllowed: '브라우저가 이 답을 페이지에 건네줘요.',
   file: '토큰 파일',
-  fileDoes: '한 줄에 토큰 하나와 그 사용자가 적혀 있어요. API 서버는 시작할 때 이 파일을 읽어요.',
+  fileDescription:
+    '한 줄에 토큰 하나와 그 사용자가 적혀 있어요. API 서버는 시작할 때 이 파일을 읽어요.',
   unset: '설정 안 함',
   quota: (used, hard) => `쿼터: ${hard}개 중 ${used}개`,
   taken: (names) => `저장됨: ${names}`,
   isThere: '있나요?',
-  stations: {
+  figureStages: {
     authentication: ['누구?', '인증'],
     authorization: ['권한은?', '인가'],
     mutation: ['채우기', '변형 승인'],
@@ -254,7 +265,7 @@ const ko: typeof en = {
     admission: ['여기서 되나?', '검증 승인'],
     storage: ['빈 이름인가?', 'etcd'],
   },
-  fates: {
+  outcomes: {
     passed: '통과했어요.',
     idle: '이 요청에는 할 일이 없어요.',
     stopped: '여기서 막혔어요.',
@@ -281,7 +292,7 @@ const ko: typeof en = {
     storage: ['etcd', 'etcd가 저장해요. 이름이 이미 있거나 버전이 낡았으면 거절돼요.'],
     reading: ['읽기', '이제야 캐시나 etcd에서 오브젝트를 찾아요.'],
   },
-  switches: {
+  featuredFlags: {
     'token-auth-file': '토큰과 사용자가 적힌 파일이에요. 시작할 때 한 번만 읽어요.',
     'allow-privileged': '노드의 모든 권한을 가진 컨테이너를 검증에서 받아 줄지 정해요.',
     'enable-admission-plugins': '기본 플러그인에 더해서 켤 승인 플러그인이에요.',
@@ -291,7 +302,7 @@ const ko: typeof en = {
     'advertise-address': 'kubernetes 서비스가 가리키는 주소예요.',
     'cert-dir': '자기 인증서를 두는 곳이에요. --tls-cert-file이 있으면 무시해요.',
   },
-  does: (name) => flagOf(name).does.ko,
+  describeFlag: (name) => getFlagDefinition(name).description.ko,
   causes: {
     same: '달라지지 않아요.',
     unread: '이 요청은 그 옵션을 읽는 단계를 지나지 않아요.',
@@ -310,7 +321,7 @@ const ko: typeof en = {
     },
   },
   isDown: 'API 서버가 멈춰 있어요',
-  clientSays: '답이 오지 않아서 상태 코드도 없어요. 이 오류는 클라이언트가 낸 거예요.',
+  clientError: '답이 오지 않아서 상태 코드도 없어요. 이 오류는 클라이언트가 낸 거예요.',
   title: '요청 파이프라인',
   none: '아직 그런 요청이 없어요.',
   requests: '요청',
@@ -318,7 +329,7 @@ const ko: typeof en = {
   search: '찾기',
   variant: '같은 요청, 다른 옵션',
   noVariant: '옵션 하나 바꾸기…',
-  unanswered: '답 없음',
+  noResponse: '답 없음',
   verbatim: '응답 원문',
   whatIf: '만약에',
   who: '누가',
@@ -327,13 +338,13 @@ const ko: typeof en = {
   name: '이름',
   namespace: '네임스페이스',
   send: '보내기',
-  speakers: { admin: '나(관리자)', nobody: '토큰 없이', wrong: '틀린 토큰' },
-  unarrived: '보냈지만 서버에는 없어요',
+  senders: { admin: '나(관리자)', nobody: '토큰 없이', wrong: '틀린 토큰' },
+  inTransit: '보냈지만 서버에는 없어요',
   unknown: '알 수 없음',
   nodesOnly: '의견 없음. kubelet에 필요한 것만 허용해요.',
-  unbound: ({ user, verb, resource, namespace }) =>
+  noBinding: ({ user, verb, resource, namespace }) =>
     `${user}에게 ${namespace && `${namespace}의 `}${resource} ${verb} 권한을 주는 바인딩이 없어요.`,
-  things: {
+  objectChoices: {
     pod: '파드',
     privileged: 'privileged 파드',
     invalid: '잘못 적은 파드',
@@ -343,5 +354,5 @@ const ko: typeof en = {
   },
 };
 
-export const texts = { en, ko };
+export const gateTexts = { en, ko };
 export type GateTexts = typeof en;

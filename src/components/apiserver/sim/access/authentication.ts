@@ -2,112 +2,141 @@ import { canonicalJson } from '../../../../kernel/json';
 import { sha256Hex } from '../../../../kernel/sha256';
 import type { ApiRequest } from '../../../../kube/api';
 import { parseTime } from '../../../../kube/time';
-import type { Identity, InFlight, User, Verdict } from '../../types';
-import type { ServerTurn } from '../etcd';
-import { failure, refusal } from '../status';
+import type { AuthenticationResult, InFlightRequest, StageResult, UserInfo } from '../../types';
+import type { ApiServerContext } from '../etcd';
+import { createFailureStatus, toErrorReply } from '../status';
 
-/** Who asks: a certificate says it, or a token, or nobody (pkg/kubeapiserver/authenticator/config.go). */
+/**
+ * Authenticates a request by certificate or token, or as anonymous
+ * (pkg/kubeapiserver/authenticator/config.go).
+ */
 
-export const AUTHENTICATED = 'system:authenticated';
-export const UNAUTHENTICATED = 'system:unauthenticated';
-export const ANONYMOUS: User = { name: 'system:anonymous', groups: [UNAUTHENTICATED] };
+export const AUTHENTICATED_GROUP = 'system:authenticated';
+export const UNAUTHENTICATED_GROUP = 'system:unauthenticated';
+export const ANONYMOUS_USER: UserInfo = {
+  name: 'system:anonymous',
+  groups: [UNAUTHENTICATED_GROUP],
+};
 
-/** Whatever was wrong, the client hears this one word. */
-const UNAUTHORIZED = refusal(failure(401, 'Unauthorized', 'Unauthorized'));
+/** The client gets this response whatever the cause. */
+const UNAUTHORIZED_REPLY = toErrorReply(createFailureStatus(401, 'Unauthorized', 'Unauthorized'));
 
-export function authenticate(turn: ServerTurn, flight: InFlight): Verdict {
-  const identity = identify(turn, flight.request);
-  const known = { ...flight, identity, user: identity.user };
+export function authenticate(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+  const identity = identify(ctx, inFlight.request);
+  const authenticated = { ...inFlight, identity, user: identity.user };
   return identity.user === null
-    ? { event: 'ANSWERED', reply: UNAUTHORIZED, flight: known }
-    : { event: 'PASSED', flight: known };
+    ? { event: 'ANSWERED', reply: UNAUTHORIZED_REPLY, flight: authenticated }
+    : { event: 'PASSED', flight: authenticated };
 }
 
-const certified = new WeakMap<object, Identity>();
+const certificateCache = new WeakMap<object, AuthenticationResult>();
 
-function identify(turn: ServerTurn, { credentials, headers }: ApiRequest): Identity {
+function identify(
+  ctx: ApiServerContext,
+  { credentials, headers }: ApiRequest,
+): AuthenticationResult {
   if (credentials !== null && 'account' in credentials)
-    return found('service account', accountUser('kube-system', credentials.account));
+    return authenticatedAs(
+      'service account',
+      createServiceAccountUser('kube-system', credentials.account),
+    );
   if (
     credentials !== null &&
     'certificate' in credentials &&
     credentials.certificate.commonName !== ''
   ) {
     const { commonName: name, organizations: groups } = credentials.certificate;
-    const identity = certified.get(credentials) ?? found('certificate', { name, groups });
-    certified.set(credentials, identity);
+    const identity =
+      certificateCache.get(credentials) ?? authenticatedAs('certificate', { name, groups });
+    certificateCache.set(credentials, identity);
     return identity;
   }
-  // Any other scheme, and an empty token, count as no token at all (authentication/request/bearertoken).
+  // Any other scheme, or an empty token, counts as no token (authentication/request/bearertoken).
   const token =
     credentials !== null && 'token' in credentials
       ? credentials.token
       : (/^\s*bearer (\S+)/i.exec(headers?.authorization ?? '')?.[1] ?? '');
-  if (token !== '') return bearerOf(turn, token, [ISSUER]);
+  if (token !== '') return authenticateToken(ctx, token, [TOKEN_ISSUER]);
   return {
     by: 'nothing',
-    user: turn.state.options['anonymous-auth'] ? ANONYMOUS : null,
+    user: ctx.state.options['anonymous-auth'] ? ANONYMOUS_USER : null,
     error: '',
   };
 }
 
-function found(by: Identity['by'], user: User): Identity {
-  return { by, user: withCommonGroup(user), error: '' };
+function authenticatedAs(by: AuthenticationResult['by'], user: UserInfo): AuthenticationResult {
+  return { by, user: addAuthenticatedGroup(user), error: '' };
 }
 
 /** authentication/group/authenticated_group_adder.go. */
-export function withCommonGroup(user: User): User {
+export function addAuthenticatedGroup(user: UserInfo): UserInfo {
   const { name, groups } = user;
-  return name === ANONYMOUS.name ||
-    groups.includes(AUTHENTICATED) ||
-    groups.includes(UNAUTHENTICATED)
+  return name === ANONYMOUS_USER.name ||
+    groups.includes(AUTHENTICATED_GROUP) ||
+    groups.includes(UNAUTHENTICATED_GROUP)
     ? user
-    : { ...user, groups: [...groups, AUTHENTICATED] };
+    : { ...user, groups: [...groups, AUTHENTICATED_GROUP] };
 }
 
-export function accountUser(namespace: string, name: string): User {
+export function createServiceAccountUser(namespace: string, name: string): UserInfo {
   return {
     name: `system:serviceaccount:${namespace}:${name}`,
     groups: ['system:serviceaccounts', `system:serviceaccounts:${namespace}`],
   };
 }
 
-/** --service-account-issuer; without --api-audiences it is also whom tokens for this server are meant for. */
-export const ISSUER = 'https://kubernetes.default.svc';
+/**
+ * The value of --service-account-issuer. Without --api-audiences it is also the server's audience.
+ */
+export const TOKEN_ISSUER = 'https://kubernetes.default.svc';
 
-const INVALID = 'invalid bearer token';
+const INVALID_TOKEN_ERROR = 'invalid bearer token';
 
-/** Whose token it is, for one of those audiences. */
-export function bearerOf(turn: ServerTurn, token: string, wanted: readonly string[]): Identity {
-  const listed = turn.state.options.tokens.find((one) => one.token === token);
-  if (listed !== undefined && wanted.includes(ISSUER)) {
-    const { token: _, ...user } = listed;
-    return { ...found('token file', user), audiences: [ISSUER] };
+/** Authenticates a bearer token for one of the target audiences. */
+export function authenticateToken(
+  ctx: ApiServerContext,
+  token: string,
+  targetAudiences: readonly string[],
+): AuthenticationResult {
+  const tokenUser = ctx.state.options.tokens.find((item) => item.token === token);
+  if (tokenUser !== undefined && targetAudiences.includes(TOKEN_ISSUER)) {
+    const { token: _, ...user } = tokenUser;
+    return { ...authenticatedAs('token file', user), audiences: [TOKEN_ISSUER] };
   }
   const [, payload = '', signature] = token.split('.');
-  if (!token.startsWith(`${HEADER}.`)) return { by: 'token file', user: null, error: INVALID };
+  if (!token.startsWith(`${JWT_HEADER}.`))
+    return { by: 'token file', user: null, error: INVALID_TOKEN_ERROR };
   const by = 'service account';
-  const refused = (why: string): Identity => ({ by, user: null, error: `[${INVALID}, ${why}]` });
-  if (signature !== signatureOf(turn, payload))
-    return refused('go-jose/go-jose: error in cryptographic primitive');
-  // It is signed, so `tokenOf` has written it.
-  const claims = JSON.parse(atob(payload.replaceAll('-', '+').replaceAll('_', '/'))) as Claims;
-  const audiences = claims.aud.filter((one) => wanted.includes(one));
+  const reject = (reason: string): AuthenticationResult => ({
+    by,
+    user: null,
+    error: `[${INVALID_TOKEN_ERROR}, ${reason}]`,
+  });
+  if (signature !== signPayload(ctx, payload))
+    return reject('go-jose/go-jose: error in cryptographic primitive');
+  // The signature is valid, so `createServiceAccountToken` wrote this payload.
+  const claims = JSON.parse(atob(payload.replaceAll('-', '+').replaceAll('_', '/'))) as TokenClaims;
+  const audiences = claims.aud.filter((item) => targetAudiences.includes(item));
   if (audiences.length === 0)
-    return refused(
-      `token audiences ${goList(claims.aud)} is invalid for the target audiences ${goList(wanted)}`,
+    return reject(
+      `token audiences ${formatGoStringList(claims.aud)} is invalid for the target audiences ${formatGoStringList(targetAudiences)}`,
     );
-  const lapsed = lapseOf(turn, claims);
-  return lapsed === '' ? { ...found(by, userOf(claims)), audiences } : refused(lapsed);
+  const claimsError = validateClaims(ctx, claims);
+  return claimsError === ''
+    ? { ...authenticatedAs(by, getUserFromClaims(claims)), audiences }
+    : reject(claimsError);
 }
 
-/** `["a" "b"]`, as Go's %q writes a list. */
-export function goList(texts: readonly string[]): string {
-  return `[${texts.map((one) => JSON.stringify(one)).join(' ')}]`;
+/** Formats a list as Go's %q does: `["a" "b"]`. */
+export function formatGoStringList(texts: readonly string[]): string {
+  return `[${texts.map((item) => JSON.stringify(item)).join(' ')}]`;
 }
 
-/** What the token of a service account says (pkg/serviceaccount/claims.go). Times are seconds since 1970. */
-export interface Claims {
+/**
+ * The claims of a service account token (pkg/serviceaccount/claims.go). Times are seconds since
+ * 1970.
+ */
+export interface TokenClaims {
   readonly aud: readonly string[];
   readonly exp: number;
   readonly iat: number;
@@ -117,70 +146,76 @@ export interface Claims {
   readonly sub: string;
   readonly 'kubernetes.io': {
     readonly namespace: string;
-    readonly serviceaccount: Bound;
-    readonly pod?: Bound;
-    readonly secret?: Bound;
-    readonly node?: Bound;
+    readonly serviceaccount: BoundObjectRef;
+    readonly pod?: BoundObjectRef;
+    readonly secret?: BoundObjectRef;
+    readonly node?: BoundObjectRef;
   };
 }
-interface Bound {
+interface BoundObjectRef {
   readonly name: string;
   readonly uid?: string | undefined;
 }
 
-const HEADER = base64({ alg: 'RS256' });
+const JWT_HEADER = encodeJwtSegment({ alg: 'RS256' });
 
-/** A JSON web token. Nobody keeps it: whichever server gets it finds all that it needs within. */
-export function tokenOf(turn: ServerTurn, claims: Claims): string {
-  const payload = base64(claims);
-  return `${HEADER}.${payload}.${signatureOf(turn, payload)}`;
+/** Creates a JWT. It is not stored, because any server can verify it from its content. */
+export function createServiceAccountToken(ctx: ApiServerContext, claims: TokenClaims): string {
+  const payload = encodeJwtSegment(claims);
+  return `${JWT_HEADER}.${payload}.${signPayload(ctx, payload)}`;
 }
 
-function base64(value: object): string {
+function encodeJwtSegment(value: object): string {
   const ascii = canonicalJson(value).replace(
     /[^ -~]/g,
-    (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`,
+    (item) => `\\u${item.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
   return btoa(ascii).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
-/** The run's seed stands for the key that all its servers share. */
-function signatureOf({ state }: ServerTurn, payload: string): string {
+/** The run's seed serves as the signing key that all servers share. */
+function signPayload({ state }: ApiServerContext, payload: string): string {
   return sha256Hex(`${state.seed}.${payload}`);
 }
 
-/** Granted to clocks that differ (go-jose, jwt.DefaultLeeway). */
-const LEEWAY = 60_000_000;
+/** Tolerance for clock skew, as in go-jose's JWT validation. */
+const CLOCK_SKEW_MICROS = 60_000_000;
 
-/** A token lasts as long as its time and everything that it is bound to; '' = it holds. */
-function lapseOf({ state, now }: ServerTurn, claims: Claims): string {
-  const past = state.epoch + now - LEEWAY;
-  if (claims.exp * 1_000_000 < past) return 'service account token has expired';
+/**
+ * A token is valid until it expires or an object that it is bound to is gone. Returns the error, or
+ * ''.
+ */
+function validateClaims({ state, now }: ApiServerContext, claims: TokenClaims): string {
+  const cutoff = state.epoch + now - CLOCK_SKEW_MICROS;
+  if (claims.exp * 1_000_000 < cutoff) return 'service account token has expired';
   const { namespace, serviceaccount, secret, pod, node } = claims['kubernetes.io'];
-  const ties = [
+  const boundObjects = [
     ['service account', `serviceaccounts/${namespace}`, serviceaccount],
     ['secret', `secrets/${namespace}`, secret],
     ['pod', `pods/${namespace}`, pod],
-    // Beside a pod the node is only told.
+    // In a pod-bound token, the node claim is only informational.
     ['node', 'minions', pod === undefined ? node : undefined],
   ] as const;
-  for (const [what, place, bound] of ties) {
+  for (const [label, keyPrefix, bound] of boundObjects) {
     if (bound === undefined) continue;
     const isAccount = bound === serviceaccount;
-    const there = state.cache.objects.get(`/registry/${place}/${bound.name}`)?.metadata;
-    const gone = 'service account token has been invalidated';
-    if (there === undefined) return isAccount ? `serviceaccounts "${bound.name}" not found` : gone;
-    if (there.uid !== bound.uid) {
-      const claim = isAccount ? 'claim' : `service account ${what} ref claim`;
-      return `${what} UID (${there.uid}) does not match ${claim} (${bound.uid})`;
+    const stored = state.cache.objects.get(`/registry/${keyPrefix}/${bound.name}`)?.metadata;
+    const invalidatedError = 'service account token has been invalidated';
+    if (stored === undefined)
+      return isAccount ? `serviceaccounts "${bound.name}" not found` : invalidatedError;
+    if (stored.uid !== bound.uid) {
+      const claim = isAccount ? 'claim' : `service account ${label} ref claim`;
+      return `${label} UID (${stored.uid}) does not match ${claim} (${bound.uid})`;
     }
-    if (there.deletionTimestamp !== undefined && parseTime(there.deletionTimestamp) < past)
-      return isAccount ? `service account ${namespace}/${bound.name} has been deleted` : gone;
+    if (stored.deletionTimestamp !== undefined && parseTime(stored.deletionTimestamp) < cutoff)
+      return isAccount
+        ? `service account ${namespace}/${bound.name} has been deleted`
+        : invalidatedError;
   }
   return '';
 }
 
-function userOf(claims: Claims): User {
+function getUserFromClaims(claims: TokenClaims): UserInfo {
   const { namespace, serviceaccount, pod, node } = claims['kubernetes.io'];
   const extra = Object.entries({
     'credential-id': `JTI=${claims.jti}`,
@@ -190,7 +225,7 @@ function userOf(claims: Claims): User {
     'pod-uid': pod?.uid,
   }).flatMap(([key, value]) => (value ? [[`authentication.kubernetes.io/${key}`, [value]]] : []));
   return {
-    ...accountUser(namespace, serviceaccount.name),
+    ...createServiceAccountUser(namespace, serviceaccount.name),
     uid: serviceaccount.uid ?? '',
     extra: Object.fromEntries(extra),
   };

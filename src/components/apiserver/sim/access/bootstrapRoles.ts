@@ -1,30 +1,30 @@
 import { isSameJson } from '../../../../kernel/json';
-import { type PolicyRule, RBAC, type Role, type RoleBinding } from '../../../../kube/rbac';
+import { type PolicyRule, RBAC_GROUP, type Role, type RoleBinding } from '../../../../kube/rbac';
 import type { KubeObject, Labels, ObjectMeta } from '../../../../kube/types';
 import policy from '../../bootstrapPolicy.json' with { type: 'json' };
-import { uncovered } from './roleRules';
+import { findUncoveredRules } from './roleRules';
 
-/** The roles and bindings that every cluster begins with, as `scripts/bootstrapPolicy.ts` has written them down. */
+/** The default roles and bindings of every cluster, as recorded by `scripts/bootstrapPolicy.ts`. */
 
-const AUTOUPDATE = 'rbac.authorization.kubernetes.io/autoupdate';
+const AUTOUPDATE_ANNOTATION = 'rbac.authorization.kubernetes.io/autoupdate';
 
-function headOf(kind: string, key: string, labels: Labels = {}): KubeObject {
+function createBootstrapHeader(kind: string, key: string, labels: Labels = {}): KubeObject {
   const [name = '', namespace] = key.split(' ');
   const metadata: Partial<ObjectMeta> = {
     name,
     ...(namespace !== undefined && { namespace }),
     labels: { 'kubernetes.io/bootstrapping': 'rbac-defaults', ...labels },
-    annotations: { [AUTOUPDATE]: 'true' },
+    annotations: { [AUTOUPDATE_ANNOTATION]: 'true' },
   };
-  // The rest of the metadata comes when it is stored.
+  // The remaining metadata is added when the object is stored.
   return {
-    apiVersion: `${RBAC}/v1`,
+    apiVersion: `${RBAC_GROUP}/v1`,
     kind: namespace === undefined ? `Cluster${kind}` : kind,
     metadata: metadata as ObjectMeta,
   };
 }
 
-function ruleOf(line: string): PolicyRule {
+function parsePolicyRule(line: string): PolicyRule {
   const [verbs = [], second = [], resources, resourceNames] = line
     .split(' ')
     .map((list) => list.split(','));
@@ -33,83 +33,90 @@ function ruleOf(line: string): PolicyRule {
     : { verbs, apiGroups: second, resources, ...(resourceNames && { resourceNames }) };
 }
 
-type Written = Pick<Role, 'aggregationRule'> & {
+type RecordedRole = Pick<Role, 'aggregationRule'> & {
   readonly rules?: readonly string[];
   readonly labels?: Labels;
 };
 
 export const BOOTSTRAP_POLICY: readonly (Role | RoleBinding)[] = [
-  ...Object.entries<Written>(policy.roles).map(([key, { rules, labels, ...rest }]) => ({
-    ...headOf('Role', key, labels),
-    rules: rules?.map(ruleOf) ?? null,
+  ...Object.entries<RecordedRole>(policy.roles).map(([key, { rules, labels, ...rest }]) => ({
+    ...createBootstrapHeader('Role', key, labels),
+    rules: rules?.map(parsePolicyRule) ?? null,
     ...rest,
   })),
-  ...Object.entries(policy.bindings).map(([key, [role = '', ...named]]) => {
-    const head = headOf('RoleBinding', key);
-    const subjects = named.map((one) => {
-      const [kind = '', name = '', namespace] = one.split(' ');
-      return namespace === undefined ? { kind, apiGroup: RBAC, name } : { kind, name, namespace };
+  ...Object.entries(policy.bindings).map(([key, [role = '', ...subjectLines]]) => {
+    const head = createBootstrapHeader('RoleBinding', key);
+    const subjects = subjectLines.map((item) => {
+      const [kind = '', name = '', namespace] = item.split(' ');
+      return namespace === undefined
+        ? { kind, apiGroup: RBAC_GROUP, name }
+        : { kind, name, namespace };
     });
-    const roleRef = { apiGroup: RBAC, kind: head.kind.replace('Binding', ''), name: role };
+    const roleRef = { apiGroup: RBAC_GROUP, kind: head.kind.replace('Binding', ''), name: role };
     return { ...head, ...(subjects.length > 0 && { subjects }), roleRef };
   }),
 ];
 
-/** What is installed with an add-on: an account of kube-system, and a role that is bound to it. */
-export function addOnPolicy([account, rules]: readonly [string, readonly string[]]) {
+/** Returns an add-on's service account in kube-system, with its role and binding. */
+export function createAddOnPolicy([account, rules]: readonly [string, readonly string[]]) {
   const name = `system:${account}`;
-  const who = { name: account, namespace: 'kube-system' };
+  const accountRef = { name: account, namespace: 'kube-system' };
   return [
-    { kind: 'ServiceAccount', metadata: who },
-    { kind: 'ClusterRole', metadata: { name }, rules: rules.map(ruleOf) },
+    { kind: 'ServiceAccount', metadata: accountRef },
+    { kind: 'ClusterRole', metadata: { name }, rules: rules.map(parsePolicyRule) },
     {
       kind: 'ClusterRoleBinding',
       metadata: { name },
-      subjects: [{ kind: 'ServiceAccount', ...who }],
-      roleRef: { apiGroup: RBAC, kind: 'ClusterRole', name },
+      subjects: [{ kind: 'ServiceAccount', ...accountRef }],
+      roleRef: { apiGroup: RBAC_GROUP, kind: 'ClusterRole', name },
     },
   ];
 }
 
-/** The Node authorizer has them built in: changing the role of this name does nothing to it. */
-export const NODE_RULES = policy.roles['system:node'].rules.map(ruleOf);
+/**
+ * The Node authorizer has these rules built in. Editing the `system:node` role does not affect it.
+ */
+export const NODE_RULES = policy.roles['system:node'].rules.map(parsePolicyRule);
 
 /**
- * A server that starts gives back what was taken from them, and leaves what was added (component-helpers
+ * A starting server restores removed rules and subjects and keeps added ones (component-helpers
  * auth/rbac/reconciliation).
  */
-export function reconciled(
-  there: Role & Partial<RoleBinding>,
-  wanted: Role & Partial<RoleBinding>,
+export function reconcileRbacObject(
+  existing: Role & Partial<RoleBinding>,
+  desired: Role & Partial<RoleBinding>,
 ): KubeObject {
-  const { labels, annotations } = there.metadata;
-  if (annotations?.[AUTOUPDATE] === 'false') return there;
+  const { labels, annotations } = existing.metadata;
+  if (annotations?.[AUTOUPDATE_ANNOTATION] === 'false') return existing;
   const metadata = {
-    ...there.metadata,
-    labels: { ...wanted.metadata.labels, ...labels },
-    annotations: { ...wanted.metadata.annotations, ...annotations },
+    ...existing.metadata,
+    labels: { ...desired.metadata.labels, ...labels },
+    annotations: { ...desired.metadata.annotations, ...annotations },
   };
-  if (!isSameJson(wanted.roleRef, there.roleRef)) return { ...wanted, metadata };
-  const lost = isSameJson(there.rules, wanted.rules)
+  if (!isSameJson(desired.roleRef, existing.roleRef)) return { ...desired, metadata };
+  const missingRules = isSameJson(existing.rules, desired.rules)
     ? []
-    : uncovered(there.rules ?? [], wanted.rules ?? []);
-  const mended = {
-    ...there,
+    : findUncoveredRules(existing.rules ?? [], desired.rules ?? []);
+  const result = {
+    ...existing,
     metadata,
-    ...(lost.length > 0 && { rules: [...(there.rules ?? []), ...lost] }),
-    ...(wanted.subjects && { subjects: united(there.subjects, wanted.subjects) }),
-    ...(wanted.aggregationRule && {
+    ...(missingRules.length > 0 && { rules: [...(existing.rules ?? []), ...missingRules] }),
+    ...(desired.subjects && { subjects: union(existing.subjects, desired.subjects) }),
+    ...(desired.aggregationRule && {
       aggregationRule: {
-        clusterRoleSelectors: united(
-          there.aggregationRule?.clusterRoleSelectors,
-          wanted.aggregationRule.clusterRoleSelectors,
+        clusterRoleSelectors: union(
+          existing.aggregationRule?.clusterRoleSelectors,
+          desired.aggregationRule.clusterRoleSelectors,
         ),
       },
     }),
   };
-  return isSameJson(mended, there) ? there : mended;
+  return isSameJson(result, existing) ? existing : result;
 }
 
-function united<T>(there: readonly T[] = [], wanted: readonly T[] = []): T[] {
-  return [...there, ...wanted.filter((one) => !there.some((other) => isSameJson(one, other)))];
+function union<T>(existing: readonly T[] = [], desired: readonly T[] = []): T[] {
+  return [
+    ...existing,
+    ...desired.filter((item) => !existing.some((other) => isSameJson(item, other))),
+  ];
 }

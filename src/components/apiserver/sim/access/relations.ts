@@ -4,65 +4,71 @@ import type { KubeObject, Pod } from '../../../../kube/types';
 import type { WatchCache } from '../../types';
 
 /**
- * Which bindings name somebody, which pods are on a node, which volume a claim has. It is kept with each change, so
- * that what a request costs does not grow with the cluster.
+ * Secondary indexes of the watch cache: bindings by subject, pods by node and volumes by claim.
+ * They are updated with each change, so that the cost of a request does not grow with the cluster.
  */
 
 type Relations = WatchCache['relations'];
 const NONE: readonly string[] = [];
 
-/** A service account is a user with a long name. `scope` = the binding's namespace; '' = the cluster. */
-export function subjectTopic(scope: string, { kind, name, namespace }: Subject): string {
+/**
+ * A service account is indexed by its full user name. `scope` is the binding's namespace; '' =
+ * cluster-wide.
+ */
+export function getSubjectIndexKey(scope: string, { kind, name, namespace }: Subject): string {
   return kind === 'ServiceAccount'
     ? `User ${scope} system:serviceaccount:${namespace || scope}:${name}`
     : `${kind} ${scope} ${name}`;
 }
 
-export function nodeTopic(node: string): string {
+export function getNodeIndexKey(node: string): string {
   return `Node ${node}`;
 }
 
-/** `claim` = `NAMESPACE/NAME`. */
-export function claimTopic(claim: string): string {
+/** `claim` is `NAMESPACE/NAME`. */
+export function getClaimIndexKey(claim: string): string {
   return `Claim ${claim}`;
 }
 
-function topicsOf(key: string, object: KubeObject | null): readonly string[] {
+function getIndexKeys(key: string, object: KubeObject | null): readonly string[] {
   if (object === null) return NONE;
   if (key.startsWith('/registry/pods/')) {
     const node = (object as Partial<Pod>).spec?.nodeName;
-    return node ? [nodeTopic(node)] : NONE;
+    return node ? [getNodeIndexKey(node)] : NONE;
   }
   if (key.startsWith('/registry/persistentvolumes/')) {
     const claim = (object as Partial<PersistentVolume>).spec?.claimRef;
-    return claim ? [claimTopic(`${claim.namespace}/${claim.name}`)] : NONE;
+    return claim ? [getClaimIndexKey(`${claim.namespace}/${claim.name}`)] : NONE;
   }
   if (!/^\/registry\/(cluster)?rolebindings\//.test(key)) return NONE;
   const { subjects = [], metadata } = object as RoleBinding;
-  return subjects.map((one) => subjectTopic(metadata.namespace ?? '', one));
+  return subjects.map((subject) => getSubjectIndexKey(metadata.namespace ?? '', subject));
 }
 
-export function relationsOf(key: string, object: KubeObject | null): [string, string][] {
-  return topicsOf(key, object).map((topic) => [`${topic}\0${key}`, key]);
+export function getRelationEntries(key: string, object: KubeObject | null): [string, string][] {
+  return getIndexKeys(key, object).map((indexKey) => [`${indexKey}\0${key}`, key]);
 }
 
-export function withRelations(
+export function updateRelations(
   relations: Relations,
   key: string,
   object: KubeObject | null,
   before: KubeObject | null,
 ): Relations {
-  if (topicsOf(key, object).join('\0') === topicsOf(key, before).join('\0')) return relations;
+  if (getIndexKeys(key, object).join('\0') === getIndexKeys(key, before).join('\0'))
+    return relations;
   return relations
-    .withAll(relationsOf(key, before).map(([at]) => [at, null]))
-    .withAll(relationsOf(key, object));
+    .withAll(getRelationEntries(key, before).map(([at]) => [at, null]))
+    .withAll(getRelationEntries(key, object));
 }
 
-/** In the order of their keys. */
-export function relatedTo<O extends KubeObject>(
+/** Returns the objects in key order. */
+export function listRelatedObjects<O extends KubeObject>(
   { relations, objects }: WatchCache,
-  topic: string,
+  indexKey: string,
 ): O[] {
-  // Both are changed together.
-  return relations.range(`${topic}\0`, `${topic}\x01`).map(([, key]) => objects.get(key) as O);
+  // The index and the objects are always updated together.
+  return relations
+    .range(`${indexKey}\0`, `${indexKey}\x01`)
+    .map(([, key]) => objects.get(key) as O);
 }

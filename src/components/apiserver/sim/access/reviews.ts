@@ -1,53 +1,83 @@
-import { timestamp } from '../../../../kube/time';
+import { formatTimestamp } from '../../../../kube/time';
 import type { KubeObject, Pod, Requirement } from '../../../../kube/types';
-import { type Causes, invalidValue } from '../../kinds/causes';
+import { type FieldErrors, invalidValue } from '../../kinds/causes';
 import { secretKind, serviceAccountKind } from '../../kinds/configKinds';
 import type { Kind } from '../../kinds/kind';
 import { nodeKind } from '../../kinds/nodeKind';
 import { podKind } from '../../kinds/podKind';
 import { TOKEN_REQUEST } from '../../kinds/rbacKinds';
-import type { Attributes, InFlight, Stage, User, Verdict } from '../../types';
-import { admit } from '../admission/chain';
-import { drawUid } from '../draws';
-import type { ServerTurn } from '../etcd';
-import { registryKey } from '../reading';
-import { badRequest, conflict, invalid, notFound, refuse } from '../status';
-import { accountUser, bearerOf, type Claims, ISSUER, tokenOf } from './authentication';
-import { decide, isGranted, reasonOf } from './authorization';
-import { nodeNameOf } from './nodeAuthorizer';
-import { BLANK, rulesOf, together } from './roleRules';
+import type {
+  AuthorizerAttributes,
+  InFlightRequest,
+  RequestStage,
+  StageResult,
+  UserInfo,
+} from '../../types';
+import { runValidatingAdmission } from '../admission/chain';
+import { generateUid } from '../draws';
+import type { ApiServerContext } from '../etcd';
+import { getRegistryKey } from '../reading';
+import {
+  badRequestStatus,
+  conflictStatus,
+  invalidStatus,
+  notFoundStatus,
+  rejectWith,
+} from '../status';
+import {
+  authenticateToken,
+  createServiceAccountToken,
+  createServiceAccountUser,
+  TOKEN_ISSUER,
+  type TokenClaims,
+} from './authentication';
+import { getDecisionReason, isGranted, runAuthorizers } from './authorization';
+import { getNodeNameFromUser } from './nodeAuthorizer';
+import { EMPTY_ATTRIBUTES, getUserRules, joinErrors } from './roleRules';
 
-/** Questions in the shape of objects: they come back with a status, and nothing is stored (pkg/registry/auth*). */
+/**
+ * Review kinds and token requests, which are returned with a status and never stored
+ * (pkg/registry/auth*).
+ */
 
-type Rule = (turn: ServerTurn, flight: InFlight) => Verdict;
-const PASSED: Verdict = { event: 'PASSED' };
+type StageHandler = (ctx: ApiServerContext, inFlight: InFlightRequest) => StageResult;
+const PASSED: StageResult = { event: 'PASSED' };
 
-const RULES: Partial<Record<Stage, Rule>> = {
-  naming: (_turn, { info, object }) =>
+const REVIEW_STAGE_HANDLERS: Partial<Record<RequestStage, StageHandler>> = {
+  naming: (_ctx, { info, object }) =>
     info.namespace === '' || (object?.metadata.namespace || info.namespace) === info.namespace
       ? PASSED
-      : refuse(
-          badRequest(
+      : rejectWith(
+          badRequestStatus(
             'the namespace of the provided object does not match the namespace sent on the request',
           ),
         ),
   mutation: () => PASSED,
-  validation: (_turn, flight) =>
-    flight.info.subresource === 'token' ? checkTokenRequest(flight) : checkReview(flight),
-  admission: (turn, flight) => (flight.info.subresource === 'token' ? admit(turn, flight) : PASSED),
-  storage: answer,
+  validation: (_ctx, inFlight) =>
+    inFlight.info.subresource === 'token' ? checkTokenRequest(inFlight) : checkReview(inFlight),
+  admission: (ctx, inFlight) =>
+    inFlight.info.subresource === 'token' ? runValidatingAdmission(ctx, inFlight) : PASSED,
+  storage: evaluateReview,
 };
 
-/** What its stage does with a question; undefined = what it does with everything. */
-export function questionRule({ kind, info, stage }: InFlight): Rule | undefined {
-  return kind?.isQuestion || info.subresource === 'token' ? RULES[stage] : undefined;
+/**
+ * Returns the stage's handler for a review or token request; undefined = use the normal handler.
+ */
+export function getReviewStageHandler({
+  kind,
+  info,
+  stage,
+}: InFlightRequest): StageHandler | undefined {
+  return kind?.isQuestion || info.subresource === 'token'
+    ? REVIEW_STAGE_HANDLERS[stage]
+    : undefined;
 }
 
-/** The fields of all of them: decoding has left only those of its own type. */
-interface Spec {
+/** The fields of all review types. Decoding has left only those of the request's type. */
+interface ReviewSpec {
   readonly user?: string;
   readonly groups?: readonly string[];
-  readonly resourceAttributes?: Partial<Omit<Attributes, 'fieldSelector'>> & {
+  readonly resourceAttributes?: Partial<Omit<AuthorizerAttributes, 'fieldSelector'>> & {
     readonly fieldSelector?: {
       readonly rawSelector?: string;
       readonly requirements?: readonly Requirement[];
@@ -61,38 +91,40 @@ interface Spec {
   readonly boundObjectRef?: Partial<Record<'apiVersion' | 'kind' | 'name' | 'uid', string>>;
 }
 
-function questionOf({ object }: InFlight): KubeObject & { readonly spec: Spec } {
-  return { spec: {}, ...(object as KubeObject) }; // decoded before
+function getReviewObject({ object }: InFlightRequest): KubeObject & { readonly spec: ReviewSpec } {
+  return { spec: {}, ...(object as KubeObject) }; // set by the decoding stage
 }
 
-function checkReview(flight: InFlight): Verdict {
-  const { apiVersion, kind, spec } = questionOf(flight);
+function checkReview(inFlight: InFlightRequest): StageResult {
+  const { apiVersion, kind, spec } = getReviewObject(inFlight);
   if (kind === 'TokenReview' && !spec.token)
-    return refuse(badRequest('token is required for TokenReview in authentication'));
+    return rejectWith(badRequestStatus('token is required for TokenReview in authentication'));
   if (kind === 'SelfSubjectRulesReview' && !spec.namespace)
-    return refuse(badRequest('no namespace on request'));
-  const causes = kind.endsWith('AccessReview') ? accessCauses(flight) : [];
-  // The real server has lost the kind's name by now.
-  return causes.length === 0 ? PASSED : refuse(invalid({ apiVersion, kind: '' }, '', causes));
+    return rejectWith(badRequestStatus('no namespace on request'));
+  const causes = kind.endsWith('AccessReview') ? validateAccessReview(inFlight) : [];
+  // The real server omits the kind's name in this message.
+  return causes.length === 0
+    ? PASSED
+    : rejectWith(invalidStatus({ apiVersion, kind: '' }, '', causes));
 }
 
-function accessCauses(flight: InFlight): Causes {
-  const { kind, metadata, spec } = questionOf(flight);
-  const { resourceAttributes: resource, nonResourceAttributes: other } = spec;
-  const { namespace: _, creationTimestamp: __, ...said } = metadata;
+function validateAccessReview(inFlight: InFlightRequest): FieldErrors {
+  const { kind, metadata, spec } = getReviewObject(inFlight);
+  const { resourceAttributes: resource, nonResourceAttributes: nonResource } = spec;
+  const { namespace: _, creationTimestamp: __, ...otherMetadata } = metadata;
   const isLocal = kind.startsWith('Local');
-  const shown = { Path: other?.path ?? '', Verb: other?.verb ?? '' };
-  const within = resource?.namespace ?? '';
+  const goStruct = { Path: nonResource?.path ?? '', Verb: nonResource?.verb ?? '' };
+  const resourceNamespace = resource?.namespace ?? '';
   return [
     resource &&
-      other &&
+      nonResource &&
       invalidValue(
         'spec.nonResourceAttributes',
-        shown,
+        goStruct,
         'cannot be specified in combination with resourceAttributes',
       ),
     !resource &&
-      !other &&
+      !nonResource &&
       invalidValue(
         'spec.resourceAttributes',
         null,
@@ -102,106 +134,120 @@ function accessCauses(flight: InFlight): Causes {
       !spec.user &&
       !spec.groups?.length &&
       invalidValue('spec.user', '', 'at least one of user or group must be specified'),
-    Object.values(said).some(Boolean) &&
+    Object.values(otherMetadata).some(Boolean) &&
       invalidValue('metadata', metadata, `must be empty${isLocal ? ' except for namespace' : ''}`),
     isLocal &&
       resource &&
-      within !== flight.info.namespace &&
-      invalidValue('spec.resourceAttributes.namespace', within, 'must match metadata.namespace'),
+      resourceNamespace !== inFlight.info.namespace &&
+      invalidValue(
+        'spec.resourceAttributes.namespace',
+        resourceNamespace,
+        'must match metadata.namespace',
+      ),
     isLocal &&
-      other &&
-      invalidValue('spec.nonResourceAttributes', shown, 'disallowed on this kind of request'),
+      nonResource &&
+      invalidValue('spec.nonResourceAttributes', goStruct, 'disallowed on this kind of request'),
   ].flatMap((cause) => cause || []);
 }
 
-function answered({ object, info }: InFlight, fields: object): Verdict {
+function respondWithReview({ object, info }: InFlightRequest, fields: object): StageResult {
   const metadata = { ...object?.metadata, ...(info.namespace && { namespace: info.namespace }) };
   return { event: 'ANSWERED', reply: { code: 201, body: { ...object, metadata, ...fields } } };
 }
 
-function answer(turn: ServerTurn, flight: InFlight): Verdict {
-  const { kind, spec } = questionOf(flight);
-  const caller = flight.user as User; // authenticated before
+function evaluateReview(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+  const { kind, spec } = getReviewObject(inFlight);
+  const caller = inFlight.user as UserInfo; // authentication has set the user
   switch (kind) {
     case 'TokenRequest':
-      return issueToken(turn, flight);
+      return issueToken(ctx, inFlight);
     case 'TokenReview': {
-      const { user, error, audiences } = bearerOf(turn, spec.token ?? '', audiencesOf(spec));
+      const { user, error, audiences } = authenticateToken(
+        ctx,
+        spec.token ?? '',
+        getAudiences(spec),
+      );
       const status =
         user === null
           ? { user: {}, error }
-          : { authenticated: true, user: userInfoOf(user), audiences };
-      return answered(flight, { status });
+          : { authenticated: true, user: toUserInfo(user), audiences };
+      return respondWithReview(inFlight, { status });
     }
     case 'SelfSubjectReview': {
-      const metadata = { creationTimestamp: timestamp(turn.state.epoch, turn.now) };
-      return answered(flight, { metadata, status: { userInfo: userInfoOf(caller) } });
+      const metadata = { creationTimestamp: formatTimestamp(ctx.state.epoch, ctx.now) };
+      return respondWithReview(inFlight, { metadata, status: { userInfo: toUserInfo(caller) } });
     }
     case 'SelfSubjectRulesReview':
-      return answered(flight, { spec: {}, status: rightsOf(turn, caller, spec.namespace ?? '') });
+      return respondWithReview(inFlight, {
+        spec: {},
+        status: listSubjectRules(ctx, caller, spec.namespace ?? ''),
+      });
     default: {
-      // Nobody is added to `system:authenticated` here: the question is taken as it is put.
+      // The reviewed user is taken as given and is not added to `system:authenticated`.
       const user = kind.startsWith('Self')
         ? caller
         : { name: spec.user ?? '', groups: spec.groups ?? [] };
-      const decisions = decide(turn, user, askedIn(spec));
-      const reason = reasonOf(decisions);
-      return answered(flight, {
+      const decisions = runAuthorizers(ctx, user, getReviewAttributes(spec));
+      const reason = getDecisionReason(decisions);
+      return respondWithReview(inFlight, {
         status: { allowed: isGranted(decisions), ...(reason && { reason }) },
       });
     }
   }
 }
 
-function audiencesOf({ audiences }: Spec): readonly string[] {
-  return audiences?.length ? audiences : [ISSUER];
+function getAudiences({ audiences }: ReviewSpec): readonly string[] {
+  return audiences?.length ? audiences : [TOKEN_ISSUER];
 }
 
-function userInfoOf({ name, uid, groups, extra }: User): object {
+function toUserInfo({ name, uid, groups, extra }: UserInfo): object {
   return { username: name, ...(uid && { uid }), groups, ...(extra && { extra }) };
 }
 
-function askedIn({ resourceAttributes, nonResourceAttributes }: Spec): Attributes {
+function getReviewAttributes({
+  resourceAttributes,
+  nonResourceAttributes,
+}: ReviewSpec): AuthorizerAttributes {
   if (resourceAttributes === undefined)
-    return { ...BLANK, ...nonResourceAttributes, isResource: false };
+    return { ...EMPTY_ATTRIBUTES, ...nonResourceAttributes, isResource: false };
   const { rawSelector, requirements = [] } = resourceAttributes.fieldSelector ?? {};
   const terms = requirements
     .filter(({ operator, values }) => operator === 'In' && values?.length === 1)
     .map(({ key, values }) => `${key}=${values}`);
-  return { ...BLANK, ...resourceAttributes, fieldSelector: rawSelector || terms.join() };
+  return { ...EMPTY_ATTRIBUTES, ...resourceAttributes, fieldSelector: rawSelector || terms.join() };
 }
 
-/** `kubectl auth can-i --list`: what each mode can tell. */
-function rightsOf({ state }: ServerTurn, user: User, namespace: string): object {
+/** Answers `kubectl auth can-i --list` with the rules that the modes can enumerate. */
+function listSubjectRules({ state }: ApiServerContext, user: UserInfo, namespace: string): object {
   const modes = state.options['authorization-mode'];
   const { rules, errors } = modes.includes('RBAC')
-    ? rulesOf(state.cache, user, namespace)
+    ? getUserRules(state.cache, user, namespace)
     : { rules: [], errors: [] };
-  const all = ['*'];
+  const wildcard = ['*'];
   if (modes.includes('AlwaysAllow'))
     rules.push(
-      { verbs: all, apiGroups: all, resources: all },
-      { verbs: all, nonResourceURLs: all },
+      { verbs: wildcard, apiGroups: wildcard, resources: wildcard },
+      { verbs: wildcard, nonResourceURLs: wildcard },
     );
-  const incomplete = modes.includes('Node') && nodeNameOf(user) !== null;
+  const incomplete = modes.includes('Node') && getNodeNameFromUser(user) !== null;
   if (incomplete) errors.unshift('node authorizer does not support user rule resolution');
   return {
     resourceRules: rules.filter((rule) => rule.resources?.length),
     nonResourceRules: rules.filter((rule) => rule.nonResourceURLs?.length),
     incomplete,
-    ...(errors.length > 0 && { evaluationError: together(errors) }),
+    ...(errors.length > 0 && { evaluationError: joinErrors(errors) }),
   };
 }
 
-/** Of a token, in seconds (pkg/apis/authentication: v1/defaults.go, validation). */
-const LIFE = { usual: 3600, least: 600, most: 2 ** 32 };
+/** From pkg/apis/authentication (v1/defaults.go, validation). */
+const TOKEN_LIFETIME_SECONDS = { default: 3600, min: 600, max: 2 ** 32 };
 
-function checkTokenRequest(flight: InFlight): Verdict {
-  const { metadata, spec } = questionOf(flight);
-  const { name } = flight.info;
+function checkTokenRequest(inFlight: InFlightRequest): StageResult {
+  const { metadata, spec } = getReviewObject(inFlight);
+  const { name } = inFlight.info;
   if (metadata.name && metadata.name !== name)
-    return refuse(
-      invalid(TOKEN_REQUEST, name, [
+    return rejectWith(
+      invalidStatus(TOKEN_REQUEST, name, [
         invalidValue(
           'metadata.name',
           metadata.name,
@@ -209,81 +255,90 @@ function checkTokenRequest(flight: InFlight): Verdict {
         ),
       ]),
     );
-  const { expirationSeconds: life = LIFE.usual } = spec;
-  if (life >= LIFE.least && life <= LIFE.most) return PASSED;
-  const why = life < LIFE.least ? 'less than 10 minutes' : 'larger than 2^32 seconds';
-  return refuse(
-    invalid(TOKEN_REQUEST, '', [
-      invalidValue('spec.expirationSeconds', life, `may not specify a duration ${why}`),
+  const { expirationSeconds: lifetime = TOKEN_LIFETIME_SECONDS.default } = spec;
+  if (lifetime >= TOKEN_LIFETIME_SECONDS.min && lifetime <= TOKEN_LIFETIME_SECONDS.max)
+    return PASSED;
+  const detail =
+    lifetime < TOKEN_LIFETIME_SECONDS.min ? 'less than 10 minutes' : 'larger than 2^32 seconds';
+  return rejectWith(
+    invalidStatus(TOKEN_REQUEST, '', [
+      invalidValue('spec.expirationSeconds', lifetime, `may not specify a duration ${detail}`),
     ]),
   );
 }
 
-/** `kubectl create token` (pkg/registry/core/serviceaccount/storage/token.go). */
-function issueToken(turn: ServerTurn, flight: InFlight): Verdict {
-  const { namespace, name } = flight.info;
-  const { spec } = questionOf(flight);
-  const uid = stored(turn, serviceAccountKind, namespace, name)?.metadata.uid;
-  if (uid === undefined) return refuse(notFound(serviceAccountKind, name));
-  const ties = tiesOf(turn, flight);
-  if ('event' in ties) return ties;
-  const { expirationSeconds = LIFE.usual, boundObjectRef = null } = spec;
-  const { epoch } = turn.state;
-  const iat = Math.floor((epoch + turn.now) / 1_000_000);
-  const claims: Claims = {
-    aud: audiencesOf(spec),
+/** Handles `kubectl create token` (pkg/registry/core/serviceaccount/storage/token.go). */
+function issueToken(ctx: ApiServerContext, inFlight: InFlightRequest): StageResult {
+  const { namespace, name } = inFlight.info;
+  const { spec } = getReviewObject(inFlight);
+  const uid = getCachedObject(ctx, serviceAccountKind, namespace, name)?.metadata.uid;
+  if (uid === undefined) return rejectWith(notFoundStatus(serviceAccountKind, name));
+  const boundClaims = resolveBoundObject(ctx, inFlight);
+  if ('event' in boundClaims) return boundClaims;
+  const { expirationSeconds = TOKEN_LIFETIME_SECONDS.default, boundObjectRef = null } = spec;
+  const { epoch } = ctx.state;
+  const iat = Math.floor((epoch + ctx.now) / 1_000_000);
+  const claims: TokenClaims = {
+    aud: getAudiences(spec),
     exp: iat + expirationSeconds,
     iat,
-    iss: ISSUER,
-    jti: drawUid(turn),
-    'kubernetes.io': { ...ties, namespace, serviceaccount: { name, uid } },
+    iss: TOKEN_ISSUER,
+    jti: generateUid(ctx),
+    'kubernetes.io': { ...boundClaims, namespace, serviceaccount: { name, uid } },
     nbf: iat,
-    sub: accountUser(namespace, name).name,
+    sub: createServiceAccountUser(namespace, name).name,
   };
-  return answered(flight, {
-    metadata: { name, namespace, uid, creationTimestamp: timestamp(epoch, turn.now) },
+  return respondWithReview(inFlight, {
+    metadata: { name, namespace, uid, creationTimestamp: formatTimestamp(epoch, ctx.now) },
     spec: { audiences: claims.aud, expirationSeconds, boundObjectRef },
     status: {
-      token: tokenOf(turn, claims),
-      expirationTimestamp: timestamp(0, claims.exp * 1_000_000),
+      token: createServiceAccountToken(ctx, claims),
+      expirationTimestamp: formatTimestamp(0, claims.exp * 1_000_000),
     },
   });
 }
 
-function stored({ state }: ServerTurn, kind: Kind, namespace: string, name: string) {
-  return state.cache.objects.get(registryKey(kind, namespace, name));
+function getCachedObject({ state }: ApiServerContext, kind: Kind, namespace: string, name: string) {
+  return state.cache.objects.get(getRegistryKey(kind, namespace, name));
 }
 
-/** The object with which a token shall end. */
-function tiesOf(turn: ServerTurn, flight: InFlight): Partial<Claims['kubernetes.io']> | Verdict {
-  const { boundObjectRef } = questionOf(flight).spec;
+/** Returns the claims for the object that the token is bound to, or a rejection. */
+function resolveBoundObject(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+): Partial<TokenClaims['kubernetes.io']> | StageResult {
+  const { boundObjectRef } = getReviewObject(inFlight).spec;
   if (boundObjectRef === undefined) return {};
   const { apiVersion = '', kind: type = '', name = '', uid } = boundObjectRef;
   const isCore = !apiVersion.includes('/');
-  const kind = [podKind, secretKind, nodeKind].find((one) => isCore && one.kind === type);
+  const kind = [podKind, secretKind, nodeKind].find(
+    (candidate) => isCore && candidate.kind === type,
+  );
   if (kind === undefined)
-    return refuse(
-      badRequest(
+    return rejectWith(
+      badRequestStatus(
         `cannot bind token to object of type ${isCore ? '/' : ''}${apiVersion}, Kind=${type}`,
       ),
     );
-  const { namespace, name: account } = flight.info;
-  const object = stored(turn, kind, namespace, name);
-  if (object === undefined) return refuse(notFound(kind, name));
+  const { namespace, name: account } = inFlight.info;
+  const object = getCachedObject(ctx, kind, namespace, name);
+  if (object === undefined) return rejectWith(notFoundStatus(kind, name));
   const pod = kind === podKind ? (object as Pod).spec : null;
   if (pod !== null && pod.serviceAccountName !== account)
-    return refuse(
-      badRequest(
+    return rejectWith(
+      badRequestStatus(
         `cannot bind token for serviceaccount "${account}" to pod running with different serviceaccount name.`,
       ),
     );
   if (uid && uid !== object.metadata.uid) {
-    const why = `the UID in the bound object reference (${uid}) does not match the UID in record. The object might have been deleted and then recreated`;
-    return refuse(conflict({ ...kind, resource: type }, name, why));
+    const detail = `the UID in the bound object reference (${uid}) does not match the UID in record. The object might have been deleted and then recreated`;
+    return rejectWith(conflictStatus({ ...kind, resource: type }, name, detail));
   }
   const node = pod?.nodeName;
   return {
     [kind.singular]: { name, uid: object.metadata.uid },
-    ...(node && { node: { name: node, uid: stored(turn, nodeKind, '', node)?.metadata.uid } }),
+    ...(node && {
+      node: { name: node, uid: getCachedObject(ctx, nodeKind, '', node)?.metadata.uid },
+    }),
   };
 }

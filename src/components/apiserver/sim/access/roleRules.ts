@@ -1,98 +1,123 @@
+/** The RBAC authorizer and its privilege escalation check. */
+
 import {
   type PolicyRule,
-  RBAC,
+  RBAC_GROUP,
   type Role,
   type RoleBinding,
   type Subject,
 } from '../../../../kube/rbac';
-import type { Attributes, Decision, User, WatchCache } from '../../types';
-import { goList } from './authentication';
-import { relatedTo, subjectTopic } from './relations';
+import type { AuthorizerAttributes, AuthorizerDecision, UserInfo, WatchCache } from '../../types';
+import { formatGoStringList } from './authentication';
+import { getSubjectIndexKey, listRelatedObjects } from './relations';
 
-/** RBAC only adds: one rule of one bound role is enough (plugin/pkg/auth/authorizer/rbac; pkg/registry/rbac/validation). */
+/**
+ * RBAC is additive: one rule of one bound role is enough (plugin/pkg/auth/authorizer/rbac;
+ * pkg/registry/rbac/validation).
+ */
 
-export function askRbac(cache: WatchCache, user: User, asked: Attributes): Decision {
+export function authorizeRbac(
+  cache: WatchCache,
+  user: UserInfo,
+  attributes: AuthorizerAttributes,
+): AuthorizerDecision {
   const missing: string[] = [];
-  for (const [binding, topic] of bindingsOf(cache, user, asked.namespace)) {
-    const role = roleOf(cache, binding);
-    if (role === null) missing.push(missingRole(binding));
-    else if (role.rules?.some((rule) => allows(rule, asked)))
-      return { mode: 'RBAC', isAllowed: true, reason: allowedBy(binding, topic) };
+  for (const [binding, indexKey] of iterateBindings(cache, user, attributes.namespace)) {
+    const role = getBoundRole(cache, binding);
+    if (role === null) missing.push(formatMissingRole(binding));
+    else if (role.rules?.some((rule) => ruleAllows(rule, attributes)))
+      return { mode: 'RBAC', isAllowed: true, reason: formatAllowReason(binding, indexKey) };
   }
   return {
     mode: 'RBAC',
     isAllowed: false,
-    reason: missing.length > 0 ? `RBAC: ${together(missing)}` : '',
+    reason: missing.length > 0 ? `RBAC: ${joinErrors(missing)}` : '',
   };
 }
 
-/** Those of the cluster first, each once, with the topic under which it was found. */
-function* bindingsOf(cache: WatchCache, user: User, namespace: string) {
+/**
+ * Yields each of a user's bindings once, cluster bindings first, with the index key that matched.
+ */
+function* iterateBindings(cache: WatchCache, user: UserInfo, namespace: string) {
   const seen = new Set<RoleBinding>();
   for (const scope of namespace === '' ? [''] : ['', namespace])
     for (const [i, name] of [user.name, ...user.groups].entries()) {
-      const topic = subjectTopic(scope, { kind: i === 0 ? 'User' : 'Group', name });
-      for (const binding of relatedTo<RoleBinding>(cache, topic)) {
-        if (!seen.has(binding)) yield [binding, topic] as const;
+      const indexKey = getSubjectIndexKey(scope, { kind: i === 0 ? 'User' : 'Group', name });
+      for (const binding of listRelatedObjects<RoleBinding>(cache, indexKey)) {
+        if (!seen.has(binding)) yield [binding, indexKey] as const;
         seen.add(binding);
       }
     }
 }
 
-export function roleOf({ objects }: WatchCache, { roleRef, metadata }: RoleBinding): Role | null {
-  const place = roleRef.kind === 'Role' ? `roles/${metadata.namespace}` : 'clusterroles';
-  return objects.get(`/registry/${place}/${roleRef.name}`) ?? null;
+export function getBoundRole(
+  { objects }: WatchCache,
+  { roleRef, metadata }: RoleBinding,
+): Role | null {
+  const keyPrefix = roleRef.kind === 'Role' ? `roles/${metadata.namespace}` : 'clusterroles';
+  return objects.get(`/registry/${keyPrefix}/${roleRef.name}`) ?? null;
 }
 
-function missingRole({ roleRef }: RoleBinding): string {
-  return `${roleRef.kind.toLowerCase()}.${RBAC} "${roleRef.name}" not found`;
+function formatMissingRole({ roleRef }: RoleBinding): string {
+  return `${roleRef.kind.toLowerCase()}.${RBAC_GROUP} "${roleRef.name}" not found`;
 }
 
-function allowedBy({ kind, metadata, roleRef, subjects }: RoleBinding, topic: string): string {
+function formatAllowReason(
+  { kind, metadata, roleRef, subjects }: RoleBinding,
+  indexKey: string,
+): string {
   const { name, namespace = '' } = metadata;
-  const to = subjects?.find((one) => subjectTopic(namespace, one) === topic) as Subject; // it was found by it
-  const whom = to.kind === 'ServiceAccount' ? `${to.name}/${to.namespace || namespace}` : to.name;
-  return `RBAC: allowed by ${kind} "${name}${namespace && `/${namespace}`}" of ${roleRef.kind} "${roleRef.name}" to ${to.kind} "${whom}"`;
+  const subject = subjects?.find(
+    (item) => getSubjectIndexKey(namespace, item) === indexKey,
+  ) as Subject; // the binding was found through this subject
+  const subjectName =
+    subject.kind === 'ServiceAccount'
+      ? `${subject.name}/${subject.namespace || namespace}`
+      : subject.name;
+  return `RBAC: allowed by ${kind} "${name}${namespace && `/${namespace}`}" of ${roleRef.kind} "${roleRef.name}" to ${subject.kind} "${subjectName}"`;
 }
 
-/** Several errors as one (apimachinery util/errors, Aggregate). */
-export function together(errors: readonly string[]): string {
-  const each = [...new Set(errors)];
-  return each.length > 1 ? `[${each.join(', ')}]` : (each[0] ?? '');
+/** Formats several errors as one (apimachinery util/errors, Aggregate). */
+export function joinErrors(errors: readonly string[]): string {
+  const unique = [...new Set(errors)];
+  return unique.length > 1 ? `[${unique.join(', ')}]` : (unique[0] ?? '');
 }
 
-function covers(list: readonly string[] | undefined, wanted: string): boolean {
-  return list?.some((one) => one === wanted || one === '*') === true;
+function includesOrWildcard(list: readonly string[] | undefined, requested: string): boolean {
+  return list?.some((item) => item === requested || item === '*') === true;
 }
 
-export function allows(rule: PolicyRule, asked: Attributes): boolean {
+export function ruleAllows(rule: PolicyRule, attributes: AuthorizerAttributes): boolean {
   const { resources, resourceNames = [], nonResourceURLs = [] } = rule;
-  const { verb, group, resource, subresource, name, path } = asked;
-  if (!covers(rule.verbs, verb)) return false;
-  if (!asked.isResource)
+  const { verb, group, resource, subresource, name, path } = attributes;
+  if (!includesOrWildcard(rule.verbs, verb)) return false;
+  if (!attributes.isResource)
     return nonResourceURLs.some(
-      (one) => one === path || (one.endsWith('*') && path.startsWith(one.replace(/\*+$/, ''))),
+      (item) => item === path || (item.endsWith('*') && path.startsWith(item.replace(/\*+$/, ''))),
     );
   return (
-    covers(rule.apiGroups, group) &&
+    includesOrWildcard(rule.apiGroups, group) &&
     (subresource === ''
-      ? covers(resources, resource)
-      : covers(resources, `${resource}/${subresource}`) || covers(resources, `*/${subresource}`)) &&
+      ? includesOrWildcard(resources, resource)
+      : includesOrWildcard(resources, `${resource}/${subresource}`) ||
+        includesOrWildcard(resources, `*/${subresource}`)) &&
     (resourceNames.length === 0 || resourceNames.includes(name))
   );
 }
 
-/** Everything that somebody is granted in a namespace, and the roles that bindings name in vain. */
-export function rulesOf(cache: WatchCache, user: User, namespace: string) {
-  const bindings = [...bindingsOf(cache, user, namespace)].map(([binding]) => binding);
+/**
+ * Returns all rules that a user has in a namespace, and an error for each bound role that is
+ * missing.
+ */
+export function getUserRules(cache: WatchCache, user: UserInfo, namespace: string) {
+  const bindings = [...iterateBindings(cache, user, namespace)].map(([binding]) => binding);
   return {
-    rules: bindings.flatMap((one) => roleOf(cache, one)?.rules ?? []),
-    errors: bindings.filter((one) => roleOf(cache, one) === null).map(missingRole),
+    rules: bindings.flatMap((item) => getBoundRole(cache, item)?.rules ?? []),
+    errors: bindings.filter((item) => getBoundRole(cache, item) === null).map(formatMissingRole),
   };
 }
 
-/** A question about a resource, of which nothing is said yet. */
-export const BLANK: Attributes = {
+export const EMPTY_ATTRIBUTES: AuthorizerAttributes = {
   verb: '',
   isResource: true,
   path: '',
@@ -103,71 +128,82 @@ export const BLANK: Attributes = {
   name: '',
 };
 
-/** What `wanted` grants beyond `held`, as rules of one verb on one thing (component-helpers auth/rbac/validation, Covers). */
-export function uncovered(
+/**
+ * Returns what `requested` grants beyond `held`, as rules of one verb on one resource
+ * (component-helpers auth/rbac/validation, Covers).
+ */
+export function findUncoveredRules(
   held: readonly PolicyRule[],
-  wanted: readonly PolicyRule[],
+  requested: readonly PolicyRule[],
 ): PolicyRule[] {
-  const lacks = (asked: Partial<Attributes>) =>
-    !held.some((rule) => allows(rule, { ...BLANK, ...asked }));
-  const found: PolicyRule[] = [];
+  const isUncovered = (attributes: Partial<AuthorizerAttributes>) =>
+    !held.some((rule) => ruleAllows(rule, { ...EMPTY_ATTRIBUTES, ...attributes }));
+  const missingRules: PolicyRule[] = [];
   for (const {
     verbs,
     apiGroups = [],
     resources = [],
     resourceNames = [],
     nonResourceURLs = [],
-  } of wanted)
+  } of requested)
     for (const verb of verbs ?? []) {
       for (const group of apiGroups)
-        for (const whole of resources) {
-          const [resource = '', ...sub] = whole.split('/');
-          for (const name of resourceNames.length > 0 ? resourceNames : [EVERY_NAME])
-            if (lacks({ verb, group, resource, subresource: sub.join('/'), name }))
-              found.push({
+        for (const fullResource of resources) {
+          const [resource = '', ...sub] = fullResource.split('/');
+          for (const name of resourceNames.length > 0 ? resourceNames : [ANY_NAME])
+            if (isUncovered({ verb, group, resource, subresource: sub.join('/'), name }))
+              missingRules.push({
                 verbs: [verb],
                 apiGroups: [group],
-                resources: [whole],
-                ...(name !== EVERY_NAME && { resourceNames: [name] }),
+                resources: [fullResource],
+                ...(name !== ANY_NAME && { resourceNames: [name] }),
               });
         }
       for (const path of nonResourceURLs)
-        if (lacks({ verb, path, isResource: false }))
-          found.push({ verbs: [verb], nonResourceURLs: [path] });
+        if (isUncovered({ verb, path, isResource: false }))
+          missingRules.push({ verbs: [verb], nonResourceURLs: [path] });
     }
-  return found;
+  return missingRules;
 }
 
-/** No object is called so: only a rule that names none covers it. */
-const EVERY_NAME = '/';
+/** No object can have this name, so only a rule without `resourceNames` covers it. */
+const ANY_NAME = '/';
 
-/** Nobody grants what he does not hold (ConfirmNoEscalation); '' = he holds it all. */
-export function escalationBy(
+/**
+ * Users cannot grant permissions that they do not hold (ConfirmNoEscalation). Returns the error, or
+ * ''.
+ */
+export function checkEscalation(
   cache: WatchCache,
-  user: User,
-  { namespace, resource }: Attributes,
-  wanted: readonly PolicyRule[],
+  user: UserInfo,
+  { namespace, resource }: AuthorizerAttributes,
+  requested: readonly PolicyRule[],
 ): string {
-  const { rules, errors } = rulesOf(cache, user, namespace);
+  const { rules, errors } = getUserRules(cache, user, namespace);
   const lines = new Set<string>();
-  const verbsOn = new Map<string, string[]>();
+  const verbsByTarget = new Map<string, string[]>();
   for (const {
     verbs = [],
     apiGroups = [],
     resources = [],
     resourceNames,
     nonResourceURLs,
-  } of uncovered(rules, wanted)) {
-    const names = resourceNames === undefined ? '' : `, ResourceNames:${goList(resourceNames)}`;
-    const thing = `APIGroups:${goList(apiGroups)}, Resources:${goList(resources)}${names}`;
+  } of findUncoveredRules(rules, requested)) {
+    const names =
+      resourceNames === undefined ? '' : `, ResourceNames:${formatGoStringList(resourceNames)}`;
+    const target = `APIGroups:${formatGoStringList(apiGroups)}, Resources:${formatGoStringList(resources)}${names}`;
     if (nonResourceURLs === undefined)
-      verbsOn.set(thing, [...(verbsOn.get(thing) ?? []), ...verbs]);
-    else lines.add(`{NonResourceURLs:${goList(nonResourceURLs)}, Verbs:${goList(verbs)}}`);
+      verbsByTarget.set(target, [...(verbsByTarget.get(target) ?? []), ...verbs]);
+    else
+      lines.add(
+        `{NonResourceURLs:${formatGoStringList(nonResourceURLs)}, Verbs:${formatGoStringList(verbs)}}`,
+      );
   }
-  for (const [thing, verbs] of verbsOn) lines.add(`{${thing}, Verbs:${goList(verbs)}}`);
+  for (const [target, verbs] of verbsByTarget)
+    lines.add(`{${target}, Verbs:${formatGoStringList(verbs)}}`);
   if (lines.size === 0) return '';
-  // Here a missing role is called by the resource of the request.
-  const missing = errors.map((one) => one.replace(/^\w+/, resource));
-  const unresolved = errors.length > 0 ? `; resolution errors: [${together(missing)}]` : '';
-  return `user ${JSON.stringify(user.name)} (groups=${goList(user.groups)}) is attempting to grant RBAC permissions not currently held:\n${[...lines].sort().join('\n')}${unresolved}`;
+  // This message names a missing role by the request's resource.
+  const missing = errors.map((item) => item.replace(/^\w+/, resource));
+  const unresolved = errors.length > 0 ? `; resolution errors: [${joinErrors(missing)}]` : '';
+  return `user ${JSON.stringify(user.name)} (groups=${formatGoStringList(user.groups)}) is attempting to grant RBAC permissions not currently held:\n${[...lines].sort().join('\n')}${unresolved}`;
 }

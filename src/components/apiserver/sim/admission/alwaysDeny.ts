@@ -1,7 +1,10 @@
-import { forbid, type Plugin } from './plugin';
+import { type AdmissionPlugin, forbid } from './plugin';
 
-/** Last in the list, but among those that mutate: nothing comes as far as validation (plugin/pkg/admission/deny). */
-export const alwaysDeny: Plugin = {
+/**
+ * Rejects every write. It is last in the list but runs in the mutating phase, so nothing reaches
+ * validation (plugin/pkg/admission/deny).
+ */
+export const alwaysDeny: AdmissionPlugin = {
   name: 'AlwaysDeny',
   isOptional: true,
   mutate: (attributes) => forbid(attributes, 'admission control is denying all modifications'),

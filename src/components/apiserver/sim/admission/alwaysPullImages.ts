@@ -1,30 +1,35 @@
 import type { Pod } from '../../../../kube/types';
 import { unsupported } from '../../kinds/causes';
-import { unknownError } from '../status';
+import { internalErrorStatus } from '../status';
 import {
+  type AdmissionAttributes,
+  type AdmissionPlugin,
   ALLOWED,
-  type Attributes,
-  aggregate,
-  containersOf,
+  aggregateErrors,
   forbid,
-  type Plugin,
-  withContainers,
+  getAllContainers,
+  mapContainers,
 } from './plugin';
 
-/** Nobody runs an image only because somebody else has pulled it onto the node (plugin/pkg/admission/alwayspullimages). */
-export const alwaysPullImages: Plugin<Pod> = {
+/**
+ * Forces image pulls, so that a pod cannot use an image just because another user pulled it onto
+ * the node (plugin/pkg/admission/alwayspullimages).
+ */
+export const alwaysPullImages: AdmissionPlugin<Pod> = {
   name: 'AlwaysPullImages',
   isOptional: true,
   handles: ['CREATE pods', 'UPDATE pods'],
   mutate: (attributes) =>
     hasNewImage(attributes)
       ? {
-          object: withContainers(attributes.object, (one) =>
-            one.imagePullPolicy === 'Always' ? one : { ...one, imagePullPolicy: 'Always' },
+          object: mapContainers(attributes.object, (container) =>
+            container.imagePullPolicy === 'Always'
+              ? container
+              : { ...container, imagePullPolicy: 'Always' },
           ),
         }
       : ALLOWED,
-  // A webhook may have changed it since.
+  // A webhook may have changed the policy after the mutation.
   validate: (attributes) => {
     if (!hasNewImage(attributes)) return ALLOWED;
     const errors = (['initContainers', 'containers'] as const).flatMap((list) =>
@@ -36,12 +41,14 @@ export const alwaysPullImages: Plugin<Pod> = {
         return forbid(attributes, `${field}: ${message}`).refused.message ?? '';
       }),
     );
-    // Wrapped in a list, they are no longer a 403.
-    return errors.length === 0 ? ALLOWED : { refused: unknownError(aggregate(errors)) };
+    // Errors wrapped in an aggregate become a 500 instead of a 403.
+    return errors.length === 0
+      ? ALLOWED
+      : { refused: internalErrorStatus(aggregateErrors(errors)) };
   },
 };
 
-function hasNewImage({ object, before }: Attributes<Pod>): boolean {
-  const old = before === null ? [] : containersOf(before.spec).map(({ image }) => image);
-  return containersOf(object.spec).some(({ image }) => !old.includes(image));
+function hasNewImage({ object, before }: AdmissionAttributes<Pod>): boolean {
+  const old = before === null ? [] : getAllContainers(before.spec).map(({ image }) => image);
+  return getAllContainers(object.spec).some(({ image }) => !old.includes(image));
 }

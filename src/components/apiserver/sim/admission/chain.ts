@@ -1,147 +1,199 @@
 import type { KubeObject } from '../../../../kube/types';
 import type { Kind } from '../../kinds/kind';
-import type { InFlight, User, Verdict } from '../../types';
-import { objectsUnder, unseenBy } from '../cache';
+import type { InFlightRequest, StageResult, UserInfo } from '../../types';
+import { getUncachedWrites, listCachedByPrefix } from '../cache';
 import { isDryRun } from '../deleting';
-import { drawBelow } from '../draws';
-import type { ServerTurn } from '../etcd';
-import { askSelf, sleep } from '../loopback';
-import { failure, invalid, qualified, refusal, refuse } from '../status';
-import { scaleOf } from '../subresources';
-import { ALLOWED, type Attributes, type Decision } from './plugin';
-import { type Phase, pluginsFor } from './plugins';
+import { nextRandomInt } from '../draws';
+import type { ApiServerContext } from '../etcd';
+import { awaitDelay, awaitLoopback } from '../loopback';
+import {
+  createFailureStatus,
+  formatGroupResource,
+  invalidStatus,
+  rejectWith,
+  toErrorReply,
+} from '../status';
+import { toScale } from '../subresources';
+import { type AdmissionAttributes, type AdmissionDecision, ALLOWED } from './plugin';
+import { type AdmissionPhase, getEnabledPlugins } from './plugins';
 
-/** Asks the plugins one after the other, and goes on at the one that has waited (apiserver pkg/admission/chain.go). */
+/**
+ * Runs the admission plugins in order, and resumes at a plugin that had to wait (apiserver
+ * pkg/admission/chain.go).
+ */
 
-type Shown = Pick<Attributes, 'object' | 'before'>;
+type AdmissionObjects = Pick<AdmissionAttributes, 'object' | 'before'>;
 
-/** All have let it pass. */
-interface Admitted {
-  readonly flight: InFlight;
+/** The result when all plugins have admitted the request. */
+interface AdmissionSuccess {
+  readonly flight: InFlightRequest;
   readonly object: KubeObject | null;
 }
 
-/** Mutating admission of a body that has its defaults. */
-export function mutate(turn: ServerTurn, flight: InFlight, shown: Shown): Admitted | Verdict {
-  return ask(turn, flight, 'mutate', shown);
+/** Takes an object whose defaults have been applied. */
+export function runMutatingAdmission(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  objects: AdmissionObjects,
+): AdmissionSuccess | StageResult {
+  return runPlugins(ctx, inFlight, 'mutate', objects);
 }
 
-/** Validating admission; then what may be given only once is given. */
-export function admit(turn: ServerTurn, from: InFlight): Verdict {
-  const asked = ask(turn, from, 'validate', shownOf(from));
-  if ('event' in asked) return asked;
-  const { flight } = asked;
-  const { object, info } = flight;
-  const kind = flight.kind as Kind; // routing has found it
+/** Runs validating admission, then allocates unique values such as IP addresses. */
+export function runValidatingAdmission(
+  ctx: ApiServerContext,
+  incoming: InFlightRequest,
+): StageResult {
+  const admission = runPlugins(ctx, incoming, 'validate', getAdmissionObjects(incoming));
+  if ('event' in admission) return admission;
+  const { flight: inFlight } = admission;
+  const { object, info } = inFlight;
+  const kind = inFlight.kind as Kind; // routing has set the kind
   if (kind.allocated === null || object === null || info.verb === 'delete')
-    return { event: 'PASSED', flight };
-  const leaving = turn.state.inFlight.flatMap((one) =>
-    one.kind === kind && one.stage === 'storage' && one.request !== flight.request
-      ? (one.object ?? [])
+    return { event: 'PASSED', flight: inFlight };
+  const beingStored = ctx.state.inFlight.flatMap((other) =>
+    other.kind === kind && other.stage === 'storage' && other.request !== inFlight.request
+      ? (other.object ?? [])
       : [],
   );
-  const others = [...objectsUnder(turn, kind.prefix), ...unseenBy(turn), ...leaving];
-  const given = kind.allocated(
+  const others = [
+    ...listCachedByPrefix(ctx, kind.prefix),
+    ...getUncachedWrites(ctx),
+    ...beingStored,
+  ];
+  const allocation = kind.allocated(
     object,
     others,
-    (below) => drawBelow(turn, below),
-    turn.state.options.services,
+    (bound) => nextRandomInt(ctx, bound),
+    ctx.state.options.services,
   );
-  if (typeof given === 'string')
-    return refuse(failure(500, 'InternalError', `Internal error occurred: ${given}`));
-  return 'metadata' in given
-    ? { event: 'PASSED', flight: { ...flight, object: given } }
-    : refuse(invalid(kind, object.metadata.name, given));
+  if (typeof allocation === 'string')
+    return rejectWith(
+      createFailureStatus(500, 'InternalError', `Internal error occurred: ${allocation}`),
+    );
+  return 'metadata' in allocation
+    ? { event: 'PASSED', flight: { ...inFlight, object: allocation } }
+    : rejectWith(invalidStatus(kind, object.metadata.name, allocation));
 }
 
-/** Plugins see what an endpoint takes, which is not always what it stores. */
-export function shownOf({ kind, info, sent, object, existing }: InFlight): Shown {
+/** Plugins see the type that an endpoint accepts, which is not always the one that it stores. */
+export function getAdmissionObjects({
+  kind,
+  info,
+  sent,
+  object,
+  existing,
+}: InFlightRequest): AdmissionObjects {
   const { verb, subresource } = info;
   if (subresource === 'binding' || subresource === 'eviction')
     return { object: sent, before: null };
   if (subresource === 'scale')
     return {
-      object: object && scaleOf(object, kind),
-      before: existing && scaleOf(existing, kind),
+      object: object && toScale(object, kind),
+      before: existing && toScale(existing, kind),
     };
   return { object: verb === 'delete' ? null : object, before: existing };
 }
 
-/** Notes who has made the object what it is now, unless it was that before. */
-export function mutatedBy(flight: InFlight, by: string, object: KubeObject): InFlight {
-  const { mutations } = flight;
+/** Records who changed the object, unless it is unchanged. */
+export function recordMutation(
+  inFlight: InFlightRequest,
+  by: string,
+  object: KubeObject,
+): InFlightRequest {
+  const { mutations } = inFlight;
   return mutations.at(-1)?.object === object
-    ? flight
-    : { ...flight, mutations: [...mutations, { by, object }] };
+    ? inFlight
+    : { ...inFlight, mutations: [...mutations, { by, object }] };
 }
 
-function ask(turn: ServerTurn, from: InFlight, phase: Phase, shown: Shown): Admitted | Verdict {
-  const { paused } = from;
-  let flight = paused === null ? from : { ...from, paused: null, heard: undefined };
-  let { at, object, memos, round } = paused ?? { ...START, object: shown.object };
-  let attributes = attributesOf(turn, flight, { object, before: shown.before });
+function runPlugins(
+  ctx: ApiServerContext,
+  incoming: InFlightRequest,
+  phase: AdmissionPhase,
+  objects: AdmissionObjects,
+): AdmissionSuccess | StageResult {
+  const { paused } = incoming;
+  let inFlight = paused === null ? incoming : { ...incoming, paused: null, heard: undefined };
+  let { at, object, memos, round } = paused ?? { ...INITIAL_PROGRESS, object: objects.object };
+  let attributes = buildAdmissionAttributes(ctx, inFlight, { object, before: objects.before });
   const { operation, kind, subresource } = attributes;
-  const write = `${operation} ${qualified(kind)}${subresource && `/${subresource}`}` as const;
-  const plugins = pluginsFor(turn.state, phase, write);
-  let heard = paused === null ? undefined : from.heard;
+  const write =
+    `${operation} ${formatGroupResource(kind)}${subresource && `/${subresource}`}` as const;
+  const plugins = getEnabledPlugins(ctx.state, phase, write);
+  let response = paused === null ? undefined : incoming.heard;
   for (; ; at += 1) {
     if (at === plugins.length && round === 'repeated') [at, round] = [0, 'second'];
     const plugin = plugins[at];
-    if (plugin === undefined) return { flight, object };
+    if (plugin === undefined) return { flight: inFlight, object };
     const { name } = plugin;
     const isReinvoked = round === 'second';
-    attributes = { ...attributes, flight, object, memo: memos[name], heard, isReinvoked };
-    heard = undefined;
+    attributes = { ...attributes, inFlight, object, memo: memos[name], response, isReinvoked };
+    response = undefined;
     const decision = plugin[phase]?.(attributes) ?? ALLOWED;
     if (decision === ALLOWED) continue;
     const { refused, waits, memo, mutations = [] } = decision;
-    flight = withRemarks(flight, decision);
-    for (const one of decision.object ? [{ by: name, object: decision.object }] : mutations) {
-      if (one.object !== object) flight = mutatedBy(flight, one.by, one.object);
-      object = one.object;
+    inFlight = addWarningsAndAnnotations(inFlight, decision);
+    for (const mutation of decision.object ? [{ by: name, object: decision.object }] : mutations) {
+      if (mutation.object !== object)
+        inFlight = recordMutation(inFlight, mutation.by, mutation.object);
+      object = mutation.object;
     }
     if (refused !== undefined)
-      return { event: 'ANSWERED', reply: refusal(refused), flight: { ...flight, refusedBy: name } };
+      return {
+        event: 'ANSWERED',
+        reply: toErrorReply(refused),
+        flight: { ...inFlight, refusedBy: name },
+      };
     if (memo !== undefined) memos = { ...memos, [name]: memo };
     if (decision.reinvokes && round === 'only') round = 'repeated';
     if (waits === undefined) continue;
-    flight = { ...flight, paused: { plugin: name, at, object, memos, round } };
-    if ('behind' in waits) return { event: 'WAITS', flight: { ...flight, awaits: waits.behind } };
-    return 'after' in waits ? sleep(turn, flight, waits.after) : askSelf(turn, flight, waits);
+    inFlight = { ...inFlight, paused: { plugin: name, at, object, memos, round } };
+    if ('behind' in waits) return { event: 'WAITS', flight: { ...inFlight, awaits: waits.behind } };
+    return 'after' in waits
+      ? awaitDelay(ctx, inFlight, waits.after)
+      : awaitLoopback(ctx, inFlight, waits);
   }
 }
 
-const START: Pick<NonNullable<InFlight['paused']>, 'at' | 'memos' | 'round'> = {
+const INITIAL_PROGRESS: Pick<NonNullable<InFlightRequest['paused']>, 'at' | 'memos' | 'round'> = {
   at: 0,
   memos: {},
   round: 'only',
 };
 
-function attributesOf(turn: ServerTurn, flight: InFlight, { object, before }: Shown): Attributes {
-  const { subresource, namespace, name } = flight.info;
+function buildAdmissionAttributes(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  { object, before }: AdmissionObjects,
+): AdmissionAttributes {
+  const { subresource, namespace, name } = inFlight.info;
   return {
-    turn,
-    flight,
-    kind: flight.kind as Kind, // routing has found it
+    ctx,
+    inFlight,
+    kind: inFlight.kind as Kind, // routing has set the kind
     operation: object === null ? 'DELETE' : before === null ? 'CREATE' : 'UPDATE',
     subresource,
     namespace,
     name: name || (object?.metadata.name ?? ''),
-    user: flight.user as User, // authentication has found it
-    isDryRun: isDryRun(flight),
+    user: inFlight.user as UserInfo, // authentication has set the user
+    isDryRun: isDryRun(inFlight),
     object,
     before,
     isReinvoked: false,
     memo: undefined,
-    heard: undefined,
+    response: undefined,
   };
 }
 
-function withRemarks(flight: InFlight, { warnings = [], annotations }: Decision): InFlight {
-  if (warnings.length === 0 && annotations === undefined) return flight;
+function addWarningsAndAnnotations(
+  inFlight: InFlightRequest,
+  { warnings = [], annotations }: AdmissionDecision,
+): InFlightRequest {
+  if (warnings.length === 0 && annotations === undefined) return inFlight;
   return {
-    ...flight,
-    warnings: [...new Set([...flight.warnings, ...warnings])],
-    annotations: { ...flight.annotations, ...annotations },
+    ...inFlight,
+    warnings: [...new Set([...inFlight.warnings, ...warnings])],
+    annotations: { ...inFlight.annotations, ...annotations },
   };
 }

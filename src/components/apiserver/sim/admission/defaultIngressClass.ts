@@ -1,26 +1,31 @@
 import type { KubeObject } from '../../../../kube/types';
-import { objectsUnder } from '../cache';
-import { REGISTRY } from '../etcd';
-import { ALLOWED, type Plugin, withSpec } from './plugin';
+import { listCachedByPrefix } from '../cache';
+import { REGISTRY_PREFIX } from '../etcd';
+import { type AdmissionPlugin, ALLOWED, withSpec } from './plugin';
 
 type Ingress = KubeObject & { readonly spec?: { readonly ingressClassName?: string } };
 
-/** An Ingress that names no class gets the newest default one (plugin/pkg/admission/network/defaultingressclass). */
-export const defaultIngressClass: Plugin<Ingress> = {
+/**
+ * An Ingress without a class gets the newest default class
+ * (plugin/pkg/admission/network/defaultingressclass).
+ */
+export const defaultIngressClass: AdmissionPlugin<Ingress> = {
   name: 'DefaultIngressClass',
   handles: ['CREATE ingresses.networking.k8s.io'],
-  mutate: ({ turn, object }) => {
-    const named =
+  mutate: ({ ctx, object }) => {
+    const className =
       object.spec?.ingressClassName ?? object.metadata.annotations?.['kubernetes.io/ingress.class'];
-    const marked = objectsUnder(turn, `${REGISTRY}ingressclasses/`)
+    const defaultClasses = listCachedByPrefix(ctx, `${REGISTRY_PREFIX}ingressclasses/`)
       .map(({ metadata }) => metadata)
       .filter(
         ({ annotations }) =>
           annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true',
       );
-    if (named !== undefined || marked.length === 0) return ALLOWED;
-    // Within one second the first name wins.
-    const { name } = marked.reduce((a, b) => (b.creationTimestamp > a.creationTimestamp ? b : a));
+    if (className !== undefined || defaultClasses.length === 0) return ALLOWED;
+    // Among classes created in the same second, the first name wins.
+    const { name } = defaultClasses.reduce((a, b) =>
+      b.creationTimestamp > a.creationTimestamp ? b : a,
+    );
     return { object: withSpec(object, { ingressClassName: name }) };
   },
 };

@@ -1,21 +1,24 @@
 import {
-  defaultClassIn,
-  namedClassOf,
+  findDefaultClassName,
+  getExplicitStorageClass,
   type PersistentVolumeClaim,
   type StorageClass,
 } from '../../../../kube/storage';
-import { objectsUnder } from '../cache';
-import { REGISTRY } from '../etcd';
-import { ALLOWED, type Plugin, withSpec } from './plugin';
+import { listCachedByPrefix } from '../cache';
+import { REGISTRY_PREFIX } from '../etcd';
+import { type AdmissionPlugin, ALLOWED, withSpec } from './plugin';
 
-/** A claim that says nothing of a class gets the default one (plugin/pkg/admission/storage/storageclass/setdefault). */
-export const defaultStorageClass: Plugin<PersistentVolumeClaim> = {
+/**
+ * A claim without a storage class gets the default class
+ * (plugin/pkg/admission/storage/storageclass/setdefault).
+ */
+export const defaultStorageClass: AdmissionPlugin<PersistentVolumeClaim> = {
   name: 'DefaultStorageClass',
   handles: ['CREATE persistentvolumeclaims'],
-  mutate: ({ turn, object }) => {
-    if (namedClassOf(object) !== undefined) return ALLOWED;
-    const classes = objectsUnder(turn, `${REGISTRY}storageclasses/`) as StorageClass[];
-    const storageClassName = defaultClassIn(classes);
+  mutate: ({ ctx, object }) => {
+    if (getExplicitStorageClass(object) !== undefined) return ALLOWED;
+    const classes = listCachedByPrefix(ctx, `${REGISTRY_PREFIX}storageclasses/`) as StorageClass[];
+    const storageClassName = findDefaultClassName(classes);
     return storageClassName === undefined
       ? ALLOWED
       : { object: withSpec(object, { storageClassName }) };

@@ -1,8 +1,11 @@
 import type { Service } from '../../../../kube/types';
-import { ALLOWED, forbid, type Plugin } from './plugin';
+import { type AdmissionPlugin, ALLOWED, forbid } from './plugin';
 
-/** With them one can draw anybody's traffic; those that are there may stay (plugin/pkg/admission/network/denyserviceexternalips). */
-export const denyServiceExternalIPs: Plugin<Service> = {
+/**
+ * Rejects new external IPs, which can intercept other traffic. Existing ones may stay
+ * (plugin/pkg/admission/network/denyserviceexternalips).
+ */
+export const denyServiceExternalIPs: AdmissionPlugin<Service> = {
   name: 'DenyServiceExternalIPs',
   isOptional: true,
   handles: ['CREATE services', 'UPDATE services'],

@@ -1,23 +1,23 @@
 import type { Pod } from '../../../../kube/types';
-import { ALLOWED, forbid, type Plugin } from './plugin';
+import { type AdmissionPlugin, ALLOWED, forbid } from './plugin';
 
-const HOSTNAME = 'kubernetes.io/hostname';
+const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 
-/** No pod keeps others out of more than its own node (plugin/pkg/admission/antiaffinity). */
-export const limitPodHardAntiAffinityTopology: Plugin<Pod> = {
+/** Limits required pod anti-affinity to a single node (plugin/pkg/admission/antiaffinity). */
+export const limitPodHardAntiAffinityTopology: AdmissionPlugin<Pod> = {
   name: 'LimitPodHardAntiAffinityTopology',
   isOptional: true,
   handles: ['CREATE pods', 'UPDATE pods'],
   validate: (attributes) => {
     const { podAntiAffinity } = attributes.object.spec.affinity ?? {};
-    const wide = podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.find(
-      ({ topologyKey }) => topologyKey !== HOSTNAME,
+    const widerTerm = podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.find(
+      ({ topologyKey }) => topologyKey !== HOSTNAME_LABEL,
     );
-    return wide === undefined
+    return widerTerm === undefined
       ? ALLOWED
       : forbid(
           attributes,
-          `affinity.PodAntiAffinity.RequiredDuringScheduling has TopologyKey ${wide.topologyKey} but only key ${HOSTNAME} is allowed`,
+          `affinity.PodAntiAffinity.RequiredDuringScheduling has TopologyKey ${widerTerm.topologyKey} but only key ${HOSTNAME_LABEL} is allowed`,
         );
   },
 };

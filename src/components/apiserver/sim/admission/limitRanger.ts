@@ -1,107 +1,130 @@
-import { milliValueOf } from '../../../../kube/quantity';
-import { totalOf } from '../../../../kube/quotas';
-import { annotated, type PersistentVolumeClaim } from '../../../../kube/storage';
+import { toMilliValue } from '../../../../kube/quantity';
+import { getPodResourceTotal } from '../../../../kube/quotas';
+import { type PersistentVolumeClaim, withAnnotations } from '../../../../kube/storage';
 import type { Pod, Resources } from '../../../../kube/types';
-import { type Limit, type LimitRange, limitRangeKind } from '../../kinds/quotaKinds';
-import { objectsUnder } from '../cache';
-import { ALLOWED, type Attributes, aggregate, forbid, type Plugin, withContainers } from './plugin';
+import { type LimitRange, type LimitRangeItem, limitRangeKind } from '../../kinds/quotaKinds';
+import { listCachedByPrefix } from '../cache';
+import {
+  type AdmissionAttributes,
+  type AdmissionPlugin,
+  ALLOWED,
+  aggregateErrors,
+  forbid,
+  mapContainers,
+} from './plugin';
 
-type Limited = Pod | PersistentVolumeClaim;
+type LimitedObject = Pod | PersistentVolumeClaim;
 
-/** Fills in what containers do not say, and holds pods and claims to their namespace's bounds (plugin/pkg/admission/limitranger). */
-export const limitRanger: Plugin<Limited> = {
+/**
+ * Applies default container resources, and enforces a namespace's LimitRanges on pods and claims
+ * (plugin/pkg/admission/limitranger).
+ */
+export const limitRanger: AdmissionPlugin<LimitedObject> = {
   name: 'LimitRanger',
   handles: ['CREATE pods', 'CREATE persistentvolumeclaims', 'UPDATE persistentvolumeclaims'],
   mutate: (attributes) => {
     const { object } = attributes;
     return object.kind === 'Pod'
-      ? { object: rangesOf(attributes).reduce(withDefaults, object) }
+      ? { object: listLimitRanges(attributes).reduce(applyDefaultResources, object) }
       : ALLOWED;
   },
   validate: (attributes) => {
     const { object, before } = attributes;
-    // Or it could not lose its finalizers.
+    // Otherwise a terminating object's finalizers could not be removed.
     if (before?.metadata.deletionTimestamp !== undefined) return ALLOWED;
-    for (const limits of rangesOf(attributes)) {
+    for (const limits of listLimitRanges(attributes)) {
       const errors = limits.flatMap((limit) =>
-        boundBy(limit, object).flatMap((one) => errorsOf(limit, one)),
+        getLimitedResources(limit, object).flatMap((resources) => checkLimit(limit, resources)),
       );
-      if (errors.length > 0) return forbid(attributes, aggregate(errors));
+      if (errors.length > 0) return forbid(attributes, aggregateErrors(errors));
     }
     return ALLOWED;
   },
 };
 
-function rangesOf({ turn, namespace }: Attributes): (readonly Limit[])[] {
-  const ranges = objectsUnder(turn, `${limitRangeKind.prefix}${namespace}/`) as LimitRange[];
+function listLimitRanges({ ctx, namespace }: AdmissionAttributes): (readonly LimitRangeItem[])[] {
+  const ranges = listCachedByPrefix(ctx, `${limitRangeKind.prefix}${namespace}/`) as LimitRange[];
   return ranges.map(({ spec }) => spec.limits ?? []);
 }
 
-function withDefaults(pod: Pod, limits: readonly Limit[]): Pod {
+function applyDefaultResources(pod: Pod, limits: readonly LimitRangeItem[]): Pod {
   const limit = limits.find(({ type }) => type === 'Container');
-  const usual = { requests: limit?.defaultRequest ?? {}, limits: limit?.default ?? {} };
-  const told: string[] = [];
-  const filled = withContainers(pod, (container, isInit) => {
+  const defaults = { requests: limit?.defaultRequest ?? {}, limits: limit?.default ?? {} };
+  const descriptions: string[] = [];
+  const defaulted = mapContainers(pod, (container, isInit) => {
     let { resources = {} } = container;
-    for (const what of ['requests', 'limits'] as const) {
-      const given = resources[what] ?? {};
-      const missing = Object.keys(usual[what]).filter((name) => !(name in given));
+    for (const amountType of ['requests', 'limits'] as const) {
+      const current = resources[amountType] ?? {};
+      const missing = Object.keys(defaults[amountType]).filter((name) => !(name in current));
       if (missing.length === 0) continue;
-      told.push(
-        `${missing.sort().join(', ')} ${what.slice(0, -1)} for ${isInit ? 'init ' : ''}container ${container.name}`,
+      descriptions.push(
+        `${missing.sort().join(', ')} ${amountType.slice(0, -1)} for ${isInit ? 'init ' : ''}container ${container.name}`,
       );
-      resources = { ...resources, [what]: { ...usual[what], ...given } };
+      resources = { ...resources, [amountType]: { ...defaults[amountType], ...current } };
     }
     return { ...container, resources };
   });
-  return told.length === 0
+  return descriptions.length === 0
     ? pod
-    : annotated(filled, {
-        'kubernetes.io/limit-ranger': `LimitRanger plugin set: ${told.join('; ')}`,
+    : withAnnotations(defaulted, {
+        'kubernetes.io/limit-ranger': `LimitRanger plugin set: ${descriptions.join('; ')}`,
       });
 }
 
-function boundBy({ type }: Limit, { kind, spec }: Limited): Resources[] {
+function getLimitedResources({ type }: LimitRangeItem, { kind, spec }: LimitedObject): Resources[] {
   if (kind !== 'Pod') return type === kind ? [{ requests: spec.resources?.requests ?? {} }] : [];
   if (type === 'Pod')
-    return [{ requests: totalOf(spec, 'requests'), limits: totalOf(spec, 'limits') }];
+    return [
+      {
+        requests: getPodResourceTotal(spec, 'requests'),
+        limits: getPodResourceTotal(spec, 'limits'),
+      },
+    ];
   return type === 'Container'
     ? [...spec.containers, ...(spec.initContainers ?? [])].map(({ resources = {} }) => resources)
     : [];
 }
 
-function errorsOf(
-  { type, min = {}, max = {}, maxLimitRequestRatio = {} }: Limit,
+function checkLimit(
+  { type, min = {}, max = {}, maxLimitRequestRatio = {} }: LimitRangeItem,
   { requests, limits }: Resources,
 ): string[] {
   const isClaim = type === 'PersistentVolumeClaim';
   const amounts = { request: requests ?? {}, limit: limits ?? {} };
   type Amount = keyof typeof amounts;
-  /** The first of `order` must be there, and none may lie beyond the bound. */
-  const beyond =
+  /** The first amount in `order` must be set, and none may be beyond the bound. */
+  const checkBound =
     (end: 'minimum' | 'maximum', order: readonly [Amount, ...Amount[]]) =>
     ([name, bound]: [string, string]) => {
       const rule = `${end} ${name} usage per ${type} is ${bound}`;
       if (amounts[order[0]][name] === undefined) return `${rule}.  No ${order[0]} is specified`;
       const side = end === 'minimum' ? -1 : 1;
-      const wrong = order.find(
-        (what) => side * (milliValueOf(amounts[what][name] ?? bound) - milliValueOf(bound)) > 0,
+      const violating = order.find(
+        (amountType) =>
+          side * (toMilliValue(amounts[amountType][name] ?? bound) - toMilliValue(bound)) > 0,
       );
-      return wrong === undefined ? [] : `${rule}, but ${wrong} is ${amounts[wrong][name]}`;
+      return violating === undefined
+        ? []
+        : `${rule}, but ${violating} is ${amounts[violating][name]}`;
     };
-  const tooWide = ([name, bound]: [string, string]) => {
+  const checkRatio = ([name, bound]: [string, string]) => {
     const rule = `${name} max limit to request ratio per ${type} is ${bound}, but`;
-    const size = (what: Amount) => milliValueOf(amounts[what][name]);
-    const none = (['request', 'limit'] as const).find((what) => size(what) === 0);
-    if (none !== undefined) return `${rule} no ${none} is specified or ${none} is 0`;
+    const size = (amountType: Amount) => toMilliValue(amounts[amountType][name]);
+    const missingType = (['request', 'limit'] as const).find(
+      (amountType) => size(amountType) === 0,
+    );
+    if (missingType !== undefined)
+      return `${rule} no ${missingType} is specified or ${missingType} is 0`;
     const ratio = size('limit') / size('request');
-    return ratio * 1000 > milliValueOf(bound)
+    return ratio * 1000 > toMilliValue(bound)
       ? `${rule} provided ratio is ${ratio.toFixed(6)}`
       : [];
   };
   return [
-    ...Object.entries(min).flatMap(beyond('minimum', ['request', 'limit'])),
-    ...Object.entries(max).flatMap(beyond('maximum', isClaim ? ['request'] : ['limit', 'request'])),
-    ...(isClaim ? [] : Object.entries(maxLimitRequestRatio).flatMap(tooWide)),
+    ...Object.entries(min).flatMap(checkBound('minimum', ['request', 'limit'])),
+    ...Object.entries(max).flatMap(
+      checkBound('maximum', isClaim ? ['request'] : ['limit', 'request']),
+    ),
+    ...(isClaim ? [] : Object.entries(maxLimitRequestRatio).flatMap(checkRatio)),
   ];
 }

@@ -1,95 +1,108 @@
-import { selects } from '../../../../kube/labelSelectors';
+import { selectorMatches } from '../../../../kube/labelSelectors';
 import type { KubeObject } from '../../../../kube/types';
-import { cel, conditionOf } from '../../cel';
-import type { Seen } from '../../cel/programs';
-import { VERSIONS } from '../../kinds';
+import { compileMatchCondition, getCelLibrary } from '../../cel';
+import type { CelActivation } from '../../cel/programs';
+import { KIND_VERSIONS } from '../../kinds';
 import type { Kind } from '../../kinds/kind';
-import type { Matching, Named, Rule } from '../../kinds/matchRules';
-import { accountUser } from '../access/authentication';
-import { decide, isGranted, reasonOf } from '../access/authorization';
-import { customKinds } from '../definitions';
-import { groupOf } from '../status';
-import { type Attributes, namespaceOf } from './plugin';
+import type { MatchResources, MatchRule, NamedExpression } from '../../kinds/matchRules';
+import { createServiceAccountUser } from '../access/authentication';
+import { getDecisionReason, isGranted, runAuthorizers } from '../access/authorization';
+import { listServedCustomKinds } from '../definitions';
+import { getApiGroup } from '../status';
+import { type AdmissionAttributes, getRequestNamespace } from './plugin';
 
-/** Which requests a webhook or a policy is asked about (apiserver pkg/admission/plugin/webhook/predicates, matchconditions). */
+/**
+ * Decides which requests a webhook or policy applies to (apiserver
+ * pkg/admission/plugin/webhook/predicates, matchconditions).
+ */
 
-function partsOf(apiVersion: string) {
-  return { group: groupOf(apiVersion), version: apiVersion.slice(apiVersion.indexOf('/') + 1) };
+function splitApiVersion(apiVersion: string) {
+  return { group: getApiGroup(apiVersion), version: apiVersion.slice(apiVersion.indexOf('/') + 1) };
 }
 
-export function servedKinds({ turn }: Attributes): Kind[] {
-  return [...VERSIONS, ...customKinds(turn)];
+export function listServedKinds({ ctx }: AdmissionAttributes): Kind[] {
+  return [...KIND_VERSIONS, ...listServedCustomKinds(ctx)];
 }
 
-function among(list: readonly string[] | undefined, value: string) {
-  return list?.some((one) => one === '*' || one === value);
+function includesOrWildcard(list: readonly string[] | undefined, value: string) {
+  return list?.some((item) => item === '*' || item === value);
 }
 
-function names({ apiGroups, apiVersions }: Rule, { apiVersion }: Kind) {
-  const { group, version } = partsOf(apiVersion);
-  return among(apiGroups, group) && among(apiVersions, version);
+function matchesGroupVersion({ apiGroups, apiVersions }: MatchRule, { apiVersion }: Kind) {
+  const { group, version } = splitApiVersion(apiVersion);
+  return includesOrWildcard(apiGroups, group) && includesOrWildcard(apiVersions, version);
 }
 
-function fits(rule: Rule, { kind, operation, subresource, name }: Attributes) {
+function matchesResource(
+  rule: MatchRule,
+  { kind, operation, subresource, name }: AdmissionAttributes,
+) {
   return (
     rule.scope !== (kind.isNamespaced ? 'Cluster' : 'Namespaced') &&
-    among(rule.operations, operation) &&
+    includesOrWildcard(rule.operations, operation) &&
     (!rule.resourceNames?.length || rule.resourceNames.includes(name)) &&
-    rule.resources?.some((one) => {
-      const [resource = '', sub = ''] = one.split('/');
-      return among([resource], kind.resource) && among([sub], subresource);
+    rule.resources?.some((item) => {
+      const [resource = '', sub = ''] = item.split('/');
+      return (
+        includesOrWildcard([resource], kind.resource) && includesOrWildcard([sub], subresource)
+      );
     })
   );
 }
 
-export function isRuled(
-  attributes: Attributes,
-  { matchPolicy }: Matching,
-  rules: readonly Rule[] = [],
+export function matchesRules(
+  attributes: AdmissionAttributes,
+  { matchPolicy }: MatchResources,
+  rules: readonly MatchRule[] = [],
 ) {
   const { kind } = attributes;
   return rules.some((rule) => {
-    if (!fits(rule, attributes)) return false;
-    if (names(rule, kind)) return true;
-    // What lies in the same place of etcd is the same resource.
+    if (!matchesResource(rule, attributes)) return false;
+    if (matchesGroupVersion(rule, kind)) return true;
+    // Kinds with the same etcd prefix are equivalent resources.
     return (
       matchPolicy !== 'Exact' &&
-      servedKinds(attributes).some((one) => one.prefix === kind.prefix && names(rule, one))
+      listServedKinds(attributes).some(
+        (item) => item.prefix === kind.prefix && matchesGroupVersion(rule, item),
+      )
     );
   });
 }
 
-export function isSelected(
-  attributes: Attributes,
-  { namespaceSelector, objectSelector }: Matching,
+export function matchesSelectors(
+  attributes: AdmissionAttributes,
+  { namespaceSelector, objectSelector }: MatchResources,
 ) {
-  const { turn, flight, kind, subresource, object, before } = attributes;
-  if (![object, before].some((one) => one && selects(objectSelector, one.metadata?.labels)))
+  const { ctx, inFlight, kind, subresource, object, before } = attributes;
+  if (
+    ![object, before].some((item) => item && selectorMatches(objectSelector, item.metadata?.labels))
+  )
     return false;
-  const isOwn = kind.kind === 'Namespace';
-  if (!kind.isNamespaced && !isOwn) return true;
-  const namespace = (isOwn && subresource === '' && object) || namespaceOf(turn, flight);
-  return selects(namespaceSelector, namespace?.metadata.labels);
+  const isNamespaceKind = kind.kind === 'Namespace';
+  if (!kind.isNamespaced && !isNamespaceKind) return true;
+  const namespace =
+    (isNamespaceKind && subresource === '' && object) || getRequestNamespace(ctx, inFlight);
+  return selectorMatches(namespaceSelector, namespace?.metadata.labels);
 }
 
-const OPTIONS = { CREATE: 'CreateOptions', UPDATE: 'UpdateOptions', DELETE: 'DeleteOptions' };
+const OPTIONS_KINDS = { CREATE: 'CreateOptions', UPDATE: 'UpdateOptions', DELETE: 'DeleteOptions' };
 
-/** What CEL sees; texts that are empty are not there. */
-export function seenOf(
-  attributes: Attributes,
+/** Builds the variables that CEL expressions see. Empty strings are omitted. */
+export function buildCelActivation(
+  attributes: AdmissionAttributes,
   params: KubeObject | null,
   namespaceObject: KubeObject | null,
-): Seen {
-  const { turn, kind, operation, subresource, name, user, isDryRun, object, before } = attributes;
+): CelActivation {
+  const { ctx, kind, operation, subresource, name, user, isDryRun, object, before } = attributes;
   const namespace = kind.kind === 'Namespace' ? name : attributes.namespace;
-  const sent = {
-    ...partsOf(object?.apiVersion ?? kind.apiVersion),
+  const requestKind = {
+    ...splitApiVersion(object?.apiVersion ?? kind.apiVersion),
     kind: object?.kind ?? kind.kind,
   };
-  const resource = { ...partsOf(kind.apiVersion), resource: kind.resource };
+  const resource = { ...splitApiVersion(kind.apiVersion), resource: kind.resource };
   const request = {
-    kind: sent,
-    requestKind: sent,
+    kind: requestKind,
+    requestKind,
     resource,
     requestResource: resource,
     subResource: subresource || undefined,
@@ -106,23 +119,27 @@ export function seenOf(
     dryRun: isDryRun,
     options: {
       apiVersion: 'meta.k8s.io/v1',
-      kind: OPTIONS[operation],
+      kind: OPTIONS_KINDS[operation],
       dryRun: isDryRun ? ['All'] : undefined,
     },
   };
   return {
     objects: { object, oldObject: before, request, params, namespaceObject },
     resource: { ...resource, subresource, namespace, name },
-    authorize: ({ account, ...question }) => {
-      const [home = '', own = ''] = account?.split(':') ?? [];
-      const asked = { ...UNASKED, ...question, isResource: question.path === undefined };
-      const decisions = decide(turn, account === undefined ? user : accountUser(home, own), asked);
-      return { isAllowed: isGranted(decisions), reason: reasonOf(decisions) };
+    authorize: ({ account, ...check }) => {
+      const [accountNamespace = '', accountName = ''] = account?.split(':') ?? [];
+      const authzAttributes = { ...EMPTY_CHECK, ...check, isResource: check.path === undefined };
+      const decisions = runAuthorizers(
+        ctx,
+        account === undefined ? user : createServiceAccountUser(accountNamespace, accountName),
+        authzAttributes,
+      );
+      return { isAllowed: isGranted(decisions), reason: getDecisionReason(decisions) };
     },
   };
 }
 
-const UNASKED = {
+const EMPTY_CHECK = {
   verb: '',
   path: '',
   group: '',
@@ -133,32 +150,35 @@ const UNASKED = {
 };
 
 /** RuntimeCELCostBudgetMatchConditions. */
-const BUDGET = 2_500_000;
-export const SPENT =
+const MATCH_CONDITIONS_COST_BUDGET = 2_500_000;
+export const BUDGET_EXHAUSTED_ERROR =
   'validation failed due to running out of cost budget, no further validation rules will be run';
 
-export function resultedIn(expression: string | undefined, error: string): string {
+export function formatExpressionError(expression: string | undefined, error: string): string {
   return `expression '${expression}' resulted in error: ${error}`;
 }
 
-/** A text = nobody can tell. One condition that is false settles it, whatever has become of the others. */
-export function areMet(
-  attributes: Attributes,
-  conditions: readonly Named[] = [],
+/**
+ * A string result is an evaluation error. One false condition decides the result, even if others
+ * fail.
+ */
+export function evaluateMatchConditions(
+  attributes: AdmissionAttributes,
+  conditions: readonly NamedExpression[] = [],
   params: KubeObject | null = null,
 ): boolean | string {
   if (conditions.length === 0) return true;
-  const { evaluate, isSpent } = cel().evaluatorFor(
-    seenOf(attributes, params, null),
+  const { evaluate, isBudgetExhausted } = getCelLibrary().createEvaluator(
+    buildCelActivation(attributes, params, null),
     new Map(),
-    BUDGET,
+    MATCH_CONDITIONS_COST_BUDGET,
   );
   const errors: string[] = [];
   for (const condition of conditions) {
-    const { value, error } = evaluate(conditionOf(condition, true));
-    if (isSpent()) return SPENT;
+    const { value, error } = evaluate(compileMatchCondition(condition, true));
+    if (isBudgetExhausted()) return BUDGET_EXHAUSTED_ERROR;
     if (value === false) return false;
-    if (error !== undefined) errors.push(resultedIn(condition.expression, error));
+    if (error !== undefined) errors.push(formatExpressionError(condition.expression, error));
   }
   return errors.length > 1 ? `[${errors.join(', ')}]` : (errors[0] ?? true);
 }

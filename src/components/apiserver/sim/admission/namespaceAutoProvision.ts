@@ -1,23 +1,38 @@
 import type { KubeObject, Status } from '../../../../kube/types';
-import { ALLOWED, forbid, namespaceOf, type Plugin } from './plugin';
+import { type AdmissionPlugin, ALLOWED, forbid, getRequestNamespace } from './plugin';
 
-/** A namespace comes with the first thing that is created in it (plugin/pkg/admission/namespace/autoprovision). */
-export const namespaceAutoProvision: Plugin<KubeObject | null, 'made'> = {
+/**
+ * Creates a namespace when the first object is created in it
+ * (plugin/pkg/admission/namespace/autoprovision).
+ */
+export const namespaceAutoProvision: AdmissionPlugin<KubeObject | null, 'made'> = {
   name: 'NamespaceAutoProvision',
   isOptional: true,
   mutate: (attributes) => {
-    const { turn, flight, kind, operation, namespace: name, isDryRun, heard, memo } = attributes;
+    const {
+      ctx,
+      inFlight,
+      kind,
+      operation,
+      namespace: name,
+      isDryRun,
+      response,
+      memo,
+    } = attributes;
     if (operation !== 'CREATE' || isDryRun || !kind.isNamespaced) return ALLOWED;
-    if (namespaceOf(turn, flight) !== null) return ALLOWED;
-    if (heard === undefined)
+    if (getRequestNamespace(ctx, inFlight) !== null) return ALLOWED;
+    if (response === undefined)
       return memo
         ? ALLOWED
         : { waits: { method: 'POST', path: '/api/v1/namespaces', body: { metadata: { name } } } };
-    if (heard.code >= 400 && heard.code !== 409)
-      return forbid(attributes, (heard.body as Status).message ?? '');
-    return { waits: { after: CATCHING_UP }, memo: 'made' };
+    if (response.code >= 400 && response.code !== 409)
+      return forbid(attributes, (response.body as Status).message ?? '');
+    return { waits: { after: CACHE_WAIT_MICROS }, memo: 'made' };
   },
 };
 
-/** So long the real NamespaceLifecycle, which comes next, lets the cache catch up (missingNamespaceWait). */
-const CATCHING_UP = 50_000;
+/**
+ * The time that the real NamespaceLifecycle plugin, which runs next, gives the cache to catch up
+ * (missingNamespaceWait).
+ */
+const CACHE_WAIT_MICROS = 50_000;

@@ -1,13 +1,16 @@
 import { namespaceKind } from '../../kinds/namespaceKind';
-import { notFound } from '../status';
-import { ALLOWED, namespaceOf, type Plugin } from './plugin';
+import { notFoundStatus } from '../status';
+import { type AdmissionPlugin, ALLOWED, getRequestNamespace } from './plugin';
 
-/** The older half of NamespaceLifecycle (plugin/pkg/admission/namespace/exists). */
-export const namespaceExists: Plugin = {
+/**
+ * Rejects writes in a missing namespace. It predates NamespaceLifecycle, which includes this check
+ * (plugin/pkg/admission/namespace/exists).
+ */
+export const namespaceExists: AdmissionPlugin = {
   name: 'NamespaceExists',
   isOptional: true,
-  validate: ({ turn, flight, kind, namespace }) =>
-    kind.isNamespaced && namespaceOf(turn, flight) === null
-      ? { refused: notFound(namespaceKind, namespace) }
+  validate: ({ ctx, inFlight, kind, namespace }) =>
+    kind.isNamespaced && getRequestNamespace(ctx, inFlight) === null
+      ? { refused: notFoundStatus(namespaceKind, namespace) }
       : ALLOWED,
 };

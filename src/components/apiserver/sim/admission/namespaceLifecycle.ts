@@ -1,24 +1,28 @@
 import { namespaceKind } from '../../kinds/namespaceKind';
-import { notFound } from '../status';
-import { ALLOWED, forbid, namespaceOf, type Plugin } from './plugin';
+import { notFoundStatus } from '../status';
+import { type AdmissionPlugin, ALLOWED, forbid, getRequestNamespace } from './plugin';
 
-const IMMORTAL = new Set(['default', 'kube-system', 'kube-public']);
+const IMMORTAL_NAMESPACES = new Set(['default', 'kube-system', 'kube-public']);
 
-/** Nothing is written in a namespace that does not exist, nothing created in one that goes (plugin/namespace/lifecycle). */
-export const namespaceLifecycle: Plugin = {
+/**
+ * Rejects writes in a missing namespace and creates in a terminating one
+ * (plugin/namespace/lifecycle).
+ */
+export const namespaceLifecycle: AdmissionPlugin = {
   name: 'NamespaceLifecycle',
   mutate: (attributes) => {
-    const { turn, flight, kind, operation, namespace, name } = attributes;
+    const { ctx, inFlight, kind, operation, namespace, name } = attributes;
     if (operation === 'DELETE')
-      return kind.kind === 'Namespace' && IMMORTAL.has(name)
+      return kind.kind === 'Namespace' && IMMORTAL_NAMESPACES.has(name)
         ? forbid(attributes, 'this namespace may not be deleted')
         : ALLOWED;
     if (!kind.isNamespaced) return ALLOWED;
-    const found = namespaceOf(turn, flight);
-    if (found === null) return { refused: notFound(namespaceKind, namespace) };
-    if (operation !== 'CREATE' || found.metadata.deletionTimestamp === undefined) return ALLOWED;
-    const why = `unable to create new content in namespace ${namespace} because it is being terminated`;
-    const { refused } = forbid(attributes, why);
+    const namespaceObject = getRequestNamespace(ctx, inFlight);
+    if (namespaceObject === null) return { refused: notFoundStatus(namespaceKind, namespace) };
+    if (operation !== 'CREATE' || namespaceObject.metadata.deletionTimestamp === undefined)
+      return ALLOWED;
+    const detail = `unable to create new content in namespace ${namespace} because it is being terminated`;
+    const { refused } = forbid(attributes, detail);
     const cause = {
       reason: 'NamespaceTerminating',
       message: `namespace ${namespace} is being terminated`,

@@ -1,114 +1,128 @@
+/** The NodeRestriction admission plugin. */
+
 import { isSameJson } from '../../../../kernel/json';
-import { isOpenToKubelets } from '../../../../kube/labelSelectors';
+import { canKubeletSetLabel } from '../../../../kube/labelSelectors';
 import type { PersistentVolumeClaim } from '../../../../kube/storage';
 import type { KubeObject, Node, Pod, PodSpec } from '../../../../kube/types';
-import { nodeNameOf } from '../access/nodeAuthorizer';
-import { notFound } from '../status';
+import { getNodeNameFromUser } from '../access/nodeAuthorizer';
+import { notFoundStatus } from '../status';
 import {
+  type AdmissionAttributes,
+  type AdmissionDecision,
+  type AdmissionPlugin,
   ALLOWED,
-  type Attributes,
-  cached,
-  containersOf,
-  type Decision,
   forbid,
-  type Plugin,
+  getAllContainers,
+  getCachedByKey,
 } from './plugin';
 
-/** Why a node may not; '' = it may. */
-type Rule = (node: string, attributes: Attributes) => string;
+/** Returns why the node may not make the write, or ''. */
+type RestrictionCheck = (node: string, attributes: AdmissionAttributes) => string;
 
-const RULES = new Map<string, Rule>([
-  ['Pod', podError],
-  ['Node', nodeError],
-  ['PersistentVolumeClaim', claimError],
+const CHECKS_BY_KIND = new Map<string, RestrictionCheck>([
+  ['Pod', checkPodWrite],
+  ['Node', checkNodeWrite],
+  ['PersistentVolumeClaim', checkClaimWrite],
   [
     'Lease',
     (node, { namespace, name }) =>
       namespace === 'kube-node-lease'
-        ? ownError('node lease', node, name)
+        ? checkOwnName('node lease', node, name)
         : 'can only access leases in the "kube-node-lease" system namespace',
   ],
-  ['CSINode', (node, { name }) => ownError('CSINode', node, name)],
+  ['CSINode', (node, { name }) => checkOwnName('CSINode', node, name)],
 ]);
 
-/** A kubelet writes only what is its own, and nothing that would draw pods or their secrets to it (plugin/pkg/admission/noderestriction). */
-export const nodeRestriction: Plugin = {
+/**
+ * A kubelet may write only its own objects, and nothing that would attract pods or their secrets
+ * (plugin/pkg/admission/noderestriction).
+ */
+export const nodeRestriction: AdmissionPlugin = {
   name: 'NodeRestriction',
   isOptional: true,
   mutate: (attributes) => {
     const { user, kind } = attributes;
-    const node = nodeNameOf(user);
+    const node = getNodeNameFromUser(user);
     if (node === null) return ALLOWED;
-    const why =
+    const error =
       node === ''
         ? `could not determine node from user "${user.name}"`
-        : RULES.get(kind.kind)?.(node, attributes);
-    if (why) return forbid(attributes, why);
+        : CHECKS_BY_KIND.get(kind.kind)?.(node, attributes);
+    if (error) return forbid(attributes, error);
     return kind.kind === 'Pod' && attributes.operation === 'CREATE'
       ? checkOwner(node, attributes)
       : ALLOWED;
   },
 };
 
-function ownError(what: string, node: string, name: string): string {
+function checkOwnName(what: string, node: string, name: string): string {
   return name === node ? '' : `can only access ${what} with the same name as the requesting node`;
 }
 
-const ITS_OWN = 'pods with spec.nodeName set to itself';
+const OWN_PODS_PHRASE = 'pods with spec.nodeName set to itself';
 
-function podError(node: string, { flight, operation, subresource, object }: Attributes): string {
-  const who = `node "${node}"`;
-  const stored = flight.existing as Pod | null;
-  if (stored === null) return mirrorError(node, object as Pod);
+function checkPodWrite(
+  node: string,
+  { inFlight, operation, subresource, object }: AdmissionAttributes,
+): string {
+  const nodeLabel = `node "${node}"`;
+  const stored = inFlight.existing as Pod | null;
+  if (stored === null) return checkMirrorPod(node, object as Pod);
   const isOwn = stored.spec.nodeName === node;
-  if (operation === 'DELETE') return isOwn ? '' : `${who} can only delete ${ITS_OWN}`;
-  if (subresource === 'eviction') return isOwn ? '' : `node ${node} can only evict ${ITS_OWN}`;
+  if (operation === 'DELETE') return isOwn ? '' : `${nodeLabel} can only delete ${OWN_PODS_PHRASE}`;
+  if (subresource === 'eviction')
+    return isOwn ? '' : `node ${node} can only evict ${OWN_PODS_PHRASE}`;
   if (subresource === '')
-    return `unexpected operation "${operation}", ${who} can only create and delete mirror pods`;
+    return `unexpected operation "${operation}", ${nodeLabel} can only create and delete mirror pods`;
   if (subresource !== 'status')
     return `unexpected pod subresource "${subresource}", only 'status' and 'eviction' are allowed`;
-  if (!isOwn) return `${who} can only update pod status for ${ITS_OWN}`;
-  return changedLabels(object, stored).length === 0
+  if (!isOwn) return `${nodeLabel} can only update pod status for ${OWN_PODS_PHRASE}`;
+  return getChangedLabels(object, stored).length === 0
     ? ''
-    : `${who} cannot update labels through pod status`;
+    : `${nodeLabel} cannot update labels through pod status`;
 }
 
-const MIRROR = 'kubernetes.io/config.mirror';
+const MIRROR_POD_ANNOTATION = 'kubernetes.io/config.mirror';
 
-/** It stands in the API for a pod that a kubelet runs from a file. */
-export function isMirror({ metadata }: Pod): boolean {
-  return metadata.annotations?.[MIRROR] !== undefined;
+/** A mirror pod represents a static pod, which a kubelet runs from a file. */
+export function isMirrorPod({ metadata }: Pod): boolean {
+  return metadata.annotations?.[MIRROR_POD_ANNOTATION] !== undefined;
 }
 
-function mirrorError(node: string, pod: Pod): string {
-  const who = `node "${node}"`;
-  if (!isMirror(pod))
-    return `pod does not have "${MIRROR}" annotation, ${who} can only create mirror pods`;
-  if (pod.spec.nodeName !== node) return `${who} can only create ${ITS_OWN}`;
+function checkMirrorPod(node: string, pod: Pod): string {
+  const nodeLabel = `node "${node}"`;
+  if (!isMirrorPod(pod))
+    return `pod does not have "${MIRROR_POD_ANNOTATION}" annotation, ${nodeLabel} can only create mirror pods`;
+  if (pod.spec.nodeName !== node) return `${nodeLabel} can only create ${OWN_PODS_PHRASE}`;
   const [owner, second] = pod.metadata.ownerReferences ?? [];
-  const needs = (what: string) =>
-    `${who} can only create pods with ${what} owner reference set to itself`;
-  if (second !== undefined) return needs('a single');
+  const ownerError = (what: string) =>
+    `${nodeLabel} can only create pods with ${what} owner reference set to itself`;
+  if (second !== undefined) return ownerError('a single');
   if (owner?.apiVersion !== 'v1' || owner.kind !== 'Node' || owner.name !== node)
-    return needs('an');
-  if (!owner.controller) return needs('a controller');
+    return ownerError('an');
+  if (!owner.controller) return ownerError('a controller');
   if (owner.blockOwnerDeletion)
-    return `${who} must not set blockOwnerDeletion on an owner reference`;
-  const [reference] = referencesOf(pod.spec);
-  return reference === undefined ? '' : `${who} can not create pods that reference ${reference}`;
+    return `${nodeLabel} must not set blockOwnerDeletion on an owner reference`;
+  const [reference] = listApiObjectReferences(pod.spec);
+  return reference === undefined
+    ? ''
+    : `${nodeLabel} can not create pods that reference ${reference}`;
 }
 
-function checkOwner(name: string, attributes: Attributes): Decision {
+function checkOwner(name: string, attributes: AdmissionAttributes): AdmissionDecision {
   const [owner] = attributes.object?.metadata.ownerReferences ?? [];
-  const uid = cached(attributes, `minions/${name}`)?.metadata.uid;
+  const uid = getCachedByKey(attributes, `minions/${name}`)?.metadata.uid;
   if (owner === undefined || owner.uid === uid) return ALLOWED;
   return uid === undefined
-    ? { refused: notFound({ apiVersion: 'v1', kind: 'Node', resource: 'node' }, name) }
+    ? { refused: notFoundStatus({ apiVersion: 'v1', kind: 'Node', resource: 'node' }, name) }
     : forbid(attributes, `node ${name} UID mismatch: expected ${owner.uid} got ${uid}`);
 }
 
-/** Fields of a pod, its variables and its volumes, and what they refer to (pkg/api/pod, HasAPIObjectReference). */
-const REFERENCES = [
+/**
+ * Fields of a pod, its environment variables and its volumes, with the resources that they
+ * reference (pkg/api/pod, HasAPIObjectReference).
+ */
+const API_OBJECT_REFERENCES = [
   [/^serviceAccountName$/, 'serviceaccounts'],
   [/^(imagePullSecrets|secret(Key)?Ref|secret|azureFile)$/, 'secrets'],
   [/^configMap((Key)?Ref)?$/, 'configmaps'],
@@ -119,10 +133,10 @@ const REFERENCES = [
   [/^serviceAccountToken$/, 'serviceaccounts (via projected volumes)'],
 ] as const;
 
-export function referencesOf(spec: PodSpec): string[] {
+export function listApiObjectReferences(spec: PodSpec): string[] {
   const holders = [
     spec,
-    ...containersOf(spec).flatMap(({ env = [], envFrom = [] }) => [
+    ...getAllContainers(spec).flatMap(({ env = [], envFrom = [] }) => [
       ...envFrom,
       ...env.map(({ valueFrom = {} }) => valueFrom),
     ]),
@@ -131,39 +145,43 @@ export function referencesOf(spec: PodSpec): string[] {
     ),
   ];
   const fields = holders.flatMap((holder) => Object.keys(holder as object));
-  return REFERENCES.filter(([field]) => fields.some((one) => field.test(one))).map(
+  return API_OBJECT_REFERENCES.filter(([field]) => fields.some((item) => field.test(item))).map(
     ([, what]) => what,
   );
 }
 
-function nodeError(node: string, { name, object, before }: Attributes): string {
-  const never = `node "${node}" is not allowed to`;
-  if (name !== node) return `${never} modify node "${name}"`;
+function checkNodeWrite(node: string, { name, object, before }: AdmissionAttributes): string {
+  const notAllowedPrefix = `node "${node}" is not allowed to`;
+  if (name !== node) return `${notAllowedPrefix} modify node "${name}"`;
   if (object === null) return '';
-  const labels = changedLabels(object, before)
-    .filter((key) => !isOpenToKubelets(key))
+  const labels = getChangedLabels(object, before)
+    .filter((key) => !canKubeletSetLabel(key))
     .sort()
     .join(', ');
-  if (before === null) return labels && `${never} set the following labels: ${labels}`;
-  const differs = (part: (one: Node) => unknown) =>
-    !isSameJson(part(object as Node) ?? [], part(before as Node) ?? []);
-  if (differs(({ spec }) => spec?.taints)) return `${never} modify taints`;
-  if (differs(({ metadata }) => metadata.ownerReferences)) return `${never} modify ownerReferences`;
+  if (before === null) return labels && `${notAllowedPrefix} set the following labels: ${labels}`;
+  const differs = (select: (item: Node) => unknown) =>
+    !isSameJson(select(object as Node) ?? [], select(before as Node) ?? []);
+  if (differs(({ spec }) => spec?.taints)) return `${notAllowedPrefix} modify taints`;
+  if (differs(({ metadata }) => metadata.ownerReferences))
+    return `${notAllowedPrefix} modify ownerReferences`;
   return labels && `is not allowed to modify labels: ${labels}`;
 }
 
-function changedLabels(object: KubeObject | null, before: KubeObject | null): string[] {
-  const [now, old] = [object?.metadata.labels, before?.metadata.labels];
-  return now === old
+function getChangedLabels(object: KubeObject | null, before: KubeObject | null): string[] {
+  const [current, old] = [object?.metadata.labels, before?.metadata.labels];
+  return current === old
     ? []
-    : Object.keys({ ...now, ...old }).filter((key) => now?.[key] !== old?.[key]);
+    : Object.keys({ ...current, ...old }).filter((key) => current?.[key] !== old?.[key]);
 }
 
-/** It tells how far a volume has grown, and nothing else. */
-function claimError(node: string, { subresource, object, before }: Attributes): string {
+/** A node may only report the progress of a volume resize. */
+function checkClaimWrite(
+  node: string,
+  { subresource, object, before }: AdmissionAttributes,
+): string {
   if (subresource !== 'status') return 'may only update PVC status';
-  const [now, old] = [object, before].map((one) => {
-    const { metadata, spec, status } = one as PersistentVolumeClaim;
+  const [current, old] = [object, before].map((item) => {
+    const { metadata, spec, status } = item as PersistentVolumeClaim;
     return [
       { ...metadata, resourceVersion: '', managedFields: [] },
       spec,
@@ -171,7 +189,7 @@ function claimError(node: string, { subresource, object, before }: Attributes): 
       status?.accessModes,
     ];
   });
-  return isSameJson(now, old)
+  return isSameJson(current, old)
     ? ''
     : `node "${node}" is not allowed to update fields other than status.quantity and status.conditions`;
 }

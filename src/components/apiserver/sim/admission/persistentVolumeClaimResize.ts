@@ -1,20 +1,26 @@
 import {
-  namedClassOf,
+  getExplicitStorageClass,
+  getRequestedBytes,
   type PersistentVolumeClaim,
   type StorageClass,
-  sizeAskedBy,
 } from '../../../../kube/storage';
-import { ALLOWED, cached, forbid, type Plugin } from './plugin';
+import { type AdmissionPlugin, ALLOWED, forbid, getCachedByKey } from './plugin';
 
-/** Only a class can allow a claim to grow (plugin/pkg/admission/storage/persistentvolume/resize). */
-export const persistentVolumeClaimResize: Plugin<PersistentVolumeClaim> = {
+/**
+ * A claim can grow only if its storage class allows expansion
+ * (plugin/pkg/admission/storage/persistentvolume/resize).
+ */
+export const persistentVolumeClaimResize: AdmissionPlugin<PersistentVolumeClaim> = {
   name: 'PersistentVolumeClaimResize',
   handles: ['UPDATE persistentvolumeclaims'],
   validate: (attributes) => {
     const { object, before } = attributes;
-    if (before === null || sizeAskedBy(object) <= sizeAskedBy(before)) return ALLOWED;
-    const own = cached<StorageClass>(attributes, `storageclasses/${namedClassOf(before) ?? ''}`);
-    return own?.allowVolumeExpansion
+    if (before === null || getRequestedBytes(object) <= getRequestedBytes(before)) return ALLOWED;
+    const storageClass = getCachedByKey<StorageClass>(
+      attributes,
+      `storageclasses/${getExplicitStorageClass(before) ?? ''}`,
+    );
+    return storageClass?.allowVolumeExpansion
       ? ALLOWED
       : forbid(
           attributes,

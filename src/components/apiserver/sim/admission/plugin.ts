@@ -1,86 +1,111 @@
 import type { Micros } from '../../../../kernel/types';
 import type { Container, KubeObject, Pod, PodSpec, Status } from '../../../../kube/types';
 import type { Kind } from '../../kinds/kind';
-import { mapped, replaced } from '../../kinds/podDefaults';
-import type { InFlight, Mutation, Reply, User } from '../../types';
-import { REGISTRY, type ServerTurn } from '../etcd';
-import type { Ask } from '../loopback';
-import { forbidden } from '../status';
+import { mapIfChanged, replaceIfChanged } from '../../kinds/podDefaults';
+import type { InFlightRequest, Mutation, Reply, UserInfo } from '../../types';
+import { type ApiServerContext, REGISTRY_PREFIX } from '../etcd';
+import type { LoopbackRequest } from '../loopback';
+import { forbiddenStatus } from '../status';
 
-/** What an admission plugin is shown, and what it can say (apiserver pkg/admission/interfaces.go). */
+/**
+ * The admission plugin interface and helpers for plugins (apiserver pkg/admission/interfaces.go).
+ */
 
 type Operation = 'CREATE' | 'UPDATE' | 'DELETE';
 
-/** `O` = the objects that it handles, `M` = what it remembers while it waits. */
-export interface Plugin<O = KubeObject | null, M = unknown> {
-  /** As the flags name it. */
+/**
+ * `O` is the type of object that the plugin handles, and `M` is the state that it saves while
+ * waiting.
+ */
+export interface AdmissionPlugin<O = KubeObject | null, M = unknown> {
+  /** The name used in flags. */
   readonly name: string;
-  /** It runs only if --enable-admission-plugins names it. */
+  /** True if the plugin runs only when --enable-admission-plugins names it. */
   readonly isOptional?: true;
-  /** `CREATE pods`, `UPDATE pods/status`, `DELETE deployments.apps`; absent = it is asked about every write. */
+  /**
+   * For example `CREATE pods`, `UPDATE pods/status` or `DELETE deployments.apps`; absent = every
+   * write.
+   */
   readonly handles?: readonly `${Operation} ${string}`[];
-  /** Before validation: it may change the object. */
-  mutate?(attributes: Attributes<O, M>): Decision<M>;
-  /** After validation: the object is as it will be stored. */
-  validate?(attributes: Attributes<O, M>): Decision<M>;
+  /** Runs before validation and may change the object. */
+  mutate?(attributes: AdmissionAttributes<O, M>): AdmissionDecision<M>;
+  /** Runs after validation, on the object as it will be stored. */
+  validate?(attributes: AdmissionAttributes<O, M>): AdmissionDecision<M>;
 }
 
-export interface Attributes<O = KubeObject | null, M = unknown> {
-  readonly turn: ServerTurn;
-  /** With the `mutations` so far. */
-  readonly flight: InFlight;
-  /** Of the path: Pod for an eviction, Deployment for its scale. */
+export interface AdmissionAttributes<O = KubeObject | null, M = unknown> {
+  readonly ctx: ApiServerContext;
+  /** The request, with its `mutations` so far. */
+  readonly inFlight: InFlightRequest;
+  /** The kind in the path: Pod for an eviction, Deployment for its scale. */
   readonly kind: Kind;
   readonly operation: Operation;
   readonly subresource: string;
   readonly namespace: string;
-  /** '' = it is still to be drawn. */
+  /** '' = the name is still to be generated. */
   readonly name: string;
-  readonly user: User;
+  readonly user: UserInfo;
   readonly isDryRun: boolean;
-  /** A Scale, Binding or Eviction at those subresources; null at DELETE. */
+  /** A Scale, Binding or Eviction for those subresources; null on DELETE. */
   readonly object: O;
-  /** null at CREATE. */
+  /** null on CREATE. */
   readonly before: O | null;
-  /** The mutating plugins are asked for the second time. */
+  /** True during the second pass of the mutating plugins. */
   readonly isReinvoked: boolean;
-  /** What it has last said that it remembers, in this phase of this try. */
+  /** The state that the plugin last saved in this phase of this attempt. */
   readonly memo: M | undefined;
-  /** The answer to the request that it has just waited for. */
-  readonly heard: Reply | undefined;
+  /** The response to the request that the plugin has just waited for. */
+  readonly response: Reply | undefined;
 }
 
-/** The parts go together: a plugin can change, warn and then wait. */
-export interface Decision<M = unknown> {
+/** The fields can be combined: a plugin can change the object, warn and then wait. */
+export interface AdmissionDecision<M = unknown> {
   readonly object?: KubeObject;
-  /** In place of `object`, where it speaks for others: each webhook's change under that one's name. */
+  /** Used instead of `object` to record each webhook's change under that webhook's name. */
   readonly mutations?: readonly Mutation[];
   readonly warnings?: readonly string[];
-  /** For the audit log. */
+  /** Audit annotations. */
   readonly annotations?: Readonly<Record<string, string>>;
   readonly refused?: Status;
-  /** It is asked again, those before it are not: after a request of the server to itself, after a time, or after such a request of another. */
-  readonly waits?: Ask | { readonly after: Micros } | { readonly behind: string };
+  /**
+   * Runs this plugin again, but not the earlier ones, after a loopback request, a delay, or another
+   * request's loopback request.
+   */
+  readonly waits?: LoopbackRequest | { readonly after: Micros } | { readonly behind: string };
   readonly memo?: M;
-  /** All mutating plugins get one more round (admission/reinvocation.go). */
+  /** Requests a second pass of all mutating plugins (admission/reinvocation.go). */
   readonly reinvokes?: boolean;
 }
 
-export const ALLOWED: Decision<never> = {};
+export const ALLOWED: AdmissionDecision<never> = {};
 
-/** 403; what has no name yet goes by the beginning of it (admission/errors.go, NewForbidden). */
-export function forbid({ kind, name, object }: Attributes, why: string) {
-  return { refused: forbidden(kind, name || object?.metadata.generateName || 'Unknown', why) };
+/**
+ * Rejects with 403. An object without a name is identified by its generateName
+ * (admission/errors.go, NewForbidden).
+ */
+export function forbid({ kind, name, object }: AdmissionAttributes, detail: string) {
+  return {
+    refused: forbiddenStatus(kind, name || object?.metadata.generateName || 'Unknown', detail),
+  };
 }
 
-/** Plugins decide by the cache, as the real ones do by informers. `key` = `namespaces/default`. */
-export function cached<O = KubeObject>({ turn }: Attributes, key: string): O | undefined {
-  return turn.state.cache.objects.get(REGISTRY + key) as O | undefined; // the key names the kind
+/**
+ * Plugins read from the watch cache, as the real ones read from informers. `key` is, for example,
+ * `namespaces/default`.
+ */
+export function getCachedByKey<O = KubeObject>(
+  { ctx }: AdmissionAttributes,
+  key: string,
+): O | undefined {
+  return ctx.state.cache.objects.get(REGISTRY_PREFIX + key) as O | undefined; // the key determines the kind
 }
 
-/** The request's namespace as the cache has it, or etcd where the cache did not know it. */
-export function namespaceOf({ state }: ServerTurn, { namespace, info }: InFlight) {
-  const key = `${REGISTRY}namespaces/${info.namespace}`;
+/** Returns the request's namespace from the cache, or from etcd after a cache miss. */
+export function getRequestNamespace(
+  { state }: ApiServerContext,
+  { namespace, info }: InFlightRequest,
+) {
+  const key = `${REGISTRY_PREFIX}namespaces/${info.namespace}`;
   return state.cache.objects.get(key) ?? namespace?.found ?? null;
 }
 
@@ -91,26 +116,26 @@ export function withSpec<O extends KubeObject & { readonly spec?: object }>(
   return { ...object, spec: { ...object.spec, ...change } };
 }
 
-/** Init containers first. */
-export function containersOf({ initContainers = [], containers = [] }: PodSpec): Container[] {
+/** Init containers come first. */
+export function getAllContainers({ initContainers = [], containers = [] }: PodSpec): Container[] {
   return [...initContainers, ...containers];
 }
 
-/** The same pod where no container is changed. */
-export function withContainers(
+/** Returns the same pod if no container changed. */
+export function mapContainers(
   pod: Pod,
   change: (container: Container, isInit: boolean) => Container,
 ): Pod {
   const { containers, initContainers } = pod.spec;
   const changed = {
-    containers: mapped(containers, (one) => change(one, false)),
-    initContainers: mapped(initContainers, (one) => change(one, true)),
-  } as Partial<PodSpec>; // what was absent stays so
-  return replaced(pod, { spec: replaced(pod.spec, changed) });
+    containers: mapIfChanged(containers, (container) => change(container, false)),
+    initContainers: mapIfChanged(initContainers, (container) => change(container, true)),
+  } as Partial<PodSpec>; // an absent list stays absent
+  return replaceIfChanged(pod, { spec: replaceIfChanged(pod.spec, changed) });
 }
 
-/** Several errors as one (apimachinery util/errors, NewAggregate). */
-export function aggregate(errors: readonly string[]): string {
-  const all = [...new Set(errors)];
-  return all.length > 1 ? `[${all.join(', ')}]` : all.join();
+/** Formats several errors as one (apimachinery util/errors, NewAggregate). */
+export function aggregateErrors(errors: readonly string[]): string {
+  const unique = [...new Set(errors)];
+  return unique.length > 1 ? `[${unique.join(', ')}]` : unique.join();
 }

@@ -1,5 +1,5 @@
 import type { ApiServerState } from '../../types';
-import { disruptionBudget } from '../eviction';
+import { disruptionBudgetCheck } from '../eviction';
 import { alwaysDeny } from './alwaysDeny';
 import { alwaysPullImages } from './alwaysPullImages';
 import { defaultIngressClass } from './defaultIngressClass';
@@ -14,11 +14,11 @@ import { namespaceExists } from './namespaceExists';
 import { namespaceLifecycle } from './namespaceLifecycle';
 import { nodeRestriction } from './nodeRestriction';
 import { persistentVolumeClaimResize } from './persistentVolumeClaimResize';
-import type { Plugin } from './plugin';
+import type { AdmissionPlugin } from './plugin';
 import { podNodeSelector } from './podNodeSelector';
 import { podSecurity } from './podSecurity';
 import { podTolerationRestriction } from './podTolerationRestriction';
-import { priority } from './priority';
+import { priorityPlugin } from './priority';
 import { resourceQuota } from './resourceQuota';
 import { runtimeClass } from './runtimeClass';
 import { serviceAccount } from './serviceAccount';
@@ -27,8 +27,11 @@ import { taintNodesByCondition } from './taintNodesByCondition';
 import { validatingAdmissionPolicy } from './validatingAdmissionPolicy';
 import { mutatingAdmissionWebhook, validatingAdmissionWebhook } from './webhooks';
 
-/** In the order in which the server runs them, whatever the order of its flags (pkg/kubeapiserver/options/plugins.go). */
-export const PLUGINS: readonly Plugin[] = [
+/**
+ * All admission plugins in the order in which the server runs them, regardless of the order in its
+ * flags (pkg/kubeapiserver/options/plugins.go).
+ */
+export const ADMISSION_PLUGINS: readonly AdmissionPlugin[] = [
   { name: 'AlwaysAdmit', isOptional: true },
   namespaceAutoProvision,
   namespaceLifecycle,
@@ -39,17 +42,17 @@ export const PLUGINS: readonly Plugin[] = [
   nodeRestriction,
   taintNodesByCondition,
   alwaysPullImages,
-  unmodelled('ImagePolicyWebhook'),
+  createUnmodeledPlugin('ImagePolicyWebhook'),
   podSecurity,
   podNodeSelector,
-  priority,
+  priorityPlugin,
   defaultTolerationSeconds,
   podTolerationRestriction,
-  unmodelled('EventRateLimit'),
+  createUnmodeledPlugin('EventRateLimit'),
   extendedResourceToleration,
   defaultStorageClass,
   storageObjectInUseProtection,
-  unmodelled('OwnerReferencesPermissionEnforcement'),
+  createUnmodeledPlugin('OwnerReferencesPermissionEnforcement'),
   persistentVolumeClaimResize,
   runtimeClass,
   ...[
@@ -57,11 +60,11 @@ export const PLUGINS: readonly Plugin[] = [
     'CertificateSigning',
     'ClusterTrustBundleAttest',
     'CertificateSubjectRestriction',
-  ].map(unmodelled),
+  ].map(createUnmodeledPlugin),
   defaultIngressClass,
   denyServiceExternalIPs,
-  unmodelled('PodTopologyLabels'),
-  unmodelled('MutatingAdmissionPolicy'),
+  createUnmodeledPlugin('PodTopologyLabels'),
+  createUnmodeledPlugin('MutatingAdmissionPolicy'),
   mutatingAdmissionWebhook,
   validatingAdmissionPolicy,
   validatingAdmissionWebhook,
@@ -69,34 +72,38 @@ export const PLUGINS: readonly Plugin[] = [
   alwaysDeny,
 ];
 
-/** Whoever asks for it by name hears with each write that it does nothing here. */
-function unmodelled(name: string): Plugin {
+/** If enabled by name, the plugin warns on every write that it does nothing here. */
+function createUnmodeledPlugin(name: string): AdmissionPlugin {
   const warnings = [`The admission plugin ${name} is not modelled, so it lets everything pass`];
   return { name, isOptional: true, validate: () => ({ warnings }) };
 }
 
-export type Phase = 'mutate' | 'validate';
-type Write = NonNullable<Plugin['handles']>[number];
+export type AdmissionPhase = 'mutate' | 'validate';
+type WriteDescriptor = NonNullable<AdmissionPlugin['handles']>[number];
 
-const chosen = new WeakMap<ApiServerState['options'], Map<string, readonly Plugin[]>>();
+const enabledPluginCache = new WeakMap<
+  ApiServerState['options'],
+  Map<string, readonly AdmissionPlugin[]>
+>();
 
-/** Those that the flags leave on, and that are asked about such a write. */
-export function pluginsFor(
+/** Returns the plugins that the flags enable and that handle this write in this phase. */
+export function getEnabledPlugins(
   { options }: ApiServerState,
-  phase: Phase,
-  write: Write,
-): readonly Plugin[] {
-  const known = chosen.get(options) ?? new Map<string, readonly Plugin[]>();
-  let plugins = known.get(phase + write);
+  phase: AdmissionPhase,
+  write: WriteDescriptor,
+): readonly AdmissionPlugin[] {
+  const pluginsByWrite =
+    enabledPluginCache.get(options) ?? new Map<string, readonly AdmissionPlugin[]>();
+  let plugins = pluginsByWrite.get(phase + write);
   if (plugins === undefined) {
-    const isOn = ({ name, isOptional }: Plugin) =>
+    const isEnabled = ({ name, isOptional }: AdmissionPlugin) =>
       isOptional
         ? options['enable-admission-plugins'].includes(name)
         : !options['disable-admission-plugins'].includes(name);
-    plugins = [...PLUGINS.filter(isOn), disruptionBudget].filter(
+    plugins = [...ADMISSION_PLUGINS.filter(isEnabled), disruptionBudgetCheck].filter(
       (plugin) => phase in plugin && (plugin.handles?.includes(write) ?? true),
     );
-    chosen.set(options, known.set(phase + write, plugins));
+    enabledPluginCache.set(options, pluginsByWrite.set(phase + write, plugins));
   }
   return plugins;
 }

@@ -1,39 +1,48 @@
 import type { Pod } from '../../../../kube/types';
-import { forbidden, unknownError } from '../status';
+import { forbiddenStatus, internalErrorStatus } from '../status';
 import {
+  type AdmissionAttributes,
+  type AdmissionDecision,
+  type AdmissionPlugin,
   ALLOWED,
-  type Attributes,
-  type Decision,
-  namespaceOf,
-  type Plugin,
+  getRequestNamespace,
   withSpec,
 } from './plugin';
 
-/** A namespace's annotation keeps its pods to some nodes (plugin/pkg/admission/podnodeselector). */
-export const podNodeSelector: Plugin<Pod> = {
+/**
+ * Restricts pods to the nodes that their namespace's annotation selects
+ * (plugin/pkg/admission/podnodeselector).
+ */
+export const podNodeSelector: AdmissionPlugin<Pod> = {
   name: 'PodNodeSelector',
   isOptional: true,
   handles: ['CREATE pods'],
-  mutate,
+  mutate: mergeNodeSelector,
   validate: (attributes) => {
-    const { refused } = mutate(attributes);
+    const { refused } = mergeNodeSelector(attributes);
     return refused === undefined ? ALLOWED : { refused };
   },
 };
 
-function mutate({ turn, flight, kind, name, object }: Attributes<Pod>): Decision {
-  const written = namespaceOf(turn, flight)?.metadata.annotations?.[
+function mergeNodeSelector({
+  ctx,
+  inFlight,
+  kind,
+  name,
+  object,
+}: AdmissionAttributes<Pod>): AdmissionDecision {
+  const annotation = getRequestNamespace(ctx, inFlight)?.metadata.annotations?.[
     'scheduler.alpha.kubernetes.io/node-selector'
   ];
-  if (!written) return ALLOWED;
-  const pairs = written.split(',').map((pair) => pair.split('=').map((part) => part.trim()));
-  const broken = pairs.find((pair) => pair.length !== 2);
-  if (broken !== undefined)
-    return { refused: unknownError(`invalid selector: [${broken.join(' ')}]`) };
+  if (!annotation) return ALLOWED;
+  const pairs = annotation.split(',').map((pair) => pair.split('=').map((part) => part.trim()));
+  const invalidPair = pairs.find((pair) => pair.length !== 2);
+  if (invalidPair !== undefined)
+    return { refused: internalErrorStatus(`invalid selector: [${invalidPair.join(' ')}]`) };
   const { nodeSelector = {} } = object.spec;
   return pairs.some(([key = '', value]) => (nodeSelector[key] ?? value) !== value)
     ? {
-        refused: forbidden(
+        refused: forbiddenStatus(
           kind,
           name,
           'pod node label selector conflicts with its namespace node label selector',

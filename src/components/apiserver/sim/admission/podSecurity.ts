@@ -2,21 +2,25 @@ import { isSameJson } from '../../../../kernel/json';
 import type { KubeObject, Labels, Pod, PodTemplate, StatusCause } from '../../../../kube/types';
 import { invalidValue } from '../../kinds/causes';
 import { namespaceKind } from '../../kinds/namespaceKind';
-import { objectsUnder } from '../cache';
-import { REGISTRY, type ServerTurn } from '../etcd';
-import { invalid, notFound } from '../status';
+import { listCachedByPrefix } from '../cache';
+import { type ApiServerContext, REGISTRY_PREFIX } from '../etcd';
+import { invalidStatus, notFoundStatus } from '../status';
 import {
+  type AdmissionAttributes,
+  type AdmissionDecision,
+  type AdmissionPlugin,
   ALLOWED,
-  type Attributes,
-  containersOf,
-  type Decision,
   forbid,
-  namespaceOf,
-  type Plugin,
+  getAllContainers,
+  getRequestNamespace,
 } from './plugin';
-import { LEVELS, type Standard, violationsOf } from './podSecurityStandards';
+import {
+  findViolations,
+  POD_SECURITY_LEVELS,
+  type PodSecurityStandard,
+} from './podSecurityStandards';
 
-const JUDGED = [
+const CHECKED_RESOURCES = [
   'namespaces',
   'pods',
   'replicationcontrollers',
@@ -29,126 +33,156 @@ const JUDGED = [
 ];
 
 /**
- * Holds pods to the standard that their namespace's labels name. A workload is only warned of: its pods are refused
- * later, to a controller (k8s.io/pod-security-admission, admission/admission.go).
+ * Enforces the Pod Security Standard that a namespace's labels name. A workload only gets a
+ * warning; its controller's pods are rejected later (k8s.io/pod-security-admission,
+ * admission/admission.go).
  */
-export const podSecurity: Plugin<KubeObject> = {
+export const podSecurity: AdmissionPlugin<KubeObject> = {
   name: 'PodSecurity',
-  handles: JUDGED.flatMap((resource) => [`CREATE ${resource}`, `UPDATE ${resource}`] as const),
+  handles: CHECKED_RESOURCES.flatMap(
+    (resource) => [`CREATE ${resource}`, `UPDATE ${resource}`] as const,
+  ),
   validate: (attributes) =>
-    attributes.kind.kind === 'Namespace' ? judgeLabels(attributes) : judgePods(attributes),
+    attributes.kind.kind === 'Namespace'
+      ? checkNamespaceLabels(attributes)
+      : checkPodSecurity(attributes),
 };
 
-const PREFIX = 'pod-security.kubernetes.io/';
-const LATEST = Number.POSITIVE_INFINITY;
+const LABEL_PREFIX = 'pod-security.kubernetes.io/';
+const LATEST_MINOR = Number.POSITIVE_INFINITY;
 
 type Mode = 'enforce' | 'audit' | 'warn';
-type Policy = Readonly<Record<Mode, Standard>> & { readonly errors: readonly StatusCause[] };
+type NamespacePolicy = Readonly<Record<Mode, PodSecurityStandard>> & {
+  readonly errors: readonly StatusCause[];
+};
 
-const policies = new WeakMap<KubeObject, Policy>();
+const policyCache = new WeakMap<KubeObject, NamespacePolicy>();
 
-function policyOf(namespace: KubeObject): Policy {
-  const policy = policies.get(namespace) ?? readPolicy(namespace.metadata.labels ?? {});
-  policies.set(namespace, policy);
+function getPolicy(namespace: KubeObject): NamespacePolicy {
+  const policy = policyCache.get(namespace) ?? parsePolicy(namespace.metadata.labels ?? {});
+  policyCache.set(namespace, policy);
   return policy;
 }
 
 /** api/helpers.go, PolicyToEvaluate. */
-function readPolicy(labels: Labels): Policy {
+function parsePolicy(labels: Labels): NamespacePolicy {
   const errors: StatusCause[] = [];
-  const wrong = (key: string, why: string) =>
-    errors.push(invalidValue(`metadata.labels[${key}]`, labels[key], why));
-  const read = (mode: Mode): Standard => {
-    const key = PREFIX + mode;
-    const level = LEVELS.find((one) => one === (labels[key] ?? 'privileged'));
+  const addError = (key: string, detail: string) =>
+    errors.push(invalidValue(`metadata.labels[${key}]`, labels[key], detail));
+  const parseMode = (mode: Mode): PodSecurityStandard => {
+    const key = LABEL_PREFIX + mode;
+    const level = POD_SECURITY_LEVELS.find(
+      (candidate) => candidate === (labels[key] ?? 'privileged'),
+    );
     const version = /^(?:latest|v1\.(0|[1-9]\d*))$/.exec(labels[`${key}-version`] ?? 'latest');
-    if (level === undefined) wrong(key, `must be one of ${LEVELS.join(', ')}`);
-    if (version === null) wrong(`${key}-version`, 'must be "latest" or "v1.x"');
+    if (level === undefined) addError(key, `must be one of ${POD_SECURITY_LEVELS.join(', ')}`);
+    if (version === null) addError(`${key}-version`, 'must be "latest" or "v1.x"');
     return {
       level: level ?? (mode === 'enforce' ? 'restricted' : 'privileged'),
-      minor: Number(version?.[1] ?? LATEST),
+      minor: Number(version?.[1] ?? LATEST_MINOR),
     };
   };
-  const [enforce, audit, warn] = [read('enforce'), read('audit'), read('warn')];
-  if (`${PREFIX}warn` in labels) return { enforce, audit, warn, errors };
-  // What will be refused is warned of, unless the namespace says otherwise.
-  const { minor } = `${PREFIX}warn-version` in labels ? warn : enforce;
+  const [enforce, audit, warn] = [parseMode('enforce'), parseMode('audit'), parseMode('warn')];
+  if (`${LABEL_PREFIX}warn` in labels) return { enforce, audit, warn, errors };
+  // The warn level defaults to the enforce level.
+  const { minor } = `${LABEL_PREFIX}warn-version` in labels ? warn : enforce;
   return { enforce, audit, warn: { ...enforce, minor }, errors };
 }
 
-const nameOf = ({ level, minor }: Standard) =>
-  `${level}:${minor === LATEST ? 'latest' : `v1.${minor}`}`;
+const formatStandard = ({ level, minor }: PodSecurityStandard) =>
+  `${level}:${minor === LATEST_MINOR ? 'latest' : `v1.${minor}`}`;
 
-function judgePods(attributes: Attributes<KubeObject>): Decision {
-  const { turn, flight, object, before } = attributes;
+function checkPodSecurity(attributes: AdmissionAttributes<KubeObject>): AdmissionDecision {
+  const { ctx, inFlight, object, before } = attributes;
   const isPod = object.kind === 'Pod';
-  // Else a pod that was there before the label could not even be relabelled.
-  if (isPod && before !== null && imagesOf(object) === imagesOf(before)) return ALLOWED;
-  const namespace = namespaceOf(turn, flight);
+  // Otherwise a pod that predates the namespace's label could not even be relabeled.
+  if (isPod && before !== null && getImageKey(object) === getImageKey(before)) return ALLOWED;
+  const namespace = getRequestNamespace(ctx, inFlight);
   if (namespace === null)
-    return isPod ? { refused: notFound(namespaceKind, attributes.namespace) } : ALLOWED;
-  const policy = policyOf(namespace);
-  const said = (mode: Mode) => {
-    const all = violationsOf(templateOf(object), policy[mode], turn.state.release.minor);
-    const details = all.map(([reason, detail]) => `${reason} (${detail})`).join(', ');
+    return isPod ? { refused: notFoundStatus(namespaceKind, attributes.namespace) } : ALLOWED;
+  const policy = getPolicy(namespace);
+  const describeViolations = (mode: Mode) => {
+    const violations = findViolations(
+      getPodTemplate(object),
+      policy[mode],
+      ctx.state.release.minor,
+    );
+    const details = violations.map(([reason, detail]) => `${reason} (${detail})`).join(', ');
     return (
       details &&
-      `${mode === 'enforce' ? 'violates' : 'would violate'} PodSecurity "${nameOf(policy[mode])}": ${details}`
+      `${mode === 'enforce' ? 'violates' : 'would violate'} PodSecurity "${formatStandard(policy[mode])}": ${details}`
     );
   };
-  const [refusal, audited, warning] = [isPod && said('enforce'), said('audit'), said('warn')];
+  const [enforceMessage, auditMessage, warning] = [
+    isPod && describeViolations('enforce'),
+    describeViolations('audit'),
+    describeViolations('warn'),
+  ];
   const annotations = {
-    ...(isPod && { [`${PREFIX}enforce-policy`]: nameOf(policy.enforce) }),
-    ...(audited && { [`${PREFIX}audit-violations`]: audited }),
+    ...(isPod && { [`${LABEL_PREFIX}enforce-policy`]: formatStandard(policy.enforce) }),
+    ...(auditMessage && { [`${LABEL_PREFIX}audit-violations`]: auditMessage }),
   };
-  return refusal
-    ? { annotations, ...forbid(attributes, refusal) }
+  return enforceMessage
+    ? { annotations, ...forbid(attributes, enforceMessage) }
     : { annotations, warnings: warning ? [warning] : [] };
 }
 
-const imagesOf = (pod: KubeObject) =>
-  containersOf((pod as Pod).spec)
+const getImageKey = (pod: KubeObject) =>
+  getAllContainers((pod as Pod).spec)
     .map(({ image }) => image)
     .join();
 
-/** Down from a CronJob or a workload; a pod is its own. */
-function templateOf(holder: object): PodTemplate {
+/** Descends from a CronJob or workload to its template. A pod is its own template. */
+function getPodTemplate(holder: object): PodTemplate {
   const { spec } = holder as {
     readonly spec: { readonly jobTemplate?: object; readonly template?: object };
   };
   const inner = spec.jobTemplate ?? spec.template;
-  return inner === undefined ? (holder as PodTemplate) : templateOf(inner);
+  return inner === undefined ? (holder as PodTemplate) : getPodTemplate(inner);
 }
 
-function judgeLabels({ turn, kind, name, object, before }: Attributes<KubeObject>): Decision {
-  const { enforce, errors } = policyOf(object);
-  const old = before && policyOf(before);
+function checkNamespaceLabels({
+  ctx,
+  kind,
+  name,
+  object,
+  before,
+}: AdmissionAttributes<KubeObject>): AdmissionDecision {
+  const { enforce, errors } = getPolicy(object);
+  const old = before && getPolicy(before);
   if (errors.length > 0 && !isSameJson(errors, old?.errors))
-    return { refused: invalid(kind, name, errors) };
+    return { refused: invalidStatus(kind, name, errors) };
   if (old === null) return ALLOWED;
-  const isStricter = LEVELS.indexOf(enforce.level) > LEVELS.indexOf(old.enforce.level);
+  const isStricter =
+    POD_SECURITY_LEVELS.indexOf(enforce.level) > POD_SECURITY_LEVELS.indexOf(old.enforce.level);
   return isStricter || enforce.minor !== old.enforce.minor
-    ? { warnings: warningsOfExisting(turn, name, enforce) }
+    ? { warnings: warnAboutExistingPods(ctx, name, enforce) }
     : ALLOWED;
 }
 
-/** Pods that run are not touched: whoever sets the label hears of them, one line for those with the same faults. */
-function warningsOfExisting(turn: ServerTurn, namespace: string, standard: Standard): string[] {
-  const alike = new Map<string, { readonly first: string; readonly others: number }>();
-  for (const pod of objectsUnder(turn, `${REGISTRY}pods/${namespace}/`) as Pod[]) {
-    const reasons = violationsOf(pod, standard, turn.state.release.minor)
+/**
+ * Running pods are left alone. The user who sets the label gets one warning per set of violations.
+ */
+function warnAboutExistingPods(
+  turn: ApiServerContext,
+  namespace: string,
+  standard: PodSecurityStandard,
+): string[] {
+  const podsByReasons = new Map<string, { readonly first: string; readonly others: number }>();
+  for (const pod of listCachedByPrefix(turn, `${REGISTRY_PREFIX}pods/${namespace}/`) as Pod[]) {
+    const reasons = findViolations(pod, standard, turn.state.release.minor)
       .map(([reason]) => reason)
       .join(', ');
-    const { first = pod.metadata.name, others = -1 } = alike.get(reasons) ?? {};
-    if (reasons !== '') alike.set(reasons, { first, others: others + 1 });
+    const { first = pod.metadata.name, others = -1 } = podsByReasons.get(reasons) ?? {};
+    if (reasons !== '') podsByReasons.set(reasons, { first, others: others + 1 });
   }
-  if (alike.size === 0) return [];
-  const lines = [...alike].map(([reasons, { first, others }]) => {
-    const more = others === 0 ? '' : ` (and ${others} other pod${others === 1 ? '' : 's'})`;
-    return `${first}${more}: ${reasons}`;
+  if (podsByReasons.size === 0) return [];
+  const lines = [...podsByReasons].map(([reasons, { first, others }]) => {
+    const othersSuffix = others === 0 ? '' : ` (and ${others} other pod${others === 1 ? '' : 's'})`;
+    return `${first}${othersSuffix}: ${reasons}`;
   });
   return [
-    `existing pods in namespace "${namespace}" violate the new PodSecurity enforce level "${nameOf(standard)}"`,
+    `existing pods in namespace "${namespace}" violate the new PodSecurity enforce level "${formatStandard(standard)}"`,
     ...lines.sort(),
   ];
 }

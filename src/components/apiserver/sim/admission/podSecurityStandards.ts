@@ -1,43 +1,43 @@
 import type { Container, Labels, PodSpec, PodTemplate } from '../../../../kube/types';
-import { containersOf } from './plugin';
+import { getAllContainers } from './plugin';
 
-/** The Pod Security Standards, as each release has had them (k8s.io/pod-security-admission/policy). */
+/** The Pod Security Standards as of each release (k8s.io/pod-security-admission/policy). */
 
-export const LEVELS = ['privileged', 'baseline', 'restricted'] as const;
+export const POD_SECURITY_LEVELS = ['privileged', 'baseline', 'restricted'] as const;
 
-export interface Standard {
-  readonly level: (typeof LEVELS)[number];
-  /** Of `v1.x`. */
+export interface PodSecurityStandard {
+  readonly level: (typeof POD_SECURITY_LEVELS)[number];
+  /** The minor version of `v1.x`. */
   readonly minor: number;
 }
 
 type Violation = readonly [reason: string, detail: string];
 
-/** `newest` = the server's own release: it knows no later rules. */
-export function violationsOf(
+/** The server knows no rules that are newer than its own release. */
+export function findViolations(
   { metadata, spec }: PodTemplate,
-  standard: Standard,
-  newest: number,
+  standard: PodSecurityStandard,
+  serverMinor: number,
 ): Violation[] {
   if (standard.level === 'privileged') return [];
-  const minor = Math.min(standard.minor, newest);
-  const pod: Judged = {
+  const minor = Math.min(standard.minor, serverMinor);
+  const pod: CheckedPod = {
     spec,
     annotations: metadata?.annotations ?? {},
-    containers: containersOf(spec),
+    containers: getAllContainers(spec),
     minor,
   };
   const stricter =
-    standard.level === 'baseline' ? [] : RESTRICTED.filter(({ since }) => since <= minor);
+    standard.level === 'baseline' ? [] : RESTRICTED_CHECKS.filter(({ since }) => since <= minor);
   const isWindows = minor >= 25 && pod.spec.os?.name === 'windows';
   const checks = [
-    ...BASELINE.filter((check) => !stricter.some(({ replaces }) => replaces === check)),
-    ...stricter.filter(({ isOfLinux }) => !(isOfLinux && isWindows)).map(({ check }) => check),
+    ...BASELINE_CHECKS.filter((check) => !stricter.some(({ replaces }) => replaces === check)),
+    ...stricter.filter(({ isLinuxOnly }) => !(isLinuxOnly && isWindows)).map(({ check }) => check),
   ];
   return checks.map((check) => check(pod)).filter(([, detail]) => detail !== '');
 }
 
-interface Context {
+interface SecurityContext {
   readonly privileged?: boolean;
   readonly allowPrivilegeEscalation?: boolean;
   readonly runAsNonRoot?: boolean;
@@ -50,9 +50,9 @@ interface Context {
   readonly sysctls?: readonly { readonly name: string }[];
   readonly windowsOptions?: { readonly hostProcess?: boolean };
 }
-type Secured<T> = T & { readonly securityContext?: Context };
+type Secured<T> = T & { readonly securityContext?: SecurityContext };
 
-interface Judged {
+interface CheckedPod {
   readonly spec: Secured<PodSpec> & {
     readonly hostPID?: boolean;
     readonly hostIPC?: boolean;
@@ -63,146 +63,186 @@ interface Judged {
   readonly minor: number;
 }
 
-/** Without a detail the pod has passed. */
-type Check = (pod: Judged) => Violation;
+/** An empty detail means that the pod passed. */
+type Check = (pod: CheckedPod) => Violation;
 
-/** Both in the order in which a refusal names them. */
-const BASELINE: readonly Check[] = [
-  appArmor,
-  addedCapabilities,
-  hostNamespaces,
-  hostPaths,
-  hostPorts,
-  probeHosts,
-  privileged,
-  procMount,
-  seLinux,
-  unconfined,
-  sysctls,
-  hostProcess,
+/** Both lists are in the order in which a rejection names the violations. */
+const BASELINE_CHECKS: readonly Check[] = [
+  checkAppArmor,
+  checkBaselineCapabilities,
+  checkHostNamespaces,
+  checkHostPaths,
+  checkHostPorts,
+  checkProbeHosts,
+  checkPrivileged,
+  checkProcMount,
+  checkSeLinux,
+  checkBaselineSeccomp,
+  checkSysctls,
+  checkHostProcess,
 ];
-const RESTRICTED: readonly { check: Check; since: number; replaces?: Check; isOfLinux?: true }[] = [
-  { check: escalation, since: 8, isOfLinux: true },
-  { check: droppedCapabilities, since: 22, replaces: addedCapabilities, isOfLinux: true },
-  { check: volumeTypes, since: 0, replaces: hostPaths },
-  { check: nonRoot, since: 0 },
-  { check: rootUser, since: 23 },
-  { check: confined, since: 19, replaces: unconfined, isOfLinux: true },
+const RESTRICTED_CHECKS: readonly {
+  check: Check;
+  since: number;
+  replaces?: Check;
+  isLinuxOnly?: true;
+}[] = [
+  { check: checkPrivilegeEscalation, since: 8, isLinuxOnly: true },
+  {
+    check: checkRestrictedCapabilities,
+    since: 22,
+    replaces: checkBaselineCapabilities,
+    isLinuxOnly: true,
+  },
+  { check: checkVolumeTypes, since: 0, replaces: checkHostPaths },
+  { check: checkRunAsNonRoot, since: 0 },
+  { check: checkRunAsUser, since: 23 },
+  { check: checkRestrictedSeccomp, since: 19, replaces: checkBaselineSeccomp, isLinuxOnly: true },
 ];
 
-const quoted = (all: readonly string[]) => `"${all.join('", "')}"`;
-const distinct = (all: readonly string[]) => [...new Set(all)].sort();
-const plural = (word: string, all: readonly unknown[]) => (all.length === 1 ? word : `${word}s`);
-const listed = (word: string, all: readonly string[]) =>
-  all.length === 0 ? '' : `${plural(word, all)} ${quoted(all)}`;
-const uses = (all: readonly unknown[]) => (all.length === 1 ? 'uses' : 'use');
-const joined = (between: string, ...parts: string[]) => parts.filter(Boolean).join(between);
+const quoteAll = (items: readonly string[]) => `"${items.join('", "')}"`;
+const distinct = (items: readonly string[]) => [...new Set(items)].sort();
+const plural = (word: string, items: readonly unknown[]) =>
+  items.length === 1 ? word : `${word}s`;
+const formatNamedList = (word: string, items: readonly string[]) =>
+  items.length === 0 ? '' : `${plural(word, items)} ${quoteAll(items)}`;
+const conjugateUse = (items: readonly unknown[]) => (items.length === 1 ? 'uses' : 'use');
+const joinNonEmpty = (separator: string, ...parts: string[]) =>
+  parts.filter(Boolean).join(separator);
 
-/** The values that are wrong, or just whether something is. */
-type Fault = readonly string[] | string | boolean | undefined;
+/** The offending values, or just whether the check failed. */
+type CheckResult = readonly string[] | string | boolean | undefined;
 
-/** Who is at fault, as `pod and containers "a", "b"`, and with which values. */
-function blame(
-  { containers }: Judged,
-  faultOf: (context: Context, container?: Container) => Fault,
-  ofPod?: Context,
+/** Returns the offenders, formatted as `pod and containers "a", "b"`, and their values. */
+function findOffenders(
+  { containers }: CheckedPod,
+  check: (context: SecurityContext, container?: Container) => CheckResult,
+  podContext?: SecurityContext,
 ) {
-  const valuesOf = (fault: Fault) => (fault ? [fault].flat().map(String) : []);
-  const own = valuesOf(ofPod && faultOf(ofPod));
-  const faults = containers.map((one) => valuesOf(faultOf(one.securityContext ?? {}, one)));
-  const names = containers.filter((_, i) => faults[i]?.length).map(({ name }) => name);
-  const who = joined(' and ', own.length > 0 ? 'pod' : '', listed('container', names));
-  return { who, names, values: distinct([...own, ...faults.flat()]) };
+  const toValues = (result: CheckResult) => (result ? [result].flat().map(String) : []);
+  const podValues = toValues(podContext && check(podContext));
+  const containerValues = containers.map((item) =>
+    toValues(check(item.securityContext ?? {}, item)),
+  );
+  const names = containers.filter((_, i) => containerValues[i]?.length).map(({ name }) => name);
+  const offenders = joinNonEmpty(
+    ' and ',
+    podValues.length > 0 ? 'pod' : '',
+    formatNamedList('container', names),
+  );
+  return { offenders, names, values: distinct([...podValues, ...containerValues.flat()]) };
 }
 
-const looseType = (profile: Context['seccompProfile']) =>
+const getForbiddenProfileType = (profile: SecurityContext['seccompProfile']) =>
   profile && !['RuntimeDefault', 'Localhost'].includes(profile.type) && profile.type;
 
-function looseAnnotations(
-  { annotations }: Judged,
-  isMeant: (key: string) => boolean,
+function findForbiddenAnnotations(
+  { annotations }: CheckedPod,
+  matchesKey: (key: string) => boolean,
   allowed: RegExp,
 ): string[] {
   return Object.entries(annotations)
-    .filter(([key, value]) => isMeant(key) && !allowed.test(value))
+    .filter(([key, value]) => matchesKey(key) && !allowed.test(value))
     .map(([key, value]) => `${key}="${value}"`)
     .sort();
 }
 
-function appArmor(pod: Judged): Violation {
-  const fields = blame(
+function checkAppArmor(pod: CheckedPod): Violation {
+  const fields = findOffenders(
     pod,
-    ({ appArmorProfile }) => looseType(appArmorProfile),
+    ({ appArmorProfile }) => getForbiddenProfileType(appArmorProfile),
     pod.spec.securityContext,
   );
-  const notes = looseAnnotations(
+  const badAnnotations = findForbiddenAnnotations(
     pod,
     (key) => key.startsWith('container.apparmor.security.beta.kubernetes.io/'),
     /^(runtime\/default)?$|^localhost\//,
   );
-  const who = joined(' and ', fields.who, notes.length > 0 ? plural('annotation', notes) : '');
-  const values = [...fields.values, ...notes];
+  const offenders = joinNonEmpty(
+    ' and ',
+    fields.offenders,
+    badAnnotations.length > 0 ? plural('annotation', badAnnotations) : '',
+  );
+  const values = [...fields.values, ...badAnnotations];
   return [
     plural('forbidden AppArmor profile', values),
-    who && `${who} must not set AppArmor profile type to ${quoted(values)}`,
+    offenders && `${offenders} must not set AppArmor profile type to ${quoteAll(values)}`,
   ];
 }
 
-const USUAL_CAPABILITIES =
+const BASELINE_CAPABILITIES =
   /^(AUDIT_WRITE|CHOWN|DAC_OVERRIDE|FOWNER|FSETID|KILL|MKNOD|NET_BIND_SERVICE|SETFCAP|SETGID|SETPCAP|SETUID|SYS_CHROOT)$/;
 
-function addedBeyond(pod: Judged, allowed: RegExp): string {
-  const { who, values } = blame(pod, ({ capabilities }) =>
-    capabilities?.add?.filter((one) => !allowed.test(one)),
+function describeExtraCapabilities(pod: CheckedPod, allowed: RegExp): string {
+  const { offenders, values } = findOffenders(pod, ({ capabilities }) =>
+    capabilities?.add?.filter((item) => !allowed.test(item)),
   );
-  return who && `${who} must not include ${quoted(values)} in securityContext.capabilities.add`;
+  return (
+    offenders &&
+    `${offenders} must not include ${quoteAll(values)} in securityContext.capabilities.add`
+  );
 }
 
-function addedCapabilities(pod: Judged): Violation {
-  return ['non-default capabilities', addedBeyond(pod, USUAL_CAPABILITIES)];
+function checkBaselineCapabilities(pod: CheckedPod): Violation {
+  return ['non-default capabilities', describeExtraCapabilities(pod, BASELINE_CAPABILITIES)];
 }
 
-function droppedCapabilities(pod: Judged): Violation {
-  const { who } = blame(pod, ({ capabilities }) => !capabilities?.drop?.includes('ALL'));
-  const kept = who && `${who} must set securityContext.capabilities.drop=["ALL"]`;
-  return ['unrestricted capabilities', joined('; ', kept, addedBeyond(pod, /^NET_BIND_SERVICE$/))];
+function checkRestrictedCapabilities(pod: CheckedPod): Violation {
+  const { offenders } = findOffenders(
+    pod,
+    ({ capabilities }) => !capabilities?.drop?.includes('ALL'),
+  );
+  const dropError = offenders && `${offenders} must set securityContext.capabilities.drop=["ALL"]`;
+  return [
+    'unrestricted capabilities',
+    joinNonEmpty('; ', dropError, describeExtraCapabilities(pod, /^NET_BIND_SERVICE$/)),
+  ];
 }
 
-function hostNamespaces({ spec }: Judged): Violation {
+function checkHostNamespaces({ spec }: CheckedPod): Violation {
   const shared = (['hostNetwork', 'hostPID', 'hostIPC'] as const).filter((field) => spec[field]);
   return ['host namespaces', shared.map((field) => `${field}=true`).join(', ')];
 }
 
-function hostPaths({ spec: { volumes = [] } }: Judged): Violation {
+function checkHostPaths({ spec: { volumes = [] } }: CheckedPod): Violation {
   const names = volumes.filter(({ hostPath }) => hostPath).map(({ name }) => String(name));
-  return ['hostPath volumes', listed('volume', names)];
+  return ['hostPath volumes', formatNamedList('volume', names)];
 }
 
-const HARMLESS_VOLUMES =
+const ALLOWED_VOLUME_FIELDS =
   /^(name|configMap|csi|downwardAPI|emptyDir|ephemeral|image|persistentVolumeClaim|projected|secret)$/;
 
-function volumeTypes({ spec: { volumes = [] } }: Judged): Violation {
-  const typesOf = (volume: object) =>
-    Object.keys(volume).filter((field) => !HARMLESS_VOLUMES.test(field));
-  const names = volumes.filter((one) => typesOf(one).length > 0).map(({ name }) => String(name));
-  const types = listed('restricted volume type', distinct(volumes.flatMap(typesOf)));
-  return ['restricted volume types', types && `${listed('volume', names)} ${uses(names)} ${types}`];
+function checkVolumeTypes({ spec: { volumes = [] } }: CheckedPod): Violation {
+  const getRestrictedTypes = (volume: object) =>
+    Object.keys(volume).filter((field) => !ALLOWED_VOLUME_FIELDS.test(field));
+  const names = volumes
+    .filter((item) => getRestrictedTypes(item).length > 0)
+    .map(({ name }) => String(name));
+  const types = formatNamedList(
+    'restricted volume type',
+    distinct(volumes.flatMap(getRestrictedTypes)),
+  );
+  return [
+    'restricted volume types',
+    types && `${formatNamedList('volume', names)} ${conjugateUse(names)} ${types}`,
+  ];
 }
 
-function hostPorts(pod: Judged): Violation {
-  const { who, names, values } = blame(pod, (_, container) =>
+function checkHostPorts(pod: CheckedPod): Violation {
+  const { offenders, names, values } = findOffenders(pod, (_, container) =>
     container?.ports?.flatMap(({ hostPort }) => (hostPort ? String(hostPort) : [])),
   );
   return [
     'hostPort',
-    who && `${who} ${uses(names)} ${plural('hostPort', values)} ${values.join(', ')}`,
+    offenders &&
+      `${offenders} ${conjugateUse(names)} ${plural('hostPort', values)} ${values.join(', ')}`,
   ];
 }
 
 type Handler = Partial<Record<'httpGet' | 'tcpSocket', { readonly host?: string }>> | undefined;
 
-function probeHosts(pod: Judged): Violation {
-  const { names, values } = blame(pod, (_, container) => {
+function checkProbeHosts(pod: CheckedPod): Violation {
+  const { names, values } = findOffenders(pod, (_, container) => {
     const { livenessProbe, readinessProbe, startupProbe, lifecycle = {} } = container ?? {};
     const handlers = [
       livenessProbe,
@@ -211,96 +251,113 @@ function probeHosts(pod: Judged): Violation {
       ...Object.values(lifecycle),
     ] as Handler[];
     return (
-      pod.minor >= 34 && handlers.flatMap((one) => one?.httpGet?.host || one?.tcpSocket?.host || [])
+      pod.minor >= 34 &&
+      handlers.flatMap((item) => item?.httpGet?.host || item?.tcpSocket?.host || [])
     );
   });
   const reason = 'probe or lifecycle host';
-  const who = listed('container', distinct(names));
-  return [reason, who && `${who} ${uses(names)} ${listed(reason, values)}`];
+  const offenders = formatNamedList('container', distinct(names));
+  return [
+    reason,
+    offenders && `${offenders} ${conjugateUse(names)} ${formatNamedList(reason, values)}`,
+  ];
 }
 
-function privileged(pod: Judged): Violation {
-  const { who } = blame(pod, (context) => context.privileged);
-  return ['privileged', who && `${who} must not set securityContext.privileged=true`];
+function checkPrivileged(pod: CheckedPod): Violation {
+  const { offenders } = findOffenders(pod, (context) => context.privileged);
+  return ['privileged', offenders && `${offenders} must not set securityContext.privileged=true`];
 }
 
-function procMount(pod: Judged): Violation {
-  const { who, values } = blame(
+function checkProcMount(pod: CheckedPod): Violation {
+  const { offenders, values } = findOffenders(
     pod,
     (context) => context.procMount !== 'Default' && context.procMount,
   );
-  return ['procMount', who && `${who} must not set securityContext.procMount to ${quoted(values)}`];
+  return [
+    'procMount',
+    offenders && `${offenders} must not set securityContext.procMount to ${quoteAll(values)}`,
+  ];
 }
 
-function seLinux(pod: Judged): Violation {
+function checkSeLinux(pod: CheckedPod): Violation {
   const allowed =
     pod.minor >= 31 ? /^container(_init|_kvm|_engine)?_t$/ : /^container(_init|_kvm)?_t$/;
-  const by = (...fields: ('type' | 'user' | 'role')[]) =>
-    blame(
+  const findByFields = (...fields: ('type' | 'user' | 'role')[]) =>
+    findOffenders(
       pod,
-      ({ seLinuxOptions: given = {} }) =>
+      ({ seLinuxOptions: options = {} }) =>
         fields.flatMap((field) =>
-          field === 'type' && allowed.test(given.type ?? '') ? [] : given[field] || [],
+          field === 'type' && allowed.test(options.type ?? '') ? [] : options[field] || [],
         ),
       pod.spec.securityContext,
     );
-  const { who } = by('type', 'user', 'role');
-  const what = joined(
+  const { offenders } = findByFields('type', 'user', 'role');
+  const what = joinNonEmpty(
     '; ',
-    listed('type', by('type').values),
-    by('user').who && 'user may not be set',
-    by('role').who && 'role may not be set',
+    formatNamedList('type', findByFields('type').values),
+    findByFields('user').offenders && 'user may not be set',
+    findByFields('role').offenders && 'role may not be set',
   );
-  return ['seLinuxOptions', who && `${who} set forbidden securityContext.seLinuxOptions: ${what}`];
+  return [
+    'seLinuxOptions',
+    offenders && `${offenders} set forbidden securityContext.seLinuxOptions: ${what}`,
+  ];
 }
 
-function unconfined(pod: Judged): Violation {
-  // Until then profiles were annotations.
+function checkBaselineSeccomp(pod: CheckedPod): Violation {
+  // Before 1.19, seccomp profiles were annotations.
   if (pod.minor < 19) {
     const domain = 'seccomp.security.alpha.kubernetes.io';
     const keys = [
       `${domain}/pod`,
       ...pod.containers.map(({ name }) => `container.${domain}/${name}`),
     ];
-    const notes = looseAnnotations(
+    const badAnnotations = findForbiddenAnnotations(
       pod,
       (key) => keys.includes(key),
       /^(runtime|docker)\/default$|^localhost\//,
     );
     return [
       'seccompProfile',
-      notes.length === 0 ? '' : `forbidden ${plural('annotation', notes)} ${notes.join(', ')}`,
+      badAnnotations.length === 0
+        ? ''
+        : `forbidden ${plural('annotation', badAnnotations)} ${badAnnotations.join(', ')}`,
     ];
   }
-  const { who, values } = blame(
+  const { offenders, values } = findOffenders(
     pod,
-    ({ seccompProfile }) => looseType(seccompProfile),
+    ({ seccompProfile }) => getForbiddenProfileType(seccompProfile),
     pod.spec.securityContext,
   );
   return [
     'seccompProfile',
-    who && `${who} must not set securityContext.seccompProfile.type to ${quoted(values)}`,
+    offenders &&
+      `${offenders} must not set securityContext.seccompProfile.type to ${quoteAll(values)}`,
   ];
 }
 
-/** Containers that neither say it nor have it from their pod. */
-function unsaid(pod: Judged, field: keyof Context, wanted: string): string {
-  const { who } = blame(
+/** Describes the containers that neither set a field nor inherit it from the pod. */
+function describeUnsetField(
+  pod: CheckedPod,
+  field: keyof SecurityContext,
+  requirement: string,
+): string {
+  const { offenders } = findOffenders(
     pod,
     (context) => (context[field] ?? pod.spec.securityContext?.[field]) === undefined,
   );
-  return who && `pod or ${who} must set securityContext.${field}${wanted}`;
+  return offenders && `pod or ${offenders} must set securityContext.${field}${requirement}`;
 }
 
-function confined(pod: Judged): Violation {
-  const [reason, detail] = unconfined(pod);
+function checkRestrictedSeccomp(pod: CheckedPod): Violation {
+  const [reason, detail] = checkBaselineSeccomp(pod);
   return [
     reason,
-    detail || unsaid(pod, 'seccompProfile', '.type to "RuntimeDefault" or "Localhost"'),
+    detail || describeUnsetField(pod, 'seccompProfile', '.type to "RuntimeDefault" or "Localhost"'),
   ];
 }
 
-/** Since which release each is thought safe. */
+/** Each pattern with the minor release since which it is considered safe. */
 const SAFE_SYSCTLS = [
   [0, /^kernel\.shm_rmid_forced$/],
   [
@@ -312,48 +369,55 @@ const SAFE_SYSCTLS = [
   [32, /^net\.ipv4\.tcp_[rw]mem$/],
 ] as const;
 
-function sysctls({ spec, minor }: Judged): Violation {
+function checkSysctls({ spec, minor }: CheckedPod): Violation {
   const names = (spec.securityContext?.sysctls ?? []).map(({ name }) => name);
   const isSafe = (name: string) =>
     SAFE_SYSCTLS.some(([since, safe]) => since <= minor && safe.test(name));
   return ['forbidden sysctls', names.filter((name) => !isSafe(name)).join(', ')];
 }
 
-function hostProcess(pod: Judged): Violation {
-  const { who } = blame(
+function checkHostProcess(pod: CheckedPod): Violation {
+  const { offenders } = findOffenders(
     pod,
     ({ windowsOptions }) => windowsOptions?.hostProcess,
     pod.spec.securityContext,
   );
   return [
     'hostProcess',
-    who && `${who} must not set securityContext.windowsOptions.hostProcess=true`,
+    offenders && `${offenders} must not set securityContext.windowsOptions.hostProcess=true`,
   ];
 }
 
-function escalation(pod: Judged): Violation {
-  const { who } = blame(pod, ({ allowPrivilegeEscalation = true }) => allowPrivilegeEscalation);
+function checkPrivilegeEscalation(pod: CheckedPod): Violation {
+  const { offenders } = findOffenders(
+    pod,
+    ({ allowPrivilegeEscalation = true }) => allowPrivilegeEscalation,
+  );
   return [
     'allowPrivilegeEscalation != false',
-    who && `${who} must set securityContext.allowPrivilegeEscalation=false`,
+    offenders && `${offenders} must set securityContext.allowPrivilegeEscalation=false`,
   ];
 }
 
-function nonRoot(pod: Judged): Violation {
-  const { who } = blame(
+function checkRunAsNonRoot(pod: CheckedPod): Violation {
+  const { offenders } = findOffenders(
     pod,
     ({ runAsNonRoot }) => runAsNonRoot === false,
     pod.spec.securityContext,
   );
   return [
     'runAsNonRoot != true',
-    who
-      ? `${who} must not set securityContext.runAsNonRoot=false`
-      : unsaid(pod, 'runAsNonRoot', '=true'),
+    offenders
+      ? `${offenders} must not set securityContext.runAsNonRoot=false`
+      : describeUnsetField(pod, 'runAsNonRoot', '=true'),
   ];
 }
 
-function rootUser(pod: Judged): Violation {
-  const { who } = blame(pod, ({ runAsUser }) => runAsUser === 0, pod.spec.securityContext);
-  return ['runAsUser=0', who && `${who} must not set runAsUser=0`];
+function checkRunAsUser(pod: CheckedPod): Violation {
+  const { offenders } = findOffenders(
+    pod,
+    ({ runAsUser }) => runAsUser === 0,
+    pod.spec.securityContext,
+  );
+  return ['runAsUser=0', offenders && `${offenders} must not set runAsUser=0`];
 }

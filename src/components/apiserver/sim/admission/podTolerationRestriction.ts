@@ -1,92 +1,106 @@
 import { isSameJson } from '../../../../kernel/json';
 import type { Pod, Status, Toleration } from '../../../../kube/types';
 import { decodeAs } from '../decoding';
-import { unknownError } from '../status';
+import { internalErrorStatus } from '../status';
 import {
+  type AdmissionAttributes,
+  type AdmissionDecision,
+  type AdmissionPlugin,
   ALLOWED,
-  type Attributes,
-  containersOf,
-  type Decision,
-  namespaceOf,
-  type Plugin,
+  getAllContainers,
+  getRequestNamespace,
   withSpec,
 } from './plugin';
 
-const MEMORY_PRESSURE: Toleration = {
+const MEMORY_PRESSURE_TOLERATION: Toleration = {
   key: 'node.kubernetes.io/memory-pressure',
   operator: 'Exists',
   effect: 'NoSchedule',
 };
 
-/** A namespace's annotations say what its pods tolerate, and what they may (plugin/pkg/admission/podtolerationrestriction). */
-export const podTolerationRestriction: Plugin<Pod> = {
+/**
+ * Applies a namespace's default tolerations and enforces its whitelist, both from annotations
+ * (plugin/pkg/admission/podtolerationrestriction).
+ */
+export const podTolerationRestriction: AdmissionPlugin<Pod> = {
   name: 'PodTolerationRestriction',
   isOptional: true,
   handles: ['CREATE pods', 'UPDATE pods'],
   mutate: (attributes) => {
     const { object: pod, operation } = attributes;
-    const usual = operation === 'CREATE' ? listed(attributes, 'defaultTolerations') : [];
-    if ('refused' in usual) return usual;
-    const asksForSome = [pod.spec, ...containersOf(pod.spec)].some(({ resources }) =>
+    const defaults =
+      operation === 'CREATE' ? readNamespaceTolerations(attributes, 'defaultTolerations') : [];
+    if ('refused' in defaults) return defaults;
+    const hasRequestsOrLimits = [pod.spec, ...getAllContainers(pod.spec)].some(({ resources }) =>
       [resources?.requests, resources?.limits].some(
         ({ cpu = '0', memory = '0' } = {}) => cpu !== '0' || memory !== '0',
       ),
     );
-    const more = asksForSome ? [...usual, MEMORY_PRESSURE] : usual;
-    const object = more.length === 0 ? pod : withTolerations(pod, more);
+    const additions = hasRequestsOrLimits ? [...defaults, MEMORY_PRESSURE_TOLERATION] : defaults;
+    const object = additions.length === 0 ? pod : mergeTolerations(pod, additions);
     return { object, ...validate({ ...attributes, object }) };
   },
   validate,
 };
 
-function validate(attributes: Attributes<Pod>): Decision {
-  const allowed = listed(attributes, 'tolerationsWhitelist');
+function validate(attributes: AdmissionAttributes<Pod>): AdmissionDecision {
+  const allowed = readNamespaceTolerations(attributes, 'tolerationsWhitelist');
   if ('refused' in allowed) return allowed;
   const { tolerations = [] } = attributes.object.spec;
   return allowed.length === 0 ||
-    tolerations.every((one) => allowed.some((wide) => covers(wide, one)))
+    tolerations.every((toleration) => allowed.some((broader) => isSuperset(broader, toleration)))
     ? ALLOWED
     : {
-        refused: unknownError(
+        refused: internalErrorStatus(
           'pod tolerations (possibly merged with namespace default tolerations) conflict with its namespace whitelist',
         ),
       };
 }
 
-function listed(
-  { turn, flight }: Attributes,
+function readNamespaceTolerations(
+  { ctx, inFlight }: AdmissionAttributes,
   name: string,
 ): readonly Toleration[] | { readonly refused: Status } {
   const key = `scheduler.alpha.kubernetes.io/${name}`;
   let tolerations: unknown;
   try {
-    tolerations = JSON.parse(namespaceOf(turn, flight)?.metadata.annotations?.[key] || '[]');
+    tolerations = JSON.parse(
+      getRequestNamespace(ctx, inFlight)?.metadata.annotations?.[key] || '[]',
+    );
   } catch {
-    // Go names the character; each browser would do so in words of its own.
-    return { refused: unknownError(`invalid JSON in ${key}`) };
+    // Go names the offending character, but each browser would word that differently.
+    return { refused: internalErrorStatus(`invalid JSON in ${key}`) };
   }
   const { value, error } = decodeAs('Pod', { spec: { tolerations } });
-  return error === '' ? ((value as Pod).spec.tolerations ?? []) : { refused: unknownError(error) };
+  return error === ''
+    ? ((value as Pod).spec.tolerations ?? [])
+    : { refused: internalErrorStatus(error) };
 }
 
-/** Without those that another one covers (pkg/util/tolerations, MergeTolerations). */
-export function withTolerations(pod: Pod, more: readonly Toleration[]): Pod {
-  const all = [...(pod.spec.tolerations ?? []), ...more];
-  const tolerations = all.filter(
-    (one, i) => !all.some((other, j) => covers(other, one) && (j < i || !covers(one, other))),
+/**
+ * Adds tolerations and drops those that another one covers (pkg/util/tolerations,
+ * MergeTolerations).
+ */
+export function mergeTolerations(pod: Pod, additions: readonly Toleration[]): Pod {
+  const combined = [...(pod.spec.tolerations ?? []), ...additions];
+  const tolerations = combined.filter(
+    (toleration, i) =>
+      !combined.some(
+        (other, j) => isSuperset(other, toleration) && (j < i || !isSuperset(toleration, other)),
+      ),
   );
   return tolerations.length === 0 ? pod : withSpec(pod, { tolerations });
 }
 
-function covers(wide: Toleration, one: Toleration): boolean {
-  const isAny = wide.operator === 'Exists';
-  const seconds = ({ tolerationSeconds = Number.POSITIVE_INFINITY }: Toleration) =>
+function isSuperset(broader: Toleration, toleration: Toleration): boolean {
+  const isAny = broader.operator === 'Exists';
+  const getSeconds = ({ tolerationSeconds = Number.POSITIVE_INFINITY }: Toleration) =>
     tolerationSeconds;
   return (
-    isSameJson(wide, one) ||
-    ((wide.key === one.key || (!wide.key && isAny)) &&
-      (!wide.effect || wide.effect === one.effect) &&
-      (wide.effect !== 'NoExecute' || seconds(one) <= seconds(wide)) &&
-      (isAny || (one.operator === 'Equal' && one.value === wide.value)))
+    isSameJson(broader, toleration) ||
+    ((broader.key === toleration.key || (!broader.key && isAny)) &&
+      (!broader.effect || broader.effect === toleration.effect) &&
+      (broader.effect !== 'NoExecute' || getSeconds(toleration) <= getSeconds(broader)) &&
+      (isAny || (toleration.operator === 'Equal' && toleration.value === broader.value)))
   );
 }

@@ -1,33 +1,38 @@
 import type { KubeObject, Pod, PriorityClass } from '../../../../kube/types';
-import { objectsUnder } from '../cache';
-import { REGISTRY, type ServerTurn } from '../etcd';
+import { listCachedByPrefix } from '../cache';
+import { type ApiServerContext, REGISTRY_PREFIX } from '../etcd';
 import {
+  type AdmissionAttributes,
+  type AdmissionDecision,
+  type AdmissionPlugin,
   ALLOWED,
-  type Attributes,
-  cached,
-  type Decision,
   forbid,
-  type Plugin,
+  getCachedByKey,
   withSpec,
 } from './plugin';
 
-const CLASSES = 'priorityclasses.scheduling.k8s.io';
+const PRIORITY_CLASS_RESOURCE = 'priorityclasses.scheduling.k8s.io';
 
-/** A pod's class becomes a number (plugin/pkg/admission/priority). */
-export const priority: Plugin<KubeObject> = {
+/** Resolves a pod's priority class to its numeric priority (plugin/pkg/admission/priority). */
+export const priorityPlugin: AdmissionPlugin<KubeObject> = {
   name: 'Priority',
-  handles: ['CREATE pods', 'UPDATE pods', `CREATE ${CLASSES}`, `UPDATE ${CLASSES}`],
+  handles: [
+    'CREATE pods',
+    'UPDATE pods',
+    `CREATE ${PRIORITY_CLASS_RESOURCE}`,
+    `UPDATE ${PRIORITY_CLASS_RESOURCE}`,
+  ],
   mutate: (attributes) => {
     const { object, before } = attributes;
     if (object.kind !== 'Pod') return ALLOWED;
     return before === null
-      ? resolved(attributes, object as Pod)
-      : kept(object as Pod, before as Pod);
+      ? resolvePriority(attributes, object as Pod)
+      : preservePriority(object as Pod, before as Pod);
   },
   validate: (attributes) => {
-    const { turn, object, before } = attributes;
+    const { ctx, object, before } = attributes;
     if (!(object as PriorityClass).globalDefault) return ALLOWED;
-    const name = defaultPriority(turn)?.metadata.name;
+    const name = findDefaultClass(ctx)?.metadata.name;
     return name === undefined || name === before?.metadata.name
       ? ALLOWED
       : forbid(
@@ -37,40 +42,52 @@ export const priority: Plugin<KubeObject> = {
   },
 };
 
-function resolved(attributes: Attributes, pod: Pod): Decision {
-  const { priorityClassName: name = '', priority: given, preemptionPolicy: asked } = pod.spec;
-  const found =
+function resolvePriority(attributes: AdmissionAttributes, pod: Pod): AdmissionDecision {
+  const {
+    priorityClassName: name = '',
+    priority: specPriority,
+    preemptionPolicy: specPolicy,
+  } = pod.spec;
+  const priorityClass =
     name === ''
-      ? defaultPriority(attributes.turn)
-      : cached<PriorityClass>(attributes, `priorityclasses/${name}`);
-  if (name !== '' && found === undefined)
+      ? findDefaultClass(attributes.ctx)
+      : getCachedByKey<PriorityClass>(attributes, `priorityclasses/${name}`);
+  if (name !== '' && priorityClass === undefined)
     return forbid(attributes, `no PriorityClass with name ${name} was found`);
-  const { value = 0, preemptionPolicy = 'PreemptLowerPriority' } = found ?? {};
-  const byHand = (what: string, computed: number | string) =>
+  const { value = 0, preemptionPolicy = 'PreemptLowerPriority' } = priorityClass ?? {};
+  const rejectExplicitValue = (what: string, computed: number | string) =>
     forbid(
       attributes,
       `the ${what} must not be provided in pod spec; priority admission controller computed ${computed} from the given PriorityClass name`,
     );
-  if (given !== undefined && given !== value)
-    return byHand(`integer value of priority (${given})`, value);
-  if (asked !== undefined && asked !== preemptionPolicy)
-    return byHand(`string value of PreemptionPolicy (${asked})`, preemptionPolicy);
-  const named = found && { priorityClassName: found.metadata.name };
-  return { object: withSpec(pod, { ...named, priority: value, preemptionPolicy }) };
+  if (specPriority !== undefined && specPriority !== value)
+    return rejectExplicitValue(`integer value of priority (${specPriority})`, value);
+  if (specPolicy !== undefined && specPolicy !== preemptionPolicy)
+    return rejectExplicitValue(
+      `string value of PreemptionPolicy (${specPolicy})`,
+      preemptionPolicy,
+    );
+  const className = priorityClass && { priorityClassName: priorityClass.metadata.name };
+  return { object: withSpec(pod, { ...className, priority: value, preemptionPolicy }) };
 }
 
-/** Who replaces a pod by its manifest need not repeat what was computed. */
-function kept(pod: Pod, { spec: { priority, preemptionPolicy } }: Pod): Decision {
-  const lost = {
+/** An update that replaces a pod with its manifest need not repeat the computed fields. */
+function preservePriority(
+  pod: Pod,
+  { spec: { priority, preemptionPolicy } }: Pod,
+): AdmissionDecision {
+  const missingFields = {
     ...(pod.spec.priority === undefined && priority !== undefined && { priority }),
     ...(pod.spec.preemptionPolicy === undefined && preemptionPolicy && { preemptionPolicy }),
   };
-  return Object.keys(lost).length === 0 ? ALLOWED : { object: withSpec(pod, lost) };
+  return Object.keys(missingFields).length === 0
+    ? ALLOWED
+    : { object: withSpec(pod, missingFields) };
 }
 
-/** A race may leave two: then the lower counts. */
-function defaultPriority(turn: ServerTurn): PriorityClass | undefined {
-  const classes = objectsUnder(turn, `${REGISTRY}priorityclasses/`) as PriorityClass[];
-  const marked = classes.filter(({ globalDefault }) => globalDefault);
-  return marked.sort((a, b) => a.value - b.value)[0];
+/** A race can leave two defaults, in which case the lower value wins. */
+function findDefaultClass(turn: ApiServerContext): PriorityClass | undefined {
+  const classes = listCachedByPrefix(turn, `${REGISTRY_PREFIX}priorityclasses/`) as PriorityClass[];
+  const defaults = classes.filter(({ globalDefault }) => globalDefault);
+  return defaults.sort((a, b) => a.value - b.value)[0];
 }

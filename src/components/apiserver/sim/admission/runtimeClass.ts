@@ -2,63 +2,75 @@ import { compareQuantities } from '../../../../kube/quantity';
 import type { Pod, PodSpec } from '../../../../kube/types';
 import type { RuntimeClass } from '../../kinds/runtimeClassKind';
 import {
+  type AdmissionAttributes,
+  type AdmissionDecision,
+  type AdmissionPlugin,
   ALLOWED,
-  type Attributes,
-  cached,
-  type Decision,
   forbid,
-  type Plugin,
+  getCachedByKey,
   withSpec,
 } from './plugin';
-import { withTolerations } from './podTolerationRestriction';
+import { mergeTolerations } from './podTolerationRestriction';
 
-/** A pod gets its runtime's overhead, and is kept to the nodes that have that runtime (plugin/pkg/admission/runtimeclass). */
-export const runtimeClass: Plugin<Pod> = {
+/**
+ * Adds the RuntimeClass's overhead to a pod, and restricts the pod to nodes with that runtime
+ * (plugin/pkg/admission/runtimeclass).
+ */
+export const runtimeClass: AdmissionPlugin<Pod> = {
   name: 'RuntimeClass',
   handles: ['CREATE pods'],
   mutate: (attributes) =>
-    judge(attributes, (found) => {
-      if (found === undefined) return ALLOWED;
+    withRuntimeClass(attributes, (podClass) => {
+      if (podClass === undefined) return ALLOWED;
       const { spec } = attributes.object;
-      const overhead = found.overhead?.podFixed;
-      if (overhead && spec.overhead && differs(spec, found))
-        return forbid(attributes, OTHER_OVERHEAD);
-      const { nodeSelector, tolerations = [] } = found.scheduling ?? {};
+      const overhead = podClass.overhead?.podFixed;
+      if (overhead && spec.overhead && overheadDiffers(spec, podClass))
+        return forbid(attributes, OVERHEAD_MISMATCH_ERROR);
+      const { nodeSelector, tolerations = [] } = podClass.scheduling ?? {};
       for (const [key, value] of Object.entries(nodeSelector ?? {})) {
-        const own = spec.nodeSelector?.[key] ?? value;
-        if (own !== value)
+        const podValue = spec.nodeSelector?.[key] ?? value;
+        if (podValue !== value)
           return forbid(
             attributes,
-            `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${value}; pod.spec.nodeSelector[${key}] = ${own}`,
+            `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${value}; pod.spec.nodeSelector[${key}] = ${podValue}`,
           );
       }
       const pod = withSpec(attributes.object, {
         ...(overhead && { overhead }),
         ...(nodeSelector && { nodeSelector: { ...spec.nodeSelector, ...nodeSelector } }),
       });
-      return { object: found.scheduling ? withTolerations(pod, tolerations) : pod };
+      return { object: podClass.scheduling ? mergeTolerations(pod, tolerations) : pod };
     }),
   validate: (attributes) =>
-    judge(attributes, (found) =>
-      differs(attributes.object.spec, found)
-        ? forbid(attributes, found?.overhead ? OTHER_OVERHEAD : OWN_OVERHEAD)
+    withRuntimeClass(attributes, (podClass) =>
+      overheadDiffers(attributes.object.spec, podClass)
+        ? forbid(
+            attributes,
+            podClass?.overhead ? OVERHEAD_MISMATCH_ERROR : UNEXPECTED_OVERHEAD_ERROR,
+          )
         : ALLOWED,
     ),
 };
 
-const OTHER_OVERHEAD = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";
-const OWN_OVERHEAD =
+const OVERHEAD_MISMATCH_ERROR =
+  "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";
+const UNEXPECTED_OVERHEAD_ERROR =
   'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead';
 
-function judge(attributes: Attributes<Pod>, by: (found?: RuntimeClass) => Decision): Decision {
+function withRuntimeClass(
+  attributes: AdmissionAttributes<Pod>,
+  decideFor: (podClass?: RuntimeClass) => AdmissionDecision,
+): AdmissionDecision {
   const name = attributes.object.spec.runtimeClassName;
-  if (!name) return by();
-  const found = cached<RuntimeClass>(attributes, `runtimeclasses/${name}`);
-  return found ? by(found) : forbid(attributes, `pod rejected: RuntimeClass "${name}" not found`);
+  if (!name) return decideFor();
+  const podClass = getCachedByKey<RuntimeClass>(attributes, `runtimeclasses/${name}`);
+  return podClass
+    ? decideFor(podClass)
+    : forbid(attributes, `pod rejected: RuntimeClass "${name}" not found`);
 }
 
-function differs({ overhead = {} }: PodSpec, found: RuntimeClass | undefined): boolean {
-  const fixed = found?.overhead?.podFixed ?? {};
+function overheadDiffers({ overhead = {} }: PodSpec, podClass: RuntimeClass | undefined): boolean {
+  const fixed = podClass?.overhead?.podFixed ?? {};
   return Object.keys({ ...overhead, ...fixed }).some(
     (name) => compareQuantities(overhead[name] ?? '-1', fixed[name] ?? '-1') !== 0,
   );

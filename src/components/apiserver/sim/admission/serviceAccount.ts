@@ -1,95 +1,113 @@
-import { drawInteger } from '../../../../kernel/draw';
-import { pathOf } from '../../../../kube/api';
+/** The ServiceAccount admission plugin. */
+
+import { randomInteger } from '../../../../kernel/draw';
+import { buildApiPath } from '../../../../kube/api';
 import type { KubeObject, Pod, PodSpec, Status } from '../../../../kube/types';
 import { serviceAccountKind } from '../../kinds/configKinds';
-import { drawName } from '../draws';
-import type { ServerTurn } from '../etcd';
-import { isMirror, referencesOf } from './nodeRestriction';
+import { generateRandomName } from '../draws';
+import type { ApiServerContext } from '../etcd';
+import { isMirrorPod, listApiObjectReferences } from './nodeRestriction';
 import {
+  type AdmissionAttributes,
+  type AdmissionDecision,
+  type AdmissionPlugin,
   ALLOWED,
-  type Attributes,
-  cached,
-  containersOf,
-  type Decision,
   forbid,
-  type Plugin,
-  withContainers,
+  getAllContainers,
+  getCachedByKey,
+  mapContainers,
   withSpec,
 } from './plugin';
 
-/** What an account and a pod can both say; the pod has the last word. */
-interface Wishes {
+/** Fields that both an account and a pod can set. The pod's value wins. */
+interface SharedAccountFields {
   readonly automountServiceAccountToken?: boolean;
-  readonly imagePullSecrets?: readonly Named[];
+  readonly imagePullSecrets?: readonly NameReference[];
 }
-type Named = { readonly name?: string };
-type Account = KubeObject & Wishes & { readonly secrets?: readonly Named[] };
-/** It remembers how often it has asked for the account. */
-type Asked = Attributes<Pod, number>;
+type NameReference = { readonly name?: string };
+type Account = KubeObject & SharedAccountFields & { readonly secrets?: readonly NameReference[] };
+/** The memo counts the lookups of the account. */
+type PodAttributes = AdmissionAttributes<Pod, number>;
 
-/** Every pod runs as an account that exists, and gets a token for the API (plugin/pkg/admission/serviceaccount). */
-export const serviceAccount: Plugin<Pod, number> = {
+/**
+ * Ensures that a pod's service account exists, and mounts a token for it
+ * (plugin/pkg/admission/serviceaccount).
+ */
+export const serviceAccount: AdmissionPlugin<Pod, number> = {
   name: 'ServiceAccount',
   handles: ['CREATE pods'],
   mutate: (attributes) =>
-    judge(attributes, (account) => {
-      const { turn, object } = attributes;
+    withServiceAccount(attributes, (account) => {
+      const { ctx, object } = attributes;
       const { name } = account.metadata;
-      const own = object.spec as Wishes;
-      const { imagePullSecrets } = own.imagePullSecrets?.length ? own : account;
-      const named = {
+      const podFields = object.spec as SharedAccountFields;
+      const { imagePullSecrets } = podFields.imagePullSecrets?.length ? podFields : account;
+      const accountFields = {
         serviceAccountName: name,
         serviceAccount: name,
         ...(imagePullSecrets && { imagePullSecrets }),
       };
-      const pod = withSpec(object, named);
+      const pod = withSpec(object, accountFields);
       const wantsToken =
-        own.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true;
-      return { object: wantsToken ? withToken(turn, pod) : pod };
+        podFields.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true;
+      return { object: wantsToken ? mountToken(ctx, pod) : pod };
     }),
-  validate: (attributes) => judge(attributes, () => ALLOWED),
+  validate: (attributes) => withServiceAccount(attributes, () => ALLOWED),
 };
 
-/** In a new namespace `default` is a moment late: it is asked for so often, this far apart (getServiceAccount). */
-const TRIES = 10;
-const PAUSE = { min: 100_000, max: 200_000 };
+/**
+ * The `default` account of a new namespace appears a moment late, so the lookup is retried
+ * (getServiceAccount).
+ */
+const MAX_LOOKUP_ATTEMPTS = 10;
+const RETRY_DELAY_MICROS = { min: 100_000, max: 200_000 };
 
-function judge(attributes: Asked, admit: (account: Account) => Decision<number>): Decision<number> {
-  const { turn, flight, namespace, object, heard, memo: tries = 0 } = attributes;
-  if (isMirror(object)) {
-    const why = mirrorError(object.spec);
-    return why === '' ? ALLOWED : forbid(attributes, `a mirror pod may not ${why}`);
+function withServiceAccount(
+  attributes: PodAttributes,
+  decideFor: (account: Account) => AdmissionDecision<number>,
+): AdmissionDecision<number> {
+  const { ctx, inFlight, namespace, object, response, memo: tries = 0 } = attributes;
+  if (isMirrorPod(object)) {
+    const problem = checkMirrorPod(object.spec);
+    return problem === '' ? ALLOWED : forbid(attributes, `a mirror pod may not ${problem}`);
   }
   const name = object.spec.serviceAccountName || 'default';
   const account =
-    heard?.code === 200
-      ? (heard.body as Account)
-      : cached<Account>(attributes, `serviceaccounts/${namespace}/${name}`);
+    response?.code === 200
+      ? (response.body as Account)
+      : getCachedByKey<Account>(attributes, `serviceaccounts/${namespace}/${name}`);
   if (account !== undefined) {
-    const why = foreignSecret(account, object.spec);
-    return why === '' ? admit(account) : forbid(attributes, why);
+    const problem = limitSecretReferences(account, object.spec);
+    return problem === '' ? decideFor(account) : forbid(attributes, problem);
   }
-  // Validation has not seen the name yet: it must not become another path.
-  const path = pathOf(serviceAccountKind, { namespace, name: name.replace(/[^\w.-]/g, '_') });
-  if (heard === undefined) return { waits: { method: 'GET', path }, memo: tries + 1 };
-  if (heard.code === 404 && name === 'default' && tries < TRIES)
-    return { waits: { after: drawInteger(turn.state.seed, flight.request.id, 0, PAUSE) } };
+  // The name is not validated yet, and must not be able to change the path.
+  const path = buildApiPath(serviceAccountKind, { namespace, name: name.replace(/[^\w.-]/g, '_') });
+  if (response === undefined) return { waits: { method: 'GET', path }, memo: tries + 1 };
+  if (response.code === 404 && name === 'default' && tries < MAX_LOOKUP_ATTEMPTS)
+    return {
+      waits: { after: randomInteger(ctx.state.seed, inFlight.request.id, 0, RETRY_DELAY_MICROS) },
+    };
   const error =
-    heard.code === 404 ? `serviceaccount "${name}" not found` : (heard.body as Status).message;
+    response.code === 404
+      ? `serviceaccount "${name}" not found`
+      : (response.body as Status).message;
   return forbid(attributes, `error looking up service account ${namespace}/${name}: ${error}`);
 }
 
-function mirrorError(spec: PodSpec): string {
+function checkMirrorPod(spec: PodSpec): string {
   if (spec.serviceAccountName) return 'reference service accounts';
-  const references = referencesOf(spec);
+  const references = listApiObjectReferences(spec);
   if (references.includes('secrets')) return 'reference secrets';
   return references.includes('serviceaccounts (via projected volumes)')
     ? 'use ServiceAccountToken volume projections'
     : '';
 }
 
-/** An account can keep its pods to the secrets that it lists (limitSecretReferences). */
-function foreignSecret(
+/**
+ * An account can restrict its pods to the secrets that it lists. Returns the first violation, or
+ * ''.
+ */
+function limitSecretReferences(
   { metadata, secrets = [], imagePullSecrets = [] }: Account,
   spec: PodSpec,
 ): string {
@@ -99,60 +117,65 @@ function foreignSecret(
     )
   )
     return '';
-  const because = `is not allowed because service account ${metadata.name} does not reference that`;
-  const use = (who: string, name: string | undefined) =>
-    name === undefined || secrets.some((one) => one.name === name)
+  const errorSuffix = `is not allowed because service account ${metadata.name} does not reference that`;
+  const checkSecret = (subject: string, name: string | undefined) =>
+    name === undefined || secrets.some((item) => item.name === name)
       ? []
-      : `${who} secret.secretName="${name}" ${because} secret`;
+      : `${subject} secret.secretName="${name}" ${errorSuffix} secret`;
   const [first = ''] = [
     ...(spec.volumes ?? []).flatMap(({ secret = {} }) =>
-      use('volume with', (secret as { secretName?: string }).secretName),
+      checkSecret('volume with', (secret as { secretName?: string }).secretName),
     ),
-    ...containersOf(spec).flatMap((container) => {
+    ...getAllContainers(spec).flatMap((container) => {
       const { name, env = [], envFrom = [] } = container;
-      const who = `${spec.initContainers?.includes(container) ? 'init ' : ''}container ${name} with`;
+      const subject = `${spec.initContainers?.includes(container) ? 'init ' : ''}container ${name} with`;
       return [
         ...env.flatMap(({ name, valueFrom = {} }) =>
-          use(
-            `${who} envVar ${name} referencing`,
-            (valueFrom as { secretKeyRef?: Named }).secretKeyRef?.name,
+          checkSecret(
+            `${subject} envVar ${name} referencing`,
+            (valueFrom as { secretKeyRef?: NameReference }).secretKeyRef?.name,
           ),
         ),
-        ...envFrom.flatMap((one) =>
-          use(`${who} envFrom referencing`, (one as { secretRef?: Named }).secretRef?.name),
+        ...envFrom.flatMap((item) =>
+          checkSecret(
+            `${subject} envFrom referencing`,
+            (item as { secretRef?: NameReference }).secretRef?.name,
+          ),
         ),
       ];
     }),
-    ...((spec as Wishes).imagePullSecrets ?? []).flatMap(({ name }, i) =>
-      imagePullSecrets.some((one) => one.name === name)
+    ...((spec as SharedAccountFields).imagePullSecrets ?? []).flatMap(({ name }, i) =>
+      imagePullSecrets.some((item) => item.name === name)
         ? []
-        : `imagePullSecrets[${i}].name="${name}" ${because} imagePullSecret`,
+        : `imagePullSecrets[${i}].name="${name}" ${errorSuffix} imagePullSecret`,
     ),
   ];
   return first;
 }
 
-const TOKEN_FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount';
-const TOKEN_VOLUME = 'kube-api-access-';
+const TOKEN_MOUNT_PATH = '/var/run/secrets/kubernetes.io/serviceaccount';
+const TOKEN_VOLUME_PREFIX = 'kube-api-access-';
 
-/** A copy of a running pod has the volume already. */
-function withToken(turn: ServerTurn, pod: Pod): Pod {
+/** A copy of a running pod already has the volume. */
+function mountToken(ctx: ApiServerContext, pod: Pod): Pod {
   const { volumes = [] } = pod.spec;
-  const there = volumes.map(({ name }) => String(name)).find((one) => one.startsWith(TOKEN_VOLUME));
-  const name = there ?? drawName(turn, TOKEN_VOLUME);
-  const mount = { name, readOnly: true, mountPath: TOKEN_FOLDER };
-  const mounted = withContainers(pod, (container) => {
+  const existingName = volumes
+    .map(({ name }) => String(name))
+    .find((item) => item.startsWith(TOKEN_VOLUME_PREFIX));
+  const name = existingName ?? generateRandomName(ctx, TOKEN_VOLUME_PREFIX);
+  const mount = { name, readOnly: true, mountPath: TOKEN_MOUNT_PATH };
+  const mounted = mapContainers(pod, (container) => {
     const { volumeMounts = [] } = container;
-    return volumeMounts.some(({ mountPath }) => mountPath === TOKEN_FOLDER)
+    return volumeMounts.some(({ mountPath }) => mountPath === TOKEN_MOUNT_PATH)
       ? container
       : { ...container, volumeMounts: [...volumeMounts, mount] };
   });
-  return mounted === pod || there !== undefined
+  return mounted === pod || existingName !== undefined
     ? mounted
-    : withSpec(mounted, { volumes: [...volumes, { name, projected: TOKEN }] });
+    : withSpec(mounted, { volumes: [...volumes, { name, projected: TOKEN_PROJECTION }] });
 }
 
-const TOKEN = {
+const TOKEN_PROJECTION = {
   sources: [
     { serviceAccountToken: { expirationSeconds: 3607, path: 'token' } },
     { configMap: { name: 'kube-root-ca.crt', items: [{ key: 'ca.crt', path: 'ca.crt' }] } },

@@ -1,13 +1,18 @@
 import {
   type PersistentVolume,
   type PersistentVolumeClaim,
-  withProtection,
+  withProtectionFinalizer,
 } from '../../../../kube/storage';
-import type { Plugin } from './plugin';
+import type { AdmissionPlugin } from './plugin';
 
-/** Volumes and claims go only when a controller has seen that nobody uses them (storageobjectinuseprotection). */
-export const storageObjectInUseProtection: Plugin<PersistentVolume | PersistentVolumeClaim> = {
+/**
+ * Adds the finalizer that keeps a volume or claim until a controller has seen that it is unused
+ * (storageobjectinuseprotection).
+ */
+export const storageObjectInUseProtection: AdmissionPlugin<
+  PersistentVolume | PersistentVolumeClaim
+> = {
   name: 'StorageObjectInUseProtection',
   handles: ['CREATE persistentvolumes', 'CREATE persistentvolumeclaims'],
-  mutate: ({ object }) => ({ object: withProtection(object, true) }),
+  mutate: ({ object }) => ({ object: withProtectionFinalizer(object, true) }),
 };

@@ -1,21 +1,42 @@
-import { selects } from '../../../../kube/labelSelectors';
+import { selectorMatches } from '../../../../kube/labelSelectors';
 import type { KubeObject } from '../../../../kube/types';
-import { cel, programsOf } from '../../cel';
+import { getCelLibrary, getPolicyPrograms } from '../../cel';
 import type { Kind } from '../../kinds/kind';
-import type { Matching, Policy, PolicyBinding } from '../../kinds/matchRules';
+import type {
+  AdmissionPolicy,
+  AdmissionPolicyBinding,
+  MatchResources,
+} from '../../kinds/matchRules';
 import { policyBindingKind, policyKind } from '../../kinds/webhookKinds';
-import { objectsUnder } from '../cache';
-import { groupOf } from '../status';
-import { areMet, isRuled, isSelected, resultedIn, SPENT, seenOf, servedKinds } from './matching';
-import { ALLOWED, type Attributes, forbid, namespaceOf, type Plugin } from './plugin';
+import { listCachedByPrefix } from '../cache';
+import { getApiGroup } from '../status';
+import {
+  BUDGET_EXHAUSTED_ERROR,
+  buildCelActivation,
+  evaluateMatchConditions,
+  formatExpressionError,
+  listServedKinds,
+  matchesRules,
+  matchesSelectors,
+} from './matching';
+import {
+  type AdmissionAttributes,
+  type AdmissionPlugin,
+  ALLOWED,
+  forbid,
+  getRequestNamespace,
+} from './plugin';
 
-/** Rules in CEL that the server evaluates itself; a policy counts once it is bound (apiserver pkg/admission/plugin/policy). */
-export const validatingAdmissionPolicy: Plugin = {
+/**
+ * CEL rules that the server evaluates itself. A policy takes effect once it has a binding
+ * (apiserver pkg/admission/plugin/policy).
+ */
+export const validatingAdmissionPolicy: AdmissionPlugin = {
   name: 'ValidatingAdmissionPolicy',
   validate(attributes) {
-    const { turn, kind } = attributes;
-    const bindings = objectsUnder(turn, policyBindingKind.prefix) as PolicyBinding[];
-    // No policy can stand in the way of its own removal, nor of a question about rights.
+    const { ctx, kind } = attributes;
+    const bindings = listCachedByPrefix(ctx, policyBindingKind.prefix) as AdmissionPolicyBinding[];
+    // Policies never apply to policies, bindings or reviews, so a bad one can always be removed.
     if (
       bindings.length === 0 ||
       kind === policyKind ||
@@ -23,93 +44,106 @@ export const validatingAdmissionPolicy: Plugin = {
       kind.kind.endsWith('Review')
     )
       return ALLOWED;
-    const found: Findings = { denials: [], warnings: [], annotations: {} };
-    for (const policy of objectsUnder(turn, policyKind.prefix) as Policy[]) {
-      const own = bindings.filter(({ spec }) => spec.policyName === policy.metadata.name);
-      if (own.length > 0 && matches(attributes, policy.spec.matchConstraints))
-        judge(attributes, policy, own, found);
+    const findings: Findings = { denials: [], warnings: [], annotations: {} };
+    for (const policy of listCachedByPrefix(ctx, policyKind.prefix) as AdmissionPolicy[]) {
+      const policyBindings = bindings.filter(
+        ({ spec }) => spec.policyName === policy.metadata.name,
+      );
+      if (policyBindings.length > 0 && matchesResources(attributes, policy.spec.matchConstraints))
+        evaluatePolicy(attributes, policy, policyBindings, findings);
     }
     const {
       denials: [first],
-      ...remarks
-    } = found;
-    if (first === undefined) return remarks;
+      ...extras
+    } = findings;
+    if (first === undefined) return extras;
     const { message, reason = 'Invalid' } = first;
     const { refused } = forbid(attributes, message);
     const details = { ...refused.details, causes: [{ message }] };
-    return { ...remarks, refused: { ...refused, reason, code: CODES[reason] ?? 422, details } };
+    return {
+      ...extras,
+      refused: { ...refused, reason, code: STATUS_CODES[reason] ?? 422, details },
+    };
   },
 };
 
-const CODES: Readonly<Record<string, number>> = { Forbidden: 403, RequestEntityTooLarge: 413 };
-const AUDITED = 'validation.policy.admission.k8s.io/validation_failure';
-/** Steps for one binding and param (RuntimeCELCostBudget). */
-const BUDGET = 10_000_000;
+const STATUS_CODES: Readonly<Record<string, number>> = {
+  Forbidden: 403,
+  RequestEntityTooLarge: 413,
+};
+const VALIDATION_FAILURE_ANNOTATION = 'validation.policy.admission.k8s.io/validation_failure';
+/** The cost budget per binding and param (RuntimeCELCostBudget). */
+const CEL_COST_BUDGET = 10_000_000;
 /** MaxEvaluatedMessageExpressionSizeBytes, maxAuditAnnotationValueLength. */
-const LONGEST = { message: 5120, annotation: 10_240 };
+const MAX_CHARS = { message: 5120, annotation: 10_240 };
 
 interface Findings {
-  readonly denials: Failure[];
+  readonly denials: PolicyFailure[];
   readonly warnings: string[];
   readonly annotations: Record<string, string>;
 }
-interface Failure {
+interface PolicyFailure {
   readonly message: string;
   readonly reason?: string | undefined;
-  /** No plain `false`: the failure policy has a say. */
+  /** True for an error rather than a plain `false`, so that the failure policy applies. */
   readonly isError?: true;
-  /** Of the validation. Without one it denies, whatever the actions of the binding. */
+  /** Index of the validation. A failure without one denies, whatever the binding's actions. */
   readonly index?: number;
 }
 
-function matches(attributes: Attributes, matching: Matching | undefined): boolean {
+function matchesResources(
+  attributes: AdmissionAttributes,
+  matching: MatchResources | undefined,
+): boolean {
   if (matching === undefined) return true;
   const { resourceRules = [], excludeResourceRules } = matching;
   return (
-    (resourceRules.length === 0 || isRuled(attributes, matching, resourceRules)) &&
-    !isRuled(attributes, matching, excludeResourceRules) &&
-    isSelected(attributes, matching)
+    (resourceRules.length === 0 || matchesRules(attributes, matching, resourceRules)) &&
+    !matchesRules(attributes, matching, excludeResourceRules) &&
+    matchesSelectors(attributes, matching)
   );
 }
 
-function judge(
-  attributes: Attributes,
-  policy: Policy,
-  bindings: readonly PolicyBinding[],
-  found: Findings,
+function evaluatePolicy(
+  attributes: AdmissionAttributes,
+  policy: AdmissionPolicy,
+  bindings: readonly AdmissionPolicyBinding[],
+  findings: Findings,
 ): void {
-  const { paramKind: wanted, failurePolicy } = policy.spec;
-  const named = `ValidatingAdmissionPolicy '${policy.metadata.name}'`;
+  const { paramKind, failurePolicy } = policy.spec;
+  const policyLabel = `ValidatingAdmissionPolicy '${policy.metadata.name}'`;
   const kind =
-    wanted &&
-    servedKinds(attributes).find(
-      (one) => one.apiVersion === wanted.apiVersion && one.kind === wanted.kind,
+    paramKind &&
+    listServedKinds(attributes).find(
+      (candidate) =>
+        candidate.apiVersion === paramKind.apiVersion && candidate.kind === paramKind.kind,
     );
-  if (wanted !== undefined && kind === undefined) {
-    const { apiVersion = '' } = wanted;
-    const missing = `${groupOf(apiVersion) === '' ? '/' : ''}${apiVersion}, Kind=${wanted.kind}`;
-    const message = `${named} denied request: failed to configure policy: failed to find resource referenced by paramKind: '${missing}'`;
-    if (failurePolicy === 'Fail') found.denials.push({ message });
+  if (paramKind !== undefined && kind === undefined) {
+    const { apiVersion = '' } = paramKind;
+    const missing = `${getApiGroup(apiVersion) === '' ? '/' : ''}${apiVersion}, Kind=${paramKind.kind}`;
+    const message = `${policyLabel} denied request: failed to configure policy: failed to find resource referenced by paramKind: '${missing}'`;
+    if (failurePolicy === 'Fail') findings.denials.push({ message });
     return;
   }
   for (const { metadata, spec } of bindings) {
-    if (!matches(attributes, spec.matchResources)) continue;
+    if (!matchesResources(attributes, spec.matchResources)) continue;
     const { validationActions = [], policyName } = spec;
-    const who = `${named} with binding '${metadata.name}'`;
-    const params = paramsOf(attributes, kind, spec.paramRef);
-    const failures: Failure[] =
+    const bindingLabel = `${policyLabel} with binding '${metadata.name}'`;
+    const params = collectParams(attributes, kind, spec.paramRef);
+    const failures: PolicyFailure[] =
       typeof params === 'string'
         ? [{ message: `failed to configure binding: ${params}`, isError: true }]
-        : params.flatMap((param) => failuresOf(attributes, policy, param, found));
+        : params.flatMap((param) => evaluateValidations(attributes, policy, param, findings));
     for (const { message, reason, isError, index } of failures) {
       if (isError && failurePolicy === 'Ignore') continue;
       const actions = index === undefined ? ['Deny'] : validationActions;
       if (actions.includes('Deny'))
-        found.denials.push({ message: `${who} denied request: ${message}`, reason });
-      if (actions.includes('Warn')) found.warnings.push(`Validation failed for ${who}: ${message}`);
-      // An annotation cannot be written over, so the first one stays.
+        findings.denials.push({ message: `${bindingLabel} denied request: ${message}`, reason });
+      if (actions.includes('Warn'))
+        findings.warnings.push(`Validation failed for ${bindingLabel}: ${message}`);
+      // An audit annotation cannot be overwritten, so the first one stays.
       if (actions.includes('Audit'))
-        found.annotations[AUDITED] ??= JSON.stringify([
+        findings.annotations[VALIDATION_FAILURE_ANNOTATION] ??= JSON.stringify([
           {
             message,
             policy: policyName,
@@ -122,62 +156,81 @@ function judge(
   }
 }
 
-/** The policy is evaluated once for each; a text = what is wrong with the binding (CollectParams). */
-function paramsOf(
-  { turn, namespace: own }: Attributes,
+/**
+ * Returns the params, for each of which the policy is evaluated once, or the binding's error
+ * (CollectParams).
+ */
+function collectParams(
+  { ctx, namespace: requestNamespace }: AdmissionAttributes,
   kind: Kind | undefined,
-  reference: PolicyBinding['spec']['paramRef'],
+  reference: AdmissionPolicyBinding['spec']['paramRef'],
 ): readonly (KubeObject | null)[] | string {
   if (kind === undefined || reference === undefined) return [null];
   const { name, selector, namespace } = reference;
   if (!kind.isNamespaced && namespace)
     return 'paramRef.namespace must not be provided for a cluster-scoped `paramKind`';
-  if (kind.isNamespaced && !namespace && !own)
+  if (kind.isNamespaced && !namespace && !requestNamespace)
     return 'cannot use namespaced paramRef in policy binding that matches cluster-scoped resources';
-  const prefix = kind.isNamespaced ? `${kind.prefix}${namespace || own}/` : kind.prefix;
+  const prefix = kind.isNamespaced
+    ? `${kind.prefix}${namespace || requestNamespace}/`
+    : kind.prefix;
   const params = name
-    ? [turn.state.cache.objects.get(prefix + name) ?? []].flat()
-    : objectsUnder(turn, prefix).filter(({ metadata }) => selects(selector, metadata.labels));
+    ? [ctx.state.cache.objects.get(prefix + name) ?? []].flat()
+    : listCachedByPrefix(ctx, prefix).filter(({ metadata }) =>
+        selectorMatches(selector, metadata.labels),
+      );
   return params.length === 0 && reference.parameterNotFoundAction === 'Deny'
     ? 'no params found for policy binding with `Deny` parameterNotFoundAction'
     : params;
 }
 
-function failuresOf(
-  attributes: Attributes,
-  policy: Policy,
+function evaluateValidations(
+  attributes: AdmissionAttributes,
+  policy: AdmissionPolicy,
   param: KubeObject | null,
-  found: Findings,
-): Failure[] {
-  const met = areMet(attributes, policy.spec.matchConditions, param);
+  findings: Findings,
+): PolicyFailure[] {
+  const met = evaluateMatchConditions(attributes, policy.spec.matchConditions, param);
   if (met !== true) return met === false ? [] : [{ message: met, isError: true, index: 0 }];
-  const { turn, flight, kind } = attributes;
-  const { named, validations, annotations } = programsOf(policy);
-  const seen = seenOf(attributes, param, kind.isNamespaced ? namespaceOf(turn, flight) : null);
-  const { evaluate, isSpent } = cel().evaluatorFor(seen, named, BUDGET);
+  const { ctx, inFlight, kind } = attributes;
+  const { named, validations, annotations } = getPolicyPrograms(policy);
+  const activation = buildCelActivation(
+    attributes,
+    param,
+    kind.isNamespaced ? getRequestNamespace(ctx, inFlight) : null,
+  );
+  const { evaluate, isBudgetExhausted } = getCelLibrary().createEvaluator(
+    activation,
+    named,
+    CEL_COST_BUDGET,
+  );
   const failures = validations.flatMap(
-    ({ program, wording, expression, message, reason }, index): Failure[] => {
+    ({ program, messageProgram, expression, message, reason }, index): PolicyFailure[] => {
       const { value, error } = evaluate(program);
       if (error !== undefined)
-        return [{ message: resultedIn(expression, error), isError: true, index }];
+        return [{ message: formatExpressionError(expression, error), isError: true, index }];
       if (value === true) return [];
-      const worded = String(evaluate(wording).value ?? '').trim();
-      const isFit = worded.length <= LONGEST.message && !worded.includes('\n');
-      const told =
-        (isFit && worded) || message?.trim() || `failed expression: ${expression?.trim()}`;
-      return [{ message: told, reason, index }];
+      const customMessage = String(evaluate(messageProgram).value ?? '').trim();
+      const isUsable = customMessage.length <= MAX_CHARS.message && !customMessage.includes('\n');
+      const finalMessage =
+        (isUsable && customMessage) ||
+        message?.trim() ||
+        `failed expression: ${expression?.trim()}`;
+      return [{ message: finalMessage, reason, index }];
     },
   );
   for (const { key, program, valueExpression } of annotations) {
     const { value, error } = evaluate(program);
     if (error !== undefined)
-      failures.push({ message: resultedIn(valueExpression, error), isError: true });
+      failures.push({ message: formatExpressionError(valueExpression, error), isError: true });
     const text = String(value ?? '')
       .trim()
-      .slice(0, LONGEST.annotation);
+      .slice(0, MAX_CHARS.annotation);
     const name = `${policy.metadata.name}/${key}`;
-    const earlier = found.annotations[name]?.split(', ') ?? [];
-    if (text !== '') found.annotations[name] = [...new Set([...earlier, text])].join(', ');
+    const earlier = findings.annotations[name]?.split(', ') ?? [];
+    if (text !== '') findings.annotations[name] = [...new Set([...earlier, text])].join(', ');
   }
-  return isSpent() ? [{ message: SPENT, isError: true, index: 0 }] : failures;
+  return isBudgetExhausted()
+    ? [{ message: BUDGET_EXHAUSTED_ERROR, isError: true, index: 0 }]
+    : failures;
 }

@@ -1,67 +1,88 @@
 import { isSameJson } from '../../../../kernel/json';
 import type { KubeObject, Status } from '../../../../kube/types';
 import type { Kind } from '../../kinds/kind';
-import { urlParts, type Webhook, type WebhookConfiguration } from '../../kinds/matchRules';
+import { splitUrl, type Webhook, type WebhookConfiguration } from '../../kinds/matchRules';
 import { mutatingWebhookKind, validatingWebhookKind } from '../../kinds/webhookKinds';
 import {
-  type Address,
-  backendOf,
-  type CallOver,
+  type BackendAddress,
+  type CallEnded,
   callPods,
-  conductOf,
-  endCall,
-  unknownHost,
+  formatUnknownHostError,
+  getScriptedBehavior,
+  resolveBackend,
+  scheduleCallEnd,
 } from '../backends';
-import { objectsUnder } from '../cache';
-import { drawBelow } from '../draws';
-import { failure, forbidden } from '../status';
-import { areMet, isRuled, isSelected } from './matching';
-import { ALLOWED, type Attributes, type Decision, type Plugin } from './plugin';
+import { listCachedByPrefix } from '../cache';
+import { nextRandomInt } from '../draws';
+import { createFailureStatus, forbiddenStatus } from '../status';
+import { evaluateMatchConditions, matchesRules, matchesSelectors } from './matching';
+import {
+  type AdmissionAttributes,
+  type AdmissionDecision,
+  type AdmissionPlugin,
+  ALLOWED,
+} from './plugin';
 
-/** The two plugins that call pods and do as they say (apiserver pkg/admission/plugin/webhook). */
+/**
+ * The mutating and validating admission webhook plugins (apiserver pkg/admission/plugin/webhook).
+ */
 
-interface Hook extends Webhook {
+interface ConfiguredWebhook extends Webhook {
   readonly configuration: string;
 }
 
-/** By the names of their configurations. None is asked about a configuration, so a bad one can always be deleted. */
-function hooksOf({ turn, kind }: Attributes, { prefix, apiVersion }: Kind): Hook[] {
+/**
+ * Ordered by configuration name. Webhooks never apply to webhook configurations, so a bad one can
+ * always be deleted.
+ */
+function listWebhooks(
+  { ctx, kind }: AdmissionAttributes,
+  { prefix, apiVersion }: Kind,
+): ConfiguredWebhook[] {
   if (kind.apiVersion === apiVersion) return [];
-  return objectsUnder(turn, prefix).flatMap(({ metadata, webhooks = [] }: WebhookConfiguration) =>
-    webhooks.map((hook) => ({ ...hook, configuration: metadata.name })),
+  return listCachedByPrefix(ctx, prefix).flatMap(
+    ({ metadata, webhooks = [] }: WebhookConfiguration) =>
+      webhooks.map((hook) => ({ ...hook, configuration: metadata.name })),
   );
 }
 
-/** A Status = a condition could not be evaluated, and that ends the request. */
-function wants(hook: Hook, attributes: Attributes): boolean | Status {
-  if (!isRuled(attributes, hook, hook.rules) || !isSelected(attributes, hook)) return false;
-  const met = areMet(attributes, hook.matchConditions);
+/** Returns a Status, which ends the request, if a match condition could not be evaluated. */
+function shouldCall(hook: ConfiguredWebhook, attributes: AdmissionAttributes): boolean | Status {
+  if (!matchesRules(attributes, hook, hook.rules) || !matchesSelectors(attributes, hook))
+    return false;
+  const met = evaluateMatchConditions(attributes, hook.matchConditions);
   if (typeof met === 'boolean') return met;
-  return hook.failurePolicy === 'Fail' && forbidden(attributes.kind, attributes.name, met);
+  return hook.failurePolicy === 'Fail' && forbiddenStatus(attributes.kind, attributes.name, met);
 }
 
-/** One that is on its way, with what its pods were said to answer when it left. */
-interface Called {
-  readonly hook: Hook;
-  readonly conduct: ReturnType<typeof conductOf>;
+/** A call in progress, with the pods' scripted behavior at the time it was sent. */
+interface PendingCall {
+  readonly hook: ConfiguredWebhook;
+  readonly conduct: ReturnType<typeof getScriptedBehavior>;
 }
 
-/** Of its own for each try of a request: a late answer to an earlier one finds nobody. */
-function waiterOf({ turn, flight }: Attributes): string {
-  return `${flight.request.id}@${turn.event.id}`;
+/** The ID is unique per attempt, so a late response to an earlier attempt is ignored. */
+function getWaiterId({ ctx, inFlight }: AdmissionAttributes): string {
+  return `${inFlight.request.id}@${ctx.event.id}`;
 }
 
-function call(attributes: Attributes, hook: Hook, index: number): Called {
-  const { turn } = attributes;
-  const backend = hook.clientConfig.service && backendOf(turn, hook.clientConfig.service);
-  const conduct = conductOf(backend?.service);
-  const over = { type: 'WEBHOOK_OVER', waiter: waiterOf(attributes), index } as const;
-  const found = isReadable(hook.clientConfig.caBundle) ? addressesOf(hook, backend) : NO_PEM;
-  if (typeof found === 'string') endCall(turn, 0, { ...over, error: found });
+function callWebhook(
+  attributes: AdmissionAttributes,
+  hook: ConfiguredWebhook,
+  index: number,
+): PendingCall {
+  const { ctx } = attributes;
+  const backend = hook.clientConfig.service && resolveBackend(ctx, hook.clientConfig.service);
+  const conduct = getScriptedBehavior(backend?.service);
+  const over = { type: 'WEBHOOK_OVER', waiter: getWaiterId(attributes), index } as const;
+  const addresses = isValidCaBundle(hook.clientConfig.caBundle)
+    ? resolveAddresses(hook, backend)
+    : INVALID_CA_BUNDLE_ERROR;
+  if (typeof addresses === 'string') scheduleCallEnd(ctx, 0, { ...over, error: addresses });
   else {
-    const at = drawBelow(turn, found.length);
-    const until = turn.now + hook.timeoutSeconds * 1_000_000;
-    callPods(turn, found.slice(at, at + 1), {
+    const at = nextRandomInt(ctx, addresses.length);
+    const until = ctx.now + hook.timeoutSeconds * 1_000_000;
+    callPods(ctx, addresses.slice(at, at + 1), {
       name: hook.name,
       over,
       until,
@@ -72,10 +93,11 @@ function call(attributes: Attributes, hook: Hook, index: number): Called {
   return { hook, conduct };
 }
 
-const NO_PEM = 'unable to load root certificates: unable to parse bytes as PEM block';
+const INVALID_CA_BUNDLE_ERROR =
+  'unable to load root certificates: unable to parse bytes as PEM block';
 
-/** Only the frame of PEM is looked at (client-go transport, rootCertPool). */
-function isReadable(caBundle = ''): boolean {
+/** Checks only the PEM framing (client-go transport, rootCertPool). */
+function isValidCaBundle(caBundle = ''): boolean {
   try {
     return caBundle === '' || /^-----BEGIN .*-----\s*\n[^-]*^-----END /m.test(atob(caBundle));
   } catch {
@@ -83,12 +105,13 @@ function isReadable(caBundle = ''): boolean {
   }
 }
 
-/** A text = why there are none (ResolveEndpoint). */
-function addressesOf(
-  { clientConfig }: Hook,
-  backend: ReturnType<typeof backendOf> | undefined,
-): readonly Address[] | string {
-  if (backend === undefined) return unknownHost(urlParts(clientConfig.url ?? '').hostname);
+/** A string result explains why there are no addresses (ResolveEndpoint). */
+function resolveAddresses(
+  { clientConfig }: ConfiguredWebhook,
+  backend: ReturnType<typeof resolveBackend> | undefined,
+): readonly BackendAddress[] | string {
+  if (backend === undefined)
+    return formatUnknownHostError(splitUrl(clientConfig.url ?? '').hostname);
   const { name, port } = clientConfig.service ?? {};
   const { service, portName, addresses } = backend;
   if (service === undefined) return `service "${name}" not found`;
@@ -97,65 +120,77 @@ function addressesOf(
   return addresses.length > 0 ? addresses : `no endpoints available for service "${name}"`;
 }
 
-/** What follows from the end of a call, but for a patch. `place` = how the audit log names the call. */
-function outcomeOf({ hook, conduct }: Called, error: string, place: string): Decision<never> {
+/**
+ * Returns the result of a finished call, except for its patch. `annotationKey` names the call in
+ * the audit log.
+ */
+function toAdmissionDecision(
+  { hook, conduct }: PendingCall,
+  error: string,
+  annotationKey: string,
+): AdmissionDecision<never> {
   const { name, clientConfig, timeoutSeconds } = hook;
   if (error === '') {
     const { deny, warn } = conduct;
     const denied = `admission webhook "${name}" denied the request: ${deny || 'Forbidden'}`;
     return {
       ...(warn && { warnings: [warn] }),
-      ...(deny !== undefined && { refused: failure(403, 'Forbidden', denied) }),
+      ...(deny !== undefined && { refused: createFailureStatus(403, 'Forbidden', denied) }),
     };
   }
-  if (hook.failurePolicy === 'Ignore') return { annotations: { [`failed-open.${place}`]: name } };
+  if (hook.failurePolicy === 'Ignore')
+    return { annotations: { [`failed-open.${annotationKey}`]: name } };
   const { url = '', service } = clientConfig;
   const { host, path } = service
     ? { ...service, host: `${service.name}.${service.namespace}.svc:${service.port}` }
-    : urlParts(url);
-  const why =
-    error === NO_PEM
+    : splitUrl(url);
+  const failureKind =
+    error === INVALID_CA_BUNDLE_ERROR
       ? 'could not get REST client'
       : `failed to call webhook: Post "https://${host}${path || '/'}?timeout=${timeoutSeconds}s"`;
-  const message = `failed calling webhook "${name}": ${why}: ${error}`;
+  const message = `failed calling webhook "${name}": ${failureKind}: ${error}`;
   return {
-    refused: failure(500, 'InternalError', `Internal error occurred: ${message}`, {
+    refused: createFailureStatus(500, 'InternalError', `Internal error occurred: ${message}`, {
       causes: [{ message }],
     }),
   };
 }
 
-interface Round {
-  /** As they were when the request came. */
-  readonly hooks: readonly Hook[];
-  readonly called?: Called;
-  /** Those with `IfNeeded` that have run, and those of them after which the object has changed. */
-  readonly ran: readonly Hook[];
-  readonly outdated: readonly Hook[];
-  /** As the last webhook has left it. */
+interface MutatingProgress {
+  /** The webhooks as they were when the request arrived. */
+  readonly hooks: readonly ConfiguredWebhook[];
+  readonly called?: PendingCall;
+  /**
+   * `ran` holds the `IfNeeded` webhooks that have run, and `outdated` those after which the object
+   * changed.
+   */
+  readonly ran: readonly ConfiguredWebhook[];
+  readonly outdated: readonly ConfiguredWebhook[];
+  /** The object as the last webhook left it. */
   readonly object: KubeObject | null;
 }
 
-/** One after the other, each on what the one before has made. */
-export const mutatingAdmissionWebhook: Plugin<KubeObject | null, Round> = {
+/** Calls the webhooks one at a time, each on the previous one's result. */
+export const mutatingAdmissionWebhook: AdmissionPlugin<KubeObject | null, MutatingProgress> = {
   name: 'MutatingAdmissionWebhook',
   mutate(attributes) {
-    const { memo, heard, object, isReinvoked } = attributes;
+    const { memo, response, object, isReinvoked } = attributes;
     if (memo === undefined) {
-      const hooks = hooksOf(attributes, mutatingWebhookKind);
+      const hooks = listWebhooks(attributes, mutatingWebhookKind);
       return hooks.length === 0
         ? ALLOWED
         : callNext(attributes, { hooks, ran: [], outdated: [], object }, 0);
     }
-    // The second round begins, in which built-in plugins may have changed it too.
-    if (heard === undefined || memo.called === undefined)
-      return callNext(attributes, changedTo(memo, object), 0);
-    const { index, error } = heard.body as CallOver;
+    // The second pass starts. Built-in plugins may have changed the object too.
+    if (response === undefined || memo.called === undefined)
+      return callNext(attributes, withCurrentObject(memo, object), 0);
+    const { index, error } = response.body as CallEnded;
     const { hook, conduct } = memo.called;
-    const place = `mutation.webhook.admission.k8s.io/round_${Number(isReinvoked)}_index_${index}`;
-    const outcome = outcomeOf(memo.called, error, place);
-    const patched = error === '' && !outcome.refused ? labelled(attributes, conduct.labels) : null;
-    const round = changedTo(memo, patched ?? object);
+    const annotationKey = `mutation.webhook.admission.k8s.io/round_${Number(isReinvoked)}_index_${index}`;
+    const outcome = toAdmissionDecision(memo.called, error, annotationKey);
+    const patched =
+      error === '' && !outcome.refused ? applyLabelPatch(attributes, conduct.labels) : null;
+    const round = withCurrentObject(memo, patched ?? object);
     const ran = hook.reinvocationPolicy === 'IfNeeded' ? [...round.ran, hook] : round.ran;
     const audited = {
       configuration: hook.configuration,
@@ -164,14 +199,14 @@ export const mutatingAdmissionWebhook: Plugin<KubeObject | null, Round> = {
     };
     return {
       ...outcome,
-      annotations: { ...outcome.annotations, [place]: JSON.stringify(audited) },
+      annotations: { ...outcome.annotations, [annotationKey]: JSON.stringify(audited) },
       ...(patched && { mutations: [{ by: hook.name, object: patched }], reinvokes: true }),
       ...(!outcome.refused && callNext(attributes, { ...round, ran }, index + 1)),
     };
   },
 };
 
-function changedTo(round: Round, object: KubeObject | null): Round {
+function withCurrentObject(round: MutatingProgress, object: KubeObject | null): MutatingProgress {
   return {
     ...round,
     object,
@@ -179,62 +214,75 @@ function changedTo(round: Round, object: KubeObject | null): Round {
   };
 }
 
-function callNext(attributes: Attributes, round: Round, from: number): Decision<Round> {
+function callNext(
+  attributes: AdmissionAttributes,
+  round: MutatingProgress,
+  from: number,
+): AdmissionDecision<MutatingProgress> {
   for (const [index, hook] of [...round.hooks.entries()].slice(from)) {
     if (attributes.isReinvoked && !round.outdated.includes(hook)) continue;
-    const wanted = wants(hook, { ...attributes, object: round.object });
-    if (wanted === false) continue;
-    if (wanted !== true) return { refused: wanted };
+    const decision = shouldCall(hook, { ...attributes, object: round.object });
+    if (decision === false) continue;
+    if (decision !== true) return { refused: decision };
     return {
-      memo: { ...round, called: call(attributes, hook, index) },
-      waits: { behind: waiterOf(attributes) },
+      memo: { ...round, called: callWebhook(attributes, hook, index) },
+      waits: { behind: getWaiterId(attributes) },
     };
   }
   return { memo: round };
 }
 
-/** null = nothing changes. */
-function labelled({ object, kind, subresource }: Attributes, added: Called['conduct']['labels']) {
+/** Returns null if nothing changes. */
+function applyLabelPatch(
+  { object, kind, subresource }: AdmissionAttributes,
+  added: PendingCall['conduct']['labels'],
+) {
   if (object === null || added.every(([key, value]) => object.metadata?.labels?.[key] === value))
     return null;
   const labels = { ...object.metadata?.labels, ...Object.fromEntries(added) };
   const patched = { ...object, metadata: { ...object.metadata, labels } };
-  return subresource === '' ? kind.defaulted(patched) : patched;
+  return subresource === '' ? kind.applyDefaults(patched) : patched;
 }
 
-interface Poll {
+interface ValidatingProgress {
   readonly waiter: string;
-  /** null = it has ended. */
-  readonly calls: readonly (Called | null)[];
+  /** null = the call has ended. */
+  readonly calls: readonly (PendingCall | null)[];
   readonly first?: Status | undefined;
 }
 
-/** All at once. The request waits for the last of them, and is then told the refusal that came first. */
-export const validatingAdmissionWebhook: Plugin<KubeObject | null, Poll> = {
+/**
+ * Calls all webhooks in parallel. The request waits for the last one, and then gets the rejection
+ * that came first.
+ */
+export const validatingAdmissionWebhook: AdmissionPlugin<KubeObject | null, ValidatingProgress> = {
   name: 'ValidatingAdmissionWebhook',
   validate(attributes) {
-    const { memo, heard } = attributes;
-    if (memo === undefined || heard === undefined) return callAll(attributes);
-    const { index, error } = heard.body as CallOver;
+    const { memo, response } = attributes;
+    if (memo === undefined || response === undefined) return callAll(attributes);
+    const { index, error } = response.body as CallEnded;
     const called = memo.calls[index];
-    const place = `validating.webhook.admission.k8s.io/round_0_index_${index}`;
-    const { refused, ...remarks } = called ? outcomeOf(called, error, place) : ALLOWED;
+    const annotationKey = `validating.webhook.admission.k8s.io/round_0_index_${index}`;
+    const { refused, ...extras } = called
+      ? toAdmissionDecision(called, error, annotationKey)
+      : ALLOWED;
     const calls = memo.calls.with(index, null);
     const first = memo.first ?? refused;
-    if (calls.every((one) => one === null)) return { ...remarks, ...(first && { refused: first }) };
-    return { ...remarks, memo: { ...memo, calls, first }, waits: { behind: memo.waiter } };
+    if (calls.every((pending) => pending === null))
+      return { ...extras, ...(first && { refused: first }) };
+    return { ...extras, memo: { ...memo, calls, first }, waits: { behind: memo.waiter } };
   },
 };
 
-function callAll(attributes: Attributes): Decision<Poll> {
-  const hooks: Hook[] = [];
-  for (const hook of hooksOf(attributes, validatingWebhookKind)) {
-    const wanted = wants(hook, attributes);
-    if (typeof wanted !== 'boolean') return { refused: wanted };
-    if (wanted) hooks.push(hook);
+function callAll(attributes: AdmissionAttributes): AdmissionDecision<ValidatingProgress> {
+  const hooks: ConfiguredWebhook[] = [];
+  for (const hook of listWebhooks(attributes, validatingWebhookKind)) {
+    const decision = shouldCall(hook, attributes);
+    if (typeof decision !== 'boolean') return { refused: decision };
+    if (decision) hooks.push(hook);
   }
   if (hooks.length === 0) return ALLOWED;
-  const waiter = waiterOf(attributes);
-  const calls = hooks.map((hook, index) => call(attributes, hook, index));
+  const waiter = getWaiterId(attributes);
+  const calls = hooks.map((hook, index) => callWebhook(attributes, hook, index));
   return { memo: { waiter, calls }, waits: { behind: waiter } };
 }

@@ -1,95 +1,124 @@
 import { canonicalJson, isSameJson } from '../../../../kernel/json';
-import { timestamp } from '../../../../kube/time';
+import { formatTimestamp } from '../../../../kube/time';
 import type { KubeObject, ManagedFieldsEntry, Status } from '../../../../kube/types';
 import type { Kind } from '../../kinds/kind';
-import type { InFlight } from '../../types';
-import type { ServerTurn } from '../etcd';
-import { badRequest, failure, unknownError } from '../status';
-import { writesStatusAlone } from '../subresources';
-import { type Comparison, claimsOf, compare, merge, misfits, prune, rebased } from './merging';
+import type { InFlightRequest } from '../../types';
+import type { ApiServerContext } from '../etcd';
+import { badRequestStatus, createFailureStatus, internalErrorStatus } from '../status';
+import { ignoresMetadataOnStatus } from '../subresources';
 import {
+  type Comparison,
+  compareValues,
+  mergeValues,
+  pruneFields,
+  rebaseOnStored,
+  toFieldSet,
+  validateShape,
+} from './merging';
+import {
+  createManagedFieldsEntry,
   difference,
-  entryOf,
+  excludeSubtrees,
+  type FieldOwner,
+  type FieldPaths,
+  fieldSetFromPaths,
   intersection,
   isEmpty,
   LEAF,
-  type Owner,
-  outside,
-  type Paths,
-  pathsIn,
-  readSet,
-  setOf,
+  listPaths,
+  parseFieldSet,
   union,
 } from './sets';
-import { asGoWrites, customShapeOf, type Fields, fieldsIn, type Shape, shapeOf } from './shapes';
+import {
+  asFields,
+  type Fields,
+  getCustomShape,
+  getShape,
+  normalizeAsGo,
+  type Shape,
+} from './shapes';
 
 /**
- * Who owns which field (apimachinery pkg/util/managedfields). Whoever updates takes what he changes, without asking.
- * Whoever applies owns what he says, loses what he says no more, and is refused where he would change another's.
+ * Field ownership (apimachinery pkg/util/managedfields). An update takes over the fields that it
+ * changes. An apply owns the fields that it specifies, gives up those that it omits, and conflicts
+ * if it would change another manager's.
  */
 
-export type Entries = readonly ManagedFieldsEntry[];
-const NOBODY: Entries = [];
+export type ManagedFields = readonly ManagedFieldsEntry[];
+const NO_ENTRIES: ManagedFields = [];
 
-/** One request as the field manager sees it. */
-interface Write {
-  readonly owner: Owner;
-  /** Of what its endpoint takes. */
+/** A request as the field manager sees it. */
+interface ManagedWrite {
+  readonly owner: FieldOwner;
+  /** The kind that the endpoint accepts. */
   readonly kind: string;
   readonly shape: Shape;
-  /** What its endpoint does not write, so that nobody comes to own it there. */
-  readonly ignored: Paths;
-  /** What a Scale stands for. */
-  readonly replicas: Paths;
+  /** Fields that the endpoint does not write, which therefore cannot be owned through it. */
+  readonly ignored: FieldPaths;
+  /** The workload's field that a Scale represents. */
+  readonly replicas: FieldPaths;
   readonly time: string;
 }
 
 const SCALE_VERSION = 'autoscaling/v1';
 
-function writeOf(turn: ServerTurn, flight: InFlight, operation: Owner['operation']): Write {
-  const kind = flight.kind as Kind; // routing has found it
-  const { subresource, query } = flight.info;
+function describeWrite(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  operation: FieldOwner['operation'],
+): ManagedWrite {
+  const kind = inFlight.kind as Kind; // routing has set the kind
+  const { subresource, query } = inFlight.info;
   const isScale = subresource === 'scale';
   const apiVersion = isScale ? SCALE_VERSION : kind.apiVersion;
-  const manager = query.fieldManager || programOf(turn, flight);
+  const manager = query.fieldManager || getDefaultManagerName(ctx, inFlight);
   return {
     owner: { manager, operation, apiVersion, subresource },
     kind: isScale ? 'Scale' : kind.kind,
     shape: isScale
-      ? shapeOf('Scale')
+      ? getShape('Scale')
       : kind.custom
-        ? customShapeOf(kind.custom.schema)
-        : shapeOf(kind.type),
-    ignored: ignoredAt(kind, subresource),
-    replicas: kind.custom?.scale ? setOf(kind.custom.scale.specReplicasPath.slice(1)) : REPLICAS,
-    time: timestamp(turn.state.epoch, turn.now),
+        ? getCustomShape(kind.custom.schema)
+        : getShape(kind.type),
+    ignored: getResetFields(kind, subresource),
+    replicas: kind.custom?.scale
+      ? fieldSetFromPaths(kind.custom.scale.specReplicasPath.slice(1))
+      : REPLICAS_FIELD,
+    time: formatTimestamp(ctx.state.epoch, ctx.now),
   };
 }
 
-/** Who gives no name is called by his User-Agent, up to its first slash (endpoints/handlers/create.go). */
-function programOf({ self }: ServerTurn, { request }: InFlight): string {
+/**
+ * Without a fieldManager, the name is the User-Agent up to its first slash
+ * (endpoints/handlers/create.go).
+ */
+function getDefaultManagerName({ self }: ApiServerContext, { request }: InFlightRequest): string {
   const agent = request.headers?.['user-agent']?.replace(/\/.*|\p{C}/gsu, '').slice(0, 128);
   return (agent ?? (request.client === self ? 'kube-apiserver' : request.agent)) || 'unknown';
 }
 
-const [STATUS, SPEC, ALL_BUT_STATUS] = [setOf('status'), setOf('spec'), setOf('metadata', 'spec')];
-const NOT_WITH_STATUS: Readonly<Record<string, Paths>> = {
-  Deployment: setOf('spec', 'metadata.labels'),
-  Pod: setOf('spec', 'metadata.deletionTimestamp', 'metadata.ownerReferences'),
+const [STATUS_FIELDS, SPEC_FIELDS, METADATA_AND_SPEC_FIELDS] = [
+  fieldSetFromPaths('status'),
+  fieldSetFromPaths('spec'),
+  fieldSetFromPaths('metadata', 'spec'),
+];
+const STATUS_RESET_FIELDS: Readonly<Record<string, FieldPaths>> = {
+  Deployment: fieldSetFromPaths('spec', 'metadata.labels'),
+  Pod: fieldSetFromPaths('spec', 'metadata.deletionTimestamp', 'metadata.ownerReferences'),
 };
 
-/** GetResetFields of each strategy. */
-function ignoredAt(kind: Kind, subresource: string): Paths {
+/** Matches GetResetFields of each strategy. */
+function getResetFields(kind: Kind, subresource: string): FieldPaths {
   if (subresource === 'status')
     return (
-      NOT_WITH_STATUS[kind.type] ??
-      (writesStatusAlone(kind) && !kind.custom ? ALL_BUT_STATUS : SPEC)
+      STATUS_RESET_FIELDS[kind.type] ??
+      (ignoresMetadataOnStatus(kind) && !kind.custom ? METADATA_AND_SPEC_FIELDS : SPEC_FIELDS)
     );
-  return kind.subresources.includes('status') ? STATUS : undefined;
+  return kind.subresources.includes('status') ? STATUS_FIELDS : undefined;
 }
 
-/** internal/stripmeta.go. */
-const NOBODYS = setOf(
+/** Fields that are never owned (internal/stripmeta.go). */
+const STRIPPED_FIELDS = fieldSetFromPaths(
   'apiVersion',
   'kind',
   'metadata',
@@ -98,64 +127,86 @@ const NOBODYS = setOf(
     .map((name) => `metadata.${name}`),
 );
 
-/** The owners after a creation (`before` null), an update or a patch; `live` = `before` as the endpoint shows it. */
-export function ownersAfter(
-  turn: ServerTurn,
-  flight: InFlight,
-  { before, live, wanted }: Versions & { readonly wanted: KubeObject },
-): Entries {
-  const write = writeOf(turn, flight, 'Update');
-  const stored = entriesAt(write, before);
-  const given = write.owner.subresource === '' ? wanted.metadata.managedFields : undefined;
+/**
+ * Returns the managed fields after a create (`before` is null), update or patch. `live` is `before`
+ * as the endpoint shows it.
+ */
+export function updateManagedFields(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  { before, live, wanted: desired }: ExistingObject & { readonly wanted: KubeObject },
+): ManagedFields {
+  const write = describeWrite(ctx, inFlight, 'Update');
+  const stored = getEndpointEntries(write, before);
+  const provided = write.owner.subresource === '' ? desired.metadata.managedFields : undefined;
   const entries =
-    given === undefined || isSameJson(given, stored) ? stored : (read(given) ?? stored);
-  // Of an object without owners no track is kept until somebody applies it.
+    provided === undefined || isSameJson(provided, stored)
+      ? stored
+      : (parseManagedFields(provided) ?? stored);
+  // An object without managed fields is not tracked until it is applied.
   const isTracked = entries.length > 0 || before === null;
-  return storedFor(write, before, isTracked ? updated(write, entries, live, wanted) : entries);
+  return toStoredEntries(
+    write,
+    before,
+    isTracked ? recordUpdate(write, entries, live, desired) : entries,
+  );
 }
 
-interface Versions {
+interface ExistingObject {
   readonly before: KubeObject | null;
   readonly live: KubeObject | null;
 }
 
-/** Clients may write the list themselves; one empty entry clears it. null = it makes no sense. */
-function read(given: Entries): Entries | null {
-  if (given.length === 1 && isEmpty(given[0] ?? LEAF)) return NOBODY;
-  const isFine = ({ operation, apiVersion, fieldsType }: ManagedFieldsEntry) =>
+/**
+ * Clients may write the list themselves, and a single empty entry clears it. Returns null if the
+ * list is invalid.
+ */
+function parseManagedFields(provided: ManagedFields): ManagedFields | null {
+  if (provided.length === 1 && isEmpty(provided[0] ?? LEAF)) return NO_ENTRIES;
+  const isValid = ({ operation, apiVersion, fieldsType }: ManagedFieldsEntry) =>
     ['Apply', 'Update'].includes(operation) && apiVersion && fieldsType === 'FieldsV1';
-  if (!given.every(isFine)) return null;
+  if (!provided.every(isValid)) return null;
   try {
-    return given.reduce((all, { manager = '', ...one }) => {
-      const set = difference(readSet(one.fieldsV1 ?? LEAF), LEAF);
-      return withEntry(all, { ...one, manager }, one.time, set);
-    }, NOBODY);
+    return provided.reduce((result, { manager = '', ...entry }) => {
+      const set = difference(parseFieldSet(entry.fieldsV1 ?? LEAF), LEAF);
+      return withEntry(result, { ...entry, manager }, entry.time, set);
+    }, NO_ENTRIES);
   } catch {
     return null;
   }
 }
 
-function updated(write: Write, entries: Entries, live: object | null, wanted: object): Entries {
+function recordUpdate(
+  write: ManagedWrite,
+  entries: ManagedFields,
+  live: object | null,
+  desired: object,
+): ManagedFields {
   const { owner, time } = write;
-  const { changed, removed } = changes(write, live ?? {}, wanted, true);
-  const rest = entries.flatMap((one) =>
-    lessened(one, isSame(one, owner) ? removed : union(changed, removed)),
+  const { changed, removed } = compareOwnable(write, live ?? {}, desired, true);
+  const rest = entries.flatMap((entry) =>
+    removeFields(entry, isSameManager(entry, owner) ? removed : union(changed, removed)),
   );
   if (changed === undefined) return rest;
-  const own = rest.find((one) => isSame(one, owner))?.fieldsV1;
-  return capped(withEntry(rest, owner, time, union(own, changed)));
+  const ownFields = rest.find((entry) => isSameManager(entry, owner))?.fieldsV1;
+  return capUpdateManagers(withEntry(rest, owner, time, union(ownFields, changed)));
 }
 
-function changes({ shape, ignored }: Write, a: unknown, b: unknown, isTyped: boolean): Comparison {
-  const { changed, removed } = compare(shape, a, b, isTyped);
+function compareOwnable(
+  { shape, ignored }: ManagedWrite,
+  a: unknown,
+  b: unknown,
+  isTyped: boolean,
+): Comparison {
+  const { changed, removed } = compareValues(shape, a, b, isTyped);
   return {
-    changed: difference(outside(changed, ignored), NOBODYS),
-    removed: outside(removed, ignored),
+    changed: difference(excludeSubtrees(changed, ignored), STRIPPED_FIELDS),
+    removed: excludeSubtrees(removed, ignored),
   };
 }
 
-/** An applier is the same in all versions. */
-function isSame(a: Owner, b: Owner): boolean {
+/** An Apply manager is the same across API versions. */
+function isSameManager(a: FieldOwner, b: FieldOwner): boolean {
   return (
     a.manager === b.manager &&
     a.operation === b.operation &&
@@ -164,93 +215,124 @@ function isSame(a: Owner, b: Owner): boolean {
   );
 }
 
-/** Who owns nothing is not listed. */
-function withEntry(entries: Entries, owner: Owner, time: string | undefined, set: Paths): Entries {
-  const others = entries.filter((one) => !isSame(one, owner));
-  return set === undefined ? others : [...others, entryOf(owner, time, set)].sort(inOrder);
+/** A manager that owns nothing is not listed. */
+function withEntry(
+  entries: ManagedFields,
+  owner: FieldOwner,
+  time: string | undefined,
+  set: FieldPaths,
+): ManagedFields {
+  const others = entries.filter((entry) => !isSameManager(entry, owner));
+  return set === undefined
+    ? others
+    : [...others, createManagedFieldsEntry(owner, time, set)].sort(compareEntries);
 }
 
-function lessened(entry: ManagedFieldsEntry, lost: Paths): Entries {
-  const set = difference(entry.fieldsV1, lost);
-  if (set === undefined) return NOBODY;
-  return [set === entry.fieldsV1 ? entry : entryOf(entry, entry.time, set)];
+function removeFields(entry: ManagedFieldsEntry, removedFields: FieldPaths): ManagedFields {
+  const set = difference(entry.fieldsV1, removedFields);
+  if (set === undefined) return NO_ENTRIES;
+  return [set === entry.fieldsV1 ? entry : createManagedFieldsEntry(entry, entry.time, set)];
 }
 
-const ORDER = ['operation', 'time', 'manager', 'apiVersion', 'subresource'] as const;
+const ENTRY_SORT_KEYS = ['operation', 'time', 'manager', 'apiVersion', 'subresource'] as const;
 
-function inOrder(a: ManagedFieldsEntry, b: ManagedFieldsEntry): number {
-  const by = ORDER.find((name) => a[name] !== b[name]) ?? 'manager';
-  return (a[by] ?? '') < (b[by] ?? '') ? -1 : 1;
+function compareEntries(a: ManagedFieldsEntry, b: ManagedFieldsEntry): number {
+  const sortKey = ENTRY_SORT_KEYS.find((name) => a[name] !== b[name]) ?? 'manager';
+  return (a[sortKey] ?? '') < (b[sortKey] ?? '') ? -1 : 1;
 }
 
 /** DefaultMaxUpdateManagers. */
-const UPDATERS_MOST = 10;
+const MAX_UPDATE_MANAGERS = 10;
 
-/** The oldest updaters of a version become one (internal/capmanagers.go). */
-function capped(entries: Entries): Entries {
-  if (entries.length <= UPDATERS_MOST) return entries;
+/** Merges the oldest update managers of a version into one (internal/capmanagers.go). */
+function capUpdateManagers(entries: ManagedFields): ManagedFields {
+  if (entries.length <= MAX_UPDATE_MANAGERS) return entries;
   const updaters = entries.filter(({ operation }) => operation === 'Update');
-  if (updaters.length <= UPDATERS_MOST) return entries;
+  if (updaters.length <= MAX_UPDATE_MANAGERS) return entries;
   for (const second of updaters) {
     const { apiVersion, time, fieldsV1 } = second;
-    const first = updaters.find((one) => one.apiVersion === apiVersion);
+    const first = updaters.find((entry) => entry.apiVersion === apiVersion);
     if (first === second) continue;
-    const ancient: Owner = { manager: 'ancient-changes', operation: 'Update', apiVersion };
-    const other = updaters.find((one) => one !== second && isSame(one, ancient)) ?? first;
-    const rest = entries.filter((one) => one !== other && one !== second);
-    return capped(withEntry(rest, ancient, time, union(other?.fieldsV1, fieldsV1)));
+    const ancient: FieldOwner = { manager: 'ancient-changes', operation: 'Update', apiVersion };
+    const other =
+      updaters.find((entry) => entry !== second && isSameManager(entry, ancient)) ?? first;
+    const rest = entries.filter((entry) => entry !== other && entry !== second);
+    return capUpdateManagers(withEntry(rest, ancient, time, union(other?.fieldsV1, fieldsV1)));
   }
   return entries;
 }
 
-const REPLICAS = setOf('spec.replicas');
+const REPLICAS_FIELD = fieldSetFromPaths('spec.replicas');
 
-/** A Scale is owned by those who own the replicas of its workload (scalehandler.go). */
-function entriesAt({ owner, replicas }: Write, before: KubeObject | null): Entries {
-  const entries = before?.metadata.managedFields ?? NOBODY;
+/** A Scale is owned by the managers that own its workload's replicas (scalehandler.go). */
+function getEndpointEntries(
+  { owner, replicas }: ManagedWrite,
+  before: KubeObject | null,
+): ManagedFields {
+  const entries = before?.metadata.managedFields ?? NO_ENTRIES;
   if (owner.subresource !== 'scale') return entries;
   return entries
-    .filter(owning(replicas))
-    .map((one) => entryOf({ ...one, apiVersion: SCALE_VERSION }, one.time, REPLICAS ?? LEAF));
+    .filter(ownsAnyOf(replicas))
+    .map((entry) =>
+      createManagedFieldsEntry(
+        { ...entry, apiVersion: SCALE_VERSION },
+        entry.time,
+        REPLICAS_FIELD ?? LEAF,
+      ),
+    );
 }
 
-function owning(paths: Paths) {
+function ownsAnyOf(paths: FieldPaths) {
   return ({ fieldsV1 }: ManagedFieldsEntry) => intersection(paths, fieldsV1) !== undefined;
 }
 
-/** And back. An entry that comes from there has no time. */
-function storedFor(
-  { owner, replicas }: Write,
+/** Converts a Scale's entries back to the workload's. An entry added this way has no time. */
+function toStoredEntries(
+  { owner, replicas }: ManagedWrite,
   before: KubeObject | null,
-  entries: Entries,
-): Entries {
+  entries: ManagedFields,
+): ManagedFields {
   if (owner.subresource !== 'scale' || before === null) return entries;
   const { apiVersion, metadata } = before;
-  const owners = entries.filter(owning(REPLICAS)).map((one) => ({ ...one, apiVersion }));
-  const kept = (metadata.managedFields ?? NOBODY).flatMap((one) =>
-    owners.some((other) => isSame(one, other)) ? one : lessened(one, replicas),
+  const owners = entries
+    .filter(ownsAnyOf(REPLICAS_FIELD))
+    .map((entry) => ({ ...entry, apiVersion }));
+  const keptEntries = (metadata.managedFields ?? NO_ENTRIES).flatMap((entry) =>
+    owners.some((other) => isSameManager(entry, other)) ? entry : removeFields(entry, replicas),
   );
   return owners
-    .filter((one) => !kept.some((other) => isSame(one, other)))
-    .reduce<Entries>((all, one) => withEntry(all, one, undefined, replicas), kept);
+    .filter((entry) => !keptEntries.some((other) => isSameManager(entry, other)))
+    .reduce<ManagedFields>(
+      (result, entry) => withEntry(result, entry, undefined, replicas),
+      keptEntries,
+    );
 }
 
-/** The object with its owners. Times alone are no reason to write it (endpoints/handlers/fieldmanager/equality.go). */
-export function withOwners(object: KubeObject, entries: Entries, before: KubeObject | null) {
-  const old = before?.metadata.managedFields ?? NOBODY;
-  const isAsBefore = (one: ManagedFieldsEntry) =>
-    old.some((other) => isSame(one, other) && isSameJson(one.fieldsV1, other.fieldsV1));
-  if (before !== null && entries.length === old.length && entries.every(isAsBefore)) {
-    const kept = listing(object, old);
-    if (entries.every((one, i) => one.time === old[i]?.time && one.manager === old[i]?.manager))
-      return kept;
-    if (isSameJson(kept, before)) return kept;
+/**
+ * Sets the managed fields. A change of timestamps alone does not cause a write
+ * (endpoints/handlers/fieldmanager/equality.go).
+ */
+export function withManagedFields(
+  object: KubeObject,
+  entries: ManagedFields,
+  before: KubeObject | null,
+) {
+  const old = before?.metadata.managedFields ?? NO_ENTRIES;
+  const isUnchanged = (entry: ManagedFieldsEntry) =>
+    old.some((other) => isSameManager(entry, other) && isSameJson(entry.fieldsV1, other.fieldsV1));
+  if (before !== null && entries.length === old.length && entries.every(isUnchanged)) {
+    const withOldEntries = setManagedFields(object, old);
+    if (
+      entries.every((entry, i) => entry.time === old[i]?.time && entry.manager === old[i]?.manager)
+    )
+      return withOldEntries;
+    if (isSameJson(withOldEntries, before)) return withOldEntries;
   }
-  return listing(object, entries);
+  return setManagedFields(object, entries);
 }
 
-function listing(object: KubeObject, entries: Entries): KubeObject {
-  if ((object.metadata.managedFields ?? NOBODY) === entries) return object;
+function setManagedFields(object: KubeObject, entries: ManagedFields): KubeObject {
+  if ((object.metadata.managedFields ?? NO_ENTRIES) === entries) return object;
   if (entries.length > 0)
     return { ...object, metadata: { ...object.metadata, managedFields: entries } };
   const { managedFields: _, ...metadata } = object.metadata;
@@ -259,139 +341,164 @@ function listing(object: KubeObject, entries: Entries): KubeObject {
 
 // ---- Server-side apply ----
 
-interface Applied {
-  /** Not yet decoded: what was removed may be null in it. */
+interface ApplyResult {
+  /** Not decoded yet, so removed fields may be null. */
   readonly value: unknown;
-  readonly owners: Entries;
+  readonly owners: ManagedFields;
 }
 
-export function applied(
-  turn: ServerTurn,
-  flight: InFlight,
-  { before, live, wanted }: Versions & { readonly wanted: Fields },
-): Applied | Status {
-  const write = writeOf(turn, flight, 'Apply');
+export function serverSideApply(
+  ctx: ApiServerContext,
+  inFlight: InFlightRequest,
+  { before, live, wanted: desired }: ExistingObject & { readonly wanted: Fields },
+): ApplyResult | Status {
+  const write = describeWrite(ctx, inFlight, 'Apply');
   const { owner, shape } = write;
-  const refused = unfit(write, wanted);
-  if (refused !== null) return refused;
-  const known = entriesAt(write, before);
-  const first: Owner = { ...owner, manager: 'before-first-apply', operation: 'Update' };
+  const rejection = validateApplyPatch(write, desired);
+  if (rejection !== null) return rejection;
+  const storedEntries = getEndpointEntries(write, before);
+  const first: FieldOwner = { ...owner, manager: 'before-first-apply', operation: 'Update' };
   const entries =
-    known.length > 0 ? known : updated({ ...write, owner: first }, NOBODY, null, live ?? {});
-  const last = entries.find((one) => isSame(one, owner));
-  const others = entries.filter((one) => one !== last);
+    storedEntries.length > 0
+      ? storedEntries
+      : recordUpdate({ ...write, owner: first }, NO_ENTRIES, null, live ?? {});
+  const last = entries.find((entry) => isSameManager(entry, owner));
+  const others = entries.filter((entry) => entry !== last);
 
-  const there = asGoWrites(shape, live ?? {});
-  const claims = outside(claimsOf(shape, wanted), write.ignored);
-  const owned = others.reduce((all, one) => union(all, one.fieldsV1), claims);
-  // Whoever names no name still means this object.
-  const next = prune(shape, merge(shape, there, wanted), last?.fieldsV1, union(owned, NOBODYS));
-  const { changed, removed } = changes(write, there, next, false);
+  const liveValue = normalizeAsGo(shape, live ?? {});
+  const claims = excludeSubtrees(toFieldSet(shape, desired), write.ignored);
+  const owned = others.reduce((result, entry) => union(result, entry.fieldsV1), claims);
+  // The identity fields are kept even if the applier omits them.
+  const next = pruneFields(
+    shape,
+    mergeValues(shape, liveValue, desired),
+    last?.fieldsV1,
+    union(owned, STRIPPED_FIELDS),
+  );
+  const { changed, removed } = compareOwnable(write, liveValue, next, false);
 
   const isKubectl = owner.manager === 'kubectl';
-  if (!/^(?!false$|0$)/i.test(flight.info.query.force ?? 'false')) {
-    const contested = difference(changed, isKubectl ? lastApplied(write, there) : undefined);
-    const conflicts = conflictsOf(others, contested);
+  if (!/^(?!false$|0$)/i.test(inFlight.info.query.force ?? 'false')) {
+    const contested = difference(
+      changed,
+      isKubectl ? getClientSideAppliedFields(write, liveValue) : undefined,
+    );
+    const conflicts = findConflicts(others, contested);
     if (conflicts !== null) return conflicts;
   }
-  const rest = others.flatMap((one) => lessened(one, union(changed, removed)));
-  const time = isSameJson(there, next) ? last?.time : write.time;
-  const value = rebased(shape, isKubectl ? noted(shape, next, wanted) : next, live ?? {});
-  const owners = withEntry(rest, owner, time, difference(claims, NOBODYS));
-  return { value, owners: storedFor(write, before, owners) };
+  const rest = others.flatMap((entry) => removeFields(entry, union(changed, removed)));
+  const time = isSameJson(liveValue, next) ? last?.time : write.time;
+  const value = rebaseOnStored(
+    shape,
+    isKubectl ? updateLastApplied(shape, next, desired) : next,
+    live ?? {},
+  );
+  const owners = withEntry(rest, owner, time, difference(claims, STRIPPED_FIELDS));
+  return { value, owners: toStoredEntries(write, before, owners) };
 }
 
-function unfit({ owner, kind, shape }: Write, wanted: Fields): Status | null {
-  if (wanted.apiVersion !== owner.apiVersion || wanted.kind !== kind)
-    return badRequest(`invalid object type: ${typeText(wanted)}`);
-  if (Array.isArray(fieldsIn(wanted.metadata).managedFields))
-    return badRequest('metadata.managedFields must be nil');
-  const found = misfits(shape, wanted);
-  if (found.length === 0) return null;
-  const why = (found.length > 1 ? ['errors:', ...found] : found).join('\n  ');
-  return unknownError(`failed to create typed patch object (${objectText(wanted)}): ${why}`);
-}
-
-/** What has its shape and still cannot be decoded, such as a quantity that is none. */
-export function unconvertible(value: unknown, why: string): Status {
-  const object = fieldsIn(value);
-  return unknownError(
-    `failed to convert new object (${objectText(object)}) to proper version: unable to convert unstructured object to ${typeText(object)}: ${why}`,
+function validateApplyPatch({ owner, kind, shape }: ManagedWrite, desired: Fields): Status | null {
+  if (desired.apiVersion !== owner.apiVersion || desired.kind !== kind)
+    return badRequestStatus(`invalid object type: ${formatGroupVersionKind(desired)}`);
+  if (Array.isArray(asFields(desired.metadata).managedFields))
+    return badRequestStatus('metadata.managedFields must be nil');
+  const errors = validateShape(shape, desired);
+  if (errors.length === 0) return null;
+  const detail = (errors.length > 1 ? ['errors:', ...errors] : errors).join('\n  ');
+  return internalErrorStatus(
+    `failed to create typed patch object (${formatObjectIdentity(desired)}): ${detail}`,
   );
 }
 
-const textOf = (value: unknown) => (typeof value === 'string' ? value : '');
-
-function typeText({ apiVersion, kind }: Fields): string {
-  return `${textOf(apiVersion).replace(/^[^/]*$/, '/$&')}, Kind=${textOf(kind)}`;
+/** The error for a value that fits its shape but cannot be decoded, such as an invalid quantity. */
+export function conversionErrorStatus(value: unknown, detail: string): Status {
+  const object = asFields(value);
+  return internalErrorStatus(
+    `failed to convert new object (${formatObjectIdentity(object)}) to proper version: unable to convert unstructured object to ${formatGroupVersionKind(object)}: ${detail}`,
+  );
 }
 
-function objectText(object: Fields): string {
-  const { namespace, name } = fieldsIn(object.metadata);
-  return `${textOf(namespace)}/${textOf(name)}; ${typeText(object)}`;
+const asString = (value: unknown) => (typeof value === 'string' ? value : '');
+
+function formatGroupVersionKind({ apiVersion, kind }: Fields): string {
+  return `${asString(apiVersion).replace(/^[^/]*$/, '/$&')}, Kind=${asString(kind)}`;
 }
 
-/** internal/conflict.go; null = there are none. */
-function conflictsOf(others: Entries, changed: Paths): Status | null {
-  const found = others
+function formatObjectIdentity(object: Fields): string {
+  const { namespace, name } = asFields(object.metadata);
+  return `${asString(namespace)}/${asString(name)}; ${formatGroupVersionKind(object)}`;
+}
+
+/** Returns null if there are no conflicts (internal/conflict.go). */
+function findConflicts(others: ManagedFields, changed: FieldPaths): Status | null {
+  const conflicting = others
     .map(({ manager, operation, apiVersion, subresource, fieldsV1 }) => ({
-      // The server sorts by this text, under which it keeps a manager.
+      // The real server sorts by this string, which is its key for a manager.
       key: JSON.stringify({ manager, operation, apiVersion, subresource }),
-      who: `${JSON.stringify(manager)}${subresource ? ` with subresource "${subresource}"` : ''}${operation === 'Update' ? ` using ${apiVersion}` : ''}`,
-      paths: pathsIn(intersection(fieldsV1, changed)),
+      managerLabel: `${JSON.stringify(manager)}${subresource ? ` with subresource "${subresource}"` : ''}${operation === 'Update' ? ` using ${apiVersion}` : ''}`,
+      paths: listPaths(intersection(fieldsV1, changed)),
     }))
     .filter(({ paths }) => paths.length > 0)
     .sort((a, b) => (a.key < b.key ? -1 : 1));
-  const causes = found.flatMap(({ who, paths }) =>
+  const causes = conflicting.flatMap(({ managerLabel, paths }) =>
     paths.map((field) => ({
       reason: 'FieldManagerConflict',
-      message: `conflict with ${who}`,
+      message: `conflict with ${managerLabel}`,
       field,
     })),
   );
   const [only] = causes;
   if (only === undefined) return null;
-  const lines = found.map(({ who, paths }) => [`conflicts with ${who}:`, ...paths].join('\n- '));
-  const said =
+  const lines = conflicting.map(({ managerLabel, paths }) =>
+    [`conflicts with ${managerLabel}:`, ...paths].join('\n- '),
+  );
+  const summary =
     causes.length === 1
       ? `1 conflict: ${only.message}: ${only.field}`
       : `${causes.length} conflicts: ${lines.join('\n')}`;
-  return failure(409, 'Conflict', `Apply failed with ${said}`, { causes });
+  return createFailureStatus(409, 'Conflict', `Apply failed with ${summary}`, { causes });
 }
 
-export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+export const LAST_APPLIED_ANNOTATION = 'kubectl.kubernetes.io/last-applied-configuration';
 
-function annotationsOf(object: unknown): Fields {
-  return fieldsIn(fieldsIn(fieldsIn(object).metadata).annotations);
+function getAnnotations(object: unknown): Fields {
+  return asFields(asFields(asFields(object).metadata).annotations);
 }
 
-/** What kubectl has applied on the client's side, and is still so, it may change (internal/lastappliedmanager.go). */
-function lastApplied({ shape, owner }: Write, live: unknown): Paths {
-  const text = textOf(annotationsOf(live)[LAST_APPLIED]);
+/**
+ * kubectl may change the fields that it applied client-side and that still have those values
+ * (internal/lastappliedmanager.go).
+ */
+function getClientSideAppliedFields({ shape, owner }: ManagedWrite, live: unknown): FieldPaths {
+  const text = asString(getAnnotations(live)[LAST_APPLIED_ANNOTATION]);
   let file: Fields;
   try {
-    file = fieldsIn(JSON.parse(text || '{}'));
+    file = asFields(JSON.parse(text || '{}'));
   } catch {
     return undefined;
   }
-  if (file.apiVersion !== owner.apiVersion || misfits(shape, file).length > 0) return undefined;
-  const { changed, removed } = compare(shape, file, live, false);
-  return difference(claimsOf(shape, file), union(changed, removed));
+  if (file.apiVersion !== owner.apiVersion || validateShape(shape, file).length > 0)
+    return undefined;
+  const { changed, removed } = compareValues(shape, file, live, false);
+  return difference(toFieldSet(shape, file), union(changed, removed));
 }
 
-/** Where that annotation is, it is kept true, so that one can go back (internal/lastappliedupdater.go). */
-function noted(shape: Shape, object: unknown, wanted: Fields): unknown {
-  if (!annotationsOf(object)[LAST_APPLIED]) return object;
-  const { annotations: given, ...metadata } = fieldsIn(wanted.metadata);
-  const { [LAST_APPLIED]: _, ...annotations } = fieldsIn(given);
-  const file = { ...wanted, metadata: given ? { ...metadata, annotations } : metadata };
-  return merge(shape, object, {
-    metadata: { annotations: { [LAST_APPLIED]: annotationOf(file) } },
+/**
+ * Keeps an existing last-applied annotation up to date, so that users can return to client-side
+ * apply (internal/lastappliedupdater.go).
+ */
+function updateLastApplied(shape: Shape, object: unknown, desired: Fields): unknown {
+  if (!getAnnotations(object)[LAST_APPLIED_ANNOTATION]) return object;
+  const { annotations: provided, ...metadata } = asFields(desired.metadata);
+  const { [LAST_APPLIED_ANNOTATION]: _, ...annotations } = asFields(provided);
+  const file = { ...desired, metadata: provided ? { ...metadata, annotations } : metadata };
+  return mergeValues(shape, object, {
+    metadata: { annotations: { [LAST_APPLIED_ANNOTATION]: toLastAppliedJson(file) } },
   });
 }
 
-/** A file as Go writes it in JSON. */
-export function annotationOf(file: object): string {
-  const escaped = (letter: string) => `\\u00${letter.charCodeAt(0).toString(16)}`;
-  return `${canonicalJson(file).replace(/[<>&]/g, escaped)}\n`;
+/** Serializes a manifest as Go's JSON encoder does. */
+export function toLastAppliedJson(file: object): string {
+  const escapeChar = (letter: string) => `\\u00${letter.charCodeAt(0).toString(16)}`;
+  return `${canonicalJson(file).replace(/[<>&]/g, escapeChar)}\n`;
 }

@@ -1,308 +1,370 @@
 import { isSameJson } from '../../../../kernel/json';
 import type { FieldSet } from '../../../../kube/types';
-import { isFields } from '../patching';
+import { isJsonObject } from '../patching';
 import {
+  addChild,
+  createSetNode,
   difference,
+  type FieldPaths,
+  formatStep,
   intersection,
   isEmpty,
   isMember,
   LEAF,
-  nodeOf,
-  type Paths,
-  stepText,
   union,
-  withStep,
 } from './sets';
 import {
-  ANY,
-  asGoWrites,
-  fieldsIn,
-  inStruct,
+  ANY_SHAPE,
+  applyGoZeroValue,
+  asFields,
+  getFieldShape,
+  getItemStep,
+  getOwnField,
   mapFields,
+  normalizeAsGo,
   type Shape,
-  shapeAt,
-  stepOf,
-  valueAt,
 } from './shapes';
 
-/** Compares, merges and prunes values by their shapes (structured-merge-diff, typed). undefined = absent; null is a value. */
+/**
+ * Compares, merges and prunes values according to their shapes (structured-merge-diff, typed).
+ * undefined means absent, while null is a value.
+ */
 
-type Steps = Record<string, FieldSet> | undefined;
+type Children = Record<string, FieldSet> | undefined;
 
 export interface Comparison {
-  /** What is new, or has another value. */
-  readonly changed: Paths;
-  readonly removed: Paths;
+  /** Fields that were added or modified. */
+  readonly changed: FieldPaths;
+  readonly removed: FieldPaths;
 }
-const SAME: Comparison = { changed: undefined, removed: undefined };
+const NO_DIFFERENCE: Comparison = { changed: undefined, removed: undefined };
 const CHANGED: Comparison = { changed: LEAF, removed: undefined };
 const REMOVED: Comparison = { changed: undefined, removed: LEAF };
 
-/** Whether there is something in it that is owned by itself. */
-function hasParts(shape: Shape, value: unknown): boolean {
+/** True if the value contains something that is owned separately. */
+function hasOwnableChildren(shape: Shape, value: unknown): boolean {
   if (shape.isAtomic) return false;
   return (
-    (shape.form === 'list' ? Array.isArray(value) : isFields(value)) && !isEmpty(value as object)
+    (shape.form === 'list' ? Array.isArray(value) : isJsonObject(value)) &&
+    !isEmpty(value as object)
   );
 }
 
-function itemsIn(value: unknown): readonly unknown[] {
+function asArray(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 
-/** A list's items by their steps; nothing forbids an update to write the same key twice. */
-function bySteps(shape: Shape, list: unknown): Map<string, unknown[]> {
+/** Groups a list's items by path element. An update may write the same key twice. */
+function groupByPathElement(shape: Shape, list: unknown): Map<string, unknown[]> {
   const items = new Map<string, unknown[]>();
-  for (const item of itemsIn(list)) {
-    const step = stepOf(shape, item);
+  for (const item of asArray(list)) {
+    const step = getItemStep(shape, item);
     if (items.get(step)?.push(item) === undefined) items.set(step, [item]);
   }
   return items;
 }
 
 function isSameInGo(shape: Shape, a: unknown, b: unknown): boolean {
-  return isSameJson(a, b) || isSameJson(asGoWrites(shape, a), asGoWrites(shape, b));
+  return isSameJson(a, b) || isSameJson(normalizeAsGo(shape, a), normalizeAsGo(shape, b));
 }
 
 /**
- * Every write passes here: what two versions share is not looked into. `isTyped` = both are taken as Go would write
- * them; what is applied is taken as it is written.
+ * Runs on every write, so subtrees that both versions share are skipped. With `isTyped`, both sides
+ * are taken as Go would write them; an applied value is taken as written.
  */
-export function compare(shape: Shape, a: unknown, b: unknown, isTyped: boolean): Comparison {
-  if (a === b) return SAME;
+export function compareValues(shape: Shape, a: unknown, b: unknown, isTyped: boolean): Comparison {
+  if (a === b) return NO_DIFFERENCE;
   const hasZeros = isTyped && !shape.isAtomic && shape.written.length > 0;
-  if (!hasZeros && !hasParts(shape, a) && !hasParts(shape, b)) {
+  if (!hasZeros && !hasOwnableChildren(shape, a) && !hasOwnableChildren(shape, b)) {
     if (a === undefined || b === undefined) return a === undefined ? CHANGED : REMOVED;
-    return (isTyped ? isSameInGo(shape, a, b) : isSameJson(a, b)) ? SAME : CHANGED;
+    return (isTyped ? isSameInGo(shape, a, b) : isSameJson(a, b)) ? NO_DIFFERENCE : CHANGED;
   }
-  let changed: Steps;
-  let removed: Steps;
-  const add = (step: string, found: Comparison) => {
-    changed = withStep(changed, step, found.changed);
-    removed = withStep(removed, step, found.removed);
+  let changed: Children;
+  let removed: Children;
+  const add = (step: string, comparison: Comparison) => {
+    changed = addChild(changed, step, comparison.changed);
+    removed = addChild(removed, step, comparison.removed);
   };
   if (shape.form === 'list') {
-    const [old, now, item] = [bySteps(shape, a), bySteps(shape, b), shape.item ?? ANY];
-    for (const [step, items] of now)
+    const [old, current, item] = [
+      groupByPathElement(shape, a),
+      groupByPathElement(shape, b),
+      shape.item ?? ANY_SHAPE,
+    ];
+    for (const [step, items] of current)
       add(step, compareItems(item, old.get(step) ?? [], items, isTyped));
     for (const [step, items] of old)
-      if (!now.has(step)) add(step, compareItems(item, items, [], isTyped));
+      if (!current.has(step)) add(step, compareItems(item, items, [], isTyped));
   } else {
-    const old = fieldsIn(a);
-    const now = fieldsIn(b);
+    const old = asFields(a);
+    const current = asFields(b);
     const visit = (name: string) => {
       const field = shape.fields.get(name);
-      const x = inStruct(isTyped && old === a ? field : undefined, valueAt(old, name));
-      const y = inStruct(isTyped && now === b ? field : undefined, valueAt(now, name));
+      const x = applyGoZeroValue(isTyped && old === a ? field : undefined, getOwnField(old, name));
+      const y = applyGoZeroValue(
+        isTyped && current === b ? field : undefined,
+        getOwnField(current, name),
+      );
       if (x !== y)
-        add(field?.step ?? `f:${name}`, compare(field?.shape ?? shape.item ?? ANY, x, y, isTyped));
+        add(
+          field?.step ?? `f:${name}`,
+          compareValues(field?.shape ?? shape.item ?? ANY_SHAPE, x, y, isTyped),
+        );
     };
-    for (const name in now) if (now[name] !== old[name] || old !== a) visit(name);
-    for (const name in old) if (!Object.hasOwn(now, name)) visit(name);
-    if (hasZeros) for (const name of shape.written) if (!(name in now || name in old)) visit(name);
+    for (const name in current) if (current[name] !== old[name] || old !== a) visit(name);
+    for (const name in old) if (!Object.hasOwn(current, name)) visit(name);
+    if (hasZeros)
+      for (const name of shape.written) if (!(name in current || name in old)) visit(name);
   }
-  // Where anything may stand, a map may give way to something else.
-  const isOther = shape.form === 'any' && a != null && b != null && isFields(a) !== isFields(b);
+  // In an untyped field, a map can be replaced by another type.
+  const isTypeChange =
+    shape.form === 'any' && a != null && b != null && isJsonObject(a) !== isJsonObject(b);
   return {
-    changed: nodeOf(a === undefined || isOther, changed),
-    removed: nodeOf(b === undefined, removed),
+    changed: createSetNode(a === undefined || isTypeChange, changed),
+    removed: createSetNode(b === undefined, removed),
   };
 }
 
-/** Several items under one key are owned together, as a whole. */
+/** Several items with the same key are owned together, as a whole. */
 function compareItems(shape: Shape, a: unknown[], b: unknown[], isTyped: boolean): Comparison {
-  if (a.length < 2 && b.length < 2) return compare(shape, a[0], b[0], isTyped);
-  if (a.length < 2) return { ...compare(shape, a[0], undefined, isTyped), changed: LEAF };
-  if (b.length < 2) return { ...compare(shape, undefined, b[0], isTyped), removed: LEAF };
-  return isSameJson(a, b) ? SAME : CHANGED;
+  if (a.length < 2 && b.length < 2) return compareValues(shape, a[0], b[0], isTyped);
+  if (a.length < 2) return { ...compareValues(shape, a[0], undefined, isTyped), changed: LEAF };
+  if (b.length < 2) return { ...compareValues(shape, undefined, b[0], isTyped), removed: LEAF };
+  return isSameJson(a, b) ? NO_DIFFERENCE : CHANGED;
 }
 
-/** What somebody claims who applies this: values, items and keys, but not the structs on the way to them. */
-export function claimsOf(shape: Shape, value: unknown, isIn = false): Paths {
-  if (!hasParts(shape, value))
-    return shape.form === 'list' && !shape.isAtomic && value !== null && !isIn ? undefined : LEAF;
-  let below: Steps;
+/**
+ * Returns the fields that applying a value claims: its values, items and keys, but not the structs
+ * that contain them.
+ */
+export function toFieldSet(shape: Shape, value: unknown, includesSelf = false): FieldPaths {
+  if (!hasOwnableChildren(shape, value))
+    return shape.form === 'list' && !shape.isAtomic && value !== null && !includesSelf
+      ? undefined
+      : LEAF;
+  let children: Children;
   if (shape.form === 'list')
-    for (const [step, items] of bySteps(shape, value)) {
-      const claims = items.length > 1 ? LEAF : claimsOf(shape.item ?? ANY, items[0], true);
-      below = withStep(below, step, claims);
+    for (const [step, items] of groupByPathElement(shape, value)) {
+      const claims = items.length > 1 ? LEAF : toFieldSet(shape.item ?? ANY_SHAPE, items[0], true);
+      children = addChild(children, step, claims);
     }
   else
-    for (const [name, one] of Object.entries(fieldsIn(value))) {
-      const claims = claimsOf(shapeAt(shape, name), one, !shape.fields.has(name));
-      below = withStep(below, `f:${name}`, claims);
+    for (const [name, child] of Object.entries(asFields(value))) {
+      const claims = toFieldSet(getFieldShape(shape, name), child, !shape.fields.has(name));
+      children = addChild(children, `f:${name}`, claims);
     }
-  return nodeOf(isIn, below);
+  return createSetNode(includesSelf, children);
 }
 
-/** `live` with all that `wanted` says. */
-export function merge(shape: Shape, live: unknown, wanted: unknown): unknown {
-  if (wanted === undefined) return live;
-  if (!hasParts(shape, live) || (shape.form === 'any' && wanted !== null && !isFields(wanted)))
-    return wanted;
-  if (shape.form === 'list') return mergeItems(shape, itemsIn(live), itemsIn(wanted));
-  const [a, b] = [fieldsIn(live), fieldsIn(wanted)];
+/** Merges the applied value into the live one. */
+export function mergeValues(shape: Shape, live: unknown, applied: unknown): unknown {
+  if (applied === undefined) return live;
+  if (
+    !hasOwnableChildren(shape, live) ||
+    (shape.form === 'any' && applied !== null && !isJsonObject(applied))
+  )
+    return applied;
+  if (shape.form === 'list') return mergeItems(shape, asArray(live), asArray(applied));
+  const [a, b] = [asFields(live), asFields(applied)];
   return mapFields([...Object.keys(a), ...Object.keys(b)], (name) =>
-    merge(shapeAt(shape, name), valueAt(a, name), valueAt(b, name)),
+    mergeValues(getFieldShape(shape, name), getOwnField(a, name), getOwnField(b, name)),
   );
 }
 
-/** Those that are applied in their order; the others stay before the applied one that they stood before. */
-function mergeItems(shape: Shape, live: readonly unknown[], wanted: readonly unknown[]): unknown[] {
-  const [old, given] = [bySteps(shape, live), bySteps(shape, wanted)];
-  const common = [...given.keys()].filter((step) => old.has(step));
-  const all: unknown[] = [];
+/**
+ * Applied items take their applied order. Every other item stays before the applied item that it
+ * preceded.
+ */
+function mergeItems(
+  shape: Shape,
+  live: readonly unknown[],
+  applied: readonly unknown[],
+): unknown[] {
+  const [old, appliedItems] = [groupByPathElement(shape, live), groupByPathElement(shape, applied)];
+  const common = [...appliedItems.keys()].filter((step) => old.has(step));
+  const merged: unknown[] = [];
   let at = 0;
   const keepOthersUpTo = (end: string | undefined) => {
-    for (; at < live.length && stepOf(shape, live[at]) !== end; at += 1)
-      if (!given.has(stepOf(shape, live[at]))) all.push(live[at]);
+    for (; at < live.length && getItemStep(shape, live[at]) !== end; at += 1)
+      if (!appliedItems.has(getItemStep(shape, live[at]))) merged.push(live[at]);
   };
-  for (const [step, [item]] of given) {
+  for (const [step, [item]] of appliedItems) {
     keepOthersUpTo(common[0]);
-    const there = old.get(step) ?? [];
-    all.push(there.length === 1 ? merge(shape.item ?? ANY, there[0], item) : item);
+    const liveItems = old.get(step) ?? [];
+    merged.push(
+      liveItems.length === 1 ? mergeValues(shape.item ?? ANY_SHAPE, liveItems[0], item) : item,
+    );
     if (step === common[0]) common.shift();
   }
   keepOthersUpTo(undefined);
-  return all;
+  return merged;
 }
 
 /**
- * Without what an applier had `last` time and nobody has `owned` now. A struct goes with all that is in it, defaults
- * too, unless somebody owns something there (merge/update.go, prune).
+ * Removes the fields that the applier had `last` time and that are not `owned` now. A struct is
+ * removed entirely, including its defaults, unless something in it is owned (merge/update.go,
+ * prune).
  */
-export function prune(shape: Shape, value: unknown, last: Paths, owned: Paths): unknown {
+export function pruneFields(
+  shape: Shape,
+  value: unknown,
+  last: FieldPaths,
+  owned: FieldPaths,
+): unknown {
   if (last === undefined) return value;
-  const leftBy = (gone: Paths) => withStructs(shape, claimsOf(shape, without(shape, value, gone)));
-  const [all, had] = [leftBy(undefined), withStructs(shape, last)];
-  const unowned = difference(all, union(leftBy(had), withStructs(shape, owned)));
-  return without(shape, value, intersection(difference(all, leftBy(unowned)), had));
+  const getRemainingFields = (removedFields: FieldPaths) =>
+    addParentStructs(shape, toFieldSet(shape, removeFields(shape, value, removedFields)));
+  const [all, previouslyOwned] = [getRemainingFields(undefined), addParentStructs(shape, last)];
+  const unowned = difference(
+    all,
+    union(getRemainingFields(previouslyOwned), addParentStructs(shape, owned)),
+  );
+  return removeFields(
+    shape,
+    value,
+    intersection(difference(all, getRemainingFields(unowned)), previouslyOwned),
+  );
 }
 
-/** With every declared field that leads to one of its paths. */
-function withStructs(shape: Shape, set: Paths, isDeclared = false): Paths {
-  let below: Steps;
+/** Adds every declared field that leads to one of the set's paths. */
+function addParentStructs(shape: Shape, set: FieldPaths, isDeclared = false): FieldPaths {
+  let children: Children;
   for (const [step, inner] of Object.entries(set ?? LEAF)) {
     const name = step.slice(2);
     if (step !== '.')
-      below = withStep(
-        below,
+      children = addChild(
+        children,
         step,
-        withStructs(shapeAt(shape, name), inner, shape.fields.has(name)),
+        addParentStructs(getFieldShape(shape, name), inner, shape.fields.has(name)),
       );
   }
-  return nodeOf(isDeclared || isMember(set), below);
+  return createSetNode(isDeclared || isMember(set), children);
 }
 
-/** What loses its last part is null. */
-function without(shape: Shape, value: unknown, gone: Paths): unknown {
-  if (gone === undefined || !hasParts(shape, value)) return value;
-  const kept = (own: Shape, one: unknown, step: string) =>
-    isMember(gone[step]) ? undefined : without(own, one, gone[step]);
+/** A value that loses its last child becomes null. */
+function removeFields(shape: Shape, value: unknown, removedFields: FieldPaths): unknown {
+  if (removedFields === undefined || !hasOwnableChildren(shape, value)) return value;
+  const removeFromChild = (childShape: Shape, child: unknown, step: string) =>
+    isMember(removedFields[step])
+      ? undefined
+      : removeFields(childShape, child, removedFields[step]);
   const rest = Array.isArray(value)
     ? value
-        .map((item) => kept(shape.item ?? ANY, item, stepOf(shape, item)))
+        .map((item) => removeFromChild(shape.item ?? ANY_SHAPE, item, getItemStep(shape, item)))
         .filter((item) => item !== undefined)
-    : mapFields(Object.keys(fieldsIn(value)), (name) =>
-        kept(shapeAt(shape, name), fieldsIn(value)[name], `f:${name}`),
+    : mapFields(Object.keys(asFields(value)), (name) =>
+        removeFromChild(getFieldShape(shape, name), asFields(value)[name], `f:${name}`),
       );
   return isEmpty(rest) ? null : rest;
 }
 
-/** `next`, made of the parts of `stored` wherever Go would see no difference: a zero more must start no rollout. */
-export function rebased(shape: Shape, next: unknown, stored: unknown): unknown {
+/**
+ * Returns `next`, reusing parts of `stored` wherever Go would see no difference, so that an added
+ * zero value does not start a rollout.
+ */
+export function rebaseOnStored(shape: Shape, next: unknown, stored: unknown): unknown {
   if (isSameInGo(shape, next, stored)) return stored;
-  if (!hasParts(shape, next)) return next;
+  if (!hasOwnableChildren(shape, next)) return next;
   if (Array.isArray(next)) {
-    const old = bySteps(shape, stored);
-    return next.map((item) => rebased(shape.item ?? ANY, item, old.get(stepOf(shape, item))?.[0]));
+    const old = groupByPathElement(shape, stored);
+    return next.map((item) =>
+      rebaseOnStored(shape.item ?? ANY_SHAPE, item, old.get(getItemStep(shape, item))?.[0]),
+    );
   }
-  const [a, b] = [fieldsIn(next), fieldsIn(stored)];
+  const [a, b] = [asFields(next), asFields(stored)];
   return mapFields([...Object.keys(b), ...Object.keys(a)], (name) => {
-    const [field, own] = [shape.fields.get(name), shapeAt(shape, name)];
-    const [x, y] = [valueAt(a, name), valueAt(b, name)];
-    return isSameInGo(own, inStruct(field, x), inStruct(field, y)) ? y : rebased(own, x, y);
+    const [field, childShape] = [shape.fields.get(name), getFieldShape(shape, name)];
+    const [x, y] = [getOwnField(a, name), getOwnField(b, name)];
+    return isSameInGo(childShape, applyGoZeroValue(field, x), applyGoZeroValue(field, y))
+      ? y
+      : rebaseOnStored(childShape, x, y);
   });
 }
 
-/** Why what is applied does not have its shape, verbatim (typed/validate.go). */
-export function misfits(shape: Shape, value: unknown, path = ''): string[] {
+/**
+ * Returns the verbatim errors for an applied value that does not fit its shape (typed/validate.go).
+ */
+export function validateShape(shape: Shape, value: unknown, path = ''): string[] {
   if (value == null || shape.form === 'any') return [];
-  const unless = (isFine: boolean, what: string, got = `&{${printed(value)}}`) =>
-    isFine ? [] : [`${path}: expected ${what}, got ${got}`];
+  const expectType = (isValid: boolean, expected: string, got = `&{${formatGoValue(value)}}`) =>
+    isValid ? [] : [`${path}: expected ${expected}, got ${got}`];
   switch (shape.form) {
     case 'string':
-      return unless(
+      return expectType(
         typeof value === 'string',
         'string',
-        `&value.valueUnstructured{Value:${spelled(value)}}`,
+        `&value.valueUnstructured{Value:${formatGoSyntax(value)}}`,
       );
     case 'numeric':
-      return unless(typeof value === 'number', 'numeric (int or float)', typeOf(value));
+      return expectType(typeof value === 'number', 'numeric (int or float)', formatGoType(value));
     case 'boolean':
-      return unless(typeof value === 'boolean', 'boolean');
+      return expectType(typeof value === 'boolean', 'boolean');
     case 'scalar':
-      return unless(typeof value !== 'object', 'any scalar');
+      return expectType(typeof value !== 'object', 'any scalar');
     case 'list':
-      return Array.isArray(value) ? itemMisfits(shape, value, path) : unless(false, 'list');
+      return Array.isArray(value)
+        ? validateListItems(shape, value, path)
+        : expectType(false, 'list');
     case 'map': {
-      if (!isFields(value)) return unless(false, 'map');
-      const found: string[] = [];
-      for (const [name, one] of Object.entries(value)) {
+      if (!isJsonObject(value)) return expectType(false, 'map');
+      const errors: string[] = [];
+      for (const [name, child] of Object.entries(value)) {
         if (!shape.fields.has(name) && shape.item === null)
-          return [...found, `${path}.${name}: field not declared in schema`];
-        found.push(...misfits(shapeAt(shape, name), one, `${path}.${name}`));
+          return [...errors, `${path}.${name}: field not declared in schema`];
+        errors.push(...validateShape(getFieldShape(shape, name), child, `${path}.${name}`));
       }
-      return found;
+      return errors;
     }
   }
 }
 
-function itemMisfits(shape: Shape, items: readonly unknown[], path: string): string[] {
-  const found: string[] = [];
+function validateListItems(shape: Shape, items: readonly unknown[], path: string): string[] {
+  const errors: string[] = [];
   const seen = new Set<string>();
   for (const [i, item] of items.entries()) {
-    const wrong = shape.isAtomic ? '' : keyError(shape, item);
-    if (wrong !== '') return [...found, `${path}: element ${i}: associative list ${wrong}`];
-    const place = shape.isAtomic ? `[${i}]` : stepText(stepOf(shape, item));
-    if (seen.has(place)) found.push(`${path}: duplicate entries for key ${place}`);
-    seen.add(place);
-    found.push(...misfits(shape.item ?? ANY, item, path + place));
+    const keyProblem = shape.isAtomic ? '' : checkListKey(shape, item);
+    if (keyProblem !== '')
+      return [...errors, `${path}: element ${i}: associative list ${keyProblem}`];
+    const itemPath = shape.isAtomic ? `[${i}]` : formatStep(getItemStep(shape, item));
+    if (seen.has(itemPath)) errors.push(`${path}: duplicate entries for key ${itemPath}`);
+    seen.add(itemPath);
+    errors.push(...validateShape(shape.item ?? ANY_SHAPE, item, path + itemPath));
   }
-  return found;
+  return errors;
 }
 
-function keyError(shape: Shape, item: unknown): string {
+function checkListKey(shape: Shape, item: unknown): string {
   if (shape.keys.length === 0) {
     if (item === null) return "without keys has an element that's an explicit null";
-    return isFields(item) ? "without keys has an element that's a map type" : '';
+    return isJsonObject(item) ? "without keys has an element that's a map type" : '';
   }
   if (item === null) return 'with keys may not have a null element';
-  if (!isFields(item)) return 'with keys may not have non-map elements';
+  if (!isJsonObject(item)) return 'with keys may not have non-map elements';
   const names = shape.keys.map(([name]) => `"${name}"`).join(' ');
-  return stepOf(shape, item) === 'k:{}'
+  return getItemStep(shape, item) === 'k:{}'
     ? `with keys has an element that omits all key fields [${names}] (and doesn't have default values for any key fields)`
     : '';
 }
 
-/** Go's `%T`. */
-function typeOf(value: unknown): string {
+/** Matches Go's `%T`. */
+function formatGoType(value: unknown): string {
   if (typeof value !== 'object') return typeof value === 'boolean' ? 'bool' : typeof value;
   return `${Array.isArray(value) ? '[]' : 'map[string]'}interface {}`;
 }
 
-/** Go's `%v`. */
-export function printed(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(printed).join(' ')}]`;
-  if (!isFields(value)) return String(value ?? '<nil>');
+/** Matches Go's `%v`. */
+export function formatGoValue(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatGoValue).join(' ')}]`;
+  if (!isJsonObject(value)) return String(value ?? '<nil>');
   const names = Object.keys(value).sort();
-  return `map[${names.map((name) => `${name}:${printed(value[name])}`).join(' ')}]`;
+  return `map[${names.map((name) => `${name}:${formatGoValue(value[name])}`).join(' ')}]`;
 }
 
-/** Go's `%#v`. */
-function spelled(value: unknown): string {
-  if (Array.isArray(value)) return `${typeOf(value)}{${value.map(spelled).join(', ')}}`;
-  if (!isFields(value)) return value === null ? 'interface {}(nil)' : JSON.stringify(value);
+/** Matches Go's `%#v`. */
+function formatGoSyntax(value: unknown): string {
+  if (Array.isArray(value))
+    return `${formatGoType(value)}{${value.map(formatGoSyntax).join(', ')}}`;
+  if (!isJsonObject(value)) return value === null ? 'interface {}(nil)' : JSON.stringify(value);
   const names = Object.keys(value).sort();
-  return `${typeOf(value)}{${names.map((name) => `"${name}":${spelled(value[name])}`).join(', ')}}`;
+  return `${formatGoType(value)}{${names.map((name) => `"${name}":${formatGoSyntax(value[name])}`).join(', ')}}`;
 }

@@ -2,16 +2,16 @@ import { canonicalJson } from '../../../../kernel/json';
 import type { FieldSet, ManagedFieldsEntry } from '../../../../kube/types';
 
 /**
- * Sets of paths into an object, kept in the very form in which `managedFields` shows them (structured-merge-diff,
- * fieldpath). A step is `f:NAME`, `k:{KEYS}` or `v:VALUE`; a path belongs to the set where nothing follows it, or `.`
- * does. Whatever an operation does not change comes back as the same object.
+ * Sets of field paths, stored in the format of `managedFields` (structured-merge-diff, fieldpath).
+ * A step is `f:NAME`, `k:{KEYS}` or `v:VALUE`. A path is in the set if it has no children, or has
+ * the child `.`. An operation that changes nothing returns the same object.
  */
 
 /** undefined = the empty set. */
-export type Paths = FieldSet | undefined;
-type Steps = Record<string, FieldSet>;
+export type FieldPaths = FieldSet | undefined;
+type Children = Record<string, FieldSet>;
 
-/** This path, and nothing below it. */
+/** The set that contains this path and nothing below it. */
 export const LEAF: FieldSet = {};
 
 export function isEmpty(value: object): boolean {
@@ -19,86 +19,98 @@ export function isEmpty(value: object): boolean {
   return true;
 }
 
-export function isMember(set: Paths): boolean {
+export function isMember(set: FieldPaths): boolean {
   return set !== undefined && (set['.'] !== undefined || isEmpty(set));
 }
 
-/** Takes `below` over. */
-export function nodeOf(isIn: boolean, below: Steps | undefined): Paths {
-  if (below === undefined) return isIn ? LEAF : undefined;
-  if (isIn) below['.'] = LEAF;
-  return below;
+/** Takes ownership of `children` and may mutate it. */
+export function createSetNode(includesSelf: boolean, children: Children | undefined): FieldPaths {
+  if (children === undefined) return includesSelf ? LEAF : undefined;
+  if (includesSelf) children['.'] = LEAF;
+  return children;
 }
 
-/** For building a node step by step. */
-export function withStep(below: Steps | undefined, step: string, set: Paths): Steps | undefined {
-  if (set === undefined) return below;
-  const steps = below ?? {};
+/** Adds a child to a node under construction. */
+export function addChild(
+  children: Children | undefined,
+  step: string,
+  set: FieldPaths,
+): Children | undefined {
+  if (set === undefined) return children;
+  const steps = children ?? {};
   steps[step] = set;
   return steps;
 }
 
-/** Of fields such as `spec.replicas`. */
-export function setOf(...paths: readonly string[]): Paths {
+/** Builds a set from dotted paths such as `spec.replicas`. */
+export function fieldSetFromPaths(...paths: readonly string[]): FieldPaths {
   return paths
     .map((path) => path.split('.').reduceRight((set, name) => ({ [`f:${name}`]: set }), LEAF))
-    .reduce<Paths>(union, undefined);
+    .reduce<FieldPaths>(union, undefined);
 }
 
-export function union(a: Paths, b: Paths): Paths {
+export function union(a: FieldPaths, b: FieldPaths): FieldPaths {
   if (a === undefined || b === undefined || a === b) return a ?? b;
-  return combined(a, b, isMember(a) || isMember(b), union);
+  return combineSets(a, b, isMember(a) || isMember(b), union);
 }
 
-export function difference(a: Paths, b: Paths): Paths {
+export function difference(a: FieldPaths, b: FieldPaths): FieldPaths {
   if (a === undefined || b === undefined) return a;
-  return a === b ? undefined : combined(a, b, isMember(a) && !isMember(b), difference);
+  return a === b ? undefined : combineSets(a, b, isMember(a) && !isMember(b), difference);
 }
 
-export function intersection(a: Paths, b: Paths): Paths {
+export function intersection(a: FieldPaths, b: FieldPaths): FieldPaths {
   return difference(a, difference(a, b));
 }
 
-/** Without the paths of `b` and all that lies below them. */
-export function outside(a: Paths, b: Paths): Paths {
+/** Removes the paths of `b` and everything below them. */
+export function excludeSubtrees(a: FieldPaths, b: FieldPaths): FieldPaths {
   if (a === undefined || b === undefined) return a;
-  return isMember(b) ? undefined : combined(a, b, isMember(a), outside);
+  return isMember(b) ? undefined : combineSets(a, b, isMember(a), excludeSubtrees);
 }
 
-function combined(a: FieldSet, b: FieldSet, isIn: boolean, each: typeof union): Paths {
-  let changed: Record<string, Paths> | undefined;
+function combineSets(
+  a: FieldSet,
+  b: FieldSet,
+  includesSelf: boolean,
+  operation: typeof union,
+): FieldPaths {
+  let changed: Record<string, FieldPaths> | undefined;
   for (const step in b) {
     if (step === '.') continue;
-    const next = each(a[step], b[step]);
+    const next = operation(a[step], b[step]);
     if (next === a[step]) continue;
     changed ??= { ...a };
     changed[step] = next;
   }
-  if (changed === undefined && isIn === isMember(a)) return a;
-  const all = changed ?? a;
-  let below: Steps | undefined;
-  for (const step in all) if (step !== '.') below = withStep(below, step, all[step]);
-  return nodeOf(isIn, below);
+  if (changed === undefined && includesSelf === isMember(a)) return a;
+  const entries = changed ?? a;
+  let children: Children | undefined;
+  for (const step in entries) if (step !== '.') children = addChild(children, step, entries[step]);
+  return createSetNode(includesSelf, children);
 }
 
-/** As messages name them, the shorter ones first: `.spec.containers[name="web"].image`. */
-export function pathsIn(set: Paths, prefix = ''): string[] {
+/**
+ * Lists the paths as error messages print them, shorter ones first:
+ * `.spec.containers[name="web"].image`.
+ */
+export function listPaths(set: FieldPaths, prefix = ''): string[] {
   const steps = Object.keys(set ?? LEAF)
     .filter((step) => step !== '.')
-    .sort(byStep);
+    .sort(compareSteps);
   return [
-    ...steps.filter((step) => isMember(set?.[step])).map((step) => prefix + stepText(step)),
-    ...steps.flatMap((step) => pathsIn(set?.[step], prefix + stepText(step))),
+    ...steps.filter((step) => isMember(set?.[step])).map((step) => prefix + formatStep(step)),
+    ...steps.flatMap((step) => listPaths(set?.[step], prefix + formatStep(step))),
   ];
 }
 
-/** Port 80 comes before port 443. */
-function byStep(a: string, b: string): number {
-  const padded = (step: string) => step.replace(/(?<=":|^v:)\d+/g, (n) => n.padStart(20, '0'));
-  return padded(a) < padded(b) ? -1 : 1;
+/** Compares numbers numerically, so port 80 sorts before port 443. */
+function compareSteps(a: string, b: string): number {
+  const padNumbers = (step: string) => step.replace(/(?<=":|^v:)\d+/g, (n) => n.padStart(20, '0'));
+  return padNumbers(a) < padNumbers(b) ? -1 : 1;
 }
 
-export function stepText(step: string): string {
+export function formatStep(step: string): string {
   const rest = step.slice(2);
   if (step.startsWith('f:')) return `.${rest}`;
   if (step.startsWith('v:')) return `[=${rest}]`;
@@ -106,57 +118,57 @@ export function stepText(step: string): string {
   return `[${keys.map(([name, value]) => `${name}=${JSON.stringify(value)}`).join()}]`;
 }
 
-/** A set as a client has written it. Throws where it is none; steps of an unknown sort are passed over. */
-export function readSet(given: unknown): Paths {
-  if (typeof given !== 'object' || given === null || Array.isArray(given))
+/** Parses a set written by a client. Throws if it is invalid, and skips steps of unknown types. */
+export function parseFieldSet(input: unknown): FieldPaths {
+  if (typeof input !== 'object' || input === null || Array.isArray(input))
     throw new TypeError('no set of fields');
-  let below: Steps | undefined;
-  for (const [step, inner] of Object.entries(given)) {
-    if (step.startsWith('f:')) below = withStep(below, step, readSet(inner));
+  let children: Children | undefined;
+  for (const [step, inner] of Object.entries(input)) {
+    if (step.startsWith('f:')) children = addChild(children, step, parseFieldSet(inner));
     else if (/^(k:\s*\{|v:)/.test(step)) {
       const canonical = step.slice(0, 2) + canonicalJson(JSON.parse(step.slice(2)));
-      below = withStep(below, canonical, readSet(inner));
+      children = addChild(children, canonical, parseFieldSet(inner));
     } else if (step !== '.' && step[1] !== ':') throw new TypeError('no step of a path');
   }
-  return nodeOf('.' in given || below === undefined, below);
+  return createSetNode('.' in input || children === undefined, children);
 }
 
-// Thousands of pods have the same few sets. Each is kept once, with the short text that stands for it in etcd:
-// `spec(containers(k:{'name':'web'}(. image name)))`. Both maps only save work.
+// Thousands of pods share the same few sets, so each is interned together with its packed text for
+// etcd: `spec(containers(k:{'name':'web'}(. image name)))`. Both maps are only caches.
 
-const texts = new WeakMap<FieldSet, string>();
-const sets = new Map<string, FieldSet>();
-const SETS_MOST = 4096;
+const packedTextCache = new WeakMap<FieldSet, string>();
+const internedSets = new Map<string, FieldSet>();
+const MAX_INTERNED_SETS = 4096;
 
-/** The one that everybody has who has these paths; its steps are in order. */
-export function shared(set: FieldSet): FieldSet {
+/** Returns the canonical instance of a set, with sorted steps. */
+export function internFieldSet(set: FieldSet): FieldSet {
   return unpack(pack(set));
 }
 
 function pack(set: FieldSet): string {
-  const known = texts.get(set);
-  if (known !== undefined) return known;
+  const cached = packedTextCache.get(set);
+  if (cached !== undefined) return cached;
   let text = '';
   for (const step of Object.keys(set).sort()) {
-    const below = set[step] ?? LEAF;
-    text += `${text === '' ? '' : ' '}${wordOf(step)}${isEmpty(below) ? '' : `(${pack(below)})`}`;
+    const children = set[step] ?? LEAF;
+    text += `${text === '' ? '' : ' '}${packStep(step)}${isEmpty(children) ? '' : `(${pack(children)})`}`;
   }
   return text;
 }
 
-function wordOf(step: string): string {
+function packStep(step: string): string {
   if (/^f:\w[\w./-]*$/.test(step)) return step.slice(2);
-  return escaped(step).replaceAll('"', "'");
+  return escapeToken(step).replaceAll('"', "'");
 }
 
-function escaped(text: string): string {
+function escapeToken(text: string): string {
   return text.replace(/[ ()%']/g, (letter) => `%${letter.charCodeAt(0).toString(16)}`);
 }
 
 function unpack(text: string): FieldSet {
-  const known = sets.get(text);
-  if (known !== undefined) return known;
-  const set: Steps = {};
+  const cached = internedSets.get(text);
+  if (cached !== undefined) return cached;
+  const set: Children = {};
   let [depth, step, start] = [0, '', 0];
   for (const { 0: word, index } of text.matchAll(/[()]|[^ ()]+/g)) {
     if (word === '(') {
@@ -168,37 +180,42 @@ function unpack(text: string): FieldSet {
       set[step] = LEAF;
     }
   }
-  if (sets.size >= SETS_MOST) sets.clear();
-  sets.set(text, set);
-  texts.set(set, text);
+  if (internedSets.size >= MAX_INTERNED_SETS) internedSets.clear();
+  internedSets.set(text, set);
+  packedTextCache.set(set, text);
   return set;
 }
 
-/** An entry as it lies in etcd: one line. */
+/** Packs an entry into the single line that is stored in etcd. */
 export function packEntry(entry: ManagedFieldsEntry): string {
   const { manager, operation, apiVersion, time = '', fieldsV1, subresource = '' } = entry;
-  return `${escaped(manager)} ${operation} ${escaped(apiVersion)} ${escaped(subresource)} ${time} ${pack(fieldsV1)}`;
+  return `${escapeToken(manager)} ${operation} ${escapeToken(apiVersion)} ${escapeToken(subresource)} ${time} ${pack(fieldsV1)}`;
 }
 
 export function unpackEntry(line: string): ManagedFieldsEntry {
   const head = line.split(' ', 5);
-  const [manager = '', how, apiVersion = '', subresource = '', time] = head.map(decodeURIComponent);
-  const operation = how === 'Apply' ? how : 'Update';
+  const [manager = '', operationName, apiVersion = '', subresource = '', time] =
+    head.map(decodeURIComponent);
+  const operation = operationName === 'Apply' ? operationName : 'Update';
   const set = unpack(line.slice(head.join(' ').length + 1));
-  return entryOf({ manager, operation, apiVersion, subresource }, time, set);
+  return createManagedFieldsEntry({ manager, operation, apiVersion, subresource }, time, set);
 }
 
-/** Who owns, by which way of writing. */
-export type Owner = Omit<ManagedFieldsEntry, 'time' | 'fieldsType' | 'fieldsV1'>;
+/** A manager and the operation through which it owns fields. */
+export type FieldOwner = Omit<ManagedFieldsEntry, 'time' | 'fieldsType' | 'fieldsV1'>;
 
-export function entryOf(owner: Owner, time: string | undefined, set: FieldSet): ManagedFieldsEntry {
+export function createManagedFieldsEntry(
+  owner: FieldOwner,
+  time: string | undefined,
+  set: FieldSet,
+): ManagedFieldsEntry {
   const { manager, operation, apiVersion, subresource } = owner;
   const entry: { -readonly [F in keyof ManagedFieldsEntry]: ManagedFieldsEntry[F] } = {
     manager,
     operation,
     apiVersion,
     fieldsType: 'FieldsV1',
-    fieldsV1: shared(set),
+    fieldsV1: internFieldSet(set),
   };
   if (time) entry.time = time;
   if (subresource) entry.subresource = subresource;

@@ -1,43 +1,56 @@
+/** The merge schemas ("shapes") that server-side apply uses for built-in and custom types. */
+
 import { canonicalJson } from '../../../../kernel/json';
-import { TYPES } from '../decoding';
-import { isFields, MERGING } from '../patching';
+import { API_TYPES } from '../decoding';
+import { isJsonObject, TYPE_MARKERS } from '../patching';
 import { isEmpty } from './sets';
 
-/** What can be owned of a value, and in which pieces (kube-openapi pkg/schemaconv). */
+/** Describes which parts of a value can be owned separately (kube-openapi pkg/schemaconv). */
 export interface Shape {
-  /** `any`: a map is owned field by field, everything else as a whole. */
+  /** With `any`, a map is owned field by field and everything else as a whole. */
   readonly form: 'string' | 'numeric' | 'boolean' | 'scalar' | 'list' | 'map' | 'any';
-  /** It is owned and replaced as a whole. */
+  /** True if the value is owned and replaced as a whole. */
   readonly isAtomic: boolean;
-  /** Those that a struct declares. */
-  readonly fields: ReadonlyMap<string, Field>;
-  /** Those of them that Go writes even where nobody has said anything. */
+  /** The fields that a struct declares. */
+  readonly fields: ReadonlyMap<string, ShapeField>;
+  /** The declared fields that Go writes even when they are unset. */
   readonly written: readonly string[];
-  /** Of a list's items, or of the values of keys that are not declared; null = there can be none. */
+  /** The shape of list items, or of values under undeclared keys; null = none are allowed. */
   readonly item: Shape | null;
-  /** What tells a list's items apart, each with its default (null = it has none); without any it is a set. */
+  /**
+   * The keys that identify a list's items, each with its default (null = none). A list without keys
+   * is a set.
+   */
   readonly keys: readonly (readonly [string, unknown])[];
 }
 
-export interface Field {
-  /** `f:NAME`. */
+export interface ShapeField {
+  /** The path step, `f:NAME`. */
   readonly step: string;
   readonly shape: Shape;
-  /** What Go writes where JSON has nothing; undefined = nothing either. */
+  /** What Go writes when JSON omits the field; undefined = nothing. */
   readonly zero: unknown;
-  /** '', 0, false and an empty list or map are the same as nothing. */
+  /** True if '', 0, false and an empty list or map are the same as unset. */
   readonly omitsEmpty: boolean;
 }
 
 export type Fields = Readonly<Record<string, unknown>>;
-export const NOTHING: Fields = {};
+export const EMPTY_FIELDS: Fields = {};
 
-function shape(form: Shape['form'], more: Partial<Shape> = {}): Shape {
-  return { form, isAtomic: false, fields: new Map(), written: [], item: null, keys: [], ...more };
+function createShape(form: Shape['form'], overrides: Partial<Shape> = {}): Shape {
+  return {
+    form,
+    isAtomic: false,
+    fields: new Map(),
+    written: [],
+    item: null,
+    keys: [],
+    ...overrides,
+  };
 }
 
-export const ANY = shape('any');
-Object.assign(ANY, { item: ANY });
+export const ANY_SHAPE = createShape('any');
+Object.assign(ANY_SHAPE, { item: ANY_SHAPE });
 
 const SCALARS: Readonly<Record<string, readonly [Shape['form'], zero: unknown]>> = {
   string: ['string', ''],
@@ -51,42 +64,48 @@ const SCALARS: Readonly<Record<string, readonly [Shape['form'], zero: unknown]>>
   MicroTime: ['scalar', null],
 };
 
-function scalarOf(type: string) {
-  return SCALARS[type] ?? (isFields(TYPES[type]) || /\]|^any$/.test(type) ? null : SCALARS.string);
+function getScalarInfo(type: string) {
+  return (
+    SCALARS[type] ??
+    (isJsonObject(API_TYPES[type]) || /\]|^any$/.test(type) ? null : SCALARS.string)
+  );
 }
 
-const structs = new Map<string, Shape>();
+const structCache = new Map<string, Shape>();
 
-/** Of a type as fields.json writes it; `keys` and `isAtomic` are said by the field that has it. */
-export function shapeOf(type: string, isAtomic = false, keys?: Fields): Shape {
+/**
+ * Takes a type as written in fields.json. `keys` and `isAtomic` come from the field that has this
+ * type.
+ */
+export function getShape(type: string, isAtomic = false, keys?: Fields): Shape {
   if (type.startsWith('[]'))
-    return shape('list', {
-      item: shapeOf(type.slice(2), isAtomic),
+    return createShape('list', {
+      item: getShape(type.slice(2), isAtomic),
       isAtomic: keys === undefined,
-      keys: Object.entries(keys ?? NOTHING),
+      keys: Object.entries(keys ?? EMPTY_FIELDS),
     });
   if (type.startsWith('map['))
-    return shape('map', { item: shapeOf(type.slice('map[string]'.length)), isAtomic });
-  if (type === 'any') return ANY;
-  const [form] = scalarOf(type) ?? [];
-  if (form !== undefined) return shape(form, { isAtomic: true });
-  const struct = structs.get(type) ?? newStruct(type);
+    return createShape('map', { item: getShape(type.slice('map[string]'.length)), isAtomic });
+  if (type === 'any') return ANY_SHAPE;
+  const [form] = getScalarInfo(type) ?? [];
+  if (form !== undefined) return createShape(form, { isAtomic: true });
+  const struct = structCache.get(type) ?? createStructShape(type);
   return isAtomic ? { ...struct, isAtomic } : struct;
 }
 
-function newStruct(name: string): Shape {
-  const { written = [], pointers = [], atomic = [], keys = {} } = MERGING[name] ?? {};
-  const fields = new Map<string, Field>();
-  const struct = shape('map', { fields, written });
-  // Types may hold themselves.
-  structs.set(name, struct);
-  for (const [field, text] of Object.entries(TYPES[name] ?? {})) {
+function createStructShape(name: string): Shape {
+  const { written = [], pointers = [], atomic = [], keys = {} } = TYPE_MARKERS[name] ?? {};
+  const fields = new Map<string, ShapeField>();
+  const struct = createShape('map', { fields, written });
+  // Cached before its fields are added, because types can be recursive.
+  structCache.set(name, struct);
+  for (const [field, text] of Object.entries(API_TYPES[name] ?? {})) {
     const type = text.replace('!', '');
-    const [isStruct, isPointer] = [isFields(TYPES[type]), pointers.includes(field)];
-    const zero = isPointer ? null : isStruct ? NOTHING : (scalarOf(type)?.[1] ?? null);
+    const [isStruct, isPointer] = [isJsonObject(API_TYPES[type]), pointers.includes(field)];
+    const zero = isPointer ? null : isStruct ? EMPTY_FIELDS : (getScalarInfo(type)?.[1] ?? null);
     fields.set(field, {
       step: `f:${field}`,
-      shape: shapeOf(type, atomic.includes(field), keys[field]),
+      shape: getShape(type, atomic.includes(field), keys[field]),
       zero: written.includes(field) ? zero : undefined,
       omitsEmpty: !isPointer && !isStruct && type !== 'any',
     });
@@ -94,94 +113,103 @@ function newStruct(name: string): Shape {
   return struct;
 }
 
-const customs = new WeakMap<object, Shape>();
+const customShapeCache = new WeakMap<object, Shape>();
 
-/** Of the objects that a CustomResourceDefinition describes by this `openAPIV3Schema`. */
-export function customShapeOf(schema: object): Shape {
-  const known = customs.get(schema) ?? described({ ...schema, [EMBEDDED]: true });
-  customs.set(schema, known);
-  return known;
+/** Returns the shape of the objects that a CRD's `openAPIV3Schema` describes. */
+export function getCustomShape(schema: object): Shape {
+  const result =
+    customShapeCache.get(schema) ?? schemaToShape({ ...schema, [EMBEDDED_RESOURCE_KEY]: true });
+  customShapeCache.set(schema, result);
+  return result;
 }
 
-const EMBEDDED = 'x-kubernetes-embedded-resource';
+const EMBEDDED_RESOURCE_KEY = 'x-kubernetes-embedded-resource';
 
-function described(schema: unknown): Shape {
-  if (!isFields(schema)) return ANY;
-  const { type, items, properties, additionalProperties: others } = schema;
-  if (type === 'string' || type === 'boolean') return shapeOf(type);
-  if (type === 'integer' || type === 'number') return shapeOf('int64');
+function schemaToShape(schema: unknown): Shape {
+  if (!isJsonObject(schema)) return ANY_SHAPE;
+  const { type, items, properties, additionalProperties: additional } = schema;
+  if (type === 'string' || type === 'boolean') return getShape(type);
+  if (type === 'integer' || type === 'number') return getShape('int64');
   if (type === 'array') {
-    const given = schema['x-kubernetes-list-map-keys'];
-    const declared = fieldsIn(fieldsIn(items).properties);
-    return shape('list', {
-      item: described(items),
+    const mapKeys = schema['x-kubernetes-list-map-keys'];
+    const declared = asFields(asFields(items).properties);
+    return createShape('list', {
+      item: schemaToShape(items),
       isAtomic: (schema['x-kubernetes-list-type'] ?? 'atomic') === 'atomic',
-      keys: (Array.isArray(given) ? given : [])
+      keys: (Array.isArray(mapKeys) ? mapKeys : [])
         .toSorted()
-        .map((key) => [key, fieldsIn(declared[key]).default ?? null]),
+        .map((key) => [key, asFields(declared[key]).default ?? null]),
     });
   }
-  if (type !== 'object' && schema[EMBEDDED] !== true) return ANY;
-  const fields = new Map<string, Field>();
-  const declare = (name: string, own: Shape) =>
-    fields.set(name, { step: `f:${name}`, shape: own, zero: undefined, omitsEmpty: false });
-  for (const [name, own] of Object.entries(fieldsIn(properties))) declare(name, described(own));
+  if (type !== 'object' && schema[EMBEDDED_RESOURCE_KEY] !== true) return ANY_SHAPE;
+  const fields = new Map<string, ShapeField>();
+  const declare = (name: string, fieldShape: Shape) =>
+    fields.set(name, { step: `f:${name}`, shape: fieldShape, zero: undefined, omitsEmpty: false });
+  for (const [name, fieldShape] of Object.entries(asFields(properties)))
+    declare(name, schemaToShape(fieldShape));
   const isOpen = schema['x-kubernetes-preserve-unknown-fields'] === true || fields.size === 0;
-  if (schema[EMBEDDED] === true) {
-    for (const name of ['apiVersion', 'kind']) declare(name, shapeOf('string'));
-    declare('metadata', shapeOf('ObjectMeta'));
+  if (schema[EMBEDDED_RESOURCE_KEY] === true) {
+    for (const name of ['apiVersion', 'kind']) declare(name, getShape('string'));
+    declare('metadata', getShape('ObjectMeta'));
   }
-  return shape('map', {
+  return createShape('map', {
     fields,
-    item: others || isOpen ? described(others) : null,
+    item: additional || isOpen ? schemaToShape(additional) : null,
     isAtomic: schema['x-kubernetes-map-type'] === 'atomic',
   });
 }
 
-export function fieldsIn(value: unknown): Fields {
-  return isFields(value) ? value : NOTHING;
+export function asFields(value: unknown): Fields {
+  return isJsonObject(value) ? value : EMPTY_FIELDS;
 }
 
-/** A label may be called `constructor`. */
-export function valueAt(fields: Fields, name: string): unknown {
+/** Uses hasOwn, because a label can be named `constructor`. */
+export function getOwnField(fields: Fields, name: string): unknown {
   return Object.hasOwn(fields, name) ? fields[name] : undefined;
 }
 
-export function shapeAt({ fields, item }: Shape, name: string): Shape {
-  return fields.get(name)?.shape ?? item ?? ANY;
+export function getFieldShape({ fields, item }: Shape, name: string): Shape {
+  return fields.get(name)?.shape ?? item ?? ANY_SHAPE;
 }
 
-/** The step by which a list that is not atomic knows an item. */
-export function stepOf({ keys }: Shape, item: unknown): string {
+/** Returns the path step that identifies an item of a non-atomic list. */
+export function getItemStep({ keys }: Shape, item: unknown): string {
   if (keys.length === 0) return `v:${canonicalJson(item)}`;
   let text = '';
-  for (const [name, otherwise] of keys) {
-    const value = fieldsIn(item)[name] ?? otherwise;
+  for (const [name, defaultValue] of keys) {
+    const value = asFields(item)[name] ?? defaultValue;
     if (value !== null)
       text += `${text === '' ? '' : ','}${JSON.stringify(name)}:${JSON.stringify(value)}`;
   }
   return `k:{${text}}`;
 }
 
-/** A field's value once it has been in a struct of Go, which cannot tell nothing from zero. Not what lies below it. */
-export function inStruct(field: Field | undefined, value: unknown): unknown {
+/**
+ * Returns a field's value after a round trip through a Go struct, which cannot tell unset from
+ * zero. Not recursive.
+ */
+export function applyGoZeroValue(field: ShapeField | undefined, value: unknown): unknown {
   if (field === undefined) return value;
   if (value === undefined) return field.zero;
   const isZero = field.omitsEmpty && (!value || (typeof value === 'object' && isEmpty(value)));
   return isZero ? field.zero : value;
 }
 
-/** The same all the way down. */
-export function asGoWrites(own: Shape, value: unknown): unknown {
-  if (Array.isArray(value)) return value.map((one) => asGoWrites(own.item ?? ANY, one));
-  if (!isFields(value)) return value;
-  return mapFields([...Object.keys(value), ...own.written], (name) =>
-    asGoWrites(shapeAt(own, name), inStruct(own.fields.get(name), value[name])),
+/** Applies `applyGoZeroValue` recursively. */
+export function normalizeAsGo(shape: Shape, value: unknown): unknown {
+  if (Array.isArray(value))
+    return value.map((item) => normalizeAsGo(shape.item ?? ANY_SHAPE, item));
+  if (!isJsonObject(value)) return value;
+  return mapFields([...Object.keys(value), ...shape.written], (name) =>
+    normalizeAsGo(
+      getFieldShape(shape, name),
+      applyGoZeroValue(shape.fields.get(name), value[name]),
+    ),
   );
 }
 
-/** undefined leaves a field out. */
-export function mapFields(names: readonly string[], make: (name: string) => unknown): Fields {
-  const made = [...new Set(names)].map((name) => [name, make(name)]);
-  return Object.fromEntries(made.filter(([, value]) => value !== undefined));
+/** Builds an object from field names, omitting undefined values. */
+export function mapFields(names: readonly string[], getValue: (name: string) => unknown): Fields {
+  const entries = [...new Set(names)].map((name) => [name, getValue(name)]);
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }

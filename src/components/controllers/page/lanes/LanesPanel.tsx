@@ -1,78 +1,95 @@
+/** Panel that shows each controller's caches, work queue and workers. */
+
 import './lanes.css';
 import { type ReactNode, useState } from 'react';
-import { useAsked } from '../../../../ui/asking';
-import { printDuration } from '../../../../ui/narration';
+import { usePanelQuery } from '../../../../ui/asking';
+import { formatFactDuration } from '../../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import type { PanelProps } from '../../../../ui/viewProps';
-import type { Copy, Key, Lane } from '../../views/laneViews';
-import { countdown, shortKey, shortName, standing, texts, type Words } from './laneTexts';
+import type { ControllerLane, ManagerReplicaView, QueuedKey } from '../../views/laneViews';
+import {
+  formatManagerStatus,
+  getLeaseCountdown,
+  type LaneTexts,
+  stripControllerSuffix,
+  stripDefaultNamespace,
+  texts,
+} from './laneTexts';
 
-interface Desk {
-  readonly say: Words;
+interface LaneRenderContext {
+  readonly labels: LaneTexts;
   readonly now: number;
-  /** `COPY LANE …` of the mark that was clicked. */
-  readonly chosen: string;
-  readonly mark: (id: string, look: string, body: ReactNode, why: string) => ReactNode;
+  /** ID of the selected mark, in the form `REPLICA LANE …`. */
+  readonly selectedId: string;
+  readonly renderMark: (
+    id: string,
+    variant: string,
+    body: ReactNode,
+    explanation: string,
+  ) => ReactNode;
 }
 
 const COLUMNS = ['cache', 'queue', 'worker', 'later', 'last'] as const;
 
-/** A frame for each copy of the process; in the one that works, a lane for each controller. */
+/**
+ * Shows a frame for each controller manager replica, and in the leader a lane for each controller.
+ */
 export default function LanesPanel({ instant, side, size, variant }: PanelProps) {
-  const say = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = texts[useOrreryState(({ view }) => view.lang)];
   const { session } = useOrrery();
-  const [chosen, choose] = useState('');
-  const view = useAsked('lanes', {}, side);
+  const [selectedId, setSelectedId] = useState('');
+  const view = usePanelQuery('lanes', {}, side);
   if (view === undefined) return <div data-busy />;
-  // Reasons are gathered as the marks are made, so that the one on screen is always of this instant.
-  const whys = new Map<string, string>();
-  const mark: Desk['mark'] = (id, look, body, why) => {
-    whys.set(id, why);
+  // Explanations are collected while the marks render, so the one on screen always matches the
+  // current instant.
+  const explanations = new Map<string, string>();
+  const renderMark: LaneRenderContext['renderMark'] = (id, variant, body, explanation) => {
+    explanations.set(id, explanation);
     return (
       <button
         type="button"
         key={id}
         data-key={id}
-        data-look={look}
-        aria-pressed={id === chosen}
-        onClick={() => choose(id === chosen ? '' : id)}
+        data-look={variant}
+        aria-pressed={id === selectedId}
+        onClick={() => setSelectedId(id === selectedId ? '' : id)}
       >
         {body}
       </button>
     );
   };
-  const desk = { say, now: instant.at, chosen, mark };
-  const lease = view.lease && countdown(view.lease, instant.at, say);
+  const ctx = { labels, now: instant.at, selectedId, renderMark };
+  const lease = view.lease && getLeaseCountdown(view.lease, instant.at, labels);
   const leaseMark =
     lease &&
-    mark(
+    renderMark(
       'lease',
       'lease',
       <>
-        {say.lease}
+        {labels.lease}
         <i>
           <i style={{ width: `${100 * lease.share}%` }} />
         </i>
         {lease.text}
       </>,
-      lease.why,
+      lease.explanation,
     );
-  const frames = view.copies.map((copy) =>
-    frameOf(copy, copy.name === view.lease?.holder && leaseMark, desk),
+  const frames = view.replicas.map((manager) =>
+    renderManager(manager, manager.name === view.lease?.holder && leaseMark, ctx),
   );
-  const [copyName, controller = '', part] = chosen.split(' ');
-  const copy = view.copies.find(({ name, role }) => name === copyName && role === 'leads');
+  const [managerName, controller = '', part] = selectedId.split(' ');
+  const manager = view.replicas.find(({ name, role }) => name === managerName && role === 'leads');
   return (
     <div className="loops" data-variant={variant} data-wide={size.width >= 760}>
       <p aria-live="polite">
-        {whys.get(chosen) ?? say.hint}{' '}
-        {copy && part === 'name' && side === 'own' && (
+        {explanations.get(selectedId) ?? labels.hint}{' '}
+        {manager && part === 'name' && side === 'own' && (
           <button
             type="button"
             data-look="chip"
-            onClick={() => void session.act([switching(copy, controller)])}
+            onClick={() => void session.act([createToggleAction(manager, controller)])}
           >
-            {copy.off.includes(controller) ? say.switchOn : say.switchOff}
+            {manager.disabled.includes(controller) ? labels.switchOn : labels.switchOff}
           </button>
         )}
       </p>
@@ -81,61 +98,74 @@ export default function LanesPanel({ instant, side, size, variant }: PanelProps)
   );
 }
 
-/** The first word that names a controller holds, so an older name of it may stay. */
-function switching({ off, switches }: Copy, controller: string) {
-  const others = switches.filter((word) => word.replace(/^-/, '') !== controller);
-  const controllers = [off.includes(controller) ? controller : `-${controller}`, ...others].join();
+/**
+ * Builds the action that toggles a controller. The first entry that names a controller wins, so an
+ * alias later in the list can stay.
+ */
+function createToggleAction({ disabled, controllersFlag }: ManagerReplicaView, controller: string) {
+  const others = controllersFlag.filter((entry) => entry.replace(/^-/, '') !== controller);
+  const controllers = [
+    disabled.includes(controller) ? controller : `-${controller}`,
+    ...others,
+  ].join();
   return { do: 'flags', target: 'controller-manager', set: { controllers } } as const;
 }
 
-function frameOf(copy: Copy, lease: ReactNode, desk: Desk) {
-  const { say, now, chosen, mark } = desk;
-  const { name, role, lanes, off } = copy;
-  const open = lanes.filter((lane) => !lane.isIdle || chosen.startsWith(`${name} ${lane.name} `));
-  const folded = lanes.filter((lane) => !open.includes(lane));
+function renderManager(manager: ManagerReplicaView, lease: ReactNode, ctx: LaneRenderContext) {
+  const { labels, now, selectedId, renderMark } = ctx;
+  const { name, role, lanes, disabled } = manager;
+  const expanded = lanes.filter(
+    (lane) => !lane.isIdle || selectedId.startsWith(`${name} ${lane.name} `),
+  );
+  const collapsed = lanes.filter((lane) => !expanded.includes(lane));
   return (
     <section key={name} data-role={role}>
       <div className="loops-head">
-        {mark(
+        {renderMark(
           name,
           '',
           <>
-            <b>{name}</b> {standing(copy, now, say)}
+            <b>{name}</b> {formatManagerStatus(manager, now, labels)}
           </>,
-          copy.failure || say.roles[role][1],
+          manager.failure || labels.roles[role][1],
         )}
         {lease}
       </div>
-      {open.length > 0 && (
+      {expanded.length > 0 && (
         <div className="loops-lane loops-columns">
           <div />
           {COLUMNS.map((column) => (
-            <div key={column}>{mark(`${name} ${column}`, 'quiet', ...say[column])}</div>
+            <div key={column}>{renderMark(`${name} ${column}`, 'quiet', ...labels[column])}</div>
           ))}
         </div>
       )}
-      {open.map((lane) => rowOf(name, lane, desk))}
-      {folded.length > 0 && (
+      {expanded.map((lane) => renderLane(name, lane, ctx))}
+      {collapsed.length > 0 && (
         <div className="loops-fold">
-          {mark(`${name} idle`, 'name', ...say.idle)}
-          {folded.map((lane) =>
-            mark(
+          {renderMark(`${name} idle`, 'name', ...labels.idle)}
+          {collapsed.map((lane) =>
+            renderMark(
               `${name} ${lane.name} name`,
               'quiet',
               <>
-                {shortName(lane.name)}
-                {behindOf(lane) > 0 && <em>{say.behind(behindOf(lane))}</em>}
+                {stripControllerSuffix(lane.name)}
+                {countUnseenChanges(lane) > 0 && <em>{labels.behind(countUnseenChanges(lane))}</em>}
               </>,
-              say.idle[1],
+              labels.idle[1],
             ),
           )}
         </div>
       )}
-      {off.length > 0 && (
+      {disabled.length > 0 && (
         <div className="loops-fold">
-          {mark(`${name} off`, 'name', ...say.off)}
-          {off.map((one) =>
-            mark(`${name} ${one} name`, 'quiet', <s>{shortName(one)}</s>, `${one}: ${say.off[1]}`),
+          {renderMark(`${name} off`, 'name', ...labels.off)}
+          {disabled.map((item) =>
+            renderMark(
+              `${name} ${item} name`,
+              'quiet',
+              <s>{stripControllerSuffix(item)}</s>,
+              `${item}: ${labels.off[1]}`,
+            ),
           )}
         </div>
       )}
@@ -143,78 +173,114 @@ function frameOf(copy: Copy, lease: ReactNode, desk: Desk) {
   );
 }
 
-function behindOf({ caches }: Lane): number {
+function countUnseenChanges({ caches }: ControllerLane): number {
   return caches.reduce((sum, { behind }) => sum + behind, 0);
 }
 
-function rowOf(copy: string, lane: Lane, { say, now, ...desk }: Desk) {
-  const { name, caches, waiting, working, workers, delayed, more, last } = lane;
-  const mark: Desk['mark'] = (id, ...rest) => desk.mark(`${copy} ${name} ${id}`, ...rest);
-  const chip = (key: string, beside?: ReactNode) => (
+function renderLane(
+  managerName: string,
+  lane: ControllerLane,
+  { labels, now, ...ctx }: LaneRenderContext,
+) {
+  const { name, caches, waiting, working, workers, delayed, hidden, last } = lane;
+  const renderMark: LaneRenderContext['renderMark'] = (id, ...rest) =>
+    ctx.renderMark(`${managerName} ${name} ${id}`, ...rest);
+  const renderChip = (key: string, beside?: ReactNode) => (
     <>
-      <code>{key === '*' ? say.round : shortKey(key)}</code>
+      <code>{key === '*' ? labels.allKeys : stripDefaultNamespace(key)}</code>
       {beside}
     </>
   );
-  const late = caches.filter(({ behind, isFilled }) => behind > 0 || !isFilled);
-  const lag = late.every(({ isFilled }) => isFilled) ? say.behind(behindOf(lane)) : say.filling;
+  const staleCaches = caches.filter(({ behind, hasSynced }) => behind > 0 || !hasSynced);
+  const lag = staleCaches.every(({ hasSynced }) => hasSynced)
+    ? labels.behind(countUnseenChanges(lane))
+    : labels.filling;
   const cells = {
     cache:
-      late.length > 0
-        ? mark('cache', '', <em>{lag}</em>, late.map(say.lag).join(' '))
-        : mark('cache', 'quiet', say.fresh, say.current(caches.map((one) => one.name).join(', '))),
+      staleCaches.length > 0
+        ? renderMark('cache', '', <em>{lag}</em>, staleCaches.map(labels.lag).join(' '))
+        : renderMark(
+            'cache',
+            'quiet',
+            labels.fresh,
+            labels.current(caches.map((item) => item.name).join(', ')),
+          ),
     queue: [
-      ...waiting.map((one) =>
-        mark(
-          `waits ${one.key}`,
-          one.isHeld ? 'chip held' : 'chip',
-          chip(one.key, one.adds > 1 && <em>{one.adds}→1</em>),
-          say.waits(one),
+      ...waiting.map((item) =>
+        renderMark(
+          `waits ${item.key}`,
+          item.isHeld ? 'chip held' : 'chip',
+          renderChip(item.key, item.adds > 1 && <em>{item.adds}→1</em>),
+          labels.waits(item),
         ),
       ),
-      more.waiting > 0 && mark('queue', 'quiet', say.others(more.waiting), say.queue[1]),
+      hidden.waiting > 0 &&
+        renderMark('queue', 'quiet', labels.others(hidden.waiting), labels.queue[1]),
     ],
     worker: [
-      mark('workers', 'quiet', `${working.length}/${workers}`, say.lane(name, workers, lane.syncs)),
-      ...working.map(({ key, asks }) =>
-        mark(`works ${key}`, 'chip taken', chip(key), say.works(key, asks)),
+      renderMark(
+        'workers',
+        'quiet',
+        `${working.length}/${workers}`,
+        labels.lane(name, workers, lane.syncs),
+      ),
+      ...working.map(({ key, pendingRequest }) =>
+        renderMark(
+          `works ${key}`,
+          'chip taken',
+          renderChip(key),
+          labels.works(key, pendingRequest),
+        ),
       ),
     ],
     later: [
-      ...delayed.flatMap((one) => {
-        const body = chip(one.key, printDuration(Math.max(0, one.at - now)));
-        if (one.failures === 0)
-          return [mark(`later ${one.key}`, 'chip held', body, say.planned(one.key))];
-        const waits = one.ladder.map(({ wait }) => printDuration(wait)).join(' → ');
+      ...delayed.flatMap((item) => {
+        const body = renderChip(item.key, formatFactDuration(Math.max(0, item.at - now)));
+        if (item.failures === 0)
+          return [renderMark(`later ${item.key}`, 'chip held', body, labels.planned(item.key))];
+        const waits = item.ladder.map(({ wait }) => formatFactDuration(wait)).join(' → ');
         return [
-          mark(`later ${one.key}`, 'chip failed', body, say.failed(one)),
-          mark(`ladder ${one.key}`, 'ladder', ladderOf(one), `${say.ladder[1]} ${waits}`),
+          renderMark(`later ${item.key}`, 'chip failed', body, labels.failed(item)),
+          renderMark(
+            `ladder ${item.key}`,
+            'ladder',
+            renderBackoffLadder(item),
+            `${labels.ladder[1]} ${waits}`,
+          ),
         ];
       }),
       delayed.length > 0 &&
         delayed.every(({ failures }) => failures === 0) &&
-        mark(
+        renderMark(
           'awaited',
           'quiet',
-          say.awaited[name] ?? say.nextLook,
-          say.planned(delayed.map(({ key }) => key).join(', ')),
+          labels.plannedSyncReasons[name] ?? labels.nextSync,
+          labels.planned(delayed.map(({ key }) => key).join(', ')),
         ),
-      more.delayed > 0 && mark('later', 'quiet', say.others(more.delayed), say.later[1]),
+      hidden.delayed > 0 &&
+        renderMark('later', 'quiet', labels.others(hidden.delayed), labels.later[1]),
     ],
     last:
       last &&
-      mark(
+      renderMark(
         'last',
         last.error ? 'failed' : 'quiet',
-        chip(last.key, last.error ? '✕' : '✓'),
-        say.finished(last.key, last.error),
+        renderChip(last.key, last.error ? '✕' : '✓'),
+        labels.finished(last.key, last.error),
       ),
   };
   return (
     <div className="loops-lane" key={name}>
-      <div>{mark('name', 'name', shortName(name), say.lane(name, workers, lane.syncs))}</div>
+      <div>
+        {renderMark(
+          'name',
+          'name',
+          stripControllerSuffix(name),
+          labels.lane(name, workers, lane.syncs),
+        )}
+      </div>
       {COLUMNS.map((column) => (
-        <div key={column} data-column={say[column][0]}>
+        <div key={column} data-column={labels[column][0]}>
           {cells[column]}
         </div>
       ))}
@@ -222,15 +288,15 @@ function rowOf(copy: string, lane: Lane, { say, now, ...desk }: Desk) {
   );
 }
 
-function ladderOf({ ladder, failures }: Key) {
-  const longest = Math.max(1, ...ladder.map(({ wait }) => wait));
+function renderBackoffLadder({ ladder, failures }: QueuedKey) {
+  const maxWait = Math.max(1, ...ladder.map(({ wait }) => wait));
   return (
     <>
       {ladder.map((rung) => (
         <i
           key={rung.failures}
           data-passed={rung.failures <= failures}
-          style={{ height: 2 + (16 * rung.wait) / longest }}
+          style={{ height: 2 + (16 * rung.wait) / maxWait }}
         />
       ))}
       ✕{failures}

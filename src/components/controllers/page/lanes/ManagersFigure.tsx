@@ -1,18 +1,32 @@
-import { type Area, fitted, type Mark, printed, word } from '../../../../ui/marks';
-import { printDuration } from '../../../../ui/narration';
-import { SheetFigure, type SheetInput, SheetPanel, type Sheets } from '../../../../ui/Sheets';
+/** Figure that shows two controller manager replicas competing for their lease. */
+
+import {
+  type Area,
+  fitMarkText,
+  layoutMessageText,
+  type Mark,
+  markText,
+} from '../../../../ui/marks';
+import { formatFactDuration } from '../../../../ui/narration';
+import { SheetFigure, type SheetInput, SheetPanel, type SheetSpec } from '../../../../ui/Sheets';
 import type { FigureProps, PanelProps } from '../../../../ui/viewProps';
 import type { ManagersView } from '../../views/laneViews';
-import { countdown, shortName, standing, texts, type Words } from './laneTexts';
+import {
+  formatManagerStatus,
+  getLeaseCountdown,
+  type LaneTexts,
+  stripControllerSuffix,
+  texts,
+} from './laneTexts';
 
-export const sheets: Sheets = {
+export const sheets: SheetSpec = {
   name: 'managers',
   caption: { en: 'Two controller-managers and their lease', ko: 'controller-manager 둘과 리스' },
   empty: {
     en: ['There is no controller-manager.', 'Only a cluster with Kubernetes has one.'],
     ko: ['controller-manager가 없어요.', '쿠버네티스 클러스터에만 있어요.'],
   },
-  live: ['process', 'second', 'lease', 'countdown', 'pods', 'turns'],
+  panelLayers: ['process', 'second', 'lease', 'countdown', 'pods', 'turns'],
   layout,
 };
 
@@ -24,31 +38,31 @@ export function ManagersPanel(props: PanelProps) {
   return <SheetPanel {...props} sheets={sheets} />;
 }
 
-const WIDE = {
-  type: 20,
+const WIDE_GEOMETRY = {
+  fontSize: 20,
   pitch: 42,
   alone: { x: 0, y: 14, width: 1_100, height: 400 },
-  copy: { x: 0, y: 14, width: 400, height: 232 },
+  manager: { x: 0, y: 14, width: 400, height: 232 },
   lease: { x: 450, y: 60, width: 200, height: 140 },
-  turns: { x: 0, y: 262, width: 1_100, height: 60 },
+  terms: { x: 0, y: 262, width: 1_100, height: 60 },
   pods: { x: 220, y: 344, width: 660, height: 68 },
   options: { x: 100, y: 262, width: 900, height: 154 },
 };
-const NARROW: typeof WIDE = {
-  type: 14,
+const NARROW_GEOMETRY: typeof WIDE_GEOMETRY = {
+  fontSize: 14,
   pitch: 26,
   alone: { x: 0, y: 10, width: 358, height: 322 },
-  copy: { x: 0, y: 66, width: 172, height: 136 },
+  manager: { x: 0, y: 66, width: 172, height: 136 },
   lease: { x: 50, y: 6, width: 258, height: 46 },
-  turns: { x: 0, y: 218, width: 358, height: 46 },
+  terms: { x: 0, y: 218, width: 358, height: 46 },
   pods: { x: 0, y: 282, width: 358, height: 48 },
   options: { x: 0, y: 210, width: 358, height: 124 },
 };
 
-interface Setting extends SheetInput {
+interface LayoutContext extends SheetInput {
   readonly view: ManagersView;
-  readonly say: Words;
-  readonly at: typeof WIDE;
+  readonly labels: LaneTexts;
+  readonly geometry: typeof WIDE_GEOMETRY;
   readonly now: number;
 }
 
@@ -56,73 +70,100 @@ function layout(input: SheetInput): Mark[] {
   const { instant, isNarrow, lang, show } = input;
   const view = instant.objects.get('managers');
   if (view?.kind !== 'managers') return [];
-  const at = isNarrow ? NARROW : WIDE;
-  const setting = { ...input, view, say: texts[lang], at, now: Math.max(view.at, instant.at) };
-  const isLow = show.has('second') && !['pods', 'turns', 'options'].some((one) => show.has(one));
-  return [copies, lease, turns, pods, options]
-    .flatMap((part) => part(setting))
-    .map((mark) => ({ ...mark, y: mark.y + (isLow ? at.type * 4 : 0) }));
+  const geometry = isNarrow ? NARROW_GEOMETRY : WIDE_GEOMETRY;
+  const ctx = { ...input, view, labels: texts[lang], geometry, now: Math.max(view.at, instant.at) };
+  const isLow =
+    show.has('second') && !['pods', 'turns', 'options'].some((layer) => show.has(layer));
+  return [layoutManagers, layoutLease, layoutLeaderTerms, layoutPods, layoutCommandLine]
+    .flatMap((layoutPart) => layoutPart(ctx))
+    .map((mark) => ({ ...mark, y: mark.y + (isLow ? geometry.fontSize * 4 : 0) }));
 }
 
-function copies({ view, say, at, now, show, isNarrow }: Setting): Mark[] {
-  const { type, pitch } = at;
+function layoutManagers({ view, labels, geometry, now, show, isNarrow }: LayoutContext): Mark[] {
+  const { fontSize, pitch } = geometry;
   const isAlone = !show.has('second');
-  const edge = type * 0.8;
-  return view.copies.slice(0, 2).flatMap((copy, i): Mark[] => {
-    const frame = isAlone ? at.alone : { ...at.copy, x: i * (at.alone.width - at.copy.width) };
+  const edge = fontSize * 0.8;
+  return view.replicas.slice(0, 2).flatMap((manager, i): Mark[] => {
+    const frame = isAlone
+      ? geometry.alone
+      : { ...geometry.manager, x: i * (geometry.alone.width - geometry.manager.width) };
     const layer = i === 0 ? 'process' : 'second';
-    const works = copy.role === 'leads';
-    const isStopped = copy.role === 'stopped';
-    const tone = works ? 'own strong' : isStopped || copy.isCutOff ? 'no strong' : 'quiet';
-    const state = show.has('countdown') ? standing(copy, now, say) : say.roles[copy.role][0];
+    const isLeading = manager.role === 'leads';
+    const isStopped = manager.role === 'stopped';
+    const tone = isLeading
+      ? 'own strong'
+      : isStopped || manager.isPartitioned
+        ? 'no strong'
+        : 'quiet';
+    const state = show.has('countdown')
+      ? formatManagerStatus(manager, now, labels)
+      : labels.roles[manager.role][0];
     const columns = (isNarrow ? 1 : 2) + (isAlone ? 1 : 0);
     const top = isNarrow && isAlone ? 34 : 54;
-    const places = columns * Math.floor((frame.height - top) / pitch);
+    const maxCells = columns * Math.floor((frame.height - top) / pitch);
     const width = (frame.width - 2 * edge + 6) / columns - 6;
-    const label = (text: string, look: string) =>
-      fitted([text], [type], width - type, { x: type / 2, y: pitch / 2 - 2.5, look });
-    const all = view.names.filter((name) => !copy.off.includes(name));
-    const named = all.filter((name) => label(shortName(name), '').length > 0).slice(0, places - 1);
-    const rest = all.filter((name) => !named.includes(name));
+    const fitLabel = (text: string, className: string) =>
+      fitMarkText([text], [fontSize], width - fontSize, {
+        x: fontSize / 2,
+        y: pitch / 2 - 2.5,
+        className,
+      });
+    const all = view.names.filter((name) => !manager.disabled.includes(name));
+    const visibleNames = all
+      .filter((name) => fitLabel(stripControllerSuffix(name), '').length > 0)
+      .slice(0, maxCells - 1);
+    const rest = all.filter((name) => !visibleNames.includes(name));
     const lanes = [
-      ...named.map((name) => ({ name, text: shortName(name), why: say.inside(name) })),
+      ...visibleNames.map((name) => ({
+        name,
+        text: stripControllerSuffix(name),
+        why: labels.controllerHint(name),
+      })),
       ...(rest.length > 0
-        ? [{ name: 'rest', text: say.others(rest.length), why: rest.map(shortName).join(', ') }]
+        ? [
+            {
+              name: 'rest',
+              text: labels.others(rest.length),
+              why: rest.map(stripControllerSuffix).join(', '),
+            },
+          ]
         : []),
     ];
     return [
       {
         ...frame,
-        key: copy.name,
-        look: works
+        key: manager.name,
+        className: isLeading
           ? 'leaf kept'
           : isStopped
             ? 'vacant denied'
-            : copy.isCutOff
+            : manager.isPartitioned
               ? 'leaf denied'
               : 'leaf',
         layer,
-        is: {
-          entity: `controllers/${copy.name}`,
-          label: (copy.isCutOff && !isStopped ? say.cut : say.roles[copy.role])[1],
+        target: {
+          entity: `controllers/${manager.name}`,
+          label: (manager.isPartitioned && !isStopped
+            ? labels.partitioned
+            : labels.roles[manager.role])[1],
         },
-        words: [
-          word(
-            isAlone ? 'kube-controller-manager' : say.copy(i + 1),
+        texts: [
+          markText(
+            isAlone ? 'kube-controller-manager' : labels.replica(i + 1),
             edge,
-            type * 1.35,
-            type,
+            fontSize * 1.35,
+            fontSize,
             'strong',
           ),
           ...(isAlone
             ? []
             : [
                 isNarrow
-                  ? word(state, edge, 38, type, tone)
-                  : word(state, frame.width - edge, 27, type, `right ${tone}`),
+                  ? markText(state, edge, 38, fontSize, tone)
+                  : markText(state, frame.width - edge, 27, fontSize, `right ${tone}`),
               ]),
           ...(isStopped
-            ? [word('✕', frame.width / 2, frame.height * 0.6, type * 2.4, 'middle no')]
+            ? [markText('✕', frame.width / 2, frame.height * 0.6, fontSize * 2.4, 'middle no')]
             : []),
         ],
       },
@@ -131,122 +172,130 @@ function copies({ view, say, at, now, show, isNarrow }: Setting): Mark[] {
         y: frame.y + top + Math.floor(n / columns) * pitch,
         width,
         height: pitch - 5,
-        key: `${copy.name} ${name}`,
-        look: works ? 'edited' : 'vacant',
+        key: `${manager.name} ${name}`,
+        className: isLeading ? 'edited' : 'vacant',
         layer,
-        is: { entity: `${name}-${i}`, label: works ? why : say.roles[copy.role][1] },
-        words: label(text, works ? '' : 'quiet'),
+        target: { entity: `${name}-${i}`, label: isLeading ? why : labels.roles[manager.role][1] },
+        texts: fitLabel(text, isLeading ? '' : 'quiet'),
       })),
     ];
   });
 }
 
-function lease({ view, say, at, now, show, isNarrow }: Setting): Mark[] {
+function layoutLease({ view, labels, geometry, now, show, isNarrow }: LayoutContext): Mark[] {
   if (view.lease === null) return [];
-  const { type, lease: card, copy } = at;
-  const { share, text, why } = countdown(view.lease, now, say);
-  const holder = view.copies.findIndex(({ name }) => name === view.lease?.holder);
-  const edge = type * 0.8;
+  const { fontSize, lease: card, manager } = geometry;
+  const { share, text, explanation } = getLeaseCountdown(view.lease, now, labels);
+  const holder = view.replicas.findIndex(({ name }) => name === view.lease?.holder);
+  const edge = fontSize * 0.8;
   const bar = {
     x: card.x + edge,
     y: card.y + card.height - edge - 4,
     width: card.width - 2 * edge,
-    height: type * 0.4,
+    height: fontSize * 0.4,
   };
-  const tie = (i: number): Area =>
+  const getLeaseLink = (i: number): Area =>
     isNarrow
       ? {
           x: i === 0 ? 86 : 272,
           y: card.y + card.height,
           width: 0,
-          height: copy.y - card.y - card.height,
+          height: manager.y - card.y - card.height,
         }
       : {
-          x: i === 0 ? copy.width : card.x + card.width,
+          x: i === 0 ? manager.width : card.x + card.width,
           y: card.y + card.height / 2,
-          width: card.x - copy.width,
+          width: card.x - manager.width,
           height: 0,
         };
-  const name = holder < 0 ? '–' : say.copy(holder + 1);
-  const left = show.has('countdown') ? text : '';
+  const name = holder < 0 ? '–' : labels.replica(holder + 1);
+  const remainingText = show.has('countdown') ? text : '';
   return [
     {
       ...card,
       key: 'lease',
-      look: 'leaf',
+      className: 'leaf',
       layer: 'lease',
-      is: { entity: 'holder', label: why },
-      words: isNarrow
+      target: { entity: 'holder', label: explanation },
+      texts: isNarrow
         ? [
-            word(`${say.lease}: ${name}`, edge, 17, type, 'strong'),
-            word(left, card.width - edge, 17, type, 'right'),
+            markText(`${labels.lease}: ${name}`, edge, 17, fontSize, 'strong'),
+            markText(remainingText, card.width - edge, 17, fontSize, 'right'),
           ]
         : [
-            word(say.lease, edge, 25, type, 'strong'),
-            word(name, edge, 62, 30, 'strong own'),
-            word(left, edge, 100, type),
+            markText(labels.lease, edge, 25, fontSize, 'strong'),
+            markText(name, edge, 62, 30, 'strong own'),
+            markText(remainingText, edge, 100, fontSize),
           ],
     },
-    ...view.copies.slice(0, 2).flatMap(({ isCutOff }, i): Mark[] => {
-      const way = { ...tie(i), key: `tie ${i}`, layer: 'lease' };
-      if (!isCutOff) return i === holder ? [{ ...way, look: 'line kept' }] : [];
+    ...view.replicas.slice(0, 2).flatMap(({ isPartitioned }, i): Mark[] => {
+      const link = { ...getLeaseLink(i), key: `tie ${i}`, layer: 'lease' };
+      if (!isPartitioned) return i === holder ? [{ ...link, className: 'line kept' }] : [];
       return [
-        { ...way, look: 'line vacant denied' },
+        { ...link, className: 'line vacant denied' },
         {
-          x: way.x + way.width / 2 - type,
-          y: way.y + way.height / 2 - type,
-          width: 2 * type,
-          height: 2 * type,
+          x: link.x + link.width / 2 - fontSize,
+          y: link.y + link.height / 2 - fontSize,
+          width: 2 * fontSize,
+          height: 2 * fontSize,
           key: `cut ${i}`,
-          look: 'plain',
+          className: 'plain',
           layer: 'lease',
-          is: { entity: `cut-${i}`, label: say.cut[1] },
-          words: [word('✕', type, type, type * 1.4, 'middle strong no')],
+          target: { entity: `cut-${i}`, label: labels.partitioned[1] },
+          texts: [markText('✕', fontSize, fontSize, fontSize * 1.4, 'middle strong no')],
         },
       ];
     }),
-    { ...bar, key: 'whole', look: 'edited', layer: 'countdown' },
-    { ...bar, width: bar.width * share, key: 'left', look: 'barrier', layer: 'countdown' },
+    { ...bar, key: 'whole', className: 'edited', layer: 'countdown' },
+    { ...bar, width: bar.width * share, key: 'left', className: 'barrier', layer: 'countdown' },
   ];
 }
 
-/** Time runs to the right, a row for each copy: two that worked at once would stand over each other. */
-function turns({ view, say, at: { turns: room, type }, now }: Setting): Mark[] {
+/**
+ * Lays out a time axis with a row per replica. Two replicas that led at the same time would appear
+ * one above the other.
+ */
+function layoutLeaderTerms({
+  view,
+  labels,
+  geometry: { terms: bounds, fontSize },
+  now,
+}: LayoutContext): Mark[] {
   const start = view.turns[0]?.from ?? 0;
-  const left = type * 4;
-  const scale = (room.width - left) / Math.max(40_000_000, now - start);
-  const during = (from: number, to: number) => ({
+  const left = fontSize * 4;
+  const scale = (bounds.width - left) / Math.max(40_000_000, now - start);
+  const toXRange = (from: number, to: number) => ({
     x: left + (from - start) * scale,
     width: (to - from) * scale,
   });
-  const row = room.height / 2;
-  const rows = view.copies.slice(0, 2).flatMap(({ name, role }, i): Mark[] => [
+  const row = bounds.height / 2;
+  const rows = view.replicas.slice(0, 2).flatMap(({ name, role }, i): Mark[] => [
     {
       x: 0,
-      y: room.y + i * row,
+      y: bounds.y + i * row,
       width: left,
       height: row,
       key: `row ${name}`,
-      look: 'plain',
+      className: 'plain',
       layer: 'turns',
-      is: { entity: `row-${i}`, label: say.roles[role][1] },
-      words: [word(say.copy(i + 1), 0, row / 2, type, 'quiet')],
+      target: { entity: `row-${i}`, label: labels.roles[role][1] },
+      texts: [markText(labels.replica(i + 1), 0, row / 2, fontSize, 'quiet')],
     },
     ...view.turns
-      .filter(({ copy }) => copy === name)
+      .filter(({ replica }) => replica === name)
       .map(({ from, to }) => {
-        const { x, width } = during(from, to ?? now);
+        const { x, width } = toXRange(from, to ?? now);
         return {
           x,
           width: Math.max(4, width),
-          y: room.y + i * row + 1,
+          y: bounds.y + i * row + 1,
           height: row - 2,
           key: `turn ${from}`,
-          look: 'barrier',
+          className: 'barrier',
           layer: 'turns',
-          is: {
+          target: {
             entity: `turn-${from}`,
-            label: say.worked(name, printDuration((to ?? now) - from)),
+            label: labels.ledFor(name, formatFactDuration((to ?? now) - from)),
           },
         };
       }),
@@ -254,94 +303,109 @@ function turns({ view, say, at: { turns: room, type }, now }: Setting): Mark[] {
   const gaps = view.turns.flatMap(({ to }, i): Mark | [] => {
     const end = view.turns[i + 1]?.from ?? now;
     if (to === null || end <= to) return [];
-    const { x, width } = during(to, end);
-    const length = printDuration(end - to);
+    const { x, width } = toXRange(to, end);
+    const length = formatFactDuration(end - to);
     return {
-      ...room,
+      ...bounds,
       x,
       width,
       key: `gap ${to}`,
-      look: 'vacant',
+      className: 'vacant',
       layer: 'turns',
-      is: { entity: `gap-${to}`, label: say.gap },
-      words: fitted([say.nobody(length), length], [type, type - 2], width, {
+      target: { entity: `gap-${to}`, label: labels.gap },
+      texts: fitMarkText([labels.noLeader(length), length], [fontSize, fontSize - 2], width, {
         x: width / 2,
         y: row,
-        look: 'middle',
+        className: 'middle',
       }),
     };
   });
   return [...gaps, ...rows];
 }
 
-function pods({ view, say, at: { pods: room, type }, show }: Setting): Mark[] {
-  const places = Math.min(8, Math.max(view.wanted, view.pods.length));
-  const width = (room.width + type) / places - type;
-  const line = (texts: string[], share: number, look: string) =>
-    fitted(texts, [type, type - 2], width - 4, {
+function layoutPods({
+  view,
+  labels,
+  geometry: { pods: bounds, fontSize },
+  show,
+}: LayoutContext): Mark[] {
+  const slotCount = Math.min(8, Math.max(view.wanted, view.pods.length));
+  const width = (bounds.width + fontSize) / slotCount - fontSize;
+  const fitLine = (texts: string[], share: number, className: string) =>
+    fitMarkText(texts, [fontSize, fontSize - 2], width - 4, {
       x: width / 2,
-      y: room.height * share,
-      look: `middle ${look}`,
+      y: bounds.height * share,
+      className: `middle ${className}`,
     });
-  return Array.from({ length: places }, (_, i) => {
+  return Array.from({ length: slotCount }, (_, i) => {
     const pod = view.pods[i];
-    const y = room.y - (show.has('turns') ? 0 : 40);
-    const place = { ...room, x: room.x + i * (width + type), y, width, layer: 'pods' };
+    const y = bounds.y - (show.has('turns') ? 0 : 40);
+    const slot = { ...bounds, x: bounds.x + i * (width + fontSize), y, width, layer: 'pods' };
     if (pod === undefined)
       return {
-        ...place,
+        ...slot,
         key: `missing ${i}`,
-        look: 'vacant',
-        is: { entity: `missing-${i}`, label: say.missing[1] },
-        words: line([say.missing[0]], 0.5, 'quiet'),
+        className: 'vacant',
+        target: { entity: `missing-${i}`, label: labels.missing[1] },
+        texts: fitLine([labels.missing[0]], 0.5, 'quiet'),
       };
     return {
-      ...place,
+      ...slot,
       key: pod.id,
-      look: pod.isReady ? 'working' : 'leaf',
-      is: { entity: pod.id, label: say.runs(pod.name) },
-      words: [
-        ...line([pod.name, pod.name.slice(-5)], 0.3, 'mono'),
-        ...line([pod.printedStatus], 0.7, ''),
+      className: pod.isReady ? 'working' : 'leaf',
+      target: { entity: pod.id, label: labels.runs(pod.name) },
+      texts: [
+        ...fitLine([pod.name, pod.name.slice(-5)], 0.3, 'mono'),
+        ...fitLine([pod.printedStatus], 0.7, ''),
       ],
     };
   });
 }
 
-/** Of a long command line, what is about the lease. */
-function options({ view: { read }, say, at: { options: room, type }, isNarrow }: Setting): Mark[] {
-  if (read === null) return [];
-  const step = type * 1.35;
-  const inside = { ...room, x: type * 0.8, y: type * 0.4, width: room.width - type * 1.6 };
-  const typed = printed(
-    `$ kubectl get pod ${read.pod} -o yaml`,
+/** Lays out the leader election flags of the command line. */
+function layoutCommandLine({
+  view: { savedPod },
+  labels,
+  geometry: { options: bounds, fontSize },
+  isNarrow,
+}: LayoutContext): Mark[] {
+  if (savedPod === null) return [];
+  const step = fontSize * 1.35;
+  const inside = {
+    ...bounds,
+    x: fontSize * 0.8,
+    y: fontSize * 0.4,
+    width: bounds.width - fontSize * 1.6,
+  };
+  const prompt = layoutMessageText(
+    `$ kubectl get pod ${savedPod.pod} -o yaml`,
     inside,
     isNarrow ? 12 : 16,
     step,
     'mono quiet',
   );
   const lines = [
-    read.command[0] ?? '',
-    ...read.command.filter((one) => one.startsWith('--leader-elect')),
+    savedPod.command[0] ?? '',
+    ...savedPod.command.filter((arg) => arg.startsWith('--leader-elect')),
     '…',
   ];
   return [
     {
-      ...room,
+      ...bounds,
       key: 'options',
-      look: 'leaf',
+      className: 'leaf',
       layer: 'options',
-      is: { entity: 'options', label: say.command },
-      words: [
-        ...typed.words,
+      target: { entity: 'options', label: labels.command },
+      texts: [
+        ...prompt.texts,
         ...lines
-          .slice(0, (room.height - inside.y - typed.height) / step)
+          .slice(0, (bounds.height - inside.y - prompt.height) / step)
           .map((line, i) =>
-            word(
+            markText(
               line,
               inside.x,
-              inside.y + typed.height + (i + 0.5) * step,
-              type,
+              inside.y + prompt.height + (i + 0.5) * step,
+              fontSize,
               line.includes('lease-duration') ? 'mono strong own' : 'mono',
             ),
           ),

@@ -1,11 +1,19 @@
-import { type Area, arrow, fitted, type Mark, word } from '../../../../ui/marks';
-import { printDuration } from '../../../../ui/narration';
-import { SheetFigure, type SheetInput, SheetPanel, type Sheets } from '../../../../ui/Sheets';
+/** Figure that shows the work queue of the ReplicaSet controller. */
+
+import {
+  type Area,
+  createArrowMarks,
+  fitMarkText,
+  type Mark,
+  markText,
+} from '../../../../ui/marks';
+import { formatFactDuration } from '../../../../ui/narration';
+import { SheetFigure, type SheetInput, SheetPanel, type SheetSpec } from '../../../../ui/Sheets';
 import type { FigureProps, PanelProps } from '../../../../ui/viewProps';
 import type { QueueView } from '../../views/laneViews';
-import { shortKey, texts, type Words } from './laneTexts';
+import { type LaneTexts, stripDefaultNamespace, texts } from './laneTexts';
 
-export const sheets: Sheets = {
+export const sheets: SheetSpec = {
   name: 'queue',
   caption: { en: 'The queue of the ReplicaSet controller', ko: '레플리카셋 컨트롤러의 큐' },
   empty: {
@@ -15,7 +23,7 @@ export const sheets: Sheets = {
     ],
     ko: ['레플리카셋 컨트롤러가 돌지 않아요.', '큐는 리더인 controller-manager에만 있어요.'],
   },
-  live: ['changes', 'queue', 'keys', 'worker', 'counts', 'server', 'ladder'],
+  panelLayers: ['changes', 'queue', 'keys', 'worker', 'counts', 'server', 'ladder'],
   layout,
 };
 
@@ -27,8 +35,8 @@ export function QueuePanel(props: PanelProps) {
   return <SheetPanel {...props} sheets={sheets} />;
 }
 
-const WIDE = {
-  type: 20,
+const WIDE_GEOMETRY = {
+  fontSize: 20,
   chip: { width: 104, height: 48 },
   changes: { x: 0, y: 16, width: 190, height: 256 },
   queue: { x: 236, y: 16, width: 290, height: 256 },
@@ -36,8 +44,8 @@ const WIDE = {
   server: { x: 898, y: 16, width: 202, height: 256 },
   ladder: { x: 236, y: 286, width: 864, height: 128 },
 };
-const NARROW: typeof WIDE = {
-  type: 14,
+const NARROW_GEOMETRY: typeof WIDE_GEOMETRY = {
+  fontSize: 14,
   chip: { width: 50, height: 26 },
   changes: { x: 0, y: 6, width: 110, height: 190 },
   queue: { x: 132, y: 6, width: 226, height: 80 },
@@ -45,45 +53,62 @@ const NARROW: typeof WIDE = {
   server: { x: 132, y: 194, width: 226, height: 58 },
   ladder: { x: 0, y: 252, width: 358, height: 82 },
 };
-const CHANGES = 5;
-const WAITING = 2;
+const MAX_SHOWN_CHANGES = 5;
+const MAX_SHOWN_KEYS = 2;
 
-interface Setting extends SheetInput {
+interface LayoutContext extends SheetInput {
   readonly view: QueueView;
-  readonly say: Words;
-  readonly at: typeof WIDE;
+  readonly labels: LaneTexts;
+  readonly geometry: typeof WIDE_GEOMETRY;
 }
 
 function layout(input: SheetInput): Mark[] {
   const { instant, isNarrow, lang } = input;
   const view = instant.objects.get('queue');
   if (view?.kind !== 'queue') return [];
-  const setting = { ...input, view, say: texts[lang], at: isNarrow ? NARROW : WIDE };
-  return [stations, changes, ladder, keys].flatMap((part) => part(setting));
+  const ctx = {
+    ...input,
+    view,
+    labels: texts[lang],
+    geometry: isNarrow ? NARROW_GEOMETRY : WIDE_GEOMETRY,
+  };
+  return [layoutBoxes, layoutChanges, layoutBackoffLadder, layoutKeys].flatMap((layoutPart) =>
+    layoutPart(ctx),
+  );
 }
 
-function stations({ view, say, at, show, isNarrow }: Setting): Mark[] {
-  const { type, queue, worker, server } = at;
-  const { lane, sees, did, isServed } = view;
-  const station = (
+function layoutBoxes({ view, labels, geometry, show, isNarrow }: LayoutContext): Mark[] {
+  const { fontSize, queue, worker, server } = geometry;
+  const { lane, observed, lastAction, isServed } = view;
+  const layoutBox = (
     name: 'changes' | 'queue' | 'worker' | 'server' | 'ladder',
-    look: string,
-    words: Mark['words'] = [],
+    className: string,
+    words: Mark['texts'] = [],
   ): Mark => ({
-    ...at[name],
+    ...geometry[name],
     key: name,
-    look,
+    className,
     layer: name,
-    is: { entity: name, label: say[name][1] },
-    words: [
-      word(say[name][0], look === 'plain' ? 0 : type * 0.8, type * 1.15, type, 'strong'),
+    target: { entity: name, label: labels[name][1] },
+    texts: [
+      markText(
+        labels[name][0],
+        className === 'plain' ? 0 : fontSize * 0.8,
+        fontSize * 1.15,
+        fontSize,
+        'strong',
+      ),
       ...words,
     ],
   });
-  const amid = ({ width, height }: Area, text: string, size = type, look = 'quiet') =>
-    word(text, width / 2, height / 2 + (isNarrow ? 10 : 0), size, `middle ${look}`);
-  const way = (from: Area, to: Area, layer: string) =>
-    arrow(
+  const centerText = (
+    { width, height }: Area,
+    text: string,
+    size = fontSize,
+    className = 'quiet',
+  ) => markText(text, width / 2, height / 2 + (isNarrow ? 10 : 0), size, `middle ${className}`);
+  const layoutArrow = (from: Area, to: Area, layer: string) =>
+    createArrowMarks(
       from.x === to.x
         ? {
             x: to.x + to.width / 2,
@@ -101,38 +126,57 @@ function stations({ view, say, at, show, isNarrow }: Setting): Mark[] {
       layer,
       [0.3, 1],
     );
-  const unseen = lane.waiting.length + lane.more.waiting - WAITING;
-  const inQueue = !show.has('keys')
-    ? [amid(queue, '?', type * 2.4)]
+  const hiddenCount = lane.waiting.length + lane.hidden.waiting - MAX_SHOWN_KEYS;
+  const queueTexts = !show.has('keys')
+    ? [centerText(queue, '?', fontSize * 2.4)]
     : lane.waiting.length === 0
-      ? [amid(queue, say.empty)]
-      : unseen > 0
-        ? [word(say.others(unseen), queue.width - 12, type * 1.15, type, 'right quiet')]
+      ? [centerText(queue, labels.empty)]
+      : hiddenCount > 0
+        ? [
+            markText(
+              labels.others(hiddenCount),
+              queue.width - 12,
+              fontSize * 1.15,
+              fontSize,
+              'right quiet',
+            ),
+          ]
         : [];
-  const asked =
-    did === null
+  const requestTexts =
+    lastAction === null
       ? []
       : isNarrow
         ? [
-            word(say.asked(did.pods), 11, 40, 16, 'strong own'),
-            word(say.inOneLook(shortKey(did.key)), server.width - 10, 40, type, 'right quiet'),
+            markText(labels.podDelta(lastAction.pods), 11, 40, 16, 'strong own'),
+            markText(
+              labels.inOneSync(stripDefaultNamespace(lastAction.key)),
+              server.width - 10,
+              40,
+              fontSize,
+              'right quiet',
+            ),
           ]
         : [
-            amid(server, say.asked(did.pods), 36, 'strong own'),
-            ...fitted([say.inOneLook(shortKey(did.key))], [20, 16], server.width - 16, {
-              x: server.width / 2,
-              y: 176,
-              look: 'middle quiet',
-            }),
+            centerText(server, labels.podDelta(lastAction.pods), 36, 'strong own'),
+            ...fitMarkText(
+              [labels.inOneSync(stripDefaultNamespace(lastAction.key))],
+              [20, 16],
+              server.width - 16,
+              {
+                x: server.width / 2,
+                y: 176,
+                className: 'middle quiet',
+              },
+            ),
           ];
-  const short =
-    sees !== null && sees.wants > sees.has && show.has('counts')
+  const shortfallTexts =
+    observed !== null && observed.wants > observed.has && show.has('counts')
       ? [
-          word(
-            say.short(sees.wants - sees.has),
-            worker.width - type * 0.8,
-            type * 1.15,
-            type,
+          markText(
+            labels.missingPods(observed.wants - observed.has),
+            worker.width - fontSize * 0.8,
+            fontSize * 1.15,
+            fontSize,
             'right strong own',
           ),
         ]
@@ -141,38 +185,42 @@ function stations({ view, say, at, show, isNarrow }: Setting): Mark[] {
     ? { x: worker.x + 76, y: worker.y + 26, width: 144, height: 52 }
     : { x: worker.x + 20, y: worker.y + 140, width: 240, height: 100 };
   return [
-    station('changes', 'plain'),
-    station('queue', 'leaf', inQueue),
-    station('worker', 'leaf', lane.working.length === 0 ? [amid(worker, say.free)] : short),
-    station(
+    layoutBox('changes', 'plain'),
+    layoutBox('queue', 'leaf', queueTexts),
+    layoutBox(
+      'worker',
+      'leaf',
+      lane.working.length === 0 ? [centerText(worker, labels.free)] : shortfallTexts,
+    ),
+    layoutBox(
       'server',
       isServed ? 'leaf' : 'vacant denied',
-      isServed ? asked : [amid(server, `✕ ${say.down}`, type * 1.4, 'no')],
+      isServed ? requestTexts : [centerText(server, `✕ ${labels.down}`, fontSize * 1.4, 'no')],
     ),
-    station('ladder', 'plain'),
-    ...way(at.changes, queue, 'changes'),
-    ...way(queue, worker, 'worker'),
-    ...way(worker, server, 'server'),
-    ...(sees === null
+    layoutBox('ladder', 'plain'),
+    ...layoutArrow(geometry.changes, queue, 'changes'),
+    ...layoutArrow(queue, worker, 'worker'),
+    ...layoutArrow(worker, server, 'server'),
+    ...(observed === null
       ? []
       : [
           {
             ...counts,
             key: `counts ${lane.syncs}`,
-            look: 'plain',
+            className: 'plain',
             layer: 'counts',
-            is: { entity: 'counts', label: say.sees },
-            words: (['wants', 'has'] as const).flatMap((name, i) => {
+            target: { entity: 'counts', label: labels.countsHint },
+            texts: (['wants', 'has'] as const).flatMap((name, i) => {
               const x = counts.width * (0.25 + i / 2);
               return [
-                word(
-                  String(sees[name]),
+                markText(
+                  String(observed[name]),
                   x,
                   counts.height * 0.32,
                   isNarrow ? 24 : 44,
                   'middle strong',
                 ),
-                word(say[name], x, counts.height * 0.8, type, 'middle quiet'),
+                markText(labels[name], x, counts.height * 0.8, fontSize, 'middle quiet'),
               ];
             }),
           },
@@ -180,109 +228,134 @@ function stations({ view, say, at, show, isNarrow }: Setting): Mark[] {
   ];
 }
 
-function changes({ view, say, at: { changes: room, type } }: Setting): Mark[] {
-  const top = type * 2.4;
-  const pitch = (room.height - top + 6) / CHANGES;
-  return view.changes.slice(-CHANGES).map(({ id, key, name, replicas, isDeleted }, i) => ({
-    ...room,
-    y: room.y + top + i * pitch,
-    height: pitch - 6,
-    key: `change ${id} ${key}`,
-    look: 'leaf',
-    layer: 'changes',
-    span: [i * 0.16, 0.3 + i * 0.16],
-    is: { entity: `change-${id}`, label: say.brought(name, key) },
-    words: fitted(
-      (name === shortKey(key) ? [name, `…${name.slice(-4)}`] : [say.pod]).flatMap((one) =>
-        replicas === null ? `${one} ${say.fate(isDeleted)}` : say.scaled(one, replicas),
+function layoutChanges({
+  view,
+  labels,
+  geometry: { changes: bounds, fontSize },
+}: LayoutContext): Mark[] {
+  const top = fontSize * 2.4;
+  const pitch = (bounds.height - top + 6) / MAX_SHOWN_CHANGES;
+  return view.changes
+    .slice(-MAX_SHOWN_CHANGES)
+    .map(({ id, key, name, replicas, isDeleted }, i) => ({
+      ...bounds,
+      y: bounds.y + top + i * pitch,
+      height: pitch - 6,
+      key: `change ${id} ${key}`,
+      className: 'leaf',
+      layer: 'changes',
+      timeSpan: [i * 0.16, 0.3 + i * 0.16],
+      target: { entity: `change-${id}`, label: labels.enqueuedKey(name, key) },
+      texts: fitMarkText(
+        (name === stripDefaultNamespace(key) ? [name, `…${name.slice(-4)}`] : [labels.pod]).flatMap(
+          (item) =>
+            replicas === null
+              ? `${item} ${labels.changeKind(isDeleted)}`
+              : labels.scaled(item, replicas),
+        ),
+        [fontSize, fontSize - 2],
+        bounds.width - fontSize / 2,
+        { x: fontSize / 2, y: pitch / 2 - 3, className: '' },
       ),
-      [type, type - 2],
-      room.width - type / 2,
-      { x: type / 2, y: pitch / 2 - 3, look: '' },
-    ),
-  }));
+    }));
 }
 
-function rungAt({ view, at: { ladder: room, chip } }: Setting, i: number): Area {
+function getRungArea({ view, geometry: { ladder: bounds, chip } }: LayoutContext, i: number): Area {
   return {
     ...chip,
-    x: room.x + (i * (room.width - chip.width)) / (view.ladder.length - 1),
-    y: room.y + room.height * 0.37,
+    x: bounds.x + (i * (bounds.width - chip.width)) / (view.ladder.length - 1),
+    y: bounds.y + bounds.height * 0.37,
   };
 }
 
-function ladder(setting: Setting): Mark[] {
-  const { view, say, at } = setting;
-  const reached = (view.lane.delayed[0] ?? view.lane.working[0])?.failures ?? 0;
-  const { width, height } = at.chip;
+function layoutBackoffLadder(ctx: LayoutContext): Mark[] {
+  const { view, labels, geometry } = ctx;
+  const currentFailures = (view.lane.delayed[0] ?? view.lane.working[0])?.failures ?? 0;
+  const { width, height } = geometry.chip;
   return view.ladder.map(({ failures, wait }, i) => ({
-    ...rungAt(setting, i),
+    ...getRungArea(ctx, i),
     key: `rung ${failures}`,
-    look: 'vacant',
+    className: 'vacant',
     layer: 'ladder',
-    is: { entity: `rung-${failures}`, label: say.rung(failures, printDuration(wait)) },
-    words: [
-      word(
-        printDuration(wait),
+    target: { entity: `rung-${failures}`, label: labels.rung(failures, formatFactDuration(wait)) },
+    texts: [
+      markText(
+        formatFactDuration(wait),
         width / 2,
-        height + at.type,
-        at.type,
-        failures === reached ? 'middle strong' : 'middle quiet',
+        height + geometry.fontSize,
+        geometry.fontSize,
+        failures === currentFailures ? 'middle strong' : 'middle quiet',
       ),
-      ...(failures < reached ? [word('✕', width / 2, height / 2, at.type, 'middle no')] : []),
+      ...(failures < currentFailures
+        ? [markText('✕', width / 2, height / 2, geometry.fontSize, 'middle no')]
+        : []),
     ],
   }));
 }
 
-/** A name is marked by the look that it is due for, so that it glides from the queue to the worker and on to the ladder. */
-function keys(setting: Setting): Mark[] {
-  const { view, say, at, isNarrow } = setting;
-  const { type, chip, queue, worker } = at;
+/**
+ * A key's mark is identified by the number of its sync, so that it animates from the queue to the
+ * worker and on to the backoff ladder.
+ */
+function layoutKeys(ctx: LayoutContext): Mark[] {
+  const { view, labels, geometry, isNarrow } = ctx;
+  const { fontSize, chip, queue, worker } = geometry;
   const { waiting, working, delayed, syncs } = view.lane;
-  const named = (key: string) =>
-    fitted([shortKey(key), `…${key.slice(-4)}`], [type * 1.2, type], chip.width - 6, {
-      x: chip.width / 2,
-      y: chip.height / 2,
-      look: 'middle mono strong',
-    });
-  function tally(key: string, place: number) {
-    const count = view.changes.filter((one) => one.key === key).length;
-    if (count < 2 || (isNarrow && place > 0)) return [];
-    return (isNarrow ? [say.added(count).join(' ')] : say.added(count)).map((text, i) =>
-      word(text, chip.width / 2, chip.height + type * (1 + 1.25 * i), type, 'middle own'),
+  const fitKey = (key: string) =>
+    fitMarkText(
+      [stripDefaultNamespace(key), `…${key.slice(-4)}`],
+      [fontSize * 1.2, fontSize],
+      chip.width - 6,
+      {
+        x: chip.width / 2,
+        y: chip.height / 2,
+        className: 'middle mono strong',
+      },
+    );
+  function layoutAddCount(key: string, position: number) {
+    const count = view.changes.filter((item) => item.key === key).length;
+    if (count < 2 || (isNarrow && position > 0)) return [];
+    return (isNarrow ? [labels.added(count).join(' ')] : labels.added(count)).map((text, i) =>
+      markText(
+        text,
+        chip.width / 2,
+        chip.height + fontSize * (1 + 1.25 * i),
+        fontSize,
+        'middle own',
+      ),
     );
   }
   return [
-    ...waiting.slice(0, WAITING).map((one, i) => ({
+    ...waiting.slice(0, MAX_SHOWN_KEYS).map((item, i) => ({
       ...chip,
       x: queue.x + queue.width * (0.72 - i * 0.46) - chip.width / 2,
       y: queue.y + (queue.height - chip.height) / 2,
-      key: `${one.key} ${syncs + 1 + i}`,
-      look: 'edited kept',
+      key: `${item.key} ${syncs + 1 + i}`,
+      className: 'edited kept',
       layer: 'keys',
-      is: { entity: `waiting-${i}`, label: say.waits(one) },
-      words: [...named(one.key), ...tally(one.key, i)],
+      target: { entity: `waiting-${i}`, label: labels.waits(item) },
+      texts: [...fitKey(item.key), ...layoutAddCount(item.key, i)],
     })),
-    ...working.slice(0, 1).map(({ key, asks }) => ({
+    ...working.slice(0, 1).map(({ key, pendingRequest }) => ({
       ...chip,
       x: worker.x + (isNarrow ? 11 : (worker.width - chip.width) / 2),
       y: worker.y + (isNarrow ? 36 : 68),
       key: `${key} ${syncs}`,
-      look: 'working',
+      className: 'working',
       layer: 'worker',
-      is: { entity: 'taken', label: say.works(key, asks) },
-      words: named(key),
+      target: { entity: 'taken', label: labels.works(key, pendingRequest) },
+      texts: fitKey(key),
     })),
-    ...delayed.slice(0, 1).flatMap((one) => {
-      const rung = view.ladder.findIndex(({ failures }) => failures === one.failures);
+    ...delayed.slice(0, 1).flatMap((item) => {
+      const rung = view.ladder.findIndex(({ failures }) => failures === item.failures);
       if (rung < 0) return [];
       return {
-        ...rungAt(setting, rung),
-        key: working.length === 0 ? `${one.key} ${syncs}` : 'delayed',
-        look: 'leaf denied',
+        ...getRungArea(ctx, rung),
+        key: working.length === 0 ? `${item.key} ${syncs}` : 'delayed',
+        className: 'leaf denied',
         layer: 'ladder',
-        is: { entity: 'delayed', label: say.failed(one) },
-        words: named(one.key),
+        target: { entity: 'delayed', label: labels.failed(item) },
+        texts: fitKey(item.key),
       };
     }),
   ];

@@ -1,97 +1,111 @@
-import { printDuration } from '../../../../ui/narration';
-import type { Copy, Key, Lag, LanesView } from '../../views/laneViews';
+/**
+ * Texts and status formatters of the controller lanes panel and of the queue and managers figures.
+ */
 
-/** The words of the lanes, and of the two figures that show a part of them. A pair is a name and its why. */
-type Named = readonly [name: string, why: string];
+import { formatFactDuration } from '../../../../ui/narration';
+import type { CacheLag, LanesView, ManagerReplicaView, QueuedKey } from '../../views/laneViews';
+
+/** A label and the explanation shown when it is clicked. */
+type ExplainedLabel = readonly [name: string, why: string];
 
 const en = {
   cache: [
     'Cache',
     'A controller reads copies of the objects. Watches keep them fresh, a little late.',
-  ] as Named,
+  ] as ExplainedLabel,
   queue: [
     'Work queue',
     'Each controller has its own. It holds keys: names of objects, each once.',
-  ] as Named,
+  ] as ExplainedLabel,
   worker: [
     'Worker',
     'A worker takes one key, reads that object anew and mends what differs.',
-  ] as Named,
+  ] as ExplainedLabel,
   later: [
     'Later',
     'Keys that will return to the queue: after a failure, or at a planned time.',
-  ] as Named,
-  last: ['Last look', 'The key that a worker has finished within the last five seconds.'] as Named,
+  ] as ExplainedLabel,
+  last: [
+    'Last look',
+    'The key that a worker has finished within the last five seconds.',
+  ] as ExplainedLabel,
   idle: [
     'Idle',
     'These have nothing to do but their rounds. Choose one to unfold its lane.',
-  ] as Named,
+  ] as ExplainedLabel,
   off: [
     'Switched off',
     'Left out by --controllers. Its objects are still stored, and nobody acts on them.',
-  ] as Named,
+  ] as ExplainedLabel,
   changes: [
     'Changes',
     'The API server reports every change. Only the name is kept of it.',
-  ] as Named,
-  server: ['API server', 'A worker changes nothing itself. It asks the API server.'] as Named,
+  ] as ExplainedLabel,
+  server: [
+    'API server',
+    'A worker changes nothing itself. It asks the API server.',
+  ] as ExplainedLabel,
   ladder: [
     'Wait after a failure',
     'The wait grows with each failure in a row. One success resets it.',
-  ] as Named,
-  missing: ['missing', 'A pod is wanted here. Only a working controller can create it.'] as Named,
+  ] as ExplainedLabel,
+  missing: [
+    'missing',
+    'A pod is wanted here. Only a working controller can create it.',
+  ] as ExplainedLabel,
   roles: {
     leads: [
       'works',
       'This copy runs the controllers. If it cannot renew its lease, it exits.',
-    ] as Named,
+    ] as ExplainedLabel,
     standsBy: [
       'stands by',
       'It runs no controller. It takes over when it has seen no renewal for the whole length of the lease, even a lease that it signed before a restart.',
-    ] as Named,
+    ] as ExplainedLabel,
     stopped: [
       'stopped',
       'The process has ended, and with it all its controllers, queues and caches.',
-    ] as Named,
-    paused: ['frozen', 'It does nothing, and does not notice that time passes.'] as Named,
+    ] as ExplainedLabel,
+    paused: ['frozen', 'It does nothing, and does not notice that time passes.'] as ExplainedLabel,
   },
-  cut: [
+  partitioned: [
     'cut off',
     'It reaches no API server, so it can neither renew the lease nor take it.',
-  ] as Named,
+  ] as ExplainedLabel,
   givesUp: (seconds: number) => `gives up in ${seconds} s`,
   unrenewed: (seconds: number) => `no renewal for ${seconds} s`,
   lease: 'Lease',
   left: (seconds: number): string => (seconds > 0 ? `${seconds} s left` : 'run out'),
-  leased: (holder: string, duration: string) =>
+  leaseHint: (holder: string, duration: string) =>
     `An object in the API server, signed by ${holder || 'nobody'}. Each renewal holds for ${duration}. The others count from when they saw it.`,
-  copy: (number: number) => `Copy ${number}`,
+  replica: (number: number) => `Copy ${number}`,
   others: (count: number) => `${count} more`,
-  inside: (name: string) => `${name}: a loop with a queue of its own, inside this one process.`,
+  controllerHint: (name: string) =>
+    `${name}: a loop with a queue of its own, inside this one process.`,
   lane: (name: string, workers: number, syncs: number) =>
     `${name}. Workers: ${workers}. Looks since this copy began to lead: ${syncs}.`,
   fresh: 'current',
   filling: 'filling',
   behind: (count: number) => `${count} behind`,
-  lag: ({ name, behind, isFilled }: Lag): string =>
-    isFilled
+  lag: ({ name, behind, hasSynced }: CacheLag): string =>
+    hasSynced
       ? `${name}: ${behind} changed in etcd, and it has not heard yet.`
       : `${name}: not listed yet, so the workers wait.`,
   current: (names: string) => `etcd has nothing newer than its copies of: ${names}.`,
-  round: 'everything',
-  waits: ({ key, adds, isHeld }: Key) =>
+  allKeys: 'everything',
+  waits: ({ key, adds, isHeld }: QueuedKey) =>
     `${key} waits ${isHeld ? 'until the worker that has it is done' : 'for a free worker'}.${adds > 1 ? ` It was added ${adds} times, and stands here once.` : ''}`,
   added: (changes: number) => [`${changes} changes,`, '1 entry'],
   works: (key: string, asks: string) =>
     `A worker has ${key}, and no other gets it meanwhile.${asks && ` It awaits the answer to ${asks}`}`,
-  failed: ({ key, failures, error }: Key) =>
+  failed: ({ key, failures, error }: QueuedKey) =>
     `${key} comes back later. Failures in a row: ${failures}. ${error}`,
-  /** By controller, where it plans a look for one reason only. */
-  awaited: {
+  /** Reason for a planned sync, for the controllers that have only one such reason. */
+  plannedSyncReasons: {
     'deployment-controller': 'until the progress deadline',
     'cronjob-controller': 'until the next run',
   } as Record<string, string>,
-  nextLook: 'until the next look',
+  nextSync: 'until the next look',
   planned: (key: string) =>
     `Nothing has failed: the controller has planned another look at ${key}.`,
   rung: (failures: number, wait: string) =>
@@ -102,20 +116,20 @@ const en = {
   free: 'free',
   wants: 'wanted',
   has: 'there',
-  short: (pods: number) => `${pods} missing`,
-  sees: 'What the worker read when it took the name. Later changes are for its next look.',
+  missingPods: (pods: number) => `${pods} missing`,
+  countsHint: 'What the worker read when it took the name. Later changes are for its next look.',
   scaled: (name: string, replicas: number) =>
     [' wants', ':'].map((verb) => `${name}${verb} ${replicas} ${replicas === 1 ? 'pod' : 'pods'}`),
   pod: 'a pod',
-  fate: (isDeleted: boolean): string => (isDeleted ? 'deleted' : 'changed'),
-  brought: (name: string, key: string) => `A change of ${name} has added the key ${key}.`,
-  asked: (pods: number) =>
+  changeKind: (isDeleted: boolean): string => (isDeleted ? 'deleted' : 'changed'),
+  enqueuedKey: (name: string, key: string) => `A change of ${name} has added the key ${key}.`,
+  podDelta: (pods: number) =>
     `${pods > 0 ? '+' : '−'}${Math.abs(pods)} ${Math.abs(pods) === 1 ? 'pod' : 'pods'}`,
-  inOneLook: (name: string) => `${name}, in one look`,
+  inOneSync: (name: string) => `${name}, in one look`,
   down: 'down',
   runs: (pod: string) => `${pod} is run by the kubelet of its node, with or without controllers.`,
-  worked: (copy: string, length: string) => `${copy} has run the controllers for ${length}.`,
-  nobody: (length: string) => `nobody: ${length}`,
+  ledFor: (copy: string, length: string) => `${copy} has run the controllers for ${length}.`,
+  noLeader: (length: string) => `nobody: ${length}`,
   gap: 'No copy ran the controllers. Nothing was repaired meanwhile.',
   command:
     'The command line in the pod, as kubectl has read it. An option that is not there has its default.',
@@ -145,27 +159,27 @@ const ko: typeof en = {
     stopped: ['정지', '프로세스가 끝나서 컨트롤러와 큐, 캐시도 모두 사라졌어요.'],
     paused: ['얼어 있음', '아무 일도 하지 않고 시간이 가는 것도 몰라요.'],
   },
-  cut: ['연결 끊김', 'API 서버에 닿지 못해서 리스를 갱신할 수도, 가져올 수도 없어요.'],
+  partitioned: ['연결 끊김', 'API 서버에 닿지 못해서 리스를 갱신할 수도, 가져올 수도 없어요.'],
   givesUp: (seconds) => `${seconds} s 뒤 포기`,
   unrenewed: (seconds) => `${seconds} s 동안 갱신 없음`,
   lease: '리스',
   left: (seconds) => (seconds > 0 ? `${seconds} s 남음` : '끝남'),
-  leased: (holder, duration) =>
+  leaseHint: (holder, duration) =>
     `API 서버에 있는 오브젝트예요. 보유자: ${holder || '없음'}. 갱신하면 ${duration} 동안 유효해요. 다른 쪽은 갱신을 본 때부터 세요.`,
-  copy: (number) => `사본 ${number}`,
+  replica: (number) => `사본 ${number}`,
   others: (count) => `그 밖에 ${count}개`,
-  inside: (name) => `${name}: 이 프로세스 안에서 자기 큐를 가지고 도는 루프예요.`,
+  controllerHint: (name) => `${name}: 이 프로세스 안에서 자기 큐를 가지고 도는 루프예요.`,
   lane: (name, workers, syncs) =>
     `${name}. 워커는 ${workers}개이고, 리더가 된 뒤 ${syncs}번 살펴봤어요.`,
   fresh: '최신',
   filling: '채우는 중',
   behind: (count) => `${count}개 뒤처짐`,
-  lag: ({ name, behind, isFilled }) =>
-    isFilled
+  lag: ({ name, behind, hasSynced }) =>
+    hasSynced
       ? `${name}: etcd에서 ${behind}개가 바뀌었는데 아직 못 들었어요.`
       : `${name}: 아직 목록을 못 받아서 워커가 기다려요.`,
   current: (names) => `etcd에 이 사본보다 새로운 것은 없어요: ${names}.`,
-  round: '전체',
+  allKeys: '전체',
   waits: ({ key, adds, isHeld }) =>
     `${key} 키는 ${isHeld ? '같은 키를 쥔 워커가 끝나기를' : '빈 워커를'} 기다려요.${adds > 1 ? ` ${adds}번 넣었지만 한 번만 있어요.` : ''}`,
   added: (changes) => [`변화 ${changes}번,`, '항목 1개'],
@@ -173,8 +187,11 @@ const ko: typeof en = {
     `워커가 ${key} 키를 쥐고 있어요. 그동안 다른 워커는 못 받아요.${asks && ` 응답을 기다리는 요청: ${asks}`}`,
   failed: ({ key, failures, error }) =>
     `${key} 키는 연달아 ${failures}번 실패해서 나중에 다시 와요. ${error}`,
-  awaited: { 'deployment-controller': '뒤 진행 기한 확인', 'cronjob-controller': '뒤 다음 실행' },
-  nextLook: '뒤 다시 확인',
+  plannedSyncReasons: {
+    'deployment-controller': '뒤 진행 기한 확인',
+    'cronjob-controller': '뒤 다음 실행',
+  },
+  nextSync: '뒤 다시 확인',
   planned: (key) => `실패가 아니에요. 컨트롤러가 ${key} 키를 다시 보기로 예약했어요.`,
   rung: (failures, wait) => `연달아 ${failures}번 실패한 키는 ${wait} 동안 기다려요.`,
   finished: (key, error) =>
@@ -183,18 +200,18 @@ const ko: typeof en = {
   free: '쉬는 중',
   wants: '원하는 수',
   has: '있는 수',
-  short: (pods) => `${pods}개 모자람`,
-  sees: '워커가 이름을 꺼낼 때 읽은 값이에요. 그 뒤의 변화는 다음에 봐요.',
+  missingPods: (pods) => `${pods}개 모자람`,
+  countsHint: '워커가 이름을 꺼낼 때 읽은 값이에요. 그 뒤의 변화는 다음에 봐요.',
   scaled: (name, replicas) => [`${name} 파드 ${replicas}개 원함`, `${name} 파드 ${replicas}개`],
   pod: '파드',
-  fate: (isDeleted) => (isDeleted ? '삭제' : '바뀜'),
-  brought: (name, key) => `${name}의 변화가 ${key} 키를 넣었어요.`,
-  asked: (pods) => `파드 ${pods > 0 ? '+' : '−'}${Math.abs(pods)}`,
-  inOneLook: (name) => `${name}, 한 번에`,
+  changeKind: (isDeleted) => (isDeleted ? '삭제' : '바뀜'),
+  enqueuedKey: (name, key) => `${name}의 변화가 ${key} 키를 넣었어요.`,
+  podDelta: (pods) => `파드 ${pods > 0 ? '+' : '−'}${Math.abs(pods)}`,
+  inOneSync: (name) => `${name}, 한 번에`,
   down: '꺼짐',
   runs: (pod) => `${pod} 파드는 노드의 kubelet이 돌려요. 컨트롤러가 없어도 돌아요.`,
-  worked: (copy, length) => `${copy}에서 컨트롤러가 ${length} 동안 돌았어요.`,
-  nobody: (length) => `공백 ${length}`,
+  ledFor: (copy, length) => `${copy}에서 컨트롤러가 ${length} 동안 돌았어요.`,
+  noLeader: (length) => `공백 ${length}`,
   gap: '어느 쪽도 컨트롤러를 돌리지 않았어요. 그동안 복구도 없었어요.',
   command: 'kubectl이 읽어 온 파드의 명령줄이에요. 적히지 않은 옵션은 기본값이에요.',
   switchOff: '끄고 다시 시작',
@@ -203,35 +220,43 @@ const ko: typeof en = {
 };
 
 export const texts = { en, ko };
-export type Words = typeof en;
+export type LaneTexts = typeof en;
 
-/** As kubectl leaves that namespace out. */
-export const shortKey = (key: string) => key.replace(/^default\//, '');
-export const shortName = (controller: string) => controller.replace(/-controller$/, '');
+/** Omits the default namespace, as kubectl does. */
+export const stripDefaultNamespace = (key: string) => key.replace(/^default\//, '');
+export const stripControllerSuffix = (controller: string) => controller.replace(/-controller$/, '');
 
-/** Longer than anybody waits between two looks at the lease: 2 s, and up to 2.4 s by luck. */
-const OVERDUE = 5_000_000;
+/**
+ * Longer than any interval between two checks of the lease, which is 2 s plus up to 2.4 s of
+ * jitter.
+ */
+const RENEWAL_OVERDUE_MICROS = 5_000_000;
 
-/** A copy's role, or its own count once a renewal is overdue. */
-export function standing(
-  { role, seenAt, givesUpAt, isCutOff }: Copy,
+/** Returns a replica's role, or its countdown once a lease renewal is overdue. */
+export function formatManagerStatus(
+  { role, seenAt, givesUpAt, isPartitioned }: ManagerReplicaView,
   now: number,
-  say: Words,
+  labels: LaneTexts,
 ): string {
-  if (isCutOff && role === 'standsBy') return say.cut[0];
+  if (isPartitioned && role === 'standsBy') return labels.partitioned[0];
   const silence = now - (seenAt ?? now);
-  if (silence < OVERDUE || role === 'stopped' || role === 'paused') return say.roles[role][0];
+  if (silence < RENEWAL_OVERDUE_MICROS || role === 'stopped' || role === 'paused')
+    return labels.roles[role][0];
   return role === 'leads'
-    ? say.givesUp(Math.max(0, Math.ceil((givesUpAt - now) / 1e6)))
-    : say.unrenewed(Math.floor(silence / 1e6));
+    ? labels.givesUp(Math.max(0, Math.ceil((givesUpAt - now) / 1e6)))
+    : labels.unrenewed(Math.floor(silence / 1e6));
 }
 
-export function countdown(lease: NonNullable<LanesView['lease']>, now: number, say: Words) {
+export function getLeaseCountdown(
+  lease: NonNullable<LanesView['lease']>,
+  now: number,
+  labels: LaneTexts,
+) {
   const { holder, renewedAt, duration } = lease;
-  const left = Math.min(duration, Math.max(0, renewedAt + duration - now));
+  const remaining = Math.min(duration, Math.max(0, renewedAt + duration - now));
   return {
-    share: left / (duration || 1),
-    text: say.left(Math.ceil(left / 1e6)),
-    why: say.leased(holder, printDuration(duration)),
+    share: remaining / (duration || 1),
+    text: labels.left(Math.ceil(remaining / 1e6)),
+    explanation: labels.leaseHint(holder, formatFactDuration(duration)),
   };
 }

@@ -1,36 +1,47 @@
+/** Figure that shows a namespace, its contents, and what delays its deletion. */
+
 import {
   type Area,
   area,
-  heightOf,
-  type Line,
+  assignLayer,
+  createTextBox,
   line,
   type Mark,
-  sheet,
-  within,
-  word,
-  wrapped,
+  markText,
+  measureLinesHeight,
+  type TextBoxLine,
+  wrapMarkText,
 } from '../../../../ui/marks';
 import {
-  NARROW,
+  NARROW_PAPER,
   SheetFigure,
   type SheetInput,
   SheetPanel,
-  type Sheets,
-  WIDE,
+  type SheetSpec,
+  WIDE_PAPER,
 } from '../../../../ui/Sheets';
 import type { FigureProps, PanelProps } from '../../../../ui/viewProps';
 import type { NamespaceView } from '../../views/serviceViews';
-import { type Hand, layoutService, tie } from './serviceLayout';
+import { connectAreas, layoutService, type ServiceLayoutStyle } from './serviceLayout';
 import { texts } from './serviceTexts';
 
-export const sheets: Sheets = {
+export const sheets: SheetSpec = {
   name: 'namespace',
   caption: { en: 'A namespace and what is in it', ko: '네임스페이스와 그 안에 든 것' },
   empty: {
     en: ['Nobody has made a namespace yet.', 'Apply one, and it is drawn here.'],
     ko: ['아직 만든 네임스페이스가 없어요.', '네임스페이스를 적용하면 여기에 그려져요.'],
   },
-  live: ['account', 'service', 'endpoints', 'held', 'apis', 'backend', 'conditions', 'retry'],
+  panelLayers: [
+    'account',
+    'service',
+    'endpoints',
+    'held',
+    'apis',
+    'backend',
+    'conditions',
+    'retry',
+  ],
   layout,
 };
 
@@ -42,25 +53,28 @@ export function NamespacePanel(props: PanelProps) {
   return <SheetPanel {...props} sheets={sheets} />;
 }
 
-interface Setting extends Hand, Pick<SheetInput, 'show'> {
+interface LayoutContext extends ServiceLayoutStyle, Pick<SheetInput, 'show'> {
   readonly view: NamespaceView;
 }
 
 const SECOND = 1_000_000;
 
-/** The namespace has all of the paper until its Service has gone; then it makes room for those who are asked. */
+/**
+ * The namespace fills the canvas until its Service is gone, then shrinks to make space for the APIs
+ * that the controller queries.
+ */
 function layout({ instant, show, lang, isNarrow }: SheetInput): Mark[] {
   const view = instant.objects.get('namespace');
   if (view?.kind !== 'namespace') return [];
-  const paper = isNarrow ? NARROW : WIDE;
-  // Air under the sentence, unless narrow paper is full.
+  const canvas = isNarrow ? NARROW_PAPER : WIDE_PAPER;
+  // Margin below the lesson text, omitted when a narrow canvas is full.
   const top = isNarrow && view.cause !== 'gone' ? 0 : 20;
-  const [width, height] = [paper.width, paper.height - top];
+  const [width, height] = [canvas.width, canvas.height - top];
   const [type, small] = isNarrow ? [14, 12] : [22, 18];
-  const setting = { view, show, say: texts[lang], type, small, isNarrow };
+  const ctx = { view, show, labels: texts[lang], type, small, isNarrow };
   const service = show.has('service') ? view.service : null;
-  const isAsking = show.has('apis') && view.cause !== 'active' && service === null;
-  const frame = !isAsking
+  const showsApiQueries = show.has('apis') && view.cause !== 'active' && service === null;
+  const frame = !showsApiQueries
     ? area(0, 0, width, height)
     : isNarrow
       ? area(0, 0, width, view.silent.length > 0 || view.cause === 'gone' ? 140 : 200)
@@ -69,51 +83,48 @@ function layout({ instant, show, lang, isNarrow }: SheetInput): Mark[] {
   const inside = area(pad, head, frame.width - 2 * pad, frame.height - head - pad / 2);
   const strip = isNarrow ? 38 : 12;
   return [
-    ...folder(setting, frame, inside, isAsking),
-    ...(isAsking ? within('apis', questions(setting, frame)) : []),
+    ...layoutNamespaceFrame(ctx, frame, inside, showsApiQueries),
+    ...(showsApiQueries ? assignLayer('apis', layoutApiQueries(ctx, frame)) : []),
     ...(service
-      ? layoutService(
-          service,
-          { ...inside, y: head + strip, height: inside.height - strip },
-          setting,
-        )
+      ? layoutService(service, { ...inside, y: head + strip, height: inside.height - strip }, ctx)
       : []),
     ...(service || view.cause === 'active'
-      ? belongings(setting, inside, service === null)
-      : within('account', remains(setting, inside, isAsking))),
+      ? layoutContents(ctx, inside, service === null)
+      : assignLayer('account', layoutRemainingContents(ctx, inside, showsApiQueries))),
   ].map((mark) => ({ ...mark, y: mark.y + top }));
 }
 
-function ageOf({ view: { now, deletedAt }, say }: Setting): string {
-  return say.seconds(Math.floor((now - (deletedAt ?? now)) / SECOND));
+function formatTimeSinceDeletion({ view: { now, deletedAt }, labels }: LayoutContext): string {
+  return labels.seconds(Math.floor((now - (deletedAt ?? now)) / SECOND));
 }
 
-function folder(
-  { view, say, type }: Setting,
+function layoutNamespaceFrame(
+  { view, labels, type }: LayoutContext,
   frame: Area,
   inside: Area,
-  isAsking: boolean,
+  showsApiQueries: boolean,
 ): Mark[] {
-  const [isGone, isGoing] = [view.cause === 'gone', view.deletedAt !== null];
-  // A click does not give the answer away.
-  const why = isGoing && !isAsking ? say.terminating : say.stay(view);
+  const [isGone, isTerminating] = [view.cause === 'gone', view.deletedAt !== null];
+  // The click explanation must not reveal the answer to the lesson's question.
+  const explanation =
+    isTerminating && !showsApiQueries ? labels.terminating : labels.namespaceStatus(view);
   return [
     {
-      ...sheet(view.id, isGone ? 'vacant' : 'leaf', frame, why, []),
-      words: [
-        word(
-          `${say.namespace} ${view.name}`,
+      ...createTextBox(view.id, isGone ? 'vacant' : 'leaf', frame, explanation, []),
+      texts: [
+        markText(
+          `${labels.namespace} ${view.name}`,
           inside.x,
           inside.y / 2,
           type,
           isGone ? 'quiet' : 'strong',
         ),
-        word(
-          isGone ? '' : isGoing ? 'Terminating' : 'Active',
+        markText(
+          isGone ? '' : isTerminating ? 'Terminating' : 'Active',
           inside.x + inside.width,
           inside.y / 2,
           type,
-          `right mono ${isGoing ? 'strong no' : 'quiet'}`,
+          `right mono ${isTerminating ? 'strong no' : 'quiet'}`,
         ),
       ],
     },
@@ -121,9 +132,12 @@ function folder(
   ];
 }
 
-/** The account is large while it is alone. */
-function belongings(
-  { view, say, type, small, isNarrow }: Setting,
+/**
+ * Lays out the service account and any object with a finalizer. The account is large while it is
+ * alone.
+ */
+function layoutContents(
+  { view, labels, type, small, isNarrow }: LayoutContext,
   inside: Area,
   isAlone: boolean,
 ): Mark[] {
@@ -131,7 +145,7 @@ function belongings(
   const corner = isNarrow ? area(inside.x, inside.y + 6, 166, 26) : area(inside.x, 338, 299, 42);
   const [width, height] = isNarrow ? [300, 140] : [540, 220];
   const account = isAlone
-    ? sheet(
+    ? createTextBox(
         'account',
         'leaf kept',
         area(
@@ -140,32 +154,32 @@ function belongings(
           width,
           height,
         ),
-        say.accountWhy,
+        labels.accountHint,
         [
-          [say.account, type, 'middle'],
+          [labels.account, type, 'middle'],
           ['default', 2 * small, 'middle mono strong own'],
-          [say.accountIs, type, 'middle'],
+          [labels.accountPurpose, type, 'middle'],
           ['', small, ''],
-          [say.accountBy, small, 'middle quiet'],
+          [labels.accountCreator, small, 'middle quiet'],
         ],
       )
     : {
-        ...sheet('account', 'leaf', corner, say.accountWhy, [
-          [say.account, small, 'quiet', 'default', 'mono'],
+        ...createTextBox('account', 'leaf', corner, labels.accountHint, [
+          [labels.account, small, 'quiet', 'default', 'mono'],
         ]),
         key: 'small account',
       };
   return [
-    ...within('account', view.hasAccount ? [account] : []),
-    ...within(
+    ...assignLayer('account', view.hasAccount ? [account] : []),
+    ...assignLayer(
       'held',
       held
         ? [
-            sheet(
+            createTextBox(
               `early ${held.id}`,
               'leaf kept',
               { ...corner, x: inside.x + inside.width - corner.width },
-              say.heldWhy,
+              labels.finalizerHint,
               [[held.type, small, 'quiet', held.name.slice(0, 10), 'mono']],
             ),
           ]
@@ -174,116 +188,148 @@ function belongings(
   ];
 }
 
-/** In a deleted one: what is held and what the controller has written, or else only the time that passes. */
-function remains(setting: Setting, inside: Area, isAsking: boolean): Mark[] {
-  const { view, show, say, type, small, isNarrow } = setting;
-  const big = isNarrow ? 32 : 64;
+/**
+ * Lays out a terminating namespace's objects held by finalizers, its conditions, and the elapsed
+ * time.
+ */
+function layoutRemainingContents(
+  ctx: LayoutContext,
+  inside: Area,
+  showsApiQueries: boolean,
+): Mark[] {
+  const { view, show, labels, type, small, isNarrow } = ctx;
+  const largeFontSize = isNarrow ? 32 : 64;
   if (view.cause === 'gone')
     return [
-      sheet('gone', 'plain', inside, say.stay(view), [[say.gone, big * 0.75, 'middle quiet']]),
+      createTextBox('gone', 'plain', inside, labels.namespaceStatus(view), [
+        [labels.gone, largeFontSize * 0.75, 'middle quiet'],
+      ]),
     ];
   const size = isNarrow ? 12 : 17;
   const gap = isNarrow ? 4 : 16;
   const marks: Mark[] = [];
   let y = inside.y + gap;
-  function add(key: string, look: string, why: string, lines: Line[]): void {
-    const height = heightOf(lines) + (look === 'plain' ? 0 : gap);
+  function addBox(key: string, className: string, explanation: string, lines: TextBoxLine[]): void {
+    const height = measureLinesHeight(lines) + (className === 'plain' ? 0 : gap);
     if (y + height > inside.y + inside.height + 4) return;
-    marks.push(sheet(key, look, { ...inside, y, height }, why, lines));
+    marks.push(createTextBox(key, className, { ...inside, y, height }, explanation, lines));
     y += height + gap;
   }
   const [held] = show.has('held') ? view.held : [];
   if (held?.finalizers.length)
-    add(held.id, 'leaf kept', say.heldWhy, [
+    addBox(held.id, 'leaf kept', labels.finalizerHint, [
       [`${held.type} ${held.name}`, type, 'strong'],
-      [`${say.finalizer} ${held.finalizers.join(', ')}`, small, 'own'],
+      [`${labels.finalizer} ${held.finalizers.join(', ')}`, small, 'own'],
     ]);
   for (const { reason, message } of show.has('conditions') ? view.conditions : [])
-    add(reason, 'plain', say.conditionWhy(view.name), [
-      [`${say.condition}: ${reason}`, small, 'strong no'],
-      ...wrapped(message, size, inside.width, 'mono').map((text): Line => [text, size, 'mono']),
+    addBox(reason, 'plain', labels.conditionHint(view.name), [
+      [`${labels.condition}: ${reason}`, small, 'strong no'],
+      ...wrapMarkText(message, size, inside.width, 'mono').map(
+        (text): TextBoxLine => [text, size, 'mono'],
+      ),
     ]);
   const rest = { ...inside, y, height: inside.y + inside.height - y };
-  const clock: Line[] = [
-    [ageOf(setting), big, 'middle strong'],
-    [say.since, type, 'middle quiet'],
+  const clock: TextBoxLine[] = [
+    [formatTimeSinceDeletion(ctx), largeFontSize, 'middle strong'],
+    [labels.since, type, 'middle quiet'],
   ];
-  if (rest.height >= heightOf(clock))
+  if (rest.height >= measureLinesHeight(clock))
     marks.push(
-      sheet(
+      createTextBox(
         'clock',
         'plain',
         area(
           rest.x + rest.width / 2 - 120,
-          y + (rest.height - heightOf(clock)) / 2,
+          y + (rest.height - measureLinesHeight(clock)) / 2,
           240,
-          heightOf(clock),
+          measureLinesHeight(clock),
         ),
-        isAsking ? say.stay(view) : say.terminating,
+        showsApiQueries ? labels.namespaceStatus(view) : labels.terminating,
         clock,
       ),
     );
   return marks;
 }
 
-/** Three APIs that a student knows, the others together, and the first that is silent. */
-function questions({ view, show, say, type, small, isNarrow }: Setting, frame: Area): Mark[] {
-  const known = Object.entries(say.holds);
-  const others = view.apis.filter(({ group }) => !(group in say.holds));
-  const answers = [
-    ...known.map(([group, holds]) => ({
+/**
+ * Lays out three well-known APIs, one row for all others, and the first API that does not respond.
+ */
+function layoutApiQueries(
+  { view, show, labels, type, small, isNarrow }: LayoutContext,
+  frame: Area,
+): Mark[] {
+  const wellKnownApis = Object.entries(labels.apiContents);
+  const others = view.apis.filter(({ group }) => !(group in labels.apiContents));
+  const responses = [
+    ...wellKnownApis.map(([group, holds]) => ({
       title: `${group}: ${holds}`,
-      apis: view.apis.filter((one) => one.group === group),
+      apis: view.apis.filter((item) => item.group === group),
     })),
-    { title: say.others(others.length), apis: others },
+    { title: labels.others(others.length), apis: others },
   ];
   const [silent] = view.silent;
-  const asker = isNarrow ? area(0, frame.height + 4, frame.width, 24) : area(490, 85, 180, 130);
-  const row = (i: number) =>
-    isNarrow ? area(18, asker.y + 27 + 26 * i, 340, 23) : area(730, 62 * i, 370, 52);
+  const controllerArea = isNarrow
+    ? area(0, frame.height + 4, frame.width, 24)
+    : area(490, 85, 180, 130);
+  const getRowArea = (i: number) =>
+    isNarrow ? area(18, controllerArea.y + 27 + 26 * i, 340, 23) : area(730, 62 * i, 370, 52);
   const wait =
     show.has('retry') && view.retryAt !== null
-      ? say.retry(Math.ceil((view.retryAt - view.now) / SECOND))
+      ? labels.retry(Math.ceil((view.retryAt - view.now) / SECOND))
       : '';
-  function asked(i: number, answer: Mark, look = ''): Mark[] {
-    const way = tie(`asks ${i}`, isNarrow ? { ...row(i), x: 6, width: 0 } : asker, row(i), look);
-    return [way, answer].map((one) => ({ ...one, span: [0.5 + 0.08 * i, 0.68 + 0.08 * i] }));
+  function layoutQuery(i: number, responseMark: Mark, className = ''): Mark[] {
+    const link = connectAreas(
+      `asks ${i}`,
+      isNarrow ? { ...getRowArea(i), x: 6, width: 0 } : controllerArea,
+      getRowArea(i),
+      className,
+    );
+    return [link, responseMark].map((item) => ({
+      ...item,
+      timeSpan: [0.5 + 0.08 * i, 0.68 + 0.08 * i],
+    }));
   }
   const marks = [
     isNarrow
-      ? line('trunk', area(6, asker.y + 24, 0, 14.5 + 26 * (silent ? 4 : 3)))
-      : tie('tends', { ...asker, x: frame.width, width: 0 }, asker),
-    sheet(
+      ? line('trunk', area(6, controllerArea.y + 24, 0, 14.5 + 26 * (silent ? 4 : 3)))
+      : connectAreas('tends', { ...controllerArea, x: frame.width, width: 0 }, controllerArea),
+    createTextBox(
       'controller',
       'working',
-      asker,
-      say.asking,
+      controllerArea,
+      labels.controllerHint,
       isNarrow
-        ? [[say.controller, small, 'strong', wait || say.asks]]
+        ? [[labels.controller, small, 'strong', wait || labels.apiQuery]]
         : [
-            ...say.controller.split(' ').map((text): Line => [text, type, 'middle strong']),
+            ...labels.controller
+              .split(' ')
+              .map((text): TextBoxLine => [text, type, 'middle strong']),
             ['', 6, ''],
-            [wait || say.asks, small, 'middle'],
+            [wait || labels.apiQuery, small, 'middle'],
           ],
     ),
-    ...answers.flatMap(({ title, apis }, i) => {
-      const left = apis.reduce((sum, one) => sum + one.left, 0);
-      const why = say.answered(apis.map(({ group }) => group).join(', '), left);
-      return asked(
+    ...responses.flatMap(({ title, apis }, i) => {
+      const remaining = apis.reduce((sum, item) => sum + item.left, 0);
+      const explanation = labels.answered(apis.map(({ group }) => group).join(', '), remaining);
+      return layoutQuery(
         i,
-        sheet(`api ${i}`, left > 0 ? 'leaf denied' : 'leaf', row(i), why, [
-          [title, small + 1, '', say.answer(left), left > 0 ? 'strong no' : 'own'],
-        ]),
+        createTextBox(
+          `api ${i}`,
+          remaining > 0 ? 'leaf denied' : 'leaf',
+          getRowArea(i),
+          explanation,
+          [[title, small + 1, '', labels.answer(remaining), remaining > 0 ? 'strong no' : 'own']],
+        ),
       );
     }),
   ];
   if (silent === undefined) return marks;
-  const at = row(answers.length);
+  const at = getRowArea(responses.length);
   marks.push(
-    ...asked(
-      answers.length,
-      sheet('silent', 'vacant denied', at, `APIService ${silent.name}, ${silent.message}`, [
-        [silent.group, small + 1, 'mono strong', say.silence, 'strong no'],
+    ...layoutQuery(
+      responses.length,
+      createTextBox('silent', 'vacant denied', at, `APIService ${silent.name}, ${silent.message}`, [
+        [silent.group, small + 1, 'mono strong', labels.noResponse, 'strong no'],
       ]),
       'waiting',
     ),
@@ -291,21 +337,21 @@ function questions({ view, show, say, type, small, isNarrow }: Setting, frame: A
   const { service } = silent;
   if (service === null) return marks;
   const stem = area(at.x + at.width / 2, at.y + at.height, 0, isNarrow ? 10 : 22);
-  const title = `${say.service} ${service.name}`;
-  const state = service.total === 0 ? say.none : say.share(service.ready, service.total);
+  const title = `${labels.service} ${service.name}`;
+  const state = service.total === 0 ? labels.none : labels.readyCount(service.ready, service.total);
   return marks.concat(
-    within('backend', [
+    assignLayer('backend', [
       line('stem', stem),
-      sheet(
+      createTextBox(
         service.id,
         'leaf',
         { ...at, y: stem.y + stem.height, height: isNarrow ? 26 : 78 },
-        say.verdict(service),
+        labels.verdict(service),
         isNarrow
           ? [[title, small + 1, '', state, 'no']]
           : [
               [title, type, 'strong'],
-              [service.total === 0 ? say.noPod : '', small, 'quiet', state, 'no'],
+              [service.total === 0 ? labels.noPod : '', small, 'quiet', state, 'no'],
             ],
       ),
     ]),

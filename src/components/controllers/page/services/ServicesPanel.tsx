@@ -1,65 +1,73 @@
+/** Panel that traces a Service from its selector to its endpoints. */
+
 import '../../../../ui/sheets.css';
 import '../course.css';
 import { useEffect, useState } from 'react';
 import { select } from '../../../../store/store';
-import { useAsked } from '../../../../ui/asking';
+import { usePanelQuery } from '../../../../ui/asking';
 import { Drawing } from '../../../../ui/Drawing';
-import { area, drawMarks, highlighted } from '../../../../ui/marks';
+import { area, drawMarks, highlightMarks } from '../../../../ui/marks';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import type { PanelProps } from '../../../../ui/viewProps';
-import { layoutNone, layoutService } from './serviceLayout';
+import { layoutService, layoutServicePlaceholders } from './serviceLayout';
 import { texts } from './serviceTexts';
-import { Delete } from './WhyWaiting';
+import { DeleteButton } from './WhyWaiting';
 
-/** What stands above and below the drawing. */
-const LINES = 128;
+/** Height of the content above and below the drawing. */
+const HEADER_AND_FOOTER_HEIGHT = 128;
 
-/** The Service that was selected last, and the buttons that make one. */
+/** Shows the most recently selected Service, and buttons that create one. */
 export default function ServicesPanel({ instant, size, side, variant }: PanelProps) {
   const { store, session } = useOrrery();
-  const say = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = texts[useOrreryState(({ view }) => view.lang)];
   const selected = useOrreryState(({ selection }) =>
     selection?.kind === 'entity' ? selection.id : '',
   );
   const [id, setId] = useState('');
-  const [wanted, setWanted] = useState('');
+  const [targetId, setTargetId] = useState('');
   const [clicked, setClicked] = useState<string | null>(null);
   useEffect(() => {
     if (selected.startsWith('service/')) setId(selected);
   }, [selected]);
-  const answer = useAsked('services', { id }, side);
-  if (answer === undefined) return <div data-busy />;
-  const { service, choices, exposable } = answer;
-  const target = exposable.find((one) => one.id === wanted) ?? exposable[0];
+  const result = usePanelQuery('services', { id }, side);
+  if (result === undefined) return <div data-busy />;
+  const { service, choices, exposable } = result;
+  const target = exposable.find((item) => item.id === targetId) ?? exposable[0];
   const width = Math.min(1_200, size.width - (variant === 'article' ? 0 : 12));
-  const share = width / (service?.balancer ? 4 : 3);
-  const isNarrow = share < 160;
-  const [type, small] = share >= 290 ? [20, 16] : share >= 210 ? [16, 14] : [14, 12];
-  const room = area(2, 2, width - 4, isNarrow ? 440 : Math.max(200, size.height - LINES));
-  const hand = { say, type, small, isNarrow };
-  const marks = highlighted(
-    service ? layoutService(service, room, hand) : layoutNone(room, hand),
+  const columnWidth = width / (service?.balancer ? 4 : 3);
+  const isNarrow = columnWidth < 160;
+  const [type, small] = columnWidth >= 290 ? [20, 16] : columnWidth >= 210 ? [16, 14] : [14, 12];
+  const bounds = area(
+    2,
+    2,
+    width - 4,
+    isNarrow ? 440 : Math.max(200, size.height - HEADER_AND_FOOTER_HEIGHT),
+  );
+  const style = { labels, type, small, isNarrow };
+  const marks = highlightMarks(
+    service ? layoutService(service, bounds, style) : layoutServicePlaceholders(bounds, style),
     clicked,
   );
   const height = Math.max(0, ...marks.map((mark) => mark.y + mark.height)) + 4;
-  function pick(entity: string | null): void {
+  function handleSelect(entity: string | null): void {
     setClicked(entity);
     const object = entity === 'balancer' ? service?.id : entity;
     if (object && instant.objects.get(object)) select(store, { kind: 'entity', id: object });
   }
-  async function expose(isOutside: boolean): Promise<void> {
+  async function expose(isLoadBalancer: boolean): Promise<void> {
     const [kind, namespace = '', name = ''] = target?.id.split('/') ?? [];
-    let free = name;
-    for (let i = 2; choices.includes(`service/${namespace}/${free}`); i += 1) free = `${name}-${i}`;
-    setId(`service/${namespace}/${free}`);
+    let serviceName = name;
+    for (let i = 2; choices.includes(`service/${namespace}/${serviceName}`); i += 1)
+      serviceName = `${name}-${i}`;
+    setId(`service/${namespace}/${serviceName}`);
     await session.act([
       {
         do: 'expose',
         object: `${kind}/${name}`,
         namespace,
         ...(!target?.hasPorts && { port: 80 }),
-        ...(isOutside && { type: 'LoadBalancer' as const }),
-        ...(free !== name && { service: free }),
+        ...(isLoadBalancer && { type: 'LoadBalancer' as const }),
+        ...(serviceName !== name && { service: serviceName }),
       },
     ]);
   }
@@ -70,50 +78,52 @@ export default function ServicesPanel({ instant, size, side, variant }: PanelPro
     >
       <header>
         {service && (
-          <Choice label={say.service} value={service.id} ids={choices} onChange={setId} />
+          <ObjectSelect label={labels.service} value={service.id} ids={choices} onChange={setId} />
         )}
-        <p>{service ? say.verdict(service) : say.empty}</p>
+        <p>{service ? labels.verdict(service) : labels.empty}</p>
       </header>
       <div className="sheets live">
         <Drawing
           className="services-drawing"
-          caption={say.caption}
+          caption={labels.caption}
           marks={{ width, height, marks }}
           draw={drawMarks}
           scale={1}
-          onSelect={pick}
+          onSelect={handleSelect}
         />
-        <p aria-live="polite">{marks.find(({ is }) => is?.entity === clicked)?.is?.label}</p>
+        <p aria-live="polite">
+          {marks.find(({ target }) => target?.entity === clicked)?.target?.label}
+        </p>
       </div>
       {side === 'own' && (
         <footer>
           {target ? (
             <>
-              <Choice
-                label={say.target}
+              <ObjectSelect
+                label={labels.target}
                 value={target.id}
-                ids={exposable.map((one) => one.id)}
-                onChange={setWanted}
+                ids={exposable.map((item) => item.id)}
+                onChange={setTargetId}
               />
-              {[say.expose, say.exposeOutside].map((words, i) => (
+              {[labels.expose, labels.exposeAsLoadBalancer].map((buttonLabel, i) => (
                 <button
-                  key={words}
+                  key={buttonLabel}
                   type="button"
                   className="btn"
                   onClick={() => void expose(i > 0)}
                 >
-                  {words}
+                  {buttonLabel}
                 </button>
               ))}
             </>
           ) : (
-            !service && say.nothingToExpose
+            !service && labels.nothingToExpose
           )}
           {service && (
-            <Delete
+            <DeleteButton
               object={`service/${service.name}`}
               namespace={service.namespace}
-              words={say.remove(service.name)}
+              label={labels.remove(service.name)}
             />
           )}
         </footer>
@@ -122,7 +132,7 @@ export default function ServicesPanel({ instant, size, side, variant }: PanelPro
   );
 }
 
-function Choice(props: {
+function ObjectSelect(props: {
   label: string;
   value: string;
   ids: readonly string[];

@@ -1,55 +1,58 @@
 import '../course.css';
-import { useAsked } from '../../../../ui/asking';
+import { usePanelQuery } from '../../../../ui/asking';
 import { EntityLink } from '../../../../ui/card';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import { type ServiceTexts, texts } from './serviceTexts';
 
-/** How the card of a Service or a namespace begins: one sentence, then those who know more. */
+/**
+ * Top section of a Service's or namespace's card: a one-sentence diagnosis, then the objects
+ * involved.
+ */
 export default function WhyWaiting({ id }: { readonly id: string }) {
-  const say = texts[useOrreryState(({ view }) => view.lang)];
+  const labels = texts[useOrreryState(({ view }) => view.lang)];
   return id.startsWith('service/') ? (
-    <OfService id={id} say={say} />
+    <ServiceExplanation id={id} labels={labels} />
   ) : (
-    <OfNamespace id={id} say={say} />
+    <NamespaceExplanation id={id} labels={labels} />
   );
 }
 
 interface Props {
   readonly id: string;
-  readonly say: ServiceTexts;
+  readonly labels: ServiceTexts;
 }
 
-function OfService({ id, say }: Props) {
-  const view = useAsked('services', { id }, 'own')?.service;
+function ServiceExplanation({ id, labels }: Props) {
+  const view = usePanelQuery('services', { id }, 'own')?.service;
   if (view?.id !== id) return null;
   const { balancer, rows, misses, ready, cause } = view;
   return (
     <>
       <section className="why-short" data-why={cause}>
-        <h3>{ready === 0 || cause === 'noPort' ? say.whyNone : say.endpoints}</h3>
-        <p className="verdict">{say.verdict(view)}</p>
+        <h3>{ready === 0 || cause === 'noPort' ? labels.whyNone : labels.endpoints}</h3>
+        <p className="verdict">{labels.verdict(view)}</p>
         <ol>
           {rows.slice(0, 4).map(({ id: to, name, pod, endpoint }) => (
             <li key={to}>
               {name && <EntityLink id={to}>{name}</EntityLink>} {pod?.status}
               <code>
-                {endpoint ? `${endpoint.address} ready: ${endpoint.ready}` : say.unlisted}
+                {endpoint ? `${endpoint.address} ready: ${endpoint.ready}` : labels.unlisted}
               </code>
             </li>
           ))}
           {(rows.length > 0 ? [] : misses).map(({ id: to, name, wanted, has }) => (
             <li key={to}>
               <EntityLink id={to}>{name}</EntityLink>
-              <code>{has ? `${has} ≠ ${wanted}` : say.lacks(wanted)}</code>
+              <code>{has ? `${has} ≠ ${wanted}` : labels.lacks(wanted)}</code>
             </li>
           ))}
         </ol>
-        {view.total > 4 && <p>{say.more(view.total - 4)}</p>}
+        {view.total > 4 && <p>{labels.more(view.total - 4)}</p>}
       </section>
       {balancer && (
         <section className="why-short">
-          <h3>{balancer.address ? say.balancer : say.whyPending}</h3>
-          <p className="verdict">{say.balancing[balancer.state]}</p>
+          <h3>{balancer.address ? labels.balancer : labels.whyPending}</h3>
+          <p className="verdict">{labels.balancerStates[balancer.state]}</p>
           <code lang="en">{balancer.warning || balancer.hosts.join(', ')}</code>
         </section>
       )}
@@ -57,21 +60,21 @@ function OfService({ id, say }: Props) {
   );
 }
 
-function OfNamespace({ id, say }: Props) {
-  const view = useAsked('namespace', { id }, 'own');
+function NamespaceExplanation({ id, labels }: Props) {
+  const view = usePanelQuery('namespace', { id }, 'own');
   const objects = useOrreryState(({ instant }) => instant.objects);
   if (view?.id !== id) return null;
   if (view.cause === 'active')
     return (
       <section className="why-short">
-        <p className="verdict">{say.stay(view)}</p>
-        <Delete object={id} words={say.removeNamespace} />
+        <p className="verdict">{labels.namespaceStatus(view)}</p>
+        <DeleteButton object={id} label={labels.removeNamespace} />
       </section>
     );
   return (
     <section className="why-short" data-why={view.cause}>
-      <h3>{say.whyStays}</h3>
-      <p className="verdict">{say.stay(view)}</p>
+      <h3>{labels.whyTerminating}</h3>
+      <p className="verdict">{labels.namespaceStatus(view)}</p>
       <ol>
         {view.conditions.map(({ reason, message }) => (
           <li key={reason}>
@@ -90,23 +93,23 @@ function OfNamespace({ id, say }: Props) {
             APIService <b>{name}</b>
             <code lang="en">{message}</code>
             <p>{service && <EntityLink id={service.id}>{service.name}</EntityLink>}</p>
-            <Delete object={`apiservice/${name}`} words={say.removeApi} />
+            <DeleteButton object={`apiservice/${name}`} label={labels.removeApi} />
           </li>
         ))}
       </ol>
-      {view.retryAt !== null && <p>{say.retry(Math.ceil((view.retryAt - view.now) / 1e6))}</p>}
+      {view.retryAt !== null && <p>{labels.retry(Math.ceil((view.retryAt - view.now) / 1e6))}</p>}
     </section>
   );
 }
 
-export function Delete({
+export function DeleteButton({
   object,
   namespace = 'default',
-  words,
+  label,
 }: {
   object: string;
   namespace?: string;
-  words: string;
+  label: string;
 }) {
   const { session } = useOrrery();
   const action = {
@@ -119,7 +122,7 @@ export function Delete({
   } as const;
   return (
     <button type="button" className="btn" onClick={() => void session.act([action])}>
-      {words}
+      {label}
     </button>
   );
 }

@@ -1,169 +1,215 @@
+/**
+ * Lays out selector → pods → endpoints → load balancer within any bounds. On a narrow canvas the
+ * Service goes above and the load balancer below.
+ */
+
 import {
   type Area,
   area,
-  cut,
-  heightOf,
-  type Line,
+  assignLayer,
+  createTextBox,
+  estimateMarkTextWidth,
   line,
   type Mark,
-  sheet,
-  widthOf,
-  within,
-  wrapped,
+  measureLinesHeight,
+  type TextBoxLine,
+  truncateMarkText,
+  wrapMarkText,
 } from '../../../../ui/marks';
-import type { Backend, ServiceView } from '../../views/serviceViews';
+import type { ServiceBackend, ServiceView } from '../../views/serviceViews';
 import type { ServiceTexts } from './serviceTexts';
 
-/** Selector → pods → endpoints → load balancer, in any room. On narrow paper the two ends stand above and below. */
+/** Texts and font sizes of the Service diagram. */
 
-export interface Hand {
-  readonly say: ServiceTexts;
-  /** Sizes of names, and of what is said about them. */
+export interface ServiceLayoutStyle {
+  readonly labels: ServiceTexts;
+  /** Font sizes of names and of their details. */
   readonly type: number;
   readonly small: number;
   readonly isNarrow: boolean;
 }
 
-/** From the right side of one to the left side of the other. */
-export function tie(key: string, from: Area, to: Area, look = ''): Mark {
+/** Returns a line from the right edge of one area to the left edge of another. */
+export function connectAreas(key: string, from: Area, to: Area, className = ''): Mark {
   const [x, y] = [from.x + from.width, from.y + from.height / 2];
-  return line(key, area(x, y, to.x - x, to.y + to.height / 2 - y), look);
+  return line(key, area(x, y, to.x - x, to.y + to.height / 2 - y), className);
 }
 
-export function layoutService(view: ServiceView, room: Area, hand: Hand): Mark[] {
-  const { say, type, small, isNarrow } = hand;
+export function layoutService(view: ServiceView, bounds: Area, style: ServiceLayoutStyle): Mark[] {
+  const { labels, type, small, isNarrow } = style;
   const { balancer, selector, total } = view;
   const columns = isNarrow ? 2 : balancer ? 4 : 3;
-  const gap = isNarrow ? 14 : room.width * (balancer ? 0.03 : 0.07);
+  const gap = isNarrow ? 14 : bounds.width * (balancer ? 0.03 : 0.07);
   const indent = isNarrow ? 14 : 0;
-  const width = (room.width - indent - gap * (columns - 1)) / columns;
-  const xOf = (column: number) => room.x + indent + (column - (isNarrow ? 1 : 0)) * (width + gap);
-  const [first, last] = [
-    serviceLines(view, hand),
-    balancerLines(view, isNarrow ? room.width : width, hand),
+  const width = (bounds.width - indent - gap * (columns - 1)) / columns;
+  const getColumnX = (column: number) =>
+    bounds.x + indent + (column - (isNarrow ? 1 : 0)) * (width + gap);
+  const [serviceText, balancerText] = [
+    buildServiceLines(view, style),
+    buildBalancerLines(view, isNarrow ? bounds.width : width, style),
   ];
-  const tall = (lines: readonly Line[]) => heightOf(lines) + (isNarrow ? 10 : 1.6 * type);
-  const top = room.y + (isNarrow ? tall(first) + 4 : 0) + 1.7 * type;
+  const getBoxHeight = (lines: readonly TextBoxLine[]) =>
+    measureLinesHeight(lines) + (isNarrow ? 10 : 1.6 * type);
+  const top = bounds.y + (isNarrow ? getBoxHeight(serviceText) + 4 : 0) + 1.7 * type;
   const pitch = (isNarrow ? 3.4 : 3.7) * type;
-  const free =
-    room.y + room.height - top - 1.4 * small - (isNarrow && balancer ? tall(last) + 12 : 0);
-  const places = Math.max(2, Math.floor(free / pitch));
-  const misses = view.misses.slice(0, Math.max(1, places - Math.max(1, total)));
-  const rows = view.rows.slice(0, places - misses.length);
-  // Beside pods that match, another label is no fault.
-  const amiss = total === 0 ? 'mono no' : 'mono strong';
-  const used = Math.max(1, rows.length);
-  const cell = (column: number, row: number) =>
-    area(xOf(column), top + row * pitch, width, pitch - type / 2);
-  const listEnd = top + used * pitch - type / 2;
-  const bottom = top + (used + misses.length) * pitch;
-  const beside = (column: number, lines: readonly Line[]) =>
+  const freeHeight =
+    bounds.y +
+    bounds.height -
+    top -
+    1.4 * small -
+    (isNarrow && balancer ? getBoxHeight(balancerText) + 12 : 0);
+  const maxRows = Math.max(2, Math.floor(freeHeight / pitch));
+  const misses = view.misses.slice(0, Math.max(1, maxRows - Math.max(1, total)));
+  const rows = view.rows.slice(0, maxRows - misses.length);
+  // A different label is shown as an error only if no pod matches.
+  const mismatchClass = total === 0 ? 'mono no' : 'mono strong';
+  const usedRows = Math.max(1, rows.length);
+  const getCellArea = (column: number, row: number) =>
+    area(getColumnX(column), top + row * pitch, width, pitch - type / 2);
+  const listEnd = top + usedRows * pitch - type / 2;
+  const bottom = top + (usedRows + misses.length) * pitch;
+  const getSideArea = (column: number, lines: readonly TextBoxLine[]) =>
     area(
-      xOf(column),
-      top + Math.max(0, (used * pitch - type / 2 - tall(lines)) / 2),
+      getColumnX(column),
+      top + Math.max(0, (usedRows * pitch - type / 2 - getBoxHeight(lines)) / 2),
       width,
-      tall(lines),
+      getBoxHeight(lines),
     );
-  const service = isNarrow ? { ...room, height: tall(first) } : beside(0, first);
-  const outside = isNarrow
-    ? { ...room, y: bottom + 1.4 * small + 10, height: tall(last) }
-    : beside(3, last);
-  const heading = (column: number, text: string, why: string) =>
-    sheet(
+  const service = isNarrow
+    ? { ...bounds, height: getBoxHeight(serviceText) }
+    : getSideArea(0, serviceText);
+  const balancerArea = isNarrow
+    ? { ...bounds, y: bottom + 1.4 * small + 10, height: getBoxHeight(balancerText) }
+    : getSideArea(3, balancerText);
+  const layoutHeading = (column: number, text: string, explanation: string) =>
+    createTextBox(
       `heading ${column}`,
       'plain',
-      area(xOf(column), top - 1.7 * type, width, 1.5 * type),
-      why,
+      area(getColumnX(column), top - 1.7 * type, width, 1.5 * type),
+      explanation,
       [[text, small, 'quiet']],
     );
-  const vacancy = (column: number, text: string) =>
+  const layoutEmptyCell = (column: number, text: string) =>
     rows.length > 0
       ? []
       : [
-          sheet(`vacancy ${column}`, 'vacant', cell(column, 0), say.verdict(view), [
-            [text, small, 'middle quiet'],
-          ]),
+          createTextBox(
+            `vacancy ${column}`,
+            'vacant',
+            getCellArea(column, 0),
+            labels.verdict(view),
+            [[text, small, 'middle quiet']],
+          ),
         ];
-  function picking(id: string, to: Area): Mark[] {
-    if (!isNarrow) return [tie(`picks ${id}`, service, to)];
-    const [x, y] = [room.x + 5, service.y + service.height];
+  function layoutSelectorLink(id: string, to: Area): Mark[] {
+    if (!isNarrow) return [connectAreas(`picks ${id}`, service, to)];
+    const [x, y] = [bounds.x + 5, service.y + service.height];
     return [
       line(`trunk ${id}`, area(x, y, 0, to.y + to.height / 2 - y)),
-      tie(`picks ${id}`, { ...to, x, width: 0 }, to),
+      connectAreas(`picks ${id}`, { ...to, x, width: 0 }, to),
     ];
   }
-  const keeper = wrapped(say.keeper, small, width).map((text): Line => [text, small, 'quiet']);
-  const foot: Line[] =
+  const controllerNote = wrapMarkText(labels.managedBy, small, width).map(
+    (text): TextBoxLine => [text, small, 'quiet'],
+  );
+  const footer: TextBoxLine[] =
     total > rows.length
-      ? [[say.share(view.ready, total), small, 'strong']]
+      ? [[labels.readyCount(view.ready, total), small, 'strong']]
       : selector.length > 0 && !(isNarrow && balancer)
-        ? keeper
+        ? controllerNote
         : [];
   return [
-    ...within('service', [
-      sheet(view.id, 'leaf', service, say.verdict(view), first),
+    ...assignLayer('service', [
+      createTextBox(view.id, 'leaf', service, labels.verdict(view), serviceText),
       ...(selector.length > 0
         ? [
-            heading(
+            layoutHeading(
               1,
-              total > rows.length ? `${say.pods} (${say.more(total - rows.length)})` : say.pods,
-              say.choosing,
+              total > rows.length
+                ? `${labels.pods} (${labels.more(total - rows.length)})`
+                : labels.pods,
+              labels.selectorHint,
             ),
-            ...vacancy(1, say.noPod),
+            ...layoutEmptyCell(1, labels.noPod),
           ]
         : []),
       ...rows.flatMap((row, i) => [
-        ...(row.pod ? picking(row.id, cell(1, i)) : []),
-        ...(row.name ? [podMark(row, view, cell(1, i), hand)] : picking(row.id, cell(2, i))),
+        ...(row.pod ? layoutSelectorLink(row.id, getCellArea(1, i)) : []),
+        ...(row.name
+          ? [layoutPod(row, view, getCellArea(1, i), style)]
+          : layoutSelectorLink(row.id, getCellArea(2, i))),
       ]),
       ...misses.map(({ id, name, wanted, has }, i) =>
-        // A pod that has just lost its label is still in the list, too.
+        // A pod that just lost its label is also still in the endpoint list, so this mark needs its
+        // own key.
         ({
-          ...sheet(id, 'vacant', cell(1, used + i), say.miss(name, wanted, has), [
-            [name, type, 'mono quiet'],
-            labelled(has || say.lacks(wanted), amiss, say.notChosen, width, small) ?? [
-              has || say.lacks(wanted),
-              small,
-              amiss,
+          ...createTextBox(
+            id,
+            'vacant',
+            getCellArea(1, usedRows + i),
+            labels.miss(name, wanted, has),
+            [
+              [name, type, 'mono quiet'],
+              fitLabelWithState(
+                has || labels.lacks(wanted),
+                mismatchClass,
+                labels.notChosen,
+                width,
+                small,
+              ) ?? [has || labels.lacks(wanted), small, mismatchClass],
             ],
-          ]),
+          ),
           key: `miss ${id}`,
         }),
       ),
     ]),
-    ...within('endpoints', [
-      heading(2, say.endpoints, say.list),
-      ...vacancy(2, say.none),
+    ...assignLayer('endpoints', [
+      layoutHeading(2, labels.endpoints, labels.list),
+      ...layoutEmptyCell(2, labels.none),
       ...rows.flatMap((row, i) => [
         ...(row.pod && row.endpoint
           ? [
-              tie(
+              connectAreas(
                 `lists ${row.id}`,
-                cell(1, i),
-                cell(2, i),
+                getCellArea(1, i),
+                getCellArea(2, i),
                 row.endpoint.ready ? 'kept' : 'waiting',
               ),
             ]
           : []),
-        endpointMark(row, view, cell(2, i), hand),
+        layoutEndpoint(row, view, getCellArea(2, i), style),
         ...(balancer?.address && row.endpoint?.ready && !isNarrow
-          ? [tie(`feeds ${row.id}`, cell(2, i), outside, 'kept')]
+          ? [connectAreas(`feeds ${row.id}`, getCellArea(2, i), balancerArea, 'kept')]
           : []),
       ]),
       ...(isNarrow && balancer?.address && view.ready > 0
-        ? [line('feeds', area(xOf(2) + width - 12, listEnd, 0, outside.y - listEnd), 'kept')]
+        ? [
+            line(
+              'feeds',
+              area(getColumnX(2) + width - 12, listEnd, 0, balancerArea.y - listEnd),
+              'kept',
+            ),
+          ]
         : []),
-      ...(foot.length > 0
-        ? [sheet('keeper', 'plain', { ...cell(2, used), height: heightOf(foot) }, say.list, foot)]
+      ...(footer.length > 0
+        ? [
+            createTextBox(
+              'keeper',
+              'plain',
+              { ...getCellArea(2, usedRows), height: measureLinesHeight(footer) },
+              labels.list,
+              footer,
+            ),
+          ]
         : []),
       ...(balancer
         ? [
-            sheet(
+            createTextBox(
               'balancer',
               balancer.warning ? 'leaf denied' : balancer.address ? 'leaf kept' : 'vacant',
-              outside,
-              balancer.warning || say.balancing[balancer.state],
-              last,
+              balancerArea,
+              balancer.warning || labels.balancerStates[balancer.state],
+              balancerText,
             ),
           ]
         : []),
@@ -171,135 +217,156 @@ export function layoutService(view: ServiceView, room: Area, hand: Hand): Mark[]
   ];
 }
 
-/** Before there is a Service: the places of what one will have. */
-export function layoutNone(room: Area, { say, small }: Hand): Mark[] {
-  const place = (i: number) =>
-    area(room.x + i * room.width * 0.36, room.y, room.width * 0.28, 4 * small);
+/** Lays out placeholders for the diagram's parts while there is no Service. */
+export function layoutServicePlaceholders(
+  bounds: Area,
+  { labels, small }: ServiceLayoutStyle,
+): Mark[] {
+  const getStepArea = (i: number) =>
+    area(bounds.x + i * bounds.width * 0.36, bounds.y, bounds.width * 0.28, 4 * small);
   const steps = [
-    [say.service, say.empty],
-    [say.pods, say.choosing],
-    [say.endpoints, say.list],
+    [labels.service, labels.empty],
+    [labels.pods, labels.selectorHint],
+    [labels.endpoints, labels.list],
   ] as const;
-  return steps.flatMap(([name, why], i) => [
-    ...(i > 0 ? [tie(`to ${i}`, place(i - 1), place(i), 'waiting')] : []),
-    sheet(`place ${i}`, 'vacant', place(i), why, [[name, small, 'middle quiet']]),
+  return steps.flatMap(([name, explanation], i) => [
+    ...(i > 0 ? [connectAreas(`to ${i}`, getStepArea(i - 1), getStepArea(i), 'waiting')] : []),
+    createTextBox(`place ${i}`, 'vacant', getStepArea(i), explanation, [
+      [name, small, 'middle quiet'],
+    ]),
   ]);
 }
 
-/** A label with a state beside it; null = there is no room for both. */
-function labelled(
+/** Returns a line with a label and a state side by side, or null if both do not fit. */
+function fitLabelWithState(
   label: string,
-  look: string,
+  className: string,
   state: string,
   width: number,
   size: number,
-): Line | null {
-  return widthOf(label, size, look) + widthOf(state, size) + (size > 14 ? 40 : 22) <= width
-    ? [label, size, look, state, 'quiet']
+): TextBoxLine | null {
+  return estimateMarkTextWidth(label, size, className) +
+    estimateMarkTextWidth(state, size) +
+    (size > 14 ? 40 : 22) <=
+    width
+    ? [label, size, className, state, 'quiet']
     : null;
 }
 
-function serviceLines(
+function buildServiceLines(
   { name, address, selector }: ServiceView,
-  { say, type, small, isNarrow }: Hand,
-): Line[] {
-  const title = `${say.service} ${name}`;
-  const labels =
+  { labels, type, small, isNarrow }: ServiceLayoutStyle,
+): TextBoxLine[] {
+  const title = `${labels.service} ${name}`;
+  const selectorTerms =
     selector.length === 0
       ? ['<none>']
       : selector.length > 4
-        ? [...selector.slice(0, 3), say.more(selector.length - 3)]
+        ? [...selector.slice(0, 3), labels.more(selector.length - 3)]
         : selector;
   return isNarrow
     ? [
         [title, type, 'strong'],
-        [say.selector, small, 'quiet', cut(labels.join(), small, 240, 'mono'), 'mono own'],
+        [
+          labels.selector,
+          small,
+          'quiet',
+          truncateMarkText(selectorTerms.join(), small, 240, 'mono'),
+          'mono own',
+        ],
       ]
     : [
         [title, type, 'strong'],
         [address, small, 'mono quiet'],
         ['', small / 2, ''],
-        [say.selector, small, 'quiet'],
-        ...labels.map((one): Line => [one, one.length > 14 ? small : type, 'mono own']),
+        [labels.selector, small, 'quiet'],
+        ...selectorTerms.map(
+          (item): TextBoxLine => [item, item.length > 14 ? small : type, 'mono own'],
+        ),
       ];
 }
 
-function balancerLines(
+function buildBalancerLines(
   { balancer }: ServiceView,
   width: number,
-  { say, type, small, isNarrow }: Hand,
-): Line[] {
+  { labels, type, small, isNarrow }: ServiceLayoutStyle,
+): TextBoxLine[] {
   if (balancer === null) return [];
   const { address, hosts, state, warning } = balancer;
-  const named = hosts.length > 3 ? [...hosts.slice(0, 2), '…'] : hosts;
+  const shownHosts = hosts.length > 3 ? [...hosts.slice(0, 2), '…'] : hosts;
   const text =
     warning.replace(/.*load balancer: /, '') ||
     (state === 'there' || state === 'local'
-      ? [say.hosts(hosts.length), named.join(', ')].filter(Boolean).join(': ')
-      : say.balancing[state]);
-  const lines = wrapped(text, small, width - 2 * type);
-  const most = isNarrow ? 3 : 7;
+      ? [labels.hosts(hosts.length), shownHosts.join(', ')].filter(Boolean).join(': ')
+      : labels.balancerStates[state]);
+  const lines = wrapMarkText(text, small, width - 2 * type);
+  const maxLines = isNarrow ? 3 : 7;
   return [
-    [say.balancer, type, 'strong'],
+    [labels.balancer, type, 'strong'],
     [address || '<pending>', type, address ? 'mono own' : 'mono'],
-    ...(lines.length > most ? [...lines.slice(0, most - 1), '…'] : lines).map(
-      (one): Line => [one, small, warning ? 'no' : 'quiet'],
+    ...(lines.length > maxLines ? [...lines.slice(0, maxLines - 1), '…'] : lines).map(
+      (item): TextBoxLine => [item, small, warning ? 'no' : 'quiet'],
     ),
   ];
 }
 
-function podMark(
-  { id, name, pod }: Backend,
+function layoutPod(
+  { id, name, pod }: ServiceBackend,
   { selector }: ServiceView,
   at: Area,
-  { say, type, small }: Hand,
+  { labels, type, small }: ServiceLayoutStyle,
 ): Mark {
   if (pod === null)
-    return sheet(id, 'vacant', at, say.left(name), [
+    return createTextBox(id, 'vacant', at, labels.left(name), [
       [name, type, 'mono quiet'],
-      [say.notChosen, small, 'quiet'],
+      [labels.notChosen, small, 'quiet'],
     ]);
-  const state = pod.status !== 'Running' ? pod.status : pod.isReady ? say.ready : say.notReady;
-  return sheet(id, 'leaf', at, say.chosen(name), [
+  const state =
+    pod.status !== 'Running' ? pod.status : pod.isReady ? labels.ready : labels.notReady;
+  return createTextBox(id, 'leaf', at, labels.chosen(name), [
     [name, type, 'mono strong'],
-    labelled(selector.join(), 'mono own', state, at.width, small) ?? [state, small, 'quiet'],
+    fitLabelWithState(selector.join(), 'mono own', state, at.width, small) ?? [
+      state,
+      small,
+      'quiet',
+    ],
   ]);
 }
 
-function endpointMark(
-  { id, endpoint, lags }: Backend,
+function layoutEndpoint(
+  { id, endpoint, isStale }: ServiceBackend,
   view: ServiceView,
   at: Area,
-  { say, type, small }: Hand,
+  { labels, type, small }: ServiceLayoutStyle,
 ): Mark {
   const key = `endpoint ${id}`;
   if (endpoint === null)
-    return sheet(
+    return createTextBox(
       key,
-      lags ? 'vacant denied' : 'vacant',
+      isStale ? 'vacant denied' : 'vacant',
       at,
-      lags ? say.verdict(view) : say.entry.absent,
-      [[say.unlisted, small, lags ? 'middle no' : 'middle quiet']],
+      isStale ? labels.verdict(view) : labels.entry.absent,
+      [[labels.unlisted, small, isStale ? 'middle no' : 'middle quiet']],
     );
   const { address, ready, serving, terminating } = endpoint;
   const state = terminating
     ? `terminating${serving ? ', serving' : ''}`
     : ready
-      ? say.ready
-      : say.notReady;
+      ? labels.ready
+      : labels.notReady;
   const isPortless = view.cause === 'noPort';
-  const why =
-    lags || isPortless
-      ? say.verdict(view)
-      : say.entry[ready ? 'ready' : serving ? 'serving' : 'idle'];
-  return sheet(
+  const explanation =
+    isStale || isPortless
+      ? labels.verdict(view)
+      : labels.entry[ready ? 'ready' : serving ? 'serving' : 'idle'];
+  return createTextBox(
     key,
-    lags || isPortless ? 'leaf denied' : ready ? 'barrier' : 'vacant',
+    isStale || isPortless ? 'leaf denied' : ready ? 'barrier' : 'vacant',
     at,
-    `${why} (ready: ${ready}, serving: ${serving}, terminating: ${terminating})`,
+    `${explanation} (ready: ${ready}, serving: ${serving}, terminating: ${terminating})`,
     [
       [address, type, 'mono strong'],
-      [state, small, '', lags ? say.stale : isPortless ? say.portless : '', 'no'],
+      [state, small, '', isStale ? labels.stale : isPortless ? labels.portless : '', 'no'],
     ],
   );
 }

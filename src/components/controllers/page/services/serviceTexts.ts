@@ -1,3 +1,5 @@
+/** Texts of the Services panel and the namespace figure. */
+
 import type { NamespaceView, ServiceView } from '../../views/serviceViews';
 
 const en = {
@@ -6,7 +8,7 @@ const en = {
   selector: 'selector',
   pods: 'Pods',
   endpoints: 'Endpoints',
-  keeper: 'kept by the EndpointSlice controller',
+  managedBy: 'kept by the EndpointSlice controller',
   list: 'The EndpointSlice controller lists each chosen pod that has an address.',
   balancer: 'Load balancer',
   ready: 'ready',
@@ -17,7 +19,7 @@ const en = {
   stale: 'out of date',
   noPod: 'no pod matches',
   none: 'no endpoints',
-  choosing: 'A pod is chosen if it has every label of the selector, in the same namespace.',
+  selectorHint: 'A pod is chosen if it has every label of the selector, in the same namespace.',
   chosen: (name: string) => `${name} has every label of the selector.`,
   left: (name: string) => `${name} has gone, or the selector does not choose it.`,
   miss: (name: string, wanted: string, has: string) =>
@@ -30,7 +32,7 @@ const en = {
     absent: 'A pod is listed only while it has an address and has not ended.',
   },
   more: (count: number) => `${count} more`,
-  share: (ready: number, total: number) => `${ready} of ${total} ready`,
+  readyCount: (ready: number, total: number) => `${ready} of ${total} ready`,
   hosts: (count: number) => (count === 1 ? 'to 1 node' : `to ${count} nodes`),
   whyNone: 'Why no endpoints?',
   whyPending: 'Why no external address?',
@@ -50,7 +52,7 @@ const en = {
       notReady: 'Pods match, but none is ready.',
       noPort: `Its targetPort is “${detail}”, and no chosen pod has a port of that name.`,
     })[cause],
-  balancing: {
+  balancerStates: {
     there:
       'It knows these nodes, ready or not. Those that pass its own health check get requests, and pass them to ready endpoints.',
     local:
@@ -66,35 +68,35 @@ const en = {
   nothingToExpose: 'Apply a Deployment, and it can be given a Service here.',
   target: 'What gets a Service',
   expose: 'Expose',
-  exposeOutside: 'Expose as LoadBalancer',
+  exposeAsLoadBalancer: 'Expose as LoadBalancer',
   remove: (name: string) => `Delete Service ${name}`,
 
   namespace: 'Namespace',
   gone: 'gone',
   account: 'Service account',
-  accountIs: 'the name under which pods call the API',
-  accountBy: 'made by the ServiceAccount controller',
-  accountWhy:
+  accountPurpose: 'the name under which pods call the API',
+  accountCreator: 'made by the ServiceAccount controller',
+  accountHint:
     'The ServiceAccount controller puts it into every namespace, and back if it is deleted.',
   since: 'since it was deleted',
   seconds: (count: number) => `${count} s`,
   retry: (count: number) => `next try in ${count} s`,
   controller: 'Namespace controller',
-  asks: '“What is left?”',
-  asking:
+  apiQuery: '“What is left?”',
+  controllerHint:
     'It deletes what each API lists, and asks again. Failures double its pause, up to a minute.',
-  holds: { core: 'pods and more', apps: 'Deployments', batch: 'Jobs' },
+  apiContents: { core: 'pods and more', apps: 'Deployments', batch: 'Jobs' },
   others: (count: number) => `${count} more APIs`,
   answer: (count: number): string => (count === 0 ? 'nothing left' : `${count} left`),
   answered: (groups: string, count: number) => `${groups}: ${count} objects of this namespace.`,
-  silence: 'no answer',
+  noResponse: 'no answer',
   condition: 'Condition',
-  conditionWhy: (name: string) =>
+  conditionHint: (name: string) =>
     `The controller wrote it at its last try: kubectl describe namespace ${name}`,
   finalizer: 'finalizer',
-  heldWhy: 'Once deleted, it stays until whoever put the finalizer on takes it off.',
-  whyStays: 'What is it waiting for?',
-  stay: ({ cause, detail }: NamespaceView): string =>
+  finalizerHint: 'Once deleted, it stays until whoever put the finalizer on takes it off.',
+  whyTerminating: 'What is it waiting for?',
+  namespaceStatus: ({ cause, detail }: NamespaceView): string =>
     ({
       active: 'A folder for objects. Deleting it deletes all that is in it.',
       gone: 'Every API has said “nothing left”, so the controller has let it go.',
@@ -119,7 +121,7 @@ const ko: ServiceTexts = {
   selector: '셀렉터',
   pods: '파드',
   endpoints: '엔드포인트',
-  keeper: 'EndpointSlice 컨트롤러가 관리',
+  managedBy: 'EndpointSlice 컨트롤러가 관리',
   list: '선택된 파드 가운데 주소가 있는 것을 EndpointSlice 컨트롤러가 적어요.',
   balancer: '로드밸런서',
   ready: '준비됨',
@@ -130,7 +132,7 @@ const ko: ServiceTexts = {
   stale: '낡은 정보',
   noPod: '맞는 파드 없음',
   none: '엔드포인트 없음',
-  choosing: '같은 네임스페이스에서 셀렉터의 라벨을 모두 가진 파드가 선택돼요.',
+  selectorHint: '같은 네임스페이스에서 셀렉터의 라벨을 모두 가진 파드가 선택돼요.',
   chosen: (name) => `${name}: 셀렉터의 라벨을 모두 가졌어요.`,
   left: (name) => `${name}: 사라졌거나 셀렉터에 맞지 않아요.`,
   miss: (name, wanted, has) =>
@@ -143,7 +145,7 @@ const ko: ServiceTexts = {
     absent: '주소가 있고 아직 끝나지 않은 파드만 목록에 올라요.',
   },
   more: (count) => `${count}개 더`,
-  share: (ready, total) => `${total}개 중 ${ready}개 준비`,
+  readyCount: (ready, total) => `${total}개 중 ${ready}개 준비`,
   hosts: (count) => `노드 ${count}개로`,
   whyNone: '왜 엔드포인트가 없을까요?',
   whyPending: '왜 외부 주소가 없을까요?',
@@ -163,7 +165,7 @@ const ko: ServiceTexts = {
       notReady: '맞는 파드는 있지만 준비된 것이 없어요.',
       noPort: `targetPort가 “${detail}”인데, 선택된 파드에 그 이름의 포트가 없어요.`,
     })[cause],
-  balancing: {
+  balancerStates: {
     there:
       '준비 여부와 상관없이 이 노드들을 알아요. 자체 상태 검사를 통과한 노드가 요청을 받아 준비된 엔드포인트로 넘겨요.',
     local:
@@ -179,32 +181,32 @@ const ko: ServiceTexts = {
   nothingToExpose: '디플로이먼트를 적용하면 여기서 서비스를 만들 수 있어요.',
   target: '서비스를 만들 대상',
   expose: '서비스 만들기',
-  exposeOutside: 'LoadBalancer로 만들기',
+  exposeAsLoadBalancer: 'LoadBalancer로 만들기',
   remove: (name) => `서비스 ${name} 삭제`,
 
   namespace: '네임스페이스',
   gone: '사라짐',
   account: '서비스 어카운트',
-  accountIs: '파드가 API를 부를 때 쓰는 이름',
-  accountBy: 'ServiceAccount 컨트롤러가 만듦',
-  accountWhy: 'ServiceAccount 컨트롤러가 네임스페이스마다 만들고, 지워지면 다시 만들어요.',
+  accountPurpose: '파드가 API를 부를 때 쓰는 이름',
+  accountCreator: 'ServiceAccount 컨트롤러가 만듦',
+  accountHint: 'ServiceAccount 컨트롤러가 네임스페이스마다 만들고, 지워지면 다시 만들어요.',
   since: '지운 뒤 흐른 시간',
   seconds: (count) => `${count}초`,
   retry: (count) => `${count}초 뒤 다시 시도`,
   controller: '네임스페이스 컨트롤러',
-  asks: '“남은 것은?”',
-  asking: 'API마다 남은 것을 지우고 다시 물어요. 실패하면 간격이 두 배씩, 1분까지 늘어요.',
-  holds: { core: '파드 등', apps: '디플로이먼트', batch: '잡' },
+  apiQuery: '“남은 것은?”',
+  controllerHint: 'API마다 남은 것을 지우고 다시 물어요. 실패하면 간격이 두 배씩, 1분까지 늘어요.',
+  apiContents: { core: '파드 등', apps: '디플로이먼트', batch: '잡' },
   others: (count) => `그 밖의 API ${count}개`,
   answer: (count) => (count === 0 ? '남은 것 없음' : `${count}개 남음`),
   answered: (groups, count) => `${groups}: 이 네임스페이스의 오브젝트가 ${count}개예요.`,
-  silence: '무응답',
+  noResponse: '무응답',
   condition: '컨디션',
-  conditionWhy: (name) => `컨트롤러가 마지막 시도 때 적었어요: kubectl describe namespace ${name}`,
+  conditionHint: (name) => `컨트롤러가 마지막 시도 때 적었어요: kubectl describe namespace ${name}`,
   finalizer: '파이널라이저',
-  heldWhy: '지워도 파이널라이저를 단 쪽이 뗄 때까지 남아요.',
-  whyStays: '무엇을 기다릴까요?',
-  stay: ({ cause, detail }) =>
+  finalizerHint: '지워도 파이널라이저를 단 쪽이 뗄 때까지 남아요.',
+  whyTerminating: '무엇을 기다릴까요?',
+  namespaceStatus: ({ cause, detail }) =>
     ({
       active: '오브젝트를 담는 폴더예요. 지우면 안에 든 것도 모두 지워져요.',
       gone: '모든 API가 “남은 것이 없다”고 답해서 컨트롤러가 놓아주었어요.',

@@ -1,306 +1,398 @@
 import { isSameJson } from '../../../../kernel/json';
 import { SortedMap } from '../../../../kernel/sortedMap';
 import type { Micros } from '../../../../kernel/types';
-import { keyOf } from '../../../../kube/api';
-import type { Change } from '../../../../kube/client/informer';
-import { selects } from '../../../../kube/labelSelectors';
+import { getObjectKey } from '../../../../kube/api';
+import type { InformerChange } from '../../../../kube/client/informer';
+import { selectorMatches } from '../../../../kube/labelSelectors';
 import type { ControllerRevision, DaemonSet, KubeObject, Node, Pod } from '../../../../kube/types';
 import {
-  beyondLimit,
-  discard,
-  hashOf,
-  isCurrent,
-  REVISION_HASH,
-  revisionsOf,
-  rewrite,
-  snapshot,
+  claimControllerRevisions,
+  createControllerRevision,
+  deleteControllerRevisions,
+  getRevisionHash,
+  getRevisionsToPrune,
+  matchesCurrentTemplate,
+  REVISION_HASH_LABEL,
+  updateControllerRevision,
 } from '../controllerRevisions';
 import {
-  allKnown,
-  controlledBy,
-  controllerOf,
-  known,
-  knownIn,
-  orphansIn,
-  resolved,
+  getCached,
+  getControllerRef,
+  listCached,
+  listCachedInNamespace,
+  listControlledBy,
+  listOrphans,
+  resolveControllerRef,
 } from '../machinery/caches';
-import { aggregated, claim, getting, patching, updating } from '../machinery/owning';
 import {
+  aggregateErrors,
+  buildGetRequest,
+  buildPatchRequest,
+  buildUpdateRequest,
+  claimObjects,
+} from '../machinery/owning';
+import {
+  areExpectationsSatisfied,
   createPod,
   deletePod,
   type Expectations,
-  hasEnded,
+  isPodTerminal,
   isReady,
-  isSatisfied,
-  lower,
-  slowStart,
+  lowerExpectations,
+  slowStartBatch,
 } from '../machinery/pods';
 import {
-  ask,
-  controller,
-  type Desk,
-  fail,
-  must,
-  type Sync,
+  type ControllerContext,
+  callApi,
+  defineController,
+  failSync,
+  runConcurrently,
   type SyncContext,
-  together,
+  type SyncTask,
+  unwrapResponse,
 } from '../machinery/syncing';
 import {
-  fitOf,
-  isStaying,
-  type Plan,
-  postsOf,
-  rolling,
-  type Survey,
-  staffing,
-  statusOf,
-  templateFor,
+  buildDaemonPodTemplate,
+  calculateDaemonSetStatus,
+  checkNodeFit,
+  type DaemonPodPlan,
+  type DaemonSetSnapshot,
+  groupDaemonPodsByNode,
+  isNotTerminating,
+  planOnePodPerNode,
+  planRollingUpdate,
 } from './posts';
 
-/** Keeps one pod on each node that a DaemonSet is meant for (pkg/controller/daemon). */
-export const daemonSetController = controller<Memory>({
+/** Keeps one pod on each node that a DaemonSet targets (pkg/controller/daemon). */
+export const daemonSetController = defineController<DaemonSetMemory>({
   name: 'daemonset-controller',
   account: 'daemon-set-controller',
   workers: 'concurrent-daemonset-syncs',
   retries: Number.POSITIVE_INFINITY,
   memory: { expected: SortedMap.of(), failures: SortedMap.of() },
-  hears: { daemonsets: hearSet, controllerrevisions: hearOwned, pods: hearPod, nodes: hearNode },
-  sync,
+  eventHandlers: {
+    daemonsets: onDaemonSetChange,
+    controllerrevisions: onOwnedObjectChange,
+    pods: onPodChange,
+    nodes: onNodeChange,
+  },
+  sync: syncDaemonSet,
 });
 
-interface Memory {
+interface DaemonSetMemory {
   readonly expected: Expectations;
-  /** When a failed pod was replaced last, and how long the next has to wait; by `UID/GENERATION/NODE`. */
+  /**
+   * Time of the last replacement of a failed pod and the backoff before the next, by
+   * `UID/GENERATION/NODE`.
+   */
   readonly failures: SortedMap<{ readonly at: Micros; readonly wait: Micros }>;
 }
 
-/** Pods that are created, and that are deleted, in one sync at most (BurstReplicas). */
-const BURST = 250;
+/** Maximum number of pods created, and of pods deleted, in one sync (BurstReplicas). */
+const BURST_REPLICAS = 250;
 const SECOND = 1_000_000;
-/** A kubelet may refuse each new pod at once (cmd/kube-controller-manager/app/apps.go, NewBackOff). */
-const BACKOFF = { first: SECOND, longest: 900 * SECOND };
+/**
+ * Backoff for replacing failed pods, because a kubelet may reject each new pod immediately
+ * (cmd/kube-controller-manager/app/apps.go, NewBackOff).
+ */
+const FAILED_POD_BACKOFF = { initial: SECOND, max: 900 * SECOND };
 
-function expect(desk: Desk<Memory>, change: (all: Expectations) => Expectations): void {
-  desk.remember((memory) => ({ ...memory, expected: change(memory.expected) }));
+function updateExpectations(
+  ctx: ControllerContext<DaemonSetMemory>,
+  update: (expectations: Expectations) => Expectations,
+): void {
+  ctx.updateMemory((memory) => ({ ...memory, expected: update(memory.expected) }));
 }
 
-function hearSet({ type, object, before }: Change<DaemonSet>, desk: Desk<Memory>): void {
-  const key = keyOf(object);
+function onDaemonSetChange(
+  { type, object, before }: InformerChange<DaemonSet>,
+  ctx: ControllerContext<DaemonSetMemory>,
+): void {
+  const key = getObjectKey(object);
   const { uid } = (before ?? object).metadata;
   if (type === 'deleted' || uid !== object.metadata.uid)
-    desk.remember(({ expected, failures }) => ({
+    ctx.updateMemory(({ expected, failures }) => ({
       expected: expected.without(key),
       failures: failures.withAll(
-        failures.range(`${uid}/`, `${uid}0`).map(([one]) => [one, null] as const),
+        failures.range(`${uid}/`, `${uid}0`).map(([failureKey]) => [failureKey, null] as const),
       ),
     }));
-  desk.queue(key);
+  ctx.enqueue(key);
 }
 
-function setOf(object: KubeObject, { caches }: Desk<Memory>): DaemonSet | null {
-  return resolved(caches, 'daemonsets', 'DaemonSet', object);
+function resolveDaemonSet(
+  object: KubeObject,
+  { caches }: ControllerContext<DaemonSetMemory>,
+): DaemonSet | null {
+  return resolveControllerRef(caches, 'daemonsets', 'DaemonSet', object);
 }
 
-/** It concerns who controls it, who did, and who might want to. */
-function hearOwned({ type, object, before }: Change, desk: Desk<Memory>): void {
-  for (const set of [before && setOf(before, desk), setOf(object, desk)])
-    if (set !== null) desk.queue(keyOf(set));
-  if (type === 'deleted' || controllerOf(object) !== null) return;
+/**
+ * Enqueues the object's current and previous controller, and for an orphan every DaemonSet that
+ * could adopt it.
+ */
+function onOwnedObjectChange(
+  { type, object, before }: InformerChange,
+  ctx: ControllerContext<DaemonSetMemory>,
+): void {
+  for (const daemonSet of [before && resolveDaemonSet(before, ctx), resolveDaemonSet(object, ctx)])
+    if (daemonSet !== null) ctx.enqueue(getObjectKey(daemonSet));
+  if (type === 'deleted' || getControllerRef(object) !== null) return;
   const { namespace, labels } = object.metadata;
   if (
     before !== null &&
-    controllerOf(before) === null &&
+    getControllerRef(before) === null &&
     isSameJson(before.metadata.labels, labels)
   )
     return;
-  for (const set of knownIn(desk.caches, 'daemonsets', namespace))
-    if (selects(set.spec.selector, labels)) desk.queue(keyOf(set));
+  for (const daemonSet of listCachedInNamespace(ctx.caches, 'daemonsets', namespace))
+    if (selectorMatches(daemonSet.spec.selector, labels)) ctx.enqueue(getObjectKey(daemonSet));
 }
 
-function hearPod(change: Change<Pod>, desk: Desk<Memory>): void {
+function onPodChange(change: InformerChange<Pod>, ctx: ControllerContext<DaemonSetMemory>): void {
   if (change.before === change.object) return; // a resync
-  hearOwned(change, desk);
+  onOwnedObjectChange(change, ctx);
   const { type, object: pod, before } = change;
-  const set = setOf(pod, desk);
-  if (set === null) return;
-  const key = keyOf(set);
-  const { minReadySeconds = 0 } = set.spec;
-  if (type === 'deleted' || !isStaying(pod)) expect(desk, (all) => lower(all, key, { del: 1 }));
-  else if (before === null) expect(desk, (all) => lower(all, key, { add: 1 }));
+  const daemonSet = resolveDaemonSet(pod, ctx);
+  if (daemonSet === null) return;
+  const key = getObjectKey(daemonSet);
+  const { minReadySeconds = 0 } = daemonSet.spec;
+  if (type === 'deleted' || !isNotTerminating(pod))
+    updateExpectations(ctx, (expectations) => lowerExpectations(expectations, key, { del: 1 }));
+  else if (before === null)
+    updateExpectations(ctx, (expectations) => lowerExpectations(expectations, key, { add: 1 }));
   else if (!isReady(before) && isReady(pod) && minReadySeconds > 0)
-    desk.queue(key, (minReadySeconds + 1) * SECOND);
+    ctx.enqueue(key, (minReadySeconds + 1) * SECOND);
 }
 
-/** Of a node's end it hears by the end of its pod. */
-function hearNode({ type, object, before }: Change<Node>, desk: Desk<Memory>): void {
+/** Node deletions are ignored, because the deletion of the node's pod triggers a sync. */
+function onNodeChange(
+  { type, object, before }: InformerChange<Node>,
+  ctx: ControllerContext<DaemonSetMemory>,
+): void {
   if (type === 'deleted') return;
-  for (const set of allKnown(desk.caches, 'daemonsets')) {
-    const { spec } = set.spec.template;
-    const fit = fitOf(spec, object);
-    if (before === null ? fit.shouldRun : !isSameJson(fit, fitOf(spec, before)))
-      desk.queue(keyOf(set));
+  for (const daemonSet of listCached(ctx.caches, 'daemonsets')) {
+    const { spec } = daemonSet.spec.template;
+    const fit = checkNodeFit(spec, object);
+    if (before === null ? fit.shouldRun : !isSameJson(fit, checkNodeFit(spec, before)))
+      ctx.enqueue(getObjectKey(daemonSet));
   }
 }
 
-function* sync(job: SyncContext<Memory>): Sync {
-  const { caches, key } = job;
-  const set = known(caches, 'daemonsets', key);
-  if (set === null || set.metadata.deletionTimestamp !== undefined) return;
-  const { uid, namespace, generation } = set.metadata;
+function* syncDaemonSet(ctx: SyncContext<DaemonSetMemory>): SyncTask {
+  const { caches, key } = ctx;
+  const daemonSet = getCached(caches, 'daemonsets', key);
+  if (daemonSet === null || daemonSet.metadata.deletionTimestamp !== undefined) return;
+  const { uid, namespace, generation } = daemonSet.metadata;
   const candidates = [
-    ...controlledBy(caches, 'pods', uid),
-    ...orphansIn(caches, 'pods', namespace),
+    ...listControlledBy(caches, 'pods', uid),
+    ...listOrphans(caches, 'pods', namespace),
   ];
-  const pods = yield* claim(job, 'pods', set, 'daemonsets', candidates);
-  const { hash, old } = yield* historyOf(job, set, pods);
-  const posts = postsOf(set, allKnown(caches, 'nodes'), pods);
-  const survey = { set, hash, posts, now: job.now, epoch: job.epoch };
-  const mayAct = isSatisfied(job.memory.expected, key, job.now);
-  const error = mayAct ? yield* carryOut(job, survey, planOf(job, survey)) : '';
-  // It looks at its cache again, which may know some of the new pods by now (updateDaemonSetStatus).
-  const since = controlledBy(job.newest, 'pods', uid).filter(({ metadata }) =>
-    selects(set.spec.selector, metadata.labels),
+  const pods = yield* claimObjects(ctx, 'pods', daemonSet, 'daemonsets', candidates);
+  const { hash, old } = yield* constructHistory(ctx, daemonSet, pods);
+  const nodeEntries = groupDaemonPodsByNode(daemonSet, listCached(caches, 'nodes'), pods);
+  const snapshotState = { daemonSet, hash, nodeEntries, now: ctx.now, epoch: ctx.epoch };
+  const needsSync = areExpectationsSatisfied(ctx.memory.expected, key, ctx.now);
+  const error = needsSync
+    ? yield* syncNodes(ctx, snapshotState, planPodChanges(ctx, snapshotState))
+    : '';
+  // Read the cache again, because it may already have some of the new pods (updateDaemonSetStatus).
+  const latestPods = listControlledBy(ctx.latestCaches, 'pods', uid).filter(({ metadata }) =>
+    selectorMatches(daemonSet.spec.selector, metadata.labels),
   );
   const adopted = pods.filter((pod) => {
-    const now = known(job.newest, 'pods', keyOf(pod));
-    return now !== null && controllerOf(now) === null;
+    const latest = getCached(ctx.latestCaches, 'pods', getObjectKey(pod));
+    return latest !== null && getControllerRef(latest) === null;
   });
-  const counted =
-    job.newest === caches ? posts : postsOf(set, allKnown(caches, 'nodes'), [...since, ...adopted]);
-  const status = statusOf(
-    { ...survey, posts: counted, now: job.now },
-    mayAct ? generation : set.status?.observedGeneration,
+  const latestEntries =
+    ctx.latestCaches === caches
+      ? nodeEntries
+      : groupDaemonPodsByNode(daemonSet, listCached(caches, 'nodes'), [...latestPods, ...adopted]);
+  const status = calculateDaemonSetStatus(
+    { ...snapshotState, nodeEntries: latestEntries, now: ctx.now },
+    needsSync ? generation : daemonSet.status?.observedGeneration,
   );
-  yield* writeStatus(set, status, mayAct);
-  if (error !== '') yield* fail(error);
-  if (mayAct) yield* discard(beyondLimit(set, old, pods));
-  const { minReadySeconds = 0 } = set.spec;
+  yield* updateDaemonSetStatus(daemonSet, status, needsSync);
+  if (error !== '') yield* failSync(error);
+  if (needsSync) yield* deleteControllerRevisions(getRevisionsToPrune(daemonSet, old, pods));
+  const { minReadySeconds = 0 } = daemonSet.spec;
   if (minReadySeconds > 0 && status.numberReady !== (status.numberAvailable ?? 0))
-    job.queue(key, minReadySeconds * SECOND);
+    ctx.enqueue(key, minReadySeconds * SECOND);
 }
 
-/** Afterwards the template has exactly one revision, and that has the highest number (constructHistory). */
-function* historyOf(
-  job: SyncContext<Memory>,
-  set: DaemonSet,
+/**
+ * Ensures that the current template has exactly one revision, with the highest number
+ * (constructHistory).
+ */
+function* constructHistory(
+  ctx: SyncContext<DaemonSetMemory>,
+  daemonSet: DaemonSet,
   pods: readonly Pod[],
-): Sync<{ hash: string; old: ControllerRevision[] }> {
-  const all: ControllerRevision[] = [];
-  for (const one of yield* revisionsOf(job, set, 'daemonsets')) {
-    const labels = { ...one.metadata.labels, [REVISION_HASH]: one.metadata.name };
-    all.push(
-      hashOf(one) === '' ? yield* rewrite({ ...one, metadata: { ...one.metadata, labels } }) : one,
+): SyncTask<{ hash: string; old: ControllerRevision[] }> {
+  const revisions: ControllerRevision[] = [];
+  for (const stored of yield* claimControllerRevisions(ctx, daemonSet, 'daemonsets')) {
+    const labels = { ...stored.metadata.labels, [REVISION_HASH_LABEL]: stored.metadata.name };
+    revisions.push(
+      getRevisionHash(stored) === ''
+        ? yield* updateControllerRevision({ ...stored, metadata: { ...stored.metadata, labels } })
+        : stored,
     );
   }
-  const old = all.filter((one) => !isCurrent(set, one));
-  const [current, ...twins] = all.filter((one) => !old.includes(one)).reverse();
+  const old = revisions.filter((stored) => !matchesCurrentTemplate(daemonSet, stored));
+  const [current, ...duplicates] = revisions.filter((stored) => !old.includes(stored)).reverse();
   const revision = (old.at(-1)?.revision ?? 0) + 1;
-  if (current === undefined) return { hash: yield* writeDown(set, revision), old };
-  const hash = hashOf(current);
-  const relabelled = { metadata: { labels: { [REVISION_HASH]: hash } } };
-  for (const pod of twins.length === 0 ? [] : pods)
-    if (hashOf(pod) !== hash) yield* must(yield* ask(patching('pods', pod, relabelled)));
-  yield* discard(twins);
-  if (current.revision < revision) yield* rewrite({ ...current, revision });
+  if (current === undefined) return { hash: yield* recordRevision(daemonSet, revision), old };
+  const hash = getRevisionHash(current);
+  const labelPatch = { metadata: { labels: { [REVISION_HASH_LABEL]: hash } } };
+  for (const pod of duplicates.length === 0 ? [] : pods)
+    if (getRevisionHash(pod) !== hash)
+      yield* unwrapResponse(yield* callApi(buildPatchRequest('pods', pod, labelPatch)));
+  yield* deleteControllerRevisions(duplicates);
+  if (current.revision < revision) yield* updateControllerRevision({ ...current, revision });
   return { hash, old };
 }
 
-/** A collision is counted, so that the next sync comes to another hash. */
-function* writeDown(set: DaemonSet, revision: number): Sync<string> {
-  const { collisionCount } = set.status ?? {};
-  const { hash, collision } = yield* snapshot(set, revision, collisionCount);
+/**
+ * Creates the template's revision. A hash collision increments collisionCount, so the next sync
+ * computes a different hash.
+ */
+function* recordRevision(daemonSet: DaemonSet, revision: number): SyncTask<string> {
+  const { collisionCount } = daemonSet.status ?? {};
+  const { hash, collision } = yield* createControllerRevision(daemonSet, revision, collisionCount);
   if (collision === '') return hash;
-  const live = yield* must<DaemonSet>(yield* ask(getting('daemonsets', keyOf(set))));
+  const live = yield* unwrapResponse<DaemonSet>(
+    yield* callApi(buildGetRequest('daemonsets', getObjectKey(daemonSet))),
+  );
   if (live.status.collisionCount === collisionCount)
-    yield* writeStatus(live, { ...live.status, collisionCount: (collisionCount ?? 0) + 1 });
-  return yield* fail(collision);
+    yield* updateDaemonSetStatus(live, {
+      ...live.status,
+      collisionCount: (collisionCount ?? 0) + 1,
+    });
+  return yield* failSync(collision);
 }
 
-/** An update goes on only when there is nothing to mend. */
-function planOf(job: SyncContext<Memory>, survey: Survey): Plan {
-  const { set, posts } = survey;
-  const { create, remove } = staffing(survey);
-  const ended = posts
+/** A rolling update proceeds only when no pod is missing, extra or terminated. */
+function planPodChanges(
+  ctx: SyncContext<DaemonSetMemory>,
+  snapshotState: DaemonSetSnapshot,
+): DaemonPodPlan {
+  const { daemonSet, nodeEntries } = snapshotState;
+  const { create, remove } = planOnePodPerNode(snapshotState);
+  const terminated = nodeEntries
     .filter(({ shouldContinueRunning }) => shouldContinueRunning)
-    .flatMap(({ node, pods }) => endedOn(job, set, node, pods.filter(hasEnded)));
-  const isWhole = create.length + remove.length + ended.length === 0;
-  return isWhole && set.spec.updateStrategy.type === 'RollingUpdate'
-    ? rolling(survey)
-    : { create, remove: [...ended, ...remove] };
+    .flatMap(({ node, pods }) =>
+      getTerminatedPodsToDelete(ctx, daemonSet, node, pods.filter(isPodTerminal)),
+    );
+  const isSettled = create.length + remove.length + terminated.length === 0;
+  return isSettled && daemonSet.spec.updateStrategy.type === 'RollingUpdate'
+    ? planRollingUpdate(snapshotState)
+    : { create, remove: [...terminated, ...remove] };
 }
 
-/** Those of a node's ended pods that make way now: each failed one later than the one before. */
-function endedOn(
-  job: SyncContext<Memory>,
-  set: DaemonSet,
+/**
+ * Returns a node's terminated pods to delete now. Failed pods are replaced with exponential
+ * backoff.
+ */
+function getTerminatedPodsToDelete(
+  ctx: SyncContext<DaemonSetMemory>,
+  daemonSet: DaemonSet,
   node: string,
   pods: readonly Pod[],
 ): Pod[] {
   const succeeded = pods.filter(({ status }) => status.phase === 'Succeeded');
   for (const pod of succeeded)
-    job.report(
-      set,
+    ctx.recordEvent(
+      daemonSet,
       'Normal',
       'SucceededDaemonPod',
-      `Found succeeded daemon pod ${keyOf(pod)} on node ${node}, will try to delete it`,
+      `Found succeeded daemon pod ${getObjectKey(pod)} on node ${node}, will try to delete it`,
     );
   const failed = pods.find(({ status }) => status.phase === 'Failed');
   if (failed === undefined) return succeeded;
-  const key = `${set.metadata.uid}/${set.status?.observedGeneration ?? 0}/${node}`;
-  const last = job.memory.failures.get(key);
-  const { now } = job;
+  const key = `${daemonSet.metadata.uid}/${daemonSet.status?.observedGeneration ?? 0}/${node}`;
+  const last = ctx.memory.failures.get(key);
+  const { now } = ctx;
   if (last !== undefined && now - last.at < last.wait) {
-    job.queue(job.key, last.wait);
+    ctx.enqueue(ctx.key, last.wait);
     return succeeded;
   }
-  const isForgotten = last === undefined || now - last.at > 2 * BACKOFF.longest;
-  const wait = isForgotten ? BACKOFF.first : Math.min(2 * last.wait, BACKOFF.longest);
-  job.remember((memory) => ({ ...memory, failures: memory.failures.with(key, { at: now, wait }) }));
-  job.report(
-    set,
+  const isBackoffExpired = last === undefined || now - last.at > 2 * FAILED_POD_BACKOFF.max;
+  const wait = isBackoffExpired
+    ? FAILED_POD_BACKOFF.initial
+    : Math.min(2 * last.wait, FAILED_POD_BACKOFF.max);
+  ctx.updateMemory((memory) => ({
+    ...memory,
+    failures: memory.failures.with(key, { at: now, wait }),
+  }));
+  ctx.recordEvent(
+    daemonSet,
     'Warning',
     'FailedDaemonPod',
-    `Found failed daemon pod ${keyOf(failed)} on node ${node}, will try to kill it`,
+    `Found failed daemon pod ${getObjectKey(failed)} on node ${node}, will try to kill it`,
   );
   return [...succeeded, failed];
 }
 
-/** Gives what has gone wrong (syncNodes). */
-function* carryOut(job: SyncContext<Memory>, survey: Survey, plan: Plan): Sync<string> {
-  const { key, now } = job;
-  const { set } = survey;
-  const [nodes, pods] = [plan.create.slice(0, BURST), plan.remove.slice(0, BURST)];
+/** Creates and deletes the planned pods. Returns the aggregated errors, or ''. */
+function* syncNodes(
+  ctx: SyncContext<DaemonSetMemory>,
+  snapshotState: DaemonSetSnapshot,
+  plan: DaemonPodPlan,
+): SyncTask<string> {
+  const { key, now } = ctx;
+  const { daemonSet } = snapshotState;
+  const [nodes, pods] = [
+    plan.create.slice(0, BURST_REPLICAS),
+    plan.remove.slice(0, BURST_REPLICAS),
+  ];
   const [add, del] = [nodes.length, pods.length];
-  expect(job, (all) => all.with(key, { add, del, going: [], at: now }));
-  if (add > 0) job.note('daemonsMissing', { daemonSet: key, nodes });
+  updateExpectations(ctx, (expectations) =>
+    expectations.with(key, { add, del, going: [], at: now }),
+  );
+  if (add > 0) ctx.note('daemonsMissing', { daemonSet: key, nodes });
   if (del > 0)
-    job.note('daemonsDismissed', {
+    ctx.note('daemonsDismissed', {
       daemonSet: key,
       pods: pods.map(({ metadata }) => metadata.name),
     });
-  const open = [...nodes];
-  const started = yield* slowStart(add, () =>
-    createPod(job, set, templateFor(survey, open.shift() ?? '')),
+  const remainingNodes = [...nodes];
+  const started = yield* slowStartBatch(add, () =>
+    createPod(ctx, daemonSet, buildDaemonPodTemplate(snapshotState, remainingNodes.shift() ?? '')),
   );
-  const answers = yield* together(pods.map((pod) => deletePod(job, set, pod)));
-  const refused = answers.filter(({ error }) => error !== '');
-  // These will never be seen.
-  expect(job, (all) => lower(all, key, { add: add - started.successes, del: refused.length }));
-  const errors = refused
+  const responses = yield* runConcurrently(pods.map((pod) => deletePod(ctx, daemonSet, pod)));
+  const failedDeletes = responses.filter(({ error }) => error !== '');
+  // Skipped and failed requests will never be observed.
+  updateExpectations(ctx, (expectations) =>
+    lowerExpectations(expectations, key, {
+      add: add - started.successes,
+      del: failedDeletes.length,
+    }),
+  );
+  const errors = failedDeletes
     .filter(({ code }) => code !== 404)
     .map(({ error }) => `unable to delete pods: ${error}`);
-  return aggregated([started.error, ...errors].filter((error) => error !== ''));
+  return aggregateErrors([started.error, ...errors].filter((error) => error !== ''));
 }
 
-/** Who was too late looks once more what there is now (StatusUpdateRetries). */
-function* writeStatus(set: DaemonSet, status: DaemonSet['status'], hasActed = false): Sync {
-  if (isSameJson(set.status, status)) return;
-  const write = (one: DaemonSet) => ask(updating('daemonsets', one, 'status'));
-  if ((yield* write({ ...set, status })).error === '') return;
-  const live = yield* must<DaemonSet>(yield* ask(getting('daemonsets', keyOf(set))));
-  // An old cache must not take back which generation was acted on.
+/**
+ * Writes the status if it changed. On an error it rereads the object and tries once more
+ * (StatusUpdateRetries).
+ */
+function* updateDaemonSetStatus(
+  daemonSet: DaemonSet,
+  status: DaemonSet['status'],
+  hasActed = false,
+): SyncTask {
+  if (isSameJson(daemonSet.status, status)) return;
+  const write = (updated: DaemonSet) =>
+    callApi(buildUpdateRequest('daemonsets', updated, 'status'));
+  if ((yield* write({ ...daemonSet, status })).error === '') return;
+  const live = yield* unwrapResponse<DaemonSet>(
+    yield* callApi(buildGetRequest('daemonsets', getObjectKey(daemonSet))),
+  );
+  // A stale cache must not lower observedGeneration.
   const { observedGeneration } = hasActed ? status : live.status;
-  yield* must(
+  yield* unwrapResponse(
     yield* write({
       ...live,
       status: { ...status, ...(observedGeneration !== undefined && { observedGeneration }) },

@@ -1,3 +1,8 @@
+/**
+ * Pure rules for which pods a DaemonSet needs on which nodes (pkg/controller/daemon: update.go,
+ * util).
+ */
+
 import { parseTime } from '../../../../kube/time';
 import type {
   DaemonSet,
@@ -7,58 +12,60 @@ import type {
   PodTemplate,
   Toleration,
 } from '../../../../kube/types';
-import { isWanted } from '../../../scheduler/sim/plugins/nodeAffinity';
-import { tolerates } from '../../../scheduler/sim/taints';
-import { hashOf, REVISION_HASH } from '../controllerRevisions';
-import { partOf } from '../deployment/rollout';
-import { hasEnded, isActive, isReady, untilAvailable } from '../machinery/pods';
+import { matchesRequiredNodeAffinity } from '../../../scheduler/sim/plugins/nodeAffinity';
+import { podToleratesTaint } from '../../../scheduler/sim/taints';
+import { getRevisionHash, REVISION_HASH_LABEL } from '../controllerRevisions';
+import { resolveIntOrPercent } from '../deployment/rollout';
+import { getTimeUntilAvailable, isPodActive, isPodTerminal, isReady } from '../machinery/pods';
 import type { SyncContext } from '../machinery/syncing';
 
-/** Which pods a DaemonSet wants where: rules without requests (pkg/controller/daemon: update.go, util). */
+/** Whether a daemon pod should start on a node, and whether an existing one may stay. */
 
-interface Fit {
+interface NodeFit {
   readonly shouldRun: boolean;
-  /** A NoSchedule taint keeps new pods off, and leaves the one that is there. */
+  /** A NoSchedule taint blocks new pods but lets an existing one stay. */
   readonly shouldContinueRunning: boolean;
 }
 
-/** A node with the pods that are meant for it: those that are bound first, then by age. */
-export interface Post extends Fit {
+/** A node and the daemon pods that target it: bound pods first, then by age. */
+export interface DaemonNodeEntry extends NodeFit {
   readonly node: string;
-  /** Only pods still name it. */
+  /** The node no longer exists, but pods still target it. */
   readonly isGone: boolean;
   readonly pods: readonly Pod[];
 }
 
-/** What one sync goes by. */
-export interface Survey extends Pick<SyncContext, 'now' | 'epoch'> {
-  readonly set: DaemonSet;
-  /** Of its template as it is now. */
+/** The inputs of one sync. */
+export interface DaemonSetSnapshot extends Pick<SyncContext, 'now' | 'epoch'> {
+  readonly daemonSet: DaemonSet;
+  /** Hash of the current template. */
   readonly hash: string;
-  readonly posts: readonly Post[];
+  readonly nodeEntries: readonly DaemonNodeEntry[];
 }
 
-export interface Plan {
-  /** Names of nodes. */
+export interface DaemonPodPlan {
+  /** Names of the nodes that need a pod. */
   readonly create: readonly string[];
   readonly remove: readonly Pod[];
 }
 
-/** Room and ports are for the scheduler to judge (NodeShouldRunDaemonPod). */
-export function fitOf(template: PodSpec, node: Node): Fit {
-  const pod = { spec: hardened(template) };
-  const isMeant = ['', node.metadata.name].includes(template.nodeName ?? '') && isWanted(pod, node);
+/** Resources and ports are left to the scheduler (NodeShouldRunDaemonPod). */
+export function checkNodeFit(template: PodSpec, node: Node): NodeFit {
+  const pod = { spec: withDaemonTolerations(template) };
+  const matchesNode =
+    ['', node.metadata.name].includes(template.nodeName ?? '') &&
+    matchesRequiredNodeAffinity(pod, node);
   const effects = (node.spec?.taints ?? [])
-    .filter((taint) => !tolerates(pod, taint))
+    .filter((taint) => !podToleratesTaint(pod, taint))
     .map(({ effect }) => effect);
-  const shouldContinueRunning = isMeant && !effects.includes('NoExecute');
+  const shouldContinueRunning = matchesNode && !effects.includes('NoExecute');
   return {
     shouldRun: shouldContinueRunning && !effects.includes('NoSchedule'),
     shouldContinueRunning,
   };
 }
 
-const BORNE = [
+const DAEMON_TOLERATIONS = [
   ['not-ready', 'NoExecute'],
   ['unreachable', 'NoExecute'],
   ['disk-pressure', 'NoSchedule'],
@@ -68,79 +75,94 @@ const BORNE = [
   ['network-unavailable', 'NoSchedule'],
 ] as const;
 
-/** It would be of no use elsewhere, so it bears its node's troubles for ever (AddOrUpdateDaemonPodTolerations). */
-function hardened(spec: PodSpec): PodSpec {
+/**
+ * A daemon pod is useless on any other node, so it tolerates its node's problems indefinitely
+ * (AddOrUpdateDaemonPodTolerations).
+ */
+function withDaemonTolerations(spec: PodSpec): PodSpec {
   const tolerations = [...(spec.tolerations ?? [])];
-  for (const [name, effect] of BORNE) {
+  for (const [name, effect] of DAEMON_TOLERATIONS) {
     if (name === 'network-unavailable' && spec.hostNetwork !== true) continue;
     const key = `node.kubernetes.io/${name}`;
-    const isSame = (one: Toleration) =>
-      one.key === key && one.effect === effect && one.operator === 'Exists';
-    const at = tolerations.findIndex(isSame);
-    tolerations[at < 0 ? tolerations.length : at] = { key, operator: 'Exists', effect };
+    const isSame = (toleration: Toleration) =>
+      toleration.key === key && toleration.effect === effect && toleration.operator === 'Exists';
+    const index = tolerations.findIndex(isSame);
+    tolerations[index < 0 ? tolerations.length : index] = { key, operator: 'Exists', effect };
   }
   return { ...spec, tolerations };
 }
 
-const GENERATION = 'pod-template-generation';
-const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
+const TEMPLATE_GENERATION_LABEL = 'pod-template-generation';
+const REQUIRED_AFFINITY = 'requiredDuringSchedulingIgnoredDuringExecution';
 
-function generationOf({ metadata }: DaemonSet): string | undefined {
+function getTemplateGeneration({ metadata }: DaemonSet): string | undefined {
   return metadata.annotations?.['deprecated.daemonset.template.generation'];
 }
 
-/** The scheduler binds it like any other: its affinity leaves one node only. */
-export function templateFor({ set, hash }: Survey, node: string): PodTemplate {
-  const { metadata, spec } = set.spec.template;
-  const generation = generationOf(set);
+/**
+ * Builds a pod template whose node affinity allows only one node. The scheduler binds the pod like
+ * any other.
+ */
+export function buildDaemonPodTemplate(
+  { daemonSet, hash }: DaemonSetSnapshot,
+  node: string,
+): PodTemplate {
+  const { metadata, spec } = daemonSet.spec.template;
+  const generation = getTemplateGeneration(daemonSet);
   const labels = {
     ...metadata?.labels,
-    [REVISION_HASH]: hash,
-    ...(generation !== undefined && { [GENERATION]: generation }),
+    [REVISION_HASH_LABEL]: hash,
+    ...(generation !== undefined && { [TEMPLATE_GENERATION_LABEL]: generation }),
   };
   const term = { matchFields: [{ key: 'metadata.name', operator: 'In', values: [node] }] } as const;
   const nodeAffinity = {
     ...spec.affinity?.nodeAffinity,
-    [REQUIRED]: { nodeSelectorTerms: [term] },
+    [REQUIRED_AFFINITY]: { nodeSelectorTerms: [term] },
   };
   return {
     metadata: { ...metadata, labels },
-    spec: { ...hardened(spec), affinity: { ...spec.affinity, nodeAffinity } },
+    spec: { ...withDaemonTolerations(spec), affinity: { ...spec.affinity, nodeAffinity } },
   };
 }
 
-/** '' = it names none, or several (GetTargetNodeName). */
-function targetOf({ spec }: Pod): string {
-  const terms = spec.affinity?.nodeAffinity?.[REQUIRED]?.nodeSelectorTerms ?? [];
-  const named = terms
+/** Returns '' if the pod targets no node or several (GetTargetNodeName). */
+function getTargetNodeName({ spec }: Pod): string {
+  const terms = spec.affinity?.nodeAffinity?.[REQUIRED_AFFINITY]?.nodeSelectorTerms ?? [];
+  const nameRequirement = terms
     .flatMap(({ matchFields = [] }) => matchFields)
     .find(({ key, operator }) => key === 'metadata.name' && operator === 'In');
-  const [only = '', ...more] = named?.values ?? [];
-  return spec.nodeName || (more.length === 0 ? only : '');
+  const [only = '', ...others] = nameRequirement?.values ?? [];
+  return spec.nodeName || (others.length === 0 ? only : '');
 }
 
-export function isStaying({ metadata }: Pod): boolean {
+export function isNotTerminating({ metadata }: Pod): boolean {
   return metadata.deletionTimestamp === undefined;
 }
 
-export function postsOf(set: DaemonSet, nodes: readonly Node[], pods: readonly Pod[]): Post[] {
+export function groupDaemonPodsByNode(
+  daemonSet: DaemonSet,
+  nodes: readonly Node[],
+  pods: readonly Pod[],
+): DaemonNodeEntry[] {
   const byNode = new Map<string, Pod[]>(nodes.map(({ metadata }) => [metadata.name, []]));
-  // One that was deleted holds its place until its containers have ended.
-  for (const pod of pods.filter((one) => isStaying(one) || !hasEnded(one)).sort(bySeniority)) {
-    const node = targetOf(pod);
+  // A deleted pod still counts until its containers have terminated.
+  for (const pod of pods
+    .filter((candidate) => isNotTerminating(candidate) || !isPodTerminal(candidate))
+    .sort(compareBoundThenOldest)) {
+    const node = getTargetNodeName(pod);
     if (node !== '') byNode.set(node, [...(byNode.get(node) ?? []), pod]);
   }
-  return [...byNode].map(([name, own], i) => {
+  return [...byNode].map(([name, nodePods], i) => {
     const node = nodes[i];
     const fit =
       node === undefined
         ? { shouldRun: false, shouldContinueRunning: false }
-        : fitOf(set.spec.template.spec, node);
-    return { ...fit, node: name, isGone: node === undefined, pods: own };
+        : checkNodeFit(daemonSet.spec.template.spec, node);
+    return { ...fit, node: name, isGone: node === undefined, pods: nodePods };
   });
 }
 
-function bySeniority(a: Pod, b: Pod): number {
+function compareBoundThenOldest(a: Pod, b: Pod): number {
   return (
     Number(!a.spec.nodeName) - Number(!b.spec.nodeName) ||
     parseTime(a.metadata.creationTimestamp) - parseTime(b.metadata.creationTimestamp) ||
@@ -148,124 +170,150 @@ function bySeniority(a: Pod, b: Pod): number {
   );
 }
 
-function isUpdated({ set, hash }: Survey, pod: Pod): boolean {
-  const generation = generationOf(set);
+function isUpdated({ daemonSet, hash }: DaemonSetSnapshot, pod: Pod): boolean {
+  const generation = getTemplateGeneration(daemonSet);
   return (
-    hashOf(pod) === hash ||
-    (generation !== undefined && pod.metadata.labels?.[GENERATION] === generation)
+    getRevisionHash(pod) === hash ||
+    (generation !== undefined && pod.metadata.labels?.[TEMPLATE_GENERATION_LABEL] === generation)
   );
 }
 
-function isAvailable(survey: Survey, pod: Pod | undefined): boolean {
+function isAvailable(snapshot: DaemonSetSnapshot, pod: Pod | undefined): boolean {
   return (
-    pod !== undefined && untilAvailable(pod, survey.set.spec.minReadySeconds ?? 0, survey) === 0
+    pod !== undefined &&
+    getTimeUntilAvailable(pod, snapshot.daemonSet.spec.minReadySeconds ?? 0, snapshot) === 0
   );
 }
 
-/** A node may have one pod of the newest template and one of another; `extra` are the rest. */
-function pairOf(survey: Survey, pods: readonly Pod[]) {
-  const fresh = pods.find((pod) => isUpdated(survey, pod));
-  const old = pods.find((pod) => !isUpdated(survey, pod));
-  return { fresh, old, extra: pods.filter((pod) => pod !== fresh && pod !== old) };
+/** A node may have one pod of the current template and one older pod. `extra` holds any others. */
+function splitPodsByRevision(snapshot: DaemonSetSnapshot, pods: readonly Pod[]) {
+  const updated = pods.find((pod) => isUpdated(snapshot, pod));
+  const old = pods.find((pod) => !isUpdated(snapshot, pod));
+  return { updated, old, extra: pods.filter((pod) => pod !== updated && pod !== old) };
 }
 
-/** Percentages of the nodes that should run it, rounded up. */
-export function boundsOf({ spec: { updateStrategy } }: DaemonSet, desired: number) {
+/**
+ * Resolves maxSurge and maxUnavailable. Percentages refer to the desired node count and round up.
+ */
+export function getDaemonUpdateLimits({ spec: { updateStrategy } }: DaemonSet, desired: number) {
   const { type, rollingUpdate = {} } = updateStrategy;
   const { maxSurge = 0, maxUnavailable = 0 } = type === 'RollingUpdate' ? rollingUpdate : {};
-  const surge = partOf(maxSurge, desired, Math.ceil) ?? 0;
-  const unavailable = partOf(maxUnavailable, desired, Math.ceil) ?? 0;
+  const surge = resolveIntOrPercent(maxSurge, desired, Math.ceil) ?? 0;
+  const unavailable = resolveIntOrPercent(maxUnavailable, desired, Math.ceil) ?? 0;
   return { surge, unavailable: desired > 0 && surge + unavailable === 0 ? 1 : unavailable };
 }
 
-/** One pod for each node, of whichever version (podsShouldBeOnNode). Those that have ended are the caller's. */
-export function staffing(survey: Survey): Plan {
-  const maySurge = boundsOf(survey.set, 1).surge > 0;
-  const isVacant = ({ shouldRun, pods }: Post) =>
-    shouldRun && (maySurge ? !pods.some(isActive) : pods.length === 0);
-  const surplus = ({ isGone, shouldContinueRunning, pods }: Post): Pod[] => {
-    // The bound ones are for the pod garbage collector.
+/**
+ * Plans one pod per node, of any revision (podsShouldBeOnNode). The caller handles terminated pods.
+ */
+export function planOnePodPerNode(snapshot: DaemonSetSnapshot): DaemonPodPlan {
+  const maySurge = getDaemonUpdateLimits(snapshot.daemonSet, 1).surge > 0;
+  const needsPod = ({ shouldRun, pods }: DaemonNodeEntry) =>
+    shouldRun && (maySurge ? !pods.some(isPodActive) : pods.length === 0);
+  const getExcessPods = ({ isGone, shouldContinueRunning, pods }: DaemonNodeEntry): Pod[] => {
+    // The pod garbage collector deletes the bound ones.
     if (isGone) return pods.filter(({ spec }) => !spec.nodeName);
-    if (!shouldContinueRunning) return pods.filter(isStaying);
-    if (!maySurge) return pods.filter(isActive).slice(1);
-    const { fresh, old, extra } = pairOf(survey, pods.filter(isActive));
-    return fresh && old && (!isReady(old) || isAvailable(survey, fresh)) ? [...extra, old] : extra;
+    if (!shouldContinueRunning) return pods.filter(isNotTerminating);
+    if (!maySurge) return pods.filter(isPodActive).slice(1);
+    const { updated, old, extra } = splitPodsByRevision(snapshot, pods.filter(isPodActive));
+    return updated && old && (!isReady(old) || isAvailable(snapshot, updated))
+      ? [...extra, old]
+      : extra;
   };
   return {
-    create: survey.posts.filter(isVacant).map(({ node }) => node),
-    remove: survey.posts.flatMap(surplus),
+    create: snapshot.nodeEntries.filter(needsPod).map(({ node }) => node),
+    remove: snapshot.nodeEntries.flatMap(getExcessPods),
   };
 }
 
-function pairsOf(survey: Survey) {
-  return survey.posts
+function splitNodesByRevision(snapshot: DaemonSetSnapshot) {
+  return snapshot.nodeEntries
     .filter(({ shouldRun, pods }) => shouldRun || pods.length > 0)
-    .map((post) => ({ ...post, ...pairOf(survey, post.pods.filter(isStaying)) }));
+    .map((entry) => ({
+      ...entry,
+      ...splitPodsByRevision(snapshot, entry.pods.filter(isNotTerminating)),
+    }));
 }
 
-/** Nodes that do not have exactly one pod, an available one. */
-export function countUnavailable(survey: Survey): number {
-  return pairsOf(survey).filter(({ pods }) => {
-    const [only, ...more] = pods.filter(isStaying);
-    return more.length > 0 || !isAvailable(survey, only);
+/** Counts the nodes that do not have exactly one pod that is available. */
+export function countUnavailableNodes(snapshot: DaemonSetSnapshot): number {
+  return splitNodesByRevision(snapshot).filter(({ pods }) => {
+    const [only, ...others] = pods.filter(isNotTerminating);
+    return others.length > 0 || !isAvailable(snapshot, only);
   }).length;
 }
 
-/** The next step of a RollingUpdate. An old pod that does no work anyway need not wait for its turn. */
-export function rolling(survey: Survey): Plan {
-  const desired = survey.posts.filter(({ shouldRun }) => shouldRun).length;
-  const { surge, unavailable } = boundsOf(survey.set, desired);
-  const pairs = pairsOf(survey);
-  const tidy = pairs.filter(({ extra }) => extra.length === 0);
-  const due = tidy.filter(({ old, fresh }) => old !== undefined && fresh === undefined);
-  const broken = due.filter(({ old }) => !isAvailable(survey, old));
-  const working = due.filter(({ old }) => isAvailable(survey, old));
-  const oldOf = (some: typeof pairs) => some.flatMap(({ old }) => old ?? []);
+/**
+ * Plans the next step of a RollingUpdate. An unavailable old pod is replaced regardless of the
+ * limits.
+ */
+export function planRollingUpdate(snapshot: DaemonSetSnapshot): DaemonPodPlan {
+  const desired = snapshot.nodeEntries.filter(({ shouldRun }) => shouldRun).length;
+  const { surge, unavailable } = getDaemonUpdateLimits(snapshot.daemonSet, desired);
+  const pairs = splitNodesByRevision(snapshot);
+  const withoutExtras = pairs.filter(({ extra }) => extra.length === 0);
+  const outdated = withoutExtras.filter(
+    ({ old, updated }) => old !== undefined && updated === undefined,
+  );
+  const unavailableOld = outdated.filter(({ old }) => !isAvailable(snapshot, old));
+  const availableOld = outdated.filter(({ old }) => isAvailable(snapshot, old));
+  const getOldPods = (entries: typeof pairs) => entries.flatMap(({ old }) => old ?? []);
   if (surge === 0)
     return {
       create: [],
-      remove: oldOf([...broken, ...upTo(unavailable - countUnavailable(survey), working)]),
+      remove: getOldPods([
+        ...unavailableOld,
+        ...takeUpTo(unavailable - countUnavailableNodes(snapshot), availableOld),
+      ]),
     };
-  const doubled = tidy.filter(({ old, fresh }) => old !== undefined && fresh !== undefined);
-  const relieved = doubled.filter(({ fresh }) => isAvailable(survey, fresh));
-  const surging = pairs.length - tidy.length + doubled.length - relieved.length;
-  // A node that is to have none any more keeps its pod until enough are available elsewhere.
-  const spare = tidy.filter(({ old, fresh }) => isAvailable(survey, old ?? fresh)).length - desired;
-  const first = (room: number, shouldRun: boolean) => [
-    ...broken.filter((post) => post.shouldRun === shouldRun),
-    ...upTo(
-      room,
-      working.filter((post) => post.shouldRun === shouldRun),
+  const withBothPods = withoutExtras.filter(
+    ({ old, updated }) => old !== undefined && updated !== undefined,
+  );
+  const replaced = withBothPods.filter(({ updated }) => isAvailable(snapshot, updated));
+  const surging = pairs.length - withoutExtras.length + withBothPods.length - replaced.length;
+  // A node that should no longer run the pod keeps it until enough pods are available elsewhere.
+  const spare =
+    withoutExtras.filter(({ old, updated }) => isAvailable(snapshot, old ?? updated)).length -
+    desired;
+  const pickNodes = (budget: number, shouldRun: boolean) => [
+    ...unavailableOld.filter((entry) => entry.shouldRun === shouldRun),
+    ...takeUpTo(
+      budget,
+      availableOld.filter((entry) => entry.shouldRun === shouldRun),
     ),
   ];
   return {
-    create: first(surge - surging, true).map(({ node }) => node),
-    remove: oldOf([...relieved, ...first(spare, false)]),
+    create: pickNodes(surge - surging, true).map(({ node }) => node),
+    remove: getOldPods([...replaced, ...pickNodes(spare, false)]),
   };
 }
 
-function upTo<T>(count: number, all: readonly T[]): T[] {
-  return all.slice(0, Math.max(0, count));
+function takeUpTo<T>(count: number, items: readonly T[]): T[] {
+  return items.slice(0, Math.max(0, count));
 }
 
-/** Each node counts by its senior pod. Three of the numbers are left out when they are 0, as Go writes them. */
-export function statusOf(survey: Survey, observedGeneration = 0): DaemonSet['status'] {
-  const { posts, set } = survey;
-  const wanted = posts.filter(({ shouldRun }) => shouldRun);
-  const pods = wanted.flatMap(({ pods: [senior] }) => senior ?? []);
-  const updated = pods.filter((pod) => isUpdated(survey, pod)).length;
-  const available = pods.filter((pod) => isAvailable(survey, pod)).length;
-  const { collisionCount, conditions } = set.status ?? {};
+/** Each node counts by its first pod. Three of the counts are omitted when 0, as in Go. */
+export function calculateDaemonSetStatus(
+  snapshot: DaemonSetSnapshot,
+  observedGeneration = 0,
+): DaemonSet['status'] {
+  const { nodeEntries, daemonSet } = snapshot;
+  const desired = nodeEntries.filter(({ shouldRun }) => shouldRun);
+  const pods = desired.flatMap(({ pods: [firstPod] }) => firstPod ?? []);
+  const updatedCount = pods.filter((pod) => isUpdated(snapshot, pod)).length;
+  const available = pods.filter((pod) => isAvailable(snapshot, pod)).length;
+  const { collisionCount, conditions } = daemonSet.status ?? {};
   return {
     currentNumberScheduled: pods.length,
-    numberMisscheduled: posts.filter((one) => !one.isGone && !one.shouldRun && one.pods.length > 0)
-      .length,
-    desiredNumberScheduled: wanted.length,
+    numberMisscheduled: nodeEntries.filter(
+      (entry) => !entry.isGone && !entry.shouldRun && entry.pods.length > 0,
+    ).length,
+    desiredNumberScheduled: desired.length,
     numberReady: pods.filter(isReady).length,
     ...(observedGeneration > 0 && { observedGeneration }),
-    ...(updated > 0 && { updatedNumberScheduled: updated }),
+    ...(updatedCount > 0 && { updatedNumberScheduled: updatedCount }),
     ...(available > 0 && { numberAvailable: available }),
-    ...(available < wanted.length && { numberUnavailable: wanted.length - available }),
+    ...(available < desired.length && { numberUnavailable: desired.length - available }),
     ...(collisionCount !== undefined && { collisionCount }),
     ...(conditions !== undefined && { conditions }),
   };

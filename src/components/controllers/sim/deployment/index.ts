@@ -1,152 +1,174 @@
 import { canonicalJson } from '../../../../kernel/json';
-import { keyOf, pathOf } from '../../../../kube/api';
-import type { Answer } from '../../../../kube/client/apiClient';
-import type { Change } from '../../../../kube/client/informer';
-import { selects } from '../../../../kube/labelSelectors';
-import { isSince } from '../../../../kube/release';
+import { buildApiPath, getObjectKey } from '../../../../kube/api';
+import type { ApiResult } from '../../../../kube/client/apiClient';
+import type { InformerChange } from '../../../../kube/client/informer';
+import { selectorMatches } from '../../../../kube/labelSelectors';
+import { isAtLeastRelease } from '../../../../kube/release';
 import type { Deployment, KubeObject, Pod, ReplicaSet } from '../../../../kube/types';
 import {
-  controlledBy,
-  controllerOf,
-  known,
-  knownIn,
-  orphansIn,
+  getCached,
+  getControllerRef,
+  listCachedInNamespace,
+  listControlledBy,
+  listOrphans,
   RESOURCES,
-  resolved,
+  resolveControllerRef,
 } from '../machinery/caches';
-import { claim, updating } from '../machinery/owning';
+import { buildUpdateRequest, claimObjects } from '../machinery/owning';
 import {
-  ask,
-  controller,
-  type Desk,
-  fail,
-  isTerminating,
-  must,
-  type Sync,
+  type ControllerContext,
+  callApi,
+  defineController,
+  failSync,
+  isNamespaceTerminatingError,
   type SyncContext,
+  type SyncTask,
+  unwrapResponse,
 } from '../machinery/syncing';
 import {
-  conditionOf,
-  hasDeadline,
-  isComplete,
-  newCondition,
-  rolloutStatus,
-  type Status,
-  statusFrom,
-  untilDeadline,
+  calculateDeploymentStatus,
+  calculateRolloutStatus,
+  type DeploymentStatus,
+  getDeploymentCondition,
+  getTimeUntilDeadline,
+  hasProgressDeadline,
+  isDeploymentComplete,
+  newDeploymentCondition,
   withCondition,
 } from './progress';
 import {
-  areEqual,
-  byTemplate,
-  newSet,
-  nextRevision,
-  outdated,
-  REVISION,
+  areTemplatesEqual,
+  buildNewReplicaSet,
+  getNextRevision,
+  getReplicaSetsToCleanUp,
+  REVISION_ANNOTATION,
+  splitNewAndOldReplicaSets,
+  withReplicasAnnotations,
   withRevision,
-  withSizes,
 } from './revisions';
 import {
   areOldPodsRunning,
-  growNew,
+  getNewReplicaSetSize,
   isActiveSet,
-  isScaled,
-  type Resize,
-  scale,
-  shrinkOld,
-  sizeOfNew,
-  type Why,
+  isScalingEvent,
+  planNewReplicaSetScale,
+  planOldReplicaSetsScaleDown,
+  planScaling,
+  type ScaleReason,
+  type ScaleStep,
 } from './rollout';
 
-/** Leads a Deployment from one version to the next by the sizes of its ReplicaSets (pkg/controller/deployment). */
-export const deploymentController = controller<null>({
+/**
+ * Rolls a Deployment from one version to the next by scaling its ReplicaSets
+ * (pkg/controller/deployment).
+ */
+export const deploymentController = defineController<null>({
   name: 'deployment-controller',
   workers: 'concurrent-deployment-syncs',
   retries: 15,
   memory: null,
-  hears: { deployments: hearDeployment, replicasets: hearSet, pods: hearPod },
-  sync,
+  eventHandlers: {
+    deployments: onDeploymentChange,
+    replicasets: onReplicaSetChange,
+    pods: onPodChange,
+  },
+  sync: syncDeployment,
 });
 
-function hearDeployment({ object }: Change<Deployment>, desk: Desk<null>): void {
-  desk.queue(keyOf(object));
+function onDeploymentChange(
+  { object }: InformerChange<Deployment>,
+  ctx: ControllerContext<null>,
+): void {
+  ctx.enqueue(getObjectKey(object));
 }
 
-function hearSet({ type, object: set, before }: Change<ReplicaSet>, desk: Desk<null>): void {
-  const { caches } = desk;
-  const queueOwner = (one: ReplicaSet) => {
-    const owner = resolved(caches, 'deployments', 'Deployment', one);
-    if (owner !== null) desk.queue(keyOf(owner));
+function onReplicaSetChange(
+  { type, object: replicaSet, before }: InformerChange<ReplicaSet>,
+  ctx: ControllerContext<null>,
+): void {
+  const { caches } = ctx;
+  const queueOwner = (candidate: ReplicaSet) => {
+    const owner = resolveControllerRef(caches, 'deployments', 'Deployment', candidate);
+    if (owner !== null) ctx.enqueue(getObjectKey(owner));
   };
-  const isMoved = before !== null && controllerOf(before)?.uid !== controllerOf(set)?.uid;
-  if (isMoved) queueOwner(before);
-  if (controllerOf(set) !== null) {
-    queueOwner(set);
+  const controllerChanged =
+    before !== null && getControllerRef(before)?.uid !== getControllerRef(replicaSet)?.uid;
+  if (controllerChanged) queueOwner(before);
+  if (getControllerRef(replicaSet) !== null) {
+    queueOwner(replicaSet);
     return;
   }
-  if (type === 'deleted' || set.metadata.deletionTimestamp !== undefined) return;
-  // Nobody controls it: perhaps somebody wants it now.
-  const isOther = canonicalJson(before?.metadata.labels) !== canonicalJson(set.metadata.labels);
-  if (before !== null && !isOther && !isMoved) return;
-  for (const one of knownIn(caches, 'deployments', set.metadata.namespace))
-    if (selects(one.spec.selector, set.metadata.labels)) desk.queue(keyOf(one));
+  if (type === 'deleted' || replicaSet.metadata.deletionTimestamp !== undefined) return;
+  // The ReplicaSet is an orphan, so a matching Deployment may adopt it.
+  const labelsChanged =
+    canonicalJson(before?.metadata.labels) !== canonicalJson(replicaSet.metadata.labels);
+  if (before !== null && !labelsChanged && !controllerChanged) return;
+  for (const candidate of listCachedInNamespace(
+    caches,
+    'deployments',
+    replicaSet.metadata.namespace,
+  ))
+    if (selectorMatches(candidate.spec.selector, replicaSet.metadata.labels))
+      ctx.enqueue(getObjectKey(candidate));
 }
 
-/** A Deployment that recreates its pods waits for the last one to go. */
-function hearPod({ type, object }: Change<Pod>, desk: Desk<null>): void {
+/** A Deployment with the Recreate strategy waits for its last old pod to be deleted. */
+function onPodChange({ type, object }: InformerChange<Pod>, ctx: ControllerContext<null>): void {
   if (type !== 'deleted') return;
-  const set = resolved(desk.caches, 'replicasets', 'ReplicaSet', object);
-  if (set === null) return;
-  const owner = resolved(desk.caches, 'deployments', 'Deployment', set);
-  if (owner?.spec.strategy.type === 'Recreate') desk.queue(keyOf(owner));
+  const replicaSet = resolveControllerRef(ctx.caches, 'replicasets', 'ReplicaSet', object);
+  if (replicaSet === null) return;
+  const owner = resolveControllerRef(ctx.caches, 'deployments', 'Deployment', replicaSet);
+  if (owner?.spec.strategy.type === 'Recreate') ctx.enqueue(getObjectKey(owner));
 }
 
-type DeploymentJob = SyncContext<null>;
+type DeploymentSyncContext = SyncContext<null>;
 
-function* sync(job: DeploymentJob): Sync {
-  const found = known(job.caches, 'deployments', job.key);
-  if (found === null) return;
-  if (canonicalJson(found.spec.selector) === '{}') {
-    yield* selectingAll(job, found);
+function* syncDeployment(ctx: DeploymentSyncContext): SyncTask {
+  const deployment = getCached(ctx.caches, 'deployments', ctx.key);
+  if (deployment === null) return;
+  if (canonicalJson(deployment.spec.selector) === '{}') {
+    yield* reportEmptySelector(ctx, deployment);
     return;
   }
-  const sets = yield* claim(job, 'replicasets', found, 'deployments', [
-    ...controlledBy(job.caches, 'replicasets', found.metadata.uid),
-    ...orphansIn(job.caches, 'replicasets', found.metadata.namespace),
+  const sets = yield* claimObjects(ctx, 'replicasets', deployment, 'deployments', [
+    ...listControlledBy(ctx.caches, 'replicasets', deployment.metadata.uid),
+    ...listOrphans(ctx.caches, 'replicasets', deployment.metadata.namespace),
   ]);
-  const rollout = new Rollout(job, found, sets);
-  if (found.metadata.deletionTimestamp !== undefined) {
-    yield* rollout.current(false);
-    yield* rollout.writeNumbers();
+  const rollout = new Rollout(ctx, deployment, sets);
+  if (deployment.metadata.deletionTimestamp !== undefined) {
+    yield* rollout.syncNewReplicaSet(false);
+    yield* rollout.syncDeploymentStatus();
     return;
   }
-  yield* rollout.notePause();
-  if (found.spec.paused === true) {
-    yield* rollout.resize();
+  yield* rollout.checkPausedConditions();
+  if (deployment.spec.paused === true) {
+    yield* rollout.syncScale();
     return;
   }
-  yield* rollout.current(false);
-  if (isScaled(found, rollout.all)) yield* rollout.resize();
-  else if (found.spec.strategy.type === 'Recreate') yield* rollout.recreate();
-  else yield* rollout.roll();
+  yield* rollout.syncNewReplicaSet(false);
+  if (isScalingEvent(deployment, rollout.all)) yield* rollout.syncScale();
+  else if (deployment.spec.strategy.type === 'Recreate') yield* rollout.rolloutRecreate();
+  else yield* rollout.rolloutRolling();
 }
 
-function* selectingAll(job: DeploymentJob, deployment: Deployment): Sync {
-  const why = 'This deployment is selecting all pods. A non-empty selector is required.';
-  job.report(deployment, 'Warning', 'SelectingAll', why);
+function* reportEmptySelector(ctx: DeploymentSyncContext, deployment: Deployment): SyncTask {
+  const message = 'This deployment is selecting all pods. A non-empty selector is required.';
+  ctx.recordEvent(deployment, 'Warning', 'SelectingAll', message);
   const { generation = 0 } = deployment.metadata;
   if ((deployment.status.observedGeneration ?? 0) >= generation) return;
   const status = { ...deployment.status, observedGeneration: generation };
-  yield* ask(updating('deployments', { ...deployment, status } as KubeObject, 'status'));
+  yield* callApi(
+    buildUpdateRequest('deployments', { ...deployment, status } as KubeObject, 'status'),
+  );
 }
 
-/** A Deployment in the course of a sync: what the controller believes of it, with its own changes. */
+/** A Deployment during one sync: the cached object plus the controller's own changes. */
 class Rollout {
   private newest: ReplicaSet | null = null;
   private old: readonly ReplicaSet[] = [];
 
   constructor(
-    private readonly job: DeploymentJob,
+    private readonly ctx: DeploymentSyncContext,
     private deployment: Deployment,
     private readonly sets: readonly ReplicaSet[],
   ) {}
@@ -155,227 +177,291 @@ class Rollout {
     return this.newest === null ? this.old : [...this.old, this.newest];
   }
 
-  /** Finds the ReplicaSet of the current template, and creates it if it may; revisions are brought up to date. */
-  *current(mayCreate: boolean): Sync {
-    const { newest, old } = byTemplate(this.deployment, this.sets);
+  /**
+   * Finds the ReplicaSet of the current template, or creates it if `mayCreate` is set, and updates
+   * the revision annotations.
+   */
+  *syncNewReplicaSet(mayCreate: boolean): SyncTask {
+    const { newest, old } = splitNewAndOldReplicaSets(this.deployment, this.sets);
     this.old = old;
-    // It was brought up to date before, or created.
+    // Already updated or created earlier in this sync.
     if (this.newest !== null) return;
-    if (newest !== null) this.newest = yield* this.adjust(newest);
-    else if (mayCreate) this.newest = yield* this.create();
+    if (newest !== null) this.newest = yield* this.updateNewReplicaSet(newest);
+    else if (mayCreate) this.newest = yield* this.createNewReplicaSet();
   }
 
-  private *adjust(set: ReplicaSet): Sync<ReplicaSet> {
+  private *updateNewReplicaSet(replicaSet: ReplicaSet): SyncTask<ReplicaSet> {
     const { spec, metadata, status } = this.deployment;
-    const numbered = withRevision(this.deployment, set, nextRevision(this.old));
+    const numbered = withRevision(this.deployment, replicaSet, getNextRevision(this.old));
     const { minReadySeconds = 0 } = spec;
-    const isWaiting = (set.spec.minReadySeconds ?? 0) === minReadySeconds;
-    if (numbered !== set || !isWaiting) {
+    const hasSameMinReadySeconds = (replicaSet.spec.minReadySeconds ?? 0) === minReadySeconds;
+    if (numbered !== replicaSet || !hasSameMinReadySeconds) {
       const changed = { ...numbered, spec: { ...numbered.spec, minReadySeconds } };
-      return yield* must(yield* ask(updating('replicasets', changed)));
+      return yield* unwrapResponse(yield* callApi(buildUpdateRequest('replicasets', changed)));
     }
     const { clock } = this;
-    const said = `Found new replica set "${set.metadata.name}"`;
-    const isNews = hasDeadline(this.deployment) && conditionOf(status, 'Progressing') === null;
-    const found = newCondition('Progressing', 'True', 'FoundNewReplicaSet', said, clock);
-    const next = this.numbered(set.metadata.annotations?.[REVISION]);
-    if (next.metadata !== metadata || isNews)
-      yield* must(yield* this.write(isNews ? withCondition(status, found) : status, next.metadata));
-    return set;
+    const message = `Found new replica set "${replicaSet.metadata.name}"`;
+    const addsCondition =
+      hasProgressDeadline(this.deployment) &&
+      getDeploymentCondition(status, 'Progressing') === null;
+    const found = newDeploymentCondition(
+      'Progressing',
+      'True',
+      'FoundNewReplicaSet',
+      message,
+      clock,
+    );
+    const next = this.withDeploymentRevision(
+      replicaSet.metadata.annotations?.[REVISION_ANNOTATION],
+    );
+    if (next.metadata !== metadata || addsCondition)
+      yield* unwrapResponse(
+        yield* this.updateStatus(
+          addsCondition ? withCondition(status, found) : status,
+          next.metadata,
+        ),
+      );
+    return replicaSet;
   }
 
-  /** The Deployment with the revision of its current ReplicaSet. */
-  private numbered(revision = ''): Deployment {
+  /** Returns the Deployment annotated with the revision of its current ReplicaSet. */
+  private withDeploymentRevision(revision = ''): Deployment {
     const { metadata } = this.deployment;
-    if (metadata.annotations?.[REVISION] === revision) return this.deployment;
-    const annotations = { ...metadata.annotations, [REVISION]: revision };
+    if (metadata.annotations?.[REVISION_ANNOTATION] === revision) return this.deployment;
+    const annotations = { ...metadata.annotations, [REVISION_ANNOTATION]: revision };
     return { ...this.deployment, metadata: { ...metadata, annotations } };
   }
 
-  private *create(): Sync<ReplicaSet> {
-    const { deployment, old, job } = this;
-    const revision = nextRevision(old);
-    const { to, why } = sizeOfNew(deployment, old, 0);
-    const wanted = newSet(deployment, revision, to);
-    const { name, namespace } = wanted.metadata;
-    const path = pathOf(RESOURCES.replicasets, { namespace });
-    const answer = yield* ask({ method: 'POST', path, body: wanted });
-    const isThere = answer.code === 409;
-    if (isThere) yield* this.compare(name, answer);
-    else if (answer.error !== '') yield* this.complain(name, answer);
-    const created = isThere
-      ? (known(job.caches, 'replicasets', `${namespace}/${name}`) as ReplicaSet) // compared
-      : (answer.body as ReplicaSet);
-    if (!isThere && to > 0) this.tell(created, 0, to, why, true);
-    const { metadata } = this.numbered(String(revision));
-    const said = `Created new replica set "${name}"`;
-    const condition = newCondition('Progressing', 'True', 'NewReplicaSetCreated', said, this.clock);
-    const isNews = !isThere && hasDeadline(deployment);
+  private *createNewReplicaSet(): SyncTask<ReplicaSet> {
+    const { deployment, old, ctx } = this;
+    const revision = getNextRevision(old);
+    const { to, why } = getNewReplicaSetSize(deployment, old, 0);
+    const manifest = buildNewReplicaSet(deployment, revision, to);
+    const { name, namespace } = manifest.metadata;
+    const path = buildApiPath(RESOURCES.replicasets, { namespace });
+    const response = yield* callApi({ method: 'POST', path, body: manifest });
+    const alreadyExists = response.code === 409;
+    if (alreadyExists) yield* this.checkHashCollision(name, response);
+    else if (response.error !== '') yield* this.failCreation(name, response);
+    const created = alreadyExists
+      ? (getCached(ctx.caches, 'replicasets', `${namespace}/${name}`) as ReplicaSet) // checkHashCollision verified that it exists
+      : (response.body as ReplicaSet);
+    if (!alreadyExists && to > 0) this.recordScaling(created, 0, to, why, true);
+    const { metadata } = this.withDeploymentRevision(String(revision));
+    const message = `Created new replica set "${name}"`;
+    const condition = newDeploymentCondition(
+      'Progressing',
+      'True',
+      'NewReplicaSetCreated',
+      message,
+      this.clock,
+    );
+    const addsCondition = !alreadyExists && hasProgressDeadline(deployment);
     const { status } = this.deployment;
-    yield* must(yield* this.write(isNews ? withCondition(status, condition) : status, metadata));
+    yield* unwrapResponse(
+      yield* this.updateStatus(addsCondition ? withCondition(status, condition) : status, metadata),
+    );
     return created;
   }
 
-  /** There is one of that name: ours, of which the cache did not know yet, or one whose template has the same hash. */
-  private *compare(name: string, { error }: Answer): Sync {
+  /**
+   * Handles a name conflict: the existing ReplicaSet is either ours and new to the cache, or has a
+   * different template with the same hash.
+   */
+  private *checkHashCollision(name: string, { error }: ApiResult): SyncTask {
     const { metadata, spec, status } = this.deployment;
-    const found = known(this.job.caches, 'replicasets', `${metadata.namespace}/${name}`);
-    if (found === null) yield* fail(`replicaset.apps "${name}" not found`);
+    const found = getCached(this.ctx.caches, 'replicasets', `${metadata.namespace}/${name}`);
+    if (found === null) yield* failSync(`replicaset.apps "${name}" not found`);
     else if (
-      controllerOf(found)?.uid !== metadata.uid ||
-      !areEqual(found.spec.template, spec.template)
+      getControllerRef(found)?.uid !== metadata.uid ||
+      !areTemplatesEqual(found.spec.template, spec.template)
     ) {
       const collisionCount = (status.collisionCount ?? 0) + 1;
-      this.job.note('hashCollision', { replicaSet: name, collisionCount });
-      yield* this.write({ ...status, collisionCount });
-      yield* fail(error);
+      this.ctx.note('hashCollision', { replicaSet: name, collisionCount });
+      yield* this.updateStatus({ ...status, collisionCount });
+      yield* failSync(error);
     }
   }
 
-  private *complain(name: string, { error, body }: Answer): Sync {
-    const { deployment, job } = this;
-    if (isTerminating(body)) yield* fail(error, true);
-    const said = `Failed to create new replica set "${name}": ${error}`;
+  private *failCreation(name: string, { error, body }: ApiResult): SyncTask {
+    const { deployment, ctx } = this;
+    if (isNamespaceTerminatingError(body)) yield* failSync(error, true);
+    const message = `Failed to create new replica set "${name}": ${error}`;
     const reason = 'ReplicaSetCreateError';
-    const condition = newCondition('Progressing', 'False', reason, said, this.clock);
-    if (hasDeadline(deployment)) yield* this.write(withCondition(deployment.status, condition));
-    job.report(deployment, 'Warning', reason, said);
-    yield* fail(error);
+    const condition = newDeploymentCondition('Progressing', 'False', reason, message, this.clock);
+    if (hasProgressDeadline(deployment))
+      yield* this.updateStatus(withCondition(deployment.status, condition));
+    ctx.recordEvent(deployment, 'Warning', reason, message);
+    yield* failSync(error);
   }
 
-  /** Pausing and going on count as news, so that nobody takes a pause for a rollout that is stuck. */
-  *notePause(): Sync {
+  /**
+   * Pausing and resuming update the Progressing condition, so that a pause is not mistaken for a
+   * stuck rollout.
+   */
+  *checkPausedConditions(): SyncTask {
     const { spec, status } = this.deployment;
-    const before = conditionOf(status, 'Progressing')?.reason;
-    if (!hasDeadline(this.deployment) || before === 'ProgressDeadlineExceeded') return;
+    const before = getDeploymentCondition(status, 'Progressing')?.reason;
+    if (!hasProgressDeadline(this.deployment) || before === 'ProgressDeadlineExceeded') return;
     const isPaused = spec.paused === true;
     if (isPaused === (before === 'DeploymentPaused')) return;
-    const [reason, said] = isPaused
+    const [reason, message] = isPaused
       ? ['DeploymentPaused', 'Deployment is paused']
       : ['DeploymentResumed', 'Deployment is resumed'];
-    const condition = newCondition('Progressing', 'Unknown', reason, said, this.clock);
-    yield* must(yield* this.write(withCondition(status, condition)));
+    const condition = newDeploymentCondition('Progressing', 'Unknown', reason, message, this.clock);
+    yield* unwrapResponse(yield* this.updateStatus(withCondition(status, condition)));
   }
 
-  /** It has another size, or is paused: its ReplicaSets follow in their proportions, and no rollout goes on. */
-  *resize(): Sync {
-    yield* this.current(false);
-    const { steps, isShared } = scale(this.deployment, this.newest, this.old);
-    for (const step of steps) yield* must(yield* this.apply(step, isShared));
+  /**
+   * Handles a scaled or paused Deployment: its ReplicaSets are scaled proportionally and the
+   * rollout does not advance.
+   */
+  *syncScale(): SyncTask {
+    yield* this.syncNewReplicaSet(false);
+    const { steps, isProportional } = planScaling(this.deployment, this.newest, this.old);
+    for (const step of steps)
+      yield* unwrapResponse(yield* this.scaleReplicaSet(step, isProportional));
     if (this.deployment.spec.paused === true) yield* this.cleanUp();
-    yield* this.writeNumbers();
+    yield* this.syncDeploymentStatus();
   }
 
-  *roll(): Sync {
-    yield* this.current(true);
-    const newest = this.newest as ReplicaSet; // it is there, or the sync has ended
-    const growth = growNew(this.deployment, this.all, newest);
-    if (growth !== null) yield* must(yield* this.apply(growth));
-    else if (!(yield* this.applyAll(shrinkOld(this.deployment, this.old, newest))))
+  *rolloutRolling(): SyncTask {
+    yield* this.syncNewReplicaSet(true);
+    const newest = this.newest as ReplicaSet; // it exists, or the sync has already failed
+    const growth = planNewReplicaSetScale(this.deployment, this.all, newest);
+    if (growth !== null) yield* unwrapResponse(yield* this.scaleReplicaSet(growth));
+    else if (
+      !(yield* this.scaleReplicaSets(
+        planOldReplicaSetsScaleDown(this.deployment, this.old, newest),
+      ))
+    )
       yield* this.cleanUpWhenDone();
-    yield* this.writeProgress();
+    yield* this.syncRolloutStatus();
   }
 
-  *recreate(): Sync {
+  *rolloutRecreate(): SyncTask {
     const old = this.old.filter(isActiveSet);
-    for (const set of old)
-      yield* must(yield* this.apply({ set, to: 0, why: { rule: 'Recreate' } }));
+    for (const replicaSet of old)
+      yield* unwrapResponse(
+        yield* this.scaleReplicaSet({ set: replicaSet, to: 0, why: { rule: 'Recreate' } }),
+      );
     const pods = new Map(
       this.sets.map(({ metadata }) => [
         metadata.uid,
-        controlledBy(this.job.caches, 'pods', metadata.uid),
+        listControlledBy(this.ctx.caches, 'pods', metadata.uid),
       ]),
     );
     if (old.length > 0 || areOldPodsRunning(this.newest, this.old, pods)) {
-      yield* this.writeProgress();
+      yield* this.syncRolloutStatus();
       return;
     }
-    yield* this.current(true);
-    const growth = growNew(this.deployment, this.all, this.newest as ReplicaSet); // as above
-    if (growth !== null) yield* must(yield* this.apply(growth));
+    yield* this.syncNewReplicaSet(true);
+    const growth = planNewReplicaSetScale(this.deployment, this.all, this.newest as ReplicaSet); // as above
+    if (growth !== null) yield* unwrapResponse(yield* this.scaleReplicaSet(growth));
     yield* this.cleanUpWhenDone();
-    yield* this.writeProgress();
+    yield* this.syncRolloutStatus();
   }
 
-  /** One after the other, until one fails; whether anything has changed. Two may concern the same ReplicaSet. */
-  private *applyAll(steps: readonly Resize[]): Sync<boolean> {
+  /**
+   * Applies the steps in order until one fails. Returns true if there were steps and all succeeded.
+   * Two steps may target the same ReplicaSet.
+   */
+  private *scaleReplicaSets(steps: readonly ScaleStep[]): SyncTask<boolean> {
     const written = new Map<string, ReplicaSet>();
-    for (const { set, ...step } of steps) {
-      const { uid } = set.metadata;
-      const answer = yield* this.apply({ ...step, set: written.get(uid) ?? set });
-      if (answer.error !== '') return false;
-      written.set(uid, answer.body as ReplicaSet);
+    for (const { set: replicaSet, ...step } of steps) {
+      const { uid } = replicaSet.metadata;
+      const response = yield* this.scaleReplicaSet({
+        ...step,
+        set: written.get(uid) ?? replicaSet,
+      });
+      if (response.error !== '') return false;
+      written.set(uid, response.body as ReplicaSet);
     }
     return steps.length > 0;
   }
 
-  private *apply({ set, to, why }: Resize, isForced = false): Sync<Pick<Answer, 'error' | 'body'>> {
-    const from = set.spec.replicas;
-    const annotated = withSizes(this.deployment, set);
-    if (from === to && (!isForced || annotated === set)) return { error: '', body: set };
+  private *scaleReplicaSet(
+    { set: replicaSet, to, why }: ScaleStep,
+    isForced = false,
+  ): SyncTask<Pick<ApiResult, 'error' | 'body'>> {
+    const from = replicaSet.spec.replicas;
+    const annotated = withReplicasAnnotations(this.deployment, replicaSet);
+    if (from === to && (!isForced || annotated === replicaSet))
+      return { error: '', body: replicaSet };
     const changed = { ...annotated, spec: { ...annotated.spec, replicas: to } };
-    const answer = yield* ask(updating('replicasets', changed));
-    if (answer.error === '' && from !== to) this.tell(set, from, to, why);
-    return answer;
+    const response = yield* callApi(buildUpdateRequest('replicasets', changed));
+    if (response.error === '' && from !== to) this.recordScaling(replicaSet, from, to, why);
+    return response;
   }
 
-  private tell(set: ReplicaSet, from: number, to: number, why: Why, isNew = false): void {
-    const { release } = this.job;
-    const earlier = isSince(release, 25) && !isNew ? `to ${to} from ${from}` : `to ${to}`;
-    const sizes = isSince(release, 31) ? `from ${from} to ${to}` : earlier;
-    const { name } = set.metadata;
-    const said = `Scaled ${from < to ? 'up' : 'down'} replica set ${name} ${sizes}`;
-    this.job.report(this.deployment, 'Normal', 'ScalingReplicaSet', said);
-    this.job.note('scaled', { deployment: this.job.key, replicaSet: name, from, to, why });
+  private recordScaling(
+    replicaSet: ReplicaSet,
+    from: number,
+    to: number,
+    why: ScaleReason,
+    isNew = false,
+  ): void {
+    const { release } = this.ctx;
+    const legacySizes =
+      isAtLeastRelease(release, 25) && !isNew ? `to ${to} from ${from}` : `to ${to}`;
+    const sizes = isAtLeastRelease(release, 31) ? `from ${from} to ${to}` : legacySizes;
+    const { name } = replicaSet.metadata;
+    const message = `Scaled ${from < to ? 'up' : 'down'} replica set ${name} ${sizes}`;
+    this.ctx.recordEvent(this.deployment, 'Normal', 'ScalingReplicaSet', message);
+    this.ctx.note('scaled', { deployment: this.ctx.key, replicaSet: name, from, to, why });
   }
 
-  private *cleanUpWhenDone(): Sync {
-    if (isComplete(this.deployment, this.deployment.status)) yield* this.cleanUp();
+  private *cleanUpWhenDone(): SyncTask {
+    if (isDeploymentComplete(this.deployment, this.deployment.status)) yield* this.cleanUp();
   }
 
-  private *cleanUp(): Sync {
-    for (const { metadata } of outdated(this.deployment, this.old)) {
+  private *cleanUp(): SyncTask {
+    for (const { metadata } of getReplicaSetsToCleanUp(this.deployment, this.old)) {
       const { namespace, name } = metadata;
-      const path = pathOf(RESOURCES.replicasets, { namespace, name });
-      const answer = yield* ask({ method: 'DELETE', path });
-      if (answer.code !== 404) yield* must(answer);
+      const path = buildApiPath(RESOURCES.replicasets, { namespace, name });
+      const response = yield* callApi({ method: 'DELETE', path });
+      if (response.code !== 404) yield* unwrapResponse(response);
     }
   }
 
-  *writeNumbers(): Sync {
+  *syncDeploymentStatus(): SyncTask {
     const { deployment, newest, all } = this;
-    const status = statusFrom(deployment, newest, all, this.clock);
-    if (!isSame(status, deployment.status)) yield* must(yield* this.write(status));
+    const status = calculateDeploymentStatus(deployment, newest, all, this.clock);
+    if (!isSameStatus(status, deployment.status))
+      yield* unwrapResponse(yield* this.updateStatus(status));
   }
 
-  private *writeProgress(): Sync {
-    const { deployment, newest, all, job } = this;
-    const status = rolloutStatus(deployment, newest, all, this.clock);
-    if (!isSame(status, deployment.status)) {
-      yield* must(yield* this.write(status));
+  private *syncRolloutStatus(): SyncTask {
+    const { deployment, newest, all, ctx } = this;
+    const status = calculateRolloutStatus(deployment, newest, all, this.clock);
+    if (!isSameStatus(status, deployment.status)) {
+      yield* unwrapResponse(yield* this.updateStatus(status));
       return;
     }
-    // Nothing moves: when its time is over nobody else would say so.
-    const left = untilDeadline(deployment, status, this.clock);
-    if (left === 0) job.queueRateLimited();
-    else if (left !== null) job.queue(job.key, left + 1_000_000);
+    // Nothing changed, and no event fires at the progress deadline, so requeue for it.
+    const remaining = getTimeUntilDeadline(deployment, status, this.clock);
+    if (remaining === 0) ctx.enqueueRateLimited();
+    else if (remaining !== null) ctx.enqueue(ctx.key, remaining + 1_000_000);
   }
 
   /**
-   * Writes the status, and the revision with it. The Deployment keeps the version that it had in the cache: a second
-   * change in the same sync is refused by the server, and the next sync makes it.
+   * Writes the status together with the revision. The Deployment keeps its cached resourceVersion,
+   * so the server rejects a second write in the same sync and the next sync repeats it.
    */
-  private *write(status: Status, metadata = this.deployment.metadata): Sync<Answer> {
+  private *updateStatus(
+    status: DeploymentStatus,
+    metadata = this.deployment.metadata,
+  ): SyncTask<ApiResult> {
     this.deployment = { ...this.deployment, metadata, status };
-    return yield* ask(updating('deployments', this.deployment, 'status'));
+    return yield* callApi(buildUpdateRequest('deployments', this.deployment, 'status'));
   }
 
   private get clock() {
-    const { epoch, now } = this.job;
+    const { epoch, now } = this.ctx;
     return { epoch, now };
   }
 }
 
-function isSame(a: Status, b: Status): boolean {
+function isSameStatus(a: DeploymentStatus, b: DeploymentStatus): boolean {
   return canonicalJson(a) === canonicalJson(b);
 }

@@ -1,90 +1,110 @@
 import type { Micros } from '../../../../kernel/types';
-import { sinceStart, timestamp } from '../../../../kube/time';
+import { formatTimestamp, toRunMicros } from '../../../../kube/time';
 import type { Deployment, ReplicaSet } from '../../../../kube/types';
 import { UNLIMITED } from './revisions';
-import { available, maxUnavailable, total, wanted } from './rollout';
+import {
+  getAvailableReplicas,
+  getDesiredReplicas,
+  getMaxUnavailable,
+  sumReplicas,
+} from './rollout';
 
-/** What a Deployment says of itself: numbers, conditions, and whether it moves (progress.go, deployment_util.go). */
+/**
+ * Computes a Deployment's status: replica counts, conditions and progress (progress.go,
+ * deployment_util.go).
+ */
 
-export type Status = Deployment['status'];
-export type DeploymentCondition = NonNullable<Status['conditions']>[number];
+export type DeploymentStatus = Deployment['status'];
+export type DeploymentCondition = NonNullable<DeploymentStatus['conditions']>[number];
 
 export interface Clock {
   readonly epoch: Micros;
   readonly now: Micros;
 }
 
-export function conditionOf({ conditions = [] }: Status, type: string): DeploymentCondition | null {
-  return conditions.find((one) => one.type === type) ?? null;
+export function getDeploymentCondition(
+  { conditions = [] }: DeploymentStatus,
+  type: string,
+): DeploymentCondition | null {
+  return conditions.find((condition) => condition.type === type) ?? null;
 }
 
-export function newCondition(
+export function newDeploymentCondition(
   type: string,
   status: DeploymentCondition['status'],
   reason: string,
   message: string,
   { epoch, now }: Clock,
 ): DeploymentCondition {
-  const at = timestamp(epoch, now);
+  const at = formatTimestamp(epoch, now);
   return { type, status, lastUpdateTime: at, lastTransitionTime: at, reason, message };
 }
 
-/** One that says the same as before changes nothing; the transition is that of the status alone. */
-export function withCondition(status: Status, condition: DeploymentCondition): Status {
-  const before = conditionOf(status, condition.type);
+/**
+ * Sets a condition unless its status and reason are unchanged. lastTransitionTime changes only with
+ * the status.
+ */
+export function withCondition(
+  status: DeploymentStatus,
+  condition: DeploymentCondition,
+): DeploymentStatus {
+  const before = getDeploymentCondition(status, condition.type);
   const isSame = before?.status === condition.status;
   if (isSame && before?.reason === condition.reason) return status;
   const { lastTransitionTime } = isSame && before !== null ? before : condition;
   const next = { ...condition, ...(lastTransitionTime !== undefined && { lastTransitionTime }) };
-  return { ...status, conditions: [...others(status, condition.type), next] };
+  return { ...status, conditions: [...filterOutCondition(status, condition.type), next] };
 }
 
-function others({ conditions = [] }: Status, type: string): readonly DeploymentCondition[] {
-  return conditions.filter((one) => one.type !== type);
+function filterOutCondition(
+  { conditions = [] }: DeploymentStatus,
+  type: string,
+): readonly DeploymentCondition[] {
+  return conditions.filter((condition) => condition.type !== type);
 }
 
-export function withoutCondition(status: Status, type: string): Status {
-  const rest = others(status, type);
+export function withoutCondition(status: DeploymentStatus, type: string): DeploymentStatus {
+  const rest = filterOutCondition(status, type);
   if (rest.length === (status.conditions ?? []).length) return status;
   const { conditions: _, ...numbers } = status;
   return rest.length === 0 ? numbers : { ...status, conditions: rest };
 }
 
-/** The numbers of all ReplicaSets together. Those of 0 are left out, as Go writes them. */
-export function statusFrom(
+/** Sums the counts of all ReplicaSets. Zero counts are omitted, as in Go. */
+export function calculateDeploymentStatus(
   deployment: Deployment,
   newest: ReplicaSet | null,
   all: readonly ReplicaSet[],
   clock: Clock,
-): Status {
+): DeploymentStatus {
   const { metadata, spec, status } = deployment;
-  const there = total(all, available);
+  const availableCount = sumReplicas(all, getAvailableReplicas);
   const numbers = {
     observedGeneration: metadata.generation ?? 0,
-    replicas: total(all, ({ status }) => status.replicas),
+    replicas: sumReplicas(all, ({ status }) => status.replicas),
     updatedReplicas: newest?.status.replicas ?? 0,
-    readyReplicas: total(all, ({ status }) => status.readyReplicas),
-    availableReplicas: there,
-    unavailableReplicas: Math.max(0, total(all, wanted) - there),
+    readyReplicas: sumReplicas(all, ({ status }) => status.readyReplicas),
+    availableReplicas: availableCount,
+    unavailableReplicas: Math.max(0, sumReplicas(all, getDesiredReplicas) - availableCount),
   };
   const { conditions, collisionCount } = status;
-  const next: Status = {
+  const next: DeploymentStatus = {
     ...Object.fromEntries(Object.entries(numbers).filter(([, number]) => number > 0)),
     ...(conditions !== undefined && { conditions }),
     ...(collisionCount !== undefined && { collisionCount }),
   };
-  const isEnough = there >= spec.replicas - maxUnavailable(deployment);
+  const hasMinimumAvailability = availableCount >= spec.replicas - getMaxUnavailable(deployment);
   return withCondition(
     next,
-    isEnough
-      ? newCondition(
+    hasMinimumAvailability
+      ? newDeploymentCondition(
           'Available',
           'True',
           'MinimumReplicasAvailable',
           'Deployment has minimum availability.',
           clock,
         )
-      : newCondition(
+      : newDeploymentCondition(
           'Available',
           'False',
           'MinimumReplicasUnavailable',
@@ -94,12 +114,15 @@ export function statusFrom(
   );
 }
 
-export function hasDeadline({ spec }: Deployment): boolean {
+export function hasProgressDeadline({ spec }: Deployment): boolean {
   return (spec.progressDeadlineSeconds ?? UNLIMITED) !== UNLIMITED;
 }
 
-/** All pods are new and available, and no old one is left. */
-export function isComplete({ metadata, spec }: Deployment, status: Status): boolean {
+/** Whether all pods are updated and available and no old pod is left. */
+export function isDeploymentComplete(
+  { metadata, spec }: Deployment,
+  status: DeploymentStatus,
+): boolean {
   const { replicas = 0, updatedReplicas = 0, availableReplicas = 0 } = status;
   const sizes = [replicas, updatedReplicas, availableReplicas];
   return (
@@ -108,97 +131,103 @@ export function isComplete({ metadata, spec }: Deployment, status: Status): bool
   );
 }
 
-/** More new pods, fewer old ones, more that are ready or available: any of it is progress. */
-export function isProgressing(before: Status, after: Status): boolean {
-  const old = ({ replicas = 0, updatedReplicas = 0 }: Status) => replicas - updatedReplicas;
-  const isMore = (field: 'updatedReplicas' | 'readyReplicas' | 'availableReplicas') =>
+/** More updated, ready or available pods, or fewer old ones, all count as progress. */
+export function isProgressing(before: DeploymentStatus, after: DeploymentStatus): boolean {
+  const countOldReplicas = ({ replicas = 0, updatedReplicas = 0 }: DeploymentStatus) =>
+    replicas - updatedReplicas;
+  const hasIncreased = (field: 'updatedReplicas' | 'readyReplicas' | 'availableReplicas') =>
     (after[field] ?? 0) > (before[field] ?? 0);
   return (
-    isMore('updatedReplicas') ||
-    old(after) < old(before) ||
-    isMore('readyReplicas') ||
-    isMore('availableReplicas')
+    hasIncreased('updatedReplicas') ||
+    countOldReplicas(after) < countOldReplicas(before) ||
+    hasIncreased('readyReplicas') ||
+    hasIncreased('availableReplicas')
   );
 }
 
-export function isTimedOut(deployment: Deployment, status: Status, { epoch, now }: Clock): boolean {
-  const condition = conditionOf(status, 'Progressing');
-  if (!hasDeadline(deployment) || condition === null) return false;
+export function isTimedOut(
+  deployment: Deployment,
+  status: DeploymentStatus,
+  { epoch, now }: Clock,
+): boolean {
+  const condition = getDeploymentCondition(status, 'Progressing');
+  if (!hasProgressDeadline(deployment) || condition === null) return false;
   if (condition.reason === 'NewReplicaSetAvailable') return false;
   if (condition.reason === 'ProgressDeadlineExceeded') return true;
-  return deadlineOf(deployment, condition, epoch) < now;
+  return getProgressDeadline(deployment, condition, epoch) < now;
 }
 
-function deadlineOf(
+function getProgressDeadline(
   { spec }: Deployment,
   { lastUpdateTime = '' }: DeploymentCondition,
   epoch: Micros,
 ): Micros {
-  return sinceStart(epoch, lastUpdateTime) + (spec.progressDeadlineSeconds ?? 0) * 1_000_000;
+  return toRunMicros(epoch, lastUpdateTime) + (spec.progressDeadlineSeconds ?? 0) * 1_000_000;
 }
 
-/** The status with what it says about the rollout. */
-export function rolloutStatus(
+/** Computes the status including the Progressing and ReplicaFailure conditions. */
+export function calculateRolloutStatus(
   deployment: Deployment,
   newest: ReplicaSet | null,
   all: readonly ReplicaSet[],
   clock: Clock,
-): Status {
-  const status = statusFrom(deployment, newest, all, clock);
-  const moved = hasDeadline(deployment)
-    ? withProgress(deployment, newest, status, clock)
+): DeploymentStatus {
+  const status = calculateDeploymentStatus(deployment, newest, all, clock);
+  const progressed = hasProgressDeadline(deployment)
+    ? withProgressingCondition(deployment, newest, status, clock)
     : withoutCondition(status, 'Progressing');
-  const failure = failureOf(newest, all);
+  const failure = getReplicaFailure(newest, all);
   return failure === null
-    ? withoutCondition(moved, 'ReplicaFailure')
-    : withCondition(moved, failure);
+    ? withoutCondition(progressed, 'ReplicaFailure')
+    : withCondition(progressed, failure);
 }
 
-function withProgress(
+function withProgressingCondition(
   deployment: Deployment,
   newest: ReplicaSet | null,
-  status: Status,
+  status: DeploymentStatus,
   clock: Clock,
-): Status {
-  const before = conditionOf(deployment.status, 'Progressing');
-  // It is over: what comes now, such as another size, is no rollout.
+): DeploymentStatus {
+  const before = getDeploymentCondition(deployment.status, 'Progressing');
+  // The rollout is complete, so later changes such as scaling do not count as a rollout.
   const { replicas = 0, updatedReplicas = 0 } = status;
   if (replicas === updatedReplicas && before?.reason === 'NewReplicaSetAvailable') return status;
-  const who =
+  const subject =
     newest === null
       ? `Deployment "${deployment.metadata.name}"`
       : `ReplicaSet "${newest.metadata.name}"`;
-  const progressing = (value: 'True' | 'False', reason: string, message: string) =>
-    newCondition('Progressing', value, reason, `${who} ${message}`, clock);
-  if (isComplete(deployment, status))
+  const createCondition = (value: 'True' | 'False', reason: string, message: string) =>
+    newDeploymentCondition('Progressing', value, reason, `${subject} ${message}`, clock);
+  if (isDeploymentComplete(deployment, status))
     return withCondition(
       status,
-      progressing('True', 'NewReplicaSetAvailable', 'has successfully progressed.'),
+      createCondition('True', 'NewReplicaSetAvailable', 'has successfully progressed.'),
     );
   if (isProgressing(deployment.status, status)) {
-    const next = progressing('True', 'ReplicaSetUpdated', 'is progressing.');
+    const next = createCondition('True', 'ReplicaSetUpdated', 'is progressing.');
     const { lastTransitionTime } = before?.status === 'True' ? before : next;
-    // The time of the last progress is news, even where nothing else is.
+    // Replace the condition even if only the time of the last progress changed.
     const transition = lastTransitionTime === undefined ? {} : { lastTransitionTime };
     return withCondition(withoutCondition(status, 'Progressing'), { ...next, ...transition });
   }
   return isTimedOut(deployment, status, clock)
     ? withCondition(
         status,
-        progressing('False', 'ProgressDeadlineExceeded', 'has timed out progressing.'),
+        createCondition('False', 'ProgressDeadlineExceeded', 'has timed out progressing.'),
       )
     : status;
 }
 
-/** Why pods of a ReplicaSet cannot be created; the new one's reason counts most. */
-function failureOf(
+/** Returns a ReplicaSet's ReplicaFailure condition, preferring that of the new ReplicaSet. */
+function getReplicaFailure(
   newest: ReplicaSet | null,
   all: readonly ReplicaSet[],
 ): DeploymentCondition | null {
-  const failed = (set: ReplicaSet) =>
+  const findFailure = (set: ReplicaSet) =>
     set.status.conditions?.find(({ type }) => type === 'ReplicaFailure') ?? null;
-  const own = newest === null ? null : failed(newest);
-  const found = own ?? all.map(failed).find((one) => one !== null) ?? null;
+  const newestFailure = newest === null ? null : findFailure(newest);
+  const found =
+    newestFailure ?? all.map(findFailure).find((condition) => condition !== null) ?? null;
   if (found === null) return null;
   const { lastTransitionTime } = found;
   return {
@@ -207,16 +236,19 @@ function failureOf(
   };
 }
 
-/** When to look again whether a rollout is stuck: in microseconds from now; null = there is nothing to wait for. */
-export function untilDeadline(
+/**
+ * Returns the microseconds until the rollout should be checked for being stuck, or null if there is
+ * no deadline to wait for.
+ */
+export function getTimeUntilDeadline(
   deployment: Deployment,
-  status: Status,
+  status: DeploymentStatus,
   { epoch, now }: Clock,
 ): Micros | null {
-  const condition = conditionOf(deployment.status, 'Progressing');
-  if (!hasDeadline(deployment) || condition === null) return null;
-  if (isComplete(deployment, status) || condition.reason === 'ProgressDeadlineExceeded')
+  const condition = getDeploymentCondition(deployment.status, 'Progressing');
+  if (!hasProgressDeadline(deployment) || condition === null) return null;
+  if (isDeploymentComplete(deployment, status) || condition.reason === 'ProgressDeadlineExceeded')
     return null;
-  const left = deadlineOf(deployment, condition, epoch) - now;
-  return left < 1_000_000 ? 0 : left;
+  const remaining = getProgressDeadline(deployment, condition, epoch) - now;
+  return remaining < 1_000_000 ? 0 : remaining;
 }

@@ -1,138 +1,169 @@
 import { canonicalJson } from '../../../../kernel/json';
 import type { Deployment, Labels, PodTemplate, ReplicaSet } from '../../../../kube/types';
-import { referenceOf } from '../machinery/owning';
-import { DESIRED, isOlder, MAX, maxSurge } from './rollout';
+import { newControllerRef } from '../machinery/owning';
+import {
+  compareByCreationTime,
+  DESIRED_REPLICAS_ANNOTATION,
+  getMaxSurge,
+  MAX_REPLICAS_ANNOTATION,
+} from './rollout';
 
-/** Each version of a Deployment's template has a ReplicaSet of its own (deployment/util/deployment_util.go). */
+/**
+ * Revisions of a Deployment: each version of its template has its own ReplicaSet
+ * (deployment/util/deployment_util.go).
+ */
 
-export const HASH = 'pod-template-hash';
-export const REVISION = 'deployment.kubernetes.io/revision';
-const HISTORY = 'deployment.kubernetes.io/revision-history';
-/** Earlier revisions of a ReplicaSet are kept up to so many characters (sync.go, maxRevHistoryLengthInChars). */
-const LONGEST_HISTORY = 2_000;
-/** Annotations of a Deployment that say nothing about its ReplicaSets. */
-const OWN = new Set([
+export const POD_TEMPLATE_HASH_LABEL = 'pod-template-hash';
+export const REVISION_ANNOTATION = 'deployment.kubernetes.io/revision';
+const REVISION_HISTORY_ANNOTATION = 'deployment.kubernetes.io/revision-history';
+/** Length limit of the revision history annotation (sync.go, maxRevHistoryLengthInChars). */
+const MAX_REVISION_HISTORY_CHARS = 2_000;
+/** Deployment annotations that are not copied to its ReplicaSets. */
+const ANNOTATIONS_TO_SKIP = new Set([
   'kubectl.kubernetes.io/last-applied-configuration',
-  REVISION,
-  HISTORY,
-  DESIRED,
-  MAX,
+  REVISION_ANNOTATION,
+  REVISION_HISTORY_ANNOTATION,
+  DESIRED_REPLICAS_ANNOTATION,
+  MAX_REPLICAS_ANNOTATION,
   'deployment.kubernetes.io/replicas-before-scale',
   'deprecated.deployment.rollback.to',
 ]);
-/** MaxInt32: everything is kept, nothing is ever late. */
+/** MaxInt32, which means an unlimited history or no progress deadline. */
 export const UNLIMITED = 2_147_483_647;
 
-const texts = new WeakMap<PodTemplate, string>();
+const serializedTemplates = new WeakMap<PodTemplate, string>();
 
-/** Equal templates give equal texts; the hash that the controller itself adds does not count. */
-function textOf(template: PodTemplate): string {
-  const known = texts.get(template);
-  if (known !== undefined) return known;
+/** Serializes a template canonically, ignoring the hash label that the controller adds. */
+function serializeTemplate(template: PodTemplate): string {
+  const cached = serializedTemplates.get(template);
+  if (cached !== undefined) return cached;
   const { labels = {}, ...metadata } = template.metadata ?? {};
-  const own = Object.entries(labels).filter(([name]) => name !== HASH);
+  const labelsWithoutHash = Object.entries(labels).filter(
+    ([name]) => name !== POD_TEMPLATE_HASH_LABEL,
+  );
   const text = canonicalJson({
     ...template,
-    metadata: { ...metadata, ...(own.length > 0 && { labels: Object.fromEntries(own) }) },
+    metadata: {
+      ...metadata,
+      ...(labelsWithoutHash.length > 0 && { labels: Object.fromEntries(labelsWithoutHash) }),
+    },
   });
-  texts.set(template, text);
+  serializedTemplates.set(template, text);
   return text;
 }
 
-export function areEqual(a: PodTemplate, b: PodTemplate): boolean {
-  return textOf(a) === textOf(b);
+export function areTemplatesEqual(a: PodTemplate, b: PodTemplate): boolean {
+  return serializeTemplate(a) === serializeTemplate(b);
 }
 
-/** The ReplicaSet of the template as it is now, the oldest if there are several, and all others. */
-export function byTemplate(
+/**
+ * Returns the ReplicaSet of the current template (the oldest if there are several) and all others.
+ */
+export function splitNewAndOldReplicaSets(
   { spec }: Deployment,
   sets: readonly ReplicaSet[],
 ): { readonly newest: ReplicaSet | null; readonly old: readonly ReplicaSet[] } {
-  const sorted = [...sets].sort(isOlder);
-  const newest = sorted.find((set) => areEqual(set.spec.template, spec.template)) ?? null;
+  const sorted = [...sets].sort(compareByCreationTime);
+  const newest = sorted.find((set) => areTemplatesEqual(set.spec.template, spec.template)) ?? null;
   return { newest, old: sorted.filter((set) => set !== newest) };
 }
 
-export function revisionOf({ metadata }: ReplicaSet): number {
-  const revision = Number(metadata.annotations?.[REVISION] ?? 0);
+export function getReplicaSetRevision({ metadata }: ReplicaSet): number {
+  const revision = Number(metadata.annotations?.[REVISION_ANNOTATION] ?? 0);
   return Number.isInteger(revision) ? revision : 0;
 }
 
-export function nextRevision(old: readonly ReplicaSet[]): number {
-  return Math.max(0, ...old.map(revisionOf)) + 1;
+export function getNextRevision(old: readonly ReplicaSet[]): number {
+  return Math.max(0, ...old.map(getReplicaSetRevision)) + 1;
 }
 
-/** Digits that spell no word (apimachinery util/rand, SafeEncodeString). */
-const SAFE = 'bcdfghjklmnpqrstvwxz2456789';
+/** Characters that cannot spell words (apimachinery util/rand, SafeEncodeString). */
+const SAFE_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 
-/** FNV-32a of the template and of how often its hash has met another one's (controller_utils.go, ComputeHash). */
-export function templateHash(template: PodTemplate, collisions: number | undefined): string {
-  const bytes = new TextEncoder().encode(textOf(template));
+/** FNV-32a of the template and the collision count (controller_utils.go, ComputeHash). */
+export function computeTemplateHash(template: PodTemplate, collisions: number | undefined): string {
+  const bytes = new TextEncoder().encode(serializeTemplate(template));
   const count =
-    collisions === undefined ? [] : [0, 8, 16, 24].map((by) => (collisions >>> by) & 255);
+    collisions === undefined ? [] : [0, 8, 16, 24].map((shift) => (collisions >>> shift) & 255);
   let hash = 0x811c9dc5;
   for (const byte of [...bytes, ...count, ...(count.length > 0 ? [0, 0, 0, 0] : [])])
     hash = Math.imul(hash ^ byte, 0x01000193);
   return String(hash >>> 0).replaceAll(
     /\d/g,
-    (digit) => SAFE[digit.charCodeAt(0) % SAFE.length] ?? '',
+    (digit) => SAFE_ALPHABET[digit.charCodeAt(0) % SAFE_ALPHABET.length] ?? '',
   );
 }
 
-/** Names have 253 characters at most. */
-const LONGEST_NAME = 253;
+const MAX_NAME_CHARS = 253;
 
-/** The ReplicaSet for a template that has none yet. */
-export function newSet(deployment: Deployment, revision: number, replicas: number): ReplicaSet {
+/** Builds the ReplicaSet for a template that has none yet. */
+export function buildNewReplicaSet(
+  deployment: Deployment,
+  revision: number,
+  replicas: number,
+): ReplicaSet {
   const { metadata, spec, status } = deployment;
-  const hash = templateHash(spec.template, status.collisionCount);
-  const labels: Labels = { ...spec.template.metadata?.labels, [HASH]: hash };
+  const hash = computeTemplateHash(spec.template, status.collisionCount);
+  const labels: Labels = { ...spec.template.metadata?.labels, [POD_TEMPLATE_HASH_LABEL]: hash };
   const { selector, template, minReadySeconds } = spec;
   const set = {
     apiVersion: 'apps/v1',
     kind: 'ReplicaSet',
     metadata: {
-      name: `${metadata.name.slice(0, LONGEST_NAME - 1 - hash.length)}-${hash}`,
+      name: `${metadata.name.slice(0, MAX_NAME_CHARS - 1 - hash.length)}-${hash}`,
       namespace: metadata.namespace,
       labels,
-      ownerReferences: [referenceOf(deployment)],
+      ownerReferences: [newControllerRef(deployment)],
     },
     spec: {
       replicas,
       ...(minReadySeconds !== undefined && { minReadySeconds }),
-      selector: { ...selector, matchLabels: { ...selector.matchLabels, [HASH]: hash } },
+      selector: {
+        ...selector,
+        matchLabels: { ...selector.matchLabels, [POD_TEMPLATE_HASH_LABEL]: hash },
+      },
       template: { ...template, metadata: { ...template.metadata, labels } },
     },
   } as unknown as ReplicaSet; // the server adds the rest
   const annotated = withRevision(deployment, set, revision);
-  return withSizes(deployment, annotated);
+  return withReplicasAnnotations(deployment, annotated);
 }
 
-/** Notes on a ReplicaSet how large its Deployment should be, to see later whether that has changed. */
-export function withSizes(deployment: Deployment, set: ReplicaSet): ReplicaSet {
+/**
+ * Annotates a ReplicaSet with its Deployment's desired and maximum size, so that later scaling can
+ * be detected.
+ */
+export function withReplicasAnnotations(deployment: Deployment, set: ReplicaSet): ReplicaSet {
   const { replicas } = deployment.spec;
   return withAnnotations(set, {
-    [DESIRED]: String(replicas),
-    [MAX]: String(replicas + maxSurge(deployment)),
+    [DESIRED_REPLICAS_ANNOTATION]: String(replicas),
+    [MAX_REPLICAS_ANNOTATION]: String(replicas + getMaxSurge(deployment)),
   });
 }
 
-/** The current ReplicaSet has the highest revision; one that was current before remembers its earlier ones. */
+/**
+ * Gives the current ReplicaSet the highest revision. One that was current before keeps its earlier
+ * revisions in an annotation.
+ */
 export function withRevision(
   { metadata }: Deployment,
   set: ReplicaSet,
   revision: number,
 ): ReplicaSet {
-  const given = Object.entries(metadata.annotations ?? {}).filter(([name]) => !OWN.has(name));
-  const copied = withAnnotations(set, Object.fromEntries(given));
-  const before = revisionOf(set);
+  const inherited = Object.entries(metadata.annotations ?? {}).filter(
+    ([name]) => !ANNOTATIONS_TO_SKIP.has(name),
+  );
+  const copied = withAnnotations(set, Object.fromEntries(inherited));
+  const before = getReplicaSetRevision(set);
   if (before >= revision) return copied;
-  const numbered = withAnnotations(copied, { [REVISION]: String(revision) });
-  if (set.metadata.annotations?.[REVISION] === undefined) return numbered;
-  const earlier = (set.metadata.annotations[HISTORY] ?? '').split(',').filter((one) => one !== '');
+  const numbered = withAnnotations(copied, { [REVISION_ANNOTATION]: String(revision) });
+  if (set.metadata.annotations?.[REVISION_ANNOTATION] === undefined) return numbered;
+  const earlier = (set.metadata.annotations[REVISION_HISTORY_ANNOTATION] ?? '')
+    .split(',')
+    .filter((entry) => entry !== '');
   const history = [...earlier, String(before)];
-  while (history.join(',').length > LONGEST_HISTORY) history.shift();
-  return withAnnotations(numbered, { [HISTORY]: history.join(',') });
+  while (history.join(',').length > MAX_REVISION_HISTORY_CHARS) history.shift();
+  return withAnnotations(numbered, { [REVISION_HISTORY_ANNOTATION]: history.join(',') });
 }
 
 function withAnnotations(set: ReplicaSet, annotations: Labels): ReplicaSet {
@@ -141,13 +172,21 @@ function withAnnotations(set: ReplicaSet, annotations: Labels): ReplicaSet {
   return { ...set, metadata: { ...set.metadata, annotations: { ...before, ...annotations } } };
 }
 
-/** Old ReplicaSets that nobody needs any more: the lowest revisions go, but none that still has pods. */
-export function outdated({ spec }: Deployment, old: readonly ReplicaSet[]): ReplicaSet[] {
+/**
+ * Returns the old ReplicaSets beyond the history limit, lowest revision first, except those that
+ * still have pods.
+ */
+export function getReplicaSetsToCleanUp(
+  { spec }: Deployment,
+  old: readonly ReplicaSet[],
+): ReplicaSet[] {
   const { revisionHistoryLimit = UNLIMITED } = spec;
   if (revisionHistoryLimit === UNLIMITED) return [];
   const alive = old.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
   return alive
-    .sort((a, b) => revisionOf(a) - revisionOf(b) || isOlder(a, b))
+    .sort(
+      (a, b) => getReplicaSetRevision(a) - getReplicaSetRevision(b) || compareByCreationTime(a, b),
+    )
     .slice(0, Math.max(0, alive.length - revisionHistoryLimit))
     .filter(
       ({ metadata, spec, status }) =>

@@ -1,164 +1,190 @@
 import { isSameJson } from '../../../../kernel/json';
 import { SortedMap } from '../../../../kernel/sortedMap';
-import { keyOf, pathOf } from '../../../../kube/api';
-import type { Ask } from '../../../../kube/client/apiClient';
-import type { Change } from '../../../../kube/client/informer';
+import { buildApiPath, getObjectKey } from '../../../../kube/api';
+import type { RequestOptions } from '../../../../kube/client/apiClient';
+import type { InformerChange } from '../../../../kube/client/informer';
 import type { EndpointPort } from '../../../../kube/endpoints';
-import { selects } from '../../../../kube/labelSelectors';
+import { selectorMatches } from '../../../../kube/labelSelectors';
 import type { KubeObject, Labels, Pod, Service } from '../../../../kube/types';
-import { type Cache, known, knownIn, RESOURCES } from '../machinery/caches';
-import { hasEnded, isReady } from '../machinery/pods';
+import { type CacheName, getCached, listCachedInNamespace, RESOURCES } from '../machinery/caches';
+import { isPodTerminal, isReady } from '../machinery/pods';
 import {
   type Controller,
-  controller,
-  type Desk,
-  type Sync,
+  type ControllerContext,
+  defineController,
   type SyncContext,
+  type SyncTask,
 } from '../machinery/syncing';
 
-/** Which pods stand behind a Service: what both controllers of endpoints share (k8s.io/endpointslice/util). */
+/**
+ * Logic shared by the Endpoints and EndpointSlice controllers for finding the pods behind a Service
+ * (k8s.io/endpointslice/util).
+ */
 
-/** Both by Service. */
-export interface Records<W> {
-  /** By pod: when it had last become ready or not. */
+/** Controller memory. Both maps are keyed by Service. */
+export interface EndpointsMemory<W> {
+  /** Last transition time of each pod's Ready condition, by pod UID. */
   readonly triggers: SortedMap<Labels>;
-  /** By what it tells that a cache has not heard of its last writes. */
+  /** Record of the controller's last writes, used to detect a stale cache. */
   readonly written: SortedMap<W>;
 }
 
-interface Publisher<W> extends Omit<Controller<Records<W>>, 'retries' | 'memory' | 'sync'> {
-  publish(job: SyncContext<Records<W>>, service: Service, pods: readonly Pod[]): Sync;
-  /** When the Service has gone; absent = that is left to the garbage collector. */
-  withdraw?(key: string): Sync;
+interface EndpointsPublisher<W>
+  extends Omit<Controller<EndpointsMemory<W>>, 'retries' | 'memory' | 'sync'> {
+  publish(ctx: SyncContext<EndpointsMemory<W>>, service: Service, pods: readonly Pod[]): SyncTask;
+  /** Cleans up after a deleted Service. If absent, the garbage collector does it. */
+  withdraw?(key: string): SyncTask;
 }
 
-/** A controller that writes down, in its own form, which pods each Service chooses. */
-export function publisher<W>({ publish, withdraw, hears, ...own }: Publisher<W>): Controller {
-  return controller<Records<W>>({
-    ...own,
+/** Defines a controller that publishes the pods that each Service selects, in its own format. */
+export function defineEndpointsPublisher<W>({
+  publish,
+  withdraw,
+  eventHandlers,
+  ...definition
+}: EndpointsPublisher<W>): Controller {
+  return defineController<EndpointsMemory<W>>({
+    ...definition,
     retries: 15,
     memory: { triggers: SortedMap.of(), written: SortedMap.of() },
-    hears: { services: hearService, pods: hearPod, ...hears },
-    *sync(job) {
-      const { key, caches } = job;
-      const service = known(caches, 'services', key);
+    eventHandlers: { services: onServiceChange, pods: onPodChange, ...eventHandlers },
+    *sync(ctx) {
+      const { key, caches } = ctx;
+      const service = getCached(caches, 'services', key);
       if (service === null) {
         if (withdraw) yield* withdraw(key);
-        job.remember(({ triggers, written }) => ({
+        ctx.updateMemory(({ triggers, written }) => ({
           triggers: triggers.without(key),
           written: written.without(key),
         }));
-      } else if (choosesPods(service)) yield* publish(job, service, chosenBy(job, service));
+      } else if (hasPodSelector(service))
+        yield* publish(ctx, service, getSelectedPods(ctx, service));
     },
   });
 }
 
-export function creating(cache: Cache, body: KubeObject): Ask {
+export function buildCreateRequest(cache: CacheName, body: KubeObject): RequestOptions {
   const { namespace } = body.metadata;
-  return { method: 'POST', path: pathOf(RESOURCES[cache], { namespace }), body };
+  return { method: 'POST', path: buildApiPath(RESOURCES[cache], { namespace }), body };
 }
 
-/** Whoever has no selector writes the endpoints himself. */
-export function choosesPods({ spec }: Service): boolean {
+/** The endpoints of a Service without a selector are managed by its user. */
+export function hasPodSelector({ spec }: Service): boolean {
   return spec.type !== 'ExternalName' && Object.keys(spec.selector ?? {}).length > 0;
 }
 
-export function chooses({ spec }: Service, { metadata }: Pod): boolean {
-  return selects({ matchLabels: spec.selector ?? {} }, metadata.labels);
+export function serviceSelectsPod({ spec }: Service, { metadata }: Pod): boolean {
+  return selectorMatches({ matchLabels: spec.selector ?? {} }, metadata.labels);
 }
 
-function chosenBy({ caches }: Pick<Desk, 'caches'>, service: Service): Pod[] {
-  return knownIn(caches, 'pods', service.metadata.namespace).filter((pod) => chooses(service, pod));
+function getSelectedPods({ caches }: Pick<ControllerContext, 'caches'>, service: Service): Pod[] {
+  return listCachedInNamespace(caches, 'pods', service.metadata.namespace).filter((pod) =>
+    serviceSelectsPod(service, pod),
+  );
 }
 
-function hearService(
-  { type, object }: Change<Service>,
-  desk: Pick<Desk, 'caches' | 'queue'>,
+function onServiceChange(
+  { type, object }: InformerChange<Service>,
+  ctx: Pick<ControllerContext, 'caches' | 'enqueue'>,
 ): void {
-  if (type === 'deleted' || choosesPods(object)) desk.queue(keyOf(object));
+  if (type === 'deleted' || hasPodSelector(object)) ctx.enqueue(getObjectKey(object));
 }
 
-/** GetServicesToUpdateOnPodChange. */
-function hearPod(
-  { type, object, before }: Change<Pod>,
-  desk: Pick<Desk, 'caches' | 'queue'>,
+/** Enqueues the Services that a pod change affects (GetServicesToUpdateOnPodChange). */
+function onPodChange(
+  { type, object, before }: InformerChange<Pod>,
+  ctx: Pick<ControllerContext, 'caches' | 'enqueue'>,
 ): void {
-  const shown = (pod: Pod) => [
+  const getEndpointFields = (pod: Pod) => [
     pod.metadata.deletionTimestamp,
     isReady(pod),
-    hasEnded(pod),
-    addressOf(pod),
+    isPodTerminal(pod),
+    getPodIp(pod),
   ];
-  for (const service of knownIn(desk.caches, 'services', object.metadata.namespace)) {
-    if (!choosesPods(service)) continue;
-    const was = before !== null && chooses(service, before);
-    const is = type !== 'deleted' && chooses(service, object);
-    if (was !== is || (was && !isSameJson(shown(before), shown(object))))
-      desk.queue(keyOf(service));
+  for (const service of listCachedInNamespace(ctx.caches, 'services', object.metadata.namespace)) {
+    if (!hasPodSelector(service)) continue;
+    const wasSelected = before !== null && serviceSelectsPod(service, before);
+    const isSelected = type !== 'deleted' && serviceSelectsPod(service, object);
+    if (
+      wasSelected !== isSelected ||
+      (wasSelected && !isSameJson(getEndpointFields(before), getEndpointFields(object)))
+    )
+      ctx.enqueue(getObjectKey(service));
   }
 }
 
-export function addressOf({ status }: Pod): string {
+export function getPodIp({ status }: Pod): string {
   return status?.podIP ?? status?.podIPs?.[0]?.ip ?? '';
 }
 
-/** ShouldPodBeInEndpoints. */
-export function isListed(pod: Pod, withTerminating: boolean): boolean {
-  if (hasEnded(pod) || addressOf(pod) === '') return false;
+/** Mirrors upstream's ShouldPodBeInEndpoints. */
+export function shouldPodBeInEndpoints(pod: Pod, withTerminating: boolean): boolean {
+  if (isPodTerminal(pod) || getPodIp(pod) === '') return false;
   return withTerminating || pod.metadata.deletionTimestamp === undefined;
 }
 
-/** What both forms say of a pod beside its address. */
-export function whereabouts({ metadata: { namespace = '', name, uid }, spec }: Pod, of: Service) {
+/** Returns the fields other than the address that Endpoints and EndpointSlices record for a pod. */
+export function getEndpointLocation(
+  { metadata: { namespace = '', name, uid }, spec }: Pod,
+  service: Service,
+) {
   const { hostname, subdomain, nodeName } = spec;
   return {
-    ...(hostname !== undefined && subdomain === of.metadata.name && { hostname }),
+    ...(hostname !== undefined && subdomain === service.metadata.name && { hostname }),
     ...(nodeName !== undefined && { nodeName }),
     targetRef: { kind: 'Pod', namespace, name, uid },
   };
 }
 
-/** Where each port of a Service leads in this pod; a name that the pod does not have leads nowhere (FindPort). */
-export function portsOf({ spec }: Pod, service: Service): EndpointPort[] {
+/**
+ * Resolves each Service port for this pod. A named port that the pod lacks is omitted (FindPort).
+ */
+export function resolveEndpointPorts({ spec }: Pod, service: Service): EndpointPort[] {
   const sidecars = spec.initContainers?.filter(({ restartPolicy }) => restartPolicy === 'Always');
-  const open = [...spec.containers, ...(sidecars ?? [])].flatMap(({ ports = [] }) => ports);
-  return (service.spec.ports ?? []).flatMap(({ targetPort, nodePort: _, ...told }) => {
+  const containerPorts = [...spec.containers, ...(sidecars ?? [])].flatMap(
+    ({ ports = [] }) => ports,
+  );
+  return (service.spec.ports ?? []).flatMap(({ targetPort, nodePort: _, ...servicePort }) => {
     const port =
       typeof targetPort === 'string'
-        ? open.find(({ name, protocol }) => name === targetPort && protocol === told.protocol)
-            ?.containerPort
-        : (targetPort ?? told.port);
-    return port === undefined ? [] : [{ ...told, port }];
+        ? containerPorts.find(
+            ({ name, protocol }) => name === targetPort && protocol === servicePort.protocol,
+          )?.containerPort
+        : (targetPort ?? servicePort.port);
+    return port === undefined ? [] : [{ ...servicePort, port }];
   });
 }
 
-const HEADLESS = 'service.kubernetes.io/headless';
+const HEADLESS_LABEL = 'service.kubernetes.io/headless';
 
-export function labelsFrom({ metadata, spec }: Service): Labels {
-  const { [HEADLESS]: _, ...labels } = metadata.labels ?? {};
-  return spec.clusterIP === 'None' ? { ...labels, [HEADLESS]: '' } : labels;
+export function getEndpointsLabels({ metadata, spec }: Service): Labels {
+  const { [HEADLESS_LABEL]: _, ...labels } = metadata.labels ?? {};
+  return spec.clusterIP === 'None' ? { ...labels, [HEADLESS_LABEL]: '' } : labels;
 }
 
-export const TRIGGER_TIME = 'endpoints.kubernetes.io/last-change-trigger-time';
+export const TRIGGER_TIME_ANNOTATION = 'endpoints.kubernetes.io/last-change-trigger-time';
 
-/** The annotation with the earliest change since the last sync; a pod that has gone leaves none (TriggerTimeTracker). */
-export function triggered<W>(
-  job: SyncContext<Records<W>>,
+/**
+ * Returns the annotation with the earliest change since the last sync. A deleted pod yields none
+ * (TriggerTimeTracker).
+ */
+export function computeTriggerTimeAnnotation<W>(
+  ctx: SyncContext<EndpointsMemory<W>>,
   service: Service,
   pods: readonly Pod[],
 ): Labels {
-  const before = job.memory.triggers.get(job.key);
+  const before = ctx.memory.triggers.get(ctx.key);
   const times = pods.map(({ metadata, status }) => {
     const ready = status?.conditions?.find(({ type }) => type === 'Ready');
     return [metadata.uid, ready?.lastTransitionTime ?? ''] as const;
   });
-  job.remember((memory) => ({
+  ctx.updateMemory((memory) => ({
     ...memory,
-    triggers: memory.triggers.with(job.key, Object.fromEntries(times)),
+    triggers: memory.triggers.with(ctx.key, Object.fromEntries(times)),
   }));
   const [time] =
     before === undefined
       ? [service.metadata.creationTimestamp]
       : times.flatMap(([uid, at]) => (at > (before[uid] ?? '') ? [at] : [])).sort();
-  return time ? { [TRIGGER_TIME]: time } : {};
+  return time ? { [TRIGGER_TIME_ANNOTATION]: time } : {};
 }

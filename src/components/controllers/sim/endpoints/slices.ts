@@ -1,59 +1,70 @@
+/** The EndpointSlice controller and the EndpointSlice mirroring controller. */
+
 import { canonicalJson, isSameJson } from '../../../../kernel/json';
 import { SortedMap } from '../../../../kernel/sortedMap';
-import { keyOf } from '../../../../kube/api';
-import type { Ask } from '../../../../kube/client/apiClient';
-import type { Change } from '../../../../kube/client/informer';
+import { getObjectKey } from '../../../../kube/api';
+import type { RequestOptions } from '../../../../kube/client/apiClient';
+import type { InformerChange } from '../../../../kube/client/informer';
 import {
   type Endpoint,
   type EndpointPort,
   type EndpointSlice,
   type Endpoints,
-  SERVICE_NAME,
+  SERVICE_NAME_LABEL,
 } from '../../../../kube/endpoints';
 import type { KubeObject, Labels, Pod, Service } from '../../../../kube/types';
-import { controllerOf, known, knownIn } from '../machinery/caches';
-import { aggregated, getting, referenceOf, updating } from '../machinery/owning';
+import { getCached, getControllerRef, listCachedInNamespace } from '../machinery/caches';
+import {
+  aggregateErrors,
+  buildGetRequest,
+  buildUpdateRequest,
+  newControllerRef,
+} from '../machinery/owning';
 import { isReady } from '../machinery/pods';
 import {
-  ask,
-  controller,
-  type Desk,
-  fail,
-  isTerminating,
-  type Sync,
+  type ControllerContext,
+  callApi,
+  defineController,
+  failSync,
+  isNamespaceTerminatingError,
   type SyncContext,
+  type SyncTask,
 } from '../machinery/syncing';
 import {
-  addressOf,
-  creating,
-  isListed,
-  labelsFrom,
-  portsOf,
-  publisher,
-  type Records,
-  TRIGGER_TIME,
-  triggered,
-  whereabouts,
+  buildCreateRequest,
+  computeTriggerTimeAnnotation,
+  defineEndpointsPublisher,
+  type EndpointsMemory,
+  getEndpointLocation,
+  getEndpointsLabels,
+  getPodIp,
+  resolveEndpointPorts,
+  shouldPodBeInEndpoints,
+  TRIGGER_TIME_ANNOTATION,
 } from './backing';
 
-/** By uid: the generation of a slice that it has written last (EndpointSliceTracker). */
-type Generations = Readonly<Record<string, number>>;
-type Memory = Records<Generations>;
-/** No cache is new enough while it has a slice that was deleted. */
-const DELETED = Number.MAX_SAFE_INTEGER;
+/** Last written generation of each slice, by UID (EndpointSliceTracker). */
+type SliceGenerations = Readonly<Record<string, number>>;
+type SliceMemory = EndpointsMemory<SliceGenerations>;
+/** Marks a deleted slice. The cache is stale as long as it still contains that slice. */
+const DELETED_GENERATION = Number.MAX_SAFE_INTEGER;
 
 const SECOND = 1_000_000;
 /** --max-endpoints-per-slice. */
-const MOST = 100;
-const MANAGED_BY = 'endpointslice.kubernetes.io/managed-by';
-const MANAGER = 'endpointslice-controller.k8s.io';
+const MAX_ENDPOINTS_PER_SLICE = 100;
+const MANAGED_BY_LABEL = 'endpointslice.kubernetes.io/managed-by';
+const SLICE_CONTROLLER_NAME = 'endpointslice-controller.k8s.io';
 
-/** Lists the pods of each Service in slices, and writes as few of them as it can (k8s.io/endpointslice). */
-export const endpointSliceController = publisher<Generations>({
+/**
+ * Lists each Service's pods in EndpointSlices, writing as few slices as possible
+ * (k8s.io/endpointslice).
+ */
+export const endpointSliceController = defineEndpointsPublisher<SliceGenerations>({
   name: 'endpointslice-controller',
   workers: 'concurrent-service-endpoint-syncs',
-  signs: 'endpoint-slice-controller',
-  // Each write goes to every node, so it is slower to try again than others (defaultSyncBackOff).
+  eventSource: 'endpoint-slice-controller',
+  // Every write is sent to every node, so this controller backs off longer than others
+  // (defaultSyncBackOff).
   limiter: {
     type: 'maxOf',
     of: [
@@ -61,48 +72,62 @@ export const endpointSliceController = publisher<Generations>({
       { type: 'bucket', burst: 100, every: 100_000 },
     ],
   },
-  hears: { endpointslices: (change, desk) => hearSlice(change, desk, MANAGER) },
-  reads: ['nodes'],
-  publish,
+  eventHandlers: {
+    endpointslices: (change, ctx) => onSliceChange(change, ctx, SLICE_CONTROLLER_NAME),
+  },
+  readOnlyCaches: ['nodes'],
+  publish: syncEndpointSlices,
 });
 
-const MIRROR = 'endpointslicemirroring-controller.k8s.io';
+const MIRRORING_CONTROLLER_NAME = 'endpointslicemirroring-controller.k8s.io';
 /** --mirroring-max-endpoints-per-subset. */
-const MOST_MIRRORED = 1000;
+const MAX_MIRRORED_ENDPOINTS = 1000;
 
-/** Copies Endpoints that somebody has written for a Service without a selector into slices (pkg/controller/endpointslicemirroring). */
-export const mirroringController = controller<Memory>({
+/**
+ * Mirrors user-written Endpoints of a Service without a selector into slices
+ * (pkg/controller/endpointslicemirroring).
+ */
+export const mirroringController = defineController<SliceMemory>({
   name: 'endpointslice-mirroring-controller',
   account: 'endpointslicemirroring-controller',
-  signs: 'endpoint-slice-mirroring-controller',
+  eventSource: 'endpoint-slice-mirroring-controller',
   workers: 5,
   retries: 15,
   memory: { triggers: SortedMap.of(), written: SortedMap.of() },
-  hears: {
-    endpoints: hearMirrored,
-    services: hearMirrored,
-    endpointslices: (change, desk) => hearSlice(change, desk, MIRROR),
+  eventHandlers: {
+    endpoints: onMirrorSourceChange,
+    services: onMirrorSourceChange,
+    endpointslices: (change, ctx) => onSliceChange(change, ctx, MIRRORING_CONTROLLER_NAME),
   },
-  *sync(job) {
-    const slices = yield* slicesOf(job, MIRROR);
-    const source = mirrored(job, job.key);
-    const labels = { ...source?.metadata.labels, [MANAGED_BY]: MIRROR };
+  *sync(ctx) {
+    const slices = yield* getCachedSlices(ctx, MIRRORING_CONTROLLER_NAME);
+    const source = getEndpointsToMirror(ctx, ctx.key);
+    const labels = { ...source?.metadata.labels, [MANAGED_BY_LABEL]: MIRRORING_CONTROLLER_NAME };
     const plan = source
-      ? planned(source, labels, groupsOf(source), slices, [], MOST_MIRRORED)
+      ? planSlices(source, labels, groupSubsetsByPorts(source), slices, [], MAX_MIRRORED_ENDPOINTS)
       : { create: [], update: [], delete: slices };
-    const errors = yield* carryOut(job, plan, {});
-    if (errors.length > 0) yield* fail(aggregated(errors));
+    const errors = yield* applySlicePlan(ctx, plan, {});
+    if (errors.length > 0) yield* failSync(aggregateErrors(errors));
   },
 });
 
-function hearMirrored({ object }: Change, desk: Desk<Memory>): void {
-  const key = keyOf(object);
-  if (mirrored(desk, key) !== null || desk.memory.written.has(key)) desk.queue(key);
+function onMirrorSourceChange(
+  { object }: InformerChange,
+  ctx: ControllerContext<SliceMemory>,
+): void {
+  const key = getObjectKey(object);
+  if (getEndpointsToMirror(ctx, key) !== null || ctx.memory.written.has(key)) ctx.enqueue(key);
 }
 
-/** null = there is nothing to copy (shouldMirror). */
-function mirrored({ caches }: Pick<Desk, 'caches'>, key: string): Endpoints | null {
-  const [source, service] = [known(caches, 'endpoints', key), known(caches, 'services', key)];
+/** Returns the Endpoints to mirror, or null if there are none (shouldMirror). */
+function getEndpointsToMirror(
+  { caches }: Pick<ControllerContext, 'caches'>,
+  key: string,
+): Endpoints | null {
+  const [source, service] = [
+    getCached(caches, 'endpoints', key),
+    getCached(caches, 'services', key),
+  ];
   const { labels = {}, annotations = {} } = source?.metadata ?? {};
   const isSkipped =
     labels['endpointslice.kubernetes.io/skip-mirror'] === 'true' ||
@@ -112,120 +137,158 @@ function mirrored({ caches }: Pick<Desk, 'caches'>, key: string): Endpoints | nu
     : source;
 }
 
-function groupsOf({ subsets = [] }: Endpoints): Map<string, Group> {
-  const groups = new Map<string, Group>();
-  for (const { addresses = [], notReadyAddresses = [], ports: told = [] } of subsets) {
-    const ports = told.map((port) => ({ name: '', ...port }));
+function groupSubsetsByPorts({ subsets = [] }: Endpoints): Map<string, PortGroup> {
+  const groups = new Map<string, PortGroup>();
+  for (const { addresses = [], notReadyAddresses = [], ports: subsetPorts = [] } of subsets) {
+    const ports = subsetPorts.map((port) => ({ name: '', ...port }));
     const endpoints = [...addresses, ...notReadyAddresses]
-      .slice(0, MOST_MIRRORED)
+      .slice(0, MAX_MIRRORED_ENDPOINTS)
       .map(({ ip, ...rest }, i) => ({
         addresses: [ip],
         conditions: { ready: i < addresses.length },
         ...rest,
       }))
       .filter(({ addresses: [ip] }) => !ip?.includes(':'));
-    const before = groups.get(portsKey(ports))?.endpoints ?? [];
+    const before = groups.get(getPortsKey(ports))?.endpoints ?? [];
     if (endpoints.length > 0)
-      groups.set(portsKey(ports), { ports, endpoints: [...before, ...endpoints] });
+      groups.set(getPortsKey(ports), { ports, endpoints: [...before, ...endpoints] });
   }
   return groups;
 }
 
-/** '' = it is somebody else's slice. */
-function serviceOf({ metadata: { namespace, labels } }: EndpointSlice, manager: string): string {
-  return labels?.[MANAGED_BY] === manager ? `${namespace}/${labels[SERVICE_NAME]}` : '';
+/** Returns the key of the slice's Service, or '' if another controller manages the slice. */
+function getSliceServiceKey(
+  { metadata: { namespace, labels } }: EndpointSlice,
+  manager: string,
+): string {
+  return labels?.[MANAGED_BY_LABEL] === manager ? `${namespace}/${labels[SERVICE_NAME_LABEL]}` : '';
 }
 
-function track(desk: Desk<Memory>, key: string, uid: string, generation: number | null): void {
-  desk.remember((memory) => {
+function trackGeneration(
+  ctx: ControllerContext<SliceMemory>,
+  key: string,
+  uid: string,
+  generation: number | null,
+): void {
+  ctx.updateMemory((memory) => {
     const { [uid]: _, ...others } = memory.written.get(key) ?? {};
-    const own = generation === null ? others : { ...others, [uid]: generation };
-    return { ...memory, written: memory.written.with(key, own) };
+    const generations = generation === null ? others : { ...others, [uid]: generation };
+    return { ...memory, written: memory.written.with(key, generations) };
   });
 }
 
-/** What others do to its slices is undone a second later (endpointSliceChangeMinSyncDelay). */
-function hearSlice(
-  { type, object, before }: Change<EndpointSlice>,
-  desk: Desk<Memory>,
+/**
+ * Outside changes to managed slices are reverted one second later
+ * (endpointSliceChangeMinSyncDelay).
+ */
+function onSliceChange(
+  { type, object, before }: InformerChange<EndpointSlice>,
+  ctx: ControllerContext<SliceMemory>,
   manager: string,
 ): void {
   const { uid, generation = 1 } = object.metadata;
-  const was = before === null ? '' : serviceOf(before, manager);
-  const is = type === 'deleted' ? '' : serviceOf(object, manager);
-  const expected = desk.memory.written.get(was)?.[uid];
-  if (was !== is && expected !== undefined) {
-    track(desk, was, uid, null);
-    if (expected !== DELETED) desk.queue(was, SECOND);
+  const oldServiceKey = before === null ? '' : getSliceServiceKey(before, manager);
+  const newServiceKey = type === 'deleted' ? '' : getSliceServiceKey(object, manager);
+  const expected = ctx.memory.written.get(oldServiceKey)?.[uid];
+  if (oldServiceKey !== newServiceKey && expected !== undefined) {
+    trackGeneration(ctx, oldServiceKey, uid, null);
+    if (expected !== DELETED_GENERATION) ctx.enqueue(oldServiceKey, SECOND);
   }
-  if (is !== '' && generation > (desk.memory.written.get(is)?.[uid] ?? 0)) desk.queue(is, SECOND);
+  if (newServiceKey !== '' && generation > (ctx.memory.written.get(newServiceKey)?.[uid] ?? 0))
+    ctx.enqueue(newServiceKey, SECOND);
 }
 
-/** Those of this key; the sync fails while the cache lacks one of its own writes. */
-function* slicesOf(job: SyncContext<Memory>, manager: string): Sync<EndpointSlice[]> {
-  const { key, caches, memory } = job;
-  const slices = knownIn(caches, 'endpointslices', key.split('/')[0]).filter(
-    (slice) => serviceOf(slice, manager) === key,
+/**
+ * Returns the slices of the current key. Fails the sync while the cache lacks one of the
+ * controller's own writes.
+ */
+function* getCachedSlices(
+  ctx: SyncContext<SliceMemory>,
+  manager: string,
+): SyncTask<EndpointSlice[]> {
+  const { key, caches, memory } = ctx;
+  const slices = listCachedInNamespace(caches, 'endpointslices', key.split('/')[0]).filter(
+    (slice) => getSliceServiceKey(slice, manager) === key,
   );
-  const seen = new Map(slices.map(({ metadata: { uid, generation = 1 } }) => [uid, generation]));
+  const cachedGenerations = new Map(
+    slices.map(({ metadata: { uid, generation = 1 } }) => [uid, generation]),
+  );
   for (const [uid, generation] of Object.entries(memory.written.get(key) ?? {}))
-    if (generation === DELETED ? seen.has(uid) : generation > (seen.get(uid) ?? 0))
-      yield* fail('EndpointSlice informer cache is out of date');
-  for (const [uid, generation] of seen) track(job, key, uid, generation);
+    if (
+      generation === DELETED_GENERATION
+        ? cachedGenerations.has(uid)
+        : generation > (cachedGenerations.get(uid) ?? 0)
+    )
+      yield* failSync('EndpointSlice informer cache is out of date');
+  for (const [uid, generation] of cachedGenerations) trackGeneration(ctx, key, uid, generation);
   return slices.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
 }
 
-function* publish(job: SyncContext<Memory>, service: Service, pods: readonly Pod[]): Sync {
-  const { key } = job;
-  const slices = yield* slicesOf(job, MANAGER);
-  const { groups, errors } = grouped(job, service, pods);
-  // Without pods one empty slice says so.
-  const plan = planned(service, { ...labelsFrom(service), [MANAGED_BY]: MANAGER }, groups, slices, [
-    { ports: [], endpoints: [] },
-  ]);
-  errors.push(...(yield* carryOut(job, plan, triggered(job, service, pods))));
+function* syncEndpointSlices(
+  ctx: SyncContext<SliceMemory>,
+  service: Service,
+  pods: readonly Pod[],
+): SyncTask {
+  const { key } = ctx;
+  const slices = yield* getCachedSlices(ctx, SLICE_CONTROLLER_NAME);
+  const { groups, errors } = groupPodsByPorts(ctx, service, pods);
+  // A Service without pods gets one empty placeholder slice.
+  const plan = planSlices(
+    service,
+    { ...getEndpointsLabels(service), [MANAGED_BY_LABEL]: SLICE_CONTROLLER_NAME },
+    groups,
+    slices,
+    [{ ports: [], endpoints: [] }],
+  );
+  errors.push(
+    ...(yield* applySlicePlan(ctx, plan, computeTriggerTimeAnnotation(ctx, service, pods))),
+  );
   if (errors.length === 0) return;
-  const message = `Error updating Endpoint Slices for Service ${key}: ${aggregated(errors)}`;
-  job.report(service, 'Warning', 'FailedToUpdateEndpointSlices', message);
-  yield* fail(aggregated(errors));
+  const message = `Error updating Endpoint Slices for Service ${key}: ${aggregateErrors(errors)}`;
+  ctx.recordEvent(service, 'Warning', 'FailedToUpdateEndpointSlices', message);
+  yield* failSync(aggregateErrors(errors));
 }
 
 /** Pods share a slice only if they have the same ports. */
-interface Group {
+interface PortGroup {
   readonly ports: readonly EndpointPort[];
   readonly endpoints: Endpoint[];
 }
 
-function portsKey(ports: EndpointSlice['ports']): string {
+function getPortsKey(ports: EndpointSlice['ports']): string {
   return (ports ?? [])
     .map((port) => canonicalJson({ name: '', ...port }))
     .sort()
     .join();
 }
 
-function grouped({ caches, key }: SyncContext<Memory>, service: Service, pods: readonly Pod[]) {
-  const groups = new Map<string, Group>();
+function groupPodsByPorts(
+  { caches, key }: SyncContext<SliceMemory>,
+  service: Service,
+  pods: readonly Pod[],
+) {
+  const groups = new Map<string, PortGroup>();
   const errors: string[] = [];
-  for (const pod of pods.filter((one) => isListed(one, true))) {
+  for (const pod of pods.filter((candidate) => shouldPodBeInEndpoints(candidate, true))) {
     const { nodeName = '' } = pod.spec;
-    const node = known(caches, 'nodes', nodeName);
+    const node = getCached(caches, 'nodes', nodeName);
     if (node === null && service.spec.publishNotReadyAddresses !== true) {
       errors.push(
         `skipping Pod ${pod.metadata.name} for Service ${key}: Node ${nodeName} Not Found`,
       );
       continue;
     }
-    const ports = portsOf(pod, service).map((port) => ({ name: '', ...port }));
-    const group = groups.get(portsKey(ports)) ?? { ports, endpoints: [] };
+    const ports = resolveEndpointPorts(pod, service).map((port) => ({ name: '', ...port }));
+    const group = groups.get(getPortsKey(ports)) ?? { ports, endpoints: [] };
     group.endpoints.push(
-      endpointOf(pod, service, node?.metadata.labels?.['topology.kubernetes.io/zone']),
+      podToEndpoint(pod, service, node?.metadata.labels?.['topology.kubernetes.io/zone']),
     );
-    groups.set(portsKey(ports), group);
+    groups.set(getPortsKey(ports), group);
   }
   return { groups, errors };
 }
 
-export function endpointOf(pod: Pod, service: Service, zone: string | undefined): Endpoint {
+export function podToEndpoint(pod: Pod, service: Service, zone: string | undefined): Endpoint {
   const { publishNotReadyAddresses = false, trafficDistribution } = service.spec;
   const serving = isReady(pod);
   const terminating = pod.metadata.deletionTimestamp !== undefined;
@@ -234,127 +297,154 @@ export function endpointOf(pod: Pod, service: Service, zone: string | undefined)
     ...(trafficDistribution === 'PreferSameNode' && { forNodes: [{ name: pod.spec.nodeName }] }),
   };
   return {
-    addresses: [addressOf(pod)],
+    addresses: [getPodIp(pod)],
     conditions: {
       ready: publishNotReadyAddresses || (serving && !terminating),
       serving,
       terminating,
     },
-    ...whereabouts(pod, service),
+    ...getEndpointLocation(pod, service),
     ...(zone && { zone }),
     ...(Object.keys(hints).length > 0 && { hints }),
   };
 }
 
-interface Packed {
+interface SliceContents {
   readonly endpoints: Endpoint[];
   isChanged: boolean;
 }
 
-/** What each slice shall hold, and behind them new ones; nothing is moved for the sake of order (reconcileByPortMapping). */
-export function packed(slices: readonly Packed[], wanted: readonly Endpoint[], most: number) {
-  const idOf = ({ addresses, targetRef }: Endpoint) => `${addresses}/${targetRef?.name}`;
-  const open = new Map(wanted.map((one) => [idOf(one), one]));
-  const all = slices.map((slice): Packed => {
-    const endpoints = slice.endpoints.flatMap((one) => {
-      const found = open.get(idOf(one));
-      open.delete(idOf(one));
+/**
+ * Returns the contents of the existing slices followed by any new slices. Endpoints are never moved
+ * just to rebalance (reconcileByPortMapping).
+ */
+export function packEndpoints(
+  slices: readonly SliceContents[],
+  desired: readonly Endpoint[],
+  maxPerSlice: number,
+) {
+  const getEndpointId = ({ addresses, targetRef }: Endpoint) => `${addresses}/${targetRef?.name}`;
+  const unplaced = new Map(desired.map((endpoint) => [getEndpointId(endpoint), endpoint]));
+  const result = slices.map((slice): SliceContents => {
+    const endpoints = slice.endpoints.flatMap((endpoint) => {
+      const found = unplaced.get(getEndpointId(endpoint));
+      unplaced.delete(getEndpointId(endpoint));
       return found ?? [];
     });
     return { endpoints, isChanged: slice.isChanged || !isSameJson(endpoints, slice.endpoints) };
   });
-  const rest = [...open.values()];
-  const fill = (slice: Packed) => {
-    slice.endpoints.push(...rest.splice(0, most - slice.endpoints.length));
+  const rest = [...unplaced.values()];
+  const fill = (slice: SliceContents) => {
+    slice.endpoints.push(...rest.splice(0, maxPerSlice - slice.endpoints.length));
     slice.isChanged = true;
   };
-  const fullest = all.toSorted((a, b) => b.endpoints.length - a.endpoints.length);
+  const fullest = result.toSorted((a, b) => b.endpoints.length - a.endpoints.length);
   for (const slice of fullest) if (slice.isChanged && slice.endpoints.length > 0) fill(slice);
   while (rest.length > 0) {
-    const roomy = fullest.find(
-      ({ isChanged, endpoints }) => !isChanged && endpoints.length + rest.length <= most,
+    const sliceWithSpace = fullest.find(
+      ({ isChanged, endpoints }) => !isChanged && endpoints.length + rest.length <= maxPerSlice,
     );
-    if (roomy === undefined) all.push({ endpoints: rest.splice(0, most), isChanged: true });
-    else fill(roomy);
+    if (sliceWithSpace === undefined)
+      result.push({ endpoints: rest.splice(0, maxPerSlice), isChanged: true });
+    else fill(sliceWithSpace);
   }
-  return all;
+  return result;
 }
 
-type Plan = Record<'create' | 'update' | 'delete', EndpointSlice[]>;
+type SlicePlan = Record<'create' | 'update' | 'delete', EndpointSlice[]>;
 
-/** `owner` = a Service, or Endpoints of its name; `placeholders` = what stands there when no group does. */
-function planned(
+/**
+ * `owner` is a Service or the Endpoints with its name. `placeholders` are used if there are no
+ * groups.
+ */
+function planSlices(
   owner: KubeObject,
   ownLabels: Labels,
-  groups: ReadonlyMap<string, Group>,
+  groups: ReadonlyMap<string, PortGroup>,
   slices: readonly EndpointSlice[],
-  placeholders: readonly Group[],
-  most = MOST,
-): Plan {
+  placeholders: readonly PortGroup[],
+  maxPerSlice = MAX_ENDPOINTS_PER_SLICE,
+): SlicePlan {
   const { name, namespace, uid, deletionTimestamp } = owner.metadata;
-  const labels = { ...ownLabels, [SERVICE_NAME]: name };
-  const fresh = { generateName: `${name}-`, namespace, ownerReferences: [referenceOf(owner)] };
-  const slice = (metadata: object, group: Group): EndpointSlice => ({
+  const labels = { ...ownLabels, [SERVICE_NAME_LABEL]: name };
+  const newMetadata = {
+    generateName: `${name}-`,
+    namespace,
+    ownerReferences: [newControllerRef(owner)],
+  };
+  const buildSlice = (metadata: object, group: PortGroup): EndpointSlice => ({
     apiVersion: 'discovery.k8s.io/v1',
     kind: 'EndpointSlice',
     metadata: { ...metadata, labels } as never, // the server fills in the rest
     addressType: 'IPv4',
     ...group,
   });
-  const own = slices.filter((one) => controllerOf(one)?.uid === uid);
-  const spare = new Set(slices);
+  const ownedSlices = slices.filter((existing) => getControllerRef(existing)?.uid === uid);
+  const unused = new Set(slices);
   const update: EndpointSlice[] = [];
-  const added: Group[] = groups.size === 0 ? [...placeholders] : [];
+  const added: PortGroup[] = groups.size === 0 ? [...placeholders] : [];
   const isRelabelled = ({ metadata }: EndpointSlice) => !isSameJson(metadata.labels, labels);
-  for (const [key, { ports, endpoints: wanted }] of groups) {
-    const alike = own.filter((one) => portsKey(one.ports) === key);
-    const given = alike.map((one) => ({
-      endpoints: [...(one.endpoints ?? [])],
-      isChanged: isRelabelled(one),
+  for (const [key, { ports, endpoints: desired }] of groups) {
+    const samePorts = ownedSlices.filter((existing) => getPortsKey(existing.ports) === key);
+    const contents = samePorts.map((existing) => ({
+      endpoints: [...(existing.endpoints ?? [])],
+      isChanged: isRelabelled(existing),
     }));
-    packed(given, wanted, most).forEach(({ endpoints, isChanged }, i) => {
-      const old = alike[i];
+    packEndpoints(contents, desired, maxPerSlice).forEach(({ endpoints, isChanged }, i) => {
+      const old = samePorts[i];
       if (old === undefined) added.push({ ports, endpoints });
-      else if (endpoints.length > 0 && spare.delete(old) && isChanged)
-        update.push(slice(old.metadata, { ports, endpoints }));
+      else if (endpoints.length > 0 && unused.delete(old) && isChanged)
+        update.push(buildSlice(old.metadata, { ports, endpoints }));
     });
   }
-  // One update is less than a deletion and a creation.
+  // Reuse an unused slice: one update is cheaper than a delete and a create.
   const create = added.flatMap((group) => {
-    const old = own.find((one) => spare.has(one));
-    if (old === undefined) return deletionTimestamp === undefined ? slice(fresh, group) : [];
-    spare.delete(old);
-    const held = { ports: old.ports ?? [], endpoints: old.endpoints ?? [] };
-    if (isRelabelled(old) || !isSameJson(held, group)) update.push(slice(old.metadata, group));
+    const old = ownedSlices.find((existing) => unused.has(existing));
+    if (old === undefined)
+      return deletionTimestamp === undefined ? buildSlice(newMetadata, group) : [];
+    unused.delete(old);
+    const current = { ports: old.ports ?? [], endpoints: old.endpoints ?? [] };
+    if (isRelabelled(old) || !isSameJson(current, group))
+      update.push(buildSlice(old.metadata, group));
     return [];
   });
-  return { create, update, delete: [...spare] };
+  return { create, update, delete: [...unused] };
 }
 
-const ASKS: Readonly<Record<keyof Plan, (slice: EndpointSlice) => Ask>> = {
-  create: (slice) => creating('endpointslices', slice),
-  update: (slice) => updating('endpointslices', slice),
-  delete: (slice) => ({ ...getting('endpointslices', keyOf(slice)), method: 'DELETE' }),
+const REQUEST_BUILDERS: Readonly<
+  Record<keyof SlicePlan, (slice: EndpointSlice) => RequestOptions>
+> = {
+  create: (slice) => buildCreateRequest('endpointslices', slice),
+  update: (slice) => buildUpdateRequest('endpointslices', slice),
+  delete: (slice) => ({
+    ...buildGetRequest('endpointslices', getObjectKey(slice)),
+    method: 'DELETE',
+  }),
 };
 
-/** Gives the error at which it has stopped. */
-function* carryOut(job: SyncContext<Memory>, plan: Plan, trigger: Labels): Sync<string[]> {
+/** Applies the plan and stops at the first error, which it returns. */
+function* applySlicePlan(
+  ctx: SyncContext<SliceMemory>,
+  plan: SlicePlan,
+  trigger: Labels,
+): SyncTask<string[]> {
   for (const verb of ['create', 'update', 'delete'] as const)
     for (const slice of plan[verb]) {
-      const { [TRIGGER_TIME]: _, ...kept } = slice.metadata.annotations ?? {};
-      const metadata = { ...slice.metadata, annotations: { ...kept, ...trigger } };
-      // The watch may tell of a deletion before its answer does.
-      if (verb === 'delete') track(job, job.key, metadata.uid, DELETED);
-      const { error, body } = yield* ask(ASKS[verb]({ ...slice, metadata }));
-      if (isTerminating(body)) return [];
+      const { [TRIGGER_TIME_ANNOTATION]: _, ...otherAnnotations } =
+        slice.metadata.annotations ?? {};
+      const metadata = { ...slice.metadata, annotations: { ...otherAnnotations, ...trigger } };
+      // The watch may report a deletion before the response arrives.
+      if (verb === 'delete') trackGeneration(ctx, ctx.key, metadata.uid, DELETED_GENERATION);
+      const { error, body } = yield* callApi(REQUEST_BUILDERS[verb]({ ...slice, metadata }));
+      if (isNamespaceTerminatingError(body)) return [];
       if (error !== '') {
-        if (verb === 'delete') track(job, job.key, metadata.uid, null);
-        const what = verb === 'create' ? verb : `${verb} ${metadata.name}`;
-        return [`failed to ${what} EndpointSlice for Service ${job.key}: ${error}`];
+        if (verb === 'delete') trackGeneration(ctx, ctx.key, metadata.uid, null);
+        const action = verb === 'create' ? verb : `${verb} ${metadata.name}`;
+        return [`failed to ${action} EndpointSlice for Service ${ctx.key}: ${error}`];
       }
       if (verb === 'delete') continue;
       const { uid, generation = 1 } = (body as EndpointSlice).metadata;
-      track(job, job.key, uid, generation);
+      trackGeneration(ctx, ctx.key, uid, generation);
     }
   return [];
 }

@@ -1,100 +1,118 @@
+/** The Endpoints controller. */
+
 import { canonicalJson, isSameJson } from '../../../../kernel/json';
-import { keyOf } from '../../../../kube/api';
-import type { Change } from '../../../../kube/client/informer';
+import { getObjectKey } from '../../../../kube/api';
+import type { InformerChange } from '../../../../kube/client/informer';
 import type { EndpointPort, Endpoints } from '../../../../kube/endpoints';
-import { isSince } from '../../../../kube/release';
+import { isAtLeastRelease } from '../../../../kube/release';
 import type { Pod, Service } from '../../../../kube/types';
-import { known } from '../machinery/caches';
-import { getting, updating } from '../machinery/owning';
+import { getCached } from '../machinery/caches';
+import { buildGetRequest, buildUpdateRequest } from '../machinery/owning';
 import { isReady } from '../machinery/pods';
-import { ask, fail, isTerminating, must, type Sync, type SyncContext } from '../machinery/syncing';
 import {
-  addressOf,
-  creating,
-  isListed,
-  labelsFrom,
-  portsOf,
-  publisher,
-  type Records,
-  TRIGGER_TIME,
-  triggered,
-  whereabouts,
+  callApi,
+  failSync,
+  isNamespaceTerminatingError,
+  type SyncContext,
+  type SyncTask,
+  unwrapResponse,
+} from '../machinery/syncing';
+import {
+  buildCreateRequest,
+  computeTriggerTimeAnnotation,
+  defineEndpointsPublisher,
+  type EndpointsMemory,
+  getEndpointLocation,
+  getEndpointsLabels,
+  getPodIp,
+  resolveEndpointPorts,
+  shouldPodBeInEndpoints,
+  TRIGGER_TIME_ANNOTATION,
 } from './backing';
 
-/** The version that it has written over: a cache that still has it is behind. */
-type Memory = Records<string>;
+/** Stores the resourceVersion that the last write replaced. A cache that still has it is stale. */
+type EndpointsControllerMemory = EndpointsMemory<string>;
 
-const MANAGED_BY = 'endpoints.kubernetes.io/managed-by';
-const SIGNATURE = 'endpoint-controller';
+const MANAGED_BY_LABEL = 'endpoints.kubernetes.io/managed-by';
+const CONTROLLER_NAME = 'endpoint-controller';
 
-/** Keeps one Endpoints object for each Service, under its name (pkg/controller/endpoint). */
-export const endpointsController = publisher<string>({
+/** Keeps one Endpoints object per Service, with the Service's name (pkg/controller/endpoint). */
+export const endpointsController = defineEndpointsPublisher<string>({
   name: 'endpoints-controller',
   workers: 'concurrent-endpoint-syncs',
-  account: SIGNATURE,
-  signs: SIGNATURE,
-  hears: {
-    endpoints: ({ type, object }: Change, desk) => {
-      const key = keyOf(object);
-      // Its Service may have gone while nobody led (checkLeftoverEndpoints).
-      const isLeft =
-        object.metadata.labels?.[MANAGED_BY] === SIGNATURE &&
-        known(desk.caches, 'services', key) === null;
-      if (type === 'deleted' || isLeft) desk.queue(key);
+  account: CONTROLLER_NAME,
+  eventSource: CONTROLLER_NAME,
+  eventHandlers: {
+    endpoints: ({ type, object }: InformerChange, ctx) => {
+      const key = getObjectKey(object);
+      // The Service may have been deleted while there was no leader (checkLeftoverEndpoints).
+      const isLeftover =
+        object.metadata.labels?.[MANAGED_BY_LABEL] === CONTROLLER_NAME &&
+        getCached(ctx.caches, 'services', key) === null;
+      if (type === 'deleted' || isLeftover) ctx.enqueue(key);
     },
   },
-  publish,
+  publish: syncEndpoints,
   *withdraw(key) {
-    const answer = yield* ask({ ...getting('endpoints', key), method: 'DELETE' });
-    if (answer.code !== 404) yield* must(answer);
+    const response = yield* callApi({ ...buildGetRequest('endpoints', key), method: 'DELETE' });
+    if (response.code !== 404) yield* unwrapResponse(response);
   },
 });
 
-/** Addresses in one object (maxCapacity). */
-const CAPACITY = 1000;
-const OVER_CAPACITY = 'endpoints.kubernetes.io/over-capacity';
+/** Maximum number of addresses in one object (maxCapacity). */
+const MAX_CAPACITY = 1000;
+const OVER_CAPACITY_ANNOTATION = 'endpoints.kubernetes.io/over-capacity';
 
-function* publish(job: SyncContext<Memory>, service: Service, pods: readonly Pod[]): Sync {
-  const { key, caches } = job;
-  const before = known(caches, 'endpoints', key);
+function* syncEndpoints(
+  ctx: SyncContext<EndpointsControllerMemory>,
+  service: Service,
+  pods: readonly Pod[],
+): SyncTask {
+  const { key, caches } = ctx;
+  const before = getCached(caches, 'endpoints', key);
   const version = before?.metadata.resourceVersion ?? '';
-  if (job.memory.written.get(key) === version)
-    yield* fail(
+  if (ctx.memory.written.get(key) === version)
+    yield* failSync(
       `endpoints informer cache is out of date, resource version ${version} already processed for endpoints ${key}`,
     );
-  const next = wanted(job, service, pods, before);
-  const counting = ({ subsets = [], metadata: { labels = {}, annotations } }: Endpoints) => [
-    subsets,
-    labels,
-    annotations?.[OVER_CAPACITY],
-  ];
-  if (before !== null && isSameJson(counting(before), counting(next))) return;
-  const { error, body } = yield* ask(
-    before === null ? creating('endpoints', next) : updating('endpoints', next),
+  const next = buildEndpoints(ctx, service, pods, before);
+  const getComparedFields = ({
+    subsets = [],
+    metadata: { labels = {}, annotations },
+  }: Endpoints) => [subsets, labels, annotations?.[OVER_CAPACITY_ANNOTATION]];
+  if (before !== null && isSameJson(getComparedFields(before), getComparedFields(next))) return;
+  const { error, body } = yield* callApi(
+    before === null ? buildCreateRequest('endpoints', next) : buildUpdateRequest('endpoints', next),
   );
-  if (isTerminating(body)) return;
+  if (isNamespaceTerminatingError(body)) return;
   if (error !== '') {
-    const [reason, words] =
+    const [reason, action] =
       before === null
         ? ['FailedToCreateEndpoint', 'create endpoint for service']
         : ['FailedToUpdateEndpoint', 'update endpoint'];
-    job.report(next, 'Warning', reason, `Failed to ${words} ${key}: ${error}`);
-    yield* fail(error);
+    ctx.recordEvent(next, 'Warning', reason, `Failed to ${action} ${key}: ${error}`);
+    yield* failSync(error);
   }
   if (before !== null && (body as Endpoints).metadata.resourceVersion !== version)
-    job.remember((memory) => ({ ...memory, written: memory.written.with(key, version) }));
+    ctx.updateMemory((memory) => ({ ...memory, written: memory.written.with(key, version) }));
 }
 
-function wanted(
-  job: SyncContext<Memory>,
+function buildEndpoints(
+  ctx: SyncContext<EndpointsControllerMemory>,
   service: Service,
   pods: readonly Pod[],
   before: Endpoints | null,
 ): Endpoints {
   const { name, namespace } = service.metadata;
-  const all = subsetsOf(service, pods);
-  const isOver = total(all, 'addresses') + total(all, 'notReadyAddresses') > CAPACITY;
-  const { [TRIGGER_TIME]: _, [OVER_CAPACITY]: __, ...kept } = before?.metadata.annotations ?? {};
+  const allSubsets = buildSubsets(service, pods);
+  const isOverCapacity =
+    countAddresses(allSubsets, 'addresses') + countAddresses(allSubsets, 'notReadyAddresses') >
+    MAX_CAPACITY;
+  const {
+    [TRIGGER_TIME_ANNOTATION]: _,
+    [OVER_CAPACITY_ANNOTATION]: __,
+    ...otherAnnotations
+  } = before?.metadata.annotations ?? {};
   return {
     apiVersion: 'v1',
     kind: 'Endpoints',
@@ -103,60 +121,72 @@ function wanted(
       name,
       namespace,
       labels: {
-        ...labelsFrom(service),
-        ...(isSince(job.release, 33) && { [MANAGED_BY]: SIGNATURE }),
+        ...getEndpointsLabels(service),
+        ...(isAtLeastRelease(ctx.release, 33) && { [MANAGED_BY_LABEL]: CONTROLLER_NAME }),
       },
       annotations: {
-        ...kept,
-        ...triggered(job, service, pods),
-        ...(isOver && { [OVER_CAPACITY]: 'truncated' }),
+        ...otherAnnotations,
+        ...computeTriggerTimeAnnotation(ctx, service, pods),
+        ...(isOverCapacity && { [OVER_CAPACITY_ANNOTATION]: 'truncated' }),
       },
     } as Endpoints['metadata'], // the server fills in the rest
-    subsets: (isOver ? truncated(all) : all).map((subset) =>
+    subsets: (isOverCapacity ? truncateSubsets(allSubsets) : allSubsets).map((subset) =>
       Object.fromEntries(Object.entries(subset).filter(([, list]) => list.length > 0)),
     ),
   };
 }
 
-type Side = 'addresses' | 'notReadyAddresses';
-type Subset = Record<Side, { readonly ip: string }[]> & { readonly ports: EndpointPort[] };
+type AddressField = 'addresses' | 'notReadyAddresses';
+type Subset = Record<AddressField, { readonly ip: string }[]> & { readonly ports: EndpointPort[] };
 
-/** Ports that the same pods offer stand together (RepackSubsets). */
-function subsetsOf(service: Service, pods: readonly Pod[]): Subset[] {
-  const { publishNotReadyAddresses: takesAll = false, ports = [] } = service.spec;
+/** Groups ports that are served by the same pods into one subset (RepackSubsets). */
+function buildSubsets(service: Service, pods: readonly Pod[]): Subset[] {
+  const { publishNotReadyAddresses: includesUnready = false, ports = [] } = service.spec;
   const byPort = new Map<string, Subset>();
-  for (const pod of pods.toSorted((a, b) => (addressOf(a) < addressOf(b) ? -1 : 1))) {
-    if (!isListed(pod, takesAll)) continue;
-    const address = { ip: addressOf(pod), ...whereabouts(pod, service) };
+  for (const pod of pods.toSorted((a, b) => (getPodIp(a) < getPodIp(b) ? -1 : 1))) {
+    if (!shouldPodBeInEndpoints(pod, includesUnready)) continue;
+    const address = { ip: getPodIp(pod), ...getEndpointLocation(pod, service) };
     // Only a headless Service can be without ports.
-    for (const own of ports.length === 0 ? [[]] : portsOf(pod, service).map((one) => [one])) {
-      const key = canonicalJson(own);
-      const subset = byPort.get(key) ?? { addresses: [], notReadyAddresses: [], ports: own };
-      subset[takesAll || isReady(pod) ? 'addresses' : 'notReadyAddresses'].push(address);
+    for (const subsetPorts of ports.length === 0
+      ? [[]]
+      : resolveEndpointPorts(pod, service).map((port) => [port])) {
+      const key = canonicalJson(subsetPorts);
+      const subset = byPort.get(key) ?? {
+        addresses: [],
+        notReadyAddresses: [],
+        ports: subsetPorts,
+      };
+      subset[includesUnready || isReady(pod) ? 'addresses' : 'notReadyAddresses'].push(address);
       byPort.set(key, subset);
     }
   }
   const byPods = new Map<string, Subset>();
-  for (const { ports: own, ...sides } of byPort.values()) {
-    const key = JSON.stringify(sides);
-    byPods.set(key, { ...sides, ports: [...(byPods.get(key)?.ports ?? []), ...own] });
+  for (const { ports: subsetPorts, ...addressLists } of byPort.values()) {
+    const key = JSON.stringify(addressLists);
+    byPods.set(key, {
+      ...addressLists,
+      ports: [...(byPods.get(key)?.ports ?? []), ...subsetPorts],
+    });
   }
   return [...byPods.values()];
 }
 
-function total(subsets: readonly Subset[], side: Side): number {
-  return subsets.reduce((sum, subset) => sum + subset[side].length, 0);
+function countAddresses(subsets: readonly Subset[], field: AddressField): number {
+  return subsets.reduce((sum, subset) => sum + subset[field].length, 0);
 }
 
-/** Those that are not ready go first, and each subset keeps its share (truncateEndpoints). */
-function truncated(subsets: readonly Subset[]): Subset[] {
-  const ready = total(subsets, 'addresses');
-  const side = ready > CAPACITY ? 'addresses' : 'notReadyAddresses';
-  const room = ready > CAPACITY ? CAPACITY : CAPACITY - ready;
-  let left = room;
+/** Drops unready addresses first, and truncates each subset proportionally (truncateEndpoints). */
+function truncateSubsets(subsets: readonly Subset[]): Subset[] {
+  const ready = countAddresses(subsets, 'addresses');
+  const field = ready > MAX_CAPACITY ? 'addresses' : 'notReadyAddresses';
+  const capacity = ready > MAX_CAPACITY ? MAX_CAPACITY : MAX_CAPACITY - ready;
+  let remaining = capacity;
   return subsets.map((subset) => {
-    const share = Math.min(left, Math.ceil((subset[side].length / total(subsets, side)) * room));
-    left -= share;
-    return { ...subset, notReadyAddresses: [], [side]: subset[side].slice(0, share) };
+    const share = Math.min(
+      remaining,
+      Math.ceil((subset[field].length / countAddresses(subsets, field)) * capacity),
+    );
+    remaining -= share;
+    return { ...subset, notReadyAddresses: [], [field]: subset[field].slice(0, share) };
   });
 }

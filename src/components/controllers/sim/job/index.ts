@@ -1,417 +1,553 @@
+/** The Job controller. */
+
 import { isSameJson } from '../../../../kernel/json';
 import { SortedMap } from '../../../../kernel/sortedMap';
-import { keyOf } from '../../../../kube/api';
-import type { Change } from '../../../../kube/client/informer';
-import { type BatchJob, endOf, holding, type JobStatus } from '../../../../kube/jobs';
-import { selects } from '../../../../kube/labelSelectors';
-import { isSince } from '../../../../kube/release';
-import { timestamp } from '../../../../kube/time';
+import { getObjectKey } from '../../../../kube/api';
+import type { InformerChange } from '../../../../kube/client/informer';
+import {
+  type BatchJob,
+  findJobCondition,
+  getJobFinishedCondition,
+  type JobStatus,
+} from '../../../../kube/jobs';
+import { selectorMatches } from '../../../../kube/labelSelectors';
+import { isAtLeastRelease } from '../../../../kube/release';
+import { formatTimestamp } from '../../../../kube/time';
 import type { Condition, Pod } from '../../../../kube/types';
 import {
-  controlledBy,
-  controllerOf,
-  known,
-  knownIn,
-  orphansIn,
-  resolved,
+  getCached,
+  getControllerRef,
+  listCachedInNamespace,
+  listControlledBy,
+  listOrphans,
+  resolveControllerRef,
 } from '../machinery/caches';
-import { claim, patching, updating } from '../machinery/owning';
+import { buildPatchRequest, buildUpdateRequest, claimObjects } from '../machinery/owning';
 import {
+  areExpectationsSatisfied,
   createPod,
   deletePod,
   type Expectations,
   expectCreations,
   expectDeletions,
   isReady,
-  isSatisfied,
-  lower,
-  slowStart,
+  lowerExpectations,
+  slowStartBatch,
 } from '../machinery/pods';
 import {
-  ask,
-  controller,
-  type Desk,
-  fail,
-  type Sync,
+  type ControllerContext,
+  callApi,
+  defineController,
+  failSync,
+  runConcurrently,
   type SyncContext,
-  together,
+  type SyncTask,
 } from '../machinery/syncing';
 import {
-  awaitsEnds,
-  backOffIn,
-  failuresWith,
-  indexedTemplate,
-  indexesOf,
+  buildIndexedPodTemplate,
+  collectIndexes,
+  EMPTY_STREAK,
+  findFirstFreeIndexes,
+  getIndexedPodNamePrefix,
+  getIndexFailures,
+  getRemainingBackoffForRelease,
+  hasTrackingFinalizer,
   isIndexed,
-  isTracked,
-  lowestFree,
-  NO_STREAK,
-  namePrefix,
+  JOB_TRACKING_FINALIZER,
+  replacesOnlyFailedPods,
   SECOND,
-  TRACKING,
 } from './rules';
 import {
-  counted,
-  entered,
-  fate,
-  fateOf,
-  type Notes,
-  overOf,
-  SUCCESS,
-  surplusOf,
-  type Tally,
-  tallyOf,
-  untilDeadline,
-  wantedOf,
+  addUncountedPods,
+  countUntrackedPods,
+  getActivePodsForRemoval,
+  getDesiredActiveCount,
+  getEndCondition,
+  getPodsToUntrack,
+  getTimeUntilActiveDeadline,
+  type JobMemory,
+  type JobPodSummary,
+  newEndCondition,
+  SUCCESS_CRITERIA_MET,
+  summarizeJobPods,
 } from './tally';
 
-interface Memory {
+interface JobControllerMemory {
   readonly expected: Expectations;
-  readonly notes: SortedMap<Notes>;
+  readonly notes: SortedMap<JobMemory>;
 }
-/** One sync. The Job that it is about is called `owner` here. */
-type Work = SyncContext<Memory>;
+type JobSyncContext = SyncContext<JobControllerMemory>;
 
-/** Runs pods until enough have succeeded or too many have failed, and counts each once (pkg/controller/job). */
-export const jobController = controller<Memory>({
+/**
+ * Runs pods until enough have succeeded or too many have failed, and counts each pod once
+ * (pkg/controller/job).
+ */
+export const jobController = defineController<JobControllerMemory>({
   name: 'job-controller',
   workers: 'concurrent-job-syncs',
   retries: Number.POSITIVE_INFINITY,
   // DefaultJobApiBackOff, MaxJobApiBackOff.
   limiter: { type: 'itemExponential', base: SECOND, max: 60 * SECOND },
   memory: { expected: SortedMap.of(), notes: SortedMap.of() },
-  hears: { jobs: hearJob, pods: hearPod },
-  sync: (work) => (work.key.startsWith(ORPHAN) ? syncOrphan(work) : sync(work)),
+  eventHandlers: { jobs: onJobChange, pods: onPodChange },
+  sync: (ctx) => (ctx.key.startsWith(ORPHAN_KEY_PREFIX) ? syncOrphanPod(ctx) : syncJob(ctx)),
 });
 
-/** News of pods and of the status is collected for so long (SyncJobBatchPeriod). */
-const BATCH = SECOND;
-/** It came with JobReadyPods. */
-const batchOf = ({ release }: Desk<Memory>) => (isSince(release, 24) ? BATCH : 0);
-/** Pods in one sync (MaxPodCreateDeletePerSync, MaxUncountedPods). */
-const MOST = 500;
-/** Before the key of a pod that has the finalizer, and no Job to take it off. */
-const ORPHAN = 'orphan:';
-const NO_NOTES: Notes = { streak: NO_STREAK, released: [] };
+/** Pod and status changes are batched for this long (SyncJobBatchPeriod). */
+const SYNC_BATCH_PERIOD_MICROS = SECOND;
+/** Batching was introduced with JobReadyPods. */
+const getBatchPeriod = ({ release }: ControllerContext<JobControllerMemory>) =>
+  isAtLeastRelease(release, 24) ? SYNC_BATCH_PERIOD_MICROS : 0;
+/** Maximum number of pods handled in one sync (MaxPodCreateDeletePerSync, MaxUncountedPods). */
+const MAX_PODS_PER_SYNC = 500;
+/** Prefix of the queue key of a pod that has the tracking finalizer but no Job to remove it. */
+const ORPHAN_KEY_PREFIX = 'orphan:';
+const EMPTY_JOB_MEMORY: JobMemory = { streak: EMPTY_STREAK, released: [] };
 
-function expecting(desk: Desk<Memory>, change: (all: Expectations) => Expectations): void {
-  desk.remember((memory) => ({ ...memory, expected: change(memory.expected) }));
+function updateExpectations(
+  ctx: ControllerContext<JobControllerMemory>,
+  update: (expectations: Expectations) => Expectations,
+): void {
+  ctx.updateMemory((memory) => ({ ...memory, expected: update(memory.expected) }));
 }
 
-function noting(desk: Desk<Memory>, key: string, change: (notes: Notes) => Partial<Notes>): void {
-  desk.remember(({ expected, notes }) => {
-    const before = notes.get(key) ?? NO_NOTES;
-    return { expected, notes: notes.with(key, { ...before, ...change(before) }) };
+function updateJobMemory(
+  ctx: ControllerContext<JobControllerMemory>,
+  key: string,
+  update: (notes: JobMemory) => Partial<JobMemory>,
+): void {
+  ctx.updateMemory(({ expected, notes }) => {
+    const before = notes.get(key) ?? EMPTY_JOB_MEMORY;
+    return { expected, notes: notes.with(key, { ...before, ...update(before) }) };
   });
 }
 
-function trustCache(desk: Desk<Memory>, key: string, { metadata }: Pod): void {
-  noting(desk, key, ({ released }) => ({
+function clearFinalizerExpectation(
+  ctx: ControllerContext<JobControllerMemory>,
+  key: string,
+  { metadata }: Pod,
+): void {
+  updateJobMemory(ctx, key, ({ released }) => ({
     released: released.filter((uid) => uid !== metadata.uid),
   }));
 }
 
-function forget(desk: Desk<Memory>, key: string): void {
-  desk.remember(({ expected, notes }) => ({
+function forgetJob(ctx: ControllerContext<JobControllerMemory>, key: string): void {
+  ctx.updateMemory(({ expected, notes }) => ({
     expected: expected.without(key),
     notes: notes.without(key),
   }));
 }
 
-function isForeign({ spec: { managedBy } }: BatchJob): boolean {
+function isManagedExternally({ spec: { managedBy } }: BatchJob): boolean {
   return managedBy !== undefined && managedBy !== 'kubernetes.io/job-controller';
 }
 
-function hearJob({ type, object, before }: Change<BatchJob>, desk: Desk<Memory>): void {
-  const key = keyOf(object);
+function onJobChange(
+  { type, object, before }: InformerChange<BatchJob>,
+  ctx: ControllerContext<JobControllerMemory>,
+): void {
+  const key = getObjectKey(object);
   const { uid } = (before ?? object).metadata;
   const isGone = type === 'deleted' || uid !== object.metadata.uid;
-  desk.queue(
+  ctx.enqueue(
     key,
-    !isGone && before?.metadata.generation === object.metadata.generation ? batchOf(desk) : 0,
+    !isGone && before?.metadata.generation === object.metadata.generation ? getBatchPeriod(ctx) : 0,
   );
-  if (isGone) forget(desk, key);
-  if (isGone || endOf(object) !== null)
-    for (const pod of controlledBy(desk.caches, 'pods', uid).filter(isTracked))
-      desk.queue(ORPHAN + keyOf(pod));
+  if (isGone) forgetJob(ctx, key);
+  if (isGone || getJobFinishedCondition(object) !== null)
+    for (const pod of listControlledBy(ctx.caches, 'pods', uid).filter(hasTrackingFinalizer))
+      ctx.enqueue(ORPHAN_KEY_PREFIX + getObjectKey(pod));
 }
 
-function hearPod(change: Change<Pod>, desk: Desk<Memory>): void {
+function onPodChange(
+  change: InformerChange<Pod>,
+  ctx: ControllerContext<JobControllerMemory>,
+): void {
   const { type, object: pod, before } = change;
-  const isGoing = type === 'deleted' || pod.metadata.deletionTimestamp !== undefined;
-  const owner = resolved(desk.caches, 'jobs', 'Job', pod);
-  const former = before && resolved(desk.caches, 'jobs', 'Job', before);
-  const isFree = controllerOf(pod) === null;
-  // A Job that is not known may only be late: its pods are left alone until they are deleted.
-  if ((isFree || isGoing) && isOrphan(desk, pod)) desk.queue(ORPHAN + keyOf(pod));
-  if (isFree && !isGoing) offer(change, desk);
-  if (former !== null && former !== owner) desk.queue(keyOf(former), batchOf(desk));
-  if (owner === null || endOf(owner) !== null) return;
-  const key = keyOf(owner);
-  if (isGoing || before === null)
-    expecting(desk, (all) => lower(all, key, { [isGoing ? 'del' : 'add']: 1 }));
-  if (type === 'deleted' || !isTracked(pod)) trustCache(desk, key, pod);
-  desk.queue(key, batchOf(desk));
+  const isDeleted = type === 'deleted' || pod.metadata.deletionTimestamp !== undefined;
+  const job = resolveControllerRef(ctx.caches, 'jobs', 'Job', pod);
+  const previousJob = before && resolveControllerRef(ctx.caches, 'jobs', 'Job', before);
+  const hasNoController = getControllerRef(pod) === null;
+  // A Job missing from the cache may just be late, so its pods are left alone until they are
+  // deleted.
+  if ((hasNoController || isDeleted) && hasOrphanedFinalizer(ctx, pod))
+    ctx.enqueue(ORPHAN_KEY_PREFIX + getObjectKey(pod));
+  if (hasNoController && !isDeleted) enqueueAdoptingJobs(change, ctx);
+  if (previousJob !== null && previousJob !== job)
+    ctx.enqueue(getObjectKey(previousJob), getBatchPeriod(ctx));
+  if (job === null || getJobFinishedCondition(job) !== null) return;
+  const key = getObjectKey(job);
+  if (isDeleted || before === null)
+    updateExpectations(ctx, (expectations) =>
+      lowerExpectations(expectations, key, { [isDeleted ? 'del' : 'add']: 1 }),
+    );
+  if (type === 'deleted' || !hasTrackingFinalizer(pod)) clearFinalizerExpectation(ctx, key, pod);
+  ctx.enqueue(key, getBatchPeriod(ctx));
 }
 
-/** Nobody controls it: perhaps a Job wants it now. */
-function offer({ object: { metadata }, before }: Change<Pod>, desk: Desk<Memory>): void {
-  if (before && !controllerOf(before) && isSameJson(before.metadata.labels, metadata.labels))
+/** Enqueues every Job that could adopt an orphaned pod. */
+function enqueueAdoptingJobs(
+  { object: { metadata }, before }: InformerChange<Pod>,
+  ctx: ControllerContext<JobControllerMemory>,
+): void {
+  if (before && !getControllerRef(before) && isSameJson(before.metadata.labels, metadata.labels))
     return;
-  for (const one of knownIn(desk.caches, 'jobs', metadata.namespace))
-    if (selects(one.spec.selector, metadata.labels)) desk.queue(keyOf(one), batchOf(desk));
+  for (const candidate of listCachedInNamespace(ctx.caches, 'jobs', metadata.namespace))
+    if (selectorMatches(candidate.spec.selector, metadata.labels))
+      ctx.enqueue(getObjectKey(candidate), getBatchPeriod(ctx));
 }
 
-function isOrphan({ caches }: Desk<Memory>, pod: Pod): boolean {
-  if (!isTracked(pod)) return false;
-  const { apiVersion = 'batch/v1', kind = 'Job' } = controllerOf(pod) ?? {};
+function hasOrphanedFinalizer(
+  { caches }: ControllerContext<JobControllerMemory>,
+  pod: Pod,
+): boolean {
+  if (!hasTrackingFinalizer(pod)) return false;
+  const { apiVersion = 'batch/v1', kind = 'Job' } = getControllerRef(pod) ?? {};
   if (apiVersion !== 'batch/v1' || kind !== 'Job') return false;
-  const owner = resolved(caches, 'jobs', kind, pod);
-  return owner === null || (!isForeign(owner) && endOf(owner) !== null);
+  const job = resolveControllerRef(caches, 'jobs', kind, pod);
+  return job === null || (!isManagedExternally(job) && getJobFinishedCondition(job) !== null);
 }
 
-function* syncOrphan(work: Work): Sync {
-  const pod = known(work.caches, 'pods', work.key.slice(ORPHAN.length));
-  const error = pod !== null && isOrphan(work, pod) ? yield* untrack(pod) : '';
-  if (error !== '') yield* fail(error);
+function* syncOrphanPod(ctx: JobSyncContext): SyncTask {
+  const pod = getCached(ctx.caches, 'pods', ctx.key.slice(ORPHAN_KEY_PREFIX.length));
+  const error =
+    pod !== null && hasOrphanedFinalizer(ctx, pod) ? yield* removeTrackingFinalizer(pod) : '';
+  if (error !== '') yield* failSync(error);
 }
 
-function* untrack(pod: Pod): Sync<string> {
-  const metadata = { '$deleteFromPrimitiveList/finalizers': [TRACKING] };
-  const { code, error } = yield* ask(patching('pods', pod, { metadata }));
+function* removeTrackingFinalizer(pod: Pod): SyncTask<string> {
+  const metadata = { '$deleteFromPrimitiveList/finalizers': [JOB_TRACKING_FINALIZER] };
+  const { code, error } = yield* callApi(buildPatchRequest('pods', pod, { metadata }));
   return code === 404 ? '' : error;
 }
 
-/** What a sync has done about pods, and its first error. */
-interface Deeds {
+/** The pods that a sync created or deleted, and its first error. */
+interface PodActionResult {
   readonly created?: number;
   readonly deleted?: readonly Pod[];
   readonly error?: string | undefined;
 }
 
-function* sync(work: Work): Sync {
-  const { caches, key, memory } = work;
-  const owner = known(caches, 'jobs', key);
-  if (owner === null || isForeign(owner) || endOf(owner) !== null) return forget(work, key);
-  const seesAll = isSatisfied(memory.expected, key, work.now);
-  const tally = tallyOf(owner, yield* podsOf(work, owner), memory.notes.get(key) ?? NO_NOTES);
-  const timeLeft = untilDeadline(owner, work.epoch + work.now);
-  const end = fateOf(tally, timeLeft);
-  const unseenFor = end?.reason === 'BackoffLimitExceeded' ? untilNoticed(work, tally) : 0;
-  if (unseenFor > 0 && (timeLeft ?? Infinity) > 0)
-    return work.queue(key, Math.min(unseenFor, timeLeft ?? Infinity));
-  if (end === null && timeLeft !== null) work.queue(key, timeLeft);
-  const { error } = yield* end === null
-    ? goOn(work, tally, seesAll)
-    : stop(work, tally, seesAll ? end : null);
-  if (error) yield* fail(error);
+function* syncJob(ctx: JobSyncContext): SyncTask {
+  const { caches, key, memory } = ctx;
+  const job = getCached(caches, 'jobs', key);
+  if (job === null || isManagedExternally(job) || getJobFinishedCondition(job) !== null)
+    return forgetJob(ctx, key);
+  const expectationsMet = areExpectationsSatisfied(memory.expected, key, ctx.now);
+  const summary = summarizeJobPods(
+    job,
+    yield* claimJobPods(ctx, job),
+    memory.notes.get(key) ?? EMPTY_JOB_MEMORY,
+  );
+  const timeLeft = getTimeUntilActiveDeadline(job, ctx.epoch + ctx.now);
+  const endCondition = getEndCondition(summary, timeLeft);
+  const failureDelay =
+    endCondition?.reason === 'BackoffLimitExceeded' ? getLegacyFailureDelay(ctx, summary) : 0;
+  if (failureDelay > 0 && (timeLeft ?? Infinity) > 0)
+    return ctx.enqueue(key, Math.min(failureDelay, timeLeft ?? Infinity));
+  if (endCondition === null && timeLeft !== null) ctx.enqueue(key, timeLeft);
+  const { error } = yield* endCondition === null
+    ? continueJob(ctx, summary, expectationsMet)
+    : finishJob(ctx, summary, expectationsMet ? endCondition : null);
+  if (error) yield* failSync(error);
 }
 
-/** Before 1.26 the back-off held up the news of a failed pod (updatePod), so that of the last one too. */
-function untilNoticed({ release, memory, key, epoch, now }: Work, { streak }: Tally): number {
-  const { failures } = (memory.notes.get(key) ?? NO_NOTES).streak;
-  if (isSince(release, 26) || streak.failures <= failures) return 0;
-  return backOffIn(release, { ...streak, failures: failures + 1 }, epoch + now);
+/**
+ * Before 1.26 the backoff delayed the handling of every pod failure (updatePod), including the last
+ * one.
+ */
+function getLegacyFailureDelay(
+  { release, memory, key, epoch, now }: JobSyncContext,
+  { streak }: JobPodSummary,
+): number {
+  const { failures } = (memory.notes.get(key) ?? EMPTY_JOB_MEMORY).streak;
+  if (isAtLeastRelease(release, 26) || streak.failures <= failures) return 0;
+  return getRemainingBackoffForRelease(release, { ...streak, failures: failures + 1 }, epoch + now);
 }
 
-function* podsOf(work: Work, owner: BatchJob): Sync<Pod[]> {
-  const { uid, namespace } = owner.metadata;
+function* claimJobPods(ctx: JobSyncContext, job: BatchJob): SyncTask<Pod[]> {
+  const { uid, namespace } = job.metadata;
   const candidates = [
-    ...controlledBy(work.caches, 'pods', uid),
-    ...orphansIn(work.caches, 'pods', namespace),
+    ...listControlledBy(ctx.caches, 'pods', uid),
+    ...listOrphans(ctx.caches, 'pods', namespace),
   ];
-  const finalizers = [TRACKING];
-  const pods = yield* claim(work, 'pods', owner, 'jobs', candidates, finalizers);
-  // The cache does not show yet what adoption has added.
+  const finalizers = [JOB_TRACKING_FINALIZER];
+  const pods = yield* claimObjects(ctx, 'pods', job, 'jobs', candidates, finalizers);
+  // The cache does not show the finalizer added by adoption yet.
   return pods.map((pod) =>
-    controllerOf(pod) ? pod : { ...pod, metadata: { ...pod.metadata, finalizers } },
+    getControllerRef(pod) ? pod : { ...pod, metadata: { ...pod.metadata, finalizers } },
   );
 }
 
-/** Its pods are deleted with their finalizers on, so they count. It cannot end while one may be left. */
-function* stop(work: Work, tally: Tally, end: Condition | null): Sync<Deeds> {
-  const deeds = yield* deleting(tally.active, function* (pod) {
-    const { code, error } = yield* deletePod(work, tally.owner, pod);
+/**
+ * Deletes the active pods with their finalizers still on, so that they are counted. The Job cannot
+ * finish while a pod may be left.
+ */
+function* finishJob(
+  ctx: JobSyncContext,
+  summary: JobPodSummary,
+  endCondition: Condition | null,
+): SyncTask<PodActionResult> {
+  const result = yield* deletePods(summary.active, function* (pod) {
+    const { code, error } = yield* deletePod(ctx, summary.owner, pod);
     return code === 404 ? '' : error;
   });
-  yield* account(work, tally, statusAfter(work, tally, deeds), deeds.error ? null : end);
-  return deeds;
+  yield* trackJobStatusAndRemoveFinalizers(
+    ctx,
+    summary,
+    computeStatus(ctx, summary, result),
+    result.error ? null : endCondition,
+  );
+  return result;
 }
 
-function* deleting(pods: readonly Pod[], each: (pod: Pod) => Sync<string>): Sync<Deeds> {
-  const errors = yield* together(pods.map(each));
+function* deletePods(
+  pods: readonly Pod[],
+  deleteOne: (pod: Pod) => SyncTask<string>,
+): SyncTask<PodActionResult> {
+  const errors = yield* runConcurrently(pods.map(deleteOne));
   return { deleted: pods.filter((_, i) => errors[i] === ''), error: errors.find(Boolean) };
 }
 
-function* goOn(work: Work, tally: Tally, seesAll: boolean): Sync<Deeds> {
-  const { owner } = tally;
-  const mayAct = seesAll && owner.metadata.deletionTimestamp === undefined;
-  const deeds = mayAct ? yield* manage(work, tally) : {};
-  const status = statusAfter(work, tally, deeds);
-  if (status.active === 0 && tally.succeeded >= (owner.spec.completions ?? 1)) {
-    const end = fate('CompletionsReached', 'Reached expected number of succeeded pods', SUCCESS);
-    yield* account(
-      work,
-      tally,
-      status,
-      isSince(work.release, 31) ? end : { type: SUCCESS, status: 'True' },
+function* continueJob(
+  ctx: JobSyncContext,
+  summary: JobPodSummary,
+  expectationsMet: boolean,
+): SyncTask<PodActionResult> {
+  const { owner: job } = summary;
+  const needsSync = expectationsMet && job.metadata.deletionTimestamp === undefined;
+  const result = needsSync ? yield* manageJob(ctx, summary) : {};
+  const status = computeStatus(ctx, summary, result);
+  if (status.active === 0 && summary.succeeded >= (job.spec.completions ?? 1)) {
+    const endCondition = newEndCondition(
+      'CompletionsReached',
+      'Reached expected number of succeeded pods',
+      SUCCESS_CRITERIA_MET,
     );
-  } else yield* account(work, tally, mayAct ? withSuspension(work, owner, status) : status, null);
-  return deeds;
+    yield* trackJobStatusAndRemoveFinalizers(
+      ctx,
+      summary,
+      status,
+      isAtLeastRelease(ctx.release, 31)
+        ? endCondition
+        : { type: SUCCESS_CRITERIA_MET, status: 'True' },
+    );
+  } else
+    yield* trackJobStatusAndRemoveFinalizers(
+      ctx,
+      summary,
+      needsSync ? withSuspension(ctx, job, status) : status,
+      null,
+    );
+  return result;
 }
 
-/** Either deletes or creates. */
-function* manage(work: Work, tally: Tally): Sync<Deeds> {
-  const [{ key }, { owner, active, terminating }] = [work, tally];
-  const wanted = wantedOf(tally);
-  const surplus = surplusOf(tally, wanted).slice(0, owner.spec.suspend ? undefined : MOST);
-  if (surplus.length === 0) {
-    const missing = wanted - active.length - (awaitsEnds(owner.spec) ? terminating.length : 0);
-    return missing > 0 ? yield* create(work, tally, Math.min(missing, MOST)) : {};
+/** Either deletes or creates pods, never both in one sync. */
+function* manageJob(ctx: JobSyncContext, summary: JobPodSummary): SyncTask<PodActionResult> {
+  const [{ key }, { owner: job, active, terminating }] = [ctx, summary];
+  const desired = getDesiredActiveCount(summary);
+  const excess = getActivePodsForRemoval(summary, desired).slice(
+    0,
+    job.spec.suspend ? undefined : MAX_PODS_PER_SYNC,
+  );
+  if (excess.length === 0) {
+    const missing =
+      desired - active.length - (replacesOnlyFailedPods(job.spec) ? terminating.length : 0);
+    return missing > 0 ? yield* createPods(ctx, summary, Math.min(missing, MAX_PODS_PER_SYNC)) : {};
   }
-  expecting(work, (all) => expectDeletions(all, key, surplus, work.now));
-  work.note('jobPodsDismissed', { job: key, count: surplus.length, pods: surplus.map(keyOf) });
-  return yield* deleting(surplus, function* (pod) {
-    // The finalizer goes first: a pod that is not wanted has not failed.
-    const refused = isTracked(pod) ? yield* untrack(pod) : '';
-    const { code, error } = refused
-      ? { code: 0, error: refused }
-      : yield* deletePod(work, owner, pod);
-    if (error !== '') expecting(work, (all) => lower(all, key, { del: 1 }));
+  updateExpectations(ctx, (expectations) => expectDeletions(expectations, key, excess, ctx.now));
+  ctx.note('jobPodsDismissed', { job: key, count: excess.length, pods: excess.map(getObjectKey) });
+  return yield* deletePods(excess, function* (pod) {
+    // Remove the finalizer first, so that an excess pod does not count as failed.
+    const finalizerError = hasTrackingFinalizer(pod) ? yield* removeTrackingFinalizer(pod) : '';
+    const { code, error } = finalizerError
+      ? { code: 0, error: finalizerError }
+      : yield* deletePod(ctx, job, pod);
+    if (error !== '')
+      updateExpectations(ctx, (expectations) => lowerExpectations(expectations, key, { del: 1 }));
     return code === 404 ? '' : error;
   });
 }
 
-function* create(work: Work, tally: Tally, missing: number): Sync<Deeds> {
-  const [{ key }, { owner, active, terminating, kept }] = [work, tally];
-  const { spec } = owner;
+function* createPods(
+  ctx: JobSyncContext,
+  summary: JobPodSummary,
+  missing: number,
+): SyncTask<PodActionResult> {
+  const [{ key }, { owner: job, active, terminating, retainedFailures }] = [ctx, summary];
+  const { spec } = job;
   const { completions = 0, template } = spec;
-  const busy = indexesOf('', awaitsEnds(spec) ? [...active, ...terminating] : active, completions);
-  const places = isIndexed(spec)
-    ? lowestFree(missing, completions, busy, tally.done, tally.lost)
-    : lowestFree(missing, missing);
-  if (places.length === 0) return {};
-  const waits = places.map((index) =>
-    backOffIn(
-      work.release,
-      spec.backoffLimitPerIndex === undefined ? tally.streak : failuresWith(spec, kept.get(index)),
-      work.epoch + work.now,
+  const busyIndexes = collectIndexes(
+    '',
+    replacesOnlyFailedPods(spec) ? [...active, ...terminating] : active,
+    completions,
+  );
+  const indexes = isIndexed(spec)
+    ? findFirstFreeIndexes(
+        missing,
+        completions,
+        busyIndexes,
+        summary.succeededIndexes,
+        summary.failedIndexes,
+      )
+    : findFirstFreeIndexes(missing, missing);
+  if (indexes.length === 0) return {};
+  const waits = indexes.map((index) =>
+    getRemainingBackoffForRelease(
+      ctx.release,
+      spec.backoffLimitPerIndex === undefined
+        ? summary.streak
+        : getIndexFailures(spec, retainedFailures.get(index)),
+      ctx.epoch + ctx.now,
     ),
   );
-  const due = places.filter((_, i) => waits[i] === 0);
-  const count = due.length;
+  const dueIndexes = indexes.filter((_, i) => waits[i] === 0);
+  const count = dueIndexes.length;
   if (count === 0) {
-    const wait = Math.max(BATCH, Math.min(...waits));
-    work.note('jobBackOff', { job: key, failed: tally.failed, wait });
-    work.queue(key, wait);
+    const wait = Math.max(SYNC_BATCH_PERIOD_MICROS, Math.min(...waits));
+    ctx.note('jobBackOff', { job: key, failed: summary.failed, wait });
+    ctx.enqueue(key, wait);
     return {};
   }
-  expecting(work, (all) => expectCreations(all, key, count, work.now));
-  work.note('jobPodsMissing', { job: key, count });
-  const finalizers = [...new Set(template.metadata?.finalizers).add(TRACKING)];
-  const { successes, error } = yield* slowStart(count, () => {
-    if (!isIndexed(spec)) return createPod(work, owner, template, { finalizers });
-    const index = due.shift() as number; // one for each attempt
-    const generateName = namePrefix(owner.metadata.name, index);
-    return createPod(work, owner, indexedTemplate(owner, index, kept.get(index)), {
+  updateExpectations(ctx, (expectations) => expectCreations(expectations, key, count, ctx.now));
+  ctx.note('jobPodsMissing', { job: key, count });
+  const finalizers = [...new Set(template.metadata?.finalizers).add(JOB_TRACKING_FINALIZER)];
+  const { successes, error } = yield* slowStartBatch(count, () => {
+    if (!isIndexed(spec)) return createPod(ctx, job, template, { finalizers });
+    const index = dueIndexes.shift() as number; // there is one index per attempt
+    const generateName = getIndexedPodNamePrefix(job.metadata.name, index);
+    return createPod(ctx, job, buildIndexedPodTemplate(job, index, retainedFailures.get(index)), {
       finalizers,
       generateName,
     });
   });
-  expecting(work, (all) => lower(all, key, { add: count - successes }));
+  updateExpectations(ctx, (expectations) =>
+    lowerExpectations(expectations, key, { add: count - successes }),
+  );
   return { created: successes, error };
 }
 
-function statusAfter(
-  { epoch, now }: Work,
-  { owner, active, terminating }: Tally,
-  { created = 0, deleted = [] }: Deeds,
+function computeStatus(
+  { epoch, now }: JobSyncContext,
+  { owner: job, active, terminating }: JobPodSummary,
+  { created = 0, deleted = [] }: PodActionResult,
 ): JobStatus {
   return {
-    ...(!owner.spec.suspend && { startTime: timestamp(epoch, now) }),
-    ...owner.status,
+    ...(!job.spec.suspend && { startTime: formatTimestamp(epoch, now) }),
+    ...job.status,
     active: active.length + created - deleted.length,
     ready: active.filter(isReady).length - deleted.filter(isReady).length,
     terminating: terminating.length + deleted.length,
   };
 }
 
-function withCondition({ epoch, now }: Work, status: JobStatus, condition: Condition): JobStatus {
-  const time = timestamp(epoch, now);
+function withCondition(
+  { epoch, now }: JobSyncContext,
+  status: JobStatus,
+  condition: Condition,
+): JobStatus {
+  const time = formatTimestamp(epoch, now);
   const others = (status.conditions ?? []).filter(({ type }) => type !== condition.type);
   return {
     ...status,
     conditions: [...others, { ...condition, lastProbeTime: time, lastTransitionTime: time }],
     ...(condition.type === 'Complete' && { completionTime: time }),
-    // The deadline counts anew.
+    // Resuming restarts the active deadline.
     ...(condition.reason === 'JobResumed' && { startTime: time }),
   };
 }
 
-function withSuspension(work: Work, owner: BatchJob, status: JobStatus): JobStatus {
-  const [type, { suspend = false }] = ['Suspended', owner.spec];
-  if (suspend === (holding(owner, type) !== null)) return status;
-  const [what, message] = suspend ? [type, 'Job suspended'] : ['Resumed', 'Job resumed'];
-  work.report(owner, 'Normal', what, message);
-  return withCondition(work, status, {
+function withSuspension(ctx: JobSyncContext, job: BatchJob, status: JobStatus): JobStatus {
+  const [type, { suspend = false }] = ['Suspended', job.spec];
+  if (suspend === (findJobCondition(job, type) !== null)) return status;
+  const [eventReason, message] = suspend ? [type, 'Job suspended'] : ['Resumed', 'Job resumed'];
+  ctx.recordEvent(job, 'Normal', eventReason, message);
+  return withCondition(ctx, status, {
     type,
     status: suspend ? 'True' : 'False',
-    reason: `Job${what}`,
+    reason: `Job${eventReason}`,
     message,
   });
 }
 
 /**
- * No write changes a pod and its Job at once. So a pod is entered in the status, then loses its finalizer, then is
- * counted: wherever that breaks off, the next sync can tell how far it came (trackJobStatusAndRemoveFinalizers).
+ * A pod and its Job cannot be updated atomically. So a pod is first listed in the status, then
+ * loses its finalizer, then is counted. The next sync can resume after any of these steps.
  */
-function* account(work: Work, tally: Tally, status: JobStatus, end: Condition | null): Sync {
-  const [{ key }, { owner, tracked, streak }] = [work, tally];
-  const over = overOf(tally, end).slice(0, MOST);
-  const waitsForPods = isSince(work.release, 31);
-  // A policy's reason may go with the pod that gave it, so that was always written first.
-  const isNews =
-    end !== null && !holding(owner, end.type) && (waitsForPods || end.reason?.endsWith('Policy'));
-  const first = entered(isNews ? withCondition(work, status, end) : status, tally, over, end);
-  const written = yield* write(owner, counted(first, tracked), 'adding uncounted pods to');
-  if (written !== owner) noting(work, key, () => ({ streak }));
+function* trackJobStatusAndRemoveFinalizers(
+  ctx: JobSyncContext,
+  summary: JobPodSummary,
+  status: JobStatus,
+  endCondition: Condition | null,
+): SyncTask {
+  const [{ key }, { owner: job, tracked, streak }] = [ctx, summary];
+  const finishedPods = getPodsToUntrack(summary, endCondition).slice(0, MAX_PODS_PER_SYNC);
+  const waitsForPods = isAtLeastRelease(ctx.release, 31);
+  // A policy's reason may disappear with the pod that triggered it, so in every release that
+  // condition is written first.
+  const addsCondition =
+    endCondition !== null &&
+    !findJobCondition(job, endCondition.type) &&
+    (waitsForPods || endCondition.reason?.endsWith('Policy'));
+  const interimStatus = addUncountedPods(
+    addsCondition ? withCondition(ctx, status, endCondition) : status,
+    summary,
+    finishedPods,
+    endCondition,
+  );
+  const written = yield* updateJobStatus(
+    job,
+    countUntrackedPods(interimStatus, tracked),
+    'adding uncounted pods to',
+  );
+  if (written !== job) updateJobMemory(ctx, key, () => ({ streak }));
 
-  noting(work, key, ({ released }) => ({
-    released: [...released, ...over.map(({ metadata }) => metadata.uid)],
+  updateJobMemory(ctx, key, ({ released }) => ({
+    released: [...released, ...finishedPods.map(({ metadata }) => metadata.uid)],
   }));
-  const errors = yield* together(over.map(untrack));
-  for (const pod of over.filter((_, i) => errors[i] !== '')) trustCache(work, key, pod);
-  const left = tracked.filter((pod) => errors[over.indexOf(pod)] !== '');
+  const errors = yield* runConcurrently(finishedPods.map(removeTrackingFinalizer));
+  for (const pod of finishedPods.filter((_, i) => errors[i] !== ''))
+    clearFinalizerExpectation(ctx, key, pod);
+  const stillTracked = tracked.filter((pod) => errors[finishedPods.indexOf(pod)] !== '');
 
-  const last = counted(written.status, left);
-  const isOver = end !== null && left.length === 0 && !(waitsForPods && status.terminating);
-  const type = end?.type === SUCCESS ? 'Complete' : 'Failed';
-  const final = isOver ? withCondition(work, last, { ...end, type }) : last;
-  announce(work, yield* write(written, final, 'removing uncounted pods from'));
+  const countedStatus = countUntrackedPods(written.status, stillTracked);
+  const isFinished =
+    endCondition !== null && stillTracked.length === 0 && !(waitsForPods && status.terminating);
+  const type = endCondition?.type === SUCCESS_CRITERIA_MET ? 'Complete' : 'Failed';
+  const finalStatus = isFinished
+    ? withCondition(ctx, countedStatus, { ...endCondition, type })
+    : countedStatus;
+  recordJobFinished(
+    ctx,
+    yield* updateJobStatus(written, finalStatus, 'removing uncounted pods from'),
+  );
   const error = errors.find(Boolean);
-  if (error) yield* fail(`tracking status: ${error}`);
+  if (error) yield* failSync(`tracking status: ${error}`);
 }
 
-function* write(owner: BatchJob, status: JobStatus, doing: string): Sync<BatchJob> {
-  if (isSameJson(owner.status, status)) return owner;
-  const { error, body } = yield* ask(updating('jobs', { ...owner, status } as BatchJob, 'status'));
-  if (error !== '') yield* fail(`tracking status: ${doing} status: ${error}`);
+function* updateJobStatus(job: BatchJob, status: JobStatus, action: string): SyncTask<BatchJob> {
+  if (isSameJson(job.status, status)) return job;
+  const { error, body } = yield* callApi(
+    buildUpdateRequest('jobs', { ...job, status } as BatchJob, 'status'),
+  );
+  if (error !== '') yield* failSync(`tracking status: ${action} status: ${error}`);
   return body as BatchJob;
 }
 
-function announce(work: Work, owner: BatchJob): void {
-  const { type, reason = '', message = '' } = endOf(owner) ?? {};
+function recordJobFinished(ctx: JobSyncContext, job: BatchJob): void {
+  const { type, reason = '', message = '' } = getJobFinishedCondition(job) ?? {};
   if (type === undefined) return;
-  work.note('jobEnded', { job: work.key, as: type, why: reason });
-  if (type === 'Failed') work.report(owner, 'Warning', reason, message);
+  ctx.note('jobEnded', { job: ctx.key, as: type, why: reason });
+  if (type === 'Failed') ctx.recordEvent(job, 'Warning', reason, message);
   else {
-    if (Number(owner.status.succeeded) > Number(owner.spec.completions))
-      work.report(
-        owner,
+    if (Number(job.status.succeeded) > Number(job.spec.completions))
+      ctx.recordEvent(
+        job,
         'Warning',
         'TooManySucceededPods',
         'Too many succeeded pods running after completion count reached',
       );
-    work.report(owner, 'Normal', 'Completed', 'Job completed');
+    ctx.recordEvent(job, 'Normal', 'Completed', 'Job completed');
   }
 }

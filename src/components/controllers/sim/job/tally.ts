@@ -1,194 +1,247 @@
+/** Summarizes a Job's pods and derives its counts and end conditions. */
+
 import type { Micros } from '../../../../kernel/types';
-import { type BatchJob, holding, type JobSpec, type JobStatus } from '../../../../kube/jobs';
+import {
+  type BatchJob,
+  findJobCondition,
+  type JobSpec,
+  type JobStatus,
+} from '../../../../kube/jobs';
 import { parseTime } from '../../../../kube/time';
 import type { Condition, Pod } from '../../../../kube/types';
-import { hasEnded, isActive } from '../machinery/pods';
+import { isPodActive, isPodTerminal } from '../machinery/pods';
 import {
-  byProgress,
-  endedAt,
-  failuresWith,
+  type CompletionIndexes,
+  collectIndexes,
+  compareActivePods,
+  type FailureStreak,
+  findMetSuccessRule,
+  formatIndexes,
+  getAllContainerStatuses,
+  getCompletionIndex,
+  getFinishedTime,
+  getIndexFailures,
   hasFailed,
   hasSucceeded,
-  type Indexes,
-  indexesOf,
-  indexOf,
-  isIgnored,
+  hasTrackingFinalizer,
+  isFailureIgnored,
   isIndexed,
-  isTracked,
-  metRule,
-  rulingOn,
+  matchPodFailurePolicy,
   SECOND,
-  type Streak,
-  statusesOf,
-  streakAfter,
-  textOf,
+  updateFailureStreak,
 } from './rules';
 
-/** Where a Job stands, by its status and the pods that are not in it yet. */
-export interface Tally {
+/** A Job's state, computed from its status and the pods not yet recorded there. */
+export interface JobPodSummary {
   readonly owner: BatchJob;
   readonly pods: readonly Pod[];
   readonly active: readonly Pod[];
   readonly terminating: readonly Pod[];
-  /** They still have the finalizer. */
+  /** Pods that still have the tracking finalizer. */
   readonly tracked: readonly Pod[];
   readonly succeeded: number;
   readonly failed: number;
-  readonly streak: Streak;
-  /** Indexes that have succeeded, and those that are given up. */
-  readonly done: Indexes;
-  readonly lost: Indexes;
-  /** By index: the failed pod that is kept until a new one has inherited its count of failures. */
-  readonly kept: ReadonlyMap<number, Pod>;
+  readonly streak: FailureStreak;
+  /** Indexes that succeeded, and indexes that failed permanently. */
+  readonly succeededIndexes: CompletionIndexes;
+  readonly failedIndexes: CompletionIndexes;
+  /**
+   * For each index, the failed pod that is kept until a new pod has inherited its failure count.
+   */
+  readonly retainedFailures: ReadonlyMap<number, Pod>;
 }
 
-/** What the controller remembers of a Job. */
-export interface Notes {
-  readonly streak: Streak;
-  /** Uids of pods whose finalizer it has taken off, though the cache still shows it: they would count twice. */
+/** What the controller remembers about one Job between syncs. */
+export interface JobMemory {
+  readonly streak: FailureStreak;
+  /**
+   * UIDs of pods whose finalizer was removed although the cache still shows it. Without this they
+   * would be counted twice.
+   */
   readonly released: readonly string[];
 }
 
-export function tallyOf(owner: BatchJob, pods: readonly Pod[], notes: Notes): Tally {
-  const { spec, status } = owner;
+export function summarizeJobPods(
+  job: BatchJob,
+  pods: readonly Pod[],
+  memory: JobMemory,
+): JobPodSummary {
+  const { spec, status } = job;
   const { succeeded = [], failed = [] } = status.uncountedTerminatedPods ?? {};
   const tracked = pods.filter(
-    (pod) => isTracked(pod) && !notes.released.includes(pod.metadata.uid),
+    (pod) => hasTrackingFinalizer(pod) && !memory.released.includes(pod.metadata.uid),
   );
   const valid = tracked.filter((pod) => isInRange(spec, pod));
-  const broken = valid.filter((pod) => hasFailed(spec, pod));
+  const failedPods = valid.filter((pod) => hasFailed(spec, pod));
   const successes = valid.filter(
     (pod) => hasSucceeded(pod) && !succeeded.includes(pod.metadata.uid),
   );
-  const failures = broken.filter((pod) => !failed.includes(pod.metadata.uid));
-  const active = pods.filter(isActive);
+  const failures = failedPods.filter((pod) => !failed.includes(pod.metadata.uid));
+  const active = pods.filter(isPodActive);
   const { completions = 0, backoffLimitPerIndex } = spec;
-  const done = indexesOf(status.completedIndexes ?? '', successes, completions);
-  const perIndex = backoffLimitPerIndex === undefined ? [] : broken;
-  const isLast = (pod: Pod) =>
-    rulingOn(spec, pod).action === 'FailIndex' ||
-    failuresWith(spec, pod).counted > Number(backoffLimitPerIndex);
-  const lost = indexesOf(status.failedIndexes ?? '', perIndex.filter(isLast), completions);
-  const settled = [done, lost, indexesOf('', active, completions)];
+  const done = collectIndexes(status.completedIndexes ?? '', successes, completions);
+  const perIndex = backoffLimitPerIndex === undefined ? [] : failedPods;
+  const exhaustsIndex = (pod: Pod) =>
+    matchPodFailurePolicy(spec, pod).action === 'FailIndex' ||
+    getIndexFailures(spec, pod).counted > Number(backoffLimitPerIndex);
+  const lost = collectIndexes(
+    status.failedIndexes ?? '',
+    perIndex.filter(exhaustsIndex),
+    completions,
+  );
+  const settled = [done, lost, collectIndexes('', active, completions)];
   const waiting = perIndex
-    .filter((pod) => !settled.some((some) => some.has(indexOf(pod))))
+    .filter((pod) => !settled.some((indexes) => indexes.has(getCompletionIndex(pod))))
     .sort(
       (a, b) =>
-        failuresWith(spec, a).failures - failuresWith(spec, b).failures || endedAt(a) - endedAt(b),
+        getIndexFailures(spec, a).failures - getIndexFailures(spec, b).failures ||
+        getFinishedTime(a) - getFinishedTime(b),
     );
   return {
-    owner,
+    owner: job,
     pods,
     active,
-    terminating: pods.filter((pod) => !isActive(pod) && !hasEnded(pod)),
+    terminating: pods.filter((pod) => !isPodActive(pod) && !isPodTerminal(pod)),
     tracked,
     succeeded: isIndexed(spec)
       ? done.size
       : (status.succeeded ?? 0) + succeeded.length + successes.length,
     failed:
-      (status.failed ?? 0) + failed.length + failures.filter((pod) => !isIgnored(spec, pod)).length,
-    streak: streakAfter(notes.streak, successes.map(endedAt), failures.map(endedAt)),
-    done,
-    lost,
-    kept: new Map(waiting.map((pod) => [indexOf(pod), pod])),
+      (status.failed ?? 0) +
+      failed.length +
+      failures.filter((pod) => !isFailureIgnored(spec, pod)).length,
+    streak: updateFailureStreak(
+      memory.streak,
+      successes.map(getFinishedTime),
+      failures.map(getFinishedTime),
+    ),
+    succeededIndexes: done,
+    failedIndexes: lost,
+    retainedFailures: new Map(waiting.map((pod) => [getCompletionIndex(pod), pod])),
   };
 }
 
 function isInRange(spec: JobSpec, pod: Pod): boolean {
-  return !isIndexed(spec) || indexOf(pod) < Number(spec.completions);
+  return !isIndexed(spec) || getCompletionIndex(pod) < Number(spec.completions);
 }
 
-/** The conditions that say how a Job will end, while its pods are still going. */
-export const SUCCESS = 'SuccessCriteriaMet';
-const FAILURE = 'FailureTarget';
+/** Interim conditions that fix a Job's outcome while its pods are still terminating. */
+export const SUCCESS_CRITERIA_MET = 'SuccessCriteriaMet';
+const FAILURE_TARGET = 'FailureTarget';
 
-export function fate(reason: string, message: string, type = FAILURE): Condition {
+export function newEndCondition(reason: string, message: string, type = FAILURE_TARGET): Condition {
   return { type, status: 'True', reason, message };
 }
 
-/** Why it ends without waiting for its pods; of several reasons the first counts. */
-export function fateOf(tally: Tally, timeLeft: Micros | null): Condition | null {
-  const { owner, pods, done, lost } = tally;
-  const { spec } = owner;
-  const sealed = holding(owner, SUCCESS) ?? holding(owner, FAILURE);
-  if (sealed !== null) return sealed;
-  const fatal = pods.find(
-    (pod) => hasFailed(spec, pod) && rulingOn(spec, pod).action === 'FailJob',
+/**
+ * Returns the condition that ends the Job without waiting for its pods, or null. The first
+ * applicable reason wins.
+ */
+export function getEndCondition(summary: JobPodSummary, timeLeft: Micros | null): Condition | null {
+  const { owner: job, pods, succeededIndexes, failedIndexes } = summary;
+  const { spec } = job;
+  const existing =
+    findJobCondition(job, SUCCESS_CRITERIA_MET) ?? findJobCondition(job, FAILURE_TARGET);
+  if (existing !== null) return existing;
+  const fatalPod = pods.find(
+    (pod) => hasFailed(spec, pod) && matchPodFailurePolicy(spec, pod).action === 'FailJob',
   );
-  if (fatal) return fate('PodFailurePolicy', rulingOn(spec, fatal).message);
+  if (fatalPod)
+    return newEndCondition('PodFailurePolicy', matchPodFailurePolicy(spec, fatalPod).message);
   const limit = Number(spec.backoffLimit);
-  // Failed pods have to exceed the limit; for restarts it is enough to reach it.
-  if (tally.failed > limit || restartsOf(tally) >= Math.max(1, limit))
-    return fate('BackoffLimitExceeded', 'Job has reached the specified backoff limit');
+  // Failed pods must exceed the limit, whereas restarts only need to reach it.
+  if (summary.failed > limit || countContainerRestarts(summary) >= Math.max(1, limit))
+    return newEndCondition('BackoffLimitExceeded', 'Job has reached the specified backoff limit');
   if (timeLeft !== null && timeLeft <= 0)
-    return fate('DeadlineExceeded', 'Job was active longer than specified deadline');
-  if (lost.size > Number(spec.maxFailedIndexes))
-    return fate(
+    return newEndCondition('DeadlineExceeded', 'Job was active longer than specified deadline');
+  if (failedIndexes.size > Number(spec.maxFailedIndexes))
+    return newEndCondition(
       'MaxFailedIndexesExceeded',
       'Job has exceeded the specified maximal number of failed indexes',
     );
-  if (lost.size > 0 && lost.size + done.size >= Number(spec.completions))
-    return fate('FailedIndexes', 'Job has failed indexes');
-  const rule = metRule(spec, done);
-  return rule < 0 ? null : fate('SuccessPolicy', `Matched rules at index ${rule}`, SUCCESS);
+  if (
+    failedIndexes.size > 0 &&
+    failedIndexes.size + succeededIndexes.size >= Number(spec.completions)
+  )
+    return newEndCondition('FailedIndexes', 'Job has failed indexes');
+  const rule = findMetSuccessRule(spec, succeededIndexes);
+  return rule < 0
+    ? null
+    : newEndCondition('SuccessPolicy', `Matched rules at index ${rule}`, SUCCESS_CRITERIA_MET);
 }
 
-function restartsOf({ owner, pods }: Tally): number {
-  if (owner.spec.template.spec.restartPolicy !== 'OnFailure') return 0;
-  const statuses = pods.filter((pod) => !hasEnded(pod)).flatMap(statusesOf);
+function countContainerRestarts({ owner: job, pods }: JobPodSummary): number {
+  if (job.spec.template.spec.restartPolicy !== 'OnFailure') return 0;
+  const statuses = pods.filter((pod) => !isPodTerminal(pod)).flatMap(getAllContainerStatuses);
   return statuses.reduce((sum, { restartCount = 0 }) => sum + restartCount, 0);
 }
 
-/** null = no deadline is running. */
-export function untilDeadline({ spec, status }: BatchJob, now: Micros): Micros | null {
+/** Returns null if no deadline is running. */
+export function getTimeUntilActiveDeadline({ spec, status }: BatchJob, now: Micros): Micros | null {
   if (spec.activeDeadlineSeconds === undefined || spec.suspend) return null;
   const start = status.startTime === undefined ? now : parseTime(status.startTime);
   return start + spec.activeDeadlineSeconds * SECOND - now;
 }
 
-/** Without `completions` one success says that the work is done: the others may finish, and none is added. */
-export function wantedOf({ owner, active, succeeded }: Tally): number {
-  const { suspend, completions, parallelism = 1 } = owner.spec;
+/**
+ * Without `completions`, one success means that the work is done: other pods may finish, but none
+ * is added.
+ */
+export function getDesiredActiveCount({ owner: job, active, succeeded }: JobPodSummary): number {
+  const { suspend, completions, parallelism = 1 } = job.spec;
   if (suspend) return 0;
   if (completions === undefined) return succeeded > 0 ? active.length : parallelism;
   return Math.max(0, Math.min(parallelism, completions - succeeded));
 }
 
-/** All pods without an index of their own, and as many more as are too many. */
-export function surplusOf({ owner: { spec }, active }: Tally, wanted: number): Pod[] {
-  const sorted = active.toSorted(byProgress);
-  const best = new Map(sorted.map((pod) => [indexOf(pod), pod]));
-  const hasPlace = (pod: Pod) =>
-    !isIndexed(spec) || (isInRange(spec, pod) && best.get(indexOf(pod)) === pod);
-  const placed = sorted.filter(hasPlace);
+/** Returns all pods with an invalid or duplicate index, plus any beyond the desired count. */
+export function getActivePodsForRemoval(
+  { owner: { spec }, active }: JobPodSummary,
+  desired: number,
+): Pod[] {
+  const sorted = active.toSorted(compareActivePods);
+  const bestByIndex = new Map(sorted.map((pod) => [getCompletionIndex(pod), pod]));
+  const ownsIndex = (pod: Pod) =>
+    !isIndexed(spec) || (isInRange(spec, pod) && bestByIndex.get(getCompletionIndex(pod)) === pod);
+  const validPods = sorted.filter(ownsIndex);
   return [
-    ...sorted.filter((pod) => !hasPlace(pod)),
-    ...placed.slice(0, Math.max(0, placed.length - wanted)),
+    ...sorted.filter((pod) => !ownsIndex(pod)),
+    ...validPods.slice(0, Math.max(0, validPods.length - desired)),
   ];
 }
 
-/** Pods that need their finalizer no longer, once they are entered. */
-export function overOf({ owner, tracked, kept }: Tally, end: Condition | null): readonly Pod[] {
-  if (end !== null || owner.metadata.deletionTimestamp !== undefined) return tracked;
+/** Returns the pods whose finalizer can be removed once they are listed in the status. */
+export function getPodsToUntrack(
+  { owner: job, tracked, retainedFailures }: JobPodSummary,
+  endCondition: Condition | null,
+): readonly Pod[] {
+  if (endCondition !== null || job.metadata.deletionTimestamp !== undefined) return tracked;
   return tracked.filter(
-    (pod) => hasSucceeded(pod) || (hasFailed(owner.spec, pod) && kept.get(indexOf(pod)) !== pod),
+    (pod) =>
+      hasSucceeded(pod) ||
+      (hasFailed(job.spec, pod) && retainedFailures.get(getCompletionIndex(pod)) !== pod),
   );
 }
 
-/** Enters pods by uid, or successes by index: doing that twice does no harm, as adding to a number would. */
-export function entered(
+/** Lists pods by UID, or successes by index. Unlike incrementing a counter, this is idempotent. */
+export function addUncountedPods(
   status: JobStatus,
-  { owner: { spec }, done, lost }: Tally,
+  { owner: { spec }, succeededIndexes, failedIndexes }: JobPodSummary,
   pods: readonly Pod[],
-  end: Condition | null,
+  endCondition: Condition | null,
 ): JobStatus {
   const succeeded = new Set(status.uncountedTerminatedPods?.succeeded);
   const failed = new Set(status.uncountedTerminatedPods?.failed);
-  for (const pod of pods.filter((one) => isInRange(spec, one) && !failed.has(one.metadata.uid))) {
+  for (const pod of pods.filter(
+    (candidate) => isInRange(spec, candidate) && !failed.has(candidate.metadata.uid),
+  )) {
     const { uid } = pod.metadata;
     if (hasSucceeded(pod)) succeeded.add(uid);
-    // With a Job fail all of its pods that still run.
-    else if ((hasFailed(spec, pod) || end?.type === FAILURE) && !isIgnored(spec, pod))
+    // When a Job fails, all of its running pods count as failed.
+    else if (
+      (hasFailed(spec, pod) || endCondition?.type === FAILURE_TARGET) &&
+      !isFailureIgnored(spec, pod)
+    )
       failed.add(uid);
   }
   return {
@@ -197,22 +250,27 @@ export function entered(
       succeeded: isIndexed(spec) ? [] : [...succeeded],
       failed: [...failed],
     },
-    ...(isIndexed(spec) && { succeeded: done.size, completedIndexes: textOf(done) }),
-    ...(spec.backoffLimitPerIndex !== undefined && { failedIndexes: textOf(lost) }),
+    ...(isIndexed(spec) && {
+      succeeded: succeededIndexes.size,
+      completedIndexes: formatIndexes(succeededIndexes),
+    }),
+    ...(spec.backoffLimitPerIndex !== undefined && { failedIndexes: formatIndexes(failedIndexes) }),
   };
 }
 
-/** What is entered and tracked no more cannot be entered again: now it becomes a number. */
-export function counted(status: JobStatus, tracked: readonly Pod[]): JobStatus {
+/**
+ * Moves listed pods that have lost their finalizer into the counters. They cannot be listed again.
+ */
+export function countUntrackedPods(status: JobStatus, tracked: readonly Pod[]): JobStatus {
   const uids = new Set(tracked.map(({ metadata }) => metadata.uid));
   const next = { ...status, uncountedTerminatedPods: {} as Record<string, string[]> };
-  for (const how of ['succeeded', 'failed'] as const) {
-    const all = status.uncountedTerminatedPods?.[how] ?? [];
-    const left = all.filter((uid) => uids.has(uid));
-    next[how] = (status[how] ?? 0) + all.length - left.length;
-    if (left.length > 0) next.uncountedTerminatedPods[how] = left;
+  for (const outcome of ['succeeded', 'failed'] as const) {
+    const uncounted = status.uncountedTerminatedPods?.[outcome] ?? [];
+    const stillTracked = uncounted.filter((uid) => uids.has(uid));
+    next[outcome] = (status[outcome] ?? 0) + uncounted.length - stillTracked.length;
+    if (stillTracked.length > 0) next.uncountedTerminatedPods[outcome] = stillTracked;
   }
-  // Go leaves these out where they are empty.
+  // Go omits these fields when they are empty.
   for (const name of ['active', 'succeeded', 'failed', 'completedIndexes'] as const)
     if (!next[name]) delete next[name];
   return next;

@@ -1,12 +1,12 @@
 import { SortedMap } from '../../../../kernel/sortedMap';
-import { keyOf } from '../../../../kube/api';
+import { getObjectKey } from '../../../../kube/api';
 import type { Autoscaler } from '../../../../kube/autoscalers';
-import type { Wanted } from '../../../../kube/client/apiClient';
-import type { Change } from '../../../../kube/client/informer';
+import type { InformerOptions } from '../../../../kube/client/apiClient';
+import type { InformerChange } from '../../../../kube/client/informer';
 import type { EndpointSlice, Endpoints } from '../../../../kube/endpoints';
 import type { BatchJob, CronJob } from '../../../../kube/jobs';
 import type { ResourceQuota } from '../../../../kube/quotas';
-import { RBAC, type Role } from '../../../../kube/rbac';
+import { RBAC_GROUP, type Role } from '../../../../kube/rbac';
 import type {
   PersistentVolume,
   PersistentVolumeClaim,
@@ -28,12 +28,12 @@ import type {
   Service,
   StatefulSet,
 } from '../../../../kube/types';
-import type { Caches, Controlled } from '../../types';
+import type { Caches, OwnerIndex } from '../../types';
 
-/** What controllers know of the cluster. */
+/** Reads the controllers' informer caches and maintains their owner index. */
 
-/** Kinds that some controller follows, by the names of their caches. */
-export interface Kinds {
+/** Object types by cache name, for every kind that a controller watches. */
+export interface CachedTypes {
   readonly pods: Pod;
   readonly replicasets: ReplicaSet;
   readonly replicationcontrollers: ReplicationController;
@@ -61,8 +61,8 @@ export interface Kinds {
   readonly csinodes: KubeObject;
   readonly priorityclasses: KubeObject;
 }
-export type Cache = keyof Kinds;
-export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
+export type CacheName = keyof CachedTypes;
+export const RESOURCES: Readonly<Record<CacheName, Omit<InformerOptions, 'query'>>> = {
   pods: { apiVersion: 'v1', resource: 'pods' },
   replicasets: { apiVersion: 'apps/v1', resource: 'replicasets' },
   replicationcontrollers: { apiVersion: 'v1', resource: 'replicationcontrollers' },
@@ -85,7 +85,7 @@ export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
   namespaces: { apiVersion: 'v1', resource: 'namespaces' },
   serviceaccounts: { apiVersion: 'v1', resource: 'serviceaccounts' },
   configmaps: { apiVersion: 'v1', resource: 'configmaps' },
-  clusterroles: { apiVersion: `${RBAC}/v1`, resource: 'clusterroles' },
+  clusterroles: { apiVersion: `${RBAC_GROUP}/v1`, resource: 'clusterroles' },
   poddisruptionbudgets: { apiVersion: 'policy/v1', resource: 'poddisruptionbudgets' },
   resourcequotas: { apiVersion: 'v1', resource: 'resourcequotas' },
   persistentvolumes: { apiVersion: 'v1', resource: 'persistentvolumes' },
@@ -95,64 +95,75 @@ export const RESOURCES: Readonly<Record<Cache, Omit<Wanted, 'query'>>> = {
   priorityclasses: { apiVersion: 'scheduling.k8s.io/v1', resource: 'priorityclasses' },
 };
 
-/** By `keyOf`; null = the cache does not know it. */
-export function known<C extends Cache>({ informers }: Caches, cache: C, key: string) {
-  return (informers[cache]?.objects.get(key) ?? null) as Kinds[C] | null;
+/** Returns the object with this key (see `keyOf`), or null if the cache does not have it. */
+export function getCached<C extends CacheName>({ informers }: Caches, cache: C, key: string) {
+  return (informers[cache]?.objects.get(key) ?? null) as CachedTypes[C] | null;
 }
 
-/** In the order of their names. */
-export function knownIn<C extends Cache>({ informers }: Caches, cache: C, namespace = '') {
-  const found = informers[cache]?.objects.range(`${namespace}/`, `${namespace}0`) ?? [];
-  return found.map(([, object]) => object as Kinds[C]);
+/** Returns the namespace's objects, sorted by name. */
+export function listCachedInNamespace<C extends CacheName>(
+  { informers }: Caches,
+  cache: C,
+  namespace = '',
+) {
+  const entries = informers[cache]?.objects.range(`${namespace}/`, `${namespace}0`) ?? [];
+  return entries.map(([, object]) => object as CachedTypes[C]);
 }
 
-/** In the order of their keys. */
-export function allKnown<C extends Cache>({ informers }: Caches, cache: C) {
-  return [...(informers[cache]?.objects.values() ?? [])] as Kinds[C][];
+/** Returns all objects, sorted by key. */
+export function listCached<C extends CacheName>({ informers }: Caches, cache: C) {
+  return [...(informers[cache]?.objects.values() ?? [])] as CachedTypes[C][];
 }
 
-/** What somebody controls. */
-export function controlledBy<C extends Cache>(caches: Caches, cache: C, uid: string) {
-  return inRange<C>(caches, cache, `${uid}|`, `${uid}}`);
+/** Returns the objects whose controller has this UID. */
+export function listControlledBy<C extends CacheName>(caches: Caches, cache: C, uid: string) {
+  return listIndexRange<C>(caches, cache, `${uid}|`, `${uid}}`);
 }
 
-/** What nobody controls in a namespace. */
-export function orphansIn<C extends Cache>(caches: Caches, cache: C, namespace = '') {
-  return inRange<C>(caches, cache, `|${namespace}/`, `|${namespace}0`);
+/** Returns the namespace's objects that have no controller. */
+export function listOrphans<C extends CacheName>(caches: Caches, cache: C, namespace = '') {
+  return listIndexRange<C>(caches, cache, `|${namespace}/`, `|${namespace}0`);
 }
 
-function inRange<C extends Cache>({ controlled }: Caches, cache: C, from: string, to: string) {
-  return (controlled[cache]?.range(from, to) ?? []).map(([, object]) => object as Kinds[C]);
+function listIndexRange<C extends CacheName>(
+  { controlled }: Caches,
+  cache: C,
+  from: string,
+  to: string,
+) {
+  return (controlled[cache]?.range(from, to) ?? []).map(([, object]) => object as CachedTypes[C]);
 }
 
-/** Keeps the index of controllers up to date. */
-export function withChange(controlled: Controlled, change: Change): Controlled {
+export function updateOwnerIndex(controlled: OwnerIndex, change: InformerChange): OwnerIndex {
   const { informer, type, object, before } = change;
   let objects = controlled[informer] ?? SortedMap.of<KubeObject>();
-  if (before !== null) objects = objects.without(placeOf(before));
-  if (type !== 'deleted') objects = objects.with(placeOf(object), object);
+  if (before !== null) objects = objects.without(getOwnerIndexKey(before));
+  if (type !== 'deleted') objects = objects.with(getOwnerIndexKey(object), object);
   return { ...controlled, [informer]: objects };
 }
 
-function placeOf(object: KubeObject): string {
-  return `${controllerOf(object)?.uid ?? ''}|${keyOf(object)}`;
+function getOwnerIndexKey(object: KubeObject): string {
+  return `${getControllerRef(object)?.uid ?? ''}|${getObjectKey(object)}`;
 }
 
-/** Of all owners at most one controls an object. */
-export function controllerOf({ metadata }: KubeObject): OwnerReference | null {
+/** Returns the controller reference. At most one owner of an object is its controller. */
+export function getControllerRef({ metadata }: KubeObject): OwnerReference | null {
   return metadata.ownerReferences?.find(({ controller }) => controller === true) ?? null;
 }
 
-/** Who is meant by a reference; null = it is gone, or another one of that name has taken its place. */
-export function resolved<C extends Cache>(
+/**
+ * Returns the object's controller from the cache, or null if it is gone or was replaced by one with
+ * the same name.
+ */
+export function resolveControllerRef<C extends CacheName>(
   caches: Caches,
   cache: C,
   kind: string,
   object: KubeObject,
-): Kinds[C] | null {
-  const reference = controllerOf(object);
+): CachedTypes[C] | null {
+  const reference = getControllerRef(object);
   if (reference?.kind !== kind) return null;
   const { namespace } = object.metadata;
-  const found = known(caches, cache, `${namespace}/${reference.name}`);
-  return found?.metadata.uid === reference.uid ? found : null;
+  const owner = getCached(caches, cache, `${namespace}/${reference.name}`);
+  return owner?.metadata.uid === reference.uid ? owner : null;
 }

@@ -1,323 +1,371 @@
+/**
+ * The controller manager process: holds a lease, fills the informer caches and dispatches changes
+ * to controllers.
+ */
+
 import { assert } from '../../../../kernel/assert';
-import { drawFraction } from '../../../../kernel/draw';
+import { randomFraction } from '../../../../kernel/draw';
 import { SortedMap } from '../../../../kernel/sortedMap';
 import type { Body, Component, EventId } from '../../../../kernel/types';
 import type { Credentials } from '../../../../kube/api';
 import {
-  type Answer,
+  type ApiResult,
   closeConnection,
-  connect,
-  reconnected,
+  createConnection,
+  resetConnection,
 } from '../../../../kube/client/apiClient';
-import { type Change, follow, listen } from '../../../../kube/client/informer';
 import {
-  campaign,
-  candidate,
-  hearElection,
+  handleClientEvent,
+  type InformerChange,
+  startInformer,
+} from '../../../../kube/client/informer';
+import {
+  createElection,
+  handleElectionResult,
+  handleElectionTimer,
   isLeading,
-  leadUnopposed,
-  tickElection,
+  leadWithoutElection,
+  startCampaign,
 } from '../../../../kube/client/leaderElection';
-import { hearRecorder, recorder } from '../../../../kube/client/recorder';
-import { add, ripen, workQueue } from '../../../../kube/client/workqueue';
-import { failToStart, note, processOf, type Turn, wake } from '../../../../kube/daemon';
-import type { Release } from '../../../../kube/release';
-import { apiServersOf, type KubeSpec, nearestServer } from '../../../spec';
-import type { CommandLine } from '../../flagNames';
-import { flagsOf, leaseTimesOf, type ManagerFlags } from '../../managerFlags';
-import type { ControllersState, ControllersView } from '../../types';
-import { type Cache, RESOURCES, withChange } from './caches';
+import { createRecorder, handleRecorderResult } from '../../../../kube/client/recorder';
+import { addKey, createWorkQueue, promoteDueKeys } from '../../../../kube/client/workqueue';
 import {
-  amountOf,
-  begin,
+  addNote,
+  createProcess,
+  failToStart,
+  type StepContext,
+  setTimer,
+} from '../../../../kube/daemon';
+import type { Release } from '../../../../kube/release';
+import { getApiServerIds, getNearestApiServerIndex, type KubeSpec } from '../../../spec';
+import type { CommandLine } from '../../flagNames';
+import { getLeaseTimes, type ManagerFlags, parseManagerFlags } from '../../managerFlags';
+import type { ControllersState, ControllersView } from '../../types';
+import { type CacheName, RESOURCES, updateOwnerIndex } from './caches';
+import {
+  assignIdleWorkers,
+  beginSync,
   type Controller,
   type ControllerBody,
-  cachesIn,
-  type Desk,
-  enqueue,
-  hearReply,
-  hearSync,
-  IDLE,
-  occupy,
-  type PartyReply,
-  ROUND,
-  remember,
-  setState,
-  stateOf,
+  type ControllerContext,
+  type ExternalReply,
+  enqueueKey,
+  getCaches,
+  getControllerState,
+  handleExternalReply,
+  handleSyncResponse,
+  IDLE_WORKER,
+  PERIODIC_KEY,
+  resolveNumberSetting,
+  setControllerState,
+  updateControllerMemory,
 } from './syncing';
 
-/** A process that runs controllers: it holds a lease, fills their caches, and tells each what concerns it. */
-export interface Program {
+/** Defines a process that runs controllers. */
+export interface ManagerDefinition {
   readonly controllers: readonly Controller[];
-  /** A text = its last words. */
-  flagsOf(line: CommandLine, release: Release): ManagerFlags | string;
-  isSwitchedOn(name: string, flags: ManagerFlags, release: Release): boolean;
-  /** The garbage collector follows kinds in a way of its own; `tend` says whether the event was about that. */
-  readonly collector?: { readonly controller: Controller; tend(turn: ManagerTurn): boolean };
+  /** Returns the parsed flags, or the fatal error message. */
+  parseFlags(line: CommandLine, release: Release): ManagerFlags | string;
+  isEnabled(name: string, flags: ManagerFlags, release: Release): boolean;
+  /**
+   * The garbage collector manages its own watches. `handleEvent` returns whether it consumed the
+   * event.
+   */
+  readonly collector?: {
+    readonly controller: Controller;
+    handleEvent(ctx: ManagerContext): boolean;
+  };
 }
 
-interface Wired extends Program {
-  /** By the names of the shared caches. */
-  readonly followers: ReadonlyMap<string, readonly Controller[]>;
+interface WiredManager extends ManagerDefinition {
+  /** The controllers that handle each shared cache's changes, by cache name. */
+  readonly subscribers: ReadonlyMap<string, readonly Controller[]>;
   readonly withOwnCaches: readonly Controller[];
 }
 
-/** Each one is a place in every state of a run. */
-const MOST_WORKERS = 500;
+/** Workers are capped because each one takes space in every state snapshot of a run. */
+const MAX_WORKERS = 500;
 
-type ManagerTurn = Turn<ControllersState>;
+type ManagerContext = StepContext<ControllersState>;
 
-export function managerOf(given: Program): Component<ControllersState> {
-  const { controllers } = given;
-  const program: Wired = {
-    ...given,
-    followers: new Map(
+export function createManagerProcess(definition: ManagerDefinition): Component<ControllersState> {
+  const { controllers } = definition;
+  const manager: WiredManager = {
+    ...definition,
+    subscribers: new Map(
       Object.keys(RESOURCES).map((cache) => [
         cache,
-        controllers.filter(({ hears }) => cache in hears),
+        controllers.filter(({ eventHandlers }) => cache in eventHandlers),
       ]),
     ),
-    withOwnCaches: controllers.filter(({ hearsOwn }) => hearsOwn),
+    withOwnCaches: controllers.filter(({ onPrivateChange }) => onPrivateChange),
   };
-  return processOf<ControllersState>({
-    fresh: (state) => ({
+  return createProcess<ControllersState>({
+    resetState: (state) => ({
       ...state,
-      connection: reconnected(state.connection),
-      election: candidate(state.election.identity, state.election.name),
-      recorder: recorder(state.recorder.source),
+      connection: resetConnection(state.connection),
+      election: createElection(state.election.identity, state.election.name),
+      recorder: createRecorder(state.recorder.source),
       controlled: {},
       controllers: {},
     }),
-    start: (turn) => start(program, turn),
-    hear: (turn) => hear(program, turn),
+    start: (ctx) => startManager(manager, ctx),
+    handleEvent: (ctx) => handleEvent(manager, ctx),
     close: closeConnection,
   });
 }
 
-function start(program: Wired, turn: ManagerTurn): void {
-  const { line, release, election } = turn.state;
-  const flags = program.flagsOf(line, release);
+function startManager(manager: WiredManager, ctx: ManagerContext): void {
+  const { line, release, election } = ctx.state;
+  const flags = manager.parseFlags(line, release);
   if (typeof flags === 'string') {
-    failToStart(turn, flags);
+    failToStart(ctx, flags);
     return;
   }
-  const times = leaseTimesOf(flags);
-  turn.state = { ...turn.state, flags, failure: null, election: { ...election, times } };
-  if (flags['leader-elect']) campaign(turn);
+  const times = getLeaseTimes(flags);
+  ctx.state = { ...ctx.state, flags, failure: null, election: { ...election, times } };
+  if (flags['leader-elect']) startCampaign(ctx);
   else {
-    leadUnopposed(turn);
-    startControllers(program, turn);
+    leadWithoutElection(ctx);
+    startControllers(manager, ctx);
   }
 }
 
-/** Whoever has heard nothing has nothing new to do, and costs nothing. */
-function hear(program: Wired, turn: ManagerTurn): void {
-  if (tickElection(turn) !== null) return;
-  const { body } = turn.event;
+/** Only the controllers affected by an event are run, so idle ones cost nothing. */
+function handleEvent(manager: WiredManager, ctx: ManagerContext): void {
+  if (handleElectionTimer(ctx) !== null) return;
+  const { body } = ctx.event;
   if (body.type === 'SYNC' || body.type === 'QUEUE') {
-    const found = controllerFor(program, body);
-    if (body.type === 'SYNC') begin(turn, found);
-    else ripenQueue(turn, found);
-    attend(turn, found);
+    const controller = findController(manager, body);
+    if (body.type === 'SYNC') beginSync(ctx, controller);
+    else promoteDelayedKeys(ctx, controller);
+    runWorkers(ctx, controller);
   } else if ('ticket' in body) {
-    const found = controllerFor(program, (body as PartyReply).ticket);
-    hearReply(turn, found, body as PartyReply);
-    attend(turn, found);
+    const controller = findController(manager, (body as ExternalReply).ticket);
+    handleExternalReply(ctx, controller, body as ExternalReply);
+    runWorkers(ctx, controller);
   } else
-    for (const found of body.type === 'RESYNC' ? resync(program, turn) : hearNews(program, turn))
-      attend(turn, found);
+    for (const controller of body.type === 'RESYNC'
+      ? resync(manager, ctx)
+      : handleApiMessage(manager, ctx))
+      runWorkers(ctx, controller);
 }
 
-/** Gives those whom it concerns. */
-function hearNews(program: Wired, turn: ManagerTurn): Iterable<Controller> {
-  if (program.collector?.tend(turn)) return [program.collector.controller];
-  const { informers } = turn.state.connection;
-  const news = listen(turn);
+/** Returns the affected controllers. */
+function handleApiMessage(manager: WiredManager, ctx: ManagerContext): Iterable<Controller> {
+  if (manager.collector?.handleEvent(ctx)) return [manager.collector.controller];
+  const { informers } = ctx.state.connection;
+  const received = handleClientEvent(ctx);
   const hasListed =
-    turn.event.body.type !== 'ApiWatch' && turn.state.connection.informers !== informers;
-  const busy = new Set(hasListed ? program.controllers : []);
-  for (const answer of news?.answers ?? []) hearAnswer(program, turn, answer, busy);
-  for (const change of news?.changes ?? []) spread(program, turn, change, busy);
-  return busy;
+    ctx.event.body.type !== 'ApiWatch' && ctx.state.connection.informers !== informers;
+  const affected = new Set(hasListed ? manager.controllers : []);
+  for (const response of received?.results ?? []) handleResponse(manager, ctx, response, affected);
+  for (const change of received?.changes ?? []) dispatchChange(manager, ctx, change, affected);
+  return affected;
 }
 
-function hearAnswer(
-  program: Wired,
-  turn: ManagerTurn,
-  answer: Answer,
-  busy: Set<Controller>,
+function handleResponse(
+  manager: WiredManager,
+  ctx: ManagerContext,
+  response: ApiResult,
+  affected: Set<Controller>,
 ): void {
-  const election = hearElection(turn, answer);
-  if (election === 'elected') startControllers(program, turn);
-  if (election !== null || hearRecorder(turn, answer)) return;
-  const found = controllerFor(program, answer.what);
-  hearSync(turn, found, answer);
-  busy.add(found);
+  const election = handleElectionResult(ctx, response);
+  if (election === 'elected') startControllers(manager, ctx);
+  if (election !== null || handleRecorderResult(ctx, response)) return;
+  const controller = findController(manager, response.what);
+  handleSyncResponse(ctx, controller, response);
+  affected.add(controller);
 }
 
-/** Once to twice --min-resync-period, drawn at each start (ResyncPeriod); informers take no less than a second. */
-function resyncLater(turn: ManagerTurn): void {
-  const { flags, seed, starts } = turn.state;
+/**
+ * The period is between one and two times --min-resync-period, randomized at each start
+ * (ResyncPeriod). Informers use at least one second.
+ */
+function scheduleResync(ctx: ManagerContext): void {
+  const { flags, seed, starts } = ctx.state;
   const period =
-    flags['min-resync-period'] * (1 + drawFraction(seed, `${turn.self}/resync`, starts));
-  if (period > 0) wake(turn, 'resync', Math.max(Math.round(period), 1_000_000), { type: 'RESYNC' });
+    flags['min-resync-period'] * (1 + randomFraction(seed, `${ctx.self}/resync`, starts));
+  if (period > 0)
+    setTimer(ctx, 'resync', Math.max(Math.round(period), 1_000_000), { type: 'RESYNC' });
 }
 
-/** What the caches hold is told again, as an update that changes nothing. The server is not asked. */
-function resync(program: Wired, turn: ManagerTurn): Iterable<Controller> {
-  note(turn, 'resync', {});
-  for (const [informer, { objects }] of Object.entries(turn.state.connection.informers))
-    for (const found of program.followers.get(informer) ?? []) {
-      // It wants none (garbagecollector.go, ResourceResyncTime).
-      if (found === program.collector?.controller) continue;
+/** Replays the cache contents as no-op updates. The server is not contacted. */
+function resync(manager: WiredManager, ctx: ManagerContext): Iterable<Controller> {
+  addNote(ctx, 'resync', {});
+  for (const [informer, { objects }] of Object.entries(ctx.state.connection.informers))
+    for (const controller of manager.subscribers.get(informer) ?? []) {
+      // The garbage collector opts out of resyncs (garbagecollector.go, ResourceResyncTime).
+      if (controller === manager.collector?.controller) continue;
       for (const object of objects.values())
-        tell(turn, found, { informer, type: 'updated', object, before: object });
+        notifyController(ctx, controller, { informer, type: 'updated', object, before: object });
     }
-  resyncLater(turn);
-  return program.controllers;
+  scheduleResync(ctx);
+  return manager.controllers;
 }
 
-/** Timers and requests of controllers say whose they are. */
-function controllerFor(program: Program, body: Body): Controller {
+/** Returns the controller named in a timer or request body. */
+function findController(manager: ManagerDefinition, body: Body): Controller {
   const { controller } = body as ControllerBody;
-  const found = program.controllers.find(({ name }) => name === controller);
-  assert(found !== undefined, `${controller} is a controller`);
-  return found;
+  const match = manager.controllers.find(({ name }) => name === controller);
+  assert(match !== undefined, `${controller} is a controller`);
+  return match;
 }
 
-function cachesOf({ hears, reads = [] }: Controller): Cache[] {
-  return [...Object.keys(hears), ...reads] as Cache[];
+function getRequiredCaches({ eventHandlers, readOnlyCaches = [] }: Controller): CacheName[] {
+  return [...Object.keys(eventHandlers), ...readOnlyCaches] as CacheName[];
 }
 
-/** Only who leads has caches and controllers (app/controllermanager.go, Run). */
-function startControllers(program: Wired, turn: ManagerTurn): void {
-  const running = program.controllers.filter(
-    ({ name, needs }) =>
-      (needs === undefined || turn.state.flags[needs]) &&
-      program.isSwitchedOn(name, turn.state.flags, turn.state.release),
+/** Only the leader has caches and controllers (app/controllermanager.go, Run). */
+function startControllers(manager: WiredManager, ctx: ManagerContext): void {
+  const running = manager.controllers.filter(
+    ({ name, requiredFlag }) =>
+      (requiredFlag === undefined || ctx.state.flags[requiredFlag]) &&
+      manager.isEnabled(name, ctx.state.flags, ctx.state.release),
   );
-  const followed = new Set(running.flatMap(cachesOf));
+  const watchedCaches = new Set(running.flatMap(getRequiredCaches));
   const controllers = running.map(({ name, workers, memory, limiter, period }) => {
     const idle = Array.from(
-      { length: Math.min(amountOf(turn, workers), MOST_WORKERS) },
-      () => IDLE,
+      { length: Math.min(resolveNumberSetting(ctx, workers), MAX_WORKERS) },
+      () => IDLE_WORKER,
     );
-    const queue = period === undefined ? workQueue(limiter) : add(workQueue(limiter), ROUND);
+    const queue =
+      period === undefined
+        ? createWorkQueue(limiter)
+        : addKey(createWorkQueue(limiter), PERIODIC_KEY);
     const because = SortedMap.of<readonly EventId[]>();
     return [
       name,
       { queue, because, alarm: 0, workers: idle, memory, throttle: 0, syncs: 0 },
     ] as const;
   });
-  turn.state = {
-    ...turn.state,
+  ctx.state = {
+    ...ctx.state,
     controllers: Object.fromEntries(controllers),
-    controlled: Object.fromEntries([...followed].map((name) => [name, SortedMap.of<never>()])),
+    controlled: Object.fromEntries([...watchedCaches].map((name) => [name, SortedMap.of<never>()])),
   };
-  const collects = running.some((one) => one === program.collector?.controller);
+  const hasCollector = running.some((candidate) => candidate === manager.collector?.controller);
   const standsIn = Object.values(RESOURCES);
-  for (const name of followed)
-    follow(turn, name, {
+  for (const name of watchedCaches)
+    startInformer(ctx, name, {
       ...RESOURCES[name],
       query: '',
-      ...(name === 'namespaces' && collects && { standsIn }),
+      ...(name === 'namespaces' && hasCollector && { standsIn }),
     });
-  for (const { own = {} } of running)
-    for (const [name, wanted] of Object.entries(own)) follow(turn, name, wanted);
-  resyncLater(turn);
+  for (const { privateInformers = {} } of running)
+    for (const [name, watchSpec] of Object.entries(privateInformers))
+      startInformer(ctx, name, watchSpec);
+  scheduleResync(ctx);
 }
 
-/** Tells a change to whoever follows that cache. */
-function spread(program: Wired, turn: ManagerTurn, change: Change, busy: Set<Controller>): void {
-  const following = program.followers.get(change.informer);
-  if (following !== undefined)
-    turn.state = { ...turn.state, controlled: withChange(turn.state.controlled, change) };
-  for (const found of following ?? program.withOwnCaches) {
-    const before = turn.state;
-    tell(turn, found, change);
-    if (turn.state !== before) busy.add(found);
+/** Passes a change to the controllers that watch its cache. */
+function dispatchChange(
+  manager: WiredManager,
+  ctx: ManagerContext,
+  change: InformerChange,
+  affected: Set<Controller>,
+): void {
+  const interested = manager.subscribers.get(change.informer);
+  if (interested !== undefined)
+    ctx.state = { ...ctx.state, controlled: updateOwnerIndex(ctx.state.controlled, change) };
+  for (const controller of interested ?? manager.withOwnCaches) {
+    const before = ctx.state;
+    notifyController(ctx, controller, change);
+    if (ctx.state !== before) affected.add(controller);
   }
 }
 
-function tell(turn: ManagerTurn, { name, hears, hearsOwn }: Controller, change: Change): void {
-  if (name in turn.state.controllers)
-    (hears[change.informer as Cache] ?? hearsOwn)?.(
-      change as Change<never>,
-      new OwnDesk(turn, name),
+function notifyController(
+  ctx: ManagerContext,
+  { name, eventHandlers, onPrivateChange }: Controller,
+  change: InformerChange,
+): void {
+  if (name in ctx.state.controllers)
+    (eventHandlers[change.informer as CacheName] ?? onPrivateChange)?.(
+      change as InformerChange<never>,
+      new EventHandlerContext(ctx, name),
     );
 }
 
-/** A class, since one is made for each controller at each change: it has two fields and no closures. */
-class OwnDesk implements Desk {
+/**
+ * This is a class because one instance is created per controller per change: it has two fields and
+ * no closures.
+ */
+class EventHandlerContext implements ControllerContext {
   constructor(
-    private readonly turn: ManagerTurn,
+    private readonly ctx: ManagerContext,
     private readonly name: string,
   ) {}
   get now() {
-    return this.turn.now;
+    return this.ctx.now;
   }
   get event() {
-    return this.turn.event.id;
+    return this.ctx.event.id;
   }
   get epoch() {
-    return this.turn.state.epoch;
+    return this.ctx.state.epoch;
   }
   get release() {
-    return this.turn.state.release;
+    return this.ctx.state.release;
   }
   get flags() {
-    return this.turn.state.flags;
+    return this.ctx.state.flags;
   }
   get caches() {
-    return cachesIn(this.turn);
+    return getCaches(this.ctx);
   }
   get memory() {
-    return stateOf(this.turn, this.name).memory;
+    return getControllerState(this.ctx, this.name).memory;
   }
-  remember(change: (memory: unknown) => unknown): void {
-    remember(this.turn, this.name, change);
+  updateMemory(change: (memory: unknown) => unknown): void {
+    updateControllerMemory(this.ctx, this.name, change);
   }
-  queue(key: string, after = 0): void {
-    enqueue(this.turn, this.name, key, after);
+  enqueue(key: string, after = 0): void {
+    enqueueKey(this.ctx, this.name, key, after);
   }
 }
 
-/** The time of delayed keys has come. */
-function ripenQueue(turn: ManagerTurn, { name }: Controller): void {
-  setState(turn, name, { queue: ripen(stateOf(turn, name).queue, turn.now) });
+/** Moves delayed keys that are due into the queue. */
+function promoteDelayedKeys(ctx: ManagerContext, { name }: Controller): void {
+  setControllerState(ctx, name, {
+    queue: promoteDueKeys(getControllerState(ctx, name).queue, ctx.now),
+  });
 }
 
-/** Workers begin when all caches of their controller are filled (WaitForNamedCacheSync). */
-function attend(turn: ManagerTurn, controller: Controller): void {
+/**
+ * Starts workers once all of the controller's caches have synced (WaitForNamedCacheSync), and sets
+ * the timer for delayed keys.
+ */
+function runWorkers(ctx: ManagerContext, controller: Controller): void {
   const { name } = controller;
-  if (turn.state.controllers[name] === undefined) return;
-  const { informers } = turn.state.connection;
-  const hasWork = stateOf(turn, name).queue.waiting.length > 0;
+  if (ctx.state.controllers[name] === undefined) return;
+  const { informers } = ctx.state.connection;
+  const hasWork = getControllerState(ctx, name).queue.waiting.length > 0;
   if (
     hasWork &&
-    cachesOf(controller).every((cache) => informers[cache]?.hasSynced === true) &&
-    (!controller.own ||
-      Object.keys(controller.own).every((cache) => informers[cache]?.hasSynced)) &&
-    !controller.awaitsOwn?.(new OwnDesk(turn, name))
+    getRequiredCaches(controller).every((cache) => informers[cache]?.hasSynced === true) &&
+    (!controller.privateInformers ||
+      Object.keys(controller.privateInformers).every((cache) => informers[cache]?.hasSynced)) &&
+    !controller.isWaitingForPrivateInformers?.(new EventHandlerContext(ctx, name))
   )
-    occupy(turn, controller);
-  const { queue, alarm } = stateOf(turn, name);
+    assignIdleWorkers(ctx, controller);
+  const { queue, alarm } = getControllerState(ctx, name);
   const next = queue.delayed[0]?.at ?? 0;
   if (next === 0 || next === alarm) return;
   const body: ControllerBody = { type: 'QUEUE', controller: name };
-  setState(turn, name, { alarm: next });
-  wake(turn, `queue/${name}`, Math.max(0, next - turn.now), body);
+  setControllerState(ctx, name, { alarm: next });
+  setTimer(ctx, `queue/${name}`, Math.max(0, next - ctx.now), body);
 }
 
-interface Copy extends Pick<ControllersState, 'name' | 'line'> {
-  /** Of its Lease in kube-system. */
+interface ManagerReplica extends Pick<ControllersState, 'name' | 'line'> {
+  /** Name of the Lease in kube-system. */
   readonly lease: string;
   readonly credentials: Credentials;
 }
 
-/** A copy of such a process before its first start. */
-export function newManager(
-  { name, line, lease, credentials }: Copy,
+/** Returns the state of a manager replica before its first start. */
+export function createManagerState(
+  { name, line, lease, credentials }: ManagerReplica,
   kube: KubeSpec,
   seed: number,
 ): ControllersState {
@@ -331,23 +379,27 @@ export function newManager(
     release: kube.release,
     line,
     syncTime: {},
-    flags: flagsOf({}, kube.release) as ManagerFlags, // the defaults are sound
+    flags: parseManagerFlags({}, kube.release) as ManagerFlags, // the defaults are valid
     failure: null,
     node: '',
     formerStarts: 0,
-    connection: connect(credentials, apiServersOf(kube), nearestServer(kube, name)),
-    election: candidate(name, lease),
-    recorder: recorder({ component: lease }),
+    connection: createConnection(
+      credentials,
+      getApiServerIds(kube),
+      getNearestApiServerIndex(kube, name),
+    ),
+    election: createElection(name, lease),
+    recorder: createRecorder({ component: lease }),
     controlled: {},
     controllers: {},
   };
 }
 
-const views = new WeakMap<ControllersState, ControllersView>();
+const viewCache = new WeakMap<ControllersState, ControllersView>();
 
-export function viewControllers(id: string, state: ControllersState): ControllersView {
-  const known = views.get(state);
-  if (known !== undefined) return known;
+export function buildControllersView(id: string, state: ControllersState): ControllersView {
+  const cached = viewCache.get(state);
+  if (cached !== undefined) return cached;
   const { name, status, controllers, connection } = state;
   const view: ControllersView = {
     kind: 'controllers',
@@ -370,6 +422,6 @@ export function viewControllers(id: string, state: ControllersState): Controller
       heardAt,
     })),
   };
-  views.set(state, view);
+  viewCache.set(state, view);
   return view;
 }

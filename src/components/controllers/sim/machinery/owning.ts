@@ -1,144 +1,163 @@
-import { keyOf, pathOf } from '../../../../kube/api';
-import type { Answer, Ask } from '../../../../kube/client/apiClient';
-import { selects } from '../../../../kube/labelSelectors';
+import { buildApiPath, getObjectKey } from '../../../../kube/api';
+import type { ApiResult, RequestOptions } from '../../../../kube/client/apiClient';
+import { selectorMatches } from '../../../../kube/labelSelectors';
 import type { KubeObject, LabelSelector, OwnerReference } from '../../../../kube/types';
-import { type Cache, controllerOf, RESOURCES } from './caches';
-import { ask, fail, type Sync, type SyncContext } from './syncing';
+import { type CacheName, getControllerRef, RESOURCES } from './caches';
+import { callApi, failSync, type SyncContext, type SyncTask } from './syncing';
 
-/** Requests about an object, and who controls it (controller_ref_manager.go). */
+/** Request builders, and adoption and release of controlled objects (controller_ref_manager.go). */
 
-export function referenceOf({ apiVersion, kind, metadata }: KubeObject): OwnerReference {
+export function newControllerRef({ apiVersion, kind, metadata }: KubeObject): OwnerReference {
   const { name, uid } = metadata;
   return { apiVersion, kind, name, uid, controller: true, blockOwnerDeletion: true };
 }
 
-export const STRATEGIC = { 'content-type': 'application/strategic-merge-patch+json' };
+export const STRATEGIC_PATCH_HEADERS = { 'content-type': 'application/strategic-merge-patch+json' };
 
-interface Served {
+interface ApiResource {
   readonly name: string;
   readonly kind: string;
   readonly namespaced: boolean;
 }
 
-/** Asks discovery what an owner's kind is called in paths; null = it is not served. */
-export function* servedAs({ apiVersion, kind }: OwnerReference) {
+/**
+ * Looks up the resource name of an owner's kind through discovery. Returns null if the kind is not
+ * served.
+ */
+export function* discoverOwnerResource({ apiVersion, kind }: OwnerReference) {
   const path = `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}`;
-  const list = (yield* ask({ method: 'GET', path })).body as { resources?: Served[] } | null;
-  const all = list?.resources ?? [];
-  const found = all.find((one) => one.kind === kind && !one.name.includes('/'));
+  const list = (yield* callApi({ method: 'GET', path })).body as {
+    resources?: ApiResource[];
+  } | null;
+  const resources = list?.resources ?? [];
+  const found = resources.find(
+    (resource) => resource.kind === kind && !resource.name.includes('/'),
+  );
   if (found === undefined) return null;
-  const hasScale = all.some(({ name }) => name === `${found.name}/scale`);
+  const hasScale = resources.some(({ name }) => name === `${found.name}/scale`);
   return { apiVersion, resource: found.name, isNamespaced: found.namespaced, hasScale };
 }
 
-/** Asks the server itself, by `keyOf`. */
-export function getting(cache: Cache, key: string): Ask {
+/** Builds a request that reads an object from the server by its key (see `keyOf`). */
+export function buildGetRequest(cache: CacheName, key: string): RequestOptions {
   const [name = '', namespace] = key.split('/').reverse();
-  return { method: 'GET', path: pathOf(RESOURCES[cache], { namespace, name }) };
+  return { method: 'GET', path: buildApiPath(RESOURCES[cache], { namespace, name }) };
 }
 
-export function patching(
-  cache: Cache,
+export function buildPatchRequest(
+  cache: CacheName,
   { metadata }: KubeObject,
   body: object,
   sub?: 'status',
-): Ask {
+): RequestOptions {
   const { namespace, name } = metadata;
-  const path = pathOf(RESOURCES[cache], { namespace, name, ...(sub && { sub }) });
-  return { method: 'PATCH', path, headers: STRATEGIC, body };
+  const path = buildApiPath(RESOURCES[cache], { namespace, name, ...(sub && { sub }) });
+  return { method: 'PATCH', path, headers: STRATEGIC_PATCH_HEADERS, body };
 }
-
-/** Writes an object as it is now, or its status, if nobody was quicker. */
-export function updating(cache: Cache, object: KubeObject, sub?: 'status' | 'finalize'): Ask {
-  const { namespace, name } = object.metadata;
-  const to = { namespace, name, ...(sub !== undefined && { sub }) };
-  return { method: 'PUT', path: pathOf(RESOURCES[cache], to), body: object };
-}
-
-type Selecting = KubeObject & { readonly spec: { readonly selector: LabelSelector } };
 
 /**
- * Which of these objects an owner controls, after it has taken those that nobody has and that its selector chooses,
- * and has let go of those that it does not choose any more. `finalizers` come and go with its control.
+ * Builds a PUT of an object or its subresource. It fails with a conflict if the object changed in
+ * the meantime.
  */
-export function* claim<O extends KubeObject>(
-  job: Pick<SyncContext, 'note'>,
-  cache: Cache,
-  owner: Selecting,
-  ownerCache: Cache,
+export function buildUpdateRequest(
+  cache: CacheName,
+  object: KubeObject,
+  sub?: 'status' | 'finalize',
+): RequestOptions {
+  const { namespace, name } = object.metadata;
+  const target = { namespace, name, ...(sub !== undefined && { sub }) };
+  return { method: 'PUT', path: buildApiPath(RESOURCES[cache], target), body: object };
+}
+
+type SelectorOwner = KubeObject & { readonly spec: { readonly selector: LabelSelector } };
+
+/**
+ * Adopts the orphans that match the owner's selector, releases owned objects that no longer match,
+ * and returns the objects that the owner then controls. `finalizers` are added on adoption and
+ * removed on release.
+ */
+export function* claimObjects<O extends KubeObject>(
+  ctx: Pick<SyncContext, 'note'>,
+  cache: CacheName,
+  owner: SelectorOwner,
+  ownerCache: CacheName,
   candidates: readonly O[],
   finalizers?: readonly string[],
   isMember: (object: O) => boolean = () => true,
-): Sync<O[]> {
+): SyncTask<O[]> {
   const claimed: O[] = [];
   const errors: string[] = [];
-  const isEnding = owner.metadata.deletionTimestamp !== undefined;
-  let mayAdopt: string | null = null;
+  const isOwnerDeleting = owner.metadata.deletionTimestamp !== undefined;
+  let adoptionError: string | null = null;
   for (const object of candidates) {
-    const controller = controllerOf(object);
-    const isChosen = selects(owner.spec.selector, object.metadata.labels) && isMember(object);
+    const controller = getControllerRef(object);
+    const isSelected =
+      selectorMatches(owner.spec.selector, object.metadata.labels) && isMember(object);
     if (controller !== null && controller.uid !== owner.metadata.uid) continue;
-    if (controller !== null && isChosen) {
+    if (controller !== null && isSelected) {
       claimed.push(object);
       continue;
     }
-    if (isEnding) continue;
+    if (isOwnerDeleting) continue;
     if (controller !== null) {
-      const { code, error } = yield* ask(
-        patching(cache, object, releaseOf(object, owner, finalizers)),
+      const { code, error } = yield* callApi(
+        buildPatchRequest(cache, object, buildReleasePatch(object, owner, finalizers)),
       );
-      // It has gone, or it has no owner any more: that is what was wanted.
+      // 404 and 422 mean that the object is gone or no longer has this owner, which is the goal.
       if (error !== '' && code !== 404 && code !== 422) errors.push(error);
       continue;
     }
-    if (!isChosen || object.metadata.deletionTimestamp !== undefined) continue;
-    mayAdopt ??= yield* recheck(owner, ownerCache);
+    if (!isSelected || object.metadata.deletionTimestamp !== undefined) continue;
+    adoptionError ??= yield* recheckDeletionTimestamp(owner, ownerCache);
     const { uid } = object.metadata;
-    if (mayAdopt !== '') {
-      errors.push(`can't adopt ${object.kind} ${keyOf(object)} (${uid}): ${mayAdopt}`);
+    if (adoptionError !== '') {
+      errors.push(`can't adopt ${object.kind} ${getObjectKey(object)} (${uid}): ${adoptionError}`);
       continue;
     }
     const metadata = {
       uid,
-      ownerReferences: [referenceOf(owner)],
+      ownerReferences: [newControllerRef(owner)],
       ...(finalizers && { finalizers }),
     };
-    const adopted = yield* ask(patching(cache, object, { metadata }));
+    const adopted = yield* callApi(buildPatchRequest(cache, object, { metadata }));
     if (adopted.error === '') {
-      job.note('adopted', { object: keyOf(object), owner: keyOf(owner) });
+      ctx.note('adopted', { object: getObjectKey(object), owner: getObjectKey(owner) });
       claimed.push(object);
     } else if (adopted.code !== 404) errors.push(adopted.error);
   }
-  if (errors.length > 0) yield* fail(aggregated(errors));
+  if (errors.length > 0) yield* failSync(aggregateErrors(errors));
   return claimed;
 }
 
-function releaseOf(
+function buildReleasePatch(
   { metadata }: KubeObject,
   owner: KubeObject,
   finalizers?: readonly string[],
 ): object {
-  const gone = { $patch: 'delete', uid: owner.metadata.uid };
-  const off = finalizers && { '$deleteFromPrimitiveList/finalizers': finalizers };
-  return { metadata: { uid: metadata.uid, ownerReferences: [gone], ...off } };
+  const deleteRef = { $patch: 'delete', uid: owner.metadata.uid };
+  const finalizerPatch = finalizers && { '$deleteFromPrimitiveList/finalizers': finalizers };
+  return { metadata: { uid: metadata.uid, ownerReferences: [deleteRef], ...finalizerPatch } };
 }
 
-/** The cache may not know yet that an owner goes, and it would take things with it: only the server can tell. */
-function* recheck(owner: KubeObject, cache: Cache): Sync<string> {
+/**
+ * Checks with the server that the owner is not being deleted, which would take adopted objects with
+ * it. The cache may lag. Returns an error message, or ''.
+ */
+function* recheckDeletionTimestamp(owner: KubeObject, cache: CacheName): SyncTask<string> {
   const { uid } = owner.metadata;
-  const { error, body }: Answer = yield* ask(getting(cache, keyOf(owner)));
+  const { error, body }: ApiResult = yield* callApi(buildGetRequest(cache, getObjectKey(owner)));
   if (error !== '') return `can't recheck DeletionTimestamp: ${error}`;
   const { metadata } = body as KubeObject;
-  const who = keyOf(owner);
+  const ownerKey = getObjectKey(owner);
   if (metadata.uid !== uid)
-    return `can't recheck DeletionTimestamp: original ${owner.kind} ${who} is gone: got uid ${metadata.uid}, wanted ${uid}`;
+    return `can't recheck DeletionTimestamp: original ${owner.kind} ${ownerKey} is gone: got uid ${metadata.uid}, wanted ${uid}`;
   if (metadata.deletionTimestamp === undefined) return '';
   const at = metadata.deletionTimestamp.replace('T', ' ').replace('Z', ' +0000 UTC');
-  return `${who} has just been deleted at ${at}`;
+  return `${ownerKey} has just been deleted at ${at}`;
 }
 
-/** Several errors as one (apimachinery util/errors, NewAggregate). */
-export function aggregated(errors: readonly string[]): string {
-  const [first = '', ...more] = new Set(errors);
-  return more.length === 0 ? first : `[${[first, ...more].join(', ')}]`;
+/** Combines several errors into one (apimachinery util/errors, NewAggregate). */
+export function aggregateErrors(errors: readonly string[]): string {
+  const [first = '', ...rest] = new Set(errors);
+  return rest.length === 0 ? first : `[${[first, ...rest].join(', ')}]`;
 }

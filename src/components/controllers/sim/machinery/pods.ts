@@ -1,8 +1,8 @@
 import type { SortedMap } from '../../../../kernel/sortedMap';
 import type { Micros } from '../../../../kernel/types';
-import { keyOf, pathOf } from '../../../../kube/api';
-import type { Answer } from '../../../../kube/client/apiClient';
-import { sinceStart, timestamp } from '../../../../kube/time';
+import { buildApiPath, getObjectKey } from '../../../../kube/api';
+import type { ApiResult } from '../../../../kube/client/apiClient';
+import { formatTimestamp, toRunMicros } from '../../../../kube/time';
 import type {
   Condition,
   KubeObject,
@@ -11,57 +11,77 @@ import type {
   PodStatus,
   PodTemplate,
 } from '../../../../kube/types';
-import { allKnown, RESOURCES } from './caches';
-import { referenceOf, STRATEGIC } from './owning';
-import { ask, type Desk, isTerminating, type Sync, type SyncContext, together } from './syncing';
+import { listCached, RESOURCES } from './caches';
+import { newControllerRef, STRATEGIC_PATCH_HEADERS } from './owning';
+import {
+  type ControllerContext,
+  callApi,
+  isNamespaceTerminatingError,
+  runConcurrently,
+  type SyncContext,
+  type SyncTask,
+} from './syncing';
 
-/** What all controllers of pods share (pkg/controller/controller_utils.go). */
+/** Helpers shared by all controllers that manage pods (pkg/controller/controller_utils.go). */
 
-export function hasEnded({ status }: Pod): boolean {
+export function isPodTerminal({ status }: Pod): boolean {
   return status.phase === 'Succeeded' || status.phase === 'Failed';
 }
 
-export function isActive(pod: Pod): boolean {
-  return !hasEnded(pod) && pod.metadata.deletionTimestamp === undefined;
+export function isPodActive(pod: Pod): boolean {
+  return !isPodTerminal(pod) && pod.metadata.deletionTimestamp === undefined;
 }
 
-export function podsOn({ caches }: Pick<Desk, 'caches'>, node: string): Pod[] {
-  return allKnown(caches, 'pods').filter(({ spec }) => spec.nodeName === node);
+export function listPodsOnNode({ caches }: Pick<ControllerContext, 'caches'>, node: string): Pod[] {
+  return listCached(caches, 'pods').filter(({ spec }) => spec.nodeName === node);
 }
 
-function readiness({ status }: Pod | Node): Condition | null {
-  return status.conditions?.find((one) => one.type === 'Ready' && one.status === 'True') ?? null;
+function findTrueReadyCondition({ status }: Pod | Node): Condition | null {
+  return (
+    status.conditions?.find(
+      (condition) => condition.type === 'Ready' && condition.status === 'True',
+    ) ?? null
+  );
 }
 
 export function isReady(object: Pod | Node): boolean {
-  return readiness(object) !== null;
+  return findTrueReadyCondition(object) !== null;
 }
 
-/** Since when it has been ready, in microseconds of the run; null = it is not, or nobody has said. */
-export function readySince(pod: Pod, epoch: Micros): Micros | null {
-  const time = readiness(pod)?.lastTransitionTime;
-  return time === undefined ? null : sinceStart(epoch, time);
+/**
+ * Returns when the pod became ready, in microseconds of the run, or null if it is not ready or has
+ * no transition time.
+ */
+export function getReadyTime(pod: Pod, epoch: Micros): Micros | null {
+  const time = findTrueReadyCondition(pod)?.lastTransitionTime;
+  return time === undefined ? null : toRunMicros(epoch, time);
 }
 
-/** How long a pod has to stay ready until it counts as available: 0 = it does; null = it is not even ready. */
-export function untilAvailable(
+/**
+ * Returns how much longer a pod must stay ready to be available: 0 if it is available, null if it
+ * is not ready.
+ */
+export function getTimeUntilAvailable(
   pod: Pod,
   minReadySeconds: number,
   { epoch, now }: { readonly epoch: Micros; readonly now: Micros },
 ): Micros | null {
   if (!isReady(pod)) return null;
   if (minReadySeconds === 0) return 0;
-  const since = readySince(pod, epoch);
+  const since = getReadyTime(pod, epoch);
   return since === null ? null : Math.max(0, since + minReadySeconds * 1_000_000 - now);
 }
 
-/** Creates a pod from a template, and says so. The answer's error '' = it was created, or there is no use in trying. */
+/**
+ * Creates a pod from a template and records an Event. Returns an error message, or '' on success or
+ * if the namespace is terminating.
+ */
 export function* createPod(
-  job: Pick<SyncContext, 'report'>,
+  ctx: Pick<SyncContext, 'recordEvent'>,
   owner: KubeObject,
   { metadata = {}, spec }: PodTemplate,
-  more: Partial<Pod['metadata']> = {},
-): Sync<string> {
+  extraMetadata: Partial<Pod['metadata']> = {},
+): SyncTask<string> {
   const { namespace, name } = owner.metadata;
   const { labels, annotations } = metadata;
   const pod = {
@@ -71,83 +91,101 @@ export function* createPod(
       generateName: `${name}-`,
       ...(labels !== undefined && { labels }),
       ...(annotations !== undefined && { annotations }),
-      ownerReferences: [referenceOf(owner)],
-      ...more,
+      ownerReferences: [newControllerRef(owner)],
+      ...extraMetadata,
     },
     spec,
   };
-  const path = pathOf(RESOURCES.pods, { namespace });
-  const { error, body } = yield* ask({ method: 'POST', path, body: pod });
+  const path = buildApiPath(RESOURCES.pods, { namespace });
+  const { error, body } = yield* callApi({ method: 'POST', path, body: pod });
   if (error === '')
-    job.report(owner, 'Normal', 'SuccessfulCreate', `Created pod: ${(body as Pod).metadata.name}`);
-  else if (isTerminating(body)) return '';
-  else job.report(owner, 'Warning', 'FailedCreate', `Error creating: ${error}`);
+    ctx.recordEvent(
+      owner,
+      'Normal',
+      'SuccessfulCreate',
+      `Created pod: ${(body as Pod).metadata.name}`,
+    );
+  else if (isNamespaceTerminatingError(body)) return '';
+  else ctx.recordEvent(owner, 'Warning', 'FailedCreate', `Error creating: ${error}`);
   return error;
 }
 
-/** Deletes a pod, and says so. */
+/** Deletes a pod and records an Event. */
 export function* deletePod(
-  job: Pick<SyncContext, 'report'>,
+  ctx: Pick<SyncContext, 'recordEvent'>,
   owner: KubeObject,
   pod: Pod,
-): Sync<Answer> {
+): SyncTask<ApiResult> {
   const { namespace, name } = pod.metadata;
-  const answer = yield* ask({
+  const response = yield* callApi({
     method: 'DELETE',
-    path: pathOf(RESOURCES.pods, { namespace, name }),
+    path: buildApiPath(RESOURCES.pods, { namespace, name }),
   });
-  if (answer.error === '') job.report(owner, 'Normal', 'SuccessfulDelete', `Deleted pod: ${name}`);
-  else if (answer.code !== 404)
-    job.report(owner, 'Warning', 'FailedDelete', `Error deleting: ${answer.error}`);
-  return answer;
+  if (response.error === '')
+    ctx.recordEvent(owner, 'Normal', 'SuccessfulDelete', `Deleted pod: ${name}`);
+  else if (response.code !== 404)
+    ctx.recordEvent(owner, 'Warning', 'FailedDelete', `Error deleting: ${response.error}`);
+  return response;
 }
 
-/** What a pod's status says when it has to go through no fault of its own. */
-export function disruption(
+/** Builds the DisruptionTarget status of a pod that is removed through no fault of its own. */
+export function buildDisruptionStatus(
   { epoch, now }: Pick<SyncContext, 'epoch' | 'now'>,
   pod: Pod,
   reason: string,
   message: string,
 ): PodStatus {
   const type = 'DisruptionTarget';
-  const before = pod.status.conditions?.find((one) => one.type === type && one.status === 'True');
-  const lastTransitionTime = before?.lastTransitionTime ?? timestamp(epoch, now);
+  const before = pod.status.conditions?.find(
+    (condition) => condition.type === type && condition.status === 'True',
+  );
+  const lastTransitionTime = before?.lastTransitionTime ?? formatTimestamp(epoch, now);
   const { generation: observedGeneration = 1 } = pod.metadata;
   return {
     conditions: [{ type, status: 'True', reason, message, lastTransitionTime, observedGeneration }],
   };
 }
 
-/** Adds its last words to a pod's status, if there are any, and deletes it; false = one of the two has failed. */
-export function* dismiss(pod: Pod, status: PodStatus | null, options: object = {}): Sync<boolean> {
-  const path = pathOf(RESOURCES.pods, pod.metadata);
+/**
+ * Patches the pod's status, if one is given, and deletes the pod. Returns false if either request
+ * fails.
+ */
+export function* patchStatusAndDeletePod(
+  pod: Pod,
+  status: PodStatus | null,
+  options: object = {},
+): SyncTask<boolean> {
+  const path = buildApiPath(RESOURCES.pods, pod.metadata);
   if (status !== null) {
     const body = { metadata: { uid: pod.metadata.uid }, status };
-    const { error } = yield* ask({
+    const { error } = yield* callApi({
       method: 'PATCH',
       path: `${path}/status`,
-      headers: STRATEGIC,
+      headers: STRATEGIC_PATCH_HEADERS,
       body,
     });
     if (error !== '') return false;
   }
-  return (yield* ask({ method: 'DELETE', path, body: options })).error === '';
+  return (yield* callApi({ method: 'DELETE', path, body: options })).error === '';
 }
 
-export interface Started {
+export interface BatchResult {
   readonly successes: number;
-  /** Of the first that failed; '' = none did. */
+  /** The first error, or '' if none failed. */
   readonly error: string;
 }
 
 /**
- * Does the same so many times: once, then twice at a time, four times and so on. Where one fails, all others of its
- * kind probably would, so nothing follows.
+ * Runs `count` attempts in batches of 1, 2, 4 and so on. Stops after a batch with a failure,
+ * because the rest would probably fail too.
  */
-export function* slowStart(count: number, attempt: () => Sync<string>): Sync<Started> {
+export function* slowStartBatch(
+  count: number,
+  attempt: () => SyncTask<string>,
+): SyncTask<BatchResult> {
   let successes = 0;
   for (let size = Math.min(count, 1); size > 0; size = Math.min(2 * size, count - successes)) {
-    const errors = yield* together(Array.from({ length: size }, attempt));
+    const errors = yield* runConcurrently(Array.from({ length: size }, attempt));
     const failed = errors.filter((error) => error !== '');
     successes += size - failed.length;
     if (failed.length > 0) return { successes, error: failed[0] ?? '' };
@@ -156,33 +194,39 @@ export function* slowStart(count: number, attempt: () => Sync<string>): Sync<Sta
 }
 
 /**
- * What a controller has done and has not seen in its caches yet. As long as something is missing it does not act on
- * that key again: it would do it twice. Below zero is as good as zero.
+ * Creations and deletions that a controller has requested but not yet seen in its cache. It does
+ * not act on the key while any are pending, because it would act twice. Negative counts are treated
+ * as zero.
  */
 export interface Expectation {
   readonly add: number;
   readonly del: number;
-  /** Keys of pods that shall go: each counts once, when it is marked or when it has gone. */
+  /**
+   * Keys of the pods expected to be deleted. Each counts once, when it gets a deletion timestamp or
+   * disappears.
+   */
   readonly going: readonly string[];
   readonly at: Micros;
 }
 export type Expectations = SortedMap<Expectation>;
 
-/** After so long it acts anyway: something was missed (ExpectationsTimeout). In microseconds. */
-export const EXPECTATIONS_TIMEOUT = 300_000_000;
+/**
+ * After this time the controller assumes that it missed an event and acts anyway
+ * (ExpectationsTimeout).
+ */
+export const EXPECTATIONS_TIMEOUT_MICROS = 300_000_000;
 
-export function isSatisfied(
+export function areExpectationsSatisfied(
   expectations: Expectations,
   key: string,
   now: Micros,
-  timeout = EXPECTATIONS_TIMEOUT,
+  timeout = EXPECTATIONS_TIMEOUT_MICROS,
 ): boolean {
   const expected = expectations.get(key);
   if (expected === undefined) return true;
   return (expected.add <= 0 && expected.del <= 0) || now - expected.at > timeout;
 }
 
-/** So many pods will come that were created. */
 export function expectCreations(
   expectations: Expectations,
   key: string,
@@ -192,18 +236,17 @@ export function expectCreations(
   return expectations.with(key, { add, del: 0, going: [], at });
 }
 
-/** These pods will go. */
 export function expectDeletions(
   expectations: Expectations,
   key: string,
   pods: readonly Pod[],
   at: Micros,
 ): Expectations {
-  return expectations.with(key, { add: 0, del: pods.length, going: pods.map(keyOf), at });
+  return expectations.with(key, { add: 0, del: pods.length, going: pods.map(getObjectKey), at });
 }
 
-/** Something has been seen, or will never be. */
-export function lower(
+/** Lowers the counts for changes that were observed or will never happen. */
+export function lowerExpectations(
   expectations: Expectations,
   key: string,
   { add = 0, del = 0 }: Partial<Pick<Expectation, 'add' | 'del'>>,
@@ -217,21 +260,25 @@ export function lower(
   });
 }
 
-export function deletionSeen(expectations: Expectations, key: string, pod: string): Expectations {
+export function observeDeletion(
+  expectations: Expectations,
+  key: string,
+  pod: string,
+): Expectations {
   const expected = expectations.get(key);
   if (expected === undefined || !expected.going.includes(pod)) return expectations;
-  const going = expected.going.filter((one) => one !== pod);
-  return lower(expectations.with(key, { ...expected, going }), key, { del: 1 });
+  const going = expected.going.filter((podKey) => podKey !== pod);
+  return lowerExpectations(expectations.with(key, { ...expected, going }), key, { del: 1 });
 }
 
-type Statuses = Pod['status']['containerStatuses'];
+type ContainerStatuses = Pod['status']['containerStatuses'];
 
-export function restartsOf(statuses: Statuses = []): number {
+export function getMaxRestartCount(statuses: ContainerStatuses = []): number {
   return Math.max(0, ...statuses.map(({ restartCount }) => restartCount));
 }
 
-export function sidecarsOf({ spec, status }: Pod): Statuses {
+export function getSidecarStatuses({ spec, status }: Pod): ContainerStatuses {
   const isSidecar = (name: string) =>
-    spec.initContainers?.find((one) => one.name === name)?.restartPolicy === 'Always';
+    spec.initContainers?.find((container) => container.name === name)?.restartPolicy === 'Always';
   return status.initContainerStatuses?.filter(({ name }) => isSidecar(name));
 }

@@ -1,188 +1,207 @@
+/**
+ * Runs controllers. Changes add keys to a queue, and workers sync one key at a time. A sync is a
+ * generator that yields API requests. The state stores only its initial inputs and the responses so
+ * far, so the generator can be replayed to the same point whenever that instant is revisited.
+ */
+
 import { assert } from '../../../../kernel/assert';
-import { chart, setup, waysOf } from '../../../../kernel/machine';
+import { createChart, memoizeTransitions, setup } from '../../../../kernel/machine';
 import type { Body, EntityId, EventId, Micros } from '../../../../kernel/types';
 import {
-  type Answer,
-  type Ask,
-  call,
-  callAfter,
-  type Wanted,
+  type ApiResult,
+  type InformerOptions,
+  type RequestOptions,
+  sendRequest,
+  sendRequestAfter,
 } from '../../../../kube/client/apiClient';
-import { type Change, follow } from '../../../../kube/client/informer';
-import { report } from '../../../../kube/client/recorder';
+import { type InformerChange, startInformer } from '../../../../kube/client/informer';
+import { recordEvent } from '../../../../kube/client/recorder';
 import {
-  add,
-  addAt,
+  addKey,
+  addKeyAt,
   addRateLimited,
-  done,
-  forget,
-  type Limiter,
-  type Rate,
-  requeues,
-  reserve,
-  take,
+  type BucketRate,
+  countRequeues,
+  forgetFailures,
+  markKeyDone,
+  type RateLimiter,
+  reserveToken,
+  takeKey,
   type WorkQueue,
 } from '../../../../kube/client/workqueue';
-import { note, type Turn, wake } from '../../../../kube/daemon';
-import type { Surroundings } from '../../../../kube/release';
+import { addNote, type StepContext, setTimer } from '../../../../kube/daemon';
+import type { ClusterEnvironment } from '../../../../kube/release';
 import type { KubeObject, ObjectReference, Status } from '../../../../kube/types';
 import type { ManagerFlags, NumberFlag } from '../../managerFlags';
 import type {
+  ActiveSync,
   Caches,
   ControllerState,
   ControllersState,
-  Heard,
-  Reply,
-  Syncing,
+  ExternalResponse,
+  RecordedResponse,
   Worker,
   WorkerStage,
 } from '../../types';
-import type { Cache, Kinds } from './caches';
+import type { CachedTypes, CacheName } from './caches';
 
-/**
- * How controllers work: changes put keys into a queue, workers take one after the other and make what there is into
- * what is wanted. Such a sync asks the API server many things one after the other. It is written as a generator; what
- * is kept of it are the facts that it began with and the answers so far, and with them it can be brought to the same
- * point again, at any later look at this instant.
- */
+/** Definition of a controller. `M` is the type of its memory. */
 export interface Controller<M = unknown> {
-  /** As `--controllers` and the events that it reports name it: `deployment-controller`. */
+  /** Name in `--controllers` and in its Events, such as `deployment-controller`. */
   readonly name: string;
-  /** The service account of kube-system with whose rights it asks, if that has another name. */
+  /** Its service account in kube-system, if that differs from `name`. */
   readonly account?: string;
   /**
    * RBAC rules for a controller that Kubernetes does not have, written as in `bootstrapPolicy.json`. The API server
    * creates the account, a ClusterRole and its binding. Upstream controllers already have theirs.
    */
   readonly rules?: readonly string[];
-  /** In its events, if it has another name there. */
-  readonly signs?: string;
-  /** Without this flag it does not start, whatever --controllers says. */
-  readonly needs?: 'allocate-node-cidrs';
-  /** It looks at everything when it begins, and again so long after each look: that key is `ROUND`. */
-  readonly period?: Amount;
-  /** How many keys it syncs at a time, or the flag that says so. */
-  readonly workers: Amount;
-  /** After so many failures in a row it lets go of a key until something changes. */
+  /** Source component of its Events, if that differs from `name`. */
+  readonly eventSource?: string;
+  /** The controller starts only if this flag is set, regardless of --controllers. */
+  readonly requiredFlag?: 'allocate-node-cidrs';
+  /** If set, `PERIODIC_KEY` is synced at startup and again this long after each such sync. */
+  readonly period?: NumberSetting;
+  /** Number of keys synced concurrently, or the flag that sets it. */
+  readonly workers: NumberSetting;
+  /** After this many consecutive failures a key is dropped until the next change. */
   readonly retries: number;
-  readonly limiter?: Limiter;
-  /** Its client may ask so many times as much as --kube-api-qps and --kube-api-burst say. */
-  readonly haste?: { readonly qps: number; readonly burst: number };
-  /** What it begins with. */
+  readonly limiter?: RateLimiter;
+  /** Factors applied to --kube-api-qps and --kube-api-burst for this controller's client. */
+  readonly rateLimitMultiplier?: { readonly qps: number; readonly burst: number };
+  /** Initial memory. */
   readonly memory: M;
-  /** What it does about a change, by the names of the caches that it follows. */
-  readonly hears: { readonly [C in Cache]?: (change: Change<Kinds[C]>, desk: Desk<M>) => void };
-  /** Caches that begin with it and that it shares with nobody, by their names. */
-  readonly own?: Readonly<Record<string, Wanted>>;
-  /** Hears those, and caches that a sync has begun. */
-  readonly hearsOwn?: (change: Change, desk: Desk<M>) => void;
-  /** Whether its workers have to wait for one of these. */
-  readonly awaitsOwn?: (desk: Desk<M>) => boolean;
-  /** Caches that it only looks into. */
-  readonly reads?: readonly Cache[];
-  sync(job: SyncContext<M>): Sync;
+  /** Change handlers, by the name of the shared cache to watch. */
+  readonly eventHandlers: {
+    readonly [C in CacheName]?: (
+      change: InformerChange<CachedTypes[C]>,
+      ctx: ControllerContext<M>,
+    ) => void;
+  };
+  /** Informers that start with this controller and are not shared, by name. */
+  readonly privateInformers?: Readonly<Record<string, InformerOptions>>;
+  /** Handles changes from private informers and from informers that a sync has started. */
+  readonly onPrivateChange?: (change: InformerChange, ctx: ControllerContext<M>) => void;
+  /** Whether the workers must wait for a private informer. */
+  readonly isWaitingForPrivateInformers?: (ctx: ControllerContext<M>) => boolean;
+  /** Shared caches that it reads without handling their changes. */
+  readonly readOnlyCaches?: readonly CacheName[];
+  sync(ctx: SyncContext<M>): SyncTask;
 }
 
-/** A function reads a flag that only another program has. */
-type Amount = number | NumberFlag | ((flags: ManagerFlags) => number);
+/** A number, a flag name, or a function that reads a flag of a different manager. */
+type NumberSetting = number | NumberFlag | ((flags: ManagerFlags) => number);
 
-/** No object can have this key. */
-export const ROUND = '*';
+/** Queue key of a periodic sync. No object can have this key. */
+export const PERIODIC_KEY = '*';
 
-/** Types of memories and objects stay within each controller. */
-export function controller<M>(given: Controller<M>): Controller {
-  return given as unknown as Controller;
+/** Erases the memory type, so that each controller's types stay local to it. */
+export function defineController<M>(definition: Controller<M>): Controller {
+  return definition as unknown as Controller;
 }
 
-/** What a controller can do when it hears of a change. */
-export interface Desk<M = unknown> extends Surroundings {
-  /** By their real names: `flags['node-monitor-period']`. */
+/** What a controller's event handlers can read and do. */
+export interface ControllerContext<M = unknown> extends ClusterEnvironment {
+  /** Flags by their real names, such as `flags['node-monitor-period']`. */
   readonly flags: ManagerFlags;
   readonly now: Micros;
-  /** What is happening now: to be remembered as the cause of a later decision, and for nothing else. */
+  /** The current event. Use it only to record the cause of a later decision. */
   readonly event: EventId;
   readonly caches: Caches;
   readonly memory: M;
-  remember(change: (memory: M) => M): void;
-  /** Puts a key into its own queue, now or in a while. */
-  queue(key: string, after?: Micros): void;
+  updateMemory(change: (memory: M) => M): void;
+  /** Adds a key to this controller's queue, now or after a delay. */
+  enqueue(key: string, after?: Micros): void;
 }
 
-/** What it can do in a sync. Caches and memory are those of its beginning. */
-export interface SyncContext<M = unknown> extends Desk<M> {
+/** What a sync can read and do. Caches and memory are snapshots from the start of the sync. */
+export interface SyncContext<M = unknown> extends ControllerContext<M> {
   readonly key: string;
-  /** The caches as they were at its last answer, for a sync that looks a second time. */
-  readonly newest: Caches;
-  /** An Event about an object, in the controller's name. */
-  report(
-    about: KubeObject | ObjectReference,
+  /** The caches as of the latest response, for a sync that reads them again. */
+  readonly latestCaches: Caches;
+  /** Records a Kubernetes Event about an object, with the controller as its source. */
+  recordEvent(
+    object: KubeObject | ObjectReference,
     type: 'Normal' | 'Warning',
     reason: string,
     message: string,
   ): void;
-  /** A reason in the trace; `cause` = an earlier event that it rests on. */
+  /** Adds a note to the trace. `cause` is an earlier event that led to it. */
   note(reason: string, data: Readonly<Record<string, unknown>>, cause?: EventId): void;
-  /** Begins a cache, unless there is one of that name. */
-  follow(name: string, wanted: Wanted): void;
-  /** Puts its key back, later each time until a sync goes well. */
-  queueRateLimited(): void;
+  /** Starts an informer unless one with this name exists. */
+  startInformer(name: string, watchSpec: InformerOptions): void;
+  /** Requeues the current key with a backoff that grows until a sync succeeds. */
+  enqueueRateLimited(): void;
 }
 
-/** A sync, or a part of it. */
-export type Sync<T = void> = Generator<Wish, T, unknown>;
-export type Wish =
-  | { readonly type: 'ask'; readonly ask: Ask }
+/** A sync or a part of one, written as a generator of effects. */
+export type SyncTask<T = void> = Generator<SyncEffect, T, unknown>;
+export type SyncEffect =
+  | { readonly type: 'ask'; readonly request: RequestOptions }
   | {
       readonly type: 'party';
       readonly to: EntityId;
       readonly question: Body;
       readonly timeout: Micros;
     }
-  | { readonly type: 'together'; readonly parts: readonly Sync<unknown>[] }
+  | { readonly type: 'together'; readonly tasks: readonly SyncTask<unknown>[] }
   | { readonly type: 'fail'; readonly error: string; readonly isFinal: boolean };
 
-export function* ask(request: Ask): Sync<Answer> {
-  // The run gives an answer for each request.
-  return (yield { type: 'ask', ask: request }) as Answer;
+export function* callApi(request: RequestOptions): SyncTask<ApiResult> {
+  // The runner resumes the generator with the response.
+  return (yield { type: 'ask', request }) as ApiResult;
 }
 
-/** Asks somebody who is no API server. The question gets a `ticket`, which the reply has to bring back. */
-export function* askParty(to: EntityId, question: Body, timeout: Micros): Sync<Reply> {
-  return (yield { type: 'party', to, question, timeout }) as Reply;
+/**
+ * Sends a request to a service other than the API server. The request gets a `ticket`, which the
+ * reply must include.
+ */
+export function* callExternalService(
+  to: EntityId,
+  question: Body,
+  timeout: Micros,
+): SyncTask<ExternalResponse> {
+  return (yield { type: 'party', to, question, timeout }) as ExternalResponse;
 }
 
-export interface PartyReply extends Body, Reply {
-  readonly ticket: SyncPurpose & { readonly starts: number };
+export interface ExternalReply extends Body, ExternalResponse {
+  readonly ticket: SyncRequestTag & { readonly starts: number };
 }
 
-/** Several parts at the same time; it goes on when all of them are done. */
-export function* together<T>(parts: readonly Sync<T>[]): Sync<T[]> {
-  return (yield { type: 'together', parts }) as T[]; // a result for each part
+/** Runs tasks concurrently and resumes when all have finished. */
+export function* runConcurrently<T>(tasks: readonly SyncTask<T>[]): SyncTask<T[]> {
+  return (yield { type: 'together', tasks }) as T[]; // one result per task
 }
 
-/** Ends the sync here: it is tried again later. Not within `together`. */
-export function* fail(error: string, isFinal = false): Sync<never> {
+/**
+ * Ends the sync with an error, to be retried unless `isFinal` is set. Do not call it inside
+ * `runConcurrently`.
+ */
+export function* failSync(error: string, isFinal = false): SyncTask<never> {
   yield { type: 'fail', error, isFinal };
   throw new Error('nobody goes on with a sync that has failed');
 }
 
-/** What was asked for; otherwise the sync ends here. */
-export function* must<O>({ error, body }: Pick<Answer, 'error' | 'body'>): Sync<O> {
-  if (error !== '') yield* fail(error, isTerminating(body));
+/** Returns the response body, or fails the sync if the response is an error. */
+export function* unwrapResponse<O>({
+  error,
+  body,
+}: Pick<ApiResult, 'error' | 'body'>): SyncTask<O> {
+  if (error !== '') yield* failSync(error, isNamespaceTerminatingError(body));
   return body as O;
 }
 
-/** Nothing can be created any more in a namespace that goes: there is no use in trying again. */
-export function isTerminating(body: unknown): boolean {
+/** Nothing can be created in a terminating namespace, so a retry is pointless. */
+export function isNamespaceTerminatingError(body: unknown): boolean {
   const causes = (body as Status | null)?.details?.causes ?? [];
   return causes.some(({ reason }) => reason === 'NamespaceTerminating');
 }
 
-type ManagerTurn = Turn<ControllersState>;
+type ManagerContext = StepContext<ControllersState>;
 type WorkerEvent = { readonly type: 'TAKEN' | 'ASKED' | 'DONE' };
 
-/** Where a worker stands. */
-export const workerChart = chart<unknown, WorkerEvent>(
+/** Statechart of a worker. */
+export const workerChart = createChart<unknown, WorkerEvent>(
   setup({ types: { context: {}, events: {} as WorkerEvent } }).createMachine({
     id: 'worker',
     context: {},
@@ -190,37 +209,45 @@ export const workerChart = chart<unknown, WorkerEvent>(
     states: {
       idle: { on: { TAKEN: 'syncing' } },
       syncing: { on: { ASKED: 'waiting', DONE: 'idle' } },
-      // For answers of the API server.
+      // Waiting for API server responses.
       waiting: { on: { DONE: 'idle' } },
     },
   }),
 );
 
-const nextStage = waysOf<WorkerStage, WorkerEvent['type']>(workerChart);
+const getNextWorkerStage = memoizeTransitions<WorkerStage, WorkerEvent['type']>(workerChart);
 
-export const IDLE: Worker = { stage: 'idle', syncing: null };
+export const IDLE_WORKER: Worker = { stage: 'idle', syncing: null };
 
-/** Between taking a key and the first request: an assumption, so that it can be seen. In microseconds. */
-const THINKING = 200;
+/** Assumed time between taking a key and the first request, long enough to be visible. */
+const DEFAULT_SYNC_MICROS = 200;
 
-/** Of a controller's client; null = no limit. 0 means client-go's own defaults (rest/config.go). */
-function rateOf({ haste = { qps: 1, burst: 1 } }: Controller, flags: ManagerFlags): Rate | null {
-  const qps = flags['kube-api-qps'] * haste.qps || 5;
-  const burst = flags['kube-api-burst'] * haste.burst || 10;
-  return qps < 0 ? null : { burst, every: intervalOf(qps) };
+/**
+ * Returns the rate limit of a controller's client, or null if unlimited. A flag of 0 selects
+ * client-go's default (rest/config.go).
+ */
+function getClientRateLimit(
+  { rateLimitMultiplier = { qps: 1, burst: 1 } }: Controller,
+  flags: ManagerFlags,
+): BucketRate | null {
+  const qps = flags['kube-api-qps'] * rateLimitMultiplier.qps || 5;
+  const burst = flags['kube-api-burst'] * rateLimitMultiplier.burst || 10;
+  return qps < 0 ? null : { burst, every: rateToInterval(qps) };
 }
 
-/** Between two of so many in a second; beyond 11 days it is all the same to a run. */
-export function intervalOf(rate: number): Micros {
+/**
+ * Converts a rate per second to an interval, capped at about 11 days, which is longer than any run.
+ */
+export function rateToInterval(rate: number): Micros {
   return Math.min(Math.round(1_000_000 / rate), 1e12);
 }
 
-export function amountOf({ state }: ManagerTurn, said: Amount): number {
-  if (typeof said === 'function') return said(state.flags);
-  return typeof said === 'number' ? said : state.flags[said];
+export function resolveNumberSetting({ state }: ManagerContext, setting: NumberSetting): number {
+  if (typeof setting === 'function') return setting(state.flags);
+  return typeof setting === 'number' ? setting : state.flags[setting];
 }
 
-/** A timer or a request of one of the controllers. */
+/** Body of a controller's timer or request. */
 export interface ControllerBody extends Body {
   readonly controller: string;
 }
@@ -229,229 +256,260 @@ interface SyncBody extends ControllerBody {
   readonly worker: number;
   readonly number: number;
 }
-/** What an answer is for. */
-interface SyncPurpose extends SyncBody {
-  readonly asked: number;
+/** Identifies the sync and the request (index `asked`) that a response belongs to. */
+interface SyncRequestTag extends SyncBody {
+  readonly requestCount: number;
 }
 
-export function stateOf(turn: ManagerTurn, name: string): ControllerState {
-  const found = turn.state.controllers[name];
+export function getControllerState(ctx: ManagerContext, name: string): ControllerState {
+  const found = ctx.state.controllers[name];
   assert(found !== undefined, `${name} runs`);
   return found;
 }
 
-export function cachesIn({ state: { connection, controlled } }: ManagerTurn): Caches {
+export function getCaches({ state: { connection, controlled } }: ManagerContext): Caches {
   return { informers: connection.informers, controlled };
 }
 
-export function setState(turn: ManagerTurn, name: string, change: Partial<ControllerState>): void {
-  const { controllers } = turn.state;
-  const next = { ...stateOf(turn, name), ...change };
-  turn.state = { ...turn.state, controllers: { ...controllers, [name]: next } };
+export function setControllerState(
+  ctx: ManagerContext,
+  name: string,
+  change: Partial<ControllerState>,
+): void {
+  const { controllers } = ctx.state;
+  const next = { ...getControllerState(ctx, name), ...change };
+  ctx.state = { ...ctx.state, controllers: { ...controllers, [name]: next } };
 }
 
-/** Puts a key into a controller's queue. */
-export function enqueue(turn: ManagerTurn, name: string, key: string, after: Micros): void {
-  const { queue } = stateOf(turn, name);
-  setQueue(turn, name, key, after <= 0 ? add(queue, key) : addAt(queue, key, turn.now + after));
+/** Adds a key to a controller's queue, now or after a delay. */
+export function enqueueKey(ctx: ManagerContext, name: string, key: string, after: Micros): void {
+  const { queue } = getControllerState(ctx, name);
+  setQueueWithCause(
+    ctx,
+    name,
+    key,
+    after <= 0 ? addKey(queue, key) : addKeyAt(queue, key, ctx.now + after),
+  );
 }
 
-/** A key has come into the queue, by this event. */
-function setQueue(turn: ManagerTurn, name: string, key: string, queue: WorkQueue): void {
-  const { because } = stateOf(turn, name);
-  const known = because.get(key) ?? [];
-  const { id } = turn.event;
-  setState(turn, name, {
+/** Stores the queue and records the current event as a cause of the key's next sync. */
+function setQueueWithCause(ctx: ManagerContext, name: string, key: string, queue: WorkQueue): void {
+  const { because } = getControllerState(ctx, name);
+  const causes = because.get(key) ?? [];
+  const { id } = ctx.event;
+  setControllerState(ctx, name, {
     queue,
-    because: known.at(-1) === id ? because : because.with(key, [...known, id]),
+    because: causes.at(-1) === id ? because : because.with(key, [...causes, id]),
   });
 }
 
-/** Idle workers take what waits; each begins a moment later. */
-export function occupy(turn: ManagerTurn, { name }: Controller): void {
-  for (let worker = 0; worker < stateOf(turn, name).workers.length; worker += 1) {
-    const { queue, workers, syncs, because } = stateOf(turn, name);
+/** Gives waiting keys to idle workers. Each sync starts after a short delay. */
+export function assignIdleWorkers(ctx: ManagerContext, { name }: Controller): void {
+  for (let worker = 0; worker < getControllerState(ctx, name).workers.length; worker += 1) {
+    const { queue, workers, syncs, because } = getControllerState(ctx, name);
     if (queue.waiting.length === 0) return;
     if (workers[worker]?.syncing !== null) continue;
-    const taken = take(queue);
+    const taken = takeKey(queue);
     if (taken === null) return;
     const [rest, key] = taken;
     const number = syncs + 1;
-    // A slowed worker reads at once and acts late, so what changes meanwhile takes another sync.
-    const known = name in turn.state.syncTime ? knownTo(turn, name) : null;
-    const syncing = { key, number, since: turn.now, known, heard: [] };
-    setState(turn, name, { queue: rest, syncs: number, because: because.without(key) });
-    setWorker(turn, name, worker, 'TAKEN', syncing);
+    // A slowed worker reads its caches immediately and acts late, so changes in between need
+    // another sync.
+    const known = name in ctx.state.syncTime ? captureSyncInputs(ctx, name) : null;
+    const syncing = { key, number, since: ctx.now, known, heard: [] };
+    setControllerState(ctx, name, { queue: rest, syncs: number, because: because.without(key) });
+    setWorker(ctx, name, worker, 'TAKEN', syncing);
     const body: SyncBody = { type: 'SYNC', controller: name, worker, number };
-    wake(
-      turn,
+    setTimer(
+      ctx,
       `sync/${name}/${worker}`,
-      turn.state.syncTime[name] ?? THINKING,
+      ctx.state.syncTime[name] ?? DEFAULT_SYNC_MICROS,
       body,
       because.get(key),
     );
   }
 }
 
-function knownTo(turn: ManagerTurn, name: string): NonNullable<Syncing['known']> {
-  return { at: turn.now, caches: cachesIn(turn), memory: stateOf(turn, name).memory };
+function captureSyncInputs(ctx: ManagerContext, name: string): NonNullable<ActiveSync['known']> {
+  return { at: ctx.now, caches: getCaches(ctx), memory: getControllerState(ctx, name).memory };
 }
 
-function workerOf(turn: ManagerTurn, name: string, worker: number): Worker {
-  return stateOf(turn, name).workers[worker] as Worker; // whoever asks has it from there
+function getWorker(ctx: ManagerContext, name: string, worker: number): Worker {
+  return getControllerState(ctx, name).workers[worker] as Worker; // callers pass a valid index
 }
 
-/** `event` null = it stays where it is. */
+/** A null `event` keeps the worker's stage. */
 function setWorker(
-  turn: ManagerTurn,
+  ctx: ManagerContext,
   name: string,
-  at: number,
+  index: number,
   event: WorkerEvent['type'] | null,
-  syncing: Syncing | null,
+  syncing: ActiveSync | null,
 ): void {
-  const { workers } = stateOf(turn, name);
-  const { stage } = workerOf(turn, name, at);
-  const next = { stage: event === null ? stage : nextStage(stage, event), syncing };
-  setState(turn, name, { workers: workers.with(at, next) });
+  const { workers } = getControllerState(ctx, name);
+  const { stage } = getWorker(ctx, name, index);
+  const next = { stage: event === null ? stage : getNextWorkerStage(stage, event), syncing };
+  setControllerState(ctx, name, { workers: workers.with(index, next) });
 }
 
-/** A worker begins with the key that it has taken. */
-export function begin(turn: ManagerTurn, controller: Controller): void {
-  const { worker } = turn.event.body as SyncBody; // the manager has looked
+/** Starts the sync of the key that a worker has taken. */
+export function beginSync(ctx: ManagerContext, controller: Controller): void {
+  const { worker } = ctx.event.body as SyncBody; // the manager checked the type
   const { name } = controller;
-  const { syncing } = workerOf(turn, name, worker);
+  const { syncing } = getWorker(ctx, name, worker);
   assert(syncing !== null, 'a worker begins with a key');
-  const known = { ...(syncing.known ?? knownTo(turn, name)), at: turn.now };
-  const run = new Run(turn, controller, worker, { ...syncing, known, heard: [] });
+  const known = { ...(syncing.known ?? captureSyncInputs(ctx, name)), at: ctx.now };
+  const run = new SyncRun(ctx, controller, worker, { ...syncing, known, heard: [] });
   run.begin(true);
-  settle(turn, run);
+  updateWorkerAfterStep(ctx, run);
 }
 
-/** An answer to a request of a sync. */
-export function hearSync(turn: ManagerTurn, controller: Controller, answer: Answer): void {
-  goOn(turn, controller, answer.what as SyncPurpose, answer); // controllers ask for nothing else
-}
-
-/** A reply may come after its timeout, or to the process that has taken the asker's place. */
-export function hearReply(turn: ManagerTurn, controller: Controller, reply: PartyReply): void {
-  const { ticket } = reply;
-  if (ticket.starts !== turn.state.starts) return;
-  turn.effects.push({ kind: 'cancel', key: timerOf(ticket) });
-  const { syncing } = workerOf(turn, controller.name, ticket.worker);
-  if (!syncing?.heard.some(({ asked }) => asked === ticket.asked))
-    goOn(turn, controller, ticket, reply);
-}
-
-function timerOf({ controller, number, asked }: SyncPurpose): string {
-  return `party/${controller}/${number}/${asked}`;
-}
-
-function goOn(
-  turn: ManagerTurn,
+/** Handles the API server's response to a request of a sync. */
+export function handleSyncResponse(
+  ctx: ManagerContext,
   controller: Controller,
-  { worker, number, asked }: SyncPurpose,
-  answer: Heard['answer'],
+  response: ApiResult,
 ): void {
-  const { syncing } = workerOf(turn, controller.name, worker);
-  // The sync may have failed before: this was still on its way.
-  if (syncing?.number !== number) return;
-  const run = Run.at(turn, controller, worker, syncing);
-  run.hear({ asked, at: turn.now, answer, caches: cachesIn(turn) }, true);
-  settle(turn, run);
+  resumeSync(ctx, controller, response.what as SyncRequestTag, response); // controllers send no other requests
 }
 
-/** What has become of a sync. */
-function settle(turn: ManagerTurn, run: Run): void {
+/**
+ * Handles an external service's reply, which may arrive after its timeout or after the process has
+ * restarted.
+ */
+export function handleExternalReply(
+  ctx: ManagerContext,
+  controller: Controller,
+  reply: ExternalReply,
+): void {
+  const { ticket } = reply;
+  if (ticket.starts !== ctx.state.starts) return;
+  ctx.effects.push({ kind: 'cancel', key: getTimeoutTimerKey(ticket) });
+  const { syncing } = getWorker(ctx, controller.name, ticket.worker);
+  if (!syncing?.heard.some(({ asked }) => asked === ticket.requestCount))
+    resumeSync(ctx, controller, ticket, reply);
+}
+
+function getTimeoutTimerKey({ controller, number, requestCount }: SyncRequestTag): string {
+  return `party/${controller}/${number}/${requestCount}`;
+}
+
+function resumeSync(
+  ctx: ManagerContext,
+  controller: Controller,
+  { worker, number, requestCount }: SyncRequestTag,
+  response: RecordedResponse['answer'],
+): void {
+  const { syncing } = getWorker(ctx, controller.name, worker);
+  // The sync may have failed while this response was in flight.
+  if (syncing?.number !== number) return;
+  const run = SyncRun.resume(ctx, controller, worker, syncing);
+  run.handleResponse(
+    { asked: requestCount, at: ctx.now, answer: response, caches: getCaches(ctx) },
+    true,
+  );
+  updateWorkerAfterStep(ctx, run);
+}
+
+/** Suspends a sync that is waiting, or finishes it and requeues its key on failure. */
+function updateWorkerAfterStep(ctx: ManagerContext, run: SyncRun): void {
   const { controller, worker, syncing, outcome } = run;
   const { name, period } = controller;
   if (outcome === null) {
-    const isWaiting = workerOf(turn, name, worker).stage === 'waiting';
-    setWorker(turn, name, worker, isWaiting ? null : 'ASKED', syncing);
-    run.keep();
+    const isWaiting = getWorker(ctx, name, worker).stage === 'waiting';
+    setWorker(ctx, name, worker, isWaiting ? null : 'ASKED', syncing);
+    run.suspend();
     return;
   }
   const { key, since } = syncing;
   const { error, isFinal } = outcome;
-  const { queue } = stateOf(turn, name);
-  const isTriedAgain = error !== '' && !isFinal && requeues(queue, key) < controller.retries;
-  if (isTriedAgain) setQueue(turn, name, key, done(addRateLimited(queue, key, turn.now), key));
-  else setState(turn, name, { queue: done(forget(queue, key), key) });
-  if (key === ROUND && period !== undefined) enqueue(turn, name, key, amountOf(turn, period));
-  setWorker(turn, name, worker, 'DONE', null);
-  note(turn, 'synced', {
+  const { queue } = getControllerState(ctx, name);
+  const willRetry = error !== '' && !isFinal && countRequeues(queue, key) < controller.retries;
+  if (willRetry)
+    setQueueWithCause(ctx, name, key, markKeyDone(addRateLimited(queue, key, ctx.now), key));
+  else setControllerState(ctx, name, { queue: markKeyDone(forgetFailures(queue, key), key) });
+  if (key === PERIODIC_KEY && period !== undefined)
+    enqueueKey(ctx, name, key, resolveNumberSetting(ctx, period));
+  setWorker(ctx, name, worker, 'DONE', null);
+  addNote(ctx, 'synced', {
     controller: name,
     key,
-    took: turn.now - since,
-    ...(error !== '' && { error, again: isTriedAgain }),
+    took: ctx.now - since,
+    ...(error !== '' && { error, again: willRetry }),
   });
 }
 
-/** A part of a sync, and who waits for it. */
-interface Branch {
-  readonly part: Sync<unknown>;
+/** A running task and the fork that waits for it. */
+interface TaskBranch {
+  readonly task: SyncTask<unknown>;
   readonly fork: Fork | null;
-  readonly place: number;
+  readonly index: number;
 }
 interface Fork {
-  readonly branch: Branch;
+  readonly branch: TaskBranch;
   readonly results: unknown[];
-  open: number;
+  pending: number;
 }
-interface Outcome {
+interface SyncOutcome {
   readonly error: string;
   readonly isFinal: boolean;
 }
 
 /**
- * Runs that wait for an answer, by the answers that they have had: who goes on from there need not begin anew. An
- * entry is taken out when it is used, so an instant that is looked at again is played again.
+ * Suspended runs, keyed by their responses so far, so that resuming needs no replay. An entry is
+ * removed when used, so revisiting an instant replays the sync.
  */
-const waitingRuns = new WeakMap<readonly Heard[], Run>();
+const suspendedRuns = new WeakMap<readonly RecordedResponse[], SyncRun>();
 
-/** A sync while it runs. */
-class Run implements SyncContext {
-  outcome: Outcome | null = null;
-  /** What it does counts: it is not only being brought back to where it was. */
+/** Drives the generator of one sync. */
+class SyncRun implements SyncContext {
+  outcome: SyncOutcome | null = null;
+  /** False during a replay, when side effects are suppressed. */
   private isLive = false;
-  private asked = 0;
-  private readonly waiting = new Map<number, Branch>();
+  private requestCount = 0;
+  private readonly waiting = new Map<number, TaskBranch>();
   now: Micros;
 
   constructor(
-    private turn: ManagerTurn,
+    private ctx: ManagerContext,
     readonly controller: Controller,
     readonly worker: number,
-    public syncing: Syncing,
+    public syncing: ActiveSync,
   ) {
-    this.now = turn.now;
+    this.now = ctx.now;
   }
 
-  /** The run of a sync, where it stands. */
-  static at(turn: ManagerTurn, controller: Controller, worker: number, syncing: Syncing): Run {
+  /** Returns the suspended run of a sync, or rebuilds it by replay. */
+  static resume(
+    ctx: ManagerContext,
+    controller: Controller,
+    worker: number,
+    syncing: ActiveSync,
+  ): SyncRun {
     const { heard } = syncing;
-    const known = waitingRuns.get(heard);
+    const known = suspendedRuns.get(heard);
     if (known !== undefined) {
-      waitingRuns.delete(heard);
-      known.turn = turn;
+      suspendedRuns.delete(heard);
+      known.ctx = ctx;
       return known;
     }
-    const run = new Run(turn, controller, worker, { ...syncing, heard: [] });
-    run.now = run.known.at;
+    const run = new SyncRun(ctx, controller, worker, { ...syncing, heard: [] });
+    run.now = run.inputs.at;
     run.begin(false);
-    for (const one of heard) run.hear(one, false);
+    for (const recorded of heard) run.handleResponse(recorded, false);
     return run;
   }
 
-  keep(): void {
-    waitingRuns.set(this.syncing.heard, this);
+  suspend(): void {
+    suspendedRuns.set(this.syncing.heard, this);
   }
 
   begin(isLive: boolean): void {
     this.isLive = isLive;
-    this.advance({ part: this.controller.sync(this), fork: null, place: 0 }, undefined);
+    this.advance({ task: this.controller.sync(this), fork: null, index: 0 }, undefined);
   }
 
-  hear(heard: Heard, isLive: boolean): void {
+  handleResponse(heard: RecordedResponse, isLive: boolean): void {
     this.isLive = isLive;
     this.now = heard.at;
     this.syncing = { ...this.syncing, heard: [...this.syncing.heard, heard] };
@@ -461,135 +519,142 @@ class Run implements SyncContext {
     this.advance(branch, heard.answer);
   }
 
-  private advance(branch: Branch, value: unknown): void {
+  private advance(branch: TaskBranch, value: unknown): void {
     if (this.outcome !== null) return;
-    const { done: isDone, value: next } = branch.part.next(value);
-    if (isDone === true) this.conclude(branch, next);
-    else this.grant(branch, next as Wish); // a generator's value before its end
+    const { done: isDone, value: next } = branch.task.next(value);
+    if (isDone === true) this.completeBranch(branch, next);
+    else this.performEffect(branch, next as SyncEffect); // a yielded value is always an effect
   }
 
-  private grant(branch: Branch, wish: Wish): void {
-    if (wish.type === 'ask' || wish.type === 'party') {
-      this.waiting.set(this.asked, branch);
-      if (this.isLive && wish.type === 'ask') this.send(wish.ask);
-      if (this.isLive && wish.type === 'party') this.sendTo(wish);
-      this.asked += 1;
-    } else if (wish.type === 'fail') this.outcome = wish;
-    else if (wish.parts.length === 0) this.advance(branch, []);
+  private performEffect(branch: TaskBranch, effect: SyncEffect): void {
+    if (effect.type === 'ask' || effect.type === 'party') {
+      this.waiting.set(this.requestCount, branch);
+      if (this.isLive && effect.type === 'ask') this.send(effect.request);
+      if (this.isLive && effect.type === 'party') this.sendExternal(effect);
+      this.requestCount += 1;
+    } else if (effect.type === 'fail') this.outcome = effect;
+    else if (effect.tasks.length === 0) this.advance(branch, []);
     else {
-      const fork: Fork = { branch, results: [], open: wish.parts.length };
-      for (const [place, part] of wish.parts.entries())
-        this.advance({ part, fork, place }, undefined);
+      const fork: Fork = { branch, results: [], pending: effect.tasks.length };
+      for (const [place, task] of effect.tasks.entries())
+        this.advance({ task, fork, index: place }, undefined);
     }
   }
 
-  private conclude({ fork, place }: Branch, result: unknown): void {
+  private completeBranch({ fork, index }: TaskBranch, result: unknown): void {
     if (fork === null) {
       this.outcome = { error: '', isFinal: false };
       return;
     }
-    fork.results[place] = result;
-    fork.open -= 1;
-    if (fork.open === 0) this.advance(fork.branch, fork.results);
+    fork.results[index] = result;
+    fork.pending -= 1;
+    if (fork.pending === 0) this.advance(fork.branch, fork.results);
   }
 
-  private get purpose(): SyncPurpose {
-    const { controller, worker, syncing, asked } = this;
-    return { type: 'SYNC', controller: controller.name, worker, number: syncing.number, asked };
+  private get requestTag(): SyncRequestTag {
+    const { controller, worker, syncing, requestCount } = this;
+    return {
+      type: 'SYNC',
+      controller: controller.name,
+      worker,
+      number: syncing.number,
+      requestCount,
+    };
   }
 
-  private sendTo({ to, question, timeout }: Extract<Wish, { type: 'party' }>): void {
-    const { turn } = this;
-    const ticket = { ...this.purpose, starts: turn.state.starts };
+  private sendExternal({ to, question, timeout }: Extract<SyncEffect, { type: 'party' }>): void {
+    const { ctx } = this;
+    const ticket = { ...this.requestTag, starts: ctx.state.starts };
     const body = { ...question, ticket };
-    turn.effects.push({ kind: 'send', to, body });
+    ctx.effects.push({ kind: 'send', to, body });
     const error = 'context deadline exceeded';
-    const late: PartyReply = { type: 'NO_REPLY', ticket, code: 0, body: null, error };
-    wake(turn, timerOf(ticket), timeout, late);
+    const timeoutReply: ExternalReply = { type: 'NO_REPLY', ticket, code: 0, body: null, error };
+    setTimer(ctx, getTimeoutTimerKey(ticket), timeout, timeoutReply);
   }
 
-  private send(wished: Ask): void {
-    const { turn, purpose: what } = this;
+  private send(original: RequestOptions): void {
+    const { ctx, requestTag: what } = this;
     const { name, account = name } = this.controller;
-    const rate = rateOf(this.controller, this.flags);
+    const rate = getClientRateLimit(this.controller, this.flags);
     const request = this.flags['use-service-account-credentials']
-      ? { ...wished, credentials: { account } }
-      : wished;
+      ? { ...original, credentials: { account } }
+      : original;
     const [wait, throttle] =
-      rate === null ? [0, 0] : reserve(stateOf(turn, name).throttle, rate, turn.now);
-    setState(turn, name, { throttle });
-    if (wait > 0) callAfter(turn, wait, request, what);
-    else call(turn, request, what);
+      rate === null ? [0, 0] : reserveToken(getControllerState(ctx, name).throttle, rate, ctx.now);
+    setControllerState(ctx, name, { throttle });
+    if (wait > 0) sendRequestAfter(ctx, wait, request, what);
+    else sendRequest(ctx, request, what);
   }
 
   get key(): string {
     return this.syncing.key;
   }
   get event(): EventId {
-    return this.turn.event.id;
+    return this.ctx.event.id;
   }
   get epoch(): Micros {
-    return this.turn.state.epoch;
+    return this.ctx.state.epoch;
   }
-  get release(): Surroundings['release'] {
-    return this.turn.state.release;
+  get release(): ClusterEnvironment['release'] {
+    return this.ctx.state.release;
   }
   get flags(): ManagerFlags {
-    return this.turn.state.flags;
+    return this.ctx.state.flags;
   }
   get caches(): Caches {
-    return this.known.caches;
+    return this.inputs.caches;
   }
-  get newest(): Caches {
-    return (this.syncing.heard.at(-1) ?? this.known).caches;
+  get latestCaches(): Caches {
+    return (this.syncing.heard.at(-1) ?? this.inputs).caches;
   }
   get memory(): unknown {
-    return this.known.memory;
+    return this.inputs.memory;
   }
-  private get known(): NonNullable<Syncing['known']> {
+  private get inputs(): NonNullable<ActiveSync['known']> {
     assert(this.syncing.known !== null, 'a sync has begun');
     return this.syncing.known;
   }
 
-  remember(change: (memory: unknown) => unknown): void {
-    if (this.isLive) remember(this.turn, this.controller.name, change);
+  updateMemory(change: (memory: unknown) => unknown): void {
+    if (this.isLive) updateControllerMemory(this.ctx, this.controller.name, change);
   }
 
-  queue(key: string, after = 0): void {
-    if (this.isLive) enqueue(this.turn, this.controller.name, key, after);
+  enqueue(key: string, after = 0): void {
+    if (this.isLive) enqueueKey(this.ctx, this.controller.name, key, after);
   }
 
-  follow(name: string, wanted: Wanted): void {
-    if (this.isLive && !(name in this.turn.state.connection.informers))
-      follow(this.turn, name, wanted);
+  startInformer(name: string, watchSpec: InformerOptions): void {
+    if (this.isLive && !(name in this.ctx.state.connection.informers))
+      startInformer(this.ctx, name, watchSpec);
   }
 
-  queueRateLimited(): void {
+  enqueueRateLimited(): void {
     if (!this.isLive) return;
     const { name } = this.controller;
-    const { queue } = stateOf(this.turn, name);
-    setQueue(this.turn, name, this.key, addRateLimited(queue, this.key, this.turn.now));
+    const { queue } = getControllerState(this.ctx, name);
+    setQueueWithCause(this.ctx, name, this.key, addRateLimited(queue, this.key, this.ctx.now));
   }
 
-  report(
-    about: KubeObject | ObjectReference,
+  recordEvent(
+    object: KubeObject | ObjectReference,
     type: 'Normal' | 'Warning',
     reason: string,
     message: string,
   ): void {
-    const { name, signs = name } = this.controller;
-    if (this.isLive) report(this.turn, about, type, reason, message, signs);
+    const { name, eventSource = name } = this.controller;
+    if (this.isLive) recordEvent(this.ctx, object, type, reason, message, eventSource);
   }
 
   note(reason: string, data: Readonly<Record<string, unknown>>, cause?: EventId): void {
-    if (this.isLive) note(this.turn, reason, { controller: this.controller.name, ...data }, cause);
+    if (this.isLive)
+      addNote(this.ctx, reason, { controller: this.controller.name, ...data }, cause);
   }
 }
 
-export function remember(
-  turn: ManagerTurn,
+export function updateControllerMemory(
+  ctx: ManagerContext,
   name: string,
   change: (memory: unknown) => unknown,
 ): void {
-  setState(turn, name, { memory: change(stateOf(turn, name).memory) });
+  setControllerState(ctx, name, { memory: change(getControllerState(ctx, name).memory) });
 }

@@ -1,49 +1,74 @@
 import { isSameJson } from '../../../../kernel/json';
 import { SortedMap } from '../../../../kernel/sortedMap';
-import { keyOf, pathOf } from '../../../../kube/api';
+import { buildApiPath, getObjectKey } from '../../../../kube/api';
 import {
   type Autoscaler,
-  METRICS,
+  getMetricSourceName,
+  METRICS_API_VERSION,
   type Metric,
+  type MetricSource,
   type PodMetrics,
-  type Source,
-  sourceOf,
 } from '../../../../kube/autoscalers';
-import type { Answer } from '../../../../kube/client/apiClient';
-import type { Change } from '../../../../kube/client/informer';
-import { matches, parseSelector, readSelector } from '../../../../kube/labelSelectors';
-import { canonicalQuantity } from '../../../../kube/quantity';
-import { timestamp } from '../../../../kube/time';
+import type { ApiResult } from '../../../../kube/client/apiClient';
+import type { InformerChange } from '../../../../kube/client/informer';
+import {
+  matchesRequirements,
+  parseSelectorOrError,
+  tryParseSelector,
+} from '../../../../kube/labelSelectors';
+import { canonicalizeQuantity } from '../../../../kube/quantity';
+import { formatTimestamp } from '../../../../kube/time';
 import type { Condition, KubeObject, Pod } from '../../../../kube/types';
 import {
-  AUTOSCALER,
-  type Autoscalers,
-  type Autoscaling,
-  type Average,
-  type Reckoning,
+  type AutoscalerState,
+  type AutoscalerStates,
+  HPA_CONTROLLER_NAME,
+  type MetricCalculation,
+  type ScaleCalculation,
 } from '../../autoscaling';
-import { known, knownIn } from '../machinery/caches';
-import { updating } from '../machinery/owning';
-import { ask, controller, type Desk, type Sync, type SyncContext } from '../machinery/syncing';
-import { averageOf, failedAverage, type Terms, tempered } from './arithmetic';
+import { getCached, listCachedInNamespace } from '../machinery/caches';
+import { buildUpdateRequest } from '../machinery/owning';
+import {
+  type ControllerContext,
+  callApi,
+  defineController,
+  type SyncContext,
+  type SyncTask,
+} from '../machinery/syncing';
+import {
+  type AutoscalerSettings,
+  calculateResourceReplicas,
+  createFailedCalculation,
+  normalizeDesiredReplicas,
+} from './arithmetic';
 
 const CACHE = 'horizontalpodautoscalers';
 
-/** Sets the size of a workload by what its pods use (pkg/controller/podautoscaler/horizontal.go). */
-export const autoscalerController = controller<Autoscalers>({
-  name: AUTOSCALER,
+/**
+ * Scales a workload according to its pods' resource usage
+ * (pkg/controller/podautoscaler/horizontal.go).
+ */
+export const autoscalerController = defineController<AutoscalerStates>({
+  name: HPA_CONTROLLER_NAME,
   account: 'horizontal-pod-autoscaler',
-  signs: 'horizontal-pod-autoscaler',
+  eventSource: 'horizontal-pod-autoscaler',
   workers: 'concurrent-horizontal-pod-autoscaler-syncs',
   retries: 0,
   memory: SortedMap.of(),
-  // Even a new one waits a whole period.
-  hears: { [CACHE]: ({ object }: Change, desk) => desk.queue(keyOf(object), termsOf(desk).period) },
-  reads: ['pods'],
-  sync,
+  // Even a new autoscaler waits a full sync period.
+  eventHandlers: {
+    [CACHE]: ({ object }: InformerChange, ctx) =>
+      ctx.enqueue(getObjectKey(object), getAutoscalerSettings(ctx).period),
+  },
+  readOnlyCaches: ['pods'],
+  sync: syncAutoscaler,
 });
 
-function termsOf({ now, epoch, flags }: Desk<Autoscalers>): Terms & { readonly period: number } {
+function getAutoscalerSettings({
+  now,
+  epoch,
+  flags,
+}: ControllerContext<AutoscalerStates>): AutoscalerSettings & { readonly period: number } {
   return {
     now,
     epoch,
@@ -60,104 +85,122 @@ interface Scale extends KubeObject {
   readonly status: { readonly selector?: string };
 }
 
-/** One look at one autoscaler, and the status that grows during it. */
-interface Look {
-  readonly job: SyncContext<Autoscalers>;
+/** Working state of one sync, including the status being built. */
+interface AutoscalerSync {
+  readonly ctx: SyncContext<AutoscalerStates>;
   readonly hpa: Autoscaler;
   status: Autoscaler['status'];
 }
 
-function* sync(job: SyncContext<Autoscalers>): Sync {
-  const hpa = known(job.caches, CACHE, job.key);
+function* syncAutoscaler(ctx: SyncContext<AutoscalerStates>): SyncTask {
+  const hpa = getCached(ctx.caches, CACHE, ctx.key);
   if (hpa === null) {
-    job.remember((all) => all.without(job.key));
+    ctx.updateMemory((memory) => memory.without(ctx.key));
     return;
   }
-  const look: Look = { job, hpa, status: hpa.status };
-  const target = yield* targetOf(hpa);
+  const state: AutoscalerSync = { ctx, hpa, status: hpa.status };
+  const target = yield* fetchTargetScale(hpa);
   if (typeof target === 'string')
-    complain(
-      look,
+    reportFailure(
+      state,
       'AbleToScale',
       'FailedGetScale',
       target,
       "the HPA controller was unable to get the target's current scale: ",
     );
-  else yield* reconcile(look, target.path, target.scale);
-  if (!isSameJson(look.status, hpa.status)) {
-    const next = { ...hpa, status: look.status };
-    const { error } = yield* ask(updating(CACHE, next, 'status'));
-    if (error !== '') job.report(hpa, 'Warning', 'FailedUpdateStatus', error);
+  else yield* reconcileAutoscaler(state, target.path, target.scale);
+  if (!isSameJson(state.status, hpa.status)) {
+    const next = { ...hpa, status: state.status };
+    const { error } = yield* callApi(buildUpdateRequest(CACHE, next, 'status'));
+    if (error !== '') ctx.recordEvent(hpa, 'Warning', 'FailedUpdateStatus', error);
   }
-  job.queue(job.key, termsOf(job).period);
+  ctx.enqueue(ctx.key, getAutoscalerSettings(ctx).period);
 }
 
-function tell(look: Look, type: string, holds: boolean, reason: string, message: string): void {
-  const { conditions = [] } = look.status;
-  const at = conditions.findIndex((one) => one.type === type);
-  const status = holds ? 'True' : 'False';
-  const since = conditions[at]?.status === status ? conditions[at].lastTransitionTime : undefined;
-  const lastTransitionTime = since ?? timestamp(look.job.epoch, look.job.now);
+function setCondition(
+  state: AutoscalerSync,
+  type: string,
+  isTrue: boolean,
+  reason: string,
+  message: string,
+): void {
+  const { conditions = [] } = state.status;
+  const index = conditions.findIndex((item) => item.type === type);
+  const status = isTrue ? 'True' : 'False';
+  const since =
+    conditions[index]?.status === status ? conditions[index].lastTransitionTime : undefined;
+  const lastTransitionTime = since ?? formatTimestamp(state.ctx.epoch, state.ctx.now);
   const next: Condition = { type, status, lastTransitionTime, reason, message };
-  look.status = {
-    ...look.status,
-    conditions: at < 0 ? [...conditions, next] : conditions.with(at, next),
+  state.status = {
+    ...state.status,
+    conditions: index < 0 ? [...conditions, next] : conditions.with(index, next),
   };
 }
 
-function complain(look: Look, type: string, reason: string, error: string, preface = ''): void {
-  look.job.report(look.hpa, 'Warning', reason, error);
-  tell(look, type, false, reason, preface + error);
+function reportFailure(
+  state: AutoscalerSync,
+  type: string,
+  reason: string,
+  error: string,
+  prefix = '',
+): void {
+  state.ctx.recordEvent(state.hpa, 'Warning', reason, error);
+  setCondition(state, type, false, reason, prefix + error);
 }
 
-const BUILT_IN = /^(apps\/\w+ (Deployment|ReplicaSet|StatefulSet)|v1 ReplicationController)$/;
+const BUILT_IN_TARGETS =
+  /^(apps\/\w+ (Deployment|ReplicaSet|StatefulSet)|v1 ReplicationController)$/;
 
-/** Or why there is none. */
-function* targetOf({
+/** Returns the target's scale subresource, or an error message. */
+function* fetchTargetScale({
   metadata: { namespace },
   spec,
-}: Autoscaler): Sync<{ readonly path: string; readonly scale: Scale } | string> {
-  const { apiVersion: written = 'v1', kind, name } = spec.scaleTargetRef;
-  // Only the group counts.
-  const apiVersion = written.replace(/^apps\/.*/, 'apps/v1');
+}: Autoscaler): SyncTask<{ readonly path: string; readonly scale: Scale } | string> {
+  const { apiVersion: specifiedVersion = 'v1', kind, name } = spec.scaleTargetRef;
+  // Only the group matters, not the version.
+  const apiVersion = specifiedVersion.replace(/^apps\/.*/, 'apps/v1');
   let resource: string | undefined = `${kind.toLowerCase()}s`;
-  if (!BUILT_IN.test(`${apiVersion} ${kind}`)) {
-    const { body } = yield* ask({ method: 'GET', path: `/apis/${apiVersion}` });
+  if (!BUILT_IN_TARGETS.test(`${apiVersion} ${kind}`)) {
+    const { body } = yield* callApi({ method: 'GET', path: `/apis/${apiVersion}` });
     const { resources = [] }: { resources?: { kind: string; name: string }[] } = Object(body);
-    resource = resources.find((one) => one.kind === kind)?.name;
+    resource = resources.find((item) => item.kind === kind)?.name;
   }
   if (resource === undefined)
     return `no matches for kind "${kind}" in group "${apiVersion.split('/')[0]}"`;
-  const path = pathOf({ apiVersion, resource }, { namespace, name, sub: 'scale' });
-  const { error, body } = yield* ask({ method: 'GET', path });
+  const path = buildApiPath({ apiVersion, resource }, { namespace, name, sub: 'scale' });
+  const { error, body } = yield* callApi({ method: 'GET', path });
   return error || { path, scale: body as Scale };
 }
 
-/** No policy has a longer period. */
-const LONGEST = 1_800_000_000;
+/** No scaling policy can have a longer period. */
+const MAX_POLICY_PERIOD_MICROS = 1_800_000_000;
 
-function* reconcile(look: Look, path: string, scale: Scale): Sync {
-  const { job, hpa } = look;
-  const { minReplicas: min, maxReplicas: max, scaleTargetRef: to } = hpa.spec;
+function* reconcileAutoscaler(state: AutoscalerSync, path: string, scale: Scale): SyncTask {
+  const { ctx, hpa } = state;
+  const { minReplicas: min, maxReplicas: max, scaleTargetRef: targetRef } = hpa.spec;
   const { replicas: current = 0 } = scale.spec;
-  tell(
-    look,
+  setCondition(
+    state,
     'AbleToScale',
     true,
     'SucceededGetScale',
     "the HPA controller was able to get the target's current scale",
   );
-  const { currentReplicas: _, ...rest } = look.status;
-  look.status = { ...rest, ...(current > 0 && { currentReplicas: current }), currentMetrics: null };
-  let kept: Autoscaling = {
-    recommended: [{ at: job.now, replicas: current }],
+  const { currentReplicas: _, ...rest } = state.status;
+  state.status = {
+    ...rest,
+    ...(current > 0 && { currentReplicas: current }),
+    currentMetrics: null,
+  };
+  let autoscalerState: AutoscalerState = {
+    recommended: [{ at: ctx.now, replicas: current }],
     changes: [],
-    ...job.memory.get(job.key),
+    ...ctx.memory.get(ctx.key),
     selector: scale.status.selector ?? '',
     last: {
-      at: job.now,
+      at: ctx.now,
       event: 0,
-      target: `${to.kind}/${to.name}`,
+      target: `${targetRef.kind}/${targetRef.name}`,
       min,
       max,
       current,
@@ -168,183 +211,232 @@ function* reconcile(look: Look, path: string, scale: Scale): Sync {
       desired: current && Math.min(Math.max(current, min), max),
     },
   };
-  const needsMetrics = current > 0 && kept.last.desired === current;
-  if (needsMetrics) kept = yield* consult(look, kept);
+  const needsMetrics = current > 0 && autoscalerState.last.desired === current;
+  if (needsMetrics) autoscalerState = yield* computeReplicasForMetrics(state, autoscalerState);
   else if (current === 0)
-    tell(
-      look,
+    setCondition(
+      state,
       'ScalingActive',
       false,
       'ScalingDisabled',
       'scaling is disabled since the replica count of the target is zero',
     );
-  // Only here, where nothing is played again, is it known which event this is.
-  job.remember((all) => all.with(job.key, { ...kept, last: { ...kept.last, event: job.event } }));
-  const { desired, proposed } = kept.last;
-  if (desired !== current) yield* rescale(look, path, scale, kept.last);
+  // Read the event inside the callback, which does not run during a replay.
+  ctx.updateMemory((memory) =>
+    memory.with(ctx.key, {
+      ...autoscalerState,
+      last: { ...autoscalerState.last, event: ctx.event },
+    }),
+  );
+  const { desired, proposed } = autoscalerState.last;
+  if (desired !== current) yield* rescale(state, path, scale, autoscalerState.last);
   else if (!needsMetrics || proposed !== null)
-    look.status = { ...look.status, desiredReplicas: desired };
+    state.status = { ...state.status, desiredReplicas: desired };
 }
 
 /** client-go util/retry, DefaultRetry. */
-const TRIES = 5;
+const MAX_SCALE_TRIES = 5;
 
-function* rescale(look: Look, path: string, scale: Scale, last: Reckoning): Sync {
-  const { job, hpa } = look;
+function* rescale(
+  state: AutoscalerSync,
+  path: string,
+  scale: Scale,
+  last: ScaleCalculation,
+): SyncTask {
+  const { ctx, hpa } = state;
   const { target, current, desired } = last;
-  const said = `New size: ${desired}; reason: ${reasonOf(hpa, last)}`;
-  job.note('rescaled', { autoscaler: job.key, target, from: current, to: desired });
-  const put = (read: unknown) =>
-    ask({ method: 'PUT', path, body: { ...(read as Scale), spec: { replicas: desired } } });
-  let answer = yield* put(scale);
-  for (let tries = 1; answer.code === 409 && tries < TRIES; tries += 1) {
-    answer = yield* ask({ method: 'GET', path });
-    if (answer.error === '') answer = yield* put(answer.body);
+  const message = `New size: ${desired}; reason: ${getRescaleReason(hpa, last)}`;
+  ctx.note('rescaled', { autoscaler: ctx.key, target, from: current, to: desired });
+  const put = (latest: unknown) =>
+    callApi({ method: 'PUT', path, body: { ...(latest as Scale), spec: { replicas: desired } } });
+  let response = yield* put(scale);
+  for (let tries = 1; response.code === 409 && tries < MAX_SCALE_TRIES; tries += 1) {
+    response = yield* callApi({ method: 'GET', path });
+    if (response.error === '') response = yield* put(response.body);
   }
-  if (answer.error !== '') {
-    job.report(hpa, 'Warning', 'FailedRescale', `${said}; error: ${answer.error}`);
-    tell(
-      look,
+  if (response.error !== '') {
+    ctx.recordEvent(hpa, 'Warning', 'FailedRescale', `${message}; error: ${response.error}`);
+    setCondition(
+      state,
       'AbleToScale',
       false,
       'FailedUpdateScale',
-      `the HPA controller was unable to update the target scale: ${answer.error}`,
+      `the HPA controller was unable to update the target scale: ${response.error}`,
     );
     return;
   }
-  tell(
-    look,
+  setCondition(
+    state,
     'AbleToScale',
     true,
     'SucceededRescale',
     `the HPA controller was able to update the target scale to ${desired}`,
   );
-  job.report(hpa, 'Normal', 'SuccessfulRescale', said);
-  look.status = {
-    ...look.status,
+  ctx.recordEvent(hpa, 'Normal', 'SuccessfulRescale', message);
+  state.status = {
+    ...state.status,
     desiredReplicas: desired,
-    lastScaleTime: timestamp(job.epoch, job.now),
+    lastScaleTime: formatTimestamp(ctx.epoch, ctx.now),
   };
   if (hpa.spec.behavior === undefined) return;
-  job.remember((all) => {
-    const kept = all.get(job.key) as Autoscaling; // since this look has reckoned
+  ctx.updateMemory((memory) => {
+    const autoscalerState = memory.get(ctx.key) as AutoscalerState; // stored earlier in this sync
     const changes = [
-      ...kept.changes.filter(({ at }) => at > job.now - LONGEST),
-      { at: job.now, replicas: desired - current },
+      ...autoscalerState.changes.filter(({ at }) => at > ctx.now - MAX_POLICY_PERIOD_MICROS),
+      { at: ctx.now, replicas: desired - current },
     ];
-    return all.with(job.key, { ...kept, changes });
+    return memory.with(ctx.key, { ...autoscalerState, changes });
   });
 }
 
-function reasonOf(hpa: Autoscaler, { current, min, proposed, averages }: Reckoning): string {
+function getRescaleReason(
+  hpa: Autoscaler,
+  { current, min, proposed, averages }: ScaleCalculation,
+): string {
   if (proposed === null)
     return `Current number of replicas ${current < min ? 'below Spec.MinReplicas' : 'above Spec.MaxReplicas'}`;
-  if (proposed > current) return `${deciding(hpa, averages, proposed)} above target`;
+  if (proposed > current) return `${describeDecidingMetric(hpa, averages, proposed)} above target`;
   return proposed < current ? 'All metrics below target' : '';
 }
 
-function deciding({ spec }: Autoscaler, averages: readonly Average[], proposed: number): string {
-  const at = averages.findIndex(({ error, replicas }) => error === '' && replicas === proposed);
-  const { resource, isPercent } = averages[at] as Average; // one has proposed it
-  const whose = isPercent && spec.metrics[at]?.containerResource ? ' container' : '';
-  return `${resource}${whose} resource${isPercent ? ' utilization (percentage of request)' : ''}`;
+function describeDecidingMetric(
+  { spec }: Autoscaler,
+  averages: readonly MetricCalculation[],
+  proposed: number,
+): string {
+  const index = averages.findIndex(({ error, replicas }) => error === '' && replicas === proposed);
+  const { resource, isPercent } = averages[index] as MetricCalculation; // one metric proposed this count
+  const scope = isPercent && spec.metrics[index]?.containerResource ? ' container' : '';
+  return `${resource}${scope} resource${isPercent ? ' utilization (percentage of request)' : ''}`;
 }
 
-const LIMITS: Readonly<Record<string, string>> = {
+const LIMIT_MESSAGES: Readonly<Record<string, string>> = {
   TooManyReplicas: 'more than the maximum replica count',
   TooFewReplicas: 'less than the minimum replica count',
   ScaleUpLimit: 'increasing faster than the maximum scale rate',
   ScaleDownLimit: 'decreasing faster than the maximum scale rate',
 };
 
-/** Asks all metrics. The largest size wins; while one of them fails, nothing shrinks. */
-function* consult(look: Look, kept: Autoscaling): Sync<Autoscaling> {
-  const { job, hpa } = look;
+/**
+ * Evaluates all metrics. The largest replica count wins, and there is no scale-down while any
+ * metric fails.
+ */
+function* computeReplicasForMetrics(
+  state: AutoscalerSync,
+  autoscalerState: AutoscalerState,
+): SyncTask<AutoscalerState> {
+  const { ctx, hpa } = state;
   const { metrics, behavior } = hpa.spec;
-  const { current } = kept.last;
-  const pods = podsOf(look, kept.selector);
+  const { current } = autoscalerState.last;
+  const pods = getTargetPods(state, autoscalerState.selector);
   if (typeof pods === 'string') {
-    job.report(hpa, 'Warning', 'FailedComputeMetricsReplicas', pods);
-    return kept;
+    ctx.recordEvent(hpa, 'Warning', 'FailedComputeMetricsReplicas', pods);
+    return autoscalerState;
   }
-  const averages: Average[] = [];
+  const averages: MetricCalculation[] = [];
   const failures: { readonly metric: Metric; readonly error: string }[] = [];
   for (const metric of metrics) {
-    const average = yield* measure(look, metric, kept, pods);
-    averages.push(average);
-    if (average.error === '') continue;
-    failures.push({ metric, error: average.error });
-    job.report(hpa, 'Warning', `FailedGet${metric.type}Metric`, average.error);
+    const calculation = yield* computeReplicasForMetric(state, metric, autoscalerState, pods);
+    averages.push(calculation);
+    if (calculation.error === '') continue;
+    failures.push({ metric, error: calculation.error });
+    ctx.recordEvent(hpa, 'Warning', `FailedGet${metric.type}Metric`, calculation.error);
   }
-  look.status = {
-    ...look.status,
-    currentMetrics: metrics.map((one, i) => measured(one, averages[i])),
+  state.status = {
+    ...state.status,
+    currentMetrics: metrics.map((item, i) => toMetricStatus(item, averages[i])),
   };
   const proposed = Math.max(...averages.map(({ replicas }) => replicas));
   if (failures[0] !== undefined && proposed < current) {
     const { metric, error } = failures[0];
-    tell(
-      look,
+    setCondition(
+      state,
       'ScalingActive',
       false,
       `FailedGet${metric.type}Metric`,
       `the HPA was unable to compute the replica count: ${error}`,
     );
-    job.report(
+    ctx.recordEvent(
       hpa,
       'Warning',
       'FailedComputeMetricsReplicas',
-      `invalid metrics (${failures.length} invalid out of ${metrics.length}), first error is: failed to get ${titleOf(metric)} metric value: ${error}`,
+      `invalid metrics (${failures.length} invalid out of ${metrics.length}), first error is: failed to get ${describeMetric(metric)} metric value: ${error}`,
     );
-    return { ...kept, last: { ...kept.last, averages } };
+    return { ...autoscalerState, last: { ...autoscalerState.last, averages } };
   }
-  tell(
-    look,
+  setCondition(
+    state,
     'ScalingActive',
     true,
     'ValidMetricFound',
-    `the HPA was able to successfully calculate a replica count from ${deciding(hpa, averages, proposed)}`,
+    `the HPA was able to successfully calculate a replica count from ${describeDecidingMetric(hpa, averages, proposed)}`,
   );
-  const { recommended, ...result } = tempered(hpa.spec, current, proposed, kept, termsOf(job));
+  const { recommended, ...result } = normalizeDesiredReplicas(
+    hpa.spec,
+    current,
+    proposed,
+    autoscalerState,
+    getAutoscalerSettings(ctx),
+  );
   const { stabilized, limit } = result;
-  const [way, high] = behavior && proposed >= current ? ['Up', 'low'] : ['Down', 'high'];
+  const [direction, extreme] = behavior && proposed >= current ? ['Up', 'low'] : ['Down', 'high'];
   if (stabilized === proposed)
-    tell(look, 'AbleToScale', true, 'ReadyForNewScale', 'recommended size matches current size');
-  else
-    tell(
-      look,
+    setCondition(
+      state,
       'AbleToScale',
       true,
-      `Scale${way}Stabilized`,
-      `recent recommendations were ${high}er than current one, applying the ${high}est recent recommendation`,
+      'ReadyForNewScale',
+      'recommended size matches current size',
+    );
+  else
+    setCondition(
+      state,
+      'AbleToScale',
+      true,
+      `Scale${direction}Stabilized`,
+      `recent recommendations were ${extreme}er than current one, applying the ${extreme}est recent recommendation`,
     );
   if (limit === '')
-    tell(
-      look,
+    setCondition(
+      state,
       'ScalingLimited',
       false,
       'DesiredWithinRange',
       'the desired count is within the acceptable range',
     );
-  else tell(look, 'ScalingLimited', true, limit, `the desired replica count is ${LIMITS[limit]}`);
-  return { ...kept, recommended, last: { ...kept.last, averages, proposed, ...result } };
+  else
+    setCondition(
+      state,
+      'ScalingLimited',
+      true,
+      limit,
+      `the desired replica count is ${LIMIT_MESSAGES[limit]}`,
+    );
+  return {
+    ...autoscalerState,
+    recommended,
+    last: { ...autoscalerState.last, averages, proposed, ...result },
+  };
 }
 
-function titleOf({ resource, containerResource, external, pods, object }: Metric): string {
+function describeMetric({ resource, containerResource, external, pods, object }: Metric): string {
   if (resource) return `${resource.name} resource`;
   if (containerResource) return `${containerResource.container} container`;
   if (external) return `${external.metric?.name} external`;
   return pods ? `${pods.metric?.name} pods` : `${object?.metric?.name} object`;
 }
 
-/** Or why this autoscaler has none of its own (validateAndParseSelector). */
-function podsOf(look: Look, selector: string): Pod[] | string {
-  const { job, hpa } = look;
+/**
+ * Returns the target's pods, or an error if the selector is missing, invalid or shared
+ * (validateAndParseSelector).
+ */
+function getTargetPods(state: AutoscalerSync, selector: string): Pod[] | string {
+  const { ctx, hpa } = state;
   const { namespace, name } = hpa.metadata;
   if (selector === '') {
-    job.report(hpa, 'Warning', 'SelectorRequired', 'selector is required');
-    tell(
-      look,
+    ctx.recordEvent(hpa, 'Warning', 'SelectorRequired', 'selector is required');
+    setCondition(
+      state,
       'ScalingActive',
       false,
       'InvalidSelector',
@@ -352,86 +444,101 @@ function podsOf(look: Look, selector: string): Pod[] | string {
     );
     return 'selector is required';
   }
-  const read = readSelector(selector);
-  if (typeof read === 'string') {
-    const error = `couldn't convert selector into a corresponding internal selector object: ${read}`;
-    complain(look, 'ScalingActive', 'InvalidSelector', error);
+  const parsed = parseSelectorOrError(selector);
+  if (typeof parsed === 'string') {
+    const error = `couldn't convert selector into a corresponding internal selector object: ${parsed}`;
+    reportFailure(state, 'ScalingActive', 'InvalidSelector', error);
     return error;
   }
-  const pods = knownIn(job.caches, 'pods', namespace).filter(({ metadata }) =>
-    matches(read, metadata.labels),
+  const pods = listCachedInNamespace(ctx.caches, 'pods', namespace).filter(({ metadata }) =>
+    matchesRequirements(parsed, metadata.labels),
   );
-  const rivals = knownIn(job.caches, CACHE, namespace).filter((one) => {
-    const written = one.metadata.name === name ? selector : job.memory.get(keyOf(one))?.selector;
-    const its = written ? parseSelector(written) : null;
-    return its !== null && pods.some(({ metadata }) => matches(its, metadata.labels));
-  });
-  if (rivals.length < 2) return pods;
-  const error = `pods by selector ${selector} are controlled by multiple HPAs: [${rivals.map(keyOf).join(' ')}]`;
-  complain(look, 'ScalingActive', 'AmbiguousSelector', error);
+  const competingAutoscalers = listCachedInNamespace(ctx.caches, CACHE, namespace).filter(
+    (item) => {
+      const selectorText =
+        item.metadata.name === name ? selector : ctx.memory.get(getObjectKey(item))?.selector;
+      const otherSelector = selectorText ? tryParseSelector(selectorText) : null;
+      return (
+        otherSelector !== null &&
+        pods.some(({ metadata }) => matchesRequirements(otherSelector, metadata.labels))
+      );
+    },
+  );
+  if (competingAutoscalers.length < 2) return pods;
+  const error = `pods by selector ${selector} are controlled by multiple HPAs: [${competingAutoscalers.map(getObjectKey).join(' ')}]`;
+  reportFailure(state, 'ScalingActive', 'AmbiguousSelector', error);
   return error;
 }
 
-/** What client-go makes of an answer that is no Status (NewGenericServerResponse). */
-function refusal({ code, error }: Answer, resource: string): string {
+/** Returns client-go's error for a response that is not a Status (NewGenericServerResponse). */
+function formatServerError({ code, error }: ApiResult, resource: string): string {
   if (code === 404) return `the server could not find the requested resource (get ${resource})`;
   return code === 503
     ? `the server is currently unable to handle the request (get ${resource})`
     : error;
 }
 
-function* measure(
-  { job, hpa }: Look,
+function* computeReplicasForMetric(
+  { ctx, hpa }: AutoscalerSync,
   metric: Metric,
-  { selector, last }: Autoscaling,
+  { selector, last }: AutoscalerState,
   pods: readonly Pod[],
-): Sync<Average> {
+): SyncTask<MetricCalculation> {
   const { namespace } = hpa.metadata;
-  const source = metric[sourceOf(metric) ?? 'resource'] as Source; // the server has seen to that
+  const source = metric[getMetricSourceName(metric) ?? 'resource'] as MetricSource; // validated by the API server
   if (source.metric !== undefined)
-    return failedAverage(source, unserved(metric, source, namespace));
-  const path = `${pathOf({ apiVersion: METRICS, resource: 'pods' }, { namespace })}?labelSelector=${encodeURIComponent(selector)}`;
-  const answer = yield* ask({ method: 'GET', path });
-  const { items = [] }: { items?: PodMetrics[] } = Object(answer.body);
-  const why =
-    answer.error === ''
+    return createFailedCalculation(source, formatMissingAdapterError(metric, source, namespace));
+  const path = `${buildApiPath({ apiVersion: METRICS_API_VERSION, resource: 'pods' }, { namespace })}?labelSelector=${encodeURIComponent(selector)}`;
+  const response = yield* callApi({ method: 'GET', path });
+  const { items = [] }: { items?: PodMetrics[] } = Object(response.body);
+  const reason =
+    response.error === ''
       ? 'no metrics returned from resource metrics API'
-      : `unable to fetch metrics from resource metrics API: ${refusal(answer, 'pods.metrics.k8s.io')}`;
-  const average = averageOf(source, last.current, pods, items, termsOf(job));
+      : `unable to fetch metrics from resource metrics API: ${formatServerError(response, 'pods.metrics.k8s.io')}`;
+  const calculation = calculateResourceReplicas(
+    source,
+    last.current,
+    pods,
+    items,
+    getAutoscalerSettings(ctx),
+  );
   const error =
     items.length === 0
-      ? `unable to get metrics for resource ${source.name}: ${why}`
-      : average.error;
+      ? `unable to get metrics for resource ${source.name}: ${reason}`
+      : calculation.error;
   return {
-    ...average,
+    ...calculation,
     error:
       error &&
-      `failed to get ${source.name} ${average.isPercent ? 'utilization' : 'usage'}: ${error}`,
+      `failed to get ${source.name} ${calculation.isPercent ? 'utilization' : 'usage'}: ${error}`,
   };
 }
 
-/** No adapter for other metrics can run here; these are the words of a cluster that has none. */
-function unserved(
+/**
+ * Custom and external metrics adapters are not simulated. These are the errors of a cluster without
+ * one.
+ */
+function formatMissingAdapterError(
   { external }: Metric,
-  { metric, describedObject: object }: Source,
+  { metric, describedObject: object }: MetricSource,
   namespace = '',
 ): string {
   const name = metric?.name;
   if (external)
     return `unable to get external metric ${namespace}/${name}/nil: unable to fetch metrics from external metrics API: the server could not find the requested resource (get ${name}.external.metrics.k8s.io)`;
-  const whose = object ? `${object.kind} on ${namespace} ${object.name}/` : '';
-  return `unable to get metric ${name}: ${whose}unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered`;
+  const scope = object ? `${object.kind} on ${namespace} ${object.name}/` : '';
+  return `unable to get metric ${name}: ${scope}unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered`;
 }
 
-/** The status shows the first mean, in which nothing is assumed. */
-function measured(metric: Metric, average: Average | undefined): Metric {
-  if (!average?.first) return { type: '' };
-  const field = sourceOf(metric) ?? 'resource';
-  const { target: _, ...named } = metric[field] as Source; // it was measured
-  const { used, pods, value } = average.first;
+/** The status reports the first mean, which includes no assumed values. */
+function toMetricStatus(metric: Metric, calculation: MetricCalculation | undefined): Metric {
+  if (!calculation?.first) return { type: '' };
+  const field = getMetricSourceName(metric) ?? 'resource';
+  const { target: _, ...identifier } = metric[field] as MetricSource; // this source was measured
+  const { used, pods, value } = calculation.first;
   const current = {
-    averageValue: canonicalQuantity(`${Math.floor(used / pods)}m`),
-    ...(average.isPercent && { averageUtilization: value }),
+    averageValue: canonicalizeQuantity(`${Math.floor(used / pods)}m`),
+    ...(calculation.isPercent && { averageUtilization: value }),
   };
-  return { type: metric.type, [field]: { ...named, current } };
+  return { type: metric.type, [field]: { ...identifier, current } };
 }

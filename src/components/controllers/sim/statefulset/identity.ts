@@ -1,6 +1,11 @@
+/**
+ * Manages a StatefulSet pod's identity and claims (pkg/controller/statefulset,
+ * stateful_pod_control.go and stateful_set_utils.go). Operations return an error message, or ''.
+ */
+
 import { isSameJson } from '../../../../kernel/json';
-import { pathOf } from '../../../../kube/api';
-import type { Answer } from '../../../../kube/client/apiClient';
+import { buildApiPath } from '../../../../kube/api';
+import type { ApiResult } from '../../../../kube/client/apiClient';
 import type {
   ControllerRevision,
   KubeObject,
@@ -8,43 +13,42 @@ import type {
   Pod,
   StatefulSet,
 } from '../../../../kube/types';
-import { REVISION_HASH } from '../controllerRevisions';
-import { known, RESOURCES } from '../machinery/caches';
-import { aggregated, referenceOf, updating } from '../machinery/owning';
-import { ask, type Sync, type SyncContext } from '../machinery/syncing';
+import { REVISION_HASH_LABEL } from '../controllerRevisions';
+import { getCached, RESOURCES } from '../machinery/caches';
+import { aggregateErrors, buildUpdateRequest, newControllerRef } from '../machinery/owning';
+import { callApi, type SyncContext, type SyncTask } from '../machinery/syncing';
 
-/**
- * What belongs to a number: a pod's name and its claims (pkg/controller/statefulset, stateful_pod_control.go and
- * stateful_set_utils.go). What is done here gives its error; '' = none.
- */
+type PodControlContext = Pick<SyncContext, 'caches' | 'recordEvent'>;
+const CLAIM_CACHE = 'persistentvolumeclaims';
+const POD_NAME_LABEL = 'statefulset.kubernetes.io/pod-name';
 
-type SetJob = Pick<SyncContext, 'caches' | 'report'>;
-const CLAIMS = 'persistentvolumeclaims';
-const POD_NAME = 'statefulset.kubernetes.io/pod-name';
-
-export function parentAndOrdinal(name: string) {
+export function getParentNameAndOrdinal(name: string) {
   const [, parent = '', ordinal = -1] = /^(.*)-(\d+)$/.exec(name) ?? [];
   return { parent, ordinal: Number(ordinal) < 2 ** 31 ? Number(ordinal) : -1 };
 }
 
-export function ordinalOf({ metadata }: Pod): number {
-  return parentAndOrdinal(metadata.name).ordinal;
+export function getOrdinal({ metadata }: Pod): number {
+  return getParentNameAndOrdinal(metadata.name).ordinal;
 }
 
-export function isWanted({ spec }: StatefulSet, pod: Pod): boolean {
-  const place = ordinalOf(pod) - (spec.ordinals?.start ?? 0);
-  return place >= 0 && place < spec.replicas;
+export function isInOrdinalRange({ spec }: StatefulSet, pod: Pod): boolean {
+  const index = getOrdinal(pod) - (spec.ordinals?.start ?? 0);
+  return index >= 0 && index < spec.replicas;
 }
 
-export function claimName(template: string, set: string, ordinal: number): string {
-  return `${template}-${set}-${ordinal}`;
+export function getStatefulClaimName(template: string, setName: string, ordinal: number): string {
+  return `${template}-${setName}-${ordinal}`;
 }
 
-/** A pod that is still to be created: it has no phase. */
-export function podOf(set: StatefulSet, revision: ControllerRevision, ordinal: number): Pod {
-  const { metadata, spec } = (revision.data as StatefulSet).spec.template; // a patch of the set
-  const { namespace, name: parent } = set.metadata;
-  const { serviceName: subdomain } = set.spec;
+/** Builds a pod that has not been created yet. It has no phase. */
+export function newStatefulSetPod(
+  statefulSet: StatefulSet,
+  revision: ControllerRevision,
+  ordinal: number,
+): Pod {
+  const { metadata, spec } = (revision.data as StatefulSet).spec.template; // the revision's data is a StatefulSet patch
+  const { namespace, name: parent } = statefulSet.metadata;
+  const { serviceName: subdomain } = statefulSet.spec;
   const name = `${parent}-${ordinal}`;
   const pod = {
     apiVersion: 'v1',
@@ -54,156 +58,231 @@ export function podOf(set: StatefulSet, revision: ControllerRevision, ordinal: n
       name,
       generateName: `${parent}-`,
       namespace,
-      labels: { ...metadata?.labels, [REVISION_HASH]: revision.metadata.name },
-      ownerReferences: [referenceOf(set)],
+      labels: { ...metadata?.labels, [REVISION_HASH_LABEL]: revision.metadata.name },
+      ownerReferences: [newControllerRef(statefulSet)],
     },
     spec: { ...spec, hostname: name, ...(subdomain && { subdomain }) },
     status: {},
   };
-  return withStorage(set, withIdentity(pod as unknown as Pod)); // the server adds the rest
+  return withStorage(statefulSet, withIdentity(pod as unknown as Pod)); // the server adds the rest
 }
 
 function withIdentity(pod: Pod): Pod {
   const { name, labels } = pod.metadata;
-  if (labels?.[POD_NAME] === name) return pod;
-  const own = { [POD_NAME]: name, 'apps.kubernetes.io/pod-index': String(ordinalOf(pod)) };
-  return { ...pod, metadata: { ...pod.metadata, labels: { ...labels, ...own } } };
+  if (labels?.[POD_NAME_LABEL] === name) return pod;
+  const identityLabels = {
+    [POD_NAME_LABEL]: name,
+    'apps.kubernetes.io/pod-index': String(getOrdinal(pod)),
+  };
+  return { ...pod, metadata: { ...pod.metadata, labels: { ...labels, ...identityLabels } } };
 }
 
-function withStorage(set: StatefulSet, pod: Pod): Pod {
+function withStorage(statefulSet: StatefulSet, pod: Pod): Pod {
   const { volumes = [] } = pod.spec;
-  const own = (set.spec.volumeClaimTemplates ?? []).map(({ metadata: { name } }) => ({
-    name,
-    persistentVolumeClaim: { claimName: claimName(name, set.metadata.name, ordinalOf(pod)) },
-  }));
-  const isThere = own.every(({ name, persistentVolumeClaim: { claimName } }) =>
+  const claimVolumes = (statefulSet.spec.volumeClaimTemplates ?? []).map(
+    ({ metadata: { name } }) => ({
+      name,
+      persistentVolumeClaim: {
+        claimName: getStatefulClaimName(name, statefulSet.metadata.name, getOrdinal(pod)),
+      },
+    }),
+  );
+  const storageMatches = claimVolumes.every(({ name, persistentVolumeClaim: { claimName } }) =>
     volumes.some(
-      (one) => one.name === name && Object(one.persistentVolumeClaim).claimName === claimName,
+      (item) => item.name === name && Object(item.persistentVolumeClaim).claimName === claimName,
     ),
   );
-  const others = volumes.filter(({ name }) => !own.some((one) => one.name === name));
-  return isThere ? pod : { ...pod, spec: { ...pod.spec, volumes: [...own, ...others] } };
+  const others = volumes.filter(({ name }) => !claimVolumes.some((item) => item.name === name));
+  return storageMatches
+    ? pod
+    : { ...pod, spec: { ...pod.spec, volumes: [...claimVolumes, ...others] } };
 }
 
-function claimsOf({ caches }: SetJob, { metadata, spec }: StatefulSet, pod: Pod) {
+function getPodClaims({ caches }: PodControlContext, { metadata, spec }: StatefulSet, pod: Pod) {
   return (spec.volumeClaimTemplates ?? []).map((template) => {
-    const name = claimName(template.metadata.name, metadata.name, ordinalOf(pod));
-    return { template, name, claim: known(caches, CLAIMS, `${metadata.namespace}/${name}`) };
+    const name = getStatefulClaimName(template.metadata.name, metadata.name, getOrdinal(pod));
+    return {
+      template,
+      name,
+      claim: getCached(caches, CLAIM_CACHE, `${metadata.namespace}/${name}`),
+    };
   });
 }
 
-function said(
-  job: SetJob,
-  set: StatefulSet,
+function recordPodEvent(
+  ctx: PodControlContext,
+  statefulSet: StatefulSet,
   verb: 'Create' | 'Update' | 'Delete',
   pod: Pod,
   error: string,
 ): string {
-  const what = `${verb.toLowerCase()} Pod ${pod.metadata.name} in StatefulSet ${set.metadata.name}`;
-  if (error === '') job.report(set, 'Normal', `Successful${verb}`, `${what} successful`);
-  else job.report(set, 'Warning', `Failed${verb}`, `${what} failed error: ${error}`);
+  const description = `${verb.toLowerCase()} Pod ${pod.metadata.name} in StatefulSet ${statefulSet.metadata.name}`;
+  if (error === '')
+    ctx.recordEvent(statefulSet, 'Normal', `Successful${verb}`, `${description} successful`);
+  else
+    ctx.recordEvent(
+      statefulSet,
+      'Warning',
+      `Failed${verb}`,
+      `${description} failed error: ${error}`,
+    );
   return error;
 }
 
-export function* createClaims(job: SetJob, set: StatefulSet, pod: Pod): Sync<string> {
-  const { namespace } = set.metadata;
+export function* createClaims(
+  ctx: PodControlContext,
+  statefulSet: StatefulSet,
+  pod: Pod,
+): SyncTask<string> {
+  const { namespace } = statefulSet.metadata;
   const errors: string[] = [];
-  for (const { template, name, claim } of claimsOf(job, set, pod)) {
+  for (const { template, name, claim } of getPodClaims(ctx, statefulSet, pod)) {
     if (claim?.metadata.deletionTimestamp !== undefined)
       errors.push(`pvc ${name} is being deleted`);
     if (claim !== null) continue;
-    const labels = { ...template.metadata.labels, ...set.spec.selector.matchLabels };
+    const labels = { ...template.metadata.labels, ...statefulSet.spec.selector.matchLabels };
     const body = { ...template, metadata: { ...template.metadata, name, namespace, labels } };
-    const { code, error } = yield* ask({
+    const { code, error } = yield* callApi({
       method: 'POST',
-      path: pathOf(RESOURCES[CLAIMS], { namespace }),
+      path: buildApiPath(RESOURCES[CLAIM_CACHE], { namespace }),
       body,
     });
-    const whose = `Pod ${pod.metadata.name} in StatefulSet ${set.metadata.name}`;
+    const podDescription = `Pod ${pod.metadata.name} in StatefulSet ${statefulSet.metadata.name}`;
     if (error === '')
-      job.report(set, 'Normal', 'SuccessfulCreate', `create Claim ${name} ${whose} success`);
+      ctx.recordEvent(
+        statefulSet,
+        'Normal',
+        'SuccessfulCreate',
+        `create Claim ${name} ${podDescription} success`,
+      );
     else errors.push(`failed to create PVC ${name}: ${error}`);
     if (error !== '' && code !== 409)
-      job.report(
-        set,
+      ctx.recordEvent(
+        statefulSet,
         'Warning',
         'FailedCreate',
-        `create Claim ${name} for ${whose} failed error: ${error}`,
+        `create Claim ${name} for ${podDescription} failed error: ${error}`,
       );
   }
-  return aggregated(errors);
+  return aggregateErrors(errors);
 }
 
-/** It needs no expectations: a second pod of that name is refused. */
-export function* createMember(job: SetJob, set: StatefulSet, pod: Pod): Sync<string> {
-  const unclaimed = yield* createClaims(job, set, pod);
-  if (unclaimed !== '') return said(job, set, 'Create', pod, unclaimed);
-  const path = pathOf(RESOURCES.pods, { namespace: set.metadata.namespace });
-  const { code, error } = yield* ask({ method: 'POST', path, body: pod });
+/** No expectations are needed, because the server rejects a second pod with the same name. */
+export function* createStatefulPod(
+  ctx: PodControlContext,
+  statefulSet: StatefulSet,
+  pod: Pod,
+): SyncTask<string> {
+  const claimError = yield* createClaims(ctx, statefulSet, pod);
+  if (claimError !== '') return recordPodEvent(ctx, statefulSet, 'Create', pod, claimError);
+  const path = buildApiPath(RESOURCES.pods, { namespace: statefulSet.metadata.namespace });
+  const { code, error } = yield* callApi({ method: 'POST', path, body: pod });
   if (code === 409) return error;
-  const unowned = yield* ownClaims(job, set, pod);
-  return said(job, set, unowned === '' ? 'Create' : 'Update', pod, unowned || error);
+  const ownerError = yield* updateClaimOwners(ctx, statefulSet, pod);
+  return recordPodEvent(
+    ctx,
+    statefulSet,
+    ownerError === '' ? 'Create' : 'Update',
+    pod,
+    ownerError || error,
+  );
 }
 
-export function* deleteMember(job: SetJob, set: StatefulSet, pod: Pod): Sync<Answer> {
-  const answer = yield* ask({ method: 'DELETE', path: pathOf(RESOURCES.pods, pod.metadata) });
-  said(job, set, 'Delete', pod, answer.error);
-  return answer;
+export function* deleteStatefulPod(
+  ctx: PodControlContext,
+  statefulSet: StatefulSet,
+  pod: Pod,
+): SyncTask<ApiResult> {
+  const response = yield* callApi({
+    method: 'DELETE',
+    path: buildApiPath(RESOURCES.pods, pod.metadata),
+  });
+  recordPodEvent(ctx, statefulSet, 'Delete', pod, response.error);
+  return response;
 }
 
-/** Gives a pod its label back, and its claims their owner. Other volumes the server refuses, each time. */
-export function* mendMember(job: SetJob, set: StatefulSet, pod: Pod): Sync<string> {
-  const mended = withStorage(set, withIdentity(pod));
-  if (mended === pod && misowned(job, set, pod).length === 0) return '';
+/**
+ * Restores the pod's identity labels and its claims' owners. The server rejects a change of volumes
+ * every time.
+ */
+export function* updateStatefulPod(
+  ctx: PodControlContext,
+  statefulSet: StatefulSet,
+  pod: Pod,
+): SyncTask<string> {
+  const updated = withStorage(statefulSet, withIdentity(pod));
+  if (updated === pod && getClaimsWithFixedOwners(ctx, statefulSet, pod).length === 0) return '';
   const error =
-    (mended.spec === pod.spec ? '' : yield* createClaims(job, set, pod)) ||
-    (yield* ownClaims(job, set, pod)) ||
-    (yield* ask(updating('pods', mended))).error;
-  return said(job, set, 'Update', pod, error);
+    (updated.spec === pod.spec ? '' : yield* createClaims(ctx, statefulSet, pod)) ||
+    (yield* updateClaimOwners(ctx, statefulSet, pod)) ||
+    (yield* callApi(buildUpdateRequest('pods', updated))).error;
+  return recordPodEvent(ctx, statefulSet, 'Update', pod, error);
 }
 
-function names(reference: OwnerReference, { kind, metadata }: KubeObject): boolean {
+function refersTo(reference: OwnerReference, { kind, metadata }: KubeObject): boolean {
   return reference.kind === kind && reference.name === metadata.name;
 }
 
-function isOfNamesake(claim: KubeObject | null, owner: KubeObject): boolean {
+function hasStaleOwnerRef(claim: KubeObject | null, owner: KubeObject): boolean {
   return (claim?.metadata.ownerReferences ?? []).some(
-    (one) => names(one, owner) && one.uid !== owner.metadata.uid,
+    (item) => refersTo(item, owner) && item.uid !== owner.metadata.uid,
   );
 }
 
-/** A claim is about to go with the last pod of this number. */
-export function hasStaleClaim(job: SetJob, set: StatefulSet, pod: Pod): boolean {
+/** Whether a claim is about to be deleted along with the previous pod of this ordinal. */
+export function hasStaleClaim(ctx: PodControlContext, statefulSet: StatefulSet, pod: Pod): boolean {
   return (
-    set.spec.persistentVolumeClaimRetentionPolicy.whenScaled === 'Delete' &&
-    claimsOf(job, set, pod).some(({ claim }) => isOfNamesake(claim, pod))
+    statefulSet.spec.persistentVolumeClaimRetentionPolicy.whenScaled === 'Delete' &&
+    getPodClaims(ctx, statefulSet, pod).some(({ claim }) => hasStaleOwnerRef(claim, pod))
   );
 }
 
-/** The controller deletes no claim: it names the owner with which the garbage collector takes it. Gives them corrected. */
-function misowned(job: SetJob, set: StatefulSet, pod: Pod): KubeObject[] {
-  const { whenScaled, whenDeleted } = set.spec.persistentVolumeClaimRetentionPolicy;
+/**
+ * Returns the claims whose owner references need correcting, already corrected. The controller
+ * never deletes claims; it sets the owner and leaves that to the garbage collector.
+ */
+function getClaimsWithFixedOwners(
+  ctx: PodControlContext,
+  statefulSet: StatefulSet,
+  pod: Pod,
+): KubeObject[] {
+  const { whenScaled, whenDeleted } = statefulSet.spec.persistentVolumeClaimRetentionPolicy;
   const owner =
-    whenScaled === 'Delete' && !isWanted(set, pod) ? pod : whenDeleted === 'Delete' ? set : null;
-  return claimsOf(job, set, pod).flatMap(({ claim }) => {
-    if (claim === null || isOfNamesake(claim, set) || isOfNamesake(claim, pod)) return [];
-    const { ownerReferences: all = [] } = claim.metadata;
-    const others = all.filter((one) => !names(one, set) && !names(one, pod));
-    const own = owner === null || others.some((one) => one.controller) ? [] : [referenceOf(owner)];
+    whenScaled === 'Delete' && !isInOrdinalRange(statefulSet, pod)
+      ? pod
+      : whenDeleted === 'Delete'
+        ? statefulSet
+        : null;
+  return getPodClaims(ctx, statefulSet, pod).flatMap(({ claim }) => {
+    if (claim === null || hasStaleOwnerRef(claim, statefulSet) || hasStaleOwnerRef(claim, pod))
+      return [];
+    const { ownerReferences: references = [] } = claim.metadata;
+    const others = references.filter(
+      (item) => !refersTo(item, statefulSet) && !refersTo(item, pod),
+    );
+    const desiredRefs =
+      owner === null || others.some((item) => item.controller) ? [] : [newControllerRef(owner)];
     if (
       isSameJson(
-        all.filter((one) => !others.includes(one)),
-        own,
+        references.filter((item) => !others.includes(item)),
+        desiredRefs,
       )
     )
       return [];
-    return { ...claim, metadata: { ...claim.metadata, ownerReferences: [...others, ...own] } };
+    return {
+      ...claim,
+      metadata: { ...claim.metadata, ownerReferences: [...others, ...desiredRefs] },
+    };
   });
 }
 
-export function* ownClaims(job: SetJob, set: StatefulSet, pod: Pod): Sync<string> {
-  for (const claim of misowned(job, set, pod)) {
-    const { error } = yield* ask(updating(CLAIMS, claim));
+export function* updateClaimOwners(
+  ctx: PodControlContext,
+  statefulSet: StatefulSet,
+  pod: Pod,
+): SyncTask<string> {
+  for (const claim of getClaimsWithFixedOwners(ctx, statefulSet, pod)) {
+    const { error } = yield* callApi(buildUpdateRequest(CLAIM_CACHE, claim));
     if (error !== '')
       return `could not update claim ${claim.metadata.name} for delete policy ownerRefs: ${error}`;
   }

@@ -1,196 +1,258 @@
 import { isSameJson } from '../../../../kernel/json';
-import { keyOf } from '../../../../kube/api';
-import type { Change } from '../../../../kube/client/informer';
-import { selects } from '../../../../kube/labelSelectors';
-import { isEnabled } from '../../../../kube/release';
+import { getObjectKey } from '../../../../kube/api';
+import type { InformerChange } from '../../../../kube/client/informer';
+import { selectorMatches } from '../../../../kube/labelSelectors';
+import { isFeatureEnabled } from '../../../../kube/release';
 import type { ControllerRevision, Pod, StatefulSet } from '../../../../kube/types';
-import { discard, hashOf, isCurrent, revisionsOf, rewrite, snapshot } from '../controllerRevisions';
-import { partOf } from '../deployment/rollout';
 import {
-  controlledBy,
-  controllerOf,
-  known,
-  knownIn,
-  orphansIn,
-  resolved,
+  claimControllerRevisions,
+  createControllerRevision,
+  deleteControllerRevisions,
+  getRevisionHash,
+  matchesCurrentTemplate,
+  updateControllerRevision,
+} from '../controllerRevisions';
+import { resolveIntOrPercent } from '../deployment/rollout';
+import {
+  getCached,
+  getControllerRef,
+  listCachedInNamespace,
+  listControlledBy,
+  listOrphans,
+  resolveControllerRef,
 } from '../machinery/caches';
-import { aggregated, claim, updating } from '../machinery/owning';
-import { hasEnded, isReady, slowStart, untilAvailable } from '../machinery/pods';
+import { aggregateErrors, buildUpdateRequest, claimObjects } from '../machinery/owning';
+import { getTimeUntilAvailable, isPodTerminal, isReady, slowStartBatch } from '../machinery/pods';
 import {
-  ask,
-  controller,
-  type Desk,
-  fail,
-  type Sync,
+  type ControllerContext,
+  callApi,
+  defineController,
+  failSync,
   type SyncContext,
+  type SyncTask,
 } from '../machinery/syncing';
 import {
   createClaims,
-  createMember,
-  deleteMember,
+  createStatefulPod,
+  deleteStatefulPod,
+  getOrdinal,
+  getParentNameAndOrdinal,
   hasStaleClaim,
-  isWanted,
-  mendMember,
-  ordinalOf,
-  ownClaims,
-  parentAndOrdinal,
-  podOf,
+  isInOrdinalRange,
+  newStatefulSetPod,
+  updateClaimOwners,
+  updateStatefulPod,
 } from './identity';
 
 const CACHE = 'statefulsets';
 
-/** Keeps one pod for each number, and never two (pkg/controller/statefulset, stateful_set_control.go). */
-export const statefulSetController = controller<null>({
+/**
+ * Keeps exactly one pod for each ordinal, and never two (pkg/controller/statefulset,
+ * stateful_set_control.go).
+ */
+export const statefulSetController = defineController<null>({
   name: 'statefulset-controller',
   workers: 'concurrent-statefulset-syncs',
   retries: Number.POSITIVE_INFINITY,
   memory: null,
-  hears: { [CACHE]: ({ object }: Change, desk) => desk.queue(keyOf(object)), pods: hearPod },
-  reads: ['persistentvolumeclaims', 'controllerrevisions'],
-  sync,
+  eventHandlers: {
+    [CACHE]: ({ object }: InformerChange, ctx) => ctx.enqueue(getObjectKey(object)),
+    pods: onPodChange,
+  },
+  readOnlyCaches: ['persistentvolumeclaims', 'controllerrevisions'],
+  sync: syncStatefulSet,
 });
 
-function hearPod({ type, object: pod, before }: Change<Pod>, desk: Desk<null>): void {
-  for (const one of [before, pod]) {
-    const set = one && resolved(desk.caches, CACHE, 'StatefulSet', one);
-    if (set !== null) desk.queue(keyOf(set));
+function onPodChange(
+  { type, object: pod, before }: InformerChange<Pod>,
+  ctx: ControllerContext<null>,
+): void {
+  for (const version of [before, pod]) {
+    const statefulSet = version && resolveControllerRef(ctx.caches, CACHE, 'StatefulSet', version);
+    if (statefulSet !== null) ctx.enqueue(getObjectKey(statefulSet));
   }
-  if (type === 'deleted' || controllerOf(pod) !== null) return;
+  if (type === 'deleted' || getControllerRef(pod) !== null) return;
   const { namespace, labels } = pod.metadata;
   if (
     before !== null &&
-    controllerOf(before) === null &&
+    getControllerRef(before) === null &&
     isSameJson(before.metadata.labels, labels)
   )
     return;
-  for (const set of knownIn(desk.caches, CACHE, namespace))
-    if (selects(set.spec.selector, labels)) desk.queue(keyOf(set));
+  for (const statefulSet of listCachedInNamespace(ctx.caches, CACHE, namespace))
+    if (selectorMatches(statefulSet.spec.selector, labels)) ctx.enqueue(getObjectKey(statefulSet));
 }
 
-interface Look {
-  readonly job: SyncContext<null>;
-  readonly set: StatefulSet;
+interface StatefulSetSync {
+  readonly ctx: SyncContext<null>;
+  readonly statefulSet: StatefulSet;
   readonly pods: readonly Pod[];
-  /** The version before the update, and the one of the template; mostly the same. */
+  /**
+   * The revision before the update, and the revision of the current template. Usually they are the
+   * same.
+   */
   readonly current: ControllerRevision;
   readonly update: ControllerRevision;
   readonly collisionCount: number;
   readonly isOrdered: boolean;
-  /** Deleted in this sync, to make room for the new version. */
+  /** Pods deleted in this sync to be recreated at the new revision. */
   readonly replaced: Pod[];
 }
 
-/** An error; '' = go on; null = nothing is wrong, but whoever keeps the order has to wait here. */
-type Step = Sync<string | null>;
+/**
+ * Yields an error message, '' to continue, or null if there is no error but ordered processing must
+ * stop here.
+ */
+type PodStep = SyncTask<string | null>;
 
-function* sync(job: SyncContext<null>): Sync {
-  const { caches, key } = job;
-  const set = known(caches, CACHE, key);
-  if (set === null) return;
-  const { uid, name, namespace, deletionTimestamp } = set.metadata;
-  const revisions = yield* revisionsOf(job, set, CACHE);
+function* syncStatefulSet(ctx: SyncContext<null>): SyncTask {
+  const { caches, key } = ctx;
+  const statefulSet = getCached(caches, CACHE, key);
+  if (statefulSet === null) return;
+  const { uid, name, namespace, deletionTimestamp } = statefulSet.metadata;
+  const revisions = yield* claimControllerRevisions(ctx, statefulSet, CACHE);
   const candidates = [
-    ...controlledBy(caches, 'pods', uid),
-    ...orphansIn(caches, 'pods', namespace),
+    ...listControlledBy(caches, 'pods', uid),
+    ...listOrphans(caches, 'pods', namespace),
   ];
-  const isMember = ({ metadata }: Pod) => parentAndOrdinal(metadata.name).parent === name;
-  const pods = yield* claim(job, 'pods', set, CACHE, candidates, undefined, isMember);
-  const { update, collisionCount } = yield* revise(set, revisions);
-  const current =
-    revisions.find(({ metadata }) => metadata.name === set.status.currentRevision) ?? update;
-  const isOrdered = set.spec.podManagementPolicy !== 'Parallel';
-  const look: Look = { job, set, pods, current, update, collisionCount, isOrdered, replaced: [] };
-  // Nobody else says when a pod has been ready for long enough.
-  const waits = pods.flatMap(
-    (pod) => untilAvailable(pod, set.spec.minReadySeconds ?? 0, job) || [],
+  const isMember = ({ metadata }: Pod) => getParentNameAndOrdinal(metadata.name).parent === name;
+  const pods = yield* claimObjects(
+    ctx,
+    'pods',
+    statefulSet,
+    CACHE,
+    candidates,
+    undefined,
+    isMember,
   );
-  if (waits.length > 0) job.queue(key, Math.min(...waits));
+  const { update, collisionCount } = yield* getUpdateRevision(statefulSet, revisions);
+  const current =
+    revisions.find(({ metadata }) => metadata.name === statefulSet.status.currentRevision) ??
+    update;
+  const isOrdered = statefulSet.spec.podManagementPolicy !== 'Parallel';
+  const state: StatefulSetSync = {
+    ctx,
+    statefulSet,
+    pods,
+    current,
+    update,
+    collisionCount,
+    isOrdered,
+    replaced: [],
+  };
+  // No event fires when a ready pod becomes available, so requeue for that time.
+  const waits = pods.flatMap(
+    (pod) => getTimeUntilAvailable(pod, statefulSet.spec.minReadySeconds ?? 0, ctx) || [],
+  );
+  if (waits.length > 0) ctx.enqueue(key, Math.min(...waits));
 
-  const errors = [deletionTimestamp === undefined ? yield* manage(look) : ''];
-  const next = { ...set, status: statusOf(look) };
-  if (!isSameJson(next.status, set.status))
-    errors.push((yield* ask(updating(CACHE, next, 'status'))).error);
-  const live = new Set([current.metadata.name, update.metadata.name, ...pods.map(hashOf)]);
-  const past = revisions.filter(({ metadata }) => !live.has(metadata.name));
-  const { revisionHistoryLimit: limit } = set.spec;
-  if (limit >= 0) yield* discard(past.slice(0, Math.max(0, past.length - limit)));
-  const error = aggregated(errors.flatMap((one) => one || []));
-  if (error !== '') yield* fail(error);
+  const errors = [deletionTimestamp === undefined ? yield* updateStatefulSet(state) : ''];
+  const next = { ...statefulSet, status: computeStatus(state) };
+  if (!isSameJson(next.status, statefulSet.status))
+    errors.push((yield* callApi(buildUpdateRequest(CACHE, next, 'status'))).error);
+  const live = new Set([current.metadata.name, update.metadata.name, ...pods.map(getRevisionHash)]);
+  const unusedRevisions = revisions.filter(({ metadata }) => !live.has(metadata.name));
+  const { revisionHistoryLimit: limit } = statefulSet.spec;
+  if (limit >= 0)
+    yield* deleteControllerRevisions(
+      unusedRevisions.slice(0, Math.max(0, unusedRevisions.length - limit)),
+    );
+  const error = aggregateErrors(errors.flatMap((message) => message || []));
+  if (error !== '') yield* failSync(error);
 }
 
-/** The template's revision. One that comes back keeps its name and gets the next number. */
-function* revise(
-  set: StatefulSet,
+/**
+ * Returns the template's revision. A revision that is used again keeps its name and gets the next
+ * number.
+ */
+function* getUpdateRevision(
+  statefulSet: StatefulSet,
   revisions: readonly ControllerRevision[],
-): Sync<Pick<Look, 'update' | 'collisionCount'>> {
-  let { collisionCount = 0 } = set.status;
+): SyncTask<Pick<StatefulSetSync, 'update' | 'collisionCount'>> {
+  let { collisionCount = 0 } = statefulSet.status;
   const newest = revisions.at(-1);
   const revision = (newest?.revision ?? 0) + 1;
-  const same = revisions.findLast((one) => isCurrent(set, one));
-  if (same !== undefined)
+  const matching = revisions.findLast((candidate) =>
+    matchesCurrentTemplate(statefulSet, candidate),
+  );
+  if (matching !== undefined)
     return {
-      update: same === newest ? same : yield* rewrite({ ...same, revision }),
+      update:
+        matching === newest ? matching : yield* updateControllerRevision({ ...matching, revision }),
       collisionCount,
     };
   for (; ; collisionCount += 1) {
-    const { there, collision } = yield* snapshot(
-      set,
+    const { stored, collision } = yield* createControllerRevision(
+      statefulSet,
       revision,
       collisionCount,
       'controller.kubernetes.io/hash',
     );
-    if (collision === '') return { update: there, collisionCount };
+    if (collision === '') return { update: stored, collisionCount };
   }
 }
 
-function isGoing({ metadata }: Pod): boolean {
+function isPodTerminating({ metadata }: Pod): boolean {
   return metadata.deletionTimestamp !== undefined;
 }
 
-function isAvailable({ job, set }: Look, pod: Pod): boolean {
+function isAvailable({ ctx, statefulSet }: StatefulSetSync, pod: Pod): boolean {
   return (
-    pod.status.phase === 'Running' && untilAvailable(pod, set.spec.minReadySeconds ?? 0, job) === 0
+    pod.status.phase === 'Running' &&
+    getTimeUntilAvailable(pod, statefulSet.spec.minReadySeconds ?? 0, ctx) === 0
   );
 }
 
-function isHealthy(look: Look, pod: Pod): boolean {
-  return isAvailable(look, pod) && !isGoing(pod);
+function isHealthy(state: StatefulSetSync, pod: Pod): boolean {
+  return isAvailable(state, pod) && !isPodTerminating(pod);
 }
 
 /**
- * First all that are wanted, then those that are too many, and only then the update. So in order a pod that never gets
- * ready keeps even a mended template from reaching it (kubernetes/kubernetes#67250).
+ * Handles desired pods, then excess pods, and only then the update. With ordered management, a pod
+ * that never becomes ready therefore blocks even a fixed template (kubernetes/kubernetes#67250).
  */
-function* manage(look: Look): Step {
-  const { job, set, pods, current, update } = look;
+function* updateStatefulSet(state: StatefulSetSync): PodStep {
+  const { ctx, statefulSet, pods, current, update } = state;
   const {
     replicas: length,
     ordinals,
     updateStrategy: { type, rollingUpdate },
-  } = set.spec;
-  const old =
-    type === 'OnDelete' ? 0 : (rollingUpdate?.partition ?? set.status.currentReplicas ?? 0);
-  const byOrdinal = new Map(pods.map((pod) => [ordinalOf(pod), pod]));
-  const wanted = Array.from({ length }, (_, place) => {
-    const ordinal = place + (ordinals?.start ?? 0);
-    return byOrdinal.get(ordinal) ?? podOf(set, place < old ? current : update, ordinal);
+  } = statefulSet.spec;
+  const oldRevisionCount =
+    type === 'OnDelete' ? 0 : (rollingUpdate?.partition ?? statefulSet.status.currentReplicas ?? 0);
+  const byOrdinal = new Map(pods.map((pod) => [getOrdinal(pod), pod]));
+  const desiredPods = Array.from({ length }, (_, index) => {
+    const ordinal = index + (ordinals?.start ?? 0);
+    return (
+      byOrdinal.get(ordinal) ??
+      newStatefulSetPod(statefulSet, index < oldRevisionCount ? current : update, ordinal)
+    );
   });
   const condemned = pods
-    .filter((pod) => ordinalOf(pod) >= 0 && !isWanted(set, pod))
-    .sort((a, b) => ordinalOf(b) - ordinalOf(a));
-  const firstUnhealthy = condemned.findLast((pod) => !isHealthy(look, pod));
-  let outcome = yield* forAll(look, wanted, (pod) => keep(look, pod));
-  if (outcome === '') outcome = yield* forAll(look, condemned, (pod) => ownClaims(job, set, pod));
+    .filter((pod) => getOrdinal(pod) >= 0 && !isInOrdinalRange(statefulSet, pod))
+    .sort((a, b) => getOrdinal(b) - getOrdinal(a));
+  const firstUnhealthy = condemned.findLast((pod) => !isHealthy(state, pod));
+  let outcome = yield* runForAll(state, desiredPods, (pod) => processReplica(state, pod));
   if (outcome === '')
-    outcome = yield* forAll(look, condemned, (pod) => retire(look, pod, firstUnhealthy));
-  return outcome === '' && type === 'RollingUpdate' ? yield* roll(look, wanted) : outcome;
+    outcome = yield* runForAll(state, condemned, (pod) => updateClaimOwners(ctx, statefulSet, pod));
+  if (outcome === '')
+    outcome = yield* runForAll(state, condemned, (pod) =>
+      processCondemned(state, pod, firstUnhealthy),
+    );
+  return outcome === '' && type === 'RollingUpdate'
+    ? yield* performRollingUpdate(state, desiredPods)
+    : outcome;
 }
 
-function* forAll({ isOrdered }: Look, pods: readonly Pod[], step: (pod: Pod) => Step): Step {
+function* runForAll(
+  { isOrdered }: StatefulSetSync,
+  pods: readonly Pod[],
+  step: (pod: Pod) => PodStep,
+): PodStep {
   if (!isOrdered) {
-    const left = [...pods];
-    const { error } = yield* slowStart(pods.length, function* () {
-      return (yield* step(left.shift() as Pod)) ?? ''; // once for each
+    const remaining = [...pods];
+    const { error } = yield* slowStartBatch(pods.length, function* () {
+      return (yield* step(remaining.shift() as Pod)) ?? ''; // called once per pod
     });
     return error;
   }
@@ -201,67 +263,85 @@ function* forAll({ isOrdered }: Look, pods: readonly Pod[], step: (pod: Pod) => 
   return '';
 }
 
-function* keep(look: Look, pod: Pod): Step {
-  const { job, set, isOrdered } = look;
-  if (hasEnded(pod))
-    return isGoing(pod) ? null : (yield* remove(look, pod, 'it has ended')).error || null;
+function* processReplica(state: StatefulSetSync, pod: Pod): PodStep {
+  const { ctx, statefulSet, isOrdered } = state;
+  if (isPodTerminal(pod))
+    return isPodTerminating(pod)
+      ? null
+      : (yield* deleteReplica(state, pod, 'it has ended')).error || null;
   if (pod.status.phase === undefined) {
-    if (hasStaleClaim(job, set, pod)) return null;
-    job.note('ordinalMissing', { statefulSet: job.key, pod: pod.metadata.name });
-    return (yield* createMember(job, set, pod)) || null;
+    if (hasStaleClaim(ctx, statefulSet, pod)) return null;
+    ctx.note('ordinalMissing', { statefulSet: ctx.key, pod: pod.metadata.name });
+    return (yield* createStatefulPod(ctx, statefulSet, pod)) || null;
   }
   if (pod.status.phase === 'Pending')
     return (
-      (yield* createClaims(job, set, pod)) ||
-      (yield* (isOrdered ? ownClaims : mendMember)(job, set, pod)) ||
+      (yield* createClaims(ctx, statefulSet, pod)) ||
+      (yield* (isOrdered ? updateClaimOwners : updateStatefulPod)(ctx, statefulSet, pod)) ||
       null
     );
-  return isOrdered && !isHealthy(look, pod) ? null : yield* mendMember(job, set, pod);
+  return isOrdered && !isHealthy(state, pod)
+    ? null
+    : yield* updateStatefulPod(ctx, statefulSet, pod);
 }
 
-function* retire(look: Look, pod: Pod, firstUnhealthy: Pod | undefined): Step {
-  if (isGoing(pod) || (look.isOrdered && !isAvailable(look, pod) && pod !== firstUnhealthy))
+function* processCondemned(
+  state: StatefulSetSync,
+  pod: Pod,
+  firstUnhealthy: Pod | undefined,
+): PodStep {
+  if (
+    isPodTerminating(pod) ||
+    (state.isOrdered && !isAvailable(state, pod) && pod !== firstUnhealthy)
+  )
     return null;
-  return (yield* remove(look, pod, 'not wanted')).error || null;
+  return (yield* deleteReplica(state, pod, 'not wanted')).error || null;
 }
 
-function remove({ job, set }: Look, pod: Pod, why: string) {
-  job.note('ordinalDismissed', { statefulSet: job.key, pod: pod.metadata.name, why });
-  return deleteMember(job, set, pod);
+function deleteReplica({ ctx, statefulSet }: StatefulSetSync, pod: Pod, why: string) {
+  ctx.note('ordinalDismissed', { statefulSet: ctx.key, pod: pod.metadata.name, why });
+  return deleteStatefulPod(ctx, statefulSet, pod);
 }
 
-/** From the highest number down to the partition. */
-function* roll(look: Look, wanted: readonly Pod[]): Step {
-  const { job, set, update } = look;
-  const { partition = 0, maxUnavailable = 1 } = set.spec.updateStrategy.rollingUpdate ?? {};
-  const isCounted = isEnabled(job.release, 'MaxUnavailableStatefulSet');
-  const most = Math.max(1, partOf(maxUnavailable, wanted.length, Math.floor) ?? 1);
-  const room = isCounted ? most - wanted.filter((pod) => !isHealthy(look, pod)).length : 1;
-  for (const pod of wanted.slice(partition).reverse()) {
-    if (look.replaced.length >= room) break;
-    if (hashOf(pod) !== update.metadata.name && !isGoing(pod)) {
-      const { code, error } = yield* remove(look, pod, 'old version');
+/** Replaces pods from the highest ordinal down to the partition. */
+function* performRollingUpdate(state: StatefulSetSync, desiredPods: readonly Pod[]): PodStep {
+  const { ctx, statefulSet, update } = state;
+  const { partition = 0, maxUnavailable = 1 } = statefulSet.spec.updateStrategy.rollingUpdate ?? {};
+  const usesMaxUnavailable = isFeatureEnabled(ctx.release, 'MaxUnavailableStatefulSet');
+  const limit = Math.max(
+    1,
+    resolveIntOrPercent(maxUnavailable, desiredPods.length, Math.floor) ?? 1,
+  );
+  const budget = usesMaxUnavailable
+    ? limit - desiredPods.filter((pod) => !isHealthy(state, pod)).length
+    : 1;
+  for (const pod of desiredPods.slice(partition).reverse()) {
+    if (state.replaced.length >= budget) break;
+    if (getRevisionHash(pod) !== update.metadata.name && !isPodTerminating(pod)) {
+      const { code, error } = yield* deleteReplica(state, pod, 'old version');
       if (error !== '' && code !== 404) return error;
-      look.replaced.push(pod);
-    } else if (!isCounted && !isHealthy(look, pod)) break;
+      state.replaced.push(pod);
+    } else if (!usesMaxUnavailable && !isHealthy(state, pod)) break;
   }
   return '';
 }
 
-function statusOf(look: Look): StatefulSet['status'] {
-  const { set, pods, update, collisionCount, replaced } = look;
-  const madeOf = ({ metadata }: ControllerRevision) =>
-    pods.filter((pod) => hashOf(pod) === metadata.name && !isGoing(pod) && !replaced.includes(pod))
-      .length;
+function computeStatus(state: StatefulSetSync): StatefulSet['status'] {
+  const { statefulSet, pods, update, collisionCount, replaced } = state;
+  const countPodsAtRevision = ({ metadata }: ControllerRevision) =>
+    pods.filter(
+      (pod) =>
+        getRevisionHash(pod) === metadata.name && !isPodTerminating(pod) && !replaced.includes(pod),
+    ).length;
   const readyReplicas = pods.filter((pod) => pod.status.phase === 'Running' && isReady(pod)).length;
-  const updatedReplicas = madeOf(update);
-  const isOver =
-    set.spec.updateStrategy.type === 'RollingUpdate' &&
-    Math.min(readyReplicas, updatedReplicas) >= set.spec.replicas;
-  const current = isOver ? update : look.current;
-  const currentReplicas = madeOf(current);
+  const updatedReplicas = countPodsAtRevision(update);
+  const isUpdateComplete =
+    statefulSet.spec.updateStrategy.type === 'RollingUpdate' &&
+    Math.min(readyReplicas, updatedReplicas) >= statefulSet.spec.replicas;
+  const current = isUpdateComplete ? update : state.current;
+  const currentReplicas = countPodsAtRevision(current);
   return {
-    observedGeneration: set.metadata.generation ?? 0,
+    observedGeneration: statefulSet.metadata.generation ?? 0,
     replicas: pods.length,
     ...(readyReplicas > 0 && { readyReplicas }),
     ...(currentReplicas > 0 && { currentReplicas }),
@@ -269,6 +349,6 @@ function statusOf(look: Look): StatefulSet['status'] {
     currentRevision: current.metadata.name,
     updateRevision: update.metadata.name,
     collisionCount,
-    availableReplicas: pods.filter((pod) => isAvailable(look, pod)).length,
+    availableReplicas: pods.filter((pod) => isAvailable(state, pod)).length,
   };
 }

@@ -1,26 +1,32 @@
 import type { KubeEvent, KubeObject } from '../../../../kube/types';
-import { kindAt } from '../../../apiserver/kinds';
-import { NONE } from '../../../apiserver/kinds/columns';
-import { isFields } from '../../../apiserver/sim/patching';
-import type { Fault } from '../../sim/complaints';
-import { Fatal, fatal, type KubectlCommand, type Program, type Shell } from '../program';
-import { FILE_FLAGS, type Found, objectsOf, pathTo, targetsOf } from '../resources';
+import { findKindByResource } from '../../../apiserver/kinds';
+import { NONE_CELL } from '../../../apiserver/kinds/columns';
+import { isJsonObject } from '../../../apiserver/sim/patching';
+import type { KubectlError } from '../../sim/complaints';
+import { FatalError, fatal, type KubectlCommand, type Program, type Shell } from '../program';
 import {
-  bracketed,
-  core,
+  buildTargetPath,
+  FILE_FLAGS,
+  fetchObjects,
+  type ResourceInfo,
+  resolveTargets,
+} from '../resources';
+import {
+  coreResource,
   type Describer,
-  entriesOf,
+  describeLabelsAndAnnotations,
+  fetchRelated,
   field,
-  itemsIn,
+  formatGoList,
+  formatTimeSince,
+  getListItems,
+  getSortedMapEntries,
   type Lines,
-  labelled,
-  laidOut,
-  lookUp,
-  lookUpAll,
-  needed,
+  listRelated,
+  renderLines,
+  requireSuccess,
   section,
-  since,
-  sortedBy,
+  sortByKey,
 } from './describeLayout';
 import { NETWORK_DESCRIBERS } from './describeNetwork';
 import { POD_DESCRIBERS } from './describePods';
@@ -28,7 +34,10 @@ import { SETTING_DESCRIBERS } from './describeSettings';
 import { STORAGE_DESCRIBERS } from './describeStorage';
 import { WORKLOAD_DESCRIBERS } from './describeWorkloads';
 
-/** `kubectl describe` (kubectl pkg/cmd/describe, pkg/describe): which objects, their events, and kinds without a layout. */
+/**
+ * `kubectl describe` (kubectl pkg/cmd/describe, pkg/describe): object selection, events, and the
+ * generic describer.
+ */
 
 const DESCRIBERS: Readonly<Record<string, Describer>> = {
   ...POD_DESCRIBERS,
@@ -38,11 +47,14 @@ const DESCRIBERS: Readonly<Record<string, Describer>> = {
   ...SETTING_DESCRIBERS,
 };
 
-const WITHOUT_EVENTS =
+const KINDS_WITHOUT_EVENTS =
   /^(Namespace|Secret|LimitRange|ResourceQuota|NetworkPolicy|(Cluster)?Role(Binding)?)$/;
 
-/** `apiVersion` is `API Version`; a name with other signs than letters and hyphens stays. */
-function titleOf(name: string): string {
+/**
+ * Turns `apiVersion` into `API Version`. A name with characters other than letters and hyphens is
+ * unchanged.
+ */
+function toFieldTitle(name: string): string {
   if (/[^\p{L}-]/u.test(name)) return name;
   const words = name.match(/\p{Lu}?\p{Ll}+|\p{Lu}+(?!\p{Ll})|[^\p{Lu}\p{Ll}]+/gu) ?? [];
   return words
@@ -50,126 +62,146 @@ function titleOf(name: string): string {
     .join(' ');
 }
 
-/** As Go's `%v`. */
-function valueText(value: unknown): string {
-  if (Array.isArray(value)) return bracketed(value.map(valueText));
+/** Formats like Go's `%v`. */
+function formatValue(value: unknown): string {
+  if (Array.isArray(value)) return formatGoList(value.map(formatValue));
   if (typeof value === 'number' && value !== 0 && Math.abs(value) < 1e-4)
     return value.toExponential().replace(/e-(\d)$/, 'e-0$1');
-  if (!isFields(value)) return String(value ?? '<nil>');
-  return `map${bracketed(entriesOf(value).map(([key, one]) => `${key}:${valueText(one)}`))}`;
+  if (!isJsonObject(value)) return String(value ?? '<nil>');
+  return `map${formatGoList(getSortedMapEntries(value).map(([key, item]) => `${key}:${formatValue(item)}`))}`;
 }
 
-function treeLines(fields: Readonly<Record<string, unknown>>): Lines {
-  return entriesOf(fields).map(([name, value]) => {
-    if (!isFields(value) && !Array.isArray(value)) return field(titleOf(name), valueText(value));
+function describeFields(fields: Readonly<Record<string, unknown>>): Lines {
+  return getSortedMapEntries(fields).map(([name, value]) => {
+    if (!isJsonObject(value) && !Array.isArray(value))
+      return field(toFieldTitle(name), formatValue(value));
     const members: unknown[] = Array.isArray(value) ? value : [value];
     return section(
-      titleOf(name),
-      members.map((one) => (isFields(one) ? treeLines(one) : valueText(one))),
+      toFieldTitle(name),
+      members.map((item) => (isJsonObject(item) ? describeFields(item) : formatValue(item))),
     );
   });
 }
 
-function genericLines(object: KubeObject): Lines[] {
+function describeGeneric(object: KubeObject): Lines[] {
   const { name, namespace, labels, annotations, managedFields, ...metadata } = object.metadata;
   return [
     field('Name', name),
     field('Namespace', namespace),
-    labelled(object.metadata),
-    treeLines({ ...object, metadata }),
+    describeLabelsAndAnnotations(object.metadata),
+    describeFields({ ...object, metadata }),
   ];
 }
 
-function eventLine(event: KubeEvent, shell: Shell): string {
+function formatEventRow(event: KubeEvent, shell: Shell): string {
   const { series, count = 0, type, reason, source, reportingComponent, message = '' } = event;
-  const first = since(shell, event.eventTime ?? event.firstTimestamp);
-  const last = since(shell, series?.lastObservedTime ?? event.lastTimestamp);
+  const first = formatTimeSince(shell, event.eventTime ?? event.firstTimestamp);
+  const last = formatTimeSince(shell, series?.lastObservedTime ?? event.lastTimestamp);
   const age = series || count > 1 ? `${last} (x${series?.count ?? count} over ${first})` : first;
   return [type, reason, age, source?.component || reportingComponent, message.trim()].join('\t');
 }
 
-function* eventLines(shell: Shell, { kind, metadata }: KubeObject, type: string): Program<Lines> {
+function* describeEvents(
+  shell: Shell,
+  { kind, metadata }: KubeObject,
+  type: string,
+): Program<Lines> {
   const { name, namespace, uid, annotations } = metadata;
-  // Kubelets know a node by its name, and a static pod by the uid that they have given it.
+  // Kubelets use a node's name as its UID in events, and their own UID for a static pod.
   const uids = { Node: [uid, name], Pod: [annotations?.['kubernetes.io/config.mirror'] ?? uid] };
   const events: KubeEvent[] = [];
-  for (const known of type === 'Node' || type === 'Pod' ? uids[type] : [uid]) {
-    const about = { name, namespace: namespace ?? '', ...(type !== 'Pod' && { kind }), uid: known };
-    const fieldSelector = Object.entries(about)
+  for (const eventUid of type === 'Node' || type === 'Pod' ? uids[type] : [uid]) {
+    const involvedObject = {
+      name,
+      namespace: namespace ?? '',
+      ...(type !== 'Pod' && { kind }),
+      uid: eventUid,
+    };
+    const fieldSelector = Object.entries(involvedObject)
       .map(([key, value]) => `involvedObject.${key}=${value.replace(/[\\,=]/g, '\\$&')}`)
       .join(',');
-    // Events that may not be read look like none, but for a ConfigMap.
-    const heard = yield* lookUpAll(core('events'), namespace, { fieldSelector });
-    events.push(...itemsIn<KubeEvent>(type === 'ConfigMap' ? needed(heard) : heard));
+    // Events that cannot be read are shown as none, except for a ConfigMap, where that is an error.
+    const response = yield* listRelated(coreResource('events'), namespace, { fieldSelector });
+    events.push(
+      ...getListItems<KubeEvent>(type === 'ConfigMap' ? requireSuccess(response) : response),
+    );
   }
-  if (events.length === 0) return field('Events', NONE);
+  if (events.length === 0) return field('Events', NONE_CELL);
   return section(
     'Events',
     'Type\tReason\tAge\tFrom\tMessage',
     '----\t------\t----\t----\t-------',
-    // The scheduler's have no such time, and so come first.
-    sortedBy(events, (one) => one.lastTimestamp ?? '').map((one) => eventLine(one, shell)),
+    // The scheduler's events have no lastTimestamp, so they sort first.
+    sortByKey(events, (item) => item.lastTimestamp ?? '').map((item) =>
+      formatEventRow(item, shell),
+    ),
   );
 }
 
-/** It is read once more, as the real one does: whoever may list a kind need not be allowed to get it. */
-function* description(shell: Shell, found: Found): Program<string> {
-  // Anybody can define another `Pod`: it has no type. Autoscalers are told in their newest version.
-  const kind = kindAt('autoscaling/v2', found.kind.resource) ?? found.kind;
-  const type = found.kind.type && found.kind.kind;
-  const path = pathTo(shell, type === '' ? found : { ...found, kind });
-  const object = needed(yield* lookUp(path)).body as KubeObject;
-  const told = (DESCRIBERS[type] ?? genericLines)(object as never, shell);
-  const hasEvents = shell.isOn('show-events', true) && !WITHOUT_EVENTS.test(type);
-  return laidOut([
-    'next' in told ? yield* told : told,
-    hasEvents && (yield* eventLines(shell, object, type)),
+/**
+ * Fetches the object again, like the real kubectl: a user who may list a kind may not be allowed to
+ * get it.
+ */
+function* describeObject(shell: Shell, info: ResourceInfo): Program<string> {
+  // A custom kind may also be named `Pod`, but has no `type`. Autoscalers are described in their
+  // newest version.
+  const kind = findKindByResource('autoscaling/v2', info.kind.resource) ?? info.kind;
+  const type = info.kind.type && info.kind.kind;
+  const path = buildTargetPath(shell, type === '' ? info : { ...info, kind });
+  const object = requireSuccess(yield* fetchRelated(path)).body as KubeObject;
+  const lines = (DESCRIBERS[type] ?? describeGeneric)(object as never, shell);
+  const hasEvents = shell.getBool('show-events', true) && !KINDS_WITHOUT_EVENTS.test(type);
+  return renderLines([
+    'next' in lines ? yield* lines : lines,
+    hasEvents && (yield* describeEvents(shell, object, type)),
   ]);
 }
 
-function* describe(shell: Shell): Program {
+function* runDescribe(shell: Shell): Program {
   const { args } = shell;
-  if (args.length === 0 && !shell.has('filename'))
+  if (args.length === 0 && !shell.hasFlag('filename'))
     fatal(
       'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
     );
-  const targets = yield* targetsOf(shell);
-  const isEverywhere = shell.isOn('all-namespaces');
-  if (targets.some((one) => one.kind.isNamespaced && one.name && one.namespace === undefined))
+  const targets = yield* resolveTargets(shell);
+  const isAllNamespaces = shell.getBool('all-namespaces');
+  if (targets.some((item) => item.kind.isNamespaced && item.name && item.namespace === undefined))
     fatal('a resource cannot be retrieved by name across all namespaces');
-  const faults: Fault[] = [];
-  const fail = (fault: Fault | string) =>
-    typeof fault === 'string' ? shell.fail(fault) : faults.push(fault);
-  const all = yield* objectsOf({ ...shell, fail }, targets);
+  const errors: KubectlError[] = [];
+  const fail = (failure: KubectlError | string) =>
+    typeof failure === 'string' ? shell.fail(failure) : errors.push(failure);
+  const objects = yield* fetchObjects({ ...shell, fail }, targets);
   const [only, ...others] = targets;
-  if (only && others.length === 0 && args.length === 2 && faults[0]?.status?.code === 404) {
-    // What is no name may be how names begin.
-    const similar = (yield* objectsOf(shell, [{ ...only, name: '' }])).filter(({ name }) =>
+  if (only && others.length === 0 && args.length === 2 && errors[0]?.status?.code === 404) {
+    // If no object has that name, treat it as a name prefix.
+    const similar = (yield* fetchObjects(shell, [{ ...only, name: '' }])).filter(({ name }) =>
       name.startsWith(only.name),
     );
-    for (const one of similar) shell.out(`${yield* description(shell, one)}\n`);
+    for (const item of similar) shell.out(`${yield* describeObject(shell, item)}\n`);
     if (similar.length > 0) return;
   }
-  let gap = '';
-  for (const one of all) {
+  let separator = '';
+  for (const item of objects) {
     try {
-      shell.out(gap + (yield* description(shell, one)));
-      gap = '\n\n';
+      shell.out(separator + (yield* describeObject(shell, item)));
+      separator = '\n\n';
     } catch (error) {
-      if (!(error instanceof Fatal)) throw error;
-      faults.push(error.fault);
+      if (!(error instanceof FatalError)) throw error;
+      errors.push(error.fault);
     }
   }
-  for (const fault of new Map(faults.map((one) => [one.status?.message ?? one.text, one])).values())
-    shell.fail(fault);
-  if (targets.length > 0 && all.length === 0 && faults.length === 0)
-    shell.err(`No resources found${isEverywhere ? '' : ` in ${shell.namespace} namespace.`}\n`);
+  for (const failure of new Map(
+    errors.map((item) => [item.status?.message ?? item.text, item]),
+  ).values())
+    shell.fail(failure);
+  if (targets.length > 0 && objects.length === 0 && errors.length === 0)
+    shell.err(`No resources found${isAllNamespaces ? '' : ` in ${shell.namespace} namespace.`}\n`);
 }
 
 export const DESCRIBE_COMMANDS: readonly KubectlCommand[] = [
   {
     name: 'describe',
-    about: 'Tell all about objects, with what belongs to them and their events',
+    description: 'Tell all about objects, with what belongs to them and their events',
     usage: '(TYPE [NAME_PREFIX | -l SELECTOR] | TYPE/NAME … | -f FILE)',
     flags: {
       ...FILE_FLAGS,
@@ -177,7 +209,7 @@ export const DESCRIBE_COMMANDS: readonly KubectlCommand[] = [
       'all-namespaces,A': 'switch',
       'show-events': 'switch',
     },
-    lacks: ['chunk-size', 'kustomize', 'k'],
-    run: describe,
+    unmodeledFlags: ['chunk-size', 'kustomize', 'k'],
+    run: runDescribe,
   },
 ];

@@ -1,39 +1,44 @@
-import { pathOf } from '../../../../kube/api';
+import { buildApiPath } from '../../../../kube/api';
 import {
   type Endpoint,
   type EndpointPort,
   type EndpointSlice,
   type Endpoints,
-  SERVICE_NAME,
+  SERVICE_NAME_LABEL,
 } from '../../../../kube/endpoints';
 import type { Service } from '../../../../kube/types';
-import { firstOf, labelsText, NONE, selectorText } from '../../../apiserver/kinds/columns';
-import type { Ingress, IngressClass, Policy } from '../../../apiserver/kinds/networkKinds';
-import type { Heard } from '../../types';
+import {
+  formatLabelSelector,
+  formatLabels,
+  joinTruncated,
+  NONE_CELL,
+} from '../../../apiserver/kinds/columns';
+import type { Ingress, IngressClass, NetworkPolicy } from '../../../apiserver/kinds/networkKinds';
+import type { RequestResult } from '../../types';
 import type { Program } from '../program';
 import {
-  annotationLines,
-  core,
+  coreResource,
   type Describer,
+  describeAnnotations,
+  describeLabelsAndAnnotations,
+  describeName,
+  fetchRelated,
   field,
-  ifSet,
-  indented,
-  itemsIn,
+  formatPairs,
+  getListItems,
+  indentLines,
   type Lines,
-  labelled,
-  lookUp,
-  lookUpAll,
-  named,
-  pairsOf,
+  listRelated,
+  multilineField,
+  optionalField,
   section,
   sectionIfAny,
-  stacked,
   table,
   UNSET,
 } from './describeLayout';
-import { referenceLines } from './describeStorage';
+import { describeReference } from './describeStorage';
 
-/** Services, what stands behind them, and the ways to them. */
+/** Describers for Services, their endpoints, Ingresses and NetworkPolicies. */
 
 type FullService = Service & {
   readonly spec: {
@@ -46,15 +51,21 @@ type FullService = Service & {
   };
 };
 
-function slicesOf(namespace: string | undefined, service: string): Program<Heard> {
-  return lookUpAll({ apiVersion: 'discovery.k8s.io/v1', resource: 'endpointslices' }, namespace, {
-    labelSelector: `${SERVICE_NAME}=${service}`,
+function listEndpointSlices(
+  namespace: string | undefined,
+  service: string,
+): Program<RequestResult> {
+  return listRelated({ apiVersion: 'discovery.k8s.io/v1', resource: 'endpointslices' }, namespace, {
+    labelSelector: `${SERVICE_NAME_LABEL}=${service}`,
   });
 }
 
-/** The ready ones behind a port of a Service. With slices but nobody in them it is empty, not `<none>`. */
-function backendsText(slices: readonly EndpointSlice[], portName = ''): string {
-  const all = slices.flatMap(({ ports, endpoints }) => {
+/**
+ * Formats the ready endpoints of a Service port. If slices exist but have no endpoints, the result
+ * is empty rather than `<none>`.
+ */
+function formatBackends(slices: readonly EndpointSlice[], portName = ''): string {
+  const backends = slices.flatMap(({ ports, endpoints }) => {
     const hosts = (endpoints ?? [])
       .filter(({ conditions }) => conditions?.ready !== false)
       .map(({ addresses }) => addresses[0] ?? '');
@@ -65,125 +76,135 @@ function backendsText(slices: readonly EndpointSlice[], portName = ''): string {
         hosts.map((host) => `${host.includes(':') ? `[${host}]` : host}:${port}`),
       );
   });
-  return slices.length === 0 ? NONE : firstOf(all);
+  return slices.length === 0 ? NONE_CELL : joinTruncated(backends);
 }
 
-function* serviceLines({ metadata, spec, status }: FullService): Program<Lines> {
-  const slices = itemsIn<EndpointSlice>(yield* slicesOf(metadata.namespace, metadata.name));
+function* describeService({ metadata, spec, status }: FullService): Program<Lines> {
+  const slices = getListItems<EndpointSlice>(
+    yield* listEndpointSlices(metadata.namespace, metadata.name),
+  );
   const balancers = status?.loadBalancer?.ingress?.map(
     ({ ip, ipMode, hostname }: { ip?: string; ipMode?: string; hostname?: string }) =>
       ip ? `${ip}${ipMode ? ` (${ipMode})` : ''}` : hostname,
   );
   return [
-    named(metadata),
-    labelled(metadata),
-    field('Selector', labelsText(spec.selector)),
+    describeName(metadata),
+    describeLabelsAndAnnotations(metadata),
+    field('Selector', formatLabels(spec.selector)),
     field('Type', spec.type),
-    ifSet('IP Family Policy', spec.ipFamilyPolicy),
-    field('IP Families', spec.ipFamilies?.join(',') || NONE),
+    optionalField('IP Family Policy', spec.ipFamilyPolicy),
+    field('IP Families', spec.ipFamilies?.join(',') || NONE_CELL),
     field('IP', spec.clusterIP),
-    field('IPs', spec.clusterIPs?.join(',') || NONE),
-    ifSet('External IPs', spec.externalIPs?.join(',')),
-    ifSet('Desired LoadBalancer IP', spec.loadBalancerIP),
-    ifSet('External Name', spec.externalName),
-    ifSet('LoadBalancer Ingress', balancers?.join(', ')),
+    field('IPs', spec.clusterIPs?.join(',') || NONE_CELL),
+    optionalField('External IPs', spec.externalIPs?.join(',')),
+    optionalField('Desired LoadBalancer IP', spec.loadBalancerIP),
+    optionalField('External Name', spec.externalName),
+    optionalField('LoadBalancer Ingress', balancers?.join(', ')),
     spec.ports?.map(({ name, port, protocol, targetPort, nodePort }) => [
       field('Port', `${name || UNSET}\t${port}/${protocol}`),
       field('TargetPort', `${targetPort}/${protocol}`),
-      ifSet('NodePort', nodePort ? `${name || UNSET}\t${nodePort}/${protocol}` : ''),
-      field('Endpoints', backendsText(slices, name)),
+      optionalField('NodePort', nodePort ? `${name || UNSET}\t${nodePort}/${protocol}` : ''),
+      field('Endpoints', formatBackends(slices, name)),
     ]),
     field('Session Affinity', spec.sessionAffinity),
-    ifSet('External Traffic Policy', spec.externalTrafficPolicy),
-    ifSet('Internal Traffic Policy', spec.internalTrafficPolicy),
-    ifSet('HealthCheck NodePort', spec.healthCheckNodePort),
-    ifSet('LoadBalancer Source Ranges', spec.loadBalancerSourceRanges?.join(',')),
-    ifSet('Traffic Distribution', spec.trafficDistribution),
+    optionalField('External Traffic Policy', spec.externalTrafficPolicy),
+    optionalField('Internal Traffic Policy', spec.internalTrafficPolicy),
+    optionalField('HealthCheck NodePort', spec.healthCheckNodePort),
+    optionalField('LoadBalancer Source Ranges', spec.loadBalancerSourceRanges?.join(',')),
+    optionalField('Traffic Distribution', spec.trafficDistribution),
   ];
 }
 
-function portTable(ports: readonly EndpointPort[] | null | undefined): Lines {
-  const rows = (ports ?? []).map((one) => [one.name || UNSET, one.port ?? UNSET, one.protocol]);
+function describePorts(ports: readonly EndpointPort[] | null | undefined): Lines {
+  const rows = (ports ?? []).map((item) => [item.name || UNSET, item.port ?? UNSET, item.protocol]);
   return rows.length > 0 && table('Name\tPort\tProtocol', rows);
 }
 
-function endpointsLines({ metadata, subsets }: Endpoints): Lines[] {
-  const listed = (all: readonly { ip: string }[] = []) => all.map(({ ip }) => ip).join(',') || NONE;
+function describeEndpoints({ metadata, subsets }: Endpoints): Lines[] {
+  const formatAddresses = (all: readonly { ip: string }[] = []) =>
+    all.map(({ ip }) => ip).join(',') || NONE_CELL;
   return [
-    named(metadata),
-    labelled(metadata),
+    describeName(metadata),
+    describeLabelsAndAnnotations(metadata),
     'Subsets:',
     subsets?.map(({ addresses, notReadyAddresses, ports }) => [
-      indented([
-        field('Addresses', listed(addresses)),
-        field('NotReadyAddresses', listed(notReadyAddresses)),
-        sectionIfAny('Ports', portTable(ports)),
+      indentLines([
+        field('Addresses', formatAddresses(addresses)),
+        field('NotReadyAddresses', formatAddresses(notReadyAddresses)),
+        sectionIfAny('Ports', describePorts(ports)),
       ]),
       '',
     ]),
   ];
 }
 
-function sliceLines({ metadata, addressType, ports, endpoints }: EndpointSlice): Lines[] {
-  const member = (one: Endpoint & { readonly hostname?: string }) => [
-    field('- Addresses', one.addresses.join(', ')),
-    indented([
-      section('Conditions', field('Ready', one.conditions?.ready ?? UNSET)),
-      field('Hostname', one.hostname ?? UNSET),
-      ifSet(
+function describeEndpointSlice({
+  metadata,
+  addressType,
+  ports,
+  endpoints,
+}: EndpointSlice): Lines[] {
+  const describeEndpoint = (item: Endpoint & { readonly hostname?: string }) => [
+    field('- Addresses', item.addresses.join(', ')),
+    indentLines([
+      section('Conditions', field('Ready', item.conditions?.ready ?? UNSET)),
+      field('Hostname', item.hostname ?? UNSET),
+      optionalField(
         'TargetRef',
-        one.targetRef && `${one.targetRef.kind ?? ''}/${one.targetRef.name ?? ''}`,
+        item.targetRef && `${item.targetRef.kind ?? ''}/${item.targetRef.name ?? ''}`,
       ),
-      field('NodeName', one.nodeName ?? UNSET),
-      field('Zone', one.zone ?? UNSET),
+      field('NodeName', item.nodeName ?? UNSET),
+      field('Zone', item.zone ?? UNSET),
     ]),
   ];
   return [
-    named(metadata),
-    labelled(metadata),
+    describeName(metadata),
+    describeLabelsAndAnnotations(metadata),
     field('AddressType', addressType),
-    sectionIfAny('Ports', portTable(ports), ` ${UNSET}`),
-    sectionIfAny('Endpoints', endpoints?.map(member), ` ${NONE}`),
+    sectionIfAny('Ports', describePorts(ports), ` ${UNSET}`),
+    sectionIfAny('Endpoints', endpoints?.map(describeEndpoint), ` ${NONE_CELL}`),
   ];
 }
 
-function* routeText(
+function* formatIngressBackend(
   namespace: string | undefined,
   { service, resource }: NonNullable<Ingress['spec']['defaultBackend']>,
 ): Program<string> {
   if (service === undefined)
-    return `APIGroup: ${resource?.apiGroup ?? NONE}, Kind: ${resource?.kind}, Name: ${resource?.name}`;
-  const { name, port: wanted } = service;
-  const title = `${name}:${wanted?.number || wanted?.name}`;
-  const slices = yield* slicesOf(namespace, name);
+    return `APIGroup: ${resource?.apiGroup ?? NONE_CELL}, Kind: ${resource?.kind}, Name: ${resource?.name}`;
+  const { name, port: backendPort } = service;
+  const title = `${name}:${backendPort?.number || backendPort?.name}`;
+  const slices = yield* listEndpointSlices(namespace, name);
   const { error, body } =
-    slices.error === '' ? yield* lookUp(pathOf(core('services'), { namespace, name })) : slices;
+    slices.error === ''
+      ? yield* fetchRelated(buildApiPath(coreResource('services'), { namespace, name }))
+      : slices;
   if (error !== '') return `${title} (<error: ${error}>)`;
-  const port = (body as Service).spec.ports?.findLast((one) =>
-    wanted?.number ? one.port === wanted.number : one.name === wanted?.name,
+  const port = (body as Service).spec.ports?.findLast((item) =>
+    backendPort?.number ? item.port === backendPort.number : item.name === backendPort?.name,
   );
-  return `${title} (${backendsText(itemsIn(slices), port?.name)})`;
+  return `${title} (${formatBackends(getListItems(slices), port?.name)})`;
 }
 
-function* ingressLines({ metadata, spec, status }: Ingress): Program<Lines> {
+function* describeIngress({ metadata, spec, status }: Ingress): Program<Lines> {
   const { namespace } = metadata;
-  const otherwise = spec.defaultBackend
-    ? yield* routeText(namespace, spec.defaultBackend)
+  const defaultBackend = spec.defaultBackend
+    ? yield* formatIngressBackend(namespace, spec.defaultBackend)
     : '<default>';
   const rows: string[][] = [];
   for (const { host, http } of spec.rules ?? []) {
     if (http !== undefined) rows.push([host || '*', '']);
     for (const { path = '', backend } of http?.paths ?? [])
-      rows.push(['  ', `${path} `, yield* routeText(namespace, backend)]);
+      rows.push(['  ', `${path} `, yield* formatIngressBackend(namespace, backend)]);
   }
   const addresses = status?.loadBalancer?.ingress?.map(({ ip, hostname }) => ip || hostname);
   return [
     field('Name', metadata.name),
-    stacked('Labels', pairsOf(metadata.labels)),
+    multilineField('Labels', formatPairs(metadata.labels)),
     field('Namespace', namespace),
     field('Address', [...new Set(addresses)].sort().join(',')),
-    field('Ingress Class', spec.ingressClassName ?? NONE),
-    field('Default backend', otherwise),
+    field('Ingress Class', spec.ingressClassName ?? NONE_CELL),
+    field('Default backend', defaultBackend),
     sectionIfAny(
       'TLS',
       spec.tls?.map(
@@ -193,41 +214,44 @@ function* ingressLines({ metadata, spec, status }: Ingress): Program<Lines> {
     ),
     section(
       'Rules',
-      table('Host\tPath\tBackends', rows.length > 0 ? rows : [['*', '*', otherwise]]),
+      table('Host\tPath\tBackends', rows.length > 0 ? rows : [['*', '*', defaultBackend]]),
     ),
-    annotationLines(metadata.annotations),
+    describeAnnotations(metadata.annotations),
   ];
 }
 
-function ingressClassLines({ metadata, spec }: IngressClass): Lines[] {
+function describeIngressClass({ metadata, spec }: IngressClass): Lines[] {
   return [
-    named(metadata),
-    labelled(metadata),
+    describeName(metadata),
+    describeLabelsAndAnnotations(metadata),
     field('Controller', spec.controller),
-    referenceLines('Parameters', spec.parameters),
+    describeReference('Parameters', spec.parameters),
   ];
 }
 
-const WAYS = [
-  { type: 'Ingress', way: 'ingress', peers: 'from', title: 'From', end: 'source' },
-  { type: 'Egress', way: 'egress', peers: 'to', title: 'To', end: 'destination' },
+const TRAFFIC_DIRECTIONS = [
+  { type: 'Ingress', direction: 'ingress', peers: 'from', title: 'From', end: 'source' },
+  { type: 'Egress', direction: 'egress', peers: 'to', title: 'To', end: 'destination' },
 ] as const;
 
-function trafficLines({ spec }: Policy, { type, way, peers, title, end }: (typeof WAYS)[number]) {
-  if (!spec.policyTypes.includes(type)) return `Not affecting ${way} traffic`;
-  const rules = (spec[way] ?? []).map(
-    ({ ports = [], [peers]: others = [] }, i): Lines => [
+function describeTrafficRules(
+  { spec }: NetworkPolicy,
+  { type, direction, peers, title, end }: (typeof TRAFFIC_DIRECTIONS)[number],
+) {
+  if (!spec.policyTypes.includes(type)) return `Not affecting ${direction} traffic`;
+  const rules = (spec[direction] ?? []).map(
+    ({ ports = [], [peers]: peerList = [] }, i): Lines => [
       i > 0 && '----------',
       ports.length === 0 && 'To Port: <any> (traffic allowed to all ports)',
       ports.map(({ port = '<nil>', endPort, protocol }) =>
         endPort ? `To Port Range: ${port}-${endPort}/${protocol}` : `To Port: ${port}/${protocol}`,
       ),
-      others.length === 0 && `${title}: <any> (traffic not restricted by ${end})`,
-      others.map(({ namespaceSelector, podSelector, ipBlock }) =>
+      peerList.length === 0 && `${title}: <any> (traffic not restricted by ${end})`,
+      peerList.map(({ namespaceSelector, podSelector, ipBlock }) =>
         section(
           title,
-          namespaceSelector && `NamespaceSelector: ${selectorText(namespaceSelector)}`,
-          podSelector && `PodSelector: ${selectorText(podSelector)}`,
+          namespaceSelector && `NamespaceSelector: ${formatLabelSelector(namespaceSelector)}`,
+          podSelector && `PodSelector: ${formatLabelSelector(podSelector)}`,
           ipBlock &&
             section(
               'IPBlock',
@@ -239,33 +263,33 @@ function trafficLines({ spec }: Policy, { type, way, peers, title, end }: (typeo
     ],
   );
   return section(
-    `Allowing ${way} traffic`,
-    rules.length > 0 ? rules : `<none> (Selected pods are isolated for ${way} connectivity)`,
+    `Allowing ${direction} traffic`,
+    rules.length > 0 ? rules : `<none> (Selected pods are isolated for ${direction} connectivity)`,
   );
 }
 
-function policyLines(policy: Policy): Lines[] {
+function describeNetworkPolicy(policy: NetworkPolicy): Lines[] {
   const { metadata, spec } = policy;
-  const chosen = selectorText(spec.podSelector);
-  const remark = ' (Allowing the specific traffic to all pods in this namespace)';
+  const podSelector = formatLabelSelector(spec.podSelector);
+  const allPodsNote = ' (Allowing the specific traffic to all pods in this namespace)';
   return [
-    named(metadata),
+    describeName(metadata),
     field('Created on', metadata.creationTimestamp.replace('T', ' ').replace('Z', ' +0000 UTC')),
-    labelled(metadata),
+    describeLabelsAndAnnotations(metadata),
     section(
       'Spec',
-      `PodSelector:     ${chosen}${chosen === NONE ? remark : ''}`,
-      WAYS.map((way) => trafficLines(policy, way)),
+      `PodSelector:     ${podSelector}${podSelector === NONE_CELL ? allPodsNote : ''}`,
+      TRAFFIC_DIRECTIONS.map((direction) => describeTrafficRules(policy, direction)),
       `Policy Types: ${spec.policyTypes.join(', ')}`,
     ),
   ];
 }
 
 export const NETWORK_DESCRIBERS: Readonly<Record<string, Describer>> = {
-  Service: serviceLines,
-  Endpoints: endpointsLines,
-  EndpointSlice: sliceLines,
-  Ingress: ingressLines,
-  IngressClass: ingressClassLines,
-  NetworkPolicy: policyLines,
+  Service: describeService,
+  Endpoints: describeEndpoints,
+  EndpointSlice: describeEndpointSlice,
+  Ingress: describeIngress,
+  IngressClass: describeIngressClass,
+  NetworkPolicy: describeNetworkPolicy,
 };

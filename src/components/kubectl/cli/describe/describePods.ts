@@ -1,6 +1,6 @@
-import { pathOf } from '../../../../kube/api';
-import { milliValueOf, sumOf, unitsOf } from '../../../../kube/quantity';
-import { totalOf } from '../../../../kube/quotas';
+import { buildApiPath } from '../../../../kube/api';
+import { addQuantities, toMilliValue, toWholeUnits } from '../../../../kube/quantity';
+import { getPodResourceTotal } from '../../../../kube/quotas';
 import type {
   Container,
   ContainerState,
@@ -14,171 +14,192 @@ import type {
   Resources,
   Toleration,
 } from '../../../../kube/types';
-import { NONE, selectorText } from '../../../apiserver/kinds/columns';
-import { rolesOf } from '../../../apiserver/kinds/nodeKind';
-import { qosOf } from '../../../apiserver/kinds/podKind';
+import { formatLabelSelector, NONE_CELL as NONE } from '../../../apiserver/kinds/columns';
+import { getNodeRoles } from '../../../apiserver/kinds/nodeKind';
+import { getPodQos } from '../../../apiserver/kinds/podKind';
 import type { Program, Shell } from '../program';
 import {
-  annotationLines,
-  bracketed,
-  capitalized,
-  controlledBy,
-  core,
-  createdAt,
+  coreResource,
   type Describer,
-  dated,
+  describeAnnotations,
+  describeController,
+  describeCreationTime,
+  describeLabelsAndAnnotations,
+  describeMap,
+  describeName,
+  describePhase,
+  describeProbedConditions,
+  fetchRelated,
   field,
-  fieldsOf,
-  ifSet,
-  indented,
-  inSeconds,
-  itemsIn,
+  formatBool,
+  formatGoList,
+  formatPairs,
+  formatSeconds,
+  formatTimeSince,
+  formatTimestamp,
+  getListItems,
+  indentLines,
   type Lines,
-  labelled,
-  lookUp,
-  lookUpAll,
-  named,
-  needed,
-  pairsOf,
-  phaseLine,
-  probedConditions,
+  listRelated,
+  multilineField,
+  optionalField,
+  requireSuccess,
   section,
   sectionIfAny,
-  since,
-  sortedBy,
-  stacked,
+  sortByKey,
   table,
   UNSET,
 } from './describeLayout';
-import { sourceLines } from './describeStorage';
+import { describeVolumeSource } from './describeStorage';
 
-/** Pods, their templates, and the nodes that hold them. */
+/** Describers for pods, pod templates and nodes. */
 
 /** Fields that nothing else in the model reads. */
-interface Secured {
+interface WithSecurityContext {
   readonly securityContext?: {
     readonly seccompProfile?: { readonly type: string; readonly localhostProfile?: string };
   };
 }
-type With<K extends keyof Container, More> =
-  NonNullable<Container[K]> extends readonly (infer T)[] ? T & More : never;
-type Variable = With<
+type ExtendedContainerItem<K extends keyof Container, Extra> =
+  NonNullable<Container[K]> extends readonly (infer T)[] ? T & Extra : never;
+type EnvVar = ExtendedContainerItem<
   'env',
   { valueFrom?: { resourceFieldRef?: { resource: string; divisor?: string } } }
 >;
-type Mount = With<'volumeMounts', { readOnly?: boolean; subPath?: string }>;
-type Device = With<'volumeDevices', { devicePath?: string }>;
-type VariableSource = With<'envFrom', { prefix?: string }>;
+type Mount = ExtendedContainerItem<'volumeMounts', { readOnly?: boolean; subPath?: string }>;
+type Device = ExtendedContainerItem<'volumeDevices', { devicePath?: string }>;
+type EnvFromSource = ExtendedContainerItem<'envFrom', { prefix?: string }>;
 type FullProbe = Probe & {
   readonly [way in 'httpGet' | 'tcpSocket' | 'grpc']?: { host?: string; service?: string };
 };
 type FullPod = Pod & {
-  readonly spec: Secured & { readonly ephemeralContainers?: readonly Container[] };
+  readonly spec: WithSecurityContext & { readonly ephemeralContainers?: readonly Container[] };
   readonly status: { readonly ephemeralContainerStatuses?: readonly ContainerStatus[] };
 };
 
-const NOTHING = `\t${NONE}`;
+const NONE_CELL = `\t${NONE}`;
 
-function handlerText({ exec, httpGet, tcpSocket, grpc }: FullProbe): string {
-  if (exec) return `exec ${bracketed(exec.command)}`;
+function formatProbeHandler({ exec, httpGet, tcpSocket, grpc }: FullProbe): string {
+  if (exec) return `exec ${formatGoList(exec.command)}`;
   if (tcpSocket) return `tcp-socket ${tcpSocket.host ?? ''}:${tcpSocket.port}`;
   if (grpc) return `grpc <pod>:${grpc.port} ${grpc.service ?? ''}`;
   if (!httpGet) return 'unknown';
   const { scheme = 'HTTP', host = '', port, path = '' } = httpGet;
-  // All of it is taken for a path, so that even the mark of a query is escaped.
+  // kubectl treats the whole string as a path, so even `?` is escaped.
   const escaped = path
     .replace(/^(?=[^/])/, '/')
-    .replace(/[^\w\-.~$&+,/:;=@]/gu, (one) =>
-      [...new TextEncoder().encode(one)]
+    .replace(/[^\w\-.~$&+,/:;=@]/gu, (item) =>
+      [...new TextEncoder().encode(item)]
         .map((byte) => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`)
         .join(''),
     );
   return `http-get ${scheme.toLowerCase()}://${host.includes(':') ? `[${host}]` : host}:${port}${escaped}`;
 }
 
-function probeLine(title: string, probe: FullProbe | undefined): Lines {
+function describeProbe(title: string, probe: FullProbe | undefined): Lines {
   if (probe === undefined) return false;
   const { initialDelaySeconds = 0, timeoutSeconds, periodSeconds } = probe;
   const times = `delay=${initialDelaySeconds}s timeout=${timeoutSeconds}s period=${periodSeconds}s`;
   const counts = `#success=${probe.successThreshold} #failure=${probe.failureThreshold}`;
-  return field(title, `${handlerText(probe)} ${times} ${counts}`);
+  return field(title, `${formatProbeHandler(probe)} ${times} ${counts}`);
 }
 
-function stateLines(title: string, { running, waiting, terminated }: ContainerState = {}): Lines {
-  if (running) return [field(title, 'Running'), `  Started:\t${dated(running.startedAt)}`];
-  if (!terminated) return [field(title, 'Waiting'), indented(ifSet('Reason', waiting?.reason))];
+function describeContainerState(
+  title: string,
+  { running, waiting, terminated }: ContainerState = {},
+): Lines {
+  if (running)
+    return [field(title, 'Running'), `  Started:\t${formatTimestamp(running.startedAt)}`];
+  if (!terminated)
+    return [field(title, 'Waiting'), indentLines(optionalField('Reason', waiting?.reason))];
   return [
     field(title, 'Terminated'),
-    indented([
-      ifSet('Reason', terminated.reason),
-      ifSet('Message', terminated.message),
+    indentLines([
+      optionalField('Reason', terminated.reason),
+      optionalField('Message', terminated.message),
       field('Exit Code', terminated.exitCode),
-      ifSet('Signal', terminated.signal || undefined),
-      field('Started', dated(terminated.startedAt)),
-      field('Finished', dated(terminated.finishedAt)),
+      optionalField('Signal', terminated.signal || undefined),
+      field('Started', formatTimestamp(terminated.startedAt)),
+      field('Finished', formatTimestamp(terminated.finishedAt)),
     ]),
   ];
 }
 
-function resourceLines({ limits, requests }: Resources = {}): Lines {
-  return [sectionIfAny('Limits', fieldsOf(limits)), sectionIfAny('Requests', fieldsOf(requests))];
+function describeResources({ limits, requests }: Resources = {}): Lines {
+  return [
+    sectionIfAny('Limits', describeMap(limits)),
+    sectionIfAny('Requests', describeMap(requests)),
+  ];
 }
 
-function variableLines(variable: Variable, { resources }: Container, pod?: Pod): Lines {
+function describeEnvVar(variable: EnvVar, { resources }: Container, pod?: Pod): Lines {
   const { name, value = '', valueFrom } = variable;
-  if (valueFrom === undefined) return stacked(name, value.split('\n'));
+  if (valueFrom === undefined) return multilineField(name, value.split('\n'));
   const { fieldRef, resourceFieldRef, secretKeyRef, configMapKeyRef } = valueFrom;
   if (fieldRef) {
-    // Of all the fields of a pod kubectl resolves these two.
+    // kubectl resolves only these two pod fields.
     const { fieldPath, apiVersion } = fieldRef;
-    const part = (['name', 'namespace'] as const).find((one) => fieldPath === `metadata.${one}`);
-    return field(name, `${(part && pod?.metadata[part]) ?? ''} (${apiVersion}:${fieldPath})`);
+    const metadataField = (['name', 'namespace'] as const).find(
+      (item) => fieldPath === `metadata.${item}`,
+    );
+    return field(
+      name,
+      `${(metadataField && pod?.metadata[metadataField]) ?? ''} (${apiVersion}:${fieldPath})`,
+    );
   }
   if (resourceFieldRef) {
     const { resource, divisor } = resourceFieldRef;
-    const [bound, what = ''] = resource.split('.');
-    const count = what === 'cpu' ? milliValueOf : unitsOf;
-    const amount = count(resources?.[bound as keyof Resources]?.[what]);
-    const isOpen = amount === 0 && /^limits\.(cpu|memory)$/.test(resource);
-    const shown = isOpen ? 'node allocatable' : Math.ceil(amount / (count(divisor) || count('1')));
-    return field(name, `${shown} (${resource})`);
+    const [bound, resourceName = ''] = resource.split('.');
+    const parseAmount = resourceName === 'cpu' ? toMilliValue : toWholeUnits;
+    const amount = parseAmount(resources?.[bound as keyof Resources]?.[resourceName]);
+    const isUnlimited = amount === 0 && /^limits\.(cpu|memory)$/.test(resource);
+    const displayValue = isUnlimited
+      ? 'node allocatable'
+      : Math.ceil(amount / (parseAmount(divisor) || parseAmount('1')));
+    return field(name, `${displayValue} (${resource})`);
   }
   const from = secretKeyRef ?? configMapKeyRef;
-  const place = secretKeyRef ? 'in secret' : 'of config map';
+  const sourceLabel = secretKeyRef ? 'in secret' : 'of config map';
   return (
     from &&
-    `${name}:\t<set to the key '${from.key}' ${place} '${from.name ?? ''}'>\tOptional: ${from.optional ?? false}`
+    `${name}:\t<set to the key '${from.key}' ${sourceLabel} '${from.name ?? ''}'>\tOptional: ${from.optional ?? false}`
   );
 }
 
-function variableSourceLine({ configMapRef, secretRef, prefix }: VariableSource): string {
+function describeEnvFromSource({ configMapRef, secretRef, prefix }: EnvFromSource): string {
   const { name = '', optional = false } = configMapRef ?? secretRef ?? {};
   const kind = `${configMapRef ? 'ConfigMap' : 'Secret'}${prefix ? ` with prefix '${prefix}'` : ''}`;
   return `${name}\t${kind}\tOptional: ${optional}`;
 }
 
-function mountLines({ volumeMounts = [], volumeDevices = [] }: Container): Lines {
-  const mounts = sortedBy<Mount>(volumeMounts, (one) => one.mountPath).map(
+function describeMounts({ volumeMounts = [], volumeDevices = [] }: Container): Lines {
+  const mounts = sortByKey<Mount>(volumeMounts, (item) => item.mountPath).map(
     ({ mountPath, name, readOnly, subPath }) =>
       `${mountPath} from ${name} (${readOnly ? 'ro' : 'rw'}${subPath ? `,path=${JSON.stringify(subPath)}` : ''})`,
   );
-  const devices = sortedBy<Device>(volumeDevices, (one) => one.devicePath ?? '').map(
+  const devices = sortByKey<Device>(volumeDevices, (item) => item.devicePath ?? '').map(
     ({ devicePath, name }) => `${devicePath} from ${name}`,
   );
   return [
-    sectionIfAny('Mounts', mounts, NOTHING),
-    // Without mounts the real one says `<none>` here too, above the devices.
-    devices.length > 0 && [`Devices:${mounts.length > 0 ? '' : NOTHING}`, indented(devices)],
+    sectionIfAny('Mounts', mounts, NONE_CELL),
+    // Without mounts, the real kubectl also prints `<none>` here, above the devices.
+    devices.length > 0 && [`Devices:${mounts.length > 0 ? '' : NONE_CELL}`, indentLines(devices)],
   ];
 }
 
-function containerLines(container: Container & Secured, status?: ContainerStatus, pod?: Pod) {
+function describeContainer(
+  container: Container & WithSecurityContext,
+  status?: ContainerStatus,
+  pod?: Pod,
+) {
   const { ports = [], command, args, env, envFrom } = container;
-  const portLine = (title: string, which: 'containerPort' | 'hostPort') =>
+  const describePorts = (title: string, portField: 'containerPort' | 'hostPort') =>
     field(
       ports.length > 1 ? `${title}s` : title,
       ports
-        .map((one) => `${one[which] ?? 0}/${one.protocol}${one.name ? ` (${one.name})` : ''}`)
+        .map(
+          (item) => `${item[portField] ?? 0}/${item.protocol}${item.name ? ` (${item.name})` : ''}`,
+        )
         .join(', ') || NONE,
     );
   const split = (words: readonly string[] = []) => words.flatMap((word) => word.split('\n'));
@@ -187,34 +208,34 @@ function containerLines(container: Container & Secured, status?: ContainerStatus
     status && field('Container ID', status.containerID),
     field('Image', container.image),
     status && field('Image ID', status.imageID),
-    portLine('Port', 'containerPort'),
-    portLine('Host Port', 'hostPort'),
-    ifSet('SeccompProfile', seccomp?.type),
-    indented(ifSet('LocalhostProfile', seccomp?.localhostProfile)),
+    describePorts('Port', 'containerPort'),
+    describePorts('Host Port', 'hostPort'),
+    optionalField('SeccompProfile', seccomp?.type),
+    indentLines(optionalField('LocalhostProfile', seccomp?.localhostProfile)),
     sectionIfAny('Command', split(command)),
     sectionIfAny('Args', split(args)),
     status && [
-      stateLines('State', status.state),
-      status.lastState?.terminated && stateLines('Last State', status.lastState),
-      field('Ready', capitalized(status.ready ?? false)),
+      describeContainerState('State', status.state),
+      status.lastState?.terminated && describeContainerState('Last State', status.lastState),
+      field('Ready', formatBool(status.ready ?? false)),
       field('Restart Count', status.restartCount ?? 0),
     ],
-    resourceLines(container.resources),
-    probeLine('Liveness', container.livenessProbe),
-    probeLine('Readiness', container.readinessProbe),
-    probeLine('Startup', container.startupProbe),
-    sectionIfAny('Environment Variables from', envFrom?.map(variableSourceLine)),
+    describeResources(container.resources),
+    describeProbe('Liveness', container.livenessProbe),
+    describeProbe('Readiness', container.readinessProbe),
+    describeProbe('Startup', container.startupProbe),
+    sectionIfAny('Environment Variables from', envFrom?.map(describeEnvFromSource)),
     sectionIfAny(
       'Environment',
-      env?.map((one) => variableLines(one, container, pod)),
-      NOTHING,
+      env?.map((item) => describeEnvVar(item, container, pod)),
+      NONE_CELL,
     ),
-    mountLines(container),
+    describeMounts(container),
   ];
 }
 
-function tolerationText(one: Toleration): string {
-  const { key = '', value, effect, operator, tolerationSeconds } = one;
+function formatToleration(toleration: Toleration): string {
+  const { key = '', value, effect, operator, tolerationSeconds } = toleration;
   return [
     `${key}${value ? `=${value}` : ''}${effect ? `:${effect}` : ''}`,
     operator === 'Exists' && 'op=Exists',
@@ -224,50 +245,56 @@ function tolerationText(one: Toleration): string {
     .join(' ');
 }
 
-function placementLines({ nodeSelector, tolerations = [] }: PodSpec): Lines {
+function describePlacement({ nodeSelector, tolerations = [] }: PodSpec): Lines {
   return [
-    stacked('Node-Selectors', pairsOf(nodeSelector)),
-    stacked('Tolerations', sortedBy(tolerations, ({ key = '' }) => key).map(tolerationText)),
+    multilineField('Node-Selectors', formatPairs(nodeSelector)),
+    multilineField(
+      'Tolerations',
+      sortByKey(tolerations, ({ key = '' }) => key).map(formatToleration),
+    ),
   ];
 }
 
-function spreadLines({ topologySpreadConstraints = [] }: PodSpec): Lines {
-  const lines = sortedBy(topologySpreadConstraints, (one) => one.topologyKey).map(
+function describeTopologySpread({ topologySpreadConstraints = [] }: PodSpec): Lines {
+  const lines = sortByKey(topologySpreadConstraints, (item) => item.topologyKey).map(
     ({ topologyKey, whenUnsatisfiable, maxSkew, labelSelector }) =>
-      `${topologyKey}:${whenUnsatisfiable} when max skew ${maxSkew} is exceeded${labelSelector ? ` for selector ${selectorText(labelSelector)}` : ''}`,
+      `${topologyKey}:${whenUnsatisfiable} when max skew ${maxSkew} is exceeded${labelSelector ? ` for selector ${formatLabelSelector(labelSelector)}` : ''}`,
   );
-  return lines.length > 0 && stacked('Topology Spread Constraints', lines);
+  return lines.length > 0 && multilineField('Topology Spread Constraints', lines);
 }
 
-export function templateLines({ metadata, spec }: PodTemplate): Lines {
-  // Here names stand one space in from their title, and what is said of them one more.
-  const members = (title: string, all: readonly (readonly [unknown, Lines])[] = []) =>
-    all.length > 0 && [`${title}:`, all.map(([name, lines]) => [` ${name}:`, indented(lines)])];
-  const containers = (all: readonly Container[] = []) =>
-    all.map((one) => [one.name, containerLines(one)] as const);
-  const volumes = spec.volumes?.map((one) => [one.name, sourceLines(one)] as const);
+export function describePodTemplate({ metadata, spec }: PodTemplate): Lines {
+  // In a template, names are indented one space from the title, and their details further.
+  const describeNamedItems = (title: string, items: readonly (readonly [unknown, Lines])[] = []) =>
+    items.length > 0 && [
+      `${title}:`,
+      items.map(([name, lines]) => [` ${name}:`, indentLines(lines)]),
+    ];
+  const containers = (items: readonly Container[] = []) =>
+    items.map((item) => [item.name, describeContainer(item)] as const);
+  const volumes = spec.volumes?.map((item) => [item.name, describeVolumeSource(item)] as const);
   return section(
     'Pod Template',
-    stacked('Labels', pairsOf(metadata?.labels)),
-    pairsOf(metadata?.annotations).length > 0 && annotationLines(metadata?.annotations),
-    ifSet('Service Account', spec.serviceAccountName),
-    members('Init Containers', containers(spec.initContainers)),
-    members('Containers', containers(spec.containers)),
-    members('Volumes', volumes) || field('Volumes', NONE),
-    spreadLines(spec),
-    ifSet('Priority Class Name', spec.priorityClassName),
-    placementLines(spec),
+    multilineField('Labels', formatPairs(metadata?.labels)),
+    formatPairs(metadata?.annotations).length > 0 && describeAnnotations(metadata?.annotations),
+    optionalField('Service Account', spec.serviceAccountName),
+    describeNamedItems('Init Containers', containers(spec.initContainers)),
+    describeNamedItems('Containers', containers(spec.containers)),
+    describeNamedItems('Volumes', volumes) || field('Volumes', NONE),
+    describeTopologySpread(spec),
+    optionalField('Priority Class Name', spec.priorityClassName),
+    describePlacement(spec),
   );
 }
 
-function podLines(pod: FullPod, shell: Shell): Lines[] {
+function describePod(pod: FullPod, shell: Shell): Lines[] {
   const { metadata, spec, status } = pod;
-  const containers = (all?: readonly Container[], statuses: readonly ContainerStatus[] = []) =>
-    all?.map((one) => {
-      const own = statuses.find(({ name }) => name === one.name);
-      return section(one.name, containerLines(one, own, pod));
+  const containers = (items?: readonly Container[], statuses: readonly ContainerStatus[] = []) =>
+    items?.map((item) => {
+      const containerStatus = statuses.find(({ name }) => name === item.name);
+      return section(item.name, describeContainer(item, containerStatus, pod));
     });
-  const verdicts = (title: string, rows: readonly (readonly string[])[] = []) =>
+  const describeStatusTable = (title: string, rows: readonly (readonly string[])[] = []) =>
     rows.length > 0 &&
     section(
       title,
@@ -277,62 +304,65 @@ function podLines(pod: FullPod, shell: Shell): Lines[] {
   const hasEnded = status.phase === 'Succeeded' || status.phase === 'Failed';
   const seccomp = spec.securityContext?.seccompProfile;
   return [
-    named(metadata),
-    ifSet('Priority', spec.priority),
-    ifSet('Priority Class Name', spec.priorityClassName),
-    ifSet('Runtime Class Name', spec.runtimeClassName),
-    ifSet('Service Account', spec.serviceAccountName),
+    describeName(metadata),
+    optionalField('Priority', spec.priority),
+    optionalField('Priority Class Name', spec.priorityClassName),
+    optionalField('Runtime Class Name', spec.runtimeClassName),
+    optionalField('Service Account', spec.serviceAccountName),
     field('Node', spec.nodeName ? `${spec.nodeName}/${status.hostIP ?? ''}` : NONE),
-    ifSet('Start Time', status.startTime && dated(status.startTime)),
-    labelled(metadata),
+    optionalField('Start Time', status.startTime && formatTimestamp(status.startTime)),
+    describeLabelsAndAnnotations(metadata),
     hasEnded
       ? field('Status', status.phase)
       : [
-          phaseLine(shell, metadata, status.phase),
-          ifSet('Termination Grace Period', inSeconds(metadata.deletionGracePeriodSeconds)),
+          describePhase(shell, metadata, status.phase),
+          optionalField(
+            'Termination Grace Period',
+            formatSeconds(metadata.deletionGracePeriodSeconds),
+          ),
         ],
-    ifSet('Reason', status.reason),
-    ifSet('Message', status.message),
-    ifSet('SeccompProfile', seccomp?.type),
-    ifSet('LocalhostProfile', seccomp?.localhostProfile),
+    optionalField('Reason', status.reason),
+    optionalField('Message', status.message),
+    optionalField('SeccompProfile', seccomp?.type),
+    optionalField('LocalhostProfile', seccomp?.localhostProfile),
     field('IP', status.podIP),
     sectionIfAny(
       'IPs',
       status.podIPs?.map(({ ip }) => field('IP', ip)),
-      NOTHING,
+      NONE_CELL,
     ),
-    controlledBy(metadata),
-    ifSet('NominatedNodeName', status.nominatedNodeName),
-    spec.resources && section('Resources', resourceLines(spec.resources)),
+    describeController(metadata),
+    optionalField('NominatedNodeName', status.nominatedNodeName),
+    spec.resources && section('Resources', describeResources(spec.resources)),
     sectionIfAny('Init Containers', containers(spec.initContainers, status.initContainerStatuses)),
     section('Containers', containers(spec.containers, status.containerStatuses)),
     sectionIfAny(
       'Ephemeral Containers',
       containers(spec.ephemeralContainers, status.ephemeralContainerStatuses),
     ),
-    verdicts(
+    describeStatusTable(
       'Readiness Gates',
       spec.readinessGates?.map(({ conditionType }) => [
         conditionType,
         status.conditions?.find(({ type }) => type === conditionType)?.status ?? NONE,
       ]),
     ),
-    verdicts(
+    describeStatusTable(
       'Conditions',
-      status.conditions?.map((one) => [one.type, one.status]),
+      status.conditions?.map((item) => [item.type, item.status]),
     ),
     sectionIfAny(
       'Volumes',
-      spec.volumes?.map((one) => section(String(one.name), sourceLines(one))),
-      NOTHING,
+      spec.volumes?.map((item) => section(String(item.name), describeVolumeSource(item))),
+      NONE_CELL,
     ),
-    field('QoS Class', status.qosClass ?? qosOf(spec)),
-    placementLines(spec),
-    spreadLines(spec),
+    field('QoS Class', status.qosClass ?? getPodQos(spec)),
+    describePlacement(spec),
+    describeTopologySpread(spec),
   ];
 }
 
-const SYSTEM = {
+const SYSTEM_INFO_TITLES = {
   machineID: 'Machine ID',
   systemUUID: 'System UUID',
   bootID: 'Boot ID',
@@ -345,53 +375,61 @@ const SYSTEM = {
   kubeProxyVersion: 'Kube-Proxy Version',
 };
 
-function* leaseLines(name: string): Program<Lines> {
+function* describeNodeLease(name: string): Program<Lines> {
   const leases = { apiVersion: 'coordination.k8s.io/v1', resource: 'leases' };
-  const { error, body } = yield* lookUp(pathOf(leases, { namespace: 'kube-node-lease', name }));
+  const { error, body } = yield* fetchRelated(
+    buildApiPath(leases, { namespace: 'kube-node-lease', name }),
+  );
   if (error !== '') return field('Lease', `Failed to get lease: ${error}`);
   const { holderIdentity = UNSET, acquireTime, renewTime } = (body as Lease).spec ?? {};
   return section(
     'Lease',
     field('HolderIdentity', holderIdentity),
-    field('AcquireTime', acquireTime ? dated(acquireTime) : UNSET),
-    field('RenewTime', renewTime ? dated(renewTime) : UNSET),
+    field('AcquireTime', acquireTime ? formatTimestamp(acquireTime) : UNSET),
+    field('RenewTime', renewTime ? formatTimestamp(renewTime) : UNSET),
   );
 }
 
-const BOUNDS = ['requests', 'limits'] as const;
+const RESOURCE_BOUNDS = ['requests', 'limits'] as const;
 
-/** The overhead of a pod's runtime raises a limit only where there is one. */
-function amountOf({ spec }: Pod, bound: keyof Resources, name: string): string {
-  const own = totalOf(spec, bound)[name] ?? '0';
-  return bound === 'limits' && own === '0' ? own : sumOf(own, spec.overhead?.[name] ?? '0');
+/** Pod overhead is added to a limit only if a limit is set. */
+function getPodResourceAmount({ spec }: Pod, bound: keyof Resources, name: string): string {
+  const containerTotal = getPodResourceTotal(spec, bound)[name] ?? '0';
+  return bound === 'limits' && containerTotal === '0'
+    ? containerTotal
+    : addQuantities(containerTotal, spec.overhead?.[name] ?? '0');
 }
 
-function loadLines({ status }: Node, pods: readonly Pod[], shell: Shell): Lines {
-  const room = status.allocatable ?? status.capacity ?? {};
-  const sums = (some: readonly Pod[], name: string) =>
-    BOUNDS.map((bound) => some.reduce((sum, pod) => sumOf(sum, amountOf(pod, bound, name)), '0'));
-  const shares = (some: readonly Pod[], name: string) => {
-    const count = name === 'cpu' ? milliValueOf : unitsOf;
-    const all = count(room[name]);
-    return sums(some, name).map(
-      (sum) => `${sum} (${all && Math.trunc((count(sum) / all) * 100)}%)`,
+function describeNodeResources({ status }: Node, pods: readonly Pod[], shell: Shell): Lines {
+  const allocatable = status.allocatable ?? status.capacity ?? {};
+  const sumResources = (podList: readonly Pod[], name: string) =>
+    RESOURCE_BOUNDS.map((bound) =>
+      podList.reduce((sum, pod) => addQuantities(sum, getPodResourceAmount(pod, bound, name)), '0'),
+    );
+  const formatShares = (podList: readonly Pod[], name: string) => {
+    const parseAmount = name === 'cpu' ? toMilliValue : toWholeUnits;
+    const total = parseAmount(allocatable[name]);
+    return sumResources(podList, name).map(
+      (sum) => `${sum} (${total && Math.trunc((parseAmount(sum) / total) * 100)}%)`,
     );
   };
-  const names = Object.keys(room).sort();
-  const measured = ['cpu', 'memory', 'ephemeral-storage'].concat(
+  const names = Object.keys(allocatable).sort();
+  const standardResources = ['cpu', 'memory', 'ephemeral-storage'].concat(
     names.filter((name) => name.startsWith('hugepages-')),
   );
-  const counted = names.filter((name) => name !== 'pods' && !measured.includes(name));
+  const extendedResources = names.filter(
+    (name) => name !== 'pods' && !standardResources.includes(name),
+  );
   return [
     field('Non-terminated Pods', `(${pods.length} in total)`),
-    indented(
+    indentLines(
       table(
         'Namespace\tName\t\tCPU Requests\tCPU Limits\tMemory Requests\tMemory Limits\tAge',
         pods.map((pod) => [
           ...[pod.metadata.namespace, pod.metadata.name, ''],
-          ...shares([pod], 'cpu'),
-          ...shares([pod], 'memory'),
-          since(shell, pod.metadata.creationTimestamp),
+          ...formatShares([pod], 'cpu'),
+          ...formatShares([pod], 'memory'),
+          formatTimeSince(shell, pod.metadata.creationTimestamp),
         ]),
       ),
     ),
@@ -399,51 +437,53 @@ function loadLines({ status }: Node, pods: readonly Pod[], shell: Shell): Lines 
       'Allocated resources',
       '(Total limits may be over 100 percent, i.e., overcommitted.)',
       table('Resource\tRequests\tLimits', [
-        ...measured.map((name) => [name, ...shares(pods, name)]),
-        ...counted.map((name) => [name, ...sums(pods, name)]),
+        ...standardResources.map((name) => [name, ...formatShares(pods, name)]),
+        ...extendedResources.map((name) => [name, ...sumResources(pods, name)]),
       ]),
     ),
   ];
 }
 
-function* nodeLines(node: Node, shell: Shell): Program<Lines> {
+function* describeNode(node: Node, shell: Shell): Program<Lines> {
   const { metadata, spec, status } = node;
-  const pods = yield* lookUpAll(core('pods'), undefined, {
+  const pods = yield* listRelated(coreResource('pods'), undefined, {
     fieldSelector: `spec.nodeName=${metadata.name},status.phase!=Succeeded,status.phase!=Failed`,
   });
-  const taints = sortedBy(spec.taints ?? [], ({ effect, key }) => `${effect},${key}`);
+  const taints = sortByKey(spec.taints ?? [], ({ effect, key }) => `${effect},${key}`);
   return [
-    named(metadata),
-    field('Roles', rolesOf(metadata.labels ?? {}).join(',') || NONE),
-    labelled(metadata),
-    createdAt(metadata),
-    stacked(
+    describeName(metadata),
+    field('Roles', getNodeRoles(metadata.labels ?? {}).join(',') || NONE),
+    describeLabelsAndAnnotations(metadata),
+    describeCreationTime(metadata),
+    multilineField(
       'Taints',
       taints.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`),
     ),
     field('Unschedulable', spec.unschedulable ?? false),
-    yield* leaseLines(metadata.name),
-    probedConditions('lastHeartbeatTime', status.conditions),
+    yield* describeNodeLease(metadata.name),
+    describeProbedConditions('lastHeartbeatTime', status.conditions),
     section(
       'Addresses',
       status.addresses?.map(({ type, address }) => field(type, address)),
     ),
-    sectionIfAny('Capacity', fieldsOf(status.capacity)),
-    sectionIfAny('Allocatable', fieldsOf(status.allocatable)),
+    sectionIfAny('Capacity', describeMap(status.capacity)),
+    sectionIfAny('Allocatable', describeMap(status.allocatable)),
     section(
       'System Info',
-      Object.entries(SYSTEM).map(([key, title]) => field(title, status.nodeInfo?.[key])),
+      Object.entries(SYSTEM_INFO_TITLES).map(([key, title]) =>
+        field(title, status.nodeInfo?.[key]),
+      ),
     ),
-    ifSet('PodCIDR', spec.podCIDR),
-    ifSet('PodCIDRs', spec.podCIDRs?.join(',')),
-    ifSet('ProviderID', spec.providerID),
+    optionalField('PodCIDR', spec.podCIDR),
+    optionalField('PodCIDRs', spec.podCIDRs?.join(',')),
+    optionalField('ProviderID', spec.providerID),
     pods.code === 403
       ? field('Pods', 'not authorized')
-      : loadLines(node, itemsIn<Pod>(needed(pods)), shell),
+      : describeNodeResources(node, getListItems<Pod>(requireSuccess(pods)), shell),
   ];
 }
 
 export const POD_DESCRIBERS: Readonly<Record<string, Describer>> = {
-  Pod: podLines,
-  Node: nodeLines,
+  Pod: describePod,
+  Node: describeNode,
 };

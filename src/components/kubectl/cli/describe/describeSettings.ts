@@ -1,97 +1,112 @@
-import { sumOf, unitsOf } from '../../../../kube/quantity';
+import { addQuantities, toWholeUnits } from '../../../../kube/quantity';
 import type { ResourceQuota } from '../../../../kube/quotas';
 import type { PolicyRule, Role, RoleBinding } from '../../../../kube/rbac';
 import type { ConfigMap, KubeObject, Namespace, PriorityClass } from '../../../../kube/types';
-import { labelsText } from '../../../apiserver/kinds/columns';
+import { formatLabels } from '../../../apiserver/kinds/columns';
 import type { LimitRange } from '../../../apiserver/kinds/quotaKinds';
 import type { Program } from '../program';
 import {
-  bracketed,
-  core,
+  coreResource,
   type Describer,
-  dated,
-  entriesOf,
+  describeLabelsAndAnnotations,
+  describeName,
   field,
-  ifSet,
-  indented,
-  itemsIn,
+  formatGoList,
+  formatTimestamp,
+  getListItems,
+  getSortedMapEntries,
+  indentLines,
   type Lines,
-  labelled,
-  lookUpAll,
-  named,
-  needed,
+  listRelated,
+  multilineField,
+  optionalField,
+  requireSuccess,
   section,
-  sortedBy,
-  stacked,
+  sortByKey,
   table,
 } from './describeLayout';
 
-/** Configuration, accounts and their rights, namespaces and their bounds. */
+/**
+ * Describers for ConfigMaps, Secrets, service accounts, RBAC, namespaces, quotas, limit ranges and
+ * priority classes.
+ */
 
 type Secret = Pick<ConfigMap, 'apiVersion' | 'metadata' | 'data'> & {
   readonly kind: 'Secret';
   readonly type?: string;
 };
-type Account = KubeObject &
+type ServiceAccount = KubeObject &
   Partial<Record<'secrets' | 'imagePullSecrets', readonly { readonly name?: string }[]>>;
 
-const TOKEN = 'kubernetes.io/service-account-token';
+const SERVICE_ACCOUNT_TOKEN_TYPE = 'kubernetes.io/service-account-token';
 
-function sizeText(base64: string | null): string {
+function formatByteSize(base64: string | null): string {
   return `${Math.floor(((base64 ?? '').replace(/[=\s]/g, '').length * 3) / 4)} bytes`;
 }
 
-function configLines({ metadata, data, binaryData }: ConfigMap): Lines[] {
+function describeConfigMap({ metadata, data, binaryData }: ConfigMap): Lines[] {
   return [
-    named(metadata),
-    labelled(metadata),
+    describeName(metadata),
+    describeLabelsAndAnnotations(metadata),
     '\nData\n====',
-    entriesOf(data).map(([key, value]) => `${key}:\n----\n${value}\n`),
+    getSortedMapEntries(data).map(([key, value]) => `${key}:\n----\n${value}\n`),
     '\nBinaryData\n====',
-    entriesOf(binaryData).map(([key, value]) => `${key}: ${sizeText(value)}`),
+    getSortedMapEntries(binaryData).map(([key, value]) => `${key}: ${formatByteSize(value)}`),
     '',
   ];
 }
 
-function secretLines({ metadata, type, data }: Secret): Lines[] {
+function describeSecret({ metadata, type, data }: Secret): Lines[] {
   return [
-    named(metadata),
-    labelled(metadata),
+    describeName(metadata),
+    describeLabelsAndAnnotations(metadata),
     '',
     field('Type', type),
     '\nData\n====',
-    // The token of an account is the one secret that kubectl shows.
-    entriesOf(data).map(([key, value]) =>
-      field(key, key === 'token' && type === TOKEN ? atob(value ?? '') : sizeText(value)),
+    // A service account token is the only secret value that kubectl prints.
+    getSortedMapEntries(data).map(([key, value]) =>
+      field(
+        key,
+        key === 'token' && type === SERVICE_ACCOUNT_TOKEN_TYPE
+          ? atob(value ?? '')
+          : formatByteSize(value),
+      ),
     ),
   ];
 }
 
-function* accountLines({ metadata, secrets, imagePullSecrets }: Account): Program<Lines> {
-  const heard = yield* lookUpAll(core('secrets'), metadata.namespace);
-  const all = itemsIn<Secret>(heard);
+function* describeServiceAccount({
+  metadata,
+  secrets,
+  imagePullSecrets,
+}: ServiceAccount): Program<Lines> {
+  const response = yield* listRelated(coreResource('secrets'), metadata.namespace);
+  const namespaceSecrets = getListItems<Secret>(response);
   const isMissing = (name: string) =>
-    heard.error === '' && !all.some((one) => one.metadata.name === name);
-  const listed = (some: Account['secrets'] = []) =>
-    some.map(({ name = '' }) => (isMissing(name) ? `${name} (not found)` : name));
-  const tokens = all.filter(
+    response.error === '' && !namespaceSecrets.some((item) => item.metadata.name === name);
+  const formatSecretNames = (refs: ServiceAccount['secrets'] = []) =>
+    refs.map(({ name = '' }) => (isMissing(name) ? `${name} (not found)` : name));
+  const tokens = namespaceSecrets.filter(
     ({ type, metadata: { annotations } }) =>
-      type === TOKEN &&
+      type === SERVICE_ACCOUNT_TOKEN_TYPE &&
       annotations?.['kubernetes.io/service-account.name'] === metadata.name &&
       annotations['kubernetes.io/service-account.uid'] === metadata.uid,
   );
   return [
-    named(metadata),
-    labelled(metadata),
-    stacked('Image pull secrets', listed(imagePullSecrets)),
-    stacked('Mountable secrets', listed(secrets)),
-    stacked('Tokens', listed(tokens.map((one) => one.metadata))),
+    describeName(metadata),
+    describeLabelsAndAnnotations(metadata),
+    multilineField('Image pull secrets', formatSecretNames(imagePullSecrets)),
+    multilineField('Mountable secrets', formatSecretNames(secrets)),
+    multilineField('Tokens', formatSecretNames(tokens.map((item) => item.metadata))),
   ];
 }
 
-/** One for each resource and name, with all its verbs, and one for each URL and verb; ordered by their verbs first. */
-export function ruleRows(rules: readonly PolicyRule[]): string[][] {
-  const verbsOf = new Map<string, Set<string>>();
+/**
+ * Builds one row per resource and name (with all its verbs) and one per URL and verb, sorted by
+ * verbs first.
+ */
+export function buildRuleRows(rules: readonly PolicyRule[]): string[][] {
+  const verbsByResource = new Map<string, Set<string>>();
   const rows: { verbs: string[]; group: string; resource: string; name: string; url: string }[] =
     [];
   for (const { verbs = [], apiGroups = [], resources = [], ...rule } of rules) {
@@ -103,43 +118,43 @@ export function ruleRows(rules: readonly PolicyRule[]): string[][] {
       for (const resource of resources)
         for (const name of rule.resourceNames?.length ? rule.resourceNames : ['']) {
           const key = JSON.stringify([group, resource, name]);
-          verbsOf.set(key, new Set([...(verbsOf.get(key) ?? []), ...verbs]));
+          verbsByResource.set(key, new Set([...(verbsByResource.get(key) ?? []), ...verbs]));
         }
   }
-  for (const [key, verbs] of verbsOf) {
+  for (const [key, verbs] of verbsByResource) {
     const [group, resource, name] = JSON.parse(key) as [string, string, string];
     rows.push({ verbs: [...verbs], group, resource, name, url: '' });
   }
-  return sortedBy(rows, (one) =>
-    [one.verbs.join(' '), one.group, one.resource, one.name, one.url, ''].join(']'),
+  return sortByKey(rows, (item) =>
+    [item.verbs.join(' '), item.group, item.resource, item.name, item.url, ''].join(']'),
   ).map(({ verbs, group, resource, name, url }) => [
-    resource.replace(/^[^/]*/, (whole) => (group === '' ? whole : `${whole}.${group}`)),
+    resource.replace(/^[^/]*/, (baseName) => (group === '' ? baseName : `${baseName}.${group}`)),
     `[${url}]`,
     `[${name}]`,
-    bracketed(verbs),
+    formatGoList(verbs),
   ]);
 }
 
-function roleLines({ metadata, rules }: Role): Lines[] {
-  const heads = 'Resources\tNon-Resource URLs\tResource Names\tVerbs';
+function describeRole({ metadata, rules }: Role): Lines[] {
+  const header = 'Resources\tNon-Resource URLs\tResource Names\tVerbs';
   return [
     field('Name', metadata.name),
-    labelled(metadata),
-    section('PolicyRule', table(heads, ruleRows(rules ?? []))),
+    describeLabelsAndAnnotations(metadata),
+    section('PolicyRule', table(header, buildRuleRows(rules ?? []))),
   ];
 }
 
-function bindingLines({ metadata, roleRef, subjects }: RoleBinding): Lines[] {
+function describeRoleBinding({ metadata, roleRef, subjects }: RoleBinding): Lines[] {
   const rows = (subjects ?? []).map(({ kind, name, namespace }) => [kind, name, namespace]);
   return [
     field('Name', metadata.name),
-    labelled(metadata),
+    describeLabelsAndAnnotations(metadata),
     section('Role', field('Kind', roleRef.kind), field('Name', roleRef.name)),
     section('Subjects', table('Kind\tName\tNamespace', rows)),
   ];
 }
 
-const SCOPES: Readonly<Record<string, string>> = {
+const SCOPE_DESCRIPTIONS: Readonly<Record<string, string>> = {
   Terminating:
     'have an active deadline. These pods have a limited lifespan on a node before being actively terminated by the system.',
   NotTerminating:
@@ -150,34 +165,53 @@ const SCOPES: Readonly<Record<string, string>> = {
     'have at least one resource requirement set. These pods have a burstable or guaranteed quality of service.',
 };
 
-function scopeLines({ spec }: ResourceQuota, bullet: string): Lines {
+function describeQuotaScopes({ spec }: ResourceQuota, bullet: string): Lines {
   const scopes = spec?.scopes?.toSorted() ?? [];
   return [
-    ifSet('Scopes', scopes.join(', ')),
-    scopes.map((one) => one in SCOPES && `${bullet} Matches all pods that ${SCOPES[one]}`),
+    optionalField('Scopes', scopes.join(', ')),
+    scopes.map(
+      (item) =>
+        item in SCOPE_DESCRIPTIONS && `${bullet} Matches all pods that ${SCOPE_DESCRIPTIONS[item]}`,
+    ),
   ];
 }
 
-function usageRows({ status }: ResourceQuota): [name: string, used: string, hard: string][] {
-  return entriesOf(status?.hard).map(([name, hard]) => [name, status?.used?.[name] ?? '0', hard]);
+function getQuotaUsageRows({
+  status,
+}: ResourceQuota): [name: string, used: string, hard: string][] {
+  return getSortedMapEntries(status?.hard).map(([name, hard]) => [
+    name,
+    status?.used?.[name] ?? '0',
+    hard,
+  ]);
 }
 
-function quotaLines(quota: ResourceQuota): Lines[] {
-  // What is used is written as its bound is: in powers of two, or of ten.
-  const rows = usageRows(quota).map(([name, used, hard]) => {
+function describeResourceQuota(quota: ResourceQuota): Lines[] {
+  // Usage is printed in the same unit system as its limit: binary or decimal.
+  const rows = getQuotaUsageRows(quota).map(([name, used, hard]) => {
     if (used.endsWith('i') === hard.endsWith('i')) return [name, used, hard];
-    return [name, sumOf(sumOf(hard, String(unitsOf(used))), `-${hard}`), hard];
+    return [name, addQuantities(addQuantities(hard, String(toWholeUnits(used))), `-${hard}`), hard];
   });
-  return [named(quota.metadata), scopeLines(quota, ' *'), table('Resource\tUsed\tHard', rows)];
+  return [
+    describeName(quota.metadata),
+    describeQuotaScopes(quota, ' *'),
+    table('Resource\tUsed\tHard', rows),
+  ];
 }
 
-function limitTable(ranges: readonly LimitRange[]): Lines {
+function describeLimits(ranges: readonly LimitRange[]): Lines {
   const rows = ranges
     .flatMap(({ spec }) => spec?.limits ?? [])
-    .flatMap((one) => {
-      const bounds = [one.min, one.max, one.defaultRequest, one.default, one.maxLimitRequestRatio];
+    .flatMap((item) => {
+      const bounds = [
+        item.min,
+        item.max,
+        item.defaultRequest,
+        item.default,
+        item.maxLimitRequestRatio,
+      ];
       const names = [...new Set(bounds.flatMap((list) => Object.keys(list ?? {})))].sort();
-      return names.map((name) => [one.type, name, ...bounds.map((list) => list?.[name] ?? '-')]);
+      return names.map((name) => [item.type, name, ...bounds.map((list) => list?.[name] ?? '-')]);
     });
   return table(
     'Type\tResource\tMin\tMax\tDefault Request\tDefault Limit\tMax Limit/Request Ratio',
@@ -185,57 +219,61 @@ function limitTable(ranges: readonly LimitRange[]): Lines {
   );
 }
 
-function* namespaceLines({ metadata, status }: Namespace): Program<Lines> {
-  const quotas = itemsIn<ResourceQuota>(
-    needed(yield* lookUpAll(core('resourcequotas'), metadata.name)),
+function* describeNamespace({ metadata, status }: Namespace): Program<Lines> {
+  const quotas = getListItems<ResourceQuota>(
+    requireSuccess(yield* listRelated(coreResource('resourcequotas'), metadata.name)),
   ).map((quota) => [
     field('Name', quota.metadata.name),
-    scopeLines(quota, '*'),
+    describeQuotaScopes(quota, '*'),
     'Resource\tUsed\tHard',
     '--------\t---\t---',
-    usageRows(quota).map((row) => row.join('\t')),
+    getQuotaUsageRows(quota).map((row) => row.join('\t')),
   ]);
-  const ranges = itemsIn<LimitRange>(needed(yield* lookUpAll(core('limitranges'), metadata.name)));
-  const rows = (status?.conditions ?? []).map((one) => [
-    ...[one.type, one.status, dated(one.lastTransitionTime)],
-    ...[one.reason, one.message],
+  const ranges = getListItems<LimitRange>(
+    requireSuccess(yield* listRelated(coreResource('limitranges'), metadata.name)),
+  );
+  const rows = (status?.conditions ?? []).map((item) => [
+    ...[item.type, item.status, formatTimestamp(item.lastTransitionTime)],
+    ...[item.reason, item.message],
   ]);
   return [
-    named(metadata),
-    labelled(metadata),
+    describeName(metadata),
+    describeLabelsAndAnnotations(metadata),
     field('Status', status?.phase),
     rows.length > 0 &&
       section('Conditions', table('Type\tStatus\tLastTransitionTime\tReason\tMessage', rows)),
     '',
-    quotas.length > 0 ? ['Resource Quotas', indented(quotas)] : 'No resource quota.',
+    quotas.length > 0 ? ['Resource Quotas', indentLines(quotas)] : 'No resource quota.',
     '',
     ranges.length > 0
-      ? ['Resource Limits', indented(limitTable(ranges), ' ')]
+      ? ['Resource Limits', indentLines(describeLimits(ranges), ' ')]
       : 'No LimitRange resource.',
   ];
 }
 
-function priorityLines(one: PriorityClass & { readonly description?: string }): Lines[] {
+function describePriorityClass(
+  priorityClass: PriorityClass & { readonly description?: string },
+): Lines[] {
   return [
-    named(one.metadata),
-    field('Value', one.value ?? 0),
-    field('GlobalDefault', one.globalDefault ?? false),
-    field('PreemptionPolicy', one.preemptionPolicy),
-    field('Description', one.description),
-    field('Annotations', labelsText(one.metadata.annotations)),
+    describeName(priorityClass.metadata),
+    field('Value', priorityClass.value ?? 0),
+    field('GlobalDefault', priorityClass.globalDefault ?? false),
+    field('PreemptionPolicy', priorityClass.preemptionPolicy),
+    field('Description', priorityClass.description),
+    field('Annotations', formatLabels(priorityClass.metadata.annotations)),
   ];
 }
 
 export const SETTING_DESCRIBERS: Readonly<Record<string, Describer>> = {
-  ConfigMap: configLines,
-  Secret: secretLines,
-  ServiceAccount: accountLines,
-  Role: roleLines,
-  ClusterRole: roleLines,
-  RoleBinding: bindingLines,
-  ClusterRoleBinding: bindingLines,
-  ResourceQuota: quotaLines,
-  LimitRange: (range: LimitRange) => [named(range.metadata), limitTable([range])],
-  Namespace: namespaceLines,
-  PriorityClass: priorityLines,
+  ConfigMap: describeConfigMap,
+  Secret: describeSecret,
+  ServiceAccount: describeServiceAccount,
+  Role: describeRole,
+  ClusterRole: describeRole,
+  RoleBinding: describeRoleBinding,
+  ClusterRoleBinding: describeRoleBinding,
+  ResourceQuota: describeResourceQuota,
+  LimitRange: (range: LimitRange) => [describeName(range.metadata), describeLimits([range])],
+  Namespace: describeNamespace,
+  PriorityClass: describePriorityClass,
 };

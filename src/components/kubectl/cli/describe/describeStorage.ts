@@ -1,42 +1,42 @@
 import {
   type CSINode,
-  classOf,
+  getStorageClassName,
   isDefaultClass,
   type PersistentVolume,
   type PersistentVolumeClaim,
   type StorageClass,
 } from '../../../../kube/storage';
 import type { Condition, Labels, Pod } from '../../../../kube/types';
-import { labelsText, NONE } from '../../../apiserver/kinds/columns';
-import { modesText } from '../../../apiserver/kinds/storageKinds';
+import { formatLabels, NONE_CELL } from '../../../apiserver/kinds/columns';
+import { formatAccessModes } from '../../../apiserver/kinds/storageKinds';
 import type { Program, Shell } from '../program';
 import {
-  bracketed,
-  capitalized,
-  core,
-  createdAt,
+  coreResource,
   type Describer,
+  describeCreationTime,
+  describeLabelsAndAnnotations,
+  describeName,
+  describePhase,
+  describeProbedConditions,
   field,
-  ifSet,
-  indented,
-  itemsIn,
+  formatBool,
+  formatGoList,
+  formatPairs,
+  getListItems,
+  indentLines,
   type Lines,
-  LONGEST_ANNOTATION,
-  labelled,
-  lookUpAll,
-  named,
-  needed,
-  pairsOf,
-  phaseLine,
-  probedConditions,
+  listRelated,
+  MAX_ANNOTATION_CHARS,
+  multilineField,
+  optionalField,
+  requireSuccess,
   section,
   sectionIfAny,
-  shortened,
-  stacked,
+  truncate,
   UNSET,
 } from './describeLayout';
 
-/** Volumes of pods, persistent ones, their claims and classes. */
+/** Describers for pod volumes, PersistentVolumes, claims and storage classes. */
 
 export interface TypedReference {
   readonly apiGroup?: string;
@@ -49,12 +49,12 @@ type Claim = PersistentVolumeClaim & {
   readonly status?: { readonly conditions?: readonly Condition[] };
 };
 
-/** What the sources have beside plain values. */
-type Source = Readonly<Record<string, string | undefined>> & {
+/** A volume source: string fields plus these structured ones. */
+type VolumeSource = Readonly<Record<string, string | undefined>> & {
   readonly volumeAttributes?: Labels;
   readonly volumeClaimTemplate?: Claim;
   readonly sources?: readonly Partial<
-    Record<'secret' | 'configMap' | 'downwardAPI' | 'serviceAccountToken', Source>
+    Record<'secret' | 'configMap' | 'downwardAPI' | 'serviceAccountToken', VolumeSource>
   >[];
   readonly items?: readonly {
     readonly path: string;
@@ -63,16 +63,18 @@ type Source = Readonly<Record<string, string | undefined>> & {
   }[];
 };
 
-const optional = (source: Source) => field('Optional', source.optional ?? false);
-const readOnly = (source: Source) => field('ReadOnly', source.readOnly ?? false);
-const onDisk = (source: Source) => [
+const describeOptional = (source: VolumeSource) => field('Optional', source.optional ?? false);
+const describeReadOnly = (source: VolumeSource) => field('ReadOnly', source.readOnly ?? false);
+const describeDisk = (source: VolumeSource) => [
   field('FSType', source.fsType),
   field('Partition', source.partition ?? 0),
-  readOnly(source),
+  describeReadOnly(source),
 ];
 
-/** By the field that holds it: its type as kubectl words it, and its lines. */
-const SOURCES: Readonly<Record<string, readonly [string, (source: Source) => Lines]>> = {
+/** By volume source field: kubectl's type description, and a function that describes the source. */
+const VOLUME_SOURCE_DESCRIBERS: Readonly<
+  Record<string, readonly [string, (source: VolumeSource) => Lines]>
+> = {
   hostPath: [
     'HostPath (bare host directory volume)',
     ({ path, type }) => [field('Path', path), field('HostPathType', type ?? '')],
@@ -86,20 +88,20 @@ const SOURCES: Readonly<Record<string, readonly [string, (source: Source) => Lin
   ],
   secret: [
     'Secret (a volume populated by a Secret)',
-    (source) => [field('SecretName', source.secretName), optional(source)],
+    (source) => [field('SecretName', source.secretName), describeOptional(source)],
   ],
   configMap: [
     'ConfigMap (a volume populated by a ConfigMap)',
-    (source) => [field('Name', source.name), optional(source)],
+    (source) => [field('Name', source.name), describeOptional(source)],
   ],
   projected: [
     'Projected (a volume that contains injected data from multiple sources)',
     ({ sources }) =>
       sources?.map(({ secret, configMap, downwardAPI, serviceAccountToken }) => [
-        secret && [field('SecretName', secret.name), optional(secret)],
-        configMap && [field('ConfigMapName', configMap.name), optional(configMap)],
+        secret && [field('SecretName', secret.name), describeOptional(secret)],
+        configMap && [field('ConfigMapName', configMap.name), describeOptional(configMap)],
         downwardAPI && field('DownwardAPI', true),
-        ifSet('TokenExpirationSeconds', serviceAccountToken?.expirationSeconds),
+        optionalField('TokenExpirationSeconds', serviceAccountToken?.expirationSeconds),
       ]),
   ],
   downwardAPI: [
@@ -108,28 +110,35 @@ const SOURCES: Readonly<Record<string, readonly [string, (source: Source) => Lin
       section(
         'Items',
         items.map(
-          (one) => `${one.fieldRef?.fieldPath ?? one.resourceFieldRef?.resource} -> ${one.path}`,
+          (item) =>
+            `${item.fieldRef?.fieldPath ?? item.resourceFieldRef?.resource} -> ${item.path}`,
         ),
       ),
   ],
   persistentVolumeClaim: [
     'PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)',
-    (source) => [field('ClaimName', source.claimName), readOnly(source)],
+    (source) => [field('ClaimName', source.claimName), describeReadOnly(source)],
   ],
   ephemeral: [
     'EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)',
-    // kubectl indents the labels once more, behind their title.
+    // kubectl adds extra indentation to the labels, after their title.
     ({ volumeClaimTemplate: claim }) =>
       claim && [
-        field('StorageClass', classOf({ ...claim, metadata: claim.metadata ?? {} })),
+        field('StorageClass', getStorageClassName({ ...claim, metadata: claim.metadata ?? {} })),
         field('Volume', claim.spec.volumeName),
-        indented(labelled(claim.metadata), '').map((line) => line.replace('\t', '\t    ')),
-        holdings(claim),
+        indentLines(describeLabelsAndAnnotations(claim.metadata), '').map((line) =>
+          line.replace('\t', '\t    '),
+        ),
+        describeClaimStorage(claim),
       ],
   ],
   nfs: [
     'NFS (an NFS mount that lasts the lifetime of a pod)',
-    (source) => [field('Server', source.server), field('Path', source.path), readOnly(source)],
+    (source) => [
+      field('Server', source.server),
+      field('Path', source.path),
+      describeReadOnly(source),
+    ],
   ],
   local: [
     'LocalVolume (a persistent volume backed by local storage on a node)',
@@ -138,17 +147,17 @@ const SOURCES: Readonly<Record<string, readonly [string, (source: Source) => Lin
   csi: [
     'CSI (a Container Storage Interface (CSI) volume source)',
     (source) => {
-      const [first, ...more] = pairsOf(source.volumeAttributes).map((pair) =>
-        shortened(pair, LONGEST_ANNOTATION),
+      const [first, ...rest] = formatPairs(source.volumeAttributes).map((pair) =>
+        truncate(pair, MAX_ANNOTATION_CHARS),
       );
-      // kubectl indents each piece of such a line anew.
-      const attributes = first === undefined ? [] : indented([first, ...more], '    ');
+      // kubectl indents each part of these lines again.
+      const attributes = first === undefined ? [] : indentLines([first, ...rest], '    ');
       return [
         field('Driver', source.driver),
         field('FSType', source.fsType),
-        ifSet('VolumeHandle', source.volumeHandle),
-        readOnly(source),
-        stacked('VolumeAttributes', attributes),
+        optionalField('VolumeHandle', source.volumeHandle),
+        describeReadOnly(source),
+        multilineField('VolumeAttributes', attributes),
       ];
     },
   ],
@@ -158,11 +167,11 @@ const SOURCES: Readonly<Record<string, readonly [string, (source: Source) => Lin
   ],
   gcePersistentDisk: [
     'GCEPersistentDisk (a Persistent Disk resource in Google Compute Engine)',
-    (source) => [field('PDName', source.pdName), onDisk(source)],
+    (source) => [field('PDName', source.pdName), describeDisk(source)],
   ],
   awsElasticBlockStore: [
     'AWSElasticBlockStore (a Persistent Disk resource in AWS)',
-    (source) => [field('VolumeID', source.volumeID), onDisk(source)],
+    (source) => [field('VolumeID', source.volumeID), describeDisk(source)],
   ],
   gitRepo: [
     'GitRepo (a volume that is pulled from git when the pod is created)',
@@ -170,63 +179,71 @@ const SOURCES: Readonly<Record<string, readonly [string, (source: Source) => Lin
   ],
 };
 
-/** Of a pod's volume, or of the spec of a persistent one. */
-export function sourceLines(holder: object): Lines {
-  for (const [key, source] of Object.entries(holder)) {
-    const [type, linesOf] = SOURCES[key] ?? [];
-    if (linesOf !== undefined) return [field('Type', type), linesOf(source)];
+/** Describes the source of a pod volume or of a PersistentVolume spec. */
+export function describeVolumeSource(volume: object): Lines {
+  for (const [key, source] of Object.entries(volume)) {
+    const [type, describeSource] = VOLUME_SOURCE_DESCRIBERS[key] ?? [];
+    if (describeSource !== undefined) return [field('Type', type), describeSource(source)];
   }
   return field('Type', '(Orrery does not describe this kind of volume; see -o yaml)');
 }
 
-export function referenceLines(title: string, to: TypedReference | undefined): Lines {
+export function describeReference(title: string, reference: TypedReference | undefined): Lines {
   return (
-    to &&
-    section(title, ifSet('APIGroup', to.apiGroup), field('Kind', to.kind), field('Name', to.name))
+    reference &&
+    section(
+      title,
+      optionalField('APIGroup', reference.apiGroup),
+      field('Kind', reference.kind),
+      field('Name', reference.name),
+    )
   );
 }
 
-/** What a claim has got, not what it has asked for. */
-function holdings({ spec, status }: Claim): Lines {
+/** Describes what a claim was given, not what it requested. */
+function describeClaimStorage({ spec, status }: Claim): Lines {
   return [
     field('Capacity', spec.volumeName && (status?.capacity?.storage ?? 0)),
-    field('Access Modes', spec.volumeName && modesText(status?.accessModes)),
-    ifSet('VolumeMode', spec.volumeMode),
-    referenceLines('DataSource', spec.dataSource),
+    field('Access Modes', spec.volumeName && formatAccessModes(status?.accessModes)),
+    optionalField('VolumeMode', spec.volumeMode),
+    describeReference('DataSource', spec.dataSource),
   ];
 }
 
-function* claimLines(claim: Claim, shell: Shell): Program<Lines> {
+function* describeClaim(claim: Claim, shell: Shell): Program<Lines> {
   const { metadata, spec, status } = claim;
-  const pods = itemsIn<Pod>(needed(yield* lookUpAll(core('pods'), metadata.namespace)));
+  const pods = getListItems<Pod>(
+    requireSuccess(yield* listRelated(coreResource('pods'), metadata.namespace)),
+  );
   const users = pods.flatMap((pod) => {
     const uses = (pod.spec.volumes ?? []).filter(
-      (one) => (one.persistentVolumeClaim as Source | undefined)?.claimName === metadata.name,
+      (item) =>
+        (item.persistentVolumeClaim as VolumeSource | undefined)?.claimName === metadata.name,
     );
     const isOwner = metadata.ownerReferences?.some(({ uid }) => uid === pod.metadata.uid);
     return Array<string>(uses.length || (isOwner ? 1 : 0)).fill(pod.metadata.name);
   });
   return [
-    named(metadata),
-    field('StorageClass', classOf(claim)),
-    phaseLine(shell, metadata, status?.phase),
+    describeName(metadata),
+    field('StorageClass', getStorageClassName(claim)),
+    describePhase(shell, metadata, status?.phase),
     field('Volume', spec.volumeName),
-    labelled(metadata),
-    field('Finalizers', bracketed(metadata.finalizers)),
-    holdings(claim),
-    stacked('Used By', users.sort()),
-    probedConditions('lastProbeTime', status?.conditions),
+    describeLabelsAndAnnotations(metadata),
+    field('Finalizers', formatGoList(metadata.finalizers)),
+    describeClaimStorage(claim),
+    multilineField('Used By', users.sort()),
+    describeProbedConditions('lastProbeTime', status?.conditions),
   ];
 }
 
-function termLines(
+function describeSelectorTerms(
   terms: readonly (
     | readonly { key: string; operator?: string; values?: readonly string[] }[]
     | undefined
   )[],
 ): Lines {
   return terms.map((term = [], i) =>
-    stacked(
+    multilineField(
       `Term ${i}`,
       term.map(
         ({ key, operator = 'in', values = [] }) =>
@@ -236,67 +253,69 @@ function termLines(
   );
 }
 
-function volumeLines(volume: PersistentVolume, shell: Shell): Lines[] {
+function describePersistentVolume(volume: PersistentVolume, shell: Shell): Lines[] {
   const { metadata, spec, status } = volume;
   const terms = spec.nodeAffinity?.required?.nodeSelectorTerms;
   return [
-    named(metadata),
-    labelled(metadata),
-    field('Finalizers', bracketed(metadata.finalizers)),
-    field('StorageClass', classOf(volume)),
-    phaseLine(shell, metadata, status?.phase),
+    describeName(metadata),
+    describeLabelsAndAnnotations(metadata),
+    field('Finalizers', formatGoList(metadata.finalizers)),
+    field('StorageClass', getStorageClassName(volume)),
+    describePhase(shell, metadata, status?.phase),
     field('Claim', spec.claimRef && `${spec.claimRef.namespace ?? ''}/${spec.claimRef.name ?? ''}`),
     field('Reclaim Policy', spec.persistentVolumeReclaimPolicy),
-    field('Access Modes', modesText(spec.accessModes)),
-    ifSet('VolumeMode', spec.volumeMode),
+    field('Access Modes', formatAccessModes(spec.accessModes)),
+    optionalField('VolumeMode', spec.volumeMode),
     field('Capacity', spec.capacity?.storage ?? 0),
-    field('Node Affinity', terms ? '' : NONE),
+    field('Node Affinity', terms ? '' : NONE_CELL),
     terms &&
-      indented([
+      indentLines([
         field('Required Terms', ''),
-        indented(termLines(terms.map((one) => one.matchExpressions))),
+        indentLines(describeSelectorTerms(terms.map((item) => item.matchExpressions))),
       ]),
     field('Message', status?.message),
-    section('Source', indented(sourceLines(spec))),
+    section('Source', indentLines(describeVolumeSource(spec))),
   ];
 }
 
-function classLines(one: StorageClass & { readonly mountOptions?: readonly string[] }): Lines[] {
-  const terms = one.allowedTopologies?.map((term) => term.matchLabelExpressions) ?? [];
+function describeStorageClass(
+  storageClass: StorageClass & { readonly mountOptions?: readonly string[] },
+): Lines[] {
+  const terms = storageClass.allowedTopologies?.map((term) => term.matchLabelExpressions) ?? [];
   return [
-    named(one.metadata),
-    field('IsDefaultClass', isDefaultClass(one) ? 'Yes' : 'No'),
-    field('Annotations', labelsText(one.metadata.annotations)),
-    field('Provisioner', one.provisioner),
-    field('Parameters', labelsText(one.parameters)),
-    field('AllowVolumeExpansion', capitalized(one.allowVolumeExpansion)),
-    sectionIfAny('MountOptions', one.mountOptions, `\t${NONE}`),
-    ifSet('ReclaimPolicy', one.reclaimPolicy),
-    ifSet('VolumeBindingMode', one.volumeBindingMode),
-    terms.length > 0 && [field('AllowedTopologies', ''), indented(termLines(terms))],
+    describeName(storageClass.metadata),
+    field('IsDefaultClass', isDefaultClass(storageClass) ? 'Yes' : 'No'),
+    field('Annotations', formatLabels(storageClass.metadata.annotations)),
+    field('Provisioner', storageClass.provisioner),
+    field('Parameters', formatLabels(storageClass.parameters)),
+    field('AllowVolumeExpansion', formatBool(storageClass.allowVolumeExpansion)),
+    sectionIfAny('MountOptions', storageClass.mountOptions, `\t${NONE_CELL}`),
+    optionalField('ReclaimPolicy', storageClass.reclaimPolicy),
+    optionalField('VolumeBindingMode', storageClass.volumeBindingMode),
+    terms.length > 0 && [field('AllowedTopologies', ''), indentLines(describeSelectorTerms(terms))],
   ];
 }
 
-function csiNodeLines({ metadata, spec }: CSINode): Lines[] {
+function describeCsiNode({ metadata, spec }: CSINode): Lines[] {
   const drivers = spec?.drivers?.map(({ name, nodeID, allocatable, topologyKeys }) =>
     section(
       name,
       field('Node ID', nodeID),
-      sectionIfAny('Allocatables', ifSet('Count', allocatable?.count)),
-      ifSet('Topology Keys', topologyKeys && bracketed(topologyKeys)),
+      sectionIfAny('Allocatables', optionalField('Count', allocatable?.count)),
+      optionalField('Topology Keys', topologyKeys && formatGoList(topologyKeys)),
     ),
   );
   return [
-    named(metadata),
-    labelled(metadata),
-    createdAt(metadata),
+    describeName(metadata),
+    describeLabelsAndAnnotations(metadata),
+    describeCreationTime(metadata),
     section('Spec', sectionIfAny('Drivers', drivers)),
   ];
 }
 
 export const STORAGE_DESCRIBERS: Readonly<Record<string, Describer>> = {
-  PersistentVolumeClaim: claimLines,
-  PersistentVolume: volumeLines,
-  StorageClass: classLines,
-  CSINode: csiNodeLines,
+  PersistentVolumeClaim: describeClaim,
+  PersistentVolume: describePersistentVolume,
+  StorageClass: describeStorageClass,
+  CSINode: describeCsiNode,
 };

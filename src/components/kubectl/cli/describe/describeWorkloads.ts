@@ -1,8 +1,13 @@
 import { isSameJson } from '../../../../kernel/json';
-import { type Autoscaler, type Metric, type Rules, sourceOf } from '../../../../kube/autoscalers';
+import {
+  type Autoscaler,
+  getMetricSourceName,
+  type Metric,
+  type ScalingRules,
+} from '../../../../kube/autoscalers';
 import type { BatchJob, CronJob } from '../../../../kube/jobs';
-import { classOf, type PersistentVolumeClaim } from '../../../../kube/storage';
-import { ageOf, parseTime } from '../../../../kube/time';
+import { getStorageClassName, type PersistentVolumeClaim } from '../../../../kube/storage';
+import { formatHumanDuration, parseTime } from '../../../../kube/time';
 import type {
   Condition,
   DaemonSet,
@@ -16,50 +21,56 @@ import type {
   ReplicationController,
   StatefulSet,
 } from '../../../../kube/types';
-import { labelsText, NONE, selectorText } from '../../../apiserver/kinds/columns';
-import type { Heard } from '../../types';
+import { formatLabelSelector, formatLabels, NONE_CELL } from '../../../apiserver/kinds/columns';
+import type { RequestResult } from '../../types';
 import type { Program } from '../program';
 import {
-  bracketed,
-  capitalized,
-  controlledBy,
-  controllerOf,
-  core,
-  createdAt,
+  coreResource,
   type Describer,
-  dated,
+  describeController,
+  describeCreationTime,
+  describeLabelsAndAnnotations,
+  describeName,
   field,
-  ifSet,
-  indented,
-  inSeconds,
-  itemsIn,
+  formatBool,
+  formatGoList,
+  formatPairs,
+  formatSeconds,
+  formatTimestamp,
+  getControllerRef,
+  getListItems,
+  indentLines,
   type Lines,
-  labelled,
-  lookUpAll,
-  named,
-  needed,
-  pairsOf,
+  listRelated,
+  multilineField,
+  optionalField,
+  requireSuccess,
   section,
   sectionIfAny,
-  sortedBy,
-  stacked,
+  sortByKey,
   table,
   UNSET,
 } from './describeLayout';
-import { templateLines } from './describePods';
+import { describePodTemplate } from './describePods';
 
-/** What makes pods, scales them, or guards them. */
+/** Describers for workloads, autoscalers and disruption budgets. */
 
-function ownedIn<O extends KubeObject>(heard: Heard, { uid }: ObjectMeta): O[] {
-  return itemsIn<O>(heard).filter(({ metadata }) => controllerOf(metadata)?.uid === uid);
+function getOwnedItems<O extends KubeObject>(response: RequestResult, { uid }: ObjectMeta): O[] {
+  return getListItems<O>(response).filter(
+    ({ metadata }) => getControllerRef(metadata)?.uid === uid,
+  );
 }
 
-/** Only a ReplicaSet is described even where its pods cannot be read. */
-function* podCounts(owner: ObjectMeta, labelSelector: string, isNeeded = true): Program<Lines> {
-  const heard = yield* lookUpAll(core('pods'), owner.namespace, { labelSelector });
-  if (heard.error !== '' && !isNeeded)
-    return field('Pods Status', `error in fetching pods: ${heard.error}`);
-  const pods = ownedIn<Pod>(needed(heard), owner);
+/** Only a ReplicaSet is still described if its pods cannot be read. */
+function* describePodCounts(
+  owner: ObjectMeta,
+  labelSelector: string,
+  isRequired = true,
+): Program<Lines> {
+  const response = yield* listRelated(coreResource('pods'), owner.namespace, { labelSelector });
+  if (response.error !== '' && !isRequired)
+    return field('Pods Status', `error in fetching pods: ${response.error}`);
+  const pods = getOwnedItems<Pod>(requireSuccess(response), owner);
   const counts = ['Running', 'Pending', 'Succeeded', 'Failed'].map((phase) => {
     const { length } = pods.filter(({ status }) => status.phase === phase);
     return `${length} ${phase === 'Pending' ? 'Waiting' : phase}`;
@@ -67,7 +78,7 @@ function* podCounts(owner: ObjectMeta, labelSelector: string, isNeeded = true): 
   return field('Pods Status', counts.join(' / '));
 }
 
-function conditionLines(conditions: readonly Condition[] = []): Lines {
+function describeConditions(conditions: readonly Condition[] = []): Lines {
   const rows = conditions.map(({ type, status, reason }) => [`${type} `, status, reason]);
   return rows.length > 0 && section('Conditions', table('Type\tStatus\tReason', rows));
 }
@@ -77,27 +88,27 @@ function withoutHash({ metadata, spec }: PodTemplate) {
   return { metadata: { ...metadata, labels }, spec };
 }
 
-function* deploymentLines({ metadata, spec, status }: Deployment): Program<Lines> {
-  const labelSelector = selectorText(spec.selector);
+function* describeDeployment({ metadata, spec, status }: Deployment): Program<Lines> {
+  const labelSelector = formatLabelSelector(spec.selector);
   const replicaSets = { apiVersion: 'apps/v1', resource: 'replicasets' };
-  const sets = sortedBy(
-    ownedIn<ReplicaSet>(
-      yield* lookUpAll(replicaSets, metadata.namespace, { labelSelector }),
+  const sets = sortByKey(
+    getOwnedItems<ReplicaSet>(
+      yield* listRelated(replicaSets, metadata.namespace, { labelSelector }),
       metadata,
     ),
-    (one) => one.metadata.creationTimestamp,
+    (item) => item.metadata.creationTimestamp,
   );
-  const newest = sets.find((one) =>
-    isSameJson(withoutHash(one.spec.template), withoutHash(spec.template)),
+  const newest = sets.find((item) =>
+    isSameJson(withoutHash(item.spec.template), withoutHash(spec.template)),
   );
-  const listed = (isNew: boolean) =>
+  const formatReplicaSets = (isNew: boolean) =>
     sets
-      .filter((one) => (one === newest) === isNew)
+      .filter((item) => (item === newest) === isNew)
       .map(
-        (one) =>
-          `${one.metadata.name} (${one.status.replicas ?? 0}/${one.spec.replicas} replicas created)`,
+        (item) =>
+          `${item.metadata.name} (${item.status.replicas ?? 0}/${item.spec.replicas} replicas created)`,
       )
-      .join(', ') || NONE;
+      .join(', ') || NONE_CELL;
   const counts = Object.entries({
     desired: spec.replicas,
     updated: status.updatedReplicas,
@@ -107,169 +118,180 @@ function* deploymentLines({ metadata, spec, status }: Deployment): Program<Lines
   });
   const rolling = spec.strategy.rollingUpdate;
   return [
-    named(metadata),
-    createdAt(metadata),
-    labelled(metadata),
+    describeName(metadata),
+    describeCreationTime(metadata),
+    describeLabelsAndAnnotations(metadata),
     field('Selector', labelSelector),
     field('Replicas', counts.map(([word, count = 0]) => `${count} ${word}`).join(' | ')),
     field('StrategyType', spec.strategy.type),
     field('MinReadySeconds', spec.minReadySeconds ?? 0),
-    ifSet(
+    optionalField(
       'RollingUpdateStrategy',
       rolling && `${rolling.maxUnavailable} max unavailable, ${rolling.maxSurge} max surge`,
     ),
-    templateLines(spec.template),
-    conditionLines(status.conditions),
+    describePodTemplate(spec.template),
+    describeConditions(status.conditions),
     sets.length > 0 && [
-      field('OldReplicaSets', listed(false)),
-      field('NewReplicaSet', listed(true)),
+      field('OldReplicaSets', formatReplicaSets(false)),
+      field('NewReplicaSet', formatReplicaSets(true)),
     ],
   ];
 }
 
-function* replicaLines(object: ReplicaSet | ReplicationController): Program<Lines> {
+function* describeReplicaSet(object: ReplicaSet | ReplicationController): Program<Lines> {
   const { metadata, spec, status } = object;
-  const isSet = object.kind === 'ReplicaSet';
-  const selector = isSet ? selectorText(object.spec.selector) : labelsText(object.spec.selector);
+  const isReplicaSet = object.kind === 'ReplicaSet';
+  const selector = isReplicaSet
+    ? formatLabelSelector(object.spec.selector)
+    : formatLabels(object.spec.selector);
   return [
-    named(metadata),
+    describeName(metadata),
     field('Selector', selector),
-    labelled(metadata),
-    isSet && controlledBy(metadata),
+    describeLabelsAndAnnotations(metadata),
+    isReplicaSet && describeController(metadata),
     field('Replicas', `${status.replicas ?? 0} current / ${spec.replicas} desired`),
-    yield* podCounts(metadata, selector, !isSet),
-    templateLines(spec.template),
-    conditionLines(status.conditions),
+    yield* describePodCounts(metadata, selector, !isReplicaSet),
+    describePodTemplate(spec.template),
+    describeConditions(status.conditions),
   ];
 }
 
-function claimTemplateLines(template: KubeObject): Lines {
+function describeClaimTemplate(template: KubeObject): Lines {
   const claim = { ...template, metadata: template.metadata ?? {} } as PersistentVolumeClaim;
   return [
     field('Name', claim.metadata.name),
-    field('StorageClass', classOf(claim)),
-    stacked('Labels', pairsOf(claim.metadata.labels)),
-    stacked('Annotations', pairsOf(claim.metadata.annotations)),
+    field('StorageClass', getStorageClassName(claim)),
+    multilineField('Labels', formatPairs(claim.metadata.labels)),
+    multilineField('Annotations', formatPairs(claim.metadata.annotations)),
     field('Capacity', claim.spec?.resources?.requests?.storage ?? '<default>'),
-    field('Access Modes', bracketed(claim.spec?.accessModes)),
+    field('Access Modes', formatGoList(claim.spec?.accessModes)),
   ];
 }
 
-function* statefulLines({ metadata, spec, status }: StatefulSet): Program<Lines> {
+function* describeStatefulSet({ metadata, spec, status }: StatefulSet): Program<Lines> {
   const { type, rollingUpdate } = spec.updateStrategy;
   return [
-    named(metadata),
-    createdAt(metadata),
-    field('Selector', selectorText(spec.selector)),
-    labelled(metadata),
+    describeName(metadata),
+    describeCreationTime(metadata),
+    field('Selector', formatLabelSelector(spec.selector)),
+    describeLabelsAndAnnotations(metadata),
     field('Replicas', `${spec.replicas} desired | ${status.replicas ?? 0} total`),
     field('Update Strategy', type),
-    indented([
-      ifSet('Partition', rollingUpdate?.partition),
-      ifSet('MaxUnavailable', rollingUpdate?.maxUnavailable),
+    indentLines([
+      optionalField('Partition', rollingUpdate?.partition),
+      optionalField('MaxUnavailable', rollingUpdate?.maxUnavailable),
     ]),
-    yield* podCounts(metadata, selectorText(spec.selector)),
-    templateLines(spec.template),
-    sectionIfAny('Volume Claims', spec.volumeClaimTemplates?.map(claimTemplateLines), `\t${NONE}`),
+    yield* describePodCounts(metadata, formatLabelSelector(spec.selector)),
+    describePodTemplate(spec.template),
+    sectionIfAny(
+      'Volume Claims',
+      spec.volumeClaimTemplates?.map(describeClaimTemplate),
+      `\t${NONE_CELL}`,
+    ),
   ];
 }
 
-function* daemonLines({ metadata, spec, status }: DaemonSet): Program<Lines> {
+function* describeDaemonSet({ metadata, spec, status }: DaemonSet): Program<Lines> {
   return [
-    named(metadata),
-    field('Selector', selectorText(spec.selector)),
-    field('Node-Selector', labelsText(spec.template.spec.nodeSelector)),
-    labelled(metadata),
+    describeName(metadata),
+    field('Selector', formatLabelSelector(spec.selector)),
+    field('Node-Selector', formatLabels(spec.template.spec.nodeSelector)),
+    describeLabelsAndAnnotations(metadata),
     `Desired Number of Nodes Scheduled: ${status.desiredNumberScheduled ?? 0}`,
     `Current Number of Nodes Scheduled: ${status.currentNumberScheduled ?? 0}`,
     `Number of Nodes Scheduled with Up-to-date Pods: ${status.updatedNumberScheduled ?? 0}`,
     `Number of Nodes Scheduled with Available Pods: ${status.numberAvailable ?? 0}`,
     `Number of Nodes Misscheduled: ${status.numberMisscheduled ?? 0}`,
-    yield* podCounts(metadata, selectorText(spec.selector)),
-    templateLines(spec.template),
+    yield* describePodCounts(metadata, formatLabelSelector(spec.selector)),
+    describePodTemplate(spec.template),
   ];
 }
 
-function jobLines({ metadata, spec, status }: BatchJob): Lines[] {
+function describeJob({ metadata, spec, status }: BatchJob): Lines[] {
   const { startTime, completionTime, active = 0, ready, succeeded = 0, failed = 0 } = status;
   const running = `${active} Active${ready === undefined ? '' : ` (${ready} Ready)`}`;
   return [
-    named(metadata),
-    field('Selector', selectorText(spec.selector)),
-    labelled(metadata),
-    controlledBy(metadata),
-    ifSet('Parallelism', spec.parallelism),
+    describeName(metadata),
+    field('Selector', formatLabelSelector(spec.selector)),
+    describeLabelsAndAnnotations(metadata),
+    describeController(metadata),
+    optionalField('Parallelism', spec.parallelism),
     field('Completions', spec.completions ?? UNSET),
-    ifSet('Completion Mode', spec.completionMode),
-    ifSet('Suspend', spec.suspend),
-    ifSet('Backoff Limit', spec.backoffLimit),
-    ifSet('TTL Seconds After Finished', spec.ttlSecondsAfterFinished),
-    ifSet('Start Time', startTime && dated(startTime)),
-    ifSet('Completed At', completionTime && dated(completionTime)),
-    ifSet(
+    optionalField('Completion Mode', spec.completionMode),
+    optionalField('Suspend', spec.suspend),
+    optionalField('Backoff Limit', spec.backoffLimit),
+    optionalField('TTL Seconds After Finished', spec.ttlSecondsAfterFinished),
+    optionalField('Start Time', startTime && formatTimestamp(startTime)),
+    optionalField('Completed At', completionTime && formatTimestamp(completionTime)),
+    optionalField(
       'Duration',
-      startTime && completionTime && ageOf(parseTime(completionTime) - parseTime(startTime)),
+      startTime &&
+        completionTime &&
+        formatHumanDuration(parseTime(completionTime) - parseTime(startTime)),
     ),
-    ifSet('Active Deadline Seconds', inSeconds(spec.activeDeadlineSeconds)),
+    optionalField('Active Deadline Seconds', formatSeconds(spec.activeDeadlineSeconds)),
     field('Pods Statuses', `${running} / ${succeeded} Succeeded / ${failed} Failed`),
     spec.completionMode === 'Indexed' &&
-      // A long list ends at the first comma behind its fiftieth character.
+      // A long list is cut at the first comma after 50 characters.
       field(
         'Completed Indexes',
-        status.completedIndexes?.replace(/^(.{50,}?,).*/, '$1...') || NONE,
+        status.completedIndexes?.replace(/^(.{50,}?,).*/, '$1...') || NONE_CELL,
       ),
-    templateLines(spec.template),
+    describePodTemplate(spec.template),
   ];
 }
 
-function cronLines({ metadata, spec, status }: CronJob): Lines[] {
+function describeCronJob({ metadata, spec, status }: CronJob): Lines[] {
   const job = spec.jobTemplate.spec;
   return [
-    named(metadata),
-    labelled(metadata),
+    describeName(metadata),
+    describeLabelsAndAnnotations(metadata),
     field('Schedule', spec.schedule),
     field('Concurrency Policy', spec.concurrencyPolicy),
-    field('Suspend', capitalized(spec.suspend)),
+    field('Suspend', formatBool(spec.suspend)),
     field('Successful Job History Limit', spec.successfulJobsHistoryLimit ?? UNSET),
     field('Failed Job History Limit', spec.failedJobsHistoryLimit ?? UNSET),
-    field('Starting Deadline Seconds', inSeconds(spec.startingDeadlineSeconds) ?? UNSET),
-    field('Selector', job.selector ? selectorText(job.selector) : UNSET),
+    field('Starting Deadline Seconds', formatSeconds(spec.startingDeadlineSeconds) ?? UNSET),
+    field('Selector', job.selector ? formatLabelSelector(job.selector) : UNSET),
     field('Parallelism', job.parallelism ?? UNSET),
     field('Completions', job.completions ?? UNSET),
-    ifSet('Active Deadline Seconds', inSeconds(job.activeDeadlineSeconds)),
-    templateLines(job.template),
-    field('Last Schedule Time', status?.lastScheduleTime ? dated(status.lastScheduleTime) : UNSET),
-    field('Active Jobs', status?.active?.map(({ name }) => name).join(', ') || NONE),
+    optionalField('Active Deadline Seconds', formatSeconds(job.activeDeadlineSeconds)),
+    describePodTemplate(job.template),
+    field(
+      'Last Schedule Time',
+      status?.lastScheduleTime ? formatTimestamp(status.lastScheduleTime) : UNSET,
+    ),
+    field('Active Jobs', status?.active?.map(({ name }) => name).join(', ') || NONE_CELL),
   ];
 }
 
-function metricLine(metric: Metric, seen: Metric | undefined): string {
-  const from = sourceOf(metric);
-  const source = from && metric[from];
-  if (!from || !source) return `<unknown metric type "${metric.type}">`;
+function describeMetric(metric: Metric, currentMetric: Metric | undefined): string {
+  const sourceKey = getMetricSourceName(metric);
+  const source = sourceKey && metric[sourceKey];
+  if (!sourceKey || !source) return `<unknown metric type "${metric.type}">`;
   const { target, container, describedObject: object } = source;
-  const current = seen?.[from]?.current;
+  const current = currentMetric?.[sourceKey]?.current;
   const isAverage = target.averageValue !== undefined;
-  const which = isAverage ? 'averageValue' : 'value';
-  const amounts = `${current?.[which] ?? '<unknown>'} / ${target[which]}`;
+  const valueField = isAverage ? 'averageValue' : 'value';
+  const amounts = `${current?.[valueField] ?? '<unknown>'} / ${target[valueField]}`;
   if (source.metric !== undefined) {
-    const aim = `(target ${isAverage ? 'average ' : ''}value)`;
-    const what = object ? `on ${object.kind}/${object.name} ${aim}` : aim;
-    return field(`"${source.metric.name}" ${from === 'pods' ? 'on pods' : what}`, amounts);
+    const targetLabel = `(target ${isAverage ? 'average ' : ''}value)`;
+    const subject = object ? `on ${object.kind}/${object.name} ${targetLabel}` : targetLabel;
+    return field(`"${source.metric.name}" ${sourceKey === 'pods' ? 'on pods' : subject}`, amounts);
   }
   const title = `resource ${source.name}${container ? ` of container "${container}"` : ''} on pods`;
   if (isAverage) return field(title, amounts);
-  const share =
+  const utilization =
     current?.averageUtilization === undefined
       ? '<unknown>'
       : `${current.averageUtilization}% (${current.averageValue})`;
   return field(
     `${title}  (as a percentage of request)`,
-    `${share} / ${target.averageUtilization}%`,
+    `${utilization} / ${target.averageUtilization}%`,
   );
 }
 
-function behaviorLines(title: string, rules: Rules | undefined): Lines {
+function describeScalingRules(title: string, rules: ScalingRules | undefined): Lines {
   if (rules === undefined) return false;
   const { stabilizationWindowSeconds: seconds, selectPolicy, policies } = rules;
   return section(
@@ -279,43 +301,44 @@ function behaviorLines(title: string, rules: Rules | undefined): Lines {
     section(
       'Policies',
       policies.map(
-        (one) => `- Type: ${one.type}\tValue: ${one.value}\tPeriod: ${one.periodSeconds} seconds`,
+        (item) =>
+          `- Type: ${item.type}\tValue: ${item.value}\tPeriod: ${item.periodSeconds} seconds`,
       ),
     ),
   );
 }
 
-function autoscalerLines({ metadata, spec, status }: Autoscaler): Lines[] {
+function describeAutoscaler({ metadata, spec, status }: Autoscaler): Lines[] {
   const { scaleTargetRef: target, behavior } = spec;
   const { currentReplicas = 0, desiredReplicas = 0, conditions = [] } = status;
-  const rows = conditions.map((one) => [one.type, one.status, one.reason, one.message]);
+  const rows = conditions.map((item) => [item.type, item.status, item.reason, item.message]);
   return [
-    named(metadata),
-    labelled(metadata),
-    createdAt(metadata),
+    describeName(metadata),
+    describeLabelsAndAnnotations(metadata),
+    describeCreationTime(metadata),
     field('Reference', `${target.kind}/${target.name}`),
     field('Metrics', '( current / target )'),
-    indented(spec.metrics?.map((one, i) => metricLine(one, status.currentMetrics?.[i]))),
+    indentLines(spec.metrics?.map((item, i) => describeMetric(item, status.currentMetrics?.[i]))),
     field('Min replicas', spec.minReplicas ?? UNSET),
     field('Max replicas', spec.maxReplicas),
     sectionIfAny('Behavior', [
-      behaviorLines('Scale Up', behavior?.scaleUp),
-      behaviorLines('Scale Down', behavior?.scaleDown),
+      describeScalingRules('Scale Up', behavior?.scaleUp),
+      describeScalingRules('Scale Down', behavior?.scaleDown),
     ]),
     field(`${target.kind} pods`, `${currentReplicas} current / ${desiredReplicas} desired`),
     rows.length > 0 && section('Conditions', table('Type\tStatus\tReason\tMessage', rows)),
   ];
 }
 
-function budgetLines({ metadata, spec, status }: PodDisruptionBudget): Lines[] {
+function describeDisruptionBudget({ metadata, spec, status }: PodDisruptionBudget): Lines[] {
   return [
-    named(metadata),
-    ifSet('Min available', spec?.minAvailable),
-    ifSet('Max unavailable', spec?.maxUnavailable),
-    field('Selector', spec?.selector ? selectorText(spec.selector) : UNSET),
+    describeName(metadata),
+    optionalField('Min available', spec?.minAvailable),
+    optionalField('Max unavailable', spec?.maxUnavailable),
+    field('Selector', spec?.selector ? formatLabelSelector(spec.selector) : UNSET),
     section(
       'Status',
-      indented([
+      indentLines([
         field('Allowed disruptions', status?.disruptionsAllowed ?? 0),
         field('Current', status?.currentHealthy ?? 0),
         field('Desired', status?.desiredHealthy ?? 0),
@@ -326,13 +349,13 @@ function budgetLines({ metadata, spec, status }: PodDisruptionBudget): Lines[] {
 }
 
 export const WORKLOAD_DESCRIBERS: Readonly<Record<string, Describer>> = {
-  Deployment: deploymentLines,
-  ReplicaSet: replicaLines,
-  ReplicationController: replicaLines,
-  StatefulSet: statefulLines,
-  DaemonSet: daemonLines,
-  Job: jobLines,
-  CronJob: cronLines,
-  HorizontalPodAutoscaler: autoscalerLines,
-  PodDisruptionBudget: budgetLines,
+  Deployment: describeDeployment,
+  ReplicaSet: describeReplicaSet,
+  ReplicationController: describeReplicaSet,
+  StatefulSet: describeStatefulSet,
+  DaemonSet: describeDaemonSet,
+  Job: describeJob,
+  CronJob: describeCronJob,
+  HorizontalPodAutoscaler: describeAutoscaler,
+  PodDisruptionBudget: describeDisruptionBudget,
 };

@@ -1,9 +1,10 @@
 /**
- * The content of a set, as the history of its additions: every version points at the versions that its
- * writer knew. An addition costs one object however large the set is, and copies share their past.
+ * A set's content as the history of its additions: each version points to the versions that its
+ * writer knew. An addition costs one object however large the set is, and replicas share their
+ * history.
  */
 export class Elements {
-  // Private, so that neither a clone nor a print of a message drags the whole past along.
+  // Private, so that cloning or printing a message does not include the whole history.
   readonly #before: readonly Elements[];
 
   private constructor(
@@ -18,11 +19,11 @@ export class Elements {
     return new Elements(added, before);
   }
 
-  /** All elements of several sets together, each once. */
+  /** Returns the distinct elements of several sets. */
   static union(sets: readonly Elements[]): Set<string> {
     const seen = new Set(sets);
-    // A set hands out what is added to it while it is walked.
-    for (const one of seen) for (const earlier of one.#before) seen.add(earlier);
+    // Iterating a Set also visits the items added during the iteration.
+    for (const set of seen) for (const earlier of set.#before) seen.add(earlier);
     const all = new Set<string>();
     for (const { added } of seen) all.add(added);
     return all;

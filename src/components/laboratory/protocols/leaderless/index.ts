@@ -1,28 +1,31 @@
-import { Cells } from '../../../../kernel/cells';
+import { LinkedMap } from '../../../../kernel/cells';
 import type { Micros } from '../../../../kernel/types';
-import type { InnerChart } from '../../../contract';
-import { actor } from '../../sim/actor';
-import { type Living, unborn } from '../../sim/life';
+import type { EntityStatechart } from '../../../contract';
+import { createLabActor } from '../../sim/actor';
+import { createStoppedProcess, type ProcessState } from '../../sim/life';
 import type { Protocol } from '../../sim/replication';
 import { Elements } from './elements';
 import { leaderlessNode } from './node';
 import {
+  findReplayableOwner,
+  getElementSets,
+  getKeyOwners,
+  getVersionValues,
   isAlive,
   NO_VERSIONS,
   nodeChart,
   operationChart,
-  ownersOf,
-  replayable,
-  setsOf,
-  valuesOf,
 } from './rules';
-import type { LeaderlessNode, Operation } from './types';
+import type { CoordinatedOperation, LeaderlessNode } from './types';
 
-/** No leader: whoever is contacted sends to all replicas and counts (Dynamo, Cassandra, Riak). */
-export const leaderless: Protocol<'leaderless', Living<LeaderlessNode>> = {
+/**
+ * Leaderless replication: the contacted node sends to all replicas and counts their responses
+ * (Dynamo, Cassandra, Riak).
+ */
+export const leaderlessProtocol: Protocol<'leaderless', ProcessState<LeaderlessNode>> = {
   kind: 'leaderless',
   found: (setup) =>
-    unborn({
+    createStoppedProcess({
       setup,
       copies: {},
       hints: {},
@@ -31,7 +34,7 @@ export const leaderless: Protocol<'leaderless', Living<LeaderlessNode>> = {
       stamp: 0,
       count: 0,
       operations: [],
-      syncing: Cells.none(),
+      syncing: LinkedMap.empty(),
       heard: {},
       overdue: null,
       lives: 0,
@@ -43,23 +46,25 @@ export const leaderless: Protocol<'leaderless', Living<LeaderlessNode>> = {
     role: inner.value,
     leads: false,
     term: null,
-    values: valuesOf(inner.copies[key] ?? NO_VERSIONS),
-    owns: ownersOf(inner, key).includes(inner.setup.name),
-    hinted: Object.values(inner.hints).flatMap((kept) => valuesOf(kept[key] ?? NO_VERSIONS)),
+    values: getVersionValues(inner.copies[key] ?? NO_VERSIONS),
+    owns: getKeyOwners(inner, key).includes(inner.setup.name),
+    hinted: Object.values(inner.hints).flatMap((hintCopies) =>
+      getVersionValues(hintCopies[key] ?? NO_VERSIONS),
+    ),
   }),
-  actors: leaderlessActors,
-  elements: ({ inner }, key) => Elements.union(setsOf(inner.copies[key] ?? NO_VERSIONS)),
+  actors: getLeaderlessActors,
+  elements: ({ inner }, key) => Elements.union(getElementSets(inner.copies[key] ?? NO_VERSIONS)),
 };
 
-function leaderlessActors(
-  { status, inner }: Living<LeaderlessNode>,
+function getLeaderlessActors(
+  { status, inner }: ProcessState<LeaderlessNode>,
   now: Micros,
-): readonly InnerChart[] {
+): readonly EntityStatechart[] {
   const { value, setup, hints, replays, operations, syncing } = inner;
   const alive = setup.nodes.filter((name) => name !== setup.name && isAlive(inner, name, now));
   const isRunning = status === 'running';
   return [
-    actor({
+    createLabActor({
       machine: nodeChart.machine,
       value: isRunning ? value : null,
       context: inner,
@@ -72,15 +77,15 @@ function leaderlessActors(
         { name: 'alive', value: alive.join(', ') || null },
         { name: 'clockOffset', value: setup.clockOffset, unit: 'duration' },
       ],
-      hand: replayable(inner, now) === null ? {} : { REPLAY_SENT: 'fire' },
+      triggers: findReplayableOwner(inner, now) === null ? {} : { REPLAY_SENT: 'fire' },
     }),
-    ...operations.map((one) => operationActor(one, isRunning)),
+    ...operations.map((pending) => getOperationActor(pending, isRunning)),
   ];
 }
 
-function operationActor(operation: Operation, isRunning: boolean): InnerChart {
+function getOperationActor(operation: CoordinatedOperation, isRunning: boolean): EntityStatechart {
   const { request, value, kind, key, need, asked, heard, repairs, due } = operation;
-  return actor({
+  return createLabActor({
     machine: operationChart.machine,
     request: request.id,
     value: isRunning ? value : null,
@@ -94,6 +99,6 @@ function operationActor(operation: Operation, isRunning: boolean): InnerChart {
       { name: 'repairs', value: repairs.join(', ') || null },
       { name: 'due', value: due, unit: 'time' },
     ],
-    hand: { OUT_OF_TIME: 'fire' },
+    triggers: { OUT_OF_TIME: 'fire' },
   });
 }

@@ -1,37 +1,54 @@
-import type { Effect, EventId, Micros, Occurrence } from '../../../../kernel/types';
-import { timer } from '../../sim/life';
-import { type LabOperation, type LabRequest, peer, respond } from '../../sim/replication';
-import { keepHints, known, persist, readable } from './replica';
+/** Coordination of quorum reads and writes by a leaderless node. */
+
+import type { CurrentEvent, Effect, EventId, Micros } from '../../../../kernel/types';
+import { createTimer } from '../../sim/life';
+import {
+  type LabOperation,
+  type LabRequest,
+  respondToRequest,
+  toLaneEntityId,
+} from '../../sim/replication';
+import { getKnownVersions, getReadableVersions, persistVersions, storeHints } from './replica';
 import {
   andThen,
-  changed,
-  clockOf,
-  compare,
-  contentOf,
-  coordinatorFor,
-  isHintable,
+  canHint,
+  findCoordinator,
+  findStaleReplicas,
+  getNextOperationState,
+  getVersionValues,
+  getWrittenContent,
+  joinVersionVectors,
+  type LeaderlessStep,
   NO_VERSIONS,
-  nextOperationValue,
   type OperationEvent,
-  type Plan,
-  planOf,
-  READ_TIMEOUT,
-  type Step,
-  valuesOf,
-  WRITE_TIMEOUT,
+  planReplicas,
+  READ_TIMEOUT_MICROS,
+  type ReplicaPlan,
+  updateNode,
+  WRITE_TIMEOUT_MICROS,
 } from './rules';
-import type { Clock, LeaderlessBody, LeaderlessNode, Operation, Target, Version } from './types';
+import type {
+  CoordinatedOperation,
+  LeaderlessBody,
+  LeaderlessNode,
+  ReplicaTarget,
+  Version,
+  VersionVector,
+} from './types';
 
-/** An operation before anything was sent: it goes on only if enough replicas are believed alive. */
-function begun(
+/**
+ * Creates an operation before anything is sent. It proceeds only if enough replicas are believed to
+ * be alive.
+ */
+function createOperation(
   node: LeaderlessNode,
-  { at }: Occurrence,
+  { at }: CurrentEvent,
   { id, client, operation }: LabRequest,
-  { targets }: Plan,
-): Operation {
+  { targets }: ReplicaPlan,
+): CoordinatedOperation {
   const { r, w } = node.setup.spec;
   const isRead = operation.op === 'get';
-  const started: Operation = {
+  const started: CoordinatedOperation = {
     number: node.count + 1,
     kind: isRead ? 'read' : 'write',
     request: { id, client },
@@ -41,93 +58,99 @@ function begun(
     heard: [],
     versions: NO_VERSIONS,
     repairs: [],
-    due: at + (isRead ? READ_TIMEOUT : WRITE_TIMEOUT),
+    due: at + (isRead ? READ_TIMEOUT_MICROS : WRITE_TIMEOUT_MICROS),
     value: 'fanout',
   };
-  if (targets.length < started.need) return advanced(started, 'TOO_FEW_ALIVE');
-  return advanced(started, isRead ? 'READ_SENT' : 'WRITE_SENT');
+  if (targets.length < started.need) return transitionOperation(started, 'TOO_FEW_ALIVE');
+  return transitionOperation(started, isRead ? 'READ_SENT' : 'WRITE_SENT');
 }
 
-/** The operation after an event of its chart. */
-function advanced(operation: Operation, event: OperationEvent): Operation {
-  return { ...operation, value: nextOperationValue(operation.value, event) };
+/** Applies an event to the operation's statechart. */
+function transitionOperation(
+  operation: CoordinatedOperation,
+  event: OperationEvent,
+): CoordinatedOperation {
+  return { ...operation, value: getNextOperationState(operation.value, event) };
 }
 
-/** The same to everybody who is asked, except the node itself. */
-function sendTo(
+/** Sends a message to every target except the node itself. */
+function sendToReplicas(
   { setup }: LeaderlessNode,
-  targets: readonly Target[],
-  bodyFor: (target: Target) => LeaderlessBody,
+  targets: readonly ReplicaTarget[],
+  createBody: (target: ReplicaTarget) => LeaderlessBody,
 ): Effect[] {
   return targets
     .filter(({ at }) => at !== setup.name)
     .map((target) => ({
       kind: 'send',
-      to: peer(setup.lane, target.at),
-      body: bodyFor(target),
+      to: toLaneEntityId(setup.lane, target.at),
+      body: createBody(target),
     }));
 }
 
-/** Stores what has become of an operation; the node wakes up when the first of all runs out of time. */
-function keep(node: LeaderlessNode, operation: Operation, now: Micros): Step {
+/** Stores an operation, and makes sure that the timer is set for the earliest timeout. */
+function saveOperation(
+  node: LeaderlessNode,
+  operation: CoordinatedOperation,
+  now: Micros,
+): LeaderlessStep {
   const { number, due } = operation;
-  const position = node.operations.findIndex((one) => one.number === number);
+  const position = node.operations.findIndex((other) => other.number === number);
   const operations =
     position < 0 ? [...node.operations, operation] : node.operations.with(position, operation);
-  const next = changed(node, { operations, count: Math.max(node.count, number) });
+  const next = updateNode(node, { operations, count: Math.max(node.count, number) });
   return position >= 0 || (node.overdue !== null && node.overdue <= due)
     ? [next, []]
-    : [changed(next, { overdue: due }), [wake(due, now)]];
+    : [updateNode(next, { overdue: due }), [createTimeoutTimer(due, now)]];
 }
 
-/** The effect that wakes the node at `due`. */
-export function wake(due: Micros, now: Micros): Effect {
+export function createTimeoutTimer(due: Micros, now: Micros): Effect {
   const body: LeaderlessBody = { type: 'OVERDUE' };
-  return timer('overdue', due - now, body);
+  return createTimer('overdue', due - now, body);
 }
 
-function dropped(node: LeaderlessNode, { number }: Operation): LeaderlessNode {
-  const operations = node.operations.filter((one) => one.number !== number);
-  return changed(node, { operations, count: Math.max(node.count, number) });
+function removeOperation(node: LeaderlessNode, { number }: CoordinatedOperation): LeaderlessNode {
+  const operations = node.operations.filter((other) => other.number !== number);
+  return updateNode(node, { operations, count: Math.max(node.count, number) });
 }
 
-/** What the client hears of an operation that has ended. `versions` is what was read. */
-function answer(
+/** Creates the client's response for a finished operation. `versions` is what was read. */
+function respondToClient(
   { setup }: LeaderlessNode,
-  { kind, request, value, need, asked, heard, repairs }: Operation,
+  { kind, request, value, need, asked, heard, repairs }: CoordinatedOperation,
   versions: readonly Version[] = NO_VERSIONS,
 ): Effect {
-  const shortage = { level: levelOf(need, setup.spec.n), required: need };
+  const requirement = { level: getConsistencyLevelName(need, setup.spec.n), required: need };
   const causes = heard.map(({ event }) => event);
   if (value === 'ok') {
-    const values = kind === 'read' ? valuesOf(versions) : [];
-    const read = values.length === 0 ? null : values.join('|');
-    return because(respond(request, { ok: true, value: read }), causes);
+    const values = kind === 'read' ? getVersionValues(versions) : [];
+    const readValue = values.length === 0 ? null : values.join('|');
+    return withCauses(respondToRequest(request, { ok: true, value: readValue }), causes);
   }
-  // Only the refusal comes before anything was sent.
+  // Only an Unavailable error comes before anything is sent, so only it certainly had no effect.
   const certain = value === 'unavailable';
   const error = certain
-    ? unavailable(shortage, asked.length)
-    : timedOut(kind, shortage, heard.length - repairs.length);
-  return because(respond(request, { ok: false, error, certain }), causes);
+    ? formatUnavailableError(requirement, asked.length)
+    : formatTimeoutError(kind, requirement, heard.length - repairs.length);
+  return withCauses(respondToRequest(request, { ok: false, error, certain }), causes);
 }
 
-/** Without each of the replicas that were counted there would be no such answer. */
-function because(effect: Effect, causes: readonly EventId[]): Effect {
+/** Every counted replica response is a cause of the client's response. */
+function withCauses(effect: Effect, causes: readonly EventId[]): Effect {
   return effect.kind === 'send' ? { ...effect, causes } : effect;
 }
 
-/** Cassandra's errors as its drivers print them. */
-interface Shortage {
+/** The consistency level of a request, for Cassandra's errors as its drivers print them. */
+interface ConsistencyRequirement {
   readonly level: string;
   readonly required: number;
 }
 
 /**
- * Name of a consistency level that asks for `required` of `n` replicas. Cassandra has no word for some
- * counts; they are named by the number.
+ * Names the consistency level that requires `required` of `n` replicas. Counts that Cassandra has
+ * no name for are shown as numbers.
  */
-function levelOf(required: number, n: number): string {
+function getConsistencyLevelName(required: number, n: number): string {
   if (required === 1) return 'ONE';
   if (required === n) return 'ALL';
   if (required === Math.floor(n / 2) + 1) return 'QUORUM';
@@ -135,15 +158,22 @@ function levelOf(required: number, n: number): string {
 }
 
 /** UnavailableException: nothing was sent. */
-function unavailable({ level, required }: Shortage, alive: number): string {
+function formatUnavailableError(
+  { level, required }: ConsistencyRequirement,
+  alive: number,
+): string {
   return (
     `Error from server: code=1000 [Unavailable exception] message="Cannot achieve consistency level ${level}" ` +
     `info={'consistency': '${level}', 'required_replicas': ${required}, 'alive_replicas': ${alive}}`
   );
 }
 
-/** WriteTimeoutException and ReadTimeoutException: too few have answered in time. */
-function timedOut(kind: 'read' | 'write', { level, required }: Shortage, received: number): string {
+/** WriteTimeoutException and ReadTimeoutException: too few replicas responded in time. */
+function formatTimeoutError(
+  kind: 'read' | 'write',
+  { level, required }: ConsistencyRequirement,
+  received: number,
+): string {
   const [code, type] = kind === 'write' ? [1100, `, 'write_type': 'SIMPLE'`] : [1200, ''];
   return (
     `Error from server: code=${code} [Coordinator node timed out waiting for replica nodes' responses] ` +
@@ -152,158 +182,214 @@ function timedOut(kind: 'read' | 'write', { level, required }: Shortage, receive
   );
 }
 
-/** Coordinates a read: asks all replicas that are believed alive and goes by the first `r` answers. */
-export function read(node: LeaderlessNode, event: Occurrence, request: LabRequest): Step {
+/**
+ * Coordinates a read: queries all replicas believed to be alive and uses the first `r` responses.
+ */
+export function coordinateRead(
+  node: LeaderlessNode,
+  event: CurrentEvent,
+  request: LabRequest,
+): LeaderlessStep {
   const { key } = request.operation;
-  const started = begun(node, event, request, planOf(node, key, event.at));
-  if (started.value === 'unavailable') return [node, [answer(node, started)]];
+  const started = createOperation(node, event, request, planReplicas(node, key, event.at));
+  if (started.value === 'unavailable') return [node, [respondToClient(node, started)]];
   const { number, asked } = started;
-  const next = changed(node, { count: number });
-  const effects = sendTo(node, asked, () => ({ type: 'GET', number, key }));
-  return andThen([next, effects], (now) =>
-    asked.some(({ at }) => at === now.setup.name)
-      ? valued(now, event, started, now.setup.name, readable(now, key))
-      : keep(now, started, event.at),
+  const next = updateNode(node, { count: number });
+  const effects = sendToReplicas(node, asked, () => ({ type: 'GET', number, key }));
+  return andThen([next, effects], (current) =>
+    asked.some(({ at }) => at === current.setup.name)
+      ? handleReadResponse(
+          current,
+          event,
+          started,
+          current.setup.name,
+          getReadableVersions(current, key),
+        )
+      : saveOperation(current, started, event.at),
   );
 }
 
-/** A replica has answered. */
-export function valued(
+export function handleReadResponse(
   node: LeaderlessNode,
-  event: Occurrence,
-  operation: Operation,
+  event: CurrentEvent,
+  operation: CoordinatedOperation,
   from: string,
   versions: readonly Version[],
-): Step {
+): LeaderlessStep {
   const isLate = operation.value === 'repairing';
-  if (isLate || operation.heard.some((one) => one.from === from)) return [node, []];
+  if (isLate || operation.heard.some((response) => response.from === from)) return [node, []];
   const heard = [...operation.heard, { from, versions, event: event.id }];
   const after = { ...operation, heard };
-  if (operation.value === 'ok') return linger(node, after, event.at);
-  return heard.length < operation.need ? keep(node, after, event.at) : decide(node, event, after);
+  if (operation.value === 'ok') return awaitLateResponses(node, after, event.at);
+  return heard.length < operation.need
+    ? saveOperation(node, after, event.at)
+    : resolveRead(node, event, after);
 }
 
-/** Enough replicas have answered: the client gets the newest, at once or after they all have it. */
-function decide(node: LeaderlessNode, event: Occurrence, operation: Operation): Step {
+/**
+ * Enough replicas have responded. The client gets the newest value, either at once or after a
+ * blocking repair.
+ */
+function resolveRead(
+  node: LeaderlessNode,
+  event: CurrentEvent,
+  operation: CoordinatedOperation,
+): LeaderlessStep {
   const { spec } = node.setup;
-  const { newest, stale } = compare(spec, operation.heard);
-  const found = { ...operation, versions: newest };
+  const { newest, stale } = findStaleReplicas(spec, operation.heard);
+  const resolved = { ...operation, versions: newest };
   if (spec.readRepair === 'blocking' && stale.length > 0) {
-    const repairing = { ...advanced(found, 'REPAIR_FIRST'), repairs: stale };
-    return repair(node, event, repairing);
+    const repairing = { ...transitionOperation(resolved, 'REPAIR_FIRST'), repairs: stale };
+    return repairBeforeResponding(node, event, repairing);
   }
-  return tell(node, event, advanced(found, 'ENOUGH_VALUES'));
+  return finishRead(node, event, transitionOperation(resolved, 'ENOUGH_VALUES'));
 }
 
-function tell(node: LeaderlessNode, event: Occurrence, operation: Operation): Step {
+function finishRead(
+  node: LeaderlessNode,
+  event: CurrentEvent,
+  operation: CoordinatedOperation,
+): LeaderlessStep {
   const { versions, key } = operation;
-  const seen =
+  const readContext =
     node.setup.spec.resolve === 'versionVector'
-      ? { ...node.context, [key]: clockOf(versions, node.context[key] ?? {}) }
+      ? { ...node.context, [key]: joinVersionVectors(versions, node.context[key] ?? {}) }
       : node.context;
-  const told: Step = [changed(node, { context: seen }), [answer(node, operation, versions)]];
-  return andThen(told, (now) => linger(now, operation, event.at));
+  const responded: LeaderlessStep = [
+    updateNode(node, { context: readContext }),
+    [respondToClient(node, operation, versions)],
+  ];
+  return andThen(responded, (current) => awaitLateResponses(current, operation, event.at));
 }
 
-/** With repair in the background, a read that was answered waits for the rest of the replicas to compare them. */
-function linger(node: LeaderlessNode, operation: Operation, now: Micros): Step {
-  if (node.setup.spec.readRepair !== 'async') return [dropped(node, operation), []];
-  if (operation.heard.length < operation.asked.length) return keep(node, operation, now);
-  return mend(node, operation, now);
+/**
+ * With background repair, an answered read waits for the remaining replicas in order to compare
+ * them.
+ */
+function awaitLateResponses(
+  node: LeaderlessNode,
+  operation: CoordinatedOperation,
+  now: Micros,
+): LeaderlessStep {
+  if (node.setup.spec.readRepair !== 'async') return [removeOperation(node, operation), []];
+  if (operation.heard.length < operation.asked.length) return saveOperation(node, operation, now);
+  return repairInBackground(node, operation, now);
 }
 
-/** Brings everybody who has answered to the newest of all answers; nobody waits for it. */
-function mend(node: LeaderlessNode, operation: Operation, now: Micros): Step {
-  const { newest, stale } = compare(node.setup.spec, operation.heard);
-  return bring(dropped(node, operation), { ...operation, versions: newest, number: 0 }, stale, now);
+/**
+ * Sends the newest versions to every stale replica that responded, without waiting for
+ * acknowledgments.
+ */
+function repairInBackground(
+  node: LeaderlessNode,
+  operation: CoordinatedOperation,
+  now: Micros,
+): LeaderlessStep {
+  const { newest, stale } = findStaleReplicas(node.setup.spec, operation.heard);
+  return sendRepairs(
+    removeOperation(node, operation),
+    { ...operation, versions: newest, number: 0 },
+    stale,
+    now,
+  );
 }
 
 /** The second round of a blocking read. */
-function repair(node: LeaderlessNode, event: Occurrence, operation: Operation): Step {
+function repairBeforeResponding(
+  node: LeaderlessNode,
+  event: CurrentEvent,
+  operation: CoordinatedOperation,
+): LeaderlessStep {
   const { name, fsync } = node.setup;
   const { repairs } = operation;
-  return andThen(bring(node, operation, repairs, event.at), (now) =>
+  return andThen(sendRepairs(node, operation, repairs, event.at), (current) =>
     repairs.includes(name) && fsync === 0
-      ? repaired(now, event, operation, name)
-      : keep(now, operation, event.at),
+      ? handleRepairAck(current, event, operation, name)
+      : saveOperation(current, operation, event.at),
   );
 }
 
-/** Sends `operation.versions` to those replicas; a number of 0 asks for no acknowledgement. */
-function bring(
+/** Sends the operation's versions to the named replicas. Number 0 requests no acknowledgment. */
+function sendRepairs(
   node: LeaderlessNode,
-  { number, key, versions, asked }: Operation,
+  { number, key, versions, asked }: CoordinatedOperation,
   names: readonly string[],
   now: Micros,
-): Step {
+): LeaderlessStep {
   const targets = asked.filter(({ at }) => names.includes(at));
-  const effects = sendTo(node, targets, ({ owner }) => ({
+  const effects = sendToReplicas(node, targets, ({ owner }) => ({
     type: 'REPAIR',
     number,
     key,
     versions,
     owner,
   }));
-  const own = targets.find(({ at }) => at === node.setup.name);
-  if (own === undefined) return [node, effects];
+  const ownTarget = targets.find(({ at }) => at === node.setup.name);
+  if (ownTarget === undefined) return [node, effects];
   const body: LeaderlessBody = { type: 'ACK', number };
-  const reply = number === 0 ? null : { to: own.at, body };
+  const reply = number === 0 ? null : { to: ownTarget.at, body };
   return andThen([node, effects], (next) =>
-    persist(next, { copies: { [key]: versions }, owner: own.owner, reply }, now),
+    persistVersions(next, { copies: { [key]: versions }, owner: ownTarget.owner, reply }, now),
   );
 }
 
-/** A replica has the newest value now. */
-export function repaired(
+export function handleRepairAck(
   node: LeaderlessNode,
-  event: Occurrence,
-  operation: Operation,
+  event: CurrentEvent,
+  operation: CoordinatedOperation,
   from: string,
-): Step {
+): LeaderlessStep {
   if (!operation.repairs.includes(from)) return [node, []];
   const repairs = operation.repairs.filter((name) => name !== from);
-  const own = { from, versions: operation.versions, event: event.id };
-  const heard = operation.heard.map((one) => (one.from === from ? own : one));
+  const repairedResponse = { from, versions: operation.versions, event: event.id };
+  const heard = operation.heard.map((response) =>
+    response.from === from ? repairedResponse : response,
+  );
   const after = { ...operation, repairs, heard };
   return repairs.length > 0
-    ? keep(node, after, event.at)
-    : tell(node, event, advanced(after, 'REPAIRED'));
+    ? saveOperation(node, after, event.at)
+    : finishRead(node, event, transitionOperation(after, 'REPAIRED'));
 }
 
-export function readOverdue(node: LeaderlessNode, operation: Operation, now: Micros): Step {
-  if (operation.value === 'ok') return mend(node, operation, now);
-  const ended = advanced(operation, 'OUT_OF_TIME');
-  return [dropped(node, ended), [answer(node, ended)]];
+export function handleReadTimeout(
+  node: LeaderlessNode,
+  operation: CoordinatedOperation,
+  now: Micros,
+): LeaderlessStep {
+  if (operation.value === 'ok') return repairInBackground(node, operation, now);
+  const ended = transitionOperation(operation, 'OUT_OF_TIME');
+  return [removeOperation(node, ended), [respondToClient(node, ended)]];
 }
 
-type Change = Exclude<LabOperation, { op: 'get' }>;
+type WriteOperation = Exclude<LabOperation, { op: 'get' }>;
 
 /**
- * Coordinates a write: to all replicas that are believed alive, answered after the first `w` have it, refused
- * before anything is sent if they are fewer. `read` = the past that the client has read.
+ * Coordinates a write: sends it to all replicas believed to be alive and responds after the first
+ * `w` have it. If fewer are alive, it fails before anything is sent. `readContext` is the causal
+ * past that the client has read.
  */
-export function write(
+export function coordinateWrite(
   node: LeaderlessNode,
-  event: Occurrence,
-  request: LabRequest & { readonly operation: Change },
-  read: Clock,
-): Step {
+  event: CurrentEvent,
+  request: LabRequest & { readonly operation: WriteOperation },
+  readContext: VersionVector,
+): LeaderlessStep {
   const { setup } = node;
   const { operation } = request;
   const { key } = operation;
-  const coordinator = coordinatorFor(node, operation, event.at);
+  const coordinator = findCoordinator(node, operation, event.at);
   if (coordinator !== null) {
-    const body: LeaderlessBody = { type: 'FORWARD', request, context: read };
-    return [node, [{ kind: 'send', to: peer(setup.lane, coordinator), body }]];
+    const body: LeaderlessBody = { type: 'FORWARD', request, context: readContext };
+    return [node, [{ kind: 'send', to: toLaneEntityId(setup.lane, coordinator), body }]];
   }
-  const plan = planOf(node, key, event.at);
-  const started = begun(node, event, request, plan);
-  if (started.value === 'unavailable') return [node, [answer(node, started)]];
-  const version = versionOf(node, event.at, operation, read);
+  const plan = planReplicas(node, key, event.at);
+  const started = createOperation(node, event, request, plan);
+  if (started.value === 'unavailable') return [node, [respondToClient(node, started)]];
+  const version = createVersion(node, event.at, operation, readContext);
   const versions = [version];
   const { number, asked } = started;
-  let next = changed(node, { stamp: version.stamp, count: number });
-  const effects: Effect[] = sendTo(node, asked, ({ owner }) => ({
+  let next = updateNode(node, { stamp: version.stamp, count: number });
+  const effects: Effect[] = sendToReplicas(node, asked, ({ owner }) => ({
     type: 'PUT',
     number,
     key,
@@ -312,73 +398,91 @@ export function write(
   }));
   const copies = { [key]: versions };
   for (const owner of plan.away) {
-    const [kept, more] = keepHints(next, owner, copies, event.at);
-    next = kept;
-    effects.push(...more);
+    const [withHint, hintEffects] = storeHints(next, owner, copies, event.at);
+    next = withHint;
+    effects.push(...hintEffects);
   }
   const pending = { ...started, versions };
-  const own = asked.find(({ at }) => at === setup.name);
-  if (own === undefined) return andThen([next, effects], (now) => keep(now, pending, event.at));
+  const ownTarget = asked.find(({ at }) => at === setup.name);
+  if (ownTarget === undefined)
+    return andThen([next, effects], (current) => saveOperation(current, pending, event.at));
   const body: LeaderlessBody = { type: 'ACK', number };
-  const stored = persist(
+  const stored = persistVersions(
     next,
-    { copies, owner: own.owner, reply: { to: setup.name, body } },
+    { copies, owner: ownTarget.owner, reply: { to: setup.name, body } },
     event.at,
   );
-  // The node's own replica costs nothing but its disk.
+  // The node's own replica costs only its disk write.
   return andThen(
     andThen([next, effects], () => stored),
-    (now) =>
-      setup.fsync === 0 ? written(now, event, pending, setup.name) : keep(now, pending, event.at),
+    (current) =>
+      setup.fsync === 0
+        ? handleWriteAck(current, event, pending, setup.name)
+        : saveOperation(current, pending, event.at),
   );
 }
 
-/** A version that nobody else can make, newer than all that its coordinator knows. */
-function versionOf(node: LeaderlessNode, now: Micros, operation: Change, read: Clock): Version {
+/** Creates a unique version that is newer than all that its coordinator knows. */
+function createVersion(
+  node: LeaderlessNode,
+  now: Micros,
+  operation: WriteOperation,
+  readContext: VersionVector,
+): Version {
   const { setup, lives } = node;
   const isVector = setup.spec.resolve === 'versionVector';
   const isAddition = operation.op === 'add';
-  const past = isVector || isAddition ? known(node, operation.key) : NO_VERSIONS;
-  // What a crash has taken from the disk was not seen by the node's next life, which so needs a name of its own.
+  const past = isVector || isAddition ? getKnownVersions(node, operation.key) : NO_VERSIONS;
+  // A restarted node has not seen the writes that the crash lost, so each incarnation needs its own
+  // name.
   const by = lives > 1 ? `${setup.name}.${lives}` : setup.name;
   const stamp = isVector ? node.stamp + 1 : Math.max(now + setup.clockOffset, node.stamp + 1);
-  // An addition holds what this node knows, and must not replace what only its client has seen.
-  const clock = isVector ? { ...clockOf(past, isAddition ? {} : read), [by]: stamp } : {};
-  return { by, stamp, clock, content: contentOf(operation, past) };
+  // An addition contains only what this node knows, so it must not supersede what only its client
+  // has seen.
+  const clock = isVector
+    ? { ...joinVersionVectors(past, isAddition ? {} : readContext), [by]: stamp }
+    : {};
+  return { by, stamp, clock, content: getWrittenContent(operation, past) };
 }
 
-/** A replica has the write. */
-export function written(
+export function handleWriteAck(
   node: LeaderlessNode,
-  event: Occurrence,
-  operation: Operation,
+  event: CurrentEvent,
+  operation: CoordinatedOperation,
   from: string,
-): Step {
-  if (operation.heard.some((one) => one.from === from)) return [node, []];
+): LeaderlessStep {
+  if (operation.heard.some((response) => response.from === from)) return [node, []];
   const heard = [...operation.heard, { from, versions: NO_VERSIONS, event: event.id }];
   const after = { ...operation, heard };
   const isEnough = operation.value === 'waitW' && heard.length >= operation.need;
-  const now = isEnough ? advanced(after, 'ENOUGH_ACKS') : after;
-  const told = isEnough ? [answer(node, now)] : [];
-  // Whoever is still missing gets a hint when the time is over.
-  const stored: Step =
-    heard.length === now.asked.length ? [dropped(node, now), []] : keep(node, now, event.at);
-  return andThen([node, told], () => stored);
+  const updated = isEnough ? transitionOperation(after, 'ENOUGH_ACKS') : after;
+  const responses = isEnough ? [respondToClient(node, updated)] : [];
+  // Replicas that have not acknowledged get a hint when the operation times out.
+  const stored: LeaderlessStep =
+    heard.length === updated.asked.length
+      ? [removeOperation(node, updated), []]
+      : saveOperation(node, updated, event.at);
+  return andThen([node, responses], () => stored);
 }
 
-/** Time is over: the copies that are missing are kept as hints. What was written stays written. */
-export function writeOverdue(node: LeaderlessNode, operation: Operation, now: Micros): Step {
-  const ended = operation.value === 'waitW' ? advanced(operation, 'OUT_OF_TIME') : operation;
-  const told = ended === operation ? [] : [answer(node, ended)];
-  const silent = ended.asked.filter(
+/** On timeout, the missing copies are kept as hints. What was already written is not undone. */
+export function handleWriteTimeout(
+  node: LeaderlessNode,
+  operation: CoordinatedOperation,
+  now: Micros,
+): LeaderlessStep {
+  const ended =
+    operation.value === 'waitW' ? transitionOperation(operation, 'OUT_OF_TIME') : operation;
+  const responses = ended === operation ? [] : [respondToClient(node, ended)];
+  const unacknowledged = ended.asked.filter(
     ({ at, owner }) =>
       owner !== node.setup.name &&
-      isHintable(node, owner, now) &&
+      canHint(node, owner, now) &&
       !ended.heard.some(({ from }) => from === at),
   );
-  return silent.reduce(
-    (step: Step, { owner }) =>
-      andThen(step, (next) => keepHints(next, owner, { [ended.key]: ended.versions }, now)),
-    [dropped(node, ended), told],
+  return unacknowledged.reduce(
+    (step: LeaderlessStep, { owner }) =>
+      andThen(step, (next) => storeHints(next, owner, { [ended.key]: ended.versions }, now)),
+    [removeOperation(node, ended), responses],
   );
 }

@@ -1,56 +1,67 @@
-import type { Effect, Micros } from '../../../../kernel/types';
-import { timer } from '../../sim/life';
-import { peer } from '../../sim/replication';
-import {
-  changed,
-  isAlive,
-  merge,
-  mergeCopies,
-  NO_VERSIONS,
-  nextNodeValue,
-  type Step,
-} from './rules';
-import type { Copies, LeaderlessBody, LeaderlessNode, Version, Write } from './types';
+/** Storage and hinted handoff of a leaderless replica. */
 
-/** Brings copies to the disk; they count, and are confirmed, once they are there. */
-export function persist(node: LeaderlessNode, write: Write, now: Micros): Step {
+import type { Effect, Micros } from '../../../../kernel/types';
+import { createTimer } from '../../sim/life';
+import { toLaneEntityId } from '../../sim/replication';
+import {
+  getNextNodeState,
+  isAlive,
+  type LeaderlessStep,
+  mergeCopies,
+  mergeVersions,
+  NO_VERSIONS,
+  updateNode,
+} from './rules';
+import type { DiskWrite, LeaderlessBody, LeaderlessNode, Version, VersionsByKey } from './types';
+
+/** Writes versions to disk. They take effect and are acknowledged once the write completes. */
+export function persistVersions(
+  node: LeaderlessNode,
+  write: DiskWrite,
+  now: Micros,
+): LeaderlessStep {
   const { fsync } = node.setup;
-  if (fsync === 0) return persisted(node, write, now);
+  if (fsync === 0) return finishPersist(node, write, now);
   const number = node.count + 1;
   const body: LeaderlessBody = { type: 'SYNCED', number };
   return [
-    changed(node, { count: number, syncing: node.syncing.with(String(number), write) }),
-    [timer(`sync/${number}`, fsync, body)],
+    updateNode(node, { count: number, syncing: node.syncing.with(String(number), write) }),
+    [createTimer(`sync/${number}`, fsync, body)],
   ];
 }
 
-/** The copies are on the disk. An acknowledgement to the node itself is its coordinator's business. */
-export function persisted(node: LeaderlessNode, write: Write, now: Micros): Step {
+/** Completes a disk write. The coordinator code handles an acknowledgment to the node itself. */
+export function finishPersist(node: LeaderlessNode, write: DiskWrite, now: Micros): LeaderlessStep {
   const { owner, copies, reply } = write;
   const [next, effects] =
-    owner === node.setup.name ? [own(node, copies), []] : keepHints(node, owner, copies, now);
+    owner === node.setup.name
+      ? [mergeOwnVersions(node, copies), []]
+      : storeHints(node, owner, copies, now);
   if (reply === null || reply.to === node.setup.name) return [next, effects];
-  const to = peer(node.setup.lane, reply.to);
+  const to = toLaneEntityId(node.setup.lane, reply.to);
   return [next, [...effects, { kind: 'send', to, body: reply.body }]];
 }
 
-function own(node: LeaderlessNode, copies: Write['copies']): LeaderlessNode {
+function mergeOwnVersions(node: LeaderlessNode, copies: DiskWrite['copies']): LeaderlessNode {
   const next = mergeCopies(node.setup.spec.resolve, node.copies, copies);
-  return next === node.copies ? node : changed(node, { copies: next });
+  return next === node.copies ? node : updateNode(node, { copies: next });
 }
 
-/** What this node answers to a read: its own copy, and what it keeps for others while it stands in for them. */
-export function readable(node: LeaderlessNode, key: string): readonly Version[] {
+/**
+ * Returns what this node answers to a read: its own versions and, in a sloppy quorum, the hints
+ * that it holds.
+ */
+export function getReadableVersions(node: LeaderlessNode, key: string): readonly Version[] {
   const copies = node.copies[key] ?? NO_VERSIONS;
   return node.setup.spec.sloppy ? withHints(node, key, copies) : copies;
 }
 
-/** Everything about a key that this node has seen, on its disk or on the way to it. */
-export function known(node: LeaderlessNode, key: string): readonly Version[] {
+/** Returns all versions of a key that this node has seen, on disk or being written. */
+export function getKnownVersions(node: LeaderlessNode, key: string): readonly Version[] {
   const { resolve } = node.setup.spec;
   const stored = withHints(node, key, node.copies[key] ?? NO_VERSIONS);
   return [...node.syncing].reduceRight(
-    (seen, [, { copies }]) => merge(resolve, seen, copies[key] ?? NO_VERSIONS),
+    (merged, [, { copies }]) => mergeVersions(resolve, merged, copies[key] ?? NO_VERSIONS),
     stored,
   );
 }
@@ -61,66 +72,82 @@ function withHints(
   copies: readonly Version[],
 ): readonly Version[] {
   return Object.values(hints).reduce(
-    (seen, kept) => merge(setup.spec.resolve, seen, kept[key] ?? NO_VERSIONS),
+    (merged, hintCopies) =>
+      mergeVersions(setup.spec.resolve, merged, hintCopies[key] ?? NO_VERSIONS),
     copies,
   );
 }
 
-const NOTHING: Copies = {};
+const NO_HINTS: VersionsByKey = {};
 
-/** Keeps copies for their owner. If it seems to live, its replay is timed at once. */
-export function keepHints(node: LeaderlessNode, owner: string, copies: Copies, now: Micros): Step {
+/**
+ * Keeps versions for their owner. If the owner appears to be alive, the replay is scheduled at
+ * once.
+ */
+export function storeHints(
+  node: LeaderlessNode,
+  owner: string,
+  copies: VersionsByKey,
+  now: Micros,
+): LeaderlessStep {
   const { resolve } = node.setup.spec;
-  const kept = mergeCopies(resolve, node.hints[owner] ?? NOTHING, copies);
+  const mergedHints = mergeCopies(resolve, node.hints[owner] ?? NO_HINTS, copies);
   const next: LeaderlessNode = {
     ...node,
-    hints: { ...node.hints, [owner]: kept },
-    value: nextNodeValue(node.value, 'HINT_KEPT'),
+    hints: { ...node.hints, [owner]: mergedHints },
+    value: getNextNodeState(node.value, 'HINT_KEPT'),
   };
   if (node.replays.includes(owner) || !isAlive(node, owner, now)) return [next, []];
-  return timeReplay(next, owner);
+  return scheduleReplay(next, owner);
 }
 
-/** An owner was heard after it had been given up: its hints are handed over soon. */
-export function heardAgain(node: LeaderlessNode, owner: string): Step {
-  return node.hints[owner] === undefined ? [node, []] : timeReplay(node, owner);
+/** Schedules the hint replay for an owner that was considered dead and is reachable again. */
+export function handleOwnerReachable(node: LeaderlessNode, owner: string): LeaderlessStep {
+  return node.hints[owner] === undefined ? [node, []] : scheduleReplay(node, owner);
 }
 
-function timeReplay(node: LeaderlessNode, owner: string): Step {
+function scheduleReplay(node: LeaderlessNode, owner: string): LeaderlessStep {
   const body: LeaderlessBody = { type: 'REPLAY_DUE', owner };
   const replays = node.replays.includes(owner) ? node.replays : [...node.replays, owner];
-  return [{ ...node, replays }, [timer(`replay/${owner}`, node.setup.spec.hintReplay, body)]];
+  return [{ ...node, replays }, [createTimer(`replay/${owner}`, node.setup.spec.hintReplay, body)]];
 }
 
-/** Hands an owner what belongs to it, and again after as long as it does not confirm. */
-export function replayDue(node: LeaderlessNode, owner: string, now: Micros): Step {
+/** Sends an owner its hints, and repeats until it confirms. */
+export function replayHints(node: LeaderlessNode, owner: string, now: Micros): LeaderlessStep {
   const copies = node.hints[owner];
   if (copies === undefined || !isAlive(node, owner, now)) {
-    const replays = node.replays.filter((one) => one !== owner);
-    return [{ ...node, replays, value: nextNodeValue(node.value, 'HINTS_LEFT') }, []];
+    const replays = node.replays.filter((name) => name !== owner);
+    return [{ ...node, replays, value: getNextNodeState(node.value, 'HINTS_LEFT') }, []];
   }
   const body: LeaderlessBody = { type: 'HINT', copies };
-  const send: Effect = { kind: 'send', to: peer(node.setup.lane, owner), body };
-  const [timed, again] = timeReplay(node, owner);
-  return [{ ...timed, value: nextNodeValue(node.value, 'REPLAY_SENT') }, [send, ...again]];
+  const send: Effect = { kind: 'send', to: toLaneEntityId(node.setup.lane, owner), body };
+  const [scheduled, timerEffects] = scheduleReplay(node, owner);
+  return [
+    { ...scheduled, value: getNextNodeState(node.value, 'REPLAY_SENT') },
+    [send, ...timerEffects],
+  ];
 }
 
-/** The owner has what it was handed; what came in meanwhile stays. */
-export function handedOver(node: LeaderlessNode, owner: string, delivered: Copies): Step {
-  const { [owner]: held = NOTHING, ...others } = node.hints;
-  const rest: Record<string, Copies[string]> = {};
+/** Drops the hints that the owner has confirmed, keeping any that arrived since. */
+export function handleHintsDelivered(
+  node: LeaderlessNode,
+  owner: string,
+  delivered: VersionsByKey,
+): LeaderlessStep {
+  const { [owner]: held = NO_HINTS, ...others } = node.hints;
+  const rest: Record<string, VersionsByKey[string]> = {};
   for (const [key, versions] of Object.entries(held)) {
-    const has = delivered[key] ?? [];
-    const left = versions.filter(
-      ({ by, stamp }) => !has.some((one) => one.by === by && one.stamp === stamp),
+    const deliveredVersions = delivered[key] ?? [];
+    const undelivered = versions.filter(
+      ({ by, stamp }) => !deliveredVersions.some((item) => item.by === by && item.stamp === stamp),
     );
-    if (left.length > 0) rest[key] = left;
+    if (undelivered.length > 0) rest[key] = undelivered;
   }
   const isDone = Object.keys(rest).length === 0;
   const hints = isDone ? others : { ...others, [owner]: rest };
   const event = Object.keys(hints).length === 0 ? 'HINTS_GONE' : 'HINTS_LEFT';
-  const next = { ...node, hints, value: nextNodeValue(node.value, event) };
+  const next = { ...node, hints, value: getNextNodeState(node.value, event) };
   if (!isDone) return [next, []];
-  const replays = node.replays.filter((one) => one !== owner);
+  const replays = node.replays.filter((item) => item !== owner);
   return [{ ...next, replays }, [{ kind: 'cancel', key: `replay/${owner}` }]];
 }

@@ -1,197 +1,225 @@
-import { draw } from '../../../../kernel/draw';
-import { chart, setup } from '../../../../kernel/machine';
+/** Replica placement, version merging and statecharts of the leaderless protocol. */
+
+import { randomUint32 } from '../../../../kernel/draw';
+import { createChart, setup } from '../../../../kernel/machine';
 import type { Micros } from '../../../../kernel/types';
-import { type LabOperation, type Reaction, remember } from '../../sim/replication';
+import { type LabOperation, memoizeChart, type Reaction } from '../../sim/replication';
 import type { LeaderlessSpec } from '../../types';
 import { Elements } from './elements';
 import type {
-  Clock,
-  Copies,
-  Heard,
   LeaderlessNode,
-  NodeValue,
-  OperationValue,
-  Target,
+  NodeState,
+  OperationState,
+  ReplicaResponse,
+  ReplicaTarget,
   Version,
+  VersionsByKey,
+  VersionVector,
 } from './types';
 
 /** Cassandra: write_request_timeout 2 s and read_request_timeout 5 s (conf/cassandra.yaml). */
-export const WRITE_TIMEOUT: Micros = 2_000_000;
-export const READ_TIMEOUT: Micros = 5_000_000;
-/** A node tells the others that it lives this often, or four times within a shorter detector. */
-const PING: Micros = 200_000;
+export const WRITE_TIMEOUT_MICROS: Micros = 2_000_000;
+export const READ_TIMEOUT_MICROS: Micros = 5_000_000;
+/**
+ * Interval between a node's pings. With a short failure detector, it pings four times per detector
+ * period.
+ */
+const PING_INTERVAL_MICROS: Micros = 200_000;
 
-export function pingPeriod({ detector }: LeaderlessSpec): Micros {
-  return Math.max(1, Math.min(PING, Math.floor(detector / 4)));
+export function getPingInterval({ detector }: LeaderlessSpec): Micros {
+  return Math.max(1, Math.min(PING_INTERVAL_MICROS, Math.floor(detector / 4)));
 }
 
-/** All nodes in the order of the ring, from where the key falls: the first `n` own it, the rest may stand in. */
-export function ringOf(nodes: readonly string[], key: string): readonly string[] {
-  const from = draw(0, `ring/${key}`, 0) % nodes.length;
+/**
+ * Returns all nodes in ring order from the key's position. The first `n` own the key, and the rest
+ * are fallbacks.
+ */
+export function getPreferenceList(nodes: readonly string[], key: string): readonly string[] {
+  const from = randomUint32(0, `ring/${key}`, 0) % nodes.length;
   return from === 0 ? nodes : [...nodes.slice(from), ...nodes.slice(0, from)];
 }
 
-export function ownersOf({ setup }: LeaderlessNode, key: string): readonly string[] {
+export function getKeyOwners({ setup }: LeaderlessNode, key: string): readonly string[] {
   const { nodes, spec } = setup;
-  return spec.n >= nodes.length ? nodes : ringOf(nodes, key).slice(0, spec.n);
+  return spec.n >= nodes.length ? nodes : getPreferenceList(nodes, key).slice(0, spec.n);
 }
 
-/** Whether the node believes that another lives: it was heard within the detector's time. */
+/**
+ * Whether the node believes that another is alive, because it pinged within the detector's timeout.
+ */
 export function isAlive({ setup, heard }: LeaderlessNode, name: string, now: Micros): boolean {
   return name === setup.name || now - (heard[name] ?? 0) <= setup.spec.detector;
 }
 
-/** A hint is worth keeping only for a node that has not been away for too long. */
-export function isHintable({ setup, heard }: LeaderlessNode, owner: string, now: Micros): boolean {
+/** Hints are kept only for a node that has not been unreachable for too long. */
+export function canHint({ setup, heard }: LeaderlessNode, owner: string, now: Micros): boolean {
   const { hintWindow } = setup.spec;
   return hintWindow > 0 && now - (heard[owner] ?? 0) <= hintWindow;
 }
 
-/** Whom an operation goes to, and which owners nobody but the coordinator can keep a hint for. */
-export interface Plan {
-  readonly targets: readonly Target[];
+/**
+ * The targets of an operation, and the unreachable owners for which only the coordinator can keep a
+ * hint.
+ */
+export interface ReplicaPlan {
+  readonly targets: readonly ReplicaTarget[];
   readonly away: readonly string[];
 }
 
 /**
- * All owners that are believed alive. In a sloppy quorum the next healthy nodes of the ring stand in for
- * the others, one for each (Dynamo, section 4.6); a node stands for one owner only.
+ * Targets all owners believed to be alive. In a sloppy quorum, the next healthy nodes in the ring
+ * replace the others, one for one (Dynamo, section 4.6).
  */
-export function planOf(node: LeaderlessNode, key: string, now: Micros): Plan {
-  const owners = ownersOf(node, key);
-  const targets: Target[] = [];
+export function planReplicas(node: LeaderlessNode, key: string, now: Micros): ReplicaPlan {
+  const owners = getKeyOwners(node, key);
+  const targets: ReplicaTarget[] = [];
   const away: string[] = [];
   for (const owner of owners) {
     if (isAlive(node, owner, now)) targets.push({ at: owner, owner });
-    else if (isHintable(node, owner, now)) away.push(owner);
+    else if (canHint(node, owner, now)) away.push(owner);
   }
   const { spec, nodes } = node.setup;
   if (away.length === 0 || !spec.sloppy) return { targets, away };
-  const healthy = ringOf(nodes, key).filter(
+  const healthy = getPreferenceList(nodes, key).filter(
     (name) => !owners.includes(name) && isAlive(node, name, now),
   );
-  const stood = away.slice(0, healthy.length);
+  const covered = away.slice(0, healthy.length);
   return {
-    targets: [...targets, ...stood.map((owner, i) => ({ at: healthy[i] ?? owner, owner }))],
-    away: away.slice(stood.length),
+    targets: [...targets, ...covered.map((owner, i) => ({ at: healthy[i] ?? owner, owner }))],
+    away: away.slice(covered.length),
   };
 }
 
 /**
- * The replica that is to coordinate a write in this node's place; null = the node does it itself. A version
- * must name a replica that holds its past, and an addition needs the set: Dynamo (section 4.4) and Riak send
- * such a write on to the first healthy owner. Plain timestamps need neither, so Cassandra does not.
+ * Returns the replica that should coordinate a write instead of this node, or null. A version must
+ * name a replica that holds its past, and an addition needs the set, so Dynamo (section 4.4) and
+ * Riak forward such writes to the first healthy owner. Plain timestamps need neither, so Cassandra
+ * does not.
  */
-export function coordinatorFor(
+export function findCoordinator(
   node: LeaderlessNode,
   { op, key }: { readonly op: string; readonly key: string },
   now: Micros,
 ): string | null {
   if (op === 'get' || (op === 'put' && node.setup.spec.resolve === 'lww')) return null;
-  const owners = ownersOf(node, key);
+  const owners = getKeyOwners(node, key);
   if (owners.includes(node.setup.name)) return null;
   return owners.find((owner) => isAlive(node, owner, now)) ?? null;
 }
 
-/** The newest among the answers, and who of them does not have it yet. */
-export function compare(
+/** Returns the newest versions among the responses, and the replicas that lack them. */
+export function findStaleReplicas(
   { resolve }: LeaderlessSpec,
-  heard: readonly Heard[],
+  responses: readonly ReplicaResponse[],
 ): { readonly newest: readonly Version[]; readonly stale: readonly string[] } {
   const newest = mergeAll(
     resolve,
-    heard.map(({ versions }) => versions),
+    responses.map(({ versions }) => versions),
   );
-  const stale = heard.filter(({ versions }) => !isSame(versions, newest));
+  const stale = responses.filter(({ versions }) => !haveSameVersions(versions, newest));
   return { newest, stale: stale.map(({ from }) => from) };
 }
 
-type Resolve = LeaderlessSpec['resolve'];
+type ConflictResolution = LeaderlessSpec['resolve'];
 type Versions = readonly Version[];
 
 export const NO_VERSIONS: Versions = [];
 
 /**
- * What is left of two copies of one key. Last write wins: the later stamp, ties by name. Version vectors:
- * everything that the other side has not seen, side by side. Gives back `mine` itself when nothing is new.
+ * Merges two copies of a key. With last write wins, the later stamp wins and ties go by name. With
+ * version vectors, concurrent versions become siblings. Returns `local` itself if nothing is new.
  */
-export function merge(resolve: Resolve, mine: Versions, theirs: Versions): Versions {
-  const fresh = theirs.filter((one) => !mine.some((held) => replaces(resolve, held, one)));
-  if (fresh.length === 0) return mine;
-  const kept = mine.filter((one) => !fresh.some((held) => replaces(resolve, held, one)));
-  return [...kept, ...fresh].sort(inOrder);
+export function mergeVersions(
+  resolve: ConflictResolution,
+  local: Versions,
+  incoming: Versions,
+): Versions {
+  const added = incoming.filter(
+    (version) => !local.some((held) => supersedes(resolve, held, version)),
+  );
+  if (added.length === 0) return local;
+  const kept = local.filter((version) => !added.some((held) => supersedes(resolve, held, version)));
+  return [...kept, ...added].sort(compareVersions);
 }
 
-/** Whether `other` needs no place beside `held`: it is the same, or older. */
-function replaces(resolve: Resolve, held: Version, other: Version): boolean {
+/** Whether `other` is the same as `held` or older. */
+function supersedes(resolve: ConflictResolution, held: Version, other: Version): boolean {
   return resolve === 'lww'
     ? held.stamp > other.stamp || (held.stamp === other.stamp && held.by >= other.by)
     : (held.clock[other.by] ?? 0) >= other.stamp;
 }
 
-function inOrder(a: Version, b: Version): number {
+function compareVersions(a: Version, b: Version): number {
   if (a.by !== b.by) return a.by < b.by ? -1 : 1;
   return a.stamp - b.stamp;
 }
 
-/** The newest of several answers about one key. */
-function mergeAll(resolve: Resolve, answers: readonly Versions[]): Versions {
-  return answers.reduce((merged, one) => merge(resolve, merged, one), NO_VERSIONS);
+/** Merges several responses for one key. */
+function mergeAll(resolve: ConflictResolution, answers: readonly Versions[]): Versions {
+  return answers.reduce((merged, version) => mergeVersions(resolve, merged, version), NO_VERSIONS);
 }
 
-/** Adds copies of several keys to those held. */
-export function mergeCopies(resolve: Resolve, held: Copies, more: Copies): Copies {
+/** Merges the versions of several keys into those held. */
+export function mergeCopies(
+  resolve: ConflictResolution,
+  held: VersionsByKey,
+  incoming: VersionsByKey,
+): VersionsByKey {
   let next = held;
-  for (const [key, versions] of Object.entries(more)) {
+  for (const [key, versions] of Object.entries(incoming)) {
     const before = held[key] ?? NO_VERSIONS;
-    const after = merge(resolve, before, versions);
+    const after = mergeVersions(resolve, before, versions);
     if (after !== before) next = { ...next, [key]: after };
   }
   return next;
 }
 
-/** Both hold the same versions; they are kept in order. */
-function isSame(a: Versions, b: Versions): boolean {
+/** Relies on versions being kept sorted. */
+function haveSameVersions(a: Versions, b: Versions): boolean {
   return (
     a === b ||
-    (a.length === b.length && a.every((one, i) => one.by === b[i]?.by && one.stamp === b[i]?.stamp))
+    (a.length === b.length &&
+      a.every((version, i) => version.by === b[i]?.by && version.stamp === b[i]?.stamp))
   );
 }
 
-/** Equal for equal copies: what a leaf of a hash tree would say. */
-export function fingerprint(versions: Versions): string {
+/** Equal versions give equal digests, like a leaf of a Merkle tree. */
+export function digestVersions(versions: Versions): string {
   return versions.map(({ by, stamp }) => `${by}@${stamp}`).join(',');
 }
 
-/** Everything that lies behind these versions. */
-export function clockOf(versions: Versions, seen: Clock): Clock {
+/** Returns the combined causal past of these versions and `seen`. */
+export function joinVersionVectors(versions: Versions, seen: VersionVector): VersionVector {
   const joined: Record<string, number> = { ...seen };
   for (const { clock } of versions)
     for (const [by, count] of Object.entries(clock)) joined[by] = Math.max(joined[by] ?? 0, count);
   return joined;
 }
 
-/** What a write leaves under its key; an addition keeps every element that its coordinator knows. */
-export function contentOf(
+/** Returns what a write stores. An addition keeps every element that its coordinator knows. */
+export function getWrittenContent(
   { op, value }: Exclude<LabOperation, { op: 'get' }>,
   known: Versions,
 ): Version['content'] {
-  return op === 'put' ? value : Elements.with(value, setsOf(known));
+  return op === 'put' ? value : Elements.with(value, getElementSets(known));
 }
 
-export function setsOf(versions: Versions): Elements[] {
+export function getElementSets(versions: Versions): Elements[] {
   return versions.flatMap(({ content }) => (content instanceof Elements ? [content] : []));
 }
 
-/** What a client reads: a register's value, or a set's elements joined by commas; one for each sibling. */
-export function valuesOf(versions: Versions): string[] {
+/** Returns one value per sibling: a register's value, or a set's elements joined by commas. */
+export function getVersionValues(versions: Versions): string[] {
   return versions.map(({ content }) =>
     content instanceof Elements ? [...Elements.union([content])].join(',') : content,
   );
 }
 
-/** The node with some fields changed. Field by field: a spread costs several times as much, and each message takes one. */
-export function changed(
+/**
+ * Copies the node with some fields changed. It goes field by field, because a spread costs several
+ * times as much and every message needs a copy.
+ */
+export function updateNode(
   node: LeaderlessNode,
   {
     copies = node.copies,
@@ -235,8 +263,8 @@ export type OperationEvent =
   | 'REPAIRED'
   | 'OUT_OF_TIME';
 
-/** An operation as its coordinator sees it, from the request to the answer. */
-const operation = setup({
+/** Statechart of an operation at its coordinator, from request to response. */
+const operationMachine = setup({
   types: { events: {} as { type: OperationEvent } },
 }).createMachine({
   id: 'operation',
@@ -253,8 +281,8 @@ const operation = setup({
 });
 type NodeEvent = 'HINT_KEPT' | 'REPLAY_SENT' | 'HINTS_LEFT' | 'HINTS_GONE';
 
-/** A node: all are alike, but some keep what belongs to others. */
-const node = setup({
+/** Statechart of a node. All nodes are equal, but some hold hints for others. */
+const nodeMachine = setup({
   types: { events: {} as { type: NodeEvent } },
 }).createMachine({
   id: 'node',
@@ -266,23 +294,28 @@ const node = setup({
   },
 });
 
-export const operationChart = chart<unknown, { readonly type: string }>(operation);
-export const nodeChart = chart<unknown, { readonly type: string }>(node);
+export const operationChart = createChart<unknown, { readonly type: string }>(operationMachine);
+export const nodeChart = createChart<unknown, { readonly type: string }>(nodeMachine);
 
-export const nextOperationValue: (value: OperationValue, event: OperationEvent) => OperationValue =
-  remember<OperationValue>(operationChart, 'request');
-export const nextNodeValue: (value: NodeValue, event: NodeEvent) => NodeValue =
-  remember<NodeValue>(nodeChart);
+export const getNextOperationState: (
+  value: OperationState,
+  event: OperationEvent,
+) => OperationState = memoizeChart<OperationState>(operationChart, 'request');
+export const getNextNodeState: (value: NodeState, event: NodeEvent) => NodeState =
+  memoizeChart<NodeState>(nodeChart);
 
-export type Step = Reaction<LeaderlessNode>;
+export type LeaderlessStep = Reaction<LeaderlessNode>;
 
-/** A step after another, with the effects of both. */
-export function andThen([node, effects]: Step, more: (node: LeaderlessNode) => Step): Step {
-  const [next, further] = more(node);
+/** Runs one step after another and combines their effects. */
+export function andThen(
+  [node, effects]: LeaderlessStep,
+  nextStep: (node: LeaderlessNode) => LeaderlessStep,
+): LeaderlessStep {
+  const [next, further] = nextStep(node);
   return [next, further.length === 0 ? effects : [...effects, ...further]];
 }
 
-/** The first owner that could be handed its hints now. */
-export function replayable(node: LeaderlessNode, now: Micros): string | null {
+/** Returns the first owner whose hints could be replayed now. */
+export function findReplayableOwner(node: LeaderlessNode, now: Micros): string | null {
   return Object.keys(node.hints).find((owner) => isAlive(node, owner, now)) ?? null;
 }

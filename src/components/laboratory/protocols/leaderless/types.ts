@@ -1,125 +1,146 @@
-import type { Cells } from '../../../../kernel/cells';
+import type { LinkedMap } from '../../../../kernel/cells';
 import type { EventId, Micros } from '../../../../kernel/types';
 import type { LabRequest, NodeSetup } from '../../sim/replication';
 import type { Elements } from './elements';
 
-/** A node of a leaderless store: its copies, its hints, and the operations that it coordinates. */
+/** Types of a leaderless node: its replicas, its hints, and the operations that it coordinates. */
 
-/** How many writes of each coordinator a version has in its past, itself included. */
-export type Clock = Readonly<Record<string, number>>;
+/**
+ * For each coordinator, the number of its writes in a version's causal past, including the version
+ * itself.
+ */
+export type VersionVector = Readonly<Record<string, number>>;
 
-/** One written value. `by` and `stamp` together name it. */
+/** One written value, identified by `by` and `stamp`. */
 export interface Version {
-  /** Coordinator, or the life of it after a crash: `n1`, `n1.2`. */
+  /** The coordinator, with its incarnation number after a crash: `n1`, `n1.2`. */
   readonly by: string;
-  /** Last write wins: the coordinator's wall clock in microseconds. Version vectors: the number of its write. */
+  /**
+   * With last write wins, the coordinator's wall clock in microseconds. With version vectors, its
+   * write number.
+   */
   readonly stamp: number;
   /** Empty with last write wins. */
-  readonly clock: Clock;
+  readonly clock: VersionVector;
   /** A register's value, or a set. */
   readonly content: string | Elements;
 }
 
-/** Versions of each key that no other has replaced: one, or several siblings. */
-export type Copies = Readonly<Record<string, readonly Version[]>>;
+/** The versions of each key that are not superseded: one, or several siblings. */
+export type VersionsByKey = Readonly<Record<string, readonly Version[]>>;
 
-/** Who is asked, and whose copy that is: a stand-in (`at` ≠ `owner`) keeps it as a hint. */
-export interface Target {
+/**
+ * The node that is contacted, and the replica that it represents. A fallback node (`at` ≠ `owner`)
+ * keeps the write as a hint.
+ */
+export interface ReplicaTarget {
   readonly at: string;
   readonly owner: string;
 }
 
-/** What a replica has said to a coordinator. */
-export interface Heard {
+/** A replica's response to a coordinator. */
+export interface ReplicaResponse {
   readonly from: string;
-  /** A read's answer; empty for an acknowledgement. */
+  /** The versions read; empty for an acknowledgment. */
   readonly versions: readonly Version[];
   readonly event: EventId;
 }
 
-/** What a node coordinates. It stays after the client's answer while late replicas still matter. */
-export interface Operation {
-  /** Names it between coordinator and replicas; unique for the node, across crashes. */
+/**
+ * An operation that a node coordinates. It outlives the client's response while late replicas still
+ * matter. `asked` lists the replicas contacted, and `heard` their responses.
+ */
+export interface CoordinatedOperation {
+  /**
+   * Identifies the operation between coordinator and replicas. It is unique on the node, even
+   * across crashes.
+   */
   readonly number: number;
   readonly kind: 'read' | 'write';
   readonly request: Pick<LabRequest, 'id' | 'client'>;
   readonly key: string;
   readonly need: number;
-  readonly asked: readonly Target[];
-  readonly heard: readonly Heard[];
-  /** What is written; while repairing, what the replicas are brought to. */
+  readonly asked: readonly ReplicaTarget[];
+  readonly heard: readonly ReplicaResponse[];
+  /** The versions being written, or the target of a read repair. */
   readonly versions: readonly Version[];
-  /** Replicas whose repair is under way. */
+  /** Replicas whose repair is in progress. */
   readonly repairs: readonly string[];
   readonly due: Micros;
-  readonly value: OperationValue;
+  readonly value: OperationState;
 }
 
-/** A change of copies on its way to the disk. */
-export interface Write {
-  readonly copies: Copies;
-  /** Whose copies they are: the node's own, or hints for somebody else. */
+/** Versions that are being written to disk. */
+export interface DiskWrite {
+  readonly copies: VersionsByKey;
+  /** The replica that they belong to: this node, or another one if they are hints. */
   readonly owner: string;
-  /** Sent once they are on the disk; to the node itself = its own acknowledgement. */
+  /** Sent once they are on disk. A reply to the node itself is its own acknowledgment. */
   readonly reply: { readonly to: string; readonly body: LeaderlessBody } | null;
 }
 
 export interface LeaderlessNode {
   readonly setup: NodeSetup<'leaderless'>;
-  readonly copies: Copies;
-  /** Copies kept for others, by owner. */
-  readonly hints: Readonly<Record<string, Copies>>;
-  /** Owners whose replay is timed. */
+  readonly copies: VersionsByKey;
+  /** Versions kept for other nodes, by owner. */
+  readonly hints: Readonly<Record<string, VersionsByKey>>;
+  /** Owners for which a hint replay is scheduled. */
   readonly replays: readonly string[];
-  /** What reads through this node have returned last, so that the next write replaces it. */
-  readonly context: Readonly<Record<string, Clock>>;
-  /** Last stamp given. */
+  /**
+   * The version vector that reads through this node last returned, so that the next write
+   * supersedes it.
+   */
+  readonly context: Readonly<Record<string, VersionVector>>;
+  /** The last stamp assigned. */
   readonly stamp: number;
-  /** Last number given to an operation or to a write to the disk. */
+  /** The last number assigned to an operation or a disk write. */
   readonly count: number;
-  readonly operations: readonly Operation[];
-  /** By number. */
-  readonly syncing: Cells<Write>;
-  /** When each other node was last heard. */
+  readonly operations: readonly CoordinatedOperation[];
+  /** Disk writes in progress, by number. */
+  readonly syncing: LinkedMap<DiskWrite>;
+  /** Time of the last ping from each other node. */
   readonly heard: Readonly<Record<string, Micros>>;
-  /** When the next operation runs out of time; null = no timer is armed. */
+  /** Time at which the next operation times out; null if no timer is set. */
   readonly overdue: Micros | null;
-  /** Starts of the process so far. */
+  /** Number of times that the process has started. */
   readonly lives: number;
-  readonly value: NodeValue;
+  readonly value: NodeState;
 }
 
 /** Messages between nodes, and a node's own timers. */
 export type LeaderlessBody =
-  | Body<'PING'>
-  /** A write that a replica of the key is to coordinate, with what its client has read. */
-  | (Body<'FORWARD'> & { readonly request: LabRequest; readonly context: Clock })
-  | (Body<'PUT' | 'REPAIR'> & CopyOf)
-  | (Body<'ACK'> & { readonly number: number })
-  | (Body<'GET'> & { readonly number: number; readonly key: string })
-  | (Body<'VAL'> & { readonly number: number; readonly versions: readonly Version[] })
-  | (Body<'HINT'> & { readonly copies: Copies })
-  | (Body<'HINTED'> & { readonly copies: Copies })
-  /** Fingerprints of what both ends hold a copy of. */
-  | (Body<'TREE'> & { readonly prints: Readonly<Record<string, string>> })
-  /** Copies that differ; `back` asks for what is still missing here. */
-  | (Body<'TREE_SYNC'> & { readonly copies: Copies; readonly back: boolean })
-  | Body<'PING_DUE' | 'OVERDUE' | 'ENTROPY_DUE'>
-  | (Body<'REPLAY_DUE'> & { readonly owner: string })
-  | (Body<'SYNCED'> & { readonly number: number });
+  | TypedBody<'PING'>
+  /**
+   * A write forwarded to a replica of the key to coordinate, with the context that its client has
+   * read.
+   */
+  | (TypedBody<'FORWARD'> & { readonly request: LabRequest; readonly context: VersionVector })
+  | (TypedBody<'PUT' | 'REPAIR'> & ReplicaWrite)
+  | (TypedBody<'ACK'> & { readonly number: number })
+  | (TypedBody<'GET'> & { readonly number: number; readonly key: string })
+  | (TypedBody<'VAL'> & { readonly number: number; readonly versions: readonly Version[] })
+  | (TypedBody<'HINT'> & { readonly copies: VersionsByKey })
+  | (TypedBody<'HINTED'> & { readonly copies: VersionsByKey })
+  /** Digests of the keys that both nodes replicate. */
+  | (TypedBody<'TREE'> & { readonly prints: Readonly<Record<string, string>> })
+  /** Versions that differ. `back` requests those that the sender still lacks. */
+  | (TypedBody<'TREE_SYNC'> & { readonly copies: VersionsByKey; readonly back: boolean })
+  | TypedBody<'PING_DUE' | 'OVERDUE' | 'ENTROPY_DUE'>
+  | (TypedBody<'REPLAY_DUE'> & { readonly owner: string })
+  | (TypedBody<'SYNCED'> & { readonly number: number });
 
-interface Body<T extends string> {
+interface TypedBody<T extends string> {
   readonly type: T;
 }
-interface CopyOf {
-  /** Operation that waits for the acknowledgement; 0 = none. */
+interface ReplicaWrite {
+  /** Number of the operation that awaits the acknowledgment; 0 if none does. */
   readonly number: number;
   readonly key: string;
   readonly versions: readonly Version[];
   readonly owner: string;
 }
 
-export type OperationValue =
+export type OperationState =
   | 'fanout'
   | 'waitW'
   | 'waitR'
@@ -128,4 +149,4 @@ export type OperationValue =
   | 'unavailable'
   | 'timeout';
 
-export type NodeValue = 'replica' | 'keepingHints' | 'handingOff';
+export type NodeState = 'replica' | 'keepingHints' | 'handingOff';

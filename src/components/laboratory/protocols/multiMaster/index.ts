@@ -1,16 +1,19 @@
-import type { InnerChart } from '../../../contract';
-import { actor } from '../../sim/actor';
-import { type Living, living, unborn } from '../../sim/life';
+import type { EntityStatechart } from '../../../contract';
+import { createLabActor } from '../../sim/actor';
+import { createStoppedProcess, type ProcessState, withLifecycle } from '../../sim/life';
 import type { Protocol } from '../../sim/replication';
-import { mergeOf } from './merges';
-import { dataOf, multiMasterChart, multiMasterNode } from './node';
+import { getMergeStrategy } from './merges';
+import { getKeyData, multiMasterChart, multiMasterNode } from './node';
 import type { MultiMasterNode } from './types';
 
-/** Every node takes every write at once; pairs of nodes compare and merge. */
-export const multiMaster: Protocol<'multiMaster', Living<MultiMasterNode>> = {
+/**
+ * Multi-master replication: every node accepts writes immediately, and pairs of nodes compare and
+ * merge.
+ */
+export const multiMasterProtocol: Protocol<'multiMaster', ProcessState<MultiMasterNode>> = {
   kind: 'multiMaster',
   found: ({ spec, lane, name, nodes, clockOffset, fsync }) =>
-    unborn<MultiMasterNode>({
+    createStoppedProcess<MultiMasterNode>({
       spec,
       lane,
       name,
@@ -25,11 +28,11 @@ export const multiMaster: Protocol<'multiMaster', Living<MultiMasterNode>> = {
       partner: null,
       silent: [],
     }),
-  component: living(multiMasterNode),
+  component: withLifecycle(multiMasterNode),
   status: ({ status }) => status,
   replica({ inner, status }, key) {
-    const merge = mergeOf(inner.spec, 'register');
-    const data = dataOf(inner, 'register', key);
+    const merge = getMergeStrategy(inner.spec, 'register');
+    const data = getKeyData(inner, 'register', key);
     return {
       role: inner.phase,
       leads: status === 'running',
@@ -38,29 +41,33 @@ export const multiMaster: Protocol<'multiMaster', Living<MultiMasterNode>> = {
       conflicts: merge.conflicts(data),
     };
   },
-  actors: multiMasterActors,
-  elements: ({ inner }, key) => mergeOf(inner.spec, 'set').elements(dataOf(inner, 'set', key)),
+  actors: getMultiMasterActors,
+  elements: ({ inner }, key) =>
+    getMergeStrategy(inner.spec, 'set').elements(getKeyData(inner, 'set', key)),
 };
 
-/** The node alone: an operation has no chart, because it is over at once. */
-function multiMasterActors({ status, inner }: Living<MultiMasterNode>): readonly InnerChart[] {
+/** Returns only the node's statechart. Operations finish at once, so they have none. */
+function getMultiMasterActors({
+  status,
+  inner,
+}: ProcessState<MultiMasterNode>): readonly EntityStatechart[] {
   const { phase, nodes, taken, round, partner, silent, updates, clockOffset } = inner;
-  const known = Object.values(updates).reduce((sum, list) => sum + list.length, 0);
+  const updateCount = Object.values(updates).reduce((sum, list) => sum + list.length, 0);
   return [
-    actor({
+    createLabActor({
       machine: multiMasterChart.machine,
       value: status === 'running' ? phase : null,
       context: inner,
       fields: [
         { name: 'phase', value: phase },
         { name: 'taken', value: taken },
-        { name: 'updates', value: known },
+        { name: 'updates', value: updateCount },
         { name: 'round', value: round },
         { name: 'partner', value: partner },
         { name: 'silent', value: silent.join(', ') || null },
         { name: 'clockOffset', value: clockOffset, unit: 'duration' },
       ],
-      hand: nodes.length > 1 ? { DIGEST_SENT: 'fire' } : {},
+      triggers: nodes.length > 1 ? { DIGEST_SENT: 'fire' } : {},
     }),
   ];
 }

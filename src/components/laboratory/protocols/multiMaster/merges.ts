@@ -1,97 +1,111 @@
+/**
+ * Merge strategies of the multi-master protocol: CRDTs, last write wins, revision trees and
+ * siblings.
+ */
+
 import { AppendList } from '../../../../kernel/appendList';
 import { sha256Hex } from '../../../../kernel/sha256';
 import { SortedMap } from '../../../../kernel/sortedMap';
 import type { MultiMasterSpec } from '../../types';
 import {
-  type Content,
-  contentAfter,
+  applyWriteToContent,
+  type DataKind,
+  type DocumentContent,
   joinVectors,
-  type Kind,
-  type Merge,
+  type MergeStrategy,
   NO_CONTENT,
-  type Vector,
+  type VersionVector,
 } from './types';
 
-/** Grow-only counter: each node counts its own increments; the total is the sum. Any write counts one. */
-export const gCounter: Merge<Vector> = {
+/**
+ * Grow-only counter: each node counts its own increments, and the value is their sum. Every write
+ * counts as one.
+ */
+export const gCounter: MergeStrategy<VersionVector> = {
   empty: {},
   write: (counts, { node }) => ({ [node]: (counts[node] ?? 0) + 1 }),
   merge: joinVectors,
-  values: (counts) => [String(total(counts))],
+  values: (counts) => [String(sumCounts(counts))],
   elements: () => [],
   conflicts: () => 0,
 };
 
-interface UpAndDown {
-  readonly up: Vector;
-  readonly down: Vector;
+interface PnCounts {
+  readonly up: VersionVector;
+  readonly down: VersionVector;
 }
 
-/** Two grow-only counters; a write whose value begins with a minus sign counts one down. */
-export const pnCounter: Merge<UpAndDown> = {
+/** Two grow-only counters. A write whose value begins with a minus sign decrements by one. */
+export const pnCounter: MergeStrategy<PnCounts> = {
   empty: { up: {}, down: {} },
   write({ up, down }, write) {
     return write.value.startsWith('-')
       ? { up: {}, down: gCounter.write(down, write) }
       : { up: gCounter.write(up, write), down: {} };
   },
-  merge: (one, other) => ({
-    up: joinVectors(one.up, other.up),
-    down: joinVectors(one.down, other.down),
+  merge: (a, b) => ({
+    up: joinVectors(a.up, b.up),
+    down: joinVectors(a.down, b.down),
   }),
-  values: ({ up, down }) => [String(total(up) - total(down))],
+  values: ({ up, down }) => [String(sumCounts(up) - sumCounts(down))],
   elements: () => [],
   conflicts: () => 0,
 };
 
-function total(counts: Vector): number {
+function sumCounts(counts: VersionVector): number {
   return Object.values(counts).reduce((sum, count) => sum + count, 0);
 }
 
-interface Stamped {
-  /** When and where it was written; null = never. */
+interface TimestampedContent {
+  /** Time and origin of the write; null if never written. */
   readonly stamp: { readonly time: number; readonly node: string; readonly n: number } | null;
-  readonly content: Content;
+  readonly content: DocumentContent;
 }
 
-/** The last write wins, by the wall clocks of the nodes; ties by the node's name, then by its own order. */
-export const lww: Merge<Stamped> = {
+/**
+ * The last write wins, by the nodes' wall clocks. Ties go by node name, then by the node's write
+ * number.
+ */
+export const lww: MergeStrategy<TimestampedContent> = {
   empty: { stamp: null, content: NO_CONTENT },
   write({ content }, write) {
     const { time, node, n } = write;
-    return { stamp: { time, node, n }, content: contentAfter(content, write) };
+    return { stamp: { time, node, n }, content: applyWriteToContent(content, write) };
   },
-  merge: (one, other) => (isLater(other, one) ? other : one),
+  merge: (a, b) => (isLater(b, a) ? b : a),
   values: ({ content }) => (content.value === null ? [] : [content.value]),
   elements: ({ content }) => content.elements,
   conflicts: () => 0,
 };
 
-function isLater({ stamp: one }: Stamped, { stamp: other }: Stamped): boolean {
-  if (one === null) return false;
-  if (other === null) return true;
-  if (one.time !== other.time) return one.time > other.time;
-  if (one.node !== other.node) return one.node > other.node;
-  return one.n > other.n;
+function isLater({ stamp: a }: TimestampedContent, { stamp: b }: TimestampedContent): boolean {
+  if (a === null) return false;
+  if (b === null) return true;
+  if (a.time !== b.time) return a.time > b.time;
+  if (a.node !== b.node) return a.node > b.node;
+  return a.n > b.n;
 }
 
 export interface ObservedRemoveSet {
-  /** Element by the dot of its addition, `n1#4`. */
+  /** Elements by the dot of their addition, such as `n1#4`. */
   readonly added: SortedMap<string>;
-  /** Dots whose additions somebody has seen and removed. */
+  /** Dots of the additions that were observed and removed. */
   readonly removed: SortedMap<true>;
 }
 
-/** Observed-remove set: a removal takes away the additions it has seen, so a concurrent addition stays. */
-export const orSet: Merge<ObservedRemoveSet> = {
+/**
+ * Observed-remove set: a removal affects only the additions that it has seen, so a concurrent
+ * addition survives.
+ */
+export const orSet: MergeStrategy<ObservedRemoveSet> = {
   empty: { added: SortedMap.of(), removed: SortedMap.of() },
   write: (_data, { node, n, value }) => ({
     added: SortedMap.of([[`${node}#${n}`, value]]),
     removed: SortedMap.of(),
   }),
-  merge: (one, other) => ({
-    added: union(one.added, other.added),
-    removed: union(one.removed, other.removed),
+  merge: (a, b) => ({
+    added: unionMaps(a.added, b.added),
+    removed: unionMaps(a.removed, b.removed),
   }),
   values: () => [],
   *elements({ added, removed }) {
@@ -105,66 +119,74 @@ export const orSet: Merge<ObservedRemoveSet> = {
   conflicts: () => 0,
 };
 
-/** The delta that removes an element as far as `data` has seen it added. */
-export function remove({ added }: ObservedRemoveSet, element: string): ObservedRemoveSet {
+/** Returns the delta that removes all additions of an element that this set has seen. */
+export function createRemoveDelta(
+  { added }: ObservedRemoveSet,
+  element: string,
+): ObservedRemoveSet {
   const dots = [...added].filter(([, value]) => value === element);
   return { added: SortedMap.of(), removed: SortedMap.of(dots.map(([dot]) => [dot, true])) };
 }
 
-function union<V>(one: SortedMap<V>, other: SortedMap<V>): SortedMap<V> {
-  const [large, small] = one.size >= other.size ? [one, other] : [other, one];
+function unionMaps<V>(a: SortedMap<V>, b: SortedMap<V>): SortedMap<V> {
+  const [large, small] = a.size >= b.size ? [a, b] : [b, a];
   return small.size === 0 ? large : large.withAll(small);
 }
 
 interface Revision {
-  /** `3-917fa2381192822767f010b95b45325b`: length of the path from the root, and a hash. */
+  /**
+   * The length of the path from the root and a hash, as in `3-917fa2381192822767f010b95b45325b`.
+   */
   readonly id: string;
   readonly generation: number;
-  readonly content: Content;
-  /** Another revision has been made of it; its content is gone, as after compaction. */
+  readonly content: DocumentContent;
+  /** True if the revision has a child. Its content is then dropped, as after compaction. */
   readonly extended: boolean;
 }
 
 export interface RevTree {
-  /** Every revision known, by id. */
+  /** All known revisions, by ID. */
   readonly revisions: SortedMap<Revision>;
   readonly winner: Revision | null;
-  /** Revisions of which no other was made: the winner and its conflicts. */
+  /** Number of revisions without a child: the winner and its conflicts. */
   readonly leaves: number;
 }
 
 /**
- * CouchDB: every write makes a revision of the one that its node shows. Two of the same one are a conflict; all
- * nodes show the same winner (the longest path, then the highest id) and keep the losers, which nobody merges.
+ * CouchDB: every write creates a child of its node's winning revision. Two children of one revision
+ * conflict. All nodes pick the same winner (the longest path, then the highest ID) and keep the
+ * losers unmerged.
  */
-export const revTree: Merge<RevTree> = {
+export const revTree: MergeStrategy<RevTree> = {
   empty: { revisions: SortedMap.of(), winner: null, leaves: 0 },
   write({ winner: parent }, write) {
     const generation = (parent?.generation ?? 0) + 1;
-    // CouchDB hashes the old revision and the new content; the parent stands for what was there before.
+    // CouchDB hashes the old revision and the new content. Here the parent's ID represents the
+    // previous content.
     const hash = sha256Hex(`${parent?.id ?? ''} ${write.op} ${write.value}`).slice(0, 32);
     const winner: Revision = {
       id: `${generation}-${hash}`,
       generation,
-      content: contentAfter(parent?.content ?? NO_CONTENT, write),
+      content: applyWriteToContent(parent?.content ?? NO_CONTENT, write),
       extended: false,
     };
-    const path = parent === null ? [winner] : [extend(parent), winner];
-    return { revisions: SortedMap.of(path.map((one) => [one.id, one])), winner, leaves: 1 };
+    const path = parent === null ? [winner] : [markExtended(parent), winner];
+    return { revisions: SortedMap.of(path.map((left) => [left.id, left])), winner, leaves: 1 };
   },
-  merge(one, other) {
-    const [large, small] = one.revisions.size >= other.revisions.size ? [one, other] : [other, one];
+  merge(left, right) {
+    const [large, small] =
+      left.revisions.size >= right.revisions.size ? [left, right] : [right, left];
     let { leaves } = large;
     const changes: [string, Revision][] = [];
     for (const [id, revision] of small.revisions) {
-      const known = large.revisions.get(id);
-      if (known === undefined) leaves += revision.extended ? 0 : 1;
-      else if (revision.extended && !known.extended) leaves -= 1;
+      const existing = large.revisions.get(id);
+      if (existing === undefined) leaves += revision.extended ? 0 : 1;
+      else if (revision.extended && !existing.extended) leaves -= 1;
       else continue;
       changes.push([id, revision]);
     }
     if (changes.length === 0) return large;
-    const winner = wins(small.winner, large.winner) ? small.winner : large.winner;
+    const winner = isWinningRevision(small.winner, large.winner) ? small.winner : large.winner;
     return { revisions: large.revisions.withAll(changes), winner, leaves };
   },
   values: ({ winner }) =>
@@ -173,101 +195,115 @@ export const revTree: Merge<RevTree> = {
   conflicts: ({ leaves }) => Math.max(0, leaves - 1),
 };
 
-function extend(revision: Revision): Revision {
+function markExtended(revision: Revision): Revision {
   return { ...revision, content: NO_CONTENT, extended: true };
 }
 
-/** The revision of the highest generation is a leaf: one made of it would be higher still. */
-function wins(one: Revision | null, other: Revision | null): boolean {
-  if (one === null) return false;
-  if (other === null || one.generation !== other.generation)
-    return one.generation > (other?.generation ?? 0);
-  return one.id > other.id;
+/** The revision with the highest generation is a leaf, because a child would be higher still. */
+function isWinningRevision(a: Revision | null, b: Revision | null): boolean {
+  if (a === null) return false;
+  if (b === null || a.generation !== b.generation) return a.generation > (b?.generation ?? 0);
+  return a.id > b.id;
 }
 
 interface Sibling {
-  /** Its dot: the node that has taken the write, and which of its writes it was. */
+  /** The sibling's dot: the node that accepted the write, and its write number. */
   readonly node: string;
   readonly n: number;
-  readonly content: Content;
+  readonly content: DocumentContent;
 }
 
 interface Siblings {
-  /** By node, then number. */
+  /** Sorted by node, then by number. */
   readonly siblings: readonly Sibling[];
-  /** All writes that were seen here, the replaced ones included. */
-  readonly seen: Vector;
+  /** All writes seen here, including superseded ones. */
+  readonly seen: VersionVector;
 }
 
 /**
- * Version vectors with dots: a write replaces what its node has seen, and concurrent writes stay side by side
- * until somebody who sees them writes again. This client writes what it wants without looking: a new value
- * replaces all siblings of its node, a new element is added to their union.
+ * Dotted version vectors: a write supersedes what its node has seen, and concurrent writes remain
+ * siblings until a node that has seen them writes again. The simulated client writes without
+ * reading first: a new value replaces all siblings on its node, and a new element is added to their
+ * union.
  */
-export const siblings: Merge<Siblings> = {
+export const siblings: MergeStrategy<Siblings> = {
   empty: { siblings: [], seen: {} },
   write(data, write) {
     const { node, n } = write;
-    const content = contentAfter(united(data.siblings), write);
+    const content = applyWriteToContent(mergeSiblings(data.siblings), write);
     return {
       siblings: [{ node, n, content }],
       seen: joinVectors(data.seen, { [node]: n }),
     };
   },
-  merge(one, other) {
+  merge(a, b) {
     const kept = [
-      ...one.siblings.filter((sibling) => holds(other, sibling) || !hasSeen(other, sibling)),
-      ...other.siblings.filter((sibling) => !holds(one, sibling) && !hasSeen(one, sibling)),
+      ...a.siblings.filter((sibling) => hasSibling(b, sibling) || !hasSeen(b, sibling)),
+      ...b.siblings.filter((sibling) => !hasSibling(a, sibling) && !hasSeen(a, sibling)),
     ];
-    return { siblings: kept.sort(byDot), seen: joinVectors(one.seen, other.seen) };
+    return { siblings: kept.sort(compareByDot), seen: joinVectors(a.seen, b.seen) };
   },
   values(data) {
     const values = data.siblings.flatMap(({ content }) => content.value ?? []);
     return [...new Set(values)].sort();
   },
-  elements: (data) => united(data.siblings).elements,
+  elements: (data) => mergeSiblings(data.siblings).elements,
   conflicts: (data) => Math.max(0, data.siblings.length - 1),
 };
 
-function holds(data: Siblings, { node, n }: Sibling): boolean {
-  return data.siblings.some((other) => other.node === node && other.n === n);
+function hasSibling(data: Siblings, { node, n }: Sibling): boolean {
+  return data.siblings.some((sibling) => sibling.node === node && sibling.n === n);
 }
 
 function hasSeen({ seen }: Siblings, { node, n }: Sibling): boolean {
   return n <= (seen[node] ?? 0);
 }
 
-function byDot(one: Sibling, other: Sibling): number {
-  if (one.node !== other.node) return one.node < other.node ? -1 : 1;
-  return one.n - other.n;
+function compareByDot(a: Sibling, b: Sibling): number {
+  if (a.node !== b.node) return a.node < b.node ? -1 : 1;
+  return a.n - b.n;
 }
 
-/** What a client that merges siblings makes of them: the union of the sets. */
-function united(all: readonly Sibling[]): Content {
-  const [first, second] = all;
+/** Merges siblings as a client would: by the union of their sets. */
+function mergeSiblings(allSiblings: readonly Sibling[]): DocumentContent {
+  const [first, second] = allSiblings;
   if (first === undefined) return NO_CONTENT;
   if (second === undefined) return first.content;
   const union = new Set<string>();
-  for (const { content } of all) for (const element of content.elements) union.add(element);
+  for (const { content } of allSiblings) for (const element of content.elements) union.add(element);
   return { value: null, elements: AppendList.of(union) };
 }
 
 /**
- * Stores of documents treat a set as one more content; stores with data types have a type for it. Where the
- * configured type is a set, registers keep all concurrent values.
+ * Document stores treat a set as ordinary content, while stores with data types have a set type. If
+ * the configured type is a set, registers keep all concurrent values.
  */
-const MERGES: Readonly<Record<MultiMasterSpec['merge'], Readonly<Record<Kind, Merge<unknown>>>>> = {
-  // Each merge sees only data that it has made itself.
-  revTree: { register: revTree as Merge<unknown>, set: revTree as Merge<unknown> },
-  lww: { register: lww as Merge<unknown>, set: lww as Merge<unknown> },
-  siblings: { register: siblings as Merge<unknown>, set: siblings as Merge<unknown> },
-  gCounter: { register: gCounter as Merge<unknown>, set: orSet as Merge<unknown> },
-  pnCounter: { register: pnCounter as Merge<unknown>, set: orSet as Merge<unknown> },
-  orSet: { register: siblings as Merge<unknown>, set: orSet as Merge<unknown> },
-  lwwRegister: { register: lww as Merge<unknown>, set: orSet as Merge<unknown> },
-  mvRegister: { register: siblings as Merge<unknown>, set: orSet as Merge<unknown> },
+const MERGE_STRATEGIES: Readonly<
+  Record<MultiMasterSpec['merge'], Readonly<Record<DataKind, MergeStrategy<unknown>>>>
+> = {
+  // The casts are safe: each strategy sees only data that it created.
+  revTree: { register: revTree as MergeStrategy<unknown>, set: revTree as MergeStrategy<unknown> },
+  lww: { register: lww as MergeStrategy<unknown>, set: lww as MergeStrategy<unknown> },
+  siblings: {
+    register: siblings as MergeStrategy<unknown>,
+    set: siblings as MergeStrategy<unknown>,
+  },
+  gCounter: { register: gCounter as MergeStrategy<unknown>, set: orSet as MergeStrategy<unknown> },
+  pnCounter: {
+    register: pnCounter as MergeStrategy<unknown>,
+    set: orSet as MergeStrategy<unknown>,
+  },
+  orSet: { register: siblings as MergeStrategy<unknown>, set: orSet as MergeStrategy<unknown> },
+  lwwRegister: { register: lww as MergeStrategy<unknown>, set: orSet as MergeStrategy<unknown> },
+  mvRegister: {
+    register: siblings as MergeStrategy<unknown>,
+    set: orSet as MergeStrategy<unknown>,
+  },
 };
 
-export function mergeOf({ merge }: Pick<MultiMasterSpec, 'merge'>, kind: Kind): Merge<unknown> {
-  return MERGES[merge][kind];
+export function getMergeStrategy(
+  { merge }: Pick<MultiMasterSpec, 'merge'>,
+  kind: DataKind,
+): MergeStrategy<unknown> {
+  return MERGE_STRATEGIES[merge][kind];
 }

@@ -1,36 +1,39 @@
 import { AppendList } from '../../../../kernel/appendList';
-import { chart, setup } from '../../../../kernel/machine';
-import type { Body, Effect, Micros, Occurrence } from '../../../../kernel/types';
-import { timer } from '../../sim/life';
+import { createChart, setup } from '../../../../kernel/machine';
+import type { Body, CurrentEvent, Effect, Micros } from '../../../../kernel/types';
+import { createTimer } from '../../sim/life';
 import {
+  getShortName,
   type LabRequest,
+  memoizeChart,
   type NodeProcess,
-  peer,
   type Reaction,
-  remember,
-  respond,
-  shortName,
+  respondToRequest,
+  toLaneEntityId,
 } from '../../sim/replication';
-import { mergeOf } from './merges';
+import { getMergeStrategy } from './merges';
 import type {
+  DataKind,
+  DeltaUpdate,
   Difference,
   Digest,
-  Kind,
   MultiMasterBody,
   MultiMasterNode,
-  Part,
-  Phase,
-  Update,
-  Vector,
+  SyncPhase,
+  UpdateBatch,
+  VersionVector,
 } from './types';
 
-/** Anti-entropy: a digest, what its sender lacks, and what the other one lacks. */
+/**
+ * A multi-master node. Anti-entropy takes three messages: a digest, the updates that its sender
+ * lacks, and those that the partner lacks.
+ */
 
-/** Every node takes every write, whatever it knows of the others. */
+/** Every node accepts every write, regardless of what it knows about the others. */
 export const multiMasterNode: NodeProcess<MultiMasterNode> = {
-  start: (node) => [node, [syncTimer(firstSync(node))]],
+  start: (node) => [node, [createSyncTimer(getFirstSyncDelay(node))]],
   react,
-  // Writes that were not on disk are gone, so their numbers are free again.
+  // Writes that were not on disk are lost, so their numbers are free again.
   crash: (node) => ({
     ...node,
     phase: 'serving',
@@ -38,49 +41,58 @@ export const multiMasterNode: NodeProcess<MultiMasterNode> = {
     partner: null,
     silent: [],
   }),
-  // The next comparison comes before its time, the one after that a whole period later.
+  // Starts the next exchange early. The one after it follows a full period later.
   fire: (node, _event, { event }) => (event === 'DIGEST_SENT' ? beginSync(node) : [node, []]),
 };
 
-function react(node: MultiMasterNode, event: Occurrence, given: Body): Reaction<MultiMasterNode> {
-  // Only clients, nodes of this lane and the node's own timers address it.
-  const body = given as MultiMasterBody;
+function react(
+  node: MultiMasterNode,
+  event: CurrentEvent,
+  rawBody: Body,
+): Reaction<MultiMasterNode> {
+  // Only clients, this lane's nodes and the node's own timers send to it.
+  const body = rawBody as MultiMasterBody;
   switch (body.type) {
     case 'Request':
-      return body.operation.op === 'get' ? [node, [read(node, body)]] : take(node, event, body);
+      return body.operation.op === 'get'
+        ? [node, [serveRead(node, body)]]
+        : acceptWrite(node, event, body);
     case 'WRITTEN':
-      return write(node, event, body.request, body.n);
+      return commitWrite(node, event, body.request, body.n);
     case 'Digest':
-      return answerDigest(node, event, body);
+      return handleDigest(node, event, body);
     case 'Difference':
-      return takeDifference(node, event, body);
+      return handleDifference(node, event, body);
     case 'SYNC_DUE':
       return beginSync(node);
   }
 }
 
-function read(node: MultiMasterNode, request: LabRequest) {
-  const data = dataOf(node, 'register', request.operation.key);
-  const values = mergeOf(node.spec, 'register').values(data);
-  return respond(request, { ok: true, value: values.length === 0 ? null : values.join('|') });
+function serveRead(node: MultiMasterNode, request: LabRequest) {
+  const data = getKeyData(node, 'register', request.operation.key);
+  const values = getMergeStrategy(node.spec, 'register').values(data);
+  return respondToRequest(request, {
+    ok: true,
+    value: values.length === 0 ? null : values.join('|'),
+  });
 }
 
-/** A write is applied and answered once it is on disk; nobody else is asked. */
-function take(
+/** A write is applied and answered once it is on disk, without contacting any other node. */
+function acceptWrite(
   node: MultiMasterNode,
-  event: Occurrence,
+  event: CurrentEvent,
   request: LabRequest,
 ): Reaction<MultiMasterNode> {
   const n = node.taken + 1;
   const next = { ...node, taken: n };
-  if (node.fsync === 0) return write(next, event, request, n);
+  if (node.fsync === 0) return commitWrite(next, event, request, n);
   const body: MultiMasterBody = { type: 'WRITTEN', request, n };
-  return [next, [timer(`disk/${request.id}`, node.fsync, body)]];
+  return [next, [createTimer(`disk/${request.id}`, node.fsync, body)]];
 }
 
-function write(
+function commitWrite(
   node: MultiMasterNode,
-  { at }: Occurrence,
+  { at }: CurrentEvent,
   request: LabRequest,
   n: number,
 ): Reaction<MultiMasterNode> {
@@ -88,163 +100,179 @@ function write(
   if (operation.op === 'get') return [node, []];
   const { op, key, value } = operation;
   const kind = op === 'add' ? 'set' : 'register';
-  const delta = mergeOf(node.spec, kind).write(dataOf(node, kind, key), {
+  const delta = getMergeStrategy(node.spec, kind).write(getKeyData(node, kind, key), {
     op,
     value,
     node: node.name,
     n,
     time: at + node.clockOffset,
   });
-  return [record(node, { kind, key, delta }), [respond(request, { ok: true })]];
+  return [recordLocalUpdate(node, { kind, key, delta }), [respondToRequest(request, { ok: true })]];
 }
 
-function syncTimer(after: Micros): Effect {
+function createSyncTimer(after: Micros): Effect {
   const body: MultiMasterBody = { type: 'SYNC_DUE' };
   return { kind: 'timer', key: 'sync', after, body };
 }
 
-function digest(node: MultiMasterNode, to: string): Effect {
-  const body: Digest = { type: 'Digest', known: knownBy(node) };
-  return { kind: 'send', to: peer(node.lane, to), body };
+function sendDigest(node: MultiMasterNode, to: string): Effect {
+  const body: Digest = { type: 'Digest', known: getVersionVector(node) };
+  return { kind: 'send', to: toLaneEntityId(node.lane, to), body };
 }
 
-/** The next exchange begins. A partner that has not answered the one before is taken for cut off. */
+/**
+ * Starts the next exchange. A partner that did not answer the previous one is assumed to be
+ * unreachable.
+ */
 function beginSync(node: MultiMasterNode): Reaction<MultiMasterNode> {
-  const again = syncTimer(node.spec.syncEvery);
-  const partner = partnerOf(node);
-  if (partner === null) return [node, [again]];
+  const nextSync = createSyncTimer(node.spec.syncEvery);
+  const partner = getSyncPartner(node);
+  if (partner === null) return [node, [nextSync]];
   const silent =
     node.partner === null || node.silent.includes(node.partner)
       ? node.silent
       : [...node.silent, node.partner];
   const next: MultiMasterNode = {
     ...node,
-    phase: phaseAfter(node.phase, 'DIGEST_SENT'),
+    phase: getNextPhase(node.phase, 'DIGEST_SENT'),
     round: node.round + 1,
     partner,
     silent,
   };
-  return [next, [digest(next, partner), again]];
+  return [next, [sendDigest(next, partner), nextSync]];
 }
 
-function answerDigest(
+function handleDigest(
   node: MultiMasterNode,
-  event: Occurrence,
+  event: CurrentEvent,
   { known }: Digest,
 ): Reaction<MultiMasterNode> {
-  const [next, effects] = notice(node, event);
+  const [next, effects] = recordContact(node, event);
   const body: Difference = {
     type: 'Difference',
-    parts: missingIn(known, next),
-    known: knownBy(next),
+    parts: getMissingUpdates(known, next),
+    known: getVersionVector(next),
   };
   return [next, [{ kind: 'send', to: event.from, body }, ...effects]];
 }
 
-function takeDifference(
+function handleDifference(
   node: MultiMasterNode,
-  event: Occurrence,
+  event: CurrentEvent,
   { parts, known }: Difference,
 ): Reaction<MultiMasterNode> {
-  const [heard, effects] = notice(node, event);
-  const next = absorb(heard, parts);
+  const [updated, effects] = recordContact(node, event);
+  const next = mergeUpdates(updated, parts);
   if (known === null) return [next, effects];
-  const back = missingIn(known, next);
-  if (back.length === 0) return [next, effects];
-  const body: Difference = { type: 'Difference', parts: back, known: null };
+  const missingAtPeer = getMissingUpdates(known, next);
+  if (missingAtPeer.length === 0) return [next, effects];
+  const body: Difference = { type: 'Difference', parts: missingAtPeer, known: null };
   return [next, [{ kind: 'send', to: event.from, body }, ...effects]];
 }
 
-/** Whoever is heard is not silent. After a cut the others may be back as well, so they are asked at once. */
-function notice(node: MultiMasterNode, { from, body }: Occurrence): Reaction<MultiMasterNode> {
-  const name = shortName(from);
+/**
+ * Clears a sender's silent status. After a partition the other silent nodes may be back too, so
+ * they get a digest at once.
+ */
+function recordContact(
+  node: MultiMasterNode,
+  { from, body }: CurrentEvent,
+): Reaction<MultiMasterNode> {
+  const name = getShortName(from);
   const answered = body.type === 'Difference' && node.partner === name;
-  const heard: MultiMasterNode = answered
-    ? { ...node, phase: phaseAfter(node.phase, 'DIFFERENCE_HEARD'), partner: null }
+  const updated: MultiMasterNode = answered
+    ? { ...node, phase: getNextPhase(node.phase, 'DIFFERENCE_HEARD'), partner: null }
     : node;
-  if (!node.silent.includes(name)) return [heard, []];
-  const silent = heard.silent.filter((other) => other !== name);
+  if (!node.silent.includes(name)) return [updated, []];
+  const silent = updated.silent.filter((other) => other !== name);
   const data = { partner: name, others: silent.length };
   return [
-    { ...heard, silent },
+    { ...updated, silent },
     [
       { kind: 'note', reason: 'reconnected', about: node.name, data },
-      ...silent.map((other) => digest(heard, other)),
+      ...silent.map((other) => sendDigest(updated, other)),
     ],
   ];
 }
 
-/** How many updates of each node are known here. */
-function knownBy({ updates, nodes }: MultiMasterNode): Vector {
+/** Returns the number of known updates from each node. */
+function getVersionVector({ updates, nodes }: MultiMasterNode): VersionVector {
   const known: Record<string, number> = {};
   for (const node of nodes) known[node] = updates[node]?.length ?? 0;
   return known;
 }
 
-/** What this node has and the other, who knows `known`, has not. */
-function missingIn(known: Vector, { nodes, updates }: MultiMasterNode): Part[] {
+/** Returns the updates that this node has and that a peer with the vector `known` lacks. */
+function getMissingUpdates(
+  known: VersionVector,
+  { nodes, updates }: MultiMasterNode,
+): UpdateBatch[] {
   return nodes.flatMap((node) => {
     const start = known[node] ?? 0;
-    const own = updates[node];
-    return own === undefined || own.length <= start
+    const nodeUpdates = updates[node];
+    return nodeUpdates === undefined || nodeUpdates.length <= start
       ? []
-      : [{ node, start, updates: own.slice(start) }];
+      : [{ node, start, updates: nodeUpdates.slice(start) }];
   });
 }
 
-/** Takes in updates. What is known already is passed over; a part that would leave a hole is not taken. */
-function absorb(node: MultiMasterNode, parts: readonly Part[]): MultiMasterNode {
+/**
+ * Merges received updates. It skips those already known and ignores a batch that would leave a gap.
+ */
+function mergeUpdates(node: MultiMasterNode, parts: readonly UpdateBatch[]): MultiMasterNode {
   if (parts.length === 0) return node;
-  const updates: Record<string, AppendList<Update>> = { ...node.updates };
+  const updates: Record<string, AppendList<DeltaUpdate>> = { ...node.updates };
   const data = { register: { ...node.data.register }, set: { ...node.data.set } };
   let changed = false;
   for (const part of parts) {
-    const known = updates[part.node] ?? AppendList.of<Update>();
-    const fresh = part.start > known.length ? [] : part.updates.slice(known.length - part.start);
-    for (const { kind, key, delta } of fresh) {
-      const merge = mergeOf(node.spec, kind);
+    const known = updates[part.node] ?? AppendList.of<DeltaUpdate>();
+    const newUpdates =
+      part.start > known.length ? [] : part.updates.slice(known.length - part.start);
+    for (const { kind, key, delta } of newUpdates) {
+      const merge = getMergeStrategy(node.spec, kind);
       data[kind][key] = merge.merge(data[kind][key] ?? merge.empty, delta);
     }
-    updates[part.node] = known.append(...fresh);
-    changed ||= fresh.length > 0;
+    updates[part.node] = known.append(...newUpdates);
+    changed ||= newUpdates.length > 0;
   }
   return changed ? { ...node, updates, data } : node;
 }
 
-/** Takes in an update of this node's own. */
-function record(node: MultiMasterNode, update: Update): MultiMasterNode {
+function recordLocalUpdate(node: MultiMasterNode, update: DeltaUpdate): MultiMasterNode {
   const { kind, key, delta } = update;
-  const own = node.updates[node.name] ?? AppendList.of<Update>();
-  const data = mergeOf(node.spec, kind).merge(dataOf(node, kind, key), delta);
+  const ownUpdates = node.updates[node.name] ?? AppendList.of<DeltaUpdate>();
+  const data = getMergeStrategy(node.spec, kind).merge(getKeyData(node, kind, key), delta);
   return {
     ...node,
-    updates: { ...node.updates, [node.name]: own.append(update) },
+    updates: { ...node.updates, [node.name]: ownUpdates.append(update) },
     data: { ...node.data, [kind]: { ...node.data[kind], [key]: data } },
   };
 }
 
-/** The data of a key as it stands here. */
-export function dataOf(node: MultiMasterNode, kind: Kind, key: string): unknown {
-  return node.data[kind][key] ?? mergeOf(node.spec, kind).empty;
+export function getKeyData(node: MultiMasterNode, kind: DataKind, key: string): unknown {
+  return node.data[kind][key] ?? getMergeStrategy(node.spec, kind).empty;
 }
 
-/** Whose turn it is: the next node in the order of the lane, then the one after it, and so on. */
-function partnerOf({ nodes, name, round }: MultiMasterNode): string | null {
+/** Picks partners in round robin, starting with the next node in the lane's order. */
+function getSyncPartner({ nodes, name, round }: MultiMasterNode): string | null {
   const others = nodes.length - 1;
   if (others === 0) return null;
   return nodes[(nodes.indexOf(name) + 1 + (round % others)) % nodes.length] ?? null;
 }
 
-/** The nodes' exchanges are spread over a period, so that what one brings home the next can pass on. */
-function firstSync({ nodes, name, spec }: MultiMasterNode): Micros {
+/**
+ * Spreads the nodes' exchanges over a period, so that each can pass on what the previous one
+ * received.
+ */
+function getFirstSyncDelay({ nodes, name, spec }: MultiMasterNode): Micros {
   return spec.syncEvery + Math.floor((nodes.indexOf(name) * spec.syncEvery) / nodes.length);
 }
 
-/** Clients are served in either state; an operation has no states, because it is over at once. */
+/** Clients are served in either state. Operations finish at once, so they have no states. */
 const machine = setup({
   types: {
     events: {} as
-      /** It is time to compare with the next partner. Whoever has not answered until then is silent. */
+      /** The next exchange starts. A partner that has not responded by then is silent. */
       { type: 'DIGEST_SENT' } | { type: 'DIFFERENCE_HEARD' },
   },
 }).createMachine({
@@ -256,6 +284,6 @@ const machine = setup({
   },
 });
 
-export const multiMasterChart = chart<unknown, { readonly type: string }>(machine);
+export const multiMasterChart = createChart<unknown, { readonly type: string }>(machine);
 
-const phaseAfter = remember<Phase>(multiMasterChart);
+const getNextPhase = memoizeChart<SyncPhase>(multiMasterChart);

@@ -1,12 +1,14 @@
+/** Types of the multi-master protocol and its merge strategies. */
+
 import { AppendList } from '../../../../kernel/appendList';
 import type { Micros } from '../../../../kernel/types';
 import type { LabRequest } from '../../sim/replication';
 import type { MultiMasterSpec } from '../../types';
 
-/** `exchanging` = a partner has been sent a digest and has not answered yet. */
-export type Phase = 'serving' | 'exchanging';
+/** `exchanging` means that a partner was sent a digest and has not responded yet. */
+export type SyncPhase = 'serving' | 'exchanging';
 
-/** A node that takes every write itself and compares notes with one of the others now and then. */
+/** A node that accepts every write itself and periodically syncs with one of the others. */
 export interface MultiMasterNode {
   readonly spec: MultiMasterSpec;
   readonly lane: string;
@@ -14,47 +16,49 @@ export interface MultiMasterNode {
   readonly nodes: readonly string[];
   readonly clockOffset: Micros;
   readonly fsync: Micros;
-  /** State of the node's chart. */
-  readonly phase: Phase;
-  /** Everything merged, by kind and key; its shape is its merge's own. */
-  readonly data: Readonly<Record<Kind, Readonly<Record<string, unknown>>>>;
-  /** Every update known, by the node that has taken it, in that node's order and without holes. */
-  readonly updates: Readonly<Record<string, AppendList<Update>>>;
-  /** Writes taken so far, those on their way to the disk included. */
+  /** State of the node's statechart. */
+  readonly phase: SyncPhase;
+  /** The merged data by kind and key. Its shape depends on the merge strategy. */
+  readonly data: Readonly<Record<DataKind, Readonly<Record<string, unknown>>>>;
+  /** All known updates by the node that accepted them, in that node's order and without gaps. */
+  readonly updates: Readonly<Record<string, AppendList<DeltaUpdate>>>;
+  /** Number of writes accepted so far, including those being written to disk. */
   readonly taken: number;
-  /** Exchanges begun; the partner follows from it. */
+  /** Number of exchanges started, which determines the partner. */
   readonly round: number;
-  /** Whose answer is awaited. Volatile. */
+  /** The node whose response is awaited. Volatile. */
   readonly partner: string | null;
-  /** Partners that did not answer when it was their turn. Volatile. */
+  /** Partners that did not respond to their exchange. Volatile. */
   readonly silent: readonly string[];
 }
 
-/** What one write adds to the data of a key. */
-export interface Update {
-  readonly kind: Kind;
+/** The delta that one write adds to a key's data. */
+export interface DeltaUpdate {
+  readonly kind: DataKind;
   readonly key: string;
   readonly delta: unknown;
 }
 
-/** Updates of one node, from its update number `start` (counted from 0) on. */
-export interface Part {
+/** One node's updates, starting at its zero-based update number `start`. */
+export interface UpdateBatch {
   readonly node: string;
   readonly start: number;
-  readonly updates: readonly Update[];
+  readonly updates: readonly DeltaUpdate[];
 }
 
-/** How many updates of each node the sender has. */
+/** The number of updates that the sender has from each node. */
 export interface Digest {
   readonly type: 'Digest';
-  readonly known: Vector;
+  readonly known: VersionVector;
 }
 
-/** What the receiver lacks; with `known` it asks for what the sender lacks in turn. */
+/**
+ * The updates that the receiver lacks. With `known`, it also requests those that the sender lacks.
+ */
 export interface Difference {
   readonly type: 'Difference';
-  readonly parts: readonly Part[];
-  readonly known: Vector | null;
+  readonly parts: readonly UpdateBatch[];
+  readonly known: VersionVector | null;
 }
 
 export type MultiMasterBody =
@@ -65,56 +69,60 @@ export type MultiMasterBody =
   | { readonly type: 'WRITTEN'; readonly request: LabRequest; readonly n: number }
   | { readonly type: 'SYNC_DUE' };
 
-/** One write of a client, and which one it is. */
-export interface Write {
+/** A client's write and its identity. */
+export interface ClientWrite {
   readonly op: 'put' | 'add';
   readonly value: string;
-  /** Short name of the node that has taken it, and its number among that node's writes. */
+  /** Short name of the node that accepted the write, and its number among that node's writes. */
   readonly node: string;
   readonly n: number;
-  /** What that node's wall clock said. */
+  /** That node's wall clock time. */
   readonly time: Micros;
 }
 
 /**
- * A kind of replicated data. `merge` is a join: commutative, associative and idempotent. A write answers with a
- * delta, data of the same kind that holds the write alone; merged into what the node has it gives the new state,
- * and merged into what another node has it carries the write there (delta-state replication).
+ * A replicated data type. `merge` is a join: commutative, associative and idempotent. `write`
+ * returns a delta, which is data of the same type that holds only that write. Merging it locally
+ * gives the new state, and merging it on another node replicates the write (delta-state
+ * replication).
  */
-export interface Merge<D> {
+export interface MergeStrategy<D> {
   readonly empty: D;
-  write(data: D, write: Write): D;
-  merge(one: D, other: D): D;
-  /** What a read finds; several = siblings that nobody has merged. */
+  write(data: D, write: ClientWrite): D;
+  merge(a: D, b: D): D;
+  /** The values that a read returns. Several values are unmerged siblings. */
   values(data: D): readonly string[];
   elements(data: D): Iterable<string>;
-  /** Losing revisions, or siblings beyond the first. */
+  /** Number of losing revisions, or of siblings beyond the first. */
   conflicts(data: D): number;
 }
 
-/** What a document holds: the value of a register, or the elements of a set that is stored as one piece. */
-export interface Content {
+/** A document's content: a register's value, or the elements of a set that is stored as a whole. */
+export interface DocumentContent {
   readonly value: string | null;
   readonly elements: AppendList<string>;
 }
 
-export const NO_CONTENT: Content = { value: null, elements: AppendList.of() };
+export const NO_CONTENT: DocumentContent = { value: null, elements: AppendList.of() };
 
-/** A whole new content: the value, or the set as the writer has it with one more element. */
-export function contentAfter(content: Content, { op, value }: Write): Content {
+/** Returns the complete new content: the value, or the writer's set with one more element. */
+export function applyWriteToContent(
+  content: DocumentContent,
+  { op, value }: ClientWrite,
+): DocumentContent {
   return op === 'put'
     ? { ...content, value }
     : { ...content, elements: content.elements.append(value) };
 }
 
-/** Highest number known of each node. */
-export type Vector = Readonly<Record<string, number>>;
+/** The highest known write number of each node. */
+export type VersionVector = Readonly<Record<string, number>>;
 
-export function joinVectors(one: Vector, other: Vector): Vector {
-  const joined: Record<string, number> = { ...one };
-  for (const [node, n] of Object.entries(other)) joined[node] = Math.max(n, joined[node] ?? 0);
+export function joinVectors(a: VersionVector, b: VersionVector): VersionVector {
+  const joined: Record<string, number> = { ...a };
+  for (const [node, n] of Object.entries(b)) joined[node] = Math.max(n, joined[node] ?? 0);
   return joined;
 }
 
-/** What a key holds is settled by how it is used: `put` and `get` make a register of it, `add` a set. */
-export type Kind = 'register' | 'set';
+/** A key's type follows from its use: `put` and `get` make it a register, and `add` a set. */
+export type DataKind = 'register' | 'set';

@@ -1,46 +1,48 @@
-import type { InnerChart } from '../../../contract';
-import { actor } from '../../sim/actor';
-import { type Living, living, unborn } from '../../sim/life';
+/** The primary-replica protocol, modeled on MongoDB, Redis Sentinel and HBase. */
+
+import type { EntityStatechart } from '../../../contract';
+import { createLabActor } from '../../sim/actor';
+import { createStoppedProcess, type ProcessState, withLifecycle } from '../../sim/life';
 import type { NodeProcess, NodeSetup, Protocol } from '../../sim/replication';
 import type { PrimarySpec, ReadMode } from '../../types';
-import { electionDue, watcherBeside } from './elect';
+import { getSentinelName, handleElectionTimeout } from './elect';
 import { crashNode, type NodeBody, reactNode, startNode } from './node';
-import { EMPTY, lengthOf, moodChart, newest, roleChart } from './rules';
-import type { PrimaryNode, PrimaryState, Watcher } from './types';
-import { reactWatcher, startWatcher, type WatcherBody } from './watcher';
+import { EMPTY_OPLOG, getLogLength, readRegister, replicaChart, sentinelChart } from './rules';
+import type { PrimaryNode, PrimaryState, Sentinel } from './types';
+import { reactSentinel, type SentinelBody, startSentinel } from './watcher';
 
-const process: NodeProcess<PrimaryState> = {
+const nodeProcess: NodeProcess<PrimaryState> = {
   start: (state, event) =>
-    state.what === 'node' ? startNode(state, event) : startWatcher(state, event),
-  // Nodes and watchers are each sent only what is theirs.
+    state.what === 'node' ? startNode(state, event) : startSentinel(state, event),
+  // The casts are safe: nodes and sentinels each receive only their own messages.
   react: (state, event, body) =>
     state.what === 'node'
       ? reactNode(state, event, body as NodeBody)
-      : reactWatcher(state, event, body as WatcherBody),
+      : reactSentinel(state, event, body as SentinelBody),
   crash: (state) => (state.what === 'node' ? crashNode(state) : state),
-  // The patience of a secondary is over now.
+  // Expires a secondary's election timeout now.
   fire: (state, { at }, { event }) =>
-    state.what === 'node' && event === 'ELECTION_DUE' && isPatient(state)
-      ? electionDue({ ...state, heardAt: at - state.electionTimeout }, at)
+    state.what === 'node' && event === 'ELECTION_DUE' && canStartElection(state)
+      ? handleElectionTimeout({ ...state, heardAt: at - state.electionTimeout }, at)
       : [state, []],
 };
 
-/** Only modes of this protocol are asked of it, as `checkTimeline` has seen. */
-function withReads(spec: PrimarySpec, mode: ReadMode): PrimarySpec {
+/** The cast is safe: `checkTimeline` has verified that the mode belongs to this protocol. */
+function withReadMode(spec: PrimarySpec, mode: ReadMode): PrimarySpec {
   return { ...spec, reads: mode as PrimarySpec['reads'] };
 }
 
 /** A primary that ships its log without waiting for all replicas, and a way to replace it. */
-export const primary: Protocol<'primary', Living<PrimaryState>> = {
+export const primaryProtocol: Protocol<'primary', ProcessState<PrimaryState>> = {
   kind: 'primary',
-  found,
-  component: living(process),
+  found: createPrimaryNode,
+  component: withLifecycle(nodeProcess),
   status: ({ status }) => status,
   replica({ status, inner }, key) {
     if (inner.what === 'watcher')
       return { role: inner.mood, leads: false, term: inner.epoch, values: [] };
     const { role, term, log } = inner;
-    const value = newest(log, key, lengthOf(log));
+    const value = readRegister(log, key, getLogLength(log));
     return {
       role,
       leads: status === 'running' && role === 'primary',
@@ -48,38 +50,46 @@ export const primary: Protocol<'primary', Living<PrimaryState>> = {
       values: value === null ? [] : [value],
     };
   },
-  actors: primaryActors,
+  actors: getPrimaryActors,
   *elements({ inner }, key) {
     if (inner.what === 'watcher') return;
     for (const entry of inner.log.entries)
       if (entry.op === 'add' && entry.key === key) yield entry.value;
   },
   reads: {
-    // Watchers are not asked: the nodes of a lane are.
+    // Only the lane's nodes are queried for the read mode, never its sentinels.
     of: ({ inner }) => (inner.what === 'node' ? inner.spec.reads : 'primary'),
     with: (state, mode) =>
       state.inner.what === 'node'
-        ? { ...state, inner: { ...state.inner, spec: withReads(state.inner.spec, mode) } }
+        ? { ...state, inner: { ...state.inner, spec: withReadMode(state.inner.spec, mode) } }
         : state,
   },
-  others: watchers,
+  others: createSentinels,
 };
 
-/** A replica or a watcher. What waits for acknowledgements has no chart: it stands in a list of the primary. */
-function primaryActors({ status, inner }: Living<PrimaryState>): readonly InnerChart[] {
+/**
+ * Returns the statechart of a replica or a sentinel. Pending requests have none; the primary keeps
+ * them in a list.
+ */
+function getPrimaryActors({
+  status,
+  inner,
+}: ProcessState<PrimaryState>): readonly EntityStatechart[] {
   const isRunning = status === 'running';
-  return [inner.what === 'node' ? nodeActor(inner, isRunning) : watcherActor(inner, isRunning)];
+  return [
+    inner.what === 'node' ? getNodeActor(inner, isRunning) : getSentinelActor(inner, isRunning),
+  ];
 }
 
-/** Whether it is a secondary that stands for election when it has waited for long enough. */
-function isPatient({ spec, role }: PrimaryNode): boolean {
+/** Whether the node is a secondary that campaigns when its election timeout expires. */
+function canStartElection({ spec, role }: PrimaryNode): boolean {
   return spec.failover === 'quorumElection' && role === 'secondary';
 }
 
-function nodeActor(node: PrimaryNode, isRunning: boolean): InnerChart {
+function getNodeActor(node: PrimaryNode, isRunning: boolean): EntityStatechart {
   const { role, term, votedFor, primary, log, durable, commit, heardAt, electionTimeout } = node;
-  return actor({
-    machine: roleChart.machine,
+  return createLabActor({
+    machine: replicaChart.machine,
     value: isRunning ? role : null,
     context: node,
     fields: [
@@ -87,7 +97,7 @@ function nodeActor(node: PrimaryNode, isRunning: boolean): InnerChart {
       { name: 'term', value: term },
       { name: 'votedFor', value: votedFor },
       { name: 'primary', value: primary },
-      { name: 'log', value: lengthOf(log) },
+      { name: 'log', value: getLogLength(log) },
       { name: 'durable', value: durable },
       { name: 'commit', value: commit },
       { name: 'votes', value: node.votes.join(', ') || null },
@@ -95,16 +105,16 @@ function nodeActor(node: PrimaryNode, isRunning: boolean): InnerChart {
       { name: 'heardAt', value: heardAt, unit: 'time' },
       { name: 'patience', value: electionTimeout, unit: 'duration' },
     ],
-    hand: isPatient(node) ? { ELECTION_DUE: 'fire' } : {},
+    triggers: canStartElection(node) ? { ELECTION_DUE: 'fire' } : {},
   });
 }
 
-function watcherActor(watcher: Watcher, isRunning: boolean): InnerChart {
-  const { mood, epoch, votedFor, primary, since, agree, votes, mayTryAt } = watcher;
-  return actor({
-    machine: moodChart.machine,
+function getSentinelActor(sentinel: Sentinel, isRunning: boolean): EntityStatechart {
+  const { mood, epoch, votedFor, primary, since, agree, votes, mayTryAt } = sentinel;
+  return createLabActor({
+    machine: sentinelChart.machine,
     value: isRunning ? mood : null,
-    context: watcher,
+    context: sentinel,
     fields: [
       { name: 'mood', value: mood },
       { name: 'epoch', value: epoch },
@@ -115,14 +125,14 @@ function watcherActor(watcher: Watcher, isRunning: boolean): InnerChart {
       { name: 'votes', value: votes.join(', ') || null },
       { name: 'mayTryAt', value: mayTryAt, unit: 'time' },
     ],
-    hand: { DOWN: 'clock', GAVE_UP: 'clock' },
+    triggers: { DOWN: 'clock', GAVE_UP: 'clock' },
   });
 }
 
-type Setup = NodeSetup<'primary'>;
+type PrimarySetup = NodeSetup<'primary'>;
 
-/** The first node is primary from the beginning, and everybody knows. */
-function found(setup: Setup): Living<PrimaryState> {
+/** The first node starts as the primary, and all nodes know it. */
+function createPrimaryNode(setup: PrimarySetup): ProcessState<PrimaryState> {
   const { spec, lane, name, nodes, seed, fsync } = setup;
   const [first = name] = nodes;
   const node: PrimaryNode = {
@@ -138,7 +148,7 @@ function found(setup: Setup): Living<PrimaryState> {
     term: 1,
     votedFor: null,
     primary: first,
-    log: EMPTY,
+    log: EMPTY_OPLOG,
     durable: 0,
     flushing: false,
     commit: 0,
@@ -154,22 +164,22 @@ function found(setup: Setup): Living<PrimaryState> {
     accepted: {},
     sessions: {},
   };
-  return unborn<PrimaryState>(node);
+  return createStoppedProcess<PrimaryState>(node);
 }
 
-/** One watcher on each machine, where watchers decide. */
-function watchers(
-  setups: readonly Setup[],
-): readonly { readonly name: string; readonly state: Living<PrimaryState> }[] {
+/** Creates one sentinel per host, if failover is by sentinels. */
+function createSentinels(
+  setups: readonly PrimarySetup[],
+): readonly { readonly name: string; readonly state: ProcessState<PrimaryState> }[] {
   return setups
     .filter(({ spec }) => spec.failover === 'sentinel')
     .map(({ spec, lane, name, nodes, seed }) => {
-      const watcher: Watcher = {
+      const sentinel: Sentinel = {
         what: 'watcher',
         spec,
         lane,
-        name: watcherBeside(name),
-        watchers: nodes.map(watcherBeside),
+        name: getSentinelName(name),
+        watchers: nodes.map(getSentinelName),
         nodes,
         seed,
         draws: 0,
@@ -184,6 +194,6 @@ function watchers(
         votes: [],
         mayTryAt: 0,
       };
-      return { name: watcher.name, state: unborn<PrimaryState>(watcher) };
+      return { name: sentinel.name, state: createStoppedProcess<PrimaryState>(sentinel) };
     });
 }

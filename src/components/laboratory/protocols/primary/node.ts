@@ -1,50 +1,71 @@
-import { unreachable } from '../../../../kernel/assert';
-import type { Effect, Micros, Occurrence } from '../../../../kernel/types';
-import { timer } from '../../sim/life';
-import { type LabRequest, peer, type Reaction } from '../../sim/replication';
-import {
-  adopt,
-  electionDue,
-  freshProgress,
-  freshSessions,
-  livenessDue,
-  reign,
-  reigningTimers,
-  stepDown,
-  turned,
-  voteAsked,
-  voteHeard,
-  wait,
-} from './elect';
-import { advance, appended, behind, flushTimer, record, request, ship } from './replicas';
-import { changed, conflict, lengthOf, servesUntil, truncate, turnAt } from './rules';
-import type { NodeMessage, NodeTimer, PrimaryNode, WatcherMessage } from './types';
+/**
+ * Event handling of a node in the primary-replica protocol, including the replica side of
+ * replication.
+ */
 
-/** Everything that a node of this protocol is sent. */
+import { unreachable } from '../../../../kernel/assert';
+import type { CurrentEvent, Effect, Micros } from '../../../../kernel/types';
+import { createTimer } from '../../sim/life';
+import { type LabRequest, type Reaction, toLaneEntityId } from '../../sim/replication';
+import {
+  adoptTerm,
+  becomePrimary,
+  checkLiveness,
+  createPrimaryTimers,
+  createProgress,
+  createSessions,
+  handleElectionTimeout,
+  handleVote,
+  handleVoteRequest,
+  resetElectionTimer,
+  stepDown,
+  transitionRole,
+} from './elect';
+import {
+  advanceCommit,
+  appendAndFlush,
+  createFlushTimer,
+  handleAppended,
+  handleBehind,
+  handleClientRequest,
+  shipLog,
+} from './replicas';
+import {
+  findConflictIndex,
+  getLogLength,
+  getSessionExpiry,
+  getTenureAt,
+  truncateLog,
+  updateNode,
+} from './rules';
+import type { NodeMessage, NodeTimer, PrimaryNode, SentinelMessage } from './types';
+
+/** All messages that a node of this protocol receives. */
 export type NodeBody =
   | NodeMessage
   | NodeTimer
   | LabRequest
-  | Extract<WatcherMessage, { type: 'Ping' | 'Promote' | 'Follow' }>;
+  | Extract<SentinelMessage, { type: 'Ping' | 'Promote' | 'Follow' }>;
 
-export function startNode(before: PrimaryNode, { at }: Occurrence): Reaction<PrimaryNode> {
+export function startNode(before: PrimaryNode, { at }: CurrentEvent): Reaction<PrimaryNode> {
   const node = { ...before, starts: before.starts + 1 };
-  if (node.role !== 'primary') return wait(node, at);
-  // After a crash it goes on with what its disk has, in a turn of its own.
-  if (node.starts > 0) return reign(node, 'PROMOTED', at);
-  const progress = freshProgress(node, at);
-  return [{ ...node, progress, sessions: freshSessions(node, at) }, reigningTimers(node)];
+  if (node.role !== 'primary') return resetElectionTimer(node, at);
+  // After a crash the primary continues from its disk, in a new tenure.
+  if (node.starts > 0) return becomePrimary(node, 'PROMOTED', at);
+  const progress = createProgress(node, at);
+  return [{ ...node, progress, sessions: createSessions(node, at) }, createPrimaryTimers(node)];
 }
 
 export function crashNode(node: PrimaryNode): PrimaryNode {
-  // A member of a replica set comes back as a secondary, the owner of a session without it; nobody tells others.
+  // A replica set member restarts as a secondary, and a session owner without its session. Other
+  // primaries stay primary.
   const deposed = node.spec.failover === 'quorumElection' || node.spec.session !== null;
-  const stays = node.role === 'primary' && !deposed;
+  const staysPrimary = node.role === 'primary' && !deposed;
   return {
     ...node,
-    role: stays ? 'primary' : 'secondary',
-    primary: stays || node.primary !== node.name ? node.primary : null,
-    log: truncate(node.log, node.durable),
+    role: staysPrimary ? 'primary' : 'secondary',
+    primary: staysPrimary || node.primary !== node.name ? node.primary : null,
+    log: truncateLog(node.log, node.durable),
     flushing: false,
     commit: 0,
     verified: 0,
@@ -58,36 +79,36 @@ export function crashNode(node: PrimaryNode): PrimaryNode {
 
 export function reactNode(
   node: PrimaryNode,
-  event: Occurrence,
+  event: CurrentEvent,
   body: NodeBody,
 ): Reaction<PrimaryNode> {
   const { at } = event;
   switch (body.type) {
     case 'Request':
-      return request(node, event, body);
+      return handleClientRequest(node, event, body);
     case 'Append':
     case 'Appended':
     case 'Behind':
-      return replicate(node, body, at);
+      return handleReplication(node, body, at);
     case 'VoteRequest':
-      return voteAsked(node, body, at);
+      return handleVoteRequest(node, body, at);
     case 'Vote':
-      return inNewestTerm(node, body.term, at, (now) => voteHeard(now, body, at));
+      return withLatestTerm(node, body.term, at, (current) => handleVote(current, body, at));
     case 'BEAT':
-      return beat(node, at);
+      return handleHeartbeatTimer(node, at);
     case 'ELECTION':
-      return electionDue(node, at);
+      return handleElectionTimeout(node, at);
     case 'LIVENESS':
-      return livenessDue(node, at);
+      return checkLiveness(node, at);
     case 'FLUSHED':
-      return flushed(node, body.length);
+      return handleFlushed(node, body.length);
     case 'Ping':
-      return pinged(node, body, at);
+      return handlePing(node, body, at);
     case 'Promote':
       if (body.epoch <= node.term || node.role !== 'secondary') return [node, []];
-      return reign({ ...node, term: body.epoch }, 'PROMOTED', at);
+      return becomePrimary({ ...node, term: body.epoch }, 'PROMOTED', at);
     case 'Follow':
-      return told(node, body, at);
+      return handleFollow(node, body, at);
     default:
       return unreachable(body);
   }
@@ -95,83 +116,98 @@ export function reactNode(
 
 type Replication = Extract<NodeMessage, { type: 'Append' | 'Appended' | 'Behind' }>;
 
-function replicate(node: PrimaryNode, body: Replication, at: Micros): Reaction<PrimaryNode> {
-  if (node.spec.failover !== 'quorumElection') return dispatch(node, body, at);
-  return inNewestTerm(node, body.term, at, (now) => {
-    if (body.type !== 'Append' || body.term === now.term) return dispatch(now, body, at);
-    // An old primary hears that its term is over.
-    const { name, term } = now;
-    const over: NodeMessage = { type: 'Appended', from: name, term, turn: '', length: 0 };
-    return [now, [{ kind: 'send', to: peer(now.lane, body.from), body: over }]];
+function handleReplication(
+  node: PrimaryNode,
+  body: Replication,
+  at: Micros,
+): Reaction<PrimaryNode> {
+  if (node.spec.failover !== 'quorumElection') return dispatchReplication(node, body, at);
+  return withLatestTerm(node, body.term, at, (current) => {
+    if (body.type !== 'Append' || body.term === current.term)
+      return dispatchReplication(current, body, at);
+    // Tells a stale primary that its term is over.
+    const { name, term } = current;
+    const staleTermReply: NodeMessage = { type: 'Appended', from: name, term, turn: '', length: 0 };
+    return [
+      current,
+      [{ kind: 'send', to: toLaneEntityId(current.lane, body.from), body: staleTermReply }],
+    ];
   });
 }
 
-function dispatch(node: PrimaryNode, body: Replication, at: Micros): Reaction<PrimaryNode> {
-  if (body.type === 'Appended') return appended(node, body, at);
-  if (body.type === 'Behind') return behind(node, body, at);
-  // Where watchers decide, a replica takes the log of nobody but the primary that it was told to follow.
+function dispatchReplication(
+  node: PrimaryNode,
+  body: Replication,
+  at: Micros,
+): Reaction<PrimaryNode> {
+  if (body.type === 'Appended') return handleAppended(node, body, at);
+  if (body.type === 'Behind') return handleBehind(node, body, at);
+  // With sentinels, a replica accepts a log only from the primary that it was told to follow.
   if (node.spec.failover !== 'quorumElection' && body.from !== node.primary) return [node, []];
-  return follow(node, body, at);
+  return handleAppend(node, body, at);
 }
 
-function inNewestTerm(
+function withLatestTerm(
   node: PrimaryNode,
   term: number,
   at: Micros,
-  then: (node: PrimaryNode) => Reaction<PrimaryNode>,
+  handle: (node: PrimaryNode) => Reaction<PrimaryNode>,
 ): Reaction<PrimaryNode> {
-  const [current, effects] = adopt(node, term, at);
-  const [next, more] = then(current);
+  const [adopted, effects] = adoptTerm(node, term, at);
+  const [next, more] = handle(adopted);
   return [next, effects.length === 0 ? more : [...effects, ...more]];
 }
 
-function beat(node: PrimaryNode, at: Micros): Reaction<PrimaryNode> {
-  if (at > servesUntil(node)) return stepDown(node, null, at);
-  const [next, sends] = ship(node);
+function handleHeartbeatTimer(node: PrimaryNode, at: Micros): Reaction<PrimaryNode> {
+  if (at > getSessionExpiry(node)) return stepDown(node, null, at);
+  const [next, sends] = shipLog(node);
   const body: NodeTimer = { type: 'BEAT' };
-  return [next, [...sends, timer('beat', node.spec.heartbeat, body)]];
+  return [next, [...sends, createTimer('beat', node.spec.heartbeat, body)]];
 }
 
-function flushed(before: PrimaryNode, flushedTo: number): Reaction<PrimaryNode> {
-  const length = lengthOf(before.log);
-  const again = length > flushedTo;
-  const node = changed(before, { durable: flushedTo, flushing: again });
-  const more = again ? [flushTimer(node, length)] : [];
+function handleFlushed(before: PrimaryNode, flushedTo: number): Reaction<PrimaryNode> {
+  const length = getLogLength(before.log);
+  const needsAnotherFlush = length > flushedTo;
+  const node = updateNode(before, { durable: flushedTo, flushing: needsAnotherFlush });
+  const more = needsAnotherFlush ? [createFlushTimer(node, length)] : [];
   if (node.role === 'primary') {
-    const [next, effects] = advance(node);
+    const [next, effects] = advanceCommit(node);
     return [next, [...effects, ...more]];
   }
-  return [node, node.following === '' ? more : [confirm(node), ...more]];
+  return [node, node.following === '' ? more : [sendAppended(node), ...more]];
 }
 
-/** A watcher asks how things are; its echo proves since when it has known that this node lives. */
-function pinged(
+/**
+ * Answers a sentinel's ping. The echo proves the latest time at which the sentinel saw this node
+ * alive.
+ */
+function handlePing(
   node: PrimaryNode,
-  { from, echo }: Extract<WatcherMessage, { type: 'Ping' }>,
+  { from, echo }: Extract<SentinelMessage, { type: 'Ping' }>,
   at: Micros,
 ): Reaction<PrimaryNode> {
-  const body: WatcherMessage = {
+  const body: SentinelMessage = {
     type: 'Pong',
     from: node.name,
     role: node.role,
     epoch: node.term,
     primary: node.primary,
     linked: node.following !== '',
-    length: lengthOf(node.log),
+    length: getLogLength(node.log),
     stamp: at,
   };
-  const known = node.sessions[from];
+  const lastEcho = node.sessions[from];
   const next =
-    known === undefined || echo === null || echo <= known
+    lastEcho === undefined || echo === null || echo <= lastEcho
       ? node
       : { ...node, sessions: { ...node.sessions, [from]: echo } };
-  return [next, [{ kind: 'send', to: peer(node.lane, from), body }]];
+  return [next, [{ kind: 'send', to: toLaneEntityId(node.lane, from), body }]];
 }
 
-/** A watcher says who is primary now. */
-function told(
+/** Handles a sentinel's announcement of the new primary. */
+function handleFollow(
   node: PrimaryNode,
-  { epoch, primary }: Extract<WatcherMessage, { type: 'Follow' }>,
+  { epoch, primary }: Extract<SentinelMessage, { type: 'Follow' }>,
   at: Micros,
 ): Reaction<PrimaryNode> {
   if (epoch <= node.term || primary === node.name) return [node, []];
@@ -182,68 +218,71 @@ function told(
 
 type Append = Extract<NodeMessage, { type: 'Append' }>;
 
-/** Entries or a heartbeat of the primary that this node follows. */
-function follow(before: PrimaryNode, body: Append, at: Micros): Reaction<PrimaryNode> {
-  const sameTurn = before.following === body.turn;
-  const [found, effects] = turned(before, 'PRIMARY_FOUND');
-  const node = changed(found, {
+/** Handles entries or a heartbeat from the primary that this node follows. */
+function handleAppend(before: PrimaryNode, body: Append, at: Micros): Reaction<PrimaryNode> {
+  const isSameTenure = before.following === body.turn;
+  const [asSecondary, effects] = transitionRole(before, 'PRIMARY_FOUND');
+  const node = updateNode(asSecondary, {
     heardAt: at,
     primary: body.from,
     following: body.turn,
-    verified: sameTurn ? before.verified : 0,
+    verified: isSameTenure ? before.verified : 0,
   });
-  const [next, more] = take(node, body);
+  const [next, more] = appendFromPrimary(node, body);
   return [next, [...effects, ...more]];
 }
 
-function take(node: PrimaryNode, body: Append): Reaction<PrimaryNode> {
-  if (body.prev > lengthOf(node.log)) return [node, [complain(node, body)]];
-  if (turnAt(node.log, body.prev) !== body.prevTurn) {
-    const [diverged, effects] = turned(node, 'DIVERGED');
-    return [diverged, [...effects, complain(diverged, body)]];
+function appendFromPrimary(node: PrimaryNode, body: Append): Reaction<PrimaryNode> {
+  if (body.prev > getLogLength(node.log)) return [node, [sendBehind(node, body)]];
+  if (getTenureAt(node.log, body.prev) !== body.prevTurn) {
+    const [diverged, effects] = transitionRole(node, 'DIVERGED');
+    return [diverged, [...effects, sendBehind(diverged, body)]];
   }
-  const [agreed, cuts] = cutOff(node, conflict(node.log, body.prev, body.entries));
-  const missing = body.entries.slice(Math.max(0, lengthOf(agreed.log) - body.prev));
-  const [written, flush] = record(agreed, missing);
+  const [agreed, rollbackEffects] = rollBack(
+    node,
+    findConflictIndex(node.log, body.prev, body.entries),
+  );
+  const missing = body.entries.slice(Math.max(0, getLogLength(agreed.log) - body.prev));
+  const [written, flush] = appendAndFlush(agreed, missing);
   const verified = Math.max(node.verified, body.prev + body.entries.length);
-  const next = changed(written, { verified, commit: Math.min(verified, body.commit) });
-  // Until the disk has answered there is nothing new to say.
-  const silent = next.flushing && missing.length > 0;
-  return [next, [...cuts, ...flush, ...(silent ? [] : [confirm(next)])]];
+  const next = updateNode(written, { verified, commit: Math.min(verified, body.commit) });
+  // There is nothing new to acknowledge until the flush completes.
+  const defersAck = next.flushing && missing.length > 0;
+  return [next, [...rollbackEffects, ...flush, ...(defersAck ? [] : [sendAppended(next)])]];
 }
 
-/** What contradicts the primary's log goes: acknowledged or not, it has not happened. */
-function cutOff(node: PrimaryNode, from: number | null): Reaction<PrimaryNode> {
-  const [healed, effects] = turned(node, 'TRUNCATED');
-  if (from === null) return [healed, effects];
-  const gone = node.log.entries.slice(from - 1).filter(({ op }) => op !== 'noop');
+/** Removes the entries that conflict with the primary's log, even if they were acknowledged. */
+function rollBack(node: PrimaryNode, from: number | null): Reaction<PrimaryNode> {
+  const [recovered, effects] = transitionRole(node, 'TRUNCATED');
+  if (from === null) return [recovered, effects];
+  const lostEntries = node.log.entries.slice(from - 1).filter(({ op }) => op !== 'noop');
   const note: Effect = {
     kind: 'note',
     reason: 'rolledBack',
     about: node.name,
-    data: { ops: gone.length, values: gone.map(({ value }) => value) },
+    data: { ops: lostEntries.length, values: lostEntries.map(({ value }) => value) },
   };
-  const log = truncate(node.log, from - 1);
+  const log = truncateLog(node.log, from - 1);
   const durable = Math.min(node.durable, from - 1);
   const stops: readonly Effect[] = node.flushing ? [{ kind: 'cancel', key: 'flush' }] : [];
   return [
-    { ...healed, log, durable, flushing: false, verified: Math.min(node.verified, from - 1) },
-    [...effects, ...(gone.length === 0 ? [] : [note]), ...stops],
+    { ...recovered, log, durable, flushing: false, verified: Math.min(node.verified, from - 1) },
+    [...effects, ...(lostEntries.length === 0 ? [] : [note]), ...stops],
   ];
 }
 
-/** Tells the primary what this node holds of its log, on disk. */
-function confirm(node: PrimaryNode): Effect {
+/** Tells the primary how much of its log this node has on disk. */
+function sendAppended(node: PrimaryNode): Effect {
   const { name, term, following, durable, verified, lane, primary } = node;
   const length = Math.min(durable, verified);
   const body: NodeMessage = { type: 'Appended', from: name, term, turn: following, length };
-  return { kind: 'send', to: peer(lane, primary ?? name), body };
+  return { kind: 'send', to: toLaneEntityId(lane, primary ?? name), body };
 }
 
-function complain(
+function sendBehind(
   { lane, name, term, log }: PrimaryNode,
   { from, turn, shipment }: Append,
 ): Effect {
   const body: NodeMessage = { type: 'Behind', from: name, term, turn, turns: log.turns, shipment };
-  return { kind: 'send', to: peer(lane, from), body };
+  return { kind: 'send', to: toLaneEntityId(lane, from), body };
 }

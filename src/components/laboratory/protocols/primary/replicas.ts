@@ -1,230 +1,255 @@
-import type { Effect, Micros, Occurrence } from '../../../../kernel/types';
-import { timer } from '../../sim/life';
-import { hearOnce, type LabRequest, peer, type Reaction, respond } from '../../sim/replication';
-import {
-  append,
-  changed,
-  commonPoint,
-  heldBy,
-  interrupted,
-  isFenced,
-  lengthOf,
-  majorityOf,
-  NO_REPLICAS,
-  needed,
-  newest,
-  recovering,
-  refusal,
-  servesUntil,
-  turnAt,
-} from './rules';
-import type { Entry, NodeMessage, NodeTimer, PrimaryNode, Progress, Turn, Waiting } from './types';
+/** Client requests and log shipping in the primary-replica protocol. */
 
-/** What becomes of a client's request. */
-export function request(
+import type { CurrentEvent, Effect, Micros } from '../../../../kernel/types';
+import { createTimer } from '../../sim/life';
+import {
+  acceptOnce,
+  type LabRequest,
+  type Reaction,
+  respondToRequest,
+  toLaneEntityId,
+} from '../../sim/replication';
+import {
+  appendToLog,
+  findCommonPoint,
+  getIndexHeldBy,
+  getInterruptedError,
+  getLogLength,
+  getMajoritySize,
+  getNotPrimaryError,
+  getRecoveringError,
+  getRequiredAcks,
+  getSessionExpiry,
+  getTenureAt,
+  isFenced,
+  NO_REPLICAS,
+  readRegister,
+  updateNode,
+} from './rules';
+import type {
+  NodeMessage,
+  NodeTimer,
+  OplogEntry,
+  PendingAck,
+  PrimaryNode,
+  ReplicaProgress,
+  Tenure,
+} from './types';
+
+export function handleClientRequest(
   node: PrimaryNode,
-  event: Occurrence,
+  event: CurrentEvent,
   body: LabRequest,
 ): Reaction<PrimaryNode> {
   const { spec, role } = node;
-  if (body.operation.op === 'get' && spec.reads === 'any') return [node, [ownCopy(node, body)]];
-  if (role === 'primary' && event.at <= servesUntil(node)) return atPrimary(node, body, event.at);
-  return [node, [elsewhere(node, event, body)]];
+  if (body.operation.op === 'get' && spec.reads === 'any') return [node, [readLocally(node, body)]];
+  if (role === 'primary' && event.at <= getSessionExpiry(node))
+    return handleAtPrimary(node, body, event.at);
+  return [node, [forwardOrRefuse(node, event, body)]];
 }
 
-function ownCopy(node: PrimaryNode, body: LabRequest): Effect {
-  if (node.role === 'rollback') return refuse(body, recovering(node.spec));
-  return answer(body, newest(node.log, body.operation.key, lengthOf(node.log)));
+function readLocally(node: PrimaryNode, body: LabRequest): Effect {
+  if (node.role === 'rollback') return refuseRequest(body, getRecoveringError(node.spec));
+  return respondOk(body, readRegister(node.log, body.operation.key, getLogLength(node.log)));
 }
 
-/** Sent on to the primary once, which answers the client itself. */
-function elsewhere(node: PrimaryNode, event: Occurrence, body: LabRequest): Effect {
+/** Forwards a request at most once to the primary, which responds to the client directly. */
+function forwardOrRefuse(node: PrimaryNode, event: CurrentEvent, body: LabRequest): Effect {
   const { primary, name, lane, spec } = node;
   if (event.from !== body.client || primary === null || primary === name)
-    return refuse(body, refusal(spec, name, body.operation));
-  return { kind: 'send', to: peer(lane, primary), body };
+    return refuseRequest(body, getNotPrimaryError(spec, name, body.operation));
+  return { kind: 'send', to: toLaneEntityId(lane, primary), body };
 }
 
-function atPrimary(node: PrimaryNode, body: LabRequest, at: Micros): Reaction<PrimaryNode> {
+function handleAtPrimary(node: PrimaryNode, body: LabRequest, at: Micros): Reaction<PrimaryNode> {
   const { operation } = body;
   const { spec, nodes, log } = node;
   if (operation.op !== 'get') {
-    if (isFenced(spec, node.progress, at)) return [node, [refuse(body, NO_REPLICAS)]];
-    const accepted = hearOnce(node.accepted, body);
+    if (isFenced(spec, node.progress, at)) return [node, [refuseRequest(body, NO_REPLICAS)]];
+    const accepted = acceptOnce(node.accepted, body);
     if (accepted === null) return [node, []];
-    return writeFor(changed(node, { accepted }), body, {
-      need: needed(spec, nodes.length),
+    return writeAndAwaitAcks(updateNode(node, { accepted }), body, {
+      need: getRequiredAcks(spec, nodes.length),
       value: null,
     });
   }
-  const confirmed = spec.session !== null && !isNew(node);
-  const upTo = spec.reads === 'majority' || confirmed ? node.commit : lengthOf(log);
-  const value = newest(log, operation.key, upTo);
-  if (spec.reads !== 'linearizable' && !isNew(node)) return [node, [answer(body, value)]];
-  // Whoever can still get a write to a majority was the primary when it read.
-  return writeFor(node, body, { need: majorityOf(nodes.length), value });
+  const readsCommitted = spec.session !== null && !isNewOwner(node);
+  const upTo = spec.reads === 'majority' || readsCommitted ? node.commit : getLogLength(log);
+  const value = readRegister(log, operation.key, upTo);
+  if (spec.reads !== 'linearizable' && !isNewOwner(node)) return [node, [respondOk(body, value)]];
+  // A node that can still replicate a write to a majority was the primary when it read.
+  return writeAndAwaitAcks(node, body, { need: getMajoritySize(nodes.length), value });
 }
 
 /**
- * An owner shows what its write-ahead log has confirmed (HBase: the MVCC read point), and a new one does not
- * know what that is before it has written itself.
+ * An owner serves only what its write-ahead log has confirmed (HBase: the MVCC read point). A new
+ * owner does not know that point until it has committed a write of its own.
  */
-function isNew(node: PrimaryNode): boolean {
-  return node.spec.session !== null && turnAt(node.log, node.commit) !== turnOf(node);
+function isNewOwner(node: PrimaryNode): boolean {
+  return node.spec.session !== null && getTenureAt(node.log, node.commit) !== getTenure(node);
 }
 
-function writeFor(
+function writeAndAwaitAcks(
   node: PrimaryNode,
   request: LabRequest,
-  { need, value }: Pick<Waiting, 'need' | 'value'>,
+  { need, value }: Pick<PendingAck, 'need' | 'value'>,
 ): Reaction<PrimaryNode> {
   const { operation } = request;
   const entry = operation.op === 'get' ? { op: 'noop' as const, key: '', value: '' } : operation;
-  // One node is this one, and what is in its memory counts.
+  // With w = 1 the primary's own memory suffices.
   if (need === 1) {
-    const [written, sends] = write(node, entry);
-    return [written, [answer(request, value), ...sends]];
+    const [written, sends] = writeEntry(node, entry);
+    return [written, [respondOk(request, value), ...sends]];
   }
-  const index = lengthOf(node.log) + 1;
-  return write(
-    changed(node, { waiting: [...node.waiting, { request, index, need, value }] }),
+  const index = getLogLength(node.log) + 1;
+  return writeEntry(
+    updateNode(node, { waiting: [...node.waiting, { request, index, need, value }] }),
     entry,
   );
 }
 
-/** Nothing has happened and nothing will. */
-function refuse(body: LabRequest, error: string): Effect {
-  return respond(body, { ok: false, error, certain: true });
+/** Rejects a request that certainly has no effect. */
+function refuseRequest(body: LabRequest, error: string): Effect {
+  return respondToRequest(body, { ok: false, error, certain: true });
 }
 
-function turnOf({ term, name, starts }: PrimaryNode): Turn {
+function getTenure({ term, name, starts }: PrimaryNode): Tenure {
   return `${term}/${name}#${starts}`;
 }
 
-/** Writes an entry at the primary and sends it to everybody at once, without waiting for answers. */
-export function write(
+/** Appends an entry at the primary and ships it to all replicas without waiting for responses. */
+export function writeEntry(
   node: PrimaryNode,
-  what: Pick<Entry, 'op' | 'key' | 'value'>,
+  fields: Pick<OplogEntry, 'op' | 'key' | 'value'>,
 ): Reaction<PrimaryNode> {
-  const [written, flush] = record(node, [{ ...what, turn: turnOf(node), term: node.term }]);
-  const [shipped, sends] = ship(written);
-  const [advanced, answers] = advance(shipped);
+  const [written, flush] = appendAndFlush(node, [
+    { ...fields, turn: getTenure(node), term: node.term },
+  ]);
+  const [shipped, sends] = shipLog(written);
+  const [advanced, answers] = advanceCommit(shipped);
   return [advanced, [...answers, ...flush, ...sends]];
 }
 
-/** Puts entries behind the log; what comes while the disk is busy is flushed together afterwards. */
-export function record(node: PrimaryNode, entries: readonly Entry[]): Reaction<PrimaryNode> {
-  const log = append(node.log, entries);
-  const length = lengthOf(log);
-  if (node.fsync === 0) return [changed(node, { log, durable: length }), []];
-  if (node.flushing) return [changed(node, { log }), []];
-  return [changed(node, { log, flushing: true }), [flushTimer(node, length)]];
+/** Appends entries to the log. Those that arrive during a flush are flushed together afterward. */
+export function appendAndFlush(
+  node: PrimaryNode,
+  entries: readonly OplogEntry[],
+): Reaction<PrimaryNode> {
+  const log = appendToLog(node.log, entries);
+  const length = getLogLength(log);
+  if (node.fsync === 0) return [updateNode(node, { log, durable: length }), []];
+  if (node.flushing) return [updateNode(node, { log }), []];
+  return [updateNode(node, { log, flushing: true }), [createFlushTimer(node, length)]];
 }
 
-export function flushTimer({ fsync }: PrimaryNode, length: number): Effect {
+export function createFlushTimer({ fsync }: PrimaryNode, length: number): Effect {
   const body: NodeTimer = { type: 'FLUSHED', length };
-  return timer('flush', fsync, body);
+  return createTimer('flush', fsync, body);
 }
 
-/** Sends every replica what it has not been sent yet; with nothing new this is the heartbeat. */
-export function ship(node: PrimaryNode): Reaction<PrimaryNode> {
-  const progress: Record<string, Progress> = {};
+/**
+ * Sends each replica the entries that it has not been sent yet. Without new entries, this is the
+ * heartbeat.
+ */
+export function shipLog(node: PrimaryNode): Reaction<PrimaryNode> {
+  const progress: Record<string, ReplicaProgress> = {};
   const effects: Effect[] = [];
-  const length = lengthOf(node.log);
+  const length = getLogLength(node.log);
   for (const name in node.progress) {
-    const one = node.progress[name];
-    if (one === undefined) continue;
-    effects.push(send(node, name, one));
-    const { match, heardAt, shipment, rewound } = one;
+    const replica = node.progress[name];
+    if (replica === undefined) continue;
+    effects.push(sendAppend(node, name, replica));
+    const { match, heardAt, shipment, rewound } = replica;
     progress[name] = { next: length + 1, match, heardAt, shipment: shipment + 1, rewound };
   }
-  return [changed(node, { progress }), effects];
+  return [updateNode(node, { progress }), effects];
 }
 
-function send(node: PrimaryNode, to: string, { next, shipment }: Progress): Effect {
+function sendAppend(node: PrimaryNode, to: string, { next, shipment }: ReplicaProgress): Effect {
   const body: NodeMessage = {
     type: 'Append',
     from: node.name,
     term: node.term,
-    turn: turnOf(node),
+    turn: getTenure(node),
     prev: next - 1,
-    prevTurn: turnAt(node.log, next - 1),
+    prevTurn: getTenureAt(node.log, next - 1),
     entries: node.log.entries.slice(next - 1),
     commit: node.commit,
     shipment: shipment + 1,
   };
-  return { kind: 'send', to: peer(node.lane, to), body };
+  return { kind: 'send', to: toLaneEntityId(node.lane, to), body };
 }
 
-export function appended(
+export function handleAppended(
   node: PrimaryNode,
   body: Extract<NodeMessage, { type: 'Appended' }>,
   at: Micros,
 ): Reaction<PrimaryNode> {
-  const one = node.progress[body.from];
-  if (one === undefined || body.turn !== turnOf(node)) return [node, []];
-  const match = Math.max(one.match, body.length);
-  const { next, shipment, rewound } = one;
-  const heard: Progress = { next, match, heardAt: at, shipment, rewound };
-  return advance(changed(node, { progress: { ...node.progress, [body.from]: heard } }));
+  const replica = node.progress[body.from];
+  if (replica === undefined || body.turn !== getTenure(node)) return [node, []];
+  const match = Math.max(replica.match, body.length);
+  const { next, shipment, rewound } = replica;
+  const updated: ReplicaProgress = { next, match, heardAt: at, shipment, rewound };
+  return advanceCommit(updateNode(node, { progress: { ...node.progress, [body.from]: updated } }));
 }
 
-/** A replica that lacks something, or has something else, gets everything from where the logs part. */
-export function behind(
+/** Resends everything after the common point to a replica that has a gap or has diverged. */
+export function handleBehind(
   node: PrimaryNode,
   body: Extract<NodeMessage, { type: 'Behind' }>,
   at: Micros,
 ): Reaction<PrimaryNode> {
-  const one = node.progress[body.from];
-  if (one === undefined || body.turn !== turnOf(node)) return [node, []];
-  const heard = { ...one, heardAt: at };
-  const rewind = body.shipment >= one.rewound;
-  const next = rewind ? commonPoint(node.log.turns, body.turns) + 1 : one.next;
-  const sent: Progress = rewind
+  const replica = node.progress[body.from];
+  if (replica === undefined || body.turn !== getTenure(node)) return [node, []];
+  const updated = { ...replica, heardAt: at };
+  const rewind = body.shipment >= replica.rewound;
+  const next = rewind ? findCommonPoint(node.log.turns, body.turns) + 1 : replica.next;
+  const sent: ReplicaProgress = rewind
     ? {
-        ...heard,
-        next: lengthOf(node.log) + 1,
-        shipment: one.shipment + 1,
-        rewound: one.shipment + 1,
+        ...updated,
+        next: getLogLength(node.log) + 1,
+        shipment: replica.shipment + 1,
+        rewound: replica.shipment + 1,
       }
-    : heard;
+    : updated;
   return [
     { ...node, progress: { ...node.progress, [body.from]: sent } },
-    // Complaints about shipments before the last rewind have been met by it.
-    rewind ? [send(node, body.from, { ...one, next })] : [],
+    // Reports about appends from before the last rewind are already covered by it.
+    rewind ? [sendAppend(node, body.from, { ...replica, next })] : [],
   ];
 }
 
 /**
- * Takes note of what is held where. As in Raft, only an entry of the primary's own turn moves the commit
- * point: what is left of others could still be replaced.
+ * Advances the commit point. As in Raft, only an entry of the primary's own tenure moves it,
+ * because older entries could still be replaced.
  */
-export function advance(node: PrimaryNode): Reaction<PrimaryNode> {
-  const held = heldBy(node, majorityOf(node.nodes.length));
-  const moves = held > node.commit && turnAt(node.log, held) === turnOf(node);
-  return release(moves ? changed(node, { commit: held }) : node);
+export function advanceCommit(node: PrimaryNode): Reaction<PrimaryNode> {
+  const majorityIndex = getIndexHeldBy(node, getMajoritySize(node.nodes.length));
+  const canAdvance =
+    majorityIndex > node.commit && getTenureAt(node.log, majorityIndex) === getTenure(node);
+  return releaseWaiting(canAdvance ? updateNode(node, { commit: majorityIndex }) : node);
 }
 
-/** Answers everybody whose entry is held by enough nodes now. */
-function release(node: PrimaryNode): Reaction<PrimaryNode> {
+/** Answers every request whose entry is now held by enough nodes. */
+function releaseWaiting(node: PrimaryNode): Reaction<PrimaryNode> {
   if (node.waiting.length === 0) return [node, []];
-  const ready = node.waiting.filter(({ index, need }) => index <= heldBy(node, need));
+  const ready = node.waiting.filter(({ index, need }) => index <= getIndexHeldBy(node, need));
   if (ready.length === 0) return [node, []];
   return [
-    changed(node, { waiting: node.waiting.filter((one) => !ready.includes(one)) }),
-    ready.map(({ request: body, value }) => answer(body, value)),
+    updateNode(node, { waiting: node.waiting.filter((pending) => !ready.includes(pending)) }),
+    ready.map(({ request: body, value }) => respondOk(body, value)),
   ];
 }
 
-/** The turn is over before enough nodes have confirmed. */
-export function interrupt(node: PrimaryNode): Reaction<PrimaryNode> {
-  const error = interrupted(node.spec);
+/** Fails the waiting requests because the tenure ended before enough nodes confirmed. */
+export function failWaiting(node: PrimaryNode): Reaction<PrimaryNode> {
+  const error = getInterruptedError(node.spec);
   return [
     { ...node, waiting: [] },
-    node.waiting.map(({ request: body }) => respond(body, { ok: false, error })),
+    node.waiting.map(({ request: body }) => respondToRequest(body, { ok: false, error })),
   ];
 }
 
-function answer(body: LabRequest, value: string | null): Effect {
-  return respond(body, { ok: true, value });
+function respondOk(body: LabRequest, value: string | null): Effect {
+  return respondToRequest(body, { ok: true, value });
 }

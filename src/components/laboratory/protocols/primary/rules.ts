@@ -1,39 +1,54 @@
+/**
+ * Quorum arithmetic, log operations, statecharts and error texts of the primary-replica protocol.
+ */
+
 import { AppendList } from '../../../../kernel/appendList';
-import { drawFraction } from '../../../../kernel/draw';
-import { chart, setup } from '../../../../kernel/machine';
+import { randomFraction } from '../../../../kernel/draw';
+import { createChart, setup } from '../../../../kernel/machine';
 import type { Micros } from '../../../../kernel/types';
-import { type LabOperation, remember } from '../../sim/replication';
+import { type LabOperation, memoizeChart } from '../../sim/replication';
 import type { PrimarySpec } from '../../types';
-import type { Entry, Log, PrimaryNode, Progress, Role, Turn, TurnEnd, WatcherMood } from './types';
+import type {
+  Oplog,
+  OplogEntry,
+  PrimaryNode,
+  ReplicaProgress,
+  ReplicaRole,
+  SentinelPhase,
+  Tenure,
+  TenureEnd,
+} from './types';
 
-export function majorityOf(nodes: number): number {
-  return Math.floor(nodes / 2) + 1;
+export function getMajoritySize(nodeCount: number): number {
+  return Math.floor(nodeCount / 2) + 1;
 }
 
-/** Nodes that must hold a write before it is answered. */
-export function needed({ w }: PrimarySpec, nodes: number): number {
-  return w === 'majority' ? majorityOf(nodes) : Math.min(w, nodes);
+/** Number of nodes that must hold a write before it is answered. */
+export function getRequiredAcks({ w }: PrimarySpec, nodeCount: number): number {
+  return w === 'majority' ? getMajoritySize(nodeCount) : Math.min(w, nodeCount);
 }
 
-/** Index that at least `k` nodes hold, as the primary knows. */
-export function heldBy({ durable, progress }: PrimaryNode, k: number): number {
-  const held = [durable];
-  for (const name in progress) held.push(progress[name]?.match ?? 0);
-  held.sort((a, b) => b - a);
-  return held[k - 1] ?? 0;
+/** Returns the highest index that at least `k` nodes hold, as far as the primary knows. */
+export function getIndexHeldBy({ durable, progress }: PrimaryNode, k: number): number {
+  const indexes = [durable];
+  for (const name in progress) indexes.push(progress[name]?.match ?? 0);
+  indexes.sort((a, b) => b - a);
+  return indexes[k - 1] ?? 0;
 }
 
-/** When the primary last heard of enough others to make a majority with itself. */
-export function majorityHeardAt({ nodes, progress }: PrimaryNode, now: Micros): Micros {
-  const heard = [now, ...Object.values(progress).map(({ heardAt }) => heardAt)];
-  heard.sort((a, b) => b - a);
-  return heard[majorityOf(nodes.length) - 1] ?? now;
+/** Returns the last time at which the primary had contact with a majority, itself included. */
+export function getLastMajorityContact({ nodes, progress }: PrimaryNode, now: Micros): Micros {
+  const contactTimes = [now, ...Object.values(progress).map(({ heardAt }) => heardAt)];
+  contactTimes.sort((a, b) => b - a);
+  return contactTimes[getMajoritySize(nodes.length) - 1] ?? now;
 }
 
-/** Redis counts replicas by the age of their last acknowledgement, not by how much they lack. */
+/**
+ * Redis counts replicas by the age of their last acknowledgment, not by how far behind they are.
+ */
 export function isFenced(
   { minReplicas, maxLag }: PrimarySpec,
-  progress: Readonly<Record<string, Progress>>,
+  progress: Readonly<Record<string, ReplicaProgress>>,
   now: Micros,
 ): boolean {
   if (minReplicas === 0) return false;
@@ -41,63 +56,69 @@ export function isFenced(
   return good.length < minReplicas;
 }
 
-/** A vote goes to nobody whose log is older: last term first, then length. */
-export function isAsFresh(
+/** A candidate with an older log gets no vote. The last term decides, then the length. */
+export function isLogUpToDate(
   { lastTerm: term, length }: { readonly lastTerm: number; readonly length: number },
-  mine: Log,
+  ownLog: Oplog,
 ): boolean {
-  const own = lastTerm(mine);
-  return term === own ? length >= lengthOf(mine) : term > own;
+  const ownTerm = getLastTerm(ownLog);
+  return term === ownTerm ? length >= getLogLength(ownLog) : term > ownTerm;
 }
 
-/** MongoDB draws up to 15 % on top (electionTimeoutOffsetLimitFraction), so that members do not stand at once. */
-const OFFSET_LIMIT = 0.15;
+/**
+ * MongoDB adds a random offset of up to 15 % (electionTimeoutOffsetLimitFraction), so that members
+ * do not campaign at the same time.
+ */
+const ELECTION_OFFSET_FRACTION = 0.15;
 
-/** How long a member waits for a sign of its primary; nobody replaces an owner within its session. */
-export function patienceOf({ spec, seed, name, draws }: PrimaryNode): Micros {
-  const offset = drawFraction(seed, `primary/${name}`, draws) * OFFSET_LIMIT * spec.election;
+/**
+ * Returns how long a member waits for its primary. An owner is never replaced within its session.
+ */
+export function getElectionTimeout({ spec, seed, name, draws }: PrimaryNode): Micros {
+  const offset =
+    randomFraction(seed, `primary/${name}`, draws) * ELECTION_OFFSET_FRACTION * spec.election;
   return Math.max(spec.election, spec.session ?? 0) + Math.floor(offset);
 }
 
 /**
- * Until when the owner of a session may serve: a majority of watchers have heard of it so late that they
- * will replace it no earlier. Infinity without sessions.
+ * Returns the time until which a session owner may serve: a majority of sentinels saw it recently
+ * enough not to replace it earlier. Infinity without sessions.
  */
-export function servesUntil({ spec, nodes, sessions }: PrimaryNode): Micros {
+export function getSessionExpiry({ spec, nodes, sessions }: PrimaryNode): Micros {
   if (spec.session === null || spec.failover !== 'sentinel') return Number.POSITIVE_INFINITY;
-  const heard = Object.values(sessions).sort((a, b) => b - a);
-  return (heard[majorityOf(nodes.length) - 1] ?? 0) + spec.session;
+  const contactTimes = Object.values(sessions).sort((a, b) => b - a);
+  return (contactTimes[getMajoritySize(nodes.length) - 1] ?? 0) + spec.session;
 }
 
-export const EMPTY: Log = { entries: AppendList.of(), turns: [] };
+export const EMPTY_OPLOG: Oplog = { entries: AppendList.of(), turns: [] };
 
-export function lengthOf({ entries }: Log): number {
+export function getLogLength({ entries }: Oplog): number {
   return entries.length;
 }
 
-/** Turn of the entry at an index; '' before the first. */
-export function turnAt({ entries }: Log, index: number): Turn {
+/** Returns the tenure of the entry at an index; '' before the first entry. */
+export function getTenureAt({ entries }: Oplog, index: number): Tenure {
   return entries.at(index - 1)?.turn ?? '';
 }
 
-export function lastTerm({ entries }: Log): number {
+export function getLastTerm({ entries }: Oplog): number {
   return entries.last?.term ?? 0;
 }
 
-export function append({ entries, turns }: Log, more: readonly Entry[]): Log {
+export function appendToLog({ entries, turns }: Oplog, newEntries: readonly OplogEntry[]): Oplog {
   const ends = [...turns];
   let end = entries.length;
-  for (const { turn } of more) {
+  for (const { turn } of newEntries) {
     end += 1;
     if (ends.at(-1)?.turn === turn) ends[ends.length - 1] = { turn, end };
     else ends.push({ turn, end });
   }
-  return { entries: entries.append(...more), turns: ends };
+  return { entries: entries.append(...newEntries), turns: ends };
 }
 
-/** The log up to and including `length`. */
-export function truncate({ entries, turns }: Log, length: number): Log {
-  const kept: TurnEnd[] = [];
+/** Keeps the log up to and including index `length`. */
+export function truncateLog({ entries, turns }: Oplog, length: number): Oplog {
+  const kept: TenureEnd[] = [];
   let start = 0;
   for (const { turn, end } of turns) {
     if (start < length) kept.push({ turn, end: Math.min(end, length) });
@@ -106,11 +127,17 @@ export function truncate({ entries, turns }: Log, length: number): Log {
   return { entries: entries.truncate(length), turns: kept };
 }
 
-/** Index up to which two logs are the same: entries of one turn come from one hand, in one order. */
-export function commonPoint(mine: readonly TurnEnd[], theirs: readonly TurnEnd[]): number {
+/**
+ * Returns the index up to which two logs are identical. The entries of one tenure have a single
+ * writer and order.
+ */
+export function findCommonPoint(
+  ownTenures: readonly TenureEnd[],
+  otherTenures: readonly TenureEnd[],
+): number {
   let common = 0;
-  for (const [i, { turn, end }] of mine.entries()) {
-    const other = theirs[i];
+  for (const [i, { turn, end }] of ownTenures.entries()) {
+    const other = otherTenures[i];
     if (other === undefined || other.turn !== turn) return common;
     common = Math.min(end, other.end);
     if (end !== other.end) return common;
@@ -118,18 +145,24 @@ export function commonPoint(mine: readonly TurnEnd[], theirs: readonly TurnEnd[]
   return common;
 }
 
-/** First index at which what was shipped after `prev` contradicts the log; null = nowhere. */
-export function conflict(log: Log, prev: number, shipped: readonly Entry[]): number | null {
+/**
+ * Returns the first index at which the entries shipped after `prev` conflict with the log, or null.
+ */
+export function findConflictIndex(
+  log: Oplog,
+  prev: number,
+  shipped: readonly OplogEntry[],
+): number | null {
   for (const [i, { turn }] of shipped.entries()) {
     const index = prev + 1 + i;
-    if (index > lengthOf(log)) return null;
-    if (turnAt(log, index) !== turn) return index;
+    if (index > getLogLength(log)) return null;
+    if (getTenureAt(log, index) !== turn) return index;
   }
   return null;
 }
 
-/** The register under `key` after the entries up to `upTo`; null = never written. */
-export function newest({ entries }: Log, key: string, upTo: number): string | null {
+/** Returns a register's value after the entries up to `upTo`; null if it was never written. */
+export function readRegister({ entries }: Oplog, key: string, upTo: number): string | null {
   for (let position = Math.min(upTo, entries.length) - 1; position >= 0; position -= 1) {
     const entry = entries.at(position);
     if (entry?.op === 'put' && entry.key === key) return entry.value;
@@ -146,8 +179,8 @@ export type RoleEvent =
   | { readonly type: 'TRUNCATED' }
   | { readonly type: 'STEPPED_DOWN' };
 
-/** What a replica is among its peers. */
-const role = setup({ types: { events: {} as RoleEvent } }).createMachine({
+/** Statechart of a replica's role. */
+const roleMachine = setup({ types: { events: {} as RoleEvent } }).createMachine({
   id: 'replica',
   initial: 'secondary',
   states: {
@@ -162,7 +195,7 @@ const role = setup({ types: { events: {} as RoleEvent } }).createMachine({
   },
 });
 
-type MoodEvent =
+type SentinelEvent =
   | { readonly type: 'DOWN' }
   | { readonly type: 'BACK' }
   | { readonly type: 'AGREED' }
@@ -170,8 +203,11 @@ type MoodEvent =
   | { readonly type: 'GAVE_UP' }
   | { readonly type: 'CONFIGURED' };
 
-/** What a watcher is about: it suspects, is authorised by its peers, promotes. */
-const mood = setup({ types: { events: {} as MoodEvent } }).createMachine({
+/**
+ * Statechart of a sentinel: it suspects the primary, gets authorized by its peers, and promotes a
+ * replica.
+ */
+const sentinelMachine = setup({ types: { events: {} as SentinelEvent } }).createMachine({
   id: 'watcher',
   initial: 'watching',
   states: {
@@ -182,14 +218,17 @@ const mood = setup({ types: { events: {} as MoodEvent } }).createMachine({
   },
 });
 
-export const roleChart = chart<unknown, { readonly type: string }>(role);
-export const moodChart = chart<unknown, { readonly type: string }>(mood);
+export const replicaChart = createChart<unknown, { readonly type: string }>(roleMachine);
+export const sentinelChart = createChart<unknown, { readonly type: string }>(sentinelMachine);
 
-export const roleAfter = remember<Role>(roleChart);
-export const moodAfter = remember<WatcherMood>(moodChart);
+export const getNextRole = memoizeChart<ReplicaRole>(replicaChart);
+export const getNextSentinelPhase = memoizeChart<SentinelPhase>(sentinelChart);
 
-/** The node with some fields changed. Field by field: a spread costs several times as much, and each message takes one. */
-export function changed(
+/**
+ * Copies the node with some fields changed. It goes field by field, because a spread costs several
+ * times as much and every message needs a copy.
+ */
+export function updateNode(
   node: PrimaryNode,
   {
     starts = node.starts,
@@ -245,7 +284,7 @@ export function changed(
   };
 }
 
-// What clients are told, verbatim, by the products that a configuration stands for.
+// The exact errors of the products that the configurations model.
 
 /** MongoDB, NotWritablePrimary (10107); `not master` before 5.0. */
 const NOT_PRIMARY = 'not primary';
@@ -264,8 +303,8 @@ const UNBLOCKED =
 /** Redis, shared.noreplicaserr. */
 export const NO_REPLICAS = 'NOREPLICAS Not enough good replicas to write.';
 
-/** A node that may not do this says so before anything has happened. */
-export function refusal(
+/** Returns the error of a node that may not serve the request. The request has had no effect. */
+export function getNotPrimaryError(
   { failover, session }: PrimarySpec,
   name: string,
   { op, key }: LabOperation,
@@ -277,12 +316,12 @@ export function refusal(
   return NOT_PRIMARY;
 }
 
-/** A replica whose own copy is being put right. */
-export function recovering({ failover }: PrimarySpec): string {
+/** Returns the error of a replica that is rolling back. */
+export function getRecoveringError({ failover }: PrimarySpec): string {
   return failover === 'sentinel' ? MASTER_DOWN : NOT_PRIMARY_OR_SECONDARY;
 }
 
-/** The primary that had taken a write is one no more; nobody knows whether the write will stay. */
-export function interrupted({ failover }: PrimarySpec): string {
+/** Returns the error for a write whose primary stepped down. The write may or may not survive. */
+export function getInterruptedError({ failover }: PrimarySpec): string {
   return failover === 'sentinel' ? UNBLOCKED : STEPPED_DOWN;
 }

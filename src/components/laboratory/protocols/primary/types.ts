@@ -1,54 +1,62 @@
 import type { AppendList } from '../../../../kernel/appendList';
 import type { Micros } from '../../../../kernel/types';
-import type { Heard, LabRequest } from '../../sim/replication';
+import type { AcceptedRequests, LabRequest } from '../../sim/replication';
 import type { PrimarySpec } from '../../types';
 
-/** State and messages of a primary with asynchronous replicas. Times in microseconds; nodes by their short names. */
+/**
+ * State and messages of a primary with asynchronous replicas. Times are in microseconds, and nodes
+ * are identified by short name.
+ */
 
-export type Role = 'primary' | 'secondary' | 'candidate' | 'rollback';
+export type ReplicaRole = 'primary' | 'secondary' | 'candidate' | 'rollback';
 
-/** One reign of one process as primary, such as `2/n3#0`: entries of one turn come from one hand. */
-export type Turn = string;
+/**
+ * One period of one process as primary, such as `2/n3#0`. Fields call it `turn`. All entries of a
+ * tenure come from that process.
+ */
+export type Tenure = string;
 
-export interface Entry {
-  readonly turn: Turn;
+export interface OplogEntry {
+  readonly turn: Tenure;
   readonly term: number;
   readonly op: 'put' | 'add' | 'noop';
   readonly key: string;
   readonly value: string;
 }
 
-/** Where the entries of one turn end. Two logs agree as long as their turns and ends do. */
-export interface TurnEnd {
-  readonly turn: Turn;
+/**
+ * The index at which a tenure's entries end. Two logs agree as far as their tenures and ends do.
+ */
+export interface TenureEnd {
+  readonly turn: Tenure;
   readonly end: number;
 }
 
-export interface Log {
-  /** The entry with index i stands at position i − 1. */
-  readonly entries: AppendList<Entry>;
-  readonly turns: readonly TurnEnd[];
+export interface Oplog {
+  /** The entry with index i is at position i − 1. */
+  readonly entries: AppendList<OplogEntry>;
+  readonly turns: readonly TenureEnd[];
 }
 
-/** What a primary knows of one replica. */
-export interface Progress {
+/** What a primary knows about one replica. */
+export interface ReplicaProgress {
   /** Index of the next entry to ship. */
   readonly next: number;
   /** Highest index that the replica is known to hold. */
   readonly match: number;
   readonly heardAt: Micros;
-  /** Number of the last shipment, and the first one since the last rewind. */
+  /** Sequence number of the last append, and of the first one since the last rewind. */
   readonly shipment: number;
   readonly rewound: number;
 }
 
-/** A client that waits until enough nodes hold an entry. */
-export interface Waiting {
+/** A client request that waits until enough nodes hold an entry. */
+export interface PendingAck {
   readonly request: LabRequest;
   readonly index: number;
-  /** Nodes that must hold it, the primary included. */
+  /** Number of nodes that must hold the entry, including the primary. */
   readonly need: number;
-  /** What a linearizable read will answer. */
+  /** The value that a linearizable read will return. */
   readonly value: string | null;
 }
 
@@ -60,58 +68,66 @@ export interface PrimaryNode {
   readonly nodes: readonly string[];
   readonly seed: number;
   readonly fsync: Micros;
-  /** How often the process has been started again. */
+  /** Number of times that the process has restarted. */
   readonly starts: number;
-  readonly role: Role;
-  /** Election term, or the watchers' epoch. */
+  readonly role: ReplicaRole;
+  /** The election term, or the sentinels' epoch. */
   readonly term: number;
   readonly votedFor: string | null;
-  /** Whom it follows; itself when it is primary. */
+  /** The node that this one follows; its own name if it is the primary. */
   readonly primary: string | null;
-  readonly log: Log;
-  /** Entries up to here are on disk. */
+  readonly log: Oplog;
+  /** Entries up to this index are on disk. */
   readonly durable: number;
   readonly flushing: boolean;
-  /** Entries up to here are on the disks of a majority, as far as this node knows. */
+  /** Entries up to this index are on the disks of a majority, as far as this node knows. */
   readonly commit: number;
-  /** Turn of the primary that it follows, and up to where the logs are known to agree. */
-  readonly following: Turn;
+  /**
+   * Tenure of the primary that the node follows, and the index up to which their logs are known to
+   * agree.
+   */
+  readonly following: Tenure;
   readonly verified: number;
   readonly heardAt: Micros;
-  /** Draws of election delays so far. */
+  /**
+   * Number of random election timeouts drawn so far. `patience` is the current election timeout.
+   */
   readonly draws: number;
   readonly electionTimeout: Micros;
-  /** As a candidate: whether it only asks what would be, and who has said yes. */
+  /** As a candidate: whether this is a dry-run election, and the nodes that granted their vote. */
   readonly dry: boolean;
   readonly votes: readonly string[];
-  /** As primary: one for each other node, in their order. */
-  readonly progress: Readonly<Record<string, Progress>>;
-  readonly waiting: readonly Waiting[];
-  /** Last write that was accepted from each client: a copy of its message changes nothing. */
-  readonly accepted: Heard;
-  /** As an owner with a session: when each watcher is known to have heard of it. */
+  /** As primary: one record per other node, in node order. */
+  readonly progress: Readonly<Record<string, ReplicaProgress>>;
+  readonly waiting: readonly PendingAck[];
+  /** The last write accepted from each client, so that duplicate messages have no effect. */
+  readonly accepted: AcceptedRequests;
+  /**
+   * As an owner with a session: the latest time at which each sentinel is known to have seen it
+   * alive.
+   */
   readonly sessions: Readonly<Record<string, Micros>>;
 }
 
-export type WatcherMood = 'watching' | 'suspecting' | 'electing' | 'promoting';
+export type SentinelPhase = 'watching' | 'suspecting' | 'electing' | 'promoting';
 
-/** What a watcher has heard of a node. */
-export interface Sighting {
+/** A sentinel's latest information about a node. */
+export interface NodeReport {
   readonly heardAt: Micros;
-  readonly role: Role;
-  /** Since when it has said so. */
+  readonly role: ReplicaRole;
+  /** Time since which the node has reported this role. */
   readonly since: Micros;
-  /** Epoch of the configuration that it lives in. */
+  /** Epoch of the node's configuration. */
   readonly epoch: number;
-  /** Whether it has the log of its primary (Redis: master_link_status). */
+  /** Whether the node is replicating from its primary (Redis: master_link_status). */
   readonly linked: boolean;
-  /** Length of its log. */
+  /** Length of the node's log. */
   readonly length: number;
-  /** The node's own clock when it answered. */
+  /** The node's own clock when it responded. */
   readonly stamp: Micros;
 }
 
-export interface Watcher {
+export interface Sentinel {
   readonly what: 'watcher';
   readonly spec: PrimarySpec;
   readonly lane: string;
@@ -120,23 +136,26 @@ export interface Watcher {
   readonly nodes: readonly string[];
   readonly seed: number;
   readonly draws: number;
-  readonly mood: WatcherMood;
-  /** Highest epoch that it has heard of, and who got its vote in it. */
+  readonly mood: SentinelPhase;
+  /** The highest epoch seen, and the sentinel that got this one's vote in it. */
   readonly epoch: number;
   readonly votedFor: string | null;
-  /** The configuration that it believes in: the primary, since which epoch, known since when. */
+  /** The believed configuration: the primary, its epoch, and the time at which it became known. */
   readonly primary: string;
   readonly since: number;
   readonly configuredAt: Micros;
-  readonly seen: Readonly<Record<string, Sighting>>;
-  /** Watchers that hold the primary for down too; that have authorised it. */
+  readonly seen: Readonly<Record<string, NodeReport>>;
+  /**
+   * The sentinels that also consider the primary down, and those that authorized this one's
+   * failover.
+   */
   readonly agree: readonly string[];
   readonly votes: readonly string[];
-  /** It stands for no failover before. */
+  /** Earliest time at which this sentinel may attempt a failover. */
   readonly mayTryAt: Micros;
 }
 
-export type PrimaryState = PrimaryNode | Watcher;
+export type PrimaryState = PrimaryNode | Sentinel;
 
 /** Messages between nodes; `from` is the sender's short name. */
 export type NodeMessage =
@@ -144,10 +163,10 @@ export type NodeMessage =
       readonly type: 'Append';
       readonly from: string;
       readonly term: number;
-      readonly turn: Turn;
+      readonly turn: Tenure;
       readonly prev: number;
-      readonly prevTurn: Turn;
-      readonly entries: readonly Entry[];
+      readonly prevTurn: Tenure;
+      readonly entries: readonly OplogEntry[];
       readonly commit: number;
       readonly shipment: number;
     }
@@ -155,23 +174,23 @@ export type NodeMessage =
       readonly type: 'Appended';
       readonly from: string;
       readonly term: number;
-      readonly turn: Turn;
+      readonly turn: Tenure;
       readonly length: number;
     }
-  /** The log has a gap, or another past. */
+  /** The replica's log has a gap or has diverged. */
   | {
       readonly type: 'Behind';
       readonly from: string;
       readonly term: number;
-      readonly turn: Turn;
-      readonly turns: readonly TurnEnd[];
+      readonly turn: Tenure;
+      readonly turns: readonly TenureEnd[];
       readonly shipment: number;
     }
   | {
       readonly type: 'VoteRequest';
       readonly from: string;
       readonly dry: boolean;
-      /** Term that is or would be stood in. */
+      /** The term of the election, real or dry run. */
       readonly ballot: number;
       readonly lastTerm: number;
       readonly length: number;
@@ -185,18 +204,20 @@ export type NodeMessage =
       readonly term: number;
     };
 
-/** Messages of watchers to nodes, back, and among watchers. */
-export type WatcherMessage =
+/** Messages between sentinels and nodes, and among sentinels. */
+export type SentinelMessage =
   | {
       readonly type: 'Ping';
       readonly from: string;
-      /** The node's own stamp on the last answer that was heard, or null when its session may not go on. */
+      /**
+       * The node's own stamp from its last response, or null if its session must not be extended.
+       */
       readonly echo: Micros | null;
     }
   | {
       readonly type: 'Pong';
       readonly from: string;
-      readonly role: Role;
+      readonly role: ReplicaRole;
       readonly epoch: number;
       readonly primary: string | null;
       readonly linked: boolean;
@@ -226,7 +247,7 @@ export type NodeTimer =
   | { readonly type: 'LIVENESS' }
   | { readonly type: 'FLUSHED'; readonly length: number };
 
-export type WatcherTimer =
+export type SentinelTimer =
   | { readonly type: 'TICK' }
   | { readonly type: 'DOWN_DUE' }
   | { readonly type: 'ATTEMPT' }

@@ -1,274 +1,321 @@
 import { unreachable } from '../../../../kernel/assert';
-import { drawFraction } from '../../../../kernel/draw';
-import type { Effect, Micros, Occurrence } from '../../../../kernel/types';
-import { timer } from '../../sim/life';
-import { peer, type Reaction } from '../../sim/replication';
-import { downAt, freshest, maySpeakFor } from './elect';
-import { majorityOf, moodAfter } from './rules';
-import type { Sighting, Watcher, WatcherMessage, WatcherTimer } from './types';
+import { randomFraction } from '../../../../kernel/draw';
+import type { CurrentEvent, Effect, Micros } from '../../../../kernel/types';
+import { createTimer } from '../../sim/life';
+import { type Reaction, toLaneEntityId } from '../../sim/replication';
+import { getDownDeadline, mayExtendSession, pickPromotionCandidate } from './elect';
+import { getMajoritySize, getNextSentinelPhase } from './rules';
+import type { NodeReport, Sentinel, SentinelMessage, SentinelTimer } from './types';
 
-/** A watcher beside each node, after Redis Sentinel: it asks every node how it is and holds a silent primary for down. */
+/**
+ * A sentinel next to each node, after Redis Sentinel. It pings every node and considers a silent
+ * primary down.
+ */
 
-/** Everything that a watcher is sent. */
-export type WatcherBody =
-  | WatcherTimer
-  | Exclude<WatcherMessage, { type: 'Ping' | 'Promote' | 'Follow' }>;
+/** All messages that a sentinel receives. */
+export type SentinelBody =
+  | SentinelTimer
+  | Exclude<SentinelMessage, { type: 'Ping' | 'Promote' | 'Follow' }>;
 
-type Pong = Extract<WatcherMessage, { type: 'Pong' }>;
+type Pong = Extract<SentinelMessage, { type: 'Pong' }>;
 
-export function startWatcher(watcher: Watcher, { at }: Occurrence): Reaction<Watcher> {
-  const [ticking, effects] = tick(watcher, at);
-  return [ticking, [...effects, downTimer(watcher, at)]];
+export function startSentinel(sentinel: Sentinel, { at }: CurrentEvent): Reaction<Sentinel> {
+  const [ticking, effects] = handleTick(sentinel, at);
+  return [ticking, [...effects, createDownTimer(sentinel, at)]];
 }
 
-export function reactWatcher(
-  watcher: Watcher,
-  { at }: Occurrence,
-  body: WatcherBody,
-): Reaction<Watcher> {
+export function reactSentinel(
+  sentinel: Sentinel,
+  { at }: CurrentEvent,
+  body: SentinelBody,
+): Reaction<Sentinel> {
   switch (body.type) {
     case 'TICK':
-      return tick(watcher, at);
+      return handleTick(sentinel, at);
     case 'DOWN_DUE':
-      return downDue(watcher, at);
+      return handleDownTimeout(sentinel, at);
     case 'ATTEMPT':
-      return attempt(watcher, at);
+      return startFailover(sentinel, at);
     case 'ATTEMPT_OVER':
-      return attemptOver(watcher);
+      return abortFailover(sentinel);
     case 'Pong':
-      return ponged(watcher, body, at);
+      return handlePong(sentinel, body, at);
     case 'AskDown':
-      return downAsked(watcher, body, at);
+      return handleAskDown(sentinel, body, at);
     case 'SayDown':
-      return downHeard(watcher, body, at);
+      return handleSayDown(sentinel, body, at);
     case 'AskVote':
-      return voteAsked(watcher, body, at);
+      return handleAskVote(sentinel, body, at);
     case 'SayVote':
-      return voteHeard(watcher, body, at);
+      return handleSayVote(sentinel, body, at);
     default:
       return unreachable(body);
   }
 }
 
-function tick(watcher: Watcher, at: Micros): Reaction<Watcher> {
-  const { nodes, spec, mood } = watcher;
-  const body: WatcherTimer = { type: 'TICK' };
-  const pings = nodes.map((name) => ping(watcher, name, at));
-  const asks = mood === 'suspecting' ? askDown(watcher) : [];
-  return [watcher, [...pings, ...asks, timer('tick', spec.heartbeat, body)]];
+function handleTick(sentinel: Sentinel, at: Micros): Reaction<Sentinel> {
+  const { nodes, spec, mood } = sentinel;
+  const body: SentinelTimer = { type: 'TICK' };
+  const pings = nodes.map((name) => sendPing(sentinel, name, at));
+  const requests = mood === 'suspecting' ? queryPrimaryDown(sentinel) : [];
+  return [sentinel, [...pings, ...requests, createTimer('tick', spec.heartbeat, body)]];
 }
 
-function ping(watcher: Watcher, to: string, at: Micros): Effect {
-  const { name, lane, seen } = watcher;
-  const echo = maySpeakFor(watcher, at) ? (seen[to]?.stamp ?? null) : null;
-  const body: WatcherMessage = { type: 'Ping', from: name, echo };
-  return { kind: 'send', to: peer(lane, to), body };
+function sendPing(sentinel: Sentinel, to: string, at: Micros): Effect {
+  const { name, lane, seen } = sentinel;
+  const echo = mayExtendSession(sentinel, at) ? (seen[to]?.stamp ?? null) : null;
+  const body: SentinelMessage = { type: 'Ping', from: name, echo };
+  return { kind: 'send', to: toLaneEntityId(lane, to), body };
 }
 
-function downTimer(watcher: Watcher, at: Micros): Effect {
-  const body: WatcherTimer = { type: 'DOWN_DUE' };
-  return timer('down', Math.max(1, downAt(watcher) - at), body);
+function createDownTimer(sentinel: Sentinel, at: Micros): Effect {
+  const body: SentinelTimer = { type: 'DOWN_DUE' };
+  return createTimer('down', Math.max(1, getDownDeadline(sentinel) - at), body);
 }
 
-function downDue(watcher: Watcher, at: Micros): Reaction<Watcher> {
-  if (watcher.mood !== 'watching') return [watcher, []];
-  if (at < downAt(watcher)) return [watcher, [downTimer(watcher, at)]];
-  const suspecting: Watcher = { ...watcher, mood: moodAfter(watcher.mood, 'DOWN'), agree: [] };
-  return [suspecting, [note(suspecting, 'sdown'), ...askDown(suspecting)]];
+function handleDownTimeout(sentinel: Sentinel, at: Micros): Reaction<Sentinel> {
+  if (sentinel.mood !== 'watching') return [sentinel, []];
+  if (at < getDownDeadline(sentinel)) return [sentinel, [createDownTimer(sentinel, at)]];
+  const suspecting: Sentinel = {
+    ...sentinel,
+    mood: getNextSentinelPhase(sentinel.mood, 'DOWN'),
+    agree: [],
+  };
+  return [suspecting, [createNote(suspecting, 'sdown'), ...queryPrimaryDown(suspecting)]];
 }
 
-function note({ name, primary, epoch }: Watcher, reason: string): Effect {
+function createNote({ name, primary, epoch }: Sentinel, reason: string): Effect {
   return { kind: 'note', reason, about: name, data: { primary, epoch } };
 }
 
-function ponged(before: Watcher, body: Pong, at: Micros): Reaction<Watcher> {
+function handlePong(before: Sentinel, body: Pong, at: Micros): Reaction<Sentinel> {
   const last = before.seen[body.from];
   const since = last?.role === body.role ? last.since : at;
   const { role, epoch, linked, length, stamp } = body;
-  const sighting: Sighting = { heardAt: at, role, since, epoch, linked, length, stamp };
-  const seen = { ...before.seen, [body.from]: sighting };
-  const watcher = { ...before, seen };
-  if (body.primary !== null && body.epoch > watcher.since)
-    return configured(watcher, body.primary, body.epoch, at);
-  if (body.epoch < watcher.since && body.from !== watcher.primary)
-    return [watcher, [tell(watcher, body.from)]];
-  const back = watcher.mood === 'suspecting' && body.from === watcher.primary;
-  if (!back || at >= downAt(watcher)) return [watcher, []];
+  const report: NodeReport = { heardAt: at, role, since, epoch, linked, length, stamp };
+  const seen = { ...before.seen, [body.from]: report };
+  const sentinel = { ...before, seen };
+  if (body.primary !== null && body.epoch > sentinel.since)
+    return adoptConfiguration(sentinel, body.primary, body.epoch, at);
+  if (body.epoch < sentinel.since && body.from !== sentinel.primary)
+    return [sentinel, [sendFollow(sentinel, body.from)]];
+  const isPrimaryBack = sentinel.mood === 'suspecting' && body.from === sentinel.primary;
+  if (!isPrimaryBack || at >= getDownDeadline(sentinel)) return [sentinel, []];
   return [
-    { ...watcher, mood: moodAfter(watcher.mood, 'BACK'), agree: [] },
-    [{ kind: 'cancel', key: 'attempt' }, downTimer(watcher, at)],
+    { ...sentinel, mood: getNextSentinelPhase(sentinel.mood, 'BACK'), agree: [] },
+    [{ kind: 'cancel', key: 'attempt' }, createDownTimer(sentinel, at)],
   ];
 }
 
-/** A newer configuration counts wherever it was heard; nodes that still live in an older one are told. */
-function configured(
-  watcher: Watcher,
+/**
+ * Adopts a newer configuration from any source. The promoting sentinel announces it to the other
+ * nodes.
+ */
+function adoptConfiguration(
+  sentinel: Sentinel,
   primary: string,
   epoch: number,
   at: Micros,
-): Reaction<Watcher> {
-  const next: Watcher = {
-    ...watcher,
-    mood: moodAfter(watcher.mood, 'CONFIGURED'),
+): Reaction<Sentinel> {
+  const next: Sentinel = {
+    ...sentinel,
+    mood: getNextSentinelPhase(sentinel.mood, 'CONFIGURED'),
     primary,
     since: epoch,
-    epoch: Math.max(watcher.epoch, epoch),
+    epoch: Math.max(sentinel.epoch, epoch),
     configuredAt: at,
     agree: [],
     votes: [],
     mayTryAt: at,
   };
-  const told =
-    watcher.mood === 'promoting'
-      ? next.nodes.filter((name) => name !== primary).map((name) => tell(next, name))
+  const announcements =
+    sentinel.mood === 'promoting'
+      ? next.nodes.filter((name) => name !== primary).map((name) => sendFollow(next, name))
       : [];
   return [
     next,
     [
-      note(next, 'switch-master'),
-      ...told,
+      createNote(next, 'switch-master'),
+      ...announcements,
       { kind: 'cancel', key: 'attempt' },
       { kind: 'cancel', key: 'over' },
-      downTimer(next, at),
+      createDownTimer(next, at),
     ],
   ];
 }
 
-function tell({ lane, since, primary }: Watcher, to: string): Effect {
-  const body: WatcherMessage = { type: 'Follow', epoch: since, primary };
-  return { kind: 'send', to: peer(lane, to), body };
+function sendFollow({ lane, since, primary }: Sentinel, to: string): Effect {
+  const body: SentinelMessage = { type: 'Follow', epoch: since, primary };
+  return { kind: 'send', to: toLaneEntityId(lane, to), body };
 }
 
-/** Redis, SENTINEL_MAX_DESYNC: watchers do not start at once. */
-const MAX_DESYNC = 1_000_000;
+/** Redis, SENTINEL_MAX_DESYNC: keeps sentinels from starting a failover at the same time. */
+const MAX_DESYNC_MICROS = 1_000_000;
 
-type Said<T extends WatcherMessage['type']> = Extract<WatcherMessage, { type: T }>;
+type MessageOfType<T extends SentinelMessage['type']> = Extract<SentinelMessage, { type: T }>;
 
-function toOthers({ name, lane, watchers }: Watcher, body: WatcherMessage): readonly Effect[] {
+function broadcastToSentinels(
+  { name, lane, watchers }: Sentinel,
+  body: SentinelMessage,
+): readonly Effect[] {
   return watchers
-    .filter((one) => one !== name)
-    .map((one) => ({ kind: 'send', to: peer(lane, one), body }));
+    .filter((other) => other !== name)
+    .map((other) => ({ kind: 'send', to: toLaneEntityId(lane, other), body }));
 }
 
-function askDown(watcher: Watcher): readonly Effect[] {
-  const { name, primary } = watcher;
-  return toOthers(watcher, { type: 'AskDown', from: name, primary });
+function queryPrimaryDown(sentinel: Sentinel): readonly Effect[] {
+  const { name, primary } = sentinel;
+  return broadcastToSentinels(sentinel, { type: 'AskDown', from: name, primary });
 }
 
-function downAsked(watcher: Watcher, body: Said<'AskDown'>, at: Micros): Reaction<Watcher> {
-  const down = body.primary === watcher.primary && at >= downAt(watcher);
-  const answer: WatcherMessage = {
+function handleAskDown(
+  sentinel: Sentinel,
+  body: MessageOfType<'AskDown'>,
+  at: Micros,
+): Reaction<Sentinel> {
+  const down = body.primary === sentinel.primary && at >= getDownDeadline(sentinel);
+  const reply: SentinelMessage = {
     type: 'SayDown',
-    from: watcher.name,
+    from: sentinel.name,
     primary: body.primary,
     down,
   };
-  return [watcher, [{ kind: 'send', to: peer(watcher.lane, body.from), body: answer }]];
+  return [sentinel, [{ kind: 'send', to: toLaneEntityId(sentinel.lane, body.from), body: reply }]];
 }
 
-function downHeard(watcher: Watcher, body: Said<'SayDown'>, at: Micros): Reaction<Watcher> {
-  if (watcher.mood !== 'suspecting' || body.primary !== watcher.primary) return [watcher, []];
-  const others = watcher.agree.filter((one) => one !== body.from);
-  const next = { ...watcher, agree: body.down ? [...others, body.from] : others };
-  if (isAgreed(watcher) || !isAgreed(next)) return [next, []];
-  return planned(next, at);
+function handleSayDown(
+  sentinel: Sentinel,
+  body: MessageOfType<'SayDown'>,
+  at: Micros,
+): Reaction<Sentinel> {
+  if (sentinel.mood !== 'suspecting' || body.primary !== sentinel.primary) return [sentinel, []];
+  const others = sentinel.agree.filter((other) => other !== body.from);
+  const next = { ...sentinel, agree: body.down ? [...others, body.from] : others };
+  if (hasDownQuorum(sentinel) || !hasDownQuorum(next)) return [next, []];
+  return scheduleFailover(next, at);
 }
 
-/** The quorum is a majority of the watchers as well. */
-function isAgreed({ agree, watchers }: Watcher): boolean {
-  return agree.length + 1 >= majorityOf(watchers.length);
+/** The quorum is also a majority of the sentinels. */
+function hasDownQuorum({ agree, watchers }: Sentinel): boolean {
+  return agree.length + 1 >= getMajoritySize(watchers.length);
 }
 
-function planned(watcher: Watcher, at: Micros): Reaction<Watcher> {
-  const { seed, name, draws, mayTryAt } = watcher;
-  const desync = Math.floor(drawFraction(seed, `watcher/${name}`, draws) * MAX_DESYNC);
-  const body: WatcherTimer = { type: 'ATTEMPT' };
+function scheduleFailover(sentinel: Sentinel, at: Micros): Reaction<Sentinel> {
+  const { seed, name, draws, mayTryAt } = sentinel;
+  const desync = Math.floor(randomFraction(seed, `watcher/${name}`, draws) * MAX_DESYNC_MICROS);
+  const body: SentinelTimer = { type: 'ATTEMPT' };
   return [
-    { ...watcher, draws: draws + 1 },
-    [timer('attempt', Math.max(0, mayTryAt - at) + desync + 1, body)],
+    { ...sentinel, draws: draws + 1 },
+    [createTimer('attempt', Math.max(0, mayTryAt - at) + desync + 1, body)],
   ];
 }
 
-/** Enough agree that the primary is down: now a majority has to authorise this watcher for an epoch. */
-function attempt(before: Watcher, at: Micros): Reaction<Watcher> {
-  if (before.mood !== 'suspecting' || !isAgreed(before)) return [before, []];
-  // It has voted for somebody else in the meantime.
-  if (at < before.mayTryAt) return planned(before, at);
+/**
+ * Enough sentinels agree that the primary is down, so this one asks a majority to authorize it for
+ * a new epoch.
+ */
+function startFailover(before: Sentinel, at: Micros): Reaction<Sentinel> {
+  if (before.mood !== 'suspecting' || !hasDownQuorum(before)) return [before, []];
+  // This sentinel has voted for another one in the meantime.
+  if (at < before.mayTryAt) return scheduleFailover(before, at);
   const { name, spec } = before;
-  const watcher: Watcher = {
+  const sentinel: Sentinel = {
     ...before,
-    mood: moodAfter(before.mood, 'AGREED'),
+    mood: getNextSentinelPhase(before.mood, 'AGREED'),
     epoch: before.epoch + 1,
     votedFor: name,
     votes: [name],
     mayTryAt: at + spec.election,
   };
-  const over: WatcherTimer = { type: 'ATTEMPT_OVER' };
-  const asks = toOthers(watcher, { type: 'AskVote', from: name, epoch: watcher.epoch });
-  const data = { primary: watcher.primary, epoch: watcher.epoch };
+  const timeoutBody: SentinelTimer = { type: 'ATTEMPT_OVER' };
+  const requests = broadcastToSentinels(sentinel, {
+    type: 'AskVote',
+    from: name,
+    epoch: sentinel.epoch,
+  });
+  const data = { primary: sentinel.primary, epoch: sentinel.epoch };
   return [
-    watcher,
+    sentinel,
     [
       { kind: 'note', reason: 'odown', about: name, data },
-      ...asks,
-      timer('over', spec.election, over),
+      ...requests,
+      createTimer('over', spec.election, timeoutBody),
     ],
   ];
 }
 
-/** No majority, or no sign of the promoted replica, in time. */
-function attemptOver(watcher: Watcher): Reaction<Watcher> {
+/** No majority, or no response from the promoted replica, arrived in time. */
+function abortFailover(sentinel: Sentinel): Reaction<Sentinel> {
   return [
-    { ...watcher, mood: moodAfter(watcher.mood, 'GAVE_UP'), agree: [], votes: [] },
+    { ...sentinel, mood: getNextSentinelPhase(sentinel.mood, 'GAVE_UP'), agree: [], votes: [] },
     [{ kind: 'cancel', key: 'over' }],
   ];
 }
 
-/** One vote for each epoch, for whoever asks first. A session is ended only by those whose own patience is over. */
-function voteAsked(before: Watcher, body: Said<'AskVote'>, at: Micros): Reaction<Watcher> {
+/**
+ * Grants one vote per epoch, to the first sentinel that asks. With sessions, a sentinel votes only
+ * after its own timeout has expired.
+ */
+function handleAskVote(
+  before: Sentinel,
+  body: MessageOfType<'AskVote'>,
+  at: Micros,
+): Reaction<Sentinel> {
   const newer = body.epoch > before.epoch;
-  const willing = before.spec.session === null || at >= downAt(before);
+  const willing = before.spec.session === null || at >= getDownDeadline(before);
   const granted = newer && willing;
-  // An attempt in an older epoch has come too late.
-  const [given, effects] = newer && before.mood === 'electing' ? attemptOver(before) : [before, []];
-  const watcher: Watcher = newer
+  // A newer epoch ends this sentinel's own attempt.
+  const [current, effects] =
+    newer && before.mood === 'electing' ? abortFailover(before) : [before, []];
+  const sentinel: Sentinel = newer
     ? {
-        ...given,
+        ...current,
         epoch: body.epoch,
         votedFor: granted ? body.from : null,
-        mayTryAt: granted ? at + given.spec.election : given.mayTryAt,
+        mayTryAt: granted ? at + current.spec.election : current.mayTryAt,
       }
-    : given;
-  const answer: WatcherMessage = {
+    : current;
+  const reply: SentinelMessage = {
     type: 'SayVote',
-    from: watcher.name,
+    from: sentinel.name,
     epoch: body.epoch,
     granted,
   };
-  return [watcher, [...effects, { kind: 'send', to: peer(watcher.lane, body.from), body: answer }]];
-}
-
-function voteHeard(watcher: Watcher, body: Said<'SayVote'>, at: Micros): Reaction<Watcher> {
-  if (watcher.mood !== 'electing' || body.epoch !== watcher.epoch || !body.granted)
-    return [watcher, []];
-  const votes = watcher.votes.includes(body.from) ? watcher.votes : [...watcher.votes, body.from];
-  const next = { ...watcher, votes };
-  return votes.length < majorityOf(watcher.watchers.length) ? [next, []] : promote(next, at);
-}
-
-function promote(watcher: Watcher, at: Micros): Reaction<Watcher> {
-  const chosen = freshest(watcher, at);
-  if (chosen === null) return attemptOver(watcher);
-  const { name, lane, epoch } = watcher;
-  const to = peer(lane, chosen);
-  const order: WatcherMessage = { type: 'Promote', epoch };
-  const question: WatcherMessage = { type: 'Ping', from: name, echo: null };
   return [
-    { ...watcher, mood: moodAfter(watcher.mood, 'AUTHORISED') },
+    sentinel,
+    [...effects, { kind: 'send', to: toLaneEntityId(sentinel.lane, body.from), body: reply }],
+  ];
+}
+
+function handleSayVote(
+  sentinel: Sentinel,
+  body: MessageOfType<'SayVote'>,
+  at: Micros,
+): Reaction<Sentinel> {
+  if (sentinel.mood !== 'electing' || body.epoch !== sentinel.epoch || !body.granted)
+    return [sentinel, []];
+  const votes = sentinel.votes.includes(body.from)
+    ? sentinel.votes
+    : [...sentinel.votes, body.from];
+  const next = { ...sentinel, votes };
+  return votes.length < getMajoritySize(sentinel.watchers.length)
+    ? [next, []]
+    : promoteReplica(next, at);
+}
+
+function promoteReplica(sentinel: Sentinel, at: Micros): Reaction<Sentinel> {
+  const chosen = pickPromotionCandidate(sentinel, at);
+  if (chosen === null) return abortFailover(sentinel);
+  const { name, lane, epoch } = sentinel;
+  const to = toLaneEntityId(lane, chosen);
+  const promoteMessage: SentinelMessage = { type: 'Promote', epoch };
+  const pingMessage: SentinelMessage = { type: 'Ping', from: name, echo: null };
+  return [
+    { ...sentinel, mood: getNextSentinelPhase(sentinel.mood, 'AUTHORISED') },
     [
       { kind: 'note', reason: 'promote', about: name, data: { node: chosen, epoch } },
-      { kind: 'send', to, body: order },
-      { kind: 'send', to, body: question },
+      { kind: 'send', to, body: promoteMessage },
+      { kind: 'send', to, body: pingMessage },
     ],
   ];
 }

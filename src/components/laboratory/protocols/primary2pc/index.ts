@@ -1,27 +1,35 @@
-import { AppendList } from '../../../../kernel/appendList';
-import type { InnerChart } from '../../../contract';
-import { actor } from '../../sim/actor';
-import { type Living, living, unborn } from '../../sim/life';
-import type { NodeProcess, NodeSetup, Protocol } from '../../sim/replication';
-import { abort } from './coordinate';
-import { crash, react, start } from './node';
-import { coordinatorChart, coordinatorOf, participantChart } from './rules';
-import type { Prepared, Transaction, TwoPhaseBody, TwoPhaseNode } from './types';
+/** The two-phase commit protocol of the consistency lab. */
 
-const process: NodeProcess<TwoPhaseNode> = {
-  start,
-  // Nodes are sent nothing else.
-  react: (state, event, body) => react(state, event, body as TwoPhaseBody),
-  crash,
-  // The coordinator has waited for votes for long enough.
+import { AppendList } from '../../../../kernel/appendList';
+import type { EntityStatechart } from '../../../contract';
+import { createLabActor } from '../../sim/actor';
+import { createStoppedProcess, type ProcessState, withLifecycle } from '../../sim/life';
+import type { NodeProcess, NodeSetup, Protocol } from '../../sim/replication';
+import { abortTransaction } from './coordinate';
+import { crashNode, reactNode, startNode } from './node';
+import { coordinatorChart, getCoordinator, participantChart } from './rules';
+import type { PreparedTxn, Transaction, TwoPhaseBody, TwoPhaseNode } from './types';
+
+const nodeProcess: NodeProcess<TwoPhaseNode> = {
+  start: startNode,
+  // Nodes receive no other message bodies.
+  react: (state, event, body) => reactNode(state, event, body as TwoPhaseBody),
+  crash: crashNode,
+  // Expires the coordinator's vote timeout now.
   fire: (node, { at }, { event, request }) =>
     event === 'TIMED_OUT' && request !== null && node.fate === 'serving'
-      ? abort(node, request, 'TIMED_OUT', at)
+      ? abortTransaction(node, request, 'TIMED_OUT', at)
       : [node, []],
 };
 
-function found({ spec, lane, name, nodes, fsync }: NodeSetup<'primary2pc'>): Living<TwoPhaseNode> {
-  return unborn<TwoPhaseNode>({
+function createTwoPhaseNode({
+  spec,
+  lane,
+  name,
+  nodes,
+  fsync,
+}: NodeSetup<'primary2pc'>): ProcessState<TwoPhaseNode> {
+  return createStoppedProcess<TwoPhaseNode>({
     spec,
     lane,
     name,
@@ -45,44 +53,47 @@ function found({ spec, lane, name, nodes, fsync }: NodeSetup<'primary2pc'>): Liv
 }
 
 /** A primary that commits a write only when every replica has prepared it. */
-export const primary2pc: Protocol<'primary2pc', Living<TwoPhaseNode>> = {
+export const twoPhaseProtocol: Protocol<'primary2pc', ProcessState<TwoPhaseNode>> = {
   kind: 'primary2pc',
-  found,
-  component: living(process),
+  found: createTwoPhaseNode,
+  component: withLifecycle(nodeProcess),
   status: ({ status }) => status,
   replica({ status, inner }, key) {
     const { fate, name, view, locks, registers, spec } = inner;
-    const coordinates = coordinatorOf(view) === name;
+    const isCoordinator = getCoordinator(view) === name;
     const value = registers[key];
-    const part = locks[key]?.state ?? 'idle';
+    const participantState = locks[key]?.state ?? 'idle';
     return {
-      role: fate === 'halted' ? 'halted' : coordinates ? 'primary' : part,
-      leads: status === 'running' && fate === 'serving' && coordinates,
+      role: fate === 'halted' ? 'halted' : isCoordinator ? 'primary' : participantState,
+      leads: status === 'running' && fate === 'serving' && isCoordinator,
       term: spec.fencing ? view.number : null,
       values: value === undefined ? [] : [value],
     };
   },
-  actors: twoPhaseActors,
+  actors: getTwoPhaseActors,
   *elements({ inner }, key) {
     for (const write of inner.added) if (write.key === key) yield write.value;
   },
 };
 
 /**
- * A node has no chart of its own, only its parts in transactions. What stands for the node is its part in the
- * next transaction: idle.
+ * A node has no statechart of its own, only its roles in transactions. It is shown as an idle
+ * participant of the next transaction.
  */
-function twoPhaseActors({ status, inner }: Living<TwoPhaseNode>): readonly InnerChart[] {
+function getTwoPhaseActors({
+  status,
+  inner,
+}: ProcessState<TwoPhaseNode>): readonly EntityStatechart[] {
   const { fate, view, locks, open, queue, reads, forced, committed } = inner;
   const isRunning = status === 'running' && fate === 'serving';
   return [
-    actor({
+    createLabActor({
       machine: participantChart.machine,
       value: isRunning ? 'idle' : null,
       context: inner,
       fields: [
         { name: 'fate', value: fate },
-        { name: 'coordinator', value: coordinatorOf(view) },
+        { name: 'coordinator', value: getCoordinator(view) },
         { name: 'view', value: view.number },
         { name: 'members', value: view.members.join(', ') },
         { name: 'locks', value: Object.keys(locks).join(', ') || null },
@@ -93,21 +104,21 @@ function twoPhaseActors({ status, inner }: Living<TwoPhaseNode>): readonly Inner
         { name: 'committed', value: committed.length },
       ],
     }),
-    ...Object.values(locks).map((one) => participant(one, isRunning)),
-    ...Object.values(open).map((one) => coordinator(one, isRunning)),
+    ...Object.values(locks).map((txn) => getParticipantActor(txn, isRunning)),
+    ...Object.values(open).map((txn) => getCoordinatorActor(txn, isRunning)),
   ];
 }
 
-function participant(lock: Prepared, isRunning: boolean): InnerChart {
-  const { tx, coordinator: asks, write, state, at, logged } = lock;
-  return actor({
+function getParticipantActor(lock: PreparedTxn, isRunning: boolean): EntityStatechart {
+  const { tx, coordinator: coordinatorName, write, state, at, logged } = lock;
+  return createLabActor({
     machine: participantChart.machine,
     request: tx,
     value: isRunning ? state : null,
     context: lock,
     fields: [
       { name: 'state', value: state },
-      { name: 'coordinator', value: asks },
+      { name: 'coordinator', value: coordinatorName },
       { name: 'key', value: write.key },
       { name: 'value', value: write.value },
       { name: 'at', value: at, unit: 'time' },
@@ -116,13 +127,13 @@ function participant(lock: Prepared, isRunning: boolean): InnerChart {
   });
 }
 
-function coordinator(one: Transaction, isRunning: boolean): InnerChart {
-  const { request, write, state, yes, logged, acks } = one;
-  return actor({
+function getCoordinatorActor(transaction: Transaction, isRunning: boolean): EntityStatechart {
+  const { request, write, state, yes, logged, acks } = transaction;
+  return createLabActor({
     machine: coordinatorChart.machine,
     request: request.id,
     value: isRunning ? state : null,
-    context: one,
+    context: transaction,
     fields: [
       { name: 'state', value: state },
       { name: 'key', value: write.key },
@@ -131,6 +142,6 @@ function coordinator(one: Transaction, isRunning: boolean): InnerChart {
       { name: 'logged', value: logged },
       { name: 'acks', value: acks.join(', ') || null },
     ],
-    hand: { TIMED_OUT: 'fire' },
+    triggers: { TIMED_OUT: 'fire' },
   });
 }

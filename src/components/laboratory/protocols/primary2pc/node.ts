@@ -1,78 +1,89 @@
+/** Event handling and view changes of a two-phase commit node. */
+
 import { unreachable } from '../../../../kernel/assert';
-import type { Effect, Micros, Occurrence } from '../../../../kernel/types';
-import { timer } from '../../sim/life';
+import type { CurrentEvent, Effect, Micros } from '../../../../kernel/types';
+import { createTimer } from '../../sim/life';
 import {
-  hearOnce,
+  acceptOnce,
+  getShortName,
   type LabRequest,
-  peer,
   type Reaction,
-  respond,
-  shortName,
+  respondToRequest,
+  toLaneEntityId,
 } from '../../sim/replication';
 import {
-  abort,
-  acked,
-  begin,
-  commit,
-  counted,
-  decided,
-  doubt,
-  forget,
-  inquired,
-  prepare,
-  prepareLogged,
+  abortTransaction,
+  beginTransaction,
+  commitTransaction,
+  decideIfUnanimous,
+  forgetIfAcknowledged,
+  handleAck,
+  handleDecision,
+  handleInquiry,
+  handlePrepare,
+  handlePrepareLogged,
+  handleVote,
+  resolveInDoubt,
+  scheduleInDoubtCheck,
   serveQueue,
-  voted,
-  watchDoubt,
 } from './coordinate';
 import {
-  aliveEvery,
-  answerReads,
-  connectionLost,
-  coordinatorOf,
-  decide,
-  goesOn,
+  applyDecision,
+  findOrphansToCommit,
+  findSilentMembers,
+  formatConnectionLost,
+  getCoordinator,
+  getHeartbeatInterval,
   NO_CONNECTIONS,
-  orphansToCommit,
   READ_ONLY,
-  read,
-  send,
-  silent,
-  toMembers,
+  sendToMembers,
+  sendToNode,
+  serveRead,
+  serveWaitingReads,
+  survivesPartition,
 } from './rules';
 import type {
-  Message,
-  Prepared,
-  Proposal,
-  Report,
-  Timer,
+  MembershipView,
+  PreparedTxn,
   TwoPhaseBody,
+  TwoPhaseMessage,
   TwoPhaseNode,
-  View,
+  TwoPhaseTimer,
+  TxnReport,
+  ViewProposal,
 } from './types';
 
-/** A node: coordinator for writes if it is the first of its view, participant in any case, reader of its own copy. */
+/**
+ * A node coordinates writes if it is first in its view. Every node is a participant and reads from
+ * its own copy.
+ */
 
-export function start(node: TwoPhaseNode, { at }: Occurrence): Reaction<TwoPhaseNode> {
+export function startNode(node: TwoPhaseNode, { at }: CurrentEvent): Reaction<TwoPhaseNode> {
   const { spec, view } = node;
   const heard = Object.fromEntries(view.members.map((name) => [name, at]));
-  const doubts = Object.keys(node.locks).length + node.forced.length;
-  const [next, effects] = doubts === 0 ? [node, []] : watchDoubt(node);
+  const inDoubtCount = Object.keys(node.locks).length + node.forced.length;
+  const [next, effects] = inDoubtCount === 0 ? [node, []] : scheduleInDoubtCheck(node);
   if (!spec.fencing || node.fate === 'halted') return [next, effects];
-  const body: Timer = { type: 'ALIVE_DUE' };
-  return [{ ...next, heard }, [...effects, timer('alive', aliveEvery(spec), body)]];
+  const body: TwoPhaseTimer = { type: 'ALIVE_DUE' };
+  return [{ ...next, heard }, [...effects, createTimer('alive', getHeartbeatInterval(spec), body)]];
 }
 
-/** What was logged stays: prepared transactions, decisions to commit that not everybody has confirmed. */
-export function crash(node: TwoPhaseNode): TwoPhaseNode {
+/**
+ * Logged state survives: prepared transactions, and commit decisions that not all members have
+ * acknowledged.
+ */
+export function crashNode(node: TwoPhaseNode): TwoPhaseNode {
   const { name, locks, open, spec } = node;
-  // Its own transactions without a decision count as aborted from now on.
-  const stays = ({ logged, coordinator }: Prepared) => logged && coordinator !== name;
+  // The node's own undecided transactions count as aborted.
+  const survivesCrash = ({ logged, coordinator }: PreparedTxn) => logged && coordinator !== name;
   return {
     ...node,
-    // The others have gone on without it by the time that it is back; it would have to be let in again.
+    // With fencing, the others have continued without this node by the time it is back, and it
+    // would have to be readmitted.
     fate: spec.fencing ? 'halted' : node.fate,
-    locks: Object.fromEntries(Object.entries(locks).filter(([, one]) => stays(one))),
+    locks: Object.fromEntries(
+      Object.entries(locks).filter(([, prepared]) => survivesCrash(prepared)),
+    ),
     open: Object.fromEntries(Object.entries(open).filter(([, { logged }]) => logged)),
     queue: [],
     reads: [],
@@ -81,134 +92,147 @@ export function crash(node: TwoPhaseNode): TwoPhaseNode {
   };
 }
 
-export function react(
+export function reactNode(
   before: TwoPhaseNode,
-  event: Occurrence,
+  event: CurrentEvent,
   body: TwoPhaseBody,
 ): Reaction<TwoPhaseNode> {
-  if (before.fate === 'halted') return [before, refuse(body)];
-  const node = hear(before, event);
+  if (before.fate === 'halted') return [before, refuseWhileHalted(body)];
+  const node = recordContact(before, event);
   const { at } = event;
   switch (body.type) {
     case 'Request':
-      return request(node, event, body);
+      return handleRequest(node, event, body);
     case 'Prepare':
-      return prepare(node, body, at);
+      return handlePrepare(node, body, at);
     case 'Vote':
-      return voted(node, body, at);
+      return handleVote(node, body, at);
     case 'Decision':
-      return decided(node, body, at);
+      return handleDecision(node, body, at);
     case 'Ack':
-      return acked(node, body);
+      return handleAck(node, body);
     case 'Inquire':
-      return [node, inquired(node, body)];
+      return [node, handleInquiry(node, body)];
     case 'Alive':
-      return aliveHeard(node, body);
+      return handleAlive(node, body);
     case 'Propose':
-      return proposed(node, body);
+      return handlePropose(node, body);
     case 'Agree':
-      return agreed(node, body, at);
+      return handleAgree(node, body, at);
     case 'Install':
-      return install(node, { number: body.number, members: body.members }, body.commit, at);
+      return installView(node, { number: body.number, members: body.members }, body.commit, at);
     case 'TIMED_OUT':
-      return abort(node, body.tx, 'TIMED_OUT', at);
+      return abortTransaction(node, body.tx, 'TIMED_OUT', at);
     case 'PREPARE_LOGGED':
-      return prepared(node, body, at);
+      return finishPrepare(node, body, at);
     case 'DECISION_LOGGED':
-      return commit(node, body.tx, at);
+      return commitTransaction(node, body.tx, at);
     case 'DOUBT':
-      return doubt(node, at);
+      return resolveInDoubt(node, at);
     case 'ALIVE_DUE':
-      return aliveDue(node, at);
+      return handleHeartbeatTimer(node, at);
     default:
       return unreachable(body);
   }
 }
 
-function refuse(body: TwoPhaseBody) {
+function refuseWhileHalted(body: TwoPhaseBody) {
   if (body.type !== 'Request') return [];
-  return [respond(body, { ok: false, error: NO_CONNECTIONS, certain: true })];
+  return [respondToRequest(body, { ok: false, error: NO_CONNECTIONS, certain: true })];
 }
 
-/** Every message of a member is a sign of life. One that has been given up as silent is not listened to any more. */
-function hear(node: TwoPhaseNode, { from, at, kind }: Occurrence): TwoPhaseNode {
+/**
+ * Every message from a member is a sign of life. Nodes that were removed from the view are not
+ * tracked.
+ */
+function recordContact(node: TwoPhaseNode, { from, at, kind }: CurrentEvent): TwoPhaseNode {
   if (!node.spec.fencing || kind !== 'message') return node;
-  const name = shortName(from);
+  const name = getShortName(from);
   const last = node.heard[name];
   if (last === undefined || last === at || name === node.name) return node;
   return { ...node, heard: { ...node.heard, [name]: at } };
 }
 
-function request(node: TwoPhaseNode, event: Occurrence, body: LabRequest): Reaction<TwoPhaseNode> {
+function handleRequest(
+  node: TwoPhaseNode,
+  event: CurrentEvent,
+  body: LabRequest,
+): Reaction<TwoPhaseNode> {
   const { operation } = body;
-  if (operation.op === 'get') return read(node, body, event.at);
-  const coordinator = coordinatorOf(node.view);
+  if (operation.op === 'get') return serveRead(node, body, event.at);
+  const coordinator = getCoordinator(node.view);
   if (coordinator === node.name) {
-    const accepted = hearOnce(node.accepted, body);
+    const accepted = acceptOnce(node.accepted, body);
     if (accepted === null) return [node, []];
     const queued = { request: body, write: operation, since: event.at };
-    return begin({ ...node, accepted }, queued, event.at);
+    return beginTransaction({ ...node, accepted }, queued, event.at);
   }
   if (coordinator === null || event.from !== body.client)
-    return [node, [respond(body, { ok: false, error: READ_ONLY, certain: true })]];
-  return [node, [{ kind: 'send', to: peer(node.lane, coordinator), body }]];
+    return [node, [respondToRequest(body, { ok: false, error: READ_ONLY, certain: true })]];
+  return [node, [{ kind: 'send', to: toLaneEntityId(node.lane, coordinator), body }]];
 }
 
-function prepared(
+function finishPrepare(
   node: TwoPhaseNode,
-  body: Extract<Timer, { type: 'PREPARE_LOGGED' }>,
+  body: Extract<TwoPhaseTimer, { type: 'PREPARE_LOGGED' }>,
   at: Micros,
 ): Reaction<TwoPhaseNode> {
-  const own = node.locks[body.row];
-  const [logged, votes] = prepareLogged(node, body);
-  if (own?.coordinator !== node.name || own.tx !== body.tx) return [logged, votes];
+  const ownLock = node.locks[body.row];
+  const [logged, votes] = handlePrepareLogged(node, body);
+  if (ownLock?.coordinator !== node.name || ownLock.tx !== body.tx) return [logged, votes];
   // The coordinator's own vote needs no message.
-  return voted(logged, { type: 'Vote', tx: body.tx, from: node.name, yes: true }, at);
+  return handleVote(logged, { type: 'Vote', tx: body.tx, from: node.name, yes: true }, at);
 }
 
-type Got<T extends Message['type']> = Extract<Message, { type: T }>;
+type MessageOfType<T extends TwoPhaseMessage['type']> = Extract<TwoPhaseMessage, { type: T }>;
 
-/** A transaction in flight is among the last that a member has committed: each client has one at a time. */
+/**
+ * Each client has one transaction at a time, so one in flight is among a member's latest commits.
+ */
 const REPORTED_COMMITS = 100;
 
-/** Shows the others that this node lives, and looks who has been silent. */
-function aliveDue(node: TwoPhaseNode, at: Micros): Reaction<TwoPhaseNode> {
-  const every = aliveEvery(node.spec);
-  const body: Timer = { type: 'ALIVE_DUE' };
-  const alive = toMembers(node, { type: 'Alive', from: node.name, ...node.view });
-  // Both sides have stopped serving by now, however late each heard of the other last: VoltDB had lost
-  // acknowledged writes before it waited (ENG-10453).
-  const gone = silent(node, at, node.spec.prepareTimeout + 2 * every);
-  const [next, effects] = gone.length === 0 ? goOn(node, at) : split(node, at);
-  const again = next.fate === 'halted' ? [] : [...alive, timer('alive', every, body)];
-  return [next, [...effects, ...again]];
+/** Sends a heartbeat and checks for silent members. */
+function handleHeartbeatTimer(node: TwoPhaseNode, at: Micros): Reaction<TwoPhaseNode> {
+  const interval = getHeartbeatInterval(node.spec);
+  const body: TwoPhaseTimer = { type: 'ALIVE_DUE' };
+  const alive = sendToMembers(node, { type: 'Alive', from: node.name, ...node.view });
+  // By now both sides have stopped serving, however late each last heard from the other. VoltDB
+  // lost acknowledged writes before it added this wait (ENG-10453).
+  const lostMembers = findSilentMembers(node, at, node.spec.prepareTimeout + 2 * interval);
+  const [next, effects] =
+    lostMembers.length === 0 ? resumeWaiting(node, at) : handlePartition(node, at);
+  const heartbeatEffects =
+    next.fate === 'halted' ? [] : [...alive, createTimer('alive', interval, body)];
+  return [next, [...effects, ...heartbeatEffects]];
 }
 
-/** What had to wait while somebody was silent for a while. */
-function goOn(node: TwoPhaseNode, at: Micros): Reaction<TwoPhaseNode> {
+/** Serves the writes and reads that waited while a member was silent. */
+function resumeWaiting(node: TwoPhaseNode, at: Micros): Reaction<TwoPhaseNode> {
   const [served, answers] = serveQueue(node, at);
-  const [next, reads] = answerReads(served, at);
+  const [next, reads] = serveWaitingReads(served, at);
   return [next, [...answers, ...reads]];
 }
 
-/** After a cut the losing side stops, and the others agree on a new view. */
-function split(node: TwoPhaseNode, at: Micros): Reaction<TwoPhaseNode> {
+/** After a partition the losing side halts, and the others agree on a new view. */
+function handlePartition(node: TwoPhaseNode, at: Micros): Reaction<TwoPhaseNode> {
   const { spec, view, name } = node;
-  const missing = silent(node, at, spec.prepareTimeout);
-  const survivors = view.members.filter((one) => !missing.includes(one));
-  if (!goesOn(spec, view, survivors)) return halt(node);
+  const missing = findSilentMembers(node, at, spec.prepareTimeout);
+  const survivors = view.members.filter((member) => !missing.includes(member));
+  if (!survivesPartition(spec, view, survivors)) return halt(node);
   if (survivors[0] !== name) return [node, []];
   const number = Math.max(view.number, node.promised) + 1;
-  const reports = { [name]: reportOf(node) };
-  const proposal: Proposal = { number, members: survivors, reports };
+  const reports = { [name]: createTxnReport(node) };
+  const proposal: ViewProposal = { number, members: survivors, reports };
   const proposing = { ...node, promised: number, proposal };
-  const body: Message = { type: 'Propose', from: name, number, members: survivors };
-  const asks = survivors.filter((one) => one !== name).map((one) => send(node, one, body));
-  const [next, effects] = installed(proposing, at);
-  return [next, [...asks, ...effects]];
+  const body: TwoPhaseMessage = { type: 'Propose', from: name, number, members: survivors };
+  const proposeMessages = survivors
+    .filter((member) => member !== name)
+    .map((member) => sendToNode(node, member, body));
+  const [next, effects] = installIfAgreed(proposing, at);
+  return [next, [...proposeMessages, ...effects]];
 }
 
-function reportOf({ locks, committed }: TwoPhaseNode): Report {
+function createTxnReport({ locks, committed }: TwoPhaseNode): TxnReport {
   return {
     prepared: Object.values(locks)
       .filter(({ logged }) => logged)
@@ -217,9 +241,9 @@ function reportOf({ locks, committed }: TwoPhaseNode): Report {
   };
 }
 
-/** The losing side ends itself; what its clients had asked for stays unknown to them. */
+/** Halts a node on the losing side. The outcome of its clients' requests stays unknown to them. */
 function halt(node: TwoPhaseNode): Reaction<TwoPhaseNode> {
-  const error = connectionLost(node.name);
+  const error = formatConnectionLost(node.name);
   const waiting = [
     ...Object.values(node.open)
       .filter(({ logged }) => !logged)
@@ -232,71 +256,80 @@ function halt(node: TwoPhaseNode): Reaction<TwoPhaseNode> {
     [
       { kind: 'cancelAll' },
       { kind: 'note', reason: 'halted', about: node.name, data: { view: node.view.number } },
-      ...waiting.map((request): Effect => respond(request, { ok: false, error })),
+      ...waiting.map((request): Effect => respondToRequest(request, { ok: false, error })),
     ],
   ];
 }
 
-/** A view of higher number without this node: the others have gone on alone. */
-function aliveHeard(node: TwoPhaseNode, body: Got<'Alive'>): Reaction<TwoPhaseNode> {
+/** A higher-numbered view without this node means that the others have continued alone. */
+function handleAlive(node: TwoPhaseNode, body: MessageOfType<'Alive'>): Reaction<TwoPhaseNode> {
   if (body.number > node.view.number && !body.members.includes(node.name)) return halt(node);
   if (body.number >= node.view.number) return [node, []];
-  // Somebody was away while the view changed without it.
+  // The sender was away while the view changed without it.
   if (node.view.members.includes(body.from)) return [node, []];
-  return [node, [send(node, body.from, { type: 'Alive', from: node.name, ...node.view })]];
+  return [node, [sendToNode(node, body.from, { type: 'Alive', from: node.name, ...node.view })]];
 }
 
-function proposed(node: TwoPhaseNode, body: Got<'Propose'>): Reaction<TwoPhaseNode> {
+function handlePropose(node: TwoPhaseNode, body: MessageOfType<'Propose'>): Reaction<TwoPhaseNode> {
   const { number, members, from } = body;
   if (number <= node.promised || number <= node.view.number) return [node, []];
   if (!members.includes(node.name)) return [node, []];
-  const agree: Message = { type: 'Agree', from: node.name, number, ...reportOf(node) };
-  return [{ ...node, promised: number, proposal: null }, [send(node, from, agree)]];
+  const agree: TwoPhaseMessage = {
+    type: 'Agree',
+    from: node.name,
+    number,
+    ...createTxnReport(node),
+  };
+  return [{ ...node, promised: number, proposal: null }, [sendToNode(node, from, agree)]];
 }
 
-function agreed(node: TwoPhaseNode, body: Got<'Agree'>, at: Micros): Reaction<TwoPhaseNode> {
+function handleAgree(
+  node: TwoPhaseNode,
+  body: MessageOfType<'Agree'>,
+  at: Micros,
+): Reaction<TwoPhaseNode> {
   const { proposal } = node;
   if (proposal === null || proposal.number !== body.number) return [node, []];
   const { prepared, committed, from } = body;
   const reports = { ...proposal.reports, [from]: { prepared, committed } };
-  return installed({ ...node, proposal: { ...proposal, reports } }, at);
+  return installIfAgreed({ ...node, proposal: { ...proposal, reports } }, at);
 }
 
 /** The proposal becomes the view when all its members have agreed. */
-function installed(node: TwoPhaseNode, at: Micros): Reaction<TwoPhaseNode> {
+function installIfAgreed(node: TwoPhaseNode, at: Micros): Reaction<TwoPhaseNode> {
   const { proposal, name } = node;
   if (proposal === null) return [node, []];
   const { number, members, reports } = proposal;
-  if (!members.every((one) => reports[one] !== undefined)) return [node, []];
-  const commit = orphansToCommit(proposal);
-  const body: Message = { type: 'Install', from: name, number, members, commit };
-  const [next, effects] = install({ ...node, proposal: null }, { number, members }, commit, at);
-  return [next, [...toMembers(next, body), ...effects]];
+  if (!members.every((member) => reports[member] !== undefined)) return [node, []];
+  const commit = findOrphansToCommit(proposal);
+  const body: TwoPhaseMessage = { type: 'Install', from: name, number, members, commit };
+  const [next, effects] = installView({ ...node, proposal: null }, { number, members }, commit, at);
+  return [next, [...sendToMembers(next, body), ...effects]];
 }
 
-/** From now on the members of this view are all that a write must reach. */
-function install(
+/** From now on a write must reach only the members of this view. */
+function installView(
   before: TwoPhaseNode,
-  view: View,
+  view: MembershipView,
   commit: readonly string[],
   at: Micros,
 ): Reaction<TwoPhaseNode> {
   if (view.number <= before.view.number || view.number < before.promised) return [before, []];
   const data = { number: view.number, members: view.members };
   const effects: Effect[] = [{ kind: 'note', reason: 'view', about: before.name, data }];
-  const heard = Object.fromEntries(view.members.map((one) => [one, at]));
+  const heard = Object.fromEntries(view.members.map((member) => [member, at]));
   let node: TwoPhaseNode = { ...before, view, promised: view.number, heard };
   for (const [row, { tx, coordinator }] of Object.entries(before.locks)) {
     if (view.members.includes(coordinator)) continue;
-    const [next, more] = decide(node, row, commit.includes(tx), at);
+    const [next, more] = applyDecision(node, row, commit.includes(tx), at);
     node = next;
     effects.push(...more);
   }
   for (const tx of Object.keys(before.open)) {
-    const [next, more] = counted(node, tx, at);
-    node = forget(next, tx);
+    const [next, more] = decideIfUnanimous(node, tx, at);
+    node = forgetIfAcknowledged(next, tx);
     effects.push(...more);
   }
-  const [next, more] = goOn(node, at);
+  const [next, more] = resumeWaiting(node, at);
   return [next, [...effects, ...more]];
 }

@@ -1,68 +1,73 @@
 import type { AppendList } from '../../../../kernel/appendList';
 import type { Micros } from '../../../../kernel/types';
-import type { Heard, LabOperation, LabRequest } from '../../sim/replication';
+import type { AcceptedRequests, LabOperation, LabRequest } from '../../sim/replication';
 import type { Primary2pcSpec } from '../../types';
 
-/** State and messages of two-phase commit over all replicas. Times in microseconds; nodes by their short names. */
+/**
+ * State and messages of two-phase commit over all replicas. Times are in microseconds, and nodes
+ * are identified by short name.
+ */
 
 export type ParticipantState = 'idle' | 'prepared' | 'committed' | 'aborted';
 export type CoordinatorState = 'init' | 'waiting' | 'committing' | 'aborting' | 'done';
 
-export type Write = Exclude<LabOperation, { readonly op: 'get' }>;
+export type TwoPhaseWrite = Exclude<LabOperation, { readonly op: 'get' }>;
 
-/** What is locked: a register, or one element of a set. */
-export type Row = string;
+/** The unit of locking: a register, or one element of a set. */
+export type RowId = string;
 
 /** A transaction that this node has prepared and whose decision it does not know. */
-export interface Prepared {
-  /** Id of the client's request. */
+export interface PreparedTxn {
+  /** ID of the client's request. */
   readonly tx: string;
-  readonly write: Write;
+  readonly write: TwoPhaseWrite;
   readonly coordinator: string;
   readonly state: ParticipantState;
   readonly at: Micros;
-  /** Whether it is on disk; only then the vote is out. */
+  /** True once the prepare record is on disk. Only then is the vote sent. */
   readonly logged: boolean;
 }
 
-export interface Forced extends Pick<Prepared, 'tx' | 'coordinator'> {
-  readonly row: Row;
+export interface HeuristicAbort extends Pick<PreparedTxn, 'tx' | 'coordinator'> {
+  readonly row: RowId;
 }
 
 /** A transaction that this node coordinates. */
 export interface Transaction {
   readonly request: LabRequest;
-  readonly write: Write;
-  readonly row: Row;
+  readonly write: TwoPhaseWrite;
+  readonly row: RowId;
   readonly state: CoordinatorState;
   readonly yes: readonly string[];
-  /** The decision to commit is on disk. */
+  /** True once the commit decision is on disk. */
   readonly logged: boolean;
   readonly acks: readonly string[];
 }
 
 /** A write that waits for a row at the coordinator. */
-export interface Queued {
+export interface QueuedWrite {
   readonly request: LabRequest;
-  readonly write: Write;
+  readonly write: TwoPhaseWrite;
   readonly since: Micros;
 }
 
-/** The nodes that a write must reach; numbered, because a cut may shrink it. */
-export interface View {
+/**
+ * The nodes that a write must reach. Views are numbered, because a partition may shrink the set.
+ */
+export interface MembershipView {
   readonly number: number;
   readonly members: readonly string[];
 }
 
 /** What a node knows about transactions when a view changes. */
-export interface Report {
-  readonly prepared: readonly Pick<Prepared, 'tx' | 'coordinator'>[];
+export interface TxnReport {
+  readonly prepared: readonly Pick<PreparedTxn, 'tx' | 'coordinator'>[];
   readonly committed: readonly string[];
 }
 
-/** A view that this node proposes, and who has agreed with which report. */
-export interface Proposal extends View {
-  readonly reports: Readonly<Record<string, Report>>;
+/** A view that this node proposes, with the report of each node that has agreed. */
+export interface ViewProposal extends MembershipView {
+  readonly reports: Readonly<Record<string, TxnReport>>;
 }
 
 export interface TwoPhaseNode {
@@ -70,64 +75,69 @@ export interface TwoPhaseNode {
   readonly lane: string;
   readonly name: string;
   readonly fsync: Micros;
-  /** `halted` = on the side that lost a cut: the process has ended itself. */
+  /** `halted` means that the node was on the losing side of a partition and has stopped itself. */
   readonly fate: 'serving' | 'halted';
   readonly registers: Readonly<Record<string, string>>;
-  readonly added: AppendList<Extract<Write, { op: 'add' }>>;
-  /** Ids of the transactions that this node has applied, oldest first. */
+  readonly added: AppendList<Extract<TwoPhaseWrite, { op: 'add' }>>;
+  /** IDs of the transactions that this node has applied, oldest first. */
   readonly committed: AppendList<string>;
-  readonly locks: Readonly<Record<Row, Prepared>>;
+  readonly locks: Readonly<Record<RowId, PreparedTxn>>;
   readonly open: Readonly<Record<string, Transaction>>;
-  readonly queue: readonly Queued[];
-  /** Last write that was accepted from each client: a copy of its message changes nothing. */
-  readonly accepted: Heard;
+  readonly queue: readonly QueuedWrite[];
+  /** The last write accepted from each client, so that duplicate messages have no effect. */
+  readonly accepted: AcceptedRequests;
   /** Reads that wait for a lock or for the next view. */
   readonly reads: readonly LabRequest[];
-  /** Transactions that this node has aborted on its own, and of whose true end it has not heard. */
-  readonly forced: readonly Forced[];
-  /** Whether the timer for those in doubt is set. */
+  /**
+   * Transactions that this node aborted heuristically and whose real decision it has not learned.
+   */
+  readonly forced: readonly HeuristicAbort[];
+  /** True if the timer for in-doubt transactions is set. */
   readonly doubting: boolean;
-  readonly view: View;
-  /** Highest view number that it has proposed or agreed to. */
+  readonly view: MembershipView;
+  /** The highest view number that this node has proposed or agreed to. */
   readonly promised: number;
-  readonly proposal: Proposal | null;
+  readonly proposal: ViewProposal | null;
   readonly heard: Readonly<Record<string, Micros>>;
 }
 
 /** Messages between nodes; `from` is the sender's short name. */
-export type Message =
+export type TwoPhaseMessage =
   | {
       readonly type: 'Prepare';
       readonly tx: string;
       readonly from: string;
       readonly view: number;
-      readonly write: Write;
+      readonly write: TwoPhaseWrite;
     }
   | { readonly type: 'Vote'; readonly tx: string; readonly from: string; readonly yes: boolean }
   | {
       readonly type: 'Decision';
       readonly tx: string;
       readonly from: string;
-      readonly row: Row;
+      readonly row: RowId;
       readonly commit: boolean;
     }
   | { readonly type: 'Ack'; readonly tx: string; readonly from: string }
-  | { readonly type: 'Inquire'; readonly tx: string; readonly from: string; readonly row: Row }
-  | ({ readonly type: 'Alive'; readonly from: string } & View)
-  | ({ readonly type: 'Propose'; readonly from: string } & View)
-  | ({ readonly type: 'Agree'; readonly from: string; readonly number: number } & Report)
+  | { readonly type: 'Inquire'; readonly tx: string; readonly from: string; readonly row: RowId }
+  | ({ readonly type: 'Alive'; readonly from: string } & MembershipView)
+  | ({ readonly type: 'Propose'; readonly from: string } & MembershipView)
+  | ({ readonly type: 'Agree'; readonly from: string; readonly number: number } & TxnReport)
   | ({
       readonly type: 'Install';
       readonly from: string;
-      /** Orphans of coordinators that are gone: committed if listed here, aborted otherwise. */
+      /**
+       * Orphaned transactions of removed coordinators are committed if listed here, and aborted
+       * otherwise.
+       */
       readonly commit: readonly string[];
-    } & View);
+    } & MembershipView);
 
-export type Timer =
+export type TwoPhaseTimer =
   | { readonly type: 'TIMED_OUT'; readonly tx: string }
-  | { readonly type: 'PREPARE_LOGGED'; readonly tx: string; readonly row: Row }
+  | { readonly type: 'PREPARE_LOGGED'; readonly tx: string; readonly row: RowId }
   | { readonly type: 'DECISION_LOGGED'; readonly tx: string }
   | { readonly type: 'DOUBT' }
   | { readonly type: 'ALIVE_DUE' };
 
-export type TwoPhaseBody = Message | Timer | LabRequest;
+export type TwoPhaseBody = TwoPhaseMessage | TwoPhaseTimer | LabRequest;

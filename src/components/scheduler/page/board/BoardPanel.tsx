@@ -1,56 +1,61 @@
 import './board.css';
 import { memo, useCallback, useMemo, useState, useSyncExternalStore } from 'react';
-import { sayRefusal } from '../../../../explain/refusalWords';
+import { describeRefusal } from '../../../../explain/refusalWords';
 import type { Lang } from '../../../../i18n/text';
-import { keyOf } from '../../../../kube/api';
+import { getObjectKey } from '../../../../kube/api';
 import type { Pod } from '../../../../kube/types';
-import { nameOfSelection } from '../../../../store/selection';
+import { formatSelection } from '../../../../store/selection';
 import { changeView, select } from '../../../../store/store';
-import { useAsked, useOtherBranch } from '../../../../ui/asking';
-import { printTime } from '../../../../ui/narration';
+import { useOtherBranch, usePanelQuery } from '../../../../ui/asking';
+import { formatRunTime } from '../../../../ui/narration';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
-import { onResize } from '../../../../ui/pageLayout';
-import { zoomAt } from '../../../../ui/size';
-import type { PanelProps, Side } from '../../../../ui/viewProps';
-import type { Board, Tried } from '../../board';
-import { wordingOf } from '../../matrixView';
-import { schedulerNameOf, type WrittenProfile } from '../../schedulerConfig';
+import { subscribeToResize } from '../../../../ui/pageLayout';
+import { getCssZoom } from '../../../../ui/size';
+import type { BranchSide, PanelProps } from '../../../../ui/viewProps';
+import type { AttemptRef, SchedulingBoard } from '../../board';
+import { unpackMessageParts } from '../../matrixView';
+import { getSchedulerName, type ProfileConfig } from '../../schedulerConfig';
 import { ScoringForm } from '../ScoringForm';
-import { boardTexts, podName } from './boardTexts';
-import { Demands } from './Demands';
-import { FailedMessage, useLink } from './FailedMessage';
+import { boardTexts, formatPodName } from './boardTexts';
+import { PodRequirements } from './Demands';
+import { FailedMessage, useMessageHighlight } from './FailedMessage';
 import { Matrix } from './Matrix';
 import { Packing } from './Packing';
 import { Profiles } from './Profiles';
 import { QueueStrip } from './QueueStrip';
 import { Topology } from './Topology';
 
-/** The scheduler's board: one pod, what each node is to it, and who else waits. Only this file knows the run. */
+/**
+ * The scheduler board: one pod, each node's result for it, and the queue. This is the only file of
+ * the board that accesses the run.
+ */
 
 const TABS = ['matrix', 'scoring', 'queue', 'packing', 'topology', 'profiles'] as const;
 type Tab = (typeof TABS)[number];
-/** How finely countdowns hear of the clock, in microseconds. */
-const TICK = 100_000;
-/** From this width on the queue stands beside the rest. */
-const WIDE = 940;
+/** Resolution at which countdowns follow the clock. */
+const COUNTDOWN_TICK_MICROS = 100_000;
+/** From this width on, the queue is shown beside the main content. */
+const SIDE_BY_SIDE_MIN_WIDTH = 940;
 
 export default function BoardPanel({ instant, size, variant, side, isHalf }: PanelProps) {
   const lang = useOrreryState(({ view }) => view.lang);
-  const words = boardTexts[lang];
-  const [wanted, choose] = useChosenPod();
+  const labels = boardTexts[lang];
+  const [chosenPod, choose] = useChosenPod();
   const [search, setSearch] = useState('');
-  const board = useAsked('schedulingBoard', { pod: wanted, search }, side);
-  const front = useOrreryState(({ view }) => TABS.find((one) => one === view.tab) ?? 'matrix');
-  // Only the branch on the stage can be changed.
-  const tab = front === 'scoring' && side === 'other' ? 'matrix' : front;
+  const board = usePanelQuery('schedulingBoard', { pod: chosenPod, search }, side);
+  const requestedTab = useOrreryState(
+    ({ view }) => TABS.find((item) => item === view.tab) ?? 'matrix',
+  );
+  // Only the active branch can be reconfigured.
+  const tab = requestedTab === 'scoring' && side === 'other' ? 'matrix' : requestedTab;
   const isWide =
     tab !== 'queue' &&
     tab !== 'scoring' &&
-    size.width >= WIDE * (variant === 'projector' ? 1.5 : 1);
+    size.width >= SIDE_BY_SIDE_MIN_WIDTH * (variant === 'projector' ? 1.5 : 1);
   return (
     <section
       className="board"
-      aria-label={words.title}
+      aria-label={labels.title}
       data-wide={isWide}
       data-busy={board === undefined}
     >
@@ -60,9 +65,9 @@ export default function BoardPanel({ instant, size, variant, side, isHalf }: Pan
             <Tabs tab={tab} isHalf={isHalf} lang={lang} />
           </div>
           {tab === 'scoring' ? (
-            <ScoringTab pod="" name={schedulerNameOf({})} side={side} lang={lang} />
+            <ScoringTab pod="" name={getSchedulerName({})} side={side} lang={lang} />
           ) : (
-            tab !== 'queue' && <p className="board-empty">{words.noPods}</p>
+            tab !== 'queue' && <p className="board-empty">{labels.noPods}</p>
           )}
         </div>
       )}
@@ -81,8 +86,8 @@ export default function BoardPanel({ instant, size, variant, side, isHalf }: Pan
       {board && (isWide || tab === 'queue') && (
         <QueueStrip
           board={board}
-          most={isWide ? 3 : undefined}
-          now={Math.ceil(instant.at / TICK) * TICK}
+          maxPerLane={isWide ? 3 : undefined}
+          now={Math.ceil(instant.at / COUNTDOWN_TICK_MICROS) * COUNTDOWN_TICK_MICROS}
           lang={lang}
           onChoose={choose}
         />
@@ -91,29 +96,29 @@ export default function BoardPanel({ instant, size, variant, side, isHalf }: Pan
   );
 }
 
-/** The pod that the page has selected last; it stays while something else is looked at. */
+/** Returns the most recently selected pod, which stays chosen while something else is selected. */
 function useChosenPod() {
   const { store } = useOrrery();
   const selected = useOrreryState(
-    ({ selection }) => /^pod\/(.+)$/.exec(nameOfSelection(selection) ?? '')?.[1],
+    ({ selection }) => /^pod\/(.+)$/.exec(formatSelection(selection) ?? '')?.[1],
   );
-  const [kept, keep] = useState(selected ?? '');
-  if (selected !== undefined && selected !== kept) keep(selected);
-  // The inspector is not opened for it: it would lie over the answer.
+  const [lastSelected, setLastSelected] = useState(selected ?? '');
+  if (selected !== undefined && selected !== lastSelected) setLastSelected(selected);
+  // The inspector is not opened, because it would cover the result.
   const choose = useCallback(
     (key: string) => select(store, { kind: 'entity', id: `pod/${key}` }),
     [store],
   );
-  return [kept, choose] as const;
+  return [lastSelected, choose] as const;
 }
 
 interface PodBoardProps {
-  readonly board: Board;
+  readonly board: SchedulingBoard;
   readonly pod: Pod;
   readonly tab: Tab;
-  /** Beside another branch. */
+  /** Whether the board is shown beside another branch. */
   readonly isHalf: boolean;
-  readonly side: Side;
+  readonly side: BranchSide;
   readonly lang: Lang;
   readonly onChoose: (key: string) => void;
   readonly onSearch: (text: string) => void;
@@ -123,29 +128,29 @@ const PodBoard = memo(function PodBoard(props: PodBoardProps) {
   const { board, pod, tab, isHalf, side, lang, onChoose } = props;
   const { session } = useOrrery();
   const other = useOtherBranch(side);
-  const words = boardTexts[lang];
-  // Unless an earlier attempt is looked at, the board goes on to each new one.
-  const [earlier, setEarlier] = useState<number>();
+  const labels = boardTexts[lang];
+  // Unless an earlier attempt is pinned, the board follows each new one.
+  const [pinnedEvent, setPinnedEvent] = useState<number>();
   const { attempts } = board;
-  const found = attempts.findIndex(({ event }) => event === earlier);
-  const index = found < 0 ? attempts.length - 1 : found;
-  const tried = ['matrix', 'scoring', 'profiles'].includes(tab) ? attempts[index] : undefined;
-  const asked = { pod: keyOf(pod), side, lang };
+  const pinnedIndex = attempts.findIndex(({ event }) => event === pinnedEvent);
+  const index = pinnedIndex < 0 ? attempts.length - 1 : pinnedIndex;
+  const attempt = ['matrix', 'scoring', 'profiles'].includes(tab) ? attempts[index] : undefined;
+  const tabProps = { pod: getObjectKey(pod), side, lang };
 
-  async function goTo({ event }: Tried): Promise<void> {
+  async function goTo({ event }: AttemptRef): Promise<void> {
     if (other !== undefined) await session.switchBranch(other.name);
-    onChoose(keyOf(pod));
-    setEarlier(undefined);
+    onChoose(getObjectKey(pod));
+    setPinnedEvent(undefined);
     session.step({ step: event + 1 });
   }
-  const stepper = (to: number, label: string, sign: string) => (
+  const renderStepButton = (to: number, label: string, sign: string) => (
     <button
       type="button"
       className="quiet"
       aria-label={label}
-      // Not `disabled`: the focus would be lost with the last step.
+      // Not `disabled`, which would drop the focus at the last step.
       aria-disabled={attempts[to] === undefined}
-      onClick={() => attempts[to] && setEarlier(attempts.slice(0, -1)[to]?.event)}
+      onClick={() => attempts[to] && setPinnedEvent(attempts.slice(0, -1)[to]?.event)}
     >
       {sign}
     </button>
@@ -154,48 +159,48 @@ const PodBoard = memo(function PodBoard(props: PodBoardProps) {
   return (
     <div className="board-main">
       <div className="board-head">
-        <Chooser {...props} />
-        {tried === undefined
-          ? !isHalf && tab !== 'queue' && <span className="look">{words.asItIsNow}</span>
+        <PodChooser {...props} />
+        {attempt === undefined
+          ? !isHalf && tab !== 'queue' && <span className="look">{labels.currentState}</span>
           : (!isHalf || attempts.length > 1) && (
               <span className="board-attempts">
-                {attempts.length > 1 && stepper(index - 1, words.earlier, '‹')}
-                {words.attempt(index + 1, attempts.length)}
-                {attempts.length > 1 && stepper(index + 1, words.later, '›')}
-                <button type="button" className="link" onClick={() => void goTo(tried)}>
-                  {words.goTo(printTime(tried.at))}
+                {attempts.length > 1 && renderStepButton(index - 1, labels.earlier, '‹')}
+                {labels.attempt(index + 1, attempts.length)}
+                {attempts.length > 1 && renderStepButton(index + 1, labels.later, '›')}
+                <button type="button" className="link" onClick={() => void goTo(attempt)}>
+                  {labels.goTo(formatRunTime(attempt.at))}
                 </button>
               </span>
             )}
         <Tabs tab={tab} isHalf={isHalf} lang={lang} />
       </div>
       {!board.hasScheduler && !pod.spec.nodeName && (
-        <p className="board-note">{words.ofNobody(pod.spec.schedulerName ?? '')}</p>
+        <p className="board-note">{labels.noScheduler(pod.spec.schedulerName ?? '')}</p>
       )}
       {attempts.length === 0 && pod.spec.nodeName && (
-        <p className="board-note">{words.cameBound(pod.spec.nodeName)}</p>
+        <p className="board-note">{labels.cameBound(pod.spec.nodeName)}</p>
       )}
       {pod.status.phase === 'Failed' && pod.status.reason && (
         <p className="board-note">
-          {words.failedThere} <b className="mono">{pod.status.reason}</b>
+          {labels.failedThere} <b className="mono">{pod.status.reason}</b>
           {' · '}
           <span className="mono">{pod.status.message}</span>
         </p>
       )}
       {tab === 'matrix' && (
         <MatrixTab
-          {...asked}
+          {...tabProps}
           isBrief={isHalf}
-          event={tried?.event}
+          event={attempt?.event}
           before={attempts[index - 1]?.event}
         />
       )}
       {tab === 'scoring' && (
-        <ScoringTab {...asked} event={tried?.event} name={schedulerNameOf(pod.spec)} />
+        <ScoringTab {...tabProps} event={attempt?.event} name={getSchedulerName(pod.spec)} />
       )}
-      {tab === 'packing' && <PackingTab {...asked} onChoose={onChoose} />}
-      {tab === 'topology' && <TopologyTab {...asked} />}
-      {tab === 'profiles' && <ProfilesTab {...asked} event={tried?.event} />}
+      {tab === 'packing' && <PackingTab {...tabProps} onChoose={onChoose} />}
+      {tab === 'topology' && <TopologyTab {...tabProps} />}
+      {tab === 'profiles' && <ProfilesTab {...tabProps} event={attempt?.event} />}
     </div>
   );
 });
@@ -206,59 +211,60 @@ const Tabs = memo(function Tabs({
   lang,
 }: Pick<PodBoardProps, 'tab' | 'isHalf' | 'lang'>) {
   const { store } = useOrrery();
-  const words = boardTexts[lang];
-  const show = (one: string) => changeView(store, { tab: one === TABS[0] ? '' : one });
+  const labels = boardTexts[lang];
+  const show = (item: string) => changeView(store, { tab: item === TABS[0] ? '' : item });
   return isHalf ? (
-    <select aria-label={words.view} value={tab} onChange={({ target }) => show(target.value)}>
-      {TABS.map((one) => (
-        <option key={one} value={one}>
-          {words.tabs[one]}
+    <select aria-label={labels.view} value={tab} onChange={({ target }) => show(target.value)}>
+      {TABS.map((item) => (
+        <option key={item} value={item}>
+          {labels.tabs[item]}
         </option>
       ))}
     </select>
   ) : (
     <span className="board-tabs">
-      {TABS.map((one) => (
-        <button key={one} type="button" aria-pressed={one === tab} onClick={() => show(one)}>
-          {words.tabs[one]}
+      {TABS.map((item) => (
+        <button key={item} type="button" aria-pressed={item === tab} onClick={() => show(item)}>
+          {labels.tabs[item]}
         </button>
       ))}
     </span>
   );
 });
 
-function Chooser({ board: { choices, pods }, pod, lang, onChoose, onSearch }: PodBoardProps) {
-  const words = boardTexts[lang];
+function PodChooser({ board: { choices, pods }, pod, lang, onChoose, onSearch }: PodBoardProps) {
+  const labels = boardTexts[lang];
   const [search, setSearch] = useState('');
-  const own = { key: keyOf(pod), node: pod.spec.nodeName ?? '' };
-  const all = choices.first.some(({ key }) => key === own.key)
+  const current = { key: getObjectKey(pod), node: pod.spec.nodeName ?? '' };
+  const options = choices.first.some(({ key }) => key === current.key)
     ? choices.first
-    : [own, ...choices.first];
-  const more = choices.count - choices.first.length;
-  // A browser measures all options whenever one changes, and among many pods one always does.
+    : [current, ...choices.first];
+  const hiddenCount = choices.count - choices.first.length;
+  // A browser remeasures all options whenever one changes, and among many pods one always does. So
+  // the full list is rendered only while in use.
   const [isInUse, setInUse] = useState(false);
-  const offered = more === 0 || isInUse ? all : [own];
+  const shownOptions = hiddenCount === 0 || isInUse ? options : [current];
   return (
     <>
       <select
         className="mono"
-        aria-label={words.pod}
-        value={own.key}
+        aria-label={labels.pod}
+        value={current.key}
         onPointerDown={() => setInUse(true)}
         onFocus={() => setInUse(true)}
         onBlur={() => setInUse(false)}
         onChange={({ target }) => onChoose(target.value)}
       >
-        {offered.map(({ key, node }) => (
-          <option key={key} value={key}>{`${podName(key)} · ${node || 'Pending'}`}</option>
+        {shownOptions.map(({ key, node }) => (
+          <option key={key} value={key}>{`${formatPodName(key)} · ${node || 'Pending'}`}</option>
         ))}
-        {more > 0 && isInUse && <option disabled>{words.more(more)}</option>}
+        {hiddenCount > 0 && isInUse && <option disabled>{labels.more(hiddenCount)}</option>}
       </select>
       {(search !== '' || choices.first.length < pods) && (
         <input
           type="search"
-          aria-label={words.search}
-          placeholder={words.search}
+          aria-label={labels.search}
+          placeholder={labels.search}
           value={search}
           onChange={({ target }) => {
             setSearch(target.value);
@@ -272,26 +278,29 @@ function Chooser({ board: { choices, pods }, pod, lang, onChoose, onSearch }: Po
 
 interface TabProps {
   readonly pod: string;
-  readonly side: Side;
+  readonly side: BranchSide;
   readonly lang: Lang;
-  /** Of the attempt that is shown, and of the one before it. */
+  /** The events of the shown attempt and of the one before it. */
   readonly event?: number | undefined;
   readonly before?: number | undefined;
 }
 
-/** In place of an answer that is on its way (undefined), or that has no nodes. */
-function Nothing({ answer, lang }: { readonly answer: unknown; readonly lang: Lang }) {
+/** Placeholder for a result that is loading (undefined) or has no nodes. */
+function EmptyResult({ result, lang }: { readonly result: unknown; readonly lang: Lang }) {
   return (
-    <p className="board-empty" data-busy={answer === undefined}>
-      {answer != null && boardTexts[lang].noNodes}
+    <p className="board-empty" data-busy={result === undefined}>
+      {result != null && boardTexts[lang].noNodes}
     </p>
   );
 }
 
-/** Pixels for rows: the window's, without the page's bars and what stands `around` the rows. */
-function useRoom(around: number): number {
-  return useSyncExternalStore(onResize, () =>
-    Math.max(260, window.innerHeight / zoomAt(document.body) - 290 - around),
+/**
+ * Returns the pixels available for rows: the window's height minus the page's bars and
+ * `reservedHeight`.
+ */
+function useRowsHeight(reservedHeight: number): number {
+  return useSyncExternalStore(subscribeToResize, () =>
+    Math.max(260, window.innerHeight / getCssZoom(document.body) - 290 - reservedHeight),
   );
 }
 
@@ -303,52 +312,67 @@ const MatrixTab = memo(function MatrixTab({
   lang,
   isBrief,
 }: TabProps & { readonly isBrief: boolean }) {
-  const words = boardTexts[lang];
-  const height = useRoom(290);
-  const matrix = useAsked('schedulingMatrix', { pod, event, before }, side, event !== undefined);
-  const wording = useMemo(() => wordingOf(matrix?.wording ?? []), [matrix]);
-  const link = useLink(wording);
-  const [outlined, outline] = useState('');
+  const labels = boardTexts[lang];
+  const height = useRowsHeight(290);
+  const matrix = usePanelQuery(
+    'schedulingMatrix',
+    { pod, event, before },
+    side,
+    event !== undefined,
+  );
+  const messageParts = useMemo(() => unpackMessageParts(matrix?.wording ?? []), [matrix]);
+  const link = useMessageHighlight(messageParts);
+  const [outlined, setOutlined] = useState('');
   const { store } = useOrrery();
-  // The toolbar then offers what can be done to it.
+  // Selecting the node makes the toolbar show its actions.
   const onNode = useCallback(
     (name: string) => select(store, { kind: 'entity', id: `node/${name}` }),
     [store],
   );
-  if (matrix == null) return <Nothing answer={matrix} lang={lang} />;
-  const { preemption, changes, gate, isTried, order } = matrix;
+  if (matrix == null) return <EmptyResult result={matrix} lang={lang} />;
+  const { preemption, changes, gate, isAttempt, order } = matrix;
   return (
     <>
-      {!isBrief && <Demands pod={matrix.pod} was={matrix.was} lang={lang} onOutline={outline} />}
-      {!isTried && (
+      {!isBrief && (
+        <PodRequirements
+          pod={matrix.pod}
+          previousPod={matrix.previousPod}
+          lang={lang}
+          onOutline={setOutlined}
+        />
+      )}
+      {!isAttempt && (
         <p className="board-note">
-          {gate !== null && <b>{sayRefusal(gate, lang)}. </b>}
-          {words.untried}
+          {gate !== null && <b>{describeRefusal(gate, lang)}. </b>}
+          {labels.untried}
         </p>
       )}
       <p className="board-outcome">
-        {wording.length === 0 && (
-          <b>{words.found(matrix.feasible, matrix.asked, isTried ? matrix.node : '')}</b>
+        {messageParts.length === 0 && (
+          <b>{labels.found(matrix.feasible, matrix.asked, isAttempt ? matrix.node : '')}</b>
         )}
-        {wording.length > 0 && isTried && <b className="board-failed">FailedScheduling</b>}{' '}
-        {wording.length === 0 &&
+        {messageParts.length > 0 && isAttempt && <b className="board-failed">FailedScheduling</b>}{' '}
+        {messageParts.length === 0 &&
           matrix.asked < order.length &&
-          words.unasked(order.length - matrix.asked)}{' '}
-        {matrix.tied.length > 1 && words.chance(matrix.tied.length)}{' '}
-        {changes !== null && words.since(changes)}
+          labels.unasked(order.length - matrix.asked)}{' '}
+        {matrix.tied.length > 1 && labels.tiedNodes(matrix.tied.length)}{' '}
+        {changes !== null && labels.changesSince(changes)}
       </p>
-      {wording.length > 0 && <FailedMessage wording={wording} link={link} />}
+      {messageParts.length > 0 && <FailedMessage wording={messageParts} link={link} />}
       <ScoringError error={matrix.error} />
       {preemption !== null && (
         <p className="board-note" data-victims>
-          {words.preempts(preemption.node, matrix.pod.spec.priority ?? 0)}{' '}
+          {labels.preempts(preemption.node, matrix.pod.spec.priority ?? 0)}{' '}
           {preemption.victims
-            .map((one) => `${podName(keyOf(one))} (${words.priority(one.spec.priority ?? 0)})`)
+            .map(
+              (item) =>
+                `${formatPodName(getObjectKey(item))} (${labels.priority(item.spec.priority ?? 0)})`,
+            )
             .join(', ')}
         </p>
       )}
       {order.length === 0 ? (
-        <Nothing answer={matrix} lang={lang} />
+        <EmptyResult result={matrix} lang={lang} />
       ) : (
         <Matrix
           review={matrix}
@@ -374,49 +398,59 @@ function ScoringError({ error }: { readonly error: string | undefined }) {
   );
 }
 
-/** The profile of that `name`, else the first that there is, and what a change would make of the pod's search. */
-function ScoringTab({ name, ...asked }: TabProps & { readonly name: string }) {
-  // As text: a scheduler's view is another one in every frame.
-  const found = useOrreryState(({ instant }) => {
-    const all = [...instant.objects.values()]
-      .filter((one) => one.kind === 'scheduler')
+/**
+ * Shows the profile called `name`, or else the first one, and previews how a change would affect
+ * the pod's search.
+ */
+function ScoringTab({ name, ...tabProps }: TabProps & { readonly name: string }) {
+  // Serialized to a string, because the scheduler's view is a new object in every frame.
+  const serializedForm = useOrreryState(({ instant }) => {
+    const profiles = [...instant.objects.values()]
+      .filter((item) => item.kind === 'scheduler')
       .sort((a, b) => Number(b.isLeading) - Number(a.isLeading))
-      .flatMap((one) =>
-        one.configuration.profiles.map((profile) => ({ target: one.name, profile })),
+      .flatMap((item) =>
+        item.configuration.profiles.map((profile) => ({ target: item.name, profile })),
       );
     return JSON.stringify(
-      all.find(({ profile }) => schedulerNameOf(profile) === name) ?? all[0] ?? null,
+      profiles.find(({ profile }) => getSchedulerName(profile) === name) ?? profiles[0] ?? null,
     );
   });
-  const form: { target: string; profile: WrittenProfile } | null = JSON.parse(found);
+  const form: { target: string; profile: ProfileConfig } | null = JSON.parse(serializedForm);
   return (
     form && (
       <div className="board-scoring">
         <ScoringForm
-          key={found}
+          key={serializedForm}
           {...form}
-          preview={(draft) => draft && <Trial {...asked} profile={draft} />}
+          preview={(draft) => draft && <TrialPreview {...tabProps} profile={draft} />}
         />
       </div>
     )
   );
 }
 
-function Trial({
+function TrialPreview({
   pod,
   event,
   profile,
   side,
   lang,
-}: TabProps & { readonly profile: WrittenProfile }) {
-  const words = boardTexts[lang];
-  const matrix = useAsked('schedulingTrial', { pod, event, profile }, side, event !== undefined);
-  const link = useLink(useMemo(() => wordingOf(matrix?.wording ?? []), [matrix]));
-  if (!matrix?.order.length) return <Nothing answer={matrix} lang={lang} />;
+}: TabProps & { readonly profile: ProfileConfig }) {
+  const labels = boardTexts[lang];
+  const matrix = usePanelQuery(
+    'schedulingTrial',
+    { pod, event, profile },
+    side,
+    event !== undefined,
+  );
+  const link = useMessageHighlight(
+    useMemo(() => unpackMessageParts(matrix?.wording ?? []), [matrix]),
+  );
+  if (!matrix?.order.length) return <EmptyResult result={matrix} lang={lang} />;
   return (
     <div className="board-trial">
       <p className="board-outcome" role="status">
-        <b>{words.trial(words.takes(matrix.tied))}</b>
+        <b>{labels.trial(labels.choice(matrix.tied))}</b>
       </p>
       <ScoringError error={matrix.error} />
       <Matrix review={matrix} link={link} lang={lang} isBrief />
@@ -430,25 +464,25 @@ const PackingTab = memo(function PackingTab({
   lang,
   onChoose,
 }: TabProps & Pick<PodBoardProps, 'onChoose'>) {
-  const height = useRoom(120);
-  const packing = useAsked('schedulingPacking', { pod }, side);
-  if (!packing?.boxes.ends.length) return <Nothing answer={packing} lang={lang} />;
+  const height = useRowsHeight(120);
+  const packing = usePanelQuery('schedulingPacking', { pod }, side);
+  if (!packing?.boxes.ends.length) return <EmptyResult result={packing} lang={lang} />;
   return <Packing packing={packing} height={height} lang={lang} onChoose={onChoose} />;
 });
 
 const TopologyTab = memo(function TopologyTab({ pod, side, lang }: TabProps) {
   const [constraint, setConstraint] = useState(0);
   const [toggled, setToggled] = useState<readonly string[]>([]);
-  const height = useRoom(140);
+  const height = useRowsHeight(140);
   const toggle = useCallback(
     (path: string) =>
       setToggled((old) =>
-        old.includes(path) ? old.filter((one) => one !== path) : [...old, path],
+        old.includes(path) ? old.filter((item) => item !== path) : [...old, path],
       ),
     [],
   );
-  const topology = useAsked('schedulingTopology', { pod, constraint, toggled }, side);
-  if (!topology?.branches.ends.length) return <Nothing answer={topology} lang={lang} />;
+  const topology = usePanelQuery('schedulingTopology', { pod, constraint, toggled }, side);
+  if (!topology?.branches.ends.length) return <EmptyResult result={topology} lang={lang} />;
   return (
     <Topology
       topology={topology}
@@ -462,8 +496,13 @@ const TopologyTab = memo(function TopologyTab({ pod, side, lang }: TabProps) {
 
 const ProfilesTab = memo(function ProfilesTab({ pod, event, side, lang }: TabProps) {
   const [sides, setSides] = useState<readonly string[]>([]);
-  const height = useRoom(200);
-  const both = useAsked('schedulingProfiles', { pod, event, sides }, side, event !== undefined);
-  if (!both?.rows.ends.length) return <Nothing answer={both} lang={lang} />;
-  return <Profiles profiles={both} lang={lang} height={height} onSides={setSides} />;
+  const height = useRowsHeight(200);
+  const comparison = usePanelQuery(
+    'schedulingProfiles',
+    { pod, event, sides },
+    side,
+    event !== undefined,
+  );
+  if (!comparison?.rows.ends.length) return <EmptyResult result={comparison} lang={lang} />;
+  return <Profiles profiles={comparison} lang={lang} height={height} onSides={setSides} />;
 });

@@ -1,6 +1,12 @@
-import { printAmount, refusalTexts, shortKey } from '../../../../explain/refusalWords';
+/** Chips that show what a pod requires of a node. */
+
+import {
+  formatResourceAmount,
+  refusalTexts,
+  shortenLabelKey,
+} from '../../../../explain/refusalWords';
 import type { Lang } from '../../../../i18n/text';
-import { requirementsOf } from '../../../../kube/labelSelectors';
+import { toRequirements } from '../../../../kube/labelSelectors';
 import type {
   NodeSelectorTerm,
   Pod,
@@ -9,38 +15,37 @@ import type {
   Requirement,
 } from '../../../../kube/types';
 import type { ByPlugin } from '../../sim/plugins';
-import { requestsOf } from '../../sim/podRequests';
+import { getPodRequests } from '../../sim/podRequests';
 import { boardTexts } from './boardTexts';
 
-interface DemandsProps {
+interface PodRequirementsProps {
   readonly pod: Pod;
-  /** As it was in the attempt before: what is new since is marked. */
-  readonly was: Pod | null;
+  /** The pod in the previous attempt. Requirements added since then are marked. */
+  readonly previousPod: Pod | null;
   readonly lang: Lang;
-  /** The plugin that reads the demand which is pointed at; '' = none is. */
+  /** Called with the plugin that checks the hovered requirement, or '' if none is hovered. */
   readonly onOutline: (plugin: string) => void;
 }
 
-/** What a pod asks of a node, as chips. */
-export function Demands({ pod, was, lang, onOutline }: DemandsProps) {
-  const demands = [...demandsOf(pod, lang)];
-  const old = demandsOf(was ?? pod, lang);
-  if (demands.length === 0) return <p className="look">{boardTexts[lang].noDemands}</p>;
+export function PodRequirements({ pod, previousPod, lang, onOutline }: PodRequirementsProps) {
+  const requirements = [...listPodRequirements(pod, lang)];
+  const previous = listPodRequirements(previousPod ?? pod, lang);
+  if (requirements.length === 0) return <p className="look">{boardTexts[lang].noRequirements}</p>;
   return (
-    <ul className="board-chips mono" aria-label={boardTexts[lang].demands}>
-      {demands.map(([text, plugin]) => (
+    <ul className="board-chips mono" aria-label={boardTexts[lang].requirements}>
+      {requirements.map(([text, plugin]) => (
         <li key={text}>
           <button
             type="button"
             title={plugin}
-            data-new={!old.has(text)}
+            data-new={!previous.has(text)}
             onPointerEnter={() => onOutline(plugin)}
             onPointerLeave={() => onOutline('')}
             onClick={() => onOutline(plugin)}
             onFocus={() => onOutline(plugin)}
             onBlur={() => onOutline('')}
           >
-            {old.has(text) ? text : `+ ${text}`}
+            {previous.has(text) ? text : `+ ${text}`}
           </button>
         </li>
       ))}
@@ -48,55 +53,63 @@ export function Demands({ pod, was, lang, onOutline }: DemandsProps) {
   );
 }
 
-/** Each in a few words, with the plugin that reads it. */
-export function demandsOf(pod: Pod, lang: Lang): ReadonlyMap<string, string> {
-  const words = boardTexts[lang];
+/** Returns each requirement as a short text, mapped to the plugin that checks it. */
+export function listPodRequirements(pod: Pod, lang: Lang): ReadonlyMap<string, string> {
+  const labels = boardTexts[lang];
   const { spec } = pod;
   const { nodeAffinity, podAffinity, podAntiAffinity } = spec.affinity ?? {};
-  const ofNodes = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm) =>
-    printAll([...matchExpressions, ...matchFields]);
-  const ofPods = (rules: PodAffinity | undefined, say: typeof words.near) => {
-    const one = ({ labelSelector = {}, topologyKey }: PodAffinityTerm) =>
-      say(printAll(requirementsOf(labelSelector)) || '*', shortKey(topologyKey));
+  const formatNodeTerm = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm) =>
+    formatRequirements([...matchExpressions, ...matchFields]);
+  const formatPodRules = (rules: PodAffinity | undefined, format: typeof labels.near) => {
+    const formatTerm = ({ labelSelector = {}, topologyKey }: PodAffinityTerm) =>
+      format(
+        formatRequirements(toRequirements(labelSelector)) || '*',
+        shortenLabelKey(topologyKey),
+      );
     return [
-      ...(rules?.requiredDuringSchedulingIgnoredDuringExecution ?? []).map(one),
+      ...(rules?.requiredDuringSchedulingIgnoredDuringExecution ?? []).map(formatTerm),
       ...(rules?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(({ podAffinityTerm }) =>
-        words.prefers(one(podAffinityTerm)),
+        labels.prefers(formatTerm(podAffinityTerm)),
       ),
     ];
   };
   const byPlugin: ByPlugin<'filter' | 'postFilter', readonly string[]> = {
-    NodeResourcesFit: Object.entries(requestsOf(pod).requests).map(
-      ([resource, amount]) => `${resource} ${printAmount(resource, amount)}`,
+    NodeResourcesFit: Object.entries(getPodRequests(pod).requests).map(
+      ([resource, amount]) => `${resource} ${formatResourceAmount(resource, amount)}`,
     ),
     NodeAffinity: [
-      printAll(requirementsOf({ matchLabels: spec.nodeSelector ?? {} })),
+      formatRequirements(toRequirements({ matchLabels: spec.nodeSelector ?? {} })),
       (nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [])
-        .map(ofNodes)
+        .map(formatNodeTerm)
         .join(refusalTexts[lang].or),
       ...(nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(
-        ({ preference }) => words.prefers(ofNodes(preference)),
+        ({ preference }) => labels.prefers(formatNodeTerm(preference)),
       ),
     ],
     TaintToleration: (spec.tolerations ?? [])
-      // Admission gives these two to every pod.
+      // Admission adds these two tolerations to every pod.
       .filter(
         ({ key = '', effect }) =>
           effect !== 'NoExecute' || !/^node\.kubernetes\.io\/(not-ready|unreachable)$/.test(key),
       )
-      .map(({ key, value }) => words.tolerates(shortKey(key || '*') + (value ? `=${value}` : ''))),
+      .map(({ key, value }) =>
+        labels.tolerates(shortenLabelKey(key || '*') + (value ? `=${value}` : '')),
+      ),
     NodePorts: spec.containers.flatMap(({ ports = [] }) =>
       ports.map(({ hostPort }) => (hostPort ? `hostPort ${hostPort}` : '')),
     ),
     VolumeBinding: (spec.volumes ?? []).map(({ persistentVolumeClaim: claim }) =>
       claim instanceof Object && 'claimName' in claim ? `pvc ${claim.claimName}` : '',
     ),
-    PodTopologySpread: (spec.topologySpreadConstraints ?? []).map((one) => {
-      const said = words.spread(shortKey(one.topologyKey), one.maxSkew);
-      return one.whenUnsatisfiable === 'DoNotSchedule' ? said : words.prefers(said);
+    PodTopologySpread: (spec.topologySpreadConstraints ?? []).map((constraint) => {
+      const text = labels.spread(shortenLabelKey(constraint.topologyKey), constraint.maxSkew);
+      return constraint.whenUnsatisfiable === 'DoNotSchedule' ? text : labels.prefers(text);
     }),
-    InterPodAffinity: [...ofPods(podAffinity, words.near), ...ofPods(podAntiAffinity, words.apart)],
-    DefaultPreemption: [spec.priority ? words.priority(spec.priority) : ''],
+    InterPodAffinity: [
+      ...formatPodRules(podAffinity, labels.near),
+      ...formatPodRules(podAntiAffinity, labels.apart),
+    ],
+    DefaultPreemption: [spec.priority ? labels.priority(spec.priority) : ''],
   };
   return new Map(
     Object.entries(byPlugin).flatMap(([plugin, texts]) =>
@@ -105,10 +118,15 @@ export function demandsOf(pod: Pod, lang: Lang): ReadonlyMap<string, string> {
   );
 }
 
-const SIGNS: Readonly<Record<string, string>> = { In: '=', NotIn: '!=', Gt: '>', Lt: '<' };
+const OPERATOR_SYMBOLS: Readonly<Record<string, string>> = {
+  In: '=',
+  NotIn: '!=',
+  Gt: '>',
+  Lt: '<',
+};
 
-function printAll(requirements: readonly Requirement[]): string {
+function formatRequirements(requirements: readonly Requirement[]): string {
   const print = ({ key, operator, values = [] }: Requirement) =>
-    `${operator === 'DoesNotExist' ? '!' : ''}${shortKey(key)}${SIGNS[operator] ?? ''}${values.join('|')}`;
+    `${operator === 'DoesNotExist' ? '!' : ''}${shortenLabelKey(key)}${OPERATOR_SYMBOLS[operator] ?? ''}${values.join('|')}`;
   return requirements.map(print).join(', ');
 }

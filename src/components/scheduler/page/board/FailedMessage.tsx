@@ -1,86 +1,112 @@
+/** The interactive `FailedScheduling` message. */
+
 import './verdicts.css';
 import { useMemo, useState } from 'react';
-import type { Fragment, Wording } from '../../types';
+import type { MessageFragment, MessageParts } from '../../types';
 
-/** What ties a message to whatever shows its nodes: a fragment lights the nodes that it counts, a node its fragments. */
-export interface Link {
-  /** The fragment that is pointed at, else the one that was pressed. */
-  readonly lit: Fragment | null;
-  readonly pressed: Fragment | null;
-  /** The node that is pointed at, else the one that was picked; '' = none. */
+/**
+ * Links a message with a view of its nodes: a fragment highlights the nodes that it counts, and a
+ * node highlights its fragments.
+ */
+export interface MessageHighlight {
+  /** The hovered fragment, or else the pressed one. */
+  readonly highlighted: MessageFragment | null;
+  readonly pressed: MessageFragment | null;
+  /** The hovered node, or else the picked one, or ''. */
   readonly node: string;
   readonly picked: string;
-  point(at: Fragment | null): void;
-  press(fragment: Fragment | null): void;
-  pointNode(name: string): void;
+  hoverFragment(at: MessageFragment | null): void;
+  press(fragment: MessageFragment | null): void;
+  hoverNode(name: string): void;
   pick(name: string): void;
 }
 
-/** Fragments are remembered by their reasons, so that one stays lit from attempt to attempt. */
-export function useLink(wording: Wording): Link {
-  const [pointed, point] = useState<Fragment | null>(null);
-  const [kept, press] = useState<Fragment | null>(null);
-  const [hovered, pointNode] = useState('');
+/** Fragments are tracked by reason, so that one stays highlighted across attempts. */
+export function useMessageHighlight(parts: MessageParts): MessageHighlight {
+  const [hoveredFragment, hoverFragment] = useState<MessageFragment | null>(null);
+  const [lastPressed, press] = useState<MessageFragment | null>(null);
+  const [hovered, hoverNode] = useState('');
   const [picked, pick] = useState('');
   return useMemo(() => {
-    const again = (old: Fragment | null) =>
-      fragmentsOf(wording).find(({ of, reason }) => of === old?.of && reason === old.reason) ??
-      null;
-    const pressed = again(kept);
-    const lit = again(pointed) ?? pressed;
-    return { lit, pressed, node: hovered || picked, picked, point, press, pointNode, pick };
-  }, [wording, pointed, kept, hovered, picked]);
+    const findCurrent = (old: MessageFragment | null) =>
+      getFragments(parts).find(({ of, reason }) => of === old?.of && reason === old.reason) ?? null;
+    const pressed = findCurrent(lastPressed);
+    const highlighted = findCurrent(hoveredFragment) ?? pressed;
+    return {
+      highlighted,
+      pressed,
+      node: hovered || picked,
+      picked,
+      hoverFragment,
+      press,
+      hoverNode,
+      pick,
+    };
+  }, [parts, hoveredFragment, lastPressed, hovered, picked]);
 }
 
-export function fragmentsOf(wording: Wording): readonly Fragment[] {
-  return wording.filter((piece) => typeof piece !== 'string');
+export function getFragments(parts: MessageParts): readonly MessageFragment[] {
+  return parts.filter((part) => typeof part !== 'string');
 }
 
-const counted = new WeakMap<Fragment, ReadonlySet<string>>();
+const nodeSetCache = new WeakMap<MessageFragment, ReadonlySet<string>>();
 
-export function counts(fragment: Fragment | null, node: string): boolean {
+export function fragmentCountsNode(fragment: MessageFragment | null, node: string): boolean {
   if (fragment === null || node === '') return false;
-  const nodes = counted.get(fragment) ?? new Set(fragment.nodes);
-  counted.set(fragment, nodes);
+  const nodes = nodeSetCache.get(fragment) ?? new Set(fragment.nodes);
+  nodeSetCache.set(fragment, nodes);
   return nodes.has(node);
 }
 
-/** a, b, … z, aa: before a fragment, and beside each node that it counts. */
-export function letterOf(index: number): string {
+/**
+ * Returns a, b, … z, aa. The letter is shown before a fragment and beside each node that it counts.
+ */
+export function getFragmentLetter(index: number): string {
   const last = String.fromCharCode(97 + (index % 26));
-  return index < 26 ? last : letterOf(Math.floor(index / 26) - 1) + last;
+  return index < 26 ? last : getFragmentLetter(Math.floor(index / 26) - 1) + last;
 }
 
-/** The text of `FailedScheduling`, letter for letter: whoever copies it gets nothing else. */
-export function FailedMessage({ wording, link }: { wording: Wording; link: Link }) {
-  const fragments = fragmentsOf(wording);
+/** Renders the `FailedScheduling` text exactly, so copying it yields nothing extra. */
+export function FailedMessage({
+  wording: parts,
+  link,
+}: {
+  wording: MessageParts;
+  link: MessageHighlight;
+}) {
+  const fragments = getFragments(parts);
   return (
     <p className="failed-message mono" lang="en">
-      {wording.map((piece) => {
-        if (typeof piece === 'string') return piece;
-        const toggle = () => link.press(link.pressed === piece ? null : piece);
+      {parts.map((part) => {
+        if (typeof part === 'string') return part;
+        const toggle = () => link.press(link.pressed === part ? null : part);
         return (
           // biome-ignore lint/a11y/useSemanticElements: a button does not break across lines with its sentence
           <span
-            key={`${piece.of} ${piece.reason}`}
+            key={`${part.of} ${part.reason}`}
             role="button"
             tabIndex={0}
-            aria-pressed={link.pressed === piece}
-            data-fragment={piece.of}
-            data-letter={piece.of === 'filter' ? letterOf(fragments.indexOf(piece)) : undefined}
-            data-lit={link.lit === piece || (link.lit === null && counts(piece, link.node))}
+            aria-pressed={link.pressed === part}
+            data-fragment={part.of}
+            data-letter={
+              part.of === 'filter' ? getFragmentLetter(fragments.indexOf(part)) : undefined
+            }
+            data-lit={
+              link.highlighted === part ||
+              (link.highlighted === null && fragmentCountsNode(part, link.node))
+            }
             onClick={toggle}
             onKeyDown={(event) => {
               if (event.key !== 'Enter' && event.key !== ' ') return;
               event.preventDefault();
               toggle();
             }}
-            onPointerEnter={() => link.point(piece)}
-            onPointerLeave={() => link.point(null)}
-            onFocus={() => link.point(piece)}
-            onBlur={() => link.point(null)}
+            onPointerEnter={() => link.hoverFragment(part)}
+            onPointerLeave={() => link.hoverFragment(null)}
+            onFocus={() => link.hoverFragment(part)}
+            onBlur={() => link.hoverFragment(null)}
           >
-            {piece.text}
+            {part.text}
           </span>
         );
       })}

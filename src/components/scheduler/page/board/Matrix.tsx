@@ -1,40 +1,65 @@
+/** The matrix of nodes and plugins for one scheduling attempt. */
+
 import { memo, useMemo, useState } from 'react';
-import { printAmount, refusalTexts, sayRefusal } from '../../../../explain/refusalWords';
-import type { Lang } from '../../../../i18n/text';
-import { distinctRefusals } from '../../distinctRefusals';
 import {
-  itemAt,
+  describeRefusal,
+  formatResourceAmount,
+  refusalTexts,
+} from '../../../../explain/refusalWords';
+import type { Lang } from '../../../../i18n/text';
+import { withoutCordonTaint } from '../../distinctRefusals';
+import {
+  buildMatrixView,
+  type FilterVerdict,
+  getFilterVerdict,
+  getPackedItem,
+  type MatrixRow,
   type MatrixView,
-  matrixOf,
-  namesOf,
-  type Row,
-  type Verdict,
-  verdictOf,
+  unpackNames,
 } from '../../matrixView';
-import type { Review } from '../../types';
-import { counts, type Link, letterOf } from './FailedMessage';
-import { matrixTexts, PLUGIN_WORDS } from './matrixTexts';
-import { type Cell, type Line, NodeGrid, ROWS_AT_ONCE, useInView, useLetters } from './NodeGrid';
-import { decidingOf, ScoreBar, ScoreLegend, ScoreTable, sayShared } from './Scores';
+import type { SchedulingReview } from '../../types';
+import { fragmentCountsNode, getFragmentLetter, type MessageHighlight } from './FailedMessage';
+import { matrixTexts, PLUGIN_TEXTS } from './matrixTexts';
+import {
+  type GridCell,
+  type GridRow,
+  MAX_UNVIRTUALIZED_ROWS,
+  NodeGrid,
+  useGridMetrics,
+  useScrollIntoView,
+} from './NodeGrid';
+import {
+  formatUniformPoints,
+  getDecidingPoints,
+  ScoreBar,
+  ScoreLegend,
+  ScoreTable,
+} from './Scores';
 
 interface MatrixProps {
-  readonly review: Review | MatrixView;
-  /** `useLink(review.wording)`; the same one as the message's. */
-  readonly link: Link;
+  readonly review: SchedulingReview | MatrixView;
+  /**
+   * The result of `useMessageHighlight` for the review's message, shared with the message
+   * component.
+   */
+  readonly link: MessageHighlight;
   readonly lang: Lang;
-  /** Pixels for rows; more of them are scrolled. */
+  /** Height available for rows, in pixels. Further rows scroll. */
   readonly height?: number;
-  /** A plugin whose column and whose part of the scores are outlined. */
+  /** The plugin whose column and score segment are outlined. */
   readonly outlined?: string;
-  /** Without the filters' columns: each node has its points, or its reason. */
+  /** Hides the filter columns, leaving each node's points or reason. */
   readonly isBrief?: boolean;
-  /** A node's name was pressed. */
+  /** Called when a node's name is pressed. */
   readonly onNode?: (name: string) => void;
 }
 
 const VERDICTS = ['passed', 'refused', 'wouldRefuse', 'notRun', 'skipped', 'unasked'] as const;
 
-/** Nodes × plugins: every verdict and every score of one search. It knows no store and no player. */
+/**
+ * Shows every filter result and score of one search. It depends on neither the store nor the
+ * player.
+ */
 export const Matrix = memo(function Matrix({
   review,
   link,
@@ -44,46 +69,51 @@ export const Matrix = memo(function Matrix({
   isBrief = false,
   onNode,
 }: MatrixProps) {
-  const words = matrixTexts[lang];
-  const matrix = useMemo(() => ('rows' in review ? review : matrixOf(review)), [review]);
-  const { ruler, em, width, isNarrow, isWall, pitch } = useLetters();
-  const hasSkipped = !isNarrow && !isWall;
+  const labels = matrixTexts[lang];
+  const matrix = useMemo(() => ('rows' in review ? review : buildMatrixView(review)), [review]);
+  const { ruler, em, width, isNarrow, isProjector, pitch } = useGridMetrics();
+  const hasSkipped = !isNarrow && !isProjector;
   const [isRanked, setRanked] = useState(true);
-  const [wanted, setColumn] = useState(0);
+  const [requestedColumn, setColumn] = useState(0);
   const count = matrix.order.length;
   const ranks = useMemo(() => new Uint32Array(count).map((_, i) => i), [count]);
-  // Among very many, those that a fragment counts would be out of sight.
-  const only = count > ROWS_AT_ONCE ? link.pressed : null;
-  const places = useMemo(() => {
-    const all = isRanked ? ranks : matrix.order;
-    return only === null ? all : all.filter((i) => counts(only, namesOf(matrix)[i] ?? ''));
-  }, [matrix, ranks, isRanked, only]);
-  const nameAt = (row: number | null) => namesOf(matrix)[places[row ?? -1] ?? -1] ?? '';
-  const rowAt = (row: number) => itemAt(matrix.rows, places[row] ?? -1);
+  // With very many nodes, show only those that the pressed fragment counts, which would otherwise
+  // be off screen.
+  const fragmentFilter = count > MAX_UNVIRTUALIZED_ROWS ? link.pressed : null;
+  const rowIndexes = useMemo(() => {
+    const ordered = isRanked ? ranks : matrix.order;
+    return fragmentFilter === null
+      ? ordered
+      : ordered.filter((i) => fragmentCountsNode(fragmentFilter, unpackNames(matrix)[i] ?? ''));
+  }, [matrix, ranks, isRanked, fragmentFilter]);
+  const getNameAt = (row: number | null) => unpackNames(matrix)[rowIndexes[row ?? -1] ?? -1] ?? '';
+  const getRowAt = (row: number) => getPackedItem(matrix.rows, rowIndexes[row] ?? -1);
   const filters = matrix.filters
-    .map((filter, at) => ({ ...filter, at }))
+    .map((filter, at) => ({ ...filter, index: at }))
     .filter(({ isSkipped }) => !isBrief && (hasSkipped || !isSkipped));
-  const best = itemAt(matrix.rows, 0)?.score ?? null;
-  const { shared } = matrix;
-  const forAll = sayShared(best, shared, lang);
-  // A round number, so that a point more for the best does not move every bar.
-  const span = Math.ceil(decidingOf(best, shared) / 50) * 50;
-  const active = link.picked === '' ? -1 : places.indexOf(namesOf(matrix).indexOf(link.picked));
-  const column = Math.min(wanted, filters.length + 1);
-  const why = useInView(active < 0 ? '' : `${link.picked} ${column}`);
+  const best = getPackedItem(matrix.rows, 0)?.score ?? null;
+  const { uniformPlugins } = matrix;
+  const uniformNote = formatUniformPoints(best, uniformPlugins, lang);
+  // Rounded up, so that one more point for the best node does not rescale every bar.
+  const span = Math.ceil(getDecidingPoints(best, uniformPlugins) / 50) * 50;
+  const active =
+    link.picked === '' ? -1 : rowIndexes.indexOf(unpackNames(matrix).indexOf(link.picked));
+  const column = Math.min(requestedColumn, filters.length + 1);
+  const explanationRef = useScrollIntoView(active < 0 ? '' : `${link.picked} ${column}`);
   const hasZones = matrix.hasZones && width >= 58 * em;
-  const letters = Math.min(isNarrow ? 14 : 26, Math.max(8, matrix.longest)) + (hasZones ? 11 : 0);
+  const nameChars =
+    Math.min(isNarrow ? 14 : 26, Math.max(8, matrix.maxNameLength)) + (hasZones ? 11 : 0);
 
-  function lineAt(index: number): Line {
-    const row = rowAt(index) as Row; // the grid asks for no others
-    const isLit = counts(link.lit, row.name);
-    const verdicts = filters.map(({ plugin, at }): Cell => {
-      const verdict = verdictOf(matrix, row, at);
+  function buildRow(index: number): GridRow {
+    const row = getRowAt(index) as MatrixRow; // the grid requests only valid rows
+    const isHighlighted = fragmentCountsNode(link.highlighted, row.name);
+    const verdicts = filters.map(({ plugin, index }): GridCell => {
+      const verdict = getFilterVerdict(matrix, row, index);
       return {
         className: 'ng-verdict',
-        'aria-label': words.verdict[verdict],
+        'aria-label': labels.verdict[verdict],
         'data-verdict': verdict,
-        'data-turned': row.turned.includes(plugin) || undefined,
+        'data-turned': row.changed.includes(plugin) || undefined,
         'data-outlined': plugin === outlined || undefined,
       };
     });
@@ -95,47 +125,47 @@ export const Matrix = memo(function Matrix({
     );
     const result =
       row.score === null ? (
-        <Outcome matrix={matrix} row={row} lang={lang} />
+        <UnscoredOutcome matrix={matrix} row={row} lang={lang} />
       ) : (
         <>
           <ScoreBar
             score={row.score}
-            shared={shared}
+            uniformPlugins={uniformPlugins}
             best={span}
             outlined={outlined}
-            tie={isTied(matrix, row) ? words.tie : ''}
+            tie={isTied(matrix, row) ? labels.tie : ''}
           />
-          {forAll && !isBrief && (
-            <small className="ng-whole">{`+${row.score.total - decidingOf(row.score, shared)} = ${row.score.total}`}</small>
+          {uniformNote && !isBrief && (
+            <small className="ng-whole">{`+${row.score.total - getDecidingPoints(row.score, uniformPlugins)} = ${row.score.total}`}</small>
           )}
         </>
       );
     return {
       'data-node': row.name,
-      'data-lit': isLit,
+      'data-lit': isHighlighted,
       'data-chosen': row.name === matrix.node,
       cells: [
         {
           className: 'ng-name mono',
           children: name,
-          'data-columns': columnsOf(inputsOf(matrix, row)),
+          'data-columns': serializeColumns(getInputColumns(matrix, row)),
         },
         ...verdicts,
         {
           className: 'ng-result',
           children: result,
-          'data-columns': columnsOf(resultOf(matrix, row)),
+          'data-columns': serializeColumns(getResultColumns(matrix, row)),
         },
       ],
     };
   }
 
-  const head: Cell[] = [
+  const head: GridCell[] = [
     {
       className: 'ng-name',
       children: (
         <>
-          {words.node} {hasZones && <small>{words.zone}</small>}
+          {labels.node} {hasZones && <small>{labels.zone}</small>}
         </>
       ),
     },
@@ -149,100 +179,110 @@ export const Matrix = memo(function Matrix({
       className: 'ng-result',
       children:
         best === null ? (
-          words.reason
+          labels.reason
         ) : (
           <>
-            {words.scores} {forAll && <span className="ng-shared">{forAll}</span>}
+            {labels.scores} {uniformNote && <span className="ng-shared">{uniformNote}</span>}
           </>
         ),
     },
   ];
   const widths = filters.map(({ isSkipped }) => (isSkipped ? '1.5em' : 'minmax(1.5em, 2.25em)'));
-  const picked = rowAt(active);
-  const isOfUse = (verdict: Verdict) =>
+  const picked = getRowAt(active);
+  const isInLegend = (verdict: FilterVerdict) =>
     verdict === 'unasked' ? matrix.asked < count : verdict !== 'skipped' || hasSkipped;
   return (
     <div className="verdicts" data-narrow={isNarrow}>
       {ruler}
       <NodeGrid
         source={matrix}
-        label={words.caption(matrix.pod.metadata.name)}
+        label={labels.caption(matrix.pod.metadata.name)}
         className={isBrief ? 'ng-brief' : 'ng-matrix'}
         head={head}
-        columns={`${letters * 0.6 + 1}em ${widths.join(' ')} minmax(0, 1fr)`}
-        count={places.length}
-        lineAt={lineAt}
-        pitch={isNarrow && !isBrief ? 4 * em : pitch}
+        columns={`${nameChars * 0.6 + 1}em ${widths.join(' ')} minmax(0, 1fr)`}
+        count={rowIndexes.length}
+        getRow={buildRow}
+        rowHeight={isNarrow && !isBrief ? 4 * em : pitch}
         height={height}
         cursor={active < 0 ? null : { row: active, column }}
         onCursor={(cursor) => {
-          link.pick(nameAt(cursor?.row ?? null));
-          link.pointNode('');
-          if (only === null) link.press(null);
+          link.pick(getNameAt(cursor?.row ?? null));
+          link.hoverNode('');
+          if (fragmentFilter === null) link.press(null);
           setColumn(cursor?.column ?? 0);
         }}
-        onPress={(at) => at.column === 0 && onNode?.(nameAt(at.row))}
-        onHover={(row) => link.pointNode(nameAt(row))}
+        onPress={(at) => at.column === 0 && onNode?.(getNameAt(at.row))}
+        onHover={(row) => link.hoverNode(getNameAt(row))}
         reveal={
-          link.lit === null
+          link.highlighted === null
             ? -1
-            : places.findIndex((i) => counts(link.lit, namesOf(matrix)[i] ?? ''))
+            : rowIndexes.findIndex((i) =>
+                fragmentCountsNode(link.highlighted, unpackNames(matrix)[i] ?? ''),
+              )
         }
       />
       {best !== null && (
         <ScoreLegend
-          plugins={best.plugins.filter(({ plugin }) => !shared.includes(plugin))}
-          forAll={isNarrow && !isBrief ? forAll : ''}
+          plugins={best.plugins.filter(({ plugin }) => !uniformPlugins.includes(plugin))}
+          uniformNote={isNarrow && !isBrief ? uniformNote : ''}
         />
       )}
       <div className="ng-legend">
         {!isBrief &&
-          VERDICTS.filter(isOfUse).map((verdict) => (
+          VERDICTS.filter(isInLegend).map((verdict) => (
             <span key={verdict}>
               <i className="ng-verdict" data-verdict={verdict} />
-              {words.verdict[verdict]}
+              {labels.verdict[verdict]}
             </span>
           ))}
         {!isBrief && (matrix.changes?.turned ?? 0) > 0 && (
           <span>
             <i className="ng-verdict" data-turned />
-            {words.turned}
+            {labels.changed}
           </span>
         )}
-        {only !== null && (
+        {fragmentFilter !== null && (
           <button type="button" className="link" onClick={() => link.press(null)}>
-            {words.showAll(places.length, count)}
+            {labels.showAll(rowIndexes.length, count)}
           </button>
         )}
         <button type="button" className="link" onClick={() => setRanked(!isRanked)}>
-          {isRanked ? words.inOrder : words.bestFirst}
+          {isRanked ? labels.inOrder : labels.bestFirst}
         </button>
       </div>
-      <div ref={why} className="ng-why" aria-live="polite">
+      <div ref={explanationRef} className="ng-why" aria-live="polite">
         {picked === undefined ? (
-          <p className="look">{words.hint}</p>
+          <p className="look">{labels.hint}</p>
         ) : (
-          <Why matrix={matrix} row={picked} at={filters[column - 1]?.at ?? null} lang={lang} />
+          <CellExplanation
+            matrix={matrix}
+            row={picked}
+            index={filters[column - 1]?.index ?? null}
+            lang={lang}
+          />
         )}
       </div>
     </div>
   );
 });
 
-/** What a cell shows as one picture, as the columns of a spreadsheet; `sheetRows.ts` reads it. */
-const columnsOf: (values: Readonly<Record<string, unknown>>) => string = JSON.stringify;
+/** Serializes a graphical cell's values as spreadsheet columns for the copy and export code. */
+const serializeColumns: (values: Readonly<Record<string, unknown>>) => string = JSON.stringify;
 
-function inputsOf({ pod, requests }: MatrixView, { name, zone, requested, allocatable }: Row) {
+function getInputColumns(
+  { pod, requests }: MatrixView,
+  { name, zone, requested, allocatable }: MatrixRow,
+) {
   const amounts = Object.entries({ 'of the pod': requests, requested, allocatable }).flatMap(
-    ([what, { cpu = 0, memory = 0 }]) => [
-      [`cpu ${what} (cores)`, cpu / 1_000],
-      [`memory ${what} (MiB)`, memory / 2 ** 20],
+    ([label, { cpu = 0, memory = 0 }]) => [
+      [`cpu ${label} (cores)`, cpu / 1_000],
+      [`memory ${label} (MiB)`, memory / 2 ** 20],
     ],
   );
   return { pod: pod.metadata.name, node: name, zone, ...Object.fromEntries(amounts) };
 }
 
-function resultOf({ node, refused }: MatrixView, { name, score, refusals }: Row) {
+function getResultColumns({ node, refused }: MatrixView, { name, score, refusals }: MatrixRow) {
   const points = (score?.plugins ?? []).flatMap(({ plugin, weight, score }) => [
     [`${plugin} score`, score],
     [`${plugin} × ${weight}`, score * weight],
@@ -253,102 +293,118 @@ function resultOf({ node, refused }: MatrixView, { name, score, refusals }: Row)
 
 interface RowProps {
   readonly matrix: MatrixView;
-  readonly row: Row;
+  readonly row: MatrixRow;
   readonly lang: Lang;
 }
 
-function isTied({ tied }: MatrixView, { name }: Row): boolean {
+function isTied({ tied }: MatrixView, { name }: MatrixRow): boolean {
   return tied.length > 1 && tied.includes(name);
 }
 
-/** Of a node without a score: the letters of the fragments that count it, and what was compared. */
-function Outcome({ matrix, row, lang }: RowProps) {
-  const words = matrixTexts[lang];
+/**
+ * For a node without a score, shows the letters of the fragments that count it and the compared
+ * values.
+ */
+function UnscoredOutcome({ matrix, row, lang }: RowProps) {
+  const labels = matrixTexts[lang];
   const refusal = matrix.refused ?? row.refusals[0];
-  // Feasible, yet nobody is chosen: a dump did not let every filter speak.
+  // A node can be feasible with none chosen if a dump lacked the data for some filters.
   const passed = matrix.node === '' ? 'soFar' : 'onlyOne';
-  const otherwise = row.wasAsked ? words[matrix.error ? 'unscored' : passed] : words.wouldFit;
+  const fallback = row.wasAsked ? labels[matrix.error ? 'unscored' : passed] : labels.wouldFit;
   return (
     <>
       {row.countedBy.map((i) => (
-        <i key={i} data-letter={letterOf(i)} />
+        <i key={i} data-letter={getFragmentLetter(i)} />
       ))}
       <span className="ng-said">
-        {refusal === undefined ? otherwise : sayRefusal(refusal, lang)}
+        {refusal === undefined ? fallback : describeRefusal(refusal, lang)}
       </span>
-      {matrix.preemption?.node === row.name && <b>{words.nominated}</b>}
+      {matrix.preemption?.node === row.name && <b>{labels.nominated}</b>}
     </>
   );
 }
 
-/** `at`: the filter that is asked about; null = the node as a whole. */
-function Why({ matrix, row, at, lang }: RowProps & { readonly at: number | null }) {
-  const words = matrixTexts[lang];
-  if (at !== null)
+/** `at` is the index of the filter to explain, or null for the node as a whole. */
+function CellExplanation({
+  matrix,
+  row,
+  index,
+  lang,
+}: RowProps & { readonly index: number | null }) {
+  const labels = matrixTexts[lang];
+  if (index !== null)
     return (
       <p>
         <b>
-          {row.name}, {matrix.filters[at]?.plugin}:
+          {row.name}, {matrix.filters[index]?.plugin}:
         </b>{' '}
-        {sayCell({ matrix, row, lang }, at)}
+        {describeCell({ matrix, row, lang }, index)}
       </p>
     );
-  const refusals = distinctRefusals(row.refusals).map(
-    (one) => `${sayRefusal(one, lang)} (${one.plugin}).`,
+  const refusals = withoutCordonTaint(row.refusals).map(
+    (item) => `${describeRefusal(item, lang)} (${item.plugin}).`,
   );
   const sentences = [
-    ...(refusals.length > 0 ? refusals : [words.feasible]),
-    ...(row.wasAsked ? [] : [whyUnasked(matrix, lang)]),
-    ...(isTied(matrix, row) ? [words.drawn(matrix.tied.length)] : []),
+    ...(refusals.length > 0 ? refusals : [labels.feasible]),
+    ...(row.wasAsked ? [] : [describeWhyNotEvaluated(matrix, lang)]),
+    ...(isTied(matrix, row) ? [labels.tieExplanation(matrix.tied.length)] : []),
   ];
   return (
     <>
       <p>
         <b>{row.name}:</b> {sentences.join(' ')}
       </p>
-      {row.score !== null && <ScoreTable score={row.score} shared={matrix.shared} lang={lang} />}
+      {row.score !== null && (
+        <ScoreTable score={row.score} uniformPlugins={matrix.uniformPlugins} lang={lang} />
+      )}
     </>
   );
 }
 
-export function sayCell({ matrix, row, lang }: RowProps, at: number): string {
-  const words = matrixTexts[lang];
+export function describeCell({ matrix, row, lang }: RowProps, at: number): string {
+  const labels = matrixTexts[lang];
   const plugin = matrix.filters[at]?.plugin ?? '';
-  const refusal = [...row.refusals, matrix.refused].find((one) => one?.plugin === plugin);
-  const against = refusal ? `${sayRefusal(refusal, lang)}.` : '';
-  const unheard = row.wasAsked
-    ? words.stopped(row.refusals[0]?.plugin ?? '')
-    : whyUnasked(matrix, lang);
-  const room = Object.entries(matrix.requests).map(([resource, request]) => {
+  const refusal = [...row.refusals, matrix.refused].find((item) => item?.plugin === plugin);
+  const rejectionText = refusal ? `${describeRefusal(refusal, lang)}.` : '';
+  const notRunReason = row.wasAsked
+    ? labels.stopped(row.refusals[0]?.plugin ?? '')
+    : describeWhyNotEvaluated(matrix, lang);
+  const resourceSentences = Object.entries(matrix.requests).map(([resource, request]) => {
     const free = Math.max(0, (row.allocatable[resource] ?? 0) - (row.requested[resource] ?? 0));
-    const amounts = { request: printAmount(resource, request), free: printAmount(resource, free) };
-    return `${refusalTexts[lang].short({ resource, ...amounts })}.`;
+    const amounts = {
+      request: formatResourceAmount(resource, request),
+      free: formatResourceAmount(resource, free),
+    };
+    return `${refusalTexts[lang].insufficient({ resource, ...amounts })}.`;
   });
   const passes = [
-    PLUGIN_WORDS[plugin]?.passes?.[lang] ?? words.noObjection,
-    ...(plugin === 'NodeResourcesFit' ? room : []),
+    PLUGIN_TEXTS[plugin]?.passes?.[lang] ?? labels.noObjection,
+    ...(plugin === 'NodeResourcesFit' ? resourceSentences : []),
   ];
-  const sentences: Readonly<Record<Verdict, readonly string[]>> = {
+  const sentences: Readonly<Record<FilterVerdict, readonly string[]>> = {
     passed: passes,
-    refused: [against, refusal?.code === 'Unschedulable' ? words.resolvable : words.unresolvable],
-    wouldRefuse: [unheard, words.wouldRefuse, against],
-    notRun: [unheard, words.wouldPass],
-    unasked: [unheard, words.wouldPass],
-    skipped: [words.skipped, PLUGIN_WORDS[plugin]?.skips?.[lang] ?? words.nothingToCheck],
+    refused: [
+      rejectionText,
+      refusal?.code === 'Unschedulable' ? labels.resolvable : labels.unresolvable,
+    ],
+    wouldRefuse: [notRunReason, labels.wouldRefuse, rejectionText],
+    notRun: [notRunReason, labels.wouldPass],
+    unasked: [notRunReason, labels.wouldPass],
+    skipped: [labels.skipped, PLUGIN_TEXTS[plugin]?.skips?.[lang] ?? labels.nothingToCheck],
   };
-  const turned = row.turned.includes(plugin)
-    ? [refusal ? words.passedBefore : words.refusedBefore]
+  const changeNote = row.changed.includes(plugin)
+    ? [refusal ? labels.passedBefore : labels.refusedBefore]
     : [];
-  return [...sentences[verdictOf(matrix, row, at)], ...turned].join(' ');
+  return [...sentences[getFilterVerdict(matrix, row, at)], ...changeNote].join(' ');
 }
 
-function whyUnasked(
+function describeWhyNotEvaluated(
   { refused, narrowedBy, pod, node, asked, feasible }: MatrixView,
   lang: Lang,
 ): string {
-  const words = matrixTexts[lang];
-  if (refused !== null) return words.podRefused(refused.plugin);
+  const labels = matrixTexts[lang];
+  if (refused !== null) return labels.podRefused(refused.plugin);
   if (asked === 1 && node !== '' && node === pod.status?.nominatedNodeName)
-    return words.wentToNominated;
-  return narrowedBy.length > 0 ? words.narrowed(narrowedBy.join(', ')) : words.enough(feasible);
+    return labels.wentToNominated;
+  return narrowedBy.length > 0 ? labels.narrowed(narrowedBy.join(', ')) : labels.enough(feasible);
 }

@@ -1,3 +1,5 @@
+/** The board's packing tab, which shows pods as tiles on their nodes. */
+
 import { type D3DragEvent, drag } from 'd3-drag';
 import { select } from 'd3-selection';
 import {
@@ -11,96 +13,114 @@ import {
   useRef,
   useState,
 } from 'react';
-import { printAmount, sayRefusal } from '../../../../explain/refusalWords';
+import { describeRefusal, formatResourceAmount } from '../../../../explain/refusalWords';
 import type { Lang } from '../../../../i18n/text';
-import { pointIn, zoomAt } from '../../../../ui/size';
-import { itemAt, namesOf } from '../../matrixView';
-import type { Box, Extent, PackingView } from '../../nodeViews';
-import { boardTexts, podName } from './boardTexts';
-import { bringIntoView, FEW, moved, useLetters } from './NodeGrid';
-import { drawMarks, freeOf, type Mark, marksOf, paintMarks, placeOf, planOf } from './packingMarks';
+import { getCssZoom, getPointerPosition } from '../../../../ui/size';
+import { getPackedItem, unpackNames } from '../../matrixView';
+import type { CpuAndMemory, NodeBox, PackingView } from '../../nodeViews';
+import { boardTexts, formatPodName } from './boardTexts';
+import { MAX_UNSCROLLED_NODES, moveCursor, scrollRowIntoView, useGridMetrics } from './NodeGrid';
+import {
+  buildNodeMarks,
+  computePackingLayout,
+  drawPackingSvg,
+  getFreeResources,
+  getNodeCell,
+  type PackingMark,
+  paintPackingCanvas,
+} from './packingMarks';
 
 interface PackingProps {
   readonly packing: PackingView;
   readonly lang: Lang;
-  /** Pixels that are seen of it. */
+  /** Visible height in pixels. */
   readonly height: number;
-  /** Another pod's tile was taken. */
+  /** Called when another pod's tile is grabbed. */
   readonly onChoose: (key: string) => void;
 }
 
-/** Pixels that are left to a scroll bar. */
-const GUTTER = 12;
-/** So far beside a tile it can still be taken. */
-const REACH = 3;
+const SCROLLBAR_WIDTH = 12;
+/** A tile can be grabbed from this many pixels outside it. */
+const HIT_TOLERANCE = 3;
 
-/** "Why not here?": a pod is carried to a node, by pointer or by arrows, and all filters answer. */
+/**
+ * Answers "Why not here?": the user moves a pod to a node by pointer or arrow keys, and sees every
+ * filter's result.
+ */
 export const Packing = memo(function Packing({
   packing,
   lang,
-  height: room,
+  height: maxHeight,
   onChoose,
 }: PackingProps) {
-  const words = boardTexts[lang];
+  const labels = boardTexts[lang];
   const id = useId();
-  const { ruler, em, width } = useLetters();
-  const plan = useMemo(() => planOf(packing, width - GUTTER, em), [packing, width, em]);
+  const { ruler, em, width } = useGridMetrics();
+  const layout = useMemo(
+    () => computePackingLayout(packing, width - SCROLLBAR_WIDTH, em),
+    [packing, width, em],
+  );
   const list = useRef<HTMLDivElement>(null);
   const handle = useRef<HTMLButtonElement>(null);
   const [picked, pick] = useState('');
   const [scrolled, setScrolled] = useState(0);
   const count = packing.boxes.ends.length;
-  const { columns, isDense } = plan;
-  const height = count <= FEW ? plan.rows * plan.height : room;
-  const first = isDense ? Math.min(scrolled, plan.rows - 1) : 0;
+  const { columns, isDense } = layout;
+  const height = count <= MAX_UNSCROLLED_NODES ? layout.rows * layout.height : maxHeight;
+  const first = isDense ? Math.min(scrolled, layout.rows - 1) : 0;
   const rows = isDense
-    ? Math.min(plan.rows - first, Math.ceil(height / plan.height) + 1)
-    : plan.rows;
+    ? Math.min(layout.rows - first, Math.ceil(height / layout.height) + 1)
+    : layout.rows;
   const marks = useMemo(
     () =>
-      between(first * plan.columns, (first + rows) * plan.columns).flatMap((i) => {
-        const box = itemAt(packing.boxes, i);
-        return box === undefined ? [] : marksOf(packing, plan, box, i);
+      range(first * layout.columns, (first + rows) * layout.columns).flatMap((i) => {
+        const box = getPackedItem(packing.boxes, i);
+        return box === undefined ? [] : buildNodeMarks(packing, layout, box, i);
       }),
-    [packing, plan, first, rows],
+    [packing, layout, first, rows],
   );
-  const active = picked === '' ? -1 : namesOf(packing).indexOf(picked);
+  const active = picked === '' ? -1 : unpackNames(packing).indexOf(picked);
 
   function pickAt({ x, y }: Point): void {
-    if (x < 0 || x >= columns * plan.width || y < 0 || y > height) return;
-    const row = Math.floor((y + (list.current?.scrollTop ?? 0)) / plan.height);
-    pick(namesOf(packing)[row * columns + Math.floor(x / plan.width)] ?? '');
+    if (x < 0 || x >= columns * layout.width || y < 0 || y > height) return;
+    const row = Math.floor((y + (list.current?.scrollTop ?? 0)) / layout.height);
+    pick(unpackNames(packing)[row * columns + Math.floor(x / layout.width)] ?? '');
   }
-  const carried = useCarrying(list, handle, {
-    take({ x, y }) {
-      const pod = tileAt(marks, { x, y: y + (list.current?.scrollTop ?? 0) });
+  const dragPosition = useTileDrag(list, handle, {
+    onGrab({ x, y }) {
+      const pod = findTileAt(marks, { x, y: y + (list.current?.scrollTop ?? 0) });
       if (pod !== undefined && pod !== packing.tile[0]) onChoose(pod);
       return pod !== undefined;
     },
-    over: pickAt,
+    onDragOver: pickAt,
   });
 
   function onKeyDown(event: KeyboardEvent): void {
     const from =
       active < 0 ? null : { row: Math.floor(active / columns), column: active % columns };
-    const page = Math.max(1, Math.floor(height / plan.height));
-    const to = moved(event, from, { rows: plan.rows, columns, page });
+    const page = Math.max(1, Math.floor(height / layout.height));
+    const to = moveCursor(event, from, { rows: layout.rows, columns, page });
     if (to === null && (event.key !== 'Escape' || from === null)) return;
     event.preventDefault();
     pick(
       to === null
         ? ''
-        : (namesOf(packing)[to.row * columns + to.column] ?? namesOf(packing).at(-1) ?? ''),
+        : (unpackNames(packing)[to.row * columns + to.column] ?? unpackNames(packing).at(-1) ?? ''),
     );
-    bringIntoView(list.current, to?.row ?? -1, plan.height, page);
+    scrollRowIntoView(list.current, to?.row ?? -1, layout.height, page);
   }
 
-  const verdict = ({ name, refusals: [refusal] }: Box) =>
-    name === packing.home ? words.isHere : refusal ? sayRefusal(refusal, lang) : words.fits;
-  const box = itemAt(packing.boxes, active);
-  const size = { width: columns * plan.width, height: rows * plan.height };
-  // The twin of a canvas has the node that is picked and its neighbours, and says how many there are in all.
-  const told = isDense ? between(active - 2, active + 3) : between(0, count);
+  const describeBox = ({ name, refusals: [refusal] }: NodeBox) =>
+    name === packing.currentNode
+      ? labels.isHere
+      : refusal
+        ? describeRefusal(refusal, lang)
+        : labels.fits;
+  const box = getPackedItem(packing.boxes, active);
+  const size = { width: columns * layout.width, height: rows * layout.height };
+  // For a canvas, the accessible list has only the picked node and its neighbors, and reports the
+  // total count.
+  const accessibleIndexes = isDense ? range(active - 2, active + 3) : range(0, count);
   return (
     <div className="verdicts">
       {ruler}
@@ -111,12 +131,16 @@ export const Packing = memo(function Packing({
           className="board-tile mono"
           onClick={() => list.current?.focus()}
         >
-          {podName(packing.tile[0])}: {printExtent(packing.tile[1])}
+          {formatPodName(packing.tile[0])}: {formatCpuAndMemory(packing.tile[1])}
         </button>
-        <span>{words.feasibleOf(packing.feasible, count)}</span>
+        <span>{labels.feasibleCount(packing.feasible, count)}</span>
       </div>
       <p className="ng-why board-answer" aria-live="polite">
-        {box === undefined ? words.carry : <Answer packing={packing} box={box} lang={lang} />}
+        {box === undefined ? (
+          labels.dragHint
+        ) : (
+          <NodeAnswer packing={packing} box={box} lang={lang} />
+        )}
       </p>
       <div className="board-ground">
         <div
@@ -124,42 +148,42 @@ export const Packing = memo(function Packing({
           className="board-floor"
           role="listbox"
           tabIndex={0}
-          aria-label={words.whyNotHere}
+          aria-label={labels.whyNotHere}
           aria-activedescendant={active < 0 ? undefined : `${id}${active}`}
           style={{ maxHeight: height }}
           onKeyDown={onKeyDown}
-          onClick={(event) => pickAt(pointIn(event.currentTarget, event))}
+          onClick={(event) => pickAt(getPointerPosition(event.currentTarget, event))}
           onScroll={({ currentTarget }) =>
-            setScrolled(Math.floor(currentTarget.scrollTop / plan.height))
+            setScrolled(Math.floor(currentTarget.scrollTop / layout.height))
           }
         >
-          <div aria-hidden="true" style={{ height: plan.rows * plan.height }}>
+          <div aria-hidden="true" style={{ height: layout.rows * layout.height }}>
             {isDense ? (
-              <Painted marks={marks} top={first * plan.height} {...size} />
+              <CanvasMarks marks={marks} top={first * layout.height} {...size} />
             ) : (
-              <Drawn marks={marks} {...size} />
+              <SvgMarks marks={marks} {...size} />
             )}
           </div>
-          {told.map((i) => {
-            const one = itemAt(packing.boxes, i);
+          {accessibleIndexes.map((i) => {
+            const item = getPackedItem(packing.boxes, i);
             return (
-              one && (
+              item && (
                 // biome-ignore lint/a11y/useFocusableInteractive: the list keeps the focus and names its active node
                 <div
-                  key={one.name}
+                  key={item.name}
                   id={`${id}${i}`}
                   role="option"
                   aria-selected={i === active}
                   aria-posinset={i + 1}
                   aria-setsize={count}
-                  aria-label={`${one.name}: ${verdict(one)}`}
-                  data-node={one.name}
-                  style={placeOf(plan, i)}
+                  aria-label={`${item.name}: ${describeBox(item)}`}
+                  data-node={item.name}
+                  style={getNodeCell(layout, i)}
                 >
                   {!isDense && (
                     <>
-                      <span className="mono">{one.name}</span>
-                      <small>{verdict(one)}</small>
+                      <span className="mono">{item.name}</span>
+                      <small>{describeBox(item)}</small>
                     </>
                   )}
                 </div>
@@ -167,45 +191,50 @@ export const Packing = memo(function Packing({
             );
           })}
         </div>
-        {carried && (
+        {dragPosition && (
           <span
             className="board-tile board-carried mono"
-            style={{ left: carried.x, top: carried.y }}
+            style={{ left: dragPosition.x, top: dragPosition.y }}
           >
-            {podName(packing.tile[0])}
+            {formatPodName(packing.tile[0])}
           </span>
         )}
       </div>
       <p className="look">
-        {packing.isFlat ? words.axis : words.axes}{' '}
-        {isDense ? words.denseLegend : words.packingLegend}
+        {packing.isFlat ? labels.axis : labels.axes}{' '}
+        {isDense ? labels.denseLegend : labels.packingLegend}
       </p>
     </div>
   );
 });
 
-function Answer({
+function NodeAnswer({
   packing,
   box,
   lang,
-}: Pick<PackingProps, 'packing' | 'lang'> & { readonly box: Box }) {
-  const words = boardTexts[lang];
-  const isHome = box.name === packing.home;
-  const reasons = box.refusals.map((one) => `${sayRefusal(one, lang)} (${one.plugin}).`);
-  const head = isHome ? words.runsOn : reasons.length > 0 ? words.whyNot : words.wouldFitOn;
+}: Pick<PackingProps, 'packing' | 'lang'> & { readonly box: NodeBox }) {
+  const labels = boardTexts[lang];
+  const isCurrentNode = box.name === packing.currentNode;
+  const reasons = box.refusals.map((item) => `${describeRefusal(item, lang)} (${item.plugin}).`);
+  const head = isCurrentNode
+    ? labels.runsOn
+    : reasons.length > 0
+      ? labels.whyNot
+      : labels.wouldFitOn;
   return (
     <>
-      <b>{head(box.name)}</b> {isHome && reasons.length > 0 && words.notAgain} {reasons.join(' ')}{' '}
-      {words.room(box.tiles.length, printExtent(freeOf(box)))}
+      <b>{head(box.name)}</b> {isCurrentNode && reasons.length > 0 && labels.notAgain}{' '}
+      {reasons.join(' ')}{' '}
+      {labels.freeResources(box.tiles.length, formatCpuAndMemory(getFreeResources(box)))}
     </>
   );
 }
 
-function printExtent([cpu, memory]: Extent): string {
-  return `cpu ${printAmount('cpu', cpu)}, memory ${printAmount('memory', memory)}`;
+function formatCpuAndMemory([cpu, memory]: CpuAndMemory): string {
+  return `cpu ${formatResourceAmount('cpu', cpu)}, memory ${formatResourceAmount('memory', memory)}`;
 }
 
-function between(from: number, to: number): number[] {
+function range(from: number, to: number): number[] {
   return Array.from({ length: to - from }, (_, i) => from + i);
 }
 
@@ -214,74 +243,83 @@ interface Point {
   readonly y: number;
 }
 
-function tileAt(marks: readonly Mark[], at: Point): string | undefined {
-  const within = (reach: number) =>
+function findTileAt(marks: readonly PackingMark[], at: Point): string | undefined {
+  const findWithin = (tolerance: number) =>
     marks.findLast(
       ({ pod, x, y, width, height }) =>
         pod !== '' &&
-        Math.abs(at.x - x - width / 2) <= width / 2 + reach &&
-        Math.abs(at.y - y - height / 2) <= height / 2 + reach,
+        Math.abs(at.x - x - width / 2) <= width / 2 + tolerance &&
+        Math.abs(at.y - y - height / 2) <= height / 2 + tolerance,
     );
-  return (within(0) ?? within(REACH))?.pod;
+  return (findWithin(0) ?? findWithin(HIT_TOLERANCE))?.pod;
 }
 
-/** Where a tile is while it is dragged, from the corner of the list; `take` says whether one lies at a point. */
-function useCarrying(
+/**
+ * Returns the dragged tile's position relative to the list. `onGrab` returns whether there is a
+ * tile at a point.
+ */
+function useTileDrag(
   list: RefObject<HTMLElement | null>,
   handle: RefObject<HTMLElement | null>,
-  hands: { take(at: Point): boolean; over(at: Point): void },
+  handlers: { onGrab(at: Point): boolean; onDragOver(at: Point): void },
 ): Point | null {
-  const [carried, setCarried] = useState<Point | null>(null);
-  const latest = useRef(hands);
-  latest.current = hands;
+  const [dragPosition, setDragPosition] = useState<Point | null>(null);
+  const latest = useRef(handlers);
+  latest.current = handlers;
   useEffect(() => {
     if (list.current === null || handle.current === null) return;
-    const ground = list.current;
-    type Dragged = D3DragEvent<HTMLElement, unknown, Point>;
-    // d3 measures in the window's pixels.
-    const placeOf = ({ x, y }: Dragged) => ({ x: x / zoomAt(ground), y: y / zoomAt(ground) });
-    const carrying = () =>
+    const container = list.current;
+    type TileDragEvent = D3DragEvent<HTMLElement, unknown, Point>;
+    // d3 reports window pixels, so undo the zoom.
+    const toLocalPoint = ({ x, y }: TileDragEvent) => ({
+      x: x / getCssZoom(container),
+      y: y / getCssZoom(container),
+    });
+    const createDrag = () =>
       drag<HTMLElement, unknown>()
-        .container(ground)
-        .on('drag', (event: Dragged) => {
-          setCarried(placeOf(event));
-          latest.current.over(placeOf(event));
+        .container(container)
+        .on('drag', (event: TileDragEvent) => {
+          setDragPosition(toLocalPoint(event));
+          latest.current.onDragOver(toLocalPoint(event));
         })
-        .on('end', () => setCarried(null));
-    // A finger on the floor scrolls it.
-    const ofTiles = carrying()
+        .on('end', () => setDragPosition(null));
+    // Touch on the list scrolls instead of dragging.
+    const tileDrag = createDrag()
       .touchable(false)
-      .subject((event: Dragged) =>
-        latest.current.take(placeOf(event)) ? { x: event.x, y: event.y } : null,
+      .subject((event: TileDragEvent) =>
+        latest.current.onGrab(toLocalPoint(event)) ? { x: event.x, y: event.y } : null,
       );
-    const held = [select(handle.current).call(carrying()), select(ground).call(ofTiles)];
+    const selections = [
+      select(handle.current).call(createDrag()),
+      select(container).call(tileDrag),
+    ];
     return () => {
-      for (const one of held) one.on('.drag', null);
+      for (const item of selections) item.on('.drag', null);
     };
   }, [list, handle]);
-  return carried;
+  return dragPosition;
 }
 
-interface Picture {
-  readonly marks: readonly Mark[];
+interface MarksProps {
+  readonly marks: readonly PackingMark[];
   readonly width: number;
   readonly height: number;
 }
 
-function Drawn({ marks, width, height }: Picture) {
+function SvgMarks({ marks, width, height }: MarksProps) {
   const svg = useRef<SVGSVGElement>(null);
   useLayoutEffect(() => {
-    if (svg.current !== null) drawMarks(svg.current, marks);
+    if (svg.current !== null) drawPackingSvg(svg.current, marks);
   }, [marks]);
   return <svg ref={svg} width={width} height={height} />;
 }
 
-function Painted({ marks, width, height, top }: Picture & { readonly top: number }) {
+function CanvasMarks({ marks, width, height, top }: MarksProps & { readonly top: number }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   useLayoutEffect(() => {
-    const paint = () => canvas.current && paintMarks(canvas.current, marks, top);
+    const paint = () => canvas.current && paintPackingCanvas(canvas.current, marks, top);
     paint();
-    // Pixels do not follow the theme by themselves.
+    // A canvas must be repainted when the theme changes.
     const themes = new MutationObserver(paint);
     themes.observe(document.documentElement, { attributeFilter: ['data-theme'] });
     return () => themes.disconnect();

@@ -1,13 +1,28 @@
+/** The board's profiles tab. */
+
 import { memo, useState } from 'react';
-import { sayRefusal } from '../../../../explain/refusalWords';
+import { describeRefusal } from '../../../../explain/refusalWords';
 import type { Lang } from '../../../../i18n/text';
-import { itemAt } from '../../matrixView';
+import { getPackedItem } from '../../matrixView';
 import type { ProfilesView } from '../../nodeViews';
 import type { NodeReview } from '../../types';
 import { boardTexts } from './boardTexts';
 import { matrixTexts } from './matrixTexts';
-import { type Cell, type Cursor, type Line, NodeGrid, useInView, useLetters } from './NodeGrid';
-import { decidingOf, ScoreBar, ScoreLegend, ScoreTable, sayShared } from './Scores';
+import {
+  type GridCell,
+  type GridCursor,
+  type GridRow,
+  NodeGrid,
+  useGridMetrics,
+  useScrollIntoView,
+} from './NodeGrid';
+import {
+  formatUniformPoints,
+  getDecidingPoints,
+  ScoreBar,
+  ScoreLegend,
+  ScoreTable,
+} from './Scores';
 
 interface ProfilesProps {
   readonly profiles: ProfilesView;
@@ -16,41 +31,41 @@ interface ProfilesProps {
   readonly onSides: (names: readonly string[]) => void;
 }
 
-/** The same pod and the same nodes under two profiles. */
+/** Compares the same pod and nodes under two profiles. */
 export const Profiles = memo(function Profiles({ profiles, lang, height, onSides }: ProfilesProps) {
-  const { choices, sides, rows, longest } = profiles;
-  const words = { ...matrixTexts[lang], ...boardTexts[lang] };
-  const { ruler, pitch, isNarrow } = useLetters();
-  const [cursor, setCursor] = useState<Cursor | null>(null);
-  const best = Math.max(...sides.map((side) => decidingOf(side.best, side.shared)));
-  const columns = `${Math.min(isNarrow ? 12 : 26, Math.max(8, longest)) * 0.6 + 1}em repeat(2, minmax(0, 1fr))`;
-  const unscored = (
+  const { choices, sides, rows, maxNameLength } = profiles;
+  const labels = { ...matrixTexts[lang], ...boardTexts[lang] };
+  const { ruler, pitch, isNarrow } = useGridMetrics();
+  const [cursor, setCursor] = useState<GridCursor | null>(null);
+  const best = Math.max(...sides.map((side) => getDecidingPoints(side.best, side.uniformPlugins)));
+  const columns = `${Math.min(isNarrow ? 12 : 26, Math.max(8, maxNameLength)) * 0.6 + 1}em repeat(2, minmax(0, 1fr))`;
+  const describeUnscored = (
     { refusals: [first], wasAsked }: Pick<NodeReview, 'refusals' | 'wasAsked'>,
     side: number,
   ) =>
     first
-      ? sayRefusal(first, lang)
+      ? describeRefusal(first, lang)
       : wasAsked
-        ? (sides[side]?.error ?? words.onlyOne)
-        : words.wouldFit;
+        ? (sides[side]?.error ?? labels.onlyOne)
+        : labels.wouldFit;
 
-  function lineAt(index: number): Line {
-    const { name = '', sides: said = [] } = itemAt(rows, index) ?? {};
-    const cells = said.map((one, i): Cell => {
+  function buildRow(index: number): GridRow {
+    const { name = '', sides: results = [] } = getPackedItem(rows, index) ?? {};
+    const cells = results.map((item, i): GridCell => {
       const tied = sides[i]?.tied ?? [];
       const isBest = tied.includes(name);
       return {
         className: 'ng-result',
         'data-chosen': isBest,
         children:
-          one.score === null ? (
-            <span className="ng-said">{unscored(one, i)}</span>
+          item.score === null ? (
+            <span className="ng-said">{describeUnscored(item, i)}</span>
           ) : (
             <ScoreBar
-              score={one.score}
-              shared={sides[i]?.shared ?? []}
+              score={item.score}
+              uniformPlugins={sides[i]?.uniformPlugins ?? []}
               best={best}
-              tie={isBest && tied.length > 1 ? words.tie : ''}
+              tie={isBest && tied.length > 1 ? labels.tie : ''}
             />
           ),
       };
@@ -61,8 +76,8 @@ export const Profiles = memo(function Profiles({ profiles, lang, height, onSides
     };
   }
 
-  const why = useInView(String(cursor?.row ?? ''));
-  const picked = itemAt(rows, cursor?.row ?? -1);
+  const explanationRef = useScrollIntoView(String(cursor?.row ?? ''));
+  const picked = getPackedItem(rows, cursor?.row ?? -1);
   return (
     <div className="verdicts" data-narrow={isNarrow}>
       {ruler}
@@ -71,55 +86,61 @@ export const Profiles = memo(function Profiles({ profiles, lang, height, onSides
         {[...sides.entries()].map(([i, { name }]) => (
           <select
             key={i}
-            aria-label={words.side(i + 1)}
+            aria-label={labels.side(i + 1)}
             value={name}
-            onChange={({ target }) => onSides(sides.map((one) => one.name).with(i, target.value))}
+            onChange={({ target }) => onSides(sides.map((item) => item.name).with(i, target.value))}
           >
-            {choices.map((one) => (
-              <option key={one}>{one}</option>
+            {choices.map((item) => (
+              <option key={item}>{item}</option>
             ))}
           </select>
         ))}
       </div>
       <NodeGrid
         source={profiles}
-        label={words.tabs.profiles}
+        label={labels.tabs.profiles}
         className="board-both"
         head={[
-          { className: 'ng-name', children: words.node },
+          { className: 'ng-name', children: labels.node },
           ...sides.map((side) => ({
             className: 'ng-result',
             children: (
               <b className="ng-said">
-                {words.takes(side.tied)} <small>{sayShared(side.best, side.shared, lang)}</small>
+                {labels.choice(side.tied)}{' '}
+                <small>{formatUniformPoints(side.best, side.uniformPlugins, lang)}</small>
               </b>
             ),
           })),
         ]}
         columns={columns}
         count={rows.ends.length}
-        lineAt={lineAt}
-        pitch={pitch}
+        getRow={buildRow}
+        rowHeight={pitch}
         height={height}
         cursor={picked === undefined ? null : cursor}
         onCursor={setCursor}
       />
       <ScoreLegend
         plugins={sides.flatMap(
-          (side) => side.best?.plugins.filter(({ plugin }) => !side.shared.includes(plugin)) ?? [],
+          (side) =>
+            side.best?.plugins.filter(({ plugin }) => !side.uniformPlugins.includes(plugin)) ?? [],
         )}
       />
-      <div ref={why} className="ng-why board-tables" aria-live="polite">
-        {picked === undefined && <p className="look">{words.hint}</p>}
-        {[...(picked?.sides ?? []).entries()].map(([i, one]) => (
+      <div ref={explanationRef} className="ng-why board-tables" aria-live="polite">
+        {picked === undefined && <p className="look">{labels.hint}</p>}
+        {[...(picked?.sides ?? []).entries()].map(([i, item]) => (
           <div key={i}>
             <b>
               {picked?.name}: {sides[i]?.name}
             </b>
-            {one.score === null ? (
-              <p>{unscored(one, i)}</p>
+            {item.score === null ? (
+              <p>{describeUnscored(item, i)}</p>
             ) : (
-              <ScoreTable shared={sides[i]?.shared ?? []} score={one.score} lang={lang} />
+              <ScoreTable
+                uniformPlugins={sides[i]?.uniformPlugins ?? []}
+                score={item.score}
+                lang={lang}
+              />
             )}
           </div>
         ))}

@@ -1,85 +1,93 @@
+/** The board's view of the scheduling queue. */
+
 import { memo, type ReactNode } from 'react';
-import { sayRefusal } from '../../../../explain/refusalWords';
+import { describeRefusal } from '../../../../explain/refusalWords';
 import type { Lang } from '../../../../i18n/text';
-import { keyOf } from '../../../../kube/api';
-import type { Board, Lane, Some, Waiting } from '../../board';
-import { boardTexts, podName } from './boardTexts';
+import { getObjectKey } from '../../../../kube/api';
+import type { QueueLane, SchedulingBoard, TruncatedList, WaitingPod } from '../../board';
+import { boardTexts, formatPodName } from './boardTexts';
 
 const LANES = ['inFlight', 'active', 'backoff', 'unschedulable', 'gated'] as const;
 
 interface QueueProps {
-  readonly board: Board;
-  /** Virtual microseconds. */
+  readonly board: SchedulingBoard;
+  /** Simulated time in microseconds. */
   readonly now: number;
-  /** Pods that a lane names; absent = all that the board knows. */
-  readonly most?: number | undefined;
+  /** Maximum number of pods listed per lane. If absent, all that the board has. */
+  readonly maxPerLane?: number | undefined;
   readonly lang: Lang;
   readonly onChoose: (key: string) => void;
 }
 
-/** Who waits where, for how long still, and for what. */
+/** Shows which pods wait in each sub-queue, for how long, and for what. */
 export const QueueStrip = memo(function QueueStrip({
   board,
   now,
-  most,
+  maxPerLane,
   lang,
   onChoose,
 }: QueueProps) {
-  const words = boardTexts[lang];
-  const shown = board.pod && keyOf(board.pod);
+  const labels = boardTexts[lang];
+  const selectedKey = board.pod && getObjectKey(board.pod);
 
-  function lane<T extends { readonly key: string }>(
-    name: Lane | 'unowned',
-    { first: known, count }: Some<T>,
-    say: (one: T, before: T | undefined) => ReactNode,
+  function renderLane<T extends { readonly key: string }>(
+    name: QueueLane | 'unowned',
+    { first: pods, count }: TruncatedList<T>,
+    renderDetail: (pod: T, previous: T | undefined) => ReactNode,
   ) {
-    const first = known.slice(0, most);
+    const visible = pods.slice(0, maxPerLane);
     return (
       <li key={name} data-queue={name} data-empty={count === 0}>
-        <b>{words.lanes[name]}</b> {count}
-        {first.map((one, i) => (
-          <div key={one.key} className="board-waiting">
+        <b>{labels.lanes[name]}</b> {count}
+        {visible.map((pod, i) => (
+          <div key={pod.key} className="board-waiting">
             <button
               type="button"
               className="mono"
-              aria-pressed={one.key === shown}
-              onClick={() => onChoose(one.key)}
+              aria-pressed={pod.key === selectedKey}
+              onClick={() => onChoose(pod.key)}
             >
-              {podName(one.key)}
+              {formatPodName(pod.key)}
             </button>
-            {say(one, first[i - 1])}
+            {renderDetail(pod, visible[i - 1])}
           </div>
         ))}
-        {count > first.length && <p>{words.more(count - first.length)}</p>}
+        {count > visible.length && <p>{labels.more(count - visible.length)}</p>}
       </li>
     );
   }
 
-  function waits(name: Lane, one: Waiting, before: Waiting | undefined): ReactNode {
-    const { until, since, gate } = one;
+  function renderWaitDetail(
+    name: QueueLane,
+    pod: WaitingPod,
+    previous: WaitingPod | undefined,
+  ): ReactNode {
+    const { until, since, gate } = pod;
     if (name === 'inFlight' || name === 'active')
-      return <p>{one.phase || words.priority(one.priority)}</p>;
-    const whole = ((until ?? since) - since) / 1e6;
-    const left = Math.max(0, Math.min(whole, ((until ?? now) - now) / 1e6));
+      return <p>{pod.phase || labels.priority(pod.priority)}</p>;
+    const totalSeconds = ((until ?? since) - since) / 1e6;
+    const secondsLeft = Math.max(0, Math.min(totalSeconds, ((until ?? now) - now) / 1e6));
     if (name === 'backoff')
       return (
         until !== null && (
           <p>
             <span className="board-countdown">
-              <span style={{ width: `${(100 * left) / (whole || 1)}%` }} />
+              <span style={{ width: `${(100 * secondsLeft) / (totalSeconds || 1)}%` }} />
             </span>
-            {words.backsOff(left.toFixed(1), whole.toFixed(1), one.attempts)}
+            {labels.backoffRemaining(secondsLeft.toFixed(1), totalSeconds.toFixed(1), pod.attempts)}
           </p>
         )
       );
-    const wakes = sayWakings(one, lang);
+    const requeueEvents = formatRequeueEvents(pod, lang);
     return (
       <>
-        {gate !== null && <p>{sayRefusal(gate, lang)}</p>}
+        {gate !== null && <p>{describeRefusal(gate, lang)}</p>}
         <p>
-          {before && sayWakings(before, lang) === wakes ? words.wakesAlike : words.wakes(wakes)}
+          {previous && formatRequeueEvents(previous, lang) === requeueEvents
+            ? labels.requeuedBySame
+            : labels.requeuedBy(requeueEvents)}
         </p>
-        {until !== null && <p>{words.atTheLatest(Math.ceil(left))}</p>}
+        {until !== null && <p>{labels.atTheLatest(Math.ceil(secondsLeft))}</p>}
       </>
     );
   }
@@ -88,18 +96,20 @@ export const QueueStrip = memo(function QueueStrip({
     <div className="board-queues">
       {board.queues.map(({ scheduler, isWorking, lanes }) => (
         <div key={scheduler}>
-          <p className="label">{words.queueOf(scheduler)}</p>
-          {!isWorking && <p className="board-note">{words.idle}</p>}
+          <p className="label">{labels.queueTitle(scheduler)}</p>
+          {!isWorking && <p className="board-note">{labels.idle}</p>}
           <ul>
             {LANES.map((name) =>
-              lane(name, lanes[name], (one, before) => waits(name, one, before)),
+              renderLane(name, lanes[name], (pod, previous) =>
+                renderWaitDetail(name, pod, previous),
+              ),
             )}
           </ul>
         </div>
       ))}
       {board.unowned.count > 0 && (
         <ul>
-          {lane('unowned', board.unowned, ({ schedulerName }) => (
+          {renderLane('unowned', board.unowned, ({ schedulerName }) => (
             <p>schedulerName: {schedulerName}</p>
           ))}
         </ul>
@@ -108,10 +118,15 @@ export const QueueStrip = memo(function QueueStrip({
   );
 });
 
-/** A line for each resource, `node: added, resized`. Kinds without a word keep their names. */
-function sayWakings({ wokenBy }: Waiting, lang: Lang): string {
-  const word = (name: string) => boardTexts[lang].events[name] ?? name;
+/**
+ * Formats one line per resource, such as `node: added, resized`. Kinds without a translation keep
+ * their names.
+ */
+function formatRequeueEvents({ wokenBy }: WaitingPod, lang: Lang): string {
+  const translate = (name: string) => boardTexts[lang].events[name] ?? name;
   return Object.entries(wokenBy)
-    .map(([resource, actions]) => `\n· ${word(resource)}: ${actions.map(word).join(', ')}`)
+    .map(
+      ([resource, actions]) => `\n· ${translate(resource)}: ${actions.map(translate).join(', ')}`,
+    )
     .join('');
 }

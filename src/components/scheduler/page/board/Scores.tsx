@@ -1,45 +1,56 @@
-import { printAmount, shortKey } from '../../../../explain/refusalWords';
+/**
+ * Shows a node's points as a bar and as a table. As in the lessons, bars omit points that all nodes
+ * get equally.
+ */
+
+import { formatResourceAmount, shortenLabelKey } from '../../../../explain/refusalWords';
 import type { Lang } from '../../../../i18n/text';
 import type { NodeScore, PluginScore } from '../../types';
-import { matrixTexts, PLUGIN_WORDS } from './matrixTexts';
+import { matrixTexts, PLUGIN_TEXTS } from './matrixTexts';
 
-/** A node's points as a bar and as a sum. Like the lessons, bars leave out what all nodes get alike. */
-
-interface Scored {
+interface ScoreProps {
   readonly score: NodeScore;
-  /** Plugins that give all nodes the same. */
-  readonly shared: readonly string[];
+  /** Plugins that give all nodes the same score. */
+  readonly uniformPlugins: readonly string[];
 }
 
-export function decidingOf(score: NodeScore | null, shared: Scored['shared']): number {
+export function getDecidingPoints(
+  score: NodeScore | null,
+  uniformPlugins: ScoreProps['uniformPlugins'],
+): number {
   return (score?.plugins ?? []).reduce(
-    (sum, one) => sum + (shared.includes(one.plugin) ? 0 : one.score * one.weight),
+    (sum, plugin) =>
+      sum + (uniformPlugins.includes(plugin.plugin) ? 0 : plugin.score * plugin.weight),
     0,
   );
 }
 
-/** `+400 for all`; '' = they share no points. */
-export function sayShared(score: NodeScore | null, shared: Scored['shared'], lang: Lang): string {
-  const points = (score?.total ?? 0) - decidingOf(score, shared);
+/** Returns a text such as `+400 for all`, or '' if the nodes share no points. */
+export function formatUniformPoints(
+  score: NodeScore | null,
+  uniformPlugins: ScoreProps['uniformPlugins'],
+  lang: Lang,
+): string {
+  const points = (score?.total ?? 0) - getDecidingPoints(score, uniformPlugins);
   return points > 0 ? matrixTexts[lang].forAll(points) : '';
 }
 
-const initialOf = (plugin: string) => PLUGIN_WORDS[plugin]?.initial ?? plugin;
+const getPluginInitial = (plugin: string) => PLUGIN_TEXTS[plugin]?.initial ?? plugin;
 
-interface ScoreBarProps extends Scored {
-  /** The deciding points that fill the width. */
+interface ScoreBarProps extends ScoreProps {
+  /** The number of deciding points that fills the full width. */
   readonly best: number;
   readonly outlined?: string;
-  /** The word for a tie, where it is one. */
+  /** The label for a tie, or '' if there is none. */
   readonly tie: string;
 }
 
-export function ScoreBar({ score: all, shared, best, outlined, tie }: ScoreBarProps) {
+export function ScoreBar({ score: nodeScore, uniformPlugins, best, outlined, tie }: ScoreBarProps) {
   return (
     <>
       <span className="ng-bar" aria-hidden="true">
-        {all.plugins
-          .filter(({ plugin, score }) => score > 0 && !shared.includes(plugin))
+        {nodeScore.plugins
+          .filter(({ plugin, score }) => score > 0 && !uniformPlugins.includes(plugin))
           .map(({ plugin, raw, score, weight }) => (
             <span
               key={plugin}
@@ -47,12 +58,12 @@ export function ScoreBar({ score: all, shared, best, outlined, tie }: ScoreBarPr
               style={{ width: `${(100 * score * weight) / best}%` }}
               title={`${plugin}: ${raw} → ${score} × ${weight} = ${score * weight}`}
             >
-              {`${initialOf(plugin)} ${score * weight}`}
+              {`${getPluginInitial(plugin)} ${score * weight}`}
             </span>
           ))}
       </span>
       <span className="ng-total">
-        <small>{tie}</small> {decidingOf(all, shared)}
+        <small>{tie}</small> {getDecidingPoints(nodeScore, uniformPlugins)}
       </span>
     </>
   );
@@ -60,24 +71,24 @@ export function ScoreBar({ score: all, shared, best, outlined, tie }: ScoreBarPr
 
 export function ScoreLegend({
   plugins,
-  forAll = '',
-}: Pick<NodeScore, 'plugins'> & { readonly forAll?: string }) {
+  uniformNote = '',
+}: Pick<NodeScore, 'plugins'> & { readonly uniformNote?: string }) {
   const names = new Map(plugins.map(({ plugin, weight }) => [`${plugin} ×${weight}`, plugin]));
   return (
     <div className="ng-legend">
       {[...names].map(([name, plugin]) => (
         <span key={name} lang="en">
-          <b>{initialOf(plugin)}</b> {name}
+          <b>{getPluginInitial(plugin)}</b> {name}
         </span>
       ))}
-      {forAll && <span className="ng-shared">{forAll}</span>}
+      {uniformNote && <span className="ng-shared">{uniformNote}</span>}
     </div>
   );
 }
 
-export function ScoreTable({ score, shared, lang }: Scored & { readonly lang: Lang }) {
-  const isShared = ({ plugin }: PluginScore) => shared.includes(plugin);
-  const forAll = sayShared(score, shared, lang);
+export function ScoreTable({ score, uniformPlugins, lang }: ScoreProps & { readonly lang: Lang }) {
+  const isUniform = ({ plugin }: PluginScore) => uniformPlugins.includes(plugin);
+  const uniformNote = formatUniformPoints(score, uniformPlugins, lang);
   const { steps, total } = matrixTexts[lang];
   return (
     <table className="ng-scores">
@@ -92,23 +103,27 @@ export function ScoreTable({ score, shared, lang }: Scored & { readonly lang: La
       </thead>
       <tbody>
         {score.plugins
-          .toSorted((a, b) => Number(isShared(a)) - Number(isShared(b)))
-          .map((one) => (
-            <tr key={one.plugin} data-shared={isShared(one)}>
+          .toSorted((a, b) => Number(isUniform(a)) - Number(isUniform(b)))
+          .map((entry) => (
+            <tr key={entry.plugin} data-shared={isUniform(entry)}>
               <th scope="row">
-                <span lang="en">{one.plugin}</span> <small>{formulaOf(one, lang)}</small>
+                <span lang="en">{entry.plugin}</span>{' '}
+                <small>{formatScoreFormula(entry, lang)}</small>
               </th>
-              <td>{one.raw}</td>
-              <td>→ {one.score}</td>
-              <td>× {one.weight}</td>
-              <td>{one.score * one.weight}</td>
+              <td>{entry.raw}</td>
+              <td>→ {entry.score}</td>
+              <td>× {entry.weight}</td>
+              <td>{entry.score * entry.weight}</td>
             </tr>
           ))}
       </tbody>
       <tfoot>
         <tr>
           <th scope="row" colSpan={4}>
-            {total} {forAll && <small>{`${decidingOf(score, shared)} ${forAll}`}</small>}
+            {total}{' '}
+            {uniformNote && (
+              <small>{`${getDecidingPoints(score, uniformPlugins)} ${uniformNote}`}</small>
+            )}
           </th>
           <td>{score.total}</td>
         </tr>
@@ -117,44 +132,51 @@ export function ScoreTable({ score, shared, lang }: Scored & { readonly lang: La
   );
 }
 
-/** How the raw score came about, with what the plugin says it has read; '' = there is nothing to tell. */
-function formulaOf({ plugin, operands = [] }: PluginScore, lang: Lang): string {
+/** Explains the raw score with the plugin's operands. Returns '' if there is nothing to explain. */
+function formatScoreFormula({ plugin, operands = [] }: PluginScore, lang: Lang): string {
   type Operand = (typeof operands)[number];
-  const words = matrixTexts[lang].formula;
-  const each = (say: (one: Operand) => unknown, between = ', ') => operands.map(say).join(between);
-  const amount = (v: Operand, of: string) =>
-    v.resource === 'cpu' ? Number(v[of]) / 1000 : printAmount(String(v.resource), Number(v[of]));
-  const share = (v: Operand) => `${amount(v, 'requested')}/${amount(v, 'allocatable')}`;
-  if (plugin === 'TaintToleration') return words.taints(each((v) => v.taint));
+  const labels = matrixTexts[lang].formula;
+  const formatEach = (format: (operand: Operand) => unknown, separator = ', ') =>
+    operands.map(format).join(separator);
+  const formatAmount = (v: Operand, field: string) =>
+    v.resource === 'cpu'
+      ? Number(v[field]) / 1000
+      : formatResourceAmount(String(v.resource), Number(v[field]));
+  const formatRatio = (v: Operand) =>
+    `${formatAmount(v, 'requested')}/${formatAmount(v, 'allocatable')}`;
+  if (plugin === 'TaintToleration') return labels.taints(formatEach((v) => v.taint));
   if (operands.length === 0) return '';
   switch (plugin) {
     case 'NodeResourcesFit': {
-      const rated = each(
+      const terms = formatEach(
         (v) =>
-          `${v.resource} ${v.strategy === 'LeastAllocated' ? '1 − ' : ''}${share(v)} → ${v.score}${v.weight === 1 ? '' : ` (×${v.weight})`}`,
+          `${v.resource} ${v.strategy === 'LeastAllocated' ? '1 − ' : ''}${formatRatio(v)} → ${v.score}${v.weight === 1 ? '' : ` (×${v.weight})`}`,
       );
-      return `${operands[0]?.strategy}: ${words.mean}(${rated})`;
+      return `${operands[0]?.strategy}: ${labels.mean}(${terms})`;
     }
     case 'NodeResourcesBalancedAllocation':
-      return `100 × (1 − ${words.deviation}(${each((v) => `${v.resource} ${share(v)}`)}))`;
+      return `100 × (1 − ${labels.deviation}(${formatEach((v) => `${v.resource} ${formatRatio(v)}`)}))`;
     case 'ImageLocality':
-      return words.images(
-        each(
+      return labels.images(
+        formatEach(
           (v) =>
-            words.image(`${v.image} ${Math.round(Number(v.size) / 2 ** 20)}Mi`, Number(v.nodes)),
+            labels.image(`${v.image} ${Math.round(Number(v.size) / 2 ** 20)}Mi`, Number(v.nodes)),
           ' + ',
         ),
       );
     case 'PodTopologySpread':
-      return each(
+      return formatEach(
         (v) =>
-          `${words.pods(Number(v.count), String(v.domain))} × ln(${v.domains} + 2) + maxSkew ${v.maxSkew} − 1`,
+          `${labels.pods(Number(v.count), String(v.domain))} × ln(${v.domains} + 2) + maxSkew ${v.maxSkew} − 1`,
         ' + ',
       );
     case 'NodeAffinity':
     case 'InterPodAffinity':
-      return each((v) => `${v.weight} (${shortKey(String(v.term ?? v.domain))})`, ' + ');
+      return formatEach(
+        (v) => `${v.weight} (${shortenLabelKey(String(v.term ?? v.domain))})`,
+        ' + ',
+      );
     default:
-      return each((v) => Object.values(v).join(' '));
+      return formatEach((v) => Object.values(v).join(' '));
   }
 }

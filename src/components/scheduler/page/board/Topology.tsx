@@ -1,10 +1,18 @@
+/** The board's topology tab. */
+
 import { memo, useState } from 'react';
-import { sayRefusal, shortKey } from '../../../../explain/refusalWords';
+import { describeRefusal, shortenLabelKey } from '../../../../explain/refusalWords';
 import type { Lang } from '../../../../i18n/text';
-import { itemAt } from '../../matrixView';
-import type { Branch, TopologyView } from '../../nodeViews';
+import { getPackedItem } from '../../matrixView';
+import type { TopologyBranch, TopologyView } from '../../nodeViews';
 import { boardTexts } from './boardTexts';
-import { type Cursor, type Line, NodeGrid, useInView, useLetters } from './NodeGrid';
+import {
+  type GridCursor,
+  type GridRow,
+  NodeGrid,
+  useGridMetrics,
+  useScrollIntoView,
+} from './NodeGrid';
 
 interface TopologyProps {
   readonly topology: TopologyView;
@@ -14,10 +22,13 @@ interface TopologyProps {
   readonly onToggle: (path: string) => void;
 }
 
-/** Up to so many pods in a row are drawn one by one. */
-const COUNTABLE = 24;
+/** Up to this many pods in a row are drawn individually. */
+const MAX_INDIVIDUAL_PODS = 24;
 
-/** Zone → rack → node, with the pods that a constraint counts and the line that maxSkew draws. */
+/**
+ * Shows zone → rack → node, with the pods that a constraint counts and a line at the limit that
+ * maxSkew sets.
+ */
 export const Topology = memo(function Topology({
   topology,
   lang,
@@ -25,69 +36,71 @@ export const Topology = memo(function Topology({
   onConstraint,
   onToggle,
 }: TopologyProps) {
-  const words = boardTexts[lang];
-  const { ruler, pitch, isNarrow } = useLetters();
-  const [cursor, setCursor] = useState<Cursor | null>(null);
-  const rule = topology.constraints[topology.shown];
-  const line = topology.least + (rule?.maxSkew ?? 0);
-  const needed = Math.max(isNarrow ? 5 : 10, topology.most + 1, line + 1);
-  // A round number, so that one pod more does not move every bar.
+  const labels = boardTexts[lang];
+  const { ruler, pitch, isNarrow } = useGridMetrics();
+  const [cursor, setCursor] = useState<GridCursor | null>(null);
+  const constraint = topology.constraints[topology.shown];
+  const maxCountPerDomain = topology.minCount + (constraint?.maxSkew ?? 0);
+  const needed = Math.max(isNarrow ? 5 : 10, topology.maxCount + 1, maxCountPerDomain + 1);
+  // Rounded up, so that one more pod does not rescale every bar.
   const unit = 10 ** (String(needed).length - 1);
   const span = Math.ceil(needed / unit) * unit;
-  const share = (pods: number) => `${(100 * pods) / span}%`;
-  const nameOf = ({ key, name }: Branch) => (key === '' ? name : `${shortKey(key)}=${name || '–'}`);
-  const isOver = ({ skew }: Branch) => skew !== null && skew > (rule?.maxSkew ?? 0);
-  const verdict = ({ key, feasible, nodes, refusals }: Branch) =>
+  const toPercent = (pods: number) => `${(100 * pods) / span}%`;
+  const formatBranchName = ({ key, name }: TopologyBranch) =>
+    key === '' ? name : `${shortenLabelKey(key)}=${name || '–'}`;
+  const exceedsMaxSkew = ({ skew }: TopologyBranch) =>
+    skew !== null && skew > (constraint?.maxSkew ?? 0);
+  const describeBranch = ({ key, feasible, nodes, refusals }: TopologyBranch) =>
     key === ''
-      ? refusals.map((one) => sayRefusal(one, lang)).join('; ') || words.fits
-      : words.feasibleOf(feasible, nodes);
+      ? refusals.map((refusal) => describeRefusal(refusal, lang)).join('; ') || labels.fits
+      : labels.feasibleCount(feasible, nodes);
 
-  function lineAt(row: number): Line {
-    const branch = itemAt(topology.branches, row) as Branch; // the grid asks for no others
-    const { count, skew, isHome, isOpen, depth } = branch;
+  function buildRow(row: number): GridRow {
+    const branch = getPackedItem(topology.branches, row) as TopologyBranch; // the grid requests only valid rows
+    const { count, skew, hasPod, isOpen, depth } = branch;
     const pods = (
       <>
-        <span className="board-count">{count + Number(isHome)}</span>
-        <span className="board-pods" data-countable={span <= COUNTABLE}>
-          <i style={{ width: share(count), backgroundSize: `${100 / (count || 1)}%` }} />
-          {(isHome || (skew !== null && skew + topology.least > count)) && (
-            <i data-own={isHome} style={{ width: share(1) }} />
+        <span className="board-count">{count + Number(hasPod)}</span>
+        <span className="board-pods" data-countable={span <= MAX_INDIVIDUAL_PODS}>
+          <i style={{ width: toPercent(count), backgroundSize: `${100 / (count || 1)}%` }} />
+          {(hasPod || (skew !== null && skew + topology.minCount > count)) && (
+            <i data-own={hasPod} style={{ width: toPercent(1) }} />
           )}
-          {skew !== null && <i data-line style={{ left: share(line) }} />}
+          {skew !== null && <i data-line style={{ left: toPercent(maxCountPerDomain) }} />}
         </span>
       </>
     );
-    const name = <span style={{ marginLeft: `${depth}em` }}>{nameOf(branch)}</span>;
+    const name = <span style={{ marginLeft: `${depth}em` }}>{formatBranchName(branch)}</span>;
     return {
       'data-branch': branch.name,
       'data-domain': skew !== null,
-      'data-over': isOver(branch) && rule?.isHard,
+      'data-over': exceedsMaxSkew(branch) && constraint?.isHard,
       cells: [
         { className: 'ng-name mono', 'aria-expanded': isOpen ?? undefined, children: name },
         { className: 'ng-result', children: pods },
         {
           className: 'ng-result board-skew',
-          children: isOver(branch) ? `${skew} > ${rule?.maxSkew}` : skew,
+          children: exceedsMaxSkew(branch) ? `${skew} > ${constraint?.maxSkew}` : skew,
         },
         ...(isNarrow
           ? []
           : [
               {
                 className: 'ng-result',
-                children: <span className="ng-said">{verdict(branch)}</span>,
+                children: <span className="ng-said">{describeBranch(branch)}</span>,
               },
             ]),
       ],
     };
   }
 
-  const why = useInView(String(cursor?.row ?? ''));
-  const picked = itemAt(topology.branches, cursor?.row ?? -1);
+  const explanationRef = useScrollIntoView(String(cursor?.row ?? ''));
+  const picked = getPackedItem(topology.branches, cursor?.row ?? -1);
   const heads = [
-    words.domain,
-    rule ? words.counted : words.allPods,
-    words.skewHere,
-    words.allFilters,
+    labels.domain,
+    constraint ? labels.counted : labels.allPods,
+    labels.skewHere,
+    labels.allFilters,
   ];
   return (
     <div className="verdicts">
@@ -100,46 +113,47 @@ export const Topology = memo(function Topology({
             aria-pressed={i === topology.shown}
             onClick={() => onConstraint(i)}
           >
-            {`${shortKey(topologyKey)}, maxSkew ${maxSkew}, ${isHard ? 'DoNotSchedule' : 'ScheduleAnyway'}`}
+            {`${shortenLabelKey(topologyKey)}, maxSkew ${maxSkew}, ${isHard ? 'DoNotSchedule' : 'ScheduleAnyway'}`}
           </button>
         ))}
       </div>
       <p className="board-outcome">
-        {rule === undefined ? (
-          words.noSpread
+        {constraint === undefined ? (
+          labels.noSpread
         ) : (
           <>
-            <b>{words.skewNow(topology.skew)}</b> {rule.isHard ? words.hard(line) : words.soft}{' '}
-            {rule.isDefault && words.byDefault}
+            <b>{labels.skewNow(topology.skew)}</b>{' '}
+            {constraint.isHard ? labels.hard(maxCountPerDomain) : labels.soft}{' '}
+            {constraint.isDefault && labels.byDefault}
           </>
         )}
       </p>
       <NodeGrid
         source={topology}
-        isDense={span > COUNTABLE}
-        label={words.tabs.topology}
+        isDense={span > MAX_INDIVIDUAL_PODS}
+        label={labels.tabs.topology}
         className="board-tree"
         head={heads
           .slice(0, isNarrow ? 3 : 4)
           .map((children) => ({ className: 'ng-result', children }))}
-        columns={`${Math.min(isNarrow ? 12 : 20, topology.longest * 0.6 + 7)}em minmax(0, 1fr) 7em${isNarrow ? '' : ' minmax(0, 1.2fr)'}`}
+        columns={`${Math.min(isNarrow ? 12 : 20, topology.maxNameLength * 0.6 + 7)}em minmax(0, 1fr) 7em${isNarrow ? '' : ' minmax(0, 1.2fr)'}`}
         count={topology.branches.ends.length}
-        lineAt={lineAt}
-        pitch={pitch}
+        getRow={buildRow}
+        rowHeight={pitch}
         height={height}
         cursor={picked === undefined ? null : cursor}
         onCursor={setCursor}
         onPress={({ row, column }) => {
-          const branch = itemAt(topology.branches, row);
+          const branch = getPackedItem(topology.branches, row);
           if (column === 0 && branch?.isOpen != null) onToggle(branch.path);
         }}
       />
-      <p ref={why} className="ng-why" aria-live="polite">
+      <p ref={explanationRef} className="ng-why" aria-live="polite">
         {picked && (
           <>
-            <b>{nameOf(picked)}:</b> {verdict(picked)}.{' '}
+            <b>{formatBranchName(picked)}:</b> {describeBranch(picked)}.{' '}
             {picked.skew !== null &&
-              words.skewSum(picked.skew + topology.least, topology.least, picked.skew)}
+              labels.skewSum(picked.skew + topology.minCount, topology.minCount, picked.skew)}
           </>
         )}
       </p>

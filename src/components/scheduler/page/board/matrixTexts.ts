@@ -1,3 +1,5 @@
+/** Texts of the filter and score matrix. */
+
 export const matrixTexts = {
   en: {
     caption: (pod: string) => `What each plugin says of each node for ${pod}`,
@@ -25,13 +27,14 @@ export const matrixTexts = {
       skipped: 'skipped for this pod',
       unasked: 'not asked',
     },
-    turned: 'changed',
+    changed: 'changed',
     inOrder: 'scheduler’s order',
     bestFirst: 'best first',
-    showAll: (some: number, all: number) => `${some} of ${all} nodes: show all`,
+    showAll: (shown: number, total: number) => `${shown} of ${total} nodes: show all`,
     hint: 'Pick a cell to read why.',
     tie: 'tie',
-    drawn: (count: number) => `${count} nodes share the highest total: one is chosen at random.`,
+    tieExplanation: (count: number) =>
+      `${count} nodes share the highest total: one is chosen at random.`,
     nominated: 'nominated',
     onlyOne: 'feasible; one node alone is not scored',
     soFar: 'passes what was checked',
@@ -79,13 +82,14 @@ export const matrixTexts = {
       skipped: '이 파드는 건너뜀',
       unasked: '묻지 않음',
     },
-    turned: '바뀜',
+    changed: '바뀜',
     inOrder: '스케줄러 순서로',
     bestFirst: '좋은 순서로',
-    showAll: (some: number, all: number) => `노드 ${all}개 중 ${some}개: 모두 보기`,
+    showAll: (shown: number, total: number) => `노드 ${total}개 중 ${shown}개: 모두 보기`,
     hint: '칸을 고르면 이유가 나와요.',
     tie: '동점',
-    drawn: (count: number) => `노드 ${count}개가 최고점으로 같아서 무작위로 하나를 골라요.`,
+    tieExplanation: (count: number) =>
+      `노드 ${count}개가 최고점으로 같아서 무작위로 하나를 골라요.`,
     nominated: '지명됨',
     onlyOne: '배치 가능, 하나뿐이라 채점 안 함',
     soFar: '확인한 필터는 통과',
@@ -109,18 +113,18 @@ export const matrixTexts = {
   },
 };
 
-type Sentence = Readonly<Record<keyof typeof matrixTexts, string>>;
-interface PluginWords {
-  /** On its part of a score's bar: many names begin alike. */
+type LocalizedText = Readonly<Record<keyof typeof matrixTexts, string>>;
+interface PluginTexts {
+  /** Abbreviation on the plugin's segment of a score bar, because many plugin names start alike. */
   readonly initial?: string;
-  /** Of a node that its filter passes; null = it has no column. */
-  readonly passes?: Sentence | null;
-  /** Why it has nothing to check, where there is more to say than that. */
-  readonly skips?: Sentence;
+  /** Text for a node that passes the plugin's filter, or null if the plugin has no column. */
+  readonly passes?: LocalizedText | null;
+  /** Why the plugin is skipped, if there is a specific reason. */
+  readonly skips?: LocalizedText;
 }
 
 /** Optional labels by plugin name. A plugin without an entry is shown by its name, with generic sentences. */
-export const PLUGIN_WORDS: Readonly<Record<string, PluginWords>> = {
+export const PLUGIN_TEXTS: Readonly<Record<string, PluginTexts>> = {
   NodeUnschedulable: {
     passes: { en: 'No cordon keeps the pod away.', ko: '파드를 막는 cordon이 없어요.' },
   },

@@ -1,44 +1,52 @@
 import { select } from 'd3-selection';
-import type { Box, Extent, PackingView } from '../../nodeViews';
+import type { CpuAndMemory, NodeBox, PackingView } from '../../nodeViews';
 
 /**
- * Nodes as boxes, all to one scale: width is cpu, height is memory. Pods stand corner to corner, so that what is left
- * at the top right is exactly what is free of both. The same marks go into an SVG or onto a canvas.
+ * Draws nodes as boxes on one scale: width is CPU and height is memory. Pods are placed corner to
+ * corner, so the top right remainder is exactly the free CPU and memory. The same marks render to
+ * SVG or canvas.
  */
 
-/** Beyond so many, elements cost more than a frame has. */
-const SVG_MARKS = 1_500;
-/** A node's outline, its free corner, and the pod that is asked about. */
-const MARKS_OF_A_NODE = 3;
+/** Beyond this many marks, SVG elements take longer than a frame. */
+const MAX_SVG_MARKS = 1_500;
+/** A node's outline, its free corner, and the pod being evaluated. */
+const MARKS_PER_NODE = 3;
 
-export interface Plan {
-  /** On a canvas, small and without words. */
+export interface PackingLayout {
+  /** Drawn on a canvas, small and without labels. */
   readonly isDense: boolean;
   readonly columns: number;
   readonly rows: number;
-  /** Pixels: of a node's place, and of what lies above and below its drawing there. */
+  /** Size of a node's cell, and the margins above and below its drawing, in pixels. */
   readonly width: number;
   readonly height: number;
   readonly above: number;
   readonly below: number;
 }
 
-export function planOf({ boxes: { ends }, pods }: PackingView, room: number, em: number): Plan {
-  const isDense = ends.length * MARKS_OF_A_NODE + pods > SVG_MARKS;
-  const isFew = ends.length * 18 * em <= room;
-  const columns = Math.max(1, Math.floor(room / (em * (isDense ? 4.5 : isFew ? 18 : 12))));
+export function computePackingLayout(
+  { boxes: { ends }, pods }: PackingView,
+  availableWidth: number,
+  em: number,
+): PackingLayout {
+  const isDense = ends.length * MARKS_PER_NODE + pods > MAX_SVG_MARKS;
+  const isFew = ends.length * 18 * em <= availableWidth;
+  const columns = Math.max(
+    1,
+    Math.floor(availableWidth / (em * (isDense ? 4.5 : isFew ? 18 : 12))),
+  );
   return {
     isDense,
     columns,
     rows: Math.ceil(ends.length / columns),
-    width: Math.floor(room / columns),
+    width: Math.floor(availableWidth / columns),
     height: Math.round(em * (isDense ? 4 : isFew ? 19 : 13.5)),
     above: 2,
     below: isDense ? 5 : Math.round(em * 4.7),
   };
 }
 
-export function placeOf({ columns, width, height }: Plan, index: number) {
+export function getNodeCell({ columns, width, height }: PackingLayout, index: number) {
   return {
     left: (index % columns) * width,
     top: Math.floor(index / columns) * height,
@@ -47,14 +55,14 @@ export function placeOf({ columns, width, height }: Plan, index: number) {
   };
 }
 
-interface Look {
+interface MarkStyle {
   readonly fill?: string;
   readonly stroke?: string;
   readonly dash?: readonly number[];
 }
 
-/** By the names of tokens, in the order in which they are painted. */
-const LOOKS = {
+/** Styles as CSS custom property names, in painting order. */
+const MARK_STYLES = {
   closed: { fill: '--panel', stroke: '--rule-strong' },
   open: { stroke: '--ink' },
   free: { stroke: '--rule-strong', dash: [2, 3] },
@@ -63,11 +71,11 @@ const LOOKS = {
   home: { fill: '--c-sched' },
   fits: { stroke: '--c-sched', dash: [3, 2] },
   refused: { stroke: '--fail' },
-} satisfies Record<string, Look>;
+} satisfies Record<string, MarkStyle>;
 
-export interface Mark {
-  readonly kind: keyof typeof LOOKS;
-  /** Key of the pod that is dragged by it; '' = none. */
+export interface PackingMark {
+  readonly kind: keyof typeof MARK_STYLES;
+  /** Key of the pod that this mark drags, or ''. */
   readonly pod: string;
   readonly x: number;
   readonly y: number;
@@ -76,54 +84,66 @@ export interface Mark {
 }
 
 const INSET = 5;
-/** Of its place the largest node takes this much; the rest is for what sticks out. */
-const FILLED = 0.84;
-/** A pod that asks for nothing of one resource is still seen. */
-const THINNEST = 4;
+/** The share of its cell that the largest node fills. The rest is for overflow. */
+const MAX_FILL_RATIO = 0.84;
+/** Keeps a pod visible if it requests none of a resource. */
+const MIN_TILE_SIZE = 4;
 
-export function marksOf(packing: PackingView, plan: Plan, box: Box, index: number): Mark[] {
-  const { left, top } = placeOf(plan, index);
-  const [wide, high] = [plan.width - 2 * INSET, plan.height - plan.above - plan.below];
-  const across = (cpu: number) =>
-    Math.round(Math.min(wide, (FILLED * wide * cpu) / packing.most[0]));
-  const up = (memory: number) =>
-    Math.round(Math.min(high, (FILLED * high * memory) / packing.most[1]));
-  let used: Extent = [0, 0];
-  const mark = (kind: Mark['kind'], [cpu, memory]: Extent, pod = ''): Mark => {
-    const least = pod === '' ? 0 : THINNEST;
-    const width = Math.max(least, across(used[0] + cpu) - across(used[0]));
-    // A tile without memory would be a line.
+export function buildNodeMarks(
+  packing: PackingView,
+  layout: PackingLayout,
+  box: NodeBox,
+  index: number,
+): PackingMark[] {
+  const { left, top } = getNodeCell(layout, index);
+  const [innerWidth, innerHeight] = [
+    layout.width - 2 * INSET,
+    layout.height - layout.above - layout.below,
+  ];
+  const cpuToPixels = (cpu: number) =>
+    Math.round(
+      Math.min(innerWidth, (MAX_FILL_RATIO * innerWidth * cpu) / packing.maxAllocatable[0]),
+    );
+  const memoryToPixels = (memory: number) =>
+    Math.round(
+      Math.min(innerHeight, (MAX_FILL_RATIO * innerHeight * memory) / packing.maxAllocatable[1]),
+    );
+  let used: CpuAndMemory = [0, 0];
+  const mark = (kind: PackingMark['kind'], [cpu, memory]: CpuAndMemory, pod = ''): PackingMark => {
+    const minSize = pod === '' ? 0 : MIN_TILE_SIZE;
+    const width = Math.max(minSize, cpuToPixels(used[0] + cpu) - cpuToPixels(used[0]));
+    // Without memory a tile would be a line, so use the node's full height.
     const height = packing.isFlat
-      ? up(box.allocatable[1])
-      : Math.max(least, up(used[1] + memory) - up(used[1]));
+      ? memoryToPixels(box.allocatable[1])
+      : Math.max(minSize, memoryToPixels(used[1] + memory) - memoryToPixels(used[1]));
     return {
       kind,
       pod,
       width,
       height,
-      x: left + INSET + across(used[0]),
-      y: top + plan.above + high - up(used[1]) - height,
+      x: left + INSET + cpuToPixels(used[0]),
+      y: top + layout.above + innerHeight - memoryToPixels(used[1]) - height,
     };
   };
-  const overhang = (requests: Extent, [cpu, memory]: Extent) =>
-    !plan.isDense && (cpu > requests[0] || memory > requests[1])
+  const buildLimitMarks = (requests: CpuAndMemory, [cpu, memory]: CpuAndMemory) =>
+    !layout.isDense && (cpu > requests[0] || memory > requests[1])
       ? [mark('limit', [Math.max(cpu, requests[0]), Math.max(memory, requests[1])])]
       : [];
-  const isOpen = box.refusals.length === 0;
-  const marks = [mark(isOpen ? 'open' : 'closed', box.allocatable)];
+  const isFeasible = box.refusals.length === 0;
+  const marks = [mark(isFeasible ? 'open' : 'closed', box.allocatable)];
   for (const [key, requests, limits] of box.tiles) {
-    marks.push(...overhang(requests, limits), mark('pod', requests, key));
+    marks.push(...buildLimitMarks(requests, limits), mark('pod', requests, key));
     used = [used[0] + requests[0], packing.isFlat ? 0 : used[1] + requests[1]];
   }
-  if (!packing.isFlat && box.tiles.length > 0) marks.push(mark('free', freeOf(box)));
+  if (!packing.isFlat && box.tiles.length > 0) marks.push(mark('free', getFreeResources(box)));
   const [key, requests, limits] = packing.tile;
-  if (box.name === packing.home)
-    marks.push(...overhang(requests, limits), mark('home', requests, key));
-  else marks.push(mark(isOpen ? 'fits' : 'refused', requests, key));
+  if (box.name === packing.currentNode)
+    marks.push(...buildLimitMarks(requests, limits), mark('home', requests, key));
+  else marks.push(mark(isFeasible ? 'fits' : 'refused', requests, key));
   return marks;
 }
 
-export function freeOf({ allocatable, tiles }: Box): Extent {
+export function getFreeResources({ allocatable, tiles }: NodeBox): CpuAndMemory {
   const free = (axis: 0 | 1) =>
     Math.max(
       0,
@@ -132,9 +152,9 @@ export function freeOf({ allocatable, tiles }: Box): Extent {
   return [free(0), free(1)];
 }
 
-export function drawMarks(svg: SVGSVGElement, marks: readonly Mark[]): void {
-  const look = ({ kind }: Mark): Look => LOOKS[kind];
-  const colour = (token?: string) => (token === undefined ? 'none' : `var(${token})`);
+export function drawPackingSvg(svg: SVGSVGElement, marks: readonly PackingMark[]): void {
+  const getStyle = ({ kind }: PackingMark): MarkStyle => MARK_STYLES[kind];
+  const toColor = (token?: string) => (token === undefined ? 'none' : `var(${token})`);
   select(svg)
     .selectAll('rect')
     .data(marks)
@@ -143,18 +163,22 @@ export function drawMarks(svg: SVGSVGElement, marks: readonly Mark[]): void {
     .attr('data-pod', ({ pod }) => pod || null)
     .attr('x', ({ x }) => x + 0.5)
     .attr('y', ({ y }) => y + 0.5)
-    // Neighbours of one colour are told apart by a gap.
+    // A 1 px gap separates neighbors of the same color.
     .attr('width', ({ kind, width }) => (kind === 'pod' ? width - 1 : width))
     .attr('height', ({ height }) => height)
-    .attr('stroke-dasharray', (mark) => look(mark).dash?.join(' ') ?? null)
-    .style('fill', (mark) => colour(look(mark).fill))
-    .style('stroke', (mark) => colour(look(mark).stroke))
+    .attr('stroke-dasharray', (mark) => getStyle(mark).dash?.join(' ') ?? null)
+    .style('fill', (mark) => toColor(getStyle(mark).fill))
+    .style('stroke', (mark) => toColor(getStyle(mark).stroke))
     .select('title')
     .text(({ pod }) => pod);
 }
 
-/** `top`: the height on the whole floor at which the canvas begins. */
-export function paintMarks(canvas: HTMLCanvasElement, marks: readonly Mark[], top: number): void {
+/** `top` is the canvas's y offset within the whole scrollable list. */
+export function paintPackingCanvas(
+  canvas: HTMLCanvasElement,
+  marks: readonly PackingMark[],
+  top: number,
+): void {
   const context = canvas.getContext('2d');
   if (context === null) return;
   const tokens = getComputedStyle(document.documentElement);
@@ -162,7 +186,7 @@ export function paintMarks(canvas: HTMLCanvasElement, marks: readonly Mark[], to
   context.resetTransform();
   context.clearRect(0, 0, canvas.width, canvas.height);
   context.setTransform(ratio, 0, 0, ratio, 0, -top * ratio);
-  for (const [name, { fill, stroke }] of Object.entries<Look>(LOOKS)) {
+  for (const [name, { fill, stroke }] of Object.entries<MarkStyle>(MARK_STYLES)) {
     if (fill) context.fillStyle = tokens.getPropertyValue(fill);
     if (stroke) context.strokeStyle = tokens.getPropertyValue(stroke);
     for (const { kind, x, y, width, height } of marks) {

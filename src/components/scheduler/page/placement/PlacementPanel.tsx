@@ -2,45 +2,50 @@ import './placement.css';
 import { useState } from 'react';
 import type { Size } from '../../../../scenario/panel';
 import { select } from '../../../../store/store';
-import { useAsked } from '../../../../ui/asking';
+import { usePanelQuery } from '../../../../ui/asking';
 import { Drawing } from '../../../../ui/Drawing';
-import { drawMarks, enlarged } from '../../../../ui/marks';
+import { drawMarks, enlargeSmallText } from '../../../../ui/marks';
 import { useOrrery, useOrreryState } from '../../../../ui/orrery';
 import type { PanelProps } from '../../../../ui/viewProps';
-import { castOf, isWaiting, NARROW, type PlacementInput } from './placementFrame';
+import {
+  getPlacementSubjects,
+  isUnscheduled,
+  NARROW_WIDTH,
+  type PlacementInput,
+} from './placementFrame';
 import { layoutPlacement } from './placementLayout';
 import { texts } from './placementWords';
 
-/** The picture that a lesson has ended on, at the cursor of whichever branch. */
+/** Shows a lesson's final placement figure at the cursor of any branch. */
 export default function PlacementPanel({ instant: frame, size, side, variant }: PanelProps) {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
   const [selection, setSelection] = useState<string | null>(null);
-  const scenery = useAsked('scenery', { figure: 'placement' }, side);
-  if (scenery === undefined) return <div data-busy />;
-  // Without a lesson's slow motion a message would only flicker.
-  const still = [...frame.objects.values()].filter(({ kind }) => kind !== 'flight');
-  const own = new Map(scenery);
+  const figureViews = usePanelQuery('scenery', { figure: 'placement' }, side);
+  if (figureViews === undefined) return <div data-busy />;
+  // Hide in-flight messages, which would only flicker without a lesson's slow motion.
+  const staticObjects = [...frame.objects.values()].filter(({ kind }) => kind !== 'flight');
+  const viewsByKey = new Map(figureViews);
   const objects = {
-    get: (key: string) => own.get(key) ?? frame.objects.get(key),
-    values: () => still,
+    get: (key: string) => viewsByKey.get(key) ?? frame.objects.get(key),
+    values: () => staticObjects,
   };
   const instant = { at: frame.at, objects };
   const steps =
     scenario?.figure === 'placement'
       ? scenario.lesson.map(({ scene }) => scene?.show ?? [])
-      : [USUAL];
-  const layers = liveLayers(steps, instant);
-  const { scale, ...paper } = paperOf(
-    variant === 'article' ? { ...size, height: LEAST.height + LINE } : size,
+      : [DEFAULT_LAYERS];
+  const layers = getLiveLayers(steps, instant);
+  const { scale, ...canvas } = getCanvasSize(
+    variant === 'article' ? { ...size, height: MIN_SIZE.height + CAPTION_HEIGHT } : size,
   );
-  // No way to the numbers stands in the corner here.
-  const y = paper.width < NARROW || layers.ever.has('use') ? 0 : -48;
-  const room = { x: 2, y, width: paper.width - 4, height: paper.height - y };
-  // What only travels would lie on its pod.
-  const marks = layoutPlacement({ ...layers, instant, room, lang, selection }).filter(
-    ({ via }) => via === undefined,
+  // The panel has no details button in the corner, so that space is reclaimed.
+  const y = canvas.width < NARROW_WIDTH || layers.ever.has('use') ? 0 : -48;
+  const bounds = { x: 2, y, width: canvas.width - 4, height: canvas.height - y };
+  // Marks that exist only for animation would overlap their pod.
+  const marks = layoutPlacement({ ...layers, instant, bounds, lang, selection }).filter(
+    ({ waypoints }) => waypoints === undefined,
   );
   function onSelect(id: string | null): void {
     setSelection(id);
@@ -51,47 +56,62 @@ export default function PlacementPanel({ instant: frame, size, side, variant }: 
       <Drawing
         className="placement-drawing"
         caption={texts[lang].caption}
-        marks={{ ...paper, marks: variant === 'projector' ? enlarged(marks, room) : marks }}
+        marks={{
+          ...canvas,
+          marks: variant === 'projector' ? enlargeSmallText(marks, bounds) : marks,
+        }}
         draw={drawMarks}
         scale={scale}
         onSelect={onSelect}
       />
-      <p aria-live="polite">{marks.find(({ is }) => is?.entity === selection)?.is?.label}</p>
+      <p aria-live="polite">
+        {marks.find(({ target }) => target?.entity === selection)?.target?.label}
+      </p>
     </div>
   );
 }
 
-/** Where no lesson has chosen. */
-const USUAL = ['nodes', 'pods', 'waiting', 'labels', 'taints', 'soft', 'rules'];
-/** These look back on what the lesson has done, which the viewer may have undone. */
-const BYGONE = ['later', 'field', 'reasons'];
+/** Layers used when no lesson has chosen any. */
+const DEFAULT_LAYERS = ['nodes', 'pods', 'waiting', 'labels', 'taints', 'soft', 'rules'];
+/** These layers refer to the lesson's earlier actions, which the viewer may have undone. */
+const HISTORY_LAYERS = ['later', 'field', 'reasons'];
 
-/** Those of the last step; and a pod that is refused says why, though none was in that step. */
-export function liveLayers(
+/**
+ * Returns the last step's layers. A rejected pod also gets its explanation, even if that step had
+ * none.
+ */
+export function getLiveLayers(
   steps: readonly (readonly string[])[],
   instant: PlacementInput['instant'],
 ) {
-  const last = (steps.at(-1) ?? []).filter((layer) => !BYGONE.includes(layer));
-  const hasFoot = !last.some((layer) => ['use', 'schedulers', 'rope'].includes(layer));
-  const why = hasFoot ? ['verdicts', 'message'] : [];
-  const { subject } = castOf(instant);
+  const lastLayers = (steps.at(-1) ?? []).filter((layer) => !HISTORY_LAYERS.includes(layer));
+  const hasFooter = !lastLayers.some((layer) => ['use', 'schedulers', 'rope'].includes(layer));
+  const explanationLayers = hasFooter ? ['verdicts', 'message'] : [];
+  const { subject } = getPlacementSubjects(instant);
   return {
-    show: new Set(subject !== null && isWaiting(subject) ? [...last, ...why] : last),
-    ever: new Set([...steps.flat(), ...why]),
+    show: new Set(
+      subject !== null && isUnscheduled(subject)
+        ? [...lastLayers, ...explanationLayers]
+        : lastLayers,
+    ),
+    ever: new Set([...steps.flat(), ...explanationLayers]),
   };
 }
 
-/** With less room than this it is drawn smaller. */
-const LEAST = { width: 860, height: 416 };
-/** For what a mark says when it is clicked. */
-const LINE = 24;
+/** In a smaller space the figure is scaled down. */
+const MIN_SIZE = { width: 860, height: 416 };
+/** Height of the line that shows a clicked mark's explanation. */
+const CAPTION_HEIGHT = 24;
 
-function paperOf({ width, height }: Size): Size & { readonly scale: number } {
-  if (width < NARROW) return { width, height: LEAST.height, scale: 1 };
-  const scale = Math.max(0.5, Math.min(1, width / LEAST.width, (height - LINE) / LEAST.height));
+function getCanvasSize({ width, height }: Size): Size & { readonly scale: number } {
+  if (width < NARROW_WIDTH) return { width, height: MIN_SIZE.height, scale: 1 };
+  const scale = Math.max(
+    0.5,
+    Math.min(1, width / MIN_SIZE.width, (height - CAPTION_HEIGHT) / MIN_SIZE.height),
+  );
   return {
     width: Math.floor(width / scale),
-    height: Math.max(LEAST.height, (height - LINE) / scale),
+    height: Math.max(MIN_SIZE.height, (height - CAPTION_HEIGHT) / scale),
     scale,
   };
 }

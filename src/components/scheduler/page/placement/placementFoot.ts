@@ -1,146 +1,171 @@
-import { type Mark, widthOf } from '../../../../ui/marks';
-import type { Wording } from '../../types';
-import { isWaiting, type Stage } from './placementFrame';
+/** Lays out the verbatim text below the nodes: kubectl output, the pod's Event, or a field name. */
+
+import { estimateMarkTextWidth, type Mark } from '../../../../ui/marks';
+import type { MessageParts } from '../../types';
+import { isUnscheduled, type PlacementContext } from './placementFrame';
 import { texts } from './placementWords';
 
-/** Machine text under the nodes, verbatim: what kubectl prints, the pod's event, the name of a field. */
-interface Foot {
-  /** From the lower edge of the nodes. */
+interface Footer {
+  /** Positioned relative to the bottom edge of the nodes. */
   readonly marks: readonly Mark[];
   readonly height: number;
-  /** Ids of the nodes that the selected part of the message counts. */
+  /** IDs of the nodes that the selected message fragment counts. */
   readonly counted: readonly string[];
 }
 
-interface Passage {
+interface FooterBlock {
   readonly layer: string;
-  /** Whose words they are; '' = they say it themselves. */
+  /** Source of the text, or '' if the text itself shows it. */
   readonly title: string;
-  readonly pieces: readonly Piece[];
+  readonly segments: readonly TextSegment[];
 }
-interface Piece extends Required<Pick<Mark, 'is'>> {
+interface TextSegment extends Required<Pick<Mark, 'target'>> {
   readonly text: string;
-  readonly look: string;
+  readonly className: string;
   readonly nodes?: readonly string[];
 }
 
-/** A title and one large line: nodes need not move when it comes. */
-const KEPT = 62;
+/** Space for a title and one large line, so that the nodes do not move when the footer appears. */
+const RESERVED_HEIGHT = 62;
 
-export function footOf(stage: Stage): Foot {
-  const { room, show, ever, isNarrow, big, small, selection } = stage;
-  const passages = [...printed(stage), ...message(stage), ...field(stage)].filter(({ layer }) =>
-    show.has(layer),
-  );
+export function layoutFooter(ctx: PlacementContext): Footer {
+  const { bounds, show, ever, isNarrow, largeFontSize, smallFontSize, selection } = ctx;
+  const blocks = [
+    ...buildKubectlBlock(ctx),
+    ...buildMessageBlock(ctx),
+    ...buildFieldBlock(ctx),
+  ].filter(({ layer }) => show.has(layer));
   const marks: Mark[] = [];
-  let y = passages.length === 0 ? 0 : isNarrow ? 4 : 12;
-  for (const { layer, title, pieces } of passages) {
-    const all = pieces.map(({ text }) => text).join('');
-    const size = !isNarrow && widthOf(all, big, 'mono') <= room.width ? big : small;
+  let y = blocks.length === 0 ? 0 : isNarrow ? 4 : 12;
+  for (const { layer, title, segments } of blocks) {
+    const fullText = segments.map(({ text }) => text).join('');
+    const size =
+      !isNarrow && estimateMarkTextWidth(fullText, largeFontSize, 'mono') <= bounds.width
+        ? largeFontSize
+        : smallFontSize;
     const height = Math.round(size * (isNarrow ? 1.2 : 1.4));
     if (title !== '' && !isNarrow) {
-      const words = [{ text: title, x: 0, y: 11, size: small, look: 'quiet' }];
-      marks.push({ key: title, look: 'plain', layer, x: room.x, y, width: 0, height: 22, words });
+      const words = [{ text: title, x: 0, y: 11, size: smallFontSize, className: 'quiet' }];
+      marks.push({
+        key: title,
+        className: 'plain',
+        layer,
+        x: bounds.x,
+        y,
+        width: 0,
+        height: 22,
+        texts: words,
+      });
       y += 22;
     }
-    const letter = widthOf(' ', size, 'mono');
-    const runs = flowed(pieces, Math.floor(room.width / letter));
-    for (const { piece, text, row, column } of runs)
+    const charWidth = estimateMarkTextWidth(' ', size, 'mono');
+    const runs = wrapSegments(segments, Math.floor(bounds.width / charWidth));
+    for (const { segment, text, row, column } of runs)
       marks.push({
         key: `${layer} ${row} ${column} ${text}`,
-        look: 'plain',
+        className: 'plain',
         layer,
-        is: piece.is,
-        x: room.x + column * letter,
+        target: segment.target,
+        x: bounds.x + column * charWidth,
         y: y + row * height,
-        width: text.length * letter,
+        width: text.length * charWidth,
         height,
-        words: [{ text, x: 0, y: height / 2, size, look: `mono ${piece.look}` }],
+        texts: [{ text, x: 0, y: height / 2, size, className: `mono ${segment.className}` }],
       });
     y += ((runs.at(-1)?.row ?? 0) + 1) * height;
   }
-  const isKept = !isNarrow && stage.form === 'rows' && (ever.has('message') || ever.has('field'));
-  const chosen = passages.flatMap(({ pieces }) => pieces).find(({ is }) => is.entity === selection);
+  const isReserved = !isNarrow && ctx.form === 'rows' && (ever.has('message') || ever.has('field'));
+  const selectedSegment = blocks
+    .flatMap(({ segments }) => segments)
+    .find(({ target }) => target.entity === selection);
   return {
     marks,
-    height: Math.max(y, isKept ? KEPT : 0),
-    counted: (chosen?.nodes ?? []).map((name) => `node/${name}`),
+    height: Math.max(y, isReserved ? RESERVED_HEIGHT : 0),
+    counted: (selectedSegment?.nodes ?? []).map((name) => `node/${name}`),
   };
 }
 
-/** As a terminal of so many columns would print them, but broken at spaces. */
-function flowed(pieces: readonly Piece[], columns: number) {
-  const runs: { piece: Piece; text: string; row: number; column: number }[] = [];
+/** Wraps text like a terminal with this many columns, but only at spaces. */
+function wrapSegments(segments: readonly TextSegment[], columns: number) {
+  const runs: { segment: TextSegment; text: string; row: number; column: number }[] = [];
   let [row, column] = [0, 0];
-  for (const piece of pieces)
-    for (const word of piece.text.split(/(?<= )/)) {
-      // One column is kept, so that no line begins with a comma.
+  for (const segment of segments)
+    for (const word of segment.text.split(/(?<= )/)) {
+      // One column is reserved, so that no line starts with a comma.
       if (column > 0 && /\w/.test(word) && column + word.trimEnd().length >= columns)
         [row, column] = [row + 1, 0];
       const last = runs.at(-1);
-      if (last?.piece === piece && last.row === row) last.text += word;
-      else runs.push({ piece, text: word, row, column });
+      if (last?.segment === segment && last.row === row) last.text += word;
+      else runs.push({ segment, text: word, row, column });
       column += word.length;
     }
   return runs.map((run) => ({ ...run, text: run.text.trimEnd() }));
 }
 
-const MOST_LINES = 3;
+const MAX_OUTPUT_LINES = 3;
 
-function printed({ instant }: Stage): Passage[] {
+function buildKubectlBlock({ instant }: PlacementContext): FooterBlock[] {
   const kubectl = instant.objects.get('kubectl/kubectl');
   const command = kubectl?.kind === 'kubectl' ? kubectl.commands.at(-1) : undefined;
   if (command === undefined) return [];
   const is = { entity: 'kubectl/kubectl', label: [command.line, ...command.output].join(': ') };
-  const pieces = [
-    { text: `$ ${command.line}   `, look: 'quiet', is },
-    // A drain says the same every five seconds.
+  const segments = [
+    { text: `$ ${command.line}   `, className: 'quiet', target: is },
+    // A drain prints the same line every five seconds.
     ...[...new Set(command.output)]
-      .slice(-MOST_LINES)
-      .map((line) => ({ text: `${line} `, look: 'strong', is })),
+      .slice(-MAX_OUTPUT_LINES)
+      .map((line) => ({ text: `${line} `, className: 'strong', target: is })),
   ];
-  return [{ layer: 'kubectl', title: '', pieces }];
+  return [{ layer: 'kubectl', title: '', segments }];
 }
 
-function message({ subject, review, lang }: Stage): Passage[] {
-  if (subject === null || review === null || !isWaiting(subject) || review.wording.length === 0)
+function buildMessageBlock({ subject, review, lang }: PlacementContext): FooterBlock[] {
+  if (subject === null || review === null || !isUnscheduled(subject) || review.wording.length === 0)
     return [];
-  const words = texts[lang];
-  const label = review.wording.map((one) => (typeof one === 'string' ? one : one.text)).join('');
-  const pieces = firstHalf(review.wording).map(
-    (one, i): Piece =>
-      typeof one === 'string'
-        ? { text: one, look: '', is: { entity: 'message', label } }
+  const labels = texts[lang];
+  const label = review.wording
+    .map((part) => (typeof part === 'string' ? part : part.text))
+    .join('');
+  const segments = getFilterHalf(review.wording).map(
+    (part, i): TextSegment =>
+      typeof part === 'string'
+        ? { text: part, className: '', target: { entity: 'message', label } }
         : {
-            ...one,
-            look: 'linked',
-            is: { entity: `fragment-${i}`, label: words.counts(one.nodes.toSorted().join(', ')) },
+            ...part,
+            className: 'linked',
+            target: {
+              entity: `fragment-${i}`,
+              label: labels.counts(part.nodes.toSorted().join(', ')),
+            },
           },
   );
-  return [{ layer: 'message', title: words.event(subject.pod.metadata.name), pieces }];
+  return [{ layer: 'message', title: labels.event(subject.pod.metadata.name), segments }];
 }
 
-/** What preemption adds is folded: a click on the dots says all of it. */
-function firstHalf(wording: Wording): Wording {
-  const last = wording.findLastIndex((one) => typeof one !== 'string' && one.of === 'filter');
-  const rest = wording.slice(last + 1);
-  return last < 0 || rest.every((one) => one === '.')
-    ? wording
-    : [...wording.slice(0, last + 1), '. …'];
+/** Collapses the preemption half. Clicking the ellipsis shows the whole message. */
+function getFilterHalf(parts: MessageParts): MessageParts {
+  const last = parts.findLastIndex((part) => typeof part !== 'string' && part.of === 'filter');
+  const rest = parts.slice(last + 1);
+  return last < 0 || rest.every((part) => part === '.')
+    ? parts
+    : [...parts.slice(0, last + 1), '. …'];
 }
 
-/** The pod's own rule about nodes, cut where its name turns from placing to running. */
-function field({ subject, lang }: Stage): Passage[] {
-  const words = texts[lang];
+/**
+ * Shows the pod's node affinity field name, split between its scheduling part and its execution
+ * part.
+ */
+function buildFieldBlock({ subject, lang }: PlacementContext): FooterBlock[] {
+  const labels = texts[lang];
   return Object.keys(subject?.pod.spec.affinity?.nodeAffinity ?? {}).map((name) => ({
     layer: 'field',
     title: 'spec.affinity.nodeAffinity',
-    pieces: name.split(/(?=Ignored)/).map((text, i) => ({
+    segments: name.split(/(?=Ignored)/).map((text, i) => ({
       text,
-      look: i === 0 ? '' : 'strong linked',
-      is: {
+      className: i === 0 ? '' : 'strong linked',
+      target: {
         entity: `field-${i}`,
-        label: `${text}: ${i === 0 ? words.whenPlaced : words.whenRunning}`,
+        label: `${text}: ${i === 0 ? labels.whenPlaced : labels.whenRunning}`,
       },
     })),
   }));

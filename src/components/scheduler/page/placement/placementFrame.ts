@@ -1,172 +1,189 @@
+/**
+ * Selects the pods of the placement figure and positions the nodes and pods. Every layer draws into
+ * this frame.
+ */
+
 import type { Area } from '../../../../ui/marks';
 import type { FigureProps } from '../../../../ui/viewProps';
-import type { PlacementView, StagedNode, StagedPod } from '../../placement';
-import type { Review } from '../../types';
-
-/** Who is on the stage of the placement figure, and where nodes and pods stand. Every layer draws into this frame. */
+import type { PlacementNode, PlacementPod, PlacementView } from '../../placement';
+import type { SchedulingReview } from '../../types';
 
 export interface PlacementInput
-  extends Pick<FigureProps, 'instant' | 'room' | 'show' | 'selection' | 'lang'> {
-  /** Layers of all steps: their room is kept from the start. */
+  extends Pick<FigureProps, 'instant' | 'bounds' | 'show' | 'selection' | 'lang'> {
+  /** The layers of all steps. Their space is reserved from the start. */
   readonly ever: ReadonlySet<string>;
 }
 
-export interface Cast extends Pick<PlacementView, 'nodes' | 'pods'> {
-  /** Pods that the lesson speaks of now, copies of one thing together: who waits, and who came last. */
-  readonly parties: readonly (readonly [StagedPod, ...StagedPod[]])[];
-  /** The one that verdicts and points are about; null = none. */
-  readonly subject: StagedPod | null;
-  readonly review: Review | null;
+export interface PlacementSubjects extends Pick<PlacementView, 'nodes' | 'pods'> {
+  /** The pods in focus, grouped by owner: those that are unscheduled and those created last. */
+  readonly podGroups: readonly (readonly [PlacementPod, ...PlacementPod[]])[];
+  /** The pod that filter results and scores refer to, or null. */
+  readonly subject: PlacementPod | null;
+  readonly review: SchedulingReview | null;
 }
 
-export interface Stage extends PlacementInput, Cast {
-  /** Nodes are `cards` of one size; with their pods they are as wide as their CPU, in `rows` or at the ends of a `rope`. */
+export interface PlacementContext extends PlacementInput, PlacementSubjects {
+  /**
+   * Nodes are equally sized `cards`, or, when pods are shown, as wide as their CPU, in `rows` or at
+   * the ends of a `rope`.
+   */
   readonly form: 'cards' | 'rows' | 'rope';
-  /** Who waits stands above the nodes instead of beside them. */
+  /** Unscheduled pods go above the nodes instead of beside them. */
   readonly isNarrow: boolean;
-  /** Sizes of letters. */
-  readonly big: number;
-  readonly small: number;
+  readonly largeFontSize: number;
+  readonly smallFontSize: number;
 }
 
-export interface Frame extends Stage {
-  /** For pods without a node. */
-  readonly lobby: Area;
-  /** What the nodes take, with what is said beside them. */
-  readonly field: Area;
+export interface PlacementFrame extends PlacementContext {
+  /** Area for unscheduled pods. */
+  readonly pendingArea: Area;
+  /** Area of the nodes, including the text beside them. */
+  readonly nodesArea: Area;
   readonly boxes: readonly NodeBox[];
-  /** From a node's edge to what is in it, and the height of the line with its name. */
+  /** A node's inner padding, and the height of its name line. */
   readonly pad: number;
   readonly head: number;
-  readonly sizeOf: (pod: StagedPod) => Pick<Area, 'width' | 'height'>;
-  /** Of pods that are seen on their nodes, by their ids. */
-  readonly seats: ReadonlyMap<string, Area>;
+  readonly getPodSize: (pod: PlacementPod) => Pick<Area, 'width' | 'height'>;
+  /** Areas of the pods shown on their nodes, by pod ID. */
+  readonly podAreas: ReadonlyMap<string, Area>;
 }
-export interface NodeBox extends Area, StagedNode {
-  /** Where the next pod would begin. */
+export interface NodeBox extends Area, PlacementNode {
+  /** Position of the next pod. */
   readonly free: Pick<Area, 'x' | 'y'>;
 }
 
-export const isWaiting = ({ pod }: StagedPod): boolean => !pod.spec.nodeName;
+export const isUnscheduled = ({ pod }: PlacementPod): boolean => !pod.spec.nodeName;
 
-export const isSpokenOf = ({ parties }: Cast, one: StagedPod): boolean =>
-  parties.some((party) => party.includes(one));
+export const isInFocus = ({ podGroups }: PlacementSubjects, item: PlacementPod): boolean =>
+  podGroups.some((group) => group.includes(item));
 
-/** Objects know their age to the second. */
-const TOGETHER = 1_000_000;
+/** Object timestamps have one-second resolution. */
+const TIMESTAMP_RESOLUTION_MICROS = 1_000_000;
 
-export function castOf({ objects }: FigureProps['instant']): Cast {
+export function getPlacementSubjects({ objects }: FigureProps['instant']): PlacementSubjects {
   const view = objects.get('placement');
   const { nodes = [], pods = [] } = view?.kind === 'placement' ? view : {};
-  const byOwner = new Map<string, [StagedPod, ...StagedPod[]]>();
-  const fresh = pods
+  const byOwner = new Map<string, [PlacementPod, ...PlacementPod[]]>();
+  const newPods = pods
     .filter(({ isNew }) => isNew)
     .sort((a, b) => a.createdAt - b.createdAt || (a.id < b.id ? -1 : 1));
-  for (const one of fresh) {
-    const owner = one.pod.metadata.ownerReferences?.[0]?.uid ?? one.id;
-    byOwner.set(owner, [...(byOwner.get(owner) ?? []), one] as [StagedPod]); // it has this one at least
+  for (const item of newPods) {
+    const owner = item.pod.metadata.ownerReferences?.[0]?.uid ?? item.id;
+    byOwner.set(owner, [...(byOwner.get(owner) ?? []), item] as [PlacementPod]); // the array has at least this pod
   }
-  const newest = fresh.at(-1)?.createdAt ?? 0;
-  const parties = [...byOwner.values()].filter((party) =>
-    party.some((one) => isWaiting(one) || one.createdAt >= newest - TOGETHER),
+  const newest = newPods.at(-1)?.createdAt ?? 0;
+  const podGroups = [...byOwner.values()].filter((group) =>
+    group.some(
+      (item) => isUnscheduled(item) || item.createdAt >= newest - TIMESTAMP_RESOLUTION_MICROS,
+    ),
   );
-  const tried = parties.flat().sort((a, b) => b.decided - a.decided);
-  const subject = tried.find(isWaiting) ?? tried[0] ?? null;
-  return { nodes, pods, parties, subject, review: subject?.review ?? null };
+  const byLatestAttempt = podGroups.flat().sort((a, b) => b.decisionEvent - a.decisionEvent);
+  const subject = byLatestAttempt.find(isUnscheduled) ?? byLatestAttempt[0] ?? null;
+  return { nodes, pods, podGroups, subject, review: subject?.review ?? null };
 }
 
-export const NARROW = 640;
+export const NARROW_WIDTH = 640;
 
-const PHONE = { width: 358, height: 360 };
+const PHONE_SIZE = { width: 358, height: 360 };
 
-/** A room between a phone's and a desk's has the phone's picture, larger by this much. */
-export function zoomOf({ width, height }: Area): number {
-  return width < NARROW ? Math.max(1, Math.min(width / PHONE.width, height / PHONE.height)) : 1;
+/** Returns the zoom for sizes between a phone and a desktop, which get an enlarged phone layout. */
+export function getPlacementZoom({ width, height }: Area): number {
+  return width < NARROW_WIDTH
+    ? Math.max(1, Math.min(width / PHONE_SIZE.width, height / PHONE_SIZE.height))
+    : 1;
 }
 
-export function stageOf(input: PlacementInput): Stage {
-  const { ever, room } = input;
-  const cast = castOf(input.instant);
-  const isNarrow = room.width < NARROW;
-  const hasRope = ever.has('rope') && cast.nodes.length === 2;
+export function createPlacementContext(input: PlacementInput): PlacementContext {
+  const { ever, bounds } = input;
+  const subjects = getPlacementSubjects(input.instant);
+  const isNarrow = bounds.width < NARROW_WIDTH;
+  const hasRope = ever.has('rope') && subjects.nodes.length === 2;
   return {
     ...input,
-    ...cast,
+    ...subjects,
     form: hasRope ? 'rope' : ever.has('pods') ? 'rows' : 'cards',
     isNarrow,
-    big: isNarrow ? 14 : 20,
-    small: isNarrow ? 12 : 14,
+    largeFontSize: isNarrow ? 14 : 20,
+    smallFontSize: isNarrow ? 12 : 14,
   };
 }
 
-/** The upper right corner is for the way to the numbers, on a phone for the time that has passed. */
-const CORNER = { width: 72, height: 52 };
-/** Between two pods. */
-export const SEAM = 4;
+/** The top right corner is reserved for the details button, or on a phone for the elapsed time. */
+const CORNER_SIZE = { width: 72, height: 52 };
+export const POD_GAP = 4;
 
-/** `foot` = the height of what is printed under the nodes. */
-export function frameOf(stage: Stage, foot: number): Frame {
-  const { room, form, isNarrow, nodes, pods, show } = stage;
-  const side = isNarrow || form === 'rope' ? 0 : Math.min(328, room.width * 0.28);
-  const top = room.y + CORNER.height + (isNarrow && form !== 'rope' ? 20 : 0);
+/** `footerHeight` is the height of the text below the nodes. */
+export function buildPlacementFrame(ctx: PlacementContext, footerHeight: number): PlacementFrame {
+  const { bounds, form, isNarrow, nodes, pods, show } = ctx;
+  const side = isNarrow || form === 'rope' ? 0 : Math.min(328, bounds.width * 0.28);
+  const top = bounds.y + CORNER_SIZE.height + (isNarrow && form !== 'rope' ? 20 : 0);
   const space = {
-    x: room.x + side,
+    x: bounds.x + side,
     y: top,
-    width: room.width - side,
-    height: room.y + room.height - top - foot - (isNarrow ? 0 : 12),
+    width: bounds.width - side,
+    height: bounds.y + bounds.height - top - footerHeight - (isNarrow ? 0 : 12),
   };
   const { areas, unit, ...measures } =
-    form === 'cards' ? asCards(stage, space) : byCpu(stage, space);
-  const { pad, head, tall } = measures;
-  const sizeOf = ({ requests }: StagedPod) => ({
-    width: form === 'cards' ? tall : Math.max(SEAM, (requests.cpu ?? 0) * unit - SEAM),
-    height: tall,
+    form === 'cards' ? arrangeAsCards(ctx, space) : arrangeByCpu(ctx, space);
+  const { pad, head, tall: podHeight } = measures;
+  const getPodSize = ({ requests }: PlacementPod) => ({
+    width: form === 'cards' ? podHeight : Math.max(POD_GAP, (requests.cpu ?? 0) * unit - POD_GAP),
+    height: podHeight,
   });
-  const seats = new Map<string, Area>();
+  const podAreas = new Map<string, Area>();
   const boxes = nodes.map((node, i): NodeBox => {
     const area = areas[i] ?? space;
     const corner = isNarrow ? 4 : pad * 0.6;
     const free =
       form === 'cards'
         ? {
-            x: area.x + area.width - corner - tall,
-            y: area.y + (isNarrow ? corner : area.height - corner - tall),
+            x: area.x + area.width - corner - podHeight,
+            y: area.y + (isNarrow ? corner : area.height - corner - podHeight),
           }
         : { x: area.x + pad, y: area.y + head };
-    for (const one of pods) {
+    for (const item of pods) {
       if (
-        one.pod.spec.nodeName !== node.name ||
-        isOver(one) ||
-        !(isSpokenOf(stage, one) || show.has('pods'))
+        item.pod.spec.nodeName !== node.name ||
+        hasTerminated(item) ||
+        !(isInFocus(ctx, item) || show.has('pods'))
       )
         continue;
-      seats.set(one.id, { ...free, ...sizeOf(one) });
-      free.x += (form === 'cards' ? -1 : 1) * (sizeOf(one).width + SEAM);
+      podAreas.set(item.id, { ...free, ...getPodSize(item) });
+      free.x += (form === 'cards' ? -1 : 1) * (getPodSize(item).width + POD_GAP);
     }
     return { ...node, ...area, free };
   });
   const y = areas[0]?.y ?? top;
-  const field = { ...space, y, height: Math.max(y, ...areas.map((one) => one.y + one.height)) - y };
-  const lobby = isNarrow
-    ? { x: room.x, y: room.y + 8, width: room.width - CORNER.width, height: top - room.y - 12 }
-    : { x: room.x, y, width: side - 24, height: field.height };
-  return { ...stage, lobby, field, boxes, pad, head, sizeOf, seats };
+  const nodesArea = {
+    ...space,
+    y,
+    height: Math.max(y, ...areas.map((item) => item.y + item.height)) - y,
+  };
+  const pendingArea = isNarrow
+    ? {
+        x: bounds.x,
+        y: bounds.y + 8,
+        width: bounds.width - CORNER_SIZE.width,
+        height: top - bounds.y - 12,
+      }
+    : { x: bounds.x, y, width: side - 24, height: nodesArea.height };
+  return { ...ctx, pendingArea, nodesArea, boxes, pad, head, getPodSize, podAreas };
 }
 
-/** It takes no room any more. */
-export function isOver({ pod: { status } }: StagedPod): boolean {
+/** A terminated pod uses no resources. */
+export function hasTerminated({ pod: { status } }: PlacementPod): boolean {
   return status.phase === 'Succeeded' || status.phase === 'Failed';
 }
 
-interface Arranged extends Pick<Frame, 'pad' | 'head'> {
-  /** One for each node. */
+interface NodeArrangement extends Pick<PlacementFrame, 'pad' | 'head'> {
+  /** One area per node. */
   readonly areas: readonly Area[];
-  /** Pixels for a thousandth of a CPU, and the height of a pod. */
+  /** Pixels per millicore, and the height of a pod. */
   readonly unit: number;
   readonly tall: number;
 }
 
-function asCards({ nodes, isNarrow }: Stage, space: Area): Arranged {
+function arrangeAsCards({ nodes, isNarrow }: PlacementContext, space: Area): NodeArrangement {
   const gap = isNarrow ? 4 : space.height < 400 ? 12 : 16;
   const columns = Math.max(3, Math.ceil(Math.sqrt(nodes.length)));
   const width = (space.width + gap) / columns - gap;
@@ -188,26 +205,30 @@ function asCards({ nodes, isNarrow }: Stage, space: Area): Arranged {
   };
 }
 
-function byCpu({ nodes, isNarrow, form, room }: Stage, space: Area): Arranged {
+function arrangeByCpu(
+  { nodes, isNarrow, form, bounds }: PlacementContext,
+  space: Area,
+): NodeArrangement {
   const isRope = form === 'rope';
   const [pad, gap] = isNarrow ? [5, 4] : [12, space.height < 400 ? 12 : 20];
-  const most = Math.max(1, ...nodes.map(({ allocatable }) => allocatable.cpu ?? 0));
-  // The rest is for what sticks out, and for what a node says.
+  const maxCpu = Math.max(1, ...nodes.map(({ allocatable }) => allocatable.cpu ?? 0));
+  // The remaining width is for overflow and for a node's result text.
   const share = isRope ? (isNarrow ? 0.49 : 0.46) : isNarrow ? 0.8 : 0.62;
-  const unit = (space.width * share - 2 * pad + SEAM) / most;
-  const own = isRope
-    ? Math.min(isNarrow ? 60 : 124, room.height * 0.23)
+  const unit = (space.width * share - 2 * pad + POD_GAP) / maxCpu;
+  const availableHeight = isRope
+    ? Math.min(isNarrow ? 60 : 124, bounds.height * 0.23)
     : (space.height + gap) / nodes.length - gap;
-  const height = Math.min(isNarrow ? 96 : 128, own);
+  const height = Math.min(isNarrow ? 96 : 128, availableHeight);
   const head = isNarrow ? 22 : Math.min(48, height * 0.4);
-  // Where nothing has room beside a node, it speaks in a line under its pods.
-  const tall = Math.max(12, height - head - (isNarrow && !isRope ? 20 : pad));
-  const spare = isRope || isNarrow ? 0 : (space.height + gap - nodes.length * (height + gap)) / 3;
+  // Without space beside a node, its result goes on a line below its pods.
+  const podHeight = Math.max(12, height - head - (isNarrow && !isRope ? 20 : pad));
+  const topMargin =
+    isRope || isNarrow ? 0 : (space.height + gap - nodes.length * (height + gap)) / 3;
   const areas = nodes.map(({ allocatable }, i) => {
-    const width = (allocatable.cpu ?? 0) * unit - SEAM + 2 * pad;
+    const width = (allocatable.cpu ?? 0) * unit - POD_GAP + 2 * pad;
     return isRope
       ? { x: space.x + i * (space.width - width), y: space.y, width, height }
-      : { x: space.x, y: space.y + spare + i * (height + gap), width, height };
+      : { x: space.x, y: space.y + topMargin + i * (height + gap), width, height };
   });
-  return { areas, unit, tall, pad, head };
+  return { areas, unit, tall: podHeight, pad, head };
 }

@@ -1,332 +1,409 @@
-import { shortKey } from '../../../../explain/refusalWords';
-import { type Area, fitted, type Mark, type Word, widthOf, wrapped } from '../../../../ui/marks';
-import type { StagedPod } from '../../placement';
-import { footOf } from './placementFoot';
+import { shortenLabelKey } from '../../../../explain/refusalWords';
 import {
-  type Frame,
-  frameOf,
-  isSpokenOf,
-  isWaiting,
+  type Area,
+  estimateMarkTextWidth,
+  fitMarkText,
+  type Mark,
+  type MarkText,
+  wrapMarkText,
+} from '../../../../ui/marks';
+import type { PlacementPod } from '../../placement';
+import { layoutFooter } from './placementFoot';
+import {
+  buildPlacementFrame,
+  createPlacementContext,
+  isInFocus,
+  isUnscheduled,
   type NodeBox,
+  type PlacementContext,
+  type PlacementFrame,
   type PlacementInput,
-  SEAM,
-  type Stage,
-  stageOf,
+  POD_GAP,
 } from './placementFrame';
-import { knotOf, ropeMarks } from './placementRope';
-import { bySchedulers, byUse } from './placementUse';
+import { getRopePodArea, layoutRope } from './placementRope';
+import { arrangeBySchedulers, arrangeByUsage } from './placementUse';
 import {
-  cpuOf,
-  namesOf,
-  needsOf,
-  notesOf,
-  sayNode,
-  sayPod,
-  sayVerdict,
+  describeFilterResult,
+  describePlacementNode,
+  describePlacementPod,
+  formatCpu,
+  getPodNameVariants,
+  getPodNoteVariants,
+  getPodRequirements,
   texts,
 } from './placementWords';
-import { type Arrangement, inZones, spreadOut } from './placementZones';
+import { type Arrangement, arrangeBySpread, arrangeByZones } from './placementZones';
 
-/** One instant of the placement figure. A new layer is a function from the frame to marks, and a line here. */
+/**
+ * Lays out one instant of the placement figure. To add a layer, write a function from the frame to
+ * marks and call it here.
+ */
 export function layoutPlacement(input: PlacementInput): readonly Mark[] {
-  const stage = stageOf(input);
-  const foot = footOf(stage);
-  const { marks: own, under } = arranged(stage, foot.height);
-  const marks = [...own, ...foot.marks.map((mark) => ({ ...mark, y: mark.y + under }))];
-  const lit = new Set([input.selection, ...foot.counted]);
+  const ctx = createPlacementContext(input);
+  const footer = layoutFooter(ctx);
+  const { marks: mainMarks, under } = chooseArrangement(ctx, footer.height);
+  const marks = [...mainMarks, ...footer.marks.map((mark) => ({ ...mark, y: mark.y + under }))];
+  const highlighted = new Set([input.selection, ...footer.counted]);
   return marks
     .filter(({ layer }) => input.show.has(layer))
     .map((mark) =>
-      mark.is && lit.has(mark.is.entity) ? { ...mark, look: `${mark.look} lit` } : mark,
+      mark.target && highlighted.has(mark.target.entity)
+        ? { ...mark, className: `${mark.className} lit` }
+        : mark,
     );
 }
 
-/** Some layers need nodes and pods to stand otherwise, all through their lesson. */
-function arranged(stage: Stage, foot: number): Arrangement {
-  const { ever } = stage;
-  if (ever.has('spread')) return spreadOut(stage);
-  if (ever.has('zones')) return inZones(stage);
-  if (ever.has('use')) return byUse(stage);
-  return ever.has('schedulers') ? bySchedulers(stage) : inFrame(frameOf(stage, foot));
+/** Some layers need a different arrangement of nodes and pods throughout their lesson. */
+function chooseArrangement(ctx: PlacementContext, footerHeight: number): Arrangement {
+  const { ever } = ctx;
+  if (ever.has('spread')) return arrangeBySpread(ctx);
+  if (ever.has('zones')) return arrangeByZones(ctx);
+  if (ever.has('use')) return arrangeByUsage(ctx);
+  return ever.has('schedulers')
+    ? arrangeBySchedulers(ctx)
+    : layoutInFrame(buildPlacementFrame(ctx, footerHeight));
 }
 
-function inFrame(frame: Frame): Arrangement {
-  const lobby = lobbyOf(frame);
-  const places = new Map([...lobby.places, ...frame.seats]);
-  const under = frame.field.y + frame.field.height;
+function layoutInFrame(frame: PlacementFrame): Arrangement {
+  const pending = layoutPendingPods(frame);
+  const podAreas = new Map([...pending.podAreas, ...frame.podAreas]);
+  const under = frame.nodesArea.y + frame.nodesArea.height;
   const marks = [
-    ...frame.boxes.flatMap((box) => [nodeMark(frame, box), ...tagMarks(frame, box)]),
-    ...frame.boxes.flatMap((box) => verdictMarks(frame, box)),
-    ...lobby.marks,
-    ...ropeMarks(frame),
-    ...frame.pods.flatMap((one) => {
-      const place = places.get(one.id);
-      return place === undefined
+    ...frame.boxes.flatMap((box) => [layoutNode(frame, box), ...layoutTags(frame, box)]),
+    ...frame.boxes.flatMap((box) => layoutFilterResult(frame, box)),
+    ...pending.marks,
+    ...layoutRope(frame),
+    ...frame.pods.flatMap((item) => {
+      const podArea = podAreas.get(item.id);
+      return podArea === undefined
         ? []
         : [
-            ...nominationMarks(frame, one, place),
-            podMark(frame, one, place),
-            ...countdownMarks(frame, one, place),
+            ...layoutNomination(frame, item, podArea),
+            layoutPod(frame, item, podArea),
+            ...layoutCountdown(frame, item, podArea),
           ];
     }),
-    ...probeMarks(frame, places),
-    ...laterMarks(frame),
+    ...layoutTrialAnimation(frame, podAreas),
+    ...layoutElapsedTime(frame),
   ];
   return { marks, under };
 }
 
-function verdictOf({ review, show }: Frame, { name }: NodeBox) {
-  return show.has('verdicts') ? review?.nodes.find((one) => one.name === name) : undefined;
+function getNodeReview({ review, show }: PlacementFrame, { name }: NodeBox) {
+  return show.has('verdicts') ? review?.nodes.find((item) => item.name === name) : undefined;
 }
 
-/** A node speaks when the pod's outline reaches it. The scheduler asks them side by side, so any order is true. */
-function turnOf({ boxes }: Frame, box: NodeBox): readonly [number, number] {
+/**
+ * A node's result appears when the pod's outline reaches it. The scheduler filters nodes in
+ * parallel, so any order is accurate.
+ */
+function getRevealSpan({ boxes }: PlacementFrame, box: NodeBox): readonly [number, number] {
   const end = (boxes.indexOf(box) + 1) / boxes.length;
   return [end - 0.25 / boxes.length, end];
 }
 
-/** Sentences name the nodes that are drawn with their pods. */
-function nameSizeOf({ form, head, big, small }: Frame, { width }: NodeBox): number {
-  return form !== 'cards' && head >= 34 && width >= 400 ? big : small;
+/**
+ * Nodes that are drawn with their pods get a larger name, because the lesson text refers to them.
+ */
+function getNameFontSize(
+  { form, head, largeFontSize, smallFontSize }: PlacementFrame,
+  { width }: NodeBox,
+): number {
+  return form !== 'cards' && head >= 34 && width >= 400 ? largeFontSize : smallFontSize;
 }
 
-/** Where the line of name, tags and CPU ends: that of a small node runs on beside it. */
-function headEndOf(frame: Frame, box: NodeBox): number {
-  const { pad, small } = frame;
-  const tag = tagMarks(frame, box).at(-1);
+/**
+ * Returns where the header line of name, tags and CPU ends. On a small node it extends past the
+ * edge.
+ */
+function getHeaderEndX(frame: PlacementFrame, box: NodeBox): number {
+  const { pad, smallFontSize } = frame;
+  const tag = layoutTags(frame, box).at(-1);
   const taken = tag
     ? tag.x + tag.width
-    : box.x + pad + widthOf(box.name, nameSizeOf(frame, box), 'mono');
-  const cpu = widthOf(cpuOf(box.allocatable.cpu), small, 'mono') + SEAM;
+    : box.x + pad + estimateMarkTextWidth(box.name, getNameFontSize(frame, box), 'mono');
+  const cpu =
+    estimateMarkTextWidth(formatCpu(box.allocatable.cpu), smallFontSize, 'mono') + POD_GAP;
   const edge = box.x + box.width;
-  return taken + cpu <= edge - pad ? edge - pad : Math.max(taken, edge) + SEAM + cpu;
+  return taken + cpu <= edge - pad ? edge - pad : Math.max(taken, edge) + POD_GAP + cpu;
 }
 
-function nodeMark(frame: Frame, box: NodeBox): Mark {
-  const { pad, head, small, form, lang } = frame;
+function layoutNode(frame: PlacementFrame, box: NodeBox): Mark {
+  const { pad, head, smallFontSize, form, lang } = frame;
   const { id, name, x, y, width, height } = box;
-  const verdict = verdictOf(frame, box);
+  const verdict = getNodeReview(frame, box);
   const state =
     verdict === undefined ? '' : verdict.refusals.length === 0 ? 'feasible' : 'refusing';
-  const line = { y: head / 2 + (form === 'cards' ? head / 10 : 0), size: small };
-  const end = headEndOf(frame, box);
+  const line = { y: head / 2 + (form === 'cards' ? head / 10 : 0), size: smallFontSize };
+  const end = getHeaderEndX(frame, box);
   const hasCpu =
-    form !== 'cards' && end <= (form === 'rows' ? frame.room.x + frame.room.width : x + width);
-  const cpu = { ...line, text: cpuOf(box.allocatable.cpu), x: end - x, look: 'quiet right' };
+    form !== 'cards' && end <= (form === 'rows' ? frame.bounds.x + frame.bounds.width : x + width);
+  const cpu = {
+    ...line,
+    text: formatCpu(box.allocatable.cpu),
+    x: end - x,
+    className: 'quiet right',
+  };
   return {
     key: id,
-    look: `machine ${state}`,
+    className: `machine ${state}`,
     layer: 'nodes',
-    is: { entity: id, label: sayNode(box, verdict, lang) },
+    target: { entity: id, label: describePlacementNode(box, verdict, lang) },
     x,
     y,
     width,
     height,
-    span: verdict === undefined ? [0, 1] : turnOf(frame, box),
-    words: [
+    timeSpan: verdict === undefined ? [0, 1] : getRevealSpan(frame, box),
+    texts: [
       {
         ...line,
-        size: nameSizeOf(frame, box),
+        size: getNameFontSize(frame, box),
         text: name,
         x: pad,
-        look: state === 'feasible' ? 'mono strong' : 'mono',
+        className: state === 'feasible' ? 'mono strong' : 'mono',
       },
       ...(hasCpu ? [cpu] : []),
     ],
   };
 }
 
-/** What people have put on a node; what Kubernetes writes on every one is no news. */
-function tagMarks(frame: Frame, box: NodeBox): Mark[] {
-  const { show, lang, pad, head, big, small, subject } = frame;
-  const words = texts[lang];
+/** Lays out user-defined labels, images and taints. Standard Kubernetes labels are omitted. */
+function layoutTags(frame: PlacementFrame, box: NodeBox): Mark[] {
+  const { show, lang, pad, head, largeFontSize, smallFontSize, subject } = frame;
+  const labels = texts[lang];
   const { metadata, spec, status } = box.node;
   const image = subject?.pod.spec.containers[0]?.image ?? '';
   const tags = [
     ...Object.entries(metadata.labels ?? {})
-      .filter(([key]) => shortKey(key) === key)
-      .map((pair) => ({ layer: 'labels', text: pair.join('='), does: words.label })),
+      .filter(([key]) => shortenLabelKey(key) === key)
+      .map((pair) => ({ layer: 'labels', text: pair.join('='), explanation: labels.label })),
     ...(status.images ?? [])
       .filter(({ names }) => names.includes(image))
-      .map(() => ({ layer: 'image', text: words.voices.image, does: words.hasImage(image) })),
+      .map(() => ({
+        layer: 'image',
+        text: labels.scoreNames.image,
+        explanation: labels.hasImage(image),
+      })),
     ...(spec.taints ?? []).map(({ key, value, effect }) => ({
       layer: effect === 'PreferNoSchedule' ? 'soft' : 'taints',
-      text: `${shortKey(key)}${value ? `=${value}` : ''}:${effect}`,
-      does: words.effects[effect],
+      text: `${shortenLabelKey(key)}${value ? `=${value}` : ''}:${effect}`,
+      explanation: labels.effects[effect],
     })),
   ].filter(({ layer }) => show.has(layer));
-  let x = box.x + 2 * pad + widthOf(box.name, nameSizeOf(frame, box), 'mono');
-  const room = box.x + box.width - x - 4 * small;
+  let x = box.x + 2 * pad + estimateMarkTextWidth(box.name, getNameFontSize(frame, box), 'mono');
+  const availableWidth = box.x + box.width - x - 4 * smallFontSize;
   const size =
-    head >= 34 && widthOf(tags.map(({ text }) => `${text}  `).join(''), big, 'mono') <= room
-      ? big
-      : small;
-  return tags.map(({ layer, text, does }, i) => {
-    const [width, height] = [widthOf(`${text} `, size, 'mono') + 2, Math.round(size * 1.35)];
-    x += width + SEAM;
+    head >= 34 &&
+    estimateMarkTextWidth(tags.map(({ text }) => `${text}  `).join(''), largeFontSize, 'mono') <=
+      availableWidth
+      ? largeFontSize
+      : smallFontSize;
+  return tags.map(({ layer, text, explanation }, i) => {
+    const [width, height] = [
+      estimateMarkTextWidth(`${text} `, size, 'mono') + 2,
+      Math.round(size * 1.35),
+    ];
+    x += width + POD_GAP;
     return {
       key: `${box.id} ${text}`,
-      look: `badge of-${layer}`,
+      className: `badge of-${layer}`,
       layer,
-      is: { entity: `tag-${box.name}-${i}`, label: `${text}: ${does}` },
-      x: x - width - SEAM,
+      target: { entity: `tag-${box.name}-${i}`, label: `${text}: ${explanation}` },
+      x: x - width - POD_GAP,
       y: box.y + (head - height) / 2,
       width,
       height,
-      words: [{ text, x: width / 2, y: height / 2, size, look: 'mono middle' }],
+      texts: [{ text, x: width / 2, y: height / 2, size, className: 'mono middle' }],
     };
   });
 }
 
-/** The line in which a node speaks. */
-function speechOf(frame: Frame, box: NodeBox): Area {
-  const { form, isNarrow, pad, head, field, big } = frame;
+/** Returns the area for a node's result text. */
+function getResultArea(frame: PlacementFrame, box: NodeBox): Area {
+  const { form, isNarrow, pad, head, nodesArea, largeFontSize } = frame;
   const inside = { x: box.x + pad, width: box.width - pad - 2 };
-  if (form === 'cards') return { ...inside, y: box.y + head, height: isNarrow ? 14 : big * 1.4 };
+  if (form === 'cards')
+    return { ...inside, y: box.y + head, height: isNarrow ? 14 : largeFontSize * 1.4 };
   if (isNarrow)
     return {
       ...inside,
-      width: Math.max(inside.width, field.width * (form === 'rows' ? 0.7 : 0)),
+      width: Math.max(inside.width, nodesArea.width * (form === 'rows' ? 0.7 : 0)),
       y: box.y + box.height - 20,
       height: 20,
     };
-  const x = Math.max(box.x + box.width, headEndOf(frame, box)) + 20;
-  return { x, y: box.y, width: field.x + field.width - x, height: head };
+  const x = Math.max(box.x + box.width, getHeaderEndX(frame, box)) + 20;
+  return { x, y: box.y, width: nodesArea.x + nodesArea.width - x, height: head };
 }
 
-function verdictMarks(frame: Frame, box: NodeBox): Mark[] {
-  const { subject, review, show, lang, big, small, form, isNarrow } = frame;
+function layoutFilterResult(frame: PlacementFrame, box: NodeBox): Mark[] {
+  const { subject, review, show, lang, largeFontSize, smallFontSize, form, isNarrow } = frame;
   if (subject === null || review === null) return [];
-  const area = speechOf(frame, box);
-  const said = { ...area, look: 'plain', span: turnOf(frame, box) };
-  const line = { x: 0, y: area.height / 2, size: big };
-  const verdict = verdictOf(frame, box);
+  const area = getResultArea(frame, box);
+  const base = { ...area, className: 'plain', timeSpan: getRevealSpan(frame, box) };
+  const line = { x: 0, y: area.height / 2, size: largeFontSize };
+  const verdict = getNodeReview(frame, box);
   if (verdict === undefined)
     return [
       {
-        ...said,
+        ...base,
         key: `asked ${box.id}`,
         layer: 'asked',
-        words: [{ ...line, text: '?', look: 'quiet' }],
+        texts: [{ ...line, text: '?', className: 'quiet' }],
       },
     ];
   const [refusal] = verdict.refusals;
   const total = show.has('totals') ? verdict.score?.total : undefined;
-  const text = total === undefined ? sayVerdict(refusal, frame, lang) : texts[lang].points(total);
+  const text =
+    total === undefined ? describeFilterResult(refusal, frame, lang) : texts[lang].points(total);
   const isStrong = refusal === undefined && (total === undefined || review.node === box.name);
   const indent = isNarrow ? 14 : 26;
   const isTight = form === 'cards' && area.width < 200;
-  const size = !isTight && widthOf(text, big) <= area.width - indent ? big : small;
-  const words: Word[] = [
-    { ...line, text: refusal ? '✗' : '✓', look: refusal ? 'no' : 'yes' },
-    ...wrapped(text, size, area.width - indent).map((part, i) => ({
+  const size =
+    !isTight && estimateMarkTextWidth(text, largeFontSize) <= area.width - indent
+      ? largeFontSize
+      : smallFontSize;
+  const words: MarkText[] = [
+    { ...line, text: refusal ? '✗' : '✓', className: refusal ? 'no' : 'yes' },
+    ...wrapMarkText(text, size, area.width - indent).map((part, i) => ({
       text: part,
       x: indent,
       y: line.y + i * size * 1.15,
       size,
-      look: isStrong ? 'strong' : '',
+      className: isStrong ? 'strong' : '',
     })),
   ];
-  const marks: Mark[] = [{ ...said, key: `${box.id} says ${text}`, layer: 'verdicts', words }];
-  const sticksOut = form === 'rows' && refusal?.operands.some(({ resource }) => resource === 'cpu');
-  if (isWaiting(subject) && (refusal === undefined || sticksOut))
+  const marks: Mark[] = [
+    { ...base, key: `${box.id} says ${text}`, layer: 'verdicts', texts: words },
+  ];
+  const overflows = form === 'rows' && refusal?.operands.some(({ resource }) => resource === 'cpu');
+  if (isUnscheduled(subject) && (refusal === undefined || overflows))
     marks.push({
-      ...said,
-      ...trialOf(frame, box, subject),
+      ...base,
+      ...getTrialArea(frame, box, subject),
       key: `trial ${box.id}`,
-      look: sticksOut ? 'trial over' : 'trial',
+      className: overflows ? 'trial over' : 'trial',
       layer: 'verdicts',
     });
   return marks;
 }
 
-/** Where a pod would stand on a node. */
-function trialOf({ sizeOf, room }: Frame, { free }: NodeBox, pod: StagedPod): Area {
-  const { width, height } = sizeOf(pod);
-  return { ...free, width: Math.min(width, room.x + room.width - free.x), height };
+/** Returns the area that a pod would occupy on a node. */
+function getTrialArea(
+  { getPodSize, bounds }: PlacementFrame,
+  { free }: NodeBox,
+  pod: PlacementPod,
+): Area {
+  const { width, height } = getPodSize(pod);
+  return { ...free, width: Math.min(width, bounds.x + bounds.width - free.x), height };
 }
 
-/** The pod's outline tries node after node, once for each search. */
-function probeMarks(frame: Frame, places: ReadonlyMap<string, Area>): Mark[] {
+/** Animates the pod's outline across the nodes, once per scheduling attempt. */
+function layoutTrialAnimation(frame: PlacementFrame, podAreas: ReadonlyMap<string, Area>): Mark[] {
   const { subject, review, show, boxes } = frame;
-  const start = places.get(subject?.id ?? '');
-  if (subject === null || review === null || start === undefined || !isWaiting(subject)) return [];
+  const start = podAreas.get(subject?.id ?? '');
+  if (subject === null || review === null || start === undefined || !isUnscheduled(subject))
+    return [];
   const layer = show.has('verdicts') ? 'verdicts' : 'asked';
-  const via = boxes.map((box) => trialOf(frame, box, subject));
-  return [{ ...start, key: `${layer} ${subject.decided}`, look: 'trial probe', layer, via }];
+  const via = boxes.map((box) => getTrialArea(frame, box, subject));
+  return [
+    {
+      ...start,
+      key: `${layer} ${subject.decisionEvent}`,
+      className: 'trial probe',
+      layer,
+      waypoints: via,
+    },
+  ];
 }
 
-/** Those who wait, and what they ask for. That stays when they have gone, beside the places that they have left. */
-function lobbyOf(frame: Frame): { places: Map<string, Area>; marks: Mark[] } {
-  const { lobby, parties, form, isNarrow, big, small, lang, sizeOf } = frame;
-  const places = new Map<string, Area>();
+/**
+ * Lays out unscheduled pods and their requirements. The requirements stay beside the vacated spots
+ * after the pods are scheduled.
+ */
+function layoutPendingPods(frame: PlacementFrame): { podAreas: Map<string, Area>; marks: Mark[] } {
+  const { pendingArea, podGroups, form, isNarrow, largeFontSize, smallFontSize, lang, getPodSize } =
+    frame;
+  const podAreas = new Map<string, Area>();
   const marks: Mark[] = [];
   if (form === 'rope') {
-    for (const one of parties.flat()) places.set(one.id, knotOf(frame, one));
-    return { places, marks };
+    for (const item of podGroups.flat()) podAreas.set(item.id, getRopePodArea(frame, item));
+    return { podAreas, marks };
   }
-  const width = isNarrow ? lobby.width / parties.length : lobby.width;
-  let { x, y } = lobby;
-  for (const party of parties) {
-    const [first] = party;
-    const needs = needsOf(first, frame);
-    const own = sizeOf(first);
+  const width = isNarrow ? pendingArea.width / podGroups.length : pendingArea.width;
+  let { x, y } = pendingArea;
+  for (const group of podGroups) {
+    const [first] = group;
+    const needs = getPodRequirements(first, frame);
+    const naturalSize = getPodSize(first);
     const size = {
-      width: Math.min(width, own.width),
-      height: Math.min(own.height, isNarrow ? 34 : 68),
+      width: Math.min(width, naturalSize.width),
+      height: Math.min(naturalSize.height, isNarrow ? 34 : 68),
     };
-    const columns = isNarrow ? party.length : Math.floor((width + SEAM) / (size.width + SEAM));
-    const stride = Math.min(size.width + SEAM, (width - size.width) / Math.max(1, columns - 1));
-    party.forEach((one, i) => {
-      const place = {
+    const columns = isNarrow
+      ? group.length
+      : Math.floor((width + POD_GAP) / (size.width + POD_GAP));
+    const stride = Math.min(size.width + POD_GAP, (width - size.width) / Math.max(1, columns - 1));
+    group.forEach((item, i) => {
+      const podArea = {
         ...size,
         x: x + (i % columns) * stride,
-        y: y + Math.floor(i / columns) * (size.height + SEAM),
+        y: y + Math.floor(i / columns) * (size.height + POD_GAP),
       };
-      places.set(one.id, place);
-      if (needs.length === 0 || isWaiting(one)) return;
-      const words = form === 'cards' || party.length > 1 ? [] : podWords(frame, one, place, []);
+      podAreas.set(item.id, podArea);
+      if (needs.length === 0 || isUnscheduled(item)) return;
+      const words =
+        form === 'cards' || group.length > 1 ? [] : layoutPodLabel(frame, item, podArea, []);
       marks.push({
-        ...place,
-        key: `left ${one.pod.metadata.uid}`,
-        look: 'vacated',
+        ...podArea,
+        key: `left ${item.pod.metadata.uid}`,
+        className: 'vacated',
         layer: 'waiting',
-        words,
+        texts: words,
       });
     });
-    const name = namesOf(first).at(-1) ?? '';
+    const name = getPodNameVariants(first).at(-1) ?? '';
     if (form === 'cards') {
-      const at = Math.min(columns, party.length) * stride + big / 2;
-      const words = [{ text: name, x: at, y: size.height / 2, size: big, look: 'strong' }];
-      marks.push({ x, y, ...size, key: `name ${name}`, look: 'plain', layer: 'waiting', words });
+      const at = Math.min(columns, group.length) * stride + largeFontSize / 2;
+      const words = [
+        { text: name, x: at, y: size.height / 2, size: largeFontSize, className: 'strong' },
+      ];
+      marks.push({
+        x,
+        y,
+        ...size,
+        key: `name ${name}`,
+        className: 'plain',
+        layer: 'waiting',
+        texts: words,
+      });
     }
     const top =
       y +
-      Math.ceil(party.length / columns) * (size.height + SEAM) +
+      Math.ceil(group.length / columns) * (size.height + POD_GAP) +
       (form === 'cards' && !isNarrow ? 12 : 0);
     const lines = needs.flatMap(({ title, items }) =>
       isNarrow
-        ? wrapped(`${title}: ${items.join(', ')}`, small, width).map((text) => ({
+        ? wrapMarkText(`${title}: ${items.join(', ')}`, smallFontSize, width).map((text) => ({
             text,
-            size: small,
-            look: '',
+            size: smallFontSize,
+            className: '',
           }))
         : [
-            { text: title, size: small, look: 'quiet' },
+            { text: title, size: smallFontSize, className: 'quiet' },
             ...items
-              .flatMap((item) => wrapped(item, big, width))
-              .map((text) => ({ text, size: big, look: '' })),
+              .flatMap((item) => wrapMarkText(item, largeFontSize, width))
+              .map((text) => ({ text, size: largeFontSize, className: '' })),
           ],
     );
     const step = isNarrow ? 15 : form === 'cards' ? 30 : 23;
-    // Between two pods a rule could be taken for that of either.
+    // Text between two pods would be ambiguous, so it goes beside the pod where it fits.
     const indent = size.width + 12;
     const isBeside =
       form === 'rows' &&
-      party.length === 1 &&
-      lines.every((line) => indent + widthOf(line.text, line.size) <= width);
+      group.length === 1 &&
+      lines.every((line) => indent + estimateMarkTextWidth(line.text, line.size) <= width);
     const height = lines.length * step;
-    const label = `${name}: ${needs.map(({ title, items, does }) => `${title} ${items.join(', ')}. ${texts[lang].does[does]}`).join(' ')}`;
+    const label = `${name}: ${needs.map(({ title, items, phase }) => `${title} ${items.join(', ')}. ${texts[lang].does[phase]}`).join(' ')}`;
     if (lines.length > 0)
       marks.push({
         ...(isBeside
@@ -334,142 +411,159 @@ function lobbyOf(frame: Frame): { places: Map<string, Area>; marks: Mark[] } {
           : { x, y: top, width }),
         height,
         key: label,
-        look: 'plain',
+        className: 'plain',
         layer: frame.show.has('needs') ? 'needs' : 'rules',
-        is: { entity: `needs-${name}`, label },
-        words: lines.map((line, i) => ({ ...line, x: 0, y: (i + 0.5) * step })),
+        target: { entity: `needs-${name}`, label },
+        texts: lines.map((line, i) => ({ ...line, x: 0, y: (i + 0.5) * step })),
       });
     if (isNarrow) x += width;
     else y = top + Math.max(height, 2 * step) + 20;
   }
-  return { places, marks };
+  return { podAreas, marks };
 }
 
-function podWords(
-  { big, small }: Frame,
-  one: StagedPod,
+function layoutPodLabel(
+  { largeFontSize, smallFontSize }: PlacementFrame,
+  item: PlacementPod,
   area: Area,
   notes: readonly string[],
-): Word[] {
+): MarkText[] {
   const { width, height } = area;
   const [x, y] = [width / 2, height / 2];
-  const size = height >= 42 ? big : small;
+  const size = height >= 42 ? largeFontSize : smallFontSize;
   const note =
-    height < 2 * small + 2
+    height < 2 * smallFontSize + 2
       ? []
-      : fitted(notes, [small, 12], width - 2, { x, y: y + size * 0.58, look: 'middle' });
-  const line = { x, y: y - note.length * small * 0.6, look: 'mono middle' };
-  const names = [size, small].flatMap((own) =>
-    fitted(namesOf(one), [own], width - (own > 14 ? 16 : 4), line),
+      : fitMarkText(notes, [smallFontSize, 12], width - 2, {
+          x,
+          y: y + size * 0.58,
+          className: 'middle',
+        });
+  const line = { x, y: y - note.length * smallFontSize * 0.6, className: 'mono middle' };
+  const names = [size, smallFontSize].flatMap((fontSize) =>
+    fitMarkText(getPodNameVariants(item), [fontSize], width - (fontSize > 14 ? 16 : 4), line),
   );
   return [...names.slice(0, 1), ...note];
 }
 
-function podMark(frame: Frame, one: StagedPod, area: Area): Mark {
-  const { metadata } = one.pod;
-  const notes = notesOf(one, frame);
-  const words = frame.form === 'cards' ? [] : podWords(frame, one, area, notes);
-  if (frame.form === 'rope' && isWaiting(one) && words.length === 0)
+function layoutPod(frame: PlacementFrame, item: PlacementPod, area: Area): Mark {
+  const { metadata } = item.pod;
+  const notes = getPodNoteVariants(item, frame);
+  const words = frame.form === 'cards' ? [] : layoutPodLabel(frame, item, area, notes);
+  if (frame.form === 'rope' && isUnscheduled(item) && words.length === 0)
     words.push({
       text: metadata.name,
       x: area.width / 2,
       y: area.height + 10,
-      size: frame.small,
-      look: 'mono middle quiet',
+      size: frame.smallFontSize,
+      className: 'mono middle quiet',
     });
-  const label = sayPod(one, frame.lang);
+  const label = describePlacementPod(item, frame.lang);
   return {
     ...area,
     key: metadata.uid,
-    look: `tenant${isSpokenOf(frame, one) ? ' fresh' : ''}${metadata.deletionTimestamp ? ' ending' : ''}`,
-    layer: isWaiting(one) || !frame.show.has('pods') ? 'waiting' : 'pods',
-    is: { entity: one.id, label },
-    words,
+    className: `tenant${isInFocus(frame, item) ? ' fresh' : ''}${metadata.deletionTimestamp ? ' ending' : ''}`,
+    layer: isUnscheduled(item) || !frame.show.has('pods') ? 'waiting' : 'pods',
+    target: { entity: item.id, label },
+    texts: words,
   };
 }
 
-function nominationMarks(
-  { boxes, lang, small, isNarrow }: Frame,
-  one: StagedPod,
-  place: Area,
+function layoutNomination(
+  { boxes, lang, smallFontSize, isNarrow }: PlacementFrame,
+  item: PlacementPod,
+  podArea: Area,
 ): Mark[] {
-  const box = boxes.find(({ name }) => name === one.pod.status.nominatedNodeName);
-  if (box === undefined || !isWaiting(one)) return [];
+  const box = boxes.find(({ name }) => name === item.pod.status.nominatedNodeName);
+  if (box === undefined || !isUnscheduled(item)) return [];
   const { x, y, width, height } = box;
   const text = `nominatedNodeName: ${box.name}`;
   const layer = 'nomination';
   return [
-    { x, y, width, height, key: `eyed ${box.id}`, look: 'trial', layer },
+    { x, y, width, height, key: `eyed ${box.id}`, className: 'trial', layer },
     {
-      x: place.x,
-      y: place.y + place.height + SEAM,
-      width: widthOf(text, small, 'mono'),
+      x: podArea.x,
+      y: podArea.y + podArea.height + POD_GAP,
+      width: estimateMarkTextWidth(text, smallFontSize, 'mono'),
       height: isNarrow ? 18 : 32,
-      key: `nominated ${one.id}`,
-      look: 'plain',
+      key: `nominated ${item.id}`,
+      className: 'plain',
       layer,
-      is: { entity: `nominated-${box.name}`, label: texts[lang].nominated(box.name) },
-      words: [{ text, x: 0, y: isNarrow ? 9 : 16, size: small, look: 'mono own' }],
+      target: { entity: `nominated-${box.name}`, label: texts[lang].nominated(box.name) },
+      texts: [{ text, x: 0, y: isNarrow ? 9 : 16, size: smallFontSize, className: 'mono own' }],
     },
   ];
 }
 
-/** A fuse along the pod's lower edge, and its seconds where the node speaks. */
-function countdownMarks(frame: Frame, one: StagedPod, place: Area): Mark[] {
-  const { countdown, pod } = one;
+/**
+ * Lays out a shrinking bar along the pod's bottom edge, and the remaining seconds in the node's
+ * result area.
+ */
+function layoutCountdown(frame: PlacementFrame, item: PlacementPod, podArea: Area): Mark[] {
+  const { countdown, pod } = item;
   const box = frame.boxes.find(({ name }) => name === pod.spec.nodeName);
   if (countdown === null || countdown.seconds === 0 || box === undefined) return [];
-  const left = Math.min(
+  const secondsLeft = Math.min(
     countdown.seconds,
     Math.max(0, countdown.until - frame.instant.at) / 1_000_000,
   );
-  const layer = countdown.of === 'grace' ? 'grace' : 'countdown';
-  const words = texts[frame.lang];
+  const layer = countdown.kind === 'grace' ? 'grace' : 'countdown';
+  const labels = texts[frame.lang];
   const area = {
-    ...speechOf(frame, box),
-    ...(!frame.isNarrow && { y: place.y, height: place.height }),
+    ...getResultArea(frame, box),
+    ...(!frame.isNarrow && { y: podArea.y, height: podArea.height }),
   };
-  const text = words.left(namesOf(one).at(-1) ?? '', Math.ceil(left));
-  const width = (place.width * left) / countdown.seconds;
+  const text = labels.left(getPodNameVariants(item).at(-1) ?? '', Math.ceil(secondsLeft));
+  const width = (podArea.width * secondsLeft) / countdown.seconds;
   return [
     {
-      x: place.x,
-      y: place.y + place.height - 4,
+      x: podArea.x,
+      y: podArea.y + podArea.height - 4,
       width,
       height: 4,
-      key: `${layer} fuse ${one.id}`,
-      look: 'fuse',
+      key: `${layer} fuse ${item.id}`,
+      className: 'fuse',
       layer,
     },
     {
       ...area,
-      key: `${layer} ${one.id}`,
-      look: 'plain',
+      key: `${layer} ${item.id}`,
+      className: 'plain',
       layer,
-      is: { entity: `left-${pod.metadata.name}`, label: words[countdown.of](countdown.seconds) },
-      words: [{ text, x: 0, y: area.height / 2, size: frame.big, look: 'strong' }],
+      target: {
+        entity: `left-${pod.metadata.name}`,
+        label: labels[countdown.kind](countdown.seconds),
+      },
+      texts: [{ text, x: 0, y: area.height / 2, size: frame.largeFontSize, className: 'strong' }],
     },
   ];
 }
 
-/** Where the point is that nothing happens, one sees for how long. */
-function laterMarks({ instant, field, room, isNarrow, big, lang }: Frame): Mark[] {
+/** Shows the elapsed time in steps whose point is that nothing happens. */
+function layoutElapsedTime({
+  instant,
+  nodesArea,
+  bounds,
+  isNarrow,
+  largeFontSize,
+  lang,
+}: PlacementFrame): Mark[] {
   const kubectl = instant.objects.get('kubectl/kubectl');
   const command = kubectl?.kind === 'kubectl' ? kubectl.commands.at(-1) : undefined;
   if (command === undefined) return [];
   const text = texts[lang].later(Math.floor((instant.at - command.since) / 1_000_000));
-  const width = widthOf(text, big);
+  const width = estimateMarkTextWidth(text, largeFontSize);
   return [
     {
-      x: isNarrow ? room.x + room.width - width : field.x,
-      y: field.y - 1.8 * big,
+      x: isNarrow ? bounds.x + bounds.width - width : nodesArea.x,
+      y: nodesArea.y - 1.8 * largeFontSize,
       width,
-      height: 1.4 * big,
+      height: 1.4 * largeFontSize,
       key: 'later',
-      look: 'plain',
+      className: 'plain',
       layer: 'later',
-      is: { entity: 'later', label: `${command.line}: ${text}` },
-      words: [{ text, x: 0, y: 0.7 * big, size: big, look: 'quiet' }],
+      target: { entity: 'later', label: `${command.line}: ${text}` },
+      texts: [{ text, x: 0, y: 0.7 * largeFontSize, size: largeFontSize, className: 'quiet' }],
     },
   ];
 }

@@ -1,38 +1,44 @@
 import type { Area, Mark } from '../../../../ui/marks';
-import type { StagedPod } from '../../placement';
+import type { PlacementPod } from '../../placement';
 import type { PluginScore } from '../../types';
-import { type Frame, isWaiting, type NodeBox } from './placementFrame';
+import { isUnscheduled, type NodeBox, type PlacementFrame } from './placementFrame';
 import { texts } from './placementWords';
 
-/** Two nodes pull at one pod, each with its points. Under the rope these are added up as on paper. */
+/**
+ * Lays out a tug of war: two nodes pull on one pod with their points, which are added up below the
+ * rope.
+ */
 
 /** Layers, and the plugins whose points they show. */
-const VOICES = [
+const SCORE_LAYERS = [
   ['room', 'NodeResourcesFit'],
   ['image', 'ImageLocality'],
 ] as const;
 
-/** The most that a plugin gives (framework.MaxNodeScore). */
-const FULL = 100;
+/** framework.MaxNodeScore. */
+const MAX_NODE_SCORE = 100;
 
-function scoreOf({ review }: Frame, { name }: NodeBox, plugin: string): PluginScore | undefined {
+function getPluginScore(
+  { review }: PlacementFrame,
+  { name }: NodeBox,
+  plugin: string,
+): PluginScore | undefined {
   return review?.nodes
-    .find((one) => one.name === name)
-    ?.score?.plugins.find((one) => one.plugin === plugin);
+    .find((item) => item.name === name)
+    ?.score?.plugins.find((item) => item.plugin === plugin);
 }
 
-/** Of the points that are shown. */
-function sumOf(frame: Frame, box: NodeBox): number {
-  return VOICES.filter(([layer]) => frame.show.has(layer))
-    .flatMap(([, plugin]) => scoreOf(frame, box, plugin) ?? [])
+function sumShownPoints(frame: PlacementFrame, box: NodeBox): number {
+  return SCORE_LAYERS.filter(([layer]) => frame.show.has(layer))
+    .flatMap(([, plugin]) => getPluginScore(frame, box, plugin) ?? [])
     .reduce((sum, { score, weight }) => sum + score * weight, 0);
 }
 
-function measuresOf({ field, room, isNarrow }: Frame) {
-  const top = field.y + field.height;
-  const rest = Math.min(isNarrow ? 224 : 380, room.y + room.height - top - 12);
+function getRopeGeometry({ nodesArea, bounds, isNarrow }: PlacementFrame) {
+  const top = nodesArea.y + nodesArea.height;
+  const rest = Math.min(isNarrow ? 224 : 380, bounds.y + bounds.height - top - 12);
   return {
-    middle: field.x + field.width / 2,
+    middle: nodesArea.x + nodesArea.width / 2,
     top,
     rope: top + rest * 0.22,
     sums: top + rest * 0.46,
@@ -40,30 +46,32 @@ function measuresOf({ field, room, isNarrow }: Frame) {
   };
 }
 
-/** Where the waiting pod hangs. */
-export function knotOf(frame: Frame, pod: StagedPod): Area {
-  const { middle, rope } = measuresOf(frame);
-  const [left = 0, right = 0] = frame.boxes.map((box) => sumOf(frame, box));
-  const lead = frame.show.has('pull') ? Math.max(-1, Math.min(1, (right - left) / FULL)) : 0;
-  const size = frame.sizeOf(pod);
+/** Returns the position of the unscheduled pod on the rope. */
+export function getRopePodArea(frame: PlacementFrame, pod: PlacementPod): Area {
+  const { middle, rope } = getRopeGeometry(frame);
+  const [left = 0, right = 0] = frame.boxes.map((box) => sumShownPoints(frame, box));
+  const lead = frame.show.has('pull')
+    ? Math.max(-1, Math.min(1, (right - left) / MAX_NODE_SCORE))
+    : 0;
+  const size = frame.getPodSize(pod);
   return {
     ...size,
-    x: middle + lead * frame.field.width * 0.25 - size.width / 2,
+    x: middle + lead * frame.nodesArea.width * 0.25 - size.width / 2,
     y: rope - size.height / 2,
   };
 }
 
-export function ropeMarks(frame: Frame): Mark[] {
+export function layoutRope(frame: PlacementFrame): Mark[] {
   const { form, subject, boxes } = frame;
   if (form !== 'rope' || subject === null) return [];
-  const { middle, top, rope } = measuresOf(frame);
-  const knot = knotOf(frame, subject);
+  const { middle, top, rope } = getRopeGeometry(frame);
+  const podArea = getRopePodArea(frame, subject);
   const ends = boxes.map((box, i): Mark => {
     const x = box.x + box.width * (i === 0 ? 0.2 : 0.8);
-    const width = knot.x + i * knot.width - x;
+    const width = podArea.x + i * podArea.width - x;
     return {
       key: `rope ${i}`,
-      look: 'line rope',
+      className: 'line rope',
       layer: 'rope',
       x,
       y: top,
@@ -71,27 +79,27 @@ export function ropeMarks(frame: Frame): Mark[] {
       height: rope - top,
     };
   });
-  const even = {
+  const centerLine = {
     key: 'even',
-    look: 'line even',
+    className: 'line even',
     layer: 'rope',
     x: middle,
-    y: knot.y - 8,
+    y: podArea.y - 8,
     width: 0,
-    height: knot.height + 8,
+    height: podArea.height + 8,
   };
-  return [...(isWaiting(subject) ? [even, ...ends] : []), ...pointMarks(frame)];
+  return [...(isUnscheduled(subject) ? [centerLine, ...ends] : []), ...layoutPoints(frame)];
 }
 
-function pointMarks(frame: Frame): Mark[] {
-  const { boxes, show, lang, big, isNarrow, field, review } = frame;
+function layoutPoints(frame: PlacementFrame): Mark[] {
+  const { boxes, show, lang, largeFontSize, isNarrow, nodesArea, review } = frame;
   if (!review?.nodes.some(({ score }) => score !== null)) return [];
   const words = texts[lang];
-  const { middle, sums, line } = measuresOf(frame);
+  const { middle, sums, line } = getRopeGeometry(frame);
   const [title, number] = isNarrow ? [40, 34] : [80, 56];
-  const most = Math.max(2 * FULL, ...boxes.map((box) => sumOf(frame, box)));
-  const unit = (field.width / 2 - title - number) / most;
-  const row = (
+  const maxPoints = Math.max(2 * MAX_NODE_SCORE, ...boxes.map((box) => sumShownPoints(frame, box)));
+  const unit = (nodesArea.width / 2 - title - number) / maxPoints;
+  const layoutRow = (
     layer: string,
     position: number,
     name: string,
@@ -99,8 +107,8 @@ function pointMarks(frame: Frame): Mark[] {
     label: string,
   ): Mark[] => {
     const y = sums + position * line;
-    const look = layer === 'sums' ? 'strong' : '';
-    const word = { y: line / 2, size: big };
+    const className = layer === 'sums' ? 'strong' : '';
+    const textBase = { y: line / 2, size: largeFontSize };
     const half = title + number;
     const is = { entity: `points-${layer}`, label };
     return [
@@ -110,66 +118,67 @@ function pointMarks(frame: Frame): Mark[] {
         width: 2 * half,
         height: line,
         key: `points ${layer}`,
-        look: 'plain',
+        className: 'plain',
         layer,
-        is,
-        words: [
+        target: is,
+        texts: [
           {
-            ...word,
+            ...textBase,
             text: name,
             x: half,
-            look: `middle ${name.includes('×') ? 'strong own' : 'quiet'}`,
+            className: `middle ${name.includes('×') ? 'strong own' : 'quiet'}`,
           },
-          ...points.map((own, i) => ({
-            ...word,
-            text: String(own),
+          ...points.map((value, i) => ({
+            ...textBase,
+            text: String(value),
             x: i === 0 ? number / 2 : 2 * half - number / 2,
-            look: `middle ${look}`,
+            className: `middle ${className}`,
           })),
         ],
       },
-      ...points.map((own, i) => ({
-        x: i === 0 ? middle - half - own * unit : middle + half,
+      ...points.map((value, i) => ({
+        x: i === 0 ? middle - half - value * unit : middle + half,
         y: y + line * 0.25,
-        width: own * unit,
+        width: value * unit,
         height: line * 0.5,
         key: `bar ${layer} ${i}`,
-        look: layer === 'sums' && boxes[i]?.name === review.node ? 'amount best' : 'amount',
+        className: layer === 'sums' && boxes[i]?.name === review.node ? 'amount best' : 'amount',
         layer,
-        is,
+        target: is,
       })),
     ];
   };
   return [
-    ...VOICES.flatMap(([layer, plugin], i) => {
-      const scores = boxes.flatMap((box) => scoreOf(frame, box, plugin) ?? []);
+    ...SCORE_LAYERS.flatMap(([layer, plugin], i) => {
+      const scores = boxes.flatMap((box) => getPluginScore(frame, box, plugin) ?? []);
       const weight = scores[0]?.weight ?? 1;
       const name =
-        words.voices[layer] + (show.has('weights') && weight !== 1 ? ` × ${weight}` : '');
-      // Until they are added up, multiplying is left to whoever guesses.
+        words.scoreNames[layer] + (show.has('weights') && weight !== 1 ? ` × ${weight}` : '');
+      // Weights are applied only once the sums are shown, so that the learner can predict the
+      // result.
       const points = scores.map(({ score }) => score * (show.has('sums') ? weight : 1));
-      return row(
+      return layoutRow(
         layer,
         i,
         name,
         points,
-        `${plugin}: ${words.gives[layer]} ${words.weighs(weight)}`,
+        `${plugin}: ${words.scoreHints[layer]} ${words.weightHint(weight)}`,
       );
     }),
     {
       key: 'under',
-      look: 'line',
+      className: 'line',
       layer: 'sums',
       x: middle - title - number,
-      y: sums + VOICES.length * line,
+      y: sums + SCORE_LAYERS.length * line,
       width: 2 * (title + number),
       height: 0,
     },
-    ...row(
+    ...layoutRow(
       'sums',
-      VOICES.length,
+      SCORE_LAYERS.length,
       new Set(review.nodes.map(({ score }) => score?.total)).size === 1 ? words.tie : words.sum,
-      boxes.map((box) => sumOf(frame, box)),
+      boxes.map((box) => sumShownPoints(frame, box)),
       words.sumOfShown,
     ),
   ];

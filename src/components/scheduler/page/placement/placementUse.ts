@@ -1,344 +1,414 @@
-import { milliValueOf } from '../../../../kube/quantity';
-import { type Area, fitted, type Mark, widthOf } from '../../../../ui/marks';
-import type { StagedNode, StagedPod } from '../../placement';
-import { isOver, isWaiting, SEAM, type Stage } from './placementFrame';
-import { cpuOf, sayNode, texts } from './placementWords';
+/**
+ * Placement layouts for pods that are pending for a non-obvious reason: resources that are
+ * requested but unused, and a scheduler that does not exist.
+ */
+
+import { toMilliValue } from '../../../../kube/quantity';
+import { type Area, estimateMarkTextWidth, fitMarkText, type Mark } from '../../../../ui/marks';
+import type { PlacementNode, PlacementPod } from '../../placement';
+import { hasTerminated, isUnscheduled, type PlacementContext, POD_GAP } from './placementFrame';
+import { describePlacementNode, formatCpu, texts } from './placementWords';
 import {
   type Arrangement,
-  centred,
-  legOf,
-  machinesOf,
-  nodeAt,
-  podAt,
-  written,
+  centerText,
+  getKubeletViews,
+  layoutNodeAt,
+  layoutPodAt,
+  layoutTextLines,
+  segmentBetween,
 } from './placementZones';
 
-/** The placement figure where a pod waits for no reason that one sees: room that is only promised, and a scheduler that nobody runs. */
-
-function podsOn({ pods }: Stage, { name }: StagedNode): StagedPod[] {
-  return pods.filter((one) => one.pod.spec.nodeName === name && !isOver(one));
+function getActivePodsOnNode({ pods }: PlacementContext, { name }: PlacementNode): PlacementPod[] {
+  return pods.filter((item) => item.pod.spec.nodeName === name && !hasTerminated(item));
 }
 
-/** The first node from close by, its CPU twice on one scale: as it is used, and as it is promised. */
-export function byUse(stage: Stage): Arrangement {
-  const { room, isNarrow, lang, big, small, show } = stage;
-  const [node] = stage.nodes;
-  if (node === undefined) return { marks: [], under: room.y };
-  const words = usageTexts[lang];
-  const [pad, line, tall, waits, height] = isNarrow
+/** Shows the first node's CPU twice on one scale: as used and as requested. */
+export function arrangeByUsage(ctx: PlacementContext): Arrangement {
+  const { bounds, isNarrow, lang, largeFontSize, smallFontSize, show } = ctx;
+  const [node] = ctx.nodes;
+  if (node === undefined) return { marks: [], under: bounds.y };
+  const labels = usageTexts[lang];
+  const [pad, line, podHeight, pendingHeight, height] = isNarrow
     ? [6, 22, 64, 112, 204]
     : [12, 34, 88, 128, 276];
-  const top = room.y + Math.max(8, (room.height - waits - height) / 2);
-  const all = node.allocatable.cpu ?? 1;
-  // A fifth is left for what sticks out.
-  const unit = ((room.width - pad) * 0.8) / all;
-  const box = { x: room.x, y: top + waits, width: all * unit + 2 * pad, height };
-  const gauge = { x: box.x + pad, y: box.y + 2 * line + 4, width: all * unit, height: line * 0.8 };
-  const row = { ...gauge, y: gauge.y + 2.2 * line, height: tall };
-  const running = machinesOf(stage).find(({ name }) => name === node.name)?.pods ?? [];
-  const seated: Mark[] = [];
-  let [used, promised] = [0, 0];
-  for (const one of podsOn(stage, node)) {
-    const own = running.find(({ id }) => id === one.id)?.cpu.used ?? 0;
-    const request = one.requests.cpu ?? 0;
-    const seat = { ...row, x: row.x + promised * unit, width: Math.max(2, request * unit - 2) };
-    const { name } = one.pod.metadata;
-    const place = show.has('seats')
-      ? { x: seat.x, y: seat.y + tall - gauge.height }
+  const top = bounds.y + Math.max(8, (bounds.height - pendingHeight - height) / 2);
+  const allocatableCpu = node.allocatable.cpu ?? 1;
+  // One fifth of the width is left for overflow.
+  const unit = ((bounds.width - pad) * 0.8) / allocatableCpu;
+  const box = {
+    x: bounds.x,
+    y: top + pendingHeight,
+    width: allocatableCpu * unit + 2 * pad,
+    height,
+  };
+  const gauge = {
+    x: box.x + pad,
+    y: box.y + 2 * line + 4,
+    width: allocatableCpu * unit,
+    height: line * 0.8,
+  };
+  const row = { ...gauge, y: gauge.y + 2.2 * line, height: podHeight };
+  const running = getKubeletViews(ctx).find(({ name }) => name === node.name)?.pods ?? [];
+  const podMarks: Mark[] = [];
+  let [used, requested] = [0, 0];
+  for (const item of getActivePodsOnNode(ctx, node)) {
+    const podUsage = running.find(({ id }) => id === item.id)?.cpu.used ?? 0;
+    const request = item.requests.cpu ?? 0;
+    const podArea = { ...row, x: row.x + requested * unit, width: Math.max(2, request * unit - 2) };
+    const { name } = item.pod.metadata;
+    const position = show.has('seats')
+      ? { x: podArea.x, y: podArea.y + podHeight - gauge.height }
       : { x: gauge.x + used * unit, y: gauge.y };
-    seated.push(seatMark(stage, one, seat, gauge.height), {
-      ...place,
-      width: Math.max(0, own * unit - 2),
+    podMarks.push(layoutRequestBox(ctx, item, podArea, gauge.height), {
+      ...position,
+      width: Math.max(0, podUsage * unit - 2),
       height: gauge.height,
-      key: `use ${one.id}`,
-      look: 'busy',
+      key: `use ${item.id}`,
+      className: 'busy',
       layer: 'use',
-      is: { entity: `use-${name}`, label: words.uses(name, cpuOf(own), cpuOf(request)) },
+      target: {
+        entity: `use-${name}`,
+        label: labels.uses(name, formatCpu(podUsage), formatCpu(request)),
+      },
     });
     const empty = {
-      ...place,
-      x: seat.x + own * unit,
-      width: seat.width - own * unit,
+      ...position,
+      x: podArea.x + podUsage * unit,
+      width: podArea.width - podUsage * unit,
       height: gauge.height,
     };
-    const middle = { x: empty.width / 2, y: empty.height / 2, look: 'quiet middle' };
+    const middle = { x: empty.width / 2, y: empty.height / 2, className: 'quiet middle' };
     if (empty.width > 0)
-      seated.push({
+      podMarks.push({
         ...empty,
-        key: `empty ${one.id}`,
-        look: 'machine',
+        key: `empty ${item.id}`,
+        className: 'machine',
         layer: 'seats',
-        words: fitted([words.empty], [small], empty.width, middle),
+        texts: fitMarkText([labels.empty], [smallFontSize], empty.width, middle),
       });
-    used += own;
-    promised += request;
+    used += podUsage;
+    requested += request;
   }
-  const bar = (layer: 'use' | 'pods', area: Area, text: string): Mark[] => {
-    const is = { entity: `all-${layer}`, label: words.means[layer] };
+  const layoutBar = (layer: 'use' | 'pods', area: Area, text: string): Mark[] => {
+    const is = { entity: `all-${layer}`, label: labels.explanations[layer] };
     return [
-      written({ key: `sum ${layer}`, layer, x: area.x, y: area.y - line }, [[text, big]]),
-      { ...area, key: `gauge ${layer}`, look: 'machine', layer, is },
+      layoutTextLines({ key: `sum ${layer}`, layer, x: area.x, y: area.y - line }, [
+        [text, largeFontSize],
+      ]),
+      { ...area, key: `gauge ${layer}`, className: 'machine', layer, target: is },
     ];
   };
-  const percent = words.busy(Math.floor((used * 100) / all));
-  const next = { ...row, x: row.x + promised * unit };
+  const percent = labels.busy(Math.floor((used * 100) / allocatableCpu));
+  const next = { ...row, x: row.x + requested * unit };
   const marks = [
-    nodeAt(stage, node, box),
-    ...bar(
+    layoutNodeAt(ctx, node, box),
+    ...layoutBar(
       'use',
       gauge,
-      show.has('pods') ? `${words.used(used / 1_000, cpuOf(all))}, ${percent}` : percent,
+      show.has('pods')
+        ? `${labels.used(used / 1_000, formatCpu(allocatableCpu))}, ${percent}`
+        : percent,
     ),
-    ...bar('pods', row, words.promised(promised / 1_000, cpuOf(all))),
-    { ...gauge, width: used * unit, key: 'used', look: 'busy', layer: 'use' },
-    ...stage.pods.filter(isWaiting).flatMap((one, i) => {
-      const width = (one.requests.cpu ?? 0) * unit - 2;
-      const place = { x: gauge.x, y: top + (i * waits) / 2, width, height: waits / 2 - 12 };
-      const isOut = promised + (one.requests.cpu ?? 0) > all;
-      const trial = { ...next, width, key: `trial ${one.id}`, look: 'trial over', layer: 'pods' };
+    ...layoutBar('pods', row, labels.requested(requested / 1_000, formatCpu(allocatableCpu))),
+    { ...gauge, width: used * unit, key: 'used', className: 'busy', layer: 'use' },
+    ...ctx.pods.filter(isUnscheduled).flatMap((item, i) => {
+      const width = (item.requests.cpu ?? 0) * unit - 2;
+      const position = {
+        x: gauge.x,
+        y: top + (i * pendingHeight) / 2,
+        width,
+        height: pendingHeight / 2 - 12,
+      };
+      const overflows = requested + (item.requests.cpu ?? 0) > allocatableCpu;
+      const trial = {
+        ...next,
+        width,
+        key: `trial ${item.id}`,
+        className: 'trial over',
+        layer: 'pods',
+      };
       return [
-        ...(isOut ? [{ ...trial, words: centred(stage, [one.pod.metadata.name], trial) }] : []),
-        ...waitingMarks(stage, one, place, { node, unit }),
+        ...(overflows
+          ? [{ ...trial, texts: centerText(ctx, [item.pod.metadata.name], trial) }]
+          : []),
+        ...layoutPendingPod(ctx, item, position, { node, unit }),
       ];
     }),
-    ...namesApart(seated, row.x),
+    ...spreadNameLabels(podMarks, row.x),
   ];
   return { marks, under: box.y + box.height };
 }
 
-/** Names under neighbouring slivers stand in a row, in their order. */
-function namesApart(marks: readonly Mark[], left: number): Mark[] {
-  let free = left;
+/** Spaces out the names below adjacent narrow pods, keeping their order. */
+function spreadNameLabels(marks: readonly Mark[], left: number): Mark[] {
+  let nextFreeX = left;
   return marks.map((mark) => {
-    const [word] = mark.words ?? [];
+    const [word] = mark.texts ?? [];
     if (word === undefined || word.y < mark.height) return mark;
-    const end = Math.max(mark.x + word.x, free + widthOf(word.text, word.size, word.look));
-    free = end + word.size;
-    return { ...mark, words: [{ ...word, x: end - mark.x }] };
+    const end = Math.max(
+      mark.x + word.x,
+      nextFreeX + estimateMarkTextWidth(word.text, word.size, word.className),
+    );
+    nextFreeX = end + word.size;
+    return { ...mark, texts: [{ ...word, x: end - mark.x }] };
   });
 }
 
-/** Name and request, above what is kept free at its foot. A sliver has its name under it. */
-function seatMark(stage: Stage, one: StagedPod, seat: Area, kept: number): Mark {
-  const { big, small, lang } = stage;
-  const { name } = one.pod.metadata;
-  const [x, y] = [seat.width / 2, (seat.height - kept) / 2];
-  const cpu = cpuOf(one.requests.cpu);
+/**
+ * Lays out a pod's name and request above `reservedHeight`. A very narrow pod gets its name below
+ * it.
+ */
+function layoutRequestBox(
+  ctx: PlacementContext,
+  item: PlacementPod,
+  podArea: Area,
+  reservedHeight: number,
+): Mark {
+  const { largeFontSize, smallFontSize, lang } = ctx;
+  const { name } = item.pod.metadata;
+  const [x, y] = [podArea.width / 2, (podArea.height - reservedHeight) / 2];
+  const cpu = formatCpu(item.requests.cpu);
   const inside = [
-    ...fitted([name], [big, small], seat.width, { x, y: y - small * 0.6, look: 'mono middle' }),
-    ...fitted([usageTexts[lang].request(cpu), cpu], [small], seat.width, {
+    ...fitMarkText([name], [largeFontSize, smallFontSize], podArea.width, {
       x,
-      y: y + big * 0.6,
-      look: 'middle',
+      y: y - smallFontSize * 0.6,
+      className: 'mono middle',
+    }),
+    ...fitMarkText([usageTexts[lang].request(cpu), cpu], [smallFontSize], podArea.width, {
+      x,
+      y: y + largeFontSize * 0.6,
+      className: 'middle',
     }),
   ];
-  const under = {
+  const nameBelow = {
     text: name,
-    x: seat.width,
-    y: seat.height + small,
-    size: small,
-    look: 'mono quiet right',
+    x: podArea.width,
+    y: podArea.height + smallFontSize,
+    size: smallFontSize,
+    className: 'mono quiet right',
   };
   return {
-    ...podAt(stage, one, seat),
-    words: inside[0]?.text === name || isWaiting(one) ? inside : [under],
+    ...layoutPodAt(ctx, item, podArea),
+    texts: inside[0]?.text === name || isUnscheduled(item) ? inside : [nameBelow],
   };
 }
 
-function waitingMarks(
-  stage: Stage,
-  one: StagedPod,
-  place: Area,
-  { node, unit }: { readonly node: StagedNode; readonly unit: number },
+function layoutPendingPod(
+  ctx: PlacementContext,
+  item: PlacementPod,
+  position: Area,
+  { node, unit }: { readonly node: PlacementNode; readonly unit: number },
 ): Mark[] {
-  const { room, lang, big } = stage;
-  const words = usageTexts[lang];
+  const { bounds, lang, largeFontSize } = ctx;
+  const labels = usageTexts[lang];
   const {
     metadata: { name },
     spec,
-  } = one.pod;
+  } = item.pod;
   const beside = {
-    x: place.x + place.width + big * 0.6,
-    y: place.y + place.height / 2 - big * 0.7,
+    x: position.x + position.width + largeFontSize * 0.6,
+    y: position.y + position.height / 2 - largeFontSize * 0.7,
   };
-  const verdict = one.review?.nodes.find((each) => each.name === node.name);
+  const verdict = item.review?.nodes.find((nodeReview) => nodeReview.name === node.name);
   const reasons = verdict?.refusals[0]?.reasons;
   const limit = spec.containers.reduce(
-    (sum, { resources }) => sum + milliValueOf(resources?.limits?.cpu),
+    (sum, { resources }) => sum + toMilliValue(resources?.limits?.cpu),
     0,
   );
   const marks: Mark[] = [];
   if (reasons !== undefined) {
-    const is = { entity: `verdict-${name}`, label: sayNode(node, verdict, lang) };
+    const is = { entity: `verdict-${name}`, label: describePlacementNode(node, verdict, lang) };
     marks.push(
-      written({ ...beside, key: `refused ${name}`, layer: 'verdicts', is }, [
-        [`✗ ${reasons.join(', ')}`, big, 'mono no'],
+      layoutTextLines({ ...beside, key: `refused ${name}`, layer: 'verdicts', target: is }, [
+        [`✗ ${reasons.join(', ')}`, largeFontSize, 'mono no'],
       ]),
     );
   } else if (limit > 0) {
-    const width = Math.min(limit * unit, room.x + room.width - place.x);
-    const line = { y: place.height / 2, size: big };
+    const width = Math.min(limit * unit, bounds.x + bounds.width - position.x);
+    const line = { y: position.height / 2, size: largeFontSize };
     marks.push({
-      ...place,
+      ...position,
       width,
       key: `limit ${name}`,
-      look: 'trial',
+      className: 'trial',
       layer: 'use',
-      is: { entity: `limit-${name}`, label: words.means.limit },
-      words: [
+      target: { entity: `limit-${name}`, label: labels.explanations.limit },
+      texts: [
         {
           ...line,
-          text: `${name}: ${words.request(cpuOf(one.requests.cpu))}`,
-          x: beside.x - place.x,
-          look: '',
+          text: `${name}: ${labels.request(formatCpu(item.requests.cpu))}`,
+          x: beside.x - position.x,
+          className: '',
         },
         {
           ...line,
-          text: `limit ${cpuOf(limit)}${width < limit * unit ? ' →' : ''}`,
+          text: `limit ${formatCpu(limit)}${width < limit * unit ? ' →' : ''}`,
           x: width - 8,
-          look: 'own right',
+          className: 'own right',
         },
       ],
     });
   }
-  return [...marks, seatMark(stage, one, place, 0)];
+  return [...marks, layoutRequestBox(ctx, item, position, 0)];
 }
 
-/** Pods above the scheduler that they name, nodes below. A last column is for names that nobody has. */
-export function bySchedulers(stage: Stage): Arrangement {
-  const { room, isNarrow, nodes, pods, lang, big, small } = stage;
-  const words = usageTexts[lang];
-  const profiles = [...stage.instant.objects.values()].flatMap((one) =>
-    one.kind === 'scheduler' ? Object.entries(one.strategies) : [],
+/**
+ * Shows pods above the scheduler that they name, and nodes below. The last column is for names that
+ * match no scheduler.
+ */
+export function arrangeBySchedulers(ctx: PlacementContext): Arrangement {
+  const { bounds, isNarrow, nodes, pods, lang, largeFontSize, smallFontSize } = ctx;
+  const labels = usageTexts[lang];
+  const profiles = [...ctx.instant.objects.values()].flatMap((item) =>
+    item.kind === 'scheduler' ? Object.entries(item.strategies) : [],
   );
-  const tastes = new Map(profiles);
-  const names = [...tastes.keys()].sort();
-  const [gap, pad, tall, head] = isNarrow ? [6, 6, 38, 26] : [32, 12, 52, 42];
-  const height = Math.min(room.height - 84, isNarrow ? 252 : 420);
-  const top = room.y + (isNarrow ? 10 : 44 + (room.height - 84 - height) / 3);
-  const stride = (room.width + gap) / (names.length + (isNarrow ? 0.7 : 1));
-  const deskOf = (name = ''): Area => {
-    const x = room.x + (names.includes(name) ? names.indexOf(name) : names.length) * stride;
+  const strategies = new Map(profiles);
+  const names = [...strategies.keys()].sort();
+  const [gap, pad, podHeight, head] = isNarrow ? [6, 6, 38, 26] : [32, 12, 52, 42];
+  const height = Math.min(bounds.height - 84, isNarrow ? 252 : 420);
+  const top = bounds.y + (isNarrow ? 10 : 44 + (bounds.height - 84 - height) / 3);
+  const stride = (bounds.width + gap) / (names.length + (isNarrow ? 0.7 : 1));
+  const getSchedulerArea = (name = ''): Area => {
+    const x = bounds.x + (names.includes(name) ? names.indexOf(name) : names.length) * stride;
     return {
       x,
       y: top + height * 0.36,
-      width: Math.min(stride - gap, room.x + room.width - x),
-      height: tall,
+      width: Math.min(stride - gap, bounds.x + bounds.width - x),
+      height: podHeight,
     };
   };
   const marks = names.map(
     (name): Mark => ({
-      ...deskOf(name),
+      ...getSchedulerArea(name),
       key: `desk ${name}`,
-      look: 'desk',
+      className: 'desk',
       layer: 'schedulers',
-      is: { entity: `desk-${name}`, label: words.takes(name) },
-      words: [
-        ...centred(stage, [name], { ...deskOf(name), height: tall * 0.64 }),
+      target: { entity: `desk-${name}`, label: labels.schedulerHint(name) },
+      texts: [
+        ...centerText(ctx, [name], { ...getSchedulerArea(name), height: podHeight * 0.64 }),
         {
-          text: words.likes[tastes.get(name) ?? 'LeastAllocated'],
-          x: deskOf(name).width / 2,
-          y: tall * 0.74,
-          size: small,
-          look: 'quiet middle',
+          text: labels.strategies[strategies.get(name) ?? 'LeastAllocated'],
+          x: getSchedulerArea(name).width / 2,
+          y: podHeight * 0.74,
+          size: smallFontSize,
+          className: 'quiet middle',
         },
       ],
     }),
   );
-  const wide = (names.length * stride) / nodes.length - gap;
+  const nodeWidth = (names.length * stride) / nodes.length - gap;
   const unit =
-    (wide - 2 * pad + SEAM) / Math.max(1, ...nodes.map(({ allocatable }) => allocatable.cpu ?? 0));
-  const sizeOf = ({ requests }: StagedPod) => ({
-    width: Math.max(SEAM, (requests.cpu ?? 0) * unit - SEAM),
-    height: tall,
+    (nodeWidth - 2 * pad + POD_GAP) /
+    Math.max(1, ...nodes.map(({ allocatable }) => allocatable.cpu ?? 0));
+  const getPodSize = ({ requests }: PlacementPod) => ({
+    width: Math.max(POD_GAP, (requests.cpu ?? 0) * unit - POD_GAP),
+    height: podHeight,
   });
-  const floor = top + height - head - tall - pad;
-  const tenants: Mark[] = [];
+  const nodesY = top + height - head - podHeight - pad;
+  const podMarks: Mark[] = [];
   for (const [i, node] of nodes.entries()) {
-    const box = { x: room.x + i * (wide + gap), y: floor, width: wide, height: head + tall + pad };
-    const mark = nodeAt(stage, node, box);
-    // Its name stands at its foot: lines come in from above.
+    const box = {
+      x: bounds.x + i * (nodeWidth + gap),
+      y: nodesY,
+      width: nodeWidth,
+      height: head + podHeight + pad,
+    };
+    const mark = layoutNodeAt(ctx, node, box);
+    // The node's name goes at the bottom, because lines enter from above.
     marks.push({
       ...mark,
-      words: (mark.words ?? []).map((word) => ({ ...word, y: box.height - word.y })),
+      texts: (mark.texts ?? []).map((word) => ({ ...word, y: box.height - word.y })),
     });
-    marks.push(...rejectedMarks(stage, node, box));
+    marks.push(...layoutRejectedPods(ctx, node, box));
     let x = box.x + pad;
-    for (const one of podsOn(stage, node)) {
-      const seat = { x, y: floor + pad, ...sizeOf(one) };
-      const desk = deskOf(one.pod.spec.schedulerName);
-      const way = legOf(
-        { x: desk.x + desk.width / 2, y: desk.y + tall },
-        { x: x + seat.width / 2, y: seat.y },
+    for (const item of getActivePodsOnNode(ctx, node)) {
+      const podArea = { x, y: nodesY + pad, ...getPodSize(item) };
+      const schedulerArea = getSchedulerArea(item.pod.spec.schedulerName);
+      const link = segmentBetween(
+        { x: schedulerArea.x + schedulerArea.width / 2, y: schedulerArea.y + podHeight },
+        { x: x + podArea.width / 2, y: podArea.y },
       );
-      if (one.isNew)
-        tenants.push({ ...way, key: `by ${one.id}`, look: 'line', layer: 'schedulers' });
-      tenants.push(podAt(stage, one, seat));
-      x += seat.width + SEAM;
+      if (item.isNew)
+        podMarks.push({ ...link, key: `by ${item.id}`, className: 'line', layer: 'schedulers' });
+      podMarks.push(layoutPodAt(ctx, item, podArea));
+      x += podArea.width + POD_GAP;
     }
   }
-  for (const one of pods.filter(isWaiting)) {
-    const { schedulerName: name = '' } = one.pod.spec;
-    const desk = deskOf(name);
-    const is = { entity: `names-${one.pod.metadata.name}`, label: words.names(name) };
-    const size = widthOf(name, big, 'mono') < desk.width ? big : small;
-    tenants.push(
-      written(
-        { key: `names ${one.id}`, layer: 'schedulers', x: desk.x, y: top + tall + SEAM, is },
+  for (const item of pods.filter(isUnscheduled)) {
+    const { schedulerName: name = '' } = item.pod.spec;
+    const schedulerArea = getSchedulerArea(name);
+    const is = { entity: `names-${item.pod.metadata.name}`, label: labels.schedulerNameHint(name) };
+    const size =
+      estimateMarkTextWidth(name, largeFontSize, 'mono') < schedulerArea.width
+        ? largeFontSize
+        : smallFontSize;
+    podMarks.push(
+      layoutTextLines(
+        {
+          key: `names ${item.id}`,
+          layer: 'schedulers',
+          x: schedulerArea.x,
+          y: top + podHeight + POD_GAP,
+          target: is,
+        },
         [
-          ['schedulerName', small, 'quiet'],
+          ['schedulerName', smallFontSize, 'quiet'],
           [name, size, 'mono own'],
         ],
       ),
-      podAt(stage, one, { x: desk.x, y: top, ...sizeOf(one) }),
+      layoutPodAt(ctx, item, { x: schedulerArea.x, y: top, ...getPodSize(item) }),
     );
     if (names.includes(name)) continue;
-    const middle = { x: desk.width / 2, y: tall / 2, look: 'middle' };
+    const middle = { x: schedulerArea.width / 2, y: podHeight / 2, className: 'middle' };
     marks.push(
       {
-        ...desk,
+        ...schedulerArea,
         key: `desk ${name}`,
-        look: 'ending',
+        className: 'ending',
         layer: 'events',
-        is: { entity: `desk-${name}`, label: words.unrun(name) },
-        words: fitted(words.nobody, [big], desk.width, middle),
+        target: { entity: `desk-${name}`, label: labels.noSchedulerHint(name) },
+        texts: fitMarkText(labels.noScheduler, [largeFontSize], schedulerArea.width, middle),
       },
-      eventsMark(
-        stage,
-        one,
-        isNarrow ? { x: room.x, y: top + height + 8 } : { x: desk.x, y: floor },
+      layoutPodEvents(
+        ctx,
+        item,
+        isNarrow ? { x: bounds.x, y: top + height + 8 } : { x: schedulerArea.x, y: nodesY },
       ),
     );
   }
-  return { marks: [...marks, ...tenants], under: top + height };
+  return { marks: [...marks, ...podMarks], under: top + height };
 }
 
-/** Under a node, the pods that were sent there and that its kubelet did not let in. */
-function rejectedMarks({ pods, big }: Stage, { name }: StagedNode, box: Area): Mark[] {
+/** Lists below a node the pods that were bound to it but rejected by its kubelet. */
+function layoutRejectedPods(
+  { pods, largeFontSize }: PlacementContext,
+  { name }: PlacementNode,
+  box: Area,
+): Mark[] {
   return pods
     .filter(({ pod }) => pod.spec.nodeName === name && pod.status.phase === 'Failed')
     .map(({ id, pod: { metadata, status } }, i) => {
       const text = `✗ ${metadata.name}: ${status.reason ?? status.phase}`;
       const is = { entity: id, label: status.message ?? text };
-      const y = box.y + box.height + SEAM + i * big * 1.4;
-      return written({ key: `rejected ${id}`, layer: 'pods', x: box.x, y, is }, [
-        [text, big, 'mono strong no'],
+      const y = box.y + box.height + POD_GAP + i * largeFontSize * 1.4;
+      return layoutTextLines({ key: `rejected ${id}`, layer: 'pods', x: box.x, y, target: is }, [
+        [text, largeFontSize, 'mono strong no'],
       ]);
     });
 }
 
-/** The end of `kubectl describe pod`. */
-function eventsMark(
-  { instant, lang, big, small }: Stage,
-  { pod, events, createdAt }: StagedPod,
-  place: Pick<Area, 'x' | 'y'>,
+/** Shows the end of `kubectl describe pod`. */
+function layoutPodEvents(
+  { instant, lang, largeFontSize, smallFontSize }: PlacementContext,
+  { pod, events, createdAt }: PlacementPod,
+  position: Pick<Area, 'x' | 'y'>,
 ): Mark {
   const seconds = Math.floor((instant.at - createdAt) / 1_000_000);
-  const is = { entity: `events-${pod.metadata.name}`, label: usageTexts[lang].means.events };
-  return written({ ...place, key: is.entity, layer: 'events', is }, [
-    [`${pod.metadata.name}, ${texts[lang].later(seconds)}`, small, 'quiet'],
-    [`Status: ${pod.status.phase}`, big, 'mono'],
-    [`Events: ${events.join(', ') || '<none>'}`, big, 'mono strong'],
+  const is = { entity: `events-${pod.metadata.name}`, label: usageTexts[lang].explanations.events };
+  return layoutTextLines({ ...position, key: is.entity, layer: 'events', target: is }, [
+    [`${pod.metadata.name}, ${texts[lang].later(seconds)}`, smallFontSize, 'quiet'],
+    [`Status: ${pod.status.phase}`, largeFontSize, 'mono'],
+    [`Events: ${events.join(', ') || '<none>'}`, largeFontSize, 'mono strong'],
   ]);
 }
 
@@ -346,52 +416,54 @@ export const usageTexts = {
   en: {
     busy: (percent: number) => `${percent} % busy`,
     empty: 'empty',
-    likes: {
+    strategies: {
       LeastAllocated: 'likes empty nodes',
       MostAllocated: 'likes full nodes',
       RequestedToCapacityRatio: 'has its own curve',
     },
-    used: (used: number, all: string) => `used: ${used} of ${all}`,
-    promised: (sum: number, all: string) => `promised: ${sum} of ${all}`,
+    used: (used: number, allocatableCpu: string) => `used: ${used} of ${allocatableCpu}`,
+    requested: (sum: number, allocatableCpu: string) => `promised: ${sum} of ${allocatableCpu}`,
     request: (cpu: string) => `request ${cpu}`,
     uses: (pod: string, used: string, request: string) =>
       `${pod} uses ${used} and has reserved ${request}.`,
-    means: {
+    explanations: {
       use: 'What the programs on this node really take. The scheduler never hears of it.',
       pods: 'The requests of its pods, added up. The scheduler compares nothing else.',
       limit: 'The most that it may use once it runs. It reserves nothing.',
       events:
         'FailedScheduling is written by a scheduler that has tried. Without a try there is none.',
     },
-    takes: (name: string) => `It places the pods that say schedulerName: ${name}, and no others.`,
-    names: (name: string) =>
+    schedulerHint: (name: string) =>
+      `It places the pods that say schedulerName: ${name}, and no others.`,
+    schedulerNameHint: (name: string) =>
       `Only a scheduler called ${name} will place it. A pod that names none gets default-scheduler.`,
-    nobody: ['nobody has this name', 'nobody'],
-    unrun: (name: string) => `No scheduler is called ${name}, and nobody checks that.`,
+    noScheduler: ['nobody has this name', 'nobody'],
+    noSchedulerHint: (name: string) => `No scheduler is called ${name}, and nobody checks that.`,
   },
   ko: {
     busy: (percent: number) => `사용률 ${percent}%`,
     empty: '비어 있음',
-    likes: {
+    strategies: {
       LeastAllocated: '빈 노드를 좋아함',
       MostAllocated: '찬 노드를 좋아함',
       RequestedToCapacityRatio: '자기 곡선을 따름',
     },
-    used: (used: number, all: string) => `사용: ${all} 중 ${used}`,
-    promised: (sum: number, all: string) => `약속: ${all} 중 ${sum}`,
+    used: (used: number, allocatableCpu: string) => `사용: ${allocatableCpu} 중 ${used}`,
+    requested: (sum: number, allocatableCpu: string) => `약속: ${allocatableCpu} 중 ${sum}`,
     request: (cpu: string) => `request ${cpu}`,
     uses: (pod: string, used: string, request: string) =>
       `${pod}: ${request}를 예약하고 ${used}를 써요.`,
-    means: {
+    explanations: {
       use: '이 노드의 프로그램들이 실제로 쓰는 양이에요. 스케줄러는 이 값을 몰라요.',
       pods: '파드들의 request를 더한 값이에요. 스케줄러는 이 값만 비교해요.',
       limit: '돌기 시작한 뒤에 쓸 수 있는 최대량이에요. 아무것도 예약하지 않아요.',
       events: 'FailedScheduling은 시도해 본 스케줄러가 적어요. 시도가 없으면 이벤트도 없어요.',
     },
-    takes: (name: string) => `schedulerName: ${name}인 파드만 배치해요.`,
-    names: (name: string) =>
+    schedulerHint: (name: string) => `schedulerName: ${name}인 파드만 배치해요.`,
+    schedulerNameHint: (name: string) =>
       `이름이 ${name}인 스케줄러만 이 파드를 배치해요. 적지 않으면 default-scheduler가 들어가요.`,
-    nobody: ['그런 스케줄러는 없음', '없음'],
-    unrun: (name: string) => `이름이 ${name}인 스케줄러는 없고, 아무도 그것을 검사하지 않아요.`,
+    noScheduler: ['그런 스케줄러는 없음', '없음'],
+    noSchedulerHint: (name: string) =>
+      `이름이 ${name}인 스케줄러는 없고, 아무도 그것을 검사하지 않아요.`,
   },
 };

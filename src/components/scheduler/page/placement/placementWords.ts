@@ -1,190 +1,243 @@
-import { printAmount, sayRefusal, shortKey } from '../../../../explain/refusalWords';
-import type { NodeSelectorTerm, PodAffinityTerm, PodSpec } from '../../../../kube/types';
-import type { NumbersOf } from '../../../../ui/viewProps';
-import { distinctRefusals } from '../../distinctRefusals';
-import type { StagedNode, StagedPod } from '../../placement';
-import type { NodeReview, PluginRefusal } from '../../types';
-import { type Cast, castOf, isWaiting, type Stage } from './placementFrame';
+/** Texts of the placement figure, written for readers who have never seen a manifest. */
 
-/** What stands in the placement figure, in the words of somebody who has never seen a manifest. */
+import {
+  describeRefusal,
+  formatResourceAmount,
+  shortenLabelKey,
+} from '../../../../explain/refusalWords';
+import type { NodeSelectorTerm, PodAffinityTerm, PodSpec } from '../../../../kube/types';
+import type { NumbersTableBuilder } from '../../../../ui/viewProps';
+import { withoutCordonTaint } from '../../distinctRefusals';
+import type { PlacementNode, PlacementPod } from '../../placement';
+import type { NodeReview, PluginRefusal } from '../../types';
+import {
+  getPlacementSubjects,
+  isUnscheduled,
+  type PlacementContext,
+  type PlacementSubjects,
+} from './placementFrame';
 
 type Lang = keyof typeof texts;
 
-const HOST = 'kubernetes.io/hostname';
+const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 
-export function cpuOf(milli = 0): string {
+export function formatCpu(milli = 0): string {
   return `${milli / 1_000} CPU`;
 }
 
-/** Its name, and for want of room that of the app of which it is a copy. */
-export function namesOf({ pod: { metadata } }: StagedPod): string[] {
+/** Returns the pod's name, plus its app label as a shorter fallback if it has an owner. */
+export function getPodNameVariants({ pod: { metadata } }: PlacementPod): string[] {
   const app = metadata.ownerReferences === undefined ? undefined : metadata.labels?.app;
   return app === undefined ? [metadata.name] : [metadata.name, app];
 }
 
-/** The one thing that the step says about a pod; shorter wordings follow. */
-export function notesOf(one: StagedPod, { show, lang, nodes, form }: Stage): string[] {
-  const { metadata, spec } = one.pod;
-  const words = texts[lang];
-  if (metadata.deletionTimestamp !== undefined) return ['Terminating', words.ends];
+/** Returns the one note that the step shows on a pod, followed by shorter variants. */
+export function getPodNoteVariants(
+  placementPod: PlacementPod,
+  { show, lang, nodes, form }: PlacementContext,
+): string[] {
+  const { metadata, spec } = placementPod.pod;
+  const labels = texts[lang];
+  if (metadata.deletionTimestamp !== undefined) return ['Terminating', labels.ends];
   if (show.has('priorities'))
-    return [words.priority(spec.priority ?? 0), String(spec.priority ?? 0)];
-  if (isWaiting(one) && one.review?.node === '' && show.has('verdicts')) return ['Pending'];
+    return [labels.priority(spec.priority ?? 0), String(spec.priority ?? 0)];
+  if (isUnscheduled(placementPod) && placementPod.review?.node === '' && show.has('verdicts'))
+    return ['Pending'];
   if (!show.has('tolerations'))
-    return form === 'rope' && one.isNew ? [] : [cpuOf(one.requests.cpu)];
+    return form === 'rope' && placementPod.isNew ? [] : [formatCpu(placementPod.requests.cpu)];
   const taints = nodes.find(({ name }) => name === spec.nodeName)?.node.spec.taints ?? [];
-  const own = spec.tolerations?.find(({ key }) => taints.some((taint) => taint.key === key));
-  if (own === undefined) return [];
-  return own.tolerationSeconds === undefined
-    ? words.always
-    : words.tolerates(own.tolerationSeconds);
+  const toleration = spec.tolerations?.find(({ key }) => taints.some((taint) => taint.key === key));
+  if (toleration === undefined) return [];
+  return toleration.tolerationSeconds === undefined
+    ? labels.always
+    : labels.tolerates(toleration.tolerationSeconds);
 }
 
-interface Need {
+interface PodRequirement {
   readonly title: string;
   readonly items: readonly string[];
-  readonly does: 'filter' | 'score';
+  readonly phase: 'filter' | 'score';
 }
 
-/** With `needs` all that a node must offer, in one list; with `rules` each rule under the name of its kind. */
-export function needsOf({ pod: { spec }, requests }: StagedPod, { show, lang }: Stage): Need[] {
-  const rules = rulesOf(spec, lang);
+/**
+ * The `needs` layer merges all requirements into one list. The `rules` layer lists each rule under
+ * its kind.
+ */
+export function getPodRequirements(
+  { pod: { spec }, requests }: PlacementPod,
+  { show, lang }: PlacementContext,
+): PodRequirement[] {
+  const rules = getAffinityRules(spec, lang);
   if (!show.has('needs')) return show.has('rules') ? rules : [];
-  const words = texts[lang];
+  const labels = texts[lang];
   const items = [
-    ...(requests.cpu ? [cpuOf(requests.cpu)] : []),
-    ...(requests.memory ? [words.memory(printAmount('memory', requests.memory))] : []),
-    ...rules.flatMap((rule) => (rule.does === 'filter' ? rule.items : [])),
+    ...(requests.cpu ? [formatCpu(requests.cpu)] : []),
+    ...(requests.memory ? [labels.memory(formatResourceAmount('memory', requests.memory))] : []),
+    ...rules.flatMap((createRule) => (createRule.phase === 'filter' ? createRule.items : [])),
   ];
-  return [{ title: words.needs, items, does: 'filter' }];
+  return [{ title: labels.needs, items, phase: 'filter' }];
 }
 
-function rulesOf({ nodeSelector = {}, affinity = {} }: PodSpec, lang: Lang): Need[] {
-  const words = texts[lang];
+function getAffinityRules(
+  { nodeSelector = {}, affinity = {} }: PodSpec,
+  lang: Lang,
+): PodRequirement[] {
+  const labels = texts[lang];
   const { nodeAffinity: nodes, podAffinity: near, podAntiAffinity: apart } = affinity;
-  const [must, may] = [
+  const [required, preferred] = [
     'requiredDuringSchedulingIgnoredDuringExecution',
     'preferredDuringSchedulingIgnoredDuringExecution',
   ] as const;
-  const ofPods =
-    (say: typeof words.near) =>
+  const formatPodTerm =
+    (format: typeof labels.near) =>
     ({ labelSelector, topologyKey }: PodAffinityTerm) =>
-      say(
+      format(
         Object.values(labelSelector?.matchLabels ?? {}).join(', '),
-        topologyKey === HOST ? '' : shortKey(topologyKey),
+        topologyKey === HOSTNAME_LABEL ? '' : shortenLabelKey(topologyKey),
       );
-  const rule = (title: string, does: Need['does'], items: readonly string[] = []) =>
-    items.length === 0 ? [] : [{ title, does, items }];
-  const terms = (rules: typeof near) => rules?.[may]?.map(({ podAffinityTerm }) => podAffinityTerm);
+  const createRule = (
+    title: string,
+    phase: PodRequirement['phase'],
+    items: readonly string[] = [],
+  ) => (items.length === 0 ? [] : [{ title, phase, items }]);
+  const getPreferredTerms = (rules: typeof near) =>
+    rules?.[preferred]?.map(({ podAffinityTerm }) => podAffinityTerm);
   return [
-    ...rule(
+    ...createRule(
       'nodeSelector',
       'filter',
-      Object.entries(nodeSelector).map(([key, value]) => `${shortKey(key)}=${value}`),
+      Object.entries(nodeSelector).map(([key, value]) => `${shortenLabelKey(key)}=${value}`),
     ),
-    ...rule(
+    ...createRule(
       'required',
       'filter',
-      nodes?.[must] && [nodes[must].nodeSelectorTerms.map(sayTerm).join(' | ')],
+      nodes?.[required] && [nodes[required].nodeSelectorTerms.map(formatNodeTerm).join(' | ')],
     ),
-    ...rule(
+    ...createRule(
       'preferred',
       'score',
-      nodes?.[may]?.map(({ preference }) => sayTerm(preference)),
+      nodes?.[preferred]?.map(({ preference }) => formatNodeTerm(preference)),
     ),
-    ...rule(`${words.affinity}, required`, 'filter', near?.[must]?.map(ofPods(words.near))),
-    ...rule(`${words.affinity}, preferred`, 'score', terms(near)?.map(ofPods(words.near))),
-    ...rule(`${words.antiAffinity}, required`, 'filter', apart?.[must]?.map(ofPods(words.apart))),
-    ...rule(`${words.antiAffinity}, preferred`, 'score', terms(apart)?.map(ofPods(words.apart))),
+    ...createRule(
+      `${labels.affinity}, required`,
+      'filter',
+      near?.[required]?.map(formatPodTerm(labels.near)),
+    ),
+    ...createRule(
+      `${labels.affinity}, preferred`,
+      'score',
+      getPreferredTerms(near)?.map(formatPodTerm(labels.near)),
+    ),
+    ...createRule(
+      `${labels.antiAffinity}, required`,
+      'filter',
+      apart?.[required]?.map(formatPodTerm(labels.apart)),
+    ),
+    ...createRule(
+      `${labels.antiAffinity}, preferred`,
+      'score',
+      getPreferredTerms(apart)?.map(formatPodTerm(labels.apart)),
+    ),
   ];
 }
 
-function sayTerm({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm): string {
+function formatNodeTerm({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm): string {
   return [...matchExpressions, ...matchFields]
     .map(
       ({ key, operator, values = [] }) =>
-        `${shortKey(key)}${operator === 'In' ? '=' : ` ${operator} `}${values.join('|')}`,
+        `${shortenLabelKey(key)}${operator === 'In' ? '=' : ` ${operator} `}${values.join('|')}`,
     )
     .join(', ');
 }
 
-/** Shorter than everywhere else, since what the pod wants stands beside it. undefined = it is not refused. */
-export function sayVerdict(refusal: PluginRefusal | undefined, { pods }: Cast, lang: Lang): string {
-  const words = texts[lang];
-  if (refusal === undefined) return words.fits;
+/**
+ * Shorter than elsewhere, because the pod's requirements are shown beside it. An undefined
+ * `refusal` means that the pod fits.
+ */
+export function describeFilterResult(
+  refusal: PluginRefusal | undefined,
+  { pods }: PlacementSubjects,
+  lang: Lang,
+): string {
+  const labels = texts[lang];
+  if (refusal === undefined) return labels.fits;
   const {
     plugin,
     operands: [v = {}],
   } = refusal;
-  if (plugin === 'NodeUnschedulable') return words.closed;
+  if (plugin === 'NodeUnschedulable') return labels.closed;
   if (String(v.taint).startsWith('node-role.kubernetes.io/control-plane'))
-    return words.controlPlane;
+    return labels.controlPlane;
   if (plugin === 'TaintToleration')
-    return words.tainted(shortKey(String(v.taint)).replace(/[=:].*/, ''));
+    return labels.tainted(shortenLabelKey(String(v.taint)).replace(/[=:].*/, ''));
   if (v.resource === 'cpu')
-    return words.free(cpuOf(Math.max(0, Number(v.allocatable) - Number(v.used))));
+    return labels.free(formatCpu(Math.max(0, Number(v.allocatable) - Number(v.used))));
   if (plugin === 'NodeAffinity' && v.operator === 'In')
-    return words.lacks(`${shortKey(String(v.key))}=${v.values}`);
+    return labels.lacks(`${shortenLabelKey(String(v.key))}=${v.values}`);
   const other = pods.find(({ id }) => id.endsWith(`/${v.pod}`))?.pod.metadata.labels?.app;
-  if (other !== undefined && String(v.domain).startsWith(HOST)) return words.runs(other);
-  return sayRefusal(refusal, lang);
+  if (other !== undefined && String(v.domain).startsWith(HOSTNAME_LABEL)) return labels.runs(other);
+  return describeRefusal(refusal, lang);
 }
 
-/** For its card. Whoever sends a pod away writes on it why. */
-export function sayPod(
-  { pod: { metadata, spec, status }, requests }: StagedPod,
+/** Describes a pod for its card, including the reason if it is being disrupted. */
+export function describePlacementPod(
+  { pod: { metadata, spec, status }, requests }: PlacementPod,
   lang: Lang,
 ): string {
-  const why = status.conditions?.find(({ type }) => type === 'DisruptionTarget')?.message;
-  return why === undefined
-    ? texts[lang].pod(metadata.name, cpuOf(requests.cpu), spec.nodeName ?? '')
-    : texts[lang].sentAway(metadata.name, why);
+  const disruptionMessage = status.conditions?.find(
+    ({ type }) => type === 'DisruptionTarget',
+  )?.message;
+  return disruptionMessage === undefined
+    ? texts[lang].pod(metadata.name, formatCpu(requests.cpu), spec.nodeName ?? '')
+    : texts[lang].disrupted(metadata.name, disruptionMessage);
 }
 
-/** For its card: every reason, with the plugin that has found it. */
-export function sayNode(
-  { name, allocatable, requested }: StagedNode,
+/** Describes a node for its card: every rejection, with the plugin that found it. */
+export function describePlacementNode(
+  { name, allocatable, requested }: PlacementNode,
   verdict: NodeReview | undefined,
   lang: Lang,
 ): string {
-  const words = texts[lang];
-  const room = words.promised(cpuOf(requested.cpu), cpuOf(allocatable.cpu));
-  if (verdict === undefined) return `${name}: ${room}`;
-  const reasons = distinctRefusals(verdict.refusals).map(
-    (one) => `${sayRefusal(one, lang)} (${one.plugin})`,
+  const labels = texts[lang];
+  const resourcesText = labels.requested(formatCpu(requested.cpu), formatCpu(allocatable.cpu));
+  if (verdict === undefined) return `${name}: ${resourcesText}`;
+  const reasons = withoutCordonTaint(verdict.refusals).map(
+    (item) => `${describeRefusal(item, lang)} (${item.plugin})`,
   );
-  return `${name}: ${reasons.length === 0 ? `${words.passes} ${room}` : reasons.join('; ')}`;
+  return `${name}: ${reasons.length === 0 ? `${labels.passes} ${resourcesText}` : reasons.join('; ')}`;
 }
 
-export const numbersOf: NumbersOf = ({ instant, show, lang }) => {
-  const words = texts[lang];
-  const cast = castOf(instant);
-  const { nodes, review } = cast;
+export const buildPlacementTable: NumbersTableBuilder = ({ instant, show, lang }) => {
+  const labels = texts[lang];
+  const subjects = getPlacementSubjects(instant);
+  const { nodes, review } = subjects;
   const scores = (review?.nodes ?? [])
     .flatMap(({ score }) => score ?? [])
     .sort((a, b) => (a.node < b.node ? -1 : 1));
   if (scores[0] !== undefined && (show.has('totals') || show.has('sums')))
     return {
-      caption: words.pointsCaption,
-      columns: [words.plugin, ...scores.map(({ node }) => node)],
+      caption: labels.pointsCaption,
+      columns: [labels.plugin, ...scores.map(({ node }) => node)],
       rows: [
         ...scores[0].plugins.map(({ plugin, weight }, i) => [
-          // Spaces of no width, at which a phone may break the name.
+          // Zero-width spaces let a phone wrap the name.
           `${plugin.replaceAll(/\B(?=[A-Z])/g, '\u200b')} × ${weight}`,
           ...scores.map(({ plugins }) => String((plugins[i]?.score ?? 0) * weight)),
         ]),
-        [words.sum, ...scores.map(({ total }) => String(total))],
+        [labels.sum, ...scores.map(({ total }) => String(total))],
       ],
     };
   const verdicts = show.has('verdicts') ? review?.nodes : undefined;
   return {
-    caption: words.roomCaption,
-    columns: [words.node, ...words.cpus, ...(verdicts ? [words.verdicts] : [])],
+    caption: labels.cpuCaption,
+    columns: [labels.node, ...labels.cpus, ...(verdicts ? [labels.verdicts] : [])],
     rows: nodes.map(({ name, allocatable, requested }) => {
-      const own = verdicts?.find((one) => one.name === name);
-      const said = distinctRefusals(own?.refusals ?? []).map((one) => sayVerdict(one, cast, lang));
-      const cpu = [requested, allocatable].map((one) => String((one.cpu ?? 0) / 1_000));
-      return [name, ...cpu, ...(own ? [said.join(', ') || words.fits] : [])];
+      const nodeReview = verdicts?.find((item) => item.name === name);
+      const results = withoutCordonTaint(nodeReview?.refusals ?? []).map((item) =>
+        describeFilterResult(item, subjects, lang),
+      );
+      const cpu = [requested, allocatable].map((item) => String((item.cpu ?? 0) / 1_000));
+      return [name, ...cpu, ...(nodeReview ? [results.join(', ') || labels.fits] : [])];
     }),
   };
 };
@@ -194,8 +247,9 @@ export const texts = {
     caption: 'Nodes, and pods that look for one',
     pod: (name: string, cpu: string, node: string) =>
       `${name} requests ${cpu} and ${node === '' ? 'has no node' : `is on ${node}`}.`,
-    promised: (used: string, all: string) => `${used} of ${all} are promised to pods.`,
-    sentAway: (name: string, why: string) => `${name} has to leave: “${why}”`,
+    requested: (used: string, total: string) => `${used} of ${total} are promised to pods.`,
+    disrupted: (name: string, disruptionMessage: string) =>
+      `${name} has to leave: “${disruptionMessage}”`,
     passes: 'no filter objects.',
     needs: 'needs',
     memory: (amount: string) => `${amount} memory`,
@@ -238,18 +292,18 @@ export const texts = {
     whenPlaced: 'the rule holds when the pod is placed.',
     whenRunning: 'once the pod runs, the scheduler does not look again.',
     points: (total: number) => `${total} points`,
-    voices: { room: 'room', image: 'image' },
-    gives: {
+    scoreNames: { room: 'room', image: 'image' },
+    scoreHints: {
       room: 'points for the CPU and memory that would be left, from 0 to 100.',
       image: 'points for an image that need not be downloaded, from 0 to 100.',
     },
     hasImage: (name: string) => `the pod’s program, ${name}, is on this node’s disk already.`,
-    weighs: (weight: number) => `Its weight is ${weight}.`,
+    weightHint: (weight: number) => `Its weight is ${weight}.`,
     sum: 'sum',
     tie: 'tie: by lot',
     sumOfShown: 'The sum of the lines above. “Numbers” has the points of all plugins.',
     pointsCaption: 'Points, each times its weight',
-    roomCaption: 'CPU: promised / all there is',
+    cpuCaption: 'CPU: promised / all there is',
     plugin: 'plugin',
     node: 'node',
     verdicts: 'all verdicts',
@@ -258,8 +312,9 @@ export const texts = {
     caption: '노드와, 노드를 찾는 파드',
     pod: (name: string, cpu: string, node: string) =>
       `${name}: ${cpu}를 요청했고 ${node === '' ? '아직 노드가 없어요' : `${node}에 있어요`}.`,
-    promised: (used: string, all: string) => `${all} 중 ${used}가 파드에 약속돼 있어요.`,
-    sentAway: (name: string, why: string) => `${name} 파드는 떠나야 해요: “${why}”`,
+    requested: (used: string, total: string) => `${total} 중 ${used}가 파드에 약속돼 있어요.`,
+    disrupted: (name: string, disruptionMessage: string) =>
+      `${name} 파드는 떠나야 해요: “${disruptionMessage}”`,
     passes: '모든 필터를 통과해요.',
     needs: '필요한 것',
     memory: (amount: string) => `메모리 ${amount}`,
@@ -303,18 +358,18 @@ export const texts = {
     whenPlaced: '파드를 배치할 때 지키는 규칙이에요.',
     whenRunning: '파드가 돌기 시작하면 스케줄러는 다시 보지 않아요.',
     points: (total: number) => `${total}점`,
-    voices: { room: '자리', image: '이미지' },
-    gives: {
+    scoreNames: { room: '자리', image: '이미지' },
+    scoreHints: {
       room: '남게 될 CPU와 메모리를 보고 0점에서 100점을 줘요.',
       image: '내려받지 않아도 되는 이미지를 보고 0점에서 100점을 줘요.',
     },
     hasImage: (name: string) => `파드의 프로그램(${name})이 이 노드의 디스크에 이미 있어요.`,
-    weighs: (weight: number) => `가중치는 ${weight}배예요.`,
+    weightHint: (weight: number) => `가중치는 ${weight}배예요.`,
     sum: '합',
     tie: '동점: 추첨',
     sumOfShown: '위 줄들의 합이에요. 모든 플러그인의 점수는 “숫자”에 있어요.',
     pointsCaption: '가중치를 곱한 점수',
-    roomCaption: 'CPU: 약속된 양 / 전체',
+    cpuCaption: 'CPU: 약속된 양 / 전체',
     plugin: '플러그인',
     node: '노드',
     verdicts: '모든 판정',

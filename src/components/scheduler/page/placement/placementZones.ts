@@ -1,490 +1,602 @@
 import type { PodSpec } from '../../../../kube/types';
-import { type Area, fitted, type Mark, type Word, widthOf, wrapped } from '../../../../ui/marks';
-import { printDuration } from '../../../../ui/narration';
-import { short } from '../../../explanation';
-import { type KubeletView, ZONE } from '../../../kubelet/types';
-import type { PlacementView, StagedNode, StagedPod } from '../../placement';
-import { tolerates } from '../../sim/taints';
-import { isWaiting, SEAM, type Stage } from './placementFrame';
-import { cpuOf, namesOf, needsOf, sayNode, texts } from './placementWords';
+import {
+  type Area,
+  estimateMarkTextWidth,
+  fitMarkText,
+  type Mark,
+  type MarkText,
+  wrapMarkText,
+} from '../../../../ui/marks';
+import { formatFactDuration } from '../../../../ui/narration';
+import { getShortName } from '../../../explanation';
+import { type KubeletView, ZONE_LABEL } from '../../../kubelet/types';
+import type { PlacementNode, PlacementPod, PlacementView } from '../../placement';
+import { podToleratesTaint } from '../../sim/taints';
+import { isUnscheduled, type PlacementContext, POD_GAP } from './placementFrame';
+import {
+  describePlacementNode,
+  formatCpu,
+  getPodNameVariants,
+  getPodRequirements,
+  texts,
+} from './placementWords';
 
-/** The placement figure where it matters who stands beside whom: zones, the spread rule, and pods that ask each other. */
+/**
+ * Placement layouts in which topology matters: zones, the spread constraint, and pods that call
+ * each other.
+ */
 
-/** A picture that puts nodes and pods in places of its own; `under` = where machine text may begin. */
+/**
+ * A layout with its own positions for nodes and pods. `under` is the y where the footer may start.
+ */
 export interface Arrangement {
   readonly marks: readonly Mark[];
   readonly under: number;
 }
 
-function viewOf({ instant }: Stage): PlacementView | undefined {
+function getPlacementView({ instant }: PlacementContext): PlacementView | undefined {
   const view = instant.objects.get('placement');
   return view?.kind === 'placement' ? view : undefined;
 }
 
-/** Also those that have not joined yet. */
-export function machinesOf({ instant }: Stage): KubeletView[] {
-  return [...instant.objects.values()].filter((one) => one.kind === 'kubelet');
+/** Includes hosts that have not joined yet. */
+export function getKubeletViews({ instant }: PlacementContext): KubeletView[] {
+  return [...instant.objects.values()].filter((item) => item.kind === 'kubelet');
 }
 
-function isOff(stage: Stage, node: string | undefined): boolean {
-  return machinesOf(stage).some((one) => one.name === node && one.isOff);
+function isHostOff(ctx: PlacementContext, node: string | undefined): boolean {
+  return getKubeletViews(ctx).some((item) => item.name === node && item.isOff);
 }
 
-export function centred({ big, small }: Stage, names: readonly string[], area: Area): Word[] {
-  const place = { x: area.width / 2, y: area.height / 2, look: 'mono middle' };
-  return fitted(names, [big, small], area.width - SEAM, place);
+export function centerText(
+  { largeFontSize, smallFontSize }: PlacementContext,
+  names: readonly string[],
+  area: Area,
+): MarkText[] {
+  const position = { x: area.width / 2, y: area.height / 2, className: 'mono middle' };
+  return fitMarkText(names, [largeFontSize, smallFontSize], area.width - POD_GAP, position);
 }
 
-export function podAt(stage: Stage, one: StagedPod, area: Area): Mark {
-  const { metadata, spec } = one.pod;
-  const isDark = isOff(stage, spec.nodeName);
-  const said = texts[stage.lang].pod(metadata.name, cpuOf(one.requests.cpu), spec.nodeName ?? '');
+export function layoutPodAt(ctx: PlacementContext, item: PlacementPod, area: Area): Mark {
+  const { metadata, spec } = item.pod;
+  const isPoweredOff = isHostOff(ctx, spec.nodeName);
+  const description = texts[ctx.lang].pod(
+    metadata.name,
+    formatCpu(item.requests.cpu),
+    spec.nodeName ?? '',
+  );
   return {
     ...area,
     key: metadata.uid,
-    look: `tenant${one.isNew ? ' fresh' : ''}${isDark || metadata.deletionTimestamp ? ' ending' : ''}`,
-    layer: isWaiting(one) ? 'waiting' : 'pods',
-    // Asked about the pod itself, the cluster would say that all is well.
-    is: isDark
-      ? { entity: `dark-${metadata.name}`, label: `${said} ${zoneTexts[stage.lang].unnoticed}` }
-      : { entity: one.id, label: said },
-    words: centred(stage, namesOf(one).slice(-1), area),
+    className: `tenant${item.isNew ? ' fresh' : ''}${isPoweredOff || metadata.deletionTimestamp ? ' ending' : ''}`,
+    layer: isUnscheduled(item) ? 'waiting' : 'pods',
+    // Use a separate entity, because the pod's own view would still report it as healthy.
+    target: isPoweredOff
+      ? {
+          entity: `dark-${metadata.name}`,
+          label: `${description} ${zoneTexts[ctx.lang].unnoticed}`,
+        }
+      : { entity: item.id, label: description },
+    texts: centerText(ctx, getPodNameVariants(item).slice(-1), area),
   };
 }
 
-export function nodeAt(stage: Stage, node: StagedNode, area: Area): Mark {
-  const { small, lang, isNarrow } = stage;
+export function layoutNodeAt(ctx: PlacementContext, node: PlacementNode, area: Area): Mark {
+  const { smallFontSize, lang, isNarrow } = ctx;
   return {
     ...area,
     key: node.id,
-    look: isOff(stage, node.name) ? 'machine refusing' : 'machine',
+    className: isHostOff(ctx, node.name) ? 'machine refusing' : 'machine',
     layer: 'nodes',
-    is: { entity: node.id, label: sayNode(node, undefined, lang) },
-    words: [
-      { text: node.name, x: isNarrow ? 6 : 12, y: isNarrow ? 13 : 22, size: small, look: 'mono' },
+    target: { entity: node.id, label: describePlacementNode(node, undefined, lang) },
+    texts: [
+      {
+        text: node.name,
+        x: isNarrow ? 6 : 12,
+        y: isNarrow ? 13 : 22,
+        size: smallFontSize,
+        className: 'mono',
+      },
     ],
   };
 }
 
-type Line = readonly [text: string, size: number, look?: string];
+type TextLine = readonly [text: string, size: number, look?: string];
 
-/** Lines of text from a corner downwards, as large as they are. */
-export function written(
-  mark: Pick<Mark, 'key' | 'layer' | 'x' | 'y' | 'is' | 'span'>,
-  lines: readonly Line[],
+/** Lays out lines of text downward from a corner, sized to fit them. */
+export function layoutTextLines(
+  mark: Pick<Mark, 'key' | 'layer' | 'x' | 'y' | 'target' | 'timeSpan'>,
+  lines: readonly TextLine[],
 ): Mark {
   let height = 0;
-  const words = lines.map(([text, size, look = '']) => {
+  const words = lines.map(([text, size, className = '']) => {
     height += size * 1.4;
-    return { text, size, look, x: 0, y: height - size * 0.7 };
+    return { text, size, className, x: 0, y: height - size * 0.7 };
   });
-  const width = Math.max(0, ...lines.map((line) => widthOf(...line)));
-  return { ...mark, look: 'plain', width, height, words };
+  const width = Math.max(0, ...lines.map((line) => estimateMarkTextWidth(...line)));
+  return { ...mark, className: 'plain', width, height, texts: words };
 }
 
-/** Who waits stands left of the nodes, or on a phone above them. `foot` is kept free under them. */
-function groundOf({ room, isNarrow }: Stage, foot: number): { lobby: Area; field: Area } {
-  const side = isNarrow ? 0 : Math.max(208, room.width * 0.26);
-  const space = room.height - (isNarrow ? 96 : 64) - foot;
+/**
+ * Unscheduled pods go left of the nodes, or above them on a phone. `footerHeight` is reserved
+ * below.
+ */
+function splitPendingAndNodeAreas(
+  { bounds, isNarrow }: PlacementContext,
+  footerHeight: number,
+): { lobby: Area; field: Area } {
+  const side = isNarrow ? 0 : Math.max(208, bounds.width * 0.26);
+  const space = bounds.height - (isNarrow ? 96 : 64) - footerHeight;
   const height = Math.min(360, space);
-  const y = room.y + (isNarrow ? 96 : 52 + (space - height) / 3);
+  const y = bounds.y + (isNarrow ? 96 : 52 + (space - height) / 3);
   return {
-    field: { x: room.x + side, y, width: room.width - side, height },
+    field: { x: bounds.x + side, y, width: bounds.width - side, height },
     lobby: isNarrow
-      ? { ...room, y: room.y + 6, height: 84 }
-      : { x: room.x, y, width: side - 24, height },
+      ? { ...bounds, y: bounds.y + 6, height: 84 }
+      : { x: bounds.x, y, width: side - 24, height },
   };
 }
 
-/** Nodes that have the same value of a label. */
+/** Nodes that share a label value. */
 interface Domain {
   readonly name: string;
-  readonly nodes: readonly StagedNode[];
+  readonly nodes: readonly PlacementNode[];
 }
 
-function domainsOf({ nodes }: Stage, key: string): Domain[] {
-  const nameOf = ({ node }: StagedNode) => node.metadata.labels?.[key];
-  return [...new Set(nodes.flatMap((one) => nameOf(one) ?? []))].map((name) => ({
+function groupNodesByDomain({ nodes }: PlacementContext, key: string): Domain[] {
+  const getDomainName = ({ node }: PlacementNode) => node.metadata.labels?.[key];
+  return [...new Set(nodes.flatMap((item) => getDomainName(item) ?? []))].map((name) => ({
     name,
-    nodes: nodes.filter((one) => nameOf(one) === name),
+    nodes: nodes.filter((item) => getDomainName(item) === name),
   }));
 }
 
-function zoneAt(stage: Stage, { name, nodes }: Domain, area: Area): Mark {
-  const { lang, big, isNarrow } = stage;
-  const words = zoneTexts[lang];
-  const isDark = nodes.every((one) => isOff(stage, one.name));
-  const line = { x: isNarrow ? 6 : 12, y: isNarrow ? 13 : 22, size: big };
-  const label = words.holds(name, nodes.map((one) => one.name).join(', '));
+function layoutZone(ctx: PlacementContext, { name, nodes }: Domain, area: Area): Mark {
+  const { lang, largeFontSize, isNarrow } = ctx;
+  const labels = zoneTexts[lang];
+  const isPoweredOff = nodes.every((item) => isHostOff(ctx, item.name));
+  const line = { x: isNarrow ? 6 : 12, y: isNarrow ? 13 : 22, size: largeFontSize };
+  const label = labels.zoneNodes(name, nodes.map((item) => item.name).join(', '));
   return {
     ...area,
     key: `zone ${name}`,
-    look: isDark ? 'site dark' : 'site',
+    className: isPoweredOff ? 'site dark' : 'site',
     layer: 'zones',
-    is: { entity: `zone/${name}`, label: isDark ? `${label} ${words.unnoticed}` : label },
-    words: [
-      { ...line, text: words.zone(name), look: 'strong' },
-      ...(isDark
-        ? [{ ...line, text: words.off, x: area.width - line.x, look: 'strong no right' }]
+    target: {
+      entity: `zone/${name}`,
+      label: isPoweredOff ? `${label} ${labels.unnoticed}` : label,
+    },
+    texts: [
+      { ...line, text: labels.zone(name), className: 'strong' },
+      ...(isPoweredOff
+        ? [{ ...line, text: labels.off, x: area.width - line.x, className: 'strong no right' }]
         : []),
     ],
   };
 }
 
-type Rule = NonNullable<PodSpec['topologySpreadConstraints']>[number];
-interface Pile extends Domain {
+type SpreadConstraint = NonNullable<PodSpec['topologySpreadConstraints']>[number];
+interface DomainStack extends Domain {
   readonly area: Area;
-  readonly pods: readonly StagedPod[];
-  /** Counted from the floor, from 0. */
-  readonly slot: (position: number) => Area;
+  readonly pods: readonly PlacementPod[];
+  /** Positions count from the bottom, starting at 0. */
+  readonly getSlot: (position: number) => Area;
 }
 
-/** The pods of a Deployment piled up in each domain of its spread rule: who is ahead is higher. */
-export function spreadOut(stage: Stage): Arrangement {
-  const { ever, isNarrow, lang } = stage;
-  const hasFoot = ever.has('message') || ever.has('reasons');
-  const { lobby, field } = groundOf(stage, hasFoot ? 80 : 0);
-  const { replicas = 0, template } = viewOf(stage)?.deployments[0]?.spec ?? {};
+/**
+ * Stacks a Deployment's pods in each domain of its spread constraint, so that skew shows as height.
+ */
+export function arrangeBySpread(ctx: PlacementContext): Arrangement {
+  const { ever, isNarrow, lang } = ctx;
+  const hasFooter = ever.has('message') || ever.has('reasons');
+  const { lobby, field } = splitPendingAndNodeAreas(ctx, hasFooter ? 80 : 0);
+  const { replicas = 0, template } = getPlacementView(ctx)?.deployments[0]?.spec ?? {};
   const rule = template?.spec.topologySpreadConstraints?.[0];
   const labels = Object.entries(rule?.labelSelector?.matchLabels ?? {});
-  const pods = stage.pods.filter(({ pod }) =>
+  const pods = ctx.pods.filter(({ pod }) =>
     labels.every(([key, value]) => pod.metadata.labels?.[key] === value),
   );
-  const piles = pilesOf(stage, field, pods);
+  const stacks = buildStacks(ctx, field, pods);
   const [height, columns] = isNarrow ? [26, 6] : [40, 2];
-  const stride = (lobby.width + SEAM) / columns;
-  // Copies that are wanted and not made yet wait, too. All go by their turn, so each glides to its place.
-  const copies = Array.from({ length: Math.max(replicas, pods.length) }, (_, i): Mark => {
-    const one = pods[i];
-    const pile = piles.find((each) => one !== undefined && each.pods.includes(one));
-    // The first to leave stands last, so that nobody has to move up.
-    const turn = Math.max(replicas, pods.length) - 1 - i;
-    const area = (one && pile?.slot(pile.pods.indexOf(one))) ?? {
-      x: lobby.x + (turn % columns) * stride,
-      y: lobby.y + (isNarrow ? 56 : 112) + Math.floor(turn / columns) * (height + SEAM),
-      width: stride - SEAM,
+  const stride = (lobby.width + POD_GAP) / columns;
+  // Desired pods that do not exist yet also wait. Marks are keyed by index, so each animates to its
+  // place.
+  const podMarks = Array.from({ length: Math.max(replicas, pods.length) }, (_, i): Mark => {
+    const item = pods[i];
+    const stack = stacks.find((candidate) => item !== undefined && candidate.pods.includes(item));
+    // The first pod to leave is drawn last, so that no other has to move up.
+    const queueIndex = Math.max(replicas, pods.length) - 1 - i;
+    const area = (item && stack?.getSlot(stack.pods.indexOf(item))) ?? {
+      x: lobby.x + (queueIndex % columns) * stride,
+      y: lobby.y + (isNarrow ? 56 : 112) + Math.floor(queueIndex / columns) * (height + POD_GAP),
+      width: stride - POD_GAP,
       height,
     };
     const key = `copy ${i} ${JSON.stringify(rule)}`;
-    if (one !== undefined) return { ...podAt(stage, one, area), key };
+    if (item !== undefined) return { ...layoutPodAt(ctx, item, area), key };
     const is = { entity: `wanted-${i}`, label: zoneTexts[lang].wanted };
-    const words = centred(
-      stage,
+    const words = centerText(
+      ctx,
       labels.map(([, value]) => value),
       area,
     );
-    return { ...area, key, look: 'tenant fresh', layer: 'waiting', is, words };
+    return { ...area, key, className: 'tenant fresh', layer: 'waiting', target: is, texts: words };
   });
   const marks = [
-    ...piles.flatMap((pile) => [...pileMarks(stage, pile), ...verdictMarks(stage, pile)]),
+    ...stacks.flatMap((stack) => [...layoutStack(ctx, stack), ...layoutDomainResult(ctx, stack)]),
     ...(rule === undefined
       ? []
-      : [ruleMark(stage, lobby, rule), ...piles.flatMap((pile) => countMarks(stage, pile, rule))]),
-    ...copies,
-    ...reasonMarks(stage, piles),
+      : [
+          layoutConstraint(ctx, lobby, rule),
+          ...stacks.flatMap((stack) => layoutDomainCount(ctx, stack, rule)),
+        ]),
+    ...podMarks,
+    ...layoutFirstRejection(ctx, stacks),
   ];
   return { marks, under: field.y + field.height };
 }
 
-function pilesOf(stage: Stage, field: Area, pods: readonly StagedPod[]): Pile[] {
-  const { ever, isNarrow, nodes } = stage;
-  const domains = domainsOf(stage, ever.has('zones') ? ZONE : 'kubernetes.io/hostname').map(
-    (domain) => ({
-      ...domain,
-      pods: pods.filter(({ pod }) => domain.nodes.some(({ name }) => name === pod.spec.nodeName)),
-    }),
-  );
+function buildStacks(
+  ctx: PlacementContext,
+  field: Area,
+  pods: readonly PlacementPod[],
+): DomainStack[] {
+  const { ever, isNarrow, nodes } = ctx;
+  const domains = groupNodesByDomain(
+    ctx,
+    ever.has('zones') ? ZONE_LABEL : 'kubernetes.io/hostname',
+  ).map((domain) => ({
+    ...domain,
+    pods: pods.filter(({ pod }) => domain.nodes.some(({ name }) => name === pod.spec.nodeName)),
+  }));
   const [gap, pad, head] = isNarrow ? [4, 6, 56] : [16, 12, 96];
-  const toCome = Math.max(0, machinesOf(stage).length - nodes.length);
-  const width = (field.width + gap) / (domains.length + toCome) - gap;
-  const most = Math.max(3, ...domains.map((one) => one.pods.length));
-  const stride = Math.min(64, (field.height - head) / most);
+  const unjoinedCount = Math.max(0, getKubeletViews(ctx).length - nodes.length);
+  const width = (field.width + gap) / (domains.length + unjoinedCount) - gap;
+  const maxPods = Math.max(3, ...domains.map((item) => item.pods.length));
+  const stride = Math.min(64, (field.height - head) / maxPods);
   return domains.map((domain, i) => {
     const x = field.x + i * (width + gap);
     const slot = (position: number) => ({
       x: x + pad,
-      y: field.y + field.height - pad - (position + 1) * stride + SEAM,
+      y: field.y + field.height - pad - (position + 1) * stride + POD_GAP,
       width: width - 2 * pad,
-      height: stride - SEAM,
+      height: stride - POD_GAP,
     });
-    return { ...domain, area: { ...field, x, width }, slot };
+    return { ...domain, area: { ...field, x, width }, getSlot: slot };
   });
 }
 
-function pileMarks(stage: Stage, pile: Pile): Mark[] {
-  const { ever, lang, small, isNarrow } = stage;
-  if (ever.has('zones')) return [zoneAt(stage, pile, pile.area)];
-  return pile.nodes.flatMap((node) => [
-    nodeAt(stage, node, pile.area),
+function layoutStack(ctx: PlacementContext, stack: DomainStack): Mark[] {
+  const { ever, lang, smallFontSize, isNarrow } = ctx;
+  if (ever.has('zones')) return [layoutZone(ctx, stack, stack.area)];
+  return stack.nodes.flatMap((node) => [
+    layoutNodeAt(ctx, node, stack.area),
     ...(node.node.spec.taints ?? []).map(({ key, value, effect }, i): Mark => {
-      // Not on the floor, where it would be counted as a pod.
-      const y = pile.area.y + (isNarrow ? 46 : 78) + i * (2 * small + SEAM);
-      const area = { ...pile.slot(0), y, height: 2 * small };
+      // Not at the bottom, where it would look like a pod.
+      const y = stack.area.y + (isNarrow ? 46 : 78) + i * (2 * smallFontSize + POD_GAP);
+      const area = { ...stack.getSlot(0), y, height: 2 * smallFontSize };
       const text = `${key}${value ? `=${value}` : ''}:${effect}`;
-      const place = { x: area.width / 2, y: area.height / 2, look: 'mono middle' };
+      const position = { x: area.width / 2, y: area.height / 2, className: 'mono middle' };
       return {
         ...area,
         key: `${node.id} ${text}`,
-        look: 'badge of-taints',
+        className: 'badge of-taints',
         layer: 'taints',
-        is: { entity: `tag-${node.name}-${i}`, label: `${text}: ${texts[lang].effects[effect]}` },
-        words: fitted([texts[lang].tainted(effect), effect], [small], area.width, place),
+        target: {
+          entity: `tag-${node.name}-${i}`,
+          label: `${text}: ${texts[lang].effects[effect]}`,
+        },
+        texts: fitMarkText(
+          [texts[lang].tainted(effect), effect],
+          [smallFontSize],
+          area.width,
+          position,
+        ),
       };
     }),
   ]);
 }
 
-function ruleMark({ lang, big, small, isNarrow }: Stage, { x, y }: Area, rule: Rule): Mark {
-  const words = zoneTexts[lang];
+function layoutConstraint(
+  { lang, largeFontSize, smallFontSize, isNarrow }: PlacementContext,
+  { x, y }: Area,
+  rule: SpreadConstraint,
+): Mark {
+  const labels = zoneTexts[lang];
   const { maxSkew, nodeTaintsPolicy: policy, topologyKey } = rule;
-  const is = { entity: 'rule', label: words.ruleDoes(topologyKey, maxSkew) };
-  return written({ key: `rule ${maxSkew} ${policy}`, layer: 'spread', x, y, is }, [
-    ...(isNarrow ? [] : [[words.rule, small, 'quiet'] as const]),
-    [words.ahead(maxSkew), big],
-    [`maxSkew: ${maxSkew}`, small, 'mono'],
-    ...(policy ? [[`nodeTaintsPolicy: ${policy}`, small, 'mono strong own'] as const] : []),
+  const is = { entity: 'rule', label: labels.ruleHint(topologyKey, maxSkew) };
+  return layoutTextLines({ key: `rule ${maxSkew} ${policy}`, layer: 'spread', x, y, target: is }, [
+    ...(isNarrow ? [] : [[labels.rule, smallFontSize, 'quiet'] as const]),
+    [labels.ahead(maxSkew), largeFontSize],
+    [`maxSkew: ${maxSkew}`, smallFontSize, 'mono'],
+    ...(policy ? [[`nodeTaintsPolicy: ${policy}`, smallFontSize, 'mono strong own'] as const] : []),
   ]);
 }
 
-function countMarks(stage: Stage, { name, nodes, pods, area, slot }: Pile, rule: Rule): Mark[] {
-  const { lang, big, isNarrow } = stage;
-  const words = zoneTexts[lang];
-  const template = viewOf(stage)?.deployments[0]?.spec.template;
+function layoutDomainCount(
+  ctx: PlacementContext,
+  { name, nodes, pods, area, getSlot }: DomainStack,
+  rule: SpreadConstraint,
+): Mark[] {
+  const { lang, largeFontSize, isNarrow } = ctx;
+  const labels = zoneTexts[lang];
+  const template = getPlacementView(ctx)?.deployments[0]?.spec.template;
   if (template === undefined) return [];
-  const isClosed = ({ node }: StagedNode) =>
-    node.spec.taints?.some((one) => one.effect !== 'PreferNoSchedule' && !tolerates(template, one));
-  // As countPodsMatchSelector does, which passes over pods that are being deleted.
+  const isTainted = ({ node }: PlacementNode) =>
+    node.spec.taints?.some(
+      (item) => item.effect !== 'PreferNoSchedule' && !podToleratesTaint(template, item),
+    );
+  // Terminating pods are skipped, as in countPodsMatchSelector.
   const count = pods.filter(({ pod }) => pod.metadata.deletionTimestamp === undefined).length;
-  const isLeftOut = rule.nodeTaintsPolicy === 'Honor' && nodes.every(isClosed);
+  const isExcluded = rule.nodeTaintsPolicy === 'Honor' && nodes.every(isTainted);
   const is = {
     entity: `count-${name}`,
-    label: isLeftOut ? words.honoured : words.counted(count),
+    label: isExcluded ? labels.honorHint : labels.counted(count),
   };
-  const place = { x: slot(0).x, y: area.y + (isNarrow ? 22 : 40) };
+  const position = { x: getSlot(0).x, y: area.y + (isNarrow ? 22 : 40) };
   return [
-    written({ ...place, key: `count ${name}`, layer: 'counts', is }, [
-      isLeftOut ? [words.leftOut, big, 'strong own'] : [words.pods(count), big],
+    layoutTextLines({ ...position, key: `count ${name}`, layer: 'counts', target: is }, [
+      isExcluded
+        ? [labels.leftOut, largeFontSize, 'strong own']
+        : [labels.pods(count), largeFontSize],
     ]),
   ];
 }
 
-/** A domain is open if one of its nodes is. The numbers are those that the filter has compared. */
-function verdictMarks(stage: Stage, { name, nodes, pods, slot }: Pile): Mark[] {
-  const { subject, review, lang, big, small } = stage;
-  const words = zoneTexts[lang];
+/** A domain is feasible if one of its nodes is. The numbers are those that the filter compared. */
+function layoutDomainResult(
+  ctx: PlacementContext,
+  { name, nodes, pods, getSlot }: DomainStack,
+): Mark[] {
+  const { subject, review, lang, largeFontSize, smallFontSize } = ctx;
+  const labels = zoneTexts[lang];
   const verdict = review?.nodes
-    .filter((one) => nodes.some((node) => node.name === one.name))
+    .filter((item) => nodes.some((node) => node.name === item.name))
     .sort((a, b) => a.refusals.length - b.refusals.length)[0];
-  const node = nodes.find((one) => one.name === verdict?.name);
+  const node = nodes.find((item) => item.name === verdict?.name);
   if (verdict === undefined || node === undefined) return [];
   const [refusal] = verdict.refusals;
   const { count, least } = (refusal?.plugin === 'PodTopologySpread' && refusal.operands[0]) || {};
-  const is = { entity: `verdict-${name}`, label: sayNode(node, verdict, lang) };
+  const is = { entity: `verdict-${name}`, label: describePlacementNode(node, verdict, lang) };
   const isSkewed = typeof count === 'number';
-  // A place is offered only while somebody looks for one.
-  if (!isSkewed && !(subject !== null && isWaiting(subject))) return [];
-  const place = slot(isSkewed ? count - 1 : pods.length);
-  const wordings = isSkewed
-    ? words.against(count, Number(least))
-    : [refusal ? words.closed : texts[lang].fits];
+  // A free slot is shown only while a pod is unscheduled.
+  if (!isSkewed && !(subject !== null && isUnscheduled(subject))) return [];
+  const position = getSlot(isSkewed ? count - 1 : pods.length);
+  const labelVariants = isSkewed
+    ? labels.against(count, Number(least))
+    : [refusal ? labels.closed : texts[lang].fits];
   const [sign, tone] = refusal === undefined ? ['✓', 'yes'] : ['✗', 'no'];
-  const middle = { x: place.width / 2, y: place.height / 2, look: `middle ${tone}` };
-  const said = wordings.map((text) => `${sign} ${text}`);
+  const middle = { x: position.width / 2, y: position.height / 2, className: `middle ${tone}` };
+  const textVariants = labelVariants.map((text) => `${sign} ${text}`);
   return [
     {
-      ...place,
+      ...position,
       key: `verdict ${name}`,
-      look: refusal === undefined ? 'trial' : 'trial over',
+      className: refusal === undefined ? 'trial' : 'trial over',
       layer: 'verdicts',
-      is,
-      words: fitted([...said, sign], [big, small], place.width - SEAM, middle),
+      target: is,
+      texts: fitMarkText(
+        [...textVariants, sign],
+        [largeFontSize, smallFontSize],
+        position.width - POD_GAP,
+        middle,
+      ),
     },
   ];
 }
 
-/** The lesson's first refusal, each of its parts under the nodes that it counts. */
-function reasonMarks(stage: Stage, piles: readonly Pile[]): Mark[] {
-  const { lang, small, room } = stage;
-  return (viewOf(stage)?.firstRefusal?.wording ?? []).flatMap((part, i): Mark[] => {
+/** Shows the lesson's first rejection, with each fragment below the nodes that it counts. */
+function layoutFirstRejection(ctx: PlacementContext, stacks: readonly DomainStack[]): Mark[] {
+  const { lang, smallFontSize, bounds } = ctx;
+  return (getPlacementView(ctx)?.firstRefusal?.wording ?? []).flatMap((part, i): Mark[] => {
     if (typeof part === 'string' || part.of !== 'filter') return [];
-    const own = piles.filter(({ nodes }) => nodes.some(({ name }) => part.nodes.includes(name)));
-    const [first, last] = [own[0]?.area, own.at(-1)?.area];
+    const countedStacks = stacks.filter(({ nodes }) =>
+      nodes.some(({ name }) => part.nodes.includes(name)),
+    );
+    const [first, last] = [countedStacks[0]?.area, countedStacks.at(-1)?.area];
     if (first === undefined || last === undefined) return [];
     const [x, y] = [first.x, first.y + first.height + 8];
     const width = last.x + last.width - x;
-    const size = room.width < 900 ? small : 16;
+    const size = bounds.width < 900 ? smallFontSize : 16;
     const is = {
       entity: `reason-${i}`,
       label: texts[lang].counts(part.nodes.toSorted().join(', ')),
     };
-    // Machine text is a fifth wider.
-    const lines = wrapped(part.text, size * 1.2, width).map((text): Line => [text, size, 'mono']);
+    // Monospace text is 20% wider.
+    const lines = wrapMarkText(part.text, size * 1.2, width).map(
+      (text): TextLine => [text, size, 'mono'],
+    );
     return [
-      { key: `brace ${i}`, look: 'fuse', layer: 'reasons', x, y, width, height: 3 },
-      written({ key: `reason ${i}`, layer: 'reasons', x, y: y + 6, is }, [
-        ...(stage.isNarrow ? [] : [[zoneTexts[lang].oldEvent, small, 'quiet'] as const]),
+      { key: `brace ${i}`, className: 'fuse', layer: 'reasons', x, y, width, height: 3 },
+      layoutTextLines({ key: `reason ${i}`, layer: 'reasons', x, y: y + 6, target: is }, [
+        ...(ctx.isNarrow ? [] : [[zoneTexts[lang].oldEvent, smallFontSize, 'quiet'] as const]),
         ...lines,
       ]),
     ];
   });
 }
 
-/** Zones around their nodes, and under the nodes the ways of questions. */
-export function inZones(stage: Stage): Arrangement {
-  const { isNarrow, nodes, pods, lang, big, small } = stage;
-  const { lobby, field } = groundOf(stage, stage.ever.has('message') ? 80 : 0);
-  const zones = domainsOf(stage, ZONE);
-  const [pad, head, tall] = isNarrow ? [6, 26, 34] : [12, 44, 56];
-  const apart = field.width * (isNarrow ? 0.05 : 0.09);
-  const stride = (field.width + apart - zones.length * (apart + pad)) / nodes.length;
-  const height = Math.min(field.height * 0.46, 3 * tall);
-  const seats = new Map<string, Area>();
+/** Draws zones around their nodes, and the routes of pod requests below the nodes. */
+export function arrangeByZones(ctx: PlacementContext): Arrangement {
+  const { isNarrow, nodes, pods, lang, largeFontSize, smallFontSize } = ctx;
+  const { lobby, field } = splitPendingAndNodeAreas(ctx, ctx.ever.has('message') ? 80 : 0);
+  const zones = groupNodesByDomain(ctx, ZONE_LABEL);
+  const [pad, head, podHeight] = isNarrow ? [6, 26, 34] : [12, 44, 56];
+  const zoneGap = field.width * (isNarrow ? 0.05 : 0.09);
+  const stride = (field.width + zoneGap - zones.length * (zoneGap + pad)) / nodes.length;
+  const height = Math.min(field.height * 0.46, 3 * podHeight);
+  const podAreas = new Map<string, Area>();
   const marks: Mark[] = [];
   let { x } = field;
   for (const zone of zones) {
-    marks.push(zoneAt(stage, zone, { ...field, x, width: zone.nodes.length * stride + pad }));
+    marks.push(layoutZone(ctx, zone, { ...field, x, width: zone.nodes.length * stride + pad }));
     for (const node of zone.nodes) {
       const area = { x: x + pad, y: field.y + head, width: stride - pad, height };
-      const free = texts[lang].free(cpuOf((node.allocatable.cpu ?? 0) - (node.requested.cpu ?? 0)));
-      marks.push(nodeAt(stage, node, area));
-      if (!isOff(stage, node.name))
+      const free = texts[lang].free(
+        formatCpu((node.allocatable.cpu ?? 0) - (node.requested.cpu ?? 0)),
+      );
+      marks.push(layoutNodeAt(ctx, node, area));
+      if (!isHostOff(ctx, node.name))
         marks.push(
-          written(
+          layoutTextLines(
             { key: `free ${node.id}`, layer: 'free', x: area.x + pad, y: area.y + head * 0.85 },
-            [[free, stride < 160 ? small : big]],
+            [[free, stride < 160 ? smallFontSize : largeFontSize]],
           ),
         );
-      const own = pods.filter(({ pod }) => pod.spec.nodeName === node.name);
-      const each = (area.width - 2 * pad + SEAM) / own.length;
-      for (const [i, { id }] of own.entries())
-        seats.set(id, {
-          x: area.x + pad + i * each,
-          y: area.y + height - pad - tall,
-          width: each - SEAM,
-          height: tall,
+      const nodePods = pods.filter(({ pod }) => pod.spec.nodeName === node.name);
+      const podStride = (area.width - 2 * pad + POD_GAP) / nodePods.length;
+      for (const [i, { id }] of nodePods.entries())
+        podAreas.set(id, {
+          x: area.x + pad + i * podStride,
+          y: area.y + height - pad - podHeight,
+          width: podStride - POD_GAP,
+          height: podHeight,
         });
       x += stride;
     }
-    x += pad + apart;
+    x += pad + zoneGap;
   }
-  for (const [i, { id }] of pods.filter(isWaiting).entries())
-    seats.set(id, {
-      x: lobby.x + i * SEAM,
+  for (const [i, { id }] of pods.filter(isUnscheduled).entries())
+    podAreas.set(id, {
+      x: lobby.x + i * POD_GAP,
       y: lobby.y + (isNarrow ? 46 : 80),
       width: stride - 3 * pad,
-      height: tall,
+      height: podHeight,
     });
   marks.push(
-    ...wishMarks(stage, lobby),
-    ...talkMarks(stage, seats, field),
-    ...pods.flatMap((one) => {
-      const seat = seats.get(one.id);
-      return seat === undefined ? [] : podAt(stage, one, seat);
+    ...layoutRequirement(ctx, lobby),
+    ...layoutPodTraffic(ctx, podAreas, field),
+    ...pods.flatMap((item) => {
+      const podArea = podAreas.get(item.id);
+      return podArea === undefined ? [] : layoutPodAt(ctx, item, podArea);
     }),
   );
   return { marks, under: field.y + field.height };
 }
 
-function wishMarks(stage: Stage, { x, y }: Area): Mark[] {
-  const { subject, lang, big, small } = stage;
-  const [need] = subject === null ? [] : needsOf(subject, stage);
-  if (need === undefined) return [];
-  const is = { entity: 'wish', label: `${need.items.join(', ')}: ${texts[lang].does[need.does]}` };
+function layoutRequirement(ctx: PlacementContext, { x, y }: Area): Mark[] {
+  const { subject, lang, largeFontSize, smallFontSize } = ctx;
+  const [requirement] = subject === null ? [] : getPodRequirements(subject, ctx);
+  if (requirement === undefined) return [];
+  const is = {
+    entity: 'wish',
+    label: `${requirement.items.join(', ')}: ${texts[lang].does[requirement.phase]}`,
+  };
   return [
-    written({ key: is.label, layer: 'rules', x, y, is }, [
-      [`${subject?.pod.metadata.name}: ${need.title}`, small, 'quiet'],
-      ...need.items.map((item): Line => [item, big]),
+    layoutTextLines({ key: is.label, layer: 'rules', x, y, target: is }, [
+      [`${subject?.pod.metadata.name}: ${requirement.title}`, smallFontSize, 'quiet'],
+      ...requirement.items.map((item): TextLine => [item, largeFontSize]),
     ]),
   ];
 }
 
 type Point = Pick<Area, 'x' | 'y'>;
 
-/** Down from whoever asks, across, and up to whoever answers. The time is that of the newest answer. */
-function talkMarks(stage: Stage, seats: ReadonlyMap<string, Area>, field: Area): Mark[] {
-  const { instant, pods, lang, big } = stage;
-  const words = zoneTexts[lang];
-  const flights = [...instant.objects.values()].filter((one) => one.kind === 'flight');
-  const running = machinesOf(stage).flatMap((one) => one.pods);
+/**
+ * Each route goes down from the client, across, and up to the peer. The label is the latest
+ * round-trip time.
+ */
+function layoutPodTraffic(
+  ctx: PlacementContext,
+  podAreas: ReadonlyMap<string, Area>,
+  field: Area,
+): Mark[] {
+  const { instant, pods, lang, largeFontSize } = ctx;
+  const labels = zoneTexts[lang];
+  const inFlightMessages = [...instant.objects.values()].filter((item) => item.kind === 'flight');
+  const running = getKubeletViews(ctx).flatMap((item) => item.pods);
   return pods.flatMap(({ id, pod }): Mark[] => {
     const { name } = pod.metadata;
-    const answer = running.find((one) => one.id === id)?.answer;
-    const flight = flights.find(
+    const roundTrip = running.find((item) => item.id === id)?.answer;
+    const message = inFlightMessages.find(
       ({ type, label }) => label.split('→')[type === 'PodAnswer' ? 1 : 0] === name,
     );
-    const called =
-      flight?.label.split('→').find((end) => end !== name) ?? short(answer?.peer ?? '');
-    const peer = pods.find((one) => one.pod.metadata.name === called);
-    const [from, to] = [seats.get(id), seats.get(peer?.id ?? '')];
-    if (from === undefined || to === undefined || isOff(stage, pod.spec.nodeName)) return [];
-    // A longer way lies deeper and ends further out, so that none crosses another.
+    const peerName =
+      message?.label.split('→').find((end) => end !== name) ?? getShortName(roundTrip?.peer ?? '');
+    const peer = pods.find((item) => item.pod.metadata.name === peerName);
+    const [from, to] = [podAreas.get(id), podAreas.get(peer?.id ?? '')];
+    if (from === undefined || to === undefined || isHostOff(ctx, pod.spec.nodeName)) return [];
+    // A longer route runs lower and ends further out, so that routes do not cross.
     const reach = Math.abs(to.x - from.x) / field.width;
     const top = from.y + from.height;
     const y = top + (field.y + field.height - top) * Math.min(0.8, 0.15 + reach);
     const [start, end] = [from.x + from.width / 2, to.x + to.width * reach];
-    const way = [
+    const waypoints = [
       { x: start, y: top },
       { x: start, y },
       { x: end, y },
       { x: end, y: top },
     ];
-    const legs = way.slice(1).map((point, i) => legOf(way[i] ?? point, point));
-    const isLost = isOff(stage, peer?.pod.spec.nodeName);
-    const marks = legs.map(
-      (leg, i): Mark => ({
-        ...leg,
+    const segments = waypoints
+      .slice(1)
+      .map((point, i) => segmentBetween(waypoints[i] ?? point, point));
+    const isLost = isHostOff(ctx, peer?.pod.spec.nodeName);
+    const marks = segments.map(
+      (segment, i): Mark => ({
+        ...segment,
         key: `way ${id} ${i}`,
-        look: isLost ? 'line even' : 'line',
+        className: isLost ? 'line even' : 'line',
         layer: 'talk',
       }),
     );
-    if (answer != null) {
-      const took = printDuration(answer.took);
+    if (roundTrip != null) {
+      const took = formatFactDuration(roundTrip.took);
       const is = {
         entity: `way-${name}`,
-        label: isLost ? words.lost(called) : words.took(name, called, took),
+        label: isLost ? labels.lost(peerName) : labels.took(name, peerName, took),
       };
-      const line: Line = isLost ? [words.silence, big, 'strong no'] : [took, big, 'strong'];
-      marks.push({ ...tagOn(pointOn(legs, 0.5), line), key: `took ${id}`, is, span: [0.9, 1] });
+      const line: TextLine = isLost
+        ? [labels.noResponse, largeFontSize, 'strong no']
+        : [took, largeFontSize, 'strong'];
+      marks.push({
+        ...layoutBadge(getPointAlong(segments, 0.5), line),
+        key: `took ${id}`,
+        target: is,
+        timeSpan: [0.9, 1],
+      });
     }
-    if (flight === undefined) return marks;
-    const isBack = flight.type === 'PodAnswer';
+    if (message === undefined) return marks;
+    const isResponse = message.type === 'PodAnswer';
     const share = Math.min(
       1,
-      Math.max(0, (instant.at - flight.sentAt) / (flight.dueAt - flight.sentAt || 1)),
+      Math.max(0, (instant.at - message.sentAt) / (message.dueAt - message.sentAt || 1)),
     );
-    const at = pointOn(legs, isBack ? 1 - share : share);
-    const text = isBack ? words.answer : words.question;
-    return [...marks, { ...tagOn(at, [text, big]), key: flight.id, look: 'fresh' }];
+    const at = getPointAlong(segments, isResponse ? 1 - share : share);
+    const text = isResponse ? labels.answer : labels.question;
+    return [
+      ...marks,
+      { ...layoutBadge(at, [text, largeFontSize]), key: message.id, className: 'fresh' },
+    ];
   });
 }
 
-function tagOn({ x, y }: Point, [text, size, look = '']: Line): Omit<Mark, 'key'> {
-  const [width, height] = [widthOf(text, size) + size, size * 1.5];
-  const words = [{ text, x: width / 2, y: height / 2, size, look: `${look} middle` }];
+function layoutBadge({ x, y }: Point, [text, size, className = '']: TextLine): Omit<Mark, 'key'> {
+  const [width, height] = [estimateMarkTextWidth(text, size) + size, size * 1.5];
+  const words = [{ text, x: width / 2, y: height / 2, size, className: `${className} middle` }];
   return {
     x: x - width / 2,
     y: y - height / 2,
     width,
     height,
-    look: 'badge',
+    className: 'badge',
     layer: 'talk',
-    words,
+    texts: words,
   };
 }
 
-export function legOf({ x, y }: Point, to: Point): Area {
+export function segmentBetween({ x, y }: Point, to: Point): Area {
   return { x, y, width: to.x - x, height: to.y - y };
 }
 
-function pointOn(legs: readonly Area[], share: number): Point {
-  const lengthOf = ({ width, height }: Area) => Math.abs(width) + Math.abs(height);
-  let left = share * legs.reduce((sum, leg) => sum + lengthOf(leg), 0);
+function getPointAlong(segments: readonly Area[], share: number): Point {
+  const getLength = ({ width, height }: Area) => Math.abs(width) + Math.abs(height);
+  let remaining = share * segments.reduce((sum, segment) => sum + getLength(segment), 0);
   let point = { x: 0, y: 0 };
-  for (const leg of legs) {
-    const part = Math.min(1, left / (lengthOf(leg) || 1));
-    if (part >= 0) point = { x: leg.x + leg.width * part, y: leg.y + leg.height * part };
-    left -= lengthOf(leg);
+  for (const segment of segments) {
+    const part = Math.min(1, remaining / (getLength(segment) || 1));
+    if (part >= 0)
+      point = { x: segment.x + segment.width * part, y: segment.y + segment.height * part };
+    remaining -= getLength(segment);
   }
   return point;
 }
@@ -492,18 +604,18 @@ function pointOn(legs: readonly Area[], share: number): Point {
 export const zoneTexts = {
   en: {
     zone: (name: string) => `zone ${name}`,
-    holds: (name: string, nodes: string) => `Zone ${name} has ${nodes}.`,
+    zoneNodes: (name: string, nodes: string) => `Zone ${name} has ${nodes}.`,
     off: 'off',
     unnoticed: 'The power is gone. It takes the control plane most of a minute to notice.',
     wanted: 'The Deployment wants this pod. It is about to be created.',
     rule: 'spread rule',
     ahead: (skew: number) => `at most ${skew} ahead`,
-    ruleDoes: (key: string, skew: number) =>
+    ruleHint: (key: string, skew: number) =>
       `Pods are counted by ${key}. With the new one, a count may exceed the lowest by ${skew}.`,
     pods: (count: number) => `${count} ${count === 1 ? 'pod' : 'pods'}`,
     counted: (count: number) => `The rule counts ${count} here, whether or not a pod can go here.`,
     leftOut: 'not counted',
-    honoured: 'With nodeTaintsPolicy: Honor, a node whose taint keeps the pod away is left out.',
+    honorHint: 'With nodeTaintsPolicy: Honor, a node whose taint keeps the pod away is left out.',
     against: (count: number, least: number) => [
       `${count} against ${least}`,
       `${count} to ${least}`,
@@ -514,23 +626,23 @@ export const zoneTexts = {
     answer: 'answer',
     took: (pod: string, peer: string, took: string) =>
       `${pod} asked ${peer} and had the answer ${took} later.`,
-    silence: 'no answer',
+    noResponse: 'no answer',
     lost: (peer: string) => `The machine of ${peer} is off: nobody is there to answer.`,
   },
   ko: {
     zone: (name: string) => `존 ${name}`,
-    holds: (name: string, nodes: string) => `존 ${name}의 노드: ${nodes}.`,
+    zoneNodes: (name: string, nodes: string) => `존 ${name}의 노드: ${nodes}.`,
     off: '꺼짐',
     unnoticed: '전원이 나갔어요. 컨트롤 플레인이 알아채는 데는 1분 가까이 걸려요.',
     wanted: '디플로이먼트가 원하는 파드예요. 곧 만들어져요.',
     rule: '분산 규칙',
     ahead: (skew: number) => `차이는 ${skew}개까지`,
-    ruleDoes: (key: string, skew: number) =>
+    ruleHint: (key: string, skew: number) =>
       `${key}별로 파드를 세요. 새 파드를 더해도 가장 적은 곳보다 ${skew}개까지만 많을 수 있어요.`,
     pods: (count: number) => `파드 ${count}개`,
     counted: (count: number) => `파드가 올 수 있든 없든 규칙은 여기를 ${count}개로 세요.`,
     leftOut: '세지 않음',
-    honoured: 'nodeTaintsPolicy: Honor에서는 테인트로 파드를 막는 노드를 세지 않아요.',
+    honorHint: 'nodeTaintsPolicy: Honor에서는 테인트로 파드를 막는 노드를 세지 않아요.',
     against: (count: number, least: number) => [
       `두면 ${count} 대 ${least}`,
       `${count} 대 ${least}`,
@@ -541,7 +653,7 @@ export const zoneTexts = {
     answer: '답',
     took: (pod: string, peer: string, took: string) =>
       `${pod}에서 ${peer}에 묻고 ${took} 뒤에 답을 받았어요.`,
-    silence: '답 없음',
+    noResponse: '답 없음',
     lost: (peer: string) => `${peer}의 머신이 꺼져서 답할 쪽이 없어요.`,
   },
 };

@@ -1,84 +1,99 @@
+/** The NodeResourcesBalancedAllocation plugin. */
+
 import * as v from 'valibot';
 import type { Pod } from '../../../../kube/types';
 import type { NodeInfo, Snapshot } from '../../types';
-import { BEST, type PluginFactory } from '../framework';
-import { usageOf } from '../nodeCache';
-import { argsFor, isDistinct, resources } from '../pluginArgs';
-import { type PluginDefinition, SCORES } from '../pluginDefinition';
-import { isScalar, requestsOf } from '../podRequests';
+import { MAX_NODE_SCORE, type PluginFactory } from '../framework';
+import { getResourceColumns } from '../nodeCache';
+import { createArgsSchema, createResourcesSchema, isDistinct } from '../pluginArgs';
+import { type PluginDefinition, SCORE_POINTS } from '../pluginDefinition';
+import { getPodRequests, isScalarResource } from '../podRequests';
 
 interface BalancedArgs {
   readonly resources?: readonly { readonly name: string }[];
 }
 
-/** Nodes are better whose resources would be used up evenly (plugins/noderesources/balanced_allocation.go). */
+/**
+ * Prefers nodes whose resources would be used evenly
+ * (plugins/noderesources/balanced_allocation.go).
+ */
 export const balancedAllocation: PluginFactory<BalancedArgs> = (
   _release,
   { resources = [] } = {},
 ) => {
   const names = resources.length > 0 ? resources.map(({ name }) => name) : ['cpu', 'memory'];
-  const scorerOf = (pod: Pod, snapshot: Snapshot) => {
-    const wanted = names
+  const createScorer = (pod: Pod, snapshot: Snapshot) => {
+    const scoredResources = names
       .map((resource) => ({
         resource,
-        usage: usageOf(snapshot, resource),
-        request: requestsOf(pod).requests[resource] ?? 0,
+        usage: getResourceColumns(snapshot, resource),
+        request: getPodRequests(pod).requests[resource] ?? 0,
       }))
-      .filter(({ resource, request }) => request > 0 || !isScalar(resource));
-    const parts = wanted.map(() => 0);
+      .filter(({ resource, request }) => request > 0 || !isScalarResource(resource));
+    const fractions = scoredResources.map(() => 0);
     return {
-      score: (_pod: Pod, _node: NodeInfo, _snapshot: Snapshot, place: number) => {
+      score: (_pod: Pod, _node: NodeInfo, _snapshot: Snapshot, index: number) => {
         let count = 0;
-        for (const { usage, request } of wanted) {
-          const there = usage.allocatable[place] ?? 0;
-          if (there === 0) continue;
-          parts[count] = Math.min(1, ((usage.requested[place] ?? 0) + request) / there);
+        for (const { usage, request } of scoredResources) {
+          const allocatable = usage.allocatable[index] ?? 0;
+          if (allocatable === 0) continue;
+          fractions[count] = Math.min(1, ((usage.requested[index] ?? 0) + request) / allocatable);
           count += 1;
         }
         return Math.trunc(
-          (1 - deviation(count === parts.length ? parts : parts.slice(0, count))) * BEST,
+          (1 -
+            standardDeviation(count === fractions.length ? fractions : fractions.slice(0, count))) *
+            MAX_NODE_SCORE,
         );
       },
-      operands: (_pod: Pod, _node: NodeInfo, place: number) =>
-        wanted
+      operands: (_pod: Pod, _node: NodeInfo, index: number) =>
+        scoredResources
           .map(({ resource, request, usage }) => ({
             resource,
-            requested: (usage.requested[place] ?? 0) + request,
-            allocatable: usage.allocatable[place] ?? 0,
+            requested: (usage.requested[index] ?? 0) + request,
+            allocatable: usage.allocatable[index] ?? 0,
           }))
           .filter(({ allocatable }) => allocatable > 0),
     };
   };
   return {
     name: 'NodeResourcesBalancedAllocation',
-    // A pod that requests nothing would only make the nodes look as they are.
+    // A pod without requests would only score the nodes' existing balance.
     preScore: (pod, _feasible, snapshot) =>
-      names.some((name) => requestsOf(pod).requests[name]) ? scorerOf(pod, snapshot) : 'skip',
-    // For a profile that has switched its PreScore off.
-    score: (pod, node, snapshot, place) =>
-      scorerOf(pod, snapshot).score(pod, node, snapshot, place),
+      names.some((name) => getPodRequests(pod).requests[name])
+        ? createScorer(pod, snapshot)
+        : 'skip',
+    // Used by a profile that disables this plugin's PreScore.
+    score: (pod, node, snapshot, index) =>
+      createScorer(pod, snapshot).score(pod, node, snapshot, index),
   };
 };
 
-function deviation(parts: readonly number[]): number {
-  if (parts.length < 2) return 0;
-  if (parts.length === 2) return Math.abs(((parts[0] ?? 0) - (parts[1] ?? 0)) / 2);
-  const mean = parts.reduce((sum, one) => sum + one, 0) / parts.length;
-  const squares = parts.reduce((sum, one) => sum + (one - mean) * (one - mean), 0);
-  return Math.sqrt(squares / parts.length);
+function standardDeviation(fractions: readonly number[]): number {
+  if (fractions.length < 2) return 0;
+  if (fractions.length === 2) return Math.abs(((fractions[0] ?? 0) - (fractions[1] ?? 0)) / 2);
+  const mean = fractions.reduce((sum, fraction) => sum + fraction, 0) / fractions.length;
+  const squares = fractions.reduce(
+    (sum, fraction) => sum + (fraction - mean) * (fraction - mean),
+    0,
+  );
+  return Math.sqrt(squares / fractions.length);
 }
 
 export const balancedAllocationDefinition = {
   name: 'NodeResourcesBalancedAllocation',
   isDefault: true,
-  points: SCORES,
+  points: SCORE_POINTS,
   optionalPoints: ['preScore'],
   create: balancedAllocation,
-  args: argsFor('NodeResourcesBalancedAllocation', {
+  args: createArgsSchema('NodeResourcesBalancedAllocation', {
     resources: v.optional(
       v.pipe(
-        resources(1),
-        v.check((all) => isDistinct(all.map((one) => one.name)), 'name each resource once'),
+        createResourcesSchema(1),
+        v.check(
+          (all) => isDistinct(all.map((fraction) => fraction.name)),
+          'name each resource once',
+        ),
       ),
     ),
   }),

@@ -1,88 +1,95 @@
+/** The DefaultPreemption plugin. */
+
 import * as v from 'valibot';
-import { matches, requirementsOf } from '../../../../kube/labelSelectors';
+import { matchesRequirements, toRequirements } from '../../../../kube/labelSelectors';
 import type { Pod, PodDisruptionBudget } from '../../../../kube/types';
 import { integer } from '../../../values';
-import type { Candidate, NodeInfo, Preemption, TieRule } from '../../types';
-import { type Counted, fitError } from '../fitError';
-import type { Failure, PluginFactory } from '../framework';
-import { priorityOf, withoutPod, withPod } from '../nodeCache';
-import { argsFor, percentage } from '../pluginArgs';
+import type { NodeInfo, Preemption, PreemptionCandidate, PreemptionTieBreaker } from '../../types';
+import { buildFitError, type NodeReasons } from '../fitError';
+import type { PluginFactory, PostFilterInput } from '../framework';
+import { getPodPriority, withoutPod, withPod } from '../nodeCache';
+import { createArgsSchema, percentage } from '../pluginArgs';
 import type { PluginDefinition } from '../pluginDefinition';
 
 interface PreemptionArgs {
-  /** So many candidates are enough: the larger of both. */
+  /** The search stops after the larger of these two numbers of candidates. */
   readonly minCandidateNodesPercentage?: number;
   readonly minCandidateNodesAbsolute?: number;
 }
 
 /**
- * Looks for a node where the pod would fit if less important ones left it (plugins/defaultpreemption and
- * framework/preemption).
+ * Finds a node where the pod would fit if lower-priority pods were removed
+ * (plugins/defaultpreemption and framework/preemption).
  */
 export const defaultPreemption: PluginFactory<PreemptionArgs> = (_release, args) => ({
   name: 'DefaultPreemption',
   postFilter: (failure) => {
-    const obstacle = whyNotEligible(failure);
-    if (obstacle !== null) return { reason: [`preemption: ${obstacle}`], waits: true };
+    const obstacle = getIneligibilityReason(failure);
+    if (obstacle !== null) return { reason: [`preemption: ${obstacle}`], keepsNomination: true };
     const { candidates, reasons } = findCandidates(failure, args);
-    const preemption = leastHarmful(candidates);
+    const preemption = pickOneNodeForPreemption(candidates);
     if (preemption !== null) return { preemption };
-    const otherwise = 'Preemption is not helpful for scheduling';
-    const counts = fitError('preemption', failure.snapshot.order, reasons, otherwise);
+    const defaultReason = 'Preemption is not helpful for scheduling';
+    const counts = buildFitError('preemption', failure.snapshot.order, reasons, defaultReason);
     return { reason: ['preemption: ', ...counts] };
   },
 });
 
-interface Candidates {
-  readonly candidates: readonly Candidate[];
-  /** Why it would not help on the other nodes that were tried. */
-  readonly reasons: readonly Counted[];
+interface CandidateSearchResult {
+  readonly candidates: readonly PreemptionCandidate[];
+  /** Why preemption would not help on the other evaluated nodes. */
+  readonly reasons: readonly NodeReasons[];
 }
 
-/** Tries it on nodes that refuse the pod for what others take up there; among very many, enough is enough. */
+/**
+ * Tries preemption on nodes whose rejection is resolvable, and stops once it has enough candidates.
+ */
 export function findCandidates(
-  failure: Failure,
+  failure: PostFilterInput,
   { minCandidateNodesPercentage = 10, minCandidateNodesAbsolute = 100 }: PreemptionArgs = {},
-): Candidates {
+): CandidateSearchResult {
   const { snapshot, refusals } = failure;
-  const worth = refusals.filter(({ code }) => code === 'Unschedulable');
-  const share = Math.trunc((worth.length * minCandidateNodesPercentage) / 100);
-  const enough = Math.max(1, minCandidateNodesAbsolute, share);
-  const offset = Math.trunc((snapshot.chance ?? 0) * worth.length);
-  // The cache holds the kind of its name.
+  const resolvable = refusals.filter(({ code }) => code === 'Unschedulable');
+  const share = Math.trunc((resolvable.length * minCandidateNodesPercentage) / 100);
+  const candidatesToFind = Math.max(1, minCandidateNodesAbsolute, share);
+  const offset = Math.trunc((snapshot.chance ?? 0) * resolvable.length);
+  // This cache holds only budgets.
   const budgets = [...snapshot.objects.poddisruptionbudgets.values()] as PodDisruptionBudget[];
-  const [sparing, violating]: [Candidate[], Candidate[]] = [[], []];
-  const reasons: Counted[] = [];
-  for (const { node } of [...worth.slice(offset), ...worth.slice(0, offset)]) {
-    // It was asked, so it is there.
-    const found = victimsOn(snapshot.nodes.get(node) as NodeInfo, failure, budgets);
-    if ('reasons' in found) reasons.push(found);
-    else if (found.violations === 0) sparing.push(found);
-    else if (violating.length < enough) violating.push(found);
-    if (sparing.length > 0 && sparing.length + violating.length >= enough) break;
+  const [nonViolating, violating]: [PreemptionCandidate[], PreemptionCandidate[]] = [[], []];
+  const reasons: NodeReasons[] = [];
+  for (const { node } of [...resolvable.slice(offset), ...resolvable.slice(0, offset)]) {
+    // The node was evaluated, so it exists.
+    const result = selectVictimsOnNode(snapshot.nodes.get(node) as NodeInfo, failure, budgets);
+    if ('reasons' in result) reasons.push(result);
+    else if (result.violations === 0) nonViolating.push(result);
+    else if (violating.length < candidatesToFind) violating.push(result);
+    if (nonViolating.length > 0 && nonViolating.length + violating.length >= candidatesToFind)
+      break;
   }
-  return { candidates: [...sparing, ...violating], reasons };
+  return { candidates: [...nonViolating, ...violating], reasons };
 }
 
-/** Why a pod may not make others leave; null = it may. */
-export function whyNotEligible({
+/** Returns why a pod may not preempt others, or null if it may. */
+export function getIneligibilityReason({
   pod,
   snapshot,
   refusals,
   isBeforeFilter,
-}: Failure): string | null {
+}: PostFilterInput): string | null {
   if (pod.spec.preemptionPolicy === 'Never') return 'not eligible due to preemptionPolicy=Never.';
   const nominated = pod.status?.nominatedNodeName ?? '';
   const refusal = refusals.find(({ node }) => node === nominated);
-  // Its node cannot be had any more.
+  // The nominated node is no longer usable, so the pod may preempt again.
   if (isBeforeFilter || refusal?.code === 'UnschedulableAndUnresolvable') return null;
   const pods = snapshot.nodes.get(nominated)?.pods ?? [];
-  return pods.some((one) => priorityOf(one) < priorityOf(pod) && isLeavingForOthers(one))
+  return pods.some(
+    (item) => getPodPriority(item) < getPodPriority(pod) && isTerminatingByPreemption(item),
+  )
     ? 'not eligible due to a terminating pod on the nominated node.'
     : null;
 }
 
-function isLeavingForOthers({ metadata, status }: Pod): boolean {
+function isTerminatingByPreemption({ metadata, status }: Pod): boolean {
   const target = status?.conditions?.find(({ type }) => type === 'DisruptionTarget');
   return (
     metadata.deletionTimestamp !== undefined &&
@@ -91,78 +98,101 @@ function isLeavingForOthers({ metadata, status }: Pod): boolean {
   );
 }
 
-/** All less important pods leave; then as many as possible come back: those that a budget protects, and the most important, first. */
-function victimsOn(
+/**
+ * Removes all lower-priority pods, then reprieves as many as possible: those protected by a budget
+ * first, then by priority.
+ */
+function selectVictimsOnNode(
   info: NodeInfo,
-  { pod, filter }: Failure,
+  { pod, filter }: PostFilterInput,
   budgets: readonly PodDisruptionBudget[],
-): Candidate | Counted {
+): PreemptionCandidate | NodeReasons {
   const node = info.name;
-  const lower = info.pods
-    .filter((one) => priorityOf(one) < priorityOf(pod))
-    .sort((a, b) => priorityOf(b) - priorityOf(a) || compared(startOf(a), startOf(b)));
-  if (lower.length === 0)
+  const lowerPriority = info.pods
+    .filter((item) => getPodPriority(item) < getPodPriority(pod))
+    .sort(
+      (a, b) =>
+        getPodPriority(b) - getPodPriority(a) || compareStrings(getStartTime(a), getStartTime(b)),
+    );
+  if (lowerPriority.length === 0)
     return { node, reasons: ['No preemption victims found for incoming pod'] };
-  let left = lower.reduce(withoutPod, info);
-  const refusal = filter(left);
+  let remaining = lowerPriority.reduce(withoutPod, info);
+  const refusal = filter(remaining);
   if (refusal !== null) return { node, reasons: refusal.reasons };
-  const guarded = new Set(budgets.flatMap((budget) => beyond(budget, lower)));
-  for (const one of lower.toSorted((a, b) => Number(guarded.has(b)) - Number(guarded.has(a)))) {
-    const again = withPod(left, one);
-    if (filter(again) === null) left = again;
+  const protectedPods = new Set(
+    budgets.flatMap((budget) => findBudgetViolations(budget, lowerPriority)),
+  );
+  for (const item of lowerPriority.toSorted(
+    (a, b) => Number(protectedPods.has(b)) - Number(protectedPods.has(a)),
+  )) {
+    const withReprieved = withPod(remaining, item);
+    if (filter(withReprieved) === null) remaining = withReprieved;
   }
-  const victims = lower.filter((one) => !left.pods.includes(one));
-  return { node, victims, violations: victims.filter((one) => guarded.has(one)).length };
+  const victims = lowerPriority.filter((item) => !remaining.pods.includes(item));
+  return { node, victims, violations: victims.filter((item) => protectedPods.has(item)).length };
 }
 
 /**
- * Those for which a budget would not suffice if they left in this order. Here an empty selector chooses nobody, and
- * nothing chooses a pod without labels (filterPodsWithPDBViolation).
+ * Returns the pods that would exceed a budget if evicted in this order. Here an empty selector
+ * matches nothing, and a pod without labels matches no selector (filterPodsWithPDBViolation).
  */
-function beyond({ metadata, spec, status }: PodDisruptionBudget, pods: readonly Pod[]): Pod[] {
-  const selector = requirementsOf(spec.selector ?? {});
+function findBudgetViolations(
+  { metadata, spec, status }: PodDisruptionBudget,
+  pods: readonly Pod[],
+): Pod[] {
+  const selector = toRequirements(spec.selector ?? {});
   if (selector.length === 0) return [];
   return pods
     .filter(
       ({ metadata: { name, namespace, labels = {} } }) =>
         namespace === metadata.namespace &&
         Object.keys(labels).length > 0 &&
-        matches(selector, labels) &&
+        matchesRequirements(selector, labels) &&
         !Object.hasOwn(status?.disruptedPods ?? {}, name),
     )
     .slice(Math.max(0, status?.disruptionsAllowed ?? 0));
 }
 
-/** A pod that has not started counts as the youngest: `~` stands behind every date. */
-function startOf(pod: Pod | undefined): string {
+/** A pod that has not started counts as the youngest, because `~` sorts after every date. */
+function getStartTime(pod: Pod | undefined): string {
   return pod?.status?.startTime ?? '~';
 }
 
-function compared(a: string, b: string): number {
+function compareStrings(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-function prioritySum({ victims }: Candidate): number {
-  return victims.reduce((sum, one) => sum + priorityOf(one) + 2 ** 31, 0);
+function sumPriorities({ victims }: PreemptionCandidate): number {
+  return victims.reduce((sum, item) => sum + getPodPriority(item) + 2 ** 31, 0);
 }
 
-/** Below 0 = the first does less harm (pickOneNodeForPreemption). The first victim is the oldest of the most important. */
-const RULES: readonly (readonly [TieRule, (a: Candidate, b: Candidate) => number])[] = [
+/**
+ * A negative result means that the first candidate does less harm. The first victim is the oldest
+ * of those with the highest priority.
+ */
+const TIE_BREAKERS: readonly (readonly [
+  PreemptionTieBreaker,
+  (a: PreemptionCandidate, b: PreemptionCandidate) => number,
+])[] = [
   ['violations', (a, b) => a.violations - b.violations],
-  ['highestPriority', (a, b) => priorityOf(a.victims[0]) - priorityOf(b.victims[0])],
-  ['prioritySum', (a, b) => prioritySum(a) - prioritySum(b)],
+  ['highestPriority', (a, b) => getPodPriority(a.victims[0]) - getPodPriority(b.victims[0])],
+  ['prioritySum', (a, b) => sumPriorities(a) - sumPriorities(b)],
   ['victims', (a, b) => a.victims.length - b.victims.length],
-  ['startTime', (a, b) => compared(startOf(b.victims[0]), startOf(a.victims[0]))],
+  ['startTime', (a, b) => compareStrings(getStartTime(b.victims[0]), getStartTime(a.victims[0]))],
 ];
 
-/** null = there is none at all. */
-export function leastHarmful(all: readonly Candidate[]): Preemption | null {
-  const ruleFor = (a: Candidate, b: Candidate) => RULES.find(([, harm]) => harm(a, b) !== 0);
-  const [best, second] = all.toSorted((a, b) => ruleFor(a, b)?.[1](a, b) ?? 0);
+/** Returns null if there is no candidate. */
+export function pickOneNodeForPreemption(
+  allCandidates: readonly PreemptionCandidate[],
+): Preemption | null {
+  const findDecidingRule = (a: PreemptionCandidate, b: PreemptionCandidate) =>
+    TIE_BREAKERS.find(([, compare]) => compare(a, b) !== 0);
+  const [best, second] = allCandidates.toSorted((a, b) => findDecidingRule(a, b)?.[1](a, b) ?? 0);
   if (best === undefined) return null;
-  const lostBy = (one = best) => (one === best ? null : (ruleFor(best, one)?.[0] ?? 'first'));
-  const candidates = all.map((one) => ({ ...one, lostBy: lostBy(one) }));
-  return { ...best, candidates, decidedBy: lostBy(second) };
+  const getLosingRule = (item = best) =>
+    item === best ? null : (findDecidingRule(best, item)?.[0] ?? 'first');
+  const candidates = allCandidates.map((item) => ({ ...item, lostBy: getLosingRule(item) }));
+  return { ...best, candidates, decidedBy: getLosingRule(second) };
 }
 
 export const defaultPreemptionDefinition = {
@@ -171,7 +201,7 @@ export const defaultPreemptionDefinition = {
   points: ['preEnqueue', 'postFilter'],
   create: defaultPreemption,
   args: v.pipe(
-    argsFor('DefaultPreemption', {
+    createArgsSchema('DefaultPreemption', {
       minCandidateNodesPercentage: v.optional(percentage),
       minCandidateNodesAbsolute: v.optional(integer(0, 2 ** 31 - 1)),
     }),

@@ -1,27 +1,28 @@
 import * as v from 'valibot';
 import type { PluginFactory } from '../framework';
-import { argsFor } from '../pluginArgs';
-import { FILTERS, type PluginDefinition } from '../pluginDefinition';
+import { createArgsSchema } from '../pluginArgs';
+import { FILTER_POINTS, type PluginDefinition } from '../pluginDefinition';
 
 /**
- * Devices that pods claim (plugins/dynamicresources). There are no claims here, and so it has nothing to say but that
- * there are none whose devices could be taken back.
+ * The DynamicResources plugin (plugins/dynamicresources). Device claims are not simulated, so it
+ * only reports that there is nothing to deallocate.
  */
 export const dynamicResources: PluginFactory = () => ({
   name: 'DynamicResources',
   postFilter: ({ isBeforeFilter }) =>
-    // It looks for what it has noted before filtering, and gives up: the event says so.
+    // Upstream fails to find its PreFilter state and gives up, which shows in the Event.
     isBeforeFilter
-      ? { reason: ['not found'], ends: true }
+      ? { reason: ['not found'], isFinal: true }
       : { reason: ['no new claims to deallocate'] },
 });
 
 export const dynamicResourcesDefinition = {
   name: 'DynamicResources',
   isDefault: true,
-  points: ['preEnqueue', ...FILTERS, 'postFilter', 'reserve', 'preBind'],
+  points: ['preEnqueue', ...FILTER_POINTS, 'postFilter', 'reserve', 'preBind'],
   create: dynamicResources,
-  // Without claims of devices its filter takes no time; kube-scheduler writes this into every configuration.
-  args: argsFor('DynamicResources', { filterTimeout: v.optional(v.string()) }),
+  // Accepted because kube-scheduler writes it into every configuration. Without device claims the
+  // filter takes no time.
+  args: createArgsSchema('DynamicResources', { filterTimeout: v.optional(v.string()) }),
   featureGate: 'DynamicResourceAllocation',
 } as const satisfies PluginDefinition;

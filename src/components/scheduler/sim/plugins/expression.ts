@@ -1,22 +1,22 @@
 import { assert } from '../../../../kernel/assert';
-import { EXPRESSION, expressionOf } from '../../schedulerConfig';
+import { EXPRESSION_PLUGIN, getScoreExpression } from '../../schedulerConfig';
 import { expression as expressionSchema } from '../../scoringLimits';
-import type { Mistake, Program } from '../cel';
+import type { ExpressionError, ScoreProgram } from '../cel';
 import type { PluginFactory } from '../framework';
-import { argsFor } from '../pluginArgs';
+import { createArgsSchema } from '../pluginArgs';
 import type { PluginDefinition } from '../pluginDefinition';
 
-/** A viewer's own score, as a CEL expression. It stands for a plugin that one would write in Go. */
-export const expression: PluginFactory<{ readonly expression?: string }> = (
+/** A user-defined score as a CEL expression, in place of a plugin that would be written in Go. */
+export const expressionPlugin: PluginFactory<{ readonly expression?: string }> = (
   _release,
   { expression: source = '' } = {},
 ) => {
-  let made: Program | Mistake | undefined;
+  let compileResult: ScoreProgram | ExpressionError | undefined;
   return {
-    name: EXPRESSION,
+    name: EXPRESSION_PLUGIN,
     preScore: (pod, _feasible, snapshot) => {
-      made ??= compiled(source);
-      const program = made;
+      compileResult ??= compileExpression(source);
+      const program = compileResult;
       const score = typeof program === 'function' ? program(pod, snapshot) : () => program.message;
       return { score: (_pod, node) => score(node), operands: () => [{ expression: source }] };
     },
@@ -25,24 +25,30 @@ export const expression: PluginFactory<{ readonly expression?: string }> = (
 
 let library: typeof import('../cel') | undefined;
 
-/** Before a run that has an expression: a search cannot wait for it. */
-export async function fetchCel(): Promise<void> {
+/** Must finish before a run that has an expression, because a search is synchronous. */
+export async function loadCel(): Promise<void> {
   library ??= await import('../cel');
 }
 
-export function compiled(source: string): Program | Mistake {
+export function compileExpression(source: string): ScoreProgram | ExpressionError {
   assert(library !== undefined, 'CEL is fetched before a run that has an expression');
-  return library.compile(source);
+  return library.compileScoreExpression(source);
 }
 
 export const expressionDefinition = {
-  name: EXPRESSION,
+  name: EXPRESSION_PLUGIN,
   isDefault: false,
   points: ['score'],
-  create: expression,
-  args: argsFor(EXPRESSION, { expression: expressionSchema }),
+  create: expressionPlugin,
+  args: createArgsSchema(EXPRESSION_PLUGIN, { expression: expressionSchema }),
   validate: (profile, isEnabledAt) =>
-    isEnabledAt('score') && expressionOf(profile) === undefined
-      ? [{ path: ['plugins'], message: `${EXPRESSION} has no expression`, remedy: 'give it one' }]
+    isEnabledAt('score') && getScoreExpression(profile) === undefined
+      ? [
+          {
+            path: ['plugins'],
+            message: `${EXPRESSION_PLUGIN} has no expression`,
+            remedy: 'give it one',
+          },
+        ]
       : [],
 } as const satisfies PluginDefinition;

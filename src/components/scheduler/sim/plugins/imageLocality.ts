@@ -1,68 +1,83 @@
+/** The ImageLocality plugin. */
+
 import type { Node } from '../../../../kube/types';
 import type { NodeInfo } from '../../types';
-import { BEST, type PluginFactory } from '../framework';
-import { aggregated, type Tally, tally } from '../nodeCache';
+import { MAX_NODE_SCORE, type PluginFactory } from '../framework';
+import { addToTally, getNodeAggregate, type Tally } from '../nodeCache';
 import type { PluginDefinition } from '../pluginDefinition';
 
 const MEBIBYTE = 1024 * 1024;
-/** Less than this is fetched in no time; more than that, for each container, makes no difference any more. */
-const LEAST = 23 * MEBIBYTE;
-const MOST = 1000 * MEBIBYTE;
+/**
+ * Images below the minimum pull in no time. Above the per-container maximum, size makes no further
+ * difference.
+ */
+const MIN_THRESHOLD_BYTES = 23 * MEBIBYTE;
+const MAX_CONTAINER_THRESHOLD_BYTES = 1000 * MEBIBYTE;
 
-/** Nodes are better that have the pod's images already, unless few others have them (plugins/imagelocality). */
+/**
+ * Prefers nodes that already have the pod's images, scaled down for images that few nodes have
+ * (plugins/imagelocality).
+ */
 export const imageLocality: PluginFactory = () => ({
   name: 'ImageLocality',
   preScore: ({ spec: { containers, initContainers = [] } }, _feasible, snapshot) => {
-    const all = [...initContainers, ...containers].map(({ image = '' }) => withTag(image));
-    const counts = aggregated(snapshot, HOLDERS)();
-    const held = all
+    const podImages = [...initContainers, ...containers].map(({ image = '' }) =>
+      normalizeImageName(image),
+    );
+    const counts = getNodeAggregate(snapshot, NODES_PER_IMAGE)();
+    const presentImages = podImages
       .map((image) => ({ image, nodes: counts.get(image)?.sum ?? 0 }))
       .filter(({ nodes }) => nodes > 0);
-    const sizeOn = ({ node }: NodeInfo, image: string) => (node && imagesOf(node).get(image)) ?? 0;
-    const most = MOST * all.length;
+    const getSizeOnNode = ({ node }: NodeInfo, image: string) =>
+      (node && getImageSizes(node).get(image)) ?? 0;
+    const maxThreshold = MAX_CONTAINER_THRESHOLD_BYTES * podImages.length;
     return {
       score: (_pod, node) => {
         let sum = 0;
-        for (const { image, nodes } of held)
-          sum += Math.trunc(sizeOn(node, image) * (nodes / snapshot.order.length));
-        return sum <= LEAST
+        for (const { image, nodes } of presentImages)
+          sum += Math.trunc(getSizeOnNode(node, image) * (nodes / snapshot.order.length));
+        return sum <= MIN_THRESHOLD_BYTES
           ? 0
-          : Math.trunc((BEST * (Math.min(sum, most) - LEAST)) / (most - LEAST));
+          : Math.trunc(
+              (MAX_NODE_SCORE * (Math.min(sum, maxThreshold) - MIN_THRESHOLD_BYTES)) /
+                (maxThreshold - MIN_THRESHOLD_BYTES),
+            );
       },
       operands: (_pod, node) =>
-        held
-          .map((one) => ({ ...one, size: sizeOn(node, one.image) }))
+        presentImages
+          .map((entry) => ({ ...entry, size: getSizeOnNode(node, entry.image) }))
           .filter(({ size }) => size > 0),
     };
   },
 });
 
-/** `nginx` is `nginx:latest`; a colon before the last slash belongs to a port. */
-function withTag(image: string): string {
+/** `nginx` means `nginx:latest`. A colon before the last slash belongs to a port. */
+function normalizeImageName(image: string): string {
   return image.lastIndexOf(':') > image.lastIndexOf('/') ? image : `${image}:latest`;
 }
 
-const images = new WeakMap<Node, ReadonlyMap<string, number>>();
+const imageSizeCache = new WeakMap<Node, ReadonlyMap<string, number>>();
 
-/** Sizes by all names that an image has. */
-function imagesOf(node: Node): ReadonlyMap<string, number> {
-  let found = images.get(node);
-  if (found === undefined) {
-    const all = node.status?.images ?? [];
-    found = new Map(
-      all.flatMap(({ names, sizeBytes }) => names.map((name) => [name, sizeBytes] as const)),
+/** Returns image sizes under each of an image's names. */
+function getImageSizes(node: Node): ReadonlyMap<string, number> {
+  let sizes = imageSizeCache.get(node);
+  if (sizes === undefined) {
+    const nodeImages = node.status?.images ?? [];
+    sizes = new Map(
+      nodeImages.flatMap(({ names, sizeBytes }) => names.map((name) => [name, sizeBytes] as const)),
     );
-    images.set(node, found);
+    imageSizeCache.set(node, sizes);
   }
-  return found;
+  return sizes;
 }
 
-/** How many nodes have each image. */
-const HOLDERS = {
+/** Counts the nodes that have each image. */
+const NODES_PER_IMAGE = {
   key: 'images',
   empty: (): Tally => new Map(),
   count(counts: Tally, { node }: NodeInfo, sign: 1 | -1) {
-    if (node !== null) for (const image of imagesOf(node).keys()) tally(counts, image, 1, sign);
+    if (node !== null)
+      for (const image of getImageSizes(node).keys()) addToTally(counts, image, 1, sign);
   },
 };
 

@@ -1,4 +1,6 @@
-import type { Point } from '../../schedulerConfig';
+/** Registry of the scheduler's plugin factories. */
+
+import type { ExtensionPoint } from '../../schedulerConfig';
 import type { PluginDefinition } from '../pluginDefinition';
 import { balancedAllocationDefinition } from './balancedAllocation';
 import { defaultBinderDefinition } from './defaultBinder';
@@ -21,7 +23,10 @@ import { volumeBindingDefinition } from './volumeBinding';
 import { volumeRestrictionsDefinition } from './volumeRestrictions';
 import { volumeZoneDefinition } from './volumeZone';
 
-/** In their default order, with their weights and the points that the real ones extend (apis/config/v1/default_plugins.go). */
+/**
+ * Plugins in their default order, with their weights and the points that the real ones extend
+ * (apis/config/v1/default_plugins.go).
+ */
 export const REGISTERED = [
   schedulingGatesDefinition,
   prioritySortDefinition,
@@ -46,13 +51,13 @@ export const REGISTERED = [
 ] as const;
 export const REGISTRY: readonly PluginDefinition[] = REGISTERED;
 
-type Row = (typeof REGISTERED)[number];
-export type PluginName = Row['name'];
-type Extending<P extends Point, R = Row> = R extends Row
+type PluginTableRow = (typeof REGISTERED)[number];
+export type PluginName = PluginTableRow['name'];
+type PluginsAtPoint<P extends ExtensionPoint, R = PluginTableRow> = R extends PluginTableRow
   ? [P & R['points'][number]] extends [never]
     ? never
     : R['name']
   : never;
 
 /** Optional entries for the plugins of the given extension points. Readers need a fallback for a plugin without one. */
-export type ByPlugin<P extends Point, V> = Readonly<Partial<Record<Extending<P>, V>>>;
+export type ByPlugin<P extends ExtensionPoint, V> = Readonly<Partial<Record<PluginsAtPoint<P>, V>>>;

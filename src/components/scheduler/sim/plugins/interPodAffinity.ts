@@ -1,162 +1,206 @@
+/** The InterPodAffinity plugin. */
+
 import * as v from 'valibot';
 import { SortedMap } from '../../../../kernel/sortedMap';
-import { selects } from '../../../../kube/labelSelectors';
+import { selectorMatches } from '../../../../kube/labelSelectors';
 import type { Node, Pod, PodAffinityTerm } from '../../../../kube/types';
 import type { ClusterEvent, NodeInfo, Refusal, Snapshot } from '../../types';
-import { BEST, extentOf, type PluginFactory, unresolvable, unschedulable } from '../framework';
-import { aggregated, labelOf, mindsOthers, type Tally, tally } from '../nodeCache';
-import { argsFor, percentage } from '../pluginArgs';
-import { FILTERS, type PluginDefinition, SCORES } from '../pluginDefinition';
+import {
+  getScoreExtent,
+  MAX_NODE_SCORE,
+  type PluginFactory,
+  unresolvable,
+  unschedulable,
+} from '../framework';
+import {
+  addToTally,
+  getNodeAggregate,
+  getNodeLabel,
+  hasPodAffinity,
+  type Tally,
+} from '../nodeCache';
+import { createArgsSchema, percentage } from '../pluginArgs';
+import { FILTER_POINTS, type PluginDefinition, SCORE_POINTS } from '../pluginDefinition';
 
 interface InterPodAffinityArgs {
-  /** What it is worth that a running pod requires the newcomer's company. */
+  /** Score weight of an existing pod's required affinity for the incoming pod. */
   readonly hardPodAffinityWeight?: number;
   readonly ignorePreferredTermsOfExistingPods?: boolean;
 }
 
-/** Pods that seek or shun the domains of other pods (plugins/interpodaffinity). */
+/** Places pods in or away from the topology domains of other pods (plugins/interpodaffinity). */
 export const interPodAffinity: PluginFactory<InterPodAffinityArgs> = (
   _release,
   { hardPodAffinityWeight = 1, ignorePreferredTermsOfExistingPods = false } = {},
 ) => ({
   name: 'InterPodAffinity',
   wokenBy: [
-    { resource: 'AssignedPod', actions: ['Add', 'UpdatePodLabel', 'Delete'], hint: changesCompany },
+    {
+      resource: 'AssignedPod',
+      actions: ['Add', 'UpdatePodLabel', 'Delete'],
+      hint: isSchedulableAfterPodChange,
+    },
     { resource: 'TargetPod', actions: ['UpdatePodLabel'] },
-    { resource: 'Node', actions: ['Add', 'UpdateNodeLabel'], hint: changesDomains },
+    { resource: 'Node', actions: ['Add', 'UpdateNodeLabel'], hint: isSchedulableAfterNodeChange },
   ],
   preFilter: (pod, snapshot) => {
-    const hasTerms = sought(pod).length + shunned(pod).length > 0;
+    const hasTerms =
+      getRequiredAffinityTerms(pod).length + getRequiredAntiAffinityTerms(pod).length > 0;
     if (!hasTerms && snapshot.withAffinity.size === 0) return 'skip';
-    const count = counterOf(pod, snapshot);
-    const all = aggregated(snapshot, { key: keyFor(pod, 'company'), empty: noCompany, count });
-    if (!hasTerms && all().shunning.size === 0) return 'skip';
-    const isOwnCompany = seeks(pod, pod, snapshot);
+    const count = createMatchCounter(pod, snapshot);
+    const allCounts = getNodeAggregate(snapshot, {
+      key: getAggregateKey(pod, 'company'),
+      empty: createEmptyMatches,
+      count,
+    });
+    if (!hasTerms && allCounts().shunning.size === 0) return 'skip';
+    const matchesOwnAffinity = matchesAllAffinityTerms(pod, pod, snapshot);
     return {
-      filter: (node, place) => {
-        // The node may be asked as it would be; then its own pods are looked at anew.
-        const isKnown = place !== undefined || snapshot.nodes.get(node.name) === node;
-        const here = isKnown ? all() : noCompany();
-        if (!isKnown) count(here, node, 1);
-        return refusalOf(pod, { node, all: all(), here, isOwnCompany });
+      filter: (node, index) => {
+        // For a hypothetical node, its own pods are counted again.
+        const isKnown = index !== undefined || snapshot.nodes.get(node.name) === node;
+        const nodeCounts = isKnown ? allCounts() : createEmptyMatches();
+        if (!isKnown) count(nodeCounts, node, 1);
+        return checkAffinity(pod, { node, allCounts: allCounts(), nodeCounts, matchesOwnAffinity });
       },
     };
   },
   preScore: (pod, _feasible, snapshot) => {
-    const own = preferred(pod);
-    const isAlone = ignorePreferredTermsOfExistingPods || snapshot.withAffinity.size === 0;
-    if (own.length === 0 && isAlone) return 'skip';
-    const metWith = (other: Pod) => {
-      const required = hardPodAffinityWeight === 0 ? [] : sought(other);
-      const theirs = [
-        ...preferred(other),
+    const ownPreferred = getWeightedTerms(pod);
+    const ignoresExisting = ignorePreferredTermsOfExistingPods || snapshot.withAffinity.size === 0;
+    if (ownPreferred.length === 0 && ignoresExisting) return 'skip';
+    const getMatchingTerms = (other: Pod) => {
+      const required = hardPodAffinityWeight === 0 ? [] : getRequiredAffinityTerms(other);
+      const otherTerms = [
+        ...getWeightedTerms(other),
         ...required.map((term) => ({ term, weight: hardPodAffinityWeight })),
       ];
       return [
-        ...own.filter(({ term }) => names(term, { of: pod, other }, snapshot)),
-        ...theirs.filter(({ term }) => names(term, { of: other, other: pod }, snapshot)),
+        ...ownPreferred.filter(({ term }) => termMatchesPod(term, { owner: pod, other }, snapshot)),
+        ...otherTerms.filter(({ term }) =>
+          termMatchesPod(term, { owner: other, other: pod }, snapshot),
+        ),
       ];
     };
-    const sums = aggregated<Tally>(snapshot, {
-      key: keyFor(pod, `liking ${hardPodAffinityWeight}`),
+    const sums = getNodeAggregate<Tally>(snapshot, {
+      key: getAggregateKey(pod, `liking ${hardPodAffinityWeight}`),
       empty: () => new Map(),
-      count: (all, node, sign) => {
-        const others = own.length > 0 ? node.pods : node.pods.filter(mindsOthers);
-        for (const { term, weight } of others.flatMap(metWith)) {
-          const domain = domainOf(node, term);
-          if (domain !== null) tally(all, domain, weight, sign);
+      count: (allCounts, node, sign) => {
+        const others = ownPreferred.length > 0 ? node.pods : node.pods.filter(hasPodAffinity);
+        for (const { term, weight } of others.flatMap(getMatchingTerms)) {
+          const domain = getTermDomain(node, term);
+          if (domain !== null) addToTally(allCounts, domain, weight, sign);
         }
       },
     });
     if (sums().size === 0) return 'skip';
-    const weightOf = (domain: string) => sums().get(domain)?.sum ?? 0;
+    const getDomainWeight = (domain: string) => sums().get(domain)?.sum ?? 0;
     return {
-      score: (_pod, node) => domainsOf(node).reduce((sum, one) => sum + weightOf(one), 0),
+      score: (_pod, node) =>
+        getNodeDomains(node).reduce((sum, item) => sum + getDomainWeight(item), 0),
       operands: (_pod, node) =>
-        domainsOf(node)
+        getNodeDomains(node)
           .filter((domain) => sums().has(domain))
-          .map((domain) => ({ domain, weight: weightOf(domain) })),
+          .map((domain) => ({ domain, weight: getDomainWeight(domain) })),
       normalize: (scores: readonly number[]) => {
-        const { least, most } = extentOf(scores);
-        const range = most - least;
+        const { min, max } = getScoreExtent(scores);
+        const range = max - min;
         return scores.map((score) =>
-          range === 0 ? 0 : Math.trunc(BEST * ((score - least) / range)),
+          range === 0 ? 0 : Math.trunc(MAX_NODE_SCORE * ((score - min) / range)),
         );
       },
     };
   },
 });
 
-function sought({ spec }: Pod): readonly PodAffinityTerm[] {
+function getRequiredAffinityTerms({ spec }: Pod): readonly PodAffinityTerm[] {
   return spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
 }
 
-function shunned({ spec }: Pod): readonly PodAffinityTerm[] {
+function getRequiredAntiAffinityTerms({ spec }: Pod): readonly PodAffinityTerm[] {
   return spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
 }
 
-/** What it would rather shun weighs less than nothing. */
-function preferred({ spec: { affinity } }: Pod) {
+/** Preferred anti-affinity terms get a negative weight. */
+function getWeightedTerms({ spec: { affinity } }: Pod) {
   return [affinity?.podAffinity, affinity?.podAntiAffinity].flatMap((rules, i) =>
-    (rules?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map((one) => ({
-      term: one.podAffinityTerm,
-      weight: i === 0 ? one.weight : -one.weight,
+    (rules?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map((item) => ({
+      term: item.podAffinityTerm,
+      weight: i === 0 ? item.weight : -item.weight,
     })),
   );
 }
 
-/** Whether a term of one pod means another. Without a snapshot each namespace may be one that it selects. */
-function names(
+/**
+ * Whether one pod's term matches another pod. Without a snapshot, a namespace selector is assumed
+ * to match.
+ */
+function termMatchesPod(
   { labelSelector, namespaces = [], namespaceSelector }: PodAffinityTerm,
-  { of, other }: { readonly of: Pod; readonly other: Pod },
+  { owner, other }: { readonly owner: Pod; readonly other: Pod },
   snapshot?: Snapshot,
 ): boolean {
   const { namespace = '', labels } = other.metadata;
-  if (!selects(labelSelector, labels)) return false;
+  if (!selectorMatches(labelSelector, labels)) return false;
   if (namespaces.includes(namespace)) return true;
   if (namespaceSelector === undefined)
-    return namespaces.length === 0 && namespace === of.metadata.namespace;
+    return namespaces.length === 0 && namespace === owner.metadata.namespace;
   return (
     snapshot === undefined ||
-    selects(namespaceSelector, snapshot.objects.namespaces.get(namespace)?.metadata.labels)
+    selectorMatches(namespaceSelector, snapshot.objects.namespaces.get(namespace)?.metadata.labels)
   );
 }
 
-/** One and the same pod has to meet all that is sought. */
-function seeks(of: Pod, other: Pod, snapshot?: Snapshot): boolean {
-  const terms = sought(of);
-  return terms.length > 0 && terms.every((term) => names(term, { of, other }, snapshot));
+/** A single pod must match all required affinity terms. */
+function matchesAllAffinityTerms(owner: Pod, other: Pod, snapshot?: Snapshot): boolean {
+  const terms = getRequiredAffinityTerms(owner);
+  return (
+    terms.length > 0 && terms.every((term) => termMatchesPod(term, { owner, other }, snapshot))
+  );
 }
 
-function termsAgainst(of: Pod, other: Pod, snapshot?: Snapshot): readonly PodAffinityTerm[] {
-  return shunned(of).filter((term) => names(term, { of, other }, snapshot));
+function getMatchingAntiAffinityTerms(
+  owner: Pod,
+  other: Pod,
+  snapshot?: Snapshot,
+): readonly PodAffinityTerm[] {
+  return getRequiredAntiAffinityTerms(owner).filter((term) =>
+    termMatchesPod(term, { owner, other }, snapshot),
+  );
 }
 
-/** `topology.kubernetes.io/zone=a`; null = the node has no such label. */
-function domainOf(node: Pick<NodeInfo, 'node'>, { topologyKey }: PodAffinityTerm): string | null {
-  const value = labelOf(node, topologyKey);
+/**
+ * Returns a domain such as `topology.kubernetes.io/zone=a`, or null if the node lacks the label.
+ */
+function getTermDomain(
+  node: Pick<NodeInfo, 'node'>,
+  { topologyKey }: PodAffinityTerm,
+): string | null {
+  const value = getNodeLabel(node, topologyKey);
   return value === undefined ? null : `${topologyKey}=${value}`;
 }
 
-const domains = new WeakMap<Node, readonly string[]>();
+const domainCache = new WeakMap<Node, readonly string[]>();
 
-function domainsOf({ node }: NodeInfo): readonly string[] {
+function getNodeDomains({ node }: NodeInfo): readonly string[] {
   if (node === null) return [];
-  let found = domains.get(node);
-  if (found === undefined) {
-    found = Object.entries(node.metadata.labels ?? {}).map(([key, value]) => `${key}=${value}`);
-    domains.set(node, found);
+  let nodeDomains = domainCache.get(node);
+  if (nodeDomains === undefined) {
+    nodeDomains = Object.entries(node.metadata.labels ?? {}).map(
+      ([key, value]) => `${key}=${value}`,
+    );
+    domainCache.set(node, nodeDomains);
   }
-  return found;
+  return nodeDomains;
 }
 
-/** Replicas have the same company. */
-function keyFor(
+/** Replicas share a key, and so share their counts. */
+function getAggregateKey(
   { metadata: { namespace, labels }, spec: { affinity } }: Pod,
-  what: string,
+  purpose: string,
 ): string {
   return JSON.stringify([
-    what,
+    purpose,
     namespace,
     labels,
     affinity?.podAffinity,
@@ -164,100 +208,119 @@ function keyFor(
   ]);
 }
 
-/** Pods that the newcomer seeks, that it shuns, and that shun it: by domain and node, the name of the first. */
-type Company = Readonly<Record<'sought' | 'shunned' | 'shunning', Map<string, SortedMap<string>>>>;
+/**
+ * Pods that match the incoming pod's affinity (`sought`) or anti-affinity (`shunned`), and pods
+ * whose anti-affinity matches it (`shunning`). Holds the first such pod's name by domain and node.
+ */
+type AffinityMatches = Readonly<
+  Record<'sought' | 'shunned' | 'shunning', Map<string, SortedMap<string>>>
+>;
 
-function noCompany(): Company {
+function createEmptyMatches(): AffinityMatches {
   return { sought: new Map(), shunned: new Map(), shunning: new Map() };
 }
 
-function counterOf(pod: Pod, snapshot: Snapshot) {
-  return (company: Company, node: NodeInfo, sign: 1 | -1) => {
-    const count = (role: keyof Company, terms: readonly PodAffinityTerm[], { metadata }: Pod) => {
+function createMatchCounter(pod: Pod, snapshot: Snapshot) {
+  return (matches: AffinityMatches, node: NodeInfo, sign: 1 | -1) => {
+    const count = (
+      role: keyof AffinityMatches,
+      terms: readonly PodAffinityTerm[],
+      { metadata }: Pod,
+    ) => {
       for (const term of terms) {
-        const domain = domainOf(node, term);
+        const domain = getTermDomain(node, term);
         if (domain === null) continue;
-        const before = company[role].get(domain) ?? SortedMap.of<string>();
-        const there =
+        const before = matches[role].get(domain) ?? SortedMap.of<string>();
+        const podsByNode =
           sign === 1
             ? before.with(node.name, before.get(node.name) ?? metadata.name)
             : before.without(node.name);
-        if (there.size === 0) company[role].delete(domain);
-        else company[role].set(domain, there);
+        if (podsByNode.size === 0) matches[role].delete(domain);
+        else matches[role].set(domain, podsByNode);
       }
     };
-    for (const other of mindsOthers(pod) ? node.pods : node.pods.filter(mindsOthers)) {
-      if (seeks(pod, other, snapshot)) count('sought', sought(pod), other);
-      count('shunned', termsAgainst(pod, other, snapshot), other);
-      count('shunning', termsAgainst(other, pod, snapshot), other);
+    for (const other of hasPodAffinity(pod) ? node.pods : node.pods.filter(hasPodAffinity)) {
+      if (matchesAllAffinityTerms(pod, other, snapshot))
+        count('sought', getRequiredAffinityTerms(pod), other);
+      count('shunned', getMatchingAntiAffinityTerms(pod, other, snapshot), other);
+      count('shunning', getMatchingAntiAffinityTerms(other, pod, snapshot), other);
     }
   };
 }
 
-/** `here` speaks for the node that is asked, `all` for the others. */
-interface Around {
+/** `nodeCounts` covers the node being filtered, and `allCounts` the other nodes. */
+interface FilterState {
   readonly node: NodeInfo;
-  readonly all: Company;
-  readonly here: Company;
-  readonly isOwnCompany: boolean;
+  readonly allCounts: AffinityMatches;
+  readonly nodeCounts: AffinityMatches;
+  readonly matchesOwnAffinity: boolean;
 }
 
-function podIn(
-  { node, all, here }: Around,
-  role: keyof Company,
+function findMatchingPod(
+  { node, allCounts, nodeCounts }: FilterState,
+  role: keyof AffinityMatches,
   domain: string,
 ): string | undefined {
-  const own = here[role].get(domain)?.get(node.name);
-  if (own !== undefined) return own;
-  for (const [name, other] of all[role].get(domain) ?? []) if (name !== node.name) return other;
+  const podOnNode = nodeCounts[role].get(domain)?.get(node.name);
+  if (podOnNode !== undefined) return podOnNode;
+  for (const [name, other] of allCounts[role].get(domain) ?? [])
+    if (name !== node.name) return other;
   return undefined;
 }
 
-/** Of pods that seek each other, one has to be the first. */
-function isFirst(around: Around): boolean {
-  if (!around.isOwnCompany || around.here.sought.size > 0) return false;
-  for (const domain of around.all.sought.keys())
-    if (podIn(around, 'sought', domain) !== undefined) return false;
+/** Of pods with affinity for each other, one must be allowed to be first. */
+function isFirstOfGroup(state: FilterState): boolean {
+  if (!state.matchesOwnAffinity || state.nodeCounts.sought.size > 0) return false;
+  for (const domain of state.allCounts.sought.keys())
+    if (findMatchingPod(state, 'sought', domain) !== undefined) return false;
   return true;
 }
 
-function refusalOf(pod: Pod, around: Around): Refusal | null {
-  const { node } = around;
-  for (const term of sought(pod)) {
-    const domain = domainOf(node, term);
-    if (domain !== null && (podIn(around, 'sought', domain) !== undefined || isFirst(around)))
+function checkAffinity(pod: Pod, state: FilterState): Refusal | null {
+  const { node } = state;
+  for (const term of getRequiredAffinityTerms(pod)) {
+    const domain = getTermDomain(node, term);
+    if (
+      domain !== null &&
+      (findMatchingPod(state, 'sought', domain) !== undefined || isFirstOfGroup(state))
+    )
       continue;
     const evidence = domain === null ? { missing: term.topologyKey } : { domain };
     return unresolvable("node(s) didn't match pod affinity rules", evidence);
   }
-  for (const [role, reason] of APART)
-    for (const domain of domainsOf(node)) {
-      const other = podIn(around, role, domain);
+  for (const [role, reason] of ANTI_AFFINITY_REASONS)
+    for (const domain of getNodeDomains(node)) {
+      const other = findMatchingPod(state, role, domain);
       if (other !== undefined) return unschedulable(reason, { domain, pod: other });
     }
   return null;
 }
 
-const APART = [
+const ANTI_AFFINITY_REASONS = [
   ['shunned', "node(s) didn't match pod anti-affinity rules"],
   ['shunning', "node(s) didn't satisfy existing pods anti-affinity rules"],
 ] as const;
 
-function changesCompany(pod: Pod, event: ClusterEvent): boolean {
-  // An event of pods carries pods.
+function isSchedulableAfterPodChange(pod: Pod, event: ClusterEvent): boolean {
+  // Pod events carry pods.
   const [before, after] = [event.before as Pod | null, event.after as Pod | null];
-  const draws = (other: Pod | null) => other !== null && seeks(pod, other);
+  const attracts = (other: Pod | null) => other !== null && matchesAllAffinityTerms(pod, other);
   const repels = (other: Pod | null) =>
-    other !== null && termsAgainst(pod, other).length + termsAgainst(other, pod).length > 0;
-  return (draws(after) && !draws(before)) || (repels(before) && !repels(after));
+    other !== null &&
+    getMatchingAntiAffinityTerms(pod, other).length +
+      getMatchingAntiAffinityTerms(other, pod).length >
+      0;
+  return (attracts(after) && !attracts(before)) || (repels(before) && !repels(after));
 }
 
-function changesDomains(pod: Pod, { before, after }: ClusterEvent): boolean {
-  // An event of nodes carries nodes.
-  const [then, now] = [{ node: before as Node | null }, { node: after as Node | null }];
+function isSchedulableAfterNodeChange(pod: Pod, { before, after }: ClusterEvent): boolean {
+  // Node events carry nodes.
+  const [oldNode, newNode] = [{ node: before as Node | null }, { node: after as Node | null }];
   return (
     before === null ||
-    [...sought(pod), ...shunned(pod)].some((term) => domainOf(then, term) !== domainOf(now, term))
+    [...getRequiredAffinityTerms(pod), ...getRequiredAntiAffinityTerms(pod)].some(
+      (term) => getTermDomain(oldNode, term) !== getTermDomain(newNode, term),
+    )
   );
 }
 
@@ -265,9 +328,9 @@ export const interPodAffinityDefinition = {
   name: 'InterPodAffinity',
   isDefault: true,
   weight: 2,
-  points: [...FILTERS, ...SCORES],
+  points: [...FILTER_POINTS, ...SCORE_POINTS],
   create: interPodAffinity,
-  args: argsFor('InterPodAffinity', {
+  args: createArgsSchema('InterPodAffinity', {
     hardPodAffinityWeight: v.optional(percentage),
     ignorePreferredTermsOfExistingPods: v.optional(v.boolean()),
   }),

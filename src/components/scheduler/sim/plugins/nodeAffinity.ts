@@ -1,5 +1,11 @@
+/** The NodeAffinity plugin. */
+
 import * as v from 'valibot';
-import { isMet, matches, requirementsOf } from '../../../../kube/labelSelectors';
+import {
+  isRequirementMet,
+  matchesRequirements,
+  toRequirements,
+} from '../../../../kube/labelSelectors';
 import type {
   Affinity,
   Labels,
@@ -8,23 +14,29 @@ import type {
   Pod,
   Requirement,
 } from '../../../../kube/types';
-import type { Values } from '../../../explanation';
-import { normalized, type PluginFactory, type PreFiltered, unresolvable } from '../framework';
-import { argsFor, percentage, word } from '../pluginArgs';
-import { FILTERS, type PluginDefinition, SCORES } from '../pluginDefinition';
+import type { ExplanationValues } from '../../../explanation';
+import {
+  normalizeScores,
+  type PluginFactory,
+  type PluginPreFilterResult,
+  unresolvable,
+} from '../framework';
+import { createArgsSchema, nonEmptyName, percentage } from '../pluginArgs';
+import { FILTER_POINTS, type PluginDefinition, SCORE_POINTS } from '../pluginDefinition';
 
 type NodeAffinity = NonNullable<Affinity['nodeAffinity']>;
 
 interface NodeAffinityArgs {
-  /** Holds for every pod of the profile, beside its own. */
+  /** Applies to every pod of the profile, in addition to the pod's own affinity. */
   readonly addedAffinity?: NodeAffinity;
 }
 
-/** Pods that want, or would like, nodes with certain labels (plugins/nodeaffinity). */
+/** Handles pods that require or prefer nodes with certain labels (plugins/nodeaffinity). */
 export const nodeAffinity: PluginFactory<NodeAffinityArgs> = (_release, { addedAffinity } = {}) => {
-  const fits = (pod: Pod, node: Node) => meetsRequired(addedAffinity, node) && isWanted(pod, node);
-  const liked = ({ spec }: Pod, node: Node | null) =>
-    [...preferredIn(spec.affinity?.nodeAffinity), ...preferredIn(addedAffinity)].filter(
+  const fits = (pod: Pod, node: Node) =>
+    meetsRequired(addedAffinity, node) && matchesRequiredNodeAffinity(pod, node);
+  const getMatchingPreferences = ({ spec }: Pod, node: Node | null) =>
+    [...getPreferredTerms(spec.affinity?.nodeAffinity), ...getPreferredTerms(addedAffinity)].filter(
       ({ preference }) => node !== null && meetsTerm(preference, node),
     );
   return {
@@ -38,31 +50,36 @@ export const nodeAffinity: PluginFactory<NodeAffinityArgs> = (_release, { addedA
       },
     ],
     preFilter: ({ spec }) => {
-      const required = termsOf(spec.affinity?.nodeAffinity);
+      const required = getRequiredTerms(spec.affinity?.nodeAffinity);
       if (required === null)
-        return spec.nodeSelector === undefined && termsOf(addedAffinity) === null ? 'skip' : 'pass';
-      return namedBy(required);
+        return spec.nodeSelector === undefined && getRequiredTerms(addedAffinity) === null
+          ? 'skip'
+          : 'pass';
+      return restrictToNamedNodes(required);
     },
     filter: (pod, { node }) => {
       if (node === null) return null;
       if (!meetsRequired(addedAffinity, node))
         return unresolvable(
           "node(s) didn't match scheduler-enforced node affinity",
-          ...unmetBy(node, addedAffinity),
+          ...getUnmetRequirements(node, addedAffinity),
         );
-      if (isWanted(pod, node)) return null;
+      if (matchesRequiredNodeAffinity(pod, node)) return null;
       return unresolvable(
         "node(s) didn't match Pod's node affinity/selector",
-        ...unmetBy(node, pod.spec.affinity?.nodeAffinity, pod.spec.nodeSelector),
+        ...getUnmetRequirements(node, pod.spec.affinity?.nodeAffinity, pod.spec.nodeSelector),
       );
     },
     preScore: ({ spec }) =>
-      preferredIn(spec.affinity?.nodeAffinity).length + preferredIn(addedAffinity).length === 0
+      getPreferredTerms(spec.affinity?.nodeAffinity).length +
+        getPreferredTerms(addedAffinity).length ===
+      0
         ? 'skip'
         : null,
-    score: (pod, { node }) => liked(pod, node).reduce((sum, { weight }) => sum + weight, 0),
+    score: (pod, { node }) =>
+      getMatchingPreferences(pod, node).reduce((sum, { weight }) => sum + weight, 0),
     operands: (pod, { node }) =>
-      liked(pod, node).map(
+      getMatchingPreferences(pod, node).map(
         ({ weight, preference: { matchExpressions = [], matchFields = [] } }) => ({
           weight,
           term: [...matchExpressions, ...matchFields]
@@ -70,28 +87,28 @@ export const nodeAffinity: PluginFactory<NodeAffinityArgs> = (_release, { addedA
             .join(', '),
         }),
       ),
-    normalize: normalized,
+    normalize: normalizeScores,
   };
 };
 
-/** null = nothing is required; terms are alternatives. */
-function termsOf(affinity: NodeAffinity | undefined): readonly NodeSelectorTerm[] | null {
+/** Returns null if nothing is required. The terms are alternatives. */
+function getRequiredTerms(affinity: NodeAffinity | undefined): readonly NodeSelectorTerm[] | null {
   const required = affinity?.requiredDuringSchedulingIgnoredDuringExecution;
   return required === undefined ? null : (required.nodeSelectorTerms ?? []);
 }
 
-function preferredIn(affinity: NodeAffinity | undefined) {
+function getPreferredTerms(affinity: NodeAffinity | undefined) {
   return affinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
 }
 
-/** Where each term names its nodes, only those need to be asked. */
-function namedBy(terms: readonly NodeSelectorTerm[]): PreFiltered {
+/** If every term names its nodes, only those need filtering. */
+function restrictToNamedNodes(terms: readonly NodeSelectorTerm[]): PluginPreFilterResult {
   const names = new Set<string>();
   for (const { matchFields = [] } of terms) {
-    const lists = matchFields.filter(isName).map(({ values = [] }) => values);
+    const lists = matchFields.filter(isNameRequirement).map(({ values = [] }) => values);
     const [first, ...others] = lists;
     if (first === undefined) return 'pass';
-    for (const name of first) if (others.every((one) => one.includes(name))) names.add(name);
+    for (const name of first) if (others.every((item) => item.includes(name))) names.add(name);
   }
   if (terms.length === 0) return 'pass';
   return names.size === 0
@@ -99,12 +116,12 @@ function namedBy(terms: readonly NodeSelectorTerm[]): PreFiltered {
     : { nodes: [...names] };
 }
 
-function isName({ key, operator }: Requirement): boolean {
+function isNameRequirement({ key, operator }: Requirement): boolean {
   return key === 'metadata.name' && operator === 'In';
 }
 
-/** Whether a node meets a pod's `nodeSelector` and the affinity that it requires. */
-export function isWanted({ spec }: Pick<Pod, 'spec'>, node: Node): boolean {
+/** Whether a node matches a pod's `nodeSelector` and required node affinity. */
+export function matchesRequiredNodeAffinity({ spec }: Pick<Pod, 'spec'>, node: Node): boolean {
   const { labels = {} } = node.metadata;
   const selected = Object.entries(spec.nodeSelector ?? {});
   return (
@@ -114,50 +131,50 @@ export function isWanted({ spec }: Pick<Pod, 'spec'>, node: Node): boolean {
 }
 
 function meetsRequired(affinity: NodeAffinity | undefined, node: Node): boolean {
-  return termsOf(affinity)?.some((term) => meetsTerm(term, node)) ?? true;
+  return getRequiredTerms(affinity)?.some((term) => meetsTerm(term, node)) ?? true;
 }
 
-/** An empty term is met by no node. */
+/** An empty term matches no node. */
 function meetsTerm({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm, node: Node) {
   if (matchExpressions.length + matchFields.length === 0) return false;
   const { name, labels } = node.metadata;
   return (
-    matches(matchExpressions, labels) &&
-    matchFields.every((one) => one.key === 'metadata.name' && isMet(one, name))
+    matchesRequirements(matchExpressions, labels) &&
+    matchFields.every((item) => item.key === 'metadata.name' && isRequirementMet(item, name))
   );
 }
 
 /**
- * What is asked of a node in vain, each with the value that it `has`, if any. Terms are alternatives: the one that
- * comes closest speaks for them.
+ * Returns the requirements that a node fails, each with the value that it `has`, if any. Of
+ * alternative terms, only the closest is reported.
  */
-export function unmetBy(
+export function getUnmetRequirements(
   node: Node,
   affinity: NodeAffinity | undefined,
   selector: Labels = {},
-): Values[] {
+): ExplanationValues[] {
   const { name, labels = {} } = node.metadata;
-  const unmet = (requirements: readonly Requirement[], found: Labels) =>
+  const findUnmet = (requirements: readonly Requirement[], actual: Labels) =>
     requirements
-      .filter((one) => !isMet(one, found[one.key]))
+      .filter((item) => !isRequirementMet(item, actual[item.key]))
       .map(({ key, operator, values = [] }) => {
-        const has = found[key];
+        const has = actual[key];
         return { key, operator, values: values.join(','), ...(has !== undefined && { has }) };
       });
-  const terms = meetsRequired(affinity, node) ? [] : (termsOf(affinity) ?? []);
+  const terms = meetsRequired(affinity, node) ? [] : (getRequiredTerms(affinity) ?? []);
   const [closest = []] = terms
     .map(({ matchExpressions = [], matchFields = [] }) => [
-      ...unmet(matchExpressions, labels),
-      ...unmet(matchFields, { 'metadata.name': name }),
+      ...findUnmet(matchExpressions, labels),
+      ...findUnmet(matchFields, { 'metadata.name': name }),
     ])
     .filter((term) => term.length > 0)
     .sort((a, b) => a.length - b.length);
-  return [...unmet(requirementsOf({ matchLabels: selector }), labels), ...closest];
+  return [...findUnmet(toRequirements({ matchLabels: selector }), labels), ...closest];
 }
 
 const requirement = v.pipe(
   v.strictObject({
-    key: word,
+    key: nonEmptyName,
     operator: v.picklist(['In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt']),
     values: v.optional(v.array(v.string())),
   }),
@@ -175,10 +192,10 @@ export const nodeAffinityDefinition = {
   name: 'NodeAffinity',
   isDefault: true,
   weight: 2,
-  points: [...FILTERS, ...SCORES],
+  points: [...FILTER_POINTS, ...SCORE_POINTS],
   optionalPoints: ['preFilter', 'preScore'],
   create: nodeAffinity,
-  args: argsFor('NodeAffinity', {
+  args: createArgsSchema('NodeAffinity', {
     addedAffinity: v.optional(
       v.strictObject({
         requiredDuringSchedulingIgnoredDuringExecution: v.optional(

@@ -1,7 +1,10 @@
 import { type PluginFactory, unresolvable } from '../framework';
 import type { PluginDefinition } from '../pluginDefinition';
 
-/** A pod that names its node goes nowhere else (plugins/nodename). Such a pod seldom comes here: it has its node. */
+/**
+ * Restricts a pod to the node that it names (plugins/nodename). Such a pod rarely reaches the
+ * scheduler, because it is already bound.
+ */
 export const nodeName: PluginFactory = () => ({
   name: 'NodeName',
   wokenBy: [{ resource: 'Node', actions: ['Add'] }],

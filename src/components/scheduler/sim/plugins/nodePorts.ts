@@ -1,22 +1,22 @@
 import type { Pod } from '../../../../kube/types';
 import { type PluginFactory, unschedulable } from '../framework';
-import { FILTERS, type PluginDefinition } from '../pluginDefinition';
+import { FILTER_POINTS, type PluginDefinition } from '../pluginDefinition';
 
-/** Ports of the node itself are there once (plugins/nodeports). */
+/** Ensures that each host port is used only once per node (plugins/nodeports). */
 export const nodePorts: PluginFactory = () => ({
   name: 'NodePorts',
   wokenBy: [
     {
       resource: 'AssignedPod',
       actions: ['Delete'],
-      hint: (pod, { before }) => clashing(pod, before as Pod) !== undefined,
+      hint: (pod, { before }) => findPortConflict(pod, before as Pod) !== undefined,
     },
     { resource: 'Node', actions: ['Add'] },
   ],
-  preFilter: (pod) => (portsOf(pod).length === 0 ? 'skip' : 'pass'),
+  preFilter: (pod) => (getHostPorts(pod).length === 0 ? 'skip' : 'pass'),
   filter: (pod, { pods }) => {
     for (const other of pods) {
-      const port = clashing(pod, other);
+      const port = findPortConflict(pod, other);
       if (port !== undefined)
         return unschedulable("node(s) didn't have free ports for the requested pod ports", {
           port: port.hostPort,
@@ -33,31 +33,33 @@ interface HostPort {
   readonly protocol: string;
 }
 
-const ALL = '0.0.0.0';
-const known = new WeakMap<Pod, readonly HostPort[]>();
+const ALL_INTERFACES = '0.0.0.0';
+const hostPortCache = new WeakMap<Pod, readonly HostPort[]>();
 
-/** Those of init containers count as long as these run on as sidecars. */
-function portsOf(pod: Pod): readonly HostPort[] {
-  const found = known.get(pod);
-  if (found !== undefined) return found;
+/** Init containers' ports count only if they are sidecars. */
+function getHostPorts(pod: Pod): readonly HostPort[] {
+  const cached = hostPortCache.get(pod);
+  if (cached !== undefined) return cached;
   const { containers, initContainers = [] } = pod.spec;
   const sidecars = initContainers.filter(({ restartPolicy }) => restartPolicy === 'Always');
   const ports = [...sidecars, ...containers].flatMap(({ ports = [] }) =>
     ports.flatMap(({ hostPort = 0, hostIP = '', protocol = 'TCP' }) =>
-      hostPort === 0 ? [] : [{ hostPort, hostIP: hostIP === '' ? ALL : hostIP, protocol }],
+      hostPort === 0
+        ? []
+        : [{ hostPort, hostIP: hostIP === '' ? ALL_INTERFACES : hostIP, protocol }],
     ),
   );
-  known.set(pod, ports);
+  hostPortCache.set(pod, ports);
   return ports;
 }
 
-function clashing(pod: Pod, other: Pod): HostPort | undefined {
-  return portsOf(pod).find((a) =>
-    portsOf(other).some(
+function findPortConflict(pod: Pod, other: Pod): HostPort | undefined {
+  return getHostPorts(pod).find((a) =>
+    getHostPorts(other).some(
       (b) =>
         a.hostPort === b.hostPort &&
         a.protocol === b.protocol &&
-        (a.hostIP === b.hostIP || a.hostIP === ALL || b.hostIP === ALL),
+        (a.hostIP === b.hostIP || a.hostIP === ALL_INTERFACES || b.hostIP === ALL_INTERFACES),
     ),
   );
 }
@@ -65,6 +67,6 @@ function clashing(pod: Pod, other: Pod): HostPort | undefined {
 export const nodePortsDefinition = {
   name: 'NodePorts',
   isDefault: true,
-  points: FILTERS,
+  points: FILTER_POINTS,
   create: nodePorts,
 } as const satisfies PluginDefinition;

@@ -1,18 +1,32 @@
+/** The NodeResourcesFit plugin. */
+
 import * as v from 'valibot';
-import { isSince } from '../../../../kube/release';
+import { isAtLeastRelease } from '../../../../kube/release';
 import type { Node, Pod } from '../../../../kube/types';
-import type { Values } from '../../../explanation';
+import type { ExplanationValues } from '../../../explanation';
 import { integer } from '../../../values';
-import { STRATEGIES, strategyOf } from '../../schedulerConfig';
-import type { Amounts, NodeInfo, Refusal, Snapshot } from '../../types';
-import { BEST, type PluginFactory } from '../framework';
-import { usageOf } from '../nodeCache';
-import { argsFor, percentage, resources, word, words } from '../pluginArgs';
-import { FILTERS, type PluginDefinition, SCORES } from '../pluginDefinition';
-import { allocatableOf, isExtended, isScalar, requestsOf, scoredRequestsOf } from '../podRequests';
+import { getScoringStrategy, SCORING_STRATEGIES } from '../../schedulerConfig';
+import type { NodeInfo, Refusal, ResourceAmounts, Snapshot } from '../../types';
+import { MAX_NODE_SCORE, type PluginFactory } from '../framework';
+import { getResourceColumns } from '../nodeCache';
+import {
+  createArgsSchema,
+  createResourcesSchema,
+  nonEmptyName,
+  optionalNames,
+  percentage,
+} from '../pluginArgs';
+import { FILTER_POINTS, type PluginDefinition, SCORE_POINTS } from '../pluginDefinition';
+import {
+  getNodeAllocatable,
+  getPodRequests,
+  getScoringRequests,
+  isExtendedResource,
+  isScalarResource,
+} from '../podRequests';
 
 interface FitArgs {
-  /** Extended resources that somebody else looks after; by name, or by what stands before the slash. */
+  /** Extended resources that are managed elsewhere, by name or by the prefix before the slash. */
   readonly ignoredResources?: readonly string[];
   readonly ignoredResourceGroups?: readonly string[];
   readonly scoringStrategy?: ScoringStrategy;
@@ -20,9 +34,9 @@ interface FitArgs {
 interface ScoringStrategy {
   readonly type: 'LeastAllocated' | 'MostAllocated' | 'RequestedToCapacityRatio';
   readonly resources?: readonly { readonly name: string; readonly weight?: number }[];
-  readonly requestedToCapacityRatio?: { readonly shape: readonly Point[] };
+  readonly requestedToCapacityRatio?: { readonly shape: readonly ShapePoint[] };
 }
-interface Point {
+interface ShapePoint {
   readonly utilization: number;
   readonly score: number;
 }
@@ -32,7 +46,10 @@ const CPU_AND_MEMORY = [
   { name: 'memory', weight: 1 },
 ];
 
-/** A node must have room for what a pod requests, and the emptier ones are better (plugins/noderesources). */
+/**
+ * Requires a node to have enough free resources for a pod's requests, and by default prefers
+ * emptier nodes (plugins/noderesources).
+ */
 export const nodeResourcesFit: PluginFactory<FitArgs> = (
   release,
   {
@@ -42,20 +59,22 @@ export const nodeResourcesFit: PluginFactory<FitArgs> = (
   } = {},
 ) => {
   const isIgnored = (resource: string) =>
-    isExtended(resource) &&
+    isExtendedResource(resource) &&
     (ignoredResources.includes(resource) ||
       ignoredResourceGroups.includes(resource.slice(0, resource.indexOf('/'))));
   const filter = (pod: Pod, node: NodeInfo): Refusal | null => {
-    const short = shortages(pod, node).filter(({ resource }) => !isIgnored(resource));
-    if (short.length === 0) return null;
-    // Up to 1.33 it was tried in vain whether it helps to evict others.
-    const isHopeless = isSince(release, 34) && short.some(isTooMuch);
+    const insufficient = findInsufficientResources(pod, node).filter(
+      ({ resource }) => !isIgnored(resource),
+    );
+    if (insufficient.length === 0) return null;
+    // Up to 1.33, preemption was attempted even if the pod was larger than the node.
+    const isUnresolvable = isAtLeastRelease(release, 34) && insufficient.some(exceedsAllocatable);
     return {
-      code: isHopeless ? 'UnschedulableAndUnresolvable' : 'Unschedulable',
-      reasons: short.map(({ resource }) =>
+      code: isUnresolvable ? 'UnschedulableAndUnresolvable' : 'Unschedulable',
+      reasons: insufficient.map(({ resource }) =>
         resource === 'pods' ? 'Too many pods' : `Insufficient ${resource}`,
       ),
-      operands: short,
+      operands: insufficient,
     };
   };
   return {
@@ -65,126 +84,146 @@ export const nodeResourcesFit: PluginFactory<FitArgs> = (
       {
         resource: 'AssignedPod',
         actions: ['UpdatePodScaleDown'],
-        hint: (pod, { before, after }) => frees(pod, before as Pod, after as Pod),
+        hint: (pod, { before, after }) => freesRequestedResource(pod, before as Pod, after as Pod),
       },
       { resource: 'TargetPod', actions: ['UpdatePodScaleDown'] },
       {
         resource: 'Node',
         actions: ['Add', 'UpdateNodeAllocatable'],
         hint: (pod, { before, after }) => {
-          const now = allocatableOf(after as Node);
+          const allocatableAfter = getNodeAllocatable(after as Node);
           return (
-            shortages(pod, { pods: [], allocatable: now, requested: {} }).length === 0 &&
-            (before === null || hasGrown(pod, allocatableOf(before as Node), now))
+            findInsufficientResources(pod, {
+              pods: [],
+              allocatable: allocatableAfter,
+              requested: {},
+            }).length === 0 &&
+            (before === null ||
+              hasAllocatableGrown(pod, getNodeAllocatable(before as Node), allocatableAfter))
           );
         },
       },
     ],
     preFilter: (pod, snapshot) => {
-      const hasRoom = roomFor(pod, snapshot);
+      const fitsAt = createFastFitCheck(pod, snapshot);
       return {
-        filter: (node, place) => (place !== undefined && hasRoom(place) ? null : filter(pod, node)),
+        filter: (node, index) => (index !== undefined && fitsAt(index) ? null : filter(pod, node)),
       };
     },
-    // The kubelet asks it, too.
+    // The kubelet's admission also calls this filter.
     filter,
-    preScore: (pod, _feasible, snapshot) => scorerOf(pod, snapshot, scoringStrategy),
-    // For a profile that has switched its PreScore off.
-    score: (pod, node, snapshot, place) =>
-      scorerOf(pod, snapshot, scoringStrategy).score(pod, node, snapshot, place),
+    preScore: (pod, _feasible, snapshot) => createScorer(pod, snapshot, scoringStrategy),
+    // Used by a profile that disables this plugin's PreScore.
+    score: (pod, node, snapshot, index) =>
+      createScorer(pod, snapshot, scoringStrategy).score(pod, node, snapshot, index),
   };
 };
 
-/** Most nodes have room, which is seen without looking at the nodes themselves. */
-function roomFor(pod: Pod, snapshot: Snapshot): (place: number) => boolean {
-  const needs = [{ resource: 'pods', request: 1 }, ...requestsOf(pod).needs].map(
-    ({ resource, request }) => ({ request, usage: usageOf(snapshot, resource) }),
+/** Fast path: most nodes fit, which the resource columns show without reading the nodes. */
+function createFastFitCheck(pod: Pod, snapshot: Snapshot): (index: number) => boolean {
+  const needs = [{ resource: 'pods', request: 1 }, ...getPodRequests(pod).needs].map(
+    ({ resource, request }) => ({ request, usage: getResourceColumns(snapshot, resource) }),
   );
-  return (place) =>
+  return (index) =>
     needs.every(
       ({ request, usage }) =>
-        request <= (usage.allocatable[place] ?? 0) - (usage.requested[place] ?? 0),
+        request <= (usage.allocatable[index] ?? 0) - (usage.requested[index] ?? 0),
     );
 }
 
-type Shortage = Values & {
+type Shortage = ExplanationValues & {
   readonly resource: string;
   readonly request: number;
   readonly used: number;
   readonly allocatable: number;
 };
 
-/** Everything that there is too little of: pods, cpu, memory, ephemeral storage, then the others by name. */
-function shortages(
+/**
+ * Returns all insufficient resources: pods, CPU, memory, ephemeral storage, then the others by
+ * name.
+ */
+function findInsufficientResources(
   pod: Pod,
   { pods, allocatable, requested }: Pick<NodeInfo, 'pods' | 'allocatable' | 'requested'>,
 ): readonly Shortage[] {
-  const short: Shortage[] = [];
+  const insufficient: Shortage[] = [];
   if (pods.length >= (allocatable.pods ?? 0))
-    short.push(shortage('pods', 1, pods.length, allocatable));
-  for (const { resource, request } of requestsOf(pod).needs) {
+    insufficient.push(createShortage('pods', 1, pods.length, allocatable));
+  for (const { resource, request } of getPodRequests(pod).needs) {
     const used = requested[resource] ?? 0;
     if (request > (allocatable[resource] ?? 0) - used)
-      short.push(shortage(resource, request, used, allocatable));
+      insufficient.push(createShortage(resource, request, used, allocatable));
   }
-  return short;
+  return insufficient;
 }
 
-function shortage(resource: string, request: number, used: number, allocatable: Amounts): Shortage {
+function createShortage(
+  resource: string,
+  request: number,
+  used: number,
+  allocatable: ResourceAmounts,
+): Shortage {
   return { resource, request, used, allocatable: allocatable[resource] ?? 0 };
 }
 
-/** More than the whole node has: nobody who leaves would help. */
-function isTooMuch({ resource, request, allocatable }: Shortage): boolean {
+/** The request exceeds the whole node, so preemption cannot help. */
+function exceedsAllocatable({ resource, request, allocatable }: Shortage): boolean {
   return resource !== 'pods' && request > allocatable;
 }
 
-function frees(pod: Pod, before: Pod, after: Pod): boolean {
-  const [was, is] = [requestsOf(before).requests, requestsOf(after).requests];
-  return Object.entries(requestsOf(pod).requests).some(
-    ([resource, wanted]) => wanted > 0 && (was[resource] ?? 0) > (is[resource] ?? 0),
+function freesRequestedResource(pod: Pod, before: Pod, after: Pod): boolean {
+  const [requestsBefore, requestsAfter] = [
+    getPodRequests(before).requests,
+    getPodRequests(after).requests,
+  ];
+  return Object.entries(getPodRequests(pod).requests).some(
+    ([resource, amount]) =>
+      amount > 0 && (requestsBefore[resource] ?? 0) > (requestsAfter[resource] ?? 0),
   );
 }
 
-function hasGrown(pod: Pod, before: Amounts, after: Amounts): boolean {
-  const wanted = Object.entries(requestsOf(pod).requests).filter(([, amount]) => amount > 0);
-  return ['pods', ...wanted.map(([resource]) => resource)].some(
+function hasAllocatableGrown(pod: Pod, before: ResourceAmounts, after: ResourceAmounts): boolean {
+  const requested = Object.entries(getPodRequests(pod).requests).filter(([, amount]) => amount > 0);
+  return ['pods', ...requested.map(([resource]) => resource)].some(
     (resource) => (after[resource] ?? 0) > (before[resource] ?? 0),
   );
 }
 
-/** Scores of the strategy's resources, by their weights (resource_allocation.go and its three scorers). */
-function scorerOf(
+/**
+ * Computes the weighted score of the strategy's resources (resource_allocation.go and its three
+ * scorers).
+ */
+function createScorer(
   pod: Pod,
   snapshot: Snapshot,
   { type, resources = [], requestedToCapacityRatio }: ScoringStrategy,
 ) {
   const shape = requestedToCapacityRatio?.shape ?? [];
   const isShaped = type === 'RequestedToCapacityRatio';
-  const rate = {
+  const scoreResource = {
     LeastAllocated: leastAllocated,
     MostAllocated: mostAllocated,
-    RequestedToCapacityRatio: (used: number, all: number) =>
-      onShape(mostAllocated(used, all), shape),
+    RequestedToCapacityRatio: (used: number, capacity: number) =>
+      interpolateShape(mostAllocated(used, capacity), shape),
   }[type];
-  const wanted = (resources.length > 0 ? resources : CPU_AND_MEMORY)
+  const scoredResources = (resources.length > 0 ? resources : CPU_AND_MEMORY)
     .map(({ name, weight }) => ({
       resource: name,
-      usage: usageOf(snapshot, name),
+      usage: getResourceColumns(snapshot, name),
       weight: weight || 1,
-      own: scoredRequestsOf(pod)[name] ?? 0,
+      podRequest: getScoringRequests(pod)[name] ?? 0,
     }))
-    .filter(({ resource, own }) => own > 0 || !isScalar(resource));
-  const scored = (place: number, operands?: Values[]) => {
+    .filter(({ resource, podRequest }) => podRequest > 0 || !isScalarResource(resource));
+  const computeScore = (index: number, operands?: ExplanationValues[]) => {
     let sum = 0;
     let weights = 0;
-    for (const { resource, weight, own, usage } of wanted) {
-      const allocatable = usage.allocatable[place] ?? 0;
+    for (const { resource, weight, podRequest, usage } of scoredResources) {
+      const allocatable = usage.allocatable[index] ?? 0;
       if (allocatable === 0) continue;
-      const requested = (usage.nonZeroRequested[place] ?? 0) + own;
-      const score = rate(requested, allocatable);
+      const requested = (usage.nonZeroRequested[index] ?? 0) + podRequest;
+      const score = scoreResource(requested, allocatable);
       operands?.push({ strategy: type, resource, requested, allocatable, weight, score });
-      // Along a shape, a resource without a score does not count at all.
+      // With RequestedToCapacityRatio, a resource that scores 0 is left out of the mean.
       if (isShaped && score <= 0) continue;
       sum += score * weight;
       weights += weight;
@@ -193,27 +232,27 @@ function scorerOf(
     return isShaped ? Math.round(sum / weights) : Math.trunc(sum / weights);
   };
   return {
-    score: (_pod: Pod, _node: NodeInfo, _snapshot: Snapshot, place: number) => scored(place),
-    operands: (_pod: Pod, _node: NodeInfo, place: number) => {
-      const operands: Values[] = [];
-      scored(place, operands);
+    score: (_pod: Pod, _node: NodeInfo, _snapshot: Snapshot, index: number) => computeScore(index),
+    operands: (_pod: Pod, _node: NodeInfo, index: number) => {
+      const operands: ExplanationValues[] = [];
+      computeScore(index, operands);
       return operands;
     },
   };
 }
 
 function mostAllocated(used: number, allocatable: number): number {
-  return Math.trunc((Math.min(used, allocatable) * BEST) / allocatable);
+  return Math.trunc((Math.min(used, allocatable) * MAX_NODE_SCORE) / allocatable);
 }
 
 function leastAllocated(used: number, allocatable: number): number {
-  return used > allocatable ? 0 : Math.trunc(((allocatable - used) * BEST) / allocatable);
+  return used > allocatable ? 0 : Math.trunc(((allocatable - used) * MAX_NODE_SCORE) / allocatable);
 }
 
-/** Points have scores up to 10; between them the line is straight, outside of them flat. */
-function onShape(utilization: number, shape: readonly Point[]): number {
-  const at = shape.findIndex((point) => utilization <= point.utilization);
-  const [left, right] = [shape[at - 1], shape[at] ?? shape.at(-1)];
+/** Shape points have scores up to 10. The function is linear between them and flat outside. */
+function interpolateShape(utilization: number, shape: readonly ShapePoint[]): number {
+  const rightIndex = shape.findIndex((point) => utilization <= point.utilization);
+  const [left, right] = [shape[rightIndex - 1], shape[rightIndex] ?? shape.at(-1)];
   if (right === undefined) return 0;
   if (left === undefined) return right.score * 10;
   const rise = (right.score - left.score) * 10 * (utilization - left.utilization);
@@ -224,7 +263,7 @@ const shape = v.pipe(
   v.array(v.strictObject({ utilization: percentage, score: integer(0, 10) })),
   v.minLength(1, 'at least one point must be specified'),
   v.check(
-    (points) => points.every((one, i) => one.utilization > (points[i - 1]?.utilization ?? -1)),
+    (points) => points.every((item, i) => item.utilization > (points[i - 1]?.utilization ?? -1)),
     'values must be sorted in increasing order',
   ),
 );
@@ -232,24 +271,24 @@ const shape = v.pipe(
 export const nodeResourcesFitDefinition = {
   name: 'NodeResourcesFit',
   isDefault: true,
-  points: [...FILTERS, ...SCORES],
+  points: [...FILTER_POINTS, ...SCORE_POINTS],
   optionalPoints: ['preScore'],
   create: nodeResourcesFit,
-  args: argsFor('NodeResourcesFit', {
-    ignoredResources: words,
+  args: createArgsSchema('NodeResourcesFit', {
+    ignoredResources: optionalNames,
     ignoredResourceGroups: v.optional(
-      v.array(v.pipe(word, v.regex(/^[^/]*$/, "resource group name can't contain '/'"))),
+      v.array(v.pipe(nonEmptyName, v.regex(/^[^/]*$/, "resource group name can't contain '/'"))),
     ),
     scoringStrategy: v.optional(
       v.strictObject({
-        type: v.picklist(STRATEGIES),
-        resources: v.optional(resources(100)),
+        type: v.picklist(SCORING_STRATEGIES),
+        resources: v.optional(createResourcesSchema(100)),
         requestedToCapacityRatio: v.optional(v.strictObject({ shape })),
       }),
     ),
   }),
   validate: (profile) => {
-    const { type, requestedToCapacityRatio } = strategyOf(profile);
+    const { type, requestedToCapacityRatio } = getScoringStrategy(profile);
     if (type !== 'RequestedToCapacityRatio' || requestedToCapacityRatio !== undefined) return [];
     return [
       {

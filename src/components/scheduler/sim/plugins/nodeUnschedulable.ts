@@ -1,15 +1,17 @@
+/** The NodeUnschedulable plugin. */
+
 import type { Node, Taint } from '../../../../kube/types';
 import { type PluginFactory, unresolvable } from '../framework';
 import type { PluginDefinition } from '../pluginDefinition';
-import { tolerates } from '../taints';
+import { podToleratesTaint } from '../taints';
 
-/** What a cordon stands for. */
-export const UNSCHEDULABLE: Taint = {
+/** The taint that is equivalent to a cordon. */
+export const UNSCHEDULABLE_TAINT: Taint = {
   key: 'node.kubernetes.io/unschedulable',
   effect: 'NoSchedule',
 };
 
-/** No new pods on a cordoned node (plugins/nodeunschedulable). */
+/** Keeps new pods off a cordoned node (plugins/nodeunschedulable). */
 export const nodeUnschedulable: PluginFactory = () => ({
   name: 'NodeUnschedulable',
   wokenBy: [
@@ -22,12 +24,12 @@ export const nodeUnschedulable: PluginFactory = () => ({
     {
       resource: 'TargetPod',
       actions: ['UpdatePodToleration'],
-      hint: (pod) => tolerates(pod, UNSCHEDULABLE),
+      hint: (pod) => podToleratesTaint(pod, UNSCHEDULABLE_TAINT),
     },
   ],
   passesOpenNodes: true,
   filter: (pod, { node }) =>
-    node === null || !isCordoned(node) || tolerates(pod, UNSCHEDULABLE)
+    node === null || !isCordoned(node) || podToleratesTaint(pod, UNSCHEDULABLE_TAINT)
       ? null
       : unresolvable('node(s) were unschedulable'),
 });

@@ -1,11 +1,19 @@
-import { type CSINode, claimsOf, driverOf, MIGRATED } from '../../../../kube/storage';
+import {
+  type CSINode,
+  getCsiDriverName,
+  getPodClaims,
+  MIGRATED_PLUGINS,
+} from '../../../../kube/storage';
 import type { Pod } from '../../../../kube/types';
 import type { NodeInfo, Refusal, Snapshot } from '../../types';
 import { type PluginFactory, unschedulable } from '../framework';
-import { FILTERS, type PluginDefinition } from '../pluginDefinition';
-import { claimIn, classIn, isOwnClaim, volumeIn } from '../volumes';
+import { FILTER_POINTS, type PluginDefinition } from '../pluginDefinition';
+import { findClaim, findStorageClass, findVolume, isEventForPodClaim } from '../volumes';
 
-/** A driver attaches only so many volumes to a node, as its CSINode says (plugins/nodevolumelimits/csi.go). */
+/**
+ * Limits the volumes that a driver attaches to a node, as given by its CSINode
+ * (plugins/nodevolumelimits/csi.go).
+ */
 export const nodeVolumeLimits: PluginFactory = () => ({
   name: 'NodeVolumeLimits',
   wokenBy: [
@@ -14,57 +22,60 @@ export const nodeVolumeLimits: PluginFactory = () => ({
       resource: 'CSINode',
       actions: ['Update'],
       hint: (_, { before, after }) =>
-        [...limitsOf(after as CSINode)].some(
-          ([driver, limit]) => limit > (limitsOf(before as CSINode).get(driver) ?? 0),
+        [...getDriverLimits(after as CSINode)].some(
+          ([driver, limit]) => limit > (getDriverLimits(before as CSINode).get(driver) ?? 0),
         ),
     },
     {
       resource: 'AssignedPod',
       actions: ['Delete'],
-      hint: (_, { before }) => attaches(before as Pod),
+      hint: (_, { before }) => mayAttachVolumes(before as Pod),
     },
-    { resource: 'PersistentVolumeClaim', actions: ['Add'], hint: isOwnClaim },
+    { resource: 'PersistentVolumeClaim', actions: ['Add'], hint: isEventForPodClaim },
   ],
   preFilter: (pod, snapshot) => {
-    if (!attaches(pod)) return 'skip';
-    const own = attachmentsOf(pod, snapshot);
-    return { filter: (node) => excess(own, node, snapshot) };
+    if (!mayAttachVolumes(pod)) return 'skip';
+    const podAttachments = getAttachments(pod, snapshot);
+    return { filter: (node) => checkVolumeLimits(podAttachments, node, snapshot) };
   },
 });
 
 interface Attachment {
   readonly driver: string;
-  /** Pods that share a volume count it once. */
+  /** A volume shared by several pods counts once. */
   readonly handle: string;
 }
 
-function attaches(pod: Pod): boolean {
+function mayAttachVolumes(pod: Pod): boolean {
   return (
-    claimsOf(pod).length > 0 || (pod.spec.volumes ?? []).some((one) => oldDisks(one).length > 0)
+    getPodClaims(pod).length > 0 ||
+    (pod.spec.volumes ?? []).some((item) => getMigratedAttachments(item).length > 0)
   );
 }
 
-function oldDisks(volume: object): Attachment[] {
-  const found = MIGRATED.find(([field]) => field in volume);
-  if (found === undefined) return [];
-  const [field, id, , driver] = found;
+function getMigratedAttachments(volume: object): Attachment[] {
+  const migration = MIGRATED_PLUGINS.find(([field]) => field in volume);
+  if (migration === undefined) return [];
+  const [field, id, , driver] = migration;
   return [{ driver, handle: String(Object(volume)[field]?.[id]) }];
 }
 
-function attachmentsOf(pod: Pod, snapshot: Snapshot): Attachment[] {
-  const claimed = claimsOf(pod).flatMap(({ key }): Attachment | Attachment[] => {
-    const claim = claimIn(snapshot, key);
-    const spec = volumeIn(snapshot, claim?.spec.volumeName)?.spec;
+function getAttachments(pod: Pod, snapshot: Snapshot): Attachment[] {
+  const claimed = getPodClaims(pod).flatMap(({ key }): Attachment | Attachment[] => {
+    const claim = findClaim(snapshot, key);
+    const spec = findVolume(snapshot, claim?.spec.volumeName)?.spec;
     if (spec !== undefined)
-      return spec.csi ? { driver: spec.csi.driver, handle: spec.csi.volumeHandle } : oldDisks(spec);
-    // A volume that is still to be made will be its class's.
-    const maker = claim && classIn(snapshot, claim);
-    return maker ? { driver: driverOf(maker), handle: `claim ${key}` } : [];
+      return spec.csi
+        ? { driver: spec.csi.driver, handle: spec.csi.volumeHandle }
+        : getMigratedAttachments(spec);
+    // A volume that is not provisioned yet will use its class's driver.
+    const storageClass = claim && findStorageClass(snapshot, claim);
+    return storageClass ? { driver: getCsiDriverName(storageClass), handle: `claim ${key}` } : [];
   });
-  return [...claimed, ...(pod.spec.volumes ?? []).flatMap(oldDisks)];
+  return [...claimed, ...(pod.spec.volumes ?? []).flatMap(getMigratedAttachments)];
 }
 
-function limitsOf({ spec }: CSINode): ReadonlyMap<string, number> {
+function getDriverLimits({ spec }: CSINode): ReadonlyMap<string, number> {
   return new Map(
     (spec.drivers ?? []).flatMap(({ name, allocatable }) =>
       allocatable?.count === undefined ? [] : [[name, allocatable.count]],
@@ -72,26 +83,33 @@ function limitsOf({ spec }: CSINode): ReadonlyMap<string, number> {
   );
 }
 
-function excess(own: readonly Attachment[], node: NodeInfo, snapshot: Snapshot): Refusal | null {
-  const drivers = snapshot.objects.csinodes.get(node.name) as CSINode | undefined;
-  if (drivers === undefined || own.length === 0) return null;
-  const attached = node.pods.flatMap((other) => attachmentsOf(other, snapshot));
-  const over = [...limitsOf(drivers)].flatMap(([driver, limit]) => {
-    const count = (all: readonly Attachment[]) =>
-      new Set(all.filter((one) => one.driver === driver).map(({ handle }) => handle)).size;
+function checkVolumeLimits(
+  podAttachments: readonly Attachment[],
+  node: NodeInfo,
+  snapshot: Snapshot,
+): Refusal | null {
+  const csiNode = snapshot.objects.csinodes.get(node.name) as CSINode | undefined;
+  if (csiNode === undefined || podAttachments.length === 0) return null;
+  const attached = node.pods.flatMap((other) => getAttachments(other, snapshot));
+  const exceeded = [...getDriverLimits(csiNode)].flatMap(([driver, limit]) => {
+    const count = (attachments: readonly Attachment[]) =>
+      new Set(attachments.filter((item) => item.driver === driver).map(({ handle }) => handle))
+        .size;
     const used = count(attached);
-    const request = count([...attached, ...own]) - used;
+    const request = count([...attached, ...podAttachments]) - used;
     return request > 0 && used + request > limit
       ? { why: 'limit', driver, used, request, limit }
       : [];
   });
-  return over.length === 0 ? null : unschedulable('node(s) exceed max volume count', ...over);
+  return exceeded.length === 0
+    ? null
+    : unschedulable('node(s) exceed max volume count', ...exceeded);
 }
 
 export const nodeVolumeLimitsDefinition = {
   name: 'NodeVolumeLimits',
   isDefault: true,
-  points: FILTERS,
+  points: FILTER_POINTS,
   optionalPoints: ['preFilter'],
   create: nodeVolumeLimits,
 } as const satisfies PluginDefinition;

@@ -1,5 +1,11 @@
+/** The PodTopologySpread plugin. */
+
 import * as v from 'valibot';
-import { matches, requirementsOf, withLabelKeys } from '../../../../kube/labelSelectors';
+import {
+  matchesRequirements,
+  resolveMatchLabelKeys,
+  toRequirements,
+} from '../../../../kube/labelSelectors';
 import type {
   LabelSelector,
   Labels,
@@ -12,182 +18,235 @@ import type {
 import { integer } from '../../../values';
 import type { ClusterEvent, NodeInfo, Refusal, Snapshot } from '../../types';
 import {
-  BEST,
-  extentOf,
+  getScoreExtent,
+  MAX_NODE_SCORE,
   type PluginFactory,
   type Scorer,
   unresolvable,
   unschedulable,
 } from '../framework';
-import { aggregated, labelOf, labelsOf, type Tally, tally } from '../nodeCache';
-import { argsFor, isDistinct, word } from '../pluginArgs';
-import { FILTERS, type PluginDefinition, SCORES } from '../pluginDefinition';
-import { isWanted } from './nodeAffinity';
-import { untolerated } from './taintToleration';
+import {
+  addToTally,
+  getLabelColumn,
+  getNodeAggregate,
+  getNodeLabel,
+  type Tally,
+} from '../nodeCache';
+import { createArgsSchema, isDistinct, nonEmptyName } from '../pluginArgs';
+import { FILTER_POINTS, type PluginDefinition, SCORE_POINTS } from '../pluginDefinition';
+import { matchesRequiredNodeAffinity } from './nodeAffinity';
+import { findUntoleratedTaint } from './taintToleration';
 
 interface PodTopologySpreadArgs {
-  /** `List`: pods without constraints of their own get `defaultConstraints`. */
+  /** With `List`, pods without their own constraints get `defaultConstraints`. */
   readonly defaultingType?: 'System' | 'List';
   readonly defaultConstraints?: readonly TopologySpreadConstraint[];
 }
 
-const HOSTNAME = 'kubernetes.io/hostname';
+const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 const SYSTEM_DEFAULTS: readonly TopologySpreadConstraint[] = [
-  { topologyKey: HOSTNAME, whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 3 },
+  { topologyKey: HOSTNAME_LABEL, whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 3 },
   { topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 5 },
 ];
-const UNMATCHED = "node(s) didn't match pod topology spread constraints";
+const CONSTRAINTS_NOT_MATCHED = "node(s) didn't match pod topology spread constraints";
 
-/** Spreads pods of one kind over domains: nodes that have the same value of a label (plugins/podtopologyspread). */
+/**
+ * Spreads matching pods across domains, which are sets of nodes with the same label value
+ * (plugins/podtopologyspread).
+ */
 export const podTopologySpread: PluginFactory<PodTopologySpreadArgs> = (
   _release,
   { defaultingType = 'System', defaultConstraints = [] } = {},
 ) => {
   const defaults = defaultingType === 'System' ? SYSTEM_DEFAULTS : defaultConstraints;
-  const constraintsOf = (pod: Pod, snapshot: Snapshot, action: Constraint['whenUnsatisfiable']) => {
-    const isMeant = (one: TopologySpreadConstraint) => one.whenUnsatisfiable === action;
-    const own = ownConstraints(pod);
-    if (own.length > 0) return own.filter(isMeant);
-    const selector = defaults.some(isMeant) ? siblingsOf(pod, snapshot) : [];
+  const getConstraints = (
+    pod: Pod,
+    snapshot: Snapshot,
+    action: Constraint['whenUnsatisfiable'],
+  ) => {
+    const hasAction = (item: TopologySpreadConstraint) => item.whenUnsatisfiable === action;
+    const podConstraints = getPodConstraints(pod);
+    if (podConstraints.length > 0) return podConstraints.filter(hasAction);
+    const selector = defaults.some(hasAction) ? getDefaultSelector(pod, snapshot) : [];
     return selector.length === 0
       ? []
-      : defaults.filter(isMeant).map((one) => ({ ...one, selector }));
+      : defaults.filter(hasAction).map((item) => ({ ...item, selector }));
   };
   return {
     name: 'PodTopologySpread',
     wokenBy: [
-      { resource: 'AssignedPod', actions: ['Add', 'UpdatePodLabel', 'Delete'], hint: changesCount },
+      {
+        resource: 'AssignedPod',
+        actions: ['Add', 'UpdatePodLabel', 'Delete'],
+        hint: isSchedulableAfterPodChange,
+      },
       { resource: 'TargetPod', actions: ['UpdatePodLabel', 'UpdatePodToleration'] },
       {
         resource: 'Node',
         actions: ['Add', 'Delete', 'UpdateNodeLabel', 'UpdateNodeTaint'],
-        hint: changesDomains,
+        hint: isSchedulableAfterNodeChange,
       },
     ],
     spreads: (pod, snapshot) =>
       (['DoNotSchedule', 'ScheduleAnyway'] as const).flatMap((action) => {
-        const constraints = constraintsOf(pod, snapshot, action);
-        const isDefault = ownConstraints(pod).length === 0;
-        const needed = isDefault && defaultingType === 'System' ? [] : constraints;
-        return constraints.map((one) => ({
-          ...one,
+        const constraints = getConstraints(pod, snapshot, action);
+        const isDefault = getPodConstraints(pod).length === 0;
+        const requiredConstraints = isDefault && defaultingType === 'System' ? [] : constraints;
+        return constraints.map((item) => ({
+          ...item,
           isHard: action === 'DoNotSchedule',
           isDefault,
-          countsItself: chooses(one, pod, pod),
-          countOn: (node: NodeInfo) =>
-            hasKeys(node, needed) && isIncluded(pod, node, one) ? countOn(node, pod, one) : null,
+          countsItself: constraintMatchesPod(item, pod, pod),
+          countOnNode: (node: NodeInfo) =>
+            hasTopologyKeys(node, requiredConstraints) && isIncluded(pod, node, item)
+              ? countMatchingPods(node, pod, item)
+              : null,
         }));
       }),
     preFilter: (pod, snapshot) => {
-      const constraints = constraintsOf(pod, snapshot, 'DoNotSchedule');
-      return constraints.length === 0 ? 'skip' : { filter: filterOf(pod, constraints, snapshot) };
+      const constraints = getConstraints(pod, snapshot, 'DoNotSchedule');
+      return constraints.length === 0
+        ? 'skip'
+        : { filter: createFilter(pod, constraints, snapshot) };
     },
     preScore: (pod, feasible, snapshot) => {
-      const constraints = constraintsOf(pod, snapshot, 'ScheduleAnyway');
+      const constraints = getConstraints(pod, snapshot, 'ScheduleAnyway');
       if (constraints.length === 0) return 'skip';
-      // The system's own wishes hold in clusters without zones, too.
-      const isLenient = defaultingType === 'System' && ownConstraints(pod).length === 0;
-      return scorerOf(pod, constraints, feasible, {
+      // The system defaults also apply in clusters without zone labels.
+      const isLenient = defaultingType === 'System' && getPodConstraints(pod).length === 0;
+      return createScorer(pod, constraints, feasible, {
         snapshot,
-        needed: isLenient ? [] : constraints,
+        requiredConstraints: isLenient ? [] : constraints,
       });
     },
   };
 };
 
 interface Constraint extends TopologySpreadConstraint {
-  /** null = it has none, and chooses no pod. */
+  /** Null if the constraint has no selector, in which case it matches no pod. */
   readonly selector: readonly Requirement[] | null;
 }
 
-function ownConstraints({ metadata, spec }: Pod): readonly Constraint[] {
-  return (spec.topologySpreadConstraints ?? []).map((one) => {
-    const { labelSelector } = withLabelKeys(one, metadata.labels);
-    return { ...one, selector: labelSelector === undefined ? null : requirementsOf(labelSelector) };
+function getPodConstraints({ metadata, spec }: Pod): readonly Constraint[] {
+  return (spec.topologySpreadConstraints ?? []).map((item) => {
+    const { labelSelector } = resolveMatchLabelKeys(item, metadata.labels);
+    return {
+      ...item,
+      selector: labelSelector === undefined ? null : toRequirements(labelSelector),
+    };
   });
 }
 
-/** What its Services and its controller choose together (plugins/helper/spread.go, DefaultSelector). */
-function siblingsOf({ metadata }: Pod, { objects }: Snapshot): readonly Requirement[] {
+/**
+ * Combines the selectors of the pod's Services and its controller (plugins/helper/spread.go,
+ * DefaultSelector).
+ */
+function getDefaultSelector({ metadata }: Pod, { objects }: Snapshot): readonly Requirement[] {
   const { namespace, labels, ownerReferences = [] } = metadata;
-  // Each cache holds the kind of its name.
+  // This cache holds only Services.
   const services = [...objects.services.values()] as Service[];
-  const ofServices = services
+  const serviceSelectors = services
     .filter((service) => service.metadata.namespace === namespace)
-    .map(({ spec }) => requirementsOf({ matchLabels: spec.selector ?? {} }))
-    .filter((selector) => matches(selector, labels));
-  const { kind, name } = ownerReferences.find((one) => one.controller === true) ?? {};
+    .map(({ spec }) => toRequirements({ matchLabels: spec.selector ?? {} }))
+    .filter((selector) => matchesRequirements(selector, labels));
+  const { kind, name } = ownerReferences.find((item) => item.controller === true) ?? {};
   const owner = [objects.replicasets, objects.statefulsets, objects.replicationcontrollers]
     .map((cache) => cache.get(`${namespace}/${name}`))
-    .find((one) => one?.kind === kind);
-  // That of a ReplicationController is plain labels.
+    .find((item) => item?.kind === kind);
+  // A ReplicationController's selector is a plain label map.
   const { selector = {} } =
     (owner as { spec?: { selector?: LabelSelector & Labels } } | undefined)?.spec ?? {};
-  const own = requirementsOf(
+  const ownerSelector = toRequirements(
     kind === 'ReplicationController' ? { matchLabels: selector } : selector,
   );
-  return [...ofServices.flat(), ...own];
+  return [...serviceSelectors.flat(), ...ownerSelector];
 }
 
-function hasKeys(node: Pick<NodeInfo, 'node'>, constraints: readonly Constraint[]): boolean {
-  return constraints.every(({ topologyKey }) => labelOf(node, topologyKey) !== undefined);
+function hasTopologyKeys(
+  node: Pick<NodeInfo, 'node'>,
+  constraints: readonly Constraint[],
+): boolean {
+  return constraints.every(({ topologyKey }) => getNodeLabel(node, topologyKey) !== undefined);
 }
 
-/** By default a node counts although its taints keep the pod away: it is a domain that stays empty. */
+/**
+ * By default a node counts even if its taints keep the pod away, which makes it a domain that stays
+ * empty.
+ */
 function isIncluded(pod: Pod, { node }: NodeInfo, constraint: Constraint): boolean {
   const { nodeAffinityPolicy = 'Honor', nodeTaintsPolicy = 'Ignore' } = constraint;
-  if (node === null || (nodeAffinityPolicy === 'Honor' && !isWanted(pod, node))) return false;
-  return nodeTaintsPolicy === 'Ignore' || untolerated(pod, node) === undefined;
+  if (node === null || (nodeAffinityPolicy === 'Honor' && !matchesRequiredNodeAffinity(pod, node)))
+    return false;
+  return nodeTaintsPolicy === 'Ignore' || findUntoleratedTaint(pod, node) === undefined;
 }
 
-function chooses({ selector }: Constraint, pod: Pod, { metadata }: Pod): boolean {
+function constraintMatchesPod({ selector }: Constraint, pod: Pod, { metadata }: Pod): boolean {
   return (
     selector !== null &&
     metadata.namespace === pod.metadata.namespace &&
-    matches(selector, metadata.labels)
+    matchesRequirements(selector, metadata.labels)
   );
 }
 
-/** Pods that end do not count, and an empty selector counts none (common.go, countPodsMatchSelector). */
-function countOn({ pods }: NodeInfo, pod: Pod, constraint: Constraint): number {
+/**
+ * Terminating pods do not count, and an empty selector counts none (common.go,
+ * countPodsMatchSelector).
+ */
+function countMatchingPods({ pods }: NodeInfo, pod: Pod, constraint: Constraint): number {
   if (constraint.selector?.length === 0) return 0;
   let count = 0;
   for (const other of pods)
-    if (other.metadata.deletionTimestamp === undefined && chooses(constraint, pod, other))
+    if (
+      other.metadata.deletionTimestamp === undefined &&
+      constraintMatchesPod(constraint, pod, other)
+    )
       count += 1;
   return count;
 }
 
-interface Counted {
+interface CountScope {
   readonly snapshot: Snapshot;
-  /** Only nodes that have the keys of all these take part. */
-  readonly needed: readonly Constraint[];
+  /** Only nodes that have the topology keys of all these constraints are counted. */
+  readonly requiredConstraints: readonly Constraint[];
 }
 
-function countsByDomain(
+function getCountsByDomain(
   pod: Pod,
   constraint: Constraint,
-  { snapshot, needed }: Counted,
+  { snapshot, requiredConstraints }: CountScope,
 ): () => Tally {
   const { nodeSelector, affinity, tolerations } = pod.spec;
-  const wishes = [pod.metadata.namespace, nodeSelector, affinity?.nodeAffinity, tolerations];
-  return aggregated<Tally>(snapshot, {
-    key: JSON.stringify(['spread', constraint, needed.map((one) => one.topologyKey), wishes]),
+  const nodeRequirements = [
+    pod.metadata.namespace,
+    nodeSelector,
+    affinity?.nodeAffinity,
+    tolerations,
+  ];
+  return getNodeAggregate<Tally>(snapshot, {
+    key: JSON.stringify([
+      'spread',
+      constraint,
+      requiredConstraints.map((item) => item.topologyKey),
+      nodeRequirements,
+    ]),
     empty: () => new Map(),
     count: (counts, node, sign) => {
-      if (!hasKeys(node, needed) || !isIncluded(pod, node, constraint)) return;
-      tally(
+      if (!hasTopologyKeys(node, requiredConstraints) || !isIncluded(pod, node, constraint)) return;
+      addToTally(
         counts,
-        labelOf(node, constraint.topologyKey) ?? '',
-        countOn(node, pod, constraint),
+        getNodeLabel(node, constraint.topologyKey) ?? '',
+        countMatchingPods(node, pod, constraint),
         sign,
       );
     },
   });
 }
 
-/** Only the node that is asked may differ from the snapshot, so the count of the next emptiest domain is enough. */
-function emptiestIn(counts: Tally) {
+/**
+ * Only the node being filtered can differ from the snapshot, so tracking the two emptiest domains
+ * is enough.
+ */
+function findEmptiestDomain(counts: Tally) {
   let emptiest = { domain: '', count: Number.POSITIVE_INFINITY, next: Number.POSITIVE_INFINITY };
   counts.forEach(({ sum }, domain) => {
     if (sum < emptiest.count) emptiest = { domain, count: sum, next: emptiest.count };
@@ -196,112 +255,130 @@ function emptiestIn(counts: Tally) {
   return emptiest;
 }
 
-function filterOf(pod: Pod, constraints: readonly Constraint[], snapshot: Snapshot) {
-  const takesPart = (node: NodeInfo) => hasKeys(node, constraints);
-  const counted = constraints.map((constraint) => {
-    const counts = countsByDomain(pod, constraint, { snapshot, needed: constraints });
-    const self = Number(chooses(constraint, pod, pod));
-    const domains = labelsOf(snapshot, constraint.topologyKey);
-    return { constraint, counts, domains, emptiest: emptiestIn(counts()), self };
+function createFilter(pod: Pod, constraints: readonly Constraint[], snapshot: Snapshot) {
+  const isEligible = (node: NodeInfo) => hasTopologyKeys(node, constraints);
+  const states = constraints.map((constraint) => {
+    const counts = getCountsByDomain(pod, constraint, {
+      snapshot,
+      requiredConstraints: constraints,
+    });
+    const selfMatch = Number(constraintMatchesPod(constraint, pod, pod));
+    const domains = getLabelColumn(snapshot, constraint.topologyKey);
+    return { constraint, counts, domains, emptiest: findEmptiestDomain(counts()), self: selfMatch };
   });
-  return (node: NodeInfo, place?: number): Refusal | null => {
-    const known = place === undefined ? (snapshot.nodes.get(node.name) ?? node) : node;
-    for (const { constraint, counts, domains, emptiest, self } of counted) {
+  return (node: NodeInfo, index?: number): Refusal | null => {
+    const snapshotNode = index === undefined ? (snapshot.nodes.get(node.name) ?? node) : node;
+    for (const { constraint, counts, domains, emptiest, self: selfMatch } of states) {
       const { topologyKey, maxSkew, minDomains = 1 } = constraint;
-      const domain = place === undefined ? labelOf(node, topologyKey) : domains[place];
+      const domain = index === undefined ? getNodeLabel(node, topologyKey) : domains[index];
       if (domain === undefined)
-        return unresolvable(`${UNMATCHED} (missing required label)`, { missing: topologyKey });
-      const differs = known !== node && takesPart(node) && isIncluded(pod, node, constraint);
-      const more = differs ? countOn(node, pod, constraint) - countOn(known, pod, constraint) : 0;
-      const here = (counts().get(domain)?.sum ?? 0) + more;
-      const elsewhere = emptiest.domain === domain ? emptiest.next : emptiest.count;
-      const least = counts().size < minDomains ? 0 : Math.min(here, elsewhere);
-      const count = here + self;
-      if (count - least > maxSkew)
-        return unschedulable(UNMATCHED, { domain, count, least, maxSkew });
+        return unresolvable(`${CONSTRAINTS_NOT_MATCHED} (missing required label)`, {
+          missing: topologyKey,
+        });
+      const differs =
+        snapshotNode !== node && isEligible(node) && isIncluded(pod, node, constraint);
+      const delta = differs
+        ? countMatchingPods(node, pod, constraint) -
+          countMatchingPods(snapshotNode, pod, constraint)
+        : 0;
+      const domainCount = (counts().get(domain)?.sum ?? 0) + delta;
+      const minElsewhere = emptiest.domain === domain ? emptiest.next : emptiest.count;
+      const minCount = counts().size < minDomains ? 0 : Math.min(domainCount, minElsewhere);
+      const count = domainCount + selfMatch;
+      if (count - minCount > maxSkew)
+        return unschedulable(CONSTRAINTS_NOT_MATCHED, { domain, count, least: minCount, maxSkew });
     }
     return null;
   };
 }
 
-/** The fewer siblings in a node's domains, the better; a label with many values weighs more (scoring.go). */
-function scorerOf(
+/**
+ * Fewer matching pods in a node's domains score better. A label with more values has more weight
+ * (scoring.go).
+ */
+function createScorer(
   pod: Pod,
   constraints: readonly Constraint[],
   feasible: readonly NodeInfo[],
-  counted: Counted,
+  scope: CountScope,
 ): Scorer {
-  const takesPart = (node: NodeInfo) => hasKeys(node, counted.needed);
-  const scored = feasible.filter(takesPart);
+  const isEligible = (node: NodeInfo) => hasTopologyKeys(node, scope.requiredConstraints);
+  const scored = feasible.filter(isEligible);
   const parts = constraints.map((constraint) => {
     const { topologyKey, maxSkew } = constraint;
-    const counts = topologyKey === HOSTNAME ? null : countsByDomain(pod, constraint, counted);
+    const counts =
+      topologyKey === HOSTNAME_LABEL ? null : getCountsByDomain(pod, constraint, scope);
     const domains =
       counts === null
         ? scored.length
-        : new Set(scored.map((node) => labelOf(node, topologyKey) ?? '')).size;
-    // Engines may differ in a logarithm's last bit, which the rounding below takes away.
+        : new Set(scored.map((node) => getNodeLabel(node, topologyKey) ?? '')).size;
+    // JavaScript engines may differ in a logarithm's last bit, which the rounding below removes.
     const weight = Math.log(domains + 2);
-    const countIn = (node: NodeInfo, domain: string) =>
-      counts === null ? countOn(node, pod, constraint) : (counts().get(domain)?.sum ?? 0);
+    const getDomainCount = (node: NodeInfo, domain: string) =>
+      counts === null ? countMatchingPods(node, pod, constraint) : (counts().get(domain)?.sum ?? 0);
     return {
       score: (node: NodeInfo) => {
-        const domain = labelOf(node, topologyKey);
-        return domain === undefined ? 0 : countIn(node, domain) * weight + (maxSkew - 1);
+        const domain = getNodeLabel(node, topologyKey);
+        return domain === undefined ? 0 : getDomainCount(node, domain) * weight + (maxSkew - 1);
       },
       operands: (node: NodeInfo) => {
-        const domain = labelOf(node, topologyKey);
+        const domain = getNodeLabel(node, topologyKey);
         return domain === undefined
           ? []
-          : [{ topologyKey, domain, count: countIn(node, domain), domains, maxSkew }];
+          : [{ topologyKey, domain, count: getDomainCount(node, domain), domains, maxSkew }];
       },
     };
   });
-  const isScored = feasible.map(takesPart);
+  const isScored = feasible.map(isEligible);
   return {
     score: (_pod, node) =>
-      takesPart(node) ? Math.round(parts.reduce((sum, part) => sum + part.score(node), 0)) : 0,
-    operands: (_pod, node) => (takesPart(node) ? parts.flatMap((part) => part.operands(node)) : []),
+      isEligible(node) ? Math.round(parts.reduce((sum, part) => sum + part.score(node), 0)) : 0,
+    operands: (_pod, node) =>
+      isEligible(node) ? parts.flatMap((part) => part.operands(node)) : [],
     normalize: (scores) => {
       const valid = scores.filter((_, i) => isScored[i]);
-      const { least, most } = extentOf(valid);
+      const { min, max } = getScoreExtent(valid);
       return scores.map((score, i) => {
         if (!isScored[i]) return 0;
-        return most === 0 ? BEST : Math.trunc((BEST * (most + least - score)) / most);
+        return max === 0
+          ? MAX_NODE_SCORE
+          : Math.trunc((MAX_NODE_SCORE * (max + min - score)) / max);
       });
     },
   };
 }
 
-function hardConstraints(pod: Pod): readonly Constraint[] {
-  return ownConstraints(pod).filter((one) => one.whenUnsatisfiable === 'DoNotSchedule');
+function getHardConstraints(pod: Pod): readonly Constraint[] {
+  return getPodConstraints(pod).filter((item) => item.whenUnsatisfiable === 'DoNotSchedule');
 }
 
-function changesCount(pod: Pod, { before, after }: ClusterEvent): boolean {
-  const constraints = hardConstraints(pod);
-  // Then a profile's defaults have refused it, whose selector is not known here.
+function isSchedulableAfterPodChange(pod: Pod, { before, after }: ClusterEvent): boolean {
+  const constraints = getHardConstraints(pod);
+  // The pod was then rejected by a profile's default constraints, whose selector is not known here.
   if (constraints.length === 0) return true;
-  const isChosen = (one: Constraint, other: unknown) =>
-    other !== null && chooses(one, pod, other as Pod);
-  return constraints.some((one) => isChosen(one, before) !== isChosen(one, after));
+  const isMatched = (item: Constraint, other: unknown) =>
+    other !== null && constraintMatchesPod(item, pod, other as Pod);
+  return constraints.some((item) => isMatched(item, before) !== isMatched(item, after));
 }
 
-function changesDomains(pod: Pod, { action, before, after }: ClusterEvent): boolean {
-  const constraints = hardConstraints(pod);
-  // An event of nodes carries nodes.
-  const [then, now] = [{ node: before as Node | null }, { node: after as Node | null }];
+function isSchedulableAfterNodeChange(pod: Pod, { action, before, after }: ClusterEvent): boolean {
+  const constraints = getHardConstraints(pod);
+  // Node events carry nodes.
+  const [oldNode, newNode] = [{ node: before as Node | null }, { node: after as Node | null }];
   if (action !== 'UpdateNodeLabel' || constraints.length === 0)
-    return hasKeys(then, constraints) || hasKeys(now, constraints);
-  return constraints.some(({ topologyKey: key }) => labelOf(then, key) !== labelOf(now, key));
+    return hasTopologyKeys(oldNode, constraints) || hasTopologyKeys(newNode, constraints);
+  return constraints.some(
+    ({ topologyKey: key }) => getNodeLabel(oldNode, key) !== getNodeLabel(newNode, key),
+  );
 }
 
 const policy = v.optional(v.picklist(['Honor', 'Ignore']));
-/** Without a selector: that is deduced for each pod. */
+/** Default constraints have no selector, because it is deduced for each pod. */
 const constraints = v.pipe(
   v.array(
     v.strictObject({
       maxSkew: integer(1, 2 ** 31 - 1),
-      topologyKey: word,
+      topologyKey: nonEmptyName,
       whenUnsatisfiable: v.picklist(['DoNotSchedule', 'ScheduleAnyway']),
       minDomains: v.optional(integer(1, 2 ** 31 - 1)),
       nodeAffinityPolicy: policy,
@@ -309,7 +386,7 @@ const constraints = v.pipe(
     }),
   ),
   v.check(
-    (all) => isDistinct(all.map((one) => `${one.topologyKey} ${one.whenUnsatisfiable}`)),
+    (items) => isDistinct(items.map((item) => `${item.topologyKey} ${item.whenUnsatisfiable}`)),
     'write each pair of topologyKey and whenUnsatisfiable once',
   ),
 );
@@ -318,10 +395,10 @@ export const podTopologySpreadDefinition = {
   name: 'PodTopologySpread',
   isDefault: true,
   weight: 2,
-  points: [...FILTERS, ...SCORES],
+  points: [...FILTER_POINTS, ...SCORE_POINTS],
   create: podTopologySpread,
   args: v.pipe(
-    argsFor('PodTopologySpread', {
+    createArgsSchema('PodTopologySpread', {
       defaultingType: v.optional(v.picklist(['System', 'List'])),
       defaultConstraints: v.optional(constraints),
     }),

@@ -1,11 +1,11 @@
 import type { PluginFactory } from '../framework';
-import { priorityOf } from '../nodeCache';
+import { getPodPriority } from '../nodeCache';
 import type { PluginDefinition } from '../pluginDefinition';
 
-/** The more important pod first, then whoever came first (plugins/queuesort). */
+/** Sorts pods by priority, highest first, then by arrival time (plugins/queuesort). */
 export const prioritySort: PluginFactory = () => ({
   name: 'PrioritySort',
-  queueSort: ({ pod, since }) => [2 ** 31 - priorityOf(pod), since],
+  queueSort: ({ pod, since }) => [2 ** 31 - getPodPriority(pod), since],
 });
 
 export const prioritySortDefinition = {

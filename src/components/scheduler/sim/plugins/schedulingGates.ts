@@ -1,7 +1,7 @@
 import { type PluginFactory, unresolvable } from '../framework';
 import type { PluginDefinition } from '../pluginDefinition';
 
-/** A pod with gates is not tried until somebody has removed them all (plugins/schedulinggates). */
+/** Holds a pod back until all its scheduling gates are removed (plugins/schedulinggates). */
 export const schedulingGates: PluginFactory = () => ({
   name: 'SchedulingGates',
   wokenBy: [{ resource: 'TargetPod', actions: ['UpdatePodSchedulingGatesEliminated'] }],

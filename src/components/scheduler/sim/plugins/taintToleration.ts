@@ -1,11 +1,11 @@
-import { isSince } from '../../../../kube/release';
+import { isAtLeastRelease } from '../../../../kube/release';
 import type { Node, Pod, Taint } from '../../../../kube/types';
-import { normalizedReverse, type PluginFactory, unresolvable } from '../framework';
-import { nodesOf } from '../nodeCache';
-import { type PluginDefinition, SCORES } from '../pluginDefinition';
-import { tolerates } from '../taints';
+import { normalizeScoresReversed, type PluginFactory, unresolvable } from '../framework';
+import { getOrderedNodes } from '../nodeCache';
+import { type PluginDefinition, SCORE_POINTS } from '../pluginDefinition';
+import { podToleratesTaint } from '../taints';
 
-/** Taints keep pods away that do not tolerate them (plugins/tainttoleration). */
+/** Keeps pods off nodes whose taints they do not tolerate (plugins/tainttoleration). */
 export const taintToleration: PluginFactory = (release) => ({
   name: 'TaintToleration',
   wokenBy: [
@@ -13,60 +13,68 @@ export const taintToleration: PluginFactory = (release) => ({
       resource: 'Node',
       actions: ['Add', 'UpdateNodeTaint'],
       hint: (pod, { before, after }) =>
-        untolerated(pod, after as Node) === undefined &&
-        (before === null || untolerated(pod, before as Node) !== undefined),
+        findUntoleratedTaint(pod, after as Node) === undefined &&
+        (before === null || findUntoleratedTaint(pod, before as Node) !== undefined),
     },
     { resource: 'TargetPod', actions: ['UpdatePodToleration'] },
   ],
   passesOpenNodes: true,
   filter: (pod, { node }) => {
-    const taint = node === null ? undefined : untolerated(pod, node);
+    const taint = node === null ? undefined : findUntoleratedTaint(pod, node);
     if (taint === undefined) return null;
     const { key, value = '' } = taint;
-    const reason = isSince(release, 34, 2)
+    const reason = isAtLeastRelease(release, 34, 2)
       ? 'node(s) had untolerated taint(s)'
-      : isSince(release, 24)
+      : isAtLeastRelease(release, 24)
         ? `node(s) had untolerated taint {${key}: ${value}}`
         : `node(s) had taint {${key}: ${value}}, that the pod didn't tolerate`;
-    // The message names the first; whoever tolerates that meets the others.
-    const all = taintsOf(node).filter((one) => !isSoft(one) && !tolerates(pod, one));
-    return unresolvable(reason, ...all.map((one) => ({ taint: printed(one) })));
+    // The message names only the first taint. The operands list all, because tolerating one would
+    // expose the next.
+    const blocking = getTaints(node).filter(
+      (nodeTaint) => !isSoft(nodeTaint) && !podToleratesTaint(pod, nodeTaint),
+    );
+    return unresolvable(
+      reason,
+      ...blocking.map((nodeTaint) => ({ taint: formatTaint(nodeTaint) })),
+    );
   },
   preScore: (_pod, _feasible, snapshot) => {
-    const { isOpen } = nodesOf(snapshot);
+    const { isOpen } = getOrderedNodes(snapshot);
     return {
-      score: (pod, info, _snapshot, place) => (isOpen(place) ? 0 : disliked(pod, info.node).length),
-      operands: (pod, { node }) => disliked(pod, node).map((one) => ({ taint: printed(one) })),
-      normalize: normalizedReverse,
+      score: (pod, info, _snapshot, index) =>
+        isOpen(index) ? 0 : getUntoleratedSoftTaints(pod, info.node).length,
+      operands: (pod, { node }) =>
+        getUntoleratedSoftTaints(pod, node).map((nodeTaint) => ({ taint: formatTaint(nodeTaint) })),
+      normalize: normalizeScoresReversed,
     };
   },
 });
 
-function printed({ key, value = '', effect }: Taint): string {
+function formatTaint({ key, value = '', effect }: Taint): string {
   return `${key}${value === '' ? '' : `=${value}`}:${effect}`;
 }
 
-function taintsOf(node: Node | null): readonly Taint[] {
+function getTaints(node: Node | null): readonly Taint[] {
   return node?.spec?.taints ?? [];
 }
 
-function disliked(pod: Pod, node: Node | null): readonly Taint[] {
-  return taintsOf(node).filter((taint) => isSoft(taint) && !tolerates(pod, taint));
+function getUntoleratedSoftTaints(pod: Pod, node: Node | null): readonly Taint[] {
+  return getTaints(node).filter((taint) => isSoft(taint) && !podToleratesTaint(pod, taint));
 }
 
 function isSoft({ effect }: Taint): boolean {
   return effect === 'PreferNoSchedule';
 }
 
-/** The first one that keeps the pod away; `tolerationSeconds` play no part. */
-export function untolerated(pod: Pod, node: Node): Taint | undefined {
-  return node.spec?.taints?.find((taint) => !isSoft(taint) && !tolerates(pod, taint));
+/** Returns the first taint that keeps the pod away. `tolerationSeconds` is ignored. */
+export function findUntoleratedTaint(pod: Pod, node: Node): Taint | undefined {
+  return node.spec?.taints?.find((taint) => !isSoft(taint) && !podToleratesTaint(pod, taint));
 }
 
 export const taintTolerationDefinition = {
   name: 'TaintToleration',
   isDefault: true,
   weight: 3,
-  points: ['filter', ...SCORES],
+  points: ['filter', ...SCORE_POINTS],
   create: taintToleration,
 } as const satisfies PluginDefinition;

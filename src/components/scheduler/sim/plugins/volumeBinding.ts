@@ -1,44 +1,58 @@
+/** The VolumeBinding plugin. */
+
 import * as v from 'valibot';
 import { isSameJson } from '../../../../kernel/json';
-import { keyOf } from '../../../../kube/api';
-import { matches } from '../../../../kube/labelSelectors';
-import { isSince } from '../../../../kube/release';
+import { getObjectKey } from '../../../../kube/api';
+import { matchesRequirements } from '../../../../kube/labelSelectors';
+import { isAtLeastRelease } from '../../../../kube/release';
 import {
-  annotated,
-  BIND_COMPLETED,
+  BIND_COMPLETED_ANNOTATION,
+  bindVolumeToClaim,
   type PersistentVolumeClaim as Claim,
-  type ClaimUse,
-  claimsOf,
-  classOf,
-  isMadeFor,
-  matchFor,
-  notMadeFor,
-  reaches,
-  SELECTED_NODE,
+  canNodeAccessVolume,
+  getPodClaims as claimsOf,
+  findMatchingVolume,
+  formatNotOwnerError,
+  getCapacityBytes,
+  getRequestedBytes,
+  getStorageClassName,
+  getVolumeRejection,
+  isClaimOwnedByPod,
+  type PodClaimReference,
+  SELECTED_NODE_ANNOTATION,
   type StorageClass,
-  sizeAskedBy,
-  sizeOf,
-  unfitOf,
   type PersistentVolume as Volume,
-  withClaim,
+  withAnnotations,
 } from '../../../../kube/storage';
 import type { KubeObject, Node, NodeSelectorTerm, Pod } from '../../../../kube/types';
-import type { Values } from '../../../explanation';
+import type { ExplanationValues } from '../../../explanation';
 import { integer } from '../../../values';
 import type { Refusal, Snapshot } from '../../types';
-import { type PluginFactory, type PreBinding, type PreBound, unresolvable } from '../framework';
-import { argsFor } from '../pluginArgs';
-import { FILTERS, type PluginDefinition, SCORES } from '../pluginDefinition';
-import { claimIn, classIn, isDelayed, isOwnClaim, noClaim, volumeIn } from '../volumes';
-import { unmetBy } from './nodeAffinity';
+import {
+  type PluginFactory,
+  type PreBindInput,
+  type PreBindResult,
+  unresolvable,
+} from '../framework';
+import { createArgsSchema } from '../pluginArgs';
+import { FILTER_POINTS, type PluginDefinition, SCORE_POINTS } from '../pluginDefinition';
+import {
+  createMissingClaimRefusal,
+  findClaim,
+  findStorageClass,
+  findVolume,
+  isDelayedBinding,
+  isEventForPodClaim,
+} from '../volumes';
+import { getUnmetRequirements } from './nodeAffinity';
 
 interface VolumeBindingArgs {
   readonly bindTimeoutSeconds?: number;
 }
 
 /**
- * A pod goes where its volumes are, or where the claims that have waited for it can get some; those it binds before
- * the pod (plugins/volumebinding).
+ * Places a pod where its volumes are, or where its delayed claims can get volumes, and binds those
+ * claims before the pod (plugins/volumebinding).
  */
 export const volumeBinding: PluginFactory<VolumeBindingArgs> = (
   release,
@@ -51,241 +65,302 @@ export const volumeBinding: PluginFactory<VolumeBindingArgs> = (
       actions: ['Add', 'Update'],
       hint: (_, { before, after }) =>
         !before ||
-        !isSameJson(topologiesOf(before as StorageClass), topologiesOf(after as StorageClass)),
+        !isSameJson(
+          getAllowedTopologies(before as StorageClass),
+          getAllowedTopologies(after as StorageClass),
+        ),
     },
-    { resource: 'PersistentVolumeClaim', actions: ['Add', 'Update'], hint: isOwnClaim },
+    { resource: 'PersistentVolumeClaim', actions: ['Add', 'Update'], hint: isEventForPodClaim },
     { resource: 'PersistentVolume', actions: ['Add', 'Update'] },
     { resource: 'Node', actions: ['Add', 'UpdateNodeLabel'] },
     { resource: 'CSINode', actions: ['Add'] },
   ],
   preFilter: (pod, snapshot) => {
-    const uses = claimsOf(pod);
-    if (uses.length === 0) return 'skip';
-    const [refusal] = uses.flatMap((use) => unusable(use, pod, snapshot) ?? []);
+    const claimUses = claimsOf(pod);
+    if (claimUses.length === 0) return 'skip';
+    const [refusal] = claimUses.flatMap(
+      (claimUse) => checkClaimUsable(claimUse, pod, snapshot) ?? [],
+    );
     if (refusal !== undefined) return { refusal };
-    const claims = claimsIn(snapshot, pod);
+    const claims = getPodClaims(snapshot, pod);
     const unbound = claims
-      .filter((claim) => !isBound(claim) && !isDelayed(snapshot, claim))
+      .filter((claim) => !isBound(claim) && !isDelayedBinding(snapshot, claim))
       .map((claim) => ({
-        why: classOf(claim) !== '' && !classIn(snapshot, claim) ? 'noClass' : 'unbound',
+        why:
+          getStorageClassName(claim) !== '' && !findStorageClass(snapshot, claim)
+            ? 'noClass'
+            : 'unbound',
         claim: claim.metadata.name,
-        class: classOf(claim),
+        class: getStorageClassName(claim),
       }));
     if (unbound.length > 0)
       return {
         refusal: unresolvable('pod has unbound immediate PersistentVolumeClaims', ...unbound),
       };
-    const [bound, needs] = [claims.filter(isBound), needsOf(claims, snapshot)];
-    const conflict = isSince(release, 33)
+    const [bound, delayedClaims] = [claims.filter(isBound), getDelayedClaims(claims, snapshot)];
+    const conflict = isAtLeastRelease(release, 33)
       ? "node(s) didn't match PersistentVolume's node affinity"
       : 'node(s) had volume node affinity conflict';
     return {
       filter: ({ node }) => {
         if (node === null) return null;
-        const away = bound.flatMap((claim) => outOfReach(claim, node, snapshot));
-        const { unmet } = planFor(needs, node);
+        const unreachable = bound.flatMap((claim) => checkBoundVolume(claim, node, snapshot));
+        const { unmet } = findPodVolumes(delayedClaims, node);
         const reasons = [
-          ...(away[0]?.why === 'elsewhere' ? [conflict] : []),
+          ...(unreachable[0]?.why === 'elsewhere' ? [conflict] : []),
           ...(unmet.length > 0 ? [NONE_TO_BIND] : []),
-          ...(away[0]?.why === 'lost' ? [NO_SUCH_VOLUME] : []),
+          ...(unreachable[0]?.why === 'lost' ? [NO_SUCH_VOLUME] : []),
         ];
         return reasons.length === 0
           ? null
-          : { code: 'UnschedulableAndUnresolvable', reasons, operands: [...away, ...unmet] };
+          : { code: 'UnschedulableAndUnresolvable', reasons, operands: [...unreachable, ...unmet] };
       },
     };
   },
   reserve: (pod, node, snapshot) => {
-    const { taken, ordered } = planFor(needsOf(claimsIn(snapshot, pod), snapshot), node);
+    const { staticBindings, toProvision } = findPodVolumes(
+      getDelayedClaims(getPodClaims(snapshot, pod), snapshot),
+      node,
+    );
     return [
-      ...[...taken].map(([volume, claim]) => withClaim(volume, claim)),
-      ...ordered.map((claim) => annotated(claim, { [SELECTED_NODE]: node.metadata.name })),
+      ...[...staticBindings].map(([volume, claim]) => bindVolumeToClaim(volume, claim)),
+      ...toProvision.map((claim) =>
+        withAnnotations(claim, { [SELECTED_NODE_ANNOTATION]: node.metadata.name }),
+      ),
     ];
   },
   preBind: (binding) => {
     const isLate = binding.waited >= bindTimeoutSeconds * 1_000_000;
-    const said = isLate ? { error: 'context deadline exceeded' } : progressOf(binding);
-    return typeof said === 'string' ? said : { error: `binding volumes: ${said.error}` };
+    const result = isLate ? { error: 'context deadline exceeded' } : checkBindings(binding);
+    return typeof result === 'string' ? result : { error: `binding volumes: ${result.error}` };
   },
 });
 
 const NONE_TO_BIND = "node(s) didn't find available persistent volumes to bind";
 const NO_SUCH_VOLUME = 'node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)';
 
-function claimsIn(snapshot: Snapshot, pod: Pod): Claim[] {
-  return claimsOf(pod).flatMap(({ key }) => claimIn(snapshot, key) ?? []);
+function getPodClaims(snapshot: Snapshot, pod: Pod): Claim[] {
+  return claimsOf(pod).flatMap(({ key }) => findClaim(snapshot, key) ?? []);
 }
 
-/** By the binder's mark, whatever its phase says. */
+/** Decided by the binder's annotation, regardless of the phase. */
 function isBound({ spec, metadata }: Claim): boolean {
-  return Boolean(spec.volumeName) && metadata.annotations?.[BIND_COMPLETED] !== undefined;
+  return (
+    Boolean(spec.volumeName) && metadata.annotations?.[BIND_COMPLETED_ANNOTATION] !== undefined
+  );
 }
 
-function unusable({ key, name, template }: ClaimUse, pod: Pod, snapshot: Snapshot): Refusal | null {
-  const claim = claimIn(snapshot, key);
-  const it = `persistentvolumeclaim "${name}"`;
-  const refused = (why: string, reason: string, more = {}) =>
-    unresolvable(reason, { why, claim: name, ...more });
+function checkClaimUsable(
+  { key, name, template }: PodClaimReference,
+  pod: Pod,
+  snapshot: Snapshot,
+): Refusal | null {
+  const claim = findClaim(snapshot, key);
+  const claimLabel = `persistentvolumeclaim "${name}"`;
+  const createRefusal = (why: string, reason: string, extraOperands = {}) =>
+    unresolvable(reason, { why, claim: name, ...extraOperands });
   if (claim === undefined)
     return template
-      ? refused('noClaim', `waiting for ephemeral volume controller to create the ${it}`)
-      : noClaim(name);
+      ? createRefusal(
+          'noClaim',
+          `waiting for ephemeral volume controller to create the ${claimLabel}`,
+        )
+      : createMissingClaimRefusal(name);
   const { volumeName: volume = '' } = claim.spec;
   if (claim.status?.phase === 'Lost')
-    return refused('lost', `${it} bound to non-existent persistentvolume "${volume}"`, { volume });
+    return createRefusal(
+      'lost',
+      `${claimLabel} bound to non-existent persistentvolume "${volume}"`,
+      { volume },
+    );
   if (claim.metadata.deletionTimestamp !== undefined)
-    return refused('deleting', `${it} is being deleted`);
-  return template && !isMadeFor(claim, pod) ? refused('foreign', notMadeFor(claim, pod)) : null;
+    return createRefusal('deleting', `${claimLabel} is being deleted`);
+  return template && !isClaimOwnedByPod(claim, pod)
+    ? createRefusal('foreign', formatNotOwnerError(claim, pod))
+    : null;
 }
 
-function outOfReach({ metadata, spec }: Claim, node: Node, snapshot: Snapshot): Values[] {
-  const about = { claim: metadata.name, volume: spec.volumeName ?? '' };
-  const volume = volumeIn(snapshot, spec.volumeName);
-  if (volume === undefined) return [{ why: 'lost', ...about }];
-  if (reaches(node, volume)) return [];
+function checkBoundVolume(
+  { metadata, spec }: Claim,
+  node: Node,
+  snapshot: Snapshot,
+): ExplanationValues[] {
+  const operands = { claim: metadata.name, volume: spec.volumeName ?? '' };
+  const volume = findVolume(snapshot, spec.volumeName);
+  if (volume === undefined) return [{ why: 'lost', ...operands }];
+  if (canNodeAccessVolume(node, volume)) return [];
   const terms = volume.spec.nodeAffinity?.required?.nodeSelectorTerms ?? [];
-  return lacking(node, terms, { why: 'elsewhere', ...about });
+  return describeUnmetTerms(node, terms, { why: 'elsewhere', ...operands });
 }
 
-/** One operand for each label that is not as the closest term wants it; one at least. */
-function lacking(
+/** Returns one operand for each label that fails the closest term, and always at least one. */
+function describeUnmetTerms(
   node: Node,
   nodeSelectorTerms: readonly NodeSelectorTerm[],
-  about: Values,
-): Values[] {
-  const unmet = unmetBy(node, {
+  operands: ExplanationValues,
+): ExplanationValues[] {
+  const unmet = getUnmetRequirements(node, {
     requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms },
   });
-  return unmet.length === 0 ? [about] : unmet.map((one) => ({ ...about, ...one }));
+  return unmet.length === 0 ? [operands] : unmet.map((item) => ({ ...operands, ...item }));
 }
 
-/** A claim that has waited for its pod, with its class and the volumes of that. */
-interface Need {
+/** A claim that waits for its first pod, with its class and that class's volumes. */
+interface DelayedClaim {
   readonly claim: Claim;
-  readonly maker: StorageClass | undefined;
+  readonly storageClass: StorageClass | undefined;
   readonly volumes: readonly Volume[];
-  /** Those that would do if they were in reach. */
+  /** The volumes that match the claim, ignoring node affinity. */
   readonly fitting: readonly Volume[];
 }
 
-/** The smallest chooses first. */
-function needsOf(claims: readonly Claim[], snapshot: Snapshot): Need[] {
+/** The smallest claim chooses first. */
+function getDelayedClaims(claims: readonly Claim[], snapshot: Snapshot): DelayedClaim[] {
   return claims
-    .filter((claim) => isDelayed(snapshot, claim))
-    .sort((a, b) => sizeAskedBy(a) - sizeAskedBy(b))
+    .filter((claim) => isDelayedBinding(snapshot, claim))
+    .sort((a, b) => getRequestedBytes(a) - getRequestedBytes(b))
     .map((claim) => {
-      const all = [...snapshot.objects.persistentvolumes.values()] as Volume[];
-      const volumes = all.filter((one) => classOf(one) === classOf(claim));
-      const fitting = volumes.filter((one) => unfitOf(one, claim) === null);
-      return { claim, maker: classIn(snapshot, claim), volumes, fitting };
+      const allVolumes = [...snapshot.objects.persistentvolumes.values()] as Volume[];
+      const volumes = allVolumes.filter(
+        (item) => getStorageClassName(item) === getStorageClassName(claim),
+      );
+      const fitting = volumes.filter((item) => getVolumeRejection(item, claim) === null);
+      return { claim, storageClass: findStorageClass(snapshot, claim), volumes, fitting };
     });
 }
 
-function topologiesOf({ allowedTopologies = [] }: StorageClass) {
+function getAllowedTopologies({ allowedTopologies = [] }: StorageClass) {
   return allowedTopologies.map(({ matchLabelExpressions = [] }) => ({
-    matchExpressions: matchLabelExpressions.map((one) => ({ ...one, operator: 'In' as const })),
+    matchExpressions: matchLabelExpressions.map((item) => ({ ...item, operator: 'In' as const })),
   }));
 }
 
-/** Each claim takes a volume that there is; failing that, one is ordered (binder.go, FindPodVolumes). */
-function planFor(needs: readonly Need[], node: Node) {
-  const taken = new Map<Volume, Claim>();
-  const ordered: Claim[] = [];
-  const unmet: Values[] = [];
-  for (const need of needs) {
-    const { claim, maker, fitting } = need;
-    const about = { claim: claim.metadata.name, class: classOf(claim) };
-    const selected = claim.metadata.annotations?.[SELECTED_NODE];
-    const free = selected === undefined ? fitting.filter((one) => !taken.has(one)) : [];
-    const volume = matchFor(claim, free, (one) => reaches(node, one));
-    if (volume !== null) taken.set(volume, claim);
+/** Each claim takes an existing volume, or else has one provisioned (binder.go, FindPodVolumes). */
+function findPodVolumes(delayedClaims: readonly DelayedClaim[], node: Node) {
+  const staticBindings = new Map<Volume, Claim>();
+  const toProvision: Claim[] = [];
+  const unmet: ExplanationValues[] = [];
+  for (const delayedClaim of delayedClaims) {
+    const { claim, storageClass, fitting } = delayedClaim;
+    const operands = { claim: claim.metadata.name, class: getStorageClassName(claim) };
+    const selected = claim.metadata.annotations?.[SELECTED_NODE_ANNOTATION];
+    const free = selected === undefined ? fitting.filter((item) => !staticBindings.has(item)) : [];
+    const volume = findMatchingVolume(claim, free, (item) => canNodeAccessVolume(node, item));
+    if (volume !== null) staticBindings.set(volume, claim);
     else if (selected !== undefined && selected !== node.metadata.name)
-      unmet.push({ why: 'promised', ...about, node: selected });
-    else if (maker === undefined || maker.provisioner === 'kubernetes.io/no-provisioner')
-      unmet.push({ ...about, ...nearMiss(need, node) });
-    else if (serves(maker, node)) ordered.push(claim);
-    else unmet.push(...lacking(node, topologiesOf(maker), { why: 'topology', ...about }));
+      unmet.push({ why: 'promised', ...operands, node: selected });
+    else if (
+      storageClass === undefined ||
+      storageClass.provisioner === 'kubernetes.io/no-provisioner'
+    )
+      unmet.push({ ...operands, ...describeNearMiss(delayedClaim, node) });
+    else if (canProvisionFor(storageClass, node)) toProvision.push(claim);
+    else
+      unmet.push(
+        ...describeUnmetTerms(node, getAllowedTopologies(storageClass), {
+          why: 'topology',
+          ...operands,
+        }),
+      );
   }
-  return { taken, ordered, unmet };
+  return { staticBindings, toProvision, unmet };
 }
 
-function serves(maker: StorageClass, { metadata }: Node): boolean {
-  const terms = topologiesOf(maker).map(({ matchExpressions }) => matchExpressions);
+function canProvisionFor(storageClass: StorageClass, { metadata }: Node): boolean {
+  const terms = getAllowedTopologies(storageClass).map(({ matchExpressions }) => matchExpressions);
   return (
-    terms.length === 0 || terms.some((term) => term.length > 0 && matches(term, metadata.labels))
+    terms.length === 0 ||
+    terms.some((term) => term.length > 0 && matchesRequirements(term, metadata.labels))
   );
 }
 
-/** What is wrong with a volume that the node does have: a free one tells more than a taken one. */
-function nearMiss({ claim, volumes }: Need, node: Node): Values {
-  const here = volumes.filter((one) => reaches(node, one));
-  const volume = here.find(({ spec }) => spec.claimRef === undefined) ?? here[0];
-  const request = sizeAskedBy(claim);
-  const unfit = volume && unfitOf(volume, claim);
+/**
+ * Explains why a volume reachable from the node does not match. A free volume is more informative
+ * than a bound one.
+ */
+function describeNearMiss({ claim, volumes }: DelayedClaim, node: Node): ExplanationValues {
+  const reachable = volumes.filter((item) => canNodeAccessVolume(node, item));
+  const volume = reachable.find(({ spec }) => spec.claimRef === undefined) ?? reachable[0];
+  const request = getRequestedBytes(claim);
+  const unfit = volume && getVolumeRejection(volume, claim);
   if (!volume || !unfit) return { why: 'noVolume', request };
-  return { why: 'unfit', unfit, request, volume: volume.metadata.name, capacity: sizeOf(volume) };
-}
-
-/** Whether binder and provisioner have done their part (binder.go, checkBindings). */
-function progressOf({ pod, isGone, node: name, written, snapshot }: PreBinding): PreBound {
-  const node = snapshot.nodes.get(name)?.node;
-  if (!node) return { error: `failed to get node "${name}": node "${name}" not found` };
-  if (isGone) return { error: `pod does not exist any more: pod "${pod.metadata.name}" not found` };
-  const all = written.map((one) =>
-    one.kind === 'PersistentVolume'
-      ? checkTaken(one as Volume, node, snapshot)
-      : checkOrdered(one, node, snapshot),
-  );
-  return all.find((said) => said !== 'done') ?? 'done';
-}
-
-function isBehind(cached: KubeObject, written: KubeObject): boolean {
-  return Number(cached.metadata.resourceVersion) < Number(written.metadata.resourceVersion);
-}
-
-function gone(what: string, kind: string, key: string): PreBound {
-  return { error: `failed to check ${what}: could not find v1.${kind} "${key}"` };
-}
-
-function misplaced(volume: Volume, node: Node): PreBound {
   return {
-    error: `pv "${keyOf(volume)}" node affinity doesn't match node "${keyOf(node)}": no matching NodeSelectorTerms`,
+    why: 'unfit',
+    unfit,
+    request,
+    volume: volume.metadata.name,
+    capacity: getCapacityBytes(volume),
   };
 }
 
-function checkTaken(written: Volume, node: Node, snapshot: Snapshot): PreBound {
+/** Checks whether the binder and the provisioner have finished (binder.go, checkBindings). */
+function checkBindings({
+  pod,
+  isGone,
+  node: name,
+  written,
+  snapshot,
+}: PreBindInput): PreBindResult {
+  const node = snapshot.nodes.get(name)?.node;
+  if (!node) return { error: `failed to get node "${name}": node "${name}" not found` };
+  if (isGone) return { error: `pod does not exist any more: pod "${pod.metadata.name}" not found` };
+  const results = written.map((item) =>
+    item.kind === 'PersistentVolume'
+      ? checkStaticBinding(item as Volume, node, snapshot)
+      : checkProvisioning(item, node, snapshot),
+  );
+  return results.find((result) => result !== 'done') ?? 'done';
+}
+
+function isCacheStale(cached: KubeObject, written: KubeObject): boolean {
+  return Number(cached.metadata.resourceVersion) < Number(written.metadata.resourceVersion);
+}
+
+function notFoundError(subject: string, kind: string, key: string): PreBindResult {
+  return { error: `failed to check ${subject}: could not find v1.${kind} "${key}"` };
+}
+
+function nodeAffinityError(volume: Volume, node: Node): PreBindResult {
+  return {
+    error: `pv "${getObjectKey(volume)}" node affinity doesn't match node "${getObjectKey(node)}": no matching NodeSelectorTerms`,
+  };
+}
+
+function checkStaticBinding(written: Volume, node: Node, snapshot: Snapshot): PreBindResult {
   const { namespace, name } = written.spec.claimRef ?? {};
   const key = `${namespace}/${name}`;
-  const [volume, claim] = [volumeIn(snapshot, keyOf(written)), claimIn(snapshot, key)];
-  if (volume === undefined) return gone('binding', written.kind, keyOf(written));
-  if (claim === undefined) return gone('binding', 'PersistentVolumeClaim', key);
-  if (isBehind(volume, written)) return 'waits';
-  if (!reaches(node, volume)) return misplaced(volume, node);
-  if (!volume.spec.claimRef?.uid) return { error: `ClaimRef got reset for pv "${keyOf(volume)}"` };
+  const [volume, claim] = [findVolume(snapshot, getObjectKey(written)), findClaim(snapshot, key)];
+  if (volume === undefined) return notFoundError('binding', written.kind, getObjectKey(written));
+  if (claim === undefined) return notFoundError('binding', 'PersistentVolumeClaim', key);
+  if (isCacheStale(volume, written)) return 'waits';
+  if (!canNodeAccessVolume(node, volume)) return nodeAffinityError(volume, node);
+  if (!volume.spec.claimRef?.uid)
+    return { error: `ClaimRef got reset for pv "${getObjectKey(volume)}"` };
   return isBound(claim) ? 'done' : 'waits';
 }
 
-function checkOrdered(written: KubeObject, node: Node, snapshot: Snapshot): PreBound {
-  const claim = claimIn(snapshot, keyOf(written));
-  if (claim === undefined) return gone('provisioning pvc', written.kind, keyOf(written));
-  if (isBehind(claim, written)) return 'waits';
+function checkProvisioning(written: KubeObject, node: Node, snapshot: Snapshot): PreBindResult {
+  const claim = findClaim(snapshot, getObjectKey(written));
+  if (claim === undefined)
+    return notFoundError('provisioning pvc', written.kind, getObjectKey(written));
+  if (isCacheStale(claim, written)) return 'waits';
   const { name, annotations } = claim.metadata;
-  // A provisioner that cannot serve the node takes the annotation off.
+  // A provisioner that cannot serve the node removes the annotation.
   if (annotations === undefined)
     return { error: `selectedNode annotation reset for PVC "${name}"` };
-  if (annotations[SELECTED_NODE] !== node.metadata.name)
+  if (annotations[SELECTED_NODE_ANNOTATION] !== node.metadata.name)
     return { error: `provisioning failed for PVC "${name}"` };
-  const volume = volumeIn(snapshot, claim.spec.volumeName);
+  const volume = findVolume(snapshot, claim.spec.volumeName);
   if (volume === undefined) return 'waits';
-  if (!reaches(node, volume)) return misplaced(volume, node);
+  if (!canNodeAccessVolume(node, volume)) return nodeAffinityError(volume, node);
   return isBound(claim) ? 'done' : 'waits';
 }
 
 export const volumeBindingDefinition = {
   name: 'VolumeBinding',
   isDefault: true,
-  points: [...FILTERS, ...SCORES, 'reserve', 'preBind'],
+  points: [...FILTER_POINTS, ...SCORE_POINTS, 'reserve', 'preBind'],
   optionalPoints: ['preScore'],
   create: volumeBinding,
-  args: argsFor('VolumeBinding', { bindTimeoutSeconds: v.optional(integer(0, 86_400)) }),
+  args: createArgsSchema('VolumeBinding', { bindTimeoutSeconds: v.optional(integer(0, 86_400)) }),
 } as const satisfies PluginDefinition;

@@ -1,21 +1,28 @@
 import { isSameJson } from '../../../../kernel/json';
-import { classOf, type PersistentVolumeClaim, type StorageClass } from '../../../../kube/storage';
+import {
+  getStorageClassName,
+  type PersistentVolumeClaim,
+  type StorageClass,
+} from '../../../../kube/storage';
 import type { KubeObject } from '../../../../kube/types';
 import type { NodeInfo, Refusal, Snapshot } from '../../types';
 import { type PluginFactory, unresolvable } from '../framework';
-import { labelOf } from '../nodeCache';
-import { FILTERS, type PluginDefinition } from '../pluginDefinition';
+import { getNodeLabel } from '../nodeCache';
+import { FILTER_POINTS, type PluginDefinition } from '../pluginDefinition';
 import {
-  claimIn,
-  classIn,
-  isDelayed,
-  isOwnClaim,
-  namedClaimsOf,
-  noClaim,
-  volumeIn,
+  createMissingClaimRefusal,
+  findClaim,
+  findStorageClass,
+  findVolume,
+  getNonEphemeralClaims,
+  isDelayedBinding,
+  isEventForPodClaim,
 } from '../volumes';
 
-/** Before volumes had a node affinity, their labels said where they are (plugins/volumezone). */
+/**
+ * Enforces the zone and region labels that located a volume before node affinity existed
+ * (plugins/volumezone).
+ */
 export const volumeZone: PluginFactory = () => ({
   name: 'VolumeZone',
   wokenBy: [
@@ -25,53 +32,67 @@ export const volumeZone: PluginFactory = () => ({
       hint: (_, { after }) => (after as StorageClass).volumeBindingMode === 'WaitForFirstConsumer',
     },
     { resource: 'Node', actions: ['Add', 'UpdateNodeLabel'] },
-    { resource: 'PersistentVolumeClaim', actions: ['Add', 'Update'], hint: isOwnClaim },
+    { resource: 'PersistentVolumeClaim', actions: ['Add', 'Update'], hint: isEventForPodClaim },
     {
       resource: 'PersistentVolume',
       actions: ['Add', 'Update'],
       hint: (_, { before, after }) =>
-        !before || !after || !isSameJson(placesOf(before), placesOf(after)),
+        !before || !after || !isSameJson(getVolumeTopologies(before), getVolumeTopologies(after)),
     },
   ],
   preFilter: (pod, snapshot) => {
-    const places: (Place & { readonly claim: string })[] = [];
-    for (const { key, name } of namedClaimsOf(pod)) {
-      const claim = claimIn(snapshot, key);
-      if (claim === undefined) return { refusal: noClaim(name) };
-      if (isDelayed(snapshot, claim)) continue;
-      const volume = volumeIn(snapshot, claim.spec.volumeName);
-      if (volume === undefined) return { refusal: noVolume(claim, snapshot) };
-      places.push(...placesOf(volume).map((place) => ({ ...place, claim: name })));
+    const topologies: (VolumeTopology & { readonly claim: string })[] = [];
+    for (const { key, name } of getNonEphemeralClaims(pod)) {
+      const claim = findClaim(snapshot, key);
+      if (claim === undefined) return { refusal: createMissingClaimRefusal(name) };
+      if (isDelayedBinding(snapshot, claim)) continue;
+      const volume = findVolume(snapshot, claim.spec.volumeName);
+      if (volume === undefined) return { refusal: createMissingVolumeRefusal(claim, snapshot) };
+      topologies.push(
+        ...getVolumeTopologies(volume).map((topology) => ({ ...topology, claim: name })),
+      );
     }
-    return places.length === 0 ? 'skip' : { filter: (node) => elsewhere(places, node) };
+    return topologies.length === 0
+      ? 'skip'
+      : { filter: (node) => checkVolumeZones(topologies, node) };
   },
 });
 
-const [BETA, STABLE] = ['failure-domain.beta.kubernetes.io', 'topology.kubernetes.io'];
-const KEYS = [BETA, STABLE].flatMap((prefix) => [`${prefix}/zone`, `${prefix}/region`]);
+const [BETA_PREFIX, STABLE_PREFIX] = [
+  'failure-domain.beta.kubernetes.io',
+  'topology.kubernetes.io',
+];
+const TOPOLOGY_LABELS = [BETA_PREFIX, STABLE_PREFIX].flatMap((prefix) => [
+  `${prefix}/zone`,
+  `${prefix}/region`,
+]);
 
-interface Place {
+interface VolumeTopology {
   readonly volume: string;
   readonly key: string;
   readonly values: readonly string[];
 }
 
-/** `a__b` is in two zones; a label that cannot be read says nothing. */
-function placesOf({ metadata: { name, labels = {} } }: KubeObject): Place[] {
-  return KEYS.map((key) => ({ volume: name, key, values: (labels[key] ?? '').split('__') })).filter(
-    ({ values }) => !values.includes(''),
-  );
+/** `a__b` means two zones. A malformed label is ignored. */
+function getVolumeTopologies({ metadata: { name, labels = {} } }: KubeObject): VolumeTopology[] {
+  return TOPOLOGY_LABELS.map((key) => ({
+    volume: name,
+    key,
+    values: (labels[key] ?? '').split('__'),
+  })).filter(({ values }) => !values.includes(''));
 }
 
-function elsewhere(places: readonly Place[], node: NodeInfo): Refusal | null {
-  // A cluster of one zone need not label its nodes.
-  if (KEYS.every((key) => labelOf(node, key) === undefined)) return null;
-  const unmet = places.flatMap(({ values, ...place }) => {
-    const has = labelOf(node, place.key) ?? labelOf(node, place.key.replace(BETA, STABLE));
+function checkVolumeZones(topologies: readonly VolumeTopology[], node: NodeInfo): Refusal | null {
+  // A single-zone cluster need not label its nodes.
+  if (TOPOLOGY_LABELS.every((key) => getNodeLabel(node, key) === undefined)) return null;
+  const unmet = topologies.flatMap(({ values, ...topology }) => {
+    const has =
+      getNodeLabel(node, topology.key) ??
+      getNodeLabel(node, topology.key.replace(BETA_PREFIX, STABLE_PREFIX));
     if (values.includes(has ?? '')) return [];
     return {
       why: 'elsewhere',
-      ...place,
+      ...topology,
       operator: 'In',
       values: values.join(),
       ...(has !== undefined && { has }),
@@ -80,14 +101,14 @@ function elsewhere(places: readonly Place[], node: NodeInfo): Refusal | null {
   return unmet.length === 0 ? null : unresolvable('node(s) had no available volume zone', ...unmet);
 }
 
-function noVolume(given: PersistentVolumeClaim, snapshot: Snapshot): Refusal {
-  const [claim, volume, name] = [given.metadata.name, given.spec.volumeName, classOf(given)];
+function createMissingVolumeRefusal(pvc: PersistentVolumeClaim, snapshot: Snapshot): Refusal {
+  const [claim, volume, name] = [pvc.metadata.name, pvc.spec.volumeName, getStorageClassName(pvc)];
   if (volume)
     return unresolvable(`persistentvolume "${volume}" not found`, { why: 'lost', claim, volume });
   const unbound = { why: 'unbound', claim, class: name };
   if (name === '')
     return unresolvable('PersistentVolumeClaim had no pv name and storageClass name', unbound);
-  return classIn(snapshot, given) === undefined
+  return findStorageClass(snapshot, pvc) === undefined
     ? unresolvable(`storageclass.storage.k8s.io "${name}" not found`, {
         ...unbound,
         why: 'noClass',
@@ -98,7 +119,7 @@ function noVolume(given: PersistentVolumeClaim, snapshot: Snapshot): Refusal {
 export const volumeZoneDefinition = {
   name: 'VolumeZone',
   isDefault: true,
-  points: FILTERS,
+  points: FILTER_POINTS,
   optionalPoints: ['preFilter'],
   create: volumeZone,
 } as const satisfies PluginDefinition;
